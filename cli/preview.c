@@ -2,11 +2,14 @@
 #include "cli/preview.h"
 
 #include <string.h>
+#include <unistd.h>
 #include "base/nls.h"
 #include "base/str.h"
 #include "base/text.h"
 #include "cli/jsonl.h"
 #include "cli/terminal.h"
+#include "engine/model/field.h"
+#include "engine/plan/whatif.h"
 #include "engine/view/explain.h"
 #include "engine/view/wording.h"
 
@@ -202,6 +205,75 @@ totals_print(FILE *to, const struct plan *p)
 	fprintf(to, _("Expected: about %s if all of it is still to do.\n"), str_text(&took));
 }
 
+static void
+line_print(void *to, const char *text)
+{
+	fprintf(to, "%s\n", text);
+}
+
+/* Seconds; 0 = this plan sets up no agent that watches a LUN. */
+static int
+lun_lost_s(const struct plan *p)
+{
+	struct task **t;
+
+	vec_each(t, &p->tasks)
+		if (p->model->cluster.platform == PLATFORM_LINUX && !(*t)->undo &&
+		    task_gives(*t, "cluster.storage"))
+			return whatif_lun_lost_s(p->model);
+	return 0;
+}
+
+static void
+lun_lost_print(FILE *to, const struct plan *p)
+{
+	CLEAN_STR takes = STR_INIT(64), text = STR_INIT(512);
+	int seconds = lun_lost_s(p);
+
+	if (!seconds)
+		return;
+	duration_add(&takes, (int64_t)seconds * 1000);
+	str_addf(&text, _("A node that alone loses a LUN is fenced within %s."), str_text(&takes));
+	text_wrap(str_text(&text), terminal_columns(), line_print, to);
+}
+
+static bool
+is_unset(const struct model *m, enum section section, const char *name, const char *key)
+{
+	return model_line(m, section, name, key) == model_line(m, section, name, "");
+}
+
+/* Defaults that were changed for safety, where a cluster may have been built with the old ones:
+ * pins lie beside its file. */
+static void
+new_defaults_print(FILE *to, const struct session *s)
+{
+	const struct model *m = &s->ws.model;
+	CLEANUP(freep) char *pins = xasprintf("%s.pins", s->ws.path);
+	CLEAN_STR vms = STR_INIT(1024), text = STR_INIT(4096);
+	const struct vm *vm;
+
+	if (access(pins, F_OK))
+		return;
+	vec_each(vm, &m->vms)
+		if (is_unset(m, SECTION_VM, vm->name, "offline_action"))
+			str_addf(&vms, "%s%s", vms.len ? ", " : "", vm->name);
+	if (vms.len)
+		str_addf(&text, _("%s: without 'offline_action' a VM that has to stop is shut down. "
+				  "Version 0.1 saved its memory; offline_action = save keeps that."),
+			 str_text(&vms));
+	if (m->cluster.platform == PLATFORM_LINUX && m->domain.name[0] &&
+	    is_unset(m, SECTION_DOMAIN, "", "logins")) {
+		str_add(&text, text.len ? "\n\n" : "");
+		str_addf(&text, _("Without 'logins' in [domain] only the group %s may log in to "
+				  "hypervisors. Version 0.1 let every account in."), m->domain.logins);
+	}
+	if (!text.len)
+		return;
+	fputc('\n', to);
+	text_wrap(str_text(&text), terminal_columns(), line_print, to);
+}
+
 void
 preview_print(FILE *to, const struct session *s)
 {
@@ -211,6 +283,8 @@ preview_print(FILE *to, const struct session *s)
 	tasks_print(to, s);
 	totals_print(to, s->ws.plan);
 	preview_lacks(to, s);
+	lun_lost_print(to, s->ws.plan);
+	new_defaults_print(to, s);
 }
 
 static void
@@ -248,5 +322,7 @@ preview_json(FILE *to, const struct session *s)
 		json_object_set_new(end, risk_words[r],
 				    json_integer((json_int_t)preview_count(s->ws.plan, (enum risk)r)));
 	json_object_set_new(end, "takes_s", json_integer(preview_takes_s(s->ws.plan)));
+	if (lun_lost_s(s->ws.plan))
+		json_object_set_new(end, "lun_lost_fenced_s", json_integer(lun_lost_s(s->ws.plan)));
 	jsonl_write(to, end);
 }

@@ -1,13 +1,14 @@
 #!/bin/sh
 # What may happen to a finished cluster, one case at a time, on practice machines that start from one and the same
 # checkpoint: `make check-lab CASE=storage-away`; several names are tried one after the other on one cluster. The demo
-# guest counts meanwhile. After each case no number that it
-# had acknowledged is lost, and it never ran twice. The first run makes the checkpoint, which takes as long as a whole
-# cluster; it is kept in the cache folder ("bascule/cases", or BASCULE_CASES), FRESH=1 makes it anew.
+# guest counts meanwhile. After each case no number that it had acknowledged is lost, and it never ran twice.
+# The first run makes the checkpoint, which takes as long as a whole cluster; it is kept in the cache folder
+# ("bascule/cases", or BASCULE_CASES), FRESH=1 makes it anew.
 # AWAY=SECONDS: how long the storage machine stays away (300; more than 180 is what matters).
+# EARLIER=FOLDER: version 0.1.0, built there, makes the cluster; the case "upgrade" needs that.
 # shellcheck disable=SC2016,SC2086,SC2317 # what is quoted is for other shells; cases are called by name
 images=${XDG_CACHE_HOME:-$HOME/.cache}
-cases=${BASCULE_CASES:-$images/bascule/cases}
+cases=${BASCULE_CASES:-$images/bascule/cases${EARLIER:+-earlier}}
 . "${top_srcdir:=$(cd "$(dirname "$0")/.." && pwd)}/tests/lib.sh"
 all=$(sed -n 's/^case_\([a-z_]*\)().*/\1/p' "$0" | tr '_\n' '- ')
 for name in "${@:-?}"; do
@@ -18,6 +19,10 @@ for name in "${@:-?}"; do
 		exit 2
 		;;
 	esac
+	if [ "$name" = upgrade ] && [ ! -x "${EARLIER:-}/bascule" ]; then
+		echo 'the case upgrade needs EARLIER=FOLDER, where version 0.1.0 is built' >&2
+		exit 2
+	fi
 done
 serial
 XDG_CACHE_HOME=$images
@@ -71,36 +76,34 @@ wants()
 
 # ---- the guest counts ------------------------------------------------------------------------
 
-# One number after the other, asked from a machine that is no hypervisor, all on one connection as long as that
-# stands. What arrives here is acknowledged: "N NONCE NUMBER".
+# count_start [MACHINE]: one number after the other, asked from there, all on one connection as long as that stands.
+# What arrives here is acknowledged: "N NONCE NUMBER". The loop has a process group of its own, to be ended whole.
 count_start()
 {
-	: >>"$tmp/numbers"
-	while :; do
-		on srv-clust 'exec bash -c "while exec 3<>/dev/tcp/192.168.1.222/1717; do
+	count_stop
+	setsid sh -c 'while :; do "$@"; sleep 1; done' counter "$BASCULE" lab ssh "${1:-srv-clust}" \
+		'exec bash -c "while exec 3<>/dev/tcp/192.168.1.222/1717; do
 			while echo ? >&3 && read -r -t 30 line <&3; do echo \"\$line\"; sleep 0.3; done
-		done"'
-		sleep 1
-	done >>"$tmp/numbers" &
+		done"' >>"$tmp/numbers" 2>/dev/null </dev/null 9>&- &
 	counter=$!
 }
 
 count_stop()
 {
 	[ -n "$counter" ] || return 0
-	for count_pid in $(pgrep -P $counter) $counter; do kill "$count_pid" 2>/dev/null; done
+	kill -TERM -$counter
 	wait $counter 2>/dev/null
 	counter=
 }
 
 counted() { grep -c '^N ' "$tmp/numbers"; }
 goes_on() { [ "$(counted)" -gt "$1" ]; }
+counts() { wants "$1" 900 goes_on $(($(counted) + 2)); }
 nonce() { sed -n 's/^N \([^ ]*\) .*/\1/p' "$tmp/numbers" | tail -n 1; }
 
 # Each number is greater than all before it, and a boot that was followed by another one never speaks again.
 count_judge()
 {
-	count_stop
 	grep '^N ' "$tmp/numbers" | awk '
 		$3 <= most { lost++; print "after " most " came " $3 }
 		$3 > most { most = $3 }
@@ -141,37 +144,71 @@ whole()
 
 other() { [ "$1" = hv-1 ] && echo hv-2 || echo hv-1; }
 
+moved_to() { [ "$(runs_on)" = "$1 " ]; }
+
+# did NAME COMMAND…: it ends with 0, or the case makes no sense any more; what it said is in $tmp/out
+did()
+{
+	did_name=$1
+	shift
+	if "$@" >"$tmp/out" 2>&1; then
+		ok "$did_name"
+		tell "$did_name"
+		return
+	fi
+	not_ok "$did_name" "$tmp/out"
+	finish
+}
+
+# said NAME PATTERN: in $tmp/out, wherever its lines were broken
+said() { if tr -s ' \n' ' ' <"$tmp/out" | grep -q -e "$2"; then ok "$1"; else not_ok "$1" "$tmp/out"; fi; }
+
+build()
+{
+	builder=$BASCULE
+	[ -z "${EARLIER:-}" ] || builder=$EARLIER/bascule
+	BASCULE_DATADIR=${EARLIER:-$BASCULE_DATADIR} "$builder" apply "$file" --world=lab --secrets="$cases/secrets" \
+		--yes --proofs=later
+}
+
+# The earlier version's cluster would fence a node at a shutdown, so it is stopped by hand first.
+earlier_stop()
+{
+	[ -z "${EARLIER:-}" ] || for node in hv-1 hv-2; do on $node 'systemctl stop pacemaker'; done
+}
+
 finished()
 {
 	[ -s "$cases/secrets" ] || (umask 077 && printf 'domain.admin = %s\n' "Lab-$(od -An -N6 -tx1 /dev/urandom | tr -d ' \n')" >"$cases/secrets")
 	[ "${FRESH:-}" != 1 ] || rm -rf "$XDG_STATE_HOME/bascule/lab/checkpoints/finished"
-	[ ! -d "$XDG_STATE_HOME/bascule/lab/checkpoints/finished" ] || return 0
-	echo '# there is no finished cluster yet: it is built first'
 	cp "$top_srcdir/etc/tutorial.ini" "$file"
-	lab reset && lab up && cluster apply --yes --proofs=later && lab save finished
+	[ ! -d "$XDG_STATE_HOME/bascule/lab/checkpoints/finished" ] || return 0
+	lab reset && lab up && build && earlier_stop && lab save finished
 }
 
 begin()
 {
 	began=$(now)
-	finished >"$tmp/out" 2>&1 || {
-		not_ok 'a finished cluster' "$tmp/out"
-		finish
-	}
-	began=$(now)
-	if ! { lab reset --to=finished && lab up; } >"$tmp/out" 2>&1; then
-		not_ok 'the machines come up' "$tmp/out"
-		finish
-	fi
+	: >"$tmp/numbers"
+	did 'there is a finished cluster' finished
+	did 'the machines are as they were then' lab reset --to=finished
+	did 'they come up' lab up
 	wants 'the cluster is whole' 900 whole
+}
+
+# How things are before a case: where the guest runs ($at), where not ($peer), and what must not change.
+before_case()
+{
 	count_start
-	wants 'the guest counts' 900 goes_on 3
+	counts 'the guest counts'
 	at=$(runs_on)
 	at=${at% }
+	peer=$(other "$at")
 	first_boots=$(boots)
 	first_nonce=$(nonce)
 	first_fenced=$(fenced)
-	tell "it runs on $at"
+	began=$(now)
+	tell "$name: it runs on $at"
 }
 
 unharmed()
@@ -182,87 +219,144 @@ unharmed()
 
 # ---- the cases -------------------------------------------------------------------------------
 
-# The power of the storage machine is cut while the guest writes, for longer than the kernel repeats a command.
-case_storage_away()
+write_through()
 {
-	away=${AWAY:-300}
-	lab power srv-clust off
-	tell "the storage machine is off"
-	away_end=$(($(now) + away))
-	up='hv-1 hv-2'
-	while [ "$(now)" -lt $away_end ] && [ -n "$up" ]; do
-		for node in hv-1 hv-2; do
-			on $node 'test "$(cat /proc/sys/kernel/random/boot_id)" && pidof pacemakerd >/dev/null' || up=
-		done
-		sleep 5
-	done
-	is "both nodes stay up for $away s" "$up" 'hv-1 hv-2'
-	before=$(counted)
-	lab power srv-clust on
-	tell "the storage machine is on"
-	wants 'the guest goes on' 900 goes_on "$before"
+	is 'no store has a volatile cache' \
+		"$(on srv-clust 'grep -ho "Mode: [^ ]*" /sys/kernel/config/target/core/fileio_*/*/info' | sort -u)" 'Mode: O_DSYNC'
+	is 'and the nodes see it so' \
+		"$(for node in hv-1 hv-2; do on $node 'cat /sys/block/sd*/queue/write_cache'; done | sort -u)" 'write through'
+}
+
+# Who is back later than the other must not be fenced for it: all agents have said that they read the LUN.
+storage_back()
+{
+	counts 'the guest goes on'
+	reached() { [ "$(on hv-1 'attrd_updater -n bascule-lun-vm -Q -A' | grep -c 'value="1"')" -eq 2 ]; }
+	wants 'both nodes read the LUN' 300 reached
 	unharmed
 	is 'it was not restarted' "$(nonce)" "$first_nonce"
 	is 'no command was given up' "$(for node in hv-1 hv-2; do on $node 'dmesg'; done | grep -c 'timing out command\|I/O error, dev sd')" 0
-	is 'its store has no volatile cache' "$(on srv-clust 'grep -l Buffered-WCE /sys/kernel/config/target/core/fileio_*/*/info' | wc -l)" 0
+	write_through
 }
 
-# One node alone loses the LUN: it is fenced, and what ran there runs on the other.
+# The power of the storage machine is cut while the guest writes, for longer than the kernel repeats a command. A
+# node asks for the numbers, so that a write is under way all the time.
+case_storage_away()
+{
+	away=${AWAY:-300}
+	count_start "$peer"
+	counts "the guest counts for $peer"
+	lab power srv-clust off
+	tell "the storage machine is off"
+	away_end=$(($(now) + away))
+	lost() { [ "$(on hv-1 'attrd_updater -n bascule-lun-vm -Q -A' | grep -c 'value="0"')" -eq 2 ]; }
+	wants 'both nodes say that the LUN is away' 120 lost
+	before=$(counted)
+	cluster drill reboot --node="$at" --yes >"$tmp/out" 2>&1
+	said 'a restart is refused meanwhile' 'does not reach the LUN'
+	while [ "$(now)" -lt $away_end ] && [ "$(boots)" = "$first_boots" ]; do sleep 10; done
+	is "the guest stands still for $away s" "$(counted)" "$before"
+	lab power srv-clust on
+	tell "the storage machine is on"
+	storage_back
+}
+
+# The storage machine restarts in order: its target goes before its network does.
+case_storage_restart()
+{
+	count_start "$peer"
+	counts "the guest counts for $peer"
+	boot=$(on srv-clust 'cat /proc/sys/kernel/random/boot_id')
+	on srv-clust 'systemctl reboot'
+	restarted() { on srv-clust "! grep -q $boot /proc/sys/kernel/random/boot_id"; }
+	wants 'the storage machine has restarted' 600 restarted
+	storage_back
+}
+
+# One node alone loses the LUN: it is fenced in the time that the plan tells, and what ran there runs on the other.
 case_node_alone()
 {
-	peer=$(other "$at")
+	limit=$("$BASCULE" plan "$file" --json | sed -n 's/.*"lun_lost_fenced_s": *\([0-9]*\).*/\1/p')
 	lab cut "$at" storage off
 	cut_at=$(now)
 	tell "$at is cut off from the storage"
-	moved() { [ "$(runs_on)" = "$peer " ]; }
-	wants "it runs on $peer" 600 moved
-	echo "# $(($(now) - cut_at)) s after the cut"
-	before=$(counted)
-	wants 'the guest counts there' 900 goes_on "$before"
-	is 'who was cut off was fenced' "$(test "$(fenced "$peer")" != "$first_fenced" && echo yes)" yes
+	is_fenced() { sleep 2 && fenced_now=$(fenced "$peer") && [ -n "$fenced_now" ] && [ "$fenced_now" != "$first_fenced" ]; }
+	wants "$at is fenced" 600 is_fenced
+	took=$(($(now) - cut_at))
+	echo "# fenced after $took s; the plan says at most $limit s"
+	is 'in the time that the plan tells' "$((took <= limit))" 1
+	wants "it runs on $peer" 600 moved_to "$peer"
+	wants "$at answers" 600 on "$at" true
+	up=$(on "$at" 'cut -d. -f1 /proc/uptime')
+	runs=$(on "$peer" 'ps -o etimes= -C qemu-system-x86_64')
+	echo "# $at had been reset $((up - runs)) s before that"
+	is 'there were never two writers' "$((up < $(now) - cut_at && up > runs))" 1
+	counts 'the guest counts there'
 	lab cut "$at" storage on
 	wants "$at is back" 900 whole
 }
 
-# Its memory was saved and is used; then the power goes, right after that. The state is not used again.
+# A quick migration; the power goes as soon as the guest has written again. Its state is not used a second time.
 case_saved_once()
 {
-	on "$at" 'crm_resource --resource vm-seven --meta --set-parameter target-role --parameter-value Stopped'
-	saved() { on hv-1 'test -s /vm/seven/seven.state'; }
-	wants 'its memory is saved' 600 saved
-	on "$at" 'crm_resource --resource vm-seven --meta --set-parameter target-role --parameter-value Started'
-	restored() { node=$(runs_on) && [ -n "$node" ]; }
-	wants 'it goes on from there' 600 restored
-	node=${node% }
-	lab power "$node" off
-	tell "the power of $node is cut"
-	before=$(counted)
-	peer=$(other "$node")
-	wants 'the guest counts on the other node' 900 goes_on "$before"
+	on "$at" "crm_resource --resource vm-seven --meta --set-parameter allow-migrate --parameter-value false &&
+		crm_resource --move --resource vm-seven --node $peer" >/dev/null
+	wants "it is restored on $peer" 600 moved_to "$peer"
+	counts 'it writes again'
+	lab power "$peer" off
+	tell "the power of $peer is cut"
+	is 'it had gone on from its saved state' "$(nonce)" "$first_nonce"
+	on "$at" 'crm_resource --clear --resource vm-seven
+		crm_resource --resource vm-seven --meta --set-parameter allow-migrate --parameter-value true' >/dev/null
+	counts "the guest counts on $at"
 	is 'it has started anew' "$(test "$(nonce)" != "$first_nonce" && echo yes)" yes
-	is 'nothing of the state is left' "$(on "$peer" 'ls /vm/seven' | grep -c state)" 0
-	lab power "$node" on
-	wants "$node is back" 900 whole
+	is 'nothing of the state is left' "$(on "$at" 'ls /vm/seven' | grep -c state)" 0
+	lab power "$peer" on
+	wants "$peer is back" 900 whole
 }
 
 # All of it is shut down in order, as a UPS does, and started.
 case_all_down()
 {
-	lab down >"$tmp/out" 2>&1
+	did 'all machines are off' lab down
 	sed 's/^/# /' "$tmp/out"
-	is 'every machine went off by itself' "$(grep -c 'power is cut' "$tmp/out")" 0
-	tell 'all machines are off'
-	lab up >"$tmp/out" 2>&1
-	before=$(counted)
+	is 'each went off by itself' "$(grep -c 'power is cut' "$tmp/out")" 0
+	did 'they come up' lab up
 	wants 'the cluster is whole again' 900 whole
-	wants 'the guest counts again' 900 goes_on "$before"
+	counts 'the guest counts again'
+	is 'it goes on from its saved state' "$(nonce)" "$first_nonce"
 	is 'nobody was fenced' "$(fenced)" "$first_fenced"
+}
+
+# Memory that a guest has never touched costs a save nothing: so each 8 MiB of zeroes are filled, from outside.
+fill_memory='perl -e "my (\$pid, \$size, \$n) = (@ARGV, 8 << 20); open my \$maps, qq(/proc/\$pid/maps) or die;
+	open my \$mem, q(+<), qq(/proc/\$pid/mem) or die; my (\$zero, \$full, \$mib) = (chr(0) x \$n, q(full) x (\$n / 4), 0);
+	for (<\$maps>) { my (\$from, \$to) = map hex, /^(\w+)-(\w+) rw-p/ or next; (\$to - \$from) >> 20 == \$size or next;
+		for (; \$from + \$n <= \$to; \$from += \$n) { sysseek \$mem, \$from, 0; sysread \$mem, my \$was, \$n;
+			\$was eq \$zero or next; sysseek \$mem, \$from, 0; syswrite \$mem, \$full; \$mib += 8 } }
+	print \$mib"'
+
+# The same while a machine is saved that has nearly half of a node's memory.
+case_large_down()
+{
+	printf '\n[vm large]\nlun = vm\naddress = 192.168.1.229\nmemory = 640 MiB\noffline_action = save\n' >>"$file"
+	did 'a large machine runs' cluster apply --yes
+	filled=$(for node in hv-1 hv-2; do on $node "pid=\$(pgrep -f 'guest=[l]arge,') && $fill_memory \$pid 640"; done)
+	is "$filled MiB of its memory are filled" "$((${filled:-0} > 400))" 1
+	large_nonce()
+	{
+		on srv-clust 'timeout 20 bash -c "exec 3<>/dev/tcp/192.168.1.229/1717 && echo ? >&3 && head -n 1 <&3"' |
+			cut -d' ' -f2 | grep . >"$tmp/$1"
+	}
+	wants 'it answers' 300 large_nonce before
+	case_all_down
+	wants 'the large one is back' 900 large_nonce after
+	is 'where it was' "$(cat "$tmp/after")" "$(cat "$tmp/before")"
 }
 
 # A start fails once, since the definition on one node is broken. It may run there again.
 case_failed_start()
 {
-	peer=$(other "$at")
 	own=/etc/bascule/vm/seven.xml
 	on "$at" 'crm_resource --resource vm-seven --meta --set-parameter target-role --parameter-value Stopped'
 	gone() { [ -z "$(runs_on)" ]; }
@@ -278,46 +372,39 @@ case_failed_start()
 	on "$at" "crm_resource --resource vm-seven --meta --set-parameter failure-timeout --parameter-value 60s"
 	forgotten() { ! failed; }
 	wants 'the cluster forgets it by itself' 900 forgotten
-	moved() { [ "$(runs_on)" = "$peer " ]; }
-	wants "it runs on $peer after all" 900 moved
+	wants "it runs on $peer after all" 900 moved_to "$peer"
 	on "$peer" 'crm_resource --clear --resource vm-seven'
-	before=$(counted)
-	wants 'the guest counts there' 900 goes_on "$before"
+	counts 'the guest counts there'
 }
 
 # A node is emptied that runs eight machines: each moves live.
 case_drain()
 {
-	cp "$file" "$tmp/one.ini"
 	for number in 2 3 4 5 6 7 8; do
 		printf '\n[vm more-%s]\nlun = vm\naddress = 192.168.1.%s\nmemory = 64 MiB\n' $number $((229 + number))
 	done >>"$file"
-	cluster apply --yes >"$tmp/out" 2>&1
-	code=$?
-	cp "$tmp/one.ini" "$file.new" && mv "$file.new" "$file"
-	[ $code -eq 0 ] || {
-		not_ok 'seven more machines' "$tmp/out"
-		finish
+	did 'seven more machines run' cluster apply --yes
+	nonces()
+	{
+		on srv-clust 'for n in 222 231 232 233 234 235 236 237; do
+			timeout 30 bash -c "exec 3<>/dev/tcp/192.168.1.$n/1717 && echo ? >&3 && head -n 1 <&3"
+		done' | cut -d' ' -f2 >"$tmp/$1"
+		[ "$(wc -l <"$tmp/$1")" -eq 8 ]
 	}
-	for node in hv-1 hv-2; do on $node 'pgrep -a qemu | grep -o "guest=[^,]*"'; done | sort >"$tmp/before"
-	# all on one node, which is then emptied
-	peer=$(other "$at")
+	all_on() { sleep 5 && [ "$(on "$1" 'crm_mon -1' | grep -c "vm-.*Started $1")" -eq 8 ]; }
+	wants 'all eight answer' 600 nonces before
 	on "$at" "crm_attribute --node $peer --name standby --update on"
-	together() { [ "$(on "$at" 'virsh -q list --name' | grep -c .)" -eq 8 ]; }
-	wants "all eight run on $at" 1800 together
+	wants "all eight run on $at" 900 all_on "$at"
 	on "$at" "crm_attribute --node $peer --name standby --delete"
-	wants 'the other node is ready' 600 whole
-	started=$(on "$at" 'cibadmin --query --scope status' | grep -c 'operation="start".* rc-code="0"')
+	wants "$peer is ready" 600 whole
 	on "$at" "crm_attribute --node $at --name standby --update on"
-	drained_from=$(now)
-	empty() { [ "$(on "$peer" 'virsh -q list --name' | grep -c .)" -eq 8 ] && ! on "$at" 'virsh -q list --name' | grep -q .; }
-	wants "all eight run on $peer" 1800 empty
-	echo "# emptied in $(($(now) - drained_from)) s"
-	is 'none was stopped' "$(on "$at" 'journalctl -b -t pacemaker-controld --no-pager' | grep -c "Result of migrate_to operation for vm-.*on $at: [^o]")" 0
-	is 'the guest that counts is the same' "$(nonce)" "$first_nonce"
+	wants "all eight run on $peer" 900 all_on "$peer"
+	wants 'all eight answer there' 600 nonces after
+	is 'none was restarted' "$(cat "$tmp/after")" "$(cat "$tmp/before")"
+	is 'no migration has failed' "$(on "$peer" 'crm_mon -1' | grep -c 'Failed Resource')" 0
 	on "$peer" "crm_attribute --node $at --name standby --delete"
 	wants "$at is back" 600 whole
-	echo "# starts on record: $started"
+	unharmed
 }
 
 # An update brings a new corosync whose installation restarts it. It is not taken.
@@ -340,25 +427,34 @@ case_update()
 		on $node 'DEBIAN_FRONTEND=noninteractive apt-get -y upgrade' >"$tmp/out" 2>&1
 		is "$node: its cluster service goes on" "$(on $node 'test "$(pidof corosync)" = "$(cat /root/pid)" && echo same')" same
 	done
-	before=$(counted)
-	wants 'the guest goes on' 300 goes_on "$before"
+	counts 'the guest goes on'
 	unharmed
 	is 'it was not restarted' "$(nonce)" "$first_nonce"
 }
 
-# The checkpoint may be an earlier version's cluster: an apply brings it to what this one builds, under the guest.
-case_mended()
+# The cluster is an earlier version's. An apply mends it under the guest, all but the write cache; that is mended as
+# its warning says.
+case_upgrade()
 {
-	cluster apply --yes >"$tmp/out" 2>&1
-	code=$?
-	grep -v '^ok ' "$tmp/out" | sed 's/^/# /' | head -n 40
-	is 'an apply mends it' "$code" 0
 	cluster check >"$tmp/out" 2>&1
-	is 'then nothing is to do' $? 0
-	before=$(counted)
-	wants 'the guest goes on' 300 goes_on "$before"
+	is 'a check finds something to do' $? 7
+	grep -v '^ok ' "$tmp/out" | sed 's/^/# /'
+	did 'an apply mends it' cluster apply --yes
+	did 'then nothing is to do' cluster check
+	said 'but the write cache is told, with its remedy' 'has a write cache.*--only=target/luns'
+	counts 'the guest goes on'
 	is 'it was not restarted' "$(nonce)" "$first_nonce"
 	unharmed
+	for node in hv-1 hv-2; do on $node 'systemctl poweroff'; done
+	nodes_off() { [ "$(lab status | grep -c '^hv-[12] .* off')" -eq 2 ]; }
+	wants 'the nodes are off' 600 nodes_off
+	did 'the stores are made anew' cluster apply --yes --only=target/luns
+	did 'the nodes come up' lab up
+	wants 'the cluster is whole again' 900 whole
+	counts 'the guest counts again'
+	write_through
+	is 'nobody was fenced' "$(fenced)" "$first_fenced"
+	did 'all holds' cluster check
 }
 
 # The longest silence in ms that a bare ping from a machine beside the cluster sees while COMMAND… moves the guest live.
@@ -368,8 +464,7 @@ silence_of()
 	from=$(runs_on)
 	silence_to=$(other "${from% }")
 	"$@" >"$tmp/out" 2>&1
-	moved() { [ "$(runs_on)" = "$silence_to " ]; }
-	wants "$silence_name: it has moved" 600 moved
+	wants "$silence_name: it has moved" 600 moved_to "$silence_to"
 	heard() { on srv-clust "test \$(tail -n 1 /tmp/ping | sed 's/^\[\([0-9]*\).*/\1/') -ge \$((\$(date +%s) - 1))"; }
 	wants "$silence_name: it answers" 300 heard
 	on srv-clust 'kill $(cat /tmp/ping.pid); cat /tmp/ping' | sed -n 's/^\[\([0-9.]*\)\].* bytes from .*/\1/p' |
@@ -401,10 +496,8 @@ case_bare_ping()
 
 begin
 for name; do
-	at=$(runs_on)
-	at=${at% }
+	before_case
 	"case_$(printf %s "$name" | tr - _)"
+	count_judge
 done
-count_judge
-tell 'over'
 finish

@@ -569,3 +569,14 @@ task_object(const struct task *t, struct str *out)
 	else if (t->target)
 		str_add(out, t->target->name);
 }
+
+bool
+task_gives(const struct task *t, const char *fact)
+{
+	const struct fact_ref *f;
+
+	vec_each(f, &t->step->gives)
+		if (!strcmp(f->name, fact))
+			return true;
+	return false;
+}

@@ -95,6 +95,7 @@ char *task_fact(struct arena *a, const struct fact_ref *f, const struct task *t)
 void task_secret(const struct task *t, const char *name, struct str *out);
 /* The node of this task is found at run time, among its candidates. */
 bool task_floats(const struct task *t);
+bool task_gives(const struct task *t, const char *fact); /* by its name, for whatever object */
 /* Does the machine restart at the end of this task? A proof that is taken back has changed nothing. */
 bool task_restarts(const struct task *t);
 bool task_may_run_on(const struct task *t, const struct node *node);

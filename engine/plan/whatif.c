@@ -257,3 +257,19 @@ whatif_reason(const struct whatif *w, const struct whatif_loss *lost, struct str
 		str_addf(out, _("the rest goes on with %zu of %zu votes"), rest.votes, all);
 	}
 }
+
+/* The agent of cluster/storage notices the loss at its next look, and fails at the first look after
+ * its patience. Of two nodes one is then spared for a watchdog's time (cluster/fencing). */
+int
+whatif_lun_lost_s(const struct model *m)
+{
+	enum { LOOK_S = 15, LEAST_PATIENCE_S = 30, PACEMAKER_S = 15 };
+	int msgwait = (int)m->cluster.msgwait_s;
+	int patience = msgwait > LEAST_PATIENCE_S ? msgwait : LEAST_PATIENCE_S;
+	struct whatif w;
+
+	whatif_init(&w, m, false);
+	int delay = w.n == 2 ? (int)m->cluster.watchdog_s : 0;
+	whatif_done(&w);
+	return LOOK_S + patience + LOOK_S + delay + msgwait + PACEMAKER_S;
+}

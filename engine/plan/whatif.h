@@ -67,6 +67,8 @@ enum whatif_verdict whatif_after(const struct whatif *w, const struct whatif_los
 				 struct whatif_rest *ret);
 /* "the rest has 1 of 3 votes, 2 are needed": a sentence's second half. */
 void whatif_reason(const struct whatif *w, const struct whatif_loss *lost, struct str *out);
+/* Linux: at most so many seconds pass until a node that alone has lost a LUN counts as fenced. */
+int whatif_lun_lost_s(const struct model *m);
 
 extern const char *const whatif_verdict_ids[]; /* "holds", "no-memory", … as messages are named */
 

@@ -138,17 +138,6 @@ task_own_name(const struct run *r, const struct task *t)
 
 /* ---- what the cluster bears ---- */
 
-static bool
-task_gives(const struct task *t, const char *fact)
-{
-	const struct fact_ref *f;
-
-	vec_each(f, &t->step->gives)
-		if (!strcmp(f->name, fact))
-			return true;
-	return false;
-}
-
 /* The task that tells whether the node is a member now; NULL = nothing of it is in the plan. */
 static const struct task *
 member_task(const struct run *r, const struct node *n)

@@ -99,6 +99,10 @@ drill_nodes_whole()
 	*' fencing@'*) ;;
 	*) fail_later no-device || return ;;
 	esac
+	# Without its disk a virtual machine can neither move nor stop: its node would be fenced for that.
+	case $cluster_xml in
+	*"<attribute name=\"bascule-$judge\" value=\"0\""*) fail_later lun-away "$lun_name" || return ;;
+	esac
 	[ -z "$failed" ] || fail_later trouble "$failed"
 }
 

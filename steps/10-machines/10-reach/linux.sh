@@ -56,6 +56,29 @@ reach_taken()
 	reach_pcsd || reach_locks
 }
 
+# A machine that was built upon already is only warned of: its cluster must remain within reach.
+reach_system()
+{
+	reach_name=unknown
+	reach_id=
+	reach_version=
+	while IFS='=' read -r reach_key reach_text; do
+		reach_text=${reach_text#\"}
+		case $reach_key in
+		PRETTY_NAME) reach_name=${reach_text%\"} ;;
+		ID) reach_id=${reach_text%\"} ;;
+		VERSION_ID) reach_version=${reach_text%\"} ;;
+		esac
+	done </etc/os-release
+	value node.system "$reach_name"
+	[ "$reach_id $reach_version" != 'debian 12' ] || return 0
+	if [ "$reach_id $reach_version" = 'debian 13' ] || [ -d /var/lib/bascule/was ]; then
+		warn untested-system "$node_name" "$reach_name"
+	else
+		fail other-system "$node_name" "$reach_name"
+	fi
+}
+
 check()
 {
 	[ "$(id -u)" = 0 ] || fail not-root "$node_name" || return
@@ -66,12 +89,7 @@ check()
 	fi
 	[ -d /run/systemd/system ] || fail no-systemd "$node_name" || return
 	first_line /proc/sys/kernel/random/boot_id && value node.boot "$line"
-	reach_system=unknown
-	while IFS='=' read -r reach_key reach_text; do
-		[ "$reach_key" != PRETTY_NAME ] || reach_system=$reach_text
-	done </etc/os-release
-	reach_system=${reach_system#\"}
-	value node.system "${reach_system%\"}"
+	reach_system || return
 	for reach_tool in blkid cmp dpkg-query ip networkctl ss; do
 		have "$reach_tool" || fail no-tool "$node_name" "$reach_tool" || return
 	done

@@ -123,8 +123,16 @@ role_xml()
 	EOF
 }
 
+# A machine that was started without looking for a saved state has outdated any that lies there.
+role_old_state()
+{
+	[ -n "$role_snapshot" ] && [ -n "$role_cib" ] && ! cib_value "$role_cib" snapshot || return 0
+	[ ! -e "$folder/$role_dom.state" ] || { rm "$folder/$role_dom.state" && sync "$folder"; }
+}
+
 role_merge()
 {
+	role_old_state || return
 	[ -n "$role_snapshot" ] || cib_drop "//nvpair[@id='$role-snapshot']" || return
 	cib_merge "$(role_xml)" || fail refused
 }

@@ -113,8 +113,8 @@ paths_ports()
 		[ "$paths_peer" != "$node_name" ] || continue
 		paths_port=5405
 		for paths_want in heartbeat enterprise; do
-			paths_link "$paths_peer" $paths_want || continue
-			paths_links="$paths_links $paths_link_at,$paths_port"
+			node_link "$paths_peer" $paths_want || continue
+			paths_links="$paths_links $link,$paths_port"
 			paths_port=$((paths_port + 1))
 		done
 	done
@@ -138,22 +138,20 @@ paths_ports()
 	done
 }
 
-# The address of NODE for a link of the cluster, in the manner of cluster/create: $paths_link_at.
-paths_link()
+# Corosync has a second link, but the lock manager and migrations know the address of the first one alone. A bond,
+# also below a VLAN or a bridge, gives that address a second cable.
+paths_cable()
 {
-	paths_link_at=
-	while IFS=$bascule_tab read -r paths_node _ paths_use _ paths_address paths_role; do
-		case $paths_node,$paths_use,${paths_address:--} in
-		*,- | ,*) continue ;;
-		"$1,$2,"*) ;;
-		*) continue ;;
-		esac
-		[ -z "$paths_link_at" ] || [ "$paths_role" = manage ] || continue
-		paths_link_at=${paths_address%/*}
+	node_link "$node_name" heartbeat || node_link "$node_name" enterprise || return 0
+	while IFS=$bascule_tab read -r paths_nic _ _ paths_address _; do
+		[ "${paths_address%/*}" = "$link" ] || continue
+		for paths_bond in "/sys/class/net/$paths_nic/bonding" "/sys/class/net/$paths_nic"/lower_*/bonding; do
+			[ ! -d "$paths_bond" ] || return 0
+		done
+		warn one-cable "$node_name" "$paths_nic"
 	done <<-EOF
-	$addresses
+	$nics
 	EOF
-	[ -n "$paths_link_at" ]
 }
 
 # The links of the cluster that runs here, as it sees them itself.
@@ -180,6 +178,7 @@ check()
 		# shellcheck disable=SC2086 # a list of addresses
 		paths_judge "$paths_each" "$(paths_try "$paths_each" $paths_list)" || return
 	done
+	paths_cable
 	if pidof -s corosync >/dev/null; then
 		paths_running
 	else

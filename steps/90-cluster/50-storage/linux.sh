@@ -64,7 +64,6 @@ check()
 		*) todo unjudged "$lun_name" || return ;;
 		esac
 	done
-	! first_line "/sys/block/$disk/queue/write_cache" || [ "$line" != 'write back' ] || warn write-back "$lun_name"
 	value lun.point "$point"
 }
 
