@@ -205,7 +205,7 @@ test_each_pair(void **state)
 			assert_int_equal(t->state, row && row->shown != TASK__COUNT ? row->shown : as_before);
 			/* who begins anew has none */
 			free = row && (p->stage == STAGE_UNASKED || p->stage == STAGE_CHECKING || p->stage == STAGE_EARLY);
-			assert_int_equal(p->locked, !free);
+			assert_int_equal(lock_is_held(running, t), !free);
 		}
 	run_free(running);
 	loop = loop_free(loop);

@@ -97,7 +97,7 @@ happen(enum contact_event e)
 
 	switch (e) {
 	case CONTACT_ANSWERS:
-		pass(REBOOT_LOOK_MS + 1);
+		pass(REBOOT_POLL_MS + 1);
 		link_answered(link_, 0);
 		break;
 	case CONTACT_BREAKS:
@@ -119,7 +119,7 @@ happen(enum contact_event e)
 		link_reboot(link_, anew);
 		break;
 	case CONTACT_BOOTED:
-		link_boot_heard(link_, "another");
+		link_set_boot(link_, "another");
 		break;
 	case CONTACT_STAYS:
 		pass(REBOOT_PATIENCE_S * 1000 + 1);
@@ -164,7 +164,7 @@ link_begin(void)
 	running = run_new(loop, plan, &services, &person, &opts, NULL, 0);
 	anew = plan_task(plan, "a/anew");
 	link_ = link_for(running, anew->node);
-	link_boot_heard(link_, "this");
+	link_set_boot(link_, "this");
 }
 
 static void

@@ -7,7 +7,7 @@
 static void
 run_identity_failed(struct run *r, struct task *t)
 {
-	run_progress(r, t)->identity_differs = false;
+	run_progress(r, t)->check.identity_differs = false;
 	task_end(r, t, TASK_FAILED);
 }
 
@@ -45,7 +45,7 @@ task_verified(struct run *r, struct task *t, int code)
 	bool good = t->undo ? code == 7 : code == 0;
 	struct err e = { 0 };
 
-	if (run_progress(r, t)->rolled_back && !good && code >= 0) {
+	if (run_progress(r, t)->job.rolled_back && !good && code >= 0) {
 		err_set(&e, E_STEP, _("rolled back by itself: %s was not reached again in time"),
 			t->node ? t->node->name : _("console"));
 		err_hint(&e, _("The machine is as it was. Look at the address and the network that the "
@@ -80,7 +80,7 @@ task_has_open_needs(const struct run *r, const struct task *t)
 }
 
 bool
-task_only_looks(const struct run *r, const struct task *t)
+task_is_test(const struct run *r, const struct task *t)
 {
 	return r->opts.mode == MODE_APPLY && !t->undo && t->part != PART_CONTEXT &&
 	       !(t->step->verbs & (1u << VERB_APPLY)) &&
@@ -90,15 +90,16 @@ task_only_looks(const struct run *r, const struct task *t)
 
 /* It does not hold: perhaps it will once what it needs is there; if that was there, it fails. */
 static void
-task_looked(struct run *r, struct task *t)
+test_failed(struct run *r, struct task *t)
 {
 	struct progress *p = run_progress(r, t);
 	struct err e = { 0 };
 
 	/* What looks at other machines does not see one that is restarting. */
-	p->disturbed = p->calm != r->restarts;
-	if (!p->asked_met || p->disturbed) {
-		p->checked = false;
+	if (p->check.restarts != r->restarts)
+		p->check.missing |= MISSING_NODE;
+	if (p->check.missing & (MISSING_NEEDS | MISSING_NODE)) {
+		p->check.answered = false;
 		task_turn(r, t, TURN_EARLY);
 		return;
 	}
@@ -114,11 +115,11 @@ task_checked(struct run *r, struct task *t, int code)
 
 	/* Its job was found there meanwhile, or it has ended: that answer is none. */
 	if (p->stage != STAGE_CHECKING && p->stage != STAGE_VERIFYING) {
-		run_pump_later(r);
+		schedule_later(r);
 		return;
 	}
-	p->retried = false;
-	if (p->identity_differs) {
+	p->check.retried = false;
+	if (p->check.identity_differs) {
 		run_identity_failed(r, t);
 		return;
 	}
@@ -126,11 +127,11 @@ task_checked(struct run *r, struct task *t, int code)
 		task_verified(r, t, code);
 		return;
 	}
-	p->checked = true;
-	if (code == 0 && p->early.said.n && task_only_looks(r, t) && run_needs(r, t) != NEEDS_LOST) {
+	p->check.answered = true;
+	if (code == 0 && p->check.warnings.held.n && task_is_test(r, t) && run_needs(r, t) != NEEDS_LOST) {
 		/* Perhaps there is nothing to warn of once what it needs is there. */
-		answer_clear(&p->early);
-		p->checked = false;
+		answer_clear(&p->check.warnings);
+		p->check.answered = false;
 		task_turn(r, t, TURN_EARLY);
 	} else if (code == 0 || (code == 7 && t->undo)) {
 		/* What is to be undone and does not hold is undone already. */
@@ -138,21 +139,22 @@ task_checked(struct run *r, struct task *t, int code)
 			task_end(r, t, TASK_OK);
 		else
 			task_turn(r, t, TURN_TODO);
-	} else if (code == 7 && task_only_looks(r, t)) {
-		task_looked(r, t);
-	} else if (code == 7 && p->guessed && r->opts.mode == MODE_CHECK && run_needs(r, t) != NEEDS_LOST) {
+	} else if (code == 7 && task_is_test(r, t)) {
+		test_failed(r, t);
+	} else if (code == 7 && (p->check.missing & MISSING_VALUE) && r->opts.mode == MODE_CHECK &&
+		   run_needs(r, t) != NEEDS_LOST) {
 		/* Who is asked at once may lack what another is just saying. */
 		task_turn(r, t, TURN_EARLY);
 	} else if (code == 7) {
 		task_turn(r, t, TURN_TODO);
 	} else if (task_has_open_needs(r, t)) {
 		/* Perhaps it can be told once what it needs is there. */
-		p->checked = false;
+		p->check.answered = false;
 		task_turn(r, t, TURN_EARLY);
 	} else {
 		task_end(r, t, TASK_UNKNOWN);
 	}
-	run_pump_later(r);
+	schedule_later(r);
 }
 
 int
@@ -196,8 +198,8 @@ task_confirmed(struct run *r, struct task *t, const char *code)
 	struct progress *p = run_progress(r, t);
 
 	if (task_turn(r, t, TURN_ENDED))
-		p->rolled_back = check_code(code) != 0;
-	run_pump_later(r);
+		p->job.rolled_back = check_code(code) != 0;
+	schedule_later(r);
 }
 
 void
@@ -206,15 +208,15 @@ task_applied(struct run *r, struct task *t, int code)
 	struct progress *p = run_progress(r, t);
 	struct err e = { 0 };
 
-	if (p->left || code == JOB_GONE) {
+	if (p->job.inherited || code == JOB_MISSING) {
 		/* Not begun by this run, or gone with a restart: only the check knows. */
-		p->checked = p->asked_reboot = p->left = false;
+		p->check.answered = p->job.reboots = p->job.inherited = false;
 		task_turn(r, t, TURN_AGAIN);
-	} else if (code == 0 && (task_restarts(t) || p->asked_reboot)) {
+	} else if (code == 0 && (task_restarts(t) || p->job.reboots)) {
 		task_turn(r, t, TURN_RESTARTS);
 	} else if (code == 0) {
 		task_turn(r, t, task_is_confirmed(t) ? TURN_CONFIRMS : TURN_ENDED);
-		p->rolled_back = false;
+		p->job.rolled_back = false;
 		if (task_is_confirmed(t))
 			link_renew(link_for(r, t->node));
 	} else {
@@ -228,5 +230,5 @@ task_applied(struct run *r, struct task *t, int code)
 		err_hint(&e, _("Its last lines stand below; mend the cause and run again."));
 		task_fail(r, t, TASK_FAILED, &e);
 	}
-	run_pump_later(r);
+	schedule_later(r);
 }

@@ -43,7 +43,7 @@ guard_begin(struct run *r, struct task *t)
 	vec_each(a, &round->floating)
 		answer_clear(a);
 	round->floating.n = 0;
-	round->word = WORD_YES;
+	round->verdict = GUARD_YES;
 	round->err.code = 0;
 	round->own = -1;
 	round->left = 1; /* until all are put */
@@ -86,12 +86,12 @@ guards_send(struct run *r)
 /* ---- answers ---- */
 
 static void
-guard_says(struct run *r, const struct guard *g, enum word word)
+guard_says(struct run *r, const struct guard *g, enum guard_verdict verdict)
 {
 	struct round *round = &run_progress(r, g->owner)->round;
 
-	if (word > round->word)
-		round->word = word;
+	if (verdict > round->verdict)
+		round->verdict = verdict;
 }
 
 static void
@@ -99,7 +99,7 @@ guard_refuse(struct run *r, const struct guard *g)
 {
 	struct err *e = &run_progress(r, g->owner)->round.err;
 
-	guard_says(r, g, WORD_NO);
+	guard_says(r, g, GUARD_NO);
 	if (!e->code)
 		err_set(e, E_STEP, _("%s: %s"), g->task->key,
 			g->task->reason ? g->task->reason : _("could not be told"));
@@ -112,12 +112,12 @@ guard_answered(struct run *r, struct guard *g, const struct node *node, const st
 	bool floats = place_floats(r, g->task);
 
 	g->answered = true;
-	if (run_progress(r, g->task)->identity_differs) {
-		guard_says(r, g, WORD_ANOTHER);
+	if (run_progress(r, g->task)->check.identity_differs) {
+		guard_says(r, g, GUARD_OTHER_OBJECT);
 		if (!round->err.code)
 			round->err = g->task->err;
 	} else if (g->task == g->owner && floats && !place_rank(g->task->step, a)) {
-		guard_says(r, g, WORD_MOVED);
+		guard_says(r, g, GUARD_MOVED);
 	} else if (g->task == g->owner) {
 		round->own = a->code;
 		if (a->code < 0)
@@ -140,13 +140,13 @@ guard_unanswered(struct run *r, struct guard *g, const struct link *l, const str
 	if (err && !round->err.code)
 		round->err = *err;
 	if (err)
-		guard_says(r, g, WORD_NO);
+		guard_says(r, g, GUARD_NO);
 	else if (floats && g->task == g->owner)
-		guard_says(r, g, WORD_MOVED);
+		guard_says(r, g, GUARD_MOVED);
 	else if (!floats && !link_is_given_up(l) && !link_is_ready(l) && round->cuts++ < GUARD_CUTS_MAX)
-		guard_says(r, g, WORD_CUT);
+		guard_says(r, g, GUARD_CUT);
 	else if (!floats)
-		guard_says(r, g, WORD_NO);
+		guard_says(r, g, GUARD_NO);
 	guard_done(r, g->owner);
 }
 
@@ -184,14 +184,14 @@ guards_decide(struct run *r, struct task *owner)
 	if (p->stage != STAGE_GUARDED) /* stopped meanwhile, or its job was found there */
 		return;
 	guards_weigh_floating(r, owner);
-	if (round->own == (owner->undo ? 7 : 0) && round->word != WORD_ANOTHER) {
+	if (round->own == (owner->undo ? 7 : 0) && round->verdict != GUARD_OTHER_OBJECT) {
 		/* it holds by now: nothing is to be done that somebody could mind */
 		task_end(r, owner, TASK_OK);
-	} else if (round->word >= WORD_NO && !p->checked) {
+	} else if (round->verdict >= GUARD_NO && !p->check.answered) {
 		/* a check of its own tells why */
-		p->late = false;
+		p->check.deferred = false;
 		task_turn(r, owner, TURN_AGAIN);
-	} else if (round->word >= WORD_NO) {
+	} else if (round->verdict >= GUARD_NO) {
 		e = round->err;
 		if (!e.code)
 			err_set(&e, E_STEP, _("a node that must be asked before did not answer"));
@@ -199,13 +199,13 @@ guards_decide(struct run *r, struct task *owner)
 		err_hint(&e, _("Nothing was changed. Mend it on that node, then run again."));
 		/* what may be left out is left out; it was not tried, so it has not failed */
 		task_fail(r, owner, guard_may_skip(owner) ? TASK_SKIPPED : TASK_FAILED, &e);
-	} else if (round->word == WORD_MOVED) {
+	} else if (round->verdict == GUARD_MOVED) {
 		place_again(r, owner);
-	} else if (round->word == WORD_CUT) {
+	} else if (round->verdict == GUARD_CUT) {
 		task_turn(r, owner, TURN_CUT);
 	} else {
-		p->checked = true;
+		p->check.answered = true;
 		task_turn(r, owner, TURN_YES);
 	}
-	run_pump_later(r);
+	schedule_later(r);
 }

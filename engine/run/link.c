@@ -140,7 +140,7 @@ link_restarts_soon(const struct link *l)
 	struct task *const *t;
 
 	vec_each(t, &l->run->holders)
-		if ((*t)->node == l->node && (task_restarts(*t) || run_progress(l->run, *t)->asked_reboot) &&
+		if ((*t)->node == l->node && (task_restarts(*t) || run_progress(l->run, *t)->job.reboots) &&
 		    stage_is_change(run_progress(l->run, *t)->stage))
 			return true;
 	return false;
@@ -246,7 +246,7 @@ link_fail(struct link *l, const struct err *err)
 	if (t)
 		task_fail(l->run, t, TASK_FAILED, err);
 	run_error(l->run, l->node, err);
-	run_pump_later(l->run);
+	schedule_later(l->run);
 }
 
 /* What ends with the old connection is lost, not given up. */
@@ -279,7 +279,7 @@ link_try(void *ctx)
 	link_turn(l, CONTACT_TRIED);
 	if (link_is_restarting(l))
 		request_reboot(l);
-	run_pump_later(l->run);
+	schedule_later(l->run);
 }
 
 static void
@@ -288,8 +288,8 @@ link_try_later(struct link *l)
 	if (!l->timer)
 		l->timer = loop_timer_add(l->run->loop,
 					  l->contact == CONTACT_LOST	   ? RETRY_MS
-					  : l->contact == CONTACT_STARTING ? GONE_LOOK_MS
-									   : REBOOT_LOOK_MS,
+					  : l->contact == CONTACT_STARTING ? DOWN_POLL_MS
+									   : REBOOT_POLL_MS,
 					  link_try, l);
 }
 
@@ -310,7 +310,7 @@ link_renew(struct link *l)
 int64_t
 link_look_limit(const struct link *l)
 {
-	return l->contact == CONTACT_LEAVING ? LAST_LOOK_MS : ANSWER_MS;
+	return l->contact == CONTACT_LEAVING ? SHUTDOWN_ANSWER_MS : ANSWER_MS;
 }
 
 void
@@ -378,7 +378,7 @@ link_broke(struct link *l, const struct err *err)
 }
 
 void
-link_boot_heard(struct link *l, const char *boot)
+link_set_boot(struct link *l, const char *boot)
 {
 	struct task *t = l->rebooting;
 
@@ -389,7 +389,7 @@ link_boot_heard(struct link *l, const char *boot)
 		return;
 	l->rebooting = NULL;
 	task_turn(l->run, t, TURN_ENDED);
-	run_pump_later(l->run);
+	schedule_later(l->run);
 }
 
 /* Restarts the node and waits for another boot id than the one of now. */

@@ -49,7 +49,7 @@ native_done(void *ctx, int code, const struct err *err)
 		if (err && err->code)
 			n->task->err = *err;
 		task_checked(r, n->task, code == 0 || code == 7 ? code : -1);
-		run_pump_later(r);
+		schedule_later(r);
 	}
 	free(n);
 }
@@ -98,7 +98,7 @@ native_start(struct run *r, struct task *t, const struct native *native)
 	};
 	n->native = native;
 	vec_push(&r->natives, n);
-	run_progress(r, t)->asked_met = true; /* it waited for them */
+	run_progress(r, t)->check.missing = 0; /* it waited for what it needs */
 	task_turn(r, t, TURN_ASKED);
 	n->work = native->check(&n->call);
 }

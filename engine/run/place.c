@@ -6,7 +6,7 @@
 #include "engine/run/runpriv.h"
 
 enum {
-	SAID_MAX = 64 * 1024, /* of one candidate's output that is kept until it is known to count */
+	HELD_MAX = 64 * 1024, /* of one candidate's output that is kept until it is known to count */
 	REASON_MAX = 1024,
 };
 
@@ -15,15 +15,15 @@ enum {
 void
 answer_hold(struct answer *a, enum event_type type, const char *const *args, size_t nargs)
 {
-	struct said s = { .type = type };
+	struct held_event s = { .type = type };
 
 	for (size_t i = 0; i < nargs && i < MARKER_ARGS_MAX; i++)
-		a->said_bytes += strlen(args[i]) + 1;
-	if (type == EV_OUTPUT && a->said_bytes > SAID_MAX)
+		a->held_bytes += strlen(args[i]) + 1;
+	if (type == EV_OUTPUT && a->held_bytes > HELD_MAX)
 		return;
 	for (; s.nargs < nargs && s.nargs < MARKER_ARGS_MAX; s.nargs++)
 		s.args[s.nargs] = xstrdup(args[s.nargs]);
-	vec_push(&a->said, s);
+	vec_push(&a->held, s);
 }
 
 void
@@ -42,23 +42,23 @@ answer_claim(struct answer *a, const char *kind, const char *word)
 void
 answer_clear(struct answer *a)
 {
-	struct said *s;
+	struct held_event *s;
 
-	vec_each(s, &a->said)
+	vec_each(s, &a->held)
 		for (size_t i = 0; i < s->nargs; i++)
 			free(s->args[i]);
-	vec_free(&a->said);
+	vec_free(&a->held);
 	*a = (struct answer){ .task = a->task, .node = a->node };
 }
 
 void
 answer_replay(struct run *r, struct task *t, const struct answer *a)
 {
-	const struct said *s;
+	const struct held_event *s;
 
 	free(t->reason);
 	t->reason = NULL;
-	vec_each(s, &a->said) {
+	vec_each(s, &a->held) {
 		const char *const *args = (const char *const *)s->args;
 
 		if (s->type == EV_OUTPUT)
@@ -74,9 +74,9 @@ answer_replay(struct run *r, struct task *t, const struct answer *a)
 static void
 answer_replay_reason(struct run *r, struct task *t, const struct answer *a)
 {
-	const struct said *s;
+	const struct held_event *s;
 
-	vec_each(s, &a->said)
+	vec_each(s, &a->held)
 		if (s->type == EV_REASON)
 			run_reason(r, t, s->type, s->args[0], (const char *const *)s->args + 1,
 				   s->nargs - 1);
@@ -143,7 +143,7 @@ place_answer(const struct run *r, const struct task *t, const struct node *node)
 {
 	struct answer *a;
 
-	vec_each(a, &run_progress(r, t)->answers)
+	vec_each(a, &run_progress(r, t)->placing.answers)
 		if (a->node == node)
 			return a;
 	return NULL;
@@ -154,10 +154,10 @@ place_forget(struct progress *p)
 {
 	struct answer *a;
 
-	vec_each(a, &p->answers)
+	vec_each(a, &p->placing.answers)
 		answer_clear(a);
-	p->answers.n = 0;
-	p->answers_left = 0;
+	p->placing.answers.n = 0;
+	p->placing.left = 0;
 }
 
 /* A candidate that is being tried again or restarted may answer soon. */
@@ -181,23 +181,23 @@ place_begin(struct run *r, struct task *t)
 	struct progress *p = run_progress(r, t);
 	bool hope = place_will_be_back(r, t);
 
-	if (p->scattered && hope)
+	if ((p->check.missing & MISSING_CANDIDATE) && hope)
 		return;
 	place_forget(p);
 	for (size_t i = 0; i < t->candidates.n; i++) {
 		struct link *l = link_for(r, t->candidates.at[i]);
 		bool due = link_is_ready(l);
 
-		vec_push(&p->answers, ((struct answer){ .task = t, .node = l->node, .due = due }));
-		p->answers_left += due;
+		vec_push(&p->placing.answers, ((struct answer){ .task = t, .node = l->node, .due = due }));
+		p->placing.left += due;
 	}
-	if (!p->answers_left && hope) {
+	if (!p->placing.left && hope) {
 		place_forget(p);
 		return;
 	}
-	p->asked_met = run_needs(r, t) == NEEDS_MET;
+	p->check.missing = run_needs(r, t) == NEEDS_MET ? 0 : MISSING_NEEDS;
 	task_turn(r, t, TURN_ASKED);
-	if (!p->answers_left)
+	if (!p->placing.left)
 		place_decide(r, t);
 }
 
@@ -208,7 +208,7 @@ place_tell_who(const struct task *t, const struct progress *p, struct str *out)
 {
 	const struct answer *a;
 
-	vec_each(a, &p->answers) {
+	vec_each(a, &p->placing.answers) {
 		str_add(out, out->len ? ", " : "");
 		if (!a->answered)
 			str_addf(out, _("%s gave no answer"), a->node->name);
@@ -226,7 +226,7 @@ place_fail(struct run *r, struct task *t, const struct err *err)
 
 	/* Perhaps it can be told once what it needs is there. */
 	if (r->opts.mode != MODE_CHECK && p->stage == STAGE_CHECKING && run_needs(r, t) == NEEDS_OPEN) {
-		p->checked = false;
+		p->check.answered = false;
 		task_turn(r, t, TURN_EARLY);
 		return;
 	}
@@ -268,22 +268,21 @@ place_bare(const struct run *r, const struct task *t)
 	const struct progress *p = run_progress(r, t);
 	const struct answer *a;
 
-	vec_each(a, &p->answers)
+	vec_each(a, &p->placing.answers)
 		if (!a->answered || a->code != 7)
 			return NULL;
 	if (r->opts.mode != MODE_CHECK && !t->undo && t->part != PART_CONTEXT)
 		return NULL; /* it could not be applied anywhere */
-	return p->answers.n ? &p->answers.at[0] : NULL;
+	return p->placing.answers.n ? &p->placing.answers.at[0] : NULL;
 }
 
 static void
 place_decide(struct run *r, struct task *t)
 {
 	struct progress *p = run_progress(r, t);
-	const struct answer *other, *a = place_pick(t, p->answers.at, p->answers.n, &other);
+	const struct answer *other, *a = place_pick(t, p->placing.answers.at, p->placing.answers.n, &other);
 	const struct answer *bare = a ? NULL : place_bare(r, t);
 
-	p->scattered = !a && !bare && place_will_be_back(r, t);
 	if (p->stage != STAGE_CHECKING && p->stage != STAGE_VERIFYING) {
 		/* it has ended meanwhile, or its job was found */
 	} else if (a && other) {
@@ -292,7 +291,8 @@ place_decide(struct run *r, struct task *t)
 		place_on(r, t, a->node);
 		answer_replay(r, t, a);
 		task_answered(r, t, a->ended);
-	} else if (p->scattered) {
+	} else if (!bare && place_will_be_back(r, t)) {
+		p->check.missing |= MISSING_CANDIDATE;
 		task_turn(r, t, TURN_CUT);
 	} else if (bare && p->stage == STAGE_CHECKING) {
 		answer_replay_reason(r, t, bare);
@@ -301,7 +301,7 @@ place_decide(struct run *r, struct task *t)
 		place_nowhere(r, t);
 	}
 	place_forget(p);
-	run_pump_later(r);
+	schedule_later(r);
 }
 
 static void
@@ -309,7 +309,7 @@ place_ended(struct run *r, struct task *t)
 {
 	struct progress *p = run_progress(r, t);
 
-	if (p->answers_left && --p->answers_left == 0)
+	if (p->placing.left && --p->placing.left == 0)
 		place_decide(r, t);
 }
 
@@ -350,10 +350,10 @@ place_again(struct run *r, struct task *t)
 
 	lock_release(r, t);
 	t->placed = false;
-	p->checked = false;
-	if (p->moves++ < MOVES_MAX) {
+	p->check.answered = false;
+	if (p->placing.moves++ < MOVES_MAX) {
 		task_turn(r, t, TURN_AGAIN);
-		run_pump_later(r);
+		schedule_later(r);
 		return;
 	}
 	err_set(&e, E_STEP, _("it was on another machine each time it was asked"));

@@ -11,6 +11,12 @@
 
 enum { WHY_MAX = 1024, TEXT_MAX = 4096, AT_ONCE_MS = 250 };
 
+/* What becomes of the cluster without a member; both are empty where the task concerns none. */
+struct impact {
+	char objection[WHY_MAX]; /* what it would not bear, as a sentence */
+	char reserve[WHY_MAX];   /* or else with what it goes on */
+};
+
 struct question {
 	struct run *run;
 	struct task *task;
@@ -18,6 +24,8 @@ struct question {
 	enum task_state back; /* … and what was shown then */
 	int64_t asked_ms;
 	char *secret;         /* its name; NULL = a confirmation */
+	enum consent consent; /* what a yes to a confirmation gives */
+	struct impact impact;
 };
 
 static struct question *
@@ -64,7 +72,7 @@ static void
 question_free(struct question *q)
 {
 	if (!q->run->ended)
-		run_pump_later(q->run);
+		schedule_later(q->run);
 	free(q->secret);
 	free(q);
 }
@@ -74,7 +82,7 @@ question_free(struct question *q)
 static void
 question_refused(struct question *q)
 {
-	struct progress *p = run_progress(q->run, q->task);
+	const char *objection = q->impact.objection;
 	struct err e = { 0 };
 
 	if (q->task->step->optional) {
@@ -82,19 +90,18 @@ question_refused(struct question *q)
 		task_fail(q->run, q->task, TASK_SKIPPED, &e);
 		return;
 	}
-	if (p->objection && q->run->asker.again)
-		err_set(&e, E_CANCELLED, _("it was declined: %s"), p->objection);
+	if (*objection && q->run->asker.again)
+		err_set(&e, E_CANCELLED, _("it was declined: %s"), objection);
 	else if (q->run->asker.again)
 		err_set(&e, E_CANCELLED, _("it was declined"));
-	else if (p->objection)
-		err_set(&e, E_CANCELLED, _("it was not allowed: %s"), p->objection);
+	else if (*objection)
+		err_set(&e, E_CANCELLED, _("it was not allowed: %s"), objection);
 	else
 		err_set(&e, E_CANCELLED, _("it was not allowed"));
 	err_hint(&e, "%s", q->run->asker.again ? _(q->run->asker.again)
-			   : p->confirmed
+			   : q->consent == CONSENT_BY_NAME
 			   ? _("Try it again and type the object's own name; a script gives --confirm=NAME.")
 			   : _("Try it again and answer yes; a script gives --yes."));
-	p->confirmed = false;
 	task_fail(q->run, q->task, TASK_DECLINED, &e);
 }
 
@@ -105,7 +112,7 @@ question_answered(void *ctx, const char *answer)
 
 	if (!question_is_stale(q) && !question_is_dropped(q, answer)) {
 		if (answer) {
-			run_progress(q->run, q->task)->allowed = true;
+			run_progress(q->run, q->task)->consent = q->consent;
 			question_return(q);
 		} else {
 			question_refused(q);
@@ -120,7 +127,7 @@ task_class(const struct run *r, const struct task *t)
 	enum risk risk = t->undo ? t->step->undo_risk : t->step->risk;
 
 	/* Nothing is lost on an object that was proven empty a moment ago. */
-	if (risk == RISK_DESTRUCTIVE && !t->undo && run_progress(r, t)->proven_empty)
+	if (risk == RISK_DESTRUCTIVE && !t->undo && run_progress(r, t)->check.proven_empty)
 		return ASK_REVERSIBLE;
 	return risk == RISK_DESTRUCTIVE	 ? ASK_DESTRUCTIVE
 	       : risk == RISK_DISRUPTIVE ? ASK_DISRUPTIVE
@@ -155,11 +162,11 @@ static bool
 node_is_member(const struct run *r, const struct node *n)
 {
 	char key[NAME_SIZE + 16];
-	const char *told;
+	const char *value;
 
 	snprintf(key, sizeof key, "node.member(%s)", n->name);
-	told = values_get(r->values, key);
-	return told && !strcmp(told, "yes");
+	value = values_get(r->values, key);
+	return value && !strcmp(value, "yes");
 }
 
 static bool
@@ -187,12 +194,12 @@ whatif_verdict_for(struct run *r, const struct task *t, struct whatif *w, struct
 {
 	struct whatif_loss loss = { .nodes = whatif_bit(w, t->node), .orderly = t->undo };
 	bool leaves = t->undo && task_gives(t, "cluster.member");
-	const char *told = values_get(r->values, "cluster.vote");
+	const char *value = values_get(r->values, "cluster.vote");
 	enum whatif_verdict v;
 
 	/* what the file wishes for does not count before the cluster has it; "lost": it is missed */
-	w->vote = w->vote && told && strcmp(told, "no") != 0;
-	loss.vote = w->vote && strcmp(told, "yes") != 0;
+	w->vote = w->vote && value && strcmp(value, "no") != 0;
+	loss.vote = w->vote && strcmp(value, "yes") != 0;
 	for (size_t i = 0; i < w->n; i++)
 		if (!node_is_member(r, w->node[i]))
 			w->down |= UINT64_C(1) << i;
@@ -218,9 +225,8 @@ only_the_object_leaves(const struct task *t)
 /* Is something disruptive about to happen to a member? Then what is left has to go on without it,
  * or a person has to say its name. false = not all that are asked have answered. */
 static bool
-question_weigh(struct run *r, struct task *t)
+question_weigh(struct run *r, struct task *t, struct impact *ret)
 {
-	struct progress *p = run_progress(r, t);
 	CLEAN_STR why = STR_INIT(WHY_MAX);
 	CLEAN_STR text = STR_INIT(WHY_MAX);
 	struct whatif w;
@@ -235,14 +241,12 @@ question_weigh(struct run *r, struct task *t)
 	if (!open) {
 		struct whatif_loss loss = { .nodes = whatif_bit(&w, t->node), .orderly = t->undo };
 		bool holds = whatif_verdict_for(r, t, &w, &why) == WHATIF_HOLDS;
-		char **kept = holds ? &p->reserve : &p->objection;
 
 		if (holds)
 			whatif_reason(&w, &loss, &text);
 		else
 			str_addf(&text, _("without %s: %s"), t->node->name, str_text(&why));
-		free(*kept);
-		*kept = xstrdup(str_text(&text));
+		str_put(holds ? ret->reserve : ret->objection, WHY_MAX, str_text(&text));
 	}
 	whatif_done(&w);
 	return !open;
@@ -280,7 +284,7 @@ step_says(const struct step *s, const char *id)
 
 /* What happens after a yes: in the step's own words where it has them. */
 static void
-deed_tell(const struct task *t, struct str *out)
+effect_tell(const struct task *t, struct str *out)
 {
 	const char *name = t->node ? t->node->name : "";
 	CLEAN_STR takes = STR_INIT(64);
@@ -302,35 +306,33 @@ deed_tell(const struct task *t, struct str *out)
 /* Which virtual machines it concerns, as far as their places were told in this run; and whether the
  * others go on. */
 static void
-member_tell(const struct run *r, const struct task *t, struct str *out)
+member_tell(const struct run *r, const struct task *t, const char *reserve, struct str *out)
 {
-	const struct progress *p = run_progress(r, t);
 	CLEAN_STR names = STR_INIT(WHY_MAX);
 	const struct vm *vm;
 	char key[NAME_SIZE + 16];
 
 	vec_each(vm, &r->plan->model->vms) {
 		snprintf(key, sizeof key, "vm.node(%s)", vm->name);
-		const char *told = values_get(r->values, key);
-		if (told && !strcmp(told, t->node->name))
+		const char *value = values_get(r->values, key);
+		if (value && !strcmp(value, t->node->name))
 			str_addf(&names, "%s%s", names.len ? ", " : "", vm->name);
 	}
 	if (names.len)
 		str_addf(paragraph(out), _("Virtual machines run on %s now: %s."), t->node->name,
 			 str_text(&names));
-	if (p->reserve)
-		str_addf(names.len ? more(out) : paragraph(out), _("Without %s %s."), t->node->name, p->reserve);
+	if (*reserve)
+		str_addf(names.len ? more(out) : paragraph(out), _("Without %s %s."), t->node->name, reserve);
 }
 
 static void
-question_tell(const struct run *r, const struct task *t, struct str *out)
+question_tell(const struct run *r, const struct task *t, const struct impact *impact,
+	      struct str *out)
 {
-	const struct progress *p = run_progress(r, t);
-
-	str_add(out, p->objection ? p->objection : t->reason ? t->reason : "");
-	deed_tell(t, out);
+	str_add(out, *impact->objection ? impact->objection : t->reason ? t->reason : "");
+	effect_tell(t, out);
 	if (t->node && node_is_member(r, t->node))
-		member_tell(r, t, out);
+		member_tell(r, t, impact->reserve, out);
 	str_add(paragraph(out), t->step->optional
 					? _("A no leaves this step out.")
 					: _("A no leaves it as it is; what needs this step waits."));
@@ -343,20 +345,19 @@ question_is_early(const struct run *r, const struct task *t)
 {
 	const struct progress *p = run_progress(r, t);
 
-	return !p->allowed && p->stage != STAGE_CLEARED && !p->asked_met && !t->undo && task_class(r, t) >= ASK_DISRUPTIVE;
+	return !p->consent && p->stage != STAGE_CLEARED && (p->check.missing & MISSING_NEEDS) &&
+	       !t->undo && task_class(r, t) >= ASK_DISRUPTIVE;
 }
 
 /* What leaves asks nobody: it stays for as long as the others could not go on without it, or goes if its name was
  * given beforehand. */
 static bool
-question_leaves(struct run *r, struct task *t)
+question_leaves(struct run *r, struct task *t, const char *objection)
 {
-	struct progress *p = run_progress(r, t);
-
-	if (!p->objection || (r->opts.confirmed && r->opts.confirmed(r->opts.given_ctx, t->node->name)))
+	if (!*objection || (r->opts.confirmed && r->opts.confirmed(r->opts.given_ctx, t->node->name)))
 		return true;
 	free(t->reason);
-	t->reason = xasprintf(_("it stays a member until the others can do without it: %s"), p->objection);
+	t->reason = xasprintf(_("it stays a member until the others can do without it: %s"), objection);
 	task_end(r, t, TASK_BLOCKED);
 	return false;
 }
@@ -364,23 +365,23 @@ question_leaves(struct run *r, struct task *t)
 bool
 question_allowed(struct run *r, struct task *t)
 {
-	struct progress *p = run_progress(r, t);
+	struct impact impact = { 0 };
 	enum ask_class class = task_class(r, t);
 	CLEAN_STR id = STR_INIT(512);
 	CLEAN_STR title = STR_INIT(1536);
 	CLEAN_STR text = STR_INIT(TEXT_MAX);
 
-	if (p->allowed || class < ASK_DISRUPTIVE)
+	if (run_progress(r, t)->consent || class < ASK_DISRUPTIVE)
 		return true;
-	if (!question_weigh(r, t)) {
+	if (!question_weigh(r, t, &impact)) {
 		lock_release(r, t); /* who is waited for may need it to become a member */
 		task_turn(r, t, TURN_WAITS);
 		return false;
 	}
 	if (t->undo && t->node && t->node->state == LEAVING) {
-		if (!question_leaves(r, t))
+		if (!question_leaves(r, t, impact.objection))
 			return false;
-	} else if (p->objection) {
+	} else if (*impact.objection) {
 		class = ASK_DESTRUCTIVE;
 	}
 	str_addf(&id, "confirm:%s", t->key);
@@ -388,8 +389,7 @@ question_allowed(struct run *r, struct task *t)
 	if (t->node)
 		str_addf(&title, "%s · ", t->node->name);
 	task_title(&title, t);
-	p->confirmed = class == ASK_DESTRUCTIVE;
-	question_tell(r, t, &text);
+	question_tell(r, t, &impact, &text);
 	struct ask ask = {
 		.type = class == ASK_DESTRUCTIVE ? ASK_NAME : ASK_CONFIRM,
 		.class = class,
@@ -398,7 +398,11 @@ question_allowed(struct run *r, struct task *t)
 		.text = str_text(&text),
 		.expect = task_own_name(r, t),
 	};
-	ask_put(&r->asker, &ask, question_answered, question_new(r, t));
+	struct question *q = question_new(r, t);
+
+	q->consent = class == ASK_DESTRUCTIVE ? CONSENT_BY_NAME : CONSENT_YES;
+	q->impact = impact;
+	ask_put(&r->asker, &ask, question_answered, q);
 	return false;
 }
 

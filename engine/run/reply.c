@@ -20,18 +20,18 @@ request_position(const struct request *t, const char *index)
 
 /* What is said of a task that floats is kept, and told on once it is known to count. */
 static void
-request_hear(struct request *t)
+request_buffer(struct request *t)
 {
 	struct run *r = t->link->run;
 
-	answer_clear(&t->heard);
-	t->hearing = NULL;
+	answer_clear(&t->own_answer);
+	t->buffer = NULL;
 	if (!place_floats(r, t->current))
 		return;
 	if (t->kind == REQUEST_CHECK)
-		t->hearing = place_answer(r, t->current, t->link->node);
-	if (!t->hearing)
-		t->hearing = &t->heard;
+		t->buffer = place_answer(r, t->current, t->link->node);
+	if (!t->buffer)
+		t->buffer = &t->own_answer;
 }
 
 static void
@@ -44,8 +44,8 @@ on_begin(struct request *t, const struct marker *m)
 	if (i == SIZE_MAX)
 		return;
 	t->current = t->tasks.at[i];
-	request_hear(t);
-	if (t->hearing)
+	request_buffer(t);
+	if (t->buffer)
 		return;
 	free(t->current->reason);
 	t->current->reason = NULL;
@@ -58,14 +58,14 @@ guards_answered(struct request *t, struct task *task, bool as_guard, const char 
 	struct run *r = t->link->run;
 	struct guard *g;
 
-	t->heard.answered = true;
-	t->heard.code = check_code(code);
+	t->own_answer.answered = true;
+	t->own_answer.code = check_code(code);
 	/* A guard that floats proves nothing on a node that may not be the right one. */
-	if (!as_guard && place_floats(r, task) && place_rank(task->step, &t->heard))
-		answer_replay(r, task, &t->heard);
+	if (!as_guard && place_floats(r, task) && place_rank(task->step, &t->own_answer))
+		answer_replay(r, task, &t->own_answer);
 	vec_each(g, &t->guards)
 		if (g->task == task && (g->task != g->owner) == as_guard && !g->answered)
-			guard_answered(r, g, t->link->node, &t->heard);
+			guard_answered(r, g, t->link->node, &t->own_answer);
 }
 
 /* The check after an apply: if its node is no longer the right one, all are asked. */
@@ -74,18 +74,18 @@ verify_answered(struct request *t, struct task *task, const char *code)
 {
 	struct run *r = t->link->run;
 
-	t->heard.answered = true;
+	t->own_answer.answered = true;
 	if (!place_floats(r, task)) {
 		task_answered(r, task, code);
 		return;
 	}
-	if (place_rank(task->step, &t->heard)) {
-		answer_replay(r, task, &t->heard);
+	if (place_rank(task->step, &t->own_answer)) {
+		answer_replay(r, task, &t->own_answer);
 		task_answered(r, task, code);
 		return;
 	}
 	task_turn(r, task, TURN_CUT);
-	run_pump_later(r);
+	schedule_later(r);
 }
 
 static void
@@ -101,7 +101,7 @@ on_end(struct request *t, const struct marker *m)
 		return;
 	t->begun = i + 1;
 	t->answered++;
-	t->hearing = NULL;
+	t->buffer = NULL;
 	a = place_answer(t->link->run, t->tasks.at[i], t->link->node);
 	if (t->kind == REQUEST_CONFIRM)
 		task_confirmed(t->link->run, t->tasks.at[i], code);
@@ -124,7 +124,7 @@ static void
 on_claim(struct request *t, const struct marker *m)
 {
 	if (t->current)
-		answer_claim(t->hearing ? t->hearing : &t->heard, m->kind, marker_arg(m, 0));
+		answer_claim(t->buffer ? t->buffer : &t->own_answer, m->kind, marker_arg(m, 0));
 }
 
 static void
@@ -160,16 +160,16 @@ request_is_early(const struct request *t)
 {
 	const struct task *task = t->current;
 
-	return task && t->kind == REQUEST_CHECK && task->state == TASK_CHECKING && !t->hearing &&
+	return task && t->kind == REQUEST_CHECK && task->state == TASK_CHECKING && !t->buffer &&
 	       task->step->risk == RISK_READ_ONLY && task->after.n &&
-	       !run_progress(t->link->run, task)->asked_met;
+	       (run_progress(t->link->run, task)->check.missing & MISSING_NEEDS);
 }
 
 static void
 on_warn(struct request *t, const struct marker *m)
 {
 	if (request_is_early(t))
-		answer_hold(&run_progress(t->link->run, t->current)->early, EV_WARN, (const char *const *)m->args,
+		answer_hold(&run_progress(t->link->run, t->current)->check.warnings, EV_WARN, (const char *const *)m->args,
 			    m->nargs);
 	else
 		request_reason(t, m, EV_WARN);
@@ -186,13 +186,13 @@ on_reboot(struct request *t, const struct marker *m)
 {
 	(void)m;
 	if (t->current)
-		run_progress(t->link->run, t->current)->asked_reboot = true;
+		run_progress(t->link->run, t->current)->job.reboots = true;
 }
 
 static void
 on_boot(struct request *t, const struct marker *m)
 {
-	link_boot_heard(t->link, marker_arg(m, 0));
+	link_set_boot(t->link, marker_arg(m, 0));
 }
 
 static void
@@ -203,7 +203,7 @@ on_job(struct request *t, const struct marker *m)
 	t->job_from = t->remote.reader.whole;
 	str_put(t->remote.reader.nonces[1], sizeof t->remote.reader.nonces[1], marker_arg(m, 2));
 	if (t->current && str_to_u64(marker_arg(m, 1), &attempt) && attempt < 1000)
-		run_progress(t->link->run, t->current)->attempt = (unsigned)attempt;
+		run_progress(t->link->run, t->current)->job.attempt = (unsigned)attempt;
 }
 
 static void
@@ -221,8 +221,8 @@ static void
 on_jobgone(struct request *t, const struct marker *m)
 {
 	(void)m;
-	t->job_code = JOB_GONE;
-	task_applied(t->link->run, t->tasks.at[0], JOB_GONE);
+	t->job_code = JOB_MISSING;
+	task_applied(t->link->run, t->tasks.at[0], JOB_MISSING);
 }
 
 /* Whose job this is; NULL = of no task of this node in this plan. */
@@ -254,12 +254,12 @@ on_left(struct request *t, const struct marker *m)
 	struct task *task = request_job_owner(t, name);
 	struct progress *p = task ? run_progress(t->link->run, task) : NULL;
 
-	if (p && p->attempt)
+	if (p && p->job.attempt)
 		return;
 	if (strcmp(marker_arg(m, 1), "running") != 0) {
 		vec_push(&t->link->ended, xstrdup(name));
 	} else if (p && task_turn(t->link->run, task, TURN_FOUND)) {
-		p->left = true;
+		p->job.inherited = true;
 		if (place_floats(t->link->run, task))
 			place_on(t->link->run, task, t->link->node);
 		lock_seize(t->link->run, task);
@@ -313,8 +313,8 @@ static bool
 request_keep(struct request *t, const struct marker *m)
 {
 	for (size_t i = 0; i < sizeof kept_markers / sizeof *kept_markers; i++)
-		if (t->hearing && m->nargs && !strcmp(kept_markers[i].kind, m->kind)) {
-			answer_hold(t->hearing, kept_markers[i].type, (const char *const *)m->args,
+		if (t->buffer && m->nargs && !strcmp(kept_markers[i].kind, m->kind)) {
+			answer_hold(t->buffer, kept_markers[i].type, (const char *const *)m->args,
 				    m->nargs);
 			return true;
 		}
@@ -341,9 +341,9 @@ request_printed(void *ctx, int stream, const char *text, size_t n)
 	struct request *t = ctx;
 	CLEAN_STR kept = STR_INIT(n + 1);
 
-	if (t->current && t->hearing) {
+	if (t->current && t->buffer) {
 		str_addn(&kept, text, n);
-		answer_hold(t->hearing, EV_OUTPUT, (const char *const[]){ str_text(&kept) }, 1);
+		answer_hold(t->buffer, EV_OUTPUT, (const char *const[]){ str_text(&kept) }, 1);
 	} else if (t->current) {
 		run_output(t->link->run, t->current, t->link->node, stream, text, n);
 	}
@@ -386,8 +386,8 @@ request_unanswered(struct request *t, int status, const struct err *err)
 		}
 		if (place_floats(r, task) || (p->stage != STAGE_CHECKING && p->stage != STAGE_VERIFYING))
 			continue;
-		if (link_is_lost(t->link) && (ours || !p->retried)) {
-			p->retried |= task == t->current && !ours;
+		if (link_is_lost(t->link) && (ours || !p->check.retried)) {
+			p->check.retried |= task == t->current && !ours;
 			task_turn(r, task, TURN_CUT);
 		} else {
 			task_fail(r, task, TASK_UNKNOWN, &e);
@@ -422,7 +422,7 @@ request_job_ended(struct request *t, const struct err *err)
 	}
 	if (link_is_lost(t->link)) {
 		task_turn(r, task, TURN_CUT);
-		p->job_bytes += t->job_from ? t->remote.reader.whole - t->job_from : 0;
+		p->job.bytes += t->job_from ? t->remote.reader.whole - t->job_from : 0;
 		return;
 	}
 	if (!e.code) {
@@ -468,5 +468,5 @@ request_done(void *ctx, int status, const struct err *err)
 	else if (t->kind == REQUEST_CHECK && t->answered < t->tasks.n)
 		request_unanswered(t, status, err);
 	request_free(t);
-	run_pump_later(r);
+	schedule_later(r);
 }

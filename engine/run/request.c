@@ -36,7 +36,7 @@ request_free(struct request *t)
 	vec_free(&t->tasks);
 	vec_free(&t->as_guard);
 	vec_free(&t->guards);
-	answer_clear(&t->heard);
+	answer_clear(&t->own_answer);
 	remote_done(&t->remote);
 	free(t);
 }
@@ -212,14 +212,14 @@ request_job(struct link *l, struct task *task, enum verb verb)
 
 	vec_push(&t->tasks, task);
 	t->current = task;
-	p->job_bytes = 0;
+	p->job.bytes = 0;
 	/* Why it was to do is no reason for how it ends. */
 	free(task->reason);
 	task->reason = NULL;
-	p->attempt++;
+	p->job.attempt++;
 	nsecrets = request_secrets(r, task, secrets);
-	if (compose_job(&r->compose, &head, task, verb, p->attempt, p->confirmed, verify, &t->remote.script,
-			&err)) {
+	if (compose_job(&r->compose, &head, task, verb, p->job.attempt,
+			p->consent == CONSENT_BY_NAME, verify, &t->remote.script, &err)) {
 		request_refuse(t, &err);
 	} else {
 		run_emit(r, &(struct event){ .type = EV_INTENT, .task = task, .node = l->node });
@@ -238,7 +238,7 @@ request_attach(struct link *l, struct task *task, enum verb verb)
 
 	vec_push(&t->tasks, task);
 	t->current = task;
-	if (compose_attach(&r->compose, &head, task, verb, run_progress(r, task)->job_bytes,
+	if (compose_attach(&r->compose, &head, task, verb, run_progress(r, task)->job.bytes,
 			   &t->remote.script, &err)) {
 		request_refuse(t, &err);
 		return;

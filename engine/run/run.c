@@ -18,16 +18,14 @@ progress_reset(struct progress *p)
 {
 	struct answer *a;
 
-	vec_each(a, &p->answers)
+	vec_each(a, &p->placing.answers)
 		answer_clear(a);
-	vec_free(&p->answers);
+	vec_free(&p->placing.answers);
 	vec_each(a, &p->round.floating)
 		answer_clear(a);
 	vec_free(&p->round.floating);
-	answer_clear(&p->early);
-	free(p->objection);
-	free(p->reserve);
-	*p = (struct progress){ 0 };
+	answer_clear(&p->check.warnings);
+	*p = (struct progress){ .check.missing = MISSING_NEEDS };
 }
 
 /* ---- telling ---- */
@@ -106,7 +104,7 @@ run_value(struct run *r, struct task *t, const char *name, const char *text)
 	bool changed = before && strcmp(before, text) != 0;
 
 	if (!strcmp(name, "lun.content"))
-		run_progress(r, t)->proven_empty = !strcmp(text, "empty");
+		run_progress(r, t)->check.proven_empty = !strcmp(text, "empty");
 	if (!step_pins(t->step, name)) {
 		values_set(r->values, str_text(&key), text);
 		if (changed)
@@ -120,7 +118,7 @@ run_value(struct run *r, struct task *t, const char *name, const char *text)
 
 	if (values_pin(r->values, str_text(&key), text, &err)) {
 		t->err = err;
-		run_progress(r, t)->identity_differs = true;
+		run_progress(r, t)->check.identity_differs = true;
 		return;
 	}
 	if (changed)
@@ -137,7 +135,7 @@ run_fatal(struct run *r, const struct err *err)
 	r->fatal = *err;
 	r->stopping = true;
 	run_error(r, NULL, err);
-	run_pump_later(r);
+	schedule_later(r);
 }
 
 /* ---- what only shows side by side ---- */
@@ -253,9 +251,9 @@ run_tell_early(struct run *r)
 	vec_each(t, &r->plan->tasks) {
 		struct progress *p = run_progress(r, *t);
 
-		if (p->early.said.n && task_state_is_good((*t)->state) && run_needs(r, *t) == NEEDS_MET)
-			answer_replay(r, *t, &p->early);
-		answer_clear(&p->early);
+		if (p->check.warnings.held.n && task_state_is_good((*t)->state) && run_needs(r, *t) == NEEDS_MET)
+			answer_replay(r, *t, &p->check.warnings);
+		answer_clear(&p->check.warnings);
 	}
 }
 
@@ -349,16 +347,16 @@ run_is_idle(const struct run *r)
 }
 
 static void
-run_pump(void *ctx)
+run_advance(void *ctx)
 {
 	struct run *r = ctx;
 
-	r->pump_due = false;
+	r->schedule_due = false;
 	if (r->ended)
 		return;
 	if (!r->closing) {
 		schedule(r);
-		if (!run_is_idle(r) || r->pump_due)
+		if (!run_is_idle(r) || r->schedule_due)
 			return;
 		run_close(r);
 	}
@@ -367,12 +365,12 @@ run_pump(void *ctx)
 }
 
 void
-run_pump_later(struct run *r)
+schedule_later(struct run *r)
 {
-	if (r->pump_due || r->ended || !r->started)
+	if (r->schedule_due || r->ended || !r->started)
 		return;
-	r->pump_due = true;
-	loop_defer(r->loop, run_pump, r);
+	r->schedule_due = true;
+	loop_defer(r->loop, run_advance, r);
 }
 
 /* A machine may take longer for a renewal than is between two: one at a time, or they would never
@@ -422,6 +420,8 @@ run_new(struct loop *l, struct plan *p, const struct services *sv, const struct 
 	r->nsinks = nsinks;
 	r->values = values_new();
 	r->progress = xcalloc(p->tasks.n + 1, sizeof *r->progress);
+	for (size_t i = 0; i < p->tasks.n; i++)
+		progress_reset(&r->progress[i]);
 	r->nodes_used = xcalloc(p->model->nodes.n + 1, sizeof *r->nodes_used);
 	vec_each(t, &p->tasks) {
 		if ((*t)->node)
@@ -472,7 +472,7 @@ run_start(struct run *r, void (*done)(void *ctx, int code), void *ctx)
 		run_fatal(r, &err);
 	if (r->opts.lease)
 		r->lease_timer = loop_timer_add(r->loop, LEASE_RENEW_MS, run_renew_leases, r);
-	run_pump_later(r);
+	schedule_later(r);
 }
 
 void
@@ -483,7 +483,7 @@ run_stop(struct run *r)
 		return;
 	}
 	r->stopping = true;
-	run_pump_later(r);
+	schedule_later(r);
 }
 
 void
@@ -520,12 +520,12 @@ static void
 run_revive(struct run *r, struct task *t)
 {
 	struct progress *p = run_progress(r, t);
-	unsigned attempt = p->attempt;
+	unsigned attempt = p->job.attempt;
 
 	memset(&t->err, 0, sizeof t->err);
 	task_turn(r, t, TURN_AGAIN);
 	progress_reset(p);
-	p->attempt = attempt;
+	p->job.attempt = attempt;
 	run_revive_users(r, t);
 }
 
@@ -540,7 +540,7 @@ run_retry(struct run *r, struct task *t)
 	for (size_t i = 0; i < t->candidates.n; i++)
 		link_retry(link_for(r, t->candidates.at[i]));
 	run_revive(r, t);
-	run_pump_later(r);
+	schedule_later(r);
 }
 
 /* What has begun to change a machine ends as it ends. */
@@ -551,7 +551,7 @@ run_skip(struct run *r, struct task *t)
 		return;
 	task_end(r, t, TASK_SKIPPED);
 	run_revive_users(r, t);
-	run_pump_later(r);
+	schedule_later(r);
 }
 
 const struct values *

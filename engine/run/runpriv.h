@@ -1,4 +1,4 @@
-/* What run.c (the schedule), link.c (the nodes) and request.c (what travels) share. */
+/* What the files of a run share: links, requests, the stages of a task (docs/dev/run.md). */
 #ifndef ENGINE_RUNPRIV_H
 #define ENGINE_RUNPRIV_H
 
@@ -13,9 +13,9 @@
 enum {
 	LEASE_RENEW_MS = 5000,
 	RETRY_MS = 2000,       /* between two attempts to reach a node again */
-	REBOOT_LOOK_MS = 1000, /* the same for one that restarts … */
-	GONE_LOOK_MS = 200,    /* … once it is gone */
-	LAST_LOOK_MS = 3000,   /* for its answer while it goes */
+	REBOOT_POLL_MS = 1000, /* the same for one that restarts … */
+	DOWN_POLL_MS = 200,    /* … once it is gone */
+	SHUTDOWN_ANSWER_MS = 3000,   /* for its answer while it goes */
 	ANSWER_MS = 20 * 1000, /* for the shortest of scripts */
 	LOST_PATIENCE_MS = 120 * 1000, /* how long a lost link is tried again */
 	REBOOT_PATIENCE_S = 420,
@@ -33,7 +33,7 @@ struct guard {
 /* What one candidate said of a task that floats. */
 enum claim { CLAIM_QUORATE = 1, CLAIM_APART = 2, CLAIM_OWNER = 4, CLAIM_FREE = 8 };
 
-struct said {
+struct held_event {
 	enum event_type type; /* EV_VALUE, EV_REASON, EV_WARN, EV_HINT, EV_OUTPUT */
 	char *args[MARKER_ARGS_MAX];
 	size_t nargs;
@@ -47,8 +47,8 @@ struct answer {
 	int code;         /* 0, 7, or -1 */
 	unsigned claims;  /* enum claim */
 	char ended[16];   /* its code as it was told */
-	VEC(struct said) said; /* told on if this answer is the one that counts */
-	size_t said_bytes;
+	VEC(struct held_event) held; /* told on if this answer is the one that counts */
+	size_t held_bytes;
 };
 
 /* How a link is; what happens to it; what it is then. The table is in link.c. */
@@ -118,7 +118,7 @@ enum request_kind {
 	REQUEST_REBOOT, /* restarts the node, unless it was already */
 };
 
-enum job_end { JOB_NONE = -1, JOB_DIED = -2, JOB_GONE = -3 };
+enum job_end { JOB_NONE = -1, JOB_DIED = -2, JOB_MISSING = -3 };
 
 /* One script on its way to one node and back. */
 struct request {
@@ -130,8 +130,8 @@ struct request {
 	VEC(struct guard) guards; /* REQUEST_GUARD: who waits for which answer */
 	size_t begun;         /* of tasks, which are asked in their order */
 	struct task *current; /* whose output this is */
-	struct answer *hearing; /* what is told of it is kept there; NULL = told at once */
-	struct answer heard;  /* of a check of a task that floats, when it is not polled */
+	struct answer *buffer; /* what is told of it is kept there; NULL = told at once */
+	struct answer own_answer;  /* of a check of a task that floats, when it is not polled */
 	size_t answered;
 	int job_code;         /* of the job, or enum job_end */
 	uint64_t job_from;    /* in all that came: where the job's output begins */
@@ -190,54 +190,73 @@ extern const size_t stage_rows_n;
 enum needs { NEEDS_OPEN, NEEDS_MET, NEEDS_LOST };
 
 /* What guards say before a change. Of several, the last one in this list decides. */
-enum word {
-	WORD_YES,
-	WORD_CUT,     /* the link broke before all had answered */
-	WORD_MOVED,   /* its node is not the one it was, or is lost */
-	WORD_NO,
-	WORD_ANOTHER, /* somebody sees another object than the one that was meant */
+enum guard_verdict {
+	GUARD_YES,
+	GUARD_CUT,     /* the link broke before all had answered */
+	GUARD_MOVED,   /* its node is not the one it was, or is lost */
+	GUARD_NO,
+	GUARD_OTHER_OBJECT, /* somebody sees another object than the one that was meant */
 };
 
 struct round {
 	size_t left;      /* answers that are still to come */
 	int own;          /* what its own check has said: 0, 7, or -1 */
-	enum word word;
+	enum guard_verdict verdict;
 	struct err err;   /* of the first that did not say yes */
 	VEC(struct answer) floating; /* of guards that float: one of them counts */
 	unsigned cuts;    /* rounds that were cut off, one after the other */
 };
 
+/* What a task's last check had to do without. Its answer may not count then: it is asked again
+ * once that is there. */
+enum missing {
+	MISSING_NEEDS = 1,     /* some task that it needs; also before it is asked at all */
+	MISSING_VALUE = 2,     /* an optional value that another check may be about to give */
+	MISSING_NODE = 4,      /* a machine that it looks at, which was restarting */
+	MISSING_CANDIDATE = 8, /* the node whose answer would count, which will be back */
+};
+
+/* A task's own check. */
+struct check {
+	unsigned missing;       /* enum missing */
+	unsigned restarts;      /* of machines, that were over when it was sent */
+	bool deferred;          /* not sent with the first ones: something below it is to do */
+	bool retried;           /* the link broke under it once */
+	bool answered;          /* with 0 or 7, and that counts */
+	bool proven_empty;      /* it found nothing on its LUN */
+	bool identity_differs;  /* a pinned value came back as another one */
+	struct answer warnings; /* held back while it misses its needs */
+};
+
+/* The check of a task that floats, while all its candidates are asked (place.c). */
+struct placing {
+	VEC(struct answer) answers;
+	size_t left;    /* answers that are still to come */
+	unsigned moves; /* how often its node was no longer the right one */
+};
+
+/* Its apply or undo, detached on the node. */
+struct job {
+	unsigned attempt; /* from 1; 0 = none was begun */
+	uint64_t bytes;   /* of its output received, in whole lines */
+	bool inherited;   /* begun by an earlier console: how it ends proves nothing */
+	bool reboots;     /* it said that the machine must restart */
+	bool rolled_back; /* the node took it back, for want of a confirm */
+};
+
+enum consent { CONSENT_NONE, CONSENT_YES, CONSENT_BY_NAME };
+
 /* What the run knows of one task beyond struct task. */
 struct progress {
-	bool checked;        /* an answer (0 or 7) was had in this run */
-	bool asked_met;      /* its needs were met when it was asked */
-	struct answer early; /* warnings of a check that was asked before all that it needs was there */
-	bool guessed;        /* it was asked without a value that may be missing, and is not sure */
-	bool disturbed;      /* a machine restarted while it looked around */
-	unsigned calm;       /* restarts that were over when it was asked */
-	enum needs above;    /* it was gone already: is all that stood on it gone too? */
-	bool ahead;          /* something below it is known to be to do */
-	bool late;           /* … and so it was not asked when it could have been */
-	VEC(struct answer) answers; /* of the candidates, while it is asked of all of them */
-	size_t answers_left;
-	bool scattered;      /* no candidate counted, but some will be back: they are waited for */
-	unsigned moves;      /* how often its node was no longer the right one */
-	struct round round;  /* of its guards */
-	bool allowed;        /* the question about it was answered yes */
-	bool confirmed;      /* with the object's own name */
-	char *objection;          /* what the cluster would not bear, as a sentence; NULL = it does */
-	char *reserve;          /* likewise with what it goes on; NULL = not a member, or not weighed */
-	bool proven_empty;   /* its check said so in this run */
-	bool asked_reboot;   /* its job said that the machine must restart */
-	bool identity_differs; /* a pinned value came back as another one */
 	enum stage stage;
-	bool open;           /* the request of this stage is on its way */
-	bool left;           /* its job was begun by an earlier console: how it ends proves nothing */
-	bool rolled_back;    /* it was not heard in time */
-	bool locked;
-	bool retried;        /* a lost check is asked once more */
-	unsigned attempt;
-	uint64_t job_bytes;  /* of the job's output received, in whole lines */
+	bool open;        /* the request of this stage is on its way */
+	bool work_below;  /* something that it needs, however far down, is known to be to do */
+	enum needs above; /* of an undo that found nothing: is all that stood on it undone too? */
+	enum consent consent;
+	struct check check;
+	struct placing placing;
+	struct round round; /* of its guards */
+	struct job job;
 };
 
 struct run {
@@ -264,7 +283,7 @@ struct run {
 	void *done_ctx;
 	int64_t began_ms, ended_ms;
 	bool started, stopping, closing, ended;
-	bool pump_due;
+	bool schedule_due;
 	bool *nodes_used;   /* by index in the model */
 	uint64_t round_trips; /* scripts sent, but those that only renew a lease */
 	VEC(struct native_run *) natives; /* in flight */
@@ -281,7 +300,7 @@ void run_value(struct run *r, struct task *t, const char *name, const char *text
 void run_output(struct run *r, struct task *t, const struct node *node, int stream,
 		const char *text, size_t n);
 void run_error(struct run *r, const struct node *node, const struct err *err);
-void run_pump_later(struct run *r);
+void schedule_later(struct run *r);
 /* Ends everything because going on would be wrong (another console, a lost lease). */
 void run_fatal(struct run *r, const struct err *err);
 struct progress *run_progress(const struct run *r, const struct task *t);
@@ -299,6 +318,7 @@ void schedule(struct run *r);
 bool lock_take(struct run *r, struct task *t);
 /* Its job runs already, begun by an earlier console: whoever only prepares to apply gives way. */
 void lock_seize(struct run *r, struct task *t);
+bool lock_is_held(const struct run *r, const struct task *t);
 void lock_release(struct run *r, struct task *t);
 
 /* life.c */
@@ -319,7 +339,7 @@ void task_checked(struct run *r, struct task *t, int code);
 /* The same with the code as the node told it; makes the error of a check that could not tell. */
 void task_answered(struct run *r, struct task *t, const char *code);
 /* A step that changes nothing can only be asked again. */
-bool task_only_looks(const struct run *r, const struct task *t);
+bool task_is_test(const struct run *r, const struct task *t);
 int check_code(const char *text); /* 0, 7, or -1 for whatever else it was */
 void task_applied(struct run *r, struct task *t, int code);
 
@@ -395,7 +415,7 @@ bool link_has_holder(const struct link *l); /* a task there has its locks: it is
 bool link_restarts_soon(const struct link *l); /* a task that ends in a restart has begun there */
 void link_answered(struct link *l, int status);
 void link_broke(struct link *l, const struct err *err);
-void link_boot_heard(struct link *l, const char *boot);
+void link_set_boot(struct link *l, const char *boot);
 void link_reboot(struct link *l, struct task *t);
 void link_stays(struct link *l, const struct err *err); /* it was not restarted: its task fails */
 void link_retry(struct link *l); /* a link that was given up is tried once more */

@@ -10,7 +10,7 @@ enum { REASON_MAX = 1024 };
 
 /* It was to be undone, and there was nothing to undo. */
 static bool
-task_was_gone(const struct run *r, const struct task *t)
+undo_found_nothing(const struct run *r, const struct task *t)
 {
 	return t->undo && t->state == TASK_OK && r->opts.mode != MODE_CHECK;
 }
@@ -24,7 +24,7 @@ run_needs(const struct run *r, const struct task *t)
 		const struct task *need = r->plan->tasks.at[t->after.at[i]];
 		enum task_state s = need->state;
 
-		if (task_was_gone(r, need)) {
+		if (undo_found_nothing(r, need)) {
 			enum needs above = run_progress(r, need)->above;
 
 			if (above == NEEDS_LOST)
@@ -83,27 +83,27 @@ task_is_asked_twice(const struct run *r, const struct task *t)
 {
 	/* whether its secret is needed has to be known before anything is changed */
 	return !t->undo && t->part != PART_CONTEXT && !place_floats(r, t) && !t->step->secrets.n &&
-	       !native_for(r, t) && !task_is_missing_script(r, t) && (task_wants_guard(t) || task_only_looks(r, t));
+	       !native_for(r, t) && !task_is_missing_script(r, t) && (task_wants_guard(t) || task_is_test(r, t));
 }
 
 /* Machines at work are not asked what can wait: while something that a task needs is known to be to do, such a
  * question is kept back. In this order what a task needs comes first. */
 static void
-look_ahead(struct run *r)
+mark_work_below(struct run *r)
 {
 	for (size_t i = 0; i < r->plan->order.n && r->opts.mode == MODE_APPLY; i++) {
 		const struct task *t = r->plan->tasks.at[r->plan->order.at[i]];
 		struct progress *p = run_progress(r, t);
 
-		p->ahead = false;
+		p->work_below = false;
 		for (size_t k = 0; k < t->after.n && !task_state_is_final(t->state); k++) {
 			const struct task *need = r->plan->tasks.at[t->after.at[k]];
 			const struct progress *below = run_progress(r, need);
 
-			p->ahead |= !task_state_is_good(need->state) && need->state != TASK_SKIPPED &&
-				    (below->checked || below->ahead);
+			p->work_below |= !task_state_is_good(need->state) && need->state != TASK_SKIPPED &&
+				    (below->check.answered || below->work_below);
 		}
-		p->late |= p->ahead && p->stage == STAGE_UNASKED && task_is_asked_twice(r, t);
+		p->check.deferred |= p->work_below && p->stage == STAGE_UNASKED && task_is_asked_twice(r, t);
 	}
 }
 
@@ -117,8 +117,9 @@ task_may_be_checked(const struct run *r, const struct task *t)
 	if (r->stopping)
 		return false;
 	if (p->stage == STAGE_EARLY)
-		return run_needs(r, t) == NEEDS_MET && !(p->disturbed && links_restarting(r));
-	if (p->stage != STAGE_UNASKED || (p->late && (p->ahead || task_wants_guard(t))))
+		return run_needs(r, t) == NEEDS_MET &&
+		       !((p->check.missing & MISSING_NODE) && links_restarting(r));
+	if (p->stage != STAGE_UNASKED || (p->check.deferred && (p->work_below || task_wants_guard(t))))
 		return false;
 	/* A native check is work of its own: it waits for what it needs. */
 	if (native_for(r, t))
@@ -207,7 +208,7 @@ run_spare(struct run *r, struct task *t)
 
 /* All checks of one node that may be asked now, in one script. */
 static void
-pump_checks(struct run *r, const struct node *node)
+schedule_checks(struct run *r, const struct node *node)
 {
 	struct link *l = link_for(r, node);
 	VEC(struct task *) batch = { 0 };
@@ -233,16 +234,15 @@ pump_checks(struct run *r, const struct node *node)
 		else if (link_is_ready(l))
 			vec_push(&batch, *t);
 	}
-	struct task **verify;
-
-	vec_each(verify, &batch) {
-		if (place_floats(r, *verify))
+	vec_each(t, &batch) {
+		if (place_floats(r, *t))
 			continue;
-		struct progress *p = run_progress(r, *verify);
+		struct progress *p = run_progress(r, *t);
 
-		p->guessed = p->stage == STAGE_UNASKED && compose_guesses(&r->compose, *verify);
-		p->asked_met = run_needs(r, *verify) == NEEDS_MET;
-		p->calm = r->restarts - links_restarting(r);
+		p->check.missing = run_needs(r, *t) == NEEDS_MET ? 0 : MISSING_NEEDS;
+		if (p->stage == STAGE_UNASKED && compose_guesses(&r->compose, *t))
+			p->check.missing |= MISSING_VALUE;
+		p->check.restarts = r->restarts - links_restarting(r);
 	}
 	if (batch.n)
 		request_check(l, batch.at, batch.n);
@@ -251,12 +251,12 @@ pump_checks(struct run *r, const struct node *node)
 
 /* What floats is asked of all its candidates. */
 static void
-pump_floating(struct run *r)
+schedule_floating(struct run *r)
 {
 	struct task **t;
 
 	vec_each(t, &r->plan->tasks) {
-		if (!place_floats(r, *t) || run_progress(r, *t)->answers_left ||
+		if (!place_floats(r, *t) || run_progress(r, *t)->placing.left ||
 		    !task_may_be_checked(r, *t))
 			continue;
 		if (task_is_missing_script(r, *t))
@@ -294,7 +294,7 @@ restart_waits(struct link *l)
 }
 
 static void
-pump_apply(struct run *r, struct task *t)
+schedule_apply(struct run *r, struct task *t)
 {
 	struct progress *p = run_progress(r, t);
 	struct link *l = link_for(r, t->node);
@@ -313,7 +313,7 @@ pump_apply(struct run *r, struct task *t)
 		return;
 	}
 	/* asked about how it is now: then its check and its guards come before the question */
-	if (p->checked && !question_is_early(r, t) && (!question_allowed(r, t) || !question_secrets(r, t)))
+	if (p->check.answered && !question_is_early(r, t) && (!question_allowed(r, t) || !question_secrets(r, t)))
 		return;
 	if (task_wants_guard(t) && p->stage != STAGE_CLEARED) {
 		if (task_guards_may_answer(r, t))
@@ -331,15 +331,15 @@ task_waits_for_apply(const struct run *r, const struct task *t)
 {
 	const struct progress *p = run_progress(r, t);
 
-	if (!p->checked) /* its guards come first anyway, and with them the question whether it is to do */
-		return p->late && task_wants_guard(t) && (p->stage == STAGE_UNASKED || p->stage == STAGE_DUE);
+	if (!p->check.answered) /* its guards come first anyway, and with them the question whether it is to do */
+		return p->check.deferred && task_wants_guard(t) && (p->stage == STAGE_UNASKED || p->stage == STAGE_DUE);
 	return p->stage == STAGE_DUE || p->stage == STAGE_CLEARED;
 }
 
 /* To be undone, but its check needs a value whose maker is undone already: nothing that this task
  * did can be left. */
 static bool
-task_is_moot(const struct run *r, const struct task *t)
+undo_is_needless(const struct run *r, const struct task *t)
 {
 	const char *missing = NULL;
 	bool made = false;
@@ -475,7 +475,7 @@ task_is_asked(const struct run *r, const struct task *t)
 
 /* A change that has begun: what its stage awaits is asked for, once, as soon as its machine can be asked. */
 static void
-pump_change(struct run *r, struct task *t)
+schedule_change(struct run *r, struct task *t)
 {
 	struct progress *p = run_progress(r, t);
 	struct link *l = link_for(r, t->node);
@@ -493,7 +493,7 @@ pump_change(struct run *r, struct task *t)
 	if (p->stage == STAGE_REATTACHING) {
 		request_attach(l, t, t->undo ? VERB_UNDO : VERB_APPLY);
 	} else if (p->stage == STAGE_RESTARTING) {
-		p->asked_reboot = false;
+		p->job.reboots = false;
 		link_reboot(l, t);
 	} else if (p->stage == STAGE_CONFIRMING) {
 		request_confirm(l, t);
@@ -501,25 +501,25 @@ pump_change(struct run *r, struct task *t)
 }
 
 static void
-pump_task(struct run *r, struct task *t)
+schedule_task(struct run *r, struct task *t)
 {
 	struct progress *p = run_progress(r, t);
 	enum needs needs = run_needs(r, t);
 
 	if (stage_is_change(p->stage)) {
-		pump_change(r, t);
+		schedule_change(r, t);
 		return;
 	}
 	if (r->stopping)
 		return;
-	if (task_is_moot(r, t)) {
+	if (undo_is_needless(r, t)) {
 		task_end(r, t, TASK_OK);
-		run_pump_later(r);
+		schedule_later(r);
 		return;
 	}
 	if (needs == NEEDS_LOST && !p->open && !(t->state == TASK_TODO && r->opts.mode == MODE_CHECK)) {
 		/* In a check, a question whose answer needs a value is only work to do. */
-		if (p->guessed && r->opts.mode == MODE_CHECK)
+		if ((p->check.missing & MISSING_VALUE) && r->opts.mode == MODE_CHECK)
 			task_turn(r, t, TURN_TODO);
 		else
 			run_block(r, t);
@@ -533,7 +533,7 @@ pump_task(struct run *r, struct task *t)
 		run_leave(r, t);
 		return;
 	}
-	pump_apply(r, t);
+	schedule_apply(r, t);
 }
 
 /* What nodes do in turns begins where nothing else runs: the first node would do the work on every LUN at
@@ -549,25 +549,25 @@ task_goes_first(struct run *r, const struct task *t)
 
 /* In their order; which NULL: all. */
 static void
-pump_tasks(struct run *r, bool (*which)(struct run *r, const struct task *t))
+schedule_tasks(struct run *r, bool (*which)(struct run *r, const struct task *t))
 {
 	for (size_t i = 0; i < r->plan->order.n; i++) {
 		struct task *t = r->plan->tasks.at[r->plan->order.at[i]];
 
 		if (!task_state_is_final(t->state) && (!which || which(r, t)))
-			pump_task(r, t);
+			schedule_task(r, t);
 	}
 }
 
 /* What stood on a task that was gone already may still be there, and stands on what is below it too. In this
  * order what is above comes first. */
 static void
-look_above(struct run *r)
+mark_needs_above(struct run *r)
 {
 	for (size_t i = 0; i < r->plan->order.n; i++) {
 		const struct task *t = r->plan->tasks.at[r->plan->order.at[i]];
 
-		if (task_was_gone(r, t))
+		if (undo_found_nothing(r, t))
 			run_progress(r, t)->above = run_needs(r, t);
 	}
 }
@@ -578,21 +578,21 @@ schedule(struct run *r)
 	struct link **l;
 	struct node *n;
 
-	look_above(r);
-	look_ahead(r);
+	mark_needs_above(r);
+	mark_work_below(r);
 	vec_each(l, &r->links)
 		(*l)->restart_next = false;
 	if (!r->fatal.code) { /* after a stop: only what was applied already */
-		pump_floating(r);
-		pump_checks(r, NULL);
+		schedule_floating(r);
+		schedule_checks(r, NULL);
 		vec_each(n, &r->plan->model->nodes)
 			if (r->nodes_used[n - r->plan->model->nodes.at])
-				pump_checks(r, n);
+				schedule_checks(r, n);
 	}
 	if (r->opts.mode == MODE_APPLY)
 		question_prepared(r);
-	pump_tasks(r, task_goes_first);
-	pump_tasks(r, NULL);
+	schedule_tasks(r, task_goes_first);
+	schedule_tasks(r, NULL);
 	if (!r->stopping)
 		guards_send(r);
 }

@@ -38,16 +38,24 @@ lock_is_free(const struct run *r, const struct task *t)
 }
 
 bool
+lock_is_held(const struct run *r, const struct task *t)
+{
+	struct task **holder;
+
+	vec_each(holder, &r->holders)
+		if (*holder == t)
+			return true;
+	return false;
+}
+
+bool
 lock_take(struct run *r, struct task *t)
 {
-	struct progress *p = run_progress(r, t);
-
-	if (p->locked)
+	if (lock_is_held(r, t))
 		return true;
 	if (!lock_is_free(r, t))
 		return false;
 	vec_push(&r->holders, t);
-	p->locked = true;
 	return true;
 }
 
@@ -60,20 +68,13 @@ lock_seize(struct run *r, struct task *t)
 		if (locks_meet(other, t) && !stage_is_change(run_progress(r, other)->stage))
 			lock_release(r, other);
 	}
-	if (run_progress(r, t)->locked)
-		return;
-	vec_push(&r->holders, t);
-	run_progress(r, t)->locked = true;
+	if (!lock_is_held(r, t))
+		vec_push(&r->holders, t);
 }
 
 void
 lock_release(struct run *r, struct task *t)
 {
-	struct progress *p = run_progress(r, t);
-
-	if (!p->locked)
-		return;
-	p->locked = false;
 	for (size_t i = 0; i < r->holders.n; i++)
 		if (r->holders.at[i] == t) {
 			vec_remove(&r->holders, i);
