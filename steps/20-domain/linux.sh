@@ -1,0 +1,80 @@
+# What the first controller and the later ones share: Samba as a domain controller.
+
+samba_private=/var/lib/samba/private
+samba_conf=/etc/samba/smb.conf
+samba_wants=/etc/systemd/system/multi-user.target.wants
+
+# The network card that carries the machine's own address: $nic. Samba talks on no other.
+samba_nic()
+{
+	while IFS=$bascule_tab read -r nic _ _ samba_at _; do
+		[ "${samba_at%/*}" != "$node_address" ] || return 0
+	done <<-EOF
+	$nics
+	EOF
+	return 1
+}
+
+# DNS, Kerberos and LDAP have their ports, and the directory answers.
+samba_listens()
+{
+	samba_open=" $(ss -Hltn) "
+	for samba_port in 53 88 389; do
+		case $samba_open in
+		*":$samba_port "*) ;;
+		*) return 1 ;;
+		esac
+	done
+	ldbsearch -H "ldap://127.0.0.1" -b '' -s base defaultNamingContext >/dev/null 2>&1
+}
+
+# A provision or a join that was begun and not finished leaves files that look like a domain.
+samba_half() { was_get begun >/dev/null && ! was_get provisioned >/dev/null && ! was_get joined >/dev/null; }
+
+samba_clear() { rm -rf /var/lib/samba/private /var/lib/samba/sysvol /var/lib/samba/*.tdb $samba_conf; }
+
+# Before either: keeps what the package had brought, or clears what an earlier attempt has left.
+samba_prepare()
+{
+	if samba_half; then
+		samba_clear
+	else
+		file_keep smb.conf $samba_conf && file_keep krb5.conf /etc/krb5.conf || return
+		tar -C /var/lib -cf - samba | was samba.tar || return
+		was begun yes || return
+		rm -f $samba_conf
+	fi
+	mkdir -p $samba_private
+}
+
+# The controller takes the place of the file server's daemons, also at boot.
+samba_start()
+{
+	put_file /etc/krb5.conf 644 <$samba_private/krb5.conf
+	[ $? -ne 2 ] || return 1
+	for samba_unit in smbd nmbd winbind; do
+		[ ! -L $samba_wants/$samba_unit.service ] || was "$samba_unit" yes
+		rm -f $samba_wants/$samba_unit.service
+	done
+	systemctl stop smbd nmbd winbind 2>/dev/null
+	[ "$(readlink /etc/systemd/system/samba-ad-dc.service)" != /dev/null ] ||
+		rm -f /etc/systemd/system/samba-ad-dc.service
+	ln -sf /lib/systemd/system/samba-ad-dc.service $samba_wants/samba-ad-dc.service || return
+	systemctl daemon-reload
+	systemctl restart samba-ad-dc
+}
+
+samba_restore()
+{
+	systemctl stop samba-ad-dc 2>&1
+	rm -f $samba_wants/samba-ad-dc.service
+	samba_clear
+	was_get samba.tar | tar -C /var/lib -xf - || return
+	file_back smb.conf $samba_conf 644 && file_back krb5.conf /etc/krb5.conf 644 && resolver_back || return
+	for samba_unit in smbd nmbd winbind; do
+		[ -z "$(was_get $samba_unit)" ] ||
+			ln -sf /lib/systemd/system/$samba_unit.service $samba_wants/$samba_unit.service
+	done
+	systemctl daemon-reload
+	was_drop
+}
