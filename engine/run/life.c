@@ -132,6 +132,8 @@ void
 task_end(struct run *r, struct task *t, enum task_state how)
 {
 	task_go(r, t, STAGE_OVER, false, how);
+	if (!r->closing)
+		schedule_later(r); /* others may have waited for this one */
 }
 
 void

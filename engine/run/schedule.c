@@ -249,6 +249,23 @@ schedule_checks(struct run *r, const struct node *node)
 	vec_free(&batch);
 }
 
+/* Asking all nodes about each virtual machine in its turn would cost nodes times machines round
+ * trips. Those of one LUN take turns anyway: a step is asked for all of them at once. */
+static bool
+task_waits_for_siblings(const struct run *r, const struct task *t)
+{
+	if (!t->vm || t->undo || run_progress(r, t)->stage != STAGE_EARLY)
+		return false;
+	for (size_t i = r->plan->tasks.n; i-- > 0;) {
+		const struct task *other = r->plan->tasks.at[i];
+
+		if (other->step == t->step && other->lun == t->lun && !other->undo &&
+		    run_progress(r, other)->stage == STAGE_EARLY && run_needs(r, other) == NEEDS_OPEN)
+			return true;
+	}
+	return false;
+}
+
 /* What floats is asked of all its candidates. */
 static void
 schedule_floating(struct run *r)
@@ -257,7 +274,7 @@ schedule_floating(struct run *r)
 
 	vec_each(t, &r->plan->tasks) {
 		if (!place_floats(r, *t) || run_progress(r, *t)->placing.left ||
-		    !task_may_be_checked(r, *t))
+		    !task_may_be_checked(r, *t) || task_waits_for_siblings(r, *t))
 			continue;
 		if (task_is_missing_script(r, *t))
 			run_no_script(r, *t);
