@@ -45,7 +45,7 @@ give_up(struct prober *p, const struct err *err)
 /* --- the end --- */
 
 static bool
-all_was_told(const struct probe_result *r)
+all_answered(const struct probe_result *r)
 {
 	const struct probe_target *t;
 	const struct probe_lun *lun;
@@ -62,7 +62,7 @@ all_was_told(const struct probe_result *r)
 
 /* Logouts end by themselves when the way through a node is gone, and the loop with them. */
 static void
-way_end(void *ctx)
+tunnel_end(void *ctx)
 {
 	struct prober *p = ctx;
 
@@ -83,14 +83,14 @@ on_done(void *ctx, struct probe_result *take_result, const struct err *err)
 		probetext_table(&table, take_result, p->initiator);
 		fputs(str_text(&table), stdout);
 	}
-	p->code = all_was_told(take_result) ? EXIT_DONE : EXIT_UNTOLD;
+	p->code = all_answered(take_result) ? EXIT_DONE : EXIT_UNTOLD;
 	if (err->code) {
 		if (!p->o->json)
 			err_print(err);
 		p->code = err_exit(err);
 	}
 	probe_result_free(take_result);
-	loop_defer(p->s.ws.loop, way_end, p);
+	loop_defer(p->s.ws.loop, tunnel_end, p);
 }
 
 static void
@@ -129,7 +129,7 @@ on_forwarded(void *ctx, int local_port, const struct err *err)
 }
 
 static void
-way_begin(struct prober *p)
+tunnel_begin(struct prober *p)
 {
 	struct err err = { 0 };
 	const struct node *node;
@@ -181,7 +181,7 @@ static void
 secret_take(struct prober *p, const char *secret)
 {
 	p->chap_secret = xstrdup(secret);
-	way_begin(p);
+	tunnel_begin(p);
 }
 
 static void
@@ -205,7 +205,7 @@ secret_begin(struct prober *p)
 	CLEANUP(freep) char *id = NULL, *title = NULL;
 
 	if (!p->user) {
-		way_begin(p);
+		tunnel_begin(p);
 		return;
 	}
 	if (!secret)
@@ -315,7 +315,7 @@ probe_run(struct prober *p)
 	p->code = EXIT_FAILED;
 	secret_begin(p);
 	loop_run(p->s.ws.loop);
-	way_end(p);
+	tunnel_end(p);
 	answers_free(p->answers);
 	return p->code;
 }

@@ -21,9 +21,9 @@ int inventory_overlay(struct model *m, const char *path, struct err *err);
  * with the model before it replaces the old one, and is what the next writing begins with. */
 int inventory_write(struct model *m, const char *path, struct err *err);
 /* What was changed since the model was read, laid over what the file says now, which becomes the model.
- * note(): the mistakes of the file. told: a line for each setting that has another value on both sides.
+ * note(): the mistakes of the file. conflicts: a line for each setting that has another value on both sides.
  * On error the model is as it was. */
-int inventory_merge(struct model *m, const char *path, note_fn note, void *ctx, struct str *told,
+int inventory_merge(struct model *m, const char *path, note_fn note, void *ctx, struct str *conflicts,
 		    struct err *err);
 
 /* ini_scan() of a cluster file: a hard blank is a blank there, and a letter is the same with its accent in

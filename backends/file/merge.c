@@ -11,7 +11,7 @@ struct merge {
 	const struct model *ours;
 	struct model base;  /* what both began with */
 	struct model fresh; /* the file of now, which takes our changes */
-	struct str *told;
+	struct str *conflicts;
 };
 
 /* Both sides gave this setting another value: ours stays, and that is told. */
@@ -19,9 +19,9 @@ static void
 merge_tell(struct merge *g, const struct field *f, const char *name, const char *key,
 	   const char *theirs)
 {
-	str_addf(g->told, _("[%s%s%s] %s: the file says '%s' now, yours is kept"),
+	str_addf(g->conflicts, _("[%s%s%s] %s: the file says '%s' now, yours is kept"),
 		 section_names[f->section], *name ? " " : "", name, key, theirs);
-	str_addc(g->told, '\n');
+	str_addc(g->conflicts, '\n');
 }
 
 static void
@@ -90,9 +90,9 @@ merge_object(struct merge *g, enum section s, const void *ours)
 	void *now = field_object(&g->fresh, s, name);
 
 	if (before && !now) {
-		str_addf(g->told, _("[%s %s] is no more in the file: what was changed in it here is dropped"),
+		str_addf(g->conflicts, _("[%s %s] is no more in the file: what was changed in it here is dropped"),
 			 section_names[s], name);
-		str_addc(g->told, '\n');
+		str_addc(g->conflicts, '\n');
 		return;
 	}
 	if (!now)
@@ -106,10 +106,10 @@ merge_object(struct merge *g, enum section s, const void *ours)
 }
 
 int
-inventory_merge(struct model *m, const char *path, note_fn note, void *ctx, struct str *told,
+inventory_merge(struct model *m, const char *path, note_fn note, void *ctx, struct str *conflicts,
 		struct err *err)
 {
-	struct merge g = { .ours = m, .told = told };
+	struct merge g = { .ours = m, .conflicts = conflicts };
 	CLEAN_STR text = STR_INIT(INI_FILE_MAX);
 	int code = file_read(path, &text, err);
 

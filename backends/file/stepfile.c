@@ -86,7 +86,7 @@ wrong:
 FACTS(needs)
 FACTS(gives)
 FACTS(guard)
-FACTS(gone)
+FACTS(leavers)
 
 #define STRINGS(member)                                                                        \
 	static void add_##member(struct reader *r, const struct ini_entry *e, const char *word) \
@@ -205,7 +205,7 @@ static const struct key step_keys[] = {
 	{ "needs", KEY_LIST, AT(needs), NULL, add_needs, NULL },
 	{ "gives", KEY_LIST, AT(gives), NULL, add_gives, NULL },
 	{ "guard", KEY_LIST, AT(guard), NULL, add_guard, NULL },
-	{ "gone", KEY_LIST, AT(gone), NULL, add_gone, NULL },
+	{ "gone", KEY_LIST, AT(leavers), NULL, add_leavers, NULL },
 	{ "lock", KEY_LIST, AT(locks), NULL, add_lock, NULL },
 	{ "uses", KEY_LIST, AT(uses), NULL, add_uses, NULL },
 	{ "same", KEY_LIST, AT(same), NULL, add_same, NULL },

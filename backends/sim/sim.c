@@ -212,7 +212,7 @@ exec_check(void *ctx)
 /* ---- jobs ---- */
 
 static void
-exec_job_told(struct exec *e)
+exec_job_reported(struct exec *e)
 {
 	const struct task *t = e->req.tasks[0];
 	struct err none = { 0 };
@@ -267,7 +267,7 @@ exec_job_over(struct exec *e)
 		simdrill_job_over(e, code);
 	sim_world_job_end(&s->world, e->job, code);
 	e->job->over_ms = loop_now_ms(s->loop);
-	exec_job_told(e);
+	exec_job_reported(e);
 }
 
 /* Whatever runs there ends with the machine. */
@@ -368,7 +368,7 @@ exec_job(void *ctx)
 		return;
 	}
 	if (e->job->over) {
-		exec_job_told(e);
+		exec_job_reported(e);
 		return;
 	}
 	e->next = TICKS - 1;

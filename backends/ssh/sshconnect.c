@@ -89,12 +89,12 @@ attempt_unref(struct attempt *a)
 bool
 attempt_is_cancelled(struct attempt *a)
 {
-	bool gone;
+	bool abandoned;
 
 	pthread_mutex_lock(&a->mutex);
-	gone = !a->loop;
+	abandoned = !a->loop;
 	pthread_mutex_unlock(&a->mutex);
-	return gone;
+	return abandoned;
 }
 
 /* ---- the thread ------------------------------------------------------------------------ */

@@ -91,7 +91,7 @@ talk_ask(struct numbers *n, struct talk *t)
 }
 
 static void
-talk_heard(struct numbers *n, struct talk *t, const char *line)
+talk_on_line(struct numbers *n, struct talk *t, const char *line)
 {
 	struct ping_number number = { .at_ms = loop_now_ms(n->loop) };
 
@@ -126,7 +126,7 @@ talk_read(struct numbers *n, struct talk *t)
 			str_addc(&t->in, data[i]);
 			continue;
 		}
-		talk_heard(n, t, str_text(&t->in));
+		talk_on_line(n, t, str_text(&t->in));
 		str_clear(&t->in);
 	}
 }

@@ -41,7 +41,7 @@ virt_fail(struct virt *v, const char *why)
 static int64_t
 number_get(const json_t *o, const char *key)
 {
-	return json_is_integer(json_object_get(o, key)) ? json_get_int(o, key) : VIRT_NOT_TOLD;
+	return json_is_integer(json_object_get(o, key)) ? json_get_int(o, key) : VIRT_UNKNOWN;
 }
 
 /* false: that was the last line that anybody listens to. */

@@ -55,12 +55,12 @@ static const struct node *
 drill_place(const struct drill *d, const char *value, bool victim)
 {
 	const struct model *m = d->plan->model;
-	const char *told = drill_value(d, value), *owner = drill_value(d, "drill.owner");
+	const char *named = drill_value(d, value), *owner = drill_value(d, "drill.owner");
 	const char *hit = *d->opts.args.node ? d->opts.args.node : owner ? owner : "";
 	const struct node *n;
 
-	if (told && *told)
-		return model_node(m, told);
+	if (named && *named)
+		return model_node(m, named);
 	if (victim && *hit)
 		return model_node(m, hit);
 	vec_each(n, &m->nodes)

@@ -33,7 +33,7 @@ static const struct operation {
 };
 
 struct order {
-	const struct operation *hand;
+	const struct operation *operation;
 	const char *words[WORDS_MAX]; /* after its own; "" = it has no more */
 	size_t n; /* as many as there were, also more than are kept */
 };
@@ -68,7 +68,7 @@ order_split(char *text)
 
 	for (size_t i = 0; i < WORDS_MAX; i++)
 		o.words[i] = "";
-	o.hand = word ? operation_find(word) : NULL;
+	o.operation = word ? operation_find(word) : NULL;
 	for (; (word = strtok_r(NULL, " ", &rest)); o.n++)
 		if (o.n < WORDS_MAX)
 			o.words[o.n] = word;
@@ -78,9 +78,9 @@ order_split(char *text)
 static bool
 order_holds(const struct drill *d, const struct order *o)
 {
-	if (!o->hand || o->n != o->hand->machines + o->hand->network)
+	if (!o->operation || o->n != o->operation->machines + o->operation->network)
 		return false;
-	for (size_t i = 0; i < o->hand->machines; i++)
+	for (size_t i = 0; i < o->operation->machines; i++)
 		if (!model_node(d->plan->model, o->words[i]))
 			return false;
 	return true;
@@ -131,12 +131,12 @@ on_lab_done(void *ctx, const struct err *err)
 static void
 lab_do(struct operator *h, const struct order *o)
 {
-	struct lab_order order = o->hand->order;
+	struct lab_order order = o->operation->order;
 	struct err err = { 0 };
 
 	order.machine = o->words[0];
-	order.peer = o->hand->machines > 1 ? o->words[1] : NULL;
-	order.network = o->hand->network ? o->words[o->hand->machines] : NULL;
+	order.peer = o->operation->machines > 1 ? o->words[1] : NULL;
+	order.network = o->operation->network ? o->words[o->operation->machines] : NULL;
 	drill_deed_mark(h->drill);
 	if (h->drill->sv->lab->order(h->lab, &order, &err))
 		h->done(h->drill, &err);
@@ -173,9 +173,9 @@ person_ask(struct operator *h, const struct order *o)
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wformat-nonliteral"
 #pragma GCC diagnostic ignored "-Wformat-extra-args"
-	str_addf(&what, _(o->hand->ask), o->words[0], o->words[1], o->words[2]);
+	str_addf(&what, _(o->operation->ask), o->words[0], o->words[1], o->words[2]);
 #pragma GCC diagnostic pop
-	str_addf(&id, "hand:%s/%s", d->task->key, o->hand->word);
+	str_addf(&id, "hand:%s/%s", d->task->key, o->operation->word);
 	str_addf(&title, _("By hand: type the name and press Enter, then at once %s"), str_text(&what));
 	q.id = str_text(&id);
 	q.title = str_text(&title);

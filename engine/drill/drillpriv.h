@@ -57,7 +57,7 @@ struct drill {
 	void *done_ctx;
 	char id[17], run_nonce[17], console[CONSOLE_SIZE];
 	struct values *values;
-	VEC(struct drill_value) told; /* by the drill's own check and audit */
+	VEC(struct drill_value) reported; /* by the drill's own check and audit */
 	VEC(struct drill_link *) links;
 	VEC(struct drill_request *) requests;
 

@@ -198,7 +198,7 @@ request_marker(void *ctx, const struct marker *m)
 }
 
 static void
-request_told(void *ctx, int stream, const char *text, size_t n)
+request_on_output(void *ctx, int stream, const char *text, size_t n)
 {
 	struct drill_request *e = ctx;
 
@@ -287,7 +287,7 @@ request_new(struct drill *d, struct drill_link *w, enum verb verb)
 	e->link = w;
 	e->verb = verb;
 	e->code = -1;
-	remote_init(&e->remote, &w->ended, request_marker, request_told, e);
+	remote_init(&e->remote, &w->ended, request_marker, request_on_output, e);
 	vec_push(&d->requests, e);
 	return e;
 }

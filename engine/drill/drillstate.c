@@ -84,7 +84,7 @@ drill_value(const struct drill *d, const char *name)
 {
 	const struct drill_value *v;
 
-	vec_each(v, &d->told)
+	vec_each(v, &d->reported)
 		if (!strcmp(v->name, name))
 			return v->text;
 	return NULL;
@@ -95,13 +95,13 @@ drill_value_put(struct drill *d, const char *name, const char *text)
 {
 	struct drill_value *v;
 
-	vec_each(v, &d->told)
+	vec_each(v, &d->reported)
 		if (!strcmp(v->name, name)) {
 			free(v->text);
 			v->text = xstrdup(text);
 			return;
 		}
-	vec_push(&d->told, ((struct drill_value){ xstrdup(name), xstrdup(text) }));
+	vec_push(&d->reported, ((struct drill_value){ xstrdup(name), xstrdup(text) }));
 }
 
 void
@@ -109,11 +109,11 @@ drill_forget(struct drill *d)
 {
 	struct drill_value *v;
 
-	vec_each(v, &d->told) {
+	vec_each(v, &d->reported) {
 		free(v->name);
 		free(v->text);
 	}
-	d->told.n = 0;
+	d->reported.n = 0;
 }
 
 void
@@ -358,7 +358,7 @@ drill_free(struct drill *d)
 	vec_free(&d->links);
 	loop_forget(d->loop, d);
 	drill_forget(d);
-	vec_free(&d->told);
+	vec_free(&d->reported);
 	vec_each(c, &d->conditions)
 		free(c->text);
 	vec_free(&d->conditions);

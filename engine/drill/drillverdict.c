@@ -31,7 +31,7 @@ expected(const struct drill *d, const char *name, char *out, size_t size)
 void
 drill_predict(struct drill *d)
 {
-	const char *told = drill_value(d, "emulated");
+	const char *emulated = drill_value(d, "emulated");
 	struct drill_prediction *p = &d->predicted;
 
 	p->outage_ms = predicted_ms(d, "outage");
@@ -40,7 +40,7 @@ drill_predict(struct drill *d)
 		p->phase_ms[i] = predicted_ms(d, drill_phase_ids[i]);
 	expected(d, "expect.nonce", p->nonce, sizeof p->nonce);
 	expected(d, "expect.connection", p->connection, sizeof p->connection);
-	p->emulated = told && !strcmp(told, "yes");
+	p->emulated = emulated && !strcmp(emulated, "yes");
 }
 
 /* ---- judgement ---- */

@@ -51,15 +51,15 @@ on_fail(void *ctx, const struct err *err)
 void
 drill_follow(struct drill *d)
 {
-	const char *told = drill_value(d, "drill.follow");
+	const char *named = drill_value(d, "drill.follow");
 	const char *domain = drill_value(d, "drill.domain");
-	const struct node *node = told ? model_node(d->plan->model, told) : NULL;
+	const struct node *node = named ? model_node(d->plan->model, named) : NULL;
 	struct virt_spec spec = { .domain = domain && *domain ? domain : d->opts.args.vm, .on_job = on_job,
 				  .on_state = on_state, .on_fail = on_fail, .ctx = d };
 	struct err err = { 0 };
 	struct drill_link *w = node && d->sv->virt ? drill_link_for(d, node, &err) : NULL;
 
-	d->virt_downtime_ms = VIRT_NOT_TOLD;
+	d->virt_downtime_ms = VIRT_UNKNOWN;
 	if (!w)
 		return;
 	spec.via = w->transport;
@@ -74,7 +74,7 @@ drill_unfollow(struct drill *d)
 	if (!d->virt)
 		return;
 	d->virt = d->sv->virt->stop(d->virt);
-	if (d->virt_downtime_ms == VIRT_NOT_TOLD)
+	if (d->virt_downtime_ms == VIRT_UNKNOWN)
 		return;
 	str_addf(&line, "libvirt: downtime %" PRId64 " ms\n", d->virt_downtime_ms);
 	virt_line(d, &line);

@@ -103,7 +103,7 @@ measured_put(struct sheet *s, struct tutor *t, const struct exercise_ask *a, int
 	struct err err = { 0 };
 	CLEAN_STR text = STR_INIT(512);
 	CLEAN_STR word = STR_INIT(64);
-	CLEAN_STR told = STR_INIT(64);
+	CLEAN_STR predicted = STR_INIT(64);
 	int64_t ms = 0;
 	if (a->takes != TAKES_SECONDS || !stage_measure(t->stage, &a->measure, &ms, &word, &err))
 		return;
@@ -113,9 +113,9 @@ measured_put(struct sheet *s, struct tutor *t, const struct exercise_ask *a, int
 					 ? stage_play(t->stage, a->measure.name, "", &err)
 					 : NULL;
 	if (p && p->predicted_ms >= 0) {
-		duration_add(&told, p->predicted_ms);
+		duration_add(&predicted, p->predicted_ms);
 		str_addc(&text, ' ');
-		str_addf(&text, _("The program had foretold %s."), str_text(&told));
+		str_addf(&text, _("The program had foretold %s."), str_text(&predicted));
 	}
 	text_put(s, t, SHEET_TEXT, "    ", str_text(&text), columns);
 }
@@ -236,7 +236,7 @@ solution_put(struct sheet *s, struct tutor *t, int columns)
 void
 sheet_fill(struct sheet *s, struct tutor *t, int columns, bool choices)
 {
-	bool told = t->ex->kind == EXERCISE_PREDICT && tutor_judges(t);
+	bool judged = t->ex->kind == EXERCISE_PREDICT && tutor_judges(t);
 	bool over = tutor_solved(t) || t->progress.shown;
 	sheet_done(s);
 	text_put(s, t, SHEET_TEXT, "", said_text(&t->ex->page), columns);
@@ -247,7 +247,7 @@ sheet_fill(struct sheet *s, struct tutor *t, int columns, bool choices)
 		hints_put(s, t, columns);
 	if (over)
 		solution_put(s, t, columns);
-	if (over || told) {
+	if (over || judged) {
 		line_put(s, SHEET_HEAD, 0, _("To be remembered"), "");
 		text_put(s, t, SHEET_GOOD, "  ", said_text(&t->ex->lesson), columns);
 	}

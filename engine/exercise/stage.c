@@ -144,18 +144,18 @@ struct stage *
 stage_free(struct stage *s)
 {
 	struct played **p;
-	struct told *t;
+	struct reading *t;
 	findings_drop(s);
 	vec_free(&s->findings);
 	vec_each(p, &s->played)
 		played_free(*p);
 	vec_free(&s->played);
-	vec_each(t, &s->told) {
+	vec_each(t, &s->readings) {
 		free(t->key);
 		free(t->first);
 		free(t->last);
 	}
-	vec_free(&s->told);
+	vec_free(&s->readings);
 	s->drills = plan_free(s->drills);
 	workspace_done(&s->ws);
 	free(s);
@@ -319,14 +319,14 @@ static void
 value_keep(void *ctx, const char *key, const char *text)
 {
 	struct stage *s = ctx;
-	struct told *t;
-	vec_each(t, &s->told)
+	struct reading *t;
+	vec_each(t, &s->readings)
 		if (!strcmp(t->key, key)) {
 			free(t->last);
 			t->last = xstrdup(text);
 			return;
 		}
-	vec_push(&s->told, ((struct told){ xstrdup(key), xstrdup(text), xstrdup(text) }));
+	vec_push(&s->readings, ((struct reading){ xstrdup(key), xstrdup(text), xstrdup(text) }));
 }
 
 static void

@@ -33,7 +33,7 @@ struct played {
 	VEC(char *) failed; /* sentences: what was not as it should be */
 };
 
-struct told { /* a value, at the beginning and now */
+struct reading { /* a value, at the beginning and now */
 	char *key, *first, *last;
 };
 
@@ -46,7 +46,7 @@ struct stage {
 		*second; /* the names that change places; NULL = there is no second node */
 	VEC(struct finding) findings;
 	VEC(struct played *) played;
-	VEC(struct told) told;
+	VEC(struct reading) readings;
 	bool mended; /* the last check was made without the faults */
 };
 

@@ -177,9 +177,9 @@ static bool
 goal_value(const struct stage *s, const char *value, bool same, struct str *why)
 {
 	CLEAN_STR key = STR_INIT(512);
-	const struct told *t;
+	const struct reading *t;
 	stage_text(s, value, &key);
-	vec_each(t, &s->told)
+	vec_each(t, &s->readings)
 		if (!strcmp(t->key, str_text(&key))) {
 			bool holds = !strcmp(t->first, t->last) == same;
 			if (!holds)

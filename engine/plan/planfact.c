@@ -150,7 +150,7 @@ givers_free(struct builder *b)
 	vec_free(&b->givers);
 }
 
-enum tie { TIE_NEED, TIE_GUARD, TIE_GONE };
+enum tie { TIE_NEED, TIE_GUARD, TIE_LEAVER };
 
 static size_t
 task_tie(struct task *t, const struct givers *g, enum tie tie)
@@ -160,8 +160,8 @@ task_tie(struct task *t, const struct givers *g, enum tie tie)
 			continue;
 		if (tie == TIE_GUARD)
 			vec_push(&t->guards, g->tasks.at[i]);
-		else if (tie == TIE_GONE)
-			vec_push(&t->gone, g->tasks.at[i]);
+		else if (tie == TIE_LEAVER)
+			vec_push(&t->leavers, g->tasks.at[i]);
 		else
 			vec_push(&t->after, g->tasks.at[i]);
 	}
@@ -210,7 +210,7 @@ plan_tie_task(struct builder *b, struct task *t)
 	if (!t->undo || t->step->kind != KIND_PROOF)
 		vec_each(f, &t->step->guard)
 			plan_tie(b, t, f, TIE_GUARD);
-	vec_each(f, &t->step->gone)
-		plan_tie(b, t, f, TIE_GONE);
+	vec_each(f, &t->step->leavers)
+		plan_tie(b, t, f, TIE_LEAVER);
 }
 

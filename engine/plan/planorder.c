@@ -61,10 +61,10 @@ plan_drop_passing(struct plan *p)
 /* Who stays counts with those who leave until they have left, and what others still stand on is taken
  * back after they have gone. */
 static void
-task_await_gone(const struct plan *p, struct task *t)
+task_await_leavers(const struct plan *p, struct task *t)
 {
-	for (size_t i = 0; i < t->gone.n; i++) {
-		const struct task *leaver = p->tasks.at[t->gone.at[i]];
+	for (size_t i = 0; i < t->leavers.n; i++) {
+		const struct task *leaver = p->tasks.at[t->leavers.at[i]];
 
 		if (leaver->undo && (!t->undo || leaver->step != t->step))
 			vec_push(&t->after, leaver->index);
@@ -96,7 +96,7 @@ plan_turn_undos(struct plan *p)
 	for (size_t i = 0; i < from.n; i++)
 		vec_push(&p->tasks.at[from.at[i]]->after, to.at[i]);
 	vec_each(t, &p->tasks)
-		task_await_gone(p, *t);
+		task_await_leavers(p, *t);
 	vec_free(&from);
 	vec_free(&to);
 }

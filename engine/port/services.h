@@ -43,10 +43,10 @@ struct services {
 	 * file since it was read, and nothing is written. */
 	int (*inventory_write)(struct model *m, const char *path, struct err *err);
 	/* After -ESTALE: the model becomes what the file says now, with the changes that were made since it
-	 * was read laid over it. note(): its mistakes. told: a line for each setting that has another value
+	 * was read laid over it. note(): its mistakes. conflicts: a line for each setting that has another value
 	 * on both sides. On error the model is as it was. */
 	int (*inventory_merge)(struct model *m, const char *path, note_fn note, void *ctx,
-			       struct str *told, struct err *err);
+			       struct str *conflicts, struct err *err);
 	/* All steps of one platform; mistakes to note() with file in the sentence. NULL on error. */
 	struct catalog *(*catalog_read)(enum platform platform, const char *lang, note_fn note,
 					void *ctx);

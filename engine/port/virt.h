@@ -8,13 +8,13 @@
 #include "base/loop.h"
 #include "engine/port/transport.h"
 
-enum { VIRT_NOT_TOLD = -1 };
+enum { VIRT_UNKNOWN = -1 };
 
 /* A job of the hypervisor on this VM: a migration, a save. */
 struct virt_job {
 	int64_t done, total; /* bytes of memory; total may grow while pages are written again */
 	int64_t elapsed_ms;
-	int64_t downtime_ms; /* as the hypervisor expects or has measured it; or VIRT_NOT_TOLD */
+	int64_t downtime_ms; /* as the hypervisor expects or has measured it; or VIRT_UNKNOWN */
 };
 
 struct virt_spec {
