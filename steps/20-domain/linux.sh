@@ -4,11 +4,11 @@ samba_private=/var/lib/samba/private
 samba_conf=/etc/samba/smb.conf
 samba_wants=/etc/systemd/system/multi-user.target.wants
 
-# The network card that carries the machine's own address: $nic. Samba talks on no other.
+# samba_nic ADDRESS: the network card that carries it, in $nic. Samba talks on no other.
 samba_nic()
 {
 	while IFS=$bascule_tab read -r nic _ _ samba_at _; do
-		[ "${samba_at%/*}" != "$node_address" ] || return 0
+		[ "${samba_at%/*}" != "$1" ] || return 0
 	done <<-EOF
 	$nics
 	EOF
@@ -40,7 +40,7 @@ samba_prepare()
 		samba_clear
 	else
 		file_keep smb.conf $samba_conf && file_keep krb5.conf /etc/krb5.conf || return
-		tar -C /var/lib -cf - samba | was samba.tar || return
+		tar -C /var/lib/ -cf - samba | was samba.tar || return
 		was begun yes || return
 		rm -f $samba_conf
 	fi
@@ -69,7 +69,7 @@ samba_restore()
 	systemctl stop samba-ad-dc 2>&1
 	rm -f $samba_wants/samba-ad-dc.service
 	samba_clear
-	was_get samba.tar | tar -C /var/lib -xf - || return
+	was_get samba.tar | tar -C /var/lib/ -xf - || return
 	file_back smb.conf $samba_conf 644 && file_back krb5.conf /etc/krb5.conf 644 && resolver_back || return
 	for samba_unit in smbd nmbd winbind; do
 		[ -z "$(was_get $samba_unit)" ] ||

@@ -55,7 +55,7 @@ check()
 create_provision()
 {
 	create_password=$(secret domain.admin) || fail no-secret || return
-	samba_nic || fail no-address "$node_address" || return
+	samba_nic "$node_address" || fail no-address "$node_address" || return
 	samba_prepare || return
 	create_ip=--host-ip
 	case $node_address in *:*) create_ip=--host-ip6 ;; esac

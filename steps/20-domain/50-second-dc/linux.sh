@@ -32,7 +32,7 @@ check()
 second_join()
 {
 	second_password=$(secret domain.admin) || fail no-secret || return
-	samba_nic || fail no-address "$node_address" || return
+	samba_nic "$node_address" || fail no-address "$node_address" || return
 	samba_prepare || return
 	printf '%s\n' "$second_password" | samba_tool domain join "$domain_name" DC "--server=$dc_fqdn" \
 		-UAdministrator --password=@SECRET@ --dns-backend=SAMBA_INTERNAL "--option=interfaces=lo $nic" \
