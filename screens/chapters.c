@@ -20,6 +20,7 @@ enum {
 	MARK_WIDTH = 2,    /* that of the longest sign */
 	SIDE_WORDS = 100,  /* columns of the screen that leave room for words in it */
 	SIDE_FROM = 76,    /* columns of the screen that leave room for the list */
+	MACHINES_SEEN = 5, /* with more of them the matrix scrolls in any case */
 	DETAIL_ROWS = 7,
 	DETAIL_FROM = 20,  /* rows of the screen that leave room for the task's pane */
 	TICK_MS = 1000,
@@ -35,6 +36,7 @@ struct chapters {
 	bool in_list, wide;
 	bool following; /* the focus goes where the run is, until a key moves it */
 	bool words; /* in the list of chapters, not their signs */
+	bool numbers; /* there, without titles */
 	enum view_word word_shown; /* of the run's end, told once */
 	uint64_t tick;
 	char *find; /* what was looked for last */
@@ -118,7 +120,9 @@ chapter_cell(void *ctx, size_t row, int column, struct str *out, enum role *role
 		*role = word_roles[n.word];
 		return;
 	}
-	str_addf(out, "%2d %s", c->number, c->title);
+	str_addf(out, "%2d", c->number);
+	if (!s->numbers)
+		str_addf(out, " %s", c->title);
 }
 
 static void chapter_clicked(void *ctx);
@@ -148,6 +152,21 @@ side_width(struct chapters *s, int w)
 	}
 	int width = SIDE_FRAME + first + SIDE_GAP + second;
 	return width > w * 2 / 5 ? w * 2 / 5 : width;
+}
+
+/* That every machine is seen and every step told apart matters more than the titles of the chapters:
+ * their last letters go first, then all but their numbers. */
+static int
+side_fit(struct chapters *s, int w)
+{
+	int side = side_width(s, w), clear, least = grid_least(&s->grid, &clear);
+	int room = w - clear - SIDE_FRAME;
+	if (room >= SIDE_LEAST)
+		return side < room ? side : room;
+	s->numbers = !s->in_list;
+	if (s->in_list && w - least - SIDE_FRAME < SIDE_LEAST)
+		s->numbers = s->columns.n <= MACHINES_SEEN;
+	return s->numbers ? side_width(s, w) : SIDE_LEAST;
 }
 
 /* ---- the matrix ---- */
@@ -358,12 +377,12 @@ chapters_paint(struct screen *screen, const struct area *a)
 		below = a->h / 3;
 	struct area top = area_rows(a, 0, a->h - below), right = top;
 	s->wide = a->w >= SIDE_FROM;
+	s->numbers = false;
 	if (s->wide) {
-		int side = side_width(s, a->w), room = a->w - grid_least(&s->grid) - SIDE_FRAME;
-		/* that every machine is seen matters more than the last letters of a title */
-		side = side <= room ? side : room > SIDE_LEAST ? room : side < SIDE_LEAST ? side : SIDE_LEAST;
+		int side = side_fit(s, a->w);
 		struct area left = area_cols(&top, 0, side);
-		struct area in = paint_box(&left, s->in_list ? ROLE_TITLE : ROLE_BORDER, _("Chapters"));
+		struct area in = paint_box(&left, s->in_list ? ROLE_TITLE : ROLE_BORDER,
+					   s->numbers ? NULL : _("Chapters"));
 		list_paint(&s->list, &in, s->in_list);
 		right = area_cols(&top, side, -1);
 	} else if (s->in_list) {
@@ -590,7 +609,8 @@ chapters_actions(struct screen *screen, struct action_set *set)
 	struct chapters *s = (struct chapters *)screen;
 	const struct task *t = task_focused(s);
 	action_add(set, ACTION_CHAPTERS);
-	action_add(set, ACTION_EXPLAIN);
+	if (t)
+		action_add(set, ACTION_EXPLAIN);
 	action_add(set, ACTION_MAP);
 	action_add(set, ACTION_LOG);
 	action_add(set, ACTION_REPORT);
@@ -603,6 +623,8 @@ chapters_actions(struct screen *screen, struct action_set *set)
 	action_add(set, ACTION_BACK);
 	if (s->w->running) {
 		action_add(set, ACTION_STOP);
+		if (wizard_looks(s->w))
+			action_add(set, ACTION_NEXT);
 		if (!s->following)
 			action_add_as(set, ACTION_FOLLOW, _("To what runs"));
 		return;
@@ -688,8 +710,12 @@ chapters_looked(struct wizard *w)
 {
 	struct chapters *s = (struct chapters *)w->chapters;
 	size_t i = 0;
-	while (i < w->view->chapters.n && !view_trouble(w->view, w->view->chapters.at[i].chapter))
-		i++;
+	for (; i < w->view->chapters.n; i++) {
+		struct view_counts n;
+		view_count(w->view, w->view->chapters.at[i].chapter, &n);
+		if (n.ok < n.total)
+			break;
+	}
 	if (s && s->following && i < w->view->chapters.n)
 		chapter_go(s, i);
 }

@@ -3,6 +3,7 @@
 
 #include <string.h>
 #include "base/nls.h"
+#include "screens/drills.h"
 #include "tui/dialog.h"
 
 struct asked {
@@ -89,6 +90,17 @@ kind_of(const struct ask *q)
 }
 
 static void
+question_explain(void *ctx)
+{
+	const struct asked *a = ctx;
+	const struct task *t = wizard_asked_task(a->w, &a->ask);
+	if (activity_runs(a->w))
+		screen_drill_why(a->w, a->w->activity->task->step);
+	else if (t)
+		screen_explain(a->w, t);
+}
+
+static void
 question_show(struct wizard *w)
 {
 	while (w->asked.n && !w->asked.at[0]->dialog && wizard_agreed(w, &w->asked.at[0]->ask)) {
@@ -123,7 +135,8 @@ question_show(struct wizard *w)
 		spec.back = _("Decline");
 	if (wizard_asks_more(w, &a->ask))
 		spec.all = _("On all of them");
-	spec.explains = wizard_asked_task(w, &a->ask) != NULL;
+	if (activity_runs(w) || wizard_asked_task(w, &a->ask))
+		spec.explain = question_explain;
 	a->dialog = dialog_new(&spec);
 	app_push(w->app, a->dialog);
 }
@@ -134,14 +147,6 @@ question_ask(void *wizard, const struct ask *question, ask_answer_fn answer, voi
 	struct wizard *w = wizard;
 	vec_push(&w->asked, asked_new(w, question, answer, ctx));
 	question_show(w);
-}
-
-void
-question_explain(struct wizard *w)
-{
-	const struct task *t = w->asked.n ? wizard_asked_task(w, &w->asked.at[0]->ask) : NULL;
-	if (t && app_top(w->app) == w->asked.at[0]->dialog)
-		screen_explain(w, t);
 }
 
 void

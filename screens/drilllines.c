@@ -148,7 +148,7 @@ end_out(struct activity *x, const struct drill_view *v)
 		table_out(x, v);
 	line_out(x, ROLE_TEXT, "");
 	str_addf(&line, "%s. %s", _(drill_verdict_words[v->verdict]), drill_verdict_sentence(v->verdict));
-	line_out(x, role, str_text(&line));
+	line_out(x, role, activity_declined(x, v) ? _("It was declined.") : str_text(&line));
 	if (v->verdict == DRILL_STOPPED && !v->deed_ms)
 		line_out(x, ROLE_TEXT, _("Nothing was done."));
 	if (drill_at_risk(x->drill))

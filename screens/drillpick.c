@@ -29,6 +29,24 @@ offer_focused(struct drillpick *s)
 	return row < 0 ? NULL : &s->offers.at.at[row];
 }
 
+void
+screen_drill_why(struct wizard *w, const struct step *drill)
+{
+	if (!drill->why)
+		return;
+	struct pager *p = screen_text(w, _("drills"), drill->title);
+	pager_add(p, drill->why, strlen(drill->why), ROLE_TEXT, false);
+}
+
+static void
+pick_explain(void *ctx)
+{
+	struct drillpick *s = ctx;
+	const struct drill_offer *o = offer_focused(s);
+	if (o)
+		screen_drill_why(s->w, o->step);
+}
+
 /* ---- VM, then node or destination, then go ---- */
 
 static void
@@ -75,6 +93,7 @@ destination_ask(struct drillpick *s)
 		.title = s->chosen->step->title,
 		.text = _("Where shall the VM go?"),
 		.go = _("Go on"),
+		.explain = pick_explain,
 		.choices = choices,
 		.nchoices = s->nodes.n + 1,
 		.done = destination_chosen,
@@ -120,6 +139,7 @@ node_ask(struct drillpick *s)
 		.text = v && v->node ? _("Which node shall it happen to? The one with the VM is chosen.")
 				     : _("Which node shall it happen to?"),
 		.go = _("Go on"),
+		.explain = pick_explain,
 		.choices = choices,
 		.nchoices = s->nodes.n,
 		.choice = start,
@@ -173,6 +193,7 @@ vm_ask(struct drillpick *s)
 		.title = s->chosen->step->title,
 		.text = _("Which VM shall be measured?"),
 		.go = _("Go on"),
+		.explain = pick_explain,
 		.choices = choices,
 		.nchoices = m->vms.n,
 		.done = vm_chosen,
@@ -231,10 +252,10 @@ columns_make(struct list_column columns[5])
 {
 	const struct list_column made[5] = {
 		{ .title = _("Drill"), .min = 20, .clip = CLIP_END },
-		{ .title = _("Variant"), .min = 6, .clip = CLIP_END },
+		{ .title = _("Variant"), .min = 12, .clip = CLIP_END },
 		{ .title = _("Last time"), .min = 8, .clip = CLIP_END },
-		{ .title = _("Silence"), .min = 7, .shrink = 1, .clip = CLIP_END, .right = true },
-		{ .title = _("Median"), .min = 7, .shrink = 2, .clip = CLIP_END, .right = true },
+		{ .title = _("Silence"), .min = 11, .shrink = 1, .clip = CLIP_END, .right = true },
+		{ .title = _("Median"), .min = 11, .shrink = 2, .clip = CLIP_END, .right = true },
 	};
 	memcpy(columns, made, sizeof made);
 }
@@ -279,16 +300,6 @@ pick_paint(struct screen *screen, const struct area *a)
 	const char *why = o->step->why ? o->step->why : "", *end = strstr(why, "\n\n");
 	CLEANUP(freep) char *first = xstrndup(why, end ? (size_t)(end - why) : strlen(why));
 	paint_wrap(&rest, 0, ROLE_TEXT, first);
-}
-
-static void
-pick_explain(struct drillpick *s)
-{
-	const struct drill_offer *o = offer_focused(s);
-	if (!o || !o->step->why)
-		return;
-	struct pager *p = screen_text(s->w, _("drills"), o->step->title);
-	pager_add(p, o->step->why, strlen(o->step->why), ROLE_TEXT, false);
 }
 
 static bool

@@ -241,6 +241,18 @@ activity_runs(const struct wizard *w)
 	return w->activity && w->activity->runs;
 }
 
+bool
+activity_declined(const struct activity *x, const struct drill_view *v)
+{
+	return v->verdict == DRILL_STOPPED && !v->deed_ms && !x->stopping;
+}
+
+const char *
+activity_verdict(const struct activity *x, const struct drill_view *v)
+{
+	return activity_declined(x, v) ? _("declined") : _(drill_verdict_words[v->verdict]);
+}
+
 void
 activity_drop(struct wizard *w)
 {
@@ -265,6 +277,8 @@ on_over(void *ctx, int code)
 	struct activity *x = ctx;
 	struct wizard *w = x->w;
 	x->runs = false;
+	if (x->strip.follow)
+		strip_rewind(&x->strip);
 	w->running = w->stopping = false;
 	pings_pause(w, false);
 	if (w->ws.world == WORLD_SIMULATED)

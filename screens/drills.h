@@ -59,6 +59,9 @@ void activity_abort(struct wizard *w);
 /* In the simulated world: the rest passes at once. */
 void activity_hurry(struct wizard *w);
 void activity_drop(struct wizard *w);
+/* Whether it ended by a no to its question; and the word for its end, translated. */
+bool activity_declined(const struct activity *x, const struct drill_view *v);
+const char *activity_verdict(const struct activity *x, const struct drill_view *v);
 bool activity_runs(const struct wizard *w);
 
 /* ---- drilllines.c ---- */

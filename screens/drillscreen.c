@@ -51,7 +51,7 @@ static void
 stage_words(const struct activity *x, const struct drill_view *v, struct str *out)
 {
 	int64_t now = v->ended_ms ? v->ended_ms : loop_now_ms(x->w->loop);
-	str_add(out, v->stage == DRILL_ENDED ? _(drill_verdict_words[v->verdict])
+	str_add(out, v->stage == DRILL_ENDED ? activity_verdict(x, v)
 					     : _(drill_stage_words[v->stage]));
 	if (v->deed_ms) {
 		str_addf(out, " %s ", glyph(GLYPH_DOT));
@@ -199,6 +199,9 @@ drill_key(struct screen *screen, const struct key *k)
 	if (reads ? pager_key(&x->told, k) : strip_key(&x->strip, k))
 		return true;
 	switch (k->action) {
+	case ACTION_EXPLAIN:
+		screen_drill_why(s->w, x->task->step);
+		return true;
 	case ACTION_SKIP:
 		activity_hurry(s->w);
 		return true;

@@ -38,6 +38,8 @@ const struct guide_entry guide_signs[] = {
 const struct guide_entry guide_stuck[] = {
 	{ N_("I do not know what comes next"), N_("F12 in the chapters: it shows what would be done, and nothing is done before you say so.") },
 	{ N_("I want to see first what would run"), N_("F4 on a step: why it exists and the exact script for this machine.") },
+	{ N_("I want one more node"), N_("e in the chapters opens the settings; a on a node makes one like it, with the next free addresses.") },
+	{ N_("I want to practise"), N_("Leave with F10 and type 'bascule exercise': guided exercises on simulated machines.") },
 	{ N_("A step has failed"), N_("Its reason and a hint stand below the matrix. Mend it, then r tries again; what is done is found done.") },
 	{ N_("I changed something by hand"), N_("F5 looks at all machines again and changes nothing.") },
 	{ N_("The program was stopped in the middle"), N_("Open the same file again: what was begun on the machines goes on and is found again.") },

@@ -91,7 +91,7 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 		break;
 	case 4:
 		*role = ROLE_DIM;
-		str_add(out, record_selection(r));
+		record_selection(s->w, r, out);
 		break;
 	default:
 		*role = ROLE_DIM;
@@ -224,10 +224,10 @@ screen_journal(struct wizard *w)
 {
 	static struct list_column columns[] = {
 		{ .min = 3, .clip = CLIP_END, .right = true },
-		{ .min = 11, .shrink = 2, .clip = CLIP_END },
+		{ .min = 12, .shrink = 2, .clip = CLIP_START },
 		{ .min = 6, .shrink = 1, .clip = CLIP_END },
 		{ .min = 12, .clip = CLIP_END },
-		{ .min = 8, .shrink = 4, .clip = CLIP_END },
+		{ .min = 8, .shrink = 4, .clip = CLIP_START },
 		{ .min = 10, .shrink = 3, .clip = CLIP_END, .right = true },
 	};
 	if (!w->view)

@@ -176,7 +176,7 @@ plan_say(const struct plan *p)
 		task_places(*t, &line);
 		str_add(&line, ": ");
 		task_title(&line, *t);
-		str_addf(&line, ", %s", _(risk_words[task_risk(*t)]));
+		str_addf(&line, ", %s", risk_sentence(task_risk(*t)));
 		linear_say(str_text(&line));
 	}
 }

@@ -4,6 +4,7 @@
 
 #include <string.h>
 #include "base/nls.h"
+#include "base/text.h"
 #include "engine/view/view.h"
 #include "screens/pings.h"
 #include "tui/glyph.h"
@@ -215,6 +216,38 @@ vms_paint(const struct frame *f, const struct area *in, int y, const struct node
 	}
 }
 
+/* Behind the state, from column x on, or in the rows that the box has to spare. Returns the row
+ * below them. */
+static int
+roles_paint(const struct frame *f, const struct area *in, int x, const struct node *n,
+	    const char *roles)
+{
+	int spare = in->h - 1 - (int)n->nnics - vms_on(f->w->map, n);
+	if (f->narrow && (spare < 1 || text_width(roles) <= in->w - x)) {
+		paint_clip(in, 0, x, in->w - x, ROLE_DIM, roles, CLIP_END);
+		return 1;
+	}
+	struct area rows = area_rows(in, 1, spare);
+	int used = paint_wrap(&rows, 0, ROLE_DIM, roles);
+	return 1 + (used < spare ? used : spare);
+}
+
+/* Machines beside the picture are named on the line below it. */
+static void
+hidden_paint(const struct frame *f)
+{
+	const struct viewmap *map = f->w->map;
+	const struct area line = { .y = f->a->y + f->a->h, .x = f->a->x, .h = 1, .w = f->a->w };
+	CLEAN_STR names = STR_INIT(1024), text = STR_INIT(1024);
+	for (size_t n = 0; n < map->nodes.n; n++)
+		if (n < f->first || n >= f->first + f->shown)
+			str_addf(&names, "%s%s", names.len ? ", " : "", map->nodes.at[n].node->name);
+	if (!names.len)
+		return;
+	str_addf(&text, _(" Left and right lead to: %s "), str_text(&names));
+	paint_right(&line, 0, 0, line.w, ROLE_ACCENT, str_text(&text));
+}
+
 static void
 box_paint(const struct frame *f, size_t index)
 {
@@ -236,21 +269,35 @@ box_paint(const struct frame *f, size_t index)
 	map_row_state(f->w, &r, &state, &role);
 	int x = paint_clip(&in, 0, 0, in.w, role, str_text(&state), CLIP_END) + 1;
 	map_roles_add(f->w->map->plan->model, n->node, &roles);
-	if (f->narrow)
-		paint_clip(&in, 0, x, in.w - x, ROLE_DIM, str_text(&roles), CLIP_END);
-	else
-		paint_clip(&in, 1, 0, in.w, ROLE_DIM, str_text(&roles), CLIP_END);
-	int y = f->narrow ? 1 : 2;
+	int y = roles_paint(f, &in, x, n->node, str_text(&roles));
 	for (size_t i = 0; i < n->node->nnics; i++, y++) {
 		const struct nic *nic = &n->node->nics[i];
 		CLEAN_STR line = STR_INIT(256);
 		str_addf(&line, "%s %s", nic->name, *nic->address ? nic->address : nic->network);
-		paint_clip(&in, y, 0, in.w, ROLE_TEXT, str_text(&line), CLIP_END);
+		paint_clip(&in, y, 0, in.w, ROLE_TEXT, str_text(&line), CLIP_MIDDLE);
 	}
 	vms_paint(f, &in, y, n->node);
 }
 
 /* ---- LUNs ---- */
+
+/* Names are whole up to half of the width; one column is for the sign of a change. */
+static void
+luns_measure(const struct frame *f, int *ret_name, int *ret_state)
+{
+	*ret_name = *ret_state = 0;
+	for (size_t i = 0; i < f->w->map->luns.n; i++) {
+		CLEAN_STR state = STR_INIT(64);
+		enum role role;
+		int w = text_width(f->w->map->luns.at[i].lun->name) + 1 +
+			(f->narrow ? text_width(_("LUN ")) : 0);
+		w = w < f->a->w / 2 ? w : f->a->w / 2;
+		*ret_name = w > *ret_name ? w : *ret_name;
+		map_row_state(f->w, &(struct map_row){ .kind = MAP_LUN, .index = i }, &state, &role);
+		w = text_width(str_text(&state));
+		*ret_state = w > *ret_state ? w : *ret_state;
+	}
+}
 
 static void
 luns_paint(const struct frame *f)
@@ -264,6 +311,9 @@ luns_paint(const struct frame *f)
 		struct area box = area_rows(f->a, y + 1, BOX_ROWS + (int)map->luns.n);
 		in = paint_box(&box, ROLE_BORDER, _("LUNs"));
 	}
+	int name_w, state_w;
+	luns_measure(f, &name_w, &state_w);
+	int x = name_w + state_w + 2 * GAP;
 	for (size_t i = 0; i < map->luns.n; i++) {
 		const struct map_row r = { .kind = MAP_LUN, .index = i };
 		CLEAN_STR name = STR_INIT(128);
@@ -275,10 +325,10 @@ luns_paint(const struct frame *f)
 		map_row_text(f->w, &r, &text);
 		str_addf(&name, "%s%s%s", f->narrow ? _("LUN ") : "", map->luns.at[i].lun->name,
 			 map_row_is_fresh(f->w, &r) ? glyph(GLYPH_MARK) : "");
-		paint_pad(&in, (int)i, 0, 16, is_focused(f, MAP_LUN, i) ? ROLE_FOCUS : ROLE_TEXT,
+		paint_pad(&in, (int)i, 0, name_w, is_focused(f, MAP_LUN, i) ? ROLE_FOCUS : ROLE_TEXT,
 			  str_text(&name), CLIP_MIDDLE);
-		paint_pad(&in, (int)i, 18, 14, role, str_text(&state), CLIP_END);
-		paint_clip(&in, (int)i, 34, in.w - 34, ROLE_TEXT, str_text(&text), CLIP_END);
+		paint_pad(&in, (int)i, name_w + GAP, state_w, role, str_text(&state), CLIP_END);
+		paint_clip(&in, (int)i, x, in.w - x, ROLE_TEXT, str_text(&text), CLIP_END);
 		if (is_focused(f, MAP_LUN, i))
 			paint_cursor(&in, (int)i, 0);
 	}
@@ -350,6 +400,9 @@ mapdraw_paint(struct mapdraw *d, const struct wizard *w, const struct area *a,
 	fit = fit > map->nodes.n ? map->nodes.n : fit;
 	if (focused && focused->kind == MAP_NODE)
 		d->first = view_window(map->nodes.n, focused->index, fit, d->first);
+	/* the terminal may have grown since it was scrolled */
+	if (d->first + fit > map->nodes.n)
+		d->first = map->nodes.n - fit;
 	f.first = d->first;
 	f.shown = fit;
 	f.box_w = fit ? room / (int)fit - GAP : BOX_MIN;
@@ -361,4 +414,5 @@ mapdraw_paint(struct mapdraw *d, const struct wizard *w, const struct area *a,
 	luns_paint(&f);
 	nets_paint(&f);
 	cluster_paint(&f);
+	hidden_paint(&f);
 }

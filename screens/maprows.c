@@ -86,11 +86,11 @@ cluster_state(const struct viewmap *m)
 }
 
 static struct state
-node_state(const struct map_node *n)
+node_state(const struct wizard *w, const struct map_node *n)
 {
 	if (n->link == LINK_LOST)
 		return (struct state){ _("lost"), ROLE_FAIL };
-	if (n->link == LINK_SILENT)
+	if (n->link == LINK_SILENT || (n->reached != TELL_YES && wizard_awaits(w, n->node)))
 		return (struct state){ _("silent"), ROLE_WARN };
 	if (n->link == LINK_CONNECTING)
 		return (struct state){ _("connecting"), ROLE_BUSY };
@@ -148,7 +148,7 @@ map_row_state(const struct wizard *w, const struct map_row *r, struct str *out, 
 	if (r->kind == MAP_CLUSTER)
 		s = cluster_state(w->map);
 	else if (r->kind == MAP_NODE)
-		s = node_state(&w->map->nodes.at[r->index]);
+		s = node_state(w, &w->map->nodes.at[r->index]);
 	else if (r->kind == MAP_LUN)
 		s = lun_state(&w->map->luns.at[r->index]);
 	else if (r->kind == MAP_VM)
@@ -324,11 +324,12 @@ nics_tell(const struct node *n, struct str *out)
 }
 
 static void
-node_tell(const struct model *m, const struct map_node *n, struct str *out)
+node_tell(const struct wizard *w, const struct map_node *n, struct str *out)
 {
+	const struct model *m = &w->ws.model;
 	CLEAN_STR roles = STR_INIT(256);
 	map_roles_add(m, n->node, &roles);
-	str_addf(out, _("%s (%s): %s.\n"), n->node->name, str_text(&roles), node_state(n).word);
+	str_addf(out, _("%s (%s): %s.\n"), n->node->name, str_text(&roles), node_state(w, n).word);
 	if (n->fenced == TELL_YES)
 		str_addf(out, _("%s was made to stop once: fencing of it is proven.\n"), n->node->name);
 	if (n->node->state == LEAVING)
@@ -415,7 +416,7 @@ map_row_tell(const struct wizard *w, const struct map_row *r, struct str *out)
 	if (r->kind == MAP_CLUSTER)
 		cluster_tell(w, out);
 	else if (r->kind == MAP_NODE)
-		node_tell(&w->ws.model, &w->map->nodes.at[r->index], out);
+		node_tell(w, &w->map->nodes.at[r->index], out);
 	else if (r->kind == MAP_LUN)
 		lun_tell(w, r->index, out);
 	else if (r->kind == MAP_VM)

@@ -11,10 +11,7 @@
 #include "tui/dialog.h"
 #include "tui/shot.h"
 
-enum {
-	LOG_COLUMNS = 100,
-	LATE_MS = 5000, /* after which it is said who does not answer */
-};
+enum { LOG_COLUMNS = 100 };
 
 static const char *const badges[WORLD__COUNT] = { NULL, N_("LAB"), N_("SIMULATED") };
 static const char *const platforms[PLATFORM__COUNT] = { "linux", "hyperv" };
@@ -218,7 +215,12 @@ run_over(struct wizard *w, int code)
 		CLEAN_STR text = STR_INIT(1024);
 		outcome_add(w, code, &st, left, &text);
 		app_say(w->app, ROLE_HINT, "%s", "");
-		w->front->message(w, str_text(&counts), str_text(&text));
+		dialog_open(w->app, &(struct dialog_spec){
+			.kind = DIALOG_MESSAGE,
+			.title = str_text(&counts),
+			.text = str_text(&text),
+			.leads_on = app_top(w->app) == w->chapters,
+		});
 		if (w->mode == MODE_APPLY && code == EXIT_DONE && !left)
 			chapters_show_last(w);
 		else if (w->mode != MODE_UNDO)
@@ -245,7 +247,7 @@ drill_over(struct wizard *w, int code)
 	}
 	drill_view(w->activity->drill, &v);
 	app_say(w->app, code ? ROLE_WARN : ROLE_OK, _("%s: %s"), v.task->step->title,
-		_(drill_verdict_words[v.verdict]));
+		activity_verdict(w->activity, &v));
 }
 
 static const struct front front = {
@@ -276,33 +278,14 @@ chapter_at_work(const struct view *v)
 	return 0;
 }
 
-/* Machines that keep a look at them waiting. */
+/* Machines that keep a run waiting. */
 static void
 late_add(const struct wizard *w, struct str *out)
 {
 	const struct view_column *c;
-	struct task *const *t;
-	vec_each(c, &w->view->columns) {
-		int64_t since_ms = INT64_MAX;
-		/* one that any machine may do waits for all of them: it says nothing of this one */
-		vec_each(t, &w->ws.plan->tasks)
-			if (!task_floats(*t) && (*t)->node == c->node && (*t)->state == TASK_CHECKING && (*t)->since_ms < since_ms)
-				since_ms = (*t)->since_ms;
-		if (c->node && since_ms < loop_now_ms(w->loop) - LATE_MS)
+	vec_each(c, &w->view->columns)
+		if (c->node && wizard_awaits(w, c->node))
 			str_addf(out, "%s%s", out->len ? ", " : "", c->node->name);
-	}
-}
-
-static const char *
-looking_hint(const struct wizard *w)
-{
-	static char text[256];
-	CLEAN_STR late = STR_INIT(64);
-	late_add(w, &late);
-	if (!late.len)
-		return _("Looking at the machines; nothing is changed.");
-	snprintf(text, sizeof text, _("Still no answer from %s. Ctrl-C ends the look."), str_text(&late));
-	return text;
 }
 
 const char *
@@ -310,14 +293,23 @@ working_hint(const struct wizard *w)
 {
 	static char text[256];
 	int number = chapter_at_work(w->view);
+	CLEAN_STR late = STR_INIT(64);
 	if (w->leaving)
 		return _("The program ends once what runs is finished. Ctrl-C: leave now.");
 	if (w->stopping)
 		return _("Stopping: what runs is finished, no more is begun. Ctrl-C again: leave now.");
 	if (activity_runs(w))
 		return _("A drill is under way; d shows it.");
+	late_add(w, &late);
+	if (late.len) {
+		snprintf(text, sizeof text,
+			 wizard_looks(w) ? _("Still no answer from %s. Ctrl-C ends the look.")
+					 : _("Still no answer from %s; the others go on. Ctrl-C stops."),
+			 str_text(&late));
+		return text;
+	}
 	if (wizard_looks(w))
-		return looking_hint(w);
+		return _("Looking at the machines; nothing is changed.");
 	if (!number)
 		return _("Working. Ctrl-C finishes what runs and begins nothing more.");
 	snprintf(text, sizeof text, _("Working in chapter %d. Ctrl-C finishes what runs, then stops."), number);
@@ -395,9 +387,6 @@ wizard_action(void *ctx, const struct key *k)
 			wizard_stop(w);
 		else
 			return false;
-		return true;
-	case ACTION_EXPLAIN:
-		question_explain(w);
 		return true;
 	case ACTION_LOG:
 		screen_log(w);

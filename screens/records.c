@@ -25,19 +25,35 @@ record_mode(const char *id)
 	return id;
 }
 
-const char *
-record_selection(const struct journal_run *r)
+/* The journal keeps it as options of the command line. */
+void
+record_selection(const struct wizard *w, const struct journal_run *r, struct str *out)
 {
-	return *r->selection ? r->selection : _("everything");
+	bool named = str_starts(r->selection, "--through=") || str_starts(r->selection, "--only=");
+	const char *what = named ? strchr(r->selection, '=') + 1 : r->selection;
+	const struct chapter *c = catalog_chapter(w->ws.catalog, what);
+	if (c)
+		str_addf(out, _("ch. %d"), c->number);
+	else
+		str_add(out, *what ? what : _("everything"));
+}
+
+static int
+declined_count(void *ctx, const struct journal_task *t)
+{
+	*(size_t *)ctx += !strcmp(t->state, task_state_ids[TASK_DECLINED]);
+	return 0;
 }
 
 void
 record_result(const struct wizard *w, const struct journal_run *r, struct str *out)
 {
-	const struct run_stats st = { .ok = r->ok, .changed = r->changed, .failed = r->failed,
-				      .unknown = r->unknown, .todo = r->todo };
+	struct run_stats st = { .ok = r->ok, .changed = r->changed, .failed = r->failed,
+				.unknown = r->unknown, .todo = r->todo };
 	CLEAN_STR counts = STR_INIT(512);
 	struct journal_run newest;
+	if (r->code && strcmp(r->mode, "check") != 0)
+		journal_tasks(w->ws.journal, r->id, declined_count, &st.declined, NULL);
 	run_counts_add(&counts, !strcmp(r->mode, "undo") ? MODE_UNDO : MODE_APPLY, &st);
 	if (r->ended)
 		str_add(out, str_text(&counts));

@@ -9,8 +9,8 @@
 void record_result(const struct wizard *w, const struct journal_run *r, struct str *out);
 /* "apply", "check", "take back": translated. */
 const char *record_mode(const char *id);
-/* What was selected; "everything". */
-const char *record_selection(const struct journal_run *r);
+/* What was selected; "ch. 3", "everything". */
+void record_selection(const struct wizard *w, const struct journal_run *r, struct str *out);
 /* The word of a task's state by its stable id: translated. */
 const char *record_state(const char *id);
 /* Failed, or could not be told. */

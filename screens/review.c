@@ -77,7 +77,7 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 		break;
 	case 2:
 		*role = risk_roles[task_risk(t)];
-		str_add(out, _(risk_words[task_risk(t)]));
+		str_add(out, risk_sentence(task_risk(t)));
 		break;
 	case 3:
 		*role = ROLE_DIM;
@@ -315,11 +315,11 @@ review_key(struct screen *screen, const struct key *k)
 static void
 review_actions(struct screen *screen, struct action_set *set)
 {
-	(void)screen;
+	bool undo = ((struct review *)screen)->mode == MODE_UNDO;
 	action_add(set, ACTION_EXPLAIN);
 	action_add(set, ACTION_FIND);
 	action_add(set, ACTION_BACK);
-	action_add_as(set, ACTION_NEXT, _("To [Apply]"));
+	action_add_as(set, ACTION_NEXT, undo ? _("To the button") : _("To [Apply]"));
 }
 
 static bool
@@ -377,11 +377,10 @@ screen_review(struct wizard *w, enum run_mode mode, const struct selection *sel)
 {
 	static const struct list_column columns[] = {
 		{ .min = 9, .shrink = 1, .clip = CLIP_MIDDLE },
-		/* its end says which LUN or VM it is */
-		{ .min = 30, .clip = CLIP_MIDDLE },
-		{ .min = 13, .shrink = 3, .clip = CLIP_END },
+		{ .min = 30, .clip = CLIP_TITLE },
+		{ .min = 13, .shrink = 2, .clip = CLIP_END },
 		{ .min = 8, .shrink = 4, .clip = CLIP_END },
-		{ .min = 10, .shrink = 2, .clip = CLIP_END, .right = true },
+		{ .min = 10, .shrink = 3, .clip = CLIP_END, .right = true },
 	};
 	if (wizard_looks(w))
 		wizard_abort(w);

@@ -40,6 +40,7 @@ void screen_lab(struct wizard *w);
 void screen_luns(struct wizard *w, void (*chosen)(void *ctx, const char *lun), void *ctx);
 /* The drills to choose from, or the one under way; vm: the one to be measured, NULL = it is asked. */
 void screen_drills(struct wizard *w, const char *vm);
+void screen_drill_why(struct wizard *w, const struct step *drill);
 void screen_drill(struct wizard *w); /* the one under way, or the last one */
 /* What was measured before: the last time, and an earlier one below it. */
 void screen_strips(struct wizard *w, const struct step *s, const char *variant);
@@ -59,8 +60,6 @@ struct pager *text_open(struct app *app, const char *title, const char *heading)
 
 /* The engine's questions, as dialogs. */
 void question_ask(void *wizard, const struct ask *question, ask_answer_fn answer, void *ctx);
-/* Why the step that asks is there, over its question. */
-void question_explain(struct wizard *w);
 /* Every open question is answered with NULL: the run is being stopped. */
 void question_cancel(struct wizard *w);
 

@@ -246,8 +246,10 @@ part_clicked(void *ctx)
 {
 	struct settings *s = ctx;
 	long row = list_focus(&s->list);
-	s->in_form = false;
-	if (row != s->shown)
+	s->in_form = s->has_form && !form_commit_all(&s->form);
+	if (s->in_form)
+		list_set_focus(&s->list, (size_t)s->shown);
+	else if (row != s->shown)
 		settings_form(s, row);
 }
 
@@ -268,6 +270,7 @@ mistake_outside(const struct settings *s, const struct part *part)
 void
 settings_to_mistake(struct settings *s)
 {
+	list_unfilter(&s->list);
 	for (int outside = 0; outside <= 1; outside++)
 		for (size_t i = 0; i < s->parts.n; i++) {
 			const struct part *part = &s->parts.at[i];
@@ -298,6 +301,7 @@ add_named(void *ctx, const struct dialog_answer *answer)
 	settings_make(s, *answer->text ? answer->text : next);
 	form_drop(s);
 	s->edited = true;
+	list_unfilter(&s->list);
 	settings_parts(s);
 	for (size_t i = s->parts.n; i-- > 0;)
 		if (s->parts.at[i].section == section) {
@@ -306,6 +310,16 @@ add_named(void *ctx, const struct dialog_answer *answer)
 			break;
 		}
 	s->in_form = true;
+}
+
+static int
+name_check(void *ctx, const char *name, struct err *err)
+{
+	struct settings *s = ctx;
+	if (!*name || !field_object(&s->model, s->parts.at[s->shown].section, name))
+		return 0;
+	err_set(err, E_INPUT, _("'%s' is there already"), name);
+	return E_INPUT;
 }
 
 static void
@@ -318,6 +332,8 @@ settings_add(struct settings *s)
 			_("Of this section there is one. Put the focus on a node, a LUN or a VM to add another."));
 		return;
 	}
+	if (!form_commit_all(&s->form))
+		return;
 	settings_next_name(s, next);
 	str_addf(&label, _("Name; empty: %s"), next);
 	str_addf(&title, _("Name of the new section [%s …]"),
@@ -330,6 +346,7 @@ settings_add(struct settings *s)
 		.label = str_text(&label),
 		.go = _("Add"),
 		.max_bytes = NAME_SIZE - 1,
+		.check = name_check,
 		.done = add_named,
 		.ctx = s,
 	});
@@ -384,11 +401,11 @@ settings_hint(struct screen *screen)
 {
 	const struct settings *s = (struct settings *)screen;
 	if (field_wants_lun(s))
-		return _("Ctrl-T: the LUNs there are. Tab: back to the sections. F12 writes, goes on.");
+		return _("Ctrl-T: the LUNs there are. Esc: back to the sections. F12 writes, goes on.");
 	if (settings_can_pick(s))
-		return _("Ctrl-T: from a list. Tab: back to the sections. F12 writes and goes on.");
+		return _("Ctrl-T: from a list. Esc: back to the sections. F12 writes and goes on.");
 	if (s->in_form)
-		return _("Up and down: the fields. Tab: back to the sections. F12 writes and goes on.");
+		return _("Up and down: the fields. Esc: back to the sections. F12 writes and goes on.");
 	if (settings_knows_word(s))
 		return _("e puts the word that was meant into the file; o: the next mistake.");
 	if (s->mistakes.n > 1)
@@ -397,14 +414,18 @@ settings_hint(struct screen *screen)
 		return _("No form has this one: mend its line in an editor, then open the file again.");
 	if (s->mistakes.n)
 		return _("! marks what has a mistake. Enter: its form. F12 writes and goes on.");
+	if (s->shown >= 0 && s->parts.at[s->shown].section == SECTION_NODE)
+		return _("Enter: its form. a: one more machine like this one. F12 writes and goes on.");
 	return _("Enter: the form of this section. w writes the file, F12 writes and goes on.");
 }
 
-static int
-mistakes_paint(const struct settings *s, const struct area *a)
+/* From the one that is looked at on; a bar at the edge where there are others. */
+static void
+mistakes_paint(const struct settings *s, const struct area *all)
 {
-	int y = 0;
-	for (size_t i = s->at; i < s->mistakes.n && y < a->h; i++) {
+	const struct area text = area_cols(all, 0, all->w - 1), *a = &text;
+	size_t i = s->at;
+	for (int y = 0; i < s->mistakes.n && y < a->h; i++) {
 		const struct mistake *m = &s->mistakes.at[i];
 		CLEAN_STR line = STR_INIT(1024);
 		if (m->line)
@@ -415,7 +436,8 @@ mistakes_paint(const struct settings *s, const struct area *a)
 		if (m->err.hint[0] && y < a->h)
 			paint_clip(a, y++, 2, a->w - 2, ROLE_HINT, m->err.hint, CLIP_END);
 	}
-	return y;
+	if (i - s->at < s->mistakes.n)
+		paint_scroll(all, ROLE_DIM, (int)s->at, (int)(i - s->at), (int)s->mistakes.n);
 }
 
 /* What a section is, while the focus is on its name. */
@@ -463,7 +485,9 @@ settings_paint(struct screen *screen, const struct area *a)
 static bool
 form_side_key(struct settings *s, const struct key *k)
 {
-	if (form_key(&s->form, k))
+	/* the form itself would drop what was typed: it does so only after refusing it */
+	bool keep = k->action == ACTION_CANCEL && form_is_typed(&s->form);
+	if (!keep && form_key(&s->form, k))
 		return true;
 	if (k->action != ACTION_TAB && k->action != ACTION_BACKTAB && k->action != ACTION_CANCEL)
 		return false;
@@ -585,6 +609,9 @@ screen_settings(struct wizard *w, const char *path, enum world world)
 	settings_parts(s);
 	list_init(&s->list, &part_rows, s, part_columns, 1);
 	settings_form(s, s->parts.n ? 0 : -1);
-	settings_to_mistake(s);
+	if (settings_knows_word(s))
+		settings_show_mistake(s, 0);
+	else
+		settings_to_mistake(s);
 	app_push(w->app, &s->screen);
 }

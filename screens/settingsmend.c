@@ -33,16 +33,25 @@ part_at(const struct settings *s, int line)
 }
 
 void
-settings_next_mistake(struct settings *s)
+settings_show_mistake(struct settings *s, size_t which)
 {
 	if (!s->mistakes.n)
 		return;
-	s->at = (s->at + 1) % s->mistakes.n;
+	s->at = which % s->mistakes.n;
 	long part = part_at(s, s->mistakes.at[s->at].line);
 	if (part < 0)
 		return;
+	list_unfilter(&s->list);
 	list_set_focus(&s->list, (size_t)part);
 	settings_form(s, part);
+	s->in_form = false;
+}
+
+void
+settings_next_mistake(struct settings *s)
+{
+	if (!s->has_form || form_commit_all(&s->form))
+		settings_show_mistake(s, s->at + 1);
 }
 
 /* "Did you mean 'platform'?": platform. */
@@ -65,19 +74,23 @@ settings_knows_word(const struct settings *s)
 	return word_meant(s, &word);
 }
 
-/* The word of the line that the mistake quotes. */
+/* The words of the line that the mistake quotes. They are looked for from its end: a value may read
+ * like its key. */
 static const char *
 word_wrong(const char *line, size_t n, const char *what, size_t *ret_bytes)
 {
-	static const char between[] = " \t=,[]";
-	for (size_t at = 0; at < n; at += *ret_bytes + 1) {
-		*ret_bytes = strcspn(line + at, " \t=,[]\r\n");
-		if (at + *ret_bytes > n || !*ret_bytes)
+	static const char between[] = " \t=,[]\r\n";
+	for (size_t at = n; at-- > 0;) {
+		if (at && !strchr(between, line[at - 1]))
 			continue;
-		CLEANUP(freep) char *word = xstrndup(line + at, *ret_bytes);
-		const char *said = strstr(what, word);
-		if (said && said > what && !strchr(between, said[-1]) && said[*ret_bytes] && !strchr(between, said[*ret_bytes]))
-			return line + at;
+		for (*ret_bytes = 1; at + *ret_bytes <= n && *ret_bytes < WORD_MAX; ++*ret_bytes) {
+			if (!strchr(between, line[at + *ret_bytes]))
+				continue;
+			/* TRANSLATORS: with the quotation marks of all other messages */
+			CLEANUP(freep) char *quoted = xasprintf(_("'%.*s'"), (int)*ret_bytes, line + at);
+			if (strstr(what, quoted))
+				return line + at;
+		}
 	}
 	return NULL;
 }
@@ -107,6 +120,21 @@ word_replace(const struct settings *s, const struct mistake *m, const char *mean
 	return file_write(s->path, str_text(&mended), mended.len, st.st_mode & 0777, err);
 }
 
+/* What was typed here goes into the file first; the mistake may be on another line then, or gone. */
+static bool
+edits_write(struct settings *s, struct mistake *m)
+{
+	if (!settings_write(s))
+		return false;
+	for (size_t i = 0; i < s->mistakes.n; i++)
+		if (!strcmp(s->mistakes.at[i].err.what, m->err.what)) {
+			s->at = i;
+			*m = s->mistakes.at[i];
+			return true;
+		}
+	return false;
+}
+
 void
 settings_mend(struct settings *s)
 {
@@ -115,17 +143,14 @@ settings_mend(struct settings *s)
 	if (!word_meant(s, &word))
 		return;
 	struct mistake m = s->mistakes.at[s->at];
-	/* what was typed here goes into the file first; its lines are others then */
-	if (s->edited) {
-		settings_write(s);
+	if ((s->has_form && !form_commit_all(&s->form)) || (s->edited && !edits_write(s, &m)))
 		return;
-	}
 	if (word_replace(s, &m, str_text(&word), &err)) {
 		wizard_tell(s->w, &err);
 		return;
 	}
 	settings_read(s);
-	s->at = s->at < s->mistakes.n ? s->at : 0;
+	settings_show_mistake(s, s->at);
 	app_say(s->w->app, ROLE_OK, _("Line %d says '%s' now."), m.line, str_text(&word));
 }
 

@@ -53,6 +53,7 @@ void settings_to_mistake(struct settings *s);
 void settings_take(struct settings *s, const char *text);
 
 /* settingsmend.c */
+void settings_show_mistake(struct settings *s, size_t which); /* with its section */
 void settings_next_mistake(struct settings *s); /* the next one has the focus, after the last the first */
 /* Whether the program knows which word was meant; and puts that into the file. */
 bool settings_knows_word(const struct settings *s);

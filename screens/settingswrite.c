@@ -22,6 +22,7 @@ is_example(const char *path)
 static void
 settings_show_anew(struct settings *s, long row)
 {
+	s->at = s->at < s->mistakes.n ? s->at : 0;
 	settings_parts(s);
 	settings_form(s, row < (long)s->parts.n ? row : 0);
 }

@@ -8,7 +8,10 @@
 #include "screens/drills.h"
 #include "screens/pings.h"
 
-enum { REFUSAL_MAX = 4096 };
+enum {
+	REFUSAL_MAX = 4096,
+	LATE_MS = 5000, /* after which it is said who does not answer */
+};
 
 void
 wizard_tell(struct wizard *w, const struct err *err)
@@ -77,7 +80,7 @@ wizard_asks_more(const struct wizard *w, const struct ask *question)
 	if (t && w->run_plan)
 		vec_each(o, &w->run_plan->tasks)
 			if ((*o)->step == t->step && strcmp((*o)->key, t->key) != 0 && (*o)->part != PART_CONTEXT &&
-			    (*o)->state != TASK_APPLYING && (*o)->state < TASK_OK)
+			    (*o)->state < TASK_APPLYING)
 				return true;
 	return false;
 }
@@ -211,6 +214,24 @@ state_shown(struct wizard *w, const struct task *from, const struct task *to)
 	return s;
 }
 
+/* One that any machine may do waits for all of them: it says nothing of a single one. */
+static bool
+task_is_late(const struct wizard *w, const struct task *t)
+{
+	return t->node && !task_floats(t) && t->state == TASK_CHECKING &&
+	       t->since_ms < loop_now_ms(w->loop) - LATE_MS;
+}
+
+bool
+wizard_awaits(const struct wizard *w, const struct node *n)
+{
+	struct task *const *t;
+	vec_each(t, &w->ws.plan->tasks)
+		if ((*t)->node == n && task_is_late(w, *t))
+			return true;
+	return false;
+}
+
 /* A run has a plan of its own, a part of the one that is shown: what it tells of its task is kept
  * with ours, so that tasks outside this run still show what was found before. */
 static struct task *
@@ -219,6 +240,7 @@ task_follow(struct wizard *w, const struct task *from)
 	struct task *to = from ? plan_task(w->ws.plan, from->key) : NULL;
 	if (!to)
 		return NULL;
+	bool unanswered = from->state == TASK_STOPPED && task_is_late(w, to);
 	to->state = state_shown(w, from, to);
 	to->since_ms = from->since_ms;
 	to->spent_ms = from->spent_ms;
@@ -227,6 +249,11 @@ task_follow(struct wizard *w, const struct task *from)
 	to->err = from->err;
 	free(to->reason);
 	to->reason = from->reason ? xstrdup(from->reason) : NULL;
+	if (unanswered) {
+		free(to->reason);
+		to->reason = xasprintf(_("%s had not answered when this was stopped; F5 asks again."),
+				       to->node->name);
+	}
 	/* it holds: why it was not taken back is told, and no failure */
 	if (from->state == TASK_DECLINED && to->state != TASK_DECLINED) {
 		free(to->reason);

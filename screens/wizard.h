@@ -100,6 +100,8 @@ void wizard_close(struct wizard *w);
 /* Checks everything: nothing is changed by that. */
 void wizard_look(struct wizard *w);
 bool wizard_looks(const struct wizard *w); /* such a run is under way */
+/* Whether the machine has owed the answer to a check for some seconds. */
+bool wizard_awaits(const struct wizard *w, const struct node *n);
 /* Begins a run of this selection; false when one is under way or it can't begin, which was told. */
 bool wizard_run(struct wizard *w, enum run_mode mode, const struct selection *sel);
 /* A plan of the selection for a preview: the caller frees it. NULL after it was told. */

@@ -131,15 +131,31 @@ part_key(struct dialog *d, const struct key *k)
 	return true;
 }
 
+/* A key that the message itself speaks of works while it is read. */
+static bool
+lead_on(struct dialog *d, const struct key *k)
+{
+	if (!d->leads_on ||
+	    (k->action != ACTION_NEXT && k->action != ACTION_RETRY && k->action != ACTION_RECHECK))
+		return false;
+	answer(d, true);
+	app_key(d->screen.app, k->code);
+	return true;
+}
+
 static bool
 dialog_key(struct screen *s, const struct key *k)
 {
 	struct dialog *d = (struct dialog *)s;
 	int page = d->text_page > 1 ? d->text_page - 1 : 1;
 
-	if (d->answered || part_key(d, k))
+	if (d->answered || part_key(d, k) || lead_on(d, k))
 		return true;
 	switch (k->action) {
+	case ACTION_EXPLAIN:
+		if (d->explain)
+			d->explain(d->ctx);
+		return d->explain != NULL;
 	case ACTION_ENTER:
 		enter(d);
 		return true;
@@ -197,7 +213,9 @@ dialog_actions(struct screen *s, struct action_set *set)
 		action_add_as(set, ACTION_NEXT, _("To the button"));
 	if (d->kind == DIALOG_CHOICE)
 		action_add(set, ACTION_FIND);
-	if (d->explains)
+	if (d->leads_on)
+		action_add(set, ACTION_NEXT);
+	if (d->explain)
 		action_add(set, ACTION_EXPLAIN);
 	if (d->pick)
 		action_add_as(set, ACTION_LUNS, _("List"));
@@ -306,7 +324,8 @@ dialog_new(const struct dialog_spec *spec)
 	d->name = copy(spec->name, "");
 	d->label = copy(spec->label, spec->kind == DIALOG_NAME ? _("Type its name:") : "");
 	d->all = copy(spec->all, "");
-	d->explains = spec->explains;
+	d->explain = spec->explain;
+	d->leads_on = spec->leads_on;
 	d->pick = spec->pick;
 	d->check = spec->check;
 	d->done = spec->done;

@@ -33,7 +33,8 @@ struct dialog_spec {
 	const char *go;    /* what the button does: "Restart"; NULL = OK */
 	const char *back;  /* the other one; NULL = Cancel */
 	const char *all;   /* DIALOG_CONFIRM: a third one, yes with choice 1; NULL = there is none */
-	bool explains;     /* the program answers F4 */
+	void (*explain)(void *ctx); /* answers F4; may be NULL */
+	bool leads_on;     /* DIALOG_MESSAGE: next, retry and re-check close it and go to the screen below */
 	/* DIALOG_INPUT: a list to choose the text from; the key for it is ACTION_LUNS. May be NULL. */
 	void (*pick)(void *ctx, struct screen *dialog);
 	bool harmless;     /* DIALOG_CONFIRM: the focus may start on `go` */

@@ -20,7 +20,8 @@ struct dialog {
 	enum dialog_part part;
 	int top, text_rows, text_page; /* of the text */
 	struct err mistake;
-	bool answered, explains;
+	bool answered, leads_on;
+	void (*explain)(void *ctx);
 	void (*pick)(void *ctx, struct screen *dialog);
 	int (*check)(void *ctx, const char *text, struct err *e);
 	dialog_fn done;

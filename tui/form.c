@@ -238,6 +238,12 @@ commit_field(struct form *f, size_t i)
 }
 
 bool
+form_is_typed(const struct form *f)
+{
+	return f->focus < f->nfields && f->state[f->focus].typed && !f->state[f->focus].mistake.code;
+}
+
+bool
 form_commit(struct form *f)
 {
 	return f->focus >= f->nfields || commit_field(f, f->focus);

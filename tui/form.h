@@ -71,6 +71,8 @@ bool form_key(struct form *f, const struct key *k);
 void form_paint(struct form *f, const struct area *a, bool focused);
 bool form_editing(const struct form *f); /* keys are text now */
 
+/* Whether the focused field has text that was neither stored nor refused yet. */
+bool form_is_typed(const struct form *f);
 /* Stores what was typed into the focused field; false when it is refused. */
 bool form_commit(struct form *f);
 /* Stores what was typed anywhere; false when some of it is refused, and the focus is there. */

@@ -15,6 +15,7 @@ enum {
 	FIRST_CLEAR = 22, /* … where its beginning and its end tell it from others */
 	SIDE = 2,        /* where the signs stand that more columns lie that way */
 	MEASURED_ROWS = 200,
+	APART_ROWS = 16, /* compared with each other */
 	NARROW_MAX = 9,  /* of a machine where room is short */
 	WORD_MIN = 7,    /* words change while it is looked at: "to do", "changed" */
 	OWN_WIDTHS = 32, /* so many machines may have widths of their own */
@@ -166,6 +167,36 @@ larger(int a, const struct str *text)
 	return w > a ? w : a;
 }
 
+/* Whether two rows that differ read alike in w columns. */
+static bool
+rows_alike(const struct grid *g, size_t a, size_t b, int w)
+{
+	CLEAN_STR one = STR_INIT(CELL_BYTES), other = STR_INIT(CELL_BYTES);
+	CLEAN_STR cut = STR_INIT(CELL_BYTES), other_cut = STR_INIT(CELL_BYTES);
+	enum role role;
+
+	row_text(g, a, &one, &role);
+	row_text(g, b, &other, &role);
+	paint_shorten(&cut, str_text(&one), w, CLIP_TITLE);
+	paint_shorten(&other_cut, str_text(&other), w, CLIP_TITLE);
+	return !strcmp(str_text(&cut), str_text(&other_cut)) &&
+	       strcmp(str_text(&one), str_text(&other)) != 0;
+}
+
+/* Columns in which the rows from the top of the page on can be told apart. */
+static int
+apart_width(const struct grid *g)
+{
+	size_t rows = g->ops->rows(g->ctx), from = rows > APART_ROWS ? g->top : 0;
+	int w = FIRST_MIN;
+
+	for (size_t a = from; a < rows && a < from + APART_ROWS; a++)
+		for (size_t b = from; b < a; b++)
+			while (w < CELL_BYTES && rows_alike(g, a, b, w))
+				w++;
+	return w;
+}
+
 static void
 measure(const struct grid *g, struct layout *l)
 {
@@ -221,7 +252,7 @@ machines_width(const struct layout *l, size_t columns, int most, int least)
 /* All machines with widths of their own: first with room for words to change and three eighths for the
  * names of what is done, then with ever less. */
 static bool
-all_fit(struct layout *l, size_t columns, int w)
+all_fit(struct layout *l, size_t columns, int w, int apart)
 {
 	static const struct {
 		int most, least, eighths;
@@ -231,7 +262,7 @@ all_fit(struct layout *l, size_t columns, int w)
 		int first = w * ways[i].eighths / 8 > FIRST_MIN ? w * ways[i].eighths / 8 : FIRST_MIN;
 		int left = w - machines_width(l, columns, ways[i].most, ways[i].least);
 
-		if (left < (l->first < first ? l->first : first))
+		if (left < (l->first < first ? l->first : first) || (ways[i].eighths && left < apart))
 			continue;
 		for (size_t c = 0; c < columns; c++)
 			l->widths[c] = l->widths[c] > ways[i].most    ? ways[i].most
@@ -259,7 +290,7 @@ arrange(const struct grid *g, struct layout *l, int w)
 		l->seen = columns;
 		return;
 	}
-	if (all_fit(l, columns, w))
+	if (all_fit(l, columns, w, apart_width(g)))
 		return;
 	seen = room_for(w - SIDE, narrow, l->column);
 	l->seen = seen < 1 ? 1 : seen > columns ? columns : seen;
@@ -272,14 +303,18 @@ arrange(const struct grid *g, struct layout *l, int w)
 }
 
 int
-grid_least(const struct grid *g)
+grid_least(const struct grid *g, int *ret_clear)
 {
 	size_t columns = g->ops->columns(g->ctx);
 	struct layout l = { 0 };
 
 	measure(g, &l);
-	return (l.first < FIRST_CLEAR ? l.first : FIRST_CLEAR) +
-	       machines_width(&l, columns < OWN_WIDTHS ? columns : OWN_WIDTHS, NARROW_MAX, COLUMN_MIN);
+	int apart = apart_width(g), clear = l.first < FIRST_CLEAR ? l.first : FIRST_CLEAR;
+	int machines = machines_width(&l, columns < OWN_WIDTHS ? columns : OWN_WIDTHS, NARROW_MAX,
+				      COLUMN_MIN);
+
+	*ret_clear = machines + (clear > apart ? clear : apart);
+	return machines + apart;
 }
 
 static void
@@ -306,24 +341,6 @@ scroll(struct grid *g, const struct layout *l, int h)
 }
 
 /* ---- painting ------------------------------------------------------------------------ */
-
-/* "A long title (object)" becomes "A lon… (object)" within w columns. */
-static void
-fit_title(struct str *title, int w)
-{
-	const char *text = str_text(title), *end = strrchr(text, '(');
-	CLEAN_STR tail = STR_INIT(CELL_BYTES), head = STR_INIT(CELL_BYTES);
-
-	if (!end || end < text + 2 || end[-1] != ' ' || text[title->len - 1] != ')' ||
-	    text_width(text) <= w || text_width(end) + 1 > w * 2 / 3)
-		return;
-	str_add(&tail, glyph(GLYPH_ELLIPSIS));
-	str_add(&tail, end - 1);
-	text_clip(&head, text, w - text_width(str_text(&tail)));
-	str_clear(title);
-	str_add(title, str_text(&head));
-	str_add(title, str_text(&tail));
-}
 
 static int
 column_width(const struct layout *l, size_t column)
@@ -379,12 +396,11 @@ paint_row(const struct grid *g, const struct layout *l, const struct area *a, in
 			   CLIP_END);
 		return;
 	}
-	fit_title(&text, l->first);
 	if (all)
-		paint_pad(a, y, 0, l->first, here, str_text(&text), CLIP_END);
+		paint_pad(a, y, 0, l->first, here, str_text(&text), CLIP_TITLE);
 	else
 		paint_clip(a, y, 0, l->first, row == g->row ? ROLE_ACCENT : role, str_text(&text),
-			   CLIP_END);
+			   CLIP_TITLE);
 	for (size_t c = g->left; c < columns && c < g->left + l->seen; c++) {
 		x = column_x(g, l, c);
 		cell_text(g, row, c, &text, &role);

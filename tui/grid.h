@@ -38,8 +38,9 @@ struct grid {
 void grid_init(struct grid *g, const struct grid_ops *ops, void *ctx);
 /* True when the key was for the grid: arrows, pages, digits for a machine, 0 for all. */
 bool grid_key(struct grid *g, const struct key *k);
-/* Columns in which every machine is seen, and what is done is still told apart. */
-int grid_least(const struct grid *g);
+/* Columns in which every machine is seen, and what is done is still told apart; *ret_clear: in
+ * which it also reads well. */
+int grid_least(const struct grid *g, int *ret_clear);
 void grid_paint(struct grid *g, const struct area *a, bool focused);
 /* Takes the focus there, within what there is; never onto a heading. */
 void grid_set_focus(struct grid *g, size_t row, long column);

@@ -309,6 +309,13 @@ list_key(struct list *l, const struct key *k)
 	}
 }
 
+void
+list_unfilter(struct list *l)
+{
+	l->filtering = false;
+	editor_set(&l->filter, "");
+}
+
 bool
 list_editing(const struct list *l)
 {

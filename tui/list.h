@@ -58,6 +58,7 @@ void list_done(struct list *l);
 bool list_key(struct list *l, const struct key *k);
 void list_paint(struct list *l, const struct area *a, bool focused);
 bool list_editing(const struct list *l); /* keys are text now */
+void list_unfilter(struct list *l);
 
 /* The row the focus is on, or LIST_NONE. */
 long list_focus(struct list *l);

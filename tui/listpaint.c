@@ -7,6 +7,7 @@
 #include "tui/glyph.h"
 
 enum { GAP = 2, MEASURED_ROWS = 100, CELL_BYTES = 1024, MARK_COLUMNS = 2 };
+enum { TITLE_LEAST = 15, TITLE_MOST = 45 };
 
 static void
 cell_text(const struct list *l, size_t row, int column, struct str *out, enum role *role)
@@ -19,9 +20,19 @@ cell_text(const struct list *l, size_t row, int column, struct str *out, enum ro
 	text_clean(out, str_text(&raw), raw.len, false);
 }
 
-/* What the columns would take if there was room for everything, and what their cells alone. */
+/* Columns that keep the object of "A title (object)" whole, and the first words before it. */
+static int
+object_width(const char *text)
+{
+	const char *object = strstr(text, " (");
+
+	return object ? TITLE_LEAST + text_width(object) : 0;
+}
+
+/* What the columns would take if there was room for everything, what their cells alone, and what
+ * they can't do without. */
 static void
-measure(const struct list *l, int width[], int cells[])
+measure(const struct list *l, int width[], int cells[], int least[])
 {
 	CLEAN_STR text = STR_INIT(CELL_BYTES);
 	size_t last = l->top + MEASURED_ROWS < l->shown.n ? l->top + MEASURED_ROWS : l->shown.n;
@@ -30,13 +41,18 @@ measure(const struct list *l, int width[], int cells[])
 
 	for (int i = 0; i < l->ncolumns; i++) {
 		cells[i] = 1;
+		least[i] = l->columns[i].min > 1 ? l->columns[i].min : 1;
 		for (size_t at = l->top; at < last; at++) {
 			if (list_is_heading(l, l->shown.at[at]))
 				continue;
 			cell_text(l, l->shown.at[at], i, &text, &role);
 			w = text_width(str_text(&text));
 			cells[i] = w > cells[i] ? w : cells[i];
+			w = l->columns[i].clip == CLIP_TITLE ? object_width(str_text(&text)) : 0;
+			w = w < TITLE_MOST ? w : TITLE_MOST;
+			least[i] = w > least[i] ? w : least[i];
 		}
+		least[i] = least[i] < cells[i] ? least[i] : cells[i];
 		w = l->columns[i].title ? text_width(l->columns[i].title) : 0;
 		width[i] = w > cells[i] ? w : cells[i];
 	}
@@ -86,11 +102,7 @@ fit(const struct list *l, int width[], int w)
 {
 	int cells[LIST_COLUMNS], least[LIST_COLUMNS], full[LIST_COLUMNS], out;
 
-	measure(l, full, cells);
-	for (int i = 0; i < l->ncolumns; i++) {
-		least[i] = l->columns[i].min > 1 ? l->columns[i].min : 1;
-		least[i] = least[i] < cells[i] ? least[i] : cells[i];
-	}
+	measure(l, full, cells, least);
 	do {
 		for (int i = 0; i < l->ncolumns; i++)
 			width[i] = full[i];

@@ -190,9 +190,27 @@ clip_end(struct str *out, const char *s, int columns)
 	str_add(out, glyph(GLYPH_ELLIPSIS));
 }
 
-/* Text as it is painted in w columns. */
+/* The title gives way first, down to a quarter of the room; then the middle of the object. */
 static void
-shorten(struct str *out, const char *text, int w, enum clip how)
+clip_title(struct str *out, const char *s, int columns)
+{
+	const char *object = s[strlen(s) - 1] == ')' ? strstr(s, " (") : NULL;
+
+	if (!object || columns < 8) {
+		clip_end(out, s, columns);
+		return;
+	}
+	CLEANUP(freep) char *title = xstrndup(s, (size_t)(object - s));
+	int room = columns - text_width(object);
+
+	room = room > columns / 4 ? room : columns / 4;
+	room = room < text_width(title) ? room : text_width(title);
+	paint_shorten(out, title, room, CLIP_END);
+	paint_shorten(out, object, columns - room, CLIP_MIDDLE);
+}
+
+void
+paint_shorten(struct str *out, const char *text, int w, enum clip how)
 {
 	CLEAN_STR clean = STR_INIT(TEXT_MAX);
 
@@ -201,6 +219,8 @@ shorten(struct str *out, const char *text, int w, enum clip how)
 		str_add(out, str_text(&clean));
 	else if (how == CLIP_MIDDLE)
 		text_clip_middle(out, str_text(&clean), w);
+	else if (how == CLIP_TITLE)
+		clip_title(out, str_text(&clean), w);
 	else if (how == CLIP_START)
 		clip_start(out, str_text(&clean), w);
 	else
@@ -215,7 +235,7 @@ paint_clip(const struct area *a, int y, int x, int w, enum role r, const char *t
 
 	if (w <= 0 || room <= 0)
 		return 0;
-	shorten(&s, text, x >= 0 && w > room ? room : w, how);
+	paint_shorten(&s, text, x >= 0 && w > room ? room : w, how);
 	return put_clipped(a, y, x, x + w, r, str_text(&s));
 }
 
@@ -257,7 +277,7 @@ paint_right(const struct area *a, int y, int x, int w, enum role r, const char *
 	CLEAN_STR s = STR_INIT(TEXT_MAX);
 	int width;
 
-	shorten(&s, text, w, CLIP_END);
+	paint_shorten(&s, text, w, CLIP_END);
 	width = text_width(str_text(&s));
 	return put_clipped(a, y, x + (width < w ? w - width : 0), x + w, r, str_text(&s));
 }

@@ -19,7 +19,11 @@ enum clip {
 	CLIP_MIDDLE, /* "lon…ame": for names of machines */
 	CLIP_START,  /* "…ng name": for paths */
 	CLIP_CUT,    /* "long nam" */
+	CLIP_TITLE,  /* "A long ti… (object)" */
 };
+
+/* Appends the text as it is painted in w columns. */
+void paint_shorten(struct str *out, const char *text, int w, enum clip how);
 
 /* Parts of an area; always within it. n = -1: up to the end, -2: without the last one, … */
 struct area area_in(const struct area *a); /* without a frame around it */

@@ -91,6 +91,13 @@ set_left(struct strip *s, int64_t ms)
 	s->left_ms = ms / s->per_column_ms * s->per_column_ms;
 }
 
+void
+strip_rewind(struct strip *s)
+{
+	s->follow = false;
+	s->left_ms = s->zero_ms - (int64_t)TICK_COLUMNS / 2 * s->per_column_ms;
+}
+
 static void
 scroll(struct strip *s, int columns)
 {
@@ -337,7 +344,7 @@ paint_events(const struct strip *s, const struct area *a)
 	}
 }
 
-/* What the signs mean, where there is room for all of it. */
+/* What the signs mean, in fewer words where room is short. */
 static void
 paint_legend(const struct area *a, int y, int from)
 {
@@ -345,6 +352,11 @@ paint_legend(const struct area *a, int y, int from)
 
 	str_addf(&text, _("%s%s answered, the taller the slower   %s no answer"), glyph(GLYPH_BAR_2),
 		 glyph(GLYPH_BAR_6), glyph(GLYPH_PING_LOST));
+	if (from + text_width(str_text(&text)) > a->w) {
+		str_clear(&text);
+		str_addf(&text, _("%s answered  %s no answer"), glyph(GLYPH_BAR_6),
+			 glyph(GLYPH_PING_LOST));
+	}
 	if (from + text_width(str_text(&text)) <= a->w)
 		paint_right(a, y, 0, a->w, ROLE_DIM, str_text(&text));
 }

@@ -51,6 +51,9 @@ void strip_event(struct strip *s, int64_t at_ms, enum role role, const char *tex
 /* Ends the phase before, where one goes on. text copied; NULL only ends it. */
 void strip_phase(struct strip *s, int64_t from_ms, enum role role, const char *text);
 
+/* Shows it from a little before 0 s on, and stays there. */
+void strip_rewind(struct strip *s);
+
 /* True when the key was for the chart: left, right, pages, ends, FOLLOW, ZOOM_IN, ZOOM_OUT. */
 bool strip_key(struct strip *s, const struct key *k);
 /* From the top: phases, bars, signs of events, the axis, the events in words. What there is no
