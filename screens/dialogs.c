@@ -69,8 +69,8 @@ dialog_answered(void *ctx, const struct dialog_answer *given)
 	else if (a->ask.type == ASK_TEXT || a->ask.type == ASK_SECRET)
 		text = given->text;
 	vec_remove(&w->asked, 0);
-	if (given->yes && a->ask.type == ASK_CONFIRM && given->choice)
-		wizard_agree(w, &a->ask);
+	if (given->yes && a->ask.type == ASK_CONFIRM)
+		wizard_agree(w, &a->ask, given->choice != 0);
 	a->answer(a->ctx, given->yes ? text : NULL);
 	asked_free(a);
 	question_show(w);

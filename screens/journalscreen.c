@@ -228,7 +228,7 @@ screen_journal(struct wizard *w)
 		{ .min = 6, .shrink = 1, .clip = CLIP_END },
 		{ .min = 12, .clip = CLIP_END },
 		{ .min = 8, .shrink = 4, .clip = CLIP_START },
-		{ .min = 10, .shrink = 3, .clip = CLIP_END, .right = true },
+		{ .min = 11, .shrink = 3, .clip = CLIP_END, .right = true },
 	};
 	if (!w->view)
 		return;

@@ -139,8 +139,10 @@ linear_answer(struct linear *l, const char *text)
 	switch (a->ask.type) {
 	case ASK_CONFIRM: case ASK_HOSTKEY:
 		if ((!strcasecmp(text, _("all")) || !strcasecmp(text, "all")) && wizard_asks_more(&l->w, &a->ask)) {
-			wizard_agree(&l->w, &a->ask);
+			wizard_agree(&l->w, &a->ask, true);
 			text = "yes";
+		} else if (means_yes(text)) {
+			wizard_agree(&l->w, &a->ask, false);
 		}
 		question_end(l, means_yes(text) ? "yes" : NULL);
 		break;

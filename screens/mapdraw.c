@@ -248,6 +248,19 @@ hidden_paint(const struct frame *f)
 	paint_right(&line, 0, 0, line.w, ROLE_ACCENT, str_text(&text));
 }
 
+/* The length of the prefix gives way first, then the middle of the card's name. */
+static void
+nic_paint(const struct area *in, int y, const struct nic *nic)
+{
+	CLEANUP(freep) char *address = xstrdup(*nic->address ? nic->address : nic->network);
+	if (text_width(nic->name) + 1 + text_width(address) > in->w)
+		address[strcspn(address, "/")] = '\0';
+	int room = in->w - 1 - text_width(address);
+	room = room > in->w / 4 ? room : in->w / 4;
+	int x = paint_clip(in, y, 0, room, ROLE_TEXT, nic->name, CLIP_MIDDLE) + 1;
+	paint_clip(in, y, x, in->w - x, ROLE_TEXT, address, CLIP_MIDDLE);
+}
+
 static void
 box_paint(const struct frame *f, size_t index)
 {
@@ -270,12 +283,8 @@ box_paint(const struct frame *f, size_t index)
 	int x = paint_clip(&in, 0, 0, in.w, role, str_text(&state), CLIP_END) + 1;
 	map_roles_add(f->w->map->plan->model, n->node, &roles);
 	int y = roles_paint(f, &in, x, n->node, str_text(&roles));
-	for (size_t i = 0; i < n->node->nnics; i++, y++) {
-		const struct nic *nic = &n->node->nics[i];
-		CLEAN_STR line = STR_INIT(256);
-		str_addf(&line, "%s %s", nic->name, *nic->address ? nic->address : nic->network);
-		paint_clip(&in, y, 0, in.w, ROLE_TEXT, str_text(&line), CLIP_MIDDLE);
-	}
+	for (size_t i = 0; i < n->node->nnics; i++)
+		nic_paint(&in, y++, &n->node->nics[i]);
 	vms_paint(f, &in, y, n->node);
 }
 

@@ -85,6 +85,8 @@ verdict(enum run_mode mode, int code, const struct run_stats *st)
 {
 	switch (code) {
 	case EXIT_FAILED:
+		if (st->declined && !st->failed && mode == MODE_UNDO)
+			return _("Taking it back was declined: it is as it was.");
 		if (st->declined && !st->failed)
 			return _("What was declined is as it was. r on it asks again.");
 		return _("Not done. What failed has the focus, its reason stands below; r tries it again.");

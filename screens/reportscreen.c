@@ -150,7 +150,7 @@ drill_figures(const struct report_drill *d, struct str *out)
 		duration_add(out, d->outage_ms);
 	}
 	if (d->predicted_ms >= 0) {
-		str_add(out, _(", predicted "));
+		str_add(out, d->outage_ms >= 0 ? _(", predicted ") : _("predicted "));
 		duration_add(out, d->predicted_ms);
 	}
 }

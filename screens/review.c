@@ -380,7 +380,7 @@ screen_review(struct wizard *w, enum run_mode mode, const struct selection *sel)
 		{ .min = 30, .clip = CLIP_TITLE },
 		{ .min = 13, .shrink = 2, .clip = CLIP_END },
 		{ .min = 8, .shrink = 4, .clip = CLIP_END },
-		{ .min = 10, .shrink = 3, .clip = CLIP_END, .right = true },
+		{ .min = 11, .shrink = 3, .clip = CLIP_END, .right = true },
 	};
 	if (wizard_looks(w))
 		wizard_abort(w);

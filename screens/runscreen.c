@@ -84,7 +84,7 @@ static const struct list_column columns[] = {
 	{ .min = 7, .clip = CLIP_END },
 	{ .min = 30, .clip = CLIP_MIDDLE },
 	{ .min = 10, .shrink = 2, .clip = CLIP_END },
-	{ .min = 5, .shrink = 1, .clip = CLIP_END, .right = true },
+	{ .min = 11, .shrink = 1, .clip = CLIP_END, .right = true },
 };
 
 static const struct journal_task *

@@ -52,24 +52,29 @@ task_of_kind(const struct wizard *w, const struct ask *question)
 	return plain && !activity_runs(w) ? wizard_asked_task(w, question) : NULL;
 }
 
+static bool
+agreed_has(const struct wizard *w, const char *what)
+{
+	char *const *id;
+	vec_each(id, &w->agreed)
+		if (!strcmp(*id, what))
+			return true;
+	return false;
+}
+
 bool
 wizard_agreed(const struct wizard *w, const struct ask *question)
 {
 	const struct task *t = task_of_kind(w, question);
-	char *const *id;
-	if (t)
-		vec_each(id, &w->agreed)
-			if (!strcmp(*id, t->step->id))
-				return true;
-	return false;
+	return t && agreed_has(w, t->step->id);
 }
 
 void
-wizard_agree(struct wizard *w, const struct ask *question)
+wizard_agree(struct wizard *w, const struct ask *question, bool all)
 {
 	const struct task *t = task_of_kind(w, question);
 	if (t)
-		vec_push(&w->agreed, xstrdup(t->step->id));
+		vec_push(&w->agreed, xstrdup(all ? t->step->id : t->key));
 }
 
 bool
@@ -80,7 +85,7 @@ wizard_asks_more(const struct wizard *w, const struct ask *question)
 	if (t && w->run_plan)
 		vec_each(o, &w->run_plan->tasks)
 			if ((*o)->step == t->step && strcmp((*o)->key, t->key) != 0 && (*o)->part != PART_CONTEXT &&
-			    (*o)->state < TASK_APPLYING)
+			    (*o)->state < TASK_APPLYING && !agreed_has(w, (*o)->key))
 				return true;
 	return false;
 }

@@ -61,7 +61,7 @@ struct wizard {
 	VEC(const char *) standing; /* steps that stand on what was to be taken back, and these; borrowed */
 	bool running, stopping; /* a run or a drill */
 	bool leaving;       /* the program ends as soon as it has */
-	VEC(char *) agreed;  /* steps: a yes to one of their questions was one to all, in this run */
+	VEC(char *) agreed;  /* what has its yes in this run: keys of tasks, and ids of whole steps */
 	VEC(struct asked *) asked; /* the engine's open questions; [0] is on the screen */
 	bool unrecorded;    /* the journal can't be written any more, and that was told */
 	struct lines *lines; /* writes what run tells into the log */
@@ -76,7 +76,7 @@ struct wizard {
 
 /* "yes" where a question about another machine of the same step was answered for all. */
 bool wizard_agreed(const struct wizard *w, const struct ask *question);
-void wizard_agree(struct wizard *w, const struct ask *question);
+void wizard_agree(struct wizard *w, const struct ask *question, bool all);
 /* Is there another machine about which this step will ask? */
 bool wizard_asks_more(const struct wizard *w, const struct ask *question);
 /* What the question is about; NULL = no task. */
