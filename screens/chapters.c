@@ -440,14 +440,14 @@ next(struct chapters *s)
 		return;
 	}
 	view_count(s->w->view, chapter_of(s)->chapter, &n);
-	if (s->w->running && !wizard_looks(s->w))
+	if (s->w->running && !wizard_checking(s->w))
 		app_say(s->w->app, ROLE_HINT, "%s", _("A run is under way: wait for its end, or stop it with Ctrl-C."));
-	else if ((wizard_looks(s->w) && n.word != VIEW_OK) || n.todo || n.declined || n.failed || n.rest)
+	else if ((wizard_checking(s->w) && n.word != VIEW_OK) || n.todo || n.declined || n.failed || n.rest)
 		scope_review(scope_now(s), SCOPE_THROUGH);
 	else if (n.word == VIEW_OK)
 		chapter_go(s, s->chapter + 1);
 	else
-		wizard_look(s->w);
+		wizard_check(s->w);
 }
 
 static void
@@ -588,7 +588,7 @@ chapters_key(struct screen *screen, const struct key *k)
 		return true;
 	case ACTION_CANCEL: cancel(s); return true;
 	case ACTION_EXPLAIN: if (t) screen_explain(s->w, t); return true;
-	case ACTION_RECHECK: wizard_look(s->w); return true;
+	case ACTION_RECHECK: wizard_check(s->w); return true;
 	case ACTION_APPLY: scope_ask(scope_now(s)); return true;
 	case ACTION_NEXT: next(s); return true;
 	case ACTION_RETRY: retry(s); return true;
@@ -623,7 +623,7 @@ chapters_actions(struct screen *screen, struct action_set *set)
 	action_add(set, ACTION_BACK);
 	if (s->w->running) {
 		action_add(set, ACTION_STOP);
-		if (wizard_looks(s->w))
+		if (wizard_checking(s->w))
 			action_add(set, ACTION_NEXT);
 		if (!s->following)
 			action_add_as(set, ACTION_FOLLOW, _("To what runs"));

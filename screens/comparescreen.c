@@ -234,7 +234,7 @@ screen_compare(struct wizard *w, int64_t a, int64_t b)
 	s->columns[2] = (struct list_column){ .title = s->titles[1], .min = 9, .clip = CLIP_END };
 	s->columns[3] = (struct list_column){ .title = _("Differs"), .min = 6, .shrink = 1, .clip = CLIP_END };
 	if (journal_compare(w->ws.journal, a, b, pair_take, s, &err))
-		wizard_tell(w, &err);
+		wizard_error(w, &err);
 	rows_make(s);
 	list_init(&s->list, &rows, s, s->columns, 4);
 	s->list.empty = _("Both runs ended alike, with the same output.");

@@ -14,7 +14,7 @@ struct console {
 	struct wizard *w;
 	struct transport *transport;
 	struct shell *shell; /* NULL = it has ended, or never began */
-	struct pager told; /* what the step wants */
+	struct pager help; /* what the step wants */
 	char *heading, *machine;
 	bool lent, left;
 };
@@ -80,7 +80,7 @@ shell_done(void *ctx, const struct err *err)
 	s->shell = NULL;
 	console_leave(s);
 	if (err->code)
-		wizard_tell(s->w, err);
+		wizard_error(s->w, err);
 	else
 		app_say(s->w->app, ROLE_HINT, "%s", _("The shell has ended. F5 looks at what was done by hand."));
 }
@@ -108,7 +108,7 @@ console_paint(struct screen *screen, const struct area *a)
 {
 	struct console *s = (struct console *)screen;
 	struct area in = paint_box(a, ROLE_BORDER, *s->heading ? s->heading : s->machine);
-	pager_paint(&s->told, &in, false);
+	pager_paint(&s->help, &in, false);
 }
 
 static bool
@@ -144,7 +144,7 @@ console_close(struct screen *screen)
 	if (s->shell)
 		s->transport->ops->shell_close(s->shell);
 	s->transport->ops->close(s->transport);
-	pager_done(&s->told);
+	pager_done(&s->help);
 	free(s->heading);
 	free(s->machine);
 	free(s);
@@ -162,25 +162,25 @@ static const struct screen_ops console_ops = {
 };
 
 static void
-told_add(struct console *s, enum role role, const char *text)
+help_add(struct console *s, enum role role, const char *text)
 {
 	if (text && *text)
-		pager_add(&s->told, text, strlen(text), role, false);
+		pager_add(&s->help, text, strlen(text), role, false);
 }
 
 static void
-told_make(struct console *s, const struct task *t)
+help_fill(struct console *s, const struct task *t)
 {
 	CLEAN_STR heading = STR_INIT(1024);
-	pager_init(&s->told);
-	s->told.wrap = true;
+	pager_init(&s->help);
+	s->help.wrap = true;
 	if (t) {
 		task_title(&heading, t);
-		told_add(s, ROLE_TEXT, view_reason(t));
-		told_add(s, ROLE_HINT, view_hint(s->w->view, t));
-		told_add(s, ROLE_TEXT, t->step->why);
+		help_add(s, ROLE_TEXT, view_reason(t));
+		help_add(s, ROLE_HINT, view_hint(s->w->view, t));
+		help_add(s, ROLE_TEXT, t->step->why);
 	}
-	pager_home(&s->told);
+	pager_home(&s->help);
 	s->heading = xstrdup(str_text(&heading));
 }
 
@@ -206,7 +206,7 @@ screen_console(struct wizard *w, const struct node *node, const struct task *t)
 			transport->ops->close(transport);
 		err.code = err.code ? err.code
 				    : err_set(&err, -ENOTSUP, _("'%s' gives no terminal"), node->name);
-		wizard_tell(w, &err);
+		wizard_error(w, &err);
 		return;
 	}
 	struct console *s = xcalloc(1, sizeof *s);
@@ -214,7 +214,7 @@ screen_console(struct wizard *w, const struct node *node, const struct task *t)
 	s->w = w;
 	s->transport = transport;
 	s->machine = xstrdup(node->name);
-	told_make(s, t);
+	help_fill(s, t);
 	app_push(w->app, &s->screen);
 	term_size(&rows, &columns);
 	s->shell = transport->ops->shell(transport, columns, rows, &shell_ops, s);

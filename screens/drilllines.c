@@ -76,7 +76,7 @@ progress_out(struct activity *x, const struct drill_view *v, int64_t at_ms)
 }
 
 static void
-said_out(struct activity *x, const struct drill_event *e, enum role role, const char *first)
+message_out(struct activity *x, const struct drill_event *e, enum role role, const char *first)
 {
 	CLEAN_STR line = STR_INIT(LINE_BYTES);
 	str_addf(&line, "%*s  %s", TIME_WIDTH, "", first);
@@ -180,9 +180,9 @@ drill_lines(struct activity *x, const struct drill_event *e)
 			  e->phase->node);
 		break;
 	case DRILL_EV_PROGRESS: progress_out(x, &v, e->at_ms); break;
-	case DRILL_EV_REASON: said_out(x, e, ROLE_TEXT, ""); break;
-	case DRILL_EV_WARN: said_out(x, e, ROLE_WARN, _("warning: ")); break;
-	case DRILL_EV_HINT: said_out(x, e, ROLE_HINT, "-> "); break;
+	case DRILL_EV_REASON: message_out(x, e, ROLE_TEXT, ""); break;
+	case DRILL_EV_WARN: message_out(x, e, ROLE_WARN, _("warning: ")); break;
+	case DRILL_EV_HINT: message_out(x, e, ROLE_HINT, "-> "); break;
 	case DRILL_EV_CONDITION: condition_out(x, e->condition); break;
 	case DRILL_EV_ERROR: error_out(x, e); break;
 	case DRILL_EV_END: end_out(x, &v); break;

@@ -174,7 +174,7 @@ vm_ask(struct drillpick *s)
 {
 	const struct model *m = &s->w->ws.model;
 	if (m->vms.n && !any_runs(s->w)) {
-		wizard_say(s->w, _("No virtual machine runs yet"),
+		wizard_message(s->w, _("No virtual machine runs yet"),
 			   _("A drill moves or breaks something under a virtual machine that the cluster runs. The chapters up "
 			     "to High availability start one; F12 there goes on."));
 		return;
@@ -292,8 +292,8 @@ pick_paint(struct screen *screen, const struct area *a)
 	int y = paint_wrap(&in, 0, ROLE_HINT, str_text(&past));
 	const char *variant = drill_variant_text(o->step, o->variant);
 	if (*variant) {
-		struct area told = area_rows(&in, y, -1);
-		y += paint_wrap(&told, 0, ROLE_ACCENT, variant);
+		struct area below = area_rows(&in, y, -1);
+		y += paint_wrap(&below, 0, ROLE_ACCENT, variant);
 	}
 	struct area rest = area_rows(&in, y, -1);
 	/* its first paragraph; F4 shows all of it */

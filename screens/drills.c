@@ -265,7 +265,7 @@ activity_drop(struct wizard *w)
 	x->kept = drill_journal_free(x->kept);
 	x->plan = plan_free(x->plan);
 	strip_done(&x->strip);
-	pager_done(&x->told);
+	pager_done(&x->log);
 	free(x->order);
 	free(x);
 	w->activity = NULL;
@@ -324,7 +324,7 @@ bool
 activity_begin(struct wizard *w, const struct step *s, const struct drill_args *args)
 {
 	struct err err = { 0 };
-	if (wizard_looks(w))
+	if (wizard_checking(w))
 		wizard_abort(w);
 	if (w->running) {
 		w->front->note(w, _("A run is under way: wait for its end, or stop it with Ctrl-C."));
@@ -335,11 +335,11 @@ activity_begin(struct wizard *w, const struct step *s, const struct drill_args *
 	w->activity = x;
 	*x = (struct activity){ .w = w, .args = *args, .asker = { on_ask, x } };
 	strip_init(&x->strip, 0);
-	pager_init(&x->told);
-	x->told.follow = x->told.wrap = true;
+	pager_init(&x->log);
+	x->log.follow = x->log.wrap = true;
 	if (!activity_prepare(x, s, &err)) {
 		if (err.code)
-			wizard_tell(w, &err);
+			wizard_error(w, &err);
 		activity_drop(w);
 		return false;
 	}

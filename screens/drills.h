@@ -42,7 +42,7 @@ struct activity {
 	int64_t zero_ms;     /* loop clock; of the first probe */
 	int64_t phase_ms;    /* where the phase that goes on began */
 	int64_t silence_ms;  /* and the last silence */
-	struct pager told;
+	struct pager log;
 	bool silent;
 	bool on_host;        /* it happens to the node that had the VM */
 	int percent;

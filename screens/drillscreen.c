@@ -177,12 +177,12 @@ drill_paint(struct screen *screen, const struct area *a)
 		rest = area_rows(&rest, used, -1);
 	}
 	int rows = chart_rows(x, rest.h);
-	struct area chart = area_rows(&rest, 0, rows), told = area_rows(&rest, rows + (rows > 0), -1);
+	struct area chart = area_rows(&rest, 0, rows), log = area_rows(&rest, rows + (rows > 0), -1);
 	if (rows) {
 		strip_paint(&x->strip, &chart, true);
 		paint_rule(&rest, rows, ROLE_BORDER, NULL);
 	}
-	pager_paint(&x->told, &told, !rows);
+	pager_paint(&x->log, &log, !rows);
 }
 
 static bool
@@ -194,9 +194,9 @@ drill_key(struct screen *screen, const struct key *k)
 		     k->action == ACTION_PAGE_DOWN;
 	if (!x)
 		return false;
-	reads |= x->told.finding || k->action == ACTION_FIND || k->action == ACTION_FIND_NEXT ||
+	reads |= x->log.finding || k->action == ACTION_FIND || k->action == ACTION_FIND_NEXT ||
 		 k->action == ACTION_FIND_BEFORE || k->action == ACTION_CANCEL;
-	if (reads ? pager_key(&x->told, k) : strip_key(&x->strip, k))
+	if (reads ? pager_key(&x->log, k) : strip_key(&x->strip, k))
 		return true;
 	switch (k->action) {
 	case ACTION_EXPLAIN:
@@ -245,7 +245,7 @@ static bool
 drill_editing(struct screen *screen)
 {
 	struct activity *x = activity_of(screen);
-	return x && pager_editing(&x->told);
+	return x && pager_editing(&x->log);
 }
 
 static void

@@ -74,7 +74,7 @@ screen_files(struct wizard *w, const char *folder, const char *ending, void (*ch
 	*p = (struct filepick){ .w = w, .folder = xstrdup(folder), .ending = xstrdup(ending), .chosen = chosen,
 				.ctx = ctx };
 	if (!names) {
-		wizard_tell(w, &err);
+		wizard_error(w, &err);
 		filepick_free(p);
 		return;
 	}

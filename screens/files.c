@@ -42,17 +42,17 @@ screen_cluster(struct wizard *w, const char *path, enum world world)
 	if (!wizard_open(w, kept, world, mistake_count, &mistakes, &err)) {
 		recents_add(kept, world);
 		screen_chapters(w);
-		wizard_look(w);
+		wizard_check(w);
 		return;
 	}
 	if (mistakes)
 		screen_settings(w, kept, world);
 	else
-		wizard_tell(w, &err);
+		wizard_error(w, &err);
 }
 
 void
-screen_anew(struct wizard *w)
+screen_reset(struct wizard *w)
 {
 	CLEANUP(freep) char *path = xstrdup(w->ws.path);
 	w->anew = true;
@@ -167,7 +167,7 @@ new_path_given(void *ctx, const struct dialog_answer *answer)
 	struct wizard *w = m->w;
 	struct err err = { 0 };
 	if (answer->yes && example_copy(m->example, answer->text, &err)) {
-		wizard_tell(w, &err);
+		wizard_error(w, &err);
 	} else if (answer->yes) {
 		recents_add(answer->text, WORLD_SIMULATED);
 		screen_settings(w, answer->text, WORLD__COUNT);

@@ -31,7 +31,7 @@ load(void *ctx)
 	struct err err = { 0 };
 	s->runs.n = 0;
 	if (journal_runs(s->w->ws.journal, run_take, s, &err))
-		wizard_tell(s->w, &err);
+		wizard_error(s->w, &err);
 	app_refresh(s->w->app);
 }
 

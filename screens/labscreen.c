@@ -41,7 +41,7 @@ order_begin(struct labscreen *s)
 	s->waits = false;
 	s->busy = s->lab && !s->w->setup.sv->lab->order(s->lab, &s->waiting, &err);
 	if (err.code)
-		wizard_tell(s->w, &err);
+		wizard_error(s->w, &err);
 }
 
 static void
@@ -210,7 +210,7 @@ lab_done(void *ctx, const struct err *err)
 		s->open_after = false;
 		pager_addf(&s->log, ROLE_FAIL, true, "%s", err->what);
 		if (!build_offer(s, err))
-			wizard_tell(s->w, err);
+			wizard_error(s->w, err);
 	}
 	if (!looked && !err->code)
 		pager_addf(&s->log, ROLE_OK, false, "%s", _("Done."));
@@ -224,9 +224,9 @@ lab_done(void *ctx, const struct err *err)
 
 /* ---- one machine ---- */
 
-enum wish { WISH_ON, WISH_OFF, WISH_RESET, WISH_CYCLE, WISH_CABLE };
+enum lab_op { LAB_OP_ON, LAB_OP_OFF, LAB_OP_RESET, LAB_OP_CYCLE, LAB_OP_CABLE };
 
-struct wished {
+struct op_request {
 	struct labscreen *s;
 	char machine[32];
 	size_t ncards;
@@ -237,15 +237,15 @@ static void
 machine_answered(void *ctx, const struct dialog_answer *answer)
 {
 	static const enum lab_power powers[] = {
-		[WISH_ON] = LAB_POWER_ON, [WISH_OFF] = LAB_POWER_OFF,
-		[WISH_RESET] = LAB_POWER_RESET, [WISH_CYCLE] = LAB_POWER_CYCLE,
+		[LAB_OP_ON] = LAB_POWER_ON, [LAB_OP_OFF] = LAB_POWER_OFF,
+		[LAB_OP_RESET] = LAB_POWER_RESET, [LAB_OP_CYCLE] = LAB_POWER_CYCLE,
 	};
-	struct wished *x = ctx;
-	if (answer->yes && answer->choice < WISH_CABLE)
+	struct op_request *x = ctx;
+	if (answer->yes && answer->choice < LAB_OP_CABLE)
 		order(x->s, &(struct lab_order){ .action = LAB_POWER, .machine = x->machine,
 						 .power = powers[answer->choice] });
 	else if (answer->yes) {
-		const struct lab_card *c = &x->cards[answer->choice - WISH_CABLE];
+		const struct lab_card *c = &x->cards[answer->choice - LAB_OP_CABLE];
 		order(x->s, &(struct lab_order){ .action = LAB_CUT, .machine = x->machine,
 						 .network = c->name, .cut = !c->cut });
 	}
@@ -255,8 +255,8 @@ machine_answered(void *ctx, const struct dialog_answer *answer)
 static void
 machine_ask(struct labscreen *s, const struct lab_machine *m)
 {
-	struct wished *x = xcalloc(1, sizeof *x);
-	const char *choices[WISH_CABLE + LAB_CARDS_MAX] = {
+	struct op_request *x = xcalloc(1, sizeof *x);
+	const char *choices[LAB_OP_CABLE + LAB_CARDS_MAX] = {
 		_("Power on"), _("Power off: the plug is pulled"), _("Reset button"),
 		_("Power off and on again"),
 	};
@@ -270,7 +270,7 @@ machine_ask(struct labscreen *s, const struct lab_machine *m)
 	for (size_t i = 0; i < x->ncards; i++) {
 		owned[i] = xasprintf(x->cards[i].cut ? _("Put the cable %s (%s) back in") : _("Pull the cable %s (%s)"),
 				     x->cards[i].name, x->cards[i].network);
-		choices[WISH_CABLE + i] = owned[i];
+		choices[LAB_OP_CABLE + i] = owned[i];
 	}
 	dialog_open(s->w->app, &(struct dialog_spec){
 		.kind = DIALOG_CHOICE,
@@ -278,7 +278,7 @@ machine_ask(struct labscreen *s, const struct lab_machine *m)
 		.text = _("Only this machine of the lab is concerned."),
 		.go = _("Do it"),
 		.choices = choices,
-		.nchoices = WISH_CABLE + x->ncards,
+		.nchoices = LAB_OP_CABLE + x->ncards,
 		.done = machine_answered,
 		.ctx = x,
 	});
@@ -499,5 +499,5 @@ screen_lab(struct wizard *w)
 	if (s->lab)
 		look(s);
 	else
-		wizard_tell(w, &err);
+		wizard_error(w, &err);
 }

@@ -234,7 +234,7 @@ chapter_answer(struct linear *l, const char *text)
 	} else if (!strcmp(text, "a")) {
 		review_scope(l, SCOPE_THROUGH);
 	} else if (!strcmp(text, "l")) {
-		wizard_look(&l->w);
+		wizard_check(&l->w);
 	} else if (!*text) {
 		page_back(l);
 	} else {
@@ -291,7 +291,7 @@ chapters_answer(struct linear *l, const char *text)
 	} else if (!strcmp(text, "a")) {
 		review_scope(l, SCOPE_ALL);
 	} else if (!strcmp(text, "l")) {
-		wizard_look(&l->w);
+		wizard_check(&l->w);
 	} else if (!strcmp(text, "m")) {
 		linear_map(l);
 	} else if (!strcmp(text, "p")) {
@@ -320,7 +320,7 @@ linear_open(struct linear *l, const char *path, enum world world)
 	struct err err = { 0 };
 	l->file.wrong = false;
 	if (wizard_open(&l->w, path, world, linear_mistake, l, &err)) {
-		wizard_tell(&l->w, &err);
+		wizard_error(&l->w, &err);
 		l->w.code = EXIT_INPUT;
 		if (l->file.wrong)
 			linear_settings(l, path);
@@ -330,5 +330,5 @@ linear_open(struct linear *l, const char *path, enum world world)
 	}
 	recents_add(path, world);
 	l->stack[l->depth++] = chapters_page;
-	wizard_look(&l->w);
+	wizard_check(&l->w);
 }

@@ -9,7 +9,7 @@ static void
 row_say(const struct lun_row *row)
 {
 	CLEAN_STR text = STR_INIT(LINE_MAX_BYTES);
-	lun_row_tell(row, &text);
+	lun_row_describe(row, &text);
 	linear_say("");
 	for (char *line = text.s, *end; line && *line; line = end) {
 		end = line + strcspn(line, "\n");
@@ -27,8 +27,8 @@ looked(void *ctx)
 	if (lunlook_runs(l->look))
 		return;
 	const struct lun_rows *rows = lunlook_rows(l->look);
-	if (lunlook_trouble(l->look))
-		linear_say(lunlook_trouble(l->look)->what);
+	if (lunlook_error(l->look))
+		linear_say(lunlook_error(l->look)->what);
 	if (!rows->rows.n)
 		linear_say(_("The cluster file names no LUN."));
 	vec_each(row, &rows->rows)

@@ -33,7 +33,7 @@ map_say(void *ctx)
 			linear_say(r->heading);
 			continue;
 		}
-		map_row_tell(&l->w, r, &text);
+		map_row_describe(&l->w, r, &text);
 		sentences_say(text.s);
 	}
 	map_rows_done(&rows);

@@ -118,7 +118,7 @@ tasks_walk(struct linear *l, size_t wanted)
 	struct err err = { 0 };
 	struct numbered n = { l, 0, wanted };
 	if (journal_tasks(l->w.ws.journal, l->run, task_say, &n, &err))
-		wizard_tell(&l->w, &err);
+		wizard_error(&l->w, &err);
 	else if (wanted > n.number)
 		linear_say(_("That is none of the choices."));
 }
@@ -153,7 +153,7 @@ journal_show(struct linear *l)
 	struct err err = { 0 };
 	linear_say(_("Runs, newest first"));
 	if (journal_runs(l->w.ws.journal, run_say, l, &err))
-		wizard_tell(&l->w, &err);
+		wizard_error(&l->w, &err);
 	linear_say(_("The number of a run tells its tasks, < goes back."));
 	linear_prompt("[<]:");
 }
@@ -170,7 +170,7 @@ journal_answer(struct linear *l, const char *text)
 	} else if (!str_to_u64(text, &id) || !id || id > INT64_MAX) {
 		linear_refuse(l);
 	} else if (journal_run(l->w.ws.journal, (int64_t)id, &r, &err)) {
-		wizard_tell(&l->w, &err);
+		wizard_error(&l->w, &err);
 		linear_prompt("[<]:");
 	} else {
 		l->run = r.id;

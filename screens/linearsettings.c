@@ -176,13 +176,13 @@ file_show(struct linear *l)
 static void
 file_merge(struct linear *l)
 {
-	CLEAN_STR told = STR_INIT(LINE_MAX_BYTES);
+	CLEAN_STR conflicts = STR_INIT(LINE_MAX_BYTES);
 	struct err err = { 0 };
 	l->file.wrong = false;
-	if (l->w.setup.sv->inventory_merge(&l->file.model, l->file.path, linear_mistake, l, &told, &err))
-		wizard_tell(&l->w, &err);
-	else if (told.len)
-		linear_say(str_text(&told));
+	if (l->w.setup.sv->inventory_merge(&l->file.model, l->file.path, linear_mistake, l, &conflicts, &err))
+		wizard_error(&l->w, &err);
+	else if (conflicts.len)
+		linear_say(str_text(&conflicts));
 	page_show(l);
 }
 
@@ -192,7 +192,7 @@ file_write_and_open(struct linear *l)
 	struct err err = { 0 };
 	CLEANUP(freep) char *path = xstrdup(l->file.path);
 	if (l->w.setup.sv->inventory_write(&l->file.model, path, &err)) {
-		wizard_tell(&l->w, &err);
+		wizard_error(&l->w, &err);
 		if (err.code == -ESTALE)
 			linear_say(_("m lays your changes over what it says now; r reads it anew, without them."));
 		page_show(l);
@@ -209,7 +209,7 @@ file_write_and_open(struct linear *l)
 }
 
 static void
-file_read_anew(struct linear *l)
+file_reload(struct linear *l)
 {
 	CLEANUP(freep) char *path = xstrdup(l->file.path);
 	file_open(l, path, linear_mistake);
@@ -226,7 +226,7 @@ file_answer(struct linear *l, const char *text)
 	else if (!strcmp(text, "m"))
 		file_merge(l);
 	else if (!strcmp(text, "r"))
-		file_read_anew(l);
+		file_reload(l);
 	else if (str_to_u64(text, &n) && n && part_at(l, (size_t)n))
 		page_push(l, &page);
 	else
@@ -269,7 +269,7 @@ path_answer(struct linear *l, const char *text)
 	struct err err = { 0 };
 	CLEANUP(freep) char *path = xstrdup(*text ? text : "cluster.ini");
 	if (example_path_check(path, &err) || example_copy(l->file.example, path, &err)) {
-		wizard_tell(&l->w, &err);
+		wizard_error(&l->w, &err);
 		page_show(l);
 		return;
 	}

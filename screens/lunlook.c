@@ -19,7 +19,7 @@ struct lunlook {
 	struct probe *probe;
 	struct probe_result *found; /* of all targets so far */
 	struct lun_rows rows;
-	struct err trouble;
+	struct err error;
 };
 
 static void look_on(void *lunlook);
@@ -38,7 +38,7 @@ static void
 look_next(struct lunlook *k, const struct err *err)
 {
 	if (err && err->code)
-		k->trouble = *err;
+		k->error = *err;
 	k->next++;
 	loop_defer(k->w->loop, look_on, k);
 }
@@ -62,9 +62,9 @@ probe_done(void *ctx, struct probe_result *take_result, const struct err *err)
 	k->probe = NULL;
 	vec_each(t, &take_result->targets)
 		if (t->err.code)
-			k->trouble = t->err;
+			k->error = t->err;
 		else if (t->auth_needed)
-			err_set(&k->trouble, E_INPUT, _("the target %s lets nobody look without a login"),
+			err_set(&k->error, E_INPUT, _("the target %s lets nobody look without a login"),
 				t->iqn);
 	found_take(k, take_result);
 	look_next(k, err);
@@ -167,9 +167,9 @@ lunlook_runs(const struct lunlook *k)
 }
 
 const struct err *
-lunlook_trouble(const struct lunlook *k)
+lunlook_error(const struct lunlook *k)
 {
-	return k->trouble.code ? &k->trouble : NULL;
+	return k->error.code ? &k->error : NULL;
 }
 
 const struct lun_rows *
@@ -180,7 +180,7 @@ lunlook_rows(struct lunlook *k)
 }
 
 void
-lun_row_tell(const struct lun_row *row, struct str *out)
+lun_row_describe(const struct lun_row *row, struct str *out)
 {
 	CLEAN_STR name = STR_INIT(256), size = STR_INIT(64), content = STR_INIT(512);
 	lun_row_name(row, &name);

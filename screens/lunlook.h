@@ -12,10 +12,10 @@ struct lunlook *lunlook_new(struct wizard *w, void (*changed)(void *ctx), void *
 struct lunlook *lunlook_free(struct lunlook *k); /* also while it looks; returns NULL */
 bool lunlook_runs(const struct lunlook *k);
 /* What hindered the last target that could not be read; NULL = nothing did. */
-const struct err *lunlook_trouble(const struct lunlook *k);
+const struct err *lunlook_error(const struct lunlook *k);
 /* As it is known now, good until the next call. */
 const struct lun_rows *lunlook_rows(struct lunlook *k);
 /* Whole sentences about one of them. */
-void lun_row_tell(const struct lun_row *row, struct str *out);
+void lun_row_describe(const struct lun_row *row, struct str *out);
 
 #endif

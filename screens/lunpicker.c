@@ -84,11 +84,11 @@ static void
 detail_paint(struct lunpicker *s, const struct area *in)
 {
 	const struct lun_row *r = row_focused(s);
-	const struct err *trouble = lunlook_trouble(s->look);
+	const struct err *error = lunlook_error(s->look);
 	CLEAN_STR text = STR_INIT(4096);
 	int y = 0, n = 0;
 	if (r)
-		lun_row_tell(r, &text);
+		lun_row_describe(r, &text);
 	/* the second sentence is the verdict */
 	for (char *line = text.s, *end; line && *line && y < in->h; line = end) {
 		struct area rest = area_rows(in, y, -1);
@@ -97,8 +97,8 @@ detail_paint(struct lunpicker *s, const struct area *in)
 			*end++ = '\0';
 		y += paint_wrap(&rest, 0, n++ == 1 ? roles[r->allowed] : ROLE_TEXT, line);
 	}
-	if (trouble && y < in->h)
-		paint_clip(in, y, 0, in->w, ROLE_FAIL, trouble->what, CLIP_END);
+	if (error && y < in->h)
+		paint_clip(in, y, 0, in->w, ROLE_FAIL, error->what, CLIP_END);
 }
 
 static void
@@ -128,7 +128,7 @@ static void
 look_again(struct lunpicker *s)
 {
 	if (s->w->ws.world == WORLD_SIMULATED) {
-		wizard_look(s->w);
+		wizard_check(s->w);
 		return;
 	}
 	lunlook_free(s->look);

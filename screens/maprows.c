@@ -276,7 +276,7 @@ map_row_text(const struct wizard *w, const struct map_row *r, struct str *out)
 
 /* Which chapter makes what is not there yet. */
 static void
-maker_tell(const struct wizard *w, const char *fact, struct str *out)
+provider_describe(const struct wizard *w, const char *fact, struct str *out)
 {
 	struct task *const *t;
 	vec_each(t, &w->ws.plan->tasks) {
@@ -292,7 +292,7 @@ maker_tell(const struct wizard *w, const char *fact, struct str *out)
 }
 
 static void
-cluster_tell(const struct wizard *w, struct str *out)
+cluster_describe(const struct wizard *w, struct str *out)
 {
 	const struct model *m = &w->ws.model;
 	char title[HOST_SIZE];
@@ -301,7 +301,7 @@ cluster_tell(const struct wizard *w, struct str *out)
 						  : _("The cluster %s will answer at %s.\n"),
 		 title, m->cluster.address);
 	if (w->map->address != TELL_YES)
-		maker_tell(w, "cluster.address", out);
+		provider_describe(w, "cluster.address", out);
 	str_add(out, w->map->fencing == TELL_YES
 		? _("A node that is lost is made to stop before its VMs start elsewhere.\n")
 		: _("Whether a lost node can be made to stop is not proven.\n"));
@@ -310,7 +310,7 @@ cluster_tell(const struct wizard *w, struct str *out)
 }
 
 static void
-nics_tell(const struct node *n, struct str *out)
+nics_describe(const struct node *n, struct str *out)
 {
 	for (size_t i = 0; i < n->nnics; i++) {
 		const struct nic *nic = &n->nics[i];
@@ -324,7 +324,7 @@ nics_tell(const struct node *n, struct str *out)
 }
 
 static void
-node_tell(const struct wizard *w, const struct map_node *n, struct str *out)
+node_describe(const struct wizard *w, const struct map_node *n, struct str *out)
 {
 	const struct model *m = &w->ws.model;
 	CLEAN_STR roles = STR_INIT(256);
@@ -334,11 +334,11 @@ node_tell(const struct wizard *w, const struct map_node *n, struct str *out)
 		str_addf(out, _("%s was made to stop once: fencing of it is proven.\n"), n->node->name);
 	if (n->node->state == LEAVING)
 		str_addf(out, _("%s is leaving the cluster.\n"), n->node->name);
-	nics_tell(n->node, out);
+	nics_describe(n->node, out);
 }
 
 static void
-holds_tell(const struct map_lun *l, struct str *out)
+sessions_describe(const struct map_lun *l, struct str *out)
 {
 	const struct map_hold *h;
 	vec_each(h, &l->holds) {
@@ -362,7 +362,7 @@ any_holds(const struct map_lun *l)
 }
 
 static void
-lun_tell(const struct wizard *w, size_t index, struct str *out)
+lun_describe(const struct wizard *w, size_t index, struct str *out)
 {
 	const struct map_lun *l = &w->map->luns.at[index];
 	struct lun_rows rows = { 0 };
@@ -378,13 +378,13 @@ lun_tell(const struct wizard *w, size_t index, struct str *out)
 	lun_row_content(&rows.rows.at[index], &content);
 	str_addf(out, _("On it: %s.\n"), str_text(&content));
 	lun_rows_done(&rows);
-	holds_tell(l, out);
+	sessions_describe(l, out);
 	if (!any_holds(l))
-		maker_tell(w, "lun.connected", out);
+		provider_describe(w, "lun.connected", out);
 }
 
 static void
-vm_tell(const struct wizard *w, const struct map_vm *v, struct str *out)
+vm_describe(const struct wizard *w, const struct map_vm *v, struct str *out)
 {
 	CLEAN_STR text = STR_INIT(64);
 	if (v->node)
@@ -396,7 +396,7 @@ vm_tell(const struct wizard *w, const struct map_vm *v, struct str *out)
 						    : _("Nobody has asked for the VM %s yet.\n"),
 			 v->vm->name);
 	if (v->started == TELL_NO)
-		maker_tell(w, "vm.started", out);
+		provider_describe(w, "vm.started", out);
 	if (v->pinged && v->rtt_us < 0) {
 		str_addf(out, _("Its address %s does not answer.\n"), v->vm->address);
 	} else if (v->pinged) {
@@ -411,14 +411,14 @@ vm_tell(const struct wizard *w, const struct map_vm *v, struct str *out)
 }
 
 void
-map_row_tell(const struct wizard *w, const struct map_row *r, struct str *out)
+map_row_describe(const struct wizard *w, const struct map_row *r, struct str *out)
 {
 	if (r->kind == MAP_CLUSTER)
-		cluster_tell(w, out);
+		cluster_describe(w, out);
 	else if (r->kind == MAP_NODE)
-		node_tell(w, &w->map->nodes.at[r->index], out);
+		node_describe(w, &w->map->nodes.at[r->index], out);
 	else if (r->kind == MAP_LUN)
-		lun_tell(w, r->index, out);
+		lun_describe(w, r->index, out);
 	else if (r->kind == MAP_VM)
-		vm_tell(w, &w->map->vms.at[r->index], out);
+		vm_describe(w, &w->map->vms.at[r->index], out);
 }

@@ -28,7 +28,7 @@ void map_row_state(const struct wizard *w, const struct map_row *r, struct str *
 /* What fits into the rest of a line. */
 void map_row_text(const struct wizard *w, const struct map_row *r, struct str *out);
 /* All that is known, in sentences: one to a line. */
-void map_row_tell(const struct wizard *w, const struct map_row *r, struct str *out);
+void map_row_describe(const struct wizard *w, const struct map_row *r, struct str *out);
 /* Has it changed a moment ago? */
 bool map_row_is_fresh(const struct wizard *w, const struct map_row *r);
 

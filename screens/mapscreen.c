@@ -109,13 +109,13 @@ map_hint(struct screen *screen)
 {
 	struct mapscreen *s = (struct mapscreen *)screen;
 	const struct map_row *r = row_focused(s);
-	static char told[512];
+	static char hint[512];
 	if (r && r->kind != MAP_VM && map_is_drawn(s, &screen->area) && !detail_rows(s, &screen->area)) {
 		CLEAN_STR text = STR_INIT(16 * 1024);
-		map_row_tell(s->w, r, &text);
-		str_put(told, sizeof told, str_text(&text));
-		told[strcspn(told, "\n")] = '\0';
-		return told;
+		map_row_describe(s->w, r, &text);
+		str_put(hint, sizeof hint, str_text(&text));
+		hint[strcspn(hint, "\n")] = '\0';
+		return hint;
 	}
 	if (r && r->kind == MAP_VM && s->w->map->vms.at[r->index].started == TELL_YES)
 		return _("Enter: a drill with this VM.");
@@ -132,7 +132,7 @@ detail_paint(struct mapscreen *s, const struct area *a)
 	CLEAN_STR text = STR_INIT(16 * 1024);
 	if (r) {
 		map_row_name(s->w, r, &title);
-		map_row_tell(s->w, r, &text);
+		map_row_describe(s->w, r, &text);
 	}
 	struct area in = paint_box(a, ROLE_BORDER, str_text(&title));
 	int y = 0;
@@ -221,7 +221,7 @@ map_key(struct screen *screen, const struct key *k)
 		return true;
 	switch (k->action) {
 	case ACTION_ENTER: map_enter(s); return true;
-	case ACTION_RECHECK: wizard_look(s->w); return true;
+	case ACTION_RECHECK: wizard_check(s->w); return true;
 	case ACTION_TAB: case ACTION_BACKTAB: s->as_rows = !s->as_rows; return true;
 	case ACTION_MAP: app_close(screen->app, screen); return true;
 	default: return false;

@@ -82,7 +82,7 @@ on_fail(void *ctx, const struct err *err)
 
 /* Never a hypervisor: what it hosts it would reach too easily. */
 static bool
-way_find(struct pings *all)
+route_find(struct pings *all)
 {
 	struct wizard *w = all->w;
 	const struct model *m = &w->ws.model;
@@ -108,7 +108,7 @@ ping_begin(struct pinged *p)
 	if (p->ping || p->failed || all->failed || all->paused || !v || v->started != TELL_YES ||
 	    !*p->vm->address)
 		return;
-	all->failed = !way_find(all);
+	all->failed = !route_find(all);
 	const struct ping_spec spec = {
 		.world = w->ws.world, .via = all->via, .vm = p->vm,
 		.on_sample = on_sample, .on_number = on_number, .on_fail = on_fail, .ctx = p,

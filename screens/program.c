@@ -17,7 +17,7 @@ static const char *const badges[WORLD__COUNT] = { NULL, N_("LAB"), N_("SIMULATED
 static const char *const platforms[PLATFORM__COUNT] = { "linux", "hyperv" };
 
 void
-wizard_say(struct wizard *w, const char *title, const char *text)
+wizard_message(struct wizard *w, const char *title, const char *text)
 {
 	dialog_open(w->app, &(struct dialog_spec){ .kind = DIALOG_MESSAGE, .title = title, .text = text });
 }
@@ -156,9 +156,9 @@ outcome_add(const struct wizard *w, int code, const struct run_stats *st, const 
 			       "fails."));
 		return;
 	}
-	if (w->trouble.code && !st->declined && !st->failed) {
-		str_addf(out, "%s\n", w->trouble.what);
-		str_addf(out, w->trouble.hint[0] ? "%s\n\n" : "\n", w->trouble.hint);
+	if (w->run_error.code && !st->declined && !st->failed) {
+		str_addf(out, "%s\n", w->run_error.what);
+		str_addf(out, w->run_error.hint[0] ? "%s\n\n" : "\n", w->run_error.hint);
 	}
 	str_add(out, verdict(w->mode, code, st));
 	if (!well)
@@ -171,7 +171,7 @@ static void
 undo_more_answered(void *ctx, const struct dialog_answer *answer)
 {
 	struct wizard *w = ctx;
-	const struct selection sel = { .only = w->standing.at, .undo = true };
+	const struct selection sel = { .only = w->dependents.at, .undo = true };
 	if (answer->yes)
 		screen_review(w, MODE_UNDO, &sel);
 }
@@ -180,7 +180,7 @@ undo_more_answered(void *ctx, const struct dialog_answer *answer)
 static void
 undo_more(struct wizard *w)
 {
-	vec_push(&w->standing, NULL);
+	vec_push(&w->dependents, NULL);
 	dialog_open(w->app, &(struct dialog_spec){
 		.kind = DIALOG_CONFIRM,
 		.title = _("Something stands on it"),
@@ -236,7 +236,7 @@ drill_line(struct wizard *w, enum role role, const char *text)
 {
 	bool problem = role == ROLE_FAIL || role == ROLE_WARN;
 	pager_add(&w->log, text, strlen(text), role, problem);
-	pager_add(&w->activity->told, text, strlen(text), role, problem);
+	pager_add(&w->activity->log, text, strlen(text), role, problem);
 }
 
 static void
@@ -253,7 +253,7 @@ drill_over(struct wizard *w, int code)
 }
 
 static const struct front front = {
-	.message = wizard_say,
+	.message = wizard_message,
 	.note = note,
 	.changed = changed,
 	.opened = title_bar,
@@ -305,12 +305,12 @@ working_hint(const struct wizard *w)
 	late_add(w, &late);
 	if (late.len) {
 		snprintf(text, sizeof text,
-			 wizard_looks(w) ? _("Still no answer from %s. Ctrl-C ends the look.")
+			 wizard_checking(w) ? _("Still no answer from %s. Ctrl-C ends the look.")
 					 : _("Still no answer from %s; the others go on. Ctrl-C stops."),
 			 str_text(&late));
 		return text;
 	}
-	if (wizard_looks(w))
+	if (wizard_checking(w))
 		return _("Looking at the machines; nothing is changed.");
 	if (!number)
 		return _("Working. Ctrl-C finishes what runs and begins nothing more.");
@@ -338,7 +338,7 @@ may_quit(void *ctx)
 {
 	struct wizard *w = ctx;
 	bool drill = activity_runs(w);
-	const char *const ways[] = {
+	const char *const choices[] = {
 		drill ? _("Put back what was taken away, then leave")
 		      : _("Finish what runs, begin nothing more, then leave"),
 		drill && drill_at_risk(w->activity->drill)
@@ -346,9 +346,9 @@ may_quit(void *ctx)
 			: _("Leave at once"),
 	};
 	/* a look at the machines leaves nothing behind */
-	if (wizard_looks(w))
+	if (wizard_checking(w))
 		wizard_abort(w);
-	if (!w->running || wizard_looks(w))
+	if (!w->running || wizard_checking(w))
 		return true;
 	dialog_open(w->app, &(struct dialog_spec){
 		.kind = DIALOG_CHOICE,
@@ -358,8 +358,8 @@ may_quit(void *ctx)
 				  "again by the next run."),
 		.go = _("Leave"),
 		.back = _("Stay"),
-		.choices = ways,
-		.nchoices = sizeof ways / sizeof *ways,
+		.choices = choices,
+		.nchoices = sizeof choices / sizeof *choices,
 		.done = quit_answered,
 		.ctx = w,
 	});

@@ -102,12 +102,12 @@ static int
 piece_take(void *pieces, int stream, const char *data, size_t n, uint64_t gap)
 {
 	const struct pieces *p = pieces;
-	char told[128];
+	char notice[128];
 	(void)stream;
 	if (gap) {
-		(void)snprintf(told, sizeof told, _("\n… %llu bytes were not kept …\n"),
+		(void)snprintf(notice, sizeof notice, _("\n… %llu bytes were not kept …\n"),
 			       (unsigned long long)gap);
-		p->piece(p->ctx, told, strlen(told));
+		p->piece(p->ctx, notice, strlen(notice));
 	}
 	p->piece(p->ctx, data, n);
 	return 0;
@@ -120,7 +120,7 @@ record_output(struct wizard *w, int64_t run, const char *key,
 	struct pieces p = { piece, ctx };
 	struct err err = { 0 };
 	if (journal_output(w->ws.journal, run, key, piece_take, &p, &err))
-		wizard_tell(w, &err);
+		wizard_error(w, &err);
 }
 
 /* ---- the report ---- */
@@ -152,14 +152,14 @@ report_load(struct wizard *w, int64_t compared)
 	int64_t now = wall_now();
 	struct report *before, *r = report_read(w->ws.plan, w->ws.world, w->ws.journal, 0, now, &err);
 	if (!r)
-		wizard_tell(w, &err);
+		wizard_error(w, &err);
 	if (!r || !compared)
 		return r;
 	before = report_read(w->ws.plan, w->ws.world, w->ws.journal, compared, now, &err);
 	if (before)
 		report_diff(r, before);
 	else
-		wizard_tell(w, &err);
+		wizard_error(w, &err);
 	report_free(before);
 	return r;
 }

@@ -388,7 +388,7 @@ compare_ask(struct reportscreen *s)
 	struct err err = { 0 };
 	e->s = s;
 	if (journal_runs(s->w->ws.journal, earlier_take, e, &err)) {
-		wizard_tell(s->w, &err);
+		wizard_error(s->w, &err);
 		earlier_free(e);
 		return;
 	}
@@ -423,7 +423,7 @@ path_given(void *ctx, const struct dialog_answer *answer)
 	if (!answer->yes)
 		return;
 	if (report_save(s->report, answer->text, &err))
-		wizard_tell(s->w, &err);
+		wizard_error(s->w, &err);
 	else
 		app_say(s->w->app, ROLE_OK, _("The report is in %s"), answer->text);
 }
@@ -486,7 +486,7 @@ report_key(struct screen *screen, const struct key *k)
 		return true;
 	case ACTION_COMPARE: compare_ask(s); return true;
 	case ACTION_EXPORT: export_ask(s); return true;
-	case ACTION_RECHECK: wizard_look(s->w); return true;
+	case ACTION_RECHECK: wizard_check(s->w); return true;
 	case ACTION_REPORT: app_close(screen->app, screen); return true;
 	default: return false;
 	}

@@ -235,10 +235,10 @@ review_paint(struct screen *screen, const struct area *a)
 	struct area in = paint_box(&box, ROLE_BORDER, str_text(&title));
 	list_paint(&s->list, &in, s->focus == ON_LIST);
 	sum_text(s, &sum);
-	struct area told = area_cols(&foot, 1, foot.w - 2);
-	told = area_rows(&told, 0, 2);
-	if (paint_wrap(&told, 0, ROLE_ACCENT, str_text(&sum)) == 1 && risk_meaning(s))
-		paint_clip(&told, 1, 0, told.w, ROLE_HINT, risk_meaning(s), CLIP_END);
+	struct area summary = area_cols(&foot, 1, foot.w - 2);
+	summary = area_rows(&summary, 0, 2);
+	if (paint_wrap(&summary, 0, ROLE_ACCENT, str_text(&sum)) == 1 && risk_meaning(s))
+		paint_clip(&summary, 1, 0, summary.w, ROLE_HINT, risk_meaning(s), CLIP_END);
 	int x = button_paint(&foot, 2, 1, _("Back"), s->focus == ON_BACK, back_hit, s);
 	button_paint(&foot, 2, x, s->mode == MODE_UNDO ? _("Take it back") : _("Apply"),
 		     s->focus == ON_GO, go_hit, s);
@@ -382,7 +382,7 @@ screen_review(struct wizard *w, enum run_mode mode, const struct selection *sel)
 		{ .min = 8, .shrink = 4, .clip = CLIP_END },
 		{ .min = 11, .shrink = 3, .clip = CLIP_END, .right = true },
 	};
-	if (wizard_looks(w))
+	if (wizard_checking(w))
 		wizard_abort(w);
 	if (w->running) {
 		app_say(w->app, ROLE_WARN, "%s", _("A run is under way: wait for its end, or stop it with Ctrl-C."));

@@ -236,7 +236,7 @@ screen_journal_run(struct wizard *w, int64_t run)
 	s->w = w;
 	if (journal_run(w->ws.journal, run, &s->run, &err) ||
 	    journal_tasks(w->ws.journal, run, task_take, s, &err)) {
-		wizard_tell(w, &err);
+		wizard_error(w, &err);
 		vec_free(&s->all);
 		free(s);
 		return;

@@ -25,22 +25,22 @@ scope_review_step(const struct scope *s, enum run_mode mode)
 }
 
 static void
-anew_answered(void *ctx, const struct dialog_answer *answer)
+reset_answered(void *ctx, const struct dialog_answer *answer)
 {
 	struct scope *s = ctx;
 	if (answer->yes)
-		screen_anew(s->w);
+		screen_reset(s->w);
 }
 
 static void
-anew_ask(struct scope *s)
+reset_ask(struct scope *s)
 {
 	dialog_open(s->w->app, &(struct dialog_spec){
 		.kind = DIALOG_CONFIRM,
 		.title = _("Begin anew?"),
 		.text = _("All that was done on the simulated machines is gone then. No real machine is touched."),
 		.go = _("Begin anew"),
-		.done = anew_answered,
+		.done = reset_answered,
 		.ctx = s,
 	});
 }
@@ -54,7 +54,7 @@ scope_chosen(void *ctx, const struct dialog_answer *answer)
 	if (answer->choice == 0)
 		scope_review_step(s, MODE_APPLY);
 	else if (answer->choice > SCOPE_ALL + 1)
-		anew_ask(s);
+		reset_ask(s);
 	else
 		scope_review(s, (enum view_scope)(answer->choice - 1));
 }

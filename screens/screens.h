@@ -16,7 +16,7 @@ void screen_files(struct wizard *w, const char *folder, const char *ending,
 /* Asks for which machines the file is meant, and opens it. */
 void screen_world(struct wizard *w, const char *path);
 /* The open simulated cluster once more, with bare machines. */
-void screen_anew(struct wizard *w);
+void screen_reset(struct wizard *w);
 /* The forms of a cluster file, with its mistakes. */
 void screen_settings(struct wizard *w, const char *path, enum world world);
 void screen_chapters(struct wizard *w);

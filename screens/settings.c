@@ -129,11 +129,11 @@ static const struct field *
 mistake_field(const struct settings *s, const struct part *part, const struct mistake *m)
 {
 	const char *name = section_title(part->section, section_at(&s->model, part->section, part->index));
-	const struct mention *said;
-	vec_each(said, &s->model.mentions)
-		if (said->line == m->line && *said->key && said->section == (int)part->section &&
-		    !strcmp(said->name, name))
-			return field_in(part->section, said->key);
+	const struct mention *mention;
+	vec_each(mention, &s->model.mentions)
+		if (mention->line == m->line && *mention->key && mention->section == (int)part->section &&
+		    !strcmp(mention->name, name))
+			return field_in(part->section, mention->key);
 	return NULL;
 }
 
@@ -367,7 +367,7 @@ settings_take(struct settings *s, const char *text)
 	struct err err = { 0 };
 	const struct form_field *f = &s->fields.at[s->form.focus];
 	if (setting_set(f, text, &err))
-		wizard_tell(s->w, &err);
+		wizard_error(s->w, &err);
 	form_reload(&s->form);
 	s->form.unsaved = true;
 }

@@ -146,7 +146,7 @@ settings_mend(struct settings *s)
 	if ((s->has_form && !form_commit_all(&s->form)) || (s->edited && !edits_write(s, &m)))
 		return;
 	if (word_replace(s, &m, str_text(&word), &err)) {
-		wizard_tell(s->w, &err);
+		wizard_error(s->w, &err);
 		return;
 	}
 	settings_read(s);

@@ -20,7 +20,7 @@ is_example(const char *path)
 
 /* The form and the list show the model as it is now. */
 static void
-settings_show_anew(struct settings *s, long row)
+settings_refresh(struct settings *s, long row)
 {
 	s->at = s->at < s->mistakes.n ? s->at : 0;
 	settings_parts(s);
@@ -37,7 +37,7 @@ settings_read(struct settings *s)
 	s->mistakes.n = 0;
 	s->edited = false;
 	s->w->setup.sv->inventory_read(&s->model, s->path, settings_mistake, s);
-	settings_show_anew(s, row);
+	settings_refresh(s, row);
 }
 
 /* ---- the file is no more what was read ---- */
@@ -45,17 +45,17 @@ settings_read(struct settings *s)
 static void
 settings_merge(struct settings *s)
 {
-	CLEAN_STR told = STR_INIT(4096);
+	CLEAN_STR conflicts = STR_INIT(4096);
 	struct err err = { 0 };
 	long row = s->shown;
 	settings_form(s, -1);
 	s->mistakes.n = 0;
-	int code = s->w->setup.sv->inventory_merge(&s->model, s->path, settings_mistake, s, &told, &err);
-	settings_show_anew(s, row);
+	int code = s->w->setup.sv->inventory_merge(&s->model, s->path, settings_mistake, s, &conflicts, &err);
+	settings_refresh(s, row);
 	if (code)
-		wizard_tell(s->w, &err);
-	else if (told.len)
-		wizard_say(s->w, _("Changed on both sides"), str_text(&told));
+		wizard_error(s->w, &err);
+	else if (conflicts.len)
+		wizard_message(s->w, _("Changed on both sides"), str_text(&conflicts));
 	else
 		app_say(s->w->app, ROLE_HINT, "%s", _("The file as it is now, with your changes in it; w writes them."));
 }
@@ -75,7 +75,7 @@ stale_answered(void *ctx, const struct dialog_answer *answer)
 static void
 stale_ask(struct settings *s, const struct err *err)
 {
-	const char *const ways[] = {
+	const char *const choices[] = {
 		_("Lay my changes over what it says now"),
 		_("Read it anew, without my changes"),
 	};
@@ -84,8 +84,8 @@ stale_ask(struct settings *s, const struct err *err)
 		.title = err->what,
 		.text = _("Nothing was written. Either way you see the forms again before anything is."),
 		.back = _("Back"),
-		.choices = ways,
-		.nchoices = sizeof ways / sizeof *ways,
+		.choices = choices,
+		.nchoices = sizeof choices / sizeof *choices,
 		.done = stale_answered,
 		.ctx = s,
 	});
@@ -99,7 +99,7 @@ settings_refused(struct settings *s, const struct err *err)
 	if (err->code == -ESTALE)
 		stale_ask(s, err);
 	else
-		wizard_tell(s->w, err);
+		wizard_error(s->w, err);
 	return false;
 }
 
@@ -169,7 +169,7 @@ bool
 settings_may_leave(struct screen *screen, bool quit)
 {
 	struct settings *s = (struct settings *)screen;
-	const char *const ways[] = { _("Write them, then leave"), _("Leave without them") };
+	const char *const choices[] = { _("Write them, then leave"), _("Leave without them") };
 	bool stored = !s->has_form || form_commit_all(&s->form);
 	if (stored && !s->edited)
 		return true;
@@ -180,8 +180,8 @@ settings_may_leave(struct screen *screen, bool quit)
 		.text = s->path,
 		.go = _("Leave"),
 		.back = _("Stay"),
-		.choices = ways,
-		.nchoices = sizeof ways / sizeof *ways,
+		.choices = choices,
+		.nchoices = sizeof choices / sizeof *choices,
 		.done = leave_answered,
 		.ctx = s,
 	});

@@ -23,7 +23,7 @@ holds(void *ctx, const char *condition)
 }
 
 static int
-script_told(const struct err *err)
+script_error(const struct err *err)
 {
 	if (err->hint[0])
 		fprintf(stderr, _("bascule: %s\n  %s\n"), err->what, err->hint);
@@ -44,7 +44,7 @@ wizard_script(struct wizard *w)
 	};
 	struct shot *s = shot_read(w->setup.shot, &setup, &err);
 	if (!s) {
-		script_told(&err);
+		script_error(&err);
 		return NULL;
 	}
 	loop_clock_virtual(w->loop, w->setup.speed);
@@ -56,7 +56,7 @@ void
 wizard_play(struct wizard *w, struct shot *s)
 {
 	struct err err = { 0 };
-	int code = shot_play(s, w->app, &err) ? script_told(&err) : EXIT_DONE;
+	int code = shot_play(s, w->app, &err) ? script_error(&err) : EXIT_DONE;
 	wizard_abort(w);
 	w->code = code; /* not that of a run */
 	wall_follow(NULL, 0);

@@ -81,7 +81,7 @@ chart_load(struct stripscreen *s, struct chart *c, size_t record)
 	c->strip.left_ms = left_ms;
 	if (journal_drill_samples(s->w->ws.journal, r->id, sample_take, &c->strip, &err) ||
 	    journal_drill_phases(s->w->ws.journal, r->id, phase_take, &phases, &err))
-		wizard_tell(s->w, &err);
+		wizard_error(s->w, &err);
 }
 
 /* ---- the screen ---- */

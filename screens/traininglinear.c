@@ -36,7 +36,7 @@ say_err(const struct err *err)
 
 /* What was typed, without its end; false: nobody types any more. */
 static bool
-hear(const char *prompt, char **line, size_t *size)
+prompt_read(const char *prompt, char **line, size_t *size)
 {
 	printf("%s ", prompt);
 	fflush(stdout);
@@ -164,7 +164,7 @@ exercise_do(struct training *t, char **line, size_t *size)
 		const struct exercise_ask *a = ask_next(&t->tutor);
 		if (a)
 			ask_say(&t->tutor, a);
-		if (!hear(t->tutor.paper
+		if (!prompt_read(t->tutor.paper
 				  ? _("Answer, < back:")
 				  : _("Answer, i hint, s solution, u start over, < back, q quit:"),
 			  line, size) ||
@@ -206,7 +206,7 @@ list_go(struct training *t)
 	while (more) {
 		struct err err = { 0 };
 		list_say(t);
-		if (!hear(_("Name or number of an exercise, q quit:"), &line, &size) ||
+		if (!prompt_read(_("Name or number of an exercise, q quit:"), &line, &size) ||
 		    !strcmp(line, "q"))
 			return;
 		const struct exercise *ex = course_find(&t->course, line);

@@ -14,7 +14,7 @@ enum {
 };
 
 void
-wizard_tell(struct wizard *w, const struct err *err)
+wizard_error(struct wizard *w, const struct err *err)
 {
 	w->front->message(w, err->what, err->hint[0] ? err->hint : NULL);
 }
@@ -113,7 +113,7 @@ wizard_close(struct wizard *w)
 	w->map = viewmap_free(w->map);
 	agreed_drop(w);
 	vec_free(&w->known);
-	vec_free(&w->standing);
+	vec_free(&w->dependents);
 	str_done(&w->refusal);
 	w->refusal = STR_INIT(REFUSAL_MAX);
 	workspace_done(&w->ws);
@@ -197,7 +197,7 @@ record_event(struct wizard *w, const struct event *e)
 	if (w->unrecorded || !journal_error(w->ws.journal, &err))
 		return;
 	w->unrecorded = true;
-	wizard_tell(w, &err);
+	wizard_error(w, &err);
 	if (e->type != EV_RUN_END)
 		loop_defer(w->loop, stop_unrecorded, w);
 }
@@ -272,7 +272,7 @@ static bool
 standing_has(const struct wizard *w, const struct step *s)
 {
 	const char *const *id;
-	vec_each(id, &w->standing)
+	vec_each(id, &w->dependents)
 		if (!strcmp(*id, s->id))
 			return true;
 	return false;
@@ -292,7 +292,7 @@ undo_refused(struct wizard *w, struct err *ret)
 {
 	struct task *const *t;
 	str_clear(&w->refusal);
-	w->standing.n = 0;
+	w->dependents.n = 0;
 	str_add(&w->refusal, _("Nothing was taken back. This stands on it, and would have to go first: "));
 	for (int pass = 0; pass < 2; pass++)
 		vec_each(t, &w->run_plan->tasks) {
@@ -300,8 +300,8 @@ undo_refused(struct wizard *w, struct err *ret)
 			if (above != !pass || (above && !task_stands(w, *t)) || standing_has(w, (*t)->step))
 				continue;
 			if (above)
-				str_addf(&w->refusal, "%s%s", w->standing.n ? ", " : "", (*t)->step->title);
-			vec_push(&w->standing, (*t)->step->id);
+				str_addf(&w->refusal, "%s%s", w->dependents.n ? ", " : "", (*t)->step->title);
+			vec_push(&w->dependents, (*t)->step->id);
 		}
 	str_add(&w->refusal, ".");
 	*ret = (struct err){ .code = E_INPUT };
@@ -336,7 +336,7 @@ wizard_event(void *ctx, const struct event *e)
 		return;
 	}
 	if (e->type == EV_ERROR && !e->node)
-		w->trouble = *e->err;
+		w->run_error = *e->err;
 	ours.task = task_follow(w, e->task);
 	if (!e->task || ours.task) {
 		view_event(w->view, &ours);
@@ -415,7 +415,7 @@ wizard_plan(struct wizard *w, const struct selection *sel)
 bool
 wizard_run(struct wizard *w, enum run_mode mode, const struct selection *sel)
 {
-	if (wizard_looks(w) && mode != MODE_CHECK)
+	if (wizard_checking(w) && mode != MODE_CHECK)
 		wizard_abort(w);
 	if (w->running || !w->view)
 		return false;
@@ -435,7 +435,7 @@ wizard_run(struct wizard *w, enum run_mode mode, const struct selection *sel)
 	w->mode = mode;
 	w->running = true;
 	str_clear(&w->refusal);
-	w->trouble = (struct err){ 0 };
+	w->run_error = (struct err){ 0 };
 	agreed_drop(w);
 	w->unrecorded = false;
 	workspace_select(&w->ws, sel);
@@ -462,7 +462,7 @@ wizard_stop(struct wizard *w)
 		activity_stop(w);
 	if (!w->running || activity_runs(w))
 		return;
-	if (w->stopping || wizard_looks(w)) {
+	if (w->stopping || wizard_checking(w)) {
 		run_abort(w->run);
 		return;
 	}
@@ -473,7 +473,7 @@ wizard_stop(struct wizard *w)
 }
 
 void
-wizard_look(struct wizard *w)
+wizard_check(struct wizard *w)
 {
 	const struct selection all = { 0 };
 	if (w->running)
@@ -483,7 +483,7 @@ wizard_look(struct wizard *w)
 }
 
 bool
-wizard_looks(const struct wizard *w)
+wizard_checking(const struct wizard *w)
 {
 	return w->running && !activity_runs(w) && w->mode == MODE_CHECK;
 }
@@ -497,9 +497,9 @@ wizard_review(const struct wizard *w, struct plan *p, struct view_review *ret)
 		struct task *t = p->tasks.at[i];
 		const struct task *known = plan_task(w->ws.plan, t->key);
 		bool holds = known && view_task_word(known) == VIEW_OK;
-		bool gone = known && (known->state == TASK_TODO || known->state == TASK_UNDONE);
+		bool undone = known && (known->state == TASK_TODO || known->state == TASK_UNDONE);
 		wanted[i] = t->part != PART_CONTEXT;
-		if (t->undo && !(known && known->undo) ? gone : holds)
+		if (t->undo && !(known && known->undo) ? undone : holds)
 			t->state = TASK_OK;
 	}
 	view_review(p, wanted, ret);

@@ -57,8 +57,8 @@ struct wizard {
 	enum run_mode mode; /* of run */
 	VEC(enum task_state) known; /* by task of ws.plan: what was found of it last */
 	struct str refusal;  /* why an undo was refused; empty = it was not */
-	struct err trouble;  /* what ended the run, and is no task's own failure; code 0 = nothing did */
-	VEC(const char *) standing; /* steps that stand on what was to be taken back, and these; borrowed */
+	struct err run_error;  /* what ended the run, and is no task's own failure; code 0 = nothing did */
+	VEC(const char *) dependents; /* steps that stand on what was to be taken back, and these; borrowed */
 	bool running, stopping; /* a run or a drill */
 	bool leaving;       /* the program ends as soon as it has */
 	VEC(char *) agreed;  /* what has its yes in this run: keys of tasks, and ids of whole steps */
@@ -98,8 +98,8 @@ int wizard_open(struct wizard *w, const char *path, enum world world, note_fn no
 void wizard_close(struct wizard *w);
 
 /* Checks everything: nothing is changed by that. */
-void wizard_look(struct wizard *w);
-bool wizard_looks(const struct wizard *w); /* such a run is under way */
+void wizard_check(struct wizard *w);
+bool wizard_checking(const struct wizard *w); /* such a run is under way */
 /* Whether the machine has owed the answer to a check for some seconds. */
 bool wizard_awaits(const struct wizard *w, const struct node *n);
 /* Begins a run of this selection; false when one is under way or it can't begin, which was told. */
@@ -117,8 +117,8 @@ void wizard_stop(struct wizard *w);
 void wizard_abort(struct wizard *w);
 
 /* A message to be read, in a dialog. */
-void wizard_say(struct wizard *w, const char *title, const char *text);
+void wizard_message(struct wizard *w, const char *title, const char *text);
 /* Tells a failure in a dialog: what, why, what to do. */
-void wizard_tell(struct wizard *w, const struct err *err);
+void wizard_error(struct wizard *w, const struct err *err);
 
 #endif

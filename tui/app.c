@@ -115,9 +115,9 @@ app_say(struct app *app, enum role r, const char *fmt, ...)
 	va_list ap;
 
 	va_start(ap, fmt);
-	(void)vsnprintf(app->said, sizeof app->said, fmt, ap);
+	(void)vsnprintf(app->notice, sizeof app->notice, fmt, ap);
 	va_end(ap);
-	app->said_role = r;
+	app->notice_role = r;
 	app_refresh(app);
 }
 
@@ -217,7 +217,7 @@ key_event(struct app *app, uint32_t code, bool pasted)
 	bool grabs = s && s->ops->grabs && s->ops->grabs(s);
 	struct key k = key_make(code, editing, pasted);
 
-	app->said[0] = '\0';
+	app->notice[0] = '\0';
 	app->dirty = app->urgent = true;
 	if (grabs && k.action != ACTION_RELEASE)
 		k.action = ACTION_NONE;
@@ -457,7 +457,7 @@ app_new(struct loop *l, const struct app_setup *setup, struct err *e)
 	app->loop = l;
 	app->setup = *setup;
 	app->dirty = app->urgent = true;
-	app->stuck_fd = -1;
+	app->blocked_fd = -1;
 	app->pace_fd = timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC | TFD_NONBLOCK);
 	loop_fd_set(l, app->pace_fd, POLLIN, app_on_pace, app);
 	loop_fd_idle(l, app->pace_fd);
@@ -479,8 +479,8 @@ app_free(struct app *app)
 	loop_before_sleep(app->loop, NULL, NULL);
 	loop_timer_del(app->loop, app->escape_timer);
 	loop_fd_del(app->loop, app->pace_fd);
-	if (app->stuck_fd >= 0)
-		loop_fd_del(app->loop, app->stuck_fd);
+	if (app->blocked_fd >= 0)
+		loop_fd_del(app->loop, app->blocked_fd);
 	if (term_fd() >= 0) {
 		loop_fd_del(app->loop, term_fd());
 		for (size_t i = 0; i < sizeof signals / sizeof *signals; i++)

@@ -75,8 +75,8 @@ paint_hint_row(struct app *app, const struct area *row)
 {
 	struct screen *s = app_top(app);
 
-	if (*app->said)
-		chrome_hint(row, app->said, app->said_role);
+	if (*app->notice)
+		chrome_hint(row, app->notice, app->notice_role);
 	else
 		chrome_hint(row, s && s->ops->hint ? s->ops->hint(s) : NULL, ROLE_HINT);
 }
@@ -162,19 +162,19 @@ app_flush(struct app *app)
 {
 	int fd = app->lost ? -1 : term_flush();
 
-	if (fd >= 0 && app->stuck_fd < 0) {
+	if (fd >= 0 && app->blocked_fd < 0) {
 		loop_fd_set(app->loop, fd, POLLOUT, on_writable, app);
 		loop_fd_idle(app->loop, fd);
-	} else if (fd < 0 && app->stuck_fd >= 0) {
-		loop_fd_del(app->loop, app->stuck_fd);
+	} else if (fd < 0 && app->blocked_fd >= 0) {
+		loop_fd_del(app->loop, app->blocked_fd);
 	}
-	app->stuck_fd = fd;
+	app->blocked_fd = fd;
 }
 
 void
 app_show(struct app *app)
 {
-	if (app->stuck_fd >= 0)
+	if (app->blocked_fd >= 0)
 		return;
 	app_frame(app);
 	app_flush(app);
@@ -186,7 +186,7 @@ app_before_sleep(void *ctx)
 	struct app *app = ctx;
 	int64_t age_ms = real_ms() - app->painted_ms;
 
-	if (!app->dirty || app->lost || app->typed || app->stuck_fd >= 0)
+	if (!app->dirty || app->lost || app->typed || app->blocked_fd >= 0)
 		return;
 	if (!app->urgent && age_ms < FRAME_MS)
 		pace(app, FRAME_MS - age_ms);

@@ -5,7 +5,7 @@
 #include "base/vec.h"
 #include "tui/app.h"
 
-enum { SAID_MAX = 512 };
+enum { NOTICE_MAX = 512 };
 
 struct app {
 	struct loop *loop;
@@ -16,7 +16,7 @@ struct app {
 	bool dirty;  /* something is not on the terminal yet */
 	bool urgent; /* and a key caused it */
 	bool stopped, ending, lost;
-	int stuck_fd; /* the terminal takes no more at the moment; -1 = it does */
+	int blocked_fd; /* the terminal takes no more at the moment; -1 = it does */
 	int64_t painted_ms; /* of the real clock */
 	int pace_fd;        /* a timer of the real clock: the loop's may be virtual */
 	bool pacing;
@@ -25,8 +25,8 @@ struct app {
 	void (*typed)(void *ctx, const char *bytes, size_t n); /* the terminal is lent; NULL = it is ours */
 	void *typed_ctx;
 
-	char said[SAID_MAX]; /* on the hint line until the next key */
-	enum role said_role;
+	char notice[NOTICE_MAX]; /* on the hint line until the next key */
+	enum role notice_role;
 	struct action_set shown; /* in the key bar of the last frame */
 };
 

@@ -256,17 +256,17 @@ all_fit(struct layout *l, size_t columns, int w, int apart)
 {
 	static const struct {
 		int most, least, eighths;
-	} ways[] = { { COLUMN_MAX, WORD_MIN, 3 }, { NARROW_MAX, COLUMN_MIN, 3 }, { NARROW_MAX, COLUMN_MIN, 0 } };
+	} limits[] = { { COLUMN_MAX, WORD_MIN, 3 }, { NARROW_MAX, COLUMN_MIN, 3 }, { NARROW_MAX, COLUMN_MIN, 0 } };
 
-	for (size_t i = 0; i < sizeof ways / sizeof *ways && columns <= OWN_WIDTHS; i++) {
-		int first = w * ways[i].eighths / 8 > FIRST_MIN ? w * ways[i].eighths / 8 : FIRST_MIN;
-		int left = w - machines_width(l, columns, ways[i].most, ways[i].least);
+	for (size_t i = 0; i < sizeof limits / sizeof *limits && columns <= OWN_WIDTHS; i++) {
+		int first = w * limits[i].eighths / 8 > FIRST_MIN ? w * limits[i].eighths / 8 : FIRST_MIN;
+		int left = w - machines_width(l, columns, limits[i].most, limits[i].least);
 
-		if (left < (l->first < first ? l->first : first) || (ways[i].eighths && left < apart))
+		if (left < (l->first < first ? l->first : first) || (limits[i].eighths && left < apart))
 			continue;
 		for (size_t c = 0; c < columns; c++)
-			l->widths[c] = l->widths[c] > ways[i].most    ? ways[i].most
-				       : l->widths[c] < ways[i].least ? ways[i].least
+			l->widths[c] = l->widths[c] > limits[i].most    ? limits[i].most
+				       : l->widths[c] < limits[i].least ? limits[i].least
 								      : l->widths[c];
 		l->first = l->first < left ? l->first : left;
 		l->seen = columns;

@@ -12,7 +12,7 @@ enum { CELL_W = 84, CELL_H = 180, BASE_LINE = 135, MARGIN = 120 };
 
 static const struct {
 	const char *name, *color;
-	const char *ground; /* NULL: that of the picture */
+	const char *background; /* NULL: that of the picture */
 	bool bold;
 } paints[ROLE__COUNT] = {
 	[ROLE_TEXT] = { "text", "#d4d7dd", NULL, false },
@@ -110,9 +110,9 @@ put_style(FILE *out)
 	for (int r = 0; r < ROLE__COUNT; r++) {
 		fprintf(out, ".%s { fill: %s;%s }\n", paints[r].name, paints[r].color,
 			paints[r].bold ? " font-weight: bold;" : "");
-		if (paints[r].ground)
+		if (paints[r].background)
 			fprintf(out, ".%s-ground { fill: %s; }\n", paints[r].name,
-				paints[r].ground);
+				paints[r].background);
 	}
 	fputs("</style>\n", out);
 }
@@ -197,7 +197,7 @@ put_run(FILE *out, int y, int x, int columns, enum role r)
 }
 
 static void
-put_grounds(FILE *out, int y, int columns)
+put_backgrounds(FILE *out, int y, int columns)
 {
 	char class[32];
 
@@ -206,7 +206,7 @@ put_grounds(FILE *out, int y, int columns)
 
 		for (n = 1; x + n < columns && paint_role_at(y, x + n) == r;)
 			n++;
-		if (!paints[r].ground)
+		if (!paints[r].background)
 			continue;
 		(void)snprintf(class, sizeof class, "%s-ground", paints[r].name);
 		put_rect(out, class, MARGIN + x * CELL_W, MARGIN + y * CELL_H, n * CELL_W, CELL_H);
@@ -219,7 +219,7 @@ put_row(FILE *out, int y, int columns)
 	struct paint_cell cell;
 	int n, i;
 
-	put_grounds(out, y, columns);
+	put_backgrounds(out, y, columns);
 	for (int x = 0; x < columns; x += n) {
 		enum role r = paint_role_at(y, x);
 

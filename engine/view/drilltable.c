@@ -109,10 +109,10 @@ drill_table(const struct drill_view *v, struct journal *journal,
 	table_row(&t, _("silence"), v->outage_ms, v->predicted.outage_ms, n ? median : NO_CELL);
 	for (size_t i = 0; i < v->nphases; i++) {
 		const struct drill_phase *p = &v->phases[i];
-		const char *said = drill_phase_title(v->task->step, p->name);
+		const char *raw = drill_phase_title(v->task->step, p->name);
 		CLEAN_STR title = STR_INIT(256);
 
-		text_clean(&title, said, strlen(said), false);
+		text_clean(&title, raw, strlen(raw), false);
 		table_row(&t, str_text(&title), p->took_ms,
 			  p->id < PHASE_OTHER ? v->predicted.phase_ms[p->id] : -1, NO_CELL);
 	}

@@ -29,7 +29,7 @@ struct lines {
 	int64_t drawn_ms; /* real time: the screen has its own clock */
 	uint64_t timer;
 	VEC(struct note) notes; /* by task index */
-	VEC(uint64_t) told;     /* hashes of causes */
+	VEC(uint64_t) reported;     /* hashes of causes */
 };
 
 static int64_t
@@ -217,16 +217,16 @@ tail_print(struct lines *w, const struct str *tail)
 
 /* A machine that does not answer fails all its tasks alike: that is told once. */
 static bool
-told_before(struct lines *w, const struct node *node, const char *cause)
+cause_seen(struct lines *w, const struct node *node, const char *cause)
 {
 	CLEAN_STR text = STR_INIT(2048);
 
 	str_addf(&text, "%s\t%s", node ? node->name : "", cause);
 	const uint64_t hash = hash64(str_text(&text), text.len);
-	for (size_t i = 0; i < w->told.n; i++)
-		if (w->told.at[i] == hash)
+	for (size_t i = 0; i < w->reported.n; i++)
+		if (w->reported.at[i] == hash)
 			return true;
-	vec_push(&w->told, hash);
+	vec_push(&w->reported, hash);
 	return false;
 }
 
@@ -234,7 +234,7 @@ static void
 cause_print(struct lines *w, const struct task *t)
 {
 	const struct note *note = lines_note(w, t);
-	if (t->state == TASK_UNKNOWN && t->err.code && told_before(w, t->node, t->err.what))
+	if (t->state == TASK_UNKNOWN && t->err.code && cause_seen(w, t->node, t->err.what))
 		return;
 	if (t->err.code)
 		lines_under(w, "", t->err.what, strlen(t->err.what));
@@ -333,7 +333,7 @@ static void
 error_print(struct lines *w, const struct event *e)
 {
 	CLEAN_STR line = STR_INIT(1024);
-	if (told_before(w, e->node, e->err->what))
+	if (cause_seen(w, e->node, e->err->what))
 		return;
 	if (e->node && !str_starts(e->err->what, e->node->name))
 		str_addf(&line, _("%s: "), e->node->name);
@@ -508,7 +508,7 @@ lines_free(struct lines *w)
 		str_done(&note->hint);
 	}
 	vec_free(&w->notes);
-	vec_free(&w->told);
+	vec_free(&w->reported);
 	str_done(&w->waiting);
 	loop_timer_del(w->loop, w->timer);
 	free(w);

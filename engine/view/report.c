@@ -174,11 +174,11 @@ claim_judge(struct report *r, struct report_claim *c, const char *state, const c
 	    const char *fix)
 {
 	c->mark = state_mark(state);
-	c->untold = !strcmp(state, "unknown");
+	c->unknown = !strcmp(state, "unknown");
 	c->fix = c->mark == REPORT_PASS ? "" : kept(r, fix);
 	c->reason = c->mark == REPORT_PASS ? "" : kept(r, reason);
 	if (c->mark != REPORT_PASS && !*c->reason)
-		c->reason = c->untold ? _("It could not be told.") :
+		c->reason = c->unknown ? _("It could not be told.") :
 			    c->mark == REPORT_FAIL ? _("It does not hold yet.") :
 			    !strcmp(state, "declined") ? _("It was declined.") :
 			    !strcmp(state, "undone") ? _("It was taken back.") :
@@ -224,13 +224,13 @@ report_sum(struct report *r)
 	struct report_test *test;
 	struct report_claim *c;
 	memset(r->counts, 0, sizeof r->counts);
-	r->untold = 0;
+	r->unknown = 0;
 	vec_each(test, &r->tests) {
 		memset(test->counts, 0, sizeof test->counts);
 		vec_each(c, &test->claims) {
 			test->counts[c->mark]++;
 			r->counts[c->mark]++;
-			r->untold += c->untold;
+			r->unknown += c->unknown;
 		}
 		for (int i = REPORT__MARKS - 1; i >= 0; i--)
 			if (test->counts[order[i]])
@@ -243,7 +243,7 @@ report_code(const struct report *r)
 {
 	if (r->counts[REPORT_FAIL])
 		return 1;
-	if (r->untold)
+	if (r->unknown)
 		return 4;
 	return r->counts[REPORT_NOT_RUN] ? 7 : 0;
 }
@@ -381,7 +381,7 @@ tails_read(struct source *s, struct err *err)
 	int code = 0;
 	vec_each(test, &s->r->tests)
 		vec_each(c, &test->claims)
-			if (!code && c->run && (c->mark == REPORT_FAIL || c->untold))
+			if (!code && c->run && (c->mark == REPORT_FAIL || c->unknown))
 				code = tail_read(s, c, err);
 	return code;
 }

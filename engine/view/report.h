@@ -25,7 +25,7 @@ struct report_claim {
 	int64_t run;        /* in the journal; 0 = not kept */
 	int64_t at;         /* seconds since 1970; 0 = it was never told */
 	enum report_mark mark;
-	bool untold;        /* it was asked and could not be told: not run, and worse than that */
+	bool unknown;        /* it was asked and could not be told: not run, and worse than that */
 	const char *reason; /* "" = none; of REPORT_WARN the warnings */
 	const char *fix;    /* what a person can do, "" */
 	const char *tail;   /* of what failed: the last lines it put out, "" = none */
@@ -89,7 +89,7 @@ struct report {
 	int64_t made;         /* seconds since 1970 */
 	int64_t run;          /* the last one it knows of; 0 = none */
 	VEC(struct report_test) tests; /* by category, then in the flow's order */
-	size_t counts[REPORT__MARKS], untold; /* claims */
+	size_t counts[REPORT__MARKS], unknown; /* claims */
 	VEC(struct report_drill) drills; /* newest first */
 	size_t drills_more;   /* older ones that are not shown */
 	VEC(struct report_span) spans;

@@ -42,7 +42,7 @@ claim_json(const struct report_claim *c)
 	text_member(o, "node", c->node);
 	text_member(o, "object", c->object);
 	text_member(o, "mark", report_mark_ids[c->mark]);
-	if (c->untold)
+	if (c->unknown)
 		json_object_set_new(o, "untold", json_true());
 	text_member(o, "reason", c->reason);
 	text_member(o, "fix", c->fix);

@@ -9,7 +9,7 @@
 enum tristate
 viewmap_fact(const struct plan *p, const char *fact)
 {
-	enum tristate told = TELL_UNKNOWN;
+	enum tristate result = TELL_UNKNOWN;
 	struct task *const *t;
 	char *const *given;
 	vec_each(t, &p->tasks)
@@ -22,9 +22,9 @@ viewmap_fact(const struct plan *p, const char *fact)
 			if (word == VIEW_OK)
 				return TELL_YES;
 			if (word == VIEW_TODO || word == VIEW_FAILED)
-				told = TELL_NO;
+				result = TELL_NO;
 		}
-	return told;
+	return result;
 }
 
 /* ---- building ---- */
@@ -129,7 +129,7 @@ mark(struct viewmap *m, int64_t *changed_ms)
 
 /* Marks the part if it is what `given` is about and holds, or no longer holds, now. */
 static void
-tell(struct viewmap *m, const char *given, enum tristate *was, int64_t *changed_ms,
+fact_update(struct viewmap *m, const char *given, enum tristate *was, int64_t *changed_ms,
      const char *name, const char *a, const char *b)
 {
 	CLEAN_STR fact = STR_INIT(512);
@@ -153,20 +153,20 @@ fact_read(struct viewmap *m, const char *given)
 	struct map_vm *v;
 	struct map_hold *h;
 	vec_each(n, &m->nodes) {
-		tell(m, given, &n->reached, &n->changed_ms, "reach", n->node->name, NULL);
-		tell(m, given, &n->member, &n->changed_ms, "cluster.member", n->node->name, NULL);
-		tell(m, given, &n->fenced, &n->changed_ms, "fencing.proven", n->node->name, NULL);
+		fact_update(m, given, &n->reached, &n->changed_ms, "reach", n->node->name, NULL);
+		fact_update(m, given, &n->member, &n->changed_ms, "cluster.member", n->node->name, NULL);
+		fact_update(m, given, &n->fenced, &n->changed_ms, "fencing.proven", n->node->name, NULL);
 	}
 	vec_each(l, &m->luns) {
-		tell(m, given, &l->shared, &l->changed_ms, "cluster.storage", l->lun->name, NULL);
+		fact_update(m, given, &l->shared, &l->changed_ms, "cluster.storage", l->lun->name, NULL);
 		vec_each(h, &l->holds)
-			tell(m, given, &h->logged_in, &l->changed_ms, "lun.connected", h->node->name,
+			fact_update(m, given, &h->logged_in, &l->changed_ms, "lun.connected", h->node->name,
 			     l->lun->name);
 	}
 	vec_each(v, &m->vms)
-		tell(m, given, &v->started, &v->changed_ms, "ha.started", v->vm->name, NULL);
-	tell(m, given, &m->fencing, &m->changed_ms, "cluster.fencing", NULL, NULL);
-	tell(m, given, &m->address, &m->changed_ms, "cluster.address", NULL, NULL);
+		fact_update(m, given, &v->started, &v->changed_ms, "ha.started", v->vm->name, NULL);
+	fact_update(m, given, &m->fencing, &m->changed_ms, "cluster.fencing", NULL, NULL);
+	fact_update(m, given, &m->address, &m->changed_ms, "cluster.address", NULL, NULL);
 }
 
 static void
