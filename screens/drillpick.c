@@ -292,8 +292,8 @@ pick_paint(struct screen *screen, const struct area *a)
 	int y = paint_wrap(&in, 0, ROLE_HINT, str_text(&past));
 	const char *variant = drill_variant_text(o->step, o->variant);
 	if (*variant) {
-		struct area below = area_rows(&in, y, -1);
-		y += paint_wrap(&below, 0, ROLE_ACCENT, variant);
+		struct area note = area_rows(&in, y, -1);
+		y += paint_wrap(&note, 0, ROLE_ACCENT, variant);
 	}
 	struct area rest = area_rows(&in, y, -1);
 	/* its first paragraph; F4 shows all of it */

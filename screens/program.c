@@ -92,7 +92,7 @@ verdict(enum run_mode mode, int code, const struct run_stats *st)
 		return _("Not done. What failed has the focus, its reason stands below; r tries it again.");
 	case EXIT_INPUT:
 		if (st->declined)
-			return _("A password was not given, so nothing was begun. r asks for it again.");
+			return _("A password was not given, so nothing was begun. F12 begins again.");
 		return run_verdict(mode, code, st);
 	case EXIT_UNTOLD:
 		return _("Not all could be told; F5 looks again once those machines answer.");
@@ -113,15 +113,23 @@ log_lines(struct wizard *w)
 	return (struct lines_out){ log_line, NULL, LOG_COLUMNS, w, verdict };
 }
 
-/* From the last chapter of the run on, what is still to be done there or later. */
-static const struct task *
-task_next(const struct wizard *w)
+static int
+run_last_chapter(const struct wizard *w)
 {
 	struct task *const *t;
 	int last = 0;
 	vec_each(t, &w->run_plan->tasks)
 		if ((*t)->part != PART_CONTEXT && (*t)->step->chapter->number > last)
 			last = (*t)->step->chapter->number;
+	return last;
+}
+
+/* From the last chapter of the run on, what is still to be done there or later. */
+static const struct task *
+task_next(const struct wizard *w)
+{
+	struct task *const *t;
+	int last = run_last_chapter(w);
 	vec_each(t, &w->ws.plan->tasks)
 		if ((*t)->step->chapter->number >= last && (*t)->state != TASK_OK && (*t)->state != TASK_CHANGED)
 			return *t;
@@ -154,6 +162,11 @@ outcome_add(const struct wizard *w, int code, const struct run_stats *st, const 
 	if (well && !left) {
 		str_add(out, _("All chapters hold. Next are the drills: they show what clients notice when something "
 			       "fails."));
+		return;
+	}
+	if (well && left->step->chapter->number == run_last_chapter(w)) {
+		str_addf(out, _("That is done, but not all of chapter %d: F12 shows the rest."),
+			 left->step->chapter->number);
 		return;
 	}
 	if (w->run_error.code && !st->declined && !st->failed) {

@@ -376,7 +376,7 @@ void
 screen_review(struct wizard *w, enum run_mode mode, const struct selection *sel)
 {
 	static const struct list_column columns[] = {
-		{ .min = 9, .shrink = 1, .clip = CLIP_MIDDLE },
+		{ .min = 12, .shrink = 1, .clip = CLIP_MIDDLE },
 		{ .min = 30, .clip = CLIP_TITLE },
 		{ .min = 13, .shrink = 2, .clip = CLIP_END },
 		{ .min = 8, .shrink = 4, .clip = CLIP_END },
