@@ -389,6 +389,18 @@ ending(void *ctx, int signo)
 	return true;
 }
 
+/* Stops at a dialog: an open question, or that of a form with changes. */
+static void
+back_to_chapters(struct wizard *w)
+{
+	for (int n = app_depth(w->app); n > 1 && w->chapters; n--) {
+		const struct screen *top = app_top(w->app);
+		if (top == w->chapters || top->ops->size)
+			return;
+		app_back(w->app);
+	}
+}
+
 static bool
 wizard_action(void *ctx, const struct key *k)
 {
@@ -402,6 +414,9 @@ wizard_action(void *ctx, const struct key *k)
 			wizard_stop(w);
 		else
 			return false;
+		return true;
+	case ACTION_CHAPTERS:
+		back_to_chapters(w);
 		return true;
 	case ACTION_LOG:
 		screen_log(w);

@@ -126,7 +126,7 @@ names_add(const struct drill_record *one, const struct step *step, struct str *n
 {
 	str_add(name, step ? step->title : one->step);
 	if (*one->variant)
-		str_addf(name, " (%s)", one->variant);
+		str_addf(name, " (%s)", step ? drill_variant_name(step, one->variant) : one->variant);
 	str_add(object, one->vm);
 	if (*one->node)
 		str_addf(object, ", %s", one->node);
