@@ -432,6 +432,19 @@ case_update()
 	is 'it was not restarted' "$(nonce)" "$first_nonce"
 }
 
+# The guest's owner gives it a second processor and a second disk; then the cluster file gives it more memory.
+case_edited()
+{
+	on "$at" 'truncate -s 8M /vm/seven/data.img && sed -i -e "s#<vcpu>1#<vcpu>2#" -e "s#^</disk>#&<disk type=\"file\">\
+<driver name=\"qemu\" type=\"raw\" cache=\"none\"/><source file=\"/vm/seven/data.img\"/><target dev=\"vdb\"/></disk>#" /vm/seven/seven.xml'
+	sed -i -e 's/^memory *=.*/memory = 96 MiB/' "$file"
+	did 'an apply takes both' cluster apply --yes
+	did "it starts anew on $peer" cluster drill move:shutdown --yes
+	counts 'the guest counts there'
+	on "$peer" 'virsh dominfo seven; virsh domblklist seven' >"$tmp/out"
+	said 'with all of it' 'CPU(s): 2 .*Max memory: 98304 KiB.*vdb /vm/seven/data.img'
+}
+
 # The cluster is an earlier version's. An apply mends it under the guest, all but the write cache; that is mended as
 # its warning says.
 case_upgrade()

@@ -106,6 +106,6 @@ undo()
 	disk_names
 	vm_mounted || return
 	! vm_runs "$disk_dom" || fail runs "$vm_name" || return
-	rm -f "$image" "$image.part" "$folder/kernel" "$folder/initrd"
+	rm -f "$image" "$image.part" "$folder/kernel" "$folder/initrd" "$folder/$disk_dom.xml.kept"
 	rmdir "$folder" 2>/dev/null || :
 }

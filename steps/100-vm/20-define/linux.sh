@@ -107,15 +107,114 @@ define_text()
 	EOF
 }
 
+# Is the file as this step has written it? Otherwise somebody has edited it, and it is theirs.
+define_unedited() { [ -s "$file.sum" ] && [ "$(sha256sum <"$file")" = "$(cat "$file.sum")" ]; }
+
+# Lays what the cluster file decides over an edited definition; its own definition comes on stdin.
+#   merge   prints the result; 0 = it was so already, 7 = it differs
+#   ties    prints what binds the machine to one node, separated by commas
+# 1 = the file is no definition of this machine; the reason is printed. Pacemaker brings Python along.
+define_edited()
+{
+	python3 -c '
+import re, sys
+from xml.dom import minidom
+from xml.parsers.expat import ExpatError
+mode, path, shared = sys.argv[1:]
+
+def below(node, steps):
+    nodes = [node]
+    for tag in steps.split("/"):
+        nodes = [c for n in nodes for c in n.childNodes if c.localName == tag]
+    return nodes
+
+def text(node):
+    return "".join(c.data for c in node.childNodes if c.nodeType == c.TEXT_NODE).strip()
+
+def set_text(node, value):
+    if text(node) != value:
+        node.childNodes[:] = [theirs.createTextNode(value)]
+
+def attribute(node, steps, name):
+    return next((n.getAttribute(name) for n in below(node, steps)), "")
+
+def size(node):
+    unit = node.getAttribute("unit").lower() or "kib"
+    return int(text(node)) * (1000 if unit[1:] == "b" else 1024) ** "bkmgtpe".index(unit[0])
+
+def merge():
+    memory = size(below(ours, "domain/memory")[0])
+    if size(below(theirs, "domain/memory")[0]) != memory:
+        for node in below(theirs, "domain/memory") + below(theirs, "domain/currentMemory"):
+            node.setAttribute("unit", "b")
+            set_text(node, str(memory))
+    padded = "size=%d" % (-(-memory // 1048576) * 1048576 + 8192)  # as define_memory
+    for arg in below(theirs, "domain/commandline/arg"):
+        value = arg.getAttribute("value")
+        if re.fullmatch(r"memory-backend-ram,id=memory,size=\d+|size=\d+b", value):
+            arg.setAttribute("value", re.sub(r"size=\d+", padded, value))
+    card = below(ours, "domain/devices/interface")[0]
+    for node in below(theirs, "domain/devices/interface"):
+        if attribute(node, "mac", "address") == attribute(card, "mac", "address") and attribute(node, "source", "bridge"):
+            below(node, "source")[0].setAttribute("bridge", attribute(card, "source", "bridge"))
+    disk = attribute(ours, "domain/devices/disk/source", "file")
+    for node in below(theirs, "domain/devices/disk/source")[:1]:
+        if node.getAttribute("file").endswith("/%s/disk.img" % name):
+            node.setAttribute("file", disk)
+    for steps in "domain/os/kernel", "domain/os/initrd":
+        for own, node in zip(below(ours, steps), below(theirs, steps)):
+            if text(node).split("/")[-2:] == text(own).split("/")[-2:]:
+                set_text(node, text(own))
+    for own, node in zip(below(ours, "domain/os/cmdline"), below(theirs, "domain/os/cmdline")):
+        set_text(node, re.sub(r"bascule\.address=\S*", text(own).split()[-1], text(node)))
+
+def ties():
+    found = ["<hostdev type=%s>" % n.getAttribute("type") for n in below(theirs, "domain/devices/hostdev")]
+    found += ["<interface type=hostdev>" for n in below(theirs, "domain/devices/interface") if n.getAttribute("type") == "hostdev"]
+    files = [n.getAttribute("file") for n in below(theirs, "domain/devices/disk/source")]
+    return found + [f for f in files if f and not f.startswith((shared + "/", shared + "-"))]
+
+ours = minidom.parse(sys.stdin.buffer)
+name = text(below(ours, "domain/name")[0])
+try:
+    theirs = minidom.parse(path)
+    before = theirs.toxml()
+    if [text(n) for n in below(theirs, "domain/name")] != [name]:
+        print("<name> != " + name)
+        sys.exit(1)
+    merge()
+except ExpatError as error:
+    print(error)
+    sys.exit(1)
+except (IndexError, ValueError):
+    print("<memory>")
+    sys.exit(1)
+if mode == "ties":
+    print(", ".join(ties()))
+else:
+    sys.stdout.buffer.write("".join(n.toxml() + "\n" for n in theirs.childNodes).encode())
+    sys.exit(0 if theirs.toxml() == before else 7)
+' "$1" "$file" "$hypervisor_path"
+}
+
+define_valid() { ! have virt-xml-validate || virt-xml-validate "$1" domain; }
+
 define_autostart() { [ -e "/etc/libvirt/qemu/autostart/$define_dom.xml" ]; }
 
+# A definition that would not start fails here, before the next step gives it to the nodes.
 check()
 {
 	define_names
 	vm_owner "$define_dom"
 	vm_mounted || return
 	[ -s "$file" ] || todo no-definition "$vm_name" || return
-	[ "$(cat "$file")" = "$(define_text)" ] || todo differs "$vm_name" || return
+	if [ "$(cat "$file")" != "$(define_text)" ]; then
+		! define_unedited || todo differs "$vm_name" || return
+		define_said=$(define_text | define_edited ties) || fail unreadable "$file" "$define_said" || return
+		define_valid "$file" || fail invalid "$vm_name" || return
+		[ -z "$define_said" ] || warn tied "$vm_name" "$define_said"
+		define_text | define_edited merge >/dev/null || todo differs "$vm_name" || return
+	fi
 	! define_autostart || todo autostart "$vm_name" "$node_name"
 }
 
@@ -123,8 +222,18 @@ apply()
 {
 	define_names
 	vm_mounted || return
-	define_text >"$file.new" || return
-	if have virt-xml-validate && ! virt-xml-validate "$file.new" domain; then
+	[ -s "$file" ] || [ ! -s "$file.kept" ] || mv "$file.kept" "$file" || return
+	if [ ! -s "$file" ] || define_unedited; then
+		define_text >"$file.new" && sha256sum <"$file.new" >"$file.sum" || return
+	else
+		define_text | define_edited merge >"$file.new"
+		case $? in
+		0) cp "$file" "$file.new" || return ;;
+		7) ;;
+		*) fail unreadable "$file" "$(cat "$file.new" && rm "$file.new")" || return ;;
+		esac
+	fi
+	if ! define_valid "$file.new"; then
 		rm -f "$file.new"
 		fail invalid "$vm_name" || return
 	fi
@@ -133,10 +242,12 @@ apply()
 	! define_autostart || virsh autostart --disable "$define_dom"
 }
 
+# An edited definition waits beside the disk for the next apply.
 undo()
 {
 	define_names
 	vm_mounted || return
 	! vm_runs "$define_dom" || fail runs "$vm_name" || return
-	rm -f "$file"
+	[ ! -s "$file" ] || define_unedited || mv "$file" "$file.kept" || return
+	rm -f "$file" "$file.sum"
 }
