@@ -86,9 +86,10 @@ node_twin(struct model *m, size_t of, const char *name)
 	/* there is one first controller, and one keeper of the disks */
 	if (twin.roles & ROLE_HYPERVISOR)
 		twin.roles = ROLE_HYPERVISOR;
-	for (size_t i = 0; i < twin.nnics; i++)
-		address_next(m, twin.nics[i].address);
 	made = section_add(m, SECTION_NODE, name);
 	*made = twin;
+	/* in the model, so that two cards on one network don't get the same address */
+	for (size_t i = 0; i < made->nnics; i++)
+		address_next(m, made->nics[i].address);
 	return made;
 }
