@@ -81,13 +81,15 @@ world_params(const struct model *m, enum world w, const struct node *n, char add
 	     struct bssh_params *out)
 {
 	bool windows = m->cluster.platform == PLATFORM_HYPERV;
+	/* 22 is also what the model has when the file says nothing: then the setting has no line of its own */
+	bool port_said = n->ssh.port != 22 || model_line(m, SECTION_NODE, n->name, "ssh.port") !=
+						      model_line(m, SECTION_NODE, n->name, "");
 
 	model_node_address(n, address);
 	*out = (struct bssh_params){
 		.name = n->name,
 		.host = *n->ssh.host ? n->ssh.host : address,
-		/* 22 is also what the file says when it says nothing */
-		.port = w == WORLD_REAL && n->ssh.port == 22 ? 0 : n->ssh.port,
+		.port = w == WORLD_REAL && !port_said ? 0 : n->ssh.port,
 		.user = or_null(n->ssh.user),
 		.usual = windows ? "Administrator" : NULL,
 		.key = or_null(n->ssh.key),

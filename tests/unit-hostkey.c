@@ -74,6 +74,12 @@ static const struct {
 	{ "authority with the key itself", "@cert-authority * K\n", ASK },
 	{ "unknown marker", "@strange H K\n", ASK },
 	{ "no line end", "H K", YES },
+	{ "in columns", "  H \t K\n", YES },
+	{ "in columns, changed", "H   O\n", NO },
+	{ "in columns, revoked", "@revoked  *  K\nH K\n", NO },
+	{ "indented, revoked", "  @revoked * K\nH K\n", NO },
+	{ "line ends of Windows", "H K\r\n", YES },
+	{ "line ends of Windows, revoked", "@revoked * K\r\nH K\n", NO },
 };
 
 static void
@@ -124,6 +130,8 @@ fill(const char *name, const char *text)
 			fputc(*text, f);
 		else if (*++text == 'p')
 			fprintf(f, "%d", server->port);
+		else if (*text == '%')
+			fputc('%', f);
 		else
 			fputs(*text == 'h' ? sshd_home() : *text == 'k' ? host_key : other_key, f);
 	}
@@ -178,6 +186,26 @@ static const struct {
 	  .user = "[localhost]:%p %k\n[127.0.0.1]:%p ssh-rsa AAAAB3NzaC1yc2EAAAADAQABAAAAgQ==\n", .ours = YES },
 	{ .name = "StrictHostKeyChecking", .config = "StrictHostKeyChecking yes\n", .ours = NO },
 	{ .name = "StrictHostKeyChecking no", .config = "StrictHostKeyChecking no\n", .ours = ASK },
+	{ .name = "the right key under another type", .user = "[127.0.0.1]:%p %k\n",
+	  .also = "sed -i s/ssh-ed25519/ssh-rsa/ .ssh/known_hosts", .ours = NO },
+	{ .name = "RevokedHostKeys that are no keys", .config = "RevokedHostKeys %h/revoked\n",
+	  .user = "[127.0.0.1]:%p %k\n", .revoked = "SHA256:abc\n", .ours = NO },
+	{ .name = "UserKnownHostsFile none", .config = "UserKnownHostsFile none\n",
+	  .user = "[127.0.0.1]:%p %k\n", .ours = NO },
+	{ .name = "HostKeyAlgorithms", .config = "HostKeyAlgorithms ssh-ed25519\n",
+	  .user = "[127.0.0.1]:%p %k\n", .ours = YES },
+	{ .name = "HostKeyAlgorithms without its type", .config = "HostKeyAlgorithms -ssh-ed25519\n",
+	  .user = "[127.0.0.1]:%p %k\n", .ours = NO },
+	{ .name = "HostKeyAlgorithms, certificates alone", .user = "[127.0.0.1]:%p %k\n",
+	  .config = "HostKeyAlgorithms ssh-ed25519-cert-v01@openssh.com\n", .ours = NO },
+	{ .name = "KnownHostsCommand", .config = "KnownHostsCommand /bin/echo %%H '%k'\n", .ours = YES },
+	{ .name = "KnownHostsCommand, changed", .config = "KnownHostsCommand /bin/echo %%H %o\n", .ours = NO },
+	{ .name = "KnownHostsCommand, revoked", .config = "KnownHostsCommand /bin/echo @revoked * %%t %%K\n",
+	  .user = "[127.0.0.1]:%p %k\n", .ours = NO },
+	{ .name = "KnownHostsCommand that says nothing", .config = "KnownHostsCommand /bin/true\n",
+	  .user = "[127.0.0.1]:%p %k\n", .ours = YES },
+	{ .name = "KnownHostsCommand that fails", .config = "KnownHostsCommand /bin/false\n",
+	  .user = "[127.0.0.1]:%p %k\n", .ours = NO },
 	{ .name = "a broken configuration", .config = "Nonsense\n", .user = "[127.0.0.1]:%p %k\n", .ours = NO },
 };
 
@@ -266,6 +294,15 @@ a_known_kind_of_key_is_asked_for(void **state)
 		replies_free(&r);
 	}
 	replies_free(&r);
+	/* and is too short for who asks for more */
+	p.config = true;
+	fill(".ssh/config", "RequiredRSASize 2048\n");
+	assert_int_equal(try_script(&p, "exit 0", &r), 0);
+	replies_free(&r);
+	fill(".ssh/config", "RequiredRSASize 3072\n");
+	assert_int_not_equal(try_script(&p, "exit 0", &r), 0);
+	replies_free(&r);
+	fill(".ssh/config", NULL);
 	sshd_stop(d);
 }
 
@@ -294,6 +331,11 @@ first_contact_is_asked_and_remembered(void **state)
 	assert_int_equal(access(path, F_OK), -1);
 
 	front.answers = yes;
+	p.known_hosts = "/dev/null"; /* accepted for this once */
+	assert_int_equal(try_script(&p, "exit 0", &r), 0);
+	replies_free(&r);
+	asked++;
+	p.known_hosts = path;
 	assert_int_equal(try_script(&p, "exit 0", &r), 0);
 	assert_int_equal(front.asked[ASK_HOSTKEY], asked + 2);
 	assert_non_null(strstr(front.last_text, sum));

@@ -20,47 +20,47 @@
 enum { KEYGEN_LIMIT_MS = 10000, FILE_MAX = 16 << 20 };
 
 #define GLOBAL_FILES "/etc/ssh/ssh_known_hosts\n/etc/ssh/ssh_known_hosts2"
+#define BLANKS " \t\r"
+
+struct host_key {
+	const char *type;
+	char *blob;        /* base64 */
+	char *fingerprint; /* "SHA256:…" */
+};
 
 /* ---- what is known ----------------------------------------------------------------------- */
 
-/* One line after its "# Host … found" comment. */
+/* One line after its "# Host … found" comment, with the blanks and the line end that it has in the file. */
 static void
 add_line(struct known_keys *k, const char *file, char *line)
 {
-	struct known_key key = { 0 };
-	char *rest = line, *word = strsep(&rest, " \t");
+	char *rest, *word = strtok_r(line, BLANKS, &rest), *type, *blob;
+	bool revoked = word && !strcmp(word, "@revoked");
 
-	if (*word == '@') {
-		key.revoked = strcmp(word, "@revoked") == 0;
-		if (!key.revoked)
-			return; /* an authority: certificates of hosts are beyond libssh */
-		word = strsep(&rest, " \t");
-	}
-	word = word ? strsep(&rest, " \t") : NULL;
-	key.type = word && *word ? xstrdup(word) : NULL;
-	word = rest ? strsep(&rest, " \t") : NULL;
-	key.blob = word && *word ? xstrdup(word) : NULL;
-	key.file = xstrdup(file);
-	if (key.type && key.blob) {
-		vec_push(&k->keys, key);
+	/* also an authority: certificates of hosts are beyond libssh */
+	if (!word || (*word == '@' && !revoked))
 		return;
-	}
-	free(key.type);
-	free(key.blob);
-	free(key.file);
+	if (revoked)
+		strtok_r(NULL, BLANKS, &rest);
+	type = strtok_r(NULL, BLANKS, &rest);
+	blob = strtok_r(NULL, BLANKS, &rest);
+	if (blob)
+		vec_push(&k->keys, ((struct known_key){ .type = xstrdup(type), .blob = xstrdup(blob),
+							.file = xstrdup(file), .revoked = revoked }));
 }
 
+/* With `lines`, these are looked through, and `file` only says where they come from. */
 static int
-read_file(struct known_keys *k, const char *file, struct err *err)
+read_file(struct known_keys *k, const char *file, const char *lines, struct err *err)
 {
-	const char *const argv[] = { "ssh-keygen", "-F", k->name, "-f", file, NULL };
+	const char *const argv[] = { "ssh-keygen", "-F", k->name, "-f", lines ? "/dev/stdin" : file, NULL };
 	CLEAN_STR out = STR_INIT(FILE_MAX);
 	char *rest, *line;
 	int rc;
 
-	if (access(file, F_OK) < 0)
+	if (lines ? !*lines : access(file, F_OK) < 0)
 		return 0;
-	rc = proc_run(argv, NULL, &out, KEYGEN_LIMIT_MS, err);
+	rc = proc_run(argv, lines, &out, KEYGEN_LIMIT_MS, err);
 	if (rc < 0 || out.cut) {
 		err_prefix(err, _("cannot look up host keys"));
 		err_hint(err, _("Install openssh-client, and see whether '%s' is readable."), file);
@@ -83,8 +83,32 @@ read_files(struct known_keys *k, const char *files, struct err *err)
 
 	while (rc == 0 && (file = strsep(&rest, "\n")))
 		if (*file)
-			rc = read_file(k, file, err);
+			rc = read_file(k, file, NULL, err);
 	return rc;
+}
+
+/* KnownHostsCommand is called as ssh calls it: without a key for the order of algorithms, then with the one
+ * that was shown. It may revoke that key, so one that fails lets nobody pass. */
+static int
+read_command(struct known_keys *k, const struct login *l, const struct host_key *h, struct err *err)
+{
+	const struct config_token tokens[] = {
+		{ 'H', k->name },
+		{ 'I', h ? "HOSTNAME" : "ORDER" },
+		{ 't', h ? h->type : "NONE" },
+		{ 'K', h ? h->blob : "NONE" },
+		{ 'f', h ? h->fingerprint : "NONE" },
+		{ 0, NULL },
+	};
+	CLEAN_STR out = STR_INIT(FILE_MAX);
+
+	if (!l->hosts_command)
+		return 0;
+	if (config_command_run(l, l->hosts_command, tokens, &out))
+		return read_file(k, "KnownHostsCommand", str_text(&out), err);
+	err_set(err, E_HOSTKEY, _("cannot look up the host key of '%s': '%s' failed"), l->name, l->hosts_command);
+	err_hint(err, _("KnownHostsCommand of ~/.ssh/config names this command."));
+	return E_HOSTKEY;
 }
 
 /* As ssh calls it: in small letters, with the port where that is not 22, or by the alias alone. */
@@ -153,18 +177,35 @@ has_type(const struct known_keys *k, const char *type)
 	return false;
 }
 
-void
-known_keys_order(const struct known_keys *k, struct str *out)
+static bool
+is_allowed(const struct login *l, const char *algorithm)
 {
-	size_t pass, i;
+	CLEANUP(freep) char *list = xasprintf(",%s,", l->algorithms ? l->algorithms : algorithm);
+	CLEANUP(freep) char *word = xasprintf(",%s,", algorithm);
 
-	for (pass = 0; pass < 2; pass++) {
-		for (i = 0; i < sizeof algorithms / sizeof *algorithms; i++) {
-			if (has_type(k, algorithms[i].type) != (pass == 0))
-				continue;
-			str_addf(out, "%s%s", out->len ? "," : "", algorithms[i].name);
+	return strstr(list, word);
+}
+
+int
+known_keys_order(const struct known_keys *k, const struct login *l, struct str *out, struct err *err)
+{
+	struct known_keys more = { .name = xstrdup(k->name) };
+	int rc = read_command(&more, l, NULL, err);
+
+	for (size_t pass = 0; pass < 2; pass++) {
+		for (size_t i = 0; i < sizeof algorithms / sizeof *algorithms; i++) {
+			bool known = has_type(k, algorithms[i].type) || has_type(&more, algorithms[i].type);
+
+			if (known == (pass == 0) && is_allowed(l, algorithms[i].name))
+				str_addf(out, "%s%s", out->len ? "," : "", algorithms[i].name);
 		}
 	}
+	known_keys_done(&more);
+	if (rc < 0 || out->len)
+		return rc;
+	err_set(err, E_HOSTKEY, _("no kind of host key that is allowed for '%s' can be checked here"), l->name);
+	err_hint(err, _("Add ssh-ed25519 to HostKeyAlgorithms in ~/.ssh/config."));
+	return E_HOSTKEY;
 }
 
 /* ---- remembering ------------------------------------------------------------------------- */
@@ -196,6 +237,8 @@ store(const char *path, const char *line, struct err *err)
 	char *slash = strrchr(folder, '/');
 	int fd, rc;
 
+	if (!strcmp(folder, "/dev/null"))
+		return 0; /* the usual way to have ssh remember nothing */
 	if (slash)
 		*slash = '\0';
 	rc = dir_make(slash ? folder : ".", 0700, err);
@@ -212,12 +255,6 @@ store(const char *path, const char *line, struct err *err)
 }
 
 /* ---- the verdict -------------------------------------------------------------------------- */
-
-struct host_key {
-	const char *type;
-	char *blob;        /* base64 */
-	char *fingerprint; /* "SHA256:…" */
-};
 
 static int
 host_key_get(ssh_session session, struct host_key *h)
@@ -250,6 +287,22 @@ refuse_revoked(const struct login *l, const char *file, struct err *err)
 	return E_HOSTKEY;
 }
 
+/* Is every line a public key, a comment or empty? The base64 of a key begins with the length of its type. */
+static bool
+is_key_list(const char *text)
+{
+	CLEANUP(freep) char *copy = xstrdup(text);
+	char *lines = copy, *line, *rest;
+
+	while ((line = strsep(&lines, "\n"))) {
+		const char *type = strtok_r(line, BLANKS, &rest), *blob = strtok_r(NULL, BLANKS, &rest);
+
+		if (type && *type != '#' && !(blob && str_starts(blob, "AAAA")))
+			return false;
+	}
+	return true;
+}
+
 /* A list of keys, or the binary one that only ssh-keygen reads. Who names a file that cannot be read trusts
  * nobody. */
 static int
@@ -259,14 +312,17 @@ check_revoked_file(const struct login *l, const struct host_key *h, struct err *
 	CLEANUP(freep) char *key = xasprintf("%s %s\n", h->type, h->blob);
 	CLEAN_STR text = STR_INIT(FILE_MAX);
 	int rc = file_read(l->revoked, &text, err);
+	bool binary = str_starts(str_text(&text), "SSHKRL\n");
 
+	if (rc == 0 && !binary && !is_key_list(str_text(&text)))
+		rc = err_set(err, E_HOSTKEY, _("'%s' has a line that is no public key"), l->revoked);
 	if (rc < 0) {
 		err_prefix(err, _("cannot tell whether the host key of '%s' is revoked"), l->name);
 		err_hint(err, _("RevokedHostKeys of ~/.ssh/config names this file."));
 		err->code = E_HOSTKEY;
 		return E_HOSTKEY;
 	}
-	if (!str_starts(str_text(&text), "SSHKRL\n"))
+	if (!binary)
 		return strstr(str_text(&text), h->blob) ? refuse_revoked(l, l->revoked, err) : 0;
 	str_clear(&text);
 	rc = proc_run(argv, key, &text, KEYGEN_LIMIT_MS, err);
@@ -332,7 +388,7 @@ judge(struct attempt *a, const struct login *l, const struct known_keys *k,
 
 		if (same && key->revoked)
 			return refuse_revoked(l, key->file, err);
-		if (same)
+		if (same && !strcmp(key->type, h->type))
 			known = true;
 		else if (!key->revoked && !other)
 			other = key;
@@ -375,7 +431,7 @@ check_address(const struct login *l, const struct host_key *h, int fd, struct er
 }
 
 int
-hostkey_check(struct attempt *a, const struct login *l, const struct known_keys *k,
+hostkey_check(struct attempt *a, const struct login *l, struct known_keys *k,
 	      ssh_session session, struct err *err)
 {
 	struct host_key h = { 0 };
@@ -385,6 +441,8 @@ hostkey_check(struct attempt *a, const struct login *l, const struct known_keys 
 		rc = err_set(err, E_HOSTKEY, _("'%s' showed no host key"), l->name);
 	else
 		rc = l->revoked ? check_revoked_file(l, &h, err) : 0;
+	if (rc == 0)
+		rc = read_command(k, l, &h, err);
 	if (rc == 0)
 		rc = judge(a, l, k, &h, err);
 	if (rc == 0)

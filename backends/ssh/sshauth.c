@@ -491,6 +491,8 @@ set_options(ssh_session session, const struct login *l, int fd, const char *algo
 	libssh.options_set(session, SSH_OPTIONS_KNOWNHOSTS, "/dev/null");
 	libssh.options_set(session, SSH_OPTIONS_GLOBAL_KNOWNHOSTS, "/dev/null");
 	libssh.options_set(session, SSH_OPTIONS_HOSTKEYS, algorithms);
+	if (l->rsa_bits)
+		libssh.options_set(session, SSH_OPTIONS_RSA_MIN_SIZE, &l->rsa_bits);
 }
 
 /* OpenSSH 9.8 and later say this, and hang up, where logins from the same address have failed before. */
@@ -515,6 +517,11 @@ shake_hands(ssh_session session, const struct login *l, struct err *err)
 
 	if (libssh.connect(session) == SSH_OK)
 		return 0;
+	if (strstr(libssh.get_error(session), "host key algo") || strstr(libssh.get_error(session), "RSA_MIN_SIZE")) {
+		err_set(err, E_HOSTKEY, _("'%s' has no host key that is allowed: %s"), l->name, libssh.get_error(session));
+		err_hint(err, _("See HostKeyAlgorithms and RequiredRSASize in ~/.ssh/config."));
+		return E_HOSTKEY;
+	}
 	code = err_set(err, -EPROTO, _("'%s' (%s port %d) does not answer as an SSH server: %s"),
 		       l->name, l->host, l->port, libssh.get_error(session));
 	err_hint(err, _("See whether that is the right port, and look at the log of its sshd."));
@@ -523,7 +530,7 @@ shake_hands(ssh_session session, const struct login *l, struct err *err)
 
 static int
 auth_session(struct attempt *a, const struct login *l, ssh_session session,
-	     const struct known_keys *known, char **ret_password, struct err *err)
+	     struct known_keys *known, char **ret_password, struct err *err)
 {
 	struct auth u = { .a = a, .login = l, .session = session, .err = err };
 	int rc = shake_hands(session, l, err);
@@ -548,13 +555,14 @@ auth_run(struct attempt *a, const struct login *l, int take_fd, char **ret_passw
 
 	if (rc == 0)
 		rc = known_keys_read(&known, l, err);
+	if (rc == 0)
+		rc = known_keys_order(&known, l, &algorithms, err);
 	if (rc < 0) {
 		close(take_fd);
 		known_keys_done(&known);
 		return NULL;
 	}
 	session = libssh.new();
-	known_keys_order(&known, &algorithms);
 	set_options(session, l, take_fd, str_text(&algorithms));
 	rc = auth_session(a, l, session, &known, ret_password, err);
 	known_keys_done(&known);

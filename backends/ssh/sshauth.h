@@ -52,10 +52,10 @@ struct known_keys {
 /* What the files say of this host. -ENOENT and err without an ssh-keygen to ask. */
 int known_keys_read(struct known_keys *k, const struct login *login, struct err *err);
 void known_keys_done(struct known_keys *k);
-/* Algorithms for the key exchange, those of known keys first. */
-void known_keys_order(const struct known_keys *k, struct str *out);
+/* Algorithms for the key exchange, those of known keys first. E_HOSTKEY when none is allowed. */
+int known_keys_order(const struct known_keys *k, const struct login *login, struct str *out, struct err *err);
 /* 0, or E_HOSTKEY. Asks on first contact, and then remembers the key. */
-int hostkey_check(struct attempt *a, const struct login *login, const struct known_keys *k,
+int hostkey_check(struct attempt *a, const struct login *login, struct known_keys *k,
 		  ssh_session session, struct err *err);
 
 #endif

@@ -41,29 +41,100 @@ home_expand(const char *path)
 	return home ? xasprintf("%s%s", home, path + 1) : xstrdup(path);
 }
 
-/* "~/keys/%h" of ssh's configuration; a token that names something else stays as it is. */
+static const char *
+token_find(const struct config_token *t, char letter)
+{
+	while (t && t->letter && t->letter != letter)
+		t++;
+	return t ? t->text : NULL;
+}
+
+/* Replaces %h and the like, and ${VARIABLE}. false: one of them is unknown, and was left as it is. */
+static bool
+tokens_expand(const struct login *l, const char *text, const struct config_token *more, struct str *out)
+{
+	CLEANUP(freep) char *home = home_folder();
+	CLEANUP(freep) char *port = xasprintf("%d", l->port);
+	CLEANUP(freep) char *uid = xasprintf("%u", (unsigned)getuid());
+	struct passwd entry, *me = NULL;
+	char memory[4096];
+	const struct config_token usual[] = {
+		{ '%', "%" }, { 'd', home }, { 'h', l->host }, { 'i', uid }, { 'k', l->alias ? l->alias : l->asked },
+		{ 'n', l->asked }, { 'p', port }, { 'r', l->user },
+		{ 'u', !getpwuid_r(getuid(), &entry, memory, sizeof memory, &me) && me ? me->pw_name : NULL },
+		{ 0, NULL },
+	};
+	bool whole = true;
+
+	for (const char *at = text; *at; at++) {
+		const char *last = str_starts(at, "${") ? strchr(at, '}') : NULL, *value = NULL;
+
+		if (last) {
+			CLEANUP(freep) char *name = xstrndup(at + 2, (size_t)(last - at - 2));
+			value = getenv(name);
+		} else if (*at == '%') {
+			last = at + 1;
+			value = token_find(token_find(more, *last) ? more : usual, *last);
+		}
+		whole &= !last || value;
+		if (value) {
+			str_add(out, value);
+			at = last;
+		} else {
+			str_addc(out, *at);
+		}
+	}
+	return whole;
+}
+
+/* "~/keys/%h" of ssh's configuration. */
 static char *
 path_expand(const struct login *l, const char *path)
 {
-	CLEANUP(freep) char *home = home_folder();
 	CLEANUP(freep) char *from = home_expand(path);
 	CLEAN_STR out = STR_INIT(4096);
 
-	for (const char *at = from; *at; at++) {
-		if (*at != '%' || !at[1] || !strchr("%dhnpr", at[1])) {
-			str_addc(&out, *at);
-			continue;
-		}
-		switch (*++at) {
-		case '%': str_addc(&out, '%'); break;
-		case 'd': str_add(&out, home); break;
-		case 'h': str_add(&out, l->host); break;
-		case 'n': str_add(&out, l->asked); break;
-		case 'p': str_addf(&out, "%d", l->port); break;
-		case 'r': str_add(&out, l->user); break;
-		}
-	}
+	tokens_expand(l, from, NULL, &out);
 	return xstrdup(str_text(&out));
+}
+
+/* One word of a command, without its quotes; returns where the next one begins. */
+static const char *
+word_take(const char *at, struct str *word)
+{
+	char quote = 0;
+
+	for (; *at && (quote || !strchr(" \t", *at)); at++) {
+		if (*at == '\\' && at[1] && strchr("\\'\" ", at[1]))
+			str_addc(word, *++at);
+		else if (quote ? *at == quote : *at == '"' || *at == '\'')
+			quote = quote ? 0 : *at;
+		else
+			str_addc(word, *at);
+	}
+	return at + strspn(at, " \t");
+}
+
+bool
+config_command_run(const struct login *l, const char *command, const struct config_token *more, struct str *out)
+{
+	VEC(char *) argv = { 0 };
+	struct err err = { 0 };
+	bool good = *command == '/'; /* ssh searches no PATH for it */
+
+	while (*command) {
+		CLEAN_STR word = STR_INIT(SETTINGS_MAX), expanded = STR_INIT(SETTINGS_MAX);
+
+		command = word_take(command, &word);
+		good &= tokens_expand(l, str_text(&word), more, &expanded);
+		vec_push(&argv, xstrdup(str_text(&expanded)));
+	}
+	vec_push(&argv, NULL);
+	good = good && proc_run((const char *const *)argv.at, NULL, out, ASK_LIMIT_MS, &err) == 0 && !out->cut;
+	for (size_t i = 0; i < argv.n; i++)
+		free(argv.at[i]);
+	vec_free(&argv);
+	return good;
 }
 
 /* "/a /b", as ssh prints a list of files, to lines. Only before a new path may a blank be between two. */
@@ -200,6 +271,12 @@ setting_take(struct login *l, const char *name, const char *value)
 		text_set(&l->alias, value);
 	else if (!strcmp(name, "revokedhostkeys") && strcmp(value, "none") != 0)
 		l->revoked = path_expand(l, value);
+	else if (!strcmp(name, "knownhostscommand") && strcmp(value, "none") != 0)
+		text_set(&l->hosts_command, value);
+	else if (!strcmp(name, "hostkeyalgorithms"))
+		text_set(&l->algorithms, value);
+	else if (!strcmp(name, "requiredrsasize") && str_to_u64(value, &number))
+		l->rsa_bits = (int)number;
 	else if (!strcmp(name, "checkhostip"))
 		l->check_address = !strcmp(value, "yes");
 	else if (!strcmp(name, "stricthostkeychecking"))

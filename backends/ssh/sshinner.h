@@ -40,6 +40,9 @@ struct login {
 	char *user_hosts, *global_hosts; /* lines: files with known keys; NULL = the usual ones */
 	char *alias;              /* the name under which its host key is known; NULL = its own */
 	char *revoked;            /* a file of revoked host keys, or NULL */
+	char *hosts_command;      /* prints more known keys, or NULL */
+	char *algorithms;         /* of host keys that are allowed, with commas; NULL = all */
+	int rsa_bits;             /* the least that an RSA key has; 0 = as libssh sees it */
 	bool check_address;       /* the key known for the address counts as well */
 	bool strict;              /* who is not known is refused without a question */
 	bool proxy_command;       /* it wants one, which is not used */
@@ -55,6 +58,14 @@ struct login *login_free(struct login *l);
 /* sshconfig.c */
 /* Asks ssh what its configuration says of the host, and fills in what is not said yet. It blocks. */
 int login_configure(struct login *l, struct err *err);
+/* What %LETTER stands for; a list of them ends with the letter 0. */
+struct config_token {
+	char letter;
+	const char *text;
+};
+/* Runs a command of ssh's configuration, without a shell. false: it failed, or has a token that is unknown. */
+bool config_command_run(const struct login *l, const char *command, const struct config_token *more,
+			struct str *out);
 char *home_folder(void);
 /* "~/x" with the home folder; to be freed. */
 char *home_expand(const char *path);

@@ -56,7 +56,7 @@ login_copy(struct login *to, const struct bssh_params *from)
 static const size_t optional[] = {
 	offsetof(struct login, keys),	 offsetof(struct login, user_hosts), offsetof(struct login, global_hosts),
 	offsetof(struct login, alias),	 offsetof(struct login, revoked),    offsetof(struct login, route),
-	offsetof(struct login, agent),
+	offsetof(struct login, agent),	 offsetof(struct login, algorithms), offsetof(struct login, hosts_command),
 };
 
 struct login *
@@ -75,7 +75,7 @@ login_dup(const struct login *from)
 	for (size_t i = 0; i < sizeof optional / sizeof *optional; i++) {
 		char **text = (char **)((char *)l + optional[i]);
 
-		*text = dup_or_null(*text);
+		*text = *text ? xstrdup(*text) : NULL; /* an empty list of files is not the usual one */
 	}
 	return l;
 }
