@@ -410,7 +410,8 @@ nic_keeper()
 	[ -n "$other" ]
 }
 
-# systemd-networkd tells which file it has taken for the card. One for all cards alike looks after none.
+# systemd-networkd tells which file it has taken for the card. One for all cards alike looks after those
+# that have an address by it: their routes and name servers would go with it.
 nic_networkd()
 {
 	first_line "/sys/class/net/$1/ifindex" && [ -r "/run/systemd/netif/links/$line" ] || return
@@ -418,7 +419,8 @@ nic_networkd()
 	while IFS='=' read -r nic_key nic_text; do
 		[ "$nic_key" != NETWORK_FILE ] || nic_file=$nic_text
 	done <"/run/systemd/netif/links/$line"
-	grep -Eiqs "^(Name|MACAddress|PermanentMACAddress)=(.*[[:space:]])?($1|${nic_mac:-none})([[:space:]]|\$)" "$nic_file" || return
+	grep -qx ADDRESS_STATE=routable "/run/systemd/netif/links/$line" ||
+		grep -Eiqs "^(Name|MACAddress|PermanentMACAddress)=(.*[[:space:]])?($1|${nic_mac:-none})([[:space:]]|\$)" "$nic_file" || return
 	case ${nic_file##*/} in
 	*-bascule-*) ;;
 	*-netplan-*) other=netplan ;;

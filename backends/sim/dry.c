@@ -31,9 +31,16 @@ overhear(void *ctx, const struct marker *m)
 	if (strcmp(m->kind, "end") != 0 || strcmp(marker_arg(m, 1), "0") != 0 ||
 	    !str_to_u64(marker_arg(m, 0), &index))
 		return;
-	for (size_t i = 0; i < e->req.ntasks; i++)
-		if (e->req.tasks[i]->index == index)
-			sim_learn(e->dry->sim, e->req.tasks[i]);
+	for (size_t i = 0; i < e->req.ntasks; i++) {
+		const struct task *t = e->req.tasks[i];
+
+		if (t->index != index)
+			continue;
+		sim_learn(e->dry->sim, t);
+		/* The plan of an undo leaves out what its tasks stand on, so no check of that is overheard. */
+		if (t->undo)
+			sim_learn_needs(e->dry->sim, t);
+	}
 }
 
 static void

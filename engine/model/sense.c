@@ -81,22 +81,32 @@ check_network_of(struct sense *s, enum net_use use)
 
 /* The first and the last address of an IPv4 network are nobody's. */
 static void
-check_cluster_address(struct sense *s)
+check_address(struct sense *s, enum section section, const char *name, const char *address)
 {
 	const struct network *net;
 	struct addr a, subnet;
 	struct err err = { 0 };
 
-	if (!addr_parse(s->m->cluster.address, &a) || !strchr(s->m->cluster.address, '.'))
+	if (!addr_parse(address, &a) || !strchr(address, '.'))
 		return;
 	vec_each(net, &s->m->networks) {
 		if (!addr_parse(net->subnet, &subnet) || !addr_within(&subnet, &a) || subnet.prefix > 30 ||
 		    (!addr_host_bits(&a, subnet.prefix, 0) && !addr_host_bits(&a, subnet.prefix, 1)))
 			continue;
 		setting_reject(&err, _("Choose an address between the first and the last one."),
-			       _("%s is the address of the network itself"), s->m->cluster.address);
-		sense_note(s, model_line(s->m, SECTION_CLUSTER, "", "address"), &err);
+			       _("%s is the address of the network itself"), address);
+		sense_note(s, model_line(s->m, section, name, "address"), &err);
 	}
+}
+
+static void
+check_addresses(struct sense *s)
+{
+	const struct vm *vm;
+
+	check_address(s, SECTION_CLUSTER, "", s->m->cluster.address);
+	vec_each(vm, &s->m->vms)
+		check_address(s, SECTION_VM, vm->name, vm->address);
 }
 
 static void
@@ -126,7 +136,7 @@ model_check_sense(const struct model *m, note_fn note, void *ctx)
 	struct sense s = { m, note, ctx, 0 };
 
 	check_short_name(&s);
-	check_cluster_address(&s);
+	check_addresses(&s);
 	check_network_of(&s, NET_STORAGE);
 	check_network_of(&s, NET_HEARTBEAT);
 	check_disks(&s);

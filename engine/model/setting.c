@@ -124,7 +124,7 @@ size_parse(const char *text, uint64_t *ret_bytes)
 	if (at) {
 		shift = 10 * (unsigned)(at - units + 1);
 		unit++;
-		if (strcmp(unit, "iB") != 0 && *unit)
+		if (strcmp(unit, "iB") != 0 && strcmp(unit, "io") != 0 && *unit) /* Gio: French */
 			return false;
 	} else if (*unit && strcmp(unit, "B") != 0) {
 		return false;

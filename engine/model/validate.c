@@ -289,12 +289,14 @@ check_reachable(struct validation *v, const struct node *n)
 static void
 check_nodes(struct validation *v)
 {
-	const struct node *n, *other;
+	const struct node *n, *other, *leaving = NULL;
 	size_t hypervisors = 0;
 	char iqn[IQN_SIZE], other_iqn[IQN_SIZE];
 
 	vec_each(n, &v->m->nodes) {
 		hypervisors += (n->roles & ROLE_HYPERVISOR) && n->state == PRESENT;
+		if ((n->roles & ROLE_HYPERVISOR) && n->state != PRESENT)
+			leaving = n;
 		check_node_name(v, n);
 		check_nics(v, n);
 		check_reachable(v, n);
@@ -313,7 +315,11 @@ check_nodes(struct validation *v)
 	if (v->m->nodes.n > NODES_MAX)
 		notes_add(&v->notes, v->m->nodes.at[NODES_MAX].line, _("Split the cluster."),
 			  _("more than %d machines"), NODES_MAX);
-	if (hypervisors == 0)
+	if (hypervisors < 2 && leaving)
+		notes_add(&v->notes, model_line(v->m, SECTION_NODE, leaving->name, "state"),
+			  _("Add its successor first; 'bascule undo' takes a whole cluster apart."),
+			  _("machine '%s' is leaving, but two hypervisors have to stay"), leaving->name);
+	else if (hypervisors == 0)
 		notes_add(&v->notes, 0,
 			  _("Write roles = hypervisor in at least two [node] sections."),
 			  _("no machine has the role hypervisor"));
