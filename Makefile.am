@@ -416,6 +416,15 @@ all-local: $(CATALOGUES)
 distclean-local:
 	@for dir in $(DATA_DIRS); do test ! -L $$dir || rm -f $$dir; done
 
+# ---- completion, where the shells look for it ------------------------------------------
+
+bashdir = $(datadir)/bash-completion/completions
+zshdir = $(datadir)/zsh/site-functions
+fishdir = $(datadir)/fish/vendor_completions.d
+dist_bash_DATA = cli/shells/bascule.bash
+dist_zsh_DATA = cli/shells/_bascule
+dist_fish_DATA = cli/shells/bascule.fish
+
 # ---- a check by timer: installed, and off ---------------------------------------------
 
 systemdunitdir = $(prefix)/lib/systemd/system

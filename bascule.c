@@ -20,6 +20,7 @@
 #include "base/nls.h"
 #include "base/str.h"
 #include "cli/options.h"
+#include "cli/session.h"
 #include "cli/verb.h"
 #include "engine/port/services.h"
 #include "engine/run/lunprobe.h"
@@ -263,10 +264,10 @@ main(int argc, char **argv)
 	signal(SIGXFSZ, SIG_IGN); /* a file over its limit is an error of write(), not our end */
 	verb_first(argc, argv);
 	argc = globals_take(&g, argc, argv);
+	errors_json(options_have(argc, argv, "--json"));
 	if (nls_init(g.lang) < 0) {
 		nls_init(NULL);
-		fprintf(stderr, _("bascule: no texts in the language '%s'; there are: en, fr\n"),
-			g.lang);
+		input_refused(_("bascule: no texts in the language '%s'; there are: en, fr\n"), g.lang);
 		return EXIT_INPUT;
 	}
 	return output_end(dispatch(&g, argc, argv));

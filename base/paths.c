@@ -247,7 +247,7 @@ write_all(int fd, const char *data, size_t n)
 		data += done;
 		n -= (size_t)done;
 	}
-	return fsync(fd) < 0 ? -errno : 0;
+	return fsync(fd) < 0 && errno != EINVAL ? -errno : 0; /* EINVAL: a pipe has no disk */
 }
 
 /* A rename is on disk only once its folder is. */
@@ -278,14 +278,32 @@ file_inherit(int fd, const char *target, unsigned mode)
 	return fchmod(fd, st.st_mode & 0777) < 0 ? -errno : 0;
 }
 
+/* A pipe or a terminal is written to: a rename would put a file in the place of /dev/null. A disk is refused. */
+static int
+stream_write(const char *path, mode_t kind, const void *data, size_t n, struct err *err)
+{
+	if (!S_ISCHR(kind) && !S_ISFIFO(kind))
+		return err_set(err, -EINVAL, _("'%s' is not a file"), path);
+	int fd = open(path, O_WRONLY | O_CLOEXEC | O_NOCTTY);
+	int code = fd < 0 ? -errno : write_all(fd, data, n);
+
+	if (fd >= 0)
+		close(fd);
+	return code ? err_sys(err, -code, _("cannot write '%s'"), path) : 0;
+}
+
 int
 file_write(const char *path, const void *data, size_t n, unsigned mode, struct err *err)
 {
 	CLEANUP(freep) char *real = realpath(path, NULL); /* a link stays a link */
 	const char *target = real ? real : path;
 	CLEANUP(freep) char *temporary = xasprintf("%s.XXXXXX", target);
-	int fd = mkostemp(temporary, O_CLOEXEC), code;
+	struct stat st;
+	int fd, code;
 
+	if (!stat(path, &st) && !S_ISREG(st.st_mode) && !S_ISDIR(st.st_mode))
+		return stream_write(path, st.st_mode, data, n, err);
+	fd = mkostemp(temporary, O_CLOEXEC);
 	if (fd < 0)
 		return err_sys(err, errno, _("cannot write '%s'"), path);
 	code = write_all(fd, data, n);

@@ -18,6 +18,7 @@ static void
 work_json(const struct classwork *w)
 {
 	json_t *o = json_object();
+	jsonl_text(o, "event", "exercise-work");
 	jsonl_text(o, "trainee", w->who->name);
 	jsonl_text(o, "exercise", w->ex->id);
 	json_object_set_new(o, "exam", json_boolean(w->exam));

@@ -9,6 +9,7 @@ static void
 list_json(const struct exercise *ex)
 {
 	json_t *o = json_object();
+	jsonl_text(o, "event", "exercise");
 	jsonl_text(o, "exercise", ex->id);
 	json_object_set_new(o, "number", json_integer(ex->number));
 	jsonl_text(o, "title", said_text(&ex->title));

@@ -66,6 +66,7 @@ sheet_json(struct tutor *t)
 {
 	json_t *o = json_object(), *asks = json_object();
 	const struct exercise_ask *a;
+	jsonl_text(o, "event", "exercise-sheet");
 	jsonl_text(o, "exercise", t->ex->id);
 	json_object_set_new(o, "solved", json_boolean(tutor_solved(t)));
 	json_object_set_new(o, "shown", json_boolean(t->progress.shown));
@@ -131,7 +132,15 @@ look_print(struct teaching *t, struct tutor *tutor, struct err *err)
 	if (tutor_look(tutor, (size_t)n - 1, err))
 		return error_exit(err);
 	sheet_look(tutor->stage, typed, &command, &text);
-	printf("%s\n%s\n", str_text(&command), str_text(&text));
+	if (!t->o->json) {
+		printf("%s\n%s\n", str_text(&command), str_text(&text));
+		return EXIT_DONE;
+	}
+	json_t *o = json_object();
+	jsonl_text(o, "event", "exercise-look");
+	jsonl_text(o, "command", str_text(&command));
+	jsonl_text(o, "text", str_text(&text));
+	jsonl_write(stdout, o);
 	return EXIT_DONE;
 }
 
@@ -183,19 +192,32 @@ exam_ids(struct teaching *t, struct str *ids)
 	}
 	if (!ids->cut)
 		return EXIT_DONE;
-	fprintf(stderr, _("bascule: these are too many exercises for one exam\n"));
+	input_refused(_("bascule: these are too many exercises for one exam\n"));
 	return EXIT_INPUT;
 }
 
 static int
-exam_tell(struct tutor *tutor)
+exam_json(struct tutor *tutor)
+{
+	json_t *o = json_object();
+	jsonl_text(o, "event", "exam");
+	json_object_set_new(o, "began", json_integer(tutor->exam.began));
+	json_object_set_new(o, "over", json_boolean(!tutor_examines(tutor)));
+	jsonl_write(stdout, o);
+	return tutor_examines(tutor) ? EXIT_TODO : EXIT_DONE;
+}
+
+static int
+exam_tell(struct tutor *tutor, bool json)
 {
 	CLEAN_STR points = STR_INIT(32);
 	if (!tutor->exam.began) {
-		fprintf(stderr, _("bascule: there was no exam yet; 'bascule exercise exam ID…' "
+		input_refused(_("bascule: there was no exam yet; 'bascule exercise exam ID…' "
 				  "begins one\n"));
 		return EXIT_INPUT;
 	}
+	if (json)
+		return exam_json(tutor);
 	if (tutor_examines(tutor)) {
 		printf(_("Exam: %s. %lld min are left. No help, one answer a question.\n"),
 		       tutor->exam.ids, (long long)(tutor_left(tutor) + 59) / 60);
@@ -219,7 +241,7 @@ exercise_exam(struct teaching *t)
 	if (!code && ids.len)
 		code = tutor_exam(&tutor, str_text(&ids), (unsigned)t->o->seed,
 				  t->o->minutes > 0 ? t->o->minutes : EXAM_MINUTES, &err);
-	code = code ? error_exit(&err) : exam_tell(&tutor);
+	code = code ? error_exit(&err) : exam_tell(&tutor, t->o->json);
 	tutor_done(&tutor);
 	return code;
 }

@@ -6,6 +6,7 @@
 #include "base/nls.h"
 #include "base/paths.h"
 #include "base/str.h"
+#include "base/text.h"
 #include "base/wall.h"
 #include "engine/plan/label.h"
 
@@ -69,28 +70,37 @@ found_add(struct str *out, const struct run *run, int nagios, const struct run_s
 	}
 }
 
-int
-monitor_nagios(const struct run *run, int code)
+static int
+line_print(int nagios, const char *text, const char *figures)
 {
-	int nagios = run ? nagios_code(code) : NAGIOS_UNKNOWN;
 	CLEAN_STR line = STR_INIT(LINE_BYTES);
-	struct run_stats st;
 
-	if (!run) {
-		printf("BASCULE %s - %s\n", nagios_words[nagios],
-		       _("nothing was asked: 'bascule check' without --nagios says why"));
-		return nagios;
-	}
-	run_stats(run, &st);
-	found_add(&line, run, nagios, &st);
+	text_clean(&line, text, strlen(text), false);
 	/* behind a bar come figures */
 	for (size_t i = 0; i < line.len; i++)
 		if (line.s[i] == '|' || line.s[i] == '\n')
 			line.s[i] = ' ';
-	printf("BASCULE %s - %s | ok=%zu todo=%zu failed=%zu unknown=%zu time=%lld.%03llds\n",
-	       nagios_words[nagios], str_text(&line), st.ok, st.todo, st.failed, st.unknown,
-	       (long long)(st.wall_ms / 1000), (long long)(st.wall_ms % 1000));
-	return nagios;
+	printf("BASCULE %s - %s%s\n", nagios_words[nagios], str_text(&line), figures);
+	return fflush(stdout) || ferror(stdout) ? NAGIOS_UNKNOWN : nagios;
+}
+
+int
+monitor_nagios_error(const char *why)
+{
+	return line_print(NAGIOS_UNKNOWN, why, "");
+}
+
+int
+monitor_nagios(const struct run *run, int code)
+{
+	CLEAN_STR line = STR_INIT(LINE_BYTES), figures = STR_INIT(LINE_BYTES);
+	struct run_stats st;
+
+	run_stats(run, &st);
+	found_add(&line, run, nagios_code(code), &st);
+	str_addf(&figures, " | ok=%zu todo=%zu failed=%zu unknown=%zu time=%lld.%03llds", st.ok, st.todo, st.failed,
+		 st.unknown, (long long)(st.wall_ms / 1000), (long long)(st.wall_ms % 1000));
+	return line_print(nagios_code(code), str_text(&line), str_text(&figures));
 }
 
 /* ---- Prometheus ---- */

@@ -6,8 +6,10 @@
 #include "engine/run/run.h"
 
 /* Prints the one line of a Nagios plugin for a check that ended with this exit code of ours, and returns the
- * plugin's: 0 ok, 1 warning (work to do), 2 critical (something failed), 3 unknown. run = NULL: none began. */
+ * plugin's: 0 ok, 1 warning (work to do), 2 critical (something failed), 3 unknown. */
 int monitor_nagios(const struct run *run, int code);
+/* The same for a check that went wrong itself. */
+int monitor_nagios_error(const char *why);
 /* Writes the metrics in Prometheus' text format; "-" is stdout. 0, or negative and err. */
 int monitor_prometheus(const char *path, const struct run *run, int code, struct err *err);
 

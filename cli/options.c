@@ -2,6 +2,7 @@
 #include "cli/options.h"
 
 #include <string.h>
+#include <unistd.h>
 #include "base/nls.h"
 #include "base/str.h"
 #include "base/text.h"
@@ -88,7 +89,8 @@ const struct option_row option_rows[] = {
 	{ "json", 0, NULL, N_("one JSON object per line"),
 	  "plan script report doctor probe lab drill explain exercise " RUNS,
 	  OPTION_FLAG, AT(json), NULL },
-	{ "quiet", 'q', NULL, N_("say nothing unless something fails"), RUNS, OPTION_FLAG, AT(quiet), NULL },
+	{ "quiet", 'q', NULL, N_("say nothing unless something fails"), "plan " RUNS, OPTION_FLAG,
+	  AT(quiet), NULL },
 	{ "verbose", 'v', NULL, N_("more: reasons, needs, the output of every task"),
 	  "plan drill " RUNS, OPTION_FLAG, AT(verbose), NULL },
 	{ "demo", 0, NULL, N_("look around the built-in simulated cluster"), "wizard", OPTION_FLAG,
@@ -114,12 +116,21 @@ options_verb(int argc, char **argv)
 		bool apart = !strcmp(argv[i], "--lang");
 
 		if (argv[i][0] != '-')
-			return verb_find(argv[i]) ? i : 0;
+			return verb_find(argv[i]) || (access(argv[i], F_OK) && !strpbrk(argv[i], "./")) ? i : 0;
 		for (const struct option_row *r = option_rows; r->name && str_starts(argv[i], "--"); r++)
 			apart |= r->arg && !strcmp(name, r->name);
 		i += apart;
 	}
 	return 0;
+}
+
+bool
+options_have(int argc, char **argv, const char *flag)
+{
+	for (int i = 1; i < argc && strcmp(argv[i], "--") != 0; i++)
+		if (!strcmp(argv[i], flag))
+			return true;
+	return false;
 }
 
 bool
@@ -160,6 +171,8 @@ option_unknown(const char *verb, const char *typed, size_t n)
 	if (near)
 		input_refused(_("bascule: '%s' has no option '--%s'; did you mean '--%s'?\n"), verb,
 			name, near);
+	else if (!verb_find(verb))
+		input_refused(_("bascule: there is no option '%s%s' without a verb; see 'bascule --help'\n"), "--", name);
 	else
 		input_refused(_("bascule: '%s' has no option '--%s'; see 'bascule %s --help'\n"),
 			verb, name, verb);
@@ -268,6 +281,11 @@ option_short(struct options *o, const char *verb, const char *letters)
 		const struct option_row *r = option_rows;
 		while (r->name && (r->letter != *letters || !word_in(r->verbs, verb)))
 			r++;
+		if (!r->name && !verb_find(verb)) {
+			input_refused(_("bascule: there is no option '%s%s' without a verb; see 'bascule --help'\n"), "-",
+				      letters);
+			return false;
+		}
 		if (!r->name) {
 			input_refused(_("bascule: '%s' has no option '-%c'; see 'bascule %s --help'\n"),
 				verb, *letters, verb);
@@ -293,15 +311,27 @@ words_fit(const struct options *o, const char *verb)
 	return false;
 }
 
+/* Options that cannot both be obeyed. */
+static bool
+options_agree(const struct options *o, const char *verb)
+{
+	if (o->json + o->nagios + (o->prometheus && !strcmp(o->prometheus, "-")) > 1) {
+		input_refused(_("bascule: only one of --json, --nagios and --prometheus=- can have the output\n"));
+		return false;
+	}
+	/* Who names faults believes that no machine is touched. The wizard's world is chosen inside it. */
+	if (o->faults && o->world != WORLD_SIMULATED && verb_find(verb)) {
+		input_refused(_("bascule: --faults needs --world=simulated; nothing was done\n"));
+		return false;
+	}
+	return true;
+}
+
 bool
 options_parse(struct options *o, int argc, char **argv)
 {
 	*o = (struct options){ .speed = -1, .platform = -1, .verb = 1 };
 	bool options = true;
-	/* also for what stands before it and is refused */
-	for (int i = 1; i < argc && strcmp(argv[i], "--") != 0; i++)
-		if (!strcmp(argv[i], "--json"))
-			errors_json(true);
 	for (int i = 1; i < argc; i++) {
 		const char *arg = argv[i];
 		bool good = true;
@@ -323,7 +353,7 @@ options_parse(struct options *o, int argc, char **argv)
 			lists[i]->n--;
 		}
 	}
-	return words_fit(o, argv[0]);
+	return words_fit(o, argv[0]) && options_agree(o, argv[0]);
 }
 
 void

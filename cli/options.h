@@ -70,8 +70,10 @@ void options_done(struct options *o);
 /* The lines "  --through=CHAPTER  …" of this verb. */
 void options_print(FILE *to, const char *verb);
 
-/* Where the verb stands when options come before it; 0 = the first word is none. */
+/* Where the verb stands when options come before it, be it misspelt; 0 = the first word is a file. */
 int options_verb(int argc, char **argv);
+/* Was this flag typed? For those that also say how a refused command line is told. */
+bool options_have(int argc, char **argv, const char *flag);
 
 /* The word nearest to what was typed, or NULL: for "did you mean". */
 const char *word_nearest(const char *typed, const char *const *words, size_t n);

@@ -27,6 +27,13 @@ clean_print(const char *before, const char *text)
 }
 
 static bool as_json;
+static char first_error[1024];
+
+const char *
+errors_first(void)
+{
+	return first_error;
+}
 
 void
 errors_json(bool on)
@@ -34,12 +41,14 @@ errors_json(bool on)
 	as_json = on;
 }
 
-/* file NULL: no cluster file's; line 0: none in particular. */
+/* For programs that read no stderr. file NULL: no cluster file's; line 0: none in particular. */
 static void
 err_json(const char *file, int line, const struct err *err)
 {
 	json_t *o;
 
+	if (!*first_error)
+		str_put(first_error, sizeof first_error, err->what);
 	if (!as_json)
 		return;
 	o = json_object();
@@ -64,15 +73,17 @@ void
 input_refused(const char *fmt, ...)
 {
 	struct err err = { .code = E_INPUT };
-	const char *before = "bascule: ";
-	char text[2048];
+	const char *before = _("bascule: ");
+	char text[2048], *rest = text;
 	va_list ap;
 
 	va_start(ap, fmt);
 	vsnprintf(text, sizeof text, fmt, ap);
 	va_end(ap);
 	fputs(text, stderr);
-	text[strcspn(text, "\n")] = '\0';
+	strsep(&rest, "\n");
+	const char *hint = rest ? strsep(&rest, "\n") : "";
+	str_put(err.hint, sizeof err.hint, hint + strspn(hint, " "));
 	str_put(err.what, sizeof err.what, text + (str_starts(text, before) ? strlen(before) : 0));
 	err_json(NULL, 0, &err);
 }

@@ -30,6 +30,8 @@ void err_print(const struct err *err);
 void input_refused(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 /* --json was given: whoever reads stdout hears of errors there. */
 void errors_json(bool on);
+/* The first error that was told; "" = none. */
+const char *errors_first(void);
 /* The exit code that an error stands for. */
 int err_exit(const struct err *err);
 /* Questions can be asked: there is a person at a terminal. */

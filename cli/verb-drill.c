@@ -164,9 +164,10 @@ drill_unknown(struct activity *x)
 static bool
 name_split(struct activity *x)
 {
-	const char *word = x->o.words.at[1], *slash = strchr(word, '/');
-	const char *name = slash ? slash + 1 : word;
-	size_t n = strcspn(name, ":");
+	const char *word = x->o.words.at[1];
+	const char *name = str_starts(word, "drill/") ? word + strlen("drill/") : word;
+	/* "power:$UNSET" is no drill's name, and must not become the usual variant */
+	size_t n = str_ends(name, ":") ? strlen(name) : strcspn(name, ":");
 
 	if (n >= sizeof x->name)
 		return false;

@@ -46,10 +46,10 @@ exercise_named(struct teaching *t, const char *word)
 			names[n++] = (*ex)->id;
 	const char *near = word_nearest(word, names, n);
 	if (near)
-		fprintf(stderr, _("bascule: there is no exercise '%s'; did you mean '%s'?\n"), word,
+		input_refused(_("bascule: there is no exercise '%s'; did you mean '%s'?\n"), word,
 			near);
 	else
-		fprintf(stderr,
+		input_refused(
 			_("bascule: there is no exercise '%s'; 'bascule exercise list' names "
 			  "them\n"),
 			word);
@@ -63,6 +63,7 @@ proven_tell(const struct teaching *t, const struct exercise *ex, unsigned dealt)
 {
 	if (t->o->json) {
 		json_t *o = json_object();
+		jsonl_text(o, "event", "exercise-proof");
 		jsonl_text(o, "exercise", ex->id);
 		json_object_set_new(o, "good", json_boolean(dealt > 0));
 		json_object_set_new(o, "dealt", json_integer(dealt));
@@ -126,10 +127,10 @@ act_unknown(const char *word)
 		names[i] = acts[i].name;
 	const char *near = word_nearest(word, names, NACTS);
 	if (near)
-		fprintf(stderr, _("bascule: 'exercise' does not know '%s'; did you mean '%s'?\n"),
+		input_refused(_("bascule: 'exercise' does not know '%s'; did you mean '%s'?\n"),
 			word, near);
 	else
-		fprintf(stderr,
+		input_refused(
 			_("bascule: 'exercise' does not know '%s'; see 'bascule exercise "
 			  "--help'\n"),
 			word);
@@ -141,7 +142,7 @@ act_run(struct teaching *t, size_t act)
 {
 	size_t given = t->o->words.n - 1;
 	if (given < acts[act].least || given > acts[act].most) {
-		fprintf(stderr,
+		input_refused(
 			given < acts[act].least
 				? _("bascule: 'exercise %s' needs the name of an exercise; "
 				    "'bascule exercise list' names them\n")
@@ -151,7 +152,7 @@ act_run(struct teaching *t, size_t act)
 	}
 	if (((t->o->html || t->o->csv) && acts[act].run != exercise_report) ||
 	    ((t->o->seed || t->o->minutes) && acts[act].run != exercise_exam)) {
-		fprintf(stderr,
+		input_refused(
 			_("bascule: 'exercise %s' has no use for all of these options; nothing was "
 			  "done\n"),
 			acts[act].name);

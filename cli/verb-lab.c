@@ -205,7 +205,7 @@ status_json(const struct lab_status *st)
 static int
 misuse(const char *usage)
 {
-	fprintf(stderr, _("usage: bascule lab %s\n"), usage);
+	input_refused(_("usage: bascule lab %s\n"), usage);
 	return EXIT_INPUT;
 }
 
@@ -333,7 +333,7 @@ subcommand_find(const char *name)
 		input_refused(_("bascule: the lab has no '%s'; did you mean '%s'?\n"), name,
 			near);
 	else
-		fprintf(stderr, _("bascule: the lab has no '%s'; it has:\n"), name);
+		input_refused(_("bascule: the lab has no '%s'; it has:\n"), name);
 	if (!near)
 		subcommands_print(stderr);
 	return NULL;
@@ -450,15 +450,14 @@ verb_lab(const struct services *sv, int argc, char **argv)
 	struct lab_session ls = { .ops = sv->lab, .o = &o };
 	struct lab_order order = { 0 };
 	int code = EXIT_INPUT;
-	if (argc < 2) {
-		fprintf(stderr, _("usage: bascule lab WHAT, one of:\n"));
-		subcommands_print(stderr);
-		return EXIT_INPUT;
-	}
-	if (!strcmp(argv[1], "ssh"))
+	if (argc > 1 && !strcmp(argv[1], "ssh"))
 		return lab_ssh(&ls, argc, argv);
 	if (options_parse(&o, argc, argv)) {
 		const struct subcommand *subcommand = o.words.n ? subcommand_find(o.words.at[0]) : NULL;
+		if (!o.words.n) {
+			input_refused(_("usage: bascule lab WHAT, one of:\n"));
+			subcommands_print(stderr);
+		}
 		if (subcommand)
 			order.action = subcommand->action;
 		if (subcommand && subcommand->read && options_fit(&o, subcommand) && subcommand->read(&o, &order)) {

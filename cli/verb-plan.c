@@ -13,7 +13,7 @@ verb_plan(const struct services *sv, int argc, char **argv)
 	    !(code = session_plan(&s, false))) {
 		if (o.json)
 			preview_json(stdout, &s);
-		else
+		else if (!o.quiet)
 			preview_print(stdout, &s);
 	}
 	session_done(&s);

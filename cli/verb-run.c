@@ -21,7 +21,7 @@ struct execution {
 	enum run_mode mode;
 	struct answers *answers;
 	struct asker asker;
-	struct lines *lines; /* NULL with --json and --nagios */
+	struct lines *lines; /* NULL when the output is for a program */
 	struct run *run;
 	struct sink sinks[3];
 	size_t nsinks;
@@ -133,7 +133,7 @@ run_prepare(struct execution *x)
 		sink_add(x, record_event, x);
 	if (x->o.json) {
 		sink_add(x, jsonl_event, stdout);
-	} else if (!x->o.nagios) {
+	} else if (!x->o.nagios && !(x->o.prometheus && !strcmp(x->o.prometheus, "-"))) {
 		const struct lines_out out = x->o.quiet ? terminal_out_quiet() : terminal_out();
 		x->lines = lines_new(s->ws.loop, s->ws.plan, x->mode, x->o.verbose, &out);
 		sink_add(x, lines_event, x->lines);
@@ -271,6 +271,12 @@ monitors_print(const struct execution *x)
 		err_print(&err);
 		if (!x->o.nagios)
 			return EXIT_FAILED;
+		if (x->code == EXIT_DONE) /* what ails the cluster comes first */
+			return monitor_nagios_error(err.what);
+	}
+	if (x->o.nagios && !x->run) {
+		CLEANUP(freep) char *why = xasprintf(_("nothing was asked: %s"), errors_first());
+		return monitor_nagios_error(why);
 	}
 	return x->o.nagios ? monitor_nagios(x->run, x->code) : x->code;
 }
@@ -281,6 +287,7 @@ verb_execute(const struct services *sv, int argc, char **argv, enum run_mode mod
 	struct execution x = { .mode = mode, .s.ws.lock = -1 };
 	x.code = EXIT_INPUT;
 	bool parsed = options_parse(&x.o, argc, argv);
+	x.o.nagios |= !parsed && mode == MODE_CHECK && options_have(argc, argv, "--nagios");
 	x.o.yes |= x.o.dry; /* nothing is changed: nothing has to be allowed */
 	if (parsed && !(x.code = execution_open(&x, sv))) {
 		run_prepare(&x);

@@ -84,7 +84,7 @@ static int
 script_run(struct session *s, const struct services *sv, const struct options *o)
 {
 	if (o->words.n < 3 || o->words.n > 4) {
-		verb_usage(stderr, verb_find("script"));
+		input_refused(_("usage: bascule %s %s\n"), "script", _(verb_find("script")->args));
 		return EXIT_INPUT;
 	}
 	int code = session_read(s, sv, o);

@@ -58,6 +58,8 @@ verb_unknown(const char *name)
 	const char *near = word_nearest(name, names, n);
 	if (near)
 		input_refused(_("bascule: there is no verb '%s'; did you mean '%s'?\n"), name, near);
+	else if (strpbrk(name, "./"))
+		input_refused(_("bascule: there is no file '%s'; 'bascule example' prints one\n"), name);
 	else
 		input_refused(_("bascule: there is no verb '%s'; see 'bascule --help'\n"), name);
 	return EXIT_INPUT;

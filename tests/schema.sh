@@ -26,7 +26,7 @@ documented()
 		        for member in re.findall(r"`([^`]+)`|(…\w+)", row[0]):
 		            at[member[0] or member[1]] = row[1]
 		kinds = { "text": str, "number": int, "boolean": bool, "list": list, "object": dict,
-		          "number or null": (int, type(None)) }
+		          "decimal": float, "number or null": (int, type(None)) }
 		seen, faults = set(), {}
 		def look(where, o, members):
 		    all = {}

@@ -226,6 +226,22 @@ test_example(void **state)
 
 #define PATHS_TEST(fn) cmocka_unit_test_setup_teardown(fn, set_up, tear_down)
 
+static void
+test_a_pipe_is_not_replaced(void **state)
+{
+	CLEANUP(freep) char *path = below("named-pipe");
+	char got[8] = "";
+
+	(void)state;
+	assert_int_equal(mkfifo(path, 0600), 0);
+	int fd = open(path, O_RDONLY | O_NONBLOCK);
+	assert_int_equal(file_write(path, "text", 4, 0600, NULL), 0);
+	assert_int_equal(read(fd, got, sizeof got - 1), 4);
+	assert_string_equal(got, "text");
+	close(fd);
+	assert_int_equal(unlink(path), 0);
+}
+
 int
 main(void)
 {
@@ -239,6 +255,7 @@ main(void)
 		PATHS_TEST(test_state_without_a_variable),
 		PATHS_TEST(test_data),
 		PATHS_TEST(test_example),
+		PATHS_TEST(test_a_pipe_is_not_replaced),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
