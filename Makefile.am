@@ -487,4 +487,5 @@ EXTRA_DIST = .ci/run .clang-format .editorconfig CONTRIBUTING.md HACKING.md LICE
 	SECURITY.md bootstrap systemd/bascule-check@.service.in \
 	$(LANGUAGES:%=po/%.po) $(EXTRA_TRANSLATED) $(SHELL_TESTS) $(LAB_TESTS) $(TEST_FILES)
 CLEANFILES = revision.h systemd/bascule-check@.service $(LANGUAGES:%=po/%.gmo) po/bascule.pot
+.PHONY: lint lint-clang lint-cppcheck lint-gcc
 .PHONY: goldens check-lab check-machineless check-machines check-package bench bench-cluster bench-lab bench-plan bench-probe bench-ssh man-pages pot update-po test-logs

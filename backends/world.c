@@ -106,7 +106,7 @@ static struct transport *
 world_ssh(struct loop *l, const struct model *m, enum world w, const struct node *node,
 	  const struct asker *asker, struct err *err)
 {
-	struct bssh_params way[JUMPS_MAX];
+	struct bssh_params way[JUMPS_MAX] = { { .host = "" } };
 	char addresses[JUMPS_MAX][ADDR_SIZE];
 	size_t n = 0;
 

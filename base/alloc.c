@@ -176,8 +176,7 @@ arena_printf(struct arena *a, const char *fmt, ...)
 	if (vasprintf(&s, fmt, ap) < 0)
 		s = NULL;
 	va_end(ap);
-	alloc_check(s);
-	copy = arena_strdup(a, s);
+	copy = arena_strdup(a, alloc_check(s));
 	free(s);
 	return copy;
 }

@@ -81,10 +81,10 @@ input_refused(const char *fmt, ...)
 	vsnprintf(text, sizeof text, fmt, ap);
 	va_end(ap);
 	fputs(text, stderr);
-	strsep(&rest, "\n");
+	const char *what = strsep(&rest, "\n");
 	const char *hint = rest ? strsep(&rest, "\n") : "";
 	str_put(err.hint, sizeof err.hint, hint + strspn(hint, " "));
-	str_put(err.what, sizeof err.what, text + (str_starts(text, before) ? strlen(before) : 0));
+	str_put(err.what, sizeof err.what, what + (str_starts(what, before) ? strlen(before) : 0));
 	err_json(NULL, 0, &err);
 }
 

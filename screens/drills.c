@@ -333,7 +333,7 @@ activity_begin(struct wizard *w, const struct step *s, const struct drill_args *
 	activity_drop(w);
 	struct activity *x = xcalloc(1, sizeof *x);
 	w->activity = x;
-	*x = (struct activity){ .w = w, .args = *args, .asker = { on_ask, x } };
+	*x = (struct activity){ .w = w, .args = *args, .asker = { .fn = on_ask, .front = x } };
 	strip_init(&x->strip, 0);
 	pager_init(&x->log);
 	x->log.follow = x->log.wrap = true;

@@ -104,7 +104,7 @@ word_labels(const char *const *choices)
 	while (t < WORD_TABLES - 1 && tables[t].choices && tables[t].choices != choices)
 		t++;
 	tables[t].choices = choices;
-	for (size_t i = 0; choices[i] && i < WORDS_MAX - 1; i++) {
+	for (size_t i = 0; i < WORDS_MAX - 1 && choices[i]; i++) {
 		tables[t].labels[i] = choices[i];
 		for (size_t k = 0; k < sizeof word_meanings / sizeof *word_meanings; k++)
 			if (!strcmp(word_meanings[k][0], choices[i]))

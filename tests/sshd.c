@@ -386,6 +386,7 @@ replies_exec_req(struct transport *t, struct replies *r, struct exec_req req)
 	req.on_out = on_out;
 	req.on_done = on_done;
 	req.ctx = r;
+	/* cppcheck-suppress returnDanglingLifetime ; the request is copied */
 	return t->ops->exec(t, &req);
 }
 

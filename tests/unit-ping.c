@@ -275,7 +275,7 @@ test_nobody(void **state)
 		for (size_t i = 0; i < samples.n; i++)
 			if (samples.at[i].rtt_us != PING_LOST || samples.at[i].seq != i)
 				_exit(1);
-		_exit(samples.n < 3);
+		_exit(samples.n < 3 ? 1 : 0);
 	}
 	assert_true(child > 0);
 	assert_int_equal(waitpid(child, &status, 0), child);

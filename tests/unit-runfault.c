@@ -366,6 +366,7 @@ asking_exec(struct transport *t, const struct exec_req *req)
 		asking = *req;
 		other.on_out = ask_for_restart;
 	}
+	/* cppcheck-suppress returnDanglingLifetime ; the request is copied */
 	return real_exec(t, &other);
 }
 

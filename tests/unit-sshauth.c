@@ -584,6 +584,10 @@ send_through(int listener, int fd)
 			back += (size_t)n;
 		loop_turn(l, n > 0 ? 0 : 1);
 	}
+	if (far < 0) {
+		fail_msg("nobody came through");
+		return;
+	}
 	assert_int_equal(back, total);
 	/* the end is passed on in both directions */
 	assert_true(stream_ends(far));
@@ -620,7 +624,7 @@ byte_at(size_t offset)
 static size_t
 send_more(int fd, size_t sent, size_t total)
 {
-	char data[8192];
+	char data[8192] = "";
 	size_t n = total - sent < sizeof data ? total - sent : sizeof data, i;
 	ssize_t done;
 
@@ -698,7 +702,7 @@ forwarded_ports_are_ours_alone(void **state)
 		fd = socket(AF_INET, SOCK_STREAM, 0);
 		if (connect(fd, (struct sockaddr *)&in, sizeof in) < 0)
 			_exit(2);
-		_exit(recv(fd, &byte, 1, 0) > 0);
+		_exit(recv(fd, &byte, 1, 0) > 0 ? 1 : 0);
 	}
 	for (i = 0; i < 200 && waitpid(pid, &status, WNOHANG) == 0; i++)
 		loop_turn(l, 20);

@@ -56,6 +56,7 @@ start(struct transport *t, struct answer *a, struct exec_req req)
 	req.on_out = on_out;
 	req.on_done = on_done;
 	req.ctx = a;
+	/* cppcheck-suppress returnDanglingLifetime ; the request is copied */
 	return t->ops->exec(t, &req);
 }
 

@@ -25,6 +25,7 @@ static struct {
 void
 termout_open(int fd)
 {
+	/* cppcheck-suppress ttynameCalled ; one thread has the terminal */
 	const char *name = ttyname(fd);
 	int own = name ? open(name, O_WRONLY | O_NOCTTY | O_NONBLOCK | O_CLOEXEC) : -1;
 

@@ -18,6 +18,7 @@ window_map(int fd, uint64_t at, size_t len)
 {
 	void *p = mmap(NULL, len, PROT_READ, MAP_SHARED, fd, (off_t)at);
 
+	/* cppcheck-suppress memleak ; MAP_FAILED is no mapping */
 	return p == MAP_FAILED ? NULL : p;
 }
 

@@ -63,7 +63,7 @@ winlab_run(const struct site *s, const char *const *words, int limit_ms, struct 
 	const char *argv[16] = { "sh", script };
 	int code;
 
-	for (size_t i = 0; words[i] && i < 12; i++)
+	for (size_t i = 0; i < 12 && words[i]; i++)
 		argv[2 + i] = words[i];
 	code = proc_run(argv, NULL, said, limit_ms, err);
 	while (said->len && said->s[said->len - 1] == '\n')

@@ -43,7 +43,7 @@ row_add(struct lun_rows *out, const struct map_lun *l, const struct probe_lun *p
 	const struct map_hold *h;
 	row->lun = l;
 	row->probed = probed;
-	row->size_bytes = probed ? probed->size_bytes : l->lun->size;
+	row->size_bytes = probed ? probed->size_bytes : l ? l->lun->size : 0;
 	tail_copy(row->tail, probed && *probed->wwid ? probed->wwid : l ? l->wwid : "");
 	row->registered = probed ? probed->pr.total : 0;
 	if (l)
