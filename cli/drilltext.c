@@ -398,7 +398,7 @@ json_end(json_t *o, const struct drill *d, const struct drill_view *v)
 		member_int(o, "outage_ms", v->outage_ms);
 		member_int(o, "sent", (int64_t)v->after->sent);
 		member_int(o, "lost", (int64_t)v->after->lost);
-		member_int(o, "acknowledged", (int64_t)v->promises->told);
+		member_int(o, "acknowledged", (int64_t)v->promises->answers);
 		member_int(o, "numbers_lost", (int64_t)v->promises->lost);
 	}
 	json_object_set_new(o, "at_risk", json_boolean(drill_at_risk(d)));

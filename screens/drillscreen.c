@@ -99,12 +99,12 @@ static void
 guest_words(const struct drill_view *v, struct str *out)
 {
 	const struct promises *p = v->promises;
-	if (!p->told) {
+	if (!p->answers) {
 		str_add(out, _("Nothing was heard from inside the VM yet."));
 		return;
 	}
-	str_addf(out, P_("Guest: %llu number acknowledged", "Guest: %llu numbers acknowledged", p->told),
-		 (unsigned long long)p->told);
+	str_addf(out, P_("Guest: %llu number acknowledged", "Guest: %llu numbers acknowledged", p->answers),
+		 (unsigned long long)p->answers);
 	str_addf(out, ", %s, %s, %s", p->lost ? _("some LOST") : _("none lost"),
 		 p->nonces > 1 ? _("started anew") : _("never restarted"),
 		 p->connections > 1 ? _("connection broken") : _("connection kept"));

@@ -224,7 +224,7 @@ screen_journal(struct wizard *w)
 {
 	static struct list_column columns[] = {
 		{ .min = 3, .clip = CLIP_END, .right = true },
-		{ .min = 12, .shrink = 2, .clip = CLIP_START },
+		{ .min = 16, .shrink = 2, .clip = CLIP_START },
 		{ .min = 6, .shrink = 1, .clip = CLIP_END },
 		{ .min = 12, .clip = CLIP_END },
 		{ .min = 8, .shrink = 4, .clip = CLIP_START },

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
+#include "base/text.h"
 #include "base/paths.h"
 #include "base/str.h"
 #include "engine/view/wording.h"
@@ -19,6 +20,14 @@ static const char *const platforms[PLATFORM__COUNT] = { "linux", "hyperv" };
 void
 wizard_message(struct wizard *w, const char *title, const char *text)
 {
+	enum { TITLE_COLUMNS = 76 }; /* what a frame holds on the narrowest screen */
+	CLEANUP(freep) char *both = NULL;
+
+	if (text_width(title) > TITLE_COLUMNS) {
+		both = xasprintf("%s%s%s", title, text ? "\n\n" : "", text ? text : "");
+		title = "bascule";
+		text = both;
+	}
 	dialog_open(w->app, &(struct dialog_spec){ .kind = DIALOG_MESSAGE, .title = title, .text = text });
 }
 

@@ -184,6 +184,34 @@ file_picked(void *ctx, const char *path)
 	settings_take(ctx, path);
 }
 
+/* Where the list of files begins: the nearest folder that exists above what the field says; for an empty
+ * field of SSH that is ~/.ssh. */
+static char *
+first_folder(struct settings *s, const struct field *f)
+{
+	const struct form_field *shown = &s->fields.at[s->form.focus];
+	const char *home = getenv("HOME");
+	CLEAN_STR typed = STR_INIT(PATH_MAX);
+	struct stat st;
+	char *path;
+
+	form_commit(&s->form);
+	shown->get(shown, &typed);
+	if (!typed.len && str_starts(f->key, "ssh."))
+		str_add(&typed, "~/.ssh");
+	if (home && str_starts(str_text(&typed), "~/"))
+		path = xasprintf("%s%s/", home, str_text(&typed) + 1);
+	else
+		path = xasprintf("%s/", str_text(&typed));
+	for (char *slash; (slash = strrchr(path, '/')) && slash > path;) {
+		*slash = '\0';
+		if (slash[-1] != '/' && !stat(path, &st) && S_ISDIR(st.st_mode))
+			return path;
+	}
+	free(path);
+	return xstrdup(".");
+}
+
 void
 settings_pick(struct settings *s)
 {
@@ -194,9 +222,8 @@ settings_pick(struct settings *s)
 	if (!f)
 		return;
 	if (!f->refers) {
-		const char *home = getenv("HOME");
-		CLEANUP(freep) char *keys = xasprintf("%s/.ssh", home ? home : "");
-		screen_files(s->w, str_starts(f->key, "ssh.") ? keys : ".", "", file_picked, s);
+		CLEANUP(freep) char *folder = first_folder(s, f);
+		screen_files(s->w, folder, "", file_picked, s);
 		return;
 	}
 	for (; n < section_count(&s->model, f->to) && n < sizeof names / sizeof *names; n++)

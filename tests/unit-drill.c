@@ -226,16 +226,16 @@ static int mumbles; /* so many probes are lost once the audit has begun */
 static void
 on_probe(void *ctx, const struct ping_sample *s)
 {
-	struct ping_sample told = *s;
+	struct ping_sample answers = *s;
 	struct drill_view v;
 
 	(void)ctx;
 	drill_view(drill, &v);
 	if (v.stage == DRILL_AUDITING && mumbles > 0) {
 		mumbles--;
-		told.rtt_us = PING_LOST;
+		answers.rtt_us = PING_LOST;
 	}
-	measured.on_sample(measured.ctx, &told);
+	measured.on_sample(measured.ctx, &answers);
 }
 
 static struct ping *
@@ -386,7 +386,7 @@ test_drill_passes(void **state)
 		sum += v.phases[i].took_ms;
 	assert_int_equal(sum, v.phases[2].at_ms - v.deed_ms);
 	assert_int_equal(v.nsamples, samples);
-	assert_true(v.promises->told > 0);
+	assert_true(v.promises->answers > 0);
 	assert_int_equal(v.promises->nonces, 2);
 	assert_false(drill_at_risk(drill));
 }

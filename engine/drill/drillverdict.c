@@ -171,8 +171,8 @@ judge_numbers(struct judgement *j)
 	else
 		judgement_add(j, MARK_PASS, "numbers",
 			 P_("the %llu acknowledged number was not lost",
-			    "none of the %llu acknowledged numbers was lost", p->told),
-			 (unsigned long long)p->told);
+			    "none of the %llu acknowledged numbers was lost", p->answers),
+			 (unsigned long long)p->answers);
 }
 
 /* A guest that does not count (or was never reached) proves nothing of this. */
@@ -182,7 +182,7 @@ judge_guest(struct judgement *j)
 	const struct drill *d = j->d;
 	const struct vm *vm = model_vm(d->plan->model, d->opts.args.vm);
 
-	if (!d->promises.told) {
+	if (!d->promises.answers) {
 		if (!*vm->image)
 			judgement_add(j, MARK_UNTOLD, "numbers", _("the guest gave no numbers"));
 		return;

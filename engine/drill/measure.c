@@ -81,7 +81,7 @@ promises_add(struct promises *p, const struct ping_number *n)
 	else if (i + 1 < p->seen.n)
 		p->returned = true;
 	p->nonces = (unsigned)p->seen.n;
-	p->told++;
+	p->answers++;
 	if (n->said.number <= p->highest) {
 		uint64_t again = p->highest - n->said.number + 1;
 

@@ -31,7 +31,7 @@ int64_t gaps_longest(const struct gaps *g);
 
 /* The guest's numbers. */
 struct promises {
-	uint64_t told;    /* answers */
+	uint64_t answers; /* numbers that the guest has acknowledged */
 	uint64_t highest; /* acknowledged */
 	uint64_t lost;    /* acknowledged, and yet given a second time */
 	unsigned nonces;  /* different ones */
