@@ -169,6 +169,7 @@ libbackends_iscsi_a_SOURCES = \
 	backends/iscsi/libiscsi.c backends/iscsi/libiscsi.h \
 	backends/iscsi/lunscan.c backends/iscsi/lunscan.h \
 	backends/iscsi/portalscan.c backends/iscsi/portalscan.h \
+	backends/iscsi/prtrial.c backends/iscsi/prtrial.h \
 	backends/iscsi/reach.c backends/iscsi/reach.h \
 	backends/iscsi/scsi.c backends/iscsi/scsi.h \
 	backends/iscsi/signature.c backends/iscsi/signature.h

@@ -292,8 +292,10 @@ test_registrations(void **state)
 	scsi_free_scsi_task(task);
 
 	req.target = IQN_ONE;
+	req.trial[7] = true;
 	probe_run(&o, &req);
 	lun = find_lun(&o, IQN_ONE, 7);
+	assert_int_equal(lun->pr.trial, TRIAL_IN_USE);
 	assert_int_equal(lun->verdict, LUN_RESERVED); /* all zero, and yet not empty */
 	assert_int_equal(lun->pr.total, 1);
 	assert_int_equal(lun->pr.keys[0], 0xabc);
@@ -315,6 +317,32 @@ test_registrations(void **state)
 	task = iscsi_persistent_reserve_out_sync(i, 7, SCSI_PERSISTENT_RESERVE_CLEAR, 0, 0, &pr);
 	scsi_free_scsi_task(task);
 	iscsi_destroy_context(i);
+}
+
+static void
+test_reservations_are_tried(void **state)
+{
+	OUTCOME o = { .done = false };
+	struct probe_request req = request(&o, tgt.port);
+
+	NEEDS_TGT();
+	req.target = IQN_ONE;
+	req.identity_only = true;
+	req.trial[1] = req.trial[2] = req.trial[6] = true;
+	for (int turn = 0; turn < 2; turn++) {
+		outcome_done(&o);
+		o = (struct outcome){ .done = false };
+		probe_run(&o, &req);
+		assert_int_equal(find_lun(&o, IQN_ONE, 1)->pr.trial, TRIAL_KEPT);
+		assert_int_equal(find_lun(&o, IQN_ONE, 6)->pr.trial, TRIAL_KEPT);
+		assert_int_equal(find_lun(&o, IQN_ONE, 2)->pr.trial, TRIAL_IN_USE);
+		assert_int_equal(find_lun(&o, IQN_ONE, 4)->pr.trial, TRIAL_NONE);
+		/* as the turn before has left them */
+		assert_int_equal(find_lun(&o, IQN_ONE, 1)->pr.total, 0);
+		assert_false(find_lun(&o, IQN_ONE, 1)->pr.reserved);
+		assert_int_equal(find_lun(&o, IQN_ONE, 1)->pr.generation > 0, turn);
+		assert_int_equal(find_lun(&o, IQN_ONE, 2)->pr.generation, 0);
+	}
 }
 
 static void
@@ -596,6 +624,7 @@ main(void)
 		cmocka_unit_test(test_cleans_what_the_target_says),
 		cmocka_unit_test(test_chap),
 		cmocka_unit_test(test_registrations),
+		cmocka_unit_test(test_reservations_are_tried),
 		cmocka_unit_test(test_names_only),
 		cmocka_unit_test(test_identity_only),
 		cmocka_unit_test(test_unknown_target),

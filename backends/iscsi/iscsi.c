@@ -29,6 +29,8 @@ struct command {
 	uint64_t timer; /* waits to be sent again */
 	biscsi_answer_fn fn;
 	void *ctx;
+	struct iscsi_data out; /* what it sends: bytes */
+	unsigned char bytes[];
 };
 
 struct biscsi {
@@ -534,14 +536,16 @@ command_send(void *ctx)
 	struct command *c = ctx;
 	struct biscsi *s = c->session;
 	struct scsi_task *task = NULL;
+	struct iscsi_data *out = c->out.size ? &c->out : NULL;
+	int direction = out ? SCSI_XFER_WRITE : c->room ? SCSI_XFER_READ : SCSI_XFER_NONE;
 
 	c->timer = 0;
 	if (!s->lost)
-		task = libiscsi.create_task(scsi_cdb_size(c->cdb), c->cdb,
-					c->room ? SCSI_XFER_READ : SCSI_XFER_NONE, (int)c->room);
+		task = libiscsi.create_task(scsi_cdb_size(c->cdb), c->cdb, direction,
+					    (int)(out ? out->size : c->room));
 	if (task && c->into)
 		libiscsi.task_add_data_in_buffer(task, (int)c->room, c->into);
-	if (!task || libiscsi.scsi_command_async(s->iscsi, (int)c->lun, task, on_command, NULL, c) < 0) {
+	if (!task || libiscsi.scsi_command_async(s->iscsi, (int)c->lun, task, on_command, out, c) < 0) {
 		if (task)
 			libiscsi.free_scsi_task(task);
 		if (!s->lost)
@@ -552,16 +556,15 @@ command_send(void *ctx)
 	session_watch(s);
 }
 
-void
-biscsi_command(struct biscsi *s, unsigned lun, const unsigned char cdb[16], void *into, size_t room,
-	       biscsi_answer_fn fn, void *ctx)
+static struct command *
+command_new(struct biscsi *s, unsigned lun, const unsigned char cdb[16], size_t sends,
+	    biscsi_answer_fn fn, void *ctx)
 {
-	struct command *c = xcalloc(1, sizeof *c);
+	struct command *c = xcalloc(1, sizeof *c + sends);
 
 	c->session = s;
 	c->lun = lun;
-	c->into = into;
-	c->room = room;
+	c->out = (struct iscsi_data){ .size = sends, .data = c->bytes };
 	c->fn = fn;
 	c->ctx = ctx;
 	memcpy(c->cdb, cdb, SCSI_CDB);
@@ -570,5 +573,26 @@ biscsi_command(struct biscsi *s, unsigned lun, const unsigned char cdb[16], void
 	if (c->next)
 		c->next->link = &c->next;
 	s->commands = c;
+	return c;
+}
+
+void
+biscsi_command(struct biscsi *s, unsigned lun, const unsigned char cdb[16], void *into, size_t room,
+	       biscsi_answer_fn fn, void *ctx)
+{
+	struct command *c = command_new(s, lun, cdb, 0, fn, ctx);
+
+	c->into = into;
+	c->room = room;
+	command_send(c);
+}
+
+void
+biscsi_write(struct biscsi *s, unsigned lun, const unsigned char cdb[16], const void *data, size_t n,
+	     biscsi_answer_fn fn, void *ctx)
+{
+	struct command *c = command_new(s, lun, cdb, n, fn, ctx);
+
+	memcpy(c->bytes, data, n);
 	command_send(c);
 }

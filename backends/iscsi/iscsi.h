@@ -45,6 +45,9 @@ void biscsi_discover(struct biscsi *s, biscsi_target_fn each, biscsi_fn done, vo
  * three times, a busy target too. fn is never called before this returned, and always once. */
 void biscsi_command(struct biscsi *s, unsigned lun, const unsigned char cdb[16], void *into,
 		    size_t room, biscsi_answer_fn fn, void *ctx);
+/* The same for a command that sends n bytes, which are copied. */
+void biscsi_write(struct biscsi *s, unsigned lun, const unsigned char cdb[16], const void *data,
+		  size_t n, biscsi_answer_fn fn, void *ctx);
 /* Logs out in the background and forgets. No command may be in flight. Returns NULL. */
 struct biscsi *biscsi_close(struct biscsi *s);
 /* Ends it at once: nothing is called back, and no buffer is written to any more. Not to be

@@ -7,6 +7,7 @@
 #include <string.h>
 #include "backends/iscsi/iscsi.h"
 #include "backends/iscsi/lunscan.h"
+#include "backends/iscsi/prtrial.h"
 #include "backends/iscsi/reach.h"
 #include "backends/iscsi/scsi.h"
 #include "base/nls.h"
@@ -28,6 +29,9 @@ struct visit {
 	struct probe *probe;
 	size_t target; /* index in result->targets */
 	struct biscsi *session;
+	struct biscsi_spec spec;
+	struct prtrial *trial;
+	size_t tried; /* of the target's luns */
 	unsigned numbers[LUNS_MAX];
 	size_t count, next, done;
 	struct slot {
@@ -44,7 +48,7 @@ struct probe {
 	uint64_t deadline;
 	char host[256], initiator[PROBE_IQN], target[PROBE_IQN], user[256];
 	int port;
-	bool names_only, identity_only;
+	bool names_only, identity_only, trial[PROBE_TRIALS];
 	char *secret;
 	char *address; /* numeric, where sessions go */
 	struct reach *reach;
@@ -108,6 +112,7 @@ visit_break(struct visit *v, const struct err *why)
 	bool scanning = false;
 
 	v->session = biscsi_abort(v->session);
+	v->trial = prtrial_cancel(v->trial);
 	for (size_t i = 0; i < LUNS_AT_ONCE; i++) {
 		if (!v->slots[i].scan)
 			continue;
@@ -194,6 +199,26 @@ on_lun(void *ctx, const struct probe_lun *lun, bool is_disk)
 	luns_fill(v);
 }
 
+/* One after the other, once all LUNs are known; then the visit is over. */
+static void
+trials_next(void *ctx)
+{
+	struct visit *v = ctx;
+	struct probe *p = v->probe;
+	struct probe_target *t = &p->result->targets.at[v->target];
+
+	while (v->tried < t->luns.n) {
+		struct probe_lun *lun = &t->luns.at[v->tried++];
+
+		if (lun->number < PROBE_TRIALS && p->trial[lun->number]) {
+			v->trial = prtrial_start(p->loop, v->session, &v->spec, lun, trials_next, v);
+			return;
+		}
+	}
+	visit_end(v);
+	visits_fill(p);
+}
+
 static void
 luns_fill(struct visit *v)
 {
@@ -206,10 +231,8 @@ luns_fill(struct visit *v)
 		v->slots[i].scan = lunscan_start(p->loop, v->session, v->numbers[v->next++],
 						 !p->identity_only, on_lun, &v->slots[i]);
 	}
-	if (v->done < v->count)
-		return;
-	visit_end(v);
-	visits_fill(p);
+	if (v->done == v->count)
+		trials_next(v);
 }
 
 static void
@@ -284,6 +307,7 @@ visit_start(struct probe *p, size_t slot)
 	};
 
 	v->probe = p;
+	v->spec = spec;
 	v->target = p->next_target++;
 	p->visits[slot] = v;
 	v->session = biscsi_open(p->loop, &spec, on_login, v);
@@ -444,6 +468,8 @@ probe_start(struct loop *l, const struct probe_request *req, struct err *err)
 	p->timeout_ms = req->timeout_ms > 0 ? req->timeout_ms : DEFAULT_MS;
 	p->names_only = req->names_only;
 	p->identity_only = req->identity_only;
+	if (req->target)
+		memcpy(p->trial, req->trial, sizeof p->trial);
 	p->on_done = req->on_done;
 	p->ctx = req->ctx;
 	str_put(p->initiator, sizeof p->initiator, req->initiator);

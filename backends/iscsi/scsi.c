@@ -64,6 +64,20 @@ scsi_pr_in_cdb(unsigned char cdb[SCSI_CDB], unsigned action, uint16_t alloc)
 }
 
 void
+scsi_pr_out_cdb(unsigned char cdb[SCSI_CDB], unsigned char list[SCSI_PR_LIST], unsigned action,
+		uint64_t key, uint64_t action_key)
+{
+	memset(cdb, 0, SCSI_CDB);
+	cdb[0] = 0x5f;
+	cdb[1] = (unsigned char)action;
+	cdb[2] = 5;
+	put_be(cdb + 5, SCSI_PR_LIST, 4);
+	memset(list, 0, SCSI_PR_LIST);
+	put_be(list, key, 8);
+	put_be(list + 8, action_key, 8);
+}
+
+void
 scsi_luns_cdb(unsigned char cdb[SCSI_CDB], uint32_t alloc)
 {
 	memset(cdb, 0, SCSI_CDB);

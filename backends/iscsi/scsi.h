@@ -8,12 +8,15 @@
 #include <stdint.h>
 #include "engine/port/probe.h"
 
-enum { SCSI_CDB = 16 };
+enum { SCSI_CDB = 16, SCSI_PR_LIST = 24 };
 
 /* Commands, as 16-byte CDBs (unused bytes zero) with `alloc` bytes of room for the answer. */
 void scsi_inquiry_cdb(unsigned char cdb[SCSI_CDB], int page, uint16_t alloc); /* page < 0: standard */
 void scsi_capacity_cdb(unsigned char cdb[SCSI_CDB], uint32_t alloc);
 void scsi_pr_in_cdb(unsigned char cdb[SCSI_CDB], unsigned action, uint16_t alloc);
+/* With its parameter list, for the type that clusters use: write exclusive, registrants only. */
+void scsi_pr_out_cdb(unsigned char cdb[SCSI_CDB], unsigned char list[SCSI_PR_LIST], unsigned action,
+		     uint64_t key, uint64_t action_key);
 void scsi_luns_cdb(unsigned char cdb[SCSI_CDB], uint32_t alloc);
 void scsi_read_cdb(unsigned char cdb[SCSI_CDB], uint64_t block, uint32_t blocks);
 /* Length a CDB has by its operation code: 6, 10, 12 or 16. */

@@ -22,6 +22,7 @@ enum {
 	PROBE_KEYS = 64,         /* registrations kept; pr.total tells how many there are */
 	PROBE_SIGNATURES = 8,
 	PROBE_DESIGNATORS = 16,
+	PROBE_TRIALS = 256,      /* LUN numbers that a cluster file can have */
 	PROBE_PORT = 3260,
 };
 
@@ -49,6 +50,17 @@ struct probe_designator {
 	char text[PROBE_ID]; /* hex digits for NAA and EUI, else cleaned text */
 };
 
+/* What came of trying reservations. */
+enum probe_trial {
+	TRIAL_NONE,      /* not asked for, or cut off */
+	TRIAL_KEPT,
+	TRIAL_IN_USE,    /* not tried: there are data, or keys of others */
+	TRIAL_NO_ACCESS, /* not tried: this initiator may only read, or not log in twice */
+	TRIAL_NO_REGISTER,
+	TRIAL_NO_RESERVE,
+	TRIAL_NO_PREEMPT,
+};
+
 /* Persistent reservations (SPC-4 6.16). */
 struct probe_pr {
 	bool known;       /* the LUN answered, if only that it has none */
@@ -63,6 +75,7 @@ struct probe_pr {
 	bool reserved;
 	uint64_t holder;  /* key of the reservation; 0 for the all-registrants types */
 	unsigned type;    /* 1, 3, 5, 6, 7, 8 */
+	enum probe_trial trial;
 };
 
 /* One signature found on the LUN. All texts are cleaned. */
@@ -135,6 +148,7 @@ struct probe_request {
 	int64_t timeout_ms;      /* of the whole probe; <= 0 = 10 s */
 	bool names_only;         /* discovery alone: no login to any target */
 	bool identity_only;      /* who each LUN is; none of its data is read, so it is never "empty" */
+	bool trial[PROBE_TRIALS]; /* by number, of `target`: reservations are tried on these LUNs */
 	/* Once, from the loop, never before start() returned. take_result is the caller's (free
 	 * with probe_result_free) and holds what was learned, also when err is set. */
 	void (*on_done)(void *ctx, struct probe_result *take_result, const struct err *err);
