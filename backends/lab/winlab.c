@@ -259,12 +259,17 @@ winlab_enter(struct err *err)
 	CLEANUP(freep) char *state = paths_state("lab", err);
 	CLEANUP(freep) char *note = state ? xasprintf("%s/windows/pid", state) : NULL;
 	CLEAN_STR pid = STR_INIT(32);
+	CLEAN_STR command = STR_INIT(SAID_MAX);
 	char path[64];
 	int there, code;
 
 	if (!note)
 		return err->code;
 	if (access(note, R_OK) || file_read(note, &pid, NULL) < 0)
+		return winlab_refused(IS_OFF, "", err);
+	/* A number that was left behind may be another process by now, whose network is a real one. */
+	snprintf(path, sizeof path, "/proc/%ld/cmdline", strtol(str_text(&pid), NULL, 10));
+	if (file_read(path, &command, NULL) < 0 || !memmem(str_text(&command), command.len, "winmodel/start.sh", 17))
 		return winlab_refused(IS_OFF, "", err);
 	snprintf(path, sizeof path, "/proc/%ld/ns/net", strtol(str_text(&pid), NULL, 10));
 	there = open(path, O_RDONLY | O_CLOEXEC);

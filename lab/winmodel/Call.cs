@@ -5,19 +5,6 @@ using System.Collections.Generic;
 using System.Linq;
 using System.Management.Automation;
 
-class Refused : Exception
-{
-	public Refused(string text) : base(text) { }
-
-	// What a CIM cmdlet says when it finds nothing.
-	public static Refused None(string type, string property, object value) => new(
-		$"No {type} objects found with property '{property}' equal to '{value}'.  Verify the value of the property and retry.");
-
-	// A login by key, or SYSTEM, has nothing to show to another machine.
-	public static Refused NoIdentity(string machine) => new(
-		$"You do not have administrative privileges on the server '{machine}'.");
-}
-
 // What was given to a cmdlet, by name.
 public class Args
 {
@@ -66,6 +53,7 @@ public static partial class Call
 		AddHyperV();
 		AddCluster();
 		AddFailover();
+		AddBoxes();
 	}
 
 	public static void Do(PSCmdlet cmdlet, Dictionary<string, object> bound)
@@ -75,13 +63,19 @@ public static partial class Call
 
 		if (!acts.TryGetValue(name, out Act act))
 			throw new PSNotSupportedException("the model of Windows has nothing for " + name + " yet");
-		if (!name.StartsWith("Get-") && !name.StartsWith("Test-") && !cmdlet.ShouldProcess(name))
+		if (bound.Keys.FirstOrDefault(p => !Contract.Modelled(name, p)) is string unknown)
+			throw new PSNotSupportedException($"the model of Windows has nothing for {name} -{unknown} yet");
+		bool reads = name.StartsWith("Get-") || name.StartsWith("Test-");
+		if (!reads && !cmdlet.ShouldProcess(name))
 			return;
 		try {
-			foreach (object o in outside.Contains(name) ? act(null, a).ToList() : World.With(w => act(w, a).ToList()))
+			if (World.Read(w => w.Me.Denied.Contains(name)))
+				throw Refused.From("Win32 error 5", "Access is denied.").As(ErrorCategory.PermissionDenied);
+			Func<World, List<object>> deed = w => act(w, a).ToList();
+			foreach (object o in outside.Contains(name) ? deed(null) : reads ? World.Read(deed) : World.With(deed))
 				cmdlet.WriteObject(o);
 		} catch (Refused e) {
-			cmdlet.WriteError(new ErrorRecord(e, name, ErrorCategory.NotSpecified, null));
+			cmdlet.WriteError(new ErrorRecord(e, e.Origin, e.Category, null));
 		}
 	}
 

@@ -18,8 +18,7 @@ public class ResourceView
 		ResourceType = Named(r.Type);
 		IsCoreResource = r.Core;
 		var g = w.Cluster.Groups.First(x => x.Name == r.Group);
-		OwnerGroup = new PSObject();
-		OwnerGroup.Properties.Add(new PSNoteProperty("Name", g.Name));
+		OwnerGroup = Named(g.Name);
 		OwnerGroup.Properties.Add(new PSNoteProperty("GroupType", g.Kind));
 		OwnerNode = Named(g.Owner);
 	}
@@ -28,14 +27,19 @@ public class ResourceView
 	{
 		var o = new PSObject();
 		o.Properties.Add(new PSNoteProperty("Name", name));
+		o.Methods.Add(new PSScriptMethod("ToString", showName));
 		return o;
 	}
 
+	static readonly ScriptBlock showName = ScriptBlock.Create("$this.Name");
+
+	public override string ToString() => Name;
+
 	public string Name {
-		get => World.With(w => w.Cluster.Resources.First(r => r.Id == id).Name);
+		get => World.Read(w => w.Cluster.Resources.First(r => r.Id == id).Name);
 		set => World.With(w => {
 			if (w.Cluster.Resources.Any(r => r.Id != id && r.Name == value))
-				throw new Refused("A resource with this name exists already.");
+				throw Refused.Guess("A resource with this name exists already.");
 			w.Cluster.Resources.First(r => r.Id == id).Name = value;
 		});
 	}
@@ -47,6 +51,18 @@ public class ResourceView
 	public bool IsCoreResource { get; }
 }
 
+public class GroupView(ClusterGroup g)
+{
+	public string Name { get; } = g.Name;
+	public string GroupType { get; } = g.Kind;
+	public string State { get; } = g.State;
+	public PSObject OwnerNode { get; } = ResourceView.Named(g.Owner);
+	public int Priority {
+		get => g.Priority;
+		set => World.With(w => g.Priority = value is 0 or 1000 or 2000 or 3000 ? value : throw Refused.Guess("The parameter is incorrect."));
+	}
+}
+
 public static partial class Call
 {
 	static void AddCluster()
@@ -56,7 +72,7 @@ public static partial class Call
 		acts["Get-Cluster"] = (w, a) => {
 			var m = a.Has("Name") ? Reach(w, a.Text("Name")) : w.Me;
 			return w.Cluster != null && w.Cluster.Nodes.Contains(m.Name) && m.Runs("ClusSvc") ? One(w.Year >= 2016 ? new PatientClusterView() : new ClusterView())
-				: throw new Refused("The cluster service is not running. Make sure that the service is running on all nodes in the cluster.");
+				: throw Refused.Guess("The cluster service is not running. Make sure that the service is running on all nodes in the cluster.");
 		};
 		acts["Add-ClusterNode"] = AddNode;
 		acts["Remove-ClusterNode"] = RemoveNode;
@@ -66,7 +82,7 @@ public static partial class Call
 			foreach (string n in w.Cluster.Nodes)
 				Leave(w, w.Find(n));
 			foreach (var r in w.Cluster.Resources.Where(r => r.Lun != ""))
-				w.Luns[r.Lun].Clustered = false;
+				Release(w, r.Lun);
 			w.Accounts.RemoveAll(x => Same(x.Name, w.Cluster.Name));
 			Power.Address("del", w.Cluster.Address + "/32");
 			w.Cluster = null;
@@ -74,14 +90,23 @@ public static partial class Call
 		};
 		acts["Get-ClusterNode"] = (w, a) => {
 			var found = Here(w).Nodes.Where(n => !a.Has("Name") || a.List("Name").Any(x => Same(x, n))).ToList();
-			return found.Count > 0 ? found.Select(n => ShowNode(w, w.Find(n))) : throw new Refused($"The node '{a.Text("Name")}' was not found.");
+			return found.Count > 0 ? found.Select(n => ShowNode(w, w.Find(n))) : throw Refused.Guess($"The node '{a.Text("Name")}' was not found.");
 		};
 		acts["Get-ClusterGroup"] = (w, a) => {
 			var found = Here(w).Groups.Where(g => !a.Has("Name") || Same(g.Name, a.Text("Name"))).ToList();
-			return found.Count > 0 || !a.Has("Name") ? found.Select(g => New("ClusterGroup", ("Name", g.Name), ("GroupType", g.Kind), ("State", g.State), ("OwnerNode", ResourceView.Named(g.Owner)), ("Priority", g.Priority)))
-				: throw new Refused($"Failed to get cluster object with name '{a.Text("Name")}'.");
+			return found.Count > 0 || !a.Has("Name") ? found.Select(g => new GroupView(g))
+				: throw Refused.Guess($"Failed to get cluster object with name '{a.Text("Name")}'.");
 		};
-		acts["Get-ClusterResource"] = (w, a) => Here(w).Resources.Where(r => !a.Has("Name") || Same(r.Name, a.Text("Name"))).Select(r => new ResourceView(r, w)).ToList();
+		acts["Get-ClusterResource"] = (w, a) => Resources(w, a, false);
+		acts["Get-ClusterSharedVolume"] = (w, a) => Resources(w, a, true);
+		acts["Add-ClusterSharedVolume"] = (w, a) => {
+			var r = Resource(w, a);
+			if (w.Cluster.Groups.First(g => g.Name == r.Group).Kind != "AvailableStorage")
+				throw Refused.Guess("The disk is not in Available Storage.");
+			r.Shared = true;
+			return One(new ResourceView(r, w));
+		};
+		acts["Remove-ClusterSharedVolume"] = (w, a) => { Resource(w, a).Shared = false; return nothing; };
 		acts["Get-ClusterParameter"] = (w, a) => {
 			var r = Resource(w, a);
 			return r.Parameters.Where(p => !a.Has("Name") || Same(p.Key, a.Text("Name"))).Select(p => New("ClusterParameter", ("Name", p.Key), ("Value", p.Value)));
@@ -91,9 +116,9 @@ public static partial class Call
 		acts["Remove-ClusterResource"] = (w, a) => {
 			var r = Resource(w, a);
 			if (w.Cluster.Witness == r.Id)
-				throw new Refused("The resource is the quorum resource.");
+				throw Refused.Guess("The resource is the quorum resource.");
 			if (r.Lun != "")
-				w.Luns[r.Lun].Clustered = false;
+				Release(w, r.Lun);
 			w.Cluster.Resources.Remove(r);
 			return nothing;
 		};
@@ -113,7 +138,7 @@ public static partial class Call
 	// --- who may, and where -----------------------------------------------------------------------
 
 	static Cluster Here(World w) => w.Cluster != null && w.Me.Runs("ClusSvc") && w.Cluster.Nodes.Contains(w.Me.Name) && w.Me.Member is "Up" or "Paused" ? w.Cluster :
-		throw new Refused("The cluster service is not running. Make sure that the service is running on all nodes in the cluster.");
+		throw Refused.Guess("The cluster service is not running. Make sure that the service is running on all nodes in the cluster.");
 
 	static void Identity(World w, string machine)
 	{
@@ -127,7 +152,7 @@ public static partial class Call
 		var m = w.Find(name);
 
 		if (m == null || !m.Up)
-			throw new Refused($"The computer {name} could not be reached.");
+			throw Refused.Guess($"The computer {name} could not be reached.");
 		if (m != w.Me)
 			Identity(w, name);
 		if (m != w.Me && (m.Domain == "" || w.Me.Domain != m.Domain))
@@ -139,29 +164,18 @@ public static partial class Call
 	static object ShowNode(World w, Machine m) => w.Year < 2016 ? New("ClusterNode", ("Name", m.Name), ("State", m.Member)) : m.Member is "Isolated" or "Quarantined"
 		? New("ClusterNode", ("Name", m.Name), ("State", "Down"), ("StatusInformation", m.Member)) : New("ClusterNode", ("Name", m.Name), ("State", m.Member), ("StatusInformation", "Normal"));
 
+	static IEnumerable<object> Resources(World w, Args a, bool shared) =>
+		Here(w).Resources.Where(r => r.Shared == shared && (!a.Has("Name") || r == Resource(w, a))).Select(r => new ResourceView(r, w));
+
 	static ClusterResource Resource(World w, Args a)
 	{
 		string id = (a["InputObject"] as ResourceView)?.Id;
-		return Here(w).Resources.FirstOrDefault(r => id != null ? r.Id == id : Same(r.Name, a.Text("Name"))) ?? throw new Refused($"Failed to get cluster object with name '{a.Text("Name")}'.");
+		return Here(w).Resources.FirstOrDefault(r => id != null ? r.Id == id : Same(r.Name, a.Text("Name"))) ?? throw Refused.Guess($"Failed to get cluster object with name '{a.Text("Name")}'.");
 	}
 
-	static ClusterGroup Group(World w, Args a) => Here(w).Groups.FirstOrDefault(g => Same(g.Name, a.Text("Name"))) ?? throw new Refused($"Failed to get cluster object with name '{a.Text("Name")}'.");
+	static ClusterGroup Group(World w, Args a) => Here(w).Groups.FirstOrDefault(g => Same(g.Name, a.Text("Name"))) ?? throw Refused.Guess($"Failed to get cluster object with name '{a.Text("Name")}'.");
 
 	// --- forming it ----------------------------------------------------------------------------------
-
-	static IEnumerable<object> TestCluster(World w, Args a)
-	{
-		foreach (string n in a.List("Node"))
-			Reach(w, n);
-		foreach (string d in a.List("Disk"))
-			if (!w.Luns.Values.Any(l => l.Guid.Trim('{', '}') == d))
-				throw new Refused($"No disk has the identifier {d}.");
-		string path = a.Text("ReportName") + ".htm";
-		File.WriteAllText(Paths.Real(path), "<html><body>A report of the MODEL of Windows</body></html>");
-		a.Cmdlet.WriteWarning("Storage - Validate Storage Spaces Persistent Reservation: The test reported some warnings..");
-		a.Cmdlet.WriteWarning("\nTest Result:\nHadUnselectedTests, ClusterConditionallyApproved\nTesting has completed for the tests you selected.");
-		return One(New("FileInfo", ("FullName", path)));
-	}
 
 	static void Enter(World w, Machine m)
 	{
@@ -185,15 +199,17 @@ public static partial class Call
 
 		Identity(w, w.Me.Name);
 		if (w.Me.Domain == "")
-			throw new Refused("The computer is not joined to a domain.");
+			throw Refused.Guess("The computer is not joined to a domain.");
 		if (name.Length > 15)
-			throw new Refused("The cluster name has more than 15 characters.");
+			throw Refused.Guess("The cluster name has more than 15 characters.");
 		if (w.Cluster != null)
-			throw new Refused($"The computer '{w.Cluster.Nodes[0]}' is joined to a cluster.");
+			throw Refused.Guess($"The computer '{w.Cluster.Nodes[0]}' is joined to a cluster.");
 		if (w.Accounts.FirstOrDefault(x => Same(x.Name, name)) is { Enabled: true })
-			throw new Refused($"The computer account '{name}' is in use: an enabled object of this name exists in the domain.");
+			throw Refused.From("Microsoft: Prestage cluster computer objects", $"The computer account '{name}' is in use: an enabled object of this name exists in the domain.");
 		if (nodes.FirstOrDefault(n => !n.Has("Failover-Clustering")) is Machine bare)
-			throw new Refused($"The Failover Clustering feature is not installed on '{bare.Name}'.");
+			throw Refused.Guess($"The Failover Clustering feature is not installed on '{bare.Name}'.");
+		if (w.Machines.SelectMany(m => m.Nics).SelectMany(n => n.Addresses).Any(x => x.Split('/')[0] == address))
+			throw Refused.Guess($"The cluster IP address {address} is already in use.");
 		w.Accounts.RemoveAll(x => Same(x.Name, name));
 		w.Accounts.Add(new Account { Name = name, Owner = "cluster", Creator = "Administrator" });
 		w.Cluster = new Cluster { Name = name, Address = address };
@@ -212,12 +228,12 @@ public static partial class Call
 		var door = a.Has("Cluster") ? Reach(w, a.Text("Cluster")) : w.Me;
 
 		if (w.Cluster == null || !w.Cluster.Nodes.Contains(door.Name))
-			throw new Refused($"The cluster '{a.Text("Cluster")}' was not found.");
+			throw Refused.Guess($"The cluster '{a.Text("Cluster")}' was not found.");
 		foreach (string n in a.List("Name")) {
 			var m = Reach(w, n);
 			Identity(w, n);
 			if (w.Cluster.Nodes.Contains(m.Name))
-				throw new Refused($"The computer '{n}' is joined to a cluster.");
+				throw Refused.Guess($"The computer '{n}' is joined to a cluster.");
 			Enter(w, m);
 		}
 		return nothing;
@@ -230,7 +246,9 @@ public static partial class Call
 			var m = w.Find(n);
 			Identity(w, n);
 			if (w.Cluster.Nodes.Count == 1)
-				throw new Refused("The last node cannot be removed: destroy the cluster.");
+				throw Refused.Guess("The last node cannot be removed: destroy the cluster.");
+			if (m.Vms.FirstOrDefault(v => v.State == "Running") is VirtualMachine running)
+				w.Accident($"{m.Name} was evicted while {running.Name} ran there");
 			foreach (var g in w.Cluster.Groups.Where(g => g.Owner == m.Name).ToList())
 				Move(w, g, w.Cluster.Nodes.First(x => x != m.Name));
 			w.Cluster.Nodes.Remove(m.Name);
@@ -245,12 +263,12 @@ public static partial class Call
 	// Only what every node sees, with a partition table, offline everywhere.
 	static IEnumerable<object> AddClusterDisk(World w, Args a)
 	{
-		string id = a.Property("InputObject", "UniqueId")?.ToString().ToLowerInvariant() ?? throw new Refused("The disk was not found.");
+		string id = a.Property("InputObject", "UniqueId")?.ToString().ToLowerInvariant() ?? throw Refused.Guess("The disk was not found.");
 		var l = w.Luns[id];
 
 		Here(w);
 		if (l.Style == "RAW" || l.Clustered || w.Cluster.Nodes.Any(n => VisibleDisks(w, w.Find(n)).All(d => d.Lun != id)))
-			throw new Refused("No disk suitable for cluster disks was found.");
+			throw Refused.Guess("No disk suitable for cluster disks was found.");
 		var r = new ClusterResource { Name = (w.Language == "fr" ? "Disque de cluster " : "Cluster Disk ") + (w.Cluster.Resources.Count(x => x.Lun != "") + 1), Type = "Physical Disk", Lun = id,
 			Group = w.Cluster.Groups.First(g => g.Kind == "AvailableStorage").Name, State = "Online", Parameters = new() { ["DiskIdGuid"] = l.Guid } };
 		l.Clustered = true;
@@ -259,27 +277,48 @@ public static partial class Call
 		return One(new ResourceView(r, w));
 	}
 
-	// A clustered disk is online on its owner and offline on everybody else.
+	static void Release(World w, string lun)
+	{
+		w.Luns[lun].Clustered = false;
+		foreach (var d in w.Machines.SelectMany(m => m.Disks).Where(d => d.Lun == lun))
+			d.Offline = true;
+	}
+
+	// A clustered disk is online on its owner, under the letter that it had, and offline on the other members.
 	static void Hold(World w)
 	{
 		foreach (var r in w.Cluster.Resources.Where(r => r.Lun != "")) {
 			string owner = w.Cluster.Groups.First(g => g.Name == r.Group).Owner;
-			foreach (var m in w.Machines)
+			foreach (var letter in w.Machines.SelectMany(m => m.Letters).Where(l => w.Luns[r.Lun].Parts.Any(p => p.Guid == l.Key)).ToList())
+				w.Find(owner).Letters.TryAdd(letter.Key, letter.Value);
+			foreach (var m in w.Cluster.Nodes.Select(w.Find))
 				foreach (var d in m.Disks.Where(d => d.Lun == r.Lun))
 					(d.Offline, d.ReadOnly) = (m.Name != owner || r.State != "Online", false);
 		}
 	}
 
+	static void DropWitness(World w)
+	{
+		if (Here(w).Resources.FirstOrDefault(x => x.Id == w.Cluster.Witness) is ClusterResource old)
+			old.Group = w.Cluster.Groups.First(g => g.Kind == "AvailableStorage").Name;
+		w.Cluster.Witness = "";
+	}
+
 	static IEnumerable<object> SetQuorum(World w, Args a)
 	{
-		var r = Here(w).Resources.FirstOrDefault(x => Same(x.Name, a.Text("DiskWitness"))) ?? throw new Refused($"The resource '{a.Text("DiskWitness")}' was not found.");
+		if (a.Flag("NoWitness")) {
+			DropWitness(w);
+			return nothing;
+		}
+		var r = Here(w).Resources.FirstOrDefault(x => x.Lun != "" && Same(x.Name, a.Text("DiskWitness"))) ?? throw Refused.Guess($"The resource '{a.Text("DiskWitness")}' was not found.");
 
 		if (w.Luns[r.Lun].Size < 512UL << 20)
-			throw new Refused("The disk is too small for a witness.");
+			throw Refused.From("Microsoft: Configure and manage quorum", "The disk is too small for a witness.");
 		if (w.Cluster.Groups.First(g => g.Name == r.Group).Kind == "VirtualMachine")
-			throw new Refused("The disk is used by a role.");
-		if (w.Cluster.Resources.FirstOrDefault(x => x.Id == w.Cluster.Witness) is ClusterResource old)
-			old.Group = w.Cluster.Groups.First(g => g.Kind == "AvailableStorage").Name;
+			throw Refused.Guess("The disk is used by a role.");
+		if (r.Shared)
+			throw Refused.From("Microsoft: Configure and manage quorum", "A Cluster Shared Volume cannot be the witness.");
+		DropWitness(w);
 		w.Cluster.Witness = r.Id;
 		r.Group = w.Cluster.Groups.First(g => g.Kind == "Cluster").Name;
 		Hold(w);
@@ -297,12 +336,14 @@ public static partial class Call
 		var disk = w.Cluster.Resources.FirstOrDefault(r => r.Lun != "" && w.Luns[r.Lun].Parts.Any(p => p.Guid == part));
 
 		if (disk == null)
-			throw new Refused($"The virtual machine '{v.Name}' is not on storage of the cluster.");
+			throw Refused.Guess($"The virtual machine '{v.Name}' is not on storage of the cluster.");
 		if (w.Cluster.Groups.Any(g => Same(g.Name, v.Name)))
-			throw new Refused($"The virtual machine '{v.Name}' is clustered already.");
+			throw Refused.Guess($"The virtual machine '{v.Name}' is clustered already.");
 		w.Cluster.Groups.Add(new ClusterGroup { Name = v.Name, Kind = "VirtualMachine", Owner = w.Me.Name, State = v.State == "Running" ? "Online" : "Offline" });
+		if (w.Cluster.Groups.First(g => g.Name == disk.Group).Kind == "VirtualMachine")
+			w.Accident($"{v.Name} took the disk of {disk.Group}");
 		disk.Group = v.Name;
-		w.Cluster.Resources.Add(new ClusterResource { Name = "Virtual Machine " + v.Name, Type = "Virtual Machine", Group = v.Name, Vm = v.Id, Parameters = new() { ["OfflineAction"] = "1" } });
+		w.Cluster.Resources.Add(new ClusterResource { Name = (w.Language == "fr" ? "Ordinateur virtuel " : "Virtual Machine ") + v.Name, Type = "Virtual Machine", Group = v.Name, Vm = v.Id, Parameters = new() { ["OfflineAction"] = "1" } });
 		w.Cluster.Resources.Add(new ClusterResource { Name = "Virtual Machine Configuration " + v.Name, Type = "Virtual Machine Configuration", Group = v.Name, Vm = v.Id });
 		Hold(w);
 		return nothing;
@@ -313,7 +354,7 @@ public static partial class Call
 		var g = Group(w, a);
 
 		if (g.State == "Online")
-			throw new Refused($"The group '{g.Name}' is online.");
+			throw Refused.Guess($"The group '{g.Name}' is online.");
 		foreach (var r in w.Cluster.Resources.Where(r => r.Group == g.Name).ToList())
 			if (r.Lun != "")
 				r.Group = w.Cluster.Groups.First(x => x.Kind == "AvailableStorage").Name;

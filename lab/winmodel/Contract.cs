@@ -7,6 +7,7 @@ using System.Linq;
 using System.Management.Automation;
 using System.Management.Automation.Runspaces;
 using System.Text;
+using Microsoft.PowerShell.Commands;
 
 static class Contract
 {
@@ -14,6 +15,7 @@ static class Contract
 	{
 		public string Name, Module, DefaultSet = "";
 		public bool Cdxml;                      // a module of functions: it sees global preferences only
+		public string[] Modelled = { };         // parameters that the model has a meaning for
 		public List<string[]> Parameters = new();
 	}
 
@@ -34,14 +36,19 @@ static class Contract
 	static readonly Dictionary<string, string> feature = new() {
 		["IscsiTarget"] = "FS-iSCSITarget-Server", ["Hyper-V"] = "Hyper-V-PowerShell", ["FailoverClusters"] = "RSAT-Clustering-PowerShell",
 		["ActiveDirectory"] = "RSAT-AD-PowerShell", ["DnsServer"] = "RSAT-DNS-Server", ["ADDSDeployment"] = "AD-Domain-Services",
+		["StarWindX"] = "StarWindX",
 	};
 
-	// Tables with a row a parameter, and one with "cmdlet, default set, kind".
+	// Tables with a row a parameter, one with "cmdlet, default set, kind", and one with "cmdlet, modelled parameters".
 	public static void Load(IEnumerable<string> tables)
 	{
 		foreach (string[] c in tables.SelectMany(t => File.ReadLines(t)).Select(l => l.Split('\t')).OrderByDescending(c => c.Length)) {
 			if (c[0] == "cmdlet")
 				continue;
+			if (c.Length == 2) {
+				cmdlets[c[0]].Modelled = c[1].Split(' ');
+				continue;
+			}
 			if (c.Length == 3) {
 				if (cmdlets.TryGetValue(c[0], out var known))
 					(known.DefaultSet, known.Cdxml) = (c[1], c[2] != "compiled");
@@ -52,6 +59,9 @@ static class Contract
 			cmdlet.Parameters.Add(c);
 		}
 	}
+
+	public static bool Modelled(string cmdlet, string parameter) =>
+		common.Contains(parameter) || cmdlets[cmdlet].Modelled.Contains(parameter, StringComparer.OrdinalIgnoreCase);
 
 	public static string ModulesOf(Machine m) =>
 		string.Join(" ", cmdlets.Values.Select(c => c.Module).Distinct().Where(x => !feature.TryGetValue(x, out string f) || m.Has(f)).Order());
@@ -67,13 +77,30 @@ static class Contract
 					state.Commands.Add(new SessionStateFunctionEntry(c.Name, Function(c)));
 				foreach (string program in Call.Programs)
 					state.Commands.Add(new SessionStateFunctionEntry(program, "[Call]::Program($MyInvocation.MyCommand.Name, $args)"));
+				state.Variables.Add(new SessionStateVariableEntry("PSModuleAutoLoadingPreference", "None", ""));
 				states[modules] = state;
 			}
 			return state.Clone();
 		}
 	}
 
-	static bool Exists(string first) => int.TryParse(first.Length >= 4 ? first[..4] : "", out int year) ? year <= World.With(w => w.Year) : first is "PS3" or "PS4";
+	// What a person shapes answers with: PowerShell's own cmdlets, those that touch no file and no process.
+	public static InitialSessionState WithTools(InitialSessionState state)
+	{
+		foreach (var (name, alias, type) in new (string, string, Type)[] {
+			("Select-Object", "select", typeof(SelectObjectCommand)), ("Sort-Object", "sort", typeof(SortObjectCommand)),
+			("Measure-Object", "measure", typeof(MeasureObjectCommand)), ("Group-Object", "group", typeof(GroupObjectCommand)),
+			("Format-Table", "ft", typeof(FormatTableCommand)), ("Format-List", "fl", typeof(FormatListCommand)),
+			("Get-Member", "gm", typeof(GetMemberCommand)), ("Write-Output", "echo", typeof(WriteOutputCommand)),
+			("Start-Sleep", "sleep", typeof(StartSleepCommand)) }) {
+			state.Commands.Add(new SessionStateCmdletEntry(name, type, null));
+			if (state.Commands[alias].Count == 0)
+				state.Commands.Add(new SessionStateAliasEntry(alias, name));
+		}
+		return state;
+	}
+
+	static bool Exists(string first) => int.TryParse(first.Length >= 4 ? first[..4] : "", out int year) ? year <= World.Read(w => w.Year) : first is "PS3" or "PS4";
 
 	static string Function(Cmdlet c)
 	{
@@ -84,14 +111,15 @@ static class Contract
 		text.Append($"SupportsShouldProcess, ConfirmImpact='{(high.Contains(c.Name) ? "High" : "Medium")}', PositionalBinding=$false)] param(");
 		text.AppendJoin(", ", c.Parameters
 			.Where(p => p[(int)Column.Name] != "" && !common.Contains(p[(int)Column.Name]) && Exists(p[(int)Column.First]))
-			.GroupBy(p => p[(int)Column.Name], StringComparer.OrdinalIgnoreCase).Select(g => Parameter(g.First())));
+			.GroupBy(p => p[(int)Column.Name], StringComparer.OrdinalIgnoreCase).Select(g => Parameter(g.First(), c.Name.StartsWith("Get-") && g.Key is "Name" or "ClassName" or "Number")));
 		text.Append(")\nprocess { ");
 		if (c.Cdxml)
 			text.Append("$ErrorActionPreference = $global:ErrorActionPreference; $ConfirmPreference = $global:ConfirmPreference; ");
 		return text.Append("[Call]::Do($PSCmdlet, $PSBoundParameters) }").ToString();
 	}
 
-	static string Parameter(string[] p)
+	// The tables have no positions: what a Get- is asked for may stand first without its name, as people type it.
+	static string Parameter(string[] p, bool first)
 	{
 		string At(Column c) => p[(int)c];
 		string[] List(Column c) => At(c).Split('|', StringSplitOptions.RemoveEmptyEntries);
@@ -102,6 +130,8 @@ static class Contract
 			var words = new List<string>();
 			if (!set.StartsWith("__All"))
 				words.Add($"ParameterSetName='{set}'");
+			if (first)
+				words.Add("Position=0");
 			if (mandatory.Contains(set))
 				words.Add("Mandatory");
 			if (At(Column.Pipeline) == "1")
@@ -109,6 +139,9 @@ static class Contract
 			if (words.Count > 0)
 				text.Append($"[Parameter({string.Join(",", words)})]");
 		}
+		// $Host is a constant, so no function can have a parameter of that name.
+		if (At(Column.Name) == "host")
+			return text + "[Alias('host')][string] $HostName";
 		if (At(Column.Aliases) != "")
 			text.Append($"[Alias('{string.Join("','", List(Column.Aliases))}')]");
 		if (At(Column.Allowed) != "" && At(Column.Type) is "String" or "String[]")

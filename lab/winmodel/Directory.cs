@@ -2,6 +2,7 @@
 using System;
 using System.Collections.Generic;
 using System.Linq;
+using System.Management.Automation;
 
 public static partial class Call
 {
@@ -11,9 +12,9 @@ public static partial class Call
 	{
 		acts["Install-ADDSForest"] = (w, a) => {
 			if (w.Domain != "")
-				throw new Refused($"A domain with the name {a.Text("DomainName")} exists already.");
+				throw Refused.Guess($"A domain with the name {a.Text("DomainName")} exists already.");
 			if (w.Me.AdminPassword == "")
-				throw new Refused("The local Administrator account password does not meet requirements.");
+				throw Refused.Guess("The local Administrator account password does not meet requirements.");
 			Promote(w, a, a.Text("DomainName"));
 			(w.Domain, w.DomainPassword) = (a.Text("DomainName"), w.Me.AdminPassword);
 			w.Zones.Add(w.Domain);
@@ -32,20 +33,24 @@ public static partial class Call
 			w.Me.NextDomain = "";
 			return nothing;
 		};
-		acts["Test-ComputerSecureChannel"] = (w, a) => One(w.Me.Domain != "" && Controllers(w).Any() && w.Accounts.Any(x => x.Name == w.Me.Name && x.Enabled));
+		acts["Test-ComputerSecureChannel"] = (w, a) => One(w.Me.Domain != "" && Resolves(w) && w.Accounts.Any(x => x.Name == w.Me.Name && x.Enabled));
 		acts["Get-ADDomain"] = (w, a) => { AskDirectory(w); return One(New("ADDomain", ("DNSRoot", w.Domain), ("NetBIOSName", w.Domain.Split('.')[0].ToUpperInvariant()))); };
+		acts["Get-ADReplicationPartnerMetadata"] = (w, a) => {
+			AskDirectory(w);
+			return w.Machines.Where(m => m.Controller && m != w.Me).Select(m => New("ADReplicationPartnerMetadata", ("Partner", m.Name), ("LastReplicationResult", m.Up ? 0 : 1722)));
+		};
 		acts["Get-ADComputer"] = GetAccount;
 		acts["New-ADComputer"] = (w, a) => {
 			AskDirectory(w);
 			if (w.Accounts.Any(x => Same(x.Name, a.Text("Name"))))
-				throw new Refused("The specified account already exists");
-			w.Accounts.Add(new Account { Name = a.Text("Name"), Owner = "", Creator = a.Text("Description"), Enabled = !a.Has("Enabled") || a.Flag("Enabled") });
+				throw Refused.Guess("The specified account already exists");
+			w.Accounts.Add(new Account { Name = a.Text("Name"), Owner = "", Enabled = !a.Has("Enabled") || a.Flag("Enabled") });
 			return nothing;
 		};
 		acts["Remove-ADComputer"] = (w, a) => { AskDirectory(w); w.Accounts.RemoveAll(x => Same(x.Name, a.Text("Identity"))); return nothing; };
 		acts["Get-DnsServerForwarder"] = (w, a) => One(New("DnsServerForwarder", ("IPAddress", w.Forwarders.ToArray())));
 		acts["Set-DnsServerForwarder"] = (w, a) => { w.Forwarders = a.List("IPAddress"); return nothing; };
-		acts["Get-DnsServerZone"] = (w, a) => w.Zones.Contains(a.Text("Name")) ? One(New("DnsServerZone", ("ZoneName", a.Text("Name")))) : throw new Refused($"The zone {a.Text("Name")} was not found on server {w.Me.Name}.");
+		acts["Get-DnsServerZone"] = (w, a) => w.Zones.Contains(a.Text("Name")) ? One(New("DnsServerZone", ("ZoneName", a.Text("Name")))) : throw Refused.Guess($"The zone {a.Text("Name")} was not found on server {w.Me.Name}.").As(ErrorCategory.ObjectNotFound);
 		acts["Add-DnsServerPrimaryZone"] = (w, a) => { w.Zones.Add(Reverse(a.Text("NetworkId").Split('/')[0]).Zone); return nothing; };
 		acts["Get-DnsServerResourceRecord"] = GetRecord;
 		acts["Add-DnsServerResourceRecordA"] = AddRecord;
@@ -55,28 +60,34 @@ public static partial class Call
 	static bool Same(string a, string b) => a.Equals(b, StringComparison.OrdinalIgnoreCase);
 
 	// Controllers that answer now.
-	static IEnumerable<Machine> Controllers(World w) => w.Machines.Where(m => m.Up && m.Controller && DateTime.UtcNow >= m.DirectoryFrom);
+	static IEnumerable<Machine> Controllers(World w) => w.Machines.Where(m => m.Up && m.Controller && World.Now >= m.DirectoryFrom);
+
+	// Is one of this machine's name servers a controller?
+	static bool Resolves(World w) => w.Me.Nics.SelectMany(n => n.DnsServers)
+		.Intersect(Controllers(w).SelectMany(c => c.Nics).SelectMany(n => n.Addresses).Select(x => x.Split('/')[0])).Any();
 
 	static void AskDirectory(World w)
 	{
 		if (!Controllers(w).Contains(w.Me))
-			throw new Refused("Unable to contact the server. This may be because this server does not exist, it is currently down, or it does not have the Active Directory Web Services running.");
+			throw Refused.Guess("Unable to contact the server. This may be because this server does not exist, it is currently down, or it does not have the Active Directory Web Services running.");
 	}
 
 	static void Enter(World w, object credential)
 	{
 		if (w.Domain == "" || !Controllers(w).Any())
-			throw new Refused("The specified domain either does not exist or could not be contacted.");
+			throw Refused.From("Win32 error 1355", "The specified domain either does not exist or could not be contacted.");
+		if (Math.Abs(w.Me.Clock - Controllers(w).First().Clock) > 300)
+			throw Refused.From("Win32 error 1398", "There is a time and/or date difference between the client and server.");
 		if (Secrets.Hash(Secrets.Plain(credential)) != w.DomainPassword || !Same(Secrets.User(credential), w.Administrator))
-			throw new Refused("The user name or password is incorrect.");
+			throw Refused.From("Win32 error 1326", "The user name or password is incorrect.");
 	}
 
 	static void Promote(World w, Args a, string domain)
 	{
 		if (!w.Me.Has("AD-Domain-Services"))
-			throw new Refused("The AD-Domain-Services role is not installed.");
+			throw Refused.Guess("The AD-Domain-Services role is not installed.");
 		if (Secrets.Plain(a["SafeModeAdministratorPassword"]).Length < 8)
-			throw new Refused("The Directory Services Restore Mode password does not meet the complexity requirements.");
+			throw Refused.Guess("The Directory Services Restore Mode password does not meet the complexity requirements.");
 		(w.Me.NextDomain, w.Me.NextController) = (domain, true);
 		foreach (string name in directoryServices)
 			w.Me.Services[name] = new Service { Mode = "Auto" };
@@ -89,7 +100,7 @@ public static partial class Call
 		bool last = w.Machines.Count(m => m.Controller) == 1;
 
 		if (last != a.Flag("LastDomainControllerInDomain"))
-			throw new Refused(last ? "This is the last domain controller in the domain." : "This is not the last domain controller in the domain.");
+			throw Refused.Guess(last ? "This is the last domain controller in the domain." : "This is not the last domain controller in the domain.");
 		if (last) {
 			(w.Domain, w.DomainPassword) = ("", "");
 			w.Accounts.Clear();
@@ -99,21 +110,20 @@ public static partial class Call
 		(w.Me.NextDomain, w.Me.NextController) = ("", false);
 		foreach (string name in directoryServices)
 			w.Me.Services.Remove(name);
-		Power.Restart(w.Me.Key, 1);
+		if (!a.Flag("NoRebootOnCompletion"))
+			Power.Restart(w.Me.Key, 1);
 		return nothing;
 	}
 
 	// Since 2022 an account that somebody else has made is not taken over.
 	static IEnumerable<object> Join(World w, Args a)
 	{
-		bool knows = w.Me.Nics.SelectMany(n => n.DnsServers).Any(d => Controllers(w).Any(c => c.Nics.Any(n => n.Addresses.Any(x => x.Split('/')[0] == d))));
-
-		if (!knows || !Same(a.Text("DomainName"), w.Domain))
-			throw new Refused($"Computer '{w.Me.Name}' failed to join domain '{a.Text("DomainName")}' from its current workgroup 'WORKGROUP' with following error message: The specified domain either does not exist or could not be contacted.");
+		if (!Resolves(w) || !Same(a.Text("DomainName"), w.Domain))
+			throw Refused.From("Win32 error 1355", $"Computer '{w.Me.Name}' failed to join domain '{a.Text("DomainName")}' from its current workgroup 'WORKGROUP' with following error message: The specified domain either does not exist or could not be contacted.");
 		Enter(w, a["Credential"]);
 		var known = w.Accounts.FirstOrDefault(x => Same(x.Name, w.Me.Name));
 		if (known != null && known.Creator != "" && known.Creator != "Administrator")
-			throw new Refused($"Computer '{w.Me.Name}' failed to join domain '{w.Domain}': An account with the same name exists in Active Directory. Re-using the account was blocked by security policy.");
+			throw Refused.From("KB5020276", $"Computer '{w.Me.Name}' failed to join domain '{w.Domain}': An account with the same name exists in Active Directory. Re-using the account was blocked by security policy.");
 		if (known == null)
 			w.Accounts.Add(new Account { Name = w.Me.Name, Owner = w.Me.Key, Creator = "Administrator" });
 		w.Me.NextDomain = w.Domain;
@@ -124,7 +134,7 @@ public static partial class Call
 	{
 		AskDirectory(w);
 		string name = System.Text.RegularExpressions.Regex.Match(a.Text("Filter"), "Name -eq '([^']*)'").Groups[1].Value;
-		return w.Accounts.Where(x => Same(x.Name, name)).Select(x => New("ADComputer", ("Name", x.Name), ("Enabled", x.Enabled), ("DNSHostName", x.Owner == "" ? "" : x.Name + "." + w.Domain), ("mS-DS-CreatorSID", x.Creator is "" or "Administrator" ? null : "S-1-5-21-1004336348-1177238915-682003330-" + (1000 + x.Creator.Length))));
+		return w.Accounts.Where(x => a.Text("Filter") == "*" || Same(x.Name, name)).Select(x => New("ADComputer", ("Name", x.Name), ("Enabled", x.Enabled), ("DNSHostName", x.Owner == "" ? "" : x.Name + "." + w.Domain), ("mS-DS-CreatorSID", x.Creator is "" or "Administrator" ? null : "S-1-5-21-1004336348-1177238915-682003330-" + (1000 + x.Creator.Length))));
 	}
 
 	static (string Zone, string Name) Reverse(string address)
@@ -137,7 +147,7 @@ public static partial class Call
 	{
 		var found = w.Records.Where(r => r.Zone == a.Text("ZoneName") && Same(r.Name, a.Text("Name")) && r.Type == a.Text("RRType")).ToList();
 		if (found.Count == 0)
-			throw new Refused($"Failed to get {a.Text("Name")} record in {a.Text("ZoneName")} zone on {w.Me.Name} server.");
+			throw Refused.Guess($"Failed to get {a.Text("Name")} record in {a.Text("ZoneName")} zone on {w.Me.Name} server.").As(ErrorCategory.ObjectNotFound);
 		return found.Select(r => New("DnsServerResourceRecord", ("HostName", r.Name), ("RecordType", r.Type),
 			("RecordData", New("Data", r.Type == "PTR" ? ("PtrDomainName", r.Data) : ("IPv4Address", r.Data)))));
 	}
@@ -147,12 +157,12 @@ public static partial class Call
 		string zone = a.Text("ZoneName"), name = a.Text("Name"), address = a.Text("IPv4Address");
 
 		if (!w.Zones.Contains(zone))
-			throw new Refused($"The zone {zone} was not found on server {w.Me.Name}.");
+			throw Refused.Guess($"The zone {zone} was not found on server {w.Me.Name}.");
 		w.Records.Add(new DnsRecord { Zone = zone, Name = name, Type = "A", Data = address, Owner = "admin" });
 		if (a.Flag("CreatePtr")) {
 			var back = Reverse(address);
 			if (!w.Zones.Contains(back.Zone))
-				throw new Refused($"Failed to create PTR record: the reverse zone {back.Zone} does not exist.");
+				throw Refused.Guess($"Failed to create PTR record: the reverse zone {back.Zone} does not exist.");
 			w.Records.Add(new DnsRecord { Zone = back.Zone, Name = back.Name, Type = "PTR", Data = name + "." + zone + ".", Owner = "admin" });
 		}
 		return nothing;

@@ -30,7 +30,7 @@ public static partial class Call
 		acts["New-Partition"] = NewPartition;
 		acts["Get-Partition"] = (w, a) => {
 			var d = FindDisk(w, a, "DiskNumber");
-			return d.Offline ? throw Refused.None("MSFT_Partition", "DiskNumber", d.Number) : w.Luns[d.Lun].Parts.Select(p => ShowPart(w, p));
+			return d.Offline || World.Now < d.PartsFrom ? throw Refused.None("MSFT_Partition", "DiskNumber", d.Number) : w.Luns[d.Lun].Parts.Select(p => ShowPart(w, p));
 		};
 		acts["Set-Partition"] = SetPartition;
 		acts["Format-Volume"] = FormatVolume;
@@ -69,7 +69,7 @@ public static partial class Call
 
 		below.CimInstanceProperties["PartitionStyle"] = new CimValue { Value = (ushort)Array.IndexOf(styles, l.Style) };
 		return Show(below, "MSFT_Disk", ("Number", (uint)d.Number), ("FriendlyName", "MSFT Virtual HD"), ("UniqueId", l.Id.ToUpperInvariant()), ("Size", l.Size),
-			("PartitionStyle", Word(w, l.Style)), ("IsOffline", d.Offline), ("IsReadOnly", d.ReadOnly), ("IsClustered", l.Clustered),
+			("PartitionStyle", Word(w, l.Style)), ("IsOffline", d.Offline), ("IsReadOnly", d.ReadOnly), ("IsClustered", Managed(w, l)),
 			("Guid", l.Guid == "" ? null : l.Guid), ("BusType", "iSCSI"), ("OperationalStatus", d.Offline ? "Offline" : "Online"));
 	}
 
@@ -98,17 +98,22 @@ public static partial class Call
 	static Disk FindDisk(World w, Args a, string parameter) => VisibleDisks(w, w.Me).FirstOrDefault(d => d.Number == a.Int(parameter)) ??
 		throw Refused.None("MSFT_Disk", parameter, a.Int(parameter));
 
+	// A machine outside the cluster knows nothing of its disks.
+	static bool Managed(World w, Lun l) => l.Clustered && w.Cluster.Nodes.Contains(w.Me.Name);
+
 	// The order of MSFT_Disk's own refusals.
 	static Lun Ready(World w, Disk d, bool initialized = true)
 	{
 		var l = w.Luns[d.Lun];
 
+		if (Managed(w, l))
+			throw Refused.From("MSFT_Disk 41019", "The specified object is managed by the Microsoft Failover Clustering component.");
 		if (initialized && l.Style == "RAW")
-			throw new Refused("The disk has not been initialized.");
+			throw Refused.From("MSFT_Disk 41000", "The disk has not been initialized.");
 		if (d.Offline)
-			throw new Refused("The disk is offline.");
+			throw Refused.From("MSFT_Disk 41003", "The disk is offline.");
 		if (d.ReadOnly)
-			throw new Refused("The disk is read only.");
+			throw Refused.From("MSFT_Disk 41002", "The disk is read only.");
 		return l;
 	}
 
@@ -121,9 +126,10 @@ public static partial class Call
 			d.ReadOnly = a.Flag("IsReadOnly");
 		if (!a.Has("IsOffline"))
 			return nothing;
-		if (l.Clustered)
-			throw new Refused("The operation is not supported on a disk that is clustered.");
+		if (Managed(w, l))
+			throw Refused.Guess("The operation is not supported on a disk that is clustered.");
 		d.Offline = a.Flag("IsOffline");
+		d.PartsFrom = World.Now.AddSeconds(0.5);
 		var users = w.Machines.Where(m => m.Up && m.Disks.Any(x => x.Lun == d.Lun && !x.Offline)).Select(m => m.Name).ToList();
 		if (users.Count > 1)
 			w.Accident($"a disk online on {string.Join(" and ", users)} at once: its file system is lost");
@@ -133,7 +139,7 @@ public static partial class Call
 	// What is on the disk itself, for whoever reads its bytes.
 	static void Mark(Lun l, string text)
 	{
-		using var f = File.OpenWrite(l.File);
+		using var f = File.Open(l.File, FileMode.Open, FileAccess.Write, FileShare.ReadWrite);
 		f.Seek(512, SeekOrigin.Begin);
 		f.Write(Encoding.ASCII.GetBytes(text.PadRight(8, '\0')));
 	}
@@ -143,7 +149,7 @@ public static partial class Call
 		var l = Ready(w, FindDisk(w, a, "Number"), false);
 
 		if (l.Style != "RAW")
-			throw new Refused("The disk has already been initialized.");
+			throw Refused.From("MSFT_Disk 41001", "The disk has already been initialized.");
 		l.Style = a.Text("PartitionStyle", "GPT");
 		l.Guid = "{" + Guid.NewGuid() + "}";
 		l.Parts.Add(new Part { Guid = "{" + Guid.NewGuid() + "}", Type = Reserved, Number = 1, Size = 16 << 20 });
@@ -156,7 +162,7 @@ public static partial class Call
 		var l = Ready(w, FindDisk(w, a, "Number"));
 
 		if (l.Parts.Any(p => p.Type == BasicData) && !a.Flag("RemoveData"))
-			throw new Refused("The disk has data: -RemoveData has to be given.");
+			throw Refused.From("MSFT_Disk 41008", "The disk has data: -RemoveData has to be given.");
 		foreach (var p in l.Parts.Where(p => Directory.Exists(World.Folder + "/volumes/" + p.Guid)))
 			Directory.Delete(World.Folder + "/volumes/" + p.Guid, true);
 		l.Parts.Clear();
@@ -171,7 +177,7 @@ public static partial class Call
 	static void Letter(World w, Part p, string letter)
 	{
 		if (LetterTaken(w, letter))
-			throw new Refused("The requested access path is already in use.");
+			throw Refused.Guess("The requested access path is already in use.");
 		w.Me.Letters[p.Guid] = letter.ToUpperInvariant();
 	}
 

@@ -24,6 +24,7 @@ static class DotNet
 			("Security.Principal.NTAccount", typeof(WinName)), ("Security.Principal.SecurityIdentifier", typeof(WinNumber)),
 			("Security.Principal.WindowsIdentity", typeof(WinIdentity)),
 			("Security.Principal.WindowsPrincipal", typeof(WinPrincipal)),
+			("Management.Automation.Runspaces.RunspaceFactory", typeof(WinRunspaces)),
 			("Management.Automation.Runspaces.InitialSessionState", typeof(WinInitialState)) }) {
 			Name(name, type);
 			Name("System." + name, type);
@@ -47,9 +48,9 @@ static class Paths
 		if (path.Length < 2 || path[1] != ':')
 			path = "C:\\" + path.TrimStart('\\');
 		string letter = path[..1].ToUpperInvariant(), rest = path[2..].Replace('\\', '/').ToLowerInvariant();
-		return World.With(w => {
+		return World.Read(w => {
 			if (letter != "C")
-				return Volume(w, w.Me.Letters.FirstOrDefault(l => l.Value == letter).Key) is string v ? v + rest : "/nonexistent/" + letter + rest;
+				return Volume(w, w.Me.Letters.FirstOrDefault(l => l.Value == letter).Key) is string v ? v + rest : "/dev/null/" + letter + rest;
 			if (rest.StartsWith("/clusterstorage/"))
 				return World.Folder + "/volumes" + rest["/clusterstorage".Length..];
 			return World.Folder + "/disks/" + w.Me.Key + rest;
@@ -122,7 +123,7 @@ public static class WinConsole
 
 public static class WinEnvironment
 {
-	public static string MachineName => World.With(w => w.Me.Name.ToUpperInvariant());
+	public static string MachineName => World.Read(w => w.Me.Name.ToUpperInvariant());
 	public static string SystemDirectory => @"C:\Windows\system32";
 	public static string NewLine => "\r\n";
 	public static OperatingSystem OSVersion => new(PlatformID.Win32NT, new Version(10, 0));
@@ -163,7 +164,7 @@ public class WinKey : IDisposable
 	public WinKey OpenSubKey(string name) => World.With(w => name.EndsWith(@"\Netlogon\JoinDomain") ? w.Me.NextDomain is { Length: > 0 }
 		: w.Me.Registry.Keys.Any(k => k.StartsWith(Path + "\\" + name + "\\"))) ? new() { Path = Path + "\\" + name, kept = true } : null;
 	Dictionary<string, string> Values(World w) => kept ? w.Me.Registry : w.Me.Volatile;
-	public object GetValue(string name) => World.With(w => Values(w).GetValueOrDefault(Path + "\\" + name));
+	public object GetValue(string name) => World.Read(w => Values(w).GetValueOrDefault(Path + "\\" + name));
 	public void SetValue(string name, object value) => World.With(w => { Values(w)[Path + "\\" + name] = value.ToString(); });
 	public void Dispose() { }
 }
@@ -270,7 +271,13 @@ public class WinPrincipal
 // Runspaces that a script makes for itself know the same commands.
 public static class WinInitialState
 {
-	public static InitialSessionState CreateDefault2() => Contract.State(World.With(w => Contract.ModulesOf(w.Me)));
+	public static InitialSessionState CreateDefault2() => Contract.State(World.Read(w => Contract.ModulesOf(w.Me)));
+}
+
+// They end with their session, as they would with its process.
+public static class WinRunspaces
+{
+	public static Runspace CreateRunspace(InitialSessionState state) => Session.Now.Own(RunspaceFactory.CreateRunspace(state));
 }
 
 // kernel32.dll's CreateFile for \\.\PhysicalDriveN: the file that holds the LUN's bytes.

@@ -45,7 +45,10 @@ static class Failover
 	public static void Begin() => new Thread(() => {
 		for (;;) {
 			Thread.Sleep(200);
-			World.With(Look);
+			World.With(w => {
+				Call.FireTriggers(w);
+				Look(w);
+			});
 		}
 	}, 1 << 20) { IsBackground = true }.Start();
 
@@ -119,24 +122,24 @@ static class Failover
 	{
 		var c = w.Cluster;
 
-		if (m.Member == "Quarantined" && m.Losses.All(l => (DateTime.UtcNow - l).TotalSeconds > c.QuarantineSeconds))
+		if (m.Member == "Quarantined" && m.Losses.All(l => (World.Now - l).TotalSeconds > c.QuarantineSeconds))
 			m.Member = "Down";
 		if (m.Member is "Down" or "Quarantined")
 			return;
 		if (!silent.TryGetValue(m.Name, out var since))
-			silent[m.Name] = since = DateTime.UtcNow;
-		double gone = (DateTime.UtcNow - since).TotalMilliseconds, noticed = c.SameSubnetDelay * c.SameSubnetThreshold;
+			silent[m.Name] = since = World.Now;
+		double gone = (World.Now - since).TotalMilliseconds, noticed = c.SameSubnetDelay * c.SameSubnetThreshold;
 		// who is not there when the cluster forms is nobody to wait for
 		if (!formed && gone < noticed)
 			return;
 		if (!formed && w.Year >= 2016 && gone < noticed + c.ResiliencySeconds * 1000) {
 			if (m.Member != "Isolated")
-				m.Losses.Add(DateTime.UtcNow);
+				m.Losses.Add(World.Now);
 			m.Member = "Isolated";
 			return;
 		}
 		silent.Remove(m.Name);
-		m.Losses.RemoveAll(l => (DateTime.UtcNow - l).TotalHours > 1);
+		m.Losses.RemoveAll(l => (World.Now - l).TotalHours > 1);
 		m.Member = m.Losses.Count >= c.QuarantineThreshold && w.Year >= 2016 ? "Quarantined" : "Down";
 		foreach (var g in c.Groups.Where(g => g.Owner == m.Name).ToList())
 			Take(w, g, side);
@@ -298,9 +301,9 @@ public static partial class Call
 			var m = a.Has("Name") ? Reach(w, a.Text("Name")) : w.Me;
 			var service = m.Services.GetValueOrDefault("ClusSvc");
 			if (w.Cluster == null || !w.Cluster.Nodes.Contains(m.Name) || service == null)
-				throw new Refused("The node is not a member of a cluster.");
+				throw Refused.Guess("The node is not a member of a cluster.");
 			if (m.Member == "Quarantined" && !a.Flag("ClearQuarantine"))
-				throw new Refused("The cluster node is in quarantine and cannot join the cluster.");
+				throw Refused.Guess("The cluster node is in quarantine and cannot join the cluster.");
 			if (a.Flag("ClearQuarantine") || m.Member == "Quarantined") {
 				m.Losses.Clear();
 				m.Member = "Down";
@@ -342,7 +345,7 @@ public static partial class Call
 
 	static string NodeOf(Args a) => World.With(w => {
 		Here(w);
-		return w.Cluster.Nodes.FirstOrDefault(n => Same(n, a.Text("Name", w.Me.Name))) ?? throw new Refused($"The node '{a.Text("Name")}' was not found.");
+		return w.Cluster.Nodes.FirstOrDefault(n => Same(n, a.Text("Name", w.Me.Name))) ?? throw Refused.Guess($"The node '{a.Text("Name")}' was not found.");
 	});
 
 	// Begins it; waits for its end, at most so many seconds (-1 = as long as it takes).
@@ -356,6 +359,10 @@ public static partial class Call
 			worker.Join(TimeSpan.FromSeconds(seconds));
 	}
 
+	static string Hindrance(VirtualMachine v, Machine from, Machine to) =>
+		from.CpuMaker != to.CpuMaker || from.Cpu != to.Cpu && !v.Compatible ? "it uses processor-specific features not supported on " + to.Name
+		: v.Iso.StartsWith("C:") ? $"the file '{v.Iso}' was not found" : null;
+
 	// Without a manner it is the group that moves: what its machine feels is what its resource was told.
 	static IEnumerable<object> MoveRole(Args a, string how)
 	{
@@ -363,12 +370,14 @@ public static partial class Call
 			var g = Group(w, a);
 			string to = a.Has("Node") ? w.Cluster.Nodes.FirstOrDefault(n => Same(n, a.Text("Node"))) : w.Cluster.Nodes.FirstOrDefault(n => n != g.Owner && w.Find(n).Member == "Up");
 			if (to == null || w.Find(to).Member is not ("Up" or "Paused"))
-				throw new Refused("The cluster node is not up.");
+				throw Refused.Guess("The cluster node is not up.");
 			if (w.Find(to).Member == "Paused")
-				throw new Refused("The cluster node is paused.");
+				throw Refused.Guess("The cluster node is paused.");
 			var v = VmOf(w, g);
 			if (v != null && v.Switch != "" && w.Find(to).Switches.All(s => s.Name != v.Switch))
-				throw new Refused($"Live migration of 'Virtual Machine {v.Name}' failed (21502): could not find Ethernet switch '{v.Switch}'.");
+				throw Refused.Guess($"Live migration of 'Virtual Machine {v.Name}' failed (21502): could not find Ethernet switch '{v.Switch}'.");
+			if (v != null && how is "Live" or "Quick" && Hindrance(v, w.Find(g.Owner), w.Find(to)) is string why)
+				throw Refused.Guess($"Migration of 'Virtual Machine {v.Name}' failed (21502): {why}.");
 			if (v == null || to == g.Owner) {
 				if (to != g.Owner)
 					Move(w, g, to);

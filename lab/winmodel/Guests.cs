@@ -13,7 +13,7 @@ class Guests
 	const int Port = 1717;
 
 	static readonly Dictionary<string, Guests> running = new();
-	static readonly Dictionary<string, List<TcpClient>> talking = new();
+	static readonly Dictionary<string, List<Socket>> talking = new();
 
 	readonly string name, address, disk;
 	readonly ManualResetEventSlim awake = new(true);
@@ -86,11 +86,11 @@ class Guests
 					lock (talking) {
 						if (!talking.TryGetValue(name, out var clients))
 							talking[name] = clients = new();
-						clients.Add(client);
+						clients.Add(client.Client);
 					}
 					new Thread(() => Serve(client), 256 << 10) { IsBackground = true }.Start();
 				}
-			} catch (SocketException) { }
+			} catch (Exception e) when (e is SocketException or InvalidOperationException) { }
 		}, 256 << 10) { IsBackground = true }.Start();
 	}
 
@@ -133,6 +133,6 @@ class Guests
 					}
 					client.GetStream().Write(System.Text.Encoding.ASCII.GetBytes(line));
 				}
-			} catch (Exception e) when (e is IOException or ObjectDisposedException) { }
+			} catch (Exception e) when (e is IOException or InvalidOperationException) { }
 	}
 }

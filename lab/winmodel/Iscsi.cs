@@ -31,7 +31,7 @@ public static partial class Call
 		acts["Get-IscsiTargetPortal"] = (w, a) => Initiator(w).Portals.Where(p => !a.Has("TargetPortalAddress") || p == a.Text("TargetPortalAddress")).Select(p => New("MSFT_iSCSITargetPortal", ("TargetPortalAddress", p)));
 		acts["New-IscsiTargetPortal"] = (w, a) => {
 			if (Server(w, a.Text("TargetPortalAddress")) == null)
-				throw new Refused("Could not connect to the portal.");
+				throw Refused.Guess("Could not connect to the portal.");
 			Initiator(w).Portals.Add(a.Text("TargetPortalAddress"));
 			return One(New("MSFT_iSCSITargetPortal", ("TargetPortalAddress", a.Text("TargetPortalAddress"))));
 		};
@@ -53,23 +53,29 @@ public static partial class Call
 	// --- the target ------------------------------------------------------------------------------
 
 	static VirtualDisk FindVirtualDisk(World w, string path) => w.Me.VirtualDisks.FirstOrDefault(d => d.Path.Equals(path, StringComparison.OrdinalIgnoreCase)) ??
-		throw new Refused($"The virtual disk {path} was not found.");
+		throw Refused.Guess($"The virtual disk {path} was not found.");
 
 	static IscsiTarget FindTarget(World w, Args a) => w.Me.Targets.FirstOrDefault(t => t.Name.Equals(a.Text("TargetName"), StringComparison.OrdinalIgnoreCase)) ??
-		throw new Refused($"The target {a.Text("TargetName")} was not found.");
+		throw Refused.Guess($"The target {a.Text("TargetName")} was not found.");
+
+	public static Lun NewLun(World w, string file, ulong size)
+	{
+		string id = "60003ff4" + Guid.NewGuid().ToString("N")[..24];
+
+		if (File.Exists(file))
+			throw Refused.From("Win32 error 80", "The file exists.");
+		using (var f = File.Create(file))
+			f.SetLength((long)size); // sparse: nothing is written yet
+		return w.Luns[id] = new Lun { Id = id, File = file, Size = size };
+	}
 
 	static IEnumerable<object> NewVirtualDisk(World w, Args a)
 	{
 		string path = a.Text("Path"), file = Paths.Real(path);
 
 		if (!path.EndsWith(".vhdx", StringComparison.OrdinalIgnoreCase))
-			throw new Refused("The virtual disk has to be a .vhdx file.");
-		if (File.Exists(file))
-			throw new Refused("The file exists.");
-		using (var f = File.Create(file))
-			f.SetLength((long)a.Size("SizeBytes")); // sparse: as in Windows, nothing is written yet
-		string id = "60003ff4" + Guid.NewGuid().ToString("N")[..24];
-		w.Luns[id] = new Lun { Id = id, File = file, Size = a.Size("SizeBytes") };
+			throw Refused.Guess("The virtual disk has to be a .vhdx file.");
+		string id = NewLun(w, file, a.Size("SizeBytes")).Id;
 		w.Me.VirtualDisks.Add(new VirtualDisk { Path = path, Lun = id, Size = a.Size("SizeBytes") });
 		return One(New("IscsiVirtualDisk", ("Path", path)));
 	}
@@ -77,7 +83,7 @@ public static partial class Call
 	static IEnumerable<object> ImportVirtualDisk(World w, Args a)
 	{
 		string file = Paths.Real(a.Text("Path"));
-		var lun = w.Luns.Values.FirstOrDefault(l => l.File == file) ?? throw new Refused("The file is no virtual disk.");
+		var lun = w.Luns.Values.FirstOrDefault(l => l.File == file) ?? throw Refused.Guess("The file is no virtual disk.");
 		w.Me.VirtualDisks.Add(new VirtualDisk { Path = a.Text("Path"), Lun = lun.Id, Size = lun.Size });
 		return One(New("IscsiVirtualDisk", ("Path", a.Text("Path"))));
 	}
@@ -86,7 +92,7 @@ public static partial class Call
 	{
 		var d = FindVirtualDisk(w, a.Text("Path"));
 		if (w.Me.Targets.Any(t => t.Luns.ContainsValue(d.Path)))
-			throw new Refused("The virtual disk is assigned to a target.");
+			throw Refused.Guess("The virtual disk is assigned to a target.");
 		w.Me.VirtualDisks.Remove(d);
 		return nothing;
 	}
@@ -100,7 +106,7 @@ public static partial class Call
 	{
 		string name = a.Text("TargetName");
 		if (w.Me.Targets.Any(t => t.Name == name))
-			throw new Refused($"The target {name} exists already.");
+			throw Refused.Guess($"The target {name} exists already.");
 		// Nobody asked for this name: whoever wants another has to set it.
 		w.Me.Targets.Add(new IscsiTarget { Name = name, Iqn = $"iqn.1991-05.com.microsoft:{w.Me.Name}-{name}-target".ToLowerInvariant(), Initiators = a.List("InitiatorIds") });
 		return One(ShowTarget(w, w.Me.Targets.Last()));
@@ -118,7 +124,7 @@ public static partial class Call
 			(t.ChapUser, t.ChapHash) = ("", "");
 		if (a["Chap"] is PSCredential chap) {
 			if (Secrets.Plain(chap).Length is < 12 or > 16)
-				throw new Refused("The CHAP secret has to have 12 to 16 characters.");
+				throw Refused.Guess("The CHAP secret has to have 12 to 16 characters.");
 			(t.ChapUser, t.ChapHash) = (chap.UserName, Secrets.Hash(Secrets.Plain(chap)));
 		}
 		return nothing;
@@ -131,20 +137,20 @@ public static partial class Call
 		int number = a.Has("Lun") ? a.Int("Lun") : Enumerable.Range(0, 256).First(n => !t.Luns.ContainsKey(n));
 
 		if (t.Luns.ContainsKey(number) || t.Luns.ContainsValue(path))
-			throw new Refused("The virtual disk or the LUN is assigned already.");
+			throw Refused.Guess("The virtual disk or the LUN is assigned already.");
 		t.Luns[number] = path;
 		return nothing;
 	}
 
 	// --- the initiator -----------------------------------------------------------------------------
 
-	static Machine Initiator(World w) => w.Me.Runs("MSiSCSI") ? w.Me : throw new Refused("The Microsoft iSCSI initiator service is not running. It has to be started.");
+	static Machine Initiator(World w) => w.Me.Runs("MSiSCSI") ? w.Me : throw Refused.Guess("The Microsoft iSCSI initiator service is not running. It has to be started.");
 
 	// Who serves targets on that address.
 	static Machine Server(World w, string address) =>
-		w.Machines.FirstOrDefault(m => m.Up && m.Runs("WinTarget") && m.Nics.Any(n => n.Addresses.Any(x => x.Split('/')[0] == address)));
+		w.Machines.FirstOrDefault(m => m.Stores && m.Nics.Any(n => n.Addresses.Any(x => x.Split('/')[0] == address)));
 
-	public static (Machine Server, IscsiTarget Target) TargetOf(World w, string iqn) => w.Machines.Where(m => m.Up && m.Runs("WinTarget"))
+	public static (Machine Server, IscsiTarget Target) TargetOf(World w, string iqn) => w.Machines.Where(m => m.Stores)
 		.SelectMany(m => m.Targets.Select(t => (m, t))).FirstOrDefault(x => x.t.Iqn.Equals(iqn, StringComparison.OrdinalIgnoreCase));
 
 	static bool Admits(IscsiTarget t, Machine m) => t.Initiators.Contains("IQN:" + m.InitiatorName, StringComparer.OrdinalIgnoreCase) || t.Initiators.Contains("IQN:*");
@@ -167,11 +173,11 @@ public static partial class Call
 		var t = Server(w, a.Text("TargetPortalAddress"))?.Targets.FirstOrDefault(x => x.Iqn == iqn && Admits(x, m));
 
 		if (t == null)
-			throw new Refused("The target name is not found or is marked as hidden from login.");
+			throw Refused.Guess("The target name is not found or is marked as hidden from login.");
 		if (t.ChapUser != "" && (a.Text("AuthenticationType") != "ONEWAYCHAP" || a.Text("ChapUsername") != t.ChapUser || Secrets.Hash(Secrets.Plain(a["ChapSecret"])) != t.ChapHash))
-			throw new Refused("Authentication Failure.");
+			throw Refused.Guess("Authentication Failure.");
 		if (m.Logins.Any(l => l.Iqn == iqn && l.Connected) && !a.Flag("IsMultipathEnabled"))
-			throw new Refused("The target has already been logged in via an iSCSI session.");
+			throw Refused.From("iSCSI status 0xEFFF003F", "The target has already been logged in via an iSCSI session.");
 		m.Logins.Add(new IscsiLogin { Id = Guid.NewGuid().ToString("N")[..16] + "-4000013700000001", Iqn = iqn, Portal = a.Text("TargetPortalAddress"), Connected = true,
 			Persistent = a.Flag("IsPersistent"), KeepsSecret = a.Has("ChapSecret") });
 		return One(New("MSFT_iSCSISession", ("TargetNodeAddress", iqn), ("IsConnected", true), ("SessionIdentifier", m.Logins.Last().Id)));
@@ -185,7 +191,9 @@ public static partial class Call
 		var l = FindLogin(w, a);
 
 		if (VisibleDisks(w, w.Me).Any(d => !d.Offline && LunsOf(w, l).Contains(d.Lun)))
-			throw new Refused("The session cannot be logged out since a device on that session is currently being used.");
+			throw Refused.From("iSCSI status 0xEFFF0040", "The session cannot be logged out since a device on that session is currently being used.");
+		if (LunsOf(w, l).Any(id => Managed(w, w.Luns[id])))
+			w.Accident($"{w.Me.Name} was cut off the disks of its cluster");
 		w.Me.Logins.Remove(l);
 		return nothing;
 	}

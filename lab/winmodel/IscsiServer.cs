@@ -40,7 +40,7 @@ class IscsiServer
 	static void Serve(TcpClient client)
 	{
 		string here = ((IPEndPoint)client.Client.LocalEndPoint).Address.ToString();
-		string key = World.With(w => w.Machines.FirstOrDefault(m => m.Up && m.Runs("WinTarget") && m.Nics.Any(n => n.Addresses.Any(a => a.Split('/')[0] == here)))?.Key);
+		string key = World.Read(w => w.Machines.FirstOrDefault(m => m.Stores && m.Nics.Any(n => n.Addresses.Any(a => a.Split('/')[0] == here)))?.Key);
 
 		using (client) {
 			if (key == null)
@@ -108,9 +108,9 @@ class IscsiServer
 
 	IscsiTarget Target(World w) => w.Machines.First(m => m.Key == machine).Targets.FirstOrDefault(t => t.Iqn == told.GetValueOrDefault("TargetName"));
 
-	bool Admitted(IscsiTarget t) => t.Initiators.Contains("IQN:" + told.GetValueOrDefault("InitiatorName"), StringComparer.OrdinalIgnoreCase);
+	bool Admitted(IscsiTarget t) => t.Initiators.Contains("IQN:*") || t.Initiators.Contains("IQN:" + told.GetValueOrDefault("InitiatorName"), StringComparer.OrdinalIgnoreCase);
 
-	IEnumerable<string> Targets() => World.With(w => {
+	IEnumerable<string> Targets() => World.Read(w => {
 		var m = w.Machines.First(x => x.Key == machine);
 		string portal = ((IPEndPoint)stream.Socket.LocalEndPoint).Address + ":" + Port + ",1";
 		return m.Targets.Where(Admitted).SelectMany(t => new[] { "TargetName=" + t.Iqn, "TargetAddress=" + portal }).ToList();
@@ -120,9 +120,10 @@ class IscsiServer
 	{
 		foreach (string pair in Encoding.UTF8.GetString(data).Split('\0').Where(p => p.Contains('=')))
 			told[pair.Split('=', 2)[0]] = pair.Split('=', 2)[1];
+		told["ISID"] = Convert.ToHexString(head, 8, 6);
 		int stage = head[1] >> 2 & 3, next = head[1] & 3;
 		bool discovery = told.GetValueOrDefault("SessionType") == "Discovery";
-		bool known = discovery || World.With(w => Target(w) is IscsiTarget t && Admitted(t));
+		bool known = discovery || World.Read(w => Target(w) is IscsiTarget t && Admitted(t));
 		var answer = new List<string>();
 
 		if (int.TryParse(told.GetValueOrDefault("MaxRecvDataSegmentLength"), out int n))
@@ -150,7 +151,7 @@ class IscsiServer
 	{
 		byte[] cdb = head[32..48];
 		int number = head[8] >> 6 == 1 ? (head[8] & 0x3f) << 8 | head[9] : head[9];
-		var (lun, numbers) = World.With(w => {
+		var (lun, numbers) = World.Read(w => {
 			var m = w.Machines.First(x => x.Key == machine);
 			var t = Target(w);
 			string path = t?.Luns.GetValueOrDefault(number);
@@ -165,7 +166,12 @@ class IscsiServer
 			return;
 		}
 		ulong blocks = lun.Size / Block;
+		string reservations = World.Read(w => w.Machines.First(x => x.Key == machine).Reservations);
 		switch (cdb[0]) {
+		case 0x5e or 0x5f when reservations == "refused":
+			Sense(head, 5, 0x20);
+			break;
+		case 0x5f when reservations == "ignored":
 		case 0x00:
 		case 0x35:
 			Status(head, Good);
@@ -266,7 +272,7 @@ class IscsiServer
 	static byte[] Read(Lun lun, ulong block, int count)
 	{
 		var b = new byte[count * Block];
-		using var f = File.OpenRead(lun.File);
+		using var f = File.Open(lun.File, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
 		f.Seek((long)block * Block, SeekOrigin.Begin);
 		f.ReadAtLeast(b, b.Length, false);
 		return b;

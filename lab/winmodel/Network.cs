@@ -22,11 +22,19 @@ public static partial class Call
 		acts["Set-DnsClient"] = (w, a) => { foreach (var n in Cards(w, a, "InterfaceAlias")) n.Registers = a.Flag("RegisterThisConnectionsAddress"); return nothing; };
 		acts["Get-DnsClientServerAddress"] = (w, a) => Cards(w, a, "InterfaceAlias").Select(n => New("MSFT_DNSClientServerAddress", ("InterfaceAlias", n.Name), ("ServerAddresses", n.DnsServers.ToArray())));
 		acts["Set-DnsClientServerAddress"] = (w, a) => { foreach (var n in Cards(w, a, "InterfaceAlias")) n.DnsServers = a.Flag("ResetServerAddresses") ? new() : a.List("ServerAddresses"); return nothing; };
-		acts["Get-NetFirewallRule"] = (w, a) => a.List("Name").Where(w.Me.Firewall.ContainsKey).Select(n => New("MSFT_NetFirewallRule", ("Name", n), ("Enabled", w.Me.Firewall[n] ? "True" : "False")));
-		acts["Enable-NetFirewallRule"] = (w, a) => { foreach (string n in a.List("Name")) w.Me.Firewall[n] = true; return nothing; };
-		acts["Set-NetFirewallRule"] = (w, a) => nothing;
-		acts["Disable-NetFirewallRule"] = (w, a) => { foreach (string n in a.List("Name")) w.Me.Firewall[n] = false; return nothing; };
+		acts["Get-NetFirewallRule"] = (w, a) => Rules(w, a).Select(n => New("MSFT_NetFirewallRule", ("Name", n), ("Enabled", w.Me.Firewall[n] ? "True" : "False")));
+		acts["Enable-NetFirewallRule"] = (w, a) => { Rules(w, a).ForEach(n => w.Me.Firewall[n] = true); return nothing; };
+		acts["Disable-NetFirewallRule"] = (w, a) => { Rules(w, a).ForEach(n => w.Me.Firewall[n] = false); return nothing; };
+		acts["Set-NetFirewallRule"] = (w, a) => {
+			if (Rules(w, a) is not ["OpenSSH-Server-In-TCP"])
+				throw new PSNotSupportedException("the model of Windows has profiles for the rule of SSH alone");
+			w.Me.SshAnywhere = a.List("Profile").Any(p => Same(p, "Any") || Same(p, "Public"));
+			return nothing;
+		};
 	}
+
+	static List<string> Rules(World w, Args a) => !a.Has("Name") ? w.Me.Firewall.Keys.ToList()
+		: a.List("Name").Select(n => w.Me.Firewall.ContainsKey(n) ? n : throw Refused.None("MSFT_NetFirewallRule", "InstanceID", n)).ToList();
 
 	// The cards that a call names, or all of them.
 	static List<Nic> Cards(World w, Args a, string parameter)
@@ -55,9 +63,9 @@ public static partial class Call
 		string address = a.Text("IPAddress");
 
 		if (w.Me.Nics.Any(n => n.Addresses.Any(x => x.Split('/')[0] == address)))
-			throw new Refused("The object already exists.");
+			throw Refused.Guess("The object already exists.");
 		if (a.Has("DefaultGateway") && card.Gateway != "")
-			throw new Refused("Instance DefaultGateway already exists");
+			throw Refused.From("public transcript of New-NetIPAddress", "Instance DefaultGateway already exists");
 		if (w.Machines.Any(m => m.Up && m.Nics.Any(n => n.Addresses.Any(x => x.Split('/')[0] == address))))
 			w.Accident($"{address} is on two machines");
 		card.Addresses.Add(address + "/" + a.Int("PrefixLength"));

@@ -27,6 +27,42 @@ static class Power
 		});
 	}
 
+	static readonly object switching = new();
+	static int era;                             // restarts that were asked of another world are void
+
+	// Another world takes this one's place, with its machines running as they were.
+	public static void Anew(Action replace)
+	{
+		lock (switching) {
+			era++;
+			World.Read(w => w.Machines.Select(m => m.Key).ToList()).ForEach(Off);
+			World.With(w => {
+				if (w.Cluster != null)
+					Address("del", w.Cluster.Address);
+				replace();
+				World.Load();
+			});
+			StartAll();
+		}
+	}
+
+	// Every connection is lost; the machine and its jobs go on.
+	public static void HangUp(string key)
+	{
+		lock (switching)
+			if (Unserve(key))
+				Serve(key);
+	}
+
+	static bool Unserve(string key)
+	{
+		lock (servers) {
+			if (servers.Remove(key, out Process server))
+				Kill(server);
+			return server != null;
+		}
+	}
+
 	public static void EndAll()
 	{
 		lock (servers)
@@ -38,11 +74,15 @@ static class Power
 	// shutdown /r: the session that asked has a moment to end, and a cluster is left in order.
 	public static void Restart(string key, double delay, bool ordered = true)
 	{
+		int asked = era;
+
 		new Thread(() => {
 			Thread.Sleep(TimeSpan.FromSeconds(delay));
-			if (ordered)
+			if (ordered && asked == era)
 				Failover.Leave(key);
-			Off(key);
+			lock (switching)
+				if (asked == era)
+					Off(key);
 			On(key);
 		}) { IsBackground = true }.Start();
 	}
@@ -50,9 +90,7 @@ static class Power
 	// As if the plug were pulled.
 	public static void Off(string key)
 	{
-		lock (servers)
-			if (servers.Remove(key, out Process server))
-				Kill(server);
+		Unserve(key);
 		Session.EndThoseOn(key);
 		var addresses = World.With(w => {
 			var m = w.Machines.First(x => x.Key == key);
@@ -73,14 +111,18 @@ static class Power
 	public static void On(string key)
 	{
 		Thread.Sleep(TimeSpan.FromSeconds(BootSeconds));
-		World.With(w => Boot(w, w.Machines.First(x => x.Key == key)));
-		Serve(key);
+		lock (switching) {
+			if (World.Read(w => w.Machines.First(x => x.Key == key).Up))
+				return;
+			World.With(w => Boot(w, w.Machines.First(x => x.Key == key)));
+			Serve(key);
+		}
 	}
 
 	// What waited for a boot takes effect now.
 	static void Boot(World w, Machine m)
 	{
-		m.Up = true;
+		(m.Up, m.Frozen) = (true, false);
 		m.Boot = Guid.NewGuid().ToString("N");
 		m.Started = m.Time.ToString("s") + "Z";
 		m.Name = m.NextName ?? m.Name;
@@ -89,7 +131,7 @@ static class Power
 			(m.Domain, m.NextDomain) = (m.NextDomain, null);
 		m.Controller = m.NextController;
 		if (m.Controller)
-			m.DirectoryFrom = DateTime.UtcNow.AddSeconds(2 * BootSeconds);
+			m.DirectoryFrom = World.Now.AddSeconds(2 * BootSeconds);
 		foreach (string gone in m.Features.Where(f => f.Value.Pending && !f.Value.Installed).Select(f => f.Key).ToList())
 			m.Features.Remove(gone);
 		foreach (var f in m.Features.Values)
@@ -136,6 +178,8 @@ static class Power
 
 		if (words[0] == "status")
 			return World.With(w => string.Join(";", w.Machines.Select(x => $"{x.Key} {(x.Up ? x.Frozen ? "frozen" : "on" : "off")} {string.Join(",", x.Nics.Select(n => n.Network).Where(n => n != "").Distinct())} {string.Join(",", x.Cut)}")));
+		if (Faults.Hand(words))
+			return "ok";
 		if (m == null)
 			return "there is no such machine";
 		switch (words[0]) {
@@ -165,7 +209,7 @@ static class Power
 	{
 		var addresses = World.With(w => {
 			if (m.Nics.All(n => n.Network != network))
-				throw new Refused("it has no card there");
+				throw new ArgumentException("it has no card there");
 			m.Cut.Remove(network);
 			if (pulled)
 				m.Cut.Add(network);
@@ -179,6 +223,8 @@ static class Power
 	{
 		foreach (string a in World.With(w => { var m = w.Machines.First(x => x.Key == key); return m.Nics.Where(n => !m.Cut.Contains(n.Network)).SelectMany(n => n.Addresses).ToList(); }))
 			Address("add", a);
+		if (World.Read(w => w.Machines.First(x => x.Key == key).Box))
+			return;
 		string conf = Path.Combine(World.Folder, "ssh", key + ".conf");
 		var start = new ProcessStartInfo("/usr/sbin/sshd", new[] { "-D", "-f", conf, "-E", Path.Combine(World.Folder, "ssh", key + ".log") });
 		lock (servers)
@@ -208,7 +254,7 @@ static class Power
 	// On loopback a prefix would take in the whole network: each address stands alone.
 	public static void Address(string verb, string address)
 	{
-		var start = new ProcessStartInfo("ip", new[] { "address", verb, address.Split('/')[0] + (address.Contains(':') ? "/128" : "/32"), "dev", "lo" }) {
+		var start = new ProcessStartInfo(Programs.Find("ip"), new[] { "address", verb, address.Split('/')[0] + (address.Contains(':') ? "/128" : "/32"), "dev", "lo" }) {
 			RedirectStandardError = true
 		};
 		using var ip = Process.Start(start);

@@ -16,6 +16,8 @@ static class Program
 			return 2;
 		}
 		World.Folder = Path.GetFullPath(args[0]);
+		// The programs of this computer are not those of a modelled machine.
+		Programs.Hide();
 		World.Load();
 		Contract.Load(args[1..]);
 		DotNet.Install();
@@ -24,11 +26,15 @@ static class Program
 		File.Delete(path);
 		using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
 		listener.Bind(new UnixDomainSocketEndPoint(path));
-		File.SetUnixFileMode(path, (UnixFileMode)0x1b6);
+		File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite);
 		listener.Listen(64);
 
 		using var term = PosixSignalRegistration.Create(PosixSignal.SIGTERM, _ => Power.EndAll());
 		using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, _ => Power.EndAll());
+		AppDomain.CurrentDomain.UnhandledException += (_, e) => {
+			Console.Error.WriteLine(e.ExceptionObject);
+			Power.EndAll();
+		};
 		Power.StartAll();
 		IscsiServer.Listen();
 		Failover.Begin();
@@ -39,4 +45,17 @@ static class Program
 			new Thread(() => Session.Serve(client), 16 << 20) { IsBackground = true }.Start();
 		}
 	}
+}
+
+static class Programs
+{
+	static readonly string[] folders = (Environment.GetEnvironmentVariable("PATH") + ":/usr/sbin").Split(':');
+
+	public static void Hide()
+	{
+		Find("ip");
+		Environment.SetEnvironmentVariable("PATH", "/nonexistent");
+	}
+
+	public static string Find(string name) => Path.Combine(Array.Find(folders, f => File.Exists(Path.Combine(f, name))), name);
 }

@@ -54,7 +54,7 @@ class PsScreen : PSHostRawUserInterface
 {
 	public override ConsoleColor BackgroundColor { get; set; }
 	public override ConsoleColor ForegroundColor { get; set; }
-	public override Size BufferSize { get; set; } = new(120, 3000);
+	public override Size BufferSize { get => new(LineEditor.Columns, 3000); set { } }
 	public override Coordinates CursorPosition { get; set; }
 	public override int CursorSize { get; set; }
 	public override bool KeyAvailable => false;

@@ -7,6 +7,7 @@ using System.Linq;
 using System.Management.Automation;
 using System.Management.Automation.Runspaces;
 using System.Net.Sockets;
+using System.Reflection;
 using System.Runtime.InteropServices;
 using System.Text;
 using System.Threading;
@@ -37,13 +38,27 @@ public class Session
 	{
 		if (Interlocked.Exchange(ref ended, 1) != 0)
 			return;
-		try { Out.Flush(); Output.Dispose(); Input.Dispose(); if (Error != Console.Error) Error.Dispose(); } catch (IOException) { }
+		try { Out.Flush(); Output.Dispose(); Input.Dispose(); if (Error != Console.Error) Error.Dispose(); } catch (Exception e) when (e is IOException or ObjectDisposedException) { }
 		Answer(code);
 		lock (all)
 			all.Remove(this);
+		Interrupt();
+	}
+
+	void Interrupt()
+	{
 		lock (running)
 			foreach (var shell in running)
 				shell.BeginStop(null, null);
+	}
+
+	readonly List<Runspace> owned = new();
+
+	public Runspace Own(Runspace runspace)
+	{
+		lock (owned)
+			owned.Add(runspace);
+		return runspace;
 	}
 
 	public bool Ended => ended != 0;
@@ -104,7 +119,10 @@ public class Session
 		};
 		// What a session started ends with its connection, as in the job object of Windows' own sshd.
 		new Thread(() => {
-			try { client.Receive(new byte[1]); } catch (Exception e) when (e is SocketException or ObjectDisposedException) { }
+			try {
+				while (client.Receive(new byte[1]) == 1)
+					s.Interrupt(); // Ctrl-C
+			} catch (Exception e) when (e is SocketException or ObjectDisposedException) { }
 			s.End(255);
 		}, 256 << 10) { IsBackground = true }.Start();
 		s.Run(words[4]);
@@ -126,14 +144,21 @@ public class Session
 		lock (all)
 			all.Add(this);
 		try {
-			Boot = World.With(w => w.Me.Boot);
-			using var shell = new Shell();
+			Boot = World.Read(w => w.Me.Boot);
+			using var shell = new Shell(!command.Contains("-EncodedCommand"));
 			code = command == "" ? shell.Prompt() : shell.Run(command);
 		} catch (Exception e) {
 			try { Error.WriteLine(e); } catch (Exception) { }
 		}
 		End(code);
+		lock (owned)
+			owned.ForEach(r => r.Dispose());
+		owned.Clear();
+		forgetScripts.Invoke(null, null);
 	}
+
+	// The engine keeps the last thousand scripts that it has parsed, megabytes each: on Windows they go with the process.
+	static readonly MethodInfo forgetScripts = typeof(ScriptBlock).GetMethod("ClearScriptBlockCache", BindingFlags.Static | BindingFlags.NonPublic);
 }
 
 // The three descriptors of a client, and its words.
@@ -148,6 +173,7 @@ static unsafe class Descriptors
 	[DllImport("libc", SetLastError = true)]
 	static extern nint recvmsg(int fd, Message* m, int flags);
 
+	const int CloseOnExec = 0x40000000;         // or an sshd that is started meanwhile keeps the session open
 	const int HeadSize = 16;                    // of a cmsghdr on 64-bit Linux
 
 	public static (string[], int[]) Receive(Socket client)
@@ -156,7 +182,7 @@ static unsafe class Descriptors
 		byte* control = stackalloc byte[64];
 		var part = new Part { At = text, Size = 65536 };
 		var m = new Message { Parts = &part, Count = 1, Control = control, ControlSize = 64 };
-		nint n = recvmsg((int)client.Handle, &m, 0);
+		nint n = recvmsg((int)client.Handle, &m, CloseOnExec);
 
 		if (n <= 0 || m.ControlSize < HeadSize + 3 * sizeof(int))
 			throw new IOException("no descriptors came");
@@ -171,9 +197,11 @@ class Shell : IDisposable
 	readonly PsHost host = new();
 	readonly Runspace runspace;
 
-	public Shell()
+	public Shell(bool person)
 	{
-		runspace = RunspaceFactory.CreateRunspace(host, WinInitialState.CreateDefault2());
+		var state = WinInitialState.CreateDefault2();
+
+		runspace = RunspaceFactory.CreateRunspace(host, person ? Contract.WithTools(state) : state);
 		runspace.Open();
 	}
 
@@ -197,7 +225,7 @@ class Shell : IDisposable
 		var output = new PSDataCollection<PSObject>();
 
 		output.DataAdded += (_, e) => WinConsole.Out.WriteLine(output[e.Index]);
-		p.Streams.Error.DataAdded += (_, e) => WinConsole.Error.WriteLine(p.Streams.Error[e.Index]);
+		p.Streams.Error.DataAdded += (_, e) => WinConsole.Error.WriteLine(Told(p.Streams.Error[e.Index]));
 		p.AddScript(text);
 		if (shown)
 			p.AddCommand("Out-Default");
@@ -205,25 +233,22 @@ class Shell : IDisposable
 			p.Invoke(null, output);
 		} catch (RuntimeException e) {
 			WinConsole.Error.WriteLine(e.Message + " " + e.ErrorRecord.InvocationInfo?.PositionMessage);
-			host.Code ??= 1;
+			return host.Code ?? 1;
 		}
 		return host.Code ?? (p.HadErrors ? 1 : 0);
 	}
 
+	static string Told(ErrorRecord e) => e.Exception is Refused r ? $"{e}\n    + source: {r.Origin}" : e.ToString();
+
 	public int Prompt()
 	{
+		var editor = new LineEditor(runspace);
+
 		WinConsole.Write("PowerShell on a MODEL of Windows: practice, no real server.\r\n");
 		while (host.Code == null && !Session.Now.Ended) {
-			WinConsole.Write("PS C:\\> ");
-			string line = WinConsole.In.ReadLine();
-			if (line == null)
+			if (editor.Read("PS C:\\> ") is not string line)
 				break;
-			using var p = PowerShell.Create(runspace);
-			using var tracked = Session.Now.Track(p);
-			p.AddScript(line, false);
-			p.Commands.Commands[0].MergeMyResults(PipelineResultTypes.Error, PipelineResultTypes.Output);
-			p.AddCommand("Out-Default");
-			try { p.Invoke(); } catch (RuntimeException e) { WinConsole.WriteLine(e.ErrorRecord.ToString()); }
+			Invoke(line, true);
 		}
 		return host.Code ?? 0;
 	}

@@ -28,9 +28,9 @@ public static partial class Call
 		acts["Get-WindowsFeature"] = (w, a) => (a.Has("Name") ? a.List("Name") : features.Keys.ToList()).Select(n => ShowFeature(w.Me, n));
 		acts["Install-WindowsFeature"] = InstallFeature;
 		acts["Uninstall-WindowsFeature"] = UninstallFeature;
-		acts["Get-Service"] = (w, a) => w.Me.Services.TryGetValue(a.Text("Name"), out var s)
-			? One(New("System.ServiceProcess.ServiceController", ("Name", a.Text("Name")), ("Status", s.State)))
-			: throw new Refused($"Cannot find any service with service name '{a.Text("Name")}'.");
+		acts["Get-Service"] = (w, a) => w.Me.Services.Where(s => !a.Has("Name") || s.Value == FindService(w, a))
+			.Select(s => New("System.ServiceProcess.ServiceController", ("Name", s.Key), ("Status", s.Value.State)));
+		acts["Restart-Service"] = StartService;
 		acts["Set-Service"] = (w, a) => { FindService(w, a).Mode = a.Text("StartupType") switch { "Automatic" => "Auto", var m => m }; return nothing; };
 		acts["Start-Service"] = StartService;
 		acts["Stop-Service"] = (w, a) => { FindService(w, a).State = "Stopped"; return nothing; };
@@ -38,11 +38,20 @@ public static partial class Call
 		acts["Restart-Computer"] = (w, a) => { Power.Restart(w.Me.Key, 1); return nothing; };
 		acts["Get-CimInstance"] = (w, a) => Cim(w, a.Text("ClassName"), a.Text("Filter"));
 		acts["Invoke-CimMethod"] = StartProcess;
-		acts["Set-Date"] = (w, a) => { w.Me.Clock += ((TimeSpan)a["Adjust"]).TotalSeconds; return nothing; };
+		acts["Set-Date"] = (w, a) => {
+			w.Me.Clock += ((TimeSpan)a["Adjust"]).TotalSeconds;
+			w.Me.Started = (DateTime.Parse(w.Me.Started).ToUniversalTime() + (TimeSpan)a["Adjust"]).ToString("s") + "Z"; // it is counted back from now
+			return nothing;
+		};
 		acts["Get-Acl"] = (w, a) => One(Acl());
-		acts["Set-Acl"] = (w, a) => nothing;
+		acts["Set-Acl"] = (w, a) => Path.Exists(Paths.Real(a.Text("Path"))) ? nothing : throw Refused.Guess($"Cannot find path '{a.Text("Path")}'.");
 		acts["New-Object"] = (w, a) => One(Make(a));
-		acts["Add-Type"] = (w, a) => { DotNet.Name(a.Text("Namespace") + "." + a.Text("Name"), typeof(WinDisk)); return nothing; };
+		acts["Add-Type"] = (w, a) => {
+			if (!a.Text("MemberDefinition").Contains(" CreateFile("))
+				throw new PSNotSupportedException("the model of Windows has nothing for Add-Type but CreateFile");
+			DotNet.Name(a.Text("Namespace") + "." + a.Text("Name"), typeof(WinDisk));
+			return nothing;
+		};
 		acts["New-ScheduledTaskAction"] = (w, a) => One(New("MSFT_TaskExecAction", ("Execute", a.Text("Execute")), ("Arguments", a.Text("Argument"))));
 		acts["New-ScheduledTaskPrincipal"] = (w, a) => One(New("MSFT_TaskPrincipal2", ("UserId", a.Text("UserId"))));
 		acts["New-ScheduledTaskSettingsSet"] = (w, a) => One(New("MSFT_TaskSettings3", ("Limit", a["ExecutionTimeLimit"])));
@@ -58,7 +67,7 @@ public static partial class Call
 	static PSObject ShowFeature(Machine m, string name)
 	{
 		if (!features.ContainsKey(name))
-			throw new Refused($"The target of the specified cmdlet cannot be a feature named '{name}'.");
+			throw Refused.Guess($"The target of the specified cmdlet cannot be a feature named '{name}'.");
 		var f = m.Features.GetValueOrDefault(name);
 		string state = f == null ? "Available" : f.Pending ? f.Installed ? "InstallPending" : "UninstallPending" : "Installed";
 		return New("Microsoft.Windows.ServerManager.Commands.Feature", ("Name", name), ("Installed", state == "Installed"), ("InstallState", state));
@@ -71,6 +80,8 @@ public static partial class Call
 
 		foreach (string name in wanted.ToList()) {
 			ShowFeature(w.Me, name);
+			if (name == "FS-iSCSITarget-Server" && w.Me.Runs("StarWindService"))
+				w.Accident($"two target services want port 3260 of {w.Me.Name}");
 			if (a.Flag("IncludeManagementTools") && features[name].Tools != "")
 				wanted.Add(features[name].Tools);
 		}
@@ -88,6 +99,8 @@ public static partial class Call
 		bool restart = false;
 
 		foreach (string name in a.List("Name").Where(n => w.Me.Features.ContainsKey(n))) {
+			if (brings.TryGetValue(name, out var b))
+				w.Me.Services.Remove(b.Service);
 			if (features[name].Restart) {
 				w.Me.Features[name] = new Feature { Installed = false, Pending = true };
 				restart = true;
@@ -101,13 +114,13 @@ public static partial class Call
 	// --- services, names -----------------------------------------------------------------------
 
 	static Service FindService(World w, Args a) => w.Me.Services.GetValueOrDefault(a.Text("Name")) ??
-		throw new Refused($"Cannot find any service with service name '{a.Text("Name")}'.");
+		throw Refused.From("PowerShell NoServiceFoundForGivenName", $"Cannot find any service with service name '{a.Text("Name")}'.").As(ErrorCategory.ObjectNotFound);
 
 	static IEnumerable<object> StartService(World w, Args a)
 	{
 		var s = FindService(w, a);
 		if (s.Mode == "Disabled")
-			throw new Refused($"Service '{a.Text("Name")}' cannot be started: it is disabled.");
+			throw Refused.Guess($"Service '{a.Text("Name")}' cannot be started: it is disabled.");
 		s.State = "Running";
 		return nothing;
 	}
@@ -115,9 +128,9 @@ public static partial class Call
 	static IEnumerable<object> RenameComputer(World w, Args a)
 	{
 		if (a.Text("NewName").Equals(w.Me.Name, StringComparison.OrdinalIgnoreCase))
-			throw new Refused($"Skip computer '{w.Me.Name}' with new name '{a.Text("NewName")}' because the new name is the same as the current name.");
+			throw Refused.Guess($"Skip computer '{w.Me.Name}' with new name '{a.Text("NewName")}' because the new name is the same as the current name.");
 		if (w.Me.Controller)
-			throw new Refused("A domain controller is not renamed this way.");
+			throw Refused.Guess("A domain controller is not renamed this way.");
 		w.Me.NextName = a.Text("NewName");
 		return nothing;
 	}
@@ -130,7 +143,7 @@ public static partial class Call
 		string asked = Regex.Match(filter, "=\\s*'?([^']*)'?$").Groups[1].Value;
 
 		return name switch {
-			"Win32_OperatingSystem" => One(New(name, ("LastBootUpTime", DateTime.Parse(m.Started)), ("Caption", $"Microsoft Windows Server {Title(w.Version)} Standard"),
+			"Win32_OperatingSystem" => One(New(name, ("LocalDateTime", m.Time), ("LastBootUpTime", DateTime.Parse(m.Started)), ("Caption", $"Microsoft Windows Server {Title(w.Version)} Standard"),
 				("Version", Builds[w.Version]), ("TotalVisibleMemorySize", 16777216UL), ("FreePhysicalMemory", 12582912UL))),
 			"Win32_ComputerSystem" => One(New(name, ("Name", m.Name.ToUpperInvariant()), ("PartOfDomain", (m.NextDomain ?? m.Domain) != ""), ("Domain", (m.NextDomain ?? m.Domain) == "" ? "WORKGROUP" : m.NextDomain ?? m.Domain),
 				("DomainRole", m.Controller ? 5 : m.Domain != "" ? 3 : 2), ("HypervisorPresent", m.Has("Hyper-V")), ("TotalPhysicalMemory", 17179869184UL))),
@@ -139,10 +152,10 @@ public static partial class Call
 			"Win32_UserAccount" => One(New(name, ("Name", w.Language == "fr" ? "Administrateur" : "Administrator"), ("SID", "S-1-5-21-1004336348-1177238915-682003330-500")),
 				New(name, ("Name", "Guest"), ("SID", "S-1-5-21-1004336348-1177238915-682003330-501"))),
 			"Win32_Process" => One(New(name, ("Name", "sshd.exe"), ("ProcessId", SshProcess))),
-			"Win32_Processor" => One(New(name, ("Manufacturer", "GenuineIntel"), ("Name", "Intel(R) Xeon(R) Silver 4210"))),
+			"Win32_Processor" => One(New(name, ("Manufacturer", m.CpuMaker), ("Name", m.Cpu))),
 			"Win32_DiskDrive" => DiskDrive(w, asked),
-			"MSiSCSIInitiator_MethodClass" => m.Runs("MSiSCSI") ? One(New(name, ("iSCSINodeName", m.InitiatorName))) : throw new Refused("Not supported "),
-			_ => throw new Refused("Invalid class " + name),
+			"MSiSCSIInitiator_MethodClass" => m.Runs("MSiSCSI") ? One(New(name, ("iSCSINodeName", m.InitiatorName))) : throw Refused.Guess("Not supported "),
+			_ => throw new PSNotSupportedException($"the model of Windows has nothing for the class {name} yet"),
 		};
 	}
 
@@ -174,29 +187,31 @@ public static partial class Call
 		string user = a.Has("User") ? a.Text("User") : a.Property("Principal", "UserId")?.ToString() ?? "";
 
 		if (a.Has("Password") && !Same(user.Split('\\').Last(), w.Administrator))
-			throw new Refused("No mapping between account names and security IDs was done.");
+			throw Refused.From("Win32 error 1332", "No mapping between account names and security IDs was done.");
 		if (a.Has("Password") && Secrets.Hash(a.Text("Password")) != w.DomainPassword)
-			throw new Refused("The user name or password is incorrect.");
+			throw Refused.From("Win32 error 1326", "The user name or password is incorrect.");
 		w.Me.Tasks[a.Text("TaskName")] = new ScheduledTask {
 			Arguments = a.Property("Action", "Arguments")?.ToString() ?? "", User = a.Has("Password") ? user : "",
 			Limit = a.Property("Settings", "Limit") is TimeSpan t ? t.TotalSeconds : 0,
 		};
 		if (a.Property("Trigger", "At") is DateTime at)
-			Later(w.Me.Key, a.Text("TaskName"), at - DateTime.Now);
+			w.Me.Tasks[a.Text("TaskName")].Due = World.Now + (at - DateTime.Now);
 		return One(New("MSFT_ScheduledTask", ("TaskName", a.Text("TaskName"))));
 	}
 
-	// A trigger that fires once, if the task is still there.
-	static void Later(string machine, string name, TimeSpan wait) => System.Threading.Tasks.Task.Delay(wait > TimeSpan.Zero ? wait : TimeSpan.Zero)
-		.ContinueWith(_ => World.With(w => {
-			var m = w.Machines.First(x => x.Key == machine);
-			if (m.Up && m.Tasks.TryGetValue(name, out var task))
+	public static void FireTriggers(World w)
+	{
+		foreach (var m in w.Machines.Where(m => m.Up))
+			foreach (var task in m.Tasks.Values.Where(t => t.Due <= World.Now)) {
+				task.Due = null;
 				Start(m, task);
-		}));
+			}
+	}
 
 	static IEnumerable<object> StartTask(World w, Args a)
 	{
 		Start(w.Me, FindTask(w, a));
+		File.AppendAllText(Path.Combine(World.Folder, "started"), $"{w.Me.Key} {a.Text("TaskName")}\n");
 		return nothing;
 	}
 

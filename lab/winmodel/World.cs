@@ -38,6 +38,7 @@ public class Disk
 	public int Number;
 	public string Lun;
 	public bool Offline = true, ReadOnly = true; // what Windows does to a new disk on a shared bus
+	public DateTime PartsFrom;                  // its partitions show a moment after it is online (a guess)
 }
 
 public class Machine
@@ -47,8 +48,13 @@ public class Machine
 	public string AdminPassword = "";           // hashed
 	public string Boot = Guid.NewGuid().ToString("N"), Started;
 	public bool Up = true, Frozen;
+	public bool Box;                            // a NAS: targets and nothing else
+	public string Reservations = "kept";        // what its targets do with them: kept, refused, ignored
+	public string CpuMaker = "GenuineIntel", Cpu = "Intel(R) Xeon(R) Silver 4210";
+	public List<string> Denied = new();         // cmdlets that answer "access is denied"
+	public bool SshAnywhere;                    // the firewall's rule was widened to public networks
 	public List<string> Cut = new();            // networks whose cable is out
-	public double Clock;                        // seconds that its clock is ahead of the world's
+	public double Clock;                        // seconds that its clock is ahead of the console's
 	public List<Nic> Nics = new();
 	public Dictionary<string, Feature> Features = new(StringComparer.OrdinalIgnoreCase);
 	public Dictionary<string, Service> Services = new(StringComparer.OrdinalIgnoreCase);
@@ -83,7 +89,8 @@ public class Machine
 		Started = Time.ToString("s") + "Z";
 		InitiatorName = "iqn.1991-05.com.microsoft:" + Name.ToLowerInvariant();
 		Services["MSiSCSI"] = new Service();
-		Services["W32Time"] = new Service { State = "Running" };
+		Services["W32Time"] = new Service { State = "Running", Mode = "Auto" };
+		Services["NlaSvc"] = new Service { State = "Running", Mode = "Auto" };
 		Services["DcomLaunch"] = new Service { State = "Running", Mode = "Auto" };
 		foreach (string rule in new[] { "FPS-ICMP4-ERQ-In", "FPS-ICMP6-ERQ-In", "FPS-ICMP4-ERQ-In-NoScope", "FPS-ICMP6-ERQ-In-NoScope" })
 			Firewall[rule] = false;
@@ -94,6 +101,7 @@ public class Machine
 
 	public bool Has(string feature) => Features.TryGetValue(feature, out var f) && f.Installed && !f.Pending;
 	public bool Runs(string service) => Services.TryGetValue(service, out var s) && s.State == "Running";
+	[JsonIgnore] public bool Stores => Up && (Box || Runs("WinTarget") || Runs("StarWindService"));
 	[JsonIgnore] public DateTime Time => DateTime.UtcNow.AddSeconds(Clock);
 }
 
@@ -101,6 +109,7 @@ public class ScheduledTask
 {
 	public string Arguments, User;
 	public double Limit;
+	public DateTime? Due;                       // of a trigger that fires once
 	public uint Result = 267011;                // has not run yet
 }
 
@@ -132,7 +141,8 @@ public class VirtualMachine
 	public string State = "Off", Version = "10.0", StartAction = "StartIfRunning", StopAction = "Save";
 	public long Memory;
 	public int Processors = 1, Generation = 1;
-	public List<string> Isos = new();
+	public string Iso = "";
+	public bool Compatible;                     // it is shown only what all processors of one maker have
 }
 
 // An entry of the directory: a machine's account, or a cluster's.
@@ -147,7 +157,7 @@ public class DnsRecord { public string Zone, Name, Type, Data, Owner; }
 public class ClusterResource
 {
 	public string Id = Guid.NewGuid().ToString(), Name, Type, Group, Lun = "", Vm = "", State = "Offline";
-	public bool Core;
+	public bool Core, Shared;                   // Shared: a cluster shared volume
 	public Dictionary<string, string> Parameters = new(StringComparer.OrdinalIgnoreCase);
 }
 
@@ -191,6 +201,10 @@ public class World
 
 	public static string Folder;
 
+	// The clock of every timer here: a hand may put it forward, so that nobody waits for a quarantine's two hours.
+	public double Ahead;
+	public static DateTime Now => DateTime.UtcNow.AddSeconds(now.Ahead);
+
 	public static void Load()
 	{
 		string file = Path.Combine(Folder, "world.json");
@@ -199,6 +213,13 @@ public class World
 		now = JsonSerializer.Deserialize<World>(kept, how);
 		foreach (var m in now.Machines.Where(m => m.Started == null))
 			m.Fresh();
+	}
+
+	// Without writing the file.
+	public static T Read<T>(Func<World, T> what)
+	{
+		lock (gate)
+			return what(now);
 	}
 
 	public static T With<T>(Func<World, T> what)

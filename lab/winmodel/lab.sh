@@ -61,7 +61,7 @@ up()
 	cp "$file" "$folder/file.ini"
 	rm -f "$folder/pid"
 	setsid "$here/start.sh" "$programs/programs" "$here" "$folder/file.ini" "$folder" >"$folder/start.log" 2>&1 </dev/null &
-	tries=300
+	tries=1000
 	until [ -s "$folder/pid" ]; do
 		tries=$((tries - 1))
 		if [ $tries -eq 0 ] || ! kill -0 $! 2>/dev/null; then

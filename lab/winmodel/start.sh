@@ -22,7 +22,7 @@ sysctl -qw net.ipv4.ip_nonlocal_bind=1 net.ipv6.ip_nonlocal_bind=1
 # A bare machine has the address that it is managed by; its other cards have none yet.
 machines()
 {
-	awk -v version="${WINMODEL_VERSION-2022}" -v language="${WINMODEL_LANGUAGE-en}" '
+	awk -v managed=" $(managed | tr '\n' ' ')" -v version="${WINMODEL_VERSION-2022}" -v language="${WINMODEL_LANGUAGE-en}" '
 		BEGIN { printf "{\"Version\":\"%s\",\"Language\":\"%s\",\"Machines\":[", version, language }
 		/^\[/ { network = "" }
 		/^\[network / { network = $0; gsub(/^\[network +|\].*/, "", network) }
@@ -39,7 +39,8 @@ machines()
 			gsub(/^nic\.| *=.*/, "", card)
 			sub(/^[^=]*= */, "")
 			split($0, word, " ")
-			address = word[3] == "manage" ? "\"" word[2] "\"" : ""
+			split(word[2], plain, "/")
+			address = index(managed, " " plain[1] " ") ? "\"" word[2] "\"" : ""
 			printf "%s{\"Name\":\"%s\",\"Network\":\"%s\",\"Use\":\"%s\",\"Dhcp\":%s,\"Addresses\":[%s]}",
 				cards++ ? "," : "", card, word[1], use[word[1]], address == "" ? "true" : "false", address
 		}
@@ -55,16 +56,37 @@ machines()
 	' "$file"
 }
 
-# NAME ADDRESS of each machine, as it is managed.
+# NAME ADDRESS of each machine, as it is managed: by the card that says so, else by its first.
 managed()
 {
 	awk '
 		/^\[node / { name = $0; gsub(/^\[node +|\].*/, "", name) }
-		/^nic\./ && / manage/ {
+		/^nic\./ && (/ manage/ || !(name in address)) {
 			sub(/^[^=]*= */, "")
 			split($0, word, " ")
 			sub(/\/.*/, "", word[2])
-			print name, word[2]
+			address[name] = word[2]
+		}
+		END { for (name in address) print name, address[name] }
+	' "$file"
+}
+
+# Words for the model's hands: what a person would have set up before, a NAS with its LUNs, or StarWind.
+boxes()
+{
+	awk '
+		/^\[/ { section = $0; gsub(/^\[|\].*/, "", section); all[section] }
+		/^[a-z]+ *=/ { key = $0; sub(/ *=.*/, "", key); sub(/^[^=]*= */, ""); is[section, key] = $0 }
+		END {
+			for (s in all) {
+				t = "target " is[s, "target"]
+				unit = match(is[s, "size"], /[KMGT]/) ? index("KMGT", substr(is[s, "size"], RSTART, 1)) : 0
+				if (is[s, "kind"] == "starwind")
+					print "starwind", is[s, "node"]
+				if (is[t, "kind"] == "nas")
+					printf "box %s %s %s %d %.0f\n", is[s, "target"], is[t, "portal"], is[t, "iqn"],
+						is[s, "number"], is[s, "size"] * 1024 ^ unit
+			}
 		}
 	' "$file"
 }
@@ -107,6 +129,7 @@ awk -v more="ssh.user = Administrator\nssh.key = $folder/ssh/login\nssh.known_ho
 : >"$folder/log"
 "$programs/winmodel" "$folder" "$tables"/*.tsv >"$folder/log" 2>&1 &
 model=$!
+echo $model >"$folder/model.pid"
 trap 'kill $model 2>/dev/null; wait $model 2>/dev/null || :' EXIT
 until grep -qx ready "$folder/log"; do
 	kill -0 $model 2>/dev/null || {
@@ -116,6 +139,7 @@ until grep -qx ready "$folder/log"; do
 	sleep 0.05
 done
 export WINMODEL="$folder"
+boxes | xargs -r -L 1 "$programs/winsh" -hand >>"$folder/log"
 # Without a command the machines run until this process is ended; who comes later finds the way in written down.
 if [ $# -eq 0 ]; then
 	trap 'exit 0' TERM INT HUP

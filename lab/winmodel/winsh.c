@@ -1,6 +1,7 @@
 /* The login shell of a modelled machine: hands its stdin, stdout and stderr to the model and ends
  * with the code that comes back. sshd starts it as `winsh -c COMMAND`, or without one for a prompt.
  * `winsh -hand off hv-1` is no login but a hand at a power switch: the words are those of Power.Hand. */
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -78,7 +79,7 @@ static int
 hand(int argc, char **argv)
 {
 	int s = model_connect("hands");
-	char said[256] = "";
+	char said[16384] = "";
 	ssize_t n;
 
 	for (int i = 2; i < argc; i++)
@@ -86,6 +87,16 @@ hand(int argc, char **argv)
 	n = read(s, said, sizeof said - 1);
 	fputs(n > 0 ? said : "the model is gone\n", stdout);
 	return strcmp(said, "ok\n") != 0;
+}
+
+static int session = -1;
+
+/* Ctrl-C ends the command that runs, not the prompt. */
+static void
+on_interrupt(int number)
+{
+	(void)number;
+	send(session, "", 1, MSG_NOSIGNAL);
 }
 
 int
@@ -114,6 +125,8 @@ main(int argc, char **argv)
 		perror("the model of Windows takes nothing");
 		return 255;
 	}
+	session = s;
+	sigaction(SIGINT, &(struct sigaction){ .sa_handler = on_interrupt, .sa_flags = SA_RESTART }, NULL);
 	close(0);
 	close(1);
 	close(2);

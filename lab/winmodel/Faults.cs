@@ -1,0 +1,61 @@
+// Hands that plant what no cmdlet can: other hardware, a refused read, a snapshot, time that has passed. And
+// copies of the whole world, to begin each trial from the same one.
+using System;
+using System.Diagnostics;
+using System.IO;
+using System.Linq;
+
+static class Faults
+{
+	// Whether these words were meant for it.
+	public static bool Hand(string[] words)
+	{
+		static Machine Named(World w, string key) => w.Machines.FirstOrDefault(m => m.Key == key) ?? throw new ArgumentException("there is no such machine");
+
+		switch (words) {
+		case ["later", var seconds]: World.With(w => w.Ahead += uint.Parse(seconds)); break;
+		case ["deny", var m, var cmdlet]: World.With(w => Named(w, m).Denied.Add(cmdlet)); break;
+		case ["allow", var m]: World.With(w => Named(w, m).Denied.Clear()); break;
+		case ["processor", var m, var maker, var type]: World.With(w => (Named(w, m).CpuMaker, Named(w, m).Cpu) = (maker, type)); break;
+		case ["reservations", var m, "kept" or "refused" or "ignored"]: World.With(w => Named(w, m).Reservations = words[2]); break;
+		case ["creator", var account, var who]: World.With(w => w.Accounts.First(a => a.Name == account).Creator = who); break;
+		case ["snapshot", var m]: World.With(w => Snapshot(w, Named(w, m))); break;
+		case ["starwind", var m]: World.With(w => Call.InstallStarWind(Named(w, m))); break;
+		case ["box", var name, var address, var iqn, var number, var bytes]:
+			World.With(w => Call.BoxLun(w, name, address, iqn, int.Parse(number), ulong.Parse(bytes)));
+			break;
+		case ["hangup", var m]: Power.HangUp(m); break;
+		case ["save", var name]: World.With(w => Copy(World.Folder, Saved(name))); break;
+		case ["load", var name] when Directory.Exists(Saved(name)): Power.Anew(() => Copy(Saved(name), World.Folder)); break;
+		default: return false;
+		}
+		return true;
+	}
+
+	// The first LUN once more, under another identity.
+	static void Snapshot(World w, Machine m)
+	{
+		var first = w.Luns[m.VirtualDisks[0].Lun];
+		var copy = Call.NewLun(w, first.File + ".copy", first.Size);
+
+		(copy.Style, copy.Guid) = (first.Style, first.Guid);
+		m.VirtualDisks.Add(new VirtualDisk { Path = "copy", Lun = copy.Id, Size = copy.Size });
+		m.Targets[0].Luns[m.Targets[0].Luns.Keys.Max() + 1] = "copy";
+	}
+
+	static string Saved(string name) => Path.Combine(World.Folder, "saved." + Path.GetFileName(name));
+
+	// By cp, which keeps the holes of the LUNs' files.
+	static void Copy(string from, string to)
+	{
+		string[] parts = { "world.json", "disks", "volumes" };
+
+		Directory.CreateDirectory(to);
+		foreach (string old in parts.Select(p => Path.Combine(to, p)).Where(Directory.Exists))
+			Directory.Delete(old, true);
+		using var cp = Process.Start(Programs.Find("cp"), ["-a", .. parts.Select(p => Path.Combine(from, p)), to]);
+		cp.WaitForExit();
+		if (cp.ExitCode != 0)
+			throw new IOException("the machines could not be copied");
+	}
+}
