@@ -211,7 +211,11 @@ check_clock(struct doctor *d)
 static const struct {
 	const char *id, *what;
 } granted[] = {
-	{ "administrator", N_("name of the built-in administrator") },
+	{ "missing-disk", N_("kind of error for a disk that is not there") },
+	{ "missing-zone", N_("kind of error for a DNS zone that is not there") },
+	{ "offline-guid", N_("a disk that is offline tells its GUID") },
+	{ "echo-rule", N_("asking for the firewall's rule for pings") },
+	{ "group-type", N_("types of groups are not translated") },
 	{ "feature-state", N_("word for a feature that is installed") },
 	{ "initiator-id", N_("how the target names who is connected") },
 	{ "cluster-by-key", N_("a login by key may ask the cluster") },

@@ -5,7 +5,7 @@ $ProgressPreference = 'SilentlyContinue'
 
 function ask($id, $assumed, [scriptblock]$question) {
 	try {
-		$here = [string](& $question)
+		$here = @(& $question) -join ' '
 	} catch {
 		$here = 'error: ' + $_.Exception.Message
 	}
@@ -19,22 +19,41 @@ function first($all) {
 	return @($all)[0]
 }
 
-ask 'administrator' 'Administrator' {
-	(first (Get-CimInstance -ClassName Win32_UserAccount -Filter 'LocalAccount=True' | Where-Object -FilterScript { ([string]$_.SID) -like 'S-1-5-21-*-500' })).Name
+function error_kind([scriptblock]$read) {
+	try {
+		$null = & $read
+		return 'no error'
+	} catch {
+		return [string]$_.CategoryInfo.Category
+	}
 }
+
+function runs($name) {
+	return @(Get-Service | Where-Object -FilterScript { ($_.Name -eq $name) -and ([string]$_.Status -eq 'Running') }).Count -gt 0
+}
+
+ask 'missing-disk' 'ObjectNotFound' { error_kind { Get-Disk -Number 9999 } }
+if (runs 'DNS') {
+	ask 'missing-zone' 'ObjectNotFound' { error_kind { Get-DnsServerZone -Name 'bascule.invalid' } }
+}
+ask 'offline-guid' 'True' {
+	$disk = first (Get-Disk | Where-Object -FilterScript { $_.IsOffline -and ($_.psbase.CimInstanceProperties['PartitionStyle'].Value -eq 2) })
+	if ($disk -ne $null) { [string]$disk.Guid -ne '' }
+}
+ask 'echo-rule' 'no error' { error_kind { Get-NetFirewallRule -Name 'FPS-ICMP4-ERQ-In' } }
 ask 'feature-state' 'Installed' {
 	(first (Get-WindowsFeature -Name 'RSAT-Clustering-PowerShell', 'FS-iSCSITarget-Server' | Where-Object -FilterScript { $_.Installed })).InstallState
 }
-if (@(Get-Service -Name WinTarget -ErrorAction SilentlyContinue).Count -gt 0) {
+if (runs 'WinTarget') {
 	ask 'initiator-id' 'IQN:' {
 		$session = first (Get-IscsiServerTarget | ForEach-Object -Process { $_.Sessions })
 		if ($session -ne $null) { ([string]$session.InitiatorId).Substring(0, 4).ToUpperInvariant() }
 	}
 }
-if (@(Get-Service -Name ClusSvc -ErrorAction SilentlyContinue | Where-Object -FilterScript { [string]$_.Status -eq 'Running' }).Count -gt 0) {
+if (runs 'ClusSvc') {
 	ask 'cluster-by-key' 'yes' { if ((Get-Cluster).Name -ne '') { 'yes' } }
 	ask 'disk-type' 'Physical Disk' {
-		$disk = first (Get-ClusterResource | Where-Object -FilterScript { @(Get-ClusterParameter -InputObject $_ -Name 'DiskIdGuid' -ErrorAction SilentlyContinue).Count -gt 0 })
+		$disk = first (Get-ClusterResource | Where-Object -FilterScript { @(Get-ClusterParameter -InputObject $_ | Where-Object -FilterScript { $_.Name -eq 'DiskIdGuid' }).Count -gt 0 })
 		if ($disk -ne $null) { $disk.ResourceType.Name }
 	}
 	ask 'clustered-offline' 'GPT' {
@@ -42,6 +61,7 @@ if (@(Get-Service -Name ClusSvc -ErrorAction SilentlyContinue | Where-Object -Fi
 		if ($disk -ne $null) { @('RAW', 'MBR', 'GPT')[$disk.psbase.CimInstanceProperties['PartitionStyle'].Value] }
 	}
 	ask 'service-start' 'Auto' { (Get-CimInstance -ClassName Win32_Service -Filter "Name = 'ClusSvc'").StartMode }
+	ask 'group-type' 'True' { @(Get-ClusterGroup | ForEach-Object -Process { [string]$_.GroupType }) -contains 'AvailableStorage' }
 	ask 'node-state' 'Up' { (first (Get-ClusterNode)).State }
 }
 ask 'join-key' 'gone' {
