@@ -133,6 +133,17 @@ function have($name) {
 	return [bool](Get-Command -Name $name -ErrorAction SilentlyContinue)
 }
 
+# What a read finds. Only "not found" is nothing: a read that was refused ends the verb, which then could not tell.
+function found([scriptblock]$read) {
+	try {
+		& $read
+	} catch {
+		if ([string]$_.CategoryInfo.Category -ne 'ObjectNotFound') {
+			throw
+		}
+	}
+}
+
 # Asks five times a second; $false when the time is over.
 function until_true($seconds, [scriptblock]$question) {
 	$clock = [Diagnostics.Stopwatch]::StartNew()
@@ -307,7 +318,7 @@ function rollback_arm($seconds, $command) {
 
 # In time, or too late?
 function rollback_cancel {
-	$ran = @(Get-ScheduledTaskInfo -TaskName 'rollback' -TaskPath '\bascule\' -ErrorAction SilentlyContinue)
+	$ran = @(found { Get-ScheduledTaskInfo -TaskName 'rollback' -TaskPath '\bascule\' })
 	if ($ran.Count -eq 0) {
 		return $true
 	}
@@ -318,9 +329,49 @@ function rollback_cancel {
 
 # --- the cluster ---------------------------------------------------------------------------------
 
-function cluster_runs {
-	$service = @(Get-Service -Name ClusSvc -ErrorAction SilentlyContinue)
+function service_runs($name) {
+	$service = @(found { Get-Service -Name $name })
 	return ($service.Count -gt 0) -and ([string]$service[0].Status -eq 'Running')
+}
+
+function cluster_runs { service_runs 'ClusSvc' }
+function hyperv_runs { service_runs 'vmms' }
+
+# Lists are searched here: for a name that is not there these modules have no error of a kind of its own.
+function named($name, $all) {
+	return @($all | Where-Object -FilterScript { [string]$_.Name -eq $name })
+}
+
+# The service refuses to answer while it joins the others: that is waited for, any later refusal is an error.
+function cluster_node($name) {
+	$null = until_true 10 { holds { Get-ClusterNode } }
+	return (named $name @(Get-ClusterNode))
+}
+
+# Reads what Test-Cluster put out on all its streams: @{ Verdict; Remarks; Report }. It never fails: a word of its last
+# message is the verdict, in English everywhere, and only two words say that nothing is wrong; else Verdict is ''.
+function cluster_tested($said) {
+	$result = @{ Verdict = ''; Remarks = @(); Report = '' }
+	foreach ($one in $said) {
+		if ($one -isnot [Management.Automation.InformationalRecord]) {
+			$result.Report = [string]$one.FullName
+			continue
+		}
+		[Console]::Out.WriteLine($one.Message)
+		if ($one.Message -cmatch '\bCluster(Conditionally)?Approved\b') {
+			$result.Verdict = $Matches[0]
+		} elseif (($one -is [Management.Automation.WarningRecord]) -and ($one.Message -cnotmatch 'Cluster\w*Approved')) {
+			$result.Remarks += ($one.Message -replace '\s+', ' ').Trim().TrimEnd('.')
+		}
+	}
+	return $result
+}
+
+# A stopped initiator has no sessions, and refuses the question.
+function iscsi_sessions {
+	if (service_runs 'MSiSCSI') {
+		found { Get-IscsiSession }
+	}
 }
 
 # --- the disk of a LUN -------------------------------------------------------------------------
@@ -342,7 +393,7 @@ function lun_disk {
 
 # Ends the verb unless this machine leaves the disk alone.
 function lun_idle($disk) {
-	if (cluster_runs) {
+	if ($disk.IsClustered) {
 		todo 'cluster-up' $lun_name
 	}
 	if (-not $disk.IsOffline) {
@@ -431,10 +482,10 @@ function lun_look($disk) {
 	$id = disk_id $disk
 	$text = disk_style $disk
 	$begun = proof_get ('begun-' + $lun_wwid)
-	if (($made -ne '') -and ($id -eq $made)) {
-		$found = 'wanted'
-	} elseif (($begun -ne '') -and ($id -eq $begun)) {
+	if (($begun -ne '') -and ($id -eq $begun)) {
 		$found = 'begun'
+	} elseif (($made -ne '') -and ($id -eq $made)) {
+		$found = 'wanted'
 	} elseif ($text -ne 'RAW') {
 		$found = 'foreign'
 	} elseif (lun_zero $disk) {
@@ -451,6 +502,9 @@ function lun_look($disk) {
 		value 'lun.content' ('foreign:' + $text)
 	} else {
 		value 'lun.content' 'own'
+	}
+	# The console pins it: that of half a format would be held against the whole one.
+	if ($found -eq 'wanted') {
 		value 'lun.fsuuid' $id
 	}
 	return @{ Found = $found; Text = $text; Id = $id }
@@ -480,7 +534,7 @@ function lun_format_apply {
 	if (($look.Found -eq 'foreign') -and ($run_confirmed -ne 'yes')) {
 		fail 'foreign' $lun_name $look.Text
 	}
-	if (@(Get-Volume -DriveLetter $lun_letter -ErrorAction SilentlyContinue).Count -gt 0) {
+	if (@(found { Get-Volume -DriveLetter $lun_letter }).Count -gt 0) {
 		fail 'letter-taken' $lun_name $lun_letter
 	}
 	proof_put ('begun-' + $lun_wwid) 'begun'
@@ -528,7 +582,7 @@ function cluster_member {
 		member 'no'
 		todo 'no-cluster' $node_name
 	}
-	$me = @(Get-ClusterNode -Name $node_name -ErrorAction SilentlyContinue)
+	$me = @(cluster_node $node_name)
 	if (($me.Count -eq 0) -or (@('Up', 'Paused') -notcontains [string]$me[0].State)) {
 		member 'no'
 		todo 'not-quorate' $node_name
@@ -538,10 +592,14 @@ function cluster_member {
 
 # The cluster's disk whose partition table has this GUID: names are translated, this is not.
 function cluster_disk($guid) {
-	return @(Get-ClusterResource | Where-Object -FilterScript { [string]$_.ResourceType.Name -eq 'Physical Disk' } | Where-Object -FilterScript {
-		$id = Get-ClusterParameter -InputObject $_ -Name 'DiskIdGuid' -ErrorAction SilentlyContinue
-		($id -ne $null) -and (([string]$id.Value).Trim('{}') -eq $guid)
-	})
+	return @(Get-ClusterResource | Where-Object -FilterScript { (cluster_disk_id $_) -eq $guid })
+}
+
+function cluster_disk_id($resource) {
+	if (($resource -eq $null) -or ([string]$resource.ResourceType.Name -ne 'Physical Disk')) {
+		return 'none'
+	}
+	return ([string](Get-ClusterParameter -InputObject $resource -Name 'DiskIdGuid').Value).Trim('{}')
 }
 
 # Makes the LUN a disk of the cluster under its own name.
@@ -551,6 +609,9 @@ function cluster_disk_add($name, $wwid, $guid) {
 		if ($disk.Count -ne 1) {
 			fail 'absent' $name $wwid
 		}
+		if ($disk[0].IsClustered) {
+			fail 'shared-volume' $name
+		}
 		$null = Add-ClusterDisk -InputObject $disk[0]
 	}
 	$resource = @(cluster_disk $guid)[0]
@@ -558,6 +619,12 @@ function cluster_disk_add($name, $wwid, $guid) {
 		$resource.Name = $name
 	}
 	return $resource
+}
+
+# A node that leaves is not asked. What the cluster runs there is whole, and comes here when that node is drained.
+function cluster_vm_leaves {
+	$leaving = @(rows $nodes | Where-Object -FilterScript { $_[5] -ne 'present' } | ForEach-Object -Process { $_[0] })
+	return @(named $vm_name @(Get-ClusterGroup) | Where-Object -FilterScript { $leaving -contains [string]$_.OwnerNode.Name }).Count -gt 0
 }
 
 # Does this node hold the LUN? For the engine, which goes where the answer is yes.

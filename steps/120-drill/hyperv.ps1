@@ -131,12 +131,29 @@ function drill_entry {
 	return ($at -eq $node_name)
 }
 
+# What Windows would only tell afterwards, as event 21502. Each node looks at its own end: a login by key cannot
+# compare the machine with another host.
+function drill_fits($here) {
+	$me = drill_me
+	if ($here) {
+		$shared = @(rows $luns | ForEach-Object -Process { $_[5] })
+		foreach ($drive in @(Get-VMDvdDrive -VMName $drill_vm)) {
+			if (([string]$drive.Path -match '^([A-Z]):') -and ($shared -notcontains $Matches[1])) {
+				todo 'local-image' $drill_vm $drive.Path
+			}
+		}
+	} elseif ((@('', $me) -contains $drill_to) -and (@(Get-VMSwitch | ForEach-Object -Process { $_.Name }) -cnotcontains $hypervisor_switch)) {
+		todo 'no-switch' $drill_vm $me $hypervisor_switch
+	}
+}
+
 # The same for a drill that moves it: there has to be another place.
 function drill_entry_move {
 	$here = drill_entry
 	if (($drill_to -ne '') -and ((drill_at) -eq $drill_to)) {
 		todo 'there-already' $drill_vm $drill_to
 	}
+	drill_fits $here
 	if ($here) {
 		value 'drill.on' (drill_me)
 	}
@@ -234,10 +251,10 @@ function node_start {
 }
 
 function node_back {
-	if (-not (cluster_runs)) {
+	if (-not (holds { Get-ClusterNode })) {
 		return $false
 	}
-	$found = @(Get-ClusterNode -Name (drill_me) -ErrorAction SilentlyContinue)
+	$found = @(cluster_node (drill_me))
 	return ($found.Count -gt 0) -and ((drill_state $found[0]) -eq 'Up')
 }
 
@@ -309,7 +326,7 @@ function watch_until_whole([scriptblock]$look) {
 
 function audit_vm {
 	$at = drill_at
-	$here = @(Get-VM -Name $drill_vm -ErrorAction SilentlyContinue | Where-Object -FilterScript { [string]$_.State -eq 'Running' }).Count -gt 0
+	$here = @(named $drill_vm @(Get-VM) | Where-Object -FilterScript { [string]$_.State -eq 'Running' }).Count -gt 0
 	if ($at -eq '') {
 		reason 'not-running' $drill_vm
 		return $false

@@ -6,7 +6,7 @@ function domain_system {
 
 # The card that this machine is managed by.
 function domain_card {
-	$found = @(Get-NetIPAddress -IPAddress $node_address -ErrorAction SilentlyContinue)
+	$found = @(found { Get-NetIPAddress -IPAddress $node_address })
 	if ($found.Count -eq 0) {
 		fail 'no-address' $node_address
 	}
@@ -33,12 +33,12 @@ function domain_controllers {
 # Directory, Kerberos and names come up one after the other, minutes after a boot.
 function domain_serves {
 	foreach ($name in @('NTDS', 'Kdc', 'DNS', 'Netlogon', 'ADWS')) {
-		$service = @(Get-Service -Name $name -ErrorAction SilentlyContinue)
+		$service = @(found { Get-Service -Name $name })
 		if (($service.Count -eq 0) -or ([string]$service[0].Status -ne 'Running')) {
 			return $false
 		}
 	}
-	return (@(Get-ADDomain -ErrorAction SilentlyContinue).Count -gt 0)
+	return (holds { Get-ADDomain })
 }
 
 function domain_wait {

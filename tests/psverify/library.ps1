@@ -104,12 +104,10 @@ same 'the last byte is' (stream_zero $disk $size 4194304) 'False'
 same 'a disk smaller than the window' (stream_zero $disk 1000 4194304) 'True'
 
 # The disk of a LUN, with a stand-in for the machine.
-$script:disks = @(@{ Number = 3; UniqueId = '6001405AAAA'; Size = 1048576; PartitionStyle = 'RAW'; Guid = ''; IsOffline = $true })
+$script:disks = @(@{ Number = 3; UniqueId = '6001405AAAA'; Size = 1048576; PartitionStyle = 'RAW'; Guid = ''; IsOffline = $true; IsClustered = $false })
 function Get-Disk { $script:disks }
-function cluster_runs { $script:cluster }
 function lun_zero($disk) { $script:zero }
 function cim_value($disk, $name) { [Array]::IndexOf(@('RAW', 'MBR', 'GPT'), $disk.PartitionStyle) }
-$script:cluster = $false
 $script:zero = $true
 $lun_name = 'vm'
 $lun_state = 'present'

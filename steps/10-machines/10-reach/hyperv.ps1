@@ -25,10 +25,8 @@ function reach_logon {
 
 # The name of the cluster that this machine is in; one that is at rest does not tell it.
 function reach_cluster {
-	if (cluster_runs) {
-		foreach ($cluster in @(Get-Cluster -ErrorAction SilentlyContinue)) {
-			return [string]$cluster.Name
-		}
+	if ((cluster_runs) -and (holds { Get-Cluster })) {
+		return [string](Get-Cluster).Name
 	}
 	return ''
 }

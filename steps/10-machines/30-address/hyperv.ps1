@@ -1,6 +1,6 @@
 # The card that carries the address: the NIC, or the virtual one that a switch made of it.
 function address_card($nic, $address) {
-	$have = @(Get-NetIPAddress -IPAddress $address -ErrorAction SilentlyContinue)
+	$have = @(found { Get-NetIPAddress -IPAddress $address })
 	if (($have.Count -gt 0) -and (([string]$have[0].InterfaceAlias) -like 'vEthernet*')) {
 		return [string]$have[0].InterfaceAlias
 	}
@@ -34,10 +34,10 @@ function address_wanted {
 }
 
 function address_holds($want) {
-	if (@(Get-NetAdapter -Name $want.Card -ErrorAction SilentlyContinue).Count -eq 0) {
+	if (@(found { Get-NetAdapter -Name $want.Card }).Count -eq 0) {
 		todo 'no-nic' $want.Nic $node_name
 	}
-	$have = @(Get-NetIPAddress -InterfaceAlias $want.Card -IPAddress $want.Address -ErrorAction SilentlyContinue)
+	$have = @(found { Get-NetIPAddress -InterfaceAlias $want.Card -IPAddress $want.Address })
 	if (($have.Count -eq 0) -or ([int]$have[0].PrefixLength -ne $want.Length) -or ([string]$have[0].AddressState -ne 'Preferred')) {
 		todo 'no-address' $want.Nic $want.Address
 	}
@@ -45,7 +45,7 @@ function address_holds($want) {
 	if ([string]$interface.Dhcp -eq 'Enabled') {
 		todo 'not-lasting' $want.Nic $want.Address
 	}
-	if (($want.Role -ne 'manage') -and (Get-DnsClient -InterfaceAlias $want.Card).RegisterThisConnectionsAddress) {
+	if (($want.Address -ne $node_address) -and (Get-DnsClient -InterfaceAlias $want.Card).RegisterThisConnectionsAddress) {
 		todo 'registers' $want.Nic $want.Address
 	}
 }
@@ -59,12 +59,12 @@ function Check {
 # The console's own session, if this change would cut it off.
 function address_cuts($want) {
 	$servers = @(Get-CimInstance -ClassName Win32_Process -Filter "Name LIKE 'sshd%'" | ForEach-Object -Process { $_.ProcessId })
-	foreach ($session in @(Get-NetTCPConnection -State Established -ErrorAction SilentlyContinue)) {
+	foreach ($session in @(found { Get-NetTCPConnection -State Established })) {
 		if ($servers -notcontains $session.OwningProcess) {
 			continue
 		}
 		$local = [string]$session.LocalAddress
-		$here = @(Get-NetIPAddress -InterfaceAlias $want.Card -IPAddress $local -ErrorAction SilentlyContinue)
+		$here = @(found { Get-NetIPAddress -InterfaceAlias $want.Card -IPAddress $local })
 		if (($here.Count -gt 0) -and ($local -ne $want.Address)) {
 			return $local
 		}
@@ -73,7 +73,7 @@ function address_cuts($want) {
 }
 
 function address_unroute($card) {
-	if (@(Get-NetRoute -InterfaceAlias $card -DestinationPrefix '0.0.0.0/0' -ErrorAction SilentlyContinue).Count -gt 0) {
+	if (@(found { Get-NetRoute -InterfaceAlias $card -DestinationPrefix '0.0.0.0/0' }).Count -gt 0) {
 		Remove-NetRoute -InterfaceAlias $card -DestinationPrefix '0.0.0.0/0' -Confirm:$false
 	}
 }
@@ -87,7 +87,7 @@ function address_set($want) {
 	$interface = Get-NetIPInterface -InterfaceAlias $want.Card -AddressFamily $family
 	was ($want.Nic + '.dhcp') ([string]$interface.Dhcp)
 	Set-NetIPInterface -InterfaceAlias $want.Card -AddressFamily $family -Dhcp Disabled
-	$have = @(Get-NetIPAddress -InterfaceAlias $want.Card -IPAddress $want.Address -ErrorAction SilentlyContinue)
+	$have = @(found { Get-NetIPAddress -InterfaceAlias $want.Card -IPAddress $want.Address })
 	if (($have.Count -gt 0) -and ([int]$have[0].PrefixLength -ne $want.Length)) {
 		Remove-NetIPAddress -InterfaceAlias $want.Card -IPAddress $want.Address -Confirm:$false
 		$have = @()
@@ -101,7 +101,7 @@ function address_set($want) {
 			$null = New-NetIPAddress -InterfaceAlias $want.Card -IPAddress $want.Address -PrefixLength $want.Length
 		}
 	}
-	if ($want.Role -ne 'manage') {
+	if ($want.Address -ne $node_address) {
 		Set-DnsClient -InterfaceAlias $want.Card -RegisterThisConnectionsAddress $false
 	}
 }
@@ -109,7 +109,7 @@ function address_set($want) {
 function Apply {
 	foreach ($want in @(address_wanted)) {
 		if (-not (holds { address_holds $want })) {
-			if (@(Get-NetAdapter -Name $want.Card -ErrorAction SilentlyContinue).Count -eq 0) {
+			if (@(found { Get-NetAdapter -Name $want.Card }).Count -eq 0) {
 				fail 'no-nic' $want.Nic $node_name
 			}
 			address_set $want
@@ -124,6 +124,10 @@ function Undo {
 	foreach ($want in @(address_wanted)) {
 		$dhcp = [string](was_get ($want.Nic + '.dhcp'))
 		if ($dhcp.Trim() -eq '') {
+			continue
+		}
+		# The way in stays.
+		if ($want.Address -eq $node_address) {
 			continue
 		}
 		Remove-NetIPAddress -InterfaceAlias $want.Card -IPAddress $want.Address -Confirm:$false

@@ -19,7 +19,9 @@ function networks_twins {
 # rules of their own.
 function networks_echo {
 	$names = @('FPS-ICMP4-ERQ-In', 'FPS-ICMP6-ERQ-In', 'FPS-ICMP4-ERQ-In-NoScope', 'FPS-ICMP6-ERQ-In-NoScope')
-	return @(Get-NetFirewallRule -Name $names -ErrorAction SilentlyContinue)
+	foreach ($name in $names) {
+		found { Get-NetFirewallRule -Name $name }
+	}
 }
 
 function Check {

@@ -3,14 +3,23 @@ function packages_wanted {
 	foreach ($role in $node_roles.Split(',')) {
 		switch ($role) {
 			'dc' { @('AD-Domain-Services', 'DNS') }
-			'storage' { @('FS-iSCSITarget-Server') }
+			'storage' { packages_target }
 			'hypervisor' { @('Hyper-V', 'Hyper-V-PowerShell', 'Failover-Clustering', 'RSAT-Clustering-PowerShell') }
 		}
 	}
 }
 
+# StarWind listens on the port that Windows' own target would take.
+function packages_target {
+	if (@(rows $targets | Where-Object -FilterScript { ($_[4] -eq $node_name) -and ($_[5] -eq 'windows') }).Count -gt 0) {
+		'FS-iSCSITarget-Server'
+	}
+}
+
 function packages_state {
-	return @(Get-WindowsFeature -Name @(packages_wanted))
+	if (@(packages_wanted).Count -gt 0) {
+		Get-WindowsFeature -Name @(packages_wanted)
+	}
 }
 
 function Check {

@@ -3,7 +3,8 @@ $time_limit = 60
 # This clock minus the console's, in seconds.
 function time_offset {
 	$epoch = New-Object -TypeName DateTime -ArgumentList @(1970, 1, 1, 0, 0, 0, [DateTimeKind]::Utc)
-	return [long]([DateTime]::UtcNow - $epoch).TotalSeconds - [long]$task_now
+	$now = (Get-CimInstance -ClassName Win32_OperatingSystem).LocalDateTime.ToUniversalTime()
+	return [long]($now - $epoch).TotalSeconds - [long]$task_now
 }
 
 function time_service {

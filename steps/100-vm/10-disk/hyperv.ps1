@@ -8,6 +8,10 @@ function disk_path {
 
 function Check {
 	cluster_member
+	if (cluster_vm_leaves) {
+		owner 'free'
+		return
+	}
 	cluster_owner $lun_fsuuid
 	if (-not [IO.File]::Exists((disk_path))) {
 		todo 'no-disk' $vm_name
@@ -51,12 +55,17 @@ function Apply {
 	if ($vm_image -ne '') {
 		disk_copy $path
 	} else {
-		$null = New-VHD -Path $path -SizeBytes $vm_disk -Dynamic
+		$size = [long]$vm_disk
+		# No size was named: half of the LUN, of which a dynamic disk takes only what is written.
+		if ($size -eq 0) {
+			$size = [long]([long]$lun_size / 2MB) * 1MB
+		}
+		$null = New-VHD -Path $path -SizeBytes $size -Dynamic
 	}
 }
 
 function Undo {
-	if (@(Get-VM -Name $vm_name -ErrorAction SilentlyContinue | Where-Object -FilterScript { [string]$_.State -ne 'Off' }).Count -gt 0) {
+	if (@(named $vm_name @(Get-VM) | Where-Object -FilterScript { [string]$_.State -ne 'Off' }).Count -gt 0) {
 		fail 'runs' $vm_name
 	}
 	[IO.File]::Delete((disk_path))

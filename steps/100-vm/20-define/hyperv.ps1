@@ -13,11 +13,20 @@ function define_disk {
 }
 
 function define_vm {
-	return @(Get-VM -Name $vm_name -ErrorAction SilentlyContinue)
+	return @(named $vm_name @(Get-VM))
+}
+
+function define_unlike {
+	$models = @(rows $node_cpu_model_all | ForEach-Object -Process { $_[1] })
+	return @($models | Where-Object -FilterScript { $_ -ne $models[0] }).Count -gt 0
 }
 
 function Check {
 	cluster_member
+	if (cluster_vm_leaves) {
+		owner 'free'
+		return
+	}
 	cluster_owner $lun_fsuuid
 	$found = @(define_vm)
 	if ($found.Count -eq 0) {
@@ -29,6 +38,12 @@ function Check {
 	$adapter = @(Get-VMNetworkAdapter -VMName $vm_name)
 	if (([long]$found[0].MemoryStartup -ne [long]$vm_memory) -or ($adapter.Count -eq 0) -or ([string]$adapter[0].SwitchName -cne $hypervisor_switch)) {
 		todo 'differs' $vm_name
+	}
+	if ((define_unlike) -and -not (Get-VMProcessor -VMName $vm_name).CompatibilityForMigrationEnabled) {
+		if ([string]$found[0].State -eq 'Off') {
+			todo 'processors' $vm_name
+		}
+		warn 'processors' $vm_name
 	}
 }
 
@@ -48,6 +63,9 @@ function Apply {
 		fail 'runs' $vm_name
 	}
 	Set-VM -Name $vm_name -MemoryStartupBytes $vm_memory -AutomaticStartAction Nothing -AutomaticStopAction Save
+	if (define_unlike) {
+		Set-VMProcessor -VMName $vm_name -CompatibilityForMigrationEnabled $true
+	}
 	Connect-VMNetworkAdapter -VMName $vm_name -SwitchName $hypervisor_switch
 }
 

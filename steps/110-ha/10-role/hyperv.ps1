@@ -9,15 +9,26 @@ function role_resource {
 	return @(Get-ClusterResource | Where-Object -FilterScript { ([string]$_.ResourceType.Name -eq 'Virtual Machine') -and ([string]$_.OwnerGroup.Name -eq $vm_name) })
 }
 
+# The cluster has ranks where the file has numbers: 2000 is its usual one, 3000 starts first.
+function role_priority {
+	if ([int]$vm_priority -gt 0) {
+		return 3000
+	}
+	return 2000
+}
+
 function Check {
 	cluster_member
-	if (@(Get-VM -Name $vm_name -ErrorAction SilentlyContinue).Count -gt 0) {
-		owner 'yes'
-	} else {
-		owner 'no'
+	if (cluster_vm_leaves) {
+		owner 'free'
+		return
 	}
+	cluster_owner $lun_fsuuid
 	if (@(role_group).Count -eq 0) {
 		todo 'no-role' $vm_name
+	}
+	if ([int]@(role_group)[0].Priority -ne (role_priority)) {
+		todo 'differs' $vm_name 'Priority' @(role_group)[0].Priority (role_priority)
 	}
 	$action = [int](Get-ClusterParameter -InputObject @(role_resource)[0] -Name 'OfflineAction').Value
 	if ($action -ne $role_actions[$vm_offline_action]) {
@@ -27,8 +38,12 @@ function Check {
 
 function Apply {
 	if (@(role_group).Count -eq 0) {
+		foreach ($disk in @(cluster_disk $lun_fsuuid | Where-Object -FilterScript { [string]$_.OwnerGroup.GroupType -eq 'VirtualMachine' })) {
+			fail 'disk-taken' $vm_name $disk.OwnerGroup.Name
+		}
 		$null = Add-ClusterVirtualMachineRole -VMName $vm_name
 	}
+	@(role_group)[0].Priority = role_priority
 	Set-ClusterParameter -InputObject @(role_resource)[0] -Name 'OfflineAction' -Value $role_actions[$vm_offline_action]
 }
 

@@ -12,7 +12,7 @@ function start_answers {
 
 function Check {
 	cluster_member
-	$group = @(Get-ClusterGroup -Name $vm_name -ErrorAction SilentlyContinue)
+	$group = @(named $vm_name @(Get-ClusterGroup))
 	if (($group.Count -eq 0) -or (@('Offline', 'Pending') -contains [string]$group[0].State)) {
 		todo 'stopped' $vm_name
 	}
@@ -31,7 +31,7 @@ function Apply {
 }
 
 function Undo {
-	if (@(Get-ClusterGroup -Name $vm_name -ErrorAction SilentlyContinue).Count -gt 0) {
+	if (@(named $vm_name @(Get-ClusterGroup)).Count -gt 0) {
 		$null = Stop-ClusterGroup -Name $vm_name
 	}
 }

@@ -1,11 +1,15 @@
 function Check {
-	if (-not (drill_entry)) {
+	$here = drill_entry
+	drill_fits $here
+	if (-not $here) {
 		return
 	}
-	if ((drill_at) -eq $drill_node) {
-		predict_live
-	} else {
+	if ((drill_at) -ne $drill_node) {
 		predict_nothing
+	} elseif ([int]@(named $drill_vm @(drill_groups))[0].Priority -lt 2000) {
+		predict_saved # a cluster may be set to move those of low rank that way
+	} else {
+		predict_live
 	}
 }
 

@@ -45,5 +45,6 @@ function Undo {
 	if ([int](domain_system).DomainRole -lt 4) {
 		return
 	}
-	Uninstall-ADDSDomainController -LastDomainControllerInDomain -RemoveApplicationPartitions -LocalAdministratorPassword (safe_secret 'domain.admin' 'no-secret') -Force
+	Uninstall-ADDSDomainController -LastDomainControllerInDomain -RemoveApplicationPartitions -LocalAdministratorPassword (safe_secret 'domain.admin' 'no-secret') -NoRebootOnCompletion -Force
+	reboot
 }

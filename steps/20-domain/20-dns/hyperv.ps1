@@ -14,7 +14,7 @@ function dns_rows {
 }
 
 function dns_known($zone, $name, $type) {
-	return @(Get-DnsServerResourceRecord -ZoneName $zone -Name $name -RRType $type -ErrorAction SilentlyContinue)
+	return @(found { Get-DnsServerResourceRecord -ZoneName $zone -Name $name -RRType $type })
 }
 
 function dns_leads($name, $address) {
@@ -60,7 +60,7 @@ function dns_drop($zone, $name, $type) {
 
 function dns_zone($address) {
 	$zone = (dns_reverse $address)[0]
-	if (@(Get-DnsServerZone -Name $zone -ErrorAction SilentlyContinue).Count -eq 0) {
+	if (@(found { Get-DnsServerZone -Name $zone }).Count -eq 0) {
 		$part = $address.Split('.')
 		Add-DnsServerPrimaryZone -NetworkId ($part[0] + '.' + $part[1] + '.' + $part[2] + '.0/24') -ReplicationScope Forest -DynamicUpdate Secure
 	}

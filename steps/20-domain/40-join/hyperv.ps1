@@ -6,6 +6,9 @@ function Check {
 	if (join_waits) {
 		todo 'unrestarted' $node_name
 	}
+	if (@(domain_resolvers (domain_card)).Count -eq 0) {
+		todo 'no-controller' (@(domain_controllers) -join ' ')
+	}
 	# The controller may be on its way up.
 	if (-not (until_true 60 { Test-ComputerSecureChannel })) {
 		todo 'no-controller' (@(domain_controllers) -join ' ')
@@ -26,7 +29,8 @@ function Apply {
 	$card = domain_card
 	was 'dns' ((domain_resolvers $card) -join ' ')
 	Set-DnsClientServerAddress -InterfaceAlias $card -ServerAddresses $controllers
-	if (-not (domain_system).PartOfDomain) {
+	$joins = -not (domain_system).PartOfDomain
+	if ($joins) {
 		$who = credential (domain_administrator) (safe_secret 'domain.admin' 'no-secret')
 		try {
 			Add-Computer -DomainName $domain_name -Credential $who -Force
@@ -36,7 +40,9 @@ function Apply {
 			fail 'refused' $node_name
 		}
 	}
-	reboot
+	if ($joins -or (join_waits)) {
+		reboot
+	}
 }
 
 # Windows keeps the true reason of a refusal in a file.

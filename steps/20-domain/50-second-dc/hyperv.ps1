@@ -3,6 +3,11 @@ function Check {
 		todo 'no-controller' $node_name
 	}
 	domain_wait
+	foreach ($partner in @(Get-ADReplicationPartnerMetadata -Target $node_name)) {
+		if ([int]$partner.LastReplicationResult -ne 0) {
+			todo 'apart' $partner.Partner
+		}
+	}
 }
 
 # Each controller asks the other first, itself second.
@@ -22,5 +27,6 @@ function Undo {
 		return
 	}
 	$who = credential (domain_administrator) (safe_secret 'domain.admin' 'no-secret')
-	Uninstall-ADDSDomainController -Credential $who -LocalAdministratorPassword (safe_secret 'domain.admin' 'no-secret') -Force
+	Uninstall-ADDSDomainController -Credential $who -LocalAdministratorPassword (safe_secret 'domain.admin' 'no-secret') -NoRebootOnCompletion -Force
+	reboot
 }

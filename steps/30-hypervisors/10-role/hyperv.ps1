@@ -3,7 +3,7 @@ function Check {
 	if ([string]$feature.InstallState -eq 'Available') {
 		todo 'no-package'
 	}
-	$service = @(Get-Service -Name vmms -ErrorAction SilentlyContinue)
+	$service = @(found { Get-Service -Name vmms })
 	if (([string]$feature.InstallState -ne 'Installed') -or ($service.Count -eq 0) -or ([string]$service[0].Status -ne 'Running')) {
 		todo 'silent'
 	}

@@ -1,4 +1,7 @@
 function Check {
+	if (-not (hyperv_runs)) {
+		todo 'absent' $hypervisor_path
+	}
 	$host_now = Get-VMHost
 	value 'node.vm_path' $hypervisor_path
 	if (([string]$host_now.VirtualMachinePath -ne $hypervisor_path) -or ([string]$host_now.VirtualHardDiskPath -ne $hypervisor_path)) {

@@ -12,7 +12,10 @@ function switch_row {
 
 # Byte by byte: a machine moves only between switches whose names are the same.
 function switch_there {
-	return @(Get-VMSwitch -ErrorAction SilentlyContinue | Where-Object -FilterScript { ([string]$_.Name) -ceq $hypervisor_switch })
+	if (-not (hyperv_runs)) {
+		return
+	}
+	return @(Get-VMSwitch | Where-Object -FilterScript { ([string]$_.Name) -ceq $hypervisor_switch })
 }
 
 function switch_card {
@@ -20,7 +23,7 @@ function switch_card {
 }
 
 function switch_address($row) {
-	return @(Get-NetIPAddress -InterfaceAlias (switch_card) -IPAddress $row[3].Split('/')[0] -ErrorAction SilentlyContinue)
+	return @(found { Get-NetIPAddress -InterfaceAlias (switch_card) -IPAddress $row[3].Split('/')[0] })
 }
 
 function Check {
@@ -38,23 +41,37 @@ function Check {
 	value 'node.switch' $hypervisor_switch
 }
 
+# Only a switch that was made here is taken back by the timer.
+function switch_make($nic) {
+	$resolvers = @((Get-DnsClientServerAddress -InterfaceAlias $nic -AddressFamily IPv4).ServerAddresses)
+	foreach ($other in @(named $hypervisor_switch @(Get-VMSwitch))) {
+		fail 'other-name' $other.Name $hypervisor_switch
+	}
+	rollback_arm 60 ("Remove-VMSwitch -Name '" + $hypervisor_switch.Replace("'", "''") + "' -Force")
+	$null = New-VMSwitch -Name $hypervisor_switch -NetAdapterName $nic -AllowManagementOS $true
+	if ($resolvers.Count -gt 0) {
+		Set-DnsClientServerAddress -InterfaceAlias (switch_card) -ServerAddresses $resolvers
+	}
+	# It tells the firewall which kind of network the new card is in; where it cannot be restarted, the next boot does.
+	Restart-Service -Name NlaSvc -Force -ErrorAction SilentlyContinue
+}
+
 # Windows moves the card's address to a card of its own making, which the firewall takes for one in a
 # public place at first: the way in is opened for that before anything moves.
 function Apply {
 	$row = switch_row
-	if (@(Get-NetAdapter -Name $row[0] -ErrorAction SilentlyContinue).Count -eq 0) {
+	if (@(found { Get-NetAdapter -Name $row[0] }).Count -eq 0) {
 		fail 'no-nic' $row[0]
 	}
-	if (@(Get-NetFirewallRule -Name 'OpenSSH-Server-In-TCP' -ErrorAction SilentlyContinue).Count -gt 0) {
+	if (@(found { Get-NetFirewallRule -Name 'OpenSSH-Server-In-TCP' }).Count -gt 0) {
 		Set-NetFirewallRule -Name 'OpenSSH-Server-In-TCP' -Profile Any
 	}
-	rollback_arm 60 ("Remove-VMSwitch -Name '" + $hypervisor_switch + "' -Force")
 	if (@(switch_there).Count -eq 0) {
-		$null = New-VMSwitch -Name $hypervisor_switch -NetAdapterName $row[0] -AllowManagementOS $true
+		switch_make $row[0]
 	}
 	if (($row[3] -ne '') -and (@(switch_address $row).Count -eq 0)) {
 		$parts = $row[3].Split('/')
-		Remove-NetIPAddress -IPAddress $parts[0] -Confirm:$false -ErrorAction SilentlyContinue
+		found { Remove-NetIPAddress -IPAddress $parts[0] -Confirm:$false }
 		if ($row[5] -ne '') {
 			$null = New-NetIPAddress -InterfaceAlias (switch_card) -IPAddress $parts[0] -PrefixLength ([int]$parts[1]) -DefaultGateway $row[5]
 		} else {
@@ -62,7 +79,7 @@ function Apply {
 		}
 	}
 	# The machine's name leads to the card that it is managed by, and to no other.
-	if ($row[4] -ne 'manage') {
+	if ($row[3].Split('/')[0] -ne $node_address) {
 		Set-DnsClient -InterfaceAlias (switch_card) -RegisterThisConnectionsAddress $false
 	}
 }

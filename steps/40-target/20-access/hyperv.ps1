@@ -1,12 +1,12 @@
 function access_target {
-	return @(Get-IscsiServerTarget | Where-Object -FilterScript { $_.TargetName -eq $target_name })
+	return @(found { Get-IscsiServerTarget } | Where-Object -FilterScript { $_.TargetName -eq $target_name })
 }
 
 # Everybody who may come in: the hypervisors that stay, and the console for its probe.
 function access_wanted {
 	'IQN:' + $target_console_iqn
 	foreach ($row in @(rows $nodes)) {
-		if (($row[1].Split(',') -contains 'hypervisor') -and ($row[5] -ne 'leaving')) {
+		if (($row[1].Split(',') -contains 'hypervisor') -and ($row[5] -eq 'present')) {
 			'IQN:' + $row[3]
 		}
 	}
@@ -44,7 +44,7 @@ function Check {
 	foreach ($address in access_stray) {
 		warn 'stray-portal' $address
 	}
-	$listens = @(Get-NetTCPConnection -LocalPort $target_port -State Listen -ErrorAction SilentlyContinue)
+	$listens = @(found { Get-NetTCPConnection -LocalPort $target_port -State Listen })
 	if ($listens.Count -eq 0) {
 		todo 'silent' ($target_portal + ':' + $target_port)
 	}

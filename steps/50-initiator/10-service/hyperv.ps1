@@ -5,7 +5,7 @@ function service_state {
 
 # The initiator's name, which is the machine's until somebody sets another.
 function service_name {
-	$names = @(Get-CimInstance -Namespace 'root/wmi' -ClassName MSiSCSIInitiator_MethodClass -ErrorAction SilentlyContinue)
+	$names = @(found { Get-CimInstance -Namespace 'root/wmi' -ClassName MSiSCSIInitiator_MethodClass })
 	if ($names.Count -eq 0) {
 		return ''
 	}
@@ -21,7 +21,7 @@ function Check {
 		todo 'stopped'
 	}
 	if ((service_name) -ne $node_iqn) {
-		if (@(Get-IscsiSession -ErrorAction SilentlyContinue).Count -gt 0) {
+		if (@(iscsi_sessions).Count -gt 0) {
 			fail 'alias' (service_name) $node_iqn
 		}
 		todo 'name' $node_iqn
@@ -34,7 +34,7 @@ function Apply {
 	Start-Service -Name MSiSCSI
 	$name = service_name
 	if ($name -ne $node_iqn) {
-		if (@(Get-IscsiSession -ErrorAction SilentlyContinue).Count -gt 0) {
+		if (@(iscsi_sessions).Count -gt 0) {
 			fail 'alias' $name $node_iqn
 		}
 		was 'name' $name
@@ -43,7 +43,7 @@ function Apply {
 }
 
 function Undo {
-	if (@(Get-IscsiSession -ErrorAction SilentlyContinue).Count -gt 0) {
+	if (@(iscsi_sessions).Count -gt 0) {
 		fail 'sessions' $node_name
 	}
 	$name = ([string](was_get 'name')).Trim()

@@ -1,11 +1,11 @@
 function connect_sessions {
-	return @(Get-IscsiSession -ErrorAction SilentlyContinue |
+	return @(iscsi_sessions |
 		Where-Object -FilterScript { ($_.TargetNodeAddress -eq $target_iqn) -and $_.IsConnected })
 }
 
 # The disk that came through the session under this LUN's number.
 function connect_disk($session) {
-	return @(Get-Disk -iSCSISession $session -ErrorAction SilentlyContinue |
+	return @(found { Get-Disk -iSCSISession $session } |
 		Where-Object -FilterScript {
 			$drive = Get-CimInstance -ClassName Win32_DiskDrive -Filter ('Index=' + $_.Number)
 			($drive -ne $null) -and ([int]$drive.SCSILogicalUnit -eq [int]$lun_number)
@@ -28,6 +28,9 @@ function Check {
 		todo 'no-wwid' $lun_name
 	}
 	value 'lun.wwid' ([string]$disk[0].UniqueId).ToLowerInvariant()
+	if ((connect_needed) -and (@(connect_busy $disk).Count -eq 0)) {
+		todo 'no-disk' $lun_name $lun_number
+	}
 	if (-not $sessions[0].IsPersistent) {
 		todo 'not-lasting' $target_name
 	}
@@ -42,12 +45,12 @@ function connect_secret {
 }
 
 function connect_login {
-	if (@(Get-IscsiTargetPortal -ErrorAction SilentlyContinue | Where-Object -FilterScript { $_.TargetPortalAddress -eq $target_portal }).Count -eq 0) {
+	if (@(found { Get-IscsiTargetPortal } | Where-Object -FilterScript { $_.TargetPortalAddress -eq $target_portal }).Count -eq 0) {
 		$null = New-IscsiTargetPortal -TargetPortalAddress $target_portal -TargetPortalPortNumber $target_port
 	} else {
 		Update-IscsiTargetPortal -TargetPortalAddress $target_portal
 	}
-	if (@(Get-IscsiTarget -NodeAddress $target_iqn -ErrorAction SilentlyContinue).Count -eq 0) {
+	if (@(found { Get-IscsiTarget -NodeAddress $target_iqn }).Count -eq 0) {
 		fail 'not-offered' $target_iqn $target_portal
 	}
 	if ($target_chap_user -eq '') {
@@ -78,20 +81,26 @@ function Apply {
 	}
 }
 
-# Another LUN of this target that is to stay here keeps the session.
+# One session carries all LUNs of a target: where this one leaves and another stays, so does the session.
 function connect_needed {
-	$stay = @(rows $luns | Where-Object -FilterScript { ($_[1] -eq $target_name) -and ($_[0] -ne $lun_name) -and ($_[7] -eq 'present') })
+	$stay = @(rows $luns | Where-Object -FilterScript { ($_[1] -eq $target_name) -and ($_[7] -eq 'present') } | ForEach-Object -Process { $_[0] })
 	$here = @(rows $nodes | Where-Object -FilterScript { ($_[0] -eq $node_name) -and ($_[5] -eq 'present') })
-	return ($stay.Count -gt 0) -and ($here.Count -gt 0)
+	return ($stay.Count -gt 0) -and ($stay -notcontains $lun_name) -and ($here.Count -gt 0)
+}
+
+# What a cluster holds is offline wherever it isn't owned: that is no sign of being free.
+function connect_busy($disks) {
+	return @($disks | Where-Object -FilterScript { $_.IsClustered -or -not $_.IsOffline })
 }
 
 function Undo {
 	foreach ($session in @(connect_sessions)) {
-		# What a cluster holds is offline wherever it isn't owned: that is no sign of being free.
-		$busy = @(Get-Disk -iSCSISession $session -ErrorAction SilentlyContinue |
-			Where-Object -FilterScript { (($lun_wwid -eq '') -or ($_.UniqueId -eq $lun_wwid)) -and ($_.IsClustered -or -not $_.IsOffline) })
-		if ($busy.Count -gt 0) {
-			fail 'in-use' $lun_name ('disk ' + $busy[0].Number)
+		$lost = @(connect_disk $session)
+		if (-not (connect_needed)) {
+			$lost = @(found { Get-Disk -iSCSISession $session })
+		}
+		foreach ($disk in @(connect_busy $lost)) {
+			fail 'in-use' $lun_name ('disk ' + $disk.Number)
 		}
 		if (connect_needed) {
 			return

@@ -1,5 +1,5 @@
 function reboot_session($iqn) {
-	return @(Get-IscsiSession -ErrorAction SilentlyContinue |
+	return @(iscsi_sessions |
 		Where-Object -FilterScript { ($_.TargetNodeAddress -eq $iqn) -and $_.IsConnected }).Count -gt 0
 }
 

@@ -1,5 +1,5 @@
 function Check {
-	$target = @(Get-IscsiServerTarget | Where-Object -FilterScript { $_.TargetName -eq $target_name })
+	$target = @(found { Get-IscsiServerTarget } | Where-Object -FilterScript { $_.TargetName -eq $target_name })
 	if ($target.Count -eq 0) {
 		todo 'no-target' $target_name
 	}

@@ -14,7 +14,7 @@ function Check {
 	# Asked as a guard: nobody at all may use it. Otherwise the cluster may, it will own it one day.
 	if ($task_guard -eq 'yes') {
 		lun_idle $disk
-	} elseif ((-not $disk.IsOffline) -and -not (cluster_runs)) {
+	} elseif ((-not $disk.IsOffline) -and -not $disk.IsClustered) {
 		warn 'in-use' $lun_name ('disk ' + $disk.Number)
 	}
 }

@@ -5,33 +5,25 @@ function reservation_report {
 	return 'reservation-' + $lun_wwid
 }
 
+# A cluster holds its disks by reservations: for a node that comes later that is the proof.
 function Check {
 	$null = lun_disk
-	if ((proof_get (reservation_report)) -eq '') {
+	if (((proof_get (reservation_report)) -eq '') -and (($lun_held -ne 'yes') -or ($task_undo -eq 'yes'))) {
 		todo 'unproven' $lun_name $node_name
 	}
-}
-
-# Test-Cluster never fails: its last warning names the result, in English everywhere. Only these two say
-# that nothing was found to be wrong.
-function reservation_passed($warned) {
-	$text = (@($warned) | ForEach-Object -Process { [string]$_ }) -join ' '
-	return ($text -match '\bCluster(Conditionally)?Approved\b')
 }
 
 function Apply {
 	$disk = lun_disk
 	lun_idle $disk
-	$members = @(rows $nodes | Where-Object -FilterScript { $_[1].Split(',') -contains 'hypervisor' } | ForEach-Object -Process { $_[0] })
+	$members = @(rows $nodes | Where-Object -FilterScript { ($_[1].Split(',') -contains 'hypervisor') -and ($_[5] -eq 'present') } | ForEach-Object -Process { $_[0] })
 	$path = [IO.Path]::Combine((state_folder 'reports'), (reservation_report))
-	$report = Test-Cluster -Node $members -Include 'Storage' -Disk @($lun_fsuuid) -ReportName $path -WarningVariable warned
-	foreach ($line in @($warned)) {
-		[Console]::Out.WriteLine([string]$line)
+	$result = cluster_tested @(Test-Cluster -Node $members -Include 'Storage' -Disk @($lun_fsuuid) -ReportName $path -WarningAction Continue -Verbose 3>&1 4>&1)
+	# A test that found no disk to try is only a remark to Windows.
+	if (($result.Verdict -eq '') -or (@($result.Remarks -match 'SCSI-3').Count -gt 0)) {
+		fail 'not-kept' $lun_name $result.Report
 	}
-	if (-not (reservation_passed $warned)) {
-		fail 'not-holder' $lun_name
-	}
-	proof_put (reservation_report) $report.FullName
+	proof_put (reservation_report) $result.Report
 }
 
 function Undo {

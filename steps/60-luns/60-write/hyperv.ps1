@@ -3,12 +3,14 @@ function write_proof {
 }
 
 function Check {
-	$null = lun_disk
+	$held = [bool](lun_disk).IsClustered
+	value 'lun.held' @('no', 'yes')[[int]$held]
 	$nonce = proof_get (write_proof)
-	if ($nonce -eq '') {
+	if ($nonce -ne '') {
+		value 'lun.nonce' $nonce
+	} elseif (-not $held) {
 		todo 'unwritten' $lun_name
 	}
-	value 'lun.nonce' $nonce
 }
 
 # Online here alone: the disk is offline on every other machine, or it would be lost.

@@ -2,16 +2,21 @@ function readback_proof {
 	return 'readback-' + $lun_wwid + '-' + $lun_fsuuid
 }
 
+# What a cluster holds may not go online here: a node that comes later reads the GUID of its partition table instead.
 function Check {
-	$null = lun_disk
-	if ((proof_get (readback_proof)) -ne $lun_nonce) {
+	$disk = lun_disk
+	if (($lun_held -eq 'yes') -and ($task_undo -ne 'yes') -and ((disk_id $disk) -eq $lun_fsuuid)) {
+		return
+	}
+	$read = proof_get (readback_proof)
+	if (($read -eq '') -or (($read -ne $lun_nonce) -and ($task_undo -ne 'yes'))) {
 		todo 'unread' $lun_name $node_name
 	}
 }
 
 # Partitions for data, by the type that GPT gives them.
 function readback_parts($disk) {
-	return @(Get-Partition -DiskNumber $disk.Number -ErrorAction SilentlyContinue |
+	return @(found { Get-Partition -DiskNumber $disk.Number } |
 		Where-Object -FilterScript { [string]$_.GptType -eq '{ebd0a0a2-b9e5-4433-87c0-68b6b72699c7}' })
 }
 

@@ -13,34 +13,30 @@ function Check {
 	if (($said.Count -lt 3) -or ($said[0] -ne (windows_what))) {
 		todo 'untested'
 	}
+	for ($i = 3; $i -lt $said.Count; $i++) {
+		warn 'remark' $said[$i]
+	}
 	if ($said[1] -ne 'ClusterApproved') {
 		warn 'warnings' $said[2]
 	}
 }
 
-# Its verdict is a word in the last warning, the same in every language. Storage that a cluster
-# holds already is left out.
+# Storage that a cluster holds already is left out.
 function Apply {
 	$path = [IO.Path]::Combine((state_folder 'reports'), 'validation')
 	if (cluster_runs) {
-		$report = Test-Cluster -Node @(windows_members) -Ignore 'Storage' -ReportName $path -WarningVariable warned
+		$said = @(Test-Cluster -Node @(windows_members) -Ignore 'Storage' -ReportName $path -WarningAction Continue -Verbose 3>&1 4>&1)
 	} else {
-		$report = Test-Cluster -Node @(windows_members) -ReportName $path -WarningVariable warned
+		$said = @(Test-Cluster -Node @(windows_members) -ReportName $path -WarningAction Continue -Verbose 3>&1 4>&1)
 	}
-	$verdict = ''
-	foreach ($line in @($warned)) {
-		[Console]::Out.WriteLine([string]$line)
-		if (([string]$line) -match '\bCluster(Conditionally)?Approved\b') {
-			$verdict = $Matches[0]
+	$result = cluster_tested $said
+	if ($result.Verdict -eq '') {
+		if ($result.Remarks.Count -gt 0) {
+			hint 'remark' ($result.Remarks -join '; ')
 		}
+		fail 'refused' $result.Report
 	}
-	if (($verdict -eq '') -and (@($warned).Count -gt 0)) {
-		fail 'refused' $report.FullName
-	}
-	if ($verdict -eq '') {
-		$verdict = 'ClusterApproved'
-	}
-	proof_put 'validation' ((windows_what) + "`t" + $verdict + "`t" + $report.FullName)
+	proof_put 'validation' ((@((windows_what), $result.Verdict, $result.Report) + $result.Remarks) -join "`t")
 }
 
 function Undo {

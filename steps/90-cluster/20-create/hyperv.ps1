@@ -2,11 +2,8 @@ function create_here {
 	if (-not (cluster_runs)) {
 		return $null
 	}
-	$here = @(Get-Cluster -ErrorAction SilentlyContinue)
-	if ($here.Count -eq 0) {
-		return $null
-	}
-	return $here[0]
+	$null = until_true 10 { holds { Get-Cluster } }
+	return (Get-Cluster)
 }
 
 function Check {
@@ -18,12 +15,15 @@ function Check {
 	if ([string]$here.Name -ne $cluster_name) {
 		fail 'other-cluster' $here.Name
 	}
-	$me = @(Get-ClusterNode -Name $node_name -ErrorAction SilentlyContinue)
+	if ($task_undo -eq 'yes') {
+		return
+	}
+	$me = @(cluster_node $node_name)
 	if (($me.Count -eq 0) -or (@('Up', 'Paused') -notcontains [string]$me[0].State)) {
 		todo 'stopped' $node_name
 	}
 	foreach ($row in @(rows $nodes | Where-Object -FilterScript { $_[5] -ne 'present' })) {
-		if (@(Get-ClusterNode -Name $row[0] -ErrorAction SilentlyContinue).Count -gt 0) {
+		if (@(cluster_node $row[0]).Count -gt 0) {
 			todo 'remembered' $row[0]
 		}
 	}
@@ -60,8 +60,7 @@ function create_peers {
 # A member that takes us in, or ''.
 function create_door {
 	foreach ($peer in @(create_peers)) {
-		$there = @(Get-Cluster -Name $peer -ErrorAction SilentlyContinue)
-		if (($there.Count -gt 0) -and ([string]$there[0].Name -eq $cluster_name)) {
+		if ((holds { Get-Cluster -Name $peer }) -and ([string](Get-Cluster -Name $peer).Name -eq $cluster_name)) {
 			return $peer
 		}
 	}
@@ -83,7 +82,7 @@ function create_stopped {
 function Apply {
 	if (create_stopped) {
 		$null = Start-ClusterNode -Name $node_name
-		$null = until_true 120 { (create_here) -ne $null }
+		$null = until_true 120 { holds { Get-ClusterNode } }
 	}
 	if ((create_here) -eq $null) {
 		$door = create_door
@@ -100,23 +99,44 @@ function Apply {
 		$null = Add-ClusterNode -Cluster (create_door) -Name @($node_name) -NoStorage
 	}
 	foreach ($row in @(rows $nodes | Where-Object -FilterScript { $_[5] -ne 'present' })) {
-		if (@(Get-ClusterNode -Name $row[0] -ErrorAction SilentlyContinue).Count -gt 0) {
+		if (@(cluster_node $row[0]).Count -gt 0) {
 			Remove-ClusterNode -Name @($row[0]) -Force
 		}
 	}
 }
 
+function create_guests {
+	return @(Get-ClusterGroup | Where-Object -FilterScript { ([string]$_.GroupType -eq 'VirtualMachine') -and ([string]$_.OwnerNode.Name -eq $node_name) })
+}
+
+# What runs here is moved away first: an eviction would end it.
+function create_leave {
+	if (@(create_guests).Count -gt 0) {
+		$null = Suspend-ClusterNode -Name $node_name -Drain -Wait
+	}
+	foreach ($group in @(create_guests)) {
+		fail 'stays' $group.Name $node_name
+	}
+	Remove-ClusterNode -Name @($node_name) -Force
+}
+
 function Undo {
-	$here = create_here
-	if ($here -eq $null) {
+	if ((create_here) -eq $null) {
 		return
 	}
-	$groups = @(Get-ClusterGroup | Where-Object -FilterScript { [string]$_.GroupType -eq 'VirtualMachine' })
 	if (@(Get-ClusterNode).Count -gt 1) {
-		Remove-ClusterNode -Name @($node_name) -Force
-	} elseif ($groups.Count -gt 0) {
-		fail 'resources' $groups[0].Name
-	} else {
-		Remove-Cluster -Force -CleanupAD
+		try {
+			create_leave
+			return
+		} catch {
+			# Where all leave at once, this one may have become the last.
+			if (@(Get-ClusterNode).Count -gt 1) {
+				throw
+			}
+		}
 	}
+	foreach ($group in @(create_guests)) {
+		fail 'resources' $group.Name
+	}
+	Remove-Cluster -Force -CleanupAD
 }

@@ -8,21 +8,9 @@ function quorum_value($table) {
 	fail 'no-wwid' $quorum_lun
 }
 
-function quorum_witness {
-	$quorum = Get-ClusterQuorum
-	if ($quorum.QuorumResource -eq $null) {
-		return ''
-	}
-	$id = Get-ClusterParameter -InputObject $quorum.QuorumResource -Name 'DiskIdGuid' -ErrorAction SilentlyContinue
-	if ($id -eq $null) {
-		return ''
-	}
-	return ([string]$id.Value).Trim('{}')
-}
-
 function Check {
 	cluster_member
-	if ((quorum_witness) -ne (quorum_value $lun_fsuuid_all)) {
+	if ((cluster_disk_id (Get-ClusterQuorum).QuorumResource) -ne (quorum_value $lun_fsuuid_all)) {
 		todo 'not-told' $quorum_lun $node_name
 	}
 }
@@ -32,5 +20,10 @@ function Apply {
 	if ([string]$resource.State -ne 'Online') {
 		$null = Start-ClusterResource -InputObject $resource
 	}
+	$former = (Get-ClusterQuorum).QuorumResource
 	$null = Set-ClusterQuorum -DiskWitness $quorum_lun
+	# The former witness is let go of, with its data, so that its LUN may leave.
+	if (@('none', (cluster_disk_id $resource)) -notcontains (cluster_disk_id $former)) {
+		Remove-ClusterResource -Name $former.Name -Force
+	}
 }
