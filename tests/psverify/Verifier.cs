@@ -43,6 +43,10 @@ static class Verifier
 			string newer = Newer(ast);
 			if (newer != null)
 				yield return new Finding { Kind = "newer", Text = newer + " is newer than PowerShell 4.0", At = ast.Extent };
+			if (Framework.Lacks(ast) is string lacking)
+				yield return Found("dotnet", lacking + " is not in .NET Framework 4.5", ast);
+			if (ast is CommandAst read && HidesRefusal(read))
+				yield return Found("hidden", "a refused read would look like nothing: put it in found { }", ast);
 			if (ast is CommandAst command)
 				foreach (var f in JudgeCommand(command, known, contract))
 					yield return f;
@@ -50,6 +54,9 @@ static class Verifier
 				yield return new Finding { Kind = "count", Text = "what a command answers has no Count unless it stands in @( )", At = ast.Extent };
 		}
 	}
+
+	static bool HidesRefusal(CommandAst c) => c.GetCommandName() is string name and not "Get-Command" && name.StartsWith("Get-") &&
+		c.CommandElements.Any(e => e is StringConstantExpressionAst { Value: "SilentlyContinue" or "Ignore" });
 
 	// The answer of a command, directly or by a variable that was given it: one object, or nothing, is no
 	// list, and strict mode ends the script there.
