@@ -210,7 +210,7 @@ check_clock(struct doctor *d)
 /* What is taken for granted of Windows, by the id of its line in steps/questions.ps1. */
 static const struct {
 	const char *id, *what;
-} granted[] = {
+} assumptions[] = {
 	{ "missing-disk", N_("kind of error for a disk that is not there") },
 	{ "missing-zone", N_("kind of error for a DNS zone that is not there") },
 	{ "offline-guid", N_("a disk that is offline tells its GUID") },
@@ -233,9 +233,9 @@ struct visit {
 	const struct node *node;
 	struct transport *transport;
 	char nonce[33];
-	struct str script, said;
+	struct str script, output;
 	int64_t began_ms;
-	bool told;
+	bool reported;
 };
 
 /* "ID<tab>HERE<tab>GRANTED": only what differs is told. */
@@ -244,17 +244,17 @@ visit_differs(struct visit *v, char *line)
 {
 	const char *id = strsep(&line, "\t"), *here = strsep(&line, "\t"), *assumed = line;
 
-	for (size_t i = 0; assumed && i < sizeof granted / sizeof *granted; i++)
-		if (!strcmp(granted[i].id, id) && strcmp(here, assumed) != 0)
+	for (size_t i = 0; assumed && i < sizeof assumptions / sizeof *assumptions; i++)
+		if (!strcmp(assumptions[i].id, id) && strcmp(here, assumed) != 0)
 			doctor_row(v->d, v->node->name, WARN,
 				   _("bascule was written for the other answer: please report it."),
-				   _("%s: '%s' here, '%s' was expected"), _(granted[i].what), here, assumed);
+				   _("%s: '%s' here, '%s' was expected"), _(assumptions[i].what), here, assumed);
 }
 
 static void
 visit_compare(struct visit *v)
 {
-	char *rest = v->said.s, *line;
+	char *rest = v->output.s, *line;
 
 	while (rest && (line = strsep(&rest, "\n"))) {
 		line[strcspn(line, "\r")] = '\0';
@@ -267,7 +267,7 @@ visit_print(struct visit *v, const struct err *err)
 {
 	struct doctor *d = v->d;
 	long long ms = loop_now_ms(d->s.ws.loop) - v->began_ms;
-	v->told = true;
+	v->reported = true;
 	d->open--;
 	if (err && err->code)
 		doctor_row(d, v->node->name, FAIL, err->hint, "%s", err->what);
@@ -287,7 +287,7 @@ visit_output(void *ctx, int stream, const char *data, size_t n)
 	struct visit *v = ctx;
 
 	if (stream == 1)
-		str_addn(&v->said, data, n);
+		str_addn(&v->output, data, n);
 }
 
 static void
@@ -308,7 +308,7 @@ visit_script(struct visit *v)
 	CLEANUP(freep) char *path = paths_data("steps/questions.ps1");
 	bool windows = v->d->s.ws.model.cluster.platform == PLATFORM_HYPERV && v->d->s.o->world != WORLD_SIMULATED;
 
-	v->said = STR_INIT(65536);
+	v->output = STR_INIT(65536);
 	v->script = STR_INIT(65536);
 	if (windows && file_read(path, &v->script, NULL) < 0)
 		str_clear(&v->script);
@@ -367,7 +367,7 @@ check_nodes(struct doctor *d)
 		if (visits[i].transport)
 			visits[i].transport->ops->close(visits[i].transport);
 		str_done(&visits[i].script);
-		str_done(&visits[i].said);
+		str_done(&visits[i].output);
 	}
 	d->sv->world_close();
 	answers_free(answers);

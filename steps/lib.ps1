@@ -350,9 +350,9 @@ function cluster_node($name) {
 
 # Reads what Test-Cluster put out on all its streams: @{ Verdict; Remarks; Report }. It never fails: a word of its last
 # message is the verdict, in English everywhere, and only two words say that nothing is wrong; else Verdict is ''.
-function cluster_tested($said) {
+function cluster_tested($output) {
 	$result = @{ Verdict = ''; Remarks = @(); Report = '' }
-	foreach ($one in $said) {
+	foreach ($one in $output) {
 		if ($one -isnot [Management.Automation.InformationalRecord]) {
 			$result.Report = [string]$one.FullName
 			continue

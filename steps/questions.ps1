@@ -64,6 +64,6 @@ if (runs 'ClusSvc') {
 	ask 'group-type' 'True' { @(Get-ClusterGroup | ForEach-Object -Process { [string]$_.GroupType }) -contains 'AvailableStorage' }
 	ask 'node-state' 'Up' { (first (Get-ClusterNode)).State }
 }
-ask 'join-key' 'gone' {
-	if ([Microsoft.Win32.Registry]::LocalMachine.OpenSubKey('SYSTEM\CurrentControlSet\Services\Netlogon\JoinDomain') -eq $null) { 'gone' } else { 'there' }
+ask 'join-key' 'absent' {
+	if ([Microsoft.Win32.Registry]::LocalMachine.OpenSubKey('SYSTEM\CurrentControlSet\Services\Netlogon\JoinDomain') -eq $null) { 'absent' } else { 'present' }
 }

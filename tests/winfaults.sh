@@ -21,7 +21,7 @@ faults_domain()
 {
 	from accounts
 	on srv-clust 'New-ADComputer -Name hv-1'
-	hand creator hv-1 somebody
+	control creator hv-1 somebody
 	console apply --only=domain/accounts
 	stops "an account made by another" 'hv-1.* by S-1-5-21'
 
@@ -55,7 +55,7 @@ faults_domain()
 	on hv-2 'Set-DnsClient -InterfaceAlias "Ethernet 4" -RegisterThisConnectionsAddress $true'
 	console check --only=machines/address
 	stops "the storage card in DNS" 'Ethernet 4.*10.10.20.102'
-	hand deny hv-1 Get-NetFirewallRule
+	control deny hv-1 Get-NetFirewallRule
 	console check --only=machines/networks -v
 	stops "a read that is refused is not 'nothing there'" 'Access is denied'
 }
@@ -84,20 +84,20 @@ faults_disks()
 	good "with its name typed it is formatted"
 
 	from initiator
-	hand deny hv-1 Format-Volume
+	control deny hv-1 Format-Volume
 	console apply --only=luns/format
 	stops "a format that is cut short" 'Access is denied'
-	hand allow hv-1
+	control allow hv-1
 	console check --only=luns/format
 	console apply --only=luns/format
 	good "it is known as begun, and finished" ' 1 changed'
 	console apply --only=luns/quorum
-	hand reservations srv-clust ignored
+	control reservations srv-clust ignored
 	console apply --only=luns
 	stops "a target that forgets reservations" 'vm does not keep reservations'
 
 	from initiator
-	hand deny hv-1 Get-IscsiSession
+	control deny hv-1 Get-IscsiSession
 	console check --only=initiator/connect -v
 	stops "sessions that may not be read" 'Access is denied'
 	on hv-2 'iscsicli.exe NodeName iqn.2026-11.lan.other:stranger'
@@ -108,7 +108,7 @@ faults_disks()
 	on hv-2 'Disconnect-IscsiTarget -SessionIdentifier (Get-IscsiSession).SessionIdentifier -Confirm:$false'
 	console check --only=luns/identity
 	stops "a LUN that one node does not see" 'hv-2.* vm ([0-9a-f]*) is not here'
-	hand snapshot srv-clust
+	control snapshot srv-clust
 	console check --only=luns/identity
 	stops "a snapshot beside its LUN" 'is a copy of vm'
 }
@@ -121,12 +121,12 @@ faults_forming()
 	stops "no identity for a step that reaches others" "administrative privileges on the server 'hv-2'"
 
 	from luns
-	hand processor hv-2 AuthenticAMD EPYC
+	control processor hv-2 AuthenticAMD EPYC
 	console apply --through=cluster
 	stops "processors of two makers" 'Windows does not support this cluster'
 	is "no cluster is formed then" "$(asked hv-1 '(Get-Service ClusSvc).Status')" Stopped
 	console report
-	said 'Test-Cluster.*Processor Manufacturers'
+	printed 'Test-Cluster.*Processor Manufacturers'
 	judged "the report has the test that failed"
 
 	from luns
@@ -150,7 +150,7 @@ faults_cluster()
 	console drill live
 	stops "an image in the DVD drive" 'setup.iso is in its DVD drive'
 	on hv-1 'Set-VMDvdDrive -VMName seven -Path $null; Stop-ClusterGroup -Name seven'
-	hand processor hv-2 GenuineIntel older
+	control processor hv-2 GenuineIntel older
 	console check --only=vm/define
 	stops "processors of two ages" 'processors differ'
 
@@ -166,8 +166,8 @@ faults_cluster()
 	on hv-1 'Get-ClusterNetwork | % { $_.Role = 1 }'
 	console check --only=cluster/address
 	stops "the cluster talks on the storage network" 'Cluster Network 3'
-	hand deny hv-2 Get-ClusterResource
-	hand deny hv-1 Get-ClusterResource
+	control deny hv-2 Get-ClusterResource
+	control deny hv-1 Get-ClusterResource
 	console check --only=cluster/storage
 	[ "$code" = 4 ]
 	judged "stops: a cluster that may not be read could not be told"
@@ -183,7 +183,7 @@ faults_cluster()
 	eventually answers hv-1 '(Get-ClusterNode hv-2).StatusInformation' Isolated
 	console check --only=cluster/create
 	stops "a node that is isolated" 'hv-2 is isolated.* 240 s'
-	hand later 240
+	control later 240
 	eventually answers hv-1 '(Get-ClusterNode hv-2).StatusInformation' Quarantined
 	console check --only=cluster/create
 	stops "a node in quarantine" 'hv-2 is in quarantine.*ClearQuarantine'

@@ -1,5 +1,5 @@
 # For tests on the model of Windows, after lib.sh: its machines as `bascule lab up` starts them, a seat at each, and
-# hands at what no cmdlet reaches (lab/winmodel/Faults.cs).
+# control of what no cmdlet reaches (lab/winmodel/Faults.cs).
 # shellcheck shell=sh disable=SC2154
 
 built="$XDG_CACHE_HOME/bascule/lab/windows"
@@ -33,7 +33,7 @@ prepare()
 
 on() { prepare "$BASCULE" lab ssh "$@"; }
 asked() { "$BASCULE" lab ssh "$@" </dev/null 2>&1 | tr -d '\r'; }
-hand() { prepare sh "$top_srcdir/lab/winmodel/lab.sh" hand "$world" "$@"; }
+control() { prepare sh "$top_srcdir/lab/winmodel/lab.sh" control "$world" "$@"; }
 
 # console VERB WORDS…
 console()
@@ -45,7 +45,7 @@ console()
 	cat "$tmp/err" >>"$tmp/out"
 }
 
-said() { tr -s ' \n' ' ' <"$tmp/out" | grep -q -- "$1"; }
+printed() { tr -s ' \n' ' ' <"$tmp/out" | grep -q -- "$1"; }
 accidents() { tr -d '\n' <"$world/world.json" | sed 's/.*"Accidents": *\[ *\([^]]*\)\].*/\1/'; }
 
 # judged NAME: by the code of the command before it
@@ -57,7 +57,7 @@ judged()
 		return
 	}
 	{
-		awk '/^[^ ]/ { told = !/^(ok|changed|warning|not yet) / } told && NF' "$tmp/out" | head -n 24
+		awk '/^[^ ]/ { shown = !/^(ok|changed|warning|not yet) / } shown && NF' "$tmp/out" | head -n 24
 		echo "code $code, accidents: $(accidents)"
 		grep -vx 'ready\|ok' "$world/log" | tail -n 10
 	} >"$tmp/bad"
@@ -67,14 +67,14 @@ judged()
 # good NAME [WORDS]: the console has ended well, said so, and harmed nothing
 good()
 {
-	[ "$code" = 0 ] && said "${2-}" && [ -z "$(accidents)" ]
+	[ "$code" = 0 ] && printed "${2-}" && [ -z "$(accidents)" ]
 	judged "$1"
 }
 
 # stops NAME WORDS: it has stopped with these words, before any harm
 stops()
 {
-	[ "$code" != 0 ] && said "$2" && [ -z "$(accidents)" ]
+	[ "$code" != 0 ] && printed "$2" && [ -z "$(accidents)" ]
 	judged "stops: $1"
 }
 
@@ -90,13 +90,13 @@ applies()
 # The machines, the cluster file and what the console remembers of them.
 save()
 {
-	hand save "$1"
+	control save "$1"
 	tar -cf "$tmp/saved.$1" -C "$tmp" --exclude=state/bascule/lab state cluster.ini
 }
 
 from()
 {
-	hand load "$1"
+	control load "$1"
 	find "$XDG_STATE_HOME/bascule" -mindepth 1 -maxdepth 1 ! -name lab -exec rm -rf {} +
 	tar -xf "$tmp/saved.$1" -C "$tmp"
 	BASCULE_DATADIR=$top_srcdir

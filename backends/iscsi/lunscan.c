@@ -43,7 +43,7 @@ struct lunscan {
 	enum round round;
 	size_t in_flight;
 	bool with_data, is_disk, is_other, has_serial, has_names, not_ready;
-	unsigned pr_told; /* of keys and holder */
+	unsigned pr_answers; /* of keys and holder */
 	struct asking askings[QUERIES];
 	struct window window;
 	unsigned char *memory; /* of the slots, which are used again and again */
@@ -216,10 +216,10 @@ take_capacity(struct lunscan *scan, const struct biscsi_answer *a)
 
 /* A LUN without persistent reservations answers ILLEGAL REQUEST: nobody can be registered. */
 static void
-pr_told(struct lunscan *scan, const struct biscsi_answer *a, bool parsed)
+pr_count_answer(struct lunscan *scan, const struct biscsi_answer *a, bool parsed)
 {
 	if (parsed || a->sense == SENSE_ILLEGAL_REQUEST)
-		scan->lun.pr.known = ++scan->pr_told == 2;
+		scan->lun.pr.known = ++scan->pr_answers == 2;
 	else if (!a->ok)
 		scan_trouble(scan, &a->err);
 }
@@ -227,7 +227,7 @@ pr_told(struct lunscan *scan, const struct biscsi_answer *a, bool parsed)
 static void
 take_pr_keys(struct lunscan *scan, const struct biscsi_answer *a)
 {
-	pr_told(scan, a, a->ok && scsi_pr_keys_parse(&scan->lun.pr, a->data, a->n));
+	pr_count_answer(scan, a, a->ok && scsi_pr_keys_parse(&scan->lun.pr, a->data, a->n));
 }
 
 static void
@@ -235,7 +235,7 @@ take_pr_holder(struct lunscan *scan, const struct biscsi_answer *a)
 {
 	/* an old RESERVE(6) by another initiator answers with a conflict */
 	scan->lun.pr.reserved |= a->conflict;
-	pr_told(scan, a, a->ok && scsi_pr_holder_parse(&scan->lun.pr, a->data, a->n));
+	pr_count_answer(scan, a, a->ok && scsi_pr_holder_parse(&scan->lun.pr, a->data, a->n));
 }
 
 static void

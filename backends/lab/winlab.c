@@ -14,7 +14,7 @@
 #include "base/paths.h"
 #include "base/proc.h"
 
-enum { SAID_MAX = 16384, BUILD_MS = 600000, DEED_MS = 120000 };
+enum { OUTPUT_MAX = 16384, BUILD_MS = 600000, COMMAND_MS = 120000 };
 
 /* Codes of lab.sh that have a sentence of their own. */
 enum { NOT_ROOT = 10, NO_SDK, NO_NAMESPACE, NO_PROGRAM, NO_LIBRARY, IS_OFF };
@@ -25,9 +25,9 @@ winlab_folder(const struct site *s)
 	return site_path(s, NULL, "windows");
 }
 
-/* Why lab.sh did not do it; `said` is what it wrote last. */
+/* Why lab.sh did not do it; `output` is what it wrote last. */
 static int
-winlab_refused(int code, const char *said, struct err *err)
+winlab_refused(int code, const char *output, struct err *err)
 {
 	static const struct {
 		int code;
@@ -49,15 +49,15 @@ winlab_refused(int code, const char *said, struct err *err)
 	for (size_t i = 0; i < sizeof reasons / sizeof *reasons; i++)
 		if (reasons[i].code == code) {
 			code = err_set(err, code == IS_OFF ? -ENOTCONN : -ENOSYS, "%s", _(reasons[i].what));
-			err_hint(err, "%s", reasons[i].hint ? _(reasons[i].hint) : said);
+			err_hint(err, "%s", reasons[i].hint ? _(reasons[i].hint) : output);
 			return code;
 		}
-	return err_set(err, -EIO, _("the model of Windows refuses: %s"), *said ? said : _("no reason given"));
+	return err_set(err, -EIO, _("the model of Windows refuses: %s"), *output ? output : _("no reason given"));
 }
 
-/* lab.sh WORDS…: 0 and what it said. */
+/* lab.sh WORDS…: 0 and its output. */
 static int
-winlab_run(const struct site *s, const char *const *words, int limit_ms, struct str *said, struct err *err)
+winlab_run(const struct site *s, const char *const *words, int limit_ms, struct str *output, struct err *err)
 {
 	CLEANUP(freep) char *script = xasprintf("%s/winmodel/lab.sh", s->recipe);
 	const char *argv[16] = { "sh", script };
@@ -65,20 +65,20 @@ winlab_run(const struct site *s, const char *const *words, int limit_ms, struct 
 
 	for (size_t i = 0; i < 12 && words[i]; i++)
 		argv[2 + i] = words[i];
-	code = proc_run(argv, NULL, said, limit_ms, err);
-	while (said->len && said->s[said->len - 1] == '\n')
-		said->s[--said->len] = '\0';
-	return code > 0 ? winlab_refused(code, str_text(said), err) : code;
+	code = proc_run(argv, NULL, output, limit_ms, err);
+	while (output->len && output->s[output->len - 1] == '\n')
+		output->s[--output->len] = '\0';
+	return code > 0 ? winlab_refused(code, str_text(output), err) : code;
 }
 
 bool
 winlab_runs(const struct site *s)
 {
 	CLEANUP(freep) char *folder = winlab_folder(s);
-	CLEAN_STR said = STR_INIT(SAID_MAX);
+	CLEAN_STR output = STR_INIT(OUTPUT_MAX);
 
 	return site_has(s, NULL, "windows/pid") &&
-	       !winlab_run(s, (const char *[]){ "status", folder, NULL }, DEED_MS, &said, NULL);
+	       !winlab_run(s, (const char *[]){ "status", folder, NULL }, COMMAND_MS, &output, NULL);
 }
 
 static int
@@ -88,13 +88,13 @@ winlab_up(struct site *s, const char *file, struct err *err)
 	CLEANUP(freep) char *folder = winlab_folder(s);
 	CLEANUP(freep) char *from = xasprintf("%s/lab.ini", folder);
 	CLEANUP(freep) char *overlay = site_path(s, NULL, "lab.ini");
-	CLEAN_STR said = STR_INIT(SAID_MAX), text = STR_INIT(65536);
+	CLEAN_STR output = STR_INIT(OUTPUT_MAX), text = STR_INIT(65536);
 
 	site_say(s, "", _("a model of Windows is built, the first time that takes a minute"));
-	if (winlab_run(s, (const char *[]){ "build", programs, NULL }, BUILD_MS, &said, err))
+	if (winlab_run(s, (const char *[]){ "build", programs, NULL }, BUILD_MS, &output, err))
 		return err->code;
-	str_clear(&said);
-	if (winlab_run(s, (const char *[]){ "up", programs, folder, file, NULL }, DEED_MS, &said, err) ||
+	str_clear(&output);
+	if (winlab_run(s, (const char *[]){ "up", programs, folder, file, NULL }, COMMAND_MS, &output, err) ||
 	    file_read(from, &text, err) < 0 || file_write(overlay, str_text(&text), text.len, 0600, err))
 		return err->code;
 	site_say(s, "", _("the machines answer; this is a model of Windows, no real one"));
@@ -105,9 +105,9 @@ static int
 winlab_down(struct site *s, struct err *err)
 {
 	CLEANUP(freep) char *folder = winlab_folder(s);
-	CLEAN_STR said = STR_INIT(SAID_MAX);
+	CLEAN_STR output = STR_INIT(OUTPUT_MAX);
 
-	if (winlab_run(s, (const char *[]){ "down", folder, NULL }, DEED_MS, &said, err))
+	if (winlab_run(s, (const char *[]){ "down", folder, NULL }, COMMAND_MS, &output, err))
 		return err->code;
 	site_say(s, "", _("all machines are off"));
 	return 0;
@@ -117,33 +117,33 @@ static int
 winlab_reset(struct site *s, struct err *err)
 {
 	CLEANUP(freep) char *folder = winlab_folder(s);
-	CLEAN_STR said = STR_INIT(SAID_MAX);
+	CLEAN_STR output = STR_INIT(OUTPUT_MAX);
 
 	if (!site_has(s, NULL, "windows"))
 		return 0;
-	if (winlab_run(s, (const char *[]){ "down", folder, NULL }, DEED_MS, &said, err))
+	if (winlab_run(s, (const char *[]){ "down", folder, NULL }, COMMAND_MS, &output, err))
 		return err->code;
-	return proc_run((const char *[]){ "rm", "-rf", folder, NULL }, NULL, &said, DEED_MS, err) < 0 ? err->code : 0;
+	return proc_run((const char *[]){ "rm", "-rf", folder, NULL }, NULL, &output, COMMAND_MS, err) < 0 ? err->code : 0;
 }
 
 static int
-winlab_hand(struct site *s, const struct lab_order *o, struct err *err)
+winlab_control(struct site *s, const struct lab_order *o, struct err *err)
 {
 	static const char *const power[] = { [LAB_POWER_OFF] = "off",	  [LAB_POWER_ON] = "on",
 					     [LAB_POWER_RESET] = "reset",   [LAB_POWER_CYCLE] = "reset",
 					     [LAB_POWER_FREEZE] = "freeze", [LAB_POWER_THAW] = "thaw" };
 	CLEANUP(freep) char *folder = winlab_folder(s);
-	CLEAN_STR said = STR_INIT(SAID_MAX);
-	const char *words[] = { "hand", folder, power[o->power], o->machine, NULL, NULL, NULL };
+	CLEAN_STR output = STR_INIT(OUTPUT_MAX);
+	const char *words[] = { "control", folder, power[o->power], o->machine, NULL, NULL, NULL };
 
 	if (o->action == LAB_CUT) {
 		words[2] = o->peer ? o->cut ? "part" : "join" : o->cut ? "pull" : "plug";
 		words[4] = o->peer ? o->peer : o->network;
 		words[5] = o->peer ? o->network : NULL;
 	}
-	if (winlab_run(s, words, DEED_MS, &said, err))
+	if (winlab_run(s, words, COMMAND_MS, &output, err))
 		return err->code;
-	site_say(s, o->machine, "%s: %s", words[2], str_text(&said));
+	site_say(s, o->machine, "%s: %s", words[2], str_text(&output));
 	return 0;
 }
 
@@ -171,14 +171,14 @@ static int
 winlab_look(struct site *s, struct lab_status *st, struct err *err)
 {
 	CLEANUP(freep) char *folder = winlab_folder(s);
-	CLEAN_STR said = STR_INIT(SAID_MAX);
+	CLEAN_STR output = STR_INIT(OUTPUT_MAX);
 	char *rest, *line;
 	pid_t pid;
 
-	if (winlab_run(s, (const char *[]){ "status", folder, NULL }, DEED_MS, &said, err))
+	if (winlab_run(s, (const char *[]){ "status", folder, NULL }, COMMAND_MS, &output, err))
 		return err->code;
 	*st = (struct lab_status){ .built = true };
-	rest = said.s;
+	rest = output.s;
 	line = strsep(&rest, "\n");
 	pid = (pid_t)strtol(line, NULL, 10);
 	while (st->n < LAB_MACHINES_MAX && (line = strsep(&rest, "\n")))
@@ -233,7 +233,7 @@ winlab_order(struct site *s, const struct lab_order *o, struct lab_status *st, s
 		return winlab_reset(s, err);
 	case LAB_POWER:
 	case LAB_CUT:
-		return winlab_hand(s, o, err);
+		return winlab_control(s, o, err);
 	case LAB_STATUS:
 		return winlab_look(s, st, err);
 	default:
@@ -259,7 +259,7 @@ winlab_enter(struct err *err)
 	CLEANUP(freep) char *state = paths_state("lab", err);
 	CLEANUP(freep) char *note = state ? xasprintf("%s/windows/pid", state) : NULL;
 	CLEAN_STR pid = STR_INIT(32);
-	CLEAN_STR command = STR_INIT(SAID_MAX);
+	CLEAN_STR command = STR_INIT(OUTPUT_MAX);
 	char path[64];
 	int there, code;
 

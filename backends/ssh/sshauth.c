@@ -511,7 +511,7 @@ penalty_check(const struct login *l, int fd, struct err *err)
 }
 
 static int
-shake_hands(ssh_session session, const struct login *l, struct err *err)
+handshake(ssh_session session, const struct login *l, struct err *err)
 {
 	int code;
 
@@ -533,7 +533,7 @@ auth_session(struct attempt *a, const struct login *l, ssh_session session,
 	     struct known_keys *known, char **ret_password, struct err *err)
 {
 	struct auth u = { .a = a, .login = l, .session = session, .err = err };
-	int rc = shake_hands(session, l, err);
+	int rc = handshake(session, l, err);
 
 	if (rc == 0)
 		rc = hostkey_check(a, l, known, session, err);

@@ -71,8 +71,8 @@ public static partial class Call
 		try {
 			if (World.Read(w => w.Me.Denied.Contains(name)))
 				throw Refused.From("Win32 error 5", "Access is denied.").As(ErrorCategory.PermissionDenied);
-			Func<World, List<object>> deed = w => act(w, a).ToList();
-			foreach (object o in outside.Contains(name) ? deed(null) : reads ? World.Read(deed) : World.With(deed))
+			Func<World, List<object>> action = w => act(w, a).ToList();
+			foreach (object o in outside.Contains(name) ? action(null) : reads ? World.Read(action) : World.With(action))
 				cmdlet.WriteObject(o);
 		} catch (Refused e) {
 			cmdlet.WriteError(new ErrorRecord(e, e.Origin, e.Category, null));

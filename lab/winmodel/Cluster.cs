@@ -225,9 +225,9 @@ public static partial class Call
 
 	static IEnumerable<object> AddNode(World w, Args a)
 	{
-		var door = a.Has("Cluster") ? Reach(w, a.Text("Cluster")) : w.Me;
+		var member = a.Has("Cluster") ? Reach(w, a.Text("Cluster")) : w.Me;
 
-		if (w.Cluster == null || !w.Cluster.Nodes.Contains(door.Name))
+		if (w.Cluster == null || !w.Cluster.Nodes.Contains(member.Name))
 			throw Refused.Guess($"The cluster '{a.Text("Cluster")}' was not found.");
 		foreach (string n in a.List("Name")) {
 			var m = Reach(w, n);

@@ -128,11 +128,11 @@ static class Failover
 			return;
 		if (!silent.TryGetValue(m.Name, out var since))
 			silent[m.Name] = since = World.Now;
-		double gone = (World.Now - since).TotalMilliseconds, noticed = c.SameSubnetDelay * c.SameSubnetThreshold;
+		double missing = (World.Now - since).TotalMilliseconds, noticed = c.SameSubnetDelay * c.SameSubnetThreshold;
 		// who is not there when the cluster forms is nobody to wait for
-		if (!formed && gone < noticed)
+		if (!formed && missing < noticed)
 			return;
-		if (!formed && w.Year >= 2016 && gone < noticed + c.ResiliencySeconds * 1000) {
+		if (!formed && w.Year >= 2016 && missing < noticed + c.ResiliencySeconds * 1000) {
 			if (m.Member != "Isolated")
 				m.Losses.Add(World.Now);
 			m.Member = "Isolated";

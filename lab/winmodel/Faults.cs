@@ -1,4 +1,4 @@
-// Hands that plant what no cmdlet can: other hardware, a refused read, a snapshot, time that has passed. And
+// Controls that plant what no cmdlet can: other hardware, a refused read, a snapshot, time that has passed. And
 // copies of the whole world, to begin each trial from the same one.
 using System;
 using System.Diagnostics;
@@ -8,7 +8,7 @@ using System.Linq;
 static class Faults
 {
 	// Whether these words were meant for it.
-	public static bool Hand(string[] words)
+	public static bool Control(string[] words)
 	{
 		static Machine Named(World w, string key) => w.Machines.FirstOrDefault(m => m.Key == key) ?? throw new ArgumentException("there is no such machine");
 
@@ -26,7 +26,7 @@ static class Faults
 			break;
 		case ["hangup", var m]: Power.HangUp(m); break;
 		case ["save", var name]: World.With(w => Copy(World.Folder, Saved(name))); break;
-		case ["load", var name] when Directory.Exists(Saved(name)): Power.Anew(() => Copy(Saved(name), World.Folder)); break;
+		case ["load", var name] when Directory.Exists(Saved(name)): Power.Replace(() => Copy(Saved(name), World.Folder)); break;
 		default: return false;
 		}
 		return true;

@@ -29,7 +29,7 @@ class Guests
 	}
 
 	// Starts it on that machine; one that has been started by hand elsewhere writes to the same disk.
-	public static void Start(World w, Machine m, VirtualMachine v, bool byHand)
+	public static void Start(World w, Machine m, VirtualMachine v, bool unclustered)
 	{
 		if (w.Machines.Any(x => x != m && x.Vms.Any(y => y.Id == v.Id && y.State == "Running")))
 			w.Accident($"{v.Name} runs on two machines at once: its disk is lost");

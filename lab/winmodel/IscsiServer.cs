@@ -21,7 +21,7 @@ class IscsiServer
 
 	readonly NetworkStream stream;
 	readonly string machine;
-	readonly Dictionary<string, string> told = new();
+	readonly Dictionary<string, string> loginKeys = new();
 	uint sent = 1, expected = 1;
 	int most = 8192;                            // bytes that the other side takes in one piece
 
@@ -106,9 +106,9 @@ class IscsiServer
 
 	// --- who comes in ------------------------------------------------------------------------------
 
-	IscsiTarget Target(World w) => w.Machines.First(m => m.Key == machine).Targets.FirstOrDefault(t => t.Iqn == told.GetValueOrDefault("TargetName"));
+	IscsiTarget Target(World w) => w.Machines.First(m => m.Key == machine).Targets.FirstOrDefault(t => t.Iqn == loginKeys.GetValueOrDefault("TargetName"));
 
-	bool Admitted(IscsiTarget t) => t.Initiators.Contains("IQN:*") || t.Initiators.Contains("IQN:" + told.GetValueOrDefault("InitiatorName"), StringComparer.OrdinalIgnoreCase);
+	bool Admitted(IscsiTarget t) => t.Initiators.Contains("IQN:*") || t.Initiators.Contains("IQN:" + loginKeys.GetValueOrDefault("InitiatorName"), StringComparer.OrdinalIgnoreCase);
 
 	IEnumerable<string> Targets() => World.Read(w => {
 		var m = w.Machines.First(x => x.Key == machine);
@@ -119,21 +119,21 @@ class IscsiServer
 	bool Login(byte[] head, byte[] data)
 	{
 		foreach (string pair in Encoding.UTF8.GetString(data).Split('\0').Where(p => p.Contains('=')))
-			told[pair.Split('=', 2)[0]] = pair.Split('=', 2)[1];
-		told["ISID"] = Convert.ToHexString(head, 8, 6);
+			loginKeys[pair.Split('=', 2)[0]] = pair.Split('=', 2)[1];
+		loginKeys["ISID"] = Convert.ToHexString(head, 8, 6);
 		int stage = head[1] >> 2 & 3, next = head[1] & 3;
-		bool discovery = told.GetValueOrDefault("SessionType") == "Discovery";
+		bool discovery = loginKeys.GetValueOrDefault("SessionType") == "Discovery";
 		bool known = discovery || World.Read(w => Target(w) is IscsiTarget t && Admitted(t));
 		var answer = new List<string>();
 
-		if (int.TryParse(told.GetValueOrDefault("MaxRecvDataSegmentLength"), out int n))
+		if (int.TryParse(loginKeys.GetValueOrDefault("MaxRecvDataSegmentLength"), out int n))
 			most = n;
 		if (stage == 0)
 			answer.Add("AuthMethod=None");
 		else
 			answer.AddRange(new[] { "HeaderDigest=None", "DataDigest=None", "InitialR2T=Yes", "ImmediateData=Yes", "MaxBurstLength=262144",
 				"FirstBurstLength=65536", "MaxConnections=1", "MaxOutstandingR2T=1", "ErrorRecoveryLevel=0", "DefaultTime2Wait=2", "DefaultTime2Retain=0",
-				"DataPDUInOrder=Yes", "DataSequenceInOrder=Yes", "MaxRecvDataSegmentLength=262144" }.Where(p => told.ContainsKey(p.Split('=')[0])));
+				"DataPDUInOrder=Yes", "DataSequenceInOrder=Yes", "MaxRecvDataSegmentLength=262144" }.Where(p => loginKeys.ContainsKey(p.Split('=')[0])));
 		expected = Number(head, 24);
 		Send(0x23, (byte)((head[1] & 0x80) | stage << 2 | next), head, Text(known ? answer : Array.Empty<string>()), h => {
 			head.AsSpan(8, 6).CopyTo(h.AsSpan(8));
@@ -297,7 +297,7 @@ class IscsiServer
 	{
 		if (parameters.Length < 24)
 			return CheckCondition;
-		string me = told["InitiatorName"] + told.GetValueOrDefault("ISID");
+		string me = loginKeys["InitiatorName"] + loginKeys.GetValueOrDefault("ISID");
 		ulong mine = BinaryPrimitives.ReadUInt64BigEndian(parameters), next = BinaryPrimitives.ReadUInt64BigEndian(parameters.AsSpan(8));
 
 		lock (keys) {

@@ -31,7 +31,7 @@ static class Power
 	static int era;                             // restarts that were asked of another world are void
 
 	// Another world takes this one's place, with its machines running as they were.
-	public static void Anew(Action replace)
+	public static void Replace(Action replace)
 	{
 		lock (switching) {
 			era++;
@@ -132,8 +132,8 @@ static class Power
 		m.Controller = m.NextController;
 		if (m.Controller)
 			m.DirectoryFrom = World.Now.AddSeconds(2 * BootSeconds);
-		foreach (string gone in m.Features.Where(f => f.Value.Pending && !f.Value.Installed).Select(f => f.Key).ToList())
-			m.Features.Remove(gone);
+		foreach (string removed in m.Features.Where(f => f.Value.Pending && !f.Value.Installed).Select(f => f.Key).ToList())
+			m.Features.Remove(removed);
 		foreach (var f in m.Features.Values)
 			f.Pending = false;
 		foreach (var s in m.Services.Values.Where(s => s.Mode == "Auto"))
@@ -145,12 +145,12 @@ static class Power
 				m.Logins.Remove(l);
 	}
 
-	// --- hands from outside: power switches and cables ------------------------------------------------
+	// --- control from outside: power switches and cables ------------------------------------------------
 
 	// A line "off hv-1", "part hv-1 hv-2 heartbeat" and so on; the answer is "ok", or why not.
 	public static void Listen()
 	{
-		string path = Path.Combine(World.Folder, "hands");
+		string path = Path.Combine(World.Folder, "control");
 		File.Delete(path);
 		var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
 		listener.Bind(new UnixDomainSocketEndPoint(path));
@@ -162,7 +162,7 @@ static class Power
 					string words = new StreamReader(stream).ReadLine() ?? "";
 					string answer;
 					try {
-						answer = Hand(words.Split(' '));
+						answer = Control(words.Split(' '));
 					} catch (Exception e) {
 						answer = e.Message;
 					}
@@ -172,13 +172,13 @@ static class Power
 		}, 1 << 20) { IsBackground = true }.Start();
 	}
 
-	static string Hand(string[] words)
+	static string Control(string[] words)
 	{
 		var m = World.With(w => w.Machines.FirstOrDefault(x => words.Length > 1 && x.Key == words[1]));
 
 		if (words[0] == "status")
 			return World.With(w => string.Join(";", w.Machines.Select(x => $"{x.Key} {(x.Up ? x.Frozen ? "frozen" : "on" : "off")} {string.Join(",", x.Nics.Select(n => n.Network).Where(n => n != "").Distinct())} {string.Join(",", x.Cut)}")));
-		if (Faults.Hand(words))
+		if (Faults.Control(words))
 			return "ok";
 		if (m == null)
 			return "there is no such machine";

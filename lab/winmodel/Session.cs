@@ -225,7 +225,7 @@ class Shell : IDisposable
 		var output = new PSDataCollection<PSObject>();
 
 		output.DataAdded += (_, e) => WinConsole.Out.WriteLine(output[e.Index]);
-		p.Streams.Error.DataAdded += (_, e) => WinConsole.Error.WriteLine(Told(p.Streams.Error[e.Index]));
+		p.Streams.Error.DataAdded += (_, e) => WinConsole.Error.WriteLine(ErrorText(p.Streams.Error[e.Index]));
 		p.AddScript(text);
 		if (shown)
 			p.AddCommand("Out-Default");
@@ -238,7 +238,7 @@ class Shell : IDisposable
 		return host.Code ?? (p.HadErrors ? 1 : 0);
 	}
 
-	static string Told(ErrorRecord e) => e.Exception is Refused r ? $"{e}\n    + source: {r.Origin}" : e.ToString();
+	static string ErrorText(ErrorRecord e) => e.Exception is Refused r ? $"{e}\n    + source: {r.Origin}" : e.ToString();
 
 	public int Prompt()
 	{

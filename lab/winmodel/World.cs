@@ -201,7 +201,7 @@ public class World
 
 	public static string Folder;
 
-	// The clock of every timer here: a hand may put it forward, so that nobody waits for a quarantine's two hours.
+	// The clock of every timer here: a test may put it forward, so that nobody waits for a quarantine's two hours.
 	public double Ahead;
 	public static DateTime Now => DateTime.UtcNow.AddSeconds(now.Ahead);
 

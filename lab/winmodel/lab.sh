@@ -3,7 +3,7 @@
 # console. `bascule lab` calls it.
 #   lab.sh build PROGRAMS             makes the model's programs there
 #   lab.sh up PROGRAMS FOLDER FILE    starts the machines that the cluster file describes
-#   lab.sh down|status FOLDER         hand FOLDER WORDS…   at their switches and cables   ssh FOLDER MACHINE COMMAND…
+#   lab.sh down|status FOLDER     control FOLDER WORDS…   their switches and cables   ssh FOLDER MACHINE COMMAND…
 # Codes that are no failure of a program: 10 not root · 11 no .NET SDK · 12 no network namespace · 13 a program is
 # missing (told) · 14 the model's library cannot be had · 15 the machines are off
 set -eu
@@ -86,11 +86,11 @@ down)
 status)
 	running || exit 15
 	echo "$pid"
-	WINMODEL=$folder "$(cat "$folder/programs")/winsh" -hand status | tr ';' '\n'
+	WINMODEL=$folder "$(cat "$folder/programs")/winsh" -control status | tr ';' '\n'
 	;;
-hand)
+control)
 	running || exit 15
-	WINMODEL=$folder "$(cat "$folder/programs")/winsh" -hand "$@"
+	WINMODEL=$folder "$(cat "$folder/programs")/winsh" -control "$@"
 	;;
 ssh)
 	running || exit 15

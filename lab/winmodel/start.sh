@@ -71,7 +71,7 @@ managed()
 	' "$file"
 }
 
-# Words for the model's hands: what a person would have set up before, a NAS with its LUNs, or StarWind.
+# Words for the model's control socket: what a person would have set up before, a NAS with its LUNs, or StarWind.
 boxes()
 {
 	awk '
@@ -139,7 +139,7 @@ until grep -qx ready "$folder/log"; do
 	sleep 0.05
 done
 export WINMODEL="$folder"
-boxes | xargs -r -L 1 "$programs/winsh" -hand >>"$folder/log"
+boxes | xargs -r -L 1 "$programs/winsh" -control >>"$folder/log"
 # Without a command the machines run until this process is ended; who comes later finds the way in written down.
 if [ $# -eq 0 ]; then
 	trap 'exit 0' TERM INT HUP

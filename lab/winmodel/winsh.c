@@ -1,6 +1,6 @@
 /* The login shell of a modelled machine: hands its stdin, stdout and stderr to the model and ends
  * with the code that comes back. sshd starts it as `winsh -c COMMAND`, or without one for a prompt.
- * `winsh -hand off hv-1` is no login but a hand at a power switch: the words are those of Power.Hand. */
+ * `winsh -control off hv-1` is no login but works a power switch: the words are those of Power.Control. */
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -55,7 +55,7 @@ model_connect(const char *name)
 }
 
 static int
-hand_over(int s, char *words, size_t n)
+send_descriptors(int s, char *words, size_t n)
 {
 	union {
 		struct cmsghdr head;
@@ -74,19 +74,19 @@ hand_over(int s, char *words, size_t n)
 	return sendmsg(s, &m, 0) < 0 ? -1 : 0;
 }
 
-/* A hand at the machines' switches and cables: prints what the model says, 0 when it is done. */
+/* Works the machines' switches and cables: prints what the model says, 0 when it is done. */
 static int
-hand(int argc, char **argv)
+control(int argc, char **argv)
 {
-	int s = model_connect("hands");
-	char said[16384] = "";
+	int s = model_connect("control");
+	char reply[16384] = "";
 	ssize_t n;
 
 	for (int i = 2; i < argc; i++)
 		dprintf(s, "%s%s", argv[i], i + 1 < argc ? " " : "\n");
-	n = read(s, said, sizeof said - 1);
-	fputs(n > 0 ? said : "the model is gone\n", stdout);
-	return strcmp(said, "ok\n") != 0;
+	n = read(s, reply, sizeof reply - 1);
+	fputs(n > 0 ? reply : "the model is gone\n", stdout);
+	return strcmp(reply, "ok\n") != 0;
 }
 
 static int session = -1;
@@ -109,8 +109,8 @@ main(int argc, char **argv)
 	size_t n = 0;
 	int s;
 
-	if (argc > 2 && !strcmp(argv[1], "-hand"))
-		return hand(argc, argv);
+	if (argc > 2 && !strcmp(argv[1], "-control"))
+		return control(argc, argv);
 	if (strlen(command) > COMMAND_MAX) {
 		fputs("The command line is too long.\r\n", stderr);
 		return 1;
@@ -121,7 +121,7 @@ main(int argc, char **argv)
 	n = word_add(words, n, sizeof words, getenv("SSH_CONNECTION") ? getenv("SSH_CONNECTION") : "");
 	n = word_add(words, n, sizeof words, command);
 	s = model_connect("socket");
-	if (hand_over(s, words, n) < 0) {
+	if (send_descriptors(s, words, n) < 0) {
 		perror("the model of Windows takes nothing");
 		return 255;
 	}

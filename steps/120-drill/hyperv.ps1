@@ -266,13 +266,13 @@ function service_kill($name) {
 
 # --- looking on ----------------------------------------------------------------------------------------
 
-# A phase is told the first time only. $told belongs to the watch; a watch that was begun anew knows by a note
+# A phase is told the first time only. $reported belongs to the watch; a watch that was begun anew knows by a note
 # that the deed has had its effect.
 function once($name, $node) {
-	if ($told.Contains($name)) {
+	if ($reported.Contains($name)) {
 		return
 	}
-	$told[$name] = $true
+	$reported[$name] = $true
 	proof_put 'drill-hit' $name
 	if ([string]$node -eq '') {
 		phase $name
@@ -308,7 +308,7 @@ function watch_node($word) {
 
 # Looks until all is well again, once something has happened. While the cluster sorts itself out it may refuse to answer.
 function watch_until_whole([scriptblock]$look) {
-	$told = @{}
+	$reported = @{}
 	$whole = $false
 	while (-not $whole) {
 		try {

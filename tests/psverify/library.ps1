@@ -23,7 +23,7 @@ function same($name, $got, $want) {
 }
 
 # What a block writes for the engine.
-function said([scriptblock]$block) {
+function output_of([scriptblock]$block) {
 	$console = [Console]::Out
 	$text = New-Object -TypeName IO.StringWriter
 	[Console]::SetOut($text)
@@ -37,28 +37,28 @@ function said([scriptblock]$block) {
 
 $script:bad = $false
 $tab = "`t"
-same 'a value' (said { value 'lun.wwid' '6001405a' }) ('@n0nce value' + $tab + 'lun.wwid' + $tab + '6001405a')
-same 'tabs and line ends become blanks' (said { warn 'id' "a`tb`nc" }) ('@n0nce warn' + $tab + 'id' + $tab + 'a b c')
-same 'a reboot' (said { reboot }) '@n0nce reboot'
-same 'progress' (said { progress 1 2 }) ('@n0nce progress' + $tab + '1' + $tab + '2')
+same 'a value' (output_of { value 'lun.wwid' '6001405a' }) ('@n0nce value' + $tab + 'lun.wwid' + $tab + '6001405a')
+same 'tabs and line ends become blanks' (output_of { warn 'id' "a`tb`nc" }) ('@n0nce warn' + $tab + 'id' + $tab + 'a b c')
+same 'a reboot' (output_of { reboot }) '@n0nce reboot'
+same 'progress' (output_of { progress 1 2 }) ('@n0nce progress' + $tab + '1' + $tab + '2')
 
 same 'an unknown verb' (bascule_run 'explode') '3'
 same 'a verb the script lacks' (bascule_run 'watch') '3'
 function Check { 'a line of the log'; value 'x' 1 }
-same 'a log line and a marker' (said { bascule_run 'check' }) ('a line of the log' + "`n" + '@n0nce value' + $tab + 'x' + $tab + '1')
+same 'a log line and a marker' (output_of { bascule_run 'check' }) ('a line of the log' + "`n" + '@n0nce value' + $tab + 'x' + $tab + '1')
 same 'a check that holds' $script:answer '0'
 function Check { todo 'empty' 'a b'; 'never here' }
-same 'a check with work to do says why' (said { bascule_run 'check' }) ('@n0nce reason' + $tab + 'empty' + $tab + 'a b')
+same 'a check with work to do says why' (output_of { bascule_run 'check' }) ('@n0nce reason' + $tab + 'empty' + $tab + 'a b')
 same 'and answers 7' $script:answer '7'
 function Check { deeper }
 function deeper { fail 'broken' }
-$null = said { bascule_run 'CHECK' }
+$null = output_of { bascule_run 'CHECK' }
 same 'a failure from a function below' $script:answer '1'
 function Check { throw 'out of the blue' }
-$null = said { bascule_run 'check' }
+$null = output_of { bascule_run 'check' }
 same 'an exception could not tell' $script:answer '1'
 function Check { $undefined_thing }
-$null = said { bascule_run 'check' }
+$null = output_of { bascule_run 'check' }
 same 'an unset variable could not tell' $script:answer '1'
 
 same 'a secret' (secret 'chap.nas') 's3cret'
@@ -115,30 +115,30 @@ $lun_wwid = '6001405aaaa'
 $lun_fsuuid = ''
 $run_confirmed = 'no'
 function Check { lun_format_check }
-same 'an empty LUN is found by its identity' (said { bascule_run 'check' }) ('@n0nce value' + $tab + 'lun.content' + $tab + "empty`n" + '@n0nce reason' + $tab + 'empty' + $tab + 'vm')
+same 'an empty LUN is found by its identity' (output_of { bascule_run 'check' }) ('@n0nce value' + $tab + 'lun.content' + $tab + "empty`n" + '@n0nce reason' + $tab + 'empty' + $tab + 'vm')
 $lun_state = 'leaving'
-same 'what leaves is not made ready' (said { bascule_run 'check' }).Split("`n")[1] ('@n0nce reason' + $tab + 'given-up' + $tab + 'vm')
+same 'what leaves is not made ready' (output_of { bascule_run 'check' }).Split("`n")[1] ('@n0nce reason' + $tab + 'given-up' + $tab + 'vm')
 $lun_state = 'present'
 $script:zero = $false
-same 'data without a signature is foreign' (said { bascule_run 'check' }).Split("`n")[1] ('@n0nce reason' + $tab + 'foreign' + $tab + 'vm' + $tab + 'data without a partition table')
+same 'data without a signature is foreign' (output_of { bascule_run 'check' }).Split("`n")[1] ('@n0nce reason' + $tab + 'foreign' + $tab + 'vm' + $tab + 'data without a partition table')
 function Apply { lun_format_apply }
-$null = said { bascule_run 'apply' }
+$null = output_of { bascule_run 'apply' }
 same 'and is not overwritten' $script:answer '1'
 $script:disks[0].PartitionStyle = 'GPT'
 $script:disks[0].Guid = '{1234ABCD-0000-0000-0000-000000000000}'
-$null = said { bascule_run 'apply' }
+$null = output_of { bascule_run 'apply' }
 same 'nor is a strange partition table' $script:answer '1'
 $lun_fsuuid = '1234abcd-0000-0000-0000-000000000000'
-$null = said { bascule_run 'check' }
+$null = output_of { bascule_run 'check' }
 same 'the recorded one holds' $script:answer '0'
 $script:disks[0].IsOffline = $false
-$null = said { bascule_run 'apply' }
+$null = output_of { bascule_run 'apply' }
 same 'a disk that is online is not touched' $script:answer '7'
 $script:disks += $script:disks[0]
-$null = said { bascule_run 'check' }
+$null = output_of { bascule_run 'check' }
 same 'one identity on two paths is refused' $script:answer '1'
 $script:disks = @()
-$null = said { bascule_run 'check' }
+$null = output_of { bascule_run 'check' }
 same 'a missing disk is work to do' $script:answer '7'
 
 [IO.Directory]::Delete($scratch, $true)

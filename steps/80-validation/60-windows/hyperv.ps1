@@ -9,15 +9,15 @@ function windows_what {
 }
 
 function Check {
-	$said = (proof_get 'validation').Split("`t")
-	if (($said.Count -lt 3) -or ($said[0] -ne (windows_what))) {
+	$proof = (proof_get 'validation').Split("`t")
+	if (($proof.Count -lt 3) -or ($proof[0] -ne (windows_what))) {
 		todo 'untested'
 	}
-	for ($i = 3; $i -lt $said.Count; $i++) {
-		warn 'remark' $said[$i]
+	for ($i = 3; $i -lt $proof.Count; $i++) {
+		warn 'remark' $proof[$i]
 	}
-	if ($said[1] -ne 'ClusterApproved') {
-		warn 'warnings' $said[2]
+	if ($proof[1] -ne 'ClusterApproved') {
+		warn 'warnings' $proof[2]
 	}
 }
 
@@ -25,11 +25,11 @@ function Check {
 function Apply {
 	$path = [IO.Path]::Combine((state_folder 'reports'), 'validation')
 	if (cluster_runs) {
-		$said = @(Test-Cluster -Node @(windows_members) -Ignore 'Storage' -ReportName $path -WarningAction Continue -Verbose 3>&1 4>&1)
+		$output = @(Test-Cluster -Node @(windows_members) -Ignore 'Storage' -ReportName $path -WarningAction Continue -Verbose 3>&1 4>&1)
 	} else {
-		$said = @(Test-Cluster -Node @(windows_members) -ReportName $path -WarningAction Continue -Verbose 3>&1 4>&1)
+		$output = @(Test-Cluster -Node @(windows_members) -ReportName $path -WarningAction Continue -Verbose 3>&1 4>&1)
 	}
-	$result = cluster_tested $said
+	$result = cluster_tested $output
 	if ($result.Verdict -eq '') {
 		if ($result.Remarks.Count -gt 0) {
 			hint 'remark' ($result.Remarks -join '; ')

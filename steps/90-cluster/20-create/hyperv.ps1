@@ -58,7 +58,7 @@ function create_peers {
 }
 
 # A member that takes us in, or ''.
-function create_door {
+function create_member {
 	foreach ($peer in @(create_peers)) {
 		if ((holds { Get-Cluster -Name $peer }) -and ([string](Get-Cluster -Name $peer).Name -eq $cluster_name)) {
 			return $peer
@@ -85,18 +85,18 @@ function Apply {
 		$null = until_true 120 { holds { Get-ClusterNode } }
 	}
 	if ((create_here) -eq $null) {
-		$door = create_door
-		if (($door -eq '') -and (create_is_first)) {
+		$member = create_member
+		if (($member -eq '') -and (create_is_first)) {
 			if (create_name_taken) {
 				fail 'name-taken' $cluster_name
 			}
 			$null = New-Cluster -Name $cluster_name -Node @($node_name) -StaticAddress @($cluster_address) -NoStorage -Force
 			return
 		}
-		if (($door -eq '') -and -not (until_true 300 { (create_door) -ne '' })) {
+		if (($member -eq '') -and -not (until_true 300 { (create_member) -ne '' })) {
 			fail 'alone' $node_name (@(create_peers) -join ' ')
 		}
-		$null = Add-ClusterNode -Cluster (create_door) -Name @($node_name) -NoStorage
+		$null = Add-ClusterNode -Cluster (create_member) -Name @($node_name) -NoStorage
 	}
 	foreach ($row in @(rows $nodes | Where-Object -FilterScript { $_[5] -ne 'present' })) {
 		if (@(cluster_node $row[0]).Count -gt 0) {

@@ -14,8 +14,8 @@ function keep($name, $text) {
 	[IO.File]::WriteAllText($file, [string]$text)
 }
 
-function told($text) {
-	[IO.File]::AppendAllText([IO.Path]::Combine($home_folder, 'told'), $text + "`n")
+function log_call($text) {
+	[IO.File]::AppendAllText([IO.Path]::Combine($home_folder, 'calls'), $text + "`n")
 }
 
 function Get-Acl($Path) {
@@ -29,7 +29,7 @@ filter Add-SddlMethod {
 }
 
 function Set-Acl($Path, $AclObject) {
-	told ('acl ' + [IO.Path]::GetFileName($Path) + ' ' + $AclObject.Sddl)
+	log_call ('acl ' + [IO.Path]::GetFileName($Path) + ' ' + $AclObject.Sddl)
 	[IO.File]::SetUnixFileMode($Path, 'UserRead, UserWrite, UserExecute')
 }
 
@@ -82,7 +82,7 @@ function start_apart($file, $arguments) {
 }
 
 function Invoke-CimMethod($ClassName, $MethodName, $Arguments) {
-	told ('process ' + $ClassName + ' ' + $MethodName)
+	log_call ('process ' + $ClassName + ' ' + $MethodName)
 	$file, $rest = $Arguments['CommandLine'].Split(' ', 2)
 	start_apart $file $rest
 	return [pscustomobject]@{ ReturnValue = 0 }
@@ -99,7 +99,7 @@ function Register-ScheduledTask($TaskName, $TaskPath, $Action, $Settings, $Princ
 	if ((recall 'no-tasks' '') -ne '') { throw 'the task scheduler does not run' }
 	$who = $User
 	if ($Principal) { $who = $Principal.UserId }
-	told ('register ' + $TaskPath + ' ' + $who + ' ' + $Settings.Limit + ' ' + [bool]$Password)
+	log_call ('register ' + $TaskPath + ' ' + $who + ' ' + $Settings.Limit + ' ' + [bool]$Password)
 	keep ('tasks/' + $TaskName) ($Action.Execute + ' ' + $Action.Argument)
 }
 
@@ -117,5 +117,5 @@ function Unregister-ScheduledTask($TaskName, $TaskPath, [switch]$Confirm) {
 	$file = [IO.Path]::Combine($home_folder, 'tasks', $TaskName)
 	if (-not [IO.File]::Exists($file)) { throw 'no such task' }
 	[IO.File]::Delete($file)
-	told 'unregister'
+	log_call 'unregister'
 }
