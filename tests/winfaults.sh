@@ -37,6 +37,7 @@ faults_domain()
 
 	from accounts
 	spoil 20-domain/40-join/hyperv.ps1 '/^\t*reboot$/d'
+	spoil 20-domain/40-join/step.ini '/^reboots = yes/d'
 	console apply --only=domain/join
 	stops "no reboot after the join" 'hv-1 is in the domain'
 
@@ -89,8 +90,9 @@ faults_disks()
 	stops "a format that is cut short" 'Access is denied'
 	control allow hv-1
 	console check --only=luns/format
-	console apply --only=luns/format
-	good "it is known as begun, and finished" ' 1 changed'
+	stops "half a format is known as begun, not as foreign" 'format of vm was cut short'
+	console apply --only=luns/format --confirm=vm
+	good "and it is finished" ' 1 changed'
 	console apply --only=luns/quorum
 	control reservations srv-clust ignored
 	console apply --only=luns
@@ -115,6 +117,11 @@ faults_disks()
 
 faults_forming()
 {
+	from luns
+	on hv-2 '[Microsoft.Win32.Registry]::SetValue("HKEY_LOCAL_MACHINE\SYSTEM\CurrentControlSet\Control\Lsa", "DisableDomainCreds", 1)'
+	console apply --only=domain/logon
+	stops "a policy against tasks with a password" 'forbids hv-2 to run a task'
+
 	from luns
 	spoil 80-validation/60-windows/step.ini '/^net = yes/d'
 	console apply --through=validation
@@ -142,7 +149,7 @@ faults_cluster()
 	on hv-2 'Remove-VMSwitch -Name cluster-lan -Force; New-VMSwitch -Name Cluster-LAN -NetAdapterName "Ethernet 2" -AllowManagementOS $true'
 	console drill live
 	stops "another switch name, before a migration" 'seven cannot move to hv-2.*cluster-lan'
-	console apply --only=hypervisors/switch
+	console apply --only=machines/address,hypervisors/switch
 	stops "another switch name, in an apply" 'called Cluster-LAN, not cluster-lan'
 
 	from whole
@@ -230,5 +237,10 @@ mistakes()
 	mistake "a raw disk is cleared" initiator lib.ps1 "s/(disk_style \$disk) -ne 'RAW'/\$true/" luns 'not been initialized'
 	mistake "a disk that stays read-only" initiator lib.ps1 '/-IsReadOnly $false/d' luns 'read only'
 	mistake "a disk that stays offline" initiator lib.ps1 '/-IsOffline $false/d' luns 'disk is offline'
-	mistake "no reboot after a new name" bare 10-machines/20-identity/hyperv.ps1 '/^\t*reboot$/d' machines 'hv-1.* re\(boot\|start\)'
+
+	from bare
+	spoil 10-machines/20-identity/hyperv.ps1 '/^\t*reboot$/d'
+	spoil 10-machines/20-identity/step.ini '/^reboots = yes/d'
+	console apply --only=machines/identity
+	stops "no reboot after a new name" 'hv-1 takes effect at the next boot'
 }

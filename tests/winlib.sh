@@ -91,13 +91,14 @@ applies()
 save()
 {
 	control save "$1"
-	tar -cf "$tmp/saved.$1" -C "$tmp" --exclude=state/bascule/lab state cluster.ini
+	tar -cf "$tmp/saved.$1" -C "$tmp" --exclude=state/bascule/lab/windows state cluster.ini
 }
 
 from()
 {
 	control load "$1"
 	find "$XDG_STATE_HOME/bascule" -mindepth 1 -maxdepth 1 ! -name lab -exec rm -rf {} +
+	rm -f "$XDG_STATE_HOME/bascule/lab/pins"
 	tar -xf "$tmp/saved.$1" -C "$tmp"
 	BASCULE_DATADIR=$top_srcdir
 }
@@ -105,10 +106,12 @@ from()
 # spoil FILE SED-SCRIPT: until the next `from` the steps have this mistake
 spoil()
 {
-	rm -rf "$tmp/spoilt"
-	mkdir "$tmp/spoilt"
-	cp -R "$top_srcdir/steps" "$top_srcdir/lab" "$tmp/spoilt"
-	chmod -R u+w "$tmp/spoilt"
+	if [ "$BASCULE_DATADIR" != "$tmp/spoilt" ]; then
+		rm -rf "$tmp/spoilt"
+		mkdir "$tmp/spoilt"
+		cp -R "$top_srcdir/steps" "$top_srcdir/lab" "$tmp/spoilt"
+		chmod -R u+w "$tmp/spoilt"
+	fi
 	sed -i "$2" "$tmp/spoilt/steps/$1"
 	! cmp -s "$tmp/spoilt/steps/$1" "$top_srcdir/steps/$1" || not_ok "$1 can be spoilt by $2"
 	BASCULE_DATADIR=$tmp/spoilt

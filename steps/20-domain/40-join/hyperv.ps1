@@ -35,7 +35,7 @@ function Apply {
 		try {
 			Add-Computer -DomainName $domain_name -Credential $who -Force
 		} catch {
-			[Console]::Out.WriteLine($_.Exception.Message)
+			hint 'windows-error' $_.Exception.Message
 			join_log
 			fail 'refused' $node_name
 		}
