@@ -17,6 +17,7 @@ static class Contract
 		public bool Cdxml;                      // a module of functions: it sees global preferences only
 		public string[] Modelled = { };         // parameters that the model has a meaning for
 		public List<string[]> Parameters = new();
+		public SessionStateFunctionEntry Entry; // parsed once for all machines
 	}
 
 	enum Column { Cmdlet, Module, Name, Type, Switch, Sets, Mandatory, Aliases, Allowed, First, Pipeline }
@@ -74,7 +75,7 @@ static class Contract
 				var there = modules.Split(' ').ToHashSet();
 				state = InitialSessionState.CreateDefault2();
 				foreach (var c in cmdlets.Values.Where(c => there.Contains(c.Module)))
-					state.Commands.Add(new SessionStateFunctionEntry(c.Name, Function(c)));
+					state.Commands.Add(c.Entry ??= new SessionStateFunctionEntry(c.Name, Function(c)));
 				foreach (string program in Call.Programs)
 					state.Commands.Add(new SessionStateFunctionEntry(program, "[Call]::Program($MyInvocation.MyCommand.Name, $args)"));
 				state.Variables.Add(new SessionStateVariableEntry("PSModuleAutoLoadingPreference", "None", ""));

@@ -165,6 +165,7 @@ public static partial class Call
 			throw Refused.From("MSFT_Disk 41008", "The disk has data: -RemoveData has to be given.");
 		foreach (var p in l.Parts.Where(p => Directory.Exists(World.Folder + "/volumes/" + p.Guid)))
 			Directory.Delete(World.Folder + "/volumes/" + p.Guid, true);
+		w.Machines.ForEach(m => l.Parts.ForEach(p => m.Letters.Remove(p.Guid)));
 		l.Parts.Clear();
 		(l.Style, l.Guid) = ("RAW", "");
 		Mark(l, "");

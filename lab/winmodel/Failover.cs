@@ -45,6 +45,9 @@ static class Failover
 	public static void Begin() => new Thread(() => {
 		for (;;) {
 			Thread.Sleep(200);
+			Session.ForgetScripts();
+			if (World.Read(w => w.Cluster == null && w.Machines.All(m => m.Tasks.Values.All(t => t.Due == null))))
+				continue;
 			World.With(w => {
 				Call.FireTriggers(w);
 				Look(w);
@@ -198,7 +201,8 @@ static class Failover
 			if (!runs || how is not ("Live" or "Quick"))
 				Call.Bring(w, g);
 		});
-		Guests.Silence(v, false);
+		if (runs && how is "Live" or "Quick")
+			Guests.Silence(v, false);
 	}
 
 	// Everything leaves that node, virtual machines in that manner; answers once it is empty.

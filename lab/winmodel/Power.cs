@@ -83,6 +83,9 @@ static class Power
 			lock (switching)
 				if (asked == era)
 					Off(key);
+			// No server writes its dump and boots before the cluster has missed it.
+			if (!ordered)
+				Thread.Sleep(World.Read(w => w.Cluster?.SameSubnetDelay * w.Cluster?.SameSubnetThreshold ?? 0) + 2000);
 			On(key);
 		}) { IsBackground = true }.Start();
 	}

@@ -154,8 +154,10 @@ public class Session
 		lock (owned)
 			owned.ForEach(r => r.Dispose());
 		owned.Clear();
-		forgetScripts.Invoke(null, null);
+		ForgetScripts();
 	}
+
+	public static void ForgetScripts() => forgetScripts.Invoke(null, null);
 
 	// The engine keeps the last thousand scripts that it has parsed, megabytes each: on Windows they go with the process.
 	static readonly MethodInfo forgetScripts = typeof(ScriptBlock).GetMethod("ClearScriptBlockCache", BindingFlags.Static | BindingFlags.NonPublic);

@@ -115,6 +115,7 @@ ListenAddress $address
 HostKey $folder/ssh/$name.key
 PidFile none
 UsePAM no
+KexAlgorithms curve25519-sha256
 StrictModes no
 PermitRootLogin yes
 PrintMotd no
@@ -127,7 +128,7 @@ awk -v more="ssh.user = Administrator\nssh.key = $folder/ssh/login\nssh.known_ho
 	'{ print } /^\[node / { print more }' "$file" >"$folder/cluster.ini"
 
 : >"$folder/log"
-"$programs/winmodel" "$folder" "$tables"/*.tsv >"$folder/log" 2>&1 &
+MALLOC_ARENA_MAX=1 "$programs/winmodel" "$folder" "$tables"/*.tsv >"$folder/log" 2>&1 &
 model=$!
 echo $model >"$folder/model.pid"
 trap 'kill $model 2>/dev/null; wait $model 2>/dev/null || :' EXIT
