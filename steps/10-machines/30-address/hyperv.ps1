@@ -51,6 +51,12 @@ function address_holds($want) {
 }
 
 function Check {
+	if ($task_undo -eq 'yes') {
+		if (@(address_wanted | Where-Object -FilterScript { $null -ne (was_get ($_.Nic + '.dhcp')) }).Count -eq 0) {
+			end_with 7 # every address was there before
+		}
+		return
+	}
 	foreach ($want in @(address_wanted)) {
 		address_holds $want
 	}
@@ -130,7 +136,7 @@ function Undo {
 		if ($want.Address -eq $node_address) {
 			continue
 		}
-		Remove-NetIPAddress -InterfaceAlias $want.Card -IPAddress $want.Address -Confirm:$false
+		found { Remove-NetIPAddress -InterfaceAlias $want.Card -IPAddress $want.Address -Confirm:$false }
 		address_unroute $want.Card
 		if ($dhcp.Trim() -eq 'Enabled') {
 			Set-NetIPInterface -InterfaceAlias $want.Card -AddressFamily (address_family $want.Address) -Dhcp Enabled
