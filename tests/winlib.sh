@@ -57,7 +57,7 @@ judged()
 		return
 	}
 	{
-		awk '/^[^ ]/ { shown = !/^(ok|changed|warning|not yet) / } shown && NF' "$tmp/out" | head -n 24
+		awk '/^[^ ]/ { shown = !/^(ok|changed|undone|warning|not yet) / } shown && NF' "$tmp/out" | head -n 24
 		echo "code $code, accidents: $(accidents)"
 		grep -vx 'ready\|ok' "$world/log" | tail -n 10
 	} >"$tmp/bad"
