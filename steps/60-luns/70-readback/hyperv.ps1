@@ -5,11 +5,12 @@ function readback_proof {
 # What a cluster holds may not go online here: a node that comes later reads the GUID of its partition table instead.
 function Check {
 	$disk = lun_disk
-	if (($lun_held -eq 'yes') -and ($task_undo -ne 'yes') -and ((disk_id $disk) -eq $lun_fsuuid)) {
+	if (($disk.IsClustered -or ($lun_held -eq 'yes')) -and ($task_undo -ne 'yes') -and ((disk_id $disk) -eq $lun_fsuuid)) {
 		return
 	}
 	$read = proof_get (readback_proof)
-	if (($read -eq '') -or (($read -ne $lun_nonce) -and ($task_undo -ne 'yes'))) {
+	# The nonce is not known yet where the writer is asked at the same time.
+	if (($read -eq '') -or ((@('', $read) -notcontains $lun_nonce) -and ($task_undo -ne 'yes'))) {
 		todo 'unread' $lun_name $node_name
 	}
 }

@@ -32,7 +32,7 @@ function Apply {
 	$result = cluster_tested $output
 	if ($result.Verdict -eq '') {
 		if ($result.Remarks.Count -gt 0) {
-			hint 'remark' ($result.Remarks -join '; ')
+			fail 'failed-tests' ($result.Remarks -join '; ') $result.Report
 		}
 		fail 'refused' $result.Report
 	}
