@@ -331,7 +331,7 @@ test_other_platform(void **state)
 	CLEAN_STR script = STR_INIT(1 << 20);
 	CLEAN_STR check = STR_INIT(1 << 20);
 	assert_int_equal(explain_other_script(o, t, VERB_CHECK, &script, &err), 0);
-	assert_non_null(strstr(str_text(&script), "Get-IscsiSession"));
+	assert_non_null(strstr(str_text(&script), "Connect-IscsiTarget"));
 	explain_part(s, VERB_CHECK, &check);
 	assert_true(str_starts(str_text(&check), "function Check {"));
 	assert_true(str_ends(str_text(&check), "\n}\n"));

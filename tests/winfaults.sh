@@ -5,6 +5,11 @@
 stages()
 {
 	save bare
+	spoil 20-domain/hyperv.ps1 '/^\t*reboot$/d'
+	spoil 20-domain/10-create/step.ini '/^reboots = yes/d'
+	console apply --only=machines,domain/create
+	stops "no reboot after the promotion, which the next run makes up for" 'FAILED srv-clust Domain and its controller.* does not hold'
+	BASCULE_DATADIR=$top_srcdir
 	console apply --only=machines,domain/create,domain/dns,domain/accounts
 	good "a domain without members"
 	save accounts

@@ -49,3 +49,13 @@ function domain_wait {
 		todo 'silent'
 	}
 }
+
+# A promotion or demotion shows only after the restart, and is refused a second time: where the console was lost
+# before that restart, the restart is all that is left to do.
+function domain_change_role([scriptblock]$change) {
+	if ((proof_get 'role-changed') -ne (boot_name)) {
+		& $change
+		proof_put 'role-changed' (boot_name)
+	}
+	reboot
+}

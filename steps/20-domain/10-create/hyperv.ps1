@@ -34,10 +34,11 @@ function Apply {
 	if ([int](domain_system).DomainRole -ge 4) {
 		return
 	}
-	create_password
-	Set-DnsClientServerAddress -InterfaceAlias (domain_card) -ServerAddresses @($node_address)
-	Install-ADDSForest -DomainName $domain_name -DomainNetbiosName $domain_netbios -InstallDns -SafeModeAdministratorPassword (safe_secret 'domain.admin' 'no-secret') -NoRebootOnCompletion -Force
-	reboot
+	domain_change_role {
+		create_password
+		Set-DnsClientServerAddress -InterfaceAlias (domain_card) -ServerAddresses @($node_address)
+		Install-ADDSForest -DomainName $domain_name -DomainNetbiosName $domain_netbios -InstallDns -SafeModeAdministratorPassword (safe_secret 'domain.admin' 'no-secret') -NoRebootOnCompletion -Force
+	}
 }
 
 # With the last controller the directory goes, and every account in it.
@@ -45,6 +46,7 @@ function Undo {
 	if ([int](domain_system).DomainRole -lt 4) {
 		return
 	}
-	Uninstall-ADDSDomainController -LastDomainControllerInDomain -RemoveApplicationPartitions -LocalAdministratorPassword (safe_secret 'domain.admin' 'no-secret') -NoRebootOnCompletion -Force
-	reboot
+	domain_change_role {
+		Uninstall-ADDSDomainController -LastDomainControllerInDomain -RemoveApplicationPartitions -LocalAdministratorPassword (safe_secret 'domain.admin' 'no-secret') -NoRebootOnCompletion -Force
+	}
 }

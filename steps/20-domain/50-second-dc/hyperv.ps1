@@ -18,8 +18,9 @@ function Apply {
 	$first = @(domain_controllers)
 	Set-DnsClientServerAddress -InterfaceAlias (domain_card) -ServerAddresses ($first + $node_address)
 	$who = credential (domain_administrator) (safe_secret 'domain.admin' 'no-secret')
-	Install-ADDSDomainController -DomainName $domain_name -Credential $who -InstallDns -SafeModeAdministratorPassword (safe_secret 'domain.admin' 'no-secret') -NoRebootOnCompletion -Force
-	reboot
+	domain_change_role {
+		Install-ADDSDomainController -DomainName $domain_name -Credential $who -InstallDns -SafeModeAdministratorPassword (safe_secret 'domain.admin' 'no-secret') -NoRebootOnCompletion -Force
+	}
 }
 
 function Undo {
@@ -27,6 +28,7 @@ function Undo {
 		return
 	}
 	$who = credential (domain_administrator) (safe_secret 'domain.admin' 'no-secret')
-	Uninstall-ADDSDomainController -Credential $who -LocalAdministratorPassword (safe_secret 'domain.admin' 'no-secret') -NoRebootOnCompletion -Force
-	reboot
+	domain_change_role {
+		Uninstall-ADDSDomainController -Credential $who -LocalAdministratorPassword (safe_secret 'domain.admin' 'no-secret') -NoRebootOnCompletion -Force
+	}
 }
