@@ -1,5 +1,5 @@
 # Faults planted on the model of Windows. Each begins from machines that were saved on the way of a good run.
-# shellcheck shell=sh disable=SC2016,SC2154
+# shellcheck shell=sh disable=SC2016,SC2034,SC2154
 
 # stages: the good run
 stages()

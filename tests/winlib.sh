@@ -1,6 +1,6 @@
 # For tests on the model of Windows, after lib.sh: its machines as `bascule lab up` starts them, a seat at each, and
 # control of what no cmdlet reaches (lab/winmodel/Faults.cs).
-# shellcheck shell=sh disable=SC2154
+# shellcheck shell=sh disable=SC2034,SC2154
 
 built="$XDG_CACHE_HOME/bascule/lab/windows"
 world="$XDG_STATE_HOME/bascule/lab/windows"
@@ -57,7 +57,7 @@ judged()
 		return
 	}
 	{
-		awk '/^[^ ]/ { shown = !/^(ok|changed|undone|warning|not yet) / } shown && NF' "$tmp/out" | head -n 24
+		awk '/^[^ ]/ { shown = !/^(ok|changed|undone|warning|not yet) / && (!/^\{/ || /"error"/) } shown && NF' "$tmp/out" | head -n 24
 		echo "code $code, accidents: $(accidents)"
 		grep -vx 'ready\|ok' "$world/log" | tail -n 10
 	} >"$tmp/bad"

@@ -40,6 +40,11 @@ function Check {
 		predict_nothing
 		return
 	}
+	# The side that loses can ask the cluster nothing: of two nodes, the one that holds the witness looks on.
+	$witness = (Get-ClusterQuorum).QuorumResource
+	if (($witness -ne $null) -and (@(drill_hypervisors).Count -eq 2)) {
+		value 'drill.watcher' @(@(drill_hypervisors) -eq [string]$witness.OwnerNode.Name)[0]
+	}
 	value 'predict.detect' (drill_noticed)
 	value 'predict.outage' ((drill_noticed) + (drill_patience) + 40000)
 	value 'predict.limit' ((drill_noticed) + (drill_patience) + 100000)
@@ -62,7 +67,7 @@ function partition_watch {
 	}
 	foreach ($node in @(Get-ClusterNode | Where-Object -FilterScript { (drill_state $_) -ne 'Up' })) {
 		once 'detect'
-		if ((drill_state $node) -eq 'Down') {
+		if (@('Down', 'Quarantined') -contains (drill_state $node)) {
 			once 'fence' $node.Name
 			if ((drill_at) -ne '') {
 				once 'settled'
