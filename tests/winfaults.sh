@@ -100,7 +100,7 @@ faults_disks()
 	good "and it is finished" ' 1 changed'
 	console apply --only=luns/quorum
 	control reservations srv-clust ignored
-	console apply --only=luns
+	console apply --through=luns
 	stops "a target that forgets reservations" 'vm does not keep reservations'
 
 	from initiator
