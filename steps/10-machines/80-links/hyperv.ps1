@@ -31,6 +31,10 @@ function links_silent {
 }
 
 function Check {
+	# A peer may be away for a moment: its switch is being made, or it restarts.
+	if (until_true 8 { (links_silent) -eq '' }) {
+		return
+	}
 	$silent = links_silent
 	if ($silent -ne '') {
 		todo 'silent' $node_name $silent

@@ -58,10 +58,6 @@ function Apply {
 		$server.Disconnect()
 	}
 	if ($name -ne $target_iqn) {
-		# StarWind's default password is a part of its names, and would be blanked out in them.
-		if ($name -match '^iqn\.2008-08\.com\.starwindsoftware:(.*)') {
-			fail 'default-name' $Matches[1]
-		}
 		fail 'other-name' $name
 	}
 	proof_put ('starwind-' + $target_iqn) $name
