@@ -31,6 +31,7 @@ struct probe {
 
 static struct probe asked;
 static int logins, cancelled;
+static enum probe_trial trial; /* what comes of LUN 0, where it is asked for */
 
 static struct probe *
 start(struct loop *l, const struct probe_request *req, struct err *err)
@@ -61,6 +62,7 @@ answer(void)
 	struct probe_lun l = { .size_bytes = 4096, .wwid = "naa.6001405aa" };
 
 	str_put(t.iqn, sizeof t.iqn, target.iqn);
+	l.pr.trial = asked.req.trial[0] ? trial : TRIAL_NONE;
 	vec_push(&t.luns, l);
 	l.number = 1;
 	l.size_bytes = 8192;
@@ -214,6 +216,34 @@ test_who_leaves(void **state)
 	assert_int_equal(codes[2], -9);
 }
 
+static int
+code_with(enum platform platform, bool applying, enum probe_trial result)
+{
+	model.cluster.platform = platform;
+	trial = result;
+	ask(0);
+	calls[0].applying = applying;
+	settle();
+	answer();
+	return codes[0];
+}
+
+static void
+test_only_an_apply_tries_reservations(void **state)
+{
+	(void)state;
+	target.kind = TARGET_NAS;
+	vec_push(&model.luns, ((struct lun){ .target = "nas" }));
+	assert_int_equal(code_with(PLATFORM_HYPERV, false, TRIAL_NO_PREEMPT), 0);
+	assert_int_equal(code_with(PLATFORM_HYPERV, true, TRIAL_KEPT), 0);
+	assert_false(asked.req.trial[1]);
+	assert_int_equal(code_with(PLATFORM_HYPERV, true, TRIAL_NO_PREEMPT), 7);
+	assert_string_equal(told[0], "reason no-reservations a");
+	assert_int_equal(code_with(PLATFORM_LINUX, true, TRIAL_NO_PREEMPT), 0);
+	assert_string_equal(told[0], "warn no-reservations a");
+	vec_free(&model.luns);
+}
+
 int
 main(void)
 {
@@ -222,6 +252,7 @@ main(void)
 		cmocka_unit_test_setup_teardown(test_a_later_question_is_asked_anew, begin, end),
 		cmocka_unit_test_setup_teardown(test_a_busy_target_is_asked_once_more, begin, end),
 		cmocka_unit_test_setup_teardown(test_who_leaves, begin, end),
+		cmocka_unit_test_setup_teardown(test_only_an_apply_tries_reservations, begin, end),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

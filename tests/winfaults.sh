@@ -69,6 +69,12 @@ faults_domain()
 faults_disks()
 {
 	from initiator
+	control reservations srv-clust ignored
+	console apply --only=target,luns/format
+	stops "the console tries reservations" 'vm does not keep reservations (RESERVE failed)'
+	is "before any format" "$(grep -c '"Style": "GPT"' "$world/world.json")" 0
+
+	from initiator
 	on hv-2 'Set-Disk -Number 1 -IsOffline $false'
 	console apply --only=luns
 	stops "a disk that is online on the other node" 'vm is in use'

@@ -62,6 +62,22 @@ lunprobe_say(struct lunprobe *p, const struct probe_lun *l)
 	p->call->say(p->call->ctx, str_text(&line));
 }
 
+/* Windows holds its disks by reservations; Linux fences with SBD, and is only warned. */
+static bool
+reservations_suffice(struct lunprobe *p, const struct probe_lun *l)
+{
+	bool needed = p->call->model->cluster.platform == PLATFORM_HYPERV;
+	const char *failed = l->pr.trial == TRIAL_NO_REGISTER  ? "REGISTER"
+			     : l->pr.trial == TRIAL_NO_RESERVE ? "RESERVE"
+			     : l->pr.trial == TRIAL_NO_PREEMPT ? "PREEMPT"
+							       : NULL;
+
+	if (failed)
+		lunprobe_tell(p, needed ? "reason" : "warn", "no-reservations",
+			      p->call->task->lun->name, failed);
+	return !failed || !needed;
+}
+
 static void
 lunprobe_judge(struct lunprobe *p, const struct probe_lun *l)
 {
@@ -83,7 +99,7 @@ lunprobe_judge(struct lunprobe *p, const struct probe_lun *l)
 		lunprobe_end(p, 7, NULL);
 		return;
 	}
-	lunprobe_end(p, 0, NULL);
+	lunprobe_end(p, reservations_suffice(p, l) ? 0 : 7, NULL);
 }
 
 static void
@@ -160,6 +176,22 @@ look_done(void *ctx, struct probe_result *take_result, const struct err *err)
 	probe_result_free(take_result);
 }
 
+/* All LUNs of the target that stay, since their tasks may join this login later. On LIO the
+ * console may only read: there the nodes try, before the format too. */
+static void
+trials_choose(const struct native_call *call, struct probe_request *req)
+{
+	const struct target *target = call->task->target;
+	const struct lun *lun;
+
+	if (!call->applying || target->kind == TARGET_LIO)
+		return;
+	vec_each(lun, &call->model->luns)
+		if (!strcmp(lun->target, target->name) && lun->state == PRESENT &&
+		    lun->number < PROBE_TRIALS)
+			req->trial[lun->number] = true;
+}
+
 static void
 look_go(struct look *k)
 {
@@ -180,6 +212,7 @@ look_go(struct look *k)
 		.ctx = k,
 	};
 
+	trials_choose(k->call, &req);
 	str_addf(&name, "chap.%s", target->name);
 	if (*target->chap_user && k->call->secret) {
 		req.chap_user = target->chap_user;

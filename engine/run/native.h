@@ -14,6 +14,7 @@ struct native_call {
 	const struct services *sv;
 	const struct model *model;
 	enum world world;
+	bool applying; /* false in a check, an undo and a dry run: then it only reads */
 	const struct asker *asker;
 	const struct task *task;
 	const struct values *values;

@@ -94,7 +94,7 @@ native_start(struct run *r, struct task *t, const struct native *native)
 		.loop = r->loop, .sv = r->sv, .model = r->plan->model, .world = r->opts.world,
 		.asker = &r->asker, .task = t, .values = r->values, .secret = native_secret,
 		.link = native_link, .tell = native_tell, .say = native_say, .done = native_done,
-		.ctx = n,
+		.applying = r->opts.mode == MODE_APPLY && r->opts.lease, .ctx = n,
 	};
 	n->native = native;
 	vec_push(&r->natives, n);
