@@ -473,7 +473,7 @@ case_upgrade()
 # The longest silence in ms that a bare ping from a machine beside the cluster sees while COMMAND… moves the guest live.
 silence_of()
 {
-	on srv-clust 'ping -D -i 0.2 192.168.1.222 >/tmp/ping & echo $! >/tmp/ping.pid'
+	on srv-clust 'ping -D -i 0.2 192.168.1.222 >/tmp/ping 2>&1 & echo $! >/tmp/ping.pid'
 	from=$(runs_on)
 	silence_to=$(other "${from% }")
 	"$@" >"$tmp/out" 2>&1

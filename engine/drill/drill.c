@@ -118,6 +118,7 @@ on_sample(void *ctx, const struct ping_sample *s)
 		return;
 	if (s->rtt_us == PING_LOST && !d->silent) {
 		d->silent = true;
+		d->number_due = d->promises.answers > 0;
 		drill_emit(d, &(struct drill_event){ .type = DRILL_EV_SILENCE });
 	} else if (s->rtt_us != PING_LOST && d->silent) {
 		d->silent = false;
@@ -132,6 +133,7 @@ on_number(void *ctx, const struct ping_number *n)
 	struct drill *d = ctx;
 
 	promises_add(&d->promises, n);
+	d->number_due = false;
 	drill_emit(d, &(struct drill_event){ .type = DRILL_EV_NUMBER, .number = n });
 }
 

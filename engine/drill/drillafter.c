@@ -87,11 +87,15 @@ drill_restore(struct drill *d)
 		restore_again(d);
 }
 
-/* Whether it answers is judged at the end: one probe that was lost in the last moment must not decide. */
+/* Whether it answers is judged at the end: one probe that was lost in the last moment must not decide.
+ * A restarted guest answers probes before it counts again, and only its next number shows a loss. */
 void
 drill_look_audited(struct drill *d)
 {
-	if (d->audited && (d->ping_failed || !d->after.run_lost || gaps_open(&d->after) > LAST_WORD_MS))
+	bool counted = !d->number_due || loop_now_ms(d->loop) - d->stage_ms > LAST_WORD_MS;
+
+	if (d->audited && (d->ping_failed || (!d->after.run_lost && counted) ||
+			   gaps_open(&d->after) > LAST_WORD_MS))
 		drill_end(d);
 }
 

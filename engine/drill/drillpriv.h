@@ -81,6 +81,7 @@ struct drill {
 	VEC(struct ping_sample) samples;
 	struct gaps before, after;
 	struct promises promises;
+	bool number_due; /* a guest that counts has given none since it last fell silent */
 	bool silent;
 	VEC(struct drill_phase) phases;
 	VEC(struct drill_condition) conditions;
