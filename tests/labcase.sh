@@ -476,8 +476,8 @@ silence_of()
 	on srv-clust 'ping -D -i 0.2 192.168.1.222 >/tmp/ping 2>&1 & echo $! >/tmp/ping.pid'
 	from=$(runs_on)
 	silence_to=$(other "${from% }")
-	"$@" >"$tmp/out" 2>&1
-	wants "$silence_name: it has moved" 600 moved_to "$silence_to"
+	did "$silence_name: it is done" "$@"
+	wants "$silence_name: it has moved" 60 moved_to "$silence_to"
 	heard() { on srv-clust "test \$(tail -n 1 /tmp/ping | sed 's/^\[\([0-9]*\).*/\1/') -ge \$((\$(date +%s) - 1))"; }
 	wants "$silence_name: it answers" 300 heard
 	on srv-clust 'kill $(cat /tmp/ping.pid); cat /tmp/ping' | sed -n 's/^\[\([0-9.]*\)\].* bytes from .*/\1/p' |
@@ -486,25 +486,32 @@ silence_of()
 	echo "# $silence_name: silent for $silence ms"
 }
 
-move_by_hand() { on hv-1 "crm_resource --move --resource vm-seven --node $silence_to --lifetime PT10M"; }
+# Until the source has let go of it, only a process number is looked at: that costs the node nothing.
+move_by_hand()
+{
+	on $from "pid=\$(cat /run/libvirt/qemu/seven.pid) && crm_resource --move --resource vm-seven --node $silence_to &&
+		timeout 300 tail --pid=\$pid -f /dev/null && crm_resource --wait && crm_resource --clear --resource vm-seven"
+}
 
 # A drill measures, it does not disturb: a bare ping beside it sees what it sees without one. The quieter of two
 # moves each, since the emulation hiccups.
 case_bare_ping()
 {
+	count_stop
 	bare=
 	beside=
 	for round in 1 2; do
 		silence_name="by hand, $round"
 		silence_of move_by_hand
 		[ -n "$bare" ] && [ "$bare" -le "$silence" ] || bare=$silence
-		on hv-1 'crm_resource --clear --resource vm-seven'
 		silence_name="under a drill, $round"
 		silence_of cluster drill live --yes
 		grep -i 'silen' "$tmp/out" | head -n 2 | sed 's/^/# the drill says: /'
 		[ -n "$beside" ] && [ "$beside" -le "$silence" ] || beside=$silence
 	done
 	is 'the drill makes it no longer by half' "$(test "$beside" -le $((bare * 3 / 2 + 200)) && echo so)" so
+	count_start
+	counts 'the guest goes on'
 }
 
 begin
