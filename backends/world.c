@@ -106,7 +106,7 @@ static struct transport *
 world_ssh(struct loop *l, const struct model *m, enum world w, const struct node *node,
 	  const struct asker *asker, struct err *err)
 {
-	struct bssh_params way[JUMPS_MAX] = { { .host = "" } };
+	struct bssh_params hops[JUMPS_MAX] = { { .host = "" } };
 	char addresses[JUMPS_MAX][ADDR_SIZE];
 	size_t n = 0;
 
@@ -117,17 +117,17 @@ world_ssh(struct loop *l, const struct model *m, enum world w, const struct node
 			err_hint(err, _("Look for a circle in the ssh.jump settings."));
 			return NULL;
 		}
-		world_params(m, w, at, addresses[n], &way[n]);
+		world_params(m, w, at, addresses[n], &hops[n]);
 		if (n)
-			way[n - 1].jump = &way[n];
+			hops[n - 1].jump = &hops[n];
 		n++;
 	}
-	if (!*way[0].host) {
+	if (!*hops[0].host) {
 		err_set(err, E_INPUT, _("%s has no address"), node->name);
 		err_hint(err, _("Give it a management NIC with an address, or ssh.host."));
 		return NULL;
 	}
-	return bssh_new(l, way, asker);
+	return bssh_new(l, hops, asker);
 }
 
 static struct transport *

@@ -12,7 +12,7 @@
 #include "engine/exercise/classroom.h"
 #include "engine/plan/label.h"
 
-enum { REPORT_MAX = 16 * 1024 * 1024, MISTAKES_TOLD = 5 };
+enum { REPORT_MAX = 16 * 1024 * 1024, MISTAKES_SHOWN = 5 };
 
 static void
 work_json(const struct classwork *w)
@@ -77,7 +77,7 @@ class_print(const struct classroom *c)
 		}
 	if (c->mistakes.n)
 		printf("\n%s\n", _("Mistakes, the most frequent first"));
-	for (size_t i = 0; i < c->mistakes.n && i < MISTAKES_TOLD; i++) {
+	for (size_t i = 0; i < c->mistakes.n && i < MISTAKES_SHOWN; i++) {
 		const struct classmistake *m = &c->mistakes.at[i];
 		CLEAN_STR text = STR_INIT(4096);
 		str_addf(&text, _("%u times, %s: %s"), m->times, m->ex->id,

@@ -174,7 +174,7 @@ pr_json(const struct probe_pr *pr)
 
 	json_object_set_new(o, "known", json_boolean(pr->known));
 	json_object_set_new(o, "supported", json_boolean(pr->supported));
-	if (pr->told) {
+	if (pr->reported) {
 		json_object_set_new(o, "types", json_integer(pr->types));
 		json_object_set_new(o, "persists", json_boolean(pr->persists));
 	}

@@ -175,7 +175,7 @@ test_tells_luns_apart(void **state)
 	assert_string_equal(lun->wwid, "naa.6001405000000000000000000000abcd");
 	assert_string_equal(lun->scsi_id, "36001405000000000000000000000abcd");
 	assert_string_equal(lun->serial, "zero-serial");
-	assert_true(lun->pr.supported && lun->pr.told);
+	assert_true(lun->pr.supported && lun->pr.reported);
 	assert_int_equal(lun->pr.types, 0xea01);
 	assert_int_equal(lun->seen.samples_read, PROBE_SAMPLES);
 
@@ -218,7 +218,7 @@ test_identity_only(void **state)
 	lun = find_lun(&o, IQN_ONE, 1);
 	assert_int_equal(lun->size_bytes, 40 * MIB + 512);
 	assert_string_equal(lun->wwid, "naa.6001405000000000000000000000abcd");
-	assert_true(lun->pr.supported && lun->pr.told);
+	assert_true(lun->pr.supported && lun->pr.reported);
 }
 
 static void

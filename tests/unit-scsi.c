@@ -154,7 +154,7 @@ test_reservations(void **state)
 	assert_int_equal(pr.type, 5);
 	assert_int_equal(pr.holder, 0xabcd);
 	assert_true(scsi_pr_types_parse(&pr, BYTES("\0\x08\1\x80\xea\1\0\0")));
-	assert_true(pr.told && pr.persists);
+	assert_true(pr.reported && pr.persists);
 	assert_int_equal(pr.types, 0xea01);
 	assert_false(scsi_pr_keys_parse(&pr, BYTES("\0\0\0\7")));
 }

@@ -294,7 +294,7 @@ scsi_pr_types_parse(struct probe_pr *pr, const unsigned char *p, size_t n)
 {
 	if (n < 8)
 		return false;
-	pr->told = true;
+	pr->reported = true;
 	pr->persists = p[2] & 0x01;
 	pr->types = (p[3] & 0x80) ? be16(p + 4) : 0;
 	return true;

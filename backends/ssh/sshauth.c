@@ -438,7 +438,7 @@ auth_fail(struct auth *u, int rc)
 
 /* The methods that are left, in order; a partial success asks for another way. */
 static int
-ways_try(struct auth *u)
+methods_try(struct auth *u)
 {
 	static const struct {
 		int method;
@@ -469,7 +469,7 @@ log_in(struct auth *u)
 		if (parts && rc != SSH_AUTH_PARTIAL)
 			break;
 		u->methods = libssh.userauth_list(u->session, NULL);
-		rc = ways_try(u);
+		rc = methods_try(u);
 	}
 	return rc == SSH_AUTH_SUCCESS ? 0 : auth_fail(u, rc);
 }

@@ -311,7 +311,7 @@ settings_take(struct login *l, char *text)
 
 /* What the configuration has added to the cluster file's words, for a person. */
 static void
-way_tell(struct login *l, const struct login *before)
+route_describe(struct login *l, const struct login *before)
 {
 	CLEAN_STR route = STR_INIT(1024);
 
@@ -349,7 +349,7 @@ login_configure(struct login *l, struct err *err)
 	rc = l->depth > JUMPS_MAX ? 255 : proc_run(argv, str_text(&settings), &out, ASK_LIMIT_MS, err);
 	if (rc == 0)
 		settings_take(l, out.s);
-	way_tell(l, before);
+	route_describe(l, before);
 	login_free(before);
 	if (rc < 0)
 		err_hint(err, _("Install openssh-client."));

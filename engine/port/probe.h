@@ -65,7 +65,7 @@ enum probe_trial {
 struct probe_pr {
 	bool known;       /* the LUN answered, if only that it has none */
 	bool supported;
-	bool told;        /* REPORT CAPABILITIES was answered: types and persists mean something */
+	bool reported;    /* REPORT CAPABILITIES was answered: types and persists mean something */
 	bool persists;    /* registrations can survive a power loss of the target */
 	unsigned types;   /* mask of reservation types, bit layout of REPORT CAPABILITIES */
 	uint32_t generation;
