@@ -100,7 +100,7 @@ chart_scale(struct activity *x, const struct drill_view *v)
 {
 	static const int scales[] = { 100, 200, 500, 1000, 2000, 5000, 10000 };
 	int64_t whole = AROUND_MS + (v->predicted.outage_ms > 0 ? v->predicted.outage_ms : 0);
-	size_t i = 0;
+	size_t i = v->predicted.emulated ? 2 : 0; /* no column without a probe */
 	while (i + 1 < sizeof scales / sizeof *scales && scales[i] * (int64_t)CHART_COLUMNS < whole)
 		i++;
 	x->strip.per_column_ms = scales[i];

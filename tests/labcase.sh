@@ -473,7 +473,7 @@ case_upgrade()
 # The longest silence in ms that a bare ping from a machine beside the cluster sees while COMMAND… moves the guest live.
 silence_of()
 {
-	on srv-clust 'ping -D -i 0.2 192.168.1.222 >/tmp/ping 2>&1 & echo $! >/tmp/ping.pid'
+	on srv-clust 'ping -D -i 0.5 192.168.1.222 >/tmp/ping 2>&1 & echo $! >/tmp/ping.pid'
 	from=$(runs_on)
 	silence_to=$(other "${from% }")
 	did "$silence_name: it is done" "$@"
@@ -509,7 +509,7 @@ case_bare_ping()
 		grep -i 'silen' "$tmp/out" | head -n 2 | sed 's/^/# the drill says: /'
 		[ -n "$beside" ] && [ "$beside" -le "$silence" ] || beside=$silence
 	done
-	is 'the drill makes it no longer by half' "$(test "$beside" -le $((bare * 3 / 2 + 200)) && echo so)" so
+	is 'the drill makes it no longer by half' "$(test "$beside" -le $((bare * 3 / 2 + 500)) && echo so)" so
 	count_start
 	counts 'the guest goes on'
 }

@@ -211,7 +211,7 @@ on_tick(void *ctx)
 {
 	struct ping_net *p = ctx;
 
-	p->tick_timer = loop_timer_add(p->loop, PING_INTERVAL_MS, on_tick, p);
+	p->tick_timer = loop_timer_add(p->loop, ping_interval_ms(&p->spec), on_tick, p);
 	if (!p->spec.via && p->icmp >= 0)
 		icmp_send(p);
 	else if (!p->spec.via)
@@ -290,7 +290,7 @@ probe_known(struct ping_net *p, uint64_t seq, int64_t sent_ms)
 	if (!p->queue.n && seq > p->next + 600)
 		p->next = seq; /* the ping was begun anew */
 	while (p->next <= seq && p->next + 600 > seq)
-		probe_add(p, sent_ms - (int64_t)(seq - p->next) * PING_INTERVAL_MS);
+		probe_add(p, sent_ms - (int64_t)(seq - p->next) * ping_interval_ms(&p->spec));
 	return probe_find(p, seq);
 }
 
@@ -310,7 +310,8 @@ on_node_line(void *ctx, const struct marker *m)
 	seq = seq_unwrap(p, seq);
 	if (!p->next)
 		p->next = seq;
-	pr = probe_known(p, seq, at_ms - (rtt == PING_LOST ? PING_INTERVAL_MS : rtt / 1000));
+	pr = probe_known(p, seq,
+			 at_ms - (rtt == PING_LOST ? ping_interval_ms(&p->spec) : rtt / 1000));
 	if (pr && rtt != PING_LOST && pr->rtt_us == RTT_PENDING)
 		pr->rtt_us = rtt;
 	queue_flush(p);
@@ -379,7 +380,7 @@ node_start(struct ping_net *p)
 	p->reader.on_log = on_node_log;
 	p->reader.ctx = p;
 	p->script = STR_INIT(4096);
-	ping_script(&p->script, p->spec.vm->address, p->spec.powershell, p->nonce);
+	ping_script(&p->script, &p->spec, p->nonce);
 	req.script = str_text(&p->script);
 	req.script_len = p->script.len;
 	p->exec = p->spec.via->ops->exec(p->spec.via, &req);

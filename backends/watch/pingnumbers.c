@@ -11,8 +11,8 @@
 #include "base/str.h"
 
 enum {
-	ASK_MS = 1000,     /* from question to question: each costs the guest a write to its disk */
-	STALLED_MS = 2000, /* without an answer: the second one tries */
+	ASK_PROBES = 5,    /* from question to question: each costs the guest a write to its disk */
+	STALLED_PROBES = 10, /* without an answer: the second one tries */
 	TRY_MS = 1000,     /* its first attempt; each one after it lasts twice as long, */
 	TRY_MAX_MS = 30000, /* since a guest that has just started may be slow to answer */
 	GRACE_MS = 3000,   /* once it was answered, for the first one to come to itself */
@@ -80,7 +80,8 @@ talk_ask(struct numbers *n, struct talk *t)
 {
 	int64_t now = loop_now_ms(n->loop);
 
-	if (t->fd < 0 || !t->connected || t->asked || (t->heard_ms && now - t->asked_ms < ASK_MS))
+	if (t->fd < 0 || !t->connected || t->asked ||
+	    (t->heard_ms && now - t->asked_ms < ASK_PROBES * ping_interval_ms(&n->spec)))
 		return;
 	if (send(t->fd, GUEST_ASK, strlen(GUEST_ASK), MSG_DONTWAIT | MSG_NOSIGNAL) < 0) {
 		talk_close(n, t);
@@ -167,7 +168,8 @@ numbers_switch(struct numbers *n)
 static void
 numbers_look(struct numbers *n, int64_t now)
 {
-	bool dead = n->main.fd < 0, silent = dead || now - n->main.since_ms > STALLED_MS;
+	bool dead = n->main.fd < 0;
+	bool silent = dead || now - n->main.since_ms > STALLED_PROBES * ping_interval_ms(&n->spec);
 	struct talk *s = &n->spare;
 
 	if (!silent) {

@@ -7,7 +7,7 @@
 
 struct numbers;
 
-/* Asks the guest for a number every second, straight or through the node that `via` reaches. */
+/* Asks the guest for a number at every fifth probe, straight or through the node that `via` reaches. */
 struct numbers *numbers_start(struct loop *l, const struct ping_spec *spec,
 			      const struct sockaddr *to, socklen_t len);
 struct numbers *numbers_stop(struct numbers *n); /* returns NULL; NULL is fine */

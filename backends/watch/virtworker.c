@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/json.h"
@@ -118,13 +119,11 @@ job_say(struct watch *w, virDomainPtr dom)
 
 /* A VM that was moved away is not there any more, and may come back. */
 static void
-on_sample(int timer, void *ctx)
+sample(struct watch *w)
 {
-	struct watch *w = ctx;
 	virDomainPtr dom = virDomainLookupByName(w->conn, w->name);
 	int state = VIR_DOMAIN_NOSTATE;
 
-	(void)timer;
 	if (!dom) {
 		state_say(w, "absent");
 		return;
@@ -135,6 +134,20 @@ on_sample(int timer, void *ctx)
 	virDomainFree(dom);
 }
 
+/* A busy node answers slowly, and is left alone nine times as long as its answer took. */
+static void
+on_sample(int timer, void *ctx)
+{
+	struct timespec began, ended;
+	long pause_ms;
+
+	clock_gettime(CLOCK_MONOTONIC, &began);
+	sample(ctx);
+	clock_gettime(CLOCK_MONOTONIC, &ended);
+	pause_ms = 9 * ((ended.tv_sec - began.tv_sec) * 1000 + (ended.tv_nsec - began.tv_nsec) / 1000000);
+	virEventUpdateTimeout(timer, pause_ms > SAMPLE_MS ? (int)pause_ms : SAMPLE_MS);
+}
+
 /* It was started, stopped, halted or moved. */
 static int
 on_lifecycle(virConnectPtr conn, virDomainPtr dom, int event, int detail, void *ctx)
@@ -143,7 +156,7 @@ on_lifecycle(virConnectPtr conn, virDomainPtr dom, int event, int detail, void *
 
 	(void)conn, (void)event, (void)detail;
 	if (strcmp(virDomainGetName(dom), w->name) == 0)
-		on_sample(0, w);
+		sample(w);
 	return 0;
 }
 
@@ -202,7 +215,7 @@ watch_run(struct watch *w)
 	    virEventAddTimeout(SAMPLE_MS, on_sample, w, NULL) < 0)
 		return watch_fail();
 	events_begin(w);
-	on_sample(0, w);
+	sample(w);
 	while (!w->over)
 		if (virEventRunDefaultImpl() < 0)
 			return watch_fail();

@@ -159,6 +159,7 @@ drill_ping(struct drill *d, struct err *err)
 		.world = d->opts.world,
 		.vm = model_vm(m, d->opts.args.vm),
 		.powershell = m->cluster.platform == PLATFORM_HYPERV,
+		.emulated = d->predicted.emulated,
 		.on_sample = on_sample,
 		.on_number = on_number,
 		.on_fail = on_ping_fail,

@@ -1,4 +1,4 @@
-/* Probes towards a VM while something is done to it: one every 200 ms, and beside them the
+/* Probes towards a VM while something is done to it: several a second, and beside them the
  * guest's own numbers. Never sent from a hypervisor: what it hosts it would reach too easily. */
 #ifndef ENGINE_PING_H
 #define ENGINE_PING_H
@@ -13,7 +13,10 @@
 
 enum {
 	PING_LOST = -1,
-	PING_INTERVAL_MS = 200, /* each costs an emulated guest some milliseconds */
+	PING_INTERVAL_MS = 200,
+	/* A probe costs a guest that is emulated on an emulated node some 20 ms, and far more while that node
+	 * is busy: with five a second it falls behind, and seems silent for minutes. */
+	PING_EMULATED_MS = 500,
 	PING_LATE_MS = 1000, /* what is not answered by then is lost */
 };
 
@@ -33,6 +36,7 @@ struct ping_spec {
 	enum world world;
 	struct transport *via; /* the node that sends them, NULL = this machine; borrowed until stop() */
 	bool powershell;       /* what that node understands, else sh */
+	bool emulated;         /* the VM has no processor of its own */
 	const struct vm *vm;   /* its address; likewise */
 	uint16_t port;         /* of the guest's numbers; 0 = do not ask */
 	/* In the order of seq, each once, at the latest PING_LATE_MS after it was sent. */
@@ -42,6 +46,12 @@ struct ping_spec {
 	void (*on_fail)(void *ctx, const struct err *err);
 	void *ctx;
 };
+
+static inline int
+ping_interval_ms(const struct ping_spec *spec)
+{
+	return spec->emulated ? PING_EMULATED_MS : PING_INTERVAL_MS;
+}
 
 struct ping;
 
