@@ -174,7 +174,7 @@ test_machines(void **state)
 	check(23, "roles = storage",
 	      "0: only one machine has the role hypervisor: that is no cluster\n");
 	check(23, "roles = hypervisor\nstate = leaving",
-	      "0: only one machine has the role hypervisor: that is no cluster\n");
+	      "24: machine 'hv-2' is leaving, but two hypervisors have to stay\n");
 	check(22, "[node HV-1]", "22: node 'HV-1' is named like 'hv-1' in line 18\n");
 	check(22, "[node cluster-1]", "22: machine 'cluster-1' is named like the cluster\n");
 	check(22, "[node a-rather-long-name]",
