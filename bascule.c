@@ -174,7 +174,7 @@ nobody_there(const struct options *o)
 static int
 no_verb(int argc, char **argv)
 {
-	char name[] = "wizard";
+	static char name[] = "wizard";
 	struct stat st;
 	struct options o;
 	if (argc > 1 && argv[1][0] != '-' && stat(argv[1], &st))

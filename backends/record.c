@@ -154,6 +154,7 @@ record_open(const char *dir, const char *node, struct err *err)
 		err_sys(err, errno, _("cannot write the transcript '%s'"), path);
 		err_hint(err, _("Name an existing folder that you may write to."));
 		if (fd >= 0)
+			/* cppcheck-suppress doubleFree ; an fdopen() that fails leaves it open */
 			close(fd);
 	}
 	return file;

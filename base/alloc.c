@@ -95,7 +95,7 @@ freep(void *pointer_to_pointer)
 	/* memcpy, because a char ** is not a void ** to the optimiser */
 	memcpy(&p, pointer_to_pointer, sizeof p);
 	free(p);
-	memset(pointer_to_pointer, 0, sizeof p);
+	memset(pointer_to_pointer, 0, sizeof(void *));
 }
 
 struct arena *

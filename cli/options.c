@@ -161,7 +161,7 @@ word_nearest(const char *typed, const char *const *words, size_t n)
 static void
 option_unknown(const char *verb, const char *typed, size_t n)
 {
-	const char *names[64];
+	const char *names[64] = { 0 };
 	size_t count = 0;
 	for (const struct option_row *r = option_rows; r->name && count < 64; r++)
 		if (word_in(r->verbs, verb))

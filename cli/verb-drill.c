@@ -143,7 +143,7 @@ list_print(struct activity *x)
 static int
 drill_unknown(struct activity *x)
 {
-	const char *names[64];
+	const char *names[64] = { 0 };
 	size_t n = 0;
 	struct step **s;
 

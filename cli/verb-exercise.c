@@ -30,7 +30,7 @@ is_folder(const char *word)
 struct exercise *
 exercise_named(struct teaching *t, const char *word)
 {
-	const char *names[256];
+	const char *names[256] = { 0 };
 	size_t n = 0;
 	struct exercise **ex, *found = course_find(&t->course, word);
 	if (!found && is_folder(word)) {
@@ -122,7 +122,7 @@ enum { NACTS = sizeof acts / sizeof *acts };
 static int
 act_unknown(const char *word)
 {
-	const char *names[NACTS];
+	const char *names[NACTS] = { 0 };
 	for (size_t i = 0; i < NACTS; i++)
 		names[i] = acts[i].name;
 	const char *near = word_nearest(word, names, NACTS);

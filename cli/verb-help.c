@@ -72,7 +72,7 @@ static int
 example_print(const char *name)
 {
 	CLEANUP(freep) char *folder = paths_data("etc");
-	const char *names[NAMES_MAX];
+	const char *names[NAMES_MAX] = { 0 };
 	CLEAN_STR text = STR_INIT(EXAMPLE_MAX);
 	struct err err = { 0 };
 	char **files = dir_list(folder, &err);
@@ -150,7 +150,7 @@ step_print(const struct step *s)
 static int
 step_unknown(const struct catalog *c, const char *name)
 {
-	const char *names[NAMES_MAX];
+	const char *names[NAMES_MAX] = { 0 };
 	size_t n = 0;
 
 	for (size_t i = 0; i < c->steps.n && n < NAMES_MAX; i++)

@@ -51,7 +51,7 @@ verb_find(const char *name)
 int
 verb_unknown(const char *name)
 {
-	const char *names[32];
+	const char *names[32] = { 0 };
 	size_t n = 0;
 	for (const struct verb_entry *v = verbs; v->name && n < 32; v++)
 		names[n++] = v->name;

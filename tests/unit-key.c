@@ -254,7 +254,7 @@ static void
 test_any_bytes_end(void **state)
 {
 	struct keyin_event e;
-	char bytes[64];
+	char bytes[64] = "";
 
 	(void)state;
 	for (int round = 0; round < 20000; round++) {

@@ -149,7 +149,7 @@ static void
 test_long_line(void **state)
 {
 	size_t n = 3 * MARKER_LINE_MAX + 17;
-	char *line = malloc(n + 1);
+	char *line = xcalloc(n + 1, 1);
 	struct marker_reader r;
 	struct heard h;
 

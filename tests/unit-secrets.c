@@ -94,7 +94,7 @@ test_refused(void **state)
 static void
 test_too_long(void **state)
 {
-	char *big = malloc(70000);
+	char *big = xcalloc(70000, 1);
 	struct err err;
 
 	(void)state;

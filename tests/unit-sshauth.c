@@ -68,7 +68,8 @@ a_wrong_key_is_told(void **state)
 	assert_int_equal(try_login(&p), E_AUTH);
 	p.key = "~/nowhere";
 	assert_int_equal(try_script(&p, "exit 0", &r), E_AUTH);
-	key = (free(key), in_home("nowhere"));
+	free(key);
+	key = in_home("nowhere");
 	assert_non_null(strstr(r.err.hint, key));
 	assert_non_null(strstr(r.err.hint, "ssh.key"));
 	replies_free(&r);
@@ -606,9 +607,11 @@ ports_and_sockets_are_forwarded(void **state)
 
 	(void)state;
 	fresh_front(NULL);
-	for (i = 0; i < 2; i++)
-		send_through(i ? un : tcp,
-			     connect_forwarded(t, i ? path : "127.0.0.1", i ? 0 : far_port));
+	for (i = 0; i < 2; i++) {
+		int near = connect_forwarded(t, i ? path : "127.0.0.1", i ? 0 : far_port);
+
+		send_through(i ? un : tcp, near);
+	}
 	close(tcp);
 	close(un);
 	t->ops->close(t);

@@ -158,7 +158,7 @@ test_clean_random_strings(void **state)
 {
 	static const unsigned nasty[] = { 0x1b, 0x9b, 0x202e, 0x200d, 0xfeff, 0x301, 0xe0041,
 					  0xe123, 0xfff9, 0xd800, 0x0d, 0x08, 0x7f, 0x85 };
-	char in[400];
+	char in[400] = "";
 
 	(void)state;
 	for (int i = 0; i < 2000; i++) {

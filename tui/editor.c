@@ -237,7 +237,7 @@ pasted_end(struct editor *e, const struct key *k)
 bool
 editor_key(struct editor *e, const struct key *k)
 {
-	char bytes[5];
+	char bytes[5] = "";
 
 	e->refused = false;
 	if (pasted_end(e, k))

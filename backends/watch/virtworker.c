@@ -171,14 +171,19 @@ on_job_over(virConnectPtr conn, virDomainPtr dom, virTypedParameterPtr stats, in
 		stats_say(stats, n);
 }
 
+/* libvirt takes all its callbacks as one type; compilers let a cast pass through this one. */
+typedef void (*any_fn)(void);
+
 /* A daemon that tells nothing is still asked. */
 static void
 events_begin(struct watch *w)
 {
 	(void)!virConnectDomainEventRegisterAny(w->conn, NULL, VIR_DOMAIN_EVENT_ID_LIFECYCLE,
-						VIR_DOMAIN_EVENT_CALLBACK(on_lifecycle), w, NULL);
+						VIR_DOMAIN_EVENT_CALLBACK((any_fn)on_lifecycle), w,
+						NULL);
 	(void)!virConnectDomainEventRegisterAny(w->conn, NULL, VIR_DOMAIN_EVENT_ID_JOB_COMPLETED,
-						VIR_DOMAIN_EVENT_CALLBACK(on_job_over), w, NULL);
+						VIR_DOMAIN_EVENT_CALLBACK((any_fn)on_job_over), w,
+						NULL);
 }
 
 static void
