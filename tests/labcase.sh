@@ -493,22 +493,22 @@ move_by_hand()
 		timeout 300 tail --pid=\$pid -f /dev/null && crm_resource --wait && crm_resource --clear --resource vm-seven"
 }
 
-# A drill measures, it does not disturb: a bare ping beside it sees what it sees without one. The quieter of two
-# moves each, since the emulation hiccups.
+# A drill measures, it does not disturb: a bare ping beside it sees what it sees without one. The median of three
+# moves each, since the emulation hiccups; a ping every 500 ms tells no finer than that.
 case_bare_ping()
 {
 	count_stop
-	bare=
-	beside=
-	for round in 1 2; do
+	for round in 1 2 3; do
 		silence_name="by hand, $round"
 		silence_of move_by_hand
-		[ -n "$bare" ] && [ "$bare" -le "$silence" ] || bare=$silence
+		echo "$silence" >>"$tmp/bare"
 		silence_name="under a drill, $round"
 		silence_of cluster drill live --yes
-		grep -i 'silen' "$tmp/out" | head -n 2 | sed 's/^/# the drill says: /'
-		[ -n "$beside" ] && [ "$beside" -le "$silence" ] || beside=$silence
+		grep -i 'silent for\|silence of' "$tmp/out" | sed 's/^/# the drill says: /'
+		echo "$silence" >>"$tmp/beside"
 	done
+	bare=$(sort -n "$tmp/bare" | sed -n 2p)
+	beside=$(sort -n "$tmp/beside" | sed -n 2p)
 	is 'the drill makes it no longer by half' "$(test "$beside" -le $((bare * 3 / 2 + 500)) && echo so)" so
 	count_start
 	counts 'the guest goes on'

@@ -198,6 +198,10 @@ numbers_tick(void *ctx)
 	n->timer = loop_timer_add(n->loop, PING_INTERVAL_MS, numbers_tick, n);
 	if (n->passage || n->shut)
 		return;
+	if (n->spec.numbers_rest && n->spec.numbers_rest(n->spec.ctx)) {
+		n->main.since_ms = loop_now_ms(n->loop);
+		return;
+	}
 	numbers_look(n, loop_now_ms(n->loop));
 	talk_ask(n, &n->main);
 	talk_ask(n, &n->spare);

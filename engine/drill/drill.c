@@ -137,6 +137,22 @@ on_number(void *ctx, const struct ping_number *n)
 	drill_emit(d, &(struct drill_event){ .type = DRILL_EV_NUMBER, .number = n });
 }
 
+/* An emulated guest that has moved live answers no ping while its new QEMU translates the code of a write
+ * to the disk: for seconds, and several times as long while the cluster's agents share that processor. So
+ * it is asked before the move and after it, on the same connection. */
+static bool
+numbers_rest(void *ctx)
+{
+	struct drill *d = ctx;
+	const struct drill_prediction *p = &d->predicted;
+	bool moves = d->stage == DRILL_DOING || (d->stage == DRILL_WATCHING && !drill_phase(d, PHASE_START));
+
+	if (!moves || !p->emulated || !*p->connection || p->outage_ms <= 0 || !d->promises.answers)
+		return false;
+	d->number_due = true;
+	return true;
+}
+
 static void
 on_ping_fail(void *ctx, const struct err *err)
 {
@@ -162,6 +178,7 @@ drill_ping(struct drill *d, struct err *err)
 		.emulated = d->predicted.emulated,
 		.on_sample = on_sample,
 		.on_number = on_number,
+		.numbers_rest = numbers_rest,
 		.on_fail = on_ping_fail,
 		.ctx = d,
 	};

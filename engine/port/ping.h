@@ -42,6 +42,8 @@ struct ping_spec {
 	/* In the order of seq, each once, at the latest PING_LATE_MS after it was sent. */
 	void (*on_sample)(void *ctx, const struct ping_sample *s);
 	void (*on_number)(void *ctx, const struct ping_number *n);
+	/* true: no number is asked for now, and the connection stands idle. May be NULL. */
+	bool (*numbers_rest)(void *ctx);
 	/* No probe can be sent any more: once. stop() is due all the same. */
 	void (*on_fail)(void *ctx, const struct err *err);
 	void *ctx;
