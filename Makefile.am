@@ -143,14 +143,20 @@ libengine_exercise_a_SOURCES = \
 	engine/exercise/classroom.c engine/exercise/classroom.h \
 	engine/exercise/course.c engine/exercise/course.h \
 	engine/exercise/exercise.c engine/exercise/exercise.h \
+	engine/exercise/goal.c engine/exercise/goal.h \
 	engine/exercise/judge.c engine/exercise/judge.h \
 	engine/exercise/logbook.c engine/exercise/logbook.h \
+	engine/exercise/practice.c engine/exercise/practice.h \
+	engine/exercise/prepare.c engine/exercise/prepare.h \
 	engine/exercise/prove.c engine/exercise/prove.h \
+	engine/exercise/provelab.c \
 	engine/exercise/quantity.c engine/exercise/quantity.h \
 	engine/exercise/sheet.c engine/exercise/sheet.h \
 	engine/exercise/stage.c engine/exercise/stage.h \
+	engine/exercise/stagelab.c \
 	engine/exercise/stageplay.c \
 	engine/exercise/stagepriv.h \
+	engine/exercise/stagerun.c \
 	engine/exercise/tutor.c engine/exercise/tutor.h
 
 libbackends_file_a_SOURCES = \
@@ -158,6 +164,7 @@ libbackends_file_a_SOURCES = \
 	backends/file/exercisecheck.c \
 	backends/file/exercisefile.c backends/file/exercisefile.h \
 	backends/file/exercisepriv.h \
+	backends/file/exercisetyped.c \
 	backends/file/ini.c backends/file/ini.h \
 	backends/file/inventory.c backends/file/inventory.h \
 	backends/file/merge.c \
@@ -184,6 +191,7 @@ libbackends_lab_a_SOURCES = \
 	backends/lab/qmp.c backends/lab/qmp.h \
 	backends/lab/segment.c backends/lab/segment.h \
 	backends/lab/site.c backends/lab/site.h \
+	backends/lab/start.c backends/lab/start.h \
 	backends/lab/tool.c backends/lab/tool.h \
 	backends/lab/winlab.c backends/lab/winlab.h \
 	backends/lab/wires.c backends/lab/wires.h
@@ -238,6 +246,8 @@ libcli_a_SOURCES = \
 	cli/completion.c \
 	cli/drilltext.c cli/drilltext.h \
 	cli/exerciseclass.c \
+	cli/exerciselab.c \
+	cli/exerciseprove.c \
 	cli/exercises.c cli/exercises.h \
 	cli/exercisework.c \
 	cli/jsonl.c cli/jsonl.h \

@@ -19,6 +19,7 @@
 #include "backends/world.h"
 #include "base/nls.h"
 #include "base/str.h"
+#include "cli/exercises.h"
 #include "cli/options.h"
 #include "cli/session.h"
 #include "cli/verb.h"
@@ -131,19 +132,34 @@ wizard_run_front(const struct options *o)
 	return plain_wanted(o) ? linear_main(&setup) : wizard_main(&setup);
 }
 
+/* `ssh -t tp03@server hv-1` under sshd's ForceCommand: one plain word is the name of a practice machine.
+ * Whatever else was sent along is not looked at. */
+static char *
+machine_sent(void)
+{
+	char *word = getenv("SSH_ORIGINAL_COMMAND");
+	return word && *word && *word != '-' && !word[strspn(word, "abcdefghijklmnopqrstuvwxyz0123456789-")] ? word : NULL;
+}
+
 /* `bascule exercise` and an exam: the screens, where somebody sits at them. What else was typed is the
  * verb's. */
 static int
 exercise_front(int argc, char **argv)
 {
+	static char shell[] = "shell";
 	struct options o;
 	bool parsed = options_parse(&o, argc, argv);
+	if (parsed && !o.words.n && machine_sent()) {
+		options_done(&o);
+		return verb_exercise(&services, 3, (char *[]){ argv[0], shell, machine_sent(), NULL });
+	}
 	bool exam = parsed && o.words.n && !strcmp(o.words.at[0], "exam");
 	bool front = parsed && (!o.words.n || exam) && (o.linear || o.shot || isatty(STDIN_FILENO));
 	const struct training_setup setup = {
 		.sv = &services,
 		.term = { .color = (enum theme_color)o.color, .ascii = o.ascii, .mouse = o.mouse },
 		.from = o.from,
+		.venue = exercise_venue(&o),
 		.shot = o.shot,
 	};
 	int code = parsed ? EXIT_DONE : EXIT_INPUT;

@@ -145,6 +145,32 @@ paths_state(const char *name, struct err *err)
 	return xdg_path("XDG_STATE_HOME", ".local/state", name, err);
 }
 
+static const char *lab_name;
+
+void
+paths_lab_use(const char *name)
+{
+	lab_name = name;
+}
+
+char *
+paths_lab(struct err *err)
+{
+	return paths_state(lab_name ? lab_name : "lab", err);
+}
+
+char *
+paths_starts(void)
+{
+	static const char shared[] = "/var/cache/bascule/starts";
+	const char *forced = xdg_dir("BASCULE_STARTS");
+	char *own = NULL;
+
+	if (!forced && geteuid() && access(shared, X_OK))
+		own = xdg_name("XDG_CACHE_HOME", ".cache", "starts", NULL);
+	return own ? own : xstrdup(forced ? forced : shared);
+}
+
 char *
 paths_state_name(void)
 {

@@ -21,6 +21,13 @@ char *paths_state(const char *name, struct err *err);
 char *paths_state_name(void);
 /* XDG_CACHE_HOME/bascule/<name>, likewise. */
 char *paths_cache(const char *name, struct err *err);
+/* The state folder of the practice machines, as paths_state(): "lab", unless this process was told to use
+ * another name (borrowed; NULL = "lab" again). Exercises do, so that nobody's own lab is touched. */
+char *paths_lab(struct err *err);
+void paths_lab_use(const char *name);
+/* The start states of exercises: BASCULE_STARTS; else those of the whole system, for root and where they
+ * are; else in the cache folder. Nothing is made. Caller frees. */
+char *paths_starts(void);
 /* XDG_RUNTIME_DIR/bascule or a 0700 folder in the state folder: short socket paths. */
 char *paths_runtime(const char *name, struct err *err);
 

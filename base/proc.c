@@ -426,3 +426,24 @@ proc_run(const char *const *argv, const char *input, struct str *out, int limit_
 	loop_free(r.loop);
 	return r.status;
 }
+
+int
+proc_foreground(const char *const *argv, struct err *err)
+{
+	posix_spawnattr_t attr;
+	sigset_t none;
+	pid_t pid;
+	int code, status = 0;
+
+	sigemptyset(&none);
+	posix_spawnattr_init(&attr);
+	posix_spawnattr_setsigmask(&attr, &none);
+	posix_spawnattr_setflags(&attr, POSIX_SPAWN_SETSIGMASK);
+	code = posix_spawnp(&pid, argv[0], NULL, &attr, (char *const *)argv, environ);
+	posix_spawnattr_destroy(&attr);
+	if (code)
+		return err_sys(err, code, _("cannot start '%s'"), argv[0]);
+	while (waitpid(pid, &status, 0) < 0 && errno == EINTR)
+		continue;
+	return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+}

@@ -51,5 +51,7 @@ void proc_abandon(struct proc *p);
  * (E_TIMEOUT). */
 int proc_run(const char *const *argv, const char *input, struct str *out, int limit_ms,
 	     struct err *err);
+/* Runs to the end on our own terminal: its exit code, 128 + a signal, or negative and err. Blocks. */
+int proc_foreground(const char *const *argv, struct err *err);
 
 #endif

@@ -381,3 +381,13 @@ str_distance(const char *a, const char *b, unsigned limit)
 	}
 	return now[m] <= limit ? now[m] : limit + 1;
 }
+
+bool
+word_in(const char *list, const char *word)
+{
+	size_t n = strlen(word);
+	for (const char *at = list; (at = strstr(at, word)); at += n)
+		if ((at == list || at[-1] == ' ') && (at[n] == ' ' || !at[n]))
+			return true;
+	return false;
+}

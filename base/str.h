@@ -49,6 +49,8 @@ uint64_t hash64(const void *bytes, size_t n);
 
 bool str_starts(const char *s, const char *prefix);
 bool str_ends(const char *s, const char *suffix);
+/* true when the blank-separated list holds the word. */
+bool word_in(const char *list, const char *word);
 /* Copies at most size-1 bytes, always terminates; false when it had to cut. */
 bool str_put(char *dst, size_t size, const char *src);
 /* Strict decimal without sign or blanks; false on overflow or rest. */

@@ -4,7 +4,7 @@
 
 #include "cli/jsonl.h"
 #include "cli/options.h"
-#include "engine/exercise/course.h"
+#include "engine/exercise/tutor.h"
 
 struct teaching {
 	const struct services *sv;
@@ -16,7 +16,15 @@ struct teaching {
 void exercise_mistake(void *ctx, int line, const struct err *err);
 /* By id, number or folder; NULL after it was told. */
 struct exercise *exercise_named(struct teaching *t, const char *word);
+/* What --world and --platform say; progress goes to stderr. */
+struct venue exercise_venue(const struct options *o);
+/* Prints it; its exit code. */
+int exercise_failed(const struct err *err);
 
+int exercise_prove(struct teaching *t);
+int exercise_prepare(struct teaching *t);
+int exercise_shell(struct teaching *t);
+int exercise_stop(struct teaching *t);
 int exercise_list(struct teaching *t);
 int exercise_work(struct teaching *t); /* start, check, look, hint, show, reset, answer */
 int exercise_exam(struct teaching *t);

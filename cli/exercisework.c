@@ -8,6 +8,7 @@
 #include "cli/session.h"
 #include "cli/terminal.h"
 #include "cli/verb.h"
+#include "engine/exercise/goal.h"
 #include "engine/exercise/sheet.h"
 
 enum { EXAM_MINUTES = 60 };
@@ -30,6 +31,7 @@ line_print(const struct tutor *t, const struct sheet_line *l)
 {
 	switch (l->kind) {
 	case SHEET_HEAD:
+	case SHEET_GOALS:
 		printf("\n%s\n", l->text);
 		break;
 	case SHEET_LOOK:
@@ -58,7 +60,30 @@ sheet_print(struct tutor *t)
 	vec_each(l, &s.lines)
 		line_print(t, l);
 	sheet_done(&s);
+	if (t->stage->deal.place && !t->set)
+		printf(_("\nTo start the machines: bascule exercise start %s\n"), t->ex->id);
+	else if (t->set && !tutor_solved(t))
+		printf(_("\nTo work: bascule exercise shell MACHINE\nThen:    bascule exercise check %s\n"), t->ex->id);
+	else if (t->set)
+		printf(_("\nTo switch the machines off: bascule exercise stop\n"));
 	return tutor_solved(t) || t->paper ? EXIT_DONE : EXIT_TODO;
+}
+
+static json_t *
+goals_json(const struct tutor *t)
+{
+	json_t *goals = json_array();
+	for (size_t i = 0; t->stage->deal.place && i < t->ex->goals.n; i++) {
+		const struct outcome *o = &t->stage->outcomes[i];
+		CLEAN_STR title = STR_INIT(1024);
+		json_t *one = json_object();
+		goal_title(t->stage, &t->ex->goals.at[i], &title);
+		jsonl_text(one, "expected", str_text(&title));
+		jsonl_text(one, "found", sheet_found(t, o));
+		json_object_set_new(one, "reached", o->state ? json_boolean(o->state == OUTCOME_GREEN) : json_null());
+		json_array_append_new(goals, one);
+	}
+	return goals;
 }
 
 static int
@@ -79,17 +104,24 @@ sheet_json(struct tutor *t)
 		json_object_set_new(asks, a->id, one);
 	}
 	json_object_set_new(o, "questions", asks);
+	jsonl_text(o, "place", exercise_place_ids[t->stage->deal.place]);
+	json_object_set_new(o, "goals", goals_json(t));
 	jsonl_write(stdout, o);
 	return tutor_solved(t) || t->paper ? EXIT_DONE : EXIT_TODO;
 }
 
 /* ---- doing ---- */
 
+/* What somebody has done on the machines of another exercise is not thrown away unasked. */
 static int
-error_exit(const struct err *err)
+machines_free(const struct tutor *t, struct err *err)
 {
-	err_print(err);
-	return err_exit(err);
+	const struct exercise *other = t->stage->deal.place ? tutor_displaces(t) : NULL;
+	if (!other)
+		return 0;
+	err_set(err, E_INPUT, _("the practice machines hold '%s', which is not solved"), other->id);
+	err_hint(err, _("Give it up first: bascule exercise stop"));
+	return E_INPUT;
 }
 
 /* "where=hv-2" */
@@ -127,10 +159,10 @@ look_print(struct teaching *t, struct tutor *tutor, struct err *err)
 	if (!typed) {
 		err_set(err, E_INPUT, _("'%s' is no number of a command that was recorded"), word);
 		err_hint(err, _("'bascule exercise check %s' numbers them."), tutor->ex->id);
-		return error_exit(err);
+		return exercise_failed(err);
 	}
 	if (tutor_look(tutor, (size_t)n - 1, err))
-		return error_exit(err);
+		return exercise_failed(err);
 	sheet_look(tutor->stage, typed, &command, &text);
 	if (!t->o->json) {
 		printf("%s\n%s\n", str_text(&command), str_text(&text));
@@ -153,7 +185,7 @@ work(struct teaching *t, struct tutor *tutor)
 	if (!ex)
 		return EXIT_INPUT;
 	if (tutor_open(tutor, ex, &err))
-		return error_exit(&err);
+		return exercise_failed(&err);
 	if (!strcmp(act, "look"))
 		return look_print(t, tutor, &err);
 	if (!strcmp(act, "answer"))
@@ -162,19 +194,24 @@ work(struct teaching *t, struct tutor *tutor)
 		tutor_hint(tutor, &err);
 	else if (!strcmp(act, "show"))
 		tutor_show(tutor, &err);
-	else if (!strcmp(act, "reset"))
+	else if (!strcmp(act, "reset") && !machines_free(tutor, &err))
 		tutor_reset(tutor, &err);
+	else if (!strcmp(act, "start") && tutor->stage->deal.place && !machines_free(tutor, &err))
+		tutor_machines(tutor, &err);
+	else if (!strcmp(act, "check"))
+		tutor_check(tutor, &err);
 	if (err.code)
-		return error_exit(&err);
+		return exercise_failed(&err);
 	return t->o->json ? sheet_json(tutor) : sheet_print(tutor);
 }
 
 int
 exercise_work(struct teaching *t)
 {
+	const struct venue venue = exercise_venue(t->o);
 	struct tutor tutor;
 	struct err err = { 0 };
-	int code = tutor_init(&tutor, t->sv, &t->course, &err) ? error_exit(&err) : work(t, &tutor);
+	int code = tutor_init(&tutor, t->sv, &t->course, &venue, &err) ? exercise_failed(&err) : work(t, &tutor);
 	tutor_done(&tutor);
 	return code;
 }
@@ -188,6 +225,10 @@ exam_ids(struct teaching *t, struct str *ids)
 		const struct exercise *ex = exercise_named(t, t->o->words.at[i]);
 		if (!ex)
 			return EXIT_INPUT;
+		if (!(ex->places & 1u << PLACE_SIMULATED)) {
+			input_refused(_("bascule: '%s' needs practice machines; an exam is made of questions\n"), ex->id);
+			return EXIT_INPUT;
+		}
 		str_addf(ids, "%s%s", ids->len ? "," : "", ex->id);
 	}
 	if (!ids->cut)
@@ -231,17 +272,18 @@ exam_tell(struct tutor *tutor, bool json)
 int
 exercise_exam(struct teaching *t)
 {
+	const struct venue venue = exercise_venue(t->o);
 	struct tutor tutor;
 	struct err err = { 0 };
 	CLEAN_STR ids = STR_INIT(250);
 	int code = exam_ids(t, &ids);
 	if (code)
 		return code;
-	code = tutor_init(&tutor, t->sv, &t->course, &err);
+	code = tutor_init(&tutor, t->sv, &t->course, &venue, &err);
 	if (!code && ids.len)
 		code = tutor_exam(&tutor, str_text(&ids), (unsigned)t->o->seed,
 				  t->o->minutes > 0 ? t->o->minutes : EXAM_MINUTES, &err);
-	code = code ? error_exit(&err) : exam_tell(&tutor, t->o->json);
+	code = code ? exercise_failed(&err) : exam_tell(&tutor, t->o->json);
 	tutor_done(&tutor);
 	return code;
 }

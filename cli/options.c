@@ -79,6 +79,12 @@ const struct option_row option_rows[] = {
 	  OPTION_TEXT, AT(node), NULL },
 	{ "to", 0, N_("NODE"), N_("where the VM shall go (else the cluster chooses)"),
 	  "drill", OPTION_TEXT, AT(to), NULL },
+	{ "world", 0, N_("WORLD"), N_("lab or simulated, where an exercise has both"), "exercise",
+	  OPTION_CHOICE, AT(world), world_choices },
+	{ "platform", 0, N_("NAME"), N_("practice machines: linux, or hyperv (a model)"), "exercise",
+	  OPTION_CHOICE, AT(platform), platform_choices },
+	{ "verbose", 'v', NULL, N_("prove: what is typed, and what is answered"), "exercise", OPTION_FLAG,
+	  AT(verbose), NULL },
 	{ "from", 0, N_("FOLDER"), N_("a folder with exercises of your own"), "exercise", OPTION_TEXT,
 	  AT(from), NULL },
 	{ "seed", 0, "N", N_("exam: which of its papers (0 if left out)"), "exercise", OPTION_NUMBER,
@@ -129,16 +135,6 @@ options_have(int argc, char **argv, const char *flag)
 {
 	for (int i = 1; i < argc && strcmp(argv[i], "--") != 0; i++)
 		if (!strcmp(argv[i], flag))
-			return true;
-	return false;
-}
-
-bool
-word_in(const char *list, const char *word)
-{
-	size_t n = strlen(word);
-	for (const char *at = list; (at = strstr(at, word)); at += n)
-		if ((at == list || at[-1] == ' ') && (at[n] == ' ' || !at[n]))
 			return true;
 	return false;
 }

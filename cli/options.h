@@ -77,7 +77,5 @@ bool options_have(int argc, char **argv, const char *flag);
 
 /* The word nearest to what was typed, or NULL: for "did you mean". */
 const char *word_nearest(const char *typed, const char *const *words, size_t n);
-/* true when the blank-separated list holds the word. */
-bool word_in(const char *list, const char *word);
 
 #endif

@@ -1,13 +1,12 @@
-/* bascule exercise: guided exercises on simulated machines, for trainees, teachers and a class. */
+/* bascule exercise: guided exercises, for trainees, teachers and a class. */
 #include "cli/verb.h"
 
 #include <string.h>
 #include <sys/stat.h>
 #include "base/nls.h"
-#include "base/text.h"
+#include "base/str.h"
 #include "cli/exercises.h"
 #include "cli/session.h"
-#include "engine/exercise/prove.h"
 
 /* ---- mistakes and names ---- */
 
@@ -56,48 +55,6 @@ exercise_named(struct teaching *t, const char *word)
 	return NULL;
 }
 
-/* ---- prove ---- */
-
-static void
-proven_tell(const struct teaching *t, const struct exercise *ex, unsigned dealt)
-{
-	if (t->o->json) {
-		json_t *o = json_object();
-		jsonl_text(o, "event", "exercise-proof");
-		jsonl_text(o, "exercise", ex->id);
-		json_object_set_new(o, "good", json_boolean(dealt > 0));
-		json_object_set_new(o, "dealt", json_integer(dealt));
-		jsonl_write(stdout, o);
-		return;
-	}
-	CLEAN_STR line = STR_INIT(512);
-	text_pad(&line, ex->id, 12);
-	str_addc(&line, ' ');
-	if (dealt)
-		str_addf(&line, P_("good, dealt in %u way", "good, dealt in %u ways", dealt),
-			 dealt);
-	else
-		str_add(&line, _("has mistakes"));
-	printf("%s\n", str_text(&line));
-}
-
-static int
-exercise_prove(struct teaching *t)
-{
-	int code = t->course.mistakes && t->o->words.n < 2 ? EXIT_INPUT : EXIT_DONE;
-	size_t n = t->o->words.n < 2 ? t->course.all.n : t->o->words.n - 1;
-	for (size_t i = 0; i < n; i++) {
-		struct exercise *ex = t->o->words.n < 2 ? t->course.all.at[i]
-							: exercise_named(t, t->o->words.at[i + 1]);
-		unsigned dealt = ex ? prove_exercise(t->sv, ex, exercise_mistake, NULL) : 0;
-		if (ex)
-			proven_tell(t, ex, dealt);
-		if (!dealt)
-			code = EXIT_INPUT;
-	}
-	return code;
-}
-
 /* ---- the verb ---- */
 
 static const struct {
@@ -113,6 +70,9 @@ static const struct {
 	{ "hint", exercise_work, 1, 1 },
 	{ "show", exercise_work, 1, 1 },
 	{ "reset", exercise_work, 1, 1 },
+	{ "shell", exercise_shell, 0, 1 },
+	{ "stop", exercise_stop, 0, 0 },
+	{ "prepare", exercise_prepare, 0, SIZE_MAX },
 	{ "exam", exercise_exam, 0, 32 },
 	{ "report", exercise_report, 1, SIZE_MAX },
 	{ "prove", exercise_prove, 0, SIZE_MAX },
@@ -151,6 +111,7 @@ act_run(struct teaching *t, size_t act)
 		return EXIT_INPUT;
 	}
 	if (((t->o->html || t->o->csv) && acts[act].run != exercise_report) ||
+	    (t->o->verbose && acts[act].run != exercise_prove) ||
 	    ((t->o->seed || t->o->minutes) && acts[act].run != exercise_exam)) {
 		input_refused(
 			_("bascule: 'exercise %s' has no use for all of these options; nothing was "

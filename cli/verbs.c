@@ -20,7 +20,7 @@ const struct verb_entry verbs[] = {
 	{ "drill", N_("FILE [NAME[:VARIANT]] [OPTIONS]"),
 	  N_("do harm on purpose and measure what clients notice"), 2, verb_drill, 0 },
 	{ "exercise", N_("[list|start|answer|prove|exam|report …]"),
-	  N_("guided exercises on simulated machines"), 1024, verb_exercise, 0 },
+	  N_("guided exercises, simulated or on practice machines"), 1024, verb_exercise, 0 },
 	{ "script", N_("FILE STEP NODE [OBJECT] [OPTIONS]"),
 	  N_("print the exact script a step would run"), 4, verb_script, 0 },
 	{ "report", N_("FILE [OPTIONS]"), N_("what the tests said last: as lines, HTML or JSON"),

@@ -31,16 +31,18 @@ training_begin(struct training *t, const struct training_setup *setup)
 {
 	struct err err = { 0 };
 	course_read(&t->course, setup->sv, setup->from, mistake_print, NULL);
-	if (tutor_init(&t->tutor, setup->sv, &t->course, &err)) {
+	if (tutor_init(&t->tutor, setup->sv, &t->course, &setup->venue, &err)) {
 		mistake_print(NULL, 0, &err);
 		return EXIT_FAILED;
 	}
+	t->tutor.venue.waiting.verbose = false;
 	return EXIT_DONE;
 }
 
 void
 training_end(struct training *t)
 {
+	tutor_leave(&t->tutor);
 	tutor_done(&t->tutor);
 	course_done(&t->course);
 }
@@ -64,6 +66,13 @@ training_exam(const struct training *t, struct str *out)
 	}
 	tenths_add(&points, tutor_points(&t->tutor));
 	str_addf(out, _("Exam over: %s of 20"), str_text(&points));
+}
+
+void
+training_badge(struct training *t)
+{
+	static const char *const badges[] = { N_("SIMULATED"), N_("LAB"), N_("MODEL") };
+	app_chrome(t->app)->badges[0] = _(badges[t->tutor.stage ? t->tutor.stage->deal.place : PLACE_SIMULATED]);
 }
 
 /* ---- the list ---- */
@@ -144,7 +153,7 @@ static const char *
 catalogue_hint(struct screen *screen)
 {
 	(void)screen;
-	return _("Simulated machines: whatever you do here, nothing real is touched.");
+	return _("Whatever you break here, nobody else's machines are touched.");
 }
 
 static void
@@ -196,7 +205,8 @@ static void
 catalogue_shown(struct screen *screen)
 {
 	struct catalogue *s = (struct catalogue *)screen;
-	tutor_close(&s->t->tutor);
+	tutor_leave(&s->t->tutor);
+	training_badge(s->t);
 	rows_fill(s);
 }
 
@@ -279,6 +289,16 @@ script_play(struct training *t, struct shot *script)
 	return EXIT_FAILED;
 }
 
+static void
+progress_show(void *ctx, const char *text)
+{
+	const struct training *t = ctx;
+	if (!t->app)
+		return;
+	app_say(t->app, ROLE_HINT, _("%s  Ctrl-C stops."), text);
+	app_show(t->app);
+}
+
 static int
 training_run(struct training *t, const struct training_setup *setup, struct shot *script)
 {
@@ -297,6 +317,7 @@ training_run(struct training *t, const struct training_setup *setup, struct shot
 		mistake_print(NULL, 0, &err);
 		return EXIT_FAILED;
 	}
+	t->tutor.venue.waiting = (struct waiting){ .say = progress_show, .ctx = t, .raw = !script };
 	catalogue_show(t);
 	if (script)
 		code = script_play(t, script);

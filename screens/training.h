@@ -10,6 +10,7 @@
 struct training_setup {
 	const struct services *sv;
 	struct term_setup term;
+	struct venue venue;
 	const char *from; /* a folder with more exercises; NULL = none */
 	const char *shot; /* a script of keys instead of a terminal; NULL = none */
 };
@@ -33,6 +34,8 @@ bool training_has(const struct training *t, const struct exercise *ex);
 /* "Exam: 42 min left", "Exam over: 13.5 of 20"; "" = there was none. */
 void training_exam(const struct training *t, struct str *out);
 
+/* The title bar says on which machines one is. */
+void training_badge(struct training *t);
 /* The exercise that the tutor has open. */
 void screen_exercise(struct training *t);
 

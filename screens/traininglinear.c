@@ -56,7 +56,7 @@ static void
 sheet_line_say(const struct sheet_line *l)
 {
 	CLEAN_STR text = STR_INIT(4096);
-	if (l->kind == SHEET_HEAD)
+	if (l->kind == SHEET_HEAD || l->kind == SHEET_GOALS)
 		str_addf(&text, "\n%s", l->text);
 	else if (l->kind == SHEET_LOOK)
 		str_addf(&text, _("  r%zu reads: %s"), l->index + 1, l->text);
@@ -133,6 +133,20 @@ look_say(struct tutor *t, const char *typed, struct err *err)
 	tutor_look(t, (size_t)n - 1, err);
 }
 
+/* "t" starts the machines, "t hv-1" opens a shell there. */
+static void
+machines_act(struct tutor *t, const char *typed, struct err *err)
+{
+	const struct exercise *other = tutor_displaces(t);
+	if (other && strcmp(typed, "t!") != 0) {
+		err_set(err, E_INPUT, _("the practice machines hold '%s', which is not solved"), other->id);
+		err_hint(err, _("Type t! to give it up."));
+	} else if (!tutor_machines(t, err) && typed[1] == ' ') {
+		printf(_("\nA shell on %s; 'exit' leads back to the exercise.\n"), typed + 2);
+		practice_shell(&t->stage->practice, typed + 2, err);
+	}
+}
+
 static void
 act(struct tutor *t, const struct exercise_ask *a, const char *typed)
 {
@@ -144,6 +158,12 @@ act(struct tutor *t, const struct exercise_ask *a, const char *typed)
 			tutor_hint(t, &err);
 		else if (!strcmp(typed, "s"))
 			tutor_show(t, &err);
+		else if (t->set && !strcmp(typed, "c"))
+			tutor_check(t, &err);
+		else if (tutor_has_machines(t) && *typed == 't' && strchr(" !", typed[1]))
+			machines_act(t, typed, &err);
+		else if (!strcmp(typed, "u") && t->stage->deal.place && !t->set)
+			machines_act(t, "t", &err);
 		else if (!strcmp(typed, "u"))
 			tutor_reset(t, &err);
 		else if (a && *typed && strcmp(typed, "?") != 0)
@@ -164,6 +184,9 @@ exercise_do(struct training *t, char **line, size_t *size)
 		const struct exercise_ask *a = ask_next(&t->tutor);
 		if (a)
 			ask_say(&t->tutor, a);
+		if (tutor_has_machines(&t->tutor))
+			say(t->tutor.set ? _("t MACHINE opens a shell there, c checks your work.")
+					 : _("t starts the practice machines of this exercise."));
 		if (!prompt_read(t->tutor.paper
 				  ? _("Answer, < back:")
 				  : _("Answer, i hint, s solution, u start over, < back, q quit:"),
@@ -216,7 +239,7 @@ list_go(struct training *t)
 			say_err(&err);
 		else
 			more = exercise_do(t, &line, &size);
-		tutor_close(&t->tutor);
+		tutor_leave(&t->tutor);
 	}
 }
 

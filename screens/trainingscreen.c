@@ -2,6 +2,7 @@
  * answers. */
 #include "screens/training.h"
 
+#include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
 #include "base/text.h"
@@ -24,6 +25,7 @@ struct worksheet {
 	VEC(struct row) rows;
 	int width;	      /* that the rows were broken for; 0 = they are to be made anew */
 	size_t asked;	      /* the question whose dialog is open */
+	size_t machine;	      /* where the last shell was */
 	enum sheet_kind news; /* what has just come is shown: what became of an answer, or a hint */
 	struct str title;
 };
@@ -50,13 +52,13 @@ line_rows(struct worksheet *s, const struct sheet_line *l, int width)
 {
 	struct filler f = { s, l, "" };
 	CLEAN_STR text = STR_INIT(8192);
-	if (l->kind == SHEET_HEAD)
+	if (l->kind == SHEET_HEAD || l->kind == SHEET_GOALS)
 		row_put(&f, "");
 	f.first = l->kind == SHEET_LOOK ? "  >  " : l->kind == SHEET_ASK ? "  ?  " : "";
 	str_add(&text, l->text);
 	if (l->kind == SHEET_LOOK && *l->value)
 		str_addf(&text, "  · %s", l->value);
-	if (!*f.first) {
+	if (!*f.first && l->kind != SHEET_TYPED) {
 		row_put(&f, l->text);
 		return;
 	}
@@ -98,7 +100,7 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 {
 	static const enum role roles[] = {
 		[SHEET_HEAD] = ROLE_TITLE, [SHEET_TODO] = ROLE_WARN, [SHEET_GOOD] = ROLE_OK,
-		[SHEET_BAD] = ROLE_FAIL,   [SHEET_HINT] = ROLE_HINT,
+		[SHEET_BAD] = ROLE_FAIL,   [SHEET_HINT] = ROLE_HINT, [SHEET_GOALS] = ROLE_TITLE,
 	};
 	const struct row *r = &((struct worksheet *)ctx)->rows.at[row];
 	(void)column;
@@ -109,7 +111,7 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 static const struct list_ops rows = { .count = row_count, .cell = row_cell };
 static const struct list_column columns[] = { { .min = 20 } };
 
-/* The last row of what became of the answer, or of the hints. */
+/* The last row of what became of the answer, of the goals, or of the hints. */
 static void
 news_show(struct worksheet *s)
 {
@@ -118,10 +120,10 @@ news_show(struct worksheet *s)
 		const struct row *r = &s->rows.at[i];
 		bool answered = found >= 0 && r->kind != SHEET_ASK && r->kind != SHEET_HEAD &&
 				r->kind != SHEET_HINT;
-		if (s->news == SHEET_HINT ? r->kind == SHEET_HINT
+		if (s->news != SHEET_ASK ? r->kind == s->news
 					  : r->kind == SHEET_ASK && r->index == s->asked)
 			found = (long)i;
-		else if (s->news == SHEET_ASK && answered && found == (long)i - 1)
+		else if (s->news != SHEET_HINT && answered && found == (long)i - 1)
 			found = (long)i;
 	}
 	if (found >= 0)
@@ -242,6 +244,110 @@ look_open(struct worksheet *s, size_t index)
 	p->wrap = true;
 }
 
+/* ---- practice machines ---- */
+
+/* After they were waited for. What has failed there is too long for the hint line. */
+static void
+machines_changed(struct worksheet *s, const struct err *err)
+{
+	CLEANUP(freep) char *text = xasprintf("%s\n%s", err->what, err->hint);
+	bool solved = tutor_solved(&s->t->tutor);
+	training_badge(s->t);
+	app_say(s->t->app, solved ? ROLE_OK : ROLE_HINT, "%s",
+		solved ? _("Solved. What is to be remembered stands at the end.") : s->screen.ops->hint(&s->screen));
+	s->news = SHEET_GOALS;
+	s->width = 0;
+	app_refresh(s->t->app);
+	if (err->code && err->code != E_CANCELLED)
+		dialog_open(s->t->app, &(struct dialog_spec){ .title = _("Practice machines"), .text = text });
+}
+
+static void
+shell_chosen(void *ctx, const struct dialog_answer *a)
+{
+	struct worksheet *s = ctx;
+	struct stage *stage = s->t->tutor.stage;
+	struct err err = { 0 };
+	if (!a->yes || term_fd() < 0)
+		return;
+	s->machine = a->choice;
+	term_give_back();
+	printf(_("\nA shell on %s; 'exit' leads back to the exercise.\n"), stage->ws.model.nodes.at[s->machine].name);
+	practice_shell(&stage->practice, stage->ws.model.nodes.at[s->machine].name, &err);
+	term_retake();
+	app_resized(s->t->app);
+	machines_changed(s, &err);
+}
+
+static void
+shell_choose(struct worksheet *s)
+{
+	const struct model *m = &s->t->tutor.stage->ws.model;
+	CLEANUP(freep) const char **names = xcalloc(m->nodes.n + 1, sizeof *names);
+	for (size_t i = 0; i < m->nodes.n; i++)
+		names[i] = m->nodes.at[i].name;
+	dialog_open(s->t->app, &(struct dialog_spec){ .kind = DIALOG_CHOICE,
+						      .title = _("Console"),
+						      .text = _("A shell on which machine?"),
+						      .choices = names,
+						      .nchoices = m->nodes.n,
+						      .choice = s->machine,
+						      .done = shell_chosen,
+						      .ctx = s });
+}
+
+static void
+machines_wanted(void *ctx, const struct dialog_answer *a)
+{
+	struct worksheet *s = ctx;
+	struct tutor *t = &s->t->tutor;
+	struct err err = { 0 };
+	if (!a->yes)
+		return;
+	if (t->set)
+		tutor_reset(t, &err);
+	else
+		tutor_machines(t, &err);
+	machines_changed(s, &err);
+}
+
+/* An account has one set of machines: it is asked before work on them is lost. */
+static void
+machines_start(struct worksheet *s)
+{
+	const struct tutor *t = &s->t->tutor;
+	const struct exercise *lost = t->set ? t->ex : tutor_displaces(t);
+	if (!lost) {
+		machines_wanted(s, &(struct dialog_answer){ .yes = true });
+		return;
+	}
+	CLEANUP(freep) char *text = xasprintf(_("What you have done on the machines in “%s” is lost."), said_text(&lost->title));
+	dialog_open(s->t->app, &(struct dialog_spec){ .kind = DIALOG_CONFIRM,
+						      .title = _("Set the machines up anew?"),
+						      .text = text,
+						      .done = machines_wanted,
+						      .ctx = s });
+}
+
+static bool
+machines_act(struct worksheet *s, enum action action)
+{
+	struct tutor *t = &s->t->tutor;
+	struct err err = { 0 };
+	if (action == ACTION_RECHECK && t->set) {
+		tutor_check(t, &err);
+		machines_changed(s, &err);
+	} else if (action == ACTION_CONSOLE && t->set) {
+		shell_choose(s);
+	} else if ((action == ACTION_CONSOLE && tutor_has_machines(t)) ||
+		   (action == ACTION_UNDO && t->stage->deal.place)) {
+		machines_start(s);
+	} else {
+		return false;
+	}
+	return true;
+}
+
 /* ---- giving up ---- */
 
 static void
@@ -290,6 +396,10 @@ static const char *
 worksheet_hint(struct screen *screen)
 {
 	const struct worksheet *s = (struct worksheet *)screen;
+	if (s->t->tutor.set)
+		return _("t opens a shell on a machine, F5 checks your work, i gives a hint.");
+	if (s->t->tutor.stage && s->t->tutor.stage->deal.place)
+		return _("t starts the practice machines of this exercise.");
 	return s->t->tutor.paper ? _("Enter answers, once. Esc goes back to the list.")
 				 : _("Enter answers a question (?) or reads what a machine said "
 				     "(>). i gives a hint.");
@@ -362,7 +472,7 @@ worksheet_key(struct screen *screen, const struct key *k)
 		next_field(s, k->action == ACTION_BACKTAB);
 		return true;
 	}
-	return list_key(&s->list, k) || worksheet_act(s, k->action);
+	return list_key(&s->list, k) || machines_act(s, k->action) || worksheet_act(s, k->action);
 }
 
 static void
@@ -375,6 +485,10 @@ worksheet_actions(struct screen *screen, struct action_set *set)
 	action_add(set, ACTION_BACK);
 	if (s->t->tutor.paper)
 		return;
+	if (s->t->tutor.set)
+		action_add_as(set, ACTION_RECHECK, _("Check"));
+	if (tutor_has_machines(&s->t->tutor))
+		action_add_as(set, ACTION_CONSOLE, s->t->tutor.set ? _("Console") : _("Machines"));
 	action_add(set, ACTION_HINT);
 	action_add(set, ACTION_SOLUTION);
 	action_add_as(set, ACTION_UNDO, _("Start over"));
@@ -416,5 +530,6 @@ screen_exercise(struct training *t)
 	s->t = t;
 	s->title = STR_INIT(512);
 	list_init(&s->list, &rows, s, columns, sizeof columns / sizeof *columns);
+	training_badge(t);
 	app_push(t->app, &s->screen);
 }

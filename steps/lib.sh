@@ -90,6 +90,9 @@ secret()
 
 have() { command -v "$1" >/dev/null 2>&1; }
 
+# Is a person's work judged? Then a check asks whether a thing is right, not whether it was made here.
+by_hand() { [ "${task_by_hand:-}" = yes ]; }
+
 # The first line of FILE into $line, without a fork; 1 when it cannot be read or is empty.
 first_line()
 {

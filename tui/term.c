@@ -290,6 +290,13 @@ term_leave(void)
 /* ---- away and back ----------------------------------------------------------------- */
 
 void
+term_give_back(void)
+{
+	if (term.screen && !term.is_memory)
+		give_back();
+}
+
+void
 term_retake(void)
 {
 	if (!term.screen || term.is_memory)

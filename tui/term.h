@@ -25,6 +25,7 @@ int term_enter(const struct term_setup *setup, struct err *e);
 void term_leave(void); /* harmless when not entered */
 /* Gives the terminal back, stops the program as Ctrl-Z does, and takes it again. */
 void term_suspend(void);
+void term_give_back(void); /* for a program of ours, until term_retake() */
 void term_retake(void); /* after SIGCONT: modes and screen anew */
 /* The terminal itself, for a program elsewhere: what that sends is written as it is, and keys are read as they come.
  * Nothing may be drawn until term_unlend(). */

@@ -79,12 +79,15 @@ wrong_check(struct folder *f, const struct exercise_wrong *w, bool both)
 	if (w->red && !exercise_goal(f->ex, w->red))
 		notes_add(&f->notes, w->red_line, _("Name a [goal X] of this exercise."),
 			  _("there is no goal '%s'"), w->red);
+	if (w->green && !exercise_goal(f->ex, w->green))
+		notes_add(&f->notes, w->line, _("Name a [goal X] of this exercise."),
+			  _("there is no goal '%s'"), w->green);
 	if (!w->answers.n && !w->red)
 		notes_add(&f->notes, w->line, _("Write which answer it is: QUESTION = ANSWER."),
 			  _("the mistake '%s' says not when it is made"), w->id);
 }
 
-/* What is done on the machines by mistake stands in linux.txt under the same name. */
+/* What is done on the machines by mistake stands in linux.txt or hyperv.txt under the same name. */
 static void
 blocks_check(struct folder *f)
 {
@@ -99,6 +102,26 @@ blocks_check(struct folder *f)
 			notes_add(&f->notes, 0, _("Paste there what is typed by mistake."),
 				  _("the block '== wrong %s' is missing"), w->id);
 	}
+}
+
+/* On machines the goals judge, and the solution proves that they can be reached. */
+static void
+places_check(struct folder *f, bool both)
+{
+	const struct exercise *ex = f->ex;
+	const struct exercise_goal *g;
+	for (enum exercise_place place = PLACE_LAB; place < PLACE__COUNT; place++) {
+		CLEANUP(freep) char *key = xasprintf("task.%s", exercise_platform_ids[place]);
+		if (ex->tasks[place].line)
+			said_check(f, &ex->tasks[place], 1, key, both);
+		if (ex->places & 1u << place && (!ex->goals.n || !exercise_block(ex, place, "solve", NULL)))
+			notes_add(&f->notes, ex->place_line, _("Add what is missing, or take this place out."),
+				  _("the place '%s' needs a [goal X], and a block '== solve' in %s.txt"),
+				  exercise_place_ids[place], exercise_platform_ids[place]);
+	}
+	vec_each(g, &ex->goals)
+		if (g->text.line)
+			said_check(f, &g->text, g->line, "text", both);
 }
 
 void
@@ -131,6 +154,7 @@ folder_check(struct folder *f)
 				  _("the goal '%s' says not what is true"), g->id);
 	vec_each(w, &ex->wrongs)
 		wrong_check(f, w, both);
+	places_check(f, both);
 	if (!ex->asks.n && !ex->goals.n)
 		notes_add(&f->notes, 1, _("Add a section [ask X] or [goal X]."),
 			  _("there is nothing to do"));

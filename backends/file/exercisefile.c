@@ -1,5 +1,5 @@
 /* The folder of an exercise: exercise.ini, the brief in page.txt, and what was typed on the
- * machines in linux.txt. Strict: whatever is misspelt or missing is a mistake with its line. */
+ * machines in linux.txt and hyperv.txt. Strict: what is misspelt or missing is a mistake with its line. */
 #include "backends/file/exercisefile.h"
 
 #include <ctype.h>
@@ -14,8 +14,6 @@
 #include "base/paths.h"
 #include "base/str.h"
 #include "base/text.h"
-
-enum { TEXT_MAX = 64 * 1024 };
 
 /* ---- mistakes ---- */
 
@@ -45,8 +43,7 @@ word_unknown(struct folder *f, const struct ini_entry *e, const char *word,
 	notes_add(&f->notes, e->line, str_text(&hint), _("'%s' is no value of '%s'"), word, e->key);
 }
 
-/* The next part of a list, without blanks around it; NULL at the end. */
-static char *
+char *
 part_next(char **rest, const char *separator)
 {
 	char *part = strsep(rest, separator);
@@ -101,6 +98,7 @@ set_place(struct folder *f, const struct ini_entry *e)
 	CLEANUP(freep) char *copy = xstrdup(e->value);
 	char *rest = copy, *word;
 	f->ex->places = 0;
+	f->ex->place_line = e->line;
 	while ((word = part_next(&rest, " "))) {
 		int place = ini_word(exercise_place_ids, word);
 		if (place >= 0)
@@ -184,6 +182,10 @@ exercise_said(struct folder *f, const char *name)
 		return &f->ex->title;
 	if (!strcmp(name, "lesson"))
 		return &f->ex->lesson;
+	if (!strcmp(name, "task.linux"))
+		return &f->ex->tasks[PLACE_LAB];
+	if (!strcmp(name, "task.hyperv"))
+		return &f->ex->tasks[PLACE_MODEL];
 	if (str_starts(name, "hint.") && name[5] >= '1' && name[5] <= '3' && !name[6])
 		return &f->ex->hints[name[5] - '1'];
 	return NULL;
@@ -194,7 +196,7 @@ exercise_key(struct folder *f, const struct ini_entry *e)
 {
 	static const char *const known[] = { "title",  "minutes", "lesson",    "hint.1", "hint.2",
 					     "hint.3", "kind",	  "place",     "start",	 "drill",
-					     "says",   "hide",	  "set.FIELD", NULL };
+					     "says",   "hide",	  "set.FIELD", "task.linux", "task.hyperv", NULL };
 	char name[INI_KEY_MAX + 1];
 	key_name(e->key, name);
 	struct said *said = exercise_said(f, name);
@@ -286,6 +288,10 @@ goal_key(struct folder *f, const struct ini_entry *e)
 	static const char *const rules[] = { "holds ", "same ", "changed " };
 	struct exercise_goal *g = f->goal;
 	const char *less = strstr(e->value, " < ");
+	if (!strcmp(e->key, "text") || str_starts(e->key, "text[")) {
+		said_set(f, &g->text, e);
+		return;
+	}
 	g->rule_line = e->line;
 	for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
 		if (!strcmp(e->key, "true") && str_starts(e->value, rules[i])) {
@@ -312,8 +318,12 @@ wrong_key(struct folder *f, const struct ini_entry *e)
 	if (!strcmp(name, "say")) {
 		said_set(f, &w->say, e);
 	} else if (!strcmp(e->key, "red")) {
-		w->red = keep(f, e->value);
+		CLEANUP(freep) char *goal = xstrndup(e->value, strcspn(e->value, " "));
+		w->red = keep(f, goal);
+		w->messages = keep(f, e->value + strlen(goal));
 		w->red_line = e->line;
+	} else if (!strcmp(e->key, "green") && !exercise_ask(f->ex, e->key)) {
+		w->green = keep(f, e->value);
 	} else {
 		vec_push(&w->answers,
 			 ((struct known_answer){ keep(f, e->key), keep(f, e->value), e->line }));
@@ -407,7 +417,7 @@ page_read(struct folder *f, const char *name)
 	folder_file(f, name);
 	if (access(f->path, F_OK))
 		return NULL;
-	if (file_read(f->path, &text, &err)) {
+	if (file_read_text(f->path, &text, &err)) {
 		notes_add(&f->notes, 0, NULL, "%s", err.what);
 		return NULL;
 	}
@@ -434,91 +444,6 @@ pages_read(struct folder *f)
 			  _("Write there in some lines what has happened and what is to be found "
 			    "out."),
 			  _("the brief is missing"));
-}
-
-/* ---- what was typed ---- */
-
-/* "hv-2$ COMMAND": the command, NULL when the line is none. */
-static char *
-prompt_split(char *line)
-{
-	size_t n =
-		strspn(line, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.");
-	if (!n || strncmp(line + n, "$ ", 2) != 0)
-		return NULL;
-	line[n] = '\0';
-	return line + n + 2;
-}
-
-static void
-block_begin(struct folder *f, int line, char *rest)
-{
-	static const char *const kinds[] = { "fault", "look", "solve", "wrong", NULL };
-	char *kind = part_next(&rest, " "), *name = rest ? part_next(&rest, " ") : NULL;
-	bool wrong = kind && !strcmp(kind, "wrong");
-	if (!kind || ini_word(kinds, kind) < 0 || wrong != (name && *name))
-		notes_add(&f->notes, line,
-			  _("There are == fault, == look, == solve and == wrong NAME."),
-			  _("'== %s' begins no block"), kind ? kind : "");
-	vec_push(&f->ex->blocks, ((struct exercise_block){ .kind = keep(f, kind ? kind : ""),
-							   .name = keep(f, name ? name : ""),
-							   .line = line }));
-}
-
-static void
-typed_line(struct folder *f, int number, char *line, struct str *output)
-{
-	struct exercise_block *b = f->ex->blocks.n ? &f->ex->blocks.at[f->ex->blocks.n - 1] : NULL;
-	char *command = NULL;
-	if (!b && *line)
-		notes_add(&f->notes, number, _("Begin with a line == look."),
-			  _("this stands in no block"));
-	if (!b)
-		return;
-	command = prompt_split(line);
-	if (command) {
-		vec_push(&b->typed,
-			 ((struct exercise_typed){ keep(f, line), keep(f, command), "", number }));
-		str_clear(output);
-		return;
-	}
-	if (!b->typed.n) {
-		if (*line)
-			notes_add(&f->notes, number,
-				  _("Paste it as the terminal shows it: MACHINE$ COMMAND, then its "
-				    "output."),
-				  _("output without a command"));
-		return;
-	}
-	str_addf(output, "%s%s", output->len ? "\n" : "", line);
-	b->typed.at[b->typed.n - 1].output = keep(f, str_text(output));
-}
-
-static void
-typed_read(struct folder *f)
-{
-	struct err err = { 0 };
-	CLEAN_STR text = STR_INIT(TEXT_MAX);
-	CLEAN_STR output = STR_INIT(TEXT_MAX);
-	char *line;
-	folder_file(f, "linux.txt");
-	if (access(f->path, F_OK))
-		return;
-	if (file_read(f->path, &text, &err)) {
-		notes_add(&f->notes, 0, NULL, "%s", err.what);
-		return;
-	}
-	char *rest = text.s;
-	for (int number = 1; rest && (line = strsep(&rest, "\n")); number++) {
-		if (!rest && !*line)
-			break;
-		if (str_starts(line, "== ")) {
-			block_begin(f, number, line + 3);
-			str_clear(&output);
-		} else {
-			typed_line(f, number, line, &output);
-		}
-	}
 }
 
 /* ---- the folder ---- */
@@ -556,7 +481,8 @@ exercise_read(const char *dir, note_fn note, void *ctx)
 	} else {
 		ini_read(f.path, &folder_sink, ini_mistake, &f);
 		pages_read(&f);
-		typed_read(&f);
+		typed_read(&f, PLACE_LAB);
+		typed_read(&f, PLACE_MODEL);
 		/* What could not be read would be told as missing once more. */
 		if (!f.notes.n)
 			folder_check(&f);

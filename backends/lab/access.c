@@ -65,8 +65,9 @@ access_ssh(struct site *s, const struct lab_machine *m, char *const *command, st
 		"ssh", "-F", "none", "-l", "root", "-o", "IdentitiesOnly=yes", "-o",
 		"BatchMode=yes", "-o", "StrictHostKeyChecking=yes", "-o",
 		"ServerAliveInterval=15", "-o", "LogLevel=ERROR", "-o",
-		xasprintf("UserKnownHostsFile=\"%s/known_hosts\"", s->state), "-i",
-		site_path(s, NULL, "login"), "-p", xasprintf("%d", m->port), "127.0.0.1",
+		site_word(s, xasprintf("UserKnownHostsFile=\"%s/known_hosts\"", s->state)), "-i",
+		site_word(s, site_path(s, NULL, "login")), "-p", site_word(s, xasprintf("%d", m->port)),
+		"127.0.0.1",
 	};
 	size_t n = sizeof fixed / sizeof *fixed, more = 0;
 	const char **argv;

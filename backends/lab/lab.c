@@ -15,6 +15,7 @@
 #include "backends/lab/image.h"
 #include "backends/lab/machine.h"
 #include "backends/lab/site.h"
+#include "backends/lab/start.h"
 #include "backends/lab/tool.h"
 #include "backends/lab/winlab.h"
 #include "backends/lab/wires.h"
@@ -103,7 +104,7 @@ machines_start(struct lab *lab, const bool *wanted, struct err *err)
 
 		if (!wanted[i] || machine_pid(s, m))
 			continue;
-		if (machine_make(s, m, image, err) || machine_start(s, m, accel, err))
+		if (machine_make(s, m, image, err) || machine_start(s, m, accel, NULL, err))
 			return err->code;
 		site_say(s, m->name, _("is on (%s), port %d"), accel, m->port);
 	}
@@ -234,15 +235,11 @@ lab_save(struct lab *lab, struct err *err)
 }
 
 static int
-lab_reset(struct lab *lab, struct err *err)
+machines_erase(struct site *s, struct err *err)
 {
-	struct site *s = &lab->site;
-	const char *to = lab->order.name;
 	/* the pins are identities of disks that are gone now */
 	CLEANUP(freep) char *pins = site_path(s, NULL, "pins");
 
-	if (to && !checkpoint_is_there(s, to))
-		return err_set(err, E_INPUT, _("there is no checkpoint '%s'"), to);
 	if (machines_stop(s, true, err))
 		return err->code;
 	for (size_t i = 0; i < s->n; i++)
@@ -250,10 +247,35 @@ lab_reset(struct lab *lab, struct err *err)
 			return err->code;
 	if (unlink(pins) && errno != ENOENT)
 		return err_sys(err, errno, _("cannot remove '%s'"), pins);
+	return 0;
+}
+
+static int
+lab_reset(struct lab *lab, struct err *err)
+{
+	struct site *s = &lab->site;
+	const char *to = lab->order.name;
+
+	if (to && !checkpoint_is_there(s, to))
+		return err_set(err, E_INPUT, _("there is no checkpoint '%s'"), to);
+	if (machines_erase(s, err))
+		return err->code;
 	if (to)
 		return checkpoint_restore(s, to, err);
 	site_say(s, "", _("the machines are bare again"));
 	return 0;
+}
+
+static int
+lab_keep(struct lab *lab, struct err *err)
+{
+	return start_keep(&lab->site, lab->order.name, err);
+}
+
+static int
+lab_resume(struct lab *lab, struct err *err)
+{
+	return machines_erase(&lab->site, err) ? err->code : start_resume(&lab->site, lab->order.name, err);
 }
 
 /* ---- power and cables ---- */
@@ -273,7 +295,7 @@ power_on(struct lab *lab, struct lab_machine *m, struct err *err)
 	if (wires_start(&lab->site, err))
 		return err->code;
 	wires_read(&lab->site, NULL);
-	if (machine_start(&lab->site, m, *accel ? accel : "tcg", err))
+	if (machine_start(&lab->site, m, *accel ? accel : "tcg", NULL, err))
 		return err->code;
 	return access_write(&lab->site, err);
 }
@@ -411,6 +433,7 @@ static const struct {
 	[LAB_DOWN] = { lab_down, true },    [LAB_RESET] = { lab_reset, true },
 	[LAB_SAVE] = { lab_save, true },    [LAB_POWER] = { lab_power, true },
 	[LAB_CUT] = { lab_cut, true },	    [LAB_STATUS] = { lab_look, false },
+	[LAB_KEEP] = { lab_keep, true },    [LAB_RESUME] = { lab_resume, true },
 };
 
 /* The machines of a Windows cluster are others, and one of the two labs is up at a time. */
@@ -650,10 +673,22 @@ lab_ssh(struct lab *lab, const char *machine, char *const *command, struct err *
 	return m ? access_ssh(&lab->site, m, command, err) : NULL;
 }
 
+/* The first machine is no hypervisor. */
+static const char **
+lab_client(struct lab *lab, struct err *err)
+{
+	static char command[] = "cd /run && exec sh";
+
+	if (winlab_runs(&lab->site))
+		return winlab_client(&lab->site);
+	return access_ssh(&lab->site, lab->site.machines, (char *[]){ command, NULL }, err);
+}
+
 const struct lab_ops lab_qemu = {
 	.open = lab_open,
 	.close = lab_close,
 	.order = lab_order,
 	.status = lab_status,
 	.ssh = lab_ssh,
+	.client = lab_client,
 };

@@ -23,6 +23,7 @@
 #include "base/vec.h"
 
 enum { TOOL_MS = 30000, PORT_FIRST = 22001, PORT_LAST = 22999, END_MS = 10000 };
+enum { MEMORY_MS = 600000, LOOK_MS = 100, PORTS_AN_ACCOUNT = 8, ACCOUNTS = 100 };
 
 /* ---- is it on? ---- */
 
@@ -212,7 +213,8 @@ port_is_taken_by_us(const struct site *s, int port)
 	return false;
 }
 
-/* The port it had before, as long as nobody else took it. */
+/* The port it had before, as long as nobody else took it. A class starts its machines at the same
+ * moment: each account looks from another port on. */
 static int
 port_choose(struct site *s, struct lab_machine *m, struct err *err)
 {
@@ -221,7 +223,8 @@ port_choose(struct site *s, struct lab_machine *m, struct err *err)
 	if (m->port && port_is_free(m->port))
 		return 0;
 	m->port = 0;
-	for (int port = PORT_FIRST; port <= PORT_LAST && !m->port; port++)
+	for (int port = PORT_FIRST + (int)(getuid() % ACCOUNTS) * PORTS_AN_ACCOUNT; port <= PORT_LAST && !m->port;
+	     port++)
 		if (!port_is_taken_by_us(s, port) && port_is_free(port))
 			m->port = port;
 	if (!m->port)
@@ -295,18 +298,26 @@ args_board(struct args *a, const struct lab_machine *m, const char *accel, const
 		arg(a, "%s", *fixed);
 }
 
+char *
+machine_image(const struct site *s, const struct lab_machine *m)
+{
+	CLEANUP(freep) char *image = site_note(s, m, "image");
+
+	return *image == '/' ? xstrdup(image) : xasprintf("%s/%s", s->images, image);
+}
+
 static void
 args_system(struct args *a, const struct site *s, const struct lab_machine *m, const char *id)
 {
-	CLEANUP(freep) char *image = site_note(s, m, "image");
+	CLEANUP(freep) char *image = machine_image(s, m);
 	CLEANUP(freep) char *own = site_path(s, m, "");
 	CLEANUP(freep) char *folder = option_text(own);
 	CLEANUP(freep) char *login = option_text(s->state);
 
 	arg(a, "-kernel");
-	arg(a, "%s/%s/kernel", s->images, image);
+	arg(a, "%s/kernel", image);
 	arg(a, "-initrd");
-	arg(a, "%s/%s/initrd", s->images, image);
+	arg(a, "%s/initrd", image);
 	arg(a, "-append");
 	/* norandmaps: emulation keeps what it has translated by address. With programs at another
 	 * place each time, starting one costs three to five times as much. audit=0 would make each
@@ -356,10 +367,10 @@ args_cards(struct args *a, const struct site *s, const struct lab_machine *m)
 static int
 image_present(const struct site *s, const struct lab_machine *m, struct err *err)
 {
-	CLEANUP(freep) char *image = site_note(s, m, "image");
-	CLEANUP(freep) char *base = xasprintf("%s/%s/base.img", s->images, image);
+	CLEANUP(freep) char *image = machine_image(s, m);
+	CLEANUP(freep) char *base = xasprintf("%s/base.img", image);
 
-	if (*image && !access(base, R_OK))
+	if (!access(base, R_OK))
 		return 0;
 	err_set(err, -ENOENT, _("the image under the disk of %s is gone"), m->name);
 	err_hint(err, _("Start again from bare machines: bascule lab reset."));
@@ -376,8 +387,19 @@ cards_restore(const struct site *s, const struct lab_machine *m, struct err *err
 	return 0;
 }
 
+static void
+args_memory(struct args *a, const char *memory)
+{
+	CLEAN_STR path = STR_INIT(8192);
+
+	str_quote_sh(&path, memory);
+	arg(a, "-S");
+	arg(a, "-incoming");
+	arg(a, "exec:zstd -dc %s", str_text(&path));
+}
+
 int
-machine_start(struct site *s, struct lab_machine *m, const char *accel, struct err *err)
+machine_start(struct site *s, struct lab_machine *m, const char *accel, const char *memory, struct err *err)
 {
 	CLEANUP(freep) char *qmp = site_socket(s, m->name, "qmp");
 	CLEANUP(freep) char *pid = site_socket(s, m->name, "pid");
@@ -390,6 +412,8 @@ machine_start(struct site *s, struct lab_machine *m, const char *accel, struct e
 	args_board(&a, m, accel, id);
 	args_system(&a, s, m, id);
 	args_cards(&a, s, m);
+	if (memory)
+		args_memory(&a, memory);
 	arg(&a, "-qmp");
 	arg(&a, "unix:%s,server=on,wait=off", qmp);
 	arg(&a, "-pidfile");
@@ -471,4 +495,47 @@ machine_card_set(const struct site *s, const struct lab_machine *m, size_t card,
 	json_object_set_new(o, "name", json_string(name));
 	json_object_set_new(o, "up", json_boolean(!cut));
 	return machine_say(s, m, "set_link", o, err);
+}
+
+/* ---- its memory in a file: a migration to a command, and from one ---- */
+
+int
+machine_memory_wait(const struct site *s, const struct lab_machine *m, struct err *err)
+{
+	CLEANUP(freep) char *qmp = site_socket(s, m->name, "qmp");
+	char status[32] = "";
+
+	for (int ms = 0; ms < MEMORY_MS && strcmp(status, "failed") && !machine_wait_off(s, m, LOOK_MS);
+	     ms += LOOK_MS) {
+		json_t *answer = NULL;
+
+		/* QEMU may be too busy with it to answer */
+		if (!qmp_command(qmp, "query-migrate", NULL, &answer, &(struct err){ 0 }))
+			str_put(status, sizeof status, json_get_text(answer, "status"));
+		json_decref(answer);
+		if (!strcmp(status, "completed"))
+			return 0;
+	}
+	return err_set(err, -EIO, _("QEMU cannot transfer the memory of %s"), m->name);
+}
+
+int
+machine_memory_save(const struct site *s, const struct lab_machine *m, const char *memory, struct err *err)
+{
+	CLEAN_STR uri = STR_INIT(8192);
+
+	str_add(&uri, "exec:f=");
+	str_quote_sh(&uri, memory);
+	str_add(&uri, "; zstd -1 >\"$f.new\" && mv \"$f.new\" \"$f\"");
+	unlink(memory);
+	if (machine_say(s, m, "migrate-set-parameters", json_pack("{s:i}", "max-bandwidth", INT32_MAX), err) ||
+	    machine_say(s, m, "migrate", json_pack("{s:s}", "uri", str_text(&uri)), err))
+		return err->code;
+	machine_memory_wait(s, m, err);
+	for (int ms = 0; !err->code && access(memory, F_OK); ms += LOOK_MS)
+		if (ms > TOOL_MS || machine_wait_off(s, m, LOOK_MS))
+			err_set(err, -EIO, _("cannot write '%s'"), memory);
+	if (err->code)
+		err_hint(err, _("See whether there is room for %s."), memory);
+	return err->code;
 }

@@ -11,13 +11,22 @@ pid_t machine_pid(const struct site *s, const struct lab_machine *m);
 int64_t machine_up_s(const struct site *s, const struct lab_machine *m);
 /* Makes what is missing of keys and an empty overlay on this image. */
 int machine_make(struct site *s, struct lab_machine *m, const char *image, struct err *err);
-/* Switches the power on: returns once QEMU runs, long before the system answers. */
-int machine_start(struct site *s, struct lab_machine *m, const char *accel, struct err *err);
+/* Switches the power on: returns once QEMU runs, long before the system answers. With a file of
+ * machine_memory_save() it does not boot: it reads that, and stays frozen. */
+int machine_start(struct site *s, struct lab_machine *m, const char *accel, const char *memory,
+		  struct err *err);
+/* Of a frozen machine; its disk is whole afterwards. */
+int machine_memory_save(const struct site *s, const struct lab_machine *m, const char *memory,
+			struct err *err);
+/* Until its memory is read. */
+int machine_memory_wait(const struct site *s, const struct lab_machine *m, struct err *err);
+/* The folder of the image under its disk. Caller frees. */
+char *machine_image(const struct site *s, const struct lab_machine *m);
 /* Presses Ctrl-Alt-Del, which shuts the system down. */
 int machine_button(const struct site *s, const struct lab_machine *m, struct err *err);
-/* Presses the reset button. */
 /* Its processors stand still until it is thawed; it does not notice. */
 int machine_freeze(const struct site *s, const struct lab_machine *m, bool thaw, struct err *err);
+/* Presses the reset button. */
 int machine_reset(const struct site *s, const struct lab_machine *m, struct err *err);
 /* Cuts the power. 0 when it is off, also when it was. */
 int machine_cut(const struct site *s, const struct lab_machine *m, struct err *err);

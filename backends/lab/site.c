@@ -92,9 +92,10 @@ sockets_folder(const char *state, struct err *err)
 int
 site_open(struct site *s, struct err *err)
 {
+	s->words = arena_new();
 	s->recipe = paths_data("lab");
 	s->images = paths_cache("lab", err);
-	s->state = s->images ? paths_state("lab", err) : NULL;
+	s->state = s->images ? paths_lab(err) : NULL;
 	s->sockets = s->state ? sockets_folder(s->state, err) : NULL;
 	return s->sockets ? roster_read(s, err) : err->code;
 }
@@ -102,6 +103,7 @@ site_open(struct site *s, struct err *err)
 void
 site_done(struct site *s)
 {
+	arena_free(s->words);
 	free(s->recipe);
 	free(s->images);
 	free(s->state);
@@ -140,6 +142,14 @@ site_path(const struct site *s, const struct lab_machine *m, const char *file)
 {
 	return m ? xasprintf("%s/%s/%s", s->state, m->name, file)
 		 : xasprintf("%s/%s", s->state, file);
+}
+
+const char *
+site_word(struct site *s, char *take_text)
+{
+	CLEANUP(freep) char *text = take_text;
+
+	return arena_strdup(s->words, text);
 }
 
 char *

@@ -11,6 +11,7 @@ struct site {
 	char *images;  /* cache folder: one folder per recipe hash */
 	char *state;   /* overlays, keys, lab.ini */
 	char *sockets; /* short paths: Unix sockets and pid files */
+	struct arena *words; /* of the argv that are handed out */
 	size_t n;
 	struct lab_machine machines[LAB_MACHINES_MAX]; /* as lab/machines.txt has them */
 	void (*say)(void *ctx, const char *machine, const char *text);
@@ -26,6 +27,8 @@ void site_say(struct site *s, const char *machine, const char *fmt, ...)
 struct lab_machine *site_machine(struct site *s, const char *name, struct err *err);
 /* "STATE/NAME/file", or for machine NULL "STATE/file". Caller frees. */
 char *site_path(const struct site *s, const struct lab_machine *m, const char *file);
+/* The text lives as long as the site. */
+const char *site_word(struct site *s, char *take_text);
 /* "SOCKETS/NAME.suffix". Caller frees. */
 char *site_socket(const struct site *s, const char *name, const char *suffix);
 /* First line of a small file of ours; "" when there is none. Caller frees. */

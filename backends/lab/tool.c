@@ -27,6 +27,7 @@ static const struct {
 	{ "ssh-keygen", "openssh-client" },
 	{ "ssh", "openssh-client" },
 	{ "mmdebstrap", "mmdebstrap" },
+	{ "zstd", "zstd" },
 };
 
 static void

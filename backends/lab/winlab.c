@@ -126,6 +126,19 @@ winlab_reset(struct site *s, struct err *err)
 	return proc_run((const char *[]){ "rm", "-rf", folder, NULL }, NULL, &output, COMMAND_MS, err) < 0 ? err->code : 0;
 }
 
+/* verb: keep or resume. The machines are off for it, and start again. */
+static int
+winlab_start(struct site *s, const char *verb, const struct lab_order *o, struct err *err)
+{
+	CLEANUP(freep) char *folder = winlab_folder(s);
+	CLEANUP(freep) char *starts = paths_starts();
+	CLEAN_STR output = STR_INIT(OUTPUT_MAX);
+
+	if (winlab_run(s, (const char *[]){ verb, folder, starts, o->name, NULL }, COMMAND_MS, &output, err))
+		return err->code;
+	return winlab_up(s, o->file, err);
+}
+
 static int
 winlab_control(struct site *s, const struct lab_order *o, struct err *err)
 {
@@ -186,6 +199,25 @@ winlab_look(struct site *s, struct lab_status *st, struct err *err)
 	return 0;
 }
 
+/* lab.sh VERB FOLDER, and room for more words. */
+static const char **
+winlab_argv(struct site *s, const char *verb, size_t more)
+{
+	const char **argv = xcalloc(5 + more, sizeof *argv);
+
+	argv[0] = "sh";
+	argv[1] = site_word(s, xasprintf("%s/winmodel/lab.sh", s->recipe));
+	argv[2] = verb;
+	argv[3] = site_word(s, winlab_folder(s));
+	return argv;
+}
+
+const char **
+winlab_client(struct site *s)
+{
+	return winlab_argv(s, "client", 0);
+}
+
 const char **
 winlab_ssh(struct site *s, const char *machine, char *const *command, struct err *err)
 {
@@ -208,11 +240,7 @@ winlab_ssh(struct site *s, const char *machine, char *const *command, struct err
 	}
 	for (more = 0; command && command[more];)
 		more++;
-	argv = xcalloc(6 + more, sizeof *argv);
-	argv[0] = "sh";
-	argv[1] = xasprintf("%s/winmodel/lab.sh", s->recipe);
-	argv[2] = "ssh";
-	argv[3] = winlab_folder(s);
+	argv = winlab_argv(s, "ssh", 1 + more);
 	argv[4] = machine;
 	if (more)
 		memcpy(argv + 5, command, more * sizeof *argv);
@@ -231,6 +259,10 @@ winlab_order(struct site *s, const struct lab_order *o, struct lab_status *st, s
 		return winlab_down(s, err);
 	case LAB_RESET:
 		return winlab_reset(s, err);
+	case LAB_KEEP:
+		return winlab_start(s, "keep", o, err);
+	case LAB_RESUME:
+		return winlab_start(s, "resume", o, err);
 	case LAB_POWER:
 	case LAB_CUT:
 		return winlab_control(s, o, err);
@@ -256,7 +288,7 @@ winlab_go(int fd, struct err *err)
 int
 winlab_enter(struct err *err)
 {
-	CLEANUP(freep) char *state = paths_state("lab", err);
+	CLEANUP(freep) char *state = paths_lab(err);
 	CLEANUP(freep) char *note = state ? xasprintf("%s/windows/pid", state) : NULL;
 	CLEAN_STR pid = STR_INIT(32);
 	CLEAN_STR command = STR_INIT(OUTPUT_MAX);

@@ -11,6 +11,7 @@ bool winlab_runs(const struct site *s);
 int winlab_order(struct site *s, const struct lab_order *order, struct lab_status *st, struct err *err);
 /* The argv of a command on one of them, or of a prompt: as lab_ops.ssh(). */
 const char **winlab_ssh(struct site *s, const char *machine, char *const *command, struct err *err);
+const char **winlab_client(struct site *s); /* as lab_ops.client() */
 
 /* From now on this thread, and those it starts, are in the network of the machines; 0 or err. */
 int winlab_enter(struct err *err);

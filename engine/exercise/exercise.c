@@ -8,6 +8,7 @@ const char *const exercise_kind_ids[] = { "do", "predict", "find", "decide", NUL
 const char *const exercise_kind_words[] = { N_("do by hand"), N_("predict"), N_("find"),
 					    N_("decide"), NULL };
 const char *const exercise_place_ids[] = { "simulated", "lab", "model", NULL };
+const char *const exercise_platform_ids[] = { "linux", "linux", "hyperv" };
 
 const char *
 said_text(const struct said *s)
@@ -76,12 +77,28 @@ exercise_goal(const struct exercise *ex, const char *id)
 	return NULL;
 }
 
+bool
+block_is(const struct exercise_block *b, enum exercise_place place, const char *kind)
+{
+	return (b->place == PLACE_MODEL) == (place == PLACE_MODEL) && !strcmp(b->kind, kind);
+}
+
+const struct exercise_block *
+exercise_block(const struct exercise *ex, enum exercise_place place, const char *kind, const char *name)
+{
+	const struct exercise_block *b;
+	vec_each(b, &ex->blocks)
+		if (block_is(b, place, kind) && (!name || !strcmp(b->name, name)))
+			return b;
+	return NULL;
+}
+
 const struct exercise_typed *
 exercise_look(const struct exercise *ex, size_t i)
 {
 	const struct exercise_block *b;
 	vec_each(b, &ex->blocks) {
-		if (strcmp(b->kind, "look") != 0)
+		if (!block_is(b, PLACE_SIMULATED, "look"))
 			continue;
 		if (i < b->typed.n)
 			return &b->typed.at[i];

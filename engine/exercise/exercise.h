@@ -10,7 +10,7 @@
 #include "engine/exercise/quantity.h"
 
 enum exercise_kind { EXERCISE_DO, EXERCISE_PREDICT, EXERCISE_FIND, EXERCISE_DECIDE };
-enum exercise_place { PLACE_SIMULATED, PLACE_LAB, PLACE_MODEL };
+enum exercise_place { PLACE_SIMULATED, PLACE_LAB, PLACE_MODEL, PLACE__COUNT };
 enum { HINTS_MAX = 3, PAGE_LINES = 8, PAGE_COLUMNS = 76, ASKS_MAX = 8 };
 
 /* A text as its author wrote it; NULL = not in that language. */
@@ -50,7 +50,8 @@ struct exercise_goal {
 	const char *id;
 	int line, rule_line;
 	enum goal_rule rule;
-	const char *what;     /* a step, or a value such as node.boot(hv-1) */
+	struct said text;     /* what is expected; may be left out */
+	const char *what;     /* steps, or a value such as node.boot(hv-1) */
 	struct quantity a, b; /* of GOAL_LESS */
 };
 
@@ -65,6 +66,8 @@ struct exercise_wrong {
 	int line;
 	VEC(struct known_answer) answers;
 	const char *red; /* the goal that stays red on the machines; NULL */
+	const char *messages; /* one of which its checks say then; "" = any */
+	const char *green;    /* a goal that is reached all the same; NULL */
 	int red_line;
 	struct said say;
 };
@@ -85,11 +88,12 @@ struct exercise_fault {
 /* One command that was typed on a machine, and what it said. */
 struct exercise_typed {
 	const char *node, *command, *output;
-	int line;
+	int line, last_line; /* of the command */
 };
 
 struct exercise_block {
 	const char *kind, *name; /* "look", ""; "wrong", "open-door" */
+	enum exercise_place place; /* PLACE_LAB: of linux.txt; PLACE_MODEL: of hyperv.txt */
 	int line;
 	VEC(struct exercise_typed) typed;
 };
@@ -99,8 +103,9 @@ struct exercise {
 	const char *dir, *id;
 	int number; /* its place in the course; 0 = none */
 	struct said title, lesson, hints[HINTS_MAX], page;
+	struct said tasks[PLACE__COUNT]; /* what is to be done on these machines */
 	enum exercise_kind kind;
-	int kind_line, minutes;
+	int kind_line, place_line, minutes;
 	unsigned places; /* bits 1 << PLACE_… */
 	const char *start, *hide;
 	int start_line, hide_line;
@@ -111,18 +116,24 @@ struct exercise {
 	VEC(struct exercise_ask) asks;
 	VEC(struct exercise_goal) goals;
 	VEC(struct exercise_wrong) wrongs;
-	VEC(struct exercise_block) blocks; /* of linux.txt */
+	VEC(struct exercise_block) blocks;
 };
 
 struct exercise *exercise_free(struct exercise *ex); /* returns NULL */
 struct exercise_ask *exercise_ask(const struct exercise *ex, const char *id);
 struct exercise_choice *exercise_choice(const struct exercise_ask *a, const char *id);
 struct exercise_goal *exercise_goal(const struct exercise *ex, const char *id);
+/* Is it of this kind, and for this place? Simulated machines are read as Linux. */
+bool block_is(const struct exercise_block *b, enum exercise_place place, const char *kind);
+/* The first such one; name NULL = whatever it is called. */
+const struct exercise_block *exercise_block(const struct exercise *ex, enum exercise_place place,
+					    const char *kind, const char *name);
 /* The recorded commands there are to read, from 0; NULL behind the last one. */
 const struct exercise_typed *exercise_look(const struct exercise *ex, size_t i);
 
 extern const char *const exercise_kind_ids[];	/* "do", "predict" …: as in the file */
 extern const char *const exercise_kind_words[]; /* N_() */
 extern const char *const exercise_place_ids[];
+extern const char *const exercise_platform_ids[]; /* by place: "linux", "hyperv" */
 
 #endif

@@ -153,10 +153,13 @@ event_take(const struct exercise *ex, const struct logbook_event *e, bool exam, 
 		p->hints = n > p->hints && n <= HINTS_MAX ? (unsigned)n : p->hints;
 	else if (!strcmp(e->what, "look") && n < 64)
 		p->looks |= UINT64_C(1) << n;
+	else if (!strcmp(e->what, "check") || !strcmp(e->what, "machines"))
+		p->mended = !strcmp(e->args[2], "right");
 	else if (!strcmp(e->what, "solved"))
 		p->solved = p->solved ? p->solved : e->at;
 	else if (!strcmp(e->what, "shown"))
 		p->shown |= !p->solved;
+	p->checks += !strcmp(e->what, "check");
 	if (!p->began)
 		p->began = e->at;
 	p->last = e->at;
@@ -229,4 +232,6 @@ progress_words(const struct progress *p, struct str *out)
 		str_addf(out, P_(", %u hint", ", %u hints", p->hints), p->hints);
 	if (p->tries)
 		str_addf(out, P_(", %u answer", ", %u answers", p->tries), p->tries);
+	if (p->checks)
+		str_addf(out, P_(", %u check", ", %u checks", p->checks), p->checks);
 }

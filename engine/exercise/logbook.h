@@ -1,8 +1,8 @@
 /* What a trainee did, one event a line in a text file that only ever grows:
  *   SECONDS-SINCE-1970 <TAB> EXERCISE <TAB> WHAT [<TAB> ARGUMENT…]
  * begin · look N · hint N · answer QUESTION ANSWER right|near|wrong [MISTAKE] · solved · shown ·
- * reset, and in an exam: exam SEED MINUTES ID,ID… (of the exercise "-") · paper QUESTION ANSWER
- * right|near|wrong [MISTAKE] */
+ * reset; on practice machines: machines PLACE · check - - right|wrong [MISTAKE]; in an exam: exam SEED
+ * MINUTES ID,ID… (of the exercise "-") · paper QUESTION ANSWER right|near|wrong [MISTAKE] */
 #ifndef ENGINE_LOGBOOK_H
 #define ENGINE_LOGBOOK_H
 
@@ -40,7 +40,8 @@ int logbook_write(const char *exercise, const char *what, const char *const *arg
 /* How far somebody is with one exercise. */
 struct progress {
 	int64_t began, last, solved; /* 0 = not yet */
-	unsigned hints, tries;
+	unsigned hints, tries, checks;
+	bool mended;		     /* the last check of the practice machines was green */
 	uint64_t looks;		     /* bits: what was read */
 	bool shown;		     /* the solution was, before it was found */
 	const char *given[ASKS_MAX]; /* the last answers, by question; borrowed from the logbook */

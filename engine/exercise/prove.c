@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
+#include "engine/exercise/goal.h"
 #include "engine/exercise/judge.h"
 #include "engine/exercise/stagepriv.h"
 
@@ -95,12 +96,14 @@ goals_prove(struct proof *p, bool solved)
 	const struct exercise_goal *g;
 	vec_each(g, &p->ex->goals) {
 		CLEAN_STR why = STR_INIT(512);
-		bool holds = stage_goal(p->stage, g, &why);
-		if (g->rule == GOAL_HOLDS && !catalog_step(p->stage->ws.catalog, g->what))
-			notes_add(&p->notes, g->rule_line,
-				  _("'bascule plan etc/tutorial.ini --json' names them all."),
-				  _("there is no step '%s'"), g->what);
-		else if (solved && !holds)
+		/* Nobody's hands are simulated: of their work it is only seen that its values exist. */
+		struct exercise_goal asked = *g;
+		if (!(p->ex->places & 1u << PLACE_SIMULATED) && (g->rule == GOAL_HOLDS || g->rule == GOAL_LESS))
+			continue;
+		if (!(p->ex->places & 1u << PLACE_SIMULATED))
+			asked.rule = GOAL_SAME;
+		bool holds = goal_is_reached(p->stage, &asked, &why);
+		if (solved && !holds)
 			notes_add(&p->notes, g->rule_line,
 				  _("Let it say what is true once the fault is mended."),
 				  _("the goal '%s' stays red after the solution: %s"), g->id,
@@ -220,20 +223,17 @@ known_prove(struct proof *p, const struct exercise_wrong *w)
 /* ---- what was typed ---- */
 
 static void
-typed_prove(struct proof *p)
+typed_prove(struct proof *p, const struct exercise_block *b)
 {
-	const struct exercise_block *b;
 	const struct exercise_typed *t;
-	CLEANUP(freep) char *path = xasprintf("%s/linux.txt", p->ex->dir);
+	CLEANUP(freep) char *path = xasprintf("%s/%s.txt", p->ex->dir, exercise_platform_ids[b->place]);
 	struct notes notes = p->notes;
 	notes.path = path;
-	vec_each(b, &p->ex->blocks)
-		vec_each(t, &b->typed)
-			if (!model_node(&p->stage->ws.model, t->node))
-				notes_add(&notes, t->line,
-					  _("Machines are called as in etc/tutorial.ini: "
-					    "srv-clust, hv-1, hv-2."),
-					  _("there is no machine '%s'"), t->node);
+	vec_each(t, &b->typed)
+		if (!model_node(&p->stage->ws.model, t->node))
+			notes_add(&notes, t->line,
+				  _("Machines are called as in etc/tutorial.ini: srv-clust, hv-1, hv-2."),
+				  _("there is no machine '%s'"), t->node);
 	p->notes.n = notes.n;
 }
 
@@ -245,6 +245,7 @@ play_through(struct proof *p)
 	const struct exercise_fault *f;
 	const struct exercise_ask *a;
 	const struct exercise_wrong *w;
+	const struct exercise_block *b;
 	const char *const *drill;
 	struct err err = { 0 };
 	vec_each(f, &p->ex->faults)
@@ -252,7 +253,8 @@ play_through(struct proof *p)
 	vec_each(drill, &p->ex->drills)
 		if (!stage_play(p->stage, *drill, "", &err))
 			wrong_err(p, p->ex->drill_line, &err);
-	typed_prove(p);
+	vec_each(b, &p->ex->blocks)
+		typed_prove(p, b);
 	if (p->notes.n)
 		return;
 	if (stage_check(p->stage, false, &err)) {

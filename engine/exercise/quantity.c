@@ -29,6 +29,10 @@ quantity_parse(const char *text, size_t n, struct quantity *ret)
 		ret->number = (int64_t)number;
 		return true;
 	}
+	if (!strcmp(copy, "silence")) {
+		ret->of = QUANTITY_SILENCE;
+		return true;
+	}
 	if (str_starts(copy, "whatif.") && copy[7]) {
 		ret->of = QUANTITY_WHATIF;
 		return str_put(ret->name, sizeof ret->name, copy + 7);

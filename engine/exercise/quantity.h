@@ -14,6 +14,7 @@ enum quantity_of {
 	QUANTITY_REDUNDANT, /* likewise: until another failure could be borne */
 	QUANTITY_TO,	    /* the machine that runs the VM afterwards */
 	QUANTITY_NONCE,	    /* "same" or "new": has the guest started anew? */
+	QUANTITY_SILENCE,   /* in ms: the longest that a client has met since the exercise began */
 	QUANTITY_WHATIF,    /* "holds" or "falls": without this part of the cluster */
 };
 

@@ -4,6 +4,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "base/text.h"
+#include "engine/exercise/goal.h"
 #include "engine/plan/label.h"
 
 struct writer {
@@ -49,7 +50,7 @@ state_put(struct sheet *s, const struct tutor *t, int columns, bool over)
 	if (!t->ex->faults.n)
 		return;
 	vec_each(f, &t->stage->findings) {
-		bool hidden = t->ex->hide && !strcmp(f->step->id, t->ex->hide) && !over;
+		bool hidden = t->ex->hide && word_in(t->ex->hide, f->step->id) && !over;
 		if (f->holds || hidden || !stage_begins_with(t->stage, f->step))
 			continue;
 		if (!begun)
@@ -62,6 +63,41 @@ state_put(struct sheet *s, const struct tutor *t, int columns, bool over)
 	}
 	if (!begun && over)
 		line_put(s, SHEET_HEAD, 0, _("Every check holds again."), "");
+}
+
+const char *
+sheet_found(const struct tutor *t, const struct outcome *o)
+{
+	return o->hidden && !t->progress.shown ? "" : o->found;
+}
+
+static void
+goals_put(struct sheet *s, const struct tutor *t, int columns)
+{
+	static const enum sheet_kind kinds[] = { SHEET_TEXT, SHEET_TODO, SHEET_GOOD };
+	const struct exercise_wrong *known = goals_mistake(t->stage);
+	const struct said *task = &t->ex->tasks[t->stage->deal.place];
+	if (task->line) {
+		line_put(s, SHEET_TEXT, 0, "", "");
+		text_put(s, t, SHEET_TEXT, "", said_text(task), columns);
+	}
+	line_put(s, SHEET_GOALS, 0,
+		 !t->set			       ? _("Goals (the machines are not started)")
+		 : t->stage->deal.place == PLACE_MODEL ? _("Goals, on a model of Windows")
+						       : _("Goals, on the practice machines"),
+		 "");
+	for (size_t i = 0; i < t->ex->goals.n; i++) {
+		const struct outcome *o = &t->stage->outcomes[i];
+		enum outcome_state state = t->progress.mended ? OUTCOME_GREEN : o->state;
+		CLEAN_STR title = STR_INIT(1024);
+		goal_title(t->stage, &t->ex->goals.at[i], &title);
+		CLEANUP(freep) char *text = xasprintf(_("%s: %s"), _(outcome_words[state]), str_text(&title));
+		text_put(s, t, kinds[state], "  ", text, columns);
+		if (*sheet_found(t, o))
+			text_put(s, t, SHEET_TEXT, "    ", sheet_found(t, o), columns);
+		if (known && !strcmp(known->red, t->ex->goals.at[i].id))
+			text_put(s, t, SHEET_BAD, "    ", said_text(&known->say), columns);
+	}
 }
 
 void
@@ -208,7 +244,7 @@ static void
 solution_put(struct sheet *s, struct tutor *t, int columns)
 {
 	const struct exercise_ask *a;
-	const struct exercise_block *b;
+	const struct exercise_block *b = exercise_block(t->ex, t->stage->deal.place, "solve", NULL);
 	const struct exercise_typed *typed;
 	vec_each(a, &t->ex->asks) {
 		struct err err = { 0 };
@@ -220,16 +256,12 @@ solution_put(struct sheet *s, struct tutor *t, int columns)
 		judge_words(t->stage, a, str_text(&kept), &text);
 		text_put(s, t, SHEET_GOOD, "", str_text(&text), columns);
 	}
-	vec_each(b, &t->ex->blocks) {
-		if (strcmp(b->kind, "solve") != 0)
-			continue;
-		line_put(s, SHEET_HEAD, 0, _("By hand it is mended so"), "");
-		vec_each(typed, &b->typed) {
-			CLEANUP(freep) char *text = xasprintf("  %s$ %s", typed->node, typed->command);
-			CLEAN_STR own = STR_INIT(1024);
-			stage_text(t->stage, text, &own);
-			line_put(s, SHEET_TEXT, 0, str_text(&own), "");
-		}
+	if (!b)
+		return;
+	line_put(s, SHEET_HEAD, 0, _("One way to do it by hand"), "");
+	vec_each(typed, &b->typed) {
+		CLEANUP(freep) char *text = xasprintf("%s$ %s", typed->node, typed->command);
+		text_put(s, t, SHEET_TYPED, "  ", text, INT16_MAX);
 	}
 }
 
@@ -240,8 +272,12 @@ sheet_fill(struct sheet *s, struct tutor *t, int columns, bool choices)
 	bool over = tutor_solved(t) || t->progress.shown;
 	sheet_done(s);
 	text_put(s, t, SHEET_TEXT, "", said_text(&t->ex->page), columns);
-	state_put(s, t, columns, over);
-	looks_put(s, t);
+	if (t->stage->deal.place) {
+		goals_put(s, t, columns);
+	} else {
+		state_put(s, t, columns, over);
+		looks_put(s, t);
+	}
 	asks_put(s, t, columns, choices);
 	if (!t->paper)
 		hints_put(s, t, columns);

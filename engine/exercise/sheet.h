@@ -8,6 +8,8 @@
 enum sheet_kind {
 	SHEET_TEXT,
 	SHEET_HEAD,   /* what the lines below are about */
+	SHEET_GOALS,  /* the same, of the goals on practice machines */
+	SHEET_TYPED,  /* a command of the solution: whole, so that it can be copied */
 	SHEET_TODO,   /* something on the machines that is not as it should be */
 	SHEET_LOOK,   /* index: a command whose output can be read */
 	SHEET_ASK,    /* index: a question; value: the answer, "" = none yet */
@@ -33,6 +35,8 @@ void sheet_done(struct sheet *s);
 /* "hv-2$ COMMAND" and what it printed, clean. */
 void sheet_look(const struct stage *s, const struct exercise_typed *typed, struct str *command,
 		struct str *output);
+/* What a check has found of a goal, as far as it may be shown. */
+const char *sheet_found(const struct tutor *t, const struct outcome *o);
 /* "6 · Only one sees the disks" */
 void sheet_title(const struct exercise *ex, struct str *out);
 

@@ -1,14 +1,14 @@
-/* Sets the simulated machines up as an exercise wants them, and asks them. */
+/* The cluster as an exercise wants it, and its texts as they are dealt. */
 #include "engine/exercise/stage.h"
 
 #include <string.h>
+#include <unistd.h>
 #include "base/nls.h"
 #include "base/paths.h"
 #include "base/text.h"
 #include "engine/exercise/stagepriv.h"
-#include "engine/plan/label.h"
-#include "engine/plan/values.h"
-#include "engine/run/run.h"
+
+const char *const outcome_words[] = { N_("not checked"), N_("NOT YET"), N_("REACHED") };
 
 /* ---- the cluster as it is dealt ---- */
 
@@ -25,6 +25,52 @@ stage_note(const struct stage *s, int line, note_fn note, void *ctx, const struc
 	struct err err = *why;
 	err_prefix(&err, line ? "%s/exercise.ini:%d" : "%s/exercise.ini", s->ex->dir, line);
 	note(ctx, 0, &err);
+}
+
+void
+stage_mistake_keep(void *err, int line, const struct err *why)
+{
+	(void)line;
+	if (!((struct err *)err)->code)
+		*(struct err *)err = *why;
+}
+
+/* Sections of the exercise's own, linux.ini or hyperv.ini, stand behind those of the example. */
+struct addition {
+	struct notes notes;
+	int lines_before;
+};
+
+static void
+addition_mistake(void *ctx, int line, const struct err *why)
+{
+	struct addition *a = ctx;
+	notes_add(&a->notes, line > a->lines_before ? line - a->lines_before : 0, why->hint, "%s", why->what);
+}
+
+static int
+cluster_read(struct stage *s, note_fn note, void *ctx)
+{
+	const char *platform = exercise_platform_ids[s->deal.place];
+	CLEANUP(freep) char *example = practice_file(s->deal.place);
+	CLEANUP(freep) char *own = xasprintf("%s/%s.ini", s->ex->dir, platform);
+	struct addition a = { .notes = { .fn = note, .ctx = ctx, .path = own } };
+	CLEAN_STR text = STR_INIT(128 * 1024);
+	CLEAN_STR more = STR_INIT(64 * 1024);
+	struct err err = { 0 };
+	if (!*s->ex->dir || access(own, F_OK))
+		return workspace_read(&s->ws, example, note, ctx);
+	CLEANUP(freep) char *folder = paths_cache("exercises", &err);
+	CLEANUP(freep) char *both = xasprintf("%s/%s-%s.ini", folder ? folder : "", s->ex->id, platform);
+	if (folder && !file_read(example, &text, &err) && !file_read_text(own, &more, &err)) {
+		for (size_t i = 0; i < text.len; i++)
+			a.lines_before += text.s[i] == '\n';
+		str_add(&text, str_text(&more));
+		if (!file_write(both, str_text(&text), text.len, 0600, &err))
+			return workspace_read(&s->ws, both, addition_mistake, &a);
+	}
+	note(ctx, 0, &err);
+	return E_INPUT;
 }
 
 static int
@@ -69,40 +115,64 @@ nodes_deal(struct stage *s)
 		*found[0] = *found[1];
 		*found[1] = other;
 	}
-	s->first = found[0]->name;
-	s->second = found[1]->name;
+	str_put(s->first, sizeof s->first, found[0]->name);
+	str_put(s->second, sizeof s->second, found[1]->name);
 }
 
-static const struct step *
-step_known(const struct stage *s, const char *id, int line, note_fn note, void *ctx)
+/* ids: separated by blanks, or NULL. */
+static bool
+steps_known(const struct stage *s, const char *ids, int line, note_fn note, void *ctx)
+{
+	CLEANUP(freep) char *copy = xstrdup(ids ? ids : "");
+	struct err err = { 0 };
+	const char *id;
+	for (char *rest = copy; (id = strsep(&rest, " "));)
+		if (*id && !catalog_step(s->ws.catalog, id)) {
+			err_set(&err, E_INPUT, _("there is no step '%s'"), id);
+			err_hint(&err, _("'bascule plan etc/tutorial.ini --json' names them all."));
+			stage_note(s, line, note, ctx, &err);
+		}
+	return !err.code;
+}
+
+static bool
+names_known(const struct stage *s, note_fn note, void *ctx)
+{
+	const struct exercise_goal *g;
+	bool known = steps_known(s, s->ex->start, s->ex->start_line, note, ctx);
+	known &= steps_known(s, s->ex->hide, s->ex->hide_line, note, ctx);
+	vec_each(g, &s->ex->goals)
+		known &= g->rule != GOAL_HOLDS || steps_known(s, g->what, g->rule_line, note, ctx);
+	return known;
+}
+
+static int
+machines_open(struct stage *s, note_fn note, void *ctx)
 {
 	struct err err = { 0 };
-	const struct step *step = catalog_step(s->ws.catalog, id);
-	if (step)
-		return step;
-	err_set(&err, E_INPUT, _("there is no step '%s'"), id);
-	err_hint(&err, _("'bascule plan etc/tutorial.ini --json' names them all."));
-	stage_note(s, line, note, ctx, &err);
-	return NULL;
+	if (practice_open(&s->practice, s->ws.sv, s->ws.loop, s->deal.place, &s->deal.waiting, &err)) {
+		note(ctx, 0, &err);
+		return err.code;
+	}
+	CLEANUP(freep) char *folder = paths_lab(&err);
+	s->pins = xasprintf("%s/pins", folder);
+	s->outcomes = xcalloc(s->ex->goals.n + 1, sizeof *s->outcomes);
+	return 0;
 }
 
 static int
 stage_open(struct stage *s, note_fn note, void *ctx)
 {
-	CLEANUP(freep) char *path = paths_data("etc/tutorial.ini");
 	const struct selection all = { 0 };
-	struct err err = { 0 };
-	if (workspace_read(&s->ws, path, note, ctx) ||
-	    workspace_world(&s->ws, WORLD_SIMULATED, &err) || settings_put(s, note, ctx))
+	if (cluster_read(s, note, ctx) || settings_put(s, note, ctx) ||
+	    workspace_catalog(&s->ws, note, ctx) || !names_known(s, note, ctx))
 		return E_INPUT;
 	nodes_deal(s);
-	if (workspace_catalog(&s->ws, note, ctx) || workspace_plan(&s->ws, &all, note, ctx))
-		return E_INPUT;
-	if ((s->ex->start && !step_known(s, s->ex->start, s->ex->start_line, note, ctx)) ||
-	    (s->ex->hide && !step_known(s, s->ex->hide, s->ex->hide_line, note, ctx)))
-		return E_INPUT;
+	if (s->deal.place)
+		return machines_open(s, note, ctx);
+	workspace_world(&s->ws, WORLD_SIMULATED, NULL);
 	loop_clock_virtual(s->ws.loop, 0);
-	return 0;
+	return workspace_plan(&s->ws, &all, note, ctx);
 }
 
 struct stage *
@@ -117,18 +187,6 @@ stage_new(const struct services *sv, const struct exercise *ex, const struct dea
 }
 
 static void
-findings_drop(struct stage *s)
-{
-	struct finding *f;
-	vec_each(f, &s->findings) {
-		free(f->title);
-		free(f->node);
-		free(f->reason);
-	}
-	s->findings.n = 0;
-}
-
-static void
 played_free(struct played *p)
 {
 	char **text;
@@ -140,23 +198,43 @@ played_free(struct played *p)
 	free(p);
 }
 
-struct stage *
-stage_free(struct stage *s)
+static void
+drills_drop(struct stage *s)
 {
 	struct played **p;
-	struct reading *t;
-	findings_drop(s);
-	vec_free(&s->findings);
 	vec_each(p, &s->played)
 		played_free(*p);
 	vec_free(&s->played);
-	vec_each(t, &s->readings) {
-		free(t->key);
-		free(t->first);
-		free(t->last);
-	}
-	vec_free(&s->readings);
 	s->drills = plan_free(s->drills);
+}
+
+int
+stage_reach(struct stage *s, bool (*wanted)(const struct stage *s, const struct step *step), struct err *err)
+{
+	VEC(const char *) ids = { 0 };
+	struct step **step;
+	drills_drop(s);
+	vec_each(step, &s->ws.catalog->steps)
+		if ((*step)->kind != KIND_DRILL && wanted(s, *step))
+			vec_push(&ids, (*step)->id);
+	vec_push(&ids, NULL);
+	if (!workspace_world(&s->ws, WORLD_LAB, err))
+		workspace_plan(&s->ws, &(struct selection){ .only = ids.at }, stage_mistake_keep, err);
+	vec_free(&ids);
+	return err->code;
+}
+
+struct stage *
+stage_free(struct stage *s)
+{
+	findings_drop(s);
+	vec_free(&s->findings);
+	drills_drop(s);
+	values_free(s->before);
+	values_free(s->now);
+	free(s->outcomes);
+	free(s->pins);
+	practice_close(&s->practice);
 	workspace_done(&s->ws);
 	free(s);
 	return NULL;
@@ -244,7 +322,7 @@ stage_text(const struct stage *s, const char *text, struct str *out)
 	char with[ADDR_SIZE];
 	for (const char *c = text; *c;) {
 		const char *close = *c == '{' ? strchr(c, '}') : NULL;
-		size_t n = s->deal.swapped && s->second ? other_node(s, text, c, with) : 0;
+		size_t n = s->deal.swapped && *s->second ? other_node(s, text, c, with) : 0;
 		if (close && setting_add(s, c + 1, (size_t)(close - c) - 1, out)) {
 			c = close + 1;
 		} else if (n) {
@@ -254,125 +332,4 @@ stage_text(const struct stage *s, const char *text, struct str *out)
 			str_addc(out, *c++);
 		}
 	}
-}
-
-/* ---- asking the machines ---- */
-
-bool
-stage_begins_with(const struct stage *s, const struct step *step)
-{
-	struct step *const *at;
-	if (!s->ex->start)
-		return true;
-	vec_each(at, &s->ws.catalog->steps) {
-		if (*at == step)
-			return true;
-		if (!strcmp((*at)->id, s->ex->start))
-			return false;
-	}
-	return false;
-}
-
-static void
-stage_faults(const struct stage *s, struct str *out)
-{
-	const struct exercise_fault *f;
-	vec_each(f, &s->ex->faults) {
-		str_add(out, "says ");
-		stage_text(s, f->text, out);
-		str_addc(out, '\n');
-	}
-}
-
-/* The machines, with everything done that the exercise begins with. */
-int
-stage_enter(struct stage *s, const char *faults, struct err *err)
-{
-	VEC(struct task *) held = { 0 };
-	struct task **t;
-	vec_each(t, &s->ws.plan->tasks)
-		if (stage_begins_with(s, (*t)->step))
-			vec_push(&held, *t);
-	const struct world_setup setup = {
-		.world = WORLD_SIMULATED, .spoilt = faults, .held = held.at, .nheld = held.n
-	};
-	int code = s->ws.sv->world_open(s->ws.loop, &s->ws.model, &setup, err);
-	vec_free(&held);
-	return code;
-}
-
-void
-stage_yes(void *front, const struct ask *question, ask_answer_fn answer, void *ctx)
-{
-	(void)front;
-	answer(ctx, question->expect ? question->expect : "yes");
-}
-
-void
-stage_over(void *loop, int code)
-{
-	(void)code;
-	loop_stop(loop);
-}
-
-static void
-value_keep(void *ctx, const char *key, const char *text)
-{
-	struct stage *s = ctx;
-	struct reading *t;
-	vec_each(t, &s->readings)
-		if (!strcmp(t->key, key)) {
-			free(t->last);
-			t->last = xstrdup(text);
-			return;
-		}
-	vec_push(&s->readings, ((struct reading){ xstrdup(key), xstrdup(text), xstrdup(text) }));
-}
-
-static void
-finding_keep(struct stage *s, const struct task *t)
-{
-	CLEAN_STR title = STR_INIT(512);
-	CLEAN_STR where = STR_INIT(256);
-	task_title(&title, t);
-	task_places(t, &where);
-	vec_push(&s->findings, ((struct finding){
-				       .step = t->step,
-				       .title = xstrdup(str_text(&title)),
-				       .node = xstrdup(str_text(&where)),
-				       .reason = xstrdup(t->err.code ? t->err.what
-							 : t->reason ? t->reason
-								     : ""),
-				       .holds = t->state == TASK_OK,
-			       }));
-}
-
-int
-stage_check(struct stage *s, bool mended, struct err *err)
-{
-	CLEAN_STR faults = STR_INIT(64 * 1024);
-	const struct asker asker = { .fn = stage_yes, .front = NULL };
-	const struct run_opts opts = { .mode = MODE_CHECK, .world = WORLD_SIMULATED };
-	struct task **t;
-	if (!mended)
-		stage_faults(s, &faults);
-	if (stage_enter(s, str_text(&faults), err)) {
-		s->ws.sv->world_close();
-		return err->code;
-	}
-	vec_each(t, &s->ws.plan->tasks) {
-		(*t)->state = TASK_PENDING;
-		(*t)->err = (struct err){ 0 };
-	}
-	struct run *r = run_new(s->ws.loop, s->ws.plan, s->ws.sv, &asker, &opts, NULL, 0);
-	run_start(r, stage_over, s->ws.loop);
-	loop_run(s->ws.loop);
-	findings_drop(s);
-	vec_each(t, &s->ws.plan->tasks)
-		finding_keep(s, *t);
-	values_each(run_values(r), value_keep, s);
-	run_free(r);
-	s->ws.sv->world_close();
-	s->mended = mended;
-	return 0;
 }

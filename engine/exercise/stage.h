@@ -1,12 +1,13 @@
-/* The simulated cluster of one exercise: its machines are as the exercise begins, and can be asked;
- * its drills are done and measured. Their clock is their own, so nothing here takes longer than it
- * computes. */
+/* The cluster of one exercise: its machines are as the exercise begins, and can be asked; its drills
+ * are done and measured. Simulated ones have a clock of their own, so that nothing takes longer than it
+ * computes; practice machines are waited for. */
 #ifndef ENGINE_STAGE_H
 #define ENGINE_STAGE_H
 
 #include "engine/drill/drill.h"
-#include "engine/exercise/exercise.h"
+#include "engine/exercise/practice.h"
 #include "engine/journal/workspace.h"
+#include "engine/plan/values.h"
 
 /* How the exercise is dealt: neighbours in an exam get other values, and the nodes change places.
  */
@@ -14,12 +15,15 @@ struct deal {
 	bool swapped;	/* the first two hypervisors, in all texts as well */
 	unsigned value; /* which one of each [set.FIELD], counted round */
 	unsigned turn;	/* by so many places the choices are moved on */
+	enum exercise_place place;
+	struct waiting waiting; /* for practice machines */
 };
 
 /* What one check said. */
 struct finding {
 	const struct step *step;
 	char *title, *node, *reason; /* "Connect the LUN (LUN vm)", "hv-2"; reason: "" = none */
+	char message[64];            /* the id of the reason; "" = it has none */
 	bool holds;
 };
 
@@ -30,11 +34,19 @@ struct played {
 	char to[NAME_SIZE]; /* who runs the VM now */
 	bool anew;	    /* the guest has started once more */
 	enum drill_verdict verdict;
+	char reason[320];   /* what a check or an error said last */
 	VEC(char *) failed; /* sentences: what was not as it should be */
 };
 
-struct reading { /* a value, at the beginning and now */
-	char *key, *first, *last;
+/* A goal on practice machines, as the last check found it. */
+enum outcome_state { OUTCOME_UNCHECKED, OUTCOME_RED, OUTCOME_GREEN };
+extern const char *const outcome_words[]; /* N_() */
+
+struct outcome {
+	enum outcome_state state;
+	char found[1024];
+	bool as_at_start;
+	bool hidden; /* what was found is the cause that is looked for */
 };
 
 struct stage {
@@ -42,19 +54,22 @@ struct stage {
 	struct deal deal;
 	struct workspace ws;
 	struct plan *drills; /* NULL = not needed yet */
-	const char *first,
-		*second; /* the names that change places; NULL = there is no second node */
+	char first[NAME_SIZE], second[NAME_SIZE]; /* the names that change places; "" = there is one node */
 	VEC(struct finding) findings;
 	VEC(struct played *) played;
-	VEC(struct reading) readings;
-	bool mended; /* the last check was made without the faults */
+	struct values *before, *now; /* of the first check and of the last; NULL = there was none */
+	struct practice practice;
+	char *pins;               /* of practice machines: what the last check has proven, for drills */
+	struct outcome *outcomes; /* likewise, one for each goal */
 };
 
 /* NULL after every mistake went to note(), with file and line in its sentence. */
 struct stage *stage_new(const struct services *sv, const struct exercise *ex,
 			const struct deal *deal, note_fn note, void *ctx);
 struct stage *stage_free(struct stage *s); /* returns NULL */
-/* Asks the machines, with the exercise's faults or once they are mended. */
+/* A note_fn that keeps the first mistake in a struct err. */
+void stage_mistake_keep(void *err, int line, const struct err *why);
+/* Asks the machines; simulated ones with the exercise's faults or once they are mended. */
 int stage_check(struct stage *s, bool mended, struct err *err);
 /* Does the drill, or returns what was measured before. fault: a word of the simulation, "" = none.
  * NULL and err: there is no such drill. */
@@ -64,10 +79,18 @@ const struct played *stage_play(struct stage *s, const char *drill, const char *
  * had. */
 bool stage_measure(struct stage *s, const struct quantity *q, int64_t *ret, struct str *text,
 		   struct err *err);
-bool stage_goal(struct stage *s, const struct exercise_goal *g, struct str *why);
 /* A text of the exercise, {cluster.token} replaced and the nodes in their places. */
 void stage_text(const struct stage *s, const char *text, struct str *out);
 /* Is the step one of those that hold when the exercise begins? */
 bool stage_begins_with(const struct stage *s, const struct step *step);
+
+/* An account has one set of practice machines. The exercise that they were set up for, and their place;
+ * PLACE_SIMULATED = none. */
+enum exercise_place stage_noted(struct str *id);
+/* Do they run, for this exercise? */
+bool stage_is_set(struct stage *s);
+/* Puts them into its start, whatever was on them, and checks its goals. */
+int stage_set(struct stage *s, struct err *err);
+int stage_stop(struct stage *s, struct err *err);
 
 #endif

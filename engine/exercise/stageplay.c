@@ -20,7 +20,7 @@ mistake_drop(void *ctx, int line, const struct err *err)
 static struct task *
 drill_named(struct stage *s, const char *drill, struct drill_args *args, struct err *err)
 {
-	const struct selection all = { .drills = true, .simulated = true };
+	const struct selection all = { .drills = true, .simulated = !s->deal.place };
 	size_t n = strcspn(drill, ":");
 	CLEANUP(freep) char *name = xstrndup(drill, n);
 	if (!s->drills)
@@ -40,6 +40,8 @@ condition_keep(void *ctx, const struct drill_event *e)
 	struct played *p = ctx;
 	if (e->type == DRILL_EV_CONDITION && e->condition->mark == MARK_FAIL)
 		vec_push(&p->failed, xstrdup(e->condition->text));
+	if (e->type == DRILL_EV_REASON || e->type == DRILL_EV_ERROR)
+		str_put(p->reason, sizeof p->reason, e->err ? e->err->what : e->text);
 }
 
 static void
@@ -51,7 +53,7 @@ drill_read(struct stage *s, const struct drill *d, struct played *p)
 	p->predicted_ms = v.predicted.outage_ms;
 	p->verdict = v.verdict;
 	p->anew = v.promises && v.promises->nonces > 1;
-	str_put(p->to, sizeof p->to, s->first ? s->first : "");
+	str_put(p->to, sizeof p->to, s->first);
 	for (size_t i = 0; i < v.nphases; i++) {
 		if (v.phases[i].id == PHASE_START && *v.phases[i].node)
 			str_put(p->to, sizeof p->to, v.phases[i].node);
@@ -60,48 +62,82 @@ drill_read(struct stage *s, const struct drill *d, struct played *p)
 	}
 }
 
+static void
+drill_leave(void *drill)
+{
+	drill_stop(drill);
+}
+
 static int
-drill_do(struct stage *s, struct task *t, const struct drill_args *args, struct played *p,
+drill_do(struct stage *s, const char *drill, const char *fault, ask_fn answer, struct played *p,
 	 struct err *err)
 {
-	const struct asker asker = { .fn = stage_yes, .front = NULL };
-	const struct drill_opts opts = { .world = WORLD_SIMULATED, .args = *args };
+	const struct asker asker = { .fn = answer };
 	const struct drill_sink sink = { condition_keep, p };
-	struct drill *d =
-		drill_new(s->ws.loop, s->drills, t, s->ws.sv, &asker, &opts, &sink, 1, err);
-	if (!d)
+	struct drill_opts opts = { .world = s->ws.world, .pins_path = s->pins };
+	CLEAN_STR faults = STR_INIT(512);
+	struct drill *d = NULL;
+	const struct task *t = drill_named(s, drill, &opts.args, err);
+	if (!t)
 		return err->code;
-	drill_start(d, stage_over, s->ws.loop);
-	loop_run(s->ws.loop);
-	drill_read(s, d, p);
-	drill_free(d);
-	return 0;
+	if (*fault)
+		str_addf(&faults, "%s %s apply", fault, t->step->id);
+	if (!stage_enter(s, str_text(&faults), err))
+		d = drill_new(s->ws.loop, s->drills, t, s->ws.sv, &asker, &opts, &sink, 1, err);
+	if (d) {
+		drill_start(d, stage_over, s->ws.loop);
+		stage_wait(s, drill_leave, d, err);
+		drill_read(s, d, p);
+		drill_free(d);
+	}
+	s->ws.sv->world_close();
+	return err->code;
+}
+
+static struct played *
+played_add(struct stage *s, const char *drill, const char *fault)
+{
+	struct played *p = xcalloc(1, sizeof *p);
+	p->drill = xstrdup(drill);
+	p->fault = xstrdup(fault);
+	p->redundant_ms = -1;
+	vec_push(&s->played, p);
+	return p;
 }
 
 const struct played *
 stage_play(struct stage *s, const char *drill, const char *fault, struct err *err)
 {
 	struct played **known;
-	struct drill_args args = { 0 };
-	CLEAN_STR faults = STR_INIT(512);
 	vec_each(known, &s->played)
-		if (!strcmp((*known)->drill, drill) && !strcmp((*known)->fault, fault))
+		if ((*known)->verdict && !strcmp((*known)->drill, drill) && !strcmp((*known)->fault, fault))
 			return *known;
-	struct task *t = drill_named(s, drill, &args, err);
-	if (!t)
-		return NULL;
-	struct played *p = xcalloc(1, sizeof *p);
-	p->drill = xstrdup(drill);
-	p->fault = xstrdup(fault);
-	p->redundant_ms = -1;
-	vec_push(&s->played, p);
-	if (*fault)
-		str_addf(&faults, "%s %s apply", fault, t->step->id);
-	int code = stage_enter(s, str_text(&faults), err);
-	if (!code)
-		code = drill_do(s, t, &args, p, err);
-	s->ws.sv->world_close();
-	return code ? NULL : p;
+	struct played *p = played_add(s, drill, fault);
+	CLEANUP(freep) char *text = xasprintf(_("Measuring the drill '%s'…"), drill);
+	practice_say(&s->practice, text);
+	*err = (struct err){ 0 };
+	return drill_do(s, drill, fault, stage_yes, p, err) ? NULL : p;
+}
+
+/* A drill asks only once its entry conditions hold. */
+static void
+drill_decline(void *front, const struct ask *question, ask_answer_fn answer, void *ctx)
+{
+	if (question->type == ASK_SECRET)
+		stage_yes(front, question, answer, ctx);
+	else
+		answer(ctx, NULL);
+}
+
+bool
+stage_may_play(struct stage *s, const char *drill, struct str *why)
+{
+	struct err err = { 0 };
+	struct played *p = played_add(s, "", "");
+	if (!drill_do(s, drill, "", drill_decline, p, &err) && p->verdict == DRILL_STOPPED)
+		return true;
+	str_add(why, err.code ? err.what : p->reason);
+	return false;
 }
 
 /* ---- measures ---- */
@@ -137,11 +173,16 @@ stage_measure(struct stage *s, const struct quantity *q, int64_t *ret, struct st
 	*ret = q->number * 1000;
 	if (q->of == QUANTITY_NUMBER)
 		return true;
+	if (q->of == QUANTITY_SILENCE)
+		return !s->deal.place || !practice_silence(&s->practice, ret, err);
 	if (q->of == QUANTITY_WHATIF)
 		return whatif_measure(s, q->name, text, err);
 	const struct played *p = stage_play(s, q->name, "", err);
 	if (!p)
 		return false;
+	if (s->deal.place && p->verdict != DRILL_PASSED)
+		err_set(err, E_STEP, _("the drill '%s' did not pass: %s"), q->name,
+			p->failed.n ? p->failed.at[0] : p->reason);
 	*ret = q->of == QUANTITY_OUTAGE ? p->outage_ms : p->redundant_ms;
 	if (q->of == QUANTITY_TO)
 		str_add(text, p->to);
@@ -151,64 +192,4 @@ stage_measure(struct stage *s, const struct quantity *q, int64_t *ret, struct st
 		err_set(err, E_INPUT, _("the drill '%s' does not tell when all is well again"),
 			q->name);
 	return !err->code;
-}
-
-/* ---- goals ---- */
-
-static bool
-goal_holds(const struct stage *s, const char *step, struct str *why)
-{
-	const struct finding *f;
-	bool found = false;
-	vec_each(f, &s->findings) {
-		if (strcmp(f->step->id, step) != 0)
-			continue;
-		found = true;
-		if (f->holds)
-			continue;
-		str_addf(why, _("%s, %s: %s"), f->title, f->node,
-			 *f->reason ? f->reason : _("to do"));
-		return false;
-	}
-	return found;
-}
-
-static bool
-goal_value(const struct stage *s, const char *value, bool same, struct str *why)
-{
-	CLEAN_STR key = STR_INIT(512);
-	const struct reading *t;
-	stage_text(s, value, &key);
-	vec_each(t, &s->readings)
-		if (!strcmp(t->key, str_text(&key))) {
-			bool holds = !strcmp(t->first, t->last) == same;
-			if (!holds)
-				str_addf(why,
-					 same ? _("%s is another one by now")
-					      : _("%s is still the same"),
-					 t->key);
-			return holds;
-		}
-	str_addf(why, _("nobody has told %s"), str_text(&key));
-	return false;
-}
-
-bool
-stage_goal(struct stage *s, const struct exercise_goal *g, struct str *why)
-{
-	struct err err = { 0 };
-	CLEAN_STR text = STR_INIT(256);
-	int64_t a = 0, b = 0;
-	if (g->rule == GOAL_HOLDS)
-		return goal_holds(s, g->what, why);
-	if (g->rule != GOAL_LESS)
-		return goal_value(s, g->what, g->rule == GOAL_SAME, why);
-	if (!stage_measure(s, &g->a, &a, &text, &err) ||
-	    !stage_measure(s, &g->b, &b, &text, &err)) {
-		str_add(why, err.what);
-		return false;
-	}
-	if (a >= b)
-		str_addf(why, _("%lld ms are not less than %lld ms"), (long long)a, (long long)b);
-	return a < b;
 }

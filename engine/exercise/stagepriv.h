@@ -1,16 +1,33 @@
-/* What the parts of an exercise's simulated cluster share: stage.c (machines, texts) and
- * stageplay.c (drills, measures, goals). */
+/* What the parts of an exercise's cluster share: stage.c (cluster, texts), stagerun.c (checks),
+ * stageplay.c (drills, measures) and stagelab.c (practice machines). */
 #ifndef ENGINE_STAGEPRIV_H
 #define ENGINE_STAGEPRIV_H
 
 #include "engine/exercise/stage.h"
+#include "engine/run/run.h"
 
 /* A mistake in exercise.ini, told with file and line (0 = none). */
 void stage_note(const struct stage *s, int line, note_fn note, void *ctx, const struct err *why);
-/* The simulated machines with these faults; world_close() is due afterwards, also on failure. */
+/* Finds the practice machines where they are now, and plans these steps for them. */
+int stage_reach(struct stage *s, bool (*wanted)(const struct stage *s, const struct step *step),
+		struct err *err);
+/* The machines, simulated ones with these faults; world_close() is due afterwards, also on failure. */
 int stage_enter(struct stage *s, const char *faults, struct err *err);
-/* Every question of the engine is answered with yes; ctx is the loop, which ends. */
-void stage_yes(void *front, const struct ask *question, ask_answer_fn answer, void *ctx);
+/* One run of the plan: its exit code, or negative and err. */
+int stage_run(struct stage *s, enum run_mode mode, const char *faults, const struct sink *sink,
+	      struct err *err);
+/* Until stage_over(); as practice_wait(). */
+int stage_wait(struct stage *s, loop_fn stop, void *ctx, struct err *err);
 void stage_over(void *loop, int code);
+/* Every question of the engine is answered with yes. */
+void stage_yes(void *front, const struct ask *question, ask_answer_fn answer, void *ctx);
+void findings_drop(struct stage *s);
+/* Do the entry conditions of this drill hold? Nothing is done. */
+bool stage_may_play(struct stage *s, const char *drill, struct str *why);
+
+/* The practice machines as the exercise begins, not asked yet. */
+int stage_rewind(struct stage *s, struct err *err);
+int stage_type(struct stage *s, const struct exercise_block *b, struct err *err);
+bool stage_is_emulated(struct stage *s);
 
 #endif

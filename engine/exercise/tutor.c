@@ -8,6 +8,7 @@
 #include "base/nls.h"
 #include "base/str.h"
 #include "base/wall.h"
+#include "engine/exercise/goal.h"
 
 /* ---- the logbook ---- */
 
@@ -30,9 +31,10 @@ note_down(struct tutor *t, const char *what, const char *const *args, struct err
 }
 
 int
-tutor_init(struct tutor *t, const struct services *sv, const struct course *course, struct err *err)
+tutor_init(struct tutor *t, const struct services *sv, const struct course *course,
+	   const struct venue *venue, struct err *err)
 {
-	*t = (struct tutor){ .sv = sv, .course = course };
+	*t = (struct tutor){ .sv = sv, .course = course, .venue = *venue };
 	return book_reread(t, err);
 }
 
@@ -100,40 +102,64 @@ exam_deal(const struct tutor *t, const struct exercise *ex)
 
 /* ---- an exercise ---- */
 
-static void
-mistake_keep(void *ctx, int line, const struct err *why)
+/* Its practice machines; PLACE_SIMULATED = it has none of those that are wanted. */
+static enum exercise_place
+machines_of(const struct tutor *t, const struct exercise *ex)
 {
-	struct err *err = ctx;
-	(void)line;
-	if (!err->code)
-		*err = *why;
+	CLEAN_STR id = STR_INIT(64);
+	enum exercise_place noted = stage_noted(&id), place = t->venue.machines;
+	if (!place)
+		place = !strcmp(str_text(&id), ex->id) ? noted
+			: ex->places & 1u << PLACE_LAB ? PLACE_LAB
+						       : PLACE_MODEL;
+	return ex->places & 1u << place && t->venue.world != WORLD_SIMULATED && !t->paper ? place
+											  : PLACE_SIMULATED;
+}
+
+static enum exercise_place
+place_of(const struct tutor *t, const struct exercise *ex)
+{
+	CLEAN_STR id = STR_INIT(64);
+	stage_noted(&id);
+	if (t->venue.world == WORLD_LAB || t->venue.machines || !strcmp(str_text(&id), ex->id) ||
+	    !(ex->places & 1u << PLACE_SIMULATED))
+		return machines_of(t, ex);
+	return PLACE_SIMULATED;
+}
+
+/* Simulated machines are mended by the right answers. */
+static int
+simulated_check(struct tutor *t, struct err *err)
+{
+	return t->stage->deal.place ? 0 : stage_check(t->stage, tutor_solved(t) || t->progress.shown, err);
 }
 
 int
 tutor_open(struct tutor *t, const struct exercise *ex, struct err *err)
 {
-	const struct deal plain = { 0 };
 	tutor_close(t);
-	if (!(ex->places & 1u << PLACE_SIMULATED)) {
-		err_set(err, E_INPUT, _("'%s' can only be done on practice machines"), ex->id);
-		err_hint(err, _("Only exercises on simulated machines can be opened here."));
-		return E_INPUT;
-	}
 	t->paper = tutor_examines(t);
 	if (t->paper && !exam_has(&t->exam, ex->id)) {
 		err_set(err, E_INPUT, _("'%s' is closed as long as the exam goes on"), ex->id);
 		err_hint(err, _("The exam is about: %s."), t->exam.ids);
 		return E_INPUT;
 	}
-	const struct deal deal = t->paper ? exam_deal(t, ex) : plain;
-	t->stage = stage_new(t->sv, ex, &deal, mistake_keep, err);
+	const struct deal deal = t->paper ? exam_deal(t, ex)
+					  : (struct deal){ .place = place_of(t, ex), .waiting = t->venue.waiting };
+	if (!(ex->places & 1u << deal.place)) {
+		err_set(err, E_INPUT, _("'%s' cannot be done on these machines"), ex->id);
+		err_hint(err, _("Leave --world and --platform out."));
+		return E_INPUT;
+	}
+	t->stage = stage_new(t->sv, ex, &deal, stage_mistake_keep, err);
 	if (!t->stage)
 		return err->code ? err->code : E_INPUT;
 	t->ex = ex;
+	t->set = stage_is_set(t->stage);
 	progress_read(&t->book, ex, t->paper, &t->progress);
 	if (!t->paper && !t->progress.began && note_down(t, "begin", NULL, err))
 		return err->code;
-	return stage_check(t->stage, tutor_solved(t) || t->progress.shown, err);
+	return simulated_check(t, err);
 }
 
 void
@@ -141,6 +167,7 @@ tutor_close(struct tutor *t)
 {
 	t->stage = t->stage ? stage_free(t->stage) : NULL;
 	t->ex = NULL;
+	t->set = false;
 }
 
 bool
@@ -156,6 +183,8 @@ bool
 tutor_solved(const struct tutor *t)
 {
 	bool all = t->ex->asks.n > 0;
+	if (t->stage->deal.place)
+		return t->progress.mended;
 	for (size_t i = 0; i < t->ex->asks.n; i++)
 		all &= t->progress.marks[i] && !strcmp(t->progress.marks[i], "right");
 	return all && !t->paper;
@@ -204,7 +233,7 @@ tutor_answer(struct tutor *t, const struct exercise_ask *a, const char *typed, s
 		return err->code;
 	if (!tutor_solved(t) || t->progress.solved)
 		return 0;
-	return note_down(t, "solved", NULL, err) ? err->code : stage_check(t->stage, true, err);
+	return note_down(t, "solved", NULL, err) ? err->code : simulated_check(t, err);
 }
 
 static int
@@ -245,7 +274,17 @@ tutor_show(struct tutor *t, struct err *err)
 {
 	if (not_now(t, err) || note_down(t, "shown", NULL, err))
 		return err->code;
-	return stage_check(t->stage, true, err);
+	return simulated_check(t, err);
+}
+
+/* ---- on practice machines ---- */
+
+static int
+machines_set(struct tutor *t, struct err *err)
+{
+	const char *const args[] = { exercise_place_ids[t->stage->deal.place], NULL };
+	t->set = !stage_set(t->stage, err);
+	return t->set ? note_down(t, "machines", args, err) : err->code;
 }
 
 int
@@ -253,5 +292,66 @@ tutor_reset(struct tutor *t, struct err *err)
 {
 	if (not_now(t, err) || note_down(t, "reset", NULL, err) || note_down(t, "begin", NULL, err))
 		return err->code;
-	return stage_check(t->stage, false, err);
+	return t->stage->deal.place ? machines_set(t, err) : simulated_check(t, err);
+}
+
+bool
+tutor_has_machines(const struct tutor *t)
+{
+	return t->ex && machines_of(t, t->ex);
+}
+
+const struct exercise *
+tutor_displaces(const struct tutor *t)
+{
+	CLEAN_STR id = STR_INIT(64);
+	struct progress p;
+	const struct exercise *other = stage_noted(&id) ? course_find(t->course, str_text(&id)) : NULL;
+	if (!other || !strcmp(other->id, t->ex->id))
+		return NULL;
+	progress_read(&t->book, other, false, &p);
+	return p.mended ? NULL : other;
+}
+
+int
+tutor_machines(struct tutor *t, struct err *err)
+{
+	const struct deal deal = { .place = machines_of(t, t->ex), .waiting = t->venue.waiting };
+	struct stage *before = t->stage;
+	if (not_now(t, err))
+		return err->code;
+	if (!deal.place)
+		return err_set(err, E_INPUT, _("'%s' cannot be done on these machines"), t->ex->id);
+	if ((t->set = stage_is_set(before)))
+		return 0;
+	t->stage = stage_new(t->sv, t->ex, &deal, stage_mistake_keep, err);
+	if (t->stage && ((t->set = stage_is_set(t->stage)) || !machines_set(t, err))) {
+		stage_free(before);
+		return 0;
+	}
+	if (t->stage)
+		stage_free(t->stage);
+	t->stage = before;
+	return err->code;
+}
+
+int
+tutor_check(struct tutor *t, struct err *err)
+{
+	if (still_open(t, err) || !(t->set = stage_is_set(t->stage)) || goals_check(t->stage, err))
+		return err->code;
+	const struct exercise_wrong *known = goals_mistake(t->stage);
+	bool green = goals_are_green(t->stage);
+	const char *const args[] = { "-", "-", green ? "right" : "wrong", known ? known->id : NULL, NULL };
+	if (!note_down(t, "check", args, err) && green && !t->progress.solved)
+		note_down(t, "solved", NULL, err);
+	return err->code;
+}
+
+void
+tutor_leave(struct tutor *t)
+{
+	if (t->ex && tutor_solved(t) && stage_is_set(t->stage))
+		stage_stop(t->stage, &(struct err){ 0 });
+	tutor_close(t);
 }

@@ -7,7 +7,17 @@
 #include "engine/exercise/judge.h"
 #include "engine/exercise/logbook.h"
 
+/* Where exercises are done. */
+struct venue {
+	/* WORLD_LAB: on practice machines where they can be; WORLD_SIMULATED: never by choice; else on those
+	 * that are set up for it already, or that it needs. */
+	enum world world;
+	enum exercise_place machines; /* which ones; PLACE_SIMULATED = whichever it has */
+	struct waiting waiting;
+};
+
 struct tutor {
+	struct venue venue;
 	const struct services *sv;
 	const struct course *course;
 	struct logbook book;
@@ -17,11 +27,12 @@ struct tutor {
 	struct stage *stage;
 	struct progress progress;
 	bool paper; /* it is done as a part of the exam */
+	bool set;   /* its practice machines run */
 };
 
 /* Reads the logbook. The course must outlive it. */
 int tutor_init(struct tutor *t, const struct services *sv, const struct course *course,
-	       struct err *err);
+	       const struct venue *venue, struct err *err);
 void tutor_done(struct tutor *t);
 
 /* An exam is under way: only its exercises are open, without hints. */
@@ -33,6 +44,7 @@ int tutor_exam(struct tutor *t, const char *ids, unsigned seed, int minutes, str
 /* exam_points() of the last one. */
 int64_t tutor_points(const struct tutor *t);
 
+/* Starts no practice machines. */
 int tutor_open(struct tutor *t, const struct exercise *ex, struct err *err);
 void tutor_close(struct tutor *t);
 /* May the answers given so far be judged? A prediction waits until all of them are made. */
@@ -44,5 +56,16 @@ int tutor_hint(struct tutor *t, struct err *err);
 int tutor_look(struct tutor *t, size_t i, struct err *err);
 int tutor_show(struct tutor *t, struct err *err);
 int tutor_reset(struct tutor *t, struct err *err);
+
+/* May the open exercise be done on practice machines? */
+bool tutor_has_machines(const struct tutor *t);
+/* The unsolved exercise whose machines it would replace; NULL = none. */
+const struct exercise *tutor_displaces(const struct tutor *t);
+/* It goes on there: they are set up, unless they are. */
+int tutor_machines(struct tutor *t, struct err *err);
+/* Judges its goals there. */
+int tutor_check(struct tutor *t, struct err *err);
+/* tutor_close(), and the machines of a solved exercise are switched off. */
+void tutor_leave(struct tutor *t);
 
 #endif

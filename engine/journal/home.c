@@ -226,7 +226,7 @@ pins_path(const struct home *h, const char *path, enum world world, struct err *
 		return xasprintf("%s.pins", path);
 	if (world == WORLD_SIMULATED)
 		return xasprintf("%s/pins", h->machines);
-	CLEANUP(freep) char *folder = paths_state("lab", err);
+	CLEANUP(freep) char *folder = paths_lab(err);
 	return folder ? xasprintf("%s/pins", folder) : NULL;
 }
 

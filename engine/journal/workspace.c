@@ -42,7 +42,7 @@ workspace_world(struct workspace *w, enum world world, struct err *err)
 	w->world = world;
 	if (world != WORLD_LAB)
 		return 0;
-	CLEANUP(freep) char *folder = paths_state("lab", err);
+	CLEANUP(freep) char *folder = paths_lab(err);
 	CLEANUP(freep) char *path = folder ? xasprintf("%s/lab.ini", folder) : NULL;
 	return path ? w->sv->inventory_overlay(&w->model, path, err) : err->code;
 }

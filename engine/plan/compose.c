@@ -90,6 +90,8 @@ compose_own_param(const struct compose *c, const struct task *t, const char *id,
 		str_add(out, how->guard ? "yes" : "");
 	else if (!strcmp(id, "task.undo"))
 		str_add(out, t->undo ? "yes" : "");
+	else if (!strcmp(id, "task.by_hand"))
+		str_add(out, t->by_hand ? "yes" : "");
 	else if (!strcmp(id, "run.confirmed"))
 		str_add(out, how->confirmed ? "yes" : "no");
 	else

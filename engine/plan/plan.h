@@ -48,6 +48,7 @@ struct task {
 	enum task_part part;
 	bool placed; /* it floats, and the run has chosen its node */
 	bool undo; /* the object is leaving (or `undo` was asked): what runs is undo */
+	bool by_hand; /* a person's work is judged: the check asks whether it is right, not whose it is */
 	bool pass; /* leaves, but nothing of it is taken back: only ties others; not in a finished plan */
 	VEC(size_t) after;       /* tasks that give what it needs (undo: that use what it gives) */
 	VEC(size_t) guards;      /* tasks checked anew right before its apply */

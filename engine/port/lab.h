@@ -20,6 +20,8 @@ enum lab_action {
 	LAB_SAVE,   /* name: what to call the checkpoint */
 	LAB_POWER,  /* machine, power */
 	LAB_CUT,    /* machine (and peer for a partition), network, cut */
+	LAB_KEEP,   /* name: the running machines become this start state of exercises */
+	LAB_RESUME, /* name: they are replaced by that one, and run */
 	LAB_STATUS, /* nothing but lab_ops.status() */
 };
 
@@ -38,7 +40,7 @@ struct lab_order {
 	const char *machine, *peer; /* names */
 	const char *network;        /* "heartbeat", a card ("eth2"), or "console" for eth0 */
 	const char *name;
-	const char *file;           /* of LAB_UP: a cluster file for Windows, whose machines are a model */
+	const char *file;           /* a cluster file for Windows, whose machines are a model; NULL */
 	enum lab_power power;
 	int nodes; /* 0 = two, or what is there already */
 	bool cut, now, force;
@@ -101,6 +103,9 @@ struct lab_ops {
 	 * caller frees the vector alone: its texts live as long as the lab. NULL and err. */
 	const char **(*ssh)(struct lab *lab, const char *machine, char *const *command,
 			    struct err *err);
+	/* Likewise of an sh that reads its stdin, in the network of the VMs' clients and in a folder of its
+	 * own. What it leaves running, with the number in client.pid, ends with the machines. */
+	const char **(*client)(struct lab *lab, struct err *err);
 };
 
 #endif

@@ -4,6 +4,7 @@
 #   lab.sh build PROGRAMS             makes the model's programs there
 #   lab.sh up PROGRAMS FOLDER FILE    starts the machines that the cluster file describes
 #   lab.sh down|status FOLDER     control FOLDER WORDS…   their switches and cables   ssh FOLDER MACHINE COMMAND…
+#   lab.sh keep|resume FOLDER STARTS NAME   to a start state of exercises, and back     client FOLDER   an sh beside them
 # Codes that are no failure of a program: 10 not root · 11 no .NET SDK · 12 no network namespace · 13 a program is
 # missing (told) · 14 the model's library cannot be had · 15 the machines are off
 set -eu
@@ -72,16 +73,42 @@ up()
 	done
 }
 
-case $verb in
-build) build ;;
-up) up "$@" ;;
-down)
-	running || exit 0
+down()
+{
+	running || return 0
+	if read -r client 2>/dev/null <"$folder/client.pid" &&
+		[ "$(readlink "/proc/$client/ns/net")" = "$(readlink "/proc/$pid/ns/net")" ]; then
+		kill "$client"
+	fi
 	kill "$pid"
 	while [ -e "/proc/$pid" ]; do
 		sleep 0.1
 	done
 	rm -f "$folder/pid"
+}
+
+case $verb in
+build) build ;;
+up) up "$@" ;;
+down) down ;;
+keep)
+	down
+	install -d "$1"
+	rm -rf "$1/$2.new"
+	cp -a "$folder" "$1/$2.new"
+	rm -f "$1/$2.new/passwd" "$1/$2.new/shadow"
+	mv -T "$1/$2.new" "$1/$2"
+	;;
+resume)
+	[ "$(id -u)" = 0 ] || exit 10
+	down
+	rm -rf "$folder"
+	cp -a "$1/$2" "$folder"
+	;;
+client)
+	running || exit 15
+	cd "$folder"
+	exec nsenter "--net=/proc/$pid/ns/net" sh
 	;;
 status)
 	running || exit 15

@@ -212,6 +212,7 @@ check()
 		! define_unedited || todo differs "$vm_name" || return
 		define_said=$(define_text | define_edited ties) || fail unreadable "$file" "$define_said" || return
 		define_valid "$file" || fail invalid "$vm_name" || return
+		[ -z "$define_said" ] || ! by_hand || todo tied "$vm_name" "$define_said" || return
 		[ -z "$define_said" ] || warn tied "$vm_name" "$define_said"
 		define_text | define_edited merge >/dev/null || todo differs "$vm_name" || return
 	fi

@@ -4,6 +4,7 @@ copy_names()
 	plain_name "$vm_name" 40
 	shared=$point/$name/$name.xml
 	own=/etc/bascule/vm/$name.xml
+	copy_autostart=/etc/libvirt/qemu/autostart/$name.xml
 }
 
 # Does the cluster still look after the machine here? Without its definition the agent would call it stopped.
@@ -19,6 +20,7 @@ check()
 	[ -n "$lun_wwid" ] || todo no-definition "$vm_name" || return
 	vm_mounted || return
 	[ -s "$shared" ] || todo no-definition "$vm_name" || return
+	[ ! -e "$copy_autostart" ] || todo autostart "$vm_name" "$node_name" || return
 	cmp -s "$shared" "$own" || todo differs "$vm_name" "$node_name"
 }
 
@@ -27,6 +29,7 @@ apply()
 	copy_names
 	vm_mounted || return
 	[ -s "$shared" ] || fail no-definition "$vm_name" || return
+	[ ! -e "$copy_autostart" ] || virsh autostart --disable "$(basename "$own" .xml)" || return
 	put_file "$own" 644 <"$shared"
 	[ $? -ne 2 ] && sync "$own"
 }

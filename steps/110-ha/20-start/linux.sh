@@ -34,6 +34,8 @@ start_number()
 	'N '*' '[0-9]*) ;;
 	*) return 1 ;;
 	esac
+	start_told=${start_told#N }
+	value vm.boot "${start_told%% *}"
 }
 
 # Nodes where it failed, with the cluster's count: one more question, and only if there is something to tell.

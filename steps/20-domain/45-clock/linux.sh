@@ -22,11 +22,20 @@ clock_find()
 
 clock_runs() { systemctl -q is-active chrony; }
 
+# Now, and after a reboot.
+clock_follows()
+{
+	chronyc -n sources | grep -qwF "$dc_address" &&
+		grep -Eqrs "^(server|pool)[[:space:]]+($dc_address|${dc_fqdn%%.*}|${dc_fqdn#*.})" /etc/chrony
+}
+
 check()
 {
 	have chronyd || todo no-package || return
 	clock_find
-	if [ "$(cat $clock_file 2>/dev/null)" != "$clock_text" ]; then
+	if by_hand && [ $clock_gives = no ]; then
+		clock_follows || todo source "$node_name" || return
+	elif [ "$(cat $clock_file 2>/dev/null)" != "$clock_text" ]; then
 		[ $clock_gives = no ] || todo gives "$node_name" || return
 		todo source "$node_name" || return
 	fi

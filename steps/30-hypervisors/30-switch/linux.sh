@@ -82,6 +82,12 @@ switch_same() { [ "$(cat "$1" 2>/dev/null)" = "$2" ]; }
 
 switch_lasting()
 {
+	if by_hand; then
+		grep -qsxF "Name=$hypervisor_switch" /etc/systemd/network/*.netdev &&
+			grep -qsxF "Name=$hypervisor_switch" /etc/systemd/network/*.network &&
+			grep -qsxF "Bridge=$hypervisor_switch" /etc/systemd/network/*.network
+		return
+	fi
 	switch_same "$switch_netdev" "$(switch_netdev_text)" &&
 		switch_same "$switch_network" "$(switch_network_text)" &&
 		switch_same "$switch_port" "$(switch_port_text)" &&

@@ -85,10 +85,21 @@ luns_free()
 	[ "$luns_size" = "$lun_size" ] || fail size "$image" "$luns_size" "$lun_size"
 }
 
+# Name, file and serial number of whichever store hangs on this LUN's number.
+luns_as_made()
+{
+	luns_mapped && store=$mapped && luns_store || return
+	first_line "$so/udev_path"
+	image=$line
+	first_line "$so/wwn/vpd_unit_serial"
+	lun_serial=${line##* }
+}
+
 check()
 {
 	have targetcli || todo no-targetcli || return
 	luns_names
+	! by_hand || luns_as_made || todo no-lun "$lun_number" "$target_name" || return
 	luns_free || return
 	luns_store || todo no-store "$lun_name" || return
 	luns_mapped || todo no-lun "$lun_number" "$target_name" || return

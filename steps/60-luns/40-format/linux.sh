@@ -19,6 +19,7 @@ format_look()
 	first_line "$proof"
 	format_made=${lun_fsuuid:-$line}
 	found=foreign
+	! by_hand || format_made=$content_uuid
 	if [ "$content_type" = gfs2 ] && [ -n "$content_uuid" ] && [ "$content_uuid" = "$format_made" ]; then
 		found=wanted
 		[ "$content_label" = "$table" ] || found=renamed

@@ -11,6 +11,7 @@ quorum_look()
 	found=foreign
 	if [ "$content" = sbd ] && sbd_header; then
 		content="sbd $sbd_uuid"
+		! by_hand || quorum_made=$sbd_uuid
 		[ "$sbd_uuid" != "$quorum_made" ] || found=timeouts
 		[ "$found,$sbd_watchdog,$sbd_msgwait" != "timeouts,$cluster_watchdog,$cluster_msgwait" ] || found=wanted
 		[ "$found" = foreign ] || [ ! -e "$proof.begun" ] || found=begun

@@ -18,9 +18,26 @@ readback_beside()
 	[ "$content_uuid" = "$lun_fsuuid" ]
 }
 
+# A person's proof: each node has left a file with its name, and has let go. Read without a mount.
+readback_marks()
+{
+	lun_user
+	[ -z "$user" ] || todo in-use "$lun_name" "$user" || return
+	readback_names=$(gfs2_edit -p root "$dev") || fail unreadable "$lun_name" || return
+	cluster_nodes
+	for readback_node in $nodes_in; do
+		printf '%s\n' "$readback_names" | grep -q "[[:space:]]${readback_node}[[:space:]]*\$" ||
+			todo no-mark "$lun_name" "$node_name" "$readback_node" || return
+	done
+}
+
 check()
 {
 	lun_need || return
+	if by_hand && ! cluster_up && lun_content && [ "$content_type" = gfs2 ]; then
+		readback_marks
+		return
+	fi
 	readback_evidence
 	# Without a word from the first node in this run, evidence for this very file system is enough.
 	first_line "$proof" && [ "$line" = "${lun_nonce:-$line}" ] || readback_mounted || readback_beside ||

@@ -243,6 +243,18 @@ create_tell()
 	esac
 }
 
+# What has to be true of a cluster, however its files are worded.
+create_works()
+{
+	[ $create_up = yes ] || todo stopped "$node_name" || return
+	cluster_conf
+	[ "$conf_name" = "$create_name" ] || todo other-cluster "$conf_name" || return
+	create_complete || todo alone "$node_name" "${members# }" || return
+	[ "$nodes_n" -ne 2 ] || corosync-quorumtool -s | grep -Eq '^Flags:.*(2Node|Qdevice)' || todo needs-both || return
+	pidof -s sbd >/dev/null || todo no-mailbox || return
+	systemctl -q is-enabled pacemaker || todo not-at-boot
+}
+
 check()
 {
 	create_tell
@@ -251,6 +263,10 @@ check()
 		return
 	fi
 	create_wanted || return
+	if by_hand; then
+		create_works
+		return
+	fi
 	create_stranger || return
 	[ "$(cat $corosync_conf 2>/dev/null)" = "$create_want" ] || todo configuration || return
 	create_unvoted || todo still-asks "$node_name" || return

@@ -43,11 +43,19 @@ storage_alone()
 	[ "$storage_wait" -ge 30 ] || storage_wait=30
 }
 
+# Whatever the resource is called that mounts this folder: $fs.
+storage_as_made()
+{
+	line=$(cibadmin --query --xpath "//primitive[.//nvpair[@name='directory' and @value='$point']]" 2>/dev/null | head -n 1)
+	! xml_get id || fs=$text
+}
+
 check()
 {
 	cluster_need || return
 	lun_need || return
 	lun_point
+	! by_hand || storage_as_made
 	storage_told || todo no-resource "$lun_name" || return
 	[ "$(readlink -f "$storage_device")" = "/dev/$disk" ] || fail device "$point" "$storage_device" || return
 	for storage_node in $members; do
@@ -57,6 +65,7 @@ check()
 		esac
 	done
 	storage_here || todo not-mounted "$lun_name" "$node_name" || return
+	! by_hand || return 0
 	storage_watched || todo unjudged "$lun_name" || return
 	for storage_node in $members; do
 		case $started in
