@@ -141,6 +141,7 @@ libengine_view_a_SOURCES = \
 libengine_exercise_a_SOURCES = \
 	engine/exercise/classout.c \
 	engine/exercise/classroom.c engine/exercise/classroom.h \
+	engine/exercise/classwall.c \
 	engine/exercise/course.c engine/exercise/course.h \
 	engine/exercise/exercise.c engine/exercise/exercise.h \
 	engine/exercise/goal.c engine/exercise/goal.h \

@@ -14,6 +14,20 @@
 
 enum { REPORT_MAX = 16 * 1024 * 1024, MISTAKES_SHOWN = 5 };
 
+/* The recorded commands, from 1, in the order in which they were read. */
+static json_t *
+looks_json(const struct classwork *w)
+{
+	const struct logbook_event *e;
+	json_t *looks = json_array();
+	uint64_t n;
+	vec_each(e, &w->who->book.events)
+		if (!w->exam && !strcmp(e->exercise, w->ex->id) && !strcmp(e->what, "look") &&
+		    str_to_u64(e->args[0], &n) && exercise_look(w->ex, n))
+			json_array_append_new(looks, json_integer((json_int_t)n + 1));
+	return looks;
+}
+
 static void
 work_json(const struct classwork *w)
 {
@@ -26,6 +40,8 @@ work_json(const struct classwork *w)
 	json_object_set_new(o, "shown", json_boolean(w->progress.shown));
 	json_object_set_new(o, "hints", json_integer(w->progress.hints));
 	json_object_set_new(o, "answers", json_integer(w->progress.tries));
+	json_object_set_new(o, "checks", json_integer(w->progress.checks));
+	json_object_set_new(o, "looks", looks_json(w));
 	json_object_set_new(o, "began", json_integer(w->progress.began));
 	json_object_set_new(o, "last", json_integer(w->progress.last));
 	if (w->exam)
@@ -90,9 +106,12 @@ static int
 class_write(const struct teaching *t, const struct classroom *c, struct err *err)
 {
 	CLEAN_STR text = STR_INIT(REPORT_MAX);
+	CLEAN_STR wall = STR_INIT(REPORT_MAX);
 	const struct classwork *w;
+	if (t->o->html || (!t->o->csv && !t->o->json))
+		classroom_wall(c, t->sv, &t->course, &wall);
 	if (t->o->html) {
-		classroom_html(c, &t->course, &text);
+		classroom_html(c, &t->course, str_text(&wall), &text);
 		return file_write(t->o->html, str_text(&text), text.len, 0644, err);
 	}
 	if (t->o->csv) {
@@ -103,6 +122,7 @@ class_write(const struct teaching *t, const struct classroom *c, struct err *err
 			work_json(w);
 	} else {
 		class_print(c);
+		fputs(str_text(&wall), stdout);
 	}
 	return 0;
 }

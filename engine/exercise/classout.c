@@ -74,8 +74,8 @@ static const char style[] =
 static void
 tag_add(struct str *out, const char *tag, const char *class, const char *text)
 {
-	CLEAN_STR clean = STR_INIT(8192);
-	text_clean(&clean, text, strlen(text), false);
+	CLEAN_STR clean = STR_INIT(64 * 1024);
+	text_clean(&clean, text, strlen(text), true);
 	str_addf(out, class ? "<%s class=\"%s\">" : "<%s>", tag, class);
 	for (const char *c = str_text(&clean); *c; c++)
 		if (strchr("&<>\"'", *c))
@@ -130,7 +130,7 @@ table_add(const struct classroom *c, const struct course *course, struct str *ou
 }
 
 void
-classroom_html(const struct classroom *c, const struct course *course, struct str *out)
+classroom_html(const struct classroom *c, const struct course *course, const char *wall, struct str *out)
 {
 	const struct classmistake *m;
 	str_addf(out, "<!DOCTYPE html>\n<html lang=\"%s\">\n<head>\n<meta charset=\"utf-8\">\n",
@@ -139,6 +139,8 @@ classroom_html(const struct classroom *c, const struct course *course, struct st
 	str_addf(out, "\n<style>%s</style>\n</head>\n<body>\n", style);
 	tag_add(out, "h1", NULL, _("The class"));
 	table_add(c, course, out);
+	if (*wall)
+		tag_add(out, "pre", NULL, wall);
 	if (c->mistakes.n) {
 		tag_add(out, "h2", NULL, _("Mistakes, the most frequent first"));
 		str_add(out, "\n<ul>\n");

@@ -43,8 +43,12 @@ void classroom_done(struct classroom *c);
 
 /* For a spreadsheet of the program's language: French ones want semicolons and decimal commas. */
 void classroom_csv(const struct classroom *c, struct str *out);
+/* Lines for a projector: the class's predictions in seconds, on a scale beside the measure. */
+void classroom_wall(const struct classroom *c, const struct services *sv, const struct course *course,
+		    struct str *out);
 /* A whole document that needs nothing else. */
-void classroom_html(const struct classroom *c, const struct course *course, struct str *out);
+void classroom_html(const struct classroom *c, const struct course *course, const char *wall,
+		    struct str *out);
 /* Minutes from the first to the last event, in thousandths. */
 int64_t classwork_minutes(const struct classwork *w);
 
