@@ -54,11 +54,11 @@ line_rows(struct worksheet *s, const struct sheet_line *l, int width)
 	CLEAN_STR text = STR_INIT(8192);
 	if (l->kind == SHEET_HEAD || l->kind == SHEET_GOALS)
 		row_put(&f, "");
-	f.first = l->kind == SHEET_LOOK ? "  >  " : l->kind == SHEET_ASK ? "  ?  " : "";
+	f.first = l->kind == SHEET_LOOK ? "  >  " : l->kind == SHEET_ASK ? "  ?  " : l->kind == SHEET_TYPED ? "  " : "";
 	str_add(&text, l->text);
 	if (l->kind == SHEET_LOOK && *l->value)
 		str_addf(&text, "  · %s", l->value);
-	if (!*f.first && l->kind != SHEET_TYPED) {
+	if (!*f.first) {
 		row_put(&f, l->text);
 		return;
 	}
@@ -250,7 +250,7 @@ look_open(struct worksheet *s, size_t index)
 static void
 machines_changed(struct worksheet *s, const struct err *err)
 {
-	CLEANUP(freep) char *text = xasprintf("%s\n%s", err->what, err->hint);
+	CLEANUP(freep) char *text = xasprintf("%s\n\n%s", err->what, err->hint);
 	bool solved = tutor_solved(&s->t->tutor);
 	training_badge(s->t);
 	app_say(s->t->app, solved ? ROLE_OK : ROLE_HINT, "%s",
@@ -400,6 +400,8 @@ worksheet_hint(struct screen *screen)
 		return _("t opens a shell on a machine, F5 checks your work, i gives a hint.");
 	if (s->t->tutor.stage && s->t->tutor.stage->deal.place)
 		return _("t starts the practice machines of this exercise.");
+	if (tutor_has_machines(&s->t->tutor))
+		return _("Enter answers (?) or reads (>). i gives a hint, t starts practice machines.");
 	return s->t->tutor.paper ? _("Enter answers, once. Esc goes back to the list.")
 				 : _("Enter answers a question (?) or reads what a machine said "
 				     "(>). i gives a hint.");
@@ -479,8 +481,10 @@ static void
 worksheet_actions(struct screen *screen, struct action_set *set)
 {
 	const struct worksheet *s = (struct worksheet *)screen;
-	action_add_as(set, ACTION_ENTER, _("Answer"));
-	action_add(set, ACTION_TAB);
+	if (s->t->tutor.ex && s->t->tutor.ex->asks.n) {
+		action_add_as(set, ACTION_ENTER, _("Answer"));
+		action_add(set, ACTION_TAB);
+	}
 	action_add(set, ACTION_FIND);
 	action_add(set, ACTION_BACK);
 	if (s->t->tutor.paper)

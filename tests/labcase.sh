@@ -83,7 +83,7 @@ count_start()
 	count_stop
 	setsid sh -c 'while :; do "$@"; sleep 1; done' counter "$BASCULE" lab ssh "${1:-srv-clust}" \
 		'exec bash -c "while exec 3<>/dev/tcp/192.168.1.222/1717; do
-			while echo ? >&3 && read -r -t 30 line <&3; do echo \"\$line\"; sleep 0.3; done
+			while echo ? >&3 && read -r -t 30 line <&3; do echo \"\$line\"; sleep 1; done
 		done"' >>"$tmp/numbers" 2>/dev/null </dev/null 9>&- &
 	counter=$!
 }

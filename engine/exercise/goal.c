@@ -121,13 +121,13 @@ step_is_asked(const struct stage *s, const struct step *step)
 		if (g->rule == GOAL_HOLDS && word_in(g->what, step->id))
 			return true;
 		/* a drill wants the identities that the other steps prove */
-		if (goal_is_drill(g) && !strcmp(step->id, "ha/start"))
+		if (goal_is_drill(g) && step->pins.n)
 			return true;
 		vec_each(v, &step->sim_values)
 			if (g->what && str_starts(g->what, v->name))
 				return true;
 	}
-	return !strcmp(step->id, "machines/reach");
+	return false;
 }
 
 static void
@@ -153,7 +153,7 @@ goals_check(struct stage *s, struct err *err)
 	bool at_start = !s->before, green = true;
 	memset(s->outcomes, 0, s->ex->goals.n * sizeof *s->outcomes);
 	practice_say(&s->practice, _("Checking the machines…"));
-	if (stage_reach(s, step_is_asked, err) || stage_check(s, false, err))
+	if (stage_reach(s, MODE_CHECK, step_is_asked, err) || stage_check(s, false, err))
 		return err->code;
 	for (int drills = 0; drills < 2 && green; drills++)
 		vec_each(g, &s->ex->goals) {

@@ -59,7 +59,7 @@ static int
 steps_apply(struct stage *s, struct err *err)
 {
 	const struct lines_out out = { .line = line_say, .columns = 80, .ctx = &s->practice };
-	if (stage_reach(s, stage_begins_with, err))
+	if (stage_reach(s, MODE_APPLY, stage_begins_with, err))
 		return err->code;
 	struct lines *lines = lines_new(s->ws.loop, s->ws.plan, MODE_APPLY, false, &out);
 	int code = stage_run(s, MODE_APPLY, "", &(struct sink){ lines_event, lines }, err);

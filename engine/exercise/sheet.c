@@ -241,6 +241,19 @@ hints_put(struct sheet *s, const struct tutor *t, int columns)
 }
 
 static void
+typed_put(struct sheet *s, const struct tutor *t, const struct exercise_typed *typed)
+{
+	CLEANUP(freep) char *text = xasprintf("%s$ %s", typed->node, typed->command);
+	CLEAN_STR dealt = STR_INIT(16 * 1024);
+	CLEAN_STR clean = STR_INIT(16 * 1024);
+	struct writer w = { s, SHEET_TYPED, "  " };
+	stage_text(t->stage, text, &dealt);
+	text_clean(&clean, str_text(&dealt), dealt.len, true);
+	for (char *rest = clean.s; rest; w.indent = "  > ")
+		wrapped_put(&w, strsep(&rest, "\n"));
+}
+
+static void
 solution_put(struct sheet *s, struct tutor *t, int columns)
 {
 	const struct exercise_ask *a;
@@ -259,10 +272,8 @@ solution_put(struct sheet *s, struct tutor *t, int columns)
 	if (!b)
 		return;
 	line_put(s, SHEET_HEAD, 0, _("One way to do it by hand"), "");
-	vec_each(typed, &b->typed) {
-		CLEANUP(freep) char *text = xasprintf("%s$ %s", typed->node, typed->command);
-		text_put(s, t, SHEET_TYPED, "  ", text, INT16_MAX);
-	}
+	vec_each(typed, &b->typed)
+		typed_put(s, t, typed);
 }
 
 void

@@ -209,7 +209,8 @@ drills_drop(struct stage *s)
 }
 
 int
-stage_reach(struct stage *s, bool (*wanted)(const struct stage *s, const struct step *step), struct err *err)
+stage_reach(struct stage *s, enum run_mode mode,
+	    bool (*wanted)(const struct stage *s, const struct step *step), struct err *err)
 {
 	VEC(const char *) ids = { 0 };
 	struct step **step;
@@ -219,7 +220,8 @@ stage_reach(struct stage *s, bool (*wanted)(const struct stage *s, const struct 
 			vec_push(&ids, (*step)->id);
 	vec_push(&ids, NULL);
 	if (!workspace_world(&s->ws, WORLD_LAB, err))
-		workspace_plan(&s->ws, &(struct selection){ .only = ids.at }, stage_mistake_keep, err);
+		workspace_plan(&s->ws, &(struct selection){ .only = ids.at, .lean = mode == MODE_CHECK },
+			       stage_mistake_keep, err);
 	vec_free(&ids);
 	return err->code;
 }

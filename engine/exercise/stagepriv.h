@@ -9,8 +9,8 @@
 /* A mistake in exercise.ini, told with file and line (0 = none). */
 void stage_note(const struct stage *s, int line, note_fn note, void *ctx, const struct err *why);
 /* Finds the practice machines where they are now, and plans these steps for them. */
-int stage_reach(struct stage *s, bool (*wanted)(const struct stage *s, const struct step *step),
-		struct err *err);
+int stage_reach(struct stage *s, enum run_mode mode,
+		bool (*wanted)(const struct stage *s, const struct step *step), struct err *err);
 /* The machines, simulated ones with these faults; world_close() is due afterwards, also on failure. */
 int stage_enter(struct stage *s, const char *faults, struct err *err);
 /* One run of the plan: its exit code, or negative and err. */

@@ -182,17 +182,6 @@ compose_guesses(const struct compose *c, const struct task *t)
 	return compose_missing(c, t, true);
 }
 
-bool
-step_proves(const struct step *s, const char *id)
-{
-	const struct sim_value *v;
-
-	vec_each(v, &s->sim_values)
-		if (v->text && !strcmp(v->name, id))
-			return true;
-	return false;
-}
-
 const char *
 compose_giver(const struct compose *c, const char *value)
 {

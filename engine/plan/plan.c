@@ -280,6 +280,27 @@ task_is_wanted(const struct builder *b, const struct task *t)
 	return !sel->through || !strcmp(t->step->chapter->id, sel->through);
 }
 
+static bool
+task_uses(const struct task *t, const struct task *other)
+{
+	const struct use *u;
+
+	vec_each(u, &t->step->uses)
+		if (other->step != t->step && step_proves(other->step, u->id) &&
+		    (u->all || !t->lun || !other->lun || t->lun == other->lun))
+			return true;
+	return false;
+}
+
+static void
+task_make_lean(const struct plan *p, struct task *t)
+{
+	t->after.n = t->guards.n = 0;
+	for (size_t i = 0; i < t->index; i++)
+		if (task_uses(t, p->tasks.at[i]))
+			vec_push(&t->after, i);
+}
+
 static void
 task_mark(struct plan *p, struct task *t, bool *keep, enum task_part part)
 {
@@ -330,6 +351,9 @@ plan_select(struct builder *b)
 	bool partial = b->sel->only || b->sel->nodes;
 	struct task **t;
 
+	vec_each(t, &p->tasks)
+		if (b->sel->lean)
+			task_make_lean(p, *t);
 	/* Wanted ones first, so that a need of one wanted task that is wanted itself stays so. */
 	vec_each(t, &p->tasks)
 		if (task_is_wanted(b, *t))

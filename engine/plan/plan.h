@@ -71,6 +71,7 @@ struct selection {
 	const char *const *nodes;  /* node names to keep, NULL-terminated; NULL = all */
 	bool undo;                 /* plan the undo of the selected tasks, in reverse fact order */
 	bool proofs_later;
+	bool lean;                 /* for a check: a task needs only those that prove its values */
 	bool drills;               /* drills are left out unless asked for */
 	bool simulated;            /* steps that only the simulated world carries out as well */
 };

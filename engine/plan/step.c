@@ -115,3 +115,14 @@ step_message(const struct step *s, const char *id, const char *const *args, size
 		}
 	}
 }
+
+bool
+step_proves(const struct step *s, const char *id)
+{
+	const struct sim_value *v;
+
+	vec_each(v, &s->sim_values)
+		if (v->text && !strcmp(v->name, id))
+			return true;
+	return false;
+}

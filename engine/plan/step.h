@@ -154,5 +154,7 @@ extern const char *const risk_words[];
 extern const char *const lock_words[];
 extern const char *const fact_arg_words[];
 extern const char *const verb_words[];
+/* A check or apply of the step gives this value. */
+bool step_proves(const struct step *s, const char *id);
 
 #endif
