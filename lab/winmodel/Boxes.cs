@@ -11,9 +11,9 @@ public class StarWindServer
 	public bool Connected { get; private set; }
 	public object[] Targets => World.Read(w => Open(w).Targets.Select(t => (object)ResourceView.Named(t.Iqn)).ToArray());
 
-	public void Connect() => Connected = Password == Secrets.Hash("starwind") ? true : throw Refused.Guess("Login failed.");
+	public void Connect() => Connected = Password == Secrets.Hash("starwind") ? true : throw Refused.Guess("starwind-login", "Login failed.");
 	public void Disconnect() => Connected = false;
-	internal Machine Open(World w) => Connected ? w.Me : throw Refused.Guess("The server is not connected.");
+	internal Machine Open(World w) => Connected ? w.Me : throw Refused.Guess("starwind-closed", "The server is not connected.");
 }
 
 public static partial class Call
@@ -30,17 +30,17 @@ public static partial class Call
 			return nothing;
 		};
 		acts["Add-ImageDevice"] = (w, a) => {
-			var lun = w.Luns.Values.FirstOrDefault(l => l.File == Paths.Real(Image(a))) ?? throw Refused.Guess("The image file was not found.");
+			var lun = w.Luns.Values.FirstOrDefault(l => l.File == Paths.Real(Image(a))) ?? throw Refused.Guess("starwind-no-image", "The image file was not found.");
 			string name = "imagefile" + (Open(w, a).VirtualDisks.Count + 1);
 			if (w.Me.VirtualDisks.Any(d => d.Lun == lun.Id))
-				throw Refused.Guess("The image file is in use.");
+				throw Refused.Guess("starwind-image-used", "The image file is in use.");
 			w.Me.VirtualDisks.Add(new VirtualDisk { Path = name, Lun = lun.Id, Size = lun.Size });
 			return One(ResourceView.Named(name));
 		};
 		acts["New-Target"] = (w, a) => {
 			string iqn = $"iqn.2008-08.com.starwindsoftware:{w.Me.Name}-{a.Text("alias")}".ToLowerInvariant();
 			if (Open(w, a).Targets.Any(t => t.Iqn == iqn))
-				throw Refused.Guess("The target exists already.");
+				throw Refused.Guess("starwind-target-twice", "The target exists already.");
 			w.Me.Targets.Add(new IscsiTarget { Name = a.Text("alias"), Iqn = iqn, Initiators = { "IQN:*" },
 				Luns = a.List("devices").Index().ToDictionary(d => d.Index, d => FindVirtualDisk(w, d.Item).Path) });
 			return One(ResourceView.Named(iqn));

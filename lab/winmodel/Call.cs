@@ -2,6 +2,7 @@
 // the model has nothing for says so and is never silent.
 using System;
 using System.Collections.Generic;
+using System.IO;
 using System.Linq;
 using System.Management.Automation;
 
@@ -14,7 +15,7 @@ public class Args
 	public Args(PSCmdlet cmdlet, Dictionary<string, object> bound)
 	{
 		Cmdlet = cmdlet;
-		given = new(bound, StringComparer.OrdinalIgnoreCase);
+		given = bound.ToDictionary(p => p.Key, p => Contract.Spelled(cmdlet.MyInvocation.MyCommand.Name, p.Key, p.Value), StringComparer.OrdinalIgnoreCase);
 	}
 
 	static object Plain(object o) => o is PSObject p ? p.BaseObject : o;
@@ -28,9 +29,9 @@ public class Args
 	public int Int(string name) => Convert.ToInt32(First(given[name]));
 	public ulong Size(string name) => Convert.ToUInt64(First(given[name]));
 	public bool Flag(string name) => Has(name) && Convert.ToBoolean(First(given[name]) is SwitchParameter s ? s.IsPresent : First(given[name]));
-	public string Text(string name, string other = "") => Has(name) ? First(given[name])?.ToString() ?? "" : other;
+	public string Text(string name, string other = "") => Has(name) ? Single(given[name])?.ToString() ?? "" : other;
 	public List<string> List(string name) =>
-		!Has(name) ? new() : Plain(given[name]) is Array a ? a.Cast<object>().Select(x => Plain(x)?.ToString() ?? "").ToList() : new() { Text(name) };
+		!Has(name) ? new() : Plain(given[name]) is Array a ? a.Cast<object>().Select(x => x?.ToString() ?? "").ToList() : new() { Text(name) };
 
 	// A property of an object that came along, such as -Partition.
 	public object Property(string name, string property) => Plain((given.GetValueOrDefault(name) is object o ? Single(o) as PSObject : null)?.Properties[property]?.Value);
@@ -54,6 +55,8 @@ public static partial class Call
 		AddCluster();
 		AddFailover();
 		AddBoxes();
+		AddFiles();
+		AddClock();
 	}
 
 	public static void Do(PSCmdlet cmdlet, Dictionary<string, object> bound)
@@ -76,6 +79,9 @@ public static partial class Call
 				cmdlet.WriteObject(o);
 		} catch (Refused e) {
 			cmdlet.WriteError(new ErrorRecord(e, e.Origin, e.Category, null));
+		} catch (Exception e) when (e is IOException or UnauthorizedAccessException) {
+			var refusal = Refused.File(e, a.Text("Path", a.Text("FilePath")));
+			cmdlet.WriteError(new ErrorRecord(refusal, refusal.Origin, refusal.Category, null));
 		}
 	}
 

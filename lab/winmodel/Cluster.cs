@@ -39,7 +39,7 @@ public class ResourceView
 		get => World.Read(w => w.Cluster.Resources.First(r => r.Id == id).Name);
 		set => World.With(w => {
 			if (w.Cluster.Resources.Any(r => r.Id != id && r.Name == value))
-				throw Refused.Guess("A resource with this name exists already.");
+				throw Refused.Guess("resource-name-twice", "A resource with this name exists already.");
 			w.Cluster.Resources.First(r => r.Id == id).Name = value;
 		});
 	}
@@ -59,7 +59,7 @@ public class GroupView(ClusterGroup g)
 	public PSObject OwnerNode { get; } = ResourceView.Named(g.Owner);
 	public int Priority {
 		get => g.Priority;
-		set => World.With(w => g.Priority = value is 0 or 1000 or 2000 or 3000 ? value : throw Refused.Guess("The parameter is incorrect."));
+		set => World.With(w => g.Priority = value is 0 or 1000 or 2000 or 3000 ? value : throw Refused.Guess("odd-priority", "The parameter is incorrect."));
 	}
 }
 
@@ -72,7 +72,7 @@ public static partial class Call
 		acts["Get-Cluster"] = (w, a) => {
 			var m = a.Has("Name") ? Reach(w, a.Text("Name")) : w.Me;
 			return w.Cluster != null && w.Cluster.Nodes.Contains(m.Name) && m.Runs("ClusSvc") ? One(w.Year >= 2016 ? new PatientClusterView() : new ClusterView())
-				: throw Refused.Guess("The cluster service is not running. Make sure that the service is running on all nodes in the cluster.");
+				: throw Refused.Guess("cluster-stopped", "The cluster service is not running. Make sure that the service is running on all nodes in the cluster.");
 		};
 		acts["Add-ClusterNode"] = AddNode;
 		acts["Remove-ClusterNode"] = RemoveNode;
@@ -90,19 +90,19 @@ public static partial class Call
 		};
 		acts["Get-ClusterNode"] = (w, a) => {
 			var found = Here(w).Nodes.Where(n => !a.Has("Name") || a.List("Name").Any(x => Same(x, n))).ToList();
-			return found.Count > 0 ? found.Select(n => ShowNode(w, w.Find(n))) : throw Refused.Guess($"The node '{a.Text("Name")}' was not found.");
+			return found.Count > 0 ? found.Select(n => ShowNode(w, w.Find(n))) : throw Refused.Guess("missing-node", $"The node '{a.Text("Name")}' was not found.");
 		};
 		acts["Get-ClusterGroup"] = (w, a) => {
 			var found = Here(w).Groups.Where(g => !a.Has("Name") || Same(g.Name, a.Text("Name"))).ToList();
 			return found.Count > 0 || !a.Has("Name") ? found.Select(g => new GroupView(g))
-				: throw Refused.Guess($"Failed to get cluster object with name '{a.Text("Name")}'.");
+				: throw Refused.Guess("missing-group", $"Failed to get cluster object with name '{a.Text("Name")}'.");
 		};
 		acts["Get-ClusterResource"] = (w, a) => Resources(w, a, false);
 		acts["Get-ClusterSharedVolume"] = (w, a) => Resources(w, a, true);
 		acts["Add-ClusterSharedVolume"] = (w, a) => {
 			var r = Resource(w, a);
 			if (w.Cluster.Groups.First(g => g.Name == r.Group).Kind != "AvailableStorage")
-				throw Refused.Guess("The disk is not in Available Storage.");
+				throw Refused.Guess("csv-of-used-disk", "The disk is not in Available Storage.");
 			r.Shared = true;
 			return One(new ResourceView(r, w));
 		};
@@ -113,10 +113,14 @@ public static partial class Call
 		};
 		acts["Set-ClusterParameter"] = (w, a) => { Resource(w, a).Parameters[a.Text("Name")] = a.Text("Value"); return nothing; };
 		acts["Add-ClusterDisk"] = AddClusterDisk;
+		acts["Get-ClusterAvailableDisk"] = (w, a) => {
+			string name = Here(w).Name;
+			return Available(w).Select(l => New("ClusterDiskInfo", ("Cluster", name), ("Id", l.Guid), ("Number", w.Me.Disks.First(d => d.Lun == l.Id).Number), ("Size", l.Size)));
+		};
 		acts["Remove-ClusterResource"] = (w, a) => {
 			var r = Resource(w, a);
 			if (w.Cluster.Witness == r.Id)
-				throw Refused.Guess("The resource is the quorum resource.");
+				throw Refused.Guess("remove-witness", "The resource is the quorum resource.");
 			if (r.Lun != "")
 				Release(w, r.Lun);
 			w.Cluster.Resources.Remove(r);
@@ -138,7 +142,7 @@ public static partial class Call
 	// --- who may, and where -----------------------------------------------------------------------
 
 	static Cluster Here(World w) => w.Cluster != null && w.Me.Runs("ClusSvc") && w.Cluster.Nodes.Contains(w.Me.Name) && w.Me.Member is "Up" or "Paused" ? w.Cluster :
-		throw Refused.Guess("The cluster service is not running. Make sure that the service is running on all nodes in the cluster.");
+		throw Refused.Guess("cluster-stopped", "The cluster service is not running. Make sure that the service is running on all nodes in the cluster.");
 
 	static void Identity(World w, string machine)
 	{
@@ -149,14 +153,16 @@ public static partial class Call
 	// Another machine, asked with what this session can show.
 	static Machine Reach(World w, string name)
 	{
-		var m = w.Find(name);
+		var m = w.Find(w.Cluster != null && Same(name.Split('.')[0], w.Cluster.Name) ? w.Cluster.Groups[0].Owner : name);
 
 		if (m == null || !m.Up)
-			throw Refused.Guess($"The computer {name} could not be reached.");
+			throw Refused.Guess("missing-computer", $"The computer {name} could not be reached.");
 		if (m != w.Me)
 			Identity(w, name);
 		if (m != w.Me && (m.Domain == "" || w.Me.Domain != m.Domain))
 			throw Refused.NoIdentity(name);
+		if (m != w.Me && !(Trusted(w, m) && Trusted(w, w.Me)))
+			throw Refused.From("Win32 error 1789", $"{(Trusted(w, m) ? w.Me : m).Name}: The trust relationship between this workstation and the primary domain failed.");
 		return m;
 	}
 
@@ -170,17 +176,17 @@ public static partial class Call
 	static ClusterResource Resource(World w, Args a)
 	{
 		string id = (a["InputObject"] as ResourceView)?.Id;
-		return Here(w).Resources.FirstOrDefault(r => id != null ? r.Id == id : Same(r.Name, a.Text("Name"))) ?? throw Refused.Guess($"Failed to get cluster object with name '{a.Text("Name")}'.");
+		return Here(w).Resources.FirstOrDefault(r => id != null ? r.Id == id : Same(r.Name, a.Text("Name"))) ?? throw Refused.Guess("missing-resource", $"Failed to get cluster object with name '{a.Text("Name")}'.");
 	}
 
-	static ClusterGroup Group(World w, Args a) => Here(w).Groups.FirstOrDefault(g => Same(g.Name, a.Text("Name"))) ?? throw Refused.Guess($"Failed to get cluster object with name '{a.Text("Name")}'.");
+	static ClusterGroup Group(World w, Args a) => Here(w).Groups.FirstOrDefault(g => Same(g.Name, a.Text("Name"))) ?? throw Refused.Guess("missing-group", $"Failed to get cluster object with name '{a.Text("Name")}'.");
 
 	// --- forming it ----------------------------------------------------------------------------------
 
 	static void Enter(World w, Machine m)
 	{
 		m.Services["ClusSvc"] = new Service { State = "Running", Mode = "Auto" };
-		m.Member = "Up";
+		(m.Member, m.Paused) = ("Up", false);
 		w.Cluster.Nodes.Add(m.Name);
 		w.Cluster.Active.Add(m.Name);
 	}
@@ -195,21 +201,23 @@ public static partial class Call
 	static IEnumerable<object> NewCluster(World w, Args a)
 	{
 		string name = a.Text("Name"), address = a.Text("StaticAddress");
-		var nodes = a.List("Node").Select(n => Reach(w, n)).ToList();
+		var nodes = a.List("Node").DefaultIfEmpty(w.Me.Name).Select(n => Reach(w, n)).ToList();
 
 		Identity(w, w.Me.Name);
 		if (w.Me.Domain == "")
-			throw Refused.Guess("The computer is not joined to a domain.");
+			throw Refused.Guess("cluster-no-domain", "The computer is not joined to a domain.");
 		if (name.Length > 15)
-			throw Refused.Guess("The cluster name has more than 15 characters.");
+			throw Refused.Guess("cluster-long-name", "The cluster name has more than 15 characters.");
 		if (w.Cluster != null)
-			throw Refused.Guess($"The computer '{w.Cluster.Nodes[0]}' is joined to a cluster.");
+			throw Refused.Guess("member-twice", $"The computer '{w.Cluster.Nodes[0]}' is joined to a cluster.");
 		if (w.Accounts.FirstOrDefault(x => Same(x.Name, name)) is { Enabled: true })
 			throw Refused.From("Microsoft: Prestage cluster computer objects", $"The computer account '{name}' is in use: an enabled object of this name exists in the domain.");
 		if (nodes.FirstOrDefault(n => !n.Has("Failover-Clustering")) is Machine bare)
-			throw Refused.Guess($"The Failover Clustering feature is not installed on '{bare.Name}'.");
+			throw Refused.Guess("cluster-no-feature", $"The Failover Clustering feature is not installed on '{bare.Name}'.");
+		if (!System.Net.IPAddress.TryParse(address, out _))
+			throw Refused.Guess("cluster-no-address", "No network has DHCP: the cluster needs an address, given with -StaticAddress.");
 		if (w.Machines.SelectMany(m => m.Nics).SelectMany(n => n.Addresses).Any(x => x.Split('/')[0] == address))
-			throw Refused.Guess($"The cluster IP address {address} is already in use.");
+			throw Refused.Guess("cluster-address-used", $"The cluster IP address {address} is already in use.");
 		w.Accounts.RemoveAll(x => Same(x.Name, name));
 		w.Accounts.Add(new Account { Name = name, Owner = "cluster", Creator = "Administrator" });
 		w.Cluster = new Cluster { Name = name, Address = address };
@@ -220,6 +228,10 @@ public static partial class Call
 		w.Cluster.Resources.Add(new ClusterResource { Name = w.Language == "fr" ? "Adresse IP du cluster" : "Cluster IP Address", Type = "IP Address", Group = core, Core = true, State = "Online", Parameters = new() { ["Address"] = address } });
 		w.Cluster.Resources.Add(new ClusterResource { Name = w.Language == "fr" ? "Nom du cluster" : "Cluster Name", Type = "Network Name", Group = core, Core = true, State = "Online" });
 		Power.Address("add", address + "/32");
+		// Left to itself it takes all disks, and the smallest as its witness.
+		foreach (var r in Available(w).Where(_ => !a.Flag("NoStorage")).OrderBy(l => l.Size).Select(l => TakeDisk(w, l)))
+			if (w.Cluster.Witness == "" && w.Luns[r.Lun].Size >= WitnessBytes)
+				(w.Cluster.Witness, r.Group) = (r.Id, core);
 		return One(New("Cluster", ("Name", name)));
 	}
 
@@ -228,12 +240,12 @@ public static partial class Call
 		var member = a.Has("Cluster") ? Reach(w, a.Text("Cluster")) : w.Me;
 
 		if (w.Cluster == null || !w.Cluster.Nodes.Contains(member.Name))
-			throw Refused.Guess($"The cluster '{a.Text("Cluster")}' was not found.");
-		foreach (string n in a.List("Name")) {
+			throw Refused.Guess("join-no-cluster", $"The cluster '{a.Text("Cluster")}' was not found.");
+		foreach (string n in a.List("Name").DefaultIfEmpty(w.Me.Name)) {
 			var m = Reach(w, n);
 			Identity(w, n);
 			if (w.Cluster.Nodes.Contains(m.Name))
-				throw Refused.Guess($"The computer '{n}' is joined to a cluster.");
+				throw Refused.Guess("member-twice", $"The computer '{n}' is joined to a cluster.");
 			Enter(w, m);
 		}
 		return nothing;
@@ -246,7 +258,7 @@ public static partial class Call
 			var m = w.Find(n);
 			Identity(w, n);
 			if (w.Cluster.Nodes.Count == 1)
-				throw Refused.Guess("The last node cannot be removed: destroy the cluster.");
+				throw Refused.Guess("remove-last-node", "The last node cannot be removed: destroy the cluster.");
 			if (m.Vms.FirstOrDefault(v => v.State == "Running") is VirtualMachine running)
 				w.Accident($"{m.Name} was evicted while {running.Name} ran there");
 			foreach (var g in w.Cluster.Groups.Where(g => g.Owner == m.Name).ToList())
@@ -260,21 +272,30 @@ public static partial class Call
 
 	// --- disks -------------------------------------------------------------------------------------------
 
-	// Only what every node sees, with a partition table, offline everywhere.
+	const ulong WitnessBytes = 512 << 20;
+
+	// Only what every node sees, with a partition table.
+	static List<Lun> Available(World w) => w.Luns.Values
+		.Where(l => l.Style != "RAW" && !l.Clustered && w.Cluster.Nodes.All(n => VisibleDisks(w, w.Find(n)).Any(d => d.Lun == l.Id))).ToList();
+
 	static IEnumerable<object> AddClusterDisk(World w, Args a)
 	{
-		string id = a.Property("InputObject", "UniqueId")?.ToString().ToLowerInvariant() ?? throw Refused.Guess("The disk was not found.");
-		var l = w.Luns[id];
-
 		Here(w);
-		if (l.Style == "RAW" || l.Clustered || w.Cluster.Nodes.Any(n => VisibleDisks(w, w.Find(n)).All(d => d.Lun != id)))
-			throw Refused.Guess("No disk suitable for cluster disks was found.");
-		var r = new ClusterResource { Name = (w.Language == "fr" ? "Disque de cluster " : "Cluster Disk ") + (w.Cluster.Resources.Count(x => x.Lun != "") + 1), Type = "Physical Disk", Lun = id,
+		int number = Convert.ToInt32(a.Property("InputObject", "Number"));
+		var l = Available(w).Find(l => w.Me.Disks.Any(d => d.Lun == l.Id && d.Number == number)) ??
+			throw Refused.Guess("unsuitable-disk", "No disk suitable for cluster disks was found.");
+		return One(new ResourceView(TakeDisk(w, l), w));
+	}
+
+	static ClusterResource TakeDisk(World w, Lun l)
+	{
+		string name = Enumerable.Range(1, 999).Select(n => (w.Language == "fr" ? "Disque de cluster " : "Cluster Disk ") + n).First(n => w.Cluster.Resources.All(r => r.Name != n));
+		var r = new ClusterResource { Name = name, Type = "Physical Disk", Lun = l.Id,
 			Group = w.Cluster.Groups.First(g => g.Kind == "AvailableStorage").Name, State = "Online", Parameters = new() { ["DiskIdGuid"] = l.Guid } };
 		l.Clustered = true;
 		w.Cluster.Resources.Add(r);
 		Hold(w);
-		return One(new ResourceView(r, w));
+		return r;
 	}
 
 	static void Release(World w, string lun)
@@ -310,12 +331,12 @@ public static partial class Call
 			DropWitness(w);
 			return nothing;
 		}
-		var r = Here(w).Resources.FirstOrDefault(x => x.Lun != "" && Same(x.Name, a.Text("DiskWitness"))) ?? throw Refused.Guess($"The resource '{a.Text("DiskWitness")}' was not found.");
+		var r = Here(w).Resources.FirstOrDefault(x => x.Lun != "" && Same(x.Name, a.Text("DiskWitness"))) ?? throw Refused.Guess("witness-missing", $"The resource '{a.Text("DiskWitness")}' was not found.");
 
-		if (w.Luns[r.Lun].Size < 512UL << 20)
+		if (w.Luns[r.Lun].Size < WitnessBytes)
 			throw Refused.From("Microsoft: Configure and manage quorum", "The disk is too small for a witness.");
 		if (w.Cluster.Groups.First(g => g.Name == r.Group).Kind == "VirtualMachine")
-			throw Refused.Guess("The disk is used by a role.");
+			throw Refused.Guess("witness-in-role", "The disk is used by a role.");
 		if (r.Shared)
 			throw Refused.From("Microsoft: Configure and manage quorum", "A Cluster Shared Volume cannot be the witness.");
 		DropWitness(w);
@@ -332,13 +353,13 @@ public static partial class Call
 	{
 		Here(w);
 		var v = FindVm(w, a.Text("VMName", a.Text("Name")));
-		string part = w.Me.Letters.FirstOrDefault(l => l.Value == v.Vhd[..1]).Key;
+		string part = w.Me.Letters.FirstOrDefault(l => v.Vhd.StartsWith(l.Value)).Key;
 		var disk = w.Cluster.Resources.FirstOrDefault(r => r.Lun != "" && w.Luns[r.Lun].Parts.Any(p => p.Guid == part));
 
 		if (disk == null)
-			throw Refused.Guess($"The virtual machine '{v.Name}' is not on storage of the cluster.");
+			throw Refused.Guess("role-local-disk", $"The virtual machine '{v.Name}' is not on storage of the cluster.");
 		if (w.Cluster.Groups.Any(g => Same(g.Name, v.Name)))
-			throw Refused.Guess($"The virtual machine '{v.Name}' is clustered already.");
+			throw Refused.Guess("role-twice", $"The virtual machine '{v.Name}' is clustered already.");
 		w.Cluster.Groups.Add(new ClusterGroup { Name = v.Name, Kind = "VirtualMachine", Owner = w.Me.Name, State = v.State == "Running" ? "Online" : "Offline" });
 		if (w.Cluster.Groups.First(g => g.Name == disk.Group).Kind == "VirtualMachine")
 			w.Accident($"{v.Name} took the disk of {disk.Group}");
@@ -354,7 +375,7 @@ public static partial class Call
 		var g = Group(w, a);
 
 		if (g.State == "Online")
-			throw Refused.Guess($"The group '{g.Name}' is online.");
+			throw Refused.Guess("remove-online-group", $"The group '{g.Name}' is online.");
 		foreach (var r in w.Cluster.Resources.Where(r => r.Group == g.Name).ToList())
 			if (r.Lun != "")
 				r.Group = w.Cluster.Groups.First(x => x.Kind == "AvailableStorage").Name;
@@ -365,7 +386,9 @@ public static partial class Call
 		return nothing;
 	}
 
-	public static VirtualMachine VmOf(World w, ClusterGroup g) => w.Machines.SelectMany(m => m.Vms).FirstOrDefault(v => Same(v.Name, g.Name));
+	public static VirtualMachine VmOf(World w, ClusterGroup g) => w.Machines.SelectMany(m => m.Vms).FirstOrDefault(v => RoleOf(w, v) == g);
+
+	static ClusterGroup RoleOf(World w, VirtualMachine v) => w.Cluster?.Groups.Find(g => w.Cluster.Resources.Any(r => r.Vm == v.Id && r.Group == g.Name));
 
 	public static void Bring(World w, ClusterGroup g)
 	{
@@ -374,7 +397,7 @@ public static partial class Call
 		g.State = "Online";
 		Hold(w);
 		if (g.Kind == "VirtualMachine" && VmOf(w, g) is VirtualMachine v && v.State != "Running")
-			Guests.Start(w, w.Find(g.Owner), v, false);
+			Guests.Start(w, w.Find(g.Owner), v);
 	}
 
 	static void TakeDown(World w, ClusterGroup g)

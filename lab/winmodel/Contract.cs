@@ -15,7 +15,8 @@ static class Contract
 	{
 		public string Name, Module, DefaultSet = "";
 		public bool Cdxml;                      // a module of functions: it sees global preferences only
-		public string[] Modelled = { };         // parameters that the model has a meaning for
+		// parameters that the model has a meaning for, and their positions or null
+		public Dictionary<string, string> Modelled = new(StringComparer.OrdinalIgnoreCase);
 		public List<string[]> Parameters = new();
 		public SessionStateFunctionEntry Entry; // parsed once for all machines
 	}
@@ -47,7 +48,8 @@ static class Contract
 			if (c[0] == "cmdlet")
 				continue;
 			if (c.Length == 2) {
-				cmdlets[c[0]].Modelled = c[1].Split(' ');
+				foreach (string[] p in c[1].Split(' ').Select(p => p.Split(':')))
+					cmdlets[c[0]].Modelled[p[0]] = p.ElementAtOrDefault(1);
 				continue;
 			}
 			if (c.Length == 3) {
@@ -62,7 +64,18 @@ static class Contract
 	}
 
 	public static bool Modelled(string cmdlet, string parameter) =>
-		common.Contains(parameter) || cmdlets[cmdlet].Modelled.Contains(parameter, StringComparer.OrdinalIgnoreCase);
+		common.Contains(parameter) || cmdlets[cmdlet].Modelled.ContainsKey(parameter);
+
+	// A word of an enumeration as the page spells it: people type "gpt", or "Auto".
+	public static object Spelled(string cmdlet, string parameter, object given)
+	{
+		string allowed = cmdlets[cmdlet].Parameters.Find(p => p[(int)Column.Name] == parameter)?[(int)Column.Allowed];
+
+		if (string.IsNullOrEmpty(allowed) || given is not string word)
+			return given;
+		return allowed.Split('|').Where(x => x.StartsWith(word, StringComparison.OrdinalIgnoreCase)).MinBy(x => x.Length) ??
+			throw new PSArgumentException($"Cannot bind parameter '{parameter}': '{word}' is none of {allowed.Replace("|", ", ")}.");
+	}
 
 	public static string ModulesOf(Machine m) =>
 		string.Join(" ", cmdlets.Values.Select(c => c.Module).Distinct().Where(x => !feature.TryGetValue(x, out string f) || m.Has(f)).Order());
@@ -98,6 +111,11 @@ static class Contract
 			if (state.Commands[alias].Count == 0)
 				state.Commands.Add(new SessionStateAliasEntry(alias, name));
 		}
+		foreach (string program in Call.Programs)
+			state.Commands.Add(new SessionStateAliasEntry(Path.GetFileNameWithoutExtension(program), program));
+		foreach (var (alias, name) in new[] { ("ls", "Get-ChildItem"), ("cat", "Get-Content"), ("cp", "Copy-Item"), ("mv", "Move-Item"), ("rm", "Remove-Item") })
+			state.Commands.Add(new SessionStateAliasEntry(alias, name));
+		state.Commands.Add(new SessionStateFunctionEntry("mkdir", "New-Item -ItemType Directory @args"));
 		return state;
 	}
 
@@ -112,15 +130,25 @@ static class Contract
 		text.Append($"SupportsShouldProcess, ConfirmImpact='{(high.Contains(c.Name) ? "High" : "Medium")}', PositionalBinding=$false)] param(");
 		text.AppendJoin(", ", c.Parameters
 			.Where(p => p[(int)Column.Name] != "" && !common.Contains(p[(int)Column.Name]) && Exists(p[(int)Column.First]))
-			.GroupBy(p => p[(int)Column.Name], StringComparer.OrdinalIgnoreCase).Select(g => Parameter(g.First(), c.Name.StartsWith("Get-") && g.Key is "Name" or "ClassName" or "Number")));
+			.GroupBy(p => p[(int)Column.Name], StringComparer.OrdinalIgnoreCase).Select(g => Parameter(c, g.First())));
 		text.Append(")\nprocess { ");
 		if (c.Cdxml)
 			text.Append("$ErrorActionPreference = $global:ErrorActionPreference; $ConfirmPreference = $global:ConfirmPreference; ");
 		return text.Append("[Call]::Do($PSCmdlet, $PSBoundParameters) }").ToString();
 	}
 
-	// The tables have no positions: what a Get- is asked for may stand first without its name, as people type it.
-	static string Parameter(string[] p, bool first)
+	// The tables do not tell the two kinds of pipeline input apart: an object comes whole, a word or number as its
+	// property. What the model has a meaning for is preferred, since its objects have no types to choose a set by.
+	static string Piped(Cmdlet c, string[] p)
+	{
+		bool Takes(string[] x) => x[(int)Column.Pipeline] == "1" && c.Modelled.ContainsKey(x[(int)Column.Name]);
+
+		if (!Takes(p))
+			return p[(int)Column.Pipeline] == "1" && !c.Parameters.Any(Takes) ? "ValueFromPipeline" : null;
+		return Type(p[(int)Column.Type], false) == "object" ? "ValueFromPipeline" : "ValueFromPipelineByPropertyName";
+	}
+
+	static string Parameter(Cmdlet cmdlet, string[] p)
 	{
 		string At(Column c) => p[(int)c];
 		string[] List(Column c) => At(c).Split('|', StringSplitOptions.RemoveEmptyEntries);
@@ -131,12 +159,12 @@ static class Contract
 			var words = new List<string>();
 			if (!set.StartsWith("__All"))
 				words.Add($"ParameterSetName='{set}'");
-			if (first)
-				words.Add("Position=0");
+			if (cmdlet.Modelled.GetValueOrDefault(At(Column.Name)) is string position)
+				words.Add("Position=" + position);
 			if (mandatory.Contains(set))
 				words.Add("Mandatory");
-			if (At(Column.Pipeline) == "1")
-				words.Add("ValueFromPipeline");
+			if (Piped(cmdlet, p) is string piped)
+				words.Add(piped);
 			if (words.Count > 0)
 				text.Append($"[Parameter({string.Join(",", words)})]");
 		}
@@ -153,6 +181,7 @@ static class Contract
 	static string Type(string type, bool isSwitch) => isSwitch ? "switch" : type switch {
 		"Boolean" => "bool", "Int32" => "int", "Int64" => "long", "UInt16" => "uint16", "UInt32" => "uint32", "UInt32[]" => "uint32[]", "UInt64" => "uint64",
 		"String" or "string" => "string", "String[]" or "StringCollection" => "string[]", "Char" => "char", "SecureString" => "securestring", "TimeSpan" => "timespan",
+		"Char[]" => "char[]", "DateTime" => "datetime",
 		_ => "object",
 	};
 }

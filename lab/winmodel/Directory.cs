@@ -12,9 +12,9 @@ public static partial class Call
 	{
 		acts["Install-ADDSForest"] = (w, a) => {
 			if (w.Domain != "")
-				throw Refused.Guess($"A domain with the name {a.Text("DomainName")} exists already.");
+				throw Refused.Guess("forest-twice", $"A domain with the name {a.Text("DomainName")} exists already.");
 			if (w.Me.AdminPassword == "")
-				throw Refused.Guess("The local Administrator account password does not meet requirements.");
+				throw Refused.Guess("forest-no-password", "The local Administrator account password does not meet requirements.");
 			Promote(w, a, a.Text("DomainName"));
 			(w.Domain, w.DomainPassword) = (a.Text("DomainName"), w.Me.AdminPassword);
 			w.Zones.Add(w.Domain);
@@ -33,8 +33,15 @@ public static partial class Call
 			w.Me.NextDomain = "";
 			return nothing;
 		};
-		acts["Test-ComputerSecureChannel"] = (w, a) => One(w.Me.Domain != "" && Resolves(w) && w.Accounts.Any(x => x.Name == w.Me.Name && x.Enabled));
-		acts["Get-ADDomain"] = (w, a) => { AskDirectory(w); return One(New("ADDomain", ("DNSRoot", w.Domain), ("NetBIOSName", w.Domain.Split('.')[0].ToUpperInvariant()))); };
+		acts["Test-ComputerSecureChannel"] = (w, a) => One(Resolves(w) && Trusted(w, w.Me));
+		acts["Enable-ADAccount"] = (w, a) => { FindAccount(w, a, "$").Enabled = true; return nothing; };
+		acts["Disable-ADAccount"] = (w, a) => { FindAccount(w, a, "$").Enabled = false; return nothing; };
+		acts["Get-ADDomain"] = (w, a) => {
+			if (a.Text("Server", "localhost") != "localhost")
+				throw new PSNotSupportedException("the model of Windows asks no directory but that of localhost");
+			AskDirectory(w);
+			return One(New("ADDomain", ("DNSRoot", w.Domain), ("NetBIOSName", w.Domain.Split('.')[0].ToUpperInvariant())));
+		};
 		acts["Get-ADReplicationPartnerMetadata"] = (w, a) => {
 			AskDirectory(w);
 			return w.Machines.Where(m => m.Controller && m != w.Me).Select(m => New("ADReplicationPartnerMetadata", ("Partner", m.Name), ("LastReplicationResult", m.Up ? 0 : 1722)));
@@ -43,21 +50,33 @@ public static partial class Call
 		acts["New-ADComputer"] = (w, a) => {
 			AskDirectory(w);
 			if (w.Accounts.Any(x => Same(x.Name, a.Text("Name"))))
-				throw Refused.Guess("The specified account already exists");
+				throw Refused.Guess("account-twice", "The specified account already exists");
 			w.Accounts.Add(new Account { Name = a.Text("Name"), Owner = "", Enabled = !a.Has("Enabled") || a.Flag("Enabled") });
 			return nothing;
 		};
 		acts["Remove-ADComputer"] = (w, a) => { AskDirectory(w); w.Accounts.RemoveAll(x => Same(x.Name, a.Text("Identity"))); return nothing; };
 		acts["Get-DnsServerForwarder"] = (w, a) => One(New("DnsServerForwarder", ("IPAddress", w.Forwarders.ToArray())));
 		acts["Set-DnsServerForwarder"] = (w, a) => { w.Forwarders = a.List("IPAddress"); return nothing; };
-		acts["Get-DnsServerZone"] = (w, a) => w.Zones.Contains(a.Text("Name")) ? One(New("DnsServerZone", ("ZoneName", a.Text("Name")))) : throw Refused.Guess($"The zone {a.Text("Name")} was not found on server {w.Me.Name}.").As(ErrorCategory.ObjectNotFound);
+		acts["Get-DnsServerZone"] = (w, a) => w.Zones.Contains(a.Text("Name")) ? One(New("DnsServerZone", ("ZoneName", a.Text("Name")))) : throw Refused.Guess("missing-zone", $"The zone {a.Text("Name")} was not found on server {w.Me.Name}.").As(ErrorCategory.ObjectNotFound);
 		acts["Add-DnsServerPrimaryZone"] = (w, a) => { w.Zones.Add(Reverse(a.Text("NetworkId").Split('/')[0]).Zone); return nothing; };
 		acts["Get-DnsServerResourceRecord"] = GetRecord;
 		acts["Add-DnsServerResourceRecordA"] = AddRecord;
-		acts["Remove-DnsServerResourceRecord"] = (w, a) => { w.Records.RemoveAll(r => r.Zone == a.Text("ZoneName") && Same(r.Name, a.Text("Name")) && r.Type == a.Text("RRType")); return nothing; };
+		acts["Remove-DnsServerResourceRecord"] = (w, a) => { w.Records.RemoveAll(r => r.Zone == a.Text("ZoneName") && Same(r.Name, a.Text("Name")) && Same(r.Type, a.Text("RRType"))); return nothing; };
 	}
 
 	static bool Same(string a, string b) => a.Equals(b, StringComparison.OrdinalIgnoreCase);
+
+	static bool Trusted(World w, Machine m) => m.Domain != "" && (m.Controller || w.Accounts.Any(x => Same(x.Name, m.Name) && x.Enabled));
+
+	// A computer's account ends with "$", which only the cmdlets for computers add by themselves.
+	static Account FindAccount(World w, Args a, string ending)
+	{
+		string name = a.Property("Identity", "SamAccountName")?.ToString() ?? a.Text("Identity");
+
+		AskDirectory(w);
+		return w.Accounts.FirstOrDefault(x => Same(x.Name + "$", name) || Same(x.Name + ending, name)) ??
+			throw Refused.Guess("missing-account", $"Cannot find an object with identity: '{name}'.");
+	}
 
 	// Controllers that answer now.
 	static IEnumerable<Machine> Controllers(World w) => w.Machines.Where(m => m.Up && m.Controller && World.Now >= m.DirectoryFrom);
@@ -68,15 +87,15 @@ public static partial class Call
 
 	static void AskDirectory(World w)
 	{
-		if (!Controllers(w).Contains(w.Me))
-			throw Refused.Guess("Unable to contact the server. This may be because this server does not exist, it is currently down, or it does not have the Active Directory Web Services running.");
+		if (!Controllers(w).Contains(w.Me) || !w.Me.Runs("ADWS"))
+			throw Refused.Guess("directory-stopped", "Unable to contact the server. This may be because this server does not exist, it is currently down, or it does not have the Active Directory Web Services running.");
 	}
 
 	static void Enter(World w, object credential)
 	{
 		if (w.Domain == "" || !Controllers(w).Any())
 			throw Refused.From("Win32 error 1355", "The specified domain either does not exist or could not be contacted.");
-		if (Math.Abs(w.Me.Clock - Controllers(w).First().Clock) > 300)
+		if (Skewed(w))
 			throw Refused.From("Win32 error 1398", "There is a time and/or date difference between the client and server.");
 		if (Secrets.Hash(Secrets.Plain(credential)) != w.DomainPassword || !Same(Secrets.User(credential), w.Administrator))
 			throw Refused.From("Win32 error 1326", "The user name or password is incorrect.");
@@ -85,9 +104,9 @@ public static partial class Call
 	static void Promote(World w, Args a, string domain)
 	{
 		if (!w.Me.Has("AD-Domain-Services"))
-			throw Refused.Guess("The AD-Domain-Services role is not installed.");
+			throw Refused.Guess("promote-no-role", "The AD-Domain-Services role is not installed.");
 		if (Secrets.Plain(a["SafeModeAdministratorPassword"]).Length < 8)
-			throw Refused.Guess("The Directory Services Restore Mode password does not meet the complexity requirements.");
+			throw Refused.Guess("weak-restore-password", "The Directory Services Restore Mode password does not meet the complexity requirements.");
 		(w.Me.NextDomain, w.Me.NextController) = (domain, true);
 		foreach (string name in directoryServices)
 			w.Me.Services[name] = new Service { Mode = "Auto" };
@@ -100,7 +119,7 @@ public static partial class Call
 		bool last = w.Machines.Count(m => m.Controller) == 1;
 
 		if (last != a.Flag("LastDomainControllerInDomain"))
-			throw Refused.Guess(last ? "This is the last domain controller in the domain." : "This is not the last domain controller in the domain.");
+			throw Refused.Guess("demote-last", last ? "This is the last domain controller in the domain." : "This is not the last domain controller in the domain.");
 		if (last) {
 			(w.Domain, w.DomainPassword) = ("", "");
 			w.Accounts.Clear();
@@ -127,14 +146,15 @@ public static partial class Call
 		if (known == null)
 			w.Accounts.Add(new Account { Name = w.Me.Name, Owner = w.Me.Key, Creator = "Administrator" });
 		w.Me.NextDomain = w.Domain;
+		w.Me.Registry[TimeKey + "Type"] = "NT5DS";
 		return nothing;
 	}
 
 	static IEnumerable<object> GetAccount(World w, Args a)
 	{
 		AskDirectory(w);
-		string name = System.Text.RegularExpressions.Regex.Match(a.Text("Filter"), "Name -eq '([^']*)'").Groups[1].Value;
-		return w.Accounts.Where(x => a.Text("Filter") == "*" || Same(x.Name, name)).Select(x => New("ADComputer", ("Name", x.Name), ("Enabled", x.Enabled), ("DNSHostName", x.Owner == "" ? "" : x.Name + "." + w.Domain), ("mS-DS-CreatorSID", x.Creator is "" or "Administrator" ? null : "S-1-5-21-1004336348-1177238915-682003330-" + (1000 + x.Creator.Length))));
+		string name = a.Has("Identity") ? FindAccount(w, a, "").Name : System.Text.RegularExpressions.Regex.Match(a.Text("Filter"), "Name -eq '([^']*)'").Groups[1].Value;
+		return w.Accounts.Where(x => a.Text("Filter") == "*" || Same(x.Name, name)).Select(x => New("ADComputer", ("Name", x.Name), ("SamAccountName", x.Name + "$"), ("Enabled", x.Enabled), ("DNSHostName", x.Owner == "" ? "" : x.Name + "." + w.Domain), ("mS-DS-CreatorSID", x.Creator is "" or "Administrator" ? null : "S-1-5-21-1004336348-1177238915-682003330-" + (1000 + x.Creator.Length))));
 	}
 
 	static (string Zone, string Name) Reverse(string address)
@@ -145,9 +165,9 @@ public static partial class Call
 
 	static IEnumerable<object> GetRecord(World w, Args a)
 	{
-		var found = w.Records.Where(r => r.Zone == a.Text("ZoneName") && Same(r.Name, a.Text("Name")) && r.Type == a.Text("RRType")).ToList();
+		var found = w.Records.Where(r => r.Zone == a.Text("ZoneName") && Same(r.Name, a.Text("Name")) && Same(r.Type, a.Text("RRType"))).ToList();
 		if (found.Count == 0)
-			throw Refused.Guess($"Failed to get {a.Text("Name")} record in {a.Text("ZoneName")} zone on {w.Me.Name} server.").As(ErrorCategory.ObjectNotFound);
+			throw Refused.Guess("missing-record", $"Failed to get {a.Text("Name")} record in {a.Text("ZoneName")} zone on {w.Me.Name} server.").As(ErrorCategory.ObjectNotFound);
 		return found.Select(r => New("DnsServerResourceRecord", ("HostName", r.Name), ("RecordType", r.Type),
 			("RecordData", New("Data", r.Type == "PTR" ? ("PtrDomainName", r.Data) : ("IPv4Address", r.Data)))));
 	}
@@ -157,12 +177,12 @@ public static partial class Call
 		string zone = a.Text("ZoneName"), name = a.Text("Name"), address = a.Text("IPv4Address");
 
 		if (!w.Zones.Contains(zone))
-			throw Refused.Guess($"The zone {zone} was not found on server {w.Me.Name}.");
+			throw Refused.Guess("missing-zone", $"The zone {zone} was not found on server {w.Me.Name}.");
 		w.Records.Add(new DnsRecord { Zone = zone, Name = name, Type = "A", Data = address, Owner = "admin" });
 		if (a.Flag("CreatePtr")) {
 			var back = Reverse(address);
 			if (!w.Zones.Contains(back.Zone))
-				throw Refused.Guess($"Failed to create PTR record: the reverse zone {back.Zone} does not exist.");
+				throw Refused.Guess("ptr-no-zone", $"Failed to create PTR record: the reverse zone {back.Zone} does not exist.");
 			w.Records.Add(new DnsRecord { Zone = back.Zone, Name = back.Name, Type = "PTR", Data = name + "." + zone + ".", Owner = "admin" });
 		}
 		return nothing;

@@ -24,29 +24,39 @@ public static partial class Call
 	{
 		acts["Get-Disk"] = GetDisk;
 		acts["Set-Disk"] = SetDisk;
-		acts["Update-HostStorageCache"] = (w, a) => nothing;
+		acts["Update-HostStorageCache"] = (w, a) => { Rescan(w, w.Me); return nothing; };
 		acts["Initialize-Disk"] = InitializeDisk;
 		acts["Clear-Disk"] = ClearDisk;
 		acts["New-Partition"] = NewPartition;
 		acts["Get-Partition"] = (w, a) => {
+			if (!a.Has("DiskNumber"))
+				return OnlineParts(w).Select(p => ShowPart(w, p));
 			var d = FindDisk(w, a, "DiskNumber");
 			return d.Offline || World.Now < d.PartsFrom ? throw Refused.None("MSFT_Partition", "DiskNumber", d.Number) : w.Luns[d.Lun].Parts.Select(p => ShowPart(w, p));
 		};
 		acts["Set-Partition"] = SetPartition;
 		acts["Format-Volume"] = FormatVolume;
-		acts["Get-Volume"] = (w, a) => LetterTaken(w, a.Text("DriveLetter")) ? One(New("MSFT_Volume", ("DriveLetter", a.Text("DriveLetter")))) : throw Refused.None("MSFT_Volume", "DriveLetter", a.Text("DriveLetter"));
+		acts["Get-Volume"] = (w, a) => !a.Has("DriveLetter") ? OnlineParts(w).Where(p => p.Type == BasicData).Select(p => ShowVolume(w, p))
+			: LetterTaken(w, a.Text("DriveLetter")) ? One(New("MSFT_Volume", ("DriveLetter", a.Text("DriveLetter")))) : throw Refused.None("MSFT_Volume", "DriveLetter", a.Text("DriveLetter"));
 		acts["Write-VolumeCache"] = (w, a) => LetterTaken(w, a.Text("DriveLetter")) ? nothing : throw Refused.None("MSFT_Volume", "DriveLetter", a.Text("DriveLetter"));
 	}
 
-	// Disks come and go with the sessions; each keeps the number that it got first.
-	public static List<Disk> VisibleDisks(World w, Machine m)
+	// A LUN that is added to a session shows once the machine looks again (a guess). It keeps the number that it got first.
+	public static void Rescan(World w, Machine m)
 	{
-		var there = m.Logins.SelectMany(l => LunsOf(w, l)).Distinct().ToList();
-
-		foreach (string id in there.Where(id => m.Disks.All(d => d.Lun != id)))
+		foreach (string id in m.Logins.SelectMany(l => LunsOf(w, l)).Where(id => m.Disks.All(d => d.Lun != id)))
 			m.Disks.Add(new Disk { Lun = id, Number = Enumerable.Range(1, 99).First(n => m.Disks.All(d => d.Number != n)) });
-		return m.Disks.Where(d => there.Contains(d.Lun)).ToList();
 	}
+
+	// Disks come and go with the sessions.
+	public static List<Disk> VisibleDisks(World w, Machine m) => m.Disks.Where(d => m.Logins.Any(l => LunsOf(w, l).Contains(d.Lun))).ToList();
+
+	static IEnumerable<Part> OnlineParts(World w) => VisibleDisks(w, w.Me).Where(d => !d.Offline).SelectMany(d => w.Luns[d.Lun].Parts);
+
+	static Disk DiskOf(World w, Part p) => w.Me.Disks.First(d => w.Luns[d.Lun].Parts.Contains(p));
+
+	static PSObject ShowVolume(World w, Part p) =>
+		New("MSFT_Volume", ("DriveLetter", w.Me.Letters.GetValueOrDefault(p.Guid)), ("FileSystemLabel", p.Label), ("FileSystem", p.FileSystem), ("Size", p.Size));
 
 	// What the storage module makes of a number, in the machine's language. The French words are a guess:
 	// nobody could show a French server's.
@@ -68,7 +78,7 @@ public static partial class Call
 		var below = new CimObject();
 
 		below.CimInstanceProperties["PartitionStyle"] = new CimValue { Value = (ushort)Array.IndexOf(styles, l.Style) };
-		return Show(below, "MSFT_Disk", ("Number", (uint)d.Number), ("FriendlyName", "MSFT Virtual HD"), ("UniqueId", l.Id.ToUpperInvariant()), ("Size", l.Size),
+		return Show(below, "MSFT_Disk", ("Number", (uint)d.Number), ("DiskNumber", (uint)d.Number), ("FriendlyName", "MSFT Virtual HD"), ("UniqueId", l.Id.ToUpperInvariant()), ("Size", l.Size),
 			("PartitionStyle", Word(w, l.Style)), ("IsOffline", d.Offline), ("IsReadOnly", d.ReadOnly), ("IsClustered", Managed(w, l)),
 			("Guid", l.Guid == "" ? null : l.Guid), ("BusType", "iSCSI"), ("OperationalStatus", d.Offline ? "Offline" : "Online"));
 	}
@@ -78,7 +88,7 @@ public static partial class Call
 		var below = new CimObject();
 		below.CimInstanceProperties["GptType"] = new CimValue { Value = p.Type };
 		string letter = w.Me.Letters.GetValueOrDefault(p.Guid);
-		return Show(below, "MSFT_Partition", ("PartitionNumber", (uint)p.Number), ("DriveLetter", letter == null ? '\0' : letter[0]), ("Size", p.Size),
+		return Show(below, "MSFT_Partition", ("PartitionNumber", (uint)p.Number), ("DiskNumber", (uint)DiskOf(w, p).Number), ("DriveLetter", letter == null ? '\0' : letter[0]), ("Size", p.Size),
 			("Type", Word(w, p.Type == BasicData ? "Basic" : "Reserved")), ("GptType", p.Type), ("Guid", p.Guid));
 	}
 
@@ -127,21 +137,16 @@ public static partial class Call
 		if (!a.Has("IsOffline"))
 			return nothing;
 		if (Managed(w, l))
-			throw Refused.Guess("The operation is not supported on a disk that is clustered.");
+			throw Refused.Guess("online-clustered", "The operation is not supported on a disk that is clustered.");
 		d.Offline = a.Flag("IsOffline");
 		d.PartsFrom = World.Now.AddSeconds(0.5);
 		var users = w.Machines.Where(m => m.Up && m.Disks.Any(x => x.Lun == d.Lun && !x.Offline)).Select(m => m.Name).ToList();
-		if (users.Count > 1)
+		if (users.Count > 1) {
 			w.Accident($"a disk online on {string.Join(" and ", users)} at once: its file system is lost");
+			l.Parts.ForEach(Sectors.Empty);
+		}
+		Sectors.Flush(l);
 		return nothing;
-	}
-
-	// What is on the disk itself, for whoever reads its bytes.
-	static void Mark(Lun l, string text)
-	{
-		using var f = File.Open(l.File, FileMode.Open, FileAccess.Write, FileShare.ReadWrite);
-		f.Seek(512, SeekOrigin.Begin);
-		f.Write(Encoding.ASCII.GetBytes(text.PadRight(8, '\0')));
 	}
 
 	static IEnumerable<object> InitializeDisk(World w, Args a)
@@ -153,8 +158,8 @@ public static partial class Call
 		l.Style = a.Text("PartitionStyle", "GPT");
 		l.Guid = "{" + Guid.NewGuid() + "}";
 		l.Parts.Add(new Part { Guid = "{" + Guid.NewGuid() + "}", Type = Reserved, Number = 1, Size = 16 << 20 });
-		Mark(l, "EFI PART");
-		return nothing;
+		Sectors.Initialize(l);
+		return a.Flag("PassThru") ? One(ShowDisk(w, FindDisk(w, a, "Number"))) : nothing;
 	}
 
 	static IEnumerable<object> ClearDisk(World w, Args a)
@@ -168,7 +173,7 @@ public static partial class Call
 		w.Machines.ForEach(m => l.Parts.ForEach(p => m.Letters.Remove(p.Guid)));
 		l.Parts.Clear();
 		(l.Style, l.Guid) = ("RAW", "");
-		Mark(l, "");
+		Sectors.Clear(l);
 		return nothing;
 	}
 
@@ -178,7 +183,7 @@ public static partial class Call
 	static void Letter(World w, Part p, string letter)
 	{
 		if (LetterTaken(w, letter))
-			throw Refused.Guess("The requested access path is already in use.");
+			throw Refused.Guess("letter-taken", "The requested access path is already in use.");
 		w.Me.Letters[p.Guid] = letter.ToUpperInvariant();
 	}
 
@@ -187,8 +192,10 @@ public static partial class Call
 		var l = Ready(w, FindDisk(w, a, "DiskNumber"));
 		var p = new Part { Guid = "{" + Guid.NewGuid() + "}", Type = BasicData, Number = l.Parts.Count + 1, Size = l.Size - (17 << 20) };
 
-		if (a.Has("DriveLetter"))
-			Letter(w, p, a.Text("DriveLetter"));
+		if (l.Parts.Any(x => x.Type == BasicData))
+			throw Refused.From("MSFT_Disk 40000", "Not enough available capacity.");
+		if (a.Has("DriveLetter") || a.Flag("AssignDriveLetter"))
+			Letter(w, p, a.Text("DriveLetter", Enumerable.Range('D', 23).Select(c => $"{(char)c}").First(c => !w.Me.Letters.ContainsValue(c))));
 		l.Parts.Add(p);
 		return One(ShowPart(w, p));
 	}
@@ -202,12 +209,14 @@ public static partial class Call
 
 	static IEnumerable<object> FormatVolume(World w, Args a)
 	{
-		string guid = a.Property("Partition", "Guid").ToString();
-		var part = w.Luns.Values.SelectMany(l => l.Parts).First(p => p.Guid == guid);
+		var part = OnlineParts(w).FirstOrDefault(p => p.Guid.Equals(a.Property("Partition", "Guid")) || Same(a.Text("DriveLetter"), w.Me.Letters.GetValueOrDefault(p.Guid))) ??
+			throw Refused.None("MSFT_Volume", "DriveLetter", a.Text("DriveLetter"));
+		var l = Ready(w, DiskOf(w, part));
 
 		(part.FileSystem, part.Label) = (a.Text("FileSystem", "NTFS"), a.Text("NewFileSystemLabel"));
-		Directory.CreateDirectory(World.Folder + "/volumes/" + guid);
-		return One(New("MSFT_Volume", ("FileSystem", part.FileSystem), ("FileSystemLabel", part.Label)));
+		Sectors.Empty(part);
+		Sectors.Flush(l);
+		return One(ShowVolume(w, part));
 	}
 
 	static IEnumerable<object> DiskDrive(World w, string index)

@@ -30,6 +30,7 @@ static class DotNet
 			Name("System." + name, type);
 		}
 		Name("Microsoft.Win32.Registry", typeof(WinRegistry));
+		PSStyle.Instance.OutputRendering = OutputRendering.PlainText; // Windows PowerShell has no colours in its tables
 	}
 
 	public static void Name(string name, Type type)
@@ -42,24 +43,35 @@ static class DotNet
 // the volume that has it is online here.
 static class Paths
 {
-	public static string Real(string path)
+	// With its letter, and without "." and "..".
+	public static string Full(string path)
 	{
-		path = path.Replace('/', '\\');
+		string folder = Session.Now?.Folder ?? @"C:\";
+
+		path = path.Replace('\\', '/');
 		if (path.Length < 2 || path[1] != ':')
-			path = "C:\\" + path.TrimStart('\\');
-		string letter = path[..1].ToUpperInvariant(), rest = path[2..].Replace('\\', '/').ToLowerInvariant();
+			path = (path.StartsWith('/') ? folder[..2] : folder.Replace('\\', '/') + "/") + path;
+		return path[..2].ToUpperInvariant() + Path.GetFullPath("/" + path[2..].Trim('/')).Replace('/', '\\');
+	}
+
+	public static string Real(string path) => Real(World.Read(w => w.Me), path);
+
+	public static string Real(Machine m, string path)
+	{
+		path = Full(path);
+		string letter = path[..1], rest = path[2..].Replace('\\', '/').ToLowerInvariant();
 		return World.Read(w => {
 			if (letter != "C")
-				return Volume(w, w.Me.Letters.FirstOrDefault(l => l.Value == letter).Key) is string v ? v + rest : "/dev/null/" + letter + rest;
+				return Volume(w, m, m.Letters.FirstOrDefault(l => l.Value == letter).Key) is string v ? v + rest : "/dev/null/" + letter + rest;
 			if (rest.StartsWith("/clusterstorage/"))
 				return World.Folder + "/volumes" + rest["/clusterstorage".Length..];
-			return World.Folder + "/disks/" + w.Me.Key + rest;
+			return World.Folder + "/disks/" + m.Key + rest;
 		});
 	}
 
-	static string Volume(World w, string part)
+	static string Volume(World w, Machine m, string part)
 	{
-		bool there = part != null && w.Me.Disks.Any(d => !d.Offline && w.Luns[d.Lun].Parts.Any(p => p.Guid == part && p.FileSystem != ""));
+		bool there = part != null && m.Disks.Any(d => !d.Offline && w.Luns[d.Lun].Parts.Any(p => p.Guid == part && p.FileSystem != ""));
 		return there ? World.Folder + "/volumes/" + part : null;
 	}
 }

@@ -45,7 +45,7 @@ static class Failover
 	public static void Begin() => new Thread(() => {
 		for (;;) {
 			Thread.Sleep(200);
-			Session.ForgetScripts();
+			Memory.Tidy();
 			if (World.Read(w => w.Cluster == null && w.Machines.All(m => m.Tasks.Values.All(t => t.Due == null))))
 				continue;
 			World.With(w => {
@@ -118,7 +118,7 @@ static class Failover
 	{
 		silent.Remove(m.Name);
 		if (m.Member is "Down" or "Isolated" or "")
-			m.Member = "Up";
+			m.Member = m.Paused ? "Paused" : "Up";
 	}
 
 	static void Misses(World w, Machine m, List<Machine> side, bool formed)
@@ -211,7 +211,7 @@ static class Failover
 		var (groups, to) = World.With(w => (w.Cluster.Groups.Where(g => g.Owner == node).ToList(),
 			w.Cluster.Nodes.FirstOrDefault(n => n != node && w.Find(n).Member == "Up")));
 
-		if (to == null)
+		if (to == null || groups.Count == 0)
 			return;
 		drained[node] = groups.Where(g => g.Kind == "VirtualMachine").Select(g => g.Name).ToList();
 		foreach (var g in groups)
@@ -284,14 +284,20 @@ public static partial class Call
 		acts["Move-ClusterGroup"] = (_, a) => MoveRole(a, null);
 		acts["Suspend-ClusterNode"] = (_, a) => {
 			string node = NodeOf(a);
-			World.With(w => { w.Find(node).Member = "Paused"; });
+			World.With(w => Pause(w.Find(node), true));
+			if (a.Flag("Drain"))
+				World.With(w => {
+					if (w.Cluster.Nodes.Select(w.Find).FirstOrDefault(m => m.Member == "Up") is Machine to)
+						foreach (var g in w.Cluster.Groups.Where(g => g.Owner == node && g.State == "Online"))
+							NeedSwitch(VmOf(w, g), to);
+				});
 			if (a.Flag("Drain"))
 				After(a.Flag("Wait") ? -1 : 0, () => Failover.Empty(node, "Live"));
 			return World.With(w => One(ShowNode(w, w.Find(node))));
 		};
 		acts["Resume-ClusterNode"] = (_, a) => {
 			string node = NodeOf(a);
-			World.With(w => { w.Find(node).Member = "Up"; });
+			World.With(w => Pause(w.Find(node), false));
 			if (a.Text("Failback", "NoFailback") == "Immediate")
 				After(0, () => Failover.Back(node));
 			return World.With(w => One(ShowNode(w, w.Find(node))));
@@ -305,9 +311,9 @@ public static partial class Call
 			var m = a.Has("Name") ? Reach(w, a.Text("Name")) : w.Me;
 			var service = m.Services.GetValueOrDefault("ClusSvc");
 			if (w.Cluster == null || !w.Cluster.Nodes.Contains(m.Name) || service == null)
-				throw Refused.Guess("The node is not a member of a cluster.");
+				throw Refused.Guess("start-no-member", "The node is not a member of a cluster.");
 			if (m.Member == "Quarantined" && !a.Flag("ClearQuarantine"))
-				throw Refused.Guess("The cluster node is in quarantine and cannot join the cluster.");
+				throw Refused.Guess("start-quarantined", "The cluster node is in quarantine and cannot join the cluster.");
 			if (a.Flag("ClearQuarantine") || m.Member == "Quarantined") {
 				m.Losses.Clear();
 				m.Member = "Down";
@@ -339,6 +345,13 @@ public static partial class Call
 				("State", !m.Up || m.Cut.Contains(n.Network) ? "Failed" : w.Parted.Any(p => p.EndsWith(" " + n.Network) && p.Split(' ').Contains(m.Key)) ? "Unreachable" : "Up"))));
 	}
 
+	static void Pause(Machine m, bool paused)
+	{
+		if (!m.Runs("ClusSvc"))
+			throw Refused.From("Win32 error 5050", "The cluster node is down.");
+		(m.Paused, m.Member) = (paused, paused ? "Paused" : "Up");
+	}
+
 	static string Subnet(string address)
 	{
 		string[] p = address.Split('/');
@@ -349,7 +362,7 @@ public static partial class Call
 
 	static string NodeOf(Args a) => World.With(w => {
 		Here(w);
-		return w.Cluster.Nodes.FirstOrDefault(n => Same(n, a.Text("Name", w.Me.Name))) ?? throw Refused.Guess($"The node '{a.Text("Name")}' was not found.");
+		return w.Cluster.Nodes.FirstOrDefault(n => Same(n, a.Text("Name", w.Me.Name))) ?? throw Refused.Guess("missing-node", $"The node '{a.Text("Name")}' was not found.");
 	});
 
 	// Begins it; waits for its end, at most so many seconds (-1 = as long as it takes).
@@ -363,6 +376,12 @@ public static partial class Call
 			worker.Join(TimeSpan.FromSeconds(seconds));
 	}
 
+	static void NeedSwitch(VirtualMachine v, Machine to)
+	{
+		if (v != null && v.Switch != "" && to.Switches.All(s => s.Name != v.Switch))
+			throw Refused.Guess("move-no-switch", $"Live migration of 'Virtual Machine {v.Name}' failed (21502): could not find Ethernet switch '{v.Switch}'.");
+	}
+
 	static string Hindrance(VirtualMachine v, Machine from, Machine to) =>
 		from.CpuMaker != to.CpuMaker || from.Cpu != to.Cpu && !v.Compatible ? "it uses processor-specific features not supported on " + to.Name
 		: v.Iso.StartsWith("C:") ? $"the file '{v.Iso}' was not found" : null;
@@ -374,14 +393,13 @@ public static partial class Call
 			var g = Group(w, a);
 			string to = a.Has("Node") ? w.Cluster.Nodes.FirstOrDefault(n => Same(n, a.Text("Node"))) : w.Cluster.Nodes.FirstOrDefault(n => n != g.Owner && w.Find(n).Member == "Up");
 			if (to == null || w.Find(to).Member is not ("Up" or "Paused"))
-				throw Refused.Guess("The cluster node is not up.");
+				throw Refused.Guess("move-node-down", "The cluster node is not up.");
 			if (w.Find(to).Member == "Paused")
-				throw Refused.Guess("The cluster node is paused.");
+				throw Refused.Guess("move-node-paused", "The cluster node is paused.");
 			var v = VmOf(w, g);
-			if (v != null && v.Switch != "" && w.Find(to).Switches.All(s => s.Name != v.Switch))
-				throw Refused.Guess($"Live migration of 'Virtual Machine {v.Name}' failed (21502): could not find Ethernet switch '{v.Switch}'.");
+			NeedSwitch(v, w.Find(to));
 			if (v != null && how is "Live" or "Quick" && Hindrance(v, w.Find(g.Owner), w.Find(to)) is string why)
-				throw Refused.Guess($"Migration of 'Virtual Machine {v.Name}' failed (21502): {why}.");
+				throw Refused.Guess("move-unfit", $"Migration of 'Virtual Machine {v.Name}' failed (21502): {why}.");
 			if (v == null || to == g.Owner) {
 				if (to != g.Owner)
 					Move(w, g, to);

@@ -41,6 +41,7 @@ static class Faults
 		(copy.Style, copy.Guid) = (first.Style, first.Guid);
 		m.VirtualDisks.Add(new VirtualDisk { Path = "copy", Lun = copy.Id, Size = copy.Size });
 		m.Targets[0].Luns[m.Targets[0].Luns.Keys.Max() + 1] = "copy";
+		w.Machines.ForEach(x => Call.Rescan(w, x));
 	}
 
 	static string Saved(string name) => Path.Combine(World.Folder, "saved." + Path.GetFileName(name));

@@ -17,22 +17,26 @@ class Guests
 
 	readonly string name, address, disk;
 	readonly ManualResetEventSlim awake = new(true);
-	readonly ulong nonce = (ulong)Random.Shared.NextInt64();
+	readonly long nonce;
 	TcpListener listener;
 	ulong number;
 	bool ended;
 
-	Guests(string name, string address, string disk)
+	Guests(string name, string address, string disk, long nonce)
 	{
-		(this.name, this.address, this.disk) = (name, address, disk);
+		(this.name, this.address, this.disk, this.nonce) = (name, address, disk, nonce);
 		number = File.Exists(disk) && ulong.TryParse(File.ReadAllText(disk), out ulong n) ? n : 0;
 	}
 
-	// Starts it on that machine; one that has been started by hand elsewhere writes to the same disk.
-	public static void Start(World w, Machine m, VirtualMachine v, bool unclustered)
+	// Starts it on that machine; one that has been started by hand elsewhere writes to the same disk. One that
+	// was running when the world was kept goes on as it was.
+	public static void Start(World w, Machine m, VirtualMachine v)
 	{
 		if (w.Machines.Any(x => x != m && x.Vms.Any(y => y.Id == v.Id && y.State == "Running")))
 			w.Accident($"{v.Name} runs on two machines at once: its disk is lost");
+		bool boots = v.State != "Running";
+		if (boots)
+			v.Nonce = Random.Shared.NextInt64();
 		v.State = "Running";
 		if (!w.Guests.TryGetValue(v.Name, out string address))
 			return;
@@ -40,12 +44,14 @@ class Guests
 		lock (running) {
 			if (running.Remove(v.Name, out var old))
 				old.End();
-			(running[v.Name] = new Guests(v.Name, address, disk)).Begin();
+			(running[v.Name] = new Guests(v.Name, address, disk, v.Nonce)).Begin(boots ? BootSeconds : 0);
 		}
 	}
 
 	public static void Stop(World w, VirtualMachine v)
 	{
+		if (v.State == "Off")
+			return;
 		v.State = "Off";
 		lock (running)
 			if (running.Remove(v.Name, out var old))
@@ -68,10 +74,10 @@ class Guests
 
 	const double BootSeconds = 1;
 
-	void Begin()
+	void Begin(double seconds)
 	{
 		new Thread(() => {
-			Thread.Sleep(TimeSpan.FromSeconds(BootSeconds));
+			Thread.Sleep(TimeSpan.FromSeconds(seconds));
 			lock (this) {
 				if (ended)
 					return;

@@ -3,6 +3,7 @@ using System;
 using System.Collections.Generic;
 using System.IO;
 using System.Linq;
+using System.Management.Automation;
 
 public static partial class Call
 {
@@ -14,31 +15,26 @@ public static partial class Call
 			(w.Me.VmPath, w.Me.VhdPath) = (a.Text("VirtualMachinePath", w.Me.VmPath), a.Text("VirtualHardDiskPath", w.Me.VhdPath));
 			return nothing;
 		};
-		acts["Get-VMSwitch"] = (w, a) => Hypervisor(w).Switches.Where(s => !a.Has("Name") || Same(s.Name, a.Text("Name"))).Select(s => New("VMSwitch", ("Name", s.Name), ("SwitchType", s.Nic == "" ? "Internal" : "External"), ("AllowManagementOS", s.Management)));
+		acts["Get-VMSwitch"] = (w, a) => (a.Has("Name") ? [FindSwitch(w, a.Text("Name"))] : Hypervisor(w).Switches).Select(s => New("VMSwitch", ("Name", s.Name), ("SwitchType", s.Nic == "" ? "Internal" : "External"), ("AllowManagementOS", s.Management)));
 		acts["New-VMSwitch"] = NewSwitch;
 		acts["Remove-VMSwitch"] = RemoveSwitch;
-		acts["New-VHD"] = (w, a) => {
-			string file = Paths.Real(a.Text("Path"));
-			if (File.Exists(file))
-				throw Refused.From("Win32 error 80", $"The system failed to create '{a.Text("Path")}': The file exists.");
-			if (a.Size("SizeBytes") < 3 << 20)
-				throw Refused.Guess("The size specified is too small: a virtual hard disk has at least 3 MB.");
-			using (var f = File.Create(file))
-				f.SetLength(4 << 20); // a dynamic disk is small until it is used
-			return One(New("VirtualHardDisk", ("Path", a.Text("Path")), ("Size", a.Size("SizeBytes"))));
-		};
+		acts["Rename-VMSwitch"] = RenameSwitch;
+		acts["New-VHD"] = (w, a) => One(NewVhd(a.Text("Path"), a.Size("SizeBytes")));
+		acts["Get-VMHardDiskDrive"] = (w, a) => FindVm(w, a.Text("VMName")) is { Vhd: not "" } v ? One(New("HardDiskDrive", ("VMName", v.Name), ("Path", v.Vhd))) : nothing;
+		acts["Set-VMHardDiskDrive"] = AttachVhd;
+		acts["Add-VMHardDiskDrive"] = (w, a) => FindVm(w, a.Text("VMName")).Vhd == "" ? AttachVhd(w, a)
+			: throw new PSNotSupportedException("the model of Windows has one disk for a virtual machine");
+		acts["Move-VMStorage"] = MoveStorage;
 		acts["Get-VM"] = (w, a) => {
-			var found = Hypervisor(w).Vms.Where(v => !a.Has("Name") || Same(v.Name, a.Text("Name"))).ToList();
-			if (found.Count == 0 && a.Has("Name"))
-				throw Refused.Guess($"Hyper-V was unable to find a virtual machine with name \"{a.Text("Name")}\".");
-			return found.Select(v => New("VirtualMachine", ("Name", v.Name), ("VMId", v.Id), ("State", v.State), ("MemoryStartup", v.Memory), ("Generation", v.Generation),
+			var found = a.Has("Name") ? [FindVm(w, a.Text("Name"))] : Hypervisor(w).Vms;
+			return found.Select(v => New("VirtualMachine", ("Name", v.Name), ("VMName", v.Name), ("VMId", v.Id), ("IsClustered", RoleOf(w, v) != null), ("State", v.State), ("MemoryStartup", v.Memory), ("Generation", v.Generation),
 				("AutomaticStartAction", v.StartAction), ("AutomaticStopAction", v.StopAction), ("Path", v.Path), ("Version", v.Version)));
 		};
 		acts["New-VM"] = NewVm;
 		acts["Set-VM"] = (w, a) => {
 			var v = FindVm(w, a.Text("Name"));
 			if (v.State != "Off" && a.Has("MemoryStartupBytes"))
-				throw Refused.Guess("The operation cannot be performed while the virtual machine is in its current state.");
+				throw Refused.Guess("set-running-vm", "The operation cannot be performed while the virtual machine is in its current state.");
 			if (a.Has("MemoryStartupBytes"))
 				v.Memory = (long)a.Size("MemoryStartupBytes");
 			(v.StartAction, v.StopAction) = (a.Text("AutomaticStartAction", v.StartAction), a.Text("AutomaticStopAction", v.StopAction));
@@ -47,7 +43,7 @@ public static partial class Call
 		acts["Remove-VM"] = (w, a) => {
 			var v = FindVm(w, a.Text("Name"));
 			if (v.State != "Off")
-				throw Refused.Guess($"'{v.Name}' cannot be removed: it is running.");
+				throw Refused.Guess("remove-running-vm", $"'{v.Name}' cannot be removed: it is running.");
 			w.Me.Vms.Remove(v);
 			return nothing;
 		};
@@ -59,32 +55,112 @@ public static partial class Call
 		acts["Set-VMProcessor"] = (w, a) => {
 			var v = FindVm(w, a.Text("VMName"));
 			if (v.State != "Off")
-				throw Refused.Guess("The operation cannot be performed while the virtual machine is in its current state.");
+				throw Refused.Guess("set-running-vm", "The operation cannot be performed while the virtual machine is in its current state.");
 			v.Compatible = a.Flag("CompatibilityForMigrationEnabled");
 			return nothing;
 		};
-		acts["Start-VM"] = (w, a) => { Guests.Start(w, w.Me, FindVm(w, a.Text("Name")), true); return nothing; };
-		acts["Stop-VM"] = (w, a) => { Guests.Stop(w, FindVm(w, a.Text("Name"))); return nothing; };
+		acts["Start-VM"] = (w, a) => { StartVm(w, w.Me, FindVm(w, a.Text("Name"))); return nothing; };
+		acts["Stop-VM"] = (w, a) => {
+			var v = FindVm(w, a.Text("Name"));
+			Guests.Stop(w, v);
+			if (RoleOf(w, v) is ClusterGroup g)
+				TakeDown(w, g);
+			return nothing;
+		};
 	}
 
-	static Machine Hypervisor(World w) => w.Me.Runs("vmms") ? w.Me : throw Refused.Guess("The Virtual Machine Management service is not running.");
+	static void StartVm(World w, Machine m, VirtualMachine v)
+	{
+		if (v.Vhd != "" && !File.Exists(Paths.Real(m, v.Vhd)))
+			throw Refused.From("Win32 error 3", $"'{v.Name}' failed to start: {v.Vhd} was not found.");
+		if (RoleOf(w, v) is ClusterGroup g)
+			Bring(w, g);
+		else if (v.State != "Running")
+			Guests.Start(w, m, v);
+	}
 
-	static VirtualSwitch FindSwitch(World w, string name) => Hypervisor(w).Switches.FirstOrDefault(s => s.Name == name) ??
-		throw Refused.Guess($"Hyper-V was unable to find a virtual switch with name \"{name}\".");
+	// At a boot, those that the cluster knows nothing of.
+	public static void AutoStart(World w, Machine m)
+	{
+		foreach (var v in m.Vms.Where(v => v.StartAction == "Start" && RoleOf(w, v) == null))
+			try {
+				StartVm(w, m, v);
+			} catch (Refused e) {
+				m.Events.Add(e.Message);
+			}
+	}
+
+	static PSObject NewVhd(string path, ulong size)
+	{
+		string file = Paths.Real(path);
+
+		if (File.Exists(file))
+			throw Refused.From("Win32 error 80", $"The system failed to create '{path}': The file exists.");
+		if (size < 3 << 20)
+			throw Refused.Guess("small-vhd", "The size specified is too small: a virtual hard disk has at least 3 MB.");
+		using (var f = File.Create(file))
+			f.SetLength(4 << 20); // a dynamic disk is small until it is used
+		return New("VirtualHardDisk", ("Path", path), ("Size", size));
+	}
+
+	static IEnumerable<object> AttachVhd(World w, Args a)
+	{
+		FindVm(w, a.Text("VMName")).Vhd = a.Flag("AllowUnverifiedPaths") || WinFile.Exists(a.Text("Path")) ? Paths.Full(a.Text("Path")) : throw new FileNotFoundException();
+		return nothing;
+	}
+
+	static IEnumerable<object> MoveStorage(World w, Args a)
+	{
+		var v = FindVm(w, a.Text("Name"));
+		string folder = Paths.Full(a.Text("DestinationStoragePath")), disks = WinPath.Combine(folder, "Virtual Hard Disks");
+
+		WinDirectory.CreateDirectory(disks);
+		if (v.Vhd != "")
+			v.Vhd = Moved(v.Vhd, WinPath.Combine(disks, WinPath.GetFileName(v.Vhd)));
+		v.Path = folder;
+		return nothing;
+
+		static string Moved(string from, string to) { WinFile.Move(from, to); return to; }
+	}
+
+	// That the card of Hyper-V's making follows the name is a guess.
+	static IEnumerable<object> RenameSwitch(World w, Args a)
+	{
+		var s = FindSwitch(w, a.Text("Name"));
+		string name = a.Text("NewName");
+
+		foreach (var n in w.Me.Nics.Where(n => n.Switch == s.Name))
+			(n.Name, n.Switch) = ($"vEthernet ({name})", name);
+		foreach (var v in w.Me.Vms.Where(v => v.Switch == s.Name))
+			v.Switch = name;
+		s.Name = name;
+		return nothing;
+	}
+
+	static Machine Hypervisor(World w) => w.Me.Runs("vmms") ? w.Me : throw Refused.Guess("hyperv-stopped", "The Virtual Machine Management service is not running.");
+
+	static VirtualSwitch FindSwitch(World w, string name) => Hypervisor(w).Switches.FirstOrDefault(s => Same(s.Name, name)) ??
+		throw Refused.Guess("missing-switch", $"Hyper-V was unable to find a virtual switch with name \"{name}\".");
 
 	static VirtualMachine FindVm(World w, string name) => Hypervisor(w).Vms.FirstOrDefault(v => Same(v.Name, name)) ??
-		throw Refused.Guess($"Hyper-V was unable to find a virtual machine with name \"{name}\".");
+		throw Refused.Guess("missing-vm", $"Hyper-V was unable to find a virtual machine with name \"{name}\".");
 
 	// The card's addresses move to a card of Hyper-V's own making; its name servers are lost on the way.
 	static IEnumerable<object> NewSwitch(World w, Args a)
 	{
 		string name = a.Text("Name");
-		var card = Hypervisor(w).Nics.FirstOrDefault(n => n.Name == a.Text("NetAdapterName")) ?? throw Refused.Guess("No physical network adapters with the specified name were found.");
+		bool shared = !a.Has("AllowManagementOS") || a.Flag("AllowManagementOS");
+
+		if (a.Has("SwitchType")) {
+			Hypervisor(w).Switches.Add(new VirtualSwitch { Name = name, Nic = "" });
+			return One(New("VMSwitch", ("Name", name)));
+		}
+		var card = Hypervisor(w).Nics.FirstOrDefault(n => Same(n.Name, a.Text("NetAdapterName"))) ?? throw Refused.Guess("switch-no-card", "No physical network adapters with the specified name were found.");
 
 		if (w.Me.Switches.Any(s => s.Nic == card.Name))
-			throw Refused.Guess("The external Ethernet adapter is already bound to the Microsoft Virtual Switch protocol.");
-		w.Me.Switches.Add(new VirtualSwitch { Name = name, Nic = card.Name, Management = a.Flag("AllowManagementOS") });
-		if (a.Flag("AllowManagementOS")) {
+			throw Refused.Guess("switch-card-bound", "The external Ethernet adapter is already bound to the Microsoft Virtual Switch protocol.");
+		w.Me.Switches.Add(new VirtualSwitch { Name = name, Nic = card.Name, Management = shared });
+		if (shared) {
 			w.Me.Nics.Add(new Nic { Name = $"vEthernet ({name})", Mac = card.Mac, Virtual = true, Addresses = card.Addresses, Gateway = card.Gateway, Dhcp = card.Dhcp, Switch = name, Network = card.Network, Use = card.Use });
 			// The new card counts as public, where 2025's rule lets no SSH in.
 			if (w.Year >= 2025 && !w.Me.SshAnywhere)
@@ -100,7 +176,7 @@ public static partial class Call
 		var inner = w.Me.Nics.FirstOrDefault(n => n.Virtual && n.Switch == s.Name);
 
 		if (w.Me.Vms.Any(v => v.Switch == s.Name && v.State != "Off"))
-			throw Refused.Guess("The virtual switch is in use by a running virtual machine.");
+			throw Refused.Guess("remove-used-switch", "The virtual switch is in use by a running virtual machine.");
 		if (inner != null) {
 			var card = w.Me.Nics.First(n => n.Name == s.Nic);
 			(card.Addresses, card.Gateway, card.DnsServers) = (inner.Addresses, inner.Gateway, inner.DnsServers);
@@ -113,13 +189,17 @@ public static partial class Call
 
 	static IEnumerable<object> NewVm(World w, Args a)
 	{
-		string vhd = a.Text("VHDPath");
+		string vhd = a.Text("VHDPath", a.Text("NewVHDPath"));
+		int generation = a.Has("Generation") ? a.Int("Generation") : 1;
 
-		if (!File.Exists(Paths.Real(vhd)))
-			throw Refused.Guess($"The system cannot find the file '{vhd}'.");
-		if (a.Int("Generation") == 2 && vhd.EndsWith(".vhd", StringComparison.OrdinalIgnoreCase))
-			throw Refused.Guess("Generation 2 virtual machines do not start from a .vhd file.");
-		var v = new VirtualMachine { Name = a.Text("Name"), Path = a.Text("Path"), Vhd = vhd, Memory = (long)a.Size("MemoryStartupBytes"), Generation = a.Int("Generation"),
+		if (a.Has("NewVHDPath"))
+			NewVhd(vhd, a.Size("NewVHDSizeBytes"));
+		if (vhd != "" && !File.Exists(Paths.Real(vhd)))
+			throw Refused.Guess("vm-no-vhd", $"The system cannot find the file '{vhd}'.");
+		if (generation == 2 && vhd.EndsWith(".vhd", StringComparison.OrdinalIgnoreCase))
+			throw Refused.Guess("old-vhd-new-firmware", "Generation 2 virtual machines do not start from a .vhd file.");
+		var v = new VirtualMachine { Name = a.Text("Name"), Path = Paths.Full(a.Text("Path", w.Me.VmPath)), Vhd = vhd == "" ? "" : Paths.Full(vhd),
+			Memory = a.Has("MemoryStartupBytes") ? (long)a.Size("MemoryStartupBytes") : 1 << 30, Generation = generation,
 			Switch = a.Has("SwitchName") ? FindSwitch(w, a.Text("SwitchName")).Name : "", Version = w.Year >= 2025 ? "12.0" : w.Year >= 2022 ? "10.0" : w.Year >= 2019 ? "9.0" : w.Year >= 2016 ? "8.0" : "5.0" };
 		Hypervisor(w).Vms.Add(v);
 		return One(New("VirtualMachine", ("Name", v.Name), ("VMId", v.Id)));

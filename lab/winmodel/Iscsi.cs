@@ -10,33 +10,40 @@ public static partial class Call
 {
 	static void AddIscsi()
 	{
-		acts["Get-IscsiVirtualDisk"] = (w, a) => w.Me.VirtualDisks.Where(d => !a.Has("Path") || d.Path == a.Text("Path")).Select(d => New("IscsiVirtualDisk", ("Path", d.Path), ("Size", d.Size), ("Status", "NotConnected")));
+		acts["Get-IscsiVirtualDisk"] = (w, a) => (a.Has("Path") ? [FindVirtualDisk(w, a.Text("Path"))] : w.Me.VirtualDisks).Select(d => New("IscsiVirtualDisk", ("Path", d.Path), ("Size", d.Size), ("Status", "NotConnected")));
 		acts["New-IscsiVirtualDisk"] = NewVirtualDisk;
 		acts["Import-IscsiVirtualDisk"] = ImportVirtualDisk;
 		acts["Remove-IscsiVirtualDisk"] = RemoveVirtualDisk;
-		acts["Get-IscsiServerTarget"] = (w, a) => w.Me.Targets.Where(t => !a.Has("TargetName") || t.Name == a.Text("TargetName")).Select(t => ShowTarget(w, t));
+		acts["Get-IscsiServerTarget"] = (w, a) => (a.Has("TargetName") ? [FindTarget(w, a)] : w.Me.Targets).Select(t => ShowTarget(w, t));
 		acts["New-IscsiServerTarget"] = NewTarget;
 		acts["Set-IscsiServerTarget"] = SetTarget;
 		acts["Remove-IscsiServerTarget"] = (w, a) => { w.Me.Targets.Remove(FindTarget(w, a)); return nothing; };
 		acts["Add-IscsiVirtualDiskTargetMapping"] = MapDisk;
 		acts["Remove-IscsiVirtualDiskTargetMapping"] = (w, a) => {
 			var t = FindTarget(w, a);
-			foreach (int n in t.Luns.Where(l => l.Value == a.Text("Path")).Select(l => l.Key).ToList())
+			foreach (int n in t.Luns.Where(l => Same(l.Value, a.Text("Path"))).Select(l => l.Key).ToList())
 				t.Luns.Remove(n);
 			return nothing;
 		};
 		acts["Get-IscsiTargetServerSetting"] = (w, a) => One(New("IscsiTargetServerSetting", ("ComputerName", w.Me.Name), ("Portals", w.Me.Nics.SelectMany(n => n.Addresses)
-			.Select(x => New("IscsiTargetPortal", ("Enabled", true), ("IPEndpoint", new IPEndPoint(IPAddress.Parse(x.Split('/')[0]), 3260)))).ToArray())));
+			.Select(x => New("IscsiTargetPortal", ("Enabled", !w.Me.ClosedPortals.Contains(x.Split('/')[0])), ("IPEndpoint", new IPEndPoint(IPAddress.Parse(x.Split('/')[0]), 3260)))).ToArray())));
+		acts["Set-IscsiTargetServerSetting"] = (w, a) => {
+			if (a.Flag("Enable"))
+				w.Me.ClosedPortals.RemoveAll(x => x == a.Text("IP"));
+			else if (a.Has("Enable"))
+				w.Me.ClosedPortals.Add(a.Text("IP"));
+			return nothing;
+		};
 
 		acts["Get-IscsiTargetPortal"] = (w, a) => Initiator(w).Portals.Where(p => !a.Has("TargetPortalAddress") || p == a.Text("TargetPortalAddress")).Select(p => New("MSFT_iSCSITargetPortal", ("TargetPortalAddress", p)));
 		acts["New-IscsiTargetPortal"] = (w, a) => {
 			if (Server(w, a.Text("TargetPortalAddress")) == null)
-				throw Refused.Guess("Could not connect to the portal.");
-			Initiator(w).Portals.Add(a.Text("TargetPortalAddress"));
+				throw Refused.Guess("silent-portal", "Could not connect to the portal.");
+			w.Me.Portals = Initiator(w).Portals.Union([a.Text("TargetPortalAddress")]).ToList();
 			return One(New("MSFT_iSCSITargetPortal", ("TargetPortalAddress", a.Text("TargetPortalAddress"))));
 		};
 		acts["Remove-IscsiTargetPortal"] = (w, a) => { Initiator(w).Portals.Remove(a.Text("TargetPortalAddress")); return nothing; };
-		acts["Update-IscsiTargetPortal"] = (w, a) => { Initiator(w); return nothing; };
+		acts["Update-IscsiTargetPortal"] = acts["Update-IscsiTarget"] = (w, a) => { Initiator(w); return nothing; };
 		acts["Get-IscsiTarget"] = Offered;
 		acts["Connect-IscsiTarget"] = Connect;
 		acts["Get-IscsiSession"] = (w, a) => Initiator(w).Logins.Where(l => l.Connected).Select(l => New("MSFT_iSCSISession", ("TargetNodeAddress", l.Iqn),
@@ -53,10 +60,10 @@ public static partial class Call
 	// --- the target ------------------------------------------------------------------------------
 
 	static VirtualDisk FindVirtualDisk(World w, string path) => w.Me.VirtualDisks.FirstOrDefault(d => d.Path.Equals(path, StringComparison.OrdinalIgnoreCase)) ??
-		throw Refused.Guess($"The virtual disk {path} was not found.");
+		throw Refused.Guess("missing-virtual-disk", $"The virtual disk {path} was not found.");
 
 	static IscsiTarget FindTarget(World w, Args a) => w.Me.Targets.FirstOrDefault(t => t.Name.Equals(a.Text("TargetName"), StringComparison.OrdinalIgnoreCase)) ??
-		throw Refused.Guess($"The target {a.Text("TargetName")} was not found.");
+		throw Refused.Guess("missing-target", $"The target {a.Text("TargetName")} was not found.");
 
 	public static Lun NewLun(World w, string file, ulong size)
 	{
@@ -74,7 +81,7 @@ public static partial class Call
 		string path = a.Text("Path"), file = Paths.Real(path);
 
 		if (!path.EndsWith(".vhdx", StringComparison.OrdinalIgnoreCase))
-			throw Refused.Guess("The virtual disk has to be a .vhdx file.");
+			throw Refused.Guess("lun-not-vhdx", "The virtual disk has to be a .vhdx file.");
 		string id = NewLun(w, file, a.Size("SizeBytes")).Id;
 		w.Me.VirtualDisks.Add(new VirtualDisk { Path = path, Lun = id, Size = a.Size("SizeBytes") });
 		return One(New("IscsiVirtualDisk", ("Path", path)));
@@ -83,7 +90,7 @@ public static partial class Call
 	static IEnumerable<object> ImportVirtualDisk(World w, Args a)
 	{
 		string file = Paths.Real(a.Text("Path"));
-		var lun = w.Luns.Values.FirstOrDefault(l => l.File == file) ?? throw Refused.Guess("The file is no virtual disk.");
+		var lun = w.Luns.Values.FirstOrDefault(l => l.File == file) ?? throw Refused.Guess("import-no-disk", "The file is no virtual disk.");
 		w.Me.VirtualDisks.Add(new VirtualDisk { Path = a.Text("Path"), Lun = lun.Id, Size = lun.Size });
 		return One(New("IscsiVirtualDisk", ("Path", a.Text("Path"))));
 	}
@@ -92,7 +99,7 @@ public static partial class Call
 	{
 		var d = FindVirtualDisk(w, a.Text("Path"));
 		if (w.Me.Targets.Any(t => t.Luns.ContainsValue(d.Path)))
-			throw Refused.Guess("The virtual disk is assigned to a target.");
+			throw Refused.Guess("remove-mapped-disk", "The virtual disk is assigned to a target.");
 		w.Me.VirtualDisks.Remove(d);
 		return nothing;
 	}
@@ -102,13 +109,19 @@ public static partial class Call
 		("LunMappings", t.Luns.Select(l => New("LunMapping", ("Lun", l.Key), ("Path", l.Value))).ToArray()),
 		("Sessions", w.Machines.SelectMany(m => m.Logins.Where(l => l.Connected && l.Iqn == t.Iqn).Select(l => New("Session", ("InitiatorId", "IQN:" + m.InitiatorName)))).ToArray()));
 
+	static List<string> InitiatorIds(Args a) => a.List("InitiatorIds").Select(id => id.Split(':')[0].ToLowerInvariant() switch {
+		"iqn" => "IQN" + id[3..],
+		"dnsname" or "ipaddress" or "ipv6address" or "macaddress" => throw new PSNotSupportedException("the model of Windows knows initiators by IQN alone"),
+		_ => throw Refused.From("page of New-IscsiServerTarget: -InitiatorIds", $"'{id}' is not of the form IdType:Value, such as IQN:{id}."),
+	}).ToList();
+
 	static IEnumerable<object> NewTarget(World w, Args a)
 	{
 		string name = a.Text("TargetName");
 		if (w.Me.Targets.Any(t => t.Name == name))
-			throw Refused.Guess($"The target {name} exists already.");
+			throw Refused.Guess("target-twice", $"The target {name} exists already.");
 		// Nobody asked for this name: whoever wants another has to set it.
-		w.Me.Targets.Add(new IscsiTarget { Name = name, Iqn = $"iqn.1991-05.com.microsoft:{w.Me.Name}-{name}-target".ToLowerInvariant(), Initiators = a.List("InitiatorIds") });
+		w.Me.Targets.Add(new IscsiTarget { Name = name, Iqn = $"iqn.1991-05.com.microsoft:{w.Me.Name}-{name}-target".ToLowerInvariant(), Initiators = InitiatorIds(a) });
 		return One(ShowTarget(w, w.Me.Targets.Last()));
 	}
 
@@ -119,12 +132,12 @@ public static partial class Call
 		if (a.Has("TargetIqn"))
 			t.Iqn = a.Text("TargetIqn");
 		if (a.Has("InitiatorIds"))
-			t.Initiators = a.List("InitiatorIds");
+			t.Initiators = InitiatorIds(a);
 		if (a.Has("EnableChap") && !a.Flag("EnableChap"))
 			(t.ChapUser, t.ChapHash) = ("", "");
 		if (a["Chap"] is PSCredential chap) {
 			if (Secrets.Plain(chap).Length is < 12 or > 16)
-				throw Refused.Guess("The CHAP secret has to have 12 to 16 characters.");
+				throw Refused.Guess("chap-length", "The CHAP secret has to have 12 to 16 characters.");
 			(t.ChapUser, t.ChapHash) = (chap.UserName, Secrets.Hash(Secrets.Plain(chap)));
 		}
 		return nothing;
@@ -137,18 +150,18 @@ public static partial class Call
 		int number = a.Has("Lun") ? a.Int("Lun") : Enumerable.Range(0, 256).First(n => !t.Luns.ContainsKey(n));
 
 		if (t.Luns.ContainsKey(number) || t.Luns.ContainsValue(path))
-			throw Refused.Guess("The virtual disk or the LUN is assigned already.");
+			throw Refused.Guess("mapping-twice", "The virtual disk or the LUN is assigned already.");
 		t.Luns[number] = path;
 		return nothing;
 	}
 
 	// --- the initiator -----------------------------------------------------------------------------
 
-	static Machine Initiator(World w) => w.Me.Runs("MSiSCSI") ? w.Me : throw Refused.Guess("The Microsoft iSCSI initiator service is not running. It has to be started.");
+	static Machine Initiator(World w) => w.Me.Runs("MSiSCSI") ? w.Me : throw Refused.Guess("initiator-stopped", "The Microsoft iSCSI initiator service is not running. It has to be started.");
 
 	// Who serves targets on that address.
 	static Machine Server(World w, string address) =>
-		w.Machines.FirstOrDefault(m => m.Stores && m.Nics.Any(n => n.Addresses.Any(x => x.Split('/')[0] == address)));
+		w.Machines.FirstOrDefault(m => m.Stores && !m.ClosedPortals.Contains(address) && m.Nics.Any(n => n.Addresses.Any(x => x.Split('/')[0] == address)));
 
 	public static (Machine Server, IscsiTarget Target) TargetOf(World w, string iqn) => w.Machines.Where(m => m.Stores)
 		.SelectMany(m => m.Targets.Select(t => (m, t))).FirstOrDefault(x => x.t.Iqn.Equals(iqn, StringComparison.OrdinalIgnoreCase));
@@ -170,20 +183,22 @@ public static partial class Call
 	{
 		var m = Initiator(w);
 		string iqn = a.Text("NodeAddress");
-		var t = Server(w, a.Text("TargetPortalAddress"))?.Targets.FirstOrDefault(x => x.Iqn == iqn && Admits(x, m));
+		string portal = a.Text("TargetPortalAddress", m.Portals.Find(p => Server(w, p) == TargetOf(w, iqn).Server));
+		var t = Server(w, portal)?.Targets.FirstOrDefault(x => x.Iqn == iqn && Admits(x, m));
 
 		if (t == null)
-			throw Refused.Guess("The target name is not found or is marked as hidden from login.");
+			throw Refused.Guess("hidden-target", "The target name is not found or is marked as hidden from login.");
 		if (t.ChapUser != "" && (a.Text("AuthenticationType") != "ONEWAYCHAP" || a.Text("ChapUsername") != t.ChapUser || Secrets.Hash(Secrets.Plain(a["ChapSecret"])) != t.ChapHash))
-			throw Refused.Guess("Authentication Failure.");
+			throw Refused.Guess("wrong-chap", "Authentication Failure.");
 		if (m.Logins.Any(l => l.Iqn == iqn && l.Connected) && !a.Flag("IsMultipathEnabled"))
 			throw Refused.From("iSCSI status 0xEFFF003F", "The target has already been logged in via an iSCSI session.");
-		m.Logins.Add(new IscsiLogin { Id = Guid.NewGuid().ToString("N")[..16] + "-4000013700000001", Iqn = iqn, Portal = a.Text("TargetPortalAddress"), Connected = true,
+		m.Logins.Add(new IscsiLogin { Id = Guid.NewGuid().ToString("N")[..16] + "-4000013700000001", Iqn = iqn, Portal = portal, Connected = true,
 			Persistent = a.Flag("IsPersistent"), KeepsSecret = a.Has("ChapSecret") });
+		Rescan(w, m);
 		return One(New("MSFT_iSCSISession", ("TargetNodeAddress", iqn), ("IsConnected", true), ("SessionIdentifier", m.Logins.Last().Id)));
 	}
 
-	static IscsiLogin FindLogin(World w, Args a) => Initiator(w).Logins.FirstOrDefault(l => l.Id == a.Text("SessionIdentifier")) ??
+	static IscsiLogin FindLogin(World w, Args a) => Initiator(w).Logins.FirstOrDefault(l => l.Id == a.Text("SessionIdentifier") || l.Iqn == a.Text("NodeAddress")) ??
 		throw Refused.None("MSFT_iSCSISession", "SessionIdentifier", a.Text("SessionIdentifier"));
 
 	static IEnumerable<object> Disconnect(World w, Args a)

@@ -68,7 +68,7 @@ class LineEditor(Runspace runspace)
 	{
 		(line, at, recalled, offers) = ("", 0, history.Count, null);
 		for (;;) {
-			int room = Columns - prompt.Length - 1, from = Math.Max(0, at - room);
+			int room = Math.Max(10, Columns - prompt.Length - 1), from = Math.Max(0, at - room);
 			WinConsole.Write($"\r{prompt}{line[from..Math.Min(line.Length, from + room)]}\e[K\r\e[{prompt.Length + at - from}C");
 			string key = Key();
 			if (key is not ("\t" or "\e[Z"))
@@ -78,7 +78,7 @@ class LineEditor(Runspace runspace)
 			case "\u0004" when line == "": return null;
 			case "\r" or "\n": return line;
 			case "\u0003": return "";
-			case "\t" or "\e[Z": Complete(key == "\t"); break;
+			case "\t" or "\e[Z" when runspace != null: Complete(key == "\t"); break;
 			case "\e[A": Recall(recalled - 1); break;
 			case "\e[B": Recall(recalled + 1); break;
 			case "\e[C" when at < line.Length: at++; break;

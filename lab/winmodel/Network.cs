@@ -63,7 +63,7 @@ public static partial class Call
 		string address = a.Text("IPAddress");
 
 		if (w.Me.Nics.Any(n => n.Addresses.Any(x => x.Split('/')[0] == address)))
-			throw Refused.Guess("The object already exists.");
+			throw Refused.Guess("address-twice", "The object already exists.");
 		if (a.Has("DefaultGateway") && card.Gateway != "")
 			throw Refused.From("public transcript of New-NetIPAddress", "Instance DefaultGateway already exists");
 		if (w.Machines.Any(m => m.Up && m.Nics.Any(n => n.Addresses.Any(x => x.Split('/')[0] == address))))

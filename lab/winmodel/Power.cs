@@ -23,7 +23,7 @@ static class Power
 				Address("add", w.Cluster.Address + "/32");
 			foreach (var m in w.Machines)
 				foreach (var v in m.Vms.Where(v => v.State == "Running"))
-					Guests.Start(w, m, v, false);
+					Guests.Start(w, m, v);
 		});
 	}
 
@@ -146,6 +146,9 @@ static class Power
 				l.Connected = true;
 			else
 				m.Logins.Remove(l);
+		Call.Rescan(w, m);
+		Call.Resync(w, m);
+		Call.AutoStart(w, m);
 	}
 
 	// --- control from outside: power switches and cables ------------------------------------------------

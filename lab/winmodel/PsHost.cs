@@ -1,8 +1,9 @@
-// The console that PowerShell's engine sees: text out, no questions, an exit code.
+// The console that PowerShell's engine sees: text out, questions at a prompt alone, an exit code.
 using System;
 using System.Collections.Generic;
 using System.Collections.ObjectModel;
 using System.Globalization;
+using System.Linq;
 using System.Management.Automation;
 using System.Management.Automation.Host;
 using System.Security;
@@ -44,10 +45,26 @@ class PsConsole : PSHostUserInterface
 	public override void WriteVerboseLine(string message) { }
 	public override void WriteWarningLine(string message) => WinConsole.Error.WriteLine("WARNING: " + message);
 	public override void WriteProgress(long source, ProgressRecord record) { }
-	public override Dictionary<string, PSObject> Prompt(string c, string m, Collection<FieldDescription> d) => throw Silent();
 	public override PSCredential PromptForCredential(string c, string m, string u, string t) => throw Silent();
 	public override PSCredential PromptForCredential(string c, string m, string u, string t, PSCredentialTypes a, PSCredentialUIOptions o) => throw Silent();
-	public override int PromptForChoice(string c, string m, Collection<ChoiceDescription> h, int d) => throw Silent();
+
+	static string Ask(string question)
+	{
+		if (!Session.Now.Interactive)
+			throw Silent();
+		return new LineEditor(null).Read(question) ?? throw new PipelineStoppedException();
+	}
+
+	public override Dictionary<string, PSObject> Prompt(string caption, string message, Collection<FieldDescription> fields) =>
+		fields.ToDictionary(f => f.Name, f => new PSObject(Ask(f.Name + ": ")));
+
+	public override int PromptForChoice(string caption, string message, Collection<ChoiceDescription> choices, int usual)
+	{
+		if (Session.Now.Interactive)
+			WriteLine(message);
+		string answer = Ask("[Y] Yes  [N] No: ").Trim().ToUpperInvariant();
+		return choices.ToList().FindIndex(c => c.Label == (answer is "Y" or "YES" ? "&Yes" : "&No"));
+	}
 }
 
 class PsScreen : PSHostRawUserInterface

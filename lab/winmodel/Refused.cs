@@ -1,6 +1,7 @@
 // What a modelled machine refuses. None can be made without saying where it is known from, or that it is a
 // guess; the word travels as the error's id, and the prompt shows it.
 using System;
+using System.IO;
 using System.Management.Automation;
 
 class Refused : Exception
@@ -11,7 +12,8 @@ class Refused : Exception
 	Refused(string origin, string text) : base(text) { Origin = origin; }
 
 	public static Refused From(string source, string text) => new(source, text);
-	public static Refused Guess(string text) => new("guess", text);
+	// Each name stands in steps/questions.ps1.
+	public static Refused Guess(string name, string text) => new("guess " + name, text);
 
 	public Refused As(ErrorCategory category)
 	{
@@ -23,6 +25,11 @@ class Refused : Exception
 	public static Refused None(string type, string property, object value) => From("PowerShell CmdletizationQuery_NotFound",
 		$"No {type} objects found with property '{property}' equal to '{value}'.  Verify the value of the property and retry.")
 		.As(ErrorCategory.ObjectNotFound);
+
+	// Without the name that the file has on this computer.
+	public static Refused File(Exception e, string path) => e is FileNotFoundException or DirectoryNotFoundException
+		? From("Win32 error 3", $"The system cannot find the path specified. {path}").As(ErrorCategory.ObjectNotFound)
+		: From("Win32 error 5", $"Access is denied. {path}").As(ErrorCategory.PermissionDenied);
 
 	// A login by key, or SYSTEM, has nothing to show to another machine.
 	public static Refused NoIdentity(string machine) => From("public transcript of Test-Cluster",

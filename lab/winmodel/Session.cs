@@ -7,7 +7,6 @@ using System.Linq;
 using System.Management.Automation;
 using System.Management.Automation.Runspaces;
 using System.Net.Sockets;
-using System.Reflection;
 using System.Runtime.InteropServices;
 using System.Text;
 using System.Threading;
@@ -22,6 +21,8 @@ public class Session
 
 	public string Machine, Logon, User, Boot;   // Logon: key, password, system or batch
 	public string Connection = "";              // as in SSH_CONNECTION: client, its port, this machine's address, port
+	public string Folder = @"C:\";
+	public bool Interactive;
 	public Stream Input = Stream.Null, Output = Stream.Null;
 	public TextReader In = TextReader.Null;
 	public TextWriter Out = TextWriter.Null, Error = TextWriter.Null;
@@ -154,13 +155,7 @@ public class Session
 		lock (owned)
 			owned.ForEach(r => r.Dispose());
 		owned.Clear();
-		ForgetScripts();
 	}
-
-	public static void ForgetScripts() => forgetScripts.Invoke(null, null);
-
-	// The engine keeps the last thousand scripts that it has parsed, megabytes each: on Windows they go with the process.
-	static readonly MethodInfo forgetScripts = typeof(ScriptBlock).GetMethod("ClearScriptBlockCache", BindingFlags.Static | BindingFlags.NonPublic);
 }
 
 // The three descriptors of a client, and its words.
@@ -205,6 +200,19 @@ class Shell : IDisposable
 
 		runspace = RunspaceFactory.CreateRunspace(host, person ? Contract.WithTools(state) : state);
 		runspace.Open();
+		if (person)
+			AddDrives();
+	}
+
+	// The engine looks the drive of "> V:\file" up before it calls Out-File, which knows better.
+	void AddDrives()
+	{
+		var state = runspace.SessionStateProxy;
+		string empty = Directory.CreateDirectory(Path.Combine(World.Folder, "empty")).FullName;
+
+		for (char letter = 'C'; letter <= 'Z'; letter++)
+			state.Drive.New(new PSDriveInfo($"{letter}", state.Provider.GetOne("FileSystem"), empty, "", null), "global");
+		state.Path.SetLocation("C:");
 	}
 
 	public void Dispose() => runspace.Dispose();
@@ -246,9 +254,10 @@ class Shell : IDisposable
 	{
 		var editor = new LineEditor(runspace);
 
+		Session.Now.Interactive = true;
 		WinConsole.Write("PowerShell on a MODEL of Windows: practice, no real server.\r\n");
 		while (host.Code == null && !Session.Now.Ended) {
-			if (editor.Read("PS C:\\> ") is not string line)
+			if (editor.Read($"PS {Session.Now.Folder}> ") is not string line)
 				break;
 			Invoke(line, true);
 		}

@@ -8,7 +8,7 @@ using System.Text.RegularExpressions;
 
 public static partial class Call
 {
-	public static readonly string[] Programs = { "klist.exe", "iscsicli.exe" };
+	public static readonly string[] Programs = { "klist.exe", "iscsicli.exe", "w32tm.exe", "hostname.exe", "shutdown.exe" };
 
 	// Feature -> needs a restart, brings these tools with -IncludeManagementTools.
 	static readonly Dictionary<string, (bool Restart, string Tools)> features = new(StringComparer.OrdinalIgnoreCase) {
@@ -38,13 +38,8 @@ public static partial class Call
 		acts["Restart-Computer"] = (w, a) => { Power.Restart(w.Me.Key, 1); return nothing; };
 		acts["Get-CimInstance"] = (w, a) => Cim(w, a.Text("ClassName"), a.Text("Filter"));
 		acts["Invoke-CimMethod"] = StartProcess;
-		acts["Set-Date"] = (w, a) => {
-			w.Me.Clock += ((TimeSpan)a["Adjust"]).TotalSeconds;
-			w.Me.Started = (DateTime.Parse(w.Me.Started).ToUniversalTime() + (TimeSpan)a["Adjust"]).ToString("s") + "Z"; // it is counted back from now
-			return nothing;
-		};
-		acts["Get-Acl"] = (w, a) => One(Acl());
-		acts["Set-Acl"] = (w, a) => Path.Exists(Paths.Real(a.Text("Path"))) ? nothing : throw Refused.Guess($"Cannot find path '{a.Text("Path")}'.");
+		acts["Get-Acl"] = (w, a) => Path.Exists(Paths.Real(a.Text("Path"))) ? One(Acl()) : throw new FileNotFoundException();
+		acts["Set-Acl"] = (w, a) => Path.Exists(Paths.Real(a.Text("Path"))) ? nothing : throw new FileNotFoundException();
 		acts["New-Object"] = (w, a) => One(Make(a));
 		acts["Add-Type"] = (w, a) => {
 			if (!a.Text("MemberDefinition").Contains(" CreateFile("))
@@ -67,7 +62,7 @@ public static partial class Call
 	static PSObject ShowFeature(Machine m, string name)
 	{
 		if (!features.ContainsKey(name))
-			throw Refused.Guess($"The target of the specified cmdlet cannot be a feature named '{name}'.");
+			throw Refused.Guess("missing-feature", $"The target of the specified cmdlet cannot be a feature named '{name}'.");
 		var f = m.Features.GetValueOrDefault(name);
 		string state = f == null ? "Available" : f.Pending ? f.Installed ? "InstallPending" : "UninstallPending" : "Installed";
 		return New("Microsoft.Windows.ServerManager.Commands.Feature", ("Name", name), ("Installed", state == "Installed"), ("InstallState", state));
@@ -120,7 +115,7 @@ public static partial class Call
 	{
 		var s = FindService(w, a);
 		if (s.Mode == "Disabled")
-			throw Refused.Guess($"Service '{a.Text("Name")}' cannot be started: it is disabled.");
+			throw Refused.Guess("start-disabled", $"Service '{a.Text("Name")}' cannot be started: it is disabled.");
 		s.State = "Running";
 		return nothing;
 	}
@@ -128,9 +123,9 @@ public static partial class Call
 	static IEnumerable<object> RenameComputer(World w, Args a)
 	{
 		if (a.Text("NewName").Equals(w.Me.Name, StringComparison.OrdinalIgnoreCase))
-			throw Refused.Guess($"Skip computer '{w.Me.Name}' with new name '{a.Text("NewName")}' because the new name is the same as the current name.");
+			throw Refused.Guess("rename-same", $"Skip computer '{w.Me.Name}' with new name '{a.Text("NewName")}' because the new name is the same as the current name.");
 		if (w.Me.Controller)
-			throw Refused.Guess("A domain controller is not renamed this way.");
+			throw Refused.Guess("rename-controller", "A domain controller is not renamed this way.");
 		w.Me.NextName = a.Text("NewName");
 		return nothing;
 	}
@@ -154,7 +149,7 @@ public static partial class Call
 			"Win32_Process" => One(New(name, ("Name", "sshd.exe"), ("ProcessId", SshProcess))),
 			"Win32_Processor" => One(New(name, ("Manufacturer", m.CpuMaker), ("Name", m.Cpu))),
 			"Win32_DiskDrive" => DiskDrive(w, asked),
-			"MSiSCSIInitiator_MethodClass" => m.Runs("MSiSCSI") ? One(New(name, ("iSCSINodeName", m.InitiatorName))) : throw Refused.Guess("Not supported "),
+			"MSiSCSIInitiator_MethodClass" => m.Runs("MSiSCSI") ? One(New(name, ("iSCSINodeName", m.InitiatorName))) : throw Refused.Guess("initiator-name-stopped", "Not supported "),
 			_ => throw new PSNotSupportedException($"the model of Windows has nothing for the class {name} yet"),
 		};
 	}
@@ -245,7 +240,18 @@ public static partial class Call
 	public static object Program(string name, object[] words)
 	{
 		switch (name) {
-		case "klist.exe":
+		case "hostname.exe":
+			return World.Read(w => w.Me.Name);
+		case "w32tm.exe":
+			return World.With(w => TimeProgram(w, words.Select(x => string.Join(",", x as object[] ?? [x]).ToLowerInvariant()).ToArray()));
+		case "shutdown.exe" when words.Contains("/r"):
+			Power.Restart(Session.Now.Machine, 1);
+			return null;
+		case "klist.exe" when words is ["get", var service]:
+			return World.Read(w => !Trusted(w, w.Me) ? "klist failed with 0xc000018b: the domain has no account for this computer."
+				: Skewed(w) ? "klist failed with 0xc0000133: the time differs from the domain controller's by too large an amount."
+				: $"A ticket to {service} has been retrieved successfully.");
+		case "klist.exe" when words.Length == 0:
 			return "Current LogonId is 0:0x" + "3e7a1";
 		case "iscsicli.exe" when words.Length == 2 && words[0].ToString() == "NodeName":
 			World.With(w => { w.Me.InitiatorName = words[1].ToString().ToLowerInvariant(); });

@@ -70,6 +70,7 @@ public class Machine
 	// the iSCSI target service
 	public List<VirtualDisk> VirtualDisks = new();
 	public List<IscsiTarget> Targets = new();
+	public List<string> ClosedPortals = new();
 	// the domain
 	public string Domain = "", NextDomain;
 	public bool Controller, NextController;
@@ -78,8 +79,10 @@ public class Machine
 	public string VmPath = @"C:\ProgramData\Microsoft\Windows\Hyper-V", VhdPath = @"C:\Users\Public\Documents\Hyper-V\Virtual Hard Disks";
 	public List<VirtualSwitch> Switches = new();
 	public List<VirtualMachine> Vms = new();
+	public List<string> Events = new();
 	// the cluster as this machine has it
 	public string Member = "Down";              // as the others see it: Up, Down, Paused, Isolated, Quarantined
+	public bool Paused;                         // outlives a restart
 	public List<DateTime> Losses = new();       // when it was missed
 
 	// As the setup program leaves it.
@@ -88,6 +91,7 @@ public class Machine
 		Name ??= "WIN-" + Boot[..11].ToUpperInvariant();
 		Started = Time.ToString("s") + "Z";
 		InitiatorName = "iqn.1991-05.com.microsoft:" + Name.ToLowerInvariant();
+		(Registry[Call.TimeKey + "Type"], Registry[Call.TimeKey + "NtpServer"]) = ("NTP", "time.windows.com,0x8");
 		Services["MSiSCSI"] = new Service();
 		Services["W32Time"] = new Service { State = "Running", Mode = "Auto" };
 		Services["NlaSvc"] = new Service { State = "Running", Mode = "Auto" };
@@ -126,7 +130,9 @@ public class Part { public string Guid, Type, Label = "", FileSystem = ""; publi
 
 public class Lun
 {
-	public string Id, Style = "RAW", Guid = "", File;
+	public string Id, Style = "RAW", Guid = "";
+	public string Store;                        // from the world's folder, which is copied to other places
+	[JsonIgnore] public string File { get => Path.Combine(World.Folder, Store); set => Store = Path.GetRelativePath(World.Folder, value); }
 	public ulong Size;
 	public List<Part> Parts = new();
 	public string Holder = "";                  // the cluster's owner, once the disk is clustered
@@ -140,6 +146,7 @@ public class VirtualMachine
 	public string Name, Id = Guid.NewGuid().ToString(), Path, Vhd, Switch, Mac;
 	public string State = "Off", Version = "10.0", StartAction = "StartIfRunning", StopAction = "Save";
 	public long Memory;
+	public long Nonce;                          // its guest draws one at each boot
 	public int Processors = 1, Generation = 1;
 	public string Iso = "";
 	public bool Compatible;                     // it is shown only what all processors of one maker have

@@ -31,11 +31,8 @@ running()
 build()
 {
 	[ "$(id -u)" = 0 ] || exit 10
-	need dotnet cc ip unshare nsenter sshd openssl ssh-keygen
-	case $(dotnet --list-sdks 2>/dev/null) in
-	1[0-9].*) ;;
-	*) exit 11 ;;
-	esac
+	dotnet --list-sdks 2>/dev/null | grep -q '^[1-9][0-9]\.' || exit 11
+	need cc ip unshare nsenter sshd openssl ssh-keygen
 	unshare --mount --net true 2>/dev/null || exit 12
 	sum=$(cat "$here"/*.cs "$here"/*.c "$here"/*.csproj | cksum)
 	[ "$(cat "$folder/sum" 2>/dev/null)" != "$sum" ] || return 0
@@ -104,6 +101,7 @@ resume)
 	down
 	rm -rf "$folder"
 	cp -a "$1/$2" "$folder"
+	: >"$folder/trainee"
 	;;
 client)
 	running || exit 15
@@ -123,7 +121,14 @@ ssh)
 	running || exit 15
 	address=$(awk -v name="$1" '$1 == name { print $2 }' "$folder/addresses")
 	shift
-	exec nsenter "--net=/proc/$pid/ns/net" ssh -F none -i "$folder/ssh/login" -o IdentitiesOnly=yes -o BatchMode=yes \
-		-o StrictHostKeyChecking=yes -o "UserKnownHostsFile=$folder/ssh/known" -o LogLevel=ERROR "Administrator@$address" "$@"
+	if [ -e "$folder/trainee" ]; then
+		# By password, as at a server's own screen: a login by key could not form a cluster.
+		export SSH_ASKPASS="$here/password.sh" SSH_ASKPASS_REQUIRE=force
+		set -- -o PreferredAuthentications=password -l 'CLUSTER\Administrator' "$address" "$@"
+	else
+		set -- -i "$folder/ssh/login" -o IdentitiesOnly=yes -o BatchMode=yes "Administrator@$address" "$@"
+	fi
+	exec nsenter "--net=/proc/$pid/ns/net" ssh -F none -o StrictHostKeyChecking=yes -o "UserKnownHostsFile=$folder/ssh/known" \
+		-o LogLevel=ERROR "$@"
 	;;
 esac

@@ -94,7 +94,7 @@ boxes()
 [ -f "$folder/world.json" ] || machines >"$folder/world.json"
 
 # Accounts whose login shell is the model, seen in this mount namespace alone.
-hash=$(openssl passwd -6 "${WINMODEL_PASSWORD-Practice.2026}")
+hash=$("$tables/password.sh" | openssl passwd -6 -stdin)
 cp /etc/passwd /etc/shadow "$folder"
 for user in Administrator 'CLUSTER\Administrator'; do
 	echo "$user:x:0:0::$folder:$programs/winsh" >>"$folder/passwd"
@@ -128,7 +128,8 @@ awk -v more="ssh.user = Administrator\nssh.key = $folder/ssh/login\nssh.known_ho
 	'{ print } /^\[node / { print more }' "$file" >"$folder/cluster.ini"
 
 : >"$folder/log"
-MALLOC_ARENA_MAX=1 "$programs/winmodel" "$folder" "$tables"/*.tsv >"$folder/log" 2>&1 &
+# Without the second setting all compiled code is mapped twice.
+MALLOC_ARENA_MAX=1 DOTNET_EnableWriteXorExecute=0 "$programs/winmodel" "$folder" "$tables"/*.tsv >"$folder/log" 2>&1 &
 model=$!
 echo $model >"$folder/model.pid"
 trap 'kill $model 2>/dev/null; wait $model 2>/dev/null || :' EXIT
