@@ -19,7 +19,13 @@
 
 enum verdict { PASS, WARN, FAIL };
 
-enum { RUN_MS = 5000, LOGIN_MS = 20000, FREE_MIN_MIB = 512, NAME_COLUMNS = 14 };
+enum { RUN_MS = 5000, LOGIN_MS = 20000, QUESTIONS_MS = 90000, FREE_MIN_MIB = 512, NAME_COLUMNS = 14 };
+
+/* A guess about Windows, and how far any node has got with it. */
+struct guess {
+	char id[40];
+	enum guess_state { GUESS_NEEDS_CHANGE, GUESS_NO_OBJECT, GUESS_ANSWERED } state;
+};
 
 struct doctor {
 	struct session s;
@@ -28,6 +34,7 @@ struct doctor {
 	enum verdict worst;
 	struct asker asker;
 	size_t open; /* nodes not told yet */
+	VEC(struct guess) guesses;
 };
 
 static const char *const verdict_ids[] = { "pass", "warn", "fail" };
@@ -207,7 +214,8 @@ check_clock(struct doctor *d)
 		   exact ? _("kept by NTP") : _("nobody keeps it exact"));
 }
 
-/* What is taken for granted of Windows, by the id of its line in steps/questions.ps1. */
+/* What is taken for granted of Windows, by the id of its line in steps/questions.ps1; a plain
+ * refusal goes by its id alone. */
 static const struct {
 	const char *id, *what;
 } assumptions[] = {
@@ -238,17 +246,62 @@ struct visit {
 	bool reported;
 };
 
-/* "ID<tab>HERE<tab>GRANTED": only what differs is told. */
+static void
+guess_note(struct doctor *d, const char *id, enum guess_state state)
+{
+	struct guess *g, added = { .state = state };
+
+	vec_each(g, &d->guesses)
+		if (!strcmp(g->id, id)) {
+			g->state = state > g->state ? state : g->state;
+			return;
+		}
+	str_put(added.id, sizeof added.id, id);
+	vec_push(&d->guesses, added);
+}
+
+static void
+names_print(void *ctx, const char *text)
+{
+	(void)ctx;
+	printf("%8s%s\n", "", text);
+}
+
+static void
+guesses_print(struct doctor *d, enum guess_state state, const char *title)
+{
+	CLEAN_STR names = STR_INIT(8192);
+	const struct guess *g;
+	size_t n = 0;
+
+	vec_each(g, &d->guesses)
+		if (g->state == state)
+			str_addf(&names, "%s%s", n++ ? " " : "", g->id);
+	if (n && d->json) {
+		CLEANUP(freep) char *text = xasprintf("%s (%zu) %s", title, n, str_text(&names));
+		row_json(_("guesses"), PASS, text, NULL);
+	} else if (n) {
+		doctor_row(d, _("guesses"), PASS, NULL, "%s (%zu)", title, n);
+		text_wrap(str_text(&names), 72, names_print, NULL);
+	}
+}
+
+/* "ID<tab>HERE<tab>GRANTED": what differs is told. */
 static void
 visit_differs(struct visit *v, char *line)
 {
-	const char *id = strsep(&line, "\t"), *here = strsep(&line, "\t"), *assumed = line;
+	const char *id = strsep(&line, "\t"), *here = strsep(&line, "\t"), *assumed = line, *what = id;
 
-	for (size_t i = 0; assumed && i < sizeof assumptions / sizeof *assumptions; i++)
-		if (!strcmp(assumptions[i].id, id) && strcmp(here, assumed) != 0)
-			doctor_row(v->d, v->node->name, WARN,
-				   _("bascule was written for the other answer: please report it."),
-				   _("%s: '%s' here, '%s' was expected"), _(assumptions[i].what), here, assumed);
+	if (!assumed || id[strspn(id, "abcdefghijklmnopqrstuvwxyz-")])
+		return;
+	guess_note(v->d, id, *here ? GUESS_ANSWERED : *assumed ? GUESS_NO_OBJECT : GUESS_NEEDS_CHANGE);
+	for (size_t i = 0; i < sizeof assumptions / sizeof *assumptions; i++)
+		if (!strcmp(assumptions[i].id, id))
+			what = _(assumptions[i].what);
+	if (*here && strcmp(here, assumed) != 0)
+		doctor_row(v->d, v->node->name, WARN,
+			   _("bascule was written for the other answer: please report it."),
+			   _("%s: '%s' here, '%s' was expected"), what, here, assumed);
 }
 
 static void
@@ -333,7 +386,7 @@ visit_begin(struct doctor *d, struct visit *v, const struct node *n)
 		.nonce = v->nonce,
 		.script = str_text(&v->script),
 		.script_len = v->script.len,
-		.deadline_ms = LOGIN_MS,
+		.deadline_ms = d->s.ws.model.cluster.platform == PLATFORM_HYPERV ? QUESTIONS_MS : LOGIN_MS,
 		.on_out = visit_output,
 		.on_done = visit_done,
 		.ctx = v,
@@ -369,6 +422,10 @@ check_nodes(struct doctor *d)
 		str_done(&visits[i].script);
 		str_done(&visits[i].output);
 	}
+	guesses_print(d, GUESS_ANSWERED, _("put to these servers"));
+	guesses_print(d, GUESS_NO_OBJECT, _("not asked: no server is in the state for it"));
+	guesses_print(d, GUESS_NEEDS_CHANGE, _("not asked: it takes a change or a password"));
+	vec_free(&d->guesses);
 	d->sv->world_close();
 	answers_free(answers);
 	free(visits);

@@ -1,17 +1,24 @@
 # What bascule takes for granted of Windows and nobody could look up: asked of a real server by `bascule doctor`. Reads
-# only. A line an answer: ID, what is so here, what was taken for granted, with tabs between them.
+# only. A line an answer: ID, what is so here, what was taken for granted, with tabs between them. Where nothing
+# could be asked the second is empty; where nothing ever can, both are.
 $ErrorActionPreference = 'Stop'
 $ProgressPreference = 'SilentlyContinue'
 
 function ask($id, $assumed, [scriptblock]$question) {
+	$here = ''
 	try {
-		$here = @(& $question) -join ' '
+		if ($askable) {
+			$here = @(& $question) -join ' '
+		}
 	} catch {
 		$here = 'error: ' + $_.Exception.Message
 	}
-	if ($here -ne '') {
-		[Console]::Out.WriteLine($id + "`t" + ($here -replace '[\t\r\n]+', ' ') + "`t" + $assumed)
-	}
+	[Console]::Out.WriteLine($id + "`t" + ($here -replace '[\t\r\n]+', ' ') + "`t" + $assumed)
+}
+
+# Questions for a machine in a certain state.
+function given($askable, [scriptblock]$questions) {
+	& $questions
 }
 
 # A question that has no object here is none: its answer is empty.
@@ -32,9 +39,45 @@ function runs($name) {
 	return @(Get-Service | Where-Object -FilterScript { ($_.Name -eq $name) -and ([string]$_.Status -eq 'Running') }).Count -gt 0
 }
 
+# Installed with its cmdlets, and not running.
+function rests($name, $cmdlet) {
+	return (Get-Command -Name $cmdlet -ErrorAction SilentlyContinue) -and -not (runs $name)
+}
+
+function refused($id, [scriptblock]$order) {
+	ask $id 'refused' {
+		try {
+			$null = & $order
+			'no error'
+		} catch [Management.Automation.CommandNotFoundException] {
+			''
+		} catch {
+			if ([string]$_.CategoryInfo.Category -eq 'PermissionDenied') { 'PermissionDenied' } else { 'refused' }
+		}
+	}
+}
+
+$askable = $true
+$nobody = 'bascule-nobody'
+refused 'missing-feature' { Get-WindowsFeature -Name $nobody }
+given (rests 'ClusSvc' 'Get-Cluster') { refused 'cluster-stopped' { Get-Cluster } }
+given (rests 'vmms' 'Get-VMHost') { refused 'hyperv-stopped' { Get-VMHost } }
+given (rests 'ADWS' 'Get-ADDomain') { refused 'directory-stopped' { Get-ADDomain -Server 'localhost' } }
+given (rests 'MSiSCSI' 'Get-IscsiSession') {
+	refused 'initiator-stopped' { Get-IscsiSession }
+	refused 'initiator-name-stopped' { Get-CimInstance -Namespace 'root\wmi' -ClassName MSiSCSIInitiator_MethodClass }
+}
+given (runs 'vmms') {
+	refused 'missing-vm' { Get-VM -Name $nobody }
+	refused 'missing-switch' { Get-VMSwitch -Name $nobody }
+}
+given (runs 'ADWS') { refused 'missing-account' { Get-ADComputer -Identity $nobody } }
 ask 'missing-disk' 'ObjectNotFound' { error_kind { Get-Disk -Number 9999 } }
-if (runs 'DNS') {
+given (runs 'DNS') {
 	ask 'missing-zone' 'ObjectNotFound' { error_kind { Get-DnsServerZone -Name 'bascule.invalid' } }
+	ask 'missing-record' 'ObjectNotFound' {
+		error_kind { Get-DnsServerResourceRecord -ZoneName (Get-CimInstance -ClassName Win32_ComputerSystem).Domain -Name $nobody -RRType A }
+	}
 }
 ask 'offline-guid' 'True' {
 	$disk = first (Get-Disk | Where-Object -FilterScript { $_.IsOffline -and ($_.psbase.CimInstanceProperties['PartitionStyle'].Value -eq 2) })
@@ -44,13 +87,26 @@ ask 'echo-rule' 'no error' { error_kind { Get-NetFirewallRule -Name 'FPS-ICMP4-E
 ask 'feature-state' 'Installed' {
 	(first (Get-WindowsFeature -Name 'RSAT-Clustering-PowerShell', 'FS-iSCSITarget-Server' | Where-Object -FilterScript { $_.Installed })).InstallState
 }
-if (runs 'WinTarget') {
+given (runs 'WinTarget') {
+	refused 'missing-target' { Get-IscsiServerTarget -TargetName $nobody }
+	refused 'missing-virtual-disk' { Get-IscsiVirtualDisk -Path ('C:\' + $nobody + '.vhdx') }
 	ask 'initiator-id' 'IQN:' {
 		$session = first (Get-IscsiServerTarget | ForEach-Object -Process { $_.Sessions })
 		if ($session -ne $null) { ([string]$session.InitiatorId).Substring(0, 4).ToUpperInvariant() }
 	}
 }
-if (runs 'ClusSvc') {
+given (runs 'ClusSvc') {
+	refused 'missing-node' { Get-ClusterNode -Name $nobody }
+	refused 'missing-group' { Get-ClusterGroup -Name $nobody }
+	refused 'missing-resource' { Get-ClusterResource -Name $nobody }
+	refused 'missing-computer' { Get-Cluster -Name 'bascule.invalid' }
+	ask 'unsuitable-disk' 'not offered' {
+		$disk = first (Get-Disk | Where-Object -FilterScript { $_.IsClustered -and ($_.Number -ne $null) })
+		if ($disk -ne $null) {
+			if (@(Get-ClusterAvailableDisk | ForEach-Object -Process { $_.Number }) -contains $disk.Number) { 'offered' } else { 'not offered' }
+		}
+	}
+	ask 'isolated-state' 'Down' { (first (Get-ClusterNode | Where-Object -FilterScript { [string]$_.StatusInformation -eq 'Isolated' })).State }
 	ask 'cluster-by-key' 'yes' { if ((Get-Cluster).Name -ne '') { 'yes' } }
 	ask 'disk-type' 'Physical Disk' {
 		$disk = first (Get-ClusterResource | Where-Object -FilterScript { @(Get-ClusterParameter -InputObject $_ | Where-Object -FilterScript { $_.Name -eq 'DiskIdGuid' }).Count -gt 0 })
@@ -66,4 +122,20 @@ if (runs 'ClusSvc') {
 }
 ask 'join-key' 'absent' {
 	if ([Microsoft.Win32.Registry]::LocalMachine.OpenSubKey('SYSTEM\CurrentControlSet\Services\Netlogon\JoinDomain') -eq $null) { 'absent' } else { 'present' }
+}
+
+# Only an order shows these, and a server that differs would carry it out; -WhatIf does not get as far as the refusal.
+# StarWind wants its password.
+$unasked = 'account-twice address-twice card-follows-switch chap-length cluster-address-used cluster-long-name
+	cluster-no-address cluster-no-domain cluster-no-feature csv-of-used-disk demote-last forest-no-password
+	forest-twice hidden-target import-no-disk join-no-cluster late-partitions letter-taken lun-not-vhdx
+	mapping-twice member-twice move-no-switch move-node-down move-node-paused move-unfit new-lun-needs-rescan
+	odd-priority old-vhd-new-firmware online-clustered promote-no-role ptr-no-zone remove-last-node
+	remove-mapped-disk remove-online-group remove-running-vm remove-used-switch remove-witness rename-controller
+	rename-same resource-name-twice role-local-disk role-twice set-running-vm silent-portal small-vhd
+	start-disabled start-no-member start-quarantined starwind-closed starwind-image-used starwind-login
+	starwind-no-image starwind-target-twice switch-card-bound switch-no-card target-twice validation-verdict
+	vm-no-vhd weak-restore-password witness-in-role witness-missing wrong-chap'
+foreach ($name in -split $unasked) {
+	ask $name '' { }
 }
