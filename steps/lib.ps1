@@ -85,6 +85,9 @@ function fail {
 	end_with 1
 }
 
+# A trainee's work is judged: whether it is right counts, not whether it has our names and marks.
+function by_hand { $task_by_hand -eq 'yes' }
+
 # --- secrets, rows, waiting ------------------------------------------------------------------
 
 # The secret NAME, or $null when it was not sent.

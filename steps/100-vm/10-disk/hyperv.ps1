@@ -13,6 +13,10 @@ function Check {
 		return
 	}
 	cluster_owner $lun_fsuuid
+	if (by_hand) {
+		vm_disk_as_made
+		return
+	}
 	if (-not [IO.File]::Exists((disk_path))) {
 		todo 'no-disk' $vm_name
 	}

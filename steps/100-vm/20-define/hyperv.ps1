@@ -32,8 +32,14 @@ function Check {
 	if ($found.Count -eq 0) {
 		todo 'no-definition' $vm_name
 	}
+	if (by_hand) {
+		vm_disk_as_made
+		foreach ($path in @(@(vm_disks) + [string]$found[0].Path | Where-Object -FilterScript { -not (vm_on_lun $_) })) {
+			todo 'tied' $vm_name $path
+		}
+	}
 	if ([string]$found[0].AutomaticStartAction -ne 'Nothing') {
-		todo 'autostart' $vm_name $node_name
+		todo 'starts-itself' $vm_name $node_name
 	}
 	$adapter = @(Get-VMNetworkAdapter -VMName $vm_name)
 	if (([long]$found[0].MemoryStartup -ne [long]$vm_memory) -or ($adapter.Count -eq 0) -or ([string]$adapter[0].SwitchName -cne $hypervisor_switch)) {

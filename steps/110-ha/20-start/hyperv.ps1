@@ -10,6 +10,22 @@ function start_answers {
 	}
 }
 
+# The guest of the exercises answers a line with "N NONCE NUMBER", and draws its nonce at each boot.
+function start_boot {
+	$client = New-Object -TypeName Net.Sockets.TcpClient
+	try {
+		$client.ReceiveTimeout = 15000
+		$client.Connect($vm_address, 1717)
+		$client.GetStream().WriteByte(10)
+		$reader = New-Object -TypeName IO.StreamReader -ArgumentList $client.GetStream()
+		value 'vm.boot' $reader.ReadLine().Split(' ')[1]
+	} catch {
+		todo 'no-number' $vm_name
+	} finally {
+		$client.Close()
+	}
+}
+
 function Check {
 	cluster_member
 	$group = @(named $vm_name @(Get-ClusterGroup))
@@ -23,6 +39,9 @@ function Check {
 		todo 'silent' $vm_name $vm_address
 	}
 	value 'vm.node' ([string]$group[0].OwnerNode.Name)
+	if ((by_hand) -and ($vm_image -eq '') -and ($vm_address -ne '')) {
+		start_boot
+	}
 }
 
 function Apply {

@@ -37,9 +37,29 @@ function luns_free {
 	}
 }
 
+# Under whatever names: the target with this IQN has a disk of this size at this number.
+function luns_as_made {
+	$target = @(Get-IscsiServerTarget | Where-Object -FilterScript { [string]$_.TargetIqn -eq $target_iqn })
+	if ($target.Count -eq 0) {
+		todo 'no-iqn' $target_iqn
+	}
+	$path = luns_mapped $target[0]
+	if ($path -eq '') {
+		todo 'no-lun' $lun_number $target[0].TargetName
+	}
+	$size = [uint64](Get-IscsiVirtualDisk -Path $path).Size
+	if ($size -ne [uint64]$lun_size) {
+		todo 'size' $path $size $lun_size
+	}
+}
+
 function Check {
 	if (-not (have 'Get-IscsiVirtualDisk')) {
 		todo 'no-role'
+	}
+	if ((by_hand) -and (@(Get-IscsiServerTarget).Count -gt 0)) {
+		luns_as_made
+		return
 	}
 	luns_free
 	if (@(luns_disk).Count -eq 0) {

@@ -1,5 +1,7 @@
 function access_target {
-	return @(found { Get-IscsiServerTarget } | Where-Object -FilterScript { $_.TargetName -eq $target_name })
+	return @(found { Get-IscsiServerTarget } | Where-Object -FilterScript {
+		if (by_hand) { [string]$_.TargetIqn -eq $target_iqn } else { $_.TargetName -eq $target_name }
+	})
 }
 
 # Everybody who may come in: the hypervisors that stay, and the console for its probe.
@@ -16,12 +18,17 @@ function access_have($target) {
 	return @($target.InitiatorIds | ForEach-Object -Process { [string]$_ })
 }
 
-# Other addresses on which the target service answers: they may serve others, so only a warning.
-function access_stray {
-	$setting = Get-IscsiTargetServerSetting
-	return @(@($setting.Portals) | Where-Object -FilterScript { $_.Enabled } |
-		ForEach-Object -Process { [string]$_.IPEndpoint.Address } |
-		Where-Object -FilterScript { $_ -ne $target_portal })
+function access_portals {
+	return @(@((Get-IscsiTargetServerSetting).Portals) | Where-Object -FilterScript { $_.Enabled } |
+		ForEach-Object -Process { [string]$_.IPEndpoint.Address })
+}
+
+# What is open beyond need may serve others, so it is only a warning; a trainee was asked to close it.
+function access_too_open($id, $what) {
+	if (by_hand) {
+		todo $id $what
+	}
+	warn $id $what
 }
 
 function Check {
@@ -33,6 +40,9 @@ function Check {
 		todo 'no-target' $target_name
 	}
 	$have = @(access_have $target[0])
+	if ($have -contains 'IQN:*') {
+		access_too_open 'open-door' $target_name
+	}
 	foreach ($initiator in @(access_wanted)) {
 		if ($have -notcontains $initiator) {
 			todo 'no-entry' $initiator
@@ -41,8 +51,16 @@ function Check {
 	if ([bool]$target[0].EnableChap -ne ($target_chap_user -ne '')) {
 		todo 'chap-differs' $target_name
 	}
-	foreach ($address in access_stray) {
-		warn 'stray-portal' $address
+	if (by_hand) {
+		foreach ($initiator in @($have | Where-Object -FilterScript { @(access_wanted) -notcontains $_ })) {
+			todo 'stranger' $initiator
+		}
+		if (@(access_portals) -notcontains $target_portal) {
+			todo 'no-portal' $target_portal
+		}
+	}
+	foreach ($address in @(access_portals | Where-Object -FilterScript { $_ -ne $target_portal })) {
+		access_too_open 'stray-portal' $address
 	}
 	$listens = @(found { Get-NetTCPConnection -LocalPort $target_port -State Listen })
 	if ($listens.Count -eq 0) {

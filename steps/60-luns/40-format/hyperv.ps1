@@ -1,5 +1,9 @@
 function Check {
-	lun_format_check
+	if (by_hand) {
+		lun_format_as_made
+	} else {
+		lun_format_check
+	}
 }
 
 function Apply {

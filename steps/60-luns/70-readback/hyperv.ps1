@@ -2,9 +2,26 @@ function readback_proof {
 	return 'readback-' + $lun_wwid + '-' + $lun_fsuuid
 }
 
+# A person's proof: each node has left a file with its name, and has let go.
+function readback_marks($disk) {
+	lun_idle $disk
+	if (-not (ntfs_has $disk 'bascule-proof.txt')) {
+		todo 'emptied' $lun_name
+	}
+	foreach ($row in @(rows $nodes | Where-Object -FilterScript { $_[1].Split(',') -contains 'hypervisor' })) {
+		if (-not (ntfs_has $disk $row[0])) {
+			todo 'no-mark' $lun_name $node_name $row[0]
+		}
+	}
+}
+
 # What a cluster holds may not go online here: a node that comes later reads the GUID of its partition table instead.
 function Check {
 	$disk = lun_disk
+	if ((by_hand) -and ($lun_use -ne 'quorum') -and -not (cluster_runs)) {
+		readback_marks $disk
+		return
+	}
 	if (($disk.IsClustered -or ($lun_held -eq 'yes')) -and ($task_undo -ne 'yes') -and ((disk_id $disk) -eq $lun_fsuuid)) {
 		return
 	}

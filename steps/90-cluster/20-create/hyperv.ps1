@@ -27,8 +27,21 @@ function Check {
 			todo 'remembered' $row[0]
 		}
 	}
+	if (by_hand) {
+		create_lasts
+	}
 	create_outside
 	value 'node.member' 'yes'
+}
+
+# What New-Cluster and cluster/quorum see to, unless a person tells them otherwise.
+function create_lasts {
+	if ([string](Get-CimInstance -ClassName Win32_Service -Filter "Name = 'ClusSvc'").StartMode -ne 'Auto') {
+		todo 'not-at-boot'
+	}
+	if ((@(Get-ClusterNode).Count -eq 2) -and ((Get-ClusterQuorum).QuorumResource -eq $null)) {
+		todo 'no-witness'
+	}
 }
 
 # Who was missed goes on alone for a while, and who was missed too often stays out: it looks like a failover that

@@ -1,6 +1,11 @@
 function Check {
 	cluster_member
 	$found = @(cluster_disk $lun_fsuuid)
+	if (by_hand) {
+		$found += @(Get-ClusterSharedVolume | Where-Object -FilterScript {
+			([string](Get-ClusterParameter -InputObject $_ -Name 'DiskIdGuid').Value).Trim('{}') -eq $lun_fsuuid
+		})
+	}
 	if ($found.Count -eq 0) {
 		todo 'no-resource' $lun_name
 	}

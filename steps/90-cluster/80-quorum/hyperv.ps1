@@ -10,8 +10,12 @@ function quorum_value($table) {
 
 function Check {
 	cluster_member
-	if ((cluster_disk_id (Get-ClusterQuorum).QuorumResource) -ne (quorum_value $lun_fsuuid_all)) {
-		todo 'not-told' $quorum_lun $node_name
+	$witness = (Get-ClusterQuorum).QuorumResource
+	if ($witness -eq $null) {
+		todo 'no-witness'
+	}
+	if ((cluster_disk_id $witness) -ne (quorum_value $lun_fsuuid_all)) {
+		todo 'other-witness' $quorum_lun $witness.Name
 	}
 }
 
