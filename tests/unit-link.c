@@ -101,6 +101,8 @@ happen(enum contact_event e)
 		link_answered(link_, 0);
 		break;
 	case CONTACT_BREAKS:
+		if (link_->contact == CONTACT_NEW) /* as after the note of an earlier console */
+			link_->reboot_until_ms = loop_now_ms(loop) + 10 * RETRY_MS;
 		breaks(E_LOST);
 		break;
 	case CONTACT_REFUSES:
@@ -138,6 +140,7 @@ static void
 reach(enum contact state)
 {
 	static const enum contact_event ways[CONTACT__COUNT][3] = {
+		[CONTACT_AWAITED] = { CONTACT_BREAKS, CONTACT_EVENT__COUNT },
 		[CONTACT_READY] = { CONTACT_ANSWERS, CONTACT_EVENT__COUNT },
 		[CONTACT_LOST] = { CONTACT_ANSWERS, CONTACT_BREAKS, CONTACT_EVENT__COUNT },
 		[CONTACT_ORDERED] = { CONTACT_ANSWERS, CONTACT_RESTARTS, CONTACT_EVENT__COUNT },
@@ -251,6 +254,23 @@ test_a_new_connection(void **state)
 	link_end();
 }
 
+static void
+test_a_first_contact_is_final(void **state)
+{
+	(void)state;
+	link_begin();
+	breaks(E_LOST);
+	assert_true(link_is_given_up(link_));
+	link_end();
+
+	link_begin();
+	reach(CONTACT_AWAITED);
+	pass(10 * RETRY_MS);
+	breaks(E_LOST);
+	assert_true(link_is_given_up(link_));
+	link_end();
+}
+
 int
 main(void)
 {
@@ -258,6 +278,7 @@ main(void)
 		cmocka_unit_test_setup_teardown(test_each_row, link_setup, end),
 		cmocka_unit_test(test_no_other_pair),
 		cmocka_unit_test_setup_teardown(test_a_new_connection, link_setup, end),
+		cmocka_unit_test_setup_teardown(test_a_first_contact_is_final, link_setup, end),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

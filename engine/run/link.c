@@ -2,7 +2,11 @@
  * through a restart until the boot id is another one. link_rows is all that can happen to one. */
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
 #include "base/nls.h"
+#include "base/paths.h"
 #include "engine/run/runpriv.h"
 
 static const char *
@@ -29,6 +33,9 @@ const struct link_row link_rows[] = {
 	{ CONTACT_NEW, CONTACT_ANSWERS, CONTACT_READY },
 	{ CONTACT_NEW, CONTACT_RENEWED, CONTACT_LOST },
 	{ CONTACT_NEW, CONTACT_REFUSES, CONTACT_GIVEN_UP },
+	{ CONTACT_NEW, CONTACT_BREAKS, CONTACT_AWAITED },
+	{ CONTACT_AWAITED, CONTACT_TRIED, CONTACT_NEW },
+	{ CONTACT_AWAITED, CONTACT_REFUSES, CONTACT_GIVEN_UP },
 	{ CONTACT_READY, CONTACT_BREAKS, CONTACT_LOST },
 	{ CONTACT_READY, CONTACT_RENEWED, CONTACT_LOST },
 	{ CONTACT_READY, CONTACT_REFUSES, CONTACT_GIVEN_UP },
@@ -84,7 +91,7 @@ link_is_ready(const struct link *l)
 bool
 link_is_lost(const struct link *l)
 {
-	return l->contact == CONTACT_LOST || link_is_restarting(l);
+	return l->contact == CONTACT_LOST || l->contact == CONTACT_AWAITED || link_is_restarting(l);
 }
 
 /* ---- what runs there ---- */
@@ -146,6 +153,58 @@ link_restarts_soon(const struct link *l)
 	return false;
 }
 
+/* ---- a restart outlives its console: a note holds the boot id that is to end ---- */
+
+/* Caller frees; NULL for a run that changes no machine. */
+static char *
+restart_note_path(const struct link *l)
+{
+	const struct run *r = l->run;
+	char address[ADDR_SIZE];
+
+	if (!l->node || !r->opts.lease || r->opts.world == WORLD_SIMULATED)
+		return NULL;
+	CLEANUP(freep) char *folder = paths_state("restarts", &(struct err){ 0 });
+	model_node_address(l->node, address);
+	return folder ? xasprintf("%s/%s-%s-%s", folder, world_id(r->opts.world), l->node->name, address)
+		      : NULL;
+}
+
+static void
+restart_note_drop(struct link *l)
+{
+	if (l->restart_note)
+		unlink(l->restart_note);
+	free(l->restart_note);
+	l->restart_note = NULL;
+	l->reboot_until_ms = 0;
+}
+
+/* Where it cannot be written, the next console only has less patience. */
+static void
+restart_note_write(struct link *l)
+{
+	if (!l->restart_note)
+		l->restart_note = restart_note_path(l);
+	if (l->restart_note)
+		file_write(l->restart_note, l->old_boot, strlen(l->old_boot), 0600, NULL);
+}
+
+static void
+restart_note_read(struct link *l)
+{
+	CLEANUP(freep) char *path = restart_note_path(l);
+	CLEAN_STR boot = STR_INIT(sizeof l->old_boot);
+	struct stat st;
+
+	if (!path || stat(path, &st) || file_read(path, &boot, NULL))
+		return;
+	int64_t age_s = llabs((long long)time(NULL) - st.st_mtime);
+	str_put(l->old_boot, sizeof l->old_boot, str_text(&boot));
+	l->reboot_until_ms = loop_now_ms(l->run->loop) + (REBOOT_PATIENCE_S - age_s) * 1000;
+	l->restart_note = xstrdup(path);
+}
+
 /* ---- connections ---- */
 
 static void
@@ -158,7 +217,7 @@ link_reported(void *ctx, enum link_state state, const struct err *err)
 	if (link_is_restarting(l) && state != LINK_UP)
 		return;
 	/* One that never answered is not lost but given up, and that is told by itself. */
-	if (state == LINK_LOST && l->contact == CONTACT_NEW)
+	if (state == LINK_LOST && l->contact == CONTACT_NEW && !l->restart_note)
 		state = LINK_DOWN;
 	/* The address has moved under the connection: a new one must be there before the node takes
 	 * everything back. */
@@ -193,6 +252,7 @@ link_for(struct run *r, const struct node *node)
 	l->run = r;
 	l->node = node;
 	vec_push(&r->links, l);
+	restart_note_read(l);
 	if (!link_connect(l, &l->err)) {
 		link_turn(l, CONTACT_REFUSES);
 		run_error(r, node, &l->err);
@@ -216,6 +276,7 @@ link_free(struct link *l)
 {
 	joblist_free(&l->ended);
 	vec_free(&l->guards);
+	free(l->restart_note);
 	free(l);
 }
 
@@ -241,6 +302,7 @@ link_fail(struct link *l, const struct err *err)
 	link_turn(l, CONTACT_REFUSES);
 	loop_timer_del(l->run->loop, l->timer);
 	l->timer = 0;
+	restart_note_drop(l);
 	l->err = *err;
 	l->rebooting = NULL;
 	if (t)
@@ -287,7 +349,7 @@ link_try_later(struct link *l)
 {
 	if (!l->timer)
 		l->timer = loop_timer_add(l->run->loop,
-					  l->contact == CONTACT_LOST	   ? RETRY_MS
+					  !link_is_restarting(l)	   ? RETRY_MS
 					  : l->contact == CONTACT_STARTING ? DOWN_POLL_MS
 									   : REBOOT_POLL_MS,
 					  link_try, l);
@@ -319,6 +381,7 @@ link_stays(struct link *l, const struct err *err)
 	struct task *t = l->rebooting;
 
 	link_turn(l, CONTACT_STAYS);
+	restart_note_drop(l);
 	l->rebooting = NULL;
 	task_fail(l->run, t, TASK_FAILED, err);
 }
@@ -349,21 +412,23 @@ link_answered(struct link *l, int status)
 }
 
 /* What a first contact fails with is final; a link that was there is tried again for a while,
- * and one whose node is being restarted until its time is up. */
+ * and one whose node is being restarted, by this console or an earlier one, until its time is up. */
 void
 link_broke(struct link *l, const struct err *err)
 {
 	int64_t now = loop_now_ms(l->run->loop);
 	bool restarting = link_is_restarting(l), again;
+	bool first = l->contact == CONTACT_NEW || l->contact == CONTACT_AWAITED;
 	struct err e = *err;
 
 	if (link_is_given_up(l) || l->run->closing || err->code == E_CANCELLED)
 		return;
 	if (!l->lost_since_ms)
 		l->lost_since_ms = now;
-	again = restarting ? now < l->reboot_until_ms
-			   : l->contact != CONTACT_NEW && err->code != E_HOSTKEY && err->code != E_AUTH &&
-				     now - l->lost_since_ms < LOST_PATIENCE_MS;
+	again = now < l->reboot_until_ms;
+	if (!restarting)
+		again = err->code != E_HOSTKEY && err->code != E_AUTH &&
+			(again || (!first && now - l->lost_since_ms < LOST_PATIENCE_MS));
 	if (!again) {
 		if (restarting)
 			err_prefix(&e, _("%s did not come back after its restart"), link_name(l));
@@ -385,6 +450,8 @@ link_set_boot(struct link *l, const char *boot)
 	if (!*boot)
 		return;
 	str_put(l->boot, sizeof l->boot, boot);
+	if (strcmp(l->boot, l->old_boot) != 0)
+		restart_note_drop(l);
 	if (!t || !strcmp(l->boot, l->old_boot) || !link_turn(l, CONTACT_BOOTED))
 		return;
 	l->rebooting = NULL;
@@ -403,6 +470,7 @@ link_reboot(struct link *l, struct task *t)
 	l->rebooting = t;
 	l->run->restarts++;
 	l->reboot_until_ms = loop_now_ms(l->run->loop) + limit_s * 1000L;
+	restart_note_write(l);
 	request_reboot(l);
 }
 

@@ -338,7 +338,7 @@ run_is_idle(const struct run *r)
 		return false;
 	vec_each(l, &r->links)
 		if (link_is_restarting(*l) ||
-		    ((*l)->contact == CONTACT_LOST && (!r->stopping || link_has_job(*l) || link_owes_proof(r, *l))))
+		    (link_is_lost(*l) && (!r->stopping || link_has_job(*l) || link_owes_proof(r, *l))))
 			return false;
 	vec_each(t, &r->plan->tasks)
 		if ((*t)->state == TASK_ASKING)

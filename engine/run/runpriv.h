@@ -54,6 +54,7 @@ struct answer {
 /* How a link is; what happens to it; what it is then. The table is in link.c. */
 enum contact {
 	CONTACT_NEW,      /* its first script is still to be answered: the lease, jobs that were left */
+	CONTACT_AWAITED,  /* … and will be sent again: an earlier console has restarted the machine */
 	CONTACT_READY,
 	CONTACT_LOST,     /* it will be tried again */
 	CONTACT_ORDERED,  /* the order to restart is on its way */
@@ -93,6 +94,7 @@ struct link {
 	char old_boot[64];   /* while rebooting: the one that must change */
 	struct task *rebooting; /* who wanted the restart */
 	int64_t reboot_until_ms;
+	char *restart_note;  /* the file that tells the next console of a restart; NULL = there is none */
 	enum contact contact;
 	bool leased;
 	int64_t sent_ms;     /* when the last script went there; each renews the lease */
