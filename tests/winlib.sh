@@ -10,7 +10,7 @@ printf 'domain.admin = %s\nchap.nas = %s\nstarwind.nas = starwind\n' "$secret" "
 chmod 600 "$tmp/secrets"
 # As it is, and as a job's folder has it for a moment.
 printf '%s\n' "$secret" "$(printf %s "$secret" | base64)" >"$tmp/canaries"
-trap '"$BASCULE" lab down >/dev/null 2>&1; rm -rf "$tmp"' EXIT
+trap '"$BASCULE" lab down >/dev/null 2>&1; "$BASCULE" exercise stop >/dev/null 2>&1; rm -rf "$tmp"' EXIT
 
 # lab VERSION LANGUAGE [SED-SCRIPT]: bare machines for the example file, changed so
 lab()
