@@ -5,13 +5,16 @@
 case $1 in
 start)
 	date '+[%s.%N] 0 bytes from nobody' >"$2"
-	setsid ping -n -D -i 0.5 "$3" >>"$2" 2>&1 </dev/null &
+	pinger='ping -n -D -i 0.5'
+	command -v ping >/dev/null || pinger='fping -l -D -p 500'
+	# shellcheck disable=SC2086 # words
+	setsid $pinger "$3" >>"$2" 2>&1 </dev/null &
 	echo $! >"$2.pid"
 	;;
 silence)
 	kill -0 "$(cat "$2.pid")" || exit
 	date '+[%s.%N] 0 bytes from nobody' | cat "$2" - | awk -F '[][]' '
-		/ bytes from / { if (last && $2 - last > most) most = $2 - last; last = $2 }
+		/ bytes( from |,)/ { if (last && $2 - last > most) most = $2 - last; last = $2 }
 		END { printf "%d\n", most * 1000 }'
 	;;
 esac
