@@ -63,7 +63,8 @@ value_holds(const struct stage *s, const struct exercise_goal *g, struct str *wh
 	const char *before = values_get(s->before, str_text(&key));
 	const char *now = values_get(s->now, str_text(&key));
 	if (!before || !now)
-		str_addf(why, _("nobody has told %s"), str_text(&key));
+		str_addf(why, before ? _("%s is gone, or its machine does not answer") : _("nobody has told %s"),
+			 str_text(&key));
 	else if (!strcmp(before, now) == (g->rule == GOAL_SAME))
 		return true;
 	else

@@ -131,6 +131,8 @@ finding_fill(struct finding *f, const struct task *t)
 	task_places(t, &where);
 	f->title = xstrdup(str_text(&title));
 	f->node = xstrdup(str_text(&where));
+	if (f->reason) /* the nodes differ */
+		return;
 	f->reason = xstrdup(t->reason ? t->reason : t->err.code ? t->err.what : "");
 	f->holds = t->state == TASK_OK;
 }
@@ -139,7 +141,10 @@ static void
 finding_event(void *ctx, const struct event *e)
 {
 	struct stage *s = ctx;
-	if (e->type == EV_REASON)
+	bool differs = e->type == EV_WARN && !strcmp(e->name, "differs") && !s->findings.at[e->task->index].reason;
+	if (differs)
+		s->findings.at[e->task->index].reason = xstrdup(e->text);
+	if (differs || e->type == EV_REASON)
 		str_put(s->findings.at[e->task->index].message, sizeof s->findings.at->message, e->name);
 	for (size_t i = 0; e->type == EV_RUN_END && i < s->findings.n; i++)
 		finding_fill(&s->findings.at[i], s->ws.plan->tasks.at[i]);
