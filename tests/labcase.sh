@@ -2,8 +2,8 @@
 # What may happen to a finished cluster, one case at a time, on practice machines that start from one and the same
 # checkpoint: `make check-lab CASE=storage-away`; several names are tried one after the other on one cluster. The demo
 # guest counts meanwhile. After each case no number that it had acknowledged is lost, and it never ran twice.
-# The first run makes the checkpoint, which takes as long as a whole cluster; it is kept in the cache folder
-# ("bascule/cases", or BASCULE_CASES), FRESH=1 makes it anew.
+# The first run makes the checkpoint, which takes as long as a whole cluster; it is kept running, as a start of the
+# exercises, in the cache folder ("bascule/cases", or BASCULE_CASES). FRESH=1 makes it anew.
 # AWAY=SECONDS: how long the storage machine stays away (300; more than 180 is what matters).
 # EARLIER=FOLDER: version 0.1.0, built there, makes the cluster; the case "upgrade" needs that.
 # shellcheck disable=SC2016,SC2086,SC2317 # what is quoted is for other shells; cases are called by name
@@ -26,8 +26,13 @@ for name in "${@:-?}"; do
 done
 serial
 XDG_CACHE_HOME=$images
-XDG_STATE_HOME=$cases/state
-mkdir -p "$XDG_STATE_HOME" && chmod 700 "$cases" "$XDG_STATE_HOME" || exit 99
+BASCULE_STARTS=$cases/starts
+checkpoint=linux-whole
+if [ -n "${EARLIER:-}" ]; then
+	XDG_STATE_HOME=$cases/state
+	checkpoint=finished
+fi
+mkdir -p "$cases" "$XDG_STATE_HOME" && chmod 700 "$cases" "$XDG_STATE_HOME" || exit 99
 file=$cases/tutorial.ini
 export XDG_CACHE_HOME XDG_STATE_HOME
 counter=
@@ -163,27 +168,25 @@ did()
 # said NAME PATTERN: in $tmp/out, wherever its lines were broken
 said() { if tr -s ' \n' ' ' <"$tmp/out" | grep -q -e "$2"; then ok "$1"; else not_ok "$1" "$tmp/out"; fi; }
 
-build()
-{
-	builder=$BASCULE
-	[ -z "${EARLIER:-}" ] || builder=$EARLIER/bascule
-	BASCULE_DATADIR=${EARLIER:-$BASCULE_DATADIR} "$builder" apply "$file" --world=lab --secrets="$cases/secrets" \
-		--yes --proofs=later
-}
-
 # The earlier version's cluster would fence a node at a shutdown, so it is stopped by hand first.
-earlier_stop()
+earlier_build()
 {
-	[ -z "${EARLIER:-}" ] || for node in hv-1 hv-2; do on $node 'systemctl stop pacemaker'; done
+	lab reset && lab up && BASCULE_DATADIR=$EARLIER "$EARLIER/bascule" apply "$file" --world=lab --secrets="$cases/secrets" \
+		--yes --proofs=later || return
+	for node in hv-1 hv-2; do on $node 'systemctl stop pacemaker'; done
+	lab save finished
 }
 
 finished()
 {
-	[ -s "$cases/secrets" ] || (umask 077 && printf 'domain.admin = %s\n' "Lab-$(od -An -N6 -tx1 /dev/urandom | tr -d ' \n')" >"$cases/secrets")
-	[ "${FRESH:-}" != 1 ] || rm -rf "$XDG_STATE_HOME/bascule/lab/checkpoints/finished"
+	[ -s "$cases/secrets" ] || (umask 077 && echo 'domain.admin = Practice.2026' >"$cases/secrets")
+	[ "${FRESH:-}" != 1 ] || rm -rf "$XDG_STATE_HOME/bascule/lab/checkpoints" "$BASCULE_STARTS"
 	cp "$top_srcdir/etc/tutorial.ini" "$file"
-	[ ! -d "$XDG_STATE_HOME/bascule/lab/checkpoints/finished" ] || return 0
-	lab reset && lab up && build && earlier_stop && lab save finished
+	if [ -z "${EARLIER:-}" ]; then
+		"$BASCULE" exercise prepare noon
+	else
+		[ -d "$XDG_STATE_HOME/bascule/lab/checkpoints/finished" ] || earlier_build
+	fi
 }
 
 begin()
@@ -191,7 +194,7 @@ begin()
 	began=$(now)
 	: >"$tmp/numbers"
 	did 'there is a finished cluster' finished
-	did 'the machines are as they were then' lab reset --to=finished
+	did 'the machines are as they were then' lab reset --to=$checkpoint
 	did 'they come up' lab up
 	wants 'the cluster is whole' 900 whole
 }

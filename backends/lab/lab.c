@@ -251,22 +251,6 @@ machines_erase(struct site *s, struct err *err)
 }
 
 static int
-lab_reset(struct lab *lab, struct err *err)
-{
-	struct site *s = &lab->site;
-	const char *to = lab->order.name;
-
-	if (to && !checkpoint_is_there(s, to))
-		return err_set(err, E_INPUT, _("there is no checkpoint '%s'"), to);
-	if (machines_erase(s, err))
-		return err->code;
-	if (to)
-		return checkpoint_restore(s, to, err);
-	site_say(s, "", _("the machines are bare again"));
-	return 0;
-}
-
-static int
 lab_keep(struct lab *lab, struct err *err)
 {
 	return start_keep(&lab->site, lab->order.name, err);
@@ -276,6 +260,35 @@ static int
 lab_resume(struct lab *lab, struct err *err)
 {
 	return machines_erase(&lab->site, err) ? err->code : start_resume(&lab->site, lab->order.name, err);
+}
+
+/* A start of the exercises serves as a checkpoint in a lab that has none of its own: their nodes would
+ * not know the host keys that it brings. */
+static bool
+start_serves(const struct site *s, const char *name)
+{
+	CLEANUP(freep) char *starts = paths_starts();
+	CLEANUP(freep) char *login = xasprintf("%s/%s/login", starts, name);
+
+	return checkpoint_name_is_good(name) && !site_has(s, NULL, "checkpoints") && !access(login, R_OK);
+}
+
+static int
+lab_reset(struct lab *lab, struct err *err)
+{
+	struct site *s = &lab->site;
+	const char *to = lab->order.name;
+
+	if (to && start_serves(s, to))
+		return lab_resume(lab, err);
+	if (to && !checkpoint_is_there(s, to))
+		return err_set(err, E_INPUT, _("there is no checkpoint '%s'"), to);
+	if (machines_erase(s, err))
+		return err->code;
+	if (to)
+		return checkpoint_restore(s, to, err);
+	site_say(s, "", _("the machines are bare again"));
+	return 0;
 }
 
 /* ---- power and cables ---- */
