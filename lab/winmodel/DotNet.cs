@@ -30,7 +30,8 @@ static class DotNet
 			Name("System." + name, type);
 		}
 		Name("Microsoft.Win32.Registry", typeof(WinRegistry));
-		PSStyle.Instance.OutputRendering = OutputRendering.PlainText; // Windows PowerShell has no colours in its tables
+		var style = PSStyle.Instance.Formatting;
+		style.TableHeader = style.CustomTableHeaderLabel = style.FormatAccent = ""; // Windows PowerShell has no colours there
 	}
 
 	public static void Name(string name, Type type)
