@@ -25,6 +25,8 @@ static class Contract
 
 	static readonly Dictionary<string, Cmdlet> cmdlets = new(StringComparer.OrdinalIgnoreCase);
 	static readonly Dictionary<string, InitialSessionState> states = new();
+	// One for all runspaces: the engine's caches would keep each one's own long after its end.
+	static readonly TypeTable types = TypeTable.LoadDefaultTypeFiles();
 
 	static readonly string[] common = ("Verbose Debug ErrorAction WarningAction InformationAction ErrorVariable WarningVariable " +
 		"InformationVariable OutVariable OutBuffer PipelineVariable Confirm WhatIf ProgressAction").Split(' ');
@@ -87,6 +89,8 @@ static class Contract
 			if (!states.TryGetValue(modules, out var state)) {
 				var there = modules.Split(' ').ToHashSet();
 				state = InitialSessionState.CreateDefault2();
+				state.Types.Clear();
+				state.Types.Add(new SessionStateTypeEntry(types));
 				foreach (var c in cmdlets.Values.Where(c => there.Contains(c.Module)))
 					state.Commands.Add(c.Entry ??= new SessionStateFunctionEntry(c.Name, Function(c)));
 				foreach (string program in Call.Programs)

@@ -1,23 +1,30 @@
 // On Windows all that a script has used goes with its process. Here it has to be given back.
 using System;
+using System.Collections.Concurrent;
+using System.Collections.Generic;
 using System.Management.Automation;
 using System.Reflection;
 using System.Runtime.InteropServices;
 
 static class Memory
 {
-	const long Slack = 24 << 20;
+	const long Slack = 24 << 20, Library = 16 << 10;
 
 	[DllImport("libc")] static extern int malloc_trim(nuint pad);
 
 	// The engine keeps the last thousand scripts that it has parsed, megabytes each.
-	static readonly MethodInfo forgetScripts = typeof(ScriptBlock).GetMethod("ClearScriptBlockCache", BindingFlags.Static | BindingFlags.NonPublic);
+	static readonly ConcurrentDictionary<Tuple<string, string>, ScriptBlock> parsed = (ConcurrentDictionary<Tuple<string, string>, ScriptBlock>)
+		typeof(ScriptBlock).GetField("s_cachedScripts", BindingFlags.Static | BindingFlags.NonPublic).GetValue(null);
+	static readonly HashSet<int> seen = new();
 	static long needed;
 
 	// Left to itself the collector lets the heap grow to twice what is in use.
 	public static void Tidy()
 	{
-		forgetScripts.Invoke(null, null);
+		// A long one that comes again is a library: all sessions may share it.
+		foreach (var key in parsed.Keys)
+			if (key.Item2.Length < Library || seen.Add(key.GetHashCode()))
+				parsed.TryRemove(key, out _);
 		if (GC.GetTotalMemory(false) < needed + Slack)
 			return;
 		GC.Collect(2, GCCollectionMode.Aggressive, true, true);
