@@ -345,7 +345,7 @@ case_large_down()
 	printf '\n[vm large]\nlun = vm\naddress = 192.168.1.229\nmemory = 640 MiB\noffline_action = save\n' >>"$file"
 	did 'a large machine runs' cluster apply --yes
 	filled=$(for node in hv-1 hv-2; do on $node "pid=\$(pgrep -f 'guest=[l]arge,') && $fill_memory \$pid 640"; done)
-	is "$filled MiB of its memory are filled" "$((${filled:-0} > 400))" 1
+	is 'its memory is filled' "$((${filled:-0} > 400))" 1
 	large_nonce()
 	{
 		on srv-clust 'timeout 20 bash -c "exec 3<>/dev/tcp/192.168.1.229/1717 && echo ? >&3 && head -n 1 <&3"' |
@@ -386,6 +386,7 @@ case_drain()
 	for number in 2 3 4 5 6 7 8; do
 		printf '\n[vm more-%s]\nlun = vm\naddress = 192.168.1.%s\nmemory = 64 MiB\n' $number $((229 + number))
 	done >>"$file"
+	count_stop
 	did 'seven more machines run' cluster apply --yes
 	nonces()
 	{
@@ -394,12 +395,14 @@ case_drain()
 		done' | cut -d' ' -f2 >"$tmp/$1"
 		[ "$(wc -l <"$tmp/$1")" -eq 8 ]
 	}
-	all_on() { sleep 5 && [ "$(on "$1" 'crm_mon -1' | grep -c "vm-.*Started $1")" -eq 8 ]; }
+	all_on() { sleep 15 && [ "$(on "$1" 'crm_mon -1' | grep -c "vm-.*Started $1")" -eq 8 ]; }
 	wants 'all eight answer' 600 nonces before
 	on "$at" "crm_attribute --node $peer --name standby --update on"
 	wants "all eight run on $at" 900 all_on "$at"
 	on "$at" "crm_attribute --node $peer --name standby --delete"
 	wants "$peer is ready" 600 whole
+	count_start
+	counts 'the guest counts among them'
 	on "$at" "crm_attribute --node $at --name standby --update on"
 	wants "all eight run on $peer" 900 all_on "$peer"
 	wants 'all eight answer there' 600 nonces after
