@@ -1,7 +1,7 @@
 # A server for a class, as docs/exercises.md has it: an sshd whose only command is `bascule exercise`.
 # shellcheck shell=sh disable=SC2154
 
-# class_serve [OPTION]: its keys and its configuration
+# class_serve [OPTION]: makes $tmp/ssh, by which a trainee logs in. An sshd is started for each connection, as by inetd.
 class_serve()
 {
 	[ "$(id -u)" != 0 ] || mkdir -p /run/sshd
@@ -18,13 +18,12 @@ class_serve()
 	ForceCommand $BASCULE --lang=en exercise $*
 	DisableForwarding yes
 	END
-}
-
-# class_ssh [OPTION…] [COMMAND]: a trainee logs in. The server answers this one connection, as under inetd.
-class_ssh()
-{
-	ssh -F none -i "$tmp/trainee" -o IdentitiesOnly=yes -o BatchMode=yes -o "UserKnownHostsFile=$tmp/known" \
-		-o LogLevel=ERROR -o "ProxyCommand=/usr/sbin/sshd -i -e -f $tmp/sshd_config" server "$@"
+	cat >"$tmp/ssh" <<-END
+	#!/bin/sh
+	exec ssh -F none -i $tmp/trainee -o IdentitiesOnly=yes -o BatchMode=yes -o UserKnownHostsFile=$tmp/known \\
+		-o 'ProxyCommand=/usr/sbin/sshd -i -e -f $tmp/sshd_config' server "\$@"
+	END
+	chmod +x "$tmp/ssh"
 }
 
 # soon COMMAND…: within a minute
