@@ -387,7 +387,10 @@ case_drain()
 		printf '\n[vm more-%s]\nlun = vm\naddress = 192.168.1.%s\nmemory = 64 MiB\n' $number $((229 + number))
 	done >>"$file"
 	count_stop
-	did 'seven more machines run' cluster apply --yes
+	did 'the cluster has seven more machines' cluster apply --yes --only=vm,ha/role
+	# A monitor takes an emulated node some seconds: eight of them every 15 s would leave it none.
+	did 'they are started' on "$at" 'cibadmin --query -o resources |
+		sed "/vm-more-.-monitor/s/15s/600s/; /vm-more-.-target-role/s/Stopped/Started/" | cibadmin --modify -o resources -p'
 	nonces()
 	{
 		on srv-clust 'for n in 222 231 232 233 234 235 236 237; do
@@ -396,7 +399,7 @@ case_drain()
 		[ "$(wc -l <"$tmp/$1")" -eq 8 ]
 	}
 	all_on() { sleep 15 && [ "$(on "$1" 'crm_mon -1' | grep -c "vm-.*Started $1")" -eq 8 ]; }
-	wants 'all eight answer' 600 nonces before
+	wants 'all eight answer' 900 nonces before
 	on "$at" "crm_attribute --node $peer --name standby --update on"
 	wants "all eight run on $at" 900 all_on "$at"
 	on "$at" "crm_attribute --node $peer --name standby --delete"
