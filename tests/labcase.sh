@@ -380,6 +380,10 @@ case_failed_start()
 	counts 'the guest counts there'
 }
 
+# Eight guests that have just moved to one emulated processor never catch up with their own timers. Alone each does.
+catch_up='cd /run/libvirt/qemu; kill -STOP $(grep -h . more-?.pid); fping -q -B 1 -r 60 -t 1000 192.168.1.222
+	for n in 2 3 4 5 6 7 8; do kill -CONT $(cat more-$n.pid); fping -q -B 1 -r 60 -t 1000 192.168.1.$((229 + n)); done'
+
 # A node is emptied that runs eight machines: each moves live.
 case_drain()
 {
@@ -408,6 +412,7 @@ case_drain()
 	counts 'the guest counts among them'
 	on "$at" "crm_attribute --node $at --name standby --update on"
 	wants "all eight run on $peer" 900 all_on "$peer"
+	on "$peer" "$catch_up"
 	wants 'all eight answer there' 600 nonces after
 	is 'none was restarted' "$(cat "$tmp/after")" "$(cat "$tmp/before")"
 	is 'no migration has failed' "$(on "$peer" 'crm_mon -1' | grep -c 'Failed Resource')" 0
