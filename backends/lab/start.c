@@ -100,6 +100,7 @@ start_keep(struct site *s, const char *name, struct err *err)
 	CLEANUP(freep) char *folder = xasprintf("%s/%s", starts, name);
 	CLEANUP(freep) char *draft = xasprintf("%s.new", folder);
 	CLEANUP(freep) char *login = site_path(s, NULL, "login");
+	struct err second = { 0 };
 
 	if (RUN(err, "zstd", "--version") || RUN(err, "install", "-d", starts, draft) ||
 	    RUN(err, "cp", login, draft))
@@ -108,7 +109,7 @@ start_keep(struct site *s, const char *name, struct err *err)
 	for (size_t i = 0; i < s->n && !err->code; i++)
 		if (machine_pid(s, &s->machines[i]))
 			machine_keep(s, &s->machines[i], draft, err);
-	machines_freeze(s, true, err->code ? &(struct err){ 0 } : err);
+	machines_freeze(s, true, err->code ? &second : err);
 	return err->code ? err->code : folder_publish(draft, folder, err);
 }
 

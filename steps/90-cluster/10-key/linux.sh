@@ -12,7 +12,7 @@ check()
 	key_fits "$(stat -c %s $key_file)" || todo bad-key "$node_name" || return
 	key_sum=$(sha256sum $key_file)
 	key_sum=${key_sum%% *}
-	value node.cluster_key "${key_sum%"${key_sum#????????????}"}"
+	value node.authkey "${key_sum%"${key_sum#????????????}"}"
 }
 
 # The key of whichever node has one already: 0 = got it, 1 = none has, 2 = somebody is silent, 3 = it is none.

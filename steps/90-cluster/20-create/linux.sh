@@ -246,7 +246,7 @@ create_tell()
 # What has to be true of a cluster, however its files are worded.
 create_works()
 {
-	[ $create_up = yes ] || todo stopped "$node_name" || return
+	[ "$create_up" = yes ] || todo stopped "$node_name" || return
 	cluster_conf
 	[ "$conf_name" = "$create_name" ] || todo other-cluster "$conf_name" || return
 	create_complete || todo alone "$node_name" "${members# }" || return
