@@ -187,7 +187,8 @@ libbackends_lab_a_SOURCES = \
 	backends/lab/checkpoint.c backends/lab/checkpoint.h \
 	backends/lab/image.c backends/lab/image.h \
 	backends/lab/lab.c \
-	backends/lab/labops.h \
+	backends/lab/labops.c backends/lab/labops.h \
+	backends/lab/labpriv.h \
 	backends/lab/machine.c backends/lab/machine.h \
 	backends/lab/qmp.c backends/lab/qmp.h \
 	backends/lab/segment.c backends/lab/segment.h \

@@ -1,12 +1,9 @@
-/* The practice lab's orders: each runs on a worker thread that may wait, and tells the loop. */
-#include "backends/lab/labops.h"
+/* The practice lab's orders: up, down, checkpoints, power, cables. They block. */
+#include "backends/lab/labpriv.h"
 
 #include <errno.h>
-#include <fcntl.h>
-#include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -24,21 +21,6 @@
 #include "base/paths.h"
 
 enum { UP_MS = 600000, BUTTON_MS = 900000, PATIENCE_MS = 20000, GREETING_MS = 3000, NODES_DEFAULT = 2 };
-
-struct lab {
-	struct site site;
-	struct loop *loop;
-	lab_say_fn say;
-	lab_done_fn done;
-	void *ctx;
-	pthread_mutex_t mutex;
-	bool busy;     /* the loop's thread alone */
-	bool closed;   /* under the mutex, */
-	unsigned refs; /* as is this: the owner, the thread, each line on its way */
-	struct lab_order order;
-	struct lab_status status;
-	struct err err; /* of the order */
-};
 
 typedef int (*order_fn)(struct lab *lab, struct err *err);
 
@@ -436,7 +418,7 @@ lab_build(struct lab *lab, struct err *err)
 	return image_build(&lab->site, lab->order.force, err);
 }
 
-/* ---- orders on the worker thread ---- */
+/* ---- which order does what ---- */
 
 static const struct {
 	order_fn fn;
@@ -449,8 +431,14 @@ static const struct {
 	[LAB_KEEP] = { lab_keep, true },    [LAB_RESUME] = { lab_resume, true },
 };
 
+bool
+lab_action_is_alone(enum lab_action action)
+{
+	return orders[action].alone;
+}
+
 /* The machines of a Windows cluster are others, and one of the two labs is up at a time. */
-static int
+int
 lab_obey(struct lab *lab, struct err *err)
 {
 	const struct lab_order *o = &lab->order;
@@ -464,244 +452,3 @@ lab_obey(struct lab *lab, struct err *err)
 		return winlab_order(&lab->site, o, &lab->status, err);
 	return orders[o->action].fn(lab, err);
 }
-
-static void
-lab_free(struct lab *lab)
-{
-	const struct lab_order *o = &lab->order;
-
-	free((char *)o->machine);
-	free((char *)o->peer);
-	free((char *)o->network);
-	free((char *)o->name);
-	free((char *)o->file);
-	site_done(&lab->site);
-	pthread_mutex_destroy(&lab->mutex);
-	free(lab);
-}
-
-static void
-lab_unref(struct lab *lab)
-{
-	unsigned refs;
-
-	pthread_mutex_lock(&lab->mutex);
-	refs = --lab->refs;
-	pthread_mutex_unlock(&lab->mutex);
-	if (!refs)
-		lab_free(lab);
-}
-
-/* A line of progress on its way to the loop. */
-struct line {
-	struct lab *lab;
-	char machine[32];
-	char text[512];
-};
-
-static void
-line_arrive(void *ctx)
-{
-	struct line *line = ctx;
-
-	if (!line->lab->closed)
-		line->lab->say(line->lab->ctx, line->machine, line->text);
-	lab_unref(line->lab);
-	free(line);
-}
-
-/* Hands fn(ctx) to the loop with a reference to the lab; false when the lab was closed. */
-static bool
-lab_post(struct lab *lab, loop_fn fn, void *ctx)
-{
-	bool open;
-
-	pthread_mutex_lock(&lab->mutex);
-	open = !lab->closed;
-	if (open) {
-		lab->refs++;
-		loop_post(lab->loop, fn, ctx);
-	}
-	pthread_mutex_unlock(&lab->mutex);
-	return open;
-}
-
-static void
-on_say(void *ctx, const char *machine, const char *text)
-{
-	struct lab *lab = ctx;
-	struct line *line = xcalloc(1, sizeof *line);
-
-	line->lab = lab;
-	str_put(line->machine, sizeof line->machine, machine);
-	str_put(line->text, sizeof line->text, text);
-	if (!lab_post(lab, line_arrive, line))
-		free(line);
-}
-
-static int
-lab_lock(struct lab *lab, struct err *err)
-{
-	CLEANUP(freep) char *path = site_path(&lab->site, NULL, "lock");
-	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-
-	if (fd < 0)
-		return err_sys(err, errno, _("cannot open '%s'"), path);
-	if (!flock(fd, LOCK_EX | LOCK_NB))
-		return fd;
-	close(fd);
-	err_set(err, E_BUSY, _("another console is at work on the lab"));
-	err_hint(err, _("Wait until it is done, or look with: bascule lab status."));
-	return err->code;
-}
-
-static void
-on_done(void *ctx)
-{
-	struct lab *lab = ctx;
-
-	lab->busy = false;
-	if (!lab->closed) {
-		loop_release(lab->loop);
-		lab->done(lab->ctx, &lab->err);
-	}
-	lab_unref(lab);
-}
-
-static void *
-lab_work(void *ctx)
-{
-	struct lab *lab = ctx;
-	int lock = -1;
-
-	if (orders[lab->order.action].alone)
-		lock = lab_lock(lab, &lab->err);
-	if (!lab->err.code)
-		lab_obey(lab, &lab->err);
-	if (lock >= 0)
-		close(lock);
-	lab_post(lab, on_done, lab);
-	lab_unref(lab);
-	return NULL;
-}
-
-/* ---- the ops ---- */
-
-static void
-ports_read(struct site *s)
-{
-	for (size_t i = 0; i < s->n; i++) {
-		CLEANUP(freep) char *port = site_note(s, &s->machines[i], "port");
-		uint64_t n;
-
-		if (str_to_u64(port, &n) && n < 65536)
-			s->machines[i].port = (int)n;
-	}
-}
-
-static struct lab *
-lab_open(struct loop *l, lab_say_fn say, lab_done_fn done, void *ctx, struct err *err)
-{
-	struct lab *lab = xcalloc(1, sizeof *lab);
-
-	*lab = (struct lab){ .loop = l, .say = say, .done = done, .ctx = ctx, .refs = 1 };
-	pthread_mutex_init(&lab->mutex, NULL);
-	lab->site.say = on_say;
-	lab->site.ctx = lab;
-	if (site_open(&lab->site, err)) {
-		lab_free(lab);
-		return NULL;
-	}
-	ports_read(&lab->site);
-	return lab;
-}
-
-static struct lab *
-lab_close(struct lab *lab)
-{
-	if (!lab)
-		return NULL;
-	pthread_mutex_lock(&lab->mutex);
-	lab->closed = true;
-	pthread_mutex_unlock(&lab->mutex);
-	if (lab->busy)
-		loop_release(lab->loop);
-	lab_unref(lab);
-	return NULL;
-}
-
-static const char *
-copy(const char *text)
-{
-	return text ? xstrdup(text) : NULL;
-}
-
-static int
-lab_order(struct lab *lab, const struct lab_order *order, struct err *err)
-{
-	struct lab_order *o = &lab->order;
-	pthread_t thread;
-
-	if (lab->busy)
-		return err_set(err, -EBUSY, _("the lab is still at work"));
-	free((char *)o->machine);
-	free((char *)o->peer);
-	free((char *)o->network);
-	free((char *)o->name);
-	free((char *)o->file);
-	*o = *order;
-	o->machine = copy(order->machine);
-	o->peer = copy(order->peer);
-	o->network = copy(order->network);
-	o->name = copy(order->name);
-	o->file = copy(order->file);
-	lab->err = (struct err){ 0 };
-	lab->busy = true;
-	lab->refs++;
-	loop_hold(lab->loop);
-	if (!pthread_create(&thread, NULL, lab_work, lab)) {
-		pthread_detach(thread);
-		return 0;
-	}
-	lab->busy = false;
-	lab->refs--;
-	loop_release(lab->loop);
-	return err_set(err, -EAGAIN, _("cannot start a thread"));
-}
-
-static const struct lab_status *
-lab_status(const struct lab *lab)
-{
-	return &lab->status;
-}
-
-static const char **
-lab_ssh(struct lab *lab, const char *machine, char *const *command, struct err *err)
-{
-	struct lab_machine *m;
-
-	if (winlab_runs(&lab->site))
-		return winlab_ssh(&lab->site, machine, command, err);
-	m = site_machine(&lab->site, machine, err);
-	return m ? access_ssh(&lab->site, m, command, err) : NULL;
-}
-
-/* The first machine is no hypervisor. */
-static const char **
-lab_client(struct lab *lab, struct err *err)
-{
-	static char command[] = "cd /run && exec sh";
-
-	if (winlab_runs(&lab->site))
-		return winlab_client(&lab->site);
-	return access_ssh(&lab->site, lab->site.machines, (char *[]){ command, NULL }, err);
-}
-
-const struct lab_ops lab_qemu = {
-	.open = lab_open,
-	.close = lab_close,
-	.order = lab_order,
-	.status = lab_status,
-	.ssh = lab_ssh,
-	.client = lab_client,
-};
