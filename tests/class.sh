@@ -25,13 +25,3 @@ class_serve()
 	END
 	chmod +x "$tmp/ssh"
 }
-
-# soon COMMAND…: within a minute
-soon()
-{
-	soon_end=$(($(date +%s) + 60))
-	until "$@"; do
-		[ "$(date +%s)" -lt $soon_end ] || return 1
-		sleep 0.1
-	done
-}

@@ -64,6 +64,16 @@ run()
 	"$@" >"$tmp/out" 2>"$tmp/err" </dev/null || code=$?
 }
 
+# eventually COMMAND…: asks until it is so, for $patience_s seconds (180) at most
+eventually()
+{
+	deadline=$(($(date +%s) + ${patience_s:-180}))
+	until "$@"; do
+		[ "$(date +%s)" -lt $deadline ] || return 1
+		sleep 0.2
+	done
+}
+
 # Tests that need the machine for themselves come one after the other.
 serial()
 {

@@ -170,12 +170,21 @@ on_fail(void *ctx, const struct err *err)
 	failure = *err;
 }
 
+static bool resting;
+
+static bool
+numbers_rest(void *ctx)
+{
+	(void)ctx;
+	return resting;
+}
+
 static struct ping *
 ping_begin(uint16_t port, struct transport *via)
 {
 	struct ping_spec spec = { .world = WORLD_REAL, .via = via, .vm = &vm, .port = port,
 				  .on_sample = on_sample, .on_number = on_number,
-				  .on_fail = on_fail };
+				  .on_fail = on_fail, .numbers_rest = numbers_rest };
 	struct err err = { 0 };
 	struct ping *p = ping_net_start(loop, &spec, &err);
 
@@ -362,6 +371,26 @@ test_pause_keeps_connection(void **state)
 	p->ops->stop(p);
 }
 
+/* For longer than a silent connection is borne: nothing is asked, and it is not given up. */
+static void
+test_numbers_rest(void **state)
+{
+	struct ping *p;
+
+	(void)state;
+	guest_boot("aa");
+	p = ping_begin(guest.port, NULL);
+	wait_for(&numbers.n, 2);
+	resting = true;
+	size_t had = numbers.n;
+	wait_for(&samples.n, samples.n + 20);
+	resting = false;
+	assert_in_range(numbers.n, had, had + 1); /* one may have been on its way */
+	wait_for(&numbers.n, had + 3);
+	assert_int_equal(numbers.at[numbers.n - 1].connection, 1);
+	p->ops->stop(p);
+}
+
 /* Through a machine that has ping: here, this one. */
 static void
 test_via(void **state)
@@ -483,6 +512,7 @@ main(void)
 		cmocka_unit_test_setup_teardown(test_nobody, each_setup, each_teardown),
 		cmocka_unit_test_setup_teardown(test_numbers, each_setup, each_teardown),
 		cmocka_unit_test_setup_teardown(test_slow_guest, each_setup, each_teardown),
+		cmocka_unit_test_setup_teardown(test_numbers_rest, each_setup, each_teardown),
 		cmocka_unit_test_setup_teardown(test_pause_keeps_connection, each_setup, each_teardown),
 		cmocka_unit_test_setup_teardown(test_via, each_setup, each_teardown),
 		cmocka_unit_test_setup_teardown(test_late_lines, each_setup, each_teardown),

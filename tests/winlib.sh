@@ -117,15 +117,5 @@ spoil()
 	BASCULE_DATADIR=$tmp/spoilt
 }
 
-# eventually COMMAND…
-eventually()
-{
-	deadline=$(($(date +%s) + 180))
-	until "$@"; do
-		[ "$(date +%s)" -lt $deadline ] || return 1
-		sleep 0.2
-	done
-}
-
 # answers NODE QUESTION ANSWER
 answers() { [ "$(asked "$1" "$2")" = "$3" ]; }

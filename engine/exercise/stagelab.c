@@ -115,9 +115,12 @@ int
 stage_set(struct stage *s, struct err *err)
 {
 	s->before = values_free(s->before);
-	if (stage_rewind(s, err) || goals_check(s, err))
-		return err->code;
-	return note_write(s, err);
+	if (!stage_rewind(s, err) && !goals_check(s, err))
+		return note_write(s, err);
+	/* half set up, they belong to no exercise, and nobody would switch them off */
+	if (start_is_there(s->deal.place, s->ex->start))
+		stage_stop(s, &(struct err){ 0 });
+	return err->code;
 }
 
 bool

@@ -113,6 +113,7 @@ define_unedited() { [ -s "$file.sum" ] && [ "$(sha256sum <"$file")" = "$(cat "$f
 # Lays what the cluster file decides over an edited definition; its own definition comes on stdin.
 #   merge   prints the result; 0 = it was so already, 7 = it differs
 #   ties    prints what binds the machine to one node, separated by commas
+#   as-is   the same of the file as it stands, where no apply will put its disk right
 # 1 = the file is no definition of this machine; the reason is printed. Pacemaker brings Python along.
 define_edited()
 {
@@ -182,14 +183,15 @@ try:
     if [text(n) for n in below(theirs, "domain/name")] != [name]:
         print("<name> != " + name)
         sys.exit(1)
-    merge()
+    if mode != "as-is":
+        merge()
 except ExpatError as error:
     print(error)
     sys.exit(1)
 except (IndexError, ValueError):
     print("<memory>")
     sys.exit(1)
-if mode == "ties":
+if mode != "merge":
     print(", ".join(ties()))
 else:
     sys.stdout.buffer.write("".join(n.toxml() + "\n" for n in theirs.childNodes).encode())
@@ -212,7 +214,10 @@ check()
 		! define_unedited || todo differs "$vm_name" || return
 		define_said=$(define_text | define_edited ties) || fail unreadable "$file" "$define_said" || return
 		define_valid "$file" || fail invalid "$vm_name" || return
-		[ -z "$define_said" ] || ! by_hand || todo tied "$vm_name" "$define_said" || return
+		if by_hand; then
+			define_said=$(define_text | define_edited as-is)
+			[ -z "$define_said" ] || todo tied "$vm_name" "$define_said" || return
+		fi
 		[ -z "$define_said" ] || warn tied "$vm_name" "$define_said"
 		define_text | define_edited merge >/dev/null || todo differs "$vm_name" || return
 	fi
