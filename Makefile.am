@@ -164,7 +164,7 @@ libbackends_file_a_SOURCES = \
 	backends/file/catalog.c backends/file/catalog.h \
 	backends/file/exercisecheck.c \
 	backends/file/exercisefile.c backends/file/exercisefile.h \
-	backends/file/exercisepriv.h \
+	backends/file/exercisepriv.c backends/file/exercisepriv.h \
 	backends/file/exercisetyped.c \
 	backends/file/ini.c backends/file/ini.h \
 	backends/file/inventory.c backends/file/inventory.h \

@@ -43,18 +43,6 @@ word_unknown(struct folder *f, const struct ini_entry *e, const char *word,
 	notes_add(&f->notes, e->line, str_text(&hint), _("'%s' is no value of '%s'"), word, e->key);
 }
 
-char *
-part_next(char **rest, const char *separator)
-{
-	char *part = strsep(rest, separator);
-	if (!part)
-		return NULL;
-	part += strspn(part, " \t");
-	for (char *end = part + strlen(part); end > part && strchr(" \t", end[-1]);)
-		*--end = '\0';
-	return part;
-}
-
 /* "title" and "title[fr]" -> where it belongs. false: another language. */
 static bool
 said_set(struct folder *f, struct said *s, const struct ini_entry *e)
@@ -390,13 +378,6 @@ folder_key(void *ctx, const struct ini_entry *e)
 }
 
 static const struct ini_sink folder_sink = { folder_section, folder_key };
-
-void
-folder_file(struct folder *f, const char *name)
-{
-	free(f->path);
-	f->notes.path = f->path = xasprintf("%s/%s", f->ex->dir, name);
-}
 
 /* ---- the brief ---- */
 

@@ -139,6 +139,10 @@ outcome_find(struct stage *s, const struct exercise_goal *g, bool at_start)
 	CLEANUP(freep) char *key = xasprintf("goal(%s)", g->id);
 	CLEAN_STR why = STR_INIT(sizeof o->found - 1);
 	o->state = goal_is_reached(s, g, &why) ? OUTCOME_GREEN : OUTCOME_RED;
+	if (o->state == OUTCOME_RED && *s->silent && g->rule != GOAL_LESS && !(f && *f->message)) {
+		str_clear(&why);
+		str_addf(&why, _("%s does not answer: wait until it is back, or start over"), s->silent);
+	}
 	str_put(o->found, sizeof o->found, str_text(&why));
 	const char *said = o->state == OUTCOME_GREEN ? "+" : f && *f->message ? f->message : "-";
 	if (at_start)
@@ -177,7 +181,8 @@ goals_are_green(const struct stage *s)
 	return true;
 }
 
-/* Its goal is red with one of its messages; where it names none, otherwise than at the start. */
+/* Its goal is red with one of its messages; where it names none, otherwise than at the start, and not
+ * for want of an answer. */
 static bool
 mistake_shows(const struct stage *s, const struct exercise_wrong *w)
 {
@@ -188,7 +193,7 @@ mistake_shows(const struct stage *s, const struct exercise_wrong *w)
 	    (w->green && s->outcomes[exercise_goal(s->ex, w->green) - s->ex->goals.at].state != OUTCOME_GREEN))
 		return false;
 	if (!*w->messages)
-		return w->green || !o->as_at_start;
+		return !*s->silent && (w->green || !o->as_at_start);
 	vec_each(f, &s->findings)
 		if (finding_is_against(f, g) && *f->message && word_in(w->messages, f->message))
 			return true;

@@ -56,6 +56,7 @@ struct stage {
 	struct plan *drills; /* NULL = not needed yet */
 	char first[NAME_SIZE], second[NAME_SIZE]; /* the names that change places; "" = there is one node */
 	VEC(struct finding) findings;
+	char silent[NAME_SIZE]; /* a machine that the last check could not reach; "" = none */
 	VEC(struct played *) played;
 	struct values *before, *now; /* of the first check and of the last; NULL = there was none */
 	struct practice practice;

@@ -142,6 +142,8 @@ finding_event(void *ctx, const struct event *e)
 {
 	struct stage *s = ctx;
 	bool differs = e->type == EV_WARN && !strcmp(e->name, "differs") && !s->findings.at[e->task->index].reason;
+	if (e->type == EV_ERROR && e->node)
+		str_put(s->silent, sizeof s->silent, e->node->name);
 	if (differs)
 		s->findings.at[e->task->index].reason = xstrdup(e->text);
 	if (differs || e->type == EV_REASON)
@@ -158,6 +160,7 @@ stage_check(struct stage *s, bool mended, struct err *err)
 	if (!mended)
 		stage_faults(s, &faults);
 	findings_drop(s);
+	*s->silent = '\0';
 	vec_each(t, &s->ws.plan->tasks) {
 		(*t)->state = TASK_PENDING;
 		(*t)->err = (struct err){ 0 };
