@@ -1,7 +1,10 @@
 /* Commands over SSH, on sshds of our own. */
 #include "tests/unit.h"
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
 #include "tests/sshfixture.h"
 
 static void
@@ -75,20 +78,34 @@ a_daemon_left_behind_does_not_hang_us(void **state)
 	t->ops->close(t);
 }
 
-/* sshd tells the exit status first, and is then kept from its work until after the grace. */
+/* sshd tells the exit status first, and is then kept from its work until after the grace. On a busy
+ * computer it may be stopped too late, when the command is over with good reason: the mark tells. */
 static void
 a_busy_node_may_be_late_with_the_output(void **state)
 {
-	struct transport *t = node_connection(server);
-	struct replies r;
+	bool staged = false;
 
 	(void)state;
-	assert_int_equal(run(t, &r, "(while kill -0 $$ 2>/dev/null; do :; done; "
-				    "kill -STOP $PPID; echo late; sleep 0.5; "
-				    "kill -CONT $PPID; sleep 8) & exit 8"), 8);
-	assert_string_equal(str_text(&r.out), "late\n");
-	replies_free(&r);
-	t->ops->close(t);
+	for (int attempt = 0; attempt < 20 && !staged; attempt++) {
+		struct transport *t = node_connection(server);
+		char mark[] = "/tmp/bascule-late.XXXXXX", script[256];
+		int fd = mkstemp(mark);
+		struct replies r;
+
+		assert_int_equal(fchmod(fd, 0666), 0);
+		snprintf(script, sizeof script,
+			 "(while kill -0 $$ 2>/dev/null; do :; done; kill -STOP $PPID; echo late; sleep 0.1; "
+			 "echo >&3; sleep 0.5; kill -CONT $PPID; sleep 8) 3>%s & exit 8", mark);
+		assert_int_equal(run(t, &r, script), 8);
+		staged = lseek(fd, 0, SEEK_END) > 0;
+		close(fd);
+		unlink(mark);
+		if (staged)
+			assert_string_equal(str_text(&r.out), "late\n");
+		replies_free(&r);
+		t->ops->close(t);
+	}
+	assert_true(staged);
 }
 
 static void

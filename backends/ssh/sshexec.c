@@ -25,10 +25,11 @@ struct exec {
 	char nonce[WIRE_NONCE_SIZE], prompt[WIRE_NONCE_SIZE];
 	struct wire_gate gate;
 	struct str stderr_before; /* … the gate opened: sudo speaks there */
-	bool sudo, password_sent, cancelled, late, life_asked, grace_over, cut;
+	bool sudo, password_sent, cancelled, late, grace_over, cut;
 	bool hurried;             /* the frames go out right behind the request */
 	bool all_sent;
-	uint64_t heard_bytes;     /* from the node, when it was asked for a sign of life */
+	unsigned life_asked;      /* times, since the exit status */
+	uint64_t heard_bytes;     /* from the node, when it was last asked for a sign of life */
 	struct str frames;
 	size_t sent;
 	uint64_t passed;          /* bytes of output */
@@ -382,7 +383,8 @@ exec_has_more(const struct exec *e)
 }
 
 /* Of the output, too, nothing more is due once sshd has come round to answer: on a busy node that
- * may be long after it sent the exit status, and the end of the output comes after that. */
+ * may be long after it sent the exit status, and the end of the output comes after that. It is asked
+ * twice, since it may answer before it looks at the command's pipes. */
 static void
 on_grace(void *ctx)
 {
@@ -390,15 +392,14 @@ on_grace(void *ctx)
 	struct bssh *s = e->c.s;
 
 	e->grace = 0;
-	if (e->life_asked && s->counter.in_bytes != e->heard_bytes) {
-		e->grace_over = true;
-		return session_wake(s);
-	}
-	if (!e->life_asked) {
+	if (!e->life_asked || s->counter.in_bytes != e->heard_bytes) {
+		e->grace_over = e->life_asked == 2;
+		if (e->grace_over)
+			return session_wake(s);
 		session_ask(s);
 		e->heard_bytes = s->counter.in_bytes;
+		e->life_asked++;
 	}
-	e->life_asked = true;
 	e->grace = loop_timer_add(s->loop, BSSH_ANSWER_MS, on_grace, e);
 }
 
