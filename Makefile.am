@@ -190,6 +190,7 @@ libbackends_lab_a_SOURCES = \
 	backends/lab/labops.c backends/lab/labops.h \
 	backends/lab/labpriv.h \
 	backends/lab/machine.c backends/lab/machine.h \
+	backends/lab/power.c backends/lab/power.h \
 	backends/lab/qmp.c backends/lab/qmp.h \
 	backends/lab/segment.c backends/lab/segment.h \
 	backends/lab/site.c backends/lab/site.h \
@@ -372,7 +373,9 @@ bascule_LDADD = libscreens.a libcli.a $(backends_libs) libtui.a $(engine_libs) l
 	$(NCURSES_LIBS) $(INIH_LIBS) $(JANSSON_LIBS) $(BLKID_LIBS)
 
 # The cables of the practice lab, which outlive the console; libvirt, which would weigh on it.
-pkglibexec_PROGRAMS = bascule-switch bascule-virt
+pkglibexec_PROGRAMS = bascule-bmc bascule-switch bascule-virt
+bascule_bmc_SOURCES = backends/lab/bmc.c
+bascule_bmc_LDADD = $(bascule_switch_LDADD)
 bascule_switch_SOURCES = backends/lab/switch.c
 bascule_switch_LDADD = libbackends-lab.a libbase.a $(JANSSON_LIBS)
 bascule_virt_SOURCES = backends/watch/virtworker.c
@@ -457,7 +460,7 @@ po/%.gmo: po/%.po
 	$(AM_V_GEN)$(MKDIR_P) po && $(MSGFMT) -c -o $@ $<
 
 # The texts are those of the sources listed above: there is no second list to keep.
-TRANSLATED = bascule.c backends/lab/switch.c $(libbase_a_SOURCES) \
+TRANSLATED = bascule.c backends/lab/bmc.c backends/lab/switch.c $(libbase_a_SOURCES) \
 	$(libengine_model_a_SOURCES) $(libengine_port_a_SOURCES) $(libengine_plan_a_SOURCES) \
 	$(libengine_run_a_SOURCES) $(libengine_drill_a_SOURCES) $(libengine_journal_a_SOURCES) \
 	$(libengine_view_a_SOURCES) $(libengine_exercise_a_SOURCES) $(libbackends_file_a_SOURCES) $(libbackends_iscsi_a_SOURCES) \

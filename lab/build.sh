@@ -1,8 +1,8 @@
 #!/bin/sh
-# Builds the base image of the practice lab: one Debian 12 disk that holds the packages of
+# Builds the base image of the practice lab: one Debian disk that holds the packages of
 # every role, the kernel beside it, and a small initrd.
 #
-#	lab/build.sh OUTPUT-FOLDER
+#	[BASCULE_LAB_DEBIAN=13] lab/build.sh OUTPUT-FOLDER
 #
 # Leaves base.img, kernel and initrd there. Runs as root, or as an ordinary user
 # who has a range in /etc/subuid (packages uidmap and mmdebstrap): then all of it happens
@@ -12,7 +12,7 @@ umask 022
 
 here=$(cd "$(dirname "$0")" && pwd)
 size=${BASCULE_LAB_DISK:-8G}
-suite=bookworm
+debian=${BASCULE_LAB_DEBIAN:-12}
 
 say()
 {
@@ -35,7 +35,8 @@ need()
 # The packages of packages.txt: those of the image, or with "+" those of the repository.
 packages()
 {
-	sed -e 's/#.*//' "$here/packages.txt" | while read -r _ name; do
+	sed -e 's/#.*//' "$here/packages.txt" | while read -r _ name only; do
+		[ "${only:-$debian}" = "$debian" ] || continue
 		case $1$name in
 		image+* | image) ;;
 		image*) printf '%s,' "$name" ;;
@@ -50,7 +51,7 @@ excluded()
 {
 	for path in drivers/gpu drivers/media drivers/infiniband drivers/iio drivers/staging \
 		drivers/net/wireless drivers/net/ethernet/mellanox sound; do
-		printf '%s ' "--dpkgopt=path-exclude=/lib/modules/*/kernel/$path/*"
+		printf '%s ' "--dpkgopt=path-exclude=*/lib/modules/*/kernel/$path/*"
 	done
 	for path in botocore/data googleapiclient/discovery_cache/documents; do
 		printf '%s ' "--dpkgopt=path-exclude=/usr/lib/python3/dist-packages/$path/*"
@@ -58,6 +59,11 @@ excluded()
 }
 
 [ $# = 1 ] || die 'one argument, please: the output folder'
+case $debian in
+12) suite=bookworm ;;
+13) suite=trixie ;;
+*) die "the lab has no Debian $debian" 'BASCULE_LAB_DEBIAN is 12 or 13' ;;
+esac
 need mmdebstrap mmdebstrap
 need mke2fs e2fsprogs
 need xz xz-utils
@@ -115,9 +121,11 @@ mmdebstrap --mode=root --variant=minbase --format=directory \
 # An uncompressed kernel saves each emulated start ten seconds; QEMU starts it by its PVH entry.
 unpack_kernel()
 {
-	for at in $(LC_ALL=C grep -abo "$(printf '\375\067zXZ')" "$1" | cut -d: -f1); do
-		tail -c "+$((at + 1))" "$1" | xz -dcq 2>/dev/null >"$2" || :
-		[ "$(head -c 4 "$2" | tail -c 3)" != ELF ] || return 0
+	for packer in 'xz:\03757zXZ' 'zstd:(\0265/\0375'; do
+		for at in $(LC_ALL=C grep -Fabo "$(printf %b "${packer#*:}")" "$1" | LC_ALL=C cut -d: -f1); do
+			tail -c "+$((at + 1))" "$1" | "${packer%%:*}" -dcq 2>/dev/null >"$2" || :
+			[ "$(head -c 4 "$2" | tail -c 3)" != ELF ] || return 0
+		done
 	done
 	cp "$1" "$2"
 }

@@ -48,6 +48,22 @@ folder_hash(const char *folder, uint64_t *sum)
 	dir_list_free(names);
 }
 
+/* As build.sh reads it. */
+static const char *
+debian_version(void)
+{
+	const char *version = getenv("BASCULE_LAB_DEBIAN");
+
+	return version && *version ? version : "12";
+}
+
+/* The note that names the image that was built last of this version. Caller frees. */
+static char *
+newest_path(const struct site *s)
+{
+	return xasprintf("%s/newest%.2s", s->images, strcmp(debian_version(), "12") ? debian_version() : "");
+}
+
 /* The machines may change without a new image: only what build.sh reads counts. */
 static char *
 recipe_hash(const struct site *s)
@@ -57,6 +73,7 @@ recipe_hash(const struct site *s)
 	CLEANUP(freep) char *guest = xasprintf("%s/guest", s->recipe);
 	uint64_t sum = 0;
 
+	hash_add(&sum, debian_version(), strlen(debian_version()));
 	folder_hash(folder, &sum);
 	folder_hash(guest, &sum);
 	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
@@ -81,7 +98,7 @@ char *
 image_newest(const struct site *s, bool *ret_stale)
 {
 	CLEANUP(freep) char *today = recipe_hash(s);
-	CLEANUP(freep) char *path = xasprintf("%s/newest", s->images);
+	CLEANUP(freep) char *path = newest_path(s);
 	CLEAN_STR text = STR_INIT(64);
 	char *last;
 
@@ -127,7 +144,7 @@ build_run(struct site *s, const char *hash, struct err *err)
 {
 	CLEANUP(freep) char *script = xasprintf("%s/build.sh", s->recipe);
 	CLEANUP(freep) char *folder = xasprintf("%s/%s", s->images, hash);
-	CLEANUP(freep) char *newest = xasprintf("%s/newest", s->images);
+	CLEANUP(freep) char *newest = newest_path(s);
 	CLEANUP(freep) char *line = xasprintf("%s\n", hash);
 	const char *argv[] = { "sh", script, folder, NULL };
 

@@ -11,6 +11,7 @@
 #include "backends/lab/checkpoint.h"
 #include "backends/lab/image.h"
 #include "backends/lab/machine.h"
+#include "backends/lab/power.h"
 #include "backends/lab/site.h"
 #include "backends/lab/start.h"
 #include "backends/lab/tool.h"
@@ -275,26 +276,6 @@ lab_reset(struct lab *lab, struct err *err)
 
 /* ---- power and cables ---- */
 
-static int
-power_on(struct lab *lab, struct lab_machine *m, struct err *err)
-{
-	CLEANUP(freep) char *accel = site_note(&lab->site, m, "accel");
-
-	if (machine_pid(&lab->site, m))
-		return 0;
-	if (!site_has(&lab->site, m, "disk.qcow2")) {
-		err_set(err, -ENOENT, _("%s has not been made yet"), m->name);
-		err_hint(err, _("Make the machines: bascule lab up."));
-		return err->code;
-	}
-	if (wires_start(&lab->site, err))
-		return err->code;
-	wires_read(&lab->site, NULL);
-	if (machine_start(&lab->site, m, *accel ? accel : "tcg", NULL, err))
-		return err->code;
-	return access_write(&lab->site, err);
-}
-
 static const char *
 power_said(enum lab_power p)
 {
@@ -312,23 +293,8 @@ lab_power(struct lab *lab, struct err *err)
 {
 	struct lab_machine *m = site_machine(&lab->site, lab->order.machine, err);
 	enum lab_power p = lab->order.power;
-	bool running = p == LAB_POWER_RESET || p == LAB_POWER_FREEZE || p == LAB_POWER_THAW;
 
-	if (!m)
-		return err->code;
-	if (running && !machine_pid(&lab->site, m)) {
-		err_set(err, -ENOTCONN, _("%s is off"), m->name);
-		err_hint(err, _("Switch it on: bascule lab power %s on."), m->name);
-		return err->code;
-	}
-	if (p == LAB_POWER_RESET && machine_reset(&lab->site, m, err))
-		return err->code;
-	if ((p == LAB_POWER_FREEZE || p == LAB_POWER_THAW) &&
-	    machine_freeze(&lab->site, m, p == LAB_POWER_THAW, err))
-		return err->code;
-	if ((p == LAB_POWER_OFF || p == LAB_POWER_CYCLE) && machine_cut(&lab->site, m, err))
-		return err->code;
-	if ((p == LAB_POWER_ON || p == LAB_POWER_CYCLE) && power_on(lab, m, err))
+	if (!m || power_switch(&lab->site, m, p, err))
 		return err->code;
 	site_say(&lab->site, m->name, "%s", power_said(p));
 	return 0;

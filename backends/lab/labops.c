@@ -137,18 +137,6 @@ lab_work(void *ctx)
 
 /* ---- the ops ---- */
 
-static void
-ports_read(struct site *s)
-{
-	for (size_t i = 0; i < s->n; i++) {
-		CLEANUP(freep) char *port = site_note(s, &s->machines[i], "port");
-		uint64_t n;
-
-		if (str_to_u64(port, &n) && n < 65536)
-			s->machines[i].port = (int)n;
-	}
-}
-
 static struct lab *
 lab_open(struct loop *l, lab_say_fn say, lab_done_fn done, void *ctx, struct err *err)
 {
@@ -162,7 +150,7 @@ lab_open(struct loop *l, lab_say_fn say, lab_done_fn done, void *ctx, struct err
 		lab_free(lab);
 		return NULL;
 	}
-	ports_read(&lab->site);
+	site_ports_read(&lab->site);
 	return lab;
 }
 

@@ -324,7 +324,7 @@ args_system(struct args *a, const struct site *s, const struct lab_machine *m, c
 	 * session look for it as a module. On a busy computer 90 s are too few for a service to start. */
 	arg(a, "console=ttyS0 quiet net.ifnames=0 mitigations=off norandmaps apparmor=0 selinux=0 "
 	       "systemd.mask=systemd-journald-audit.socket systemd.default_timeout_start_sec=300 "
-	       "8250.nr_uarts=1 systemd.machine_id=%s", id);
+	       "8250.nr_uarts=2 systemd.machine_id=%s", id);
 	arg(a, "-drive");
 	/* power cuts end QEMU in order, so its own write cache loses nothing */
 	arg(a, "if=none,id=disk,file=%sdisk.qcow2,format=qcow2,cache=unsafe,discard=unmap", folder);
@@ -362,6 +362,28 @@ args_cards(struct args *a, const struct site *s, const struct lab_machine *m)
 		    m->cards[i].name, i, (unsigned)(mac >> 16 & 255), (unsigned)(mac >> 8 & 255),
 		    (unsigned)(mac & 255));
 	}
+}
+
+/* The first machine has the BMCs of all: bmc.c. */
+static void
+args_bmc(struct args *a, const struct site *s)
+{
+	CLEAN_STR names = STR_INIT(1024);
+
+	for (size_t i = 0; i < s->n; i++)
+		str_addf(&names, "%s ", s->machines[i].name);
+	arg(a, "-fw_cfg");
+	arg(a, "name=opt/bascule/bmc,string=%s", str_text(&names));
+	arg(a, "-serial");
+	arg(a, "unix:%s/%s.bmc,server=on,wait=off", s->sockets, s->machines[0].name);
+}
+
+static int
+bmc_start(struct err *err)
+{
+	CLEANUP(freep) char *program = paths_libexec("bascule-bmc");
+
+	return tool_run((const char *[]){ program, NULL }, TOOL_MS, NULL, NULL, err);
 }
 
 static int
@@ -412,6 +434,8 @@ machine_start(struct site *s, struct lab_machine *m, const char *accel, const ch
 	args_board(&a, m, accel, id);
 	args_system(&a, s, m, id);
 	args_cards(&a, s, m);
+	if (m == s->machines)
+		args_bmc(&a, s);
 	if (memory)
 		args_memory(&a, memory);
 	arg(&a, "-qmp");
@@ -421,8 +445,8 @@ machine_start(struct site *s, struct lab_machine *m, const char *accel, const ch
 	vec_push(&a.v, NULL);
 	code = tool_run(a.v.at, TOOL_MS, NULL, NULL, err);
 	args_done(&a);
-	if (code)
-		return code;
+	if (code || (m == s->machines && bmc_start(err)))
+		return err->code;
 	return site_note_set(s, m, "accel", accel, err) ? err->code : cards_restore(s, m, err);
 }
 

@@ -186,3 +186,15 @@ site_has(const struct site *s, const struct lab_machine *m, const char *file)
 
 	return !access(path, F_OK);
 }
+
+void
+site_ports_read(struct site *s)
+{
+	for (size_t i = 0; i < s->n; i++) {
+		CLEANUP(freep) char *port = site_note(s, &s->machines[i], "port");
+		uint64_t n;
+
+		if (str_to_u64(port, &n) && n < 65536)
+			s->machines[i].port = (int)n;
+	}
+}

@@ -36,5 +36,7 @@ char *site_note(const struct site *s, const struct lab_machine *m, const char *f
 int site_note_set(const struct site *s, const struct lab_machine *m, const char *file,
 		  const char *text, struct err *err);
 bool site_has(const struct site *s, const struct lab_machine *m, const char *file);
+/* The SSH ports that the machines were last given, by whichever process. */
+void site_ports_read(struct site *s);
 
 #endif

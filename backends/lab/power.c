@@ -1,0 +1,50 @@
+/* The power switch of a practice machine: see power.h. */
+#include "backends/lab/power.h"
+
+#include "backends/lab/access.h"
+#include "backends/lab/machine.h"
+#include "backends/lab/wires.h"
+#include "base/alloc.h"
+#include "base/nls.h"
+
+static int
+power_on(struct site *s, struct lab_machine *m, struct err *err)
+{
+	CLEANUP(freep) char *accel = site_note(s, m, "accel");
+
+	if (machine_pid(s, m))
+		return 0;
+	if (!site_has(s, m, "disk.qcow2")) {
+		err_set(err, -ENOENT, _("%s has not been made yet"), m->name);
+		err_hint(err, _("Make the machines: bascule lab up."));
+		return err->code;
+	}
+	if (wires_start(s, err))
+		return err->code;
+	wires_read(s, NULL);
+	if (machine_start(s, m, *accel ? accel : "tcg", NULL, err))
+		return err->code;
+	return access_write(s, err);
+}
+
+int
+power_switch(struct site *s, struct lab_machine *m, enum lab_power p, struct err *err)
+{
+	bool running = p == LAB_POWER_RESET || p == LAB_POWER_FREEZE || p == LAB_POWER_THAW;
+
+	if (running && !machine_pid(s, m)) {
+		err_set(err, -ENOTCONN, _("%s is off"), m->name);
+		err_hint(err, _("Switch it on: bascule lab power %s on."), m->name);
+		return err->code;
+	}
+	if (p == LAB_POWER_RESET && machine_reset(s, m, err))
+		return err->code;
+	if ((p == LAB_POWER_FREEZE || p == LAB_POWER_THAW) &&
+	    machine_freeze(s, m, p == LAB_POWER_THAW, err))
+		return err->code;
+	if ((p == LAB_POWER_OFF || p == LAB_POWER_CYCLE) && machine_cut(s, m, err))
+		return err->code;
+	if ((p == LAB_POWER_ON || p == LAB_POWER_CYCLE) && power_on(s, m, err))
+		return err->code;
+	return 0;
+}
