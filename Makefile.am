@@ -43,9 +43,14 @@ libbase_a_SOURCES = \
 
 libengine_model_a_SOURCES = \
 	engine/model/address.c engine/model/address.h \
+	engine/model/adopt.c engine/model/adopt.h \
+	engine/model/agent.c engine/model/agent.h \
+	engine/model/fence.c engine/model/fence.h \
 	engine/model/field.c engine/model/field.h \
 	engine/model/fieldcheck.c engine/model/fieldcheck.h \
+	engine/model/items.c \
 	engine/model/model.c engine/model/model.h \
+	engine/model/netdev.c engine/model/netdev.h \
 	engine/model/nic.c \
 	engine/model/sense.c engine/model/sense.h \
 	engine/model/setting.c engine/model/setting.h \
@@ -73,6 +78,7 @@ libengine_plan_a_SOURCES = \
 	engine/plan/planfact.c \
 	engine/plan/planorder.c \
 	engine/plan/planpriv.h \
+	engine/plan/plansecret.c \
 	engine/plan/step.c engine/plan/step.h \
 	engine/plan/values.c engine/plan/values.h \
 	engine/plan/whatif.c engine/plan/whatif.h
@@ -261,6 +267,7 @@ libcli_a_SOURCES = \
 	cli/secrets.c cli/secrets.h \
 	cli/session.c cli/session.h \
 	cli/terminal.c cli/terminal.h \
+	cli/verb-adopt.c \
 	cli/verb-doctor.c \
 	cli/verb-drill.c \
 	cli/verb-exercise.c \
@@ -352,6 +359,7 @@ libscreens_a_SOURCES = \
 	screens/runscreen.c \
 	screens/scope.c screens/scope.h \
 	screens/screens.h \
+	screens/settingsagent.c \
 	screens/settingsmend.c \
 	screens/settings.c \
 	screens/settingspriv.h \

@@ -218,7 +218,7 @@ lun_lost_s(const struct plan *p)
 	struct task **t;
 
 	vec_each(t, &p->tasks)
-		if (p->model->cluster.platform == PLATFORM_LINUX && !(*t)->undo &&
+		if (p->model->cluster.platform == PLATFORM_LINUX && !p->model->cluster.adopted && !(*t)->undo &&
 		    task_gives(*t, "cluster.storage"))
 			return whatif_lun_lost_s(p->model);
 	return 0;
@@ -253,7 +253,7 @@ new_defaults_print(FILE *to, const struct session *s)
 	CLEAN_STR vms = STR_INIT(1024), text = STR_INIT(4096);
 	const struct vm *vm;
 
-	if (access(pins, F_OK))
+	if (access(pins, F_OK) || m->cluster.adopted)
 		return;
 	vec_each(vm, &m->vms)
 		if (is_unset(m, SECTION_VM, vm->name, "offline_action"))

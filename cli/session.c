@@ -147,8 +147,8 @@ remarks_print(const struct model *m, const char *path)
 	}
 }
 
-static int
-secrets_read(struct session *s)
+int
+session_secrets(struct session *s)
 {
 	struct err err = { 0 };
 	CLEAN_STR warning = STR_INIT(1024);
@@ -187,7 +187,7 @@ session_read(struct session *s, const struct services *sv, const struct options 
 		return EXIT_INPUT;
 	}
 	remarks_print(&s->ws.model, m.path);
-	int code = secrets_read(s);
+	int code = session_secrets(s);
 	if (code || !workspace_world(&s->ws, (enum world)o->world, &err))
 		return code;
 	err_print(&err);

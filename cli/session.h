@@ -16,6 +16,8 @@ struct session {
 /* Reads the cluster file (words[0]) and lays the lab over it. EXIT_DONE, or after all mistakes
  * were told on stderr an exit code. */
 int session_read(struct session *s, const struct services *sv, const struct options *o);
+/* The part of it that reads --secrets. */
+int session_secrets(struct session *s);
 /* Catalogue and plan of what was selected; likewise. */
 int session_plan(struct session *s, bool undo);
 /* State folder, local lock, journal. A check goes on without a lock when that is held. */

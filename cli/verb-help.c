@@ -10,6 +10,7 @@
 #include "cli/options.h"
 #include "cli/session.h"
 #include "cli/terminal.h"
+#include "engine/model/fence.h"
 #include "engine/plan/step.h"
 #include "engine/port/services.h"
 #include "engine/view/wording.h"
@@ -193,6 +194,41 @@ steps_explain(const struct catalog *c, const char *name, bool json)
 }
 
 static void
+row_print(void *ctx, const char *text)
+{
+	const char **name = ctx;
+
+	printf("%-23s %s\n", *name, text);
+	*name = "";
+}
+
+static int
+agent_explain(const char *name)
+{
+	CLEANUP(freep) char *path = agent_path(name);
+	struct agent *a = agent_load(name);
+	const struct agent_param *p;
+
+	if (!a) {
+		input_refused(_("bascule: no node has told of '%s' yet\n"
+				"  Name it in a [fence NAME] section, and check the cluster once.\n"), name);
+		return EXIT_INPUT;
+	}
+	printf("%s\n%s\n\n", name, a->title);
+	vec_each(p, &a->params) {
+		CLEAN_STR help = STR_INIT(1024);
+		const char *left = p->name;
+
+		fence_param_help(p, &help);
+		if (fence_param_is_offered(p))
+			text_wrap(str_text(&help), 56, row_print, &left);
+	}
+	printf(_("\nIn the agent's own words, as a node last told them. To forget them, delete\n  %s\n"), path);
+	agent_free(a);
+	return EXIT_DONE;
+}
+
+static void
 mistake_print(void *ctx, int line, const struct err *err)
 {
 	(void)ctx, (void)line;
@@ -204,8 +240,11 @@ verb_explain(const struct services *sv, int argc, char **argv)
 {
 	struct options o;
 	int code = EXIT_INPUT;
+	bool parsed = options_parse(&o, argc, argv);
 
-	if (options_parse(&o, argc, argv)) {
+	if (parsed && o.words.n && !o.json && str_starts(o.words.at[0], "fence_")) {
+		code = agent_explain(o.words.at[0]);
+	} else if (parsed) {
 		enum platform platform = o.platform >= 0 ? (enum platform)o.platform : PLATFORM_LINUX;
 		struct catalog *c = sv->catalog_read(platform, nls_lang(), mistake_print, NULL);
 

@@ -221,8 +221,13 @@ journal_print(const struct execution *x)
 }
 
 static bool
-batch_allowed(const struct execution *x)
+change_allowed(const struct execution *x)
 {
+	struct err err = { 0 };
+	if (x->mode != MODE_CHECK && plan_may_change(x->s.ws.plan, &err)) {
+		err_print(&err);
+		return false;
+	}
 	if (x->mode == MODE_CHECK || x->o.yes || session_has_tty())
 		return true;
 	input_refused(_("bascule: '%s' changes machines and there is no terminal to ask on; nothing "
@@ -255,7 +260,7 @@ execution_open(struct execution *x, const struct services *sv)
 	int code = session_read(&x->s, sv, &x->o);
 	if (!code)
 		code = session_plan(&x->s, x->mode == MODE_UNDO);
-	if (!code && !batch_allowed(x))
+	if (!code && !change_allowed(x))
 		code = EXIT_INPUT;
 	if (!code)
 		code = session_record(&x->s, x->mode != MODE_CHECK);

@@ -56,6 +56,8 @@ static const char *const section_texts[SECTION__COUNT] = {
 	[SECTION_TARGET] = "One iSCSI target.",
 	[SECTION_LUN] = "One LUN of a target.",
 	[SECTION_VM] = "One virtual machine.",
+	[SECTION_FENCE] = "One device that switches the power of hypervisors, on Linux: a BMC, a power strip.\n"
+			  "It is tried before SBD. All devices of a node are switched together.",
 };
 
 static const char *const type_words[] = {
@@ -64,6 +66,7 @@ static const char *const type_words[] = {
 	[FIELD_PATH] = "path", [FIELD_SIZE] = "size", [FIELD_U16] = "number",
 	[FIELD_U32] = "number", [FIELD_BOOL] = "yes|no", [FIELD_CHOICE] = "word",
 	[FIELD_ROLES] = "words", [FIELD_NICS] = "network [address/prefix] [manage|switch]",
+	[FIELD_ITEMS] = "text",
 };
 
 static void
@@ -105,7 +108,9 @@ static void
 print_limits(const struct field *f)
 {
 	if (f->required)
-		puts("Must be given.");
+		puts(f->unless_adopted ? "Must be given, except in an adopted cluster." : "Must be given.");
+	if (f->when)
+		puts("Linux only.");
 	if (f->fallback) {
 		fputs("Default: ", stdout);
 		print_text(f->fallback);
@@ -128,8 +133,8 @@ static void
 print_field(const struct field *f)
 {
 	printf(".TP\n\\fB");
-	print_text(f->key);
-	printf("%s = \\fI", f->type == FIELD_NICS ? ".\\fINAME\\fB" : "");
+	print_text(f->prefix ? f->prefix : f->key);
+	printf("%s = \\fI", f->prefix ? "\\fINAME\\fB" : "");
 	if (f->choices)
 		print_choices(f);
 	else

@@ -19,6 +19,7 @@ static const struct {
 	{ "etc/one-nic.ini", N_("Linux, virtual switch on a shared NIC") },
 	{ "etc/two-domains.ini", N_("A domain for the cluster and one for production") },
 	{ "etc/hyperv.ini", N_("Windows Server with Hyper-V, two nodes") },
+	{ "etc/servers.ini", N_("Linux servers: BMCs, bonds, two storage paths") },
 };
 
 const char *

@@ -76,15 +76,9 @@ value_show(struct linear *l)
 static int
 value_set(struct linear *l, const char *text, struct err *err)
 {
-	size_t n = strcspn(text, "=");
-	if (l->file.field->type != FIELD_NICS)
-		return field_set(l->file.field, &l->file.model, object(l), text, err);
-	CLEANUP(freep) char *name = xstrndup(text, n);
-	while (n && name[n - 1] == ' ')
-		name[--n] = '\0';
-	text += strcspn(text, "=");
-	text += *text == '=';
-	return field_set_nic(object(l), name, text + strspn(text, " "), err);
+	if (l->file.field->prefix)
+		return field_item_set_line(l->file.field, object(l), text, err);
+	return field_set(l->file.field, &l->file.model, object(l), text, err);
 }
 
 static void

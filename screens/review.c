@@ -389,6 +389,11 @@ screen_review(struct wizard *w, enum run_mode mode, const struct selection *sel)
 		return;
 	}
 	struct plan *plan = wizard_plan(w, sel);
+	struct err err = { 0 };
+	if (plan && plan_may_change(plan, &err)) {
+		wizard_error(w, &err);
+		plan = plan_free(plan);
+	}
 	if (!plan)
 		return;
 	struct review *s = xcalloc(1, sizeof *s);

@@ -61,7 +61,7 @@ form_type_of(const struct field *f)
 	static const enum form_type types[] = {
 		[FIELD_U16] = FORM_NUMBER, [FIELD_U32] = FORM_NUMBER,
 		[FIELD_BOOL] = FORM_BOOL, [FIELD_CHOICE] = FORM_CHOICE,
-		[FIELD_ROLES] = FORM_SET, [FIELD_NICS] = FORM_LIST,
+		[FIELD_ROLES] = FORM_SET, [FIELD_NICS] = FORM_LIST, [FIELD_ITEMS] = FORM_LIST,
 	};
 	/* those not named above are zero, which is a heading */
 	return f->type < sizeof types / sizeof *types && types[f->type] ? types[f->type] : FORM_TEXT;
@@ -120,20 +120,21 @@ form_drop(struct settings *s)
 		form_done(&s->form);
 	vec_free(&s->fields);
 	vec_free(&s->places);
+	s->agent = agent_free(s->agent);
 	s->has_form = false;
 	s->shown = -1;
 }
 
-/* The setting of this section that a mistake is about; NULL = none. */
-static const struct field *
-mistake_field(const struct settings *s, const struct part *part, const struct mistake *m)
+/* The key of this section that a mistake is about; NULL = none. */
+static const char *
+mistake_key(const struct settings *s, const struct part *part, const struct mistake *m)
 {
 	const char *name = section_title(part->section, section_at(&s->model, part->section, part->index));
 	const struct mention *mention;
 	vec_each(mention, &s->model.mentions)
 		if (mention->line == m->line && *mention->key && mention->section == (int)part->section &&
 		    !strcmp(mention->name, name))
-			return field_in(part->section, mention->key);
+			return mention->key;
 	return NULL;
 }
 
@@ -143,9 +144,11 @@ form_mistakes(struct settings *s)
 {
 	for (size_t i = s->mistakes.n; i-- > 0;) {
 		const struct mistake *m = &s->mistakes.at[i];
-		const struct field *f = mistake_field(s, &s->parts.at[s->shown], m);
-		if (f && form_set_mistake(&s->form, f->key, m->err.what, m->err.hint))
-			form_focus_on(&s->form, f->key);
+		const char *key = mistake_key(s, &s->parts.at[s->shown], m);
+		if (key && !s->agent)
+			key = field_in(s->parts.at[s->shown].section, key)->key;
+		if (key && form_set_mistake(&s->form, key, m->err.what, m->err.hint))
+			form_focus_on(&s->form, key);
 	}
 }
 
@@ -168,10 +171,12 @@ settings_form(struct settings *s, long row)
 			vec_push(&s->places, ((struct place){ s, &fields[i] }));
 	for (size_t i = 0; i < s->places.n; i++) {
 		const struct field *f = s->places.at[i].field;
+		if (settings_agent(s, &s->places.at[i]))
+			continue;
 		vec_push(&s->fields, ((struct form_field){
 			.id = f->key, .label = _(f->label), .help = _(f->help),
 			.type = form_type_of(f), .choices = f->choices,
-			.choice_labels = word_labels(f->choices), .required = f->required,
+			.choice_labels = word_labels(f->choices), .required = field_is_required(f, &s->model),
 			.get = setting_get, .set = setting_set, .when = setting_when,
 			.object = &s->places.at[i],
 		}));
@@ -181,6 +186,12 @@ settings_form(struct settings *s, long row)
 	s->form.ctx = s;
 	form_mistakes(s);
 	s->has_form = true;
+}
+
+const struct field *
+settings_focused(const struct settings *s)
+{
+	return ((const struct place *)s->fields.at[s->form.focus].object)->field;
 }
 
 /* ---- the sections ---- */
@@ -200,7 +211,7 @@ static const char *const section_words[SECTION__COUNT] = {
 	[SECTION_HYPERVISOR] = N_("hypervisor"), [SECTION_QUORUM] = N_("quorum"),
 	[SECTION_NETWORK] = N_("network"),	 [SECTION_NODE] = N_("node"),
 	[SECTION_TARGET] = N_("target"),	 [SECTION_LUN] = N_("LUN"),
-	[SECTION_VM] = N_("VM"),
+	[SECTION_VM] = N_("VM"),		 [SECTION_FENCE] = N_("fence"),
 };
 
 static size_t
@@ -262,7 +273,7 @@ mistake_outside(const struct settings *s, const struct part *part)
 {
 	const struct mistake *m;
 	vec_each(m, &s->mistakes)
-		if (mistake_field(s, part, m))
+		if (mistake_key(s, part, m))
 			return false;
 	return part_has_mistake(s, part);
 }
@@ -293,7 +304,7 @@ static void
 add_named(void *ctx, const struct dialog_answer *answer)
 {
 	struct settings *s = ctx;
-	enum section section = s->parts.at[s->shown < 0 ? 0 : s->shown].section;
+	enum section section = settings_addable(s);
 	char next[NAME_SIZE];
 	if (!answer->yes || !section_is_named(section))
 		return;
@@ -316,7 +327,7 @@ static int
 name_check(void *ctx, const char *name, struct err *err)
 {
 	struct settings *s = ctx;
-	if (!*name || !field_object(&s->model, s->parts.at[s->shown].section, name))
+	if (!*name || !field_object(&s->model, settings_addable(s), name))
 		return 0;
 	err_set(err, E_INPUT, _("'%s' is there already"), name);
 	return E_INPUT;
@@ -327,7 +338,7 @@ settings_add(struct settings *s)
 {
 	CLEAN_STR title = STR_INIT(256), label = STR_INIT(256);
 	char next[NAME_SIZE];
-	if (s->shown < 0 || !section_is_named(s->parts.at[s->shown].section)) {
+	if (s->shown < 0 || !section_is_named(settings_addable(s))) {
 		app_say(s->w->app, ROLE_WARN, "%s",
 			_("Of this section there is one. Put the focus on a node, a LUN or a VM to add another."));
 		return;
@@ -337,7 +348,7 @@ settings_add(struct settings *s)
 	settings_next_name(s, next);
 	str_addf(&label, _("Name; empty: %s"), next);
 	str_addf(&title, _("Name of the new section [%s …]"),
-		 section_names[s->parts.at[s->shown].section]);
+		 section_names[settings_addable(s)]);
 	dialog_open(s->w->app, &(struct dialog_spec){
 		.kind = DIALOG_INPUT,
 		.title = str_text(&title),
@@ -357,7 +368,7 @@ settings_add(struct settings *s)
 static bool
 field_wants_lun(const struct settings *s)
 {
-	const struct field *f = s->in_form && s->has_form ? s->places.at[s->form.focus].field : NULL;
+	const struct field *f = s->in_form && s->has_form ? settings_focused(s) : NULL;
 	return f && f->refers && f->to == SECTION_LUN;
 }
 
@@ -416,6 +427,8 @@ settings_hint(struct screen *screen)
 		return _("! marks what has a mistake. Enter: its form. F12 writes and goes on.");
 	if (s->shown >= 0 && s->parts.at[s->shown].section == SECTION_NODE)
 		return _("Enter: its form. a: one more machine like this one. F12 writes and goes on.");
+	if (s->shown >= 0 && settings_addable(s) == SECTION_FENCE)
+		return _("Enter: its form. a: a new fence device. F12 writes and goes on.");
 	return _("Enter: the form of this section. w writes the file, F12 writes and goes on.");
 }
 
@@ -451,6 +464,7 @@ static const char *const section_meanings[SECTION__COUNT] = {
 	[SECTION_TARGET] = N_("The side of iSCSI that lends disks: the machine that keeps them, and where it answers."),
 	[SECTION_LUN] = N_("A disk that the target lends: a large one for virtual machines, a tiny one for quorum."),
 	[SECTION_VM] = N_("A virtual machine that the cluster starts, and starts again elsewhere."),
+	[SECTION_FENCE] = N_("A BMC or a power strip, by which the cluster switches a lost node off."),
 };
 
 static void

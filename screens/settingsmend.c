@@ -159,7 +159,7 @@ settings_mend(struct settings *s)
 static const struct field *
 field_focused(const struct settings *s)
 {
-	return s->in_form && s->has_form ? s->places.at[s->form.focus].field : NULL;
+	return s->in_form && s->has_form ? settings_focused(s) : NULL;
 }
 
 bool
@@ -246,12 +246,19 @@ part_shown(const struct settings *s)
 	return &s->parts.at[s->shown < 0 ? 0 : s->shown];
 }
 
+enum section
+settings_addable(const struct settings *s)
+{
+	enum section shown = part_shown(s)->section;
+	return shown == SECTION_QUORUM && s->model.cluster.platform == PLATFORM_LINUX ? SECTION_FENCE : shown;
+}
+
 void
 settings_next_name(const struct settings *s, char ret[NAME_SIZE])
 {
 	const struct part *p = part_shown(s);
 	void *object = section_at((struct model *)(uintptr_t)&s->model, p->section, p->index);
-	name_next(&s->model, p->section, section_title(p->section, object), ret);
+	name_next(&s->model, settings_addable(s), p->section == SECTION_QUORUM ? "bmc-0" : section_title(p->section, object), ret);
 }
 
 void
@@ -261,5 +268,5 @@ settings_make(struct settings *s, const char *name)
 	if (p.section == SECTION_NODE && s->model.nodes.n)
 		node_twin(&s->model, p.index, name);
 	else
-		section_add(&s->model, p.section, name);
+		section_add(&s->model, settings_addable(s), name);
 }

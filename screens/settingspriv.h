@@ -2,6 +2,7 @@
 #ifndef SCREENS_SETTINGSPRIV_H
 #define SCREENS_SETTINGSPRIV_H
 
+#include "engine/model/agent.h"
 #include "screens/screens.h"
 #include "tui/form.h"
 #include "tui/list.h"
@@ -35,6 +36,7 @@ struct settings {
 	struct form form;
 	VEC(struct form_field) fields;
 	VEC(struct place) places;
+	struct agent *agent; /* whose parameters the form has; NULL */
 	size_t at; /* the mistake that is looked at */
 	bool in_form, has_form;
 	bool edited;   /* something here is not in the file */
@@ -52,6 +54,12 @@ void settings_to_mistake(struct settings *s);
 /* Puts a text into the field with the focus. */
 void settings_take(struct settings *s, const char *text);
 
+const struct field *settings_focused(const struct settings *s); /* of a form that is there */
+
+/* settingsagent.c */
+/* Where this is the list of a fence device's parameters and its agent is known: adds their fields instead. */
+bool settings_agent(struct settings *s, struct place *place);
+
 /* settingsmend.c */
 void settings_show_mistake(struct settings *s, size_t which); /* with its section */
 void settings_next_mistake(struct settings *s); /* the next one has the focus, after the last the first */
@@ -61,6 +69,8 @@ void settings_mend(struct settings *s);
 /* A name or file from a list, for the field with the focus. */
 bool settings_can_pick(const struct settings *s);
 void settings_pick(struct settings *s);
+/* What is added: one like the section that is shown; at the quorum a fence device, of which there may be none. */
+enum section settings_addable(const struct settings *s);
 /* One more object of the section that is shown: its name unless one is given; a node is made like this one. */
 void settings_next_name(const struct settings *s, char ret[NAME_SIZE]);
 void settings_make(struct settings *s, const char *name);

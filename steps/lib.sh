@@ -90,6 +90,18 @@ secret()
 
 have() { command -v "$1" >/dev/null 2>&1; }
 
+# step_python ARG…: the linux.py of the step, or of its chapter. Pacemaker brings Python along.
+step_python() { python3 -c "$bascule_python" "$@"; }
+
+# word_in WORD LIST
+word_in()
+{
+	case " $2 " in
+	*" $1 "*) ;;
+	*) return 1 ;;
+	esac
+}
+
 # Is a person's work judged? Then a check asks whether a thing is right, not whether it was made here.
 by_hand() { [ "${task_by_hand:-}" = yes ]; }
 
@@ -432,6 +444,13 @@ nic_networkd()
 	esac
 }
 
+networkd_reload()
+{
+	systemctl -q is-enabled systemd-networkd || systemctl --no-reload enable systemd-networkd 2>&1
+	systemctl -q is-active systemd-networkd || systemctl start systemd-networkd || return
+	networkctl reload
+}
+
 # Each address of this machine by which somebody has come in over SSH, whatever its port.
 ssh_doors()
 {
@@ -489,13 +508,28 @@ peer_ask()
 
 # --- the disk of a LUN ---------------------------------------------------------------------
 
-# Finds the disk by WWID and nothing else: $disk (sdb), $dev (its lasting name), $paths (how
-# many disks have that WWID). 1 when there is none.
+# A LUN with two paths has a file here, "bascule-WWID.conf" (initiator/connect).
+multipath_folder=/etc/multipath/conf.d
+
+# The multipath map that holds the disk of $lun_dir: $lun_map, "" = none.
+lun_mapped()
+{
+	for lun_map in "$lun_dir"/holders/dm-*; do
+		lun_map=${lun_map##*/}
+		first_line "/sys/block/$lun_map/dm/uuid"
+		[ "${line#mpath-}" = "$line" ] || return 0
+	done
+	lun_map=
+}
+
+# Finds the disk by WWID and nothing else: $disk (sdb, or dm-0 where multipath joins all its paths), $dev (its
+# lasting name), $paths (how many disks that are not so joined have that WWID). 1 when there is none.
 lun_find()
 {
 	disk=
 	dev=
 	paths=0
+	lun_maps=
 	for lun_dir in /sys/block/sd*; do
 		first_line "$lun_dir/device/wwid" || continue
 		case $line in
@@ -504,8 +538,14 @@ lun_find()
 		esac
 		disk=${lun_dir##*/}
 		paths=$((paths + 1))
+		lun_mapped
+		[ "${lun_maps:=${lun_map:--}}" = "$lun_map" ] || lun_maps=-
 	done
 	[ -n "$disk" ] || return 1
+	if [ "$lun_maps" != - ] && { [ $paths -gt 1 ] || [ -e "$multipath_folder/bascule-$1.conf" ]; }; then
+		disk=$lun_maps
+		paths=1
+	fi
 	for dev in "/dev/disk/by-id/wwn-0x$1" "/dev/disk/by-id/scsi-3$1" "/dev/disk/by-id/scsi-2${1#eui.}" \
 		/dev/disk/by-id/scsi-[01]* "/dev/$disk"; do
 		[ -b "$dev" ] && [ "$(readlink -f "$dev")" = "/dev/$disk" ] && return 0
@@ -640,9 +680,11 @@ spare_others()
 		/dev/*) [ -b "$spare_name" ] || return ;;
 		*) return 1 ;;
 		esac
-		case $(readlink -f "$spare_name") in
+		spare_name=$(readlink -f "$spare_name")
+		case $spare_name in
 		'' | "/dev/$disk" | "/dev/$disk"[0-9]*) return 1 ;;
 		esac
+		[ ! -e "/sys/block/$disk/slaves/${spare_name##*/}" ] || return
 	done <<-EOF
 	$(printf %s "$1" | tr "\t ,;\"'" '\n')
 	EOF
@@ -896,6 +938,16 @@ cluster_nodes()
 	EOF
 }
 
+# A node that the cluster has and its file does not: $stranger; 1 when there is none. After cluster_look.
+cluster_stranger()
+{
+	cluster_nodes
+	for stranger in $(printf '%s\n' "$cluster_xml" | sed -n 's/.*<node name="\([^"]*\)".* type="member".*/\1/p'); do
+		word_in "$stranger" "$nodes_in" || return 0
+	done
+	return 1
+}
+
 # Merges configuration into the cluster's, by the ids in it; the one from before is kept.
 cib_merge()
 {
@@ -942,6 +994,9 @@ cib_element()
 	return 1
 }
 
+# cib_find XPATH: what the configuration has there, in $line; 1 when there is nothing.
+cib_find() { line=$(cibadmin --query --xpath "$1" 2>/dev/null); }
+
 # cib_patience XML OP TIMEOUT: does the operation of that id have this time-out?
 cib_patience() { cib_element "$1" op "$2" && xml_get timeout && [ "$text" = "$3" ]; }
 
@@ -953,6 +1008,26 @@ cib_drop()
 		cibadmin --query --xpath "$cib_path" >/dev/null 2>&1 || continue
 		cibadmin --delete --force --xpath "$cib_path" || return
 	done
+}
+
+# Here each fence device is a command of its name, which takes an action and a node (service/fence-agents).
+fence_commands=/etc/bascule/fence
+
+# The parameters of the device NAME, a line each: its name, a tab, its value.
+fence_given() { printf %s "$fence_params" | awk -F '\t' -v device="$1" '$1 == device { print $2 "\t" $3 }'; }
+
+# The devices that switch NODE: $devices; 1 when there is none.
+fence_devices()
+{
+	devices=
+	while IFS=$bascule_tab read -r devices_name _ _ devices_plugs; do
+		case " $devices_plugs" in
+		*" $1:"*) devices="$devices${devices:+ }$devices_name" ;;
+		esac
+	done <<-EOF
+	$fences
+	EOF
+	[ -n "$devices" ]
 }
 
 # What each node notes of the clients' network: how many answer it there (cluster/clients).
@@ -1065,4 +1140,27 @@ vm_mounted()
 	lun_need || return
 	lun_user
 	[ "$user" = "$point" ] || todo not-mounted "$point" "$lun_name"
+}
+
+# The CPU models that this node can offer, a line each.
+cpu_models()
+{
+	virsh -c qemu:///system domcapabilities 2>/dev/null | sed -n "s#.*<model usable='yes'[^>]*>\([^<]*\)</model>#\1#p"
+}
+
+# What the definition FILE asks for and this node does not have: $lacks. 1 when there is nothing.
+vm_lacks()
+{
+	lacks=
+	for lacks_one in $(tr "\n'<" ' "\n' <"$1" | sed -n -e '/^!--.*-->/d' -e '/^!--/,/-->/d' \
+		-e 's/^source .*bridge="\([^"]*\)".*/bridge:\1/p' \
+		-e 's/^\(loader\|emulator\)[^>]*>\([^ ]\)/file:\2/p' -e '/^model fallback="allow"/d' -e 's/^model[^>]*>\([^ ]\)/cpu:\1/p'); do
+		case $lacks_one in
+		bridge:*) [ -e "/sys/class/net/${lacks_one#*:}" ] ;;
+		file:*) [ -e "${lacks_one#*:}" ] ;;
+		cpu:qemu64) ;;
+		cpu:*) cpu_models | grep -Fqx "${lacks_one#*:}" || virsh -c qemu:///system hypervisor-cpu-compare --error "$1" >/dev/null 2>&1 ;;
+		esac || lacks="$lacks${lacks:+, }${lacks_one#*:}"
+	done
+	[ -n "$lacks" ]
 }

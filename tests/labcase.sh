@@ -8,9 +8,9 @@
 # EARLIER=FOLDER: version 0.1.0, built there, makes the cluster; the case "upgrade" needs that.
 # shellcheck disable=SC2016,SC2086,SC2317 # what is quoted is for other shells; cases are called by name
 images=${XDG_CACHE_HOME:-$HOME/.cache}
-cases=${BASCULE_CASES:-$images/bascule/cases${EARLIER:+-earlier}}
+cases=${BASCULE_CASES:-$images/bascule/cases${BASCULE_LAB_DEBIAN:-}${EARLIER:+-earlier}}
 . "${top_srcdir:=$(cd "$(dirname "$0")/.." && pwd)}/tests/lib.sh"
-all=$(sed -n 's/^case_\([a-z_]*\)().*/\1/p' "$0" | tr '_\n' '- ')
+all=$(sed -n 's/^case_\([a-z_]*\)().*/\1/p' "$top_srcdir"/tests/labcase*.sh | tr '_\n' '- ')
 for name in "${@:-?}"; do
 	case " $all" in
 	*" $name "*) ;;
@@ -179,7 +179,7 @@ earlier_build()
 
 finished()
 {
-	[ -s "$cases/secrets" ] || (umask 077 && echo 'domain.admin = Practice.2026' >"$cases/secrets")
+	(umask 077 && printf '%s = Practice.2026\n' domain.admin fence.bmc-1.password fence.bmc-2.password >"$cases/secrets")
 	[ "${FRESH:-}" != 1 ] || rm -rf "$XDG_STATE_HOME/bascule/lab/checkpoints" "$BASCULE_STARTS"
 	cp "$top_srcdir/etc/tutorial.ini" "$file"
 	if [ -z "${EARLIER:-}" ]; then
@@ -391,7 +391,7 @@ case_drain()
 		printf '\n[vm more-%s]\nlun = vm\naddress = 192.168.1.%s\nmemory = 64 MiB\n' $number $((229 + number))
 	done >>"$file"
 	count_stop
-	did 'the cluster has seven more machines' cluster apply --yes --only=vm,ha/role
+	did 'the cluster has seven more machines' cluster apply --yes --only=machines/identity,vm,ha/role
 	# A monitor takes an emulated node some seconds: eight of them every 15 s would leave it none.
 	did 'they are started' on "$at" 'cibadmin --query -o resources |
 		sed "/vm-more-.-monitor/s/15s/600s/; /vm-more-.-target-role/s/Stopped/Started/" | cibadmin --modify -o resources -p'
@@ -527,6 +527,10 @@ case_bare_ping()
 	count_start
 	counts 'the guest goes on'
 }
+
+. "$top_srcdir/tests/labcase-adopt.sh"
+. "$top_srcdir/tests/labcase-guests.sh"
+. "$top_srcdir/tests/labcase-servers.sh"
 
 begin
 for name; do

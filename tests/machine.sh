@@ -7,6 +7,9 @@ steps=$top_srcdir/steps
 composed()
 {
 	cat "$steps/lib.sh"
+	for program in "${1%/*/*}/linux.py" "${1%/*}/linux.py"; do
+		[ ! -f "$program" ] || printf "bascule_python='%s'\n" "$(sed "s/'/'\\\\''/g" "$program")"
+	done
 	[ ! -f "${1%/*/*}/linux.sh" ] || cat "${1%/*/*}/linux.sh"
 	cat "$1"
 }
@@ -63,8 +66,8 @@ verb()
 	verb=$2
 	shift 2
 	{
-		composed "$(echo "$steps"/*-"${step%/*}"/*-"${step#*/}"/linux.sh)" |
-			sed -E -e "s#(^|[^A-Za-z0-9_.}])/(etc|sys|proc|dev|var/lib|var/log|run|usr/sbin|usr/bin|usr/lib|usr/local/sbin)/#\1$root/\2/#g" \
+		composed "$(echo "$steps"/*-"${step%/*}"/*[0-9]-"${step#*/}"/linux.sh)" |
+			sed -E -e "s#(^|[^A-Za-z0-9_.}])/(etc|sys|proc|dev|var/lib|var/log|run|usr/sbin|usr/bin|usr/lib|usr/share|usr/local)/#\1$root/\2/#g" \
 				-e "s#^(	PATH=).*#\1$tmp/bin:/usr/sbin:/usr/bin:/sbin:/bin#" \
 				-e 's#\[ -b "#[ -e "#g' -e 's#until_(true|settled) [0-9]+#until_paced 1 0#' \
 				-e 's#iflag=direct,#iflag=#' # files stand for disks: not every file system can

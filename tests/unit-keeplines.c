@@ -195,7 +195,7 @@ change_any(struct model *m)
 		void *object = n ? section_at(m, f->section, any(n)) : NULL;
 		const char *name = object ? section_title(f->section, object) : "";
 
-		if (!object || f->title || f->type == FIELD_NICS ||
+		if (!object || f->title || f->prefix ||
 		    field_set(f, m, object, values[any(sizeof values / sizeof *values)], NULL))
 			continue;
 		model_mended(m, f, name);

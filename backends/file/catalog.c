@@ -123,6 +123,24 @@ step_share(struct reader *r, struct step *s)
 		s->script = arena_printf(reader_arena(r), "%s\n%s", r->shared_script, s->script);
 }
 
+/* linux.py of the step, or else of its chapter, comes before a script that calls step_python. */
+static void
+step_python(struct reader *r, struct step *s)
+{
+	CLEAN_STR quoted = STR_INIT(4 * SCRIPT_FILE_MAX);
+	const char *program;
+
+	if (!s->script || !strstr(s->script, "step_python"))
+		return;
+	program = catalog_text(r, s->dir, "linux.py", SCRIPT_FILE_MAX);
+	if (!program)
+		program = catalog_text(r, s->dir, "../linux.py", SCRIPT_FILE_MAX);
+	if (!program)
+		notes_add(&r->notes, 0, NULL, _("%s or %s is missing"), "linux.py", "../linux.py");
+	str_quote_sh(&quoted, program ? program : "");
+	s->script = arena_printf(reader_arena(r), "bascule_python=%s\n%s", str_text(&quoted), s->script);
+}
+
 /* Where a step reaches for other machines, its job runs as the domain's administrator: the login by
  * key that brought it there is worth nothing to them. */
 static void
@@ -152,6 +170,7 @@ step_complete(struct reader *r, struct step *s)
 		s->verbs = script_verbs(s->script, platform);
 	if (s->script && !(s->verbs & (1u << VERB_CHECK)))
 		notes_add(&r->notes, 0, NULL, _("%s defines no check"), script_names[platform]);
+	step_python(r, s);
 	step_borrow(r, s);
 	step_why(r, s);
 	step_identify(r, s);

@@ -11,6 +11,7 @@
 #include "base/str.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "engine/model/agent.h"
 
 enum { MISTAKES_MAX = 200 };
 
@@ -91,7 +92,7 @@ reading_close(struct reading *r)
 	for (size_t i = 0; r->line && i < nfields; i++) {
 		const struct field *f = &fields[i];
 
-		if (f->section != r->section || !f->required || f->title ||
+		if (f->section != r->section || !field_is_required(f, r->m) || f->title ||
 		    reading_mentioned(r, f->key))
 			continue;
 		err_set(&err, E_INPUT, _("'%s' is missing in this section"), f->key);
@@ -144,13 +145,7 @@ section_reject(struct err *err, const char *word)
 static int
 section_check_name(struct reading *r, enum section s, const char *name, struct err *err)
 {
-	union {
-		struct network network;
-		struct node node;
-		struct target target;
-		struct lun lun;
-		struct vm vm;
-	} scratch = { 0 };
+	union named_object scratch = { 0 };
 
 	if (!section_is_named(s) && name[0]) {
 		err_set(err, E_INPUT, _("section [%s] has no name of its own"), section_names[s]);
@@ -201,9 +196,10 @@ key_reject(enum section s, const char *key, struct err *err)
 			words[n++] = fields[i].key;
 	near = ini_suggest(key, words);
 	err_set(err, E_INPUT, _("there is no setting '%s' in section [%s]"), key, section_names[s]);
-	if (near)
-		err_hint(err, strcmp(near, "nic") ? _("Did you mean '%s'?")
-						  : _("Did you mean '%s.NAME'?"), near);
+	if (near && field_in(s, near)->prefix)
+		err_hint(err, _("Did you mean '%sNAME'?"), field_in(s, near)->prefix);
+	else if (near)
+		err_hint(err, _("Did you mean '%s'?"), near);
 	else
 		err_hint(err, _("The manual page lists the settings: man bascule-cluster-file."));
 	return E_INPUT;
@@ -250,7 +246,7 @@ entry_apply(struct model *m, enum section s, void *object, const struct ini_entr
 	const struct field *f = field_in(s, e->key);
 	CLEAN_STR value = STR_INIT(INI_VALUE_MAX);
 
-	if (!f || f->title || strcmp(e->key, "nic") == 0) {
+	if (!f || f->title || (f->prefix && !strcmp(e->key, f->key))) {
 		key_reject(s, e->key, err);
 		if (f && f->title)
 			err_hint(err, _("The name stands in the section's header: [%s NAME]."),
@@ -258,8 +254,8 @@ entry_apply(struct model *m, enum section s, void *object, const struct ini_entr
 		return E_INPUT;
 	}
 	entry_join(e, &value);
-	if (f->type == FIELD_NICS ? field_set_nic(object, e->key + 4, str_text(&value), err)
-				  : field_set(f, m, object, str_text(&value), err)) {
+	if (f->prefix ? field_item_set(f, object, e->key + strlen(f->prefix), str_text(&value), err)
+		      : field_set(f, m, object, str_text(&value), err)) {
 		err_prefix(err, "%s", e->key);
 		return E_INPUT;
 	}
@@ -319,6 +315,22 @@ domain_doubt(struct reading *r)
 			       _("Add dc to the roles of the machine that shall be its controller."),
 			       _("no machine joins the domain '%s': none has the role dc"),
 			       r->m->domain.name);
+}
+
+static void
+fences_doubt(struct reading *r)
+{
+	const struct fence *f;
+
+	vec_each(f, &r->m->fences) {
+		struct agent *a = agent_load(f->agent);
+
+		if (!a && f->state == PRESENT && !r->m->cluster.adopted)
+			reading_remark(r, model_line(r->m, SECTION_FENCE, f->name, "agent"),
+				       _("They are checked as soon as a node with that agent is asked."),
+				       _("the parameters of %s are unchecked"), f->agent);
+		agent_free(a);
+	}
 }
 
 static void
@@ -425,6 +437,7 @@ reading_finish(struct reading *r, note_fn note, void *ctx)
 	if (!r->refused)
 		model_validate(r->m, whole_note, r);
 	domain_doubt(r);
+	fences_doubt(r);
 	mistakes_sort(r);
 	vec_each(one, &r->mistakes)
 		if (note)

@@ -25,38 +25,30 @@ merge_tell(struct merge *g, const struct field *f, const char *name, const char 
 }
 
 static void
-merge_nic(struct merge *g, const struct field *f, struct node *now, const struct node *before,
-	  const char *nic, const char *text)
+merge_item(struct merge *g, const struct field *f, const void *ours, void *now, const void *before,
+	   const char *item)
 {
-	const struct nic *was = before ? node_nic(before, nic) : NULL;
-	const struct nic *is = node_nic(now, nic);
-	bool same = was && is ? !memcmp(was, is, sizeof *was) : was == is;
-	CLEAN_STR theirs = STR_INIT(INI_VALUE_MAX);
+	CLEAN_STR text = STR_INIT(INI_VALUE_MAX), theirs = STR_INIT(INI_VALUE_MAX);
 
-	if (is)
-		field_get_nic(is, &theirs);
-	if (!same && strcmp(str_text(&theirs), text) != 0)
-		merge_tell(g, f, now->name, nic, str_text(&theirs));
-	field_set_nic(now, nic, text, NULL);
+	if (field_item_equal(f, ours, before, item) || field_item_equal(f, ours, now, item))
+		return;
+	field_item_get(f, ours, item, &text);
+	field_item_get(f, now, item, &theirs);
+	if (!field_item_equal(f, before, now, item))
+		merge_tell(g, f, section_title(f->section, now), item, str_text(&theirs));
+	field_item_set(f, now, item, str_text(&text), NULL);
 }
 
-/* Each NIC is a setting of its own. */
+/* Each NIC, and its like, is a setting of its own. */
 static void
-merge_nics(struct merge *g, const struct field *f, const struct node *ours, struct node *now,
-	   const struct node *before)
+merge_items(struct merge *g, const struct field *f, const void *ours, void *now, const void *before)
 {
-	for (size_t i = 0; i < ours->nnics; i++) {
-		const struct nic *nic = &ours->nics[i];
-		const struct nic *was = before ? node_nic(before, nic->name) : NULL;
-		CLEAN_STR text = STR_INIT(INI_VALUE_MAX);
+	const char *item;
 
-		field_get_nic(nic, &text);
-		if (!was || memcmp(was, nic, sizeof *was) != 0)
-			merge_nic(g, f, now, before, nic->name, str_text(&text));
-	}
-	for (size_t i = 0; before && i < before->nnics; i++)
-		if (!node_nic(ours, before->nics[i].name))
-			merge_nic(g, f, now, before, before->nics[i].name, "");
+	for (size_t i = 0; (item = field_item_name(f, ours, i)); i++)
+		merge_item(g, f, ours, now, before, item);
+	for (size_t i = 0; (item = field_item_name(f, before, i)); i++)
+		merge_item(g, f, ours, now, before, item);
 }
 
 static void
@@ -70,8 +62,8 @@ merge_field(struct merge *g, const struct field *f, const void *ours, void *now,
 
 	if (field_equal(f, ours, before) && !mended)
 		return;
-	if (f->type == FIELD_NICS) {
-		merge_nics(g, f, ours, now, before);
+	if (f->prefix) {
+		merge_items(g, f, ours, now, before);
 	} else {
 		field_get(f, ours, &text);
 		field_show(f, &g->fresh, now, &theirs);

@@ -234,26 +234,26 @@ was_mended(const struct rewrite *w, enum section s, const char *name, const char
 }
 
 static void
-nics_put(struct rewrite *w, const struct node *n, const struct node *before)
+items_put(struct rewrite *w, const struct field *f, const void *object, const void *before)
 {
+	const char *name = section_title(f->section, object), *item;
 	const struct written *one;
-	char key[NAME_SIZE + 8];
 
-	for (size_t i = 0; i < n->nnics; i++) {
+	for (size_t i = 0; (item = field_item_name(f, object, i)); i++) {
+		CLEANUP(freep) char *key = xasprintf("%s%s", f->prefix, item);
 		CLEAN_STR text = STR_INIT(INI_VALUE_MAX);
-		const struct nic *was = before ? node_nic(before, n->nics[i].name) : NULL;
 
-		snprintf(key, sizeof key, "nic.%s", n->nics[i].name);
-		if (was && !memcmp(was, &n->nics[i], sizeof *was))
-			continue;
-		field_get_nic(&n->nics[i], &text);
-		setting_put(w, SECTION_NODE, n->name, key, str_text(&text), false);
+		field_item_get(f, object, item, &text);
+		if (!field_item_equal(f, object, before, item))
+			setting_put(w, f->section, name, key, str_text(&text), false);
 	}
 	vec_each(one, &w->written) {
-		if (one->section != SECTION_NODE || strcmp(one->name, n->name) != 0 ||
-		    !str_starts(one->key, "nic.") || node_nic(n, one->key + 4))
+		if (one->section != f->section || strcmp(one->name, name) != 0 ||
+		    field_in(f->section, one->key) != f || !str_starts(one->key, f->prefix))
 			continue;
-		if (node_nic(before, one->key + 4) || was_mended(w, SECTION_NODE, n->name, one->key))
+		item = one->key + strlen(f->prefix);
+		if (field_item_equal(f, object, NULL, item) &&
+		    (!field_item_equal(f, before, NULL, item) || was_mended(w, f->section, name, one->key)))
 			rows_drop(w, one->line, one->last);
 	}
 }
@@ -287,8 +287,8 @@ object_put(struct rewrite *w, enum section s, const void *object)
 
 		if (f->section != s || f->title || (w->m->overlaid && str_starts(f->key, "ssh.")))
 			continue;
-		if (f->type == FIELD_NICS)
-			nics_put(w, object, before);
+		if (f->prefix)
+			items_put(w, f, object, before);
 		else
 			field_put_changed(w, f, object, before);
 	}

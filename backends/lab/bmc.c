@@ -1,4 +1,4 @@
-/* bascule-bmc: the power switches behind the BMCs of the practice machines. The BMCs run on the first
+/* bascule-bmc [LAB]: the power switches behind the BMCs of the practice machines. The BMCs run on the first
  * machine and ask over its second serial port, "NUMBER MACHINE status|on|off|reset"; the answer is
  * "NUMBER 0|1", the power afterwards. It ends with that machine's QEMU. */
 #include <stdio.h>
@@ -12,6 +12,7 @@
 #include "backends/lab/power.h"
 #include "base/alloc.h"
 #include "base/nls.h"
+#include "base/paths.h"
 
 static FILE *
 serial_open(const struct site *s, struct err *err)
@@ -50,7 +51,7 @@ request_answer(struct site *s, const char *line, int fd)
 }
 
 int
-main(void)
+main(int argc, char **argv)
 {
 	struct site s = { 0 };
 	struct err err = { 0 };
@@ -59,6 +60,7 @@ main(void)
 
 	nls_init(NULL);
 	umask(077);
+	paths_lab_use(argc > 1 ? argv[1] : NULL);
 	serial = site_open(&s, &err) ? NULL : serial_open(&s, &err);
 	if (!serial) {
 		fprintf(stderr, "bascule-bmc: %s\n", err.what);

@@ -379,11 +379,13 @@ args_bmc(struct args *a, const struct site *s)
 }
 
 static int
-bmc_start(struct err *err)
+bmc_start(const struct site *s, struct err *err)
 {
 	CLEANUP(freep) char *program = paths_libexec("bascule-bmc");
+	CLEANUP(freep) char *state = paths_state_name();
+	const char *lab = s->state + strlen(state);
 
-	return tool_run((const char *[]){ program, NULL }, TOOL_MS, NULL, NULL, err);
+	return tool_run((const char *[]){ program, lab + (*lab == '/'), NULL }, TOOL_MS, NULL, NULL, err);
 }
 
 static int
@@ -445,7 +447,7 @@ machine_start(struct site *s, struct lab_machine *m, const char *accel, const ch
 	vec_push(&a.v, NULL);
 	code = tool_run(a.v.at, TOOL_MS, NULL, NULL, err);
 	args_done(&a);
-	if (code || (m == s->machines && bmc_start(err)))
+	if (code || (m == s->machines && bmc_start(s, err)))
 		return err->code;
 	return site_note_set(s, m, "accel", accel, err) ? err->code : cards_restore(s, m, err);
 }

@@ -190,7 +190,7 @@ drill_ping(struct drill *d, struct err *err)
 		return false;
 	spec.via = w ? w->transport : NULL;
 	/* only the demo guest is known to count */
-	spec.port = *spec.vm->image ? 0 : GUEST_PORT;
+	spec.port = vm_is_demo(spec.vm) ? GUEST_PORT : 0;
 	d->ping = d->sv->ping->start(d->loop, &spec, err);
 	return d->ping != NULL;
 }

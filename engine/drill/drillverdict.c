@@ -183,7 +183,7 @@ judge_guest(struct judgement *j)
 	const struct vm *vm = model_vm(d->plan->model, d->opts.args.vm);
 
 	if (!d->promises.answers) {
-		if (!*vm->image)
+		if (vm_is_demo(vm))
 			judgement_add(j, MARK_UNTOLD, "numbers", _("the guest gave no numbers"));
 		return;
 	}

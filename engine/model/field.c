@@ -5,13 +5,16 @@
 #include <string.h>
 
 #include "base/nls.h"
+#include "engine/model/fence.h"
 #include "engine/model/fieldcheck.h"
+#include "engine/model/netdev.h"
 
 const char *const section_names[SECTION__COUNT] = {
 	[SECTION_CLUSTER] = "cluster", [SECTION_DOMAIN] = "domain",
 	[SECTION_HYPERVISOR] = "hypervisor", [SECTION_QUORUM] = "quorum",
 	[SECTION_NETWORK] = "network", [SECTION_NODE] = "node",
 	[SECTION_TARGET] = "target", [SECTION_LUN] = "lun", [SECTION_VM] = "vm",
+	[SECTION_FENCE] = "fence",
 };
 
 static const char *const platforms[] = { "linux", "hyperv", NULL };
@@ -22,6 +25,20 @@ static const char *const roles[] = { "dc", "storage", "hypervisor", NULL };
 static const char *const target_kinds[] = { "lio", "windows", "starwind", "nas", NULL };
 static const char *const lun_uses[] = { "vm", "quorum", "data", NULL };
 static const char *const offline_actions[] = { "save", "shutdown", "forced", "off", NULL };
+static const char *const firmwares[] = { "bios", "uefi", NULL };
+
+static bool
+on_linux(const struct model *m, const void *object)
+{
+	(void)object;
+	return m->cluster.platform == PLATFORM_LINUX;
+}
+
+static bool
+when_adopted(const struct model *m, const void *object)
+{
+	return on_linux(m, object) && m->cluster.adopted;
+}
 
 #define MEMBER(type, member) \
 	.offset = offsetof(struct type, member), .size = sizeof(((struct type *)NULL)->member)
@@ -33,7 +50,7 @@ const struct field fields[] = {
 	  FIELD_NAME, MEMBER(cluster, name), .required = true, .check = check_netbios },
 	{ SECTION_CLUSTER, "address", N_("Cluster address"),
 	  N_("An address of the enterprise network that no machine has: it follows the cluster."),
-	  FIELD_ADDR, MEMBER(cluster, address), .required = true },
+	  FIELD_ADDR, MEMBER(cluster, address), .required = true, .unless_adopted = true },
 	{ SECTION_CLUSTER, "platform", N_("Platform"),
 	  N_("linux: KVM, Pacemaker and GFS2. hyperv: Windows Server with Hyper-V."),
 	  FIELD_CHOICE, MEMBER(cluster, platform), .fallback = "linux", .choices = platforms },
@@ -56,6 +73,9 @@ const struct field fields[] = {
 	  N_("The journal takes no more than this: the oldest runs are dropped first."),
 	  FIELD_SIZE, MEMBER(cluster, keep_size), .fallback = "256 MiB", .min = 1 << 20,
 	  .max = UINT64_C(1) << 40 },
+	{ SECTION_CLUSTER, "adopted", N_("Adopted"),
+	  N_("Another tool has built it: it is checked and drilled, and changed only one named step at a time."),
+	  FIELD_BOOL, MEMBER(cluster, adopted), .fallback = "no", .when = when_adopted },
 
 	{ SECTION_DOMAIN, "name", N_("Domain"),
 	  N_("The DNS name of the cluster's own domain; empty: no domain."),
@@ -87,6 +107,12 @@ const struct field fields[] = {
 	{ SECTION_QUORUM, "vote", N_("Third vote"),
 	  N_("A machine outside the cluster that gives a vote of its own, on Linux; empty: none."),
 	  FIELD_NAME, MEMBER(quorum, vote), REFERS(SECTION_NODE) },
+	{ SECTION_QUORUM, "lun2", N_("Second quorum LUN"),
+	  N_("Another fencing mailbox, on another storage machine. Of two, fencing needs both."),
+	  FIELD_NAME, MEMBER(quorum, lun2), REFERS(SECTION_LUN), .when = on_linux },
+	{ SECTION_QUORUM, "lun3", N_("Third quorum LUN"),
+	  N_("With three fencing mailboxes any one of them may fail."),
+	  FIELD_NAME, MEMBER(quorum, lun3), REFERS(SECTION_LUN), .when = on_linux },
 
 	{ SECTION_NETWORK, "name", N_("Network"), N_("How the cluster file calls this network."),
 	  FIELD_NAME, MEMBER(network, name), .required = true, .check = check_word, .title = true },
@@ -106,7 +132,7 @@ const struct field fields[] = {
 	  FIELD_ROLES, MEMBER(node, roles), .required = true, .choices = roles },
 	{ SECTION_NODE, "nic", N_("NICs"),
 	  N_("A line for each NIC: NAME = NETWORK [ADDRESS/PREFIX] [manage|switch]. In the file NAME has nic. before it."),
-	  FIELD_NICS, MEMBER(node, nics) },
+	  FIELD_NICS, MEMBER(node, nics), .prefix = "nic." },
 	{ SECTION_NODE, "iqn", N_("Initiator name"),
 	  N_("The machine's IQN; empty makes one from the target's and the machine's name."),
 	  FIELD_IQN, MEMBER(node, iqn) },
@@ -133,6 +159,9 @@ const struct field fields[] = {
 	{ SECTION_NODE, "state", N_("State"),
 	  N_("leaving: the machine is taken out of the cluster, then its lines may go."),
 	  FIELD_CHOICE, MEMBER(node, state), .fallback = "present", .choices = presences },
+	{ SECTION_NODE, "link", N_("Bonds, VLANs"),
+	  N_("A line each: NAME = bond CARD CARD, lacp CARD CARD, vlan ID CARD, or bridge CARD. In the file NAME has link. before it."),
+	  FIELD_ITEMS, MEMBER(node, links), .prefix = "link.", .check_item = netdev_check_item, .when = on_linux },
 
 	{ SECTION_TARGET, "name", N_("Target"), N_("How the cluster file calls this iSCSI target."),
 	  FIELD_NAME, MEMBER(target, name), .required = true, .check = check_word, .title = true },
@@ -165,6 +194,9 @@ const struct field fields[] = {
 	{ SECTION_TARGET, "state", N_("State"),
 	  N_("leaving: the target is given up; its data stay."),
 	  FIELD_CHOICE, MEMBER(target, state), .fallback = "present", .choices = presences },
+	{ SECTION_TARGET, "portal2", N_("Second portal"),
+	  N_("Its address in another network: the nodes then use both paths, by multipath."),
+	  FIELD_ADDR, MEMBER(target, portal2), .when = on_linux },
 
 	{ SECTION_LUN, "name", N_("LUN"), N_("The LUN's name: any text."),
 	  FIELD_NAME, MEMBER(lun, name), .required = true, .title = true },
@@ -198,12 +230,12 @@ const struct field fields[] = {
 	{ SECTION_VM, "disk", N_("Disk"), N_("Size of its disk; empty takes the image's."),
 	  FIELD_SIZE, MEMBER(vm, disk), .max = 1ULL << 50, .check = check_sectors },
 	{ SECTION_VM, "lun", N_("LUN"), N_("The LUN its disk lives on."),
-	  FIELD_NAME, MEMBER(vm, lun), .required = true, REFERS(SECTION_LUN) },
+	  FIELD_NAME, MEMBER(vm, lun), .required = true, .unless_adopted = true, REFERS(SECTION_LUN) },
 	{ SECTION_VM, "address", N_("Address"),
 	  N_("Its address in the enterprise network: pinged by the proofs."),
 	  FIELD_ADDR, MEMBER(vm, address) },
 	{ SECTION_VM, "image", N_("Disk image"),
-	  N_("A disk image to copy; empty: the small demo guest."),
+	  N_("A disk image on a node to copy: raw, qcow2, vmdk, vhdx. Without a system of its own it is the demo guest."),
 	  FIELD_PATH, MEMBER(vm, image) },
 	{ SECTION_VM, "priority", N_("Priority"), N_("Started in this order, the greatest first."),
 	  FIELD_U32, MEMBER(vm, priority), .fallback = "0", .max = 10000 },
@@ -213,6 +245,45 @@ const struct field fields[] = {
 	{ SECTION_VM, "state", N_("State"),
 	  N_("leaving: it is taken out of the cluster, its files stay. erased: they are deleted as well."),
 	  FIELD_CHOICE, MEMBER(vm, state), .fallback = "present", .choices = data_presences },
+	{ SECTION_VM, "domain", N_("From libvirt"),
+	  N_("A domain to take over with its disks: its name on a node, or the path of its XML there."),
+	  FIELD_TEXT, MEMBER(vm, domain), .when = on_linux },
+	{ SECTION_VM, "install", N_("Installation image"),
+	  N_("An ISO image on a node to start from while the disk is empty; the word done ejects it."),
+	  FIELD_TEXT, MEMBER(vm, install), .when = on_linux },
+	{ SECTION_VM, "processors", N_("Processors"), N_("How many; empty: as it has, a new one has 1."),
+	  FIELD_TEXT, MEMBER(vm, processors), .check = check_processors, .when = on_linux },
+	{ SECTION_VM, "cpu", N_("CPU model"),
+	  N_("A model as libvirt names it; empty: as it has, a new one has the best that all nodes offer."),
+	  FIELD_TEXT, MEMBER(vm, cpu), .check = check_id, .when = on_linux },
+	{ SECTION_VM, "firmware", N_("Firmware"), N_("bios or uefi; empty: as it has, a new one has bios."),
+	  FIELD_TEXT, MEMBER(vm, firmware), .choices = firmwares, .when = on_linux },
+	{ SECTION_VM, "cards", N_("Network cards"),
+	  N_("The bridge of each card, with blanks between; empty: as it has, a new one is on the virtual switch."),
+	  FIELD_TEXT, MEMBER(vm, cards), .check = netdev_check_cards, .when = on_linux },
+	{ SECTION_VM, "disks", N_("More disks"),
+	  N_("A line each: NAME = SIZE, or NAME = an image on a node. In the file NAME has disk. before it."),
+	  FIELD_ITEMS, MEMBER(vm, disks), .prefix = "disk.", .check_item = check_disk_item, .when = on_linux },
+	{ SECTION_VM, "resource", N_("Resource"), N_("What Pacemaker calls it in an adopted cluster."),
+	  FIELD_TEXT, MEMBER(vm, resource), .check = check_id, .when = when_adopted },
+
+	{ SECTION_FENCE, "name", N_("Fence device"), N_("How the cluster file calls this device."),
+	  FIELD_NAME, MEMBER(fence, name), .required = true, .check = check_id, .title = true },
+	{ SECTION_FENCE, "agent", N_("Agent"), N_("The program on the nodes that speaks to it, as fence_ipmilan."),
+	  FIELD_TEXT, MEMBER(fence, agent), .required = true, .check = check_agent, .when = on_linux },
+	{ SECTION_FENCE, "node", N_("Machine"), N_("The hypervisor that it switches; empty where it has several."),
+	  FIELD_NAME, MEMBER(fence, node), REFERS(SECTION_NODE) },
+	{ SECTION_FENCE, "plug", N_("Plug"),
+	  N_("That machine's outlet or name at the device; of several: hv-1:1 hv-2:2."),
+	  FIELD_TEXT, MEMBER(fence, plug) },
+	{ SECTION_FENCE, "delay", N_("Delay"),
+	  N_("Of two nodes the one with the virtual machines is spared so many seconds, so that it fires first."),
+	  FIELD_U32, MEMBER(fence, delay_s), .fallback = "5", .min = 1, .max = 120 },
+	{ SECTION_FENCE, "state", N_("State"), N_("leaving: the cluster gives the device up, then its lines may go."),
+	  FIELD_CHOICE, MEMBER(fence, state), .fallback = "present", .choices = presences },
+	{ SECTION_FENCE, "parameters", N_("Parameters"),
+	  N_("The agent's own, a line each: NAME = VALUE; a secret is NAME = ask. 'bascule explain AGENT' lists them."),
+	  FIELD_ITEMS, MEMBER(fence, params), .prefix = "", .check_item = fence_check_item },
 };
 
 const size_t nfields = sizeof fields / sizeof fields[0];
@@ -220,12 +291,20 @@ const size_t nfields = sizeof fields / sizeof fields[0];
 const struct field *
 field_in(enum section s, const char *key)
 {
-	if (s == SECTION_NODE && str_starts(key, "nic.") && key[4])
-		key = "nic";
 	for (size_t i = 0; i < nfields; i++)
 		if (fields[i].section == s && strcmp(fields[i].key, key) == 0)
 			return &fields[i];
+	for (size_t i = 0; i < nfields; i++)
+		if (fields[i].section == s && fields[i].prefix && str_starts(key, fields[i].prefix) &&
+		    key[strlen(fields[i].prefix)])
+			return &fields[i];
 	return NULL;
+}
+
+bool
+field_is_required(const struct field *f, const struct model *m)
+{
+	return f->required && !(f->unless_adopted && m->cluster.adopted);
 }
 
 const struct field *
@@ -266,6 +345,7 @@ section_count(const struct model *m, enum section s)
 	case SECTION_TARGET: return m->targets.n;
 	case SECTION_LUN: return m->luns.n;
 	case SECTION_VM: return m->vms.n;
+	case SECTION_FENCE: return m->fences.n;
 	default: return 1;
 	}
 }
@@ -285,6 +365,7 @@ section_at(const struct model *m, enum section s, size_t i)
 	case SECTION_TARGET: return &owner->targets.at[i];
 	case SECTION_LUN: return &owner->luns.at[i];
 	case SECTION_VM: return &owner->vms.at[i];
+	case SECTION_FENCE: return &owner->fences.at[i];
 	default: return NULL;
 	}
 }
@@ -307,6 +388,7 @@ section_add(struct model *m, enum section s, const char *name)
 	case SECTION_TARGET: object = (char *)vec_add(&m->targets); break;
 	case SECTION_LUN: object = (char *)vec_add(&m->luns); break;
 	case SECTION_VM: object = (char *)vec_add(&m->vms); break;
+	case SECTION_FENCE: object = (char *)vec_add(&m->fences); break;
 	default: return section_at(m, s, 0);
 	}
 	str_put(object, NAME_SIZE, name);
@@ -382,11 +464,11 @@ field_show(const struct field *f, const struct model *m, const void *object, str
 		if (one->section != (int)f->section || strcmp(one->name, section_title(f->section, object)) ||
 		    field_in(f->section, one->key) != f)
 			continue;
-		whole = f->type != FIELD_NICS;
+		whole = !f->prefix;
 		if (whole)
 			str_add(out, one->text);
 		else
-			str_addf(out, "%s = %s\n", one->key + strlen("nic."), one->text);
+			str_addf(out, "%s = %s\n", one->key + strlen(f->prefix), one->text);
 	}
 	if (!whole)
 		field_get(f, object, out);

@@ -26,12 +26,13 @@ enum field_type {
 	FIELD_CHOICE, /* enum from `choices`, stored as int */
 	FIELD_ROLES,  /* bit set from `choices` */
 	FIELD_NICS,   /* the keys nic.NAME = NETWORK ADDRESS/PREFIX [manage|switch] */
+	FIELD_ITEMS,  /* struct items */
 };
 
 /* What an ini section of the cluster file describes: [cluster], [node NAME] … */
 enum section {
 	SECTION_CLUSTER, SECTION_DOMAIN, SECTION_HYPERVISOR, SECTION_QUORUM, /* once */
-	SECTION_NETWORK, SECTION_NODE, SECTION_TARGET, SECTION_LUN, SECTION_VM, /* per name */
+	SECTION_NETWORK, SECTION_NODE, SECTION_TARGET, SECTION_LUN, SECTION_VM, SECTION_FENCE, /* per name */
 	SECTION__COUNT
 };
 
@@ -55,6 +56,11 @@ struct field {
 	bool title;     /* the object's name: stands in the section's header, not under a key */
 	bool refers;    /* the text is a name out of section `to` */
 	enum section to;
+	/* Of FIELD_NICS and FIELD_ITEMS: each value has a key of its own, this and its name. "" takes all keys
+	 * that are no other setting's. */
+	const char *prefix;
+	int (*check_item)(const char *name, const char *text, struct err *err);
+	bool unless_adopted; /* required, but a cluster that was found may lack it */
 };
 
 extern const struct field fields[];
@@ -72,6 +78,14 @@ void field_get(const struct field *f, const void *object, struct str *out);
  * An empty text stands for the default. */
 int field_set(const struct field *f, struct model *m, void *object, const char *text,
 	      struct err *err);
+bool field_is_required(const struct field *f, const struct model *m);
+/* The values of a setting with a prefix: the name of the i-th, NULL after the last; the text of one, nothing
+ * where it or the object is not there. An empty text removes one. line: "NAME = TEXT". */
+const char *field_item_name(const struct field *f, const void *object, size_t i);
+void field_item_get(const struct field *f, const void *object, const char *name, struct str *out);
+bool field_item_equal(const struct field *f, const void *a, const void *b, const char *name);
+int field_item_set(const struct field *f, void *object, const char *name, const char *text, struct err *err);
+int field_item_set_line(const struct field *f, void *object, const char *line, struct err *err);
 /* One NIC: "NETWORK [ADDRESS/PREFIX] [manage|switch]". Replaces the NIC of that name or adds
  * one; an empty text removes it. */
 int field_set_nic(struct node *n, const char *nic_name, const char *text, struct err *err);

@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "engine/model/address.h"
 #include "engine/model/field.h"
+#include "engine/model/setting.h"
 
 #define DIGITS "0123456789"
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
@@ -18,11 +19,19 @@ text_is_made_of(const char *text, const char *allowed)
 	return text[0] && !text[strspn(text, allowed)];
 }
 
+/* Its names are as another tool gave them: with their domain, with '_', of any length. */
+static bool
+is_adopted_name(const struct model *m, const char *text)
+{
+	return m && m->cluster.adopted && setting_is_word(text);
+}
+
 int
 check_label(const struct model *m, const void *object, const char *text, struct err *err)
 {
-	(void)m;
 	(void)object;
+	if (is_adopted_name(m, text))
+		return 0;
 	if (strlen(text) <= 63 && text_is_made_of(text, LETTERS DIGITS "-") &&
 	    text[strspn(text, DIGITS)] && text[0] != '-' && !str_ends(text, "-"))
 		return 0;
@@ -36,7 +45,7 @@ check_netbios(const struct model *m, const void *object, const char *text, struc
 {
 	if (check_label(m, object, text, err))
 		return E_INPUT;
-	if (strlen(text) <= 15)
+	if (strlen(text) <= 15 || is_adopted_name(m, text))
 		return 0;
 	err_set(err, E_INPUT, _("'%.80s' is longer than the 15 characters of a NetBIOS name"),
 		text);
@@ -120,4 +129,50 @@ check_sectors(const struct model *m, const void *object, const char *text, struc
 	err_set(err, E_INPUT, _("'%.80s' is not a multiple of 4096 bytes"), text);
 	err_hint(err, _("Write it in MiB or GiB."));
 	return E_INPUT;
+}
+
+int
+check_id(const struct model *m, const void *object, const char *text, struct err *err)
+{
+	(void)m;
+	(void)object;
+	if (setting_is_word(text))
+		return 0;
+	return setting_reject(err, _("Use letters, digits, '-', '_' and '.' only."), _("'%.80s' is not a single word"),
+			      text);
+}
+
+int
+check_agent(const struct model *m, const void *object, const char *text, struct err *err)
+{
+	if (str_starts(text, "fence_"))
+		return check_id(m, object, text, err);
+	return setting_reject(err, _("Their names begin with fence_, as fence_ipmilan."),
+			      _("'%.80s' is not a fence agent"), text);
+}
+
+int
+check_processors(const struct model *m, const void *object, const char *text, struct err *err)
+{
+	uint64_t n;
+
+	(void)m;
+	(void)object;
+	if (*text != '0' && str_to_u64(text, &n) && n <= 255)
+		return 0;
+	return setting_reject(err, _("Write a number from 1 to 255."), _("'%.80s' is not a number of processors"), text);
+}
+
+int
+check_disk_item(const char *name, const char *text, struct err *err)
+{
+	uint64_t bytes;
+
+	(void)name;
+	if (*text == '/')
+		return 0;
+	if (size_parse(text, &bytes) && bytes >= 1 << 20 && bytes <= UINT64_C(1) << 50)
+		return check_sectors(NULL, NULL, text, err);
+	return setting_reject(err, _("Write it as 20 GiB, or as /srv/data.vmdk."),
+			      _("'%.80s' is neither a size nor the path of an image"), text);
 }

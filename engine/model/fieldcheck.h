@@ -14,5 +14,9 @@ int check_letter(const struct model *m, const void *object, const char *text, st
 int check_serial(const struct model *m, const void *object, const char *text, struct err *err);
 int check_subnet(const struct model *m, const void *object, const char *text, struct err *err);
 int check_sectors(const struct model *m, const void *object, const char *text, struct err *err);
+int check_id(const struct model *m, const void *object, const char *text, struct err *err);
+int check_agent(const struct model *m, const void *object, const char *text, struct err *err);
+int check_processors(const struct model *m, const void *object, const char *text, struct err *err);
+int check_disk_item(const char *name, const char *text, struct err *err);
 
 #endif

@@ -46,6 +46,7 @@ model_done(struct model *m)
 	vec_free(&m->targets);
 	vec_free(&m->luns);
 	vec_free(&m->vms);
+	vec_free(&m->fences);
 	vec_free(&m->mentions);
 	vec_free(&m->refused);
 	vec_free(&m->remarks);
@@ -83,6 +84,7 @@ model_copy(struct model *to, const struct model *from)
 	VEC_COPY(&to->targets, &from->targets);
 	VEC_COPY(&to->luns, &from->luns);
 	VEC_COPY(&to->vms, &from->vms);
+	VEC_COPY(&to->fences, &from->fences);
 	VEC_COPY(&to->mentions, &from->mentions);
 	VEC_COPY(&to->refused, &from->refused);
 	VEC_COPY(&to->remarks, &from->remarks);
@@ -107,6 +109,30 @@ MODEL_LOOKUP(network, networks)
 MODEL_LOOKUP(target, targets)
 MODEL_LOOKUP(lun, luns)
 MODEL_LOOKUP(vm, vms)
+
+size_t
+model_mailboxes(const struct model *m, const struct lun *ret[MAILBOXES_MAX])
+{
+	const char *const names[MAILBOXES_MAX] = { m->quorum.lun, m->quorum.lun2, m->quorum.lun3 };
+	size_t n = 0;
+
+	for (size_t i = 0; i < MAILBOXES_MAX; i++)
+		if ((ret[n] = model_lun(m, names[i])))
+			n++;
+	return n;
+}
+
+const char *
+vm_origin(const struct vm *vm)
+{
+	return *vm->resource ? "adopted" : *vm->image ? "image" : *vm->domain ? "domain" : *vm->install ? "install" : "demo";
+}
+
+bool
+vm_is_demo(const struct vm *vm)
+{
+	return !strcmp(vm_origin(vm), "demo");
+}
 
 bool
 model_lun_leaves(const struct model *m, const struct lun *l)

@@ -18,6 +18,8 @@ enum {
 	PATH_SIZE = 256,
 	NODES_MAX = 64,     /* planned and tested up to here; corosync's own limit is lower */
 	NICS_MAX = 12,
+	ITEMS_MAX = 24,
+	MAILBOXES_MAX = 3, /* of SBD */
 	NIC_NAME_MAX = 44, /* bytes: with "nic." it is a key of the cluster file */
 };
 
@@ -39,6 +41,17 @@ enum lun_use { LUN_VM, LUN_QUORUM, LUN_DATA };
 enum target_kind { TARGET_LIO, TARGET_WINDOWS, TARGET_STARWIND, TARGET_NAS };
 enum login_shell { SHELL_SH, SHELL_POWERSHELL };
 
+/* The lines "link.NAME = TEXT" of a section, and their like. */
+struct item {
+	char name[NIC_NAME_MAX + 1];
+	char text[PATH_SIZE];
+};
+
+struct items {
+	size_t n;
+	struct item at[ITEMS_MAX];
+};
+
 struct cluster {
 	char name[NAME_SIZE];
 	char address[ADDR_SIZE]; /* the cluster's own address, without prefix length */
@@ -49,6 +62,7 @@ struct cluster {
 	uint32_t msgwait_s;     /* SBD message wait */
 	uint32_t keep_runs;     /* in the journal */
 	uint64_t keep_size;     /* bytes of the journal */
+	bool adopted;           /* another tool has built it: the file describes, it does not prescribe */
 };
 
 struct domain {
@@ -88,6 +102,7 @@ struct node {
 	unsigned roles;
 	struct nic nics[NICS_MAX];
 	size_t nnics;
+	struct items links; /* netdev.h */
 	char iqn[IQN_SIZE]; /* "" = made from the target's name and the node's */
 	struct ssh_login ssh;
 	enum presence state;
@@ -100,6 +115,7 @@ struct target {
 	char node[NAME_SIZE]; /* the storage node that serves it; "" for a NAS */
 	char iqn[IQN_SIZE];
 	char portal[ADDR_SIZE]; /* address without port */
+	char portal2[ADDR_SIZE]; /* of a second path, or "" */
 	uint16_t port;          /* 3260 */
 	char path[PATH_SIZE];   /* folder of the backing stores */
 	char chap_user[NAME_SIZE]; /* "" = no CHAP; the secret is asked as chap.<name> */
@@ -128,11 +144,33 @@ struct vm {
 	uint64_t disk;     /* bytes */
 	char lun[NAME_SIZE];
 	char address[ADDR_SIZE];
-	char image[PATH_SIZE]; /* "" = the demo guest */
+	char image[PATH_SIZE], domain[PATH_SIZE], install[PATH_SIZE]; /* one at most: vm_origin() */
+	char processors[8], cpu[NAME_SIZE], firmware[8], cards[PATH_SIZE]; /* "" = as its definition has it */
+	struct items disks;       /* beside the first: a size or an image */
+	char resource[PATH_SIZE]; /* its name in an adopted cluster */
 	uint32_t priority;
 	char offline_action[16]; /* save, shutdown, forced, off */
 	enum presence state;
 	int line;
+};
+
+struct fence {
+	char name[NAME_SIZE];
+	char agent[NAME_SIZE];
+	char node[NAME_SIZE];
+	char plug[PATH_SIZE]; /* of that node; without one "hv-1:1 hv-2:2" */
+	uint32_t delay_s;
+	struct items params;
+	enum presence state;
+};
+
+union named_object {
+	struct network network;
+	struct node node;
+	struct target target;
+	struct lun lun;
+	struct vm vm;
+	struct fence fence;
 };
 
 struct hypervisor {
@@ -142,6 +180,7 @@ struct hypervisor {
 
 struct quorum {
 	char lun[NAME_SIZE]; /* the disk of the fencing mailbox or the witness */
+	char lun2[NAME_SIZE], lun3[NAME_SIZE]; /* more mailboxes, or "" */
 	char vote[NAME_SIZE]; /* node for the optional third vote, or "" */
 };
 
@@ -180,6 +219,7 @@ struct model {
 	VEC(struct target) targets;
 	VEC(struct lun) luns;
 	VEC(struct vm) vms;
+	VEC(struct fence) fences;
 	VEC(struct mention) mentions;
 	VEC(struct refused) refused;
 	VEC(struct remark) remarks; /* as the file was read */
@@ -206,6 +246,13 @@ struct network *model_network(const struct model *m, const char *name);
 struct target *model_target(const struct model *m, const char *name);
 struct lun *model_lun(const struct model *m, const char *name);
 struct vm *model_vm(const struct model *m, const char *name);
+/* NULL when there is no such line. */
+const char *items_text(const struct items *all, const char *name);
+/* The quorum LUNs that are named and there. Returns how many. */
+size_t model_mailboxes(const struct model *m, const struct lun *ret[MAILBOXES_MAX]);
+/* Where its system comes from: "image", "domain", "install", "adopted", or "demo", the guest that counts. */
+const char *vm_origin(const struct vm *vm);
+bool vm_is_demo(const struct vm *vm);
 /* It leaves by itself or with its target. */
 bool model_lun_leaves(const struct model *m, const struct lun *l);
 

@@ -131,18 +131,6 @@ node_nic(const struct node *n, const char *nic_name)
 	return NULL;
 }
 
-bool
-nics_equal(const struct node *a, const struct node *b)
-{
-	for (size_t i = 0; i < a->nnics; i++) {
-		const struct nic *other = node_nic(b, a->nics[i].name);
-
-		if (!other || memcmp(&a->nics[i], other, sizeof *other))
-			return false;
-	}
-	return a->nnics == b->nnics;
-}
-
 void
 field_get_nic(const struct nic *nic, struct str *out)
 {
@@ -151,40 +139,4 @@ field_get_nic(const struct nic *nic, struct str *out)
 		str_addf(out, " %s", nic->address);
 	if (nic->role != NIC_PLAIN)
 		str_addf(out, " %s", nic_roles[nic->role]);
-}
-
-int
-nics_set(struct node *n, const char *text, struct err *err)
-{
-	struct node fresh = *n;
-
-	memset(fresh.nics, 0, sizeof fresh.nics);
-	fresh.nnics = 0;
-	while (*text) {
-		size_t len = strcspn(text, "\n");
-		size_t key = strcspn(text, "=");
-		CLEAN_STR name = STR_INIT(4096);
-		CLEAN_STR value = STR_INIT(4096);
-
-		if (key < len)
-			str_addn(&value, text + key + 1, len - key - 1);
-		for (key = key < len ? key : len; key && text[key - 1] == ' ';)
-			key--;
-		str_addn(&name, text, key);
-		if (len && field_set_nic(&fresh, str_text(&name), str_text(&value), err))
-			return E_INPUT;
-		text += len + (text[len] == '\n');
-	}
-	*n = fresh;
-	return 0;
-}
-
-void
-nics_get(const struct node *n, struct str *out)
-{
-	for (size_t i = 0; i < n->nnics; i++) {
-		str_addf(out, "%s = ", n->nics[i].name);
-		field_get_nic(&n->nics[i], out);
-		str_addc(out, '\n');
-	}
 }

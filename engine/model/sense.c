@@ -118,16 +118,64 @@ check_disks(struct sense *s)
 	vec_each(vm, &s->m->vms) {
 		const struct lun *l = model_lun(s->m, vm->lun);
 		CLEAN_STR disk = STR_INIT(64), size = STR_INIT(64);
+		uint64_t all = vm->disk, one;
 
-		if (!l || !l->size || vm->disk <= l->size)
+		for (size_t i = 0; i < vm->disks.n; i++)
+			if (size_parse(vm->disks.at[i].text, &one))
+				all += one;
+		if (!l || !l->size || all <= l->size)
 			continue;
-		size_print(vm->disk, &disk);
+		size_print(all, &disk);
 		size_print(l->size, &size);
 		setting_reject(&err, _("Make the disk smaller, or its LUN larger."),
 			       _("the disk of vm '%s' (%s) does not fit on LUN '%s' (%s)"), vm->name,
 			       str_text(&disk), l->name, str_text(&size));
 		sense_note(s, model_line(s->m, SECTION_VM, vm->name, "disk"), &err);
 	}
+}
+
+static void
+vm_lacks(struct sense *s, const struct vm *vm, const char *key)
+{
+	struct err err = { 0 };
+
+	setting_reject(&err, _(field_in(SECTION_VM, key)->help), _("'%s' is missing in this section"), key);
+	sense_note(s, vm->line, &err);
+}
+
+/* The defaults of memory and disk are the demo guest's. */
+static void
+check_origin(struct sense *s, const struct vm *vm)
+{
+	struct err err = { 0 };
+
+	if (!!*vm->image + !!*vm->domain + !!*vm->install > 1) {
+		setting_reject(&err, _("Keep one of image, domain and install."),
+			       _("vm '%s' has more than one source"), vm->name);
+		sense_note(s, vm->line, &err);
+	}
+	if ((*vm->domain || *vm->install) && vm->line && model_line(s->m, SECTION_VM, vm->name, "memory") == vm->line)
+		vm_lacks(s, vm, "memory");
+	if (*vm->install && !vm->disk)
+		vm_lacks(s, vm, "disk");
+	if (s->m->cluster.adopted && !*vm->resource)
+		vm_lacks(s, vm, "resource");
+}
+
+/* A setting that no step of this cluster would heed. */
+static void
+check_heeded(struct sense *s, const struct field *f, const void *object)
+{
+	CLEAN_STR text = STR_INIT(PATH_SIZE);
+	struct err err = { 0 };
+
+	field_get(f, object, &text);
+	if (f->when(s->m, object) || !strcmp(str_text(&text), field_fallback(f, s->m)))
+		return;
+	setting_reject(&err, _("Take it out."),
+		       s->m->cluster.platform == PLATFORM_LINUX ? _("'%s' is for adopted clusters only")
+								: _("'%s' is for Linux only"), f->key);
+	sense_note(s, model_line(s->m, f->section, section_title(f->section, object), f->key), &err);
 }
 
 int
@@ -140,5 +188,10 @@ model_check_sense(const struct model *m, note_fn note, void *ctx)
 	check_network_of(&s, NET_STORAGE);
 	check_network_of(&s, NET_HEARTBEAT);
 	check_disks(&s);
+	for (size_t i = 0; i < m->vms.n; i++)
+		check_origin(&s, &m->vms.at[i]);
+	for (const struct field *f = fields; f < fields + nfields; f++)
+		for (size_t i = 0; f->when && i < section_count(m, f->section); i++)
+			check_heeded(&s, f, section_at(m, f->section, i));
 	return s.mistakes;
 }

@@ -60,6 +60,23 @@ setting_check_text(const char *text, bool lines, struct err *err)
 	return 0;
 }
 
+bool
+setting_is_word(const char *text)
+{
+	return !strchr("-_.", *text) &&
+	       !text[strspn(text, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.")];
+}
+
+bool
+setting_word(const char **text, char word[PATH_SIZE])
+{
+	const char *from = *text + strspn(*text, " ");
+
+	*text = from + strcspn(from, " ");
+	snprintf(word, PATH_SIZE, "%.*s", (int)(*text - from), from);
+	return *word;
+}
+
 /* Words of a list: separated by blanks or commas. Returns the length, 0 at the end. */
 static size_t
 word_next(const char **text)
@@ -419,7 +436,7 @@ show_roles(const struct field *f, const void *at, struct str *out)
 	}
 }
 
-/* NICs have functions of their own, since their values have a name each. */
+/* Those whose values have a name each are in items.c. */
 static const struct setting_type {
 	int (*put)(const struct field *f, void *at, const char *text, struct err *err);
 	void (*show)(const struct field *f, const void *at, struct str *out);
@@ -437,8 +454,8 @@ static const struct setting_type {
 void
 field_get(const struct field *f, const void *object, struct str *out)
 {
-	if (f->type == FIELD_NICS)
-		nics_get(object, out);
+	if (f->prefix)
+		items_get(f, object, out);
 	else
 		setting_types[f->type].show(f, (const char *)object + f->offset, out);
 }
@@ -449,8 +466,8 @@ field_equal(const struct field *f, const void *a, const void *b)
 	CLEAN_STR one = STR_INIT(SETTING_MAX);
 	CLEAN_STR other = STR_INIT(SETTING_MAX);
 
-	if (f->type == FIELD_NICS)
-		return nics_equal(a, b);
+	if (f->prefix)
+		return items_equal(f, a, b);
 	field_get(f, a, &one);
 	field_get(f, b, &other);
 	return strcmp(str_text(&one), str_text(&other)) == 0;
@@ -459,7 +476,7 @@ field_equal(const struct field *f, const void *a, const void *b)
 static int
 field_put(const struct field *f, struct model *m, void *object, const char *text, struct err *err)
 {
-	if (!*text && f->required) {
+	if (!*text && field_is_required(f, m)) {
 		err_set(err, E_INPUT, _("a value is missing"));
 		err_hint(err, "%s", _(f->help));
 		return E_INPUT;
@@ -481,10 +498,10 @@ field_set(const struct field *f, struct model *m, void *object, const char *text
 	CLEAN_STR bare = STR_INIT(SETTING_MAX);
 	size_t n;
 
-	if (setting_check_text(text, f->type == FIELD_NICS, err))
+	if (setting_check_text(text, f->prefix != NULL, err))
 		return E_INPUT;
-	if (f->type == FIELD_NICS)
-		return nics_set(object, text, err);
+	if (f->prefix)
+		return items_set(f, object, text, err);
 	/* A file cannot hold blanks at the ends, so a form must not either. */
 	text += strspn(text, " ");
 	for (n = strlen(text); n && text[n - 1] == ' ';)

@@ -6,7 +6,7 @@
 #include <stddef.h>
 #include "base/err.h"
 #include "base/str.h"
-#include "engine/model/model.h"
+#include "engine/model/field.h"
 
 /* All return E_INPUT; hint and fmt are translated already. */
 int setting_reject(struct err *err, const char *hint, const char *fmt, ...)
@@ -15,9 +15,14 @@ int setting_too_long(struct err *err, const char *text, size_t limit);
 /* 0 when the text is UTF-8 without control characters; newlines only when `lines`. */
 int setting_check_text(const char *text, bool lines, struct err *err);
 
-/* All NICs at once, "NAME = NETWORK …" a line: all are replaced, or none. */
-int nics_set(struct node *n, const char *text, struct err *err);
-bool nics_equal(const struct node *a, const struct node *b);
-void nics_get(const struct node *n, struct str *out);
+/* Letters, digits, '-', '_' and '.', and neither of these signs first. */
+bool setting_is_word(const char *text);
+/* Takes the next word off a text with blanks; false at its end. */
+bool setting_word(const char **text, char word[PATH_SIZE]);
+
+/* All values of a setting with a prefix at once, "NAME = TEXT" a line: all are replaced, or none. */
+int items_set(const struct field *f, void *object, const char *text, struct err *err);
+bool items_equal(const struct field *f, const void *a, const void *b);
+void items_get(const struct field *f, const void *object, struct str *out);
 
 #endif

@@ -7,7 +7,9 @@
 
 #include "base/nls.h"
 #include "engine/model/address.h"
+#include "engine/model/fence.h"
 #include "engine/model/field.h"
+#include "engine/model/netdev.h"
 #include "engine/model/sense.h"
 
 enum { NETBIOS_MAX = 15, WITNESS_MIN = 512 << 20 };
@@ -232,7 +234,7 @@ check_other_addresses(struct validation *v)
 				  net->name);
 	if (addr_parse(v->m->cluster.address, &a)) {
 		net = network_of(v, &a);
-		if (!net || net->use != NET_ENTERPRISE)
+		if ((!net || net->use != NET_ENTERPRISE) && !v->m->cluster.adopted)
 			notes_add(&v->notes, line,
 				  _("Clients find the cluster there: take a free one."),
 				  _("%s is not in an enterprise network"), v->m->cluster.address);
@@ -243,7 +245,8 @@ check_other_addresses(struct validation *v)
 		if (!addr_parse(vm->address, &a))
 			continue;
 		net = network_of(v, &a);
-		if (!net || net->use != NET_ENTERPRISE)
+		/* on another bridge it may be in a network that no node has an address in */
+		if ((!net || net->use != NET_ENTERPRISE) && !vm->cards[0] && !vm->domain[0] && !v->m->cluster.adopted)
 			notes_add(&v->notes, line,
 				  _("Virtual machines are on the enterprise network."),
 				  _("%s is not in an enterprise network"), vm->address);
@@ -390,6 +393,10 @@ check_target(struct validation *v, const struct target *t)
 		notes_add(&v->notes, model_line(v->m, SECTION_TARGET, t->name, "portal"),
 			  _("Take the machine's address in the storage network."),
 			  _("portal %s is no address of machine '%s'"), t->portal, n->name);
+	if (t->portal2[0] && (!strcmp(t->portal, t->portal2) || (n && !node_has_address(n, t->portal2))))
+		notes_add(&v->notes, model_line(v->m, SECTION_TARGET, t->name, "portal2"),
+			  _("Take the machine's address in another storage network."),
+			  _("%s is no second address of target '%s'"), t->portal2, t->name);
 	if (n && n->state == LEAVING && t->state == PRESENT)
 		notes_add(&v->notes, model_line(v->m, SECTION_TARGET, t->name, "node"),
 			  _("Write state = leaving in the target's section too, or serve it from "
@@ -467,16 +474,19 @@ check_vms(struct validation *v)
 }
 
 static void
-check_quorum(struct validation *v)
+check_quorum(struct validation *v, const char *key, const char *name)
 {
-	const struct lun *l = model_lun(v->m, v->m->quorum.lun);
-	int line = model_line(v->m, SECTION_QUORUM, "", "lun");
+	const struct quorum *q = &v->m->quorum;
+	const struct lun *l = model_lun(v->m, name);
+	int line = model_line(v->m, SECTION_QUORUM, "", key);
 
-	if (!v->m->quorum.lun[0])
+	if (name == q->lun && !name[0] && !v->m->cluster.adopted)
 		notes_add(&v->notes, line, _("Write lun = NAME in the section [quorum]."),
 			  _("no quorum LUN is named"));
 	if (!l)
 		return;
+	if ((name != q->lun && !strcmp(name, q->lun)) || (name == q->lun3 && !strcmp(name, q->lun2)))
+		notes_add(&v->notes, line, _("Each mailbox needs a LUN of its own."), _("LUN '%s' is named twice"), name);
 	if (l->use != LUN_QUORUM)
 		notes_add(&v->notes, line,
 			  _("Write use = quorum in its section, or name another LUN."),
@@ -542,7 +552,7 @@ check_once(struct validation *v)
 	const struct cluster *c = &v->m->cluster;
 	const struct domain *d = &v->m->domain;
 
-	if (c->msgwait_s < 2 * c->watchdog_s)
+	if (c->msgwait_s < 2 * c->watchdog_s && !c->adopted)
 		notes_add(&v->notes, model_line(v->m, SECTION_CLUSTER, "", "msgwait"),
 			  _("A node must be given the time to restart itself."),
 			  _("msgwait (%u s) is less than twice the watchdog timeout (%u s)"),
@@ -577,8 +587,12 @@ model_validate(const struct model *m, note_fn note, void *ctx)
 	check_luns(&v);
 	check_vms(&v);
 	check_last_dc(&v);
-	check_quorum(&v);
+	check_quorum(&v, "lun", m->quorum.lun);
+	check_quorum(&v, "lun2", m->quorum.lun2);
+	check_quorum(&v, "lun3", m->quorum.lun3);
 	check_vote(&v);
+	fences_check(m, &v.notes);
+	netdevs_check(m, &v.notes);
 	vec_free(&v.owned);
 	return (int)v.notes.n + model_check_sense(m, note, ctx);
 }

@@ -508,7 +508,7 @@ compose_preview(const struct compose *c, const struct task *t, enum verb verb, s
 {
 	const struct dialect *d = compose_dialect(c);
 	const struct use *u;
-	const struct secret_ref *secret;
+	CLEAN_STR name = STR_INIT(256);
 
 	if (!t->step->script)
 		return err_set(err, E_INPUT, _("%s runs no script: it is done by %s"), t->key,
@@ -518,11 +518,8 @@ compose_preview(const struct compose *c, const struct task *t, enum verb verb, s
 	compose_assign(d, "bascule_task", t->key, out);
 	vec_each(u, &t->step->uses)
 		preview_param(c, t, u, out);
-	vec_each(secret, &t->step->secrets) {
+	for (size_t i = 0; task_secret(c->plan->model, t, i, &name); i++) {
 		str_add(out, d->comment);
-		CLEAN_STR name = STR_INIT(256);
-
-		task_secret(t, secret->name, &name);
 		str_addf(out, _("secret %s travels apart from this text"), str_text(&name));
 		str_addc(out, '\n');
 	}

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/nls.h"
+#include "engine/model/fence.h"
 #include "engine/model/field.h"
 
 /* The objects of one task, and the model they are in. */
@@ -208,6 +209,79 @@ list_vms(const struct scope *sc, struct str *out)
 	}
 }
 
+static void
+row(struct str *out, const char *first, const char *second)
+{
+	cell(out, first);
+	cell(out, second);
+	str_addc(out, '\n');
+}
+
+/* NAME AGENT DELAY "NODE:PLUG …", of the devices that stay. */
+static void
+list_fences(const struct scope *sc, struct str *out)
+{
+	const struct fence *f;
+	const struct node *n;
+
+	vec_each(f, &sc->m->fences) {
+		CLEAN_STR plugs = STR_INIT(2 * PATH_SIZE);
+		char plug[PATH_SIZE];
+
+		vec_each(n, &sc->m->nodes)
+			if (fence_plug(f, n, plug))
+				str_addf(&plugs, "%s%s:%s", plugs.len ? " " : "", n->name, plug);
+		if (plugs.len)
+			str_addf(out, "%s\t%s\t%" PRIu32 "\t%s\n", f->name, f->agent, f->delay_s, str_text(&plugs));
+	}
+}
+
+/* DEVICE NAME VALUE */
+static void
+list_fence_params(const struct scope *sc, struct str *out)
+{
+	const struct fence *f;
+
+	vec_each(f, &sc->m->fences)
+		for (size_t i = 0; i < f->params.n; i++) {
+			cell(out, f->name);
+			row(out, f->params.at[i].name, f->params.at[i].text);
+		}
+}
+
+static void
+list_links(const struct scope *sc, struct str *out)
+{
+	for (size_t i = 0; i < sc->node->links.n; i++)
+		row(out, sc->node->links.at[i].name, sc->node->links.at[i].text);
+}
+
+/* NAME, and bytes or the path of an image. */
+static void
+list_disks(const struct scope *sc, struct str *out)
+{
+	for (size_t i = 0; i < sc->vm->disks.n; i++) {
+		const struct item *disk = &sc->vm->disks.at[i];
+		uint64_t bytes;
+
+		if (size_parse(disk->text, &bytes))
+			str_addf(out, "%s\t%" PRIu64 "\n", disk->name, bytes);
+		else
+			row(out, disk->name, disk->text);
+	}
+}
+
+/* VM RESOURCE; nothing unless the cluster is adopted. */
+static void
+list_resources(const struct scope *sc, struct str *out)
+{
+	const struct vm *vm;
+
+	vec_each(vm, &sc->m->vms)
+		if (*vm->resource)
+			row(out, vm->name, vm->resource);
+}
+
 /* ---- derived from several settings ---------------------------------------------------- */
 
 static void
@@ -352,6 +426,53 @@ derive_journals(const struct scope *sc, struct str *out)
 	str_addf(out, "%zu", n < 2 ? 2 : n);
 }
 
+static void
+derive_origin(const struct scope *sc, struct str *out)
+{
+	str_add(out, vm_origin(sc->vm));
+}
+
+/* Also one that is leaving gives the steps something to do. */
+static void
+derive_fenced(const struct scope *sc, struct str *out)
+{
+	str_add(out, sc->m->fences.n ? "yes" : "no");
+}
+
+static void
+derive_node_fenced(const struct scope *sc, struct str *out)
+{
+	str_add(out, node_has_fence(sc->m, sc->node) ? "yes" : "no");
+}
+
+static void
+derive_guests(const struct scope *sc, struct str *out)
+{
+	const struct vm *vm;
+	bool real = false;
+
+	vec_each(vm, &sc->m->vms)
+		real |= !vm_is_demo(vm);
+	str_add(out, real ? "real" : "demo");
+}
+
+/* What needs more packages on the hypervisors: words, perhaps several times. */
+static void
+derive_extras(const struct scope *sc, struct str *out)
+{
+	const struct target *t;
+	const struct fence *f;
+	const struct vm *vm;
+
+	vec_each(t, &sc->m->targets)
+		str_add(out, *t->portal2 ? "multipath " : "");
+	vec_each(vm, &sc->m->vms)
+		str_add(out, strcmp(vm->firmware, "uefi") ? "" : "uefi ");
+	vec_each(f, &sc->m->fences)
+		if (f->state == PRESENT)
+			str_addf(out, "%s ", f->agent);
+}
+
 /* ---- the parameters ------------------------------------------------------------------- */
 
 static const struct param {
@@ -366,6 +487,16 @@ static const struct param {
 	{ "luns", SECTION_CLUSTER, list_luns },
 	{ "targets", SECTION_CLUSTER, list_targets },
 	{ "vms", SECTION_CLUSTER, list_vms },
+	{ "fences", SECTION_CLUSTER, list_fences },
+	{ "fence.params", SECTION_CLUSTER, list_fence_params },
+	{ "resources", SECTION_CLUSTER, list_resources },
+	{ "node.links", SECTION_NODE, list_links },
+	{ "vm.disks", SECTION_VM, list_disks },
+	{ "vm.origin", SECTION_VM, derive_origin },
+	{ "node.fenced", SECTION_NODE, derive_node_fenced },
+	{ "cluster.extras", SECTION_CLUSTER, derive_extras },
+	{ "cluster.fenced", SECTION_CLUSTER, derive_fenced },
+	{ "cluster.guests", SECTION_CLUSTER, derive_guests },
 	{ "cluster.journals", SECTION_CLUSTER, derive_journals },
 	{ "domain.dc", SECTION_CLUSTER, derive_domain_dc },
 	{ "domain.netbios", SECTION_CLUSTER, derive_netbios },
@@ -392,13 +523,13 @@ param_find(const char *id)
 	return NULL;
 }
 
-/* How to log in is no business of a script, and a network is no object of a task. */
+/* How to log in is no business of a script, and neither a network nor a fence device is an object of a task. */
 static const struct field *
 param_field(const char *id)
 {
 	const struct field *f = field_find(id);
 
-	if (!f || f->section == SECTION_NETWORK || f->type == FIELD_NICS ||
+	if (!f || f->section == SECTION_NETWORK || f->section == SECTION_FENCE || f->prefix ||
 	    str_starts(f->key, "ssh."))
 		return NULL;
 	return f;

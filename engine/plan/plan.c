@@ -441,6 +441,9 @@ plan_check_selection(struct builder *b)
 		if (!catalog_chapter(c, *o) && !catalog_step(c, str_text(&id)))
 			notes_add(&b->notes, 0, _("`bascule plan` lists chapters and steps."),
 				  _("no step or chapter is called '%s'"), *o);
+		else if (b->plan->model->cluster.adopted && catalog_step(c, *o) && !catalog_step(c, *o)->adopted)
+			notes_add(&b->notes, 0, _("`bascule plan` lists chapters and steps."),
+				  _("%s is not for an adopted cluster"), *o);
 	}
 	for (const char *const *n = b->sel->nodes; n && *n; n++)
 		if (!model_node(b->plan->model, *n))
@@ -473,9 +476,10 @@ plan_build(const struct model *m, const struct catalog *c, const struct selectio
 	b.plan->arena = arena_new();
 	b.plan->model = m;
 	b.plan->catalog = c;
+	b.plan->one_step = sel->only && sel->only[0] && !sel->only[1] && strchr(sel->only[0], '/');
 	plan_check_selection(&b);
 	vec_each(s, &c->steps)
-		if (sel->simulated || !(*s)->sim_only)
+		if ((sel->simulated || !(*s)->sim_only) && (*s)->adopted != (m->cluster.adopted ? ADOPTED_NO : ADOPTED_ONLY))
 			plan_expand(&b, *s);
 	plan_index_facts(&b);
 	vec_each(t, &b.plan->tasks)
@@ -516,6 +520,26 @@ plan_free(struct plan *p)
 	return NULL;
 }
 
+int
+plan_may_change(const struct plan *p, struct err *err)
+{
+	struct task **t;
+
+	if (!p->model->cluster.adopted)
+		return 0;
+	vec_each(t, &p->tasks)
+		if ((*t)->undo) {
+			err_set(err, E_INPUT, _("nothing is taken out of an adopted cluster"));
+			err_hint(err, _("Use the tool that built it, then adopt it again."));
+			return E_INPUT;
+		}
+	if (p->one_step)
+		return 0;
+	err_set(err, E_INPUT, _("an adopted cluster is changed one step at a time"));
+	err_hint(err, _("Check it, then name the step: --only=STEP, or in the wizard the step with the focus."));
+	return E_INPUT;
+}
+
 struct task *
 plan_task(const struct plan *p, const char *key)
 {
@@ -525,30 +549,6 @@ plan_task(const struct plan *p, const char *key)
 		if (!strcmp((*t)->key, key))
 			return *t;
 	return NULL;
-}
-
-void
-task_secret(const struct task *t, const char *name, struct str *out)
-{
-	const char *const words[][2] = {
-		{ "{target}", t->target ? t->target->name : "" },
-		{ "{node}", t->node ? t->node->name : "console" },
-		{ "{lun}", t->lun ? t->lun->name : "" },
-	};
-
-	while (*name) {
-		size_t i;
-
-		for (i = 0; i < sizeof words / sizeof *words; i++)
-			if (str_starts(name, words[i][0]))
-				break;
-		if (i == sizeof words / sizeof *words) {
-			str_addc(out, *name++);
-			continue;
-		}
-		str_add(out, words[i][1]);
-		name += strlen(words[i][0]);
-	}
 }
 
 bool

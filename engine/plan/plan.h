@@ -83,18 +83,21 @@ struct plan {
 	VEC(struct task *) tasks; /* in display order; a topological order is in `order` */
 	VEC(size_t) order;
 	VEC(const struct chapter *) whole; /* chapters of which nothing was left out */
+	bool one_step;                     /* it was asked for by its name, alone */
 };
 
 /* NULL when something is wrong; every mistake goes to note(). model and catalogue must outlive it. */
 struct plan *plan_build(const struct model *m, const struct catalog *c, const struct selection *sel,
 			note_fn note, void *ctx);
 struct plan *plan_free(struct plan *p); /* returns NULL */
+/* E_INPUT where it may only be checked: an adopted cluster is changed one step at a time, and never taken apart. */
+int plan_may_change(const struct plan *p, struct err *err);
 struct task *plan_task(const struct plan *p, const char *key);
 /* "lun.connected(hv-1,vm)" for this task, in the arena; NULL when the task has no such object.
  * Open arguments stay "*". */
 char *task_fact(struct arena *a, const struct fact_ref *f, const struct task *t);
-/* "chap.{target}" -> "chap.nas": the secret's name for this task. */
-void task_secret(const struct task *t, const char *name, struct str *out);
+/* out becomes the name of the i-th secret that this task needs, "chap.nas"; false after the last. */
+bool task_secret(const struct model *m, const struct task *t, size_t i, struct str *out);
 /* The node of this task is found at run time, among its candidates. */
 bool task_floats(const struct task *t);
 bool task_gives(const struct task *t, const char *fact); /* by its name, for whatever object */

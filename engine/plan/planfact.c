@@ -196,8 +196,9 @@ plan_tie_task(struct builder *b, struct task *t)
 
 		for (size_t i = 0; i < f->nargs; i++)
 			open |= f->args[i] == ARG_ANY;
-		/* What is taken back needs nothing: it only goes in the reverse order. */
-		if (plan_tie(b, t, f, TIE_NEED) || open || t->undo)
+		/* What is taken back needs nothing: it only goes in the reverse order. In an adopted
+		 * cluster others have seen to what no step gives. */
+		if (plan_tie(b, t, f, TIE_NEED) || open || t->undo || b->plan->model->cluster.adopted)
 			continue;
 		notes_add(&b->notes, 0,
 			  _("Another step must give this fact for the same objects, or the "

@@ -20,6 +20,7 @@ enum step_on {
 	ON_OWNER, /* the node that holds the disk or VM now */
 };
 enum step_for { FOR_NONE, FOR_LUN, FOR_VM, FOR_TARGET };
+enum step_adopted { ADOPTED_NO, ADOPTED_TOO, ADOPTED_ONLY }; /* is it for clusters that others built? */
 enum step_run { RUN_SCRIPT, RUN_NATIVE, RUN_MANUAL };
 /* A validation test, and of what kind; the report shows those that are none of CATEGORY_NONE. */
 enum step_category {
@@ -94,6 +95,7 @@ struct step {
 	enum step_on on;
 	enum step_for per;
 	enum step_run run;
+	enum step_adopted adopted;
 	enum step_category category;
 	enum risk risk, undo_risk;
 	unsigned locks; /* bits 1 << LOCK_… */
@@ -149,6 +151,7 @@ extern const char *const step_kind_words[];
 extern const char *const step_on_words[];
 extern const char *const step_for_words[];
 extern const char *const step_run_words[];
+extern const char *const step_adopted_words[];
 extern const char *const step_category_words[];
 extern const char *const risk_words[];
 extern const char *const lock_words[];

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
+#include "engine/model/fence.h"
 
 const char *const whatif_verdict_ids[WHATIF__VERDICTS + 1] = {
 	"holds", "no-memory", "no-storage", "no-fencing", "no-peer", "no-votes", "no-node", NULL,
@@ -42,21 +43,22 @@ target_has_vms(const struct model *m, const struct target *t)
 static void
 parts_of_storage(struct whatif *w, const struct model *m)
 {
-	const struct lun *disk = model_lun(m, m->quorum.lun);
+	const struct lun *boxes[MAILBOXES_MAX];
 	const struct target *t;
 
-	if (disk)
-		part_add(w, disk->name, WHATIF_LUN, (struct whatif_loss){ .disk = true });
+	w->boxes = model_mailboxes(m, boxes);
+	for (size_t i = 0; i < w->boxes; i++)
+		part_add(w, boxes[i]->name, WHATIF_LUN, (struct whatif_loss){ .disk = w->boxes == 1, .boxes = 1u << i });
 	vec_each(t, &m->targets) {
 		const struct node *machine = model_node(m, t->node);
-		struct whatif_loss loss = {
-			.disk = disk && !strcmp(disk->target, t->name),
-			.storage = target_has_vms(m, t),
-		};
+		struct whatif_loss loss = { .storage = target_has_vms(m, t) };
 
+		for (size_t i = 0; i < w->boxes; i++)
+			loss.boxes |= strcmp(boxes[i]->target, t->name) ? 0 : 1u << i;
+		loss.disk = loss.boxes && w->boxes == 1;
 		if (machine)
 			loss.nodes = whatif_bit(w, machine);
-		if (t->state == PRESENT && (loss.disk || loss.storage))
+		if (t->state == PRESENT && (loss.boxes || loss.storage))
 			part_add(w, machine ? machine->name : t->name,
 				 machine ? WHATIF_MACHINE : WHATIF_TARGET, loss);
 	}
@@ -94,6 +96,8 @@ whatif_init(struct whatif *w, const struct model *m, bool leaving_too)
 	for (size_t i = 0; i < w->n; i++)
 		part_add(w, w->node[i]->name, WHATIF_NODE,
 			 (struct whatif_loss){ .nodes = UINT64_C(1) << i });
+	for (size_t i = 0; i < w->n; i++)
+		w->powered |= (uint64_t)node_has_fence(m, w->node[i]) << i;
 	parts_of_storage(w, m);
 	if (w->vote)
 		part_add(w, vote->name, WHATIF_MACHINE, (struct whatif_loss){ .vote = true });
@@ -137,6 +141,7 @@ whatif_both(const struct whatif_loss *a, const struct whatif_loss *b)
 		.nodes = a->nodes | b->nodes,
 		.orderly = a->orderly && b->orderly,
 		.disk = a->disk || b->disk,
+		.boxes = a->boxes | b->boxes,
 		.vote = a->vote || b->vote,
 		.storage = a->storage || b->storage,
 	};
@@ -165,12 +170,25 @@ count_windows(const struct whatif *w, const struct whatif_loss *lost, struct wha
 	rest->votes = rest->nodes + (witness && !lost->disk);
 }
 
+static size_t
+boxes_left(const struct whatif *w, const struct whatif_loss *lost)
+{
+	return lost->disk ? 0 : w->boxes - (size_t)__builtin_popcount(lost->boxes);
+}
+
+/* By their own devices, or by a message in most of the mailboxes. */
+static bool
+can_fence(const struct whatif *w, const struct whatif_loss *lost)
+{
+	return !(lost->nodes & ~w->down & ~w->powered) || 2 * boxes_left(w, lost) > w->boxes;
+}
+
 /* Of two nodes without a third vote one alone may go on, as long as it reads its mailbox. Without
  * that, its fencing service wants to see the other: who has lost both resets itself. */
 static bool
 pair_is_lost(const struct whatif *w, const struct whatif_loss *lost)
 {
-	return w->n == 2 && !w->vote && w->disk && lost->disk;
+	return w->n == 2 && !w->vote && w->disk && 2 * boxes_left(w, lost) < w->boxes;
 }
 
 /* The largest first, each where most is left: who stands here on paper stands there as well. */
@@ -219,7 +237,7 @@ whatif_after(const struct whatif *w, const struct whatif_loss *lost, struct what
 		return WHATIF_NO_VOTES;
 	if (w->platform == PLATFORM_LINUX && crashed && pair_is_lost(w, lost))
 		return WHATIF_NO_PEER;
-	if (w->platform == PLATFORM_LINUX && crashed && (lost->disk || !w->disk))
+	if (w->platform == PLATFORM_LINUX && crashed && !can_fence(w, lost))
 		return WHATIF_NO_FENCING;
 	if (lost->storage)
 		return WHATIF_NO_STORAGE;

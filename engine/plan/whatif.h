@@ -26,7 +26,8 @@ enum whatif_verdict { /* from the least to the worst */
 struct whatif_loss {
 	uint64_t nodes;
 	bool orderly; /* they leave by themselves: nobody has to fence them */
-	bool disk, vote, storage;
+	bool disk, vote, storage; /* disk: all mailboxes, or the witness */
+	unsigned boxes;           /* bits: some of several mailboxes */
 };
 
 enum whatif_kind { WHATIF_NODE, WHATIF_LUN, WHATIF_MACHINE, WHATIF_TARGET };
@@ -45,6 +46,8 @@ struct whatif {
 	uint64_t memory[NODES_MAX]; /* bytes for VMs; 0 = not known, then no verdict speaks of memory */
 	uint64_t down;              /* those that are away already, and known to be stopped */
 	bool disk, vote;            /* there is such a thing */
+	size_t boxes;               /* so many mailboxes */
+	uint64_t powered;           /* the nodes that have a fence device */
 	VEC(uint64_t) vms;          /* bytes of memory, the largest first */
 	VEC(struct whatif_part) parts;
 };

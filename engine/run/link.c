@@ -419,6 +419,8 @@ link_broke(struct link *l, const struct err *err)
 	int64_t now = loop_now_ms(l->run->loop);
 	bool restarting = link_is_restarting(l), again;
 	bool first = l->contact == CONTACT_NEW || l->contact == CONTACT_AWAITED;
+	/* a job that has its own node switched off does not live to say so */
+	int64_t patience_ms = link_restarts_soon(l) ? 2 * REBOOT_PATIENCE_S * 1000 : LOST_PATIENCE_MS;
 	struct err e = *err;
 
 	if (link_is_given_up(l) || l->run->closing || err->code == E_CANCELLED)
@@ -428,7 +430,7 @@ link_broke(struct link *l, const struct err *err)
 	again = now < l->reboot_until_ms;
 	if (!restarting)
 		again = err->code != E_HOSTKEY && err->code != E_AUTH &&
-			(again || (!first && now - l->lost_since_ms < LOST_PATIENCE_MS));
+			(again || (!first && now - l->lost_since_ms < patience_ms));
 	if (!again) {
 		if (restarting)
 			err_prefix(&e, _("%s did not come back after its restart"), link_name(l));

@@ -37,6 +37,8 @@ answer_claim(struct answer *a, const char *kind, const char *word)
 		a->claims |= CLAIM_OWNER;
 	else if (!strcmp(word, "free"))
 		a->claims |= CLAIM_FREE;
+	else
+		a->claims &= ~(unsigned)CLAIM_FREE; /* on second thought it leaves the work to another */
 }
 
 void

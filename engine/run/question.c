@@ -481,7 +481,9 @@ secret_tell(const struct run *r, const char *name, struct str *out)
 				"gets it now."), name + 5, name);
 	else
 		str_addf(out, _("The password '%s'."), name);
-	str_add(paragraph(out), _("It is written into no file and no log."));
+	str_add(paragraph(out), str_starts(name, "fence.")
+					? _("The nodes keep it for fencing, readable by root alone; it is in no log.")
+					: _("It is written into no file and no log."));
 	if (r->opts.world == WORLD_SIMULATED)
 		str_addf(out, " %s", _("SIMULATED: any will do."));
 }
@@ -505,30 +507,13 @@ secret_ask(struct run *r, struct task *t, const char *name)
 	ask_put(&r->asker, &ask, secret_answered, q);
 }
 
-/* "chap.{target}:target.chap_user" is only wanted where that setting is not empty. */
-static bool
-secret_is_wanted(const struct run *r, const struct task *t, const struct secret_ref *s)
-{
-	CLEAN_STR text = STR_INIT(1024);
-
-	return !s->field || (!param_text(r->plan->model, t->node, t->lun, t->target, t->vm, s->field,
-					 &text, NULL) &&
-			     text.len > 0);
-}
-
 /* A secret that the task needs and that nobody gave, in `name`; false = there is none (that was not asked). */
 static bool
 secret_is_missing(struct run *r, const struct task *t, bool unasked, struct str *name)
 {
-	const struct secret_ref *s;
-
-	vec_each(s, &t->step->secrets) {
-		str_clear(name);
-		task_secret(t, s->name, name);
-		if (secret_is_wanted(r, t, s) && !question_secret(r, str_text(name)) &&
-		    !(unasked && secret_is_refused(r, str_text(name))))
+	for (size_t i = 0; task_secret(r->plan->model, t, i, name); i++)
+		if (!question_secret(r, str_text(name)) && !(unasked && secret_is_refused(r, str_text(name))))
 			return true;
-	}
 	return false;
 }
 

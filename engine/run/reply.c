@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include "base/nls.h"
+#include "engine/model/fence.h"
 #include "engine/run/runpriv.h"
 
 /* ---- what comes back ---- */
@@ -118,6 +119,32 @@ on_value(struct request *t, const struct marker *m)
 {
 	if (t->current)
 		run_value(t->link->run, t->current, marker_arg(m, 0), marker_arg(m, 1));
+}
+
+static void
+fence_mistake(void *run, int line, const struct err *err)
+{
+	(void)line;
+	run_fatal(run, err);
+}
+
+/* The metadata of a fence agent: now the cluster file can be held against it. */
+static void
+on_agent(struct request *t, const struct marker *m)
+{
+	struct run *r = t->link->run;
+	const struct model *model = r->plan->model;
+	const struct fence *f;
+	struct err err = { 0 };
+
+	vec_each(f, &model->fences) {
+		if (strcmp(f->agent, marker_arg(m, 0)) != 0)
+			continue;
+		if (agent_keep(f->agent, marker_arg(m, 1), &err))
+			run_error(r, NULL, &err);
+		fences_check(model, &(struct notes){ .fn = fence_mistake, .ctx = r, .path = model->path });
+		return;
+	}
 }
 
 static void
@@ -298,7 +325,7 @@ static const struct {
 	{ "hint", on_hint },	     { "reboot", on_reboot }, { "boot", on_boot },
 	{ "job", on_job },	     { "jobend", on_jobend }, { "jobgone", on_jobgone },
 	{ "left", on_left },	     { "busy", on_busy },     { "lost", on_lost },
-	{ "member", on_claim },	     { "owner", on_claim },
+	{ "member", on_claim },	     { "owner", on_claim },   { "agent", on_agent },
 };
 
 static const struct {

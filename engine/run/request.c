@@ -182,18 +182,16 @@ request_guards(struct link *l)
 static size_t
 request_secrets(struct run *r, const struct task *t, struct secret_value *out)
 {
-	const struct secret_ref *s;
+	CLEAN_STR name = STR_INIT(256);
+	const struct secret_value *known;
 	size_t n = 0;
 
-	vec_each(s, &t->step->secrets) {
-		CLEAN_STR name = STR_INIT(256);
-		const struct secret_value *known;
-
-		task_secret(t, s->name, &name);
-		vec_each(known, &r->secrets)
-			if (!strcmp(known->name, str_text(&name)))
+	vec_each(known, &r->secrets)
+		for (size_t i = 0; task_secret(r->plan->model, t, i, &name); i++)
+			if (!strcmp(known->name, str_text(&name))) {
 				out[n++] = *known;
-	}
+				break;
+			}
 	return n;
 }
 
@@ -204,7 +202,7 @@ request_job(struct link *l, struct task *task, enum verb verb)
 	struct progress *p = run_progress(r, task);
 	struct request *t = request_new(l, REQUEST_JOB, verb);
 	struct compose_head head = request_head_for(t, LEASE_NONE);
-	struct secret_value *secrets = xcalloc(task->step->secrets.n + 1, sizeof *secrets);
+	struct secret_value *secrets = xcalloc(r->secrets.n + 1, sizeof *secrets);
 	struct err err = { 0 };
 	/* What stops a reboot's verify is that the machine must come back first. */
 	bool verify = !task_restarts(task) && !task_is_confirmed(task);

@@ -470,6 +470,8 @@ run_start(struct run *r, void (*done)(void *ctx, int code), void *ctx)
 	run_emit(r, &(struct event){ .type = EV_RUN_START });
 	if (r->opts.pins_path && values_load_pins(r->values, r->opts.pins_path, &err))
 		run_fatal(r, &err);
+	if (r->opts.mode != MODE_CHECK && plan_may_change(r->plan, &err))
+		run_fatal(r, &err);
 	if (r->opts.lease)
 		r->lease_timer = loop_timer_add(r->loop, LEASE_RENEW_MS, run_renew_leases, r);
 	schedule_later(r);

@@ -36,7 +36,8 @@ lun_add(struct viewmap *m, const struct lun *lun)
 	struct map_lun *l = vec_add(&m->luns);
 	l->lun = lun;
 	l->target = model_target(model, lun->target);
-	l->quorum = !strcmp(model->quorum.lun, lun->name);
+	l->quorum = !strcmp(model->quorum.lun, lun->name) || !strcmp(model->quorum.lun2, lun->name) ||
+		    !strcmp(model->quorum.lun3, lun->name);
 	for (size_t i = 0; i < model->nodes.n; i++) {
 		if (!(model->nodes.at[i].roles & ROLE_HYPERVISOR))
 			continue;

@@ -26,6 +26,25 @@ drill_names()
 	role=vm-$name
 	folder=$point/$dom
 	mark=/run/bascule/drill-hit
+	! drill_adopted || drill_as_found
+}
+
+drill_adopted() { [ -n "${resources:-}" ]; }
+
+# A parameter or meta attribute of the virtual machine's resource: $text; 1 when it has none.
+drill_told() { cib_value "$(cibadmin --query --xpath "//primitive[@id='$role']" 2>/dev/null)" "$1"; }
+
+# An adopted cluster has names of its own. Its $fs is the first that all nodes mount; it may have none.
+drill_as_found()
+{
+	node_name=$(crm_node --name 2>/dev/null) || node_name=$(uname -n)
+	dom=$drill_vm
+	role=$(printf %s "$resources" | awk -F '\t' -v vm="$drill_vm" '$1 == vm { print $2 }')
+	! drill_told snapshot || folder=$text
+	fs=
+	line=$(cibadmin --query --xpath '(//clone//primitive[@type="Filesystem"])[1]' 2>/dev/null) && xml_get id || return 0
+	fs=$text
+	! cib_value "$line" directory || point=$text
 }
 
 # Where the cluster runs the virtual machine: $at, "" = nowhere, several with blanks between them.
@@ -80,6 +99,8 @@ drill_left()
 	EOF
 }
 
+drill_mounted() { [ -z "$fs" ] || word_in "$fs@$1" "$started"; }
+
 # Every node is a member, has the shared file system, and fencing is there.
 drill_nodes_whole()
 {
@@ -90,14 +111,11 @@ drill_nodes_whole()
 		*" $whole_node "*) ;;
 		*) fail_later not-clean "$whole_node" || return ;;
 		esac
-		case $started in
-		*" $fs@$whole_node "*) ;;
-		*) fail_later not-mounted "$point" "$whole_node" || return ;;
-		esac
+		drill_mounted "$whole_node" || fail_later not-mounted "$point" "$whole_node" || return
 	done
 	case $started in
 	*' fencing@'*) ;;
-	*) fail_later no-device || return ;;
+	*) drill_adopted || fail_later no-device || return ;;
 	esac
 	# Without its disk a virtual machine can neither move nor stop: its node would be fenced for that.
 	case $cluster_xml in
@@ -137,9 +155,15 @@ drill_whole_seen()
 
 # --- entry conditions ----------------------------------------------------------------------
 
-# How often a node of this cluster was fenced and came back, as far as it was ever proven.
+# How often a node of this cluster was fenced and came back, as far as it was ever proven. In an adopted
+# one the drill is the proof, as long as the cluster starts nothing before it has fenced.
 drill_proven()
 {
+	if drill_adopted; then
+		systemctl -q is-enabled pacemaker || warn not-at-boot "$node_name"
+		[ "${cluster_xml#*' stonith-enabled="true"'}" != "$cluster_xml" ]
+		return
+	fi
 	proven=$(cibadmin --query --xpath '//nvpair[@name="bascule-fenced"]' 2>/dev/null | grep -c 'name="bascule-fenced"')
 	[ "$proven" -ge "$nodes_n" ]
 }
@@ -152,7 +176,30 @@ drill_room()
 	while read -r room_key room_kib _; do
 		[ "$room_key" != MemAvailable: ] || break
 	done </proc/meminfo
-	[ "$room_kib" -gt $(((memory + 64) * 1024)) ] || todo no-room "$node_name" "$drill_vm"
+	[ "$room_kib" -gt $(((memory + 64) * 1024)) ] || todo no-room "$node_name" "$drill_vm" || return
+	drill_config || return 0
+	! vm_lacks "$config" || todo lacks "$drill_vm" "$node_name" "$lacks"
+}
+
+drill_config()
+{
+	config=/etc/bascule/vm/$dom.xml
+	! drill_adopted || { drill_told config && config=$text; }
+	[ -r "$config" ]
+}
+
+# For a drill that sets allow-migrate and puts it back, or counts on it.
+drill_movable()
+{
+	! drill_adopted || { drill_told allow-migrate && [ "$text" = true ]; } || todo not-live "$role"
+}
+
+# For a drill that promises that the machine goes on while it moves.
+drill_live()
+{
+	drill_movable || return
+	! drill_config || ! grep -Eq "<hostdev|type=.hostdev" "$config" || todo tied "$drill_vm" || return
+	predict_live
 }
 
 # Are this node's VMs run by a processor of their own, and not by a program that plays one?
@@ -167,6 +214,7 @@ drill_entry()
 	mkdir -p /run/bascule
 	rm -f "$mark"
 	cluster_need || return
+	! drill_adopted || ! cluster_stranger || todo half "$stranger" || return
 	drill_kvm || value emulated yes
 	drill_whole || todo "$why_id" "$why_one" "$why_two" || return
 	drill_proven || todo no-fencing || return
@@ -179,7 +227,7 @@ drill_entry()
 # --- times -----------------------------------------------------------------------------------
 
 # In ms, as the running cluster has them: $token, $consensus, $msgwait, $watchdog; $delay before the
-# node NAME may be shot; $start, how long the cluster last took to start the machine; $boot, what a guest
+# node NAME may be shot, $shot until it counts as fenced, $late at worst; $start, how long the cluster last took to start the machine; $boot, what a guest
 # may need until it answers.
 drill_times()
 {
@@ -194,10 +242,11 @@ drill_times()
 	$(corosync-cmapctl runtime.config.totem. 2>/dev/null)
 	EOF
 	drill_mailbox
-	drill_delay "$1"
+	drill_fence "$1"
 	start=8000
 	boot=10000
 	[ -w /dev/kvm ] || boot=30000
+	! drill_config || grep -q bascule.address= "$config" || boot=$((boot * 6)) # a whole system, not the demo guest
 	line=$(cibadmin --query --xpath "//lrm_resource[@id='$role']/lrm_rsc_op[@operation='start']" 2>/dev/null | grep -m 1 exec-time)
 	! xml_get exec-time || [ "$text" -lt 500 ] || start=$text
 }
@@ -207,6 +256,7 @@ drill_mailbox()
 	dev=
 	msgwait=0
 	watchdog=0
+	[ -r /etc/default/sbd ] || return
 	while IFS='=' read -r times_key times_value; do
 		[ "$times_key" != SBD_DEVICE ] || dev=$times_value
 	done </etc/default/sbd
@@ -218,19 +268,43 @@ drill_mailbox()
 	watchdog=$((sbd_watchdog * 1000))
 }
 
+# The device that would switch the power of NODE: $agent. SBD only asks a node to end itself.
+drill_power()
+{
+	for agent in $(stonith_admin --list "$1" --quiet 2>/dev/null); do
+		line=$(cibadmin --query --xpath "//primitive[@id='$agent']" 2>/dev/null) && xml_get type || continue
+		word_in "$text" 'external/sbd fence_sbd fence_scsi fence_mpath fence_kdump fence_watchdog' || return 0
+	done
+	agent=
+	return 1
+}
+
+# NODE [DEVICE]: "10s", or one for each node.
 drill_delay()
 {
 	delay=0
-	line=$(cibadmin --query --xpath "//nvpair[@name='pcmk_delay_base']" 2>/dev/null)
+	line=$(cibadmin --query --xpath "${2:+//primitive[@id=\"$2\"]}//nvpair[@name='pcmk_delay_base']" 2>/dev/null)
 	xml_get value || return 0
-	delay_rest=$text\;
-	while [ -n "$delay_rest" ]; do
-		delay_one=${delay_rest%%;*}
-		delay_rest=${delay_rest#*;}
-		[ "${delay_one%%:*}" = "$1" ] || continue
-		delay_one=${delay_one#*:}
-		delay=$((${delay_one%s} * 1000))
-	done
+	text=";$text"
+	text=${text#*";$1:"}
+	text=${text#;}
+	text=${text%%;*}
+	case ${text%s} in
+	'' | *[!0-9]*) ;;
+	*) delay=$((${text%s} * 1000)) ;;
+	esac
+}
+
+# A device takes seconds. One that has lost its power with its node is waited for in vain, and then it is SBD's turn.
+drill_fence()
+{
+	drill_delay "$1"
+	shot=$((delay + msgwait + 5000))
+	late=$((delay + msgwait))
+	drill_power "$1" || return 0
+	drill_delay "$1" "$agent"
+	shot=$((delay + 10000))
+	late=$((late + delay + 90000))
 }
 
 # What is to be expected when the node NAME falls silent: noticed, which takes MS or as long as its peers wait for
@@ -240,15 +314,15 @@ predict_lost()
 	drill_times "$1"
 	noticed=${2:-$((token + consensus))}
 	value predict.detect "$noticed"
-	value predict.fence $((delay + msgwait + 5000))
+	value predict.fence $shot
 	if [ "$at" != "$1" ]; then
 		predict_nothing
 		return
 	fi
 	value predict.start $((start + 5000))
 	value predict.answer $boot
-	value predict.outage $((noticed + delay + msgwait + 5000 + start + 5000 + boot))
-	value predict.limit $((noticed + delay + msgwait + start + boot + 60000))
+	value predict.outage $((noticed + shot + start + 5000 + boot))
+	value predict.limit $((noticed + late + start + boot + 60000))
 	value expect.nonce new
 }
 
@@ -454,7 +528,9 @@ audit_vm()
 		*) untold=$audit_node ;;
 		esac
 	done
-	if [ -n "$untold" ]; then
+	if [ -n "$untold" ] && drill_adopted; then
+		warn no-answer "$untold" # its nodes need not trust each other
+	elif [ -n "$untold" ]; then
 		audit_fails no-answer "$untold"
 	elif [ -z "$runs" ] || [ -z "$at" ]; then
 		audit_fails not-running "$drill_vm"
@@ -468,13 +544,15 @@ audit_vm()
 # A file system that has found a fault in itself withdraws.
 audit_files()
 {
+	[ -n "$fs" ] || return 0
 	audit_code=0
 	for audit_file in /sys/fs/gfs2/*/withdraw; do
 		[ ! -e "$audit_file" ] || { first_line "$audit_file" && [ "$line" = 0 ]; } || audit_code=1
 	done
 	case $(timeout 30 stat -f -c %T "$point" 2>/dev/null) in
 	gfs2 | gfs/gfs2) ;;
-	*) audit_code=1 ;;
+	'') audit_code=1 ;;
+	*) drill_adopted || audit_code=1 ;;
 	esac
 	if [ $audit_code -eq 0 ]; then
 		passed files-good "$point"

@@ -68,10 +68,34 @@ quorum_switch()
 	until_true 30 quorum_watching "$1" || fail not-watched "$node_name" "$quorum_box"
 }
 
+# The mailboxes of the cluster file by their lasting names: $named. 1 when the LUN $mailbox is not connected.
+quorum_named()
+{
+	named=
+	for mailbox in "$quorum_lun" "${quorum_lun2:-}" "${quorum_lun3:-}"; do
+		[ -n "$mailbox" ] || continue
+		lun_named "$mailbox" || return
+		named="$named${named:+ }$dev"
+	done
+}
+
 quorum_find()
 {
-	lun_named "$quorum_lun" || fail no-lun "$quorum_lun" || return
-	sbd_header || fail no-header "$quorum_lun"
+	quorum_named || fail no-lun "$mailbox" || return
+	for dev in $named; do
+		sbd_header || fail no-header "$dev" || return
+	done
+}
+
+# Those of them that the fencing service is not told: $untold. 1 when there is none.
+quorum_untold()
+{
+	quorum_told
+	untold=
+	for dev in $named; do
+		word_in "$dev" "$boxes" || untold="$untold${untold:+ }$dev"
+	done
+	[ -n "$untold" ]
 }
 
 # --- the third vote ------------------------------------------------------------------------
@@ -114,3 +138,64 @@ vote_stop()
 
 # This node's key, and whom it trusts.
 vote_forget() { rm -rf "${vote_store:?}" $vote_authority; }
+
+# --- a node is fenced on purpose -----------------------------------------------------------
+
+fence_all_there()
+{
+	cluster_look && [ $quorate = yes ] || return
+	for fence_node in $nodes_in; do
+		case $members in
+		*" $fence_node "*) ;;
+		*) return 1 ;;
+		esac
+	done
+}
+
+# What virtual machines run on this node: $fence_busy. 1 when there is none.
+fence_runs()
+{
+	cluster_look || return
+	fence_busy=
+	for fence_item in $started; do
+		case $fence_item in
+		vm-*"@$node_name") fence_busy="$fence_busy${fence_busy:+ }${fence_item%@*}" ;;
+		esac
+	done
+	[ -n "$fence_busy" ]
+}
+
+fence_empty() { ! fence_runs && [ -z "$fence_busy" ]; }
+
+# Has every member the file systems that this node has? Only there a virtual machine goes on while it
+# moves; elsewhere the cluster stops it and starts it anew.
+fence_mounted()
+{
+	cluster_look || return
+	for fence_item in $started; do
+		case $fence_item in
+		fs-*"@$node_name") ;;
+		*) continue ;;
+		esac
+		for fence_node in $members; do
+			case $started in
+			*" ${fence_item%@*}@$fence_node "*) ;;
+			*) return 1 ;;
+			esac
+		done
+	done
+}
+
+# Nothing that clients need may run where a node is reset on purpose: its virtual machines are moved
+# away. The standby is one that the cluster itself forgets when the node leaves.
+fence_standby() { crm_attribute --node "$node_name" --name standby --lifetime reboot "$@"; }
+
+fence_drain()
+{
+	fence_runs || return 0
+	until_settled 240 fence_mounted || fail busy "$node_name" "$fence_busy" || return
+	fence_standby --update on || return
+	until_settled 300 fence_empty && return
+	fence_standby --delete
+	fail busy "$node_name" "$fence_busy"
+}

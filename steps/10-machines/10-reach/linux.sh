@@ -71,8 +71,8 @@ reach_system()
 		esac
 	done </etc/os-release
 	value node.system "$reach_name"
-	[ "$reach_id $reach_version" != 'debian 12' ] || return 0
-	if [ "$reach_id $reach_version" = 'debian 13' ] || [ -d /var/lib/bascule/was ]; then
+	! word_in "$reach_id-$reach_version" 'debian-12 debian-13' || return 0
+	if [ "${cluster_adopted:-}" = yes ] || [ -d /var/lib/bascule/was ]; then
 		warn untested-system "$node_name" "$reach_name"
 	else
 		fail other-system "$node_name" "$reach_name"
@@ -82,7 +82,7 @@ reach_system()
 check()
 {
 	[ "$(id -u)" = 0 ] || fail not-root "$node_name" || return
-	if reach_taken; then
+	if [ "${cluster_adopted:-}" != yes ] && reach_taken; then
 		hint other-cluster-hint "$node_name" "$sign"
 		fail other-cluster "$node_name" "$sign"
 		return
@@ -90,6 +90,7 @@ check()
 	[ -d /run/systemd/system ] || fail no-systemd "$node_name" || return
 	first_line /proc/sys/kernel/random/boot_id && value node.boot "$line"
 	reach_system || return
+	[ "${cluster_adopted:-}" != yes ] || return 0
 	for reach_tool in blkid cmp dpkg-query ip networkctl ss; do
 		have "$reach_tool" || fail no-tool "$node_name" "$reach_tool" || return
 	done

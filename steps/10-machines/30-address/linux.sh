@@ -130,9 +130,7 @@ apply()
 	$nics
 	EOF
 	[ -n "$address_new" ] || return 0
-	systemctl -q is-enabled systemd-networkd || systemctl --no-reload enable systemd-networkd 2>&1
-	systemctl -q is-active systemd-networkd || systemctl start systemd-networkd || return
-	networkctl reload || return
+	networkd_reload || return
 	until_true 20 check >/dev/null && return
 	for nic in $address_new; do
 		first_line "/sys/class/net/$nic/carrier"

@@ -8,11 +8,35 @@ packages_of()
 	hypervisor) echo open-iscsi sg3-utils gfs2-utils dlm-controld corosync pacemaker pacemaker-cli-utils \
 		sbd resource-agents libvirt-daemon-system libvirt-clients libvirt-daemon-driver-qemu \
 		qemu-system-x86 qemu-utils adcli sssd-ad sssd-tools libnss-sss libpam-sss krb5-user \
-		libsasl2-modules-gssapi-mit ;;
+		libsasl2-modules-gssapi-mit "$(packages_extras)" ;;
 	esac
 }
 
 packages_asleep='corosync.service pacemaker.service sbd.service dlm.service libvirt-guests.service'
+
+# Debian 13 has a package for nearly every fence agent, Debian 12 one for all, without the program of those for IPMI.
+packages_fence()
+{
+	if ! have "$1"; then
+		package=fence-agents-$(printf %s "${1#fence_}" | tr _ -)
+		apt-cache show "$package" >/dev/null 2>&1 || package=fence-agents
+		! apt-cache show "$package" 2>/dev/null | grep -q . || echo "$package"
+	fi
+	case $1 in
+	fence_ipmilan* | fence_idrac | fence_ilo[3-5] | fence_imm) echo ipmitool ;;
+	esac
+}
+
+packages_extras()
+{
+	for packages_extra in ${cluster_extras:-}; do
+		case $packages_extra in
+		multipath) echo multipath-tools ;;
+		uefi) echo ovmf ;;
+		*) packages_fence "$packages_extra" ;;
+		esac
+	done
+}
 
 packages_wanted()
 {
@@ -36,7 +60,7 @@ packages_missing()
 	for package in $wanted; do
 		case $packages_have in
 		*" $package=installed "*) ;;
-		*) missing="$missing${missing:+ }$package" ;;
+		*) word_in "$package" "$missing" || missing="$missing${missing:+ }$package" ;;
 		esac
 	done
 }

@@ -7,6 +7,153 @@ disk_names()
 	disk_dom=$name
 	folder=$point/$disk_dom
 	image=$folder/disk.img
+	taken=$folder/taken.xml
+}
+
+# --- what it is made of: $parts, a line each of SOURCE, NAME in its folder, FORMAT ---------------------------
+# A source is a path on this node, or a number of bytes. The format "file" is copied as it is, "-" is found out.
+
+disk_part() { parts="$parts$1$bascule_tab$2$bascule_tab$3
+"; }
+
+# The domain that is taken over: $disk_xml, and $disk_known, its name where libvirt knows it here.
+disk_domain()
+{
+	case $vm_domain in
+	/*) disk_xml=$(cat "$vm_domain" 2>/dev/null) ;;
+	*) disk_xml=$(virsh dumpxml --inactive --security-info --domain "$vm_domain" 2>/dev/null) ;;
+	esac || disk_elsewhere "$vm_domain" || return
+	disk_known=$(printf %s "$disk_xml" | sed -n 's#.*<name>\([^<]*\)</name>.*#\1#p' | head -n 1)
+	case $(virsh dominfo --domain "$disk_known" 2>/dev/null | tr -d ' ') in
+	'') disk_known= ;;
+	*State:shutoff*Managedsave:no*)
+		[ -z "$(virsh -q snapshot-list --name --domain "$disk_known")" ] || fail snapshots "$disk_known" || return
+		;;
+	*) fail not-off "$disk_known" "$node_name" || return ;;
+	esac
+	said=$(printf '%s\n' "$disk_xml" | step_python files - "$folder")
+	case $? in
+	0) ;;
+	3) fail tied "$vm_domain" "$said" || return ;;
+	*) fail no-domain "$vm_domain" "$said" || return ;;
+	esac
+	while IFS=$bascule_tab read -r source own format; do
+		case $source in
+		pool:*) source=${source#pool:} && source=$(virsh -q vol-path --pool "${source%%/*}" --vol "${source#*/}") ;;
+		esac
+		# the firmware's variables are made at the first start
+		[ "$own" != disk.nvram ] || [ -e "$source" ] || continue
+		disk_part "${source:-?}" "$own" "$format"
+	done <<-EOF
+	$said
+	EOF
+}
+
+disk_parts()
+{
+	parts=
+	case $vm_origin in
+	image) disk_part "$vm_image" disk.img - ;;
+	domain)
+		[ -s "$taken" ] || [ -e "$taken.new" ] || [ ! -e "$image" ] || fail has-system "$vm_name" || return
+		[ -s "$taken" ] || disk_domain || return
+		;;
+	install)
+		disk_part "$vm_disk" disk.img -
+		[ "$vm_install" = 'done' ] || disk_part "$vm_install" disk.iso file
+		;;
+	*)
+		# the demo guest would write its numbers over that system
+		[ ! -e "$image" ] || [ -e "$folder/kernel" ] || fail has-system "$vm_name" || return
+		[ -e "$folder/initrd" ] || [ -r $disk_guest/initrd ] || todo no-guest $disk_guest/initrd || return
+		disk_part $disk_guest/kernel kernel file
+		disk_part $disk_guest/initrd initrd file
+		disk_part $((vm_disk > 0 ? vm_disk : 16777216)) disk.img -
+		;;
+	esac
+	while IFS=$bascule_tab read -r own source; do
+		[ -z "$own" ] || disk_part "$source" "disk.$own.raw" -
+	done <<-EOF
+	$vm_disks
+	EOF
+}
+
+# disk_each FUNCTION: for each part that is not there yet, with $source, $file and $format. What is there is
+# never written again, but for the parts of a domain that was not taken over to the end: it may have run since.
+disk_each()
+{
+	while IFS=$bascule_tab read -r source own format; do
+		file=$folder/$own
+		[ -n "$own" ] && { [ ! -s "$file" ] || [ -e "$taken.new" ]; } || continue
+		"$1" </dev/null || return
+	done <<-EOF
+	$parts
+	EOF
+}
+
+# --- is it there, and does it fit? ---------------------------------------------------------------------------
+
+# SOURCE is not on this node. If another one has it, the work is that one's.
+disk_elsewhere()
+{
+	cluster_nodes
+	disk_quoted=\'$(printf %s "$1" | sed "s/'/'\\\\''/g")\'
+	for disk_node in $nodes_in; do
+		[ "$disk_node" != "$node_name" ] && peer_ask "$disk_node" "test -r $disk_quoted || virsh domuuid --domain $disk_quoted" ||
+			continue
+		[ "${vm_there:-}" != free ] || owner no
+		todo elsewhere "$1" "$disk_node" "$node_name" || return
+	done
+	fail nowhere "$1"
+}
+
+# $bytes that the part will have, added to $disk_all.
+disk_measure()
+{
+	bytes=$source
+	case $source in
+	*[!0-9]*)
+		[ -r "$source" ] || disk_elsewhere "$source" || return
+		case $format in
+		-) set -- ;;
+		file) set -- -f raw ;;
+		*) set -- -f "$format" ;;
+		esac
+		said=$(qemu-img info "$@" -- "$source" 2>&1) || fail damaged "$source" "${said##*: }" || return
+		bytes=$(printf '%s\n' "$said" | sed -n 's/^virtual size: .*(\([0-9]*\) bytes)$/\1/p')
+		[ "$format" != - ] || format=$(printf '%s\n' "$said" | sed -n 's/^file format: //p')
+		# whatever is not recognised counts as raw: a download that broke off, an archive
+		case $#,$format,$source in
+		0,raw,*-flat.vmdk) ;;
+		0,raw,*.qcow2 | 0,raw,*.vmdk | 0,raw,*.vhdx | 0,raw,*.ova | 0,raw,*.[gx]z | 0,raw,*.zip)
+			fail no-format "$source" || return
+			;;
+		esac
+		;;
+	esac
+	if [ "$file" = "$image" ] && [ "$vm_disk" -gt 0 ]; then
+		[ "$vm_disk" -ge "$bytes" ] || fail too-small "$bytes" "$vm_name" "$vm_disk" || return
+		bytes=$vm_disk
+	fi
+	disk_all=$((disk_all + bytes))
+}
+
+# Disks have holes, which their machines will fill: that room is spoken for. What a copy left behind is not.
+disk_fits()
+{
+	disk_all=0
+	disk_parts && disk_each disk_measure || return
+	[ $disk_all -gt 0 ] || return 0
+	disk_free=$(($(stat -f -c '%a * %S' "$point") - 67108864))
+	for file in "$point"/*/disk.*; do
+		[ -e "$file" ] || continue
+		if [ "${file%/*}" = "$folder" ] && { [ "${file##*.}" = part ] || [ -e "$taken.new" ]; }; then
+			disk_free=$((disk_free + $(stat -c '%b * %B' "$file")))
+		else
+			disk_free=$((disk_free - ($(stat -c '%s - %b * %B' "$file"))))
+		fi
+	done
+	[ $disk_free -ge $disk_all ] || fail no-room "$vm_name" $((disk_all >> 20)) "$point" $((disk_free >> 20))
 }
 
 check()
@@ -14,36 +161,23 @@ check()
 	disk_names
 	vm_owner "$disk_dom"
 	vm_mounted || return
-	[ ! -e "$image.part" ] || todo half "$vm_name" || return
-	[ -s "$image" ] || todo no-disk "$vm_name" || return
-	value vm.image "$image"
-	[ -n "$vm_image" ] && return
-	[ -s "$folder/kernel" ] && [ -s "$folder/initrd" ] || todo no-disk "$vm_name"
-}
-
-# $disk_size: what the file says, else what the image has, else enough for the demo guest.
-disk_measure()
-{
-	disk_source=0
-	if [ -n "$vm_image" ]; then
-		disk_source=$(qemu-img info --output=json "$vm_image" 2>/dev/null | sed -n 's/^ *"virtual-size": \([0-9]*\).*/\1/p' | tail -n 1)
-		[ -n "$disk_source" ] || fail no-image "$vm_image" || return
+	if [ "$task_undo" = yes ]; then
+		[ -e "$image" ] || [ -e "$image.part" ] || todo no-disk "$vm_name"
+		return
 	fi
-	disk_size=$vm_disk
-	case ${disk_size:-0} in
-	0) disk_size=$disk_source ;;
-	esac
-	[ "$disk_size" -ne 0 ] || disk_size=16777216
-	[ "$disk_size" -ge "$disk_source" ] || fail too-small "$disk_source" "$vm_name" "$disk_size" || return
-	disk_free=$(($(stat -f -c '%a * %S' "$point")))
-	[ "$disk_free" -gt $((disk_size + 67108864)) ] || fail no-room "$vm_name" "$disk_size" "$point" "$disk_free"
+	disk_fits || return
+	[ $disk_all -eq 0 ] || [ ! -e "$image.part" ] || todo half "$vm_name" || return
+	[ $disk_all -eq 0 ] || todo no-disk "$vm_name" || return
+	value vm.image "$image"
 }
 
-# qemu-img's "(12.34/100%)" as progress.
-disk_convert()
+# --- making it -----------------------------------------------------------------------------------------------
+
+# qemu-img WORD…, with its "(12.34/100%)" as progress.
+disk_tool()
 {
 	{
-		qemu-img convert -p -t none -T none -O raw "$vm_image" "$image.part" 2>&1
+		qemu-img "$@" 2>&1
 		printf '\rdisk_code:%s\r' $?
 	} | tr '\r' '\n' | {
 		disk_code=1
@@ -63,42 +197,55 @@ disk_convert()
 	}
 }
 
-# The demo guest's disk is empty, but every block of it is there: a write must not run out of room.
-disk_empty()
+# qemu-img check: 3 = only room is wasted, 63 = the format has nothing to check.
+disk_sound()
 {
-	progress 0 100
-	dd if=/dev/zero of="$image.part" bs=1M count=$((disk_size / 1048576)) conv=fsync status=none || return
-	progress 100 100
+	disk_measure || return
+	! word_in "$format" '- file raw' || return 0
+	said=$(qemu-img check -f "$format" -- "$source" 2>&1)
+	word_in $? '0 3 63' || fail damaged "$source" "$(printf '%s\n' "$said" | head -n 1)"
+}
+
+# Of the demo guest's disk every block is there: a write must not run out of room.
+disk_write()
+{
+	case $format,$vm_origin in
+	file,*) cp -- "$source" "$file.part" && return ;;
+	-,demo) dd if=/dev/zero of="$file.part" bs=1M count=$((bytes >> 20)) status=none ;;
+	-,*) : >"$file.part" ;;
+	*)
+		disk_tool convert -p -t none -f "$format" -O raw -- "$source" "$file.part" &&
+			disk_tool compare -p -f "$format" -F raw -- "$source" "$file.part"
+		;;
+	esac && truncate -s ">$bytes" "$file.part" && chmod 600 "$file.part"
 }
 
 disk_make()
 {
-	[ -e "$image" ] || : >"$image.part" || return
-	if [ -n "$vm_image" ]; then
-		disk_convert || return
-	else
-		disk_empty || return
-	fi
-	[ "$(stat -c %s "$image.part")" -ge "$disk_size" ] || truncate -s "$disk_size" "$image.part" || return
-	sync "$image.part" && mv -T "$image.part" "$image" && sync "$folder"
+	disk_measure || return
+	disk_write && sync "$file.part" && mv -T "$file.part" "$file" && sync "$folder" && return
+	rm -f "$file.part"
+	fail copy "$vm_name"
+}
+
+# libvirt forgets the domain, or it could run beside its copy. Its disks stay, and its definition is kept.
+disk_take()
+{
+	(umask 077 && mkdir -p /var/lib/bascule/saved && cp "$taken.new" "/var/lib/bascule/saved/$disk_dom.xml") || return
+	[ -z "$disk_known" ] || virsh undefine --keep-nvram --domain "$disk_known" || return
+	mv "$taken.new" "$taken" && sync "$taken" "$folder"
 }
 
 apply()
 {
 	disk_names
 	vm_mounted || return
-	! vm_runs "$disk_dom" || fail runs "$vm_name" || return
-	mkdir -p "$folder" || return
-	if [ -z "$vm_image" ]; then
-		for disk_file in kernel initrd; do
-			[ -r $disk_guest/$disk_file ] || fail no-guest $disk_guest/$disk_file || return
-			cp $disk_guest/$disk_file "$folder/$disk_file.new" && sync "$folder/$disk_file.new" &&
-				mv "$folder/$disk_file.new" "$folder/$disk_file" || fail copy "$vm_name" || return
-		done
-	fi
-	[ ! -s "$image" ] || [ -e "$image.part" ] || return 0
-	disk_measure || return
-	disk_make || fail copy "$vm_name"
+	[ -e "$image" ] || [ "$vm_origin" = domain ] || ! vm_runs "$disk_dom" || fail runs "$vm_name" || return
+	disk_xml=
+	disk_fits && disk_each disk_sound && mkdir -p "$folder" || return 1
+	[ -z "$disk_xml" ] || (umask 077 && printf '%s\n' "$disk_xml" >"$taken.new") || return
+	disk_each disk_make || return
+	[ -z "$disk_xml" ] || disk_take
 }
 
 undo()
@@ -106,6 +253,7 @@ undo()
 	disk_names
 	vm_mounted || return
 	! vm_runs "$disk_dom" || fail runs "$vm_name" || return
-	rm -f "$image" "$image.part" "$folder/kernel" "$folder/initrd" "$folder/$disk_dom.xml.kept"
+	rm -f "$image" "$folder"/disk.*.img "$folder"/disk.*.raw "$folder"/disk.*.part "$folder/disk.iso" "$folder/disk.nvram" \
+		"$folder/disk.kernel" "$folder/disk.initrd" "$taken" "$taken.new" "$folder/kernel" "$folder/initrd" "$folder/$disk_dom.xml.kept"
 	rmdir "$folder" 2>/dev/null || :
 }

@@ -12,7 +12,7 @@ define_identity()
 {
 	define_sum=$(printf '%s' "$lun_wwid/$vm_name" | sha256sum)
 	define_uuid=$(printf %s "$define_sum" | sed -E 's/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).*/\1-\2-4\3-8\4-\5/')
-	define_mac=$(printf %s "$define_sum" | sed -E 's/^.{40}(..)(..)(..).*/52:54:00:\1:\2:\3/')
+	define_mac=$(printf %s "$define_sum" | sed -E 's/^.{40}(..)(..)(..).*/\1:\2:\3/')
 }
 
 define_bits()
@@ -37,6 +37,22 @@ define_memory()
 	printf '</qemu:commandline>'
 }
 
+# The first of one node's CPU models that all have.
+define_common()
+{
+	printf %s "$node_cpus_all" | awk 'NR == 1 { n = split($0, first) } { for (i = 2; i <= NF; i++) has[$i]++ }
+		END { for (i = 2; i <= n; i++) if (has[first[i]] == NR) { print first[i]; exit } }'
+}
+
+# A system of its own keeps the model that it was given, unless the cluster file names one.
+define_model()
+{
+	model=$vm_cpu
+	[ -z "$model" ] && [ "$vm_origin" != demo ] || return 0
+	model=$(sed -n 's#.*<model[^>]*>\([A-Za-z0-9._-]*\)</model>.*#\1#p' "$file" 2>/dev/null | head -n 1)
+	[ -n "$model" ] || model=$(define_common)
+}
+
 # One model of processor that every node can offer, or a machine could not move between them.
 define_processor()
 {
@@ -51,18 +67,64 @@ define_processor()
 		define_cpu='<cpu mode="custom" match="exact"><model fallback="forbid">qemu64</model></cpu>'
 		define_more=$(define_memory)
 	fi
+	define_model
+	[ -z "$model" ] || define_cpu="<cpu mode=\"custom\" match=\"exact\"><model fallback=\"forbid\">$model</model></cpu>"
 }
 
 # The demo guest is started from its kernel; anything else from its disk.
 define_boot()
 {
-	if [ -n "$vm_image" ]; then
-		echo '<boot dev="hd"/>'
+	[ "$vm_firmware" != uefi ] || printf '%s' '<loader readonly="yes" type="pflash">/usr/share/OVMF/OVMF_CODE_4M.fd</loader>' \
+		"<nvram template=\"/usr/share/OVMF/OVMF_VARS_4M.fd\">$define_folder/disk.nvram</nvram>"
+	if [ "$vm_origin" != demo ]; then
+		echo '<boot dev="hd"/><boot dev="cdrom"/>'
 		return
 	fi
 	define_bits
 	printf '<kernel>%s/kernel</kernel><initrd>%s/initrd</initrd><cmdline>%s</cmdline>' "$define_folder" "$define_folder" \
 		"quiet console=ttyS0 tsc=reliable lpj=1000000 no_timer_check noapic pci=nomsi acpi=noirq i8042.nokbd reboot=t panic=5 bascule.address=$vm_address/$bits"
+}
+
+# FILE LETTER [SERIAL]
+define_disk()
+{
+	printf '%s\n' '<disk type="file" device="disk">' '<driver name="qemu" type="raw" cache="none" io="native"/>' \
+		"<source file=\"$define_folder/$1\"/>" "<target dev=\"vd$2\" bus=\"virtio\"/>${3:+<serial>$3</serial>}" '</disk>'
+}
+
+define_disks()
+{
+	define_disk disk.img a
+	set -- b c d e f g h i j k l m n o p q r s t u v w x y
+	while IFS=$bascule_tab read -r define_name _; do
+		[ -z "$define_name" ] || { define_disk "disk.$define_name.raw" "$1" "$define_name" && shift; }
+	done <<-EOF
+	$vm_disks
+	EOF
+	[ "${vm_install:-done}" = 'done' ] || printf '%s\n' '<disk type="file" device="cdrom">' \
+		"<source file=\"$define_folder/disk.iso\"/>" '<target dev="hda" bus="ide"/><readonly/>' '</disk>'
+}
+
+define_cards()
+{
+	define_number=0
+	for define_bridge in ${vm_cards:-$hypervisor_switch}; do
+		printf '<interface type="bridge">\n<mac address="52:54:%02x:%s"/>\n' $define_number "$define_mac"
+		printf '%s\n' "<source bridge=\"$define_bridge\"/>" '<model type="virtio"/>' '<rom enabled="no"/>' '</interface>'
+		define_number=$((define_number + 1))
+	done
+}
+
+# A screen that only its node reaches, and the line to a guest agent, which libvirt asks before the power button.
+define_console()
+{
+	if [ "$vm_origin" = demo ]; then
+		echo '<controller type="usb" model="none"/>'
+		return
+	fi
+	printf '%s\n' '<graphics type="vnc"><listen type="socket"/></graphics>' '<video><model type="vga"/></video>' \
+		'<input type="tablet" bus="usb"/>' '<channel type="unix"><target type="virtio" name="org.qemu.guest_agent.0"/></channel>' \
+		'<rng model="virtio"><backend model="random">/dev/urandom</backend></rng>'
 }
 
 define_text()
@@ -78,7 +140,7 @@ define_text()
 	<name>$define_title</name>
 	<uuid>$define_uuid</uuid>
 	<memory unit="b">$vm_memory</memory>
-	<vcpu>1</vcpu>
+	<vcpu>${vm_processors:-1}</vcpu>
 	<os><type arch="x86_64" machine="pc-i440fx-7.2">hvm</type>$(define_boot)</os>
 	<features><acpi/><apic/></features>
 	$define_cpu
@@ -88,18 +150,9 @@ define_text()
 	<on_crash>destroy</on_crash>
 	<devices>
 	<emulator>/usr/bin/qemu-system-x86_64</emulator>
-	<disk type="file" device="disk">
-	<driver name="qemu" type="raw" cache="none" io="native"/>
-	<source file="$define_folder/disk.img"/>
-	<target dev="vda" bus="virtio"/>
-	</disk>
-	<controller type="usb" model="none"/>
-	<interface type="bridge">
-	<mac address="$define_mac"/>
-	<source bridge="$hypervisor_switch"/>
-	<model type="virtio"/>
-	<rom enabled="no"/>
-	</interface>
+	$(define_disks)
+	$(define_console)
+	$(define_cards)
 	<serial type="file"><source path="/var/log/libvirt/qemu/$define_title-console.log"/></serial>
 	<memballoon model="none"/>
 	</devices>$define_more
@@ -110,93 +163,11 @@ define_text()
 # Is the file as this step has written it? Otherwise somebody has edited it, and it is theirs.
 define_unedited() { [ -s "$file.sum" ] && [ "$(sha256sum <"$file")" = "$(cat "$file.sum")" ]; }
 
-# Lays what the cluster file decides over an edited definition; its own definition comes on stdin.
-#   merge   prints the result; 0 = it was so already, 7 = it differs
-#   ties    prints what binds the machine to one node, separated by commas
-#   as-is   the same of the file as it stands, where no apply will put its disk right
-# 1 = the file is no definition of this machine; the reason is printed. Pacemaker brings Python along.
+# MODE [FILE]: lays what the cluster file decides over a definition that is its owner's (../linux.py).
 define_edited()
 {
-	python3 -c '
-import re, sys
-from xml.dom import minidom
-from xml.parsers.expat import ExpatError
-mode, path, shared = sys.argv[1:]
-
-def below(node, steps):
-    nodes = [node]
-    for tag in steps.split("/"):
-        nodes = [c for n in nodes for c in n.childNodes if c.localName == tag]
-    return nodes
-
-def text(node):
-    return "".join(c.data for c in node.childNodes if c.nodeType == c.TEXT_NODE).strip()
-
-def set_text(node, value):
-    if text(node) != value:
-        node.childNodes[:] = [theirs.createTextNode(value)]
-
-def attribute(node, steps, name):
-    return next((n.getAttribute(name) for n in below(node, steps)), "")
-
-def size(node):
-    unit = node.getAttribute("unit").lower() or "kib"
-    return int(text(node)) * (1000 if unit[1:] == "b" else 1024) ** "bkmgtpe".index(unit[0])
-
-def merge():
-    memory = size(below(ours, "domain/memory")[0])
-    if size(below(theirs, "domain/memory")[0]) != memory:
-        for node in below(theirs, "domain/memory") + below(theirs, "domain/currentMemory"):
-            node.setAttribute("unit", "b")
-            set_text(node, str(memory))
-    padded = "size=%d" % (-(-memory // 1048576) * 1048576 + 8192)  # as define_memory
-    for arg in below(theirs, "domain/commandline/arg"):
-        value = arg.getAttribute("value")
-        if re.fullmatch(r"memory-backend-ram,id=memory,size=\d+|size=\d+b", value):
-            arg.setAttribute("value", re.sub(r"size=\d+", padded, value))
-    card = below(ours, "domain/devices/interface")[0]
-    for node in below(theirs, "domain/devices/interface"):
-        if attribute(node, "mac", "address") == attribute(card, "mac", "address") and attribute(node, "source", "bridge"):
-            below(node, "source")[0].setAttribute("bridge", attribute(card, "source", "bridge"))
-    disk = attribute(ours, "domain/devices/disk/source", "file")
-    for node in below(theirs, "domain/devices/disk/source")[:1]:
-        if node.getAttribute("file").endswith("/%s/disk.img" % name):
-            node.setAttribute("file", disk)
-    for steps in "domain/os/kernel", "domain/os/initrd":
-        for own, node in zip(below(ours, steps), below(theirs, steps)):
-            if text(node).split("/")[-2:] == text(own).split("/")[-2:]:
-                set_text(node, text(own))
-    for own, node in zip(below(ours, "domain/os/cmdline"), below(theirs, "domain/os/cmdline")):
-        set_text(node, re.sub(r"bascule\.address=\S*", text(own).split()[-1], text(node)))
-
-def ties():
-    found = ["<hostdev type=%s>" % n.getAttribute("type") for n in below(theirs, "domain/devices/hostdev")]
-    found += ["<interface type=hostdev>" for n in below(theirs, "domain/devices/interface") if n.getAttribute("type") == "hostdev"]
-    files = [n.getAttribute("file") for n in below(theirs, "domain/devices/disk/source")]
-    return found + [f for f in files if f and not f.startswith((shared + "/", shared + "-"))]
-
-ours = minidom.parse(sys.stdin.buffer)
-name = text(below(ours, "domain/name")[0])
-try:
-    theirs = minidom.parse(path)
-    before = theirs.toxml()
-    if [text(n) for n in below(theirs, "domain/name")] != [name]:
-        print("<name> != " + name)
-        sys.exit(1)
-    if mode != "as-is":
-        merge()
-except ExpatError as error:
-    print(error)
-    sys.exit(1)
-except (IndexError, ValueError):
-    print("<memory>")
-    sys.exit(1)
-if mode != "merge":
-    print(", ".join(ties()))
-else:
-    sys.stdout.buffer.write("".join(n.toxml() + "\n" for n in theirs.childNodes).encode())
-    sys.exit(0 if theirs.toxml() == before else 7)
-' "$1" "$file" "$hypervisor_path"
+	define_text | step_python "$1" "${2:-$file}" "$folder" "$hypervisor_path" ${vm_processors:+processors} ${vm_cpu:+cpu} \
+		${vm_firmware:+firmware} ${vm_cards:+cards}
 }
 
 define_valid() { ! have virt-xml-validate || virt-xml-validate "$1" domain; }
@@ -212,14 +183,14 @@ check()
 	[ -s "$file" ] || todo no-definition "$vm_name" || return
 	if [ "$(cat "$file")" != "$(define_text)" ]; then
 		! define_unedited || todo differs "$vm_name" || return
-		define_said=$(define_text | define_edited ties) || fail unreadable "$file" "$define_said" || return
+		define_said=$(define_edited ties) || fail unreadable "$file" "$define_said" || return
 		define_valid "$file" || fail invalid "$vm_name" || return
 		if by_hand; then
-			define_said=$(define_text | define_edited as-is)
+			define_said=$(define_edited as-is)
 			[ -z "$define_said" ] || todo tied "$vm_name" "$define_said" || return
 		fi
 		[ -z "$define_said" ] || warn tied "$vm_name" "$define_said"
-		define_text | define_edited merge >/dev/null || todo differs "$vm_name" || return
+		define_edited merge >/dev/null || todo differs "$vm_name" || return
 	fi
 	! define_autostart || todo autostart "$vm_name" "$node_name"
 }
@@ -229,10 +200,14 @@ apply()
 	define_names
 	vm_mounted || return
 	[ -s "$file" ] || [ ! -s "$file.kept" ] || mv "$file.kept" "$file" || return
-	if [ ! -s "$file" ] || define_unedited; then
+	umask 077 # it may hold the password of a screen
+	if [ ! -s "$file" ] && [ "$vm_origin" = domain ]; then
+		define_edited take "$folder/taken.xml" >"$file.new"
+		[ $? -ne 1 ] || fail unreadable "$folder/taken.xml" "$(cat "$file.new" && rm "$file.new")" || return
+	elif [ ! -s "$file" ] || define_unedited; then
 		define_text >"$file.new" && sha256sum <"$file.new" >"$file.sum" || return
 	else
-		define_text | define_edited merge >"$file.new"
+		define_edited merge >"$file.new"
 		case $? in
 		0) cp "$file" "$file.new" || return ;;
 		7) ;;
@@ -245,6 +220,8 @@ apply()
 	fi
 	! vm_runs "$define_dom" || warn next-start "$vm_name"
 	sync "$file.new" && mv "$file.new" "$file" || return
+	define_model
+	[ -z "$model" ] || hint model "$vm_name" "$model"
 	! define_autostart || virsh autostart --disable "$define_dom"
 }
 

@@ -21,7 +21,8 @@ check()
 	vm_mounted || return
 	[ -s "$shared" ] || todo no-definition "$vm_name" || return
 	[ ! -e "$copy_autostart" ] || todo autostart "$vm_name" "$node_name" || return
-	cmp -s "$shared" "$own" || todo differs "$vm_name" "$node_name"
+	cmp -s "$shared" "$own" || todo differs "$vm_name" "$node_name" || return
+	! vm_lacks "$own" || todo lacks "$vm_name" "$node_name" "$lacks"
 }
 
 apply()
@@ -30,7 +31,8 @@ apply()
 	vm_mounted || return
 	[ -s "$shared" ] || fail no-definition "$vm_name" || return
 	[ ! -e "$copy_autostart" ] || virsh autostart --disable "$(basename "$own" .xml)" || return
-	put_file "$own" 644 <"$shared"
+	! vm_lacks "$shared" || fail lacks "$vm_name" "$node_name" "$lacks" || return
+	put_file "$own" 600 <"$shared"
 	[ $? -ne 2 ] && sync "$own"
 }
 

@@ -20,6 +20,7 @@ role_names()
 		role_agent=bascule:vm
 		role_snapshot=$folder
 		role_saving=$((vm_memory / 10485760))
+		[ "$vm_origin" = demo ] || role_saving=$((role_saving + 60)) # for its guest agent
 		role_start=$((role_start + role_saving))
 		role_stop=$((role_stop + role_saving))
 		;;

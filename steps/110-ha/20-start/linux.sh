@@ -18,7 +18,9 @@ start_where()
 	start_node=${start_node%% *}
 }
 
-start_ping() { [ -z "$vm_address" ] || fping -q -r 3 -t 700 "$vm_address" >/dev/null 2>&1; }
+start_installs() { [ "${vm_install:-done}" != 'done' ]; }
+
+start_ping() { [ -z "$vm_address" ] || start_installs || fping -q -r 3 -t 700 "$vm_address" >/dev/null 2>&1; }
 
 # A ping costs a starting machine less than a question to its cluster, so it comes first.
 start_lives() { start_ping && start_where; }
@@ -26,7 +28,7 @@ start_lives() { start_ping && start_where; }
 # The demo guest tells a number once it is on its disk: "N NONCE NUMBER".
 start_number()
 {
-	[ -z "$vm_image" ] && [ -n "$vm_address" ] || return 0
+	[ "$vm_origin" = demo ] && [ -n "$vm_address" ] || return 0
 	# shellcheck disable=SC2016 # bash's own
 	start_told=$(timeout 15 bash -c 'exec 3<>"/dev/tcp/$1/$2" && echo "?" >&3 && head -n 1 <&3' \
 		bash "$vm_address" $start_guest_port 2>/dev/null) || return
@@ -70,6 +72,7 @@ check()
 	start_failures
 	start_where || todo stopped "$vm_name" || return
 	value vm.node "$start_node"
+	! start_installs || warn installs "$vm_name" "$start_node" "${role#vm-}"
 	start_ping || todo silent "$vm_name" "$vm_address" || return
 	start_number || todo no-number "$vm_name"
 }
@@ -80,7 +83,7 @@ apply()
 	start_names
 	crm_resource --cleanup --resource "$role" 2>&1 || return
 	crm_resource --resource "$role" --meta --set-parameter target-role --parameter-value Started || return
-	until_settled 420 start_lives || start_where || fail trouble "$vm_name" || return
+	until_settled 900 start_lives || start_where || fail trouble "$vm_name" || return
 	start_ping || fail silent "$vm_name" "$vm_address" || return
 	until_settled 60 start_number || fail no-number "$vm_name"
 }

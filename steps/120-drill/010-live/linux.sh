@@ -6,7 +6,7 @@ check()
 	value drill.on "$at"
 	value drill.follow "$at"
 	value drill.domain "$dom"
-	predict_live
+	drill_live
 }
 
 apply()

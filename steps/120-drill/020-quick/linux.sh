@@ -7,7 +7,7 @@ quick_state()
 
 check()
 {
-	drill_entry || return
+	drill_entry && drill_movable || return
 	[ "$at" != "${drill_to:-}" ] || todo there-already "$drill_vm" "$at" || return
 	quick_state || todo not-saved "$drill_vm" || return
 	[ ! -e "$folder/$dom.state" ] || todo state-left "$drill_vm" || return

@@ -6,7 +6,7 @@ move_state()
 
 check()
 {
-	drill_entry || return
+	drill_entry && drill_movable || return
 	[ "$at" != "${drill_to:-}" ] || todo there-already "$drill_vm" "$at" || return
 	[ "$drill_variant" != save ] || move_state || todo not-saved "$drill_vm" || return
 	[ "$at" = "$node_name" ] || return 0
@@ -27,7 +27,11 @@ check()
 # again where it stands.
 move_unseen()
 {
-	cibadmin --modify --scope resources --xml-text "<op id=\"$role-monitor\" enabled=\"$1\"/>"
+	text=$role-monitor
+	if drill_adopted; then
+		line=$(cibadmin --query --xpath "//primitive[@id='$role']//op[@name='monitor']" 2>/dev/null) && xml_get id || return 0
+	fi
+	cibadmin --modify --scope resources --xml-text "<op id=\"$text\" enabled=\"$1\"/>"
 }
 
 move_gone() { ! vm_runs "$dom"; }

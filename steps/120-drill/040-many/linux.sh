@@ -1,10 +1,15 @@
+many_is_vm()
+{
+	if drill_adopted; then printf %s "$resources" | cut -f2 | grep -Fqx "$1"; else [ "${1#vm-}" != "$1" ]; fi
+}
+
 # The roles of all the virtual machines that run where this one does: $many.
 many_find()
 {
 	many=
 	for many_item in $started; do
 		case $many_item in
-		vm-*"@$at") many="$many${many:+ }${many_item%@*}" ;;
+		*"@$at") ! many_is_vm "${many_item%@*}" || many="$many${many:+ }${many_item%@*}" ;;
 		esac
 	done
 }
@@ -16,12 +21,13 @@ check()
 	many_find
 	many_snapshots=$(cibadmin --query --scope resources 2>/dev/null | grep -c ' name="snapshot"')
 	for many_role in $many; do
+		(role=$many_role && drill_movable) || return
 		many_snapshots=$((many_snapshots - 1))
 	done
 	[ "$drill_variant" != quick ] || [ "$many_snapshots" -ge 0 ] || todo not-saved "$drill_vm" || return
 	[ "$at" = "$node_name" ] || return 0
 	value drill.on "$at"
-	if [ "$drill_variant" = quick ]; then predict_saved; else predict_live; fi
+	if [ "$drill_variant" = quick ]; then predict_saved; else drill_live; fi
 }
 
 many_migrate()

@@ -2,10 +2,10 @@ check()
 {
 	drill_entry || return
 	[ "$at" = "$node_name" ] || return 0
-	if [ "$at" = "$drill_node" ]; then predict_live; else predict_nothing; fi
+	if [ "$at" = "$drill_node" ]; then drill_live; else predict_nothing; fi
 }
 
-drain_rest() { crm_attribute --type nodes --node "$drill_node" --name standby --update "$1"; }
+drain_rest() { crm_attribute --type nodes --node "$drill_node" --name standby "$@"; }
 
 # Does nothing of the cluster run there any more?
 drain_empty()
@@ -19,23 +19,16 @@ drain_empty()
 apply()
 {
 	drill_names
-	drain_rest on || fail refused "$drill_vm" "$drill_node" || return
+	drain_rest --update on || fail refused "$drill_vm" "$drill_node" || return
 	until_settled 400 drain_empty || fail not-empty "$drill_node"
 }
 
-drain_back()
-{
-	cluster_look || return
-	case $started in
-	*" $fs@$drill_node "*) ;;
-	*) return 1 ;;
-	esac
-}
+drain_back() { cluster_look && drill_mounted "$drill_node"; }
 
 undo()
 {
 	drill_names
-	drain_rest off || return
+	drain_rest --delete || return
 	until_settled 200 drain_back || fail not-mounted "$point" "$drill_node"
 }
 

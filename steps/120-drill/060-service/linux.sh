@@ -4,7 +4,7 @@ check()
 	[ "$at" = "$node_name" ] || return 0
 	case $drill_variant in
 	killed) predict_lost "$drill_node" ;;
-	*) if [ "$at" = "$drill_node" ]; then predict_live; else predict_nothing; fi ;;
+	*) if [ "$at" = "$drill_node" ]; then drill_live; else predict_nothing; fi ;;
 	esac
 }
 

@@ -7,7 +7,7 @@ check()
 	fi
 	[ "$at" = "$node_name" ] || return 0
 	case $drill_variant in
-	ordered) if [ "$at" = "$drill_node" ]; then predict_live; else predict_nothing; fi ;;
+	ordered) if [ "$at" = "$drill_node" ]; then drill_live; else predict_nothing; fi ;;
 	*) predict_lost "$drill_node" ;;
 	esac
 }

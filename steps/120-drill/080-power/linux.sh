@@ -1,23 +1,8 @@
-# An agent that fences the node and is no mailbox: $agent. SBD asks the node to end itself, which is no
-# power cut.
-power_agent()
-{
-	agent=
-	for power_device in $(stonith_admin --list "$drill_node" --quiet 2>/dev/null); do
-		line=$(cibadmin --query --xpath "//primitive[@id='$power_device']" 2>/dev/null)
-		case $line in
-		*sbd*) ;;
-		*'<primitive '*) agent=$power_device ;;
-		esac
-	done
-	[ -n "$agent" ]
-}
-
 check()
 {
 	drill_entry || return
 	if [ "$drill_variant" = agent ]; then
-		power_agent || todo no-agent "$drill_node" || return
+		drill_power "$drill_node" || todo no-agent "$drill_node" || return
 		[ "$drill_node" = "$node_name" ] || value drill.on "$node_name"
 	else
 		value deed.by "$drill_variant"

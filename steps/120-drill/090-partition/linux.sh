@@ -47,6 +47,10 @@ partition_orders()
 # When the nodes were shot last, all in a row: $shots.
 partition_shots()
 {
+	if drill_adopted; then
+		shots=$(stonith_admin --history '*' --output-as=xml | sed -n '/status="success"/s/.* completed="\([^"]*\)".*/\1/p' | tr ' \n' '_ ')
+		return
+	fi
 	shots=$(cibadmin --query --xpath '//nvpair[@name="bascule-fenced"]' 2>/dev/null | sed -n 's/.* value="\([0-9]*\)".*/\1/p' | sort | tr '\n' ' ')
 }
 

@@ -50,7 +50,7 @@ clock_start()
 		clock_off=$(chronyd -Q -t 8 "server $dc_address iburst" 2>&1 | sed -n 's/.*wrong by -\{0,1\}\([0-9]*\)\..*/\1/p')
 		[ "${clock_off:-0}" -eq 0 ] || fail jump "$node_name" "$clock_off" || return
 	fi
-	systemctl enable --now chrony 2>&1
+	systemctl --no-reload enable chrony 2>&1 && systemctl start chrony
 }
 
 apply()

@@ -3,7 +3,11 @@ access_lio=/sys/kernel/config/target
 access_names()
 {
 	tpg=$access_lio/iscsi/$target_iqn/tpgt_1
-	portal_name "$target_portal" "$target_port"
+	portals=
+	for access_address in "$target_portal" ${target_portal2:-}; do
+		portal_name "$access_address" "$target_port"
+		portals="$portals $portal"
+	done
 	chap=0
 	[ -z "$target_chap_user" ] || chap=1
 }
@@ -54,7 +58,7 @@ access_stray()
 	for stray in "$tpg"/np/*; do
 		[ -d "$stray" ] || continue
 		stray=${stray##*/}
-		[ "$stray" = "$portal" ] || return 0
+		word_in "$stray" "$portals" || return 0
 	done
 	return 1
 }
@@ -100,11 +104,11 @@ check()
 {
 	access_names
 	[ -d "$tpg" ] || todo no-target "$target_name" || return
-	if [ ! -d "$tpg/np/$portal" ]; then
+	for portal in $portals; do
+		[ ! -d "$tpg/np/$portal" ] || continue
 		! access_crowded || fail port-taken "$taken" "$portal" || return
-		todo no-portal "$portal"
-		return
-	fi
+		todo no-portal "$portal" || return
+	done
 	! access_stray || todo stray-portal "$stray" || return
 	first_line "$tpg/enable"
 	[ "$line" = 1 ] || todo disabled "$target_name" || return
@@ -116,19 +120,18 @@ check()
 	done
 	access_left
 	[ -z "$left" ] || todo still-let-in "$left" || return
-	case "$(ss -Hltn) " in
-	*" $portal "*) ;;
-	*) todo silent "$portal" || return ;;
-	esac
+	for portal in $portals; do
+		word_in "$portal" "$(ss -Hltn)" || todo silent "$portal" || return
+	done
 	grep -qs "${initiators##* }" /etc/rtslib-fb-target/saveconfig.json || todo unsaved
 }
 
-# targetcli puts the brackets of an IPv6 address itself.
-access_unportal()
+# create|delete PORTAL. targetcli puts the brackets of an IPv6 address itself.
+access_portal()
 {
-	access_host=${1%:*}
+	access_host=${2%:*}
 	access_host=${access_host#[}
-	echo "/iscsi/$target_iqn/tpg1/portals delete ${access_host%]} ${1##*:}"
+	echo "/iscsi/$target_iqn/tpg1/portals $1 ${access_host%]} ${2##*:}"
 }
 
 access_commands()
@@ -139,9 +142,11 @@ access_commands()
 	for stray in "$tpg"/np/*; do
 		[ -d "$stray" ] || continue
 		stray=${stray##*/}
-		[ "$stray" = "$portal" ] || access_unportal "$stray"
+		word_in "$stray" "$portals" || access_portal delete "$stray"
 	done
-	[ -d "$tpg/np/$portal" ] || echo "$access_path/portals create $target_portal $target_port"
+	for portal in $portals; do
+		[ -d "$tpg/np/$portal" ] || access_portal create "$portal"
+	done
 	echo "$access_path set attribute authentication=$chap generate_node_acls=0 demo_mode_write_protect=1"
 	for initiator in $initiators; do
 		[ -d "$tpg/acls/$initiator" ] || echo "$access_path/acls create $initiator add_mapped_luns=false"
@@ -196,7 +201,9 @@ undo()
 		for initiator in $initiators; do
 			[ ! -d "$tpg/acls/$initiator" ] || echo "/iscsi/$target_iqn/tpg1/acls delete $initiator"
 		done
-		[ ! -d "$tpg/np/$portal" ] || access_unportal "$portal"
+		for portal in $portals; do
+			[ ! -d "$tpg/np/$portal" ] || access_portal delete "$portal"
+		done
 		ls -d "$tpg"/lun/lun_* >/dev/null 2>&1 || echo "/iscsi delete $target_iqn"
 		echo '/ saveconfig'
 		echo exit

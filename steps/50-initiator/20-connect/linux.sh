@@ -1,11 +1,17 @@
-connect_names()
+connect_two() { [ -n "${target_portal2:-}" ]; }
+
+# connect_each FUNCTION: once for each path, with its $address, $portal and $record.
+connect_each()
 {
-	portal_name "$target_portal" "$target_port"
-	record=$target_iqn/$target_portal,$target_port
 	proof_file "login-$target_name"
+	for address in "$target_portal" ${target_portal2:-}; do
+		portal_name "$address" "$target_port"
+		record=$target_iqn/$address,$target_port
+		"$1" || return
+	done
 }
 
-# The sessions with this target that are logged in: $sessions (how many), $session (the last).
+# The sessions with this target (of two paths: on this one) that are logged in: $sessions (how many), $session (the last).
 connect_sessions()
 {
 	sessions=0
@@ -13,6 +19,8 @@ connect_sessions()
 	for connect_dir in /sys/class/iscsi_session/session*; do
 		first_line "$connect_dir/targetname" && [ "$line" = "$target_iqn" ] || continue
 		first_line "$connect_dir/state" && [ "$line" = LOGGED_IN ] || continue
+		first_line "/sys/class/iscsi_connection/connection${connect_dir##*session}:0/persistent_address"
+		! connect_two || [ "$line" = "$address" ] || continue
 		session=$connect_dir
 		sessions=$((sessions + 1))
 	done
@@ -62,10 +70,13 @@ connect_record()
 connect_lasting() { connect_record && grep -q '^node\.startup = automatic' "$file"; }
 
 # What is written or read while the storage machine is away waits for it, however long that is: an error would
-# end the file system, and with it the node. NAME = VALUE, as in the record.
+# end the file system, and with it the node. Of two paths each gives up soon, and it is their map that waits.
+# NAME = VALUE, as in the record.
 connect_patience()
 {
-	printf '%s\n' 'node.session.timeo.replacement_timeout = -1' 'node.conn[0].timeo.login_timeout = 5'
+	connect_seconds=-1
+	! connect_two || connect_seconds=5
+	printf '%s\n' "node.session.timeo.replacement_timeout = $connect_seconds" 'node.conn[0].timeo.login_timeout = 5'
 }
 
 connect_timeouts='session\.timeo\.replacement_timeout|conn\[0\]\.timeo\.login_timeout'
@@ -79,6 +90,7 @@ connect_recorded()
 # The same of the session that is open, and of the disk: the rule of initiator/service sees to its tries.
 connect_waits()
 {
+	! connect_two || return 0
 	! first_line "$session/recovery_tmo" || [ "$line" = off ] || return
 	for connect_tries in "/sys/block/$disk/device/scsi_disk"/*/max_retries; do
 		! first_line "$connect_tries" || [ "$line" = -1 ] || return
@@ -95,17 +107,62 @@ connect_wait()
 	done
 }
 
-check()
+# --- two paths ---------------------------------------------------------------------------------
+
+# One path at a time: a reservation belongs to the path that it was made on. multipath knows a disk by its kind
+# of WWID and the WWID, $serial.
+connect_map_text()
 {
-	connect_names
-	connect_sessions || todo no-session "$target_name" "$portal" || return
+	printf '%s\n' '# Written by bascule (initiator/connect).' 'multipaths {' '	multipath {' "		wwid $serial" \
+		'		path_grouping_policy failover' '		failback manual' '		no_path_retry queue' '	}' '}'
+}
+
+connect_joined() { lun_find "$wwid" && [ "${disk#dm-}" != "$disk" ] && connect_linked; }
+
+connect_queues()
+{
+	first_line "/sys/block/$disk/dm/name" && dmsetup table "$line" | grep -q queue_if_no_path &&
+		systemctl -q is-enabled multipathd
+}
+
+connect_join()
+{
+	connect_joined && connect_queues && return
+	serial=$(udevadm info --query=property --property=ID_SERIAL --value "/dev/$path_disk") || return
+	connect_map_text | put_file "$multipath_folder/bascule-$wwid.conf" 644
+	[ $? -ne 2 ] || return 1
+	systemctl -q is-enabled multipathd || systemctl --no-reload enable multipathd 2>&1 || return
+	multipath -a "/dev/$path_disk" && systemctl reload-or-restart multipathd || return
+	until_true 60 connect_joined || fail no-map "$lun_name"
+}
+
+# A path that was set up and is away is no work to do while the other one carries.
+connect_path_holds()
+{
+	if ! connect_sessions; then
+		connect_two && connect_lasting && [ -z "$away" ] || todo no-session "$target_name" "$portal" || return
+		away=$portal
+		return 0
+	fi
 	[ $sessions -eq 1 ] || fail two-sessions "$target_name" "$sessions" || return
 	connect_disk || todo no-disk "$lun_name" "$lun_number" || return
 	connect_wwid || todo no-wwid "$lun_name" || return
+	[ "${first_wwid:=$wwid}" = "$wwid" ] || fail other-disk "$lun_name" "$portal" || return
 	value lun.wwid "$wwid"
-	connect_linked || todo no-link "$lun_name" "$wwid" || return
+	connect_two || connect_linked || todo no-link "$lun_name" "$wwid" || return
 	connect_lasting || todo not-lasting "$target_name" || return
 	connect_recorded && connect_waits || todo gives-up "$lun_name" "$target_name"
+}
+
+check()
+{
+	away=
+	first_wwid=
+	connect_each connect_path_holds || return
+	connect_two || return 0
+	connect_joined || todo no-map "$lun_name" || return
+	connect_queues || todo gives-up "$lun_name" "$target_name" || return
+	[ -z "$away" ] || warn one-path "$node_name" "$lun_name" "$away"
 }
 
 # connect_put NAMES: the lines from stdin take the place of those that the record has under these names (a
@@ -129,9 +186,10 @@ connect_chap()
 		"password = $connect_secret" | connect_put 'session\.auth\.(authmethod|username|password)'
 }
 
+# A discovery writes the records of all portals anew, unless it is told to add only.
 connect_login()
 {
-	iscsiadm -m discovery -t sendtargets -p "$portal" || fail no-discovery "$portal" || return
+	iscsiadm -m discovery -t sendtargets -p "$portal" ${target_portal2:+-o new} || fail no-discovery "$portal" || return
 	connect_record || fail not-offered "$target_iqn" "$portal" || return
 	connect_chap || return
 	connect_recorded || connect_patience | connect_put "$connect_timeouts" || return
@@ -141,11 +199,10 @@ connect_login()
 	iscsiadm -m node -T "$target_iqn" -p "$portal" -l || fail refused "$target_name" "$node_iqn" || return
 }
 
-connect_ready() { connect_sessions && connect_disk && connect_wwid && connect_linked; }
+connect_ready() { connect_sessions && connect_disk && connect_wwid && { connect_two || connect_linked; }; }
 
-apply()
+connect_path()
 {
-	connect_names
 	connect_sessions || connect_login || return
 	if ! connect_lasting; then
 		iscsiadm -m node -T "$target_iqn" -p "$portal" -o update -n node.startup -v automatic || return
@@ -157,7 +214,27 @@ apply()
 		! connect_disk || udevadm trigger --settle "/sys/block/$disk"
 		until_true 25 connect_ready || fail no-disk "$lun_name" "$lun_number" || return
 	fi
+	path_disk=$disk
 	connect_wait
+}
+
+# A disk that is in use cannot become one path of a map, and a second login would make it appear twice.
+connect_at_rest()
+{
+	cluster_daemons
+	[ -n "$daemons" ] && connect_sessions || return 0
+	for lun_dir in "$session"/device/target*/*/block/*; do
+		lun_mapped
+		[ -z "$lun_map" ] || return 0
+	done
+	fail cluster-runs "$node_name" "$target_name"
+}
+
+apply()
+{
+	! connect_two || connect_each connect_at_rest || return
+	connect_each connect_path || return
+	! connect_two || connect_join
 }
 
 # Nobody on this machine counts on the disk: neither the fencing service nor any other program.
@@ -170,10 +247,19 @@ connect_let_go()
 *}"
 }
 
-# Only this LUN's disk goes; the session goes with the last disk.
-undo()
+connect_part()
 {
-	connect_names
+	connect_sessions && connect_disk && connect_wwid && connect_joined || return 0
+	connect_let_go || return
+	first_line "/sys/block/$disk/dm/uuid"
+	serial=${line#mpath-}
+	first_line "/sys/block/$disk/dm/name"
+	multipath -w "$serial" && multipath -f "$line" && rm -f "$multipath_folder/bascule-$wwid.conf"
+}
+
+# Only this LUN's disk goes; the session goes with the last disk.
+connect_leave()
+{
 	connect_sessions || return 0
 	if connect_disk; then
 		connect_let_go || return
@@ -185,4 +271,10 @@ undo()
 	iscsiadm -m node -T "$target_iqn" -p "$portal" -u || return
 	iscsiadm -m node -T "$target_iqn" -p "$portal" -o delete
 	rm -f "$proof"
+}
+
+undo()
+{
+	! connect_two || connect_each connect_part || return
+	connect_each connect_leave
 }

@@ -1,6 +1,4 @@
 install_agent=/usr/local/sbin/bascule-alert
-install_panic=/etc/sysctl.d/60-bascule-panic.conf
-install_restarts=/etc/needrestart/conf.d/bascule.conf
 
 # Who shoots a node first has to miss it (token, then consensus), may have to wait its turn (of two nodes one
 # does, as long as a watchdog) and then waits for the mailbox's message time. A machine that is back before
@@ -122,16 +120,23 @@ install_agent_text()
 		esac
 		work=$(mktemp) || return
 		best=$(heaviest)
+		devices=$(sed -n '/<primitive .*class="stonith"/s/.* id="\(fencing[^"]*\)".*/\1/p' "$work.cib")
 		rm -f "$work" "$work.cib"
-		[ -n "$best" ] || return 0
-		delay=$(crm_resource --resource fencing --get-parameter pcmk_delay_base 2>/dev/null) || return
+		for device in ${best:+$devices}; do
+			spare
+		done
+	}
+
+	spare()
+	{
+		delay=$(crm_resource --resource "$device" --get-parameter pcmk_delay_base 2>/dev/null) || return
 		seconds=$(printf '%s\n' "$delay" | tr ';:' '\n\n' | sed -n 's/^\([1-9][0-9]*\)s$/\1/p' | head -n 1)
 		[ -n "$seconds" ] || return 0
 		new=$(printf '%s\n' "$delay" | tr ';' '\n' | sed -e 's/:.*//' | while read -r node; do
 			[ "$node" = "$best" ] && printf '%s:%ss;' "$node" "$seconds" || printf '%s:0s;' "$node"
 		done)
 		new=${new%;}
-		[ "$new" = "$delay" ] || crm_resource --resource fencing --set-parameter pcmk_delay_base --parameter-value "$new"
+		[ "$new" = "$delay" ] || crm_resource --resource "$device" --set-parameter pcmk_delay_base --parameter-value "$new"
 	}
 
 	case $CRM_alert_kind in
@@ -139,36 +144,6 @@ install_agent_text()
 	resource) follow ;;
 	esac
 	AGENT
-}
-
-# An update of these packages restarts the cluster under its virtual machines, on all nodes at the same hour.
-install_held='corosync corosync-qdevice dlm-controld pacemaker sbd'
-
-# Those of them that are installed and not held: $loose.
-install_loose()
-{
-	loose=
-	# shellcheck disable=SC2086 # a list of words
-	for install_package in $(dpkg-query -W -f='${Package}=${db:Status-Want}=${db:Status-Status}\n' $install_held 2>/dev/null); do
-		case $install_package in
-		*=hold=*) ;;
-		*=installed) loose="$loose${loose:+ }${install_package%%=*}" ;;
-		esac
-	done
-	[ -n "$loose" ]
-}
-
-# needrestart looks for services whose libraries have changed, and may restart them unasked.
-# shellcheck disable=SC2016 # a variable of Perl
-install_restarts_text()
-{
-	printf '%s\n' '# Written by bascule (service/install): the cluster is restarted node by node, by hand.' \
-		'$nrconf{override_rc}{qr(^(corosync|corosync-qdevice|dlm|pacemaker|sbd|iscsid|open-iscsi)[.]service$)} = 0;'
-}
-
-install_panic_text()
-{
-	printf '%s\n' '# Written by bascule (service/install): a node whose kernel has given up comes back by itself.' 'kernel.panic = 10'
 }
 
 check()
@@ -185,28 +160,7 @@ check()
 		[ "$(cat "$file" 2>/dev/null)" = "$(install_text "$install_unit")" ] || todo order "$install_unit" || return
 	done
 	[ -x $install_agent ] && [ "$(cat $install_agent)" = "$(install_agent_text)" ] || todo agent || return
-	[ ! -L /etc/systemd/system/multi-user.target.wants/libvirt-guests.service ] || todo guests || return
-	[ "$(cat /proc/sys/kernel/panic)" = 10 ] && [ -e $install_panic ] || todo panic "$node_name" || return
-	! install_loose && [ -e $install_restarts ] || todo loose "${loose:-needrestart}"
-}
-
-# Who stays down after a panic is missed until somebody comes. The kernel tells `read`, which takes single
-# bytes, only the first digit.
-install_put_panic()
-{
-	was panic "$(cat /proc/sys/kernel/panic)" || return
-	install_panic_text | put_file $install_panic 644
-	[ $? -ne 2 ] && echo 10 >/proc/sys/kernel/panic
-}
-
-install_hold()
-{
-	install_restarts_text | put_file $install_restarts 644
-	[ $? -ne 2 ] || return 1
-	install_loose || return 0
-	was held "$loose"
-	# shellcheck disable=SC2086 # a list of words
-	apt-mark hold $loose
+	install_habits
 }
 
 apply()
@@ -224,8 +178,7 @@ apply()
 	done
 	install_agent_text | put_file $install_agent 755
 	[ $? -ne 2 ] || return 1
-	install_put_panic && install_hold || return
-	systemctl --no-reload disable libvirt-guests 2>&1 || :
+	install_mend_habits || return
 	[ -n "$install_changed" ] || return 0
 	systemctl daemon-reload
 	systemctl start virt-guest-shutdown.target || :

@@ -184,6 +184,32 @@ runs()
 	esac
 }
 
+has_agent() { hypervisor dumpxml "$domain" | grep -q "guest_agent.0' state='connected'"; }
+
+# Its file systems are clean: rather a new start than a machine that stays frozen.
+thaw()
+{
+	[ -e "$state.frozen" ] || return 0
+	for try in 1 2 3 4 5 6 7 8 9 10; do
+		if hypervisor domfsthaw "$domain"; then
+			hypervisor domtime "$domain" --now
+			return 0
+		fi
+		sleep $try
+	done
+	say 'its agent does not thaw its file systems: it is switched off'
+	hypervisor destroy "$domain"
+}
+
+# Where a guest agent listens, the disks are made whole first: the state may never be used. Only an agent that
+# can thaw is asked, and a freeze that was not answered may have happened all the same.
+freeze()
+{
+	rm -f "$state.frozen"
+	has_agent && timeout 20 virsh --connect qemu:///system domfsthaw "$domain" >/dev/null && : >"$state.frozen" || return 0
+	timeout 40 virsh --connect qemu:///system domfsfreeze "$domain" && say 'its file systems are frozen'
+}
+
 go_on()
 {
 	mv -f "$state" "$state.used" && sync "$folder" || return
@@ -191,15 +217,19 @@ go_on()
 		say 'its state was not saved to the end: it starts anew'
 	elif ! hypervisor restore "$state.used"; then
 		say 'its saved state cannot be used: it starts anew'
+	else
+		thaw
 	fi
-	rm -f "$state.used"
+	rm -f "$state.used" "$state.frozen"
 }
 
 save()
 {
+	freeze
 	hypervisor save "$domain" "$state.part" && sync "$state.part" && mv -f "$state.part" "$state" && sync "$folder" && return
 	say 'its state could not be saved: it is shut down'
 	rm -f "$state.part"
+	! runs || thaw
 }
 
 case ${1:-} in

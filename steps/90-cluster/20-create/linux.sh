@@ -138,9 +138,9 @@ create_mailbox_text()
 # cluster/quorum. Is there another one to be left?
 create_other_mailbox()
 {
-	! pidof -s corosync >/dev/null && lun_named "$quorum_lun" || return
+	! pidof -s corosync >/dev/null && quorum_named || return
 	quorum_told
-	[ "$boxes" != "$dev" ]
+	[ "$boxes" != "$named" ]
 }
 
 # The others are at rest as well, or look where this node will look: they must be able to reach it.
@@ -148,7 +148,9 @@ create_mailbox_agreed()
 {
 	for create_peer in $nodes_in; do
 		[ "$create_peer" != "$node_name" ] || continue
-		peer_ask "$create_peer" "! pidof -s corosync || grep -q '^SBD_DEVICE=.*$dev' $create_sbd" || return
+		for dev in $named; do
+			peer_ask "$create_peer" "! pidof -s corosync || grep -q '^SBD_DEVICE=.*$dev' $create_sbd" || return
+		done
 	done
 }
 
@@ -303,9 +305,9 @@ create_sbd_file()
 		create_other_mailbox || return 0
 		create_mailbox_agreed || fail not-agreed "$create_peer" "$quorum_lun" || return
 	fi
-	lun_named "$quorum_lun" || fail no-quorum-lun "$quorum_lun" || return
+	quorum_named || fail no-quorum-lun "$mailbox" || return
 	[ ! -e $create_sbd ] || was sbd <$create_sbd
-	create_mailbox_text "$dev" | put_file $create_sbd 644
+	create_mailbox_text "$(printf %s "$named" | tr ' ' ';')" | put_file $create_sbd 644
 	[ $? -ne 2 ]
 }
 

@@ -35,69 +35,10 @@ check()
 	fence_reset || todo same-boot "$node_name"
 }
 
-fence_all_there()
-{
-	cluster_look && [ $quorate = yes ] || return
-	for fence_node in $nodes_in; do
-		case $members in
-		*" $fence_node "*) ;;
-		*) return 1 ;;
-		esac
-	done
-}
-
 # After a restart the node needs some time until it is a member again and the note has come back.
 fence_waits()
 {
 	fence_all_there && fence_last && fence_reset
-}
-
-# What virtual machines run on this node: $fence_busy. 1 when there is none.
-fence_runs()
-{
-	cluster_look || return
-	fence_busy=
-	for fence_item in $started; do
-		case $fence_item in
-		vm-*"@$node_name") fence_busy="$fence_busy${fence_busy:+ }${fence_item%@*}" ;;
-		esac
-	done
-	[ -n "$fence_busy" ]
-}
-
-fence_empty() { ! fence_runs && [ -z "$fence_busy" ]; }
-
-# Has every member the file systems that this node has? Only there a virtual machine goes on while it
-# moves; elsewhere the cluster stops it and starts it anew.
-fence_mounted()
-{
-	cluster_look || return
-	for fence_item in $started; do
-		case $fence_item in
-		fs-*"@$node_name") ;;
-		*) continue ;;
-		esac
-		for fence_node in $members; do
-			case $started in
-			*" ${fence_item%@*}@$fence_node "*) ;;
-			*) return 1 ;;
-			esac
-		done
-	done
-}
-
-# Nothing that clients need may run where a node is reset on purpose: its virtual machines are moved
-# away. The standby is one that the cluster itself forgets when the node leaves.
-fence_standby() { crm_attribute --node "$node_name" --name standby --lifetime reboot "$@"; }
-
-fence_drain()
-{
-	fence_runs || return 0
-	until_settled 240 fence_mounted || fail busy "$node_name" "$fence_busy" || return
-	fence_standby --update on || return
-	until_settled 300 fence_empty && return
-	fence_standby --delete
-	fail busy "$node_name" "$fence_busy"
 }
 
 # The order is given a moment after this job has ended, so that its end is heard; the engine is told

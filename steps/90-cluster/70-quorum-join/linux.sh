@@ -2,40 +2,34 @@ check()
 {
 	cluster_look || todo no-cluster "$node_name" || return
 	quorum_find || return
-	quorum_told
-	case " $boxes " in
-	*" $dev "*) ;;
-	*) todo not-told "$quorum_lun" "$node_name" || return ;;
-	esac
-	quorum_watched "$dev" || todo not-watched "$node_name" "$quorum_lun"
+	! quorum_untold || todo not-told "$untold" "$node_name" || return
+	quorum_watching "$named" || todo not-watched "$node_name" "$quorum_box"
 }
 
-# The new mailbox beside the old one: in a move each message goes to both. Its times must be the old
-# one's, and every node needs its slot before anybody listens there.
+# New mailboxes beside the old ones: in a move each message goes to all. Their times must be the old
+# ones', and every node needs its slot before anybody listens there.
 apply()
 {
 	quorum_find || return
-	quorum_told
+	quorum_untold
 	cluster_nodes
-	quorum_new="$sbd_watchdog,$sbd_msgwait"
-	for quorum_box in $boxes; do
-		[ "$quorum_box" != "$dev" ] || continue
-		quorum_dev=$dev
-		dev=$quorum_box
+	# shellcheck disable=SC2086 # lists of names
+	set -- $boxes $untold
+	[ $# -le 3 ] || fail too-many || return
+	quorum_times=
+	for dev; do
 		if ! sbd_header; then
 			hint stop-all
-			fail no-old "$quorum_box" || return
+			fail no-old "$dev" || return
 		fi
-		dev=$quorum_dev
-		[ "$sbd_watchdog,$sbd_msgwait" = "$quorum_new" ] || fail times "$quorum_lun" || return
+		[ "${quorum_times:=$sbd_watchdog,$sbd_msgwait}" = "$sbd_watchdog,$sbd_msgwait" ] || fail times "$dev" || return
 	done
-	quorum_slots=$(sbd -d "$dev" list) || return
-	for quorum_node in $nodes_in; do
-		printf '%s\n' "$quorum_slots" | grep -q "[[:space:]]${quorum_node}[[:space:]]" ||
-			sbd -d "$dev" allocate "$quorum_node" || return
+	for dev in $named; do
+		quorum_slots=$(sbd -d "$dev" list) || return
+		for quorum_node in $nodes_in; do
+			printf '%s\n' "$quorum_slots" | grep -q "[[:space:]]${quorum_node}[[:space:]]" ||
+				sbd -d "$dev" allocate "$quorum_node" || return
+		done
 	done
-	case " $boxes " in
-	*" $dev "*) quorum_switch "$boxes" ;;
-	*) quorum_switch "$boxes${boxes:+ }$dev" ;;
-	esac
+	quorum_switch "$*"
 }

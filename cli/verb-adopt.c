@@ -1,0 +1,282 @@
+/* bascule adopt: asks the machines of a cluster that is there, and writes its cluster file. */
+#include "cli/verb.h"
+
+#include <signal.h>
+#include <sys/stat.h>
+
+#include "base/nls.h"
+#include "base/paths.h"
+#include "base/text.h"
+#include "cli/answers.h"
+#include "cli/session.h"
+#include "engine/model/adopt.h"
+
+enum { TEXT_MAX = 4 << 20, LEFT_MAX = 64 << 10, COMPLAINT_MAX = 8192, SURVEY_MS = 600000, LEFT_COLUMNS = 74 };
+
+struct inquiry {
+	struct adopting *a;
+	const struct node *node;
+	struct survey *survey;
+	struct transport *transport;
+	struct str out, complaint;
+	char nonce[33];
+};
+
+struct adopting {
+	struct session s; /* its model: the machines as they were typed */
+	struct survey surveys[NODES_MAX];
+	size_t open;
+	int code;
+};
+
+/* [USER@]HOST[:PORT]; who is not root becomes it by sudo. */
+static int
+machine_add(struct model *m, const char *word, struct err *err)
+{
+	CLEANUP(freep) char *user = xstrdup(word);
+	char *at = strrchr(user, '@'), *host = at ? at + 1 : user;
+	char *port = strchr(host, ':') == strrchr(host, ':') ? strchr(host, ':') : NULL;
+	struct node *n;
+
+	if (at)
+		*at = '\0';
+	if (port)
+		*port++ = '\0';
+	n = section_add(m, SECTION_NODE, host);
+	n->ssh.sudo = at && strcmp(user, "root") != 0;
+	return field_set(field_find("node.ssh.host"), m, n, *host ? host : "?", err) ||
+	       field_set(field_find("node.ssh.port"), m, n, port ? port : "", err) ||
+	       field_set(field_find("node.ssh.user"), m, n, at ? user : "", err);
+}
+
+/* In the lab a name is a practice machine's or nobody's, and the file does not say how it is reached. */
+static int
+machines_add(struct adopting *a, const struct options *o, struct err *err)
+{
+	struct model *m = &a->s.ws.model;
+
+	if (!o->words.n || o->world == WORLD_SIMULATED) {
+		err_set(err, E_INPUT, _("name the nodes of a cluster of real or practice machines"));
+		err_hint(err, _("For example: bascule adopt hv-1 admin@hv-2"));
+		return E_INPUT;
+	}
+	for (size_t i = 0; i < o->words.n; i++) {
+		if (machine_add(m, o->words.at[i], err))
+			return E_INPUT;
+		if (o->world == WORLD_LAB)
+			m->nodes.at[i].ssh = (struct ssh_login){ .port = 22 };
+		a->surveys[i].ssh = m->nodes.at[i].ssh;
+	}
+	if (workspace_world(&a->s.ws, (enum world)o->world, err))
+		return err->code;
+	for (size_t i = 0; i < m->nodes.n; i++)
+		if (!*m->nodes.at[i].ssh.host)
+			return err_set(err, E_INPUT, _("the lab has no machine '%s'"), m->nodes.at[i].name);
+	return 0;
+}
+
+/* ---- asking ---- */
+
+static const char *
+last_line(struct str *text)
+{
+	while (text->len && text->s[text->len - 1] == '\n')
+		text->s[--text->len] = '\0';
+	return strchr(str_text(text), '\n') ? strrchr(text->s, '\n') + 1 : str_text(text);
+}
+
+static void
+inquiry_output(void *ctx, int stream, const char *data, size_t n)
+{
+	struct inquiry *q = ctx;
+
+	str_addn(stream == 1 ? &q->out : &q->complaint, data, n);
+}
+
+static void
+inquiry_done(void *ctx, int status, const struct err *link)
+{
+	struct inquiry *q = ctx;
+	const char *line = last_line(&q->out);
+	struct err err = *link;
+
+	if (!err.code && (status || !(q->survey->told = json_parse(line, strlen(line), &err)))) {
+		err_set(&err, E_REMOTE, _("%s could not be read: %s"), q->node->name, last_line(&q->complaint));
+		err_hint(&err, _("It takes root, or USER@NODE for sudo, and python3 there."));
+	}
+	if (err.code && q->a->code != EXIT_STOPPED) {
+		err_print(&err);
+		q->a->code = EXIT_UNTOLD;
+	}
+	if (!--q->a->open)
+		loop_stop(q->a->s.ws.loop);
+}
+
+static void
+inquiry_begin(struct inquiry *q, const struct str *script, const struct asker *asker)
+{
+	const struct workspace *ws = &q->a->s.ws;
+	struct err err = { 0 };
+
+	q->out = STR_INIT(TEXT_MAX);
+	q->complaint = STR_INIT(COMPLAINT_MAX);
+	random_hex(q->nonce, 16);
+	q->transport = ws->sv->connect(ws->loop, &ws->model, ws->world, q->node, asker, &err);
+	if (!q->transport)
+		return inquiry_done(q, 0, &err);
+	q->transport->ops->exec(q->transport, &(struct exec_req){
+		.verb = VERB_CHECK, .nonce = q->nonce, .script = script->s, .script_len = script->len,
+		.deadline_ms = SURVEY_MS, .on_out = inquiry_output, .on_done = inquiry_done, .ctx = q });
+}
+
+static void
+stop_asked(void *ctx)
+{
+	struct adopting *a = ctx;
+
+	a->code = EXIT_STOPPED;
+	loop_stop(a->s.ws.loop);
+}
+
+static int
+machines_ask(struct adopting *a, struct err *err)
+{
+	CLEANUP(freep) char *path = paths_data("steps/adopt.py");
+	CLEAN_STR program = STR_INIT(TEXT_MAX), script = STR_INIT(TEXT_MAX);
+	struct answers_spec spec = { .o = a->s.o, .tty = session_has_tty(), .secret = session_secret, .secret_ctx = &a->s };
+	const struct workspace *ws = &a->s.ws;
+	struct inquiry inquiries[NODES_MAX];
+	struct asker asker = { .fn = answers_ask };
+
+	if (file_read(path, &program, err))
+		return err->code;
+	str_add(&script, "[ \"$(id -u)\" = 0 ] || { id >&2; exit 1; }\nLC_ALL=C.UTF-8 PATH=$PATH:/usr/sbin:/sbin python3 -I -c ");
+	str_quote_sh(&script, str_text(&program));
+	asker.front = answers_new(ws->loop, &spec);
+	loop_signal(ws->loop, SIGINT, stop_asked, a);
+	a->open = ws->model.nodes.n;
+	for (size_t i = 0; i < ws->model.nodes.n; i++) {
+		inquiries[i] = (struct inquiry){ .a = a, .node = &ws->model.nodes.at[i], .survey = &a->surveys[i] };
+		inquiry_begin(&inquiries[i], &script, &asker);
+	}
+	if (a->open)
+		loop_run(ws->loop);
+	answers_cancel(asker.front);
+	for (size_t i = 0; i < ws->model.nodes.n; i++) {
+		if (inquiries[i].transport)
+			inquiries[i].transport->ops->close(inquiries[i].transport);
+		str_done(&inquiries[i].out);
+		str_done(&inquiries[i].complaint);
+	}
+	answers_free(asker.front);
+	return 0;
+}
+
+/* ---- the file ---- */
+
+struct listing {
+	struct str *out;
+	const char *margin;
+	bool begun;
+};
+
+static void
+listing_line(void *ctx, const char *text)
+{
+	struct listing *l = ctx;
+
+	str_addf(l->out, "%s%s%s\n", l->margin, l->begun ? "    " : "  ", text);
+	l->begun = true;
+}
+
+static void
+left_add(struct str *out, const char *margin, const char *left)
+{
+	CLEANUP(freep) char *lines = xstrdup(left);
+
+	if (*left)
+		str_addf(out, "%s%s\n", margin, _("Not understood, and left as it is:"));
+	for (char *rest = lines, *line; (line = strsep(&rest, "\n")) && *line;)
+		text_wrap(line, LEFT_COLUMNS, listing_line, &(struct listing){ out, margin, false });
+}
+
+static void
+result_print(const struct options *o, const struct model *m, const char *path, const char *left)
+{
+	const char *world = o->world == WORLD_LAB ? " --world=lab" : "";
+	CLEAN_STR text = STR_INIT(TEXT_MAX);
+
+	left_add(&text, "", left);
+	printf(_("%s is described in %s. No machine was changed.\n"), m->cluster.name, path);
+	printf(_("Nodes: %zu. Virtual machines: %zu. LUNs: %zu. Networks: %zu.\n"), model_count_role(m, ROLE_HYPERVISOR),
+	       m->vms.n, m->luns.n, m->networks.n);
+	printf("\n%s%s", str_text(&text), text.len ? "\n" : "");
+	printf(_("What differs from what bascule would build, its report, and the drills:\n"));
+	printf("  bascule check %s%s\n  bascule report %s%s\n  bascule drill %s%s\n", path, world, path, world, path, world);
+}
+
+static int
+path_check(const char *path, struct err *err)
+{
+	struct stat st;
+
+	if (!path || lstat(path, &st))
+		return 0;
+	err_set(err, E_INPUT, _("'%s' is there already"), path);
+	err_hint(err, _("Name another file with --to=FILE."));
+	return E_INPUT;
+}
+
+/* `adopted` comes first: the names after it may be such as only other tools give. */
+static int
+file_make(const struct adopting *a, struct model *m, const char *left, struct err *err)
+{
+	CLEANUP(freep) char *path = a->s.o->to ? xstrdup(a->s.o->to) : xasprintf("%s.ini", m->cluster.name);
+	CLEAN_STR head = STR_INIT(TEXT_MAX);
+
+	str_addf(&head, "# %s\n", _("A cluster as 'bascule adopt' found it: see bascule-cluster-file(5)."));
+	left_add(&head, "# ", left);
+	str_add(&head, "\n[cluster]\nadopted = yes\n");
+	model_set_source(m, head.s, head.len);
+	if (path_check(path, err) || a->s.ws.sv->inventory_write(m, path, err))
+		return err->code;
+	result_print(a->s.o, m, path, left);
+	return 0;
+}
+
+static int
+adopt(struct adopting *a)
+{
+	CLEAN_STR left = STR_INIT(LEFT_MAX);
+	struct err err = { 0 };
+	struct model found;
+
+	model_init(&found);
+	if (path_check(a->s.o->to, &err) || machines_add(a, a->s.o, &err) || machines_ask(a, &err) ||
+	    (!a->code && (model_adopt(&found, a->surveys, a->s.ws.model.nodes.n, &left, &err) ||
+			  file_make(a, &found, str_text(&left), &err)))) {
+		err_print(&err);
+		a->code = err_exit(&err);
+	}
+	if (a->code)
+		fprintf(stderr, _("Nothing was done.\n"));
+	model_done(&found);
+	return a->code;
+}
+
+int
+verb_adopt(const struct services *sv, int argc, char **argv)
+{
+	struct options o;
+	struct adopting a = { .s.o = &o };
+	int code = EXIT_INPUT;
+
+	workspace_init(&a.s.ws, sv, NULL);
+	if (options_parse(&o, argc, argv) && !session_secrets(&a.s))
+		code = adopt(&a);
+	for (size_t i = 0; i < NODES_MAX; i++)
+		json_decref(a.surveys[i].told);
+	session_done(&a.s);
+	options_done(&o);
+	return code;
+}

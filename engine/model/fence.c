@@ -1,0 +1,230 @@
+/* Fence devices of the cluster file: see fence.h. */
+#include "engine/model/fence.h"
+
+#include <stdio.h>
+#include <strings.h>
+
+#include "base/nls.h"
+#include "engine/model/field.h"
+#include "engine/model/setting.h"
+
+bool
+fence_plug(const struct fence *f, const struct node *n, char plug[PATH_SIZE])
+{
+	const char *rest = f->plug;
+	char word[PATH_SIZE];
+
+	if (f->state != PRESENT || n->state != PRESENT)
+		return false;
+	if (f->node[0])
+		return !strcmp(f->node, n->name) && str_put(plug, PATH_SIZE, f->plug);
+	while (setting_word(&rest, word))
+		if (str_starts(word, n->name) && word[strlen(n->name)] == ':')
+			return str_put(plug, PATH_SIZE, word + strlen(n->name) + 1);
+	return false;
+}
+
+bool
+node_has_fence(const struct model *m, const struct node *n)
+{
+	const struct fence *f;
+	char plug[PATH_SIZE];
+
+	vec_each(f, &m->fences)
+		if (fence_plug(f, n, plug))
+			return true;
+	return false;
+}
+
+/* ---- one parameter ---- */
+
+static bool
+fence_param_is_ours(const char *name)
+{
+	return word_in("action plug port nodename delay help version pcmk_host_list pcmk_host_map pcmk_host_check "
+		       "pcmk_delay_base pcmk_delay_max", name);
+}
+
+bool
+fence_param_is_offered(const struct agent_param *p)
+{
+	return !p->deprecated && !fence_param_is_ours(p->name);
+}
+
+void
+fence_param_help(const struct agent_param *p, struct str *out)
+{
+	str_addf(out, "%s%s", p->help, str_ends(p->help, ".") ? "" : ".");
+	for (size_t i = 0; p->choices[i]; i++)
+		str_addf(out, " %s%s", p->choices[i], p->choices[i + 1] ? "," : ".");
+	if (!strcmp(p->type, "boolean"))
+		str_addf(out, " %s", _("Write yes or no."));
+	if (p->secret)
+		str_addf(out, " %s", _("A secret: write ask."));
+	if (*p->fallback)
+		str_addf(out, _(" Default: %s."), p->fallback);
+	else if (p->required)
+		str_addf(out, " %s", _("Must be given."));
+}
+
+static int
+secret_reject(const char *name, struct err *err)
+{
+	err_set(err, E_INPUT, _("a secret does not belong in the cluster file"));
+	err_hint(err, _("Write %s = ask: it is then asked for, or read from --secrets."), name);
+	return E_INPUT;
+}
+
+/* What is called like a secret must not wait for the agent's word: it would be in a script by then. */
+int
+fence_check_item(const char *name, const char *text, struct err *err)
+{
+	bool secret = (strcasestr(name, "pass") || strcasestr(name, "secret") || strcasestr(name, "token")) &&
+		      !str_ends(name, "_script") && !str_ends(name, "_file");
+
+	if (fence_param_is_ours(name))
+		return setting_reject(err, _("It follows from node, plug and delay; a TCP or UDP port is called ipport."),
+				      _("the cluster sets this parameter itself"));
+	return secret && strcmp(text, FENCE_ASK) != 0 ? secret_reject(name, err) : 0;
+}
+
+static int
+unknown_reject(const struct fence *f, const struct agent *a, const char *name, struct err *err)
+{
+	const struct agent_param *p;
+
+	err_set(err, E_INPUT, _("%s has no parameter '%s'"), f->agent, name);
+	err_hint(err, _("'bascule explain %s' lists them."), f->agent);
+	vec_each(p, &a->params)
+		if (fence_param_is_offered(p) && str_distance(name, p->name, 2) <= 2)
+			err_hint(err, _("Did you mean '%s'?"), p->name);
+	return E_INPUT;
+}
+
+static int
+choice_check(const char *const *choices, const char *text, struct err *err)
+{
+	CLEAN_STR all = STR_INIT(200);
+
+	for (size_t i = 0; choices[i]; i++) {
+		if (!strcasecmp(choices[i], text))
+			return 0;
+		str_addf(&all, "%s%s", i ? ", " : "", choices[i]);
+	}
+	return all.len ? setting_reject(err, "", _("'%s' is not one of %s"), text, str_text(&all)) : 0;
+}
+
+int
+fence_check_param(const struct fence *f, const struct agent *a, const char *name, const char *text,
+		  struct err *err)
+{
+	static const char *const booleans[] = { "yes", "no", "1", "0", "true", "false", "on", "off", NULL };
+	const struct agent_param *p = agent_param(a, name);
+	uint64_t number;
+
+	if (!*text || str_starts(name, "pcmk_")) /* Pacemaker's own, of every device */
+		return 0;
+	if (!p)
+		return unknown_reject(f, a, name, err);
+	if (!strcmp(text, FENCE_ASK))
+		return 0;
+	if (p->secret)
+		return secret_reject(name, err);
+	if (word_in("integer second", p->type) && !str_to_u64(text, &number))
+		return setting_reject(err, _("Write digits only."), _("'%.80s' is not a number"), text);
+	return choice_check(strcmp(p->type, "boolean") ? p->choices : booleans, text, err);
+}
+
+/* ---- a device ---- */
+
+static int
+fence_line(const struct model *m, const struct fence *f, const char *key)
+{
+	return model_line(m, SECTION_FENCE, f->name, key);
+}
+
+static bool
+param_is_missing(const struct fence *f, const struct agent_param *p)
+{
+	if (!p->required || p->deprecated || *p->fallback)
+		return false;
+	if (!strcmp(p->name, "plug"))
+		return !f->plug[0];
+	return !fence_param_is_ours(p->name) && !items_text(&f->params, p->name) &&
+	       !items_text(&f->params, p->replaces);
+}
+
+static void
+params_check(const struct model *m, const struct fence *f, struct notes *notes)
+{
+	struct agent *a = agent_load(f->agent);
+	const struct agent_param *p;
+
+	if (!a)
+		return;
+	for (size_t i = 0; i < f->params.n; i++) {
+		const struct item *one = &f->params.at[i];
+		struct err err = { 0 };
+
+		if (fence_check_param(f, a, one->name, one->text, &err))
+			notes_add(notes, fence_line(m, f, one->name), err.hint, "%s", err.what);
+	}
+	vec_each(p, &a->params)
+		if (param_is_missing(f, p))
+			notes_add(notes, fence_line(m, f, ""), p->help, _("'%s' is missing in this section"), p->name);
+	agent_free(a);
+}
+
+static void
+plugs_check(const struct model *m, const struct fence *f, struct notes *notes)
+{
+	const char *hint = _("Write node = NAME, or for several nodes plug = NODE:PLUG NODE:PLUG.");
+	const struct node *n = model_node(m, f->node);
+	const char *rest = f->node[0] ? "" : f->plug;
+	char word[PATH_SIZE];
+
+	if ((!f->node[0] && !f->plug[0]) || (n && !(n->roles & ROLE_HYPERVISOR)))
+		notes_add(notes, fence_line(m, f, "node"), hint, _("fence device '%s' switches no hypervisor"), f->name);
+	if (strpbrk(f->plug, f->node[0] ? " ;=" : ";="))
+		notes_add(notes, fence_line(m, f, "plug"), hint, _("'%.80s' is not a single word"), f->plug);
+	while (setting_word(&rest, word)) {
+		char *plug = word;
+
+		n = model_node(m, strsep(&plug, ":"));
+		if (!n || !(n->roles & ROLE_HYPERVISOR) || !plug || !*plug)
+			notes_add(notes, fence_line(m, f, "plug"), hint, _("'%.80s' is no hypervisor with its plug"), word);
+	}
+}
+
+/* A section that was copied and not changed would switch off the node that has taken over. */
+static void
+twins_check(const struct model *m, const struct fence *f, const struct fence *other, struct notes *notes)
+{
+	char plug[PATH_SIZE], other_plug[PATH_SIZE];
+	const struct node *a, *b;
+
+	if (strcmp(f->agent, other->agent) != 0 || !field_equal(field_in(SECTION_FENCE, "parameters"), f, other))
+		return;
+	vec_each(a, &m->nodes)
+		vec_each(b, &m->nodes)
+			if ((f == other ? a > b : a != b) && fence_plug(f, a, plug) &&
+			    fence_plug(other, b, other_plug) && !strcmp(plug, other_plug))
+				notes_add(notes, fence_line(m, f, "plug"), _("Each node has an address or a plug of its own."),
+					  _("fencing '%s' would switch off '%s' as well"), a->name, b->name);
+}
+
+/* The devices of an adopted cluster are described, not set up: they are as they are. */
+void
+fences_check(const struct model *m, struct notes *notes)
+{
+	const struct fence *f;
+
+	vec_each(f, &m->fences) {
+		if (f->state != PRESENT || m->cluster.adopted)
+			continue;
+		plugs_check(m, f, notes);
+		params_check(m, f, notes);
+		for (const struct fence *other = m->fences.at; other <= f; other++)
+			twins_check(m, f, other, notes);
+	}
+}

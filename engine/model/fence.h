@@ -1,0 +1,26 @@
+/* Fence devices of the cluster file: whom each one switches, and whether its agent would take it. */
+#ifndef ENGINE_FENCE_H
+#define ENGINE_FENCE_H
+
+#include "base/notes.h"
+#include "base/str.h"
+#include "engine/model/agent.h"
+
+/* The value of a parameter that is asked for as the secret fence.DEVICE.PARAMETER. */
+#define FENCE_ASK "ask"
+
+/* Does the device switch this node? Its plug there; "" where it needs none. Neither is leaving. */
+bool fence_plug(const struct fence *f, const struct node *n, char plug[PATH_SIZE]);
+bool node_has_fence(const struct model *m, const struct node *n);
+/* Not those with an old name, and not those that the cluster gives itself. */
+bool fence_param_is_offered(const struct agent_param *p);
+/* The agent's sentence, which is English, and what the parameter may be. */
+void fence_param_help(const struct agent_param *p, struct str *out);
+/* What can be told without the agent; for the field table. */
+int fence_check_item(const char *name, const char *text, struct err *err);
+/* And by what the agent says of itself. */
+int fence_check_param(const struct fence *f, const struct agent *a, const char *name, const char *text,
+		      struct err *err);
+void fences_check(const struct model *m, struct notes *notes);
+
+#endif

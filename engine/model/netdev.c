@@ -1,0 +1,105 @@
+/* Bonds, VLANs and bridges: see netdev.h. */
+#include "engine/model/netdev.h"
+
+#include <stdio.h>
+
+#include "base/nls.h"
+#include "engine/model/field.h"
+#include "engine/model/setting.h"
+
+enum { LINK_NAME_MAX = 15, VLAN_MAX = 4094 };
+
+/* How many there are; E_INPUT where one can't be a name for the kernel. */
+static int
+names_count(const char *text, struct err *err)
+{
+	char word[PATH_SIZE];
+	int n = 0;
+
+	for (; setting_word(&text, word); n++)
+		if (!setting_is_word(word) || strlen(word) > LINK_NAME_MAX)
+			return setting_reject(err, _("Use at most 15 letters, digits, '-', '_' and '.'."),
+					      _("'%.80s' is not the name of a NIC"), word);
+	return n;
+}
+
+int
+netdev_check_cards(const struct model *m, const void *object, const char *text, struct err *err)
+{
+	(void)m;
+	(void)object;
+	return names_count(text, err) == E_INPUT ? E_INPUT : 0;
+}
+
+/* What stands behind its kind and a VLAN's number. */
+static const char *
+cards_of(const char *text, char kind[PATH_SIZE], uint64_t *vlan)
+{
+	char number[PATH_SIZE];
+
+	*vlan = 0;
+	if (setting_word(&text, kind) && !strcmp(kind, "vlan") && setting_word(&text, number) &&
+	    !str_to_u64(number, vlan))
+		*vlan = 0;
+	return text;
+}
+
+int
+netdev_check_item(const char *name, const char *text, struct err *err)
+{
+	char kind[PATH_SIZE];
+	uint64_t vlan;
+	int n = names_count(cards_of(text, kind, &vlan), err);
+
+	if (n == E_INPUT || names_count(name, err) == E_INPUT)
+		return E_INPUT;
+	if (word_in("bond lacp", kind) ? n > 1 : n == 1 && (!strcmp(kind, "bridge") || (vlan && vlan <= VLAN_MAX)))
+		return 0;
+	return setting_reject(err, _("Write: bond eth3 eth4, lacp eth3 eth4, vlan 20 eth3, or bridge eth3."),
+			      _("'%.80s' is no bond, VLAN or bridge"), text);
+}
+
+/* A VLAN leaves its card to others; a bond or a bridge takes it. */
+static bool
+link_takes(const struct item *link, const char *card)
+{
+	char kind[PATH_SIZE];
+	uint64_t vlan;
+	const char *cards = cards_of(link->text, kind, &vlan);
+
+	return !vlan && word_in(cards, card);
+}
+
+static void
+card_check(const struct node *n, size_t at, const char *card, int line, struct notes *notes)
+{
+	const struct item *link = &n->links.at[at];
+
+	if (link_takes(link, card) && node_nic(n, card))
+		notes_add(notes, line, _("Move the card's nic line to the bond or bridge."),
+			  _("%s belongs to %s and cannot have a network of its own"), card, link->name);
+	for (size_t i = 0; i < n->links.n; i++)
+		if (i >= at && !strcmp(n->links.at[i].name, card))
+			notes_add(notes, line, _("Write the lower one first."),
+				  _("%s stands on %s, which is not made before it"), link->name, card);
+		else if (i < at && link_takes(link, card) && link_takes(&n->links.at[i], card))
+			notes_add(notes, line, _("A card is in one bond or bridge at most."),
+				  _("%s belongs to %s already"), card, n->links.at[i].name);
+}
+
+void
+netdevs_check(const struct model *m, struct notes *notes)
+{
+	const struct node *n;
+
+	vec_each(n, &m->nodes)
+		for (size_t i = 0; i < n->links.n; i++) {
+			char key[NAME_SIZE + 8], word[PATH_SIZE];
+			uint64_t vlan;
+			const char *cards = cards_of(n->links.at[i].text, word, &vlan);
+
+			snprintf(key, sizeof key, "link.%s", n->links.at[i].name);
+			while (setting_word(&cards, word))
+				card_check(n, i, word, model_line(m, SECTION_NODE, n->name, key), notes);
+		}
+}

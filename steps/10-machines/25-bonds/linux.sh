@@ -1,0 +1,146 @@
+bonds_folder=/etc/systemd/network
+bonds_mark='# Written by bascule (machines/bonds).'
+
+# bonds_each FUNCTION: with $name, $kind, $cards, and the number $vlan; $as is its line.
+bonds_each()
+{
+	while IFS=$bascule_tab read -r name as; do
+		[ -n "$name" ] || continue
+		# shellcheck disable=SC2086 # its words
+		bonds_words $as
+		"$1" </dev/null || return
+	done <<-EOF
+	$node_links
+	EOF
+}
+
+bonds_words()
+{
+	kind=$1
+	vlan=$2
+	[ "$kind" != vlan ] || shift
+	shift
+	cards=$*
+	netdev=$bonds_folder/03-bascule-$name.netdev
+}
+
+# A bond that was found may have any mode.
+bonds_is_kind()
+{
+	case $kind in
+	bond) [ -d "/sys/class/net/$name/bonding" ] ;;
+	lacp) grep -qs '^802.3ad' "/sys/class/net/$name/bonding/mode" ;;
+	bridge) [ -d "/sys/class/net/$name/bridge" ] ;;
+	vlan) grep -Eqs "^$name *[|] *$vlan *[|] *$cards\$" /proc/net/vlan/config ;;
+	esac
+}
+
+bonds_holds()
+{
+	[ -e "/sys/class/net/$name" ] || todo missing "$node_name" "$name" || return
+	bonds_is_kind || fail differs "$name" "$as" || return
+	for card in $cards; do
+		[ -e "/sys/class/net/$name/lower_$card" ] || todo no-member "$card" "$name" || return
+		first_line "/sys/class/net/$card/carrier"
+		[ "$line" = 1 ] || warn no-carrier "$card" "$name"
+	done
+	[ -e "$netdev" ] || nic_keeper "$name" || nic_keeper "$card" || todo not-lasting "$name"
+}
+
+check()
+{
+	if [ "$task_undo" = yes ]; then
+		grep -rqsxF "$bonds_mark" $bonds_folder || return 7
+		return
+	fi
+	bonds_each bonds_holds
+}
+
+# CARD is about to lose its addresses.
+bonds_unused()
+{
+	bonds_has=$(ip -o address show dev "$1" scope global 2>/dev/null)
+	[ -n "$bonds_has" ] || return 0
+	for door in $(ssh_doors); do
+		case $bonds_has in
+		*" $door/"*) fail would-cut "$1" "$name" || return ;;
+		esac
+	done
+	cluster_daemons
+	[ -z "$daemons" ] || fail cluster-runs "$1" "$node_name"
+}
+
+bonds_may()
+{
+	! bonds_holds >/dev/null || return 0
+	for card in $cards; do
+		[ -e "/sys/class/net/$card" ] || word_in "$card" "$bonds_new" || fail no-nic "$card" "$node_name" || return
+		! nic_keeper "$card" || fail other-manager "$card" "$other" "$name" || return
+		[ "$kind" = vlan ] || bonds_unused "$card" || return
+	done
+	bonds_new="$bonds_new $name"
+}
+
+# FILE LINE…
+bonds_put()
+{
+	file=$bonds_folder/$1
+	shift
+	printf '%s\n' "$bonds_mark" "$@" | put_file "$file" 644
+	[ $? -ne 2 ]
+}
+
+# RANK CARD [LINE]: up, without an address. Of a card's files the first counts: 03 makes it a member, 04 is the
+# virtual switch's, 05 gives it an address, 06 is for when there is no other.
+bonds_card()
+{
+	bonds_put "$1-bascule-$2.network" '[Match]' "Name=$2" '[Link]' RequiredForOnline=no '[Network]' \
+		LinkLocalAddressing=no IPv6AcceptRA=no ${3:+"$3"}
+}
+
+# A VLAN is named in its card's file, whichever of them that is or will be.
+bonds_tag()
+{
+	for bonds_file in "03-bascule-$cards" "05-bascule-$cards" "06-bascule-$cards" \
+		$(printf %s "$nics" | awk -F '\t' -v card="$cards" '$1 == card && $5 == "switch" { print "04-bascule-port" }'); do
+		bonds_put "$bonds_file.network.d/$name.conf" '[Network]' "VLAN=$name" || return
+	done
+	bonds_card 06 "$cards"
+}
+
+bonds_make()
+{
+	word_in "$name" "$bonds_new" || return 0
+	case $kind in
+	bond) set -- Kind=bond '[Bond]' Mode=active-backup MIIMonitorSec=100ms ;;
+	lacp) set -- Kind=bond '[Bond]' Mode=802.3ad MIIMonitorSec=100ms LACPTransmitRate=fast ;;
+	bridge) set -- Kind=bridge '[Bridge]' STP=no ForwardDelaySec=0 MulticastSnooping=no ;;
+	vlan) set -- Kind=vlan '[VLAN]' "Id=$vlan" ;;
+	esac
+	bonds_put "${netdev##*/}" '[NetDev]' "Name=$name" "$@" && bonds_card 06 "$name" || return
+	for card in $cards; do
+		case $kind in
+		vlan) bonds_tag ;;
+		bridge) bonds_card 03 "$card" "Bridge=$name" ;;
+		*) bonds_card 03 "$card" "Bond=$name" ;;
+		esac || return
+		[ "$kind" = vlan ] || rm -f "$bonds_folder/05-bascule-$card.network"
+	done
+}
+
+apply()
+{
+	bonds_new=
+	bonds_each bonds_may && bonds_each bonds_make && networkd_reload || return
+	until_true 30 check >/dev/null || check
+}
+
+bonds_spare() { [ ! -e "$netdev" ] || bonds_unused "$name"; }
+
+bonds_delete() { [ ! -e "$netdev" ] || [ ! -e "/sys/class/net/$name" ] || ip link delete "$name"; }
+
+undo()
+{
+	bonds_each bonds_spare && bonds_each bonds_delete || return
+	grep -rlZxF "$bonds_mark" $bonds_folder | xargs -0 rm -f && networkctl reload
+}

@@ -1,0 +1,250 @@
+# A libvirt definition that is somebody else's: MODE FILE FOLDER [WORD…], where FOLDER is that of the machine on
+# the shared disk. What the cluster file would make of the machine comes on stdin.
+#   files    what a domain has to bring along, a line each: source, name in FOLDER, format. FILE may be "-"
+#   take     prints it as it is once these are in FOLDER
+#   merge    prints it with what the cluster file decides, also the WORDs; 0 = it was so already, 7 = it differs
+#   ties     prints what binds the merged machine to one node, separated by commas; the WORD is the shared path
+#   as-is    the same of the file as it stands, where no apply will put its disk right
+# 1 = the file is no definition of this machine, 3 = it cannot be brought along; the reason is printed.
+import re, string, sys
+from xml.dom import minidom
+from xml.parsers.expat import ExpatError
+
+mode, path, folder, *words = sys.argv[1:]
+
+
+def refuse(reason, code=1):
+    print(reason)
+    sys.exit(code)
+
+
+def below(node, steps):
+    nodes = [node]
+    for tag in steps.split("/"):
+        nodes = [c for n in nodes for c in n.childNodes if c.localName == tag]
+    return nodes
+
+
+def text(node):
+    return "".join(c.data for c in node.childNodes if c.nodeType == c.TEXT_NODE).strip()
+
+
+def set_text(node, value):
+    if text(node) != value:
+        node.childNodes[:] = [document.createTextNode(value)]
+
+
+def attribute(node, steps, name):
+    return next((n.getAttribute(name) for n in below(node, steps)), "")
+
+
+def drop(node, *tags):
+    for child in [c for tag in tags for c in below(node, tag)]:
+        child.parentNode.removeChild(child)
+
+
+def child(node, tag, **attributes):
+    """Made where there is none. An empty attribute goes."""
+    found = (below(node, tag) or [node.appendChild(document.createElement(tag))])[0]
+    for name, value in attributes.items():
+        found.setAttribute(name, value)
+        if not value:
+            found.removeAttribute(name)
+    return found
+
+
+def copy(own, parent):
+    made = parent.appendChild(document.importNode(own, True))
+    parent.appendChild(document.createTextNode("\n"))
+    return made
+
+
+def size(node):
+    unit = node.getAttribute("unit").lower() or "kib"
+    return int(text(node)) * (1000 if unit[1:] == "b" else 1024) ** "bkmgtpe".index(unit[0])
+
+
+# --- what the cluster file decides
+
+
+def merge_memory():
+    memory = size(below(ours, "memory")[0])
+    if size(below(theirs, "memory")[0]) != memory:
+        for node in below(theirs, "memory") + below(theirs, "currentMemory"):
+            node.setAttribute("unit", "b")
+            set_text(node, str(memory))
+    padded = "size=%d" % (-(-memory // 1048576) * 1048576 + 8192)  # as define_memory
+    for arg in below(theirs, "commandline/arg"):
+        value = arg.getAttribute("value")
+        if re.fullmatch(r"memory-backend-ram,id=memory,size=\d+|size=\d+b", value):
+            arg.setAttribute("value", re.sub(r"size=\d+", padded, value))
+
+
+def merge_processors():
+    count = text(below(ours, "vcpu")[0])
+    if text(child(theirs, "vcpu")) != count:
+        set_text(child(theirs, "vcpu", current=""), count)
+        drop(theirs, "cpu/topology", "vcpus")  # they would not add up
+
+
+def merge_cpu():
+    model = text(below(ours, "cpu/model")[0])
+    if [text(n) for n in below(theirs, "cpu/model")] != [model]:
+        cpu = child(theirs, "cpu", mode="custom", match="exact", migratable="", check="")
+        drop(cpu, "cache", "maxphysaddr")  # those of the host
+        set_text(child(cpu, "model", fallback="forbid"), model)
+
+
+def merge_firmware():
+    def is_uefi(domain):
+        return attribute(domain, "os", "firmware") == "efi" or attribute(domain, "os/loader", "type") == "pflash"
+
+    if is_uefi(ours) != is_uefi(theirs):
+        system = child(theirs, "os", firmware="")
+        drop(system, "loader", "nvram", "firmware")
+        for own in below(ours, "os/loader") + below(ours, "os/nvram"):
+            copy(own, system)
+
+
+def plug(card, bridge):
+    if card.getAttribute("type") != "bridge":
+        card.setAttribute("type", "bridge")
+        drop(card, "source")
+    child(card, "source", bridge=bridge)
+
+
+def merge_cards():
+    """In their order. Those beyond are their owner's."""
+    cards = below(theirs, "devices/interface")
+    for number, own in enumerate(below(ours, "devices/interface")):
+        plug(cards[number] if number < len(cards) else copy(own, child(theirs, "devices")),
+             attribute(own, "source", "bridge"))
+
+
+def merge_switch():
+    own = below(ours, "devices/interface")[0]
+    for card in below(theirs, "devices/interface"):
+        if attribute(card, "mac", "address") == attribute(own, "mac", "address") and attribute(card, "source", "bridge"):
+            plug(card, attribute(own, "source", "bridge"))
+
+
+def disk_add(own):
+    taken = [attribute(disk, "target", "dev") for disk in below(theirs, "devices/disk")]
+    prefix = attribute(own, "target", "dev")[:2]
+    child(copy(own, child(theirs, "devices")), "target",
+          dev=next(prefix + c for c in string.ascii_lowercase if prefix + c not in taken))
+
+
+def merge_disks():
+    first, *more = below(ours, "devices/disk")
+    for node in below(theirs, "devices/disk/source")[:1]:
+        if node.getAttribute("file").endswith("/%s/disk.img" % name):
+            node.setAttribute("file", attribute(first, "source", "file"))
+    missing = {attribute(own, "source", "file"): own for own in more}
+    for disk in below(theirs, "devices/disk"):
+        file = attribute(disk, "source", "file")
+        if not missing.pop(file, None) and re.fullmatch(re.escape(folder) + r"/disk\.(.+\.raw|iso)", file):
+            disk.parentNode.removeChild(disk)
+    for own in missing.values():
+        disk_add(own)
+
+
+def merge_demo():
+    for steps in "os/kernel", "os/initrd":
+        for own, node in zip(below(ours, steps), below(theirs, steps)):
+            if text(node).split("/")[-2:] == text(own).split("/")[-2:]:
+                set_text(node, text(own))
+    for own, node in zip(below(ours, "os/cmdline"), below(theirs, "os/cmdline")):
+        set_text(node, re.sub(r"bascule\.address=\S*", text(own).split()[-1], text(node)))
+
+
+def merge():
+    if_said = {"processors": merge_processors, "cpu": merge_cpu, "firmware": merge_firmware, "cards": merge_cards}
+    for part in [merge_memory, merge_switch, merge_disks, merge_demo] + [if_said[w] for w in words if w in if_said]:
+        part()
+
+
+# --- what belongs to one node
+
+
+def passed_through():
+    found = ["<hostdev type=%s>" % n.getAttribute("type") for n in below(theirs, "devices/hostdev")]
+    found += ["<interface type=hostdev>" for n in below(theirs, "devices/interface") if n.getAttribute("type") == "hostdev"]
+    return found + ["<filesystem>" for n in below(theirs, "devices/filesystem")]
+
+
+def ties(shared):
+    files = [n.getAttribute("file") for n in below(theirs, "devices/disk/source")] + [text(n) for n in below(theirs, "os/nvram")]
+    return passed_through() + [f for f in files if f and not f.startswith((shared + "/", shared + "-"))]
+
+
+def luggage():
+    """(element, source, name in the folder, format). A disk on the network stays where it is."""
+    found, first = [], "disk.img"
+    for disk in below(theirs, "devices/disk"):
+        if disk.getAttribute("device") == "lun" or below(disk, "shareable") or disk.getElementsByTagName("encryption"):
+            refuse("<disk dev=%s>" % attribute(disk, "target", "dev"), 3)
+        source = attribute(disk, "source", "file") or attribute(disk, "source", "dev")
+        if attribute(disk, "source", "pool"):
+            source = "pool:%s/%s" % (attribute(disk, "source", "pool"), attribute(disk, "source", "volume"))
+        if source:
+            own = "disk.%s.img" % re.sub(r"\W", "", attribute(disk, "target", "dev"))
+            if first and disk.getAttribute("device") in ("", "disk"):
+                own, first = first, None
+            found.append((disk, source, own, attribute(disk, "driver", "type") or "raw"))
+    if first:
+        refuse("<disk>")
+    files = [n for tag in ("nvram", "kernel", "initrd") for n in below(theirs, "os/" + tag) if text(n)]
+    return found + [(n, text(n), "disk." + n.localName, "file") for n in files]
+
+
+def take():
+    for node, _, own, kind in luggage():
+        if kind == "file":
+            set_text(node, folder + "/" + own)
+            continue
+        node.setAttribute("type", "file")
+        drop(node, "source", "backingStore")
+        child(node, "source", file=folder + "/" + own)
+        child(node, "driver", name="qemu", type="raw", cache="none")  # no node keeps what another will need
+    set_text(child(theirs, "name"), name)
+    if not below(theirs, "uuid"):
+        copy(below(ours, "uuid")[0], theirs)
+    own_mac = attribute(ours, "devices/interface/mac", "address")
+    for number, card in enumerate(below(theirs, "devices/interface")):
+        child(card, "mac", address=attribute(card, "mac", "address") or "52:54:%02x" % (128 + number) + own_mac[8:])
+        if card.getAttribute("type") == "network":  # one of libvirt ends at its node
+            plug(card, attribute(ours, "devices/interface/source", "bridge"))
+    if attribute(theirs, "cpu", "mode") not in ("", "custom"):
+        merge_cpu()
+    if ours.getAttribute("type") == "qemu":
+        theirs.setAttribute("type", "qemu")
+        if not below(theirs, "commandline"):
+            copy(below(ours, "commandline")[0], theirs)
+
+
+try:
+    document = minidom.parse(sys.stdin.buffer if path == "-" else path)
+    theirs, before = document.documentElement, document.toxml()
+    if mode == "files":
+        if passed_through():
+            refuse(", ".join(passed_through()), 3)
+        print("\n".join("\t".join(row[1:]) for row in luggage()))
+        sys.exit(0)
+    ours = minidom.parse(sys.stdin.buffer).documentElement
+    name = text(below(ours, "name")[0])
+    if mode == "take":
+        take()
+    if [text(n) for n in below(theirs, "name")] != [name]:
+        refuse("<name> != " + name)
+    if mode != "as-is":
+        merge()
+except (ExpatError, OSError) as error:
+    refuse(error)
+except (IndexError, ValueError):
+    refuse("<memory>")
+if mode in ("ties", "as-is"):
+    print(", ".join(ties(words[0])))
+else:
+    sys.stdout.buffer.write("".join(n.toxml() + "\n" for n in document.childNodes).encode())
+    sys.exit(0 if document.toxml() == before else 7)

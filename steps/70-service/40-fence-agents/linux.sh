@@ -1,0 +1,138 @@
+# Where Pacemaker looks for a parameter whose value is "lrm://", with its MD5 sum beside it.
+agent_secrets=/var/lib/pacemaker/lrm/secrets
+
+# agent_each FUNCTION: with $device, $agent and $plugs ("NODE:PLUG …").
+agent_each()
+{
+	while IFS=$bascule_tab read -r device agent _ plugs; do
+		[ -z "$device" ] || "$1" </dev/null || return
+	done <<-EOF
+	$fences
+	EOF
+}
+
+agent_asked() { fence_given "$device" | sed -n "s/${bascule_tab}ask\$//p"; }
+
+# The device as a command; an agent reads all it is told from its input. SECRETS: their folder.
+agent_command()
+{
+	printf '%s\n' '#!/bin/sh' "# Written by bascule (service/fence-agents): $device status|off|on|reboot NODE" '{'
+	printf '%s\n' "cat <<'END'"
+	fence_given "$device" | sed -e "/${bascule_tab}ask\$/d" -e '/^pcmk_/d' -e "s/$bascule_tab/=/"
+	printf '%s\n' END "sed -n \"s/^\$2:\\(.\\)/plug=\\1/p\" <<'END'"
+	printf '%s\n' "$plugs" | tr ' ' '\n'
+	echo END
+	for agent_key in $(agent_asked); do
+		printf '%s\n' "sed 's/^/$agent_key=/' $1/$agent_key"
+	done
+	printf '%s\n' "echo \"action=\$1\"" "} | $agent"
+}
+
+agent_described=
+
+agent_describe()
+{
+	! word_in "$agent" "$agent_described" || return 0
+	have "$agent" || todo no-agent "$node_name" "$agent" || return
+	agent_json=$("$agent" -o metadata 2>/dev/null | step_python)
+	case $? in
+	0) bascule_mark agent "$agent" "$agent_json" ;;
+	3) fail no-power "$agent" || return ;;
+	*) fail no-metadata "$node_name" "$agent" || return ;;
+	esac
+	agent_described="$agent_described $agent"
+}
+
+agent_ask() { said=$(timeout 60 sh "$1" status "$agent_node" 2>&1); }
+
+# COMMAND: are the other nodes on? Many a BMC cannot be reached from its own machine. What an agent prints may
+# hold a secret that this run does not know: only its complaint is kept.
+agent_status()
+{
+	for agent_node in $plugs; do
+		agent_node=${agent_node%%:*}
+		[ "$agent_node" != "$node_name" ] || continue
+		agent_ask "$1" || agent_ask "$1" # a BMC is busy now and then
+		agent_code=$?
+		case $agent_code,$said in
+		0,*) continue ;;
+		2,*OFF*) todo says-off "$device" "$agent_node" || return ;;
+		esac
+		said=$(printf '%s\n' "$said" | sed -n 's/.*ERROR: *//p' | head -n 1)
+		todo silent "$node_name" "$device" "$agent_node" "${said:-$agent_code}" || return
+	done
+}
+
+agent_holds()
+{
+	[ "$(cat "$fence_commands/$device" 2>/dev/null)" = "$(agent_command "$agent_secrets/fencing-$device")" ] ||
+		todo unknown "$node_name" "$device" || return
+	agent_status "$fence_commands/$device"
+}
+
+# The devices here that the cluster file has no more: $left.
+agent_left()
+{
+	left=
+	for device in "$fence_commands"/*; do
+		[ ! -e "$device" ] || printf %s "$fences" | cut -f1 | grep -Fqx "${device##*/}" || left="$left ${device##*/}"
+	done
+	[ -n "$left" ]
+}
+
+agent_forget()
+{
+	agent_left
+	for device in $left; do
+		rm -rf "${agent_secrets:?}/fencing-$device" "${fence_commands:?}/$device" || return
+	done
+}
+
+check()
+{
+	if [ "$task_undo" = yes ]; then
+		fences=
+		agent_left || return 7
+		return
+	fi
+	agent_each agent_describe && agent_each agent_holds || return
+	! agent_left || todo left "$node_name" "${left# }"
+}
+
+agent_try()
+{
+	mkdir "$agent_trial/$device" || return
+	for agent_key in $(agent_asked); do
+		secret "fence.$device.$agent_key" >"$agent_trial/$device/$agent_key" ||
+			fail no-secret "fence.$device.$agent_key" || return
+	done
+	agent_command "$agent_trial/$device" >"$agent_trial/.command" && agent_status "$agent_trial/.command"
+}
+
+agent_keep()
+{
+	for agent_key in $(agent_asked); do
+		file=$agent_secrets/fencing-$device/$agent_key
+		put_file "$file" 600 <"$agent_trial/$device/$agent_key"
+		[ $? -ne 2 ] && tr -d '\n' <"$file" | md5sum | cut -c1-32 >"$file.sign" || return
+	done
+	agent_command "$agent_secrets/fencing-$device" | put_file "$fence_commands/$device" 700
+	[ $? -ne 2 ]
+}
+
+# Nothing is kept unless all have answered.
+apply()
+{
+	agent_each agent_describe || return 1
+	agent_trial=$(mktemp -d /run/bascule-fence.XXXXXX) || return
+	trap 'rm -rf "$agent_trial"' EXIT
+	trap 'exit 143' INT TERM HUP
+	agent_each agent_try || return 1
+	mkdir -p "$fence_commands" && (umask 077 && agent_each agent_keep) && agent_forget && sync -f "$fence_commands"
+}
+
+undo()
+{
+	fences=
+	agent_forget
+}

@@ -1,0 +1,3 @@
+check() { install_habits; }
+
+apply() { install_mend_habits; }

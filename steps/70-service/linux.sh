@@ -1,0 +1,66 @@
+# What a node would do by itself behind the cluster's back, in one that is built here and in an adopted one.
+
+install_panic=/etc/sysctl.d/60-bascule-panic.conf
+install_restarts=/etc/needrestart/conf.d/bascule.conf
+
+# An update of these packages restarts the cluster under its virtual machines, on all nodes at the same hour.
+install_held='corosync corosync-qdevice dlm-controld pacemaker sbd'
+
+# Those of them that are installed and not held: $loose.
+install_loose()
+{
+	loose=
+	# shellcheck disable=SC2086 # a list of words
+	for install_package in $(dpkg-query -W -f='${Package}=${db:Status-Want}=${db:Status-Status}\n' $install_held 2>/dev/null); do
+		case $install_package in
+		*=hold=*) ;;
+		*=installed) loose="$loose${loose:+ }${install_package%%=*}" ;;
+		esac
+	done
+	[ -n "$loose" ]
+}
+
+# needrestart looks for services whose libraries have changed, and may restart them unasked.
+# shellcheck disable=SC2016 # a variable of Perl
+install_restarts_text()
+{
+	printf '%s\n' '# Written by bascule (service/install): the cluster is restarted node by node, by hand.' \
+		'$nrconf{override_rc}{qr(^(corosync|corosync-qdevice|dlm|pacemaker|sbd|iscsid|open-iscsi)[.]service$)} = 0;'
+}
+
+install_panic_text()
+{
+	printf '%s\n' '# Written by bascule (service/install): a node whose kernel has given up comes back by itself.' 'kernel.panic = 10'
+}
+
+# Who stays down after a panic is missed until somebody comes. The kernel tells `read`, which takes single
+# bytes, only the first digit.
+install_put_panic()
+{
+	was panic "$(cat /proc/sys/kernel/panic)" || return
+	install_panic_text | put_file $install_panic 644
+	[ $? -ne 2 ] && echo 10 >/proc/sys/kernel/panic
+}
+
+install_hold()
+{
+	install_restarts_text | put_file $install_restarts 644
+	[ $? -ne 2 ] || return 1
+	install_loose || return 0
+	was held "$loose"
+	# shellcheck disable=SC2086 # a list of words
+	apt-mark hold $loose
+}
+
+install_habits()
+{
+	[ ! -L /etc/systemd/system/multi-user.target.wants/libvirt-guests.service ] || todo guests || return
+	[ "$(cat /proc/sys/kernel/panic)" = 10 ] && [ -e $install_panic ] || todo panic "$node_name" || return
+	! install_loose && [ -e $install_restarts ] || todo loose "${loose:-needrestart}"
+}
+
+install_mend_habits()
+{
+	install_put_panic && install_hold || return
+	systemctl --no-reload disable libvirt-guests 2>&1 || :
+}

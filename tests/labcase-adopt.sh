@@ -1,0 +1,107 @@
+# Cases of labcase.sh: pcs or crm makes a cluster of its own around the guest's disk, and it is adopted.
+# shellcheck shell=sh disable=SC2016,SC2086,SC2154,SC2317
+
+# PACKAGE…: all that bascule made of a cluster goes; addresses, LUNs and the guest's files stay.
+others_install()
+{
+	mailbox=$(on hv-1 '. /etc/default/sbd; echo $SBD_DEVICE')
+	disk=$(on hv-1 'crm_resource --resource fs-vm --get-parameter device')
+	on "$peer" 'systemctl stop pacemaker'
+	installs=
+	for node in hv-1 hv-2; do
+		on $node 'systemctl stop pacemaker corosync; cd /etc/systemd/system; echo 0 >/proc/sys/kernel/panic
+			rm -rf ./*.d/bascule.conf ./*/corosync.service ./*/pacemaker.service ./*/sbd.service /var/lib/pacemaker/cib/* \
+				/etc/corosync/corosync.conf /etc/corosync/authkey /etc/bascule /var/lib/bascule /etc/sysctl.d/*bascule-panic*
+			sed -i /SBD_DEVICE/d /etc/default/sbd; apt-mark unhold $(apt-mark showhold)
+			DEBIAN_FRONTEND=noninteractive apt-get -qq -y -o Dpkg::Options::=--force-unsafe-io install '"$*"' 2>&1
+			systemctl daemon-reload' >"$tmp/install.$node" &
+		installs="$installs $!"
+	done
+	wait $installs
+	tell "$* installed"
+}
+
+# NODE, the commands on stdin
+typed() { lab ssh "$1" 'cat >/root/typed && sh -ex /root/typed </dev/null'; }
+
+configuration() { for node in hv-1 hv-2; do on $node 'cibadmin --query -o configuration; find /etc -type f -printf "%p %T@\n" | sort'; done | cksum; }
+
+adopted()
+{
+	counts 'the guest counts in that cluster'
+	on hv-1 'rm -f /vm/seven/seven.state; fping -q 192.168.1.222'
+	was=$(configuration)
+	file=$tmp/adopted.ini
+	"$BASCULE" adopt hv-1 --world=lab --to="$file" >"$tmp/out" 2>&1
+	said 'half of it is not adopted' 'has another node, hv-2'
+	did 'all of it is' "$BASCULE" adopt hv-1 hv-2 srv-clust --world=lab --to="$file"
+	sed 's/^/# /' "$file"
+	cluster check >"$tmp/out" 2>&1
+	is 'a check finds something to do' $? 7
+	grep -v '^ok ' "$tmp/out" | sed 's/^/# /'
+	said 'and says why it matters' 'without errors=panic: a node'
+	"$BASCULE" report "$file" --world=lab >"$tmp/out" 2>&1
+	said 'so does the report' 'without errors=panic'
+	cluster apply --yes >"$tmp/out" 2>&1
+	is 'to mend all at once is refused' $? 2
+	is 'nothing has changed' "$(configuration)" "$was"
+	for step in ha/found cluster/settings service/habits; do
+		did "$step is mended when it is named" cluster apply --yes --only=$step
+	done
+	for drill in live power:lab; do
+		did "the drill $drill" cluster drill $drill --yes
+		grep -i 'silent for\|silence of' "$tmp/out" | sed 's/^/# /'
+	done
+	counts 'the guest counts'
+}
+
+# Time-outs and thresholds are those that an emulated machine needs.
+patient='op start timeout=300s interval=0 op stop timeout=300s interval=0 op monitor timeout=120s interval=60s'
+guest_params='config=/vm/seven/seven.xml hypervisor=qemu:///system migration_transport=ssh'
+guest_moves='op migrate_to timeout=600s interval=0 op migrate_from timeout=180s interval=0'
+unthrottled='load-threshold=1000% node-action-limit=8'
+
+case_adopt_pcs()
+{
+	others_install pcs
+	for node in hv-1 hv-2; do on $node 'echo hacluster:Practice.2026 | chpasswd; systemctl start pcsd'; done
+	did 'pcs makes a cluster' typed hv-1 <<-END
+	pcs host auth hv-1 hv-2 -u hacluster -p Practice.2026
+	pcs cluster setup cluster-1 hv-1 addr=10.10.10.101 hv-2 addr=10.10.10.102 totem token=10000 --force --enable
+	pcs stonith sbd enable device=$mailbox watchdog=/dev/watchdog SBD_WATCHDOG_TIMEOUT=15 --no-watchdog-validation
+	pcs cluster start --all --wait=300
+	pcs property set stonith-timeout=90s $unthrottled
+	pcs stonith create poison fence_sbd devices=$mailbox power_timeout=40 $patient
+	pcs resource create locks ocf:pacemaker:controld $patient clone interleave=true
+	pcs resource create shared Filesystem device=$disk directory=/vm fstype=gfs2 $patient clone interleave=true --disabled
+	pcs resource create Guest7 VirtualDomain $guest_params $patient $guest_moves --disabled
+	pcs resource create reports ocf:pacemaker:Dummy $patient
+	pcs constraint order locks-clone then shared-clone
+	pcs constraint order shared-clone then Guest7
+	pcs constraint colocation add Guest7 with shared-clone
+	pcs constraint location reports prefers hv-2
+	pcs resource enable shared-clone Guest7
+	END
+	for node in hv-1 hv-2; do on $node 'systemctl disable --now pcsd pcsd-ruby'; done
+	adopted
+}
+
+case_adopt_crm()
+{
+	others_install crmsh csync2
+	for node in hv-1 hv-2; do lab ssh $node 'sh -s 10000 15' <"$top_srcdir/tests/crm-debian.sh" >/dev/null 2>&1; done
+	did 'crm makes a cluster' on hv-1 "crm cluster init -y -n cluster-1 -i eth3 -w /dev/watchdog -s $mailbox -A 192.168.1.109 2>&1"
+	did 'the second node joins' on hv-2 'crm cluster join -y -c hv-1 -i eth3 2>&1'
+	did 'it gets its resources' lab ssh hv-1 'crm -F configure' <<-END
+	property stonith-enabled=true $unthrottled
+	primitive p_dlm ocf:pacemaker:controld $patient
+	primitive p_fs Filesystem params device=$disk directory=/vm fstype=gfs2 $patient
+	group g_storage p_dlm p_fs
+	clone cl_storage g_storage meta interleave=true
+	primitive p_seven VirtualDomain params $guest_params meta allow-migrate=true $patient $guest_moves
+	order o_seven Mandatory: cl_storage p_seven
+	colocation c_seven inf: p_seven cl_storage
+	commit
+	END
+	adopted
+}

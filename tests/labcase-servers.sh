@@ -1,0 +1,94 @@
+# Cases of labcase.sh: the tutorial's cluster gets what servers have (etc/servers.ini).
+# shellcheck shell=sh disable=SC2016,SC2086,SC2154,SC2317
+
+bmcs_add() { sed -n '/^\[fence /,/^$/p' "$top_srcdir/etc/servers.ini" >>"$file"; }
+
+power_drills()
+{
+	for round in 1 2 3; do
+		did "power cut $round" cluster drill power:lab --yes
+		grep -i 'silent for\|silence of\|fenced' "$tmp/out" | sed 's/^/# /'
+	done
+	counts 'the guest counts'
+}
+
+# What a power cut costs with SBD alone.
+case_power_sbd() { power_drills; }
+
+# The same with BMCs, once they are proven.
+case_power_bmc()
+{
+	bmcs_add
+	did 'each BMC has switched its node, and the cluster has them' cluster apply --yes
+	counts 'the guest goes on'
+	is 'it was not restarted' "$(nonce)" "$first_nonce"
+	is 'no password is in the configuration' "$(on hv-1 'cibadmin --query; cat /etc/bascule/fence/*' | grep -c Practice)" 0
+	power_drills
+	spared() { [ "$(on hv-1 'cibadmin --query -o resources' | grep -c "pcmk_delay_base.*$1:[1-9]")" = 3 ]; }
+	wants 'the delay has followed the guest on both levels' 60 spared "$(runs_on | tr -d ' ')"
+}
+
+# A BMC that says "on" whatever it is told never gets into the cluster; one that falls silent leaves it to SBD.
+case_bad_bmc()
+{
+	bmcs_add
+	on srv-clust "sed -i.good 's/console_ask \"\$1\" off/true/' /usr/local/sbin/bascule-bmc"
+	cluster apply --yes >"$tmp/out" 2>&1
+	said 'it is told' 'goes on saying'
+	is 'the cluster has nothing of it' "$(on hv-1 'cibadmin --query' | grep -c 'bmc\|bascule-switched\|"standby" value="on"')" 0
+	unharmed
+	on srv-clust 'mv /usr/local/sbin/bascule-bmc.good /usr/local/sbin/bascule-bmc'
+	did 'mended, it is taken' cluster apply --yes
+	on srv-clust 'systemctl stop bascule-bmc'
+	did 'without it a power cut is borne all the same' cluster drill power:lab --yes
+	counts 'the guest counts'
+}
+
+# The longest time in ms between two numbers that a node gets while COMMAND… runs: each is a write to the LUN.
+pause_of()
+{
+	on "$peer" 'exec bash -c "exec 3<>/dev/tcp/192.168.1.222/1717; rm -f /run/enough; until [ -e /run/enough ]; do
+		echo ? >&3 && read -r line <&3 || exit; echo \$EPOCHREALTIME; sleep 0.2; done"' >"$tmp/moments" &
+	asker=$!
+	wants 'the guest writes without rest' 120 test -s "$tmp/moments"
+	"$@"
+	counts 'the guest goes on'
+	on "$peer" ': >/run/enough'
+	wait $asker
+	awk 'NR > 1 && $1 - last > most { most = $1 - last } { last = $1 } END { printf "# its writes stood still for %d ms\n", most * 1000 }' "$tmp/moments"
+}
+
+paths_up() { [ "$(on "$at" 'multipathd show paths raw format %t' | grep -c active)" -eq "$1" ]; }
+
+path_pull()
+{
+	lab cut "$at" "$1" off
+	wants "the path over $1 is given up" 120 paths_up 4
+}
+
+# A bond, VLANs, a second path and two more mailboxes come to the stopped cluster; then each cable is pulled.
+case_two_paths()
+{
+	sed '/^\[fence /,/^$/d' "$top_srcdir/etc/servers.ini" >"$file"
+	cluster apply --yes --only=machines/bonds >"$tmp/out" 2>&1
+	said 'a card in use goes into no bond' 'eth3 is in use'
+	for node in $peer $at; do on $node 'systemctl stop pacemaker corosync'; done
+	did 'all of it is made' cluster apply --yes
+	wants 'the cluster is whole' 900 whole
+	before_case
+	is 'three mailboxes are watched' "$(on "$at" 'pgrep -fc "^sbd: watcher: /dev"')" 3
+	for network in storage storage-2; do
+		pause_of path_pull $network
+		cluster check --only=initiator/connect >"$tmp/out" 2>&1
+		said 'a check tells it' 'on one path only'
+		lab cut "$at" $network on
+		wants 'it is back' 300 paths_up 8
+	done
+	for card in eth3 eth6; do
+		lab cut "$at" $card off
+		wants "the bond carries without $card" 30 on "$at" 'fping -q 10.10.10.101 10.10.10.102'
+		lab cut "$at" $card on
+	done
+	unharmed
+	is 'the guest was not restarted' "$(nonce)" "$first_nonce"
+}
