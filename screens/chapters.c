@@ -442,6 +442,8 @@ next(struct chapters *s)
 	view_count(s->w->view, chapter_of(s)->chapter, &n);
 	if (s->w->running && !wizard_checking(s->w))
 		app_say(s->w->app, ROLE_HINT, "%s", _("A run is under way: wait for its end, or stop it with Ctrl-C."));
+	else if (s->w->ws.model.cluster.adopted && task_focused(s) && task_focused(s)->state == TASK_TODO)
+		scope_review_step(scope_now(s), MODE_APPLY);
 	else if ((wizard_checking(s->w) && n.word != VIEW_OK) || n.todo || n.declined || n.failed || n.rest)
 		scope_review(scope_now(s), SCOPE_THROUGH);
 	else if (n.word == VIEW_OK)

@@ -295,7 +295,7 @@ progress_show(void *ctx, const char *text)
 	const struct training *t = ctx;
 	if (!t->app)
 		return;
-	app_say(t->app, ROLE_HINT, _("%s  Ctrl-C stops."), text);
+	app_say(t->app, ROLE_HINT, strcmp(text, _("Stopping…")) ? _("%s  Ctrl-C stops.") : "%s", text);
 	app_show(t->app);
 }
 

@@ -397,7 +397,7 @@ worksheet_hint(struct screen *screen)
 {
 	const struct worksheet *s = (struct worksheet *)screen;
 	if (s->t->tutor.set)
-		return _("t opens a shell on a machine, F5 checks your work, i gives a hint.");
+		return _("t opens a shell, F5 checks your work, i gives a hint, u starts over.");
 	if (s->t->tutor.stage && s->t->tutor.stage->deal.place)
 		return _("t starts the practice machines of this exercise.");
 	if (tutor_has_machines(&s->t->tutor))
@@ -418,36 +418,6 @@ worksheet_paint(struct screen *screen, const struct area *a)
 	list_paint(&s->list, a, true);
 }
 
-static bool
-worksheet_act(struct worksheet *s, enum action action)
-{
-	struct err err = { 0 };
-	long row = list_focus(&s->list);
-	const struct row *r = row >= 0 ? &s->rows.at[row] : NULL;
-	switch (action) {
-	case ACTION_ENTER:
-		if (r && r->kind == SHEET_ASK)
-			ask_open(s, r->index);
-		else if (r && r->kind == SHEET_LOOK)
-			look_open(s, r->index);
-		return true;
-	case ACTION_HINT:
-		tutor_hint(&s->t->tutor, &err);
-		s->news = SHEET_HINT;
-		break;
-	case ACTION_SOLUTION:
-		solution_ask(s);
-		return true;
-	case ACTION_UNDO:
-		tutor_reset(&s->t->tutor, &err);
-		break;
-	default:
-		return false;
-	}
-	sheet_changed(s, &err);
-	return true;
-}
-
 /* To the next question or record, round the end. */
 static void
 next_field(struct worksheet *s, bool back)
@@ -464,6 +434,38 @@ next_field(struct worksheet *s, bool back)
 			return;
 		}
 	}
+}
+
+static bool
+worksheet_act(struct worksheet *s, enum action action)
+{
+	struct err err = { 0 };
+	long row = list_focus(&s->list);
+	const struct row *r = row >= 0 ? &s->rows.at[row] : NULL;
+	switch (action) {
+	case ACTION_ENTER:
+		if (r && r->kind == SHEET_ASK)
+			ask_open(s, r->index);
+		else if (r && r->kind == SHEET_LOOK)
+			look_open(s, r->index);
+		else
+			next_field(s, false);
+		return true;
+	case ACTION_HINT:
+		tutor_hint(&s->t->tutor, &err);
+		s->news = SHEET_HINT;
+		break;
+	case ACTION_SOLUTION:
+		solution_ask(s);
+		return true;
+	case ACTION_UNDO:
+		tutor_reset(&s->t->tutor, &err);
+		break;
+	default:
+		return false;
+	}
+	sheet_changed(s, &err);
+	return true;
 }
 
 static bool

@@ -727,10 +727,15 @@ spare_resources()
 
 # sg_persist WORD… on $dev. When another machine has changed the reservations, a disk says so once
 # instead of doing what it is asked (a "unit attention", 6 in sg3_utils(8)): then it is asked again.
+# A key belongs to the path that it came by, and a map takes its paths in turns: so one of them is asked.
 lun_persist()
 {
+	persist_dev=$dev
+	for persist_path in "/sys/block/$disk"/slaves/*; do
+		! first_line "$persist_path/device/state" || [ "$line" != running ] || persist_dev=/dev/${persist_path##*/}
+	done
 	for persist_try in 1 2 3 4; do
-		sg_persist "$@" --no-inquiry "$dev"
+		sg_persist "$@" --no-inquiry "$persist_dev"
 		persist_code=$?
 		[ $persist_code -eq 6 ] || break
 	done

@@ -49,16 +49,36 @@ machine_read(const struct stage *s, const struct exercise_ask *a, const char *ty
 	return E_INPUT;
 }
 
-/* "90", "90 s" */
+/* Takes "90" or "1,5" and the blanks behind it off the text: in tenths, -1 where there is no number. */
+static long
+tenths_take(const char **text)
+{
+	size_t n = strspn(*text, "0123456789");
+	if (!n || n > 5)
+		return -1;
+	long tenths = strtol(*text, NULL, 10) * 10;
+	*text += n;
+	if ((**text == '.' || **text == ',') && (n = strspn(*text + 1, "0123456789"))) {
+		tenths += (*text)[1] - '0';
+		*text += n + 1;
+	}
+	*text += strspn(*text, " ");
+	return tenths;
+}
+
+/* "90", "0,5 s", and as drills tell it, "1 min 30 s": rounded to seconds. */
 static int
 seconds_read(const struct exercise_ask *a, const char *typed, struct str *out, struct err *err)
 {
-	uint64_t number;
-	size_t n = strspn(typed, "0123456789");
-	const char *rest = typed + n + strspn(typed + n, " ");
-	CLEANUP(freep) char *digits = xstrndup(typed, n);
-	if ((!*rest || !strcmp(rest, "s")) && str_to_u64(digits, &number) && number < 100000) {
-		str_addf(out, "%llu", (unsigned long long)number);
+	const char *rest = typed;
+	long tenths = tenths_take(&rest);
+	if (tenths >= 0 && str_starts(rest, "min")) {
+		rest += strlen("min") + strspn(rest + strlen("min"), " ");
+		long more = tenths_take(&rest);
+		tenths = tenths * 60 + (more > 0 ? more : 0);
+	}
+	if (tenths >= 0 && (!*rest || !strcmp(rest, "s"))) {
+		str_addf(out, "%ld", (tenths + 5) / 10);
 		return 0;
 	}
 	err_set(err, E_INPUT, _("'%s' is no number of seconds, for the question '%s'"), typed,

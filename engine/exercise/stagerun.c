@@ -1,6 +1,7 @@
 /* Runs the steps of an exercise's cluster, and keeps what their checks say. */
 #include <string.h>
 #include <unistd.h>
+#include "base/nls.h"
 #include "engine/exercise/stagepriv.h"
 #include "engine/plan/label.h"
 
@@ -128,7 +129,10 @@ finding_fill(struct finding *f, const struct task *t)
 	CLEAN_STR title = STR_INIT(512);
 	CLEAN_STR where = STR_INIT(256);
 	task_title(&title, t);
-	task_places(t, &where);
+	if (t->step->on == ON_ANY) /* whichever member answered: in the story it may be off */
+		str_add(&where, _("the cluster"));
+	else
+		task_places(t, &where);
 	f->title = xstrdup(str_text(&title));
 	f->node = xstrdup(str_text(&where));
 	if (f->reason) /* the nodes differ */

@@ -395,6 +395,23 @@ news_print(struct lines *w)
 	}
 }
 
+/* Of an adopted cluster, where each has to be asked for by its name. */
+static void
+mendable_print(struct lines *w)
+{
+	const struct step *last = NULL;
+	struct task *const *t;
+	vec_each(t, &w->plan->tasks) {
+		if ((*t)->state != TASK_TODO || (*t)->step == last || (*t)->step->risk == RISK_READ_ONLY)
+			continue;
+		CLEANUP(freep) char *line = xasprintf("  --only=%s", (*t)->step->id);
+		if (!last)
+			lines_say(w, _("'bascule apply' mends these, one at a time; the rest is left to you:"));
+		lines_say(w, line);
+		last = (*t)->step;
+	}
+}
+
 static void
 run_ended(struct lines *w, const struct event *e)
 {
@@ -408,9 +425,11 @@ run_ended(struct lines *w, const struct event *e)
 	w->run = NULL;
 	lines_say(w, "");
 	counts_print(w, &st);
-	text_wrap(w->out.verdict ? w->out.verdict(w->mode, e->code, &st)
-				 : run_verdict(w->mode, e->code, &st),
-		  w->out.columns, verdict_line, w);
+	if (w->plan->model->cluster.adopted && w->mode == MODE_CHECK && e->code == EXIT_TODO)
+		mendable_print(w);
+	else
+		text_wrap((w->out.verdict ? w->out.verdict : run_verdict)(w->mode, e->code, &st), w->out.columns,
+			  verdict_line, w);
 	news_print(w);
 	if (run_world(e->run) != WORLD_REAL) {
 		CLEAN_STR line = STR_INIT(256);

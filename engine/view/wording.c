@@ -126,7 +126,8 @@ plan_news(const struct plan *p, const struct chapter *last)
 const char *
 run_verdict(enum run_mode mode, int code, const struct run_stats *st)
 {
-	switch (code) {
+	/* a mistake of the file may show only once a fence agent is installed */
+	switch (code == EXIT_INPUT && st->changed ? EXIT_FAILED : code) {
 	case EXIT_FAILED:
 		if (st->declined && !st->failed)
 			return _("What was declined is as it was. Run the same command again and allow it: what is "

@@ -106,7 +106,7 @@ apply()
 	create_forwarder
 	create_set 'dns forwarder' "$forwarder" || return
 	samba_start || return
-	until_true 120 create_answers || fail silent || return
+	until_true 600 create_answers || fail silent || return
 	create_named || samba_spnupdate 2>&1
 	create_named || fail no-service-name "$node_fqdn"
 }

@@ -109,30 +109,33 @@ connect_wait()
 
 # --- two paths ---------------------------------------------------------------------------------
 
-# One path at a time: a reservation belongs to the path that it was made on. multipath knows a disk by its kind
-# of WWID and the WWID, $serial.
+# Which paths carry is left to multipath, which knows the makers. It knows a disk by its kind of WWID and the
+# WWID, $serial.
 connect_map_text()
 {
 	printf '%s\n' '# Written by bascule (initiator/connect).' 'multipaths {' '	multipath {' "		wwid $serial" \
-		'		path_grouping_policy failover' '		failback manual' '		no_path_retry queue' '	}' '}'
+		'		no_path_retry queue' '	}' '}'
 }
 
 connect_joined() { lun_find "$wwid" && [ "${disk#dm-}" != "$disk" ] && connect_linked; }
 
+# By multipath's own defaults for most makers a map waits for a minute only.
 connect_queues()
 {
-	first_line "/sys/block/$disk/dm/name" && dmsetup table "$line" | grep -q queue_if_no_path &&
-		systemctl -q is-enabled multipathd
+	first_line "/sys/block/$disk/dm/uuid" && serial=${line#mpath-} &&
+		[ "$(cat "$multipath_folder/bascule-$wwid.conf" 2>/dev/null)" = "$(connect_map_text)" ] &&
+		[ -L /etc/systemd/system/sysinit.target.wants/multipathd.service ]
 }
 
 connect_join()
 {
 	connect_joined && connect_queues && return
-	serial=$(udevadm info --query=property --property=ID_SERIAL --value "/dev/$path_disk") || return
+	serial=$(/usr/lib/udev/scsi_id -g -u -d "/dev/$path_disk") || return
+	udevadm settle
 	connect_map_text | put_file "$multipath_folder/bascule-$wwid.conf" 644
 	[ $? -ne 2 ] || return 1
 	systemctl -q is-enabled multipathd || systemctl --no-reload enable multipathd 2>&1 || return
-	multipath -a "/dev/$path_disk" && systemctl reload-or-restart multipathd || return
+	multipath -a "$serial" && systemctl reload-or-restart multipathd || return
 	until_true 60 connect_joined || fail no-map "$lun_name"
 }
 

@@ -256,6 +256,7 @@ apply()
 	[ -n "$delay" ] || cib_drop "//primitive[@id='fencing']//nvpair[@name='pcmk_delay_base']" || return
 	! cib_element "$fencing_cib" op fencing-monitor || cib_drop "//op[@id='fencing-monitor']" || return
 	cib_merge "$(fencing_xml)" || fail refused || return
+	[ "${cluster_xml#*op_key=\"fencing_start}" = "$cluster_xml" ] || crm_resource --cleanup --resource fencing 2>&1
 	until_settled 120 fencing_up || fail not-started
 }
 
