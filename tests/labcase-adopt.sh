@@ -61,15 +61,19 @@ guest_params='config=/vm/seven/seven.xml hypervisor=qemu:///system migration_tra
 guest_moves='op migrate_to timeout=600s interval=0 op migrate_from timeout=180s interval=0'
 unthrottled='load-threshold=1000% node-action-limit=8'
 
+# Without pcsd, whose every answer takes an emulated node minutes: what it would copy and start is done by hand.
 case_adopt_pcs()
 {
 	others_install pcs
-	for node in hv-1 hv-2; do on $node 'echo hacluster:Practice.2026 | chpasswd; systemctl start pcsd'; done
 	did 'pcs makes a cluster' typed hv-1 <<-END
-	pcs host auth hv-1 hv-2 -u hacluster -p Practice.2026
-	pcs cluster setup cluster-1 hv-1 addr=10.10.10.101 hv-2 addr=10.10.10.102 totem token=10000 --force --enable
-	pcs stonith sbd enable device=$mailbox watchdog=/dev/watchdog SBD_WATCHDOG_TIMEOUT=15 --no-watchdog-validation
-	pcs cluster start --all --wait=300
+	pcs cluster setup cluster-1 hv-1 addr=10.10.10.101 hv-2 addr=10.10.10.102 totem token=10000 --corosync_conf /etc/corosync/corosync.conf
+	corosync-keygen
+	echo 'SBD_DEVICE="$mailbox"' >>/etc/default/sbd
+	tar -C /etc -c corosync default/sbd | ssh hv-2 'tar -C /etc -x'
+	start='systemctl enable sbd corosync pacemaker && systemctl start pacemaker'
+	ssh hv-2 "\$start" &
+	sh -c "\$start"
+	until crm_mon -1 | grep 'Online.*hv-1 hv-2'; do sleep 10; done
 	pcs property set stonith-timeout=90s $unthrottled
 	pcs stonith create poison fence_sbd devices=$mailbox power_timeout=40 $patient
 	pcs resource create locks ocf:pacemaker:controld $patient clone interleave=true
@@ -82,7 +86,6 @@ case_adopt_pcs()
 	pcs constraint location reports prefers hv-2
 	pcs resource enable shared-clone Guest7
 	END
-	for node in hv-1 hv-2; do on $node 'systemctl disable --now pcsd pcsd-ruby'; done
 	adopted
 }
 

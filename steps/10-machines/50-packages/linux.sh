@@ -30,7 +30,7 @@ packages_fence()
 # Pacemaker 3 only recommends what its way to the agent of SBD cannot do without.
 packages_extras()
 {
-	! grep -qsx 'VERSION_ID="13"' /etc/os-release || echo python3-pacemaker
+	! debian_is 13 || echo python3-pacemaker
 	for packages_extra in ${cluster_extras:-}; do
 		case $packages_extra in
 		multipath) echo multipath-tools ;;

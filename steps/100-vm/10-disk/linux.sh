@@ -64,7 +64,7 @@ disk_parts()
 		;;
 	*)
 		# the demo guest would write its numbers over that system
-		[ ! -e "$image" ] || [ -e "$folder/kernel" ] || fail has-system "$vm_name" || return
+		[ ! -e "$image" ] || [ -e "$folder/kernel" ] || by_hand || fail has-system "$vm_name" || return
 		[ -e "$folder/initrd" ] || [ -r $disk_guest/initrd ] || todo no-guest $disk_guest/initrd || return
 		disk_part $disk_guest/kernel kernel file
 		disk_part $disk_guest/initrd initrd file

@@ -26,6 +26,8 @@ join_service()
 	sed -e '/^Before=/d' -e '/^Wants=nss-user-lookup/d' \
 		-e '/^\[Unit\]/a # Written by bascule (domain/join).' -e '/^\[Unit\]/a After=pacemaker.service' \
 		/lib/systemd/system/sssd.service
+	# there it gives up when its provider is not up within seconds, as on a node that is busy starting its cluster
+	! debian_is 13 || printf '%s\n' '[Service]' Restart=on-failure RestartSec=30
 }
 
 join_files()
@@ -88,7 +90,7 @@ apply()
 	join_put join_service sssd.service $join_unit 644 || return
 	ln -sf $join_unit $join_wants || return
 	systemctl daemon-reload
-	systemctl restart sssd || fail no-service || return
+	systemctl restart sssd || until_settled 120 systemctl -q is-active sssd || fail no-service || return
 	until_true 60 join_known || fail nobody
 }
 

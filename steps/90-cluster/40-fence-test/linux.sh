@@ -46,7 +46,7 @@ fence_waits()
 apply()
 {
 	cluster_nodes
-	until_settled 120 fence_all_there || fail alone "${members# }" || return
+	until_settled 300 fence_all_there || fail alone "${members# }" || return
 	fence_drain || return
 	proof_file fence-asked
 	mkdir -p "${proof%/*}"
