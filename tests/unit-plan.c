@@ -347,11 +347,14 @@ test_secret_names(void **state)
 {
 	struct node node = { .name = "n1" };
 	struct target target = { .name = "nas" };
-	struct task t = { .node = &node, .target = &target };
+	struct secret_ref secret = { .name = (char[]){ "chap.{target}.{node}.{lun}.{other}" } };
+	struct step step = { .secrets = { .at = &secret, .n = 1 } };
+	struct task t = { .step = &step, .node = &node, .target = &target };
 	CLEAN_STR out = STR_INIT(256);
 
 	(void)state;
-	task_secret(&t, "chap.{target}.{node}.{lun}.{other}", &out);
+	assert_false(task_secret(NULL, &t, 1, &out));
+	assert_true(task_secret(NULL, &t, 0, &out));
 	assert_string_equal(str_text(&out), "chap.nas.n1..{other}");
 }
 
