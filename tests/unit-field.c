@@ -21,6 +21,7 @@ setup(void **state)
 	section_add(&model, SECTION_TARGET, "nas");
 	section_add(&model, SECTION_LUN, "vm");
 	section_add(&model, SECTION_VM, "seven");
+	section_add(&model, SECTION_FENCE, "bmc");
 	section_add(&model, SECTION_NETWORK, "enterprise");
 	return 0;
 }

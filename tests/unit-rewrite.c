@@ -264,6 +264,11 @@ other_value(const struct field *f, const char *now)
 		{ "network.subnet", "172.16.0.0/12", "fd00:9::/64" },
 		{ "cluster.watchdog", "7", "8" },
 		{ "cluster.msgwait", "77", "78" },
+		{ "node.link", "b = bond x y\nv = vlan 7 b\n", "d = bridge x\n" },
+		{ "vm.disks", "data = 1 GiB\n", "logs = 2 GiB\n" },
+		{ "vm.processors", "2", "4" },
+		{ "fence.agent", "fence_one", "fence_two" },
+		{ "fence.delay", "7", "8" },
 	};
 	static const struct {
 		const char *one, *other;
@@ -281,6 +286,7 @@ other_value(const struct field *f, const char *now)
 		[FIELD_ROLES] = { "dc", "storage hypervisor" },
 		[FIELD_NICS] = { "a b = one 10.9.9.1/24 switch\nc = two\n",
 				 "eth1 = one fd00::1/64 manage\n" },
+		[FIELD_ITEMS] = { "ip = one\n", "ip = two\n" },
 	};
 
 	if (f->choices && f->type != FIELD_ROLES)
@@ -380,14 +386,15 @@ round_trip(const char *text)
 static void
 test_round_trip(void **state)
 {
-	CLEANUP(freep) char *path = example("tutorial.ini");
-	CLEANUP(freep) char *other = example("hyperv.ini");
-	CLEANUP(freep) char *tutorial = file_text(path);
-	CLEANUP(freep) char *hyperv = file_text(other);
+	static const char *const names[] = { "tutorial.ini", "hyperv.ini", "servers.ini" };
 
 	(void)state;
-	round_trip(tutorial);
-	round_trip(hyperv);
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+		CLEANUP(freep) char *path = example(names[i]);
+		CLEANUP(freep) char *text = file_text(path);
+
+		round_trip(text);
+	}
 }
 
 int
