@@ -56,8 +56,8 @@ static const char *const section_texts[SECTION__COUNT] = {
 	[SECTION_TARGET] = "One iSCSI target.",
 	[SECTION_LUN] = "One LUN of a target.",
 	[SECTION_VM] = "One virtual machine.",
-	[SECTION_FENCE] = "One device that switches the power of hypervisors, on Linux: a BMC, a power strip.\n"
-			  "It is tried before SBD. All devices of a node are switched together.",
+	[SECTION_FENCE] = ("One device that switches the power of hypervisors, on Linux: a BMC, a power strip.\n"
+			   "It is tried before SBD. All devices of a node are switched together."),
 };
 
 static const char *const type_words[] = {

@@ -91,6 +91,7 @@ secret()
 have() { command -v "$1" >/dev/null 2>&1; }
 
 # step_python ARG…: the linux.py of the step, or of its chapter. Pacemaker brings Python along.
+# shellcheck disable=SC2120 # not every step has arguments for it
 step_python() { python3 -c "$bascule_python" "$@"; }
 
 debian_is() { grep -qsx "VERSION_ID=\"$1\"" /etc/os-release; }

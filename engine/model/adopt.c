@@ -183,14 +183,18 @@ machine_take(struct adoption *a, const struct survey *s, struct err *err)
 		return E_INPUT;
 	n->roles = is_member(s) ? ROLE_HYPERVISOR : ROLE_STORAGE;
 	n->ssh = s->ssh;
-	json_array_foreach(json_object_get(s->told, "nics"), i, row)
+	json_array_foreach(json_object_get(s->told, "nics"), i, row) {
 		network_for(a->m, row); /* one card may tell the use of another's network */
-	json_array_foreach(json_object_get(s->told, "nics"), i, row)
+	}
+	json_array_foreach(json_object_get(s->told, "nics"), i, row) {
 		nic_take(a, n, row);
-	json_array_foreach(json_object_get(s->told, "settings"), i, row)
+	}
+	json_array_foreach(json_object_get(s->told, "settings"), i, row) {
 		setting_take(a, name, row);
-	json_array_foreach(json_object_get(s->told, "left"), i, row)
+	}
+	json_array_foreach(json_object_get(s->told, "left"), i, row) {
 		leave_kind(a, text_at(row, 0), text_at(row, 1));
+	}
 	return is_member(s) ? 0 : targets_serve(a->m, n, err);
 }
 

@@ -201,12 +201,14 @@ undo()
 		for initiator in $initiators; do
 			[ ! -d "$tpg/acls/$initiator" ] || echo "/iscsi/$target_iqn/tpg1/acls delete $initiator"
 		done
-		for portal in $portals; do
-			[ ! -d "$tpg/np/$portal" ] || access_portal delete "$portal"
+		for stray in $portals; do
+			[ ! -d "$tpg/np/$stray" ] || access_portal delete "$stray"
 		done
 		ls -d "$tpg"/lun/lun_* >/dev/null 2>&1 || echo "/iscsi delete $target_iqn"
 		echo '/ saveconfig'
 		echo exit
 	} | access_cli
-	[ ! -d "$tpg/np/$portal" ] || fail still-there "$portal"
+	for portal in $portals; do
+		[ ! -d "$tpg/np/$portal" ] || fail still-there "$portal" || return
+	done
 }

@@ -26,7 +26,11 @@ found_delay()
 	for found_name in pcmk_delay_base delay priority-fencing-delay; do
 		! cib_value "$found_cib" $found_name || [ "${text%s}" = 0 ] || return 0
 	done
-	if cib_value "$found_cib" pcmk_delay_max; then warn chance; else warn tie; fi
+	if cib_value "$found_cib" pcmk_delay_max; then
+		warn chance
+	else
+		warn tie
+	fi
 }
 
 # A device that has a list of nodes, or one that the fencer finds by asking it; or each node's own watchdog.
