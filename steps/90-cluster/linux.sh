@@ -139,9 +139,8 @@ vote_stop()
 # This node's key, and whom it trusts.
 vote_forget() { rm -rf "${vote_store:?}" $vote_authority; }
 
-# --- a node is fenced on purpose -----------------------------------------------------------
-
-fence_all_there()
+# Is every node of the cluster file online here?
+all_online()
 {
 	cluster_look && [ $quorate = yes ] || return
 	for fence_node in $nodes_in; do
@@ -151,6 +150,8 @@ fence_all_there()
 		esac
 	done
 }
+
+# --- a node is fenced on purpose -----------------------------------------------------------
 
 # What virtual machines run on this node: $fence_busy. 1 when there is none.
 fence_runs()

@@ -191,18 +191,6 @@ create_stranger()
 	[ $conf_owner = ours ] || fail not-ours "${conf_name:-$corosync_conf}"
 }
 
-# Is every node of the cluster file online here?
-create_complete()
-{
-	cluster_look && [ $quorate = yes ] || return
-	for create_peer in $nodes_in; do
-		case $members in
-		*" $create_peer "*) ;;
-		*) return 1 ;;
-		esac
-	done
-}
-
 # Nodes that the cluster knows and the cluster file has no place for: $gone, those that have stopped
 # for certain, and $there, all others. After cluster_look.
 create_strays()
@@ -251,7 +239,7 @@ create_works()
 	[ "$create_up" = yes ] || todo stopped "$node_name" || return
 	cluster_conf
 	[ "$conf_name" = "$create_name" ] || todo other-cluster "$conf_name" || return
-	create_complete || todo alone "$node_name" "${members# }" || return
+	all_online || todo alone "$node_name" "${members# }" || return
 	[ "$nodes_n" -ne 2 ] || corosync-quorumtool -s | grep -Eq '^Flags:.*(2Node|Qdevice)' || todo needs-both || return
 	pidof -s sbd >/dev/null || todo no-mailbox || return
 	systemctl -q is-enabled pacemaker || todo not-at-boot
@@ -408,7 +396,7 @@ apply()
 	fi
 	until_settled 240 create_awaited || fail not-awaited "$create_peer" "$node_name" || return
 	create_start || return
-	until_settled 240 create_complete || fail alone "$node_name" "${members# }"
+	until_settled 240 all_online || fail alone "$node_name" "${members# }"
 }
 
 # What the cluster still runs on this node.

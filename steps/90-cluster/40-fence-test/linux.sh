@@ -38,7 +38,7 @@ check()
 # After a restart the node needs some time until it is a member again and the note has come back.
 fence_waits()
 {
-	fence_all_there && fence_last && fence_reset
+	all_online && fence_last && fence_reset
 }
 
 # The order is given a moment after this job has ended, so that its end is heard; the engine is told
@@ -46,7 +46,7 @@ fence_waits()
 apply()
 {
 	cluster_nodes
-	until_settled 300 fence_all_there || fail alone "${members# }" || return
+	until_settled 300 all_online || fail alone "${members# }" || return
 	fence_drain || return
 	proof_file fence-asked
 	mkdir -p "${proof%/*}"

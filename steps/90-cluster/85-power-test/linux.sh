@@ -25,7 +25,7 @@ trial_just_back()
 check()
 {
 	trial_names
-	! trial_just_back || until_settled 240 fence_all_there
+	! trial_just_back || until_settled 240 all_online
 	cluster_need || return
 	trial_earlier "$($trial_note --query --quiet 2>/dev/null)" || todo never "$node_name" "$devices"
 }
@@ -59,7 +59,7 @@ apply()
 		rm -f "$proof"
 		fail unconfirmed "$node_name" "$devices" || return
 	fi
-	until_settled 240 fence_all_there || fail alone "${members# }" || return
+	until_settled 240 all_online || fail alone "${members# }" || return
 	fence_drain || return
 	trap 'fence_standby --delete; $trial_note --delete; rm -f "$proof"' EXIT
 	trap 'exit 143' INT TERM HUP
