@@ -18,7 +18,9 @@ bascule_run()
 	umask 022
 	LC_ALL=C
 	PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin${PATH:+:$PATH}
-	export LC_ALL PATH
+	# Or enabling a unit runs through its old init script as well, and that reloads all of systemd.
+	SYSTEMCTL_SKIP_SYSV=1
+	export LC_ALL PATH SYSTEMCTL_SKIP_SYSV
 	case ${1:-} in
 	check | apply | undo | confirm | watch | audit) "$1" ;;
 	*) return 3 ;;
@@ -259,7 +261,8 @@ now_hundredths()
 }
 
 # look_pause LEAST: between two looks at something, in hundredths. It is twice ($look_share) as long as the look
-# took, so that looking takes a third of one processor at most and not the time of what is looked at.
+# took, so that looking takes a third of one processor at most and not the time of what is looked at; but half a
+# minute at most, or a node that was busy once would learn of things minutes late.
 look_share=2
 
 look_pause()
@@ -267,6 +270,7 @@ look_pause()
 	now_hundredths
 	look_rest=$(((hundredths - ${look_last:-$hundredths}) * look_share))
 	[ "$look_rest" -ge "$1" ] || look_rest=$1
+	[ "$look_rest" -le 3000 ] || look_rest=3000
 	sleep "$((look_rest / 100)).$((look_rest / 10 % 10))$((look_rest % 10))"
 	now_hundredths
 	look_last=$hundredths

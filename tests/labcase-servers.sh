@@ -3,11 +3,35 @@
 
 bmcs_add() { sed -n '/^\[fence /,/^$/p' "$top_srcdir/etc/servers.ini" >>"$file"; }
 
+qemu_of() { pgrep -f "^qemu-system-x86_64 -name $1 .*$XDG_STATE_HOME/"; }
+
+# NODE PID: a BMC switches it on again at once. A server would spend minutes in its firmware; a practice machine
+# would take the processor from the node that starts the guest. So it stands still until that answers.
+firmware_takes_time()
+{
+	while [ -e "$tmp/out" ] && ! grep -q '^ *[0-9.]* s .*answers again' "$tmp/out"; do
+		sleep 2
+		! starts=$(qemu_of "$1") || [ "$starts" = "$2" ] || [ "$(ps -o etimes= -p "$starts")" -lt 2 ] || kill -STOP "$starts"
+	done 2>/dev/null
+	! starts=$(qemu_of "$1") || kill -CONT "$starts"
+}
+
+power_drill()
+{
+	wants 'the guest answers steadily' 600 steady
+	victim=$(runs_on | tr -d ' ')
+	: >"$tmp/out"
+	firmware_takes_time "$victim" "$(qemu_of "$victim")" &
+	firmware=$!
+	did "$1" cluster drill power:lab --node="$victim" --yes
+	wait $firmware
+	sed -n '/ measured /,/ probes lost/s/^/# /p' "$tmp/out"
+}
+
 power_drills()
 {
 	for round in 1 2 3; do
-		did "power cut $round" cluster drill power:lab --yes
-		grep -i 'silent for\|silence of\|fenced' "$tmp/out" | sed 's/^/# /'
+		power_drill "power cut $round"
 	done
 	counts 'the guest counts'
 }

@@ -104,6 +104,7 @@ count_stop()
 counted() { grep -c '^N ' "$tmp/numbers"; }
 goes_on() { [ "$(counted)" -gt "$1" ]; }
 counts() { wants "$1" 900 goes_on $(($(counted) + 2)); }
+steady() { on srv-clust "fping -q -c 5 -p 500 -t 500 ${1:-192.168.1.222} 2>&1" | grep -q 5/5/0%; }
 nonce() { sed -n 's/^N \([^ ]*\) .*/\1/p' "$tmp/numbers" | tail -n 1; }
 
 # Each number is greater than all before it, and a boot that was followed by another one never speaks again.

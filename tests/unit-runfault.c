@@ -205,6 +205,27 @@ test_a_new_member_may_be_late(void **state)
 	assert_int_equal(go(MODE_APPLY, ""), 0);
 }
 
+/* A copy that was like its original is compared again once that has changed. */
+static void
+test_a_copy_follows(void **state)
+{
+	const char *changed;
+
+	(void)state;
+	tiny_step("10-a/20-copy", "[step]\ntitle = Copy\non = storage\n", "check apply");
+	make_plan();
+	assert_int_equal(go(MODE_APPLY, ""), 0);
+	tiny_step("10-a/10-make", "[step]\ntitle = Make\non = first\ngives = made\n[sim]\ntakes = 20\n", "check apply");
+	tiny_step("10-a/20-copy", "[step]\ntitle = Copy\non = storage\nneeds = made\nfollows = yes\n", "check apply");
+	make_plan();
+	also_heard = watch;
+	assert_int_equal(go(MODE_APPLY, ""), 0);
+	changed = strstr(heard, "changed a/make\n");
+	assert_non_null(changed);
+	assert_non_null(strstr(changed, "checking a/copy(srv)\n"));
+	assert_int_equal(state_of("a/copy(srv)"), TASK_OK);
+}
+
 /* ---- restarts ---- */
 
 /* The machine goes down by itself under the job that would have ended in a restart. */
@@ -402,6 +423,64 @@ test_a_job_asks_for_a_restart(void **state)
 	says_not("ok a/do\n");
 }
 
+/* ---- a job that has its own machine switched off ---- */
+
+static bool switched;
+static int alarms;
+
+static void
+holds_now(void *ctx, int stream, const char *text, size_t n)
+{
+	CLEANUP(freep) char *line = xstrndup(text, n);
+
+	if (strstr(line, " end\t") && str_ends(line, "\t7\n"))
+		line[n - 2] = '0';
+	asking.on_out(ctx, stream, line, n);
+}
+
+static struct exec *
+switching_exec(struct transport *t, const struct exec_req *req)
+{
+	struct exec_req other = *req;
+
+	if (switched && req->verb == VERB_CHECK && req->ntasks) {
+		asking = *req;
+		other.on_out = holds_now;
+	}
+	switched |= req->verb == VERB_APPLY;
+	/* cppcheck-suppress returnDanglingLifetime ; the request is copied */
+	return real_exec(t, &other);
+}
+
+static struct transport *
+switching_connect(struct loop *l, const struct model *m, enum world w, const struct node *node,
+		  const struct asker *asker, struct err *err)
+{
+	return with_exec(world_connect(l, m, w, node, asker, err), switching_exec);
+}
+
+static void
+count_alarms(void *ctx, const struct event *e)
+{
+	watch(ctx, e);
+	alarms += e->type == EV_LINK && (e->link == LINK_LOST || e->link == LINK_SILENT);
+}
+
+/* It does not live to tell its end. What holds afterwards is a change all the same, and the silence no alarm. */
+static void
+test_a_job_goes_with_its_machine(void **state)
+{
+	(void)state;
+	tiny_step("10-a/10-do", "[step]\ntitle = Do\non = first\nreboots = yes\nrisk = disruptive\n", "check apply");
+	make_plan();
+	also_heard = count_alarms;
+	services.connect = switching_connect;
+	assert_int_equal(go(MODE_APPLY, "gone a/do apply 1"), 0);
+	says_not("rebooting a/do\n");
+	assert_int_equal(state_of("a/do"), TASK_CHANGED);
+	assert_int_equal(alarms, 0);
+}
+
 int
 main(void)
 {
@@ -410,12 +489,14 @@ main(void)
 		TINY_RUN_TEST(test_guards_are_asked_again_after_a_wait),
 		TINY_RUN_TEST(test_a_job_that_was_left_has_its_lock),
 		TINY_RUN_TEST(test_a_new_member_may_be_late),
+		TINY_RUN_TEST(test_a_copy_follows),
 		cmocka_unit_test(test_a_restart_under_a_restart),
 		TINY_RUN_TEST(test_a_restart_waits_for_a_lost_job),
 		cmocka_unit_test(test_stopped_after_the_change),
 		TINY_RUN_TEST(test_left_out_after_a_failure),
 		TINY_RUN_TEST(test_not_left_out_in_its_restart),
 		TINY_RUN_TEST(test_a_job_asks_for_a_restart),
+		TINY_RUN_TEST(test_a_job_goes_with_its_machine),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -217,6 +217,7 @@ static const struct key step_keys[] = {
 	{ "limit", KEY_SECONDS, AT(limit_s), NULL, NULL, NULL },
 	{ "check_limit", KEY_SECONDS, AT(check_limit_s), NULL, NULL, NULL },
 	{ "reboots", KEY_BOOL, AT(reboots), NULL, NULL, NULL },
+	{ "follows", KEY_BOOL, AT(follows), NULL, NULL, NULL },
 	{ "optional", KEY_BOOL, AT(optional), NULL, NULL, NULL },
 	{ "net", KEY_BOOL, AT(net), NULL, NULL, NULL },
 	{ "data", KEY_BOOL, AT(data), NULL, NULL, NULL },

@@ -114,6 +114,7 @@ struct step {
 	int limit_s;       /* of apply and undo */
 	int check_limit_s; /* of a check: 120 unless the step says more */
 	bool reboots, optional, net;
+	bool follows; /* it copies what its needs make: a check from before they were done is void */
 	bool data; /* it makes data: they stay where a thing leaves (so does what a destructive undo would take) */
 	bool sim_only; /* the platform has no script for it: only the simulated world carries it out */
 	char *script;       /* sh or PowerShell; NULL unless run == RUN_SCRIPT and the platform has it */

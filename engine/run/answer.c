@@ -108,6 +108,16 @@ test_failed(struct run *r, struct task *t)
 	task_fail(r, t, TASK_FAILED, &e);
 }
 
+/* Its copy was compared with an original that this run may still change, or that was not found yet. */
+static bool
+task_looked_early(const struct run *r, const struct task *t, int code)
+{
+	unsigned missing = run_progress(r, t)->check.missing;
+
+	return t->step->follows && r->opts.mode == MODE_APPLY && !t->undo && (missing & MISSING_NEEDS) &&
+	       (code == 0 || (missing & MISSING_VALUE));
+}
+
 void
 task_checked(struct run *r, struct task *t, int code)
 {
@@ -123,13 +133,15 @@ task_checked(struct run *r, struct task *t, int code)
 		run_identity_failed(r, t);
 		return;
 	}
-	if (p->stage == STAGE_VERIFYING) {
+	if (p->stage == STAGE_VERIFYING || (p->job.vanished && code == (t->undo ? 7 : 0))) {
+		p->job.vanished = false;
 		task_verified(r, t, code);
 		return;
 	}
 	p->check.answered = true;
-	if (code == 0 && p->check.warnings.held.n && task_is_test(r, t) && run_needs(r, t) != NEEDS_LOST) {
-		/* Perhaps there is nothing to warn of once what it needs is there. */
+	if (task_looked_early(r, t, code) ||
+	    (code == 0 && p->check.warnings.held.n && task_is_test(r, t) && run_needs(r, t) != NEEDS_LOST)) {
+		/* Perhaps there is something to copy, or nothing to warn of, once what it needs is there. */
 		answer_clear(&p->check.warnings);
 		p->check.answered = false;
 		task_turn(r, t, TURN_EARLY);
@@ -210,6 +222,7 @@ task_applied(struct run *r, struct task *t, int code)
 
 	if (p->job.inherited || code == JOB_MISSING) {
 		/* Not begun by this run, or gone with a restart: only the check knows. */
+		p->job.vanished = !p->job.inherited;
 		p->check.answered = p->job.reboots = p->job.inherited = false;
 		task_turn(r, t, TURN_AGAIN);
 	} else if (code == 0 && (task_restarts(t) || p->job.reboots)) {

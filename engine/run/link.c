@@ -223,6 +223,9 @@ link_reported(void *ctx, enum link_state state, const struct err *err)
 	 * everything back. */
 	if (state == LINK_SILENT && link_is_changed(l))
 		link_renew(l);
+	/* Its job may have it switched off. If it stays away, that is told when it is given up. */
+	if (link_restarts_soon(l) && state != LINK_UP)
+		return;
 	run_emit(l->run,
 		 &(struct event){ .type = EV_LINK, .node = l->node, .link = state, .err = err });
 }

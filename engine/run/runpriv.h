@@ -242,6 +242,7 @@ struct job {
 	unsigned attempt; /* from 1; 0 = none was begun */
 	uint64_t bytes;   /* of its output received, in whole lines */
 	bool inherited;   /* begun by an earlier console: how it ends proves nothing */
+	bool vanished;    /* begun by this run, and gone with a restart: what holds afterwards is its work */
 	bool reboots;     /* it said that the machine must restart */
 	bool rolled_back; /* the node took it back, for want of a confirm */
 };

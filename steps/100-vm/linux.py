@@ -73,7 +73,7 @@ def merge_memory():
         for node in below(theirs, "memory") + below(theirs, "currentMemory"):
             node.setAttribute("unit", "b")
             set_text(node, str(memory))
-    padded = "size=%d" % (-(-memory // 1048576) * 1048576 + 8192)  # as define_memory
+    padded = "size=%d" % (-(-memory // 1048576) * 1048576 + 8192)  # as define_emulation
     for arg in below(theirs, "commandline/arg"):
         value = arg.getAttribute("value")
         if re.fullmatch(r"memory-backend-ram,id=memory,size=\d+|size=\d+b", value):
@@ -158,9 +158,17 @@ def merge_demo():
         set_text(node, re.sub(r"bascule\.address=\S*", text(own).split()[-1], text(node)))
 
 
+def merge_name():
+    """The cluster's agent finds it with grep, on a line of its own."""
+    node = below(theirs, "name")[0]
+    for side, at in (node.previousSibling, node), (node.nextSibling, node.nextSibling):
+        if not (side and side.nodeType == side.TEXT_NODE and "\n" in side.data):
+            theirs.insertBefore(document.createTextNode("\n"), at)
+
+
 def merge():
     if_said = {"processors": merge_processors, "cpu": merge_cpu, "firmware": merge_firmware, "cards": merge_cards}
-    for part in [merge_memory, merge_switch, merge_disks, merge_demo] + [if_said[w] for w in words if w in if_said]:
+    for part in [merge_name, merge_memory, merge_switch, merge_disks, merge_demo] + [if_said[w] for w in words if w in if_said]:
         part()
 
 

@@ -268,10 +268,20 @@ drill_mailbox()
 	watchdog=$((sbd_watchdog * 1000))
 }
 
+# The devices that can fence NODE. The fencer knows only those that this node may use, and nobody uses their own
+# BMC: so the configuration is asked too.
+drill_devices()
+{
+	devices_name="contains(concat(' ',translate(@value,',;:=','    '),' '),' $1 ')"
+	cibadmin --query --xpath "//primitive[.//nvpair[starts-with(@name,'pcmk_host_') and $devices_name]]" 2>/dev/null |
+		sed -n 's/.*<primitive.* id="\([^"]*\)".*/\1/p'
+	stonith_admin --list "$1" --quiet 2>/dev/null
+}
+
 # The device that would switch the power of NODE: $agent. SBD only asks a node to end itself.
 drill_power()
 {
-	for agent in $(stonith_admin --list "$1" --quiet 2>/dev/null); do
+	for agent in $(drill_devices "$1"); do
 		line=$(cibadmin --query --xpath "//primitive[@id='$agent']" 2>/dev/null) && xml_get type || continue
 		word_in "$text" 'external/sbd fence_sbd fence_scsi fence_mpath fence_kdump fence_watchdog' || return 0
 	done

@@ -28,12 +28,15 @@ define_bits()
 # An emulated machine that is moved while it runs loses what it writes meanwhile, and dies of it:
 # QEMU 7.2 follows changes wrongly where memory is a whole number of 256 KiB. libvirt knows whole
 # MiB only, so 8 KiB more are given past it.
-define_memory()
+# Where the node is emulated itself, as in the practice lab, one tick of the machine's timer may take as long as
+# the time to the next, and it does nothing else. So there its clock counts instructions, 128 ns each, while it works.
+define_emulation()
 {
 	define_size=$(((vm_memory + 1048575) / 1048576 * 1048576 + 8192))
 	printf '\n<qemu:commandline xmlns:qemu="http://libvirt.org/schemas/domain/qemu/1.0">'
 	printf '<qemu:arg value="%s"/>' -object "memory-backend-ram,id=memory,size=$define_size" \
 		-machine memory-backend=memory -m "size=${define_size}b"
+	[ "$(systemd-detect-virt 2>/dev/null)" != qemu ] || printf '<qemu:arg value="%s"/>' -icount shift=7,sleep=on
 	printf '</qemu:commandline>'
 }
 
@@ -65,7 +68,7 @@ define_processor()
 	else
 		define_type=qemu
 		define_cpu='<cpu mode="custom" match="exact"><model fallback="forbid">qemu64</model></cpu>'
-		define_more=$(define_memory)
+		define_more=$(define_emulation)
 	fi
 	define_model
 	[ -z "$model" ] || define_cpu="<cpu mode=\"custom\" match=\"exact\"><model fallback=\"forbid\">$model</model></cpu>"

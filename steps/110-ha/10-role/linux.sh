@@ -56,6 +56,9 @@ role_attributes()
 # A node where it has failed to start is left alone for ten minutes, not for good.
 role_meta() { printf '%s\t%s\n' allow-migrate true priority "$((vm_priority))" failure-timeout 600s; }
 
+# Left to itself each monitor also asks libvirt and the cluster three times for sizes that no rule here looks at.
+role_lightly() { printf 'autoset_utilization_%s\tfalse\n' cpu host_memory hv_memory; }
+
 role_get() { role_cib=$(cibadmin --query --xpath "//primitive[@id='$role']" 2>/dev/null); }
 
 # What the agent is told in another way than it should be: $role_key $text $role_want; 1 when there is nothing.
@@ -113,7 +116,8 @@ role_xml()
 	<resources><primitive id="$role" class="ocf" provider="${role_agent%:*}" type="${role_agent#*:}">
 	<instance_attributes id="$role-attributes">$(role_attributes | role_pairs)</instance_attributes>
 	<meta_attributes id="$role-meta">$(role_meta | role_pairs)$role_rest</meta_attributes><operations>
-	<op id="$role-monitor" name="monitor" interval="15s" timeout="120s"/>
+	<op id="$role-monitor" name="monitor" interval="15s" timeout="120s">
+	<instance_attributes id="$role-lightly">$(role_lightly | role_pairs)</instance_attributes></op>
 	<op id="$role-start" name="start" interval="0s" timeout="${role_start}s"/>
 	<op id="$role-stop" name="stop" interval="0s" timeout="${role_stop}s"/>
 	<op id="$role-migrate_to" name="migrate_to" interval="0s" timeout="600s"/>

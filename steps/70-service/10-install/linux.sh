@@ -78,16 +78,17 @@ install_agent_text()
 		crm_attribute --type nodes --node "$CRM_alert_node" --name bascule-fenced --update "$(date +%s)"
 	}
 
+	# For awk: an attribute of the element on this line.
+	get='function get(key) {
+		if (!match($0, " " key "=\"[^\"]*\""))
+			return ""
+		return substr($0, RSTART + length(key) + 3, RLENGTH - length(key) - 4)
+	}'
+
 	# The node with the greatest sum of weights: 1 and the priority of each VM that runs there.
 	heaviest()
 	{
-		cibadmin --query --scope resources 2>/dev/null >"$work.cib" || return
-		crm_mon -1 --output-as=xml 2>/dev/null | awk -v cib="$work.cib" '
-			function get(key) {
-				if (!match($0, " " key "=\"[^\"]*\""))
-					return ""
-				return substr($0, RSTART + length(key) + 3, RLENGTH - length(key) - 4)
-			}
+		crm_mon -1 --output-as=xml 2>/dev/null | awk -v cib="$work" "$get"'
 			BEGIN {
 				while ((getline <cib) > 0) {
 					if ($1 == "<primitive")
@@ -112,6 +113,28 @@ install_agent_text()
 			}'
 	}
 
+	# NODE: the delay of each device of ours that does not spare it yet, as a change of the configuration.
+	delays()
+	{
+		awk -v best="$1" "$get"'
+			$1 == "<primitive" { device = get("class") == "stonith" && get("id") ~ /^fencing/ ? get("id") : "" }
+			$1 == "<instance_attributes" { set = get("id") }
+			$1 == "<nvpair" && device != "" && get("name") == "pcmk_delay_base" {
+				old = get("value")
+				if (!match(old, /:[1-9][0-9]*s/))
+					next
+				wait = substr(old, RSTART, RLENGTH)
+				new = ""
+				n = split(old, part, /[:;]/)
+				for (i = 1; i < n; i += 2)
+					new = new (i > 1 ? ";" : "") part[i] (part[i] == best ? wait : ":0s")
+				if (new != old)
+					printf "<primitive id=\"%s\"><instance_attributes id=\"%s\"><nvpair id=\"%s\" value=\"%s\"/>%s",
+						device, set, get("id"), new, "</instance_attributes></primitive>"
+			}' "$work"
+	}
+
+	# All devices in one change: levels that spared different nodes would let both be shot.
 	follow()
 	{
 		case $CRM_alert_rsc,$CRM_alert_task in
@@ -119,24 +142,10 @@ install_agent_text()
 		*) return 0 ;;
 		esac
 		work=$(mktemp) || return
-		best=$(heaviest)
-		devices=$(sed -n '/<primitive .*class="stonith"/s/.* id="\(fencing[^"]*\)".*/\1/p' "$work.cib")
-		rm -f "$work" "$work.cib"
-		for device in ${best:+$devices}; do
-			spare
-		done
-	}
-
-	spare()
-	{
-		delay=$(crm_resource --resource "$device" --get-parameter pcmk_delay_base 2>/dev/null) || return
-		seconds=$(printf '%s\n' "$delay" | tr ';:' '\n\n' | sed -n 's/^\([1-9][0-9]*\)s$/\1/p' | head -n 1)
-		[ -n "$seconds" ] || return 0
-		new=$(printf '%s\n' "$delay" | tr ';' '\n' | sed -e 's/:.*//' | while read -r node; do
-			[ "$node" = "$best" ] && printf '%s:%ss;' "$node" "$seconds" || printf '%s:0s;' "$node"
-		done)
-		new=${new%;}
-		[ "$new" = "$delay" ] || crm_resource --resource "$device" --set-parameter pcmk_delay_base --parameter-value "$new"
+		trap 'rm -f "$work"' EXIT
+		cibadmin --query --scope resources >"$work" && best=$(heaviest) && [ -n "$best" ] || return 0
+		change=$(delays "$best")
+		[ -z "$change" ] || cibadmin --modify --scope resources --xml-text "<resources>$change</resources>"
 	}
 
 	case $CRM_alert_kind in

@@ -218,7 +218,9 @@ fencing_xml()
 	fi
 	# No monitor: it would read the mailbox, and fail while the storage machine is away.
 	printf '</instance_attributes><operations><op id="fencing-start" name="start" interval="0s" timeout="120s"/></operations></primitive></resources>'
-	printf '<alerts><alert id="bascule" path="/usr/local/sbin/bascule-alert"/></alerts>'
+	# It is called when the node is busiest, right after it has taken over.
+	printf '<alerts><alert id="bascule" path="/usr/local/sbin/bascule-alert"><meta_attributes id="bascule-alert-meta">'
+	printf '<nvpair id="bascule-alert-timeout" name="timeout" value="180s"/></meta_attributes></alert></alerts>'
 	printf '<rsc_defaults><meta_attributes id="rsc-defaults"><nvpair id="rsc-stickiness" name="resource-stickiness" value="100"/></meta_attributes></rsc_defaults>'
 }
 
