@@ -13,7 +13,7 @@ others_install()
 			rm -rf ./*.d/bascule.conf ./*/corosync.service ./*/pacemaker.service ./*/sbd.service /var/lib/pacemaker/cib/* \
 				/etc/corosync/corosync.conf /etc/corosync/authkey /etc/bascule /var/lib/bascule /etc/sysctl.d/*bascule-panic*
 			sed -i /SBD_DEVICE/d /etc/default/sbd; apt-mark unhold $(apt-mark showhold)
-			DEBIAN_FRONTEND=noninteractive apt-get -qq -y -o Dpkg::Options::=--force-unsafe-io install '"$*"' 2>&1
+			DEBIAN_FRONTEND=noninteractive apt-get -qq -y --no-install-recommends -o Dpkg::Options::=--force-unsafe-io install '"$*"' 2>&1
 			systemctl daemon-reload' >"$tmp/install.$node" &
 		installs="$installs $!"
 	done
@@ -48,17 +48,20 @@ adopted()
 	for step in ha/found cluster/settings service/habits; do
 		did "$step is mended when it is named" cluster apply --yes --only=$step
 	done
-	for drill in live power:lab; do
-		did "the drill $drill" cluster drill $drill --yes
-		grep -i 'silent for\|silence of' "$tmp/out" | sed 's/^/# /'
-	done
+	wants 'the guest answers steadily' 600 steady
+	did 'the drill live' cluster drill live --yes
+	measured
+	power_drill 'the drill power'
 	counts 'the guest counts'
 }
 
 # Time-outs and thresholds are those that an emulated machine needs.
 patient='op start timeout=300s interval=0 op stop timeout=300s interval=0 op monitor timeout=120s interval=60s'
 guest_params='config=/vm/seven/seven.xml hypervisor=qemu:///system migration_transport=ssh'
+guest_params="$guest_params $(printf 'autoset_utilization_%s=false ' cpu host_memory hv_memory)"
 guest_moves='op migrate_to timeout=600s interval=0 op migrate_from timeout=180s interval=0'
+at_boot='SYSTEMCTL_SKIP_SYSV=1 systemctl enable sbd corosync pacemaker'
+both_online="until crm_mon -1 | grep 'Online.*hv-1 hv-2'; do sleep 10; done"
 unthrottled='load-threshold=1000% node-action-limit=8'
 
 # Without pcsd, whose every answer takes an emulated node minutes: what it would copy and start is done by hand.
@@ -70,10 +73,9 @@ case_adopt_pcs()
 	corosync-keygen
 	echo 'SBD_DEVICE="$mailbox"' >>/etc/default/sbd
 	tar -C /etc -c corosync default/sbd | ssh hv-2 'tar -C /etc -x'
-	start='systemctl enable sbd corosync pacemaker && systemctl start pacemaker'
-	ssh hv-2 "\$start" &
-	sh -c "\$start"
-	until crm_mon -1 | grep 'Online.*hv-1 hv-2'; do sleep 10; done
+	ssh hv-2 '$at_boot && systemctl start pacemaker' &
+	$at_boot && systemctl start pacemaker
+	$both_online
 	pcs property set stonith-timeout=90s $unthrottled
 	pcs stonith create poison fence_sbd devices=$mailbox power_timeout=40 $patient
 	pcs resource create locks ocf:pacemaker:controld $patient clone interleave=true
@@ -89,12 +91,20 @@ case_adopt_pcs()
 	adopted
 }
 
+# Debian's crm gives up in the middle of a join: what that would copy and start is done by hand.
 case_adopt_crm()
 {
 	others_install crmsh csync2
 	for node in hv-1 hv-2; do lab ssh $node 'sh -s 10000 15' <"$top_srcdir/tests/crm-debian.sh" >/dev/null 2>&1; done
 	did 'crm makes a cluster' on hv-1 "crm cluster init -y -n cluster-1 -i eth3 -w /dev/watchdog -s $mailbox -A 192.168.1.109 2>&1"
-	did 'the second node joins' on hv-2 'crm cluster join -y -c hv-1 -i eth3 2>&1'
+	did 'the second node is added' typed hv-1 <<-END
+	crm_attribute --name stonith-enabled --update false
+	crm corosync add-node 10.10.10.102 hv-2
+	sed -i 's/expected_votes: 1/expected_votes: 2/' /etc/corosync/corosync.conf
+	corosync-cfgtool -R
+	tar -C /etc -c corosync default/sbd | ssh hv-2 'tar -C /etc -x; $at_boot && systemctl start pacemaker'
+	$both_online
+	END
 	did 'it gets its resources' lab ssh hv-1 'crm -F configure' <<-END
 	property stonith-enabled=true $unthrottled
 	primitive p_dlm ocf:pacemaker:controld $patient

@@ -25,7 +25,7 @@ power_drill()
 	firmware=$!
 	did "$1" cluster drill power:lab --node="$victim" --yes
 	wait $firmware
-	sed -n '/ measured /,/ probes lost/s/^/# /p' "$tmp/out"
+	measured
 }
 
 power_drills()
@@ -64,7 +64,7 @@ case_bad_bmc()
 	on srv-clust 'mv /usr/local/sbin/bascule-bmc.good /usr/local/sbin/bascule-bmc'
 	did 'mended, it is taken' cluster apply --yes
 	on srv-clust 'systemctl stop bascule-bmc'
-	did 'without it a power cut is borne all the same' cluster drill power:lab --yes
+	power_drill 'without it a power cut is borne all the same'
 	counts 'the guest counts'
 }
 

@@ -169,6 +169,9 @@ did()
 # said NAME PATTERN: in $tmp/out, wherever its lines were broken
 said() { if tr -s ' \n' ' ' <"$tmp/out" | grep -q -e "$2"; then ok "$1"; else not_ok "$1" "$tmp/out"; fi; }
 
+# The table at the end of a drill, from $tmp/out.
+measured() { sed -n '/ measured /,/ probes lost/s/^/# /p' "$tmp/out"; }
+
 # The earlier version's cluster would fence a node at a shutdown, so it is stopped by hand first.
 earlier_build()
 {

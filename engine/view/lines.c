@@ -275,8 +275,11 @@ task_print(struct lines *w, const struct task *t)
 	}
 	lines_say(w, str_text(&line));
 	bool quiet = t->state == TASK_OK || t->state == TASK_CHANGED || t->state == TASK_UNDONE;
+	const struct str *hint = &lines_note(w, t)->hint;
 	if (!quiet)
 		cause_print(w, t);
+	else if (t->state == TASK_CHANGED && hint->len)
+		lines_under(w, "-> ", hint->s, hint->len);
 }
 
 static void
@@ -468,6 +471,8 @@ lines_event(void *lines, const struct event *e)
 		run_began(w, e);
 		break;
 	case EV_TASK:
+		if (e->task->state == TASK_APPLYING) /* what its check has advised is being done */
+			str_clear(&lines_note(w, e->task)->hint);
 		if (w->mode != MODE_CHECK && task_ended(w, e->task) && (w->verbose || !task_is_aside(w, e->task)))
 			task_print(w, e->task);
 		break;
