@@ -960,11 +960,12 @@ cluster_stranger()
 	return 1
 }
 
-# Merges configuration into the cluster's, by the ids in it; the one from before is kept.
+# Merges configuration into the cluster's, by the ids in it; the one from before is kept. What is refused
+# would be printed whole, over the reason.
 cib_merge()
 {
 	cib_keep || return
-	cibadmin --modify --allow-create --scope configuration --xml-text "<configuration>$1</configuration>"
+	cibadmin --modify --allow-create --scope configuration --xml-text "<configuration>$1</configuration>" >/dev/null
 }
 
 cib_keep()
@@ -1046,14 +1047,13 @@ fence_devices()
 clients_attribute=bascule-clients
 
 # clients_rule RESOURCE: it goes where the clients' network is heard, if it is so anywhere. Below zero no node
-# may have it at all: so all begin with what one loses that hears nobody.
+# may have it at all: so who hears nobody only goes without the others' bonus. Pacemaker 3 takes one rule, no more.
 clients_rule()
 {
 	cat <<-EOF
-	<rsc_location id="$1-clients" rsc="$1"><rule id="$1-clients-all" score="1000">
-	<expression id="$1-clients-any" attribute="#uname" operation="defined"/></rule>
-	<rule id="$1-clients-rule" score="-1000">
-	<expression id="$1-clients-lost" attribute="$clients_attribute" operation="lt" value="1" type="number"/></rule></rsc_location>
+	<rsc_location id="$1-clients" rsc="$1"><rule id="$1-clients-bonus" score="1000" boolean-op="or">
+	<expression id="$1-clients-untold" attribute="$clients_attribute" operation="not_defined"/>
+	<expression id="$1-clients-heard" attribute="$clients_attribute" operation="gt" value="0" type="number"/></rule></rsc_location>
 	EOF
 }
 
