@@ -224,6 +224,8 @@ test_a_copy_follows(void **state)
 	assert_non_null(changed);
 	assert_non_null(strstr(changed, "checking a/copy(srv)\n"));
 	assert_int_equal(state_of("a/copy(srv)"), TASK_OK);
+	assert_int_equal(go(MODE_APPLY, ""), 0);
+	assert_int_equal(stats.round_trips, 2);
 }
 
 /* ---- restarts ---- */

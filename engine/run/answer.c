@@ -139,6 +139,7 @@ task_checked(struct run *r, struct task *t, int code)
 		return;
 	}
 	p->check.answered = true;
+	p->check.alike = code == 0 && task_looked_early(r, t, code);
 	if (task_looked_early(r, t, code) ||
 	    (code == 0 && p->check.warnings.held.n && task_is_test(r, t) && run_needs(r, t) != NEEDS_LOST)) {
 		/* Perhaps there is something to copy, or nothing to warn of, once what it needs is there. */

@@ -225,6 +225,7 @@ struct check {
 	bool deferred;          /* not sent with the first ones: something below it is to do */
 	bool retried;           /* the link broke under it once */
 	bool answered;          /* with 0 or 7, and that counts */
+	bool alike;             /* a copy was like its original, whose task had not ended */
 	bool proven_empty;      /* it found nothing on its LUN */
 	bool identity_differs;  /* a pinned value came back as another one */
 	struct answer warnings; /* held back while it misses its needs */

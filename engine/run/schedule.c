@@ -107,6 +107,18 @@ mark_work_below(struct run *r)
 	}
 }
 
+/* Nothing that it follows was changed since it looked: it need not look again. */
+static bool
+task_is_still_alike(const struct run *r, const struct task *t)
+{
+	const struct progress *p = run_progress(r, t);
+
+	for (size_t i = 0; i < t->after.n && p->check.alike; i++)
+		if (r->plan->tasks.at[t->after.at[i]]->state != TASK_OK)
+			return false;
+	return p->check.alike && p->stage == STAGE_EARLY;
+}
+
 static bool
 task_may_be_checked(const struct run *r, const struct task *t)
 {
@@ -117,7 +129,7 @@ task_may_be_checked(const struct run *r, const struct task *t)
 	if (r->stopping)
 		return false;
 	if (p->stage == STAGE_EARLY)
-		return run_needs(r, t) == NEEDS_MET &&
+		return run_needs(r, t) == NEEDS_MET && !task_is_still_alike(r, t) &&
 		       !((p->check.missing & MISSING_NODE) && links_restarting(r));
 	if (p->stage != STAGE_UNASKED || (p->check.deferred && (p->work_below || task_wants_guard(t))))
 		return false;
@@ -529,7 +541,7 @@ schedule_task(struct run *r, struct task *t)
 	}
 	if (r->stopping)
 		return;
-	if (undo_is_needless(r, t)) {
+	if (undo_is_needless(r, t) || task_is_still_alike(r, t)) {
 		task_end(r, t, TASK_OK);
 		schedule_later(r);
 		return;

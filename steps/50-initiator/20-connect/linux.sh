@@ -135,7 +135,7 @@ connect_join()
 	connect_map_text | put_file "$multipath_folder/bascule-$wwid.conf" 644
 	[ $? -ne 2 ] || return 1
 	systemctl -q is-enabled multipathd || systemctl --no-reload enable multipathd 2>&1 || return
-	multipath -a "$serial" && systemctl reload-or-restart multipathd || return
+	modprobe dm-multipath && multipath -a "$serial" && systemctl reload-or-restart multipathd || return
 	until_true 60 connect_joined || fail no-map "$lun_name"
 }
 
