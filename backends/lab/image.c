@@ -5,7 +5,6 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -122,23 +121,6 @@ build_line(void *ctx, const char *line)
 	site_say(ctx, "", "%s", line);
 }
 
-/* One build at a time, whichever lab asks for it. */
-static int
-build_lock(const struct site *s, struct err *err)
-{
-	CLEANUP(freep) char *path = xasprintf("%s/lock", s->images);
-	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-
-	if (fd < 0)
-		return err_sys(err, errno, _("cannot open '%s'"), path);
-	if (!flock(fd, LOCK_EX | LOCK_NB))
-		return fd;
-	close(fd);
-	err_set(err, E_BUSY, _("the image is being built by another console"));
-	err_hint(err, _("Wait until it is done, then go on."));
-	return err->code;
-}
-
 static int
 build_run(struct site *s, const char *hash, struct err *err)
 {
@@ -163,7 +145,9 @@ image_build(struct site *s, bool force, struct err *err)
 		site_say(s, "", _("the image is up to date"));
 		return 0;
 	}
-	lock = build_lock(s, err);
+	/* One build at a time, whichever lab asks for it. */
+	lock = site_lock(s->images, _("the image is being built by another console"),
+			 _("Wait until it is done, then go on."), err);
 	if (lock < 0)
 		return err->code;
 	build_run(s, hash, err);

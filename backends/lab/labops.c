@@ -4,7 +4,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
-#include <sys/file.h>
 #include <unistd.h>
 
 #include "backends/lab/access.h"
@@ -89,22 +88,6 @@ on_say(void *ctx, const char *machine, const char *text)
 		free(line);
 }
 
-static int
-lab_lock(struct lab *lab, struct err *err)
-{
-	CLEANUP(freep) char *path = site_path(&lab->site, NULL, "lock");
-	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-
-	if (fd < 0)
-		return err_sys(err, errno, _("cannot open '%s'"), path);
-	if (!flock(fd, LOCK_EX | LOCK_NB))
-		return fd;
-	close(fd);
-	err_set(err, E_BUSY, _("another console is at work on the lab"));
-	err_hint(err, _("Wait until it is done, or look with: bascule lab status."));
-	return err->code;
-}
-
 static void
 on_done(void *ctx)
 {
@@ -125,7 +108,8 @@ lab_work(void *ctx)
 	int lock = -1;
 
 	if (lab_action_is_alone(lab->order.action))
-		lock = lab_lock(lab, &lab->err);
+		lock = site_lock(lab->site.state, _("another console is at work on the lab"),
+				 _("Wait until it is done, or look with: bascule lab status."), &lab->err);
 	if (!lab->err.code)
 		lab_obey(lab, &lab->err);
 	if (lock >= 0)

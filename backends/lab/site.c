@@ -2,10 +2,12 @@
 #include "backends/lab/site.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <unistd.h>
 
 #include "base/alloc.h"
@@ -185,6 +187,22 @@ site_has(const struct site *s, const struct lab_machine *m, const char *file)
 	CLEANUP(freep) char *path = site_path(s, m, file);
 
 	return !access(path, F_OK);
+}
+
+int
+site_lock(const char *folder, const char *busy, const char *advice, struct err *err)
+{
+	CLEANUP(freep) char *path = xasprintf("%s/lock", folder);
+	int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+
+	if (fd < 0)
+		return err_sys(err, errno, _("cannot open '%s'"), path);
+	if (!flock(fd, LOCK_EX | LOCK_NB))
+		return fd;
+	close(fd);
+	err_set(err, E_BUSY, "%s", busy);
+	err_hint(err, "%s", advice);
+	return err->code;
 }
 
 void

@@ -36,6 +36,8 @@ char *site_note(const struct site *s, const struct lab_machine *m, const char *f
 int site_note_set(const struct site *s, const struct lab_machine *m, const char *file,
 		  const char *text, struct err *err);
 bool site_has(const struct site *s, const struct lab_machine *m, const char *file);
+/* The descriptor that holds the lock of a folder; negative and err when another console has it. */
+int site_lock(const char *folder, const char *busy, const char *advice, struct err *err);
 /* The SSH ports that the machines were last given, by whichever process. */
 void site_ports_read(struct site *s);
 
