@@ -9,6 +9,7 @@
 #include "base/nls.h"
 #include "base/proc.h"
 #include "engine/view/explain.h"
+#include "engine/view/lines.h"
 #include "engine/view/report.h"
 #include "engine/view/view.h"
 #include "tests/simrun.h"
@@ -292,6 +293,40 @@ test_output(void **state)
 }
 
 static void
+both_hear(struct lines *w, struct task *t, enum task_state state, const char *hint)
+{
+	const struct event e = { .type = hint ? EV_HINT : EV_TASK, .task = t, .text = hint };
+	t->state = state;
+	view_event(view, &e);
+	lines_event(w, &e);
+}
+
+/* What a check advises is over once the apply begins; what the apply has chosen stands under its line. */
+static void
+test_hints(void **state)
+{
+	(void)state;
+	opened();
+	CLEAN_STR seen = STR_INIT(4096);
+	const struct lines_out out = { .line = line_keep, .columns = 80, .ctx = &seen };
+	struct lines *w = lines_new(ws.loop, ws.plan, MODE_APPLY, true, &out);
+	for (size_t i = 0; i < 2; i++) {
+		struct task *t = ws.plan->tasks.at[i];
+		both_hear(w, t, TASK_CHECKING, "advised");
+		assert_string_equal(view_hint(view, t), "advised");
+		both_hear(w, t, TASK_APPLYING, NULL);
+		if (i)
+			both_hear(w, t, TASK_APPLYING, "chosen");
+		both_hear(w, t, TASK_CHANGED, NULL);
+		assert_string_equal(view_hint(view, t), i ? "chosen" : "");
+	}
+	assert_null(strstr(str_text(&seen), "advised"));
+	assert_true(str_ends(str_text(&seen), "-> chosen\n"));
+	lines_free(w);
+	closed();
+}
+
+static void
 test_explain(void **state)
 {
 	(void)state;
@@ -358,6 +393,7 @@ main(void)
 		cmocka_unit_test(test_failure),
 		cmocka_unit_test(test_report),
 		cmocka_unit_test(test_output),
+		cmocka_unit_test(test_hints),
 		cmocka_unit_test(test_explain),
 		cmocka_unit_test(test_other_platform),
 	};

@@ -89,6 +89,12 @@ view_event(void *view, const struct event *e)
 	case EV_LINK:
 		link_note(v, e);
 		break;
+	case EV_TASK:
+		if (e->task->state == TASK_APPLYING) { /* what its check has advised is being done */
+			free(note->hint);
+			note->hint = NULL;
+		}
+		break;
 	case EV_OUTPUT:
 		output_add(note, e);
 		break;
@@ -103,7 +109,7 @@ view_event(void *view, const struct event *e)
 		v->run = NULL;
 		v->code = e->code;
 		break;
-	case EV_TASK: case EV_INTENT: case EV_VALUE: case EV_PROGRESS: case EV_PLACE:
+	case EV_INTENT: case EV_VALUE: case EV_PROGRESS: case EV_PLACE:
 	case EV_REASON: case EV_ERROR:
 		break;
 	}
