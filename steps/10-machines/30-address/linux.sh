@@ -58,9 +58,14 @@ address_holds()
 {
 	[ -e "/sys/class/net/$1" ] || address_no_nic todo "$1" || return
 	address_link "$1"
-	address_there "$3" || todo no-address "$1" "$3" || return
-	[ "$link" = "$1" ] || return 0
 	address_file "$1"
+	if ! address_there "$3"; then
+		# networkd takes the address off a card that has lost its signal.
+		[ ! -e "$file" ] || ! first_line "/sys/class/net/$1/carrier" || [ "$line" = 1 ] || todo no-carrier "$1" || return
+		todo no-address "$1" "$3"
+		return
+	fi
+	[ "$link" = "$1" ] || return 0
 	address_want=$(address_text "$@")
 	if [ -e "$file" ]; then
 		[ "$(cat "$file")" = "$address_want" ] || todo changed "$1" "$3"
