@@ -14,14 +14,10 @@ packages_of()
 
 packages_asleep='corosync.service pacemaker.service sbd.service dlm.service libvirt-guests.service'
 
-# Debian 13 has a package for nearly every fence agent, Debian 12 one for all, without the program of those for IPMI.
+# An agent that is not there stands for its package, which only an apply looks up. None brings the program for IPMI.
 packages_fence()
 {
-	if ! have "$1"; then
-		package=fence-agents-$(printf %s "${1#fence_}" | tr _ -)
-		apt-cache show "$package" >/dev/null 2>&1 || package=fence-agents
-		! apt-cache show "$package" 2>/dev/null | grep -q . || echo "$package"
-	fi
+	have "$1" || echo "$1"
 	case $1 in
 	fence_ipmilan* | fence_idrac | fence_ilo[3-5] | fence_imm) echo ipmitool ;;
 	esac
@@ -133,13 +129,45 @@ packages_get()
 	}
 }
 
+# AGENT: $package has it. Debian 12 has one for all agents, Debian 13 one for each family, most under the agent's name;
+# they are opened, not installed, so that a misspelt agent changes nothing.
+packages_bringing()
+{
+	package=fence-agents-$(printf %s "${1#fence_}" | tr _ -)
+	! apt-cache show "$package" 2>/dev/null | grep -q . || return 0
+	packages_opened=$(mktemp -d) || return
+	package=$(
+		cd "$packages_opened" || exit
+		apt-cache pkgnames fence-agents | xargs -r apt-get -qq download >/dev/null 2>&1
+		for file in *.deb; do
+			! dpkg-deb -c "$file" 2>/dev/null | grep -q "/sbin/$1\( \|\$\)" || echo "${file%%_*}"
+		done | head -n 1
+	)
+	rm -rf "$packages_opened"
+	[ -n "$package" ]
+}
+
+packages_resolve()
+{
+	packages_named=$missing
+	missing=
+	for package in $packages_named; do
+		packages_agent=$package
+		case $package in
+		fence_*) packages_bringing "$package" || fail no-agent "$node_name" "$packages_agent" || return ;;
+		esac
+		word_in "$package" "$missing" || missing="$missing${missing:+ }$package"
+	done
+}
+
 apply()
 {
 	packages_wanted
 	packages_missing
 	if [ -n "$missing" ]; then
-		was installed "$missing"
 		packages_get update || warn no-update
+		packages_resolve || return
+		was installed "$missing"
 		# shellcheck disable=SC2086 # a list of words
 		packages_quietly install --no-install-recommends $missing || fail refused "$missing" || return
 	fi
