@@ -378,6 +378,8 @@ json_stage(json_t *o, const struct drill *d, const struct drill_view *v)
 		jsonl_text(o, "to", v->args->to);
 		jsonl_text(o, "world", world_id(v->world));
 	}
+	if (v->stage == DRILL_ASKING)
+		jsonl_text(o, "victim", v->args->node);
 	if (v->stage == DRILL_ASKING && v->predicted.outage_ms >= 0)
 		member_int(o, "predicted_ms", v->predicted.outage_ms);
 }

@@ -83,6 +83,7 @@ struct drill_args {
 struct drill_view {
 	const struct task *task;
 	const struct drill_args *args;
+	bool node_open; /* args->node is a guess: it will be the one that runs the VM */
 	enum world world;
 	enum drill_stage stage;
 	struct drill_prediction predicted;

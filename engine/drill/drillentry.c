@@ -72,18 +72,22 @@ drill_follow_vm(struct drill *d)
 	CLEAN_STR text = STR_INIT(512);
 	struct task *t;
 
-	if (!d->node_open || d->task->step->on != ON_HYPERVISOR || !owner ||
-	    !strcmp(owner, d->opts.args.node))
-		return false;
-	t = drill_task(d->plan, d->task->step->name, d->opts.args.vm, owner);
-	if (!t || strcmp(t->node->name, owner) != 0)
+	if (!d->node_open)
 		return false;
 	d->node_open = false;
-	d->task = t;
-	str_put(d->opts.args.node, sizeof d->opts.args.node, owner);
-	str_addf(&text, _("%s runs on %s: it will happen there"), d->opts.args.vm, owner);
+	t = owner ? drill_task(d->plan, d->task->step->name, d->opts.args.vm, owner) : NULL;
+	if (t && !strcmp(t->node->name, owner)) {
+		str_addf(&text, _("%s runs on %s: it will happen there"), d->opts.args.vm, owner);
+	} else {
+		t = d->task;
+		str_addf(&text, _("it will happen on %s"), t->node->name);
+	}
 	drill_emit(d, &(struct drill_event){ .type = DRILL_EV_HINT, .text = str_text(&text),
 					     .len = text.len });
+	if (t == d->task)
+		return false;
+	d->task = t;
+	str_put(d->opts.args.node, sizeof d->opts.args.node, owner);
 	drill_forget(d);
 	checks_send(d);
 	return true;

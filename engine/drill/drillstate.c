@@ -250,7 +250,7 @@ args_complete(struct drill *d, struct err *err)
 		err_hint(err, _("A drill measures what a VM's clients notice: add a [vm NAME] section."));
 		return E_INPUT;
 	}
-	d->node_open = !*a->node;
+	d->node_open = !*a->node && t->step->on == ON_HYPERVISOR;
 	if (t->step->on == ON_HYPERVISOR)
 		str_put(a->node, sizeof a->node, t->node->name);
 	if (hypervisors < 2)
@@ -312,6 +312,7 @@ drill_view(const struct drill *d, struct drill_view *ret)
 	*ret = (struct drill_view){
 		.task = d->task,
 		.args = &d->opts.args,
+		.node_open = d->node_open,
 		.world = d->opts.world,
 		.stage = d->stage,
 		.predicted = d->predicted,

@@ -164,9 +164,10 @@ drill_heading_add(struct str *out, const struct drill_view *v)
 	if (*a->variant)
 		str_addf(out, " (%s)", drill_variant_name(v->task->step, a->variant));
 	str_add(out, "  ");
-	if (*a->node)
+	if (*a->node && !v->node_open) {
 		str_addf(out, _("node %s"), a->node);
-	str_add(out, *a->node ? ", " : "");
+		str_add(out, ", ");
+	}
 	str_addf(out, _("VM %s"), a->vm);
 	if (*a->to)
 		str_addf(out, _(", to %s"), a->to);
