@@ -644,6 +644,15 @@ sbd_watching()
 	done
 }
 
+# Does the lock manager's way to Pacemaker lack its library, $dlm_library? It is loaded by name, so ldd does not tell.
+dlm_deaf()
+{
+	dlm_library=$(grep -aom 1 'libstonithd\.so\.[0-9]*' /usr/sbin/dlm_stonith 2>/dev/null) || return
+	for dlm_file in /usr/lib/*/"$dlm_library"; do
+		[ ! -e "$dlm_file" ] || return 1
+	done
+}
+
 # Ends with a reason unless this machine leaves the LUN alone: no mount, no lockspace, no cluster.
 lun_idle()
 {

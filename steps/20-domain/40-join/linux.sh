@@ -49,6 +49,13 @@ join_known()
 	join_person=${join_person%%:*}
 }
 
+# In the first ten minutes of a machine sssd may still be on its way, or between two attempts.
+join_settled()
+{
+	now_hundredths
+	[ "$hundredths" -ge 60000 ] || [ "$(systemctl is-active sssd)" != activating ]
+}
+
 check()
 {
 	have adcli && [ -e /lib/systemd/system/sssd.service ] || todo no-package || return
@@ -60,7 +67,7 @@ check()
 		todo no-member "$node_name" "$domain_name" || return
 	fi
 	[ -L $join_wants ] || todo not-at-boot || return
-	join_known || todo nobody || return
+	join_known || { until_settled 180 join_settled && join_known; } || todo nobody || return
 	value node.administrator "$join_person"
 }
 

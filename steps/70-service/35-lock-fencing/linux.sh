@@ -1,0 +1,26 @@
+check()
+{
+	still_ours link || return
+	! dlm_deaf || todo deaf "$node_name" "$dlm_library"
+}
+
+# The two functions that dlm_stonith takes from it, stonith_api_time and stonith_api_kick, are the same in both.
+apply()
+{
+	dlm_deaf || return 0
+	for file in /usr/lib/*/libstonithd.so.56; do
+		[ "$dlm_library" = libstonithd.so.26 ] && [ -e "$file" ] || continue
+		was link "${file%/*}/$dlm_library" && ln -sf "${file##*/}" "${file%/*}/$dlm_library" && sync -f "$file"
+		return
+	done
+	fail unknown "$node_name" "$dlm_library"
+}
+
+undo()
+{
+	file=$(was_get link) || return 0
+	cluster_daemons
+	[ -z "$daemons" ] || fail cluster-runs "$node_name" || return
+	[ "$(readlink "$file")" != libstonithd.so.56 ] || rm -f "$file"
+	was_drop
+}
