@@ -130,7 +130,7 @@ packages_get()
 }
 
 # AGENT: $package has it. Debian 12 has one for all agents, Debian 13 one for each family, most under the agent's name;
-# they are opened, not installed, so that a misspelt agent changes nothing.
+# those that are not installed are opened first, so that a misspelt agent changes nothing.
 packages_bringing()
 {
 	package=fence-agents-$(printf %s "${1#fence_}" | tr _ -)
@@ -138,7 +138,10 @@ packages_bringing()
 	packages_opened=$(mktemp -d) || return
 	package=$(
 		cd "$packages_opened" || exit
-		apt-cache pkgnames fence-agents | xargs -r apt-get -qq download >/dev/null 2>&1
+		wanted=$(apt-cache pkgnames fence-agents)
+		packages_missing
+		# shellcheck disable=SC2086 # a list of words
+		[ -z "$missing" ] || apt-get -qq download $missing >/dev/null 2>&1
 		for file in *.deb; do
 			! dpkg-deb -c "$file" 2>/dev/null | grep -q "/sbin/$1\( \|\$\)" || echo "${file%%_*}"
 		done | head -n 1

@@ -1,6 +1,7 @@
 check()
 {
 	still_ours link || return
+	[ "$cluster_adopted" = yes ] || [ -e /usr/sbin/dlm_stonith ] || todo no-package dlm-controld || return
 	! dlm_deaf || todo deaf "$node_name" "$dlm_library"
 }
 
