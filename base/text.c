@@ -519,6 +519,15 @@ text_wrap(const char *s, int columns, void (*line)(void *ctx, const char *text),
 }
 
 void
+text_fold(const char *s, int columns, void (*line)(void *ctx, const char *text), void *ctx)
+{
+	if (text_width(s) <= columns)
+		line(ctx, s);
+	else
+		text_wrap(s, columns, line, ctx);
+}
+
+void
 tenths_add(struct str *out, int64_t thousandths)
 {
 	int64_t tenths = ((thousandths < 0 ? -thousandths : thousandths) + 50) / 100;

@@ -49,6 +49,8 @@ void text_pad(struct str *out, const char *s, int columns);
 void text_clip_middle(struct str *out, const char *s, int columns);
 /* Calls line() for each wrapped line of a paragraph text; "\n\n" separates paragraphs. */
 void text_wrap(const char *s, int columns, void (*line)(void *ctx, const char *text), void *ctx);
+/* The same of one line, which keeps its runs of blanks if it fits. */
+void text_fold(const char *s, int columns, void (*line)(void *ctx, const char *text), void *ctx);
 
 /* Appends thousandths as "12.3", rounded, with the language's own decimal mark. */
 void tenths_add(struct str *out, int64_t thousandths);

@@ -191,12 +191,13 @@ question_show(struct answers *a)
 {
 	const struct question *q = &a->queue.at[0];
 	CLEAN_STR out = STR_INIT(16 * 1024);
+	CLEAN_STR title = STR_INIT(4096);
 	if (a->spec.hold)
 		a->spec.hold(a->spec.hold_ctx, true);
-	text_clean(&out, q->ask.title, strlen(q->ask.title), false);
+	text_clean(&title, q->ask.title, strlen(q->ask.title), false);
 	if (str_starts(q->ask.id, "confirm:"))
-		str_addf(&out, "  [%s]", q->ask.id + strlen("confirm:"));
-	str_add(&out, "\n");
+		str_addf(&title, "  [%s]", q->ask.id + strlen("confirm:"));
+	text_fold(str_text(&title), terminal_columns(), line_add, &out);
 	if (q->ask.text) {
 		CLEAN_STR text = STR_INIT(16 * 1024);
 		text_clean(&text, q->ask.text, strlen(q->ask.text), true);

@@ -76,6 +76,7 @@ timed_say(struct drilltext *w, const struct drill_view *v, int64_t at_ms, const 
 
 struct wrapped {
 	struct drilltext *w;
+	const char *margin; /* of the first line; blanks for the others */
 	const char *first;
 };
 
@@ -85,19 +86,32 @@ wrapped_line(void *ctx, const char *text)
 	struct wrapped *wr = ctx;
 	CLEAN_STR line = STR_INIT(LINE_BYTES);
 
-	str_addf(&line, "%*s%s%s", TIME_WIDTH + 2, "", wr->first, text);
+	text_pad(&line, wr->margin, TIME_WIDTH);
+	str_addf(&line, "  %s%s", wr->first, text);
 	drilltext_say(wr->w, str_text(&line));
-	wr->first = "";
+	wr->margin = wr->first = "";
+}
+
+static void
+beside_say(struct drilltext *w, const char *margin, const char *first, const char *text, size_t n)
+{
+	CLEAN_STR clean = STR_INIT(LINE_BYTES);
+	struct wrapped wr = { w, margin, first };
+
+	clean_add(&clean, text, n);
+	text_wrap(str_text(&clean), w->columns - TIME_WIDTH - 2 - text_width(first), wrapped_line, &wr);
 }
 
 static void
 under_say(struct drilltext *w, const char *first, const char *text, size_t n)
 {
-	CLEAN_STR clean = STR_INIT(LINE_BYTES);
-	struct wrapped wr = { w, first };
+	beside_say(w, "", first, text, n);
+}
 
-	clean_add(&clean, text, n);
-	text_wrap(str_text(&clean), w->columns - TIME_WIDTH - 2 - text_width(first), wrapped_line, &wr);
+static void
+whole_line(void *ctx, const char *text)
+{
+	drilltext_say(ctx, text);
 }
 
 /* ---- as it comes ---- */
@@ -108,7 +122,7 @@ cleaned_say(struct drilltext *w, const struct str *text)
 	CLEAN_STR clean = STR_INIT(LINE_BYTES);
 
 	clean_add(&clean, text->s, text->len);
-	drilltext_say(w, str_text(&clean));
+	text_fold(str_text(&clean), w->columns, whole_line, w);
 }
 
 static void
@@ -232,10 +246,7 @@ reason_print(struct drilltext *w, const struct drill_event *e, const char *first
 static void
 condition_print(struct drilltext *w, const struct drill_condition *c)
 {
-	CLEAN_STR line = STR_INIT(LINE_BYTES);
-
-	drill_condition_add(&line, TIME_WIDTH, c);
-	cleaned_say(w, &line);
+	beside_say(w, _(drill_mark_words[c->mark]), "", c->text, strlen(c->text));
 }
 
 static void
@@ -256,12 +267,12 @@ end_print(struct drilltext *w, const struct drill *d, const struct drill_view *v
 	}
 	drilltext_say(w, "");
 	str_addf(&line, "%s. %s", _(drill_verdict_words[v->verdict]), drill_verdict_sentence(v->verdict));
-	drilltext_say(w, str_text(&line));
+	cleaned_say(w, &line);
 	if (v->verdict == DRILL_STOPPED && !v->deed_ms)
 		drilltext_say(w, _("Nothing was done."));
 	if (drill_at_risk(d))
-		drilltext_say(w, _("What was taken away is not back: put it right by hand, then run "
-				   "'bascule check'."));
+		text_fold(_("What was taken away is not back: put it right by hand, then run "
+			    "'bascule check'."), w->columns, whole_line, w);
 	if (v->world != WORLD_REAL) {
 		str_clear(&line);
 		str_addf(&line, "(%s)", world_sentence(v->world));

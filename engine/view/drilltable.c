@@ -38,7 +38,7 @@ void
 drill_said_add(struct str *out, const struct drill_event *e)
 {
 	if (e->node && *e->node)
-		str_addf(out, "%s: ", e->node);
+		str_addf(out, _("%s: %s"), e->node, "");
 	str_addn(out, e->text, e->len);
 }
 

@@ -393,7 +393,8 @@ news_print(struct lines *w)
 	const struct chapter *c = NULL;
 	while (w->mode == MODE_APPLY && (c = plan_news(w->plan, c))) {
 		CLEAN_STR line = STR_INIT(1024);
-		str_addf(&line, "%d  %s: %s", c->number, c->title, c->now);
+		str_addf(&line, "%d ", c->number);
+		str_addf(&line, _("%s: %s"), c->title, c->now);
 		text_wrap(str_text(&line), w->out.columns, verdict_line, w);
 	}
 }
