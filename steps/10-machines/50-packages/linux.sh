@@ -1,4 +1,5 @@
-# What each role is made of. Whatever the cluster starts itself must not start at boot.
+# What each role is made of. Whatever the cluster starts itself must not start at boot. The agent
+# Filesystem refuses to work without the fuser of psmisc, which Debian 12 does not bring with it.
 packages_of()
 {
 	case $1 in
@@ -6,7 +7,7 @@ packages_of()
 		krb5-user smbclient ldb-tools bind9-dnsutils bind9-host ;;
 	storage) echo targetcli-fb python3-rtslib-fb ;;
 	hypervisor) echo open-iscsi sg3-utils gfs2-utils dlm-controld corosync pacemaker pacemaker-cli-utils \
-		sbd resource-agents libvirt-daemon-system libvirt-clients libvirt-daemon-driver-qemu \
+		sbd resource-agents psmisc libvirt-daemon-system libvirt-clients libvirt-daemon-driver-qemu \
 		qemu-system-x86 qemu-utils adcli sssd-ad sssd-tools libnss-sss libpam-sss krb5-user \
 		libsasl2-modules-gssapi-mit "$(packages_extras)" ;;
 	esac
