@@ -1,5 +1,5 @@
-# What each role is made of. Whatever the cluster starts itself must not start at boot. The agent
-# Filesystem refuses to work without the fuser of psmisc, which Debian 12 does not bring with it.
+# What each role is made of. Whatever the cluster starts itself must not start at boot.
+# On Debian 12 nothing brings psmisc (fuser, for the agent Filesystem) and libxml2-utils (for virt-xml-validate).
 packages_of()
 {
 	case $1 in
@@ -8,7 +8,7 @@ packages_of()
 	storage) echo targetcli-fb python3-rtslib-fb ;;
 	hypervisor) echo open-iscsi sg3-utils gfs2-utils dlm-controld corosync pacemaker pacemaker-cli-utils \
 		sbd resource-agents psmisc libvirt-daemon-system libvirt-clients libvirt-daemon-driver-qemu \
-		qemu-system-x86 qemu-utils adcli sssd-ad sssd-tools libnss-sss libpam-sss krb5-user \
+		qemu-system-x86 qemu-utils libxml2-utils adcli sssd-ad sssd-tools libnss-sss libpam-sss krb5-user \
 		libsasl2-modules-gssapi-mit "$(packages_extras)" ;;
 	esac
 }
