@@ -320,6 +320,8 @@ libtui_a_SOURCES = \
 
 libscreens_a_SOURCES = \
 	screens/chapters.c \
+	screens/chapterspaint.c \
+	screens/chapterspriv.h \
 	screens/comparescreen.c \
 	screens/consolescreen.c \
 	screens/dialogs.c \
