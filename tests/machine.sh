@@ -67,7 +67,7 @@ verb()
 	shift 2
 	{
 		composed "$(echo "$steps"/*-"${step%/*}"/*[0-9]-"${step#*/}"/linux.sh)" |
-			sed -E -e "s#(^|[^A-Za-z0-9_.}])/(etc|sys|proc|dev|var/lib|var/log|run|usr/sbin|usr/bin|usr/lib|usr/share|usr/local)/#\1$root/\2/#g" \
+			sed -E -e "s#(^|[^A-Za-z0-9_.}])/(etc|sys|proc|dev|var/lib|var/log|run|lib/systemd|usr/sbin|usr/bin|usr/lib|usr/share|usr/local)/#\1$root/\2/#g" \
 				-e "s#^(	PATH=).*#\1$tmp/bin:/usr/sbin:/usr/bin:/sbin:/bin#" \
 				-e 's#\[ -b "#[ -e "#g' -e 's#until_(true|settled) [0-9]+#until_paced 1 0#' \
 				-e 's#iflag=direct,#iflag=#' # files stand for disks: not every file system can
