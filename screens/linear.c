@@ -127,7 +127,7 @@ verdict(enum run_mode mode, int code, const struct run_stats *st)
 	case EXIT_STOPPED:
 		return _("Stopped. What is done stays done; a goes on from there.");
 	case EXIT_TODO:
-		if (mode == MODE_CHECK)
+		if (mode == MODE_CHECK && !st->hands)
 			return _("There is work to do: a says what, and asks before it does it.");
 		return run_verdict(mode, code, st);
 	default:

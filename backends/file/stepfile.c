@@ -110,6 +110,7 @@ add_uses(struct reader *r, const struct ini_entry *e, const char *word)
 STRINGS(same)
 STRINGS(pins)
 STRINGS(variants)
+STRINGS(hands)
 
 static void
 add_secrets(struct reader *r, const struct ini_entry *e, const char *word)
@@ -212,6 +213,7 @@ static const struct key step_keys[] = {
 	{ "same", KEY_LIST, AT(same), NULL, add_same, NULL },
 	{ "pins", KEY_LIST, AT(pins), NULL, add_pins, NULL },
 	{ "variants", KEY_LIST, AT(variants), NULL, add_variants, NULL },
+	{ "hands", KEY_LIST, AT(hands), NULL, add_hands, NULL },
 	{ "secrets", KEY_LIST, AT(secrets), NULL, add_secrets, NULL },
 	{ "takes", KEY_SECONDS, AT(takes_s), NULL, NULL, NULL },
 	{ "limit", KEY_SECONDS, AT(limit_s), NULL, NULL, NULL },

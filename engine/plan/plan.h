@@ -62,6 +62,7 @@ struct task {
 	int64_t spent_ms;   /* of apply, once done */
 	int progress_done, progress_total; /* 0,0 = none */
 	char *reason;       /* last reason, translated; owned by the run */
+	bool hands;         /* that reason is one of the step's `hands` */
 	struct err err;     /* of TASK_FAILED, TASK_DECLINED and TASK_UNKNOWN */
 };
 

@@ -108,6 +108,7 @@ struct step {
 	VEC(char *) same;    /* values compared between nodes */
 	VEC(char *) pins;    /* values kept beside the cluster file: proven identities */
 	VEC(char *) variants;
+	VEC(char *) hands;   /* ids of reasons that no apply removes: a cable that is out */
 	VEC(struct secret_ref) secrets;
 	VEC(struct message) messages;
 	int takes_s;

@@ -44,11 +44,15 @@ run_reason(struct run *r, struct task *t, enum event_type type, const char *id,
 	   const char *const *args, size_t nargs)
 {
 	CLEAN_STR text = STR_INIT(REASON_MAX);
+	char **hands;
 
 	remote_sentence(t->step, id, args, nargs, &text);
 	if (type == EV_REASON) {
 		free(t->reason);
 		t->reason = xstrdup(str_text(&text));
+		t->hands = false;
+		vec_each(hands, &t->step->hands)
+			t->hands |= !strcmp(*hands, id);
 	}
 	run_emit(r, &(struct event){ .type = type, .task = t, .node = t->node, .name = id,
 				     .text = str_text(&text), .len = text.len });
@@ -196,9 +200,11 @@ run_count(const struct run *r, struct run_stats *st)
 	};
 	struct task **t;
 
-	vec_each(t, &r->plan->tasks)
+	vec_each(t, &r->plan->tasks) {
 		if (counters[(*t)->state])
 			++*counters[(*t)->state];
+		st->hands += (*t)->state == TASK_TODO && (*t)->hands;
+	}
 }
 
 void

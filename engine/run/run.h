@@ -54,6 +54,7 @@ void run_skip(struct run *r, struct task *t);  /* optional ones only */
 
 struct run_stats {
 	size_t nodes, ok, changed, failed, declined, unknown, todo, skipped, blocked, stopped;
+	size_t hands; /* of those to do: no apply can */
 	uint64_t round_trips;
 	int64_t wall_ms;
 };
