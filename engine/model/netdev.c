@@ -99,7 +99,12 @@ netdevs_check(const struct model *m, struct notes *notes)
 			const char *cards = cards_of(n->links.at[i].text, word, &vlan);
 
 			snprintf(key, sizeof key, "link.%s", n->links.at[i].name);
+			int line = model_line(m, SECTION_NODE, n->name, key);
 			while (setting_word(&cards, word))
-				card_check(n, i, word, model_line(m, SECTION_NODE, n->name, key), notes);
+				if (word_in(cards, word))
+					notes_add(notes, line, _("A bond outlives a card only if it has another one."),
+						  _("%s is named twice in %s"), word, n->links.at[i].name);
+				else
+					card_check(n, i, word, line, notes);
 		}
 }
