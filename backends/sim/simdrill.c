@@ -6,11 +6,13 @@
 #include "backends/sim/sim.h"
 #include "backends/sim/siminner.h"
 #include "base/nls.h"
+#include "engine/model/fence.h"
 #include "engine/port/ping.h"
 
 enum {
 	TICK_MS = 100,
 	NEVER_MS = 1 << 30,
+	FENCE_MS = 10000, /* what a fence device takes, and SBD beyond its wait for the message */
 	PHASES_MAX = 32,
 	SHAKE = 50, /* two drills differ by so many per mille at most, either way */
 };
@@ -42,6 +44,7 @@ number_word(const struct sim *s, const struct drill_args *a, const char *word, s
 {
 	const struct cluster *c = &s->model->cluster;
 	const struct vm *vm = model_vm(s->model, a->vm);
+	const struct node *node = model_node(s->model, a->node);
 	const struct {
 		const char *word;
 		int64_t value;
@@ -50,6 +53,7 @@ number_word(const struct sim *s, const struct drill_args *a, const char *word, s
 		{ "{consensus}", (int64_t)c->token_ms * 6 / 5 },
 		{ "{watchdog}", c->watchdog_s * 1000L },
 		{ "{msgwait}", c->msgwait_s * 1000L },
+		{ "{fence}", FENCE_MS + (node && node_has_fence(s->model, node) ? 0 : c->msgwait_s * 1000L) },
 		{ "{memory}", vm ? (int64_t)(vm->memory >> 20) : 0 },
 		{ "{never}", NEVER_MS },
 		{ "{undo}", s->drill.restored ? s->drill.restored_ms - s->drill.begun_ms : NEVER_MS },
