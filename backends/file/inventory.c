@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "base/vec.h"
 #include "engine/model/agent.h"
+#include "engine/model/fence.h"
 
 enum { MISTAKES_MAX = 200 };
 
@@ -317,15 +318,36 @@ domain_doubt(struct reading *r)
 			       r->m->domain.name);
 }
 
+/* A section that was copied and keeps its node: the proof would switch off both machines. */
+static void
+fence_copy_doubt(struct reading *r, const struct fence *f)
+{
+	const struct node *n;
+	bool second = false;
+
+	for (const struct fence *before = r->m->fences.at; before < f; before++)
+		second |= before->state == PRESENT && f->node[0] && !strcmp(before->node, f->node);
+	vec_each(n, &r->m->nodes)
+		if (second && (n->roles & ROLE_HYPERVISOR) && n->state == PRESENT && !node_has_fence(r->m, n)) {
+			reading_remark(r, model_line(r->m, SECTION_FENCE, f->name, "node"),
+				       _("All devices of a node are switched together: see whose this one is."),
+				       _("%s has two fence devices, and %s has none"), f->node, n->name);
+			return;
+		}
+}
+
 static void
 fences_doubt(struct reading *r)
 {
 	const struct fence *f;
 
 	vec_each(f, &r->m->fences) {
-		struct agent *a = agent_load(f->agent);
+		if (f->state != PRESENT || r->m->cluster.adopted)
+			continue;
+		fence_copy_doubt(r, f);
 
-		if (!a && f->state == PRESENT && !r->m->cluster.adopted)
+		struct agent *a = agent_load(f->agent);
+		if (!a)
 			reading_remark(r, model_line(r->m, SECTION_FENCE, f->name, "agent"),
 				       _("They are checked as soon as a node with that agent is asked."),
 				       _("the parameters of %s are unchecked"), f->agent);

@@ -255,7 +255,7 @@ const struct field fields[] = {
 	  FIELD_TEXT, MEMBER(vm, processors), .check = check_processors, .when = on_linux },
 	{ SECTION_VM, "cpu", N_("CPU model"),
 	  N_("A model as libvirt names it; empty: as it has, a new one has the best that all nodes offer."),
-	  FIELD_TEXT, MEMBER(vm, cpu), .check = check_id, .when = on_linux },
+	  FIELD_TEXT, MEMBER(vm, cpu), .check = check_cpu, .when = on_linux },
 	{ SECTION_VM, "firmware", N_("Firmware"), N_("bios or uefi; empty: as it has, a new one has bios."),
 	  FIELD_TEXT, MEMBER(vm, firmware), .choices = firmwares, .when = on_linux },
 	{ SECTION_VM, "cards", N_("Network cards"),

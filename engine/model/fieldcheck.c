@@ -163,6 +163,16 @@ check_processors(const struct model *m, const void *object, const char *text, st
 	return setting_reject(err, _("Write a number from 1 to 255."), _("'%.80s' is not a number of processors"), text);
 }
 
+/* What libvirt calls modes would be written as a model that no node has. */
+int
+check_cpu(const struct model *m, const void *object, const char *text, struct err *err)
+{
+	if (!word_in("host host-model host-passthrough maximum", text))
+		return check_id(m, object, text, err);
+	return setting_reject(err, _("Leave the line out: a new machine gets the best model that all nodes offer."),
+			      _("'%s' is no CPU model, but the processor of one node"), text);
+}
+
 int
 check_disk_item(const char *name, const char *text, struct err *err)
 {

@@ -17,7 +17,9 @@ names_count(const char *text, struct err *err)
 	int n = 0;
 
 	for (; setting_word(&text, word); n++)
-		if (!setting_is_word(word) || strlen(word) > LINK_NAME_MAX)
+		if (strchr(word, ','))
+			return setting_reject(err, _("Put spaces between the names."), _("'%.80s' has a comma"), word);
+		else if (!setting_is_word(word) || strlen(word) > LINK_NAME_MAX)
 			return setting_reject(err, _("Use at most 15 letters, digits, '-', '_' and '.'."),
 					      _("'%.80s' is not the name of a NIC"), word);
 	return n;
