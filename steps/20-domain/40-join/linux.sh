@@ -49,11 +49,14 @@ join_known()
 	join_person=${join_person%%:*}
 }
 
-# In the first ten minutes of a machine sssd may still be on its way, or between two attempts.
+# Is sssd neither on its way nor between two attempts? Beside a virtual machine that starts it may need several.
+join_tried() { [ "$(systemctl is-active sssd)" != activating ]; }
+
+# A check waits for that in the first ten minutes of a machine.
 join_settled()
 {
 	now_hundredths
-	[ "$hundredths" -ge 60000 ] || [ "$(systemctl is-active sssd)" != activating ]
+	[ "$hundredths" -ge 60000 ] || join_tried
 }
 
 check()
@@ -97,7 +100,8 @@ apply()
 	join_put join_service sssd.service $join_unit 644 || return
 	ln -sf $join_unit $join_wants || return
 	systemctl daemon-reload
-	systemctl restart sssd || until_settled 120 systemctl -q is-active sssd || fail no-service || return
+	systemctl restart sssd || until_settled 480 join_tried
+	systemctl -q is-active sssd || fail no-service || return
 	until_true 60 join_known || fail nobody
 }
 
