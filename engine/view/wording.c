@@ -147,7 +147,7 @@ run_verdict(enum run_mode mode, int code, const struct run_stats *st)
 		if (mode == MODE_APPLY)
 			return _("Not all of it could be begun: each 'not yet' says what it waits for.");
 		if (st->hands)
-			return _("There is work to do, and it begins at the machines: see above. Then check again.");
+			return _("There is work to do by hand: see the reasons that are given, then check again.");
 		return _("There is work to do: 'bascule apply' does it.");
 	}
 	if (mode == MODE_UNDO)
