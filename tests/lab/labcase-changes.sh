@@ -45,7 +45,7 @@ case_add_node()
 		'nic.eth2 = enterprise 192.168.1.106/24 switch' 'nic.eth3 = heartbeat 10.10.10.103/24' \
 		'nic.eth4 = storage 10.10.20.103/24' >>"$file"
 	did 'a third machine comes up' lab up --nodes=3
-	did 'it is added to the running cluster' cluster apply --yes
+	applies_as_forecast 'it is added to the running cluster'
 	on hv-3 'crm_mon -1; findmnt -no FSTYPE /vm' >"$tmp/out"
 	said 'it is a member' 'Online: \[ hv-1 hv-2 hv-3 \]'
 	said 'it has mounted the LUN' gfs2
@@ -56,12 +56,24 @@ case_add_node()
 case_quorum_move()
 {
 	printf '%s\n' '' '[lun quorum2]' 'target = nas' 'number = 2' 'size = 64 MiB' 'use = quorum' >>"$file"
-	did 'a LUN for the quorum is made beside the running cluster' cluster apply --yes
 	sed -i 's/^lun = quorum$/lun = quorum2/' "$file"
-	did 'the quorum moves there' cluster apply --yes
+	applies_as_forecast 'the quorum moves to a new LUN'
 	guest_never_restarted
 	on hv-1 'pgrep -a sbd' >"$tmp/out"
 	is 'SBD watches one device' "$(grep -c 'sbd: watcher: /dev' "$tmp/out")" 1
+}
+
+# What the cases lun-above, add-vm and add-node have added is removed: give this one after any of them.
+case_remove()
+{
+	sed -i -E 's/^\[(lun data|vm second|node hv-3)\]$/&\nstate = leaving/' "$file"
+	did 'the file has something to remove' grep -q '^state = leaving' "$file"
+	applies_as_forecast 'it is removed'
+	on hv-1 'crm_mon -1 -r' >"$tmp/out"
+	said 'two nodes are left' 'Online: \[ hv-1 hv-2 \]'
+	is 'the cluster has nothing of it' "$(grep -c 'hv-3\|second\|-data' "$tmp/out")" 0
+	guest_never_restarted
+	unharmed
 }
 
 # votes NAME EXPECTED FLAG
