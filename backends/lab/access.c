@@ -33,10 +33,13 @@ known_host(struct site *s, const struct lab_machine *m, struct str *out)
 static void
 overlay_node(struct site *s, const struct lab_machine *m, struct str *out)
 {
+	const char *user = getenv("BASCULE_LAB_USER");
+	bool admin = user && !strcmp(user, "admin");
+
 	str_addf(out,
-		 "\n[node %s]\nssh.host = 127.0.0.1\nssh.port = %d\nssh.user = root\n"
+		 "\n[node %s]\nssh.host = 127.0.0.1\nssh.port = %d\nssh.user = %s\n"
 		 "ssh.key = %s/login\nssh.known_hosts = %s/known_hosts\n",
-		 m->name, m->port, s->state, s->state);
+		 m->name, m->port, admin ? "admin\nssh.sudo = yes" : "root", s->state, s->state);
 }
 
 int

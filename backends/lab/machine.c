@@ -313,6 +313,7 @@ args_system(struct args *a, const struct site *s, const struct lab_machine *m, c
 	CLEANUP(freep) char *own = site_path(s, m, "");
 	CLEANUP(freep) char *folder = option_text(own);
 	CLEANUP(freep) char *login = option_text(s->state);
+	const char *apparmor = getenv("BASCULE_LAB_APPARMOR");
 
 	arg(a, "-kernel");
 	arg(a, "%s/kernel", image);
@@ -322,9 +323,9 @@ args_system(struct args *a, const struct site *s, const struct lab_machine *m, c
 	/* norandmaps: emulation keeps what it has translated by address. With programs at another
 	 * place each time, starting one costs three to five times as much. audit=0 would make each
 	 * session look for it as a module. On a busy computer 90 s are too few for a service to start. */
-	arg(a, "console=ttyS0 quiet net.ifnames=0 mitigations=off norandmaps apparmor=0 selinux=0 "
+	arg(a, "console=ttyS0 quiet net.ifnames=0 mitigations=off norandmaps apparmor=%d selinux=0 "
 	       "systemd.mask=systemd-journald-audit.socket systemd.default_timeout_start_sec=300 "
-	       "8250.nr_uarts=2 systemd.machine_id=%s", id);
+	       "8250.nr_uarts=2 systemd.machine_id=%s", apparmor && !strcmp(apparmor, "on"), id);
 	arg(a, "-drive");
 	/* power cuts end QEMU in order, so its own write cache loses nothing */
 	arg(a, "if=none,id=disk,file=%sdisk.qcow2,format=qcow2,cache=unsafe,discard=unmap", folder);

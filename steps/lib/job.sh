@@ -216,9 +216,10 @@ bascule_job() {
 		exit 70
 	}
 	if bascule_logout_kills; then
+		# The unit must not kill the job itself: a script that is late would have no time to clean up.
 		systemd-run --quiet --collect --unit="$1" --description="bascule: $bascule_task" \
-			--property=RuntimeMaxSec="$3" --property=KillMode=mixed \
-			sh "$bascule_dir/run" && return 0
+			--property=KillMode=process --property=IgnoreSIGPIPE=no --property=User=root \
+			timeout -k 10 "$3" sh "$bascule_dir/run" && return 0
 	fi
 	read -r _ _ _ _ _ _ bascule_tty _ </proc/self/stat
 	if [ "$bascule_tty" = 0 ]; then

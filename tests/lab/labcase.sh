@@ -196,8 +196,6 @@ finished()
 
 begin()
 {
-	began=$(now)
-	: >"$tmp/numbers"
 	did 'there is a finished cluster' finished
 	did 'the machines are as they were then' lab reset --to=$checkpoint
 	did 'they come up' lab up
@@ -538,9 +536,12 @@ for more in "$top_srcdir"/tests/lab/labcase-*.sh; do
 	. "$more"
 done
 
-begin
+# The case "installer" builds its own cluster.
+began=$(now)
+: >"$tmp/numbers"
+[ "$1" = installer ] || begin
 for name; do
-	before_case
+	[ "$name" = installer ] || before_case
 	"case_$(printf %s "$name" | tr - _)"
 	count_judge
 done
