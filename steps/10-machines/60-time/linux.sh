@@ -1,9 +1,14 @@
 time_limit=60 # seconds; Kerberos gives up at 300
 
-# $offset = this clock minus the console's, in seconds; the script's own journey is part of it.
+# Sets $offset to this clock minus the admin host's, in seconds. $task_now is the time at which the request was sent,
+# so the time that its earlier checks took is subtracted: that is the age of this shell.
 time_offset()
 {
-	offset=$(($(date +%s) - task_now))
+	first_line /proc/$$/stat
+	# shellcheck disable=SC2086 # split into fields; the 20th after the name is the start time in 1/100 s
+	set -- ${line##*) }
+	now_hundredths
+	offset=$(($(date +%s) - (hundredths - ${20}) / 100 - task_now))
 }
 
 time_source()

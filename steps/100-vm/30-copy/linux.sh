@@ -37,9 +37,18 @@ check()
 
 files() { [ ! -s "$shared" ] || [ ! -e "$own" ] || show_file "$own" <"$shared"; }
 
+copy_mounted()
+{
+	lun_user
+	[ "$user" = "$point" ]
+}
+
 apply()
 {
 	copy_names
+	lun_need || return
+	# The cluster mounts the LUN on a new node some time after that node has joined.
+	! cluster_up || until_true 300 copy_mounted || :
 	vm_mounted || return
 	[ -s "$shared" ] || fail no-definition "$vm_name" || return
 	[ ! -e "$copy_autostart" ] || run virsh autostart --disable "$(basename "$own" .xml)" || return

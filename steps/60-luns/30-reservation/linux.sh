@@ -30,6 +30,7 @@ pr_out() { lun_persist --out "$@" >/dev/null; }
 reservation_late()
 {
 	[ "$task_undo" != yes ] || return
+	[ "${lun_held:-}" != yes ] || return 0
 	lun_user
 	[ -n "$user" ] || grep -qsF "$dev" /etc/default/sbd
 }
