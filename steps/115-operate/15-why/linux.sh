@@ -206,7 +206,9 @@ why_journal()
 	done
 	TZ=UTC LC_ALL=C journalctl --list-boots --quiet --no-pager || return
 	echo entries
-	LC_ALL=C journalctl --quiet --no-pager --no-hostname --output=short-unix --since="@$why_since" "$@" && echo end
+	# A migration ends with a stop on its source, which only the lines before it explain. The engine drops those.
+	LC_ALL=C journalctl --quiet --no-pager --no-hostname --output=short-unix --since="@$((why_since - 900))" "$@" &&
+		echo end
 }
 
 check()
