@@ -338,7 +338,8 @@ check_nodes(struct validation *v)
 			  _("no machine has the role hypervisor"));
 	else if (hypervisors == 1)
 		notes_add(&v->notes, 0,
-			  _("Write roles = hypervisor in at least two [node] sections."),
+			  _("Write roles = hypervisor in at least two [node] sections. If a node "
+			    "has died, keep its section and use 'bascule apply --replace=NODE'."),
 			  _("only one machine has the role hypervisor; a cluster needs at least two"));
 }
 
