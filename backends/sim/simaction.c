@@ -224,9 +224,11 @@ simaction_remarks(struct exec *e, const struct task *t)
 		exec_say(e, "@%s warn\tstopped-on-purpose\t%s", e->req.nonce, t->vm->name);
 	if (task_gives(t, "cluster.storage") && sim_world_has(w, "halted", "cluster"))
 		exec_say(e, "@%s halted", e->req.nonce);
-	while (task_gives(t, "cluster.storage") && (node = sim_world_next(w, "standby", &at))) {
-		exec_say(e, "@%s drained\t%s", e->req.nonce, node);
-		exec_say(e, "@%s warn\tdrained\t%s", e->req.nonce, node);
+	while ((node = sim_world_next(w, "standby", &at))) {
+		if (task_gives(t, "reach") || task_gives(t, "cluster.storage"))
+			exec_say(e, "@%s drained\t%s", e->req.nonce, node);
+		if (task_gives(t, "cluster.storage"))
+			exec_say(e, "@%s warn\tdrained\t%s", e->req.nonce, node);
 	}
 }
 

@@ -129,6 +129,19 @@ drained_remark()
 	return 7
 }
 
+# drained_tell
+# Reports each node that `bascule drain` has drained to the engine, which then refuses an apply. Calls cluster_look
+# only if this node's copy of the CIB has such a mark.
+drained_tell()
+{
+	local drained_node
+	set -- /var/lib/pacemaker/cib/cib.xml
+	[ -s "$1" ] && grep -q "name=\"$drained_attribute\"" "$1" && cluster_look || return 0
+	for drained_node in $members; do
+		! standby_is "$drained_node" || bascule_mark drained "$drained_node"
+	done
+}
+
 # drained_here
 # True if $node_name has no GFS2 mounted because it is in standby. Only then does it call cluster_look.
 drained_here()
@@ -269,6 +282,31 @@ moved_to()
 # True once a cleanup has taken effect and the VM is known to run again. Calls cluster_look.
 move_ready() { cluster_look && ! resource_failed "$1" && resource_where "$1"; }
 
+# move_pinned ID NODE
+# True if that constraint exists and names the node.
+move_pinned() { cibadmin --query --xpath "//rsc_location[@id='$1' and @node='$2']" >/dev/null 2>&1; }
+
+# move_over ID RESOURCE NODE
+# True once the VM has arrived, or the constraint is no longer that of this move.
+move_over() { ! move_pinned "$1" "$3" || moved_to "$2" "$3"; }
+
+# move_guard ID RESOURCE NODE
+# Starts a process that removes the constraint after the move if this script is killed without a chance to do so.
+# It waits on a pipe, descriptor 7 of the script: a line dismisses it. Returns non-zero on failure.
+move_guard()
+{
+	local move_dir
+	move_dir=$(mktemp -d) && mkfifo "$move_dir/pipe" || return
+	(
+		trap - EXIT
+		! read -r _ <"$move_dir/pipe" || exit 0
+		until_moved move_over "$@"
+		! move_pinned "$1" "$3" || pin_drop "$1"
+	) </dev/null >/dev/null 2>&1 &
+	exec 7>"$move_dir/pipe"
+	rm -r "$move_dir"
+}
+
 # move_vm RESOURCE NODE
 # Moves a VM by the constraint bascule-move-RESOURCE, waits for it, and removes the constraint in any case.
 # Returns 1 with a reason on failure. Reads $vms.
@@ -280,11 +318,14 @@ move_vm()
 	if resource_failed "$1"; then
 		cib_write crm_resource --cleanup --resource "$1" 2>&1 && until_settled 60 move_ready "$1" || return
 	fi
+	move_guard "$move_pin" "$1" "$2" || return
 	at_exit "pin_drop '$move_pin'"
 	pin_set "$move_pin" "$1" "$2" || return
 	until_moved moved_to "$1" "$2"
 	pin_drop "$move_pin" || return
 	trap - EXIT
+	(echo >&7) 2>/dev/null # without a reader, SIGPIPE ends only the subshell
+	exec 7>&-
 	! resource_failed "$1" || fail not-migrated "$1" || return
 	[ "${where:-}" = "$2" ] || fail not-arrived "$1" "$2"
 }

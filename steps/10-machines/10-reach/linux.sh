@@ -90,6 +90,7 @@ check()
 	[ -d /run/systemd/system ] || fail no-systemd "$node_name" || return
 	first_line /proc/sys/kernel/random/boot_id && value node.boot "$line"
 	reach_system || return
+	drained_tell
 	[ "${cluster_adopted:-}" != yes ] || return 0
 	for reach_tool in blkid cmp dpkg-query ip networkctl ss; do
 		have "$reach_tool" || fail no-tool "$node_name" "$reach_tool" || return
