@@ -45,7 +45,7 @@ actionout_event(void *ctx, const struct event *e)
 			task_title(&call, e->task);
 		else
 			task_call(e->task, &call);
-		printf("%s...\n", str_text(&call));
+		printf(_("Running the step \"%s\"...\n"), str_text(&call));
 		fflush(stdout);
 	} else if (e->type == EV_WARN) {
 		clean_print(_("bascule: "), e->text);

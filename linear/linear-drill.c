@@ -73,7 +73,7 @@ node_ask(struct linear *l)
 static void
 vm_show(struct linear *l)
 {
-	linear_say(_("Measure which VM?"));
+	linear_say(_("Run the drill with which VM?"));
 	for (size_t i = 0; i < l->w.ws.model.vms.n; i++)
 		printf("  %zu  %s\n", i + 1, l->w.ws.model.vms.at[i].name);
 	linear_prompt("[<]:");

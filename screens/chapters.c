@@ -139,9 +139,9 @@ chapters_hint(struct screen *screen)
 	if (n.word == VIEW_UNKNOWN)
 		return _("Some tasks could not be checked; F5 checks again.");
 	if (n.word == VIEW_DECLINED)
-		return _("A declined task was left unchanged. Press r on it to be asked again.");
+		return _("A declined task was not run. To retry it, select it and press r.");
 	if (n.todo || n.rest)
-		return _("F12 lists the changes for each machine before making any.");
+		return _("A task is one step on one machine. F12 lists the changes before making any.");
 	if (n.word == VIEW_OK && !strcmp(chapters_chapter(s)->chapter->id, "luns"))
 		return _("This chapter is OK. a adds storage, p lists the LUNs, e edits them.");
 	if (n.word == VIEW_OK && !strcmp(chapters_chapter(s)->chapter->id, "cluster"))
@@ -382,7 +382,7 @@ chapters_actions(struct screen *screen, struct action_set *set)
 	action_add(set, ACTION_RECHECK);
 	action_add(set, ACTION_APPLY);
 	action_add(set, ACTION_NEXT);
-	action_add_as(set, ACTION_PROBLEMS, _("To the problem"));
+	action_add_as(set, ACTION_PROBLEMS, _("Go to the problem"));
 	action_add(set, ACTION_DRILLS);
 	action_add_as(set, ACTION_EDIT, _("Settings"));
 	action_add(set, ACTION_QUORUM);

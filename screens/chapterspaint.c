@@ -133,7 +133,7 @@ machine_text(void *ctx, size_t column, struct str *out)
 {
 	const struct chapters *s = ctx;
 	const struct node *n = s->w->view->columns.at[s->columns.at[column]].node;
-	str_add(out, n ? n->name : _("admin"));
+	str_add(out, n ? n->name : _("admin host"));
 }
 
 static void

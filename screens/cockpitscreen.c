@@ -264,7 +264,7 @@ action_stop(struct cockpitscreen *s)
 {
 	cockpit_stop(s->c);
 	question_close(s);
-	say(s, _("A change that has begun is finished. Ctrl-C again stops watching it."));
+	say(s, _("Waiting for the current change to finish. Press Ctrl-C again to stop waiting."));
 }
 
 /* ---- the screen ---- */
@@ -365,7 +365,7 @@ static bool
 cockpit_may_leave(struct screen *screen, bool quit)
 {
 	struct cockpitscreen *s = (struct cockpitscreen *)screen;
-	const char *const choices[] = { _("Finish the running tasks, then quit"), _("Quit now") };
+	const char *const choices[] = { _("Wait for the running tasks, then quit"), _("Quit now, without waiting") };
 
 	if (!cockpit_acts(s->c) || (quit && s->question))
 		return true;
@@ -376,7 +376,7 @@ cockpit_may_leave(struct screen *screen, bool quit)
 	dialog_open(screen->app, &(struct dialog_spec){
 		.kind = DIALOG_CHOICE,
 		.title = _("An action is in progress"),
-		.text = _("A change that has begun goes on in the cluster, even if you quit now."),
+		.text = _("If you quit now, the action is not cancelled: the cluster finishes the change that has begun."),
 		.go = _("Quit"),
 		.back = _("Stay"),
 		.choices = choices,

@@ -135,7 +135,7 @@ question_show(struct wizard *w)
 	if (a->ask.type == ASK_CONFIRM || a->ask.type == ASK_NAME)
 		spec.back = _("Decline");
 	if (wizard_asks_more(w, &a->ask))
-		spec.all = _("Yes to all");
+		spec.all = _("Run this step everywhere");
 	if (activity_runs(w) || wizard_asked_task(w, &a->ask))
 		spec.explain = question_explain;
 	a->dialog = dialog_new(&spec);

@@ -191,7 +191,7 @@ vm_ask(struct drillpick *s)
 	dialog_open(s->w->app, &(struct dialog_spec){
 		.kind = DIALOG_CHOICE,
 		.title = s->chosen->step->title,
-		.text = _("Measure which VM?"),
+		.text = _("Run the drill with which VM?"),
 		.go = _("Continue"),
 		.explain = pick_explain,
 		.choices = choices,

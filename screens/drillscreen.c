@@ -58,13 +58,14 @@ stage_words(const struct activity *x, const struct drill_view *v, struct str *ou
 		duration_add(out, now - v->deed_ms);
 	}
 	str_addf(out, " %s ", glyph(GLYPH_DOT));
-	if (v->deed_ms && v->outage_ms > 0) {
+	bool measured = v->deed_ms && v->outage_ms > 0;
+	if (measured) {
 		str_add(out, _("longest downtime "));
 		duration_add(out, v->outage_ms);
 		str_add(out, ", ");
 	}
 	if (v->predicted.outage_ms >= 0) {
-		str_add(out, _("predicted "));
+		str_add(out, measured ? _("predicted ") : _("predicted downtime "));
 		duration_add(out, v->predicted.outage_ms);
 	} else {
 		str_add(out, _("no prediction"));
@@ -107,7 +108,7 @@ guest_words(const struct drill_view *v, struct str *out)
 			 p->answers),
 		 (unsigned long long)p->answers);
 	str_addf(out, ", %s, %s, %s", p->lost ? _("some LOST") : _("none lost"),
-		 p->nonces > 1 ? _("rebooted") : _("no reboot"),
+		 p->nonces > 1 ? _("VM rebooted") : _("no reboot"),
 		 p->connections > 1 ? _("connection broken") : _("connection kept"));
 }
 
@@ -235,9 +236,9 @@ drill_actions(struct screen *screen, struct action_set *set)
 	if (x && x->runs) {
 		action_add(set, ACTION_STOP);
 		if (x->w->ws.world == WORLD_SIMULATED)
-			action_add_as(set, ACTION_SKIP, _("Go to the end"));
+			action_add_as(set, ACTION_SKIP, _("Fast-forward"));
 	} else {
-		action_add_as(set, ACTION_RETRY, _("Again"));
+		action_add_as(set, ACTION_RETRY, _("Repeat"));
 		action_add_as(set, ACTION_COMPARE, _("History"));
 	}
 }

@@ -215,7 +215,7 @@ screen_luns(struct wizard *w, void (*chosen)(void *ctx, const char *lun), void *
 		{ .title = _("WWID"), .min = 9, .shrink = 1, .clip = CLIP_START },
 		{ .title = _("Data"), .min = 8, .shrink = 2, .clip = CLIP_END },
 		{ .title = _("Logins"), .min = 3, .shrink = 3, .clip = CLIP_END, .right = true },
-		{ .title = _("Keys"), .min = 3, .shrink = 4, .clip = CLIP_END, .right = true },
+		{ .title = _("PR keys"), .min = 3, .shrink = 4, .clip = CLIP_END, .right = true },
 		{ .title = _("Status"), .min = 8, .clip = CLIP_END },
 	};
 	if (!w->map || (app_top(w->app) && app_top(w->app)->ops == &luns_ops))

@@ -122,7 +122,7 @@ map_hint(struct screen *screen)
 		return _("Enter runs a drill with this VM.");
 	if (r && r->kind == MAP_VM)
 		return _("Drills need this VM to be running; F5 checks the machines.");
-	return _("* marks recent changes; F5 checks the machines.");
+	return _("* marks a state that has just changed. F5 checks the machines again.");
 }
 
 static void
@@ -241,7 +241,7 @@ map_actions(struct screen *screen, struct action_set *set)
 	if (mapdraw_fits(s->w, &screen->area))
 		action_add_as(set, ACTION_TAB, s->as_rows ? _("Diagram") : _("List"));
 	if (!s->w->setup.cockpit)
-		action_add_as(set, ACTION_DRILLS, _("A drill"));
+		action_add_as(set, ACTION_DRILLS, _("Run a drill"));
 	action_add(set, ACTION_FIND);
 	action_add(set, ACTION_RECHECK);
 	action_add(set, ACTION_LOG);

@@ -56,7 +56,7 @@ columns_of(const struct panel *p, int box_w)
 static const char *
 found_text(const struct panel_row *r, const struct columns *c)
 {
-	return !strcmp(r->found, r->wanted) && text_width(r->found) > c->found ? _("as wanted")
+	return !strcmp(r->found, r->wanted) && text_width(r->found) > c->found ? _("as desired")
 									       : r->found;
 }
 
@@ -109,8 +109,8 @@ panel_pane_paint(const struct panel *p, size_t first, const struct area *a, cons
 	int wanted_x = MARGIN + c.label + GAP, y = 0;
 	size_t i = first;
 
-	paint_textf(a, 0, wanted_x - 1, ROLE_TITLE, " %s ", _("Wanted value"));
-	paint_textf(a, 0, wanted_x + c.wanted + GAP - 1, ROLE_TITLE, " %s ", _("Found value"));
+	paint_textf(a, 0, wanted_x - 1, ROLE_TITLE, " %s ", _("Desired state"));
+	paint_textf(a, 0, wanted_x + c.wanted + GAP - 1, ROLE_TITLE, " %s ", _("Actual state"));
 	for (; i < p->rows.n && y < in.h; i++) {
 		struct area row = area_rows(&in, y, -1);
 		int end = y + row_height(&p->rows.at[i], &c);
@@ -138,7 +138,7 @@ static const char *
 panels_title(struct screen *screen)
 {
 	(void)screen;
-	return _("wanted and found");
+	return _("desired and actual state");
 }
 
 static const char *
@@ -147,7 +147,7 @@ panels_hint(struct screen *screen)
 	const struct wizard *w = ((struct panels *)screen)->w;
 
 	return w->running ? working_hint(w)
-			  : _("The cluster file beside the last check. F5 checks again.");
+			  : _("Desired: from the cluster file. Actual: at the last check. F5 checks again.");
 }
 
 /* The last row to begin with that still fills the box. */

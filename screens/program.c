@@ -98,11 +98,11 @@ verdict(enum run_mode mode, int code, const struct run_stats *st)
 		if (st->declined && !st->failed && mode == MODE_UNDO)
 			return _("The undo was declined; this task was left unchanged.");
 		if (st->declined && !st->failed)
-			return _("A declined task was left unchanged. Press r on it to be asked again.");
+			return _("A declined task was not run. To retry it, select it and press r.");
 		return _("The selected task failed; the cause is shown below. r retries.");
 	case EXIT_INPUT:
 		if (st->declined)
-			return _("A password is missing, so nothing was started. F12 starts again.");
+			return _("Nothing was run, because a password is missing. Press F12 to try again.");
 		return run_verdict(mode, code, st);
 	case EXIT_UNTOLD:
 		return _("Some tasks could not be checked. Press F5 once their machines answer.");
@@ -237,7 +237,7 @@ run_over(struct wizard *w, int code)
 	} else if (w->mode == MODE_CHECK) {
 		chapters_looked(w);
 		app_say(w->app, code == 0 ? ROLE_OK : ROLE_HINT, st.todo
-			? _("%s. F12 shows the changes.") : "%s",
+			? _("Tasks: %s. F12 shows the changes.") : "%s",
 			str_text(&counts));
 	} else {
 		const struct task *left = task_left(w, code);
@@ -369,10 +369,10 @@ may_quit(void *ctx)
 	bool drill = activity_runs(w);
 	const char *const choices[] = {
 		drill ? _("Restore normal operation, then quit")
-		      : _("Finish the running tasks, then quit"),
+		      : _("Wait for the running tasks, then quit"),
 		drill && drill_at_risk(w->activity->drill)
 			? _("Quit now, WITHOUT restoring normal operation")
-			: _("Quit now"),
+			: _("Quit now, without waiting"),
 	};
 	/* a look at the machines leaves nothing behind */
 	if (wizard_checking(w))
@@ -384,7 +384,7 @@ may_quit(void *ctx)
 		.title = drill ? _("A drill is in progress") : _("A run is in progress"),
 		.text = drill
 			? _("A drill causes a deliberate failure, and restores normal operation at the end.")
-			      : _("Tasks that have started keep running on the machines. The next run picks them up."),
+			      : _("If you quit now, the running tasks are not cancelled: they finish on the machines. The next run collects their results."),
 		.go = _("Quit"),
 		.back = _("Stay"),
 		.choices = choices,
@@ -535,7 +535,7 @@ wizard_main(const struct wizard_setup *setup)
 	if (script)
 		shot_size(script, &app.term);
 	w.front = &front;
-	w.asker = (struct asker){ question_ask, &w, N_("This task was not run. r asks again.") };
+	w.asker = (struct asker){ question_ask, &w, N_("This task was not run. Press r to retry it; you will be asked to confirm.") };
 	workspace_init(&w.ws, setup->sv, w.loop);
 	pager_init(&w.log);
 	w.app = app_new(w.loop, &app, &err);

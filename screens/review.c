@@ -2,6 +2,7 @@
  * The focus begins on the button that does nothing. */
 #include "screens/screens.h"
 
+#include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
 #include "base/text.h"
@@ -34,6 +35,7 @@ struct review {
 	VEC(struct row) rows;
 	struct list list;
 	struct review_totals sum;
+	char to_go[64]; /* the key bar's label of F12 */
 	VEC(struct note) notes;
 	enum focus focus;
 };
@@ -149,9 +151,12 @@ risk_meaning(struct review *s)
 	if (s->focus == ON_LIST && row != LIST_NONE && s->rows.at[row].task &&
 	    forecast_lists(s->forecast, s->rows.at[row].task))
 		return _(risk_meanings[task_risk(s->rows.at[row].task)]);
-	return r->risks[RISK_DESTRUCTIVE]  ? _(risk_meanings[RISK_DESTRUCTIVE])
-	       : r->risks[RISK_DISRUPTIVE] ? _(risk_meanings[RISK_DISRUPTIVE])
-					   : NULL;
+	if (r->risks[RISK_DESTRUCTIVE] || r->risks[RISK_DISRUPTIVE])
+		return _(risk_meanings[r->risks[RISK_DESTRUCTIVE] ? RISK_DESTRUCTIVE
+								  : RISK_DISRUPTIVE]);
+	return s->forecast->count[OUTLOOK_EXPECTED]
+		? _("likely: checked again after the earlier tasks, and changed only if needed.")
+		: NULL;
 }
 
 /* How much was chosen. */
@@ -178,7 +183,7 @@ sum_text(const struct review *s, struct str *out)
 	forecast_counts_add(out, s->forecast);
 	if (!r->takes_s)
 		return;
-	str_add(out, _("; about "));
+	str_add(out, _("; takes about "));
 	duration_add(out, r->about_ms);
 }
 
@@ -230,6 +235,14 @@ notes_paint(const struct review *s, const struct area *a)
 	return room - height;
 }
 
+static const char *
+go_label(const struct review *s)
+{
+	if (!forecast_listed(s->forecast))
+		return _("Check again");
+	return s->mode == MODE_UNDO ? _("Undo") : _("Apply");
+}
+
 static void
 review_paint(struct screen *screen, const struct area *a)
 {
@@ -247,10 +260,7 @@ review_paint(struct screen *screen, const struct area *a)
 	if (paint_wrap(&summary, 0, ROLE_ACCENT, str_text(&sum)) == 1 && risk_meaning(s))
 		paint_clip(&summary, 1, 0, summary.w, ROLE_HINT, risk_meaning(s), CLIP_END);
 	int x = button_paint(&foot, 2, 1, _("Back"), s->focus == ON_BACK, back_hit, s);
-	const char *go = !forecast_listed(s->forecast) ? _("Check again")
-			 : s->mode == MODE_UNDO	       ? _("Undo")
-						       : _("Apply");
-	button_paint(&foot, 2, x, go, s->focus == ON_GO, go_hit, s);
+	button_paint(&foot, 2, x, go_label(s), s->focus == ON_GO, go_hit, s);
 }
 
 static const char *
@@ -258,10 +268,10 @@ review_hint(struct screen *screen)
 {
 	struct review *s = (struct review *)screen;
 	if (s->focus == ON_GO)
-		return _("Enter starts. Any change that is not listed here asks for confirmation.");
+		return _("Enter starts the run. You will be asked before any change not listed here.");
 	if (s->focus == ON_LIST)
 		return _("Enter explains the task and shows its script.");
-	return _("Nothing has been changed yet. F12, then Enter, starts; Tab goes to the list.");
+	return _("Nothing has been changed yet. To start, press F12, then Enter. Tab: task list.");
 }
 
 /* ---- keys ---- */
@@ -328,14 +338,13 @@ review_key(struct screen *screen, const struct key *k)
 static void
 review_actions(struct screen *screen, struct action_set *set)
 {
-	const struct review *s = (struct review *)screen;
-	bool undo = s->mode == MODE_UNDO;
+	struct review *s = (struct review *)screen;
+	snprintf(s->to_go, sizeof s->to_go, _("Go to [%s]"), go_label(s));
 	action_add(set, ACTION_EXPLAIN);
 	action_add_as(set, ACTION_PROBLEMS, s->all ? _("Changes") : _("All tasks"));
 	action_add(set, ACTION_FIND);
 	action_add(set, ACTION_BACK);
-	action_add_as(set, ACTION_NEXT,
-		      undo || !forecast_listed(s->forecast) ? _("To the button") : _("To [Apply]"));
+	action_add_as(set, ACTION_NEXT, s->to_go);
 }
 
 static bool

@@ -54,7 +54,7 @@ phase_take(void *ctx, const char *name, const char *node, int64_t at_ms)
 	struct phases *p = ctx;
 	const char *title = drill_phase_title(p->step, name);
 	CLEAN_STR text = STR_INIT(256);
-	str_addf(&text, "%s%s%s", title, *node ? "  " : "", node);
+	drill_event_add(&text, p->step, name, node);
 	if (at_ms > p->from_ms) {
 		strip_phase(p->strip, p->from_ms + BEFORE_MS, ROLE_BUSY, title);
 		strip_phase(p->strip, at_ms + BEFORE_MS, ROLE_TEXT, NULL);

@@ -97,7 +97,7 @@ welcome_hint(struct screen *screen)
 	long row = list_focus(&s->list);
 	if (row >= 0 && row < NCHOICES)
 		return _(choices[row].text);
-	return row > NCHOICES ? _("Open this cluster file again, in the same world.") : NULL;
+	return row > NCHOICES ? _("Open this cluster file again, with the same machines: real, lab or simulated.") : NULL;
 }
 
 static void

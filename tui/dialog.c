@@ -210,7 +210,7 @@ dialog_actions(struct screen *s, struct action_set *set)
 
 	action_add(set, ACTION_ENTER);
 	if (dialog_has_back(d) && d->part != PART_GO)
-		action_add_as(set, ACTION_NEXT, _("To the button"));
+		action_add_as(set, ACTION_NEXT, d->to_go);
 	if (d->kind == DIALOG_CHOICE)
 		action_add(set, ACTION_FIND);
 	if (d->leads_on)
@@ -243,7 +243,8 @@ static void
 dialog_close(struct screen *s)
 {
 	struct dialog *d = (struct dialog *)s;
-	char *const texts[] = { d->title, d->text, d->go, d->back, d->name, d->label, d->all };
+	char *const texts[] = { d->title, d->text, d->go, d->back, d->name, d->label, d->all,
+				d->to_go };
 
 	for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
 		free(texts[i]);
@@ -320,6 +321,7 @@ dialog_new(const struct dialog_spec *spec)
 	d->title = copy(spec->title, "");
 	d->text = copy(spec->text, "");
 	d->go = copy(spec->go, _("OK"));
+	d->to_go = xasprintf(_("Go to [%s]"), d->go);
 	d->back = copy(spec->back, _("Cancel"));
 	d->name = copy(spec->name, "");
 	d->label = copy(spec->label, spec->kind == DIALOG_NAME ? _("Type its name:") : "");

@@ -13,6 +13,7 @@ struct dialog {
 	struct screen screen; /* first */
 	enum dialog_kind kind;
 	char *title, *text, *go, *back, *name, *label, *all;
+	char *to_go; /* the key bar's label of the key that selects `go` */
 	char **choices;
 	size_t nchoices;
 	struct editor editor;

@@ -163,7 +163,7 @@ state_text(const struct pager *p, struct str *out)
 			 (unsigned long)(p->dropped + p->top + (all ? 1 : 0)), all);
 	if (p->follow && all) {
 		str_add(out, "  ");
-		str_add(out, _("following"));
+		str_add(out, _("following new lines"));
 	}
 	if (p->dropped) {
 		str_add(out, "  ");

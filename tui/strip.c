@@ -393,11 +393,11 @@ paint_legend(const struct area *a, int y, int from)
 {
 	CLEAN_STR text = STR_INIT(256);
 
-	str_addf(&text, _("%s%s answered (taller is slower)   %s no answer"), glyph(GLYPH_BAR_2),
+	str_addf(&text, _("%s%s reply time of the VM   %s no reply"), glyph(GLYPH_BAR_2),
 		 glyph(GLYPH_BAR_6), glyph(GLYPH_PING_LOST));
 	if (from + text_width(str_text(&text)) > a->w) {
 		str_clear(&text);
-		str_addf(&text, _("%s answered  %s no answer"), glyph(GLYPH_BAR_6),
+		str_addf(&text, _("%s reply  %s no reply"), glyph(GLYPH_BAR_6),
 			 glyph(GLYPH_PING_LOST));
 	}
 	if (from + text_width(str_text(&text)) <= a->w)

@@ -11,13 +11,16 @@ struct excerpt {
 	size_t lines;
 };
 
+/* A line that begins with a blank is not joined to the one before when the text is wrapped. */
 static void
 line_add(void *excerpt, const char *line)
 {
 	struct excerpt *e = excerpt;
 
+	if (!e->lines)
+		str_addf(&e->text, "\n\n%s", _("The task runs these commands:"));
 	if (e->lines++ < LINES_MAX)
-		str_addf(&e->text, "%s%s", e->lines == 1 ? "\n\n" : "\n", line);
+		str_addf(&e->text, "\n  %s", line);
 }
 
 char *
@@ -33,8 +36,10 @@ wizard_ask_text(const struct wizard *w, const struct ask *question)
 	str_add(&e.text, question->text);
 	view_commands(w->view, run_values(w->run), t, COMMANDS_BRIEF, line_add, &e);
 	if (e.lines > LINES_MAX) {
-		str_addc(&e.text, '\n');
-		str_addf(&e.text, _("Lines not shown: %zu."), e.lines - LINES_MAX);
+		size_t more = e.lines - LINES_MAX;
+
+		str_add(&e.text, "\n  ");
+		str_addf(&e.text, P_("(and %zu more line)", "(and %zu more lines)", more), more);
 	}
 	return str_steal(&e.text);
 }

@@ -127,9 +127,7 @@ chart_phase(struct activity *x, const struct drill_event *e, const char *title)
 		strip_phase(&x->strip, at, ROLE_TEXT, NULL);
 		x->phase_ms = at;
 	}
-	str_add(&text, title);
-	if (*e->phase->node)
-		str_addf(&text, "  %s", e->phase->node);
+	drill_event_add(&text, x->task->step, e->phase->name, e->phase->node);
 	strip_event(&x->strip, at, roles[e->phase->id], str_text(&text));
 }
 
@@ -166,7 +164,7 @@ stage_show(struct activity *x, const struct drill_view *v, int64_t at_ms)
 		chart_event(x, v->deed_ms, ROLE_ACCENT, _("drill started"));
 	}
 	if (v->stage == DRILL_RESTORING)
-		chart_event(x, at_ms, ROLE_CHANGED, _("restoring the affected component"));
+		chart_event(x, at_ms, ROLE_CHANGED, _("restoring normal operation"));
 }
 
 static void

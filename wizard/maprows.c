@@ -81,7 +81,7 @@ cluster_state(const struct viewmap *m)
 	if (m->address == TELL_YES)
 		return (struct state){ _("reachable"), ROLE_OK };
 	if (m->address == TELL_NO)
-		return (struct state){ _("absent"), ROLE_TEXT };
+		return (struct state){ _("not created"), ROLE_TEXT };
 	return (struct state){ _("not checked"), ROLE_DIM };
 }
 

@@ -7,8 +7,8 @@
 #include "engine/drill/drillpriv.h"
 
 const char *const drill_stage_words[] = {
-	N_("waiting"),	      N_("preconditions"), N_("asking"),  N_("baseline probes"),
-	N_("running"),	      N_("monitoring"),	      N_("restoring"), N_("audit"),
+	N_("waiting"),	      N_("preconditions"), N_("waiting for your confirmation"),  N_("baseline probes"),
+	N_("running"),	      N_("watching the recovery"),	      N_("restoring"), N_("audit"),
 	N_("done"),	      NULL,
 };
 const char *const drill_stage_ids[] = { "new",	    "checking",	 "asking",   "steady", "doing",
@@ -21,9 +21,9 @@ const char *const drill_mark_ids[] = { "pass", "fail", "untold", "note", NULL };
 const char *const drill_phase_ids[] = { "detect", "fence", "start", "answer", "settled", "redundant", NULL };
 
 static const char *const phase_titles[] = {
-	[PHASE_DETECT] = N_("detected"),	   [PHASE_FENCE] = N_("fenced"),
-	[PHASE_START] = N_("started"),	   [PHASE_ANSWER] = N_("responds again"),
-	[PHASE_SETTLED] = N_("stable"),   [PHASE_REDUNDANT] = N_("redundant again"),
+	[PHASE_DETECT] = N_("failure detected"),	   [PHASE_FENCE] = N_("node fenced"),
+	[PHASE_START] = N_("VM started"),	   [PHASE_ANSWER] = N_("VM responds again"),
+	[PHASE_SETTLED] = N_("cluster stable"),   [PHASE_REDUNDANT] = N_("redundancy restored"),
 };
 
 static enum drill_phase_id

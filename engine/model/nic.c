@@ -62,7 +62,7 @@ nic_word(struct nic *nic, int *stage, const char *word, struct err *err)
 		nic->role = NIC_SWITCH;
 		return 0;
 	}
-	return setting_reject(err, _("Write NETWORK, then ADDRESS/PREFIX, then manage or switch."),
+	return setting_reject(err, _("Example: 'enterprise 192.168.1.101/24 manage'. The network's name comes first. The address is optional, as is the role: 'manage' (used for SSH) or 'switch' (used by the VMs)."),
 			      _("unexpected '%.80s' in the description of a NIC"), word);
 }
 
@@ -81,7 +81,7 @@ nic_parse(struct nic *nic, const char *text, struct err *err)
 	}
 	if (stage == 0)
 		return setting_reject(
-			err, _("Write NETWORK, then ADDRESS/PREFIX, then manage or switch."),
+			err, _("Example: 'enterprise 192.168.1.101/24 manage'. The network's name comes first. The address is optional, as is the role: 'manage' (used for SSH) or 'switch' (used by the VMs)."),
 			_("'%.80s' is not a network"), text);
 	return 0;
 }

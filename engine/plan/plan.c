@@ -609,7 +609,7 @@ void
 task_where(const struct task *t, struct str *out)
 {
 	if (task_floats(t) && !t->placed)
-		str_add(out, t->step->on == ON_OWNER ? _("the owner") : _("any member"));
+		str_add(out, t->step->on == ON_OWNER ? _("owner node") : _("any member"));
 	else
 		str_add(out, t->node ? t->node->name : _("admin host"));
 }

@@ -97,9 +97,7 @@ phase_emit(struct drill_lines *n, const struct drill_view *v, const struct drill
 {
 	CLEAN_STR text = STR_INIT(LINE_BYTES);
 
-	str_add(&text, drill_phase_title(v->task->step, p->name));
-	if (*p->node)
-		str_addf(&text, "  %s", p->node);
+	drill_event_add(&text, v->task->step, p->name, p->node);
 	timed_emit(n, v, p->at_ms, TONE_TEXT, str_text(&text));
 }
 

@@ -6,7 +6,7 @@
 #include "engine/journal/journaldrill.h"
 #include "engine/view/wording.h"
 
-enum { TITLE_WIDTH = 24, CELL_WIDTH = 14, LINE_BYTES = 4096, NO_CELL = -2 };
+enum { TITLE_WIDTH = 30, CELL_WIDTH = 14, LINE_BYTES = 4096, NO_CELL = -2 };
 
 void
 drill_time_add(struct str *out, int width, const struct drill_view *v, int64_t at_ms)
@@ -22,7 +22,7 @@ const char *
 drill_stage_sentence(enum drill_stage s)
 {
 	return s == DRILL_DOING	      ? _("drill started")
-	       : s == DRILL_RESTORING ? _("restoring the affected component")
+	       : s == DRILL_RESTORING ? _("restoring normal operation")
 	       : s == DRILL_AUDITING  ? _("running the final audit")
 				      : NULL;
 }
@@ -100,11 +100,14 @@ drill_table(const struct drill_view *v, struct journal *journal,
 
 	table_head(&t, n);
 	table_row(&t, _("downtime"), v->outage_ms, v->predicted.outage_ms, n ? median : NO_CELL);
+	if (v->nphases)
+		line(ctx, false, _("time since the previous event:"));
 	for (size_t i = 0; i < v->nphases; i++) {
 		const struct drill_phase *p = &v->phases[i];
 		const char *raw = drill_phase_title(v->task->step, p->name);
 		CLEAN_STR title = STR_INIT(256);
 
+		str_add(&title, "  ");
 		text_clean(&title, raw, strlen(raw), false);
 		table_row(&t, str_text(&title), p->took_ms,
 			  p->id < PHASE_OTHER ? v->predicted.phase_ms[p->id] : -1, NO_CELL);

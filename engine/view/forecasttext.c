@@ -14,8 +14,8 @@ static const struct {
 } outlook_texts[OUTLOOK__COUNT] = {
 	[OUTLOOK_SAME] = { N_("unchanged"), N_("Unchanged") },
 	[OUTLOOK_CHANGE] = { N_("will change"), N_("Will change") },
-	[OUTLOOK_EXPECTED] = { N_("expected"),
-			       N_("Expected to change; some may turn out to be unnecessary") },
+	[OUTLOOK_EXPECTED] = { N_("likely"),
+			       N_("Likely to change (checked again when the earlier tasks are done)") },
 	[OUTLOOK_TEST] = { N_("test"), N_("Tested afterwards") },
 	[OUTLOOK_SKIPPED] = { N_("skipped"), N_("Skipped") },
 	[OUTLOOK_HELD] = { N_("blocked"), N_("Cannot start") },
@@ -39,7 +39,7 @@ forecast_counts_add(struct str *out, const struct forecast *f)
 
 	str_addf(out, _("%zu to change"), n);
 	if ((n = f->count[OUTLOOK_EXPECTED]))
-		str_addf(out, P_(", %zu expected", ", %zu expected", n), n);
+		str_addf(out, _(", %zu likely to change"), n);
 	if ((n = f->count[OUTLOOK_TEST]))
 		str_addf(out, P_(", %zu test afterwards", ", %zu tests afterwards", n), n);
 	if ((n = f->count[OUTLOOK_SAME]))
@@ -75,7 +75,7 @@ restarts_add(struct str *out, const struct forecast *f)
 	if (names.len)
 		str_addf(out, _("Machines that may restart: %s."), str_text(&names));
 	else
-		str_add(out, _("No machine restarts."));
+		str_add(out, _("No machine will restart."));
 }
 
 void

@@ -28,12 +28,14 @@ panel_machines(struct panel_maker *k)
 
 	vec_each(n, &k->model->nodes) {
 		const struct task *t = panel_task(k, "reach", n, NULL);
+		const char *system = panel_value(k, t, "node.system", NULL);
 		char address[ADDR_SIZE];
 
 		model_node_address(n, address);
-		panel_checked(k, t, n->name,
-			      panel_text(k, _("SSH at %s"), *n->ssh.host ? n->ssh.host : address),
-			      panel_value(k, t, "node.system", NULL));
+		const char *host = *n->ssh.host ? n->ssh.host : address;
+
+		panel_checked(k, t, n->name, panel_text(k, _("reachable at %s"), host),
+			      system ? panel_text(k, _("reachable (%s)"), system) : NULL);
 	}
 }
 

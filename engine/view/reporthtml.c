@@ -472,7 +472,7 @@ phases_add(struct str *out, const struct report_drill *d)
 		const struct report_phase *p = &d->phases[i];
 		str_addf(&line, "%s%zu: ", i ? " · " : "", i + 1);
 		duration_add(&line, p->at_ms);
-		str_addf(&line, " %s%s%s", p->title, *p->node ? " " : "", p->node);
+		str_addf(&line, *p->node ? " %s (%s)" : " %s%s", p->title, p->node);
 	}
 	if (line.len)
 		tag_add(out, "p", "quiet", str_text(&line));

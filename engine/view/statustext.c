@@ -50,8 +50,9 @@ status_summary_add(struct str *out, const struct status *s)
 	if (s->fencing && s->model->cluster.platform == PLATFORM_LINUX)
 		str_addf(out, " %s", _("Fencing is ready."));
 	if (*s->address_on && *s->model->cluster.address) {
-		str_addc(out, ' ');
-		str_addf(out, _("%s is on %s."), s->model->cluster.address, s->address_on);
+		str_addc(out, '\n');
+		str_addf(out, _("The cluster IP address %s is on %s."), s->model->cluster.address,
+			 s->address_on);
 	}
 }
 

@@ -160,6 +160,19 @@ run_verdict(enum run_mode mode, int code, const struct run_stats *st)
 }
 
 void
+drill_event_add(struct str *out, const struct step *step, const char *name, const char *node)
+{
+	if (!*node)
+		str_add(out, drill_phase_title(step, name));
+	else if (!strcmp(name, drill_phase_ids[PHASE_FENCE]))
+		str_addf(out, _("%s is fenced"), node);
+	else if (!strcmp(name, drill_phase_ids[PHASE_START]))
+		str_addf(out, _("VM started on %s"), node);
+	else
+		str_addf(out, "%s (%s)", drill_phase_title(step, name), node);
+}
+
+void
 drill_heading_add(struct str *out, const struct drill_view *v)
 {
 	const struct drill_args *a = v->args;

@@ -12,6 +12,7 @@ from pathlib import Path
 CUT = "…"
 INDENT = "    "
 PROMPT = INDENT + "$ "
+MOMENT = re.compile(r"\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d")
 OFFLINE = {"example", "explain", "plan", "script"}
 SIMULATED = "--world=simulated"
 MARK = re.compile(r"<!-- (\w+):? ?(.*?) ?-->")
@@ -27,11 +28,12 @@ class Program:
     def __init__(self, path: str, language: str) -> None:
         self.path = path
         self.language = language
+        self.faulty = False
 
     def call(self, words: list[str]) -> str:
         done = subprocess.run([self.path, *words, f"--lang={self.language}"], stdin=subprocess.DEVNULL,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", check=False)
-        if done.returncode not in (0, 7):
+        if done.returncode not in ((1, 4, 7) if self.faulty else (0, 7)):
             raise PageError(f"bascule {shlex.join(words)}: exit {done.returncode}\n{done.stdout}")
         return done.stdout
 
@@ -43,7 +45,8 @@ class Program:
         added = verb not in OFFLINE and SIMULATED not in words
         if verb in ("adopt", "lab", "exercise") or any(w.startswith("--world") and w != SIMULATED for w in words):
             raise PageError(f"{command}: this does not stay in the simulated world")
-        text = self.call([verb, *words] + [SIMULATED] * added)
+        text = self.call([verb, *words] + [SIMULATED] * added + ["--faults=faults"] * self.faulty)
+        self.faulty = False
         if target:
             Path(target.strip()).write_text(text, encoding="utf-8")
             return []
@@ -121,6 +124,9 @@ def follow_mark(program: Program, name: str, rest: str, block: list[str]) -> Non
     elif name == "append":
         with open(Path(rest).name, "a", encoding="utf-8") as file:
             file.write("\n".join(block) + "\n")
+    elif name == "fault":
+        Path("faults").write_text(rest + "\n", encoding="utf-8")
+        program.faulty = True
     elif name == "replace":
         path, old, new = shlex.split(rest)
         edited = Path(Path(path).name)
@@ -161,7 +167,7 @@ def main() -> int:
     except PageError as error:
         print(f"{page.name}: {error}")
         return 2
-    if wanted == lines:
+    if [MOMENT.sub("", line) for line in wanted] == [MOMENT.sub("", line) for line in lines]:
         return 0
     if sys.argv[3:] == ["--rewrite"]:
         page.write_text("\n".join(wanted) + "\n", encoding="utf-8")
