@@ -22,7 +22,7 @@ const char *const drill_phase_ids[] = { "detect", "fence", "start", "answer", "s
 
 static const char *const phase_titles[] = {
 	[PHASE_DETECT] = N_("failure detected"),	   [PHASE_FENCE] = N_("node fenced"),
-	[PHASE_START] = N_("VM started"),	   [PHASE_ANSWER] = N_("VM responds again"),
+	[PHASE_START] = N_("VM running"),	   [PHASE_ANSWER] = N_("VM responds again"),
 	[PHASE_SETTLED] = N_("cluster stable"),   [PHASE_REDUNDANT] = N_("redundancy restored"),
 };
 

@@ -167,7 +167,7 @@ drill_event_add(struct str *out, const struct step *step, const char *name, cons
 	else if (!strcmp(name, drill_phase_ids[PHASE_FENCE]))
 		str_addf(out, _("%s is fenced"), node);
 	else if (!strcmp(name, drill_phase_ids[PHASE_START]))
-		str_addf(out, _("VM started on %s"), node);
+		str_addf(out, _("VM running on %s"), node);
 	else
 		str_addf(out, "%s (%s)", drill_phase_title(step, name), node);
 }

@@ -26,7 +26,7 @@ const char *run_verdict(enum run_mode mode, int code, const struct run_stats *st
 void drill_heading_add(struct str *out, const struct drill_view *v);
 /* "Predicted silence: 1 min 47 s (noticed 21 s, fenced 38 s)". */
 void drill_prediction_add(struct str *out, const struct drill_view *v);
-/* The end of a phase as an event, such as "VM started on hv-2". `node` may be empty. */
+/* The end of a phase as an event, such as "VM running on hv-2". `node` may be empty. */
 void drill_event_add(struct str *out, const struct step *step, const char *name, const char *node);
 
 #endif
