@@ -6,6 +6,7 @@
 #include "base/nls.h"
 #include "base/paths.h"
 #include "base/str.h"
+#include "engine/plan/initiators.h"
 #include "engine/run/run.h"
 
 void
@@ -41,6 +42,11 @@ int
 workspace_world(struct workspace *w, enum world world, struct err *err)
 {
 	w->world = world;
+	if (world == WORLD_REAL && w->path) {
+		CLEANUP(freep) char *pins = xasprintf("%s.pins", w->path);
+
+		initiators_recall(&w->model, pins);
+	}
 	if (world != WORLD_LAB)
 		return 0;
 	CLEANUP(freep) char *folder = paths_lab(err);
@@ -105,6 +111,7 @@ workspace_record(struct workspace *w, struct err *err)
 		return code;
 	}
 	home_take(&w->home, &w->model, w->path, w->world);
+	initiators_recall(&w->model, w->pins);
 	CLEANUP(freep) char *path = xasprintf("%s/journal.db", w->folder);
 	w->journal = journal_open(w->loop, path, err);
 	if (!w->journal)

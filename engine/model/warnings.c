@@ -80,9 +80,9 @@ initiator_warn(const struct model *m, const struct node *n, struct notes *notes)
 		if (len == strcspn(iqn, ":") && strncasecmp(t->iqn, iqn, len) == 0)
 			continue;
 		notes_add(notes, model_line(m, SECTION_NODE, n->name, ""),
-			  _("Set 'iqn' in its section to its current initiator name."),
-			  _("the initiator name of '%s' (%s) depends on the order of the targets"),
-			  n->name, iqn);
+			  _("Set iqn_prefix in [cluster] to the part of its current initiator name before the colon."),
+			  _("without the pins file, the initiator name of '%s' depends on the order of the targets"),
+			  n->name);
 		return;
 	}
 }

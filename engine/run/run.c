@@ -3,6 +3,7 @@
 #include <string.h>
 #include <stdio.h>
 #include "base/nls.h"
+#include "engine/plan/initiators.h"
 #include "engine/plan/composememo.h"
 #include "engine/run/answer.h"
 #include "engine/run/life.h"
@@ -346,6 +347,17 @@ run_free(struct run *r)
 	return NULL;
 }
 
+/* A check saves the initiators' prefix only along with other pins. */
+static int
+pins_load(struct run *r, struct err *err)
+{
+	if (values_load_pins(r->values, r->opts.pins_path, err))
+		return err->code;
+	if (initiators_pin(r->values, r->plan->model) && r->opts.mode == MODE_APPLY)
+		return values_save_pins(r->values, r->opts.pins_path, err);
+	return 0;
+}
+
 void
 run_start(struct run *r, void (*done)(void *ctx, int code), void *ctx)
 {
@@ -356,7 +368,7 @@ run_start(struct run *r, void (*done)(void *ctx, int code), void *ctx)
 	r->started = true;
 	r->began_ms = loop_now_ms(r->loop);
 	run_emit(r, &(struct event){ .type = EV_RUN_START });
-	if (r->opts.pins_path && values_load_pins(r->values, r->opts.pins_path, &err))
+	if (r->opts.pins_path && pins_load(r, &err))
 		run_fatal(r, &err);
 	if (r->opts.mode != MODE_CHECK && plan_may_change(r->plan, &err))
 		run_fatal(r, &err);
