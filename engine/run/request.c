@@ -13,6 +13,7 @@
 #include "engine/run/reply.h"
 #include "engine/run/request.h"
 #include "engine/run/restart.h"
+#include "engine/run/runsecret.h"
 
 static struct request *
 request_new(struct link *l, enum request_kind kind, enum verb verb)
@@ -119,6 +120,44 @@ request_split(struct request *req)
 	free(tasks);
 }
 
+static bool
+request_needs_secret(const struct request *req, const char *wanted)
+{
+	CLEAN_STR name = STR_INIT(256);
+	struct task **t;
+
+	vec_each(t, &req->tasks)
+		for (size_t i = 0; task_secret(req->link->run->plan->model, *t, i, &name); i++)
+			if (!(*t)->undo && !strcmp(str_text(&name), wanted))
+				return true;
+	return false;
+}
+
+/* A CHAP password that was given beforehand goes along, so that a check notices a new one. Windows
+ * does not reveal the password that it has. */
+static void
+request_checks_exec(struct request *req, int64_t limit_ms)
+{
+	struct run *r = req->link->run;
+	const struct model *m = r->plan->model;
+	VEC(struct secret_value) secrets = { 0 };
+	const struct target *t;
+
+	vec_each(t, &m->targets) {
+		if (!*t->chap_user || m->cluster.platform != PLATFORM_LINUX)
+			continue;
+		CLEANUP(freep) char *name = xasprintf("chap.%s", t->name);
+		const char *value = request_needs_secret(req, name) ? runsecret_find(r, name) : NULL;
+
+		if (value)
+			vec_push(&secrets, ((struct secret_value){ xstrdup(name), value }));
+	}
+	request_exec(req, secrets.at, secrets.n, limit_ms);
+	for (size_t i = 0; i < secrets.n; i++)
+		free((char *)secrets.at[i].name);
+	vec_free(&secrets);
+}
+
 /* Composes for this node what floats, and sends it. */
 static void
 request_checks_send(struct request *req)
@@ -149,7 +188,7 @@ request_checks_send(struct request *req)
 	else if (code)
 		request_refuse(req, &err);
 	else
-		request_exec(req, NULL, 0, limit_ms);
+		request_checks_exec(req, limit_ms);
 }
 
 void

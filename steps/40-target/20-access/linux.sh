@@ -97,7 +97,11 @@ access_entry()
 	[ -z "$lacking" ] || todo no-mapping "$1" "$lacking" || return
 	[ "$chap" = 0 ] && return
 	first_line "$tpg/acls/$1/auth/userid"
-	[ "$line" = "$target_chap_user" ] || todo no-chap "$1"
+	[ "$line" = "$target_chap_user" ] || todo no-chap "$1" || return
+	# A check has the password only if it was given with --secrets.
+	access_secret=$(secret "chap.$target_name" 2>/dev/null) || return 0
+	{ IFS= read -r line <"$tpg/acls/$1/auth/password"; } 2>/dev/null
+	[ "$line" = "$access_secret" ] || todo other-password "$1"
 }
 
 check()

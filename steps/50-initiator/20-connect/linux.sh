@@ -69,7 +69,7 @@ connect_record()
 
 connect_lasting() { connect_record && grep -q '^node\.startup = automatic' "$file"; }
 
-# True if the record can log in with CHAP, or need not. A check has no secrets, so any password is accepted.
+# True if the record can log in with CHAP, or need not. Any password is accepted here.
 connect_has_chap()
 {
 	[ -n "$target_chap_user" ] || return 0
@@ -78,10 +78,32 @@ connect_has_chap()
 		grep -q '^node\.session\.auth\.password = .' "$file"
 }
 
-# iscsid reconnects a session with the credentials that it logged in with, whatever the record says by then.
-connect_same_user()
+# Sets $connect_password to the record's password. Only the shell itself handles it: arguments are public.
+connect_read_password()
 {
-	[ -z "$target_chap_user" ] || ! first_line "$session/username" || [ "$line" = "$target_chap_user" ]
+	connect_password=
+	while IFS= read -r connect_line; do
+		case $connect_line in
+		'node.session.auth.password = '*) connect_password=${connect_line#* = } ;;
+		esac
+	done <"$file"
+}
+
+# A check has the password only if it was given with --secrets.
+connect_same_password()
+{
+	[ -n "$target_chap_user" ] && connect_secret=$(secret "chap.$target_name" 2>/dev/null) || return 0
+	connect_read_password
+	[ "$connect_password" = "$connect_secret" ]
+}
+
+# iscsid reconnects a session with the credentials that it logged in with, whatever the record says by then.
+connect_same_login()
+{
+	[ -n "$target_chap_user" ] || return 0
+	! first_line "$session/username" || [ "$line" = "$target_chap_user" ] || return
+	connect_read_password
+	! first_line "$session/password" || [ "$line" = "$connect_password" ]
 }
 
 # True if this node sees $disk smaller than the cluster file says. Sets $connect_bytes.
@@ -194,9 +216,10 @@ connect_path_holds()
 	connect_two || connect_linked || todo no-link "$lun_name" "$wwid" || return
 	connect_lasting || todo not-lasting "$target_name" || return
 	connect_has_chap || [ "$task_undo" = yes ] || todo no-chap "$target_name" "$target_chap_user" || return
+	connect_same_password || [ "$task_undo" = yes ] || todo other-password "$target_name" || return
 	connect_recorded && connect_waits || todo gives-up "$lun_name" "$target_name" || return
 	! connect_small || todo smaller "$lun_name" "$connect_bytes" "$lun_size" || return
-	connect_same_user || warn old-login "$node_name" "$target_name"
+	connect_same_login || warn old-login "$node_name" "$target_name"
 }
 
 check()
