@@ -107,6 +107,7 @@ libengine_plan_a_SOURCES = \
 	engine/plan/discoveryportal.c \
 	engine/plan/discoverypriv.h \
 	engine/plan/estimate.c engine/plan/estimate.h \
+	engine/plan/initiators.c engine/plan/initiators.h \
 	engine/plan/label.c engine/plan/label.h \
 	engine/plan/library.c engine/plan/library.h \
 	engine/plan/limit.c engine/plan/limit.h \

@@ -113,6 +113,25 @@ member_is_open(struct run *r, const struct node *n)
 	       !link_is_given_up(link_for(r, n));
 }
 
+/* A node that leaves has a vote until the others have forgotten it; then their membership holds. */
+static bool
+leaving_nodes_vote(const struct run *r)
+{
+	const struct node *n;
+	bool forgotten = false;
+
+	vec_each(n, &r->plan->model->nodes) {
+		const struct task *t = member_task(r, n);
+
+		if (!node_is_member(r, n))
+			continue;
+		if (n->state != PRESENT)
+			return true;
+		forgotten |= t && task_state_is_good(t->state);
+	}
+	return !forgotten;
+}
+
 /* Is it known of everybody who would be left? */
 static bool
 memory_is_known(const struct whatif *w, const struct whatif_loss *loss)
@@ -164,15 +183,16 @@ question_weigh(struct run *r, struct task *t, struct impact *ret)
 {
 	CLEAN_STR why = STR_INIT(WHY_MAX);
 	CLEAN_STR text = STR_INIT(WHY_MAX);
+	const struct node *n;
 	struct whatif w;
 	bool open = false;
 
 	if (!t->node || task_floats(t) || r->opts.mode == MODE_UNDO || only_the_object_leaves(t) ||
 	    !node_is_member(r, t->node))
 		return true;
-	whatif_init(&w, r->plan->model, true);
-	for (size_t i = 0; i < w.n; i++)
-		open |= w.node[i] != t->node && member_is_open(r, w.node[i]);
+	vec_each(n, &r->plan->model->nodes)
+		open |= n != t->node && member_is_open(r, n);
+	whatif_init(&w, r->plan->model, leaving_nodes_vote(r));
 	if (!open) {
 		struct whatif_loss loss = { .nodes = whatif_bit(&w, t->node), .orderly = t->undo };
 		bool holds = whatif_verdict_for(r, t, &w, &why) == WHATIF_HOLDS;
