@@ -163,9 +163,7 @@ installer_leased() { on "$1" 'ip -o -4 address show dev eth1' | grep -q "192.168
 installer_prepare()
 {
 	installer_settings
-	lab down --now >/dev/null 2>&1
-	did 'the machines are bare' lab reset
-	did 'they come up' lab up
+	from_bare
 	did 'the missing packages are downloaded' installer_download
 	did 'the machines get the settings of an installed Debian' installer_each installer_convert
 	did 'they restart with them' installer_each installer_restart

@@ -3,14 +3,10 @@
 
 new_interfaces() { for node in srv-clust hv-1 hv-2; do on $node 'ip -br link; ip -br address; ip route'; done; }
 
-# The proposed file has no VM, so the finished cluster comes back afterwards for the judgement of the guest.
 case_new()
 {
-	count_stop
-	did 'the machines are bare again' lab reset
-	did 'they come up' lab up
+	from_bare
 	new_before=$(new_interfaces)
-	new_tutorial=$file
 	file=$tmp/new.ini
 	did 'new proposes a file' "$BASCULE" new srv-clust hv-1 hv-2 --world=lab --yes --to="$file"
 	sed 's/^/# /' "$file"
@@ -19,8 +15,4 @@ case_new()
 	is 'by testing the cables' "$(grep -c 'was not tested\|Crossed' "$file")" 0
 	did 'apply builds the cluster' cluster apply --yes
 	did 'and a check finds nothing to do' cluster check
-	file=$new_tutorial
-	lab down --now >/dev/null 2>&1
-	begin
-	before_case
 }

@@ -49,9 +49,7 @@ runbook_type()
 
 case_runbook()
 {
-	count_judge
-	did 'the machines are bare again' lab reset
-	did 'they come up' lab up
+	from_bare
 	rm -f "$file.pins"
 	mkdir -p "$tmp/blocks"
 	"$BASCULE" --lang=en plan "$file" --commands | sed '/^## Check the result/,$d' >"$tmp/runbook.md"
@@ -65,6 +63,5 @@ case_runbook()
 	if until_so 600 runbook_accepted; then ok 'check --by-hand accepts it'; else
 		not_ok 'check --by-hand accepts it' "$tmp/out"
 	fi
-	begin
 	before_case
 }

@@ -536,13 +536,26 @@ for more in "$top_srcdir"/tests/lab/labcase-*.sh; do
 	. "$more"
 done
 
-# The case "installer" builds its own cluster.
-began=$(now)
-: >"$tmp/numbers"
-[ "$1" = installer ] || begin
+# These cases build their own cluster, and begin with from_bare.
+builds_its_own() { case $1 in installer | new | runbook) ;; *) false ;; esac; }
+
+from_bare()
+{
+	count_stop
+	began=$(now)
+	: >"$tmp/numbers"
+	lab down --now >/dev/null 2>&1
+	lab_secrets "$cases/secrets"
+	cp "$top_srcdir/etc/tutorial.ini" "$file"
+	did 'the machines are bare' lab reset
+	did 'they come up' lab up
+}
+
+builds_its_own "$1" || begin
 for name; do
-	[ "$name" = installer ] || before_case
+	builds_its_own "$name" || before_case
 	"case_$(printf %s "$name" | tr - _)"
-	count_judge
+	# The file that `new` proposes has no VM.
+	[ "$name" = new ] || count_judge
 done
 finish
