@@ -2,7 +2,6 @@
  * calls; the shape is the same. */
 #include <stdio.h>
 #include <string.h>
-#include "base/nls.h"
 #include "engine/plan/compose.h"
 #include "engine/plan/composememo.h"
 #include "engine/plan/composeparam.h"
@@ -21,6 +20,7 @@ struct calls {
 	size_t scanned;            /* bytes of the text that the library has seen */
 	struct library *library;   /* NULL where the whole library is sent */
 	struct compose_memo *own;  /* if the caller has none */
+	const char *python;        /* the text that bascule_py has now */
 };
 
 static struct calls
@@ -81,6 +81,28 @@ calls_add_script(const struct compose *c, struct calls *calls, size_t number, co
 	calls_skip(calls, step_script(s));
 }
 
+/* Likewise, with only what the check needs. Steps that follow each other share a Python program. */
+static void
+calls_add_check(const struct compose *c, struct calls *calls, size_t number, const struct step *s)
+{
+	struct check_text t;
+
+	if (!calls->library)
+		return calls_add_script(c, calls, number, s);
+	t = compose_memo_check(c->memo ? c->memo : calls->own, s);
+	calls_scan(calls);
+	if (*t.python && (!calls->python || strcmp(calls->python, t.python) != 0)) {
+		compose_assign(compose_dialect(c), "bascule_py", t.python, &calls->text);
+		calls->python = t.python;
+	}
+	str_addf(&calls->text, "bascule_s%zu=%s", number, *t.python ? "$bascule_py" : "");
+	str_quote_sh(&calls->text, t.code);
+	if (*t.files)
+		str_quote_sh(&calls->text, t.files);
+	str_addc(&calls->text, '\n');
+	calls_skip(calls, t.code);
+}
+
 /* ---- the head: nonce, library, lease, taken jobs ---- */
 
 static void
@@ -134,15 +156,6 @@ compose_head(const struct compose *c, const struct compose_head *h, struct str *
 	}
 }
 
-static int
-compose_fits(const struct str *text, struct err *err)
-{
-	if (!text->cut)
-		return 0;
-	return err_set(err, -E2BIG, _("the script for the node is larger than %d MiB"),
-		       SCRIPT_MAX / 1024 / 1024);
-}
-
 /* The script that makes these calls. */
 static int
 compose_end(const struct compose *c, const struct compose_head *h, struct calls *calls,
@@ -187,7 +200,7 @@ compose_one(const struct compose *c, const struct task *t, enum verb verb, const
 
 	if (code)
 		return code;
-	calls_add_script(c, calls, 0, t->step);
+	(verb == VERB_CHECK ? calls_add_check : calls_add_script)(c, calls, 0, t->step);
 	str_addf(&calls->text, "%s %zu %d \"$bascule_s0\" ", function, t->index, limit_s);
 	compose_dialect(c)->quote(&calls->text, str_text(&params));
 	str_addf(&calls->text, " %s\n", verb_words[verb]);
@@ -197,7 +210,8 @@ compose_one(const struct compose *c, const struct task *t, enum verb verb, const
 
 /* ---- many checks ----
  * Each text stands in the script once: a table in bascule_tN, a step's script in bascule_sN, and
- * the parameters of its first task in bascule_pN. A check adds those in which it differs. */
+ * the parameters of its first task in bascule_pN. A check adds those in which it differs. In sh,
+ * later tasks of a step pass these as arguments to the function `ask`. */
 
 struct batch_step {
 	const struct step *step;
@@ -209,6 +223,7 @@ struct batch {
 	struct calls *calls;
 	VEC(const char *) tables;
 	VEC(struct batch_step) steps;
+	struct str ask; /* the last definition of `ask` */
 };
 
 static void
@@ -223,6 +238,7 @@ batch_done(struct batch *b)
 	}
 	vec_free(&b->steps);
 	vec_free(&b->tables);
+	str_done(&b->ask);
 }
 
 /* One word: the contents of the variables, then the text. */
@@ -284,19 +300,23 @@ batch_step_add(struct batch *b, const struct task *t, const struct manner *how, 
 		compose_assign_use(d, u, str_text(&text), &params);
 		texts[i] = str_steal(&text);
 	}
-	calls_add_script(b->c, b->calls, number, t->step);
+	calls_add_check(b->c, b->calls, number, t->step);
 	str_addf(&b->calls->text, "%sbascule_p%zu%s", d->sigil, number, d->equals);
 	join_add(d, str_text(&variables), &params, &b->calls->text);
 	str_addc(&b->calls->text, '\n');
 	return 0;
 }
 
-/* The assignments in which the task differs from the first of its step. */
+/* The assignments in which the task differs from the first of its step. With `args`, the texts go
+ * there and are assigned from the arguments of bascule_one, the eighth and later ones. */
 static int
 batch_differences(struct batch *b, const struct task *t, const struct manner *how,
-		  char *const *first, struct str *out, struct err *err)
+		  char *const *first, struct str *out, struct str *args, struct err *err)
 {
+	static const struct dialect unquoted = { .quote = str_add, .sigil = "", .equals = "=" };
 	CLEAN_STR text = STR_INIT(PARAM_MAX);
+	char argument[32];
+	int position = 8;
 
 	for (size_t i = 0; i < t->step->uses.n; i++) {
 		const struct use *u = &t->step->uses.at[i];
@@ -304,11 +324,44 @@ batch_differences(struct batch *b, const struct task *t, const struct manner *ho
 
 		if (code)
 			return code;
-		if (first[i] && strcmp(first[i], str_text(&text)) != 0)
+		bool differs = first[i] && strcmp(first[i], str_text(&text)) != 0;
+
+		if (differs && args) {
+			snprintf(argument, sizeof argument, "${%d}", position++);
+			compose_assign_use(&unquoted, u, argument, out);
+			str_addc(args, ' ');
+			str_quote_sh(args, str_text(&text));
+		} else if (differs) {
 			compose_assign_use(compose_dialect(b->c), u, str_text(&text), out);
+		}
 		str_clear(&text);
 	}
 	return 0;
+}
+
+/* ask 834 'vm/disk(web)' 'web' */
+static int
+batch_ask(struct batch *b, const struct task *t, const struct manner *how, size_t step,
+	  struct err *err)
+{
+	CLEAN_STR ask = STR_INIT(PARAM_MAX), args = STR_INIT(PARAM_MAX);
+	struct str *out = &b->calls->text;
+	int code;
+
+	str_addf(&ask, "ask() { bascule_one \"$1\" %d \"$bascule_s%zu\" \"$bascule_p%zu\"'",
+		 t->step->check_limit_s, step, step);
+	str_add(&ask, "bascule_task=$7\n");
+	str_quote_sh(&args, t->key);
+	code = batch_differences(b, t, how, b->steps.at[step].texts, &ask, &args, err);
+	str_add(&ask, "' check \"$@\"; }\n");
+	if (strcmp(str_text(&ask), str_text(&b->ask)) != 0) {
+		str_add(out, str_text(&ask));
+		str_clear(&b->ask);
+		str_add(&b->ask, str_text(&ask));
+	}
+	str_addf(out, "ask %zu %s\n", t->index, str_text(&args));
+	out->cut |= args.cut;
+	return code;
 }
 
 static int
@@ -322,8 +375,10 @@ batch_add(struct batch *b, const struct task *t, const struct manner *how, struc
 
 	while (i < b->steps.n && b->steps.at[i].step != t->step)
 		i++;
+	if (i < b->steps.n && b->calls->library && !b->c->may_stop && t->step->kind != KIND_DRILL)
+		return batch_ask(b, t, how, i, err);
 	compose_task(b->c, t, &own);
-	code = i < b->steps.n ? batch_differences(b, t, how, b->steps.at[i].texts, &own, err)
+	code = i < b->steps.n ? batch_differences(b, t, how, b->steps.at[i].texts, &own, NULL, err)
 			      : batch_step_add(b, t, how, err);
 	if (code)
 		return code;
@@ -339,7 +394,9 @@ compose_checks(const struct compose *c, const struct compose_head *h, struct tas
 	       const bool *as_guard, size_t n, struct str *out, struct err *err)
 {
 	CLEAN_CALLS calls = calls_new(c, true);
-	CLEANUP(batch_done) struct batch b = { .c = c, .calls = &calls };
+	CLEANUP(batch_done) struct batch b = {
+		.c = c, .calls = &calls, .ask = STR_INIT(PARAM_MAX),
+	};
 	int code = 0;
 
 	compose_head(c, h, &calls.text);
@@ -474,65 +531,4 @@ compose_attach(const struct compose *c, const struct compose_head *h, const stru
 	compose_head(c, h, &calls.text);
 	compose_follow(name, offset, &calls.text);
 	return compose_end(c, h, &calls, out, err);
-}
-
-/* ---- preview ---- */
-
-static void
-preview_param(const struct compose *c, const struct task *t, const struct use *u, struct str *out)
-{
-	const struct dialect *d = compose_dialect(c);
-	CLEAN_STR text = STR_INIT(PARAM_MAX);
-	CLEAN_STR said = STR_INIT(512);
-	const char *giver, *id = u->id;
-
-	if (!strcmp(id, "task.nonce") || !strcmp(id, "task.now")) {
-		compose_assign_use(d, u, _("<new for each run>"), out);
-		return;
-	}
-	if (!compose_param(c, t, u, &plainly, &text, NULL)) {
-		compose_assign_use(d, u, str_text(&text), out);
-		return;
-	}
-	giver = compose_giver(c, id);
-	if (t->step->kind == KIND_DRILL && str_starts(id, "drill.")) {
-		compose_assign_use(d, u, _("<known when the drill runs>"), out);
-		return;
-	}
-	str_addf(&said, _("<known after %s>"), giver ? giver : "?");
-	compose_assign_use(d, u, str_text(&said), out);
-}
-
-void
-compose_step_text(const struct catalog *cat, const struct step *s, struct str *out)
-{
-	str_addf(out, "%s\n# ---- from the library\n", s->script);
-	library_excerpt(cat->lib, cat->platform == PLATFORM_HYPERV, s->code, out);
-}
-
-int
-compose_preview(const struct compose *c, const struct task *t, enum verb verb, struct str *out,
-		struct err *err)
-{
-	const struct dialect *d = compose_dialect(c);
-	const struct use *u;
-	CLEAN_STR name = STR_INIT(256);
-
-	if (!t->step->script)
-		return err_set(err, E_INPUT, _("%s has no script: it is done by %s"), t->key,
-			       t->step->run == RUN_NATIVE ? _("bascule itself") : _("hand"));
-	if (!(t->step->verbs & (1u << verb)))
-		return err_set(err, E_INPUT, _("%s has no function '%s'"),
-			       t->key, verb_words[verb]);
-	compose_assign(d, "bascule_task", t->key, out);
-	vec_each(u, &t->step->uses)
-		preview_param(c, t, u, out);
-	for (size_t i = 0; task_secret(c->plan->model, t, i, &name); i++) {
-		str_add(out, d->comment);
-		str_addf(out, _("secret %s is sent separately"), str_text(&name));
-		str_addc(out, '\n');
-	}
-	compose_step_text(c->plan->catalog, t->step, out);
-	str_addf(out, "\nbascule_run %s\n", verb_words[verb]);
-	return compose_fits(out, err);
 }

@@ -11,12 +11,18 @@ struct constant {
 	char *text;
 };
 
+struct step_check {
+	const struct step *step;
+	struct check_text text;
+};
+
 struct compose_memo {
 	const struct plan *plan;
 	struct library *libraries[2]; /* by with_job */
 	struct use_memo *uses;        /* hash table by address, at most half full */
 	size_t slots;
 	VEC(struct constant) constants;
+	VEC(struct step_check) checks;
 };
 
 struct compose_memo *
@@ -36,6 +42,7 @@ compose_memo_new(const struct plan *p)
 struct compose_memo *
 compose_memo_free(struct compose_memo *m)
 {
+	struct step_check *check;
 	struct constant *c;
 
 	if (!m)
@@ -47,6 +54,9 @@ compose_memo_free(struct compose_memo *m)
 	vec_each(c, &m->constants)
 		free(c->text);
 	vec_free(&m->constants);
+	vec_each(check, &m->checks)
+		check_text_done(&check->text);
+	vec_free(&m->checks);
 	free(m->uses);
 	free(m);
 	return NULL;
@@ -115,4 +125,18 @@ compose_memo_library(struct compose_memo *m, bool with_job)
 	if (!m->libraries[with_job])
 		m->libraries[with_job] = library_new(texts, with_job ? 2 : 1);
 	return m->libraries[with_job];
+}
+
+struct check_text
+compose_memo_check(struct compose_memo *m, const struct step *s)
+{
+	const struct step_check *known;
+	struct check_text text;
+
+	vec_each(known, &m->checks)
+		if (known->step == s)
+			return known->text;
+	text = check_text_make(s, compose_memo_library(m, true));
+	vec_push(&m->checks, ((struct step_check){ s, text }));
+	return text;
 }

@@ -2,6 +2,7 @@
 #ifndef ENGINE_COMPOSEMEMO_H
 #define ENGINE_COMPOSEMEMO_H
 
+#include "engine/plan/checktext.h"
 #include "engine/plan/library.h"
 #include "engine/plan/plan.h"
 
@@ -21,5 +22,7 @@ struct compose_memo *compose_memo_free(struct compose_memo *m); /* returns NULL 
 const struct use_memo *compose_memo_use(struct compose_memo *m, const struct use *u);
 /* The shell library, with or without the engine's own functions (job.sh). */
 struct library *compose_memo_library(struct compose_memo *m, bool with_job);
+/* What the check of this Linux step needs of its script. The texts last as long as the memo. */
+struct check_text compose_memo_check(struct compose_memo *m, const struct step *s);
 
 #endif

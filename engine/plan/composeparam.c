@@ -258,3 +258,12 @@ compose_params(const struct compose *c, const struct task *t, const struct manne
 	}
 	return 0;
 }
+
+int
+compose_fits(const struct str *text, struct err *err)
+{
+	if (!text->cut)
+		return 0;
+	return err_set(err, -E2BIG, _("the script for the node is larger than %d MiB"),
+		       SCRIPT_MAX / 1024 / 1024);
+}

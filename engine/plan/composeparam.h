@@ -38,5 +38,7 @@ void compose_task(const struct compose *c, const struct task *t, struct str *out
 /* Appends all assignments of the task. */
 int compose_params(const struct compose *c, const struct task *t, const struct manner *how,
 		   struct str *out, struct err *err);
+/* -E2BIG if the text was cut at SCRIPT_MAX. */
+int compose_fits(const struct str *text, struct err *err);
 
 #endif

@@ -116,6 +116,12 @@ library_find(const struct library *l, const char *word, size_t len)
 	return NULL;
 }
 
+bool
+library_defines(const struct library *l, const char *name, size_t len)
+{
+	return library_find(l, name, len);
+}
+
 /* Finds the parts that the text of `p` names. */
 static void
 part_scan(struct library *l, struct part *p)

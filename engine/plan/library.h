@@ -20,6 +20,7 @@ void library_excerpt(const char *library, bool powershell, const char *script, s
 struct library;
 struct library *library_new(const char *const *libraries, size_t n);
 struct library *library_free(struct library *l); /* returns NULL */
+bool library_defines(const struct library *l, const char *name, size_t len);
 void library_want(struct library *l, const char *text, size_t n);
 void library_want_constant(struct library *l, const char *text);
 /* Adds what was wanted since the last call. */

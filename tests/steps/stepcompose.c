@@ -1,12 +1,14 @@
 /* compose FOLDER: writes what the engine makes of every step, for the tests of the steps.
  *   CHAPTER+STEP.lib     the part of the shell library that is sent with the script
  *   CHAPTER+STEP.sh      the script as it is sent
+ *   CHAPTER+STEP.check   the part of it that is sent for a check
  *   CHAPTER+STEP.linux   script and library as `bascule script` shows them; .hyperv likewise */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include "backends/file/catalog.h"
 #include "base/paths.h"
+#include "engine/plan/checktext.h"
 #include "engine/plan/compose.h"
 #include "engine/plan/library.h"
 
@@ -31,6 +33,17 @@ text_write(const char *dir, const struct step *s, const char *ending, const char
 }
 
 static void
+check_write(const char *dir, const struct catalog *c, const struct step *s)
+{
+	struct library *library = library_new((const char *const[]){ c->lib, c->job }, 2);
+	CLEANUP(check_text_done) struct check_text t = check_text_make(s, library);
+	CLEANUP(freep) char *text = xasprintf("%s%s%s", t.python, t.code, t.files);
+
+	text_write(dir, s, "check", text);
+	library_free(library);
+}
+
+static void
 step_write(const char *dir, const struct catalog *c, const struct step *s)
 {
 	CLEANUP(freep) char *calls = xasprintf("%s\nbascule_run\n", s->script);
@@ -44,6 +57,7 @@ step_write(const char *dir, const struct catalog *c, const struct step *s)
 	library_link((const char *const[]){ c->lib }, 1, calls, &linked);
 	text_write(dir, s, "lib", str_text(&linked));
 	text_write(dir, s, "sh", s->script);
+	check_write(dir, c, s);
 }
 
 int

@@ -85,10 +85,10 @@ verb()
 	shift 2
 	compose_steps
 	sent=$composed/${step%/*}+${step#*/}
-	if [ ! -e "$sent.sh.moved" ]; then
-		below_root <"$sent.lib" >"$sent.lib.moved"
-		below_root <"$sent.sh" >"$sent.sh.moved"
-	fi
+	sent_part='sh'
+	[ "$verb" != check ] || sent_part=check
+	[ -e "$sent.lib.moved" ] || below_root <"$sent.lib" >"$sent.lib.moved"
+	[ -e "$sent.$sent_part.moved" ] || below_root <"$sent.$sent_part" >"$sent.$sent_part.moved"
 	{
 		printf '%s\n' 'bascule_nonce=N' "bascule_task='$step'" "task_undo=''"
 		# As in `bascule undo` and `bascule drill`.
@@ -101,7 +101,7 @@ verb()
 			printf "%s='%s'\n" "${parameter%%=*}" "$parameter_text"
 		done
 	} >"$tmp/parameters"
-	cat "$sent.lib.moved" "$tmp/parameters" "$sent.sh.moved" >"$tmp/script"
+	cat "$sent.lib.moved" "$tmp/parameters" "$sent.$sent_part.moved" >"$tmp/script"
 	LC_ALL=C sed -E -e 's/^[[:space:]]*#.*//' -e "s#${root}[a-z/]*##g" -e '/^	?PATH=/d' \
 		-e '\#(^|[^A-Za-z0-9_.}])/(etc|sys|proc|dev|var|run|usr|srv)/#!d' "$tmp/script" >"$tmp/left"
 	if [ -s "$tmp/left" ]; then

@@ -1,7 +1,3 @@
-# The demo guest is in the lab's image, or else where vm/demo has sent it.
-disk_guest=/usr/local/share/bascule/guest
-[ -s $disk_guest/kernel ] && [ -s $disk_guest/initrd ] || disk_guest=/var/lib/bascule/guest
-
 disk_names()
 {
 	lun_point
@@ -16,8 +12,11 @@ disk_names()
 # A source is a path on this node, or a number of bytes. The formats "file" and "dir" are copied as they are,
 # "-" is found out.
 
-disk_part() { parts="$parts$1$bascule_tab$2$bascule_tab$3
-"; }
+disk_part()
+{
+	parts="$parts$1$bascule_tab$2$bascule_tab$3
+"
+}
 
 # disk_everywhere NEED: true if every node has this software (vm_software). Otherwise $disk_node lacks $software.
 disk_everywhere()
@@ -135,6 +134,9 @@ disk_parts()
 		[ "$vm_install" = 'done' ] || disk_part "$vm_install" disk.iso file
 		;;
 	*)
+		# The demo guest is in the lab's image, or else where vm/demo has sent it.
+		disk_guest=/usr/local/share/bascule/guest
+		[ -s $disk_guest/kernel ] && [ -s $disk_guest/initrd ] || disk_guest=/var/lib/bascule/guest
 		# the demo guest would write its numbers over that system
 		[ ! -e "$image" ] || [ -e "$folder/kernel" ] || by_hand || fail has-system "$vm_name" || return
 		[ -e "$folder/initrd" ] || [ -r $disk_guest/initrd ] || todo no-guest "$node_name" || return

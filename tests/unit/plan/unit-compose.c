@@ -289,6 +289,55 @@ test_tables_once(void **state)
 				   "begin|0\nlog:yes,3\nend|0|0\nbegin|0\nlog:,3\nend|0|0\n");
 }
 
+/* A check gets the functions that it can reach, also by a name that it builds, and no others. */
+static void
+test_check_alone(void **state)
+{
+	struct compose_head head = { .nonce = NONCE };
+	CLEAN_STR script = STR_INIT(SCRIPT_MAX);
+
+	(void)state;
+	step("10-a/10-cut", "",
+	     "# A remark.\nkind='one' # it's\ntry_one() { echo one; }\n"
+	     "one_more()\n{\n\techo more\n}\ncluster_up() { echo own; }\nmend() { : mended; }\n"
+	     "check() { \"try_$kind\"; \"${kind}_more\"; power_idle; :; }\napply() { mend; }\n");
+	step("10-a/20-whole", "", "cat <<'END'\nunused() { :; }\nEND\ncheck() { :; }\n");
+	struct compose c = compose();
+
+	assert_int_equal(compose_checks(&c, &head, plan->tasks.at, NULL, 2, &script, NULL), 0);
+	assert_null(strstr(str_text(&script), "mended"));
+	assert_null(strstr(str_text(&script), "A remark"));
+	assert_int_equal(run_script(&script), 0);
+	assert_non_null(strstr(heard, "log:one\nlog:more\nlog:own\n"));
+	assert_non_null(strstr(heard, "log:unused() { :; }\nend|1|0\n"));
+}
+
+/* Later tasks of a step get their key and their own values as arguments, byte for byte. */
+static void
+test_arguments(void **state)
+{
+	struct compose_head head = { .nonce = NONCE };
+	CLEAN_STR script = STR_INIT(SCRIPT_MAX);
+
+	(void)state;
+	step("10-a/10-one", "node.proven task.guard",
+	     "check() { echo \"$bascule_task,$task_guard,$node_proven.\"; }\n");
+	struct compose c = compose();
+	struct task *first = plan->tasks.at[0], other = *first;
+	struct task *tasks[] = { first, &other, &other };
+
+	other.node = &plan->model->nodes.at[0];
+	other.key = (char *)"a/it's";
+	values_set(values, "node.proven(n1)", "plain");
+	values_set(values, "node.proven(srv)", "' $(a)  * \"");
+	assert_int_equal(compose_checks(&c, &head, tasks, (bool[]){ false, true, false }, 3,
+					&script, NULL), 0);
+	assert_int_equal(run_script(&script), 0);
+	assert_string_equal(heard, "begin|0\nlog:a/one,,plain.\nend|0|0\n"
+				   "begin|0\nlog:a/it's,yes,' $(a)  * \".\nend|0|0\n"
+				   "begin|0\nlog:a/it's,,' $(a)  * \".\nend|0|0\n");
+}
+
 static void
 test_not_ready(void **state)
 {
@@ -383,6 +432,8 @@ main(void)
 		T(test_codes),	    T(test_apart),     T(test_deadline), T(test_forged),
 		T(test_hostile_values), T(test_parameters), T(test_not_ready), T(test_job_names),
 		T(test_job),	    T(test_preview), T(test_tables_once),
+		T(test_job),	    T(test_preview), T(test_check_alone),
+		T(test_job),	    T(test_preview), T(test_arguments),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
