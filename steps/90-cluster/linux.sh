@@ -14,10 +14,11 @@ quorum_told()
 	done
 }
 
-# Does a watcher of this disk run?
-quorum_watched()
+# Sets $quorum_disks to the disks that have an SBD watcher.
+quorum_watchers()
 {
-	quorum_real=$(readlink -f "$1") || return
+	! reads_recall quorum_watchers || return 0
+	quorum_disks=
 	for quorum_pid in $(pidof sbd); do
 		quorum_line=$(tr '\0' ' ' <"/proc/$quorum_pid/cmdline") || continue
 		case $quorum_line in
@@ -25,7 +26,17 @@ quorum_watched()
 		*) continue ;;
 		esac
 		quorum_line=${quorum_line#'sbd: watcher: '}
-		[ "$(readlink -f "${quorum_line%% *}")" != "$quorum_real" ] || return 0
+		quorum_disks="$quorum_disks ${quorum_line%% *}"
+	done
+	reads_keep quorum_watchers quorum_disks
+}
+
+# Does a watcher of this disk run?
+quorum_watched()
+{
+	quorum_watchers
+	for quorum_disk in $quorum_disks; do
+		[ "$quorum_disk" != "$1" ] && [ ! "$quorum_disk" -ef "$1" ] || return 0
 	done
 	return 1
 }

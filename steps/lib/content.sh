@@ -6,6 +6,7 @@
 # $content_type, $content_label and $content_uuid. Returns 1 if the disk is unreadable.
 lun_content()
 {
+	! reads_recall "lun_content $dev" || return 0
 	content_type=
 	content_uuid=
 	content_label=
@@ -25,7 +26,10 @@ lun_content()
 	$lun_probe
 	EOF
 	content="$content_type${content_label:+ $content_label}"
-	[ -z "$content" ] && ! lun_sbd || return 0
+	if [ -n "$content" ] || lun_sbd; then
+		reads_keep "lun_content $dev" content content_type content_uuid content_label
+		return 0
+	fi
 	lun_zero
 	case $? in
 	0) content=empty ;;

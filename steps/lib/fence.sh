@@ -54,18 +54,21 @@ fence_installed()
 sbd_watching()
 {
 	local daemon_pid
+	! reads_recall sbd_watching || return 0
 	daemons=
 	for daemon_pid in $(pidof sbd); do
 		case $(tr '\0' ' ' 2>/dev/null <"/proc/$daemon_pid/cmdline") in
 		'sbd: '* | *' watch '*) daemons=$daemon_pid ;;
 		esac
 	done
+	reads_keep sbd_watching daemons
 }
 
 # sbd_header
 # Reads the SBD header of $dev. Sets $sbd_uuid, $sbd_watchdog and $sbd_msgwait. Returns 1 if there is none.
 sbd_header()
 {
+	! reads_recall "sbd_header $dev" || return 0
 	sbd_uuid=
 	sbd_watchdog=
 	sbd_msgwait=
@@ -80,7 +83,7 @@ sbd_header()
 	done <<-EOF
 	$lun_probe
 	EOF
-	[ -n "$sbd_uuid" ]
+	[ -n "$sbd_uuid" ] && reads_keep "sbd_header $dev" sbd_uuid sbd_watchdog sbd_msgwait lun_probe
 }
 
 # dlm_stonith_library_missing

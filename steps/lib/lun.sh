@@ -45,7 +45,7 @@ lun_find()
 	fi
 	for dev in "/dev/disk/by-id/wwn-0x$1" "/dev/disk/by-id/scsi-3$1" "/dev/disk/by-id/scsi-2${1#eui.}" \
 		/dev/disk/by-id/scsi-[01]* "/dev/$disk"; do
-		[ -b "$dev" ] && [ "$(readlink -f "$dev")" = "/dev/$disk" ] && return 0
+		[ -b "$dev" ] && [ "$dev" -ef "/dev/$disk" ] && return 0
 	done
 	return 1
 }

@@ -3,8 +3,8 @@
 
 # reads_share
 # Called by the engine before several checks, never before a guard, a verification after a job, or a job. From
-# here on `crm_mon -1 --output-as=xml` and `cibadmin --query` run once and are then answered from an unlinked file.
-# A check that polls stops sharing (until_paced). Sets $reads_file.
+# here on `crm_mon -1 --output-as=xml`, `cibadmin --query` and `pidof` run once and are then answered from an
+# unlinked file. A check that polls stops sharing (until_paced). Sets $reads_file.
 # shellcheck disable=SC2317 # the checks call these functions
 reads_share()
 {
@@ -13,6 +13,7 @@ reads_share()
 	exec 8<"$reads_file"
 	rm -f "$reads_file"
 	reads_file=/proc/self/fd/8
+	pidof() { reads_once pidof "$@"; }
 	cibadmin() { reads_cibadmin "$@"; }
 	crm_mon() { if [ "$*" = '-1 --output-as=xml' ]; then reads_once crm_mon "$@"; else reads_run crm_mon "$@"; fi; }
 }
@@ -64,15 +65,15 @@ reads_keep()
 
 # reads_once COMMAND…
 # Runs a command that only reads, or repeats its output and status from earlier in this request. A failure is not
-# kept, except Pacemaker's status 105 (no such object).
+# kept, except Pacemaker's status 105 (no such object) and pidof's status 1 (no such process).
 reads_once()
 {
 	local reads_text reads_code
 	if ! reads_recall "$*"; then
 		reads_text=$(reads_run "$@")
 		reads_code=$?
-		case $reads_code in
-		0 | 105) reads_keep "$*" reads_text reads_code ;;
+		case $reads_code,$1 in
+		0,* | 105,* | 1,pidof) reads_keep "$*" reads_text reads_code ;;
 		esac
 	fi
 	[ -z "$reads_text" ] || printf '%s\n' "$reads_text"

@@ -89,7 +89,9 @@ look_pause()
 until_paced()
 {
 	local paced_least paced_end paced_asked
-	reads_file= # a poll needs fresh answers
+	# A poll needs fresh answers, and so do the checks after it.
+	[ -z "${reads_file:-}" ] || true >"$reads_file"
+	reads_file=
 	paced_least=$1
 	now_hundredths
 	look_last=$hundredths

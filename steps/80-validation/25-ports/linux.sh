@@ -49,7 +49,7 @@ ports_test()
 	ports_find "$1"
 	printf '%s\n' "$ports_program" |
 		ssh -T -o BatchMode=yes -o StrictHostKeyChecking=yes -o ConnectTimeout=20 -o ServerAliveInterval=10 \
-			-o ServerAliveCountMax=2 "root@$1" \
+			-o ServerAliveCountMax=2 -o "$peer_kex" "root@$1" \
 			"perl - listen $ports_seconds \"\$(pidof -s corosync)\"$ports_paths" 2>&1 |
 		perl -e "$ports_program" send 2>&1 | while read -r line; do printf '%s\n' "$1 $line"; done
 }

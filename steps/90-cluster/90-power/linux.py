@@ -4,6 +4,7 @@
 #   surplus   the ids of what it has of them and should not
 #   devices   the devices that it has to contain
 #   differs   the first id that is not as it should be
+#   state     that id, a colon, and the devices
 import re, sys
 from xml.etree.ElementTree import Element, SubElement, parse, tostring
 
@@ -82,4 +83,5 @@ elif mode == "devices":
 elif mode == "surplus":
     print(*(i for i in has if i not in should))
 else:
-    print(next((i for i in [*should, *has] if has.get(i) != should.get(i)), ""))
+    differs = next((i for i in [*should, *has] if has.get(i) != should.get(i)), "")
+    print(differs + ":" + " ".join(used) if mode == "state" else differs)

@@ -20,13 +20,14 @@ check()
 {
 	cluster_need || return
 	[ "$task_undo" != yes ] || fences=
-	power_differs=$(power_cib differs) || return
+	power_used=$(power_cib state) || return
+	power_differs=${power_used%%:*}
+	power_used=${power_used#*:}
 	if [ "$task_undo" = yes ]; then
 		[ -n "$power_differs" ] || return 7
 		return
 	fi
 	[ -z "$power_differs" ] || todo differs "$power_differs" || return
-	power_used=$(power_cib devices) || return
 	power_started && return
 	# A device never runs on the node that it fences, so it may have no node while another one is drained.
 	for power_node in $members; do
