@@ -92,6 +92,7 @@ libengine_port_a_SOURCES = \
 
 libengine_plan_a_SOURCES = \
 	engine/plan/actionargs.h \
+	engine/plan/checktext.c engine/plan/checktext.h \
 	engine/plan/commandfilter.c engine/plan/commandfilter.h \
 	engine/plan/commands.c engine/plan/commands.h \
 	engine/plan/commandtext.c engine/plan/commandtext.h \
@@ -99,6 +100,7 @@ libengine_plan_a_SOURCES = \
 	engine/plan/compose.c engine/plan/compose.h \
 	engine/plan/composememo.c engine/plan/composememo.h \
 	engine/plan/composeparam.c engine/plan/composeparam.h \
+	engine/plan/composepreview.c \
 	engine/plan/console.c engine/plan/console.h \
 	engine/plan/demoguest.c engine/plan/demoguest.h \
 	engine/plan/discovery.c engine/plan/discovery.h \

@@ -96,6 +96,7 @@ snapshot()
 # restore: the same disks, machines that are done with booting, a connection to each that stays
 restore()
 {
+	stop_running
 	disconnect
 	lab reset --to=before
 	lab up
@@ -212,26 +213,43 @@ measure()
 		[ "${code:-0}" = 0 ] || break
 		awk -v t="$spent" -v l="$LIMIT" 'BEGIN { exit t > l }' || break
 	done
-	if all_held; then
+	if all_held && [ "${code:-0}" = 0 ]; then
 		took_by[$who]=$(between "$from" "$(sort -n "$work"/held.* | tail -n 1)")
 		said_by[$who]=${ended:+the last command ended after $ended s}
 		echo "# $who: ${took_by[$who]} s; then: $(holding)"
 	else
 		probes_stop
-		failed_legs="$failed_legs $who"
-		said_by[$who]="given up after $spent s, ended with ${code:-nothing}: $(holding)"
-		echo "# $who: ${said_by[$who]}"
+		leg_failed "$who" "given up after $spent s, ended with ${code:-nothing}: $(holding)"
 		tail -n 40 "$work/log.$who" | sed 's/^/# | /'
 		stop_running
 	fi
 	probes_stop
 }
 
-# finish: what was measured may have more to do
+# finish NAME: what was measured may have more to do, and may still fail
 finish()
 {
-	[ -z "$running" ] || wait "$running"
+	[ -z "$running" ] || wait "$running" || leg_failed "$1" "a command failed after the clock had stopped"
 	running=
+}
+
+# leg_failed NAME WHY
+leg_failed()
+{
+	failed_legs="$failed_legs $1"
+	said_by[$1]=$2
+	echo "# $1: $2"
+}
+
+# prepared NAME PID…: waits for what has to be done before that leg
+prepared()
+{
+	local pid code=0
+	for pid in "${@:2}"; do
+		wait "$pid" || code=$?
+	done
+	[ "$code" = 0 ] || leg_failed "$1" "its preparation ended with $code"
+	return "$code"
 }
 
 # timeline NAME: what each command took, from the log with its stamps
@@ -270,35 +288,38 @@ pcs_before()
 	for node in $nodes; do
 		on "$node" "rm -f /etc/corosync/corosync.conf &&
 			echo hacluster:$pcs_password | chpasswd && systemctl start pcsd &&
-			until ss -ltn | grep -q :2224; do sleep 0.5; done" </dev/null &
+			timeout $LIMIT sh -c 'until ss -ltn | grep -q :2224 && [ -S /run/pcsd-ruby.socket ]; do
+				sleep 0.5; done'" </dev/null &
 		starts="$starts $!"
 	done
 	# shellcheck disable=SC2086 # a list of numbers
-	wait $starts
+	prepared pcs $starts
 }
 
+# An emulated pcsd may need more than the 60 s that pcs allows it, and an agent more than its default to start.
 pcs_commands()
 {
+	local patient=--request-timeout=$LIMIT start='op start timeout=120s op stop timeout=120s'
 	commands <<-S
-	step pcs host auth hv-1 hv-2 -u hacluster -p $pcs_password
+	step pcs host auth hv-1 hv-2 -u hacluster -p $pcs_password $patient
 	step pcs cluster setup $name hv-1 addr=$(address hv-1 heartbeat) addr=$(address hv-1 enterprise) \
 		hv-2 addr=$(address hv-2 heartbeat) addr=$(address hv-2 enterprise) \
 		transport knet crypto cipher=aes256 hash=sha256 totem token=$token quorum wait_for_all=1 --force
 	step pcs stonith sbd enable device=$quorum_disk watchdog=/dev/watchdog SBD_WATCHDOG_TIMEOUT=$watchdog \
-		SBD_STARTMODE=always SBD_DELAY_START=no
-	step pcs cluster enable --all
-	step pcs cluster start --all --wait=180
+		SBD_STARTMODE=always SBD_DELAY_START=no --no-watchdog-validation $patient
+	step pcs cluster enable --all $patient
+	step pcs cluster start --all --wait=$LIMIT $patient
 	step pcs property set stonith-enabled=true $properties
 	step pcs stonith create fencing fence_sbd devices=$quorum_disk pcmk_delay_base=hv-1:10s\;hv-2:0s \
-		op monitor interval=600s timeout=120s
+		power_timeout=$((msgwait + 10)) op monitor interval=600s timeout=120s $start
 	step pcs resource create dlm ocf:pacemaker:controld op monitor interval=60s timeout=120s on-fail=fence \
-		clone interleave=true
+		$start clone interleave=true
 	step pcs resource create fs-vm ocf:heartbeat:Filesystem device=$vm_disk directory=/vm fstype=gfs2 \
-		options=noatime op monitor interval=30s timeout=180s on-fail=fence clone interleave=true
+		options=noatime op monitor interval=30s timeout=180s on-fail=fence $start clone interleave=true
 	step pcs constraint order start dlm-clone then fs-vm-clone
 	step pcs constraint colocation add fs-vm-clone with dlm-clone
 	step pcs resource create cluster-ip ocf:heartbeat:IPaddr2 ip=$cluster_address cidr_netmask=24 \
-		nic=$(card hv-1 enterprise) op monitor interval=20s timeout=60s
+		nic=$(card hv-1 enterprise) op monitor interval=20s timeout=60s $start
 	S
 }
 
@@ -306,10 +327,10 @@ bench_pcs()
 {
 	restore
 	disks
-	pcs_before
+	pcs_before || return
 	pcs_commands >"$work/pcs.sh"
 	measure pcs on_node hv-1 "$work/pcs.sh"
-	finish
+	finish pcs
 	timeline pcs
 }
 
@@ -323,7 +344,7 @@ crm_before()
 		starts="$starts $!"
 	done
 	# shellcheck disable=SC2086 # a list of numbers
-	wait $starts
+	prepared crm $starts
 }
 
 crm_init()
@@ -368,12 +389,12 @@ bench_crm()
 {
 	restore
 	disks
-	crm_before
+	crm_before || { cat "$work"/log.before.*; return; }
 	crm_init >"$work/crm.init"
 	crm_join >"$work/crm.join"
 	crm_rest >"$work/crm.rest"
 	measure crm crm_run
-	finish
+	finish crm
 	timeline crm
 	[ "${took_by[crm]-}" ] || for node in $nodes; do
 		echo "# the last of $node's /var/log/crmsh/crmsh.log:"
