@@ -108,6 +108,7 @@ libengine_plan_a_SOURCES = \
 	engine/plan/discoveryhost.c \
 	engine/plan/discoveryportal.c \
 	engine/plan/discoverypriv.h \
+	engine/plan/discoveryquery.c \
 	engine/plan/estimate.c engine/plan/estimate.h \
 	engine/plan/initiators.c engine/plan/initiators.h \
 	engine/plan/label.c engine/plan/label.h \
@@ -459,6 +460,7 @@ libwizard_a_SOURCES = \
 	wizard/cockpitpriv.h \
 	wizard/cockpitrows.c \
 	wizard/drills.c wizard/drills.h \
+	wizard/examplecopy.c \
 	wizard/examplepath.c \
 	wizard/examples.c wizard/examples.h \
 	wizard/exercise-cockpit.c wizard/exercise-cockpit.h \
@@ -542,6 +544,7 @@ libscreens_a_SOURCES = \
 	screens/settingsparts.c \
 	screens/settingspick.c \
 	screens/settingspriv.h \
+	screens/settingsquery.c \
 	screens/settingswrite.c \
 	screens/shotplay.c \
 	screens/stripscreen.c \

@@ -128,6 +128,7 @@ wizard_run_front(const struct options *o)
 		.file = o->words.n ? o->words.at[0] : NULL,
 		/* a script of keys touches nobody's machines */
 		.world = o->shot && o->world == WORLD_REAL ? WORLD_SIMULATED : (enum world)o->world,
+		.world_given = o->world != WORLD_REAL,
 		.faults = o->faults,
 		.speed = o->speed >= 0 ? (unsigned)o->speed : o->shot ? 0 : WIZARD_SPEED,
 		.simulate = o->demo,

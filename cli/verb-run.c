@@ -15,9 +15,9 @@
 #include "cli/session.h"
 #include "cli/terminal.h"
 #include "engine/run/lookback.h"
-#include "engine/view/view.h"
+#include "engine/view/viewcommands.h"
 
-enum { TTY_SPEED = 20 };
+enum { TTY_SPEED = 20, QUESTION_LINES = 16 };
 
 struct execution {
 	struct session *s;
@@ -27,6 +27,7 @@ struct execution {
 	struct asker asker;
 	struct lines *lines; /* NULL when the output is for a program */
 	struct run *run;
+	struct view *view; /* of the run, for its questions; NULL without a terminal */
 	struct lines_out out;
 	struct plan *look_plan; /* of the check that comes first; NULL = there is none */
 	struct view *look_view;
@@ -125,6 +126,8 @@ output_event(void *ctx, const struct event *e)
 {
 	struct execution *x = ctx;
 	struct event shown = *e;
+	if (x->view)
+		view_event(x->view, e);
 	if (e->type == EV_ERROR && !e->node && !x->cause.code)
 		x->cause = *e->err;
 	if (e->type == EV_RUN_END)
@@ -190,7 +193,19 @@ run_prepare(struct execution *x)
 		run_inherit_secrets(run, x->run);
 	run_free(x->run);
 	x->run = run;
+	if (x->mode != MODE_CHECK && session_has_tty())
+		x->view = view_new(ws->loop, ws->plan);
 	output_open(x, ws->plan, x->mode);
+}
+
+static void
+question_ask(void *ctx, const struct ask *question, ask_answer_fn answer, void *answer_ctx)
+{
+	struct execution *x = ctx;
+	CLEANUP(freep) char *text = view_ask_text(x->view, x->run, question, QUESTION_LINES);
+	struct ask shown = *question;
+	shown.text = text;
+	answers_ask(x->answers, &shown, answer, answer_ctx);
 }
 
 /* ---- the list of changes ---- */
@@ -342,7 +357,7 @@ run_go(struct execution *x)
 	x->recorder = (struct recorder){ &s->ws, &x->run, journal_failed, x, false };
 	x->out = x->o->quiet ? terminal_out_quiet() : terminal_out();
 	x->answers = answers_new(s->ws.loop, &spec);
-	x->asker = (struct asker){ .fn = answers_ask, .front = x->answers };
+	x->asker = (struct asker){ .fn = question_ask, .front = x };
 	x->code = EXIT_FAILED;
 	signals_set(x);
 	if (x->mode != MODE_CHECK && (x->o->dry || !x->o->yes)) {
@@ -445,6 +460,8 @@ execute(struct session *s, const struct options *o, enum run_mode mode)
 	forecast_free(x.forecast);
 	if (x.look_view)
 		view_free(x.look_view);
+	if (x.view)
+		view_free(x.view);
 	plan_free(x.look_plan);
 	return x.code;
 }

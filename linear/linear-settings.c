@@ -15,6 +15,7 @@ linear_file_close(struct linear *l)
 	if (l->file.open)
 		model_done(&l->file.model);
 	free(l->file.path);
+	example_copy_free(l->file.copy);
 	memset(&l->file, 0, sizeof l->file);
 }
 
@@ -41,7 +42,12 @@ static void
 file_open(struct linear *l, const char *path, note_fn note)
 {
 	char *kept = xstrdup(path);
+	/* only a file that is read again has note() */
+	struct example_copy *copy = note ? l->file.copy : NULL;
+	if (copy)
+		l->file.copy = NULL;
 	linear_file_close(l);
+	l->file.copy = copy;
 	l->file.path = kept;
 	l->file.open = true;
 	model_init(&l->file.model);
@@ -189,6 +195,10 @@ file_show(struct linear *l)
 	for (size_t n = 1; part_at(l, n); n++)
 		printf("  %zu  %s%s%s\n", n, section_names[l->file.section], section_is_named(l->file.section) ? " " : "",
 		       section_title(l->file.section, object(l)));
+	for (size_t i = 0; i < l->file.model.vms.n; i++)
+		if (example_vm_is_dropped(l->file.copy, &l->file.model, &l->file.model.vms.at[i]))
+			printf(_("The example's VM %s is saved only if you change it.\n"),
+			       l->file.model.vms.at[i].name);
 	linear_say(_("a adds a section; d NUMBER deletes one."));
 	linear_say(_("A number opens a section; w saves the file and opens it, < goes back without saving."));
 	linear_prompt("[w]:");
@@ -213,7 +223,7 @@ file_write_and_open(struct linear *l)
 {
 	struct err err = { 0 };
 	CLEANUP(freep) char *path = xstrdup(l->file.path);
-	if (l->w.setup.sv->inventory_write(&l->file.model, path, &err)) {
+	if (example_save(l->w.setup.sv, l->file.copy, &l->file.model, path, &err)) {
 		wizard_error(&l->w, &err);
 		if (err.code == -ESTALE)
 			linear_say(_("m merges your changes into the current file; r reloads the file and discards them."));
@@ -333,13 +343,16 @@ path_answer(struct linear *l, const char *text)
 {
 	struct err err = { 0 };
 	CLEANUP(freep) char *path = xstrdup(*text ? text : "cluster.ini");
-	if (example_path_check(path, &err) || example_copy(l->file.example, path, &err)) {
+	struct example_copy *copy = example_path_check(path, &err) ? NULL
+				    : example_copy(l->w.setup.sv, l->file.example, path, &err);
+	if (!copy) {
 		wizard_error(&l->w, &err);
 		page_show(l);
 		return;
 	}
 	l->depth -= 2;
 	linear_settings(l, path);
+	l->file.copy = copy;
 }
 
 static void

@@ -32,6 +32,7 @@ struct linear_file {
 	const struct field *field;
 	struct bmc_settings bmc; /* while one is added */
 	size_t example; /* a new one begins as it */
+	struct example_copy *copy; /* it has just been made from that; else NULL */
 };
 
 struct linear {

@@ -168,11 +168,13 @@ new_path_given(void *ctx, const struct dialog_answer *answer)
 	struct making *m = ctx;
 	struct wizard *w = m->w;
 	struct err err = { 0 };
-	if (answer->yes && example_copy(m->example, answer->text, &err)) {
+	struct example_copy *copy =
+		answer->yes ? example_copy(w->setup.sv, m->example, answer->text, &err) : NULL;
+	if (answer->yes && !copy) {
 		wizard_error(w, &err);
 	} else if (answer->yes) {
 		recents_add(answer->text, WORLD_SIMULATED);
-		screen_settings(w, answer->text, WORLD__COUNT);
+		screen_settings_copy(w, answer->text, copy);
 		app_say(w->app, ROLE_HINT, "%s",
 			_("Enter your machines' names and addresses in each section, then press F12."));
 	}

@@ -4,6 +4,7 @@
 
 #include <string.h>
 #include "base/nls.h"
+#include "base/text.h"
 #include "engine/view/reportout.h"
 #include "engine/view/wording.h"
 #include "wizard/records.h"
@@ -11,7 +12,7 @@
 #include "tui/glyph.h"
 #include "tui/list.h"
 
-enum { DETAIL_ROWS = 7, EARLIER_MAX = 30 };
+enum { DETAIL_ROWS = 7, EARLIER_MAX = 30, BEFORE_NOTE = 44 /* columns: result and title */ };
 
 struct row {
 	const char *heading;
@@ -27,6 +28,7 @@ struct reportscreen {
 	int64_t compared;
 	VEC(struct row) rows;
 	struct list list;
+	int note_width; /* that the last column has */
 	bool only_problems, was_running;
 	char *since; /* heading of the changes */
 };
@@ -166,14 +168,18 @@ row_title(const struct reportscreen *s, const struct row *r, struct str *out)
 		report_change_add(s->w, out, r->change);
 }
 
+/* A reason that does not fit is left to the box below. */
 static void
-row_note(const struct row *r, struct str *out)
+row_note(const struct row *r, int width, struct str *out)
 {
 	const struct report_claim *c = r->test ? claim_worst(r->test) : NULL;
+	CLEAN_STR reason = STR_INIT(2048);
+	if (c && r->test->mark != REPORT_PASS && *c->reason)
+		str_addf(&reason, _("%s: %s"), c->node, c->reason);
 	if (r->drill)
 		drill_figures(r->drill, out);
-	else if (c && r->test->mark != REPORT_PASS && *c->reason)
-		str_addf(out, _("%s: %s"), c->node, c->reason);
+	else if (reason.len && text_width(str_text(&reason)) <= width)
+		str_add(out, str_text(&reason));
 	else if (r->test && r->test->counts[r->test->mark] != r->test->claims.n)
 		str_addf(out, _("%zu of %zu"), r->test->counts[r->test->mark], r->test->claims.n);
 	else if (r->test)
@@ -197,7 +203,7 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 		row_title(s, r, out);
 	} else {
 		*role = ROLE_DIM;
-		row_note(r, out);
+		row_note(r, s->note_width, out);
 	}
 }
 
@@ -239,7 +245,7 @@ claims_paint(const struct report_test *t, const struct area *a)
 				 c->object);
 			continue;
 		}
-		str_addf(&line, "%s%s%s: %s", c->node, *c->object ? ", " : "", c->object,
+		str_addf(&line, "%s%s%s%s%s", c->node, *c->object ? ", " : "", c->object, _(": "),
 			 *c->reason ? c->reason : _(report_mark_words[c->mark]));
 		y = line_wrap(a, y, mark_roles[c->mark], str_text(&line));
 		y = line_wrap(a, y, ROLE_HINT, c->fix);
@@ -288,6 +294,7 @@ report_paint(struct screen *screen, const struct area *a)
 	if (s->only_problems)
 		str_add(&sum, _("; passed tests are hidden"));
 	paint_clip(&in, 0, 0, in.w, ROLE_ACCENT, str_text(&sum), CLIP_END);
+	s->note_width = list.w - BEFORE_NOTE;
 	list_paint(&s->list, &list, true);
 	detail_paint(s, &pane);
 }

@@ -83,7 +83,7 @@ static const struct list_ops rows = { .count = row_count, .cell = row_cell };
 static const struct list_column columns[] = {
 	{ .min = 7, .clip = CLIP_END },
 	{ .min = 30, .clip = CLIP_MIDDLE },
-	{ .min = 10, .shrink = 2, .clip = CLIP_END },
+	{ .min = 40, .shrink = 2, .clip = CLIP_END }, /* else the box below has the reason */
 	{ .min = 11, .shrink = 1, .clip = CLIP_END, .right = true },
 };
 

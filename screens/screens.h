@@ -37,6 +37,9 @@ void screen_settings(struct wizard *w, const char *path, enum world world);
 struct findings;
 void screen_settings_found(struct wizard *w, const char *path, enum world world,
 			   struct findings *take_found);
+/* The same for a file that has just been made from an example. */
+struct example_copy;
+void screen_settings_copy(struct wizard *w, const char *path, struct example_copy *take_copy);
 /* Those of the open cluster, at a section. name: NULL = the first one of that kind. */
 void screen_settings_at(struct wizard *w, enum section section, const char *name);
 void screen_chapters(struct wizard *w);

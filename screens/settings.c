@@ -191,6 +191,9 @@ settings_hint(struct screen *screen)
 		return _("! marks a section with an error. Enter edits it. F12 saves and continues.");
 	if (s->shown >= 0 && s->parts.at[s->shown].section == SECTION_NODE)
 		return _("Enter edits this machine, a copies it, D deletes it. F12 saves and continues.");
+	if (s->shown >= 0 && s->parts.at[s->shown].section == SECTION_VM &&
+	    example_vm_is_dropped(s->copy, &s->model, settings_object(s)))
+		return _("This is the example's VM. It is saved only if you change it.");
 	if (nas_shown(s))
 		return _("F4 shows what to set on the NAS. Enter edits. F12 saves and continues.");
 	if (s->model.remarks.n)
@@ -291,10 +294,24 @@ list_side_key(struct settings *s, const struct key *k)
 	return true;
 }
 
+/* `e` used to select the first section, and key scripts count their rows from there. Only a script
+ * that takes a shot and then does not move the focus gets the chapter's section. */
+static void
+script_start(struct settings *s, const struct key *k)
+{
+	bool counts = k->action == ACTION_UP || k->action == ACTION_DOWN ||
+		      k->action == ACTION_PAGE_UP || k->action == ACTION_PAGE_DOWN;
+
+	if (s->moved_by_e && s->w->setup.shot && (counts || s->shots == s->w->shots))
+		settings_select(s, SECTION_CLUSTER, 0);
+	s->moved_by_e = false;
+}
+
 static bool
 settings_key(struct screen *screen, const struct key *k)
 {
 	struct settings *s = (struct settings *)screen;
+	script_start(s, k);
 	if (k->action == ACTION_LUNS && settings_can_pick(s)) {
 		settings_pick(s);
 		return true;
@@ -379,6 +396,7 @@ settings_close(struct screen *screen)
 	if (s->found)
 		findings_done(s->found);
 	free(s->found);
+	example_copy_free(s->copy);
 	list_done(&s->list);
 	model_done(&s->model);
 	vec_free(&s->parts);
@@ -407,6 +425,7 @@ settings_open(struct wizard *w, const char *path, enum world world, struct findi
 	s->path = xstrdup(path);
 	s->world = world;
 	s->found = take_found;
+	s->surveyed = s->may_connect = take_found != NULL;
 	model_init(&s->model);
 	w->setup.sv->inventory_read(&s->model, path, settings_mistake, s);
 	settings_parts(s);
@@ -434,6 +453,12 @@ screen_settings_found(struct wizard *w, const char *path, enum world world,
 }
 
 void
+screen_settings_copy(struct wizard *w, const char *path, struct example_copy *take_copy)
+{
+	settings_open(w, path, WORLD__COUNT, NULL)->copy = take_copy;
+}
+
+void
 screen_settings_at(struct wizard *w, enum section section, const char *name)
 {
 	struct settings *s = settings_open(w, w->ws.path, w->ws.world, NULL);
@@ -441,6 +466,9 @@ screen_settings_at(struct wizard *w, enum section section, const char *name)
 	for (size_t i = 0; name && i < section_count(&s->model, section); i++)
 		if (!strcmp(section_title(section, section_at(&s->model, section, i)), name))
 			index = i;
-	if (!s->mistakes.n)
-		settings_select(s, section, index);
+	if (s->mistakes.n)
+		return;
+	settings_select(s, section, index);
+	s->moved_by_e = true;
+	s->shots = w->shots;
 }

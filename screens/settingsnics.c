@@ -71,17 +71,26 @@ name_picked(void *ctx, const char *name)
 }
 
 static void
-name_pick(void *ctx, struct form *form)
+names_offer(void *ctx)
 {
 	struct nic_dialog *d = ctx;
 	struct settings *s = d->table->s;
 	struct offers names = { 0 };
 
+	found_nic_offers(s->found, d->table->node, d->index, &names);
+	if (!names.n)
+		nic_offers(&s->model, d->table->node, d->index, &names);
+	settings_offer(s, _("Interface"), &names, d->nic.name, name_picked, d);
+}
+
+static void
+name_pick(void *ctx, struct form *form)
+{
+	struct nic_dialog *d = ctx;
+
 	d->form = form;
 	form_commit(form);
-	found_nic_offers(s->found, d->table->node, d->index, &names);
-	nic_offers(&s->model, d->table->node, d->index, &names);
-	settings_offer(s, _("Interface"), &names, d->nic.name, name_picked, d);
+	settings_query_node(d->table->s, d->table->node, names_offer, d);
 }
 
 static int

@@ -60,8 +60,10 @@ value_taken(void *ctx, const char *value)
 
 /* A list of names begins at its top, because key scripts count its rows from there. */
 static void
-values_offer(struct settings *s, const struct field *f)
+values_offer(void *settings)
 {
+	struct settings *s = settings;
+	const struct field *f = settings_focused(s);
 	CLEAN_STR current = STR_INIT(PATH_SIZE);
 	struct offers offers = { 0 };
 
@@ -70,6 +72,28 @@ values_offer(struct settings *s, const struct field *f)
 	if (!f->refers)
 		field_get(f, settings_object(s), &current);
 	settings_offer(s, _(f->label), &offers, str_text(&current), value_taken, s);
+}
+
+/* The portal is asked each time, since LUNs may have been made meanwhile. But what the survey
+ * found is kept: it may have reached the portal by a temporary address. */
+static void
+portal_offer(struct settings *s, const struct field *f)
+{
+	bool luns = f->section == SECTION_LUN;
+	const struct lun *l = settings_object(s);
+	const struct target *t = luns ? model_target(&s->model, l->target) : settings_object(s);
+	struct offers known = { 0 };
+
+	found_offers(s->found, f, &s->model, settings_object(s), &known);
+	if (s->surveyed && known.n)
+		values_offer(s);
+	else if (!t || !*t->portal || (luns && !*t->iqn))
+		app_say(s->w->app, ROLE_WARN, "%s",
+			luns ? _("First enter the portal and the name of this LUN's target.")
+			     : _("First enter the portal; then Ctrl-T lists its targets."));
+	else
+		settings_query_portal(s, t, luns, values_offer, s);
+	offers_done(&known);
 }
 
 /* ---- files ---- */
@@ -116,15 +140,16 @@ is_bmc(const struct settings *s, const struct field *f)
 	       (!*fence->agent || fence_preset_of(fence));
 }
 
+static bool
+is_of_portal(const struct field *f)
+{
+	return field_among(f, "target.iqn lun.number");
+}
+
 bool
 settings_has_list(const struct settings *s, const struct field *f)
 {
-	struct offers found = { 0 };
-
-	found_offers(s->found, f, &s->model, settings_object(s), &found);
-	bool any = found.n > 0;
-	offers_done(&found);
-	return any || f->refers || (f->choices && f->type != FIELD_ROLES) ||
+	return is_of_portal(f) || f->refers || (f->choices && f->type != FIELD_ROLES) ||
 	       f->type == FIELD_NICS || (f->type == FIELD_PATH && f->section == SECTION_NODE) ||
 	       is_bmc(s, f);
 }
@@ -147,6 +172,8 @@ settings_pick_hint(const struct settings *s)
 	if (is_bmc(s, f))
 		return _("Ctrl-T sets up a BMC: IPMI, iDRAC, iLO or Redfish. "
 			 "Esc: back to the sections.");
+	if (is_of_portal(f))
+		return _("Ctrl-T lists what the portal offers. Esc: back to the sections.");
 	if (f->refers && f->to == SECTION_LUN)
 		return _("Ctrl-T lists the LUNs. Esc: back to the sections. "
 			 "F12 saves and continues.");
@@ -183,7 +210,9 @@ settings_pick(struct settings *s)
 			settings_bmc(s, settings_object(s));
 	} else if (f->refers && f->to == SECTION_LUN && luns_are_known(s)) {
 		screen_luns(s->w, value_taken, s);
+	} else if (is_of_portal(f)) {
+		portal_offer(s, f);
 	} else {
-		values_offer(s, f);
+		values_offer(s);
 	}
 }

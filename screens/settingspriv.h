@@ -7,6 +7,7 @@
 #include "screens/screens.h"
 #include "tui/form.h"
 #include "tui/list.h"
+#include "wizard/examples.h"
 
 struct part {
 	enum section section;
@@ -30,7 +31,12 @@ struct settings {
 	struct model model;
 	char *path;
 	enum world world; /* WORLD__COUNT: it is asked */
-	struct findings *found; /* by the survey that proposed this file; NULL = none */
+	struct findings *found; /* by the survey that proposed this file, and since; NULL = none */
+	bool surveyed;          /* the targets of `found` are that survey's */
+	bool may_connect;       /* the user has agreed to connections to this file's addresses */
+	struct example_copy *copy; /* the file has just been made from an example; else NULL */
+	bool moved_by_e;           /* `e` has selected the section, and no key has come since */
+	size_t shots;              /* of the key script, at that time */
 	VEC(struct part) parts;
 	VEC(struct mistake) mistakes;
 	struct list list;
@@ -84,6 +90,11 @@ void settings_pick(struct settings *s);
 /* A list to choose from, which begins at the current value. */
 void settings_offer(struct settings *s, const char *title, struct offers *take_offers,
 		    const char *current, void (*taken)(void *ctx, const char *value), void *ctx);
+
+/* settingsquery.c: these add to s->found, then call then(ctx); after an error they do not. */
+void settings_query_node(struct settings *s, const struct node *n, loop_fn then, void *ctx);
+void settings_query_portal(struct settings *s, const struct target *t, bool luns, loop_fn then,
+			   void *ctx);
 
 /* settingsnics.c: the table of the node that is shown. */
 void settings_nics(struct settings *s);

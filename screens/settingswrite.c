@@ -27,6 +27,7 @@ settings_read(struct settings *s)
 	s->mistakes.n = 0;
 	s->edited = false;
 	s->w->setup.sv->inventory_read(&s->model, s->path, settings_mistake, s);
+	example_vms_show(s->copy, &s->model);
 	settings_refresh(s, row);
 }
 
@@ -105,7 +106,7 @@ settings_write(struct settings *s)
 		return false;
 	}
 	/* without changes of ours there is nothing to lay over what others wrote */
-	if (s->edited && s->w->setup.sv->inventory_write(&s->model, s->path, &err))
+	if (s->edited && example_save(s->w->setup.sv, s->copy, &s->model, s->path, &err))
 		return settings_refused(s, &err);
 	/* the lines are others now */
 	settings_read(s);

@@ -273,6 +273,8 @@ print_screen(const struct shot *s, const struct command *c)
 		fputs("-- cursor hidden\n", s->setup.out);
 	if (c->verb == DO_ROLES)
 		print_roles(s);
+	if (s->setup.printed)
+		++*s->setup.printed;
 }
 
 static int

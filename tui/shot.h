@@ -27,6 +27,7 @@ struct shot_setup {
 	const char *const *conditions; /* names that 'wait' knows, up to NULL; may be NULL */
 	bool (*holds)(void *ctx, const char *condition);
 	void *ctx;
+	size_t *printed; /* counts the screens that are printed; may be NULL */
 	FILE *out;
 	int wait_ms; /* of real time that a wait lasts at most; 0 = 60000 */
 };

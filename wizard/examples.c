@@ -46,8 +46,8 @@ example_path_check(const char *path, struct err *err)
 	return -EEXIST;
 }
 
-/* Leaves out what is true of the example only: its opening comment, and the demo VM's offline
- * action with the comment on it. */
+/* Leaves out what is true of the example only: its opening comment, the comments on its VMs, and
+ * their offline action. */
 static void
 example_strip(const char *text, struct str *out)
 {
@@ -58,17 +58,19 @@ example_strip(const char *text, struct str *out)
 		text += strcspn(text, "\n") + (strchr(text, '\n') != NULL);
 	for (size_t n; *text; text += n) {
 		n = strcspn(text, "\n") + (strchr(text, '\n') != NULL);
-		if (str_starts(text, "offline_action") && comments)
+		bool action = str_starts(text, "offline_action");
+
+		if ((action || str_starts(text, "[vm ")) && comments)
 			out->s[out->len = comments] = '\0';
-		else
+		if (!action)
 			str_addn(out, text, n);
 		if (*text != '#')
 			comments = out->len;
 	}
 }
 
-int
-example_copy(size_t i, const char *path, struct err *err)
+static int
+example_write(size_t i, const char *path, struct err *err)
 {
 	CLEAN_STR text = STR_INIT(EXAMPLE_MAX), own = STR_INIT(EXAMPLE_MAX);
 	CLEANUP(freep) char *from = paths_data(examples[i].file);
@@ -77,4 +79,23 @@ example_copy(size_t i, const char *path, struct err *err)
 		return code;
 	example_strip(str_text(&text), &own);
 	return file_write(path, own.s, own.len, 0644, err);
+}
+
+struct example_copy *
+example_copy(const struct services *sv, size_t i, const char *path, struct err *err)
+{
+	struct model m;
+
+	if (example_write(i, path, err))
+		return NULL;
+	model_init(&m);
+	sv->inventory_read(&m, path, NULL, NULL);
+	struct example_copy *copy = example_copy_new(&m);
+
+	if (example_save(sv, copy, &m, path, err)) {
+		example_copy_free(copy);
+		copy = NULL;
+	}
+	model_done(&m);
+	return copy;
 }

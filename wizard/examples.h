@@ -4,14 +4,30 @@
 
 #include <stdbool.h>
 #include <stddef.h>
-#include "base/err.h"
+#include "engine/port/services.h"
 
 /* Translated; NULL behind the last one. */
 const char *example_title(size_t i);
 /* Whether a new file can be made there: 0, or why not. */
 int example_path_check(const char *path, struct err *err);
-int example_copy(size_t i, const char *path, struct err *err);
+/* Makes the file. The result remembers the example's values while the copy is edited. NULL and err
+ * on failure. */
+struct example_copy *example_copy(const struct services *sv, size_t i, const char *path,
+				  struct err *err);
 /* The examples serve everybody, so only copies are edited. If the file is one, err says so. */
 bool example_is_built_in(const char *path, struct err *err);
+
+/* examplecopy.c. `copy` may be NULL everywhere: the file is then saved as it is. */
+struct example_copy *example_copy_new(const struct model *example);
+void example_copy_free(struct example_copy *copy);
+/* Like inventory_write(), but without the example's values that the user has not made their own.
+ * Read the file again afterwards. */
+int example_save(const struct services *sv, struct example_copy *copy, const struct model *m,
+		 const char *path, struct err *err);
+/* Whether example_save() would leave out this VM. */
+bool example_vm_is_dropped(const struct example_copy *copy, const struct model *m,
+			   const struct vm *vm);
+/* Adds the VMs that the last save has left out, so that the forms keep their rows. */
+void example_vms_show(const struct example_copy *copy, struct model *m);
 
 #endif

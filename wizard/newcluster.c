@@ -245,6 +245,11 @@ newcluster_start(struct wizard *w, const struct newcluster_front *front)
 
 	*n = (struct newcluster){ .w = w, .front = *front, .world = WORLD_SIMULATED };
 	wizard_close(w);
+	if (w->setup.world_given) {
+		n->world = w->setup.world;
+		platform_ask(n);
+		return n;
+	}
 	ask_put(&w->asker, &(struct ask){ .type = ASK_CHOICE, .id = "new:world",
 					  .title = _("Which machines?"), .choices = titles,
 					  .fallback = titles[0] }, world_given, n);

@@ -37,6 +37,7 @@ struct wizard_setup {
 	struct term_setup term;
 	const char *file;   /* the cluster file to begin with; NULL = Welcome */
 	enum world world;   /* of that file */
+	bool world_given;   /* by --world, and not the real one: "New cluster" does not ask for it */
 	const char *faults; /* of a simulated world; NULL = none */
 	unsigned speed;     /* of the simulated world's clock; 0 = at once */
 	bool simulate;      /* begin with the built-in simulated cluster */
@@ -76,6 +77,7 @@ struct wizard {
 	char *place;         /* of the title bar */
 	struct screen *chapters; /* NULL = not there */
 	bool anew;           /* the simulated machines begin bare */
+	size_t shots;        /* how many screens the key script has printed */
 	int code;            /* the program's exit code */
 };
 

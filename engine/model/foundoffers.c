@@ -5,22 +5,35 @@
 
 #include "base/nls.h"
 
-struct findings *
-findings_keep(const struct findings *found)
+void
+findings_merge(struct findings *kept, const struct findings *more)
 {
-	struct findings *kept = xcalloc(1, sizeof *kept);
-	const struct found_target *t;
+	struct found_target *t;
 
-	str_put(kept->portal, sizeof kept->portal, found->portal);
-	for (size_t i = 0; i < found->hosts.n; i++)
-		vec_push(&kept->hosts, found->hosts.at[i]);
-	vec_each(t, &found->targets) {
+	for (size_t i = 0; i < more->hosts.n; i++)
+		if (more->hosts.at[i].nnics)
+			vec_push(&kept->hosts, more->hosts.at[i]);
+	if (!*more->portal)
+		return;
+	str_put(kept->portal, sizeof kept->portal, more->portal);
+	vec_each(t, &kept->targets)
+		vec_free(&t->luns);
+	kept->targets.n = 0;
+	vec_each(t, &more->targets) {
 		struct found_target *copy = vec_add(&kept->targets);
 
 		str_put(copy->iqn, sizeof copy->iqn, t->iqn);
 		for (size_t i = 0; i < t->luns.n; i++)
 			vec_push(&copy->luns, t->luns.at[i]);
 	}
+}
+
+struct findings *
+findings_keep(const struct findings *found)
+{
+	struct findings *kept = xcalloc(1, sizeof *kept);
+
+	findings_merge(kept, found);
 	return kept;
 }
 
@@ -70,8 +83,20 @@ found_offers(const struct findings *found, const struct field *f, const struct m
 		return;
 	if (f == field_find("lun.number") && target_of(found, m, object))
 		luns_offer(target_of(found, m, object), out);
-	for (size_t i = 0; f == field_find("target.iqn") && i < found->targets.n; i++)
+	if (f != field_find("target.iqn") ||
+	    strcmp(found->portal, ((const struct target *)object)->portal) != 0)
+		return;
+	for (size_t i = 0; i < found->targets.n; i++)
 		offers_add(out, found->targets.at[i].iqn, "%s", found->targets.at[i].iqn);
+}
+
+bool
+found_has_node(const struct findings *found, const struct node *n)
+{
+	for (size_t h = 0; found && h < found->hosts.n; h++)
+		if (!strcmp(found->hosts.at[h].name, n->name))
+			return true;
+	return false;
 }
 
 void

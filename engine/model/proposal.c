@@ -100,15 +100,12 @@ host_with_domain(const struct findings *f, bool directory)
 }
 
 /* The date is fixed, so that a second survey gives the same names as the first. */
-static void
-iqn_prefix(const struct findings *f, char out[IQN_SIZE])
+void
+proposal_iqn_prefix(const char *dns_domain, const char *name, char out[IQN_SIZE])
 {
-	const struct found_host *h = host_with_domain(f, false);
-	CLEANUP(freep) char *domain = xstrdup(h ? h->domain : "lan");
+	CLEANUP(freep) char *domain = xstrdup(*dns_domain ? dns_domain : "lan");
 	CLEAN_STR text = STR_INIT(IQN_SIZE);
-	char name[NAME_SIZE];
 
-	cluster_name(f, name);
 	str_add(&text, "iqn.2026-01.");
 	for (char *dot; (dot = strrchr(domain, '.')); *dot = '\0')
 		str_addf(&text, "%s.", dot + 1);
@@ -116,6 +113,16 @@ iqn_prefix(const struct findings *f, char out[IQN_SIZE])
 	str_put(out, IQN_SIZE, text.s);
 	for (; *out; out++)
 		*out = (char)tolower((unsigned char)*out);
+}
+
+static void
+iqn_prefix(const struct findings *f, char out[IQN_SIZE])
+{
+	const struct found_host *h = host_with_domain(f, false);
+	char name[NAME_SIZE];
+
+	cluster_name(f, name);
+	proposal_iqn_prefix(h ? h->domain : "", name, out);
 }
 
 void

@@ -23,6 +23,8 @@ void proposal_done(struct proposal *p);
 int proposal_check_count(size_t hosts, bool portal, struct err *err);
 /* E_INPUT if a machine is in a cluster already, or was named twice. */
 int proposal_check_hosts(const struct findings *f, struct err *err);
+/* The iqn_prefix of a new cluster with this name. dns_domain may be empty. */
+void proposal_iqn_prefix(const char *dns_domain, const char *name, char out[IQN_SIZE]);
 /* The initiator name under which the admin host looks at a portal. */
 void proposal_console_iqn(const struct findings *f, char out[IQN_SIZE]);
 /* Calls line() for each line of the findings, the guesses and the warnings. */

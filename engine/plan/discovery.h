@@ -25,6 +25,20 @@ struct discovery;
 /* Starts it; the texts are copied. NULL and err (E_INPUT) if the request is wrong. */
 struct discovery *discovery_start(struct loop *l, const struct services *sv,
 				  const struct discovery_request *req, struct err *err);
+/* One question about a machine or a target of a cluster file. It changes nothing. */
+struct discovery_query {
+	const struct model *model;   /* it is copied, and may have errors */
+	const struct node *node;     /* whose interfaces are read; or NULL and: */
+	const struct target *target; /* whose portal is asked */
+	bool luns;                   /* for that target's LUNs, instead of the names of all */
+	bool world_open;             /* the caller has opened the world */
+};
+
+/* Like discovery_start(), but it makes findings only. Of req it uses world, asker, done and ctx.
+ * Not for the simulated world. */
+struct discovery *discovery_query(struct loop *l, const struct services *sv,
+				  const struct discovery_request *req,
+				  const struct discovery_query *query, struct err *err);
 /* Restores the interfaces and ends. The caller answers open questions with NULL afterwards. */
 void discovery_stop(struct discovery *d);
 /* Ends at once, without done(); the machines then restore their interfaces by a timer. No question

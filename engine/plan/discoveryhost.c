@@ -100,10 +100,10 @@ discovery_connect(struct discovery *d, struct err *err)
 	const struct world_setup setup = { .world = d->req.world };
 
 	if (library_read(d, err) || (d->req.world == WORLD_LAB && lab_overlay(d, err)) ||
-	    d->sv->world_open(d->loop, &d->model, &setup, err))
+	    (!d->world_borrowed && d->sv->world_open(d->loop, &d->model, &setup, err)))
 		return err->code;
-	d->world_open = true;
-	for (size_t i = 0; i < d->model.nodes.n; i++) {
+	d->world_open = !d->world_borrowed;
+	for (size_t i = 0; i < d->findings.hosts.n; i++) {
 		d->hosts[i] = (struct surveyed){ .d = d, .index = i, .script = STR_INIT(TEXT_MAX),
 						 .out = STR_INIT(TEXT_MAX),
 						 .complaint = STR_INIT(COMPLAINT_MAX) };

@@ -38,6 +38,8 @@ targets_take(struct findings *f, const struct probe_result *result)
 static void
 probe_failed(struct discovery *d, const struct err *err)
 {
+	if (d->query && !d->err.code)
+		d->err = *err;
 	if (!d->findings.portal_direct && !d->err.code) {
 		d->findings.portal_direct = true;
 		probe_begin(d, 0);
@@ -78,12 +80,16 @@ probe_begin(struct discovery *d, int via_port)
 	struct err err = { 0 };
 	char initiator[IQN_SIZE];
 
-	proposal_console_iqn(&d->findings, initiator);
+	if (d->target)
+		model_console_iqn(d->target, initiator);
+	else
+		proposal_console_iqn(&d->findings, initiator);
 	d->probe = d->sv->probe->start(d->loop, &(struct probe_request){
 		.host = d->findings.portal, .port = d->findings.port,
 		.via_host = via_port ? "127.0.0.1" : NULL, .via_port = via_port,
 		.via = via_port ? probe_via : NULL, .initiator = initiator, .timeout_ms = PROBE_MS,
-		.on_done = probe_done, .ctx = d }, &err);
+		.target = d->target && !d->names_only ? d->target->iqn : NULL,
+		.names_only = d->names_only, .on_done = probe_done, .ctx = d }, &err);
 	if (!d->probe)
 		probe_failed(d, &err);
 }
@@ -107,5 +113,8 @@ discovery_portal(struct discovery *d, loop_fn next)
 	struct transport *t = d->hosts[0].transport;
 
 	d->next = next;
-	t->ops->forward(t, d->findings.portal, d->findings.port, forwarded, d);
+	if (t)
+		t->ops->forward(t, d->findings.portal, d->findings.port, forwarded, d);
+	else
+		probe_begin(d, 0);
 }

@@ -1,5 +1,5 @@
 /* What the parts of a discovery share: discovery.c has the order of its stages, discoveryhost.c the
- * way to one machine, discoveryportal.c the look at the portal. */
+ * way to one machine, discoveryportal.c the look at the portal, discoveryquery.c a single query. */
 #ifndef ENGINE_DISCOVERYPRIV_H
 #define ENGINE_DISCOVERYPRIV_H
 
@@ -27,6 +27,9 @@ struct discovery {
 	struct probe *probe;
 	unsigned tries;     /* of addresses in the portal's network */
 	size_t seen_before; /* addresses known to be in use before the last try */
+	/* Of a query: */
+	bool query, world_borrowed, names_only;
+	const struct target *target; /* in `model` */
 	bool world_open, tested, raised, closing;
 	struct err err; /* the first one */
 };

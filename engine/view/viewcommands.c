@@ -78,3 +78,40 @@ view_commands(const struct view *v, const struct values *values, const struct ta
 			lines_print(&p, prompt, "", c->line);
 	}
 }
+
+/* ---- in a question ---- */
+
+struct excerpt {
+	struct str text;
+	size_t lines, most;
+};
+
+/* The leading blank keeps text_wrap() from joining the lines. */
+static void
+excerpt_add(void *excerpt, const char *line)
+{
+	struct excerpt *e = excerpt;
+
+	if (e->lines++ < e->most)
+		str_addf(&e->text, "%s %s", e->lines == 1 ? "\n\n" : "\n", line);
+}
+
+char *
+view_ask_text(const struct view *v, struct run *run, const struct ask *question, size_t most)
+{
+	static const char prefix[] = "confirm:";
+	bool risky = question->class >= ASK_DISRUPTIVE && str_starts(question->id, prefix);
+	const struct task *t =
+		risky && v && run ? plan_task(run_plan(run), question->id + strlen(prefix)) : NULL;
+	struct excerpt e = { .text = STR_INIT(LINE_BYTES), .most = most };
+
+	if (!question->text || !t)
+		return question->text ? xstrdup(question->text) : NULL;
+	str_add(&e.text, question->text);
+	view_commands(v, run_values(run), t, COMMANDS_BRIEF, excerpt_add, &e);
+	if (e.lines > most) {
+		str_add(&e.text, "\n ");
+		str_addf(&e.text, _("Lines not shown: %zu."), e.lines - most);
+	}
+	return str_steal(&e.text);
+}

@@ -3,6 +3,7 @@
 #define ENGINE_VIEWCOMMANDS_H
 
 #include "engine/plan/values.h"
+#include "engine/run/run.h"
 #include "engine/view/view.h"
 
 enum command_detail {
@@ -15,5 +16,8 @@ enum command_detail {
 void view_commands(const struct view *v, const struct values *values, const struct task *t,
 		   enum command_detail detail, void (*line)(void *ctx, const char *text),
 		   void *ctx);
+/* The text of a question of this run. For a risky task, at most `most` lines of its commands
+ * follow. The caller frees it; NULL if the question has no text. v and run may be NULL. */
+char *view_ask_text(const struct view *v, struct run *run, const struct ask *question, size_t most);
 
 #endif
