@@ -9,6 +9,7 @@
 #include "wizard/wizardcockpit.h"
 
 enum { GAP = 2, MARGIN = 2 /* frame and a blank */, LABEL_MAX = 28, WANTED_LEAST = 16 };
+enum { FOUND_LEAST = 13 };
 
 struct columns {
 	int label, wanted, found;
@@ -38,7 +39,7 @@ widen(int w, const char *text, int most)
 static struct columns
 columns_of(const struct panel *p, int box_w)
 {
-	struct columns c = { .wanted = WANTED_LEAST };
+	struct columns c = { .wanted = WANTED_LEAST, .found = FOUND_LEAST };
 	const struct panel_row *r;
 	int w = box_w - 2 * MARGIN - 2 * GAP;
 
@@ -46,8 +47,11 @@ columns_of(const struct panel *p, int box_w)
 		if (r->wanted)
 			c.label = widen(c.label, r->label, w / 3 < LABEL_MAX ? w / 3 : LABEL_MAX);
 	vec_each(r, &p->rows)
+		if (r->wanted && strcmp(r->found, r->wanted) != 0)
+			c.found = widen(c.found, r->found, (w - c.label) * 2 / 5);
+	vec_each(r, &p->rows)
 		if (r->wanted)
-			c.wanted = widen(c.wanted, r->wanted, (w - c.label) * 3 / 5);
+			c.wanted = widen(c.wanted, r->wanted, w - c.label - c.found);
 	c.found = w - c.label - c.wanted;
 	return c;
 }
@@ -120,8 +124,13 @@ panel_pane_paint(const struct panel *p, size_t first, const struct area *a, cons
 		row_paint(&p->rows.at[i], &c, &row);
 		y = end;
 	}
-	if (i < p->rows.n)
-		paint_textf(a, 0, a->w - text_width(more) - 3, ROLE_KEY, " %s ", more);
+	if (i == p->rows.n)
+		return i;
+	/* at the right end of the frame, or at its left end where the heading leaves no room */
+	int x = a->w - text_width(more) - 3;
+	bool fits = x > wanted_x + c.wanted + GAP + text_width(_("Actual state"));
+
+	paint_textf(a, 0, fits ? x : 1, ROLE_KEY, " %s ", more);
 	return i;
 }
 

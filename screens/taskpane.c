@@ -4,6 +4,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "base/str.h"
+#include "base/text.h"
 #include "engine/view/viewcommands.h"
 #include "engine/view/wording.h"
 #include "tui/glyph.h"
@@ -12,6 +13,8 @@ struct pane {
 	const struct area *a;
 	int y;
 	enum role role;
+	size_t commands; /* lines of them so far */
+	bool more;       /* not all of them had room */
 };
 
 static void
@@ -27,6 +30,19 @@ pane_line(void *ctx, const char *text)
 	struct pane *p = ctx;
 	if (p->y < p->a->h)
 		paint_clip(p->a, p->y++, 0, p->a->w, p->role, text, CLIP_END);
+}
+
+/* Wrapped, and only whole; but the first one is shown as far as it goes. */
+static void
+pane_command(void *ctx, const char *text)
+{
+	struct pane *p = ctx;
+	size_t rows = 0;
+	text_fold(text, p->a->w, line_count, &rows);
+	p->more |= p->y + (int)rows > p->a->h;
+	if (!p->more || !p->commands)
+		text_fold(text, p->a->w, pane_line, p);
+	p->commands++;
 }
 
 static void
@@ -79,8 +95,8 @@ pane_body(const struct view *v, const struct values *values, const struct task *
 	if (t->state == TASK_WAITING || t->state == TASK_BLOCKED || t->state == TASK_PENDING)
 		view_waits(v, t, pane_sentence, p);
 	if (t->state == TASK_TODO || t->state == TASK_ASKING)
-		view_commands(v, values, t, COMMANDS_BRIEF, pane_line, p);
-	if (a->h > p->y)
+		view_commands(v, values, t, COMMANDS_BRIEF, pane_command, p);
+	if (a->h > p->y && !p->more)
 		view_output(v, t, (size_t)(a->h - p->y), pane_line, p);
 	if (p->y)
 		return;
@@ -135,6 +151,8 @@ task_pane_paint(const struct view *v, const struct values *values, const struct 
 	if (!t)
 		return;
 	pane_body(v, values, t, &p);
-	if (t->step->why)
+	if (p.more)
+		paint_right(a, 0, 0, a->w - 1, ROLE_KEY, _(" F4: all "));
+	else if (t->step->why)
 		pane_why(&p, t->step->why);
 }

@@ -86,14 +86,16 @@ struct excerpt {
 	size_t lines, most;
 };
 
-/* The leading blank keeps text_wrap() from joining the lines. */
+/* The leading blanks keep text_wrap() from joining the lines. */
 static void
 excerpt_add(void *excerpt, const char *line)
 {
 	struct excerpt *e = excerpt;
 
+	if (!e->lines)
+		str_addf(&e->text, "\n\n%s", _("The task runs these commands:"));
 	if (e->lines++ < e->most)
-		str_addf(&e->text, "%s %s", e->lines == 1 ? "\n\n" : "\n", line);
+		str_addf(&e->text, "\n  %s", line);
 }
 
 char *
@@ -110,8 +112,10 @@ view_ask_text(const struct view *v, struct run *run, const struct ask *question,
 	str_add(&e.text, question->text);
 	view_commands(v, run_values(run), t, COMMANDS_BRIEF, excerpt_add, &e);
 	if (e.lines > most) {
-		str_add(&e.text, "\n ");
-		str_addf(&e.text, _("Lines not shown: %zu."), e.lines - most);
+		size_t more = e.lines - most;
+
+		str_add(&e.text, "\n  ");
+		str_addf(&e.text, P_("(and %zu more line)", "(and %zu more lines)", more), more);
 	}
 	return str_steal(&e.text);
 }
