@@ -176,15 +176,16 @@ scope_text(const struct review *s, struct str *out)
 		str_add(out, _("Planned changes"));
 }
 
+/* Beside the buttons, so that the counts and the meaning of the risk have a line each. */
 static void
-sum_text(const struct review *s, struct str *out)
+estimate_paint(const struct review *s, const struct area *a, int y, int x)
 {
-	const struct review_totals *r = &s->sum;
-	forecast_counts_add(out, s->forecast);
-	if (!r->takes_s)
+	CLEAN_STR text = STR_INIT(128);
+	if (!s->sum.takes_s)
 		return;
-	str_add(out, _("; takes about "));
-	duration_add(out, r->about_ms);
+	str_add(&text, _("Estimated time: "));
+	duration_add(&text, s->sum.about_ms);
+	paint_clip(a, y, x, a->w - x, ROLE_ACCENT, str_text(&text), CLIP_END);
 }
 
 static int
@@ -254,13 +255,14 @@ review_paint(struct screen *screen, const struct area *a)
 	scope_text(s, &title);
 	struct area in = paint_box(&box, ROLE_BORDER, str_text(&title));
 	list_paint(&s->list, &in, s->focus == ON_LIST);
-	sum_text(s, &sum);
+	forecast_counts_add(&sum, s->forecast);
 	struct area summary = area_cols(&foot, 1, foot.w - 2);
 	summary = area_rows(&summary, 0, 2);
 	if (paint_wrap(&summary, 0, ROLE_ACCENT, str_text(&sum)) == 1 && risk_meaning(s))
 		paint_clip(&summary, 1, 0, summary.w, ROLE_HINT, risk_meaning(s), CLIP_END);
 	int x = button_paint(&foot, 2, 1, _("Back"), s->focus == ON_BACK, back_hit, s);
-	button_paint(&foot, 2, x, go_label(s), s->focus == ON_GO, go_hit, s);
+	x = button_paint(&foot, 2, x, go_label(s), s->focus == ON_GO, go_hit, s);
+	estimate_paint(s, &foot, 2, x);
 }
 
 static const char *

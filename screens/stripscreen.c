@@ -52,7 +52,7 @@ static void
 phase_take(void *ctx, const char *name, const char *node, int64_t at_ms)
 {
 	struct phases *p = ctx;
-	const char *title = drill_phase_title(p->step, name);
+	const char *title = drill_phase_noun(p->step, name);
 	CLEAN_STR text = STR_INIT(256);
 	drill_event_add(&text, p->step, name, node);
 	if (at_ms > p->from_ms) {

@@ -180,7 +180,7 @@ event_show(struct activity *x, const struct drill_event *e, const struct drill_v
 		x->silence_ms = chart_ms(x, v->samples[v->nsamples - 1].sent_ms);
 		chart_event(x, v->samples[v->nsamples - 1].sent_ms, ROLE_FAIL, str_text(&text));
 	} else if (e->type == DRILL_EV_PHASE) {
-		chart_phase(x, e, drill_phase_title(v->task->step, e->phase->name));
+		chart_phase(x, e, drill_phase_noun(v->task->step, e->phase->name));
 		map_move(x, e->phase);
 	}
 }

@@ -178,6 +178,8 @@ const char *drill_variant_text(const struct step *s, const char *variant);
 const char *drill_variant_name(const struct step *s, const char *variant);
 /* The phase's name for a person, translated; `step` may have its own as message "phase-NAME". */
 const char *drill_phase_title(const struct step *s, const char *name);
+/* The title names the event that ends a phase. This names the time that leads up to it. */
+const char *drill_phase_noun(const struct step *s, const char *name);
 /* The task of `name` ("live", "power") in a plan that has drills; node and VM may be NULL = the
  * first. NULL when there is none. */
 struct task *drill_task(const struct plan *p, const char *name, const char *vm, const char *node);

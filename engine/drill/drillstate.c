@@ -49,6 +49,19 @@ drill_phase_title(const struct step *s, const char *name)
 }
 
 const char *
+drill_phase_noun(const struct step *s, const char *name)
+{
+	static const char *const nouns[] = {
+		[PHASE_DETECT] = N_("detection"),  [PHASE_FENCE] = N_("fencing"),
+		[PHASE_START] = N_("start"),	   [PHASE_ANSWER] = N_("first reply"),
+		[PHASE_SETTLED] = N_("settling"), [PHASE_REDUNDANT] = N_("restoring redundancy"),
+	};
+	enum drill_phase_id id = phase_id(name);
+
+	return id < PHASE_OTHER ? _(nouns[id]) : drill_phase_title(s, name);
+}
+
+const char *
 drill_variant_name(const struct step *s, const char *variant)
 {
 	const struct message *m;

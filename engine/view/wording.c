@@ -199,7 +199,7 @@ predicted_phases(struct str *out, const struct drill_view *v)
 		if (v->predicted.phase_ms[i] <= 0)
 			continue;
 		str_addf(out, "%s%s ", any ? ", " : " (",
-			 drill_phase_title(v->task->step, drill_phase_ids[i]));
+			 drill_phase_noun(v->task->step, drill_phase_ids[i]));
 		duration_add(out, v->predicted.phase_ms[i]);
 		any = true;
 	}
