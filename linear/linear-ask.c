@@ -46,7 +46,7 @@ question_show(struct linear *l)
 	for (size_t i = 0; a->choices[i]; i++)
 		printf("  %zu  %s\n", i + 1, a->choices[i]);
 	if (wizard_asks_more(&l->w, &a->ask))
-		linear_prompt(_("yes, no, or all (yes to all) [no]:"));
+		linear_prompt(_("yes, no, or all (run this step everywhere) [no]:"));
 	else if (a->ask.type == ASK_CONFIRM || a->ask.type == ASK_HOSTKEY)
 		linear_prompt(_("yes or no [no]:"));
 	else if (a->ask.type == ASK_NAME)

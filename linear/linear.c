@@ -123,7 +123,7 @@ verdict(enum run_mode mode, int code, const struct run_stats *st)
 	switch (code) {
 	case EXIT_FAILED:
 		if (st->declined && !st->failed)
-			return _("Declined tasks were left unchanged; a asks again.");
+			return _("Declined tasks were not run. Type a to retry them.");
 		return _("The run failed. Fix the error, then type a to run it again. Completed steps are skipped.");
 	case EXIT_UNTOLD:
 		return _("Some tasks could not be checked. Type l once their machines answer.");

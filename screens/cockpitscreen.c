@@ -248,7 +248,7 @@ offers_show(struct cockpitscreen *s, const struct cockpit_row *r)
 		dialog_open(s->screen.app, &(struct dialog_spec){
 			.kind = DIALOG_CHOICE,
 			.title = r->name,
-			.text = _("You see what would happen before anything changes."),
+			.text = _("Choose an action. Its effects are shown before anything changes."),
 			.choices = labels.at,
 			.nchoices = labels.n,
 			.done = offer_chosen,

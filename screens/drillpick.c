@@ -285,7 +285,12 @@ pick_paint(struct screen *screen, const struct area *a)
 	struct area top = area_rows(a, 0, a->h - below), box = area_rows(a, a->h - below, below);
 	struct area in = paint_box(&top, ROLE_TITLE, _("Drills"));
 	list_paint(&s->list, &in, true);
-	in = paint_box(&box, ROLE_BORDER, o ? o->step->title : NULL);
+	CLEAN_STR title = STR_INIT(512);
+	if (o)
+		str_add(&title, o->step->title);
+	if (o && *o->variant)
+		str_addf(&title, " (%s)", drill_variant_name(o->step, o->variant));
+	in = paint_box(&box, ROLE_BORDER, o ? str_text(&title) : NULL);
 	if (!o)
 		return;
 	CLEAN_STR past = STR_INIT(512);

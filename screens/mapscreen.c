@@ -155,17 +155,21 @@ tick(void *ctx)
 	app_refresh(s->w->app);
 }
 
+static bool
+any_fresh(const struct mapscreen *s)
+{
+	const struct map_row *r;
+	vec_each(r, &s->rows.at)
+		if (map_row_is_fresh(s->w, r))
+			return true;
+	return false;
+}
+
 static void
 fade_later(struct mapscreen *s)
 {
-	const struct map_row *r;
-	if (s->tick)
-		return;
-	vec_each(r, &s->rows.at)
-		if (map_row_is_fresh(s->w, r)) {
-			s->tick = loop_timer_add(s->w->loop, TICK_MS, tick, s);
-			return;
-		}
+	if (!s->tick && any_fresh(s))
+		s->tick = loop_timer_add(s->w->loop, TICK_MS, tick, s);
 }
 
 /* To what stands there in the picture. */
@@ -185,14 +189,15 @@ map_paint(struct screen *screen, const struct area *a)
 	struct mapscreen *s = (struct mapscreen *)screen;
 	int below = detail_rows(s, a);
 	struct area top = area_rows(a, 0, a->h - below), detail = area_rows(a, a->h - below, below);
+	const char *title = any_fresh(s) ? _("Map (* state has just changed)") : _("Map");
 	if (map_is_drawn(s, &top)) {
 		const struct map_row *r = row_focused(s);
-		struct area in = paint_box(&top, ROLE_TITLE, _("Map"));
+		struct area in = paint_box(&top, ROLE_TITLE, title);
 		s->picture = in;
 		paint_target(&in, picture_hit, s);
 		mapdraw_paint(&s->draw, s->w, &in, r);
 	} else {
-		struct area in = paint_box(&top, ROLE_TITLE, _("Map"));
+		struct area in = paint_box(&top, ROLE_TITLE, title);
 		list_paint(&s->list, &in, true);
 	}
 	if (below)

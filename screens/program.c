@@ -102,7 +102,7 @@ verdict(enum run_mode mode, int code, const struct run_stats *st)
 		return _("The selected task failed; the cause is shown below. r retries.");
 	case EXIT_INPUT:
 		if (st->declined)
-			return _("Nothing was run, because a password is missing. Press F12 to try again.");
+			return _("You did not enter a password, so the run did not start, and the tasks that need it count as declined. F12 restarts the run and prompts again.");
 		return run_verdict(mode, code, st);
 	case EXIT_UNTOLD:
 		return _("Some tasks could not be checked. Press F5 once their machines answer.");
@@ -535,7 +535,7 @@ wizard_main(const struct wizard_setup *setup)
 	if (script)
 		shot_size(script, &app.term);
 	w.front = &front;
-	w.asker = (struct asker){ question_ask, &w, N_("This task was not run. Press r to retry it; you will be asked to confirm.") };
+	w.asker = (struct asker){ question_ask, &w, N_("This task was not run. r retries only this task, and repeats its question.") };
 	workspace_init(&w.ws, setup->sv, w.loop);
 	pager_init(&w.log);
 	w.app = app_new(w.loop, &app, &err);

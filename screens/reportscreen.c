@@ -471,7 +471,7 @@ report_hint(struct screen *screen)
 		return _("A run is in progress; the report is updated when it ends.");
 	if (s->report && !s->report->run)
 		return _("No results yet. F5 checks the machines without changing anything.");
-	return _("Enter shows the command and its output; = compares; w exports.");
+	return _("Enter shows a test's output; = compares with an earlier run; w exports.");
 }
 
 static bool

@@ -137,7 +137,7 @@ review_title(struct screen *screen)
 
 static const char *const risk_meanings[] = {
 	[RISK_READ_ONLY] = N_("read-only: changes nothing."),
-	[RISK_REVERSIBLE] = N_("reversible: changes the machine; u undoes it."),
+	[RISK_REVERSIBLE] = N_("reversible: bascule can undo it; press u on the step in its chapter."),
 	[RISK_DISRUPTIVE] = N_("disruptive: stops something for a while; asks right before it starts."),
 	[RISK_DESTRUCTIVE] = N_("destructive: erases data; asks first, unless the disk is verified empty."),
 };
@@ -154,9 +154,11 @@ risk_meaning(struct review *s)
 	if (r->risks[RISK_DESTRUCTIVE] || r->risks[RISK_DISRUPTIVE])
 		return _(risk_meanings[r->risks[RISK_DESTRUCTIVE] ? RISK_DESTRUCTIVE
 								  : RISK_DISRUPTIVE]);
+	if (s->mode == MODE_UNDO || !r->risks[RISK_REVERSIBLE])
+		return NULL;
 	return s->forecast->count[OUTLOOK_EXPECTED]
-		? _("likely: checked again after the earlier tasks, and changed only if needed.")
-		: NULL;
+		? _("likely: changed only if still needed. reversible: bascule can undo it (u).")
+		: _(risk_meanings[RISK_REVERSIBLE]);
 }
 
 /* How much was chosen. */
@@ -185,6 +187,8 @@ estimate_paint(const struct review *s, const struct area *a, int y, int x)
 		return;
 	str_add(&text, _("Estimated time: "));
 	duration_add(&text, s->sum.about_ms);
+	if (s->plan->simulated)
+		str_add(&text, _(" (the simulation is faster)"));
 	paint_clip(a, y, x, a->w - x, ROLE_ACCENT, str_text(&text), CLIP_END);
 }
 

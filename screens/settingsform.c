@@ -168,7 +168,7 @@ settings_form(struct settings *s, long row)
 			.get = setting_get, .set = setting_set, .when = setting_when,
 			.object = &s->places.at[i], .unused = setting_unused,
 			.suffix = settings_has_list(s, f) && form_type_of(f) != FORM_CHOICE
-				? "^T" : field_unit(f),
+				? _("^T list") : field_unit(f),
 		}));
 	}
 	form_init(&s->form, s->fields.at, s->fields.n);

@@ -126,7 +126,8 @@ row_edit(struct nic_table *t, size_t index)
 	const struct form_field rows[] = {
 		{ "name", _("Interface"),
 		  _("Its name on the machine. Ctrl-T lists the known names."),
-		  FORM_TEXT, .required = true, .suffix = "^T", FORM_CHARS(d->nic.name) },
+		  FORM_TEXT, .required = true, .suffix = _("^T list"),
+		  FORM_CHARS(d->nic.name) },
 		{ "network", _("Network"), _("The network that it is cabled to. Enter lists them."),
 		  FORM_CHOICE, d->networks, .get = network_get, .set = network_set, .object = d },
 		{ "address", _("Address"), _("Its address in that network. Empty: none."),

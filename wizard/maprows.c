@@ -121,7 +121,7 @@ lun_state(const struct map_lun *l)
 {
 	size_t held = lun_holders(l);
 	if (l->shared == TELL_YES)
-		return (struct state){ _("shared"), ROLE_OK };
+		return (struct state){ _("in use"), ROLE_OK };
 	if (held && held == l->holds.n)
 		return (struct state){ _("connected"), ROLE_OK };
 	if (held)

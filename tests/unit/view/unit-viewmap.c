@@ -172,7 +172,7 @@ test_rows(void **state)
 	row_check(&rows.rows.at[0], ALLOWED_YES, "nothing", "empty");
 	value("hv-1", "lun.content(vm)", "own");
 	lun_rows_fill(map, NULL, &rows);
-	row_check(&rows.rows.at[0], ALLOWED_OWN, "", "No action is needed");
+	row_check(&rows.rows.at[0], ALLOWED_OWN, "", "will not be formatted again");
 	lun_rows_done(&rows);
 	closed();
 }
