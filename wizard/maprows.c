@@ -117,12 +117,13 @@ lun_holders(const struct map_lun *l)
 }
 
 static struct state
-lun_state(const struct map_lun *l)
+lun_state(const struct viewmap *m, const struct map_lun *l)
 {
 	size_t held = lun_holders(l);
-	if (l->shared == TELL_YES)
+	bool everywhere = held && held == l->holds.n;
+	if (l->shared == TELL_YES || (everywhere && l->quorum && m->fencing == TELL_YES))
 		return (struct state){ _("in use"), ROLE_OK };
-	if (held && held == l->holds.n)
+	if (everywhere)
 		return (struct state){ _("connected"), ROLE_OK };
 	if (held)
 		return (struct state){ _("some nodes"), ROLE_WARN };
@@ -153,7 +154,7 @@ map_row_state(const struct wizard *w, const struct map_row *r, struct str *out, 
 	else if (r->kind == MAP_NODE)
 		s = node_state(w, &w->map->nodes.at[r->index]);
 	else if (r->kind == MAP_LUN)
-		s = lun_state(&w->map->luns.at[r->index]);
+		s = lun_state(w->map, &w->map->luns.at[r->index]);
 	else if (r->kind == MAP_VM)
 		s = vm_state(&w->map->vms.at[r->index]);
 	str_add(out, s.word);
