@@ -36,6 +36,7 @@ screen_drill_why(struct wizard *w, const struct step *drill)
 		return;
 	struct pager *p = screen_text(w, _("drills"), drill->title);
 	pager_add(p, drill->why, strlen(drill->why), ROLE_TEXT, false);
+	pager_home(p);
 }
 
 static void

@@ -8,6 +8,7 @@
 #include "engine/view/nassheet.h"
 
 enum { LIST_WIDTH = 24, MISTAKES_SHOWN = 6, WARNINGS_BYTES = 16384 };
+enum { FORM_ROWS = 22, GUIDE_ROWS = 8 }; /* on a tall screen; the guide has at least so many */
 enum { SHEET_COLUMNS = 76, SHEET_BYTES = 1 << 20 };
 
 /* ---- the sections ---- */
@@ -161,8 +162,9 @@ sheet_show(struct settings *s)
 	nas_sheet_init(&sheet, &s->model, nas_shown(s));
 	nas_sheet_text(&sheet, SHEET_COLUMNS, &text);
 	nas_sheet_done(&sheet);
-	pager_addf(screen_text(s->w, _("NAS sheet"), nas_shown(s)->name), ROLE_TEXT, false, "%s",
-		   str_text(&text));
+	struct pager *p = screen_text(s->w, _("NAS sheet"), nas_shown(s)->name);
+	pager_addf(p, ROLE_TEXT, false, "%s", str_text(&text));
+	pager_home(p);
 }
 
 /* ---- the screen ---- */
@@ -244,6 +246,11 @@ settings_paint(struct screen *screen, const struct area *a)
 	rows = rows > MISTAKES_SHOWN + 2 ? MISTAKES_SHOWN + 2 : rows;
 	struct area top = area_rows(a, 0, a->h - rows);
 	struct area left = area_cols(&top, 0, LIST_WIDTH), right = area_cols(&top, LIST_WIDTH, -1);
+	if (s->has_form && right.h >= FORM_ROWS + GUIDE_ROWS) {
+		struct area guide = area_rows(&right, FORM_ROWS, -1);
+		settings_guide_paint(s, &guide);
+		right = area_rows(&right, 0, FORM_ROWS);
+	}
 	struct area in = paint_box(&left, ROLE_BORDER, _("Sections"));
 	list_paint(&s->list, &in, !s->in_form);
 	CLEAN_STR title = STR_INIT(256);

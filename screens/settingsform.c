@@ -194,3 +194,36 @@ settings_take(struct settings *s, const char *text)
 	form_reload(&s->form);
 	s->form.unsaved = true;
 }
+
+/* ---- the guide ---- */
+
+static int
+guide_rows(const struct form_field *f, int w)
+{
+	return f->help && (!f->when || f->when(f)) ? paint_wrap_rows(w, f->help) : 0;
+}
+
+void
+settings_guide_paint(const struct settings *s, const struct area *a)
+{
+	struct area box = paint_box(a, ROLE_BORDER, _("What the settings mean"));
+	struct area labels = area_cols(&box, 0, box.w / 4), texts = area_cols(&box, box.w / 4, -1);
+	size_t first = s->in_form ? s->form.focus : 0;
+	int y = 0;
+
+	for (int rows = guide_rows(&s->fields.at[first], texts.w); first; first--)
+		if ((rows += guide_rows(&s->fields.at[first - 1], texts.w)) > box.h)
+			break;
+	for (size_t i = first; i < s->fields.n; i++) {
+		const struct form_field *f = &s->fields.at[i];
+		int rows = guide_rows(f, texts.w);
+		enum role role = s->in_form && i == s->form.focus ? ROLE_TEXT : ROLE_DIM;
+
+		if (y + rows > box.h)
+			return;
+		if (!rows)
+			continue;
+		paint_clip(&labels, y, 0, labels.w - 1, role, f->label, CLIP_END);
+		y += paint_wrap(&texts, y, role, f->help);
+	}
+}

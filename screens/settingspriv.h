@@ -68,6 +68,8 @@ void settings_form(struct settings *s, long row);
 const struct part *settings_part(const struct settings *s); /* the one shown; NULL = none */
 void *settings_object(const struct settings *s);                /* of a form that is there */
 const struct field *settings_focused(const struct settings *s); /* likewise */
+/* A box that explains the settings of the form, those around the focus if not all fit. */
+void settings_guide_paint(const struct settings *s, const struct area *a);
 /* Puts a text into the field with the focus. */
 void settings_take(struct settings *s, const char *text);
 /* The key of this section that a mistake is about; NULL = none. */

@@ -63,10 +63,19 @@ widest_choice(const struct form_field *ff)
 	return widest;
 }
 
+/* What a field of one line needs for its text and the cursor behind it; else 0. */
 static int
-value_columns(const struct form_field *ff, int room)
+typed_columns(const struct form *f, size_t i)
 {
-	int w = FIELD_MAX;
+	if (f->fields[i].type != FORM_TEXT || !f->state[i].editors.n)
+		return 0;
+	return text_width(str_text(&f->state[i].editors.at[0].text)) + 1;
+}
+
+static int
+value_columns(const struct form_field *ff, int text, int room)
+{
+	int w = text > FIELD_MAX ? text : FIELD_MAX;
 
 	if (ff->type == FORM_BOOL)
 		w = SWITCH - 1;
@@ -116,10 +125,16 @@ suffix_of(const struct form_field *ff)
 	return unused(ff) ? unused(ff) : ff->suffix;
 }
 
-/* A list whose lines would be cut beside its label stands below it, in the full width. */
+/* A text or a list that would be cut beside its label stands below it, in the full width. */
 static bool
 is_stacked(const struct form *f, const struct layout *l, size_t i)
 {
+	const char *suffix = suffix_of(&f->fields[i]);
+	int text = typed_columns(f, i);
+	int beside = l->w - l->label - GAP - (suffix ? text_width(suffix) + 1 : 0);
+
+	if (text > FIELD_MIN && text > beside && text <= l->w - GAP)
+		return true;
 	return !l->label || (f->fields[i].type == FORM_LIST && f->state[i].editors.n > 1 &&
 			     l->w - l->label - GAP < FIELD_MAX);
 }
@@ -133,13 +148,13 @@ place_field(const struct form *f, struct layout *l, size_t i)
 	int label_y = l->h, room = l->w - x, wrong = f->state[i].wrong_line;
 
 	l->h += stacked;
-	if (suffix_of(ff) && room - text_width(suffix_of(ff)) > FIELD_MIN)
+	if (suffix_of(ff) && !stacked && room - text_width(suffix_of(ff)) > FIELD_MIN)
 		room -= text_width(suffix_of(ff)) + 1;
 	for (int item = 0; item < (items ? items : 1); item++) {
 		struct spot *s = vec_add(&l->spots);
 
 		*s = (struct spot){ .field = i, .item = item, .y = l->h++, .x = x, .label_y = -1 };
-		s->w = value_columns(ff, room);
+		s->w = value_columns(ff, typed_columns(f, i), room);
 		if (!item)
 			s->label_y = label_y;
 		if (item + 1 == (wrong && wrong <= items ? wrong : items))
@@ -152,7 +167,7 @@ static void
 place_button(const struct form *f, struct layout *l, size_t i)
 {
 	struct spot *before = l->spots.n ? &l->spots.at[l->spots.n - 1] : NULL;
-	int w = value_columns(&f->fields[i], l->w), x = 0, y;
+	int w = value_columns(&f->fields[i], 0, l->w), x = 0, y;
 	struct spot *s;
 
 	if (before && f->fields[before->field].type != FORM_BUTTON) {
@@ -354,7 +369,9 @@ paint_spot(struct form *f, const struct layout *l, const struct spot *s, const s
 		paint_clip(a, y, 0, s->label_y == s->y ? l->label : a->w,
 			   s->field == f->focus && focused ? ROLE_ACCENT : plain, ff->label,
 			   CLIP_END);
-	if (!s->item && suffix_of(ff) && !(s->wrong_rows && s->wrong_y == s->y))
+	if (!s->item && suffix_of(ff) && s->label_y != s->y)
+		paint_right(a, y, 0, a->w, ROLE_DIM, suffix_of(ff));
+	else if (!s->item && suffix_of(ff) && !(s->wrong_rows && s->wrong_y == s->y))
 		paint_text(a, s->y - f->top, s->x + s->w + 1, ROLE_DIM, suffix_of(ff));
 	if (s->y >= f->top && s->y < f->top + a->h)
 		paint_value(f, s, &value, here);

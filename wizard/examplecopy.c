@@ -151,7 +151,8 @@ unused_clear(const struct example_copy *copy, struct model *m, const struct fiel
 		bool inherited = false;
 
 		for (size_t k = 0; k < section_count(&copy->example, f->section); k++)
-			inherited |= field_equal(f, object, section_at(&copy->example, f->section, k));
+			inherited |= field_equal(f, object,
+						 section_at(&copy->example, f->section, k));
 		if (inherited && field_unused(f, m, object))
 			field_set(f, m, object, "", &ignored);
 	}

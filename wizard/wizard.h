@@ -37,7 +37,7 @@ struct wizard_setup {
 	struct term_setup term;
 	const char *file;   /* the cluster file to begin with; NULL = Welcome */
 	enum world world;   /* of that file */
-	bool world_given;   /* by --world, and not the real one: "New cluster" does not ask for it */
+	bool world_given;   /* --world is lab or simulated: "New cluster" does not ask */
 	const char *faults; /* of a simulated world; NULL = none */
 	unsigned speed;     /* of the simulated world's clock; 0 = at once */
 	bool simulate;      /* begin with the built-in simulated cluster */

@@ -35,8 +35,9 @@ static void
 native_say(void *ctx, const char *text)
 {
 	struct native_run *n = ctx;
+	CLEANUP(freep) char *line = xasprintf("%s\n", text);
 
-	run_output(n->run, n->task, n->task->node, 1, text, strlen(text));
+	run_output(n->run, n->task, n->task->node, 1, line, strlen(line));
 }
 
 static void
