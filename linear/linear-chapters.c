@@ -265,7 +265,8 @@ chapters_show(struct linear *l)
 	linear_say(_("A number opens that chapter; a applies all chapters, l checks the machines, m describes the map, d lists the drills, < goes back, q quits."));
 	linear_say(_("v shows the validation report, j the journal, p the LUNs, h the glossary."));
 	linear_say(_("s opens the cockpit: the running cluster, and the actions on it."));
-	linear_say(_("Type 'values' for the desired and actual state, 'quorum' to move the quorum, or 'storage' to add a LUN."));
+	linear_say(_("Type 'values' for the desired and actual state, 'quorum' to move the quorum, "
+		     "or 'storage' to add a LUN."));
 	linear_say(_("r retries the failed tasks. During a run, r retries and k skips an "
 		     "optional step."));
 	linear_prompt("[q]:");

@@ -154,7 +154,8 @@ row_show(struct linear *l)
 	cockpit_offers(d->c, r, &d->offers);
 	for (size_t i = 0; i < d->offers.all.n; i++)
 		printf("  %zu  %s\n", i + 1, d->offers.all.at[i].label);
-	linear_say(d->offers.all.n ? _("Choose an action. Its effects are shown before anything changes.")
+	linear_say(d->offers.all.n ? _("Choose an action. Its effects are shown before anything "
+				       "changes.")
 				   : _("There is no action for this row now."));
 	linear_prompt("[<]:");
 }

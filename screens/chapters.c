@@ -141,7 +141,8 @@ chapters_hint(struct screen *screen)
 	if (n.word == VIEW_DECLINED)
 		return _("A declined task was not run. To retry it, select it and press r.");
 	if (n.todo || n.rest)
-		return _("A task is one step on one machine. F12 lists the changes before making any.");
+		return _("A task is one step on one machine. F12 lists the changes before making "
+			 "any.");
 	if (n.word == VIEW_OK && !strcmp(chapters_chapter(s)->chapter->id, "luns"))
 		return _("This chapter is OK. a adds storage, p lists the LUNs, e edits them.");
 	if (n.word == VIEW_OK && !strcmp(chapters_chapter(s)->chapter->id, "cluster"))

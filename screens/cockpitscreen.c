@@ -248,7 +248,8 @@ offers_show(struct cockpitscreen *s, const struct cockpit_row *r)
 		dialog_open(s->screen.app, &(struct dialog_spec){
 			.kind = DIALOG_CHOICE,
 			.title = r->name,
-			.text = _("Choose an action. Its effects are shown before anything changes."),
+			.text = _("Choose an action. Its effects are shown before anything "
+				  "changes."),
 			.choices = labels.at,
 			.nchoices = labels.n,
 			.done = offer_chosen,
@@ -365,7 +366,8 @@ static bool
 cockpit_may_leave(struct screen *screen, bool quit)
 {
 	struct cockpitscreen *s = (struct cockpitscreen *)screen;
-	const char *const choices[] = { _("Wait for the running tasks, then quit"), _("Quit now, without waiting") };
+	const char *const choices[] = { _("Wait for the running tasks, then quit"),
+					_("Quit now, without waiting") };
 
 	if (!cockpit_acts(s->c) || (quit && s->question))
 		return true;
@@ -376,7 +378,8 @@ cockpit_may_leave(struct screen *screen, bool quit)
 	dialog_open(screen->app, &(struct dialog_spec){
 		.kind = DIALOG_CHOICE,
 		.title = _("An action is in progress"),
-		.text = _("If you quit now, the action is not cancelled: the cluster finishes the change that has begun."),
+		.text = _("If you quit now, the action is not cancelled: the cluster finishes the "
+			  "change that has begun."),
 		.go = _("Quit"),
 		.back = _("Stay"),
 		.choices = choices,

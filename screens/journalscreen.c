@@ -118,7 +118,8 @@ journal_hint(struct screen *screen)
 {
 	struct journalscreen *s = (struct journalscreen *)screen;
 	return list_marked(&s->list) ? _("= compares the two marked runs.")
-				     : _("Enter opens a run. = compares it with the previous one, or two marked runs.");
+				     : _("Enter opens a run. = compares it with the previous one, "
+					 "or two marked runs.");
 }
 
 static void

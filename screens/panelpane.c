@@ -156,7 +156,8 @@ panels_hint(struct screen *screen)
 	const struct wizard *w = ((struct panels *)screen)->w;
 
 	return w->running ? working_hint(w)
-			  : _("Desired: from the cluster file. Actual: at the last check. F5 checks again.");
+			  : _("Desired: from the cluster file. Actual: at the last check. F5 "
+			      "checks again.");
 }
 
 /* The last row to begin with that still fills the box. */

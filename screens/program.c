@@ -98,11 +98,14 @@ verdict(enum run_mode mode, int code, const struct run_stats *st)
 		if (st->declined && !st->failed && mode == MODE_UNDO)
 			return _("The undo was declined; this task was left unchanged.");
 		if (st->declined && !st->failed)
-			return _("A declined task was not run. To retry it, select it and press r.");
+			return _("A declined task was not run. To retry it, select it and press "
+				 "r.");
 		return _("The selected task failed; the cause is shown below. r retries.");
 	case EXIT_INPUT:
 		if (st->declined)
-			return _("You did not enter a password, so the run did not start, and the tasks that need it count as declined. F12 restarts the run and prompts again.");
+			return _("You did not enter a password, so the run did not start, and the "
+				 "tasks that need it count as declined. F12 restarts the run and "
+				 "prompts again.");
 		return run_verdict(mode, code, st);
 	case EXIT_UNTOLD:
 		return _("Some tasks could not be checked. Press F5 once their machines answer.");
@@ -384,7 +387,8 @@ may_quit(void *ctx)
 		.title = drill ? _("A drill is in progress") : _("A run is in progress"),
 		.text = drill
 			? _("A drill causes a deliberate failure, and restores normal operation at the end.")
-			      : _("If you quit now, the running tasks are not cancelled: they finish on the machines. The next run collects their results."),
+			      : _("If you quit now, the running tasks are not cancelled: they "
+				  "finish on the machines. The next run collects their results."),
 		.go = _("Quit"),
 		.back = _("Stay"),
 		.choices = choices,
@@ -535,7 +539,8 @@ wizard_main(const struct wizard_setup *setup)
 	if (script)
 		shot_size(script, &app.term);
 	w.front = &front;
-	w.asker = (struct asker){ question_ask, &w, N_("This task was not run. r retries only this task, and repeats its question.") };
+	w.asker = (struct asker){ question_ask, &w, N_("This task was not run. r retries only this "
+						       "task, and repeats its question.") };
 	workspace_init(&w.ws, setup->sv, w.loop);
 	pager_init(&w.log);
 	w.app = app_new(w.loop, &app, &err);

@@ -137,7 +137,8 @@ review_title(struct screen *screen)
 
 static const char *const risk_meanings[] = {
 	[RISK_READ_ONLY] = N_("read-only: changes nothing."),
-	[RISK_REVERSIBLE] = N_("reversible: bascule can undo it; press u on the step in its chapter."),
+	[RISK_REVERSIBLE] = N_("reversible: bascule can undo it; press u on the step in its "
+			       "chapter."),
 	[RISK_DISRUPTIVE] = N_("disruptive: stops something for a while; asks right before it starts."),
 	[RISK_DESTRUCTIVE] = N_("destructive: erases data; asks first, unless the disk is verified empty."),
 };
@@ -274,7 +275,8 @@ review_hint(struct screen *screen)
 {
 	struct review *s = (struct review *)screen;
 	if (s->focus == ON_GO)
-		return _("Enter starts the run. You will be asked before any change not listed here.");
+		return _("Enter starts the run. You will be asked before any change not listed "
+			 "here.");
 	if (s->focus == ON_LIST)
 		return _("Enter explains the task and shows its script.");
 	return _("Nothing has been changed yet. To start, press F12, then Enter. Tab: task list.");

@@ -73,7 +73,8 @@ scope_ask(struct scope *s)
 	dialog_open(s->w->app, &(struct dialog_spec){
 		.kind = DIALOG_CHOICE,
 		.title = _("What do you want to apply?"),
-		.text = _("A chapter is a group of steps, and a task is one step on one machine. The next screen lists the changes before any is made."),
+		.text = _("A chapter is a group of steps, and a task is one step on one machine. "
+			  "The next screen lists the changes before any is made."),
 		.go = _("Show"),
 		.choices = scopes,
 		.nchoices = s->w->ws.world == WORLD_SIMULATED ? n : n - 1,

@@ -69,7 +69,8 @@ pane_running(const struct view *v, const struct task *t, struct pane *p)
 	duration_add(&spent, c.elapsed_ms);
 	duration_add(&takes, (int64_t)t->step->takes_s * 1000);
 	if (t->step->takes_s)
-		str_addf(&line, _("%s: %s so far; this step usually takes %s."), c.word, str_text(&spent), str_text(&takes));
+		str_addf(&line, _("%s: %s so far; this step usually takes %s."), c.word,
+			 str_text(&spent), str_text(&takes));
 	else
 		str_addf(&line, _("%s: %s so far."), c.word, str_text(&spent));
 	pane_wrap(p, ROLE_BUSY, str_text(&line));

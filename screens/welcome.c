@@ -97,7 +97,8 @@ welcome_hint(struct screen *screen)
 	long row = list_focus(&s->list);
 	if (row >= 0 && row < NCHOICES)
 		return _(choices[row].text);
-	return row > NCHOICES ? _("Open this cluster file again, with the same machines: real, lab or simulated.") : NULL;
+	return row > NCHOICES ? _("Open this cluster file again, with the same machines: real, lab "
+				  "or simulated.") : NULL;
 }
 
 static void

@@ -7,7 +7,8 @@ const struct guide_entry guide_words[] = {
 	{ N_("Admin host"),
 	  N_("The computer that runs bascule. It reaches the machines over SSH, and needs no agent on them.") },
 	{ N_("Chapter, step, task"),
-	  N_("A step is one thing to configure or test, and a chapter is a group of steps. A task is one step on one machine, LUN or VM.") },
+	  N_("A step is one thing to configure or test, and a chapter is a group of steps. A task "
+	     "is one step on one machine, LUN or VM.") },
 	{ N_("To do, waiting, unknown"),
 	  N_("To do: the check found that the task is not done. Waiting: the task needs another one first; this is not an error. Unknown: the task could not be checked, usually because a machine did not answer.") },
 	{ N_("Reversible, disruptive, destructive"),
@@ -56,7 +57,8 @@ const struct guide_entry guide_words[] = {
 	{ N_("Pins file"),
 	  N_("FILE.pins, beside the cluster file. It records the identities of the LUNs and machines.") },
 	{ N_("Probe"),
-	  N_("A ping or TCP connection that tests whether a VM responds. Lost probes measure the downtime.") },
+	  N_("A ping or TCP connection that tests whether a VM responds. Lost probes measure the "
+	     "downtime.") },
 	{ N_("Run and journal"),
 	  N_("One check, apply or undo, from start to end. The journal records every run.") },
 	{ N_("Watchdog"),

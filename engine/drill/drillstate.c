@@ -7,9 +7,9 @@
 #include "engine/drill/drillpriv.h"
 
 const char *const drill_stage_words[] = {
-	N_("waiting"),	      N_("preconditions"), N_("waiting for your confirmation"),  N_("baseline probes"),
-	N_("running"),	      N_("watching the recovery"),	      N_("restoring"), N_("audit"),
-	N_("done"),	      NULL,
+	N_("waiting"), N_("preconditions"), N_("waiting for your confirmation"),
+	N_("baseline probes"), N_("running"), N_("watching the recovery"), N_("restoring"),
+	N_("audit"), N_("done"), NULL,
 };
 const char *const drill_stage_ids[] = { "new",	    "checking",	 "asking",   "steady", "doing",
 					"watching", "restoring", "auditing", "ended",  NULL };

@@ -62,7 +62,8 @@ nic_word(struct nic *nic, int *stage, const char *word, struct err *err)
 		nic->role = NIC_SWITCH;
 		return 0;
 	}
-	return setting_reject(err, _("Example: enterprise 10.0.0.5/24 manage (manage: for SSH; switch: for VMs)"),
+	return setting_reject(err, _("Example: enterprise 10.0.0.5/24 manage (manage: for SSH; "
+				     "switch: for VMs)"),
 			      _("unexpected '%.80s' in the description of a NIC"), word);
 }
 
@@ -81,7 +82,8 @@ nic_parse(struct nic *nic, const char *text, struct err *err)
 	}
 	if (stage == 0)
 		return setting_reject(
-			err, _("Example: enterprise 10.0.0.5/24 manage (manage: for SSH; switch: for VMs)"),
+			err, _("Example: enterprise 10.0.0.5/24 manage (manage: for SSH; switch: "
+			       "for VMs)"),
 			_("'%.80s' is not a network"), text);
 	return 0;
 }

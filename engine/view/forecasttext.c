@@ -15,7 +15,8 @@ static const struct {
 	[OUTLOOK_SAME] = { N_("unchanged"), N_("Unchanged") },
 	[OUTLOOK_CHANGE] = { N_("will change"), N_("Will change") },
 	[OUTLOOK_EXPECTED] = { N_("likely"),
-			       N_("Likely to change (checked again when the earlier tasks are done)") },
+			       N_("Likely to change (checked again when the earlier tasks are "
+				  "done)") },
 	[OUTLOOK_TEST] = { N_("test"), N_("Tested afterwards") },
 	[OUTLOOK_SKIPPED] = { N_("skipped"), N_("Skipped") },
 	[OUTLOOK_HELD] = { N_("blocked"), N_("Cannot start") },

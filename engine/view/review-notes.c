@@ -145,7 +145,8 @@ lun_lost_add(struct str *out, const struct plan *p)
 	if (!seconds)
 		return;
 	duration_add(&takes, (int64_t)seconds * 1000);
-	str_addf(out, _("A node that loses a LUN is fenced within %s, unless all nodes lose that LUN."), str_text(&takes));
+	str_addf(out, _("A node that loses a LUN is fenced within %s, unless all nodes lose "
+			"that LUN."), str_text(&takes));
 }
 
 static bool

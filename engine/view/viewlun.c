@@ -131,10 +131,12 @@ lun_row_reason(const struct lun_row *row, struct str *out)
 		str_add(out, _("The LUN was inspected and is empty."));
 		break;
 	case ALLOWED_OWN:
-		str_add(out, _("The LUN is already formatted for this cluster, and will not be formatted again."));
+		str_add(out, _("The LUN is already formatted for this cluster, and will not be "
+			       "formatted again."));
 		break;
 	case ALLOWED_UNKNOWN:
-		str_add(out, _("Not inspected yet. bascule always checks what is on a LUN before formatting it."));
+		str_add(out, _("Not inspected yet. bascule always checks what is on a LUN before "
+			       "formatting it."));
 		break;
 	case ALLOWED_NO:
 		if (!row->lun)

@@ -74,7 +74,7 @@ test_outage(void **state)
 	assert_int_equal(paint_role_at(7, 11), ROLE_FAIL);
 	screen_has_row(8, ".          1  2                          .");
 	screen_has_row(9, ".0 s───────10 s──────20 s──────30 s──────.");
-	screen_has_row(10, ".6 of 30 probes lost                     .");
+	screen_has_row(10, ".6 of 30 probes lost  ▆ reply  × no reply.");
 	screen_has_row(11, ".1  10.0 s  hv-1 has lost its power      .");
 	screen_has_row(12, ".2  13.0 s  hv-1 was ^[[31mfenced        .");
 	screen_role_is("1  10.0 s", ROLE_FAIL);

@@ -153,7 +153,7 @@ test_rows(void **state)
 	struct lun_rows rows = { 0 };
 	lun_rows_fill(map, NULL, &rows);
 	assert_int_equal(rows.rows.n, 2);
-	row_check(&rows.rows.at[0], ALLOWED_UNKNOWN, "unknown", "will not be formatted");
+	row_check(&rows.rows.at[0], ALLOWED_UNKNOWN, "unknown", "before formatting it");
 	value("hv-1", "lun.wwid(vm)", "6001405deadbeef12345678");
 	value("hv-1", "lun.seen(vm)", "sdb 4294967296 ext4 old data");
 	value("hv-1", "lun.content(vm)", "foreign:ext4 old data");
