@@ -89,6 +89,7 @@ world_params(const struct model *m, enum world w, const struct node *n, char add
 		.known_hosts = or_null(n->ssh.known_hosts),
 		.shell = windows ? WIRE_POWERSHELL : WIRE_SH,
 		.sudo = n->ssh.sudo,
+		.controller = windows && (n->roles & ROLE_DC),
 		.config = w == WORLD_REAL, /* the lab says all there is to say of its machines */
 		.connect_ms = CONNECT_MS,
 	};

@@ -69,6 +69,7 @@ $samples = @{
 	MSFT_NetAdapter = { Get-NetAdapter }
 	MSFT_NetIPAddress = { Get-NetIPAddress }
 	MSFT_NetIPInterface = { Get-NetIPInterface }
+	MSFT_NetNeighbor = { Get-NetNeighbor }
 	MSFT_NetRoute = { Get-NetRoute }
 	MSFT_NetTCPConnection = { Get-NetTCPConnection -State Established }
 	MSFT_DNSClient = { Get-DnsClient }

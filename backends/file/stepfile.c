@@ -289,7 +289,8 @@ const struct stepfile_key step_keys[] = {
 	{ "msg.", KEY_CALL, .call = set_message,
 	  .help =
 	  "The text of the message ID, with {1} to {9} for its arguments. A message is looked "
-	  "for in the step, then in its chapter, then in lib/messages.ini." },
+	  "for in the platform's section, then in [step], then in the chapter, then in "
+	  "lib/messages.ini." },
 	{ 0 },
 };
 
@@ -398,29 +399,26 @@ stepfile_language(const struct reader *r, const char *key, char *name, size_t si
 	return !open || (str_starts(open + 1, r->lang) && !strcmp(open + 1 + strlen(r->lang), "]"));
 }
 
-/* A message in the wanted language replaces the plain one, whichever comes first in the file. */
-static void
-message_set(struct reader *r, const char *id, const char *text, bool plain)
-{
-	struct message *m;
-
-	vec_each(m, &r->step->messages)
-		if (!strcmp(m->id, id)) {
-			if (!plain)
-				m->text = arena_strdup(reader_arena(r), text);
-			return;
-		}
-	vec_push(&r->step->messages, ((struct message){ arena_strdup(reader_arena(r), id),
-							arena_strdup(reader_arena(r), text) }));
-}
-
+/* A platform's section overrides [step], and within a section the wanted language overrides the
+ * plain text, whichever comes first in the file. */
 static void
 set_message(struct reader *r, const struct ini_entry *e)
 {
+	int rank = 2 * (ini_word(platform_words, e->section) >= 0) + !!strchr(e->key, '[');
 	char name[INI_KEY_MAX + 1];
+	struct message new = { .rank = rank }, *m;
 
-	if (stepfile_language(r, e->key, name, sizeof name))
-		message_set(r, name + strlen("msg."), e->value, !strchr(e->key, '['));
+	if (!stepfile_language(r, e->key, name, sizeof name))
+		return;
+	new.id = arena_strdup(reader_arena(r), name + strlen("msg."));
+	new.text = arena_strdup(reader_arena(r), e->value);
+	vec_each(m, &r->step->messages)
+		if (!strcmp(m->id, new.id)) {
+			if (rank > m->rank)
+				*m = new;
+			return;
+		}
+	vec_push(&r->step->messages, new);
 }
 
 static void

@@ -21,6 +21,7 @@ struct bssh_params {
 	const struct bssh_params *jump; /* the machine to go through, which may have its own */
 	enum wire_shell shell;
 	bool sudo;               /* become root by sudo, unless the user is root */
+	bool controller;         /* creating the domain sets its password to domain.admin */
 	int family;              /* AF_INET, AF_INET6; 0 = any */
 	int connect_ms;          /* 10000: for each address, and for each wait of the login */
 	int silent_ms;           /* 3000: the link is then called silent */

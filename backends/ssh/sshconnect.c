@@ -32,6 +32,7 @@ struct attempt {
 	struct resolve *resolve; /* … while its name is looked up */
 	struct dial *dial;      /* … while it connects */
 	uint64_t timer;
+	bool domain_tried;      /* the secret domain.admin was asked for as the password */
 
 	/* whose turn it is */
 	struct login *login;
@@ -209,6 +210,18 @@ strangers_ask(struct attempt *a, const struct ask *ask)
 		ask_put(&asker, ask, on_strangers_answer, NULL);
 }
 
+/* After a controller has refused a password, the next one to try is the domain administrator's. */
+static void
+ask_domain_password(struct attempt *a, struct ask *ask)
+{
+	if (!a->login->controller || a->domain_tried || !str_starts(ask->id, "secret:login:"))
+		return;
+	a->domain_tried = true;
+	ask->id = "secret:domain.admin";
+	ask->text = _("Wrong password. If the domain has been created, the built-in "
+		      "Administrator has the password domain.admin.");
+}
+
 static void
 on_question(void *ctx)
 {
@@ -219,10 +232,12 @@ on_question(void *ctx)
 	const char *kept = q->type == ASK_SECRET ? answer_find(q->id)
 			   : stranger && !stranger_maybe(a->login) ? "yes" : NULL;
 
-	if (q->again)
+	if (q->again) {
 		answer_drop(q->id);
-	else if (kept)
+		ask_domain_password(a, &ask);
+	} else if (kept) {
 		return question_answer(a, kept);
+	}
 	loop_timer_del(a->loop, a->timer);
 	a->timer = 0;
 	if (stranger)

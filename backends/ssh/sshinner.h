@@ -28,7 +28,7 @@ struct login {
 	char *name, *host, *user, *key, *known_hosts;
 	int port, family, connect_ms, silent_ms, lost_ms, shell_ms;
 	enum wire_shell shell;
-	bool sudo;
+	bool sudo, controller;
 	struct login *jump;
 
 	bool config;              /* it has yet to be asked: login_configure() */

@@ -46,6 +46,7 @@ login_copy(struct login *to, const struct bssh_params *from)
 		.shell_ms = or_default(from->shell_ms, from->shell == WIRE_SH ? 60000 : 120000),
 		.shell = from->shell,
 		.sudo = from->sudo,
+		.controller = from->controller,
 	};
 	if (from->jump) {
 		to->jump = xcalloc(1, sizeof *to->jump);

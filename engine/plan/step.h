@@ -56,6 +56,7 @@ struct condition {
 };
 
 struct message {
+	int rank; /* of several texts for one id, the highest is kept */
 	char *id;   /* "foreign" */
 	char *text; /* with {1} {2}, in the language of the catalogue */
 };

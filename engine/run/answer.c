@@ -47,10 +47,10 @@ run_forget_pins(struct run *r, struct task *t)
 static bool
 task_may_still_settle(struct run *r, const struct task *t)
 {
-	enum { SETTLE_MS = 15 * 60 * 1000 };
+	int64_t waited_ms = loop_now_ms(r->loop) - t->since_ms;
 
 	return r->plan->model->cluster.platform == PLATFORM_HYPERV && !r->stopping &&
-	       run_progress(r, t)->job.restarted && loop_now_ms(r->loop) - t->since_ms < SETTLE_MS;
+	       run_progress(r, t)->job.restarted && waited_ms < t->step->limit_s * 1000L;
 }
 
 /* Ends a task with the result of the check that followed its change. */

@@ -57,7 +57,8 @@ public static partial class Call
 	static Disk DiskOf(World w, Part p) => w.Me.Disks.First(d => w.Luns[d.Lun].Parts.Contains(p));
 
 	static PSObject ShowVolume(World w, Part p) =>
-		New("MSFT_Volume", ("DriveLetter", w.Me.Letters.GetValueOrDefault(p.Guid)), ("FileSystemLabel", p.Label), ("FileSystem", p.FileSystem), ("Size", p.Size));
+		New("MSFT_Volume", ("DriveLetter", w.Me.Letters.GetValueOrDefault(p.Guid)), ("FileSystemLabel", p.Label),
+			("FileSystem", p.FileSystem), ("Size", p.Size), ("SizeRemaining", p.Size));
 
 	// What the storage module makes of a number, in the machine's language. The French words are a guess:
 	// nobody could show a French server's.

@@ -10,7 +10,8 @@ public static partial class Call
 	{
 		acts["Get-NetAdapter"] = (w, a) => Cards(w, a, "Name").Where(n => !a.Flag("Physical") || !n.Virtual)
 			.Select(n => New("MSFT_NetAdapter", ("Name", n.Name), ("InterfaceAlias", n.Name),
-				("MacAddress", n.Mac),
+				("MacAddress", n.Mac), ("Speed", 1000000000UL),
+				("InterfaceIndex", w.Me.Nics.IndexOf(n) + 2),
 				("Status", w.Me.Cut.Contains(n.Network) ? "Disconnected" : "Up"),
 				("InterfaceDescription", "Model Adapter " + n.Mac)));
 		acts["Get-NetIPAddress"] = GetAddress;
@@ -22,7 +23,9 @@ public static partial class Call
 		acts["Get-NetRoute"] = (w, a) => Routes(w, a).Select(n => New("MSFT_NetRoute", ("InterfaceAlias", n.Name), ("DestinationPrefix", "0.0.0.0/0"), ("NextHop", n.Gateway)));
 		acts["Remove-NetRoute"] = (w, a) => { foreach (var n in Routes(w, a).ToList()) n.Gateway = ""; return nothing; };
 		acts["Get-NetTCPConnection"] = Connections;
-		acts["Get-DnsClient"] = (w, a) => Cards(w, a, "InterfaceAlias").Select(n => New("MSFT_DNSClient", ("InterfaceAlias", n.Name), ("RegisterThisConnectionsAddress", n.Registers)));
+		acts["Get-DnsClient"] = (w, a) => Cards(w, a, "InterfaceAlias").Select(n =>
+			New("MSFT_DNSClient", ("InterfaceAlias", n.Name), ("ConnectionSpecificSuffix", ""),
+				("RegisterThisConnectionsAddress", n.Registers)));
 		acts["Set-DnsClient"] = (w, a) => { foreach (var n in Cards(w, a, "InterfaceAlias")) n.Registers = a.Flag("RegisterThisConnectionsAddress"); return nothing; };
 		acts["Get-DnsClientServerAddress"] = (w, a) => Cards(w, a, "InterfaceAlias").Select(n => New("MSFT_DNSClientServerAddress", ("InterfaceAlias", n.Name), ("ServerAddresses", n.DnsServers.ToArray())));
 		acts["Set-DnsClientServerAddress"] = (w, a) => { foreach (var n in Cards(w, a, "InterfaceAlias")) n.DnsServers = a.Flag("ResetServerAddresses") ? new() : a.List("ServerAddresses"); return nothing; };

@@ -17,7 +17,7 @@ public static partial class Call
 				throw new DirectoryNotFoundException();
 			w.Me.Shares.Add(new FileShareEntry {
 				Name = a.Text("Name"), Path = a.Text("Path"), Full = a.List("FullAccess") });
-			return nothing;
+			return One(New("MSFT_SmbShare", ("Name", a.Text("Name")), ("Path", a.Text("Path"))));
 		};
 		acts["Remove-SmbShare"] = (w, a) => { w.Me.Shares.Remove(FindShare(w, a)); return nothing; };
 		acts["Get-SmbShareAccess"] = (w, a) => FindShare(w, a).Full.Select(account =>
@@ -58,8 +58,8 @@ public static partial class Call
 		if (share == null || !server.Up)
 			throw Refused.From("Win32 error 53", "The network path was not found.");
 		Identity(w, server.Name);
-		if (!share.Full.Any(x => Same(x, account)) || !server.Grants.Any(x =>
-			Same(x, share.Path + " " + account)))
+		if (!share.Full.Any(x => Same(x, account) || Same(x, "Everyone")) ||
+			!server.Grants.Any(x => Same(x, share.Path + " " + account)))
 			throw Refused.From("Win32 error 5", "Access is denied.");
 		DropWitness(w);
 		var r = new ClusterResource {
@@ -69,6 +69,6 @@ public static partial class Call
 		w.Cluster.Resources.Add(r);
 		w.Cluster.Witness = r.Id;
 		Hold(w);
-		return nothing;
+		return acts["Get-ClusterQuorum"](w, null);
 	}
 }

@@ -153,14 +153,16 @@ public static partial class Call
 				("Version", m.Version ?? Builds[w.Version]), ("ProductType", m.Controller ? 2 : 3),
 				("TotalVisibleMemorySize", 16777216UL), ("FreePhysicalMemory", 12582912UL))),
 			"Win32_ComputerSystem" => One(New(name, ("Name", m.Name.ToUpperInvariant()), ("PartOfDomain", (m.NextDomain ?? m.Domain) != ""), ("Domain", (m.NextDomain ?? m.Domain) == "" ? "WORKGROUP" : m.NextDomain ?? m.Domain),
-				("DomainRole", m.Controller ? 5 : m.Domain != "" ? 3 : 2), ("HypervisorPresent", m.Has("Hyper-V")), ("TotalPhysicalMemory", 17179869184UL))),
+				("DomainRole", m.Controller ? 5 : m.Domain != "" ? 3 : 2), ("HypervisorPresent", m.Has("Hyper-V")),
+				("Manufacturer", "Model"), ("TotalPhysicalMemory", 17179869184UL))),
 			"Win32_Service" => m.Services.TryGetValue(asked, out var s) ? One(New(name, ("Name", asked), ("State", s.State), ("StartMode", s.Mode), ("ProcessId", s.State == "Running" ? (uint)(1000 + m.Services.Keys.ToList().IndexOf(asked)) : 0u))) : nothing,
 			"Win32_LogonSession" => One(New(name, ("LogonType", Session.Now.Logon switch { "password" => 8u, "batch" => 4u, "system" => 5u, _ => 3u }))),
 			"Win32_UserAccount" when m.Controller => nothing, // a controller has no local accounts
 			"Win32_UserAccount" => One(New(name, ("Name", w.Administrator), ("SID", m.Sid + "-500")),
 				New(name, ("Name", "Guest"), ("SID", m.Sid + "-501"))),
 			"Win32_Process" => One(New(name, ("Name", "sshd.exe"), ("ProcessId", SshProcess))),
-			"Win32_Processor" => One(New(name, ("Manufacturer", m.CpuMaker), ("Name", m.Cpu))),
+			"Win32_Processor" => One(New(name, ("Manufacturer", m.CpuMaker), ("Name", m.Cpu),
+				("VirtualizationFirmwareEnabled", !m.Has("Hyper-V")))),
 			"WT_Host" when m.Runs("WinTarget") =>
 				m.Targets.Select(t => New(name, ("HostName", t.Name),
 					("Sessions", TargetSessions(w, t)))),

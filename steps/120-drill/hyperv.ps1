@@ -183,7 +183,15 @@ function drill_patience {
 	return (drill_number (Get-Cluster) 'ResiliencyDefaultPeriod' 0) * 1000
 }
 
+# Of two nodes without a witness only one has a vote, and the cluster stops if that one fails.
+function drill_warn_no_witness {
+	if ((@(Get-ClusterNode).Count -eq 2) -and ((Get-ClusterQuorum).QuorumResource -eq $null)) {
+		warn 'two-without-witness' $drill_node
+	}
+}
+
 function predict_lost {
+	drill_warn_no_witness
 	$noticed = drill_noticed
 	$patience = drill_patience
 	value 'predict.detect' $noticed

@@ -57,6 +57,32 @@ function domain_wait {
 	}
 }
 
+# A DNS server registers every address that it listens on, so it must not listen on the storage network.
+function domain_stray_addresses {
+	return @((Get-DnsServerSetting -All).ListeningIPAddress | ForEach-Object -Process { [string]$_ } |
+		Where-Object -FilterScript { ($_ -ne $node_address) -and ($_ -notmatch '^127\.|:') })
+}
+
+function domain_check_listening {
+	foreach ($address in @(domain_stray_addresses)) {
+		todo 'listens' $node_name $address
+	}
+}
+
+# Makes the DNS server listen on the management address alone.
+function domain_limit_listening {
+	if (@(domain_stray_addresses).Count -eq 0) {
+		return
+	}
+	$setting = Get-DnsServerSetting -All
+	$setting.ListeningIPAddress = @($node_address)
+	Set-DnsServerSetting -InputObject $setting
+	Restart-Service -Name DNS -Force
+	if ([int](domain_system).DomainRole -ge 4) {
+		$null = until_true 120 { holds { Get-DnsServerZone -Name $domain_name } }
+	}
+}
+
 # A promotion or demotion shows only after the restart, and is refused a second time: where the console was lost
 # before that restart, the restart is all that is left to do.
 function domain_change_role([scriptblock]$change) {

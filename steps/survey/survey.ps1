@@ -135,7 +135,8 @@ function survey_listen {
 	$socket = New-Object -TypeName Net.Sockets.UdpClient -ArgumentList ([Net.Sockets.AddressFamily]::InterNetworkV6)
 	foreach ($adapter in $adapters) {
 		foreach ($peer in $peers) {
-			survey_optional { $null = $socket.Send([byte[]]@(0), 1, $peer + '%' + $adapter.ifIndex, 9) }
+			$scoped = $peer + '%' + $adapter.InterfaceIndex
+			survey_optional { $null = $socket.Send([byte[]]@(0), 1, $scoped, 9) }
 		}
 	}
 	[Threading.Thread]::Sleep(3000)

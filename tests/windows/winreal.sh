@@ -99,6 +99,10 @@ case_machines()
 	control reading second-restart
 	console apply --only=machines/identity,machines/address,machines/packages --nodes=hv-1
 	good "a feature that restarts the machine twice is waited for"
+	control deny hv-1 iscsicli.exe
+	sed -i '/^\[node hv-1\]/a iqn = iqn.2026-01.lan.cluster:other' "$file"
+	console apply --only=initiator/service --nodes=hv-1
+	stops "a program that fails" 'iscsicli.exe NodeName .*exit code 5'
 }
 
 # The scripts work under the other reading of each source, and an unreadable verdict is unknown.
@@ -129,4 +133,19 @@ case_isolated()
 	start whole --verbose
 	drill service:killed
 	is "the VM of an isolated node is paused" "$(grep -c '^ok *downtime was [1-9]' "$tmp/out")" 1
+	is "a cluster with a witness gets no warning" "$(grep -c 'no witness' "$tmp/out")" 0
+}
+
+# A second controller that has a storage NIC too.
+case_controllers()
+{
+	lab 2022 en '$a [node dc-2]\nroles = dc\nnic.Ethernet = enterprise 192.168.1.99/24 manage
+		$a nic.Ethernet 2 = storage 10.10.20.99/24'
+	console apply --through=domain
+	good "two controllers"
+	is "the second one publishes only its management address" "$(asked dc-2 \
+		'"$((Get-DnsServerResourceRecord cluster.lan -Name dc-2 -RRType A).RecordData.IPv4Address)"')" \
+		192.168.1.99
+	console check --through=domain
+	good "and nothing is left to do"
 }

@@ -5,10 +5,14 @@ function Check {
 		return
 	}
 	if ((drill_at) -ne $drill_node) {
+		if ($drill_variant -eq 'killed') {
+			drill_warn_no_witness
+		}
 		predict_nothing
 	} elseif ($drill_variant -ne 'killed') {
 		predict_saved
 	} elseif ((drill_patience) -gt 60000) {
+		drill_warn_no_witness
 		value 'predict.detect' (drill_noticed)
 		value 'predict.outage' 60000
 		value 'predict.limit' ((drill_noticed) + 120000)

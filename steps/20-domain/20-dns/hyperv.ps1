@@ -34,17 +34,9 @@ function dns_back($name, $address) {
 	return ($known.Count -eq 1) -and ((([string]$known[0].RecordData.PtrDomainName).TrimEnd('.')) -eq ($name + '.' + $domain_name))
 }
 
-# A DNS server registers every address that it listens on, so it must not listen on the storage network.
-function dns_stray_addresses {
-	return @((Get-DnsServerSetting -All).ListeningIPAddress | ForEach-Object -Process { [string]$_ } |
-		Where-Object -FilterScript { ($_ -ne $node_address) -and ($_ -notmatch '^127\.|:') })
-}
-
 function Check {
 	domain_wait
-	foreach ($address in @(dns_stray_addresses)) {
-		todo 'listens' $node_name $address
-	}
+	domain_check_listening
 	foreach ($row in @(dns_rows)) {
 		if ($row[2] -ne 'present') {
 			if (@(dns_known $domain_name $row[0] 'A').Count -gt 0) {
@@ -76,13 +68,7 @@ function dns_zone($address) {
 }
 
 function Apply {
-	if (@(dns_stray_addresses).Count -gt 0) {
-		$setting = Get-DnsServerSetting -All
-		$setting.ListeningIPAddress = @($node_address)
-		Set-DnsServerSetting -InputObject $setting
-		Restart-Service -Name DNS -Force
-		$null = until_true 120 { holds { Get-DnsServerZone -Name $domain_name } }
-	}
+	domain_limit_listening
 	foreach ($row in @(dns_rows)) {
 		$where = dns_reverse $row[1]
 		if ($row[2] -eq 'present') {

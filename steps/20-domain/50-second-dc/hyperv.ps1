@@ -3,6 +3,7 @@ function Check {
 		todo 'no-controller' $node_name
 	}
 	domain_wait
+	domain_check_listening
 	foreach ($partner in @(Get-ADReplicationPartnerMetadata -Target $node_name)) {
 		if ([int]$partner.LastReplicationResult -ne 0) {
 			todo 'apart' $partner.Partner
@@ -10,8 +11,9 @@ function Check {
 	}
 }
 
-# Each controller asks the other first, itself second.
+# Each controller asks the other first, itself second. The step domain/dns removes records of other addresses.
 function Apply {
+	domain_limit_listening
 	if ([int](domain_system).DomainRole -ge 4) {
 		return
 	}

@@ -161,7 +161,7 @@ test_median(void **state)
 static struct loop *loop;
 static struct sim *sim;
 static struct drill *drill;
-static int code, samples, stages;
+static int code, error_code, samples, stages;
 static bool stop_once_silent, abort_once_silent, stop_at_once;
 
 /* ---- a program that prints a secret while the drill looks on ---- */
@@ -196,14 +196,42 @@ leaking_exec(struct transport *t, const struct exec_req *req)
 	return real_exec(t, req);
 }
 
+/* ---- a login shell that turns every exit status but 0 into 1, on a node that is busy ---- */
+
+static bool flattening;
+static struct exec_req flattened;
+
+static void
+flattened_done(void *ctx, int status, const struct err *err)
+{
+	CLEAN_STR busy = STR_INIT(256);
+
+	(void)status;
+	str_addf(&busy, "@%s busy\tother:1:a\t60\n", flattened.nonce);
+	flattened.on_out(ctx, 1, str_text(&busy), busy.len);
+	flattened.on_done(ctx, 1, err);
+}
+
+static struct exec *
+flattening_exec(struct transport *t, const struct exec_req *req)
+{
+	struct exec_req changed = *req;
+
+	if (req->verb == VERB_CHECK && !flattened.on_done) {
+		flattened = *req;
+		changed.on_done = flattened_done;
+	}
+	return real_exec(t, &changed);
+}
+
 static struct transport *
-connect_leaking(struct transport *t)
+connect_altered(struct transport *t)
 {
 	static struct transport_ops ops;
 
 	real_exec = t->ops->exec;
 	ops = *t->ops;
-	ops.exec = leaking_exec;
+	ops.exec = leaking ? leaking_exec : flattening_exec;
 	t->ops = &ops;
 	return t;
 }
@@ -217,7 +245,9 @@ connect_sim(struct loop *l, const struct model *m, enum world w, const struct no
 	(void)w;
 	(void)asker;
 	(void)err;
-	return leaking ? connect_leaking(sim_connect(sim, node)) : sim_connect(sim, node);
+	if (leaking || flattening)
+		return connect_altered(sim_connect(sim, node));
+	return sim_connect(sim, node);
 }
 
 static struct ping_spec measured;
@@ -275,6 +305,8 @@ on_event(void *ctx, const struct drill_event *e)
 	(void)ctx;
 	if (e->text)
 		str_addn(&heard, e->text, e->len);
+	if (e->err)
+		error_code = e->err->code;
 	samples += e->type == DRILL_EV_SAMPLE;
 	stages += e->type == DRILL_EV_STAGE;
 	if (stop_at_once && e->type == DRILL_EV_SAMPLE)
@@ -303,7 +335,7 @@ drill_run(const char *variant, const char *node, struct journal *journal)
 	struct err err = { 0 };
 
 	code = -1;
-	samples = stages = 0;
+	error_code = samples = stages = 0;
 	str_clear(&heard);
 	snprintf(opts.args.variant, sizeof opts.args.variant, "%s", variant);
 	snprintf(opts.args.node, sizeof opts.args.node, "%s", node ? node : "");
@@ -671,6 +703,17 @@ test_drill_tells_no_secret(void **state)
 	assert_null(memmem(kept.s, kept.len, "hunter2000", 10));
 }
 
+static void
+test_drill_busy_by_line(void **state)
+{
+	(void)state;
+	flattening = true;
+	drill_run("", "n1", NULL);
+	flattening = false;
+	assert_int_not_equal(code, 0);
+	assert_int_equal(error_code, E_BUSY);
+}
+
 int
 main(void)
 {
@@ -694,6 +737,8 @@ main(void)
 		cmocka_unit_test_setup_teardown(test_drill_usual_variant, world_setup, world_teardown),
 		cmocka_unit_test_setup_teardown(test_drill_journal, world_setup, world_teardown),
 		cmocka_unit_test_setup_teardown(test_drill_tells_no_secret, world_setup, world_teardown),
+		cmocka_unit_test_setup_teardown(test_drill_busy_by_line, world_setup,
+						world_teardown),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -130,6 +130,36 @@ test_language(void **state)
 }
 
 static void
+test_platform_messages(void **state)
+{
+	static const struct {
+		enum platform platform;
+		const char *lang, *expected;
+	} cases[] = {
+		{ PLATFORM_LINUX, "en", "ab" },	 { PLATFORM_LINUX, "fr", "AB" },
+		{ PLATFORM_HYPERV, "en", "cd" }, { PLATFORM_HYPERV, "fr", "Cd" },
+	};
+
+	(void)state;
+	tiny_file("10-a/10-x/step.ini", "[step]\ntitle = X\nmsg.m = a\nmsg.m[fr] = A\nmsg.n = b\n"
+					"msg.n[fr] = B\n[hyperv]\nmsg.m[fr] = C\nmsg.m = c\n"
+					"msg.n = d\n[sim]\ntakes = 1\n");
+	tiny_file("10-a/10-x/linux.sh", "check() { return 0; }\n");
+	tiny_file("10-a/10-x/hyperv.ps1", "function Check { 0 }\n");
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		CLEAN_STR text = STR_INIT(256);
+
+		catalog_free(catalog);
+		catalog = catalog_read_dir(tiny_dir, cases[i].platform, cases[i].lang, tiny_note,
+					   NULL);
+		assert_string_equal(tiny_notes, "");
+		step_message(catalog_step(catalog, "a/x"), "m", NULL, 0, &text);
+		step_message(catalog_step(catalog, "a/x"), "n", NULL, 0, &text);
+		assert_string_equal(str_text(&text), cases[i].expected);
+	}
+}
+
+static void
 test_mistakes(void **state)
 {
 	(void)state;
@@ -273,6 +303,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		T(test_defaults), T(test_everything), T(test_language), T(test_mistakes),
+		T(test_platform_messages),
 		T(test_no_title), T(test_no_check),   T(test_no_file),	T(test_platforms),
 		T(test_no_title), T(test_no_check),   T(test_no_file),	T(test_sim_only),
 		T(test_order),	  T(test_noise),

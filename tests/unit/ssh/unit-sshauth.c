@@ -300,6 +300,27 @@ a_password_is_asked_once(void **state)
 }
 
 static void
+a_controller_is_tried_with_the_domain_password(void **state)
+{
+	static const char *const changed[] = { "secret:login:node", "former",
+					       "secret:domain.admin", PASSWORD, NULL };
+	struct sshd *d = password_server("PasswordAuthentication yes\n");
+	struct bssh_params p = sshd_params(d);
+
+	(void)state;
+	p.user = "rock";
+	p.key = NULL;
+	fresh_front(changed);
+	assert_int_equal(try_login(&p), E_AUTH);
+	p.controller = true;
+	fresh_front(changed);
+	assert_int_equal(try_login(&p), 0);
+	assert_int_equal(try_login(&p), 0);
+	assert_int_equal(front.asked[ASK_SECRET], 2);
+	sshd_stop(d);
+}
+
+static void
 prompts_are_answered(void **state)
 {
 	static const char *const right[] = { "secret:login:node", PASSWORD, NULL };
@@ -408,6 +429,7 @@ main(void)
 		cmocka_unit_test(a_certificate_beside_the_key),
 		cmocka_unit_test(the_agent),
 		cmocka_unit_test(a_password_is_asked_once),
+		cmocka_unit_test(a_controller_is_tried_with_the_domain_password),
 		cmocka_unit_test(prompts_are_answered),
 		cmocka_unit_test(two_ways_in_one_login),
 		cmocka_unit_test(sudo_by_nonce),
