@@ -57,6 +57,14 @@ function refused($id, [scriptblock]$order) {
 	}
 }
 
+function resources($type) {
+	Get-ClusterResource | Where-Object -FilterScript { [string]$_.ResourceType.Name -eq $type }
+}
+
+function parameter($object, $name) {
+	return ([string](Get-ClusterParameter -InputObject $object -Name $name).Value).Trim('{}')
+}
+
 $askable = $true
 $nobody = 'bascule-nobody'
 ask 'missing-feature' 'no error' { error_kind { Get-WindowsFeature -Name $nobody } }
@@ -122,6 +130,40 @@ given (runs 'ClusSvc') {
 	ask 'service-start' 'Auto' { (Get-CimInstance -ClassName Win32_Service -Filter "Name = 'ClusSvc'").StartMode }
 	ask 'group-type' 'True' { @(Get-ClusterGroup | ForEach-Object -Process { [string]$_.GroupType }) -contains 'AvailableStorage' }
 	ask 'node-state' 'Up' { (first (Get-ClusterNode)).State }
+	ask 'storage-tests' 'True' {
+		@(Test-Cluster -List | Where-Object -FilterScript { $_.DisplayName -match 'SCSI-3' }).Count -gt 0
+	}
+	ask 'cluster-name-key' 'True' {
+		$key = 'HKEY_LOCAL_MACHINE\SYSTEM\CurrentControlSet\Services\ClusSvc\Parameters'
+		[Microsoft.Win32.Registry]::GetValue($key, 'ClusterName', '') -eq (Get-Cluster).Name
+	}
+	ask 'cluster-disk-id' 'True' {
+		$disk = first (Get-Disk | Where-Object -FilterScript { $_.IsClustered -and ($_.Number -ne $null) })
+		$known = @(Get-CimInstance -Namespace 'root/MSCluster' -ClassName MSCluster_Disk)
+		if ($disk -ne $null) {
+			@($known | ForEach-Object -Process { ([string]$_.GptGuid).Trim('{}') }) -contains
+				([string]$disk.Guid).Trim('{}')
+		}
+	}
+	ask 'address-parameter' 'True' {
+		$address = first (resources 'IP Address')
+		if ($address -ne $null) { (parameter $address 'Address') -ne '' }
+	}
+	ask 'share-path' 'True' {
+		$witness = first (resources 'File Share Witness')
+		if ($witness -ne $null) { (parameter $witness 'SharePath').StartsWith('\\') }
+	}
+	ask 'csv-no-parameters' 'False' {
+		$volume = first (Get-ClusterSharedVolume)
+		if ($volume -ne $null) { (error_kind { parameter $volume 'DiskIdGuid' }) -ne 'no error' }
+	}
+	given ($askable -and (runs 'vmms')) {
+		ask 'vm-id' 'True' {
+			$vm = first (Get-VM | Where-Object -FilterScript { $_.IsClustered })
+			$ids = @(resources 'Virtual Machine' | ForEach-Object -Process { parameter $_ 'VmID' })
+			if ($vm -ne $null) { $ids -contains [string]$vm.Id }
+		}
+	}
 }
 ask 'join-key' 'absent' {
 	if ([Microsoft.Win32.Registry]::LocalMachine.OpenSubKey('SYSTEM\CurrentControlSet\Services\Netlogon\JoinDomain') -eq $null) { 'absent' } else { 'present' }
@@ -138,7 +180,7 @@ $unasked = 'account-twice address-twice card-follows-switch chap-length cluster-
 	rename-same resource-name-twice role-local-disk role-twice set-running-vm silent-portal small-vhd
 	start-disabled start-no-member start-quarantined starwind-closed starwind-image-used starwind-login
 	starwind-no-image starwind-target-twice switch-card-bound switch-no-card target-twice validation-verdict
-	vm-no-vhd weak-restore-password witness-in-role witness-missing wrong-chap csv-no-parameters remove-csv'
+	vm-no-vhd weak-restore-password witness-in-role witness-missing wrong-chap remove-csv'
 foreach ($name in -split $unasked) {
 	ask $name '' { }
 }

@@ -276,12 +276,37 @@ place_bare(const struct run *r, const struct task *t)
 	return p->placing.answers.n ? &p->placing.answers.at[0] : NULL;
 }
 
+static bool
+answer_is_refusal(const struct answer *a)
+{
+	const struct held_event *s;
+
+	if (!a->answered || !(a->claims & CLAIM_QUORATE) || strcmp(a->exit_text, "1") != 0)
+		return false;
+	vec_each(s, &a->buffered)
+		if (s->type == EV_REASON)
+			return true;
+	return false;
+}
+
+/* No member takes the task, and each has said why it cannot. The first reason is reported. */
+static const struct answer *
+place_refused(const struct progress *p)
+{
+	const struct answer *a;
+
+	vec_each(a, &p->placing.answers)
+		if (!answer_is_refusal(a))
+			return NULL;
+	return p->placing.answers.n ? &p->placing.answers.at[0] : NULL;
+}
+
 static void
 place_decide(struct run *r, struct task *t)
 {
 	struct progress *p = run_progress(r, t);
 	const struct answer *other, *a = place_pick(t, p->placing.answers.at, p->placing.answers.n, &other);
-	const struct answer *bare = a ? NULL : place_bare(r, t);
+	const struct answer *bare = a ? NULL : place_bare(r, t), *refusal = place_refused(p);
 
 	if (p->stage != STAGE_CHECKING && p->stage != STAGE_VERIFYING) {
 		/* it has ended meanwhile, or its job was found */
@@ -297,6 +322,9 @@ place_decide(struct run *r, struct task *t)
 	} else if (bare && p->stage == STAGE_CHECKING) {
 		answer_replay_reason(r, t, bare);
 		task_answered(r, t, "7");
+	} else if (refusal && p->stage == STAGE_CHECKING) {
+		answer_replay_reason(r, t, refusal);
+		task_answered(r, t, refusal->exit_text);
 	} else {
 		place_nowhere(r, t);
 	}

@@ -6,6 +6,15 @@ using System.Linq;
 using System.Management.Automation;
 using System.Threading;
 
+// A node, group or resource type that another object refers to. As on Windows, it equals its name.
+public class NamedObject(string name)
+{
+	public string Name => name;
+	public override string ToString() => name;
+	public override bool Equals(object other) => name.Equals(other?.ToString(), StringComparison.OrdinalIgnoreCase);
+	public override int GetHashCode() => StringComparer.OrdinalIgnoreCase.GetHashCode(name);
+}
+
 // A resource as PowerShell shows it; a new name takes effect at once.
 [Shows("ClusterResource")]
 public class ResourceView
@@ -24,15 +33,7 @@ public class ResourceView
 		OwnerNode = Named(g.Owner);
 	}
 
-	public static PSObject Named(string name)
-	{
-		var o = new PSObject();
-		o.Properties.Add(new PSNoteProperty("Name", name));
-		o.Methods.Add(new PSScriptMethod("ToString", showName));
-		return o;
-	}
-
-	static readonly ScriptBlock showName = ScriptBlock.Create("$this.Name");
+	public static PSObject Named(string name) => new(new NamedObject(name));
 
 	public override string ToString() => Name;
 
@@ -79,6 +80,7 @@ public static partial class Call
 		};
 		acts["Add-ClusterNode"] = AddNode;
 		acts["Remove-ClusterNode"] = RemoveNode;
+		acts["Clear-ClusterNode"] = ClearNode;
 		acts["Remove-Cluster"] = (w, a) => {
 			Here(w);
 			Identity(w, w.Me.Name);
@@ -104,6 +106,9 @@ public static partial class Call
 		};
 		acts["Get-ClusterResource"] = (w, a) => Resources(w, a, false).Select(r => new ResourceView(r, w));
 		acts["Get-ClusterParameter"] = (w, a) => {
+			if (!a.Has("InputObject"))
+				throw Refused.From(Refused.Transcript, "No cluster object was specified.")
+					.As(ErrorCategory.InvalidArgument, "PSArgument");
 			var r = Resource(w, a);
 			if (r.Shared && w.Reads("bare-volumes"))
 				throw Refused.Guess("csv-no-parameters", "The object has no such parameter.");
@@ -319,6 +324,16 @@ public static partial class Call
 			w.Cluster.Nodes.Remove(m.Name);
 			if (m.Up)
 				Leave(w, m);
+		}
+		return nothing;
+	}
+
+	static IEnumerable<object> ClearNode(World w, Args a)
+	{
+		foreach (var m in a.List("Name").DefaultIfEmpty(w.Me.Name).Select(n => Reach(w, n))) {
+			if (w.Cluster?.Nodes.Contains(m.Name) == true)
+				throw new PSNotSupportedException("the model of Windows clears only former members");
+			Remember(m, null);
 		}
 		return nothing;
 	}

@@ -35,6 +35,7 @@ static class Faults
 		case ["lease", var m, var gateway, var dns]:
 			World.With(w => Lease(Named(w, m).Nics[0], gateway, dns));
 			break;
+		case ["letter", var from, var to]: World.With(w => Reletter(w, from, to)); break;
 		case ["hangup", var m]: Power.HangUp(m); break;
 		case ["save", var name]: World.With(w => Copy(World.Folder, Saved(name))); break;
 		case ["load", var name] when Directory.Exists(Saved(name)): Power.Replace(() => Copy(Saved(name), World.Folder)); break;
@@ -45,6 +46,14 @@ static class Faults
 
 	static void Lease(Nic card, string gateway, string dns) =>
 		(card.Dhcp, card.Leased, card.Gateway, card.DnsServers) = (true, true, gateway, [dns]);
+
+	// Add-ClusterDisk may do this to a volume (dsccommunity/FailoverClusterDsc#199).
+	static void Reletter(World w, string from, string to)
+	{
+		foreach (var m in w.Machines)
+			foreach (var part in m.Letters.Where(l => l.Value == from).ToList())
+				m.Letters[part.Key] = to;
+	}
 
 	// The first LUN once more, under another identity.
 	static void Snapshot(World w, Machine m)

@@ -113,7 +113,8 @@ public static partial class Call
 	}
 
 	static PSObject ShowTarget(World w, IscsiTarget t) => New("IscsiServerTarget", ("TargetName", t.Name), ("TargetIqn", t.Iqn), ("EnableChap", t.ChapUser != ""),
-		("InitiatorIds", t.Initiators.Select(id => "Iqn" + id[3..]).ToArray()), ("Status", "NotConnected"),
+		("InitiatorIds", t.Initiators.Select(id => id.Replace("IQN:", "Iqn:")).ToArray()),
+		("Status", "NotConnected"),
 		("LunMappings", t.Luns.Select(l => w.Reads("bare-mappings") ? New("LunMapping")
 			: New("LunMapping", ("Lun", l.Key), ("Path", l.Value))).ToArray()),
 		("Sessions", TargetSessions(w, t)));
@@ -138,7 +139,9 @@ public static partial class Call
 
 	static List<string> InitiatorIds(Args a) => a.List("InitiatorIds").Select(id => id.Split(':')[0].ToLowerInvariant() switch {
 		"iqn" => "IQN" + id[3..],
-		"dnsname" or "ipaddress" or "ipv6address" or "macaddress" => throw new PSNotSupportedException("the model of Windows knows initiators by IQN alone"),
+		"dnsname" => "DnsName" + id[7..],
+		"ipaddress" or "ipv6address" or "macaddress" =>
+			throw new PSNotSupportedException("the model of Windows knows initiators by IQN and DNS name"),
 		_ => throw Refused.From("page of New-IscsiServerTarget: -InitiatorIds", $"'{id}' is not of the form IdType:Value, such as IQN:{id}."),
 	}).ToList();
 
@@ -194,7 +197,9 @@ public static partial class Call
 	public static (Machine Server, IscsiTarget Target) TargetOf(World w, string iqn) => w.Machines.Where(m => m.Stores)
 		.SelectMany(m => m.Targets.Select(t => (m, t))).FirstOrDefault(x => x.t.Iqn.Equals(iqn, StringComparison.OrdinalIgnoreCase));
 
-	static bool Admits(IscsiTarget t, Machine m) => t.Initiators.Contains("IQN:" + m.InitiatorName, StringComparer.OrdinalIgnoreCase) || t.Initiators.Contains("IQN:*");
+	static bool Admits(IscsiTarget t, Machine m) =>
+		t.Initiators.Any(id => id == "IQN:*" || Same(id, "IQN:" + m.InitiatorName) ||
+			Same(id, "DnsName:" + m.FullName));
 
 	// A target shows itself only to those whom it lets in.
 	static IEnumerable<object> Offered(World w, Args a)
@@ -225,7 +230,8 @@ public static partial class Call
 			Persistent = a.Flag("IsPersistent"), KeepsSecret = a.Has("ChapSecret") });
 		Rescan(w, m);
 		return One(New("MSFT_iSCSISession", ("TargetNodeAddress", iqn), ("IsConnected", true),
-			("IsPersistent", a.Flag("IsPersistent")), ("SessionIdentifier", m.Logins.Last().Id)));
+			("IsPersistent", a.Flag("IsPersistent")), ("SessionIdentifier", m.Logins.Last().Id),
+			("InitiatorNodeAddress", m.InitiatorName)));
 	}
 
 	static IscsiLogin FindLogin(World w, Args a) => Initiator(w).Logins.FirstOrDefault(l => l.Id == a.Text("SessionIdentifier") || l.Iqn == a.Text("NodeAddress")) ??

@@ -4,6 +4,9 @@ using System.Collections.Generic;
 using System.Linq;
 using System.Management.Automation;
 
+// A firewall rule that a person has added. It is listed, but the model filters no port by it.
+public record AddedRule(string Name, string Profile, string Direction, string Action);
+
 public static partial class Call
 {
 	static void AddNetwork()
@@ -31,7 +34,14 @@ public static partial class Call
 		acts["Set-DnsClientServerAddress"] = (w, a) => { foreach (var n in Cards(w, a, "InterfaceAlias")) n.DnsServers = a.Flag("ResetServerAddresses") ? new() : a.List("ServerAddresses"); return nothing; };
 		acts["Get-NetFirewallRule"] = (w, a) => Rules(w, a).Select(n => New("MSFT_NetFirewallRule", ("Name", n),
 			("Enabled", w.Me.Firewall[n]), ("Profile", IsSsh(n) ? w.Me.SshProfile : "Any"),
-			("Direction", "Inbound"), ("Action", "Allow")));
+			("Direction", "Inbound"), ("Action", "Allow")))
+			.Concat(a.Has("Name") || a.Has("AssociatedNetFirewallPortFilter") ? []
+				: w.Me.AddedRules.Select(ShowRule));
+		acts["New-NetFirewallRule"] = (w, a) => {
+			w.Me.AddedRules.Add(new($"{{{Guid.NewGuid()}}}", a.Text("Profile", "Any"),
+				a.Text("Direction", "Inbound"), a.Text("Action", "Allow")));
+			return One(ShowRule(w.Me.AddedRules.Last()));
+		};
 		acts["Get-NetFirewallPortFilter"] = (w, a) => w.Me.Firewall.Keys
 			.Select(n => New("MSFT_NetProtocolPortFilter", ("InstanceID", n),
 				("LocalPort", IsSsh(n) ? "22" : "Any")));
@@ -45,6 +55,9 @@ public static partial class Call
 			return nothing;
 		};
 	}
+
+	static PSObject ShowRule(AddedRule r) => New("MSFT_NetFirewallRule", ("Name", r.Name), ("Enabled", true),
+		("Profile", r.Profile), ("Direction", r.Direction), ("Action", r.Action));
 
 	static bool IsSsh(string rule) => !rule.StartsWith("FPS-");
 

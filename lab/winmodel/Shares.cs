@@ -59,7 +59,7 @@ public static partial class Call
 			throw Refused.From("Win32 error 53", "The network path was not found.");
 		Identity(w, server.Name);
 		if (!share.Full.Any(x => Same(x, account) || Same(x, "Everyone")) ||
-			!server.Grants.Any(x => Same(x, share.Path + " " + account)))
+			!(w.Reads("share-rights") || server.Grants.Any(x => Same(x, share.Path + " " + account))))
 			throw Refused.From("Win32 error 5", "Access is denied.");
 		DropWitness(w);
 		var r = new ClusterResource {

@@ -288,7 +288,7 @@ public static partial class Call
 		case "klist.exe" when words.Length == 0:
 			return "Current LogonId is 0:0x" + "3e7a1";
 		case "iscsicli.exe" when words.Length == 2 && words[0].ToString() == "NodeName":
-			World.With(w => { w.Me.InitiatorName = words[1].ToString().ToLowerInvariant(); });
+			World.With(w => { w.Me.SetInitiatorName = words[1].ToString().ToLowerInvariant(); });
 			return "The operation completed successfully. ";
 		}
 		throw new PSNotSupportedException("the model of Windows does not know " + name + " " + string.Join(" ", words));

@@ -5,6 +5,7 @@ using System;
 using System.Collections.Generic;
 using System.IO;
 using System.Linq;
+using System.Management.Automation;
 
 public static partial class Call
 {
@@ -68,7 +69,8 @@ public static partial class Call
 		var nodes = a.List("Node").DefaultIfEmpty(w.Me.Name).Select(n => Reach(w, n)).ToList();
 		if (nodes.Find(n => !n.Has("Failover-Clustering")) is Machine bare)
 			throw Refused.From(Refused.Transcript,
-				$"Unable to connect to {bare.Name} via WMI. The RPC server is unavailable.");
+				$"Unable to connect to {bare.Name} via WMI. The RPC server is unavailable.")
+				.As(ErrorCategory.NotSpecified, "Test-Cluster");
 		var luns = !a.Has("Disk") ? w.Luns.Values.Where(l => !l.Clustered).ToList() : a.List("Disk").Select(d =>
 			w.Luns.Values.FirstOrDefault(l => l.Guid.Trim('{', '}') == d) ??
 			throw Refused.From("page of Test-Cluster: -Disk", $"No disk has the identifier {d}.")).ToList();

@@ -66,10 +66,14 @@ public class Machine
 	public Dictionary<string, Feature> Features = new(StringComparer.OrdinalIgnoreCase);
 	public Dictionary<string, Service> Services = new(StringComparer.OrdinalIgnoreCase);
 	public Dictionary<string, bool> Firewall = new(StringComparer.OrdinalIgnoreCase);
+	public List<AddedRule> AddedRules = new();
 	public Dictionary<string, string> Registry = new(), Volatile = new();
 	public Dictionary<string, ScheduledTask> Tasks = new(StringComparer.OrdinalIgnoreCase);
 	// the iSCSI initiator
-	public string InitiatorName;
+	public string SetInitiatorName;             // null: it follows the machine's full name
+	[JsonIgnore] public string FullName => Domain == "" ? Name : Name + "." + Domain;
+	[JsonIgnore] public string InitiatorName =>
+		SetInitiatorName ?? "iqn.1991-05.com.microsoft:" + FullName.ToLowerInvariant();
 	public List<string> Portals = new();
 	public List<IscsiLogin> Logins = new();
 	public List<Disk> Disks = new();
@@ -102,7 +106,6 @@ public class Machine
 		Sid = $"S-1-5-21-{Random.Shared.Next()}-{Random.Shared.Next()}-{Random.Shared.Next()}";
 		Name ??= "WIN-" + Boot[..11].ToUpperInvariant();
 		Started = Time.ToString("s") + "Z";
-		InitiatorName = "iqn.1991-05.com.microsoft:" + Name.ToLowerInvariant();
 		(Registry[Call.TimeKey + "Type"], Registry[Call.TimeKey + "NtpServer"]) = ("NTP", "time.windows.com,0x8");
 		Services["MSiSCSI"] = new Service();
 		Services["W32Time"] = new Service { State = "Running", Mode = "Auto" };
@@ -236,6 +239,7 @@ public class World
 		["second-restart"] = "a feature needs two restarts, and SSH answers between them",
 		["core-address"] = "the cluster's address is a core resource",
 		["bare-volumes"] = "a Cluster Shared Volume has no parameters",
+		["share-rights"] = "a file share witness needs rights on the share only, not on its folder",
 		["local-disks"] = "Get-Disk answers for this node alone",
 		["missing-disks"] = "Get-Disk leaves out the cluster's disks that another node owns",
 		["disks-come-online"] = "Initialize-Disk, Clear-Disk and New-Volume bring an offline disk online",

@@ -37,6 +37,16 @@ function cluster_disk_add($name, $wwid, $guid) {
 	return $resource
 }
 
+# cluster_disk_lost_letter GUID LETTER
+# True if the disk is online on $node_name without that drive letter, which Add-ClusterDisk may have changed.
+# Only the owner can tell.
+function cluster_disk_lost_letter($guid, $letter) {
+	$here = @(cluster_disk $guid | Where-Object -FilterScript {
+		([string]$_.OwnerNode.Name -eq $node_name) -and ([string]$_.State -eq 'Online')
+	})
+	return ($here.Count -gt 0) -and -not [IO.Directory]::Exists($letter + ':\')
+}
+
 # cluster_owner GUID
 # Calls `owner`: yes if $node_name holds the disk, free if the cluster does not have it, otherwise no.
 function cluster_owner($guid) {

@@ -8,29 +8,35 @@ function local_administrator {
 }
 
 # machine_sid
-# Returns the machine's SID, or "none" on a domain controller.
+# Returns the machine's SID, followed by " joined" in a domain. Returns "none" on a domain controller.
 function machine_sid {
-	if ([int](Get-CimInstance -ClassName Win32_ComputerSystem).DomainRole -lt 4) {
+	$system = Get-CimInstance -ClassName Win32_ComputerSystem
+	if ([int]$system.DomainRole -lt 4) {
 		foreach ($account in @(local_administrator)) {
-			return ([string]$account.SID -replace '-500$', '')
+			return ([string]$account.SID -replace '-500$', @('', ' joined')[[int]$system.PartOfDomain])
 		}
 	}
 	return 'none'
 }
 
 # refuse_clone
-# Fails with a reason if another node has this machine's SID, or only warns if this one is in a domain already.
-# Reads $node_name and $node_sid_all.
+# Fails with a reason if any two nodes have the same SID, so that no machine is changed. If both are in a domain
+# already, it only warns, on these two. Reads $node_name and $node_sid_all.
 function refuse_clone {
-	$mine = machine_sid
-	foreach ($row in @(rows $node_sid_all)) {
-		if (($mine -eq 'none') -or ($row[0] -eq $node_name) -or ($row[1] -ne $mine)) {
+	$seen = @{}
+	foreach ($row in @(rows $node_sid_all | Where-Object -FilterScript { $_[1] -like 'S-1-*' })) {
+		$sid = $row[1].Split(' ')[0]
+		$twin = $seen[$sid]
+		$seen[$sid] = $row
+		if ($null -eq $twin) {
 			continue
 		}
-		if (-not (Get-CimInstance -ClassName Win32_ComputerSystem).PartOfDomain) {
-			fail 'same-sid' $node_name $row[0]
+		if (($twin[1] -eq $sid) -or ($row[1] -eq $sid)) {
+			fail 'same-sid' $twin[0] $row[0]
 		}
-		warn 'same-sid' $node_name $row[0]
+		if (@($twin[0], $row[0]) -contains $node_name) {
+			warn 'same-sid' $twin[0] $row[0]
+		}
 	}
 }
 

@@ -29,8 +29,8 @@ records()
 	console doctor --answers="$tmp/answers"
 	is "doctor finds the shapes of members.tsv on the model" "$(grep ", expected '" "$tmp/out")" ""
 	printf '%s\t%s\n' ClusterNode.State ClusterNodeState ClusterResourceState.Online 2 \
-		WT_Session.InitiatorIQN String node-state Up >"$tmp/some"
-	is "its record has properties, enums and answers" "$(grep -cxFf "$tmp/some" "$tmp/answers")" 4
+		WT_Session.InitiatorIQN String node-state Up cluster-disk-id True vm-id True >"$tmp/some"
+	is "its record has properties, enums and answers" "$(grep -cxFf "$tmp/some" "$tmp/answers")" 6
 	is "and no name, address or secret" \
 		"$(grep -iE "hv-|srv-|cluster[-.](1|lan)|seven|[0-9]\.[0-9]|$secret" "$tmp/answers")" ""
 	sed 's/^\(WT_Session.InitiatorIQN	\).*/\1missing/' "$tmp/answers" >"$tmp/other"
@@ -43,8 +43,13 @@ records()
 case_session()
 {
 	start accounts --only=machines,domain/create,domain/dns,domain/accounts
+	sed -i '/^\[node hv-2\]/a iqn = iqn.1991-05.com.microsoft:hv-2' "$file"
+	console apply --only=initiator/service --nodes=hv-2
 	console apply --through=domain
 	good "members of a domain"
+	console check --only=initiator/service --nodes=hv-2
+	good "an initiator keeps its name when it joins"
+	control reading share-rights
 	control reading disks-come-online
 	control reading no-gateway-needed
 	: >"$world/trainee" # logins by password, which may reach other machines
@@ -68,11 +73,14 @@ case_refusals()
 	stops "an unsupported version of Windows" 'srv-clust runs .* 6.1.7601'
 	stops "a parked foreign cluster" 'stopped cluster (other-1).*Clear-ClusterNode'
 
+	console apply --through=machines
+	is "and no machine is changed" "$code $(grep -c '^changed' "$tmp/out")" "4 0"
+
 	from bare
 	control clone hv-2 hv-1
-	console apply --through=machines --nodes=hv-1,hv-2
+	console apply --through=machines
 	stops "two clones with one SID" 'hv-[12] and hv-[12] have the same machine SID'
-	is "and they are not changed" "$(grep -c '^changed' "$tmp/out")" 0
+	is "and no machine is changed" "$(grep -c '^changed' "$tmp/out")" 0
 	run "$BASCULE" doctor --answers="$tmp/none"
 	is "doctor --answers needs a cluster file" "$code" 2
 }

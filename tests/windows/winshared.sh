@@ -76,6 +76,12 @@ case_witness()
 	sed -i 's/^share = .*/lun = quorum/' "$file"
 	applies "from the share to a disk, and a VM on a drive letter"
 	is "the disk is the only witness" "$(witness)" "quorum quorum"
+	control letter V X
+	console check --only=cluster/storage
+	good "a changed drive letter is a warning" 'own does not have the drive letter V on hv-1'
+	console apply --only=vm/disk
+	stops "and the VM gets no second disk" 'VM disk.*own does not have the drive letter V on hv-1'
+	control letter X V
 	sed -i 's/^lun = quorum/share = \\\\nobody\\witness/' "$file"
 	console apply --only=cluster/witness
 	stops "a share that is not there" 'network path was not found.*CLUSTER.cluster-1\$ full control'
@@ -155,7 +161,7 @@ case_vms()
 	stops "an image that has a parent" 'child.vhdx is a differencing'
 	sed -i 's/child.vhdx/missing.vhdx/' "$file"
 	console apply --only=vm/disk
-	stops "an image that no node has" 'VM disk.*no node reports owning'
+	stops "an image that no node has" 'VM disk.*missing.vhdx was not found on hv-1, and no other node'
 }
 
 # The machines without what changes by itself.

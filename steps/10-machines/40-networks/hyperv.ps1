@@ -60,6 +60,7 @@ function Check {
 }
 
 function Apply {
+	refuse_clone
 	foreach ($rule in @(networks_lockout)) {
 		was ('profile-' + $rule.Name) ([string]$rule.Profile)
 		Set-NetFirewallRule -Name $rule.Name -Profile ('Domain, ' + $rule.Profile)

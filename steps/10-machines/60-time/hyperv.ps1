@@ -23,6 +23,7 @@ function Check {
 }
 
 function Apply {
+	refuse_clone
 	$offset = time_offset
 	if ([Math]::Abs($offset) -gt $time_limit) {
 		if (cluster_runs) {

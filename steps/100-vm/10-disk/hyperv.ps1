@@ -15,15 +15,15 @@ function disk_is_path($source) { $source -match '[^0-9]' }
 
 function disk_import_due { ($vm_export -ne '') -and -not [IO.File]::Exists((vm_import_record)) }
 
-# Whether this node has what is still to be copied. A login by key cannot look at a network share.
-function disk_sources_here {
+# The sources that are still to be copied and are not on this node. A login by key cannot look at a network share.
+function disk_sources_absent {
 	$sources = @(disk_missing | ForEach-Object -Process { $_.Source })
 	if (disk_import_due) {
 		$sources += $vm_export
 	}
-	return @($sources | Where-Object -FilterScript {
+	$sources | Where-Object -FilterScript {
 		($_ -match '^[A-Z]:') -and -not ([IO.File]::Exists($_) -or [IO.Directory]::Exists($_))
-	}).Count -eq 0
+	}
 }
 
 function Check {
@@ -32,10 +32,17 @@ function Check {
 		owner 'free'
 		return
 	}
-	cluster_vm_owner (($task_undo -eq 'yes') -or (disk_sources_here))
+	$absent = @(if ($task_undo -ne 'yes') { disk_sources_absent })
+	cluster_vm_owner ($absent.Count -eq 0)
 	if (by_hand) {
 		vm_disk_as_made
 		return
+	}
+	if (($task_undo -ne 'yes') -and ($lun_csv -ne 'yes') -and (cluster_disk_lost_letter $lun_fsuuid $lun_letter)) {
+		fail 'other-letter' $lun_name $lun_letter $node_name
+	}
+	if ($absent.Count -gt 0) {
+		fail 'no-source-file' $absent[0] $node_name $vm_name
 	}
 	$missing = @(disk_missing)
 	if (($task_undo -eq 'yes') -and ($missing.Count -lt @(disk_files).Count)) {

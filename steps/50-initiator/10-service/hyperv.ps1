@@ -33,12 +33,12 @@ function Apply {
 	Set-Service -Name MSiSCSI -StartupType Automatic
 	Start-Service -Name MSiSCSI
 	$name = service_name
-	if ($name -ne $node_iqn) {
-		if (@(iscsi_sessions).Count -gt 0) {
-			fail 'alias' $name $node_iqn
-		}
+	# Even the right name is set: the default one changes when the machine joins a domain.
+	if (@(iscsi_sessions).Count -eq 0) {
 		was 'name' $name
 		run_program { & iscsicli.exe NodeName $node_iqn }
+	} elseif ($name -ne $node_iqn) {
+		fail 'alias' $name $node_iqn
 	}
 }
 

@@ -19,9 +19,7 @@ function Check {
 		if ($task_undo -ne 'yes') {
 			todo 'no-volume' $lun_name
 		}
-	} elseif (([string]$found[0].OwnerNode.Name -eq $node_name) -and -not (by_hand) -and
-		(@(found { Get-Volume -DriveLetter $lun_letter }).Count -eq 0)) {
-		# Add-ClusterDisk may give the volume another letter. Only the owner can tell.
+	} elseif (-not (by_hand) -and (cluster_disk_lost_letter $lun_fsuuid $lun_letter)) {
 		warn 'other-letter' $lun_name $lun_letter $node_name
 	}
 }
