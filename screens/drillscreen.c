@@ -145,7 +145,7 @@ box_title(const struct drill_view *v, struct str *out)
 static int
 chart_rows(const struct activity *x, int h)
 {
-	int rows = x->runs ? h - TELL_MIN : h / 2 + 2;
+	int rows = x->runs ? h - TELL_MIN : h / 2 + 3;
 	return !x->strip.samples.n ? 0 : rows < CHART_MIN ? CHART_MIN : rows > 18 ? 18 : rows;
 }
 
@@ -172,7 +172,8 @@ drill_paint(struct screen *screen, const struct area *a)
 	drill_view(x->drill, &v);
 	box_title(&v, &title);
 	struct area in = paint_box(a, ROLE_TITLE, str_text(&title));
-	struct area head = area_rows(&in, 0, HEAD_ROWS), rest = area_rows(&in, HEAD_ROWS, -1);
+	int head_rows = HEAD_ROWS - !x->runs; /* the last one is the gauge's */
+	struct area head = area_rows(&in, 0, head_rows), rest = area_rows(&in, head_rows, -1);
 	head_paint(x, &v, &head);
 	if (x->order) {
 		int used = paint_wrap(&rest, 0, ROLE_WARN, x->order);

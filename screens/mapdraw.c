@@ -206,7 +206,9 @@ vms_paint(const struct frame *f, const struct area *in, int y, const struct node
 		map_row_state(f->w, &r, &state, &role);
 		str_addf(&text, "[%s] %s%s ", map->vms.at[i].vm->name, str_text(&state),
 			 map_row_is_fresh(f->w, &r) ? glyph(GLYPH_MARK) : "");
-		pings_bars(f->w, map->vms.at[i].vm->name, BARS, &text);
+		int room = in->w - text_width(str_text(&text));
+		if (room > 0)
+			pings_bars(f->w, map->vms.at[i].vm->name, room < BARS ? room : BARS, &text);
 		if (is_focused(f, MAP_VM, i)) {
 			role = ROLE_FOCUS;
 			paint_cursor(in, y, 0);

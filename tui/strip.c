@@ -31,6 +31,7 @@ strip_clear(struct strip *s)
 	vec_free(&s->phases);
 	s->left_ms = 0;
 	s->follow = true;
+	s->fitting = false;
 }
 
 void
@@ -95,7 +96,25 @@ void
 strip_rewind(struct strip *s)
 {
 	s->follow = false;
-	s->left_ms = s->zero_ms - (int64_t)TICK_COLUMNS / 2 * s->per_column_ms;
+	s->fitting = true;
+	s->coarsest_ms = s->per_column_ms;
+}
+
+/* The finest scale that shows everything, and leaves no column without a sample. */
+static void
+scale_fit(struct strip *s)
+{
+	static const int scales[] = { 250, 300, 400, 500, 600, 800, 1000, 1500, 2000, 3000, 4000 };
+	const int before = TICK_COLUMNS / 2, after = TICK_COLUMNS / 2;
+	int64_t span = s->samples.n ? last_ms(s) - s->samples.at[0].at_ms : 0;
+	int64_t gap = s->samples.n > 1 ? span / (int64_t)(s->samples.n - 1) : s->coarsest_ms;
+
+	s->per_column_ms = s->coarsest_ms;
+	for (size_t i = sizeof scales / sizeof *scales; i-- > 0;)
+		if (scales[i] < s->per_column_ms && scales[i] > gap &&
+		    (last_ms(s) - s->zero_ms) / scales[i] + before + after <= s->width)
+			s->per_column_ms = scales[i];
+	s->left_ms = s->zero_ms - (int64_t)before * s->per_column_ms;
 }
 
 static void
@@ -124,8 +143,8 @@ zoom(struct strip *s, bool in)
 	set_left(s, middle - (int64_t)s->width / 2 * s->per_column_ms);
 }
 
-bool
-strip_key(struct strip *s, const struct key *k)
+static bool
+key_take(struct strip *s, const struct key *k)
 {
 	int page = s->width > 8 ? s->width - 4 : 4;
 
@@ -159,6 +178,15 @@ strip_key(struct strip *s, const struct key *k)
 	default:
 		return false;
 	}
+}
+
+bool
+strip_key(struct strip *s, const struct key *k)
+{
+	bool mine = key_take(s, k);
+
+	s->fitting &= !mine;
+	return mine;
 }
 
 /* ---- painting ------------------------------------------------------------------------ */
@@ -276,7 +304,8 @@ names_need_row(const struct strip *s, int w)
 	return false;
 }
 
-/* A name is never cut: one that is longer than its phase goes to the row above, if there is room. */
+/* A name is never cut: one that is longer than its phase goes to the row above, if there is room.
+ * That of the last phase may also run past its end. */
 static void
 paint_phases(const struct strip *s, const struct area *a)
 {
@@ -293,6 +322,8 @@ paint_phases(const struct strip *s, const struct area *a)
 		else if (y > 0 && from >= above && from + text_width(p->text) < a->w)
 			above = from + paint_textf(a, 0, from, p->role, "%s%s",
 						   glyph(GLYPH_TOP_LEFT), p->text) + 1;
+		else if (p == &s->phases.at[s->phases.n - 1] && from + text_width(p->text) < a->w)
+			paint_text(a, y, from + 1, p->role, p->text);
 	}
 }
 
@@ -337,7 +368,8 @@ paint_axis(const struct strip *s, const struct area *a)
 			continue;
 		time_text((first + x) * s->per_column_ms, s->per_column_ms * TICK_COLUMNS % 1000,
 			  &text);
-		paint_clip(a, 0, x, TICK_COLUMNS - 1, ROLE_DIM, str_text(&text), CLIP_CUT);
+		if (x + text_width(str_text(&text)) <= a->w)
+			paint_clip(a, 0, x, TICK_COLUMNS - 1, ROLE_DIM, str_text(&text), CLIP_CUT);
 	}
 }
 
@@ -439,8 +471,10 @@ strip_paint(struct strip *s, const struct area *a, bool focused)
 	if (a->w < 1 || a->h < 1)
 		return;
 	s->width = a->w;
+	if (s->fitting)
+		scale_fit(s);
 	set_left(s, s->follow ? INT64_MAX / 2 : s->left_ms);
-	if (bars > 2 && names_need_row(s, a->w)) {
+	if (bars > 1 && names_need_row(s, a->w)) {
 		bars--;
 		y++;
 	}

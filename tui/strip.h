@@ -40,6 +40,8 @@ struct strip {
 	int64_t left_ms;   /* time of the first column */
 	int width;
 	bool follow;       /* the newest is seen */
+	bool fitting;      /* after strip_rewind(), until a key moves it */
+	int coarsest_ms;   /* per column, while it is fitting */
 	bool tied;         /* left_ms is that of another chart, whatever is known here */
 };
 
@@ -51,7 +53,7 @@ void strip_event(struct strip *s, int64_t at_ms, enum role role, const char *tex
 /* Ends the phase before, where one goes on. text copied; NULL only ends it. */
 void strip_phase(struct strip *s, int64_t from_ms, enum role role, const char *text);
 
-/* Shows it from a little before 0 s on, and stays there. */
+/* Shows it from a little before 0 s on, stretched to the width if it is shorter. */
 void strip_rewind(struct strip *s);
 
 /* True when the key was for the chart: left, right, pages, ends, FOLLOW, ZOOM_IN, ZOOM_OUT. */

@@ -195,6 +195,21 @@ test_gauge(void **state)
 	gauge(26, 24, 48, " ####....  12 sur 48 taches");
 }
 
+/* 6 s at ten samples a second would take 6 of the 40 columns. */
+static void
+test_rewind_fits(void **state)
+{
+	(void)state;
+	for (int i = 0; i <= 60; i++)
+		strip_sample(&s, i * 100, 1000);
+	strip_rewind(&s);
+	paint();
+	assert_int_equal(s.per_column_ms, 250);
+	assert_true(press("-"));
+	paint();
+	assert_int_equal(s.per_column_ms, 500);
+}
+
 #define CASE(fn) cmocka_unit_test_setup_teardown(fn, setup, teardown)
 
 int
@@ -205,6 +220,7 @@ main(void)
 		CASE(test_columns),
 		CASE(test_scrolling),
 		CASE(test_small_and_empty),
+		CASE(test_rewind_fits),
 		CASE(test_gauge),
 	};
 
