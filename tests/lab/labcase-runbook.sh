@@ -31,7 +31,7 @@ runbook_admin()
 runbook_type()
 {
 	runbook_before=$(runbook_boot "$2")
-	sed 's/<password domain.admin>/Practice.2026/' "$1" |
+	sed -e 's/<password domain.admin>/Practice.2026/' -e '/^# .*"TSIG error/{ n; s/^/! /; }' "$1" |
 		lab ssh "$2" 'umask 077; cat >/run/typed; umask 022; sh -ex /run/typed </dev/null'
 	runbook_code=$?
 	if grep -Eq '^(systemctl reboot|systemd-run )' "$1"; then
