@@ -133,7 +133,7 @@ const struct stepfile_key sim_keys[] = {
 	  "MS [@ NODE]: when a drill reaches the phase. MS is a sum such as {token} + 2 * "
 	  "{memory}, of numbers and {token}, {consensus}, {watchdog}, {msgwait}, {fence}, "
 	  "{memory}, {undo} and {never}. NODE is {owner}, {dest} or {victim}. A drill's key may "
-	  "be written KEY@VARIANT." },
+	  "be written KEY@VARIANT, and may end with @hyperv to apply to that platform only." },
 	{ "silence.", KEY_CALL, .call = set_drill,
 	  .help = "silence.from and silence.until: when the VM is unreachable, as MS above." },
 	{ "guest.", KEY_CALL, .call = set_drill,

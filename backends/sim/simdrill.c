@@ -7,6 +7,7 @@
 #include "backends/sim/siminner.h"
 #include "base/nls.h"
 #include "engine/model/fence.h"
+#include "engine/model/hyperv.h"
 #include "engine/port/ping.h"
 
 enum {
@@ -21,23 +22,40 @@ enum {
 
 /* ---- what [sim] says ---- */
 
-/* The text of "NAME@VARIANT", else of "NAME"; NULL when there is none. */
+/* How well "@VARIANT", "@hyperv" or "@VARIANT@hyperv" fits: 0 = not at all, else more is better. */
+static int
+suffix_fits(const char *suffix, const char *variant, bool hyperv)
+{
+	size_t n = strlen(variant);
+	bool varied = *suffix == '@' && n && !strncmp(suffix + 1, variant, n);
+
+	suffix += varied ? 1 + n : 0;
+	if (*suffix && (!hyperv || strcmp(suffix, "@hyperv") != 0))
+		return 0;
+	return 1 + (*suffix != '\0') + 2 * varied;
+}
+
+/* The text of the key NAME that fits this drill best; NULL when there is none. */
 static const char *
-drill_text(const struct task *t, const char *name, const char *variant)
+drill_text(const struct sim *s, const struct task *t, const char *name, const char *variant)
 {
 	const struct sim_value *v;
-	const char *plain = NULL;
+	const char *text = NULL;
 	size_t n = strlen(name);
+	bool hyperv = s->model->cluster.platform == PLATFORM_HYPERV;
+	int best = 1;
 
 	vec_each(v, &t->step->sim_values) {
 		if (strncmp(v->name, name, n) != 0)
 			continue;
-		if (v->name[n] == '@' && !strcmp(v->name + n + 1, variant))
-			return v->text;
-		if (!v->name[n])
-			plain = v->text;
+		int fit = suffix_fits(v->name + n, variant, hyperv);
+
+		if (fit >= best) {
+			best = fit;
+			text = v->text;
+		}
 	}
-	return plain;
+	return text;
 }
 
 /* fence_ipmilan on a BMC without power. */
@@ -70,9 +88,6 @@ fence_takes_ms(const struct sim *s, const struct node *node, bool unplugged)
 	return vain_ms + sbd_ms + FENCE_MS;
 }
 
-/* The defaults of Windows Server 2019 and later: SameSubnetThreshold heartbeats, and then
- * ResiliencyDefaultPeriod. */
-enum { WINDOWS_MISSED_MS = 20000, WINDOWS_ISOLATED_MS = 240000 };
 /* A node that reboots by itself is back sooner, which ends its isolation. */
 enum { WINDOWS_REBOOTED_MS = 160000 };
 
@@ -84,15 +99,18 @@ number_word(const struct sim *s, const struct drill_args *a, const char *word, s
 	const struct vm *vm = model_vm(s->model, a->vm);
 	const struct node *node = model_node(s->model, a->node);
 	bool windows = c->platform == PLATFORM_HYPERV;
-	int64_t isolated = strcmp(a->variant, "panic") ? WINDOWS_ISOLATED_MS : WINDOWS_REBOOTED_MS;
+	int64_t patience = 1000 * (s->faults.resiliency_s ? (int64_t)s->faults.resiliency_s
+							  : HYPERV_RESILIENCY_S);
+	bool back = !strcmp(a->variant, "panic") && WINDOWS_REBOOTED_MS < patience;
+	int64_t isolated = back ? WINDOWS_REBOOTED_MS : patience;
 	const struct {
 		const char *word;
 		int64_t value;
 	} words[] = {
-		{ "{token}", windows ? WINDOWS_MISSED_MS : c->token_ms },
+		{ "{token}", windows ? HYPERV_DETECT_S * 1000L : c->token_ms },
 		{ "{consensus}", windows ? 0 : (int64_t)c->token_ms * 6 / 5 },
 		{ "{watchdog}", c->watchdog_s * 1000L },
-		{ "{msgwait}", windows ? WINDOWS_ISOLATED_MS : c->msgwait_s * 1000L },
+		{ "{msgwait}", windows ? patience : c->msgwait_s * 1000L },
 		{ "{fence}", windows ? isolated
 				     : fence_takes_ms(s, node, !strcmp(a->variant, "hand")) },
 		{ "{memory}", vm ? (int64_t)(vm->memory >> 20) : 0 },
@@ -226,7 +244,7 @@ simdrill_values(struct exec *e, const struct task *t)
 	simdrill_owner(s, a->vm, owner);
 	exec_say(e, "@%s value\tdrill.owner\t%s", e->req.nonce, owner);
 	vec_each(v, &t->step->sim_values) {
-		const char *text = drill_text(t, v->name, a->variant);
+		const char *text = drill_text(s, t, v->name, a->variant);
 		const char *idle = drill_is_idle(a, owner) ? idle_value(v->name) : NULL;
 		int64_t ms;
 
@@ -287,7 +305,7 @@ simdrill_job_over(struct exec *e, int code)
 		d->restored_ms = loop_now_ms(s->loop);
 		return;
 	}
-	moves = drill_text(d->task, "guest.moves", d->args.variant);
+	moves = drill_text(s, d->task, "guest.moves", d->args.variant);
 	if (moves && !strcmp(moves, "yes") && !drill_is_idle(&d->args, d->owner))
 		sim_world_own(&s->world, d->args.vm, d->dest);
 	if (moves && !strcmp(moves, "yes") && *d->args.node)
@@ -307,7 +325,7 @@ static int64_t
 drill_due(const struct sim *s, const char *name)
 {
 	const struct sim_drill *d = &s->drill;
-	const char *text = d->begun ? drill_text(d->task, name, d->args.variant) : NULL;
+	const char *text = d->begun ? drill_text(s, d->task, name, d->args.variant) : NULL;
 	int64_t ms = text ? drill_sum(s, &d->args, text) : -1;
 
 	if (ms < 0 || ms >= NEVER_MS)
@@ -355,7 +373,7 @@ watch_tell_one(struct exec *e)
 		return false;
 	e->next |= (size_t)1 << first;
 	name = d->task->step->sim_values.at[first].name;
-	at = strchr(drill_text(d->task, name, d->args.variant), '@');
+	at = strchr(drill_text(s, d->task, name, d->args.variant), '@');
 	if (at)
 		drill_nodes(at + 1 + strspn(at + 1, " "), d->owner, d->dest, &d->args, &node);
 	exec_say(e, "@%s phase\t%s\t%s\t%lld", e->req.nonce, name + 6, str_text(&node),
@@ -447,7 +465,7 @@ guest_says(const struct sim *s, const char *name, const char *wanted, int64_t no
 {
 	const struct sim_drill *d = &s->drill;
 	int64_t until = drill_due(s, "silence.until");
-	const char *text = d->begun ? drill_text(d->task, name, d->args.variant) : NULL;
+	const char *text = d->begun ? drill_text(s, d->task, name, d->args.variant) : NULL;
 
 	return text && !strcmp(text, wanted) && until >= 0 && now >= until &&
 	       !drill_fault(d, FAULT_FAIL) && !drill_is_idle(&d->args, d->owner);

@@ -56,6 +56,12 @@ fault_says(struct faults *f, const char *where, const char *message)
 }
 
 static int
+fault_resiliency(struct faults *f, const char *seconds)
+{
+	return seconds && str_to_u64(seconds, &f->resiliency_s) && f->resiliency_s <= 600 ? 0 : -1;
+}
+
+static int
 fault_line(struct faults *f, char *line)
 {
 	char *what = next_word(&line), *where, *verb, *nth;
@@ -68,6 +74,8 @@ fault_line(struct faults *f, char *line)
 	where = next_word(&line);
 	if (!strcmp(what, fault_words[FAULT_SAYS]))
 		return fault_says(f, where, line);
+	if (!strcmp(what, "resiliency"))
+		return fault_resiliency(f, where);
 	verb = where ? next_word(&line) : NULL;
 	nth = verb ? next_word(&line) : NULL;
 	kind = find_word(fault_words, what);

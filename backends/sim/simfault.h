@@ -1,5 +1,5 @@
 /* Scripted faults of the simulated world: one a line, "WHAT WHERE [VERB [NTH]]" or
- * "says WHERE MESSAGE ARGUMENT…". */
+ * "says WHERE MESSAGE ARGUMENT…". "resiliency SECONDS" sets a timer of a Hyper-V cluster. */
 #ifndef BACKENDS_SIMFAULT_H
 #define BACKENDS_SIMFAULT_H
 
@@ -41,6 +41,7 @@ struct fault {
 
 struct faults {
 	VEC(struct fault) all;
+	uint64_t resiliency_s; /* ResiliencyDefaultPeriod; 0 = the default */
 };
 
 /* 0, or E_INPUT with file and line. */

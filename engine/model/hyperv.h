@@ -6,6 +6,10 @@
 #include "base/notes.h"
 #include "engine/model/model.h"
 
+/* The defaults of Windows Server 2019 and later: SameSubnetThreshold heartbeats, and then
+ * ResiliencyDefaultPeriod. */
+enum { HYPERV_DETECT_S = 20, HYPERV_RESILIENCY_S = 240 };
+
 /* C:\folder or \\server\share. */
 bool hyperv_is_path(const char *text);
 int hyperv_check_share(const struct model *m, const void *object, const char *text,
