@@ -182,7 +182,7 @@ default_action(struct app *app, const struct key *k)
 {
 	switch (k->action) {
 	case ACTION_HELP:
-		app_push(app, help_new(&app->shown));
+		app_push(app, help_new(&app->shown, !app->setup.short_help));
 		break;
 	case ACTION_REDRAW:
 		term_redraw();

@@ -58,6 +58,7 @@ struct app_setup {
 	/* An action that no screen took; false = not mine either. */
 	bool (*action)(void *ctx, const struct key *k);
 	void *ctx;
+	bool short_help; /* the help leaves out the keys of other screens */
 };
 
 /* Takes the terminal. NULL with *e filled when it cannot. */

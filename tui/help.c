@@ -252,7 +252,7 @@ static const struct screen_ops help_ops = {
 };
 
 struct screen *
-help_new(const struct action_set *here)
+help_new(const struct action_set *here, bool all)
 {
 	struct help *h = xcalloc(1, sizeof *h);
 
@@ -260,6 +260,7 @@ help_new(const struct action_set *here)
 	h->here = *here;
 	add_here(h);
 	for (int where = 0; where < WHERE__COUNT; where++)
-		add_group(h, where);
+		if (all || where == WHERE_MOVING || where == WHERE_EDITING)
+			add_group(h, where);
 	return &h->screen;
 }

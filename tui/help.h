@@ -6,7 +6,8 @@
 
 struct screen;
 
-/* here: what the screen below offers; copied. To be pushed. */
-struct screen *help_new(const struct action_set *here);
+/* here: what the screen below offers; copied. all: the keys of other screens are listed too.
+ * To be pushed. */
+struct screen *help_new(const struct action_set *here, bool all);
 
 #endif
