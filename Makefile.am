@@ -249,6 +249,9 @@ libengine_exercise_a_SOURCES = \
 	engine/exercise/quantity.c engine/exercise/quantity.h \
 	engine/exercise/replay.c engine/exercise/replay.h \
 	engine/exercise/sandbox.c engine/exercise/sandbox.h \
+	engine/exercise/sandboxhyperv.c \
+	engine/exercise/sandboxlinux.c \
+	engine/exercise/sandboxpriv.h \
 	engine/exercise/scene.c engine/exercise/scene.h \
 	engine/exercise/sheet.c engine/exercise/sheet.h \
 	engine/exercise/stage.c engine/exercise/stage.h \

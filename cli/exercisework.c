@@ -10,6 +10,7 @@
 #include "cli/verb.h"
 #include "engine/exercise/goal.h"
 #include "engine/exercise/sheet.h"
+#include "engine/exercise/work.h"
 
 /* ---- telling ---- */
 
@@ -53,6 +54,19 @@ line_print(const struct tutor *t, const struct sheet_line *l)
 	}
 }
 
+static void
+events_print(const struct scene *s)
+{
+	const struct scene_event *e;
+	if (s->events.n)
+		printf("\n%s\n", _("Events"));
+	vec_each(e, &s->events) {
+		CLEAN_STR text = STR_INIT(1024);
+		scene_event_words(e, &text);
+		printf("%s\n", str_text(&text));
+	}
+}
+
 static int
 sheet_print(struct tutor *t)
 {
@@ -65,6 +79,8 @@ sheet_print(struct tutor *t)
 	vec_each(l, &s.lines)
 		line_print(t, l);
 	sheet_done(&s);
+	if (t->ex->tool == TOOL_FAILURES)
+		events_print(&t->stage->work->sandbox.scene);
 	if (t->stage->deal.place && !t->set)
 		printf(_("\nTo start the machines: bascule exercise start %s\n"), t->ex->id);
 	else if (t->set && !tutor_solved(t))
@@ -162,7 +178,11 @@ command_take(struct teaching *t, struct tutor *tutor, struct err *err)
 	CLEAN_STR command = STR_INIT(4096);
 	for (size_t i = 2; i < t->o->words.n; i++)
 		str_addf(&command, "%s%s", i > 2 ? " " : "", t->o->words.at[i]);
-	tutor_do(tutor, str_text(&command), err);
+	for (char *rest = command.s, *one; !err->code && (one = strsep(&rest, ";"));) {
+		for (size_t n = strlen(one); n && one[n - 1] == ' ';)
+			one[--n] = '\0';
+		tutor_do(tutor, one + strspn(one, " "), err);
+	}
 }
 
 static int
@@ -181,7 +201,7 @@ look_print(struct teaching *t, struct tutor *tutor, struct err *err)
 	}
 	if (tutor_look(tutor, (size_t)n - 1, err))
 		return exercise_failed(err);
-	sheet_look(tutor->stage, typed, &command, &text);
+	sheet_look(tutor->stage, typed, true, &command, &text);
 	if (!t->o->json) {
 		printf("%s\n%s\n", str_text(&command), str_text(&text));
 		return EXIT_DONE;

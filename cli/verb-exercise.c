@@ -44,6 +44,9 @@ exercise_named(struct teaching *t, const char *word)
 		if (n < sizeof names / sizeof *names)
 			names[n++] = (*ex)->id;
 	const char *near = word_nearest(word, names, n);
+	CLEANUP(freep) char *here = xasprintf("./%s", word);
+	if (is_folder(here))
+		near = here;
 	if (near)
 		input_refused(_("bascule: there is no exercise '%s'; did you mean '%s'?\n"), word,
 			near);

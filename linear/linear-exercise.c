@@ -106,7 +106,7 @@ sandbox_go(struct exercise_session *t, char **line, size_t *size)
 		say_err(&err);
 		return true;
 	}
-	printf("\n%s\n", _("Sandbox: a simulated Linux cluster"));
+	printf("\n%s\n", sandbox_title(&b));
 	sandbox_act(&b, "?");
 	while ((more = prompt_read(_("Command, ? parts, < back, q quit:"), line, size) &&
 		       strcmp(*line, "q") != 0) && strcmp(*line, "<") != 0)
@@ -198,7 +198,7 @@ look_say(struct tutor *t, const char *typed, struct err *err)
 		say(_("There is no output with this number."));
 		return;
 	}
-	sheet_look(t->stage, look, &command, &text);
+	sheet_look(t->stage, look, true, &command, &text);
 	printf("%s\n", text.len ? str_text(&text) : _("No output."));
 	tutor_look(t, (size_t)n - 1, err);
 }

@@ -85,7 +85,7 @@ static const struct list_ops rows = { .count = row_count, .cell = row_cell };
 static const struct list_column columns[] = {
 	{ .min = 2 },
 	{ .min = 24, .shrink = 1 },
-	{ .min = 7, .shrink = 3 },
+	{ .min = 9, .shrink = 3 },
 	{ .min = 7, .shrink = 4 },
 	{ .min = 10, .shrink = 2 },
 };
@@ -221,8 +221,7 @@ catalogue_show(struct exercise_session *t)
 
 /* ---- the program ---- */
 
-/* The help lists the wizard's keys too. Those, and what would write a file or give a shell back,
- * do nothing here. */
+/* The wizard's keys, and what would write a file or give a shell back, do nothing here. */
 static bool
 exercise_action(void *ctx, const struct key *k)
 {
@@ -272,6 +271,7 @@ course_run(struct exercise_session *t, const struct exercise_setup *setup, struc
 		.term = setup->term,
 		.chrome = { .program = "bascule", .badges = { _("SIMULATED") } },
 		.action = exercise_action,
+		.short_help = true,
 		.ctx = t,
 	};
 	int code = EXIT_DONE;

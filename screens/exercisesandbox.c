@@ -142,10 +142,9 @@ sandbox_actions(struct screen *screen, struct action_set *set)
 /* ---- the screen ---- */
 
 static const char *
-sandbox_title(struct screen *screen)
+sandscreen_title(struct screen *screen)
 {
-	(void)screen;
-	return _("Sandbox: a simulated Linux cluster");
+	return sandbox_title(((struct sandscreen *)screen)->b);
 }
 
 static const char *
@@ -202,7 +201,7 @@ sandbox_close(struct screen *screen)
 }
 
 static const struct screen_ops sandbox_ops = {
-	.title = sandbox_title,
+	.title = sandscreen_title,
 	.hint = sandbox_hint,
 	.paint = sandbox_paint,
 	.key = sandbox_key,

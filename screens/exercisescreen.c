@@ -10,7 +10,7 @@
 #include "tui/dialog.h"
 #include "tui/pager.h"
 
-enum { INLINE_LINES = 3 };
+enum { INLINE_LINES = 5 };
 
 /* ---- rows ---- */
 
@@ -35,19 +35,30 @@ opens(enum sheet_kind kind)
 	return kind == SHEET_LOOK || kind == SHEET_NEXT || kind == SHEET_TOOL;
 }
 
+/* Wrapping would destroy the columns of a table. */
+static bool
+fits_inline(const char *output, int width)
+{
+	CLEANUP(freep) char *copy = xstrdup(output);
+	size_t lines = 0;
+	for (char *rest = copy; rest && *rest; lines++)
+		if (text_width(strsep(&rest, "\n")) > width)
+			return false;
+	return lines <= INLINE_LINES;
+}
+
 /* Short output stays below its command once it was read, so that outputs can be compared. */
 static void
 output_rows(struct filler *f, int width)
 {
 	const struct tutor *t = &f->s->t->tutor;
 	CLEAN_STR command = STR_INIT(1024), output = STR_INIT(64 * 1024);
-	size_t lines = 0;
-	sheet_look(t->stage, exercise_look(t->ex, f->line->index), &command, &output);
-	for (size_t i = 0; i < output.len; i++)
-		lines += output.s[i] == '\n' || i + 1 == output.len;
-	for (char *rest = output.s; lines <= INLINE_LINES && rest && *rest;) {
+	sheet_look(t->stage, exercise_look(t->ex, f->line->index), false, &command, &output);
+	if (!fits_inline(str_text(&output), width - 8))
+		return;
+	for (char *rest = output.s; rest && *rest;) {
 		f->first = "       ";
-		text_wrap(strsep(&rest, "\n"), width - 8, row_put, f);
+		row_put(f, strsep(&rest, "\n"));
 	}
 }
 
@@ -248,7 +259,7 @@ look_open(struct worksheet *s, size_t index)
 	struct err err = { 0 };
 	CLEAN_STR title = STR_INIT(1024);
 	CLEAN_STR text = STR_INIT(64 * 1024);
-	sheet_look(t->stage, typed, &title, &text);
+	sheet_look(t->stage, typed, true, &title, &text);
 	tutor_look(t, index, &err);
 	sheet_changed(s, &err);
 	struct pager *p = text_open(s->t->app, _("Command output"), str_text(&title));

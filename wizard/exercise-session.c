@@ -59,7 +59,8 @@ exercise_has_sandbox(const struct exercise_session *t)
 int
 exercise_sandbox_open(const struct exercise_session *t, struct sandbox *ret, struct err *err)
 {
-	CLEANUP(freep) char *example = practice_file(PLACE_SIMULATED);
+	CLEANUP(freep) char *example =
+		practice_file(t->course.hyperv ? PLACE_MODEL : PLACE_SIMULATED);
 	struct workspace ws;
 	workspace_init(&ws, t->tutor.sv, NULL);
 	int code = workspace_read(&ws, example, stage_mistake_keep, err);

@@ -1,4 +1,4 @@
-/* The other causes of a diagnosis, from which an exam draws: a section [cause X] of exercise.ini,
+/* The other cases of an exercise, from which an exam draws: a section [cause X] of exercise.ini,
  * and the blocks "== look X" with the evidence that differs. */
 #include <string.h>
 #include "backends/file/exercisepriv.h"
@@ -17,23 +17,48 @@ cause_section(void *ctx, const char *section, const char *written, int line)
 	return true;
 }
 
+/* The question of a key such as "text.where[fr]". */
+static struct exercise_ask *
+ask_of(const struct folder *f, const char *key, const char *prefix)
+{
+	if (!str_starts(key, prefix))
+		return NULL;
+	key += strlen(prefix);
+	CLEANUP(freep) char *id = xstrndup(key, strcspn(key, "["));
+	return exercise_ask(f->ex, id);
+}
+
+/* The first language of a cause drops both of the exercise's, so that a missing one is noticed. */
+static void
+ask_reword(struct folder *f, const struct ini_entry *e)
+{
+	unsigned bit = 1u << (f->ask - f->ex->asks.at);
+	if (!(f->reworded & bit))
+		f->ask->text = (struct said){ 0 };
+	f->reworded |= bit;
+	said_set(f, &f->ask->text, e);
+}
+
 static void
 cause_key(void *ctx, const struct ini_entry *e)
 {
 	struct folder *f = ctx;
 	if (!f->in_cause)
 		return;
-	f->ask = str_starts(e->key, "right.") ? exercise_ask(f->ex, e->key + strlen("right."))
-					      : NULL;
-	if (f->ask) {
+	if ((f->ask = ask_of(f, e->key, "right.")))
 		set_right(f, e);
-	} else if (!strcmp(e->key, "says")) {
+	else if ((f->ask = ask_of(f, e->key, "text.")))
+		ask_reword(f, e);
+	else if (!strcmp(e->key, "page") || str_starts(e->key, "page["))
+		said_set(f, &f->ex->page, e);
+	else if (!strcmp(e->key, "says"))
 		set_says(f, e);
-	} else {
+	else if (!strcmp(e->key, "resiliency"))
+		set_resiliency(f, e);
+	else
 		notes_add(&f->notes, e->line,
-			  _("The keys of a cause are says, and right.X for each [ask X]."),
+			  _("The keys of a cause are says, page, resiliency, and right.X and text.X for each [ask X]."),
 			  _("unknown key '%s' in a cause"), e->key);
-	}
 }
 
 const struct ini_sink cause_sink = { cause_section, cause_key };

@@ -154,9 +154,6 @@ tool_check(struct folder *f)
 	if (!ex->solve.n || (ex->tool == TOOL_SETTINGS && !ex->edits.n))
 		notes_add(&f->notes, ex->tool_line, _("See the list of keys in docs/exercises.md."),
 			  _("'%s' is missing"), ex->solve.n ? "edit" : "solve");
-	if (ex->tool == TOOL_FAILURES && ex->hyperv)
-		notes_add(&f->notes, ex->tool_line, _("Remove 'platforms'."),
-			  _("the sandbox only models a Linux cluster"));
 }
 
 void
@@ -198,7 +195,9 @@ folder_check(struct folder *f)
 	if (!ex->asks.n && !ex->goals.n)
 		notes_add(&f->notes, 1, _("Add a section [ask X] or [goal X]."),
 			  _("the exercise has no question and no goal"));
-	if (both && !ex->page.plain != !ex->page.french) {
+	if (ex->cause) {
+		said_check(f, &ex->page, ex->cause_line, "page", both);
+	} else if (both && !ex->page.plain != !ex->page.french) {
 		folder_file(f, ex->page.plain ? "page.fr.txt" : "page.txt");
 		notes_add(&f->notes, 0, _("Write the instructions in this language too."),
 			  _("the instructions are missing"));

@@ -42,8 +42,7 @@ word_unknown(struct folder *f, const struct ini_entry *e, const char *word,
 		  word, e->key);
 }
 
-/* "title" and "title[fr]" -> where it belongs. false: another language. */
-static bool
+bool
 said_set(struct folder *f, struct said *s, const struct ini_entry *e)
 {
 	const char *open = strchr(e->key, '[');
@@ -199,6 +198,7 @@ static const struct {
 	{ "says", set_says },	{ "tool", set_tool },	{ "platforms", set_platforms },
 	{ "edit", set_list },	{ "given", set_list },	{ "solve", set_list },
 	{ "example", set_example }, { "runbook", set_runbook }, { "recorded", set_recorded },
+	{ "resiliency", set_resiliency },
 };
 
 static void
@@ -256,7 +256,7 @@ exercise_key(struct folder *f, const struct ini_entry *e)
 					     "says",   "hide",	  "set.FIELD", "task.linux",
 					     "task.hyperv", "tool", "edit", "given", "solve",
 					     "platforms", "example", "runbook", "recorded",
-					     "term.linux", "term.hyperv", NULL };
+					     "term.linux", "term.hyperv", "resiliency", NULL };
 	char name[INI_KEY_MAX + 1];
 	key_name(e->key, name);
 	struct said *said = exercise_said(f, name);

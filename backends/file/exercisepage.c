@@ -14,12 +14,22 @@ row_count(void *rows, const char *text)
 }
 
 /* It is wrapped where it is shown; lines of its own do not count, but how many they become. */
+static void
+length_check(struct folder *f, const char *text, int line)
+{
+	int rows = 0;
+	text_wrap(text ? text : "", PAGE_COLUMNS, row_count, &rows);
+	if (rows > PAGE_LINES)
+		notes_add(&f->notes, line,
+			  _("Shorten them: the questions and the status share the same screen."),
+			  _("the instructions take %d lines, but only %d fit"), rows, PAGE_LINES);
+}
+
 static const char *
 page_read(struct folder *f, const char *name)
 {
 	struct err err = { 0 };
 	CLEAN_STR text = STR_INIT(TEXT_MAX);
-	int rows = 0;
 	folder_file(f, name);
 	if (access(f->path, F_OK))
 		return NULL;
@@ -29,11 +39,7 @@ page_read(struct folder *f, const char *name)
 	}
 	while (text.len && isspace((unsigned char)text.s[text.len - 1]))
 		text.s[--text.len] = '\0';
-	text_wrap(str_text(&text), PAGE_COLUMNS, row_count, &rows);
-	if (rows > PAGE_LINES)
-		notes_add(&f->notes, PAGE_LINES + 1,
-			  _("Shorten them: the questions and the status share the same screen."),
-			  _("the instructions take %d lines, but only %d fit"), rows, PAGE_LINES);
+	length_check(f, str_text(&text), PAGE_LINES + 1);
 	return text.len ? arena_strdup(f->ex->arena, text.s) : NULL;
 }
 
@@ -41,6 +47,11 @@ void
 pages_read(struct folder *f)
 {
 	struct said *p = &f->ex->page;
+	if (p->line) { /* a cause has its own */
+		length_check(f, p->plain, p->line);
+		length_check(f, p->french, p->line);
+		return;
+	}
 	if (f->ex->hyperv) {
 		p->plain = page_read(f, "page.hyperv.txt");
 		p->french = page_read(f, "page.hyperv.fr.txt");

@@ -17,6 +17,17 @@ set_platforms(struct folder *f, const struct ini_entry *e)
 }
 
 void
+set_resiliency(struct folder *f, const struct ini_entry *e)
+{
+	uint64_t n;
+	if (str_to_u64(e->value, &n) && n >= 1 && n <= 600)
+		f->ex->resiliency_s = (unsigned)n;
+	else
+		notes_add(&f->notes, e->line, _("Give a number of seconds from 1 to 600."),
+			  _("'%s' is not a valid value for '%s'"), e->value, e->key);
+}
+
+void
 set_recorded(struct folder *f, const struct ini_entry *e)
 {
 	f->ex->modelled = !strcmp(e->value, "model");

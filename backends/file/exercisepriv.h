@@ -19,6 +19,7 @@ struct folder {
 	struct exercise_goal *goal;
 	struct exercise_wrong *wrong;
 	bool in_cause;
+	unsigned reworded; /* bits: the questions whose text the cause has replaced */
 	bool both; /* platforms = linux hyperv */
 	VEC(const char *) causes; /* the names of all [cause X] */
 };
@@ -33,7 +34,10 @@ void typed_read(struct folder *f, enum exercise_place place);
 /* The keys `right` (of f->ask) and `says`. */
 void set_right(struct folder *f, const struct ini_entry *e);
 void set_says(struct folder *f, const struct ini_entry *e);
-/* The keys `platforms` and `recorded`. */
+/* "title" and "title[fr]" -> where it belongs. false: another language. */
+bool said_set(struct folder *f, struct said *s, const struct ini_entry *e);
+/* The keys `platforms`, `resiliency` and `recorded`. */
+void set_resiliency(struct folder *f, const struct ini_entry *e);
 void set_platforms(struct folder *f, const struct ini_entry *e);
 void set_recorded(struct folder *f, const struct ini_entry *e);
 /* Cuts the platform off the name of [ask X hyperv]. false: the section is for the other one. */

@@ -277,9 +277,12 @@ classwork_wrong(const struct classwork *w, struct str *out)
 {
 	const struct exam *exam = w->exam ? &w->exam->exam : NULL;
 	const struct logbook_event *e;
-	for (size_t at = 0, n = 0; (e = wrong_answer_next(&w->who->book, exam, w->id, &at)); n++)
+	for (size_t at = 0, n = 0; (e = wrong_answer_next(&w->who->book, exam, w->id, &at)); n++) {
 		str_addf(out, "%s%s=%s%s", n ? ", " : "", e->args[0], e->args[1],
 			 strcmp(e->args[2], "near") ? "" : _(" (close)"));
+		if (str_starts(e->args[3], EXAM_CAUSE))
+			str_addf(out, " [cause %s]", e->args[3] + strlen(EXAM_CAUSE));
+	}
 }
 
 int64_t

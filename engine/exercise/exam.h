@@ -4,6 +4,9 @@
 
 #include "engine/exercise/logbook.h"
 
+/* In a logbook, an answer for another [cause X] has this and X in place of a known error. */
+#define EXAM_CAUSE "cause."
+
 struct exam {
 	int64_t began; /* 0 = there was none */
 	int minutes;   /* including extra time */

@@ -136,6 +136,7 @@ struct exercise {
 	const char *cause; /* of such a one: X; else NULL */
 	int cause_line;
 	bool hyperv;   /* its simulated cluster is a Hyper-V cluster */
+	unsigned resiliency_s; /* ResiliencyDefaultPeriod in its drills; 0 = the default */
 	bool modelled; /* hyperv.txt was recorded on the model of Windows */
 	/* With platforms = linux hyperv: the folder as read for Hyper-V, with the id ID-hyperv. It
 	 * is an exercise of its own, which exercise_free() of this one does not free. */

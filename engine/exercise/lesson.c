@@ -2,8 +2,22 @@
 #include "engine/exercise/lesson.h"
 
 #include <string.h>
+#include "base/nls.h"
 #include "engine/exercise/stagepriv.h"
 #include "engine/plan/commands.h"
+
+enum { INPUT_MAX = 300 };
+
+/* A long file, or XML for the CIB, would bury the commands. */
+static void
+typed_add(const struct command *c, struct str *out)
+{
+	if ((c->kind != TEXT_CIB && !c->path) || !c->content || strlen(c->content) <= INPUT_MAX)
+		str_addf(out, "%s\n", c->typed);
+	else
+		str_addf(out, "%.*s\n%s\n", (int)strcspn(c->typed, "\n"), c->typed,
+			 _("(the input is in the runbook)"));
+}
 
 static void
 task_add(const struct plan *plan, const struct task *t, struct str *out)
@@ -12,8 +26,10 @@ task_add(const struct plan *plan, const struct task *t, struct str *out)
 	const struct command *c;
 	commands_of_task(plan, t, NULL, NULL, &commands);
 	vec_each(c, &commands.list)
-		str_addf(out, "%s%s\n", c->kind == TEXT_NOTE || c->optional ? "# " : "",
-			 c->optional || c->kind == TEXT_NOTE ? c->line : c->typed);
+		if (c->kind != TEXT_NOTE && !c->optional)
+			typed_add(c, out);
+		else
+			str_addf(out, "# %s%s\n", c->line, c->content ? " …" : "");
 }
 
 bool

@@ -179,7 +179,7 @@ choices_prove(struct proof *p, const struct exercise_ask *a, const char *right)
 			notes_add(&p->notes, c->text.line,
 				  _("Add a section [wrong X] with this answer and say = …"),
 				  _("there is no explanation of why '%s' is wrong"), c->id);
-		if (!c->play)
+		if (!c->play || p->ex->cause) /* an exam plays nothing */
 			continue;
 		size_t n = strcspn(c->play, " ");
 		CLEANUP(freep) char *drill = xstrndup(c->play, n);

@@ -43,14 +43,18 @@ fault_show(struct scene *s, const struct played *p)
 }
 
 static void
-phase_show(struct scene *s, const struct played_phase *phase)
+phase_show(struct scene *s, const struct played_phase *phase, bool hyperv)
 {
 	int node = scene_machine(s, phase->node);
-	scene_event_add(s, phase->at_s, *phase->node ? "%s (%s)" : "%s", phase->title, phase->node);
+	/* Windows does not fence: this phase is the end of the isolation. */
+	const char *title = hyperv && phase->id == PHASE_FENCE ? _("node removed from the cluster")
+							       : phase->title;
+	scene_event_add(s, phase->at_s, *phase->node ? "%s (%s)" : "%s", title, phase->node);
 	if (phase->id == PHASE_START && node != SCENE_NOWHERE)
 		s->host = node;
 	if (phase->id == PHASE_FENCE)
-		state_set(s, node == SCENE_NOWHERE ? !s->host : node, _("fenced"));
+		state_set(s, node == SCENE_NOWHERE ? !s->host : node,
+			  hyperv ? _("out of the cluster") : _("fenced"));
 	for (int i = 0; !strcmp(phase->name, "off") && i < SCENE_SERVER; i++)
 		state_set(s, i, _("powered off"));
 	for (int i = 0; i < SCENE_SERVER; i++)
@@ -82,6 +86,6 @@ replay_scene(const struct stage *s, const struct played *p, size_t at_s, struct 
 		if (answered && !scene_answers(ret))
 			scene_event_add(ret, now, _("%s is unreachable"), ret->vm);
 		for (; phase < end && phase->at_s <= now; phase++)
-			phase_show(ret, phase);
+			phase_show(ret, phase, s->ex->hyperv);
 	}
 }

@@ -1,4 +1,4 @@
-/* The sandbox: a model of the example Linux cluster in which any parts can fail together. It
+/* The sandbox: a model of the example cluster in which any parts can fail together. It
  * advances in seconds, with the timeouts of the cluster file and the durations of the simulated
  * drills. It runs no step, and the same input always gives the same result. */
 #ifndef ENGINE_SANDBOX_H
@@ -19,8 +19,8 @@ enum { SANDBOX_PARTS = SCENE_MACHINES * FAILURE__COUNT - 1, SANDBOX_WAIT_MAX = 3
 struct sandbox_node {
 	bool member;  /* it has joined the cluster since it booted */
 	bool counted; /* the cluster assumes that it may be running VMs */
-	bool lost;    /* it will be fenced even if it answers again */
-	bool fenced;  /* since it was last a member */
+	bool lost;    /* it will be fenced even if it answers again. Hyper-V: it is isolated */
+	bool fenced;  /* since it was last a member. Hyper-V: it was removed from the cluster */
 	bool device;  /* it has a fence device */
 	int boot_s, fence_s; /* still to go */
 	int frozen_s, silent_s, alone_s, diskless_s; /* so far */
@@ -29,7 +29,8 @@ struct sandbox_node {
 struct sandbox {
 	struct scene scene;
 	int token_s, detect_s, watchdog_s, msgwait_s;
-	bool vote;
+	bool vote, hyperv;
+	int owner, witness; /* Hyper-V: the nodes that own the VM and the witness disk */
 	bool failed[SCENE_MACHINES][FAILURE__COUNT];
 	struct sandbox_node nodes[SCENE_MACHINES];
 	int start_s;      /* until the VM has booted */
@@ -39,6 +40,7 @@ struct sandbox {
 };
 
 void sandbox_init(struct sandbox *b, const struct model *m);
+const char *sandbox_title(const struct sandbox *b);
 void sandbox_done(struct sandbox *b);
 void sandbox_set(struct sandbox *b, int part, bool failed);
 bool sandbox_has_failed(const struct sandbox *b, int part);

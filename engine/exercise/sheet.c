@@ -61,8 +61,10 @@ state_put(struct sheet *s, const struct tutor *t, int columns, bool over)
 		if (!begun)
 			line_put(s, SHEET_HEAD, 0, _("Check results"), "");
 		begun = true;
-		CLEANUP(freep) char *text = xasprintf(_("%s, %s: %s"), f->title, f->node,
-				       *f->reason ? f->reason : _("to do"));
+		const char *reason = *f->reason ? f->reason : _("to do");
+		CLEANUP(freep) char *text =
+			f->step->on == ON_ANY ? xasprintf(_("%s: %s"), f->title, reason)
+			: xasprintf(_("%s, %s: %s"), f->title, f->node, reason);
 		struct writer w = { s, SHEET_TODO, "  " };
 		text_wrap(text, columns - 2, wrapped_put, &w);
 	}
@@ -154,8 +156,8 @@ is_modelled(const struct exercise *ex)
 }
 
 void
-sheet_look(const struct stage *s, const struct exercise_typed *typed, struct str *command,
-	   struct str *output)
+sheet_look(const struct stage *s, const struct exercise_typed *typed, bool labelled,
+	   struct str *command, struct str *output)
 {
 	CLEAN_STR first = STR_INIT(4096);
 	CLEAN_STR text = STR_INIT(64 * 1024);
@@ -164,7 +166,7 @@ sheet_look(const struct stage *s, const struct exercise_typed *typed, struct str
 	stage_text(s, typed->command, &first);
 	text_clean(command, str_text(&first), first.len, false);
 	stage_text(s, typed->output, &text);
-	if (is_modelled(s->ex))
+	if (labelled && is_modelled(s->ex))
 		str_addf(&text, "\n\n%s",
 			 _("(Recorded on a model of Windows, not on Windows itself.)"));
 	text_clean(output, str_text(&text), text.len, true);
@@ -183,7 +185,7 @@ looks_put(struct sheet *s, const struct tutor *t)
 					 ? _("Command output, recorded on a model of Windows")
 					 : _("Command output to read"),
 				 "");
-		sheet_look(t->stage, typed, &text, &output);
+		sheet_look(t->stage, typed, true, &text, &output);
 		line_put(s, SHEET_LOOK, i, str_text(&text),
 			 t->progress.looks >> i & 1 ? _("read") : "");
 	}
@@ -239,17 +241,29 @@ played_put(struct sheet *s, struct tutor *t, const struct exercise_ask *a, const
 		text_put(s, t, SHEET_BAD, "    ", p->failed.at[p->failed.n - 1], columns);
 }
 
+/* For a wrong answer that has no sentence of its own. */
+static const char *
+advice(struct tutor *t, const struct exercise_ask *a)
+{
+	CLEAN_STR word = STR_INIT(64);
+	uint64_t seconds = 0;
+	int64_t ms = 0;
+	if (a->takes != TAKES_SECONDS)
+		return _("Reread what each machine reports, or ask for a hint.");
+	str_to_u64(t->progress.given[a - t->ex->asks.at], &seconds);
+	stage_measure(t->stage, &a->measure, &ms, &word, &(struct err){ 0 });
+	if ((int64_t)seconds * 1000 < ms)
+		return _("That is too short. Watch the drill: which phase did you leave out?");
+	return _("That is too long. Compare with the phases of the drill.");
+}
+
 static void
 verdict_put(struct sheet *s, struct tutor *t, const struct exercise_ask *a, int columns)
 {
 	struct judgement j;
 	struct err err = { 0 };
 	judge_answer(t->stage, a, t->progress.given, &j, &err);
-	const char *said = j.known ? said_text(&j.known->say)
-			   : a->takes == TAKES_SECONDS
-				   ? _("Compare with the measurement: which phase did you leave "
-				       "out, or count twice?")
-				   : _("Reread what each machine reports, or ask for a hint.");
+	const char *said = j.known ? said_text(&j.known->say) : advice(t, a);
 	CLEANUP(freep) char *no = xasprintf(j.mark == ANSWER_NEAR ? _("ALMOST. %s") : _("NO. %s"), said);
 	const struct exercise_choice *c = exercise_choice(a, t->progress.given[a - t->ex->asks.at]);
 	CLEANUP(freep) char *yes = xasprintf(_("YES. %s"), c ? said_text(&c->accept) : "");

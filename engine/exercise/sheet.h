@@ -36,9 +36,10 @@ struct sheet {
 /* columns: the width that texts are broken to; choices: list them under their questions. */
 void sheet_fill(struct sheet *s, struct tutor *t, int columns, bool choices);
 void sheet_done(struct sheet *s);
-/* "hv-2$ COMMAND" and what it printed, clean. */
-void sheet_look(const struct stage *s, const struct exercise_typed *typed, struct str *command,
-		struct str *output);
+/* "hv-2$ COMMAND" and what it printed, clean.
+ * labelled: the output says so if it comes from the model of Windows. */
+void sheet_look(const struct stage *s, const struct exercise_typed *typed, bool labelled,
+		struct str *command, struct str *output);
 /* What a check has found of a goal, as far as it may be shown. */
 const char *sheet_found(const struct tutor *t, const struct outcome *o);
 /* "6 · Only one sees the disks" */

@@ -197,25 +197,38 @@ stage_may_play(struct stage *s, const char *drill, struct str *why)
 
 /* ---- measures ---- */
 
+/* "witness" is the quorum LUN or the file share, without the machine that provides it. */
 static bool
-whatif_measure(const struct stage *s, const char *part, struct str *text, struct err *err)
+loss_add(const struct whatif *w, const char *name, struct whatif_loss *loss)
+{
+	const struct whatif_part *p;
+	vec_each(p, &w->parts)
+		if (!strcmp(p->name, name)) {
+			*loss = whatif_both(loss, &p->loss);
+			return true;
+		}
+	loss->disk = true;
+	return w->disk && !strcmp(name, "witness");
+}
+
+/* "hv-1+quorum": both fail at the same moment. */
+static bool
+whatif_measure(const struct stage *s, const char *parts, struct str *text, struct err *err)
 {
 	struct whatif w;
-	const struct whatif_part *p;
-	CLEAN_STR name = STR_INIT(NAME_SIZE);
-	bool found = false;
-	stage_text(s, part, &name);
+	struct whatif_loss loss = { 0 };
+	CLEAN_STR names = STR_INIT(4 * NAME_SIZE);
+	const char *name = NULL;
+	stage_text(s, parts, &names);
 	whatif_init(&w, &s->ws.model, false);
-	vec_each(p, &w.parts)
-		if (!found && !strcmp(p->name, str_text(&name))) {
-			found = true;
-			str_add(text, whatif_after(&w, &p->loss, NULL) == WHATIF_HOLDS ? "holds"
-										       : "falls");
-		}
+	for (char *rest = names.s; (name = strsep(&rest, "+")) && loss_add(&w, name, &loss);)
+		continue;
+	if (!name)
+		str_add(text, whatif_after(&w, &loss, NULL) == WHATIF_HOLDS ? "holds" : "falls");
 	whatif_done(&w);
-	if (found)
+	if (!name)
 		return true;
-	err_set(err, E_INPUT, _("the cluster has no component '%s' that could fail"), part);
+	err_set(err, E_INPUT, _("the cluster has no component '%s' that could fail"), name);
 	err_hint(err,
 		 _("Name a hypervisor, the quorum LUN or the storage server."));
 	return false;

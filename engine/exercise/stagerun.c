@@ -43,8 +43,9 @@ stage_enter(struct stage *s, const char *faults, struct err *err)
 	vec_each(t, &s->ws.plan->tasks)
 		if (stage_begins_with(s, (*t)->step))
 			vec_push(&held, *t);
+	CLEANUP(freep) char *spoilt = xasprintf("%s\nresiliency %u", faults, s->ex->resiliency_s);
 	const struct world_setup setup = {
-		.world = s->ws.world, .spoilt = faults, .held = held.at, .nheld = held.n
+		.world = s->ws.world, .spoilt = spoilt, .held = held.at, .nheld = held.n
 	};
 	int code = s->ws.sv->world_open(s->ws.loop, &s->ws.model, &setup, err);
 	vec_free(&held);

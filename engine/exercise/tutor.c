@@ -290,8 +290,9 @@ tutor_answer(struct tutor *t, const struct exercise_ask *a, const char *typed, s
 	judge_answer(t->stage, a, given, &j, err);
 	if (err->code)
 		return err->code;
+	CLEANUP(freep) char *cause = t->ex->cause ? xasprintf(EXAM_CAUSE "%s", t->ex->cause) : NULL;
 	const char *const args[] = { a->id, given[i], mark_ids[j.mark],
-				     j.known ? j.known->id : NULL, NULL };
+				     j.known ? j.known->id : cause, NULL };
 	if (note_down(t, t->paper ? "paper" : "answer", args, err))
 		return err->code;
 	if (!tutor_solved(t) || t->progress.solved)

@@ -27,10 +27,31 @@ state_has(const char *state, const char *facts, bool all)
 	return all;
 }
 
+#define THEN "then "
+
+/* "A, B, then C": a state had A and B, and a later one had C. */
+static bool
+facts_followed(const struct work *w, const char *facts)
+{
+	for (size_t i = 0; i < w->states.n; i++) {
+		const char *then = strstr(facts, ", " THEN);
+		CLEANUP(freep) char *first =
+			xstrndup(facts, then ? (size_t)(then - facts) : strlen(facts));
+		if (!state_has(w->states.at[i], first, true))
+			continue;
+		if (!then)
+			return true;
+		facts = then + strlen(", " THEN);
+	}
+	return false;
+}
+
 static bool
 facts_hold(const struct work *w, enum goal_rule rule, const char *facts)
 {
 	bool found = false;
+	if (rule == GOAL_WAS)
+		return facts_followed(w, facts);
 	for (size_t i = rule == GOAL_IS ? w->states.n - 1 : 0; i < w->states.n; i++)
 		found |= state_has(w->states.at[i], facts, rule != GOAL_NEVER);
 	return found != (rule == GOAL_NEVER);
@@ -135,8 +156,10 @@ work_goal_check(struct stage *s, const struct exercise_goal *g, struct err *err)
 	const char *fact;
 	struct sandbox b;
 	if (g->rule < GOAL_SURVIVES) {
-		for (char *rest = copy; !err->code && (fact = fact_next(&rest));)
-			fact_check(s, fact, err);
+		for (char *rest = copy; !err->code && (fact = fact_next(&rest));) {
+			bool then = g->rule == GOAL_WAS && str_starts(fact, THEN);
+			fact_check(s, then ? fact + strlen(THEN) : fact, err);
+		}
 		return err->code;
 	}
 	sandbox_init(&b, &s->ws.model);

@@ -16,7 +16,7 @@ recorded()
 		y==*) inside= ;;
 		yhv-[12]\$\ * | ysrv-clust\$\ *)
 			printf '%s\n' "$line"
-			asked "${line%%\$ *}" "${line#*\$ }" | sed 's/\x1b\[0m//g; s/ *$//; /^$/d'
+			asked "${line%%\$ *}" "${line#*\$ }" | sed 's/\x1b\[0m//g; s/ *$//; /^$/d; /^ *+ source:/d'
 			continue
 			;;
 		y*) continue ;;
@@ -61,6 +61,10 @@ course_storage()
 	from apart
 	on hv-2 'Stop-Service MSiSCSI'
 	recorded acl 'look daemon'
+	from apart
+	control pull hv-2 storage
+	recorded acl 'look network'
+	control plug hv-2 storage
 }
 
 # mapped NAME SIZE: one more LUN on the target
@@ -101,7 +105,7 @@ course_stopped()
 course_members()
 {
 	from all
-	for id in look backup whatif votes plug second; do
+	for id in look backup whatif votes restored killed plug second cold; do
 		recorded "$id"
 	done
 	recorded ways solve
@@ -110,19 +114,69 @@ course_members()
 	from all
 	planted clock
 	recorded clock
+	recorded warnings
 	from all
 	on srv-clust 'Remove-ADComputer hv-2 -Confirm:$false'
 	recorded clock 'look account'
-	from all
-	planted autostart
-	eventually answers hv-2 '@(Get-WinEvent *VMMS-Admin).Count' 1
-	recorded autostart
 	from all
 	planted switch
 	recorded switch
 	from all
 	on hv-1 'New-VMSwitch test -SwitchType Internal; Connect-VMNetworkAdapter seven test'
 	recorded switch 'look test-bridge'
+}
+
+course_autostart()
+{
+	script='C:\scripts\after-updates.ps1'
+	from all
+	planted autostart
+	eventually answers hv-2 '@(Get-WinEvent *VMMS-Admin).Count' 1
+	on hv-2 "mkdir C:\\scripts; Set-Content $script 'Update-HostStorageCache', 'w32tm /resync'"
+	recorded autostart
+	on hv-2 "Set-VM seven -AutomaticStartAction Nothing; Set-Content $script 'w32tm /resync', 'Get-VM | Start-VM'"
+	recorded autostart 'look script'
+}
+
+course_settings()
+{
+	from all
+	on hv-1 '(Get-Cluster).ResiliencyDefaultPeriod = 30; Move-ClusterGroup "Cluster Group" -Node hv-2'
+	for id in look plug second; do
+		recorded "$id" 'look short'
+	done
+	recorded votes 'look owner'
+}
+
+second_is() { eventually answers hv-1 '(Get-ClusterNode hv-2).State' "$1"; }
+
+# The cluster gives up on a node at once, and the events of its installation are an hour old.
+impatient()
+{
+	from all
+	for machine in srv-clust hv-1 hv-2; do on $machine 'Set-Date -Adjust 1:00:00'; done
+	on hv-1 '$c = Get-Cluster; $c.SameSubnetThreshold = 2; $c.ResiliencyDefaultPeriod = 0'
+}
+
+course_dropout()
+{
+	impatient
+	for network in heartbeat enterprise; do control pull hv-2 $network; done
+	second_is Down
+	for network in heartbeat enterprise; do control plug hv-2 $network; done
+	second_is Up
+	recorded dropout
+	impatient
+	control off hv-2
+	second_is Down
+	control on hv-2
+	second_is Up
+	recorded dropout 'look power'
+	impatient
+	on hv-2 '$s = Get-CimInstance Win32_Service -Filter "Name = '\''ClusSvc'\''"
+		[Diagnostics.Process]::GetProcessById([int]$s.ProcessId).Kill()'
+	second_is Down
+	recorded dropout 'look service'
 }
 
 course_volume()
@@ -134,7 +188,11 @@ course_volume()
 		"$(places) $(asked hv-2 '(Get-ClusterSharedVolumeState).StateInfo -join " "')" \
 		"hv-2 hv-1 hv-1 Direct Direct"
 	from all
+	on hv-1 'Suspend-ClusterNode hv-1 -Drain -Wait'
+	recorded volume 'look owner'
+	from all
 	control pull hv-2 storage
+	recorded volume 'look detour'
 	recorded redirected
 	control plug hv-2 storage
 	from all
@@ -149,7 +207,6 @@ course_witness()
 {
 	from all
 	recorded majority
-	recorded unclean
 	control pull srv-clust enterprise
 	eventually answers hv-1 '(Get-ClusterQuorum).QuorumResource.State' Failed
 	recorded witness
@@ -160,6 +217,27 @@ course_witness()
 	from all
 	on hv-2 'Stop-ClusterNode hv-2'
 	recorded witness 'look node'
+	from all
+	on hv-1 'mkdir C:\witness; New-SmbShare -Name witness -Path C:\witness -FullAccess "CLUSTER\cluster-1$"
+		(Get-ClusterQuorum).QuorumResource | Set-ClusterParameter -Name SharePath -Value \\hv-1\witness'
+	recorded majority 'look on-node'
+}
+
+# First hv-1 is off. Then it runs, but hv-2 reaches neither it nor the witness.
+course_unclean()
+{
+	from all
+	on hv-1 '(Get-Cluster).SameSubnetThreshold = 2'
+	control off hv-1
+	eventually answers hv-2 '(Get-ClusterNode hv-1).StatusInformation' Isolated
+	recorded unclean 'look isolated'
+	from all
+	on hv-1 '$c = Get-Cluster; $c.SameSubnetThreshold = 2; $c.ResiliencyDefaultPeriod = 0'
+	control part hv-2 hv-1 heartbeat
+	control part hv-2 hv-1 enterprise
+	control part hv-2 srv-clust enterprise
+	second_is Down
+	recorded unclean
 }
 
 case_course_letters()
@@ -168,6 +246,9 @@ case_course_letters()
 	applies "the tutorial's cluster"
 	save all
 	course_members
+	course_autostart
+	course_settings
+	course_dropout
 	course_storage
 	course_numbers
 	course_stopped
@@ -179,4 +260,5 @@ case_course_shared()
 	save all
 	course_volume
 	course_witness
+	course_unclean
 }
