@@ -45,6 +45,8 @@ check()
 	[ "$setting" = "$realm" ] || fail other-domain "$setting" "$realm" || return
 	create_forwarder
 	create_setting 'dns forwarder'
+	# Only bascule keeps a record of the earlier DNS server.
+	! by_hand || [ -n "$domain_forwarder" ] || forwarder=$setting
 	[ "$setting" = "$forwarder" ] || todo forwarder "${forwarder:--}" || return
 	resolver_holds "$node_address" || todo resolver || return
 	[ -L $samba_wants/samba-ad-dc.service ] || todo not-at-boot || return

@@ -20,7 +20,7 @@ install_mounts()
 	$luns
 	EOF
 	mounts=
-	[ $# -eq 0 ] || mounts=$(systemd-escape -p --suffix=mount "$@" | sort -u | tr '\n' ' ')
+	[ $# -eq 0 ] || mounts=$(systemd-escape -p --suffix=mount "$@" | tr ' ' '\n' | sort -u | tr '\n' ' ')
 	mounts=${mounts% }
 }
 
