@@ -2,8 +2,7 @@
 #include "wizard/pings.h"
 
 #include <string.h>
-#include "engine/port/ping.h"
-#include "engine/port/transport.h"
+#include "engine/drill/downtime.h"
 #include "tui/glyph.h"
 #include "wizard/cockpit.h"
 
@@ -12,8 +11,6 @@ enum { SHOW_MS = 1000 };
 struct pinged {
 	struct pings *all;
 	const struct vm *vm;
-	struct ping *ping; /* NULL = not yet, or it can't be */
-	bool failed;
 	int64_t shown_ms;
 	int32_t kept[PINGS_KEPT]; /* one a second, oldest first */
 	size_t n;
@@ -21,20 +18,10 @@ struct pinged {
 
 struct pings {
 	struct wizard *w;
-	struct asker silent;
-	struct transport *via; /* NULL = this machine */
-	bool failed, paused, due;
+	struct downtimes *probes; /* NULL before the first, and in a pause */
+	bool paused, due;
 	VEC(struct pinged *) vms;
 };
-
-/* A picture is not worth a question. */
-static void
-decline(void *front, const struct ask *question, ask_answer_fn answer, void *ctx)
-{
-	(void)front;
-	(void)question;
-	answer(ctx, NULL);
-}
 
 static void
 sample_keep(struct pinged *p, int32_t rtt_us)
@@ -61,42 +48,9 @@ sample_take(struct pinged *p, int32_t rtt_us)
 }
 
 static void
-on_sample(void *ctx, const struct ping_sample *s)
+on_sample(void *ctx, const struct vm *vm, int32_t rtt_us)
 {
-	sample_take(ctx, s->rtt_us);
-}
-
-static void
-on_number(void *ctx, const struct ping_number *n)
-{
-	(void)ctx;
-	(void)n;
-}
-
-static void
-on_fail(void *ctx, const struct err *err)
-{
-	struct pinged *p = ctx;
-	(void)err;
-	p->failed = true;
-}
-
-/* Never a hypervisor: what it hosts it would reach too easily. */
-static bool
-route_find(struct pings *all)
-{
-	struct wizard *w = all->w;
-	const struct model *m = &w->ws.model;
-	const struct node *n;
-	struct err err = { 0 };
-	if (all->via || w->ws.world == WORLD_SIMULATED)
-		return true;
-	vec_each(n, &m->nodes)
-		if (!(n->roles & ROLE_HYPERVISOR) && n->state == PRESENT) {
-			all->via = w->setup.sv->connect(w->loop, m, w->ws.world, n, &all->silent, &err);
-			return all->via != NULL;
-		}
-	return true;
+	pings_take(ctx, vm->name, rtt_us);
 }
 
 static void
@@ -105,19 +59,16 @@ ping_begin(struct pinged *p)
 	struct pings *all = p->all;
 	struct wizard *w = all->w;
 	const struct map_vm *v = viewmap_vm(w->map, p->vm->name);
-	struct err err = { 0 };
-	if (p->ping || p->failed || all->failed || all->paused || !v || v->started != TELL_YES ||
-	    !*p->vm->address || w->cockpit->watching)
-		return;
-	all->failed = !route_find(all);
-	const struct ping_spec spec = {
-		.world = w->ws.world, .via = all->via, .vm = p->vm,
-		.powershell = w->ws.model.cluster.platform == PLATFORM_HYPERV,
-		.on_sample = on_sample, .on_number = on_number, .on_fail = on_fail, .ctx = p,
+	const struct downtimes_spec spec = {
+		.loop = w->loop, .sv = w->setup.sv, .model = &w->ws.model, .world = w->ws.world,
+		.direct = w->ws.world == WORLD_SIMULATED, .on_sample = on_sample, .ctx = w,
 	};
-	if (!all->failed)
-		p->ping = w->setup.sv->ping->start(w->loop, &spec, &err);
-	p->failed = !p->ping;
+
+	if (all->paused || !v || v->started != TELL_YES || w->cockpit->watching)
+		return;
+	if (!all->probes)
+		all->probes = downtimes_new(&spec);
+	downtimes_add(all->probes, p->vm);
 }
 
 static void
@@ -140,18 +91,6 @@ pings_look(struct wizard *w)
 	loop_defer(w->loop, look, w->pings);
 }
 
-static void
-pings_end(struct pings *all)
-{
-	struct pinged **p;
-	vec_each(p, &all->vms)
-		if ((*p)->ping)
-			(*p)->ping = all->w->setup.sv->ping->stop((*p)->ping);
-	if (all->via)
-		all->via->ops->close(all->via);
-	all->via = NULL;
-}
-
 void
 pings_start(struct wizard *w)
 {
@@ -160,7 +99,6 @@ pings_start(struct wizard *w)
 	struct pings *all = xcalloc(1, sizeof *all);
 	const struct vm *vm;
 	all->w = w;
-	all->silent = (struct asker){ .fn = decline, .front = NULL };
 	vec_each(vm, &w->ws.model.vms) {
 		struct pinged *p = xcalloc(1, sizeof *p);
 		*p = (struct pinged){ .all = all, .vm = vm };
@@ -178,7 +116,7 @@ pings_stop(struct wizard *w)
 	if (!all)
 		return;
 	loop_forget(w->loop, all);
-	pings_end(all);
+	downtimes_free(all->probes);
 	vec_each(p, &all->vms)
 		free(*p);
 	vec_free(&all->vms);
@@ -192,7 +130,7 @@ pings_pause(struct wizard *w, bool pause)
 	if (!w->pings)
 		return;
 	if (pause)
-		pings_end(w->pings);
+		w->pings->probes = downtimes_free(w->pings->probes);
 	w->pings->paused = pause;
 	pings_look(w);
 }

@@ -95,7 +95,7 @@ downtimes_add(struct downtimes *d, const struct vm *vm)
 
 	if (!*vm->address || probed_find(d, vm))
 		return;
-	if (!d->routed)
+	if (!d->routed && !d->spec.direct)
 		route_find(d);
 	if (d->unroutable)
 		return;

@@ -13,6 +13,7 @@ struct downtimes_spec {
 	const struct model *model;
 	enum world world;
 	bool emulated; /* the VMs run without hardware virtualization */
+	bool direct;   /* probe from the admin host in any case */
 	/* Each probe; rtt_us may be PING_LOST. May be NULL. */
 	void (*on_sample)(void *ctx, const struct vm *vm, int32_t rtt_us);
 	void *ctx;
