@@ -77,3 +77,132 @@ case_operate_node_off()
 }
 
 operate_critical() { cluster status --nagios 2>&1 | grep -q "^BASCULE CRITICAL - $idle is "; }
+
+# operate_quick NAME CODE PATTERN: status says so, within 10 s
+operate_quick()
+{
+	asked=$(now)
+	operate_ends "$1: status ends with $2" "$2" status
+	took=$(($(now) - asked))
+	said "$1: it says why" "$3"
+	tell "$1: status took $took s"
+	is "$1: within 10 s" $((took <= 10)) 1
+}
+
+operate_says() { cluster status 2>&1 | tr -s ' \n' ' ' | grep -q -e "$1"; }
+
+case_operate_storage_away()
+{
+	lab cut srv-clust storage off
+	wants 'status sees that the storage is away' 180 operate_says 'LUN vm is not available on'
+	operate_quick 'storage away' 7 'LUN vm is not available on'
+	operate_ends 'a move is refused' 7 move seven --yes
+	lab cut srv-clust storage on
+	storage_back
+}
+
+# Both cluster links are cut. Either node may be the one that is fenced.
+case_operate_partition()
+{
+	for network in heartbeat enterprise; do lab cut --between hv-1 hv-2 $network; done
+	wants 'status sees the split' 300 operate_says 'hv-. is \(lost\|offline\|up, but\)'
+	asked=$(now)
+	cluster status >"$tmp/out" 2>&1
+	is 'it ends with 1 or 7, within 10 s' "$(($? % 6)) $(($(now) - asked <= 10))" '1 1'
+	sed 's/^/# /' "$tmp/out"
+	wants 'it names the fenced node' 600 operate_says 'Last node failure: hv-'
+	for network in heartbeat enterprise; do lab cut --between hv-1 hv-2 $network on; done
+	wants 'status is OK again' 1200 operate_well
+	counts 'the guest counts'
+}
+
+operate_migrates() { on hv-1 "crm_resource --resource vm-seven --meta -p allow-migrate -v $1" >/dev/null; }
+
+case_operate_cannot_migrate()
+{
+	operate_migrates false
+	operate_ends 'a drain with --yes alone is refused' 7 drain "$at" --yes
+	said 'it names the VM' 'seven is RESTARTED.*--confirm=seven'
+	is 'nothing has moved' "$(runs_on)$(nonce)" "$at $first_nonce"
+	did 'with its name, the VM is moved' cluster move seven --confirm=seven
+	is 'to the other node' "$(runs_on)" "$peer "
+	operate_migrates true
+	counts 'the guest counts'
+}
+
+# `crm_resource --clear` would remove this ban. It is finite, so that the VM can still be sent to that node.
+case_operate_ban_stays()
+{
+	ban="cli-ban-vm-seven-on-$at"
+	on hv-1 "cibadmin -C -o constraints -X '<rsc_location id=\"$ban\" rsc=\"vm-seven\" node=\"$at\" score=\"-1\"/>'"
+	did 'the VM is moved away' cluster move seven --yes
+	did 'and back' cluster move seven --yes
+	did "the owner's ban stays" on hv-1 "cibadmin --query --xpath \"//*[@id='$ban']\""
+	is 'and no constraint of bascule' "$(operate_pins)" 0
+	on hv-1 "cibadmin -D -X '<rsc_location id=\"$ban\" score=\"-1\"/>'; crm_resource --ban -r vm-seven -N $peer"
+	operate_ends 'a real ban refuses a move' 7 move seven --yes
+	on hv-1 'crm_resource --clear --resource vm-seven'
+}
+
+# The script of the job is killed on whichever node runs it: the oldest child of the job's shell.
+case_operate_job_killed()
+{
+	cluster move seven --yes >"$tmp/out" 2>&1 &
+	mover=$!
+	wants 'the move has begun' 300 operate_pinned 1
+	for node in hv-1 hv-2; do
+		# shellcheck disable=SC2016 # for the node's shell
+		on $node 'for job in /run/bascule/jobs/*; do
+			[ -s $job/code ] || [ ! -s $job/pid ] || kill -KILL $(pgrep -o -P $(cat $job/pid)); done'
+	done
+	wait "$mover"
+	is 'the move fails' $? 1
+	wants 'the VM arrives' 600 moved_to "$peer"
+	wants 'and no constraint is left' 120 operate_pinned 0
+}
+
+# The demo guest's counter is the service.
+case_operate_watch_port()
+{
+	sed -i '/^\[vm seven\]/a watch_port = 1717' "$file"
+	wants 'the guest answers steadily' 600 steady
+	drilled live "$at"
+	said 'a connection stayed open' 'open connection to port 1717 survived'
+	sed -i '/^watch_port/d' "$file"
+}
+
+# The lab makes a new disk for a machine that has none. It keeps the host key.
+case_operate_replace()
+{
+	lab power hv-2 off
+	wants 'hv-2 is fenced' 600 operate_says 'hv-2 is offline'
+	counts 'the guest counts'
+	first_nonce=$(nonce)
+	rm "$XDG_STATE_HOME/bascule/lab/hv-2/disk.qcow2" "$XDG_STATE_HOME/bascule/lab/hv-2/id"
+	did 'a bare hv-2 comes up' lab up
+	did 'it replaces the old one' cluster apply --replace=hv-2 --confirm=hv-2 --yes
+	is 'the guest was not restarted' "$(nonce)" "$first_nonce"
+	did 'the VM moves there' cluster move seven --to=hv-2 --yes
+	wants 'the guest answers steadily' 600 steady
+	drilled power:lab hv-2
+	counts 'the guest counts'
+}
+
+# After adopt-pcs or adopt-crm, which leave $file as the adopted cluster's: CASE='adopt-pcs operate-adopted'.
+case_operate_adopted()
+{
+	did 'the cluster is adopted' grep -q '^adopted = yes' "$file"
+	vm=$(sed -n 's/^\[vm \(.*\)\]/\1/p' "$file")
+	wants 'status names the VM' 600 operate_says "$vm running $at"
+	for words in "move $vm" "drain $peer" "resume $peer" "backup --to=$tmp/adopted-backup" why; do
+		case $words in backup* | why) ;; *) words="$words --yes" ;; esac
+		# shellcheck disable=SC2086 # several words
+		did "$words" cluster $words
+	done
+	counts 'the guest counts'
+	is 'it was not restarted, and no constraint is left' "$(nonce) $(operate_pins)" "$first_nonce 0"
+	did 'stop' cluster stop "$vm" --confirm="$vm"
+	is 'the VM is off' "$(runs_on)" ''
+	did 'start' cluster start "$vm" --yes
+	counts 'the guest counts'
+}

@@ -66,6 +66,19 @@ case_rolling_killed()
 	rolling_ends
 }
 
+# status takes no lock, and gives a node that restarts 5 s.
+case_rolling_status()
+{
+	rolling_begins
+	cluster update --yes >"$tmp/updated" 2>&1 &
+	updater=$!
+	wants 'hv-1 has installed its updates' 900 rolling_installed hv-1
+	operate_quick 'during an update' 7 'update is unfinished on hv-2'
+	wait "$updater"
+	is 'the update ends with 0' $? 0
+	rolling_ends
+}
+
 case_rolling_fails()
 {
 	rolling_begins 'test -e /root/rolling/repaired'
