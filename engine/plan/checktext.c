@@ -36,7 +36,7 @@ next_line(const char *s)
 	return *s ? s + 1 : s;
 }
 
-/* ---- splitting: each function returns the start of the next line, or NULL in case of doubt ---- */
+/* ---- splitting: each function returns the next line, or NULL in case of doubt ---- */
 
 /* s is behind the "()". */
 static const char *

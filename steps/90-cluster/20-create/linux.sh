@@ -334,8 +334,8 @@ create_awaited()
 	for create_peer in $nodes_in; do
 		[ "$create_peer" != "$node_name" ] || continue
 		peer_ask "$create_peer" \
-			"! pidof -s corosync || corosync-cmapctl nodelist. | grep -q 'name (str) = $node_name\$'" quick ||
-			return
+			"! pidof -s corosync || corosync-cmapctl nodelist. | grep -q 'name (str) = $node_name\$'" \
+			quick || return
 	done
 }
 
