@@ -183,6 +183,20 @@ agenda_line_leave(struct agenda *a, const struct task *t)
 }
 
 void
+agenda_line_drop(struct agenda *a, const struct task *t)
+{
+	struct entry *e = &a->entries[t->index];
+
+	if (e->line != LINE_OUT)
+		return;
+	if (e->before)
+		e->before->behind = e->behind;
+	if (e->behind)
+		e->behind->before = e->before;
+	e->before = e->behind = NULL;
+}
+
+void
 agenda_begin(struct agenda *a)
 {
 	a->pass++;

@@ -32,6 +32,8 @@ void agenda_await_change(struct agenda *a, struct task *t, const struct task *ot
 void agenda_line_join(struct agenda *a, struct task *t, const struct task *holder);
 /* If `t` was woken in a line and has not joined it again, wakes the next task there. */
 void agenda_line_leave(struct agenda *a, const struct task *t);
+/* The task has ended, so those behind it no longer look at it. After a retry it waits alone. */
+void agenda_line_drop(struct agenda *a, const struct task *t);
 
 /* Begins a pass of the scheduler. */
 void agenda_begin(struct agenda *a);

@@ -244,5 +244,7 @@ readiness_rest(struct run *r)
 			agenda_sleep(r->agenda, t);
 		if (!fresh || run_progress(r, t)->stage != STAGE_DUE)
 			agenda_line_leave(r->agenda, t);
+		if (run_progress(r, t)->stage == STAGE_OVER)
+			agenda_line_drop(r->agenda, t);
 	}
 }
