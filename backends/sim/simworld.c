@@ -247,11 +247,11 @@ struct sim_job *
 sim_world_job(const struct sim_world *w, const char *name)
 {
 	uint64_t hash = hash64(name, strlen(name));
+	struct sim_job **j;
 
-	/* The newest are asked for most. */
-	for (size_t i = w->jobs.n; i-- > 0;)
-		if (w->jobs.at[i]->hash == hash && !strcmp(w->jobs.at[i]->name, name))
-			return w->jobs.at[i];
+	vec_each(j, &w->jobs)
+		if ((*j)->hash == hash && !strcmp((*j)->name, name))
+			return *j;
 	return NULL;
 }
 
