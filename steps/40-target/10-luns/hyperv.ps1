@@ -36,10 +36,18 @@ function luns_mapped($target) {
 	return ''
 }
 
+# Returns the virtual disk if it is this LUN already, and smaller than the cluster file says.
+function luns_small {
+	$target = @(luns_target)
+	if (($target.Count -gt 0) -and ((luns_mapped $target[0]) -eq (luns_path))) {
+		luns_disk | Where-Object -FilterScript { [uint64]$_.Size -lt [uint64]$lun_size }
+	}
+}
+
 # What must not be touched because it belongs to somebody else.
 function luns_free {
 	$disk = @(luns_disk)
-	if (($disk.Count -gt 0) -and ([uint64]$disk[0].Size -ne [uint64]$lun_size)) {
+	if (($disk.Count -gt 0) -and ([uint64]$disk[0].Size -ne [uint64]$lun_size) -and (@(luns_small).Count -eq 0)) {
 		fail 'size' (luns_path) $disk[0].Size $lun_size
 	}
 	$target = @(luns_target)
@@ -76,12 +84,16 @@ function Check {
 		return
 	}
 	luns_free
-	if (@(luns_disk).Count -eq 0) {
+	$disk = @(luns_disk)
+	if ($disk.Count -eq 0) {
 		todo 'no-store' $lun_name
 	}
 	$target = @(luns_target)
 	if (($target.Count -eq 0) -or ((luns_mapped $target[0]) -eq '')) {
 		todo 'no-lun' $lun_number $target_name
+	}
+	if (($task_undo -ne 'yes') -and ([uint64]$disk[0].Size -lt [uint64]$lun_size)) {
+		todo 'smaller' $lun_name $disk[0].Size $lun_size
 	}
 }
 
@@ -95,6 +107,9 @@ function Apply {
 			$null = [IO.Directory]::CreateDirectory($target_path)
 			$null = New-IscsiVirtualDisk -Path $path -SizeBytes $lun_size
 		}
+	} elseif (@(luns_small).Count -gt 0) {
+		# 2012 R2 has no -SizeBytes here.
+		Resize-IscsiVirtualDisk -Path $path -Size $lun_size
 	}
 	if (@(luns_target).Count -eq 0) {
 		# Windows names it after the machine; the initiators ask for the cluster file's name.

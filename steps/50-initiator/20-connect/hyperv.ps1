@@ -22,6 +22,60 @@ function connect_disk {
 	return @(connect_disks @(connect_devices | Where-Object -FilterScript { [int]$_.ScsiLun -eq [int]$lun_number }))
 }
 
+# Only the owner of a clustered disk sees its size.
+function connect_small {
+	return @(connect_disk | Where-Object -FilterScript {
+		($_.Number -ne $null) -and ([uint64]$_.Size -lt [uint64]$lun_size)
+	})
+}
+
+# Returns the data partition if this node owns the clustered disk and the LUN has outgrown its partitions.
+function connect_outgrown($disk) {
+	if (($disk.Number -eq $null) -or -not $disk.IsClustered) {
+		return
+	}
+	$used = [uint64]0
+	$data = @()
+	foreach ($part in @(found { Get-Partition -DiskNumber $disk.Number })) {
+		$used += [uint64]$part.Size
+		if ([string]$part.GptType -eq '{ebd0a0a2-b9e5-4433-87c0-68b6b72699c7}') {
+			$data += $part
+		}
+	}
+	if (($data.Count -ne 1) -or (($used + $used / 100 + 67108864) -gt [uint64]$lun_size)) {
+		return
+	}
+	foreach ($held in @(cluster_disk (disk_id $disk)) + @(cluster_volume $lun_name (disk_id $disk))) {
+		if ([string]$held.OwnerNode.Name -eq $node_name) {
+			return $data[0]
+		}
+	}
+}
+
+# The other nodes go by the size that the cluster file had at their last rescan.
+function connect_check_size($disk) {
+	foreach ($small in @(connect_small)) {
+		todo 'smaller' $lun_name $small.Size $lun_size
+	}
+	if (@('', [string]$lun_size) -notcontains (proof_get ('size-' + $lun_name))) {
+		todo 'rescan' $lun_name
+	}
+	foreach ($part in @(connect_outgrown $disk)) {
+		todo 'to-grow' $lun_name $part.Size
+	}
+}
+
+function connect_grow {
+	if (-not (until_true 10 { @(connect_small).Count -eq 0 })) {
+		fail 'too-small' $lun_name @(connect_small)[0].Size $lun_size
+	}
+	proof_put ('size-' + $lun_name) $lun_size
+	foreach ($part in @(connect_outgrown @(connect_disk)[0])) {
+		$limits = Get-PartitionSupportedSize -DiskNumber $part.DiskNumber -PartitionNumber $part.PartitionNumber
+		Resize-Partition -DiskNumber $part.DiskNumber -PartitionNumber $part.PartitionNumber -Size $limits.SizeMax
+	}
+}
+
 function Check {
 	$sessions = @(connect_sessions)
 	if ($sessions.Count -eq 0) {
@@ -46,6 +100,9 @@ function Check {
 	}
 	if (-not $sessions[0].IsPersistent) {
 		todo 'not-lasting' $target_name
+	}
+	if (($task_undo -ne 'yes') -and -not (by_hand)) {
+		connect_check_size $disk[0]
 	}
 }
 
@@ -95,6 +152,7 @@ function Apply {
 	if (-not (until_true 30 { @(connect_disk).Count -eq 1 })) {
 		fail 'no-disk' $lun_name $lun_number
 	}
+	connect_grow
 }
 
 # One session carries all LUNs of a target: where this one leaves and another stays, so does the session.
@@ -110,6 +168,7 @@ function connect_busy($disks) {
 }
 
 function Undo {
+	proof_drop ('size-' + $lun_name)
 	foreach ($session in @(connect_sessions)) {
 		$lost = @(connect_disk)
 		if (-not (connect_needed)) {

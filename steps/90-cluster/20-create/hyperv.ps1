@@ -6,6 +6,11 @@ function create_here {
 	return (Get-Cluster)
 }
 
+# A run that ended during a restart has left the node paused. A later `bascule drain` takes precedence.
+function create_interrupted {
+	return ((proof_get 'drained') -ne '') -and -not (order_is ('drained-' + $node_name))
+}
+
 function Check {
 	$here = create_here
 	if ($here -eq $null) {
@@ -33,6 +38,9 @@ function Check {
 	create_outside
 	create_orders $me[0]
 	value 'node.member' 'yes'
+	if (create_interrupted) {
+		todo 'interrupted' $node_name
+	}
 }
 
 # These markers end an apply, which would otherwise undo a drain or a shutdown.
@@ -166,6 +174,9 @@ function Apply {
 		if (@(cluster_node $row[0]).Count -gt 0) {
 			Remove-ClusterNode -Name @($row[0]) -Force
 		}
+	}
+	if (create_interrupted) {
+		restart_resume
 	}
 }
 
