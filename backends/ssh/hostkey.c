@@ -418,7 +418,8 @@ check_address(const struct login *l, const struct host_key *h, int fd, struct er
 	bool known = false;
 	int rc;
 
-	if (!l->check_address || l->alias || l->jump || getpeername(fd, (struct sockaddr *)&peer, &size) < 0 ||
+	if (!l->check_address || l->alias || l->jump || l->proxy_command ||
+	    getpeername(fd, (struct sockaddr *)&peer, &size) < 0 ||
 	    getnameinfo((struct sockaddr *)&peer, size, address, sizeof address, NULL, 0, NI_NUMERICHOST) ||
 	    !strcmp(address, l->host))
 		return 0;

@@ -330,6 +330,7 @@ session_unplug(struct bssh *s)
 	s->event = NULL;
 	s->fd = -1;
 	jump_release(s);
+	proxy_end(s);
 }
 
 void

@@ -89,15 +89,22 @@ tokens_expand(const struct login *l, const char *text, const struct config_token
 	return whole;
 }
 
+static char *
+text_expand(const struct login *l, const char *text)
+{
+	CLEAN_STR out = STR_INIT(SETTINGS_MAX);
+
+	tokens_expand(l, text, NULL, &out);
+	return xstrdup(str_text(&out));
+}
+
 /* "~/keys/%h" of ssh's configuration. */
 static char *
 path_expand(const struct login *l, const char *path)
 {
 	CLEANUP(freep) char *from = home_expand(path);
-	CLEAN_STR out = STR_INIT(4096);
 
-	tokens_expand(l, from, NULL, &out);
-	return xstrdup(str_text(&out));
+	return text_expand(l, from);
 }
 
 /* One word of a command, without its quotes; returns where the next one begins. */
@@ -351,8 +358,8 @@ setting_take(struct login *l, const char *name, const char *value)
 		l->check_address = !strcmp(value, "yes");
 	else if (!strcmp(name, "stricthostkeychecking"))
 		l->strict = !strcmp(value, "true") || !strcmp(value, "yes");
-	else if (!strcmp(name, "proxycommand") && strcmp(value, "none") != 0)
-		l->proxy_command = true;
+	else if (!strcmp(name, "proxycommand") && !l->jump && strcmp(value, "none") != 0)
+		l->proxy_command = text_expand(l, value);
 	else if (!strcmp(name, "proxyjump") && !l->jump && strcmp(value, "none") != 0)
 		l->jump = hops_new(l, value);
 }
@@ -384,6 +391,9 @@ route_describe(struct login *l, const struct login *before)
 	if (jumps)
 		str_addf(&route, _("%s@%s port %d via %s, from ~/.ssh/config"), l->user, l->host,
 			 l->port, l->jump->name);
+	else if (l->proxy_command)
+		str_addf(&route, _("%s@%s port %d via %s, from ~/.ssh/config"), l->user, l->host,
+			 l->port, "ProxyCommand");
 	else if (strcmp(l->host, before->host) || strcmp(l->user, before->user) || l->port != before->port || l->keys)
 		str_addf(&route, _("%s@%s port %d, from ~/.ssh/config"), l->user, l->host, l->port);
 	free(l->route);

@@ -400,6 +400,9 @@ auth_over(void *ctx)
 	if (!session) {
 		if (jump_is_lost(s, &a->err))
 			a->err.code = -EHOSTUNREACH;
+		if (a->err.code == -EPROTO && a->login->proxy_command)
+			err_hint(&a->err, _("Its ProxyCommand runs without a terminal. "
+					    "To see why it fails, run 'ssh %s'."), a->login->asked);
 		if (a->err.code == E_AUTH)
 			drop_answers(a->login);
 		return attempt_fail(a, &a->err);
@@ -462,10 +465,7 @@ dial_failed(struct attempt *a, int errnum)
 	}
 	err_sys(&a->err, errnum, _("cannot connect to '%s' (%s port %d)"), l->name, l->host,
 		l->port);
-	if (l->proxy_command)
-		err_hint(&a->err, _("ProxyCommand in ~/.ssh/config is not supported: set the "
-				    "jump host with ProxyJump or ssh.jump."));
-	else if (errnum == ECONNREFUSED)
+	if (errnum == ECONNREFUSED)
 		err_hint(&a->err,
 			 _("The machine is reachable, but sshd is not listening on that port."));
 	else
@@ -515,6 +515,10 @@ on_resolved(void *ctx, struct addrinfo *take_list, int answer)
 static void
 look_up(struct attempt *a)
 {
+	if (a->login->proxy_command) {
+		a->fd = proxy_start(a->s, &a->err);
+		return a->fd < 0 ? attempt_fail(a, &a->err) : auth_start(a);
+	}
 	a->resolve = resolve_start(a->loop, a->login->host, a->login->port, a->login->family, on_resolved, a);
 	watchdog_start(a);
 }

@@ -46,7 +46,7 @@ struct login {
 	int rsa_bits;             /* the least that an RSA key has; 0 = as libssh sees it */
 	bool check_address;       /* the key known for the address counts as well */
 	bool strict;              /* who is not known is refused without a question */
-	bool proxy_command;       /* it wants one, which is not used */
+	char *proxy_command;      /* its ProxyCommand with the tokens replaced, or NULL */
 	char *route;                /* for a person: what it has added; NULL = nothing */
 	unsigned depth;           /* how many jump hosts led to it by way of the configuration */
 };
@@ -113,6 +113,7 @@ struct bssh {
 	struct bssh *via;        /* the jump host's session, shared */
 	struct pipe *jump_pipe;        /* … and our channel there while it opens */
 	int jump_fd;              /* our end of it, until the session has it */
+	pid_t proxy;             /* the process of its ProxyCommand; 0 = none */
 	unsigned refs;           /* of a jump host */
 	char *lost_with;         /* the jump host whose end was ours; NULL = none */
 
@@ -182,6 +183,10 @@ void connect_start(struct bssh *s);
 /* Shuts down and forgets; nobody waits for the thread. */
 void connect_cancel(struct bssh *s);
 void connect_with_fd(struct bssh *s, int take_fd);
+
+/* sshproxy.c: starts the login's ProxyCommand. Returns our end of its socket, or a code and err. */
+int proxy_start(struct bssh *s, struct err *err);
+void proxy_end(struct bssh *s);
 
 /* sshjump.c: the way to the address through another node, ending in connect_with_fd(). */
 void jump_start(struct bssh *s);

@@ -59,7 +59,7 @@ static const size_t optional[] = {
 	offsetof(struct login, keys),	 offsetof(struct login, user_hosts), offsetof(struct login, global_hosts),
 	offsetof(struct login, alias),	 offsetof(struct login, revoked),    offsetof(struct login, route),
 	offsetof(struct login, agent),	 offsetof(struct login, algorithms), offsetof(struct login, hosts_command),
-	offsetof(struct login, certificates),
+	offsetof(struct login, certificates), offsetof(struct login, proxy_command),
 };
 
 struct login *

@@ -1,5 +1,6 @@
 /* With the same ~/.ssh/config, we log in wherever the real ssh does. */
 #include "tests/support/unit.h"
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include "base/alloc.h"
@@ -92,6 +93,29 @@ certificate_files(void **state)
 	sshd_stop(d);
 }
 
+/* The name does not resolve, so only the command can lead to the server. */
+static void
+a_proxy_command(void **state)
+{
+	struct bssh_params p = { .host = "far.invalid", .config = true, .connect_ms = PATIENCE_MS };
+	CLEANUP(freep) char *path = in_home(".ssh/config");
+
+	(void)state;
+	sshd_write(path, "Host far*\nPort %d\nHostKeyAlias [127.0.0.1]:%d\n" KEY("id") LOGIN
+			 "ProxyCommand bash -c 'echo %%h >${HOME}/asked; exec 3<>/dev/tcp/127.0.0.1/%%p; "
+			 "cat <&3 & cat >&3'\n",
+		   server->port, server->port, sshd_params(server).user, server->known_hosts);
+	fresh_front(NULL);
+	assert_int_equal(try_login(&p), 0);
+	assert_int_equal(sshd_run("grep -qx far.invalid asked && rm asked"), 0);
+	p.host = "far;true";
+	assert_int_equal(try_login(&p), E_INPUT);
+	assert_int_equal(sshd_run("test ! -e asked"), 0);
+	p.host = "far.invalid";
+	sshd_write(path, "ProxyCommand false\n");
+	assert_int_equal(try_login(&p), -EPROTO);
+}
+
 static int
 agent_end(void **state)
 {
@@ -109,6 +133,7 @@ main(void)
 		cmocka_unit_test(no_second_pass_is_added),
 		cmocka_unit_test(an_own_key_beside_the_usual_ones),
 		cmocka_unit_test(the_usual_keys_where_none_is_named),
+		cmocka_unit_test(a_proxy_command),
 		cmocka_unit_test_teardown(certificate_files, agent_end),
 	};
 
