@@ -50,6 +50,11 @@ $samples = @{
 	Win32_UserAccount = { Get-CimInstance -ClassName Win32_UserAccount -Filter 'LocalAccount=True' }
 	MSFT_Disk = { Get-Disk }
 	MSFT_Partition = { Get-Partition }
+	PartitionSupportedSize = {
+		foreach ($part in @(Get-Partition)) {
+			return Get-PartitionSupportedSize -DiskNumber $part.DiskNumber -PartitionNumber $part.PartitionNumber
+		}
+	}
 	MSFT_Volume = { Get-Volume }
 	MSiSCSIInitiator_MethodClass = { cim 'MSiSCSIInitiator_MethodClass' 'root/wmi' }
 	MSiSCSIInitiator_SessionClass = { cim 'MSiSCSIInitiator_SessionClass' 'root/wmi' }

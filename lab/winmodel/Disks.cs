@@ -22,6 +22,7 @@ public static partial class Call
 
 	static void AddDisks()
 	{
+		AddGrowth();
 		acts["Get-Disk"] = GetDisk;
 		acts["Set-Disk"] = SetDisk;
 		acts["Update-HostStorageCache"] = (w, a) => { Rescan(w, w.Me); return nothing; };
@@ -45,6 +46,7 @@ public static partial class Call
 	// A LUN that is added to a session shows once the machine looks again (a guess). It keeps the number that it got first.
 	public static void Rescan(World w, Machine m)
 	{
+		m.Disks.ForEach(d => d.OldSize = 0);
 		foreach (string id in m.Logins.SelectMany(l => LunsOf(w, l)).Where(id => m.Disks.All(d => d.Lun != id)))
 			m.Disks.Add(new Disk { Lun = id, Number = Enumerable.Range(1, 99).First(n => m.Disks.All(d => d.Number != n)) });
 	}
@@ -84,7 +86,7 @@ public static partial class Call
 		below.CimInstanceProperties["PartitionStyle"] = new CimValue { Value = (ushort)Array.IndexOf(styles, l.Style) };
 		return Show(below, "MSFT_Disk", ("Number", number), ("DiskNumber", number),
 			("FriendlyName", "MSFT Virtual HD"),
-			("UniqueId", l.Id.ToUpperInvariant()), ("Size", l.Size),
+			("UniqueId", l.Id.ToUpperInvariant()), ("Size", SeenSize(w, d)),
 			("PartitionStyle", Word(w, l.Style)), ("IsOffline", d.Offline), ("IsReadOnly", d.ReadOnly), ("IsClustered", Managed(w, l)),
 			("Guid", l.Guid == "" ? null : l.Guid), ("BusType", "iSCSI"), ("OperationalStatus", d.Offline ? "Offline" : "Online"));
 	}

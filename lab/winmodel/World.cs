@@ -40,6 +40,7 @@ public class Disk
 	public int Number;
 	public string Lun;
 	public bool Offline = true, ReadOnly = true; // what Windows does to a new disk on a shared bus
+	public ulong OldSize;                       // of a LUN that has grown, until the next rescan
 	public DateTime PartsFrom;                  // its partitions show a moment after it is online (a guess)
 }
 

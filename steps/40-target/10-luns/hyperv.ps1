@@ -108,7 +108,7 @@ function Apply {
 			$null = New-IscsiVirtualDisk -Path $path -SizeBytes $lun_size
 		}
 	} elseif (@(luns_small).Count -gt 0) {
-		# 2012 R2 has no -SizeBytes here.
+		# 2012 R2 has no -SizeBytes here, and later versions take -Size as its abbreviation.
 		Resize-IscsiVirtualDisk -Path $path -Size $lun_size
 	}
 	if (@(luns_target).Count -eq 0) {
