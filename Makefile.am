@@ -343,6 +343,7 @@ libbackends_ssh_a_SOURCES = \
 	backends/ssh/sshinner.h \
 	backends/ssh/sshjump.c \
 	backends/ssh/sshlogin.c \
+	backends/ssh/sshproxy.c \
 	backends/ssh/sshpublic.c \
 	backends/ssh/sshshell.c \
 	backends/ssh/sshstartup.c \

@@ -52,7 +52,8 @@ $samples = @{
 	MSFT_Partition = { Get-Partition }
 	PartitionSupportedSize = {
 		foreach ($part in @(Get-Partition)) {
-			return Get-PartitionSupportedSize -DiskNumber $part.DiskNumber -PartitionNumber $part.PartitionNumber
+			return Get-PartitionSupportedSize -DiskNumber $part.DiskNumber `
+				-PartitionNumber $part.PartitionNumber
 		}
 	}
 	MSFT_Volume = { Get-Volume }

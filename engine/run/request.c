@@ -147,7 +147,8 @@ request_checks_exec(struct request *req, int64_t limit_ms)
 		if (!*t->chap_user || m->cluster.platform != PLATFORM_LINUX)
 			continue;
 		CLEANUP(freep) char *name = xasprintf("chap.%s", t->name);
-		const char *value = request_needs_secret(req, name) ? runsecret_find(r, name) : NULL;
+		bool needed = request_needs_secret(req, name);
+		const char *value = needed ? runsecret_find(r, name) : NULL;
 
 		if (value)
 			vec_push(&secrets, ((struct secret_value){ xstrdup(name), value }));

@@ -102,7 +102,8 @@ installer_script='set -e
 	rm -rf /usr/local/share/bascule/guest
 	DEBIAN_FRONTEND=noninteractive dpkg -i *.deb
 	cp -R etc /
-	grep -q pam_systemd /etc/pam.d/common-session || echo "session optional pam_systemd.so" >>/etc/pam.d/common-session
+	grep -q pam_systemd /etc/pam.d/common-session ||
+		echo "session optional pam_systemd.so" >>/etc/pam.d/common-session
 	ln -sf ../systemd-logind.service /lib/systemd/system/multi-user.target.wants/
 	ln -sf /dev/null /etc/systemd/system/user@.service
 	export SYSTEMCTL_SKIP_SYSV=1
@@ -215,7 +216,8 @@ installer_apply()
 	said 'it warns of the leased addresses' DHCP
 	for node in hv-1 hv-2; do
 		is "$node has received the demo guest" "$(on $node 'ls /var/lib/bascule/guest' | xargs)" 'initrd kernel'
-		is "$node keeps the domain's name server" "$(on $node 'head -n 1 /etc/resolv.conf')" '# Written by bascule.'
+		is "$node keeps the domain's name server" \
+			"$(on $node 'head -n 1 /etc/resolv.conf')" '# Written by bascule.'
 	done
 }
 

@@ -72,7 +72,8 @@ function connect_grow {
 	proof_put ('size-' + $lun_name) $lun_size
 	foreach ($part in @(connect_outgrown @(connect_disk)[0])) {
 		$limits = Get-PartitionSupportedSize -DiskNumber $part.DiskNumber -PartitionNumber $part.PartitionNumber
-		Resize-Partition -DiskNumber $part.DiskNumber -PartitionNumber $part.PartitionNumber -Size $limits.SizeMax
+		Resize-Partition -DiskNumber $part.DiskNumber -PartitionNumber $part.PartitionNumber `
+			-Size $limits.SizeMax
 	}
 }
 
