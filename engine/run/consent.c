@@ -169,11 +169,13 @@ whatif_verdict_for(struct run *r, const struct task *t, struct whatif *w, struct
 	return v;
 }
 
-/* A LUN, a target or a virtual machine leaves: its node loses that, and stays a member. */
+/* A LUN is formatted, or a LUN, a target or a VM leaves: the task's node stays in service. */
 static bool
-only_the_object_leaves(const struct task *t)
+spares_its_node(const struct task *t)
 {
-	return t->undo && (t->lun || t->target || t->vm) && t->node->state == PRESENT;
+	if (!t->undo)
+		return t->lun && t->step->risk == RISK_DESTRUCTIVE;
+	return (t->lun || t->target || t->vm) && t->node->state == PRESENT;
 }
 
 /* Is something disruptive about to happen to a member? Then what is left has to go on without it,
@@ -187,7 +189,7 @@ question_weigh(struct run *r, struct task *t, struct impact *ret)
 	struct whatif w;
 	bool open = false;
 
-	if (!t->node || task_floats(t) || r->opts.mode == MODE_UNDO || only_the_object_leaves(t) ||
+	if (!t->node || task_floats(t) || r->opts.mode == MODE_UNDO || spares_its_node(t) ||
 	    !node_is_member(r, t->node))
 		return true;
 	vec_each(n, &r->plan->model->nodes)

@@ -116,6 +116,9 @@ objection_find(struct forecast_task *ft, struct run *check, struct task *t)
 {
 	CLEAN_STR text = STR_INIT(OBJECTION_BYTES);
 
+	/* Today's votes say nothing about the cluster that a new node will have joined. */
+	if (!t->undo && ft->outlook == OUTLOOK_EXPECTED && member_joins(run_plan(check)))
+		return;
 	run_objection(check, t, &text);
 	if (!text.len)
 		return;

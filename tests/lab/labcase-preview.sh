@@ -14,7 +14,8 @@ applies_as_forecast()
 	preview_tasks '"forecast":"\(change\|expected\)"' "$tmp/out" >"$tmp/announced"
 	did "$preview_name" cluster apply --yes --json "$@"
 	preview_tasks '"state":"changed"' "$tmp/out" >"$tmp/changed"
-	echo "# will change: $(wc -l <"$tmp/certain"), announced: $(wc -l <"$tmp/announced"), changed: $(wc -l <"$tmp/changed")"
+	echo "# will change: $(wc -l <"$tmp/certain"), announced: $(wc -l <"$tmp/announced")," \
+		"changed: $(wc -l <"$tmp/changed")"
 	is 'every "will change" was made' "$(comm -23 "$tmp/certain" "$tmp/changed")" ''
 	is 'every change was announced' "$(comm -13 "$tmp/announced" "$tmp/changed")" ''
 }
