@@ -17,6 +17,7 @@ $bascule_runspace = $null
 $bascule_stuck = $false
 $bascule_boot_id = ''
 $bascule_code = ''
+$bascule_age = [Diagnostics.Stopwatch]::StartNew()
 
 # SYSTEM and Administrators, by what they are called in every language; nothing inherited.
 $bascule_acl = 'O:BAD:PAI(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)'
@@ -134,6 +135,10 @@ function bascule_worker {
 # bascule_one TASK LIMIT SCRIPT PARAMETERS VERB
 function bascule_one($task, $limit, $script, $parameters, $verb) {
 	bascule_mark 'begin' $task
+	# task.now is the time at which the request was sent, and its earlier checks may have taken minutes.
+	if ($parameters -match '(?m)^\$task_now = ') {
+		$parameters += "`n" + '$task_now = [long]$task_now + ' + [long]$bascule_age.Elapsed.TotalSeconds
+	}
 	# A check that was given up may still talk: then its lines have lost their nonce.
 	$nonce = New-Object -TypeName Text.StringBuilder -ArgumentList $bascule_nonce
 	$code = 1
