@@ -185,6 +185,7 @@ libengine_journal_a_SOURCES = \
 	engine/journal/workspace.c engine/journal/workspace.h
 
 libengine_view_a_SOURCES = \
+	engine/view/actionflow.c engine/view/actionflow.h \
 	engine/view/drilllines.c engine/view/drilllines.h \
 	engine/view/drilltable.c engine/view/drilltable.h \
 	engine/view/explain.c engine/view/explain.h \
@@ -368,6 +369,7 @@ libbackends_a_SOURCES = \
 
 libcli_a_SOURCES = \
 	cli/actionfront.c cli/actionfront.h \
+	cli/actionloop.c cli/actionloop.h \
 	cli/actionout.c cli/actionout.h \
 	cli/adopt-file.c cli/adopt-file.h \
 	cli/answers.c cli/answers.h \

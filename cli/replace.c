@@ -3,7 +3,7 @@
 
 #include <string.h>
 #include "base/nls.h"
-#include "cli/actionfront.h"
+#include "cli/actionloop.h"
 #include "engine/model/edit.h"
 #include "engine/view/operation.h"
 
@@ -28,9 +28,8 @@ request_check(const struct session *s, const char *name, struct err *err)
 	if (s->o->only.n || s->o->nodes.n || s->o->through)
 		err_set(err, E_INPUT, _("--replace needs the whole plan: leave out --only, --nodes "
 					"and --through"));
-	else if (m->cluster.adopted || m->cluster.platform != PLATFORM_LINUX)
-		err_set(err, E_INPUT, _("--replace works only in a Linux cluster that bascule has "
-					"built"));
+	else if (m->cluster.adopted)
+		err_set(err, E_INPUT, _("--replace does not work in an adopted cluster"));
 	else if (model_node(m, name)->roles != ROLE_HYPERVISOR)
 		err_set(err, E_INPUT, _("%s cannot be replaced: it is more than a hypervisor"),
 			name);
@@ -166,6 +165,44 @@ apply_without(struct session *s, const char *name,
 	return code;
 }
 
+static void
+evicted(void *ctx, int code)
+{
+	struct replacing *x = ctx;
+
+	x->code = code;
+	loop_stop(x->s->ws.loop);
+}
+
+static void
+evict_stop(void *ctx, bool at_once)
+{
+	actionrun_stop(((struct replacing *)ctx)->run, at_once);
+}
+
+/* On Hyper-V only the cluster itself has to forget the old machine. */
+static int
+evict(struct session *s, const char *name)
+{
+	struct replacing x = { .s = s };
+	struct actionloop loop = { .stop = evict_stop, .ctx = &x };
+	const struct actionrun_spec spec = {
+		.step = "operate/evict", .args.node = name, .mode = MODE_APPLY, .done = evicted,
+		.ctx = &x,
+	};
+
+	x.code = actionloop_open(&loop, s);
+	if (!x.code) {
+		x.run = actionrun_start(&loop.front, &spec);
+		actionloop_run(&loop);
+		if (x.code)
+			actionout_failure(&loop.out, &x.run->err);
+	}
+	actionrun_free(x.run);
+	actionloop_close(&loop);
+	return x.code;
+}
+
 int
 replace_run(struct session *s, const char *node,
 	    int (*apply)(struct session *s, const struct options *o))
@@ -181,9 +218,13 @@ replace_run(struct session *s, const char *node,
 	if (code)
 		return code;
 	stage_print(s, xasprintf(_("Run 1 of 2: removing the old %s from the cluster."), node));
-	code = apply_without(s, node, apply);
-	if (code || s->o->dry)
+	if (s->ws.model.cluster.platform == PLATFORM_LINUX) {
+		code = apply_without(s, node, apply);
+		if (code || s->o->dry)
+			return code;
+	} else if (!s->o->dry && (code = evict(s, node))) {
 		return code;
+	}
 	stage_print(s, xasprintf(_("Run 2 of 2: adding the new %s."), node));
 	code = session_plan(s, OPEN_PLAN);
 	return code ? code : apply(s, s->o);

@@ -133,7 +133,7 @@ old_vms_remove(struct backup *b, const struct node *n)
 		CLEANUP(freep) char *path = xasprintf("%s/%s", folder, *name);
 		const char *inside = path + strlen(b->s->o->to) + 1, *dot = strrchr(*name, '.');
 
-		if (dot && !strcmp(dot, ".xml") &&
+		if (dot && word_in(".xml .txt", dot) &&
 		    !has_row(b, n, "file", path + strlen(folder) - strlen("vms")) && !unlink(path))
 			file_tell(b, inside, true, true);
 	}
@@ -202,14 +202,8 @@ backup_take(struct backup *b, const struct action_front *front)
 		.step = "operate/backup", .mode = MODE_CHECK, .done = run_ended, .ctx = b,
 	};
 	const struct workspace *ws = front->ws;
-	const struct step *step = catalog_step(ws->catalog, spec.step);
 	CLEAN_STR title = STR_INIT(1024);
 
-	if (!step || (step->sim_only && ws->world != WORLD_SIMULATED)) {
-		input_refused(_("bascule: a Hyper-V cluster cannot be backed up yet\n"
-				"  Keep a copy of the cluster file and its pins.\n"));
-		return EXIT_INPUT;
-	}
 	cluster_title(&title, &ws->model, ws->world);
 	if (!b->s->o->json)
 		puts(str_text(&title));

@@ -1,22 +1,17 @@
 /* bascule move, start, stop, drain, resume, shutdown and startup. */
 #include "cli/verb.h"
 
-#include <signal.h>
 #include <string.h>
 #include "base/nls.h"
-#include "cli/actionfront.h"
-#include "cli/actionout.h"
+#include "cli/actionloop.h"
 #include "engine/view/operation.h"
-#include "engine/view/wording.h"
 
 enum { TEXT_MAX = 1024 * 1024 };
 
 struct operating {
 	struct session *s;
-	struct action_front front;
+	struct actionloop loop;
 	struct operation *op;
-	struct actionout out;
-	bool stopping;
 	int code;
 };
 
@@ -33,22 +28,10 @@ whatif_print(void *ctx, const struct operation *op)
 	fflush(stdout);
 }
 
-/* The what-if has been printed already. */
-static void
-question_put(void *ctx, const struct ask *question, ask_answer_fn answer, void *answer_ctx)
-{
-	const struct operating *x = ctx;
-	struct ask brief = *question;
-
-	if (!strcmp(brief.id, "operation"))
-		brief.text = NULL;
-	answers_ask(x->front.given_ctx, &brief, answer, answer_ctx);
-}
-
 static void
 failure_print(const struct operating *x)
 {
-	actionout_failure(&x->out, &x->op->err);
+	actionout_failure(&x->loop.out, &x->op->err);
 	fputs(x->op->acted ? _("'bascule status' shows the state of the cluster now.\n")
 			   : _("Nothing was changed.\n"), stderr);
 }
@@ -76,24 +59,9 @@ ended(void *ctx, int code)
 }
 
 static void
-interrupted(void *ctx)
+stop(void *ctx, bool at_once)
 {
-	struct operating *x = ctx;
-
-	if (!x->stopping)
-		fputs(_("\nStopping. A change that has begun is finished; Ctrl-C again leaves it "
-			"to the cluster.\n"),
-		      stderr);
-	operation_stop(x->op, x->stopping);
-	answers_cancel(x->front.given_ctx);
-	x->stopping = true;
-}
-
-static void
-hung_up(void *ctx)
-{
-	((struct operating *)ctx)->stopping = true;
-	interrupted(ctx);
+	operation_stop(((struct operating *)ctx)->op, at_once);
 }
 
 static int
@@ -118,30 +86,20 @@ static int
 operate(struct session *s, const struct options *o, enum operation_kind kind)
 {
 	struct operation_request request = { .kind = kind };
-	struct operating x = { .s = s, .out = { o->json, STR_INIT(TEXT_MAX) } };
+	struct operating x = {
+		.s = s, .loop = { .stop = stop, .ctx = &x, .printed = "operation" },
+	};
 	const struct operation_hooks hooks = { .whatif = whatif_print, .done = ended, .ctx = &x };
-	CLEAN_STR title = STR_INIT(1024);
 
 	if (request_read(&request, s, o))
 		return EXIT_INPUT;
-	x.code = actionfront_open(&x.front, s, !o->dry);
+	x.code = actionloop_open(&x.loop, s);
 	if (!x.code) {
-		cluster_title(&title, &s->ws.model, s->ws.world);
-		if (!o->json)
-			puts(str_text(&title));
-		fflush(stdout);
-		x.front.asker = (struct asker){ .fn = question_put, .front = &x };
-		x.front.sink = (struct sink){ actionout_event, &x.out };
-		x.op = operation_start(&x.front, &request, &hooks);
-		loop_signal(s->ws.loop, SIGINT, interrupted, &x);
-		loop_signal(s->ws.loop, SIGTERM, interrupted, &x);
-		loop_signal(s->ws.loop, SIGHUP, hung_up, &x);
-		loop_run(s->ws.loop);
-		answers_cancel(x.front.given_ctx);
+		x.op = operation_start(&x.loop.front, &request, &hooks);
+		actionloop_run(&x.loop);
 	}
 	operation_free(x.op);
-	actionfront_close(&x.front);
-	str_done(&x.out.output);
+	actionloop_close(&x.loop);
 	return x.code;
 }
 

@@ -1,30 +1,25 @@
 /* bascule update. */
 #include "cli/verb.h"
 
-#include <signal.h>
 #include <string.h>
 #include "base/nls.h"
-#include "cli/actionfront.h"
-#include "cli/actionout.h"
+#include "cli/actionloop.h"
 #include "cli/jsonl.h"
 #include "engine/view/update.h"
-#include "engine/view/wording.h"
 
 enum { TEXT_MAX = 1024 * 1024 };
 
 struct updating {
 	struct session *s;
-	struct action_front front;
+	struct actionloop loop;
 	struct update *update;
-	struct actionout out;
-	bool stopping;
 	int code;
 };
 
 static void
 text_print(const struct updating *x, const char *text)
 {
-	fputs(text, x->out.json ? stderr : stdout);
+	fputs(text, x->loop.out.json ? stderr : stdout);
 	fflush(stdout);
 }
 
@@ -53,7 +48,7 @@ plan_print(void *ctx, const struct update *u)
 	const struct update_node *n;
 
 	vec_each(n, &u->nodes)
-		if (x->out.json && update_is_due(n)) {
+		if (x->loop.out.json && update_is_due(n)) {
 			packages_json(n);
 			actionout_effects(n->moves.at, n->moves.n, false);
 		}
@@ -73,7 +68,7 @@ moved_print(void *ctx, const struct operation *op)
 {
 	const struct updating *x = ctx;
 
-	if (x->out.json && op->acted)
+	if (x->loop.out.json && op->acted)
 		actionout_effects(op->effects.at, op->effects.n, true);
 }
 
@@ -84,20 +79,8 @@ event_print(void *ctx, const struct event *e)
 	struct updating *x = ctx;
 
 	if (e->type == EV_INTENT)
-		str_clear(&x->out.output);
-	actionout_event(&x->out, e);
-}
-
-/* The plan has been printed already. */
-static void
-question_put(void *ctx, const struct ask *question, ask_answer_fn answer, void *answer_ctx)
-{
-	const struct updating *x = ctx;
-	struct ask brief = *question;
-
-	if (!strcmp(brief.id, "update"))
-		brief.text = NULL;
-	answers_ask(x->front.given_ctx, &brief, answer, answer_ctx);
+		str_clear(&x->loop.out.output);
+	actionout_event(&x->loop.out, e);
 }
 
 static void
@@ -107,46 +90,32 @@ ended(void *ctx, int code)
 	CLEAN_STR text = STR_INIT(TEXT_MAX);
 
 	if (code)
-		actionout_failure(&x->out, &x->update->err);
+		actionout_failure(&x->loop.out, &x->update->err);
 	update_result_add(&text, x->update, code);
-	fputs(str_text(&text), code || x->out.json ? stderr : stdout);
-	if (x->out.json)
+	fputs(str_text(&text), code || x->loop.out.json ? stderr : stdout);
+	if (x->loop.out.json)
 		actionout_end("update", code, x->update->acted);
 	x->code = code;
 	loop_stop(x->s->ws.loop);
 }
 
 static void
-interrupted(void *ctx)
+stop(void *ctx, bool at_once)
 {
-	struct updating *x = ctx;
-
-	if (!x->stopping)
-		fputs(_("\nStopping. A change that has begun is finished; Ctrl-C again leaves it "
-			"to the cluster.\n"),
-		      stderr);
-	update_stop(x->update, x->stopping);
-	answers_cancel(x->front.given_ctx);
-	x->stopping = true;
-}
-
-static void
-hung_up(void *ctx)
-{
-	((struct updating *)ctx)->stopping = true;
-	interrupted(ctx);
+	update_stop(((struct updating *)ctx)->update, at_once);
 }
 
 static int
 update_run(struct session *s, const struct options *o)
 {
 	const struct update_request request = { .nodes = o->nodes.at, .dry = o->dry };
-	struct updating x = { .s = s, .out = { o->json, STR_INIT(TEXT_MAX) } };
+	struct updating x = {
+		.s = s, .loop = { .stop = stop, .ctx = &x, .printed = "update" },
+	};
 	const struct update_hooks hooks = {
 		.plan = plan_print, .note = note_print, .moved = moved_print, .done = ended,
 		.ctx = &x,
 	};
-	CLEAN_STR title = STR_INIT(1024);
 	struct err err = { 0 };
 
 	if (update_check(&s->ws.model, &request, &err)) {
@@ -155,23 +124,14 @@ update_run(struct session *s, const struct options *o)
 	}
 	if (!actionout_can_ask(o, "update"))
 		return EXIT_INPUT;
-	x.code = actionfront_open(&x.front, s, !o->dry);
+	x.code = actionloop_open(&x.loop, s);
 	if (!x.code) {
-		cluster_title(&title, &s->ws.model, s->ws.world);
-		if (!o->json)
-			note_print(&x, str_text(&title));
-		x.front.asker = (struct asker){ .fn = question_put, .front = &x };
-		x.front.sink = (struct sink){ event_print, &x };
-		x.update = update_start(&x.front, &request, &hooks);
-		loop_signal(s->ws.loop, SIGINT, interrupted, &x);
-		loop_signal(s->ws.loop, SIGTERM, interrupted, &x);
-		loop_signal(s->ws.loop, SIGHUP, hung_up, &x);
-		loop_run(s->ws.loop);
-		answers_cancel(x.front.given_ctx);
+		x.loop.front.sink = (struct sink){ event_print, &x };
+		x.update = update_start(&x.loop.front, &request, &hooks);
+		actionloop_run(&x.loop);
 	}
 	update_free(x.update);
-	actionfront_close(&x.front);
-	str_done(&x.out.output);
+	actionloop_close(&x.loop);
 	return x.code;
 }
 

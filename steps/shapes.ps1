@@ -16,6 +16,7 @@ $samples = @{
 	Cluster = { Get-Cluster }
 	ClusterNode = { Get-ClusterNode }
 	ClusterGroup = { Get-ClusterGroup }
+	ClusterOwnerNodeList = { Get-ClusterGroup | ForEach-Object -Process { Get-ClusterOwnerNode -Group $_.Name } }
 	ClusterResource = { Get-ClusterResource }
 	ClusterResourceType = { Get-ClusterResource | ForEach-Object -Process { $_.ResourceType } }
 	ClusterNetwork = { Get-ClusterNetwork }
@@ -46,6 +47,7 @@ $samples = @{
 	Win32_LogonSession = { cim 'Win32_LogonSession' }
 	Win32_Process = { cim 'Win32_Process' }
 	Win32_Processor = { cim 'Win32_Processor' }
+	Win32_QuickFixEngineering = { cim 'Win32_QuickFixEngineering' }
 	Win32_Service = { Get-CimInstance -ClassName Win32_Service -Filter "Name = 'W32Time'" }
 	Win32_UserAccount = { Get-CimInstance -ClassName Win32_UserAccount -Filter 'LocalAccount=True' }
 	MSFT_Disk = { Get-Disk }

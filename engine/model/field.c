@@ -341,13 +341,13 @@ const struct field fields[] = {
 	{ SECTION_VM, "prefer", N_("Preferred node"),
 	  N_("Where the VM goes when it has to start or move, if possible. It is never moved for "
 	     "this alone."),
-	  FIELD_NAME, MEMBER(vm, prefer), REFERS(SECTION_NODE), .when = on_linux },
+	  FIELD_NAME, MEMBER(vm, prefer), REFERS(SECTION_NODE) },
 	{ SECTION_VM, "apart", N_("Keep apart"),
 	  N_("A word. VMs with the same word go to different nodes, if possible."),
-	  FIELD_TEXT, MEMBER(vm, apart), .check = check_id, .when = on_linux },
+	  FIELD_TEXT, MEMBER(vm, apart), .check = check_id },
 	{ SECTION_VM, "together", N_("Keep together"),
 	  N_("A word. VMs with the same word go to the same node, if possible."),
-	  FIELD_TEXT, MEMBER(vm, together), .check = check_id, .when = on_linux },
+	  FIELD_TEXT, MEMBER(vm, together), .check = check_id },
 
 	{ SECTION_FENCE, "name", N_("Fence device"),
 	  N_("The name of this fence device in the cluster file."),

@@ -37,12 +37,8 @@ report_end(void *ctx)
 static void
 end(struct operation *op, int code)
 {
-	if (op->ended)
-		return;
-	op->ended = true;
-	op->code = code;
-	loop_timer_del(loop_of(op), op->timer);
-	loop_defer(loop_of(op), report_end, op);
+	if (actionflow_end(&op->flow))
+		op->code = code;
 }
 
 /* Ends with the error of the last run. */
@@ -56,7 +52,7 @@ end_as_run(struct operation *op, int code)
 /* ---- runs ---- */
 
 static bool
-is_named(void *ctx, const char *name)
+was_typed(const void *ctx, const char *name)
 {
 	const struct operation *op = ctx;
 	const struct effect *e;
@@ -64,40 +60,7 @@ is_named(void *ctx, const char *name)
 	vec_each(e, &op->effects)
 		if (e->named && !strcmp(e->name, name))
 			return true;
-	return op->front.confirmed && op->front.confirmed(op->front.given_ctx, name);
-}
-
-static const char *
-secret_of(void *ctx, const char *name)
-{
-	const struct operation *op = ctx;
-
-	return op->front.secret ? op->front.secret(op->front.given_ctx, name) : NULL;
-}
-
-/* The gate asks for a VM that is not in the cluster file, even if it was named already. */
-static void
-ask_unless_named(void *ctx, const struct ask *question, ask_answer_fn answer, void *answer_ctx)
-{
-	struct operation *op = ctx;
-
-	if (question->type == ASK_NAME && is_named(op, question->expect))
-		answer(answer_ctx, question->expect);
-	else
-		ask_put(&op->front.asker, question, answer, answer_ctx);
-}
-
-static struct action_front
-front_for(struct operation *op, bool changes)
-{
-	struct action_front front = op->front;
-
-	front.sink = changes ? front.sink : (struct sink){ 0 };
-	front.asker = (struct asker){ ask_unless_named, op, op->front.asker.again };
-	front.confirmed = is_named;
-	front.secret = secret_of;
-	front.given_ctx = op;
-	return front;
+	return false;
 }
 
 static void
@@ -115,7 +78,7 @@ static void
 step_run(struct operation *op, enum run_mode mode, void (*done)(void *ctx, int code))
 {
 	const struct operation_request *r = &op->request;
-	const struct action_front front = front_for(op, mode != MODE_CHECK);
+	const struct action_front front = actionflow_front(&op->flow, mode != MODE_CHECK);
 	bool of_vm = r->kind <= OPERATION_STOP;
 
 	op->run = actionrun_free(op->run);
@@ -140,7 +103,7 @@ step_run(struct operation *op, enum run_mode mode, void (*done)(void *ctx, int c
 static void
 status_run(struct operation *op, bool fit, void (*done)(void *ctx, int code))
 {
-	const struct action_front front = front_for(op, false);
+	const struct action_front front = actionflow_front(&op->flow, false);
 
 	op->run = actionrun_free(op->run);
 	op->run = status_ask(&front, fit, done, op);
@@ -198,7 +161,7 @@ settle(void *ctx)
 		bool steady = g && g->tail >= STEADY && g->last_ms > op->since_ms;
 
 		if (g && !steady && waited < patience && !op->stopping) {
-			op->timer = loop_timer_add(loop_of(op), POLL_MS, settle, op);
+			op->flow.timer = loop_timer_add(loop_of(op), POLL_MS, settle, op);
 			return;
 		}
 	}
@@ -253,7 +216,7 @@ probes_await(void *ctx)
 		bool ready = g && (g->tail || e->how == EFFECT_START);
 
 		if (g && !ready && !late) {
-			op->timer = loop_timer_add(loop_of(op), POLL_MS, probes_await, op);
+			op->flow.timer = loop_timer_add(loop_of(op), POLL_MS, probes_await, op);
 			return;
 		}
 		e->measured_ms = ready ? 0 : -1;
@@ -319,15 +282,15 @@ static void
 answered(void *ctx, const char *answer)
 {
 	struct operation *op = ctx;
-	const char *name = op->freed ? NULL : name_due(op);
+	const char *name = op->flow.freed ? NULL : name_due(op);
 
-	op->asking = false;
-	if (op->freed) {
+	op->flow.asking = false;
+	if (op->flow.freed) {
 		operation_free(op);
 	} else if (op->stopping || (!answer && !name)) {
 		end(op, EXIT_STOPPED);
 	} else if (!answer) {
-		err_set(&op->err, E_CANCELLED, _("not confirmed: the name %s was not given"), name);
+		actionflow_unconfirmed(&op->err, name);
 		end(op, EXIT_TODO);
 	} else {
 		names_accept(op, name);
@@ -353,16 +316,7 @@ ask_next(struct operation *op)
 	}
 	operation_title_add(&title, op);
 	operation_whatif_add(&text, op);
-	const struct ask question = {
-		.type = name ? ASK_NAME : ASK_CONFIRM,
-		.class = name ? ASK_DESTRUCTIVE : ASK_DISRUPTIVE,
-		.id = "operation",
-		.title = str_text(&title),
-		.text = str_text(&text),
-		.expect = name,
-	};
-	op->asking = true;
-	ask_put(&op->front.asker, &question, answered, op);
+	actionflow_ask(&op->flow, "operation", name, str_text(&title), str_text(&text), answered);
 }
 
 /* ---- the what-if ---- */
@@ -472,6 +426,9 @@ operation_start(const struct action_front *front, const struct operation_request
 	struct operation *op = xcalloc(1, sizeof *op);
 
 	op->front = *front;
+	op->flow = (struct actionflow){
+		.front = &op->front, .owner = op, .was_typed = was_typed, .report_end = report_end,
+	};
 	op->request = *request;
 	op->hooks = *hooks;
 	op->moves = op->approved = op->away = STR_INIT(TEXT_MAX);
@@ -490,7 +447,7 @@ operation_stop(struct operation *op, bool at_once)
 	op->stopping = true;
 	if (probing)
 		end(op, EXIT_STOPPED);
-	else if (op->run && !op->ended)
+	else if (op->run && !op->flow.ended)
 		actionrun_stop(op->run, at_once);
 }
 
@@ -500,14 +457,9 @@ operation_free(struct operation *op)
 {
 	if (!op)
 		return NULL;
-	if (!op->freed) {
-		op->run = actionrun_free(op->run);
-		op->downtimes = downtimes_free(op->downtimes);
-		loop_timer_del(loop_of(op), op->timer);
-		loop_forget(loop_of(op), op);
-	}
-	op->freed = true;
-	if (op->asking)
+	op->run = actionrun_free(op->run);
+	op->downtimes = downtimes_free(op->downtimes);
+	if (!actionflow_release(&op->flow))
 		return NULL;
 	status_free(op->status);
 	vec_free(&op->effects);

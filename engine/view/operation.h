@@ -4,6 +4,7 @@
 #define ENGINE_OPERATION_H
 
 #include "engine/drill/downtime.h"
+#include "engine/view/actionflow.h"
 #include "engine/view/status.h"
 
 enum operation_kind {
@@ -59,6 +60,7 @@ struct operation {
 
 	/* Private. */
 	struct action_front front;
+	struct actionflow flow;
 	struct operation_hooks hooks;
 	struct actionrun *run;
 	struct downtimes *downtimes;
@@ -66,8 +68,7 @@ struct operation {
 	size_t step;
 	struct str moves, approved, away;
 	int64_t since_ms;
-	uint64_t timer;
-	bool asking, stopping, named, freed, ended;
+	bool stopping, named;
 	int code;
 };
 

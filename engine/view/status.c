@@ -291,7 +291,7 @@ static const struct {
 	{ "node", false, read_node },       { "vm", false, read_vm },
 	{ "note", false, read_note },       { "left", false, read_left },
 	{ "fencing", false, read_fencing }, { "address", false, read_address },
-	{ "fenced", false, read_fenced },   { "trouble", false, read_trouble },
+	{ "fenced", true, read_fenced },    { "trouble", false, read_trouble },
 	{ "host", true, read_host },        { "lun", true, read_lun },
 	{ "lacks", true, read_lacks },      { "tied", true, read_tied },
 	{ "local", true, read_trouble },

@@ -34,12 +34,8 @@ report_end(void *ctx)
 static void
 end(struct update *u, int code)
 {
-	if (u->ended)
-		return;
-	u->ended = true;
-	u->code = code == EXIT_TODO && u->acted ? EXIT_FAILED : code;
-	loop_timer_del(loop_of(u), u->timer);
-	loop_defer(loop_of(u), report_end, u);
+	if (actionflow_end(&u->flow))
+		u->code = code == EXIT_TODO && u->acted ? EXIT_FAILED : code;
 }
 
 static void
@@ -53,56 +49,23 @@ note(struct update *u, char *text)
 /* ---- runs ---- */
 
 static bool
-was_typed(const struct update *u, const char *name)
+was_typed(const void *ctx, const char *name)
 {
+	const struct update *u = ctx;
+
 	for (size_t i = 0; i < u->named.n; i++)
 		if (!strcmp(u->named.at[i], name))
 			return true;
 	return false;
 }
 
-static bool
-is_named(void *ctx, const char *name)
-{
-	const struct update *u = ctx;
-
-	return was_typed(u, name) ||
-	       (u->front.confirmed && u->front.confirmed(u->front.given_ctx, name));
-}
-
-static const char *
-secret_of(void *ctx, const char *name)
-{
-	const struct update *u = ctx;
-
-	return u->front.secret ? u->front.secret(u->front.given_ctx, name) : NULL;
-}
-
-static void
-ask_unless_named(void *ctx, const struct ask *question, ask_answer_fn answer, void *answer_ctx)
-{
-	struct update *u = ctx;
-
-	if (question->type == ASK_NAME && is_named(u, question->expect))
-		answer(answer_ctx, question->expect);
-	else
-		ask_put(&u->front.asker, question, answer, answer_ctx);
-}
-
 /* Also ends the run or operation before. */
 static struct action_front
 front_for(struct update *u, bool changes)
 {
-	struct action_front front = u->front;
-
 	u->run = actionrun_free(u->run);
 	u->op = operation_free(u->op);
-	front.sink = changes ? front.sink : (struct sink){ 0 };
-	front.asker = (struct asker){ ask_unless_named, u, u->front.asker.again };
-	front.confirmed = is_named;
-	front.secret = secret_of;
-	front.given_ctx = u;
-	return front;
+	return actionflow_front(&u->flow, changes);
 }
 
 static void
@@ -283,11 +246,11 @@ static void
 answered(void *ctx, const char *answer)
 {
 	struct update *u = ctx;
-	const char *name = u->freed ? NULL : name_due(u);
+	const char *name = u->flow.freed ? NULL : name_due(u);
 	int code = name && !u->stopping ? EXIT_TODO : EXIT_STOPPED;
 
-	u->asking = false;
-	if (u->freed) {
+	u->flow.asking = false;
+	if (u->flow.freed) {
 		update_free(u);
 	} else if (answer && !u->stopping) {
 		if (name)
@@ -296,8 +259,7 @@ answered(void *ctx, const char *answer)
 		ask_next(u);
 	} else {
 		if (code == EXIT_TODO)
-			err_set(&u->err, E_CANCELLED, _("not confirmed: the name %s was not given"),
-				name);
+			actionflow_unconfirmed(&u->err, name);
 		if (u->resumed)
 			end(u, code);
 		else
@@ -318,16 +280,7 @@ ask_next(struct update *u)
 	}
 	update_title_add(&title, u);
 	update_plan_add(&text, u);
-	const struct ask question = {
-		.type = name ? ASK_NAME : ASK_CONFIRM,
-		.class = name ? ASK_DESTRUCTIVE : ASK_DISRUPTIVE,
-		.id = "update",
-		.title = str_text(&title),
-		.text = str_text(&text),
-		.expect = name,
-	};
-	u->asking = true;
-	ask_put(&u->front.asker, &question, answered, u);
+	actionflow_ask(&u->flow, "update", name, str_text(&title), str_text(&text), answered);
 }
 
 static void
@@ -461,7 +414,7 @@ states_known(void *ctx, int code)
 		u->err = (struct err){ 0 };
 		end(u, EXIT_STOPPED);
 	} else if (verdict == UPDATE_WAIT && waits(u)) {
-		u->timer = loop_timer_add(loop_of(u), POLL_MS, look, u);
+		u->flow.timer = loop_timer_add(loop_of(u), POLL_MS, look, u);
 	} else if (verdict != UPDATE_GO) {
 		end(u, u->status->viewer || u->acted ? EXIT_TODO : EXIT_UNTOLD);
 	} else {
@@ -501,7 +454,7 @@ look(void *ctx)
 	struct update *u = ctx;
 	const struct action_front front = front_for(u, false);
 
-	u->timer = 0;
+	u->flow.timer = 0;
 	u->run = status_ask(&front, false, status_known, u);
 }
 
@@ -511,24 +464,21 @@ struct update *
 update_start(const struct action_front *front, const struct update_request *request,
 	     const struct update_hooks *hooks)
 {
-	const struct step *install = catalog_step(front->ws->catalog, "operate/install");
 	struct update *u = xcalloc(1, sizeof *u);
 
 	u->front = *front;
+	u->flow = (struct actionflow){
+		.front = &u->front, .owner = u, .was_typed = was_typed, .report_end = report_end,
+	};
 	u->request = *request;
 	u->hooks = *hooks;
 	u->arena = arena_new();
 	u->away = STR_INIT(TEXT_MAX);
 	update_select(u);
-	if (update_check(&front->ws->model, request, &u->err)) {
+	if (update_check(&front->ws->model, request, &u->err))
 		end(u, EXIT_INPUT);
-	} else if (!install || (install->sim_only && front->ws->world != WORLD_SIMULATED)) {
-		err_set(&u->err, E_INPUT, _("bascule cannot update a Hyper-V cluster yet"));
-		err_hint(&u->err, _("Use Cluster-Aware Updating."));
-		end(u, EXIT_INPUT);
-	} else {
+	else
 		look(u);
-	}
 	return u;
 }
 
@@ -536,9 +486,9 @@ void
 update_stop(struct update *u, bool at_once)
 {
 	u->stopping = true;
-	if (u->ended)
+	if (u->flow.ended)
 		return;
-	if (u->timer) {
+	if (u->flow.timer) {
 		u->err = (struct err){ 0 };
 		end(u, EXIT_STOPPED);
 	} else if (u->op) {
@@ -556,14 +506,9 @@ update_free(struct update *u)
 
 	if (!u)
 		return NULL;
-	if (!u->freed) {
-		u->run = actionrun_free(u->run);
-		u->op = operation_free(u->op);
-		loop_timer_del(loop_of(u), u->timer);
-		loop_forget(loop_of(u), u);
-	}
-	u->freed = true;
-	if (u->asking)
+	u->run = actionrun_free(u->run);
+	u->op = operation_free(u->op);
+	if (!actionflow_release(&u->flow))
 		return NULL;
 	vec_each(n, &u->nodes) {
 		vec_free(&n->packages);

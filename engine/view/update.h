@@ -26,6 +26,7 @@ struct update_node {
 	enum update_state state;
 	VEC(struct update_package) packages;
 	VEC(struct effect) moves; /* what its drain would do; empty if that was not asked */
+	bool cau;                 /* it sees Cluster-Aware Updating set up or running */
 	bool finished;            /* this run has seen it back in service */
 };
 
@@ -57,6 +58,7 @@ struct update {
 
 	/* Private. */
 	struct action_front front;
+	struct actionflow flow;
 	struct update_hooks hooks;
 	struct actionrun *run;
 	struct operation *op;
@@ -66,8 +68,7 @@ struct update {
 	void (*then)(struct update *u);
 	size_t at; /* the node of a what-if, or the stage of the current node */
 	int64_t waiting_since_ms;
-	uint64_t timer;
-	bool waiting, reread, approved, asking, stopping, freed, ended;
+	bool waiting, reread, approved, stopping;
 	int code;
 };
 

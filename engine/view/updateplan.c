@@ -63,12 +63,14 @@ update_read(struct update *u, const struct actionrun *run)
 	vec_each(n, &u->nodes) {
 		n->state = UPDATE_UNKNOWN;
 		n->packages.n = 0;
+		n->cau = false;
 	}
 	vec_each(row, &run->rows) {
 		n = &u->nodes.at[row->node - u->front.ws->model.nodes.at];
 		for (int i = 0; states[i]; i++)
 			if (!strcmp(row->kind, "update") && !strcmp(row->field[0], states[i]))
 				n->state = (enum update_state)i;
+		n->cau |= !strcmp(row->kind, "cau");
 		if (strcmp(row->kind, "package") != 0)
 			continue;
 		const struct update_package p = {
@@ -167,6 +169,13 @@ node_judge(struct update *u, const struct update_node *n, const struct update_no
 	const struct status_node *s = status_node(u->status, n->node->name);
 	CLEAN_STR why = STR_INIT(1024);
 
+	if (n->cau) {
+		err_set(&u->err, E_STEP, _("Cluster-Aware Updating is set up or running, and might "
+					   "take another node out at the same time"));
+		err_hint(&u->err, _("Update with Invoke-CauRun, or end it with Stop-CauRun and "
+				    "Remove-CauClusterRole."));
+		return UPDATE_REFUSE;
+	}
 	if (n == out && !n->selected) {
 		err_set(&u->err, E_STEP, _("the update of %s is unfinished"), n->node->name);
 		err_hint(&u->err, _("Finish it first, with --nodes=%s."), n->node->name);

@@ -61,6 +61,8 @@ public static partial class Call
 		AddFiles();
 		AddClock();
 		AddProperties();
+		AddPlacement();
+		AddUpdates();
 	}
 
 	public static void Do(PSCmdlet cmdlet, Dictionary<string, object> bound)

@@ -40,7 +40,7 @@ static class Contract
 	static readonly Dictionary<string, string> feature = new() {
 		["IscsiTarget"] = "FS-iSCSITarget-Server", ["Hyper-V"] = "Hyper-V-PowerShell", ["FailoverClusters"] = "RSAT-Clustering-PowerShell",
 		["ActiveDirectory"] = "RSAT-AD-PowerShell", ["DnsServer"] = "RSAT-DNS-Server", ["ADDSDeployment"] = "AD-Domain-Services",
-		["StarWindX"] = "StarWindX",
+		["StarWindX"] = "StarWindX", ["ClusterAwareUpdating"] = "RSAT-Clustering-PowerShell",
 	};
 
 	// Tables with a row a parameter, one with "cmdlet, default set, kind", and one with "cmdlet, modelled parameters".
@@ -91,7 +91,7 @@ static class Contract
 				state = InitialSessionState.CreateDefault2();
 				state.Types.Clear();
 				state.Types.Add(new SessionStateTypeEntry(types));
-				foreach (var c in cmdlets.Values.Where(c => there.Contains(c.Module)))
+				foreach (var c in cmdlets.Values.Where(c => there.Contains(c.Module) && !IsNewer(c)))
 					state.Commands.Add(c.Entry ??= new SessionStateFunctionEntry(c.Name, Function(c)));
 				foreach (string program in Call.Programs)
 					state.Commands.Add(new SessionStateFunctionEntry(program,
@@ -126,6 +126,9 @@ static class Contract
 	}
 
 	static bool Exists(string first) => int.TryParse(first.Length >= 4 ? first[..4] : "", out int year) ? year <= World.Read(w => w.Year) : first is "PS3" or "PS4";
+
+	static bool IsNewer(Cmdlet c) =>
+		c.Parameters.Select(p => p[(int)Column.First]).All(first => first.StartsWith("20") && !Exists(first));
 
 	static string Function(Cmdlet c)
 	{

@@ -18,6 +18,7 @@ public class ClusterView
 	public uint SameSubnetThreshold { get => Read(c => (uint)c.SameSubnetThreshold); set => Write(c => c.SameSubnetThreshold = (int)value); }
 	public uint CrossSubnetDelay => 1000;
 	public uint CrossSubnetThreshold => 20;
+	public uint ClusterEnforcedAntiAffinity { get => Read(c => c.Enforced); set => Write(c => c.Enforced = value); }
 	public uint DrainOnShutdown { get => Read(c => c.DrainOnShutdown ? 1u : 0u); set => Write(c => c.DrainOnShutdown = value != 0); }
 }
 

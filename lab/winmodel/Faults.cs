@@ -36,6 +36,14 @@ static class Faults
 			World.With(w => Lease(Named(w, m).Nics[0], gateway, dns));
 			break;
 		case ["letter", var from, var to]: World.With(w => Reletter(w, from, to)); break;
+		case ["offer", var m, var article, var kind]:
+			World.With(w => Call.Offer(Named(w, m), article, kind));
+			break;
+		case ["cau", "role" or "run" or "off"]: World.With(w => Call.Cau(w.Cluster, words[1])); break;
+		case ["assign", var vm]:
+			World.With(w => w.Machines.SelectMany(m => m.Vms).First(v => v.Name == vm).Assigned = true);
+			break;
+		case ["wipe", var m]: World.With(w => Wipe(w, Named(w, m))); break;
 		case ["hangup", var m]: Power.HangUp(m); break;
 		case ["save", var name]: World.With(w => Copy(World.Folder, Saved(name))); break;
 		case ["load", var name] when Directory.Exists(Saved(name)): Power.Replace(() => Copy(Saved(name), World.Folder)); break;
@@ -53,6 +61,19 @@ static class Faults
 		foreach (var m in w.Machines)
 			foreach (var part in m.Letters.Where(l => l.Value == from).ToList())
 				m.Letters[part.Key] = to;
+	}
+
+	// A machine that is off is installed anew, with its name and the address of its first card.
+	static void Wipe(World w, Machine old)
+	{
+		var m = new Machine { Key = old.Key, Name = old.Name, Up = false };
+
+		m.Nics = [.. old.Nics.Where(n => !n.Virtual)
+			.Select(n => new Nic { Name = n.Name, Network = n.Network, Use = n.Use })];
+		(m.Nics[0].Dhcp, m.Nics[0].Addresses) = (false, old.Nics[0].Addresses);
+		m.Fresh(w);
+		w.Machines[w.Machines.IndexOf(old)] = m;
+		Directory.Delete(Paths.Real(m, @"C:\ProgramData\bascule"), true);
 	}
 
 	// The first LUN once more, under another identity.

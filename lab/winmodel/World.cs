@@ -92,6 +92,7 @@ public class Machine
 	public List<VirtualSwitch> Switches = new();
 	public List<VirtualMachine> Vms = new();
 	public List<string> Events = new();
+	public List<OfferedUpdate> Updates = new();
 	public List<FileShareEntry> Shares = new();
 	public List<string> Grants = new();         // "FOLDER ACCOUNT": full control in NTFS
 	// the cluster as this machine has it
@@ -171,6 +172,7 @@ public class VirtualMachine
 	public List<string> MoreVhds = new(), MoreSwitches = new();
 	[JsonIgnore] public IEnumerable<string> Vhds => MoreVhds.Prepend(Vhd).Where(x => x != "");
 	[JsonIgnore] public IEnumerable<string> Switches => MoreSwitches.Prepend(Switch);
+	public bool Assigned;                       // it has a device of its node
 	public bool Compatible;                     // it is shown only what all processors of one maker have
 }
 
@@ -199,6 +201,8 @@ public class ClusterGroup
 {
 	public string Name, Kind, Owner, State = "Offline";
 	public int Priority = 2000;
+	public uint Failback = 1;
+	public List<string> Classes = new(), Preferred = new(); // of anti-affinity; owners
 }
 
 public class Cluster
@@ -208,7 +212,8 @@ public class Cluster
 	public List<ClusterResource> Resources = new();
 	public List<ClusterGroup> Groups = new();
 	public List<string> Active = new();         // whose votes count
-	public bool Running = true, DrainOnShutdown = true;
+	public bool Running = true, DrainOnShutdown = true, CauRuns;
+	public uint Enforced;                       // anti-affinity
 	public Dictionary<string, string> Properties = new();
 	public Dictionary<string, int> Roles = new(); // of its networks: 0 none, 1 its own talk, 3 clients too
 	public int SameSubnetDelay = 1000, SameSubnetThreshold = 10, ResiliencySeconds = 240, QuarantineThreshold = 3, QuarantineSeconds = 7200;

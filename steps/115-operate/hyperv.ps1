@@ -19,6 +19,12 @@ function node_state($name) { @(cluster_node $name | ForEach-Object -Process { [s
 
 function node_is_member { @('Up', 'Paused') -contains (restart_state) }
 
+function guests_running {
+	if (hyperv_runs) {
+		Get-VM | Where-Object -FilterScript { [string]$_.State -eq 'Running' }
+	}
+}
+
 function whatif_tell {
 	if ($action_whatif -ne 'yes') {
 		return

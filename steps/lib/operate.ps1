@@ -40,3 +40,22 @@ function order_drop($name) {
 function stopped_on_purpose($role) {
 	return ([string]$role.State -eq 'Offline') -and (order_is ('stopped-' + $role.Name))
 }
+
+# drained_tell
+# Reports each node that `bascule drain` has paused to the engine, which then refuses an apply.
+function drained_tell {
+	if (-not (holds { Get-ClusterNode })) {
+		return
+	}
+	foreach ($node in @(Get-ClusterNode | Where-Object -FilterScript { [string]$_.State -eq 'Paused' })) {
+		if (order_is ('drained-' + $node.Name)) {
+			bascule_mark 'drained' @((spelled $nodes $node.Name))
+		}
+	}
+}
+
+# spelled TABLE NAME
+# Returns the name as the table's first column has it, since Windows may spell it in capitals.
+function spelled($table, $name) {
+	return (@(@(rows $table | ForEach-Object -Process { $_[0] }) -eq [string]$name) + [string]$name)[0]
+}

@@ -58,6 +58,8 @@ operate_drain()
 	good "check remarks on the drain" 'hv-1 is drained'
 	console apply --only=cluster/create
 	stops "apply refuses" 'hv-1 is drained, so'
+	console apply --only=machines/reach
+	stops "at its first check" 'hv-1 is drained, so'
 	act resume hv-1
 	good "resume"
 	cluster_is "the VM is back" "Up Up Online hv-1"

@@ -104,6 +104,8 @@ function Check {
 	}
 	if ($other -eq '') {
 		reach_parked
+	} else {
+		drained_tell
 	}
 	reach_images
 	value 'node.boot' (boot_time)

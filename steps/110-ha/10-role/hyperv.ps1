@@ -17,6 +17,19 @@ function role_priority {
 	return 2000
 }
 
+# There is no affinity rule for "together": Windows enforces such a rule, and moves the other VMs along with one.
+function role_wishes {
+	if ($vm_together -ne '') {
+		warn 'together' $vm_name
+	}
+	if (($vm_apart -ne '') -and (wishes_enforced)) {
+		warn 'enforced' $vm_name
+	}
+	foreach ($difference in @(wishes_differences @(role_group)[0])) {
+		todo 'differs' $vm_name $difference[0] $difference[1] $difference[2]
+	}
+}
+
 function Check {
 	cluster_member
 	if (cluster_vm_leaves) {
@@ -34,6 +47,9 @@ function Check {
 	if ($action -ne $role_actions[$vm_offline_action]) {
 		todo 'differs' $vm_name 'OfflineAction' $action $role_actions[$vm_offline_action]
 	}
+	if (-not (by_hand) -and ($task_undo -ne 'yes')) {
+		role_wishes
+	}
 }
 
 function Apply {
@@ -45,6 +61,7 @@ function Apply {
 	}
 	@(role_group)[0].Priority = role_priority
 	Set-ClusterParameter -InputObject @(role_resource)[0] -Name 'OfflineAction' -Value $role_actions[$vm_offline_action]
+	wishes_set @(role_group)[0]
 }
 
 # The machine and its disk stay.
@@ -55,5 +72,6 @@ function Undo {
 			$null = Stop-ClusterGroup -Name $vm_name
 		}
 		Remove-ClusterGroup -Name $vm_name -RemoveResources -Force
+		order_drop ('prefer-' + $vm_name)
 	}
 }

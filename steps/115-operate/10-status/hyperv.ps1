@@ -1,18 +1,23 @@
 # Nothing here reads a shared disk.
 
-# Windows may spell a name in capitals.
-function status_spelling($table, $name) {
-	return (@(@(rows $table | ForEach-Object -Process { $_[0] }) -eq $name) + $name)[0]
-}
+function status_node($name) { spelled $nodes $name }
 
-function status_node($name) { status_spelling $nodes ([string]$name) }
+# A device that is assigned to a VM cannot follow it live. 2012 R2 has no such devices.
+function status_is_tied($vm) {
+	$name = [Management.Automation.WildcardPattern]::Escape($vm.Name)
+	return @(Get-Command -Name 'Get-VMAssignableDevice' -ErrorAction SilentlyContinue |
+		ForEach-Object -Process { & $_ -VMName $name }).Count -gt 0
+}
 
 function status_guests {
 	if (-not (hyperv_runs)) {
 		return
 	}
-	foreach ($vm in @(Get-VM | Where-Object -FilterScript { [string]$_.State -eq 'Running' })) {
-		row 'guest' (status_spelling $vms ([string]$vm.Name))
+	foreach ($vm in @(guests_running)) {
+		row 'guest' (spelled $vms $vm.Name)
+		if (($action_option -eq 'fit') -and (status_is_tied $vm)) {
+			row 'tied' (spelled $vms $vm.Name)
+		}
 	}
 	# The VMs of an adopted cluster may use any switch.
 	if (($action_option -eq 'fit') -and ($resources -eq '') -and
@@ -86,7 +91,7 @@ function status_offline($name, $halted) {
 function status_vms($halted) {
 	$states = @{ Online = 'running'; Pending = 'migrating' }
 	foreach ($role in @(vm_roles)) {
-		$name = status_spelling $vms ([string]$role.Name)
+		$name = spelled $vms $role.Name
 		if (role_is_active $role) {
 			row 'vm' $name $states[[string]$role.State] (status_node $role.OwnerNode.Name)
 		} elseif (@('Offline', 'PartialOnline') -contains [string]$role.State) {
@@ -109,8 +114,28 @@ function status_quorum($members) {
 	row 'cluster' 'quorate' $votes ([Math]::Floor($votes / 2) + 1) ($members.Count + $witness.Count)
 }
 
+# The last node that this one has seen drop out (event 1135) within a week. A node that loses quorum soon afterwards
+# (1177) was cut off itself.
+function status_dropped {
+	$query = @{ LogName = 'System'; Id = 1135, 1177; StartTime = [DateTime]::Now.AddDays(-7) }
+	$cut_off = [DateTime]::MaxValue
+	foreach ($record in @(found { Get-WinEvent -FilterHashtable $query -MaxEvents 64 } |
+		Where-Object -FilterScript { $_.ProviderName -eq 'Microsoft-Windows-FailoverClustering' })) {
+		if ($record.Id -eq 1177) {
+			$cut_off = $record.TimeCreated
+		} elseif (($cut_off - $record.TimeCreated).TotalSeconds -gt 120) {
+			$when = $record.TimeCreated.ToUniversalTime().ToString('u')
+			row 'fenced' (status_node @($record.Properties)[0].Value) $when
+			return
+		}
+	}
+}
+
 function Check {
 	status_guests
+	if ((update_state) -ne 'none') {
+		row 'local' 'update' $node_name
+	}
 	if (-not (node_is_member)) {
 		status_host @()
 		row 'cluster' @('down', 'inquorate')[[int](cluster_runs)] 0 0 0
@@ -122,6 +147,7 @@ function Check {
 	status_host @(Get-ClusterNetworkInterface | Where-Object -FilterScript { [string]$_.Node -eq $node_name })
 	status_luns $all
 	status_nodes $members
+	status_dropped
 	status_vms $halted
 	foreach ($resource in $all) {
 		if (([string]$resource.OwnerGroup.GroupType -eq 'Cluster') -and

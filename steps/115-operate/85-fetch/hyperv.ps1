@@ -1,0 +1,15 @@
+function Check {
+	if ((update_state) -eq 'none') {
+		todo 'not-fetched' $node_name
+	}
+}
+
+function Apply {
+	if ((update_state) -ne 'none') {
+		return
+	}
+	update_drop
+	$updates = @(update_search $true)
+	update_download $updates
+	$null = put_file (update_file 'list') (update_lines $updates)
+}
