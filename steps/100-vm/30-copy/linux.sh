@@ -48,7 +48,7 @@ apply()
 	copy_names
 	lun_need || return
 	# The cluster mounts the LUN on a new node some time after that node has joined.
-	! cluster_up || until_true 300 copy_mounted || :
+	! cluster_up || until_true 240 copy_mounted || :
 	vm_mounted || return
 	[ -s "$shared" ] || fail no-definition "$vm_name" || return
 	[ ! -e "$copy_autostart" ] || run virsh autostart --disable "$(basename "$own" .xml)" || return
