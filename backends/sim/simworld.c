@@ -232,7 +232,9 @@ sim_world_needs_hold(const struct sim_world *w, const struct task *t)
 	bool hold = true;
 
 	vec_each(f, &t->step->needs) {
-		const char *text = f->all ? NULL : task_fact(a, f, t);
+		/* Nothing fails for lack of a test, and --proofs=later runs the tests last. */
+		bool optional = f->all || str_ends(f->name, ".proven");
+		const char *text = optional ? NULL : task_fact(a, f, t);
 
 		if (text && !strchr(text, '*') && !sim_world_has(w, "fact", text))
 			hold = false;

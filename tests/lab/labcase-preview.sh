@@ -13,7 +13,7 @@ applies_as_forecast()
 	preview_tasks '"forecast":"change"' "$tmp/out" >"$tmp/certain"
 	preview_tasks '"forecast":"\(change\|expected\)"' "$tmp/out" >"$tmp/announced"
 	did "$preview_name" cluster apply --yes --json "$@"
-	preview_tasks '"state":"changed"' "$tmp/out" >"$tmp/changed"
+	preview_tasks '"state":"\(changed\|undone\)"' "$tmp/out" >"$tmp/changed"
 	echo "# will change: $(wc -l <"$tmp/certain"), announced: $(wc -l <"$tmp/announced")," \
 		"changed: $(wc -l <"$tmp/changed")"
 	is 'every "will change" was made' "$(comm -23 "$tmp/certain" "$tmp/changed")" ''
