@@ -103,7 +103,8 @@ apply()
 	run systemctl daemon-reload
 	run systemctl restart sssd || until_settled 480 join_tried
 	systemctl -q is-active sssd || fail no-service || return
-	until_true 90 member_group || fail no-group "$node_name" "$domain_logins"
+	# On a busy node SSSD may start offline, and finds no group until it has reached a controller.
+	until_true 240 member_group || fail no-group "$node_name" "$domain_logins"
 }
 
 member_delete()
