@@ -44,6 +44,9 @@ static const struct story {
 				  "redundant V link clients-back V;" },
 	{ "partition", "storage", "deed V lun lost V;fence P member lost V;"
 				  FENCED RESTARTED CRASHED },
+	/* On Hyper-V the first node does not wait alone. */
+	{ "cold", "@hyperv", "start O boot crashed O;start O vm started M;boot P boot crashed P;"
+			     "redundant H member joined H;" },
 	{ "cold", NULL, "alone O boot crashed O;start O vm started M;boot P boot crashed P;"
 			"redundant H member joined H;" },
 	{ "watchdog", NULL, LEFT CRASHED },
@@ -178,10 +181,13 @@ phase_write(const struct reading *r, const char *phase, long long at)
 static void
 deed_read(struct reading *r, long long at, const char *victim, const char *const *word)
 {
+	bool hyperv = r->e->on->sim->model->cluster.platform == PLATFORM_HYPERV;
+
 	r->story = NULL;
 	for (size_t i = 0; !r->story && i < sizeof stories / sizeof *stories; i++)
 		if (!strcmp(stories[i].drill, word[0]) &&
-		    (!stories[i].variant || !strcmp(stories[i].variant, word[1])))
+		    (!stories[i].variant || !strcmp(stories[i].variant, word[1]) ||
+		     (hyperv && !strcmp(stories[i].variant, "@hyperv"))))
 			r->story = &stories[i];
 	r->deed_ms = at;
 	str_put(r->victim, sizeof r->victim, victim);

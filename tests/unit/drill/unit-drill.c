@@ -221,6 +221,7 @@ flattening_exec(struct transport *t, const struct exec_req *req)
 		flattened = *req;
 		changed.on_done = flattened_done;
 	}
+	/* cppcheck-suppress returnDanglingLifetime ; the request is copied */
 	return real_exec(t, &changed);
 }
 
