@@ -7,7 +7,7 @@ AM_CPPFLAGS = -include $(top_builddir)/config.h -I$(top_srcdir) \
 	-DLOCALEDIR='"$(localedir)"'
 AM_CFLAGS = $(STD_CFLAGS) $(WARN_CFLAGS) $(HARDEN_CFLAGS) -pthread $(NCURSES_CFLAGS) \
 	$(LIBSSH_CFLAGS) $(LIBISCSI_CFLAGS) $(LIBVIRT_CFLAGS) $(INIH_CFLAGS) \
-	$(SQLITE_CFLAGS) $(JANSSON_CFLAGS) $(BLKID_CFLAGS)
+	$(SQLITE_CFLAGS) $(JANSSON_CFLAGS) $(BLKID_CFLAGS) $(ZLIB_CFLAGS)
 ARFLAGS = cr
 AM_LDFLAGS = $(HARDEN_LDFLAGS) -pthread
 
@@ -562,7 +562,7 @@ bin_PROGRAMS = bascule
 # libssh, libiscsi and SQLite are not here: they are loaded when they are needed. A function that the linker misses
 # belongs in the list of backends/ssh/libssh.h, backends/iscsi/libiscsi.h or engine/journal/libsqlite.h.
 bascule_LDADD = $(front_libs) $(backends_libs) libtui.a $(engine_libs) libbase.a \
-	$(NCURSES_LIBS) $(INIH_LIBS) $(JANSSON_LIBS) $(BLKID_LIBS)
+	$(NCURSES_LIBS) $(INIH_LIBS) $(JANSSON_LIBS) $(BLKID_LIBS) $(ZLIB_LIBS)
 
 # The cables of the practice lab, which outlive the console; libvirt, which would weigh on it.
 pkglibexec_PROGRAMS = bascule-bmc bascule-switch bascule-virt

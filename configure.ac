@@ -85,6 +85,7 @@ CFLAGS=$save_CFLAGS LIBS=$save_LIBS
 PKG_CHECK_MODULES([SQLITE], [sqlite3 >= 3.34])
 PKG_CHECK_MODULES([JANSSON], [jansson >= 2.13])
 PKG_CHECK_MODULES([BLKID], [blkid])
+PKG_CHECK_MODULES([ZLIB], [zlib])
 # Loaded when they are needed, by the name that a program linked with them would ask for.
 AC_SEARCH_LIBS([dlopen], [dl])
 AC_CHECK_TOOL([OBJDUMP], [objdump], [false])

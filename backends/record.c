@@ -15,6 +15,7 @@ struct record {
 	struct transport base;
 	struct transport *inner;
 	FILE *file;
+	enum wire_shell shell;
 	unsigned long count;
 };
 
@@ -40,6 +41,7 @@ record_head(const struct exec *e)
 {
 	FILE *f = e->record->file;
 	char when[32];
+	size_t sent = wire_script_size(e->record->shell, &e->req);
 	time_t now = time(NULL);
 	struct tm tm;
 
@@ -47,8 +49,11 @@ record_head(const struct exec *e)
 	fprintf(f, "=== %lu %s %s", e->number, when, verb_words[e->req.verb]);
 	for (size_t i = 0; i < e->req.ntasks; i++)
 		fprintf(f, " %s", e->req.tasks[i]->key);
-	fprintf(f, "\n--- %lu script, %zu bytes, %zu secrets sent separately\n", e->number,
+	fprintf(f, "\n--- %lu script, %zu bytes, %zu secrets sent separately", e->number,
 		e->req.script_len, e->req.nsecrets);
+	if (sent < e->req.script_len)
+		fprintf(f, ", compressed to %zu", sent);
+	fputc('\n', f);
 	record_text(e->record, e->req.script, e->req.script_len);
 	fputc('\n', f);
 }
@@ -170,7 +175,8 @@ record_open(const char *dir, const char *node, struct err *err)
 }
 
 struct transport *
-record_new(struct transport *take_inner, const char *dir, const char *node, struct err *err)
+record_new(struct transport *take_inner, const char *dir, const char *node,
+	   enum wire_shell shell, struct err *err)
 {
 	FILE *file = record_open(dir, node, err);
 	struct record *r;
@@ -183,5 +189,6 @@ record_new(struct transport *take_inner, const char *dir, const char *node, stru
 	r->base.ops = &record_ops;
 	r->inner = take_inner;
 	r->file = file;
+	r->shell = shell;
 	return &r->base;
 }

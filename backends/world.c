@@ -140,7 +140,9 @@ world_connect(struct loop *l, const struct model *m, enum world w, const struct 
 	struct transport *t = world_transport(l, m, w, node, asker, err);
 
 	if (t && world.record)
-		t = record_new(t, world.record, node ? node->name : "console", err);
+		t = record_new(t, world.record, node ? node->name : "console",
+			       m->cluster.platform == PLATFORM_LINUX ? WIRE_SH : WIRE_POWERSHELL,
+			       err);
 	return t;
 }
 

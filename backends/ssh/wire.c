@@ -2,6 +2,8 @@
  * anything from the command line but a nonce, so nothing that matters shows in a process list. */
 #include <stdlib.h>
 #include <string.h>
+#define ZLIB_CONST
+#include <zlib.h>
 #include "backends/ssh/wire.h"
 #include "base/alloc.h"
 #include "base/nls.h"
@@ -14,6 +16,7 @@ static const char sh_after[] =
 	" $SHELL;d=;z(){ rm -rf \"$d\";};while read -r k a b;do case $k in "
 	/* a script that was cut has no "end" after it: nothing of it runs */
 	"script)s=$(head -c $a);; "
+	"gzip)s=$(head -c $a|gzip -d)||exit 125;; "
 	/* the same by counted lines, without a process; ${IFS#??} is a line feed */
 	"lines)s=;while [ $a -gt 0 ];do IFS= read -r l||exit 125;s=$s$l${IFS#??};a=$((a-1));done;; "
 	"secret)if [ -z \"$d\" ];then umask 077;mkdir -p /run/bascule 2>/dev/null;"
@@ -203,11 +206,52 @@ fits_lines(const struct exec_req *req)
 	return req->script_len <= WIRE_LINES_MAX;
 }
 
+/* Returns the script in gzip format, or NULL if it is sent as it is. Secrets are never part of it,
+ * so its size reveals nothing about them. */
+static char *
+script_compress(enum wire_shell shell, const struct exec_req *req, size_t *len)
+{
+	enum { GZIP_WINDOW = MAX_WBITS + 16, MEMORY_LEVEL = 8 };
+	z_stream z = { .next_in = (const Bytef *)req->script, .avail_in = (uInt)req->script_len };
+
+	if (shell != WIRE_SH || req->script_len < WIRE_GZIP_MIN ||
+	    deflateInit2(&z, Z_BEST_SPEED, Z_DEFLATED, GZIP_WINDOW, MEMORY_LEVEL,
+			 Z_DEFAULT_STRATEGY) != Z_OK)
+		return NULL;
+	char *packed = xcalloc(1, req->script_len);
+
+	z.next_out = (Bytef *)packed;
+	z.avail_out = (uInt)req->script_len;
+	bool smaller = deflate(&z, Z_FINISH) == Z_STREAM_END;
+
+	*len = z.total_out;
+	deflateEnd(&z);
+	if (smaller)
+		return packed;
+	free(packed);
+	return NULL;
+}
+
+size_t
+wire_script_size(enum wire_shell shell, const struct exec_req *req)
+{
+	size_t len;
+	CLEANUP(freep) char *packed = script_compress(shell, req, &len);
+
+	return packed ? len : req->script_len;
+}
+
 static void
 add_script(struct str *out, enum wire_shell shell, const struct exec_req *req)
 {
-	size_t i, n = req->script_len, lines = 0;
+	size_t i, n = req->script_len, lines = 0, packed_len;
+	CLEANUP(freep) char *packed = script_compress(shell, req, &packed_len);
 
+	if (packed) {
+		str_addf(out, "gzip %zu\n", packed_len);
+		str_addn(out, packed, packed_len);
+		return;
+	}
 	if (shell != WIRE_SH || !fits_lines(req)) {
 		str_addf(out, "script %zu\n", n);
 		add_payload(out, shell, req->script, n);

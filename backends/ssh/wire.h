@@ -16,6 +16,7 @@ enum {
 	WIRE_LINE_MAX = 4096,         /* of the base64 that PowerShell reads */
 	WIRE_SCRIPT_MAX = 8 << 20,    /* bytes */
 	WIRE_LINES_MAX = 2048,        /* bytes: up to here a plain script goes as lines */
+	WIRE_GZIP_MIN = 64 << 10,     /* bytes: from here on a script for sh is compressed */
 	WIRE_SECRET_MAX = 64 << 10,   /* bytes */
 	WIRE_NONCE_SIZE = 33,         /* 16 random bytes in hex, and a NUL */
 	WIRE_NOISE_MAX = 4096,        /* of what a node says before it is ready, kept for errors */
@@ -32,6 +33,9 @@ void wire_command_sudo(struct str *out, const char *nonce, const char *prompt);
  * wiped. -EINVAL when the script or a secret holds what the shell could not be told. */
 int wire_frames(struct str *out, enum wire_shell shell, const struct exec_req *req,
 		struct err *err);
+
+/* The bytes of the request's script, after compression if it is compressed. */
+size_t wire_script_size(enum wire_shell shell, const struct exec_req *req);
 
 /* Finds the "ready" line in what comes first on stdout. */
 struct wire_gate {

@@ -45,7 +45,8 @@ measure()
 	clock=$(last .wall_ms)
 	check=$(counted check --speed=0) || return
 	counted check --speed=0 --record="$work/run/record" >/dev/null || return
-	bytes=$(awk '/^--- [0-9]+ script, / { n += $4 } END { print n }' "$work/run/record"/hv-1.*)
+	bytes=$(awk '/^--- [0-9]+ script, / { n += /compressed to/ ? $NF : $4 } END { print n }' \
+		"$work/run/record"/hv-1.*)
 	echo "$1 $size $tasks $apply $check $bytes $estimate $clock" >>"$work/figures"
 }
 

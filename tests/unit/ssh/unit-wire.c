@@ -322,6 +322,30 @@ cut_frames_run_nothing(void **state)
 	cut_frames_of("echo ran # \xe2\x82\xac\necho ran");
 }
 
+static void
+large_scripts_are_compressed(void **state)
+{
+	static const struct secret_value secret = { "s", "value" };
+	CLEAN_STR script = STR_INIT(4 * WIRE_GZIP_MIN), frames = STR_INIT(4 * WIRE_GZIP_MIN);
+	struct answer a = { 0 };
+	int lines = 0;
+
+	(void)state;
+	while (script.len < WIRE_GZIP_MIN)
+		str_addf(&script, "n=$((n + 1)) # \xe2\x82\xac %d\n", ++lines);
+	str_add(&script, "echo $n; cat \"$bascule_secrets\"");
+	struct exec_req req = { .script = script.s, .script_len = script.len,
+				.secrets = &secret, .nsecrets = 1 };
+	CLEANUP(freep) char *expected = xasprintf("%d\ns\tvalue\n", lines);
+
+	assert_int_equal(wire_frames(&frames, WIRE_SH, &req, NULL), 0);
+	assert_in_range(frames.len, wire_script_size(WIRE_SH, &req), script.len / 4);
+	assert_int_equal(wire_script_size(WIRE_POWERSHELL, &req), script.len);
+	run(&a, req);
+	assert_string_equal(str_text(&a.out), expected);
+	answer_reset(&a);
+}
+
 /* The exec string through the login shells that are installed here. */
 static void
 any_login_shell_will_do(void **state)
@@ -448,6 +472,7 @@ main(void)
 		cmocka_unit_test(secrets_that_cannot_be_told_are_refused),
 		cmocka_unit_test(lines_and_bytes_are_one),
 		cmocka_unit_test(cut_frames_run_nothing),
+		cmocka_unit_test(large_scripts_are_compressed),
 		cmocka_unit_test(any_login_shell_will_do),
 		cmocka_unit_test(the_gate_drops_noise),
 		cmocka_unit_test(the_gate_is_bounded),
