@@ -136,7 +136,7 @@ compose_head(const struct compose *c, const struct compose_head *h, struct str *
 	if (h->lease != LEASE_NONE) {
 		str_addf(out, "bascule_lease %s ", lease_words[h->lease]);
 		d->quote(out, c->console);
-		str_addf(out, " %d\n", d->lease_s);
+		str_addf(out, " %d\n", LEASE_S);
 	}
 	if (h->ntaken) {
 		str_add(out, "bascule_take");

@@ -30,6 +30,9 @@ struct compose {
 	bool diffs; /* checks that find work also report their files (steps/lib/ran.sh) */
 };
 
+/* A renewal costs a node an SSH command, and with sudo some lines in its log. */
+enum { LEASE_S = 60, LEASE_RENEW_MS = LEASE_S * 1000 / 4 };
+
 /* How the lease of the node is treated at the head of a script. */
 enum lease { LEASE_NONE, LEASE_TAKE, LEASE_RENEW, LEASE_DROP };
 

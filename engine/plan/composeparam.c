@@ -8,10 +8,10 @@
 #include "engine/plan/param.h"
 
 static const struct dialect dialects[PLATFORM__COUNT] = {
-	[PLATFORM_LINUX] = { str_quote_sh, "", "=", { "", "", "" }, "# ", NULL, 15 },
+	[PLATFORM_LINUX] = { str_quote_sh, "", "=", { "", "", "" }, "# ", NULL },
 	/* checks run beside the script, where the library is loaded once more */
 	[PLATFORM_HYPERV] = { str_quote_ps, "$", " = ", { "(", " + ", ")" }, "# ",
-			      ". ([ScriptBlock]::Create($bascule_lib))\n", 60 },
+			      ". ([ScriptBlock]::Create($bascule_lib))\n" },
 };
 
 const struct dialect *

@@ -12,7 +12,6 @@ struct dialect {
 	const char *join[3];        /* before, between and after two texts that become one */
 	const char *comment;
 	const char *load; /* runs the text in bascule_lib; NULL: the library is plain text */
-	int lease_s;      /* several renewals long; PowerShell needs seconds to start */
 };
 
 /* How a task is asked: what its script is told beside settings and values. */

@@ -94,10 +94,14 @@ task_unverified(struct run *r, struct task *t)
 	task_verified(r, t, CHECK_UNKNOWN);
 }
 
+/* What it needs is still to come, or has come while the check was running. */
 static bool
 task_has_open_needs(const struct run *r, const struct task *t)
 {
-	return r->opts.mode != MODE_CHECK && run_needs(r, t) == NEEDS_OPEN;
+	bool was_open = run_progress(r, t)->check.missing & MISSING_NEEDS;
+
+	return r->opts.mode != MODE_CHECK &&
+	       (run_needs(r, t) == NEEDS_OPEN || (was_open && run_needs(r, t) != NEEDS_LOST));
 }
 
 bool

@@ -177,9 +177,14 @@ guards_decide(struct run *r, struct task *owner)
 		if (!e.code)
 			err_set(&e, E_STEP, _("a node required for the safety check did not "
 					      "respond"));
-		err_prefix(&e, _("safety check failed"));
-		err_hint(&e, _("Nothing was changed. Fix the problem on that node, then run "
-			       "again."));
+		if (guard_may_skip(owner)) {
+			err_prefix(&e, _("not safe at present"));
+			err_hint(&e, _("This task is optional, so the run continues without it."));
+		} else {
+			err_prefix(&e, _("safety check failed"));
+			err_hint(&e, _("Nothing was changed. Fix the problem on that node, then "
+				       "run again."));
+		}
 		/* what may be left out is left out; it was not tried, so it has not failed */
 		task_fail(r, owner, guard_may_skip(owner) ? TASK_SKIPPED : TASK_FAILED, &e);
 	} else if (round->verdict == GUARD_MOVED) {

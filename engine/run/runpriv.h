@@ -13,7 +13,6 @@
 #include "engine/run/run.h"
 
 enum {
-	LEASE_RENEW_MS = 5000,
 	RETRY_MS = 2000,       /* between two attempts to reach a node again */
 	REBOOT_POLL_MS = 1000, /* the same for one that restarts … */
 	DOWN_POLL_MS = 200,    /* … once it is gone */

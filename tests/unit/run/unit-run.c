@@ -122,6 +122,41 @@ test_guard_silent_refuses(void **state)
 	says_not("intent");
 }
 
+static void
+test_guard_skips_an_optional_task(void **state)
+{
+	(void)state;
+	tiny_step("10-a/10-idle", "[step]\ntitle = Idle\non = hypervisor\nrisk = read-only\n"
+		  "gives = idle(node)\n", "check");
+	tiny_step("10-a/20-do", "[step]\ntitle = Do\non = first\nneeds = idle(*)\n"
+		  "guard = idle(*)\noptional = yes\n", "check apply");
+	make_plan();
+	assert_int_equal(go(MODE_APPLY, "unknown a/idle(n3) check 2"), 0);
+	assert_int_equal(task("a/do")->state, TASK_SKIPPED);
+	assert_non_null(strstr(task("a/do")->err.hint, "continues without it"));
+	says_not("intent");
+}
+
+/* The checks before it take longer than the change that it needs. */
+static void
+test_check_overtaken_by_its_need_is_repeated(void **state)
+{
+	char folder[32];
+
+	(void)state;
+	tiny_step("10-a/10-one", "[step]\ntitle = One\non = storage\ngives = one\n"
+		  "[sim]\ntakes = 0\n", "check apply");
+	for (int i = 0; i < 200; i++) {
+		snprintf(folder, sizeof folder, "10-a/50-wait%d", i);
+		tiny_step(folder, "[step]\ntitle = Wait\non = first\nrisk = read-only\n", "check");
+	}
+	tiny_step("10-a/90-two", "[step]\ntitle = Two\non = first\nrisk = read-only\n"
+		  "needs = one\n", "check");
+	make_plan();
+	assert_int_equal(go(MODE_APPLY, "unknown a/two check 1"), 0);
+	assert_int_equal(task("a/two")->state, TASK_OK);
+}
+
 /* ---- a change that must be confirmed ---- */
 
 /* How often n1 was connected to, and over which of these its confirm went. */
@@ -490,6 +525,8 @@ main(void)
 		TINY_RUN_TEST(test_check_without_a_value),
 		TINY_RUN_TEST(test_secret_in_pieces),
 		TINY_RUN_TEST(test_guard_silent_refuses),
+		TINY_RUN_TEST(test_check_overtaken_by_its_need_is_repeated),
+		TINY_RUN_TEST(test_guard_skips_an_optional_task),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
