@@ -138,6 +138,8 @@ on_number(void *ctx, const struct ping_number *n)
 
 	promises_add(&d->promises, n);
 	d->number_due = false;
+	if (!drill_fault_begun(d))
+		d->wrote_in_time = true;
 	drill_emit(d, &(struct drill_event){ .type = DRILL_EV_NUMBER, .number = n });
 }
 
@@ -431,6 +433,16 @@ drill_begin(struct drill *d)
 		d->watch_timer = loop_timer_add(d->loop, WATCH_BEGINS_MS, on_watch_late, d);
 }
 
+/* A restart and a lost write only show against a write from before the fault. A guest that has just
+ * been migrated answers probes well before it confirms one. */
+static bool
+awaits_first_write(const struct drill *d)
+{
+	return vm_is_demo(model_vm(d->plan->model, d->opts.args.vm)) && !d->wrote_in_time &&
+	       d->before.sent > d->before.lost &&
+	       loop_now_ms(d->loop) - d->stage_ms < FIRST_WRITE_MS;
+}
+
 static void
 look_steady(struct drill *d)
 {
@@ -440,10 +452,11 @@ look_steady(struct drill *d)
 	if (loop_now_ms(d->loop) - d->stage_ms < STEADY_MS || !g->sent)
 		return;
 	if (g->tail >= SETTLED_PROBES / 2) {
-		drill_begin(d);
+		if (!awaits_first_write(d))
+			drill_begin(d);
 		return;
 	}
-	if (loop_now_ms(d->loop) - d->stage_ms < STEADY_LIMIT_MS)
+	if (loop_now_ms(d->loop) - d->stage_ms < STEADY_LIMIT_MS || awaits_first_write(d))
 		return;
 	err_set(&err, E_TIMEOUT, _("%s does not respond reliably: %llu of %llu probes were lost"),
 		d->opts.args.vm, (unsigned long long)g->lost, (unsigned long long)g->sent);
@@ -534,7 +547,7 @@ lease_renew(void *ctx)
 	vec_each(link, &d->links)
 		if ((*link)->leased)
 			drill_request_lease(d, *link, LEASE_RENEW);
-	d->lease_timer = loop_timer_add(d->loop, DRILL_LEASE_MS, lease_renew, d);
+	d->lease_timer = loop_timer_add(d->loop, LEASE_RENEW_MS, lease_renew, d);
 }
 
 void
@@ -551,7 +564,7 @@ drill_start(struct drill *d, void (*done)(void *ctx, int code), void *ctx)
 		return;
 	}
 	if (d->opts.lease)
-		d->lease_timer = loop_timer_add(d->loop, DRILL_LEASE_MS, lease_renew, d);
+		d->lease_timer = loop_timer_add(d->loop, LEASE_RENEW_MS, lease_renew, d);
 	drill_check(d);
 }
 

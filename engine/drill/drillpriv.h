@@ -11,12 +11,12 @@
 enum {
 	STEADY_MS = 2000,    /* probes before the fault */
 	STEADY_LIMIT_MS = 15000, /* for ten answers in a row before the fault */
+	FIRST_WRITE_MS = 60000, /* for the demo guest's first confirmed write before the fault */
 	SETTLED_PROBES = 20, /* answered in a row: it answers again */
 	LAST_WORD_MS = 15000, /* the longest silence after the audit that may still end */
 	WATCH_AGAIN_MS = 2000,
 	WATCH_BEGINS_MS = 10 * 1000,
 	LOOK_MS = 200,
-	DRILL_LEASE_MS = 5000,
 	ATTACH_MAX = 30,
 };
 
@@ -114,6 +114,7 @@ struct drill {
 	struct promises promises;
 	enum held_state held; /* of the connection to the VM's watch_port */
 	bool held_in_time;    /* it was open before the fault */
+	bool wrote_in_time;   /* the guest confirmed a write before the fault */
 	bool number_due; /* a guest that counts has given none since it last fell silent */
 	VEC(struct drill_phase) phases;
 	VEC(struct drill_condition) conditions;

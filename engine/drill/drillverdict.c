@@ -210,6 +210,12 @@ judge_guest(struct judgement *j)
 				      _("the guest confirmed no writes"));
 		return;
 	}
+	if (!d->wrote_in_time) {
+		judgement_add(j, MARK_UNTOLD, "numbers",
+			      _("the guest confirmed no write before the fault: a restart or a "
+				"lost write would not show"));
+		return;
+	}
 	judge_nonce(j);
 	if (!vm->watch_port && !strcmp(d->predicted.connection, "kept"))
 		judgement_add(j, mark_if(d->promises.connections == 1), "connection",

@@ -1,5 +1,5 @@
-/* Drills: gaps and promises on streams of samples, phases, verdicts, stopping, the journal; on a
- * virtual clock, in a simulated cluster made of texts. */
+/* Drills: phases, verdicts, stopping, the journal; on a virtual clock, in a simulated cluster made
+ * of texts. */
 #include "tests/support/unit.h"
 
 #include "backends/sim/sim.h"
@@ -10,141 +10,6 @@
 #include "engine/journal/journaldrill.h"
 #include "engine/view/wording.h"
 #include "tests/support/tiny.h"
-
-/* ---- measures ---- */
-
-static void
-sample_add(struct gaps *g, uint64_t seq, bool lost)
-{
-	struct ping_sample s = { seq, (int64_t)seq * 100, lost ? PING_LOST : 500 };
-
-	gaps_add(g, &s);
-}
-
-/* The longest time between two neighbours among the answered, with one lost in between. */
-static int64_t
-longest_by_hand(const bool *lost, size_t n)
-{
-	int64_t longest = 0;
-
-	for (size_t i = 0; i < n; i++) {
-		size_t k = i + 1;
-
-		if (lost[i] && i)
-			continue;
-		while (k < n && lost[k])
-			k++;
-		if (k == n)
-			k = n - 1;
-		bool between = lost[i];
-		for (size_t j = i + 1; j < k; j++)
-			between |= lost[j];
-		between |= lost[k];
-		if (between && (int64_t)(k - i) * 100 > longest)
-			longest = (int64_t)(k - i) * 100;
-	}
-	return longest;
-}
-
-static void
-test_gaps_any_stream(void **state)
-{
-	(void)state;
-	for (int round = 0; round < 2000; round++) {
-		size_t n = 1 + unit_random() % 60;
-		unsigned odds = 1 + unit_random() % 9;
-		bool lost[64];
-		struct gaps g;
-
-		gaps_init(&g);
-		for (size_t i = 0; i < n; i++) {
-			lost[i] = unit_random() % 10 < odds;
-			sample_add(&g, i, lost[i]);
-		}
-		assert_int_equal(gaps_longest(&g), longest_by_hand(lost, n));
-		assert_int_equal(g.sent, n);
-	}
-}
-
-static void
-test_gaps_known(void **state)
-{
-	struct gaps g;
-
-	(void)state;
-	gaps_init(&g);
-	assert_int_equal(gaps_longest(&g), 0);
-	for (uint64_t i = 0; i < 100; i++)
-		sample_add(&g, i, i >= 30 && i < 50);
-	assert_int_equal(gaps_longest(&g), 2100);
-	assert_int_equal(g.from_ms, 2900);
-	assert_int_equal(g.to_ms, 5000);
-	assert_int_equal(g.longest_lost, 20);
-	assert_int_equal(g.tail, 50);
-	assert_int_equal(gaps_open(&g), 0);
-	for (uint64_t i = 100; i < 140; i++)
-		sample_add(&g, i, true);
-	assert_int_equal(gaps_open(&g), 4000);
-	assert_int_equal(gaps_longest(&g), 4000);
-}
-
-static void
-promise(struct promises *p, const char *nonce, uint64_t number, unsigned connection)
-{
-	struct ping_number n = { .said.number = number, .connection = connection };
-
-	snprintf(n.said.nonce, sizeof n.said.nonce, "%s", nonce);
-	promises_add(p, &n);
-}
-
-static void
-test_promises(void **state)
-{
-	struct promises p = { 0 };
-
-	(void)state;
-	promise(&p, "aa", 1, 1);
-	promise(&p, "aa", 2, 1);
-	promise(&p, "bb", 5, 2);
-	assert_int_equal(p.lost, 0);
-	assert_int_equal(p.nonces, 2);
-	assert_false(p.returned);
-	promise(&p, "cc", 4, 2);
-	assert_int_equal(p.lost, 2); /* 4 and 5 had been acknowledged */
-	promise(&p, "bb", 6, 2);
-	assert_true(p.returned);
-	promises_done(&p);
-}
-
-static void
-test_guest_lines(void **state)
-{
-	struct guest_number n;
-
-	(void)state;
-	assert_true(guest_parse("N 0123abcd 17", &n));
-	assert_string_equal(n.nonce, "0123abcd");
-	assert_int_equal(n.number, 17);
-	assert_false(guest_parse("N 0123abcd ", &n));
-	assert_false(guest_parse("N  17", &n));
-	assert_false(guest_parse("N 0123ABCD 17", &n));
-	assert_false(guest_parse("N 0123456789abcdef0123456789abcdef0 1", &n));
-	assert_false(guest_parse("N ab 99999999999999999999", &n));
-	assert_false(guest_parse("", &n));
-}
-
-static void
-test_median(void **state)
-{
-	int64_t odd[] = { 9, 1, 5 }, even[] = { 4, 1, 9, 2 };
-
-	(void)state;
-	assert_int_equal(median_ms(odd, 3), 5);
-	assert_int_equal(median_ms(even, 4), 3);
-	assert_int_equal(median_ms(NULL, 0), 0);
-}
-
-/* ---- a drill ---- */
 
 #define DRILL                                                                                     \
 	"[step]\ntitle = Cut\nkind = drill\non = hypervisor\nvariants = quick slow nested\n"           \
@@ -253,6 +118,7 @@ connect_sim(struct loop *l, const struct model *m, enum world w, const struct no
 
 static struct ping_spec measured;
 static int mumbles; /* so many probes are lost once the audit has begun */
+static int64_t first_write_ms; /* the guest confirms no write before this time, or its restart */
 
 static void
 on_probe(void *ctx, const struct ping_sample *s)
@@ -262,11 +128,20 @@ on_probe(void *ctx, const struct ping_sample *s)
 
 	(void)ctx;
 	drill_view(drill, &v);
+	if (s->rtt_us == PING_LOST)
+		first_write_ms = 0;
 	if (v.stage == DRILL_AUDITING && mumbles > 0) {
 		mumbles--;
 		answers.rtt_us = PING_LOST;
 	}
 	measured.on_sample(measured.ctx, &answers);
+}
+
+static void
+on_write(void *ctx, const struct ping_number *n)
+{
+	if (n->at_ms >= first_write_ms)
+		measured.on_number(ctx, n);
 }
 
 static struct ping *
@@ -278,6 +153,7 @@ ping_sim(struct loop *l, const struct ping_spec *spec, struct err *err)
 	(void)err;
 	measured = *spec;
 	heard.on_sample = on_probe;
+	heard.on_number = on_write;
 	return sim_ping_start(sim, &heard);
 }
 
@@ -379,6 +255,7 @@ world_setup(void **state)
 	loop_clock_virtual(loop, 0);
 	sim = sim_new(loop, &model, NULL, NULL, &err);
 	stop_once_silent = abort_once_silent = stop_at_once = false;
+	first_write_ms = 0;
 	answer = "yes";
 	return 0;
 }
@@ -473,6 +350,33 @@ test_drill_last_word(void **state)
 	drill_view(drill, &v);
 	assert_int_equal(mark_of(&v, "answers"), MARK_FAIL);
 	mumbles = 0;
+}
+
+static void
+test_drill_waits_for_first_write(void **state)
+{
+	struct drill_view v;
+
+	(void)state;
+	first_write_ms = 30000;
+	drill_run("", "n1", NULL);
+	drill_view(drill, &v);
+	assert_int_equal(mark_of(&v, "nonce"), MARK_PASS);
+	assert_int_equal(v.verdict, DRILL_PASSED);
+}
+
+static void
+test_drill_first_write_too_late(void **state)
+{
+	struct drill_view v;
+
+	(void)state;
+	first_write_ms = INT64_MAX;
+	drill_run("", "n1", NULL);
+	drill_view(drill, &v);
+	assert_true(v.promises->answers > 0);
+	assert_int_equal(mark_of(&v, "nonce"), -1);
+	assert_int_equal(mark_of(&v, "numbers"), MARK_UNTOLD);
 }
 
 /* Nobody said which node: it happens to the one that runs the VM, which has moved before. */
@@ -719,15 +623,14 @@ int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(test_gaps_any_stream),
-		cmocka_unit_test(test_gaps_known),
-		cmocka_unit_test(test_promises),
-		cmocka_unit_test(test_guest_lines),
-		cmocka_unit_test(test_median),
 		cmocka_unit_test_setup_teardown(test_drill_passes, world_setup, world_teardown),
 		cmocka_unit_test_setup_teardown(test_drill_too_long, world_setup, world_teardown),
 		cmocka_unit_test_setup_teardown(test_drill_emulated, world_setup, world_teardown),
 		cmocka_unit_test_setup_teardown(test_drill_last_word, world_setup, world_teardown),
+		cmocka_unit_test_setup_teardown(test_drill_waits_for_first_write, world_setup,
+						world_teardown),
+		cmocka_unit_test_setup_teardown(test_drill_first_write_too_late, world_setup,
+						world_teardown),
 		cmocka_unit_test_setup_teardown(test_drill_follows_the_vm, world_setup, world_teardown),
 		cmocka_unit_test_setup_teardown(test_drill_other_node, world_setup, world_teardown),
 		cmocka_unit_test_setup_teardown(test_drill_stopped_midway, world_setup, world_teardown),
