@@ -62,9 +62,12 @@ actionout_failure(const struct actionout *x, const struct err *err)
 	CLEAN_STR text = STR_INIT(8 * OUTPUT_KEPT);
 
 	text_clean(&text, str_text(&x->output), x->output.len, true);
-	fputs(str_text(&text), stderr);
 	if (err->code)
 		err_print(err);
+	while (text.len && text.s[text.len - 1] == '\n')
+		text.s[--text.len] = '\0';
+	if (text.len)
+		fprintf(stderr, "%s\n", str_text(&text));
 }
 
 void

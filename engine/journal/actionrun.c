@@ -142,7 +142,8 @@ connected_node_is_busy(const struct actionrun *a)
 
 	vec_each(t, &a->plan->tasks)
 		if ((*t)->state == TASK_CHECKING && (*t)->node &&
-		    a->connected[(*t)->node - a->plan->model->nodes.at])
+		    a->connected[(*t)->node - a->plan->model->nodes.at] &&
+		    !(a->spec.given_up && a->spec.given_up(a, (*t)->node)))
 			return true;
 	return false;
 }

@@ -25,6 +25,8 @@ struct action_front {
 	void *given_ctx;
 };
 
+struct actionrun;
+
 struct actionrun_spec {
 	const char *step; /* "operate/status" */
 	struct action_args args;
@@ -32,6 +34,8 @@ struct actionrun_spec {
 	/* A check is cut off after silent_ms if only nodes without a connection are left, and after
 	 * limit_ms in any case. The time of a question does not count. 0 = no limits. */
 	int64_t silent_ms, limit_ms;
+	/* Optional. A node for which this is true counts as one without a connection. */
+	bool (*given_up)(const struct actionrun *a, const struct node *node);
 	/* Once, from the loop, with the run's exit code. The actionrun may be freed there. */
 	void (*done)(void *ctx, int code);
 	void *ctx;

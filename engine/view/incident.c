@@ -48,6 +48,7 @@ const struct sign_name sign_names[SIGN_COUNT] = {
 	[SIGN_VM_FAILED] = { "vm", "failed", SIGN_IS_FAULT },
 	[SIGN_VM_STUCK] = { "vm", "stuck", SIGN_IS_FAULT },
 	[SIGN_VM_STOPPED] = { "vm", "stopped", SIGN_IS_MOVE },
+	[SIGN_VM_SENT] = { "vm", "sent", SIGN_IS_NOTE },
 	[SIGN_VM_MIGRATED] = { "vm", "migrated", SIGN_IS_MOVE },
 	[SIGN_VM_STARTED] = { "vm", "started", SIGN_IS_MOVE },
 	[SIGN_MEMORY] = { "memory", "killed", SIGN_IS_NOTE },
@@ -193,6 +194,26 @@ clue_compare(const void *left, const void *right)
 	return a->node != b->node ? (a->node < b->node ? -1 : 1) : strcmp(a->line, b->line);
 }
 
+/* Pacemaker may end a migration with a start, which finds the VM running, if its transition is
+ * aborted meanwhile. A real restart follows a fault, or a stop on the destination. */
+static void
+migration_complete(struct why *w, size_t sent)
+{
+	const struct clue *from = &w->clues.at[sent];
+
+	for (struct clue *c = w->clues.at + sent + 1; c < w->clues.at + w->clues.n; c++) {
+		enum sign_role role = sign_names[c->sign].role;
+
+		if (role == SIGN_IS_FAULT)
+			return;
+		if (role != SIGN_IS_MOVE || strcmp(c->vm, from->vm) != 0)
+			continue;
+		if (c->sign == SIGN_VM_STARTED && c->node != from->node)
+			c->sign = SIGN_VM_MIGRATED;
+		return;
+	}
+}
+
 static void
 rows_read(struct why *w)
 {
@@ -220,6 +241,11 @@ rows_read(struct why *w)
 	}
 	if (w->clues.n)
 		qsort(w->clues.at, w->clues.n, sizeof *w->clues.at, clue_compare);
+	for (size_t i = w->clues.n; i-- > 0;)
+		if (w->clues.at[i].sign == SIGN_VM_SENT) {
+			migration_complete(w, i);
+			vec_remove(&w->clues, i);
+		}
 }
 
 /* ---- the question ---- */

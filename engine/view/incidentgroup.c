@@ -135,8 +135,9 @@ continues(const struct grouping *g, const struct clue *c)
 	if (role == SIGN_IS_ORDER && c->at - in->ended < AFTER_MS &&
 	    in->clues.at[in->clues.n - 1]->sign == c->sign && incident_clue(in, c->sign, c->about))
 		return true;
-	if (has_role(in, SIGN_IS_FAULT))
-		return c->sign == SIGN_VM_MIGRATED && incident_clue(in, SIGN_CLIENTS_LOST, NULL);
+	if (has_role(in, SIGN_IS_FAULT) && c->sign != SIGN_RESUME)
+		return c->sign == SIGN_VM_MIGRATED && (incident_clue(in, SIGN_CLIENTS_LOST, NULL) ||
+						       incident_clue(in, SIGN_RESUME, NULL));
 	if (role == SIGN_IS_MOVE)
 		return has_role(in, SIGN_IS_ORDER) || c->at - in->ended < SERIES_MS;
 	return incident_clue(in, SIGN_DRAIN, c->about) && !incident_clue(in, SIGN_RESUME, c->about);

@@ -9,6 +9,19 @@ enum { SILENT_MS = 5000, LIMIT_MS = 9000, FIT_LIMIT_MS = 90 * 1000, TEXT_MAX = 1
 /* An emulated node that has accepted the login can need this long for crm_mon. */
 enum { LAB_LIMIT_MS = 40 * 1000 };
 
+/* A node that another one has lost may be reset in the middle of its answer. */
+static bool
+node_is_lost(const struct actionrun *a, const struct node *node)
+{
+	const struct step_row *row;
+
+	vec_each(row, &a->rows)
+		if (!strcmp(row->kind, "node") && !strcmp(row->field[0], node->name) &&
+		    !strcmp(row->field[1], "unclean"))
+			return true;
+	return false;
+}
+
 struct actionrun *
 status_ask(const struct action_front *front, bool fit, void (*done)(void *ctx, int code), void *ctx)
 {
@@ -19,6 +32,7 @@ status_ask(const struct action_front *front, bool fit, void (*done)(void *ctx, i
 		.mode = MODE_CHECK,
 		.silent_ms = fit ? 2 * SILENT_MS : SILENT_MS,
 		.limit_ms = fit ? FIT_LIMIT_MS : limit,
+		.given_up = node_is_lost,
 		.done = done,
 		.ctx = ctx,
 	};
@@ -211,6 +225,15 @@ read_lacks(const struct reading *r)
 	vec_push(&r->s->lacks, lack);
 }
 
+/* Until such a node is fenced, the cluster still lists what it last had. */
+static bool
+is_unclean(struct status *s, const char *name)
+{
+	const struct status_node *n = status_node(s, name);
+
+	return n && n->state == MEMBER_UNCLEAN;
+}
+
 /* A LUN may be reported twice for one node, by its mount and by its session: any loss counts. */
 static bool
 lun_is_decided_elsewhere(const struct reading *r)
@@ -240,7 +263,7 @@ read_lun(const struct reading *r)
 	const struct step_row *row = r->row;
 
 	if ((row->node != s->viewer && strcmp(row->node->name, row->field[1])) ||
-	    lun_is_decided_elsewhere(r))
+	    is_unclean(s, row->field[1]) || lun_is_decided_elsewhere(r))
 		return;
 	vec_each(l, &s->luns)
 		if (!strcmp(l->name, row->field[0]))
@@ -265,7 +288,8 @@ read_fencing(const struct reading *r)
 static void
 read_address(const struct reading *r)
 {
-	r->s->address_on = field(r, 0);
+	if (!is_unclean(r->s, r->row->field[0]))
+		r->s->address_on = field(r, 0);
 }
 
 static void

@@ -137,8 +137,8 @@ run_verdict(enum run_mode mode, int code, const struct run_stats *st)
 	case EXIT_INPUT:
 		return mode == MODE_UNDO ? _("Nothing was undone.") : _("Nothing was changed.");
 	case EXIT_UNTOLD:
-		return _("Some tasks could not be checked. Run the same command again when their "
-			 "machines respond.");
+		return _("Some tasks could not be checked. Fix the cause shown above, then run the "
+			 "same command again.");
 	case EXIT_STOPPED:
 		return _("Stopped. Run the same command again to continue. Completed tasks are "
 			 "skipped.");

@@ -75,7 +75,7 @@ standby_set() { cib_write crm_attribute --type nodes --node "$1" --name standby 
 
 # standby_end NODE
 # Ends that standby. Returns non-zero on failure.
-standby_end() { cib_write crm_attribute --type nodes --node "$1" --name standby --delete; }
+standby_end() { cib_write crm_attribute --type nodes --node "$1" --name standby --delete >/dev/null; }
 
 # standby_is NODE
 # True if the node is in standby. Reads $cluster_xml.
@@ -256,14 +256,28 @@ moves_each()
 	EOF
 }
 
+# moved_running RESOURCE NODE
+# True if libvirt on that node says that the VM runs there because it has migrated.
+moved_running()
+{
+	local said text REPLY cib_rows cib_place
+	cib_resolve "$1" && cib_setting "$1" param config || return
+	reads_quote "$text"
+	REPLY="LC_ALL=C virsh -c qemu:///system domstate --reason \
+		\"\$(sed -n '/<name>/ { s#.*<name>\\(.*\\)</name>.*#\\1#p; q; }' $REPLY)\""
+	if [ "$2" = "$node_name" ]; then said=$(eval "$REPLY"); else peer_ask "$2" "$REPLY" quick; fi &&
+		[ "${said#'running (migrated)'}" != "$said" ]
+}
+
 # moved_live RESOURCE
 # Returns 1 with a reason if the VM was restarted where it should have migrated, or does not run. Pacemaker
-# answers a failed migration with a restart. Reads $started.
+# answers a failed migration with a restart. It may also record a start, which finds the VM running, when an
+# attribute changes during a migration; so libvirt has the last word. Reads $started.
 moved_live()
 {
 	resource_where "$1" || fail not-migrated "$1" || return
 	! cibadmin --query --xpath "//node_state[@uname='$where']//lrm_rsc_op[@id='$1_last_0' and @operation='start']" \
-		>/dev/null 2>&1 || fail not-migrated "$1"
+		>/dev/null 2>&1 || moved_running "$1" "$where" || fail not-migrated "$1"
 }
 
 # moved_settled RESOURCE

@@ -46,7 +46,7 @@ stop_running()
 
 need() { command -v "$1" >/dev/null || { echo "${0##*/}: $1 is missing"; exit 1; }; }
 now() { date +%s.%N; }
-between() { awk -v a="$1" -v b="$2" 'BEGIN { printf "%.2f", b - a }'; }
+between() { awk -v a="$1" -v b="$2" 'BEGIN { printf "%.3f", b - a }'; }
 since() { between "$1" "$(now)"; }
 median() { sort -n | awk '{ v[NR] = $1 } END { print v[int((NR + 1) / 2)] }'; }
 machines() { sed -n 's/^\[node \(.*\)\]$/\1/p' "$state/lab.ini"; }
@@ -58,7 +58,7 @@ bascule() { "$BASCULE" "$1" "$file" --world=lab --through "$through" "${@:2}"; }
 # row NAME SECONDS [OWN-SECONDS [REMARK]]
 row()
 {
-	printf '%-46s %8.1f s' "$1" "$2"
+	printf '%-46s %8.2f s' "$1" "$2"
 	[ -z "${3-}" ] || awk -v own="$3" -v other="$2" 'BEGIN { printf "  %5.2f", own / other }'
 	printf '  %s\n' "${4-}"
 }
@@ -86,11 +86,11 @@ at_rest()
 	wait "${waited[@]}"
 }
 
-# setting NODE KEY: of the lab's own file
+# setting NODE KEY: of the lab's own file, or of $logins
 setting()
 {
 	awk -v n="[node $1]" -v k="$2" '$0 == n { on = 1; next } /^\[/ { on = 0 } on && $1 == k { print $3 }' \
-		"$state/lab.ini"
+		"${logins:-$state/lab.ini}"
 }
 
 # ssh_config NODE…: for `on`, one connection each that may stay open
@@ -98,8 +98,8 @@ ssh_config()
 {
 	local node
 	for node; do
-		printf '%s\n' "Host $node" 'HostName 127.0.0.1' "Port $(setting "$node" ssh.port)" \
-			"IdentityFile $(setting "$node" ssh.key)" \
+		printf '%s\n' "Host $node" "HostName $(setting "$node" ssh.host)" \
+			"Port $(setting "$node" ssh.port)" "IdentityFile $(setting "$node" ssh.key)" \
 			"UserKnownHostsFile $(setting "$node" ssh.known_hosts)"
 	done >"$work/ssh_config"
 	# The key exchange that libssh has, or the emulated machines would pay for the dearer one.

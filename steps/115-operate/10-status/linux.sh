@@ -1,6 +1,7 @@
-# Five processes in all. Nothing here reads the shared file system, which hangs while a node is being fenced.
+# Starts as few programs as it can. Nothing here reads the shared file system, which hangs while a node is being fenced.
 
 status_cib=/var/lib/pacemaker/cib/cib.xml
+status_conf=/etc/corosync/corosync.conf
 
 status_guests()
 {
@@ -70,7 +71,7 @@ status_fit()
 	EOF
 }
 
-# Reads the node's copy of the CIB, then the output of corosync-quorumtool, corosync-cfgtool and crm_mon.
+# Reads the node's copy of the CIB, corosync.conf, then the output of corosync-cfgtool and crm_mon.
 # shellcheck disable=SC2016 # awk's own
 status_program='
 function get(key, at) {
@@ -107,6 +108,19 @@ function resource_end(state) {
 	}
 	id = ""
 }
+# If every node is online with one vote, the count is known. Asking Corosync costs as much as crm_mon does.
+function votes_count(    tool) {
+	if (quorate && listed && listed == present && !special) {
+		votes = expected = listed
+		needed = two_node && listed == 2 ? 1 : int(listed / 2) + 1
+		return
+	}
+	for (tool = "exec corosync-quorumtool -s 2>/dev/null"; (tool | getline) > 0;) {
+		if (/^Expected votes:/) expected = $3
+		if (/^Total votes:/) votes = $3
+		if (/^Quorum: /) needed = $2
+	}
+}
 
 BEGIN {
 	for (n = split(ENVIRON["status_names"], names, "[\t\n]") - 1; n > 0; n -= 2)
@@ -138,9 +152,15 @@ FILENAME == cib {
 	next
 }
 
-/^Expected votes:/ { expected = $3 }
-/^Total votes:/ { votes = $3 }
-/^Quorum: / { needed = $2 }
+FILENAME == conf {
+	sub(/#.*/, "")
+	listed += /nodeid *:/
+	two_node += /two_node *: *1/
+	special += /device|expected_votes|last_man|auto_tie|downscale/ || /quorum_votes/ && $NF != 1
+	next
+}
+
+$1 == "pacemaker-runs" { runs = 1 }
 /^LINK ID/ { links++ }
 /^[ \t]*nodeid.*[ \t:]connected/ && !(links in up) { up[links]; links_up++ }
 
@@ -155,8 +175,10 @@ $1 == "<node" && get("online") != "" {
 		is("maintenance") ? "maintenance" : is("standby") ? "drained" : "online"
 	if (state == "online")
 		online[get("name")]
-	if (get("type") == "member")
+	if (get("type") == "member") {
 		row("node", get("name"), state)
+		present += state ~ /^(online|drained|maintenance)$/
+	}
 	next
 }
 $1 == "<node" && id != "" && on == "" { on = get("name") }
@@ -196,13 +218,15 @@ END {
 			row("vm", id, id in disabled ? "stopped" : "down", "-")
 	row("fencing", fencing && devices ? "ready" : "no")
 	row("host", memory, links_up + 0, links + 0, speed)
+	if (runs)
+		votes_count()
 	row("cluster", !answered ? "down" : quorate ? "quorate" : "inquorate", votes + 0, needed + 0, expected + 0)
 }'
 
 status_ask()
 {
 	cluster_up || return 0
-	corosync-quorumtool -s
+	echo pacemaker-runs
 	corosync-cfgtool -s
 	crm_mon -1 --output-as=xml
 }
@@ -218,7 +242,8 @@ check()
 	status_speed=emulated
 	[ ! -w /dev/kvm ] || status_speed=-
 	[ -r $status_cib ] || status_cib=/dev/null
+	[ -r $status_conf ] || status_conf=/dev/null
 	status_ask 2>/dev/null | awk -v nonce="$bascule_nonce" -v cib="$status_cib" -v memory=$((memory_kib / 1024)) \
 		-v speed=$status_speed -v stopped="$stopped_attribute" -v drained="$drained_attribute" \
-		"$status_program" "$status_cib" -
+		-v conf="$status_conf" "$status_program" "$status_cib" "$status_conf" -
 }

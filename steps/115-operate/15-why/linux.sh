@@ -53,9 +53,10 @@ function result(op, id, outcome, good, vm) {
 		return
 	if (!good)
 		keep("vm", op ~ /monitor/ ? "failed" : "stuck", id, op)
-	else if (vm && op == "migrate_to")
+	else if (vm && op == "migrate_to") {
 		leaving[id]
-	else if (vm && op == "stop" && id in leaving)
+		keep("vm", "sent", id, "-")
+	} else if (vm && op == "stop" && id in leaving)
 		delete leaving[id]
 	else if (vm && op ~ /^(start|stop|migrate_from)$/) {
 		delete leaving[id]
@@ -105,7 +106,8 @@ function pacemaker() {
 function corosync() {
 	if (text ~ /host: [0-9]+ link: [0-9]+ is (down|up)/)
 		keep("link", text ~ /down/ ? "down" : "up", named(between("host: ", " ")), between("[0-9] link: ", " "))
-	else if (text ~ /Resetting MTU for link [0-9]+ because host [0-9]+ joined/)
+	else if (text ~ /Resetting MTU for link [0-9]+ because host [0-9]+ joined/ &&
+		named(between("because host ", " ")) != self)
 		keep("link", "up", named(between("because host ", " ")), between("for link ", " "))
 	else if (text ~ /A processor failed, forming new configuration/)
 		keep("member", "timeout", "-", "-")
@@ -223,5 +225,6 @@ check()
 	[ -r $why_conf ] || why_conf=/dev/null
 	export resources
 	why_journal | LC_ALL=C awk -v nonce="$bascule_nonce" -v conf="$why_conf" -v since="$why_since" -v limit=5000 \
-		-v storage=$why_storage "$why_program" "$why_conf" - || fail unreadable "$node_name"
+		-v storage=$why_storage -v self="$node_name" "$why_program" "$why_conf" - ||
+		fail unreadable "$node_name"
 }

@@ -58,6 +58,7 @@ apply()
 		cib_write crm_attribute --node "$action_node" --name standby --lifetime reboot --delete || return
 	until_settled 400 resume_mounted || fail no-mount "$action_node" || return
 	moves_each live resume_move || return
-	cib_write crm_attribute --type nodes --node "$action_node" --name "$drained_attribute" --delete || return
+	cib_write crm_attribute --type nodes --node "$action_node" --name "$drained_attribute" --delete >/dev/null ||
+		return
 	until_moved resume_settled && moves_each live moved_live
 }

@@ -34,7 +34,7 @@ install_end()
 {
 	! grep -qsxF "$install_mark" $install_policy || rm -f $install_policy
 	# shellcheck disable=SC2046 # a list of words
-	[ ! -s "$update_list.apt/held" ] || run apt-mark hold $(cat "$update_list.apt/held") 2>&1
+	[ ! -s "$update_list.apt/held" ] || { run apt-mark hold $(cat "$update_list.apt/held") >/dev/null; } 2>&1
 }
 
 # Sets $install_due to NAME=VERSION for each package of the list, except those that are as new already, and those
@@ -60,7 +60,7 @@ install_packages()
 	install_choose
 	# shellcheck disable=SC2086 # a list of words
 	update_apt "$update_list.apt" -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold \
-		--no-remove --allow-change-held-packages --mark-auto install $install_due 2>&1
+		-o Dpkg::Use-Pty=0 --no-remove --allow-change-held-packages --mark-auto install $install_due 2>&1
 }
 
 apply()
