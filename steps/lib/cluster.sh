@@ -122,6 +122,16 @@ cluster_need()
 	esac
 }
 
+# cluster_settle PREFIX
+# Call it after a change of resources whose ids begin with PREFIX. If one of them ran at the last cluster_look, waits
+# until Pacemaker has acted: it restarts a resource whose parameters have changed, but not at once.
+cluster_settle()
+{
+	case $started in
+	*" $1"*) crm_resource --wait --timeout 120s >/dev/null 2>&1 || : ;;
+	esac
+}
+
 # cluster_nodes
 # Reads $nodes. Sets $nodes_in to the hypervisors that stay, in the file's order, and $nodes_n to their
 # number.

@@ -91,7 +91,8 @@ installer_dhcp_unit()
 }
 
 # With pam_systemd, a user's login has a session of its own, in which bascule starts its jobs differently. Only the
-# user's service manager stays off: it would cost seconds of emulation at each login.
+# user's service manager stays off: it would cost seconds of emulation at each login. So would the default password
+# hash at each sudo.
 installer_script='set -e
 	mkdir -p /run/installer
 	cd /run/installer
@@ -106,6 +107,7 @@ installer_script='set -e
 		echo "session optional pam_systemd.so" >>/etc/pam.d/common-session
 	ln -sf ../systemd-logind.service /lib/systemd/system/multi-user.target.wants/
 	ln -sf /dev/null /etc/systemd/system/user@.service
+	echo admin:admin | chpasswd --crypt-method SHA256 --sha-rounds 1000
 	export SYSTEMCTL_SKIP_SYSV=1
 	systemctl --no-reload disable systemd-networkd
 	systemctl --no-reload enable apparmor networking nftables
@@ -190,12 +192,12 @@ installer_conditions()
 	for node in $installer_nodes; do
 		on $node 'ifquery --state eth1; echo "networkd $(systemctl is-active systemd-networkd)"
 			cat /sys/kernel/security/apparmor/profiles; nft list chain inet filter input
-			test -e /usr/local/share/bascule/guest || echo no demo guest' >"$tmp/state"
-		says "$node: ifupdown manages eth1" eth1=eth1 "$tmp/state"
-		says "$node: systemd-networkd is off" 'networkd inactive' "$tmp/state"
-		says "$node: AppArmor enforces" 'virt-aa-helper (enforce)' "$tmp/state"
-		says "$node: the firewall drops by default" 'policy drop' "$tmp/state"
-		says "$node: there is no demo guest" 'no demo guest' "$tmp/state"
+			test -e /usr/local/share/bascule/guest || echo no demo guest' >"$tmp/facts"
+		says "$node: ifupdown manages eth1" eth1=eth1 "$tmp/facts"
+		says "$node: systemd-networkd is off" 'networkd inactive' "$tmp/facts"
+		says "$node: AppArmor enforces" 'virt-aa-helper (enforce)' "$tmp/facts"
+		says "$node: the firewall drops by default" 'policy drop' "$tmp/facts"
+		says "$node: there is no demo guest" 'no demo guest' "$tmp/facts"
 	done
 	for node in hv-1 hv-2; do
 		is "$node: DHCP has written resolv.conf" "$(on $node 'grep -c "^search site.test" /etc/resolv.conf')" 1

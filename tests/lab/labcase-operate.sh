@@ -172,6 +172,7 @@ case_operate_watch_port()
 }
 
 # The lab makes a new disk for a machine that has none. It keeps the host key.
+# CASE='operate-replace why-power' also cuts the power of the new node.
 case_operate_replace()
 {
 	lab power hv-2 off
@@ -183,8 +184,6 @@ case_operate_replace()
 	did 'it replaces the old one' cluster apply --replace=hv-2 --confirm=hv-2 --yes
 	is 'the guest was not restarted' "$(nonce)" "$first_nonce"
 	did 'the VM moves there' cluster move seven --to=hv-2 --yes
-	wants 'the guest answers steadily' 600 steady
-	drilled power:lab hv-2
 	counts 'the guest counts'
 }
 

@@ -31,8 +31,6 @@ rolling_installed() { on "$1" 'grep -q -- - /var/lib/bascule/update.boot' 2>/dev
 
 rolling_ends()
 {
-	did 'the update ends with 0' cluster update --yes
-	sed 's/^/# /' "$tmp/out"
 	counts 'the guest counts'
 	is 'it is home, in the same boot' "$(runs_on)$(nonce)" "$at $boot"
 	is 'both nodes have the new version, on hold' "$(rolling_state hv-1), $(rolling_state hv-2)" '2 hold, 2 hold'
@@ -52,41 +50,39 @@ rolling_begins()
 case_rolling()
 {
 	rolling_begins
+	did 'the update ends with 0' cluster update --yes
+	sed 's/^/# /' "$tmp/out"
 	rolling_ends
 }
 
-case_rolling_killed()
+# Another admin host has a state folder of its own. It has to wait until the lease of the killed run has ended.
+rolling_elsewhere()
 {
-	rolling_begins
-	"$BASCULE" update "$file" --yes --world=lab >"$tmp/out" 2>&1 &
-	updater=$!
-	wants 'hv-1 has installed its updates' 900 rolling_installed hv-1
-	kill -KILL "$updater"
-	wait "$updater"
-	rolling_ends
+	mkdir -p "$tmp/elsewhere/bascule"
+	ln -sfn "$XDG_STATE_HOME/bascule/lab" "$tmp/elsewhere/bascule/lab"
+	XDG_STATE_HOME=$tmp/elsewhere "$BASCULE" update "$file" --yes --world=lab >"$tmp/updated" 2>&1
+	rolling_code=$?
+	! grep -q 'another bascule session' "$tmp/updated"
 }
 
-# status takes no lock, and gives a node that restarts 5 s.
-case_rolling_status()
-{
-	rolling_begins
-	cluster update --yes >"$tmp/updated" 2>&1 &
-	updater=$!
-	wants 'hv-1 has installed its updates' 900 rolling_installed hv-1
-	operate_quick 'during an update' 7 'update is unfinished on hv-2'
-	wait "$updater"
-	is 'the update ends with 0' $? 0
-	rolling_ends
-}
-
-case_rolling_fails()
+# A package fails on the first node. After its repair the update is killed, and finished from another admin host.
+case_rolling_interrupted()
 {
 	rolling_begins 'test -e /root/rolling/repaired'
-	cluster update --yes >"$tmp/out" 2>&1
-	is 'a failing package ends the update with 1' $? 1
+	operate_ends 'a failing package ends the update with 1' 1 update --yes
+	sed 's/^/# /' "$tmp/out"
 	counts 'the guest counts'
 	is 'on hv-2, which is untouched' "$(runs_on)$(rolling_state hv-2)" 'hv-2 1 hold'
 	on hv-1 ': >/root/rolling/repaired'
+	"$BASCULE" update "$file" --yes --world=lab >"$tmp/updated" 2>&1 &
+	updater=$!
+	wants 'hv-1 has installed its updates' 900 rolling_installed hv-1
+	operate_quick 'during an update' 7 'update is unfinished on hv-2'
+	kill -KILL "$updater"
+	wait "$updater"
+	wants 'another admin host takes over' 300 rolling_elsewhere
+	sed 's/^/# /' "$tmp/updated"
+	is 'and finishes the update' "$rolling_code" 0
 	rolling_ends
 }
 

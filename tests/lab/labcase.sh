@@ -50,14 +50,16 @@ cluster()
 now() { date +%s; }
 tell() { echo "# $(($(now) - began)) s: $*"; }
 
-# until_so SECONDS COMMAND…: asks again and again; 1 when the time is over
+# until_so SECONDS COMMAND…: polls; 1 when the time is over. A poll slows the emulated node down, so the pause after
+# it grows with what it took.
 until_so()
 {
 	so_end=$(($(now) + $1))
 	shift
-	until "$@"; do
+	until so_asked=$(now) && "$@"; do
 		[ "$(now)" -lt $so_end ] || return 1
-		sleep 1
+		so_pause=$((1 + 2 * ($(now) - so_asked)))
+		sleep $((so_pause < 10 ? so_pause : 10))
 	done
 }
 

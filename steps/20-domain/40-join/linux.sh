@@ -85,7 +85,7 @@ apply()
 	run systemctl daemon-reload
 	run systemctl restart sssd || until_settled 480 join_tried
 	systemctl -q is-active sssd || fail no-service || return
-	until_true 60 join_known || fail nobody
+	until_true 180 join_known || fail nobody
 }
 
 # Without the controller the account stays there, disabled by nobody: that is told, and no reason to

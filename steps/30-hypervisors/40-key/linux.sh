@@ -24,8 +24,9 @@ key_port()
 	port=${4:-}
 	[ -z "$port" ] || return 0
 	port=22
-	while read -r _ _ key_local _ key_who; do
-		case $key_who in
+	while read -r _ _ _ key_local _ key_who; do
+		case $key_local,$key_who in
+		127.* | '[::1]'*) ;; # a forwarded port of some login
 		*'"sshd"'*)
 			port=${key_local##*:}
 			return

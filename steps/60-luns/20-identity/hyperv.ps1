@@ -2,7 +2,10 @@ function Check {
 	$disk = lun_disk
 	$bytes = [uint64]$disk.Size
 	$wanted = [uint64]$lun_size
-	if (($disk.Size -ne $null) -and (($bytes -lt $wanted) -or ($bytes -gt ($wanted + $wanted / 100 + 1048576)))) {
+	if (($disk.Size -ne $null) -and ($bytes -lt $wanted)) {
+		todo 'smaller' $lun_name $bytes $wanted
+	}
+	if (($disk.Size -ne $null) -and ($bytes -gt ($wanted + $wanted / 100 + 1048576))) {
 		fail 'size' $lun_name $bytes $wanted
 	}
 	$guid = disk_id $disk

@@ -39,7 +39,8 @@ check()
 	lun_need || return
 	first_line "/sys/block/$disk/size"
 	identity_bytes=$((line * 512))
-	[ "$identity_bytes" -ge "$lun_size" ] && [ "$identity_bytes" -le $((lun_size + lun_size / 100 + 1048576)) ] ||
+	[ "$identity_bytes" -ge "$lun_size" ] || todo smaller "$lun_name" "$identity_bytes" "$lun_size" || return
+	[ "$identity_bytes" -le $((lun_size + lun_size / 100 + 1048576)) ] ||
 		fail size "$lun_name" "$identity_bytes" "$lun_size" || return
 	first_line "/sys/block/$disk/ro"
 	[ "$line" = 0 ] || fail read-only "$lun_name" || return

@@ -309,6 +309,7 @@ apply()
 	case $cluster_xml in
 	*'op_key="fencing_start'*) cib_write crm_resource --cleanup --resource fencing 2>&1 ;;
 	esac
+	cluster_settle fencing@
 	until_settled 120 fencing_up || fail not-started
 }
 

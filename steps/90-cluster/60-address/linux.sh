@@ -79,6 +79,7 @@ apply()
 	address_nic || return
 	address_told || ! address_answers || fail taken "$cluster_address" || return
 	cib_merge "$(address_xml)" || fail refused || return
+	cluster_settle cluster-ip@
 	until_settled 90 address_up || fail silent "$cluster_address" "$node_name"
 }
 

@@ -52,8 +52,10 @@ power_set()
 
 apply()
 {
+	cluster_look
 	power_set || return
 	[ -n "$power_used" ] || return 0
+	cluster_settle fencing-
 	device=${power_used%% *}
 	power_up || cib_write crm_resource --cleanup --resource "fencing-$device" 2>&1
 	until_settled 150 power_up || fail not-started "$device"
