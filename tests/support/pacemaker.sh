@@ -6,12 +6,16 @@ cib=$tmp/cluster/cib.xml
 
 have_pacemaker() { [ -x /usr/sbin/crm_simulate ] && [ -x /usr/sbin/cibadmin ]; }
 
+# A move that was killed or has failed leaves a process that removes its constraint.
+scripts_ended() { ! pgrep -f "^sh $tmp/script" >/dev/null; }
+
 # pacemaker_on FILE [live]: from now on the machine is a member of a cluster whose CIB is a copy of FILE.
 # With `live`, the cluster carries out its transition after each write, as cib_settle does.
 # Calls on the cluster's CIB are noted in $tmp/called; the gate's trials on a copy are not.
 # With a CIB file, crm_resource --cleanup and --refresh do nothing.
 pacemaker_on()
 {
+	eventually scripts_ended || not_ok 'the scripts on the previous cluster have ended'
 	mkdir -p "${cib%/*}" && cat "$1" >"$cib" || exit 99
 	echo 'case $* in *pacemakerd*) echo 1 ;; *) exit 1 ;; esac' | stand_in pidof
 	for pacemaker_tool in cibadmin crm_attribute crm_resource crm_mon crm_simulate crm_verify; do
