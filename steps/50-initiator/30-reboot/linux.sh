@@ -19,6 +19,16 @@ reboot_concerns()
 	return 1
 }
 
+# True if the disk's LUN has one path, or if multipath has joined both. Until then the LUN appears twice.
+reboot_joined()
+{
+	first_line "/sys/block/$1/device/wwid" || return
+	[ -e "$multipath_folder/bascule-${line#naa.}.conf" ] || return 0
+	lun_find "${line#naa.}" || return
+	set -- "/sys/block/$disk/slaves"/*
+	[ $# -ge 2 ]
+}
+
 # Are its LUNs here as disks? They appear some time after the login.
 reboot_disks()
 {
@@ -26,7 +36,7 @@ reboot_disks()
 	while IFS=$bascule_tab read -r _ reboot_lun_target reboot_number _ _ _ _ reboot_state; do
 		[ "$reboot_lun_target,$reboot_state" = "$1,present" ] || continue
 		set -- "$1" "$2" "$reboot_dir"/device/target*/*:*:*:"$reboot_number"/block/*
-		[ -e "$3" ] || return
+		[ -e "$3" ] && reboot_joined "${3##*/}" || return
 	done <<-EOF
 	$luns
 	EOF
@@ -36,7 +46,7 @@ reboot_disks()
 reboot_back()
 {
 	now_hundredths
-	[ $hundredths -ge 18000 ] || until_true 30 reboot_disks "$1" "$2" || :
+	[ $hundredths -ge 18000 ] || until_true 60 reboot_disks "$1" "$2" || :
 	reboot_session "$2"
 }
 
