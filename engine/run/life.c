@@ -85,11 +85,14 @@ task_state_is_final(enum task_state s)
 	       s == TASK_SKIPPED || s == TASK_BLOCKED || s == TASK_STOPPED;
 }
 
-/* Whoever begins anew has no use for its locks. */
+/* Whoever begins anew has no use for its locks. But a job that has reset its own node, as a fencing
+ * test does, is not over until its check has seen the node return. */
 static bool
-stage_has_locks(enum stage s)
+stage_has_locks(const struct progress *p, enum stage s)
 {
-	return s != STAGE_UNASKED && s != STAGE_CHECKING && s != STAGE_EARLY && s != STAGE_OVER;
+	if (s == STAGE_UNASKED || s == STAGE_CHECKING)
+		return p->job.vanished;
+	return s != STAGE_EARLY && s != STAGE_OVER;
 }
 
 static void
@@ -118,7 +121,7 @@ task_go(struct run *r, struct task *t, enum stage to, bool open, enum task_state
 {
 	struct progress *p = run_progress(r, t);
 
-	if (!stage_has_locks(to))
+	if (!stage_has_locks(p, to))
 		lock_release(r, t);
 	if (p->stage != to || p->open != open)
 		agenda_wake(r->agenda, t);

@@ -107,6 +107,18 @@ test_guarded_is_asked_under_its_lock(void **state)
 	says("asked a/do(n2)\nintent a/do(n2) n2\nasked a/do(n3)\nintent a/do(n3) n3\n");
 }
 
+/* A fencing test resets its own node. Its check then waits until the node is back in the cluster. */
+static void
+test_lock_outlasts_a_job_that_is_gone(void **state)
+{
+	(void)state;
+	tiny_step("10-a/10-do", "[step]\ntitle = Do\non = hypervisor\nlock = cluster\n",
+		  "check apply");
+	make_plan();
+	assert_int_equal(go(MODE_APPLY, "gone a/do(n1) apply 1"), 0);
+	says("intent a/do(n1) n1\nasked a/do(n1)\nintent a/do(n1) n1\n");
+}
+
 static void
 test_guard_silent_refuses(void **state)
 {
@@ -524,6 +536,7 @@ main(void)
 		TINY_RUN_TEST(test_look_during_a_restart),
 		TINY_RUN_TEST(test_check_without_a_value),
 		TINY_RUN_TEST(test_secret_in_pieces),
+		TINY_RUN_TEST(test_lock_outlasts_a_job_that_is_gone),
 		TINY_RUN_TEST(test_guard_silent_refuses),
 		TINY_RUN_TEST(test_check_overtaken_by_its_need_is_repeated),
 		TINY_RUN_TEST(test_guard_skips_an_optional_task),
