@@ -126,7 +126,7 @@ verdict(enum run_mode mode, int code, const struct run_stats *st)
 			return _("Declined tasks were not run. Type a to retry them.");
 		return _("The run failed. Fix the error, then type a to run it again. Completed steps are skipped.");
 	case EXIT_UNTOLD:
-		return _("Some tasks could not be checked. Type l once their machines answer.");
+		return _("Some tasks could not be checked. Fix the cause, then type l.");
 	case EXIT_STOPPED:
 		return _("Stopped. Completed tasks are kept; a resumes.");
 	case EXIT_TODO:

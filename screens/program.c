@@ -108,7 +108,7 @@ verdict(enum run_mode mode, int code, const struct run_stats *st)
 				 "prompts again.");
 		return run_verdict(mode, code, st);
 	case EXIT_UNTOLD:
-		return _("Some tasks could not be checked. Press F5 once their machines answer.");
+		return _("Some tasks could not be checked. Fix the cause, then press F5.");
 	case EXIT_STOPPED:
 		return _("Stopped. Completed tasks are kept; F12 resumes.");
 	case EXIT_TODO:

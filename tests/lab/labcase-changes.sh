@@ -30,6 +30,15 @@ case_service() { drill_on_owner service; }
 
 case_partition() { drill_on_owner partition:storage; }
 
+# The nodes lose each other. The one with the guest is favoured.
+case_split()
+{
+	guest_boot=$(on "$at" 'cat /proc/sys/kernel/random/boot_id')
+	drilled partition:nodes "$peer"
+	guest_never_restarted
+	is 'nor did its node' "$(on "$at" 'cat /proc/sys/kernel/random/boot_id')" "$guest_boot"
+}
+
 case_add_vm()
 {
 	printf '%s\n' '' '[vm second]' 'lun = vm' 'address = 192.168.1.223' 'memory = 64 MiB' >>"$file"

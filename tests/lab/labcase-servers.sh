@@ -1,7 +1,8 @@
 # Cases of labcase.sh: the tutorial's cluster gets what servers have (etc/servers.ini).
 # shellcheck shell=sh disable=SC2016,SC2086,SC2154,SC2317
 
-bmcs_add() { sed -n '/^\[fence /,/^$/p' "$top_srcdir/etc/servers.ini" >>"$file"; }
+bmc_sections() { sed -n '/^\[fence /,/^$/p' "$top_srcdir/etc/servers.ini"; }
+bmcs_add() { bmc_sections >>"$file"; }
 
 qemu_of() { pgrep -f "^qemu-system-x86_64 -name $1 .*$XDG_STATE_HOME/"; }
 
@@ -123,16 +124,9 @@ path_pull()
 	wants "the path over $1 is given up" 120 paths_up 4
 }
 
-# A bond, VLANs, a second path and two more mailboxes come to the stopped cluster; then each cable is pulled.
-case_two_paths()
+# Each storage path and each cable of the bond is pulled in turn.
+cables_pull()
 {
-	sed '/^\[fence /,/^$/d' "$top_srcdir/etc/servers.ini" >"$file"
-	cluster apply --yes --only=machines/bonds >"$tmp/out" 2>&1
-	said 'a card in use goes into no bond' 'eth3 is in use'
-	for node in $peer $at; do on $node 'systemctl stop pacemaker corosync'; done
-	did 'all of it is made' cluster apply --yes
-	wants 'the cluster is whole' 900 whole
-	before_case
 	is 'three mailboxes are watched' "$(on "$at" 'pgrep -fc "^sbd: watcher: /dev"')" 3
 	for network in storage storage-2; do
 		pause_of path_pull $network
@@ -148,4 +142,30 @@ case_two_paths()
 	done
 	unharmed
 	is 'the guest was not restarted' "$(nonce)" "$first_nonce"
+}
+
+# A bond, VLANs, a second path and two more mailboxes come to the stopped cluster; then each cable is pulled.
+case_two_paths()
+{
+	sed '/^\[fence /,/^$/d' "$top_srcdir/etc/servers.ini" >"$file"
+	cluster apply --yes --only=machines/bonds >"$tmp/out" 2>&1
+	said 'a card in use goes into no bond' 'eth3 is in use'
+	for node in $peer $at; do on $node 'systemctl stop pacemaker corosync'; done
+	did 'all of it is made' cluster apply --yes
+	wants 'the cluster is whole' 900 whole
+	before_case
+	cables_pull
+}
+
+servers_file() { cat "$top_srcdir/etc/servers.ini"; }
+
+# The example as it is, in one apply.
+case_servers()
+{
+	own_cluster servers servers_file
+	# A resumed QEMU has lost its NICs' VLAN filters, and drops tagged frames.
+	on srv-clust 'ip link set eth3 promisc on'
+	for node in hv-1 hv-2; do on $node 'ip link set eth5 promisc on'; done
+	wants 'all paths are up' 300 paths_up 8
+	did 'a check finds nothing to do' cluster check
 }

@@ -539,8 +539,9 @@ for more in "$top_srcdir"/tests/lab/labcase-*.sh; do
 done
 
 # These cases build their own cluster, and begin with from_bare.
-builds_its_own() { case $1 in installer | new | runbook) ;; *) false ;; esac; }
+builds_its_own() { case $1 in fast-timers | installer | new | runbook | servers) ;; *) false ;; esac; }
 
+# from_bare [--to=CHECKPOINT]
 from_bare()
 {
 	count_stop
@@ -549,8 +550,25 @@ from_bare()
 	lab down --now >/dev/null 2>&1
 	lab_secrets "$cases/secrets"
 	cp "$top_srcdir/etc/tutorial.ini" "$file"
-	did 'the machines are bare' lab reset
+	did 'the machines are reset' lab reset "$@"
 	did 'they come up' lab up
+}
+
+# own_cluster NAME COMMAND: the cluster of the file that COMMAND prints. It is built from bare machines once, and then
+# resumed from a checkpoint. Other cases can follow on it.
+own_cluster()
+{
+	[ "${FRESH:-}" != 1 ] || rm -rf "${BASCULE_STARTS:?}/$1"
+	own_start=
+	[ ! -d "$BASCULE_STARTS/$1" ] || own_start=--to=$1
+	from_bare $own_start
+	"$2" >"$file"
+	if [ -z "$own_start" ]; then
+		did 'apply builds the cluster' cluster apply --yes
+		did 'it is saved as a checkpoint' lab keep "$1"
+	fi
+	wants 'the cluster is whole' 900 whole
+	before_case
 }
 
 builds_its_own "$1" || begin
