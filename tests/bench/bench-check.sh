@@ -14,7 +14,8 @@ bench_begin
 check_by()
 {
 	mkdir -p "$work/$1/bascule" && ln -sfn "$state" "$work/$1/bascule/lab" || return
-	XDG_STATE_HOME=$work/$1 BASCULE_DATADIR=$3 "$2" check "$file" --world=lab --json >"$work/$1.json" || [ $? -eq 7 ]
+	XDG_STATE_HOME=$work/$1 BASCULE_DATADIR=$3 "$2" check "$file" --world=lab --json >"$work/$1.json" ||
+		[ $? -eq 7 ]
 }
 
 this() { check_by this "$BASCULE" "$BASCULE_DATADIR"; }

@@ -41,9 +41,9 @@ logged_times()
 		/A new membership .* Members left/ { left = $1 - last }
 		$0 ~ "Requesting fencing .*" node { asked = $1 - last }
 		$0 ~ "Peer " node " was terminated" {
-			logged = sprintf("lost after %.1f s, fencing asked after %.1f s, done after %.1f s", left, asked, $1 - last)
+			logged = sprintf("%.1f, %.1f and %.1f", left, asked, $1 - last)
 		}
-		END { print "# by the log: " logged }' "$tmp/journal"
+		END { print "# by the log: lost, fencing requested and fenced after " logged " s" }' "$tmp/journal"
 }
 
 # The node of the guest freezes. With BMCs in the file, its BMC fences it.

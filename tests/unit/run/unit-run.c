@@ -107,7 +107,7 @@ test_guarded_is_asked_under_its_lock(void **state)
 	says("asked a/do(n2)\nintent a/do(n2) n2\nasked a/do(n3)\nintent a/do(n3) n3\n");
 }
 
-/* A fencing test resets its own node. Its check then waits until the node is back in the cluster. */
+/* A fencing test resets its own node. Its check then waits until the node is back. */
 static void
 test_lock_outlasts_a_job_that_is_gone(void **state)
 {
