@@ -231,8 +231,9 @@ const struct stepfile_key step_keys[] = {
 	  "step's apply and undo." },
 	{ "lock", KEY_LIST, AT(locks), .words = lock_words, .one = add_lock,
 	  .help =
-	  "Tasks with the same lock do not change things at the same time. cluster is one lock "
-	  "for the whole cluster, lun one for each LUN, and the others one for each node." },
+	  "Tasks with the same lock do not change things at the same time. cluster and address "
+	  "exist once for the whole cluster, lun once for each LUN, and the others once for each "
+	  "node. A step that changes the cluster's address or fences a member takes address." },
 	{ "uses", KEY_LIST, AT(uses), .one = add_uses,
 	  .help =
 	  "The script's parameters; see PARAMETERS. NAME? is empty while the value is unknown. "

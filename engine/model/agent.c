@@ -70,6 +70,7 @@ agent_load(const char *name)
 		a = xcalloc(1, sizeof *a);
 		a->arena = arena_new();
 		a->title = text_take(a, json_object_get(o, "title"));
+		a->stamp = text_take(a, json_object_get(o, "stamp"));
 		for (size_t i = 0; i < json_array_size(params); i++)
 			param_take(a, json_array_get(params, i));
 	}

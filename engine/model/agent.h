@@ -18,6 +18,7 @@ struct agent_param {
 struct agent {
 	struct arena *arena; /* of all texts, which are harmless on a terminal */
 	const char *title;
+	const char *stamp; /* the size and time of the agent's file on the node; "" if unknown */
 	VEC(struct agent_param) params;
 };
 

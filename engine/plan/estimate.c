@@ -74,7 +74,7 @@ lock_free_ms(const struct schedule *s, const struct task *t, enum lock lock)
 
 	if (lock == LOCK_LUN && t->lun)
 		object = (size_t)(t->lun - m->luns.at) + 1;
-	else if (lock != LOCK_LUN && lock != LOCK_CLUSTER && t->node)
+	else if ((LOCKS_OF_NODE & 1 << lock) && t->node)
 		object = (size_t)(t->node - m->nodes.at) + 1;
 	return &s->free_ms[lock * s->objects + object];
 }

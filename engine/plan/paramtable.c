@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "engine/model/agent.h"
 #include "engine/model/fence.h"
 #include "engine/model/wish.h"
 
@@ -259,6 +260,25 @@ list_fence_params(const struct scope *sc, struct str *out)
 }
 
 static void
+list_agents(const struct scope *sc, struct str *out)
+{
+	const struct fence *f;
+
+	vec_each(f, &sc->m->fences) {
+		const struct fence *first = sc->m->fences.at;
+
+		while (strcmp(first->agent, f->agent) != 0)
+			first++;
+		if (first != f)
+			continue;
+		struct agent *a = agent_load(f->agent);
+
+		row(out, f->agent, a && *a->stamp ? a->stamp : "-");
+		agent_free(a);
+	}
+}
+
+static void
 list_links(const struct scope *sc, struct str *out)
 {
 	for (size_t i = 0; i < sc->node->links.n; i++)
@@ -330,6 +350,10 @@ const struct param param_tables[] = {
 	{ "fence.params", SECTION_CLUSTER, list_fence_params,
 	  "The parameters of all fence devices.",
 	  "device name value" },
+	{ "agents", SECTION_CLUSTER, list_agents,
+	  "The fence agents. The stamp is the size and time of the agent's file when the admin "
+	  "host got its metadata, or -.",
+	  "agent stamp" },
 	{ "wishes", SECTION_CLUSTER, list_wishes,
 	  "Placement wishes. The kind is prefer (other is a node), apart or together (a resource).",
 	  "resource kind other score" },

@@ -37,7 +37,13 @@ enum step_category {
 /* Is the node restarted after apply? MAYBE: only if the script calls `reboot`. */
 enum step_reboots { REBOOTS_NO, REBOOTS_YES, REBOOTS_MAYBE };
 enum risk { RISK_READ_ONLY, RISK_REVERSIBLE, RISK_DISRUPTIVE, RISK_DESTRUCTIVE };
-enum lock { LOCK_LUN, LOCK_PKG, LOCK_NET, LOCK_CLUSTER, LOCK_NODE, LOCK__COUNT };
+enum lock { LOCK_LUN, LOCK_PKG, LOCK_NET, LOCK_CLUSTER, LOCK_NODE, LOCK_ADDRESS, LOCK__COUNT };
+/* The locks that exist once for the whole cluster, once for each LUN, and once for each node. */
+enum {
+	LOCKS_OF_CLUSTER = 1 << LOCK_CLUSTER | 1 << LOCK_ADDRESS,
+	LOCKS_OF_LUN = 1 << LOCK_LUN,
+	LOCKS_OF_NODE = 1 << LOCK_PKG | 1 << LOCK_NET | 1 << LOCK_NODE,
+};
 enum fact_arg { ARG_NODE, ARG_LUN, ARG_VM, ARG_TARGET, ARG_ANY /* "*" */ };
 
 /* "lun.connected(node,lun)"; "joined@all" has every argument open. */

@@ -166,10 +166,9 @@ static bool
 locks_meet(const struct task *a, const struct task *b)
 {
 	const unsigned both = a->step->locks & b->step->locks;
-	const unsigned of_lun = 1u << LOCK_LUN, of_cluster = 1u << LOCK_CLUSTER;
 
-	return (both & of_cluster) || ((both & of_lun) && a->lun == b->lun) ||
-	       ((both & ~(of_lun | of_cluster)) && a->node == b->node);
+	return (both & LOCKS_OF_CLUSTER) || ((both & LOCKS_OF_LUN) && a->lun == b->lun) ||
+	       ((both & LOCKS_OF_NODE) && a->node == b->node);
 }
 
 /* The first reply of a node may still report a job that an earlier run left there. */
@@ -178,7 +177,7 @@ jobs_may_be_left(const struct run *r, const struct task *t)
 {
 	struct link **l;
 
-	if (t->step->locks & ((1u << LOCK_LUN) | (1u << LOCK_CLUSTER)))
+	if (t->step->locks & (LOCKS_OF_LUN | LOCKS_OF_CLUSTER))
 		vec_each(l, &r->links)
 			if ((*l)->requests && (*l)->contact == CONTACT_NEW)
 				return true;

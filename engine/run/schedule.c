@@ -418,7 +418,7 @@ schedule_task(struct run *r, struct task *t)
 static bool
 task_goes_first(struct run *r, const struct task *t)
 {
-	const unsigned shared = (1u << LOCK_LUN) | (1u << LOCK_CLUSTER);
+	const unsigned shared = LOCKS_OF_LUN | LOCKS_OF_CLUSTER;
 
 	return (t->step->locks & shared) && t->node && task_waits_for_apply(r, t) &&
 	       !link_has_holder(link_for(r, t->node));

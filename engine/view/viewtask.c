@@ -226,9 +226,9 @@ same_lock(const struct task *a, const struct task *b)
 {
 	if (!(a->step->locks & b->step->locks))
 		return false;
-	bool node = a->step->locks & b->step->locks & (1u << LOCK_PKG | 1u << LOCK_NET | 1u << LOCK_NODE);
-	bool lun = a->step->locks & b->step->locks & (1u << LOCK_LUN);
-	bool cluster = a->step->locks & b->step->locks & (1u << LOCK_CLUSTER);
+	bool node = a->step->locks & b->step->locks & LOCKS_OF_NODE;
+	bool lun = a->step->locks & b->step->locks & LOCKS_OF_LUN;
+	bool cluster = a->step->locks & b->step->locks & LOCKS_OF_CLUSTER;
 	return cluster || (node && a->node == b->node) || (lun && a->lun && a->lun == b->lun);
 }
 

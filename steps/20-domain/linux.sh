@@ -1,6 +1,7 @@
 # What the steps of the domain share: Samba as a controller, sssd on a member, and finding an existing domain.
 
 samba_private=/var/lib/samba/private
+samba_socket=ldapi://%2Fvar%2Flib%2Fsamba%2Fprivate%2Fldap_priv%2Fldapi
 samba_conf=/etc/samba/smb.conf
 samba_wants=/etc/systemd/system/multi-user.target.wants
 
@@ -25,8 +26,20 @@ samba_listens()
 		*) return 1 ;;
 		esac
 	done
-	ldbsearch -H "ldap://127.0.0.1" -b '' -s base defaultNamingContext >/dev/null 2>&1
+	samba_ask "$samba_socket" ||
+		ldbsearch -H "ldap://127.0.0.1" -b '' -s base defaultNamingContext >/dev/null 2>&1
 }
+
+# URL: sets $computers to the machine accounts of the directory, as LDIF.
+samba_ask()
+{
+	! reads_recall "samba_ask $1" || return 0
+	computers=$(ldbsearch -H "$1" '(objectClass=computer)' sAMAccountName userAccountControl dNSHostName \
+		servicePrincipalName 2>/dev/null) && reads_keep "samba_ask $1" computers
+}
+
+# A running Samba answers in less than half the time that opening its database takes.
+samba_computers() { samba_ask "$samba_socket" || samba_ask $samba_private/sam.ldb; }
 
 # A provision or a join that was begun and not finished leaves files that look like a domain.
 samba_half() { was_get begun >/dev/null && ! was_get provisioned >/dev/null && ! was_get joined >/dev/null; }

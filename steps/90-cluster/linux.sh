@@ -7,7 +7,7 @@ quorum_file=/etc/default/sbd
 quorum_told()
 {
 	boxes=
-	quorum_rest=$(sed -n 's/^SBD_DEVICE="\{0,1\}\([^"]*\)"\{0,1\}$/\1/p' $quorum_file 2>/dev/null)\;
+	quorum_rest=$(reads_once sed -n 's/^SBD_DEVICE="\{0,1\}\([^"]*\)"\{0,1\}$/\1/p' $quorum_file 2>/dev/null)\;
 	while [ -n "$quorum_rest" ] && [ "$quorum_rest" != ';' ]; do
 		boxes="$boxes${boxes:+ }${quorum_rest%%;*}"
 		quorum_rest=${quorum_rest#*;}
@@ -20,7 +20,9 @@ quorum_watchers()
 	! reads_recall quorum_watchers || return 0
 	quorum_disks=
 	for quorum_pid in $(pidof sbd); do
-		quorum_line=$(tr '\0' ' ' <"/proc/$quorum_pid/cmdline") || continue
+		# A watcher's title is one argument, and has no newline.
+		quorum_line=
+		read -r quorum_line 2>/dev/null <"/proc/$quorum_pid/cmdline"
 		case $quorum_line in
 		'sbd: watcher: '*) ;;
 		*) continue ;;

@@ -5,14 +5,14 @@
 # Sets $text to the value of the first nvpair of that name. Returns 1 if there is none.
 cib_value()
 {
+	local - IFS="$bascule_newline"
+	set -f
 	text=
-	while read -r line; do
+	for line in $1; do
 		case $line in
 		*'<nvpair'*" name=\"$2\""*) xml_get value && return ;;
 		esac
-	done <<-EOF
-	$1
-	EOF
+	done
 	return 1
 }
 
@@ -20,19 +20,42 @@ cib_value()
 # Sets $line to the line that opens this element. Returns 1 if there is none.
 cib_element()
 {
-	while read -r line; do
+	local - IFS="$bascule_newline"
+	set -f
+	for line in $1; do
 		case $line in
 		*"<$2 "*) ;;
 		*) continue ;;
 		esac
 		case $line in
-		*" id=\"$3\""*) return 0 ;;
+		*" id=\"$3\""*) line="<${line#*<}" && return ;;
 		esac
-	done <<-EOF
-	$1
-	EOF
+	done
 	return 1
 }
+
+# cib_node NODE
+# Sets $node_xml to the node's element in the live CIB. Returns 1 if there is none, or if Pacemaker does not answer.
+cib_node()
+{
+	local - IFS="$bascule_newline" node_line
+	set -f
+	node_xml=
+	for node_line in $(cibadmin --query --scope configuration 2>/dev/null); do
+		case ${node_xml:+in},$node_line in
+		,*'<node '*" uname=\"$1\""*'/>') node_xml=$node_line && return ;;
+		,*'<node '*" uname=\"$1\""*) node_xml=$node_line ;;
+		in,*'</node>') return 0 ;;
+		in,*) node_xml=$node_xml$bascule_newline$node_line ;;
+		,*'</nodes>') break ;;
+		esac
+	done
+	return 1
+}
+
+# cib_node_value NODE NAME
+# Sets $text to a permanent attribute of the node. Returns 1 if it has none of that name.
+cib_node_value() { text= && cib_node "$1" && cib_value "$node_xml" "$2"; }
 
 # cib_find XPATH
 # Sets $line to the part of the live CIB that matches. Returns non-zero if nothing does.

@@ -222,8 +222,12 @@ cib_keep()
 {
 	local cib_kept
 	cib_kept=/var/lib/bascule/saved
-	(umask 077 && mkdir -p $cib_kept) || return
-	cibadmin --query >$cib_kept/cib.new && mv $cib_kept/cib.new "$cib_kept/cib-$(date +%s)-${bascule_task%%/*}.xml"
+	[ -d $cib_kept ] || (umask 077 && mkdir -p $cib_kept) || return
+	# Two jobs may do this at once on one node.
+	cibadmin --query >$cib_kept/cib.$$ &&
+		mv $cib_kept/cib.$$ "$cib_kept/cib-$(date +%s)-${bascule_task%%/*}.xml" && return
+	rm -f $cib_kept/cib.$$
+	return 1
 }
 
 # cib_drop XPATH…

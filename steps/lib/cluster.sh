@@ -7,6 +7,7 @@
 cluster_conf()
 {
 	local conf_far conf_node conf_key conf_text
+	! reads_recall cluster_conf || return 0
 	conf_owner=none
 	conf_name=
 	conf_ids=
@@ -33,6 +34,7 @@ cluster_conf()
 		esac
 	done </etc/corosync/corosync.conf
 	[ "$conf_far" != no ] || conf_owner=example
+	reads_keep cluster_conf conf_owner conf_name conf_ids
 }
 
 # cluster_end_example
@@ -66,7 +68,6 @@ cluster_up()
 # $failed (failed or blocked resources) and $cluster_xml. Returns 1 if Pacemaker does not answer here.
 cluster_look()
 {
-	local cluster_item cluster_id
 	quorate=no
 	members=' '
 	started=' '
@@ -74,8 +75,19 @@ cluster_look()
 	cluster_up || return 1
 	! reads_recall cluster_look || return 0
 	cluster_xml=$(crm_mon -1 --output-as=xml 2>/dev/null) || return 1
+	cluster_parse
+	[ -n "$cluster_xml" ] && reads_keep cluster_look quorate members started failed cluster_xml
+}
+
+# cluster_parse
+# Part of cluster_look. Reads $cluster_xml.
+cluster_parse()
+{
+	local - IFS="$bascule_newline" cluster_item cluster_id
+	set -f
 	cluster_item=
-	while read -r line; do
+	for line in $cluster_xml; do
+		line="<${line#*<}"
 		case $line in
 		'<current_dc '*' with_quorum="true"'*) quorate=yes ;;
 		'<node '*' online="true"'*' pending="false"'*)
@@ -98,10 +110,7 @@ cluster_look()
 				started="$started$cluster_item@$REPLY "
 			;;
 		esac
-	done <<-EOF
-	$cluster_xml
-	EOF
-	[ -n "$cluster_xml" ] && reads_keep cluster_look quorate members started failed cluster_xml
+	done
 }
 
 # cluster_need

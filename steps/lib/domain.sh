@@ -59,7 +59,7 @@ resolver_text()
 resolver_holds()
 {
 	resolver_file
-	[ "$(cat "$resolver" 2>/dev/null)" = "$(resolver_text "$@")" ]
+	file_is "$resolver" "$(resolver_text "$@")"
 }
 
 # resolver_reload

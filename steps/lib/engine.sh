@@ -5,6 +5,11 @@
 # The tab character, which separates the columns of a table.
 bascule_tab='	'
 
+# $bascule_newline
+# The newline. As IFS, with `set -f`, it splits a long text into lines far faster than `read` does.
+bascule_newline='
+'
+
 # check
 # Default for a step that has no check. Returns 3 (unknown verb).
 check() { return 3; }

@@ -7,7 +7,14 @@ fence_commands=/etc/bascule/fence
 
 # fence_given DEVICE
 # Prints the device's parameters, one "NAME<tab>VALUE" line each. Reads $fence_params.
-fence_given() { printf %s "$fence_params" | awk -F '\t' -v device="$1" '$1 == device { print $2 "\t" $3 }'; }
+fence_given()
+{
+	local - IFS="$bascule_newline" fence_row
+	set -f
+	for fence_row in $fence_params; do
+		[ "${fence_row%%"$bascule_tab"*}" != "$1" ] || printf '%s\n' "${fence_row#*"$bascule_tab"}"
+	done
+}
 
 # $fence_secrets
 # Pacemaker looks here for a parameter whose value is "lrm://", with its MD5 sum beside it.
@@ -15,7 +22,16 @@ fence_secrets=/var/lib/pacemaker/lrm/secrets
 
 # fence_secret_keys
 # Prints the names of the secret parameters of $device. Reads $fence_params.
-fence_secret_keys() { fence_given "$device" | awk -F '\t' '$2 == "ask" || $1 == "community" { print $1 }'; }
+fence_secret_keys()
+{
+	local fence_device fence_key fence_text
+	while IFS=$bascule_tab read -r fence_device fence_key fence_text; do
+		[ "$fence_device" = "$device" ] || continue
+		[ "$fence_text" != ask ] && [ "$fence_key" != community ] || printf '%s\n' "$fence_key"
+	done <<-EOF
+	$fence_params
+	EOF
+}
 
 # fence_command SECRETS
 # Prints the command of $device for $fence_commands; it reads its secrets from the folder SECRETS. Reads $agent
@@ -28,7 +44,7 @@ fence_command()
 	fence_given "$device" |
 		sed -e "/${bascule_tab}ask\$/d" -e "/^community$bascule_tab/d" -e '/^pcmk_/d' -e "s/$bascule_tab/=/"
 	printf '%s\n' END "sed -n \"s/^\$2:\\(.\\)/plug=\\1/p\" <<'END'"
-	printf '%s\n' "$plugs" | tr ' ' '\n' | sed 's/\\040/ /g'
+	printf '%s\n' "$plugs" | sed -e 's/ /\n/g' -e 's/\\040/ /g'
 	echo END
 	for fence_key in $(fence_secret_keys); do
 		printf '%s\n' "sed 's/^/$fence_key=/' $1/$fence_key"
@@ -42,10 +58,13 @@ fence_command()
 fence_installed()
 {
 	local fence_text
-	fence_text=$(fence_given "$device" | sed -n "s/^community$bascule_tab//p")
+	fence_text=
+	case $fence_params in
+	*community*) fence_text=$(fence_given "$device" | sed -n "s/^community$bascule_tab//p") ;;
+	esac
 	[ "${fence_text:-ask}" = ask ] ||
 		[ "$fence_text" = "$(cat "$fence_secrets/fencing-$device/community" 2>/dev/null)" ] || return
-	[ "$(cat "$fence_commands/$device" 2>/dev/null)" = "$(fence_command "$fence_secrets/fencing-$device")" ]
+	file_is "$fence_commands/$device" "$(fence_command "$fence_secrets/fencing-$device")"
 }
 
 # sbd_watching
@@ -58,19 +77,22 @@ sbd_watching()
 	daemons=
 	for daemon_pid in $(pidof sbd); do
 		case $(tr '\0' ' ' 2>/dev/null <"/proc/$daemon_pid/cmdline") in
-		'sbd: '* | *' watch '*) daemons=$daemon_pid ;;
+		'sbd: '* | *' watch '*) daemons=$daemon_pid && break ;;
 		esac
 	done
 	reads_keep sbd_watching daemons
 }
 
 # sbd_header
-# Reads the SBD header of $dev. Sets $sbd_uuid, $sbd_watchdog and $sbd_msgwait. Returns 1 if there is none.
+# Reads the SBD header of $dev. Sets $sbd_uuid and the time-outs $sbd_watchdog, $sbd_allocate, $sbd_loop and
+# $sbd_msgwait. Returns 1 if there is none.
 sbd_header()
 {
 	! reads_recall "sbd_header $dev" || return 0
 	sbd_uuid=
 	sbd_watchdog=
+	sbd_allocate=
+	sbd_loop=
 	sbd_msgwait=
 	lun_probe=$(sbd -d "$dev" dump 2>/dev/null) || return 1
 	while IFS=: read -r lun_key lun_text; do
@@ -78,12 +100,34 @@ sbd_header()
 		case $lun_key in
 		UUID*) sbd_uuid=$lun_text ;;
 		*\(watchdog\)*) sbd_watchdog=$lun_text ;;
+		*\(allocate\)*) sbd_allocate=$lun_text ;;
+		*\(loop\)*) sbd_loop=$lun_text ;;
 		*\(msgwait\)*) sbd_msgwait=$lun_text ;;
 		esac
 	done <<-EOF
 	$lun_probe
 	EOF
-	[ -n "$sbd_uuid" ] && reads_keep "sbd_header $dev" sbd_uuid sbd_watchdog sbd_msgwait lun_probe
+	[ -n "$sbd_uuid" ] && reads_keep "sbd_header $dev" sbd_uuid sbd_watchdog sbd_allocate sbd_loop sbd_msgwait
+}
+
+# sbd_header_share BYTE…
+# Gives the later checks of this request the answer of sbd_header, from the first 52 bytes of $dev in hexadecimal.
+# `sbd dump` opens the disk for writing, and udev then examines all its paths. Anything but a header of version 2.1
+# with the disk's sector size is left to sbd.
+sbd_header_share()
+{
+	local sbd_uuid sbd_watchdog sbd_allocate sbd_loop sbd_msgwait
+	[ -n "${reads_file:-}" ] && [ $# -eq 52 ] && [ "$9${33}" = 0201 ] || return 0
+	[ "$(blockdev --getss "$dev" 2>/dev/null)" = $((0x${13}${14}${15}${16})) ] || return 0
+	shift 16
+	sbd_watchdog=$((0x$1$2$3$4))
+	sbd_allocate=$((0x$5$6$7$8))
+	shift 8
+	sbd_loop=$((0x$1$2$3$4))
+	sbd_msgwait=$((0x$5$6$7$8))
+	shift 9
+	sbd_uuid=$1$2$3$4-$5$6-$7$8-$9${10}-${11}${12}${13}${14}${15}${16}
+	reads_keep "sbd_header $dev" sbd_uuid sbd_watchdog sbd_allocate sbd_loop sbd_msgwait
 }
 
 # dlm_stonith_library_missing

@@ -1,6 +1,23 @@
 # Writing files, and saving the earlier state so that undo can restore it.
 # shellcheck shell=dash
 
+# file_is PATH TEXT
+# True if the file has this text, apart from newlines at its end. A missing file counts as empty. It starts no
+# process, and is faster than cat for up to a few kB.
+file_is()
+{
+	local is_line is_text is_blank
+	is_text=
+	is_blank=
+	if [ -f "$1" ]; then
+		while IFS= read -r is_line || [ -n "$is_line" ]; do
+			[ -z "$is_line" ] || { is_text=$is_text$is_blank$is_line && is_blank=; }
+			is_blank=$is_blank$bascule_newline
+		done <"$1"
+	fi 2>/dev/null
+	[ "$is_text" = "$2" ]
+}
+
 # put_file PATH MODE
 # Replaces the file atomically with stdin, if they differ. Returns 0 if it changed, 1 if it was the same, 2 on
 # failure.

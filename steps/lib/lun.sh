@@ -23,6 +23,7 @@ lun_mapped()
 lun_find()
 {
 	local lun_maps
+	! reads_recall "lun_find $1" || return 0
 	disk=
 	dev=
 	paths=0
@@ -45,7 +46,9 @@ lun_find()
 	fi
 	for dev in "/dev/disk/by-id/wwn-0x$1" "/dev/disk/by-id/scsi-3$1" "/dev/disk/by-id/scsi-2${1#eui.}" \
 		/dev/disk/by-id/scsi-[01]* "/dev/$disk"; do
-		[ -b "$dev" ] && [ "$dev" -ef "/dev/$disk" ] && return 0
+		[ -b "$dev" ] && [ "$dev" -ef "/dev/$disk" ] || continue
+		reads_keep "lun_find $1" disk dev paths
+		return 0
 	done
 	return 1
 }
@@ -118,7 +121,8 @@ lun_persist()
 		! first_line "$persist_path/device/state" || [ "$line" != running ] ||
 			persist_dev=/dev/${persist_path##*/}
 	done
-	[ "$1" != --out ] || ran sg_persist "$@" --no-inquiry "$persist_dev"
+	# udev examines a disk again whenever it was opened for writing.
+	if [ "$1" = --out ]; then ran sg_persist "$@" --no-inquiry "$persist_dev"; else set -- "$@" --readonly; fi
 	for persist_try in 1 2 3 4; do
 		sg_persist "$@" --no-inquiry "$persist_dev"
 		persist_code=$?

@@ -21,23 +21,23 @@ memory_here()
 # and RESOURCE@=MIB. Returns 1 if the CIB cannot be read.
 memory_read()
 {
-	local memory_cib memory_of memory_line
+	local - IFS="$IFS" memory_cib memory_of memory_line
 	memory_cib=$(cibadmin --query --scope configuration 2>/dev/null) || return 1
 	memory_strategy=default
 	memory_sizes=' '
 	memory_of=
-	while read -r memory_line; do
+	set -f
+	IFS=$bascule_newline
+	for memory_line in $memory_cib; do
 		case $memory_line in
-		'<node '*) xml_attribute "$memory_line" uname && memory_of=$REPLY ;;
-		'<primitive '*) xml_attribute "$memory_line" id && memory_of=$REPLY@ ;;
+		*'<node '*) xml_attribute "$memory_line" uname && memory_of=$REPLY ;;
+		*'<primitive '*) xml_attribute "$memory_line" id && memory_of=$REPLY@ ;;
 		*' name="placement-strategy"'*) xml_attribute "$memory_line" value && memory_strategy=$REPLY ;;
 		*" name=\"$memory_attribute\""*)
 			xml_attribute "$memory_line" value && memory_sizes="$memory_sizes$memory_of=$REPLY "
 			;;
 		esac
-	done <<-EOF
-	$memory_cib
-	EOF
+	done
 	return 0
 }
 

@@ -97,10 +97,19 @@ nic_sysctl()
 # An option of ssh for logins that carry no secret. OpenSSH's default key exchange costs several times as much.
 peer_kex='KexAlgorithms=^curve25519-sha256'
 
-# peer_ask ADDRESS COMMAND [quick]
+# peer_socket NODE
+# Sets $peer_socket to the path by which the checks of one request share a login to the node, or to "none".
+peer_socket()
+{
+	peer_socket=none
+	[ -z "${reads_file:-}" ] || peer_socket=/run/bascule-ssh.$$.$1
+	[ ${#peer_socket} -le 90 ] || peer_socket=none # a socket's path is short
+}
+
+# peer_ask ADDRESS COMMAND [quick [SOCKET]]
 # Runs the command on another node over SSH and returns its status. Sets $said to its output, without banners,
 # login messages or warnings of ssh. Returns 255 if there is no connection; $said is then the error.
-# With `quick` it uses $peer_kex, which needs OpenSSH 8.1.
+# With `quick` it uses $peer_kex, which needs OpenSSH 8.1. The login then stays open at SOCKET for 15 seconds.
 peer_ask()
 {
 	local peer_mark peer_line peer_code
@@ -108,7 +117,7 @@ peer_ask()
 	peer_line=$(printf '\nx')
 	peer_line=${peer_line%x}
 	said=$(ssh -n -o BatchMode=yes -o StrictHostKeyChecking=yes -o ConnectTimeout=20 -o ServerAliveInterval=10 \
-		-o ServerAliveCountMax=2 ${3:+-o "$peer_kex"} "root@$1" \
+		-o ServerAliveCountMax=2 ${3:+-o "$peer_kex"} ${4:+-M -S "$4" -o ControlPersist=15} "root@$1" \
 		"echo; echo ${peer_mark}begin; { $2$peer_line} 2>/dev/null; echo ${peer_mark}end \$?" 2>&1)
 	case $said in
 	*"${peer_mark}begin"*"${peer_mark}end "*) ;;

@@ -25,12 +25,14 @@ power_level()
 {
 	local power_name
 	power_devices "$1" "$2" || return
+	power_note=bascule-switched-$2
+	! reads_recall "power_level $1 $devices" || return 0
 	power_sum=$(for power_name in $devices; do
 		printf %s "$fences" | grep "^$power_name$bascule_tab" | tr '\t ' '\n' | grep -e '^fence_' -e "^$1:"
 		fence_given "$power_name" | sort
 	done | cksum)
 	power_sum=${power_sum%% *}
-	power_note=bascule-switched-$2
+	reads_keep "power_level $1 $devices" power_sum
 }
 
 # power_idle NODE

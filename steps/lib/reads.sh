@@ -1,4 +1,4 @@
-# Answers that the checks of one request share, so that Pacemaker is asked each question once.
+# Answers that the checks of one request share, so that each costly question is asked once.
 # shellcheck shell=dash
 
 # reads_share
@@ -8,11 +8,11 @@
 # shellcheck disable=SC2317 # the checks call these functions
 reads_share()
 {
-	[ -x /usr/sbin/cibadmin ] && [ -x /usr/sbin/crm_mon ] || return 0
 	reads_file=$(mktemp 2>/dev/null) || return 0
 	exec 8<"$reads_file"
 	rm -f "$reads_file"
 	reads_file=/proc/self/fd/8
+	[ -x /usr/sbin/cibadmin ] && [ -x /usr/sbin/crm_mon ] || return 0
 	pidof() { reads_once pidof "$@"; }
 	cibadmin() { reads_cibadmin "$@"; }
 	crm_mon() { if [ "$*" = '-1 --output-as=xml' ]; then reads_once crm_mon "$@"; else reads_run crm_mon "$@"; fi; }
@@ -29,10 +29,17 @@ reads_run()
 # Sets $REPLY to the text as one word of the shell.
 reads_quote()
 {
-	case $1 in
-	*\'*) REPLY=$(printf "%s\n" "$1" | sed -e "s/'/'\\\\''/g" -e "1s/^/'/" -e "\$s/\$/'/") ;;
-	*) REPLY=\'$1\' ;;
-	esac
+	local - IFS="'" reads_part reads_glue
+	set -f
+	REPLY=\'
+	reads_glue=
+	# The last field is only there if a separator follows it.
+	reads_part=$1\'
+	for reads_part in $reads_part; do
+		REPLY=$REPLY$reads_glue$reads_part
+		reads_glue="'\\''"
+	done
+	REPLY=$REPLY\'
 }
 
 # reads_recall KEY
@@ -65,7 +72,7 @@ reads_keep()
 
 # reads_once COMMAND…
 # Runs a command that only reads, or repeats its output and status from earlier in this request. A failure is not
-# kept, except Pacemaker's status 105 (no such object) and pidof's status 1 (no such process).
+# kept, except Pacemaker's status 105 (no such object) and the status 1 of pidof and pgrep (no such process).
 reads_once()
 {
 	local reads_text reads_code
@@ -73,7 +80,7 @@ reads_once()
 		reads_text=$(reads_run "$@")
 		reads_code=$?
 		case $reads_code,$1 in
-		0,* | 105,* | 1,pidof) reads_keep "$*" reads_text reads_code ;;
+		0,* | 105,* | 1,pidof | 1,pgrep) reads_keep "$*" reads_text reads_code ;;
 		esac
 	fi
 	[ -z "$reads_text" ] || printf '%s\n' "$reads_text"
@@ -103,11 +110,11 @@ reads_cibadmin()
 }
 
 # reads_primitive ID
-# Prints one resource's definition, cut out of the shared list of all. Returns 105 if there is none.
+# Prints one resource's definition, cut out of the shared configuration. Returns 105 if there is none.
 reads_primitive()
 {
 	local reads_all
-	reads_all=$(reads_once cibadmin --query --scope resources) || return
+	reads_all=$(reads_once cibadmin --query --scope configuration) || return
 	awk -v id=" id=\"$1\"" '
 		!from && $1 == "<primitive" && index($0, id) { from = index($0, "<"); whole = /\/>$/ }
 		from { print substr($0, from); if (whole || $1 == "</primitive>") exit }

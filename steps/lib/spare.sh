@@ -46,28 +46,28 @@ spare_closed() { until_true 10 lun_closed; }
 # True if every device named in the text exists and is neither $disk nor a part or path of it.
 spare_others()
 {
-	local spare_name
-	while read -r spare_name; do
+	local - IFS="$bascule_tab$bascule_newline ,;\"'" spare_name spare_own
+	set -f
+	# shellcheck disable=SC2086 # split into names
+	set -- $1
+	set +f
+	for spare_name; do
 		case $spare_name in
 		'') continue ;;
 		/dev/*) [ -b "$spare_name" ] || return ;;
 		*) return 1 ;;
 		esac
-		spare_name=$(readlink -f "$spare_name")
-		case $spare_name in
-		'' | "/dev/$disk" | "/dev/$disk"[0-9]*) return 1 ;;
-		esac
-		[ ! -e "/sys/block/$disk/slaves/${spare_name##*/}" ] || return
-	done <<-EOF
-	$(printf %s "$1" | tr "\t ,;\"'" '\n')
-	EOF
+		for spare_own in "/dev/$disk" "/dev/$disk"[0-9]* "/sys/block/$disk"/slaves/*; do
+			[ ! "$spare_name" -ef "/dev/${spare_own##*/}" ] || return
+		done
+	done
 }
 
 # lun_no_mailbox
 # True if $disk is not one of this node's SBD devices.
 lun_no_mailbox()
 {
-	spare_text=$(sed -n 's/^[[:space:]]*\(export[[:space:]]*\)\{0,1\}SBD_DEVICE=//p' \
+	spare_text=$(reads_once sed -n 's/^[[:space:]]*\(export[[:space:]]*\)\{0,1\}SBD_DEVICE=//p' \
 		/etc/default/sbd 2>/dev/null) &&
 		spare_others "$spare_text"
 }

@@ -10,19 +10,20 @@ link_attribute=bascule-link
 # It is 1000 if no interface reports a speed, and always between 100 and 10000.
 timeout_link()
 {
-	local timeout_line
+	local - IFS="$bascule_newline" timeout_line
+	set -f
 	link_speed=
-	while read -r timeout_line; do
-		xml_attribute "$timeout_line" name || continue
-		[ "$REPLY" = $link_attribute ] || continue
-		xml_attribute "$timeout_line" value || continue
+	for timeout_line in $(cibadmin --query --scope configuration 2>/dev/null); do
+		case $timeout_line in
+		*'</nodes>') break ;;
+		*" name=\"$link_attribute\""*) xml_attribute "$timeout_line" value || continue ;;
+		*) continue ;;
+		esac
 		case $REPLY in
 		'' | 0* | *[!0-9]* | ????????*) continue ;;
 		esac
 		[ "$REPLY" -ge "${link_speed:-10000000}" ] || link_speed=$REPLY
-	done <<-EOF
-	$(cibadmin --query --xpath "//nodes//nvpair[@name='$link_attribute']" 2>/dev/null)
-	EOF
+	done
 	link_speed=${link_speed:-1000}
 	[ "$link_speed" -ge 100 ] || link_speed=100
 	[ "$link_speed" -le 10000 ] || link_speed=10000

@@ -20,7 +20,17 @@ vm_owner()
 
 # vm_runs NAME
 # True if this node has a QEMU process for the VM.
-vm_runs() { pgrep -f -- "^[^ ]*qemu[^ ]* .*guest=$1," >/dev/null; }
+vm_runs()
+{
+	case $(vm_processes) in
+	*"guest=$1,"*) ;;
+	*) return 1 ;;
+	esac
+}
+
+# vm_processes
+# Prints the command line of each QEMU on this node.
+vm_processes() { reads_once pgrep -af -- '^[^ ]*qemu[^ ]* .*guest='; }
 
 # cpu_models
 # Prints the CPU models that this node can offer, one on each line.

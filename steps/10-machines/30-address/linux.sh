@@ -2,7 +2,7 @@
 address_link()
 {
 	link=$1
-	[ ! -e "/sys/class/net/$1/master" ] || link=$(basename "$(readlink "/sys/class/net/$1/master")")
+	[ ! -e "/sys/class/net/$1/master" ] || { link=$(readlink "/sys/class/net/$1/master") && link=${link##*/}; }
 }
 
 # Does $link have the address, usable (past duplicate detection)?
@@ -71,7 +71,7 @@ address_holds()
 	[ "$link" = "$1" ] || return 0
 	address_want=$(address_text "$@")
 	if [ -e "$file" ]; then
-		[ "$(cat "$file")" = "$address_want" ] || todo changed "$1" "$3"
+		file_is "$file" "$address_want" || todo changed "$1" "$3"
 	else
 		nic_keeper "$1" || todo not-lasting "$1" "$3"
 	fi

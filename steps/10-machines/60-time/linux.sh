@@ -14,8 +14,10 @@ time_offset()
 time_source()
 {
 	time_source=
-	for time_unit in chrony ntpsec systemd-timesyncd; do
-		! systemctl -q is-active $time_unit || time_source=$time_unit
+	set -- chrony ntpsec systemd-timesyncd
+	for time_state in $(systemctl is-active "$@"); do
+		case $time_state in active | reloading) time_source=${1:-} ;; esac
+		[ $# -eq 0 ] || shift
 	done
 }
 

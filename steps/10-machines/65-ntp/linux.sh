@@ -25,7 +25,7 @@ ntp_wanted()
 		ntp_text=$(echo '# Written by bascule (machines/ntp).' && printf 'server %s iburst prefer\n' $servers)
 }
 
-ntp_written() { [ "$(cat $ntp_file 2>/dev/null)" = "$ntp_text" ]; }
+ntp_written() { file_is $ntp_file "$ntp_text"; }
 
 # With a domain, domain/clock starts chrony and checks the members. A controller without a source still keeps the
 # cluster's clocks together, so that is a warning only if the site has named servers.

@@ -32,8 +32,11 @@ create_answers()
 # itself, but gives up after 20 seconds, which is too soon for a slow machine.
 create_named()
 {
-	ldbsearch -H $samba_private/sam.ldb "(sAMAccountName=$node_name\$)" servicePrincipalName 2>/dev/null |
-		grep -qi "^servicePrincipalName: ldap/$node_fqdn\$"
+	samba_computers && printf '%s\n' "$computers" | awk -v RS= -v name="$node_name" -v fqdn="$node_fqdn" '
+		{ record = tolower($0) "\n"; gsub(/\n /, "", record) }
+		index(record, "\nsamaccountname: " tolower(name) "$\n") &&
+			index(record, "\nserviceprincipalname: ldap/" tolower(fqdn) "\n") { found = 1 }
+		END { exit !found }'
 }
 
 check()

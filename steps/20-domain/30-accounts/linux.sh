@@ -3,7 +3,8 @@ accounts_sam=/var/lib/samba/private/sam.ldb
 # The machine accounts of the directory, a line each: NAME CONTROL HOST ("-" = none yet).
 accounts_list()
 {
-	ldbsearch -H $accounts_sam '(objectClass=computer)' sAMAccountName userAccountControl dNSHostName 2>/dev/null |
+	samba_computers || return
+	printf '%s\n' "$computers" | grep -v '^servicePrincipalName: \|^ ' |
 		while IFS= read -r accounts_line; do
 			case $accounts_line in
 			'# record '*) accounts_name=- accounts_control=0 accounts_host=- ;;

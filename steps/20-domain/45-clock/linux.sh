@@ -46,7 +46,7 @@ check()
 		clock_follows || todo source "$node_name" || return
 	elif by_hand; then
 		grep -qs '^allow' $clock_file || todo gives "$node_name" || return
-	elif [ "$(cat $clock_file 2>/dev/null)" != "$clock_text" ]; then
+	elif ! file_is $clock_file "$clock_text"; then
 		[ $clock_gives = no ] || todo gives "$node_name" || return
 		todo source "$node_name" || return
 	fi

@@ -9,7 +9,7 @@ check()
 		[ -e $time_file ] || return 7
 		return 0
 	fi
-	[ "$(cat $time_file 2>/dev/null)" = "$(time_text)" ] || todo source "$node_name" "$domain_name" || return
+	file_is $time_file "$(time_text)" || todo source "$node_name" "$domain_name" || return
 	chrony_runs || todo stopped "$node_name" || return
 	chrony_selected || warn unselected "$node_name" "$domain_name"
 }

@@ -17,9 +17,9 @@ member_krb5()
 
 member_files()
 {
-	[ "$(cat /etc/krb5.conf 2>/dev/null)" = "$(member_krb5)" ] &&
-		[ "$(cat $join_conf 2>/dev/null)" = "$(member_sssd)" ] &&
-		[ "$(cat $join_unit 2>/dev/null)" = "$(join_service)" ]
+	file_is /etc/krb5.conf "$(member_krb5)" &&
+		file_is $join_conf "$(member_sssd)" &&
+		file_is $join_unit "$(join_service)"
 }
 
 # A new account may not have reached every controller yet, so the one that created it is asked too.

@@ -78,7 +78,7 @@ switch_now()
 	[ "$line" = 0 ] || todo settings "$hypervisor_switch"
 }
 
-switch_same() { [ "$(cat "$1" 2>/dev/null)" = "$2" ]; }
+switch_same() { file_is "$1" "$2"; }
 
 switch_lasting()
 {

@@ -107,7 +107,7 @@ check()
 	! trust_twins || fail twins "$trust_twin" || return
 	[ "$(trust_now $trust_keys)" = "$(trust_keys_block)" ] || todo not-let-in "$node_name" || return
 	[ "$(trust_now $trust_hosts)" = "$(trust_hosts_block)" ] &&
-		[ "$(cat $trust_ports 2>/dev/null)" = "$(trust_ports_text)" ] || todo not-known "$node_name"
+		file_is $trust_ports "$(trust_ports_text)" || todo not-known "$node_name"
 }
 
 files()

@@ -36,14 +36,12 @@ check()
 {
 	[ -s /root/.ssh/id_ed25519 ] && [ -s /etc/ssh/ssh_known_hosts ] || todo no-trust "$node_name" || return
 	way_find
-	way_seen=
 	while read -r way_peer way_to; do
 		[ -n "$way_peer" ] || continue
-		# The first login to each node is made as libvirt would make it.
-		way_quick=
-		! word_in "$way_peer" "$way_seen" || way_quick=quick
-		way_seen="$way_seen $way_peer"
-		peer_ask "$way_to" 'uname -n' $way_quick
+		# validation/ports uses the first of these logins again.
+		peer_socket "$way_peer"
+		[ "$peer_socket" != none ] && [ ! -e "$peer_socket" ] || peer_socket=
+		peer_ask "$way_to" 'uname -n' quick "$peer_socket"
 		case $said in
 		"$way_peer") ;;
 		*'Permission denied'*) todo not-let-in "$way_to" || return ;;

@@ -34,7 +34,7 @@ service_rule_text()
 	EOF
 }
 
-service_patient() { [ "$(cat $service_rule 2>/dev/null)" = "$(service_rule_text)" ]; }
+service_patient() { file_is $service_rule "$(service_rule_text)"; }
 
 # What "systemctl enable" does, without the run through the old init scripts that it adds to it.
 service_enable()

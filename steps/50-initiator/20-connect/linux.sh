@@ -49,7 +49,7 @@ connect_wwid()
 connect_linked()
 {
 	for dev in "/dev/disk/by-id/wwn-0x$wwid" "/dev/disk/by-id/scsi-3$wwid"; do
-		[ "$(readlink -f "$dev")" = "/dev/$disk" ] && return
+		[ "$dev" -ef "/dev/$disk" ] && return
 	done
 	case $wwid in
 	eui.* | t10.*) ls /dev/disk/by-id/scsi-* >/dev/null 2>&1 ;;
@@ -67,15 +67,15 @@ connect_record()
 	return 1
 }
 
-connect_lasting() { connect_record && grep -q '^node\.startup = automatic' "$file"; }
+connect_lasting() { connect_record && reads_once grep -q '^node\.startup = automatic' "$file"; }
 
 # True if the record can log in with CHAP, or need not. Any password is accepted here.
 connect_has_chap()
 {
 	[ -n "$target_chap_user" ] || return 0
-	grep -qxF 'node.session.auth.authmethod = CHAP' "$file" &&
-		grep -qxF "node.session.auth.username = $target_chap_user" "$file" &&
-		grep -q '^node\.session\.auth\.password = .' "$file"
+	reads_once grep -qxF 'node.session.auth.authmethod = CHAP' "$file" &&
+		reads_once grep -qxF "node.session.auth.username = $target_chap_user" "$file" &&
+		reads_once grep -q '^node\.session\.auth\.password = .' "$file"
 }
 
 # Sets $connect_password to the record's password. Only the shell itself handles it: arguments are public.
@@ -135,7 +135,10 @@ connect_timeouts='session\.timeo\.replacement_timeout|conn\[0\]\.timeo\.login_ti
 
 connect_recorded()
 {
-	connect_text=$(grep -E "^node\\.($connect_timeouts) =" "$file" | sort -r)
+	if ! reads_recall "connect_recorded $file"; then
+		connect_text=$(grep -E "^node\\.($connect_timeouts) =" "$file" | sort -r)
+		reads_keep "connect_recorded $file" connect_text
+	fi
 	[ "$connect_text" = "$(connect_patience)" ]
 }
 
@@ -175,7 +178,7 @@ connect_joined() { lun_find "$wwid" && [ "${disk#dm-}" != "$disk" ] && connect_l
 connect_queues()
 {
 	first_line "/sys/block/$disk/dm/uuid" && serial=${line#mpath-} &&
-		[ "$(cat "$multipath_folder/bascule-$wwid.conf" 2>/dev/null)" = "$(connect_map_text)" ] &&
+		file_is "$multipath_folder/bascule-$wwid.conf" "$(connect_map_text)" &&
 		[ -L /etc/systemd/system/sysinit.target.wants/multipathd.service ]
 }
 

@@ -3,7 +3,12 @@ identity_keys()
 {
 	identity_keys=
 	have sg_persist || return 0
-	identity_keys=$(lun_persist --in --read-keys 2>/dev/null | sed -n 's/^ *\(0x[0-9a-f]*\) *$/\1/p' | sort -u | tr '\n' ' ')
+	identity_said=$(lun_persist --in --read-keys 2>/dev/null)
+	case $identity_said in
+	*"$bascule_newline"*0x*) ;;
+	*) return 0 ;;
+	esac
+	identity_keys=$(printf '%s\n' "$identity_said" | sed -n 's/^ *\(0x[0-9a-f]*\) *$/\1/p' | sort -u | tr '\n' ' ')
 }
 
 # Beside a running cluster each of its members has to be asked, also one that is leaving or that the

@@ -81,7 +81,7 @@ check()
 	[ -e /usr/lib/ocf/resource.d/heartbeat/VirtualDomain ] || todo no-package resource-agents || return
 	for install_unit in $install_units; do
 		install_file "$install_unit"
-		[ "$(cat "$file" 2>/dev/null)" = "$(install_text "$install_unit")" ] || todo order "$install_unit" || return
+		file_is "$file" "$(install_text "$install_unit")" || todo order "$install_unit" || return
 	done
 	[ -x $install_agent ] && [ "$(cat $install_agent)" = "$(install_agent_text)" ] || todo agent || return
 	install_habits

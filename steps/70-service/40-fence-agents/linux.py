@@ -1,5 +1,5 @@
 # The metadata of a fence agent, from stdin, as one line of JSON (engine/model/agent.h).
-# Ends with 3 for an agent that switches no power.
+# The argument identifies the agent's version. Ends with 3 for an agent that switches no power.
 import json, re, sys
 from xml.etree import ElementTree
 
@@ -26,4 +26,5 @@ def described(p):
 
 if not {"on", "off", "reboot", "status"} <= {a.get("name") for a in agent.iter("action")}:
     sys.exit(3)
-print(json.dumps({"title": agent.get("shortdesc"), "parameters": [described(p) for p in agent.iter("parameter")]}))
+print(json.dumps({"title": agent.get("shortdesc"), "stamp": "".join(sys.argv[1:]),
+                  "parameters": [described(p) for p in agent.iter("parameter")]}))

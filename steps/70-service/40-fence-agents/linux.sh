@@ -16,13 +16,18 @@ agent_describe()
 {
 	! word_in "$agent" "$agent_described" || return 0
 	have "$agent" || todo no-agent "$node_name" "$agent" || return
-	agent_json=$("$agent" -o metadata 2>/dev/null | step_python)
+	agent_described="$agent_described $agent"
+	# The admin host has the metadata of this very file already.
+	agent_stamp=$(stat -L -c %s.%Y "$(command -v "$agent")")
+	case $bascule_newline${agents:-} in
+	*"$bascule_newline$agent$bascule_tab$agent_stamp$bascule_newline"*) return 0 ;;
+	esac
+	agent_json=$("$agent" -o metadata 2>/dev/null | step_python "$agent_stamp")
 	case $? in
 	0) bascule_mark agent "$agent" "$agent_json" ;;
 	3) fail no-power "$agent" || return ;;
 	*) fail no-metadata "$node_name" "$agent" || return ;;
 	esac
-	agent_described="$agent_described $agent"
 }
 
 agent_ask() { said=$(timeout 60 sh "$1" status "$agent_node" 2>&1); }
@@ -56,7 +61,10 @@ agent_left()
 {
 	left=
 	for device in "$fence_commands"/*; do
-		[ ! -e "$device" ] || printf %s "$fences" | cut -f1 | grep -Fqx "${device##*/}" || left="$left ${device##*/}"
+		case $bascule_newline$fences in
+		*"$bascule_newline${device##*/}$bascule_tab"*) ;;
+		*) [ ! -e "$device" ] || left="$left ${device##*/}" ;;
+		esac
 	done
 	[ -n "$left" ]
 }

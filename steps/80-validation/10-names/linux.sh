@@ -2,16 +2,20 @@
 names_address()
 {
 	# shellcheck disable=SC2086 # no word, or two
-	names_at=$(getent $names_how ahosts "$1" | head -n 1)
+	names_at=$(getent $names_how ahosts "$1")
 	names_at=${names_at%% *}
 }
 
 names_back()
 {
 	# shellcheck disable=SC2086 # no word, or two
-	names_of=$(getent $names_how hosts "$1" | tr -s ' \t\n' '   ')
-	names_of=${names_of#* }
-	names_of=${names_of% }
+	names_of=$(getent $names_how hosts "$1")
+	local -
+	set -f
+	# shellcheck disable=SC2086 # the address, then its names
+	set -- ${names_of:--}
+	shift
+	names_of=$*
 }
 
 # NAME ADDRESS: there, and back to the same machine.

@@ -165,7 +165,7 @@ paths_running()
 		'LINK: '*) fail link-down "$node_name" "${paths_peer%%[!0-9]*}" || return ;;
 		esac
 	done <<-EOF
-	$(corosync-cfgtool -n 2>/dev/null)
+	$(reads_once corosync-cfgtool -n 2>/dev/null)
 	EOF
 }
 

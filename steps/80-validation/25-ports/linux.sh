@@ -47,9 +47,10 @@ ports_find()
 ports_test()
 {
 	ports_find "$1"
+	peer_socket "$1"
 	printf '%s\n' "$ports_program" |
 		ssh -T -o BatchMode=yes -o StrictHostKeyChecking=yes -o ConnectTimeout=20 -o ServerAliveInterval=10 \
-			-o ServerAliveCountMax=2 -o "$peer_kex" "root@$1" \
+			-o ServerAliveCountMax=2 -o "$peer_kex" -S "$peer_socket" "root@$1" \
 			"perl - listen $ports_seconds \"\$(pidof -s corosync)\"$ports_paths" 2>&1 |
 		perl -e "$ports_program" send 2>&1 | while read -r line; do printf '%s\n' "$1 $line"; done
 }
@@ -88,7 +89,7 @@ check()
 	cluster_nodes
 	ports_program=$(step_file ports.pl)
 	ports_links=
-	! pidof -s corosync >/dev/null || ports_links=$(corosync-cfgtool -n 2>/dev/null)
+	! pidof -s corosync >/dev/null || ports_links=$(reads_once corosync-cfgtool -n 2>/dev/null)
 	ports_found=$(ports_test_all)
 	for ports_node in $nodes_in; do
 		ports_judge "$ports_node" "$ports_found" || return

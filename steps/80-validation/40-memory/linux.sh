@@ -1,7 +1,7 @@
 # Prints the memory in bytes of each VM of the cluster file that runs on this node, or "-".
 memory_running()
 {
-	memory_guests=$(pgrep -af -- '^[^ ]*qemu[^ ]* .*guest=')
+	memory_guests=$(vm_processes)
 	memory_list=
 	while IFS=$bascule_tab read -r memory_vm memory_want _ _ memory_state; do
 		[ "${memory_state:-}" = present ] || continue

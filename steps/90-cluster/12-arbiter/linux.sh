@@ -8,7 +8,7 @@ arbiter_text()
 		'COROSYNC_QNETD_OPTIONS="-s req"'
 }
 
-arbiter_ready() { [ "$(cat $arbiter_options 2>/dev/null)" = "$(arbiter_text)" ]; }
+arbiter_ready() { file_is $arbiter_options "$(arbiter_text)"; }
 
 # It answers, and whoever asks has to show a certificate.
 arbiter_answers() { corosync-qnetd-tool -s 2>/dev/null | grep -q '^TLS:.*Required (client certificate required)'; }

@@ -198,11 +198,13 @@ create_stranger()
 # for certain, and $there, all others. After cluster_look.
 create_strays()
 {
+	local - IFS="$bascule_newline"
+	set -f
 	gone=
 	there=
-	while read -r line; do
+	for line in $cluster_xml; do
 		case $line in
-		'<node '*' online='*) xml_get name || continue ;;
+		*'<node '*' online='*) xml_get name || continue ;;
 		*) continue ;;
 		esac
 		case " $nodes_in " in
@@ -212,9 +214,7 @@ create_strays()
 		*' online="false"'*' pending="false"'*' unclean="false"'*) gone="$gone${gone:+ }$text" ;;
 		*) there="$there${there:+ }$text" ;;
 		esac
-	done <<-EOF
-	$cluster_xml
-	EOF
+	done
 }
 
 # What is left of our cluster on a node that leaves it: 7 = nothing.
@@ -261,7 +261,7 @@ check()
 		return
 	fi
 	create_stranger || return
-	[ "$(cat $corosync_conf 2>/dev/null)" = "$create_want" ] || todo configuration || return
+	file_is $corosync_conf "$create_want" || todo configuration || return
 	create_unvoted || todo still-asks "$node_name" || return
 	create_has_mailbox || todo no-mailbox || return
 	! create_other_mailbox || todo other-mailbox "$boxes" "$quorum_lun" || return
@@ -273,6 +273,7 @@ check()
 	esac
 	create_strays
 	[ -z "$gone$there" ] || todo remembered "$gone${gone:+${there:+ }}$there" || return
+	! first_start_left || todo first-start || return
 	vote_tell
 	create_linked || warn link-down "$node_name"
 }
@@ -288,7 +289,7 @@ create_unvote()
 }
 
 # Every link to every peer is up.
-create_linked() { ! corosync-cfgtool -n 2>/dev/null | grep 'LINK:' | grep -qv ' connected'; }
+create_linked() { reads_once corosync-cfgtool -n 2>/dev/null | awk '/LINK:/ && !/ connected/ { exit 1 }'; }
 
 create_sbd_file()
 {
@@ -307,7 +308,8 @@ create_start()
 	for create_module in dlm gfs2; do
 		run modprobe $create_module || return
 	done
-	create_lasting || create_enable || return
+	[ "$create_new" = no ] || first_start_prepare || fail not-started "$node_name" || return
+	{ [ "$create_new" = no ] && create_lasting; } || create_enable || return
 	run systemctl start pacemaker || fail not-started "$node_name"
 }
 
@@ -392,6 +394,9 @@ apply()
 		create_ran=yes
 		create_shorten || return
 	fi
+	# No node has a number yet, so none has ever had this cluster's configuration.
+	create_ids_known
+	if [ -z "$ids" ]; then create_new=yes; else create_new=no; fi
 	file_keep corosync.conf $corosync_conf || return
 	create_sbd_file || return
 	create_unvote || return
@@ -403,12 +408,13 @@ apply()
 	if [ $create_ran = yes ]; then
 		create_lasting || create_enable || return
 		until_settled 240 create_member || fail alone "$node_name" "${members# }" || return
-		until_settled 60 create_forget || fail remembered "$gone"
-		return
+		until_settled 60 create_forget || fail remembered "$gone" || return
+	else
+		until_settled 240 create_awaited || fail not-awaited "$create_peer" "$node_name" || return
+		create_start || return
+		until_settled 240 all_online || fail alone "$node_name" "${members# }" || return
 	fi
-	until_settled 240 create_awaited || fail not-awaited "$create_peer" "$node_name" || return
-	create_start || return
-	until_settled 240 all_online || fail alone "$node_name" "${members# }"
+	first_start_end
 }
 
 # What the cluster still runs on this node.

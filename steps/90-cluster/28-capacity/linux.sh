@@ -26,7 +26,11 @@ capacity_link()
 {
 	capacity_speed=
 	capacity_uses='enterprise storage'
-	! printf '%s\n' "$nics" | cut -f3 | grep -qx heartbeat || capacity_uses='heartbeat storage'
+	while IFS=$bascule_tab read -r _ _ capacity_use _; do
+		[ "$capacity_use" != heartbeat ] || capacity_uses='heartbeat storage'
+	done <<-EOF
+	$nics
+	EOF
 	while IFS=$bascule_tab read -r capacity_nic _ capacity_use _; do
 		! word_in "$capacity_use" "$capacity_uses" || capacity_interface "/sys/class/net/$capacity_nic"
 	done <<-EOF
@@ -37,7 +41,7 @@ capacity_link()
 # Sets $capacity_cib to this node's element and $capacity_id to its id.
 capacity_get()
 {
-	cib_find "//nodes/node[@uname='$node_name']" && capacity_cib=$line && xml_get id && capacity_id=$text
+	cib_node "$node_name" && capacity_cib=$node_xml && xml_attribute "$node_xml" id && capacity_id=$REPLY
 }
 
 # Sets $capacity_mib to the memory that Pacemaker should have. MemTotal changes a little with each kernel, so a

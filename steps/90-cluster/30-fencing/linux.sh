@@ -88,24 +88,6 @@ fencing_fits()
 	esac
 }
 
-# Numbers of one mailbox: $sbd_watchdog $sbd_msgwait $sbd_loop $sbd_allocate.
-fencing_header()
-{
-	dev=$1
-	sbd_header || return
-	sbd_loop=
-	sbd_allocate=
-	while IFS=: read -r lun_key lun_text; do
-		lun_text=${lun_text# }
-		case $lun_key in
-		*\(loop\)*) sbd_loop=$lun_text ;;
-		*\(allocate\)*) sbd_allocate=$lun_text ;;
-		esac
-	done <<-EOF
-	$lun_probe
-	EOF
-}
-
 # --- the twelve relations between the times, each with its own reason -----------------------
 
 # Of the mailbox alone.
@@ -184,7 +166,8 @@ fencing_devices()
 	device_first=
 	device_rest=$sbd_devices\;
 	while [ -n "$device_rest" ] && [ "$device_rest" != ';' ]; do
-		fencing_header "${device_rest%%;*}" || fail no-mailbox "${device_rest%%;*}" || return
+		dev=${device_rest%%;*}
+		sbd_header || fail no-mailbox "$dev" || return
 		device_rest=${device_rest#*;}
 		device_times=$sbd_watchdog,$sbd_msgwait,$sbd_loop,$sbd_allocate
 		[ "${device_first:=$device_times}" = "$device_times" ] || fail differ || return

@@ -1,7 +1,8 @@
 # When the cluster last fenced this node, as it keeps it with its own configuration: $fenced.
 fence_last()
 {
-	fenced=$(crm_attribute --type nodes --node "$node_name" --name bascule-fenced --query --quiet 2>/dev/null) || return
+	cib_node_value "$node_name" bascule-fenced || return
+	fenced=$text
 	case $fenced in
 	'' | *[!0-9]*) return 1 ;;
 	esac
@@ -15,7 +16,7 @@ fence_reset()
 	fence_slack=60
 	proof_file fence-asked
 	if first_line "$proof"; then
-		[ "$line" != "$(cat /proc/sys/kernel/random/boot_id)" ] || return
+		! file_is /proc/sys/kernel/random/boot_id "$line" || return
 		fence_slack=300
 	fi
 	[ "$fence_boot" -ge $((fenced - fence_slack)) ]
@@ -27,7 +28,7 @@ fence_settle()
 	local look_share=5
 	proof_file fence-asked
 	first_line "$proof" || return
-	[ "$line" != "$(cat /proc/sys/kernel/random/boot_id)" ] || return
+	! file_is /proc/sys/kernel/random/boot_id "$line" || return
 	read -r fence_up _ </proc/uptime
 	[ "${fence_up%%.*}" -le 240 ] && until_settled 150 fence_waits || return
 	# The run that builds the cluster ends only when the node could take over a VM again.

@@ -5,9 +5,12 @@ storage_here()
 	[ "$user" = "$point" ]
 }
 
+# The mount table is read first: crm_mon would slow the node down while it mounts.
 storage_up()
 {
-	cluster_look || return
+	storage_node=$node_name
+	lun_user
+	[ -n "$user" ] && cluster_look || return
 	for storage_node in $members; do
 		word_in "$fs@$storage_node" "$started" && word_in "$judge@$storage_node" "$started" || return
 	done
@@ -16,8 +19,7 @@ storage_up()
 # The disk the cluster was told for this file system, by its lasting name: $storage_device.
 storage_told()
 {
-	line=$(cibadmin --query --xpath "//primitive[@id='$fs']//nvpair[@name='device']" 2>/dev/null) || return
-	xml_get value || return
+	cib_find "//primitive[@id='$fs']" && cib_value "$line" device || return
 	storage_device=$text
 }
 
@@ -31,7 +33,7 @@ storage_probe=120s
 
 storage_watched()
 {
-	storage_cib=$(cibadmin --query --scope resources 2>/dev/null) || return
+	storage_cib=$(cibadmin --query --scope configuration 2>/dev/null) || return
 	cib_patience "$storage_cib" "$fs-monitor" $storage_patience && cib_element "$storage_cib" primitive "$judge" &&
 		cib_patience "$storage_cib" "$judge-monitor" 60s
 }
@@ -100,7 +102,7 @@ check()
 	lun_point
 	! by_hand || storage_as_made
 	storage_told || todo no-resource "$lun_name" || return
-	[ "$(readlink -f "$storage_device")" = "/dev/$disk" ] || fail device "$point" "$storage_device" || return
+	[ "$storage_device" -ef "/dev/$disk" ] || fail device "$point" "$storage_device" || return
 	by_hand || drained_remark || return
 	for storage_node in $members; do
 		case $started in

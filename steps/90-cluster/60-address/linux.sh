@@ -38,9 +38,9 @@ address_answers() { fping -q -r 2 -t 500 "$cluster_address" >/dev/null 2>&1; }
 
 address_up()
 {
-	cluster_look || return
+	address_answers && cluster_look || return
 	case $started in
-	*' cluster-ip@'*) address_answers ;;
+	*' cluster-ip@'*) ;;
 	*) return 1 ;;
 	esac
 }

@@ -1,4 +1,4 @@
-trial_attribute() { crm_attribute --type nodes --node "$node_name" --name "$1" --query --quiet 2>/dev/null; }
+trial_attribute() { cib_node_value "$node_name" "$1" && printf '%s\n' "$text"; }
 
 trial_note() { cib_write crm_attribute --type nodes --node "$node_name" --name "$@"; }
 
