@@ -404,7 +404,8 @@ compose_checks(const struct compose *c, const struct compose_head *h, struct tas
 		str_add(&calls.text, "bascule_look=yes\n");
 	if (h->share_reads && calls.library)
 		str_add(&calls.text, "reads_share\n");
-	str_add(&calls.text, "bascule_clock_start\n");
+	/* The limits of checks are long, and need no finer clock. */
+	str_add(&calls.text, calls.library ? "bascule_clock_start 5\n" : "bascule_clock_start\n");
 	for (size_t i = 0; i < n && !code; i++)
 		code = batch_add(&b, tasks[i], &(struct manner){ .guard = as_guard && as_guard[i] },
 				 err);

@@ -34,14 +34,23 @@ cib_element()
 	return 1
 }
 
+# cib_read
+# Sets $cib_xml to the configuration section of the live CIB. Returns non-zero if Pacemaker does not answer.
+cib_read()
+{
+	! reads_recall cib_read || return 0
+	cib_xml=$(reads_run cibadmin --query --scope configuration 2>/dev/null) && reads_keep cib_read cib_xml
+}
+
 # cib_node NODE
 # Sets $node_xml to the node's element in the live CIB. Returns 1 if there is none, or if Pacemaker does not answer.
 cib_node()
 {
 	local - IFS="$bascule_newline" node_line
-	set -f
 	node_xml=
-	for node_line in $(cibadmin --query --scope configuration 2>/dev/null); do
+	cib_read || return 1
+	set -f
+	for node_line in $cib_xml; do
 		case ${node_xml:+in},$node_line in
 		,*'<node '*" uname=\"$1\""*'/>') node_xml=$node_line && return ;;
 		,*'<node '*" uname=\"$1\""*) node_xml=$node_line ;;

@@ -43,7 +43,7 @@ cluster_conf()
 cluster_end_example()
 {
 	cluster_conf
-	[ $conf_owner = example ] || return 0
+	[ "$conf_owner" = example ] || return 0
 	run systemctl stop pacemaker corosync || return
 	run rm -f /var/lib/pacemaker/cib/cib*
 }

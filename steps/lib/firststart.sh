@@ -34,7 +34,8 @@ first_start_prepare()
 # True if the running cluster still has the short wait of first_start_prepare.
 first_start_left()
 {
-	case $(cibadmin --query --scope configuration 2>/dev/null) in
+	cib_read || return 1
+	case $cib_xml in
 	*'<cluster_property_set id="bascule-first-start"'*) ;;
 	*) return 1 ;;
 	esac

@@ -26,7 +26,7 @@ bascule_reboot() {
 # ---- checks ----
 
 # bascule_one TASK LIMIT SCRIPT PARAMETERS VERB
-# The clock below sends ALRM once a second; wait(1) then returns early, and the age is looked at. What
+# The clock below sends ALRM at every tick; wait(1) then returns early, and the age is looked at. What
 # ends in that very moment has a code that not every shell remembers, so it tells it itself; 99 says
 # that it did. A script that leaves by itself (exit, a variable that is not set) does not get there.
 bascule_one() {
@@ -47,7 +47,7 @@ bascule_one() {
 		bascule_code=$?
 		[ "$bascule_code" -gt 128 ] && [ "$bascule_struck" = yes ] || break
 		kill -0 "$bascule_pid" 2>/dev/null || return 0
-		if [ "$bascule_age" -ge "$2" ]; then
+		if [ $((bascule_age - ${bascule_tick:-1} + 1)) -ge "$2" ]; then
 			bascule_pids=
 			bascule_tree "$bascule_pid"
 			# shellcheck disable=SC2086 # several
@@ -68,14 +68,17 @@ bascule_tree() {
 	done
 }
 
+# bascule_clock_start [SECONDS]: a tick each second by default. Every tick starts a process.
 # $$ is not this shell where a script runs in a subshell; what opens the file is.
+# shellcheck disable=SC2120 # the engine passes it
 bascule_clock_start() {
 	bascule_age=0
+	bascule_tick=${1:-1}
 	read -r bascule_self _ </proc/self/stat
-	trap 'bascule_age=$((bascule_age + 1)) bascule_struck=yes' ALRM
+	trap 'bascule_age=$((bascule_age + bascule_tick)) bascule_struck=yes' ALRM
 	(
 		trap - ALRM
-		while sleep 1; do kill -ALRM "$bascule_self" 2>/dev/null || exit 0; done
+		while sleep "$bascule_tick"; do kill -ALRM "$bascule_self" 2>/dev/null || exit 0; done
 	) >/dev/null 2>&1 &
 	bascule_clock=$!
 }
@@ -91,7 +94,7 @@ bascule_clock_stop() {
 # The check after a job that ended well: arguments as bascule_one.
 bascule_verify() {
 	[ "$bascule_code" = 0 ] || return 0
-	[ -n "${bascule_clock:-}" ] || bascule_clock_start
+	[ -n "${bascule_clock:-}" ] || bascule_clock_start 1
 	bascule_one "$@"
 }
 
@@ -263,7 +266,7 @@ bascule_follow() {
 
 # One that this shell has started. Most end within a second: those are not worth a process that looks on.
 bascule_follow_own() {
-	bascule_clock_start
+	bascule_clock_start 1
 	bascule_struck=no
 	wait "$bascule_started"
 	if [ "$bascule_struck" = no ]; then

@@ -60,7 +60,7 @@ lun_need()
 {
 	[ -n "$lun_wwid" ] || fail no-wwid "$lun_name" || return
 	lun_find "$lun_wwid" || todo absent "$lun_name" "$lun_wwid" || return
-	[ $paths -eq 1 ] || fail two-paths "$lun_name" "$paths"
+	[ "$paths" -eq 1 ] || fail two-paths "$lun_name" "$paths"
 }
 
 # lun_named NAME
@@ -94,6 +94,7 @@ lun_named()
 lun_user()
 {
 	local lun_majors lun_part lun_holder lun_major
+	! reads_recall "lun_user $disk" || return 0
 	user=
 	lun_majors=' '
 	for lun_part in "/sys/block/$disk" "/sys/block/$disk/$disk"*; do
@@ -107,6 +108,7 @@ lun_user()
 		*" $lun_major "*) user=$lun_point ;;
 		esac
 	done </proc/self/mountinfo
+	reads_keep "lun_user $disk" user
 }
 
 # lun_persist ARG…

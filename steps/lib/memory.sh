@@ -21,14 +21,14 @@ memory_here()
 # and RESOURCE@=MIB. Returns 1 if the CIB cannot be read.
 memory_read()
 {
-	local - IFS="$IFS" memory_cib memory_of memory_line
-	memory_cib=$(cibadmin --query --scope configuration 2>/dev/null) || return 1
+	local - IFS="$IFS" memory_of memory_line
+	cib_read || return 1
 	memory_strategy=default
 	memory_sizes=' '
 	memory_of=
 	set -f
 	IFS=$bascule_newline
-	for memory_line in $memory_cib; do
+	for memory_line in $cib_xml; do
 		case $memory_line in
 		*'<node '*) xml_attribute "$memory_line" uname && memory_of=$REPLY ;;
 		*'<primitive '*) xml_attribute "$memory_line" id && memory_of=$REPLY@ ;;

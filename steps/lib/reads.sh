@@ -104,6 +104,8 @@ reads_cibadmin()
 	esac
 	if [ -n "$reads_file" ] && [ -n "$reads_id" ] && [ "$3" = "//primitive[@id='$reads_id']" ]; then
 		reads_primitive "$reads_id"
+	elif [ "$*" = '--query --scope configuration' ]; then
+		cib_read && printf '%s\n' "$cib_xml"
 	else
 		reads_once cibadmin "$@"
 	fi
@@ -113,12 +115,12 @@ reads_cibadmin()
 # Prints one resource's definition, cut out of the shared configuration. Returns 105 if there is none.
 reads_primitive()
 {
-	local reads_all
-	reads_all=$(reads_once cibadmin --query --scope configuration) || return
+	local cib_xml
+	cib_read || return
 	awk -v id=" id=\"$1\"" '
 		!from && $1 == "<primitive" && index($0, id) { from = index($0, "<"); whole = /\/>$/ }
 		from { print substr($0, from); if (whole || $1 == "</primitive>") exit }
 		END { exit from ? 0 : 105 }' <<-EOF
-	$reads_all
+	$cib_xml
 	EOF
 }

@@ -11,9 +11,10 @@ link_attribute=bascule-link
 timeout_link()
 {
 	local - IFS="$bascule_newline" timeout_line
-	set -f
 	link_speed=
-	for timeout_line in $(cibadmin --query --scope configuration 2>/dev/null); do
+	cib_read || cib_xml=
+	set -f
+	for timeout_line in $cib_xml; do
 		case $timeout_line in
 		*'</nodes>') break ;;
 		*" name=\"$link_attribute\""*) xml_attribute "$timeout_line" value || continue ;;

@@ -1,6 +1,7 @@
 #!/bin/bash
 # `bascule check` beside that of another build, in turns, on the lab as it is. The lab must be up, with the cluster of
 # the file built. Seconds (medians), our time as a ratio to the other's, and the tasks that each has checked.
+# For etc/servers.ini, also the floor (check-floor.sh), as a ratio to the other's time.
 # Usage: AGAINST=FOLDER bench-check.sh [FILE]. The other build is in its source folder; FILE is etc/servers.ini.
 set -u
 top=$(cd "$(dirname "$0")/../.." && pwd)
@@ -21,6 +22,25 @@ check_by()
 this() { check_by this "$BASCULE" "$BASCULE_DATADIR"; }
 other() { check_by other "$AGAINST/bascule" "$AGAINST"; }
 
+# All nodes at once, each with a new connection.
+# shellcheck disable=SC2016 # for the node's shell
+floor()
+{
+	local node pid pids='' code=0
+	for node in $(machines); do
+		{
+			printf "ports=\$(cat <<'END'\n%s\nEND\n)\n" \
+				"$(cat "$top"/steps/*-validation/*-ports/files/ports.pl)"
+			cat "$top/tests/bench/check-floor.sh"
+		} | on "$node" 'sh -c "$(cat)"' &
+		pids="$pids $!"
+	done
+	for pid in $pids; do
+		wait "$pid" || code=1
+	done
+	return $code
+}
+
 # remark NAME: how the tasks of its last check ended, and all its times
 remark()
 {
@@ -32,10 +52,15 @@ remark()
 # The first check of each build learns the LUNs' identities, and is not counted.
 timed this
 timed other
+# shellcheck disable=SC2046 # a list of names
+ssh_config $(machines)
 for _ in $(seq "$ROUNDS"); do
+	[ $# -gt 0 ] || turn floor
 	turn this
 	turn other
 done
 own=$(median <"$work/this.times")
 row 'bascule check' "$own" '' "$(remark this)"
 row 'the check of the other build' "$(median <"$work/other.times")" "$own" "$(remark other)"
+[ $# -gt 0 ] || row 'the other build, against the floor' "$(median <"$work/other.times")" \
+	"$(median <"$work/floor.times")" "$(paste -sd' ' "$work/floor.times")"

@@ -3,18 +3,20 @@
 #   pcs       pcs, one command after the other; pcsd runs beforehand
 #   crm       crm cluster init and join, then crm configure; what it lacks on Debian is put right beforehand
 #   bascule   bascule apply --through cluster --proofs=later
+#   floor     only the start of the daemons, with all files in place beforehand
 #   check     the cluster of bascule, complete: bascule check and the same checks as in bench-lab.sh
 # In the snapshot all is done that the chapter stands on: addresses, trust, LUNs formatted, both tools
 # installed and asleep. The clock stops when both nodes are online, a fencing device is started and both
 # watch its mailbox, the shared file system is mounted on both and the cluster's address answers: one
 # probe, the same for all, asks the machines. The last column is how much longer bascule takes: above 1
 # it is the slower one. KEEP=FOLDER keeps the snapshot there, and the logs. Usage:
-# bench-cluster.sh [pcs] [crm] [bascule] [check]
+# bench-cluster.sh [pcs] [crm] [floor] [bascule] [check]
 set -u
 top=$(cd "$(dirname "$0")/../.." && pwd)
 : "${LIMIT:=900}"
 keep=${KEEP-}
 . "$top/tests/bench/benchlab.sh"
+. "$top/tests/bench/cluster-floor.sh"
 file=$top/etc/tutorial.ini
 through=cluster
 declare -A took_by=() said_by=()
@@ -451,6 +453,7 @@ rows()
 	row_of bascule 'bascule apply --through cluster'
 	row_of pcs 'pcs, command by command'
 	row_of crm 'crm cluster init, join, configure'
+	row_of floor 'the floor: the daemons alone'
 }
 
 row_of()
@@ -462,11 +465,11 @@ row_of()
 	fi
 }
 
-[ $# -gt 0 ] || set -- pcs crm bascule check
+[ $# -gt 0 ] || set -- pcs crm floor bascule check
 for part; do
 	case $part in
-	pcs | crm | bascule | check) ;;
-	*) sed -n '2,13s/^# //p' "$0"; exit 2 ;;
+	pcs | crm | floor | bascule | check) ;;
+	*) sed -n '2,14s/^# //p' "$0"; exit 2 ;;
 	esac
 done
 need jq

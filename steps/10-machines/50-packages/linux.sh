@@ -76,7 +76,7 @@ packages_awake()
 {
 	awake=corosync.service
 	cluster_conf
-	[ $conf_owner != example ] || ! pidof -s corosync >/dev/null || return 0
+	[ "$conf_owner" != example ] || ! pidof -s corosync >/dev/null || return 0
 	awake=
 	[ ! -e /etc/corosync/authkey ] || return 1
 	for package_unit in $packages_asleep; do

@@ -4,7 +4,7 @@ accounts_sam=/var/lib/samba/private/sam.ldb
 accounts_list()
 {
 	samba_computers || return
-	printf '%s\n' "$computers" | grep -v '^servicePrincipalName: \|^ ' |
+	printf '%s\n' "$computers" |
 		while IFS= read -r accounts_line; do
 			case $accounts_line in
 			'# record '*) accounts_name=- accounts_control=0 accounts_host=- ;;

@@ -19,8 +19,7 @@ join_files()
 {
 	# shellcheck disable=SC2086 # a list of addresses
 	resolver_holds $dc_addresses && file_is /etc/krb5.conf "$(join_krb5)" &&
-		file_is $join_conf "$(join_sssd)" &&
-		file_is $join_unit "$(join_service)"
+		file_is $join_conf "$(join_sssd)" && file_is $join_unit "$(join_service)"
 }
 
 join_valid() { [ -e /etc/krb5.keytab ] && adcli testjoin -D "$domain_name" -S "$dc_fqdn" >/dev/null 2>&1; }

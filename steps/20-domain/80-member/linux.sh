@@ -17,8 +17,7 @@ member_krb5()
 
 member_files()
 {
-	file_is /etc/krb5.conf "$(member_krb5)" &&
-		file_is $join_conf "$(member_sssd)" &&
+	file_is /etc/krb5.conf "$(member_krb5)" && file_is $join_conf "$(member_sssd)" &&
 		file_is $join_unit "$(join_service)"
 }
 

@@ -78,8 +78,6 @@ switch_now()
 	[ "$line" = 0 ] || todo settings "$hypervisor_switch"
 }
 
-switch_same() { file_is "$1" "$2"; }
-
 switch_lasting()
 {
 	if by_hand; then
@@ -88,10 +86,10 @@ switch_lasting()
 			grep -qsxF "Bridge=$hypervisor_switch" /etc/systemd/network/*.network
 		return
 	fi
-	switch_same "$switch_netdev" "$(switch_netdev_text)" &&
-		switch_same "$switch_network" "$(switch_network_text)" &&
-		switch_same "$switch_port" "$(switch_port_text)" &&
-		switch_same "$switch_sysctl" "$(switch_sysctl_text)"
+	file_is "$switch_netdev" "$(switch_netdev_text)" &&
+		file_is "$switch_network" "$(switch_network_text)" &&
+		file_is "$switch_port" "$(switch_port_text)" &&
+		file_is "$switch_sysctl" "$(switch_sysctl_text)"
 }
 
 check()

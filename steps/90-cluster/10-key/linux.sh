@@ -6,7 +6,7 @@ key_fits() { [ "$1" -ge 128 ] && [ "$1" -le 4096 ]; }
 check()
 {
 	cluster_conf
-	[ $conf_owner = ours ] || conf_ids=
+	[ "$conf_owner" = ours ] || conf_ids=
 	value node.ids "${conf_ids:--}"
 	[ -s $key_file ] || todo no-key "$node_name" || return
 	key_fits "$(stat -c %s $key_file)" || todo bad-key "$node_name" || return

@@ -6,7 +6,7 @@ create_ids_known()
 {
 	cluster_conf
 	ids=
-	[ $conf_owner != ours ] || ids=$conf_ids
+	[ "$conf_owner" != ours ] || ids=$conf_ids
 	while IFS=$bascule_tab read -r _ id_told; do
 		for id_one in $id_told; do
 			case " $ids " in
@@ -182,7 +182,7 @@ create_enable()
 create_ours()
 {
 	cluster_conf
-	[ $conf_owner = ours ]
+	[ "$conf_owner" = ours ]
 }
 
 # A cluster of another name, or that another tool has formed: it is not changed.
@@ -191,7 +191,7 @@ create_stranger()
 	cluster_conf
 	case $conf_owner in none | example) return 0 ;; esac
 	[ -z "$conf_name" ] || [ "$conf_name" = "$create_name" ] || fail other-cluster "$conf_name" || return
-	[ $conf_owner = ours ] || fail not-ours "${conf_name:-$corosync_conf}"
+	[ "$conf_owner" = ours ] || fail not-ours "${conf_name:-$corosync_conf}"
 }
 
 # Nodes that the cluster knows and the cluster file has no place for: $gone, those that have stopped

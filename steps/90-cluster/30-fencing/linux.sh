@@ -195,7 +195,8 @@ check()
 {
 	cluster_need || return
 	fencing_names
-	fencing_cib=$(cibadmin --query --scope configuration) || return
+	cib_read || return
+	fencing_cib=$cib_xml
 	cib_element "$fencing_cib" primitive fencing || todo no-device || return
 	while read -r fencing_name fencing_want; do
 		cib_value "$fencing_cib" "$fencing_name"

@@ -33,7 +33,8 @@ storage_probe=120s
 
 storage_watched()
 {
-	storage_cib=$(cibadmin --query --scope configuration 2>/dev/null) || return
+	cib_read || return
+	storage_cib=$cib_xml
 	cib_patience "$storage_cib" "$fs-monitor" $storage_patience && cib_element "$storage_cib" primitive "$judge" &&
 		cib_patience "$storage_cib" "$judge-monitor" 60s
 }
