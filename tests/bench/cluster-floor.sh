@@ -46,9 +46,11 @@ floor_cib()
 	<crm_config><cluster_property_set id="options">
 	$(floor_pairs option $properties "dc-deadtime=$((token * 3 / 4))ms")
 	</cluster_property_set></crm_config><nodes/><resources>
-	$(floor_primitive fencing 'class="stonith" type="external/sbd"' pcmk_host_check=static-list "pcmk_host_list=$nodes")
+	$(floor_primitive fencing 'class="stonith" type="external/sbd"' \
+		pcmk_host_check=static-list "pcmk_host_list=$nodes")
 	$(floor_clone dlm 'class="ocf" provider="pacemaker" type="controld"')
-	$(floor_clone fs 'class="ocf" provider="heartbeat" type="Filesystem"' "device=$vm_disk" directory=/vm fstype=gfs2)
+	$(floor_clone fs 'class="ocf" provider="heartbeat" type="Filesystem"' \
+		"device=$vm_disk" directory=/vm fstype=gfs2)
 	$(floor_primitive ip 'class="ocf" provider="heartbeat" type="IPaddr2"' "ip=$cluster_address" cidr_netmask=24)
 	</resources><constraints><rsc_order id="order" first="dlm-clone" then="fs-clone"/></constraints>
 	<op_defaults><meta_attributes id="defaults">$(floor_pairs default timeout=120s)</meta_attributes></op_defaults>
