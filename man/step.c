@@ -58,6 +58,7 @@ static const char *const run_params[][2] = {
 	{ "drill.to", "The node that the VM is moved to." },
 	{ "drill.owner", "The node that ran the VM when the drill began." },
 	{ "drill.world", "The world that the drill runs in." },
+	{ "drill.unplugs", "yes if the lab cuts the power of a BMC with that of its node." },
 	{ "drill.NAME", "Any other such value that the drill's own check has reported." },
 	{ NULL },
 };

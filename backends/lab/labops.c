@@ -8,6 +8,7 @@
 
 #include "backends/lab/access.h"
 #include "backends/lab/labpriv.h"
+#include "backends/lab/power.h"
 #include "backends/lab/winlab.h"
 #include "base/alloc.h"
 #include "base/nls.h"
@@ -224,6 +225,7 @@ const struct lab_ops lab_qemu = {
 	.open = lab_open,
 	.close = lab_close,
 	.order = lab_order,
+	.off_unplugs = power_off_unplugs,
 	.status = lab_status,
 	.ssh = lab_ssh,
 	.client = lab_client,

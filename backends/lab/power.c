@@ -51,12 +51,19 @@ power_switch(struct site *s, struct lab_machine *m, enum lab_power p, struct err
 	return 0;
 }
 
+bool
+power_off_unplugs(void)
+{
+	const char *bmc = getenv("BASCULE_LAB_BMC");
+
+	return bmc && !strcmp(bmc, "unplugged");
+}
+
 /* The note comes first: the cluster may ask the BMC at any moment. */
 int
 power_switch_by_hand(struct site *s, struct lab_machine *m, enum lab_power p, struct err *err)
 {
-	const char *bmc = getenv("BASCULE_LAB_BMC");
-	bool unplug = p == LAB_POWER_OFF && bmc && !strcmp(bmc, "unplugged");
+	bool unplug = p == LAB_POWER_OFF && power_off_unplugs();
 
 	if (unplug && site_note_set(s, m, "plug", "out", err))
 		return err->code;

@@ -5,8 +5,10 @@
 #include "backends/lab/site.h"
 
 int power_switch(struct site *s, struct lab_machine *m, enum lab_power p, struct err *err);
-/* Like power_switch(), for a person. With BASCULE_LAB_BMC=unplugged in the environment, "off" pulls
- * the plug: the machine's BMC has no power either until the machine is on again. */
+/* True if the environment has BASCULE_LAB_BMC=unplugged. */
+bool power_off_unplugs(void);
+/* Like power_switch(), for a person. If power_off_unplugs(), "off" pulls the plug: the machine's
+ * BMC has no power either until the machine is on again. */
 int power_switch_by_hand(struct site *s, struct lab_machine *m, enum lab_power p, struct err *err);
 bool power_is_unplugged(struct site *s, struct lab_machine *m);
 

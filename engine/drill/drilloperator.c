@@ -235,6 +235,12 @@ operator_are_lab(const struct drill *d)
 	return d->opts.world == WORLD_LAB && d->sv->lab && (!by || strcmp(by, "hand") != 0);
 }
 
+bool
+operator_unplugs(const struct drill *d)
+{
+	return d->opts.world == WORLD_LAB && d->sv->lab && d->sv->lab->off_unplugs();
+}
+
 struct operator *
 operator_new(struct drill *d, const char *which, void (*done)(struct drill *d, const struct err *err),
 	  struct err *err)

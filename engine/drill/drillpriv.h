@@ -188,6 +188,8 @@ void drill_request_cancel(struct drill_request *req);
 
 /* drilloperator.c: what the check's values deed.orders and deed.back want done from outside */
 bool operator_wanted(const struct drill *d, const char *which);
+/* True if the lab cuts the power of a BMC together with that of its node. */
+bool operator_unplugs(const struct drill *d);
 /* NULL and err when they are no orders, or this world has not the hands that they want. */
 struct operator *operator_new(struct drill *d, const char *which,
 			void (*done)(struct drill *d, const struct err *err), struct err *err);

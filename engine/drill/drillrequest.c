@@ -295,6 +295,8 @@ drill_extra(void *ctx, const char *id)
 		return a->to;
 	if (!strcmp(id, "drill.world"))
 		return world_id(d->opts.world);
+	if (!strcmp(id, "drill.unplugs"))
+		return operator_unplugs(d) ? "yes" : "no";
 	return drill_value(d, id);
 }
 

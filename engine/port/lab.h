@@ -97,6 +97,8 @@ struct lab_ops {
 	struct lab *(*close)(struct lab *lab); /* returns NULL */
 	/* Starts an order; -EBUSY while another one runs. */
 	int (*order)(struct lab *lab, const struct lab_order *order, struct err *err);
+	/* True if an order to power a machine off also cuts the power of its BMC. */
+	bool (*off_unplugs)(void);
 	/* After a LAB_STATUS order is done: what it found, valid until the next one. */
 	const struct lab_status *(*status)(const struct lab *lab);
 	/* The argv of ssh to a machine with this command (NULL-terminated; NULL = a shell). The

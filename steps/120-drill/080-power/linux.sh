@@ -9,7 +9,9 @@ check()
 		value deed.orders "off $drill_node"
 		value deed.back "on $drill_node"
 	fi
-	[ "$drill_variant" != hand ] || unplugged=yes
+	case $drill_variant,${drill_unplugs:-} in
+	hand,* | lab,yes) unplugged=yes ;;
+	esac
 	[ "$at" != "$node_name" ] || predict_lost "$drill_node"
 }
 
