@@ -303,8 +303,20 @@ create_sbd_file()
 	[ $? -ne 2 ]
 }
 
+# SBD gives up if its start takes longer than the watchdog time-out, and allocating a slot takes seconds. So a node
+# that has never been a member gets its slots first.
+create_slots()
+{
+	[ ! -e /var/lib/pacemaker/cib/cib.xml ] || return 0
+	quorum_told
+	for dev in $boxes; do
+		run sbd -d "$dev" allocate "$node_name" || fail no-slot "$node_name" "$dev" || return
+	done
+}
+
 create_start()
 {
+	create_slots || return
 	for create_module in dlm gfs2; do
 		run modprobe $create_module || return
 	done
