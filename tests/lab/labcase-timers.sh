@@ -66,6 +66,8 @@ case_pulled_plug()
 	export BASCULE_LAB_BMC=unplugged
 	power_drill 'the guest comes back without the BMC'
 	unset BASCULE_LAB_BMC
+	is 'the drill predicts 30 s or more for the fencing' \
+		"$(grep -Ec '^ *node fenced .* ([3-5][0-9]|min [0-9]+) s$' "$tmp/out")" 1
 	logged_times
 	wants 'the cluster is whole' 900 whole
 	counts 'the guest counts'
