@@ -1,4 +1,4 @@
-/* Tasks that float: "any quorate member" and "whoever holds it now" are found by asking all
+/* Tasks that float: "any quorate member" and "whoever holds it now" are found by asking the
  * candidates with the check itself. The answer of the right one counts; no other is told on. */
 #include <stdlib.h>
 #include <string.h>
@@ -170,6 +170,34 @@ place_will_be_back(struct run *r, const struct task *t)
 	return false;
 }
 
+/* If the first candidate is a quorate member and can tell, no other answer would be used. */
+static bool
+place_first_may_suffice(const struct run *r, const struct task *t)
+{
+	return r->opts.mode == MODE_CHECK && t->step->on == ON_ANY && !r->ask_all_candidates;
+}
+
+/* For all tasks at once, so that each node gets these checks in one script. */
+static void
+place_ask_reserves(struct run *r)
+{
+	struct task **t;
+	struct answer *a;
+
+	r->ask_all_candidates = true;
+	vec_each(t, &r->plan->tasks) {
+		struct placing *placing = &run_progress(r, *t)->placing;
+
+		vec_each(a, &placing->answers)
+			if (a->reserve && link_is_ready(link_for(r, a->node))) {
+				a->queued = true;
+				placing->left++;
+			}
+	}
+	agenda_wake_all(r->agenda);
+	schedule_later(r);
+}
+
 static void place_decide(struct run *r, struct task *t);
 
 void
@@ -183,11 +211,12 @@ place_begin(struct run *r, struct task *t)
 	place_forget(p);
 	for (size_t i = 0; i < t->candidates.n; i++) {
 		struct link *l = link_for(r, t->candidates.at[i]);
-		bool queued = link_is_ready(l);
+		struct answer a = { .task = t, .node = l->node };
 
-		vec_push(&p->placing.answers,
-			 ((struct answer){ .task = t, .node = l->node, .queued = queued }));
-		p->placing.left += queued;
+		a.reserve = p->placing.left && place_first_may_suffice(r, t);
+		a.queued = !a.reserve && link_is_ready(l);
+		vec_push(&p->placing.answers, a);
+		p->placing.left += a.queued;
 	}
 	if (!p->placing.left && hope) {
 		place_forget(p);
@@ -333,10 +362,12 @@ place_decide(struct run *r, struct task *t)
 }
 
 static void
-place_ended(struct run *r, struct task *t)
+place_ended(struct run *r, struct task *t, const struct answer *a)
 {
 	struct progress *p = run_progress(r, t);
 
+	if (place_first_may_suffice(r, t) && (!place_rank(t->step, a) || a->code == CHECK_UNKNOWN))
+		place_ask_reserves(r);
 	if (p->placing.left && --p->placing.left == 0)
 		place_decide(r, t);
 }
@@ -347,14 +378,14 @@ place_answered(struct run *r, struct task *t, struct answer *a, const char *code
 	a->answered = true;
 	a->code = check_code(code);
 	str_put(a->exit_text, sizeof a->exit_text, code);
-	place_ended(r, t);
+	place_ended(r, t, a);
 }
 
 void
 place_unanswered(struct run *r, struct task *t, struct answer *a)
 {
 	answer_clear(a);
-	place_ended(r, t);
+	place_ended(r, t, a);
 }
 
 void
