@@ -283,12 +283,14 @@ on_node()
 
 # Debian's example corosync.conf makes pcsd believe that it is in a cluster of one node, "node1". `pcs host auth`
 # would then send its tokens only there, ignore that this fails, and save none on this node.
+# `pcs cluster setup` has no option for its time-out, which a slow host exceeds.
 pcs_before()
 {
 	pcs_password=$(od -An -N8 -tx1 /dev/urandom | tr -d ' \n')
 	local node starts=
 	for node in $nodes; do
 		on "$node" "rm -f /etc/corosync/corosync.conf &&
+			echo 'default_request_timeout = $LIMIT' >>/usr/lib/python3/dist-packages/pcs/settings.py &&
 			echo hacluster:$pcs_password | chpasswd && systemctl start pcsd &&
 			timeout $LIMIT sh -c 'until ss -ltn | grep -q :2224 && [ -S /run/pcsd-ruby.socket ]; do
 				sleep 0.5; done'" </dev/null &
@@ -409,7 +411,7 @@ bench_crm()
 # When each task of its own ran, until the clock stopped: from the events of the run.
 own_timeline()
 {
-	jq -rs --argjson until "${took_by[bascule]-$LIMIT}" '
+	grep '^{' "$work/log.bascule" | jq -rs --argjson until "${took_by[bascule]-$LIMIT}" '
 		(map(select(.event == "run-start"))[0].at_ms) as $t
 		| map(select(.event == "task" and .step != null))
 		| (map(select(.state == "applying"))[0].at_ms) as $first
@@ -418,7 +420,7 @@ own_timeline()
 			from: ((map(select(.state == "applying"))[0].at_ms // null)),
 			to: ((map(select(.state == "changed" or .state == "failed"))[-1].at_ms // null))}
 			| select(.from != null and (.from - $t) / 1000 < $until)
-			| [(.from - $t) / 1000, ((.to // .from) - $t) / 1000, .task] | @tsv)' "$work/log.bascule" |
+			| [(.from - $t) / 1000, ((.to // .from) - $t) / 1000, .task] | @tsv)' |
 		sort -k1,1n | awk -F'\t' '/^#/ { print; next } { printf "#   %7.1f s at %7.1f  %s\n", $2 - $1, $1, $3 }'
 }
 

@@ -9,7 +9,6 @@ exec >/dev/null
 every_node()
 {
 	dpkg-query -W
-	systemctl is-active chrony
 	chronyc -n sources
 	ip -o address show
 	fping -q -r 1 -t 1000 192.168.1.100 192.168.1.101 192.168.1.102
@@ -63,7 +62,9 @@ cluster()
 	crm_mon -1 --output-as=xml
 	cibadmin --query
 	corosync-cfgtool -n
-	corosync-quorumtool -s
+	stat -f /vm
+	fping -q 192.168.1.109 192.168.1.222
+	bash -c 'exec 3<>/dev/tcp/192.168.1.222/1717 && echo "?" >&3 && read -r _ <&3'
 }
 
 every_node

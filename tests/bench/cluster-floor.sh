@@ -7,7 +7,9 @@ floor_corosync()
 {
 	local node id=0
 	printf 'totem {\nversion: 2\ncluster_name: %s\ntransport: knet\n' "$name"
-	printf 'crypto_cipher: aes256\ncrypto_hash: sha256\ntoken: %s\n}\nnodelist {\n' "$token"
+	printf 'crypto_cipher: aes256\ncrypto_hash: sha256\ntoken: %s\n' "$token"
+	printf 'interface {\nlinknumber: 0\nknet_ping_interval: 200\nknet_ping_timeout: %s\n}\n' $((token / 2))
+	printf '}\nnodelist {\n'
 	for node in $nodes; do
 		printf 'node {\nname: %s\nnodeid: %s\nring0_addr: %s\nring1_addr: %s\n}\n' "$node" $((++id)) \
 			"$(address "$node" heartbeat)" "$(address "$node" enterprise)"
@@ -44,7 +46,7 @@ floor_cib()
 	cat <<-S
 	<cib validate-with="pacemaker-3.5" epoch="1" num_updates="0" admin_epoch="0"><configuration>
 	<crm_config><cluster_property_set id="options">
-	$(floor_pairs option $properties "dc-deadtime=$((token * 3 / 4))ms")
+	$(floor_pairs option $properties dc-deadtime=2s)
 	</cluster_property_set></crm_config><nodes/><resources>
 	$(floor_primitive fencing 'class="stonith" type="external/sbd"' \
 		pcmk_host_check=static-list "pcmk_host_list=$nodes")

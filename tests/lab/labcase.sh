@@ -48,6 +48,7 @@ cluster()
 	"$BASCULE" "$verb" "$file" "$@" --world=lab --secrets="$cases/secrets"
 }
 now() { date +%s; }
+began=$(now)
 tell() { echo "# $(($(now) - began)) s: $*"; }
 
 # until_so SECONDS COMMAND…: polls; 1 when the time is over. A poll slows the emulated node down, so the pause after
