@@ -7,7 +7,8 @@ quorum_file=/etc/default/sbd
 quorum_told()
 {
 	boxes=
-	quorum_rest=$(reads_once sed -n 's/^SBD_DEVICE="\{0,1\}\([^"]*\)"\{0,1\}$/\1/p' $quorum_file 2>/dev/null)\;
+	reads_get sed -n 's/^SBD_DEVICE="\{0,1\}\([^"]*\)"\{0,1\}$/\1/p' $quorum_file 2>/dev/null
+	quorum_rest=$REPLY\;
 	while [ -n "$quorum_rest" ] && [ "$quorum_rest" != ';' ]; do
 		boxes="$boxes${boxes:+ }${quorum_rest%%;*}"
 		quorum_rest=${quorum_rest#*;}
@@ -124,7 +125,7 @@ vote_link=/etc/systemd/system/multi-user.target.wants/corosync-qdevice.service
 # Is it cast for this node? Corosync is asked, not the service that says so.
 vote_counts() { corosync-quorumtool -s 2>/dev/null | grep -Eq ' A,V,.*[(]local[)]'; }
 
-vote_told() { grep -qs "^${bascule_tab}device {\$" $corosync_conf; }
+vote_told() { file_has $corosync_conf "${bascule_tab}device {"; }
 
 # One that the others are counted with, but that is not cast, is as good as a vote against.
 vote_tell()

@@ -13,7 +13,7 @@ cib_write()
 		run "$@"
 		return
 	fi
-	gate_cib=$(cibadmin --query </dev/null) || gate_untried cibadmin || return
+	gate_cib=${cib_just_read:-$(cibadmin --query </dev/null)} || gate_untried cibadmin || return
 	gate_vms=$(printf '%s\n' "$gate_cib" | gate_active) || gate_untried awk || return
 	if [ -z "$gate_vms" ]; then
 		run "$@"
@@ -211,7 +211,8 @@ gate_actions()
 # of cibadmin is dropped: it repeats all rejected XML, which would hide the error.
 cib_merge()
 {
-	cib_keep || return
+	local cib_just_read # cib_keep and cib_write use this answer
+	cib_just_read=$(cibadmin --query </dev/null) && cib_keep || return
 	cib_write cibadmin --modify --allow-create --scope configuration \
 		--xml-text "<configuration>$1</configuration>" >/dev/null
 }
@@ -224,7 +225,8 @@ cib_keep()
 	cib_kept=/var/lib/bascule/saved
 	[ -d $cib_kept ] || (umask 077 && mkdir -p $cib_kept) || return
 	# Two jobs may do this at once on one node.
-	cibadmin --query >$cib_kept/cib.$$ &&
+	if [ -n "${cib_just_read:-}" ]; then printf '%s\n' "$cib_just_read"; else cibadmin --query; fi \
+		>$cib_kept/cib.$$ &&
 		mv $cib_kept/cib.$$ "$cib_kept/cib-$(date +%s)-${bascule_task%%/*}.xml" && return
 	rm -f $cib_kept/cib.$$
 	return 1

@@ -52,15 +52,21 @@ cluster_end_example()
 # Sets $daemons to the process ids of cluster daemons on this node, or to "".
 cluster_daemons()
 {
+	local line
+	unit_has_process corosync && daemons=$line && return
 	daemons=$(pidof -s dlm_controld corosync pacemakerd)
 	[ -n "$daemons" ] || sbd_watching
 }
+
+# corosync_up
+# True if Corosync runs on this node.
+corosync_up() { unit_has_process corosync || pidof -s corosync >/dev/null; }
 
 # cluster_up
 # True if Pacemaker runs on this node. Its cgroup is read first, which needs no fork.
 cluster_up()
 {
-	first_line /sys/fs/cgroup/system.slice/pacemaker.service/cgroup.procs || pidof -s pacemakerd >/dev/null
+	unit_has_process pacemaker || pidof -s pacemakerd >/dev/null
 }
 
 # cluster_look
@@ -89,6 +95,7 @@ cluster_parse()
 	for line in $cluster_xml; do
 		line="<${line#*<}"
 		case $line in
+		'<node_attributes>' | '<node_history>') break ;;
 		'<current_dc '*' with_quorum="true"'*) quorate=yes ;;
 		'<node '*' online="true"'*' pending="false"'*)
 			xml_attribute "$line" name && members="$members$REPLY "

@@ -43,13 +43,9 @@ lun_content()
 # to "sbd".
 lun_sbd()
 {
-	lun_probe=$(dd if="$dev" bs=4096 count=1 iflag=direct 2>/dev/null | od -An -v -tx1 -w52 -N52)
-	case $lun_probe in
-	' 53 42 44 5f 53 42 44 5f '*) ;; # SBD_SBD_
-	*) return 1 ;;
-	esac
-	# shellcheck disable=SC2086 # one word for each byte
-	sbd_header_share $lun_probe
+	local sbd_uuid sbd_watchdog sbd_allocate sbd_loop sbd_msgwait
+	sbd_header_read || return
+	[ -z "${reads_file:-}" ] || sbd_header_decode || : # for the later checks of this request
 	content_type=sbd
 	content=sbd
 }

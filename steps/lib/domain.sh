@@ -34,6 +34,7 @@ realm_name() { realm=$(printf %s "$domain_name" | tr '[:lower:]' '[:upper:]'); }
 resolver_file()
 {
 	resolver=/etc/resolv.conf
+	[ -L $resolver ] || return 0
 	case $(readlink $resolver) in
 	*systemd/resolve/*) resolver=/etc/systemd/resolved.conf.d/60-bascule.conf ;;
 	esac

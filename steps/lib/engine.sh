@@ -161,7 +161,7 @@ step_file() { bascule_files "$1"; }
 
 # debian_is VERSION
 # True if this node runs that release of Debian.
-debian_is() { grep -qsx "VERSION_ID=\"$1\"" /etc/os-release; }
+debian_is() { file_has /etc/os-release "VERSION_ID=\"$1\""; }
 
 # word_in WORD LIST
 # True if the space-separated list contains the word.
@@ -170,6 +170,16 @@ word_in()
 	case " $2 " in
 	*" $1 "*) ;;
 	*) return 1 ;;
+	esac
+}
+
+# lower_case TEXT
+# Sets $REPLY to the text in lower case. It forks only if there is a capital.
+lower_case()
+{
+	case $1 in
+	*[[:upper:]]*) REPLY=$(printf %s "$1" | tr '[:upper:]' '[:lower:]') ;;
+	*) REPLY=$1 ;;
 	esac
 }
 
@@ -186,6 +196,11 @@ first_line()
 	{ read -r line <"$1"; } 2>/dev/null
 	[ -n "$line" ]
 }
+
+# unit_has_process SERVICE
+# True if the service's cgroup has a process, whose id is then in $line. It needs no fork. If it is false, ask
+# systemctl or pidof: the node may have another layout of cgroups.
+unit_has_process() { first_line "/sys/fs/cgroup/system.slice/$1.service/cgroup.procs"; }
 
 # plain_name TEXT MAX
 # Sets $name to TEXT if it has at most MAX letters, digits, - and _. Otherwise $name is "x" and a checksum of

@@ -33,6 +33,22 @@ fence_secret_keys()
 	EOF
 }
 
+# fence_plain
+# Prints NAME=VALUE for each parameter of $device that is neither a secret nor Pacemaker's. Reads $fence_params.
+fence_plain()
+{
+	local - IFS="$bascule_newline" fence_row
+	set -f
+	for fence_row in $fence_params; do
+		[ "${fence_row%%"$bascule_tab"*}" = "$device" ] || continue
+		fence_row=${fence_row#*"$bascule_tab"}
+		case $fence_row in
+		*"${bascule_tab}ask" | "community$bascule_tab"* | pcmk_*) ;;
+		*) printf '%s=%s\n' "${fence_row%%"$bascule_tab"*}" "${fence_row#*"$bascule_tab"}" ;;
+		esac
+	done
+}
+
 # fence_command SECRETS
 # Prints the command of $device for $fence_commands; it reads its secrets from the folder SECRETS. Reads $agent
 # and $plugs, the device's columns in $fences.
@@ -41,10 +57,12 @@ fence_command()
 	local fence_key
 	printf '%s\n' '#!/bin/sh' "# Written by bascule (service/fence-agents): $device status|off|on|reboot NODE" '{'
 	printf '%s\n' "cat <<'END'"
-	fence_given "$device" |
-		sed -e "/${bascule_tab}ask\$/d" -e "/^community$bascule_tab/d" -e '/^pcmk_/d' -e "s/$bascule_tab/=/"
+	fence_plain
 	printf '%s\n' END "sed -n \"s/^\$2:\\(.\\)/plug=\\1/p\" <<'END'"
-	printf '%s\n' "$plugs" | sed -e 's/ /\n/g' -e 's/\\040/ /g'
+	case $plugs in
+	*' '* | *\\*) printf '%s\n' "$plugs" | sed -e 's/ /\n/g' -e 's/\\040/ /g' ;;
+	*) printf '%s\n' "$plugs" ;;
+	esac
 	echo END
 	for fence_key in $(fence_secret_keys); do
 		printf '%s\n' "sed 's/^/$fence_key=/' $1/$fence_key"
@@ -89,6 +107,7 @@ sbd_watching()
 sbd_header()
 {
 	! reads_recall "sbd_header $dev" || return 0
+	! sbd_header_read || ! sbd_header_decode || return 0
 	sbd_uuid=
 	sbd_watchdog=
 	sbd_allocate=
@@ -110,15 +129,29 @@ sbd_header()
 	[ -n "$sbd_uuid" ] && reads_keep "sbd_header $dev" sbd_uuid sbd_watchdog sbd_allocate sbd_loop sbd_msgwait
 }
 
-# sbd_header_share BYTE…
-# Gives the later checks of this request the answer of sbd_header, from the first 52 bytes of $dev in hexadecimal.
-# `sbd dump` opens the disk for writing, and udev then examines all its paths. Anything but a header of version 2.1
-# with the disk's sector size is left to sbd.
-sbd_header_share()
+# sbd_header_read
+# Sets $lun_probe to the first 52 bytes of $dev in hexadecimal. Returns 1 unless they start with SBD's signature.
+sbd_header_read()
 {
-	local sbd_uuid sbd_watchdog sbd_allocate sbd_loop sbd_msgwait
-	[ -n "${reads_file:-}" ] && [ $# -eq 52 ] && [ "$9${33}" = 0201 ] || return 0
-	[ "$(blockdev --getss "$dev" 2>/dev/null)" = $((0x${13}${14}${15}${16})) ] || return 0
+	lun_probe=$(dd if="$dev" bs=4096 count=1 iflag=direct 2>/dev/null | od -An -v -tx1 -w52 -N52)
+	case $lun_probe in
+	' 53 42 44 5f 53 42 44 5f '*) ;; # SBD_SBD_
+	*) return 1 ;;
+	esac
+}
+
+# sbd_header_decode
+# Sets what sbd_header sets, from the bytes of sbd_header_read. `sbd dump` opens the disk for writing, and udev then
+# examines all its paths. Returns 1 for anything but a header of version 2.1 with the disk's sector size.
+sbd_header_decode()
+{
+	local IFS=' ' line
+	# shellcheck disable=SC2086 # one word for each byte
+	set -- $lun_probe
+	[ $# -eq 52 ] && [ "$9${33}" = 0201 ] || return 1
+	{ [ "$dev" -ef "/dev/${disk:-}" ] && first_line "/sys/block/$disk/queue/logical_block_size"; } ||
+		line=$(blockdev --getss "$dev" 2>/dev/null)
+	[ "$line" = $((0x${13}${14}${15}${16})) ] || return 1
 	shift 16
 	sbd_watchdog=$((0x$1$2$3$4))
 	sbd_allocate=$((0x$5$6$7$8))

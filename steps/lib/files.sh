@@ -18,6 +18,18 @@ file_is()
 	[ "$is_text" = "$2" ]
 }
 
+# file_has PATH LINE
+# True if the file has exactly this line. Like file_is, it starts no process and is meant for small files.
+file_has()
+{
+	local has_line
+	[ -f "$1" ] || return 1
+	while IFS= read -r has_line || [ -n "$has_line" ]; do
+		[ "$has_line" != "$2" ] || return 0
+	done 2>/dev/null <"$1"
+	return 1
+}
+
 # put_file PATH MODE
 # Replaces the file atomically with stdin, if they differ. Returns 0 if it changed, 1 if it was the same, 2 on
 # failure.

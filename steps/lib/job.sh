@@ -30,6 +30,7 @@ bascule_reboot() {
 # ends in that very moment has a code that not every shell remembers, so it tells it itself; 99 says
 # that it did. A script that leaves by itself (exit, a variable that is not set) does not get there.
 bascule_one() {
+	reads_inherit
 	bascule_mark begin "$1"
 	(
 		trap - ALRM

@@ -69,6 +69,10 @@ lun_need()
 lun_named()
 {
 	local named_dir named_disk named_lun named_target named_number named_name named_iqn
+	if reads_recall "lun_named $1"; then
+		lun_find "$lun_wwid"
+		return
+	fi
 	lun_wwid=
 	while IFS=$bascule_tab read -r named_lun named_target named_number _; do
 		[ "$named_lun" = "$1" ] || continue
@@ -86,14 +90,14 @@ lun_named()
 	done <<-EOF
 	$luns
 	EOF
-	[ -n "$lun_wwid" ] && lun_find "$lun_wwid"
+	[ -n "$lun_wwid" ] && reads_keep "lun_named $1" lun_wwid && lun_find "$lun_wwid"
 }
 
 # lun_user
 # Sets $user to what uses $disk on this node: a mount point, a device stacked on it, or "".
 lun_user()
 {
-	local lun_majors lun_part lun_holder lun_major
+	local lun_majors lun_part lun_holder lun_major mount_rows
 	! reads_recall "lun_user $disk" || return 0
 	user=
 	lun_majors=' '
@@ -103,11 +107,14 @@ lun_user()
 			[ ! -e "$lun_holder" ] || user=${lun_holder##*/}
 		done
 	done
-	while read -r _ _ lun_major _ lun_point _; do
+	mount_table
+	while read -r lun_major lun_point; do
 		case $lun_majors in
-		*" $lun_major "*) user=$lun_point ;;
+		*" ${lun_major:-none} "*) user=$lun_point ;;
 		esac
-	done </proc/self/mountinfo
+	done <<-EOF
+	$mount_rows
+	EOF
 	reads_keep "lun_user $disk" user
 }
 

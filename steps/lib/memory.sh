@@ -21,8 +21,15 @@ memory_here()
 # and RESOURCE@=MIB. Returns 1 if the CIB cannot be read.
 memory_read()
 {
-	local - IFS="$IFS" memory_of memory_line
 	cib_read || return 1
+	memory_parse
+}
+
+# memory_parse
+# Like memory_read, for the $cib_xml that cib_read has set.
+memory_parse()
+{
+	local - IFS="$IFS" memory_of memory_line
 	memory_strategy=default
 	memory_sizes=' '
 	memory_of=

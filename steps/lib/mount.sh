@@ -1,6 +1,15 @@
 # Where the cluster mounts a LUN.
 # shellcheck shell=dash
 
+# lun_resources
+# Sets $name, $fs and $judge as lun_point does, without asking Pacemaker.
+lun_resources()
+{
+	plain_name "$lun_name" 30
+	fs=fs-$name
+	judge=lun-$name
+}
+
 # lun_point
 # Reads $lun_name, $luns and $hypervisor_path. Sets $point (the mount point), $name (see plain_name), $fs (the
 # id of the file system resource) and $judge (the id of the resource that monitors the LUN). A LUN that the
@@ -8,12 +17,23 @@
 lun_point()
 {
 	local line REPLY point_table
-	plain_name "$lun_name" 30
-	fs=fs-$name
-	judge=lun-$name
+	lun_resources
 	point_mounted && return
 	point_table
 	point_configured || point_new
+}
+
+# mount_table
+# Sets $mount_rows to one line "MAJOR:MINOR FOLDER" for each mount of a block device on this node.
+mount_table()
+{
+	local mount_device mount_folder
+	! reads_recall mount_table || return 0
+	mount_rows=
+	while read -r _ _ mount_device _ mount_folder _; do
+		[ "${mount_device%:*}" = 0 ] || mount_rows="$mount_rows$mount_device $mount_folder$bascule_newline"
+	done </proc/self/mountinfo
+	reads_keep mount_table mount_rows
 }
 
 # point_mounted
@@ -21,14 +41,17 @@ lun_point()
 # Returns 1 otherwise. It needs no fork and does not touch the disk.
 point_mounted()
 {
-	local point_id point_device
+	local point_id point_device mount_rows
 	for point_id in /sys/fs/gfs2/*:"$name"/id; do
 		first_line "$point_id" || continue
-		while read -r _ _ point_device _ point _; do
+		mount_table
+		while read -r point_device point; do
 			case $point_device,$point in
 			"$line,$hypervisor_path" | "$line,$hypervisor_path-$name") return 0 ;;
 			esac
-		done </proc/self/mountinfo
+		done <<-EOF
+		$mount_rows
+		EOF
 	done
 	return 1
 }

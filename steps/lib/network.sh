@@ -11,6 +11,26 @@ portal_name()
 	esac
 }
 
+# nic_has NIC ADDRESS/PREFIX
+# True if the interface has the address, and it has passed duplicate detection. Sets $nic_flags to what `ip`
+# prints after it.
+nic_has()
+{
+	local - IFS="$IFS" REPLY nic_line
+	# The checks of one request share the list of all interfaces.
+	if [ -n "${reads_file:-}" ]; then reads_get ip -o address show; else reads_get ip -o address show dev "$1"; fi \
+		2>/dev/null || return 1
+	set -f
+	IFS=$bascule_newline
+	for nic_line in $REPLY; do
+		case "${nic_line#* } " in
+		*' tentative '* | *' dadfailed '*) ;;
+		"$1 "*"inet $2 "* | "$1 "*"inet6 $2 "*) nic_flags=${nic_line#*" $2 "} && return ;;
+		esac
+	done
+	return 1
+}
+
 # nic_keeper NIC
 # True if another tool manages the interface. Sets $other to that tool or its file.
 nic_keeper()
@@ -114,8 +134,7 @@ peer_ask()
 {
 	local peer_mark peer_line peer_code
 	peer_mark=@bascule-$$-
-	peer_line=$(printf '\nx')
-	peer_line=${peer_line%x}
+	peer_line=$bascule_newline
 	said=$(ssh -n -o BatchMode=yes -o StrictHostKeyChecking=yes -o ConnectTimeout=20 -o ServerAliveInterval=10 \
 		-o ServerAliveCountMax=2 ${3:+-o "$peer_kex"} ${4:+-M -S "$4" -o ControlPersist=15} "root@$1" \
 		"echo; echo ${peer_mark}begin; { $2$peer_line} 2>/dev/null; echo ${peer_mark}end \$?" 2>&1)
@@ -142,18 +161,20 @@ heartbeat_suffix=-heartbeat
 # several, the management address. Returns 1 if it has none.
 node_link()
 {
-	local link_node link_use link_address link_role
+	local - IFS="$bascule_newline" link_node="$1" link_use="$2" link_row
+	set -f
 	link=
-	while IFS=$bascule_tab read -r link_node _ link_use _ link_address link_role; do
-		[ "$link_node,$link_use" = "$1,$2" ] || continue
-		case ${link_address:--} in
-		-) continue ;;
+	for link_row in ${addresses:-}; do
+		case $link_row in
+		"$link_node$bascule_tab"*) IFS=$bascule_tab ;;
+		*) continue ;;
 		esac
-		[ -z "$link" ] || [ "$link_role" = manage ] || continue
-		link=${link_address%/*}
-	done <<-EOF
-	$addresses
-	EOF
+		# shellcheck disable=SC2086 # NODE NETWORK USE NIC ADDRESS ROLE
+		set -- $link_row
+		[ "${3:-}" = "$link_use" ] && [ "${5:--}" != - ] || continue
+		[ -z "$link" ] || [ "${6:-}" = manage ] || continue
+		link=${5%/*}
+	done
 	[ -n "$link" ]
 }
 

@@ -81,15 +81,14 @@ standby_end() { cib_write crm_attribute --type nodes --node "$1" --name standby 
 # True if the node is in standby. Reads $cluster_xml.
 standby_is()
 {
-	local standby_line
-	while read -r standby_line; do
+	local - IFS="$bascule_newline" standby_line
+	set -f
+	for standby_line in $cluster_xml; do
 		case $standby_line in
-		"<node name=\"$1\" "*' standby="true"'*) return 0 ;;
-		'</nodes>') break ;;
+		*"<node name=\"$1\" "*' standby="true"'*) return 0 ;;
+		*'</nodes>') break ;;
 		esac
-	done <<-EOF
-	$cluster_xml
-	EOF
+	done
 	return 1
 }
 

@@ -6,8 +6,9 @@
 # SECONDS, and returns 0 if there is one. Over UDP it can ask DNS (53), NTP (123) and LDAP (389).
 ports_closed()
 {
+	# Only the compiled part of Socket is loaded, which is much faster.
 	# shellcheck disable=SC2016 # Perl's variables
-	closed=$(perl -e 'use strict; use Socket qw(:DEFAULT :addrinfo SOCK_NONBLOCK);
+	closed=$(perl -e 'use strict; package Socket; BEGIN { require XSLoader; XSLoader::load("Socket") }
 		my ($seconds, $host, @left) = @ARGV;
 		my %query = (53 => pack("n6 x n2", 1, 0, 1, 0, 0, 0, 2, 1), 123 => pack("C x39 N2", 0x23, 1, 1),
 			389 => pack("H*", "3025020101632004000a01000a0100020100020100010100870b")

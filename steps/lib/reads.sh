@@ -3,11 +3,12 @@
 
 # reads_share
 # Called by the engine before several checks, never before a guard, a verification after a job, or a job. From
-# here on `crm_mon -1 --output-as=xml`, `cibadmin --query` and `pidof` run once and are then answered from an
-# unlinked file. A check that polls stops sharing (until_paced). Sets $reads_file.
+# here on `crm_mon -1 --output-as=xml`, `cibadmin --query` and `pidof` run once. Each check passes its answers on
+# through an unlinked file. A check that polls stops sharing (until_paced). Sets $reads_file.
 # shellcheck disable=SC2317 # the checks call these functions
 reads_share()
 {
+	reads_known=
 	reads_file=$(mktemp 2>/dev/null) || return 0
 	exec 8<"$reads_file"
 	rm -f "$reads_file"
@@ -30,6 +31,10 @@ reads_run()
 reads_quote()
 {
 	local - IFS="'" reads_part reads_glue
+	case $1 in
+	*\'*) ;;
+	*) REPLY="'$1'" && return ;;
+	esac
 	set -f
 	REPLY=\'
 	reads_glue=
@@ -42,49 +47,95 @@ reads_quote()
 	REPLY=$REPLY\'
 }
 
+# reads_name KEY
+# Sets $reads_name to the name of the function that holds the answer for that key. Different keys may get the same
+# name. Returns 1 if the answer is not to be shared.
+reads_name()
+{
+	[ -n "${reads_file:-}" ] && [ -z "${CIB_file:-}" ] || return 1
+	# shellcheck disable=SC2141 # the backslash is meant
+	local - IFS=' !"#$%&'\''()*+,-./:;<=>?@[\]^`{|}~'
+	set -f
+	# shellcheck disable=SC2086 # split at punctuation
+	set -- $1
+	IFS=_
+	reads_name="reads_of_$*"
+	case $reads_name in
+	*[!A-Za-z0-9_]*) return 1 ;;
+	esac
+}
+
+# reads_load
+# Loads the answers that the current check has stored. Returns 1 if there are none.
+# shellcheck disable=SC1090 # written by reads_keep
+reads_load() { [ -s "${reads_file:-}" ] && { command . "$reads_file" || reads_known=; }; }
+
+# reads_inherit
+# Called by the engine before each check. Moves the stored answers into this shell, where all later checks find them.
+reads_inherit() { ! reads_load || true >"$reads_file"; }
+
+# reads_forget
+# Drops all shared answers, and stops sharing for the rest of this check.
+reads_forget()
+{
+	[ -z "${reads_file:-}" ] || echo reads_known= >"$reads_file"
+	reads_file=
+}
+
 # reads_recall KEY
 # Sets the variables that reads_keep has stored under that key in this request. Returns 1 if there are none.
 reads_recall()
 {
-	local reads_found
-	reads_found=
-	# shellcheck disable=SC1090 # written by reads_keep
-	[ -z "${reads_file:-}" ] || [ -n "${CIB_file:-}" ] || . "$reads_file"
-	[ -n "$reads_found" ]
+	local reads_name
+	reads_name "$1" || return
+	word_in "$reads_name" "$reads_known" || { reads_load && word_in "$reads_name" "$reads_known"; } || return
+	"$reads_name" "$1"
 }
 
 # reads_keep KEY VARIABLE…
 # Stores the variables for the later checks of this request. Does nothing where reads are not shared.
 reads_keep()
 {
-	local REPLY reads_entry reads_name
-	[ -n "${reads_file:-}" ] && [ -z "${CIB_file:-}" ] || return 0
+	local REPLY reads_entry reads_name reads_variable
+	reads_name "$1" || return 0
 	reads_quote "$1"
-	reads_entry="[ \"\$1\" != $REPLY ] || { reads_found=yes"
+	reads_entry="$reads_name() { [ \"\$1\" = $REPLY ] &&"
 	shift
-	for reads_name; do
-		eval "reads_quote \"\$$reads_name\""
-		reads_entry="$reads_entry $reads_name=$REPLY"
+	for reads_variable; do
+		eval "reads_quote \"\$$reads_variable\""
+		reads_entry="$reads_entry $reads_variable=$REPLY"
 	done
 	# On a full disk, half an entry must not stay.
-	printf '%s; return; }\n' "$reads_entry" 2>/dev/null >>"$reads_file" || true >"$reads_file"
+	printf '%s\n' "$reads_entry; }; reads_known=\"\$reads_known $reads_name\"" 2>/dev/null >>"$reads_file" ||
+		reads_forget 2>/dev/null
 }
 
-# reads_once COMMAND…
-# Runs a command that only reads, or repeats its output and status from earlier in this request. A failure is not
-# kept, except Pacemaker's status 105 (no such object) and the status 1 of pidof and pgrep (no such process).
-reads_once()
+# reads_get COMMAND…
+# Sets $REPLY to the output of a command that only reads, and returns its status. Within a request it runs once. A
+# failure is not kept, except Pacemaker's status 105 (no such object) and the status 1 of pidof and pgrep (no process).
+reads_get()
 {
-	local reads_text reads_code
+	local IFS=' ' reads_text reads_code
 	if ! reads_recall "$*"; then
-		reads_text=$(reads_run "$@")
+		reads_text=$([ -z "${CIB_file:-}" ] || export CIB_file; exec "$@")
 		reads_code=$?
 		case $reads_code,$1 in
 		0,* | 105,* | 1,pidof | 1,pgrep) reads_keep "$*" reads_text reads_code ;;
 		esac
 	fi
-	[ -z "$reads_text" ] || printf '%s\n' "$reads_text"
+	REPLY=$reads_text
 	return "$reads_code"
+}
+
+# reads_once COMMAND…
+# Like reads_get, but prints the output.
+reads_once()
+{
+	local REPLY
+	reads_get "$@"
+	set -- $?
+	[ -z "$REPLY" ] || printf '%s\n' "$REPLY"
+	return "$1"
 }
 
 # reads_cibadmin ARG…

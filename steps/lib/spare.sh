@@ -67,9 +67,9 @@ spare_others()
 # True if $disk is not one of this node's SBD devices.
 lun_no_mailbox()
 {
-	spare_text=$(reads_once sed -n 's/^[[:space:]]*\(export[[:space:]]*\)\{0,1\}SBD_DEVICE=//p' \
-		/etc/default/sbd 2>/dev/null) &&
-		spare_others "$spare_text"
+	local REPLY
+	reads_get sed -n 's/^[[:space:]]*\(export[[:space:]]*\)\{0,1\}SBD_DEVICE=//p' \
+		/etc/default/sbd 2>/dev/null && spare_others "$REPLY"
 }
 
 # spare_resources

@@ -3,7 +3,7 @@
 
 # chrony_runs
 # True if chrony is running.
-chrony_runs() { systemctl -q is-active chrony; }
+chrony_runs() { unit_has_process chrony || systemctl -q is-active chrony; }
 
 # chrony_jumps SERVER…
 # True if the cluster runs here and the clock is a second or more away from these servers. chrony corrects that in
@@ -27,7 +27,13 @@ chrony_start() { run systemctl --no-reload enable chrony 2>&1 && run systemctl s
 
 # chrony_selected
 # True if chrony has selected a time server. Its own clock, which a domain controller may serve, does not count.
-chrony_selected() { chronyc -n sources 2>/dev/null | grep -q '^.[*]'; }
+chrony_selected()
+{
+	case $bascule_newline$(chronyc -n sources 2>/dev/null) in
+	*"$bascule_newline"?'*'*) ;;
+	*) return 1 ;;
+	esac
+}
 
 # chrony_wait
 # Gives chrony ten seconds to select a server, so that the check after apply does not warn too early.

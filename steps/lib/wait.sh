@@ -90,8 +90,7 @@ until_paced()
 {
 	local paced_least paced_end paced_asked
 	# A poll needs fresh answers, and so do the checks after it.
-	[ -z "${reads_file:-}" ] || true >"$reads_file"
-	reads_file=
+	reads_forget
 	paced_least=$1
 	now_hundredths
 	look_last=$hundredths

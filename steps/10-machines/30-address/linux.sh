@@ -6,20 +6,7 @@ address_link()
 }
 
 # Does $link have the address, usable (past duplicate detection)?
-address_there()
-{
-	address_have=$(ip -o address show dev "$link" 2>/dev/null) || return 1
-	while read -r _ _ _ address_text address_flags; do
-		[ "$address_text" = "$1" ] || continue
-		case " $address_flags " in
-		*' tentative '* | *' dadfailed '*) ;;
-		*) return 0 ;;
-		esac
-	done <<-EOF
-	$address_have
-	EOF
-	return 1
-}
+address_there() { nic_has "$link" "$1"; }
 
 address_file() { file=/etc/systemd/network/05-bascule-$1.network; }
 
@@ -65,7 +52,7 @@ address_holds()
 		todo no-address "$1" "$3"
 		return
 	fi
-	case " $address_flags " in
+	case " $nic_flags " in
 	*' dynamic '*) warn leased "$node_name" "$link" "$3" ;;
 	esac
 	[ "$link" = "$1" ] || return 0

@@ -13,6 +13,8 @@ time_offset()
 
 time_source()
 {
+	time_source=chrony
+	! unit_has_process chrony || return 0
 	time_source=
 	set -- chrony ntpsec systemd-timesyncd
 	for time_state in $(systemctl is-active "$@"); do

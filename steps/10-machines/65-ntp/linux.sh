@@ -4,15 +4,20 @@ ntp_file=/etc/chrony/sources.d/bascule-site.sources
 # chrony's own. In timesyncd's files, an empty NTP= drops the servers before it.
 ntp_found()
 {
-	cat /etc/systemd/timesyncd.conf /etc/systemd/timesyncd.conf.d/*.conf /etc/ntpsec/ntp.conf /etc/ntp.conf \
-		2>/dev/null | awk '
+	local conf
+	set --
+	for conf in /etc/systemd/timesyncd.conf /etc/systemd/timesyncd.conf.d/*.conf /etc/ntpsec/ntp.conf \
+		/etc/ntp.conf; do
+		[ ! -f "$conf" ] || set -- "$@" "$conf"
+	done
+	[ $# -eq 0 ] || awk '
 		function keep(host) {
 			if (host ~ /debian[.]pool[.]ntp[.]org$|^127[.]127[.]/) return
 			if (host ~ /^[A-Za-z0-9:][A-Za-z0-9.:-]*$/) hosts = hosts " " host
 		}
 		sub(/^[ \t]*NTP[ \t]*=/, "") { if (!NF) hosts = ""; for (i = 1; i <= NF; i++) keep($i); next }
 		$1 == "server" || $1 == "pool" { keep($2 ~ /^-/ ? $3 : $2) }
-		END { print substr(hosts, 2) }'
+		END { print substr(hosts, 2) }' "$@"
 }
 
 # Sets $servers, and $ntp_text to the file that names them.

@@ -1,7 +1,11 @@
 # The first line of /proc/cpuinfo that has this label.
 parity_cpu()
 {
-	parity_text=$(grep -m1 "^$1[[:space:]]*:" /proc/cpuinfo)
+	while IFS= read -r parity_text; do
+		case $parity_text in
+		"$1"[[:space:]]*:* | "$1":*) break ;;
+		esac
+	done </proc/cpuinfo
 	parity_text=${parity_text#*: }
 }
 
@@ -33,7 +37,6 @@ check()
 	if [ "$line" = Y ]; then value node.apparmor enabled; else value node.apparmor disabled; fi
 	parity_nics
 	value node.nics "$parity_names"
-	# shellcheck disable=SC2016 # dpkg-query's own names
-	value node.versions "$(dpkg-query -W -f='${Package} ${Version}, ' \
-		corosync dlm-controld gfs2-utils open-iscsi pacemaker qemu-system-x86 sbd 2>/dev/null)"
+	package_versions corosync dlm-controld gfs2-utils open-iscsi pacemaker qemu-system-x86 sbd
+	value node.versions "$versions"
 }

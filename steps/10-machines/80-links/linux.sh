@@ -41,7 +41,7 @@ links_silent()
 	[ -n "$peers" ] || return 0
 	# shellcheck disable=SC2086 # a list of addresses
 	silent=$(fping -q -u -r 1 -t 1000 $peers 2>/dev/null)
-	silent=$(printf %s "$silent" | tr '\n' ' ')
+	[ -z "$silent" ] || silent=$(printf %s "$silent" | tr '\n' ' ')
 }
 
 links_answer()

@@ -10,9 +10,10 @@ define_names()
 # Identity of the machine and of its card, made from its name: the same wherever it starts.
 define_identity()
 {
-	define_sum=$(printf '%s' "$lun_wwid/$vm_name" | sha256sum)
-	define_uuid=$(printf %s "$define_sum" | sed -E 's/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).*/\1-\2-4\3-8\4-\5/')
-	define_mac=$(printf %s "$define_sum" | sed -E 's/^.{40}(..)(..)(..).*/\1:\2:\3/')
+	define_sum=$(printf '%s' "$lun_wwid/$vm_name" | sha256sum |
+		sed -E 's/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).{8}(..)(..)(..).*/\1-\2-4\3-8\4-\5 \6:\7:\8/')
+	define_uuid=${define_sum% *}
+	define_mac=${define_sum#* }
 }
 
 define_bits()

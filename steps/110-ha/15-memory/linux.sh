@@ -72,7 +72,14 @@ limits_figures()
 }
 
 # A cluster file without wishes has no step ha/wishes, which would delete the last ones.
-limits_has_old_wishes() { [ "${cluster_wishes:-}" = no ] && cib_find "$wishes_path"; }
+limits_has_old_wishes()
+{
+	[ "${cluster_wishes:-}" = no ] && cib_read || return
+	case $cib_xml in
+	*'"bascule-wish.'*) cib_find "$wishes_path" ;;
+	*) return 1 ;;
+	esac
+}
 
 check()
 {

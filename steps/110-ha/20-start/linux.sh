@@ -54,6 +54,10 @@ start_number()
 # Nodes where it failed, with the cluster's count: one more question, and only if there is something to tell.
 start_failures()
 {
+	case $cluster_xml in
+	*'<failure '*) ;;
+	*) return 0 ;;
+	esac
 	start_told=' '
 	while read -r line; do
 		case $line in

@@ -34,7 +34,8 @@ dns_record()
 	# What cannot be a host name has none.
 	case $1 in *[!A-Za-z0-9.-]*) return ;; esac
 	dns_reverse "$2"
-	printf '%s\n' "$1.$domain_name $dns_type $2 $reverse $zone $3" | tr '[:upper:]' '[:lower:]'
+	lower_case "$1.$domain_name $dns_type $2 $reverse $zone $3"
+	printf '%s\n' "$REPLY"
 }
 
 # Every member, the cluster's own address and every VM, each with one name.

@@ -40,7 +40,8 @@ check()
 	[ -n "$accounts" ] || fail unreadable || return
 	while IFS=$bascule_tab read -r accounts_node _ accounts_fqdn _; do
 		[ -n "$accounts_node" ] || continue
-		accounts_node=$(printf %s "$accounts_node $accounts_fqdn" | tr '[:upper:]' '[:lower:]')
+		lower_case "$accounts_node $accounts_fqdn"
+		accounts_node=$REPLY
 		# What is longer than a NetBIOS name is cut when the machine joins.
 		[ ${#accounts_node} -le $((16 + ${#accounts_fqdn})) ] ||
 			fail too-long "${accounts_node%% *}" || return

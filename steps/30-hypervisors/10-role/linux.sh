@@ -11,10 +11,11 @@ role_migration()
 {
 	role_lines=
 	migration_link "$node_name" || return 0
+	role_set=$(sed -n -e '/^#/d' -e '/# bascule /d' -e '/migration_/p' $role_conf 2>/dev/null)
 	for role_key in migration_address migration_host; do
-		role_own=$(sed -n -e "/# bascule /d" \
-			-e "s/^[[:space:]]*${role_key}[[:space:]]*=[[:space:]]*[\"']\([^\"']*\).*/\1/p" \
-			$role_conf 2>/dev/null)
+		role_own=
+		[ -z "$role_set" ] || role_own=$(printf '%s\n' "$role_set" |
+			sed -n "s/^[[:space:]]*${role_key}[[:space:]]*=[[:space:]]*[\"']\([^\"']*\).*/\1/p")
 		if [ -z "$role_own" ]; then
 			role_lines="$role_lines${role_lines:+
 }$role_key = \"$link\" $role_mark"
@@ -79,8 +80,8 @@ check()
 	fi
 	role_acceleration
 	value node.acceleration "$acceleration"
-	# shellcheck disable=SC2016 # dpkg-query's own names
-	value node.hypervisor "$(dpkg-query -W -f='${Package} ${Version}, ' libvirt-daemon qemu-system-x86 2>/dev/null)"
+	package_versions libvirt-daemon qemu-system-x86
+	value node.hypervisor "$versions"
 }
 
 # Links instead of "systemctl enable", which runs through the old init scripts as well.

@@ -53,19 +53,7 @@ switch_sysctl_text()
 switch_other() { nic_keeper "$nic" || nic_keeper "$hypervisor_switch"; }
 
 # The address, on LINK, and usable?
-switch_address_on()
-{
-	while read -r _ _ _ switch_have switch_flags; do
-		[ "$switch_have" = "$address" ] || continue
-		case " $switch_flags " in
-		*' tentative '* | *' dadfailed '*) ;;
-		*) return 0 ;;
-		esac
-	done <<-EOF
-	$(ip -o address show dev "$1" 2>/dev/null)
-	EOF
-	return 1
-}
+switch_address_on() { nic_has "$1" "$address"; }
 
 # The bridge as it is now.
 switch_now()

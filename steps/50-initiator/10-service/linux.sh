@@ -13,13 +13,13 @@ service_alias()
 	return 1
 }
 
-service_named() { grep -qsxF "InitiatorName=$node_iqn" $service_file; }
+service_named() { file_has $service_file "InitiatorName=$node_iqn"; }
 
 # iscsid reads its name once, when it starts.
 service_runs()
 {
 	first_line /run/iscsid.pid && [ -d "/proc/$line" ] &&
-		[ -z "$(find $service_file -newer /run/iscsid.pid)" ]
+		[ ! $service_file -nt /run/iscsid.pid ]
 }
 
 service_lasting() { [ -L $service_wants/iscsid.service ] && [ -L $service_wants/open-iscsi.service ]; }

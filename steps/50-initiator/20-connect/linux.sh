@@ -14,6 +14,7 @@ connect_each()
 # The sessions with this target (of two paths: on this one) that are logged in: $sessions (how many), $session (the last).
 connect_sessions()
 {
+	! reads_recall "connect_sessions $target_iqn $address" || return 0
 	sessions=0
 	session=
 	for connect_dir in /sys/class/iscsi_session/session*; do
@@ -24,7 +25,7 @@ connect_sessions()
 		session=$connect_dir
 		sessions=$((sessions + 1))
 	done
-	[ $sessions -gt 0 ]
+	[ $sessions -gt 0 ] && reads_keep "connect_sessions $target_iqn $address" sessions session
 }
 
 # The disk that came through the session under this LUN's number: $disk.
@@ -135,11 +136,9 @@ connect_timeouts='session\.timeo\.replacement_timeout|conn\[0\]\.timeo\.login_ti
 
 connect_recorded()
 {
-	if ! reads_recall "connect_recorded $file"; then
-		connect_text=$(grep -E "^node\\.($connect_timeouts) =" "$file" | sort -r)
-		reads_keep "connect_recorded $file" connect_text
-	fi
-	[ "$connect_text" = "$(connect_patience)" ]
+	! reads_recall "connect_recorded $file" || return 0
+	connect_text=$(grep -E "^node\\.($connect_timeouts) =" "$file" | sort -r)
+	[ "$connect_text" = "$(connect_patience)" ] && reads_keep "connect_recorded $file" connect_text
 }
 
 # The same of the session that is open, and of the disk: the rule of initiator/service sees to its tries.
@@ -211,7 +210,7 @@ connect_path_holds()
 		away=$portal
 		return 0
 	fi
-	[ $sessions -eq 1 ] || fail two-sessions "$target_name" "$sessions" || return
+	[ "$sessions" -eq 1 ] || fail two-sessions "$target_name" "$sessions" || return
 	connect_disk || todo no-disk "$lun_name" "$lun_number" || return
 	connect_wwid || todo no-wwid "$lun_name" || return
 	[ "${first_wwid:=$wwid}" = "$wwid" ] || fail other-disk "$lun_name" "$portal" || return

@@ -33,19 +33,19 @@ quorum_values()
 	value lun.nonce "$sbd_uuid"
 }
 
-# Prints yes if the running cluster uses it as an SBD device, on this node or on another.
+# True if the running cluster uses it as an SBD device, on this node or on another.
 quorum_held()
 {
-	[ -z "${lun_served:-}" ] || { echo yes && return; }
+	[ -z "${lun_served:-}" ] || return 0
 	sbd_watching
-	[ -n "$daemons" ] && ! lun_no_mailbox && echo yes || echo no
+	[ -n "$daemons" ] && ! lun_no_mailbox
 }
 
 check()
 {
 	lun_need || return
 	have sbd || todo no-sbd || return
-	value lun.held "$(quorum_held)"
+	if quorum_held; then value lun.held yes; else value lun.held no; fi
 	quorum_look || return
 	[ "$lun_state" != leaving ] || todo given-up "$lun_name" || return
 	case $found in

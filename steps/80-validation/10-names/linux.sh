@@ -52,12 +52,48 @@ names_dns()
 	[ "$names_at" = "$2" ] || warn dns "$node_name" "$1" "$2"
 }
 
+names_note()
+{
+	names_list="$names_list $1"
+	names_addresses="$names_addresses $2"
+}
+
+# True if one getent finds all names at their addresses. The first line of each answer ends with a name.
+names_all_found()
+{
+	local found='' address name
+	# shellcheck disable=SC2086 # lists of words
+	while read -r address _ name; do
+		[ -z "$name" ] || found="$found $address"
+	done <<-EOF
+	$(getent $names_how ahosts $names_list)
+	EOF
+	[ "$found" = "$names_addresses" ]
+}
+
+# True if one getent finds all addresses under their names.
+names_all_back()
+{
+	local found='' name
+	# shellcheck disable=SC2086 # a list of addresses
+	while read -r _ name _; do
+		found="$found $name"
+	done <<-EOF
+	$(getent hosts $names_addresses)
+	EOF
+	[ "$found" = "$names_list" ]
+}
+
 # First all ways of this machine, the own file first; then the name servers alone.
+# Names are looked up one by one only if something differs.
 check()
 {
 	names_how=
-	names_all names_pair || return
+	names_list=
+	names_addresses=
+	names_all names_note
+	{ names_all_found && names_all_back; } || names_all names_pair || return
 	dc_find || [ "${domain_mode:-}" = existing ] || return 0
 	names_how='-s hosts:dns'
-	names_all names_dns
+	names_all_found || names_all names_dns
 }

@@ -179,7 +179,7 @@ check()
 		paths_judge "$paths_each" "$(paths_try "$paths_each" $paths_list)" || return
 	done
 	paths_cable
-	if pidof -s corosync >/dev/null; then
+	if corosync_up; then
 		paths_running
 	elif [ "${cluster_adopted:-}" = yes ]; then
 		paths_ports

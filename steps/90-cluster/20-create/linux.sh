@@ -140,7 +140,7 @@ create_mailbox_text()
 # cluster/quorum. Is there another one to be left?
 create_other_mailbox()
 {
-	! pidof -s corosync >/dev/null && quorum_named || return
+	! corosync_up && quorum_named || return
 	quorum_told
 	[ "$boxes" != "$named" ]
 }
@@ -204,6 +204,7 @@ create_strays()
 	there=
 	for line in $cluster_xml; do
 		case $line in
+		*'</nodes>') break ;;
 		*'<node '*' online='*) xml_get name || continue ;;
 		*) continue ;;
 		esac
@@ -274,7 +275,7 @@ check()
 	create_strays
 	[ -z "$gone$there" ] || todo remembered "$gone${gone:+${there:+ }}$there" || return
 	! first_start_left || todo first-start || return
-	vote_tell
+	if [ -n "$quorum_vote" ]; then vote_tell; else value cluster.vote no; fi
 	create_linked || warn link-down "$node_name"
 }
 
@@ -289,7 +290,18 @@ create_unvote()
 }
 
 # Every link to every peer is up.
-create_linked() { reads_once corosync-cfgtool -n 2>/dev/null | awk '/LINK:/ && !/ connected/ { exit 1 }'; }
+create_linked()
+{
+	local - IFS="$bascule_newline" link_line
+	set -f
+	reads_get corosync-cfgtool -n 2>/dev/null
+	for link_line in $REPLY; do
+		case $link_line in
+		*LINK:*' connected'*) ;;
+		*LINK:*) return 1 ;;
+		esac
+	done
+}
 
 create_sbd_file()
 {
@@ -304,32 +316,52 @@ create_sbd_file()
 }
 
 # SBD gives up if its start takes longer than the watchdog time-out, and allocating a slot takes seconds. So a node
-# that has never been a member gets its slots first.
+# that has never been a member gets its slots first. Only a Pacemaker that has run leaves a signature of its CIB.
 create_slots()
 {
-	[ ! -e /var/lib/pacemaker/cib/cib.xml ] || return 0
+	[ ! -e /var/lib/pacemaker/cib/cib.xml.sig ] || return 0
 	quorum_told
 	for dev in $boxes; do
 		run sbd -d "$dev" allocate "$node_name" || fail no-slot "$node_name" "$dev" || return
 	done
 }
 
-create_start()
+create_prepare()
 {
-	create_slots || return
 	for create_module in dlm gfs2; do
 		run modprobe $create_module || return
 	done
 	[ "$create_new" = no ] || first_start_prepare || fail not-started "$node_name" || return
-	{ [ "$create_new" = no ] && create_lasting; } || create_enable || return
+	{ [ "$create_new" = no ] && create_lasting; } || create_enable
+}
+
+# sbd mostly sleeps while it allocates a slot, so the rest is prepared meanwhile.
+create_start()
+{
+	local slots_pid prepared
+	create_slots &
+	slots_pid=$!
+	create_prepare
+	prepared=$?
+	wait $slots_pid && [ $prepared -eq 0 ] || return 1
 	run systemctl start pacemaker || fail not-started "$node_name"
 }
 
 # A running cluster takes the new list of its nodes in when every node has it.
 create_reload()
 {
-	pidof -s corosync >/dev/null || return 0
+	corosync_up || return 0
 	run corosync-cfgtool -R
+}
+
+# Writes corosync.conf, and reloads it if it has changed.
+create_configure()
+{
+	printf '%s\n' "$create_want" | put_file $corosync_conf 644
+	case $? in
+	0) create_reload ;;
+	2) return 1 ;;
+	esac
 }
 
 create_member()
@@ -390,6 +422,16 @@ create_forget()
 	[ -z "$gone" ]
 }
 
+# The first start of a new cluster. If it is interrupted, the check finds what is left of its settings.
+create_form()
+{
+	local look_share=1
+	first_start_pings && create_start || return
+	until_true 60 first_start_elected || : # the next wait decides
+	until_true 240 all_online || fail alone "$node_name" "${members# }" || return
+	create_configure
+}
+
 files()
 {
 	printf '%s\n' "$create_want" | show_file $corosync_conf
@@ -412,15 +454,13 @@ apply()
 	file_keep corosync.conf $corosync_conf || return
 	create_sbd_file || return
 	create_unvote || return
-	printf '%s\n' "$create_want" | put_file $corosync_conf 644
-	case $? in
-	0) create_reload || return ;;
-	2) return 1 ;;
-	esac
+	create_configure || return
 	if [ $create_ran = yes ]; then
 		create_lasting || create_enable || return
 		until_settled 240 create_member || fail alone "$node_name" "${members# }" || return
 		until_settled 60 create_forget || fail remembered "$gone" || return
+	elif [ $create_new = yes ]; then
+		create_form || return
 	else
 		until_settled 240 create_awaited || fail not-awaited "$create_peer" "$node_name" || return
 		create_start || return

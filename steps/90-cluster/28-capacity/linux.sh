@@ -46,9 +46,10 @@ capacity_get()
 
 # Sets $capacity_mib to the memory that Pacemaker should have. MemTotal changes a little with each kernel, so a
 # stored figure within 1% stays. So does one that cannot be lowered without moving or stopping a VM.
+# Call capacity_get first.
 capacity_memory()
 {
-	memory_here && memory_read || return
+	memory_here && memory_parse || return
 	capacity_mib=$((memory_kib / 1024))
 	memory_size "$node_name" || return 0
 	capacity_stored=$memory_mib
@@ -76,8 +77,10 @@ check()
 	[ "$task_undo" != yes ] || return 7
 	! by_hand || return 0
 	cluster_look || todo no-cluster "$node_name" || return
+	capacity_id=
+	capacity_get || [ -n "$cib_xml" ] || return
 	capacity_memory || return
-	capacity_get || todo no-capacity "$node_name" "$capacity_mib" || return
+	[ -n "$capacity_id" ] || todo no-capacity "$node_name" "$capacity_mib" || return
 	while read -r capacity_name capacity_want; do
 		cib_value "$capacity_cib" "$capacity_name"
 		[ "$text" = "$capacity_want" ] || todo no-capacity "$node_name" "$capacity_mib" || return

@@ -254,21 +254,6 @@ fencing_xml()
 	printf '<rsc_defaults><meta_attributes id="rsc-defaults"><nvpair id="rsc-stickiness" name="resource-stickiness" value="100"/></meta_attributes></rsc_defaults>'
 }
 
-fencing_slots()
-{
-	fencing_sysconfig
-	device_rest=$sbd_devices\;
-	while [ -n "$device_rest" ] && [ "$device_rest" != ';' ]; do
-		slots=$(sbd -d "${device_rest%%;*}" list) || fail no-mailbox "${device_rest%%;*}" || return
-		for fencing_node in $nodes_in; do
-			printf '%s\n' "$slots" | grep -q "[[:space:]]${fencing_node}[[:space:]]" ||
-				run sbd -d "${device_rest%%;*}" allocate "$fencing_node" ||
-				fail no-slot "$fencing_node" || return
-		done
-		device_rest=${device_rest#*;}
-	done
-}
-
 fencing_up()
 {
 	cluster_look || return
@@ -282,7 +267,6 @@ apply()
 {
 	fencing_names
 	cluster_look || fail no-cluster "$node_name" || return
-	fencing_slots || return
 	fencing_cib=$(cibadmin --query --scope configuration) || return
 	fencing_favour
 	fencing_listed
@@ -294,7 +278,7 @@ apply()
 	*'op_key="fencing_start'*) cib_write crm_resource --cleanup --resource fencing 2>&1 ;;
 	esac
 	cluster_settle fencing@
-	until_settled 120 fencing_up || fail not-started
+	until_true 120 fencing_up || fail not-started
 }
 
 # The device goes only when nothing is left that it protects; that the cluster wants fencing stays.

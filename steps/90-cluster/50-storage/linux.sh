@@ -100,9 +100,10 @@ check()
 {
 	cluster_need || return
 	lun_need || return
-	lun_point
-	! by_hand || storage_as_made
+	lun_resources
+	! by_hand || { lun_point; storage_as_made; }
 	storage_told || todo no-resource "$lun_name" || return
+	by_hand || lun_point
 	[ "$storage_device" -ef "/dev/$disk" ] || fail device "$point" "$storage_device" || return
 	by_hand || drained_remark || return
 	for storage_node in $members; do
@@ -173,9 +174,9 @@ storage_xml()
 
 apply()
 {
-	cluster_look || fail no-cluster "$node_name" || return
+	cluster_up || fail no-cluster "$node_name" || return
 	lun_need || return
-	lun_point
+	lun_resources
 	lun_content
 	[ "$content_uuid" = "$lun_fsuuid" ] || fail other "$lun_name" "$content" || return
 	point_table || fail no-cluster "$node_name" || return

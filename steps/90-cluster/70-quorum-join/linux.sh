@@ -1,6 +1,6 @@
 check()
 {
-	cluster_look || todo no-cluster "$node_name" || return
+	cluster_up || todo no-cluster "$node_name" || return
 	quorum_find || return
 	! quorum_untold || todo not-told "$untold" "$node_name" || return
 	quorum_watching "$named" || todo not-watched "$node_name" "$quorum_box"

@@ -1,6 +1,6 @@
 check()
 {
-	cluster_look || todo no-cluster "$node_name" || return
+	cluster_up || todo no-cluster "$node_name" || return
 	quorum_find || return
 	quorum_told
 	[ "$boxes" = "$named" ] || todo others "$node_name" "$boxes" || return

@@ -19,11 +19,12 @@ trial_untested()
 {
 	untested=
 	together=no
-	trial_old=$(trial_attribute bascule-switched)
+	cib_node_value "$node_name" bascule-switched
+	trial_old=$text
 	! power_level "$node_name" all || ! trial_earlier "$trial_old" || together=yes
 	for level in bmc outlets; do
 		power_level "$node_name" $level || continue
-		trial_earlier "$trial_old" || trial_earlier "$(trial_attribute "$power_note")" ||
+		trial_earlier "$trial_old" || { cib_node_value "$node_name" "$power_note" && trial_earlier "$text"; } ||
 			untested="$untested${untested:+ }$level"
 	done
 	[ -n "$untested" ]

@@ -9,8 +9,10 @@
 # There the listener uses a raw socket, which gets a copy of what the firewall has let in, and the sender sends
 # only a SYN. The handshake is never completed, so the service sees nothing. UDP is always heard in this way.
 use strict;
-use warnings;
-use Socket qw(:DEFAULT :addrinfo SOCK_NONBLOCK MSG_DONTWAIT IPPROTO_TCP IPPROTO_UDP);
+
+# Only the compiled part of Socket is needed. `use Socket` would make Perl start several times as slowly.
+package Socket;
+BEGIN { require XSLoader; XSLoader::load('Socket') }
 
 my $SO_ATTACH_FILTER = 26;
 my $MARK = '@ports';
