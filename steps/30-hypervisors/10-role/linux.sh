@@ -17,8 +17,7 @@ role_migration()
 		[ -z "$role_set" ] || role_own=$(printf '%s\n' "$role_set" |
 			sed -n "s/^[[:space:]]*${role_key}[[:space:]]*=[[:space:]]*[\"']\([^\"']*\).*/\1/p")
 		if [ -z "$role_own" ]; then
-			role_lines="$role_lines${role_lines:+
-}$role_key = \"$link\" $role_mark"
+			role_lines="$role_lines${role_lines:+$bascule_newline}$role_key = \"$link\" $role_mark"
 		elif [ "$role_own" != "$link" ]; then
 			warn own-address "$node_name" $role_key "$role_own" "$link"
 		fi

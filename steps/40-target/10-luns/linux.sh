@@ -116,7 +116,7 @@ check()
 	! by_hand || luns_as_made || todo no-lun "$lun_number" "$target_name" || return
 	luns_free || return
 	luns_store || todo no-store "$lun_name" || return
-	luns_mapped || todo no-lun "$lun_number" "$target_name" || return
+	[ -n "$mapped" ] || todo no-lun "$lun_number" "$target_name" || return
 	luns_unmapped
 	[ -z "$unmapped" ] || todo unmapped "$lun_name" "$unmapped" || return
 	luns_reservations || todo no-reservations "$line" || return

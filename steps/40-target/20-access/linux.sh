@@ -124,8 +124,9 @@ check()
 	done
 	access_left
 	[ -z "$left" ] || todo still-let-in "$left" || return
+	access_sockets=$(ss -Hltn)
 	for portal in $portals; do
-		word_in "$portal" "$(ss -Hltn)" || todo silent "$portal" || return
+		word_in "$portal" "$access_sockets" || todo silent "$portal" || return
 	done
 	grep -qs "${initiators##* }" /etc/rtslib-fb-target/saveconfig.json || todo unsaved
 }

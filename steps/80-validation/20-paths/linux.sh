@@ -21,7 +21,10 @@ paths_add()
 # The card by which an address is reached here: $card.
 paths_card()
 {
-	card=$(ip route get "$1" 2>/dev/null)
+	case $paths_routes in
+	*"$bascule_newline$1 "*) card=" ${paths_routes#*"$bascule_newline$1 "}" ;;
+	*) card=$(ip route get "$1" 2>/dev/null) ;;
+	esac
 	card=${card#* dev }
 	card=${card%% *}
 }
@@ -37,6 +40,7 @@ paths_mine()
 paths_find()
 {
 	sizes=
+	paths_targets=
 	cluster_nodes
 	paths_networks=' '
 	while IFS=$bascule_tab read -r _ paths_network _ paths_address _; do
@@ -51,18 +55,23 @@ paths_find()
 		*) continue ;;
 		esac
 		paths_mine "$paths_network" || continue
-		paths_card "${paths_address%/*}"
-		paths_add "${paths_address%/*}" "$card"
+		paths_targets="$paths_targets ${paths_address%/*}"
 	done <<-EOF
 	$addresses
 	EOF
 	while IFS=$bascule_tab read -r _ _ paths_portal _; do
 		case ${paths_portal:--} in -) continue ;; esac
-		paths_card "$paths_portal"
-		paths_add "$paths_portal" "$card"
+		paths_targets="$paths_targets $paths_portal"
 	done <<-EOF
 	$targets
 	EOF
+	# One process finds all routes. paths_card asks again for an address that ip spells differently.
+	# shellcheck disable=SC2086 # a list of addresses
+	paths_routes=$bascule_newline$(printf 'route get %s\n' $paths_targets | ip -force -batch - 2>/dev/null)
+	for paths_address in $paths_targets; do
+		paths_card "$paths_address"
+		paths_add "$paths_address" "$card"
+	done
 }
 
 # Whole packets of SIZE to each ADDRESS; the quickest of three answers counts, in whole milliseconds.

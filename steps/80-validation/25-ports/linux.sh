@@ -28,11 +28,17 @@ ports_find()
 {
 	ports_paths=
 	ports_port=5405
+	# shellcheck disable=SC2016 # for the peer's shell
+	ports_in_use='"$(pidof -s corosync)"'
 	for ports_use in heartbeat enterprise; do
 		node_link "$node_name" $ports_use || continue
 		ports_from=$link
 		node_link "$1" $ports_use || continue
-		ports_linked "$link" || ports_add udp $ports_port "$ports_from" "$link"
+		if ports_linked "$link"; then
+			ports_in_use=yes
+		else
+			ports_add udp $ports_port "$ports_from" "$link"
+		fi
 		[ $ports_port != 5405 ] || ports_add tcp 21064 "$ports_from" "$link"
 		ports_port=$((ports_port + 1))
 	done
@@ -51,7 +57,7 @@ ports_test()
 	printf '%s\n' "$ports_program" |
 		ssh -T -o BatchMode=yes -o StrictHostKeyChecking=yes -o ConnectTimeout=20 -o ServerAliveInterval=10 \
 			-o ServerAliveCountMax=2 -o "$peer_kex" -S "$peer_socket" "root@$1" \
-			"perl - listen $ports_seconds \"\$(pidof -s corosync)\"$ports_paths" 2>&1 |
+			"perl - listen $ports_seconds $ports_in_use$ports_paths" 2>&1 |
 		perl -e "$ports_program" send 2>&1 | while read -r line; do printf '%s\n' "$1 $line"; done
 }
 
