@@ -31,7 +31,7 @@ floor()
 		{
 			printf "ports=\$(cat <<'END'\n%s\nEND\n)\n" \
 				"$(cat "$top"/steps/*-validation/*-ports/files/ports.pl)"
-			cat "$top/tests/bench/check-floor.sh"
+			cat "$top/steps/lib/ports.sh" "$top/tests/bench/check-floor.sh"
 		} | on "$node" 'sh -c "$(cat)"' &
 		pids="$pids $!"
 	done

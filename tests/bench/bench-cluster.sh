@@ -420,7 +420,8 @@ own_timeline()
 			from: ((map(select(.state == "applying"))[0].at_ms // null)),
 			to: ((map(select(.state == "changed" or .state == "failed"))[-1].at_ms // null))}
 			| select(.from != null and (.from - $t) / 1000 < $until)
-			| [(.from - $t) / 1000, ((.to // .from) - $t) / 1000, .task] | @tsv)' |
+			| [(.from - $t) / 1000, (if .to then (.to - $t) / 1000 else $until end), .task]
+			| @tsv)' |
 		sort -k1,1n | awk -F'\t' '/^#/ { print; next } { printf "#   %7.1f s at %7.1f  %s\n", $2 - $1, $1, $3 }'
 }
 

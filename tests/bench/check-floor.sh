@@ -1,7 +1,8 @@
 #!/bin/sh
 # The floor of `bascule check` on etc/servers.ini in the lab: one node's questions to other programs, each asked once.
 # No answer is read and no file is compared, so any check that keeps these questions takes longer.
-# Run by bench-check.sh on each node. $ports is the text of validation/ports' program. Ends with 1 if a question fails.
+# Run by bench-check.sh on each node, after steps/lib/ports.sh. $ports is the text of validation/ports' program.
+# Ends with 1 if a question fails.
 set -eu
 PATH=/usr/sbin:/usr/bin:/sbin:/bin
 exec >/dev/null
@@ -24,6 +25,7 @@ controller()
 
 domain()
 {
+	if ports_closed 10 192.168.1.100 udp/53 tcp/53 tcp/88 udp/389 tcp/389 tcp/464 tcp/3268; then return 1; fi
 	adcli testjoin -D cluster.lan -S srv-clust.cluster.lan
 	getent passwd administrator
 	set -- srv-clust.cluster.lan hv-1.cluster.lan hv-2.cluster.lan cluster-1.cluster.lan
@@ -67,13 +69,21 @@ cluster()
 	bash -c 'exec 3<>/dev/tcp/192.168.1.222/1717 && echo "?" >&3 && read -r _ <&3'
 }
 
-every_node
 case $(uname -n) in
 hv-1) set -- 1 2 ;;
 hv-2) set -- 2 1 ;;
-*) controller && exit ;;
+*)
+	every_node
+	controller
+	exit
+	;;
 esac
-domain
+# The questions that wait for other machines run in parallel with the others.
+{
+	domain
+	peer "$@"
+} &
+every_node
 luns
-peer "$@"
 cluster
+wait $!
