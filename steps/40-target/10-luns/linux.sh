@@ -72,7 +72,7 @@ luns_busy()
 # LIO keeps reservations that shall survive a power loss in this folder, but does not make it.
 luns_reservations() { ! first_line $luns_lio/dbroot || [ -d "$line/pr" ]; }
 
-# What must not be touched because it belongs to somebody else.
+# Fails if the LUN's name, number or file is in other use. Sets $mapped and $luns_size.
 luns_free()
 {
 	if luns_store && ! luns_mine; then
