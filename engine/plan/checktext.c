@@ -121,7 +121,8 @@ piece_keep(struct pieces *p, struct piece *piece)
 
 		if (!len)
 			continue;
-		p->python |= word_is(at, len, "step_python") || word_is(at, len, "step_python_stdlib") ||
+		p->python |= word_is(at, len, "step_python") ||
+			     word_is(at, len, "step_python_stdlib") ||
 			     word_is(at, len, "bascule_python");
 		p->files |= word_is(at, len, "step_file");
 		vec_each(f, &p->all)
