@@ -121,9 +121,7 @@ piece_keep(struct pieces *p, struct piece *piece)
 
 		if (!len)
 			continue;
-		p->python |= word_is(at, len, "step_python") ||
-			     word_is(at, len, "step_python_stdlib") ||
-			     word_is(at, len, "bascule_python");
+		p->python |= word_is(at, len, "step_python") || word_is(at, len, "bascule_python");
 		p->files |= word_is(at, len, "step_file");
 		vec_each(f, &p->all)
 			if (!f->kept && piece_fits(f, at, len))

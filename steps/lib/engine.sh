@@ -154,10 +154,6 @@ have() { command -v "$1" >/dev/null 2>&1; }
 # shellcheck disable=SC2120 # not every step has arguments for it
 step_python() { python3 -c "$bascule_python" "$@"; }
 
-# step_python_stdlib ARG…
-# Like step_python, for a program that imports only Python's standard library. It starts faster.
-step_python_stdlib() { python3 -I -S -c "$bascule_python" "$@"; }
-
 # step_file NAME
 # Prints files/NAME of the step's folder. Returns 1 if there is none. The engine sends these files as the
 # function bascule_files.

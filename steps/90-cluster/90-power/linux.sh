@@ -1,7 +1,6 @@
 power_cib()
 {
-	cibadmin --query --scope configuration |
-		step_python_stdlib "$1" "$fences" "$fence_params" "${node_untested_all:-}"
+	cibadmin --query --scope configuration | step_python "$1" "$fences" "$fence_params" "${node_untested_all:-}"
 }
 
 # Reads $power_used, the devices that have passed their test.
