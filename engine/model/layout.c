@@ -38,6 +38,17 @@ layout_is_hypervisor(const struct layout *l, size_t host)
 	return (int)host != l->storage;
 }
 
+bool
+layout_suits_fast_timers(const struct layout *l)
+{
+	if (l->f->platform != PLATFORM_LINUX || l->f->world == WORLD_LAB)
+		return false;
+	for (size_t h = 0; h < l->f->hosts.n; h++)
+		if (layout_is_hypervisor(l, h) && l->f->hosts.at[h].guest)
+			return false;
+	return true;
+}
+
 /* NULL if the number stands for no interface. */
 static const struct found_nic *
 nic_at(const struct layout *l, int id)

@@ -39,5 +39,7 @@ struct layout *layout_make(const struct findings *f, struct err *err);
 /* The wire of an interface: equal numbers mean the same wire. */
 int layout_wire(const struct layout *l, size_t host, const struct found_nic *nic);
 bool layout_is_hypervisor(const struct layout *l, size_t host);
+/* True for Linux on physical servers. Virtual machines can stall for seconds. */
+bool layout_suits_fast_timers(const struct layout *l);
 
 #endif

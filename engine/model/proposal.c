@@ -136,17 +136,13 @@ proposal_console_iqn(const struct findings *f, char out[IQN_SIZE])
 
 /* ---- sections ---- */
 
-/* Virtual machines can stall for seconds, so they keep the slower defaults. */
 static void
 timers_propose(struct proposal *p, const struct layout *l)
 {
 	struct model m;
 
-	if (l->f->platform != PLATFORM_LINUX || l->f->world == WORLD_LAB)
+	if (!layout_suits_fast_timers(l))
 		return;
-	for (size_t h = 0; h < l->f->hosts.n; h++)
-		if (layout_is_hypervisor(l, h) && l->f->hosts.at[h].guest)
-			return;
 	model_init(&m);
 	timers_set_fast(&m);
 	const struct cluster *c = &m.cluster;

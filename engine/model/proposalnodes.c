@@ -5,6 +5,7 @@
 
 #include "base/nls.h"
 #include "base/text.h"
+#include "engine/model/timers.h"
 
 static const char *const net_names[LAYOUT_NETS] = { "enterprise", "heartbeat", "storage" };
 
@@ -262,5 +263,7 @@ proposal_fences(struct proposal *p, const struct layout *l)
 		proposal_line(p, "agent = fence_ipmilan\nnode = %s\nip = %s\nlanplus = yes",
 			      host->name, host->bmc_address);
 		proposal_line(p, "username = %s\npassword = ask", bmc_user(host->vendor));
+		if (layout_suits_fast_timers(l))
+			proposal_line(p, "%s", TIMERS_FAST_IPMI);
 	}
 }

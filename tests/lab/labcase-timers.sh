@@ -8,7 +8,7 @@ fast_file()
 		-e '/^\[domain\]$/,/^$/d; s/^roles = dc storage$/roles = storage/' \
 		-e 's/^\[quorum\]$/&\nvote = srv-clust/' "$top_srcdir/etc/tutorial.ini"
 	echo
-	bmc_sections | sed 's/^agent = .*/&\nipmitool_timeout = 1/'
+	bmc_sections | sed 's/^agent = .*/&\nipmitool_timeout = 1\npower_wait = 1/'
 }
 
 token_in_use() { on "$at" 'corosync-cmapctl -g runtime.config.totem.token' | sed 's/.* = //'; }

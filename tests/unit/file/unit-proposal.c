@@ -153,8 +153,11 @@ test_straight_cables(void **state)
 	cable(0, "eno2", 1, "eno2");
 	cable(0, "eno3", 1, "eno3");
 	rows(0, "hears|eno1|198.51.100.20;hears|eno2|198.51.100.20;host|guest|yes");
+	rows(1, "host|bmc|yes;host|bmc_address|192.0.2.13");
 	propose();
 	assert_null(strstr(p.text.s, "token ="));
+	has("agent = fence_ipmilan\n");
+	assert_null(strstr(p.text.s, "power_wait"));
 	has("nic.eno3 = heartbeat 10.10.10.12/24\nnic.eno2 = storage 198.51.100.12/24\n");
 	assert_false(*warning("crossed") || *warning("untested"));
 }
@@ -295,6 +298,7 @@ test_domain_bmc_and_initiators(void **state)
 	has("name = corp.example\n");
 	assert_int_equal(m.fences.n, 1);
 	has("ip = 192.0.2.13\nlanplus = yes\nusername = root\npassword = ask\n");
+	has("password = ask\nipmitool_timeout = 1\npower_wait = 1\n");
 	assert_true(*warning("fence.bmc-kvm-a"));
 	assert_string_equal(m.cluster.address, "192.0.2.14");
 	model_node_iqn(&m, &m.nodes.at[0], iqn);
