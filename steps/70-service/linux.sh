@@ -5,16 +5,11 @@ install_journal=/etc/systemd/journald.conf.d/bascule.conf
 install_flush=systemd-journal-flush.service
 install_restarts=/etc/needrestart/conf.d/bascule.conf
 
-# An update of these source packages restarts the cluster under its VMs, on all nodes at the same hour, or mixes
-# the versions of a daemon and its libraries.
-install_held='corosync corosync-qdevice dlm kronosnet pacemaker sbd'
-
-# Sets $loose to the installed packages that are built from them and not held. Returns 1 if there is none.
+# Sets $loose to the installed packages of the cluster that are not held. Returns 1 if there is none.
 install_loose()
 {
-	loose=$(dpkg-query -W -f='${Package}=${db:Status-Want}=${db:Status-Status}=${source:Package}\n' 2>/dev/null |
-		awk -F= -v held=" $install_held " '$2 != "hold" && $3 == "installed" &&
-			(index(held, " " $1 " ") || index(held, " " $4 " ")) { printf "%s%s", blank, $1; blank = " " }')
+	package_read
+	loose=$package_loose
 	[ -n "$loose" ]
 }
 

@@ -18,9 +18,11 @@ quorum_told()
 # Sets $quorum_disks to the disks that have an SBD watcher.
 quorum_watchers()
 {
+	local line REPLY
 	! reads_recall quorum_watchers || return 0
 	quorum_disks=
-	for quorum_pid in $(pidof sbd); do
+	sbd_inquisitor && first_line "/proc/$REPLY/task/$REPLY/children" || line=$(pidof sbd)
+	for quorum_pid in $line; do
 		# A watcher's title is one argument, and has no newline.
 		quorum_line=
 		read -r quorum_line 2>/dev/null <"/proc/$quorum_pid/cmdline"

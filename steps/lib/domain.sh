@@ -27,7 +27,12 @@ dc_find()
 
 # realm_name
 # Sets $realm to the Kerberos realm. Reads $domain_name.
-realm_name() { realm=$(printf %s "$domain_name" | tr '[:lower:]' '[:upper:]'); }
+realm_name()
+{
+	local REPLY
+	upper_case "$domain_name"
+	realm=$REPLY
+}
 
 # resolver_file
 # Sets $resolver to the file that configures this node's name servers.

@@ -183,6 +183,22 @@ lower_case()
 	esac
 }
 
+# upper_case TEXT
+# Sets $REPLY to a short text with its ASCII letters in upper case, without a fork.
+upper_case()
+{
+	local upper_rest="$1" upper_letter upper_pairs=aAbBcCdDeEfFgGhHiIjJkKlLmMnNoOpPqQrRsStTuUvVwWxXyYzZ
+	REPLY=
+	while [ -n "$upper_rest" ]; do
+		case $upper_rest in
+		[a-z]*) upper_letter=${upper_pairs#*"${upper_rest%"${upper_rest#?}"}"} ;;
+		*) upper_letter=$upper_rest ;;
+		esac
+		REPLY=$REPLY${upper_letter%"${upper_letter#?}"}
+		upper_rest=${upper_rest#?}
+	done
+}
+
 # by_hand
 # True if a trainee's work is being checked. The check then accepts any correct configuration, whatever its
 # names. Reads $task_by_hand.

@@ -85,12 +85,23 @@ fence_installed()
 	file_is "$fence_commands/$device" "$(fence_command "$fence_secrets/fencing-$device")"
 }
 
+# sbd_inquisitor
+# Sets $REPLY to the process id in sbd's pid file. Returns 1 unless that process is the sbd daemon. It needs no
+# fork. If it is false, ask pidof: the daemon may have been started without that file.
+sbd_inquisitor()
+{
+	local line
+	first_line /run/sbd.pid && REPLY=$line && first_line "/proc/$line/cmdline" || return
+	[ "${line#sbd: inquisitor}" != "$line" ]
+}
+
 # sbd_watching
 # Sets $daemons to the process id of the sbd daemon, or to "". An sbd that runs as a one-off command does not
 # count.
 sbd_watching()
 {
-	local daemon_pid
+	local daemon_pid REPLY
+	sbd_inquisitor && daemons=$REPLY && return
 	! reads_recall sbd_watching || return 0
 	daemons=
 	for daemon_pid in $(pidof sbd); do

@@ -103,19 +103,20 @@ ssh_doors()
 	done
 }
 
-# nic_sysctl NIC KEY
-# Prints the name of the interface's IPv4 setting for /etc/sysctl.d, with slashes if NIC contains a dot.
-nic_sysctl()
+# nic_arp_lines NIC
+# Prints the lines for /etc/sysctl.d by which the interface uses only its own addresses in ARP.
+nic_arp_lines()
 {
+	local arp_prefix="net.ipv4.conf.$1."
 	case $1 in
-	*.*) printf '%s\n' "net/ipv4/conf/$1/$2" ;;
-	*) printf '%s\n' "net.ipv4.conf.$1.$2" ;;
+	*.*) arp_prefix=net/ipv4/conf/$1/ ;;
 	esac
+	printf '%s\n' "${arp_prefix}arp_ignore=1" "${arp_prefix}arp_announce=2"
 }
 
 # $peer_kex
-# An option of ssh for logins that carry no secret. OpenSSH's default key exchange costs several times as much.
-peer_kex='KexAlgorithms=^curve25519-sha256'
+# An option of ssh for logins that carry no secret. It prefers the cheapest of OpenSSH's default key exchanges.
+peer_kex='KexAlgorithms=^ecdh-sha2-nistp256,curve25519-sha256'
 
 # peer_socket NODE
 # Sets $peer_socket to the path by which the checks of one request share a login to the node, or to "none".

@@ -28,11 +28,28 @@ power_level()
 	power_note=bascule-switched-$2
 	! reads_recall "power_level $1 $devices" || return 0
 	power_sum=$(for power_name in $devices; do
-		printf %s "$fences" | grep "^$power_name$bascule_tab" | tr '\t ' '\n' | grep -e '^fence_' -e "^$1:"
+		power_words "$power_name" "$1"
 		fence_given "$power_name" | sort
 	done | cksum)
 	power_sum=${power_sum%% *}
 	reads_keep "power_level $1 $devices" power_sum
+}
+
+# power_words DEVICE NODE
+# Part of power_level. Prints the device's agent and its plug for the node, one on each line. Reads $fences.
+power_words()
+{
+	local - IFS="$bascule_newline" power_row power_word
+	set -f
+	for power_row in $fences; do
+		[ "${power_row%%"$bascule_tab"*}" = "$1" ] || continue
+		IFS=" $bascule_tab"
+		for power_word in $power_row; do
+			case $power_word in
+			fence_* | "$2:"*) printf '%s\n' "$power_word" ;;
+			esac
+		done
+	done
 }
 
 # power_idle NODE

@@ -112,7 +112,7 @@ reads_keep()
 
 # reads_get COMMAND…
 # Sets $REPLY to the output of a command that only reads, and returns its status. Within a request it runs once. A
-# failure is not kept, except Pacemaker's status 105 (no such object) and the status 1 of pidof and pgrep (no process).
+# failure is not kept, except Pacemaker's status 105 (no such object) and the status 1 of pidof (no process).
 reads_get()
 {
 	local IFS=' ' reads_text reads_code
@@ -120,7 +120,7 @@ reads_get()
 		reads_text=$([ -z "${CIB_file:-}" ] || export CIB_file; exec "$@")
 		reads_code=$?
 		case $reads_code,$1 in
-		0,* | 105,* | 1,pidof | 1,pgrep) reads_keep "$*" reads_text reads_code ;;
+		0,* | 105,* | 1,pidof) reads_keep "$*" reads_text reads_code ;;
 		esac
 	fi
 	REPLY=$reads_text

@@ -18,19 +18,38 @@ vm_owner()
 	owner $vm_there
 }
 
+# vm_elsewhere NAME
+# True if the cluster has started the VM and it does not run here. This node's answer then does not count, so a
+# check with `on = owner` can end at once. Call vm_owner first.
+vm_elsewhere()
+{
+	[ "$vm_there" = no ] && [ "$quorate" = yes ] || return
+	case $started in
+	*" vm-$1@"*) ;;
+	*) return 1 ;;
+	esac
+}
+
 # vm_runs NAME
 # True if this node has a QEMU process for the VM.
 vm_runs()
 {
-	case $(vm_processes) in
+	local vm_guests
+	vm_processes
+	case $vm_guests in
 	*"guest=$1,"*) ;;
 	*) return 1 ;;
 	esac
 }
 
 # vm_processes
-# Prints the command line of each QEMU on this node.
-vm_processes() { reads_once pgrep -af -- '^[^ ]*qemu[^ ]* .*guest='; }
+# Sets $vm_guests to a line "guest=NAME,…" for each QEMU on this node. grep is several times as fast as pgrep.
+vm_processes()
+{
+	! reads_recall vm_processes || return 0
+	vm_guests=$(grep -ahosP '^[^\0 ]*qemu[^\0 ]*\0.*?\Kguest=[^\0]*' /proc/[0-9]*/cmdline)
+	reads_keep vm_processes vm_guests
+}
 
 # cpu_models
 # Prints the CPU models that this node can offer, one on each line.

@@ -43,7 +43,7 @@ luns()
 	done
 }
 
-login() { ssh -o BatchMode=yes -o KexAlgorithms=^curve25519-sha256 "$@"; }
+login() { ssh -o BatchMode=yes -o KexAlgorithms=^ecdh-sha2-nistp256 "$@"; }
 
 # peer OWN-NUMBER OTHER-NUMBER: the second login also tests the ports of DLM and migration.
 peer()
@@ -60,7 +60,7 @@ peer()
 cluster()
 {
 	sshd -T
-	pgrep -af 'qemu|sbd|corosync'
+	grep -als guest= /proc/[0-9]*/cmdline || :
 	crm_mon -1 --output-as=xml
 	cibadmin --query
 	corosync-cfgtool -n

@@ -153,7 +153,6 @@ did 'and keeps its state' diff -r "$nodes/state" "$nodes/hv-1/var/lib/libvirt/sw
 
 disk sda 6001405aa 1048576 0
 echo "25 1 8:0 / $tmp/vm rw shared:1 - gfs2 /dev/sda rw" >"$root/proc/self/mountinfo"
-echo 'exit 1' | stand_in pgrep
 stand_in virt-xml-validate </dev/null
 verb vm/define apply node_name=hv-1 luns="$(row vm nas 0 vm 1)" networks= lun_name=vm lun_wwid=6001405aa \
 	hypervisor_path="$tmp/vm" hypervisor_switch=lan vm_name=office vm_memory=268435456 \

@@ -1,7 +1,14 @@
 # ADDRESS: would sshd refuse root's key from there? Sets $setting. Another SSH server is left to hypervisors/way.
 root_refused()
 {
-	setting=$(sshd -T -C "user=root,host=$1,addr=$1" 2>/dev/null | sed -n 's/^permitrootlogin //p')
+	local - IFS="$bascule_newline" root_line
+	set -f
+	setting=
+	for root_line in $(sshd -T -C "user=root,host=$1,addr=$1" 2>/dev/null); do
+		case $root_line in
+		'permitrootlogin '*) setting=${root_line#* } && break ;;
+		esac
+	done
 	word_in "${setting:-unknown}" 'no forced-commands-only'
 }
 

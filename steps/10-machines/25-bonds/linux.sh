@@ -29,10 +29,18 @@ bonds_is_kind()
 {
 	case $kind in
 	bond) [ -d "/sys/class/net/$name/bonding" ] ;;
-	lacp) grep -qs '^802.3ad' "/sys/class/net/$name/bonding/mode" ;;
+	lacp) first_line "/sys/class/net/$name/bonding/mode" && [ "${line%% *}" = 802.3ad ] ;;
 	bridge) [ -d "/sys/class/net/$name/bridge" ] ;;
-	vlan) grep -Eqs "^$name *[|] *$vlan *[|] *$cards\$" /proc/net/vlan/config ;;
+	vlan) [ -f /proc/net/vlan/config ] && bonds_is_vlan </proc/net/vlan/config ;;
 	esac
+}
+
+bonds_is_vlan()
+{
+	while IFS=' |' read -r bonds_name bonds_vlan bonds_card; do
+		[ "$bonds_name,$bonds_vlan,$bonds_card" != "$name,$vlan,$cards" ] || return 0
+	done
+	return 1
 }
 
 bonds_holds()

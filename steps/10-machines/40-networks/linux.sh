@@ -31,7 +31,7 @@ networks_twins()
 networks_lines()
 {
 	for twin in $twins; do
-		printf '%s\n' "$(nic_sysctl "$twin" arp_ignore)=1" "$(nic_sysctl "$twin" arp_announce)=2"
+		nic_arp_lines "$twin"
 	done
 }
 

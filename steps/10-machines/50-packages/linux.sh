@@ -61,13 +61,10 @@ packages_wanted()
 packages_missing()
 {
 	missing=
-	# shellcheck disable=SC2086 # a list of words
-	packages_have=" $(dpkg-query -W -f='${Package}=${db:Status-Status} ' $wanted 2>/dev/null) "
+	package_read
 	for package in $wanted; do
-		case $packages_have in
-		*" $package=installed "*) ;;
-		*) word_in "$package" "$missing" || missing="$missing${missing:+ }$package" ;;
-		esac
+		word_in "$package" "$package_installed" || word_in "$package" "$missing" ||
+			missing="$missing${missing:+ }$package"
 	done
 }
 

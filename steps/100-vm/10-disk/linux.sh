@@ -272,6 +272,7 @@ check()
 {
 	disk_names
 	vm_owner "$disk_dom"
+	! vm_elsewhere "$disk_dom" || return 0
 	vm_mounted || return
 	if [ "$task_undo" = yes ]; then
 		[ -e "$image" ] || [ -e "$image.part" ] || todo no-disk "$vm_name"

@@ -191,6 +191,7 @@ check()
 {
 	define_names
 	vm_owner "$define_dom"
+	! vm_elsewhere "$define_dom" || return 0
 	vm_mounted || return
 	[ -s "$file" ] || todo no-definition "$vm_name" || return
 	if [ "$(cat "$file")" != "$(define_text)" ]; then

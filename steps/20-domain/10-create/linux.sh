@@ -23,9 +23,9 @@ create_setting()
 # Asks the directory by its protocol, and Kerberos for a ticket of the machine itself.
 create_answers()
 {
-	samba_listens &&
-		KRB5CCNAME=MEMORY: kinit -k -t $samba_private/secrets.keytab \
-			"$(printf %s "$node_name" | tr '[:lower:]' '[:upper:]')\$@$realm" 2>/dev/null
+	samba_listens || return
+	upper_case "$node_name"
+	KRB5CCNAME=MEMORY: kinit -k -t $samba_private/secrets.keytab "$REPLY\$@$realm" 2>/dev/null
 }
 
 # Without a service name for LDAP in the directory no machine can join. Samba registers it by

@@ -104,8 +104,8 @@ dns_ticket()
 	realm_name
 	KRB5CCNAME=FILE:/run/bascule-dns.$$
 	export KRB5CCNAME
-	kinit -k -t $dns_keytab "$(printf %s "$node_name" | tr '[:lower:]' '[:upper:]')\$@$realm" ||
-		fail no-ticket "$node_name"
+	upper_case "$node_name"
+	kinit -k -t $dns_keytab "$REPLY\$@$realm" || fail no-ticket "$node_name"
 }
 
 dns_ticket_drop() { rm -f "${KRB5CCNAME#FILE:}"; }

@@ -44,10 +44,7 @@ switch_port_text()
 }
 
 # Where another card is in the same subnet, each has to answer for itself alone.
-switch_sysctl_text()
-{
-	printf '%s\n' "$(nic_sysctl "$hypervisor_switch" arp_ignore)=1" "$(nic_sysctl "$hypervisor_switch" arp_announce)=2"
-}
+switch_sysctl_text() { nic_arp_lines "$hypervisor_switch"; }
 
 # Another manager that looks after the card; the bridge is to be made there, then.
 switch_other() { nic_keeper "$nic" || nic_keeper "$hypervisor_switch"; }

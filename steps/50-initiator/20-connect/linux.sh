@@ -68,14 +68,28 @@ connect_record()
 	return 1
 }
 
-connect_lasting() { connect_record && reads_once grep -q '^node\.startup = automatic' "$file"; }
+connect_timeouts='session\.timeo\.replacement_timeout|conn\[0\]\.timeo\.login_timeout'
+
+# LINE…: true if the record has all these lines. The checks of one request read it once, without its password.
+connect_has()
+{
+	local REPLY connect_line
+	reads_get grep -E "^node\\.(startup|session\\.auth\\.(authmethod|username)|$connect_timeouts) =" "$file" || return
+	for connect_line; do
+		case $bascule_newline$REPLY$bascule_newline in
+		*"$bascule_newline$connect_line$bascule_newline"*) ;;
+		*) return 1 ;;
+		esac
+	done
+}
+
+connect_lasting() { connect_record && connect_has 'node.startup = automatic'; }
 
 # True if the record can log in with CHAP, or need not. Any password is accepted here.
 connect_has_chap()
 {
 	[ -n "$target_chap_user" ] || return 0
-	reads_once grep -qxF 'node.session.auth.authmethod = CHAP' "$file" &&
-		reads_once grep -qxF "node.session.auth.username = $target_chap_user" "$file" &&
+	connect_has 'node.session.auth.authmethod = CHAP' "node.session.auth.username = $target_chap_user" &&
 		reads_once grep -q '^node\.session\.auth\.password = .' "$file"
 }
 
@@ -124,22 +138,17 @@ connect_rescan()
 
 # What is written or read while the storage machine is away waits for it, however long that is: an error would
 # end the file system, and with it the node. Of two paths each gives up soon, and it is their map that waits.
-# NAME = VALUE, as in the record.
+# COMMAND…: runs it with the two lines of the record as further arguments.
 connect_patience()
 {
 	connect_seconds=-1
 	! connect_two || connect_seconds=5
-	printf '%s\n' "node.session.timeo.replacement_timeout = $connect_seconds" 'node.conn[0].timeo.login_timeout = 5'
+	"$@" "node.session.timeo.replacement_timeout = $connect_seconds" 'node.conn[0].timeo.login_timeout = 5'
 }
 
-connect_timeouts='session\.timeo\.replacement_timeout|conn\[0\]\.timeo\.login_timeout'
+connect_recorded() { connect_patience connect_has; }
 
-connect_recorded()
-{
-	! reads_recall "connect_recorded $file" || return 0
-	connect_text=$(grep -E "^node\\.($connect_timeouts) =" "$file" | sort -r)
-	[ "$connect_text" = "$(connect_patience)" ] && reads_keep "connect_recorded $file" connect_text
-}
+connect_put_timeouts() { connect_recorded || connect_patience printf '%s\n' | connect_put "$connect_timeouts"; }
 
 # The same of the session that is open, and of the disk: the rule of initiator/service sees to its tries.
 connect_waits()
@@ -153,7 +162,7 @@ connect_waits()
 
 connect_wait()
 {
-	connect_recorded || connect_patience | connect_put "$connect_timeouts" || return
+	connect_put_timeouts || return
 	connect_waits && return
 	[ ! -e "$session/recovery_tmo" ] || echo off >"$session/recovery_tmo" || return
 	for connect_tries in "/sys/block/$disk/device/scsi_disk"/*/max_retries; do
@@ -276,7 +285,7 @@ connect_discover()
 
 connect_login()
 {
-	connect_recorded || connect_patience | connect_put "$connect_timeouts" || return
+	connect_put_timeouts || return
 	mkdir -p "${proof%/*}"
 	first_line /proc/sys/kernel/random/boot_id
 	printf '%s\n' "$line" | put_file "$proof" 644

@@ -20,8 +20,11 @@ install_mounts()
 	$luns
 	EOF
 	mounts=
-	[ $# -eq 0 ] || mounts=$(systemd-escape -p --suffix=mount "$@" | tr ' ' '\n' | sort -u | tr '\n' ' ')
-	mounts=${mounts% }
+	[ $# -gt 0 ] || return 0
+	# shellcheck disable=SC2046 # names of units, which have no blanks
+	for install_mount in $(printf '%s\n' $(systemd-escape -p --suffix=mount "$@") | sort -u); do
+		mounts="$mounts${mounts:+ }$install_mount"
+	done
 }
 
 # UNIT: what it has to know beyond its package.

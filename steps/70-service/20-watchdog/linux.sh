@@ -7,7 +7,7 @@ watchdog_taken()
 	if grep -Eqs '^[[:space:]]*RuntimeWatchdogSec=[[:space:]]*[1-9]' \
 		/etc/systemd/system.conf /etc/systemd/system.conf.d/*; then
 		taken=systemd
-	elif pidof -s watchdog >/dev/null; then
+	elif have watchdog && pidof -s watchdog >/dev/null; then
 		taken=watchdog
 	fi
 	[ -n "$taken" ]

@@ -167,6 +167,7 @@ paths_cable()
 paths_running()
 {
 	paths_peer=
+	reads_get corosync-cfgtool -n 2>/dev/null
 	while read -r line; do
 		case $line in
 		'nodeid: '*reachable*) paths_peer=${line#nodeid: } ;;
@@ -174,7 +175,7 @@ paths_running()
 		'LINK: '*) fail link-down "$node_name" "${paths_peer%%[!0-9]*}" || return ;;
 		esac
 	done <<-EOF
-	$(reads_once corosync-cfgtool -n 2>/dev/null)
+	$REPLY
 	EOF
 }
 

@@ -95,7 +95,7 @@ check()
 	cluster_nodes
 	ports_program=$(step_file ports.pl)
 	ports_links=
-	! corosync_up || ports_links=$(reads_once corosync-cfgtool -n 2>/dev/null)
+	! corosync_up || { reads_get corosync-cfgtool -n 2>/dev/null; ports_links=$REPLY; }
 	ports_found=$(ports_test_all)
 	for ports_node in $nodes_in; do
 		ports_judge "$ports_node" "$ports_found" || return

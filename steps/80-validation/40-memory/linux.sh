@@ -1,25 +1,25 @@
-# Prints the memory in bytes of each VM of the cluster file that runs on this node, or "-".
+# Sets $memory_list to the memory in bytes of each VM of the cluster file that runs on this node.
 memory_running()
 {
-	memory_guests=$(vm_processes)
+	vm_processes
 	memory_list=
 	while IFS=$bascule_tab read -r memory_vm memory_want _ _ memory_state; do
 		[ "${memory_state:-}" = present ] || continue
 		plain_name "$memory_vm" 40
-		case $memory_guests in
+		case $vm_guests in
 		*"guest=$name,"* | *"guest=$memory_vm,"*) memory_list="$memory_list${memory_list:+ }$memory_want" ;;
 		esac
 	done <<-EOF
 	$vms
 	EOF
-	echo "${memory_list:--}"
 }
 
 check()
 {
 	memory_here || return
 	value node.memory $((memory_kib * 1024))
-	value node.running "$(memory_running)"
+	memory_running
+	value node.running "${memory_list:--}"
 	printf '%s: %s MiB for virtual machines\n' "$node_name" $((memory_kib / 1024))
 	while IFS=$bascule_tab read -r memory_vm memory_want _ _ memory_state; do
 		[ "${memory_state:-}" = present ] || continue
