@@ -74,7 +74,8 @@ connect_timeouts='session\.timeo\.replacement_timeout|conn\[0\]\.timeo\.login_ti
 connect_has()
 {
 	local REPLY connect_line
-	reads_get grep -E "^node\\.(startup|session\\.auth\\.(authmethod|username)|$connect_timeouts) =" "$file" || return
+	reads_get grep -E "^node\\.(startup|session\\.auth\\.(authmethod|username)|$connect_timeouts) =" "$file" ||
+		return
 	for connect_line; do
 		case $bascule_newline$REPLY$bascule_newline in
 		*"$bascule_newline$connect_line$bascule_newline"*) ;;
