@@ -70,10 +70,11 @@ connect_record()
 
 connect_timeouts='session\.timeo\.replacement_timeout|conn\[0\]\.timeo\.login_timeout'
 
-# LINE…: true if the record has all these lines. The checks of one request read it once, without its password.
+# LINE…: true if the record has all these lines, and leaves its settings in $REPLY. The checks of one request read
+# it once, without its password.
 connect_has()
 {
-	local REPLY connect_line
+	local connect_line
 	reads_get grep -E "^node\\.(startup|session\\.auth\\.(authmethod|username)|$connect_timeouts) =" "$file" ||
 		return
 	for connect_line; do
@@ -147,7 +148,14 @@ connect_patience()
 	"$@" "node.session.timeo.replacement_timeout = $connect_seconds" 'node.conn[0].timeo.login_timeout = 5'
 }
 
-connect_recorded() { connect_patience connect_has; }
+# A second line for a time-out could override ours.
+connect_recorded()
+{
+	connect_patience connect_has || return
+	case $REPLY in
+	*'replacement_timeout ='*'replacement_timeout ='* | *'login_timeout ='*'login_timeout ='*) return 1 ;;
+	esac
+}
 
 connect_put_timeouts() { connect_recorded || connect_patience printf '%s\n' | connect_put "$connect_timeouts"; }
 
