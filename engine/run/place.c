@@ -170,11 +170,25 @@ place_will_be_back(struct run *r, const struct task *t)
 	return false;
 }
 
-/* If the first candidate is a quorate member and can tell, no other answer would be used. */
+/* If one candidate is a quorate member and can tell, no other answer is needed. */
 static bool
-place_first_may_suffice(const struct run *r, const struct task *t)
+place_one_may_suffice(const struct run *r, const struct task *t)
 {
 	return r->opts.mode == MODE_CHECK && t->step->on == ON_ANY && !r->ask_all_candidates;
+}
+
+/* The candidate that is asked alone, or NULL if all are asked. A preview names the node that apply
+ * would use, the first. A plain check takes the last, which usually runs the fewest resources. */
+static const struct node *
+place_sole(struct run *r, const struct task *t)
+{
+	bool last = !r->opts.diffs && t->step->kind == KIND_STATE;
+	const struct node *sole = NULL;
+
+	for (size_t i = 0; i < t->candidates.n && place_one_may_suffice(r, t); i++)
+		if ((last || !sole) && link_is_ready(link_for(r, t->candidates.at[i])))
+			sole = t->candidates.at[i];
+	return sole;
 }
 
 /* For all tasks at once, so that each node gets these checks in one script. */
@@ -204,6 +218,7 @@ void
 place_begin(struct run *r, struct task *t)
 {
 	struct progress *p = run_progress(r, t);
+	const struct node *sole = place_sole(r, t);
 	bool hope = place_will_be_back(r, t);
 
 	if ((p->check.missing & MISSING_CANDIDATE) && hope)
@@ -213,7 +228,7 @@ place_begin(struct run *r, struct task *t)
 		struct link *l = link_for(r, t->candidates.at[i]);
 		struct answer a = { .task = t, .node = l->node };
 
-		a.reserve = p->placing.left && place_first_may_suffice(r, t);
+		a.reserve = sole && sole != l->node;
 		a.queued = !a.reserve && link_is_ready(l);
 		vec_push(&p->placing.answers, a);
 		p->placing.left += a.queued;
@@ -366,7 +381,7 @@ place_ended(struct run *r, struct task *t, const struct answer *a)
 {
 	struct progress *p = run_progress(r, t);
 
-	if (place_first_may_suffice(r, t) && (!place_rank(t->step, a) || a->code == CHECK_UNKNOWN))
+	if (place_one_may_suffice(r, t) && (!place_rank(t->step, a) || a->code == CHECK_UNKNOWN))
 		place_ask_reserves(r);
 	if (p->placing.left && --p->placing.left == 0)
 		place_decide(r, t);

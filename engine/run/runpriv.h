@@ -45,7 +45,7 @@ struct answer {
 	const struct task *task;
 	const struct node *node;
 	bool queued;        /* include this check in the node's next script */
-	bool reserve;       /* not asked, unless the first candidate's answer does not count */
+	bool reserve;       /* not asked, unless the sole candidate's answer does not count */
 	bool answered;
 	enum check_result code;
 	unsigned claims;    /* enum claim */
@@ -321,7 +321,7 @@ struct run {
 	bool started, stopping, closing, ended;
 	loop_fn advance;     /* runs the scheduler; called through schedule_later() */
 	bool schedule_due;   /* a call of advance is pending */
-	bool ask_all_candidates; /* a first candidate could not answer for the cluster (place.c) */
+	bool ask_all_candidates; /* a sole candidate could not answer for the cluster (place.c) */
 	bool *nodes_used;   /* by index in the model */
 	uint64_t round_trips; /* scripts sent, but those that only renew a lease */
 	VEC(struct native_run *) natives; /* in flight */

@@ -57,16 +57,19 @@ test_any_before_there_is_a_cluster(void **state)
 }
 
 static void
-test_any_first_candidate_down(void **state)
+test_any_check_asks_the_last_candidate(void **state)
 {
 	(void)state;
 	any_step("");
 	assert_int_equal(go(MODE_APPLY, ""), 0);
 	any_step("");
 	go(MODE_CHECK, "refuse n1");
-	says("place a/any n2\n");
+	says("place a/any n3\n");
 	assert_int_equal(task("a/any")->state, TASK_OK);
-	assert_string_equal(task("a/any")->node->name, "n2");
+	any_step("");
+	go(MODE_CHECK, "refuse n3");
+	assert_int_equal(task("a/any")->state, TASK_OK);
+	assert_string_equal(task("a/any")->node->name, "n1");
 }
 
 static void
@@ -227,7 +230,7 @@ main(void)
 		TINY_RUN_TEST(test_any_is_applied_on_a_member),
 		TINY_RUN_TEST(test_left_while_many_are_asked),
 		TINY_RUN_TEST(test_any_before_there_is_a_cluster),
-		TINY_RUN_TEST(test_any_first_candidate_down),
+		TINY_RUN_TEST(test_any_check_asks_the_last_candidate),
 		TINY_RUN_TEST(test_any_no_member_that_is_not_quorate),
 		TINY_RUN_TEST(test_any_no_quorum),
 		TINY_RUN_TEST(test_any_member_lost_before_apply),
