@@ -16,7 +16,10 @@ static const char sh_after[] =
 	" $SHELL;d=;z(){ rm -rf \"$d\";};while read -r k a b;do case $k in "
 	/* a script that was cut has no "end" after it: nothing of it runs */
 	"script)s=$(head -c $a);; "
-	"gzip)s=$(head -c $a|gzip -d)||exit 125;; "
+	/* A new shell reads a large script from a pipe. This one holds several copies of it, which
+	 * would slow down every fork. */
+	"gzip)t=$(head -c $a|gzip -d)||exit 125;s=y;y(){ printf %s \"exec 7<&-;$t\"|"
+	"bascule_secrets=${bascule_secrets-} /bin/sh /dev/fd/7 7<&0 </dev/null;};; "
 	/* the same by counted lines, without a process; ${IFS#??} is a line feed */
 	"lines)s=;while [ $a -gt 0 ];do IFS= read -r l||exit 125;s=$s$l${IFS#??};a=$((a-1));done;; "
 	"secret)if [ -z \"$d\" ];then umask 077;mkdir -p /run/bascule 2>/dev/null;"

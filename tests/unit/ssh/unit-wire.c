@@ -346,6 +346,23 @@ large_scripts_are_compressed(void **state)
 	answer_reset(&a);
 }
 
+/* A large script is read from a pipe. Its commands must neither read that pipe nor inherit it. */
+static void
+large_scripts_keep_their_input_and_status(void **state)
+{
+	CLEAN_STR script = STR_INIT(8 * WIRE_GZIP_MIN);
+	struct answer a = { 0 };
+
+	(void)state;
+	str_add(&script, "cat; ls -l /proc/self/fd/ | grep -c ' 7 -> '; exit 75\n");
+	while (script.len < 4 * WIRE_GZIP_MIN)
+		str_add(&script, "echo too late\n");
+	run_script(&a, script.s);
+	assert_string_equal(str_text(&a.out), "0\n");
+	assert_int_equal(a.status, 75);
+	answer_reset(&a);
+}
+
 /* The exec string through the login shells that are installed here. */
 static void
 any_login_shell_will_do(void **state)
@@ -473,6 +490,7 @@ main(void)
 		cmocka_unit_test(lines_and_bytes_are_one),
 		cmocka_unit_test(cut_frames_run_nothing),
 		cmocka_unit_test(large_scripts_are_compressed),
+		cmocka_unit_test(large_scripts_keep_their_input_and_status),
 		cmocka_unit_test(any_login_shell_will_do),
 		cmocka_unit_test(the_gate_drops_noise),
 		cmocka_unit_test(the_gate_is_bounded),
