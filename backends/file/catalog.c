@@ -132,16 +132,15 @@ step_share(struct reader *r, struct step *s)
 		s->script = arena_printf(reader_arena(r), "%s\n%s", r->shared_script, s->script);
 }
 
-/* Appends the programs in files/ to a script that calls step_file, as here-documents. */
+/* Appends the programs in files/ to a script that calls step_file or step_text. */
 static void
 step_files(struct reader *r, struct step *s)
 {
-	static const char end[] = "BASCULE_END_OF_FILE";
 	CLEANUP(freep) char *dir = xasprintf("%s/files", s->dir);
 	CLEAN_STR cases = STR_INIT(4 * SCRIPT_FILE_MAX);
 	char **names;
 
-	if (!s->script || !strstr(s->code, "step_file "))
+	if (!s->script || (!strstr(s->code, "step_file ") && !strstr(s->code, "step_text ")))
 		return;
 	names = dir_list(dir, NULL);
 	for (char **n = names; n && *n; n++) {
@@ -150,14 +149,15 @@ step_files(struct reader *r, struct step *s)
 		if (str_ends(*n, "~"))
 			continue;
 		text = catalog_text(r, dir, *n, SCRIPT_FILE_MAX);
-		if (!text || !str_ends(text, "\n") || strstr(text, end)) {
+		if (!text || !str_ends(text, "\n")) {
 			notes_add(&r->notes, 0, NULL,
-				  _("files/%s must be a text file that ends with a newline and has no line %s"),
-				  *n, end);
+				  _("files/%s must be a text file that ends with a newline"), *n);
 			continue;
 		}
 		str_quote_sh(&cases, *n);
-		str_addf(&cases, ") cat <<'%s'\n%s%s\n;;\n", end, text, end);
+		str_add(&cases, ") REPLY=");
+		str_quote_sh(&cases, text);
+		str_add(&cases, " ;;\n");
 	}
 	dir_list_free(names);
 	s->script = arena_printf(reader_arena(r),

@@ -265,7 +265,8 @@ const struct stepfile_key step_keys[] = {
 	  "The step waits for VMs to migrate, stop or start (until_moved). Its limit grows by "
 	  "60 seconds for each VM and 0.6 seconds for each MiB of their memory." },
 	{ "check_limit", KEY_SECONDS, AT(check_limit_s),
-	  .help = "The time-out of check. Default: 120." },
+	  .help = "The time-out of check. Default: 120. A check may be ended up to a third later, "
+		  "30 seconds at most." },
 	{ "reboots", KEY_WORD, AT(reboots), .words = step_reboots_words,
 	  .help =
 	  "yes: the node is restarted after every apply and undo. maybe: only if the script "

@@ -15,7 +15,7 @@ struct piece {
 
 struct pieces {
 	VEC(struct piece) all;
-	bool python, files; /* kept text calls step_python, step_file */
+	bool python, files; /* kept text calls step_python; step_file or step_text */
 };
 
 static size_t
@@ -122,7 +122,7 @@ piece_keep(struct pieces *p, struct piece *piece)
 		if (!len)
 			continue;
 		p->python |= word_is(at, len, "step_python") || word_is(at, len, "bascule_python");
-		p->files |= word_is(at, len, "step_file");
+		p->files |= word_is(at, len, "step_file") || word_is(at, len, "step_text");
 		vec_each(f, &p->all)
 			if (!f->kept && piece_fits(f, at, len))
 				piece_keep(p, f);

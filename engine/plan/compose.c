@@ -389,6 +389,19 @@ batch_add(struct batch *b, const struct task *t, const struct manner *how, struc
 	return 0;
 }
 
+/* Each tick of the node's clock starts a process, so it is as coarse as the time-outs allow. */
+static int
+batch_tick_s(struct task *const *tasks, size_t n)
+{
+	enum { TICK_MAX_S = 15, TICKS_PER_LIMIT = 6 };
+	int tick_s = TICK_MAX_S;
+
+	for (size_t i = 0; i < n; i++)
+		if (tasks[i]->step->check_limit_s < tick_s * TICKS_PER_LIMIT)
+			tick_s = tasks[i]->step->check_limit_s / TICKS_PER_LIMIT;
+	return tick_s > 1 ? tick_s : 1;
+}
+
 int
 compose_checks(const struct compose *c, const struct compose_head *h, struct task *const *tasks,
 	       const bool *as_guard, size_t n, struct str *out, struct err *err)
@@ -404,8 +417,10 @@ compose_checks(const struct compose *c, const struct compose_head *h, struct tas
 		str_add(&calls.text, "bascule_look=yes\n");
 	if (h->share_reads && calls.library)
 		str_add(&calls.text, "reads_share\n");
-	/* The limits of checks are long, and need no finer clock. */
-	str_add(&calls.text, calls.library ? "bascule_clock_start 5\n" : "bascule_clock_start\n");
+	if (calls.library)
+		str_addf(&calls.text, "bascule_clock_start %d\n", batch_tick_s(tasks, n));
+	else
+		str_add(&calls.text, "bascule_clock_start\n");
 	for (size_t i = 0; i < n && !code; i++)
 		code = batch_add(&b, tasks[i], &(struct manner){ .guard = as_guard && as_guard[i] },
 				 err);

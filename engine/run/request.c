@@ -166,7 +166,7 @@ request_checks_send(struct request *req)
 	struct link *l = req->link;
 	struct compose_head head = request_head_for(req, LEASE_NONE);
 	const struct node **was = xcalloc(req->tasks.n + 1, sizeof *was);
-	int64_t limit_ms = 30 * 1000;
+	int64_t limit_ms = 60 * 1000; /* the node's clock may end a check up to 30 s late */
 	struct err err = { 0 };
 	int code;
 

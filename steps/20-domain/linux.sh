@@ -42,7 +42,7 @@ samba_ask()
 samba_computers() { samba_ask "$samba_socket" || samba_ask $samba_private/sam.ldb; }
 
 # A provision or a join that was begun and not finished leaves files that look like a domain.
-samba_half() { was_get begun >/dev/null && ! was_get provisioned >/dev/null && ! was_get joined >/dev/null; }
+samba_half() { was_has begun && ! was_has provisioned && ! was_has joined; }
 
 samba_clear() { run rm -rf /var/lib/samba/private /var/lib/samba/sysvol /var/lib/samba/*.tdb $samba_conf; }
 

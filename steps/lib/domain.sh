@@ -49,15 +49,18 @@ resolver_file()
 # Prints a configuration with only these name servers. Reads $resolver and $domain_name.
 resolver_text()
 {
+	local resolver_server
 	case $resolver in
 	*/resolved.conf.d/*)
-		printf '%s\n' '[Resolve]' "DNS=$*" "Domains=$domain_name"
+		text_lines '[Resolve]' "DNS=$*" "Domains=$domain_name"
 		return
 		;;
 	esac
-	printf '%s\n' '# Written by bascule.' "search $domain_name"
-	printf 'nameserver %s\n' "$@"
-	printf '%s\n' 'options timeout:2 attempts:2'
+	text_lines '# Written by bascule.' "search $domain_name"
+	for resolver_server in "${@:-}"; do
+		text_lines "nameserver $resolver_server"
+	done
+	text_lines 'options timeout:2 attempts:2'
 }
 
 # resolver_holds ADDRESS…
@@ -65,7 +68,7 @@ resolver_text()
 resolver_holds()
 {
 	resolver_file
-	file_is "$resolver" "$(resolver_text "$@")"
+	file_matches "$resolver" resolver_text "$@"
 }
 
 # resolver_reload

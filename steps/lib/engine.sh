@@ -157,7 +157,15 @@ step_python() { python3 -c "$bascule_python" "$@"; }
 # step_file NAME
 # Prints files/NAME of the step's folder. Returns 1 if there is none. The engine sends these files as the
 # function bascule_files.
-step_file() { bascule_files "$1"; }
+step_file()
+{
+	local REPLY
+	bascule_files "$1" && printf %s "$REPLY"
+}
+
+# step_text NAME
+# Sets $REPLY to what step_file prints, less the last newline, without a fork. Returns 1 if there is no such file.
+step_text() { bascule_files "$1" && REPLY=${REPLY%?}; }
 
 # debian_is VERSION
 # True if this node runs that release of Debian.

@@ -5,6 +5,16 @@
 # This folder has a command for each fence device, which takes an action and a node (service/fence-agents).
 fence_commands=/etc/bascule/fence
 
+# fence_uses_ipmitool AGENT
+# True if the agent calls ipmitool.
+fence_uses_ipmitool()
+{
+	case $1 in
+	fence_ipmilan* | fence_idrac | fence_ilo[3-5] | fence_imm) ;;
+	*) return 1 ;;
+	esac
+}
+
 # fence_given DEVICE
 # Prints the device's parameters, one "NAME<tab>VALUE" line each. Reads $fence_params.
 fence_given()
@@ -27,7 +37,7 @@ fence_secret_keys()
 	local fence_device fence_key fence_text
 	while IFS=$bascule_tab read -r fence_device fence_key fence_text; do
 		[ "$fence_device" = "$device" ] || continue
-		[ "$fence_text" != ask ] && [ "$fence_key" != community ] || printf '%s\n' "$fence_key"
+		[ "$fence_text" != ask ] && [ "$fence_key" != community ] || text_lines "$fence_key"
 	done <<-EOF
 	$fence_params
 	EOF
@@ -44,7 +54,7 @@ fence_plain()
 		fence_row=${fence_row#*"$bascule_tab"}
 		case $fence_row in
 		*"${bascule_tab}ask" | "community$bascule_tab"* | pcmk_*) ;;
-		*) printf '%s=%s\n' "${fence_row%%"$bascule_tab"*}" "${fence_row#*"$bascule_tab"}" ;;
+		*) text_lines "${fence_row%%"$bascule_tab"*}=${fence_row#*"$bascule_tab"}" ;;
 		esac
 	done
 }
@@ -54,20 +64,21 @@ fence_plain()
 # and $plugs, the device's columns in $fences.
 fence_command()
 {
-	local fence_key
-	printf '%s\n' '#!/bin/sh' "# Written by bascule (service/fence-agents): $device status|off|on|reboot NODE" '{'
-	printf '%s\n' "cat <<'END'"
+	local fence_key REPLY
+	text_lines '#!/bin/sh' "# Written by bascule (service/fence-agents): $device status|off|on|reboot NODE" '{'
+	text_lines "cat <<'END'"
 	fence_plain
-	printf '%s\n' END "sed -n \"s/^\$2:\\(.\\)/plug=\\1/p\" <<'END'"
+	text_lines END "sed -n \"s/^\$2:\\(.\\)/plug=\\1/p\" <<'END'"
 	case $plugs in
-	*' '* | *\\*) printf '%s\n' "$plugs" | sed -e 's/ /\n/g' -e 's/\\040/ /g' ;;
-	*) printf '%s\n' "$plugs" ;;
+	*' '* | *\\*) text_lines "$(printf '%s\n' "$plugs" | sed -e 's/ /\n/g' -e 's/\\040/ /g')" ;;
+	*) text_lines "$plugs" ;;
 	esac
-	echo END
-	for fence_key in $(fence_secret_keys); do
-		printf '%s\n' "sed 's/^/$fence_key=/' $1/$fence_key"
+	text_lines END
+	text_of fence_secret_keys
+	for fence_key in $REPLY; do
+		text_lines "sed 's/^/$fence_key=/' $1/$fence_key"
 	done
-	printf '%s\n' "echo \"action=\$1\"" "} | $agent"
+	text_lines "echo \"action=\$1\"" "} | $agent"
 }
 
 # fence_installed
@@ -82,7 +93,7 @@ fence_installed()
 	esac
 	[ "${fence_text:-ask}" = ask ] ||
 		[ "$fence_text" = "$(cat "$fence_secrets/fencing-$device/community" 2>/dev/null)" ] || return
-	file_is "$fence_commands/$device" "$(fence_command "$fence_secrets/fencing-$device")"
+	file_matches "$fence_commands/$device" fence_command "$fence_secrets/fencing-$device"
 }
 
 # sbd_inquisitor

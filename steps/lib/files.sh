@@ -18,6 +18,36 @@ file_is()
 	[ "$is_text" = "$2" ]
 }
 
+# text_lines LINE…
+# Prints each argument as a line. Within text_of it collects them instead.
+text_lines()
+{
+	local IFS="$bascule_newline"
+	if [ -n "${lines_text+set}" ]; then lines_text=$lines_text$*$IFS; else printf '%s\n' "$@"; fi
+}
+
+# text_of FUNCTION ARG…
+# Sets $REPLY to the function's lines, less the last newline, without a fork. The function must print only with
+# text_lines, and not in a subshell. It runs in this shell, so its variables stay set. Returns its status.
+text_of()
+{
+	local lines_text=''
+	"$@"
+	set -- $?
+	REPLY=${lines_text%?}
+	return "$1"
+}
+
+# file_matches PATH FUNCTION ARG…
+# True if the file has the lines of the function (see text_of and file_is).
+file_matches()
+{
+	local REPLY matches_path="$1"
+	shift
+	text_of "$@"
+	file_is "$matches_path" "$REPLY"
+}
+
 # file_has PATH LINE
 # True if the file has exactly this line. Like file_is, it starts no process and is meant for small files.
 file_has()
@@ -28,6 +58,21 @@ file_has()
 		[ "$has_line" != "$2" ] || return 0
 	done 2>/dev/null <"$1"
 	return 1
+}
+
+# file_block PATH FIRST LAST
+# Sets $REPLY to every run of lines from the line FIRST to the line LAST, both included. Like file_is, it starts no
+# process.
+file_block()
+{
+	local block_line block_open=''
+	REPLY=
+	[ -f "$1" ] || return 0
+	while IFS= read -r block_line || [ -n "$block_line" ]; do
+		[ "$block_line" != "$2" ] || block_open=yes
+		[ -z "$block_open" ] || REPLY=$REPLY${REPLY:+$bascule_newline}$block_line
+		[ "$block_line" != "$3" ] || block_open=
+	done 2>/dev/null <"$1"
 }
 
 # put_file PATH MODE
@@ -85,14 +130,17 @@ was()
 # Prints what `was` saved. Returns 1 if there is nothing.
 was_get()
 {
-	bascule_was
-	[ -e "$was_dir/$1" ] && cat "$was_dir/$1"
+	was_has "$1" && cat "$was_dir/$1"
 }
+
+# was_has KEY
+# True if `was` has saved KEY.
+was_has() { bascule_was && [ -e "$was_dir/$1" ]; }
 
 # still_ours KEY
 # Returns 7 during an undo if apply never saved KEY, since there is then nothing to restore. Returns 0
 # otherwise. Reads $task_undo.
-still_ours() { [ "$task_undo" != yes ] || was_get "$1" >/dev/null || return 7; }
+still_ours() { [ "$task_undo" != yes ] || was_has "$1" || return 7; }
 
 # was_drop
 # Deletes all of this task's saved state.

@@ -111,7 +111,7 @@ nic_arp_lines()
 	case $1 in
 	*.*) arp_prefix=net/ipv4/conf/$1/ ;;
 	esac
-	printf '%s\n' "${arp_prefix}arp_ignore=1" "${arp_prefix}arp_announce=2"
+	text_lines "${arp_prefix}arp_ignore=1" "${arp_prefix}arp_announce=2"
 }
 
 # $peer_kex
@@ -130,14 +130,14 @@ peer_socket()
 # peer_ask ADDRESS COMMAND [quick [SOCKET]]
 # Runs the command on another node over SSH and returns its status. Sets $said to its output, without banners,
 # login messages or warnings of ssh. Returns 255 if there is no connection; $said is then the error.
-# With `quick` it uses $peer_kex, which needs OpenSSH 8.1. The login then stays open at SOCKET for 15 seconds.
+# With `quick` it uses $peer_kex, which needs OpenSSH 8.1. The login then stays open at SOCKET for a minute.
 peer_ask()
 {
 	local peer_mark peer_line peer_code
 	peer_mark=@bascule-$$-
 	peer_line=$bascule_newline
 	said=$(ssh -n -o BatchMode=yes -o StrictHostKeyChecking=yes -o ConnectTimeout=20 -o ServerAliveInterval=10 \
-		-o ServerAliveCountMax=2 ${3:+-o "$peer_kex"} ${4:+-M -S "$4" -o ControlPersist=15} "root@$1" \
+		-o ServerAliveCountMax=2 ${3:+-o "$peer_kex"} ${4:+-M -S "$4" -o ControlPersist=60} "root@$1" \
 		"echo; echo ${peer_mark}begin; { $2$peer_line} 2>/dev/null; echo ${peer_mark}end \$?" 2>&1)
 	case $said in
 	*"${peer_mark}begin"*"${peer_mark}end "*) ;;

@@ -62,5 +62,8 @@ done
 own=$(median <"$work/this.times")
 row 'bascule check' "$own" '' "$(remark this)"
 row 'the check of the other build' "$(median <"$work/other.times")" "$own" "$(remark other)"
+# The host's speed drifts, which affects the two medians more than it affects the ratio within a round.
+paste "$work/this.times" "$work/other.times" | awk '{ printf "%.2f\n", $1 / $2 }' >"$work/ratios"
+echo "# the ratio in each round: $(paste -sd' ' "$work/ratios"); median $(median <"$work/ratios")"
 [ $# -gt 0 ] || row 'the other build, against the floor' "$(median <"$work/other.times")" \
 	"$(median <"$work/floor.times")" "$(paste -sd' ' "$work/floor.times")"

@@ -6,14 +6,14 @@ identity_line()
 {
 	case ${2:--} in -) return ;; esac
 	case $1 in *[!A-Za-z0-9.-]*) return ;; esac
-	printf '%s\n' "$2 ${domain_name:+$1.$domain_name }$1"
+	text_lines "$2 ${domain_name:+$1.$domain_name }$1"
 }
 
 # The block that belongs at the head of /etc/hosts: the first match wins there. The members, the
 # cluster itself and its VMs, so that no name server is needed to find them.
 identity_block()
 {
-	printf '%s\n' "$identity_begin"
+	text_lines "$identity_begin"
 	while IFS=$bascule_tab read -r id_name _ _ _ id_address _; do
 		identity_line "$id_name" "$id_address"
 		! node_link "$id_name" heartbeat || identity_line "$id_name$heartbeat_suffix" "$link"
@@ -26,7 +26,7 @@ identity_block()
 	done <<-EOF
 	$vms
 	EOF
-	printf '%s\n' "$identity_end"
+	text_lines "$identity_end"
 }
 
 # What /etc/hosts has outside the block.
@@ -99,8 +99,10 @@ check()
 	[ "$line" = "$node_name" ] || todo name "$line" "$node_name" || return
 	first_line /etc/hostname
 	[ "$line" = "$node_name" ] || todo name "$line" "$node_name" || return
-	identity_now=$(sed -n -e "/^$identity_begin\$/,/^$identity_end\$/p" /etc/hosts)
-	[ "$identity_now" = "$(identity_block)" ] || todo hosts || return
+	file_block /etc/hosts "$identity_begin" "$identity_end"
+	identity_now=$REPLY
+	text_of identity_block
+	[ "$identity_now" = "$REPLY" ] || todo hosts || return
 	! identity_loop || todo loop "$node_name" || return
 	! identity_managed || warn managed "$told"
 }

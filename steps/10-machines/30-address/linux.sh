@@ -2,7 +2,12 @@
 address_link()
 {
 	link=$1
-	[ ! -e "/sys/class/net/$1/master" ] || { link=$(readlink "/sys/class/net/$1/master") && link=${link##*/}; }
+	[ -e "/sys/class/net/$1/master" ] || return 0
+	for link in /sys/class/net/*; do
+		[ ! "$link" -ef "/sys/class/net/$1/master" ] || break
+		link=$1
+	done
+	link=${link##*/}
 }
 
 # Does $link have the address, usable (past duplicate detection)?
@@ -13,13 +18,13 @@ address_file() { file=/etc/systemd/network/05-bascule-$1.network; }
 # NIC USE ADDRESS GATEWAY
 address_text()
 {
-	printf '%s\n' '# Written by bascule (machines/address).' '[Match]' "Name=$1"
-	[ "$2" != heartbeat ] || printf '%s\n' '[Link]' 'RequiredForOnline=no'
-	printf '%s\n' '[Network]' "Address=$3" 'DHCP=no'
-	[ "$2" = enterprise ] || printf '%s\n' 'IPv6AcceptRA=no'
+	text_lines '# Written by bascule (machines/address).' '[Match]' "Name=$1"
+	[ "$2" != heartbeat ] || text_lines '[Link]' 'RequiredForOnline=no'
+	text_lines '[Network]' "Address=$3" 'DHCP=no'
+	[ "$2" = enterprise ] || text_lines 'IPv6AcceptRA=no'
 	case ${4:--} in
 	-) ;;
-	*) printf '%s\n' "Gateway=$4" ;;
+	*) text_lines "Gateway=$4" ;;
 	esac
 }
 
@@ -56,9 +61,8 @@ address_holds()
 	*' dynamic '*) warn leased "$node_name" "$link" "$3" ;;
 	esac
 	[ "$link" = "$1" ] || return 0
-	address_want=$(address_text "$@")
 	if [ -e "$file" ]; then
-		file_is "$file" "$address_want" || todo changed "$1" "$3"
+		file_matches "$file" address_text "$@" || todo changed "$1" "$3"
 	else
 		nic_keeper "$1" || todo not-lasting "$1" "$3"
 	fi

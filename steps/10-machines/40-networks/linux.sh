@@ -55,7 +55,7 @@ check()
 	networks_twins
 	networks_advice
 	[ -n "$twins" ] || return 0
-	file_is "$networks_file" "$(networks_lines)" || todo arp "$twins" || return
+	file_matches "$networks_file" networks_lines || todo arp "$twins" || return
 	for twin in $twins; do
 		first_line "/proc/sys/net/ipv4/conf/$twin/arp_ignore"
 		[ "$line" = 1 ] || todo arp "$twin" || return

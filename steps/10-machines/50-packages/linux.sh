@@ -3,12 +3,13 @@
 packages_of()
 {
 	case $1 in
-	dc) echo samba samba-ad-dc samba-ad-provision samba-dsdb-modules samba-vfs-modules attr winbind \
+	dc) text_lines samba samba-ad-dc samba-ad-provision samba-dsdb-modules samba-vfs-modules attr winbind \
 		krb5-user smbclient ldb-tools bind9-dnsutils bind9-host ;;
-	storage) echo targetcli-fb python3-rtslib-fb ;;
-	hypervisor) echo open-iscsi sg3-utils gfs2-utils dlm-controld corosync pacemaker pacemaker-cli-utils \
+	storage) text_lines targetcli-fb python3-rtslib-fb ;;
+	hypervisor) text_lines open-iscsi sg3-utils gfs2-utils dlm-controld corosync pacemaker pacemaker-cli-utils \
 		sbd resource-agents psmisc libvirt-daemon-system libvirt-clients libvirt-daemon-driver-qemu \
-		qemu-system-x86 qemu-utils libxml2-utils "${domain_dc:+$packages_member}" "$(packages_extras)" ;;
+		qemu-system-x86 qemu-utils libxml2-utils "${domain_dc:+$packages_member}"
+		packages_extras ;;
 	esac
 }
 
@@ -19,26 +20,28 @@ packages_asleep='corosync.service pacemaker.service sbd.service dlm.service libv
 # the agent calls.
 packages_fence()
 {
-	have "$1" || echo "$1"
+	have "$1" || text_lines "$1"
+	! fence_uses_ipmitool "$1" || text_lines ipmitool
 	case $1 in
-	fence_ipmilan* | fence_idrac | fence_ilo[3-5] | fence_imm) echo ipmitool ;;
-	fence_*_snmp | fence_emerson | fence_ibmblade | fence_intelmodular | fence_ipdu | fence_lindypdu) echo snmp ;;
+	fence_*_snmp | fence_emerson | fence_ibmblade | fence_intelmodular | fence_ipdu | fence_lindypdu)
+		text_lines snmp
+		;;
 	fence_apc | fence_bladecenter | fence_cdu | fence_drac | fence_drac5 | fence_hds_cb | fence_hpblade | \
-		fence_ilo_mp | fence_netio | fence_raritan | fence_rsa | fence_rsb | fence_wti) echo telnet ;;
-	fence_ilo | fence_ilo2) echo gnutls-bin ;;
-	fence_amt) echo amtterm ;;
+		fence_ilo_mp | fence_netio | fence_raritan | fence_rsa | fence_rsb | fence_wti) text_lines telnet ;;
+	fence_ilo | fence_ilo2) text_lines gnutls-bin ;;
+	fence_amt) text_lines amtterm ;;
 	esac
 }
 
 # Pacemaker 3 only recommends what its way to the agent of SBD cannot do without.
 packages_extras()
 {
-	! debian_is 13 || echo python3-pacemaker
+	! debian_is 13 || text_lines python3-pacemaker
 	for packages_extra in ${cluster_extras:-}; do
 		case $packages_extra in
-		multipath) echo multipath-tools ;;
-		uefi) echo ovmf ;;
-		member) echo "$packages_member" ;;
+		multipath) text_lines multipath-tools ;;
+		uefi) text_lines ovmf ;;
+		member) text_lines "$packages_member" ;;
 		*) packages_fence "$packages_extra" ;;
 		esac
 	done
@@ -49,7 +52,8 @@ packages_wanted()
 	wanted="fping chrony"
 	packages_roles=$node_roles,
 	while [ -n "$packages_roles" ]; do
-		wanted="$wanted $(packages_of "${packages_roles%%,*}")"
+		text_of packages_of "${packages_roles%%,*}"
+		wanted="$wanted $REPLY"
 		packages_roles=${packages_roles#*,}
 	done
 	case $node_vote in

@@ -2,7 +2,7 @@
 # longer than apply waits for the administrator. Who may log in is a group: otherwise every account of the domain could.
 join_sssd()
 {
-	printf '%s\n' '# Written by bascule (domain/join).' '[sssd]' "domains = $domain_name" 'services = nss, pam' \
+	text_lines '# Written by bascule (domain/join).' '[sssd]' "domains = $domain_name" 'services = nss, pam' \
 		"[domain/$domain_name]" 'id_provider = ad' 'offline_timeout = 10' \
 		'access_provider = simple' "simple_allow_groups = $domain_logins" \
 		"ad_server = _srv_, $dc_fqdn" "ad_hostname = $node_fqdn" 'dyndns_update = false' 'use_fully_qualified_names = false' \
@@ -11,15 +11,15 @@ join_sssd()
 
 join_krb5()
 {
-	printf '%s\n' '# Written by bascule (domain/join).' '[libdefaults]' "	default_realm = $realm" \
+	text_lines '# Written by bascule (domain/join).' '[libdefaults]' "	default_realm = $realm" \
 		'	dns_lookup_realm = false' '	dns_lookup_kdc = true'
 }
 
 join_files()
 {
 	# shellcheck disable=SC2086 # a list of addresses
-	resolver_holds $dc_addresses && file_is /etc/krb5.conf "$(join_krb5)" &&
-		file_is $join_conf "$(join_sssd)" && file_is $join_unit "$(join_service)"
+	resolver_holds $dc_addresses && file_matches /etc/krb5.conf join_krb5 &&
+		file_matches $join_conf join_sssd && file_is $join_unit "$(join_service)"
 }
 
 join_valid() { [ -e /etc/krb5.keytab ] && adcli testjoin -D "$domain_name" -S "$dc_fqdn" >/dev/null 2>&1; }

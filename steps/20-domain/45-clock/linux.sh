@@ -5,11 +5,11 @@ clock_served=/etc/chrony/conf.d/bascule.conf
 clock_rules()
 {
 	while IFS=$bascule_tab read -r _ _ clock_subnet; do
-		[ -z "$clock_subnet" ] || printf '%s\n' "allow $clock_subnet"
+		[ -z "$clock_subnet" ] || text_lines "allow $clock_subnet"
 	done <<-EOF
 	$networks
 	EOF
-	echo 'local stratum 10'
+	text_lines 'local stratum 10'
 }
 
 # The first controller gives the time, also where nobody gives it one; everybody else takes it from there.
@@ -24,7 +24,8 @@ clock_find()
 	EOF
 	if [ $clock_gives = yes ]; then
 		clock_file=$clock_served
-		clock_text=$(echo '# Written by bascule (domain/clock).' && clock_rules)
+		text_of clock_rules
+		clock_text="# Written by bascule (domain/clock).$bascule_newline$REPLY"
 	else
 		clock_file=$clock_sources
 		clock_text="server $dc_address iburst prefer"

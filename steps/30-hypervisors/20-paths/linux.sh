@@ -8,7 +8,7 @@ paths_mounted()
 	[ -n "$paths_kind" ]
 }
 
-# Files that would vanish from sight as soon as a LUN is mounted over them.
+# Files that would vanish from sight as soon as a LUN is mounted over them. Sets $paths_kind.
 paths_hidden() { ! paths_mounted && [ -n "$(find "$hypervisor_path" -mindepth 1 -maxdepth 1 2>/dev/null | head -n 1)" ]; }
 
 check()
@@ -23,7 +23,6 @@ check()
 	[ ! -e "$hypervisor_path" ] || [ -d "$hypervisor_path" ] || fail no-folder "$hypervisor_path" || return
 	[ -d "$hypervisor_path" ] || todo absent "$hypervisor_path" || return
 	! paths_hidden || warn hidden "$hypervisor_path"
-	paths_mounted
 	case $paths_kind in
 	'' | gfs2 | ocfs2 | nfs*) ;;
 	*) warn own-disk "$hypervisor_path" "$paths_kind" ;;

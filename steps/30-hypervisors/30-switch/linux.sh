@@ -26,20 +26,20 @@ switch_find()
 switch_netdev_text()
 {
 	first_line "/sys/class/net/$nic/address"
-	printf '%s\n' '# Written by bascule (hypervisors/switch).' '[NetDev]' "Name=$hypervisor_switch" \
+	text_lines '# Written by bascule (hypervisors/switch).' '[NetDev]' "Name=$hypervisor_switch" \
 		'Kind=bridge' "MACAddress=$line" '[Bridge]' 'STP=no' 'ForwardDelaySec=0' 'MulticastSnooping=no'
 }
 
 switch_network_text()
 {
-	printf '%s\n' '# Written by bascule (hypervisors/switch).' '[Match]' "Name=$hypervisor_switch" '[Network]' \
+	text_lines '# Written by bascule (hypervisors/switch).' '[Match]' "Name=$hypervisor_switch" '[Network]' \
 		'DHCP=no' ${address:+"Address=$address"} ${gateway:+"Gateway=$gateway"}
-	[ "$use" = enterprise ] || printf '%s\n' 'IPv6AcceptRA=no'
+	[ "$use" = enterprise ] || text_lines 'IPv6AcceptRA=no'
 }
 
 switch_port_text()
 {
-	printf '%s\n' '# Written by bascule (hypervisors/switch).' '[Match]' "Name=$nic" '[Network]' \
+	text_lines '# Written by bascule (hypervisors/switch).' '[Match]' "Name=$nic" '[Network]' \
 		"Bridge=$hypervisor_switch" 'DHCP=no' 'LinkLocalAddressing=no' 'IPv6AcceptRA=no'
 }
 
@@ -71,10 +71,10 @@ switch_lasting()
 			grep -qsxF "Bridge=$hypervisor_switch" /etc/systemd/network/*.network
 		return
 	fi
-	file_is "$switch_netdev" "$(switch_netdev_text)" &&
-		file_is "$switch_network" "$(switch_network_text)" &&
-		file_is "$switch_port" "$(switch_port_text)" &&
-		file_is "$switch_sysctl" "$(switch_sysctl_text)"
+	file_matches "$switch_netdev" switch_netdev_text &&
+		file_matches "$switch_network" switch_network_text &&
+		file_matches "$switch_port" switch_port_text &&
+		file_matches "$switch_sysctl" switch_sysctl_text
 }
 
 check()

@@ -19,15 +19,15 @@ trust_addresses()
 # Root of each other node is let in, from its own addresses only.
 trust_keys_block()
 {
-	printf '%s\n' "$trust_begin"
+	text_lines "$trust_begin"
 	while IFS=$bascule_tab read -r trust_peer trust_key; do
 		[ -n "$trust_peer" ] && [ "$trust_peer" != "$node_name" ] || continue
 		trust_addresses "$trust_peer"
-		printf '%s\n' "from=\"$trust_list\" $trust_key bascule:$trust_peer"
+		text_lines "from=\"$trust_list\" $trust_key bascule:$trust_peer"
 	done <<-EOF
 	$node_root_key_all
 	EOF
-	printf '%s\n' "$trust_end"
+	text_lines "$trust_end"
 }
 
 # The port of a node's SSH server, as it said itself: $port.
@@ -49,7 +49,7 @@ trust_ports_text()
 		trust_port "$trust_peer"
 		[ "$port" != 22 ] || continue
 		trust_names "$trust_peer"
-		printf 'Host %s\n\tPort %s\n' "$(printf %s "$names" | tr , ' ')" "$port"
+		text_lines "Host $(printf %s "$names" | tr , ' ')" "${bascule_tab}Port $port"
 	done <<-EOF
 	$node_host_key_all
 	EOF
@@ -71,20 +71,28 @@ trust_names()
 
 trust_hosts_block()
 {
-	printf '%s\n' "$trust_begin"
+	text_lines "$trust_begin"
 	while IFS=$bascule_tab read -r trust_peer trust_key; do
 		[ -n "$trust_peer" ] || continue
 		trust_names "$trust_peer"
 		trust_port "$trust_peer"
 		[ "$port" = 22 ] || names=[$(printf %s "$names" | sed "s/,/]:$port,[/g")]:$port
-		printf '%s\n' "$names $trust_key"
+		text_lines "$names $trust_key"
 	done <<-EOF
 	$node_host_key_all
 	EOF
-	printf '%s\n' "$trust_end"
+	text_lines "$trust_end"
 }
 
-trust_now() { sed -n -e "/^$trust_begin\$/,/^$trust_end\$/p" "$1" 2>/dev/null; }
+# trust_holds FILE FUNCTION: true if the file's block is the one that the function prints.
+trust_holds()
+{
+	text_of "$2"
+	trust_wanted=$REPLY
+	file_block "$1" "$trust_begin" "$trust_end"
+	[ "$REPLY" = "$trust_wanted" ]
+}
+
 trust_rest() { sed -e "/^$trust_begin\$/,/^$trust_end\$/d" "$1" 2>/dev/null; }
 
 # Two machines with one host key prove nothing to each other: $trust_twin has it.
@@ -105,9 +113,9 @@ trust_twins()
 check()
 {
 	! trust_twins || fail twins "$trust_twin" || return
-	[ "$(trust_now $trust_keys)" = "$(trust_keys_block)" ] || todo not-let-in "$node_name" || return
-	[ "$(trust_now $trust_hosts)" = "$(trust_hosts_block)" ] &&
-		file_is $trust_ports "$(trust_ports_text)" || todo not-known "$node_name"
+	trust_holds $trust_keys trust_keys_block || todo not-let-in "$node_name" || return
+	trust_holds $trust_hosts trust_hosts_block && file_matches $trust_ports trust_ports_text ||
+		todo not-known "$node_name"
 }
 
 files()
@@ -144,7 +152,7 @@ undo()
 {
 	run rm -f $trust_ports
 	for trust_file in $trust_keys $trust_hosts; do
-		[ -n "$(trust_now "$trust_file")" ] || continue
+		file_has "$trust_file" "$trust_begin" || continue
 		trust_mode=644
 		[ "$trust_file" != $trust_keys ] || trust_mode=600
 		trust_left=$(trust_rest "$trust_file")

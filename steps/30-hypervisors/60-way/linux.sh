@@ -5,14 +5,14 @@ way_targets()
 	while IFS=$bascule_tab read -r way_node way_roles way_fqdn _ _ way_state; do
 		case ,$way_roles, in *,hypervisor,*) ;; *) continue ;; esac
 		[ "$way_node" != "$node_name" ] && [ "$way_state" = present ] || continue
-		printf '%s\n' "$way_node $way_fqdn"
+		text_lines "$way_node $way_fqdn"
 	done <<-EOF
 	$nodes
 	EOF
 	while IFS=$bascule_tab read -r way_node _ way_use _ way_at _; do
 		[ "$way_use" = heartbeat ] && [ "$way_node" != "$node_name" ] && [ "$way_at" != - ] || continue
 		case " $way_peers " in
-		*" $way_node "*) printf '%s\n' "$way_node ${way_at%/*}" ;;
+		*" $way_node "*) text_lines "$way_node ${way_at%/*}" ;;
 		esac
 	done <<-EOF
 	$addresses
@@ -36,6 +36,7 @@ check()
 {
 	[ -s /root/.ssh/id_ed25519 ] && [ -s /etc/ssh/ssh_known_hosts ] || todo no-trust "$node_name" || return
 	way_find
+	text_of way_targets
 	while read -r way_peer way_to; do
 		[ -n "$way_peer" ] || continue
 		# validation/ports uses the first of these logins again.
@@ -55,6 +56,6 @@ check()
 		*) fail unreached "$way_to" "$said" || return ;;
 		esac
 	done <<-EOF
-	$(way_targets)
+	$REPLY
 	EOF
 }

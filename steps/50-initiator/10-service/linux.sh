@@ -28,11 +28,12 @@ service_lasting() { [ -L $service_wants/iscsid.service ] && [ -L $service_wants/
 # only while that is younger than all its tries together may take (three minutes), unless it may try for ever.
 service_rule_text()
 {
-	echo '# Written by bascule (initiator/service): what waits for a storage machine that is away never fails.'
-	echo 'ACTION=="add|change", SUBSYSTEM=="scsi_disk", DEVPATH=="*/session[0-9]*/target*", ATTR{max_retries}="-1"'
+	text_lines \
+	'# Written by bascule (initiator/service): what waits for a storage machine that is away never fails.' \
+	'ACTION=="add|change", SUBSYSTEM=="scsi_disk", DEVPATH=="*/session[0-9]*/target*", ATTR{max_retries}="-1"'
 }
 
-service_patient() { file_is $service_rule "$(service_rule_text)"; }
+service_patient() { file_matches $service_rule service_rule_text; }
 
 # What "systemctl enable" does, without the run through the old init scripts that it adds to it.
 service_enable()

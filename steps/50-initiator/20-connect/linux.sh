@@ -185,7 +185,7 @@ connect_wait()
 # WWID, $serial.
 connect_map_text()
 {
-	printf '%s\n' '# Written by bascule (initiator/connect).' 'multipaths {' '	multipath {' "		wwid $serial" \
+	text_lines '# Written by bascule (initiator/connect).' 'multipaths {' '	multipath {' "		wwid $serial" \
 		'		no_path_retry queue' '	}' '}'
 }
 
@@ -195,7 +195,7 @@ connect_joined() { lun_find "$wwid" && [ "${disk#dm-}" != "$disk" ] && connect_l
 connect_queues()
 {
 	first_line "/sys/block/$disk/dm/uuid" && serial=${line#mpath-} &&
-		file_is "$multipath_folder/bascule-$wwid.conf" "$(connect_map_text)" &&
+		file_matches "$multipath_folder/bascule-$wwid.conf" connect_map_text &&
 		[ -L /etc/systemd/system/sysinit.target.wants/multipathd.service ]
 }
 

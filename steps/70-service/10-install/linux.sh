@@ -32,11 +32,11 @@ install_text()
 {
 	case $1 in
 	open-iscsi.service)
-		printf '%s\n' '# Storage that is not there at boot may come later.' '[Unit]' 'StartLimitIntervalSec=0' \
+		text_lines '# Storage that is not there at boot may come later.' '[Unit]' 'StartLimitIntervalSec=0' \
 			'[Service]' 'Restart=on-failure' 'RestartSec=10'
 		;;
 	sbd.service)
-		printf '%s\n' '# The fencing mailbox lies on iSCSI, is waited for (-s, a day), and may move while the cluster runs.' \
+		text_lines '# The fencing mailbox lies on iSCSI, is waited for (-s, a day), and may move while the cluster runs.' \
 			'[Unit]' 'After=open-iscsi.service iscsid.service' 'RefuseManualStart=no' \
 			'[Service]' 'TimeoutStartSec=infinity' \
 			"ExecStartPre=/usr/bin/awk '{ left = $install_late - \$\$1; if (left > 0) system(\"sleep \" left) }' /proc/uptime" \
@@ -44,17 +44,17 @@ install_text()
 			"ExecStart=/usr/sbin/sbd \$SBD_OPTS -s 86400 -p /run/sbd.pid watch"
 		;;
 	corosync.service)
-		printf '%s\n' '# Who cannot be fenced is no member: its peers would wait for it.' '[Unit]' 'After=sbd.service'
+		text_lines '# Who cannot be fenced is no member: its peers would wait for it.' '[Unit]' 'After=sbd.service'
 		;;
 	resource-agents-deps.target)
-		printf '%s\n' '# What the resources need: so it starts before the cluster and stops after it. Virtual machines' \
+		text_lines '# What the resources need: so it starts before the cluster and stops after it. Virtual machines' \
 			'# stop after virt-guest-shutdown.target, if that was ever started.' \
 			'[Unit]' 'After=libvirtd.service virtlogd.service open-iscsi.service iscsid.service virt-guest-shutdown.target' \
 			'Wants=libvirtd.service open-iscsi.service virt-guest-shutdown.target'
 		;;
 	pacemaker.service)
 		timeout_shutdown
-		printf '%s\n' '# The cluster stops while what it has mounted is still there: a file system that goes first is' \
+		text_lines '# The cluster stops while what it has mounted is still there: a file system that goes first is' \
 			'# a failure to it, and the node is fenced for that. A large virtual machine may be saved meanwhile.' \
 			'[Unit]' "After=remote-fs.target${mounts:+ $mounts}" 'Wants=remote-fs.target' \
 			'[Service]' \
@@ -71,7 +71,13 @@ install_file() { file=/etc/systemd/system/$1.d/bascule.conf; }
 # agent gives the longer wait to whoever would shoot the node with the weightier virtual machines;
 # and it notes who was fenced, so that there is evidence.
 # It is installed without its indentation, as on the clusters that already have it.
-install_agent_text() { step_file alert.sh | sed "s/^$bascule_tab*//"; }
+install_agent_text()
+{
+	step_text alert.sh
+	sed "s/^$bascule_tab*//" <<-EOF
+	$REPLY
+	EOF
+}
 
 check()
 {
@@ -84,7 +90,7 @@ check()
 	[ -e /usr/lib/ocf/resource.d/heartbeat/VirtualDomain ] || todo no-package resource-agents || return
 	for install_unit in $install_units; do
 		install_file "$install_unit"
-		file_is "$file" "$(install_text "$install_unit")" || todo order "$install_unit" || return
+		file_matches "$file" install_text "$install_unit" || todo order "$install_unit" || return
 	done
 	[ -x $install_agent ] && [ "$(cat $install_agent)" = "$(install_agent_text)" ] || todo agent || return
 	install_habits

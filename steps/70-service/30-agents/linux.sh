@@ -6,8 +6,8 @@ agents_all='lun vm'
 check()
 {
 	for agents_one in $agents_all; do
-		[ -x "$agents_folder/$agents_one" ] &&
-			[ "$(cat "$agents_folder/$agents_one")" = "$(step_file "$agents_one.sh")" ] ||
+		step_text "$agents_one.sh"
+		[ -x "$agents_folder/$agents_one" ] && [ "$(cat "$agents_folder/$agents_one")" = "$REPLY" ] ||
 			todo missing "$agents_one" "$node_name" || return
 	done
 }

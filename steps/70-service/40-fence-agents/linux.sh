@@ -30,7 +30,21 @@ agent_describe()
 	esac
 }
 
-agent_ask() { said=$(timeout 60 sh "$1" status "$agent_node" 2>&1); }
+# COMMAND: sets $said. Most of ipmitool's run time goes into parsing the system's list of vendor names. A status
+# needs none, so it gets a temporary home folder with an empty list.
+agent_ask()
+{
+	local ask_home="/run/bascule-ipmitool.$$" ask_folder=.local/usr/share/misc
+	if ! fence_uses_ipmitool "$agent"; then
+		said=$(timeout 60 sh "$1" status "$agent_node" 2>&1)
+		return
+	fi
+	{ mkdir -p "$ask_home/$ask_folder" && true >"$ask_home/$ask_folder/enterprise-numbers.txt"; } 2>/dev/null
+	said=$(HOME=$ask_home timeout 60 sh "$1" status "$agent_node" 2>&1)
+	set -- $?
+	rm -rf "$ask_home"
+	return "$1"
+}
 
 # COMMAND: are the other nodes on? Many a BMC cannot be reached from its own machine. What an agent prints may
 # hold a secret that this run does not know: only its complaint is kept.

@@ -93,7 +93,8 @@ ports_judge()
 check()
 {
 	cluster_nodes
-	ports_program=$(step_file ports.pl)
+	step_text ports.pl
+	ports_program=$REPLY
 	ports_links=
 	! corosync_up || { reads_get corosync-cfgtool -n 2>/dev/null; ports_links=$REPLY; }
 	ports_found=$(ports_test_all)

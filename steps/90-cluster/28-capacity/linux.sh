@@ -65,9 +65,9 @@ capacity_memory()
 
 capacity_pairs()
 {
-	echo "$memory_attribute $capacity_mib"
+	text_lines "$memory_attribute $capacity_mib"
 	for capacity_name in $capacity_unlimited; do
-		echo "$capacity_name $capacity_plenty"
+		text_lines "$capacity_name $capacity_plenty"
 	done
 }
 
@@ -81,11 +81,12 @@ check()
 	capacity_get || [ -n "$cib_xml" ] || return
 	capacity_memory || return
 	[ -n "$capacity_id" ] || todo no-capacity "$node_name" "$capacity_mib" || return
+	text_of capacity_pairs
 	while read -r capacity_name capacity_want; do
 		cib_value "$capacity_cib" "$capacity_name"
 		[ "$text" = "$capacity_want" ] || todo no-capacity "$node_name" "$capacity_mib" || return
 	done <<-EOF
-	$(capacity_pairs)
+	$REPLY
 	EOF
 	capacity_link
 	cib_value "$capacity_cib" $link_attribute

@@ -3,7 +3,7 @@
 fencing_settings()
 {
 	timeout_shutdown
-	printf '%s\n' 'stonith-enabled true' "stonith-timeout ${fencing_timeout}s" 'stonith-watchdog-timeout 0' \
+	text_lines 'stonith-enabled true' "stonith-timeout ${fencing_timeout}s" 'stonith-watchdog-timeout 0' \
 		'no-quorum-policy freeze' 'fence-reaction panic' 'load-threshold 1000%' 'node-action-limit 8' \
 		'cluster-recheck-interval 120s' 'priority-fencing-delay 0' 'migration-limit 2' \
 		"shutdown-escalation $((shutdown_minutes * 60))s"
@@ -198,11 +198,12 @@ check()
 	cib_read || return
 	fencing_cib=$cib_xml
 	cib_element "$fencing_cib" primitive fencing || todo no-device || return
+	text_of fencing_settings
 	while read -r fencing_name fencing_want; do
 		cib_value "$fencing_cib" "$fencing_name"
 		[ "$text" = "$fencing_want" ] || todo setting "$fencing_name" "$text" "$fencing_want" || return
 	done <<-EOF
-	$(fencing_settings)
+	$REPLY
 	EOF
 	cib_value "$fencing_cib" $fencing_key
 	fencing_fits "$text" || todo setting $fencing_key "$text" "$delay" || return
