@@ -54,9 +54,9 @@ peer()
 	printf '%s\n' "${ports:?}" | login "10.10.10.10$2" "perl - listen 10 yes$paths" | perl -e "$ports" send
 	fping -q -M -b 1472 -C 3 -p 50 -t 1000 "192.168.1.10$2" "10.10.10.10$2" "10.10.20.10$2" "10.10.21.10$2" \
 		10.10.20.100 2>&1
-	# As in service/fence-agents, ipmitool gets an empty list of vendors.
+	# As in service/fence-agents, ipmitool gets a list of one vendor.
 	mkdir -p /run/bascule-floor/.local/usr/share/misc
-	: >/run/bascule-floor/.local/usr/share/misc/enterprise-numbers.txt
+	printf '0\n  None\n' >/run/bascule-floor/.local/usr/share/misc/enterprise-numbers.txt
 	HOME=/run/bascule-floor sh "/etc/bascule/fence/bmc-$2" status "hv-$2" 2>&1
 	rm -r /run/bascule-floor
 }

@@ -30,19 +30,19 @@ agent_describe()
 	esac
 }
 
-# COMMAND: sets $said. Most of ipmitool's run time goes into parsing the system's list of vendor names. A status
-# needs none, so it gets a temporary home folder with an empty list.
-agent_ask()
+agent_ask() { said=$(timeout 60 sh "$1" status "$agent_node" 2>&1); }
+
+# Like agent_ask. Most of ipmitool's run time goes into parsing the system's list of vendor names. A status needs
+# none, so it gets a temporary home folder with a list of one entry; it refuses an empty list.
+agent_ask_quickly()
 {
-	local ask_home="/run/bascule-ipmitool.$$" ask_folder=.local/usr/share/misc
-	if ! fence_uses_ipmitool "$agent"; then
-		said=$(timeout 60 sh "$1" status "$agent_node" 2>&1)
-		return
-	fi
-	{ mkdir -p "$ask_home/$ask_folder" && true >"$ask_home/$ask_folder/enterprise-numbers.txt"; } 2>/dev/null
-	said=$(HOME=$ask_home timeout 60 sh "$1" status "$agent_node" 2>&1)
+	local HOME="${HOME:-/root}" ask_folder=.local/usr/share/misc
+	fence_uses_ipmitool "$agent" || { agent_ask "$1"; return; }
+	export HOME="/run/bascule-ipmitool.$$"
+	mkdir -p "$HOME/$ask_folder" && printf '0\n  None\n' >"$HOME/$ask_folder/enterprise-numbers.txt"
+	agent_ask "$1"
 	set -- $?
-	rm -rf "$ask_home"
+	rm -rf "/run/bascule-ipmitool.$$"
 	return "$1"
 }
 
@@ -53,7 +53,7 @@ agent_status()
 	for agent_node in $plugs; do
 		agent_node=${agent_node%%:*}
 		[ "$agent_node" != "$node_name" ] || continue
-		agent_ask "$1" || agent_ask "$1" # a BMC is busy now and then
+		agent_ask_quickly "$1" || agent_ask "$1" # a BMC is busy now and then
 		agent_code=$?
 		case $agent_code,$said in
 		0,*) continue ;;
