@@ -149,7 +149,7 @@ packages_bringing()
 		cd "$packages_opened" || exit
 		wanted=$(apt-cache pkgnames fence-agents)
 		packages_missing
-		# shellcheck disable=SC2086 # a list of words
+		# shellcheck disable=SC2086,SC2090 # a list of words
 		[ -z "$missing" ] || apt-get -qq download $missing >/dev/null 2>&1
 		for file in *.deb; do
 			! dpkg-deb -c "$file" 2>/dev/null | grep -q "/sbin/$1\( \|\$\)" || echo "${file%%_*}"
@@ -180,7 +180,7 @@ apply()
 		packages_get update || warn no-update
 		packages_resolve || return
 		was installed "$missing"
-		# shellcheck disable=SC2086 # a list of words
+		# shellcheck disable=SC2086,SC2090 # a list of words
 		packages_quietly install --no-install-recommends $missing || fail refused "$missing" || return
 	fi
 	packages_awake || return 0
