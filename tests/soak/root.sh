@@ -11,7 +11,7 @@ suite=trixie
 packages='systemd-sysv dbus libpam-systemd openssh-server iproute2 iputils-ping fping procps psmisc ethtool
 	nftables python3 libxml2-utils libvirt-daemon-system libvirt-clients libvirt-daemon-driver-qemu
 	qemu-system-x86 qemu-utils corosync pacemaker pacemaker-cli-utils python3-pacemaker resource-agents
-	fence-agents-common'
+	fence-agents-common wireguard-tools wireguard-go restic libnbd-bin swtpm swtpm-tools ovmf cloud-image-utils'
 
 digest() { sha256sum | cut -c1-16; }
 
