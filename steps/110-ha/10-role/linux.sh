@@ -43,19 +43,19 @@ role_settings()
 		;;
 	shutdown) role_stop=660 ;;
 	forced) role_stop=105 ;;
-	off) role_force=true role_agent=heartbeat:VirtualDomain ;;
+	off) role_force=true ;;
 	esac
 	role_keep_agent
 }
 
-# Earlier versions used VirtualDomain directly for "shutdown" and "forced". Another agent would mean a restart, so
+# Earlier versions used VirtualDomain directly for all but "save". Another agent would mean a restart, so
 # such a VM keeps it while it runs.
 role_keep_agent()
 {
-	word_in "$vm_offline_action" 'shutdown forced' && role_started || return 0
+	word_in "$vm_offline_action" 'shutdown forced off' && role_started || return 0
 	cib_element "$role_cib" primitive "$role" && xml_get type && [ "$text" = VirtualDomain ] || return 0
 	role_agent=heartbeat:VirtualDomain
-	role_stop=$((role_stop - 60))
+	[ "$vm_offline_action" = off ] || role_stop=$((role_stop - 60))
 }
 
 role_started()

@@ -1,21 +1,36 @@
 agents_folder=/usr/lib/ocf/resource.d/bascule
+agents_job=/usr/local/sbin/bascule-job
+agents_hook_folder=/usr/local/lib/bascule/vm.d
 
-# The OCF agents in files/. Any change to their text, even to a comment, is a change on every node.
-agents_all='lun vm'
+# The programs in files/. Any change to their text, even to a comment, is a change on every node.
+agents_hooks=''
+agents_all="job $agents_hooks lun vm"
+
+# Sets $agents_path to the place of $agents_one.
+agents_place()
+{
+	case $agents_one in
+	job) agents_path=$agents_job ;;
+	lun | vm) agents_path=$agents_folder/$agents_one ;;
+	*) agents_path=$agents_hook_folder/$agents_one ;;
+	esac
+}
 
 check()
 {
 	for agents_one in $agents_all; do
+		agents_place
 		step_text "$agents_one.sh"
-		[ -x "$agents_folder/$agents_one" ] && [ "$(cat "$agents_folder/$agents_one")" = "$REPLY" ] ||
-			todo missing "$agents_one" "$node_name" || return
+		[ -x "$agents_path" ] && [ "$(cat "$agents_path")" = "$REPLY" ] ||
+			todo missing "${agents_path##*/}" "$node_name" || return
 	done
 }
 
 files()
 {
 	for agents_one in $agents_all; do
-		step_file "$agents_one.sh" | show_file "$agents_folder/$agents_one"
+		agents_place
+		step_file "$agents_one.sh" | show_file "$agents_path"
 	done
 }
 
@@ -23,7 +38,8 @@ files()
 apply()
 {
 	for agents_one in $agents_all; do
-		step_file "$agents_one.sh" | put_file "$agents_folder/$agents_one" 755
+		agents_place
+		step_file "$agents_one.sh" | put_file "$agents_path" 755
 		[ $? -ne 2 ] || return 1
 	done
 }
@@ -32,5 +48,5 @@ undo()
 {
 	cluster_daemons
 	[ -z "$daemons" ] || fail cluster-runs "$node_name" || return
-	run rm -rf "$agents_folder"
+	run rm -rf "$agents_folder" "$agents_job" "$agents_hook_folder"
 }

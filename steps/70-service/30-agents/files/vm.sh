@@ -11,6 +11,10 @@ domain=${OCF_RESKEY_config:-}
 domain=${domain##*/}
 domain=${domain%.xml}
 state=$folder/$domain.state
+jobs=/usr/local/sbin/bascule-job
+hooks=/usr/local/lib/bascule/vm.d
+# The definition for the next migration, after a move to another LUN (ha/moved).
+moved=/run/bascule-job/$domain.xml
 
 # Its functions are found by the name that the cluster gave the agent.
 OCF_RESOURCE_TYPE=VirtualDomain
@@ -116,26 +120,81 @@ save()
 	! runs || [ "$(time_left)" -le 60 ] || thaw
 }
 
+# Cancels the VM's job on this node, and sets $home to the VM's folder.
+job_cancel()
+{
+	home=$folder
+	[ -x "$jobs" ] || return 0
+	"$jobs" cancel "$domain" $$ || say 'its job has not ended in time'
+	home=$("$jobs" folder "$domain")
+}
+
+# Cancels a job on any node. Without its link, a move of the stopped VM can no longer take effect.
+job_revoke()
+{
+	[ -n "$home" ] || return 0
+	[ ! -e "$home/job" ] || rm -f "$home/job" || return
+	[ ! -L "$home.moved" ] || rm -f "$home.moved" || [ ! -L "$home.moved" ]
+}
+
+# EVENT SECONDS, where 0 is no limit. Only a failure of pre-start counts.
+hooks_run()
+{
+	for hook in "$hooks"/*; do
+		[ -x "$hook" ] || continue
+		[ "${hook%.bascule-new}" = "$hook" ] || continue
+		timeout -s KILL "$2" "$hook" "$1" "$domain" "$home" && continue
+		say "the hook ${hook##*/} has failed at $1"
+		[ "$1" != pre-start ] || return 1
+	done
+}
+
+unset OCF_RESKEY_snapshot
 case ${1:-} in
 meta-data)
 	"$agent" meta-data | sed 's/<resource-agent name="VirtualDomain"/<resource-agent name="vm"/'
 	exit
 	;;
-monitor | status) ! wake || exit 0 ;; # it may be asleep again by now
-migrate_to) wake ;;
-start)
+monitor | status)
+	! wake || exit 0 # it may be asleep again by now
+	exec "$agent" "$@"
+	;;
+migrate_to)
+	event=migrated
+	job_cancel
 	wake
-	[ -n "$folder" ] || exec "$agent" "$@"
-	[ ! -e "$state" ] || runs || go_on || exit 1
-	[ ! -e "$state.used" ] || rm -f "$state.used"
+	[ ! -s "$moved" ] || export OCF_RESKEY_migrate_options="${OCF_RESKEY_migrate_options:-} --xml $moved"
+	;;
+migrate_from)
+	event=started
+	job_cancel
+	;;
+start)
+	event=started
+	job_cancel
+	wake
+	if ! runs; then
+		job_revoke && hooks_run pre-start 0 || exit 1
+		[ -z "$folder" ] || [ ! -e "$state" ] || go_on || exit 1
+	fi
+	[ -z "$folder" ] || [ ! -e "$state.used" ] || rm -f "$state.used"
 	;;
 stop)
+	event=absent
 	began=$(now)
+	job_cancel
+	[ ! -e "$moved" ] || rm -f "$moved"
 	wake
-	[ -z "$folder" ] || ! runs || save
+	if runs; then
+		event=stopped
+		[ -z "$folder" ] || save
+	fi
 	OCF_RESKEY_CRM_meta_timeout=$(time_left)000
 	export OCF_RESKEY_CRM_meta_timeout
 	;;
+*) exec "$agent" "$@" ;;
 esac
-unset OCF_RESKEY_snapshot
-exec "$agent" "$@"
+"$agent" "$@" || exit
+# A job may have begun before the cluster showed this start.
+[ "$1" != start ] || job_revoke
+hooks_run "$event" 15
