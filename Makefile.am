@@ -249,6 +249,7 @@ libengine_view_a_SOURCES = \
 	engine/view/forecast.c engine/view/forecast.h \
 	engine/view/forecasttext.c \
 	engine/view/lines.c engine/view/lines.h \
+	engine/view/linesnews.c \
 	engine/view/linespriv.h \
 	engine/view/linesprogress.c \
 	engine/view/lunseen.c engine/view/lunseen.h \

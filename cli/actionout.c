@@ -41,10 +41,14 @@ actionout_event(void *ctx, const struct event *e)
 	if (x->json) {
 		jsonl_event(stdout, e);
 	} else if (e->type == EV_INTENT) {
+		const struct action_args *args = e->task->action;
+
 		if (task_floats(e->task))
 			task_title(&call, e->task);
 		else
 			task_call(e->task, &call);
+		if (task_floats(e->task) && !e->task->vm && args && args->node && *args->node)
+			str_addf(&call, " (%s)", args->node);
 		printf(_("Running the step \"%s\"...\n"), str_text(&call));
 		fflush(stdout);
 	} else if (e->type == EV_WARN) {

@@ -22,7 +22,7 @@ note_print(void *lines_out, bool warning, const char *text)
 
 void
 dryrun_print(const struct session *s, const struct run *check, const struct forecast *f,
-	     const struct lines_out *out)
+	     struct lines *warnings, const struct lines_out *out)
 {
 	CLEAN_STR text = STR_INIT(TEXT_BYTES);
 	struct lines_out to = *out;
@@ -30,6 +30,8 @@ dryrun_print(const struct session *s, const struct run *check, const struct fore
 
 	forecast_lines(f, s->o->verbose, omit, out->columns, out->line, out->ctx);
 	free(omit);
+	if (warnings && lines_warnings(warnings))
+		lines_say(warnings, "");
 	if (forecast_listed(f))
 		review_notes(&s->ws, f->plan, !s->o->through && !s->o->only.n, note_print, &to);
 	forecast_counts_add(&text, f);

@@ -8,7 +8,7 @@
 
 /* The tasks, the review's notes, the counts and the unreachable machines. */
 void dryrun_print(const struct session *s, const struct run *check, const struct forecast *f,
-		  const struct lines_out *out);
+		  struct lines *warnings, const struct lines_out *out);
 /* Adds the names of the passwords that the run needs and --secrets does not give. */
 void dryrun_secrets_add(struct str *out, struct session *s, const struct forecast *f);
 

@@ -100,6 +100,12 @@ has_work(const struct task *t)
 }
 
 static bool
+has_entry(const struct runbook *r, const struct task *t)
+{
+	return has_work(t) && (!t->step->commands || r->commands[t->index].list.n);
+}
+
+static bool
 is_ready(const struct runbook *r, const struct task *t)
 {
 	for (size_t i = 0; i < t->after.n; i++)
@@ -152,8 +158,7 @@ entry_print(struct runbook *r, const struct task *t)
 	for (size_t i = 0; i < t->after.n && !r->printed[t->index]; i++)
 		if (!r->printed[t->after.at[i]])
 			entry_print(r, r->plan->tasks.at[t->after.at[i]]);
-	if (r->printed[t->index] || !has_work(t) ||
-	    (t->step->commands && !r->commands[t->index].list.n)) {
+	if (r->printed[t->index] || !has_entry(r, t)) {
 		r->printed[t->index] = true;
 		return;
 	}
@@ -194,6 +199,25 @@ introduction_print(const struct runbook *r)
 }
 
 static void
+contents_print(const struct runbook *r)
+{
+	const struct step *last = NULL;
+	struct task *const *t;
+
+	fprintf(r->to, "\n**%s**\n\n", _("Table of contents"));
+	vec_each(t, &r->plan->tasks) {
+		const struct step *step = (*t)->step;
+
+		if (step == last || !has_entry(r, *t))
+			continue;
+		if (!last || last->chapter != step->chapter)
+			fprintf(r->to, "- **%d. %s**\n", step->chapter->number, step->chapter->title);
+		fprintf(r->to, "  - %s\n", step->title);
+		last = step;
+	}
+}
+
+static void
 conclusion_print(const struct runbook *r)
 {
 	CLEAN_STR path = STR_INIT(TEXT_BYTES);
@@ -220,6 +244,7 @@ runbook_print(FILE *to, const struct session *s)
 	for (size_t i = 0; i < p->tasks.n; i++)
 		commands_of_task(p, p->tasks.at[i], NULL, NULL, &r.commands[i]);
 	introduction_print(&r);
+	contents_print(&r);
 	for (size_t i = 0; i < p->tasks.n; i++)
 		entry_print(&r, p->tasks.at[i]);
 	conclusion_print(&r);

@@ -10,6 +10,7 @@
 #include "base/str.h"
 #include "cli/verb.h"
 #include "engine/journal/applied.h"
+#include "engine/model/fence.h"
 #include "engine/view/advice.h"
 
 bool
@@ -42,11 +43,13 @@ mistakes_print(const struct mistakes *m)
 
 /* What the cluster file says, and perhaps did not mean to. */
 static void
-remarks_print(const struct model *m, const char *path)
+remarks_print(const struct model *m, const char *path, bool simulated)
 {
 	const struct remark *one;
 	vec_each(one, &m->remarks) {
 		CLEAN_STR before = STR_INIT(2048);
+		if (simulated && one->err.code == FENCE_UNVALIDATED)
+			continue;
 		str_addf(&before, "%s:%d: ", path, one->line);
 		clean_print(str_text(&before), one->err.what);
 		clean_print("  ", one->err.hint);
@@ -124,7 +127,7 @@ session_read(struct session *s, const char *path)
 		mistakes_print(&m);
 		return EXIT_INPUT;
 	}
-	remarks_print(&s->ws.model, m.path);
+	remarks_print(&s->ws.model, m.path, s->o->world == WORLD_SIMULATED);
 	int code = session_secrets(s);
 	if (code || !workspace_world(&s->ws, (enum world)s->o->world, &err))
 		return code;

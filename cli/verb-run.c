@@ -161,6 +161,9 @@ output_open(struct execution *x, const struct plan *p, enum run_mode mode)
 	x->lines = lines_free(x->lines);
 	if (!output_is_for_program(x->o))
 		x->lines = lines_new(x->s->ws.loop, p, mode, x->o->verbose, &out);
+	if (x->lines && x->mode != MODE_CHECK &&
+	    (p == x->look_plan || (out.brief && !x->o->verbose)))
+		lines_defer_warnings(x->lines, x->s->ws.journal);
 }
 
 static struct run_opts
@@ -246,7 +249,7 @@ review_ask(struct execution *x)
 	};
 	bool changes = forecast_listed(x->forecast) > 0;
 	if (changes)
-		dryrun_print(x->s, x->run, x->forecast,
+		dryrun_print(x->s, x->run, x->forecast, x->lines,
 			     x->o->json || x->o->quiet ? &aside : &x->out);
 	fflush(stdout);
 	run_prepare(x);
@@ -310,7 +313,7 @@ dry_run_end(struct execution *x)
 	if (x->forecast->refused)
 		run_refuse_undo(x->run);
 	if (x->lines && !run_fatal_error(x->run))
-		dryrun_print(x->s, x->run, x->forecast, &x->out);
+		dryrun_print(x->s, x->run, x->forecast, x->lines, &x->out);
 	if (refusal->code)
 		look_error(x, refusal);
 	x->look_end.code = refusal->code ? x->forecast->code : secrets_forecast(x);

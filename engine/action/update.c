@@ -204,10 +204,19 @@ node_next(struct update *u)
 		lists_delete(u, EXIT_DONE);
 		return;
 	}
-	note(u, xasprintf(u->current->state < UPDATE_RESTARTED
-				  ? _("Updating %s.")
-				  : _("%s is updated already. Checking that it is in service."),
-			  u->current->node->name));
+	const struct update_node *n;
+	size_t done = 0, due = 0;
+
+	vec_each(n, &u->nodes) {
+		done += n->finished;
+		due += !n->finished && update_is_due(n);
+	}
+	if (u->current->state < UPDATE_RESTARTED)
+		note(u, xasprintf(_("Updating %s (node %zu of %zu)."), u->current->node->name,
+				  done + 1, done + due));
+	else
+		note(u, xasprintf(_("%s is updated already. Checking that it is in service."),
+				  u->current->node->name));
 	stage_next(u);
 }
 

@@ -406,9 +406,11 @@ static void
 unchecked_warn(const struct model *m, const struct fence *f, struct notes *notes)
 {
 	struct agent *a = agent_load(f->agent);
+	struct notes marked = *notes;
 
+	marked.code = FENCE_UNVALIDATED;
 	if (!a)
-		notes_add(notes, fence_line(m, f, "agent"),
+		notes_add(&marked, fence_line(m, f, "agent"),
 			  _("They will be validated once the agent is installed on a node."),
 			  _("the parameters of %s have not been validated yet"), f->agent);
 	agent_free(a);

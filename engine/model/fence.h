@@ -2,6 +2,7 @@
 #ifndef ENGINE_FENCE_H
 #define ENGINE_FENCE_H
 
+#include <errno.h>
 #include "base/notes.h"
 #include "base/str.h"
 #include "engine/model/agent.h"
@@ -13,6 +14,9 @@
  * endings. Both are extended regular expressions, which the nodes' scripts get too. */
 #define FENCE_SECRET_WORDS "pass|secret|token|key|community|credential|userpw|_kg"
 #define FENCE_PLAIN_ENDINGS "script|file|path"
+
+/* The code of the warning that no node has described an agent yet. Simulated nodes never do. */
+enum { FENCE_UNVALIDATED = -EAGAIN };
 
 bool fence_param_is_secret(const char *name);
 /* Does the device switch this node? Its plug there; "" where it needs none. Neither is leaving. */

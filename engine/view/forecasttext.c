@@ -108,6 +108,7 @@ forecast_restarts(const struct task *t)
 struct page {
 	const struct forecast *f;
 	const bool *omit;
+	bool all;
 	int columns, places_width;
 	void (*line)(void *ctx, const char *text);
 	void *ctx;
@@ -170,20 +171,24 @@ text_collect(void *text, const char *line)
 
 /* Those of a certain change, and of an expected one that destroys data. */
 static void
-commands_add(const struct forecast *f, const struct task *t, struct str *out)
+commands_add(const struct page *p, const struct task *t, struct str *out)
 {
+	const struct forecast *f = p->f;
+	bool whole = p->all || task_risk(t) >= RISK_DISRUPTIVE;
+
 	if (f->view && (forecast_outlook(f, t) == OUTLOOK_CHANGE ||
 			(forecast_lists(f, t) && task_risk(t) == RISK_DESTRUCTIVE)))
-		view_commands(f->view, f->values, t, COMMANDS_BRIEF, text_collect, out);
+		view_commands(f->view, f->values, t, whole ? COMMANDS_BRIEF : COMMANDS_DIFF,
+			      text_collect, out);
 }
 
 static bool
-commands_differ(const struct forecast *f, const struct task *a, const struct task *b)
+commands_differ(const struct page *p, const struct task *a, const struct task *b)
 {
 	CLEAN_STR of_a = STR_INIT(COMMANDS_BYTES), of_b = STR_INIT(COMMANDS_BYTES);
 
-	commands_add(f, a, &of_a);
-	commands_add(f, b, &of_b);
+	commands_add(p, a, &of_a);
+	commands_add(p, b, &of_b);
 	return strcmp(str_text(&of_a), str_text(&of_b));
 }
 
@@ -193,7 +198,7 @@ commands_print(struct page *p, const struct task *t)
 {
 	CLEAN_STR text = STR_INIT(COMMANDS_BYTES);
 
-	commands_add(p->f, t, &text);
+	commands_add(p, t, &text);
 	p->indent = 4;
 	for (char *rest = text.s; rest && *rest;)
 		entry_line(p, strsep(&rest, "\n"));
@@ -219,7 +224,7 @@ entry_places(const struct page *p, size_t first, struct str *places)
 		    !task_is_shown(p, next, forecast_outlook(p->f, t)) ||
 		    p->f->tasks[next->index].name != p->f->tasks[first].name ||
 		    strcmp(task_why(p->f, next), task_why(p->f, t)) != 0 ||
-		    commands_differ(p->f, next, t) ||
+		    commands_differ(p, next, t) ||
 		    places->len + 2 + where.len > (size_t)p->places_width)
 			break;
 		str_addf(places, ", %s", str_text(&where));
@@ -284,6 +289,7 @@ forecast_lines(const struct forecast *f, bool all, const bool *omit, int columns
 	struct page p = { .f = f, .omit = omit, .columns = columns, .line = line, .ctx = ctx };
 	int width = plan_where_width(f->plan), wish = columns / 6;
 
+	p.all = all;
 	wish = wish < PLACES_MAX ? wish : PLACES_MAX;
 	p.places_width = width > wish ? width : wish;
 	for (int o = 0; o < OUTLOOK_STOPPED; o++)

@@ -322,6 +322,30 @@ task_waits_for_end(const struct lines *w, const struct task *t)
 	return w->mode == MODE_CHECK || t->state == TASK_UNKNOWN || t->state == TASK_BLOCKED;
 }
 
+bool
+lines_warnings(struct lines *w)
+{
+	CLEAN_STR line = STR_INIT(1024);
+	struct task **t;
+	size_t known = 0, all = 0;
+	vec_each(t, &w->plan->tasks) {
+		char *rest = lines_note(w, *t)->warnings.s, *warning;
+		for (; (warning = strsep(&rest, "\n")) && *warning; all++)
+			if (lines_warning_is_known(w, *t, warning))
+				known++;
+			else
+				sentence_print(w, _("warning"), *t, warning);
+	}
+	text_pad(&line, _("warning"), w->word_width + 2);
+	str_addf(&line, P_("%zu warning is the same as at the last apply; -v shows it",
+			   "%zu warnings are the same as at the last apply; -v shows them", known),
+		 known);
+	if (known)
+		lines_say(w, str_text(&line));
+	return all > 0;
+}
+
+/* The chapters that are OK would push the changes off the screen. */
 static void
 brief_list(struct lines *w)
 {
@@ -329,30 +353,14 @@ brief_list(struct lines *w)
 	struct chapter **c;
 	struct task **t;
 	vec_each(c, &w->plan->catalog->chapters)
-		chapter_print(w, *c);
-	vec_each(t, &w->plan->tasks) {
-		char *rest = lines_note(w, *t)->warnings.s, *warning;
-		while ((warning = strsep(&rest, "\n")) && *warning)
-			sentence_print(w, _("warning"), *t, warning);
-	}
+		if (!w->began_change)
+			chapter_print(w, *c);
+	lines_warnings(w);
 	vec_each(t, &w->plan->tasks)
 		if (task_waits_for_end(w, *t) && (*t)->state != TASK_OK && !task_is_aside(w, *t) &&
 		    !unreached[(*t)->index])
 			task_print(w, *t);
 	free(unreached);
-}
-
-/* One sentence for each chapter that the run has brought to its end. */
-static void
-news_print(struct lines *w)
-{
-	const struct chapter *c = NULL;
-	while (w->mode == MODE_APPLY && (c = plan_news(w->plan, c))) {
-		CLEAN_STR line = STR_INIT(1024);
-		str_addf(&line, "%d ", c->number);
-		str_addf(&line, _("%s: %s"), c->title, c->now);
-		text_wrap(str_text(&line), w->out.columns, verdict_line, w);
-	}
 }
 
 /* Of an adopted cluster, where each has to be asked for by its name. */
@@ -371,6 +379,20 @@ mendable_print(struct lines *w)
 		lines_say(w, line);
 		last = (*t)->step;
 	}
+}
+
+/* The error that has ended an apply before its first change; NULL if there is none. */
+static const struct err *
+refusal_of(const struct lines *w, const struct run *r)
+{
+	return w->mode == MODE_APPLY && !w->began_change ? run_fatal_error(r) : NULL;
+}
+
+static void
+refusal_print(struct lines *w, const struct run *r)
+{
+	error_print(w, &(struct event){ .run = r, .err = refusal_of(w, r) });
+	lines_say(w, _("Nothing was changed."));
 }
 
 static void
@@ -405,10 +427,13 @@ run_ended(struct lines *w, const struct event *e)
 	unreachable_lines(e->run, w->out.columns, verdict_line, w);
 	if (w->plan->model->cluster.adopted && w->mode == MODE_CHECK && e->code == EXIT_TODO)
 		mendable_print(w);
+	else if (refusal_of(w, e->run))
+		refusal_print(w, e->run);
 	else
 		advice_wrap((w->out.verdict ? w->out.verdict : run_verdict)(w->mode, e->code, &st),
 			    w->out.columns, verdict_line, w);
-	news_print(w);
+	if (w->mode == MODE_APPLY)
+		lines_news(w);
 	if (run_world(e->run) != WORLD_REAL) {
 		CLEAN_STR line = STR_INIT(256);
 		str_addf(&line, "(%s)", world_sentence(run_world(e->run)));
@@ -452,7 +477,7 @@ static void
 warn_event(struct lines *w, const struct event *e)
 {
 	struct str *warnings = &lines_note(w, e->task)->warnings;
-	if (!w->out.brief) {
+	if (!w->defers_warnings) {
 		sentence_print(w, _("warning"), e->task, e->text);
 		return;
 	}
@@ -486,7 +511,8 @@ lines_event(void *lines, const struct event *e)
 		break;
 	case EV_ERROR:
 		w->fatal |= !e->node;
-		error_print(w, e);
+		if (e->node || !refusal_of(w, e->run)) /* a refusal comes last */
+			error_print(w, e);
 		break;
 	case EV_RUN_END:
 		run_ended(w, e);
@@ -494,8 +520,10 @@ lines_event(void *lines, const struct event *e)
 	case EV_RAN:
 		ran_print(w, e);
 		break;
-	case EV_DIFF:
-	case EV_INTENT: case EV_PLACE: case EV_VALUE: case EV_PROGRESS: case EV_REASON: case EV_ROW:
+	case EV_INTENT:
+		w->began_change = true;
+		break;
+	case EV_DIFF: case EV_PLACE: case EV_VALUE: case EV_PROGRESS: case EV_REASON: case EV_ROW:
 		break;
 	}
 }
@@ -512,6 +540,7 @@ lines_new(struct loop *l, const struct plan *p, enum run_mode mode, bool verbose
 	w->verbose = verbose;
 	w->out = *out;
 	w->out.brief &= !verbose;
+	w->defers_warnings = w->out.brief;
 	w->where_width = plan_where_width(p);
 	w->word_width = text_width(_("warning"));
 	for (int s = 0; s < TASK__COUNT; s++) {
@@ -535,6 +564,7 @@ lines_free(struct lines *w)
 	}
 	vec_free(&w->notes);
 	vec_free(&w->reported);
+	vec_free(&w->known);
 	str_done(&w->waiting);
 	loop_timer_del(w->loop, w->timer);
 	free(w);

@@ -8,6 +8,7 @@
 #include "engine/run/event.h"
 #include "engine/run/run.h"
 
+struct journal;
 struct lines;
 
 /* Where the lines go. Texts are clean, without their line end, and borrowed for the call. */
@@ -29,6 +30,10 @@ struct lines *lines_new(struct loop *l, const struct plan *p, enum run_mode mode
 struct lines *lines_free(struct lines *w); /* returns NULL */
 /* The sink. */
 void lines_event(void *lines, const struct event *e);
+/* Keeps the warnings for lines_warnings(), which brief output calls by itself. Those of the last
+ * apply in the journal (may be NULL) are then only counted. */
+void lines_defer_warnings(struct lines *w, struct journal *j);
+bool lines_warnings(struct lines *w); /* false if there was none */
 /* In place of EV_RUN_END: removes the progress line, and adds no summary. */
 void lines_end(struct lines *w);
 /* A line of the program itself between those of the run, e.g. "stopping". */

@@ -1,4 +1,4 @@
-/* What lines.c and linesprogress.c share. */
+/* What lines.c shares with linesnews.c and linesprogress.c. */
 #ifndef ENGINE_LINESPRIV_H
 #define ENGINE_LINESPRIV_H
 
@@ -21,17 +21,23 @@ struct lines {
 	bool verbose, held, drawn;
 	bool in_paragraph; /* the last line was not empty */
 	bool fatal; /* an error of the admin host has ended the run */
+	bool began_change, defers_warnings;
 	struct str waiting; /* lines said while a question is open */
 	int word_width, where_width;
 	int64_t drawn_ms; /* real time: the screen has its own clock */
 	uint64_t timer;
 	VEC(struct note) notes; /* by task index */
 	VEC(uint64_t) reported;     /* hashes of causes */
+	VEC(uint64_t) known;        /* hashes of the last apply's warnings */
 };
 
 /* Does nothing where lines cannot be replaced. */
 void lines_progress_start(struct lines *w);
 void lines_progress_clear(struct lines *w);
 bool lines_task_ended(const struct lines *w, const struct task *t);
+/* The task is OK, and had the same warning at the last apply. */
+bool lines_warning_is_known(const struct lines *w, const struct task *t, const char *text);
+/* After an apply: what it has changed, or during the first build, a sentence for each chapter. */
+void lines_news(struct lines *w);
 
 #endif

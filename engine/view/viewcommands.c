@@ -64,6 +64,10 @@ view_commands(const struct view *v, const struct values *values, const struct ta
 
 	commands_of_task(v->plan, t, values, note->reason_id, &commands);
 	lines_print(&p, "", "", diff);
+	if (detail == COMMANDS_DIFF && *diff) {
+		line(ctx, _("(-v also lists the commands)"));
+		return;
+	}
 	vec_each(c, &commands.list) {
 		const char *sign = c->kind == TEXT_ADMIN ? "admin$" : "$";
 		CLEANUP(freep) char *prompt =

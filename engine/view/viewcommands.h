@@ -7,6 +7,7 @@
 #include "engine/view/view.h"
 
 enum command_detail {
+	COMMANDS_DIFF,  /* the diffs alone if there are any, else as the next */
 	COMMANDS_BRIEF, /* the diffs, and one line for each command */
 	COMMANDS_FULL,  /* also notes, optional commands and the content of files */
 };

@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "engine/journal/workspace.h"
 
-enum { WHERE_MAX = 20 };
+enum { WHERE_MAX = 20, CHANGES_NAMED = 8 };
 
 static const char *const risk_sentences[] = {
 	[RISK_READ_ONLY] = N_("read-only"),
@@ -102,6 +102,8 @@ chapter_is_new(const struct plan *p, const struct chapter *c)
 {
 	struct task *const *t;
 	bool looks = true, any = false;
+	if (!p->model->vms.n && word_in("vm ha", c->id))
+		return false;
 	vec_each(t, &p->tasks) {
 		if ((*t)->step->chapter != c || (*t)->part == PART_CONTEXT)
 			continue;
@@ -121,6 +123,61 @@ plan_news(const struct plan *p, const struct chapter *last)
 		if ((!last || (*c)->number > last->number) && chapter_is_new(p, *c))
 			return *c;
 	return NULL;
+}
+
+bool
+plan_found_cluster(const struct plan *p)
+{
+	struct task *const *t;
+
+	vec_each(t, &p->tasks)
+		if ((*t)->state == TASK_OK &&
+		    (task_gives(*t, "cluster.member") || task_gives(*t, "cluster.address")))
+			return true;
+	return false;
+}
+
+/* A change is named by what is removed, by its VM or LUN, or else by its step. */
+static void
+change_add(struct str *out, const struct task *t)
+{
+	CLEAN_STR name = STR_INIT(512);
+
+	if (t->node && (t->node->state != PRESENT || task_gives(t, "cluster.member")))
+		str_addf(&name, _("node %s"), t->node->name);
+	else if (t->vm || t->lun)
+		task_object(t, &name);
+	else
+		str_add(&name, t->step->title);
+	str_addf(out, t->undo ? _("%s (removal)") : "%s", str_text(&name));
+}
+
+/* The last tasks come first: they are the purpose of the earlier ones. */
+void
+plan_changes_add(struct str *out, const struct plan *p)
+{
+	CLEAN_STR list = STR_INIT(2048), seen = STR_INIT(256 * 1024);
+	size_t n = 0;
+
+	for (size_t i = p->tasks.n; i--;) {
+		const struct task *t = p->tasks.at[i];
+		CLEAN_STR name = STR_INIT(1024);
+
+		if (t->state != TASK_CHANGED && t->state != TASK_UNDONE)
+			continue;
+		change_add(&name, t);
+		CLEANUP(freep) char *line = xasprintf("\n%s\n", str_text(&name));
+
+		if (strstr(str_text(&seen), line))
+			continue;
+		str_add(&seen, line);
+		if (n++ < CHANGES_NAMED)
+			str_addf(&list, "%s%s", list.len ? _("; ") : "", str_text(&name));
+	}
+	if (n > CHANGES_NAMED)
+		str_addf(&list, " (+%zu)", n - CHANGES_NAMED);
+	if (n)
+		str_addf(out, _("Changed: %s."), str_text(&list));
 }
 
 const char *

@@ -17,10 +17,14 @@ const char *risk_sentence(enum risk r);
 int plan_where_width(const struct plan *p);
 /* "2 failed, 3 changed, 14 ok"; "no task". */
 void run_counts_add(struct str *list, enum run_mode mode, const struct run_stats *st);
-/* What the end of a run means and what to do next: a translated sentence or two. */
 /* The chapter after `last` (NULL: the first) that the run did as a whole and that holds only since
  * then; NULL = none. */
 const struct chapter *plan_news(const struct plan *p, const struct chapter *last);
+/* The run has found the cluster formed already. */
+bool plan_found_cluster(const struct plan *p);
+/* "Changed: VM web; Host names; DNS records." Adds nothing if no task has changed anything. */
+void plan_changes_add(struct str *out, const struct plan *p);
+/* What the end of a run means and what to do next: a translated sentence or two. */
 const char *run_verdict(enum run_mode mode, int code, const struct run_stats *st);
 /* "Power cut of a node (agent)  node hv-1, VM seven". */
 void drill_heading_add(struct str *out, const struct drill_view *v);

@@ -47,7 +47,6 @@ networks_advice()
 	case $advice_uses in *' enterprise '*) ;; *) warn no-enterprise ;; esac
 	case $advice_uses in *' heartbeat '*) ;; *) warn no-heartbeat ;; esac
 	case $advice_uses in *' storage '*) ;; *) warn no-storage ;; esac
-	[ -z "$twins" ] || warn same-subnet "$node_name" "$twins"
 }
 
 check()

@@ -1,0 +1,90 @@
+/* What is new in a run: its changes, and the warnings that the last apply did not have. */
+#include <string.h>
+#include "base/nls.h"
+#include "base/text.h"
+#include "engine/journal/journal.h"
+#include "engine/view/advice.h"
+#include "engine/view/linespriv.h"
+#include "engine/view/wording.h"
+
+static uint64_t
+warning_hash(const char *task, const char *text)
+{
+	CLEANUP(freep) char *both = xasprintf("%s\t%s", task, text);
+
+	return hash64(both, strlen(both));
+}
+
+static int
+last_apply_find(void *id, const struct journal_run *r)
+{
+	if (strcmp(r->mode, "apply") != 0 || *r->selection || !r->ended)
+		return 0;
+	*(int64_t *)id = r->id;
+	return 1;
+}
+
+static int
+warning_learn(void *lines, const struct journal_event_row *e)
+{
+	struct lines *w = lines;
+
+	vec_push(&w->known, warning_hash(e->task, e->text));
+	return 0;
+}
+
+void
+lines_defer_warnings(struct lines *w, struct journal *j)
+{
+	struct err ignored = { 0 }; /* every warning is then new */
+	int64_t run = 0;
+
+	w->defers_warnings = true;
+	if (j && !w->verbose)
+		(void)journal_runs(j, last_apply_find, &run, &ignored);
+	if (run)
+		(void)journal_events(j, run, "warn", warning_learn, w, &ignored);
+}
+
+bool
+lines_warning_is_known(const struct lines *w, const struct task *t, const char *text)
+{
+	const uint64_t hash = warning_hash(t->key, text);
+
+	for (size_t i = 0; t->state == TASK_OK && i < w->known.n; i++)
+		if (w->known.at[i] == hash)
+			return true;
+	return false;
+}
+
+static void
+line_say(void *lines, const char *text)
+{
+	lines_say(lines, text);
+}
+
+void
+lines_news(struct lines *w)
+{
+	CLEAN_STR text = STR_INIT(4096);
+	const struct chapter *c = NULL;
+	bool formed = false;
+
+	if (plan_found_cluster(w->plan)) {
+		plan_changes_add(&text, w->plan);
+		if (text.len)
+			text_wrap(str_text(&text), w->out.columns, line_say, w);
+		return;
+	}
+	while ((c = plan_news(w->plan, c))) {
+		str_clear(&text);
+		str_addf(&text, "%d ", c->number);
+		str_addf(&text, _("%s: %s"), c->title, c->now);
+		text_wrap(str_text(&text), w->out.columns, line_say, w);
+		formed |= !strcmp(c->id, "cluster");
+	}
+	if (formed && !w->plan->model->vms.n)
+		advice_wrap(_("The cluster has no VM yet. Add a [vm NAME] section to the cluster "
+			      "file, then apply again."),
+			    w->out.columns, line_say, w);
+}
