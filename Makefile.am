@@ -46,6 +46,7 @@ libbase_a_SOURCES = \
 libengine_model_a_SOURCES = \
 	engine/model/address.c engine/model/address.h \
 	engine/model/agent.c engine/model/agent.h \
+	engine/model/backup.c engine/model/backup.h \
 	engine/model/domain.c engine/model/domain.h \
 	engine/model/edit.c engine/model/edit.h \
 	engine/model/editadd.c \
@@ -200,6 +201,7 @@ libengine_journal_a_SOURCES = \
 	engine/journal/workspace.c engine/journal/workspace.h
 
 libengine_status_a_SOURCES = \
+	engine/status/backups.c \
 	engine/status/guests.c \
 	engine/status/incident.c engine/status/incident.h \
 	engine/status/incidentcause.c \

@@ -105,6 +105,12 @@ vm_put(json_t *o, const struct status_vm *v)
 	json_object_set_new(o, "saved", json_boolean(v->saved));
 	known_put(o, "on_shared", v->on_shared);
 	number_put(o, "memory", v->memory);
+	if (v->backup.reported) {
+		number_put(o, "backup_at", (uint64_t)v->backup.last_s);
+		number_put(o, "restore_drill_at", (uint64_t)v->backup.drill_s);
+		number_put(o, "backups_missed", v->backup.missed);
+		text_put(o, "backup_error", v->backup.error);
+	}
 }
 
 static void
@@ -276,6 +282,23 @@ vms_sample(struct metrics *m, const struct status *s)
 }
 
 static void
+backups_sample(struct metrics *m, const struct status *s)
+{
+	const struct status_vm *v;
+
+	if (!*s->model->backup.repository)
+		return;
+	metric(m, "vm_backup_timestamp_seconds", "When the last backup was taken; 0 for never.");
+	vec_each(v, &s->vms)
+		if (v->backup.reported)
+			sample(m, (uint64_t)v->backup.last_s, "vm", v->name);
+	metric(m, "vm_restore_drill_timestamp_seconds", "When a restore drill last passed.");
+	vec_each(v, &s->vms)
+		if (v->backup.reported)
+			sample(m, (uint64_t)v->backup.drill_s, "vm", v->name);
+}
+
+static void
 disks_sample(struct metrics *m, const struct status *s)
 {
 	const struct status_node *n;
@@ -359,6 +382,7 @@ status_prometheus_write(const char *path, const struct status *s, struct err *er
 	if (s->viewer) {
 		nodes_sample(&m, s);
 		vms_sample(&m, s);
+		backups_sample(&m, s);
 		disks_sample(&m, s);
 		spaces_sample(&m, s);
 	}

@@ -59,6 +59,7 @@ static const char *const section_texts[SECTION__COUNT] = {
 	[SECTION_VM] = "One virtual machine.",
 	[SECTION_FENCE] = ("One fence device, on Linux: a BMC or a switched power strip.\n"
 			   "It is tried before SBD. All devices of a node are switched together."),
+	[SECTION_BACKUP] = "Scheduled backups of the VMs, on Linux.",
 };
 
 static const char *const type_words[] = {

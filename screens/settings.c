@@ -29,6 +29,7 @@ static const char *const section_words[SECTION__COUNT] = {
 	[SECTION_NETWORK] = N_("network"),	 [SECTION_NODE] = N_("node"),
 	[SECTION_TARGET] = N_("target"),	 [SECTION_LUN] = N_("LUN"),
 	[SECTION_VM] = N_("VM"),		 [SECTION_FENCE] = N_("fence"),
+	[SECTION_BACKUP] = N_("backup"),
 };
 
 static size_t
@@ -236,6 +237,7 @@ static const char *const section_meanings[SECTION__COUNT] = {
 	[SECTION_LUN] = N_("A disk on the target: a large one for VMs, or a small one for quorum."),
 	[SECTION_VM] = N_("A VM that the cluster starts, and restarts on another node after a failure."),
 	[SECTION_FENCE] = N_("A BMC or switched power strip that the cluster uses to fence a lost node."),
+	[SECTION_BACKUP] = N_("Daily backups of the VMs, on Linux: where, when and how many."),
 };
 
 static void

@@ -132,7 +132,7 @@ static bool
 is_named(const struct model *m, const char *name)
 {
 	for (enum section s = SECTION_NETWORK; s < SECTION__COUNT; s++)
-		if (field_object((struct model *)m, s, name))
+		if (section_is_named(s) && field_object((struct model *)m, s, name))
 			return true;
 	return false;
 }

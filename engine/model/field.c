@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/nls.h"
+#include "engine/model/backup.h"
 #include "engine/model/domain.h"
 #include "engine/model/fence.h"
 #include "engine/model/fieldcheck.h"
@@ -16,7 +17,7 @@ const char *const section_names[SECTION__COUNT] = {
 	[SECTION_HYPERVISOR] = "hypervisor", [SECTION_QUORUM] = "quorum",
 	[SECTION_NETWORK] = "network", [SECTION_NODE] = "node",
 	[SECTION_TARGET] = "target", [SECTION_LUN] = "lun", [SECTION_VM] = "vm",
-	[SECTION_FENCE] = "fence",
+	[SECTION_FENCE] = "fence", [SECTION_BACKUP] = "backup",
 };
 
 static const char *const platforms[] = { "linux", "hyperv", NULL };
@@ -365,6 +366,9 @@ const struct field fields[] = {
 	{ SECTION_VM, "vlan", N_("VLAN"),
 	  N_("The VLAN number of each NIC, separated by spaces; 0 for none. Empty: unchanged."),
 	  FIELD_TEXT, MEMBER(vm, vlan), .check = netdev_check_vlans, .when = on_hyperv },
+	{ SECTION_VM, "backup", N_("Scheduled backup"),
+	  N_("no: the VM is left out of scheduled backups and of --all-vms."),
+	  FIELD_BOOL, MEMBER(vm, backup), .fallback = "yes", .when = on_linux },
 
 	{ SECTION_FENCE, "name", N_("Fence device"),
 	  N_("The name of this fence device in the cluster file."),
@@ -387,6 +391,19 @@ const struct field fields[] = {
 	{ SECTION_FENCE, "parameters", N_("Parameters"),
 	  N_("The agent's parameters, one per line: NAME = VALUE, or NAME = ask for a secret. 'bascule explain AGENT' lists them."),
 	  FIELD_ITEMS, MEMBER(fence, params), .prefix = "", .check_item = fence_check_item },
+
+	{ SECTION_BACKUP, "repository", N_("Repository"),
+	  N_("sftp:USER@HOST:/PATH, or a folder that is mounted on every node. Empty: no backups."),
+	  FIELD_TEXT, MEMBER(backup_policy, repository), .check = backup_check_repository },
+	{ SECTION_BACKUP, "at", N_("Time of day"),
+	  N_("When the daily backups begin, in the nodes' time zone."),
+	  FIELD_TEXT, MEMBER(backup_policy, at), .fallback = "02:00", .check = backup_check_at },
+	{ SECTION_BACKUP, "keep", N_("Retention"),
+	  N_("Such as 7 daily 4 weekly; also last, monthly and yearly. Empty: all are kept."),
+	  FIELD_TEXT, MEMBER(backup_policy, keep), .check = backup_check_keep },
+	{ SECTION_BACKUP, "host_key", N_("Server's host key"),
+	  N_("The fingerprint of the SFTP server, which apply shows for you to confirm."),
+	  FIELD_TEXT, MEMBER(backup_policy, host_key), .check = backup_check_host_key },
 };
 
 const size_t nfields = sizeof fields / sizeof fields[0];
@@ -436,7 +453,7 @@ field_fallback(const struct field *f, const struct model *m)
 bool
 section_is_named(enum section s)
 {
-	return s >= SECTION_NETWORK;
+	return s >= SECTION_NETWORK && s != SECTION_BACKUP;
 }
 
 size_t
@@ -463,6 +480,7 @@ section_at(const struct model *m, enum section s, size_t i)
 	case SECTION_DOMAIN: return &owner->domain;
 	case SECTION_HYPERVISOR: return &owner->hypervisor;
 	case SECTION_QUORUM: return &owner->quorum;
+	case SECTION_BACKUP: return &owner->backup;
 	case SECTION_NETWORK: return &owner->networks.at[i];
 	case SECTION_NODE: return &owner->nodes.at[i];
 	case SECTION_TARGET: return &owner->targets.at[i];

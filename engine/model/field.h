@@ -33,6 +33,7 @@ enum field_type {
 enum section {
 	SECTION_CLUSTER, SECTION_DOMAIN, SECTION_HYPERVISOR, SECTION_QUORUM, /* once */
 	SECTION_NETWORK, SECTION_NODE, SECTION_TARGET, SECTION_LUN, SECTION_VM, SECTION_FENCE, /* per name */
+	SECTION_BACKUP, /* once; it comes last because key scripts count the sections */
 	SECTION__COUNT
 };
 

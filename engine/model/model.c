@@ -34,8 +34,9 @@ void
 model_init(struct model *m)
 {
 	memset(m, 0, sizeof *m);
-	for (int s = 0; s < SECTION_NETWORK; s++)
-		section_defaults(m, (enum section)s, section_at(m, (enum section)s, 0));
+	for (int s = 0; s < SECTION__COUNT; s++)
+		if (!section_is_named((enum section)s))
+			section_defaults(m, (enum section)s, section_at(m, (enum section)s, 0));
 }
 
 void

@@ -165,6 +165,7 @@ struct vm {
 	uint16_t watch_port; /* a TCP port that is probed in place of ping; 0 = none */
 	char prefer[NAME_SIZE], apart[NAME_SIZE], together[NAME_SIZE]; /* wish.h */
 	uint32_t priority;
+	bool backup; /* it is in the scheduled backups, if there are any */
 	char offline_action[16]; /* save, shutdown, forced, off */
 	enum presence state;
 	int line;
@@ -202,6 +203,13 @@ struct quorum {
 	char share[PATH_SIZE]; /* hyperv: the file share witness, or "" */
 };
 
+struct backup_policy {
+	char repository[PATH_SIZE]; /* as restic writes it; "" = no backups */
+	char at[8];                 /* HH:MM */
+	char keep[NAME_SIZE];       /* "7 daily 4 weekly"; "" = all */
+	char host_key[NAME_SIZE];   /* the SFTP server's fingerprint, or "" */
+};
+
 /* Where the cluster file says something: for mistakes that only the whole shows. */
 struct mention {
 	int section;          /* enum section */
@@ -232,6 +240,7 @@ struct model {
 	struct domain domain;
 	struct hypervisor hypervisor;
 	struct quorum quorum;
+	struct backup_policy backup;
 	VEC(struct network) networks;
 	VEC(struct node) nodes; /* in the file's order */
 	VEC(struct target) targets;

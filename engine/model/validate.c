@@ -7,6 +7,7 @@
 
 #include "base/nls.h"
 #include "engine/model/address.h"
+#include "engine/model/backup.h"
 #include "engine/model/domain.h"
 #include "engine/model/fence.h"
 #include "engine/model/field.h"
@@ -583,6 +584,7 @@ model_validate(const struct model *m, note_fn note, void *ctx)
 	check_quorum(&v, "lun2", m->quorum.lun2);
 	check_quorum(&v, "lun3", m->quorum.lun3);
 	check_vote(&v);
+	backup_check(m, &v.notes);
 	folders_check(m, &v.notes);
 	hyperv_check(m, &v.notes);
 	names_check(m, &v.notes);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/nls.h"
+#include "engine/model/backup.h"
 #include "engine/model/domain.h"
 #include "engine/model/fence.h"
 #include "engine/model/field.h"
@@ -99,6 +100,7 @@ model_warn(struct model *m)
 	fences_warn(m, &notes);
 	if (m->cluster.adopted)
 		return;
+	backup_warn(m, &notes);
 	folders_warn(m, &notes);
 	hyperv_warn(m, &notes);
 	names_warn(m, &notes);

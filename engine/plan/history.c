@@ -60,6 +60,9 @@ digest_add(struct str *staying, struct str *leaving, const struct model *m)
 		const struct field *state = section_is_named(s) ? field_in(s, "state") : NULL;
 		void *defaults = section_add(&empty, s, "");
 
+		/* Earlier releases recorded their digests without this section. */
+		if (s == SECTION_BACKUP && !*m->backup.repository)
+			continue;
 		section_defaults(m, s, defaults);
 		for (size_t i = 0; i < section_count(m, s); i++) {
 			const void *object = section_at(m, s, i);

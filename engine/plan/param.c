@@ -240,6 +240,7 @@ derive_extras(const struct scope *sc, struct str *out)
 	const struct vm *vm;
 
 	str_add(out, domain_mode(sc->m) == DOMAIN_EXISTING ? "member " : "");
+	str_add(out, *sc->m->backup.repository ? "backup " : "");
 	vec_each(t, &sc->m->targets)
 		str_add(out, *t->portal2 ? "multipath " : "");
 	vec_each(vm, &sc->m->vms)

@@ -316,6 +316,34 @@ list_wishes(const struct scope *sc, struct str *out)
 	wishes_table_add(out, sc->m);
 }
 
+static void
+list_vm_setting(struct str *out, const struct vm *vm, const struct field *f)
+{
+	CLEAN_STR text = STR_INIT(4096);
+	const char *item;
+
+	for (size_t i = 0; f->prefix && (item = field_item_name(f, vm, i)); i++) {
+		str_addf(out, "%s\t%s%s\t", vm->name, f->prefix, item);
+		field_item_get(f, vm, item, out);
+		str_addc(out, '\n');
+	}
+	if (!f->prefix)
+		field_get(f, vm, &text);
+	if (text.len)
+		str_addf(out, "%s\t%s\t%s\n", vm->name, f->key, text.s);
+}
+
+static void
+list_vm_settings(const struct scope *sc, struct str *out)
+{
+	const struct vm *vm;
+
+	vec_each(vm, &sc->m->vms)
+		for (const struct field *f = fields; f < fields + nfields; f++)
+			if (f->section == SECTION_VM && vm->state == PRESENT)
+				list_vm_setting(out, vm, f);
+}
+
 const struct param param_tables[] = {
 	{ "nodes", SECTION_CLUSTER, list_nodes,
 	  "All nodes. Roles are separated by commas.",
@@ -339,6 +367,10 @@ const struct param param_tables[] = {
 	{ "vms", SECTION_CLUSTER, list_vms,
 	  "All virtual machines.",
 	  "name memory lun address state" },
+	{ "vms.settings", SECTION_CLUSTER, list_vm_settings,
+	  "The sections of the VMs that stay. Each begins with its name, and values are as in the "
+	  "cluster file.",
+	  "vm key value" },
 	{ "images", SECTION_CLUSTER, list_images,
 	  "The disk images from which VMs are copied.",
 	  "vm path" },

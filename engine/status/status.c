@@ -176,6 +176,7 @@ status_from_rows(const struct model *m, const struct step *step, const struct st
 	status_cluster_judge(s);
 	status_storage_judge(&r);
 	status_objects_judge(s);
+	status_backups_judge(&r);
 	if (s->quorate)
 		status_losses_judge(&r);
 	status_verdict_set(s);

@@ -54,7 +54,7 @@ enum trouble_kind {
 	/* a VM, or another resource */
 	TROUBLE_VM_TWICE, TROUBLE_VM_FAILED, TROUBLE_VM_DOWN, TROUBLE_VM_PAUSED, TROUBLE_VM_ASLEEP,
 	TROUBLE_VM_UNKNOWN, TROUBLE_VM_MISSING, TROUBLE_UNMANAGED, TROUBLE_UNMANAGED_GUEST,
-	TROUBLE_CONSTRAINT, TROUBLE_FAILED_ACTION,
+	TROUBLE_CONSTRAINT, TROUBLE_FAILED_ACTION, TROUBLE_BACKUP,
 	TROUBLE_OTHER, /* any other id from a script */
 	TROUBLE__COUNT
 };
@@ -91,6 +91,14 @@ struct status_node {
 	const char *if_lost_text;      /* "" unless it is a member of a quorate cluster */
 };
 
+struct status_backup {
+	bool installed;          /* a node has the backup settings of this VM */
+	bool reported;           /* the other members are known */
+	int64_t last_s, drill_s; /* since 1970; 0 = never. Only a drill that has passed counts */
+	unsigned missed;         /* scheduled backups since the last one */
+	const char *error;       /* why the last attempt failed, or "" */
+};
+
 struct status_vm {
 	const struct vm *vm; /* NULL = it is not in the cluster file */
 	const char *name;
@@ -106,6 +114,7 @@ struct status_vm {
 	uint64_t memory; /* bytes, by its hypervisor, the cluster or the file; 0 = unknown */
 	enum known on_shared;   /* of a guest outside the cluster: it uses the cluster's storage */
 	VEC(const char *) luns; /* those that it needs; none = unknown */
+	struct status_backup backup;
 	bool tied; /* to a device of its node; known only to status_ask() with `fit` */
 };
 
@@ -209,6 +218,12 @@ void status_links_add(struct str *out, const struct status_node *n);
 void status_lun_add(struct str *out, const struct status_lun *l);
 void status_free_add(struct str *out, const struct status *s, const struct status_lun *l);
 void status_fenced_add(struct str *out, const struct status *s);
+/* "5 min", "30 h", "3 days". */
+void status_age_add(struct str *out, int64_t seconds);
+/* The age of the last backup, "never" or "unknown"; the same and the last drill as sentences. Both
+ * add nothing for a VM without backups. */
+void status_backup_age_add(struct str *out, const struct status *s, const struct status_vm *v);
+void status_backup_add(struct str *out, const struct status *s, const struct status_vm *v);
 /* All of it as lines of plain text. */
 void status_text_add(struct str *out, const struct status *s);
 

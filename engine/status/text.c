@@ -256,6 +256,10 @@ status_text_add(struct str *out, const struct status *s)
 		status_free_add(out, s, l);
 		line_end(out);
 	}
+	for (size_t i = 0; i < s->vms.n; i++) {
+		status_backup_add(out, s, &s->vms.at[i]);
+		line_end(out);
+	}
 	status_fenced_add(out, s);
 	line_end(out);
 }

@@ -54,6 +54,7 @@ static const struct {
 	[TROUBLE_CONSTRAINT] = { "constraint", .level = STATUS_WARNING, .object_at = 2 },
 	[TROUBLE_FAILED_ACTION] = { "failed-action", .level = STATUS_WARNING, .node_at = 2,
 				    .object_at = 4 },
+	[TROUBLE_BACKUP] = { "backup", .level = STATUS_WARNING },
 	[TROUBLE_OTHER] = { "other", .level = STATUS_WARNING, .object_at = 1 },
 };
 

@@ -42,6 +42,7 @@ packages_extras()
 		multipath) text_lines multipath-tools ;;
 		uefi) text_lines ovmf ;;
 		member) text_lines "$packages_member" ;;
+		backup) text_lines restic libnbd-bin ;;
 		*) packages_fence "$packages_extra" ;;
 		esac
 	done

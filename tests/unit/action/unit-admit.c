@@ -73,6 +73,7 @@ static const char *const expected[TROUBLE__COUNT] = {
 	[TROUBLE_UNMANAGED_GUEST]  = "s s s s s . . . . . X",
 	[TROUBLE_CONSTRAINT]       = ". . . . . . . . . . .",
 	[TROUBLE_FAILED_ACTION]    = ". . . . . . . . . . .",
+	[TROUBLE_BACKUP]           = ". . . . . . . . . . .",
 	[TROUBLE_OTHER]            = "X X . X X . . . . X X",
 };
 

@@ -1,0 +1,22 @@
+/* The checks of the [backup] section. */
+#ifndef ENGINE_MODEL_BACKUP_H
+#define ENGINE_MODEL_BACKUP_H
+
+#include "base/notes.h"
+#include "engine/model/model.h"
+
+/* For the table of settings. Each returns 0 or E_INPUT. */
+int backup_check_repository(const struct model *m, const void *object, const char *text,
+			    struct err *err);
+int backup_check_at(const struct model *m, const void *object, const char *text, struct err *err);
+int backup_check_keep(const struct model *m, const void *object, const char *text, struct err *err);
+int backup_check_host_key(const struct model *m, const void *object, const char *text,
+			  struct err *err);
+
+void backup_check(const struct model *m, struct notes *notes);
+void backup_warn(const struct model *m, struct notes *notes);
+
+/* The cluster file asks for scheduled backups of this VM, which may be NULL. */
+bool backup_covers(const struct model *m, const struct vm *vm);
+
+#endif
