@@ -58,6 +58,7 @@ libengine_model_a_SOURCES = \
 	engine/model/fieldcheck.c engine/model/fieldcheck.h \
 	engine/model/fieldguide.c engine/model/fieldguide.h \
 	engine/model/folders.c engine/model/folders.h \
+	engine/model/hardware.c engine/model/hardware.h \
 	engine/model/hyperv.c engine/model/hyperv.h \
 	engine/model/items.c \
 	engine/model/model.c engine/model/model.h \

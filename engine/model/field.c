@@ -33,6 +33,9 @@ static const char *const caches[] = { "unknown", "safe", NULL };
 static const char *const makes[] = { "other", "synology", "qnap", "truenas", NULL };
 static const char *const firmwares[] = { "bios", "uefi", NULL };
 static const char *const secure_boots[] = { "windows", "linux", "off", NULL };
+static const char *const systems[] = { "linux", "windows", NULL };
+static const char *const buses[] = { "virtio", "sata", "ide", "sas", NULL };
+static const char *const answers[] = { "yes", "no", NULL };
 
 static bool
 on_linux(const struct model *m, const void *object)
@@ -336,7 +339,7 @@ const struct field fields[] = {
 	  N_("A libvirt CPU model. Empty: unchanged, or for a new VM the best model that all nodes support."),
 	  FIELD_TEXT, MEMBER(vm, cpu), .check = check_cpu, .when = on_linux },
 	{ SECTION_VM, "firmware", N_("Firmware"),
-	  N_("bios or uefi (generation 1 or 2 on Hyper-V). Empty: unchanged; a new VM gets bios on Linux, uefi on Hyper-V."),
+	  N_("bios or uefi (generation 1 or 2 on Hyper-V). Empty: unchanged; for a new VM, detected on Linux and uefi on Hyper-V."),
 	  FIELD_TEXT, MEMBER(vm, firmware), .choices = firmwares },
 	{ SECTION_VM, "cards", N_("NICs"),
 	  N_("The bridge or virtual switch of each NIC, separated by spaces. Empty: unchanged, or the virtual switch for a new VM."),
@@ -348,11 +351,23 @@ const struct field fields[] = {
 	  N_("In an adopted cluster: the VM's Pacemaker resource id, or the name of its cluster resource on Hyper-V."),
 	  FIELD_TEXT, MEMBER(vm, resource), .check = check_resource, .when = when_adopted },
 	{ SECTION_VM, "secure_boot", N_("Secure Boot"),
-	  N_("With uefi: the template windows or linux, or off. Empty: unchanged, or windows for a new VM."),
-	  FIELD_TEXT, MEMBER(vm, secure_boot), .choices = secure_boots, .when = on_hyperv },
+	  N_("windows or linux (the guest's system; both imply uefi), or off. Empty: unchanged; a new VM gets off on Linux, windows on Hyper-V."),
+	  FIELD_TEXT, MEMBER(vm, secure_boot), .choices = secure_boots },
 	{ SECTION_VM, "export", N_("From an export"),
-	  N_("The folder on a node that Export-VM has written. The VM is imported as a copy."),
-	  FIELD_TEXT, MEMBER(vm, export), .when = on_hyperv },
+	  N_("The folder on a node that Export-VM has written; on Linux also an OVA, OVF or VMX file. The VM is imported as a copy."),
+	  FIELD_TEXT, MEMBER(vm, export) },
+	{ SECTION_VM, "os", N_("Guest system"),
+	  N_("linux or windows: sets the clock and a new VM's hardware. Empty: unchanged, or detected for a new VM."),
+	  FIELD_TEXT, MEMBER(vm, os), .choices = systems, .when = on_linux },
+	{ SECTION_VM, "bus", N_("Disk bus"),
+	  N_("virtio, sata, ide or sas. NICs are virtio with virtio, else Intel e1000. Empty: unchanged, or chosen for a new VM's guest."),
+	  FIELD_TEXT, MEMBER(vm, bus), .choices = buses, .when = on_linux },
+	{ SECTION_VM, "tpm", N_("TPM"),
+	  N_("yes gives the VM a TPM 2.0, and no removes it. Empty: unchanged, or no for a new VM."),
+	  FIELD_TEXT, MEMBER(vm, tpm), .choices = answers },
+	{ SECTION_VM, "cloud_init", N_("cloud-init data"),
+	  N_("Path of a cloud-init user data file on a node, for a cloud image. The guest also gets its host name and address."),
+	  FIELD_PATH, MEMBER(vm, cloud_init), .when = on_linux },
 	{ SECTION_VM, "prefer", N_("Preferred node"),
 	  N_("Where the VM goes when it has to start or move, if possible. It is never moved for "
 	     "this alone."),

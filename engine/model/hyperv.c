@@ -325,6 +325,9 @@ vm_check(const struct model *m, const struct vm *vm, struct notes *notes)
 	else if (*vm->secure_boot && (vhd || !strcmp(vm->firmware, "bios")))
 		notes_add(notes, model_line(m, SECTION_VM, vm->name, "secure_boot"),
 			  _("Remove the line."), _("a generation 1 VM has no Secure Boot"));
+	else if (!strcmp(vm->tpm, "yes") && (vhd || !strcmp(vm->firmware, "bios")))
+		notes_add(notes, model_line(m, SECTION_VM, vm->name, "tpm"), _("Remove the line."),
+			  _("a generation 1 VM has no TPM"));
 }
 
 void

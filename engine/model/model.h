@@ -156,8 +156,10 @@ struct vm {
 	char lun[NAME_SIZE];
 	char address[ADDR_SIZE];
 	char image[PATH_SIZE], domain[PATH_SIZE], install[PATH_SIZE]; /* one at most: vm_origin() */
-	char export[PATH_SIZE];   /* hyperv: one more source */
-	char secure_boot[8];      /* hyperv: windows, linux, off, or "" */
+	char export[PATH_SIZE];   /* one more source */
+	char secure_boot[8];      /* windows, linux, off, or "" */
+	char os[8], bus[8], tpm[4]; /* "" = unchanged, or as chosen at the import */
+	char cloud_init[PATH_SIZE];
 	char vlan[NAME_SIZE];     /* hyperv: one number for each NIC, or "" */
 	char processors[8], cpu[NAME_SIZE], firmware[8], cards[PATH_SIZE]; /* "" = as its definition has it */
 	struct items disks;       /* beside the first: a size or an image */

@@ -12,6 +12,7 @@
 #include "engine/model/fence.h"
 #include "engine/model/field.h"
 #include "engine/model/folders.h"
+#include "engine/model/hardware.h"
 #include "engine/model/hyperv.h"
 #include "engine/model/names.h"
 #include "engine/model/netdev.h"
@@ -587,6 +588,7 @@ model_validate(const struct model *m, note_fn note, void *ctx)
 	backup_check(m, &v.notes);
 	folders_check(m, &v.notes);
 	hyperv_check(m, &v.notes);
+	hardware_check(m, &v.notes);
 	names_check(m, &v.notes);
 	fences_check(m, &v.notes);
 	netdevs_check(m, &v.notes);

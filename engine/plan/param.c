@@ -9,6 +9,7 @@
 #include "engine/model/domain.h"
 #include "engine/model/fence.h"
 #include "engine/model/field.h"
+#include "engine/model/hardware.h"
 #include "engine/model/hyperv.h"
 #include "engine/model/wish.h"
 #include "engine/plan/demoguest.h"
@@ -244,10 +245,16 @@ derive_extras(const struct scope *sc, struct str *out)
 	vec_each(t, &sc->m->targets)
 		str_add(out, *t->portal2 ? "multipath " : "");
 	vec_each(vm, &sc->m->vms)
-		str_add(out, strcmp(vm->firmware, "uefi") ? "" : "uefi ");
+		hardware_extras_add(out, vm);
 	vec_each(f, &sc->m->fences)
 		if (f->state == PRESENT)
 			str_addf(out, "%s ", f->agent);
+}
+
+static void
+derive_vm_network(const struct scope *sc, struct str *out)
+{
+	hardware_network_add(out, sc->m, sc->vm);
 }
 
 static void
@@ -269,10 +276,13 @@ derive_plain_endings(const struct scope *sc, struct str *out)
 const struct param param_derived[] = {
 	{ "vm.origin", SECTION_VM, derive_origin,
 	  .help = "Where the VM comes from, such as demo or image." },
+	{ "vm.network", SECTION_VM, derive_vm_network,
+	  .help = "The VM's address with its prefix, a space, and its network's gateway." },
 	{ "node.fenced", SECTION_NODE, derive_node_fenced,
 	  .help = "yes if a fence device switches this node, else no." },
 	{ "cluster.extras", SECTION_CLUSTER, derive_extras,
-	  .help = "Words for what needs more packages: member, multipath, uefi, fence agents." },
+	  .help = "Words for what needs more packages: member, multipath, uefi, tpm, "
+		  "cloud-init, fence agents." },
 	{ "cluster.fenced", SECTION_CLUSTER, derive_fenced,
 	  .help = "yes if the cluster file has a fence device, else no." },
 	{ "fence.secret_words", SECTION_CLUSTER, derive_secret_words,

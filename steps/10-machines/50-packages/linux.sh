@@ -41,6 +41,8 @@ packages_extras()
 		case $packages_extra in
 		multipath) text_lines multipath-tools ;;
 		uefi) text_lines ovmf ;;
+		tpm) text_lines swtpm swtpm-tools ;;
+		cloud-init) text_lines cloud-image-utils ;;
 		member) text_lines "$packages_member" ;;
 		backup) text_lines restic libnbd-bin ;;
 		*) packages_fence "$packages_extra" ;;
