@@ -78,6 +78,8 @@ workspace_select(struct workspace *w, const struct selection *sel)
 		for (size_t i = 0; lists[l].words && lists[l].words[i]; i++)
 			str_addf(&out, "%s%s%s%s", i ? "," : " --", i ? "" : lists[l].name,
 				 i ? "" : "=", lists[l].words[i]);
+	if (sel->vm)
+		str_addf(&out, " [vm %s]", sel->vm);
 	if (sel->proofs_later)
 		str_add(&out, " --proofs=later");
 	str_put(w->selection, sizeof w->selection, out.len ? str_text(&out) + 1 : "");

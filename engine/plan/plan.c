@@ -283,6 +283,17 @@ named_in(const char *const *names, const char *name)
 	return false;
 }
 
+/* From the chapter "vm" on, a task without a VM is about all of them. */
+static bool
+task_concerns(const struct plan *p, const struct task *t, const char *vm)
+{
+	const struct chapter *first = catalog_chapter(p->catalog, "vm");
+
+	if (t->vm)
+		return !strcmp(t->vm->name, vm);
+	return first && t->step->chapter->number >= first->number;
+}
+
 static bool
 task_is_wanted(const struct builder *b, const struct task *t)
 {
@@ -294,6 +305,8 @@ task_is_wanted(const struct builder *b, const struct task *t)
 	    !named_in(sel->only, t->step->chapter->id) && !named_in(sel->only, t->key))
 		return false;
 	if (sel->nodes && t->node && !named_in(sel->nodes, t->node->name))
+		return false;
+	if (sel->vm && !task_concerns(b->plan, t, sel->vm))
 		return false;
 	return !sel->through || !strcmp(t->step->chapter->id, sel->through);
 }
@@ -317,6 +330,47 @@ task_make_lean(const struct plan *p, struct task *t)
 	for (size_t i = 0; i < t->index; i++)
 		if (task_uses(t, p->tasks.at[i]))
 			vec_push(&t->after, i);
+}
+
+static bool
+task_follows(const struct task *t, const struct task *other)
+{
+	const size_t *i;
+
+	vec_each(i, &t->after)
+		if (*i == other->index)
+			return true;
+	return false;
+}
+
+/* The checks of these tasks report what refuses an apply (engine/run/refusal.c). */
+static bool
+task_admits(const struct task *t)
+{
+	return !t->undo && (task_gives(t, "reach") || task_gives(t, "cluster.member"));
+}
+
+/* For a change of one VM, its tasks keep their guards and their direct needs. The rest of the build
+ * and the other VMs are not checked. */
+static void
+task_narrow(const struct plan *p, struct task *t, const char *vm)
+{
+	if (!task_concerns(p, t, vm)) {
+		task_make_lean(p, t);
+		return;
+	}
+	for (size_t i = 0; i < t->index; i++) {
+		const struct task *other = p->tasks.at[i];
+
+		if ((task_uses(t, other) || task_admits(other)) && !task_follows(t, other))
+			vec_push(&t->after, i);
+	}
+	for (size_t i = t->after.n; i-- > 0;) {
+		const struct task *need = p->tasks.at[t->after.at[i]];
+
+		if (need->vm && !task_concerns(p, need, vm))
+			vec_remove(&t->after, i);
+	}
 }
 
 static void
@@ -366,12 +420,14 @@ plan_select(struct builder *b)
 {
 	struct plan *p = b->plan;
 	bool *keep = xcalloc(p->tasks.n + 1, sizeof *keep);
-	bool partial = b->sel->only || b->sel->nodes;
+	bool partial = b->sel->only || b->sel->nodes || b->sel->vm;
 	struct task **t;
 
 	vec_each(t, &p->tasks)
 		if (b->sel->lean)
 			task_make_lean(p, *t);
+		else if (b->sel->vm)
+			task_narrow(p, *t, b->sel->vm);
 	/* Wanted ones first, so that a need of one wanted task that is wanted itself stays so. */
 	vec_each(t, &p->tasks)
 		if (task_is_wanted(b, *t))
@@ -478,7 +534,8 @@ plan_mark_whole(struct builder *b)
 	struct chapter **c;
 
 	vec_each(c, &b->plan->catalog->chapters)
-		if (!sel->undo && !sel->nodes && (!sel->only || named_in(sel->only, (*c)->id)) &&
+		if (!sel->undo && !sel->nodes && !sel->vm &&
+		    (!sel->only || named_in(sel->only, (*c)->id)) &&
 		    (!sel->through || !strcmp(sel->through, (*c)->id)))
 			vec_push(&b->plan->whole, *c);
 }
