@@ -11,6 +11,7 @@
 #include "backends/sim/simworld.h"
 #include "base/nls.h"
 #include "base/paths.h"
+#include "base/wall.h"
 
 enum { WORLD_MAX = 256 * 1024 * 1024, LINE_MAX_LEN = 64 * 1024 };
 
@@ -196,7 +197,10 @@ sim_world_next(const struct sim_world *w, const char *kind, size_t *at)
 void
 sim_world_own(struct sim_world *w, const char *object, const char *node)
 {
+	CLEANUP(freep) char *now = xasprintf("%lld", (long long)wall_now());
+
 	world_set(w, "owner", object, node);
+	world_set(w, "since", object, now);
 	world_sync(w);
 }
 

@@ -11,7 +11,8 @@ vm_add(struct status *s, const struct vm *vm, const char *id)
 	*v = (struct status_vm){ .vm = vm, .id = arena_strdup(s->arena, id) };
 	v->name = vm ? vm->name : v->id;
 	v->memory = vm ? vm->memory : 0;
-	v->domain = v->reason = v->node = v->home = v->note = "";
+	v->domain = v->reason = v->node = v->home = v->note = v->address = "";
+	v->usage = (struct status_usage){ -1, -1, -1, -1 };
 	return v;
 }
 
@@ -242,6 +243,27 @@ outsider_read(const struct reading *r, const struct step_row *guest, size_t know
 }
 
 static void
+usage_read(const struct reading *r)
+{
+	const struct step_row *row;
+	struct status_vm *v;
+
+	rows_each(row, r, "usage")
+		vec_each(v, &r->s->vms)
+			if (!strcmp(row->node->name, v->node) && guest_is(row, v))
+				v->usage = (struct status_usage){
+					.uptime_ms = row_count(row, 1),
+					.processors = row_count(row, 2),
+					.cpu_ms = row_count(row, 3),
+					.percent = row_count(row, 4),
+				};
+	rows_each(row, r, "ip")
+		vec_each(v, &r->s->vms)
+			if (!strcmp(row->node->name, v->node) && guest_is(row, v))
+				v->address = row_text(r, row, 1);
+}
+
+static void
 vm_complete(const struct reading *r, struct status_vm *v)
 {
 	struct status_node *host = status_member(r->s, v->node);
@@ -291,4 +313,5 @@ status_guests_read(const struct reading *r)
 	}
 	vec_each(v, &s->vms)
 		vm_complete(r, v);
+	usage_read(r);
 }

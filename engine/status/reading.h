@@ -20,6 +20,7 @@ const struct step_row *row_next(const struct reading *r, const char *kind,
 				const struct step_row *after, bool viewer_only);
 bool row_is(const struct step_row *row, size_t i, const char *word);
 const char *row_text(const struct reading *r, const struct step_row *row, size_t i);
+int64_t row_count(const struct step_row *row, size_t i); /* -1 = unknown */
 /* These give 0, which stands for "unknown", if the field is anything else. */
 unsigned row_number(const struct step_row *row, size_t i);
 uint64_t row_bytes(const struct step_row *row, size_t i); /* of a field in MiB */

@@ -27,6 +27,15 @@ row_text(const struct reading *r, const struct step_row *row, size_t i)
 	return row_is(row, i, "-") ? "" : arena_strdup(r->s->arena, row->field[i]);
 }
 
+/* The limit leaves room for a caller's arithmetic. */
+int64_t
+row_count(const struct step_row *row, size_t i)
+{
+	uint64_t n;
+
+	return str_to_u64(row->field[i], &n) && n < 1ULL << 48 ? (int64_t)n : -1;
+}
+
 unsigned
 row_number(const struct step_row *row, size_t i)
 {
@@ -87,6 +96,10 @@ own_row_read(const struct reading *r, struct status_node *n, const struct step_r
 		n->links_up = row_number(row, 1);
 		n->links = row_number(row, 2);
 		r->s->emulated |= row_is(row, 3, "emulated");
+	} else if (!strcmp(row->kind, "load") && row_count(row, 0) >= 0) {
+		n->load = row_number(row, 0);
+		n->processors = row_number(row, 1);
+		n->uptime_s = row_count(row, 2);
 	} else if (!strcmp(row->kind, "hypervisor")) {
 		n->hypervisor = (enum hypervisor_state)row_choice(row, 0, hypervisor_state_ids);
 	} else if (!strcmp(row->kind, "unreached")) {

@@ -84,6 +84,8 @@ struct status_node {
 	enum hypervisor_state hypervisor;
 	uint64_t memory, used; /* bytes for VMs (0 = unknown), and those of all its guests */
 	unsigned links_up, links;
+	unsigned load, processors; /* busy processors in hundredths; all of them, 0 = unknown */
+	int64_t uptime_s;          /* valid with processors; -1 = unknown */
 	VEC(struct status_disk) luns, sbd;
 	enum known witness;            /* Hyper-V: the witness is online */
 	enum known survivable;         /* all VMs would run again, safely, if the node failed now */
@@ -99,6 +101,13 @@ struct status_backup {
 	const char *error;       /* why the last attempt failed, or "" */
 };
 
+/* A guest's process on its present node. Each number is -1 if it is unknown. */
+struct status_usage {
+	int64_t uptime_ms, processors;
+	int64_t cpu_ms;  /* processor time so far: two statuses give a rate */
+	int64_t percent; /* of its processors, where the hypervisor has a rate */
+};
+
 struct status_vm {
 	const struct vm *vm; /* NULL = it is not in the cluster file */
 	const char *name;
@@ -111,6 +120,8 @@ struct status_vm {
 	const char *node;   /* "" = none; several, with commas, if it runs twice */
 	const char *home;   /* the drained node that it has left */
 	const char *note;
+	const char *address; /* that its node has seen; "" = none */
+	struct status_usage usage;
 	uint64_t memory; /* bytes, by its hypervisor, the cluster or the file; 0 = unknown */
 	enum known on_shared;   /* of a guest outside the cluster: it uses the cluster's storage */
 	VEC(const char *) luns; /* those that it needs; none = unknown */

@@ -224,6 +224,7 @@ END {
 		}
 	for (k = 1; k <= vm_count; k++)
 		vm_print(vms[k])
+	host_read()
 	n = split(ENVIRON["status_guests"], names, "[\t\n]")
 	for (k = 1; k < n; k += 2)
 		guest_read(names[k], names[k + 1])
