@@ -367,6 +367,7 @@ libbackends_sim_a_SOURCES = \
 	backends/sim/simaction.c \
 	backends/sim/simbackup.c \
 	backends/sim/simcluster.c backends/sim/simcluster.h \
+	backends/sim/simdisks.c \
 	backends/sim/simdrill.c \
 	backends/sim/simfault.c backends/sim/simfault.h \
 	backends/sim/simgate.c \

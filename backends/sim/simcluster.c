@@ -104,7 +104,7 @@ static void
 vm_read(struct sim_cluster *c, const struct sim *s, const char *name)
 {
 	struct failover_vm *v = failover_vm_add(&c->f, name, model_vm(s->model, name));
-	const struct lun *lun = v->vm ? model_lun(s->model, v->vm->lun) : NULL;
+	const struct lun *lun = v->vm ? model_lun(s->model, simdisks_lun(s, v->vm)) : NULL;
 	const char *bytes = simvalues_vm_memory(s, name);
 	char owner[NAME_SIZE];
 

@@ -105,6 +105,16 @@ void simobstacle_keep_history(struct exec *e);
 bool simobstacle_evicts(const struct sim *s, const struct task *t);
 void simobstacle_begun(struct sim *s, const struct task *t);
 
+/* simdisks.c */
+/* True for the tasks that move or grow a VM's disks. They are checked once its LUN is mounted. */
+bool simdisks_has(const struct task *t);
+bool simdisks_mounted(const struct sim *s, const struct task *t);
+int simdisks_check(struct exec *e, const struct task *t); /* as sim_recheck() */
+/* The job of any task of a VM takes effect. */
+void simdisks_finish(struct exec *e, const struct task *t);
+/* The LUN that has the VM's disks, or else that of the cluster file. */
+const char *simdisks_lun(const struct sim *s, const struct vm *vm);
+
 /* simgate.c */
 /* Reports each VM that the job may not stop, as the real gate does. True if there is one. */
 bool simgate_refuses(struct exec *e);

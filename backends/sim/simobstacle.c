@@ -49,10 +49,9 @@ luns_tell(struct exec *e)
 	const struct vm *vm;
 
 	vec_each(vm, &s->model->vms) {
-		CLEANUP(freep) char *key = xasprintf("lun(%s)", vm->name);
-		const char *lun = sim_world_setting(&s->world, key);
+		const char *lun = simdisks_lun(s, vm);
 
-		if (lun && strcmp(lun, vm->lun) != 0 && has_fact(s, "vm.disk", vm->name))
+		if (strcmp(lun, vm->lun) != 0)
 			exec_say(e, "@%s obstacle\tlun\t%s\t%s", e->req.nonce, vm->name, lun);
 	}
 }

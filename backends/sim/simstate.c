@@ -65,9 +65,9 @@ sim_holds(struct sim *s, const struct task *t)
 {
 	char **fact;
 
-	if (t->step->risk != RISK_READ_ONLY)
+	if (t->step->risk != RISK_READ_ONLY && !simdisks_has(t))
 		return task_done(s, t);
-	if (!sim_world_needs_hold(&s->world, t))
+	if (!(simdisks_has(t) ? simdisks_mounted(s, t) : sim_world_needs_hold(&s->world, t)))
 		return false;
 	vec_each(fact, &t->gives)
 		sim_world_put(&s->world, "fact", *fact, true);
@@ -95,7 +95,7 @@ sim_recheck(struct exec *e, const struct task *t)
 {
 	if (task_gives(t, "memory") && !vms_fit_node(e))
 		return 7;
-	return simvalues_check(e, t);
+	return simdisks_has(t) ? simdisks_check(e, t) : simvalues_check(e, t);
 }
 
 int
@@ -105,6 +105,8 @@ sim_job_finish(struct exec *e)
 	const struct task *t = e->req.tasks[0];
 	bool starts = t->vm && task_gives(t, "ha.started");
 
+	if (t->vm)
+		simdisks_finish(e, t);
 	if (e->job->undo) {
 		if (starts)
 			simcluster_vm_end(s, t->vm->name);

@@ -170,6 +170,20 @@ names_vm_resource(const struct vm *vm, char out[PATH_SIZE])
 		snprintf(out, PATH_SIZE, "vm-x%" PRIu32, posix_cksum(vm->name));
 }
 
+const struct lun *
+names_lun_find(const struct model *m, const char *name)
+{
+	const struct lun *l;
+	char plain[NAME_SIZE];
+
+	vec_each(l, &m->luns) {
+		snprintf(plain, sizeof plain, "x%" PRIu32, posix_cksum(l->name));
+		if (!strcmp(name, l->name) || !strcmp(name, plain))
+			return l;
+	}
+	return NULL;
+}
+
 void
 names_explain(const struct model *m, struct notes *notes)
 {

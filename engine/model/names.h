@@ -11,6 +11,8 @@ void names_check(const struct model *m, struct notes *notes);
 void names_warn(const struct model *m, struct notes *notes);
 /* The id of the VM's resource in Pacemaker. */
 void names_vm_resource(const struct vm *vm, char out[PATH_SIZE]);
+/* The LUN with this name in the cluster file or in the cluster; NULL if there is none. */
+const struct lun *names_lun_find(const struct model *m, const char *name);
 /* A note for each VM that has another name in libvirt and Pacemaker than in the file. */
 void names_explain(const struct model *m, struct notes *notes);
 

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <time.h>
 #include "base/nls.h"
+#include "engine/model/names.h"
 #include "engine/run/consent.h"
 #include "engine/run/life.h"
 #include "engine/run/progress.h"
@@ -40,18 +41,21 @@ refuse_halted(struct run *r, const struct obstacle *o, struct refusal *ret)
 	err_hint(&ret->err, _("Run 'bascule startup' first."));
 }
 
+/* vm/move needs both LUNs in the cluster. */
 static void
 refuse_other_lun(struct run *r, const struct obstacle *o, struct refusal *ret)
 {
 	const struct vm *vm = model_vm(r->plan->model, o->name);
+	const struct lun *old = names_lun_find(r->plan->model, o->detail);
 
-	if (!vm || vm->state != PRESENT)
+	if (!vm || vm->state != PRESENT || (old && !model_lun_leaves(r->plan->model, old)))
 		return;
 	err_set(&ret->err, E_STEP,
 		_("the VM %s has its disks on the LUN %s, but the cluster file says %s"), vm->name,
 		o->detail, vm->lun);
-	err_hint(&ret->err, _("apply does not move disks. Set 'lun = %s' in [vm %s] again."),
-		 o->detail, vm->name);
+	err_hint(&ret->err, _("Keep [lun %s] and its target in the cluster file, without 'state', "
+			      "until apply has moved %s."),
+		 old ? old->name : o->detail, vm->name);
 }
 
 static void

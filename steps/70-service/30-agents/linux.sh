@@ -48,5 +48,5 @@ undo()
 {
 	cluster_daemons
 	[ -z "$daemons" ] || fail cluster-runs "$node_name" || return
-	run rm -rf "$agents_folder" "$agents_job" "$agents_hook_folder"
+	run rm -rf "$agents_folder" "$agents_job" "$agents_hook_folder" /usr/local/lib/bascule/jobs
 }
