@@ -7,11 +7,14 @@
 #   ties     prints what binds the merged machine to one node, separated by commas; the WORD is the shared path
 #   as-is    the same of the file as it stands, where no apply will put its disk right
 # 1 = the file is no definition of this machine, 3 = it cannot be brought along; the reason is printed.
+# 4 = a key of the cluster file, which is printed, cannot be laid over it.
 import os, re, string, sys
 from xml.dom import minidom
 from xml.parsers.expat import ExpatError
 
 mode, path, folder, *words = sys.argv[1:]
+TPM_NAMESPACE = "urn:bascule:tpm"
+DRIVE_PREFIXES = {"virtio": "vd", "ide": "hd", "sata": "sd", "scsi": "sd"}
 
 
 def refuse(reason, code=1):
@@ -86,6 +89,8 @@ def merge_processors():
     if text(child(theirs, "vcpu")) != count:
         set_text(child(theirs, "vcpu", current=""), count)
         drop(theirs, "cpu/topology", "vcpus")  # they would not add up
+        for own in below(ours, "cpu/topology"):
+            copy(own, child(theirs, "cpu"))
 
 
 def merge_cpu():
@@ -129,11 +134,22 @@ def merge_switch():
             plug(card, attribute(own, "source", "bridge"))
 
 
+def is_q35() -> bool:
+    return "q35" in attribute(theirs, "os/type", "machine")
+
+
+def disk_place(disk: minidom.Element, bus: str) -> None:
+    """Gives it the first free place on this bus, or on SATA if IDE has none."""
+    drop(disk, "target")
+    taken = {attribute(other, "target", "dev") for other in below(theirs, "devices/disk")}
+    if bus == "ide" and (is_q35() or taken >= {"hda", "hdb", "hdc", "hdd"}):
+        bus = "sata"
+    places = [DRIVE_PREFIXES[bus] + first + c for first in ("", "a") for c in string.ascii_lowercase]
+    child(disk, "target", dev=next(place for place in places if place not in taken), bus=bus)
+
+
 def disk_add(own):
-    taken = [attribute(disk, "target", "dev") for disk in below(theirs, "devices/disk")]
-    prefix = attribute(own, "target", "dev")[:2]
-    child(copy(own, child(theirs, "devices")), "target",
-          dev=next(prefix + c for c in string.ascii_lowercase if prefix + c not in taken))
+    disk_place(copy(own, child(theirs, "devices")), attribute(own, "target", "bus"))
 
 
 def merge_disks():
@@ -142,10 +158,15 @@ def merge_disks():
         if node.getAttribute("file").endswith("/%s/disk.img" % name):
             node.setAttribute("file", attribute(first, "source", "file"))
     missing = {attribute(own, "source", "file"): own for own in more}
+    missing = {file: own for file, own in missing.items() if not file.endswith(".img")}  # no key names an export's
+    ejected = False
     for disk in below(theirs, "devices/disk"):
         file = attribute(disk, "source", "file")
-        if not missing.pop(file, None) and re.fullmatch(re.escape(folder) + r"/disk\.(.+\.raw|iso)", file):
+        if not missing.pop(file, None) and re.fullmatch(re.escape(folder) + r"/disk\.(.+\.raw|iso|seed)", file):
             disk.parentNode.removeChild(disk)
+            ejected |= file.endswith(".iso")
+    if not ejected:
+        missing.pop(folder + "/cd.iso", None)  # its owner has removed the drive
     for own in missing.values():
         disk_add(own)
 
@@ -175,9 +196,76 @@ def merge_sleep() -> None:
                 copy(own, child(theirs, "pm"))
 
 
+def merge_os() -> None:
+    offset = attribute(ours, "clock", "offset")
+    if (attribute(theirs, "clock", "offset") or "utc") != offset:
+        child(theirs, "clock", offset=offset, basis="", adjustment="", timezone="")
+    if not below(theirs, "features/hyperv"):
+        for own in below(ours, "features/hyperv"):
+            copy(own, child(theirs, "features"))
+    log = attribute(ours, "devices/serial/log", "file")
+    for port in below(theirs, "devices/serial") + below(theirs, "devices/console"):
+        if port.getAttribute("type") == "file" and attribute(port, "source", "path") == log:
+            port.setAttribute("type", "pty")
+            drop(port, "source")
+            child(port, "log", file=log, append="on")
+
+
+def merge_bus() -> None:
+    """Only a change of the first disk's bus moves the others, so the owner can try a driver on a data disk."""
+    bus = attribute(ours, "devices/disk/target", "bus")
+    disks = [n for n in below(theirs, "devices/disk")
+             if n.getAttribute("device") in ("", "disk") and not below(n, "readonly")]
+    if not disks or attribute(disks[0], "target", "bus") == bus:
+        return
+    if bus == "ide" and (is_q35() or len(disks) > 4):
+        refuse("bus", 4)
+    for disk in disks:
+        drop(disk, "target", "address", "alias")
+    for disk in disks:
+        disk_place(disk, bus)
+    if not any(n.getAttribute("type") == "scsi" for n in below(theirs, "devices/controller")):
+        for own in below(ours, "devices/controller"):
+            copy(own, child(theirs, "devices"))
+    for card in below(theirs, "devices/interface"):
+        if (attribute(card, "model", "type") == "virtio") != (bus == "virtio"):
+            drop(card, "driver", "address")
+            child(card, "model", type="virtio" if bus == "virtio" else "e1000e" if is_q35() else "e1000")
+
+
+def merge_secure_boot() -> None:
+    """It takes another chipset and other firmware files, which only the definition's owner can choose."""
+    features = {n.getAttribute("name"): n.getAttribute("enabled") for n in below(theirs, "os/firmware/feature")}
+    secure = features.get("enrolled-keys") or attribute(theirs, "os/loader", "secure")
+    if (secure == "yes") != (attribute(ours, "os/loader", "secure") == "yes"):
+        refuse("secure_boot", 4)
+
+
+def tpm_marks() -> list[minidom.Element]:
+    """With this mark, the hook 20-tpm keeps the TPM's state in the file disk.tpmstate."""
+    return [n for n in below(theirs, "metadata/tpm") if n.namespaceURI == TPM_NAMESPACE]
+
+
+def tpm_mark() -> None:
+    if not tpm_marks():
+        mark = child(theirs, "metadata").appendChild(document.createElementNS(TPM_NAMESPACE, "bascule:tpm"))
+        mark.setAttribute("xmlns:bascule", TPM_NAMESPACE)
+
+
+def merge_tpm() -> None:
+    if not below(ours, "devices/tpm"):
+        drop(theirs, "devices/tpm")
+        for mark in tpm_marks():
+            mark.parentNode.removeChild(mark)
+    elif not below(theirs, "devices/tpm"):
+        copy(below(ours, "devices/tpm")[0], child(theirs, "devices"))
+        tpm_mark()
+
+
 def merge():
     if_said = {"processors": merge_processors, "cpu": merge_cpu, "firmware": merge_firmware, "cards": merge_cards,
-               "sleep": merge_sleep}
+               "sleep": merge_sleep, "os": merge_os, "bus": merge_bus, "secure_boot": merge_secure_boot,
+               "tpm": merge_tpm}
     for part in [merge_name, merge_memory, merge_switch, merge_disks, merge_demo] + [if_said[w] for w in words if w in if_said]:
         part()
 
@@ -252,7 +340,12 @@ def state() -> list[tuple[minidom.Element, str, str, str]]:
         uuid = "".join(text(n) for n in below(theirs, "uuid")).lower() or "UUID"
         version = "tpm1.2" if backend.getAttribute("version") == "1.2" else "tpm2"
         default = "/var/lib/libvirt/swtpm/%s/%s" % (uuid, version)
-        found.append((backend, attribute(backend, "source", "path") or default, "disk.tpm", "dir"))
+        source = attribute(backend, "source", "path") or default
+        source += "/tpm2-00.permall" if version == "tpm2" else "/tpm-00.permall"
+        if tpm_marks():
+            disks = [n.getAttribute("file") for n in below(theirs, "devices/disk/source")]
+            source = next((os.path.dirname(f) for f in disks if f.endswith("/disk.img")), folder) + "/disk.tpmstate"
+        found.append((backend, source, "disk.tpmstate", "file"))
     return found
 
 
@@ -261,10 +354,16 @@ def ties(shared):
     found = passed_through()
     if mode != "as-is":  # a trainee's VM is judged by its disks and passed-through devices
         found += host_bound() + replaced()
-        found += [label("tpm", "persistent_state=no") for node, _, _, kind in state()
-                  if kind == "dir" and node.getAttribute("persistent_state") != "yes"]
+        found += [label("tpm", "persistent_state=no") for node, _, own, _ in state()
+                  if own == "disk.tpmstate" and node.getAttribute("persistent_state") != "yes"]
         files += [source for _, source, _, _ in state() if source not in files]
     return found + [f for f in files if f and not f.startswith((shared + "/", shared + "-"))]
+
+
+def is_empty_drive(disk: minidom.Element) -> bool:
+    """The drive for `bascule insert` counts as empty: its medium is not brought along."""
+    optional = attribute(disk, "source", "startupPolicy") == "optional"
+    return optional and attribute(disk, "source", "file").endswith("/cd.iso")
 
 
 def luggage():
@@ -276,7 +375,7 @@ def luggage():
         source = attribute(disk, "source", "file") or attribute(disk, "source", "dev")
         if attribute(disk, "source", "pool"):
             source = "pool:%s/%s" % (attribute(disk, "source", "pool"), attribute(disk, "source", "volume"))
-        if source:
+        if source and not is_empty_drive(disk):
             own = "disk.%s.img" % re.sub(r"\W", "", attribute(disk, "target", "dev"))
             if first and disk.getAttribute("device") in ("", "disk"):
                 own, first = first, None
@@ -293,7 +392,10 @@ def take_state(node: minidom.Element, target: str) -> None:
     drop(node, "source")
     if node.localName == "backend":
         node.setAttribute("persistent_state", "yes")  # or libvirt deletes the state whenever the VM stops
-        child(node, "source", type="dir", path=target)
+        if os.path.isdir(folder + "/disk.tpm"):  # imported by an earlier version, for swtpm 0.8
+            child(node, "source", type="dir", path=folder + "/disk.tpm")
+        else:
+            tpm_mark()
         return
     if not node.parentNode:
         child(theirs, "os").appendChild(node)
@@ -312,7 +414,7 @@ def take_screens() -> None:
 
 def take():
     for node, _, own, kind in luggage():
-        if own in ("disk.nvram", "disk.tpm"):
+        if own in ("disk.nvram", "disk.tpmstate"):
             take_state(node, folder + "/" + own)
         elif kind == "file":
             set_text(node, folder + "/" + own)
@@ -324,6 +426,11 @@ def take():
             if os.path.exists("%s/%s.sparse" % (folder, own)):
                 child(node, "driver", io="threads")
     take_screens()
+    for drive in filter(is_empty_drive, below(theirs, "devices/disk")):
+        child(drive, "source", file=folder + "/cd.iso")
+    for log in below(theirs, "devices/serial/log"):
+        if log.getAttribute("file").endswith("/%s-console.log" % text(child(theirs, "name"))):
+            log.setAttribute("file", attribute(ours, "devices/serial/log", "file"))
     set_text(child(theirs, "name"), name)
     if not below(theirs, "uuid"):
         copy(below(ours, "uuid")[0], theirs)

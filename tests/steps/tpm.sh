@@ -142,7 +142,7 @@ writes hv-1
 first_key=$key
 on hv-1 destroy office >/dev/null
 
-# As vm/disk does it.
+# As earlier versions of vm/disk did it. tests/soak/imports.py tests the present form.
 on hv-1 dumpxml --inactive office >"$folder/taken.xml"
 cp -a "$nodes/hv-1/var/lib/libvirt/swtpm/$uuid/tpm2" "$nodes/state"
 cp "$tmp/guest/disk" "$folder/disk.img"
@@ -154,12 +154,13 @@ did 'and keeps its state' diff -r "$nodes/state" "$nodes/hv-1/var/lib/libvirt/sw
 disk sda 6001405aa 1048576 0
 echo "25 1 8:0 / $tmp/vm rw shared:1 - gfs2 /dev/sda rw" >"$root/proc/self/mountinfo"
 stand_in virt-xml-validate </dev/null
+mkdir "$folder/disk.tpm"
 verb vm/define apply node_name=hv-1 luns="$(row vm nas 0 vm 1)" networks= lun_name=vm lun_wwid=6001405aa \
 	hypervisor_path="$tmp/vm" hypervisor_switch=lan vm_name=office vm_memory=268435456 \
 	vm_address= vm_origin=domain vm_install= vm_processors= vm_cpu= vm_firmware= vm_cards= vm_disks= node_cpus_all=
 is 'vm/define writes its definition' "$code $(reasons)" '0 '
 chown -R root: "$tmp/vm"
-mv "$nodes/state" "$folder/disk.tpm"
+mv -T "$nodes/state" "$folder/disk.tpm"
 
 did 'it starts on the other node' on hv-2 create "$folder/office.xml"
 kept 'the TPM has survived the import' hv-2 new

@@ -6,15 +6,17 @@ disk_names()
 	folder=$point/$disk_dom
 	image=$folder/disk.img
 	taken=$folder/taken.xml
+	disk_importing=$folder/importing # exists until all disks of an export are copied
 }
 
-# --- what it is made of: $parts, a line each of SOURCE, NAME in its folder, FORMAT ---------------------------
-# A source is a path on this node, or a number of bytes. The formats "file" and "dir" are copied as they are,
-# "-" is found out.
+# --- what it is made of: $parts, a line each of SOURCE, NAME in its folder, FORMAT, LABEL --------------------
+# A source is a path on this node, or a number of bytes. The format "file" is copied as it is,
+# "-" is found out, and "seed" is made for cloud-init. An export's disk has QEMU's "json:" name as its source, and a
+# label for messages.
 
 disk_part()
 {
-	parts="$parts$1$bascule_tab$2$bascule_tab$3
+	parts="$parts$1$bascule_tab$2$bascule_tab$3$bascule_tab${4:-$1}
 "
 }
 
@@ -43,18 +45,6 @@ disk_lacking()
 	fail needs "$vm_domain" "$disk_node" "$software"
 }
 
-# The TPM's state has to survive a migration. The node that takes over opens it as its own user tss.
-disk_tpm_movable()
-{
-	disk_everywhere tpm:shared
-	case $? in
-	0) ;;
-	255) disk_lacking 255 || return ;;
-	*) fail tpm "$vm_domain" "$disk_node" || return ;;
-	esac
-	disk_on_peers "test \"\$(id -u tss)\" = '$(id -u tss 2>/dev/null)'" || fail tpm-user "$node_name" "$disk_node"
-}
-
 # disk_runs_everywhere FILE: libvirt accepts this definition, and every node has the software for it.
 disk_runs_everywhere()
 {
@@ -63,7 +53,7 @@ disk_runs_everywhere()
 		fail schema "$vm_domain" "$node_name" "$said" || return
 	fi
 	for disk_need in $(vm_needs "$1"); do
-		disk_everywhere "$disk_need" || disk_lacking $? || return
+		[ "$disk_need" = tpm:shared ] || disk_everywhere "$disk_need" || disk_lacking $? || return
 	done
 }
 
@@ -71,7 +61,6 @@ disk_runs_everywhere()
 # A definition in a file may come from another host, where they would stay behind.
 disk_state()
 {
-	[ "$own" != disk.tpm ] || disk_tpm_movable || return
 	if [ -e "$source" ]; then
 		disk_part "$source" "$own" "$format"
 	elif [ "${vm_domain#/}" != "$vm_domain" ]; then
@@ -107,7 +96,7 @@ disk_domain()
 		pool:*) source=${source#pool:} && source=$(virsh -q vol-path --pool "${source%%/*}" --vol "${source#*/}") ;;
 		esac
 		case $own in
-		disk.nvram | disk.tpm) disk_state || return ;;
+		disk.nvram | disk.tpmstate) disk_state || return ;;
 		*) disk_part "${source:-?}" "$own" "$format" ;;
 		esac
 	done <<-EOF
@@ -120,11 +109,171 @@ disk_domain()
 	return "$1"
 }
 
+# --- its hardware, and exports -------------------------------------------------------------------------------
+
+# disk_python FILE ARG…
+disk_python()
+{
+	step_text "$1"
+	shift
+	python3 -I -X utf8 -c "$REPLY" "$@"
+}
+
+# disk_refuse ROWS: reports the refusal at the end of the output of export.py or choose.py.
+disk_refuse()
+{
+	local kind detail what="${vm_export:-${vm_image:-$vm_name}}"
+	IFS=$bascule_tab read -r _ kind detail <<-EOF
+	${1##*"$bascule_newline"}
+	EOF
+	case $kind in
+	missing) fail export-missing "$what" "$detail" ;;
+	cut) fail export-cut "$what" "$detail" ;;
+	sum) fail export-sum "$what" "$detail" ;;
+	outside) fail export-outside "$what" "$detail" ;;
+	several) fail export-several "$what" "$detail" ;;
+	checkpoints) fail export-checkpoints "$what" "$detail" ;;
+	encrypted) fail export-encrypted "$what" "$detail" ;;
+	tpm) fail export-tpm "$what" "$detail" ;;
+	packed) fail export-packed "$what" "$detail" ;;
+	limit) fail export-limit "$what" "$detail" ;;
+	boot) fail export-boot "$what" "$detail" ;;
+	proxmox) fail proxmox "$what" "$detail" ;;
+	vma) fail vma "$what" ;;
+	unknown) fail export-unknown "$what" ;;
+	*) fail export-invalid "$what" "${detail:-python3}" ;;
+	esac
+}
+
+# disk_note KIND DETAIL
+disk_note()
+{
+	case $1 in
+	dropped) hint dropped "$vm_name" "$2" ;;
+	disks-only) warn disks-only "$vm_name" ;;
+	controller) warn controller "$vm_name" "$2" "$hw_bus" ;;
+	firmware) warn firmware "$vm_name" "$2" ;;
+	bitlocker) warn bitlocker "$vm_name" "$2" ;;
+	mac) warn new-mac "$vm_name" "$2" ;;
+	esac
+}
+
+disk_chosen() { printf '%s\n' "$disk_choice" | sed -n "s/^$1$bascule_tab//p"; }
+
+disk_is_missing() { [ ! -s "$image" ] || [ -e "$disk_importing" ]; }
+
+# Hardware is chosen once. A VM that has been defined keeps it, even if its disk is made again.
+disk_needs_hardware() { disk_is_missing && [ -z "$hw_uuid" ] && [ ! -e "$folder/$disk_dom.xml" ]; }
+
+# disk_choose ROWS: sets $disk_choice to the output of choose.py.
+disk_choose()
+{
+	local used iso=
+	[ "${vm_install:-done}" = 'done' ] || [ ! -r "$vm_install" ] || iso=$vm_install
+	used=$(grep -sHEio '([0-9a-f]{2}:){5}[0-9a-f]{2}' /etc/bascule/vm/*.xml "$hypervisor_path"*/*/hardware |
+		grep -vF "$folder/" | cut -d: -f2-)
+	disk_choice=$(printf %s "$1" | disk_python choose.py "os=${vm_os:-}" "bus=${vm_bus:-}" "iso=$iso" \
+		"firmware=${vm_firmware:-}" "secure_boot=${vm_secure_boot:-}" "used=$used") || disk_refuse "$disk_choice"
+}
+
+disk_export()
+{
+	if ! disk_is_missing; then
+		[ "$hw_disks" -gt 0 ] || fail has-system "$vm_name"
+		return
+	fi
+	[ -r "$vm_export" ] || disk_elsewhere "$vm_export" || return
+	said=$(disk_python export.py read "$vm_export") || disk_refuse "$said" || return
+	disk_choose "$said" || return
+	parts=$(disk_chosen part)$bascule_newline
+}
+
+# Reading all of an export takes long, so only apply compares its checksums.
+disk_export_verify()
+{
+	[ "$vm_origin" = export ] && disk_is_missing || return 0
+	{ disk_python export.py verify "$vm_export" && echo verified; } | {
+		while IFS=$bascule_tab read -r line disk_done disk_total && [ "$line" = progress ]; do
+			progress "$disk_done" "$disk_total" bytes
+		done
+		[ "$line" = verified ] || disk_refuse "$line$bascule_tab$disk_done$bascule_tab$disk_total"
+	}
+}
+
+# Sets $hw_KEY for a new VM, and reports the choice.
+disk_hardware()
+{
+	disk_needs_hardware || return 0
+	case $vm_origin in
+	export) ;;
+	image) disk_choose "$(printf 'disk\t%s\t-\t%s\t-' "$vm_image" "${vm_image##*/}")" || return ;;
+	install) disk_choose "$(printf 'disk\t%s\t-\tdisk\t-' "$vm_disk")" || return ;;
+	*) hardware_parse </dev/null && return ;;
+	esac
+	hardware_parse <<-EOF
+	$(disk_chosen record)
+	cd=yes
+	EOF
+	[ "$vm_origin" != export ] || hw_disks=$(disk_chosen part | wc -l)
+	hint chosen "$vm_name" "$hw_os" "$hw_firmware" "$hw_bus" "${vm_processors:-$hw_processors}" "$hw_machine" \
+		"$hw_secure_boot"
+	disk_chosen note | while IFS=$bascule_tab read -r own said; do disk_note "$own" "$said"; done
+	set -- "$(echo "$hw_macs" | wc -w)" "$(echo "${vm_cards:-}" | wc -w)"
+	[ "$2" -gt 0 ] || [ "$1" -le 1 ] || warn one-switch "$vm_name" "$1"
+	[ "$2" -eq 0 ] || [ "$1" -le "$2" ] || warn fewer-nics "$vm_name" "$1" "$2"
+}
+
+# --- cloud-init ----------------------------------------------------------------------------------------------
+
+# cloud-init ignores user data of a type that it does not know. They may hold passwords, and are never printed.
+disk_seed_measure()
+{
+	[ -r "$source" ] || disk_elsewhere "$source" || return
+	[ -f "$source" ] && head -n 1 "$source" | grep -Eqi '^(#cloud-|#!|#include|## *template:|Content-Type:|MIME-)' ||
+		fail no-user-data "$source" || return
+	[ -n "$vm_network" ] || [ -z "$vm_address" ] || warn dhcp "$vm_name" "$vm_address"
+	bytes=$(($(wc -c <"$source") + 1048576))
+}
+
+# The guest gets the DNS servers of this node.
+disk_seed_network()
+{
+	local gateway="${vm_network#* }" all=0.0.0.0/0 servers
+	printf 'version: 2\nethernets:\n  eth0:\n    match: {macaddress: "52:54:00:%s"}\n    set-name: eth0\n' "$hw_mac"
+	if [ -z "$vm_network" ]; then
+		echo '    dhcp4: true'
+		return
+	fi
+	printf '    addresses: ["%s"]\n' "${vm_network% *}"
+	[ "${gateway#*:}" = "$gateway" ] || all=::/0
+	[ -z "$gateway" ] || printf '    routes: [{to: "%s", via: "%s"}]\n' $all "$gateway"
+	servers=$(cat /run/systemd/resolve/resolv.conf /etc/resolv.conf 2>/dev/null |
+		awk '$1 == "nameserver" && $2 !~ /^(127[.]|::1$)|%/ && !seen[$2]++ { printf "\"%s\", ", $2 }')
+	[ -z "$servers" ] || printf '    nameservers: {addresses: [%s]}\n' "${servers%, }"
+}
+
+disk_seed()
+{
+	hardware_identity "$folder/$disk_dom.xml"
+	disk_copy=$(mktemp -d) || return
+	printf 'instance-id: %s\nlocal-hostname: "%s"\n' "$hw_uuid" "$disk_dom" >"$disk_copy/meta-data" &&
+		disk_seed_network >"$disk_copy/network-config" &&
+		(umask 077 && run cloud-localds -N "$disk_copy/network-config" "$file.part" "$source" "$disk_copy/meta-data")
+	set -- $?
+	rm -rf "$disk_copy"
+	return "$1"
+}
+
+# --- all its parts -------------------------------------------------------------------------------------------
+
 disk_parts()
 {
 	parts=
+	hardware_read "$folder" || return
+	[ -z "${vm_cloud_init:-}" ] || disk_part "$vm_cloud_init" disk.seed seed
 	case $vm_origin in
 	image) disk_part "$vm_image" disk.img - ;;
+	export) disk_export || return ;;
 	domain)
 		[ -s "$taken" ] || [ -e "$taken.new" ] || [ ! -e "$image" ] || fail has-system "$vm_name" || return
 		[ -s "$taken" ] || disk_domain || return
@@ -154,11 +303,13 @@ disk_parts()
 
 # disk_each FUNCTION: for each part that is not there yet, with $source, $file and $format. What is there is
 # never written again, but for the parts of a domain that was not taken over to the end: it may have run since.
+# Likewise, an export may have been replaced since an unfinished import.
 disk_each()
 {
-	while IFS=$bascule_tab read -r source own format; do
+	while IFS=$bascule_tab read -r source own format disk_label; do
 		file=$folder/$own
-		[ -n "$own" ] && { [ ! -s "$file" ] || [ -e "$taken.new" ]; } || continue
+		[ -n "$own" ] || continue
+		[ ! -s "$file" ] || [ -e "$taken.new" ] || { [ -e "$disk_importing" ] && [ "${own##*.}" = img ]; } || continue
 		"$1" </dev/null || return
 	done <<-EOF
 	$parts
@@ -185,9 +336,11 @@ disk_elsewhere() { disk_on_no_peer "$1" && fail nowhere "$1"; }
 # Judges $source by its content (files/image.py).
 disk_is_image()
 {
-	said=$(python3 -c "$(step_file image.py)" "$source" "$format" 2>&1)
+	said=$(disk_python image.py "$source" "$format" 2>&1)
 	case $said in
 	'') ;;
+	export) fail is-export "$source" ;;
+	vma) fail vma "$source" ;;
 	archive) fail archive "$source" ;;
 	differencing) fail differencing "$source" ;;
 	truncated) fail truncated "$source" ;;
@@ -202,19 +355,19 @@ disk_measure()
 {
 	bytes=$source
 	case $format,$source in
-	dir,*) bytes=$(du -sb -- "$source" | cut -f1) ;;
+	seed,*) disk_seed_measure || return ;;
 	*,*[!0-9]*)
-		[ -r "$source" ] || disk_elsewhere "$source" || return
+		[ "$source" != "$disk_label" ] || [ -r "$source" ] || disk_elsewhere "$source" || return
 		case $format in
 		-) set -- ;;
 		file) set -- -f raw ;;
 		*) set -- -f "$format" ;;
 		esac
-		said=$(qemu-img info "$@" -- "$source" 2>&1) || fail damaged "$source" "${said##*: }" || return
-		bytes=$(printf '%s\n' "$said" | sed -n 's/^virtual size: .*(\([0-9]*\) bytes)$/\1/p')
+		said=$(qemu-img info "$@" -- "$source" 2>&1) || fail damaged "$disk_label" "${said##*: }" || return
+		bytes=$(printf '%s\n' "$said" | sed -n 's/^virtual size: .*(\([0-9]*\) bytes)$/\1/p' | head -n 1)
 		[ "$format" != - ] || format=$(printf '%s\n' "$said" | sed -n 's/^file format: //p')
-		# A disk that its domain calls raw holds whatever the guest wrote.
-		[ "${2:-}" = raw ] || disk_is_image || return
+		# A disk that its domain calls raw holds whatever the guest wrote, and export.py has judged its own.
+		[ "${2:-}" = raw ] || [ "$source" != "$disk_label" ] || disk_is_image || return
 		;;
 	esac
 	if [ "$file" = "$image" ] && [ "$vm_disk" -gt 0 ]; then
@@ -255,7 +408,7 @@ disk_room()
 disk_fits()
 {
 	disk_all=0
-	disk_parts && disk_each disk_measure || return
+	disk_parts && disk_each disk_measure && disk_hardware || return
 	[ $disk_all -gt 0 ] || [ "${vm_offline_action:-}" = save ] || return 0
 	disk_room
 	[ $disk_free -lt $disk_all ] || return 0
@@ -286,7 +439,7 @@ check()
 	! vm_elsewhere "$disk_dom" || return 0
 	vm_mounted || return
 	if [ "$task_undo" = yes ]; then
-		[ -e "$image" ] || [ -e "$image.part" ] || todo no-disk "$vm_name"
+		[ -e "$image" ] || [ -e "$image.part" ] || [ -e "$folder/hardware" ] || todo no-disk "$vm_name"
 		return
 	fi
 	disk_is_new && disk_fits || return
@@ -311,7 +464,7 @@ disk_tool()
 			disk_code:*) disk_code=${line#*:} ;;
 			'('*/100%')')
 				line=${line#(}
-				[ "$disk_last" = "${line%%.*}" ] || progress "${line%%.*}" 100
+				[ "$disk_last" = "${line%%.*}" ] || progress $((bytes * ${line%%.*} / 100)) "$bytes" bytes
 				disk_last=${line%%.*}
 				;;
 			?*) printf '%s\n' "$line" ;;
@@ -325,9 +478,9 @@ disk_tool()
 disk_sound()
 {
 	disk_measure || return
-	! word_in "$format" '- file dir raw' || return 0
+	! word_in "$format" '- file seed raw' || return 0
 	said=$(qemu-img check -f "$format" -- "$source" 2>&1)
-	word_in $? '0 3 63' || fail damaged "$source" "$(printf '%s\n' "$said" | head -n 1)"
+	word_in $? '0 3 63' || fail damaged "$disk_label" "$(printf '%s\n' "$said" | head -n 1)"
 }
 
 # A first write into a hole is slow on GFS2. Where holes have to stay, a mark tells vm/define.
@@ -341,12 +494,16 @@ disk_allocate()
 disk_write()
 {
 	case $format,$vm_origin in
+	file,install)
+		disk_tool convert -p -t none -S 0 -f raw -O raw -- "$source" "$file.part"
+		return
+		;;
 	file,*)
 		run cp -- "$source" "$file.part"
 		return
 		;;
-	dir,*)
-		rm -rf "$file.part" && cp -a -- "$source/." "$file.part" && sync -f "$file.part" && rm -rf "$file"
+	seed,*)
+		disk_seed
 		return
 		;;
 	-,demo) run dd if=/dev/zero of="$file.part" bs=1M count=$((bytes >> 20)) status=none ;;
@@ -370,6 +527,8 @@ disk_make()
 disk_take()
 {
 	(umask 077 && mkdir -p /var/lib/bascule/saved && cp "$taken.new" "/var/lib/bascule/saved/$disk_dom.xml") || return
+	[ ! -e "$folder/disk.tpmstate" ] ||
+		install -m 600 "$folder/disk.tpmstate" "/var/lib/bascule/saved/$disk_dom.tpmstate" || return
 	[ -z "$disk_known" ] || run virsh undefine --keep-nvram --keep-tpm --domain "$disk_known" || return
 	mv "$taken.new" "$taken" && sync "$taken" "$folder"
 }
@@ -380,9 +539,14 @@ apply()
 	vm_mounted || return
 	[ -e "$image" ] || [ "$vm_origin" = domain ] || ! vm_runs "$disk_dom" || fail runs "$vm_name" || return
 	disk_xml=
-	disk_is_new && disk_fits && disk_each disk_sound && mkdir -p "$folder" || return 1
+	disk_is_new && disk_fits && disk_export_verify && disk_each disk_sound && mkdir -p "$folder" || return 1
+	if disk_needs_hardware; then
+		[ "$vm_origin" != export ] || : >"$disk_importing" || return
+		hardware_write "$folder/hardware" || return
+	fi
 	[ -z "$disk_xml" ] || (umask 077 && printf '%s\n' "$disk_xml" >"$taken.new") || return
 	disk_each disk_make || return
+	[ ! -e "$disk_importing" ] || { rm "$disk_importing" && sync "$folder"; } || return
 	[ -z "$disk_xml" ] || disk_take
 }
 
@@ -394,5 +558,6 @@ undo()
 	run rm -f "$image" "$folder"/disk.*.img "$folder"/disk.*.raw "$folder/disk.iso" "$folder/disk.nvram" \
 		"$folder/disk.kernel" "$folder/disk.initrd" "$taken" "$taken.new" "$folder/kernel" "$folder/initrd" "$folder/$disk_dom.xml.kept"
 	rm -rf "$folder/disk.tpm" "$folder"/disk.*.part "$folder"/disk.*.sparse "$folder/disk.dtb" "$folder"/disk.acpi*
+	rm -f "$folder"/disk.tpmstate* "$folder/disk.seed" "$folder"/cd.iso* "$folder"/hardware* "$disk_importing"
 	rmdir "$folder" 2>/dev/null || :
 }

@@ -7,13 +7,35 @@ define_names()
 	file=$folder/$define_dom.xml
 }
 
-# Identity of the machine and of its card, made from its name: the same wherever it starts.
-define_identity()
+# Sets $hw_KEY to the recorded hardware, with the keys of the cluster file laid over it.
+define_hardware()
 {
-	define_sum=$(printf '%s' "$lun_wwid/$vm_name" | sha256sum |
-		sed -E 's/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).{8}(..)(..)(..).*/\1-\2-4\3-8\4-\5 \6:\7:\8/')
-	define_uuid=${define_sum% *}
-	define_mac=${define_sum#* }
+	hardware_read "$folder" || return
+	hardware_identity "$file"
+	define_had_tpm=$hw_tpm
+	define_had_secure_boot=$hw_secure_boot
+	define_serial=pty
+	hw_os=${vm_os:-$hw_os}
+	hw_bus=${vm_bus:-$hw_bus}
+	hw_tpm=${vm_tpm:-$hw_tpm}
+	hw_firmware=${vm_firmware:-$hw_firmware}
+	hw_processors=${vm_processors:-$hw_processors}
+	case ${vm_secure_boot:-},$hw_firmware in
+	off,* | ,bios) hw_secure_boot=off ;;
+	windows,* | linux,*) hw_secure_boot=on hw_firmware=uefi hw_machine=q35 ;;
+	esac
+}
+
+define_possible()
+{
+	[ "$hw_machine,$hw_bus" != q35,ide ] || fail no-ide "$vm_name" || return
+	# Its keys are in the variables, which libvirt makes only once. An edited definition is its owner's matter.
+	if [ "$hw_secure_boot" != "$define_had_secure_boot" ] && [ -e "$folder/disk.nvram" ] && define_is_ours; then
+		fail secure-boot "$vm_name" "$folder/disk.nvram" || return
+	fi
+	if [ "$define_had_tpm,$hw_tpm" = no,yes ] && vm_runs "$define_dom"; then
+		! cib_find "//primitive[@id='vm-$define_dom'][@type='VirtualDomain']" || fail old-agent "$vm_name"
+	fi
 }
 
 define_bits()
@@ -83,8 +105,11 @@ define_processor()
 # The demo guest is started from its kernel; anything else from its disk.
 define_boot()
 {
-	[ "$vm_firmware" != uefi ] || printf '%s' '<loader readonly="yes" type="pflash">/usr/share/OVMF/OVMF_CODE_4M.fd</loader>' \
-		"<nvram template=\"/usr/share/OVMF/OVMF_VARS_4M.fd\">$define_folder/disk.nvram</nvram>"
+	local keys='' secure=''
+	[ "$hw_secure_boot" = off ] || keys=.ms secure=' secure="yes"'
+	[ "$hw_firmware" != uefi ] ||
+		printf '%s' "<loader readonly=\"yes\"$secure type=\"pflash\">/usr/share/OVMF/OVMF_CODE_4M$keys.fd</loader>" \
+			"<nvram template=\"/usr/share/OVMF/OVMF_VARS_4M$keys.fd\">$define_folder/disk.nvram</nvram>"
 	if [ "$vm_origin" != demo ]; then
 		echo '<boot dev="hd"/><boot dev="cdrom"/>'
 		return
@@ -94,37 +119,118 @@ define_boot()
 		"quiet console=ttyS0 tsc=reliable lpj=1000000 no_timer_check noapic pci=nomsi acpi=noirq i8042.nokbd reboot=t panic=5 bascule.address=$vm_address/$bits"
 }
 
-# FILE LETTER [SERIAL]. On GFS2 a native write into a hole would block QEMU; vm/disk marks the disks that have holes.
+# Sets $define_features and $define_clock. Desktop editions of Windows use at most two sockets, so it gets cores.
+define_system()
+{
+	define_features='<acpi/><apic/>'
+	define_clock='<clock offset="utc"/>'
+	[ "$hw_secure_boot" = off ] || define_features=$define_features'<smm state="on"/>'
+	[ "$hw_os" = windows ] || return 0
+	define_cpu="${define_cpu%</cpu>}<topology sockets=\"1\" cores=\"$hw_processors\" threads=\"1\"/></cpu>"
+	define_clock='<clock offset="localtime"><timer name="rtc" tickpolicy="catchup"/>'
+	if [ $define_type = kvm ]; then
+		define_features=$define_features'<hyperv><relaxed state="on"/><vapic state="on"/>'
+		define_features=$define_features'<spinlocks state="on" retries="8191"/></hyperv>'
+		define_clock=$define_clock'<timer name="hypervclock" present="yes"/>'
+	fi
+	define_clock=$define_clock'</clock>'
+}
+
+# BUS: sets $define_target to its next free place. Drives beyond the four of IDE go to SATA.
+define_place()
+{
+	local bus="$1" prefix=sd letter
+	[ "$bus" != ide ] || ! word_in hdd "$define_taken" || bus=sata
+	case $bus in
+	virtio) prefix=vd ;;
+	ide) prefix=hd ;;
+	sas) bus=scsi ;;
+	esac
+	! word_in ${prefix}z "$define_taken" || prefix=${prefix}a
+	for letter in a b c d e f g h i j k l m n o p q r s t u v w x y z; do
+		word_in $prefix$letter "$define_taken" || break
+	done
+	define_taken="$define_taken $prefix$letter"
+	define_target="<target dev=\"$prefix$letter\" bus=\"$bus\"/>"
+}
+
+# FILE [XML]. On GFS2 a native write into a hole would block QEMU; vm/disk marks the disks that have holes.
 define_disk()
 {
 	define_io=native
 	[ ! -e "$folder/$1.sparse" ] || define_io=threads
+	define_place "$hw_bus"
 	printf '%s\n' '<disk type="file" device="disk">' \
 		"<driver name=\"qemu\" type=\"raw\" cache=\"none\" io=\"$define_io\"/>" \
-		"<source file=\"$define_folder/$1\"/>" "<target dev=\"vd$2\" bus=\"virtio\"/>${3:+<serial>$3</serial>}" '</disk>'
+		"<source file=\"$define_folder/$1\"/>" "$define_target${2:-}" '</disk>'
+}
+
+# FILE [ATTRIBUTE]
+define_cd()
+{
+	if [ "$hw_machine" = q35 ]; then define_place sata; else define_place ide; fi
+	printf '%s\n' '<disk type="file" device="cdrom">' "<source file=\"$define_folder/$1\"${2:+ $2}/>" \
+		"$define_target<readonly/>" '</disk>'
 }
 
 define_disks()
 {
-	define_disk disk.img a
-	set -- b c d e f g h i j k l m n o p q r s t u v w x y
+	define_taken=
+	[ "$hw_bus" != sas ] || echo '<controller type="scsi" index="0" model="lsisas1068"/>'
+	define_disk disk.img
+	define_number=1
+	while [ $((define_number += 1)) -le "$hw_disks" ]; do
+		define_disk "disk.$define_number.img"
+	done
 	while IFS=$bascule_tab read -r define_name _; do
-		[ -z "$define_name" ] || { define_disk "disk.$define_name.raw" "$1" "$define_name" && shift; }
+		[ -z "$define_name" ] || define_disk "disk.$define_name.raw" "<serial>$define_name</serial>"
 	done <<-EOF
 	$vm_disks
 	EOF
-	[ "${vm_install:-done}" = 'done' ] || printf '%s\n' '<disk type="file" device="cdrom">' \
-		"<source file=\"$define_folder/disk.iso\"/>" '<target dev="hda" bus="ide"/><readonly/>' '</disk>'
+	if [ "${vm_install:-done}" != 'done' ]; then
+		define_cd disk.iso
+	elif [ "$hw_cd" = yes ]; then
+		define_cd cd.iso 'startupPolicy="optional"'
+	fi
+	# The kernel of a cloud image may have no driver for a CD drive.
+	case ${vm_cloud_init:+$hw_bus} in
+	virtio) define_disk disk.seed '<readonly/>' ;;
+	?*) define_cd disk.seed ;;
+	esac
 }
 
 define_cards()
 {
+	local bridges='' model=e1000
+	[ "$hw_machine" != q35 ] || model=e1000e
+	[ "$hw_bus" != virtio ] || model=virtio
+	# shellcheck disable=SC2086 # a list
+	set -- ${hw_macs:--}
+	for _; do bridges="$bridges $hypervisor_switch"; done
 	define_number=0
-	for define_bridge in ${vm_cards:-$hypervisor_switch}; do
-		printf '<interface type="bridge">\n<mac address="52:54:%02x:%s"/>\n' $define_number "$define_mac"
-		printf '%s\n' "<source bridge=\"$define_bridge\"/>" '<model type="virtio"/>' '<rom enabled="no"/>' '</interface>'
+	for define_bridge in ${vm_cards:-$bridges}; do
+		echo '<interface type="bridge">'
+		case ${1:--} in
+		-) printf '<mac address="52:54:%02x:%s"/>\n' $define_number "$hw_mac" ;;
+		*) printf '<mac address="%s"/>\n' "$1" ;;
+		esac
+		printf '%s\n' "<source bridge=\"$define_bridge\"/>" "<model type=\"$model\"/>" '<rom enabled="no"/>' '</interface>'
 		define_number=$((define_number + 1))
+		[ $# -eq 0 ] || shift
 	done
+}
+
+# Sets $define_devices to the serial port and the TPM. $define_metadata asks the hook 20-tpm to keep the TPM's state.
+define_ports()
+{
+	local log="/var/log/libvirt/qemu/$define_title-console.log"
+	define_devices="<serial type=\"pty\"><log file=\"$log\" append=\"on\"/></serial>"
+	[ $define_serial = pty ] || define_devices="<serial type=\"file\"><source path=\"$log\"/></serial>"
+	define_metadata=
+	[ "$hw_tpm" = yes ] || return 0
+	define_metadata=$bascule_newline'<metadata><bascule:tpm xmlns:bascule="urn:bascule:tpm"/></metadata>'
+	define_devices=$define_devices$bascule_newline'<tpm model="tpm-crb">'
+	define_devices=$define_devices'<backend type="emulator" version="2.0" persistent_state="yes"/></tpm>'
 }
 
 # A screen that only its node reaches, and the line to a guest agent, which libvirt asks before the power button.
@@ -141,22 +247,23 @@ define_console()
 
 define_text()
 {
-	define_identity
 	define_processor
+	define_system
 	xml_text "$define_dom"
 	define_title=$xml
 	xml_text "$folder"
 	define_folder=$xml
+	define_ports
 	cat <<-EOF
 	<domain type="$define_type">
 	<name>$define_title</name>
-	<uuid>$define_uuid</uuid>
+	<uuid>$hw_uuid</uuid>$define_metadata
 	<memory unit="b">$vm_memory</memory>
-	<vcpu>${vm_processors:-1}</vcpu>
-	<os><type arch="x86_64" machine="pc-i440fx-7.2">hvm</type>$(define_boot)</os>
-	<features><acpi/><apic/></features>
+	<vcpu>$hw_processors</vcpu>
+	<os><type arch="x86_64" machine="pc-$hw_machine-7.2">hvm</type>$(define_boot)</os>
+	<features>$define_features</features>
 	$define_cpu
-	<clock offset="utc"/>
+	$define_clock
 	<on_poweroff>destroy</on_poweroff>
 	<on_reboot>restart</on_reboot>
 	<on_crash>destroy</on_crash>
@@ -166,7 +273,7 @@ define_text()
 	$(define_disks)
 	$(define_console)
 	$(define_cards)
-	<serial type="file"><source path="/var/log/libvirt/qemu/$define_title-console.log"/></serial>
+	$define_devices
 	<memballoon model="none"/>
 	</devices>$define_more
 	</domain>
@@ -176,13 +283,33 @@ define_text()
 # Is the file as this step has written it? Otherwise somebody has edited it, and it is theirs.
 define_unedited() { [ -s "$file.sum" ] && [ "$(sha256sum <"$file")" = "$(cat "$file.sum")" ]; }
 
+define_is_ours() { define_unedited || { [ ! -s "$file" ] && [ "$vm_origin" != domain ]; }; }
+
 # MODE [FILE]: lays what the cluster file decides over a definition that is its owner's (../linux.py).
 define_edited()
 {
 	local sleep=sleep
 	! by_hand || sleep=
 	define_text | step_python "$1" "${2:-$file}" "$folder" "$hypervisor_path" ${vm_processors:+processors} ${vm_cpu:+cpu} \
-		${vm_firmware:+firmware} ${vm_cards:+cards} $sleep
+		${vm_firmware:+firmware} ${vm_cards:+cards} $sleep ${vm_os:+os} ${vm_bus:+bus} ${vm_tpm:+tpm} \
+		${vm_secure_boot:+secure_boot}
+}
+
+# STATUS FILE REASON: reports why define_edited has failed.
+define_refused()
+{
+	[ "$1" -ne 4 ] || fail by-xml "$vm_name" "$2" "$3" || return
+	fail unreadable "$2" "$3"
+}
+
+# An empty state file allows the first start with a blank TPM. It is made only once, so that a loss is noticed.
+define_record()
+{
+	if grep -q urn:bascule:tpm "$file.new"; then
+		hw_tpm=yes
+		[ "$define_had_tpm" = yes ] || : >>"$folder/disk.tpmstate" || return
+	fi
+	hardware_write "$folder/hardware"
 }
 
 define_valid() { ! have virt-xml-validate || virt-xml-validate "$1" domain; }
@@ -198,9 +325,15 @@ check()
 	vm_mounted || return
 	[ -s "$file" ] || todo no-definition "$vm_name" || return
 	[ "$task_undo" != yes ] || return 0
-	if [ "$(cat "$file")" != "$(define_text)" ]; then
+	define_hardware && define_possible || return
+	define_said=$(cat "$file")
+	# An older VM's serial port has no keyboard. It gets one with its next change, or with the key os.
+	case $define_said in
+	*'<serial type="file">'*) [ -n "${vm_os:-}" ] || define_serial='file' ;;
+	esac
+	if [ "$define_said" != "$(define_text)" ]; then
 		! define_unedited || todo differs "$vm_name" || return
-		define_said=$(define_edited ties) || fail unreadable "$file" "$define_said" || return
+		define_said=$(define_edited ties) || define_refused $? "$file" "$define_said" || return
 		define_valid "$file" || fail invalid "$vm_name" || return
 		if by_hand; then
 			define_said=$(define_edited as-is)
@@ -209,6 +342,7 @@ check()
 		[ -z "$define_said" ] || warn tied "$vm_name" "$define_said"
 		define_edited merge >/dev/null || todo differs "$vm_name" || return
 	fi
+	[ "$hw_bus" = virtio ] || hint slow-bus "$vm_name" "$hw_bus"
 	! define_autostart || todo autostart "$vm_name" "$node_name"
 }
 
@@ -217,10 +351,12 @@ apply()
 	define_names
 	vm_mounted || return
 	[ -s "$file" ] || [ ! -s "$file.kept" ] || mv "$file.kept" "$file" || return
+	define_hardware && define_possible || return
 	umask 077 # it may hold the password of a screen
 	if [ ! -s "$file" ] && [ "$vm_origin" = domain ]; then
 		define_edited take "$folder/taken.xml" >"$file.new"
-		[ $? -ne 1 ] || fail unreadable "$folder/taken.xml" "$(cat "$file.new" && rm "$file.new")" || return
+		set -- $?
+		word_in "$1" '0 7' || define_refused "$1" "$folder/taken.xml" "$(cat "$file.new" && rm "$file.new")" || return
 	elif [ ! -s "$file" ] || define_unedited; then
 		define_text >"$file.new" && sha256sum <"$file.new" >"$file.sum" || return
 	else
@@ -228,7 +364,7 @@ apply()
 		case $? in
 		0) cp "$file" "$file.new" || return ;;
 		7) ;;
-		*) fail unreadable "$file" "$(cat "$file.new" && rm "$file.new")" || return ;;
+		*) define_refused $? "$file" "$(cat "$file.new" && rm "$file.new")" || return ;;
 		esac
 	fi
 	if ! define_valid "$file.new"; then
@@ -236,18 +372,21 @@ apply()
 		fail invalid "$vm_name" || return
 	fi
 	! vm_runs "$define_dom" || warn next-start "$vm_name"
-	sync "$file.new" && mv "$file.new" "$file" || return
+	define_record && sync "$file.new" && mv "$file.new" "$file" || return
 	define_model
 	[ -z "$model" ] || hint model "$vm_name" "$model"
 	! define_autostart || run virsh autostart --disable "$define_dom"
 }
 
-# An edited definition waits beside the disk for the next apply.
+# An edited definition waits beside the disk for the next apply, and so does the VM's identity.
 undo()
 {
 	define_names
 	vm_mounted || return
 	! vm_runs "$define_dom" || fail runs "$vm_name" || return
+	if [ -s "$file" ] && [ ! -e "$folder/hardware" ]; then
+		hardware_read "$folder" && hardware_identity "$file" && hardware_write "$folder/hardware" || return
+	fi
 	[ ! -s "$file" ] || define_unedited || mv "$file" "$file.kept" || return
 	run rm -f "$file" "$file.sum"
 }

@@ -3,7 +3,7 @@ agents_job=/usr/local/sbin/bascule-job
 agents_hook_folder=/usr/local/lib/bascule/vm.d
 
 # The programs in files/. Any change to their text, even to a comment, is a change on every node.
-agents_hooks=''
+agents_hooks='20-tpm'
 agents_all="job $agents_hooks lun vm"
 
 # Sets $agents_path to the place of $agents_one.

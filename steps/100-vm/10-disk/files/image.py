@@ -21,10 +21,9 @@ ARCHIVES = [
     (0, b"Rar!\x1a\x07"),
     (0, b"07070"),  # cpio
     (0, b"MSWIM\0"),
-    (0, b"VMA\0"),  # a backup of Proxmox
-    (257, b"ustar"),  # tar, and so OVA
+    (257, b"ustar"),  # tar
 ]
-NEVER_RAW = (".qcow2", ".vmdk", ".vhdx", ".vdi", ".ova", ".gz", ".xz", ".zip")
+NEVER_RAW = (".qcow2", ".vmdk", ".vhdx", ".vdi", ".gz", ".xz", ".zip")
 
 
 def is_text(sample: bytes) -> bool:
@@ -32,6 +31,10 @@ def is_text(sample: bytes) -> bool:
 
 
 def judge_raw(path: str, size: int, head: bytes, tail: bytes) -> str:
+    if head.startswith(b"VMA\0") or ".vma." in path:
+        return "vma"
+    if path.lower().endswith((".ova", ".ovf", ".vmx", ".vmcx", ".conf")):
+        return "export"
     if any(head.startswith(magic, offset) for offset, magic in ARCHIVES):
         return "archive"
     if not size or size % SECTOR or (is_text(head) and is_text(tail)):

@@ -1,0 +1,197 @@
+"""choose.py KEY=VALUE…: chooses the hardware of a new VM. Keys win over its export, and that over what its disk shows.
+
+The keys are os, bus, firmware and secure_boot of the cluster file; iso, the installation image; and used, the MAC
+addresses of other VMs. Rows have tabs between their fields, and "-" for an empty one.
+
+reads   disk SOURCE FORMAT LABEL CONTROLLER, setting KEY VALUE, nic MAC, dropped TEXT
+prints  part SOURCE FILE FORMAT LABEL, record KEY=VALUE (steps/lib/hardware.sh), note KIND DETAIL,
+        or refuse KIND DETAIL with exit code 1
+"""
+import json
+import re
+import struct
+import subprocess
+import sys
+import tempfile
+from dataclasses import dataclass, field
+from typing import Iterator, NoReturn
+
+SECTOR = 512
+MAX_DISK_BYTES = 64 << 40
+MAX_PROBES = 8
+ISO_PUBLISHER = 16 * 2048 + 318
+MBR_TYPES = {0x07: "data", 0x27: "data", 0x42: "data", 0xEF: "efi",
+             0x82: "linux", 0x83: "linux", 0x8E: "linux", 0xFD: "linux"}
+# By the first field of the type's GUID.
+GPT_TYPES = {0xC12A7328: "efi", 0xEBD0A0A2: "data", 0xDE94BBA4: "data", 0xAF9B60A0: "data",
+             0x21686148: "bios", 0x83BD6B9D: "bios",
+             0x0FC63DAF: "linux", 0x4F68BCE3: "linux", 0xE6D6D379: "linux", 0xA19D880F: "linux", 0x0657FD6D: "linux"}
+GPT_LEGACY_BOOTABLE = 4
+
+
+def emit(*fields: str) -> None:
+    print(*fields, sep="\t")
+
+
+def refuse(kind: str, detail: str) -> NoReturn:
+    emit("refuse", kind, detail)
+    sys.exit(1)
+
+
+@dataclass
+class Disk:
+    source: str
+    format: str
+    label: str
+    controller: str
+    size: int = 0
+    signs: set[str] = field(default_factory=set)  # of bios, efi, linux, windows, bitlocker
+
+    def qemu_img(self, *arguments: str) -> str:
+        done = subprocess.run(["timeout", "120", "qemu-img", *arguments], capture_output=True, errors="replace")
+        if done.returncode:
+            refuse("invalid", f"{self.label}: {' '.join(done.stderr.split(': ')[-1].split())[:200]}")
+        return done.stdout
+
+    def read(self, sector: int, count: int = 1) -> bytes:
+        if (sector + count) * SECTOR > self.size:
+            return bytes(count * SECTOR)
+        image = {"driver": self.format, "file": {"filename": self.source}}
+        if self.source.startswith("json:"):
+            image = json.loads(self.source.removeprefix("json:"))
+        window = {"driver": "raw", "offset": sector * SECTOR, "size": count * SECTOR, "file": image}
+        with tempfile.NamedTemporaryFile() as copy:
+            self.qemu_img("convert", "json:" + json.dumps(window, separators=(",", ":")), copy.name)
+            return copy.read()
+
+    def boots(self) -> bool:
+        return bool(self.signs & {"bios", "efi"})
+
+
+def partitions(disk: Disk, head: bytes) -> Iterator[tuple[str, int]]:
+    """The kind and first sector of each partition. One that a BIOS would boot comes again as "bios"."""
+    primary = list(struct.iter_unpack("<B3xB3xI4x", head[446:510]))
+    if head.startswith(b"EFI PART", SECTOR) and any(kind == 0xEE for _, kind, _ in primary):
+        table, count = struct.unpack_from("<QI", head, SECTOR + 72)
+        for kind, start, flags in list(struct.iter_unpack("<I28xQ8xQ72x", disk.read(table, 32)))[:count]:
+            yield GPT_TYPES.get(kind, ""), start
+            if flags & GPT_LEGACY_BOOTABLE:
+                yield "bios", start
+        return
+    for active, kind, start in primary:
+        yield MBR_TYPES.get(kind, ""), start
+        if active == 0x80:
+            yield "bios", start
+
+
+def examine(disk: Disk) -> None:
+    """Reads only the partition table and a few boot sectors. Nothing is mounted."""
+    blank = disk.source.isdecimal()
+    if blank:
+        disk.size = int(disk.source)
+    else:
+        info = json.loads(disk.qemu_img("info", "--output=json", "--", disk.source))
+        disk.size, disk.format = info["virtual-size"], info["format"]
+    if disk.size > MAX_DISK_BYTES:
+        refuse("limit", f"{disk.label} > 64 TiB")
+    head = b"" if blank else disk.read(0, 2)
+    if head[510:512] != b"\x55\xaa":
+        return
+    found = list(partitions(disk, head))
+    disk.signs = {kind for kind, _ in found} - {"", "data"}
+    # Boot code alone proves nothing: a GPT disk may have some that cannot boot it.
+    if b"GRUB" in head[:440]:
+        disk.signs |= {"bios", "linux"}
+    elif not any(head[:440]):
+        disk.signs.discard("bios")
+    for start in [start for kind, start in found if kind == "data"][:MAX_PROBES]:
+        name = disk.read(start)[3:11]
+        disk.signs |= {b"NTFS    ": {"windows"}, b"-FVE-FS-": {"windows", "bitlocker"}}.get(name, set())
+
+
+def is_windows_iso(path: str) -> bool:
+    with open(path, "rb") as file:
+        file.seek(ISO_PUBLISHER)
+        return file.read(9).upper() == b"MICROSOFT"
+
+
+def put_boot_disk_first(disks: list[Disk], order_known: bool) -> None:
+    bootable = [disk for disk in disks if disk.boots()]
+    if not order_known and len(disks) > 1 and len(bootable) != 1:
+        refuse("boot", ", ".join(disk.label for disk in bootable or disks))
+    if bootable:
+        disks.insert(0, disks.pop(disks.index(bootable[0])))
+
+
+def choose_bus(first: Disk, chosen: dict[str, str]) -> str:
+    if first.controller == "-" and chosen["os"] == "linux":
+        return "virtio"
+    if first.controller == "-":
+        # Windows 7 disables the storage drivers that it has not used, AHCI too.
+        return "sata" if chosen["machine"] == "q35" else "ide"
+    usable = {"sata": True,
+              "ide": chosen["secure_boot"] == "off",  # q35 has no IDE
+              "sas": chosen["firmware"] == "bios"}  # OVMF has no driver for it
+    return first.controller if usable.get(first.controller) else "sata"
+
+
+def choose(keys: dict[str, str], export: dict[str, str], first: Disk) -> dict[str, str]:
+    windows = is_windows_iso(keys["iso"]) if "iso" in keys else first.signs & {"windows", "linux"} == {"windows"}
+    chosen = {"os": "windows" if windows else "linux", "secure_boot": "off",
+              "firmware": "uefi" if first.signs & {"efi", "bios"} == {"efi"} else "bios"}
+    chosen = {key: keys.get(key) or export.get(key) or detected for key, detected in chosen.items()}
+    if keys.get("secure_boot", "off") != "off":
+        chosen.update(firmware="uefi", secure_boot="on")
+    elif chosen["firmware"] == "bios":
+        chosen["secure_boot"] = "off"
+    recent_windows = chosen["os"] == "windows" and (chosen["firmware"] == "uefi" or "iso" in keys)
+    chosen["machine"] = "q35" if recent_windows or chosen["secure_boot"] == "on" else "i440fx"
+    chosen["bus"] = keys.get("bus") or choose_bus(first, chosen)
+    if chosen["bus"] == "ide":
+        chosen.update(machine="i440fx", secure_boot="off")
+    if re.fullmatch(r"[1-9][0-9]*", export.get("processors", "")):
+        chosen["processors"] = str(min(int(export["processors"]), 255))
+    return chosen
+
+
+def usable_macs(given: list[str], used: set[str]) -> Iterator[str]:
+    """Yields "-" for a NIC that needs a new address."""
+    for text in given:
+        mac = ":".join(re.findall("..?", re.sub("[:-]", "", text.lower())))
+        usable = re.fullmatch(r"[0-9a-f][02468ace](:[0-9a-f]{2}){5}", mac) and mac.strip("0:") and mac not in used
+        if mac and not usable:
+            emit("note", "mac", text)
+        used.add(mac)
+        yield mac if usable else "-"
+
+
+def main() -> None:
+    keys = {key: value for key, _, value in (word.partition("=") for word in sys.argv[1:]) if value}
+    rows = [line.split("\t") for line in sys.stdin.read().split("\n")]
+    export = {row[1]: row[2] for row in rows if row[0] == "setting"}
+    disks = [Disk(row[1], row[2], row[3], row[4]) for row in rows if row[0] == "disk"]
+    for disk in disks:
+        examine(disk)
+    put_boot_disk_first(disks, "disks_only" not in export)
+    first = disks[0]
+    chosen = choose(keys, export, first)
+    used = set(keys.get("used", "").lower().split())
+    chosen["macs"] = " ".join(usable_macs([row[1] for row in rows if row[0] == "nic"], used))
+    for key, value in chosen.items():
+        emit("record", f"{key}={value}")
+    for number, disk in enumerate(disks, 1):
+        emit("part", disk.source, f"disk.{number}.img" if number > 1 else "disk.img", disk.format, disk.label)
+
+    notes = {"dropped": "".join(row[1] for row in rows if row[0] == "dropped"),
+             "disks-only": export.get("disks_only"),
+             "bitlocker": ", ".join(disk.label for disk in disks if "bitlocker" in disk.signs)}
+    if "bus" not in keys:
+        notes["controller"] = ", ".join(sorted({disk.controller for disk in disks} - {"-", chosen["bus"]}))
+    if first.boots() and ("efi" if chosen["firmware"] == "uefi" else "bios") not in first.signs:
+        notes["firmware"] = chosen["firmware"]
+    for kind, detail in notes.items():
+        if detail:
+            emit("note", kind, detail)
+
+
+main()

@@ -1,0 +1,97 @@
+#!/usr/bin/env python3
+"""Builds the sources for the cases of imports.py from Debian 13's packages, unless the cache has them, and prints
+their folder. Needs root, a Debian mirror, syslinux and mtools. Only the cloud image has virtio drivers."""
+import hashlib
+import lzma
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+from bed import CACHE, HERE
+
+sys.path.append(str(HERE.parent / 'support'))
+import exports  # noqa: E402
+
+ADDRESSES = {'seven': '192.0.2.231', 'app': '192.0.2.232', 'eleven': '192.0.2.233', 'cloud': '192.0.2.234'}
+BOOT = CACHE / 'soak/import-boot'
+CLOUD = CACHE / 'soak/import-cloud'
+OPTIONS = 'console=ttyS0 quiet no_timer_check nosoftlockup cryptomgr.notests mitigations=off'
+
+
+def shell(script, folder):
+    subprocess.run(['sh', '-ec', script], cwd=folder, check=True, stdout=sys.stderr)
+
+
+def debian(root, variant, packages):
+    if not root.exists():
+        shell(f'''rm -rf --one-file-system {root.name}.new
+            unshare --mount mmdebstrap --quiet --mode=root --format=directory --dpkgopt=force-unsafe-io \
+                --variant={variant} --include='{packages}' trixie {root.name}.new
+            mv {root.name}.new {root.name}''', root.parent)
+
+
+def add_module(name, modules):
+    if name not in modules:
+        code = lzma.decompress(next(BOOT.glob(f'usr/lib/modules/**/{name}.ko.xz')).read_bytes())
+        for other in re.findall(r'[^,]+', re.search(rb'depends=([^\0]*)', code)[1].decode()):
+            add_module(other, modules)
+        modules[name] = code
+
+
+def boot_partition(drivers, option):
+    """A FAT file system that boots by syslinux, or by the signed shim and GRUB."""
+    modules = {}
+    for name in drivers.split():
+        add_module(name, modules)
+    with tempfile.TemporaryDirectory() as work:
+        for number, code in enumerate(modules.values()):
+            Path(work, f'{number:02}.ko').write_bytes(code)
+        shell(f'''mkdir -p files/EFI/BOOT files/EFI/debian
+            cp '{BOOT}/usr/bin/busybox' . && install '{HERE}/importguest.sh' init
+            ls busybox init *.ko | ./busybox cpio -o -H newc >files/initrd
+            cd files
+            cp '{BOOT}'/boot/vmlinuz-* kernel
+            cp '{BOOT}/usr/lib/shim/shimx64.efi.signed' EFI/BOOT/BOOTX64.EFI
+            cp '{BOOT}/usr/lib/grub/x86_64-efi-signed/grubx64.efi.signed' EFI/BOOT/grubx64.efi
+            echo 'linux /kernel {OPTIONS} {option}; initrd /initrd; boot' >EFI/debian/grub.cfg
+            echo 'default kernel initrd=initrd {OPTIONS} {option}' >syslinux.cfg
+            mformat -C -i ../fat -T 65536 -h 16 -s 32 -H 2048 && mcopy -s -i ../fat * :: && syslinux ../fat''', work)
+        return Path(work, 'fat').read_bytes()
+
+
+def build(folder):
+    def system(vm, drivers):
+        return boot_partition('sd_mod ' + drivers, f'address={ADDRESSES[vm]}')
+
+    debian(BOOT, 'extract', 'linux-image-amd64 busybox-static shim-signed grub-efi-amd64-signed syslinux-common')
+    debian(CLOUD, 'minbase', 'systemd-sysv udev dbus cloud-init netplan.io iproute2')
+    code, ntfs = (BOOT / 'usr/lib/syslinux/mbr/mbr.bin').read_bytes(), (7, exports.NTFS)
+    seven = exports.mbr_disk(code, (0x0e, system('seven', 'ata_piix e1000')), ntfs)
+    exports.write_image(folder / 'seven.vhd', seven, 'vpc', 'subformat=dynamic')
+    eleven = exports.mbr_disk(b'', (0xef, system('eleven', 'ahci e1000e')), ntfs)
+    exports.write_image(folder / 'eleven.vhdx', eleven, 'vhdx', 'subformat=dynamic')
+    exports.write_ova(folder, exports.mbr_disk(code, (0x0e, system('app', 'mptsas e1000'))), exports.BLANK)
+    shell(f"mke2fs -q -t ext4 -d '{CLOUD}' root 512M", folder)
+    boot = boot_partition('virtio_blk virtio_net crc32c_generic ext4 isofs', 'system=/dev/vda2')
+    cloud = exports.mbr_disk(code, (0x0e, boot), (0x83, (folder / 'root').read_bytes()))
+    (folder / 'root').unlink()
+    exports.write_image(folder / 'cloud.qcow2', cloud, 'qcow2', 'compat=1.1')
+
+
+def sources():
+    recipe = b''.join(Path(file).read_bytes() for file in (__file__, exports.__file__, HERE / 'importguest.sh'))
+    folder = CACHE / f'soak/import-{hashlib.sha256(recipe).hexdigest()[:16]}'
+    if not folder.exists():
+        new = folder.with_suffix('.new')
+        shutil.rmtree(new, ignore_errors=True)
+        new.mkdir(parents=True)
+        build(new)
+        new.rename(folder)
+    return folder
+
+
+if __name__ == '__main__':
+    print(sources())

@@ -1,0 +1,140 @@
+#!/usr/bin/env python3
+"""imports.py [--running] [CASE…]: imports guests that boot only on the right hardware, on a bed (docs/dev/soak.md)."""
+import os
+import shutil
+import socket
+import sys
+from pathlib import Path
+
+import bed
+import clusterfile
+import importdisks
+import soak
+from admin import FILE, Command
+from importdisks import ADDRESSES
+from machines import LIVE, await_boot, on, set_power, until
+from observe import qemus
+from runner import say
+
+LIMIT_S = 1200
+SOURCES = '/bed/packages'  # every node has this folder
+
+
+def expect(what, found, wanted=True):
+    if found != wanted:
+        sys.exit(f'FAILED: {what}: {found!r}, not {wanted!r}')
+    say(f'ok: {what}')
+
+
+def bascule(text):
+    command = Command(text.split()).finish(LIMIT_S)
+    expect(text, command.code and command.errors(), 0)
+
+
+def add(vm, source, file, **keys):
+    shutil.copy(Path(os.environ['IMPORT_SOURCES'], file), LIVE / 'packages')
+    with clusterfile.edit(FILE) as sections:
+        sections[f'vm {vm}'] = {'lun': 'vm', 'address': ADDRESSES[vm], 'memory': '384 MiB', 'offline_action': 'off',
+                                source: f'{SOURCES}/{file}', **keys}
+    bascule(f'apply priority:{vm}:0')
+
+
+def ask(vm, store=''):
+    def once():
+        try:
+            with socket.create_connection((ADDRESSES[vm], 1717), 60) as connection:
+                connection.sendall(f'{store}\n'.encode())
+                return dict(line.strip().partition('=')[::2] for line in connection.makefile(errors='replace'))
+        except OSError:
+            return {}
+    return until(once, LIMIT_S, 2)
+
+
+def sees(vm, **wanted):
+    answer = ask(vm)
+    expect(f'{vm} sees {wanted}', {key: answer.get(key) for key in wanted}, wanted)
+    return answer['boot']
+
+
+def host(vm):
+    return qemus()[vm][0][0]
+
+
+def migrates(vm, **hardware):
+    boot = sees(vm, **hardware)
+    bascule(f'move {vm}')
+    sees(vm, boot=boot, **hardware)
+
+
+def no_virtio():
+    add('seven', 'image', 'seven.vhd')
+    migrates('seven', controller='ata_piix', nic='e1000')
+    bascule('stop seven')
+
+
+def ova():
+    add('app', 'export', 'app.ova')
+    migrates('app', controller='mptsas', disks='2', processors='2', mac='00:50:56:00:00:0a')
+    bascule('stop app')
+
+
+def cloud():
+    (LIVE / 'packages/user-data').write_text('#cloud-config\nbootcmd: [echo "sesame $(hostname)" >/dev/ttyS0]\n')
+    add('cloud', 'image', 'cloud.qcow2', cloud_init=f'{SOURCES}/user-data')
+    expect('cloud-init has set the host name and run the user data',
+           until(lambda: 'sesame cloud' in on(host('cloud'), 'cat /var/log/libvirt/qemu/cloud-console.log'), 600, 3))
+    expect('bascule has not printed them', 'sesame' not in (LIVE / 'transcript').read_text())
+    bascule('stop cloud')
+
+
+def tpm():
+    state = '/vm/eleven/disk.tpmstate'
+    add('eleven', 'image', 'eleven.vhdx', secure_boot='windows', tpm='yes', offline_action='save')
+    boot = ask('eleven', 'before-move')['boot']
+    migrates('eleven', controller='ahci', nic='e1000e', secure_boot='1', tpm='before-move')
+    ask('eleven', 'before-save')
+    node = host('eleven')
+    bascule('stop eleven')
+    expect('no TPM state stays on the node', on(node, 'find /var/lib/libvirt/swtpm /run/bascule-tpm -type f'), '')
+    refusal = on(node, f'''mv {state} {state}.away
+        OCF_RESKEY_config=/etc/bascule/vm/eleven.xml /usr/lib/ocf/resource.d/bascule/vm start 2>&1
+        mv {state}.away {state}''')
+    expect('it does not start without its TPM state', 'is missing' in refusal and 'eleven' not in qemus())
+    bascule('start eleven')
+    migrates('eleven', tpm='before-save', boot=boot)
+    ask('eleven', 'before-cut')
+    node = host('eleven')
+    expect('a change reaches the LUN in 5 s', until(lambda: 'before-cut' in on(node, f'cat {state}'), 5))
+    set_power(node, False)
+    expect('it fails over', until(lambda: ask('eleven').get('boot') != boot, LIMIT_S))
+    sees('eleven', tpm='before-cut', secure_boot='1')
+    set_power(node, True)
+    await_boot(node)
+
+
+CASES = {'no-virtio': no_virtio, 'ova': ova, 'cloud': cloud, 'tpm': tpm}
+
+
+def main(running, names):
+    if set(names) - set(CASES):
+        return f'{__doc__}\nThe cases are: {" ".join(CASES)}'
+    if 'BED_GROUP' in os.environ:
+        for name in names or CASES:
+            CASES[name]()
+        return 0
+    if reason := bed.obstacle():
+        return reason
+    sources = importdisks.sources()
+    cluster = bed.Bed(None if running else f'imports-{os.getpid()}')
+    try:
+        if not running and not soak.build(cluster, 2):
+            return 1
+        cluster.install_product()
+        return cluster.run('env', f'IMPORT_SOURCES={sources}', sys.executable, Path(__file__).resolve(), *names)
+    finally:
+        if not running:
+            cluster.down()
+
+
+if __name__ == '__main__':
+    sys.exit(main('--running' in sys.argv, [word for word in sys.argv[1:] if word != '--running']))
