@@ -86,7 +86,7 @@ libengine_port_a_SOURCES = \
 	engine/port/virt.h
 
 libengine_plan_a_SOURCES = \
-	engine/plan/actionargs.h \
+	engine/plan/actionargs.c engine/plan/actionargs.h \
 	engine/plan/checktext.c engine/plan/checktext.h \
 	engine/plan/commandfilter.c engine/plan/commandfilter.h \
 	engine/plan/commands.c engine/plan/commands.h \
@@ -242,7 +242,8 @@ libengine_action_a_SOURCES = \
 	engine/action/vm-move.c \
 	engine/action/vm-restart.c \
 	engine/action/vm-start.c \
-	engine/action/vm-stop.c
+	engine/action/vm-stop.c \
+	engine/action/vmconsole.c engine/action/vmconsole.h
 
 libengine_view_a_SOURCES = \
 	engine/view/advice.c engine/view/advice.h \

@@ -46,7 +46,7 @@ actionloop_open(struct actionloop *l, struct session *s)
 	CLEAN_STR title = STR_INIT(1024);
 	int code = actionfront_open(&l->front, s, !s->o->dry);
 
-	l->out = (struct actionout){ s->o->json, STR_INIT(TEXT_MAX) };
+	l->out = (struct actionout){ .json = s->o->json, .output = STR_INIT(TEXT_MAX) };
 	if (code)
 		return code;
 	cluster_title(&title, &s->ws.model, s->ws.world);

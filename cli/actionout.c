@@ -6,10 +6,11 @@
 #include "base/redact.h"
 #include "base/text.h"
 #include "cli/jsonl.h"
+#include "cli/terminal.h"
 #include "cli/verb.h"
 #include "engine/view/wording.h"
 
-enum { OUTPUT_KEPT = 4096 };
+enum { OUTPUT_KEPT = 4096, BAR_LINE_MS = 10 * 1000 };
 
 void
 actionout_effects(const struct effect *effects, size_t n, bool measured)
@@ -32,14 +33,44 @@ actionout_effects(const struct effect *effects, size_t n, bool measured)
 	fflush(stdout);
 }
 
+/* Where no line can be overwritten, a copy prints one from time to time. */
+static void
+bar_print(struct actionout *x, const struct event *e)
+{
+	const struct lines_out out = terminal_out();
+	CLEAN_STR bar = STR_INIT(256);
+
+	task_progress_add(&bar, e->task);
+	if (out.status) {
+		out.status(out.ctx, str_text(&bar));
+		x->bar_drawn = true;
+	} else if (e->at_ms - x->bar_ms >= BAR_LINE_MS) {
+		x->bar_ms = e->at_ms;
+		puts(str_text(&bar));
+		fflush(stdout);
+	}
+}
+
+void
+actionout_bar_clear(struct actionout *x)
+{
+	if (x->bar_drawn)
+		terminal_out().status(NULL, NULL);
+	x->bar_drawn = false;
+}
+
 void
 actionout_event(void *ctx, const struct event *e)
 {
 	struct actionout *x = ctx;
 	CLEAN_STR call = STR_INIT(1024);
 
+	if (e->type == EV_TASK || e->type == EV_WARN)
+		actionout_bar_clear(x);
 	if (x->json) {
 		jsonl_event(stdout, e);
+	} else if (e->type == EV_PROGRESS && e->task->progress_in_mib) {
+		bar_print(x, e);
 	} else if (e->type == EV_INTENT) {
 		const struct action_args *args = e->task->action;
 

@@ -8,10 +8,14 @@
 struct actionout {
 	bool json;
 	struct str output; /* the end of what the scripts have printed */
+	bool bar_drawn;
+	int64_t bar_ms; /* when progress was last printed as a line */
 };
 
 /* A sink; ctx is a struct actionout. */
 void actionout_event(void *ctx, const struct event *e);
+/* Removes the progress bar, before other output. */
+void actionout_bar_clear(struct actionout *x);
 /* The scripts' last output and the error, on stderr. */
 void actionout_failure(const struct actionout *x, const struct err *err);
 /* JSON: a `whatif` or `silence` for each effect, and the last line. */

@@ -52,6 +52,7 @@ ended(void *ctx, int code)
 	CLEAN_STR text = STR_INIT(TEXT_MAX);
 
 	x->code = code;
+	actionout_bar_clear(&x->loop.out);
 	loop_stop(x->s->ws.loop);
 	if (code)
 		failure_print(x);
@@ -99,22 +100,45 @@ operate_run(struct session *s, const struct action_request *request, bool is_par
 /* ---- the commands ---- */
 
 static int
+value_read(struct action_request *r, const char *option, const char *value, struct err *err)
+{
+	if (*request_get(r, option))
+		return err_set(err, E_INPUT, _("give either '%s' or --%s, not both"), value, option);
+	if (!request_set(r, option, value))
+		return err_set(err, E_INPUT, _("the argument '%.80s' is empty or too long"), value);
+	return 0;
+}
+
+/* In "move web db hv-2" the last word is the destination; in "move web db" it is a VM. */
+static bool
+ends_with_value(const struct options *o, const struct model *m)
+{
+	const char *last = o->words.at[o->words.n - 1];
+
+	return request_positional(o->action) && o->words.n > 2 &&
+	       (!o->action->several || model_node(m, last) || !model_vm(m, last));
+}
+
+static int
 request_read(struct action_request *r, const struct session *s, struct err *err)
 {
 	const struct options *o = s->o;
-	const char *positional = request_positional(o->action);
+	size_t end = o->words.n - ends_with_value(o, &s->ws.model);
 
 	*r = (struct action_request){ .type = o->action, .dry = o->dry };
-	str_put(r->object, sizeof r->object, o->words.n > 1 ? o->words.at[1] : "");
-	for (size_t i = 0; r->type->options[i].name; i++)
-		if (o->given[i].flag || o->given[i].text)
-			request_set(r, r->type->options[i].name,
-				    o->given[i].flag ? "yes" : o->given[i].text);
-	if (o->words.n > 2 && *request_get(r, positional))
-		return err_set(err, E_INPUT, _("give either '%s' or --%s, not both"),
-			       o->words.at[2], positional);
-	if (o->words.n > 2)
-		request_set(r, positional, o->words.at[2]);
+	for (size_t i = 1; i < end; i++)
+		if (!request_add_object(r, o->words.at[i]))
+			return err_set(err, E_INPUT, _("the argument '%.80s' is empty or too long"),
+				       o->words.at[i]);
+	for (size_t i = 0; r->type->options[i].name; i++) {
+		const char *value = o->given[i].flag ? "yes" : o->given[i].text;
+
+		if (value && value_read(r, r->type->options[i].name, value, err))
+			return E_INPUT;
+	}
+	if (end < o->words.n &&
+	    value_read(r, request_positional(r->type)->name, o->words.at[end], err))
+		return E_INPUT;
 	return request_validate(&s->ws.model, r, err);
 }
 
@@ -140,7 +164,7 @@ static const struct option_row *
 options_of(const struct action_type *type)
 {
 	static const char *const args[] = {
-		[VALUE_NODE] = N_("NODE"), [VALUE_SECONDS] = N_("SECONDS"),
+		[VALUE_NODE] = N_("NODE"), [VALUE_SECONDS] = N_("SECONDS"), [VALUE_TEXT] = NULL,
 	};
 	struct option_row *rows =
 		xcalloc(1, ACTION_OPTIONS_MAX * sizeof *rows + sizeof common_options);
@@ -151,7 +175,7 @@ options_of(const struct action_type *type)
 		bool flag = o->value == VALUE_NONE;
 
 		rows[i] = (struct option_row){
-			.name = o->name, .arg = args[o->value], .help = o->help,
+			.name = o->name, .arg = o->arg ? o->arg : args[o->value], .help = o->help,
 			.type = flag ? OPTION_FLAG : OPTION_TEXT,
 			.offset = flag ? OPTION_AT(given[i].flag) : OPTION_AT(given[i].text),
 		};
@@ -160,26 +184,36 @@ options_of(const struct action_type *type)
 	return rows;
 }
 
-const struct verb_entry *
-verb_of_action(const struct action_type *type)
+static const char *
+args_of(const struct action_type *type)
 {
 	static const char *const args[] = {
 		[OBJECT_CLUSTER] = N_("FILE [OPTIONS]"),
 		[OBJECT_NODE] = N_("FILE NODE [OPTIONS]"),
 		[OBJECT_VM] = N_("FILE VM [OPTIONS]"),
 	};
+
+	if (request_positional(type))
+		return type->several ? N_("FILE VM... [NODE] [OPTIONS]") : N_("FILE VM ISO [OPTIONS]");
+	return type->several ? N_("FILE VM... [OPTIONS]") : args[type->object];
+}
+
+const struct verb_entry *
+verb_of_action(const struct action_type *type)
+{
 	static const unsigned names[] = { [OBJECT_NODE] = NAMES_NODE, [OBJECT_VM] = NAMES_VM };
 	size_t words = type->object == OBJECT_CLUSTER ? 1 : 2;
 	bool positional = request_positional(type);
+	unsigned later = positional ? NAMES_VM | NAMES_NODE : NAMES_VM;
 	struct verb_entry *v = xcalloc(1, sizeof *v);
 
 	*v = (struct verb_entry){
 		.name = type->name,
-		.args = positional ? N_("FILE VM [NODE] [OPTIONS]") : args[type->object],
+		.args = args_of(type),
 		.help = type->help,
 		.min_args = words,
-		.max_args = words + positional,
-		.names = { names[type->object], positional ? NAMES_NODE : 0 },
+		.max_args = type->several ? SIZE_MAX : words + positional,
+		.names = { names[type->object], type->several ? later : 0 },
 		.options = options_of(type),
 		.opens = OPEN_FILE,
 		.run = action_run,

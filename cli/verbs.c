@@ -69,7 +69,11 @@ help_of(const struct verb_entry *v)
 	for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++)
 		if (fixed[i].verb == v)
 			return fixed[i];
-	if (request_positional(v->action))
+	const struct action_option *last = request_positional(v->action);
+
+	if (last && last->value == VALUE_TEXT)
+		return (struct verb_help){ v, GROUP_RUN, "my.ini web admin:drivers.iso" };
+	if (last)
 		return (struct verb_help){ v, GROUP_RUN, "my.ini web hv-2" };
 	return (struct verb_help){ v, GROUP_RUN, examples[v->action->object] };
 }

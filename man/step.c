@@ -45,6 +45,7 @@ static const char *const run_params[][2] = {
 	{ "run.confirmed", "yes if the user has typed the object's name to allow destroying its "
 			   "data, else no." },
 	{ "action.vm", "The VM that an action is for." },
+	{ "action.vms", "A table of the action's VMs: resource, name. One task handles them all." },
 	{ "action.resource", "That VM's Pacemaker resource; on Hyper-V its name." },
 	{ "action.node", "The node that an action is for." },
 	{ "action.to", "The destination of a move." },

@@ -17,8 +17,7 @@ struct console {
 	struct shell *shell; /* NULL = it has ended, or never began */
 	struct pager help; /* what the step wants */
 	char *heading, *machine;
-	char *command; /* typed once the shell speaks; NULL = none */
-	bool lent, left;
+	bool has_command, lent, left;
 };
 
 static void
@@ -62,8 +61,6 @@ terminal_begin(struct console *s)
 	str_addf(&line, "\r\n%s%s%s\r\n", s->machine, *s->heading ? ": " : "", s->heading);
 	str_addf(&line, "%s\r\n\r\n", _("Ctrl-] closes the shell and returns to bascule."));
 	app_lent_put(s->w->app, str_text(&line), line.len);
-	if (s->command && s->shell)
-		s->transport->ops->shell_write(s->shell, s->command, strlen(s->command));
 }
 
 static void
@@ -85,7 +82,7 @@ shell_done(void *ctx, const struct err *err)
 	console_leave(s);
 	if (err->code)
 		wizard_error(s->w, err);
-	else if (!s->command)
+	else if (!s->has_command)
 		app_say(s->w->app, ROLE_HINT, "%s",
 			_("The shell has ended. F5 checks your manual changes."));
 }
@@ -152,7 +149,6 @@ console_close(struct screen *screen)
 	pager_done(&s->help);
 	free(s->heading);
 	free(s->machine);
-	free(s->command);
 	free(s);
 }
 
@@ -190,8 +186,8 @@ help_fill(struct console *s, const struct task *t)
 	s->heading = xstrdup(str_text(&heading));
 }
 
-void
-screen_console(struct wizard *w, const struct node *node, const struct task *t)
+static void
+console_open(struct wizard *w, const struct node *node, const struct task *t, const char *command)
 {
 	struct err err = { 0 };
 	int rows, columns;
@@ -225,18 +221,24 @@ screen_console(struct wizard *w, const struct node *node, const struct task *t)
 	help_fill(s, t);
 	app_push(w->app, &s->screen);
 	term_size(&rows, &columns);
-	s->shell = transport->ops->shell(transport, columns, rows, &shell_ops, s);
+	s->has_command = command;
+	s->shell = transport->ops->shell(transport, command, columns, rows, &shell_ops, s);
+}
+
+void
+screen_console(struct wizard *w, const struct node *node, const struct task *t)
+{
+	console_open(w, node, t, NULL);
 }
 
 void
 screen_console_run(struct wizard *w, const struct node *node, const char *heading,
 		   const char *command)
 {
-	screen_console(w, node, NULL);
+	console_open(w, node, NULL, command);
 	if (app_top(w->app)->ops != &console_ops)
 		return;
 	struct console *s = (struct console *)app_top(w->app);
 	free(s->heading);
 	s->heading = xstrdup(heading);
-	s->command = xasprintf(" exec %s\r", command);
 }

@@ -88,13 +88,31 @@ set_one(struct exec *e, const struct task *t, char *item, bool change)
 }
 
 static bool
-sets_each(struct exec *e, const struct task *t, bool change)
+sets_of_task(struct exec *e, const struct task *t, bool change)
 {
 	CLEANUP(freep) char *sets = xstrdup(t->step->sim_sets ? t->step->sim_sets : "");
 	bool so = true;
 
 	for (char *rest = sets, *item; (item = strsep(&rest, ","));)
 		so &= set_one(e, t, item, change);
+	return so;
+}
+
+/* A task for several VMs has none of its own. */
+static bool
+sets_each(struct exec *e, const struct task *t, bool change)
+{
+	struct task one = *t;
+	bool so = true;
+
+	if (t->vm || t->step->per != FOR_VM)
+		return sets_of_task(e, t, change);
+	vec_each(one.vm, &e->on->sim->model->vms) {
+		CLEANUP(freep) char *column = xasprintf("\t%s\n", one.vm->name);
+
+		if (strstr(args_of(t)->vms, column))
+			so &= sets_of_task(e, &one, change);
+	}
 	return so;
 }
 
@@ -252,6 +270,17 @@ simaction_check(struct exec *e, const struct task *t)
 	return sets_each(e, t, false) && !pending;
 }
 
+/* The object's name ends with its line. */
+static void
+order_log(struct exec *e, const char *object)
+{
+	struct sim *s = e->on->sim;
+	CLEANUP(freep) char *order = xasprintf("%s %.*s", e->req.tasks[0]->step->name,
+					       (int)strcspn(object, "\n"), object);
+
+	sim_event(s, loop_now_ms(s->loop), e->on->name, "order", order);
+}
+
 void
 simaction_apply(struct exec *e)
 {
@@ -259,7 +288,6 @@ simaction_apply(struct exec *e)
 	const struct task *t = e->req.tasks[0];
 	const struct action_args *a = args_of(t);
 	CLEANUP(freep) char *table = xstrdup(a->moves ? a->moves : "");
-	CLEAN_STR order = STR_INIT(LINE_BYTES);
 	CLEANUP(simcluster_done) struct sim_cluster c;
 	struct move m;
 
@@ -267,14 +295,20 @@ simaction_apply(struct exec *e)
 	if (simupdate_has(t))
 		simupdate_apply(e, t);
 	sets_each(e, t, true);
-	for (char *rest = table; move_next(s, &c, &rest, &m);)
+	for (char *rest = table; move_next(s, &c, &rest, &m);) {
+		if (a->option && !strcmp(a->option, "force") && *m.vm)
+			simcluster_vm_end(s, m.vm);
 		if (!strcmp(m.how, "live") && sim_world_has(&s->world, "dies", m.to))
 			move_abort(s, &m);
 		else
 			move_do(s, &m);
+	}
 	homes_forget(s, &c);
-	str_addf(&order, "%s %s", t->step->name, a->vm ? a->vm : a->node ? a->node : e->on->name);
-	sim_event(s, loop_now_ms(s->loop), e->on->name, "order", str_text(&order));
+	if (a->vm || !a->vms)
+		order_log(e, a->vm ? a->vm : a->node ? a->node : e->on->name);
+	else
+		for (const char *at = a->vms; (at = strchr(at, '\t')); at++)
+			order_log(e, at + 1);
 }
 
 void

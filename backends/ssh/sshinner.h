@@ -221,8 +221,8 @@ void startup_late(const struct login *l, const struct startup *st, int64_t waite
 		  struct err *err);
 
 /* sshshell.c */
-struct shell *shell_start(struct transport *t, int columns, int rows, const struct shell_ops *ops,
-			  void *ctx);
+struct shell *shell_start(struct transport *t, const char *command, int columns, int rows,
+			  const struct shell_ops *ops, void *ctx);
 void shell_write(struct shell *sh, const char *data, size_t n);
 void shell_resize(struct shell *sh, int columns, int rows);
 void shell_close(struct shell *sh);

@@ -14,6 +14,7 @@ struct shell {
 	enum shell_state state;
 	const struct shell_ops *ops;
 	void *ctx;
+	char *command; /* NULL = the login shell */
 	int columns, rows;
 	bool resized;
 	struct str input;
@@ -96,7 +97,10 @@ advance(struct shell *sh)
 		sh->state = STARTING;
 		sh->resized = false;
 	}
-	if (sh->state == STARTING && (rc = libssh.channel_request_shell(sh->c.ch)) == SSH_OK)
+	if (sh->state == STARTING)
+		rc = sh->command ? libssh.channel_request_exec(sh->c.ch, sh->command)
+				 : libssh.channel_request_shell(sh->c.ch);
+	if (sh->state == STARTING && rc == SSH_OK)
 		sh->state = RUNNING;
 	if (rc == SSH_ERROR)
 		refused(sh);
@@ -112,6 +116,17 @@ pass(struct shell *sh, int stream)
 	sh->ops->out(sh->ctx, in->s, in->len);
 	if (!sh->c.dead)
 		chan_take(&sh->c, stream, in->len);
+}
+
+static void
+ended(struct shell *sh)
+{
+	struct err err = { 0 };
+
+	if (sh->command && sh->c.status)
+		err_set(&err, E_STEP, _("the command on '%s' exited with code %d"),
+			sh->c.s->login.name, sh->c.status);
+	finish(sh, &err);
 }
 
 static void
@@ -133,8 +148,8 @@ step(struct chan *c)
 	pass(sh, 1);
 	if (c->in[0].len || c->in[1].len)
 		session_wake(c->s);
-	else if (!c->dead && (c->closed || c->eof))
-		finish(sh, NULL);
+	else if (!c->dead && (c->closed || (c->eof && !sh->command)))
+		ended(sh);
 }
 
 static void
@@ -157,6 +172,7 @@ shell_free(struct chan *c)
 	struct shell *sh = (struct shell *)c;
 
 	str_wipe(&sh->input);
+	free(sh->command);
 	free(sh);
 }
 
@@ -168,12 +184,14 @@ static const struct chan_ops chan_ops = {
 };
 
 struct shell *
-shell_start(struct transport *t, int columns, int rows, const struct shell_ops *ops, void *ctx)
+shell_start(struct transport *t, const char *command, int columns, int rows,
+	    const struct shell_ops *ops, void *ctx)
 {
 	struct shell *sh = xcalloc(1, sizeof *sh);
 
 	sh->ops = ops;
 	sh->ctx = ctx;
+	sh->command = command ? xstrdup(command) : NULL;
 	sh->columns = columns;
 	sh->rows = rows;
 	sh->input = STR_INIT(INPUT_MAX);

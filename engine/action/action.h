@@ -5,10 +5,10 @@
 
 #include "engine/action/admit.h"
 
-enum { ACTION_OPTIONS_MAX = 4 };
+enum { ACTION_OPTIONS_MAX = 6, ACTION_OBJECTS_SIZE = 4096 };
 
 enum action_object { OBJECT_CLUSTER, OBJECT_NODE, OBJECT_VM };
-enum action_value { VALUE_NONE, VALUE_NODE, VALUE_SECONDS };
+enum action_value { VALUE_NONE, VALUE_NODE, VALUE_SECONDS, VALUE_TEXT };
 
 struct action_type;
 struct operation;
@@ -17,6 +17,8 @@ struct action_option {
 	const char *name; /* NULL ends the list */
 	enum action_value value;
 	const char *help; /* N_() */
+	const char *arg;  /* N_(): the help's word for a VALUE_TEXT, such as "DIR" */
+	bool required;
 	bool positional;  /* the value may follow the object without the option's name */
 	const struct action_type *variant; /* runs instead if the option is given; may be NULL */
 };
@@ -24,7 +26,8 @@ struct action_option {
 struct action_request {
 	const struct action_type *type;
 	char object[NAME_SIZE];                     /* the VM or the node; "" for the cluster */
-	char values[ACTION_OPTIONS_MAX][NAME_SIZE]; /* of type->options; "" = not given */
+	char others[ACTION_OBJECTS_SIZE];           /* more VMs, each with a newline after it */
+	char values[ACTION_OPTIONS_MAX][PATH_SIZE]; /* of type->options; "" = not given */
 	bool dry;                                   /* end after the preview */
 	bool agreed; /* the caller has asked already; names are still asked for */
 };
@@ -52,11 +55,14 @@ struct action_type {
 	struct action_option options[ACTION_OPTIONS_MAX + 1];
 	struct tolerance tolerates;
 
+	bool several;    /* it takes several VMs */
 	bool places_vms; /* the nodes are asked what each VM needs */
 	bool whatif;     /* the check of its first step tells what the cluster would do */
 	bool typed;      /* the object's name has to be typed. The cluster's covers every guest */
 	bool urgent;     /* faults of the admin host's own files do not stop it */
 
+	/* Optional. Before any machine is contacted: 0 or E_INPUT. */
+	int (*validate)(const struct model *m, const struct action_request *r, struct err *err);
 	/* Sets the title, the steps and the effects from op->status. 0, or operation_refuse(). */
 	int (*propose)(struct operation *op);
 	/* The rest is optional. After the what-if; returns likewise. */
@@ -88,8 +94,15 @@ void action_usage_add(struct str *out);
 const char *request_get(const struct action_request *r, const char *option);
 /* False if the action has no such option, or the value is too long. */
 bool request_set(struct action_request *r, const char *option, const char *value);
+/* Adds a VM or node, unless it is there already. False if there is no room for it. */
+bool request_add_object(struct action_request *r, const char *name);
+bool request_has_object(const struct action_request *r, const char *name);
+/* "web, db" */
+void request_objects_add(struct str *out, const struct action_request *r);
 /* The action's positional option, or NULL. */
-const char *request_positional(const struct action_type *type);
+const struct action_option *request_positional(const struct action_type *type);
+/* A required option that is not given, or NULL. */
+const struct action_option *request_missing(const struct action_request *r);
 /* r->type, or the variant that an option chooses. */
 const struct action_type *request_variant(const struct action_request *r);
 /* 0, or E_INPUT for a bad value, or a VM or node that the cluster file does not have. */

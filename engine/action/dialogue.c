@@ -55,7 +55,7 @@ warning_pass(void *ctx, const struct event *e)
 {
 	const struct sink *sink = &((const struct action_dialogue *)ctx)->front->sink;
 
-	if (e->type == EV_WARN && sink->fn)
+	if ((e->type == EV_WARN || e->type == EV_PROGRESS) && sink->fn)
 		sink->fn(sink->ctx, e);
 }
 

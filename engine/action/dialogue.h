@@ -22,8 +22,8 @@ struct action_dialogue {
 	bool ended;
 };
 
-/* The front for one run. It does not ask for a name again, and passes on only warnings unless the
- * run `changes` something. */
+/* The front for one run. It does not ask for a name again, and passes on only warnings and
+ * progress unless the run `changes` something. */
 struct action_front dialogue_front(struct action_dialogue *d, bool changes);
 /* Asks for the name, or for a yes if it is NULL. */
 void dialogue_ask(struct action_dialogue *d, const char *id, const char *name, const char *title,

@@ -66,6 +66,17 @@ moves_write(struct operation *op)
 	str_add(&op->moves, str_text(&op->rows));
 }
 
+static void
+vms_write(struct operation *op)
+{
+	const struct status_vm *v;
+
+	str_clear(&op->vms);
+	vec_each(v, &op->status->vms)
+		if (operation_is_for(op, v))
+			str_addf(&op->vms, "%s\t%s\n", v->id, v->name);
+}
+
 /* A step gets two thirds of the time until the deadline. Its script is told three quarters of that,
  * so that it can force off what has not stopped by then. */
 static void
@@ -88,13 +99,16 @@ step_run(struct operation *op, enum run_mode mode, void (*done)(void *ctx, int c
 
 	op->run = steprun_free(op->run);
 	moves_write(op);
+	vms_write(op);
 	struct steprun_spec spec = {
 		.step = step->id,
 		.args = {
-			.vm = op->type->object == OBJECT_VM ? object : NULL,
+			.vm = op->type->object == OBJECT_VM && !*op->request.others ? object : NULL,
+			.vms = op->vms.len ? op->vms.s : NULL,
 			.node = op->type->object == OBJECT_NODE ? object : NULL,
 			.to = request_get(&op->request, "to"),
 			.option = step->option,
+			.text = step->text,
 			.moves = str_text(&op->moves),
 			.away = str_text(&op->away),
 			.whatif = mode == MODE_CHECK,
@@ -416,7 +430,8 @@ operation_new(const struct action_request *request)
 	op->request = *request;
 	op->type = request_variant(request);
 	op->title = op->notes = op->rows = op->undone = STR_INIT(TEXT_MAX);
-	op->moves = op->approved = op->away = STR_INIT(TEXT_MAX);
+	op->objects = op->vms = op->moves = op->approved = op->away = STR_INIT(TEXT_MAX);
+	request_objects_add(&op->objects, request);
 	return op;
 }
 
@@ -468,6 +483,8 @@ operation_free(struct operation *op)
 	str_done(&op->notes);
 	str_done(&op->rows);
 	str_done(&op->undone);
+	str_done(&op->objects);
+	str_done(&op->vms);
 	str_done(&op->moves);
 	str_done(&op->approved);
 	str_done(&op->away);

@@ -22,6 +22,11 @@ struct operation_hooks {
 struct operation_step {
 	const char *id;     /* "operate/move" */
 	const char *option; /* action.option; may be NULL */
+	const char *text;   /* action.text; may be NULL */
+	/* With this, `id` and `also` are steps or chapters of `apply`. They run for the VM as this
+	 * function edits its section, and then the cluster file is written (filechange.c). */
+	void (*edit)(struct vm *vm);
+	const char *also;
 	/* For a last step after which the nodes no longer answer. The cluster is read and the
 	 * action verified before it, and this function may then add machines to op->away. */
 	void (*finally)(struct operation *op);
@@ -30,10 +35,12 @@ struct operation_step {
 struct operation {
 	struct action_request request;
 	const struct action_type *type; /* the request's variant */
+	struct str objects;             /* the request's: "web, db" */
 	struct status *status;          /* the latest; NULL before the first */
 	struct status *before;          /* that of the preview, once there is a later one */
 	struct err err;                 /* why it did not end with 0 */
 	bool acted;                     /* something may have changed */
+	bool file_changed;              /* the cluster file is newer than the workspace's model */
 
 	/* What the action proposes. */
 	struct str title; /* "Drain hv-2?" */
@@ -54,7 +61,8 @@ struct operation {
 	struct steprun *run;
 	struct downtimes *downtimes;
 	size_t step;
-	struct str moves, approved;
+	struct str vms, moves, approved;
+	struct vm *edited, unedited; /* during a step with `edit` */
 	char seconds[24];
 	int64_t began_ms, since_ms;
 	bool stopping;
@@ -90,6 +98,8 @@ void operation_result_add(struct str *out, const struct operation *op);
 
 /* The request's object in op->status. */
 const struct status_vm *operation_vm(const struct operation *op);
+/* True for each VM that the request names. */
+bool operation_is_for(const struct operation *op, const struct status_vm *v);
 const struct status_node *operation_node(const struct operation *op);
 struct operation_step *operation_step_add(struct operation *op, const char *id);
 void operation_effect_add(struct operation *op, struct effect e);

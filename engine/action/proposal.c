@@ -29,6 +29,13 @@ operation_vm(const struct operation *op)
 	return status_vm(op->status, id);
 }
 
+bool
+operation_is_for(const struct operation *op, const struct status_vm *v)
+{
+	return op->type->object == OBJECT_VM && v->vm &&
+	       request_has_object(&op->request, v->vm->name);
+}
+
 const struct status_node *
 operation_node(const struct operation *op)
 {
@@ -170,14 +177,18 @@ static int
 object_admit(struct operation *op)
 {
 	struct admission a = admission_of(op);
-	struct effect in_place;
+	VEC(struct effect) in_place = { 0 };
+	const struct status_vm *v;
 
-	if (op->type->object == OBJECT_VM) {
-		in_place = effect_of(operation_vm(op), EFFECT_STOP, "");
-		a.effects = &in_place;
-		a.neffects = 1;
-	}
-	return admit(&a, &op->err);
+	vec_each(v, &op->status->vms)
+		if (operation_is_for(op, v))
+			vec_push(&in_place, effect_of(v, EFFECT_STOP, ""));
+	a.effects = in_place.at;
+	a.neffects = in_place.n;
+	int code = admit(&a, &op->err);
+
+	vec_free(&in_place);
+	return code;
 }
 
 static int

@@ -1,4 +1,5 @@
 /* A request for an action: its options, their validation, and its forms as text. */
+#include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
 #include "engine/action/action.h"
@@ -32,12 +33,71 @@ request_set(struct action_request *r, const char *option, const char *value)
 	return i >= 0 && str_put(r->values[i], sizeof r->values[i], value);
 }
 
-const char *
+/* Copies the object at this index. False after the last one. */
+static bool
+object_get(const struct action_request *r, size_t index, char name[NAME_SIZE])
+{
+	const char *at = index ? r->others : r->object;
+
+	for (; index > 1 && *at; index--)
+		at = strchr(at, '\n') + 1;
+	str_put(name, NAME_SIZE, at);
+	name[strcspn(name, "\n")] = '\0';
+	return *name;
+}
+
+bool
+request_has_object(const struct action_request *r, const char *name)
+{
+	char object[NAME_SIZE];
+
+	for (size_t i = 0; object_get(r, i, object); i++)
+		if (!strcmp(object, name))
+			return true;
+	return false;
+}
+
+bool
+request_add_object(struct action_request *r, const char *name)
+{
+	size_t used = strlen(r->others), length = strlen(name);
+
+	if (!length || length >= NAME_SIZE || strchr(name, '\n'))
+		return false;
+	if (!*r->object)
+		return str_put(r->object, sizeof r->object, name);
+	if (request_has_object(r, name))
+		return true;
+	if (!r->type->several || used + length + 1 >= sizeof r->others)
+		return false;
+	snprintf(r->others + used, sizeof r->others - used, "%s\n", name);
+	return true;
+}
+
+void
+request_objects_add(struct str *out, const struct action_request *r)
+{
+	char name[NAME_SIZE];
+
+	for (size_t i = 0; object_get(r, i, name); i++)
+		str_addf(out, "%s%s", i ? ", " : "", name);
+}
+
+const struct action_option *
+request_missing(const struct action_request *r)
+{
+	for (int i = 0; r->type->options[i].name; i++)
+		if (r->type->options[i].required && !*r->values[i])
+			return &r->type->options[i];
+	return NULL;
+}
+
+const struct action_option *
 request_positional(const struct action_type *type)
 {
 	for (const struct action_option *o = type->options; o->name; o++)
 		if (o->positional)
-			return o->name;
+			return o;
 	return NULL;
 }
 
@@ -102,13 +162,23 @@ int
 request_validate(const struct model *m, const struct action_request *r, struct err *err)
 {
 	enum action_object object = r->type->object;
+	char name[NAME_SIZE];
 
 	if (object != OBJECT_CLUSTER && name_check(m, object == OBJECT_VM, r->object, err))
 		return E_INPUT;
+	for (size_t i = 1; object_get(r, i, name); i++)
+		if (name_check(m, true, name, err))
+			return E_INPUT;
+	if (request_missing(r)) {
+		err_set(err, E_INPUT, _("'%s' needs the argument %s"), r->type->name,
+			_(request_missing(r)->arg));
+		err_hint(err, _("See 'bascule help %s'."), r->type->name);
+		return E_INPUT;
+	}
 	for (int i = 0; r->type->options[i].name; i++)
 		if (*r->values[i] && value_check(m, &r->type->options[i], r->values[i], err))
 			return E_INPUT;
-	return 0;
+	return r->type->validate ? r->type->validate(m, r, err) : 0;
 }
 
 /* ---- text ---- */
@@ -117,7 +187,8 @@ request_validate(const struct model *m, const struct action_request *r, struct e
 static bool
 option_parse(struct action_request *r, char *word)
 {
-	const char *name = request_positional(r->type);
+	const struct action_option *positional = request_positional(r->type);
+	const char *name = positional ? positional->name : NULL;
 
 	if (str_starts(word, "--"))
 		name = strsep(&word, "=") + 2;
@@ -153,19 +224,25 @@ options_add(struct str *out, const struct action_request *r, bool brief)
 
 		if (!*r->values[i])
 			continue;
+		CLEANUP(freep) char *word = xasprintf("--%s=%s", o->name, r->values[i]);
+
 		if (o->value == VALUE_NONE)
 			str_addf(out, " --%s", o->name);
 		else if (brief && o->positional)
 			str_addf(out, " %s", r->values[i]);
 		else
-			str_addf(out, " --%s=%s", o->name, r->values[i]);
+			shell_word_add(out, word);
 	}
 }
 
 void
 request_text_add(struct str *out, const struct action_request *r)
 {
-	str_addf(out, "%s%s%s", r->type->name, *r->object ? " " : "", r->object);
+	char name[NAME_SIZE];
+
+	str_add(out, r->type->name);
+	for (size_t i = 0; object_get(r, i, name); i++)
+		str_addf(out, " %s", name);
 	options_add(out, r, true);
 }
 
@@ -173,7 +250,7 @@ void
 shell_word_add(struct str *out, const char *word)
 {
 	static const char plain[] =
-		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./:@+";
+		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./:@+=";
 
 	str_addc(out, ' ');
 	if (word[strspn(word, plain)])
@@ -185,10 +262,12 @@ shell_word_add(struct str *out, const char *word)
 void
 request_command_add(struct str *out, const struct action_request *r, const struct workspace *ws)
 {
+	char name[NAME_SIZE];
+
 	str_addf(out, "bascule %s", r->type->name);
 	shell_word_add(out, ws->path);
-	if (*r->object)
-		shell_word_add(out, r->object);
+	for (size_t i = 0; object_get(r, i, name); i++)
+		shell_word_add(out, name);
 	options_add(out, r, false);
 	if (ws->world != WORLD_REAL)
 		str_addf(out, " --world=%s", world_id(ws->world));

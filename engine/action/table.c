@@ -55,10 +55,12 @@ void
 action_usage_add(struct str *out)
 {
 	for (const struct action_type *const *t = action_types; *t; t++) {
+		const struct action_option *o = request_positional(*t);
+
 		str_addf(out, "%s%s", t == action_types ? "" : ", ", (*t)->name);
 		if ((*t)->object != OBJECT_CLUSTER)
 			str_addf(out, " %s", (*t)->object == OBJECT_VM ? "VM" : _("NODE"));
-		if (request_positional(*t))
-			str_addf(out, " [%s]", _("NODE"));
+		if (o)
+			str_addf(out, o->required ? " %s" : " [%s]", _(o->arg));
 	}
 }

@@ -6,23 +6,27 @@
 static int
 move_propose(struct operation *op)
 {
-	const struct status_vm *v = operation_vm(op);
 	struct operation_step *step = operation_step_add(op, "operate/move");
-	const char *to = request_get(&op->request, "to");
+	const char *named = request_get(&op->request, "to"), *to = named;
+	const struct status_vm *v;
 
-	if (v->state != GUEST_RUNNING)
-		return operation_refuse(op, _("'bascule status' shows its state."),
-					_("%s is not running"), v->name);
-	if (!*to) {
-		to = operation_destination(op, v);
+	vec_each(v, &op->status->vms) {
+		if (!operation_is_for(op, v))
+			continue;
+		if (v->state != GUEST_RUNNING)
+			return operation_refuse(op, _("'bascule status' shows its state."),
+						_("%s is not running"), v->name);
+		to = *named ? named : operation_destination(op, v);
 		if (!to)
 			return operation_refuse(op, _("Resume or start another node first."),
 						_("no other node is online to take %s"), v->name);
+		if (strcmp(to, v->node) != 0)
+			operation_effect_add(op, effect_of(v, EFFECT_LIVE, to));
+	}
+	if (!*named && !*op->request.others) {
 		request_set(&op->request, "to", to);
 		step->option = "any";
 	}
-	if (strcmp(to, v->node) != 0)
-		operation_effect_add(op, effect_of(v, EFFECT_LIVE, to));
 	return 0;
 }
 
@@ -30,14 +34,17 @@ move_propose(struct operation *op)
 static int
 move_judge(struct operation *op)
 {
+	const char *to = request_get(&op->request, "to");
 	const struct effect *e;
 
 	vec_each(e, &op->effects)
 		if (op->steps.at[0].option && e->vm == operation_vm(op)->vm && *e->to)
 			request_set(&op->request, "to", e->to);
 	op->steps.at[0].option = NULL;
-	str_addf(&op->title, _("Move %s to %s?"), op->request.object,
-		 request_get(&op->request, "to"));
+	if (*to)
+		str_addf(&op->title, _("Move %s to %s?"), str_text(&op->objects), to);
+	else
+		str_addf(&op->title, _("Move %s to other nodes?"), str_text(&op->objects));
 	return 0;
 }
 
@@ -73,10 +80,11 @@ const struct action_type action_move = {
 	.button = N_("Move"),
 	.object = OBJECT_VM,
 	.options = {
-		{ .name = "to", .value = VALUE_NODE, .positional = true,
+		{ .name = "to", .value = VALUE_NODE, .arg = N_("NODE"), .positional = true,
 		  .help = N_("the destination (default: the node with the most free memory)") },
 	},
 	.tolerates = TOLERANCE_MIGRATION,
+	.several = true,
 	.places_vms = true,
 	.whatif = true,
 	.propose = move_propose,

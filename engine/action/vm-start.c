@@ -3,12 +3,8 @@
 #include "engine/action/flow.h"
 
 static int
-start_propose(struct operation *op)
+start_add(struct operation *op, const struct status_vm *v)
 {
-	const struct status_vm *v = operation_vm(op);
-
-	str_addf(&op->title, _("Start %s?"), v->name);
-	operation_step_add(op, "operate/start");
 	if (status_is_running(v))
 		return 0;
 	/* A VM that has failed may start on its own node again. */
@@ -19,6 +15,19 @@ start_propose(struct operation *op)
 		return operation_refuse(op, _("Resume or start another node first."),
 					_("no other node is online to take %s"), v->name);
 	operation_effect_add(op, effect_of(v, EFFECT_START, to));
+	return 0;
+}
+
+static int
+start_propose(struct operation *op)
+{
+	const struct status_vm *v;
+
+	str_addf(&op->title, _("Start %s?"), str_text(&op->objects));
+	operation_step_add(op, "operate/start");
+	vec_each(v, &op->status->vms)
+		if (operation_is_for(op, v) && start_add(op, v))
+			return E_STEP;
 	return 0;
 }
 
@@ -40,6 +49,7 @@ const struct action_type action_start = {
 		.repairs = TROUBLES_IDLE_VM,
 		.motion = true,
 	},
+	.several = true,
 	.places_vms = true,
 	.whatif = true,
 	.propose = start_propose,

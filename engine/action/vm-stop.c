@@ -5,13 +5,22 @@
 static int
 stop_propose(struct operation *op)
 {
-	const struct status_vm *v = operation_vm(op);
+	bool force = *request_get(&op->request, "force");
+	const struct status_vm *v;
 
-	str_addf(&op->title, _("Stop %s?"), v->name);
-	operation_step_add(op, "operate/stop");
-	if (status_is_active(v))
-		operation_effect_add(op, effect_of(v, EFFECT_STOP, ""));
-	operation_note(op, _("%s stays off until 'bascule start FILE %s'."), v->name, v->name);
+	str_addf(&op->title, force ? _("Power off %s?") : _("Stop %s?"), str_text(&op->objects));
+	operation_step_add(op, "operate/stop")->option = force ? "force" : NULL;
+	if (force)
+		operation_note(op, _("This is like pulling the plug: a guest loses all that it has "
+				     "not written to its disks."));
+	vec_each(v, &op->status->vms) {
+		if (!operation_is_for(op, v))
+			continue;
+		if (status_is_active(v))
+			operation_effect_add(op, effect_of(v, EFFECT_STOP, ""));
+		operation_note(op, _("%s stays off until 'bascule start FILE %s'."), v->name,
+			       v->name);
+	}
 	return 0;
 }
 
@@ -20,6 +29,8 @@ stop_offer(struct action_menu *menu)
 {
 	if (menu->vm->state != GUEST_STOPPED)
 		action_offer(menu, false, _("Stop the VM and keep it off"));
+	if (status_is_active(menu->vm))
+		request_set(action_offer(menu, true, _("Power off the VM at once")), "force", "yes");
 }
 
 /* A stop that cannot finish gets its node fenced, with all the other VMs there. So it needs the
@@ -29,12 +40,16 @@ const struct action_type action_stop = {
 	.help = N_("stop a VM and keep it off"),
 	.button = N_("Stop it"),
 	.object = OBJECT_VM,
+	.options = {
+		{ .name = "force", .help = N_("power off at once, without a shutdown or a save") },
+	},
 	.tolerates = {
 		.anywhere = TROUBLES_DEGRADED | TROUBLES_UNFIT_NODE | TROUBLES_IDLE_VM |
 			    TROUBLE(OTHER),
 		.elsewhere = TROUBLES_LOCAL | TROUBLE(VM_TWICE),
 		.motion = true,
 	},
+	.several = true,
 	.whatif = true,
 	.propose = stop_propose,
 	.offer = stop_offer,

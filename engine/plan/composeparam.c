@@ -63,6 +63,7 @@ compose_action_param(const struct compose *c, const struct task *t, const char *
 		{ "vm", a->vm },         { "node", a->node },   { "to", a->to },
 		{ "option", a->option }, { "moves", a->moves }, { "text", a->text },
 		{ "resource", resource }, { "whatif", a->whatif ? "yes" : "" },
+		{ "vms", a->vms },
 	};
 
 	if (t->vm && c->plan->catalog->platform == PLATFORM_LINUX)

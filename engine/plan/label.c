@@ -74,3 +74,29 @@ task_call(const struct task *t, struct str *out)
 	task_places(t, &where);
 	str_addf(out, _("%s on %s"), str_text(&title), str_text(&where));
 }
+
+void
+task_progress_add(struct str *out, const struct task *t)
+{
+	CLEAN_STR size = STR_INIT(64), left = STR_INIT(64);
+
+	if (t->progress_total <= 0)
+		return;
+	int percent = (int)((int64_t)t->progress_done * 100 / t->progress_total);
+
+	if (!t->progress_in_mib) {
+		str_addf(out, "%d %%", percent);
+		return;
+	}
+	if (t->progress_total < 1024) {
+		str_addf(&size, "%d %s", t->progress_total, _("MiB"));
+	} else {
+		tenths_add(&size, (int64_t)t->progress_total * 1000 / 1024);
+		str_addf(&size, " %s", _("GiB"));
+	}
+	str_addf(out, "[%.*s%.*s] ", percent / 10, "##########", 10 - percent / 10, "----------");
+	str_addf(out, _("%d %% of %s"), percent, str_text(&size));
+	duration_add(&left, t->progress_left_ms);
+	if (t->progress_left_ms)
+		str_addf(out, _(", %s left"), str_text(&left));
+}

@@ -18,5 +18,7 @@ void task_title(struct str *out, const struct task *t);
 void task_places(const struct task *t, struct str *out);
 /* "Format the LUN (LUN vm) on hv-1" */
 void task_call(const struct task *t, struct str *out);
+/* "40 %", or for a copy "[####------] 40 % of 3.0 GiB, 2 min 05 s left". May add nothing. */
+void task_progress_add(struct str *out, const struct task *t);
 
 #endif

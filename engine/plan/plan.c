@@ -35,6 +35,7 @@ struct object {
 	const struct lun *lun;
 	const struct target *target;
 	const struct vm *vm;
+	const struct action_args *action; /* NULL = that of the selection */
 };
 
 static const char *
@@ -121,7 +122,7 @@ plan_add(struct builder *b, const struct step *s, const struct node *node, const
 	t->lun = o->lun;
 	t->target = o->target;
 	t->vm = o->vm;
-	t->action = b->sel->action;
+	t->action = o->action ? o->action : b->sel->action;
 	t->undo = s->kind != KIND_ACTION && (leaving || b->sel->undo);
 	t->pass = t->undo && (!(s->verbs & (1u << VERB_UNDO)) || data_stay(b, s, o));
 	t->key = task_key(b, s, node, o);
@@ -193,6 +194,30 @@ plan_add_nodes(struct builder *b, const struct step *s, const struct object *o)
 	}
 }
 
+/* Several VMs share one task if the step can handle them together. */
+static void
+plan_add_vms(struct builder *b, const struct step *s)
+{
+	const struct model *m = b->plan->model;
+	const struct action_args *a = b->sel->action;
+	bool several = a && a->vms && !a->vm;
+	const struct use *u;
+	const struct vm *v;
+
+	vec_each(u, &s->uses)
+		if (several && !strcmp(u->id, "action.vms")) {
+			plan_add_nodes(b, s, &(struct object){ 0 });
+			return;
+		}
+	vec_each(v, &m->vms) {
+		struct object o = { .vm = v, .lun = model_lun(m, v->lun) };
+
+		o.action = several ? action_args_of_vm(b->plan->arena, a, v->name) : NULL;
+		if (!several || o.action)
+			plan_add_nodes(b, s, &o);
+	}
+}
+
 static void
 plan_expand(struct builder *b, const struct step *s)
 {
@@ -200,7 +225,6 @@ plan_expand(struct builder *b, const struct step *s)
 	struct object o = { 0 };
 	struct lun *l;
 	struct target *t;
-	struct vm *v;
 
 	switch (s->per) {
 	case FOR_NONE:
@@ -219,10 +243,7 @@ plan_expand(struct builder *b, const struct step *s)
 		}
 		break;
 	case FOR_VM:
-		vec_each(v, &m->vms) {
-			o = (struct object){ .vm = v, .lun = model_lun(m, v->lun) };
-			plan_add_nodes(b, s, &o);
-		}
+		plan_add_vms(b, s);
 		break;
 	}
 }

@@ -63,6 +63,8 @@ struct task {
 	int64_t since_ms;   /* of the state, loop clock */
 	int64_t spent_ms;   /* of apply, once done */
 	int progress_done, progress_total; /* 0,0 = none */
+	bool progress_in_mib;              /* it is that of a copy */
+	int64_t progress_left_ms;          /* of that copy; 0 = unknown */
 	char *reason;       /* last reason, translated; owned by the run */
 	bool hands;         /* that reason is one of the step's `hands` */
 	struct err err;     /* of TASK_FAILED, TASK_DECLINED and TASK_UNKNOWN */

@@ -51,6 +51,10 @@ struct exec_req {
 	size_t script_len;
 	const struct secret_value *secrets;
 	size_t nsecrets;
+	/* The script's standard input, for PowerShell as lines of base64; NULL = none. A script with
+	 * input is short and has no secrets. */
+	const char *input;
+	size_t input_len;
 	int64_t deadline_ms; /* from now; 0 = none. Passing it ends in E_TIMEOUT */
 
 	bool endless; /* on_out gets all output: who asks drops what is beyond EXEC_OUTPUT_MAX */
@@ -69,7 +73,7 @@ struct shell;
 
 struct shell_ops {
 	void (*out)(void *ctx, const char *data, size_t n);
-	void (*done)(void *ctx, const struct err *err);
+	void (*done)(void *ctx, const struct err *err); /* E_STEP: its command has failed */
 };
 
 struct transport_ops {
@@ -82,9 +86,9 @@ struct transport_ops {
 	 * from the node. done(ctx, local port, NULL) or done(ctx, 0, err). May be NULL. */
 	void (*forward)(struct transport *t, const char *host, int port,
 			void (*done)(void *ctx, int local_port, const struct err *err), void *ctx);
-	/* An interactive shell on a pty. May be NULL. */
-	struct shell *(*shell)(struct transport *t, int columns, int rows, const struct shell_ops *ops,
-			       void *ctx);
+	/* Runs the command on a pty, or an interactive shell if there is none. May be NULL. */
+	struct shell *(*shell)(struct transport *t, const char *command, int columns, int rows,
+			       const struct shell_ops *ops, void *ctx);
 	void (*shell_write)(struct shell *s, const char *data, size_t n);
 	void (*shell_resize)(struct shell *s, int columns, int rows);
 	void (*shell_close)(struct shell *s);

@@ -149,3 +149,29 @@ task_has_second_job(const struct run *r, const struct task *t)
 
 	return p->restart == RESTART_DRAINED || (p->job.restarted && task_is_confirmed(t));
 }
+
+void
+run_report_progress(struct run *r, struct task *t, uint64_t done, uint64_t total, bool bytes)
+{
+	enum { TOTAL_MAX = 1000000000, ESTIMATE_AFTER_MS = 3000 };
+	struct progress *p = run_progress(r, t);
+	uint64_t unit = bytes ? 1 << 20 : 1;
+
+	if (!total || total / unit > TOTAL_MAX)
+		return;
+	int all = (int)((total + unit - 1) / unit), part = done < total ? (int)(done / unit) : all;
+
+	if (all != t->progress_total || part < t->progress_done) {
+		p->copy_began_ms = loop_now_ms(r->loop);
+		p->copy_began_mib = part;
+	}
+	int64_t spent_ms = loop_now_ms(r->loop) - p->copy_began_ms;
+
+	t->progress_done = part;
+	t->progress_total = all;
+	t->progress_in_mib = bytes;
+	t->progress_left_ms = 0;
+	if (spent_ms >= ESTIMATE_AFTER_MS && part > p->copy_began_mib)
+		t->progress_left_ms = spent_ms * (all - part) / (part - p->copy_began_mib);
+	run_emit(r, &(struct event){ .type = EV_PROGRESS, .task = t });
+}

@@ -31,6 +31,8 @@ void run_reason(struct run *r, struct task *t, enum event_type type, const char 
 /* Emits output of a task. The node is passed because a floating task may have none yet. */
 void run_output(struct run *r, struct task *t, const struct node *node, int stream,
 		const char *text, size_t n);
+/* Emits how far the task has come. For bytes it also estimates the remaining time. */
+void run_report_progress(struct run *r, struct task *t, uint64_t done, uint64_t total, bool bytes);
 /* Emits a row. args: its kind, then its fields. */
 void run_row(struct run *r, struct task *t, const struct node *node, const char *const *args,
 	     size_t nargs);

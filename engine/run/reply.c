@@ -170,12 +170,10 @@ on_progress(struct request *req, const struct marker *m)
 {
 	uint64_t done, total;
 
-	if (!req->current || !str_to_u64(marker_arg(m, 0), &done) ||
-	    !str_to_u64(marker_arg(m, 1), &total) || !total || total > 1000000000)
-		return;
-	req->current->progress_done = (int)(done > total ? total : done);
-	req->current->progress_total = (int)total;
-	run_emit(req->link->run, &(struct event){ .type = EV_PROGRESS, .task = req->current });
+	if (req->current && str_to_u64(marker_arg(m, 0), &done) &&
+	    str_to_u64(marker_arg(m, 1), &total))
+		run_report_progress(req->link->run, req->current, done, total,
+				    !strcmp(marker_arg(m, 2), "bytes"));
 }
 
 static void

@@ -294,6 +294,8 @@ struct progress {
 	struct job job;
 	VEC(struct vm_stop) stops;
 	enum restart restart;
+	int64_t copy_began_ms; /* when its current copy first reported, and how far that was */
+	int copy_began_mib;
 };
 
 /* What a node has reported that may refuse an apply (refusal.c). */

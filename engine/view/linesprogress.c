@@ -44,12 +44,25 @@ progress_task(const struct lines *w, const struct task *t, struct str *out)
 	CLEAN_STR title = STR_INIT(1024);
 	task_where(t, &where);
 	task_title(&title, t);
+	if (t->progress_in_mib) { /* its bar needs the room */
+		str_addf(out, "  %s  ", str_text(&title));
+		task_progress_add(out, t);
+		return;
+	}
 	str_addf(out, "  %s  %s  %s", str_text(&where), _(task_state_words[t->state]),
 		 str_text(&title));
-	if (t->progress_total > 0)
-		str_addf(out, "  %d %%", t->progress_done * 100 / t->progress_total);
+	str_add(out, t->progress_total > 0 ? "  " : "");
+	task_progress_add(out, t);
 	str_add(out, "  ");
 	duration_add(out, loop_now_ms(w->loop) - t->since_ms);
+}
+
+static bool
+task_goes_before(const struct task *t, const struct task *other)
+{
+	if (t->progress_in_mib != other->progress_in_mib)
+		return t->progress_in_mib;
+	return t->since_ms < other->since_ms;
 }
 
 static void
@@ -63,7 +76,7 @@ progress_draw(struct lines *w)
 		if (!task_runs(t))
 			continue;
 		running++;
-		if (!longest || t->since_ms < longest->since_ms)
+		if (!longest || task_goes_before(t, longest))
 			longest = t;
 	}
 	CLEAN_STR line = STR_INIT(4096);

@@ -78,8 +78,8 @@ bascule_mark()
 # Reports a value, which other steps can name in `uses`.
 value() { bascule_mark value "$@"; }
 
-# progress DONE TOTAL
-# Reports how far a long apply has come.
+# progress DONE TOTAL [bytes]
+# Reports how far a long apply has come. With `bytes`, the user sees a bar, the size and the remaining time.
 progress() { bascule_mark progress "$@"; }
 
 # reason ID ARG…

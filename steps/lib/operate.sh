@@ -292,6 +292,17 @@ $1 "*) ;;
 	esac
 }
 
+# vms_each COMMAND…
+# Runs the command with $action_resource and $vm_name for each line of $action_vms. Returns at the first failure.
+vms_each()
+{
+	while IFS=$bascule_tab read -r action_resource vm_name; do
+		[ -z "$action_resource" ] || "$@" </dev/null || return
+	done <<-EOF
+	$action_vms
+	EOF
+}
+
 # moves_each HOW COMMAND
 # Runs COMMAND RESOURCE TO for each line of $action_moves with this HOW. Returns at the first failure.
 moves_each()

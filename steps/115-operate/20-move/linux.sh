@@ -1,13 +1,34 @@
-# NODE. The scheduler is asked twice: with the constraint, and after its removal.
+# Sets $where, and $move_to to the VM's destination. $move_other replaces the proposed one.
+move_ends()
+{
+	resource_where "$action_resource"
+	move_to=$action_to
+	moves_each live move_destination
+	moves_each restart move_destination
+	move_to=${move_other:-$move_to}
+}
+
+move_destination() { [ "$1" != "$action_resource" ] || move_to=$2; }
+
+move_pin() { move_ends && echo "$action_resource - - $move_to"; }
+
+move_is_planned()
+{
+	move_ends
+	[ "$where" = "$move_to" ] || printf '%s\n' "$move_plan" |
+		grep -qxF -e "$action_resource live $where $move_to" -e "$action_resource restart $where $move_to" ||
+		todo not-allowed "$vm_name" "$move_to"
+}
+
+move_lasts() { move_ends && ! trial_moves_vm "$action_resource" || todo would-return "$vm_name" "$move_to"; }
+
+# [NODE]. The scheduler is asked twice: with the constraints, and after their removal.
 move_try()
 {
-	trial_copy && trial_pins "$action_resource - - $1" && trial_run || return
+	move_other=${1:-}
+	trial_copy && trial_pins "$(vms_each move_pin)" && trial_run || return
 	move_plan=$trial_moves
-	printf '%s\n' "$move_plan" |
-		grep -qxF -e "$action_resource live $where $1" -e "$action_resource restart $where $1" ||
-		todo not-allowed "$vm_name" "$1" || return
-	trial_pins '' && trial_run || return
-	! trial_moves_vm "$action_resource" || todo would-return "$vm_name" "$1" || return
+	vms_each move_is_planned && trial_pins '' && trial_run && vms_each move_lasts || return
 	migrate_paths "$move_plan" || return
 	trial_moves=$move_plan
 	trial_tell
@@ -29,32 +50,35 @@ move_try_others()
 move_whatif()
 {
 	trial_begin || return
-	move_first=$(move_try "$action_to")
+	move_first=$(move_try)
 	move_code=$?
 	[ $move_code -eq 7 ] && [ "$action_option" = any ] && move_try_others && return
 	printf '%s\n' "$move_first"
 	return $move_code
 }
 
-move_destination() { [ "$1" != "$action_resource" ] || action_to=$2; }
+move_has_arrived() { move_ends && [ "$where" = "$move_to" ]; }
+
+move_is_unpinned()
+{
+	! cib_find "${pins_path}[@rsc='$action_resource']" || todo constraint-left "bascule-move-${action_resource#vm-}"
+}
 
 check()
 {
 	cluster_need || return
-	moves_each live move_destination
-	moves_each restart move_destination
-	resource_where "$action_resource"
-	if [ "$where" = "$action_to" ]; then
-		move_constraint=bascule-move-${action_resource#vm-}
-		! cib_find "${pins_path}[@rsc='$action_resource']" || todo constraint-left "$move_constraint"
+	if vms_each move_has_arrived; then
+		vms_each move_is_unpinned
 		return
 	fi
 	[ "$action_whatif" != yes ] || move_whatif || return
-	todo elsewhere "$vm_name" "$action_to"
+	todo elsewhere "$vm_name" "$move_to"
 }
+
+move_log() { order_log move "$action_resource" || :; }
 
 apply()
 {
-	order_log move "$action_resource"
+	vms_each move_log
 	pins_during migrate_vms "$(moves_of 'live|restart' "$action_moves")"
 }

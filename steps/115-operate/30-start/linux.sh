@@ -1,8 +1,12 @@
 start_marked() { cib_find "//primitive[@id='$action_resource']//nvpair[@name='$stopped_attribute']"; }
 
+# Several VMs start one after the other, so that each gets the node of the preview.
 start_whatif()
 {
-	trial_begin || return
+	if resource_where "$action_resource"; then
+		! start_paused || row whatif "$action_resource" start - "$where"
+		return 0
+	fi
 	# As after the cleanup that apply makes.
 	sed -i -e "/<nvpair .*name=\"\(fail-count\|last-failure\)-${action_resource}[#\"]/d" \
 		-e "/<lrm_rsc_op .*id=\"${action_resource}_last_failure_0\".*\/>/d" "$trial_dir/cib.xml"
@@ -36,20 +40,19 @@ start_resume()
 	! start_paused || fail stays-paused "$vm_name" "$where" "$said"
 }
 
+start_is_done()
+{
+	resource_where "$action_resource" || todo stopped "$vm_name" || return
+	! start_paused || todo stays-paused "$vm_name" "$where" "$said" || return
+	! start_marked || todo stopped "$vm_name"
+}
+
 check()
 {
 	cluster_need || return
-	if resource_where "$action_resource"; then
-		if start_paused; then
-			[ "$action_whatif" != yes ] || row whatif "$action_resource" start - "$where"
-			todo stays-paused "$vm_name" "$where" "$said"
-			return
-		fi
-		! start_marked || todo stopped "$vm_name"
-		return
-	fi
-	[ "$action_whatif" != yes ] || start_whatif || return
-	todo stopped "$vm_name"
+	vms_each start_is_done && return
+	[ "$action_whatif" != yes ] || { trial_begin && vms_each start_whatif; } || return
+	return 7
 }
 
 # The cluster tries one node after the other, so a single failure does not end the wait.
@@ -60,7 +63,7 @@ start_over()
 	resource_failed "$action_resource" && start_failures=$((start_failures + 1)) && [ "$start_failures" -ge 10 ]
 }
 
-apply()
+start_one()
 {
 	order_log start "$action_resource"
 	if cluster_look && resource_where "$action_resource" && start_paused; then
@@ -80,3 +83,5 @@ apply()
 	until_moved start_over && resource_where "$action_resource" || fail not-started "$vm_name" || return
 	[ $start_was_stopped = no ] || ! start_lost_memory || warn booted "$vm_name" "$where"
 }
+
+apply() { vms_each start_one; }

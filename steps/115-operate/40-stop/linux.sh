@@ -1,48 +1,113 @@
-stop_whatif()
+stop_trial()
 {
-	trial_begin && trial_write crm_resource --resource "$action_resource" --meta --set-parameter target-role \
-		--parameter-value Stopped && trial_run || return
-	! resource_where "$action_resource" || trial_moves_vm "$action_resource" || todo unmanaged "$vm_name" || return
-	stop_possible && trial_tell
+	trial_write crm_resource --resource "$action_resource" --meta --set-parameter target-role \
+		--parameter-value Stopped
 }
 
-# Sets $stop_nodes to where the VM runs.
+stop_is_planned()
+{
+	! resource_where "$action_resource" || trial_moves_vm "$action_resource" || stop_has_begun ||
+		todo unmanaged "$vm_name"
+}
+
+stop_has_begun() { resource_busy "$action_resource" && stopped_on_purpose "$action_resource"; }
+
+# Sets $stop_nodes to where the VM was active in $stop_before, an answer of crm_mon. It may have been stopping there.
+stop_find()
+{
+	stop_nodes=$(printf '%s\n' "$stop_before" | awk -F '"' -v id="$action_resource" '
+		/<\/?resources?[ >]/ { inside = $2 == id }
+		inside && /<node name=/ { print $2 }')
+}
+
 stop_possible()
 {
-	resource_where "$action_resource"
-	stop_nodes=$where
+	stop_before=$cluster_xml
+	stop_find
 	cib_resolve "$action_resource" || fail no-cluster "$node_name" || return
 	for stop_node in $stop_nodes; do
 		guest_can_stop "$action_resource" "$stop_node" || return
 	done
 }
 
+stop_whatif()
+{
+	trial_begin && vms_each stop_trial && trial_run && vms_each stop_is_planned && vms_each stop_possible &&
+		trial_tell && vms_each stop_tell_begun
+}
+
+# The scheduler has no more plans for a VM that is stopping.
+stop_tell_begun()
+{
+	! trial_moves_vm "$action_resource" || return 0
+	stop_find
+	for stop_node in $stop_nodes; do
+		row whatif "$action_resource" stop "$stop_node" -
+	done
+}
+
 # A VM that has failed is still active until it has been stopped.
+stop_is_inactive()
+{
+	cib_element "$cluster_xml" resource "$action_resource" && [ "${line#*' active="true"'}" = "$line" ]
+}
+
 stop_over()
 {
 	cluster_look || return
-	stops_clean "$stop_nodes" "$action_resource" >/dev/null || return 0
-	cib_element "$cluster_xml" resource "$action_resource" && [ "${line#*' active="true"'}" = "$line" ]
+	! stops_clean "$stop_nodes" "$action_resource" >/dev/null || stop_is_inactive
 }
+
+stop_is_done() { stop_is_inactive && stopped_on_purpose "$action_resource" || todo running "$vm_name"; }
 
 check()
 {
 	cluster_need || return
-	resource_where "$action_resource" || ! stopped_on_purpose "$action_resource" || return 0
+	vms_each stop_is_done && return
 	[ "$action_whatif" != yes ] || stop_whatif || return
-	todo running "$vm_name"
+	return 7
 }
 
 # The mark comes first: without it, an apply would start the VM again.
-apply()
+stop_order()
 {
-	cluster_look && stop_possible || return 1
 	order_log stop "$action_resource"
 	stop_date=$(date '+%F %H:%M')
 	cib_write crm_resource --resource "$action_resource" --meta --set-parameter "$stopped_attribute" \
 		--parameter-value "${stop_date:--}" &&
 		cib_write crm_resource --resource "$action_resource" --meta --set-parameter target-role \
 			--parameter-value Stopped || return
+	# Only now, or the cluster would start the VM again.
+	# shellcheck disable=SC2016 # for the VM's node
+	stop_if_forced '! alive "$domain" || force_off "$domain"'
+}
+
+# SCRIPT. With --force, runs it where the VM was active. $state is the file for its saved memory, or empty.
+stop_if_forced()
+{
+	[ "$action_option" = force ] || return 0
+	stop_find
+	cib_resolve "$action_resource" || fail no-cluster "$node_name" || return
+	stop_state=
+	! cib_setting "$action_resource" param snapshot || { reads_quote "$text" && stop_state=$REPLY/\$domain.state; }
+	for stop_node in $stop_nodes; do
+		guest_ask "$action_resource" "$stop_node" "state=$stop_state; $1" ||
+			fail not-forced "$vm_name" "$stop_node" || return
+	done
+}
+
+stop_await()
+{
+	stop_find
 	until_moved stop_over || fail does-not-stop "$vm_name" || return
-	stops_clean "$stop_nodes" "$action_resource"
+	stops_clean "$stop_nodes" "$action_resource" || return
+	# The agent may have saved a small VM before it was powered off. A guest that hangs would then hang again.
+	# shellcheck disable=SC2016 # for the VM's node
+	stop_if_forced '[ -z "$state" ] || rm -f "$state" "$state.disks" "$state.frozen"'
+}
+
+apply()
+{
+	cluster_look && vms_each stop_possible || return 1
+	vms_each stop_order && vms_each stop_await
 }

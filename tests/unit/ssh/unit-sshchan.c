@@ -287,7 +287,7 @@ static struct shell *
 terminal_open(struct transport *t, struct shell_answer *a)
 {
 	static const struct shell_ops ops = { shell_out, shell_done };
-	struct shell *sh = t->ops->shell(t, 91, 23, &ops, a);
+	struct shell *sh = t->ops->shell(t, NULL, 91, 23, &ops, a);
 	int i;
 
 	a->out = STR_INIT(1 << 20);
