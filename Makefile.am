@@ -283,6 +283,7 @@ libengine_report_a_SOURCES = \
 	engine/report/reportvalues.c
 
 libengine_exercise_a_SOURCES = \
+	engine/exercise/build.c engine/exercise/build.h \
 	engine/exercise/candidates.c engine/exercise/candidates.h \
 	engine/exercise/classout.c \
 	engine/exercise/classroom.c engine/exercise/classroom.h \
@@ -294,6 +295,7 @@ libengine_exercise_a_SOURCES = \
 	engine/exercise/judge.c engine/exercise/judge.h \
 	engine/exercise/lesson.c engine/exercise/lesson.h \
 	engine/exercise/logbook.c engine/exercise/logbook.h \
+	engine/exercise/native.c \
 	engine/exercise/practice.c engine/exercise/practice.h \
 	engine/exercise/prepare.c engine/exercise/prepare.h \
 	engine/exercise/prove.c engine/exercise/prove.h \
@@ -325,6 +327,7 @@ libbackends_file_a_SOURCES = \
 	backends/file/exercisepage.c \
 	backends/file/exerciseplatform.c \
 	backends/file/exercisepriv.c backends/file/exercisepriv.h \
+	backends/file/exercisetool.c \
 	backends/file/exercisetyped.c \
 	backends/file/ini.c backends/file/ini.h \
 	backends/file/inventory.c backends/file/inventory.h \
@@ -576,6 +579,7 @@ libscreens_a_SOURCES = \
 	screens/drillscreen.c \
 	screens/exerciselist.c \
 	screens/exercisemachines.c \
+	screens/exercisepanel.c \
 	screens/exercisereference.c \
 	screens/exercisesandbox.c \
 	screens/exercisescene.c \

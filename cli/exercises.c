@@ -37,13 +37,20 @@ list_line(const struct exercise *ex, int id_columns)
 int
 exercise_list(struct teaching *t)
 {
+	const struct exercise *before = NULL;
 	struct exercise **ex;
-	vec_each(ex, &t->course.all)
+	course_sort(&t->course, !t->o->json);
+	vec_each(ex, &t->course.all) {
+		const char *heading = course_heading(&t->course, before, *ex);
 		if (!course_lists(&t->course, *ex))
 			continue;
-		else if (t->o->json)
+		if (heading)
+			printf("%s%s\n", before ? "\n" : "", heading);
+		if (t->o->json)
 			list_json(*ex);
 		else
 			list_line(*ex, t->course.hyperv ? 19 : 12);
+		before = *ex;
+	}
 	return t->course.mistakes ? EXIT_INPUT : EXIT_DONE;
 }

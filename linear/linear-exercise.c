@@ -307,6 +307,7 @@ exercise_do(struct exercise_session *t, char **line, size_t *size)
 static void
 list_say(const struct exercise_session *t)
 {
+	const struct exercise *before = NULL;
 	struct exercise *const *ex;
 	CLEAN_STR exam = STR_INIT(256);
 	exercise_exam_add(t, &exam);
@@ -319,6 +320,9 @@ list_say(const struct exercise_session *t)
 		CLEAN_STR words = STR_INIT(256);
 		if (!exercise_is_open(t, *ex))
 			continue;
+		if (course_heading(&t->course, before, *ex))
+			printf("%s\n", exercise_subject_title(*ex));
+		before = *ex;
 		progress_read(&t->tutor.book, *ex, tutor_examines(&t->tutor), &p);
 		progress_words(&p, &words);
 		printf(_("  %s: %s, %d minutes%s%s\n"), (*ex)->id, said_text(&(*ex)->title),

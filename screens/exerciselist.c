@@ -29,7 +29,7 @@ struct catalogue {
 	struct screen screen;
 	struct exercise_session *t;
 	struct list list;
-	VEC(const struct exercise *) rows;
+	VEC(const struct exercise *) rows; /* NULL: the heading of the next row's part */
 	uint64_t clock;
 	struct str title;
 };
@@ -39,9 +39,20 @@ rows_fill(struct catalogue *s)
 {
 	struct exercise **ex;
 	s->rows.n = 0;
-	vec_each(ex, &s->t->course.all)
-		if (exercise_is_open(s->t, *ex))
-			vec_push(&s->rows, *ex);
+	vec_each(ex, &s->t->course.all) {
+		const struct exercise *before = s->rows.n ? s->rows.at[s->rows.n - 1] : NULL;
+		if (!exercise_is_open(s->t, *ex))
+			continue;
+		if (course_heading(&s->t->course, before, *ex))
+			vec_push(&s->rows, NULL);
+		vec_push(&s->rows, *ex);
+	}
+}
+
+static bool
+row_is_heading(void *ctx, size_t row)
+{
+	return !((struct catalogue *)ctx)->rows.at[row];
 }
 
 static size_t
@@ -56,6 +67,11 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 	const struct catalogue *s = ctx;
 	const struct exercise *ex = s->rows.at[row];
 	struct progress p;
+	if (!ex) {
+		str_add(out, column ? "" : exercise_subject_title(s->rows.at[row + 1]));
+		*role = ROLE_TITLE;
+		return;
+	}
 	progress_read(&s->t->tutor.book, ex, tutor_examines(&s->t->tutor), &p);
 	switch (column) {
 	case 0:
@@ -81,7 +97,9 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 	}
 }
 
-static const struct list_ops rows = { .count = row_count, .cell = row_cell };
+static const struct list_ops rows = {
+	.count = row_count, .cell = row_cell, .is_heading = row_is_heading,
+};
 static const struct list_column columns[] = {
 	{ .min = 2 },
 	{ .min = 24, .shrink = 1 },
@@ -102,7 +120,8 @@ catalogue_title(struct screen *screen)
 static const char *
 catalogue_hint(struct screen *screen)
 {
-	(void)screen;
+	if (((struct catalogue *)screen)->t->course.by_subject)
+		return _("No exercise touches anybody else's machines. Tab sorts by number.");
 	return _("The exercises never touch anybody else's machines.");
 }
 
@@ -141,6 +160,11 @@ catalogue_key(struct screen *screen, const struct key *k)
 		screen_sandbox(s->t);
 		return true;
 	}
+	if (k->action == ACTION_TAB) {
+		course_sort(&s->t->course, !s->t->course.by_subject);
+		rows_fill(s);
+		return true;
+	}
 	if (k->action != ACTION_ENTER)
 		return false;
 	catalogue_open(s);
@@ -153,6 +177,7 @@ catalogue_actions(struct screen *screen, struct action_set *set)
 	if (exercise_has_sandbox(((struct catalogue *)screen)->t))
 		action_add_as(set, ACTION_NODE_ALL, _("Sandbox"));
 	action_add_as(set, ACTION_ENTER, _("Open"));
+	action_add_as(set, ACTION_TAB, _("Sort"));
 	action_add(set, ACTION_FIND);
 }
 

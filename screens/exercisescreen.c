@@ -105,7 +105,7 @@ rows_fill(struct worksheet *s, int width)
 	rows_drop(s);
 	sheet_fill(&s->sheet, &s->t->tutor, width - 2, false);
 	vec_each(l, &s->sheet.lines)
-		if (l->kind != SHEET_REPLAY)
+		if (l->kind != SHEET_REPLAY && !(l->kind == SHEET_WORK && s->t->tutor.ex->panel))
 			line_rows(s, l, width);
 	s->width = width;
 }
@@ -381,6 +381,8 @@ tool_open(struct worksheet *s)
 	struct err err = { 0 };
 	if (s->t->tutor.ex->tool == TOOL_SETTINGS)
 		screen_exercise_settings(s->t);
+	else if (s->t->tutor.ex->tool == TOOL_PANEL)
+		screen_exercise_panel(s->t);
 	else if (s->t->tutor.ex->tool == TOOL_FAILURES)
 		screen_sandbox(s->t);
 	else if ((s->cockpit = exercise_cockpit_new(s->t, &err)))

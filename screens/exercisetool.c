@@ -5,19 +5,17 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/exercise/work.h"
-#include "tui/form.h"
+#include "engine/model/fieldguide.h"
 
 struct settingsform {
 	struct screen screen;
-	struct exercise_session *t;
-	VEC(struct form_field) fields;
-	struct form form;
+	struct exercise_form settings;
 };
 
 static void
 setting_get(const struct form_field *f, struct str *out)
 {
-	const struct settingsform *s = f->object;
+	const struct exercise_form *s = f->object;
 	void *object;
 	const struct field *field =
 		work_field(s->t->tutor.stage, (size_t)(f - s->fields.at), &object);
@@ -27,11 +25,51 @@ setting_get(const struct form_field *f, struct str *out)
 static int
 setting_set(const struct form_field *f, const char *text, struct err *err)
 {
-	const struct settingsform *s = f->object;
+	const struct exercise_form *s = f->object;
 	CLEANUP(freep) char *command = xasprintf("set %s %s", f->id, text);
 	CLEAN_STR before = STR_INIT(1024);
 	setting_get(f, &before);
 	return strcmp(str_text(&before), text) ? tutor_do(&s->t->tutor, command, err) : 0;
+}
+
+void
+exercise_form_init(struct exercise_form *s, struct exercise_session *t)
+{
+	const struct field *f;
+	void *object;
+	*s = (struct exercise_form){ .t = t, .labels = arena_new() };
+	for (size_t i = 0; (f = work_field(t->tutor.stage, i, &object)); i++) {
+		const char *id = t->tutor.ex->edits.at[i];
+		CLEANUP(freep) char *label = xasprintf(strchr(id, '(') ? "%s (%s)" : "%s",
+						       _(f->label),
+						       section_title(f->section, object));
+		vec_push(&s->fields, ((struct form_field){
+			.id = id, .label = arena_strdup(s->labels, label), .help = _(f->help),
+			.type = f->type == FIELD_U32 || f->type == FIELD_U16 ? FORM_NUMBER
+									     : FORM_TEXT,
+			.get = setting_get, .set = setting_set, .object = s,
+			.suffix = field_unit(f),
+		}));
+	}
+	form_init(&s->form, s->fields.at, s->fields.n);
+}
+
+void
+exercise_form_done(struct exercise_form *s)
+{
+	form_done(&s->form);
+	vec_free(&s->fields);
+	arena_free(s->labels);
+}
+
+bool
+exercise_form_key(struct exercise_form *s, const struct key *k)
+{
+	if (k->action != ACTION_CANCEL)
+		return form_key(&s->form, k);
+	if (form_commit_all(&s->form) || !form_key(&s->form, k))
+		app_pop(s->t->app);
+	return true;
 }
 
 static const char *
@@ -44,7 +82,7 @@ form_title(struct screen *screen)
 static const char *
 form_hint(struct screen *screen)
 {
-	if (tutor_solved(&((struct settingsform *)screen)->t->tutor))
+	if (tutor_solved(&((struct settingsform *)screen)->settings.t->tutor))
 		return _("Solved. Esc goes back to the exercise.");
 	return _("Tab goes to the next field. Esc saves and shows the goals.");
 }
@@ -52,18 +90,13 @@ form_hint(struct screen *screen)
 static void
 settings_paint(struct screen *screen, const struct area *a)
 {
-	form_paint(&((struct settingsform *)screen)->form, a, true);
+	form_paint(&((struct settingsform *)screen)->settings.form, a, true);
 }
 
 static bool
 settings_key(struct screen *screen, const struct key *k)
 {
-	struct settingsform *s = (struct settingsform *)screen;
-	if (k->action != ACTION_CANCEL)
-		return form_key(&s->form, k);
-	if (form_commit_all(&s->form) || !form_key(&s->form, k))
-		app_pop(s->t->app);
-	return true;
+	return exercise_form_key(&((struct settingsform *)screen)->settings, k);
 }
 
 static void
@@ -77,21 +110,20 @@ settings_actions(struct screen *screen, struct action_set *set)
 static bool
 settings_editing(struct screen *screen)
 {
-	return form_editing(&((struct settingsform *)screen)->form);
+	return form_editing(&((struct settingsform *)screen)->settings.form);
 }
 
 static bool
 settings_leave(struct screen *screen, bool quit)
 {
-	return form_commit_all(&((struct settingsform *)screen)->form) || quit;
+	return form_commit_all(&((struct settingsform *)screen)->settings.form) || quit;
 }
 
 static void
 settings_close(struct screen *screen)
 {
 	struct settingsform *s = (struct settingsform *)screen;
-	form_done(&s->form);
-	vec_free(&s->fields);
+	exercise_form_done(&s->settings);
 	free(s);
 }
 
@@ -110,16 +142,7 @@ void
 screen_exercise_settings(struct exercise_session *t)
 {
 	struct settingsform *s = xcalloc(1, sizeof *s);
-	const struct field *f;
-	void *object;
-	*s = (struct settingsform){ .screen.ops = &settings_ops, .t = t };
-	for (size_t i = 0; (f = work_field(t->tutor.stage, i, &object)); i++)
-		vec_push(&s->fields, ((struct form_field){
-			.id = t->tutor.ex->edits.at[i], .label = _(f->label), .help = _(f->help),
-			.type = f->type == FIELD_U32 || f->type == FIELD_U16 ? FORM_NUMBER
-									     : FORM_TEXT,
-			.get = setting_get, .set = setting_set, .object = s,
-		}));
-	form_init(&s->form, s->fields.at, s->fields.n);
+	s->screen.ops = &settings_ops;
+	exercise_form_init(&s->settings, t);
 	app_push(t->app, &s->screen);
 }

@@ -160,9 +160,8 @@ panels_hint(struct screen *screen)
 			      "checks again.");
 }
 
-/* The last row to begin with that still fills the box. */
-static size_t
-top_limit(const struct panel *p, const struct area *a)
+size_t
+panel_pane_last_top(const struct panel *p, const struct area *a)
 {
 	struct columns c = columns_of(p, a->w);
 	size_t first = p->rows.n;
@@ -181,7 +180,7 @@ panels_paint(struct screen *screen, const struct area *a)
 	if (!s->w->view)
 		return;
 	panel_fill(&s->panel, s->w->view, wizard_verdict(s->w), NULL);
-	size_t limit = top_limit(&s->panel, a);
+	size_t limit = panel_pane_last_top(&s->panel, a);
 
 	s->top = s->top < limit ? s->top : limit;
 	s->end = panel_pane_paint(&s->panel, s->top, a, "PgDn");

@@ -13,6 +13,8 @@ int panel_pane_rows(const struct panel *p, int w);
  * Returns the index of the first row that is not shown whole. */
 size_t panel_pane_paint(const struct panel *p, size_t first, const struct area *a,
 			const char *more);
+/* The last row to begin with that still fills the box. */
+size_t panel_pane_last_top(const struct panel *p, const struct area *a);
 /* All panels on one screen, beginning at those of this chapter. */
 void screen_panels(struct wizard *w, const struct chapter *chapter);
 

@@ -91,6 +91,8 @@ is_related(const struct tutor *t, const struct step *step)
 
 	if (ex->hide && word_in(ex->hide, step->id))
 		return is_over(t);
+	if (ex->panel)
+		return ex->runbook && word_in(ex->runbook, step->id);
 	vec_each(f, &t->stage->findings)
 		if (ex->faults.n && f->step == step && !f->holds &&
 		    stage_begins_with(t->stage, step))

@@ -133,13 +133,40 @@ places_check(struct folder *f, bool both)
 }
 
 static void
+panel_check(struct folder *f, bool both)
+{
+	const struct exercise *ex = f->ex;
+	const char *hint = _("See the list of keys in docs/write-exercises.md.");
+	const struct exercise_trap *trap;
+	if (ex->tool == TOOL_PANEL && (!ex->panel || !ex->edits.n))
+		notes_add(&f->notes, ex->tool_line, hint, _("'%s' is missing"),
+			  ex->panel ? "edit" : "panel");
+	if (ex->tool != TOOL_PANEL && (ex->panel || ex->traps.n))
+		notes_add(&f->notes, 1, hint, _("'%s' is missing"), "tool = panel");
+	vec_each(trap, &ex->traps) {
+		said_check(f, &trap->say, trap->line, "say", both);
+		if (!trap->when)
+			notes_add(&f->notes, trap->line, hint, _("'%s' is missing"), "when");
+	}
+}
+
+static bool
+rule_fits(enum exercise_tool tool, enum goal_rule rule)
+{
+	if (tool == TOOL_PANEL)
+		return rule == GOAL_HOLDS || rule == GOAL_IS || rule == GOAL_NEVER;
+	return tool ? rule >= GOAL_LESS : rule < GOAL_IS;
+}
+
+static void
 tool_check(struct folder *f)
 {
 	const struct exercise *ex = f->ex;
 	const struct exercise_goal *g;
 	vec_each(g, &ex->goals)
-		if (ex->tool ? g->rule_line && g->rule < GOAL_LESS : g->rule >= GOAL_IS)
+		if (g->rule_line && !rule_fits(ex->tool, g->rule))
 			notes_add(&f->notes, g->rule_line,
+				  ex->tool == TOOL_PANEL ? _("A panel takes holds, is and never.") :
 				  _("is, was, never, survives and recovers need a tool; holds, same and changed work without one."),
 				  _("the goal '%s' cannot be judged in this exercise"), g->id);
 	if (!ex->tool && (ex->solve.n || ex->given.n || ex->edits.n))
@@ -193,6 +220,7 @@ folder_check(struct folder *f)
 		wrong_check(f, w, both);
 	places_check(f, both);
 	tool_check(f);
+	panel_check(f, both);
 	if (!ex->asks.n && !ex->goals.n)
 		notes_add(&f->notes, 1, _("Add a section [ask X] or [goal X]."),
 			  _("the exercise has no question and no goal"));

@@ -30,7 +30,7 @@ keep(struct folder *f, const char *text)
 	return arena_strdup(f->ex->arena, text);
 }
 
-static void
+void
 word_unknown(struct folder *f, const struct ini_entry *e, const char *word,
 	     const char *const *words)
 {
@@ -143,18 +143,6 @@ set_says(struct folder *f, const struct ini_entry *e)
 }
 
 static void
-set_tool(struct folder *f, const struct ini_entry *e)
-{
-	static const char *const tools[] = { "settings", "failures", "actions", NULL };
-	int tool = ini_word(tools, e->value);
-	f->ex->tool_line = e->line;
-	if (tool < 0)
-		word_unknown(f, e, e->value, tools);
-	else
-		f->ex->tool = (enum exercise_tool)(TOOL_SETTINGS + tool);
-}
-
-static void
 set_example(struct folder *f, const struct ini_entry *e)
 {
 	f->ex->example = keep(f, e->value);
@@ -198,7 +186,7 @@ static const struct {
 	{ "says", set_says },	{ "tool", set_tool },	{ "platforms", set_platforms },
 	{ "edit", set_list },	{ "given", set_list },	{ "solve", set_list },
 	{ "example", set_example }, { "runbook", set_runbook }, { "recorded", set_recorded },
-	{ "resiliency", set_resiliency },
+	{ "resiliency", set_resiliency }, { "panel", set_panel }, { "subject", set_subject },
 };
 
 static void
@@ -256,7 +244,8 @@ exercise_key(struct folder *f, const struct ini_entry *e)
 					     "says",   "hide",	  "set.FIELD", "task.linux",
 					     "task.hyperv", "tool", "edit", "given", "solve",
 					     "platforms", "example", "runbook", "recorded",
-					     "term.linux", "term.hyperv", "resiliency", NULL };
+					     "term.linux", "term.hyperv", "resiliency", "panel",
+					     "subject", NULL };
 	char name[INI_KEY_MAX + 1];
 	key_name(e->key, name);
 	struct said *said = exercise_said(f, name);
@@ -429,6 +418,7 @@ section_resume(struct folder *f, const char *section, const char *name)
 	f->ask = strcmp(section, "ask") ? NULL : exercise_ask(f->ex, name);
 	f->goal = strcmp(section, "goal") ? NULL : exercise_goal(f->ex, name);
 	f->wrong = NULL;
+	f->trap = NULL;
 	f->in_cause = !strcmp(section, "cause");
 	vec_each(w, &f->ex->wrongs)
 		if (!strcmp(section, "wrong") && !strcmp(w->id, name))
@@ -469,11 +459,14 @@ folder_section(void *ctx, const char *section, const char *written, int line)
 		vec_push(&f->ex->wrongs,
 			 ((struct exercise_wrong){ .id = keep(f, name), .line = line }));
 		f->wrong = &f->ex->wrongs.at[f->ex->wrongs.n - 1];
+	} else if (!strcmp(section, "trap")) {
+		f->trap = vec_add(&f->ex->traps);
+		f->trap->line = line;
 	} else if (f->in_cause) {
 		vec_push(&f->causes, keep(f, name));
 	} else if (named) {
 		notes_add(&f->notes, line,
-			  _("The sections are ask (at most 8), goal, wrong and cause."),
+			  _("The sections are ask (at most 8), goal, wrong, trap and cause."),
 			  _("section '%s' is unknown or occurs too often"), section);
 		return false;
 	}
@@ -503,6 +496,8 @@ folder_key(void *ctx, const struct ini_entry *written)
 		goal_key(f, e);
 	else if (f->wrong)
 		wrong_key(f, e);
+	else if (f->trap)
+		trap_key(f, e);
 	else
 		exercise_key(f, e);
 }

@@ -18,6 +18,7 @@ struct folder {
 	struct exercise_ask *ask;
 	struct exercise_goal *goal;
 	struct exercise_wrong *wrong;
+	struct exercise_trap *trap;
 	bool in_cause;
 	unsigned reworded; /* bits: the questions whose text the cause has replaced */
 	bool both; /* platforms = linux hyperv */
@@ -40,6 +41,14 @@ bool said_set(struct folder *f, struct said *s, const struct ini_entry *e);
 void set_resiliency(struct folder *f, const struct ini_entry *e);
 void set_platforms(struct folder *f, const struct ini_entry *e);
 void set_recorded(struct folder *f, const struct ini_entry *e);
+/* The keys `tool`, `panel` and `subject`, and those of f->trap. */
+void set_tool(struct folder *f, const struct ini_entry *e);
+void set_panel(struct folder *f, const struct ini_entry *e);
+void set_subject(struct folder *f, const struct ini_entry *e);
+void trap_key(struct folder *f, const struct ini_entry *e);
+/* Reports a word of the entry that is none of these. */
+void word_unknown(struct folder *f, const struct ini_entry *e, const char *word,
+		  const char *const *words);
 /* Cuts the platform off the name of [ask X hyperv]. false: the section is for the other one. */
 bool section_applies(const struct folder *f, const char *section, char *name);
 /* For a second pass over exercise.ini, which applies the section of f->ex->cause. */

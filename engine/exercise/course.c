@@ -9,9 +9,50 @@
 void
 course_add(struct course *c, struct exercise *ex)
 {
+	ex->position = c->all.n;
 	vec_push(&c->all, ex);
 	if (ex->twin)
-		vec_push(&c->all, ex->twin);
+		course_add(c, ex->twin);
+}
+
+static int
+position_compare(const void *left, const void *right)
+{
+	const struct exercise *const *a = left, *const *b = right;
+
+	return (int)(*a)->position - (int)(*b)->position;
+}
+
+/* A part begins with building its subject. Exercises without a subject come last. */
+static int
+subject_compare(const void *left, const void *right)
+{
+	const struct exercise *const *a = left, *const *b = right;
+
+	if (!(*a)->subject != !(*b)->subject)
+		return (*a)->subject ? -1 : 1;
+	if ((*a)->subject != (*b)->subject)
+		return (*a)->subject - (*b)->subject;
+	if ((*a)->subject && !(*a)->panel != !(*b)->panel)
+		return (*a)->panel ? -1 : 1;
+	return position_compare(left, right);
+}
+
+void
+course_sort(struct course *c, bool by_subject)
+{
+	c->by_subject = by_subject;
+	if (c->all.n)
+		qsort(c->all.at, c->all.n, sizeof *c->all.at,
+		      by_subject ? subject_compare : position_compare);
+}
+
+const char *
+course_heading(const struct course *c, const struct exercise *before, const struct exercise *ex)
+{
+	if (!c->by_subject || (before && before->subject == ex->subject))
+		return NULL;
+	return exercise_subject_title(ex);
 }
 
 static bool
@@ -83,11 +124,12 @@ course_done(struct course *c)
 struct exercise *
 course_find(const struct course *c, const char *name)
 {
-	struct exercise **ex;
+	struct exercise **ex, *first = NULL;
 	uint64_t number = 0;
 	bool numbered = str_to_u64(name, &number) && number > 0;
 	vec_each(ex, &c->all)
-		if (!strcmp((*ex)->id, name) || (numbered && (*ex)->number == (int)number))
-			return *ex;
-	return NULL;
+		if ((!strcmp((*ex)->id, name) || (numbered && (*ex)->number == (int)number)) &&
+		    (!first || (*ex)->position < first->position))
+			first = *ex;
+	return first;
 }

@@ -10,6 +10,7 @@ struct course {
 	bool hyperv;                /* the trainee takes it on Hyper-V */
 	bool simulated;             /* and without machines */
 	size_t mistakes;	    /* folders that could not be read; they are left out */
+	bool by_subject;
 };
 
 /* from: a folder with more of them; NULL = none. Mistakes go to note(). */
@@ -24,5 +25,10 @@ struct exercise *course_variant(const struct course *c, struct exercise *ex);
 bool course_lists(const struct course *c, const struct exercise *ex);
 /* By its id or its number, whatever the platform; NULL = there is none. */
 struct exercise *course_find(const struct course *c, const char *name);
+/* Orders the exercises by subject, or as they were read. */
+void course_sort(struct course *c, bool by_subject);
+/* What a list puts between these two exercises; NULL = nothing. before is NULL at the top. */
+const char *course_heading(const struct course *c, const struct exercise *before,
+			   const struct exercise *ex);
 
 #endif

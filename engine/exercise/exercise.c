@@ -10,6 +10,22 @@ const char *const exercise_kind_words[] = { N_("hands-on"), N_("predict"), N_("d
 const char *const exercise_place_ids[] = { "simulated", "lab", "model", NULL };
 const char *const exercise_platform_ids[] = { "linux", "linux", "hyperv" };
 
+const char *const exercise_subject_ids[] = {
+	"basics", "network", "storage", "quorum", "vms", "failures", "maintenance", NULL,
+};
+
+const char *
+exercise_subject_title(const struct exercise *ex)
+{
+	static const char *const titles[] = {
+		N_("Other exercises"), N_("First steps"), N_("Domain and network"),
+		N_("Shared storage"), N_("Cluster and quorum"), N_("VMs and migration"),
+		N_("Failures and fencing"), N_("Maintenance"),
+	};
+
+	return _(titles[ex->subject]);
+}
+
 const char *
 said_text(const struct said *s)
 {
@@ -41,6 +57,9 @@ exercise_free(struct exercise *ex)
 		vec_free(&block->typed);
 	vec_free(&ex->drills);
 	vec_free(&ex->edits);
+	for (size_t i = 0; i < ex->traps.n; i++)
+		vec_free(&ex->traps.at[i].says);
+	vec_free(&ex->traps);
 	vec_free(&ex->given);
 	vec_free(&ex->solve);
 	vec_free(&ex->sets);

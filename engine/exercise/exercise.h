@@ -12,7 +12,7 @@
 enum exercise_kind { EXERCISE_DO, EXERCISE_PREDICT, EXERCISE_FIND, EXERCISE_DECIDE };
 enum exercise_place { PLACE_SIMULATED, PLACE_LAB, PLACE_MODEL, PLACE__COUNT };
 /* What the trainee works with in a hands-on exercise on simulated machines. */
-enum exercise_tool { TOOL_NONE, TOOL_SETTINGS, TOOL_FAILURES, TOOL_ACTIONS };
+enum exercise_tool { TOOL_NONE, TOOL_SETTINGS, TOOL_FAILURES, TOOL_ACTIONS, TOOL_PANEL };
 enum { HINTS_MAX = 3, PAGE_LINES = 8, PAGE_COLUMNS = 76, ASKS_MAX = 8, WHEN_MAX = 4 };
 
 /* A text as its author wrote it; NULL = not in that language. */
@@ -95,6 +95,15 @@ struct exercise_fault {
 	int line;
 };
 
+/* A mistake that the settings of a panel can have, and what follows from it. */
+struct exercise_trap {
+	int line;
+	const char *when; /* conditions, as in build.h */
+	VEC(struct exercise_fault) says;
+	struct exercise_fault foreign; /* a task that finds data on its LUN; text NULL = none */
+	struct said say;
+};
+
 /* One command that was typed on a machine, and what it said. */
 struct exercise_typed {
 	const char *node, *command, *output;
@@ -112,6 +121,8 @@ struct exercise {
 	struct arena *arena; /* owns every string */
 	const char *dir, *id;
 	int number; /* its place in the course; 0 = none */
+	int subject; /* 1 + its index in exercise_subject_ids; 0 = none */
+	size_t position; /* in the course as it was read */
 	struct said title, lesson, hints[HINTS_MAX], page;
 	struct said tasks[PLACE__COUNT]; /* what is to be done on these machines */
 	enum exercise_kind kind;
@@ -124,6 +135,8 @@ struct exercise {
 	enum exercise_tool tool;
 	VEC(const char *) edits;        /* the settings that may be changed */
 	VEC(const char *) given, solve; /* commands, as in work.h */
+	const char *panel;              /* of TOOL_PANEL: the id of its chapter */
+	VEC(struct exercise_trap) traps;
 	int tool_line, solve_line;
 	VEC(struct exercise_set) sets;
 	VEC(struct exercise_fault) faults;
@@ -166,6 +179,10 @@ enum exercise_place exercise_recorded(const struct exercise *ex);
 /* The recorded commands there are to read, from 0; NULL behind the last one. */
 const struct exercise_typed *exercise_look(const struct exercise *ex, size_t i);
 
+/* The heading of its part in the list, translated. */
+const char *exercise_subject_title(const struct exercise *ex);
+
+extern const char *const exercise_subject_ids[];
 extern const char *const exercise_kind_ids[];	/* "do", "predict" …: as in the file */
 extern const char *const exercise_kind_words[]; /* N_() */
 extern const char *const exercise_place_ids[];

@@ -4,6 +4,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/exercise/stagepriv.h"
+#include "engine/exercise/work.h"
 #include "engine/plan/commands.h"
 
 enum { INPUT_MAX = 300 };
@@ -32,13 +33,49 @@ task_add(const struct plan *plan, const struct task *t, struct str *out)
 			str_addf(out, "# %s%s\n", c->line, c->content ? " …" : "");
 }
 
+/* One node stands for all. */
+void
+lesson_changes_add(const struct stage *s, struct str *out)
+{
+	const struct step *last = NULL;
+	struct task *const *t;
+	vec_each(t, &s->ws.plan->tasks) {
+		CLEAN_STR call = STR_INIT(1024);
+		if ((*t)->state != TASK_CHANGED || (*t)->step == last || !s->ex->runbook ||
+		    !word_in(s->ex->runbook, (*t)->step->id))
+			continue;
+		last = (*t)->step;
+		task_call(*t, &call);
+		str_addf(out, "## %s\n", str_text(&call));
+		task_add(s->ws.plan, *t, out);
+	}
+}
+
+/* For the first VM, and the second node. */
+static void
+example_add(const struct stage *s, const char *action, struct str *out)
+{
+	char vm[PATH_SIZE] = "";
+	if (s->ws.model.vms.n)
+		action_vm_id(&s->ws.model, s->ws.model.vms.at, vm);
+	native_add(out, &s->ws.model, action, vm, s->second);
+}
+
 bool
 lesson_commands(const struct stage *s, struct str *out)
 {
 	const char *const only[] = { s->ex->runbook, NULL };
 	struct task *const *t;
+	if (s->work && (s->work->commands.len || s->ex->panel)) {
+		str_add(out, str_text(&s->work->commands));
+		return out->len > 0;
+	}
 	if (!s->ex->runbook || s->invalid.code)
 		return false;
+	if (str_starts(s->ex->runbook, "operate/")) {
+		example_add(s, s->ex->runbook + strlen("operate/"), out);
+		return out->len > 0;
+	}
 	struct plan *plan = plan_build(&s->ws.model, s->ws.catalog,
 				       &(struct selection){ .only = only }, stage_mistake_keep,
 				       &(struct err){ 0 });

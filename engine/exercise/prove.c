@@ -98,7 +98,7 @@ fault_prove(struct proof *p, const struct exercise_fault *f)
 	const struct step *s = t ? t->step : catalog_step(p->stage->ws.catalog, key);
 	if (!s)
 		task_unknown(p, f, key);
-	else if (!stage_begins_with(p->stage, s))
+	else if (!p->ex->panel && !stage_begins_with(p->stage, s))
 		notes_add(&p->notes, f->line,
 			  _("Start the exercise at a later step, or remove this line."),
 			  _("'%s' comes after the step that the exercise starts with"), s->id);
@@ -293,6 +293,21 @@ solution_run(struct proof *p)
 		wrong_err(p, p->ex->solve_line, &err);
 }
 
+static void
+trap_prove(struct proof *p, const struct exercise_trap *trap)
+{
+	struct err err = { 0 };
+	if (conditions_hold(&p->stage->ws.model, trap->when, &err))
+		notes_add(&p->notes, trap->line, _("Correct its condition, or the solution."),
+			  _("the solution falls into this trap"));
+	if (err.code)
+		wrong_err(p, trap->line, &err);
+	for (size_t i = 0; i < trap->says.n; i++)
+		fault_prove(p, &trap->says.at[i]);
+	if (trap->foreign.text && !plan_task(p->stage->ws.plan, trap->foreign.text))
+		task_unknown(p, &trap->foreign, trap->foreign.text);
+}
+
 /* Doing nothing must fail, also after a wait, and the solution must pass. */
 static void
 tool_prove(struct proof *p)
@@ -317,6 +332,8 @@ tool_prove(struct proof *p)
 			  _("the trainee has nothing to do on simulated machines"));
 	else
 		solution_run(p);
+	for (size_t i = 0; !p->notes.n && i < p->ex->traps.n; i++)
+		trap_prove(p, &p->ex->traps.at[i]);
 	if (!p->notes.n)
 		goals_prove(p, true);
 }
@@ -443,7 +460,7 @@ prove_exercise(const struct services *sv, const struct exercise *ex, bool *ret_v
 	for (unsigned i = 0; i < variants && !p.notes.n; i++) {
 		const struct deal deal = { .swapped = i % 2, .value = i / 2 % values, .turn = i };
 		/* An exercise with a tool is in no exam: Hyper-V takes the place of the swap. */
-		if (deal.swapped && ex->tool && (ex->twin || ex->hyperv))
+		if (deal.swapped && ex->tool && (ex->twin || ex->hyperv || ex->panel))
 			continue;
 		p.ex = exercise_drawn(ex, i / 2 / values);
 		p.stage = stage_new(sv, p.ex, &deal, note, ctx);

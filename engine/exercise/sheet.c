@@ -116,6 +116,7 @@ work_put(struct sheet *s, const struct tutor *t, int columns)
 		[TOOL_SETTINGS] = N_("Change the settings"),
 		[TOOL_FAILURES] = N_("Cause and repair failures"),
 		[TOOL_ACTIONS] = N_("Act on the cluster"),
+		[TOOL_PANEL] = N_("Fill in the panel and apply"),
 	};
 	const struct err *invalid = &t->stage->invalid;
 	struct writer w = { s, SHEET_WORK, "" };
@@ -380,11 +381,18 @@ runbook_put(struct sheet *s, const struct tutor *t)
 	struct writer w = { s, SHEET_TYPED, "  " };
 	if (!lesson_commands(t->stage, &text))
 		return;
-	CLEANUP(freep) char *head = xasprintf(
-		_("From the runbook: bascule plan FILE --commands --only=%s"), t->ex->runbook);
+	bool done = t->stage->work && t->stage->work->commands.len;
+	CLEANUP(freep) char *head = NULL;
+	if (done)
+		head = xstrdup(_("What you did, in native commands"));
+	else if (str_starts(t->ex->runbook, "operate/"))
+		head = xstrdup(_("Native commands"));
+	else
+		head = xasprintf(_("From the runbook: bascule plan FILE --commands --only=%s"),
+				 t->ex->runbook);
 	line_put(s, SHEET_HEAD, 0, head, "");
 	char *rest = text.s;
-	for (int n = 0; rest && *rest && n < RUNBOOK_LINES; n++)
+	for (int n = 0; rest && *rest && (done || n < RUNBOOK_LINES); n++)
 		wrapped_put(&w, strsep(&rest, "\n"));
 	if (rest && *rest)
 		wrapped_put(&w, _("(continued in the runbook)"));

@@ -25,6 +25,10 @@ void stage_over(void *loop, int code);
 void stage_yes(void *front, const struct ask *question, ask_answer_fn answer, void *ctx);
 /* After a setting has changed: forgets the drills, and sets s->invalid. */
 void stage_replan(struct stage *s);
+/* Sets s->invalid; true if the settings are valid. */
+bool stage_validate(struct stage *s);
+/* For a run of s->ws.plan, whose results replace the findings. */
+struct sink findings_sink(struct stage *s);
 void findings_drop(struct stage *s);
 /* Runs a drill on machines that are open already, and keeps no measurement. */
 int stage_play_here(struct stage *s, const char *drill, struct err *err);

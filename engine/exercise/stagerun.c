@@ -3,6 +3,7 @@
 #include <unistd.h>
 #include "base/nls.h"
 #include "engine/exercise/stagepriv.h"
+#include "engine/exercise/work.h"
 #include "engine/plan/label.h"
 
 /* Of the practice domain's administrator. No secret: the manual tells it to every trainee. */
@@ -41,7 +42,7 @@ stage_enter(struct stage *s, const char *faults, struct err *err)
 	VEC(struct task *) held = { 0 };
 	struct task **t;
 	vec_each(t, &s->ws.plan->tasks)
-		if (stage_begins_with(s, (*t)->step))
+		if (stage_begins_with(s, (*t)->step) && !work_adds_lun(s, (*t)->lun))
 			vec_push(&held, *t);
 	CLEANUP(freep) char *spoilt = xasprintf("%s\nresiliency %u", faults, s->ex->resiliency_s);
 	const struct world_setup setup = {
@@ -139,7 +140,7 @@ finding_fill(struct finding *f, const struct task *t)
 	if (f->reason) /* the nodes differ */
 		return;
 	f->reason = xstrdup(t->reason ? t->reason : t->err.code ? t->err.what : "");
-	f->holds = t->state == TASK_OK;
+	f->holds = t->state == TASK_OK || t->state == TASK_CHANGED;
 }
 
 static void
@@ -157,6 +158,17 @@ finding_event(void *ctx, const struct event *e)
 		finding_fill(&s->findings.at[i], s->ws.plan->tasks.at[i]);
 }
 
+struct sink
+findings_sink(struct stage *s)
+{
+	struct task **t;
+	findings_drop(s);
+	*s->silent = '\0';
+	vec_each(t, &s->ws.plan->tasks)
+		vec_push(&s->findings, ((struct finding){ .step = (*t)->step }));
+	return (struct sink){ finding_event, s };
+}
+
 int
 stage_check(struct stage *s, bool mended, struct err *err)
 {
@@ -164,15 +176,13 @@ stage_check(struct stage *s, bool mended, struct err *err)
 	struct task **t;
 	if (!mended)
 		stage_faults(s, &faults);
-	findings_drop(s);
-	*s->silent = '\0';
+	const struct sink sink = findings_sink(s);
 	vec_each(t, &s->ws.plan->tasks) {
 		(*t)->state = TASK_PENDING;
 		(*t)->err = (struct err){ 0 };
 		(*t)->by_hand = true;
-		vec_push(&s->findings, ((struct finding){ .step = (*t)->step }));
 	}
-	if (stage_run(s, MODE_CHECK, str_text(&faults), &(struct sink){ finding_event, s }, err) < 0) {
+	if (stage_run(s, MODE_CHECK, str_text(&faults), &sink, err) < 0) {
 		findings_drop(s);
 		return err->code;
 	}

@@ -16,6 +16,8 @@ work_usage(const struct exercise *ex)
 
 	if (ex->tool == TOOL_SETTINGS)
 		return _("Command: set SETTING VALUE.");
+	if (ex->tool == TOOL_PANEL)
+		return _("Commands: set SETTING VALUE, apply [LUN-TO-ERASE].");
 	if (ex->tool == TOOL_FAILURES)
 		return _("Commands: fail MACHINE:PART, repair MACHINE:PART, wait [SECONDS].");
 	action_usage_add(&actions);
@@ -121,13 +123,36 @@ work_sandbox_do(struct sandbox *b, const char *command, struct work *states, str
 /* ---- settings ---- */
 
 const struct field *
+work_setting(const struct model *m, const char *id, void **ret_object)
+{
+	const char *open = strchr(id, '('), *close = open ? strchr(open, ')') : NULL;
+	CLEANUP(freep) char *name = close ? xstrndup(open + 1, (size_t)(close - open) - 1) : NULL;
+	CLEANUP(freep) char *plain =
+		close ? xasprintf("%.*s%s", (int)(open - id), id, close + 1) : xstrdup(id);
+	const struct field *f = field_find(plain);
+	if (!f || !section_count(m, f->section))
+		return NULL;
+	*ret_object = name ? field_object((struct model *)m, f->section, name)
+			   : section_at(m, f->section, 0);
+	return *ret_object ? f : NULL;
+}
+
+const struct field *
 work_field(const struct stage *s, size_t i, void **ret_object)
 {
-	const struct field *f = i < s->ex->edits.n ? field_find(s->ex->edits.at[i]) : NULL;
-	if (!f || !section_count(&s->ws.model, f->section))
+	if (i >= s->ex->edits.n)
 		return NULL;
-	*ret_object = section_at(&s->ws.model, f->section, 0);
-	return f;
+	return work_setting(&s->ws.model, s->ex->edits.at[i], ret_object);
+}
+
+bool
+work_adds_lun(const struct stage *s, const struct lun *lun)
+{
+	void *object;
+	for (size_t i = 0; lun && s->ex->panel && work_field(s, i, &object); i++)
+		if (object == lun)
+			return true;
+	return false;
 }
 
 /* "cluster.token 3000", "token=3000" */
@@ -155,7 +180,7 @@ setting_change(struct stage *s, const char *text, struct err *err)
 int
 work_redo(struct stage *s, const char *command, struct err *err)
 {
-	const char *setting = argument_of(command, "set");
+	const char *setting = argument_of(command, "set"), *apply = argument_of(command, "apply");
 	struct work_action r;
 	if (setting_check_text(command, false, err))
 		return err->code;
@@ -163,7 +188,9 @@ work_redo(struct stage *s, const char *command, struct err *err)
 		return setting_too_long(err, command, WORK_COMMAND_MAX);
 	if (s->ex->tool == TOOL_FAILURES)
 		return work_sandbox_do(&s->work->sandbox, command, s->work, err);
-	if (s->ex->tool == TOOL_SETTINGS)
+	if (s->ex->tool == TOOL_PANEL && apply)
+		return build_apply(s, apply, err);
+	if (s->ex->tool != TOOL_ACTIONS)
 		return setting ? setting_change(s, setting, err)
 			       : command_unknown(s->ex, command, err);
 	if (action_parse(s, command, &r, err))
@@ -177,6 +204,8 @@ work_settle(struct stage *s, struct err *err)
 {
 	if (s->ex->tool == TOOL_SETTINGS)
 		stage_replan(s);
+	if (s->ex->tool == TOOL_PANEL)
+		stage_validate(s);
 	return s->ex->tool == TOOL_ACTIONS ? actions_run(s, err) : 0;
 }
 
@@ -201,7 +230,7 @@ work_begin(struct stage *s, struct err *err)
 	const char *const *command;
 	void *object;
 	s->work = xcalloc(1, sizeof *s->work);
-	s->work->result = s->work->updated = STR_INIT(12 * 1024);
+	s->work->result = s->work->updated = s->work->commands = STR_INIT(12 * 1024);
 	sandbox_init(&s->work->sandbox, &s->ws.model);
 	if (s->ex->tool == TOOL_FAILURES)
 		sandbox_state_add(s->work);
@@ -209,6 +238,8 @@ work_begin(struct stage *s, struct err *err)
 		if (!work_field(s, i, &object))
 			return err_set(err, E_INPUT, _("'%s' is not a setting of the cluster file"),
 				       s->ex->edits.at[i]);
+	if (s->ex->tool == TOOL_PANEL && build_begin(s, err))
+		return err->code;
 	vec_each(command, &s->ex->given) {
 		CLEAN_STR dealt = STR_INIT(1024);
 		stage_text(s, *command, &dealt);
@@ -231,6 +262,8 @@ work_free(struct work *w)
 		status_free(w->status);
 	str_done(&w->result);
 	str_done(&w->updated);
+	str_done(&w->commands);
+	build_done(&w->build);
 	free(w);
 	return NULL;
 }
@@ -243,13 +276,17 @@ work_words(const struct stage *s, struct str *out)
 	if (s->ex->tool == TOOL_FAILURES)
 		scene_words(&s->work->sandbox.scene, out);
 	if (s->work->result.len)
-		str_addf(out, "%s\n", str_text(&s->work->result));
+		str_addf(out, s->ex->panel ? "%s\n\n" : "%s\n", str_text(&s->work->result));
 	if (s->work->status)
 		status_text_add(out, s->work->status);
 	for (size_t i = 0; (f = work_field(s, i, &object)); i++) {
 		str_addf(out, "%s (%s) = ", _(f->label), s->ex->edits.at[i]);
 		field_get(f, object, out);
 		str_addc(out, '\n');
+	}
+	for (size_t i = 0; i < s->work->build.panel.rows.n; i++) {
+		str_addc(out, '\n');
+		panel_row_add(out, &s->work->build.panel.rows.at[i]);
 	}
 }
 

@@ -1,11 +1,12 @@
 /* What a trainee has done to the simulated cluster of a hands-on exercise. Each command is a line
  * of text. The logbook keeps them, and they are run again when the exercise is reopened:
  *   set FIELD VALUE · fail PART · repair PART · wait [SECONDS] · move VM [NODE] · start VM ·
- *   stop VM · drain NODE · resume NODE · shutdown · startup · update · why */
+ *   stop VM · drain NODE · resume NODE · shutdown · startup · update · why · apply [NAME] */
 #ifndef ENGINE_WORK_H
 #define ENGINE_WORK_H
 
 #include "engine/action/flow.h"
+#include "engine/exercise/build.h"
 #include "engine/exercise/sandbox.h"
 #include "engine/exercise/stage.h"
 #include "engine/model/field.h"
@@ -20,6 +21,8 @@ struct work_action {
 struct work {
 	struct sandbox sandbox;                /* TOOL_FAILURES */
 	VEC(struct work_action) actions;       /* TOOL_ACTIONS */
+	struct build build;                    /* TOOL_PANEL */
+	struct str commands;                   /* the native ones for what was done */
 	struct status *status;                 /* after the last action; NULL = not asked yet */
 	struct str result;                     /* of the last action */
 	int64_t downtime_ms;                   /* the longest that an action has caused */
@@ -46,6 +49,10 @@ int work_sandbox_do(struct sandbox *b, const char *command, struct work *states,
 /* One second in the exercise's sandbox. */
 void work_tick(struct work *w);
 
+/* "lun(data).size", or "lun.size" of the first LUN; NULL if there is no such setting. */
+const struct field *work_setting(const struct model *m, const char *id, void **ret_object);
+/* A LUN whose settings the trainee enters in a panel: nothing has been done for it yet. */
+bool work_adds_lun(const struct stage *s, const struct lun *lun);
 /* The setting that the trainee may change, by its place in `edit`; NULL after the last. */
 const struct field *work_field(const struct stage *s, size_t i, void **ret_object);
 /* The settings, the scene or the status, as lines of at most so many columns. */
@@ -64,6 +71,8 @@ int action_parse(const struct stage *s, const char *command, struct work_action 
 		 struct err *err);
 /* Runs all actions on a fresh cluster, after the exercise's drills. */
 int actions_run(struct stage *s, struct err *err);
+/* Of the machines that are open. The caller frees it. */
+struct status *work_status(struct stage *s);
 void work_state_add(struct work *w, const char *facts);
 void work_states_drop(struct work *w);
 

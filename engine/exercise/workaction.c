@@ -3,6 +3,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/action/update.h"
+#include "engine/exercise/lesson.h"
 #include "engine/exercise/stagepriv.h"
 #include "engine/exercise/work.h"
 #include "engine/status/incident.h"
@@ -56,15 +57,23 @@ state_add(struct work *w, const struct status *status)
 	work_state_add(w, str_text(&facts));
 }
 
-static void
-status_take(struct stage *s, const struct action_front *front)
+struct status *
+work_status(struct stage *s)
 {
-	struct steprun *run = status_ask(front, false, stage_over, s->ws.loop);
+	const struct action_front front = { .ws = &s->ws, .asker = { .fn = stage_yes } };
+	struct steprun *run = status_ask(&front, false, stage_over, s->ws.loop);
 	loop_run(s->ws.loop);
+	struct status *status = status_of(run);
+	steprun_free(run);
+	return status;
+}
+
+static void
+status_take(struct stage *s)
+{
 	if (s->work->status)
 		status_free(s->work->status);
-	s->work->status = status_of(run);
-	steprun_free(run);
+	s->work->status = work_status(s);
 	state_add(s->work, s->work->status);
 }
 
@@ -100,6 +109,7 @@ action_run(struct stage *s, const struct action_front *front,
 	else
 		operation_result_add(&s->work->result, op);
 	downtimes_keep(s->work, op);
+	native_operation_add(&s->work->commands, op);
 	operation_free(op);
 }
 
@@ -109,6 +119,9 @@ update_moved(void *stage, const struct operation *op)
 	struct stage *s = stage;
 	downtimes_keep(s->work, op);
 	state_add(s->work, op->status);
+	native_operation_add(&s->work->commands, op);
+	if (op->type == &action_drain)
+		native_add(&s->work->commands, &s->ws.model, "install", "", op->request.object);
 }
 
 static void
@@ -166,13 +179,16 @@ actions_run(struct stage *s, struct err *err)
 		if (i <= s->ex->given.n) {
 			work_states_drop(w);
 			str_clear(&w->result);
+			str_clear(&w->commands);
 			w->downtime_ms = 0;
 		}
 		if (i >= s->ex->given.n)
-			status_take(s, &front);
+			status_take(s);
 		if (i == w->actions.n)
 			break;
 		str_clear(&w->result);
+		if (w->actions.at[i].kind == WORK_WHY)
+			native_add(&w->commands, &s->ws.model, "why", "", "");
 		if (w->actions.at[i].kind == WORK_OPERATION)
 			action_run(s, &front, &w->actions.at[i].request, err);
 		else if (w->actions.at[i].kind == WORK_UPDATE)

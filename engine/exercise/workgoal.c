@@ -67,9 +67,12 @@ fact_check(struct stage *s, const char *fact, struct err *err)
 	const char *known = "";
 	if (failures && strchr(fact, ':'))
 		return sandbox_part(&s->work->sandbox, fact, err) < 0 ? err->code : 0;
-	if (model_vm(m, subject) && str_starts(state, "on ") && model_node(m, state + 3))
+	if (model_vm(m, subject) && str_starts(state, "on ") && model_node(m, state + 3) &&
+	    !s->ex->panel)
 		return 0;
-	if (model_vm(m, subject))
+	if (s->ex->panel)
+		known = strcmp(subject, "data") ? "" : "erased";
+	else if (model_vm(m, subject))
 		known = failures ? "running down restarted" : "running stopped";
 	else if (model_node(m, subject))
 		known = failures ? "online fenced failed" : "online drained updated";
@@ -135,6 +138,15 @@ failures_hold(struct stage *s, enum goal_rule rule, const char *text, struct str
 	return good;
 }
 
+/* A panel's `is` is about the settings that the cluster was given, not about those in the form. */
+static bool
+build_holds(const struct build *b, enum goal_rule rule, const char *text)
+{
+	if (rule == GOAL_NEVER)
+		return !b->erased;
+	return b->succeeded && conditions_hold(&b->applied, text, &(struct err){ 0 });
+}
+
 bool
 work_goal_is_reached(struct stage *s, const struct exercise_goal *g, struct str *why)
 {
@@ -142,7 +154,8 @@ work_goal_is_reached(struct stage *s, const struct exercise_goal *g, struct str 
 	stage_text(s, g->what, &text);
 	if (g->rule >= GOAL_SURVIVES)
 		return failures_hold(s, g->rule, str_text(&text), why);
-	if (facts_hold(s->work, g->rule, str_text(&text)))
+	if (s->ex->panel ? build_holds(&s->work->build, g->rule, str_text(&text))
+			 : facts_hold(s->work, g->rule, str_text(&text)))
 		return true;
 	if (g->rule == GOAL_NEVER)
 		str_add(why, _("this cannot be undone: start over"));
@@ -155,6 +168,10 @@ work_goal_check(struct stage *s, const struct exercise_goal *g, struct err *err)
 	CLEANUP(freep) char *copy = xstrdup(g->what);
 	const char *fact;
 	struct sandbox b;
+	if (s->ex->panel && g->rule == GOAL_IS) {
+		conditions_hold(&s->ws.model, g->what, err);
+		return err->code;
+	}
 	if (g->rule < GOAL_SURVIVES) {
 		for (char *rest = copy; !err->code && (fact = fact_next(&rest));) {
 			bool then = g->rule == GOAL_WAS && str_starts(fact, THEN);
