@@ -356,7 +356,7 @@ static bool
 world_load_line(struct sim_world *w, char *line)
 {
 	static const char *const kinds[] = { "done\t",  "fact\t",  "boot\t",
-					     "drill\t", "owner\t", "started\t",
+					     "drill\t", "owner\t", "started\t", "since\t",
 					     "setting\t", "standby\t", "stopped\t",
 					     "down\t", "outside\t", "halted\t",
 					     "alone\t", "poweroff\t", "home\t",
