@@ -223,6 +223,7 @@ libengine_status_a_SOURCES = \
 libengine_action_a_SOURCES = \
 	engine/action/action.h \
 	engine/action/admit.c engine/action/admit.h \
+	engine/action/backup.c engine/action/backup.h \
 	engine/action/cluster-shutdown.c \
 	engine/action/cluster-startup.c \
 	engine/action/dialogue.c engine/action/dialogue.h \
@@ -239,8 +240,11 @@ libengine_action_a_SOURCES = \
 	engine/action/update.c engine/action/update.h \
 	engine/action/updateplan.c \
 	engine/action/updatetext.c \
+	engine/action/vm-backup.c \
 	engine/action/vm-move.c \
 	engine/action/vm-restart.c \
+	engine/action/vm-restore.c \
+	engine/action/vm-restore-drill.c \
 	engine/action/vm-start.c \
 	engine/action/vm-stop.c \
 	engine/action/vmconsole.c engine/action/vmconsole.h
@@ -385,6 +389,7 @@ libbackends_sim_a_SOURCES = \
 	backends/sim/simtext.c \
 	backends/sim/simupdate.c \
 	backends/sim/simvalues.c \
+	backends/sim/simvmbackup.c \
 	backends/sim/simworld.c backends/sim/simworld.h
 
 libbackends_ssh_a_SOURCES = \

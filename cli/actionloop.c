@@ -44,7 +44,8 @@ int
 actionloop_open(struct actionloop *l, struct session *s)
 {
 	CLEAN_STR title = STR_INIT(1024);
-	int code = actionfront_open(&l->front, s, !s->o->dry);
+	bool reads = s->o->dry || (s->request && request_variant(s->request)->only_reads);
+	int code = actionfront_open(&l->front, s, !reads);
 
 	l->out = (struct actionout){ .json = s->o->json, .output = STR_INIT(TEXT_MAX) };
 	if (code)

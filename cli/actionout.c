@@ -106,6 +106,27 @@ actionout_failure(const struct actionout *x, const struct err *err)
 }
 
 void
+actionout_backups(const struct vm_backup *backups, size_t n)
+{
+	for (size_t i = 0; i < n; i++) {
+		const struct vm_backup *b = &backups[i];
+		json_t *o = json_pack("{s:s, s:I, s:I, s:b}", "event", "backup", "taken_at",
+				      (json_int_t)b->at_s, "size", (json_int_t)b->bytes, "drilled",
+				      b->drilled);
+
+		jsonl_text(o, "vm", b->vm);
+		jsonl_text(o, "id", b->id);
+		jsonl_text(o, "consistency", b->consistency);
+		jsonl_text(o, "label", *b->label ? b->label : NULL);
+		if (b->boot_ms) {
+			json_object_set_new(o, "restore_ms", json_integer(b->restore_ms));
+			json_object_set_new(o, "boot_ms", json_integer(b->boot_ms));
+		}
+		jsonl_write(stdout, o);
+	}
+}
+
+void
 actionout_end(const char *action, int code, bool changed)
 {
 	json_t *o = json_object();

@@ -68,6 +68,7 @@ struct options {
 		const char *text;
 	} given[ACTION_OPTIONS_MAX]; /* for each of its options */
 	const char *vm, *node; /* of `drill`; its destination is `to` */
+	bool all_vms;          /* of `backup` */
 	int color; /* enum theme_color, of the wizard */
 	bool demo, linear, ascii, mouse;
 	const char *shot;

@@ -113,7 +113,7 @@ static const char *
 name_warning(const char *name)
 {
 	static const char *const starts[] = { "domain.admin", "chap.", "starwind.", "fence.",
-					      "login:", "sudo:", "key:" };
+					      "login:", "sudo:", "key:", "backup.password" };
 
 	if (str_starts(name, "export "))
 		return _("unknown secret name: remove 'export'");

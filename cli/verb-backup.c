@@ -1,4 +1,5 @@
-/* bascule backup: the cluster file, its pins and what each machine sends, as plain files. */
+/* bascule backup: the cluster file, its pins and what each machine sends, as plain files.
+ * With --vm or --all-vms it runs the action of that name instead. */
 #include "cli/verb.h"
 
 #include <signal.h>
@@ -8,6 +9,8 @@
 #include "base/paths.h"
 #include "cli/actionfront.h"
 #include "cli/jsonl.h"
+#include "cli/verb-operate.h"
+#include "engine/action/backup.h"
 #include "engine/model/fence.h"
 #include "engine/view/wording.h"
 
@@ -273,8 +276,19 @@ backup_run(struct session *s, const struct options *o)
 	struct backup b = { .s = s };
 	struct action_front front;
 
+	if ((o->to != NULL) + (o->vm != NULL) + o->all_vms > 1) {
+		input_refused(_("bascule: give only one of --to, --vm and --all-vms\n"));
+		return EXIT_INPUT;
+	}
+	if (o->vm || o->all_vms)
+		return operate_command(s, o->vm ? &action_backup : &action_backup_all, o->vm);
+	if (o->dry || o->given[0].text) {
+		input_refused(_("bascule: --label and --dry-run need --vm or --all-vms\n"));
+		return EXIT_INPUT;
+	}
 	if (!o->to || !*o->to) {
-		input_refused(_("bascule: name the folder of the backup with --to=DIR\n"));
+		input_refused(_("bascule: name the folder of the backup with --to=DIR, or a VM with "
+				"--vm=VM\n"));
 		return EXIT_INPUT;
 	}
 	int code = actionfront_open(&front, s, false);
@@ -287,15 +301,22 @@ backup_run(struct session *s, const struct options *o)
 }
 
 static const struct option_row backup_options[] = {
-	{ "to", 0, N_("DIR"), OPTION_TEXT, OPTION_AT(to), N_("the folder to write to"), NULL },
-	OPT_WORLD, OPT_SECRETS, OPT_FAULTS, OPT_JSON,
+	{ "to", 0, N_("DIR"), OPTION_TEXT, OPTION_AT(to),
+	  N_("save the configuration in this folder"), NULL },
+	{ "vm", 0, N_("VM"), OPTION_TEXT, OPTION_AT(vm), N_("back up this VM's disks"), NULL },
+	{ "all-vms", 0, NULL, OPTION_FLAG, OPTION_AT(all_vms),
+	  N_("back up all VMs that have scheduled backups"), NULL },
+	{ "label", 0, N_("TEXT"), OPTION_TEXT, OPTION_AT(given[0].text),
+	  N_("name the backup, and never let it expire"), NULL },
+	OPT_WORLD, OPT_YES, OPT_CONFIRM, OPT_DRY_RUN, OPT_SECRETS, OPT_SPEED, OPT_RECORD,
+	OPT_FAULTS, OPT_JSON,
 	{ 0 },
 };
 
 const struct verb_entry verb_backup = {
 	.name = "backup",
-	.args = N_("FILE --to=DIR [OPTIONS]"),
-	.help = N_("save the configuration as plain files"),
+	.args = N_("FILE --to=DIR|--vm=VM|--all-vms [OPTIONS]"),
+	.help = N_("back up the configuration, or VMs"),
 	.min_args = 1,
 	.max_args = 1,
 	.options = backup_options,

@@ -12,6 +12,8 @@
 #include "cli/drilltext.h"
 #include "cli/jsonl.h"
 #include "cli/session.h"
+#include "cli/verb-operate.h"
+#include "engine/action/backup.h"
 #include "engine/drill/drill.h"
 #include "engine/journal/journaldrill.h"
 #include "engine/view/wording.h"
@@ -137,6 +139,8 @@ list_print(struct activity *x)
 		else
 			list_one(x, *s);
 	}
+	if (!x->o->json && *x->s->ws.model.backup.repository)
+		printf("%-12s%s\n", "restore", _("Boot a backup in isolation"));
 	return EXIT_DONE;
 }
 
@@ -362,7 +366,7 @@ batch_allowed(const struct activity *x)
 }
 
 static int
-drill_command(struct session *s, const struct options *o)
+failover_command(struct session *s, const struct options *o)
 {
 	struct activity x = { .s = s, .o = o };
 	bool list = o->words.n < 2;
@@ -382,6 +386,24 @@ drill_command(struct session *s, const struct options *o)
 	return code;
 }
 
+static int
+drill_command(struct session *s, const struct options *o)
+{
+	const char *first_vm = s->ws.model.vms.n ? s->ws.model.vms.at[0].name : NULL;
+	bool restore = o->words.n > 1 && !strcmp(o->words.at[1], "restore");
+
+	if (restore && (o->node || o->to))
+		input_refused(_("bascule: the restore drill takes neither --node nor --to\n"));
+	else if (restore)
+		return operate_command(s, &action_restore_drill, o->vm ? o->vm : first_vm);
+	else if (o->dry || o->given[0].text || o->given[1].text)
+		input_refused(_("bascule: --from, --timeout and --dry-run are only for the restore "
+				"drill\n"));
+	else
+		return failover_command(s, o);
+	return EXIT_INPUT;
+}
+
 static const struct option_row drill_options[] = {
 	OPT_WORLD, OPT_YES, OPT_CONFIRM, OPT_SECRETS, OPT_SPEED, OPT_RECORD, OPT_FAULTS,
 	{ "vm", 0, N_("VM"), OPTION_TEXT, OPTION_AT(vm),
@@ -390,6 +412,11 @@ static const struct option_row drill_options[] = {
 	  N_("node to act on (default: the VM's node)"), NULL },
 	{ "to", 0, N_("NODE"), OPTION_TEXT, OPTION_AT(to),
 	  N_("destination node (default: chosen by the cluster)"), NULL },
+	{ "from", 0, N_("ID|LABEL"), OPTION_TEXT, OPTION_AT(given[0].text),
+	  N_("restore: the backup (default: the newest)"), NULL },
+	{ "timeout", 0, N_("SECONDS"), OPTION_TEXT, OPTION_AT(given[1].text),
+	  N_("restore: time for the guest to answer (600)"), NULL },
+	{ "dry-run", 'n', NULL, OPTION_FLAG, OPTION_AT(dry), N_("restore: only preview it"), NULL },
 	OPT_JSON, OPT_VERBOSE,
 	{ 0 },
 };

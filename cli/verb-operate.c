@@ -54,6 +54,10 @@ ended(void *ctx, int code)
 	x->code = code;
 	actionout_bar_clear(&x->loop.out);
 	loop_stop(x->s->ws.loop);
+	if (x->s->o->json)
+		actionout_backups(x->op->backups.at, x->op->backups.n);
+	else if (code && x->op->acted)
+		advice_print(stdout, str_text(&x->op->done));
 	if (code)
 		failure_print(x);
 	if (x->is_part)
@@ -120,9 +124,9 @@ ends_with_value(const struct options *o, const struct model *m)
 }
 
 static int
-request_read(struct action_request *r, const struct session *s, struct err *err)
+request_read(struct action_request *r, const struct session *s, const struct options *o,
+	     struct err *err)
 {
-	const struct options *o = s->o;
 	size_t end = o->words.n - ends_with_value(o, &s->ws.model);
 
 	*r = (struct action_request){ .type = o->action, .dry = o->dry };
@@ -148,11 +152,24 @@ action_run(struct session *s, const struct options *o)
 	struct action_request request;
 	struct err err = { 0 };
 
-	if (request_read(&request, s, &err)) {
+	if (request_read(&request, s, o, &err)) {
 		err_print(&err);
 		return EXIT_INPUT;
 	}
-	return actionout_can_ask(o, o->action->name) ? operate_run(s, &request, false) : EXIT_INPUT;
+	if (!request_variant(&request)->only_reads && !actionout_can_ask(o, o->action->name))
+		return EXIT_INPUT;
+	return operate_run(s, &request, false);
+}
+
+int
+operate_command(struct session *s, const struct action_type *type, const char *vm)
+{
+	const char *words[] = { s->ws.path, vm };
+	struct options o = *s->o;
+
+	o.action = type;
+	o.words = (struct words){ .at = words, .n = vm ? 2 : 1 };
+	return action_run(s, &o);
 }
 
 static const struct option_row common_options[] = {

@@ -89,7 +89,8 @@ verbs(void)
 	for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++) {
 		vec_push(&all, fixed[i]);
 		for (size_t k = 0; fixed[i] == &verb_status && action_types[k]; k++)
-			vec_push(&all, verb_of_action(action_types[k]));
+			if (!action_types[k]->command)
+				vec_push(&all, verb_of_action(action_types[k]));
 	}
 	return all.at;
 }

@@ -259,10 +259,14 @@ simaction_check(struct exec *e, const struct task *t)
 {
 	bool pending = moves_pending(e, t);
 
+	if (!strcmp(t->step->chapter->id, "backup"))
+		return simvmbackup_check(e, t);
 	if (simupdate_has(t))
 		return simupdate_check(e, t);
-	if (t->step->sim_rows && word_in(t->step->sim_rows, "status"))
+	if (t->step->sim_rows && word_in(t->step->sim_rows, "status")) {
 		simupdate_status(e);
+		simvmbackup_status(e);
+	}
 	if (t->step->sim_rows && word_in(t->step->sim_rows, "backup"))
 		simbackup_rows(e);
 	if (t->step->sim_rows)
@@ -292,6 +296,10 @@ simaction_apply(struct exec *e)
 	struct move m;
 
 	simcluster_init(&c, s);
+	if (!strcmp(t->step->chapter->id, "backup")) {
+		simvmbackup_apply(e, t);
+		return;
+	}
 	if (simupdate_has(t))
 		simupdate_apply(e, t);
 	sets_each(e, t, true);

@@ -150,6 +150,11 @@ void simupdate_status(struct exec *e);
 /* simbackup.c: "[sim] rows = backup" */
 void simbackup_rows(struct exec *e);
 
+/* simvmbackup.c: the steps of the chapter "backup", and the status rows of VM backups */
+bool simvmbackup_check(struct exec *e, const struct task *t);
+void simvmbackup_apply(struct exec *e, const struct task *t);
+void simvmbackup_status(struct exec *e);
+
 /* simstatus.c */
 /* Prints what "[sim] rows" names. */
 void simstatus_rows(struct exec *e, const struct task *t);

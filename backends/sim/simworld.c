@@ -360,6 +360,8 @@ world_load_line(struct sim_world *w, char *line)
 					     "setting\t", "standby\t", "stopped\t",
 					     "down\t", "outside\t", "halted\t",
 					     "alone\t", "poweroff\t", "home\t",
+					     "cd\t", "iso\t", "vmbackup\t", "drilled\t",
+					     "jobfails\t", "jobresult\t",
 					     "version\t", "memory\t", "event\t",
 					     "mark\t", "row\t", "applied\t", "booted\t",
 					     "unreachable\t", "guest\t", "paused\t", "lost\t",

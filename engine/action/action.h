@@ -13,6 +13,9 @@ enum action_value { VALUE_NONE, VALUE_NODE, VALUE_SECONDS, VALUE_TEXT };
 struct action_type;
 struct operation;
 
+/* Takes the rows of a step. Returns 0, or an error that it has put in op->err. */
+typedef int (*action_read_fn)(struct operation *op, const struct step_row *rows, size_t n);
+
 struct action_option {
 	const char *name; /* NULL ends the list */
 	enum action_value value;
@@ -50,6 +53,8 @@ struct action_menu {
 struct action_type {
 	const char *name;   /* the command */
 	const char *help;   /* N_() */
+	/* For an action whose command is written by hand, and takes --vm=VM: "drill restore". */
+	const char *command;
 	const char *button; /* N_() */
 	enum action_object object;
 	struct action_option options[ACTION_OPTIONS_MAX + 1];
@@ -59,10 +64,16 @@ struct action_type {
 	bool places_vms; /* the nodes are asked what each VM needs */
 	bool whatif;     /* the check of its first step tells what the cluster would do */
 	bool typed;      /* the object's name has to be typed. The cluster's covers every guest */
+	bool only_reads; /* it ends after propose(), and needs neither a question nor the lock */
 	bool urgent;     /* faults of the admin host's own files do not stop it */
 
 	/* Optional. Before any machine is contacted: 0 or E_INPUT. */
 	int (*validate)(const struct model *m, const struct action_request *r, struct err *err);
+	/* Optional. A check that runs after propose(), which is then called again. */
+	struct {
+		const char *step;
+		action_read_fn read;
+	} survey;
 	/* Sets the title, the steps and the effects from op->status. 0, or operation_refuse(). */
 	int (*propose)(struct operation *op);
 	/* The rest is optional. After the what-if; returns likewise. */

@@ -14,6 +14,7 @@ enum {
 	AFTER_MOVE_MS = 20 * 1000,
 	AFTER_BOOT_MS = 120 * 1000,
 	STEP_MIN_MS = 20 * 1000, /* that a step gets, even after the deadline */
+	UNREACHED_MS = 60 * 1000, CHECK_MAX_MS = 300 * 1000, /* of a survey, or a look at a job */
 	STEADY = 3, /* answers in a row */
 };
 
@@ -117,8 +118,30 @@ step_run(struct operation *op, enum run_mode mode, void (*done)(void *ctx, int c
 		.done = done,
 		.ctx = op,
 	};
+	if (step->vm)
+		spec.args.vm = step->vm;
 	if (op->deadline_ms)
 		step_limit(op, &spec);
+	op->run = steprun_start(&front, &spec);
+}
+
+/* A check for the current step's VM. */
+static void
+check_run(struct operation *op, const char *id, void (*done)(void *ctx, int code))
+{
+	const struct action_front front = dialogue_front(&op->dialogue, false);
+	struct steprun_spec spec = {
+		.step = id, .args = { .vm = operation_step_vm(op), .away = str_text(&op->away) },
+		.mode = MODE_CHECK, .silent_ms = CHECK_MAX_MS, .limit_ms = CHECK_MAX_MS,
+		.done = done, .ctx = op,
+	};
+
+	if (op->following) {
+		spec.args.node = op->job_node;
+		spec.args.option = op->steps.at[op->step].option;
+		spec.silent_ms = UNREACHED_MS;
+	}
+	op->run = steprun_free(op->run);
 	op->run = steprun_start(&front, &spec);
 }
 
@@ -211,6 +234,82 @@ settle(void *ctx)
 		status_run(op, false, last_status_done);
 }
 
+/* ---- a step that starts a job ---- */
+
+static void
+lock_regain(void *ctx)
+{
+	struct operation *op = ctx;
+	bool needed = op->lock_lent && op->step < op->steps.n && !op->stopping;
+	int code = needed ? workspace_lock(op->front.ws, &op->err) : 0;
+
+	if (code && code != E_BUSY) {
+		end(op, EXIT_FAILED);
+		return;
+	}
+	op->err = (struct err){ 0 };
+	if (code)
+		op->dialogue.timer = loop_timer_add(loop_of(op), POLL_MS, lock_regain, op);
+	else
+		step_next(op);
+}
+
+static void
+job_ended(struct operation *op, int code)
+{
+	op->following = false;
+	if (code && (!op->steps.at[op->step].optional || op->stopping)) {
+		end(op, code);
+		return;
+	}
+	if (code)
+		operation_undone(op, _("%s: %s. %s"), operation_step_vm(op), op->err.what,
+				 op->err.hint);
+	op->step++;
+	lock_regain(op);
+}
+
+static void
+job_checked(void *ctx, int code)
+{
+	struct operation *op = ctx;
+	const struct operation_step *step = &op->steps.at[op->step];
+
+	if (!code) {
+		code = step->read(op, op->run->rows.at, op->run->rows.n);
+		job_ended(op, code ? EXIT_FAILED : EXIT_DONE);
+	} else if (op->stopping) {
+		operation_undone(op, _("The job goes on. To end it, run 'bascule-job cancel %s' on "
+				       "%s."), operation_step_vm(op), op->job_node);
+		job_ended(op, EXIT_STOPPED);
+	} else if (code == EXIT_TODO) {
+		check_run(op, step->follow, job_checked);
+	} else {
+		err_set(&op->err, E_STEP, _("the result of the job on %s is unknown: %s"),
+			op->job_node, op->run->err.code ? op->run->err.what : _("no answer in time"));
+		job_ended(op, EXIT_UNTOLD);
+	}
+}
+
+/* A job may take hours, during which a drain or a shutdown has to get through. */
+static void
+job_started(void *ctx, int code)
+{
+	struct operation *op = ctx;
+
+	op->acted |= op->run->err.code != E_BUSY;
+	if (code || !op->run->rows.n) {
+		op->err = op->run->err;
+		job_ended(op, op->acted ? EXIT_FAILED : EXIT_TODO);
+		return;
+	}
+	str_put(op->job_node, sizeof op->job_node, op->run->rows.at[0].node->name);
+	op->lock_lent |= op->front.ws->lock >= 0;
+	workspace_unlock(op->front.ws);
+	op->following = true;
+	job_checked(op, EXIT_TODO);
+}
+
 /* ---- the change ---- */
 
 static void
@@ -248,7 +347,7 @@ static void
 step_next(struct operation *op)
 {
 	if (op->step < op->steps.n && !op->steps.at[op->step].finally && !op->stopping) {
-		step_run(op, MODE_APPLY, step_ended);
+		step_run(op, MODE_APPLY, op->steps.at[op->step].follow ? job_started : step_ended);
 		return;
 	}
 	op->since_ms = loop_now_ms(loop_of(op));
@@ -393,6 +492,22 @@ whatif_ended(void *ctx, int code)
 }
 
 static void
+survey_ended(void *ctx, int code)
+{
+	struct operation *op = ctx;
+
+	if (code || op->stopping)
+		end_as_run(op, op->stopping ? EXIT_STOPPED : code);
+	else if (op->type->survey.read(op, op->run->rows.at, op->run->rows.n) ||
+		 operation_propose(op))
+		end(op, EXIT_TODO);
+	else if (op->type->only_reads)
+		end(op, EXIT_DONE);
+	else
+		whatif_known(op);
+}
+
+static void
 first_status_done(void *ctx, int code)
 {
 	struct operation *op = ctx;
@@ -406,6 +521,8 @@ first_status_done(void *ctx, int code)
 		end(op, op->status->viewer ? EXIT_TODO : EXIT_UNTOLD);
 	} else if (op->needless) {
 		end(op, EXIT_DONE);
+	} else if (op->type->survey.step) {
+		check_run(op, op->type->survey.step, survey_ended);
 	} else if (op->type->whatif) {
 		step_run(op, MODE_CHECK, whatif_ended);
 	} else {
@@ -428,8 +545,9 @@ operation_new(const struct action_request *request)
 	struct operation *op = xcalloc(1, sizeof *op);
 
 	op->request = *request;
+	op->arena = arena_new();
 	op->type = request_variant(request);
-	op->title = op->notes = op->rows = op->undone = STR_INIT(TEXT_MAX);
+	op->title = op->notes = op->rows = op->undone = op->done = STR_INIT(TEXT_MAX);
 	op->objects = op->vms = op->moves = op->approved = op->away = STR_INIT(TEXT_MAX);
 	request_objects_add(&op->objects, request);
 	return op;
@@ -463,7 +581,7 @@ operation_stop(struct operation *op, bool at_once)
 	if (probing)
 		end(op, EXIT_STOPPED);
 	else if (op->run && !op->dialogue.ended)
-		steprun_stop(op->run, at_once);
+		steprun_stop(op->run, at_once || op->following);
 }
 
 struct operation *
@@ -483,6 +601,9 @@ operation_free(struct operation *op)
 	str_done(&op->notes);
 	str_done(&op->rows);
 	str_done(&op->undone);
+	str_done(&op->done);
+	vec_free(&op->backups);
+	arena_free(op->arena);
 	str_done(&op->objects);
 	str_done(&op->vms);
 	str_done(&op->moves);

@@ -4,6 +4,7 @@
 #define ENGINE_ACTION_FLOW_H
 
 #include "engine/action/action.h"
+#include "engine/action/backup.h"
 #include "engine/action/dialogue.h"
 #include "engine/drill/downtime.h"
 #include "engine/failover/failover.h"
@@ -27,6 +28,12 @@ struct operation_step {
 	 * function edits its section, and then the cluster file is written (filechange.c). */
 	void (*edit)(struct vm *vm);
 	const char *also;
+	const char *vm; /* action.vm; NULL = the request's */
+	bool optional;  /* its failure is noted, and the next step runs */
+	/* For a step that only starts a job, and prints a row on the job's node. This check is
+	 * repeated there, without any lock, while it returns 7. read() then gets its rows. */
+	const char *follow;
+	action_read_fn read;
 	/* For a last step after which the nodes no longer answer. The cluster is read and the
 	 * action verified before it, and this function may then add machines to op->away. */
 	void (*finally)(struct operation *op);
@@ -53,6 +60,10 @@ struct operation {
 	int64_t deadline_ms;     /* from the start; until then, errors do not end it. 0 = none */
 	struct str away;         /* machines that are not contacted, each with a blank after it */
 	struct str undone;       /* lines: what has failed, or is left to do */
+	struct str done;         /* lines for the result */
+	struct arena *arena;     /* for the texts of its steps */
+	char job_node[NAME_SIZE];      /* of the last job that was followed */
+	VEC(struct vm_backup) backups; /* that it has listed, chosen or taken */
 
 	/* Private. */
 	struct action_front front;
@@ -66,6 +77,7 @@ struct operation {
 	char seconds[24];
 	int64_t began_ms, since_ms;
 	bool stopping;
+	bool following, lock_lent;
 	int code;
 };
 
@@ -102,6 +114,8 @@ const struct status_vm *operation_vm(const struct operation *op);
 bool operation_is_for(const struct operation *op, const struct status_vm *v);
 const struct status_node *operation_node(const struct operation *op);
 struct operation_step *operation_step_add(struct operation *op, const char *id);
+/* The name of the VM that the current step is for. */
+const char *operation_step_vm(const struct operation *op);
 void operation_effect_add(struct operation *op, struct effect e);
 bool operation_affects(const struct operation *op, const struct status_vm *v);
 /* The best other node for the VM, where it may not fit; NULL if there is none at all. */
@@ -113,6 +127,7 @@ int operation_refuse(struct operation *op, const char *hint, const char *fmt, ..
 	__attribute__((format(printf, 3, 4)));
 /* Each adds a sentence as a line. */
 #define operation_note(op, ...) (str_addf(&(op)->notes, __VA_ARGS__), str_addc(&(op)->notes, '\n'))
+#define operation_done(op, ...) (str_addf(&(op)->done, __VA_ARGS__), str_addc(&(op)->done, '\n'))
 #define operation_undone(op, ...) \
 	(str_addf(&(op)->undone, __VA_ARGS__), str_addc(&(op)->undone, '\n'))
 

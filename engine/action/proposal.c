@@ -49,6 +49,14 @@ operation_step_add(struct operation *op, const char *id)
 	return &op->steps.at[op->steps.n - 1];
 }
 
+const char *
+operation_step_vm(const struct operation *op)
+{
+	const char *vm = op->step < op->steps.n ? op->steps.at[op->step].vm : NULL;
+
+	return vm ? vm : op->request.object;
+}
+
 /* ---- effects and room ---- */
 
 /* A node on which this migration would be refused is the last choice. */
@@ -291,6 +299,7 @@ operation_result_add(struct str *out, const struct operation *op)
 	}
 	vec_each(e, &op->effects)
 		effect_outcome_add(out, e, op->status);
+	str_add(out, str_text(&op->done));
 	if (op->type->result_add) {
 		op->type->result_add(out, op);
 		str_addc(out, '\n');

@@ -148,6 +148,9 @@ value_check(const struct model *m, const struct action_option *o, const char *va
 {
 	uint64_t seconds;
 
+	for (const char *c = value; o->value == VALUE_TEXT && *c; c++)
+		if ((unsigned char)*c < ' ')
+			return err_set(err, E_INPUT, _("--%s has a control character"), o->name);
 	if (o->value == VALUE_NODE)
 		return name_check(m, false, value, err);
 	if (o->value == VALUE_SECONDS &&
@@ -263,9 +266,13 @@ void
 request_command_add(struct str *out, const struct action_request *r, const struct workspace *ws)
 {
 	char name[NAME_SIZE];
+	const char *command = r->type->command ? r->type->command : r->type->name;
+	int first = (int)strcspn(command, " ");
 
-	str_addf(out, "bascule %s", r->type->name);
+	str_addf(out, "bascule %.*s", first, command);
 	shell_word_add(out, ws->path);
+	if (r->type->command)
+		str_addf(out, "%s --vm", command + first);
 	for (size_t i = 0; object_get(r, i, name); i++)
 		shell_word_add(out, name);
 	options_add(out, r, false);

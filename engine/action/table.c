@@ -8,6 +8,9 @@
 	X(start) \
 	X(stop) \
 	X(restart) \
+	X(backup) \
+	X(restore) \
+	X(restore_drill) \
 	X(drain) \
 	X(resume) \
 	X(shutdown) \
@@ -57,6 +60,8 @@ action_usage_add(struct str *out)
 	for (const struct action_type *const *t = action_types; *t; t++) {
 		const struct action_option *o = request_positional(*t);
 
+		if ((*t)->command)
+			continue;
 		str_addf(out, "%s%s", t == action_types ? "" : ", ", (*t)->name);
 		if ((*t)->object != OBJECT_CLUSTER)
 			str_addf(out, " %s", (*t)->object == OBJECT_VM ? "VM" : _("NODE"));

@@ -94,12 +94,18 @@ secret_tell(const struct run *r, const char *name, struct str *out)
 		str_addf(out, _("CHAP password that the nodes use to log in to the iSCSI target %s "
 				"(%s). For a new target, this sets the password."),
 			 name + 5, name);
+	else if (str_starts(name, "backup."))
+		str_addf(out, _("Password that encrypts the backups (%s). Keep a copy outside the "
+				"cluster: no backup can be read without it."),
+			 name);
 	else
 		str_addf(out, _("Password for '%s'."), name);
 	str_add(out, "\n\n");
 	if (str_starts(name, "fence."))
 		str_add(out, _("It is stored on the nodes for fencing, readable only by root, and "
 			       "is never logged."));
+	else if (str_starts(name, "backup."))
+		str_add(out, _("It is stored on the nodes, readable only by root."));
 	else
 		str_add(out, _("It is not written to any file or log."));
 	if (r->opts.world == WORLD_SIMULATED)

@@ -11,6 +11,7 @@ import machines
 from machines import LIVE
 
 FILE = LIVE / 'first/bed.ini'
+SECRETS = LIVE / 'secrets'
 
 
 class Command:
@@ -45,6 +46,10 @@ class Command:
                 arguments = [*arguments, '--confirm=bed']
             case 'update':
                 publish_update()
+            case 'apply' if arguments[:1] and arguments[0].startswith('--only'):
+                SECRETS.touch(0o600)
+                SECRETS.write_text('backup.password = only-for-the-bed\n')
+                arguments = [*arguments, '--confirm=bed', f'--secrets={SECRETS}']
             case 'apply':
                 for change in arguments:
                     edit(*change.split(':'))

@@ -1,6 +1,7 @@
 """Fixed cases, one for each known way to go wrong. Each starts on three healthy nodes, and every step is judged."""
 import itertools
 
+import backups
 from admin import FILE, Command
 from machines import LIVE, on, processes, read
 from observe import qemus
@@ -14,6 +15,10 @@ QUICK = ('drain', 'slow-move', 'libvirt-down', 'heartbeat-down', 'paused', 'unma
 def case(function):
     CASES[function.__name__.replace('_', '-')] = function
     return function
+
+
+for backup_case in backups.ALL:
+    case(backup_case)
 
 
 def other_node(run, *taken):

@@ -235,6 +235,39 @@ status_fit()
 	EOF
 }
 
+# ---- backups ----
+
+# A backup counts as missed an hour after it was to begin. A VM without any counts from when it got its settings.
+status_backups_read()
+{
+	status_slot=$(date -d "$backup_at" +%s) && status_now=$(date +%s) || return
+	while [ $((status_slot + 3600)) -gt "$status_now" ]; do
+		status_slot=$((status_slot - 86400))
+	done
+	for status_file; do
+		status_id=${status_file##*/}
+		for status_point in "$hypervisor_path/$status_id" "$hypervisor_path"-*/"$status_id"; do
+			[ -d "$status_point" ] || continue
+			read -r status_last status_drill line <"$status_point/backup.last" ||
+				status_last=0 status_drill=0 line=
+			status_since=$status_last
+			[ "$status_last" != 0 ] || status_since=$(stat -c %Y "$status_file")
+			status_record backup "vm-$status_id" "$status_last" "$status_drill" \
+				$(((status_slot - status_since + 86399) / 86400)) "$line"
+		done
+	done
+}
+
+status_backups()
+{
+	set -- /etc/bascule/backup/vms/*
+	[ -e "$1" ] && [ -s /etc/bascule/backup/password ] || return 0
+	for status_file; do
+		row backup "vm-${status_file##*/}"
+	done
+	status_bounded backups $status_storage_seconds status_backups_read "$@" &
+}
+
 # ---- the scheduler ----
 
 # Reads $status_gaps, the lines "RESOURCE<tab>LUN" of shared file systems that this node has not mounted. Such a LUN
@@ -368,6 +401,7 @@ check()
 	echo >$status_folder/writable || return
 	status_libvirt &
 	status_jobs
+	status_backups
 	if cluster_up; then
 		status_runs=1
 		status_luns

@@ -1,0 +1,48 @@
+/* What backup, restore and the restore drill share (docs/dev/backups.md). */
+#ifndef ENGINE_ACTION_BACKUP_H
+#define ENGINE_ACTION_BACKUP_H
+
+#include "engine/action/action.h"
+
+/* A job on a VM's disks needs only that VM's node and storage. */
+#define TOLERANCE_BACKUP(repaired) \
+	{ .anywhere = TROUBLES_DEGRADED | TROUBLES_UNFIT_NODE | TROUBLES_IDLE_VM | TROUBLE(OTHER), \
+	  .elsewhere = TROUBLES_LOCAL | TROUBLE(VM_TWICE), .repairs = (repaired), .motion = true }
+
+struct vm_backup {
+	char vm[NAME_SIZE], id[NAME_SIZE], label[PATH_SIZE];
+	char consistency[NAME_SIZE]; /* frozen, crash or stopped */
+	int64_t at_s;
+	uint64_t bytes, memory_bytes;
+	bool drilled;
+	int64_t restore_ms, boot_ms; /* of the drill that has just passed, or 0 */
+};
+
+struct operation_step;
+
+extern const struct action_type action_backup, action_backup_all, action_restore_drill;
+
+/* For `validate`: the platform and the cluster file allow backups. */
+int backup_validate(const struct model *m, const struct action_request *r, struct err *err);
+/* True if the VM of the menu's row can be backed up. */
+bool backup_is_offered(const struct action_menu *menu);
+
+/* Adds the backups in the rows to op->backups. Returns 0. */
+int backups_read(struct operation *op, const struct step_row *rows, size_t n);
+/* For `survey`: leaves the backup that --from names, or the newest, in op->backups, or refuses. */
+int backup_choose(struct operation *op, const struct step_row *rows, size_t n);
+/* That backup; an empty one before the survey. */
+const struct vm_backup *backup_chosen(const struct operation *op);
+/* "20261230-020000 (30 h old, crash-consistent, 4.0 GiB)". It lives as long as the operation. */
+const char *backup_describe(struct operation *op, const struct vm_backup *b);
+const char *backup_consistency_word(const struct vm_backup *b);
+uint64_t backup_number(const char *text); /* 0 if it is none */
+
+/* Adds a step that runs a task of the nodes' program on the VM's node. `second` may be NULL. */
+struct operation_step *backup_job_add(struct operation *op, const char *task, const char *first,
+				      const char *second);
+/* The row "ok FIELD…" of a job. Otherwise NULL, with the reason and the way out in op->err. */
+const struct step_row *backup_job_result(struct operation *op, const struct step_row *rows,
+					 size_t n);
+
+#endif

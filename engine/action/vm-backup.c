@@ -1,0 +1,96 @@
+/* backup --vm=VM and backup --all-vms: backups now, one VM after the other. */
+#include <string.h>
+#include "base/nls.h"
+#include "engine/action/flow.h"
+#include "engine/model/backup.h"
+
+enum { TEXT_MAX = 256 };
+
+/* A label travels as a field of a row, where "-" means none. */
+static int
+label_validate(const struct model *m, const struct action_request *r, struct err *err)
+{
+	if (backup_validate(m, r, err))
+		return E_INPUT;
+	if (strcmp(request_get(r, "label"), "-") != 0)
+		return 0;
+	return err_set(err, E_INPUT, _("'-' cannot be a label"));
+}
+
+static int
+taken(struct operation *op, const struct step_row *rows, size_t n)
+{
+	const struct step_row *row = backup_job_result(op, rows, n);
+	CLEAN_STR size = STR_INIT(TEXT_MAX), added = STR_INIT(TEXT_MAX);
+
+	if (!row)
+		return E_STEP;
+	backups_read(op, row, 1);
+	const struct vm_backup *b = &op->backups.at[op->backups.n - 1];
+
+	status_size_add(&size, b->bytes);
+	status_size_add(&added, backup_number(row->field[7]));
+	operation_done(op, _("%s is backed up as %s (%s): %s read, %s new."), b->vm, b->id,
+		       backup_consistency_word(b), size.s, added.s);
+	return 0;
+}
+
+static int
+backup_propose(struct operation *op)
+{
+	const char *label = request_get(&op->request, "label");
+	const struct model *m = op->status->model;
+	bool all = op->type == &action_backup_all;
+	const struct status_vm *v;
+
+	vec_each(v, &op->status->vms) {
+		if (all ? !backup_covers(m, v->vm) : !operation_is_for(op, v))
+			continue;
+		struct operation_step *step = backup_job_add(op, "backup", label, NULL);
+
+		step->vm = v->vm->name;
+		step->read = taken;
+		step->optional = all;
+		operation_note(op, _("%s will be backed up to %s, without downtime."), v->name,
+			       m->backup.repository);
+	}
+	if (!op->steps.n)
+		return operation_refuse(op, _("Name one with --vm=VM."),
+					_("no VM of the cluster file has scheduled backups"));
+	if (*label)
+		operation_note(op, _("A backup with a label is never deleted automatically."));
+	if (all)
+		str_add(&op->title, _("Back up all VMs?"));
+	else
+		str_addf(&op->title, _("Back up %s?"), op->request.object);
+	return 0;
+}
+
+static void
+backup_offer(struct action_menu *menu)
+{
+	if (backup_is_offered(menu))
+		action_offer(menu, true, _("Back up the VM now"));
+}
+
+const struct action_type action_backup = {
+	.name = "backup",
+	.command = "backup",
+	.button = N_("Back it up"),
+	.object = OBJECT_VM,
+	.options = { { .name = "label", .value = VALUE_TEXT } },
+	.tolerates = TOLERANCE_BACKUP(0),
+	.validate = label_validate,
+	.propose = backup_propose,
+	.offer = backup_offer,
+};
+
+/* The trouble of one VM does not keep the others from being backed up. */
+const struct action_type action_backup_all = {
+	.name = "backup",
+	.object = OBJECT_CLUSTER,
+	.options = { { .name = "label", .value = VALUE_TEXT } },
+	.tolerates = TOLERANCE_BACKUP(0),
+	.validate = label_validate,
+	.propose = backup_propose,
+};

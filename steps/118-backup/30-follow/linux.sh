@@ -1,0 +1,16 @@
+follow_runs() { unit_has_process "$1" || systemctl --quiet is-active "$1"; }
+
+follow_ended()
+{
+	[ ! -e "$follow_folder/result" ] && follow_runs "bascule-backup-$action_option" || return 0
+	! first_line "$follow_folder/progress" || progress "${line% *}" "${line#* }" bytes
+	return 1
+}
+
+check()
+{
+	follow_folder=$backup_requests/$action_option
+	until_clock 60 follow_ended || todo running "$vm_name" || return
+	first_line "$follow_folder/result" || fail lost "$vm_name" "$node_name" || return
+	backup_row "$line"
+}

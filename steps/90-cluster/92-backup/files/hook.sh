@@ -1,0 +1,7 @@
+#!/bin/sh
+# Written by bascule (cluster/backup).
+# Completes an interrupted restore before the VM starts, so that it never sees disks of two dates. The two folders are
+# tested in the order in which they come to exist.
+[ "$1" = pre-start ] && [ -n "$3" ] || exit 0
+[ -d "$3/restore.part" ] || [ -d "$3/restore.ready" ] || exit 0
+exec /usr/local/sbin/bascule-backup swap "$2" "$3"

@@ -1,0 +1,168 @@
+"""The settings of this node, its VMs, and the record of each VM's last backup."""
+import os
+import re
+import shutil
+import subprocess
+import time
+from dataclasses import dataclass, field
+from pathlib import Path
+from xml.etree import ElementTree
+
+ROOT = Path(os.environ.get('BASCULE_BACKUP_ROOT', '/'))  # for tests
+SETTINGS = ROOT / 'etc/bascule/backup'
+RUN = ROOT / 'run/bascule-backup'
+PROGRAM = '/usr/local/sbin/bascule-backup'
+MIB = 1 << 20
+DAY = 24 * 60 * 60
+
+
+class Failure(Exception):
+    """The kind selects the advice that the admin host adds to the text."""
+
+    def __init__(self, text: str, kind: str = 'other') -> None:
+        super().__init__(' '.join(text.split())[:400].rstrip('.'))
+        self.kind = kind
+
+
+def run(*command: str | Path, seconds: float = 120) -> str:
+    try:
+        done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, errors='replace', timeout=seconds)
+    except subprocess.TimeoutExpired:
+        raise Failure(f'{command[0]} {command[1]} did not end within {seconds} s') from None
+    if done.returncode:
+        raise Failure(f'{command[0]} {command[1]}: {done.stderr}')
+    return done.stdout
+
+
+def succeeds(*command: str | Path, seconds: float = 120) -> bool:
+    try:
+        run(*command, seconds=seconds)
+    except Failure:
+        return False
+    return True
+
+
+def read(path: Path) -> str:
+    """A missing file is empty."""
+    try:
+        return path.read_text(errors='replace')
+    except FileNotFoundError:
+        return ''
+
+
+def replace(path: Path, text: str) -> None:
+    part = path.with_name(path.name + '.part')
+    part.write_text(text)
+    sync(part)
+    part.replace(path)
+
+
+def sync(*paths: Path) -> None:
+    for path in paths:
+        descriptor = os.open(path, os.O_RDONLY)
+        try:
+            os.fsync(descriptor)
+        finally:
+            os.close(descriptor)
+
+
+def remove(path: Path) -> None:
+    if path.is_dir() and not path.is_symlink():
+        shutil.rmtree(path)
+    else:
+        path.unlink(missing_ok=True)
+
+
+def read_settings(path: Path) -> dict[str, str]:
+    return dict(re.findall(r'^(.+?) = ?(.*)$', read(path), re.MULTILINE))
+
+
+def setting(key: str) -> str:
+    return read_settings(SETTINGS / 'settings').get(key, '')
+
+
+def domains() -> list[str]:
+    return sorted(path.name for path in (SETTINGS / 'vms').iterdir() if not path.suffix)
+
+
+def section(domain: str) -> dict[str, str]:
+    """The VM's section of the cluster file."""
+    return read_settings(SETTINGS / 'vms' / domain)
+
+
+def size_bytes(text: str) -> int:
+    number, _, unit = text.partition(' ')
+    return int(number) << 10 * 'BKMGTP'.index(unit[:1] or 'B')
+
+
+def live_status(domain: str) -> ElementTree.Element | None:
+    """libvirt's status file of a domain that runs on this node."""
+    folder = ROOT / 'run/libvirt/qemu'
+    pid, status = read(folder / f'{domain}.pid').strip(), read(folder / f'{domain}.xml')
+    return ElementTree.fromstring(status) if pid and status and Path('/proc', pid).exists() else None
+
+
+def attribute(element: ElementTree.Element, path: str, name: str) -> str:
+    found = element.find(path)
+    return '' if found is None else found.get(name, '')
+
+
+def free_bytes(folder: Path) -> int:
+    return shutil.disk_usage(folder).free
+
+
+def reserved_bytes(lun: Path) -> int:
+    """What the VMs on this LUN may still need: the holes of their disks, and their saved memory."""
+    total = 0
+    for domain in domains():
+        folder, settings = lun / domain, section(domain)
+        if not folder.is_dir() or folder.is_symlink():
+            continue
+        for disk in *folder.glob('disk*.img'), *folder.glob('disk.*.raw'):
+            total += max(0, disk.stat().st_size - disk.stat().st_blocks * 512)
+        if settings.get('offline_action') == 'save' and not (folder / f'{domain}.state').exists():
+            total += size_bytes(settings['memory'])
+    return total
+
+
+def require_room(folder: Path, needed_bytes: int) -> None:
+    missing = needed_bytes - free_bytes(folder)
+    if missing > 0:
+        raise Failure(f'{folder} needs {missing // MIB + 1} MiB more free space', 'room')
+
+
+@dataclass
+class Job:
+    domain: str
+    folder: Path
+    token: str
+    total_bytes: int = 0
+    done_bytes: int = 0
+    reported: float = field(default=0, init=False)
+
+    def report_progress(self) -> None:
+        if time.monotonic() - self.reported < 1:
+            return
+        self.reported = time.monotonic()
+        replace(RUN / self.token / 'progress', f'{self.done_bytes} {self.total_bytes}\n')
+        Path(os.environ['JOB_PROGRESS']).write_text(f'{100 * self.done_bytes // max(self.total_bytes, 1)}\n')
+
+    def require_valid(self) -> None:
+        if not succeeds('bascule-job', 'valid', self.domain):
+            raise Failure('the VM was started meanwhile', 'cancelled')
+
+
+@dataclass
+class Record:
+    """The file backup.last in the VM's folder. `status` reads it, and so never waits for the repository."""
+    backup_time: int = 0
+    drill_time: int = 0
+    error: str = ''
+
+    @classmethod
+    def load(cls, folder: Path) -> 'Record':
+        found = re.match(r'(\d+) (\d+) (.*)', read(folder / 'backup.last'))
+        return cls(int(found[1]), int(found[2]), found[3]) if found else cls()
+
+    def save(self, folder: Path) -> None:
+        replace(folder / 'backup.last', f'{self.backup_time} {self.drill_time} {self.error}\n')

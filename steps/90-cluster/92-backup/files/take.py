@@ -1,0 +1,249 @@
+"""Takes a backup. The guest comes first: whatever goes wrong, release() lets it go on."""
+import contextlib
+import fcntl
+import json
+import os
+import re
+import select
+import shutil
+import subprocess
+import tempfile
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+from pathlib import Path
+from xml.etree import ElementTree
+from xml.etree.ElementTree import Element, SubElement
+
+import node
+import repository
+from node import MIB, RUN, Failure, Job, Record, attribute, run, succeeds
+from repository import Backup
+
+SCRATCH = 'backup.scratch'
+POLL_SECONDS = 0.25
+MARGIN_BYTES = 256 * MIB  # more than a guest overwrites between two polls
+STALL_SECONDS = 600
+SMALL_BYTES = 256 * MIB
+NOT_BACKED_UP = re.compile(r'.*\.(img|raw|iso|part|previous|new|moved|before(\.\d+)?|state(\.\w+)?)|job|manifest\.json|'
+                           r'backup\.(last|scratch)|restore\.(ready|drill)')
+
+
+@dataclass
+class Disk:
+    file: str
+    target: str
+    source: str  # for nbdcopy
+    size_bytes: int
+
+
+def disks_of(definition: Element, folder: Path) -> list[Disk]:
+    """The disks that the guest can write to."""
+    disks = []
+    for disk in definition.findall('devices/disk'):
+        path, target = Path(attribute(disk, 'source', 'file')), attribute(disk, 'target', 'dev')
+        if disk.get('device') in ('cdrom', 'floppy') or path.name == 'disk.seed':
+            continue
+        if path.parent.resolve() != folder.resolve() or attribute(disk, 'driver', 'type') not in ('raw', ''):
+            raise Failure(f'the disk {target} is not a raw file in {folder}')
+        disks.append(Disk(path.name, target, str(path), path.stat().st_size))
+    if not disks:
+        raise Failure('the VM has no disk')
+    return disks
+
+
+def copy_small_files(job: Job, disks: list[Disk], destination: Path) -> None:
+    destination.mkdir()
+    for path in job.folder.iterdir():
+        if NOT_BACKED_UP.fullmatch(path.name) or path.name in (disk.file for disk in disks):
+            continue
+        if path.name == 'disk.tpm':
+            run('cp', '-aL', path, destination)
+        elif path.is_file() and path.stat().st_size <= SMALL_BYTES:
+            shutil.copy2(path, destination)
+
+
+# ---- the guest ----
+
+def mark(domain: str, what: str) -> Path:
+    """It is set before the request, since libvirt carries out a request whose sender has died."""
+    return RUN / f'{domain}.{what}'
+
+
+def freeze(domain: str, status: Element) -> bool:
+    """Only an agent that can thaw is asked to freeze."""
+    agent = attribute(status, 'domain/devices/channel/target[@name="org.qemu.guest_agent.0"]', 'state')
+    if agent != 'connected' or not succeeds('virsh', 'domfsthaw', domain, seconds=10):
+        return False
+    mark(domain, 'frozen').touch()
+    return succeeds('virsh', 'domfsfreeze', domain, seconds=20)
+
+
+def thaw(domain: str, seconds: int) -> None:
+    if mark(domain, 'frozen').exists() and succeeds('virsh', 'domfsthaw', domain, seconds=seconds):
+        mark(domain, 'frozen').unlink(missing_ok=True)
+
+
+def begin(job: Job, status: Element, disks: list[Disk]) -> str:
+    """Has QEMU serve all disks as they are at this instant. Returns the backup's consistency."""
+    # QEMU may create a socket in its own folder, also under AppArmor.
+    socket = Path(attribute(status, 'libDir', 'path'), 'backup.sock')
+    request = Element('domainbackup', mode='pull')
+    SubElement(request, 'server', transport='unix', socket=str(socket))
+    listed = SubElement(request, 'disks')
+    for disk in disks:
+        entry = SubElement(listed, 'disk', name=disk.target, backup='yes', type='file')
+        SubElement(entry, 'scratch', file=str(job.folder / SCRATCH / f'{disk.target}.qcow2'))
+        disk.source = f'nbd+unix:///{disk.target}?socket={socket}'
+    file = RUN / job.token / 'request.xml'
+    file.write_bytes(ElementTree.tostring(request))
+    if not re.search(r'Job type: *None', run('virsh', 'domjobinfo', job.domain)):
+        raise Failure('libvirt is running another job on the VM', 'busy')
+    frozen = freeze(job.domain, status)
+    mark(job.domain, 'begun').touch()
+    run('virsh', 'backup-begin', job.domain, file, seconds=15 if frozen else 120)
+    thaw(job.domain, 15)
+    if mark(job.domain, 'frozen').exists():
+        raise Failure('the guest agent did not thaw the file systems')
+    for disk in disks:
+        disk.size_bytes = int(run('nbdinfo', '--size', disk.source))
+    return 'frozen' if frozen else 'crash'
+
+
+def is_paused_by_storage(domain: str) -> bool:
+    status = node.live_status(domain)
+    return status is not None and (status.get('state'), status.get('reason')) == ('paused', 'ioerror')
+
+
+def end_libvirt_job(domain: str) -> None:
+    # The job is asked for again, because it may only just have begun.
+    while re.search(r'Operation: *Backup', run('virsh', 'domjobinfo', domain, seconds=15)):
+        run('virsh', 'domjobabort', domain, seconds=15)
+    if is_paused_by_storage(domain):
+        run('virsh', 'resume', domain, seconds=15)
+    mark(domain, 'begun').unlink(missing_ok=True)
+
+
+def release(domain: str, seconds: int) -> bool:
+    """Thaws the guest, ends libvirt's job, and resumes a guest that a full LUN has paused. False if that fails."""
+    deadline = time.monotonic() + seconds
+    marks = mark(domain, 'frozen'), mark(domain, 'begun')
+    while node.live_status(domain) is not None:
+        thaw(domain, 6)
+        if mark(domain, 'begun').exists():
+            with contextlib.suppress(Failure):
+                end_libvirt_job(domain)
+        if not any(path.exists() for path in marks):
+            break
+        if time.monotonic() > deadline:
+            return False
+        time.sleep(1)
+    for path in marks:
+        path.unlink(missing_ok=True)
+    return True
+
+
+# ---- the data ----
+
+def pump(job: Job, source: int, sink: int, watch: Callable[[], None]) -> None:
+    """Moves one pipe into another until either is closed, and calls watch() at each poll."""
+    moved_at = watched_at = time.monotonic()
+    for pipe in source, sink:
+        with contextlib.suppress(PermissionError):
+            fcntl.fcntl(pipe, fcntl.F_SETPIPE_SZ, MIB)
+    while True:
+        now = time.monotonic()
+        if now - watched_at >= POLL_SECONDS:
+            watched_at = now
+            watch()
+            job.report_progress()
+        if now - moved_at > STALL_SECONDS:
+            raise Failure(f'no data could be stored for {STALL_SECONDS} s', 'repository')
+        if select.select([source], [], [], POLL_SECONDS)[0] and select.select([], [sink], [], POLL_SECONDS)[1]:
+            count = os.splice(source, sink, MIB)
+            if not count:
+                return
+            job.done_bytes += count
+            moved_at = now
+
+
+def await_end(process: subprocess.Popen[bytes], watch: Callable[[], None]) -> int:
+    for _ in range(int(STALL_SECONDS / POLL_SECONDS)):
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            return process.wait(POLL_SECONDS)
+        watch()
+    raise Failure(f'no data could be stored for {STALL_SECONDS} s', 'repository')
+
+
+def summary_of(output: str) -> repository.Manifest:
+    return dict(json.loads(output.splitlines()[-1]))
+
+
+def store_disk(job: Job, backup: Backup, disk: Disk, watch: Callable[[], None]) -> repository.Manifest:
+    """restic takes the end of its input for success. So it only gets that end after the whole disk."""
+    store = repository.command(*backup.store_options('disk'), '--stdin', '--stdin-filename', disk.file)
+    expected_bytes = job.done_bytes + disk.size_bytes
+    with contextlib.ExitStack() as stack:
+        output, errors = (stack.enter_context(tempfile.TemporaryFile('w+', dir=RUN)) for _ in range(2))
+        reader = stack.enter_context(subprocess.Popen(['nbdcopy', f'--request-size={MIB}', disk.source, '-'],
+                                                      stdout=subprocess.PIPE, stderr=subprocess.PIPE))
+        stack.callback(reader.kill)
+        writer = stack.enter_context(subprocess.Popen(store, stdin=subprocess.PIPE, stdout=output, stderr=errors))
+        stack.callback(writer.kill)
+        assert reader.stdout and reader.stderr and writer.stdin
+        with contextlib.suppress(BrokenPipeError):
+            pump(job, reader.stdout.fileno(), writer.stdin.fileno(), watch)
+            if reader.wait() or job.done_bytes != expected_bytes:
+                raise Failure(f'{disk.file} could not be read to its end. {os.fsdecode(reader.stderr.read())}')
+        writer.stdin.close()
+        if await_end(writer, watch):
+            errors.seek(0)
+            raise repository.failure(errors.read())
+        output.seek(0)
+        summary = summary_of(output.read())
+    if summary['total_bytes_processed'] != disk.size_bytes:
+        raise Failure(f'restic has stored only a part of {disk.file}', 'repository')
+    return summary
+
+
+def take(job: Job, label: str) -> list[object]:
+    """Returns the backup's row, and how many bytes were new."""
+    status = node.live_status(job.domain)
+    definition = ElementTree.parse(job.folder / f'{job.domain}.xml').getroot() if status is None \
+        else status.findall('domain')[0]
+    disks = disks_of(definition, job.folder)
+    floor_bytes = 0 if status is None else node.reserved_bytes(job.folder.parent) + MARGIN_BYTES
+
+    def watch() -> None:
+        node.require_room(job.folder.parent, floor_bytes)
+        if is_paused_by_storage(job.domain):
+            raise Failure('the VM was paused by an I/O error', 'room')
+
+    watch()
+    (job.folder / SCRATCH).mkdir()
+    (job.folder / SCRATCH).chmod(0o711)
+    backup = Backup(job.domain, time.strftime(repository.ID_FORMAT, time.gmtime()))
+    if status is not None:
+        consistency = begin(job, status, disks)
+    else:  # A saved guest has not unmounted its file systems.
+        consistency = 'crash' if (job.folder / f'{job.domain}.state').exists() else 'stopped'
+    files = job.folder / SCRATCH / 'files'
+    copy_small_files(job, disks, files)
+    job.total_bytes = sum(disk.size_bytes for disk in disks)
+    summaries = [store_disk(job, backup, disk, watch) for disk in disks]
+    release(job.domain, 15)
+    job.require_valid()
+
+    section = node.section(job.domain)
+    manifest = {
+        'version': repository.MANIFEST_VERSION, 'id': backup.id, 'vm': job.domain, 'label': label,
+        'consistency': consistency, 'folder': str(job.folder), 'section': section,
+        'disks': [{'file': disk.file, 'bytes': disk.size_bytes, 'snapshot': summary['snapshot_id']}
+                  for disk, summary in zip(disks, summaries)],
+    }
+    (files / 'manifest.json').write_text(json.dumps(manifest, indent=2) + '\n')
+    backup.tags = {'label': label, 'consistency': consistency, 'bytes': str(job.total_bytes),
+                   'memory': str(node.size_bytes(section['memory']))}
+    repository.restic(*backup.store_options('manifest', **backup.tags), '.', folder=files)
+    Record(backup.time, Record.load(job.folder).drill_time).save(job.folder)
+    return [*backup.fields(), sum(summary['data_added'] for summary in summaries)]
