@@ -4,6 +4,7 @@
 #include <time.h>
 #include "backends/sim/simcluster.h"
 #include "base/wall.h"
+#include "engine/model/networks.h"
 
 enum { ROOT_MIB = 410 * 1024, PROCESSORS = 8, IDLE_LOAD = 15 };
 
@@ -208,7 +209,8 @@ host_rows(struct exec *e, bool member)
 	    (unsigned long long)simcluster_node_bytes(s, e->on->name) >> 20, links - unplugged,
 	    links);
 	ROW(e, "hypervisor\t%s", hypervisor_answers(e) ? "ok" : "silent");
-	if (unplugged && s->model->cluster.platform == PLATFORM_LINUX)
+	if (unplugged && s->model->cluster.platform == PLATFORM_LINUX &&
+	    !networks_fallback(s->model))
 		ROW(e, "local\t%s", "frozen");
 }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <strings.h>
 #include "base/nls.h"
+#include "engine/model/networks.h"
 
 /* ---- the machines and the VM ---- */
 
@@ -133,6 +134,7 @@ sandbox_init(struct sandbox *b, const struct model *m)
 	const struct cluster *c = &m->cluster;
 	*b = (struct sandbox){
 		.vote = *m->quorum.vote != '\0',
+		.tunnel = networks_fallback(m) != NULL,
 		.hyperv = c->platform == PLATFORM_HYPERV,
 	};
 	scene_init(&b->scene, m);

@@ -31,7 +31,7 @@ struct sandbox {
 	struct scene scene;
 	struct failover cluster; /* in full health, and without VMs */
 	struct failover_times times[SCENE_SERVER]; /* of each node */
-	bool vote, hyperv;
+	bool vote, tunnel, hyperv;
 	int owner, witness; /* Hyper-V: the nodes that own the VM and the witness disk */
 	bool failed[SCENE_MACHINES][FAILURE__COUNT];
 	struct sandbox_node nodes[SCENE_MACHINES];

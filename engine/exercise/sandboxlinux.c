@@ -145,11 +145,11 @@ storage_tick(struct sandbox *b, int i)
 		fence_begin(b, i);
 }
 
-/* Corosync continues over the LAN, but DLM uses the heartbeat network alone. */
+/* Corosync continues over the LAN, but DLM needs the tunnel for that. */
 static void
 locks_tick(struct sandbox *b)
 {
-	bool hang = in_touch(b) && b->nodes[0].member && b->nodes[1].member &&
+	bool hang = !b->tunnel && in_touch(b) && b->nodes[0].member && b->nodes[1].member &&
 		    !linked(b, 0, 1, FAILURE_HEARTBEAT);
 	if (hang && !b->locks_hang)
 		EVENT(b, "%s",

@@ -111,6 +111,9 @@ const struct field fields[] = {
 	{ SECTION_CLUSTER, "ntp", N_("Time servers"),
 	  N_("NTP servers, separated by spaces. Empty: the machines keep their current ones."),
 	  FIELD_TEXT, MEMBER(cluster, ntp), .check = check_hosts, .when = on_linux },
+	{ SECTION_CLUSTER, "tunnel", N_("Fallback tunnel"),
+	  N_("If the heartbeat network fails, GFS2 and migration use an encrypted tunnel on the LAN."),
+	  FIELD_BOOL, MEMBER(cluster, tunnel), .fallback = "yes", .when = on_linux },
 	{ SECTION_CLUSTER, "iqn_prefix", N_("IQN prefix"),
 	  N_("A node's IQN is this prefix, a colon and its name. Empty: the first target's "
 	     "prefix. Changing it renames the initiators."),

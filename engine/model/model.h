@@ -63,6 +63,7 @@ struct cluster {
 	uint32_t keep_runs;     /* in the journal */
 	uint64_t keep_size;     /* bytes of the journal */
 	bool adopted;           /* another tool has built it: the file describes, it does not prescribe */
+	bool tunnel;            /* see networks_fallback() */
 	char ntp[PATH_SIZE];    /* time servers with blanks between, or "" */
 	char iqn_prefix[IQN_SIZE]; /* of the initiators' names; "" = that of the first target */
 };

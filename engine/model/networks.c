@@ -11,16 +11,41 @@ is_member(const struct node *n)
 	return (n->roles & ROLE_HYPERVISOR) && n->state == PRESENT;
 }
 
-static bool
-has_address_in(const struct model *m, const struct node *n, enum net_use use)
+static const struct network *
+network_of(const struct model *m, const struct node *n, enum net_use use)
 {
 	for (size_t i = 0; i < n->nnics; i++) {
 		const struct network *net = model_network(m, n->nics[i].network);
 
 		if (net && net->use == use && n->nics[i].address[0])
-			return true;
+			return net;
 	}
-	return false;
+	return NULL;
+}
+
+static bool
+has_address_in(const struct model *m, const struct node *n, enum net_use use)
+{
+	return network_of(m, n, use) != NULL;
+}
+
+const struct network *
+networks_fallback(const struct model *m)
+{
+	const struct network *shared = NULL;
+	const struct node *n;
+	size_t members = 0;
+
+	if (m->cluster.platform != PLATFORM_LINUX || m->cluster.adopted || !m->cluster.tunnel)
+		return NULL;
+	vec_each(n, &m->nodes) {
+		if (!is_member(n))
+			continue;
+		if (members++ && network_of(m, n, NET_HEARTBEAT) != shared)
+			return NULL;
+		shared = network_of(m, n, NET_HEARTBEAT);
+	}
+	return members > 1 ? shared : NULL;
 }
 
 static bool

@@ -11,6 +11,7 @@
 #include "engine/model/field.h"
 #include "engine/model/hardware.h"
 #include "engine/model/hyperv.h"
+#include "engine/model/networks.h"
 #include "engine/model/wish.h"
 #include "engine/plan/demoguest.h"
 #include "engine/plan/paramhyperv.h"
@@ -201,6 +202,14 @@ derive_fenced(const struct scope *sc, struct str *out)
 }
 
 static void
+derive_fallback(const struct scope *sc, struct str *out)
+{
+	const struct network *net = networks_fallback(sc->m);
+
+	str_add(out, net ? net->subnet : "");
+}
+
+static void
 derive_wishes(const struct scope *sc, struct str *out)
 {
 	CLEAN_STR table = STR_INIT(4096);
@@ -285,6 +294,8 @@ const struct param param_derived[] = {
 		  "cloud-init, fence agents." },
 	{ "cluster.fenced", SECTION_CLUSTER, derive_fenced,
 	  .help = "yes if the cluster file has a fence device, else no." },
+	{ "cluster.fallback", SECTION_CLUSTER, derive_fallback,
+	  .help = "The heartbeat network's subnet if it has a fallback tunnel, else empty." },
 	{ "fence.secret_words", SECTION_CLUSTER, derive_secret_words,
 	  .help = "A regular expression for the words that mark a parameter as a secret." },
 	{ "fence.plain_endings", SECTION_CLUSTER, derive_plain_endings,

@@ -112,12 +112,31 @@ operate_all_refused()
 	done
 }
 
-# DLM uses the heartbeat network alone.
+case_operate_heartbeat_tunnel()
+{
+	lab cut "$at" heartbeat off
+	tell 'the cable is out'
+	for node in hv-1 hv-2; do did "$node takes a lock" timeout 120 "$BASCULE" lab ssh $node 'touch /vm'; done
+	wants 'status reports the link' 180 operate_says '1 of the 2 cluster links'
+	did 'the node is drained' cluster drain "$at" --yes
+	did 'and resumed' cluster resume "$at" --yes
+	lab cut "$at" heartbeat on
+	wants 'status is OK again' 600 operate_well
+	direct() { [ -z "$(for node in hv-1 hv-2; do on $node 'ip route show table 5413'; done)" ]; }
+	wants 'the tunnel is idle again' 60 direct
+	counts 'the guest counts'
+	unharmed
+	is 'it was not restarted' "$(nonce)" "$first_nonce"
+}
+
+# Without the tunnel, DLM has the heartbeat network alone.
 case_operate_heartbeat_away()
 {
+	did 'the tunnel is stopped' on "$at" 'systemctl stop bascule-tunnel'
 	lab cut "$at" heartbeat off
 	wants 'status sees that GFS2 is frozen' 180 operate_says 'GFS2 and live migration are frozen'
 	operate_all_refused 'frozen'
+	on "$at" 'systemctl start bascule-tunnel'
 	lab cut "$at" heartbeat on
 	wants 'status is OK again' 600 operate_well
 	counts 'the guest counts'

@@ -74,12 +74,12 @@ def libvirt_down(run):
 
 @case
 def heartbeat_down(run):
-    """Migrations use the heartbeat network. They must take another way or be refused."""
+    """Migrations use the heartbeat network. Without it they take the tunnel."""
     node = other_node(run, run.state.vms['elm'])
     place(run, 'oak', node)
     run.take(f'fail heartbeat {node}')
-    run.take(f'move elm --to={node}')
-    run.take(f'drain {node}')
+    for text in f'move elm --to={node}', f'drain {node}':
+        run.expect(run.take(text).commands[0].code == 0, f'"{text}" should work through the tunnel')
 
 
 @case

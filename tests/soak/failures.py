@@ -33,7 +33,8 @@ def heartbeat(node, failed):
     """The node loses the heartbeat network."""
     def noticed():
         links = on(node, 'corosync-cfgtool -s').partition('LINK ID 1')[0]
-        return not links or bool(re.search(r'\sconnected', links)) != failed
+        diverted = not failed or on(node, 'ip route show table 5413')
+        return not links or diverted and bool(re.search(r'\sconnected', links)) != failed
 
     machines.set_cable(node, 'heartbeat', not failed)
     until(noticed, 30, 2)

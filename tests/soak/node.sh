@@ -62,6 +62,10 @@ lines '[Service]' ProtectControlGroups=yes RestrictRealtime=yes | put $units/cor
 lines 'cgroup_controllers = []' 'namespaces = []' 'shared_filesystems = ["/vm"]' | put etc/libvirt/qemu.conf
 echo 'host_uuid_source = "machine-id"' | put etc/libvirt/libvirtd.conf
 
+# The host's kernel may have no WireGuard.
+lines '[Service]' 'ExecCondition=systemd-run -q -p Type=forking wireguard-go bascule-hb' |
+	put $units/bascule-tunnel.service.d/bed.conf
+
 # A container ends in the same way for a reboot and a power-off.
 lines '[Unit]' DefaultDependencies=no Before=shutdown.target '[Service]' Type=oneshot \
 	"ExecStart=touch /bed/power/$node.off" | put $units/stay-off.service

@@ -8,7 +8,7 @@ packages_of()
 	storage) text_lines targetcli-fb python3-rtslib-fb ;;
 	hypervisor) text_lines open-iscsi sg3-utils gfs2-utils dlm-controld corosync pacemaker pacemaker-cli-utils \
 		sbd resource-agents psmisc libvirt-daemon-system libvirt-clients libvirt-daemon-driver-qemu \
-		qemu-system-x86 qemu-utils libxml2-utils "${domain_dc:+$packages_member}"
+		qemu-system-x86 qemu-utils libxml2-utils wireguard-tools "${domain_dc:+$packages_member}"
 		packages_extras ;;
 	esac
 }

@@ -381,6 +381,7 @@ status_follow()
 		.files*) status_files=$status_files$status_rest$bascule_newline ;;
 		.gap*) status_gaps=$status_gaps$status_rest$bascule_newline ;;
 		.fenced*) status_is_test "$status_rest" || row fenced "$node_name" "$status_rest" ;;
+		.frozen) tunnel_carries </dev/null || row local frozen & ;;
 		.spare) status_spare=yes ;;
 		.members*) members=$status_rest ;;
 		.cluster*) status_cluster=$status_rest ;;

@@ -57,6 +57,7 @@ partition_shots()
 check()
 {
 	drill_entry || return
+	rm -f "$mark-locking" "$mark-locked"
 	partition_shots
 	value drill.shots "$shots"
 	partition_orders || todo no-network "$drill_variant" || return
@@ -144,6 +145,23 @@ partition_pair()
 	[ "$quorate$at" = yes ] || once settled
 }
 
+partition_tunnelled() { [ "$drill_variant" = heartbeat ] && [ -n "${cluster_fallback:-}" ]; }
+
+partition_lock_all()
+{
+	for peer in $nodes_in; do
+		[ "$peer" = "$node_name" ] || peer_ask "$peer" "touch '$point'" quick || return
+	done
+	touch "$point" && : >"$mark-locking"
+}
+
+# A process that waits for a lock cannot be killed, and ends after the repair. Only an answer in time counts.
+partition_locks()
+{
+	partition_lock_all </dev/null >/dev/null 2>&1 &
+	! until_true 30 test -e "$mark-locking" || : >"$mark-locked"
+}
+
 partition_watch()
 {
 	partition_linked || once detect
@@ -154,6 +172,7 @@ partition_watch()
 	watch_node "$drill_node"
 	[ -e "$mark" ] || return
 	partition_age=$((${partition_age:-0} + 1))
+	[ "$partition_age" != 1 ] || ! partition_tunnelled || partition_locks
 	! partition_stays || once settled
 }
 
@@ -189,6 +208,13 @@ watch()
 # Of two sides that could not hear each other exactly one was shot.
 audit_own()
 {
+	if partition_tunnelled; then
+		if [ -e "$mark-locked" ]; then
+			passed locks-work
+		else
+			audit_fails locks-hang
+		fi
+	fi
 	[ "$drill_variant" = nodes ] || return 0
 	partition_shots
 	new=0

@@ -151,11 +151,14 @@ paths_ports()
 # also below a VLAN or a bridge, gives that address a second cable.
 paths_cable()
 {
+	[ -z "${cluster_fallback:-}" ] || return 0
 	node_link "$node_name" heartbeat || node_link "$node_name" enterprise || return 0
 	while IFS=$bascule_tab read -r paths_nic _ _ paths_address _; do
 		[ "${paths_address%/*}" = "$link" ] || continue
 		for paths_bond in "/sys/class/net/$paths_nic/bonding" "/sys/class/net/$paths_nic"/lower_*/bonding; do
-			[ ! -d "$paths_bond" ] || return 0
+			[ -d "$paths_bond" ] || continue
+			! node_link "$node_name" heartbeat || warn no-fallback "$node_name" "$paths_nic"
+			return 0
 		done
 		warn one-cable "$node_name" "$paths_nic"
 	done <<-EOF

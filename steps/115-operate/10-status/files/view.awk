@@ -232,7 +232,7 @@ END {
 		print "address", address
 	# DLM uses only the first link, unless its protocol is SCTP.
 	if (frozen && (dlm, self) in runs_on && protocol != 1)
-		print "local", "frozen"
+		print ".frozen"
 	print "fencing", (answered && !fencing ? "disabled" : fencing && devices ? "ready" : "no")
 	print "host", memory, links_up + 0, links + 0, speed
 	if (runs)
