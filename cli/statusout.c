@@ -105,6 +105,10 @@ vm_put(json_t *o, const struct status_vm *v)
 	json_object_set_new(o, "saved", json_boolean(v->saved));
 	known_put(o, "on_shared", v->on_shared);
 	number_put(o, "memory", v->memory);
+	if (v->job.kind)
+		text_put(o, "job", v->job.kind);
+	if (v->job.kind && v->job.percent >= 0)
+		number_put(o, "job_percent", (uint64_t)v->job.percent);
 	if (v->backup.reported) {
 		number_put(o, "backup_at", (uint64_t)v->backup.last_s);
 		number_put(o, "restore_drill_at", (uint64_t)v->backup.drill_s);

@@ -18,6 +18,18 @@ hypervisor_answers(const struct exec *e)
 	return !sim_world_get(&e->on->sim->world, "hypervisor", e->on->name);
 }
 
+/* An apply in another terminal is moving the VM, or was quit meanwhile. */
+static void
+job_row(struct exec *e, const char *vm)
+{
+	CLEANUP(freep) char *key = xasprintf("vm/move(%s)", vm);
+	struct sim_job **j;
+
+	vec_each(j, &e->on->sim->world.jobs)
+		if (!(*j)->over && !strcmp((*j)->key, key) && !strcmp((*j)->node, e->on->name))
+			ROW(e, "job\t%s\tmove", vm);
+}
+
 static void
 vm_rows(struct exec *e, const struct sim_cluster *c, const struct failover_vm *v)
 {
@@ -42,6 +54,7 @@ vm_rows(struct exec *e, const struct sim_cluster *c, const struct failover_vm *v
 	if (sim_world_has(&s->world, "stopped", v->name) && v->vm &&
 	    !strcmp(v->vm->offline_action, "save"))
 		ROW(e, "saved\t%s", id);
+	job_row(e, v->name);
 	if (home)
 		ROW(e, "left\t%s\t%s", home, id);
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/action/flow.h"
+#include "engine/status/job.h"
 
 int
 operation_refuse(struct operation *op, const char *hint, const char *fmt, ...)
@@ -246,15 +247,32 @@ operation_revise(struct operation *op, const struct step_row *rows, size_t n)
 	return op->type->judge ? op->type->judge(op) : 0;
 }
 
+/* The job of a stopped VM ends when its node unmounts the LUNs. */
+static bool
+cancels_job(const struct operation *op, const struct status_vm *v)
+{
+	const struct effect *e;
+
+	vec_each(e, &op->effects)
+		if (!strcmp(e->id, v->id))
+			return true;
+	return !strcmp(op->type->name, "shutdown") ||
+	       (!strcmp(op->type->name, "drain") && !strcmp(op->request.object, v->job.node));
+}
+
 void
 operation_whatif_add(struct str *out, const struct operation *op)
 {
 	const struct admission a = admission_of(op);
+	const struct status_vm *v;
 	const struct effect *e;
 
 	admit_notes_add(out, &a);
 	vec_each(e, &op->effects)
 		effect_preview_add(out, e, op->status);
+	vec_each(v, &op->status->vms)
+		if (v->job.kind && cancels_job(op, v))
+			status_job_cancel_add(out, v);
 	str_add(out, str_text(&op->notes));
 	if (!op->effects.n && !op->notes.len)
 		str_addf(out, "%s\n", _("No VM is affected."));

@@ -3,6 +3,7 @@
 #include "base/nls.h"
 #include "engine/action/update.h"
 #include "engine/plan/label.h"
+#include "engine/status/job.h"
 
 enum { NAMES_MAX = 4096 };
 
@@ -81,6 +82,7 @@ update_plan_add(struct str *out, const struct update *u)
 {
 	const struct update_node *n, *left = u->resumed ? update_node_out(u) : NULL;
 	const struct tolerance tolerates = update_tolerance(left != NULL);
+	const struct status_vm *v;
 	const struct effect *e;
 
 	admit_notes_add(out, &(struct admission){ .status = u->status, .tolerates = &tolerates });
@@ -99,6 +101,9 @@ update_plan_add(struct str *out, const struct update *u)
 			continue;
 		vec_each(e, &n->moves)
 			move_add(out, u, e);
+		vec_each(v, &u->status->vms)
+			if (v->job.kind && !strcmp(v->job.node, n->node->name))
+				status_job_cancel_add(out, v);
 		if (n->node->roles & ROLE_STORAGE)
 			str_addf(out, _("%s serves the LUNs: the disks of all VMs PAUSE while it "
 					"restarts.\n"), n->node->name);

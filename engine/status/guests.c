@@ -1,6 +1,7 @@
 /* The VMs of a status: what the cluster believes, corrected by what the hypervisors run. */
 #include <string.h>
 #include "base/nls.h"
+#include "engine/status/job.h"
 #include "engine/status/reading.h"
 
 static struct status_vm *
@@ -264,11 +265,27 @@ usage_read(const struct reading *r)
 }
 
 static void
+job_read(const struct reading *r, struct status_vm *v, const struct step_row *row)
+{
+	CLEAN_STR text = STR_INIT(PATH_SIZE);
+	int64_t percent = row_count(row, 2);
+
+	v->job.kind = row_text(r, row, 1);
+	v->job.node = row->node->name;
+	v->job.percent = percent <= 100 ? (int)percent : -1;
+	status_job_add(&text, v);
+	status_note_add(r->s, v, "%s", str_text(&text));
+}
+
+static void
 vm_complete(const struct reading *r, struct status_vm *v)
 {
 	struct status_node *host = status_member(r->s, v->node);
 	const struct step_row *row;
 
+	rows_each(row, r, "job")
+		if (guest_is(row, v))
+			job_read(r, v, row);
 	rows_each(row, r, "uses")
 		if (guest_is(row, v) && !strcmp(row->node->name, v->node))
 			vec_push(&v->luns, row_text(r, row, 1));

@@ -108,6 +108,11 @@ struct status_usage {
 	int64_t percent; /* of its processors, where the hypervisor has a rate */
 };
 
+struct status_job {
+	const char *kind, *node; /* "move", "backup" …; both are NULL if the VM has no job */
+	int percent;             /* -1 = unknown */
+};
+
 struct status_vm {
 	const struct vm *vm; /* NULL = it is not in the cluster file */
 	const char *name;
@@ -126,6 +131,7 @@ struct status_vm {
 	enum known on_shared;   /* of a guest outside the cluster: it uses the cluster's storage */
 	VEC(const char *) luns; /* those that it needs; none = unknown */
 	struct status_backup backup;
+	struct status_job job;
 	bool tied; /* to a device of its node; known only to status_ask() with `fit` */
 };
 

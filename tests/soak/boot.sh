@@ -36,6 +36,7 @@ init)
 	mount --bind ../disk dev/disk
 	ln -s disk/by-id/wwn-0x6001405000000000 dev/sda
 	ln -s disk/by-id/wwn-0x6001405000000001 dev/sdb
+	ln -s disk/by-id/wwn-0x6001405000000002 dev/sdc
 	for part in share power packages; do mount --bind /run/bed/$part bed/$part; done
 
 	mount -t proc proc proc

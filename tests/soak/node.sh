@@ -13,18 +13,18 @@ mkdir -p "$node" && cd "$node"
 mkdir -p upper root disk/by-id class/net
 echo 0 >panic
 
-# What sysfs shows of an iSCSI session with two LUNs. Their devices are plain files.
+# What sysfs shows of an iSCSI session with three LUNs. Their devices are plain files.
 session=class/iscsi_session/session1
 echo iqn.2026-11.test.bed:nas | put $session/targetname
 echo LOGGED_IN | put $session/state
 echo 203.0.113.1 | put class/iscsi_connection/connection1:0/persistent_address
 echo 3260 | put class/iscsi_connection/connection1:0/persistent_port
 lun=0
-for disk in sda sdb; do
+for disk in sda sdb sdc; do
 	truncate -s 1M disk/by-id/wwn-0x600140500000000$lun
 	echo naa.600140500000000$lun | put block/$disk/device/wwid
 	echo running | put block/$disk/device/state
-	echo $((lun ? 131072 : 8388608)) | put block/$disk/size
+	echo $((lun == 1 ? 131072 : 8388608)) | put block/$disk/size
 	mkdir -p $session/device/target0:0:0/0:0:0:$lun/block
 	ln -s /sys/block/$disk $session/device/target0:0:0/0:0:0:$lun/block/
 	ln -s /sys/block/$disk/device/state /sys/block/$disk/device/wwid $session/device/target0:0:0/0:0:0:$lun/
@@ -59,7 +59,8 @@ for unit in timers.target getty.target user@.service systemd-sysctl.service syst
 done
 # Corosync would leave its cgroup, which is the node's power switch.
 lines '[Service]' ProtectControlGroups=yes RestrictRealtime=yes | put $units/corosync.service.d/bed.conf
-lines 'cgroup_controllers = []' 'namespaces = []' 'shared_filesystems = ["/vm"]' | put etc/libvirt/qemu.conf
+lines 'cgroup_controllers = []' 'namespaces = []' 'shared_filesystems = ["/vm", "/vm-second"]' |
+	put etc/libvirt/qemu.conf
 echo 'host_uuid_source = "machine-id"' | put etc/libvirt/libvirtd.conf
 
 # The host's kernel may have no WireGuard.
@@ -103,10 +104,11 @@ sed 's/"Dummy"/"controld"/' $live/base/$agents/pacemaker/Dummy | put $agents/pac
 # Like the real agent, this one kills the processes that keep the file system busy.
 put $agents/heartbeat/Filesystem 755 <<'END'
 #!/bin/sh
-at=$OCF_RESKEY_directory
+at=$OCF_RESKEY_directory share=/bed/share
+[ "$at" != /vm-second ] || { share=/bed/share/.second && mkdir -p $share "$at"; }
 case $1 in
 meta-data) echo '<resource-agent name="Filesystem"><version>1.1</version><parameters/><actions/></resource-agent>' ;;
-start) mountpoint -q "$at" || { [ -e "$OCF_RESKEY_device" ] && mount --bind /bed/share "$at"; } || exit 1 ;;
+start) mountpoint -q "$at" || { [ -e "$OCF_RESKEY_device" ] && mount --bind $share "$at"; } || exit 1 ;;
 stop)
 	for _ in 1 2 3 4 5 6 7 8 9 10; do
 		mountpoint -q "$at" && ! umount "$at" || exit 0

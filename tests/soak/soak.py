@@ -13,6 +13,7 @@ from pathlib import Path
 
 import bed
 import generator
+import moves  # noqa: F401 (it adds its cases)
 from cases import CASES, QUICK
 from machines import NODES
 from runner import Runner, Violation, say

@@ -6,8 +6,9 @@ WWID = 'value lun.wwid "600140500000000$lun_number"'
 FORMATTED = 'value lun.fsuuid bed; value lun.nonce bed'
 
 FUNCTIONS = {
-    'lun_find': 'disk=sda paths=1 dev=/dev/disk/by-id/wwn-0x$1; [ "${1%1}" = "$1" ] || disk=sdb; [ -e "$dev" ]',
-    'lun_user': 'user=; [ "$disk" != sda ] || ! mountpoint -q /vm || user=/vm',
+    'lun_find': 'paths=1 dev=/dev/disk/by-id/wwn-0x$1; '
+                'case $1 in *1) disk=sdb ;; *2) disk=sdc ;; *) disk=sda ;; esac; [ -e "$dev" ]',
+    'lun_user': 'user=/vm; [ "$disk" != sdc ] || user=/vm-second; [ "$disk" != sdb ] && mountpoint -q $user || user=',
     'lun_content': 'content=gfs2 content_uuid=bed',
     'packages_missing': 'missing=',
 }

@@ -70,6 +70,12 @@ status_jobs()
 	for status_file in /run/bascule/jobs/*/pid; do
 		[ ! -s "${status_file%/*}/code" ] && first_line "$status_file" && [ -e "/proc/$line" ] && row busy job
 	done
+	for status_file in /run/bascule-job/*/kind; do
+		first_line "$status_file" || continue
+		status_kind=$line status_file=${status_file%/*}
+		first_line "$status_file/progress"
+		row job "${status_file##*/}" "$status_kind" "${line:--}"
+	done
 	update_state
 	word_in "$update_state" 'none fetched' || row local update "$node_name"
 }

@@ -1,0 +1,41 @@
+/* The words for a long job on a VM's disks. */
+#include "engine/status/job.h"
+
+#include <string.h>
+#include "base/nls.h"
+
+static const char *
+kind_word(const char *kind)
+{
+	static const char *const words[][2] = {
+		{ "move", N_("storage migration") },
+		{ "grow", N_("growing a disk") },
+		{ "backup", N_("backing up") },
+		{ "restore", N_("restoring a backup") },
+		{ "drill", N_("testing a backup") },
+	};
+
+	for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+		if (!strcmp(kind, words[i][0]))
+			return _(words[i][1]);
+	return kind;
+}
+
+void
+status_job_add(struct str *out, const struct status_vm *v)
+{
+	if (v->job.percent < 0)
+		str_add(out, kind_word(v->job.kind));
+	else
+		str_addf(out, _("%s: %d%%"), kind_word(v->job.kind), v->job.percent);
+}
+
+void
+status_job_cancel_add(struct str *out, const struct status_vm *v)
+{
+	CLEAN_STR job = STR_INIT(PATH_SIZE);
+
+	status_job_add(&job, v);
+	str_addf(out, _("The job of %s on %s will be CANCELLED (%s). Run it again afterwards.\n"),
+		 v->name, v->job.node, str_text(&job));
+}

@@ -1,0 +1,12 @@
+/* A long job on a VM's disks, which gives way to the cluster (docs/dev/vm-jobs.md). */
+#ifndef ENGINE_STATUS_JOB_H
+#define ENGINE_STATUS_JOB_H
+
+#include "engine/status/status.h"
+
+/* "backing up: 40%", for a VM that has a job. */
+void status_job_add(struct str *out, const struct status_vm *v);
+/* The line of a preview that says that the job ends. */
+void status_job_cancel_add(struct str *out, const struct status_vm *v);
+
+#endif
