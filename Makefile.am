@@ -210,6 +210,7 @@ libengine_status_a_SOURCES = \
 	engine/status/incidentgroup.c \
 	engine/status/incidentown.c \
 	engine/status/incidenttext.c \
+	engine/status/job.c engine/status/job.h \
 	engine/status/judge.c \
 	engine/status/loss.c \
 	engine/status/reading.h \
