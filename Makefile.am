@@ -71,6 +71,7 @@ libengine_model_a_SOURCES = \
 	engine/model/setting.c engine/model/setting.h \
 	engine/model/timers.c engine/model/timers.h \
 	engine/model/twin.c engine/model/twin.h \
+	engine/model/upload.c engine/model/upload.h \
 	engine/model/validate.c \
 	engine/model/warnings.c engine/model/warnings.h \
 	engine/model/wish.c engine/model/wish.h
@@ -172,6 +173,8 @@ libengine_run_a_SOURCES = \
 	engine/run/runsecret.c engine/run/runsecret.h \
 	engine/run/schedule.c engine/run/schedule.h \
 	engine/run/undo.c engine/run/undo.h \
+	engine/run/uploadfiles.c engine/run/uploadfiles.h \
+	engine/run/uploadrun.c engine/run/uploadrun.h \
 	engine/run/whatifcheck.c engine/run/whatifcheck.h
 
 libengine_drill_a_SOURCES = \
@@ -229,6 +232,7 @@ libengine_action_a_SOURCES = \
 	engine/action/cluster-startup.c \
 	engine/action/dialogue.c engine/action/dialogue.h \
 	engine/action/effect.c engine/action/effect.h \
+	engine/action/filechange.c engine/action/filechange.h \
 	engine/action/flow.c engine/action/flow.h \
 	engine/action/history.c engine/action/history.h \
 	engine/action/node-alone.c \
@@ -242,7 +246,9 @@ libengine_action_a_SOURCES = \
 	engine/action/updateplan.c \
 	engine/action/updatetext.c \
 	engine/action/vm-backup.c \
+	engine/action/vm-cdrom.c \
 	engine/action/vm-move.c \
+	engine/action/vm-remove.c \
 	engine/action/vm-restart.c \
 	engine/action/vm-restore.c \
 	engine/action/vm-restore-drill.c \
@@ -467,6 +473,7 @@ libcli_a_SOURCES = \
 	cli/verb.h \
 	cli/verb-adopt.c \
 	cli/verb-backup.c \
+	cli/verb-console.c \
 	cli/verb-doctor.c \
 	cli/verb-drill.c \
 	cli/verb-example.c \

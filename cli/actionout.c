@@ -80,7 +80,8 @@ actionout_event(void *ctx, const struct event *e)
 			task_call(e->task, &call);
 		if (task_floats(e->task) && !e->task->vm && args && args->node && *args->node)
 			str_addf(&call, " (%s)", args->node);
-		printf(_("Running the step \"%s\"...\n"), str_text(&call));
+		printf(e->task->undo ? _("Undoing the step \"%s\"...\n")
+				     : _("Running the step \"%s\"...\n"), str_text(&call));
 		fflush(stdout);
 	} else if (e->type == EV_WARN) {
 		clean_print(_("bascule: "), e->text);

@@ -107,7 +107,8 @@ static int
 value_read(struct action_request *r, const char *option, const char *value, struct err *err)
 {
 	if (*request_get(r, option))
-		return err_set(err, E_INPUT, _("give either '%s' or --%s, not both"), value, option);
+		return err_set(err, E_INPUT, _("give either '%s' or --%s, not both"), value,
+			       option);
 	if (!request_set(r, option, value))
 		return err_set(err, E_INPUT, _("the argument '%.80s' is empty or too long"), value);
 	return 0;
@@ -211,7 +212,8 @@ args_of(const struct action_type *type)
 	};
 
 	if (request_positional(type))
-		return type->several ? N_("FILE VM... [NODE] [OPTIONS]") : N_("FILE VM ISO [OPTIONS]");
+		return type->several ? N_("FILE VM... [NODE] [OPTIONS]")
+				     : N_("FILE VM ISO [OPTIONS]");
 	return type->several ? N_("FILE VM... [OPTIONS]") : args[type->object];
 }
 

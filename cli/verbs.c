@@ -20,6 +20,7 @@
 	X(undo, BUILD, "my.ini --only=ha --dry-run") \
 	X(use, RUN, "my.ini --world=simulated") \
 	X(status, RUN, "my.ini") \
+	X(console, RUN, "my.ini web") \
 	X(update, RUN, "my.ini --dry-run") \
 	X(backup, RUN, "my.ini --to=backup") \
 	X(drill, RUN, "my.ini live") \

@@ -2,6 +2,7 @@
  * world: "lun(VM) LUN" and "applied(N) ENTRY". */
 #include <string.h>
 #include "backends/sim/siminner.h"
+#include "engine/model/upload.h"
 
 static bool
 has_fact(const struct sim *s, const char *fact, const char *object)
@@ -57,6 +58,48 @@ luns_tell(struct exec *e)
 }
 
 static void
+unlisted_vms_tell(struct exec *e)
+{
+	static const char start[] = "ha.role(";
+	const struct sim *s = e->on->sim;
+	size_t at = 0;
+
+	for (const char *fact; (fact = sim_world_next(&s->world, "fact", &at));) {
+		if (!str_starts(fact, start))
+			continue;
+		fact += strlen(start);
+		CLEANUP(freep) char *name = xstrndup(fact, strlen(fact) - 1);
+		CLEANUP(freep) char *key = xasprintf("vm/define(%s)", name);
+		const char *address = simvalues_applied(s, key, "vm.address");
+
+		if (!model_vm(s->model, name))
+			exec_say(e, "@%s obstacle\tvm\t%s\t%s", e->req.nonce, name,
+				 address ? address : "");
+	}
+}
+
+static void
+upload_ask(struct exec *e, const struct task *t, const char *source)
+{
+	CLEAN_STR path = STR_INIT(2 * PATH_SIZE);
+
+	if (!source || !upload_is_named(source))
+		return;
+	upload_path_add(&path, e->on->sim->model, t->vm, source);
+	exec_say(e, "@%s upload\t%s", e->req.nonce, str_text(&path));
+}
+
+static void
+uploads_ask(struct exec *e, const struct task *t)
+{
+	if (t->action)
+		upload_ask(e, t, t->action->text);
+	else if (task_gives(t, "vm.disk") && !has_fact(e->on->sim, "vm.disk", t->vm->name))
+		for (size_t i = 0; upload_source(t->vm, i); i++)
+			upload_ask(e, t, upload_source(t->vm, i));
+}
+
+static void
 guests_tell(struct exec *e)
 {
 	size_t at = 0;
@@ -89,6 +132,8 @@ simobstacle_tell(struct exec *e, const struct task *t)
 {
 	const struct sim *s = e->on->sim;
 
+	if (t->vm)
+		uploads_ask(e, t);
 	if (s->model->cluster.adopted || !task_gives(t, t->undo ? "cluster.member" : "reach"))
 		return;
 	guests_tell(e);
@@ -97,6 +142,7 @@ simobstacle_tell(struct exec *e, const struct task *t)
 	history_tell(e);
 	members_tell(e);
 	luns_tell(e);
+	unlisted_vms_tell(e);
 }
 
 void

@@ -192,6 +192,9 @@ exec_write(struct exec *e)
 
 	if (n > 0)
 		e->sent += (size_t)n;
+	/* The node sends nothing that would wake the session while its window is open. */
+	if (n > 0 && e->sent < e->frames.len)
+		session_wake(e->c.s);
 	if (e->sent < e->frames.len)
 		return;
 	str_wipe(&e->frames);

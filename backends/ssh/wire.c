@@ -26,6 +26,8 @@ static const char sh_after[] =
 	"d=$(mktemp -d /run/bascule/s.XXXXXX 2>/dev/null||mktemp -d)||exit 125;"
 	"trap z 0;trap \"exit 125\" 1 2 13 15;umask 022;fi;"
 	"(umask 077;{ printf \"%s\\t\" $a;head -c $b;echo;} >>\"$d/secrets\");; "
+	/* in place of "end": the rest is the script's own input */
+	"input)eval \"$s\";exit;; "
 	"end)exec </dev/null;"
 	"if [ -z \"$d\" ];then eval \"unset d k a b l s;$s\";exit;fi;"
 	"bascule_secrets=$d/secrets;"
@@ -184,7 +186,7 @@ check_request(enum wire_shell shell, const struct exec_req *req, struct err *err
 static void
 reserve(struct str *out, const struct exec_req *req)
 {
-	size_t need = 256 + req->script_len * 3 / 2, i;
+	size_t need = 256 + (req->script_len + (req->input ? req->input_len : 0)) * 3 / 2, i;
 
 	for (i = 0; i < req->nsecrets; i++)
 		need += 256 + strlen(req->secrets[i].value) * 3 / 2;
@@ -283,7 +285,9 @@ wire_frames(struct str *out, enum wire_shell shell, const struct exec_req *req, 
 		str_addf(out, "secret %s %zu\n", v->name, strlen(v->value));
 		add_payload(out, shell, v->value, strlen(v->value));
 	}
-	str_add(out, "end\n");
+	str_add(out, req->input && shell == WIRE_SH ? "input\n" : "end\n");
+	if (req->input)
+		add_payload(out, shell, req->input, req->input_len);
 	return 0;
 }
 

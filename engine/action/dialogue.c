@@ -46,6 +46,9 @@ ask_unless_named(void *ctx, const struct ask *question, ask_answer_fn answer, vo
 
 	if (question->type == ASK_NAME && is_named(d, question->expect))
 		answer(answer_ctx, question->expect);
+	else if (question->type == ASK_CONFIRM && question->expect &&
+		 dialogue_was_typed(d, question->expect))
+		answer(answer_ctx, "yes");
 	else
 		ask_put(&d->front->asker, question, answer, answer_ctx);
 }

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
+#include "engine/action/filechange.h"
 #include "engine/action/history.h"
 
 enum {
@@ -103,6 +104,8 @@ step_run(struct operation *op, enum run_mode mode, void (*done)(void *ctx, int c
 	vms_write(op);
 	struct steprun_spec spec = {
 		.step = step->id,
+		.also = step->also,
+		.ordinary = step->edit,
 		.args = {
 			.vm = op->type->object == OBJECT_VM && !*op->request.others ? object : NULL,
 			.vms = op->vms.len ? op->vms.s : NULL,
@@ -120,6 +123,8 @@ step_run(struct operation *op, enum run_mode mode, void (*done)(void *ctx, int c
 	};
 	if (step->vm)
 		spec.args.vm = step->vm;
+	if (step->edit)
+		filechange_begin(op, step);
 	if (op->deadline_ms)
 		step_limit(op, &spec);
 	op->run = steprun_start(&front, &spec);
@@ -327,6 +332,7 @@ step_ended(void *ctx, int code)
 	struct operation *op = ctx;
 	const struct operation_step *step = &op->steps.at[op->step++];
 
+	filechange_end(op, !code);
 	op->acted |= op->run->err.code != E_BUSY;
 	if (code && op->deadline_ms && !op->stopping) {
 		operation_undone(op, _("The step %s has failed: %s."), step->id,
@@ -484,7 +490,7 @@ whatif_ended(void *ctx, int code)
 		end(op, EXIT_TODO);
 		return;
 	}
-	op->needless = !code && !op->effects.n;
+	op->needless = !code && !op->effects.n && !filechange_is_planned(op);
 	if (op->needless)
 		end(op, EXIT_DONE);
 	else
@@ -517,7 +523,7 @@ first_status_done(void *ctx, int code)
 		end(op, EXIT_STOPPED);
 	} else if (code == EXIT_INPUT) {
 		end_as_run(op, code);
-	} else if (operation_propose(op)) {
+	} else if (operation_propose(op) || filechange_admit(op)) {
 		end(op, op->status->viewer ? EXIT_TODO : EXIT_UNTOLD);
 	} else if (op->needless) {
 		end(op, EXIT_DONE);
@@ -591,6 +597,7 @@ operation_free(struct operation *op)
 		return NULL;
 	op->run = steprun_free(op->run);
 	op->downtimes = downtimes_free(op->downtimes);
+	filechange_end(op, false);
 	dialogue_done(&op->dialogue);
 	failover_done(&op->cluster);
 	status_free(op->before);

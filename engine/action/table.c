@@ -11,6 +11,9 @@
 	X(backup) \
 	X(restore) \
 	X(restore_drill) \
+	X(insert) \
+	X(eject) \
+	X(remove_vm) \
 	X(drain) \
 	X(resume) \
 	X(shutdown) \

@@ -30,7 +30,8 @@ stop_offer(struct action_menu *menu)
 	if (menu->vm->state != GUEST_STOPPED)
 		action_offer(menu, false, _("Stop the VM and keep it off"));
 	if (status_is_active(menu->vm))
-		request_set(action_offer(menu, true, _("Power off the VM at once")), "force", "yes");
+		request_set(action_offer(menu, true, _("Power off the VM at once")), "force",
+			    "yes");
 }
 
 /* A stop that cannot finish gets its node fenced, with all the other VMs there. So it needs the

@@ -10,6 +10,7 @@
 #include "engine/model/field.h"
 #include "engine/model/hyperv.h"
 #include "engine/model/setting.h"
+#include "engine/model/upload.h"
 
 #define DIGITS "0123456789"
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
@@ -195,7 +196,7 @@ check_disk_item(const char *name, const char *text, struct err *err)
 	uint64_t bytes;
 
 	(void)name;
-	if (*text == '/' || hyperv_is_path(text))
+	if (*text == '/' || hyperv_is_path(text) || upload_is_named(text))
 		return 0;
 	if (size_parse(text, &bytes) && bytes >= 1 << 20 && bytes <= UINT64_C(1) << 50)
 		return check_sectors(NULL, NULL, text, err);

@@ -6,6 +6,7 @@
 #include "base/nls.h"
 #include "engine/model/address.h"
 #include "engine/model/field.h"
+#include "engine/model/upload.h"
 
 enum { IDE_DRIVES_MAX = 4 };
 
@@ -72,7 +73,7 @@ hardware_check(const struct model *m, struct notes *notes)
 			notes_add(notes, key_line(m, vm, "cloud_init"),
 				  _("Name a cloud image in the image line."),
 				  _("VM '%s' has cloud_init but no image"), vm->name);
-		if (*vm->export && *vm->export != '/')
+		if (*vm->export && *vm->export != '/' && !upload_is_named(vm->export))
 			notes_add(notes, key_line(m, vm, "export"), _("Begin with '/', as in /vm."),
 				  _("'%s' is not an absolute path"), vm->export);
 	}

@@ -10,6 +10,7 @@
 #include "engine/model/field.h"
 #include "engine/model/netdev.h"
 #include "engine/model/setting.h"
+#include "engine/model/upload.h"
 
 enum { MIB = 1 << 20, DISK_MIN = 4 * MIB, TEAM_MAX = 8, MTU_MIN = 1500 };
 
@@ -280,7 +281,7 @@ image_check(const char *path, int line, struct notes *notes)
 static void
 path_check(const char *path, int line, struct notes *notes)
 {
-	if (*path && !hyperv_is_path(path))
+	if (*path && !hyperv_is_path(path) && !upload_is_named(path))
 		notes_add(notes, line, _("Include the drive, as in C:\\vm."),
 			  _("'%s' is not an absolute path"), path);
 }
@@ -298,7 +299,7 @@ disks_check(const struct model *m, const struct vm *vm, struct notes *notes)
 		if (m->cluster.platform == PLATFORM_HYPERV) {
 			path_check(disk->text, line, notes);
 			image_check(disk->text, line, notes);
-		} else if (*disk->text != '/') {
+		} else if (*disk->text != '/' && !upload_is_named(disk->text)) {
 			notes_add(notes, line, _("Begin with '/', as in /vm."),
 				  _("'%s' is not an absolute path"), disk->text);
 		}

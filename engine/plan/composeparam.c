@@ -4,6 +4,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/model/names.h"
+#include "engine/model/upload.h"
 #include "engine/plan/composememo.h"
 #include "engine/plan/param.h"
 
@@ -66,6 +67,8 @@ compose_action_param(const struct compose *c, const struct task *t, const char *
 		{ "vms", a->vms },
 	};
 
+	if (!strcmp(id, "text") && t->vm && a->option && !strcmp(a->option, "file"))
+		return upload_path_add(out, c->plan->model, t->vm, a->text);
 	if (t->vm && c->plan->catalog->platform == PLATFORM_LINUX)
 		names_vm_resource(t->vm, resource);
 	else if (t->vm)

@@ -12,6 +12,7 @@
 #include "engine/model/hardware.h"
 #include "engine/model/hyperv.h"
 #include "engine/model/networks.h"
+#include "engine/model/upload.h"
 #include "engine/model/wish.h"
 #include "engine/plan/demoguest.h"
 #include "engine/plan/paramhyperv.h"
@@ -433,6 +434,9 @@ param_text(const struct model *m, const struct node *node, const struct lun *lun
 		p->text(&sc, &text);
 	else
 		field_get(f, scope_object(&sc, of), &text);
-	str_addn(out, str_text(&text), text.len);
+	if (!p && of == SECTION_VM && word_in(UPLOAD_KEYS, f->key))
+		upload_path_add(out, m, vm, str_text(&text));
+	else
+		str_addn(out, str_text(&text), text.len);
 	return 0;
 }

@@ -7,6 +7,7 @@
 
 #include "engine/model/agent.h"
 #include "engine/model/fence.h"
+#include "engine/model/upload.h"
 #include "engine/model/wish.h"
 #include "engine/plan/paramhyperv.h"
 
@@ -291,12 +292,14 @@ list_disks(const struct scope *sc, struct str *out)
 {
 	for (size_t i = 0; i < sc->vm->disks.n; i++) {
 		const struct item *disk = &sc->vm->disks.at[i];
+		CLEAN_STR path = STR_INIT(2 * PATH_SIZE);
 		uint64_t bytes;
 
+		upload_path_add(&path, sc->m, sc->vm, disk->text);
 		if (size_parse(disk->text, &bytes))
 			str_addf(out, "%s\t%" PRIu64 "\n", disk->name, bytes);
 		else
-			row(out, disk->name, disk->text);
+			row(out, disk->name, str_text(&path));
 	}
 }
 

@@ -8,6 +8,7 @@
 #include "engine/run/link.h"
 #include "engine/run/progress.h"
 #include "engine/run/restart.h"
+#include "engine/run/uploadrun.h"
 
 static void
 run_identity_failed(struct run *r, struct task *t)
@@ -164,6 +165,8 @@ task_checked(struct run *r, struct task *t, enum check_result code)
 		task_verified(r, t, code);
 		return;
 	}
+	if (code == CHECK_TODO)
+		upload_check(r, t);
 	p->check.answered = true;
 	p->check.alike = code == CHECK_HOLDS && task_looked_early(r, t, code);
 	if (task_looked_early(r, t, code) ||

@@ -36,6 +36,7 @@ progress_reset(struct progress *p)
 	vec_free(&p->round.floating);
 	answer_clear(&p->check.warnings);
 	vec_free(&p->stops);
+	vec_free(&p->uploads);
 	*p = (struct progress){ .check.missing = MISSING_NEEDS };
 }
 

@@ -170,6 +170,55 @@ refuse_guest(struct run *r, const struct obstacle *o, struct refusal *ret)
 		 str_text(&quoted));
 }
 
+/* This run would create the VM's disk, and no check has found any part of the VM. */
+static bool
+vm_is_new(const struct run *r, const struct vm *vm)
+{
+	bool creates = false;
+	struct task **t;
+
+	vec_each(t, &r->plan->tasks) {
+		if ((*t)->vm != vm || (*t)->undo)
+			continue;
+		bool disk = task_gives(*t, "vm.disk");
+
+		if (task_state_is_good((*t)->state) &&
+		    (disk || task_gives(*t, "vm.defined") || task_gives(*t, "ha.started")))
+			return false;
+		creates |= disk && (*t)->part != PART_CONTEXT;
+	}
+	return creates;
+}
+
+/* The cluster has a VM that the file lacks. If the node knows its address, that decides whether a
+ * new section is the same VM; otherwise the user does. */
+static void
+refuse_renamed_vm(struct run *r, const struct obstacle *o, struct refusal *ret)
+{
+	const struct vm *vm;
+
+	vec_each(vm, &r->plan->model->vms) {
+		bool known = *o->detail && *vm->address;
+
+		if (r->admitted || !vm_is_new(r, vm) ||
+		    (known ? strcmp(o->detail, vm->address) != 0 : run_has_name(r, vm->name)))
+			continue;
+		ret->name = known ? NULL : vm->name;
+		err_set(&ret->err, known ? E_STEP : E_CANCELLED,
+			known ? _("%s would be a second VM with the address of %s, which the "
+				  "cluster file lacks")
+			      : _("%s would be a second VM beside %s, which the cluster file "
+				  "lacks; confirm its name only if that is intended"),
+			vm->name, o->name);
+		err_hint(&ret->err,
+			 _("To rename a VM, restore [vm %s], run 'bascule remove FILE %s', "
+			   "and import its files in [vm %s] with '%s'."),
+			 o->name, o->name, vm->name,
+			 r->plan->model->cluster.platform == PLATFORM_LINUX ? "domain" : "image");
+		return;
+	}
+}
+
 static const char *
 entry_date(const struct history_entry *e, char out[DATE_SIZE])
 {
@@ -226,6 +275,7 @@ refusal_find(struct run *r)
 			refuse_leaving(r, *t, &found);
 	if (!found.err.code && !r->admitted)
 		refuse_older_file(r, &found);
+	obstacles_judge(r, "vm", refuse_renamed_vm, &found);
 	obstacles_judge(r, "member", refuse_eviction, &found);
 	obstacles_judge(r, "guest", refuse_guest, &found);
 	if (!found.err.code && found.joins_first)

@@ -14,6 +14,7 @@
 #include "engine/run/progress.h"
 #include "engine/run/ranlog.h"
 #include "engine/run/reply.h"
+#include "engine/run/uploadrun.h"
 
 /* ---- what comes back ---- */
 
@@ -378,7 +379,7 @@ static const struct {
 	{ "stops", on_stops },	     { "untried", on_untried },
 	{ "row", on_row },	     { "applied", admission_applied },
 	{ "obstacle", admission_obstacle }, { "drained", admission_obstacle },
-	{ "halted", admission_obstacle },
+	{ "halted", admission_obstacle },   { "upload", upload_marker },
 };
 
 static const struct {

@@ -15,6 +15,7 @@
 #include "engine/run/request.h"
 #include "engine/run/runsecret.h"
 #include "engine/run/schedule.h"
+#include "engine/run/uploadrun.h"
 
 enum { REASON_MAX = 1024 };
 
@@ -225,7 +226,7 @@ run_is_idle(const struct run *r)
 	struct link **l;
 	struct task **t;
 
-	if (requests_count(r) || r->natives.n || r->asking.name)
+	if (requests_count(r) || r->natives.n || r->uploads.n || r->asking.name)
 		return false;
 	vec_each(l, &r->links)
 		if (link_is_restarting(*l) ||
@@ -338,6 +339,7 @@ run_free(struct run *r)
 	loop_forget(r->loop, r);
 	links_free(r);
 	natives_cancel(r);
+	uploads_cancel(r);
 	vec_free(&r->holders);
 	runsecret_forget(r);
 	admission_done(r);

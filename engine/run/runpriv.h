@@ -279,6 +279,13 @@ enum restart { RESTART_NONE, RESTART_DUE, RESTART_DRAINING, RESTART_DRAINED, RES
 
 enum consent { CONSENT_NONE, CONSENT_YES, CONSENT_BY_NAME };
 
+/* A source on the admin host that a node's check has asked for (uploadrun.c). */
+struct upload_wish {
+	const struct node *node;
+	const char *source; /* "admin:PATH", borrowed from the model or the action */
+	bool started;
+};
+
 /* What the run knows of one task beyond struct task. */
 struct progress {
 	enum stage stage;
@@ -293,6 +300,7 @@ struct progress {
 	struct round round; /* of its guards */
 	struct job job;
 	VEC(struct vm_stop) stops;
+	VEC(struct upload_wish) uploads;
 	enum restart restart;
 	int64_t copy_began_ms; /* when its current copy first reported, and how far that was */
 	int copy_began_mib;
@@ -346,6 +354,7 @@ struct run {
 	bool *nodes_used;   /* by index in the model */
 	uint64_t round_trips; /* scripts sent, but those that only renew a lease */
 	VEC(struct native_run *) natives; /* in flight */
+	VEC(struct upload *) uploads;     /* likewise */
 	uint64_t lease_timer;
 	struct err fatal; /* what ended the whole run */
 };

@@ -20,6 +20,7 @@
 #include "engine/run/runsecret.h"
 #include "engine/run/schedule.h"
 #include "engine/run/undo.h"
+#include "engine/run/uploadrun.h"
 
 enum { REASON_MAX = 1024 };
 
@@ -337,7 +338,8 @@ schedule_apply(struct run *r, struct task *t)
 		return;
 	}
 	task_turn(r, t, TURN_BEGUN);
-	request_job(l, t, t->undo ? VERB_UNDO : VERB_APPLY);
+	if (!upload_start(r, t))
+		request_job(l, t, t->undo ? VERB_UNDO : VERB_APPLY);
 }
 
 /* An undo of a part begins once it is known that nothing else stands on it. */

@@ -183,7 +183,8 @@ on_end(void *ctx, int code)
 	vec_each(t, &a->plan->tasks) {
 		enum task_state state = (*t)->state;
 
-		if (a->err.code || state == TASK_OK || state == TASK_CHANGED)
+		if (a->err.code || state == TASK_OK || state == TASK_CHANGED ||
+		    state == TASK_UNDONE)
 			continue;
 		a->refused = state == TASK_TODO && (*t)->hands;
 		if (a->refused)
@@ -224,7 +225,8 @@ steprun_start(const struct action_front *front, const struct steprun_spec *spec)
 	struct steprun *a = xcalloc(1, sizeof *a);
 	const struct selection sel = {
 		.only = (const char *const[]){ spec->step, spec->also, NULL },
-		.action = &a->spec.args,
+		.action = spec->ordinary ? NULL : &a->spec.args,
+		.vm = spec->ordinary ? spec->args.vm : NULL,
 		.simulated = ws->world == WORLD_SIMULATED,
 	};
 

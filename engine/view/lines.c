@@ -485,6 +485,21 @@ warn_event(struct lines *w, const struct event *e)
 	str_addc(warnings, '\n');
 }
 
+/* Where no line can be overwritten, a long copy prints one from time to time. */
+static void
+copy_print(struct lines *w, const struct event *e)
+{
+	enum { EVERY_MS = 30 * 1000 };
+	CLEAN_STR bar = STR_INIT(256);
+
+	if (w->out.status || !e->task->progress_in_mib || !e->task->progress_left_ms ||
+	    e->at_ms - w->copy_told_ms < EVERY_MS)
+		return;
+	w->copy_told_ms = e->at_ms;
+	task_progress_add(&bar, e->task);
+	sentence_print(w, _(task_state_words[e->task->state]), e->task, str_text(&bar));
+}
+
 void
 lines_event(void *lines, const struct event *e)
 {
@@ -523,7 +538,10 @@ lines_event(void *lines, const struct event *e)
 	case EV_INTENT:
 		w->began_change = true;
 		break;
-	case EV_DIFF: case EV_PLACE: case EV_VALUE: case EV_PROGRESS: case EV_REASON: case EV_ROW:
+	case EV_PROGRESS:
+		copy_print(w, e);
+		break;
+	case EV_DIFF: case EV_PLACE: case EV_VALUE: case EV_REASON: case EV_ROW:
 		break;
 	}
 }

@@ -25,6 +25,7 @@ struct lines {
 	struct str waiting; /* lines said while a question is open */
 	int word_width, where_width;
 	int64_t drawn_ms; /* real time: the screen has its own clock */
+	int64_t copy_told_ms; /* when a copy last printed a line of progress */
 	uint64_t timer;
 	VEC(struct note) notes; /* by task index */
 	VEC(uint64_t) reported;     /* hashes of causes */

@@ -8,6 +8,7 @@ obstacles_tell()
 	history_tell
 	obstacle_members
 	obstacle_luns
+	obstacle_vms
 	obstacle_guests
 }
 
@@ -49,6 +50,26 @@ obstacle_luns()
 	done <<-EOF
 	$vms
 	EOF
+}
+
+# obstacle_vms
+# Reports each VM of the saved CIB that bascule has defined and that is not in $vms: its section may have been renamed.
+# Only the definition of a demo guest has its address.
+obstacle_vms()
+{
+	local vm name file listed=''
+	while IFS=$bascule_tab read -r vm _; do
+		[ -z "$vm" ] || { plain_name "$vm" 40 && listed="$listed $name"; }
+	done <<-EOF
+	$vms
+	EOF
+	for file in /etc/bascule/vm/*.xml; do
+		name=${file##*/}
+		name=${name%.xml}
+		[ -e "$file" ] && ! word_in "$name" "$listed" &&
+			grep -qsF " id=\"vm-$name\"" /var/lib/pacemaker/cib/cib.xml || continue
+		bascule_mark obstacle vm "$name" "$(sed -n 's#.*bascule\.address=\([^/]*\)/.*#\1#p' "$file")"
+	done
 }
 
 # obstacle_guests

@@ -8,6 +8,7 @@ import time
 
 import clusterfile
 import machines
+from generator import objects_of
 from machines import LIVE
 
 FILE = LIVE / 'first/bed.ini'
@@ -40,8 +41,10 @@ class Command:
         match self.verb:
             case 'status' | 'why' | 'check':
                 return arguments
-            case 'stop' | 'restart':
-                arguments = [*arguments, f'--confirm={arguments[0]}']
+            case 'stop' | 'restart' | 'remove':
+                arguments = [*arguments, *(f'--confirm={vm}' for vm in objects_of(self.words))]
+            case 'insert':
+                (FILE.parent / 'cd.iso').write_bytes((bytes(32769) + b'CD001').ljust(1 << 20, b'\0'))
             case 'shutdown':
                 arguments = [*arguments, '--confirm=bed']
             case 'update':

@@ -1,7 +1,8 @@
 """Seeded random steps for a cluster. This module knows no bed: its caller observes the State and takes each Step."""
 from dataclasses import dataclass, field
 
-COMMANDS = ('move', 'stop', 'start', 'restart', 'drain', 'resume', 'shutdown', 'apply', 'update')
+COMMANDS = ('move', 'stop', 'start', 'restart', 'drain', 'resume', 'shutdown', 'apply', 'update',
+            'insert', 'eject', 'remove')
 
 # The cluster fences the node that has one of these failures.
 FATAL = ('power', 'cut', 'corosync', 'lun')
@@ -11,6 +12,7 @@ FAILURES = (*SERIOUS, 'heartbeat', 'ssh', 'stray', 'pause')
 OF_A_VM = ('qemu', 'pause', 'unmanage')
 SUDDEN = ('power', 'cut', 'corosync', 'qemu')
 EXTRA_VM = 'fir'
+ISO = 'admin:cd.iso'
 
 
 @dataclass
@@ -44,6 +46,10 @@ class Step:
         return ' + '.join(' '.join(part) for part in (self.words, self.meanwhile) if part)
 
 
+def objects_of(words):
+    return [word for word in words[1:] if not word.startswith('--')]
+
+
 def must_succeed(state, words):
     """True if the cluster has no reason to refuse this command."""
     if state.failures:
@@ -51,14 +57,14 @@ def must_succeed(state, words):
     if state.halted:
         return words[0] == 'startup'
     match words:
-        case ['move', vm, *options]:
-            destinations = [node for node in state.in_service() if options in ([], [f'--to={node}'])]
-            return bool(state.vms[vm] and set(destinations) - {state.vms[vm]})
-        case ['restart', vm]:
+        case ['move', *_, last]:
+            destinations = {node for node in state.in_service() if last in (*state.vms, f'--to={node}')}
+            return all(state.vms[vm] and destinations - {state.vms[vm]} for vm in objects_of(words))
+        case ['restart' | 'insert' | 'eject', vm, *_]:
             return bool(state.vms[vm])
         case ['drain', node]:
             return bool(set(state.in_service()) - {node})
-        case ['apply' | 'update', *_]:
+        case ['apply' | 'update' | 'remove', *_]:
             return not state.drained
     return True
 
@@ -81,6 +87,12 @@ def choose_command(random, state, commands):
     }
     if must_succeed(state, ['apply']):
         weights[f'apply {"remove" if EXTRA_VM in state.vms else "add"}:{EXTRA_VM}'] = 2
+    # The remaining forms come with insert, so that other lists of commands keep the steps of their seeds.
+    if 'insert' in commands:
+        pair = ' '.join(random.sample(sorted(state.vms), 2))
+        weights |= {f'move {pair}': 4, f'move {pair} --to={destination}': 4, f'stop {pair}': 2, f'start {pair}': 4,
+                    f'stop {vm} --force': 4, f'insert {vm} {ISO}': 4, f'eject {vm}': 3,
+                    f'remove {EXTRA_VM}': 3 * (EXTRA_VM in state.vms)}
     texts = [text for text in weights if text.split()[0] in commands]
     return random.choices(texts, [weights[text] for text in texts])[0].split()
 
@@ -121,7 +133,7 @@ def choose(random, state, commands=COMMANDS, failures=FAILURES, interrupt=True):
     if random.random() < 0.12 and (failure := choose_failure(random, state, failures)):
         return Step(failure)
     words = choose_command(random, state, commands)
-    if not interrupt or words[0] in ('apply', 'update', 'shutdown'):
+    if not interrupt or words[0] in ('apply', 'update', 'shutdown', 'insert', 'eject', 'remove'):
         return Step(words)
     return random.choices([
         Step(words),

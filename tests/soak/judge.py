@@ -2,7 +2,7 @@
 import json
 from dataclasses import dataclass, field
 
-from generator import FATAL, must_succeed
+from generator import FATAL, must_succeed, objects_of
 from observe import Snapshot
 
 # The exit codes of a command that lacks a typed name, and of one that the cluster's state does not allow.
@@ -60,6 +60,7 @@ def guests(outcome):
         yield f'{guest} does not answer'
     for guest in before.qemus:
         named = (outcome.ordered('stop', guest) or outcome.ordered('restart', guest) or outcome.ordered('shutdown')
+                 or outcome.ordered('remove', guest)
                  or outcome.ordered('apply', f'remove:{guest}') or outcome.repair[0] == guest == 'stray')
         if named or outcome.hit(guest):
             continue
@@ -89,12 +90,16 @@ def cluster(outcome):
 def achieved(words, outcome):
     before, after = outcome.before, outcome.after
     match words:
-        case ['move', vm]:
-            return after.vms[vm] != before.vms[vm]
-        case ['move', vm, option]:
-            return option == f'--to={after.vms[vm]}'
-        case ['start' | 'stop' as verb, vm]:
-            return bool(after.vms[vm]) == (verb == 'start')
+        case ['move', *vms, option] if option.startswith('--'):
+            return all(option == f'--to={after.vms[vm]}' for vm in vms)
+        case ['move', *vms]:
+            return all(after.vms[vm] != before.vms[vm] for vm in vms)
+        case ['start' | 'stop' as verb, *_]:
+            return all(bool(after.vms[vm]) == (verb == 'start') for vm in objects_of(words))
+        case ['insert' | 'eject' as verb, vm, *_]:
+            return (f'{vm}/cd.iso' in after.files) == (verb == 'insert')
+        case ['remove', vm, *options]:
+            return vm not in after.vms | after.qemus and (f'{vm}/disk.img' in after.files) != ('--disks' in options)
         case ['restart', vm]:
             return after.boots.get(vm, 0) > before.boots.get(vm, 0)
         case ['drain', node]:

@@ -16,6 +16,7 @@ class Snapshot(State):
     starts: dict = field(default_factory=dict)       # the keys of each VM's start operations in the CIB
     members: set = field(default_factory=set)
     constraints: list = field(default_factory=list)  # the ids of location constraints that name one node
+    files: set = field(default_factory=set)          # on the LUN, as VM/FILE
     failed_actions: bool = False
     fenced: list = field(default_factory=list)
 
@@ -123,4 +124,5 @@ def snapshot(cib):
         constraints=[location.get('id') for location in cib.iter('rsc_location')
                      if location.get('node') or location.find(".//expression[@attribute='#uname']") is not None],
         failed_actions=any(map(has_failed, cib.iter('lrm_rsc_op'))),
+        files={f'{file.parent.name}/{file.name}' for file in LIVE.glob('share/*/*')},
         fenced=fencings())

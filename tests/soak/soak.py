@@ -12,6 +12,7 @@ import time
 from pathlib import Path
 
 import bed
+import everyday  # noqa: F401 (it adds its cases)
 import generator
 import moves  # noqa: F401 (it adds its cases)
 from cases import CASES, QUICK

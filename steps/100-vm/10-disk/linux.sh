@@ -432,6 +432,33 @@ disk_is_new()
 	done
 }
 
+# disk_sources FUNCTION: calls it with each source in the cluster file, and the file that is made of it.
+disk_sources()
+{
+	"$1" "$vm_image${vm_export:-}" "$image"
+	"$1" "$vm_install" "$folder/disk.iso"
+	"$1" "${vm_cloud_init:-}" "$folder/disk.seed"
+	while IFS=$bascule_tab read -r own source; do
+		"$1" "$source" "$folder/disk.$own.raw"
+	done <<-EOF
+	$vm_disks
+	EOF
+}
+
+disk_upload_ask()
+{
+	[ ! -s "$2" ] || [ -e "$disk_importing" ] || return 0
+	! upload_ask "$1" || disk_uploads=yes
+}
+
+# A source on the admin host arrives right before apply, and cannot be inspected until then.
+disk_is_on_nodes()
+{
+	disk_uploads=no
+	disk_sources disk_upload_ask
+	[ $disk_uploads = no ] || todo not-uploaded "$vm_name"
+}
+
 check()
 {
 	disk_names
@@ -442,7 +469,7 @@ check()
 		[ -e "$image" ] || [ -e "$image.part" ] || [ -e "$folder/hardware" ] || todo no-disk "$vm_name"
 		return
 	fi
-	disk_is_new && disk_fits || return
+	disk_is_new && disk_is_on_nodes && disk_fits || return
 	[ "$disk_all" -eq 0 ] || [ ! -e "$image.part" ] || todo half "$vm_name" || return
 	[ "$disk_all" -eq 0 ] || todo no-disk "$vm_name" || return
 	value vm.image "$image"
@@ -547,6 +574,7 @@ apply()
 	[ -z "$disk_xml" ] || (umask 077 && printf '%s\n' "$disk_xml" >"$taken.new") || return
 	disk_each disk_make || return
 	[ ! -e "$disk_importing" ] || { rm "$disk_importing" && sync "$folder"; } || return
+	disk_sources upload_drop
 	[ -z "$disk_xml" ] || disk_take
 }
 
@@ -559,5 +587,6 @@ undo()
 		"$folder/disk.kernel" "$folder/disk.initrd" "$taken" "$taken.new" "$folder/kernel" "$folder/initrd" "$folder/$disk_dom.xml.kept"
 	rm -rf "$folder/disk.tpm" "$folder"/disk.*.part "$folder"/disk.*.sparse "$folder/disk.dtb" "$folder"/disk.acpi*
 	rm -f "$folder"/disk.tpmstate* "$folder/disk.seed" "$folder"/cd.iso* "$folder"/hardware* "$disk_importing"
+	rm -f "$folder/$disk_dom".state*
 	rmdir "$folder" 2>/dev/null || :
 }

@@ -1,0 +1,88 @@
+/* Keeps the cluster file true when an action changes what a VM's section says. */
+#include "engine/action/filechange.h"
+
+#include <string.h>
+#include <unistd.h>
+#include "base/nls.h"
+#include "engine/model/edit.h"
+
+int
+filechange_validate(const struct model *m, const struct action_request *r, struct err *err)
+{
+	if (!m->cluster.adopted)
+		return 0;
+	err_set(err, E_INPUT, _("%s does not apply to an adopted cluster"), r->type->name);
+	err_hint(err, _("Use the tool that built it, then adopt it again."));
+	return E_INPUT;
+}
+
+bool
+filechange_is_planned(const struct operation *op)
+{
+	return op->steps.n && op->steps.at[op->steps.n - 1].edit;
+}
+
+/* A real cluster has its pins beside the file. */
+static bool
+is_rehearsal(const struct workspace *ws)
+{
+	CLEANUP(freep) char *pins = xasprintf("%s.pins", ws->path);
+
+	return ws->world != WORLD_REAL && !access(pins, F_OK);
+}
+
+int
+filechange_admit(struct operation *op)
+{
+	const struct workspace *ws = op->front.ws;
+	const char *copy = _("Run the command on a copy of the cluster file.");
+
+	if (!filechange_is_planned(op))
+		return 0;
+	if (!op->request.dry && is_rehearsal(ws))
+		return operation_refuse(op, copy,
+					_("this would edit %s, which a real cluster uses"),
+					ws->path);
+	if (access(ws->path, W_OK))
+		return operation_refuse(op, copy, _("cannot write '%s': %s"), ws->path,
+					strerror(errno));
+	return 0;
+}
+
+void
+filechange_begin(struct operation *op, const struct operation_step *step)
+{
+	op->edited = model_vm(&op->front.ws->model, op->request.object);
+	op->unedited = *op->edited;
+	step->edit(op->edited);
+}
+
+/* The section of a VM that has been removed is deleted. */
+static void
+file_update(struct operation *op)
+{
+	const struct workspace *ws = op->front.ws;
+	CLEAN_STR others = STR_INIT(op->notes.max);
+	struct err err = { 0 };
+	struct model copy;
+
+	model_copy(&copy, &ws->model);
+	if (op->edited->state != PRESENT)
+		edit_remove(&copy, SECTION_VM, (size_t)(op->edited - ws->model.vms.at), &others);
+	op->file_changed = !ws->sv->inventory_write(&copy, ws->path, &err);
+	if (!op->file_changed)
+		operation_undone(op, _("The cluster file was not updated (%s). Run the command "
+				       "again before the next apply."), err.what);
+	model_done(&copy);
+}
+
+void
+filechange_end(struct operation *op, bool write)
+{
+	if (!op->edited)
+		return;
+	if (write)
+		file_update(op);
+	*op->edited = op->unedited;
+	op->edited = NULL;
+}

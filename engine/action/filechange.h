@@ -1,0 +1,23 @@
+/* A step of an action that edits the VM's section: the edit is applied to the cluster, and only
+ * then written to the cluster file. The workspace's model ends up as it was. */
+#ifndef ENGINE_FILECHANGE_H
+#define ENGINE_FILECHANGE_H
+
+#include "engine/action/flow.h"
+
+/* For an action that runs steps of `apply`, which need every node. */
+#define TOLERANCE_APPLY \
+	{ .anywhere = TROUBLES_DEGRADED | TROUBLES_IDLE_VM | TROUBLE(VM_MISSING), \
+	  .elsewhere = TROUBLES_UNMANAGED_VM }
+
+/* The validate() of an action that works on a VM's files, and so not in an adopted cluster. */
+int filechange_validate(const struct model *m, const struct action_request *r, struct err *err);
+/* True if the last step has an edit. */
+bool filechange_is_planned(const struct operation *op);
+/* 0, or refuses if the file could not be written. */
+int filechange_admit(struct operation *op);
+/* Before and after the step's run. With `write`, a failure is added to op->undone. */
+void filechange_begin(struct operation *op, const struct operation_step *step);
+void filechange_end(struct operation *op, bool write);
+
+#endif

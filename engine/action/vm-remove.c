@@ -1,0 +1,98 @@
+/* remove VM: what `apply` does for state = leaving or erased, and then the section is deleted. */
+#include <string.h>
+#include "base/nls.h"
+#include "engine/action/filechange.h"
+
+static bool
+deletes_disks(const struct operation *op)
+{
+	return *request_get(&op->request, "disks");
+}
+
+static void
+vm_leave(struct vm *vm)
+{
+	vm->state = LEAVING;
+}
+
+static void
+vm_erase(struct vm *vm)
+{
+	vm->state = ERASED;
+}
+
+/* The steps look for the VM's files only on the LUN of its section. */
+static int
+luns_admit(struct operation *op, const struct status_vm *v)
+{
+	const char *hint = _("'bascule apply' finishes a move. To remove the VM as it is, apply "
+			     "with state = leaving.");
+
+	for (size_t i = 0; i < v->luns.n; i++)
+		if (strcmp(v->luns.at[i], v->vm->lun) != 0)
+			return operation_refuse(op, hint,
+						_("%s uses the LUN %s, but its section says %s"),
+						v->name, v->luns.at[i], v->vm->lun);
+	return 0;
+}
+
+static int
+remove_propose(struct operation *op)
+{
+	const struct status_vm *v = operation_vm(op);
+	struct operation_step *step = operation_step_add(op, "vm");
+	bool disks = deletes_disks(op);
+
+	step->also = "ha";
+	step->edit = disks ? vm_erase : vm_leave;
+	str_addf(&op->title, disks ? _("Remove %s and delete its disks?") : _("Remove %s?"),
+		 v->name);
+	if (status_is_active(v))
+		operation_effect_add(op, effect_of(v, EFFECT_STOP, ""));
+	operation_note(op, disks ? _("The disks of %s on the LUN %s will be DELETED for good.")
+				 : _("The disks of %s stay on the LUN %s."), v->name, v->vm->lun);
+	operation_note(op, _("%s leaves the cluster, and its section is deleted from the cluster "
+			     "file."), v->name);
+	return luns_admit(op, v);
+}
+
+static void
+remove_verify(struct operation *op)
+{
+	if (operation_vm(op)->control != CONTROL_OUTSIDE)
+		operation_undone(op, _("The cluster still has %s."), op->request.object);
+}
+
+static void
+remove_result_add(struct str *out, const struct operation *op)
+{
+	str_addf(out, deletes_disks(op) ? _("%s is removed, and its disks are deleted.")
+					: _("%s is removed. To get it back, add its section again "
+					    "and apply."), op->request.object);
+	str_addf(out, "\n%s", _("Run 'bascule apply' to drop it from the host names and from any "
+				"backup schedule."));
+}
+
+static void
+remove_offer(struct action_menu *menu)
+{
+	if (menu->status->model->cluster.adopted)
+		return;
+	action_offer(menu, true, _("Remove the VM, keeping its disks"));
+	request_set(action_offer(menu, true, _("Remove the VM and its disks")), "disks", "yes");
+}
+
+const struct action_type action_remove_vm = {
+	.name = "remove",
+	.help = N_("remove a VM from the cluster and from its file"),
+	.button = N_("Remove it"),
+	.object = OBJECT_VM,
+	.options = { { .name = "disks", .help = N_("also delete its disks") } },
+	.tolerates = TOLERANCE_APPLY,
+	.typed = true,
+	.validate = filechange_validate,
+	.propose = remove_propose,
+	.verify = remove_verify,
+	.result_add = remove_result_add,
+	.offer = remove_offer,
+};

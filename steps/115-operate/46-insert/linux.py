@@ -1,0 +1,45 @@
+# DEFINITION ISO: prints the target of the CD drive for this file. If the definition has to change for that, the new
+# one follows. Exits with 1 if the bus has no room for a drive.
+import sys
+from xml.dom import minidom
+
+path, iso = sys.argv[1:]
+document = minidom.parse(path)
+
+
+def attribute(node: minidom.Element, tag: str, name: str) -> str:
+    return next((n.getAttribute(name) for n in node.getElementsByTagName(tag)), "")
+
+
+def element(text: str) -> minidom.Element:
+    return document.importNode(minidom.parseString(text).documentElement, True)
+
+
+def drive_add(disks: list[minidom.Element]) -> minidom.Element:
+    q35 = "q35" in attribute(document.documentElement, "type", "machine")
+    bus, prefix, letters = ("sata", "sd", "abcdefghijkl") if q35 else ("ide", "hd", "dcba")
+    taken = [attribute(disk, "target", "dev") for disk in disks]
+    free = [prefix + letter for letter in letters if prefix + letter not in taken]
+    if not free:
+        sys.exit(1)
+    return document.getElementsByTagName("devices")[0].appendChild(element(
+        '<disk device="cdrom"><driver name="qemu" type="raw"/><target dev="%s" bus="%s"/><readonly/></disk>'
+        % (free[0], bus)))
+
+
+def main() -> None:
+    disks = document.getElementsByTagName("disk")
+    drives = {attribute(disk, "source", "file"): disk for disk in disks if disk.getAttribute("device") == "cdrom"}
+    usable = [drives[file] for file in (iso, "", *drives) if file in drives and not file.endswith("/disk.seed")]
+    drive = usable[0] if usable else drive_add(disks)
+    print(attribute(drive, "target", "dev"), flush=True)
+    if iso in drives:
+        return
+    for source in drive.getElementsByTagName("source"):
+        source.parentNode.removeChild(source)
+    drive.setAttribute("type", "file")
+    drive.appendChild(element('<source startupPolicy="optional"/>')).setAttribute("file", iso)
+    sys.stdout.buffer.write("".join(n.toxml() + "\n" for n in document.childNodes).encode())
+
+
+main()

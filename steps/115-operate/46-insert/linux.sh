@@ -1,0 +1,90 @@
+# Sets $insert_node to a node that has the image, and $insert_bytes. Both formats have a signature in sector 16.
+# shellcheck disable=SC2016 # for that node
+insert_source()
+{
+	for insert_node in "$node_name" $members; do
+		node_ask "$insert_node" '[ -f "$1" ] && stat -L -c %s "$1" || exit 1
+			dd if="$1" bs=1 skip=32769 count=5 | grep -qaE "CD001|BEA01" || exit 3' "$action_text"
+		case $? in
+		0) insert_bytes=$said point=${folder%/*} ;;
+		3) todo not-iso "$action_text" "$insert_node" || return ;;
+		*) continue ;;
+		esac
+		vm_room "$insert_bytes" || return 7
+		return 0
+	done
+	todo no-iso "$action_text"
+}
+
+# Sets $insert_target, and $insert_xml to the new definition if one is needed.
+insert_drive()
+{
+	insert_xml=$(step_python "$folder/$domain.xml" "$folder/cd.iso") ||
+		todo no-drive "$vm_name" "$folder/$domain.xml" || return
+	insert_target=${insert_xml%%"$bascule_newline"*}
+	insert_xml=${insert_xml#"$insert_target"}
+	insert_xml=${insert_xml#?}
+}
+
+check()
+{
+	cdrom_find || return
+	! { first_line "$folder/cd.iso.run" && [ "$line" = "$task_nonce" ]; } || return 0
+	cdrom_drives && insert_drive || return
+	upload_ask "$action_text" || insert_source || return
+	todo not-inserted "$vm_name"
+}
+
+insert_read()
+{
+	[ "$insert_node" != "$node_name" ] || exec cat "$action_text"
+	reads_quote "$action_text"
+	exec ssh -n -o BatchMode=yes -o StrictHostKeyChecking=yes -o ServerAliveInterval=10 \
+		"root@$insert_node" "cat $REPLY"
+}
+
+insert_copy()
+{
+	: >"$folder/cd.iso.part" || return
+	insert_read >"$folder/cd.iso.part" &
+	while kill -0 $! 2>/dev/null; do
+		progress "$(stat -c %s "$folder/cd.iso.part")" "$insert_bytes" bytes
+		sleep 1
+	done
+	wait $! && [ "$(stat -c %s "$folder/cd.iso.part")" = "$insert_bytes" ] && sync "$folder/cd.iso.part"
+}
+
+# A node's copy is replaced only if it was current, so that no edit of the user's takes effect unchecked.
+# shellcheck disable=SC2016 # for the other nodes
+insert_define()
+{
+	set -- "$folder/$domain.xml"
+	insert_old=$(sha256sum <"$1")
+	(umask 077 && printf '%s\n' "$insert_xml" >"$1.new") && sync "$1.new" && mv "$1.new" "$1" || return
+	cluster_nodes
+	for insert_peer in $nodes_in; do
+		node_ask "$insert_peer" '[ "$(sha256sum <"$2")" = "$3" ] && cp "$1" "$2.new" && sync "$2.new" &&
+			mv "$2.new" "$2"' "$1" "/etc/bascule/vm/$domain.xml" "$insert_old" ||
+			warn node-behind "$vm_name" "$insert_peer"
+	done
+}
+
+apply()
+{
+	cdrom_find && rm -f "$folder/cd.iso.part" && insert_source || return 1
+	# The VM may have moved during the copy.
+	if ! insert_copy || ! cdrom_find; then
+		rm -f "$folder/cd.iso.part"
+		fail not-copied "$action_text" "$folder" || return
+	fi
+	cdrom_drives && insert_drive || return 1
+	[ -z "$insert_xml" ] || insert_define || return
+	! cdrom_loaded | grep -qx "$insert_target" || cdrom_change "$insert_target" --eject || return
+	mv "$folder/cd.iso.part" "$folder/cd.iso" && sync "$folder" || return
+	if printf '%s\n' "$drives" | grep -q "^$insert_target "; then
+		cdrom_change "$insert_target" --update --source "$folder/cd.iso" || return
+	elif [ "$cdrom_runs" = yes ]; then
+		warn new-drive "$vm_name"
+	fi
+	upload_drop "$action_text" && echo "$task_nonce" >"$folder/cd.iso.run"
+}
