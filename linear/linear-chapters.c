@@ -251,6 +251,10 @@ static void
 chapters_show(struct linear *l)
 {
 	CLEAN_STR title = STR_INIT(1024);
+	if (!l->w.checked) {
+		wizard_check(&l->w);
+		return;
+	}
 	cluster_title(&title, &l->w.ws.model, l->w.ws.world);
 	linear_say("");
 	linear_say(str_text(&title));
@@ -260,7 +264,9 @@ chapters_show(struct linear *l)
 		struct view_counts n;
 		view_count(l->w.view, c, &n);
 		printf(_("  %d  %s: %s\n"), c->number, c->title,
-		       l->w.view->chapters.at[i].n ? _(view_words[n.word]) : _("run on demand"));
+		       l->w.view->chapters.at[i].n ? _(view_words[n.word])
+		       : strcmp(c->id, "drill")    ? _("nothing to do")
+						   : _("run on demand"));
 	}
 	linear_say(_("A number opens that chapter; a applies all chapters, l checks the machines, m describes the map, d lists the drills, < goes back, q quits."));
 	linear_say(_("v shows the validation report, j the journal, p the LUNs, h the glossary."));
@@ -290,8 +296,8 @@ chapters_answer(struct linear *l, const char *text)
 {
 	static const struct page chapter_page = { chapter_show, chapter_answer };
 	size_t n = chapter_number(l, text);
-	if (n && !l->w.view->chapters.at[n - 1].n) {
-		page_push(l, &linear_drills); /* the only chapter without steps to be done */
+	if (n && !strcmp(l->w.view->chapters.at[n - 1].chapter->id, "drill")) {
+		page_push(l, &linear_drills);
 	} else if (n) {
 		l->chapter = n - 1;
 		page_push(l, &chapter_page);
@@ -329,6 +335,7 @@ linear_open(struct linear *l, const char *path, enum world world)
 {
 	static const struct page chapters_page = { chapters_show, chapters_answer };
 	struct err err = { 0 };
+	bool again = l->w.view && !strcmp(l->w.ws.path, path);
 	l->file.wrong = false;
 	if (wizard_open(&l->w, path, world, linear_mistake, l, &err)) {
 		wizard_error(&l->w, &err);
@@ -347,5 +354,8 @@ linear_open(struct linear *l, const char *path, enum world world)
 	}
 	recents_add(path, world);
 	l->stack[l->depth++] = chapters_page;
-	wizard_check(&l->w);
+	if (!again && wizard_opens_in_cockpit(&l->w))
+		linear_cockpit(l);
+	else
+		wizard_check(&l->w);
 }

@@ -6,7 +6,10 @@
 #include <string.h>
 #include "base/nls.h"
 #include "base/text.h"
+#include "engine/action/vmconsole.h"
+#include "engine/view/advice.h"
 #include "engine/view/wording.h"
+#include "linear/linear-panels.h"
 
 enum { PROBES_MS = 1500 }; /* until each VM has had the time to answer */
 
@@ -16,6 +19,8 @@ struct dialogue {
 	struct cockpit *c;
 	struct offers offers;
 	size_t row;
+	VEC(size_t) several; /* the rows of the page, if it is about more than one VM */
+	struct offer taken;  /* while its missing value is asked for */
 	char *filter;
 	uint64_t timer;
 };
@@ -74,6 +79,8 @@ ended(void *ctx, int code)
 {
 	struct dialogue *d = ctx;
 
+	if (d->l->w.change)
+		return;
 	d->l->w.code = d->c->declined ? EXIT_DONE : code;
 	paragraphs_say(&d->c->outcome);
 	refresh(d);
@@ -96,6 +103,7 @@ gone(void *ctx)
 
 	loop_timer_del(d->l->w.loop, d->timer);
 	vec_free(&d->offers.all);
+	vec_free(&d->several);
 	free(d->filter);
 	free(d);
 }
@@ -146,12 +154,18 @@ row_show(struct linear *l)
 	const struct cockpit_row *r = &d->c->rows.at[d->row];
 	CLEAN_STR text = STR_INIT(COCKPIT_TEXT_MAX);
 
-	str_addf(&text, _("%s: %s"), r->name, r->state);
-	str_addc(&text, '\n');
-	cockpit_row_describe(&text, d->c, r);
+	if (d->several.n > 1) {
+		for (size_t i = 0; i < d->several.n; i++)
+			str_addf(&text, "%s%s", i ? ", " : "", d->c->rows.at[d->several.at[i]].name);
+		cockpit_offers_several(d->c, d->several.at, d->several.n, &d->offers);
+	} else {
+		str_addf(&text, _("%s: %s"), r->name, r->state);
+		str_addc(&text, '\n');
+		cockpit_row_describe(&text, d->c, r);
+		cockpit_offers(d->c, r, &d->offers);
+	}
 	linear_say("");
 	paragraphs_say(&text);
-	cockpit_offers(d->c, r, &d->offers);
 	for (size_t i = 0; i < d->offers.all.n; i++)
 		printf("  %zu  %s\n", i + 1, d->offers.all.at[i].label);
 	linear_say(d->offers.all.n ? _("Choose an action. Its effects are shown before anything "
@@ -171,61 +185,162 @@ console_say(const struct dialogue *d, const struct cockpit_row *r)
 		return;
 	}
 	linear_say(_("Run this in another terminal:"));
-	linear_shell_add(&line, d->l, r->node);
-	linear_line(NULL, str_text(&line));
-	if (!r->vm)
-		return;
-	linear_say(_("Then run this there:"));
-	str_clear(&line);
-	cockpit_serial_add(&line, r);
+	if (r->vm) {
+		str_add(&line, "bascule console FILE");
+		shell_word_add(&line, r->name);
+		advice_complete(&line);
+	} else {
+		linear_shell_add(&line, d->l, r->node);
+	}
 	linear_line(NULL, str_text(&line));
 }
 
+static void action_begin(struct dialogue *d);
+
 static void
-action_begin(struct dialogue *d, const struct offer *o)
+value_show(struct linear *l)
 {
+	linear_say(_(request_missing(&dialogue_of(l)->taken.request)->help));
+	linear_prompt("[<]:");
+}
+
+static void
+value_answer(struct linear *l, const char *text)
+{
+	struct dialogue *d = dialogue_of(l);
+
+	l->depth--;
+	if (*text && request_set(&d->taken.request, request_missing(&d->taken.request)->name, text))
+		action_begin(d);
+	else
+		page_show(l);
+}
+
+static void
+action_begin(struct dialogue *d)
+{
+	static const struct page value_page = { value_show, value_answer };
+	const struct offer *o = &d->taken;
 	CLEAN_STR command = STR_INIT(LINE_MAX_BYTES);
 	struct err err = { 0 };
 
-	if (o->kind == OFFER_UPDATE ? cockpit_update(d->c, &err)
-				    : cockpit_act(d->c, &o->request, &err)) {
+	if (o->kind == OFFER_OPERATION && request_missing(&o->request)) {
+		page_push(d->l, &value_page);
+	} else if (o->kind == OFFER_UPDATE ? cockpit_update(d->c, &err)
+					   : cockpit_act(d->c, &o->request, &err)) {
 		wizard_error(&d->l->w, &err);
-		return;
+		page_show(d->l);
+	} else {
+		cockpit_command_add(&command, d->c);
+		linear_say(str_text(&command));
+		d->l->waiting = true;
+		linear_cockpit_return(d->l);
 	}
-	cockpit_command_add(&command, d->c);
-	linear_say(str_text(&command));
-	d->l->waiting = true;
-	page_back(d->l);
+}
+
+static void
+edit_begin(struct linear *l, const struct offer *o, const struct cockpit_row *r)
+{
+	struct err err = { 0 };
+
+	linear_cockpit_return(l);
+	if (wizard_offer_begin(&l->w, o, &err)) {
+		wizard_error(&l->w, &err);
+		page_show(l);
+	} else if (o->kind == OFFER_VM) {
+		linear_vm_guide(l);
+	} else if (o->kind == OFFER_SETTINGS) {
+		linear_settings_at(l, cockpit_section(r), r->name);
+	} else if (o->kind != OFFER_APPLY) {
+		linear_panel_command(l, o->kind == OFFER_QUORUM ? "quorum" : "storage");
+	}
+}
+
+static void
+offer_say(struct dialogue *d, const struct offer *o, const struct cockpit_row *r)
+{
+	CLEAN_STR said = STR_INIT(COCKPIT_TEXT_MAX);
+
+	if (o->kind == OFFER_DETAILS)
+		cockpit_status_add(&said, d->c->status);
+	else if (o->kind == OFFER_SCREEN && r->node)
+		vmconsole_screen_add(&said, &d->l->w.ws, r->node, r->vm);
+	else
+		console_say(d, r);
+	if (said.len)
+		linear_line(NULL, str_text(&said));
+	page_show(d->l);
+}
+
+static void
+offer_take(struct dialogue *d, const struct offer *o, size_t row)
+{
+	if (o->kind == OFFER_OPERATION || o->kind == OFFER_UPDATE) {
+		d->taken = *o;
+		action_begin(d);
+	} else if (o->kind >= OFFER_VM) {
+		edit_begin(d->l, o, &d->c->rows.at[row]);
+	} else if (o->kind == OFFER_WHY) {
+		d->l->waiting = true;
+		cockpit_why(d->c, NULL);
+	} else {
+		offer_say(d, o, &d->c->rows.at[row]);
+	}
 }
 
 static void
 row_answer(struct linear *l, const char *text)
 {
 	struct dialogue *d = dialogue_of(l);
-	const struct cockpit_row *r = &d->c->rows.at[d->row];
 	size_t n = linear_number(text, d->offers.all.n);
-	CLEAN_STR said = STR_INIT(COCKPIT_TEXT_MAX);
 
-	if (!n) {
-		(*text ? linear_refuse : page_back)(l);
-		return;
-	}
-	const struct offer *o = &d->offers.all.at[n - 1];
-
-	if (o->kind == OFFER_OPERATION || o->kind == OFFER_UPDATE)
-		action_begin(d, o);
-	else if (o->kind == OFFER_DETAILS)
-		cockpit_status_add(&said, d->c->status);
-	else if (o->kind == OFFER_SCREEN && r->node)
-		cockpit_screen_add(&said, d->c, r);
+	if (n)
+		offer_take(d, &d->offers.all.at[n - 1], d->row);
 	else
-		console_say(d, r);
-	if (said.len)
-		linear_line(NULL, str_text(&said));
-	page_show(l);
+		(*text ? linear_refuse : page_back)(l);
+}
+
+/* ---- order ---- */
+
+static void
+orders_show(struct linear *l)
+{
+	(void)l;
+	for (int i = 0; i < COCKPIT_ORDERS; i++)
+		printf("  %d  %s\n", i + 1, _(cockpit_order_words[i]));
+	linear_prompt("[<]:");
+}
+
+static void
+orders_answer(struct linear *l, const char *text)
+{
+	size_t n = linear_number(text, COCKPIT_ORDERS);
+
+	if (n)
+		cockpit_sort(l->w.cockpit, (enum cockpit_order)(n - 1));
+	(n || !*text ? page_back : linear_refuse)(l);
 }
 
 /* ---- all rows ---- */
+
+static void
+figures_add(struct str *out, const struct cockpit *c, const struct cockpit_row *r)
+{
+	const char *const formats[COCKPIT_COLUMNS] = {
+		[COLUMN_CPU] = r->kind == COCKPIT_NODE ? _(", load %s") : _(", CPU %s"),
+		[COLUMN_SIZE] = r->kind == COCKPIT_LUN ? ". %s" : ", %s",
+		[COLUMN_ADDRESS] = ", %s",
+		[COLUMN_UPTIME] = _(", up %s"),
+	};
+
+	for (enum cockpit_column i = COLUMN_CPU; i <= COLUMN_UPTIME; i++) {
+		CLEAN_STR cell = STR_INIT(LINE_MAX_BYTES);
+
+		cockpit_cell_add(&cell, c, r, i);
+		if (cell.len)
+			str_addf(out, formats[i], cell.s + strspn(cell.s, " "));
+	}
+}
 
 static void
 row_add(struct str *out, const struct cockpit *c, const struct cockpit_row *r)
@@ -240,11 +355,10 @@ row_add(struct str *out, const struct cockpit *c, const struct cockpit_row *r)
 	str_addf(out, _("%s: %s"), r->name, r->state);
 	if (r->kind == COCKPIT_VM && *r->place)
 		str_addf(out, _(" on %s"), r->place);
-	if (r->kind != COCKPIT_VM && *r->memory)
-		str_addf(out, ", %s", r->memory);
 	if (r->nsamples)
 		str_addf(out, ", %s",
 			 r->samples[r->nsamples - 1] == PING_LOST ? _("no reply") : _("reachable"));
+	figures_add(out, c, r);
 	cockpit_age_add(&age, c, r);
 	if (age.len)
 		str_addf(out, " (%s)", str_text(&age));
@@ -258,6 +372,21 @@ row_add(struct str *out, const struct cockpit *c, const struct cockpit_row *r)
 }
 
 static void
+troubles_add(struct str *out, const struct cockpit *c)
+{
+	struct offer repair;
+
+	if (!c->status->troubles.n)
+		cockpit_verdict_add(out, c->status);
+	for (size_t i = 0; i < c->status->troubles.n; i++) {
+		str_add(out, i ? "\n" : "");
+		cockpit_trouble_add(out, &c->status->troubles.at[i]);
+		if (cockpit_repair(c, &c->status->troubles.at[i], &repair))
+			str_addf(out, " [r%zu] %s", i + 1, repair.label);
+	}
+}
+
+static void
 rows_show(struct linear *l)
 {
 	struct dialogue *d = dialogue_of(l);
@@ -266,7 +395,7 @@ rows_show(struct linear *l)
 
 	cluster_title(&text, &l->w.ws.model, l->w.ws.world);
 	str_addc(&text, '\n');
-	cockpit_verdict_add(&text, d->c->status);
+	troubles_add(&text, d->c);
 	str_addc(&text, '\n');
 	for (size_t i = 0; i < d->c->rows.n; i++) {
 		CLEAN_STR line = STR_INIT(LINE_MAX_BYTES);
@@ -280,18 +409,41 @@ rows_show(struct linear *l)
 	linear_say(_("A number lists the actions for that row; /TEXT shows only the rows with that "
 		     "text, l refreshes, m describes the map, < goes back, q quits."));
 	linear_say(_("y explains the incidents of the last 24 hours."));
+	linear_say(_("Several numbers select several VMs; s sorts them."));
+	if (d->c->host.edits)
+		linear_say(_("+ creates a VM, c shows the chapters, d lists the drills."));
 	linear_prompt("[l]:");
+}
+
+/* "5", or "5 7 8". False for any other text. */
+static bool
+rows_choose(struct dialogue *d, const char *text)
+{
+	CLEANUP(freep) char *copy = xstrdup(text);
+
+	d->several.n = 0;
+	for (char *rest = copy, *word; (word = strsep(&rest, " "));) {
+		size_t n = linear_number(word, d->c->rows.n);
+
+		if (!n)
+			return false;
+		d->row = n - 1;
+		vec_push(&d->several, d->row);
+	}
+	return true;
 }
 
 static void
 rows_answer(struct linear *l, const char *text)
 {
 	static const struct page row_page = { row_show, row_answer };
+	static const struct page orders_page = { orders_show, orders_answer };
 	struct dialogue *d = dialogue_of(l);
-	size_t n = linear_number(text, d->c->rows.n);
+	const struct status *s = d->c->status;
+	size_t trouble = *text == 'r' ? linear_number(text + 1, s->troubles.n) : 0;
+	struct offer repair;
 
-	if (n) {
-		d->row = n - 1;
+	if (rows_choose(d, text)) {
 		cockpit_focus(d->c, d->row);
 		page_push(l, &row_page);
 	} else if (*text == '/') {
@@ -299,8 +451,17 @@ rows_answer(struct linear *l, const char *text)
 		d->filter = text[1] ? xstrdup(text + 1) : NULL;
 		page_show(l);
 	} else if (!strcmp(text, "y")) {
-		l->waiting = true;
-		cockpit_why(d->c, NULL);
+		offer_take(d, &(struct offer){ .kind = OFFER_WHY }, 0);
+	} else if (trouble && cockpit_repair(d->c, &s->troubles.at[trouble - 1], &repair)) {
+		offer_take(d, &repair, 0);
+	} else if (!strcmp(text, "+")) {
+		offer_take(d, &(struct offer){ .kind = OFFER_VM, .purpose = VM_NEW }, 0);
+	} else if (!strcmp(text, "s")) {
+		page_push(l, &orders_page);
+	} else if (!strcmp(text, "c")) {
+		page_back(l);
+	} else if (!strcmp(text, "d") && !l->w.setup.cockpit) {
+		page_push(l, &linear_drills);
 	} else if (!strcmp(text, "m")) {
 		linear_map(l);
 	} else if (!*text || !strcmp(text, "l")) {
@@ -317,4 +478,37 @@ linear_cockpit(struct linear *l)
 
 	refresh(dialogue_of(l));
 	page_push(l, &page);
+}
+
+bool
+linear_cockpit_return(struct linear *l)
+{
+	for (size_t i = 0; i < l->depth; i++)
+		if (l->stack[i].show == rows_show) {
+			l->depth = i + 1;
+			return true;
+		}
+	return false;
+}
+
+/* ---- a change of the cluster file ---- */
+
+void
+linear_reopen(struct wizard *w, const char *path)
+{
+	struct err err = { 0 };
+
+	if (!wizard_open(w, path, w->ws.world, linear_mistake, w, &err))
+		return;
+	wizard_error(w, &err);
+	w->code = EXIT_INPUT;
+	linear_end((struct linear *)w);
+}
+
+void
+linear_change_over(struct wizard *w, const char *vm, int code)
+{
+	(void)vm;
+	w->cockpit->declined = code == EXIT_STOPPED && w->mode == MODE_CHECK;
+	ended(dialogue_of((struct linear *)w), code);
 }

@@ -7,6 +7,11 @@
 
 /* Opens its page. */
 void linear_cockpit(struct linear *l);
+/* For struct front. */
+void linear_reopen(struct wizard *w, const char *path);
+void linear_change_over(struct wizard *w, const char *vm, int code);
+/* linear-vm.c: asks for the settings of w->vm_guide. */
+void linear_vm_guide(struct linear *l);
 /* After a run: the next page waits for the verdict, if there seems to be a cluster. */
 void linear_verdict_await(struct linear *l);
 /* The verdict in one line, if there is one. */

@@ -5,7 +5,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/view/panel.h"
-#include "wizard/wizardcockpit.h"
+#include "linear/linear-cockpit.h"
 
 void
 linear_panel_say(const struct linear *l, const struct chapter *chapter)
@@ -51,6 +51,10 @@ save_answer(struct linear *l, const char *text)
 	if (lun_guide_save(&l->guide, &err)) {
 		wizard_error(&l->w, &err);
 		page_back(l);
+		return;
+	}
+	if (linear_cockpit_return(l)) {
+		lun_guide_apply(&l->guide);
 		return;
 	}
 	CLEANUP(freep) char *path = xstrdup(l->w.ws.path);

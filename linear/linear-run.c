@@ -5,6 +5,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/view/wording.h"
+#include "wizard/change.h"
 
 /* ---- the review ---- */
 
@@ -19,8 +20,9 @@ review_answered(void *ctx, const char *answer)
 	l->reviewed_plan = NULL;
 	if (answer)
 		wizard_run(&l->w, l->reviewed.undo ? MODE_UNDO : MODE_APPLY, &l->reviewed, f);
-	else
+	else if (!l->w.change)
 		linear_say(_("Nothing was done."));
+	change_cancel(&l->w);
 	forecast_free(f);
 	plan_free(p);
 }
@@ -114,7 +116,8 @@ linear_review(struct linear *l, const struct selection *sel)
 			     : _("These changes would be made:"));
 	changes_say(l->forecast);
 	totals_say(l->forecast);
-	review_notes(&l->w.ws, p, !sel->through && !sel->only, note_say, NULL);
+	if (!sel->vm)
+		review_notes(&l->w.ws, p, !sel->through && !sel->only, note_say, NULL);
 	const struct ask q = {
 		.type = ASK_CONFIRM,
 		.class = ASK_REVERSIBLE,

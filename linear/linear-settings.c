@@ -7,6 +7,7 @@
 #include "base/nls.h"
 #include "engine/model/edit.h"
 #include "engine/view/wording.h"
+#include "wizard/change.h"
 #include "wizard/examples.h"
 
 void
@@ -243,6 +244,10 @@ file_write_and_open(struct linear *l)
 			linear_say(remark->hint);
 	}
 	linear_file_close(l);
+	if (l->edits_open && linear_cockpit_return(l)) {
+		change_begin(&l->w, "", "");
+		return;
+	}
 	if (l->edits_open) {
 		l->depth = 1; /* the first page */
 		linear_open(l, path, l->w.ws.world);

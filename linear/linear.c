@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "engine/view/advice.h"
 #include "linear/linear-cockpit.h"
+#include "wizard/change.h"
 #include "wizard/newcluster.h"
 
 /* ---- saying ---- */
@@ -50,7 +51,7 @@ linear_prompt(const char *text)
 void
 page_show(struct linear *l)
 {
-	if (!l->w.running && !l->waiting && !l->asking && l->depth)
+	if (!l->w.running && !l->w.change && !l->waiting && !l->asking && l->depth)
 		l->stack[l->depth - 1].show(l);
 }
 
@@ -119,7 +120,9 @@ front_nothing(struct wizard *w)
 static void
 front_event(struct wizard *w, const struct event *e)
 {
-	lines_event(w->lines, e);
+	/* A change has its own review and outcome. */
+	if (!w->change || (w->change->applies && e->task && e->task->part != PART_CONTEXT))
+		lines_event(w->lines, e);
 }
 
 /* How it goes on from here: by answers, where the command line has commands. */
@@ -179,6 +182,17 @@ front_drill_line(struct wizard *w, enum role role, const char *text)
 	linear_line(NULL, text);
 }
 
+static void
+front_review(struct wizard *w, const struct selection *sel)
+{
+	struct linear *l = (struct linear *)w;
+
+	linear_say(str_text(&w->change->summary));
+	linear_review(l, sel);
+	if (!l->forecast)
+		change_cancel(w);
+}
+
 static const struct front front = {
 	.message = front_message,
 	.note = front_note,
@@ -190,6 +204,9 @@ static const struct front front = {
 	.drill_line = front_drill_line,
 	.drill_over = front_drill_over,
 	.unask = linear_unask,
+	.reopen = linear_reopen,
+	.review = front_review,
+	.change_over = linear_change_over,
 };
 
 /* ---- what is typed ---- */
@@ -228,13 +245,18 @@ line_next(struct linear *l, struct str *line)
 }
 
 /* A person is told at once that a run is under way; what comes out of a file waits for its end. */
+static bool
+takes_lines(const struct linear *l)
+{
+	return l->questions.n || (!l->waiting && (l->w.running ? l->person : !l->w.change));
+}
+
 static void
 lines_take(void *ctx)
 {
 	struct linear *l = ctx;
 	CLEAN_STR line = STR_INIT(LINE_MAX_BYTES);
-	while (!l->ended && (l->questions.n || (!l->waiting && (l->person || !l->w.running))) &&
-	       line_next(l, &line)) {
+	while (!l->ended && takes_lines(l) && line_next(l, &line)) {
 		/* what a person types ends the line by itself */
 		if (!l->person)
 			printf("\n");
@@ -246,7 +268,7 @@ lines_take(void *ctx)
 	if (!l->over || l->ended)
 		return;
 	linear_unask(&l->w);
-	if (!l->w.running && !l->waiting)
+	if (!l->w.running && !l->waiting && !l->w.change)
 		linear_end(l);
 }
 
@@ -312,6 +334,7 @@ linear_main(const struct wizard_setup *setup)
 			    .typed = STR_INIT(LINE_MAX_BYTES), .person = isatty(STDIN_FILENO) };
 	l.w.asker = (struct asker){ linear_ask, &l,
 				    N_("This task was not run. Type a to be asked again.") };
+	l.w.cockpit_is_home = l.person;
 	workspace_init(&l.w.ws, setup->sv, l.w.loop);
 	loop_signal(l.w.loop, SIGINT, interrupted, &l);
 	loop_signal(l.w.loop, SIGTERM, interrupted, &l);
@@ -324,6 +347,7 @@ linear_main(const struct wizard_setup *setup)
 	linear_unask(&l.w);
 	l.look = l.look ? lunlook_free(l.look) : NULL;
 	l.newcluster = newcluster_free(l.newcluster);
+	change_drop(&l.w);
 	wizard_close(&l.w);
 	workspace_done(&l.w.ws);
 	loop_free(l.w.loop);

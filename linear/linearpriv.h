@@ -130,6 +130,8 @@ bool linear_file_keeps(struct linear *l, const char *text);
 void linear_mistake(void *linear, int line, const struct err *err); /* sets file.wrong */
 void linear_open(struct linear *l, const char *path, enum world world);
 void linear_new_cluster(struct linear *l);
+/* Leaves the pages above the cockpit's. False if that is not open. */
+bool linear_cockpit_return(struct linear *l);
 void linear_map(struct linear *l);
 void linear_luns(struct linear *l);
 

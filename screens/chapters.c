@@ -15,6 +15,12 @@ chapters_chapter(const struct chapters *s)
 	return &s->w->view->chapters.at[s->chapter];
 }
 
+bool
+chapters_at_drills(const struct chapters *s)
+{
+	return !chapters_chapter(s)->n && !strcmp(chapters_chapter(s)->chapter->id, "drill");
+}
+
 const struct task *
 chapters_task(const struct chapters *s, size_t row, size_t column)
 {
@@ -132,8 +138,10 @@ chapters_hint(struct screen *screen)
 	if (s->w->running)
 		return working_hint(s->w);
 	view_count(s->w->view, chapters_chapter(s)->chapter, &n);
-	if (!chapters_chapter(s)->n)
+	if (chapters_at_drills(s))
 		return _("Drills move a VM or cause a failure, and measure the downtime.");
+	if (!chapters_chapter(s)->n)
+		return _("F12 continues with the next chapter, e edits the settings.");
 	if (n.word == VIEW_FAILED)
 		return _("A task failed; the cause is shown below. r retries, F4 explains the step.");
 	if (n.word == VIEW_UNKNOWN)
@@ -167,8 +175,12 @@ next(struct chapters *s)
 {
 	const struct task *t = chapters_focused(s);
 	struct view_counts n;
-	if (!chapters_chapter(s)->n) {
+	if (chapters_at_drills(s)) {
 		screen_drills(s->w, NULL);
+		return;
+	}
+	if (!chapters_chapter(s)->n) {
+		chapters_go(s, s->chapter + 1);
 		return;
 	}
 	view_count(s->w->view, chapters_chapter(s)->chapter, &n);
@@ -276,7 +288,7 @@ list_side_key(struct chapters *s, const struct key *k)
 		return false;
 	if (chapters_chapter(s)->n)
 		s->in_list = false;
-	else if (k->action == ACTION_ENTER)
+	else if (k->action == ACTION_ENTER && chapters_at_drills(s))
 		screen_drills(s->w, NULL);
 	return true;
 }
@@ -318,6 +330,7 @@ static bool
 chapters_key(struct screen *screen, const struct key *k)
 {
 	struct chapters *s = (struct chapters *)screen;
+	s->w->seeks_cockpit = false;
 	if (k->action == ACTION_FIND) {
 		find_ask(s);
 		return true;
@@ -417,7 +430,23 @@ chapters_close(struct screen *screen)
 	free(s);
 }
 
+static void
+check_if_due(void *ctx)
+{
+	struct wizard *w = ((struct chapters *)ctx)->w;
+	if (app_top(w->app) == ctx && !w->checked && !w->running && !w->change)
+		wizard_check(w);
+}
+
+/* A cluster that has opened in the cockpit is checked when its chapters are first seen. */
+static void
+chapters_shown(struct screen *screen)
+{
+	loop_defer(app_loop(screen->app), check_if_due, screen);
+}
+
 static const struct screen_ops chapters_ops = {
+	.shown = chapters_shown,
 	.title = chapters_title,
 	.hint = chapters_hint,
 	.paint = chapters_paint,

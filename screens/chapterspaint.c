@@ -263,6 +263,16 @@ chapters_widgets(struct chapters *s)
 	s->grid.corner = s->overview.corner = _("Step");
 }
 
+static const char *
+empty_text(const struct chapters *s)
+{
+	if (chapters_at_drills(s))
+		return _("Apply never runs drills. Press Enter to list them.");
+	if (!s->w->ws.model.vms.n && word_in("vm ha", chapters_chapter(s)->chapter->id))
+		return _("No VM yet. Once the cluster is built, F9 and + create one.");
+	return _("This cluster needs no step of this chapter.");
+}
+
 static void
 matrix_paint(struct chapters *s, const struct area *a, bool overview)
 {
@@ -277,8 +287,7 @@ matrix_paint(struct chapters *s, const struct area *a, bool overview)
 	int used = in.h > 8 ? paint_wrap(&in, 0, ROLE_TEXT, c->summary) : 0;
 	struct area grid = area_rows(&in, used ? used + 1 : 0, -1);
 	if (!chapters_chapter(s)->n) {
-		paint_wrap(&grid, 0, ROLE_HINT,
-			   _("Apply never runs drills. Press Enter to list them."));
+		paint_wrap(&grid, 0, ROLE_HINT, empty_text(s));
 		return;
 	}
 	s->overview.row = s->grid.row;

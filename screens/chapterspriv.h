@@ -29,6 +29,7 @@ struct chapters {
 };
 
 /* chapters.c */
+bool chapters_at_drills(const struct chapters *s);
 const struct view_chapter *chapters_chapter(const struct chapters *s); /* that is shown */
 const struct task *chapters_task(const struct chapters *s, size_t row, size_t column); /* NULL: none there */
 /* The task with the focus; with the whole row in focus, or on a machine that has none, the first of

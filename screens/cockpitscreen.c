@@ -4,38 +4,12 @@
 
 #include <string.h>
 #include "base/nls.h"
-#include "engine/view/advice.h"
+#include "base/text.h"
 #include "screens/screens.h"
 #include "tui/dialog.h"
+#include "wizard/change.h"
 
 enum { TICK_MS = 1000 };
-
-static void
-say(const struct cockpitscreen *s, const char *text)
-{
-	app_say(s->screen.app, ROLE_HINT, "%s", text);
-}
-
-static void
-message(const struct cockpitscreen *s, const char *title, const char *text)
-{
-	CLEAN_STR lines = STR_INIT(COCKPIT_TEXT_MAX);
-
-	cockpit_lines_add(&lines, text);
-	dialog_open(s->screen.app, &(struct dialog_spec){
-		.kind = DIALOG_MESSAGE, .title = title, .text = str_text(&lines),
-	});
-}
-
-static void
-text_show(const struct cockpitscreen *s, const char *heading, const struct str *text, bool wrap)
-{
-	struct pager *p = text_open(s->screen.app, _("cockpit"), heading);
-
-	pager_add(p, str_text(text), text->len, ROLE_TEXT, false);
-	p->wrap = wrap;
-	pager_home(p);
-}
 
 /* ---- the question of an action ---- */
 
@@ -106,17 +80,19 @@ ended(void *ctx, int code)
 {
 	struct cockpitscreen *s = ctx;
 
+	if (code == EXIT_DONE)
+		s->list.marks.n = 0;
 	if (s->leaving)
 		app_stop(s->screen.app);
 	else if (code == EXIT_DONE)
 		s->outcome_shown = true;
 	else if (s->c->declined)
-		say(s, _("Cancelled. Nothing was changed."));
+		cockpit_say(s, _("Cancelled. Nothing was changed."));
 	else
-		message(s, code == EXIT_TODO ? _("The action was refused")
-			   : code == EXIT_STOPPED ? _("The action was stopped")
-						  : _("The action failed"),
-			str_text(&s->c->outcome));
+		cockpit_message(s, code == EXIT_TODO ? _("The action was refused")
+				   : code == EXIT_STOPPED ? _("The action was stopped")
+							  : _("The action failed"),
+				str_text(&s->c->outcome));
 }
 
 /* Not over a dialog or another screen: that would take the keys from it. */
@@ -129,7 +105,7 @@ explained(void *ctx, const struct why *why)
 	if (app_top(s->screen.app) != &s->screen)
 		return;
 	why_text_add(&text, why, s->screen.area.w - 4);
-	text_show(s, _("Why"), &text, true);
+	cockpit_text_show(s, _("Why"), &text);
 }
 
 static void
@@ -151,117 +127,13 @@ tick(void *ctx)
 	app_refresh(s->screen.app);
 }
 
-/* ---- what can be done with a row ---- */
-
-static void
-console_open(struct cockpitscreen *s, const struct cockpit_row *r)
-{
-	CLEAN_STR command = STR_INIT(COCKPIT_TEXT_MAX), heading = STR_INIT(1024);
-
-	if (!r || !r->node || (r->kind == COCKPIT_VM && !r->vm)) {
-		say(s, _("Select a node, or a running VM."));
-	} else if (r->vm && s->c->host.ws->model.cluster.platform == PLATFORM_HYPERV) {
-		cockpit_screen_add(&command, s->c, r);
-		text_show(s, r->name, &command, true);
-	} else if (s->c->host.ws->world == WORLD_SIMULATED) {
-		say(s, _("Simulated machines have no shell. Use the lab or real machines."));
-	} else if (!s->w) {
-		say(s, _("No console can be opened from here."));
-	} else if (!r->vm) {
-		screen_console(s->w, r->node, NULL);
-	} else {
-		str_addf(&heading, _("serial console of %s (read-only if it goes to a log file)"),
-			 r->name);
-		cockpit_serial_add(&command, r);
-		screen_console_run(s->w, r->node, str_text(&heading), str_text(&command));
-	}
-}
-
-static void
-details_show(struct cockpitscreen *s, const struct cockpit_row *r)
-{
-	CLEAN_STR text = STR_INIT(COCKPIT_TEXT_MAX);
-
-	if (s->outcome_shown)
-		str_add(&text, str_text(&s->c->outcome));
-	else if (r && r->kind == COCKPIT_CLUSTER && s->c->status)
-		cockpit_status_add(&text, s->c->status);
-	else if (r)
-		cockpit_row_describe(&text, s->c, r);
-	if (text.len)
-		text_show(s, s->outcome_shown ? _("Result") : r->name, &text, true);
-}
-
-static void
-offer_take(struct cockpitscreen *s, const struct offer *o, const struct cockpit_row *r)
-{
-	CLEAN_STR text = STR_INIT(COCKPIT_TEXT_MAX);
-	struct err err = { 0 };
-
-	if (o->kind == OFFER_OPERATION || o->kind == OFFER_UPDATE) {
-		if (!(o->kind == OFFER_UPDATE ? cockpit_update(s->c, &err)
-					      : cockpit_act(s->c, &o->request, &err)))
-			return;
-		str_addf(&text, "%s\n%s", err.what, err.hint);
-		advice_complete(&text);
-		message(s, _("The action was refused"), str_text(&text));
-	} else if (o->kind == OFFER_DETAILS) {
-		details_show(s, r);
-	} else if (o->kind == OFFER_SCREEN && r->node) {
-		cockpit_screen_add(&text, s->c, r);
-		text_show(s, r->name, &text, true);
-	} else {
-		console_open(s, r);
-	}
-}
-
-static void
-offer_chosen(void *ctx, const struct dialog_answer *answer)
-{
-	struct cockpitscreen *s = ctx;
-	const struct cockpit_row *r;
-
-	if (answer->yes)
-		vec_each(r, &s->c->rows)
-			if (r->id == s->offered) {
-				offer_take(s, &s->offers.all.at[answer->choice], r);
-				return;
-			}
-}
-
-static void
-offers_show(struct cockpitscreen *s, const struct cockpit_row *r)
-{
-	VEC(const char *) labels = { 0 };
-	const struct offer *o;
-
-	s->outcome_shown = false;
-	cockpit_offers(s->c, r, &s->offers);
-	s->offered = r->id;
-	vec_each(o, &s->offers.all)
-		vec_push(&labels, o->label);
-	if (labels.n)
-		dialog_open(s->screen.app, &(struct dialog_spec){
-			.kind = DIALOG_CHOICE,
-			.title = r->name,
-			.text = _("Choose an action. Its effects are shown before anything "
-				  "changes."),
-			.choices = labels.at,
-			.nchoices = labels.n,
-			.done = offer_chosen,
-			.ctx = s,
-		});
-	else
-		say(s, _("There is no action for this row now."));
-	vec_free(&labels);
-}
-
 static void
 action_stop(struct cockpitscreen *s)
 {
 	cockpit_stop(s->c);
 	question_close(s);
-	say(s, _("Waiting for the current change to finish. Press Ctrl-C again to stop waiting."));
+	cockpit_say(s, _("Waiting for the current change to finish. Press Ctrl-C again to stop "
+			 "waiting."));
 }
 
 /* ---- the screen ---- */
@@ -279,22 +151,14 @@ cockpit_key(struct screen *screen, const struct key *k)
 	if (moved)
 		return true;
 	switch (k->action) {
-	case ACTION_ENTER:
-		if (cockpit_acts(s->c))
-			say(s, _("An action is in progress; Ctrl-C stops it."));
-		else if (r)
-			offers_show(s, r);
-		return true;
 	case ACTION_STOP:
 		if (cockpit_acts(s->c))
 			action_stop(s);
 		return cockpit_acts(s->c);
-	case ACTION_EXPLAIN: details_show(s, r); return true;
 	case ACTION_WHY: cockpit_why(s->c, r); return true;
-	case ACTION_CONSOLE: console_open(s, r); return true;
 	case ACTION_RECHECK: cockpit_look(s->c, false); return true;
 	case ACTION_COCKPIT: app_back(screen->app); return true;
-	default: return false;
+	default: return cockpit_menu_key(s, k, r);
 	}
 }
 
@@ -307,7 +171,8 @@ cockpit_actions(struct screen *screen, struct action_set *set)
 	action_add(set, ACTION_FIND);
 	if (s->w)
 		action_add(set, ACTION_MAP);
-	if (cockpit_acts(s->c)) {
+	action_add_as(set, ACTION_SKIP, _("Sort"));
+	if (cockpit_is_busy(s)) {
 		action_add(set, ACTION_STOP);
 		return;
 	}
@@ -315,8 +180,18 @@ cockpit_actions(struct screen *screen, struct action_set *set)
 	action_add(set, ACTION_WHY);
 	if (s->w && r && r->node && s->c->host.ws->world != WORLD_SIMULATED)
 		action_add(set, ACTION_CONSOLE);
-	if (app_depth(screen->app) > 1)
+	action_add(set, ACTION_MARK);
+	action_add_as(set, ACTION_NODE, _("Repair the problem with that number"));
+	if (s->c->host.edits) {
+		action_add_as(set, ACTION_ZOOM_IN, _("New VM"));
+		action_add(set, ACTION_EDIT);
+	}
+	if (s->w && s->w->chapters) {
+		action_add(set, ACTION_CHAPTERS);
+		action_add(set, ACTION_DRILLS);
+	} else if (app_depth(screen->app) > 1) {
 		action_add(set, ACTION_BACK);
+	}
 }
 
 static const char *
@@ -329,12 +204,22 @@ cockpit_title(struct screen *screen)
 static const char *
 cockpit_hint(struct screen *screen)
 {
-	const struct cockpitscreen *s = (struct cockpitscreen *)screen;
+	struct cockpitscreen *s = (struct cockpitscreen *)screen;
+	const struct cockpit_row *r = cockpit_focused(s);
 
-	if (cockpit_acts(s->c))
+	if (cockpit_is_busy(s))
 		return _("An action is in progress; Ctrl-C stops it.");
 	if (s->c->why)
 		return _("Reading the logs of all machines.");
+	if (list_marked(&s->list))
+		return _("Enter on a VM lists the actions for the marked VMs. U unmarks all.");
+	if (r && r->kind == COCKPIT_VM &&
+	    text_width(r->note) > s->tables[COCKPIT_VM].width[COLUMN_NOTE])
+		return r->note;
+	if (s->c->host.edits && r && r->vm)
+		return _("Enter lists its actions, t opens its console, Space marks it. + adds a VM.");
+	if (s->c->host.edits)
+		return _("Enter lists the actions for a row, F4 shows its details. + adds a VM.");
 	return _("Enter lists the actions for a row, F4 shows its details, F5 refreshes.");
 }
 
@@ -365,10 +250,13 @@ cockpit_may_leave(struct screen *screen, bool quit)
 	const char *const choices[] = { _("Wait for the running tasks, then quit"),
 					_("Quit now, without waiting") };
 
+	/* The chapters may show the apply of a change, but must not start a run before it. */
+	if (s->w && s->w->change)
+		return quit || s->w->change->applies;
 	if (!cockpit_acts(s->c) || (quit && s->question))
 		return true;
 	if (!quit) {
-		say(s, _("An action is in progress; Ctrl-C stops it."));
+		cockpit_say(s, _("An action is in progress; Ctrl-C stops it."));
 		return false;
 	}
 	dialog_open(screen->app, &(struct dialog_spec){
@@ -420,6 +308,9 @@ cockpit_open(struct app *app, struct cockpit *c, struct wizard *w)
 	s->screen.ops = &cockpit_ops;
 	s->c = c;
 	s->w = w;
+	s->scripted = w ? !w->cockpit_is_home : term_fd() < 0;
+	if (!s->scripted && c->order == ORDER_FILE)
+		cockpit_sort(c, ORDER_TROUBLE);
 	cockpit_list_init(s);
 	app_push(app, &s->screen);
 	cockpit_attach(c, &(struct cockpit_front){
@@ -449,4 +340,32 @@ screen_cockpit(struct wizard *w)
 	for (int n = app_depth(w->app); n > 1; n--)
 		if (app_top(w->app) != open && !app_top(w->app)->ops->size)
 			app_back(w->app);
+}
+
+bool
+screen_cockpit_is_open(const struct wizard *w)
+{
+	return w->cockpit && app_has(w->app, w->cockpit->front.ctx);
+}
+
+/* A panel whose change was taken back opens again, with what was typed. */
+void
+screen_cockpit_result(struct wizard *w, const char *vm, int code)
+{
+	const struct cockpit_row *r;
+
+	if (!screen_cockpit_is_open(w))
+		cockpit_open(w->app, w->cockpit, w);
+	struct cockpitscreen *s = w->cockpit->front.ctx;
+
+	if ((r = cockpit_row_find(s->c, COCKPIT_VM, vm)))
+		list_set_focus(&s->list, (size_t)(r - s->c->rows.at));
+	cockpit_look(s->c, false);
+	s->c->declined = false;
+	s->outcome_shown = true;
+	if (w->vm_guide)
+		screen_vm_form(w);
+	if (code != EXIT_STOPPED)
+		ended(s, code);
+	app_refresh(w->app);
 }

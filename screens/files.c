@@ -7,6 +7,7 @@
 #include "base/nls.h"
 #include "base/paths.h"
 #include "engine/journal/recent.h"
+#include "screens/cockpitscreen.h"
 #include "wizard/examples.h"
 #include "tui/dialog.h"
 
@@ -29,6 +30,7 @@ screen_cluster(struct wizard *w, const char *path, enum world world)
 	struct err err = { 0 };
 	size_t mistakes = 0;
 	CLEANUP(freep) char *kept = xstrdup(path);
+	bool again = app_has(w->app, w->chapters);
 	if (w->running) {
 		app_say(w->app, ROLE_WARN, "%s",
 			_("A run is in progress. Wait for it to finish, or stop it with Ctrl-C."));
@@ -43,13 +45,37 @@ screen_cluster(struct wizard *w, const char *path, enum world world)
 	if (!wizard_open(w, kept, world, mistake_count, &mistakes, &err)) {
 		recents_add(kept, world);
 		screen_chapters(w);
-		wizard_check(w);
+		if (!again && wizard_opens_in_cockpit(w))
+			screen_cockpit(w);
+		else
+			wizard_check(w);
+		w->seeks_cockpit = !again && w->running;
 		return;
 	}
 	if (mistakes)
 		screen_settings(w, kept, world);
 	else
 		wizard_error(w, &err);
+}
+
+void
+screen_reopen(struct wizard *w, const char *path)
+{
+	struct err err = { 0 };
+	size_t mistakes = 0;
+
+	while (app_depth(w->app) > (w->setup.cockpit ? 0 : 1))
+		app_pop(w->app);
+	if (wizard_open(w, path, w->ws.world, mistake_count, &mistakes, &err)) {
+		if (w->setup.cockpit)
+			app_stop(w->app);
+		w->code = EXIT_INPUT;
+		wizard_error(w, &err);
+		return;
+	}
+	if (!w->setup.cockpit)
+		screen_chapters(w);
+	screen_cockpit(w);
 }
 
 void

@@ -2,6 +2,7 @@
 #include "screens/lunguidedialog.h"
 
 #include "base/nls.h"
+#include "screens/cockpitscreen.h"
 #include "screens/screens.h"
 #include "tui/dialog.h"
 #include "tui/formdialog.h"
@@ -37,6 +38,10 @@ save_answered(void *ctx, const struct dialog_answer *answer)
 	CLEANUP(freep) char *path = xstrdup(w->ws.path);
 
 	s->look = lunlook_free(s->look);
+	if (screen_cockpit_is_open(w) || wizard_opens_in_cockpit(w)) {
+		lun_guide_apply(&s->guide);
+		return;
+	}
 	screen_cluster(w, path, w->ws.world);
 	chapters_review_after_check(w);
 }

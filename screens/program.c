@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "engine/view/advice.h"
 #include "engine/view/wording.h"
+#include "wizard/change.h"
 #include "wizard/drills.h"
 #include "screens/cockpitscreen.h"
 #include "screens/screens.h"
@@ -172,8 +173,20 @@ outcome_add(const struct wizard *w, int code, const struct run_stats *st, const 
 	const struct chapter *c = NULL, *news = NULL;
 	while (w->mode == MODE_APPLY && (c = plan_news(w->run_plan, c)))
 		news = c;
-	if (news)
-		str_addf(out, "%s\n\n", news->now);
+	if (news && !plan_found_cluster(w->run_plan))
+		str_add(out, news->now);
+	else if (well)
+		plan_changes_add(out, w->run_plan);
+	str_add(out, out->len ? "\n\n" : "");
+	if (well && !left && !w->ws.model.vms.n) {
+		str_add(out, _("All chapters are OK. There is no VM yet: F9 opens the cockpit, where "
+			       "+ creates one."));
+		return;
+	}
+	if (well && !left && plan_found_cluster(w->run_plan)) {
+		str_add(out, _("All chapters are OK. F9 opens the cockpit."));
+		return;
+	}
 	if (well && !left) {
 		str_add(out,
 			_("All chapters are OK. Next, run the drills to measure the downtime of a failure."));
@@ -227,6 +240,8 @@ run_over(struct wizard *w, int code)
 {
 	struct run_stats st;
 	CLEAN_STR counts = STR_INIT(512);
+	bool seeks_cockpit = w->seeks_cockpit && app_top(w->app) == w->chapters;
+	w->seeks_cockpit = false;
 	if (w->leaving) {
 		app_stop(w->app);
 		return;
@@ -239,6 +254,8 @@ run_over(struct wizard *w, int code)
 	duration_add(&counts, st.wall_ms);
 	if (w->refusal.len) {
 		undo_more(w);
+	} else if (seeks_cockpit && wizard_opens_in_cockpit(w)) {
+		screen_cockpit(w);
 	} else if (w->mode == MODE_CHECK) {
 		chapters_looked(w);
 		app_say(w->app, code == 0 ? ROLE_OK : ROLE_HINT, st.todo
@@ -297,6 +314,9 @@ static const struct front front = {
 	.drill_line = drill_line,
 	.drill_over = drill_over,
 	.unask = question_cancel,
+	.reopen = screen_reopen,
+	.review = screen_review_change,
+	.change_over = screen_cockpit_result,
 };
 
 /* The first chapter in which something runs; 0 = none at the moment. */
@@ -514,6 +534,7 @@ wizard_end(struct wizard *w)
 {
 	while (app_depth(w->app))
 		app_pop(w->app);
+	change_drop(w);
 	wizard_close(w);
 	w->app = app_free(w->app);
 	free(w->place);
@@ -540,6 +561,7 @@ wizard_main(const struct wizard_setup *setup)
 	}
 	if (script)
 		shot_size(script, &app.term);
+	w.cockpit_is_home = !script || shot_starts_in_cockpit(script);
 	w.front = &front;
 	w.asker = (struct asker){ question_ask, &w, N_("This task was not run. r retries only this "
 						       "task, and repeats its question.") };

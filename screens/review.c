@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "engine/view/wording.h"
 #include "tui/list.h"
+#include "wizard/change.h"
 
 enum { FOOT_ROWS = 3, BOX_MIN_ROWS = 3 };
 enum focus { ON_LIST, ON_BACK, ON_GO, FOCUS__COUNT };
@@ -173,6 +174,8 @@ scope_text(const struct review *s, struct str *out)
 		str_addf(out, _("Planned changes: chapter %d"), c->number);
 	else if (c)
 		str_addf(out, _("Planned changes: chapter %d and its prerequisites"), c->number);
+	else if (s->sel.vm)
+		str_addf(out, _("Planned changes: VM %s"), s->sel.vm);
 	else if (!s->sel.only)
 		str_add(out, _("Planned changes: all chapters"));
 	else
@@ -366,6 +369,7 @@ review_close(struct screen *screen)
 {
 	struct review *s = (struct review *)screen;
 	char **word;
+	change_cancel(s->w);
 	list_done(&s->list);
 	s->forecast = forecast_free(s->forecast);
 	s->plan = plan_free(s->plan);
@@ -401,6 +405,7 @@ selection_keep(struct review *s, const struct selection *sel)
 {
 	s->sel = *sel;
 	s->sel.through = sel->through ? keep(s, sel->through) : NULL;
+	s->sel.vm = sel->vm ? keep(s, sel->vm) : NULL;
 	for (size_t i = 0; sel->only && sel->only[i]; i++)
 		vec_push(&s->only, keep(s, sel->only[i]));
 	vec_push(&s->only, NULL);
@@ -421,11 +426,14 @@ review_fill(struct review *s)
 	s->forecast = forecast_of_known(s->plan, s->w->ws.plan);
 	rows_make(s);
 	review_count(s->plan, &s->sum);
+	if (s->w->change && s->w->change->summary.len)
+		note_keep(s, false, str_text(&s->w->change->summary));
 	if (!forecast_listed(s->forecast))
 		return;
 	forecast_risks_add(&risks, s->forecast);
 	note_keep(s, false, str_text(&risks));
-	review_notes(&s->w->ws, s->plan, !s->sel.through && !s->sel.only, note_keep, s);
+	if (!s->sel.vm)
+		review_notes(&s->w->ws, s->plan, !s->sel.through && !s->sel.only, note_keep, s);
 }
 
 void
@@ -464,4 +472,12 @@ screen_review(struct wizard *w, enum run_mode mode, const struct selection *sel)
 	list_init(&s->list, &rows, s, columns, sizeof columns / sizeof *columns);
 	s->list.empty = _("Nothing to change.");
 	app_push(w->app, &s->screen);
+}
+
+void
+screen_review_change(struct wizard *w, const struct selection *sel)
+{
+	screen_review(w, MODE_APPLY, sel);
+	if (app_top(w->app)->ops != &review_ops)
+		change_cancel(w);
 }

@@ -19,6 +19,8 @@ void wizard_message(struct wizard *w, const char *title, const char *text);
 void screen_welcome(struct wizard *w);
 /* Opens the cluster file and shows its chapters; with mistakes in it, these. */
 void screen_cluster(struct wizard *w, const char *path, enum world world);
+/* The open cluster once more, in the cockpit, after its file has changed. */
+void screen_reopen(struct wizard *w, const char *path);
 /* Asks for a path. */
 void screen_file_open(struct wizard *w);
 void screen_file_new(struct wizard *w);
@@ -57,6 +59,8 @@ void chapters_review_after_check(struct wizard *w);
 void chapters_show_last(struct wizard *w);
 void screen_explain(struct wizard *w, const struct task *t);
 void screen_review(struct wizard *w, enum run_mode mode, const struct selection *sel);
+void screen_review_change(struct wizard *w, const struct selection *sel); /* see change.h */
+bool screen_cockpit_is_open(const struct wizard *w);
 void screen_log(struct wizard *w);
 void screen_map(struct wizard *w);
 void screen_lab(struct wizard *w);

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include "base/nls.h"
 #include "tui/dialog.h"
+#include "wizard/change.h"
 #include "wizard/examples.h"
 
 /* The form and the list show the model as it is now. */
@@ -133,6 +134,8 @@ settings_go_on(struct settings *s)
 	app_close(w->app, &s->screen);
 	if (world == WORLD__COUNT)
 		screen_world(w, path);
+	else if (screen_cockpit_is_open(w) && !w->running)
+		change_begin(w, "", "");
 	else
 		screen_cluster(w, path, world);
 }

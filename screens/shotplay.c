@@ -7,6 +7,7 @@
 #include "base/nls.h"
 #include "base/wall.h"
 #include "tui/shot.h"
+#include "wizard/change.h"
 #include "wizard/cockpit.h"
 
 /* 15 January 2026, 9 o'clock. */
@@ -21,7 +22,7 @@ holds(void *ctx, const char *condition)
 	if (!strcmp(condition, "asking"))
 		return w->asked.n > 0;
 	if (!strcmp(condition, "idle") && w->cockpit &&
-	    (cockpit_acts(w->cockpit) || w->cockpit->look))
+	    (cockpit_acts(w->cockpit) || w->cockpit->look || change_is_at_work(w)))
 		return false;
 	return w->running == !strcmp(condition, "running");
 }

@@ -161,6 +161,8 @@ form_dialog_open(struct app *app, const struct form_dialog_spec *spec)
 	vec_push(&d->fields, ((struct form_field){ "ok", _("OK"), .type = FORM_BUTTON }));
 	vec_push(&d->fields, ((struct form_field){ "cancel", _("Cancel"), .type = FORM_BUTTON }));
 	form_init(&d->form, d->fields.at, d->fields.n);
+	if (spec->proposes)
+		form_propose(&d->form, 0);
 	if (spec->focus)
 		form_focus_on(&d->form, spec->focus);
 	app_push(app, &d->screen);

@@ -10,6 +10,7 @@ struct form_dialog_spec {
 	const struct form_field *fields; /* the table is copied, but not what it points to */
 	size_t nfields;
 	const char *focus;  /* id of the field to begin in; NULL = the first one */
+	bool proposes;      /* typing into a value replaces it */
 	const char *listed; /* id of a field that has a list on Ctrl-T; NULL = none */
 	/* Opens that list. After storing a value it calls form_reload(). */
 	void (*pick)(void *ctx, struct form *form);

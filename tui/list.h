@@ -57,6 +57,8 @@ void list_done(struct list *l);
 /* True when the key was for the list. Enter is not, but while the filter is typed. */
 bool list_key(struct list *l, const struct key *k);
 void list_paint(struct list *l, const struct area *a, bool focused);
+/* Only the line of the filter, for an owner that paints the rows of `shown` itself. */
+void list_paint_filter(struct list *l, const struct area *a, bool focused);
 bool list_editing(const struct list *l); /* keys are text now */
 void list_unfilter(struct list *l);
 

@@ -208,8 +208,8 @@ has_titles(const struct list *l)
 }
 
 /* The last row: what is typed, or what hides some of the rows. */
-static void
-paint_filter(struct list *l, const struct area *a, bool focused)
+void
+list_paint_filter(struct list *l, const struct area *a, bool focused)
 {
 	struct area field;
 	CLEAN_STR count = STR_INIT(64);
@@ -268,7 +268,7 @@ list_paint(struct list *l, const struct area *a, bool focused)
 	list_update(l);
 	if (filter) {
 		line = area_rows(a, a->h - 1, 1);
-		paint_filter(l, &line, focused);
+		list_paint_filter(l, &line, focused);
 		rows = area_rows(&rows, 0, rows.h - 1);
 	}
 	focused = focused && !(filter && l->filtering);

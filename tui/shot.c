@@ -45,6 +45,7 @@ struct shot {
 	VEC(struct command) commands;
 	struct svg_animation animation;
 	int rows, columns;
+	bool cockpit;
 };
 
 /* ---- reading ----------------------------------------------------------------------- */
@@ -191,7 +192,9 @@ shot_parse(const char *name, const char *text, const struct shot_setup *setup, s
 		CLEANUP(freep) char *one = xstrndup(text, n);
 
 		line++;
-		if (*one && *one != '#')
+		if (!strcmp(one, "start cockpit"))
+			s->cockpit = true;
+		else if (*one && *one != '#')
 			rc = add_command(s, one, line, e);
 		text += n + (text[n] == '\n');
 	}
@@ -225,6 +228,12 @@ shot_free(struct shot *s)
 	free(s->name);
 	free(s);
 	return NULL;
+}
+
+bool
+shot_starts_in_cockpit(const struct shot *s)
+{
+	return s->cockpit;
 }
 
 void

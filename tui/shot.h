@@ -4,6 +4,7 @@
  *   type TEXT         the rest of the line, character by character
  *   paste TEXT        the same as pasted text
  *   size 132x43       columns and rows; before the first key it is the size to begin with
+ *   start cockpit     a built cluster opens in the cockpit, as it does on a terminal
  *   wait text TEXT    until the screen shows TEXT
  *   wait gone TEXT    until it does not
  *   wait N s          so many seconds of the loop's clock
@@ -39,6 +40,7 @@ struct shot *shot_parse(const char *name, const char *text, const struct shot_se
 			struct err *e);
 struct shot *shot_free(struct shot *s); /* returns NULL */
 
+bool shot_starts_in_cockpit(const struct shot *s);
 /* The memory that app_new() shall take for its terminal. */
 void shot_size(const struct shot *s, struct term_setup *ret_setup);
 /* Runs the script on an app with that terminal, and the app's loop with it. E_TIMEOUT: a wait

@@ -77,9 +77,9 @@ action_probes(const struct cockpit *c, const struct vm *vm)
 }
 
 static bool
-probe_is_due(const struct cockpit *c, const struct cockpit_row *r)
+probe_is_due(const struct cockpit_row *r)
 {
-	const struct status_vm *v = cockpit_vm(c, r);
+	const struct status_vm *v = r->guest;
 
 	return r->vm && *r->vm->address && v && v->state != GUEST_STOPPED &&
 	       v->state != GUEST_UNKNOWN;
@@ -92,7 +92,7 @@ probes_first(const struct cockpit *c, size_t most)
 	size_t due = 0, before = 0;
 
 	for (size_t i = 0; i < c->rows.n; i++)
-		if (probe_is_due(c, &c->rows.at[i])) {
+		if (probe_is_due(&c->rows.at[i])) {
 			due++;
 			before += i < c->focus;
 		}
@@ -120,7 +120,7 @@ cockpit_probes_adjust(struct cockpit *c)
 	else if (!c->probes)
 		c->probes = downtimes_new(&spec);
 	vec_each(r, &c->rows) {
-		bool due = probe_is_due(c, r);
+		bool due = probe_is_due(r);
 		bool wanted = on && due && number >= first && number < first + most;
 
 		number += due;

@@ -6,7 +6,7 @@
 
 #include "engine/action/update.h"
 #include "engine/status/incident.h"
-#include "tui/theme.h"
+#include "wizard/vmguide.h"
 
 enum { COCKPIT_SAMPLES = 24, COCKPIT_TEXT_MAX = 256 * 1024 };
 
@@ -15,6 +15,7 @@ struct cockpit_host {
 	struct workspace *ws;
 	struct asker asker; /* for passwords and host keys; without fn they are declined */
 	unsigned speed;     /* of a simulated clock, so that looks keep their real pace */
+	bool edits;         /* the owner can change the cluster file, and apply it */
 	bool (*busy)(void *ctx); /* the owner runs something: no probes and no action now */
 	/* Called before a look while nothing else uses the world, which may be opened anew. */
 	void (*idle)(void *ctx);
@@ -39,16 +40,30 @@ struct cockpit_front {
 	void *ctx;
 };
 
-enum cockpit_kind { COCKPIT_CLUSTER, COCKPIT_NODE, COCKPIT_VM, COCKPIT_LUN };
+enum cockpit_kind { COCKPIT_CLUSTER, COCKPIT_NODE, COCKPIT_VM, COCKPIT_LUN, COCKPIT_KINDS };
 
-/* Rows keep their order. One that a look knows nothing about keeps its last texts. */
+enum cockpit_column {
+	COLUMN_NAME, COLUMN_STATE, COLUMN_PLACE, COLUMN_CPU, COLUMN_SIZE, COLUMN_ADDRESS,
+	COLUMN_UPTIME, COLUMN_LUN, COLUMN_BACKUP, COLUMN_PING, COLUMN_NOTE, COCKPIT_COLUMNS
+};
+
+enum cockpit_order {
+	ORDER_FILE, ORDER_TROUBLE, ORDER_NAME, ORDER_NODE, ORDER_CPU, ORDER_MEMORY, ORDER_UPTIME,
+	COCKPIT_ORDERS
+};
+
+/* A row that a look knows nothing about keeps its last texts. */
 struct cockpit_row {
 	enum cockpit_kind kind;
 	uint64_t id;
 	char *name;
 	char *state, *place, *memory, *note; /* place: the links of a node, the node of a VM */
 	enum role role, note_role;
-	uint64_t used, total; /* memory of a node */
+	uint64_t used, total; /* bytes: the memory of a node or a VM, the space of a LUN */
+	int64_t percent, uptime_s;     /* -1 = unknown */
+	struct status_usage usage;     /* of a VM at the last look */
+	enum status_verdict trouble;   /* the worst one of a VM */
+	const struct status_vm *guest; /* a VM in the latest status; may be NULL */
 	size_t guests;        /* VMs that would restart elsewhere if the node failed */
 	const struct node *node; /* the node, or where the VM runs; may be NULL */
 	const struct vm *vm;     /* may be NULL */
@@ -64,7 +79,8 @@ struct cockpit {
 	struct cockpit_host host;
 	struct cockpit_front front;
 	struct status *status; /* the latest; NULL before the first */
-	VEC(struct cockpit_row) rows;
+	VEC(struct cockpit_row) rows; /* by kind */
+	enum cockpit_order order;     /* of the VMs */
 	struct steprun *look; /* NULL = the status is not being asked now */
 	struct why *why;        /* NULL = no logs are being read now */
 	struct operation *op;   /* the action in progress is this one, */
@@ -118,8 +134,6 @@ void cockpit_rows_update(struct cockpit *c);
 void cockpit_rows_free(struct cockpit *c);
 struct cockpit_row *cockpit_row_find(const struct cockpit *c, enum cockpit_kind kind,
 				     const char *name);
-/* The latest status of a VM's row; NULL = there is none. */
-const struct status_vm *cockpit_vm(const struct cockpit *c, const struct cockpit_row *r);
 /* Its age in seconds if it is stale, or else -1. */
 int64_t cockpit_row_age(const struct cockpit *c, const struct cockpit_row *r);
 /* "42 s old", or nothing for a row that is not stale. */
@@ -128,20 +142,37 @@ void cockpit_age_add(struct str *out, const struct cockpit *c, const struct cock
 void cockpit_row_describe(struct str *out, const struct cockpit *c, const struct cockpit_row *r);
 enum role cockpit_verdict_role(enum status_verdict verdict);
 /* "WARNING: hv-1 is drained." */
+void cockpit_trouble_add(struct str *out, const struct status_trouble *t);
 void cockpit_verdict_add(struct str *out, const struct status *s);
 /* All that `bascule status` prints. */
 void cockpit_status_add(struct str *out, const struct status *s);
+
+/* ---- cockpitcells.c ---- */
+
+extern const char *const cockpit_order_words[COCKPIT_ORDERS]; /* N_() */
+
+enum section cockpit_section(const struct cockpit_row *r); /* in the cluster file */
+const char *cockpit_column_title(enum cockpit_kind kind, enum cockpit_column column);
+/* Adds nothing for COLUMN_PING, and for what is unknown. */
+enum role cockpit_cell_add(struct str *out, const struct cockpit *c, const struct cockpit_row *r,
+			   enum cockpit_column column);
+void cockpit_sort(struct cockpit *c, enum cockpit_order order);
 
 /* ---- cockpitoffers.c ---- */
 
 enum offer_kind {
 	OFFER_OPERATION, OFFER_UPDATE, OFFER_DETAILS, OFFER_SHELL, OFFER_SERIAL, OFFER_SCREEN,
+	OFFER_WHY,
+	/* These need host.edits. */
+	OFFER_VM, OFFER_APPLY, OFFER_SETTINGS, OFFER_STORAGE, OFFER_QUORUM,
 };
 
 struct offer {
 	enum offer_kind kind;
 	char label[256];
-	struct action_request request;
+	struct action_request request; /* of other kinds only the object: a VM, or "" */
+	enum vm_purpose purpose;       /* of OFFER_VM */
+	size_t count;                  /* of its VMs, in an offer for several */
 };
 
 struct offers {
@@ -150,9 +181,10 @@ struct offers {
 
 /* What can be done with the row now. Replaces the list; the caller frees it with vec_free(). */
 void cockpit_offers(const struct cockpit *c, const struct cockpit_row *r, struct offers *out);
-/* The shell command that shows the VM's serial console on its node. */
-void cockpit_serial_add(struct str *out, const struct cockpit_row *r);
-/* Sentences with the commands that open the VM's screen and serial console from here. */
-void cockpit_screen_add(struct str *out, const struct cockpit *c, const struct cockpit_row *r);
+/* Likewise for several VMs: each action takes those of the rows that it can. */
+void cockpit_offers_several(const struct cockpit *c, const size_t *rows, size_t n,
+			    struct offers *out);
+/* What repairs the trouble, or finds its cause. False if the cockpit has nothing for it. */
+bool cockpit_repair(const struct cockpit *c, const struct status_trouble *t, struct offer *ret);
 
 #endif

@@ -52,6 +52,11 @@ action_event(void *ctx, const struct event *e)
 		progress_set(c, str_text(&text));
 		if (c->front.step)
 			c->front.step(c->front.ctx, str_text(&text));
+	} else if (e->type == EV_PROGRESS) {
+		task_title(&text, e->task);
+		str_addc(&text, ' ');
+		task_progress_add(&text, e->task);
+		progress_set(c, str_text(&text));
 	} else if (e->type == EV_RUN_END) {
 		progress_set(c, _("Waiting for the VMs and the cluster to settle"));
 	} else if (e->type == EV_WARN) {

@@ -1,13 +1,10 @@
-/* What the cockpit offers to do with a row, and the commands that reach a VM's console. */
+/* What the cockpit offers to do with a row, with several VMs, and about a trouble. */
 #include "wizard/cockpit.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
-#include "engine/model/names.h"
-
-enum { COMMAND_MAX = 8192 };
 
 static struct offer *__attribute__((format(printf, 3, 4)))
 offer_add(struct offers *out, enum offer_kind kind, const char *fmt, ...)
@@ -49,6 +46,37 @@ own_add(struct offers *out, const struct action_menu *menu)
 	offer_add(out, OFFER_SCREEN, "%s", _("Show the command for its screen"));
 }
 
+static void
+panel_add(struct offers *out, enum vm_purpose purpose, const char *vm, const char *label)
+{
+	struct offer *o = offer_add(out, OFFER_VM, "%s", label);
+
+	o->purpose = purpose;
+	str_put(o->request.object, sizeof o->request.object, vm);
+}
+
+/* Changes of the cluster file come last, as key scripts count the other entries. */
+static void
+edits_add(struct offers *out, const struct cockpit_row *r)
+{
+	if (r->vm) {
+		panel_add(out, VM_EDIT, r->name, _("Edit its settings"));
+		panel_add(out, VM_GROW, r->name, _("Grow a disk"));
+		panel_add(out, VM_MOVE, r->name, _("Move its disks to another LUN"));
+	}
+	if (r->kind == COCKPIT_VM)
+		return;
+	if (r->kind == COCKPIT_CLUSTER)
+		panel_add(out, VM_NEW, "", _("New VM"));
+	offer_add(out, OFFER_SETTINGS, "%s", _("Edit its settings"));
+	if (r->kind != COCKPIT_NODE) {
+		offer_add(out, OFFER_STORAGE, "%s", _("Add storage"));
+		offer_add(out, OFFER_QUORUM, "%s", _("Quorum move"));
+	}
+	if (r->kind == COCKPIT_CLUSTER)
+		offer_add(out, OFFER_APPLY, "%s", _("Apply the cluster file"));
+}
+
 void
 cockpit_offers(const struct cockpit *c, const struct cockpit_row *r, struct offers *out)
 {
@@ -60,79 +88,119 @@ cockpit_offers(const struct cockpit *c, const struct cockpit_row *r, struct offe
 	if (r->kind == COCKPIT_NODE)
 		menu.node = status_node(c->status, r->name);
 	else if (r->vm && c->status->viewer)
-		menu.vm = cockpit_vm(c, r);
+		menu.vm = r->guest;
 	if (r->kind == COCKPIT_CLUSTER)
 		offer_add(out, OFFER_DETAILS, "%s", _("Show the whole status as text"));
-	else if (!menu.node && !menu.vm)
-		return;
-	action_menu_fill(&menu);
-	actions_add(out, &menu, false);
-	own_add(out, &menu);
-	actions_add(out, &menu, true);
-	vec_free(&menu.offers);
+	if (r->kind == COCKPIT_CLUSTER || menu.node || menu.vm) {
+		action_menu_fill(&menu);
+		actions_add(out, &menu, false);
+		own_add(out, &menu);
+		actions_add(out, &menu, true);
+		vec_free(&menu.offers);
+	}
+	if (c->host.edits)
+		edits_add(out, r);
 }
 
-/* ---- consoles ---- */
-
-/* The VM's name in libvirt. */
-static const char *
-domain_name(const struct vm *vm, char resource[PATH_SIZE])
-{
-	names_vm_resource(vm, resource);
-	return *vm->resource ? vm->name : resource + strlen("vm-");
-}
-
-/* A serial port that libvirt writes to a file can only be read. */
-void
-cockpit_serial_add(struct str *out, const struct cockpit_row *r)
-{
-	char resource[PATH_SIZE];
-
-	str_add(out, r->node->ssh.sudo ? "sudo sh -c" : "sh -c");
-	shell_word_add(out, "export LIBVIRT_DEFAULT_URI=qemu:///system; "
-			      "case $(virsh ttyconsole \"$1\") in "
-			      "/dev/*) exec virsh console \"$1\";; esac; "
-			      "exec tail -n 40 -F \"/var/log/libvirt/qemu/$1-console.log\"");
-	shell_word_add(out, "sh");
-	shell_word_add(out, domain_name(r->vm, resource));
-}
+/* ---- several VMs ---- */
 
 static void
-viewer_add(struct str *out, const struct node *n, const struct vm *vm)
+offer_merge(struct offers *out, const struct offer *one)
 {
-	char address[ADDR_SIZE], resource[PATH_SIZE];
-	CLEAN_STR uri = STR_INIT(COMMAND_MAX);
+	struct offer *o;
 
-	model_node_address(n, address);
-	const char *host = *n->ssh.host ? n->ssh.host : address;
-
-	str_addf(&uri, strchr(host, ':') ? "qemu+ssh://%s@[%s]" : "qemu+ssh://%s@%s",
-		 *n->ssh.user ? n->ssh.user : "root", host);
-	if (n->ssh.port && n->ssh.port != 22)
-		str_addf(&uri, ":%d", n->ssh.port);
-	str_add(&uri, "/system");
-	str_add(out, "virt-viewer -c");
-	shell_word_add(out, str_text(&uri));
-	shell_word_add(out, domain_name(vm, resource));
+	vec_each(o, &out->all)
+		if (!strcmp(o->label, one->label) &&
+		    request_add_object(&o->request, one->request.object)) {
+			o->count++;
+			return;
+		}
+	vec_push(&out->all, *one);
+	out->all.at[out->all.n - 1].count = 1;
 }
 
 void
-cockpit_screen_add(struct str *out, const struct cockpit *c, const struct cockpit_row *r)
+cockpit_offers_several(const struct cockpit *c, const size_t *rows, size_t n, struct offers *out)
 {
-	const struct workspace *ws = c->host.ws;
+	struct offers own = { 0 };
+	struct offer *o;
 
-	if (ws->model.cluster.platform == PLATFORM_HYPERV) {
-		str_addf(out, "%s\n\nvmconnect.exe %s ",
-			 _("Run this in PowerShell on a computer with the Hyper-V tools:"),
-			 r->node->name);
-		str_quote_ps(out, r->vm->name);
-	} else {
-		str_addf(out, "%s\n\n", _("Run this on a computer with a graphical desktop:"));
-		viewer_add(out, r->node, r->vm);
-		if (vm_is_demo(r->vm) && !ws->model.cluster.adopted)
-			str_addf(out, "\n\n%s",
-				 _("The demo guest has no screen, only a serial console."));
+	out->all.n = 0;
+	for (size_t i = 0; i < n; i++) {
+		cockpit_offers(c, &c->rows.at[rows[i]], &own);
+		vec_each(o, &own.all)
+			if (o->kind == OFFER_OPERATION && o->request.type->several)
+				offer_merge(out, o);
 	}
-	if (ws->world == WORLD_SIMULATED)
-		str_addf(out, "\n\n%s", _("This cluster is simulated, so the VM does not exist."));
+	vec_each(o, &out->all) {
+		size_t length = strlen(o->label);
+
+		snprintf(o->label + length, sizeof o->label - length, _(" (%zu of %zu)"), o->count,
+			 n);
+	}
+	vec_free(&own.all);
+}
+
+/* ---- repairs ---- */
+
+static const struct repair {
+	uint64_t troubles;
+	enum offer_kind kind;
+	const char *action; /* of OFFER_OPERATION */
+	const char *label;
+} repairs[] = { /* the first that fits */
+	{ TROUBLE(NODE_DRAINED), OFFER_OPERATION, "resume", N_("Resume") },
+	{ TROUBLE(HALTED) | TROUBLE(NO_CLUSTER) | TROUBLE(NODE_OFFLINE), OFFER_OPERATION, "startup",
+	  N_("Start the cluster") },
+	{ TROUBLE(VM_DOWN) | TROUBLE(VM_FAILED) | TROUBLE(VM_PAUSED) | TROUBLE(VM_ASLEEP),
+	  OFFER_OPERATION, "start", N_("Start the VM") },
+	{ TROUBLE(BACKUP), OFFER_OPERATION, "backup", N_("Back up now") },
+	{ TROUBLE(UPDATE), OFFER_UPDATE, NULL, N_("Update") },
+	{ TROUBLE(VM_MISSING), OFFER_APPLY, NULL, N_("Create the VM") },
+	{ TROUBLE(NO_FENCING) | TROUBLE(FENCING_DISABLED) | TROUBLE(NO_VOTE), OFFER_APPLY, NULL,
+	  N_("Apply the cluster file") },
+	{ TROUBLE(SPACE), OFFER_STORAGE, NULL, N_("Add storage") },
+	{ TROUBLE(NO_QUORUM) | TROUBLE(SPLIT) | TROUBLE(WITNESS_DOWN) | TROUBLE(NODE_UNCLEAN) |
+		  TROUBLE(NODE_OFFLINE) | TROUBLE(QUARANTINED) | TROUBLE(LINK) | TROUBLE(CLIENTS) |
+		  TROUBLE(LUN) | TROUBLE(REDIRECTED) | TROUBLE(FROZEN) | TROUBLE(PATH) |
+		  TROUBLE(SBD) | TROUBLE(VM_TWICE) | TROUBLE(VM_UNKNOWN) | TROUBLE(FAILED_ACTION),
+	  OFFER_WHY, NULL, N_("Find the cause") },
+};
+
+static bool
+repair_fits(const struct cockpit *c, const struct repair *r, const struct status_trouble *t)
+{
+	const struct status_node *n = status_node(c->status, t->node);
+	const struct status_vm *v = status_vm(c->status, t->object);
+
+	if (!(r->troubles >> t->kind & 1) || (r->kind >= OFFER_VM && !c->host.edits))
+		return false;
+	if (r->kind == OFFER_STORAGE)
+		return !*t->node;
+	if (!r->action)
+		return true;
+	if (!action_find(r->action) || (*t->node && !(n && n->answers)))
+		return false;
+	/* Until a lost node is fenced, its VMs must stay down. */
+	return action_find(r->action)->object != OBJECT_VM ||
+	       (v && v->vm && c->status->quorate && !status_has(c->status, TROUBLE_NODE_UNCLEAN));
+}
+
+bool
+cockpit_repair(const struct cockpit *c, const struct status_trouble *t, struct offer *ret)
+{
+	const struct status_vm *v = status_vm(c->status, t->object);
+
+	for (const struct repair *r = repairs; r < repairs + sizeof repairs / sizeof *r; r++) {
+		if (!repair_fits(c, r, t))
+			continue;
+		const struct action_type *type = r->action ? action_find(r->action) : NULL;
+
+		*ret = (struct offer){ .kind = r->kind, .request.type = type };
+		str_put(ret->label, sizeof ret->label, _(r->label));
+		str_put(ret->request.object, sizeof ret->request.object,
+			type && type->object == OBJECT_NODE ? t->node : v ? v->name : "");
+		return true;
+	}
+	return false;
 }

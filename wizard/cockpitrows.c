@@ -28,6 +28,13 @@ cockpit_status_add(struct str *out, const struct status *s)
 }
 
 void
+cockpit_trouble_add(struct str *out, const struct status_trouble *t)
+{
+	str_addf(out, _("%s: %s"), verdict_words[t->level], "");
+	advice_add(out, t->text);
+}
+
+void
 cockpit_verdict_add(struct str *out, const struct status *s)
 {
 	str_addf(out, _("%s: %s"), verdict_words[s->verdict], "");
@@ -75,7 +82,7 @@ row_get(struct cockpit *c, enum cockpit_kind kind, const char *name)
 	for (r = vec_add(&c->rows); r > c->rows.at && r[-1].kind > kind; r--)
 		*r = r[-1];
 	*r = (struct cockpit_row){ .kind = kind, .id = ++c->last_id, .name = xstrdup(name),
-				   .role = ROLE_DIM };
+				   .role = ROLE_DIM, .percent = -1, .uptime_s = -1 };
 	texts_set(r, _("unknown"), "", "", "");
 	return r;
 }
@@ -172,6 +179,8 @@ node_update(struct cockpit_row *r, const struct status *s, const struct status_n
 						 : ROLE_FAIL);
 	r->used = n->used;
 	r->total = n->memory;
+	r->percent = n->processors ? (int64_t)(n->load / n->processors) : -1;
+	r->uptime_s = n->processors ? n->uptime_s : -1;
 	r->guests = 0;
 	if (!n->answers || n->if_lost != FAILOVER_HOLDS)
 		r->note_role = ROLE_WARN;
@@ -181,14 +190,40 @@ node_update(struct cockpit_row *r, const struct status *s, const struct status_n
 				     !strcmp(v->node, r->name);
 }
 
+/* Processor times give a rate only if both are of the same process. */
+static void
+usage_update(struct cockpit_row *r, const struct status_vm *v)
+{
+	const struct status_usage *now = &v->usage, *last = &r->usage;
+	int64_t passed_ms = now->uptime_ms - last->uptime_ms;
+
+	r->percent = now->percent;
+	if (now->percent < 0 && last->cpu_ms > 0 && now->cpu_ms >= last->cpu_ms && passed_ms > 0 &&
+	    now->processors > 0 && !strcmp(r->place, v->node))
+		r->percent = (now->cpu_ms - last->cpu_ms) * 100 / passed_ms / now->processors;
+	/* The process also works for the guest's devices. */
+	if (r->percent > 100)
+		r->percent = 100;
+	r->uptime_s = now->uptime_ms < 0 ? -1 : now->uptime_ms / 1000;
+	r->usage = *now;
+}
+
 static void
 vm_update(struct cockpit_row *r, const struct status *s, const struct status_vm *v)
 {
 	CLEAN_STR memory = STR_INIT(CELL_MAX);
+	const struct status_trouble *t;
 
 	r->vm = v->vm;
+	r->guest = v;
 	if (v->state == GUEST_UNKNOWN && !s->quorate)
 		return;
+	r->trouble = STATUS_OK;
+	vec_each(t, &s->troubles)
+		if (t->level > r->trouble && !strcmp(t->object, v->id))
+			r->trouble = t->level;
+	r->used = v->memory;
+	usage_update(r, v);
 	if (v->memory)
 		status_size_add(&memory, v->memory);
 	texts_set(r, status_vm_word(v), v->node, str_text(&memory), v->note);
@@ -203,15 +238,22 @@ static void
 lun_update(struct cockpit_row *r, const struct status *s, const struct status_lun *l)
 {
 	CLEAN_STR nodes = STR_INIT(CELL_MAX), note = STR_INIT(CELL_MAX);
+	CLEAN_STR space = STR_INIT(CELL_MAX);
 	bool whole = l->reached == l->asked;
+	const struct status_space *p;
 
 	str_addf(&nodes, "%zu/%zu", l->reached, l->asked);
 	if (!whole)
 		str_addf(&note, _("not available on %s"), l->lost_on);
-	else
-		status_free_add(&note, s, l);
+	r->total = 0;
+	vec_each(p, &s->spaces)
+		if (p->kind == SPACE_LUN && !strcmp(p->name, l->name) && p->free <= p->size) {
+			r->total = p->size;
+			r->used = p->size - p->free;
+		}
+	status_free_add(&space, s, l);
 	texts_set(r, whole ? _("online") : l->reached ? _("degraded") : _("OFFLINE"),
-		  str_text(&nodes), "", str_text(&note));
+		  str_text(&nodes), str_text(&space), str_text(&note));
 	row_seen(r, s, whole ? ROLE_OK : l->reached ? ROLE_WARN : ROLE_FAIL);
 }
 
@@ -237,8 +279,10 @@ cockpit_rows_update(struct cockpit *c)
 	const struct status_lun *l;
 	struct cockpit_row *r;
 
-	vec_each(r, &c->rows)
+	vec_each(r, &c->rows) {
 		r->missed = true;
+		r->guest = NULL;
+	}
 	cluster_update(&c->rows.at[0], s);
 	vec_each(n, &s->nodes)
 		node_update(row_get(c, COCKPIT_NODE, n->node->name), s, n);
@@ -251,18 +295,7 @@ cockpit_rows_update(struct cockpit *c)
 	for (size_t i = c->rows.n; s->quorate && i-- > 0;)
 		if (c->rows.at[i].missed && row_is_unlisted(&c->rows.at[i]))
 			row_remove(c, i);
-}
-
-const struct status_vm *
-cockpit_vm(const struct cockpit *c, const struct cockpit_row *r)
-{
-	const struct status_vm *v;
-
-	if (c->status && r->kind == COCKPIT_VM)
-		vec_each(v, &c->status->vms)
-			if (!strcmp(vm_label(v), r->name))
-				return v;
-	return NULL;
+	cockpit_sort(c, c->order);
 }
 
 /* ---- age ---- */
@@ -303,8 +336,7 @@ cluster_describe(struct str *out, const struct status *s)
 	status_summary_add(out, s);
 	line_end(out);
 	for (size_t i = 1; i < s->troubles.n; i++) {
-		str_addf(out, _("%s: %s"), verdict_words[s->troubles.at[i].level], "");
-		advice_add(out, s->troubles.at[i].text);
+		cockpit_trouble_add(out, &s->troubles.at[i]);
 		line_end(out);
 	}
 	status_fenced_add(out, s);
@@ -314,7 +346,7 @@ static void
 node_describe(struct str *out, const struct status *s, const struct cockpit_row *r)
 {
 	const struct status_node *n = status_node(s, r->name);
-	CLEAN_STR guests = STR_INIT(CELL_MAX);
+	CLEAN_STR guests = STR_INIT(CELL_MAX), load = STR_INIT(CELL_MAX);
 	const struct status_vm *v;
 
 	if (n && !n->answers)
@@ -327,16 +359,48 @@ node_describe(struct str *out, const struct status *s, const struct cockpit_row 
 			str_addf(&guests, "%s%s", guests.len ? ", " : "", v->name);
 	if (guests.len)
 		str_addf(out, _("VMs on this node: %s.\n"), str_text(&guests));
+	if (n && n->processors) {
+		tenths_add(&load, (int64_t)n->load * 10);
+		str_addf(out, _("Load: %s. Processors: %u.\n"), str_text(&load), n->processors);
+	}
 	if (*r->memory)
 		str_addf(out, _("Memory used by VMs: %s. Cluster links that are up: %s."),
 			 r->memory, *r->place ? r->place : "-");
 }
 
 static void
+settings_describe(struct str *out, const struct vm *vm)
+{
+	const char *separator = "";
+
+	str_addf(out, _("%s: %s"), _("In the cluster file"), "");
+	for (const struct field *f = fields; f < fields + nfields; f++) {
+		CLEAN_STR value = STR_INIT(CELL_MAX);
+
+		if (f->section != SECTION_VM || f->title || f->prefix)
+			continue;
+		field_get(f, vm, &value);
+		if (!value.len || !strcmp(value.s, f->fallback ? f->fallback : "0"))
+			continue;
+		str_addf(out, "%s%s = %s", separator, f->key, value.s);
+		separator = ", ";
+	}
+	for (size_t i = 0; i < vm->disks.n; i++)
+		str_addf(out, ", disk.%s = %s", vm->disks.at[i].name, vm->disks.at[i].text);
+	line_end(out);
+}
+
+static void
 vm_describe(struct str *out, const struct cockpit *c, const struct cockpit_row *r)
 {
-	const struct status_vm *v = cockpit_vm(c, r);
+	const struct status_vm *v = r->guest;
+	const struct status_trouble *t;
 
+	vec_each(t, &c->status->troubles)
+		if (v && !strcmp(t->object, v->id)) {
+			cockpit_trouble_add(out, t);
+			line_end(out);
+		}
 	if (r->node && v && status_is_running(v))
 		str_addf(out, _("The VM %s is running on %s.\n"), r->name, r->node->name);
 	if (!r->vm)
@@ -351,6 +415,12 @@ vm_describe(struct str *out, const struct cockpit *c, const struct cockpit_row *
 	if (v && *v->home)
 		str_addf(out, _("It returns to %s when that node is resumed.\n"), v->home);
 	str_add(out, r->note);
+	line_end(out);
+	if (v)
+		status_backup_add(out, c->status, v);
+	line_end(out);
+	if (r->vm)
+		settings_describe(out, r->vm);
 }
 
 void

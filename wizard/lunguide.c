@@ -5,6 +5,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/model/edit.h"
+#include "wizard/change.h"
 #include "wizard/examples.h"
 
 enum { QUORUM_BYTES = 64 << 20, WITNESS_BYTES = 1 << 30 };
@@ -267,4 +268,15 @@ lun_guide_save(const struct lun_guide *g, struct err *err)
 		code = g->w->setup.sv->inventory_write(&m, g->w->ws.path, err);
 	model_done(&m);
 	return code;
+}
+
+void
+lun_guide_apply(const struct lun_guide *g)
+{
+	const char *name = lun_guide_adds(g) ? g->texts[0] : g->offers[g->chosen].name;
+	CLEANUP(freep) char *summary = xasprintf(g->use == LUN_QUORUM ? _("New quorum: %s.")
+								      : _("New LUN for VMs: %s."),
+						 name);
+
+	change_begin(g->w, "", summary);
 }

@@ -40,5 +40,7 @@ void lun_guide_intro(const struct lun_guide *g, struct str *out);
 int lun_guide_describe(const struct lun_guide *g, struct str *out, struct err *err);
 /* Writes the cluster file. The caller then opens it again. */
 int lun_guide_save(const struct lun_guide *g, struct err *err);
+/* Or it calls this, for a change that ends in the cockpit. */
+void lun_guide_apply(const struct lun_guide *g);
 
 #endif

@@ -6,6 +6,7 @@
 #include "base/nls.h"
 #include "base/str.h"
 #include "engine/view/advice.h"
+#include "wizard/change.h"
 #include "wizard/drills.h"
 #include "wizard/pings.h"
 #include "wizard/wizardcockpit.h"
@@ -115,6 +116,7 @@ wizard_close(struct wizard *w)
 {
 	advice_set_cluster(NULL, WORLD_REAL, false);
 	w->cockpit = cockpit_free(w->cockpit);
+	w->checked = false;
 	activity_drop(w);
 	wizard_run_drop(w);
 	pings_stop(w);
@@ -326,6 +328,8 @@ wizard_event(void *ctx, const struct event *e)
 	struct event ours = *e;
 	struct err refused;
 	recorder_event(&w->recorder, e);
+	if (w->change)
+		change_event(w->change, e);
 	if (e->type == EV_ERROR && w->mode == MODE_UNDO && e->err->code == E_INPUT) {
 		undo_refused(w, &refused);
 		ours.err = &refused;
@@ -378,7 +382,10 @@ run_over(void *ctx, int code)
 		undo_refused(w, &refused);
 	if (w->refusal.len)
 		refusal_keep(w);
-	w->front->run_over(w, code);
+	if (w->change && !w->leaving)
+		change_run_over(w->change, code);
+	else
+		w->front->run_over(w, code);
 	alloc_trim();
 }
 
@@ -437,7 +444,7 @@ bool
 wizard_run(struct wizard *w, enum run_mode mode, const struct selection *sel,
 	   const struct forecast *reviewed)
 {
-	if (wizard_cockpit_forbids(w))
+	if (!w->change && wizard_cockpit_forbids(w))
 		return false;
 	if (wizard_checking(w) && mode != MODE_CHECK)
 		wizard_abort(w);
@@ -469,6 +476,7 @@ wizard_run(struct wizard *w, enum run_mode mode, const struct selection *sel,
 		listed_keep(w, reviewed);
 	const struct lines_out out = w->front->lines(w);
 	w->mode = mode;
+	w->checked |= !sel->vm;
 	w->running = true;
 	str_clear(&w->refusal);
 	w->run_error = (struct err){ 0 };

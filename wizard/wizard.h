@@ -30,6 +30,10 @@ struct front {
 	void (*drill_line)(struct wizard *w, enum role role, const char *text); /* clean */
 	void (*drill_over)(struct wizard *w, int code);
 	void (*unask)(struct wizard *w);    /* open questions are answered with NULL */
+	/* For change.c. After reopen() the cockpit is in front, or no cluster is open. */
+	void (*reopen)(struct wizard *w, const char *path);
+	void (*review)(struct wizard *w, const struct selection *sel);
+	void (*change_over)(struct wizard *w, const char *vm, int code); /* see cockpit.outcome */
 };
 
 struct wizard_setup {
@@ -55,6 +59,11 @@ struct wizard {
 	struct view *view;  /* of ws.plan; NULL = no cluster is open */
 	struct viewmap *map; /* likewise */
 	struct cockpit *cockpit; /* likewise */
+	struct change *change;     /* NULL = none is in progress */
+	struct vm_guide *vm_guide; /* the last panel of a VM, or NULL */
+	bool cockpit_is_home;      /* false for scripts, which expect the chapters */
+	bool seeks_cockpit;        /* the first check may still find the cluster built */
+	bool checked;              /* all chapters, since the cluster was opened */
 	struct pings *pings; /* pings.c; NULL = nothing is probed */
 	struct run *run;    /* under way, or the last one that ended */
 	struct plan *run_plan;

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
+#include "wizard/change.h"
 #include "wizard/pings.h"
 
 /* ---- the map ---- */
@@ -62,10 +63,14 @@ static void
 map_lun_feed(struct viewmap *m, const struct status *s, const struct status_lun *l)
 {
 	struct map_lun *known = viewmap_lun(m, l->name);
+	const struct status_space *p;
 	struct map_hold *h;
 
 	if (!known)
 		return;
+	vec_each(p, &s->spaces)
+		if (p->kind == SPACE_LUN && !strcmp(p->name, l->name) && known->shared != TELL_NO)
+			map_set(m, &known->shared, true, &known->changed_ms);
 	vec_each(h, &known->holds) {
 		const struct status_node *n = status_node(s, h->node->name);
 
@@ -142,6 +147,8 @@ acting(void *ctx, struct err *err)
 {
 	struct wizard *w = ctx;
 
+	if (w->change)
+		return err_set(err, E_BUSY, "%s", _("A run is in progress; Ctrl-C stops it."));
 	if (wizard_checking(w))
 		wizard_abort(w);
 	if (w->ws.journal)
@@ -156,9 +163,11 @@ acting(void *ctx, struct err *err)
 static void
 acted(void *ctx, const struct operation *op, int code)
 {
-	(void)op;
-	(void)code;
-	workspace_unlock(&((struct wizard *)ctx)->ws);
+	struct wizard *w = ctx;
+
+	workspace_unlock(&w->ws);
+	if (op && op->file_changed)
+		change_reload(w, code);
 }
 
 /* A check changes nothing, and gives way to an action. */
@@ -177,6 +186,7 @@ wizard_cockpit_new(struct wizard *w)
 		.ws = &w->ws,
 		.asker = w->asker,
 		.speed = w->setup.speed,
+		.edits = !w->setup.cockpit && !w->ws.model.cluster.adopted,
 		.busy = busy,
 		.idle = w->setup.cockpit ? idle : NULL,
 		.acting = acting,
@@ -192,9 +202,51 @@ wizard_cockpit_forbids(struct wizard *w)
 {
 	if (w->setup.cockpit)
 		w->front->note(w, _("Only the wizard does this: run 'bascule FILE'."));
-	else if (cockpit_acts(w->cockpit))
+	else if (cockpit_acts(w->cockpit) || w->change)
 		w->front->note(w, _("An action is in progress; Ctrl-C stops it."));
-	return w->setup.cockpit || cockpit_acts(w->cockpit);
+	return w->setup.cockpit || cockpit_acts(w->cockpit) || w->change;
+}
+
+int
+wizard_offer_begin(struct wizard *w, const struct offer *o, struct err *err)
+{
+	if (change_prepare(w, err))
+		return err->code;
+	if (o->kind == OFFER_VM)
+		return vm_guide_open(w, w->cockpit->status, o->purpose, o->request.object, err);
+	if (o->kind == OFFER_APPLY)
+		change_begin(w, o->request.object, "");
+	return 0;
+}
+
+/* ---- the first screen ---- */
+
+struct evidence {
+	const struct plan *plan;
+	bool built;
+};
+
+static int
+task_weigh(void *ctx, const struct journal_task *last)
+{
+	struct evidence *e = ctx;
+	const struct task *t = word_in("ok changed", last->state) ? plan_task(e->plan, last->key)
+								  : NULL;
+
+	e->built |= t && task_gives(t, "cluster.storage");
+	return e->built;
+}
+
+bool
+wizard_opens_in_cockpit(const struct wizard *w)
+{
+	struct evidence e = { w->ws.plan, w->ws.model.cluster.adopted };
+
+	if (!w->cockpit_is_home || w->anew)
+		return false;
+	if (w->ws.journal)
+		journal_latest(w->ws.journal, 0, task_weigh, &e, NULL);
+	return e.built;
 }
 
 /* ---- the verdict ---- */

@@ -1,0 +1,398 @@
+/* The stages of a change. Each runs from the loop, as it may close the screen that began it. */
+#include "wizard/change.h"
+
+#include <string.h>
+#include "base/nls.h"
+#include "base/paths.h"
+#include "base/text.h"
+#include "engine/view/advice.h"
+#include "engine/view/wording.h"
+#include "wizard/cockpit.h"
+#include "wizard/vmguide.h"
+
+enum { FILE_MAX = 4 << 20, FAILURES_SHOWN = 3 };
+
+static void
+line_add(struct str *out, const char *text)
+{
+	if (!*text)
+		return;
+	text_clean(out, text, strlen(text), false);
+	str_addc(out, '\n');
+}
+
+/* ---- the end ---- */
+
+/* Not if another program has written the file since. */
+static bool
+file_restore(struct change *c)
+{
+	CLEAN_STR now = STR_INIT(FILE_MAX);
+
+	return c->before.len && !file_read(c->path, &now, NULL) &&
+	       !strcmp(str_text(&now), str_text(&c->after)) &&
+	       !file_write(c->path, c->before.s, c->before.len, 0644, NULL);
+}
+
+static void
+change_free(struct change *c)
+{
+	loop_forget(c->w->loop, c);
+	c->w->change = NULL;
+	str_done(&c->summary);
+	str_done(&c->warnings);
+	str_done(&c->outcome);
+	str_done(&c->before);
+	str_done(&c->after);
+	free(c->path);
+	free(c);
+}
+
+void
+change_drop(struct wizard *w)
+{
+	if (w->change && !w->change->applies)
+		file_restore(w->change);
+	if (w->change)
+		change_free(w->change);
+	vm_guide_close(w);
+}
+
+static void
+error_keep(void *ctx, int line, const struct err *err)
+{
+	(void)line;
+	line_add(&((struct change *)ctx)->outcome, err->what);
+}
+
+/* The open cluster is closed only for a file that can be read. */
+static bool
+file_is_valid(struct change *c)
+{
+	struct model m;
+
+	model_init(&m);
+	int code = c->w->setup.sv->inventory_read(&m, c->path, error_keep, c);
+
+	model_done(&m);
+	return !code;
+}
+
+/* False if no cluster is open any more. The change is then gone. */
+static bool
+cluster_reopen(struct change *c)
+{
+	struct wizard *w = c->w;
+	enum cockpit_order order = w->cockpit->order;
+
+	w->front->unask(w);
+	w->front->reopen(w, c->path);
+	if (w->cockpit)
+		cockpit_sort(w->cockpit, order);
+	else
+		change_drop(w);
+	return w->cockpit != NULL;
+}
+
+static void
+change_end(void *ctx)
+{
+	struct change *c = ctx;
+	struct wizard *w = c->w;
+	CLEANUP(freep) char *vm = xstrdup(c->vm);
+	int code = c->code;
+
+	advice_complete(&c->outcome);
+	if (!c->outcome.len)
+		str_add(&c->outcome, str_text(&w->cockpit->outcome));
+	if (c->reopens && !cluster_reopen(c))
+		return;
+	if (!c->reopens || !c->before.len)
+		vm_guide_close(w);
+	str_clear(&w->cockpit->outcome);
+	str_add(&w->cockpit->outcome, str_text(&c->outcome));
+	change_free(c);
+	w->front->change_over(w, vm, code);
+}
+
+static void
+end_later(struct change *c, int code)
+{
+	c->code = code;
+	c->in_review = false;
+	loop_defer(c->w->loop, change_end, c);
+}
+
+static void
+end_unapplied(struct change *c, int code)
+{
+	c->reopens = file_restore(c);
+	line_add(&c->outcome,
+		 c->reopens ? _("Nothing was changed, in the cluster or in its file.")
+			    : _("The cluster was not changed. Its file stays as it was saved."));
+	end_later(c, code);
+}
+
+bool
+change_is_at_work(const struct wizard *w)
+{
+	return w->change && (w->running || !w->change->in_review);
+}
+
+void
+change_cancel(struct wizard *w)
+{
+	if (w->change && !change_is_at_work(w))
+		end_unapplied(w->change, EXIT_STOPPED);
+}
+
+/* ---- the apply ---- */
+
+void
+change_event(struct change *c, const struct event *e)
+{
+	c->applies = c->w->mode == MODE_APPLY;
+	if (e->type == EV_RUN_START)
+		str_clear(&c->warnings);
+	if (e->type == EV_WARN && e->task && e->task->part != PART_CONTEXT &&
+	    !strstr(str_text(&c->warnings), e->text))
+		line_add(&c->warnings, e->text);
+}
+
+void
+change_progress_add(struct str *out, const struct wizard *w)
+{
+	struct task **t;
+
+	if (w->running && w->change->applies)
+		vec_each(t, &w->run_plan->tasks) {
+			if ((*t)->state < TASK_APPLYING || (*t)->state > TASK_VERIFYING)
+				continue;
+			task_call(*t, out);
+			str_add(out, " (");
+			duration_add(out, (loop_now_ms(w->loop) - (*t)->since_ms) / 1000 * 1000);
+			str_add(out, ") ");
+			task_progress_add(out, *t);
+			str_addc(out, '\n');
+		}
+	if (!out->len)
+		str_add(out, _("Checking what the change needs."));
+}
+
+static void
+failure_add(struct change *c, const struct task *t)
+{
+	task_call(t, &c->outcome);
+	str_add(&c->outcome, _(": "));
+	line_add(&c->outcome, *view_reason(t) ? view_reason(t) : _(task_state_words[t->state]));
+	line_add(&c->outcome, t->err.hint);
+}
+
+static bool
+vm_was_started(const struct change *c)
+{
+	struct task **t;
+
+	vec_each(t, &c->w->run_plan->tasks)
+		if ((*t)->vm && !strcmp((*t)->vm->name, c->vm) && task_gives(*t, "ha.started"))
+			return (*t)->state == TASK_CHANGED;
+	return false;
+}
+
+static void
+success_add(struct change *c)
+{
+	if (vm_was_started(c))
+		str_addf(&c->outcome, _("%s is running, and the cluster protects it."), c->vm);
+	else if (!c->applies)
+		str_add(&c->outcome, _("The cluster matches its file: there was nothing to apply."));
+	else if (c->sel.vm)
+		str_addf(&c->outcome, _("%s has its new settings."), c->vm);
+	else
+		plan_changes_add(&c->outcome, c->w->run_plan);
+	str_addc(&c->outcome, '\n');
+	line_add(&c->outcome, str_text(&c->summary));
+	if (c->needs_restart && !vm_was_started(c))
+		line_add(&c->outcome, _("The guest gets its new hardware at its next start."));
+	str_add(&c->outcome, str_text(&c->warnings));
+}
+
+static void
+apply_ended(struct change *c, int code)
+{
+	struct task **t;
+	size_t shown = 0;
+
+	if (!code) {
+		success_add(c);
+		end_later(c, code);
+		return;
+	}
+	line_add(&c->outcome, c->w->run_error.what);
+	line_add(&c->outcome, c->w->run_error.hint);
+	vec_each(t, &c->w->run_plan->tasks)
+		if (((*t)->err.code || (*t)->state == TASK_TODO) && shown++ < FAILURES_SHOWN)
+			failure_add(c, *t);
+	line_add(&c->outcome, _("The change is saved in the cluster file, but not fully applied. "
+				"'Apply the cluster file' in the cluster's actions continues it."));
+	end_later(c, code);
+}
+
+/* ---- the check ---- */
+
+static void
+check_begin(void *ctx)
+{
+	struct change *c = ctx;
+
+	if (!wizard_run(c->w, MODE_CHECK, &c->sel, NULL))
+		end_unapplied(c, EXIT_FAILED);
+}
+
+static void
+review_begin(void *ctx)
+{
+	struct change *c = ctx;
+
+	c->in_review = true;
+	c->w->front->review(c->w, &c->sel);
+}
+
+/* Adds why the apply cannot succeed. One of the whole file may still do a part of its work. */
+static void
+obstacles_add(struct change *c, const struct forecast *f)
+{
+	struct task **t;
+	size_t shown = 0;
+
+	if (f->refusal.err.code && !f->refusal.name) {
+		line_add(&c->outcome, f->refusal.err.what);
+		line_add(&c->outcome, f->refusal.err.hint);
+		return;
+	}
+	if (!c->sel.vm && forecast_listed(f))
+		return;
+	vec_each(t, &f->plan->tasks) {
+		enum outlook o = forecast_outlook(f, *t);
+
+		if ((o == OUTLOOK_FAILS || o == OUTLOOK_UNKNOWN) && shown++ < FAILURES_SHOWN)
+			failure_add(c, *t);
+	}
+}
+
+/* Such as a package for a TPM, or a LUN that is new too. */
+static bool
+needs_more(const struct plan *p)
+{
+	struct task **t;
+
+	vec_each(t, &p->tasks)
+		if ((*t)->part == PART_CONTEXT && (*t)->state == TASK_TODO)
+			return true;
+	return false;
+}
+
+static void
+check_ended(struct change *c, int code)
+{
+	struct forecast *f = forecast_of_check(c->w->run, MODE_APPLY);
+
+	if (code && code != EXIT_STOPPED && !needs_more(f->plan))
+		obstacles_add(c, f);
+	forecast_free(f);
+	if (code == EXIT_STOPPED || c->outcome.len) {
+		end_unapplied(c, code == EXIT_STOPPED ? code : EXIT_TODO);
+	} else if (needs_more(c->w->run_plan)) {
+		c->sel.vm = NULL;
+		loop_defer(c->w->loop, check_begin, c);
+	} else if (code) {
+		loop_defer(c->w->loop, review_begin, c);
+	} else {
+		apply_ended(c, code);
+	}
+}
+
+void
+change_run_over(struct change *c, int code)
+{
+	if (c->applies)
+		apply_ended(c, code);
+	else
+		check_ended(c, code);
+}
+
+/* ---- the beginning ---- */
+
+int
+change_prepare(struct wizard *w, struct err *err)
+{
+	if (w->setup.cockpit)
+		return err_set(err, E_INPUT, "%s",
+			       _("Only the wizard does this: run 'bascule FILE'."));
+	if (wizard_checking(w) && !w->change)
+		wizard_abort(w);
+	if (w->running || w->change || cockpit_acts(w->cockpit))
+		return err_set(err, E_BUSY, "%s", _("A run is in progress; Ctrl-C stops it."));
+	return 0;
+}
+
+static struct change *
+change_new(struct wizard *w)
+{
+	struct change *c = xcalloc(1, sizeof *c);
+
+	c->w = w;
+	c->path = xstrdup(w->ws.path);
+	c->summary = c->warnings = c->outcome = STR_INIT(COCKPIT_TEXT_MAX);
+	c->before = c->after = STR_INIT(FILE_MAX);
+	w->change = c;
+	return c;
+}
+
+static void
+change_open(void *ctx)
+{
+	struct change *c = ctx;
+
+	if (!file_is_valid(c))
+		end_unapplied(c, EXIT_TODO);
+	else if (cluster_reopen(c))
+		check_begin(c);
+}
+
+void
+change_begin(struct wizard *w, const char *vm, const char *summary)
+{
+	struct change *c = change_new(w);
+
+	str_put(c->vm, sizeof c->vm, vm);
+	c->sel.vm = *vm ? c->vm : NULL;
+	str_add(&c->summary, summary);
+	loop_defer(w->loop, change_open, c);
+}
+
+int
+change_vm(struct wizard *w, struct err *err)
+{
+	struct vm_guide *g = w->vm_guide;
+
+	if (change_prepare(w, err) || vm_guide_save(g, err))
+		return err->code;
+	change_begin(w, g->vm->name, "");
+	struct change *c = w->change;
+
+	vm_guide_changes_add(&c->summary, g);
+	c->needs_restart = vm_guide_needs_restart(g);
+	str_addn(&c->before, g->model.source, g->model.source_len);
+	file_read(c->path, &c->after, NULL);
+	return 0;
+}
+
+void
+change_reload(struct wizard *w, int code)
+{
+	struct change *c = change_new(w);
+
+	c->reopens = true;
+	end_later(c, code);
+}

@@ -1,0 +1,45 @@
+/* A change that starts in the cockpit and ends there: the saved cluster file is opened again,
+ * checked, reviewed and applied. The front end's reopen(), review() and change_over() show it. */
+#ifndef WIZARD_CHANGE_H
+#define WIZARD_CHANGE_H
+
+#include "wizard/wizard.h"
+
+struct change {
+	struct wizard *w;
+	char vm[NAME_SIZE]; /* "" = it is about the whole cluster */
+	struct selection sel;
+	struct str summary;  /* of the edit */
+	struct str warnings; /* of the apply */
+	struct str outcome;
+	char *path;
+	struct str before, after; /* the file around the edit of a VM's panel; else empty */
+	bool in_review;
+	bool applies;             /* the review was accepted */
+	bool needs_restart;
+	bool reopens; /* at its end */
+	int code;
+};
+
+/* 0, or why no change can begin now. Ends a check that is in progress. */
+int change_prepare(struct wizard *w, struct err *err);
+/* Applies the file as it is saved. vm: only what this VM needs. Both texts may be "". */
+void change_begin(struct wizard *w, const char *vm, const char *summary);
+/* Saves w->vm_guide and begins. If nothing is applied, the file gets its old text back. */
+int change_vm(struct wizard *w, struct err *err);
+/* An action has written the file: opens it again, and keeps the action's outcome. */
+void change_reload(struct wizard *w, int code);
+/* The review was left without a run. Does nothing if no change waits for it. */
+void change_cancel(struct wizard *w);
+/* There is a change, and it does not wait at its review. */
+bool change_is_at_work(const struct wizard *w);
+/* A line for each task that is being applied. */
+void change_progress_add(struct str *out, const struct wizard *w);
+
+/* For wizard.c. */
+void change_event(struct change *c, const struct event *e);
+void change_run_over(struct change *c, int code);
+/* Before the program ends. */
+void change_drop(struct wizard *w);
+
+#endif

@@ -1,0 +1,398 @@
+/* The settings of "New VM", "Edit", "Grow" and "Move to another LUN", with their defaults. */
+#include "wizard/vmguide.h"
+
+#include <stdio.h>
+#include <string.h>
+#include "base/nls.h"
+#include "engine/model/edit.h"
+#include "wizard/examples.h"
+
+#define GIB (1ULL << 30)
+
+enum { TEXT_MAX = 4096, SOURCES_MAX = 200, SILENT_MS = 5000, SEARCH_MS = 30 * 1000 };
+
+static const struct {
+	const char *title, *keys;
+} panels[] = {
+	[VM_NEW] = { N_("New VM"), "memory processors disk lun os firmware address" },
+	[VM_EDIT] = { N_("Edit %s"), "memory processors address watch_port cards vlan priority "
+				     "prefer offline_action disks" },
+	[VM_GROW] = { N_("Grow the disk of %s"), "disk disks" },
+	[VM_MOVE] = { N_("Move %s to another LUN"), "lun" },
+};
+
+void
+vm_guide_title_add(struct str *out, const struct vm_guide *g)
+{
+	str_addf(out, _(panels[g->purpose].title), g->vm->name);
+}
+
+/* Leaves out the keys that the platform does not have. */
+static void
+fields_add(struct vm_guide *g, const char *keys)
+{
+	CLEANUP(freep) char *copy = xstrdup(keys);
+
+	for (char *rest = copy, *key; (key = strsep(&rest, " "));) {
+		const struct field *f = field_in(SECTION_VM, key);
+
+		if (f && (!f->when || f->when(&g->model, g->vm)))
+			vec_push(&g->fields, f);
+	}
+}
+
+/* ---- sources ---- */
+
+static const struct {
+	const char *key, *found, *typed;
+} kinds[] = {
+	{ "install", N_("Install from %s (%s)"), N_("Install from another ISO image") },
+	{ "image", N_("Copy %s (%s)"), N_("Copy another disk image") },
+	{ "export", N_("Import %s (%s)"), N_("Import another exported VM") },
+};
+
+/* A file on the shared storage is reported by every node. */
+static void
+source_read(struct vm_guide *g, size_t kind, const struct step_row *row)
+{
+	struct vm_source one = { .key = kinds[kind].key };
+	CLEAN_STR size = STR_INIT(64);
+	const struct vm_source *known;
+	uint64_t mib = 0;
+
+	if (strcmp(row->kind, "source") || strcmp(row->field[0], one.key) ||
+	    g->sources.n == SOURCES_MAX || !str_put(one.path, sizeof one.path, row->field[1]))
+		return;
+	vec_each(known, &g->sources)
+		if (!strcmp(known->path, one.path))
+			return;
+	if (str_to_u64(row->field[2], &mib) && mib)
+		status_size_add(&size, mib << 20);
+	snprintf(one.label, sizeof one.label, _(kinds[kind].found), one.path,
+		 size.len ? size.s : row->node->name);
+	vec_push(&g->sources, one);
+}
+
+/* Installations, then images, then exports. */
+static int
+source_compare(const void *a, const void *b)
+{
+	const struct vm_source *x = a, *y = b;
+
+	return x->key != y->key ? strcmp(y->key, x->key) : strverscmp(x->path, y->path);
+}
+
+static void
+source_add(struct vm_guide *g, const char *key, const char *label)
+{
+	struct vm_source *one = vec_add(&g->sources);
+
+	one->key = key;
+	str_put(one->label, sizeof one->label, label);
+}
+
+static void
+search_ended(void *ctx, int code)
+{
+	struct vm_guide *g = ctx;
+	bool hyperv = g->model.cluster.platform == PLATFORM_HYPERV;
+	const struct step_row *row;
+
+	for (size_t kind = 0; kind < sizeof kinds / sizeof *kinds; kind++)
+		vec_each(row, &g->search->rows)
+			source_read(g, kind, row);
+	if (g->sources.n)
+		qsort(g->sources.at, g->sources.n, sizeof *g->sources.at, source_compare);
+	str_add(&g->intro, _("Choose the source of the VM."));
+	str_addc(&g->intro, ' ');
+	if (code)
+		str_addf(&g->intro, _("Not every node could be searched: %s."),
+			 g->search->err.code ? g->search->err.what : _("no answer in time"));
+	else if (!g->sources.n)
+		str_addf(&g->intro, _("No image was found. Those in %s on a node are listed here."),
+			 hyperv ? "C:\\images" : "/srv");
+	for (size_t kind = 0; kind < sizeof kinds / sizeof *kinds; kind++)
+		source_add(g, kinds[kind].key, _(kinds[kind].typed));
+	source_add(g, "", hyperv ? _("An empty disk") : _("The demo guest, for drills"));
+	g->search = steprun_free(g->search);
+	g->found(g->w, g->ctx);
+}
+
+void
+vm_guide_search(struct vm_guide *g, void (*found)(struct wizard *w, void *ctx), void *ctx)
+{
+	const struct action_front front = { .ws = &g->w->ws, .asker = g->w->asker };
+	const struct steprun_spec spec = {
+		.step = "operate/sources", .mode = MODE_CHECK, .silent_ms = SILENT_MS,
+		.limit_ms = SEARCH_MS, .done = search_ended, .ctx = g,
+	};
+
+	g->found = found;
+	g->ctx = ctx;
+	g->search = steprun_start(&front, &spec);
+}
+
+/* ---- defaults ---- */
+
+/* Halves the size until it takes at most half of the room. */
+static uint64_t
+size_fit(uint64_t bytes, uint64_t room)
+{
+	while (room && bytes > room / 2 && bytes > GIB / 8)
+		bytes /= 2;
+	return bytes;
+}
+
+/* Only the demo guest takes its address from the file. Apply would wait in vain for any other. */
+void
+vm_guide_choose(struct vm_guide *g, size_t source)
+{
+	const struct vm_source *from = &g->sources.at[source];
+
+	fields_add(g, "name");
+	if (!*from->key && g->model.cluster.platform == PLATFORM_LINUX) {
+		fields_add(g, "memory lun address");
+		return;
+	}
+	fields_add(g, from->key);
+	fields_add(g, panels[VM_NEW].keys);
+	if (*from->path)
+		field_set(field_in(SECTION_VM, from->key), &g->model, g->vm, from->path, NULL);
+	g->vm->address[0] = '\0';
+	g->vm->memory = size_fit(2 * GIB, g->node_free);
+	if (strcmp(from->key, "export") != 0)
+		str_put(g->vm->processors, sizeof g->vm->processors, "2");
+	if (!word_in("image export", from->key))
+		g->vm->disk = size_fit(32 * GIB, g->lun_free);
+}
+
+/* On Hyper-V, a LUN with a drive letter holds one VM. */
+static bool
+lun_takes_vm(const struct vm_guide *g, const struct lun *l)
+{
+	const struct vm *other;
+
+	vec_each(other, &g->model.vms)
+		if (g->model.cluster.platform == PLATFORM_HYPERV && !l->csv && other != g->vm &&
+		    other->state == PRESENT && !strcmp(other->lun, l->name))
+			return false;
+	return l->use == LUN_VM && !model_lun_leaves(&g->model, l) &&
+	       (g->purpose != VM_MOVE || strcmp(l->name, g->before.lun) != 0);
+}
+
+/* Lists the LUNs, and proposes the one with the most free space. */
+static int
+lun_propose(struct vm_guide *g, const struct status *s, struct err *err)
+{
+	const struct status_space *p;
+	const char *best = NULL;
+	const struct lun *l;
+
+	vec_each(l, &g->model.luns) {
+		if (!lun_takes_vm(g, l))
+			continue;
+		vec_push(&g->luns, l->name);
+		vec_each(p, &s->spaces)
+			if (p->kind == SPACE_LUN && !strcmp(p->name, l->name) &&
+			    p->free > g->lun_free) {
+				g->lun_free = p->free;
+				best = l->name;
+			}
+	}
+	vec_push(&g->luns, NULL);
+	if (g->purpose != VM_NEW && g->purpose != VM_MOVE)
+		return 0;
+	if (g->luns.at[0]) {
+		str_put(g->vm->lun, sizeof g->vm->lun, best ? best : g->luns.at[0]);
+		return 0;
+	}
+	err_set(err, E_INPUT, g->purpose == VM_MOVE ? _("no other LUN can take this VM")
+						    : _("no LUN can take another VM"));
+	err_hint(err, _("Choose 'Add storage' in the actions of the cluster first."));
+	return E_INPUT;
+}
+
+/* ---- opening ---- */
+
+static void
+first_error(void *ctx, int line, const struct err *err)
+{
+	struct err *first = ctx;
+
+	(void)line;
+	if (!first->code) {
+		*first = *err;
+		first->code = E_INPUT;
+	}
+}
+
+/* Apply would refuse these too, but only after the panel has been filled in. */
+static int
+cluster_check(struct vm_guide *g, const struct status *s, struct err *err)
+{
+	const struct status_node *n;
+
+	if (example_is_built_in(g->w->ws.path, err))
+		return E_INPUT;
+	if (s->model->cluster.adopted) {
+		err_set(err, E_INPUT, _("bascule does not define the VMs of an adopted cluster"));
+		err_hint(err, _("Use the tools that built the cluster."));
+		return E_INPUT;
+	}
+	vec_each(n, &s->nodes) {
+		if (n->state != MEMBER_ONLINE || !n->answers) {
+			err_set(err, E_STEP, _("%s is not in service"), n->node->name);
+			err_hint(err, _("Every node must be able to run the VM. Start or resume "
+					"that node first."));
+			return E_STEP;
+		}
+		if (n->memory > n->used + g->node_free)
+			g->node_free = n->memory - n->used;
+	}
+	return 0;
+}
+
+static bool
+vm_is_missing(const struct status *s, const char *name)
+{
+	const struct status_vm *v;
+
+	vec_each(v, &s->vms)
+		if (v->vm && !strcmp(v->name, name))
+			return v->control == CONTROL_OUTSIDE;
+	return true;
+}
+
+/* The file is read anew, since the open model may have the lab's settings laid over it. */
+static int
+guide_fill(struct vm_guide *g, const struct status *s, const char *name, struct err *err)
+{
+	char next[NAME_SIZE];
+
+	if (cluster_check(g, s, err) ||
+	    g->w->setup.sv->inventory_read(&g->model, g->w->ws.path, first_error, err))
+		return E_INPUT;
+	edit_next_name(&g->model, SECTION_VM, -1, next);
+	g->vm = g->purpose == VM_NEW ? edit_add(&g->model, SECTION_VM, -1, next)
+				     : field_object(&g->model, SECTION_VM, name);
+	if (!g->vm)
+		return err_set(err, E_INPUT, _("VM '%s' is no longer in the cluster file"), name);
+	g->before = *g->vm;
+	if (g->purpose == VM_EDIT && vm_is_missing(s, name)) {
+		fields_add(g, vm_origin(g->vm));
+		fields_add(g, panels[VM_NEW].keys);
+	} else if (g->purpose != VM_NEW) {
+		fields_add(g, panels[g->purpose].keys);
+	}
+	return lun_propose(g, s, err);
+}
+
+int
+vm_guide_open(struct wizard *w, const struct status *s, enum vm_purpose purpose, const char *name,
+	      struct err *err)
+{
+	struct vm_guide *g = xcalloc(1, sizeof *g);
+
+	vm_guide_close(w);
+	w->vm_guide = g;
+	g->w = w;
+	g->purpose = purpose;
+	g->intro = STR_INIT(TEXT_MAX);
+	model_init(&g->model);
+	return guide_fill(g, s, name, err);
+}
+
+void
+vm_guide_close(struct wizard *w)
+{
+	struct vm_guide *g = w->vm_guide;
+
+	if (!g)
+		return;
+	steprun_free(g->search);
+	model_done(&g->model);
+	vec_free(&g->fields);
+	vec_free(&g->luns);
+	vec_free(&g->sources);
+	str_done(&g->intro);
+	free(g);
+	w->vm_guide = NULL;
+}
+
+/* ---- editing ---- */
+
+int
+vm_guide_set(struct vm_guide *g, const struct field *f, const char *text, struct err *err)
+{
+	CLEAN_STR unused = STR_INIT(TEXT_MAX);
+
+	if (edit_set(&g->model, f, g->vm, text, &unused, err))
+		return E_INPUT;
+	if (g->purpose != VM_GROW || g->vm->disk >= g->before.disk)
+		return 0;
+	g->vm->disk = g->before.disk;
+	err_set(err, E_INPUT, _("a disk cannot shrink"));
+	err_hint(err, _("Enter the new total size."));
+	return E_INPUT;
+}
+
+/* A copy is written, so that the panel can be used again after the file was restored. */
+int
+vm_guide_save(struct vm_guide *g, struct err *err)
+{
+	const struct field **f;
+	struct model copy;
+
+	vec_each(f, &g->fields)
+		if (word_in("install image export", (*f)->key) && vm_is_demo(g->vm))
+			return err_set(err, E_INPUT, _("%s: %s"), _((*f)->label),
+				       _("a value is missing"));
+	if (model_validate(&g->model, first_error, err))
+		return E_INPUT;
+	model_copy(&copy, &g->model);
+	int code = g->w->setup.sv->inventory_write(&copy, g->w->ws.path, err);
+
+	model_done(&copy);
+	return code;
+}
+
+static void
+value_add(struct str *out, const struct field *f, const struct vm *vm)
+{
+	field_get(f, vm, out);
+	while (out->len && out->s[out->len - 1] == '\n')
+		out->s[--out->len] = '\0';
+}
+
+void
+vm_guide_changes_add(struct str *out, const struct vm_guide *g)
+{
+	const struct field **f;
+
+	vec_each(f, &g->fields) {
+		CLEAN_STR old = STR_INIT(TEXT_MAX), new = STR_INIT(TEXT_MAX);
+
+		if ((*f)->title || field_equal(*f, g->vm, &g->before))
+			continue;
+		if (g->purpose != VM_NEW)
+			value_add(&old, *f, &g->before);
+		value_add(&new, *f, g->vm);
+		if (!old.len && !new.len)
+			continue;
+		str_add(out, out->len ? " " : "");
+		str_addf(out, old.len ? _("%s: %s, was %s.") : _("%s: %s."), _((*f)->label),
+			 new.len ? new.s : "-", str_text(&old));
+	}
+}
+
+bool
+vm_guide_needs_restart(const struct vm_guide *g)
+{
+	const struct field **f;
+
+	vec_each(f, &g->fields)
+		if (word_in("memory processors cards", (*f)->key) &&
+		    !field_equal(*f, g->vm, &g->before))
+			return true;
+	return g->vm->disks.n != g->before.disks.n;
+}

@@ -1,0 +1,52 @@
+/* The guided panels of a VM, for both wizards. They edit a copy of the cluster file, which
+ * change_vm() saves and applies. */
+#ifndef WIZARD_VMGUIDE_H
+#define WIZARD_VMGUIDE_H
+
+#include "engine/status/status.h"
+#include "wizard/wizard.h"
+
+enum vm_purpose { VM_NEW, VM_EDIT, VM_GROW, VM_MOVE };
+
+struct vm_source {
+	const char *key;      /* install, image or export; "" = no source */
+	char path[PATH_SIZE]; /* "" = it is typed */
+	char label[PATH_SIZE + 256];
+};
+
+struct vm_guide {
+	struct wizard *w;
+	enum vm_purpose purpose;
+	struct model model;
+	struct vm *vm, before;
+	VEC(const struct field *) fields; /* of the panel */
+	VEC(const char *) luns;           /* to choose from, and NULL */
+	VEC(struct vm_source) sources;
+	struct str intro; /* the text above the sources */
+
+	/* Private. */
+	struct steprun *search;
+	void (*found)(struct wizard *w, void *ctx);
+	void *ctx;
+	uint64_t lun_free, node_free; /* bytes; 0 = unknown */
+};
+
+/* Replaces w->vm_guide. name: of the VM, unless it is new. 0, or why it cannot be changed now. */
+int vm_guide_open(struct wizard *w, const struct status *s, enum vm_purpose purpose,
+		  const char *name, struct err *err);
+void vm_guide_close(struct wizard *w);
+void vm_guide_title_add(struct str *out, const struct vm_guide *g);
+
+/* A new VM begins with these two. found() is called once, from the loop. */
+void vm_guide_search(struct vm_guide *g, void (*found)(struct wizard *w, void *ctx), void *ctx);
+void vm_guide_choose(struct vm_guide *g, size_t source);
+
+int vm_guide_set(struct vm_guide *g, const struct field *f, const char *text, struct err *err);
+/* Validates the whole file, and writes it. */
+int vm_guide_save(struct vm_guide *g, struct err *err);
+/* A sentence for each setting that has changed: "Memory: 2 GiB, was 1 GiB." */
+void vm_guide_changes_add(struct str *out, const struct vm_guide *g);
+/* A changed setting reaches a running guest only at its next start. */
+bool vm_guide_needs_restart(const struct vm_guide *g);
+
+#endif
