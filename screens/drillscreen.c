@@ -97,7 +97,7 @@ gauge_show(const struct activity *x, const struct drill_view *v, const struct ar
 }
 
 static void
-guest_words(const struct drill_view *v, struct str *out)
+guest_words(const struct activity *x, const struct drill_view *v, struct str *out)
 {
 	const struct promises *p = v->promises;
 	if (!p->answers) {
@@ -107,6 +107,10 @@ guest_words(const struct drill_view *v, struct str *out)
 	str_addf(out, P_("Data check: %llu confirmed write", "Data check: %llu confirmed writes",
 			 p->answers),
 		 (unsigned long long)p->answers);
+	if (x->silent && !p->lost) {
+		str_addf(out, ", %s", x->runs ? _("waiting for the guest") : _("not verified"));
+		return;
+	}
 	str_addf(out, ", %s, %s, %s", p->lost ? _("some LOST") : _("none lost"),
 		 p->nonces > 1 ? _("VM rebooted") : _("no reboot"),
 		 p->connections > 1 ? _("connection broken") : _("connection kept"));
@@ -121,7 +125,7 @@ head_paint(const struct activity *x, const struct drill_view *v, const struct ar
 			 v->verdict == DRILL_FAILED ? ROLE_FAIL : ROLE_WARN;
 	stage_words(x, v, &stage);
 	paint_clip(a, 0, 0, a->w, role, str_text(&stage), CLIP_END);
-	guest_words(v, &guest);
+	guest_words(x, v, &guest);
 	paint_clip(a, 1, 0, a->w, v->promises->lost ? ROLE_FAIL : ROLE_TEXT, str_text(&guest), CLIP_END);
 	gauge_show(x, v, a, 2);
 }
@@ -143,9 +147,12 @@ box_title(const struct drill_view *v, struct str *out)
 
 /* While it goes the chart has the room, afterwards what is told. */
 static int
-chart_rows(const struct activity *x, int h)
+chart_rows(const struct activity *x, enum drill_stage stage, int h)
 {
 	int rows = x->runs ? h - TELL_MIN : h / 2 + 3;
+	/* The chart lists the events itself. */
+	if (x->strip.samples.n && stage >= DRILL_DOING && stage < DRILL_AUDITING && !x->log.finding)
+		return h;
 	return !x->strip.samples.n ? 0 : rows < CHART_MIN ? CHART_MIN : rows > 18 ? 18 : rows;
 }
 
@@ -179,7 +186,7 @@ drill_paint(struct screen *screen, const struct area *a)
 		int used = paint_wrap(&rest, 0, ROLE_WARN, x->order);
 		rest = area_rows(&rest, used, -1);
 	}
-	int rows = chart_rows(x, rest.h);
+	int rows = chart_rows(x, v.stage, rest.h);
 	struct area chart = area_rows(&rest, 0, rows), log = area_rows(&rest, rows + (rows > 0), -1);
 	if (rows) {
 		strip_paint(&x->strip, &chart, true);

@@ -6,6 +6,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "base/text.h"
+#include "engine/plan/estimate.h"
 #include "engine/view/wording.h"
 #include "tui/list.h"
 #include "wizard/change.h"
@@ -95,7 +96,7 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 	default:
 		*role = ROLE_DIM;
 		if (t->step->takes_s && t->state != TASK_OK)
-			duration_add(out, (int64_t)t->step->takes_s * 1000);
+			duration_add(out, task_takes_ms(s->plan, t));
 	}
 }
 
@@ -440,8 +441,8 @@ void
 screen_review(struct wizard *w, enum run_mode mode, const struct selection *sel)
 {
 	static const struct list_column columns[] = {
-		{ .min = 12, .shrink = 1, .clip = CLIP_MIDDLE },
-		{ .min = 35, .clip = CLIP_TITLE },
+		{ .min = 9, .shrink = 1, .clip = CLIP_MIDDLE },
+		{ .min = 38, .clip = CLIP_TITLE },
 		{ .min = 11, .clip = CLIP_END },
 		{ .min = 13, .shrink = 2, .clip = CLIP_END },
 		{ .min = 11, .shrink = 3, .clip = CLIP_END, .right = true },

@@ -108,6 +108,19 @@ form_drop(struct settings *s)
 	s->shown = -1;
 }
 
+/* A setting that is missing has no line of its own. */
+static const char *
+missing_key(const struct part *part, const struct mistake *m)
+{
+	for (const struct field *f = fields; f < fields + nfields; f++) {
+		CLEANUP(freep) char *text = xasprintf(_("'%s' is missing in this section"), f->key);
+
+		if (f->section == part->section && !strcmp(text, m->err.what))
+			return f->key;
+	}
+	return NULL;
+}
+
 const char *
 settings_mistake_key(const struct settings *s, const struct part *part, const struct mistake *m)
 {
@@ -118,6 +131,8 @@ settings_mistake_key(const struct settings *s, const struct part *part, const st
 		if (mention->line == m->line && *mention->key &&
 		    mention->section == (int)part->section && !strcmp(mention->name, name))
 			return mention->key;
+	if (m->line == model_line(&s->model, part->section, name, ""))
+		return missing_key(part, m);
 	return NULL;
 }
 
@@ -133,7 +148,9 @@ form_mistakes(struct settings *s)
 		const char *id = f ? f->key : key;
 		if (!id || !form_set_mistake(&s->form, id, m->err.what, m->err.hint))
 			continue;
-		form_focus_on(&s->form, id);
+		/* Older key scripts count the fields from the first one in that case. */
+		if (s->w->cockpit_is_home || !missing_key(settings_part(s), m))
+			form_focus_on(&s->form, id);
 		if (f && f->prefix && str_starts(key, f->prefix))
 			form_mistake_at(&s->form, id, key + strlen(f->prefix));
 	}

@@ -62,6 +62,7 @@ struct form {
 	void *ctx;
 	int pick;     /* choice pointed at while they are open */
 	bool open;    /* the choices of the focused field */
+	bool mirrored; /* of two buttons side by side, the first one stands on the right */
 	bool unsaved; /* something was stored since the owner last cleared this */
 	const char *note; /* stands where a field's help does, instead of it; NULL = the help */
 };

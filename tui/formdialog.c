@@ -71,10 +71,13 @@ dialog_key(struct screen *screen, const struct key *k)
 {
 	struct form_dialog *d = (struct form_dialog *)screen;
 	bool pressed = k->action == ACTION_ENTER || k->action == ACTION_MARK;
+	bool sideways = k->action == ACTION_LEFT || k->action == ACTION_RIGHT;
 
 	form_set_mistake(&d->form, "ok", NULL, NULL);
 	if (k->action == ACTION_NEXT || (pressed && focus_is(d, "ok")))
 		dialog_accept(d);
+	else if (sideways && (focus_is(d, "ok") || focus_is(d, "cancel")))
+		form_focus_on(&d->form, focus_is(d, "ok") ? "cancel" : "ok");
 	else if (k->action == ACTION_LUNS && focus_is(d, d->spec.listed))
 		d->spec.pick(d->spec.take_ctx, &d->form);
 	else if ((k->action == ACTION_CANCEL && !d->form.open) ||
@@ -161,6 +164,7 @@ form_dialog_open(struct app *app, const struct form_dialog_spec *spec)
 	vec_push(&d->fields, ((struct form_field){ "ok", _("OK"), .type = FORM_BUTTON }));
 	vec_push(&d->fields, ((struct form_field){ "cancel", _("Cancel"), .type = FORM_BUTTON }));
 	form_init(&d->form, d->fields.at, d->fields.n);
+	d->form.mirrored = true;
 	if (spec->proposes)
 		form_propose(&d->form, 0);
 	if (spec->focus)

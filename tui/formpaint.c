@@ -175,7 +175,9 @@ place_button(const struct form *f, struct layout *l, size_t i)
 		before = NULL;
 	}
 	if (before && !before->wrong_rows && before->x + before->w + GAP + w <= l->w) {
-		x = before->x + before->w + GAP;
+		x = f->mirrored ? 0 : before->x + before->w + GAP;
+		if (f->mirrored)
+			l->spots.at[l->spots.n - 1].x = w + GAP;
 		y = before->y;
 	} else {
 		y = l->h++;

@@ -73,7 +73,18 @@ texts_propose(struct lun_guide *g, const struct lun_offer *offer)
 void
 lun_guide_choose(struct lun_guide *g, size_t offer)
 {
+	static const char *const keys[] = { "name", "target", "number", "size", "letter" };
+
 	g->chosen = offer;
+	if (g->offers[offer].share) {
+		g->nfields = 1;
+		g->fields[0] = field_in(SECTION_QUORUM, "share");
+		g->texts[0][0] = '\0';
+		return;
+	}
+	g->nfields = LUN_GUIDE_FIELDS - (g->w->ws.model.cluster.platform == PLATFORM_LINUX);
+	for (size_t i = 0; i < g->nfields; i++)
+		g->fields[i] = field_in(SECTION_LUN, keys[i]);
 	if (lun_guide_adds(g))
 		texts_propose(g, &g->offers[offer]);
 }
@@ -119,6 +130,13 @@ lun_guide_found(struct lun_guide *g, const struct lun_rows *rows)
 		snprintf(o->label, sizeof o->label, _("number %u on %s (%s, empty)"), o->number,
 			 m->targets.at[0].name, str_text(&size));
 	}
+	if (g->use == LUN_QUORUM && m->cluster.platform == PLATFORM_HYPERV &&
+	    g->noffers < LUN_GUIDE_OFFERS) {
+		struct lun_offer *o = &g->offers[g->noffers++];
+
+		*o = (struct lun_offer){ .share = true };
+		str_put(o->label, sizeof o->label, _("a file share, in place of a LUN"));
+	}
 }
 
 static int
@@ -149,15 +167,11 @@ guide_refusal(const struct wizard *w, enum lun_use use, struct err *err)
 int
 lun_guide_init(struct lun_guide *g, struct wizard *w, enum lun_use use, struct err *err)
 {
-	static const char *const keys[] = { "name", "target", "number", "size", "letter" };
 	const struct map_lun *l;
 
 	if (guide_refusal(w, use, err))
 		return err->code;
 	*g = (struct lun_guide){ .w = w, .use = use, .noffers = 1 };
-	g->nfields = LUN_GUIDE_FIELDS - (w->ws.model.cluster.platform == PLATFORM_LINUX);
-	for (size_t i = 0; i < g->nfields; i++)
-		g->fields[i] = field_in(SECTION_LUN, keys[i]);
 	str_put(g->offers[0].label, sizeof g->offers[0].label, _("a new LUN"));
 	vec_each(l, &w->map->luns)
 		if (lun_is_spare(g, l) && g->noffers < LUN_GUIDE_OFFERS)
@@ -218,6 +232,20 @@ model_change(const struct lun_guide *g, struct model *m, struct err *err)
 	return l && !model_validate(m, first_error, err) ? l : NULL;
 }
 
+/* Likewise for a file share. */
+static int
+share_change(const struct lun_guide *g, struct model *m, struct err *err)
+{
+	*err = (struct err){ 0 };
+	if (!*g->texts[0])
+		return err_set(err, E_INPUT, _("a value is missing"));
+	if (g->w->setup.sv->inventory_read(m, g->w->ws.path, first_error, err) ||
+	    field_set(g->fields[0], m, &m->quorum, g->texts[0], err))
+		return E_INPUT;
+	m->quorum.lun[0] = '\0';
+	return model_validate(m, first_error, err) ? E_INPUT : 0;
+}
+
 static void
 change_describe(const struct lun_guide *g, const struct model *m, const struct lun *l,
 		struct str *out)
@@ -248,12 +276,15 @@ lun_guide_describe(const struct lun_guide *g, struct str *out, struct err *err)
 	struct model m;
 
 	model_init(&m);
-	const struct lun *l = model_change(g, &m, err);
+	bool share = g->offers[g->chosen].share;
+	const struct lun *l = share ? NULL : model_change(g, &m, err);
 
 	if (l)
 		change_describe(g, &m, l, out);
+	else if (share && !share_change(g, &m, err))
+		str_addf(out, _("The file share %s becomes the witness."), m.quorum.share);
 	model_done(&m);
-	return l ? 0 : E_INPUT;
+	return err->code ? E_INPUT : 0;
 }
 
 int
@@ -262,7 +293,8 @@ lun_guide_save(const struct lun_guide *g, struct err *err)
 	struct model m;
 
 	model_init(&m);
-	int code = model_change(g, &m, err) ? 0 : E_INPUT;
+	int code = g->offers[g->chosen].share ? share_change(g, &m, err)
+		   : model_change(g, &m, err) ? 0 : E_INPUT;
 
 	if (!code)
 		code = g->w->setup.sv->inventory_write(&m, g->w->ws.path, err);

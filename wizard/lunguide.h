@@ -14,6 +14,7 @@ struct lun_offer {
 	char target[NAME_SIZE];
 	uint16_t number;      /* these three: of one found on a target, whose size is not 0 */
 	uint64_t size;
+	bool share; /* Hyper-V: a file share witness in place of a LUN */
 };
 
 struct lun_guide {
@@ -23,13 +24,13 @@ struct lun_guide {
 	size_t noffers, chosen;
 	/* The settings of a LUN that is added, as text. */
 	const struct field *fields[LUN_GUIDE_FIELDS];
-	char texts[LUN_GUIDE_FIELDS][NAME_SIZE];
+	char texts[LUN_GUIDE_FIELDS][PATH_SIZE];
 	size_t nfields;
 };
 
 /* Proposes a new LUN and lists those of the file that fit. 0, or why the guide cannot be used. */
 int lun_guide_init(struct lun_guide *g, struct wizard *w, enum lun_use use, struct err *err);
-/* Also offers the empty LUNs that the targets have beside those of the file. */
+/* Also offers the empty LUNs that the targets have beside those of the file, and a file share. */
 void lun_guide_found(struct lun_guide *g, const struct lun_rows *rows);
 void lun_guide_choose(struct lun_guide *g, size_t offer);
 bool lun_guide_adds(const struct lun_guide *g); /* the chosen LUN is not in the file */

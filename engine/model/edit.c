@@ -93,12 +93,26 @@ text_complete(const struct model *m, const struct field *f, const char *text, st
 	}
 }
 
+/* The defaults are those of the demo guest. */
+static void
+vm_sizes_propose(struct vm *vm, struct str *told)
+{
+	if (vm->memory == DEMO_MEMORY) {
+		vm->memory = 2ULL << 30;
+		str_addf(told, "%s\n", _("Memory is now 2 GiB."));
+	}
+	if (*vm->install && !vm->disk) {
+		vm->disk = 32ULL << 30;
+		str_addf(told, "%s\n", _("Disk size is now 32 GiB."));
+	}
+}
+
 static void
 followers_change(struct model *m, const struct field *f, void *object, const char *old,
 		 struct str *told)
 {
 	struct target *t = object; /* each in its own section only */
-	const struct vm *vm = object;
+	struct vm *vm = object;
 
 	if (f->title) {
 		references_rename(m, f->section, old, section_title(f->section, object));
@@ -111,8 +125,8 @@ followers_change(struct model *m, const struct field *f, void *object, const cha
 				 n);
 	} else if (field_among(f, "domain.name")) {
 		domain_follow(&m->domain, old, told);
-	} else if (field_among(f, "vm.image vm.install") && vm->memory <= DEMO_MEMORY) {
-		str_addf(told, "%s\n", _("Also set Memory: 64 MiB suits only the demo guest."));
+	} else if (field_among(f, "vm.image vm.install vm.export vm.domain") && !*old) {
+		vm_sizes_propose(vm, told);
 	} else if (field_among(f, "target.kind") && t->kind == TARGET_NAS && *t->node) {
 		t->node[0] = '\0';
 		str_addf(told, "%s\n", _("A NAS has no storage server: that setting was cleared."));

@@ -53,7 +53,7 @@ heap_pop(struct schedule *s)
 	return first;
 }
 
-static int64_t
+int64_t
 task_takes_ms(const struct plan *p, const struct task *t)
 {
 	const struct step *s = t->step;

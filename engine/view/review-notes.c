@@ -131,7 +131,7 @@ review_lun_lost_s(const struct plan *p)
 	if (p->model->cluster.platform != PLATFORM_LINUX || p->model->cluster.adopted)
 		return 0;
 	vec_each(t, &p->tasks)
-		if (!(*t)->undo && task_gives(*t, "cluster.storage"))
+		if (!(*t)->undo && (*t)->state != TASK_OK && task_gives(*t, "cluster.storage"))
 			return (int)(failover_times(p->model, NULL).lun_fenced_max_ms / 1000);
 	return 0;
 }

@@ -78,7 +78,11 @@ view_commands(const struct view *v, const struct values *values, const struct ta
 			lines_print(&p, prompt, "", c->typed);
 		else if (c->kind == TEXT_INPUT && !c->optional)
 			lines_print(&p, prompt, "  ", c->typed);
-		else if (c->kind != TEXT_NOTE && !c->optional && !diff_shows(diff, c->path))
+		else if (c->kind == TEXT_NOTE || c->optional || diff_shows(diff, c->path))
+			continue;
+		else if (c->kind == TEXT_FILE && detail == COMMANDS_BRIEF)
+			lines_print(&p, _("writes "), "", c->path);
+		else
 			lines_print(&p, prompt, "", c->line);
 	}
 }

@@ -160,7 +160,8 @@ test_short_forms(void **state)
 {
 	(void)state;
 	assert_int_equal(set("vm.image", "seven", "/srv/erp.qcow2"), 0);
-	assert_non_null(strstr(str_text(&told), "Also set Memory"));
+	assert_non_null(strstr(str_text(&told), "Memory is now 2 GiB"));
+	assert_int_equal(m.vms.at[0].memory, 2ULL << 30);
 	assert_int_equal(set("vm.memory", "seven", "8 Go"), 0);
 	assert_int_equal(m.vms.at[0].memory, 8ULL << 30);
 	assert_int_equal(set("lun.size", "vm", "2TB"), 0);
