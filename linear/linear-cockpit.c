@@ -326,11 +326,11 @@ orders_answer(struct linear *l, const char *text)
 static void
 figures_add(struct str *out, const struct cockpit *c, const struct cockpit_row *r)
 {
-	const char *const formats[COCKPIT_COLUMNS] = {
-		[COLUMN_CPU] = r->kind == COCKPIT_NODE ? _(", load %s") : _(", CPU %s"),
-		[COLUMN_SIZE] = r->kind == COCKPIT_LUN ? ". %s" : ", %s",
-		[COLUMN_ADDRESS] = ", %s",
-		[COLUMN_UPTIME] = _(", up %s"),
+	const char *const before[COCKPIT_COLUMNS] = {
+		[COLUMN_CPU] = r->kind == COCKPIT_NODE ? _(", load ") : _(", CPU "),
+		[COLUMN_SIZE] = r->kind == COCKPIT_LUN ? ". " : ", ",
+		[COLUMN_ADDRESS] = ", ",
+		[COLUMN_UPTIME] = _(", up "),
 	};
 
 	for (enum cockpit_column i = COLUMN_CPU; i <= COLUMN_UPTIME; i++) {
@@ -338,7 +338,7 @@ figures_add(struct str *out, const struct cockpit *c, const struct cockpit_row *
 
 		cockpit_cell_add(&cell, c, r, i);
 		if (cell.len)
-			str_addf(out, formats[i], cell.s + strspn(cell.s, " "));
+			str_addf(out, "%s%s", before[i], cell.s + strspn(cell.s, " "));
 	}
 }
 

@@ -11,20 +11,23 @@
 
 enum { TEXT_MAX = 4096, SOURCES_MAX = 200, SILENT_MS = 5000, SEARCH_MS = 30 * 1000 };
 
-static const struct {
-	const char *title, *keys;
-} panels[] = {
-	[VM_NEW] = { N_("New VM"), "memory processors disk lun os firmware address" },
-	[VM_EDIT] = { N_("Edit %s"), "memory processors address watch_port cards vlan priority "
-				     "prefer offline_action disks" },
-	[VM_GROW] = { N_("Grow the disk of %s"), "disk disks" },
-	[VM_MOVE] = { N_("Move %s to another LUN"), "lun" },
+static const char *const panel_keys[] = {
+	[VM_NEW] = "memory processors disk lun os firmware address",
+	[VM_EDIT] = "memory processors address watch_port cards vlan priority prefer offline_action "
+		    "disks",
+	[VM_GROW] = "disk disks",
+	[VM_MOVE] = "lun",
 };
 
 void
 vm_guide_title_add(struct str *out, const struct vm_guide *g)
 {
-	str_addf(out, _(panels[g->purpose].title), g->vm->name);
+	switch (g->purpose) {
+	case VM_NEW: str_add(out, _("New VM")); break;
+	case VM_EDIT: str_addf(out, _("Edit %s"), g->vm->name); break;
+	case VM_GROW: str_addf(out, _("Grow the disk of %s"), g->vm->name); break;
+	case VM_MOVE: str_addf(out, _("Move %s to another LUN"), g->vm->name); break;
+	}
 }
 
 /* Leaves out the keys that the platform does not have. */
@@ -46,9 +49,9 @@ fields_add(struct vm_guide *g, const char *keys)
 static const struct {
 	const char *key, *found, *typed;
 } kinds[] = {
-	{ "install", N_("Install from %s (%s)"), N_("Install from another ISO image") },
-	{ "image", N_("Copy %s (%s)"), N_("Copy another disk image") },
-	{ "export", N_("Import %s (%s)"), N_("Import another exported VM") },
+	{ "install", N_("ISO image"), N_("Another ISO image") },
+	{ "image", N_("Disk image"), N_("Another disk image") },
+	{ "export", N_("Exported VM"), N_("Another exported VM") },
 };
 
 /* A file on the shared storage is reported by every node. */
@@ -68,7 +71,7 @@ source_read(struct vm_guide *g, size_t kind, const struct step_row *row)
 			return;
 	if (str_to_u64(row->field[2], &mib) && mib)
 		status_size_add(&size, mib << 20);
-	snprintf(one.label, sizeof one.label, _(kinds[kind].found), one.path,
+	snprintf(one.label, sizeof one.label, _("%s: %s (%s)"), _(kinds[kind].found), one.path,
 		 size.len ? size.s : row->node->name);
 	vec_push(&g->sources, one);
 }
@@ -155,7 +158,7 @@ vm_guide_choose(struct vm_guide *g, size_t source)
 		return;
 	}
 	fields_add(g, from->key);
-	fields_add(g, panels[VM_NEW].keys);
+	fields_add(g, panel_keys[VM_NEW]);
 	if (*from->path)
 		field_set(field_in(SECTION_VM, from->key), &g->model, g->vm, from->path, NULL);
 	g->vm->address[0] = '\0';
@@ -280,9 +283,9 @@ guide_fill(struct vm_guide *g, const struct status *s, const char *name, struct 
 	g->before = *g->vm;
 	if (g->purpose == VM_EDIT && vm_is_missing(s, name)) {
 		fields_add(g, vm_origin(g->vm));
-		fields_add(g, panels[VM_NEW].keys);
+		fields_add(g, panel_keys[VM_NEW]);
 	} else if (g->purpose != VM_NEW) {
-		fields_add(g, panels[g->purpose].keys);
+		fields_add(g, panel_keys[g->purpose]);
 	}
 	return lun_propose(g, s, err);
 }
