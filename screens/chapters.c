@@ -524,7 +524,7 @@ void
 chapters_follow(struct wizard *w, bool begin)
 {
 	struct chapters *s = (struct chapters *)w->chapters;
-	if (!s)
+	if (!s || (w->change && app_top(w->app) != w->chapters))
 		return;
 	s->following |= begin;
 	follow(s);

@@ -311,6 +311,26 @@ row_hit(void *ctx, int y, int x)
 		list_set_focus(&t->s->list, t->s->list.shown.at[at]);
 }
 
+/* The node or LUN that stays in view: one with a problem, or else the fullest LUN. */
+static int
+first_of_interest(const struct table *t)
+{
+	uint64_t least = UINT64_MAX;
+	int found = 0;
+
+	for (int i = 0; i < t->count; i++) {
+		const struct cockpit_row *r = &t->s->c->rows.at[t->s->list.shown.at[t->first + i]];
+
+		if (r->role != ROLE_OK)
+			return i;
+		if (r->kind == COCKPIT_LUN && r->total && r->total - r->used < least) {
+			least = r->total - r->used;
+			found = i;
+		}
+	}
+	return found;
+}
+
 static void
 table_paint(struct table *t, const struct area *a)
 {
@@ -319,8 +339,10 @@ table_paint(struct table *t, const struct area *a)
 
 	if (focus >= 0 && focus < t->count)
 		t->top = larger(smaller(t->top, focus), focus - t->height + 1);
-	else if (focus < 0)
-		t->top = 0;
+	else if (t->kind == COCKPIT_VM)
+		t->top = focus < 0 ? 0 : t->count;
+	else
+		t->top = larger(first_of_interest(t) - t->height + 1, 0);
 	t->top = smaller(t->top, t->count - t->height);
 	if (heading_rows(t))
 		line_paint(t, a, 0, NULL, ROLE_TEXT);

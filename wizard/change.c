@@ -212,8 +212,6 @@ success_add(struct change *c)
 		plan_changes_add(&c->outcome, c->w->run_plan);
 	str_addc(&c->outcome, '\n');
 	line_add(&c->outcome, str_text(&c->summary));
-	if (c->needs_restart && !vm_was_started(c))
-		line_add(&c->outcome, _("The guest gets its new hardware at its next start."));
 	str_add(&c->outcome, str_text(&c->warnings));
 }
 
@@ -382,7 +380,6 @@ change_vm(struct wizard *w, struct err *err)
 	struct change *c = w->change;
 
 	vm_guide_changes_add(&c->summary, g);
-	c->needs_restart = vm_guide_needs_restart(g);
 	str_addn(&c->before, g->model.source, g->model.source_len);
 	file_read(c->path, &c->after, NULL);
 	return 0;

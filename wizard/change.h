@@ -16,7 +16,6 @@ struct change {
 	struct str before, after; /* the file around the edit of a VM's panel; else empty */
 	bool in_review;
 	bool applies;             /* the review was accepted */
-	bool needs_restart;
 	bool reopens; /* at its end */
 	int code;
 };

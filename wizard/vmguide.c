@@ -387,15 +387,3 @@ vm_guide_changes_add(struct str *out, const struct vm_guide *g)
 			 new.len ? new.s : "-", str_text(&old));
 	}
 }
-
-bool
-vm_guide_needs_restart(const struct vm_guide *g)
-{
-	const struct field **f;
-
-	vec_each(f, &g->fields)
-		if (word_in("memory processors cards", (*f)->key) &&
-		    !field_equal(*f, g->vm, &g->before))
-			return true;
-	return g->vm->disks.n != g->before.disks.n;
-}

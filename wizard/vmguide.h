@@ -46,7 +46,5 @@ int vm_guide_set(struct vm_guide *g, const struct field *f, const char *text, st
 int vm_guide_save(struct vm_guide *g, struct err *err);
 /* A sentence for each setting that has changed: "Memory: 2 GiB, was 1 GiB." */
 void vm_guide_changes_add(struct str *out, const struct vm_guide *g);
-/* A changed setting reaches a running guest only at its next start. */
-bool vm_guide_needs_restart(const struct vm_guide *g);
 
 #endif
