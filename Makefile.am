@@ -537,8 +537,10 @@ libtui_a_SOURCES = \
 
 libwizard_a_SOURCES = \
 	wizard/asktext.c wizard/asktext.h \
+	wizard/change.c wizard/change.h \
 	wizard/cockpit.c wizard/cockpit.h \
 	wizard/cockpitaction.c \
+	wizard/cockpitcells.c \
 	wizard/cockpitoffers.c \
 	wizard/cockpitpriv.h \
 	wizard/cockpitrows.c \
@@ -556,6 +558,7 @@ libwizard_a_SOURCES = \
 	wizard/newcluster.c wizard/newcluster.h \
 	wizard/pings.c wizard/pings.h \
 	wizard/records.c wizard/records.h \
+	wizard/vmguide.c wizard/vmguide.h \
 	wizard/wizard.c wizard/wizard.h \
 	wizard/wizardcockpit.c wizard/wizardcockpit.h
 
@@ -575,6 +578,7 @@ liblinear_a_SOURCES = \
 	linear/linear-run.c \
 	linear/linear-sections.c \
 	linear/linear-settings.c \
+	linear/linear-vm.c \
 	linear/linear-welcome.c \
 	linear/linearpriv.h
 
@@ -582,9 +586,11 @@ libscreens_a_SOURCES = \
 	screens/chapters.c \
 	screens/chapterspaint.c \
 	screens/chapterspriv.h \
+	screens/cockpitmenu.c \
 	screens/cockpitpaint.c \
 	screens/cockpitscreen.c screens/cockpitscreen.h \
 	screens/cockpitscreenpriv.h \
+	screens/cockpittable.c \
 	screens/comparescreen.c \
 	screens/consolescreen.c \
 	screens/dialogs.c \
@@ -634,6 +640,7 @@ libscreens_a_SOURCES = \
 	screens/stripscreen.c \
 	screens/taskpane.c screens/taskpane.h \
 	screens/textscreen.c \
+	screens/vmguidedialog.c \
 	screens/welcome.c
 
 bin_PROGRAMS = bascule

@@ -12,7 +12,7 @@
 enum {
 	CELL_MAX = 4096,
 	PANE_ROWS = 3,
-	PANE_ROWS_TALL = 6,
+	PANE_ROWS_TALL = 4,
 	TALL_FROM = 30,
 	TROUBLE_KEYS = 9,
 };

@@ -216,6 +216,9 @@ cockpit_hint(struct screen *screen)
 	if (r && r->kind == COCKPIT_VM &&
 	    text_width(r->note) > s->tables[COCKPIT_VM].width[COLUMN_NOTE])
 		return r->note;
+	if (r && r->kind == COCKPIT_CLUSTER && s->c->status && s->c->status->troubles.n)
+		return _("A digit in [ ] starts that action, o lists all problems. Enter: "
+			 "other actions.");
 	if (s->c->host.edits && r && r->vm)
 		return _("Enter lists its actions, t opens its console, Space marks it. + adds a VM.");
 	if (s->c->host.edits)

@@ -13,7 +13,7 @@ struct table {
 	int count, top, height; /* rows: all, those scrolled away, and those in view */
 	int width[COCKPIT_COLUMNS]; /* 0 = left out */
 	int lead_gap, gap;          /* after each of the three shared columns, and after the rest */
-	int gauge;                  /* a part of COLUMN_SIZE */
+	int gauge;                  /* a part of COLUMN_SIZE, or of a VM's COLUMN_CPU */
 };
 
 struct cockpitscreen {

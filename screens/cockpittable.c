@@ -11,10 +11,10 @@
 enum {
 	CELL_MAX = 4096,
 	MARK_COLUMNS = 2,
-	NOTE_LEAST = 30,    /* columns, for which gauges and extra columns give way */
+	NOTE_LEAST = 24,    /* columns, for which gauges and extra columns give way */
 	VM_NOTE_LEAST = 4,  /* the hint line has the note of the focused VM */
 	GAUGE = 6, GAUGE_WIDE = 16,
-	BARS = 4, BARS_WIDE = 16,
+	BARS = 4, BARS_WIDE = 20,
 	WIDE_FROM = 110,
 	SPACED_FROM = 20, /* rows, from which blank lines part the tables */
 };
@@ -22,10 +22,10 @@ enum {
 /* ---- cells ---- */
 
 static void
-gauge_add(struct str *out, const struct cockpit_row *r, uint64_t n)
+gauge_add(struct str *out, uint64_t used, uint64_t total, uint64_t n)
 {
-	for (uint64_t i = 0; r->total && i < n; i++) {
-		bool full = 2 * r->used * n >= (2 * i + 1) * r->total;
+	for (uint64_t i = 0; total && i < n; i++) {
+		bool full = 2 * used * n >= (2 * i + 1) * total;
 
 		str_addf(out, "%s%s", glyph(full ? GLYPH_FULL : GLYPH_EMPTY), i + 1 < n ? "" : " ");
 	}
@@ -48,7 +48,9 @@ cell_add(struct str *out, const struct cockpitscreen *s, const struct cockpit_ro
 	if (column == COLUMN_PING)
 		return pings_add(out, r, (size_t)t->width[column]);
 	if (column == COLUMN_SIZE)
-		gauge_add(out, r, (uint64_t)t->gauge);
+		gauge_add(out, r->used, r->total, (uint64_t)t->gauge);
+	if (column == COLUMN_CPU && r->kind == COCKPIT_VM && r->percent >= 0 && !r->missed)
+		gauge_add(out, (uint64_t)r->percent, 100, (uint64_t)t->gauge);
 	/* Names that do not fit are counted. */
 	if (column == COLUMN_NOTE && r->guests && cockpit_row_age(s->c, r) < 0 &&
 	    text_width(r->note) > t->width[column]) {
@@ -158,6 +160,7 @@ columns_fit(struct table *t, int w)
 		COLUMN_LUN, COLUMN_BACKUP, COLUMN_PING, COLUMN_UPTIME, COLUMN_ADDRESS, COLUMN_CPU,
 	};
 	int note = smaller(t->width[COLUMN_NOTE], NOTE_LEAST);
+	enum cockpit_column gauged = t->kind == COCKPIT_VM ? COLUMN_CPU : COLUMN_SIZE;
 	int gauge = w >= WIDE_FROM ? GAUGE_WIDE : GAUGE;
 
 	for (size_t i = 0; i < sizeof dropped / sizeof *dropped && note_room(t, w) < note; i++) {
@@ -169,10 +172,11 @@ columns_fit(struct table *t, int w)
 			t->width[dropped[i]] = 0;
 	}
 	t->gauge = 0;
-	if ((t->kind == COCKPIT_NODE || t->kind == COCKPIT_LUN) && t->width[COLUMN_SIZE] &&
+	if (t->kind != COCKPIT_CLUSTER && t->width[gauged] &&
+	    (t->kind != COCKPIT_VM || w >= WIDE_FROM) &&
 	    note_room(t, w) - gauge > smaller(t->width[COLUMN_NOTE], NOTE_LEAST)) {
 		t->gauge = gauge;
-		t->width[COLUMN_SIZE] += gauge + 1;
+		t->width[gauged] += gauge + 1;
 	}
 	if (t->width[COLUMN_NOTE])
 		t->width[COLUMN_NOTE] = larger(note_room(t, w), 0);
@@ -246,7 +250,7 @@ static void
 heights_reduce(struct cockpitscreen *s, int excess)
 {
 	static const int cost[COCKPIT_KINDS] = {
-		[COCKPIT_NODE] = 3, [COCKPIT_VM] = 2, [COCKPIT_LUN] = 6,
+		[COCKPIT_NODE] = 3, [COCKPIT_VM] = 2, [COCKPIT_LUN] = 16,
 	};
 
 	while (excess-- > 0) {
@@ -270,7 +274,7 @@ line_paint(const struct table *t, const struct area *a, int y, const struct cock
 
 	for (enum cockpit_column i = 0; i < COCKPIT_COLUMNS; i++) {
 		CLEAN_STR text = STR_INIT(CELL_MAX);
-		enum role role = ROLE_TITLE;
+		enum role role = ROLE_ACCENT;
 
 		if (!t->width[i])
 			continue;

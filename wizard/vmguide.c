@@ -12,7 +12,7 @@
 enum { TEXT_MAX = 4096, SOURCES_MAX = 200, SILENT_MS = 5000, SEARCH_MS = 30 * 1000 };
 
 static const char *const panel_keys[] = {
-	[VM_NEW] = "memory processors disk lun os firmware address",
+	[VM_NEW] = "memory processors disk lun address os firmware secure_boot tpm",
 	[VM_EDIT] = "memory processors address watch_port cards vlan priority prefer offline_action "
 		    "disks",
 	[VM_GROW] = "disk disks",
@@ -159,6 +159,8 @@ vm_guide_choose(struct vm_guide *g, size_t source)
 	}
 	fields_add(g, from->key);
 	fields_add(g, panel_keys[VM_NEW]);
+	if (!strcmp(from->key, "image"))
+		fields_add(g, "cloud_init");
 	if (*from->path)
 		field_set(field_in(SECTION_VM, from->key), &g->model, g->vm, from->path, NULL);
 	g->vm->address[0] = '\0';
