@@ -17,12 +17,13 @@ domain_name(const struct vm *vm, char resource[PATH_SIZE])
 }
 
 /* The end of the log shows the prompt that the guest has printed already. --force takes over from
- * a session that has lost its connection. A port that goes to a file can only be read. */
+ * a session that has lost its connection. A port that goes to a file can only be read. The first
+ * line makes the front ends hand over the keyboard, even if the guest is silent. */
 void
 vmconsole_serial_add(struct str *out, const struct node *node, const struct vm *vm)
 {
 	static const char script[] =
-		"export LIBVIRT_DEFAULT_URI=qemu:///system; "
+		"echo; export LIBVIRT_DEFAULT_URI=qemu:///system; "
 		"log=/var/log/libvirt/qemu/$1-console.log; "
 		"case $(virsh ttyconsole \"$1\") in /dev/*) tail -n 20 \"$log\" 2>/dev/null; "
 		"exec virsh --quiet console --force \"$1\";; esac; "

@@ -291,6 +291,22 @@ lines_and_bytes_are_one(void **state)
 	answer_reset(&bytes);
 }
 
+static void
+input_follows_the_script(void **state)
+{
+	struct exec_req req = { .script = "tr a-z A-Z", .script_len = 10,
+				.input = "end\ndata", .input_len = 8 };
+	CLEAN_STR frames = STR_INIT(4096), command = STR_INIT(4096), out = STR_INIT(4096);
+
+	(void)state;
+	wire_command(&command, WIRE_SH, "x");
+	const char *argv[] = { "sh", "-c", command.s, NULL };
+
+	assert_int_equal(wire_frames(&frames, WIRE_SH, &req, NULL), 0);
+	assert_int_equal(proc_run(argv, frames.s, &out, 5000, NULL), 0);
+	assert_true(str_ends(str_text(&out), "\nEND\nDATA"));
+}
+
 /* Whatever the length at which the frames break off, nothing of the script runs. */
 static void
 cut_frames_of(const char *script)
@@ -488,6 +504,7 @@ main(void)
 		cmocka_unit_test(secrets_can_be_moved_away),
 		cmocka_unit_test(secrets_that_cannot_be_told_are_refused),
 		cmocka_unit_test(lines_and_bytes_are_one),
+		cmocka_unit_test(input_follows_the_script),
 		cmocka_unit_test(cut_frames_run_nothing),
 		cmocka_unit_test(large_scripts_are_compressed),
 		cmocka_unit_test(large_scripts_keep_their_input_and_status),
