@@ -13,16 +13,17 @@ function reboot_targets {
 	}
 }
 
-# Every target was logged in to by hand in an earlier boot, and is logged in to now.
+# Every target was logged in to by hand in an earlier boot, and is logged in to now. In a running cluster the
+# restart is left to a drill. One that was built by hand has no record; there the session has to do.
 function Check {
 	$now = boot_name
 	foreach ($row in @(reboot_targets)) {
 		$then = proof_get ('session-' + $row[0])
-		# A cluster that was built by hand has no record; there the session has to do.
-		if (($then -eq '') -and -not ((by_hand) -and (cluster_runs))) {
+		if ((@('', $now) -contains $then) -and (cluster_runs) -and -not (by_hand)) {
+			warn 'untested' $node_name $row[0]
+		} elseif (($then -eq '') -and -not (cluster_runs)) {
 			todo 'no-record' $row[0]
-		}
-		if ($then -eq $now) {
+		} elseif ($then -eq $now) {
 			todo 'same-boot' $node_name
 		}
 		if (-not (reboot_session $row[1])) {
