@@ -19,6 +19,8 @@ $samples = @{
 	ClusterOwnerNodeList = { Get-ClusterGroup | ForEach-Object -Process { Get-ClusterOwnerNode -Group $_.Name } }
 	ClusterResource = { Get-ClusterResource }
 	ClusterResourceType = { Get-ClusterResource | ForEach-Object -Process { $_.ResourceType } }
+	ClusterResourceDependency = { Get-ClusterResource |
+		ForEach-Object -Process { Get-ClusterResourceDependency -Resource $_.Name } }
 	ClusterNetwork = { Get-ClusterNetwork }
 	ClusterNetworkInterface = { Get-ClusterNetworkInterface }
 	ClusterParameter = { Get-ClusterResource | ForEach-Object -Process { Get-ClusterParameter -InputObject $_ } }
@@ -50,6 +52,9 @@ $samples = @{
 	Win32_OperatingSystem = { cim 'Win32_OperatingSystem' }
 	Win32_ComputerSystem = { cim 'Win32_ComputerSystem' }
 	Win32_LogonSession = { cim 'Win32_LogonSession' }
+	Win32_PerfFormattedData_HvStats_HyperVHypervisorLogicalProcessor = {
+		cim 'Win32_PerfFormattedData_HvStats_HyperVHypervisorLogicalProcessor' }
+	Msvm_MigrationJob = { cim 'Msvm_MigrationJob' 'root/virtualization/v2' }
 	Win32_Process = { cim 'Win32_Process' }
 	Win32_Processor = { cim 'Win32_Processor' }
 	Win32_QuickFixEngineering = { cim 'Win32_QuickFixEngineering' }

@@ -66,6 +66,8 @@ public static partial class Call
 		AddSwitches();
 		AddStorage();
 		AddVmPower();
+		AddVmStorage();
+		AddTpm();
 	}
 
 	public static void Do(PSCmdlet cmdlet, Dictionary<string, object> bound)
@@ -100,6 +102,7 @@ public static partial class Call
 
 	// These wait, or run scripts: not while the world is locked.
 	static readonly HashSet<string> outside = new(StringComparer.OrdinalIgnoreCase) {
+		"Move-VMStorage", "Invoke-Command",
 		"New-Object", "Add-Type", "Move-ClusterVirtualMachineRole", "Move-ClusterGroup", "Suspend-ClusterNode", "Resume-ClusterNode", "Stop-ClusterNode"
 	};
 

@@ -131,12 +131,17 @@ public static partial class Call
 			w.Cluster.Resources.Remove(r);
 			return nothing;
 		};
-		acts["Start-ClusterResource"] = (w, a) => { var r = Resource(w, a); r.State = "Online"; Hold(w); return One(new ResourceView(r, w)); };
+		acts["Start-ClusterResource"] = (w, a) => {
+			var r = Resource(w, a);
+			(r.State, r.Stopped) = ("Online", false);
+			Hold(w);
+			return One(new ResourceView(r, w));
+		};
 		acts["Stop-ClusterResource"] = (w, a) => {
 			var r = Resource(w, a);
 			if (r.Type == "Virtual Machine")
 				VmOffline(w, GroupOf(w, r));
-			r.State = "Offline";
+			(r.State, r.Stopped) = ("Offline", r.Lun != "");
 			Hold(w);
 			return One(new ResourceView(r, w));
 		};
@@ -151,6 +156,7 @@ public static partial class Call
 			var g = Group(w, a);
 			if (VmOf(w, g) is { Active: false } v && !HasStorage(w, w.Find(g.Owner), v))
 				throw Refused.Guess("start-no-storage", $"'{v.Name}' failed to start.");
+			w.Cluster.Resources.FindAll(r => r.Group == g.Name).ForEach(r => r.Stopped = false);
 			Bring(w, g);
 			return nothing;
 		};
@@ -459,6 +465,7 @@ public static partial class Call
 			Parameters = new() { ["OfflineAction"] = "1", ["VmID"] = v.Id } });
 		w.Cluster.Resources.Add(new ClusterResource { Name = "Virtual Machine Configuration " + v.Name,
 			Type = "Virtual Machine Configuration", Group = role, Vm = v.Id, State = "Online" });
+		SetDependencies(w, v);
 		Hold(w);
 		return nothing;
 	}
@@ -486,7 +493,7 @@ public static partial class Call
 	public static void Bring(World w, ClusterGroup g)
 	{
 		foreach (var r in w.Cluster.Resources.Where(r => r.Group == g.Name && r.Type != ShareWitness))
-			r.State = r.LostSince == null ? "Online" : r.State;
+			r.State = r.LostSince == null && !r.Stopped ? "Online" : r.State;
 		g.State = "Online";
 		Hold(w);
 		if (VmOf(w, g) is { Active: false } v && HasStorage(w, w.Find(g.Owner), v))

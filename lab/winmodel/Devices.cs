@@ -51,9 +51,7 @@ public static partial class Call
 	{
 		acts["Test-VHD"] = (w, a) => One(ReadVhd(a.Text("Path")) != null);
 		acts["Get-VHD"] = GetVhd;
-		acts["Get-VMHardDiskDrive"] = (w, a) =>
-			VmNamed(w, a).Vhds.Select(path =>
-				New("HardDiskDrive", ("VMName", a.Text("VMName")), ("Path", path)));
+		acts["Get-VMHardDiskDrive"] = (w, a) => HardDrives(VmNamed(w, a));
 		acts["Add-VMHardDiskDrive"] = AddVhd;
 		acts["Get-VMNetworkAdapter"] = (w, a) => Adapters(w, VmNamed(w, a));
 		acts["Add-VMNetworkAdapter"] = (w, a) => {
@@ -66,8 +64,7 @@ public static partial class Call
 				nic.Connect(FindSwitch(w, a.Text("SwitchName")).Name);
 			return nothing;
 		};
-		acts["Get-VMDvdDrive"] = (w, a) => !HasDvd(VmNamed(w, a)) ? nothing
-			: One(New("DvdDrive", ("VMName", a.Text("VMName")), ("Path", VmNamed(w, a).Iso)));
+		acts["Get-VMDvdDrive"] = (w, a) => DvdDrives(VmNamed(w, a));
 		acts["Set-VMDvdDrive"] = (w, a) => { VmNamed(w, a).Iso = a.Text("Path"); return nothing; };
 		acts["Add-VMDvdDrive"] = (w, a) => {
 			VmNamed(w, a).Iso = WinFile.Exists(a.Text("Path")) ?
@@ -101,7 +98,8 @@ public static partial class Call
 		acts["Import-VM"] = ImportVm;
 	}
 
-	static VirtualMachine VmNamed(World w, Args a) => FindVm(w, a.Text("VMName"));
+	static VirtualMachine VmNamed(World w, Args a) => a.Has("VM") ? VmGiven(w, a)
+		: FindVm(w, a.Text("VMName", (string)a.Property("VMDvdDrive", "VMName")));
 
 	static VirtualMachine VmOff(World w, Args a) => VmNamed(w, a) is { State: "Off" } v ? v
 		: throw Refused.Guess("set-running-vm",
@@ -118,21 +116,21 @@ public static partial class Call
 		new AdapterView(v, i,
 		i == 0 && v.State == "Running" && w.Guests.TryGetValue(v.Name, out string ip) ? [ip] : [])).ToList();
 
-	// --- images: the signature of the format, then the size and the parent as lines of text ---
+	// --- images: the signature of the format, then the size, the parent and the type as lines of text ---
 
 	static string Signature(string path) =>
 		path.EndsWith(".vhd", StringComparison.OrdinalIgnoreCase) ? "conectix" : "vhdxfile";
 
-	static PSObject NewVhd(string path, ulong size, string parent = "")
+	static PSObject NewVhd(string path, ulong size, string parent = "", bool isFixed = false)
 	{
-		string file = Paths.Real(path);
+		string file = Paths.Real(path), type = isFixed ? "Fixed" : "";
 
 		if (File.Exists(file))
 			throw Refused.From("Win32 error 80", $"The system failed to create '{path}': The file exists.");
 		if (size < 3 << 20)
 			throw Refused.Guess("small-vhd",
 				"The size specified is too small: a virtual hard disk has at least 3 MB.");
-		File.WriteAllText(file, $"{Signature(path)}\n{size}\n{parent}\n".PadRight(512));
+		File.WriteAllText(file, $"{Signature(path)}\n{size}\n{parent}\n{type}\n".PadRight(512));
 		return New("VirtualHardDisk", ("Path", path), ("Size", size));
 	}
 
@@ -146,7 +144,12 @@ public static partial class Call
 		string path = Paths.Full(a.Text("Path"));
 		string[] lines = ReadVhd(path);
 
+		if (SharedVolumeOf(w, path) != null && w.Machines.Where(m => m != w.Me).SelectMany(m => m.Vms)
+			.Any(v => v.Active && v.Vhds.Any(x => Same(x, path))))
+			throw Refused.From("page of Get-VHD", "The object is in use on another node.");
 		return One(New("VirtualHardDisk", ("Path", path), ("Size", lines[1]), ("ParentPath", lines[2]),
+			("VhdType", lines[2] != "" ? "Differencing"
+				: File.ReadLines(Paths.Real(path)).Take(4).Contains("Fixed") ? "Fixed" : "Dynamic"),
 			("FileSize", new FileInfo(Paths.Real(path)).Length),
 			("Attached", w.Me.Vms.Any(v => v.State == "Running" && v.Vhds.Any(x => Same(x, path))))));
 	}

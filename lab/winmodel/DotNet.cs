@@ -24,6 +24,8 @@ static class DotNet
 			("DirectoryServices.DirectorySearcher", typeof(WinEntrySearcher)),
 			("IO.DriveInfo", typeof(WinDrive)), ("Net.NetworkInformation.Ping", typeof(WinPing)),
 			("Security.Cryptography.X509Certificates.X509Store", typeof(WinStore)),
+			("Security.Cryptography.X509Certificates.X509Certificate2", typeof(WinCertificate)),
+			("IO.FileInfo", typeof(WinFileInfo)),
 			("Diagnostics.Process", typeof(WinProcess)),
 			("Security.Principal.NTAccount", typeof(WinName)), ("Security.Principal.SecurityIdentifier", typeof(WinNumber)),
 			("Security.Principal.WindowsIdentity", typeof(WinIdentity)),
@@ -114,6 +116,11 @@ public static class WinFile
 	public static DateTime GetLastWriteTimeUtc(string path) => File.GetLastWriteTimeUtc(Paths.Real(path));
 }
 
+public class WinFileInfo(string path)
+{
+	public long Length => new FileInfo(Paths.Real(path)).Length;
+}
+
 public static class WinDirectory
 {
 	public static bool Exists(string path) => Directory.Exists(Paths.Real(path));
@@ -122,6 +129,9 @@ public static class WinDirectory
 	public static void Move(string from, string to) => Directory.Move(Paths.Real(from), Paths.Real(to));
 	public static string[] GetFiles(string path) =>
 		Directory.GetFiles(Paths.Real(path)).Select(f => path + "\\" + Path.GetFileName(f)).ToArray();
+	public static string[] GetFiles(string path, string pattern, SearchOption depth) =>
+		[.. Directory.GetFiles(Paths.Real(path), pattern.ToLowerInvariant(), depth)
+			.Select(f => path + f[Paths.Real(path).Length..].Replace('/', '\\'))];
 	public static string[] GetDirectories(string path) => GetDirectories(path, "*");
 	public static string[] GetDirectories(string path, string pattern) =>
 		Directory.GetDirectories(Paths.Real(path), pattern.ToLowerInvariant()).Select(d => path + "\\" + Path.GetFileName(d)).ToArray();

@@ -444,7 +444,7 @@ public static partial class Call
 				throw Refused.Guess("move-node-down", "The cluster node is not up.");
 			if (w.Find(to).Member == "Paused")
 				throw Refused.Guess("move-node-paused", "The cluster node is paused.");
-			var v = VmOf(w, g);
+			var v = NotMoving(VmOf(w, g));
 			NeedSwitch(v, w.Find(to));
 			if (v != null && how is "Live" or "Quick" && Hindrance(v, w.Find(g.Owner), w.Find(to)) is string why)
 				throw Refused.Guess("move-unfit", $"Migration of 'Virtual Machine {v.Name}' failed (21502): {why}.");

@@ -26,6 +26,7 @@ static class Faults
 			break;
 		case ["frame", var m, var bytes]: World.With(w => Named(w, m).PortFrame = int.Parse(bytes)); break;
 		case ["policy", "open" or "closed"]: World.With(w => w.PolicyClosesSsh = words[1] == "closed"); break;
+		case ["copies", "held" or "free"]: World.With(w => w.CopiesHeld = words[1] == "held"); break;
 		case ["s2d"]: World.With(w => w.Cluster.SpacesDirect = 1); break;
 		case ["hang", var m, var cmdlet]: World.With(w => Named(w, m).Hung.Add(cmdlet)); break;
 		case ["later", var seconds]: World.With(w => w.Ahead += uint.Parse(seconds)); break;

@@ -36,7 +36,7 @@ class Guests
 			w.Accident($"{v.Name} runs on two machines at once: its disk is lost");
 		bool boots = v.State == "Off";
 		if (boots)
-			v.Nonce = Random.Shared.NextInt64();
+			(v.Nonce, v.Booted) = (Random.Shared.NextInt64(), DateTime.UtcNow);
 		v.State = "Running";
 		if (!w.Guests.TryGetValue(v.Name, out string address))
 			return;

@@ -16,9 +16,8 @@ public static partial class Call
 			return nothing;
 		};
 		acts["New-VHD"] = (w, a) => One(NewVhd(a.Text("Path"),
-			a.Has("ParentPath") ? 4 << 20 : a.Size("SizeBytes"), a.Text("ParentPath")));
+			a.Has("ParentPath") ? 4 << 20 : a.Size("SizeBytes"), a.Text("ParentPath"), a.Flag("Fixed")));
 		acts["Set-VMHardDiskDrive"] = AttachVhd;
-		acts["Move-VMStorage"] = MoveStorage;
 		acts["Get-VM"] = (w, a) => {
 			var found = a.Has("Name") ? [FindVm(w, a.Text("Name"))] : Hypervisor(w).Vms;
 			return found.Where(v => !IsHidden(w, v)).Select(v => ShowVm(w, v));
@@ -37,7 +36,7 @@ public static partial class Call
 		};
 		acts["Remove-VM"] = (w, a) => {
 			var v = FindVm(w, a.Text("Name"));
-			if (v.State != "Off")
+			if (v.Active)
 				throw Refused.Guess("remove-running-vm", $"'{v.Name}' cannot be removed: it is running.");
 			w.Me.Vms.Remove(v);
 			return nothing;
@@ -50,9 +49,21 @@ public static partial class Call
 			("ProcessorCount", v.Processors), ("Generation", v.Generation), ("Path", v.Path),
 			("AutomaticStartAction", v.StartAction), ("AutomaticStopAction", v.StopAction),
 			("Version", v.Version), ("MemoryAssigned", v.Active ? v.Memory : 0),
-			("OperationalStatus", new[] { "Ok" }), ("NetworkAdapters", Adapters(w, v)),
-			("HardDrives", v.Vhds.Select(path => New("HardDiskDrive", ("Path", path))).ToArray()),
-			("DVDDrives", HasDvd(v) ? [New("DvdDrive", ("Path", v.Iso))] : nothing));
+			("OperationalStatus", v.Moving ? ["Ok", "StorageMigrationPhaseOne"] : new[] { "Ok" }),
+			("CPUUsage", CpuUsage(v)), ("Uptime", v.Active ? DateTime.UtcNow - v.Booted : TimeSpan.Zero),
+			("NetworkAdapters", Adapters(w, v)),
+			("HardDrives", HardDrives(v)), ("DVDDrives", DvdDrives(v)));
+
+	const int LogicalProcessors = 8;
+
+	// In percent of the node.
+	static int CpuUsage(VirtualMachine v) => v.State == "Running" ? 2 * v.Processors : 0;
+
+	static object[] HardDrives(VirtualMachine v) => [.. v.Vhds.Select(path => New("HardDiskDrive",
+		("VMName", v.Name), ("Path", path), ("ControllerType", OnIde(v, path) ? "IDE" : "SCSI")))];
+
+	static object[] DvdDrives(VirtualMachine v) =>
+		HasDvd(v) ? [New("DvdDrive", ("VMName", v.Name), ("Path", v.Iso))] : nothing;
 
 	static bool IsHidden(World w, VirtualMachine v) => w.Reads("hidden-vms") && w.Cluster.Resources.Any(r =>
 		r.Vm == v.Id && r.Type == "Virtual Machine Configuration" && r.State == "Offline");
@@ -82,21 +93,6 @@ public static partial class Call
 	{
 		FindVm(w, a.Text("VMName")).Vhd = a.Flag("AllowUnverifiedPaths") || WinFile.Exists(a.Text("Path")) ? Paths.Full(a.Text("Path")) : throw new FileNotFoundException();
 		return nothing;
-	}
-
-	static IEnumerable<object> MoveStorage(World w, Args a)
-	{
-		var v = FindVm(w, a.Text("Name"));
-		string folder = Paths.Full(a.Text("DestinationStoragePath")), disks = WinPath.Combine(folder, "Virtual Hard Disks");
-
-		WinDirectory.CreateDirectory(disks);
-		if (v.Vhd != "")
-			v.Vhd = Moved(v.Vhd, WinPath.Combine(disks, WinPath.GetFileName(v.Vhd)));
-		v.MoreVhds = [.. v.MoreVhds.Select(x => Moved(x, WinPath.Combine(disks, WinPath.GetFileName(x))))];
-		v.Path = folder;
-		return nothing;
-
-		static string Moved(string from, string to) { WinFile.Move(from, to); return to; }
 	}
 
 	static Machine Hypervisor(World w) => w.Me.Runs("vmms") ? w.Me : throw Refused.Guess("hyperv-stopped", "The Virtual Machine Management service is not running.");

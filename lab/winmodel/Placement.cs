@@ -3,29 +3,6 @@ using System;
 using System.Collections.Generic;
 using System.Collections.Specialized;
 using System.Linq;
-using System.Security.Cryptography;
-using System.Text;
-
-public record WinCertificate(string Thumbprint)
-{
-	public bool HasPrivateKey => true;
-	public byte[] RawData => Convert.FromHexString(Thumbprint);
-}
-
-// The store of the certificates for virtual TPMs. It does not exist before the first one.
-public class WinStore(string name, string location)
-{
-	public WinCertificate[] Certificates =>
-		World.Read(w => w.Me.Certificates.Select(x => new WinCertificate(x)).ToArray());
-
-	public void Open(string flags)
-	{
-		if ((name, location) != ("Shielded VM Local Certificates", "LocalMachine") || Certificates.Length == 0)
-			throw new CryptographicException("The system cannot find the file specified.");
-	}
-
-	public void Close() { }
-}
 
 [Shows("ClusterGroup")]
 public class PlacedGroupView(ClusterGroup group) : GroupView(group)
@@ -71,10 +48,6 @@ public static partial class Call
 		};
 		acts["Get-VMAssignableDevice"] = (w, a) =>
 			VmNamed(w, a).Assigned ? One(New("VMAssignedDevice")) : nothing;
-		acts["Get-VMSecurity"] = (w, a) =>
-			One(New("VMSecurity", ("TpmEnabled", VmGiven(w, a).Certificate != "")));
-		acts["Get-VMKeyProtector"] = (w, a) => One(Encoding.UTF8.GetBytes("<SigningCertificate>" +
-			Convert.ToBase64String(Convert.FromHexString(VmGiven(w, a).Certificate))));
 	}
 
 	static ClusterResource Owned(World w, Args a) =>
@@ -94,7 +67,7 @@ public static partial class Call
 	// The cluster does not know this: the VM just fails to start.
 	public static bool Fits(VirtualMachine v, Machine m) =>
 		v.Switches.All(name => name == "" || m.Switches.Any(s => s.Name == name)) &&
-		(v.Certificate == "" || m.Certificates.Contains(v.Certificate));
+		(!v.Tpm || m.Certificates.Contains(v.Certificate));
 
 	// Of the possible owners: one without an anti-affine role, then the preferred owners in their order.
 	public static Machine Destination(World w, ClusterGroup g, List<Machine> members) => members

@@ -102,6 +102,7 @@ static class Power
 			var m = w.Machines.First(x => x.Key == key);
 			m.Up = false;
 			m.Volatile.Clear();
+			m.Vms.ForEach(v => v.Moving = false);
 			foreach (var s in m.Services.Values)
 				s.State = "Stopped";
 			foreach (var l in m.Logins)

@@ -40,8 +40,11 @@ public static partial class Call
 		acts["Rename-Computer"] = RenameComputer;
 		acts["Restart-Computer"] = (w, a) => { Power.Restart(w.Me.Key, 1); return nothing; };
 		acts["Get-CimInstance"] = (w, a) => Cim(w, a.Text("ClassName"), a.Text("Filter"));
-		acts["Invoke-CimMethod"] = (w, a) =>
-			a.Text("MethodName") == "UnjoinDomainOrWorkgroup" ? Unjoin(w) : StartProcess(w, a);
+		acts["Invoke-CimMethod"] = (w, a) => a.Text("MethodName") switch {
+			"UnjoinDomainOrWorkgroup" => Unjoin(w),
+			"RequestStateChange" => TerminateJob(w, a),
+			_ => StartProcess(w, a),
+		};
 		acts["Get-Acl"] = (w, a) => Path.Exists(Paths.Real(a.Text("Path"))) ? One(Acl()) : throw new FileNotFoundException();
 		acts["Set-Acl"] = (w, a) => Path.Exists(Paths.Real(a.Text("Path"))) ? nothing : throw new FileNotFoundException();
 		acts["New-Object"] = (w, a) => One(Make(a));
@@ -155,6 +158,7 @@ public static partial class Call
 				("TotalVisibleMemorySize", 16777216UL), ("FreePhysicalMemory", 12582912UL))),
 			"Win32_ComputerSystem" => One(New(name, ("Name", m.Name.ToUpperInvariant()), ("PartOfDomain", (m.NextDomain ?? m.Domain) != ""), ("Domain", (m.NextDomain ?? m.Domain) == "" ? "WORKGROUP" : m.NextDomain ?? m.Domain),
 				("DomainRole", m.Controller ? 5 : m.Domain != "" ? 3 : 2), ("HypervisorPresent", m.Has("Hyper-V")),
+				("NumberOfLogicalProcessors", LogicalProcessors),
 				("Manufacturer", "Model"), ("TotalPhysicalMemory", 17179869184UL))),
 			"Win32_Service" => m.Services.TryGetValue(asked, out var s) ? One(New(name, ("Name", asked), ("State", s.State), ("StartMode", s.Mode), ("ProcessId", s.State == "Running" ? (uint)(1000 + m.Services.Keys.ToList().IndexOf(asked)) : 0u))) : nothing,
 			"Win32_LogonSession" => One(New(name, ("LogonType", Session.Now.Logon switch { "password" => 8u, "batch" => 4u, "system" => 5u, _ => 3u }))),
@@ -164,6 +168,9 @@ public static partial class Call
 			"Win32_Process" => One(New(name, ("Name", "sshd.exe"), ("ProcessId", SshProcess))),
 			"Win32_Processor" => One(New(name, ("Manufacturer", m.CpuMaker), ("Name", m.Cpu),
 				("VirtualizationFirmwareEnabled", !m.Has("Hyper-V")))),
+			"Win32_PerfFormattedData_HvStats_HyperVHypervisorLogicalProcessor" => One(New(name,
+				("Name", "_Total"), ("PercentTotalRunTime", 1 + Hypervisor(w).Vms.Sum(CpuUsage)))),
+			"Msvm_MigrationJob" => MigrationJobs(w),
 			"WT_Host" when m.Runs("WinTarget") =>
 				m.Targets.Select(t => New(name, ("HostName", t.Name),
 					("Sessions", TargetSessions(w, t)))),

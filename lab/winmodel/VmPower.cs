@@ -12,7 +12,7 @@ public static partial class Call
 		acts["Start-VM"] = (w, a) => { StartVm(w, w.Me, VmGiven(w, a)); return nothing; };
 		acts["Stop-VM"] = (w, a) => {
 			try {
-				string state = StopVm(w, VmGiven(w, a), a) ? "Completed" : "Running";
+				string state = StopVm(w, NotMoving(VmGiven(w, a)), a) ? "Completed" : "Running";
 				return a.Flag("AsJob") ? One(New("Job", ("State", state))) : nothing;
 			} catch (Refused) when (a.Flag("AsJob")) {
 				return One(New("Job", ("State", "Failed")));

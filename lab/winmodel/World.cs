@@ -194,6 +194,10 @@ public class VirtualMachine
 	public Dictionary<int, string> Macs = new();
 	public string Guest = "fine";               // locked: refuses an unforced shutdown; hung: never ends one
 	public string Certificate = "";             // that protects its TPM
+	public bool TpmDisabled;
+	[JsonIgnore] public bool Tpm => Certificate != "" && !TpmDisabled;
+	public bool Moving;                         // its storage
+	public DateTime Booted = DateTime.UtcNow;
 	public DateTime? PausedSince;               // for want of storage
 	[JsonIgnore] public bool Active => State is not ("Off" or "Saved");
 	public bool Assigned;                       // it has a device of its node
@@ -217,8 +221,10 @@ public class ClusterResource
 	public string Id = Guid.NewGuid().ToString(), Name, Type, Group, Lun = "", Vm = "", State = "Offline";
 	public bool Core, Shared;                   // Shared: a cluster shared volume
 	public string Mount = "";                   // its folder under C:\ClusterStorage
+	public bool Stopped;                        // a disk, on request
 	public bool Redirected;                     // on request
 	public DateTime? LostSince;                 // when its owner lost the disk
+	public List<string> Needs = new();          // the ids of the disks that it depends on
 	public List<string> Possible = new();       // owners; none = all
 	public Dictionary<string, string> Parameters = new(StringComparer.OrdinalIgnoreCase);
 }
@@ -262,6 +268,7 @@ public class World
 	public List<string> Zones = new();
 	public List<string> Forwarders = new();
 	public Cluster Cluster;
+	public bool CopiesHeld;                     // storage moves do not end
 	public Dictionary<string, string> Guests = new(); // VM -> the address that its system has
 	public List<string> Parted = new();         // "A B NETWORK": they do not hear each other there
 	public List<string> Accidents = new();      // what no real machine forgives
@@ -280,6 +287,7 @@ public class World
 		["local-disks"] = "Get-Disk answers for this node alone",
 		["missing-disks"] = "Get-Disk leaves out the cluster's disks that another node owns",
 		["hidden-vms"] = "Get-VM leaves out a VM whose configuration resource is offline",
+		["stale-dependencies"] = "a refreshed role still depends on a disk that its VM has left",
 		["disks-come-online"] = "Initialize-Disk, Clear-Disk and New-Volume bring an offline disk online",
 	};
 	public List<string> Readings = new();

@@ -20,25 +20,32 @@ function vm_root {
 
 function vm_folder { (vm_root) + '\' + $vm_name }
 
-function vm_path_starts($path, $start) { $path.StartsWith($start, [StringComparison]::OrdinalIgnoreCase) }
+function vm_on_lun($path) { path_is_below $path (vm_root) }
 
-function vm_on_lun($path) { vm_path_starts $path ((vm_root) + '\') }
+# A disk is in the VM's folder, or after a storage move in Hyper-V's subfolder.
+function vm_disk_path($name) {
+	$folder = vm_folder
+	$moved = $folder + '\Virtual Hard Disks\' + $name
+	if ([IO.File]::Exists($moved) -and -not [IO.File]::Exists($folder + '\' + $name)) {
+		return $moved
+	}
+	return $folder + '\' + $name
+}
 
 function vm_disk_type($source) { @('.vhdx', '.vhd')[[int]($source -like '*.vhd')] }
 
 # The disks of the lines disk.NAME. Source is the path of an image, or a size in bytes.
 function vm_more_disks {
 	foreach ($row in @(rows $vm_disks)) {
-		@{ Path = (vm_folder) + '\' + $vm_name + '-' + $row[0] + (vm_disk_type $row[1]); Source = $row[1] }
+		@{ Path = vm_disk_path ($vm_name + '-' + $row[0] + (vm_disk_type $row[1])); Source = $row[1] }
 	}
 }
 
+# The file name of a disk. After a checkpoint, NAME_GUID.avhdx is attached in place of NAME.vhdx.
+function vm_disk_name($path) { [IO.Path]::GetFileName($path) -replace '_[0-9a-f-]{36}\.a(vhdx?)$', '.$1' }
+
 # Returns where the VM has the disk that bascule would put at PATH, or nothing. Move-VMStorage keeps a disk's name.
-# After a checkpoint, NAME_GUID.avhdx is attached in place of NAME.vhdx.
-function vm_attached($path) {
-	vm_disks | ForEach-Object -Process { $_ -replace '_[0-9a-f-]{36}\.a(vhdx?)$', '.$1' } |
-		Where-Object -FilterScript { [IO.Path]::GetFileName($_) -eq [IO.Path]::GetFileName($path) }
-}
+function vm_attached($path) { vm_disks | Where-Object -FilterScript { (vm_disk_name $_) -eq (vm_disk_name $path) } }
 
 # Hyper-V does not list a VM whose configuration resource is offline.
 function vm_is_hidden { (named $vm_name @(Get-ClusterGroup)) -and -not (named $vm_name @(Get-VM)) }
@@ -51,10 +58,12 @@ function vm_iso { (vm_folder) + '\' + [IO.Path]::GetFileName($vm_install) }
 # A finished import is recorded in this file: the VM's generation and node, then one disk per line.
 function vm_import_record { (vm_folder) + '\bascule-import.txt' }
 
+function vm_import_text($vm) { (@([string]$vm.Generation + ' ' + $node_name) + @(vm_disks)) -join "`r`n" }
+
 # Fails if another VM on this node has the name.
 function vm_name_is_free {
 	foreach ($other in @(named $vm_name @(Get-VM))) {
-		if (-not $other.IsClustered -and -not (vm_on_lun ([string]$other.Path + '\'))) {
+		if (-not $other.IsClustered -and -not (vm_on_lun $other.Path)) {
 			fail 'name-taken' $vm_name $node_name $other.Path
 		}
 	}

@@ -43,6 +43,14 @@ function role_guest($name) {
 	}
 }
 
+# The VM of the action. Only its own node can change it.
+function action_guest {
+	foreach ($vm in @(role_guest $action_resource)) {
+		return $vm
+	}
+	todo 'owner-silent' $vm_name (vm_role $action_resource).OwnerNode.Name
+}
+
 # The cluster keeps the role of a paused VM online.
 function role_runs($name) {
 	return ([string](vm_role $name).State -eq 'Online') -and
@@ -63,6 +71,7 @@ function role_move($name, $how, $to) {
 	if (role_runs_on (vm_role $name) $to) {
 		return
 	}
+	storage_move_cancel (vm_role $name)
 	try {
 		$null = Move-ClusterVirtualMachineRole -Name $name -Node $to -MigrationType $how
 	} catch {

@@ -12,6 +12,21 @@ function obstacles_tell {
 	}
 	obstacle_members_tell
 	obstacle_luns
+	obstacle_unlisted_vms
+}
+
+# obstacle_unlisted_vms
+# Reports this node's clustered VMs that are not in $vms, since a section may have been renamed. Hyper-V may not list a
+# stopped one. A guest's address counts only if it has no other.
+function obstacle_unlisted_vms {
+	$known = @(rows $vms | ForEach-Object -Process { $_[0] })
+	foreach ($role in @(Get-ClusterGroup | Where-Object -FilterScript { $known -notcontains $_.Name })) {
+		if (([string]$role.GroupType -eq 'VirtualMachine') -and ($role.OwnerNode.Name -eq $node_name)) {
+			$addresses = @(named $role.Name @(obstacle_vms) |
+				ForEach-Object -Process { guest_addresses $_ })
+			bascule_mark 'obstacle' (@('vm', $role.Name) + @(if ($addresses.Count -eq 1) { $addresses }))
+		}
+	}
 }
 
 # obstacle_members_tell

@@ -24,16 +24,14 @@ function cluster_vm($role) {
 }
 
 # cluster_vm_owner [READY]
-# Calls `owner` for the VM. With a drive letter that is the owner of its disk; on a Cluster Shared Volume, the node
-# that has the VM. Until one has it, any node is free unless READY is false. Reads $vm_name, $lun_csv and $lun_fsuuid.
+# Calls `owner` for the VM. That is the owner of its role, or else of its drive letter, or else the node that has the
+# VM. Until one has it, any node is free unless READY is false. Reads $vm_name, $lun_csv and $lun_fsuuid.
 function cluster_vm_owner($ready = $true) {
-	if ($lun_csv -ne 'yes') {
-		cluster_owner $lun_fsuuid
-		return
-	}
 	$role = @(named $vm_name @(Get-ClusterGroup))
 	if ($role.Count -gt 0) {
 		owner @('no', 'yes')[[int]([string]$role[0].OwnerNode.Name -eq $node_name)]
+	} elseif ($lun_csv -ne 'yes') {
+		cluster_owner $lun_fsuuid
 	} elseif ((hyperv_runs) -and (@(named $vm_name @(Get-VM)).Count -gt 0)) {
 		owner 'yes'
 	} else {
@@ -53,12 +51,40 @@ function guests_active {
 	}
 }
 
+# guest_addresses VM
+# Returns the addresses that the guest reports, other than link-local ones.
+function guest_addresses($vm) {
+	$vm.NetworkAdapters | Where-Object -FilterScript { $_ } | ForEach-Object -Process { $_.IPAddresses } |
+		Where-Object -FilterScript { $_ -and ($_ -notmatch '^(169\.254\.|fe80:)') }
+}
+
 # guest_files VM
 # Returns the paths of the VM's configuration folder, disks and DVD images.
 function guest_files($vm) {
 	@($vm) + @($vm.HardDrives) + @($vm.DVDDrives) | Where-Object -FilterScript { $_ -and $_.Path } |
 		ForEach-Object -Process { [string]$_.Path }
 }
+
+# guest_disks VM
+# Returns the VM's hard disk drives that have an image file.
+function guest_disks($vm) { $vm.HardDrives | Where-Object -FilterScript { $_ -and ($_.Path -match '\.a?vhdx?$') } }
+
+# guest_media VM
+# Returns the VM's DVD drives that are not empty.
+function guest_media($vm) { $vm.DVDDrives | Where-Object -FilterScript { $_ -and $_.Path } }
+
+# guest_folder VM
+# Returns the folder of the VM's first disk, without the subfolder that Hyper-V adds, or else of its configuration.
+function guest_folder($vm) {
+	foreach ($drive in @(guest_disks $vm)) {
+		return $drive.Path -replace '(\\Virtual Hard Disks)?\\[^\\]*$'
+	}
+	return [string]$vm.Path
+}
+
+# iso_is_inserted PATH
+# True for the copy of an ISO image that `bascule insert` has made.
+function iso_is_inserted($path) { $path -match '\\bascule-cd-[0-9a-f]{8}\.iso$' }
 
 # guest_local_files VM HAS_DISK
 # Returns those of its files that only this node has. A drive letter is shared if a disk moves with the VM's role.
@@ -81,10 +107,14 @@ function tpm_certificates {
 	$store.Close()
 }
 
+# guest_has_tpm VM
+# True if the VM's TPM is enabled. 2012 R2 has none.
+function guest_has_tpm($vm) { (have 'Get-VMSecurity') -and (& (Get-Command -Name 'Get-VMSecurity') -VM $vm).TpmEnabled }
+
 # guest_tpm_certificates VM
 # Returns the certificates that protect the VM's TPM: those that its key protector contains, or else all of this node.
 function guest_tpm_certificates($vm) {
-	if (-not (have 'Get-VMSecurity') -or -not (& (Get-Command -Name 'Get-VMSecurity') -VM $vm).TpmEnabled) {
+	if (-not (guest_has_tpm $vm)) {
 		return
 	}
 	$protector = [Text.Encoding]::UTF8.GetString((& (Get-Command -Name 'Get-VMKeyProtector') -VM $vm))
@@ -113,6 +143,22 @@ function node_has {
 function role_resources($role, $type, $all = @(Get-ClusterResource)) {
 	$all | Where-Object -FilterScript {
 		([string]$_.ResourceType.Name -eq $type) -and ([string]$_.OwnerGroup.Name -eq $role)
+	}
+}
+
+# role_shut_down ROLE
+# Takes the role's VM offline, and leaves its configuration online. The cluster would turn a locked guest off after an
+# unforced shutdown (2), so it gets a forced one (3).
+function role_shut_down($role) {
+	storage_move_cancel $role
+	foreach ($resource in @(role_resources $role.Name 'Virtual Machine')) {
+		$action = [int](Get-ClusterParameter -InputObject $resource -Name 'OfflineAction').Value
+		Set-ClusterParameter -InputObject $resource -Name 'OfflineAction' -Value @(0, 1, 3, 3)[$action]
+		try {
+			$null = Stop-ClusterResource -InputObject $resource
+		} finally {
+			Set-ClusterParameter -InputObject $resource -Name 'OfflineAction' -Value $action
+		}
 	}
 }
 

@@ -110,8 +110,8 @@ health_guests()
 	console apply --only=vm
 	good "a hidden VM and a moved one are not made again" 'Nothing was changed'
 	on hv-1 'Move-VMStorage eight C:\local'
-	console apply --only=vm/disk
-	stops "a VM that has left its LUN" 'C:.local'
+	console apply --only=vm
+	good "a VM that has left its LUN is moved back" 'changed.*eight'
 }
 
 health_shutdown()

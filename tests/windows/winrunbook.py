@@ -18,7 +18,8 @@ CMDLET = r"\b[A-Z][a-z]+-[A-Z][A-Za-z]+\b|\b\w+\.exe\b"
 UNLISTED = re.compile(r"(Get|Resolve|Where|ForEach|Select|Sort)-|Test-(?!Cluster)|New-Object|\w+-ScheduledTask"
                       r"|Add-Type|powershell\.exe")
 # Functions whose commands bascule needs only for itself.
-OWN_FUNCTIONS = {"rollback_arm", "rollback_cancel", "cluster_storage_tests", "member_wait_for_policies"}
+OWN_FUNCTIONS = {"rollback_arm", "rollback_cancel", "cluster_storage_tests", "member_wait_for_policies",
+                 "order_add", "order_drop", "storage_moves_end"}
 # They do not alter what a command does to the machine.
 IGNORED = {"confirm", "erroraction", "warningaction", "verbose", "reportname"}
 

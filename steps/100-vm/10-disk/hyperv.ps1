@@ -1,7 +1,7 @@
 # The files that the VM needs on its LUN, other than those of an import.
 function disk_files {
 	if ($vm_export -eq '') {
-		@{ Path = (vm_folder) + '\' + $vm_name + (vm_disk_type $vm_image); Source = $vm_image; System = $true }
+		@{ Path = vm_disk_path ($vm_name + (vm_disk_type $vm_image)); Source = $vm_image; System = $true }
 	}
 	vm_more_disks
 	if (vm_installs) {
@@ -26,19 +26,12 @@ function disk_import_due {
 		-not (named $vm_name @(Get-ClusterGroup))
 }
 
-function disk_free_bytes {
-	foreach ($volume in @(if ($lun_csv -eq 'yes') { cluster_volume $lun_name $lun_fsuuid })) {
-		return [long]@($volume.SharedVolumeInfo)[0].Partition.FreeSpace
-	}
-	return (drive_of $lun_letter).TotalFreeSpace
-}
-
 # The disks that the VM really has: at least one must be on its LUN, and those there must have room to grow.
 function disk_check_attached {
 	$paths = @(vm_disks | Where-Object -FilterScript { $_ -match '\.a?vhdx?$' })
 	$own = @($paths | Where-Object -FilterScript { vm_on_lun $_ })
 	if (($paths.Count -gt 0) -and ($own.Count -eq 0) -and (named $vm_name @(Get-ClusterGroup))) {
-		fail 'other-lun' $vm_name $paths[0] $lun_name
+		todo 'other-lun' $vm_name $paths[0] $lun_name
 	}
 	$growth = [long]0
 	foreach ($path in $own) {
@@ -48,20 +41,23 @@ function disk_check_attached {
 		$image = Get-VHD -Path $path
 		$growth += [long]$image.Size - [long]$image.FileSize
 	}
-	if (($growth -gt 0) -and ($growth -gt (disk_free_bytes))) {
-		warn 'may-fill' $vm_name (mebibytes $growth) $lun_name (mebibytes (disk_free_bytes))
+	if (($growth -gt 0) -and ($growth -gt (free_bytes (vm_root)))) {
+		warn 'may-fill' $vm_name (mebibytes $growth) $lun_name (mebibytes (free_bytes (vm_root)))
 	}
 }
 
-# The sources that are still to be copied and are not on this node. A login by key cannot look at a network share.
-function disk_sources_absent {
-	$sources = @(disk_missing | ForEach-Object -Process { $_.Source })
+# The sources that are still to be copied.
+function disk_sources {
+	disk_missing | ForEach-Object -Process { $_.Source } | Where-Object -FilterScript { disk_is_path $_ }
 	if (disk_import_due) {
-		$sources += $vm_export
+		$vm_export
 	}
-	$sources | Where-Object -FilterScript {
-		($_ -match '^[A-Z]:') -and -not ([IO.File]::Exists($_) -or [IO.Directory]::Exists($_))
-	}
+}
+
+# A login by key cannot look at a network share.
+function disk_is_absent($source) {
+	return ($source -match '^[A-Z]:') -and -not (upload_folder $source) -and
+		-not ([IO.File]::Exists($source) -or [IO.Directory]::Exists($source))
 }
 
 function Check {
@@ -70,7 +66,8 @@ function Check {
 		owner 'free'
 		return
 	}
-	$absent = @(if ($task_undo -ne 'yes') { disk_sources_absent })
+	$sources = @(if ($task_undo -ne 'yes') { disk_sources })
+	$absent = @($sources | Where-Object -FilterScript { disk_is_absent $_ })
 	cluster_vm_owner ($absent.Count -eq 0)
 	if (by_hand) {
 		vm_disk_as_made
@@ -81,6 +78,9 @@ function Check {
 	}
 	if ($absent.Count -gt 0) {
 		fail 'no-source-file' $absent[0] $node_name $vm_name
+	}
+	foreach ($source in $sources) {
+		$null = upload_ask $source
 	}
 	$missing = @(disk_missing)
 	if (($task_undo -eq 'yes') -and ($missing.Count -lt @(disk_files).Count)) {
@@ -95,27 +95,6 @@ function Check {
 	if ($task_undo -ne 'yes') {
 		disk_check_attached
 	}
-}
-
-# Copied under another name first: what has its name is whole.
-function disk_copy($source, $to) {
-	$part = $to + '.part'
-	$from = [IO.File]::Open($source, 'Open', 'Read', 'Read')
-	try {
-		$out = [IO.File]::Open($part, 'Create', 'Write', 'None')
-		try {
-			$buffer = New-Object -TypeName byte[] -ArgumentList 4194304
-			while (($got = $from.Read($buffer, 0, $buffer.Length)) -gt 0) {
-				$out.Write($buffer, 0, $got)
-				progress $out.Position $from.Length
-			}
-		} finally {
-			$out.Dispose()
-		}
-	} finally {
-		$from.Dispose()
-	}
-	[IO.File]::Move($part, $to)
 }
 
 # Fails unless the image is intact, has no parent and is not in use.
@@ -170,7 +149,7 @@ function disk_import_copy($folder, $disks) {
 		}
 		Connect-VMNetworkAdapter -VMNetworkAdapter $problem.Source -SwitchName $hypervisor_switch
 	}
-	return (Import-VM -CompatibilityReport $report)
+	with_progress (disk_bytes $vm_export) $report { Import-VM -CompatibilityReport $argument }
 }
 
 # The file .part shows that the disks in the folder are those of an interrupted import.
@@ -178,7 +157,7 @@ function disk_import {
 	$folder = vm_folder
 	$disks = $folder + '\Virtual Hard Disks'
 	$part = (vm_import_record) + '.part'
-	$copy = @(Get-VM | Where-Object -FilterScript { vm_path_starts ([string]$_.Path + '\') ($folder + '\') })
+	$copy = @(Get-VM | Where-Object -FilterScript { path_is_below $_.Path $folder })
 	if (-not [IO.File]::Exists($part) -and (($copy.Count -gt 0) -or [IO.Directory]::Exists($disks))) {
 		fail 'has-system' $vm_name
 	}
@@ -190,36 +169,21 @@ function disk_import {
 		$copy = @(disk_import_copy $folder $disks)
 	}
 	Set-VM -VM $copy[0] -NewVMName $vm_name -AutomaticStartAction Nothing
-	[IO.File]::WriteAllText($part, ((@([string]$copy[0].Generation + ' ' + $node_name) + @(vm_disks)) -join "`r`n"))
+	[IO.File]::WriteAllText($part, (vm_import_text $copy[0]))
 	[IO.File]::Move($part, (vm_import_record))
 }
 
-# Hyper-V pauses the VMs on a volume that has less than 200 MiB free.
-function disk_check_room($missing) {
-	$sources = @($missing | ForEach-Object -Process { $_.Source } | Where-Object -FilterScript { disk_is_path $_ })
-	$exported = $vm_export.TrimEnd('\') + '\Virtual Hard Disks'
-	if ((disk_import_due) -and [IO.Directory]::Exists($exported)) {
-		$sources += [IO.Directory]::GetFiles($exported)
-	}
-	$needed = [long]256MB
-	foreach ($source in $sources) {
-		$stream = [IO.File]::Open($source, 'Open', 'Read', 'ReadWrite')
-		$needed += $stream.Length
-		$stream.Dispose()
-	}
-	if ($needed -gt (disk_free_bytes)) {
-		fail 'no-room' $vm_name (mebibytes $needed) $lun_name (mebibytes (disk_free_bytes))
-	}
+# The bytes of these files and exports.
+function disk_bytes($sources) {
+	file_bytes @($sources | ForEach-Object -Process { if ($_ -eq $vm_export) { files_below $_ } else { $_ } })
 }
 
 function Apply {
 	vm_name_is_free
 	disk_check_attached
 	$missing = @(disk_missing)
-	foreach ($source in @($missing | ForEach-Object -Process { $_.Source })) {
-		if (-not (disk_is_path $source)) {
-			continue
-		}
+	$sources = @(disk_sources)
+	foreach ($source in @($sources -ne $vm_export)) {
 		if (-not [IO.File]::Exists($source)) {
 			fail 'no-image' $source
 		}
@@ -227,30 +191,34 @@ function Apply {
 			disk_test $source
 		}
 	}
-	disk_check_room $missing
+	room_require (disk_bytes $sources) (vm_root) $lun_name
 	$null = [IO.Directory]::CreateDirectory((vm_folder))
 	if (disk_import_due) {
 		disk_import
 	}
 	foreach ($file in $missing) {
 		if (disk_is_path $file.Source) {
-			disk_copy $file.Source $file.Path
+			file_copy $file.Source $file.Path
 		} else {
 			$null = New-VHD -Path $file.Path -SizeBytes (disk_size $file.Source) -Dynamic
 		}
 	}
+	foreach ($source in $sources) {
+		upload_drop $source
+	}
 }
 
 function Undo {
-	if (@(named $vm_name @(Get-VM) | Where-Object -FilterScript { [string]$_.State -ne 'Off' }).Count -gt 0) {
+	if (@(named $vm_name @(Get-VM) | Where-Object -FilterScript { guest_is_active $_ }).Count -gt 0) {
 		fail 'runs' $vm_name
 	}
 	$paths = @(disk_files | ForEach-Object -Process { $_.Path })
+	$paths += @(files_below (vm_folder) | Where-Object -FilterScript { iso_is_inserted $_ })
 	if ([IO.File]::Exists((vm_import_record))) {
 		[IO.Directory]::Delete((vm_folder) + '\Virtual Hard Disks', $true)
 		$paths += vm_import_record
 	}
-	foreach ($path in $paths) {
+	foreach ($path in @($paths | Where-Object -FilterScript { [IO.File]::Exists($_) })) {
 		[IO.File]::Delete($path)
 	}
 }

@@ -5,12 +5,13 @@ function define_base {
 	if ([IO.File]::Exists((vm_import_record))) {
 		return [IO.File]::ReadAllLines((vm_import_record))
 	}
-	$stem = (vm_folder) + '\' + $vm_name
-	if ([IO.File]::Exists($stem + '.vhdx')) {
-		return @(@('2', '1')[[int]($vm_firmware -eq 'bios')], ($stem + '.vhdx'))
+	$vhdx = vm_disk_path ($vm_name + '.vhdx')
+	$vhd = vm_disk_path ($vm_name + '.vhd')
+	if ([IO.File]::Exists($vhdx)) {
+		return @(@('2', '1')[[int]($vm_firmware -eq 'bios')], $vhdx)
 	}
-	if ([IO.File]::Exists($stem + '.vhd')) {
-		return @('1', ($stem + '.vhd'))
+	if ([IO.File]::Exists($vhd)) {
+		return @('1', $vhd)
 	}
 }
 
@@ -35,7 +36,7 @@ function define_unlike {
 # A VM's generation cannot be changed.
 function define_other_generation($vm) {
 	if ($vm.Generation -eq 1) {
-		return ($vm_firmware -eq 'uefi') -or ($vm_secure_boot -ne '')
+		return ($vm_firmware -eq 'uefi') -or ($vm_secure_boot -ne '') -or ($vm_tpm -eq 'yes')
 	}
 	return $vm_firmware -eq 'bios'
 }
@@ -53,9 +54,19 @@ function define_secure_boot {
 		Where-Object -FilterScript { $define_templates[$_] -eq [string]$firmware.SecureBootTemplate })
 }
 
+function define_tpm_differs($vm) { ($vm_tpm -ne '') -and (($vm_tpm -eq 'yes') -ne (guest_has_tpm $vm)) }
+
+# The certificates of the VM's TPM that vm/tpm-keys does not know of yet.
+function define_new_keys($vm) {
+	if ($vm_tpm -eq 'yes') {
+		guest_tpm_certificates $vm | ForEach-Object -Process { $_.Thumbprint } |
+			Where-Object -FilterScript { @(order_get ('tpm-' + $vm_name)) -notcontains $_ }
+	}
+}
+
 # Whether a setting differs that can only be changed while the VM is off.
 function define_differs_cold($vm) {
-	return ([long]$vm.MemoryStartup -ne [long]$vm_memory) -or
+	return ([long]$vm.MemoryStartup -ne [long]$vm_memory) -or (define_tpm_differs $vm) -or
 		(@('', [string]$vm.ProcessorCount) -notcontains $vm_processors) -or
 		(@(Get-VMNetworkAdapter -VMName $vm_name).Count -lt @(vm_switches).Count) -or
 		(($vm_secure_boot -ne '') -and ((define_secure_boot) -ne $vm_secure_boot))
@@ -95,7 +106,7 @@ function define_dvd_differs {
 	if (vm_installs) {
 		return $images -notcontains (vm_iso)
 	}
-	return ($images.Count -gt 0) -and (vm_path_starts $images[0] ((vm_folder) + '\'))
+	return ($images.Count -gt 0) -and (path_is_below $images[0] (vm_folder)) -and -not (iso_is_inserted $images[0])
 }
 
 function Check {
@@ -126,6 +137,7 @@ function Check {
 		todo 'starts-itself' $vm_name $node_name
 	}
 	if ((define_other_generation $found[0]) -or (define_differs_cold $found[0]) -or (define_dvd_differs) -or
+		(define_new_keys $found[0]) -or
 		(@(define_stray_nics).Count + @(define_stray_vlans).Count + @(define_loose_disks).Count -gt 0)) {
 		todo 'differs' $vm_name
 	}
@@ -163,6 +175,18 @@ function define_set_secure_boot {
 	& $set @words
 }
 
+# A new key protector would lose the content of a TPM that was only disabled. A VM without one reports four bytes.
+function define_set_tpm($vm) {
+	if ($vm_tpm -ne 'yes') {
+		& (Get-Command -Name 'Disable-VMTPM') -VM $vm
+		return
+	}
+	if ((& (Get-Command -Name 'Get-VMKeyProtector') -VM $vm).Length -le 4) {
+		& (Get-Command -Name 'Set-VMKeyProtector') -VM $vm -NewLocalKeyProtector
+	}
+	& (Get-Command -Name 'Enable-VMTPM') -VM $vm
+}
+
 # A dynamic MAC address changes in a failover, after which some guests have no network. It is all zeros until the
 # NIC's first start, so no guest has seen the address that is replaced here.
 function define_set_macs {
@@ -184,7 +208,7 @@ function define_set_vlans {
 	}
 }
 
-function define_set_cold {
+function define_set_cold($vm) {
 	Set-VM -Name $vm_name -MemoryStartupBytes $vm_memory -AutomaticStopAction Save
 	if ($vm_processors -ne '') {
 		Set-VMProcessor -VMName $vm_name -Count $vm_processors
@@ -194,6 +218,9 @@ function define_set_cold {
 	}
 	if (($vm_secure_boot -ne '') -and ((define_secure_boot) -ne $vm_secure_boot)) {
 		define_set_secure_boot
+	}
+	if (define_tpm_differs $vm) {
+		define_set_tpm $vm
 	}
 	$switches = @(vm_switches)
 	for ($i = @(Get-VMNetworkAdapter -VMName $vm_name).Count; $i -lt $switches.Count; $i++) {
@@ -219,6 +246,9 @@ function define_set_dvd {
 
 # Where the VM starts is decided by the cluster.
 function Apply {
+	if (($vm_tpm -eq 'yes') -and -not (have 'Get-VMSecurity')) {
+		fail 'no-tpm' $vm_name $node_name
+	}
 	vm_name_is_free
 	if (@(define_vm).Count -eq 0) {
 		define_create
@@ -228,7 +258,7 @@ function Apply {
 		fail 'generation' $vm_name $vm.Generation
 	}
 	if ([string]$vm.State -eq 'Off') {
-		define_set_cold
+		define_set_cold $vm
 	} elseif (define_differs_cold $vm) {
 		fail 'runs' $vm_name
 	}
@@ -243,6 +273,9 @@ function Apply {
 	if (define_dvd_differs) {
 		define_set_dvd
 	}
+	foreach ($thumbprint in @(define_new_keys $vm)) {
+		order_add ('tpm-' + $vm_name) @($thumbprint)
+	}
 }
 
 # Its disk stays.
@@ -252,8 +285,9 @@ function Undo {
 		return
 	}
 	vm_name_is_free
-	if ([string]$found[0].State -ne 'Off') {
+	if (guest_is_active $found[0]) {
 		fail 'runs' $vm_name
 	}
 	Remove-VM -Name $vm_name -Force
+	order_drop ('tpm-' + $vm_name)
 }

@@ -40,6 +40,9 @@ function Check {
 	if (@(role_group).Count -eq 0) {
 		todo 'no-role' $vm_name
 	}
+	if ($task_undo -eq 'yes') {
+		return
+	}
 	if ([int]@(role_group)[0].Priority -ne (role_priority)) {
 		todo 'differs' $vm_name 'Priority' @(role_group)[0].Priority (role_priority)
 	}
@@ -47,7 +50,7 @@ function Check {
 	if ($action -ne $role_actions[$vm_offline_action]) {
 		todo 'differs' $vm_name 'OfflineAction' $action $role_actions[$vm_offline_action]
 	}
-	if (-not (by_hand) -and ($task_undo -ne 'yes')) {
+	if (-not (by_hand)) {
 		role_wishes
 	}
 }
@@ -69,9 +72,11 @@ function Undo {
 	$group = @(role_group)
 	if ($group.Count -gt 0) {
 		if ([string]$group[0].State -eq 'Online') {
-			$null = Stop-ClusterGroup -Name $vm_name
+			role_shut_down $group[0]
 		}
 		Remove-ClusterGroup -Name $vm_name -RemoveResources -Force
-		order_drop ('prefer-' + $vm_name)
+		foreach ($mark in 'prefer-', 'stopped-', 'moving-') {
+			order_drop ($mark + $vm_name)
+		}
 	}
 }

@@ -78,7 +78,7 @@ function Apply {
 }
 
 function Undo {
-	if (@(named $vm_name @(Get-ClusterGroup)).Count -gt 0) {
-		$null = Stop-ClusterGroup -Name $vm_name
+	foreach ($role in @(named $vm_name @(Get-ClusterGroup))) {
+		role_shut_down $role
 	}
 }

@@ -58,8 +58,33 @@ function status_needs($name, $vm, $all, $volumes) {
 	}
 }
 
+# CPUUsage is a percentage of the whole node.
+function status_usage($name, $vm, $processors) {
+	$percent = [Math]::Min(100, [int]($vm.CPUUsage * $processors / [Math]::Max(1, [int]$vm.ProcessorCount)))
+	row 'usage' $name ([long]$vm.Uptime.TotalMilliseconds) $vm.ProcessorCount '-' $percent
+	foreach ($address in @(guest_addresses $vm)) {
+		row 'ip' $name $address
+		return
+	}
+}
+
+function status_processors { [int](Get-CimInstance -ClassName Win32_ComputerSystem).NumberOfLogicalProcessors }
+
+# Windows' own counters leave the guests out. A slow or broken counter must not hold the status up.
+function status_load($read) {
+	$system = Get-CimInstance -ClassName Win32_OperatingSystem
+	$processors = status_processors
+	try {
+		$busy = [long](named '_Total' @(read_end $read 2)).PercentTotalRunTime * $processors
+	} catch {
+		$busy = '-'
+	}
+	row 'load' $busy $processors ([long]($system.LocalDateTime - $system.LastBootUpTime).TotalSeconds)
+}
+
 function status_guests($guests, $all, $volumes) {
 	$roles = status_roles_by_id $all
+	$processors = status_processors
 	foreach ($vm in $guests) {
 		$name = $roles[[string]$vm.Id]
 		if ($name) {
@@ -71,6 +96,10 @@ function status_guests($guests, $all, $volumes) {
 			$state, $reason = status_guest_state $vm
 			$shared = $vm.IsClustered -or (@(guest_files $vm) -like '?:\ClusterStorage\*')
 			row 'guest' $name $state (mebibytes $vm.MemoryAssigned) @('no', 'yes')[[int]$shared] $reason
+			status_usage $name $vm $processors
+		}
+		foreach ($job in @(if ($vm.OperationalStatus -match 'StorageMigration') { storage_moves $vm })) {
+			row 'job' $name 'move' $job.PercentComplete
 		}
 	}
 	foreach ($what in @(node_has)) {
@@ -309,12 +338,16 @@ function status_dropped {
 
 function Check {
 	$guests = read_begin { Get-VM }
+	$load = read_begin {
+		Get-CimInstance -ClassName Win32_PerfFormattedData_HvStats_HyperVHypervisorLogicalProcessor
+	}
 	if (@('none', 'fetched') -notcontains (update_state)) {
 		row 'local' 'update' $node_name
 	}
 	if (-not (node_is_member)) {
 		status_hypervisor $guests @() @()
 		status_host @()
+		status_load $load
 		row 'cluster' @('down', 'inquorate')[[int](cluster_runs)] 0 0 0
 		return
 	}
@@ -337,5 +370,6 @@ function Check {
 	if ($halted.Count -gt 0) {
 		row 'trouble' 'halted'
 	}
+	status_load $load
 	status_quorum $members
 }

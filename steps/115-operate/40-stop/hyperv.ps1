@@ -1,6 +1,9 @@
 function Check {
 	role_owner_tell $action_resource
 	if (-not (stopped_on_purpose (vm_role $action_resource))) {
+		if (($action_option -eq 'force') -and (role_is_active (vm_role $action_resource))) {
+			$null = action_guest
+		}
 		whatif_tell
 		todo 'running' $vm_name
 	}
@@ -10,7 +13,11 @@ function Check {
 function Apply {
 	order_drop ('stopped-' + $action_resource)
 	order_add ('stopped-' + $action_resource) @([DateTime]::Now.ToString('s').Substring(0, 16).Replace('T', ' '))
-	if (guests_stop @(role_stop_order $action_resource) '') {
+	storage_move_cancel (vm_role $action_resource)
+	if ($action_option -eq 'force') {
+		role_guest $action_resource | Where-Object -FilterScript { guest_is_active $_ } |
+			ForEach-Object -Process { Stop-VM -VM $_ -TurnOff -Force }
+	} elseif (guests_stop @(role_stop_order $action_resource) '') {
 		order_drop ('stopped-' + $action_resource)
 		fail 'not-saved' $vm_name $node_name
 	}

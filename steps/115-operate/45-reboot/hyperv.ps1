@@ -21,6 +21,7 @@ function Check {
 # Saving the VM would be no boot. A forced shutdown also ends a locked Windows in order.
 function Apply {
 	$vm = reboot_guest
+	storage_move_cancel (vm_role $action_resource)
 	if (guests_order @(@{ VM = $vm; How = 'forced' }) 600) {
 		warn 'turned-off' $vm_name
 		Stop-VM -VM $vm -TurnOff -Force

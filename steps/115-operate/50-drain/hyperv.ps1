@@ -20,6 +20,9 @@ function Apply {
 	if ($state -eq 'Up') {
 		$null = Suspend-ClusterNode -Name $action_node
 	}
+	foreach ($role in @(drain_roles)) {
+		storage_move_cancel $role
+	}
 	moves_carry_out
 	foreach ($role in @(drain_roles | Where-Object -FilterScript { role_is_active $_ })) {
 		fail 'still-runs' $action_node $role.Name

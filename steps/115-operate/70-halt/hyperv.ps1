@@ -86,6 +86,9 @@ function Apply {
 	$member = node_is_member
 	if ($member) {
 		halt_mark
+		foreach ($role in @(vm_roles | Where-Object -FilterScript { role_is_here $_ })) {
+			$null = holds { storage_move_cancel $role }
+		}
 		$own = @(halt_own | ForEach-Object -Process { $_.Name })
 		$orders += @($own | ForEach-Object -Process { role_stop_order $_ })
 	}

@@ -46,6 +46,13 @@ function Apply {
 	}
 }
 
+function storage_is_used($volume, $role) {
+	foreach ($resource in @(role_resources $role.Name 'Virtual Machine Configuration')) {
+		named 'DependsOnSharedVolumes' @(Get-ClusterParameter -InputObject $resource) |
+			Where-Object -FilterScript { [string]$_.Value -match $volume.Id }
+	}
+}
+
 # A volume belongs to no role, so any VM may use it, unless the cluster file puts that VM on another LUN.
 function storage_unshare {
 	$elsewhere = @(rows $vms | Where-Object -FilterScript { $_[2] -ne $lun_name } |
@@ -54,6 +61,9 @@ function storage_unshare {
 		foreach ($role in @(Get-ClusterGroup)) {
 			if (([string]$role.GroupType -eq 'VirtualMachine') -and ($elsewhere -notcontains $role.Name)) {
 				fail 'maybe-needed' $lun_name $role.Name
+			}
+			if (storage_is_used $volume $role) {
+				fail 'needed' $role.Name
 			}
 		}
 		$null = Remove-ClusterSharedVolume -Name $volume.Name

@@ -49,3 +49,33 @@ refusal '100-vm/10-disk' {
 	function vm_on_lun { $true }
 	disk_check_attached
 }
+
+$lun_name = 'new'
+$lun_csv = 'no'
+$lun_fsuuid = 'guid'
+
+refusal '100-vm/08-move' {
+	function cluster_disk { @{ OwnerGroup = @{ Name = 'eight'; GroupType = 'VirtualMachine' } } }
+	move_new_disk
+}
+
+refusal '100-vm/08-move' {
+	function cluster_vm { 'seven' }
+	function storage_moves { 'a job' }
+	Apply
+}
+
+refusal '100-vm/20-define' {
+	$vm_tpm = 'yes'
+	function have { $false }
+	Apply
+}
+
+refusal '90-cluster/50-storage' {
+	$vms = "seven`t512`tother"
+	function storage_volume { @{ Id = 'a1' } }
+	function Get-ClusterGroup { @{ Name = 'seven'; GroupType = 'VirtualMachine' } }
+	function role_resources { 'configuration' }
+	function Get-ClusterParameter { @{ Name = 'DependsOnSharedVolumes'; Value = 'b2', 'A1' } }
+	Undo
+}
