@@ -173,7 +173,8 @@ disk_choose()
 	used=$(grep -sHEio '([0-9a-f]{2}:){5}[0-9a-f]{2}' /etc/bascule/vm/*.xml "$hypervisor_path"*/*/hardware |
 		grep -vF "$folder/" | cut -d: -f2-)
 	disk_choice=$(printf %s "$1" | disk_python choose.py "os=${vm_os:-}" "bus=${vm_bus:-}" "iso=$iso" \
-		"firmware=${vm_firmware:-}" "secure_boot=${vm_secure_boot:-}" "used=$used") || disk_refuse "$disk_choice"
+		"firmware=${vm_firmware:-}" "secure_boot=${vm_secure_boot:-}" "used=$used") ||
+		disk_refuse "$disk_choice"
 }
 
 disk_export()
@@ -229,7 +230,7 @@ disk_hardware()
 disk_seed_measure()
 {
 	[ -r "$source" ] || disk_elsewhere "$source" || return
-	[ -f "$source" ] && head -n 1 "$source" | grep -Eqi '^(#cloud-|#!|#include|## *template:|Content-Type:|MIME-)' ||
+	head -n 1 "$source" | grep -Eqi '^(#cloud-|#!|#include|## *template:|Content-Type:|MIME-)' ||
 		fail no-user-data "$source" || return
 	[ -n "$vm_network" ] || [ -z "$vm_address" ] || warn dhcp "$vm_name" "$vm_address"
 	bytes=$(($(wc -c <"$source") + 1048576))
@@ -257,8 +258,8 @@ disk_seed()
 	hardware_identity "$folder/$disk_dom.xml"
 	disk_copy=$(mktemp -d) || return
 	printf 'instance-id: %s\nlocal-hostname: "%s"\n' "$hw_uuid" "$disk_dom" >"$disk_copy/meta-data" &&
-		disk_seed_network >"$disk_copy/network-config" &&
-		(umask 077 && run cloud-localds -N "$disk_copy/network-config" "$file.part" "$source" "$disk_copy/meta-data")
+		disk_seed_network >"$disk_copy/network" &&
+		(umask 077 && run cloud-localds -N "$disk_copy/network" "$file.part" "$source" "$disk_copy/meta-data")
 	set -- $?
 	rm -rf "$disk_copy"
 	return "$1"
@@ -309,7 +310,8 @@ disk_each()
 	while IFS=$bascule_tab read -r source own format disk_label; do
 		file=$folder/$own
 		[ -n "$own" ] || continue
-		[ ! -s "$file" ] || [ -e "$taken.new" ] || { [ -e "$disk_importing" ] && [ "${own##*.}" = img ]; } || continue
+		[ ! -s "$file" ] || [ -e "$taken.new" ] || { [ -e "$disk_importing" ] && [ "${own##*.}" = img ]; } ||
+			continue
 		"$1" </dev/null || return
 	done <<-EOF
 	$parts
@@ -374,6 +376,8 @@ disk_measure()
 		[ "$vm_disk" -ge "$bytes" ] || fail too-small "$bytes" "$vm_name" "$vm_disk" || return
 		bytes=$vm_disk
 	fi
+	# With direct I/O, QEMU may refuse a disk that ends inside a block of 4 KiB, as a VHD often does.
+	bytes=$(((bytes + 4095) / 4096 * 4096))
 	disk_all=$((disk_all + bytes))
 }
 
@@ -435,8 +439,8 @@ disk_is_new()
 # disk_sources FUNCTION: calls it with each source in the cluster file, and the file that is made of it.
 disk_sources()
 {
-	"$1" "$vm_image${vm_export:-}" "$image"
-	"$1" "$vm_install" "$folder/disk.iso"
+	"$1" "${vm_image:-}${vm_export:-}" "$image"
+	"$1" "${vm_install:-}" "$folder/disk.iso"
 	"$1" "${vm_cloud_init:-}" "$folder/disk.seed"
 	while IFS=$bascule_tab read -r own source; do
 		"$1" "$source" "$folder/disk.$own.raw"
@@ -491,7 +495,8 @@ disk_tool()
 			disk_code:*) disk_code=${line#*:} ;;
 			'('*/100%')')
 				line=${line#(}
-				[ "$disk_last" = "${line%%.*}" ] || progress $((bytes * ${line%%.*} / 100)) "$bytes" bytes
+				[ "$disk_last" = "${line%%.*}" ] ||
+					progress $((bytes * ${line%%.*} / 100)) "$bytes" bytes
 				disk_last=${line%%.*}
 				;;
 			?*) printf '%s\n' "$line" ;;

@@ -14,7 +14,8 @@ define_hardware()
 	hardware_identity "$file"
 	define_had_tpm=$hw_tpm
 	define_had_secure_boot=$hw_secure_boot
-	define_serial=pty
+	define_older=no
+	define_sleep=$bascule_newline'<pm><suspend-to-mem enabled="no"/><suspend-to-disk enabled="no"/></pm>'
 	hw_os=${vm_os:-$hw_os}
 	hw_bus=${vm_bus:-$hw_bus}
 	hw_tpm=${vm_tpm:-$hw_tpm}
@@ -128,7 +129,7 @@ define_system()
 	[ "$hw_os" = windows ] || return 0
 	define_cpu="${define_cpu%</cpu>}<topology sockets=\"1\" cores=\"$hw_processors\" threads=\"1\"/></cpu>"
 	define_clock='<clock offset="localtime"><timer name="rtc" tickpolicy="catchup"/>'
-	if [ $define_type = kvm ]; then
+	if [ "$define_type" = kvm ]; then
 		define_features=$define_features'<hyperv><relaxed state="on"/><vapic state="on"/>'
 		define_features=$define_features'<spinlocks state="on" retries="8191"/></hyperv>'
 		define_clock=$define_clock'<timer name="hypervclock" present="yes"/>'
@@ -225,7 +226,8 @@ define_ports()
 {
 	local log="/var/log/libvirt/qemu/$define_title-console.log"
 	define_devices="<serial type=\"pty\"><log file=\"$log\" append=\"on\"/></serial>"
-	[ $define_serial = pty ] || define_devices="<serial type=\"file\"><source path=\"$log\"/></serial>"
+	[ "$define_older" = no ] ||
+		define_devices="<serial type=\"file\"><source path=\"$log\"/></serial>"
 	define_metadata=
 	[ "$hw_tpm" = yes ] || return 0
 	define_metadata=$bascule_newline'<metadata><bascule:tpm xmlns:bascule="urn:bascule:tpm"/></metadata>'
@@ -266,8 +268,7 @@ define_text()
 	$define_clock
 	<on_poweroff>destroy</on_poweroff>
 	<on_reboot>restart</on_reboot>
-	<on_crash>destroy</on_crash>
-	<pm><suspend-to-mem enabled="no"/><suspend-to-disk enabled="no"/></pm>
+	<on_crash>destroy</on_crash>$define_sleep
 	<devices>
 	<emulator>/usr/bin/qemu-system-x86_64</emulator>
 	$(define_disks)
@@ -316,6 +317,20 @@ define_valid() { ! have virt-xml-validate || virt-xml-validate "$1" domain; }
 
 define_autostart() { [ -e "/etc/libvirt/qemu/autostart/$define_dom.xml" ]; }
 
+# TEXT: a VM of an earlier version does not differ just because its serial port has no keyboard, or because it may
+# sleep. Both change with its next edit, or with the key os.
+define_allow_older()
+{
+	[ -z "${vm_os:-}" ] || return 0
+	case $1 in
+	*'<serial type="file">'*) define_older=yes ;;
+	esac
+	case $1 in
+	*'<pm>'*) ;;
+	*) define_sleep= ;;
+	esac
+}
+
 # A definition that would not start fails here, before the next step gives it to the nodes.
 check()
 {
@@ -327,10 +342,7 @@ check()
 	[ "$task_undo" != yes ] || return 0
 	define_hardware && define_possible || return
 	define_said=$(cat "$file")
-	# An older VM's serial port has no keyboard. It gets one with its next change, or with the key os.
-	case $define_said in
-	*'<serial type="file">'*) [ -n "${vm_os:-}" ] || define_serial='file' ;;
-	esac
+	define_allow_older "$define_said"
 	if [ "$define_said" != "$(define_text)" ]; then
 		! define_unedited || todo differs "$vm_name" || return
 		define_said=$(define_edited ties) || define_refused $? "$file" "$define_said" || return

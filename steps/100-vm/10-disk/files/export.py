@@ -261,8 +261,7 @@ def ovf_items(root: Element) -> list[Element]:
     """The devices of the default configuration."""
     options = root.findall("DeploymentOptionSection/Configuration")
     chosen = next((n.get("id", "") for n in sorted(options, key=lambda n: n.get("default") != "true")), "")
-    section = root.find(".//ResourceType/../..")
-    return [item for item in ([] if section is None else section)
+    return [item for section in root.findall(".//ResourceType/../..")[:1] for item in section
             if text(item, "ResourceType") and item.get("bound", "normal") == "normal"
             and (not chosen or chosen in item.get("configuration", chosen).split())]
 
@@ -274,8 +273,9 @@ def ovf_disk(files: Files, ovf: Member, root: Element, item: Element) -> Member 
     if disk.get("parentRef"):
         raise Refusal("checkpoints", reference)
     if not disk.get("fileRef"):
-        defaults = {"${%s}" % n.get("key"): n.get("value") for n in root.iter("Property")}
-        capacity = defaults.get(disk.get("capacity", "")) or disk.get("capacity", "")
+        defaults = {"${%s}" % n.get("key"): n.get("value", "") for n in root.iter("Property")}
+        capacity = disk.get("capacity", "")
+        capacity = defaults.get(capacity, capacity)
         unit = re.fullmatch(r"byte(?: *\* *2\^(\d\d?))?", disk.get("capacityAllocationUnits", "byte"))
         if not unit or not re.fullmatch(r"[1-9][0-9]*", capacity):
             raise Refusal("invalid", reference or ovf.name)
@@ -404,7 +404,7 @@ def read_vmx(files: Files, vmx: Member) -> Machine:
             member = files.member(keys.get(device + ".filename") or device)
             machine.disks.append((member, "sas" if model == "lsisas1068" else model))
         elif re.fullmatch(r"ethernet\d+", device):
-            machine.macs.append(keys.get(device + ".address") or keys.get(device + ".generatedaddress", ""))
+            machine.macs.append(keys.get(device + ".address", "") or keys.get(device + ".generatedaddress", ""))
         elif re.fullmatch(VMX_DROPPED, device):
             machine.dropped.append(device)
     return machine

@@ -61,7 +61,8 @@ begin()
 	systemctl --quiet is-active "$unit" ||
 		systemd-run --quiet --collect --unit="$unit" --description="Copy the TPM state of $domain to its LUN" \
 			-p DefaultDependencies=no -p Restart=always -p RestartSec=1 -p StartLimitIntervalSec=0 \
-			-p TimeoutStopSec=10 -p "ExecStopPost=$0 copy $domain \"$folder\"" "$0" watch "$domain" "$folder"
+			-p TimeoutStopSec=10 -p "ExecStopPost=$0 copy $domain \"$folder\"" \
+			"$0" watch "$domain" "$folder"
 }
 
 # The state holds the guest's keys, so it stays on this node only if the LUN does not have it.
