@@ -544,6 +544,7 @@ libwizard_a_SOURCES = \
 	wizard/cockpitoffers.c \
 	wizard/cockpitpriv.h \
 	wizard/cockpitrows.c \
+	wizard/demo.c wizard/demo.h \
 	wizard/drills.c wizard/drills.h \
 	wizard/examplecopy.c \
 	wizard/examplepath.c \
@@ -593,6 +594,7 @@ libscreens_a_SOURCES = \
 	screens/cockpittable.c \
 	screens/comparescreen.c \
 	screens/consolescreen.c \
+	screens/demoscreen.c \
 	screens/dialogs.c \
 	screens/drillpick.c \
 	screens/drillscreen.c \

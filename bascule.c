@@ -121,8 +121,43 @@ plain_wanted(const struct options *o)
 }
 
 static int
+sequel_adopt(const struct wizard_setup *setup)
+{
+	static char verb[] = "adopt", options_end[] = "--";
+	CLEANUP(freep) char *world = xasprintf("--world=%s", world_id(setup->world));
+	CLEANUP(freep) char *platform =
+		xasprintf("--platform=%s", option_platforms[setup->sequel->platform]);
+	char *argv[sizeof setup->sequel->nodes] = { verb, world, platform, options_end };
+	int argc = 4;
+
+	for (char *rest = setup->sequel->nodes, *node; (node = strsep(&rest, " ,"));)
+		if (*node)
+			argv[argc++] = node;
+	return verb_run(verb_find(verb), &services, argc, argv);
+}
+
+/* The course on Hyper-V is the one that needs no machines. */
+static int
+sequel_exercise(const struct wizard_setup *setup, const struct options *o)
+{
+	struct exercise_setup course = {
+		.sv = &services,
+		.term = setup->term,
+		.venue = exercise_venue(o),
+		.sandbox = setup->sequel->command == SEQUEL_SANDBOX,
+	};
+
+	if (setup->sequel->platform == PLATFORM_HYPERV) {
+		course.venue.world = WORLD_SIMULATED;
+		course.venue.machines = PLACE_MODEL;
+	}
+	return plain_wanted(o) ? exercise_linear(&course) : exercise_main(&course);
+}
+
+static int
 wizard_run_front(const struct options *o)
 {
+	struct sequel sequel = { 0 };
 	struct wizard_setup setup = {
 		.sv = &services,
 		.term = { .color = (enum theme_color)o->color, .ascii = o->ascii, .mouse = o->mouse },
@@ -132,11 +167,16 @@ wizard_run_front(const struct options *o)
 		.world_given = o->world != WORLD_REAL,
 		.faults = o->faults,
 		.speed = o->speed >= 0 ? (unsigned)o->speed : o->shot ? 0 : WIZARD_SPEED,
+		.sequel = &sequel,
 		.simulate = o->demo,
 		.cockpit = o->watch,
 		.shot = o->shot,
 	};
-	return plain_wanted(o) ? linear_main(&setup) : wizard_main(&setup);
+	int code = plain_wanted(o) ? linear_main(&setup) : wizard_main(&setup);
+
+	if (!sequel.command || o->shot)
+		return code;
+	return sequel.command == SEQUEL_ADOPT ? sequel_adopt(&setup) : sequel_exercise(&setup, o);
 }
 
 /* `status --watch` is the cockpit for a person at a terminal. Other options keep the lines. */

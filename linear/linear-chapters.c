@@ -330,10 +330,11 @@ chapters_answer(struct linear *l, const char *text)
 	}
 }
 
+const struct page linear_chapters = { chapters_show, chapters_answer };
+
 void
 linear_open(struct linear *l, const char *path, enum world world)
 {
-	static const struct page chapters_page = { chapters_show, chapters_answer };
 	struct err err = { 0 };
 	bool again = l->w.view && !strcmp(l->w.ws.path, path);
 	l->file.wrong = false;
@@ -353,7 +354,7 @@ linear_open(struct linear *l, const char *path, enum world world)
 		return;
 	}
 	recents_add(path, world);
-	l->stack[l->depth++] = chapters_page;
+	l->stack[l->depth++] = linear_chapters;
 	if (!again && wizard_opens_in_cockpit(&l->w))
 		linear_cockpit(l);
 	else

@@ -341,11 +341,11 @@ exercise_typed_name(const struct exercise_session *t, const char *name)
 }
 
 static void
-list_go(struct exercise_session *t)
+list_go(struct exercise_session *t, bool sandbox)
 {
 	CLEANUP(freep) char *line = NULL;
 	size_t size = 0;
-	bool more = true;
+	bool more = !sandbox || sandbox_go(t, &line, &size);
 	while (more) {
 		struct err err = { 0 };
 		list_say(t);
@@ -373,7 +373,7 @@ exercise_linear(const struct exercise_setup *setup)
 	struct exercise_session t = { 0 };
 	int code = exercise_session_begin(&t, setup);
 	if (!code)
-		list_go(&t);
+		list_go(&t, setup->sandbox && exercise_has_sandbox(&t));
 	exercise_session_end(&t);
 	return code;
 }

@@ -8,7 +8,6 @@
 #include <string.h>
 #include <unistd.h>
 #include "base/nls.h"
-#include "base/paths.h"
 #include "base/text.h"
 #include "engine/view/advice.h"
 #include "linear/linear-cockpit.h"
@@ -316,11 +315,10 @@ static void
 linear_begin(struct linear *l)
 {
 	const struct wizard_setup *setup = &l->w.setup;
-	CLEANUP(freep) char *tutorial = paths_data("etc/tutorial.ini");
 	if (!setup->cockpit)
 		l->stack[l->depth++] = linear_welcome;
 	if (setup->simulate)
-		linear_open(l, tutorial, WORLD_SIMULATED);
+		linear_demo(l);
 	else if (setup->file)
 		linear_open(l, setup->file, setup->world);
 	else

@@ -114,7 +114,7 @@ void linear_guide(void);
 
 /* ---- the pages ---- */
 
-extern const struct page linear_welcome, linear_drills, linear_journal, linear_new;
+extern const struct page linear_welcome, linear_drills, linear_journal, linear_new, linear_chapters;
 /* Asks for which machines the file is meant, and opens it. */
 void linear_world(struct linear *l, const char *path);
 /* The settings of a cluster file, with its mistakes. */
@@ -129,6 +129,8 @@ void linear_file_close(struct linear *l);
 bool linear_file_keeps(struct linear *l, const char *text);
 void linear_mistake(void *linear, int line, const struct err *err); /* sets file.wrong */
 void linear_open(struct linear *l, const char *path, enum world world);
+/* The menu of the demo. Piped input gets the example itself. */
+void linear_demo(struct linear *l);
 void linear_new_cluster(struct linear *l);
 /* Leaves the pages above the cockpit's. False if that is not open. */
 bool linear_cockpit_return(struct linear *l);

@@ -5,6 +5,7 @@
 #include "base/nls.h"
 #include "wizard/drills.h"
 #include "tui/dialog.h"
+#include "wizard/demo.h"
 #include "wizard/asktext.h"
 
 struct asked {
@@ -146,6 +147,8 @@ void
 question_ask(void *wizard, const struct ask *question, ask_answer_fn answer, void *ctx)
 {
 	struct wizard *w = wizard;
+	if (demo_answers(w, question, answer, ctx))
+		return;
 	vec_push(&w->asked, asked_new(w, question, answer, ctx));
 	question_show(w);
 }

@@ -69,7 +69,7 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 	struct progress p;
 	if (!ex) {
 		str_add(out, column ? "" : exercise_subject_title(s->rows.at[row + 1]));
-		*role = ROLE_TITLE;
+		*role = ROLE_ACCENT;
 		return;
 	}
 	progress_read(&s->t->tutor.book, ex, tutor_examines(&s->t->tutor), &p);

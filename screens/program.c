@@ -4,7 +4,6 @@
 #include <string.h>
 #include "base/nls.h"
 #include "base/text.h"
-#include "base/paths.h"
 #include "base/str.h"
 #include "engine/view/advice.h"
 #include "engine/view/wording.h"
@@ -520,10 +519,9 @@ wizard_begin(void *ctx)
 {
 	struct wizard *w = ctx;
 	const struct wizard_setup *setup = &w->setup;
-	CLEANUP(freep) char *tutorial = paths_data("etc/tutorial.ini");
 	screen_welcome(w);
 	if (setup->simulate)
-		screen_cluster(w, tutorial, WORLD_SIMULATED);
+		screen_demo(w);
 	else if (setup->file)
 		screen_cluster(w, setup->file, setup->world);
 }

@@ -17,6 +17,8 @@ int wizard_main(const struct wizard_setup *setup);
 void wizard_message(struct wizard *w, const char *title, const char *text);
 
 void screen_welcome(struct wizard *w);
+/* The menu of the demo. A key script gets the example itself, unless it has `start cockpit`. */
+void screen_demo(struct wizard *w);
 /* Opens the cluster file and shows its chapters; with mistakes in it, these. */
 void screen_cluster(struct wizard *w, const char *path, enum world world);
 /* The open cluster once more, in the cockpit, after its file has changed. */

@@ -3,8 +3,8 @@
 
 #include <string.h>
 #include "base/nls.h"
-#include "base/paths.h"
 #include "engine/journal/recent.h"
+#include "tui/dialog.h"
 #include "tui/list.h"
 
 enum { WELCOME_BOX = 76 };
@@ -13,6 +13,7 @@ struct welcome {
 	struct screen screen;
 	struct wizard *w;
 	struct recents recents;
+	size_t nchoices;
 	struct list list;
 };
 
@@ -21,12 +22,73 @@ struct choice {
 	void (*go)(struct wizard *w);
 };
 
+/* ---- uses that are commands of their own ---- */
+
 static void
-simulated_open(struct wizard *w)
+platform_ask(struct wizard *w, const char *title, dialog_fn done)
 {
-	CLEANUP(freep) char *path = paths_data("etc/tutorial.ini");
-	screen_cluster(w, path, WORLD_SIMULATED);
+	static const char *const platforms[] = { "Linux (KVM, Pacemaker)", "Hyper-V" };
+	if (w->running) {
+		app_say(w->app, ROLE_WARN, "%s", working_hint(w));
+		return;
+	}
+	dialog_open(w->app, &(struct dialog_spec){
+		.kind = DIALOG_CHOICE, .title = title, .text = _("Which platform?"),
+		.choices = platforms, .nchoices = PLATFORM__COUNT, .done = done, .ctx = w,
+	});
 }
+
+static void
+course_chosen(void *wizard, const struct dialog_answer *answer)
+{
+	struct wizard *w = wizard;
+	if (!answer->yes)
+		return;
+	w->setup.sequel->command = SEQUEL_EXERCISE;
+	w->setup.sequel->platform = (enum platform)answer->choice;
+	app_stop(w->app);
+}
+
+static void
+exercises_open(struct wizard *w)
+{
+	platform_ask(w, _("Guided exercises"), course_chosen);
+}
+
+static void
+nodes_given(void *wizard, const struct dialog_answer *answer)
+{
+	struct wizard *w = wizard;
+	if (!answer->yes || !*answer->text)
+		return;
+	w->setup.sequel->command = SEQUEL_ADOPT;
+	str_put(w->setup.sequel->nodes, sizeof w->setup.sequel->nodes, answer->text);
+	app_stop(w->app);
+}
+
+static void
+nodes_ask(void *wizard, const struct dialog_answer *answer)
+{
+	struct wizard *w = wizard;
+	if (!answer->yes)
+		return;
+	w->setup.sequel->platform = (enum platform)answer->choice;
+	dialog_open(w->app, &(struct dialog_spec){
+		.kind = DIALOG_INPUT, .title = _("Adopt an existing cluster"),
+		.text = _("Give all its nodes as [USER@]HOST, separated by spaces. The wizard closes, "
+			  "reads them over SSH, and writes a cluster file in the current directory."),
+		.label = _("Nodes"), .max_bytes = sizeof w->setup.sequel->nodes - 1,
+		.done = nodes_given, .ctx = w,
+	});
+}
+
+static void
+adopt_open(struct wizard *w)
+{
+	platform_ask(w, _("Adopt an existing cluster"), nodes_ask);
+}
+
+/* ---- the list ---- */
 
 static const struct choice choices[] = {
 	{ N_("New cluster from my machines"),
@@ -34,7 +96,7 @@ static const struct choice choices[] = {
 	  screen_new_cluster },
 	{ N_("Explore a simulated cluster"),
 	  N_("Try bascule right away, without touching any machine."),
-	  simulated_open },
+	  screen_demo },
 	{ N_("Lab: real VMs in QEMU"),
 	  N_("Build a real cluster from three fresh Debian VMs on this computer."),
 	  screen_lab },
@@ -44,38 +106,45 @@ static const struct choice choices[] = {
 	{ N_("New cluster file"),
 	  N_("Start from an example file and edit it in forms. No machine is touched."),
 	  screen_file_new },
+	{ N_("Adopt an existing cluster"),
+	  N_("Check and test a cluster that bascule did not build. Nothing is changed."),
+	  adopt_open },
+	{ N_("Guided exercises"),
+	  N_("Learn to build, run and repair a cluster. Most exercises need no machines."),
+	  exercises_open },
 };
 static const char *const worlds[WORLD__COUNT] = { N_("real machines"), N_("LAB"), N_("SIMULATED") };
 enum { NCHOICES = sizeof choices / sizeof *choices };
+enum { SCRIPT_CHOICES = 5 }; /* key scripts count their way to the recent files */
 
 static size_t
 row_count(void *ctx)
 {
 	const struct welcome *s = ctx;
-	return NCHOICES + (s->recents.list.n ? s->recents.list.n + 1 : 0);
+	return s->nchoices + (s->recents.list.n ? s->recents.list.n + 1 : 0);
 }
 
 static bool
 row_is_heading(void *ctx, size_t row)
 {
-	(void)ctx;
-	return row == NCHOICES;
+	const struct welcome *s = ctx;
+	return row == s->nchoices;
 }
 
 static void
 row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 {
 	const struct welcome *s = ctx;
-	if (row < NCHOICES) {
+	if (row < s->nchoices) {
 		str_add(out, column ? "" : _(choices[row].title));
 		return;
 	}
-	if (row == NCHOICES) {
+	if (row == s->nchoices) {
 		*role = ROLE_TITLE;
 		str_add(out, column ? "" : _("Recent files"));
 		return;
 	}
-	const struct recent *r = &s->recents.list.at[row - NCHOICES - 1];
+	const struct recent *r = &s->recents.list.at[row - s->nchoices - 1];
 	str_add(out, column ? _(worlds[r->world]) : r->path);
 	*role = column ? ROLE_DIM : ROLE_TEXT;
 }
@@ -95,10 +164,11 @@ welcome_hint(struct screen *screen)
 {
 	struct welcome *s = (struct welcome *)screen;
 	long row = list_focus(&s->list);
-	if (row >= 0 && row < NCHOICES)
+	if (row >= 0 && row < (long)s->nchoices)
 		return _(choices[row].text);
-	return row > NCHOICES ? _("Open this cluster file again, with the same machines: real, lab "
-				  "or simulated.") : NULL;
+	if (row < 0)
+		return NULL;
+	return _("Open this cluster file again, with the same machines: real, lab or simulated.");
 }
 
 static void
@@ -126,11 +196,11 @@ static void
 welcome_enter(struct welcome *s)
 {
 	long row = list_focus(&s->list);
-	if (row >= 0 && row < NCHOICES)
+	if (row >= 0 && row < (long)s->nchoices)
 		choices[row].go(s->w);
-	else if (row > NCHOICES)
-		screen_cluster(s->w, s->recents.list.at[row - NCHOICES - 1].path,
-			       s->recents.list.at[row - NCHOICES - 1].world);
+	else if (row > (long)s->nchoices)
+		screen_cluster(s->w, s->recents.list.at[row - s->nchoices - 1].path,
+			       s->recents.list.at[row - s->nchoices - 1].world);
 }
 
 static bool
@@ -194,6 +264,7 @@ screen_welcome(struct wizard *w)
 	struct welcome *s = xcalloc(1, sizeof *s);
 	s->screen.ops = &welcome_ops;
 	s->w = w;
+	s->nchoices = w->cockpit_is_home ? NCHOICES : SCRIPT_CHOICES;
 	recents_read(&s->recents);
 	list_init(&s->list, &rows, s, columns, sizeof columns / sizeof *columns);
 	/* Key scripts count their rows from the simulated cluster. */

@@ -274,7 +274,7 @@ activity_drop(struct wizard *w)
 	if (!x)
 		return;
 	if (x->runs)
-		w->running = w->stopping = false;
+		w->running = w->stopping = w->unattended = false;
 	x->drill = drill_free(x->drill);
 	x->kept = drill_journal_free(x->kept);
 	x->plan = plan_free(x->plan);
@@ -294,7 +294,7 @@ on_over(void *ctx, int code)
 	workspace_unlock(&w->ws);
 	if (x->strip.follow)
 		strip_rewind(&x->strip);
-	w->running = w->stopping = false;
+	w->running = w->stopping = w->unattended = false;
 	pings_pause(w, false);
 	if (w->ws.world == WORLD_SIMULATED)
 		loop_clock_virtual(w->loop, w->setup.speed);

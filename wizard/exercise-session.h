@@ -14,6 +14,7 @@ struct exercise_setup {
 	struct venue venue;
 	const char *from; /* a folder with more exercises; NULL = none */
 	bool exam_only;	  /* started as an exam: training stays closed when the time is up */
+	bool sandbox;     /* --linear begins there */
 	const char *shot; /* a script of keys instead of a terminal; NULL = none */
 };
 

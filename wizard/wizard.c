@@ -108,7 +108,7 @@ wizard_run_drop(struct wizard *w)
 	w->run = run_free(w->run);
 	w->lines = lines_free(w->lines);
 	w->run_plan = plan_free(w->run_plan);
-	w->running = w->stopping = false;
+	w->running = w->stopping = w->unattended = false;
 }
 
 void
@@ -368,7 +368,7 @@ static void
 run_over(void *ctx, int code)
 {
 	struct wizard *w = ctx;
-	w->running = w->stopping = false;
+	w->running = w->stopping = w->unattended = false;
 	if (w->mode != MODE_CHECK) {
 		w->code = recorder_code(&w->recorder, code);
 		workspace_unlock(&w->ws);

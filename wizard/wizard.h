@@ -36,15 +36,23 @@ struct front {
 	void (*change_over)(struct wizard *w, const char *vm, int code); /* see cockpit.outcome */
 };
 
+/* A use that was chosen on Welcome, and runs after the wizard has ended. */
+struct sequel {
+	enum sequel_command { SEQUEL_NONE, SEQUEL_EXERCISE, SEQUEL_SANDBOX, SEQUEL_ADOPT } command;
+	enum platform platform;
+	char nodes[1024]; /* to adopt, separated by blanks */
+};
+
 struct wizard_setup {
 	const struct services *sv;
 	struct term_setup term;
+	struct sequel *sequel; /* is filled in */
 	const char *file;   /* the cluster file to begin with; NULL = Welcome */
 	enum world world;   /* of that file */
 	bool world_given;   /* --world is lab or simulated: "New cluster" does not ask */
 	const char *faults; /* of a simulated world; NULL = none */
 	unsigned speed;     /* of the simulated world's clock; 0 = at once */
-	bool simulate;      /* begin with the built-in simulated cluster */
+	bool simulate;      /* begin with the demo */
 	bool cockpit;       /* `status --watch`: only the cockpit, and no lock while it watches */
 	const char *shot;   /* a script of keys instead of a terminal; NULL = none */
 };
@@ -86,6 +94,8 @@ struct wizard {
 	char *place;         /* of the title bar */
 	struct screen *chapters; /* NULL = not there */
 	bool anew;           /* the simulated machines begin bare */
+	bool unattended;     /* the demo answers the questions of this run or drill */
+	enum platform demo_platform;
 	size_t shots;        /* how many screens the key script has printed */
 	int code;            /* the program's exit code */
 };

@@ -158,21 +158,20 @@ result_add(struct str *out, const struct run *r)
 {
 	struct task *const *t;
 
-	plan_changes_add(out, run_plan(r));
-	if (!out->len)
-		str_add(out, _("Nothing was changed."));
-	if (run_fatal_error(r))
-		str_addf(out, "\n\n%s.", run_fatal_error(r)->what);
+	if (run_fatal_error(r)) {
+		str_addf(out, "%s.", run_fatal_error(r)->what);
+		return;
+	}
 	vec_each(t, &run_plan(r)->tasks) {
 		CLEAN_STR call = STR_INIT(1024);
 
 		if (view_task_word(*t) < VIEW_TODO)
 			continue;
 		task_call(*t, &call);
-		str_add(out, "\n\n");
 		str_addf(out, _("The run stopped at \"%s\": %s."), str_text(&call), view_reason(*t));
 		return;
 	}
+	plan_changes_add(out, run_plan(r));
 }
 
 static void
@@ -199,7 +198,7 @@ attempt_run(struct attempt *a, enum run_mode mode)
 	str_clear(&s->work->commands);
 	if (mode == MODE_APPLY)
 		result_add(&s->work->result, r);
-	lesson_changes_add(s, &s->work->commands);
+	lesson_changes_add(s, run_values(r), &s->work->commands);
 	run_free(r);
 	view_free(a->view);
 }
@@ -222,6 +221,7 @@ build_apply(struct stage *s, const char *name, struct err *err)
 
 	if (!stage_validate(s)) {
 		*err = s->invalid;
+		s->invalid = (struct err){ 0 }; /* the goals are about the last run */
 		return err->code;
 	}
 	if (!machines_enter(s, str_text(&faults), err))

@@ -21,11 +21,12 @@ typed_add(const struct command *c, struct str *out)
 }
 
 static void
-task_add(const struct plan *plan, const struct task *t, struct str *out)
+task_add(const struct plan *plan, const struct task *t, const struct values *values,
+	 struct str *out)
 {
 	CLEAN_COMMANDS commands = { 0 };
 	const struct command *c;
-	commands_of_task(plan, t, NULL, NULL, &commands);
+	commands_of_task(plan, t, values, NULL, &commands);
 	vec_each(c, &commands.list)
 		if (c->kind != TEXT_NOTE && !c->optional)
 			typed_add(c, out);
@@ -35,7 +36,7 @@ task_add(const struct plan *plan, const struct task *t, struct str *out)
 
 /* One node stands for all. */
 void
-lesson_changes_add(const struct stage *s, struct str *out)
+lesson_changes_add(const struct stage *s, const struct values *values, struct str *out)
 {
 	const struct step *last = NULL;
 	struct task *const *t;
@@ -47,7 +48,7 @@ lesson_changes_add(const struct stage *s, struct str *out)
 		last = (*t)->step;
 		task_call(*t, &call);
 		str_addf(out, "## %s\n", str_text(&call));
-		task_add(s->ws.plan, *t, out);
+		task_add(s->ws.plan, *t, values, out);
 	}
 }
 
@@ -83,7 +84,7 @@ lesson_commands(const struct stage *s, struct str *out)
 		return false;
 	vec_each(t, &plan->tasks)
 		if (!out->len && !strcmp((*t)->step->id, s->ex->runbook))
-			task_add(plan, *t, out);
+			task_add(plan, *t, NULL, out);
 	plan_free(plan);
 	return out->len > 0;
 }

@@ -8,7 +8,7 @@
 /* Adds the commands of the first task of ex->runbook, one a line. false: there are none. */
 bool lesson_commands(const struct stage *s, struct str *out);
 /* The commands of those steps of `runbook` that the last run of s->ws.plan has applied. */
-void lesson_changes_add(const struct stage *s, struct str *out);
+void lesson_changes_add(const struct stage *s, const struct values *values, struct str *out);
 
 /* native.c. Both add lines, or nothing for an action without such commands. vm: its id. */
 void native_add(struct str *out, const struct model *m, const char *action, const char *vm,

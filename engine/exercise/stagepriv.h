@@ -20,9 +20,6 @@ int stage_run(struct stage *s, enum run_mode mode, const char *faults, const str
 	      struct err *err);
 /* Until stage_over(); as practice_wait(). */
 int stage_wait(struct stage *s, loop_fn stop, void *ctx, struct err *err);
-void stage_over(void *loop, int code);
-/* Every question of the engine is answered with yes. */
-void stage_yes(void *front, const struct ask *question, ask_answer_fn answer, void *ctx);
 /* After a setting has changed: forgets the drills, and sets s->invalid. */
 void stage_replan(struct stage *s);
 /* Sets s->invalid; true if the settings are valid. */

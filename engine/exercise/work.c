@@ -204,8 +204,6 @@ work_settle(struct stage *s, struct err *err)
 {
 	if (s->ex->tool == TOOL_SETTINGS)
 		stage_replan(s);
-	if (s->ex->tool == TOOL_PANEL)
-		stage_validate(s);
 	return s->ex->tool == TOOL_ACTIONS ? actions_run(s, err) : 0;
 }
 

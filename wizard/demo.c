@@ -1,0 +1,153 @@
+/* Makes the demo's cluster, and plays the scenes that need no answers. */
+#include "wizard/demo.h"
+
+#include <stdio.h>
+#include <unistd.h>
+#include "base/nls.h"
+#include "base/paths.h"
+#include "engine/exercise/stage.h"
+#include "engine/view/explain.h"
+#include "wizard/drills.h"
+
+static const struct {
+	const char *title, *text;
+} scenes[DEMO__COUNT] = {
+	{ N_("Watch a failover"),
+	  N_("A node loses power. Its VM restarts on the other node, and the downtime is measured.") },
+	{ N_("Run a finished cluster"),
+	  N_("Move a VM, create one, or drain a node in the cockpit.") },
+	{ N_("Break a cluster yourself"),
+	  N_("Pull cables and cut the power in the sandbox, and see what the cluster does.") },
+	{ N_("Watch the build"),
+	  N_("Three bare machines become a cluster. The demo answers the questions for you.") },
+	{ N_("Build it step by step"),
+	  N_("Review and apply each chapter yourself. Make up a password when one is asked for.") },
+};
+
+const char *
+demo_title(enum demo_scene scene)
+{
+	return _(scenes[scene].title);
+}
+
+const char *
+demo_text(enum demo_scene scene)
+{
+	return _(scenes[scene].text);
+}
+
+const char *
+demo_platform_title(enum platform platform)
+{
+	return platform == PLATFORM_LINUX ? _("Platform: Linux (change to Hyper-V)")
+					  : _("Platform: Hyper-V (change to Linux)");
+}
+
+void
+demo_platform_switch(struct wizard *w)
+{
+	w->demo_platform = w->demo_platform == PLATFORM_LINUX ? PLATFORM_HYPERV : PLATFORM_LINUX;
+}
+
+/* ---- the copy ---- */
+
+/* Under a name of its own, so that it shares no journal with a user's copy of the example. */
+static int
+example_copy_as(const struct services *sv, enum platform platform, const char *path,
+		struct err *err)
+{
+	CLEANUP(freep) char *example =
+		paths_data(platform == PLATFORM_LINUX ? "etc/tutorial.ini" : "etc/hyperv-csv.ini");
+	CLEAN_STR text = STR_INIT(64 * 1024);
+	struct model m;
+
+	if (file_read(example, &text, err) || file_write(path, text.s, text.len, 0644, err))
+		return err->code;
+	model_init(&m);
+	if (!sv->inventory_read(&m, path, stage_mistake_keep, err)) {
+		snprintf(m.cluster.name, sizeof m.cluster.name, "demo-%s", platform_id(platform));
+		sv->inventory_write(&m, path, err);
+	}
+	model_done(&m);
+	return err->code;
+}
+
+static void
+cluster_build(struct workspace *ws, struct err *err)
+{
+	const struct asker asker = { .fn = stage_yes };
+	const struct run_opts opts = { .mode = MODE_APPLY, .world = WORLD_SIMULATED,
+				       .pins_path = ws->pins };
+	const struct sink sink = { journal_event, ws->journal };
+
+	if (workspace_catalog(ws, stage_mistake_keep, err) ||
+	    workspace_plan(ws, &(struct selection){ 0 }, stage_mistake_keep, err))
+		return;
+	struct run *r = run_new(ws->loop, ws->plan, ws->sv, &asker, &opts, &sink, 1);
+
+	run_start(r, stage_over, ws->loop);
+	loop_run(ws->loop);
+	if (run_code(r))
+		err_set(err, E_STEP, _("the demo's cluster could not be built"));
+	run_free(r);
+}
+
+static void
+machines_make(const struct services *sv, const char *path, bool built, struct err *err)
+{
+	struct workspace ws;
+
+	workspace_init(&ws, sv, NULL);
+	loop_clock_virtual(ws.loop, 0);
+	if (!workspace_read(&ws, path, stage_mistake_keep, err) &&
+	    !workspace_world(&ws, WORLD_SIMULATED, err) && !workspace_record(&ws, err)) {
+		const struct world_setup setup = { .world = WORLD_SIMULATED,
+						   .folder = ws.home.machines, .anew = true };
+
+		unlink(ws.pins);
+		if (!sv->world_open(ws.loop, &ws.model, &setup, err) && built)
+			cluster_build(&ws, err);
+		sv->world_close();
+	}
+	workspace_done(&ws);
+}
+
+char *
+demo_prepare(struct wizard *w, enum demo_scene scene, enum platform platform)
+{
+	struct err err = { 0 };
+	CLEANUP(freep) char *folder = paths_state("demo", &err);
+	char *path = folder ? xasprintf("%s/%s.ini", folder, platform_id(platform)) : NULL;
+
+	wizard_close(w);
+	if (path && !example_copy_as(w->setup.sv, platform, path, &err))
+		machines_make(w->setup.sv, path, scene < DEMO_WATCH_BUILD, &err);
+	if (!err.code)
+		return path;
+	wizard_error(w, &err);
+	free(path);
+	return NULL;
+}
+
+/* ---- scenes that play by themselves ---- */
+
+bool
+demo_play(struct wizard *w, enum demo_scene scene)
+{
+	const struct step *power = w->view ? catalog_step(w->ws.catalog, "drill/power") : NULL;
+
+	if (power && scene == DEMO_FAILOVER)
+		w->unattended = activity_begin(w, power, &(struct drill_args){ 0 });
+	else if (w->view && scene == DEMO_WATCH_BUILD)
+		w->unattended = wizard_run(w, MODE_APPLY, &(struct selection){ 0 }, NULL);
+	return w->unattended;
+}
+
+bool
+demo_answers(const struct wizard *w, const struct ask *question, ask_answer_fn answer, void *ctx)
+{
+	if (!w->unattended || w->ws.world != WORLD_SIMULATED)
+		return false;
+	stage_yes(NULL, question, answer, ctx);
+	return true;
+}
