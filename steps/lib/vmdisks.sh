@@ -21,6 +21,15 @@ vm_home()
 	home=${home:-$folder}
 }
 
+# vm_arrived DOMAIN
+# Returns 7 with a reason if vm/move has yet to bring the VM to $folder.
+vm_arrived()
+{
+	local domain="$1" home
+	vm_home
+	[ ! -e "$home" ] || [ "$home" -ef "$folder" ] || todo moves-first "$vm_name"
+}
+
 # vm_moving FOLDER
 # Sets $moving_from and $moving_to to the folders of an unfinished move. Returns 1 if FOLDER has no such mark.
 vm_moving() { [ -s "$1/moving" ] && { read -r moving_from && read -r moving_to; } <"$1/moving"; }
@@ -62,13 +71,13 @@ vm_room()
 # Returns 1 with a reason if the resource of $domain has an agent that would not cancel a job.
 vm_job_allowed() { ! cib_find "//primitive[@id='vm-$domain'][@type='VirtualDomain']" || fail job-agent "$vm_name"; }
 
-# vm_job FILE ARG…
-# Installs this program of the step's files/, and runs it as the job of $domain. Its lines "progress DONE TOTAL"
+# vm_job KIND ARG…
+# Installs the program on stdin, and runs it as the job of $domain. Its lines "progress DONE TOTAL"
 # count bytes. Returns 1 with a reason on failure.
 vm_job()
 {
-	local kind="${1%.*}" program="/usr/local/lib/bascule/jobs/${1%.*}"
-	step_file "$1" | put_file "$program" 755
+	local kind="$1" program="/usr/local/lib/bascule/jobs/$1"
+	put_file "$program" 755
 	[ $? -ne 2 ] || return 1
 	shift
 	{

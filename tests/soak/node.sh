@@ -59,6 +59,7 @@ for unit in timers.target getty.target user@.service systemd-sysctl.service syst
 done
 # Corosync would leave its cgroup, which is the node's power switch.
 lines '[Service]' ProtectControlGroups=yes RestrictRealtime=yes | put $units/corosync.service.d/bed.conf
+mkdir -p vm vm-second # libvirt ignores a shared folder that is missing at its start
 lines 'cgroup_controllers = []' 'namespaces = []' 'shared_filesystems = ["/vm", "/vm-second"]' |
 	put etc/libvirt/qemu.conf
 echo 'host_uuid_source = "machine-id"' | put etc/libvirt/libvirtd.conf
@@ -105,7 +106,7 @@ sed 's/"Dummy"/"controld"/' $live/base/$agents/pacemaker/Dummy | put $agents/pac
 put $agents/heartbeat/Filesystem 755 <<'END'
 #!/bin/sh
 at=$OCF_RESKEY_directory share=/bed/share
-[ "$at" != /vm-second ] || { share=/bed/share/.second && mkdir -p $share "$at"; }
+[ "$at" != /vm-second ] || { share=/bed/share/.second && mkdir -p $share; }
 case $1 in
 meta-data) echo '<resource-agent name="Filesystem"><version>1.1</version><parameters/><actions/></resource-agent>' ;;
 start) mountpoint -q "$at" || { [ -e "$OCF_RESKEY_device" ] && mount --bind $share "$at"; } || exit 1 ;;

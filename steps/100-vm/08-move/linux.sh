@@ -89,6 +89,8 @@ move_constrain()
 		<rsc_colocation id=\"$1-with-$fs\" rsc=\"$1\" with-rsc=\"$fs-clone\" score=\"INFINITY\"/></constraints>"
 }
 
+move_job() { step_file move.py | vm_job move "$@"; }
+
 apply()
 {
 	vm_folder
@@ -96,12 +98,12 @@ apply()
 	case $move_work in
 	none) return 0 ;;
 	abandon)
-		vm_job move.py "$folder" "$moving_to" abandon && vm_release_luns && rm "$folder/moving"
+		move_job "$folder" "$moving_to" abandon && vm_release_luns && rm "$folder/moving"
 		return
 		;;
 	esac
 	move_possible || return
 	[ $move_work != begin ] || printf '%s\n' "$moving_from" "$folder" >"$moving_from/moving" || return
-	sync "$moving_from/moving" "$moving_from" && move_constrain && vm_job move.py "$moving_from" "$folder" || return
+	sync "$moving_from/moving" "$moving_from" && move_constrain && move_job "$moving_from" "$folder" || return
 	[ ! -x $move_tpm_hook ] || ! vm_runs "$domain" || $move_tpm_hook flush "$domain" "$folder"
 }

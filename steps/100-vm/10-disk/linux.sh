@@ -473,6 +473,7 @@ check()
 		[ -e "$image" ] || [ -e "$image.part" ] || [ -e "$folder/hardware" ] || todo no-disk "$vm_name"
 		return
 	fi
+	[ -e "$image" ] && [ ! -e "$folder/moving" ] || vm_arrived "$disk_dom" || return
 	disk_is_new && disk_is_on_nodes && disk_fits || return
 	[ "$disk_all" -eq 0 ] || [ ! -e "$image.part" ] || todo half "$vm_name" || return
 	[ "$disk_all" -eq 0 ] || todo no-disk "$vm_name" || return

@@ -338,6 +338,7 @@ check()
 	vm_owner "$define_dom"
 	! vm_elsewhere "$define_dom" || return 0
 	vm_mounted || return
+	[ -s "$file" ] && [ ! -e "$folder/moving" ] || vm_arrived "$define_dom" || return
 	[ -s "$file" ] || todo no-definition "$vm_name" || return
 	[ "$task_undo" != yes ] || return 0
 	define_hardware && define_possible || return

@@ -80,7 +80,7 @@ apply()
 	vm_folder
 	vm_mounted && grow_find || return 1
 	for grow_one in $grow_list; do
-		vm_job grow.sh "$folder/${grow_one%=*}" "${grow_one#*=}" || return
+		step_file grow.sh | vm_job grow "$folder/${grow_one%=*}" "${grow_one#*=}" || return
 	done
 	[ -z "$grow_list" ] || hint extend "$vm_name"
 }

@@ -27,6 +27,7 @@ check()
 	[ -n "$lun_wwid" ] || todo no-definition "$vm_name" || return
 	[ ! -s "$own" ] || ! drained_here || return 0
 	vm_mounted || return
+	[ -s "$shared" ] || folder=${shared%/*} vm_arrived "$name" || return
 	[ -s "$shared" ] || todo no-definition "$vm_name" || return
 	[ ! -e "$copy_autostart" ] || todo autostart "$vm_name" "$node_name" || return
 	cmp -s "$shared" "$own" || todo differs "$vm_name" "$node_name" || return

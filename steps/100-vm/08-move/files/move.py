@@ -226,6 +226,7 @@ def exchange() -> None:
     if ctypes.CDLL(None, use_errno=True).renameat2(AT_FDCWD, bytes(old), AT_FDCWD, bytes(kept), RENAME_EXCHANGE):
         sys.exit(f"cannot exchange {old} and {kept}: {os.strerror(ctypes.get_errno())}")
     sync(old.parent)
+    remove(kept / "moving")
     for path in kept.glob("*.moved"):
         path.rename(path.with_suffix(""))
 
