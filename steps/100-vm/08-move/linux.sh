@@ -37,7 +37,8 @@ move_foreign()
 		/^driver .*type="/ && !/type="raw"/ { print "<" $0 }
 		{
 			for (i = 1; i <= NF; i++)
-				if (index($i, lun) == 1 && (index($i, own) != 1 || substr($i, length(own) + 1) ~ /\//)) print $i
+				if (index($i, lun) == 1 && (index($i, own) != 1 || substr($i, length(own) + 1) ~ /\//))
+					print $i
 		}'
 }
 

@@ -36,6 +36,19 @@ start_ping()
 # A ping costs a starting machine less than a question to its cluster, so it comes first.
 start_lives() { start_ping && start_where; }
 
+# True once its start has failed on every node. Only every fifth call asks the cluster.
+start_given_up()
+{
+	start_polls=$((${start_polls:-0} + 1))
+	[ $((start_polls % 5)) -eq 0 ] && cluster_look && [ "$members" != ' ' ] || return
+	for start_node in $members; do
+		printf '%s\n' "$cluster_xml" |
+			grep -qF "<failure op_key=\"${role}_start_0\" node=\"$start_node\"" || return
+	done
+}
+
+start_decided() { start_lives || start_given_up; }
+
 # The demo guest tells a number once it is on its disk: "N NONCE NUMBER".
 start_number()
 {
@@ -114,7 +127,8 @@ apply()
 	start_room || fail no-room "$vm_name" || return
 	cib_write crm_resource --cleanup --resource "$role" 2>&1 || return
 	cib_write crm_resource --resource "$role" --meta --set-parameter target-role --parameter-value Started || return
-	until_moved start_lives || start_where || fail trouble "$vm_name" || return
+	until_moved start_decided
+	start_where || fail trouble "$vm_name" || return
 	! start_by_port || start_ping || fail port-closed "$vm_name" "$vm_address" "$vm_watch_port" || return
 	start_by_port || start_ping || fail silent "$vm_name" "$vm_address" || return
 	until_settled 60 start_number || fail no-number "$vm_name"
