@@ -347,7 +347,8 @@ on_busy(struct request *req, const struct marker *m)
 
 	err_set(&e, E_BUSY, _("%s: another bascule session is changing this cluster: %s"),
 		req->link->node ? req->link->node->name : _("admin host"), marker_arg(m, 0));
-	err_hint(&e, _("Wait for it to finish. If it has crashed, its lease expires in %s s."),
+	err_hint(&e, _("Wait for it to finish, or quit it with Ctrl-C twice. Once it has ended, "
+		       "its lease expires within %s s."),
 		 marker_arg(m, 1));
 	run_fatal(req->link->run, &e);
 }

@@ -89,11 +89,10 @@ case_replace_nas()
 	use = quorum
 	EOF
 	cat "$tmp/new-nas" >>"$file"
-	did 'a second target is added' cluster apply --yes
 	seven_goes_to vm2
 	sed -i -e 's/^lun = quorum$/lun = q2/' -e 's/^\[vm seven\]$/&\ndisk = 48 MiB/' "$file"
 	on "$at" 'systemd-run -q -u pauses stdbuf -oL virsh event --event lifecycle --loop --timestamp'
-	did 'the VM and the quorum move, and the disk grows' cluster apply --yes
+	did 'the VM and the quorum move to a second target, and the disk grows' cluster apply --yes
 	on "$at" 'systemctl stop pauses; journalctl -q -o cat -u pauses' | sed -n '/Suspended\|Resumed/s/^/# /p'
 	seven_is_in /vm-vm2
 	on "$at" 'virsh domblkinfo seven vda' >"$tmp/out"

@@ -160,9 +160,14 @@ def move_drained(run):
     move = Move(run)
     command, node = move.hold('while it mirrors')
     run.expect([vm['name'] for vm in run.status()['vms'] if vm.get('job') == 'move'] == ['ash'], 'status has no job')
+    early = Command(['second', 'drain', node]).finish(300)
+    run.expect(early.code != 0 and 'Ctrl-C' in early.text, f'a drain during the apply says: {early.errors()}')
     until(lambda: command.process.send_signal(signal.SIGINT) or not command.running(), 60, 1)
     command.finish(1)
-    run.take(f'drain {node}')
+    expired = 'read _ end </run/bascule/lease; [ "${end:-0}" -ge "$(cut -d. -f1 /proc/uptime)" ] || echo yes'
+    until(lambda: all(on(one, expired) for one in run.state.nodes), 90, 5)
+    drain = run.take(f'second drain {node}').commands[0]
+    run.expect(drain.code == 0, f'the drain has failed: {drain.errors()}')
     run.take(f'resume {node}')
     run.take(f'apply lun:ash:{move.old}')
     run.expect(not (SHARES[move.new] / 'ash').exists(), 'the incomplete copy is left')

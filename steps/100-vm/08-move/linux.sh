@@ -90,6 +90,16 @@ move_constrain()
 		<rsc_colocation id=\"$1-with-$fs\" rsc=\"$1\" with-rsc=\"$fs-clone\" score=\"INFINITY\"/></constraints>"
 }
 
+# QEMU keeps a CD or UEFI variables open while their folder gets another name. Once the copy has reloaded its AppArmor
+# profile, each access is judged by that name.
+move_allow_old()
+{
+	local profile rule="  \"$moving_from.moved/*\" rwk,"
+	vm_runs "$domain" || return 0
+	profile=/etc/apparmor.d/libvirt/libvirt-$(virsh -q -c qemu:///system domuuid "$domain")
+	[ ! -f "$profile" ] || file_has "$profile" "$rule" || sed -i "/^}/i\\$rule" "$profile"
+}
+
 move_job() { step_file move.py | vm_job move "$@"; }
 
 apply()
@@ -105,6 +115,7 @@ apply()
 	esac
 	move_possible || return
 	[ $move_work != begin ] || printf '%s\n' "$moving_from" "$folder" >"$moving_from/moving" || return
-	sync "$moving_from/moving" "$moving_from" && move_constrain && move_job "$moving_from" "$folder" || return
+	sync "$moving_from/moving" "$moving_from" && move_constrain && move_allow_old || return
+	move_job "$moving_from" "$folder" || return
 	[ ! -x $move_tpm_hook ] || ! vm_runs "$domain" || $move_tpm_hook flush "$domain" "$folder"
 }

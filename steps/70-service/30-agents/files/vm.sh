@@ -100,10 +100,11 @@ go_on()
 now() { cut -d. -f1 /proc/uptime; }
 
 # A stop that times out fences the node with all its VMs. So saving and shutting down end 60 seconds early, which
-# leaves libvirt the time to destroy the VM. Prints the seconds that are left until then, at least 1.
+# leaves libvirt the time to destroy the VM. Prints the seconds that are left until then, at least 1. An argument
+# replaces those 60 seconds.
 time_left()
 {
-	left=$((${OCF_RESKEY_CRM_meta_timeout:-180000} / 1000 - 60 - ($(now) - began)))
+	left=$((limit_ms / 1000 - ${1:-60} - ($(now) - began)))
 	echo $((left > 1 ? left : 1))
 }
 
@@ -137,18 +138,22 @@ job_revoke()
 	[ ! -L "$home.moved" ] || rm -f "$home.moved" || [ ! -L "$home.moved" ]
 }
 
-# EVENT SECONDS, where 0 is no limit. Only a failure of pre-start counts.
+# EVENT. Only pre-start may fail, or take long. The others must not let the operation time out.
 hooks_run()
 {
 	for hook in "$hooks"/*; do
 		[ -x "$hook" ] || continue
 		[ "${hook%.bascule-new}" = "$hook" ] || continue
-		timeout -s KILL "$2" "$hook" "$1" "$domain" "$home" && continue
+		seconds=$(time_left 10)
+		[ "$1" = pre-start ] || [ "$seconds" -le 15 ] || seconds=15
+		timeout -s KILL "$seconds" "$hook" "$1" "$domain" "$home" && continue
 		say "the hook ${hook##*/} has failed at $1"
 		[ "$1" != pre-start ] || return 1
 	done
 }
 
+read -r began _ </proc/uptime
+began=${began%.*} limit_ms=${OCF_RESKEY_CRM_meta_timeout:-180000}
 unset OCF_RESKEY_snapshot
 case ${1:-} in
 meta-data)
@@ -174,14 +179,13 @@ start)
 	job_cancel
 	wake
 	if ! runs; then
-		job_revoke && hooks_run pre-start 0 || exit 1
+		job_revoke && hooks_run pre-start || exit 1
 		[ -z "$folder" ] || [ ! -e "$state" ] || go_on || exit 1
 	fi
 	[ -z "$folder" ] || [ ! -e "$state.used" ] || rm -f "$state.used"
 	;;
 stop)
 	event=absent
-	began=$(now)
 	job_cancel
 	[ ! -e "$moved" ] || rm -f "$moved"
 	wake
@@ -197,4 +201,4 @@ esac
 "$agent" "$@" || exit
 # A job may have begun before the cluster showed this start.
 [ "$1" != start ] || job_revoke
-hooks_run "$event" 15
+hooks_run "$event"
