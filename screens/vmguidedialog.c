@@ -18,12 +18,6 @@ setting_set(const struct form_field *f, const char *text, struct err *err)
 	return vm_guide_set(f->object, f->data, text, err);
 }
 
-static enum form_type
-form_type_of(const struct field *f)
-{
-	return f->type == FIELD_BOOL ? FORM_BOOL : f->prefix ? FORM_LIST : FORM_TEXT;
-}
-
 static int
 form_accept(void *ctx, struct err *err)
 {
@@ -46,7 +40,7 @@ screen_vm_form(struct wizard *w)
 		vec_push(&rows, ((struct form_field){
 			.id = (*f)->key, .label = (*f)->title ? _("Name") : _((*f)->label),
 			.help = _((*f)->help), .choices = choices,
-			.type = choices ? FORM_CHOICE : form_type_of(*f),
+			.type = choices ? FORM_CHOICE : (*f)->prefix ? FORM_LIST : FORM_TEXT,
 			.get = setting_get, .set = setting_set, .object = g, .data = *f,
 		}));
 	}

@@ -45,6 +45,8 @@ action_event(void *ctx, const struct event *e)
 		c->host.event(c->host.ctx, e);
 	if (e->type == EV_INTENT) {
 		str_clear(&c->output);
+		if (e->task->undo)
+			str_add(&text, _("Undo: "));
 		if (task_floats(e->task))
 			task_title(&text, e->task);
 		else

@@ -6,6 +6,7 @@
 #include "engine/plan/label.h"
 
 enum { LIVE_MS = 1300 /* QEMU's default pause, and a second for the switches to learn */ };
+enum { MIGRATIONS_LISTED = 5, NAMES_MAX = 64 * 1024 };
 
 #define OUTSIDE_PREFIX "guest:"
 
@@ -156,5 +157,79 @@ effect_outcome_add(struct str *out, const struct effect *e, const struct status 
 		str_add(out, _("No probe was lost."));
 	else
 		str_addf(out, _("Measured downtime: %s."), str_text(&time));
+	str_addc(out, '\n');
+}
+
+/* ---- many at once ---- */
+
+static size_t
+migrations_count(const struct effect *all, size_t n)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < n; i++)
+		count += all[i].how == EFFECT_LIVE;
+	return count;
+}
+
+/* Adds nothing unless e is the first migration between its two nodes. */
+static void
+route_add(struct str *out, const struct effect *all, size_t n, const struct effect *e)
+{
+	CLEAN_STR names = STR_INIT(NAMES_MAX), time = STR_INIT(64);
+	int64_t longest_ms = 0;
+	size_t count = 0;
+
+	for (const struct effect *o = all; o < all + n; o++) {
+		if (o->how != EFFECT_LIVE || strcmp(o->from, e->from) || strcmp(o->to, e->to))
+			continue;
+		if (o < e)
+			return;
+		str_addf(&names, "%s%s", count++ ? ", " : "", o->name);
+		if (o->predicted_ms > longest_ms)
+			longest_ms = o->predicted_ms;
+	}
+	seconds_add(&time, longest_ms);
+	if (count == 1)
+		live_add(out, e);
+	else
+		str_addf(out, _("%zu VMs migrate live from %s to %s, with an expected downtime of "
+				"up to %s: %s."),
+			 count, e->from, e->to, str_text(&time), str_text(&names));
+	str_addc(out, '\n');
+}
+
+void
+effects_preview_add(struct str *out, const struct effect *all, size_t n, const struct status *s)
+{
+	bool many = migrations_count(all, n) > MIGRATIONS_LISTED;
+
+	for (size_t i = 0; i < n; i++)
+		if (!many || all[i].how != EFFECT_LIVE)
+			effect_preview_add(out, &all[i], s);
+	for (size_t i = 0; many && i < n; i++)
+		if (all[i].how == EFFECT_LIVE)
+			route_add(out, all, n, &all[i]);
+}
+
+void
+effects_summary_add(struct str *out, const struct effect *all, size_t n)
+{
+	const struct effect *worst = all;
+	CLEAN_STR time = STR_INIT(64);
+
+	if (migrations_count(all, n) <= MIGRATIONS_LISTED)
+		return;
+	for (const struct effect *e = all; e < all + n; e++) {
+		if (e->unreachable)
+			str_addf(out, _("%s does not answer yet.\n"), e->name);
+		if (e->measured_ms > worst->measured_ms)
+			worst = e;
+	}
+	str_addf(out, _("%zu VMs have migrated live."), migrations_count(all, n));
+	seconds_add(&time, worst->measured_ms);
+	if (worst->measured_ms > 0)
+		str_addf(out, _(" Longest measured downtime: %s (%s)."), str_text(&time),
+			 worst->name);
 	str_addc(out, '\n');
 }

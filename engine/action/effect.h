@@ -32,5 +32,10 @@ bool effect_has_failed(const struct effect *e, const struct status *after);
 void effect_row_add(struct str *out, const struct effect *e, const struct status *s);
 void effect_preview_add(struct str *out, const struct effect *e, const struct status *s);
 void effect_outcome_add(struct str *out, const struct effect *e, const struct status *s);
+/* The whole preview. Many live migrations take one line for each route, after the other effects. */
+void effects_preview_add(struct str *out, const struct effect *all, size_t n,
+			 const struct status *s);
+/* Before the result of many live migrations: the worst of them. */
+void effects_summary_add(struct str *out, const struct effect *all, size_t n);
 
 #endif

@@ -265,11 +265,9 @@ operation_whatif_add(struct str *out, const struct operation *op)
 {
 	const struct admission a = admission_of(op);
 	const struct status_vm *v;
-	const struct effect *e;
 
 	admit_notes_add(out, &a);
-	vec_each(e, &op->effects)
-		effect_preview_add(out, e, op->status);
+	effects_preview_add(out, op->effects.at, op->effects.n, op->status);
 	vec_each(v, &op->status->vms)
 		if (v->job.kind && cancels_job(op, v))
 			status_job_cancel_add(out, v);
@@ -315,6 +313,7 @@ operation_result_add(struct str *out, const struct operation *op)
 		admit_notes_add(out, &a);
 		str_addf(out, "%s\n", _("Nothing to do: the cluster is in that state already."));
 	}
+	effects_summary_add(out, op->effects.at, op->effects.n);
 	vec_each(e, &op->effects)
 		effect_outcome_add(out, e, op->status);
 	str_add(out, str_text(&op->done));

@@ -304,7 +304,7 @@ named_in(const char *const *names, const char *name)
 	return false;
 }
 
-/* From the chapter "vm" on, a task without a VM is about all of them. */
+/* From the chapter "vm" on, a task without a VM is about all of them. So are a few earlier steps. */
 static bool
 task_concerns(const struct plan *p, const struct task *t, const char *vm)
 {
@@ -312,6 +312,8 @@ task_concerns(const struct plan *p, const struct task *t, const char *vm)
 
 	if (t->vm)
 		return !strcmp(t->vm->name, vm);
+	if (word_in("machines/identity domain/dns validation/memory cluster/backup", t->step->id))
+		return !t->undo;
 	return first && t->step->chapter->number >= first->number;
 }
 
