@@ -164,8 +164,8 @@ pane_rows(const struct cockpitscreen *s, int h, int spare, int wanted)
 {
 	int least = h >= TALL_FROM ? PANE_ROWS_TALL : PANE_ROWS;
 
-	if (s->outcome_shown && spare < h / 2)
-		spare = h / 2;
+	if (s->outcome_shown && spare < h / 3)
+		spare = h / 3;
 	if (spare < least)
 		return h >= TALL_FROM || cockpit_is_busy(s) ? least : spare > 1 ? spare : 0;
 	return wanted < least ? least : wanted < spare ? wanted : spare;

@@ -227,5 +227,6 @@ screen_lun_guide(struct wizard *w, enum lun_use use)
 	s->in_file = s->guide.noffers;
 	list_init(&s->list, &rows, s, &column, 1);
 	s->look = lunlook_new(w, looked, s);
+	looked(s);
 	app_push(w->app, &s->screen);
 }

@@ -41,6 +41,7 @@ screen_vm_form(struct wizard *w)
 			.id = (*f)->key, .label = (*f)->title ? _("Name") : _((*f)->label),
 			.help = _((*f)->help), .choices = choices,
 			.type = choices ? FORM_CHOICE : (*f)->prefix ? FORM_LIST : FORM_TEXT,
+			.suffix = (*f)->choices && !(*f)->fallback ? _("optional") : NULL,
 			.get = setting_get, .set = setting_set, .object = g, .data = *f,
 		}));
 	}

@@ -386,10 +386,11 @@ change_vm(struct wizard *w, struct err *err)
 }
 
 void
-change_reload(struct wizard *w, int code)
+change_reload(struct wizard *w, const char *vm, int code)
 {
 	struct change *c = change_new(w);
 
+	str_put(c->vm, sizeof c->vm, vm);
 	c->reopens = true;
 	end_later(c, code);
 }

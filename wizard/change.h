@@ -27,7 +27,7 @@ void change_begin(struct wizard *w, const char *vm, const char *summary);
 /* Saves w->vm_guide and begins. If nothing is applied, the file gets its old text back. */
 int change_vm(struct wizard *w, struct err *err);
 /* An action has written the file: opens it again, and keeps the action's outcome. */
-void change_reload(struct wizard *w, int code);
+void change_reload(struct wizard *w, const char *vm, int code);
 /* The review was left without a run. Does nothing if no change waits for it. */
 void change_cancel(struct wizard *w);
 /* There is a change, and it does not wait at its review. */

@@ -19,13 +19,24 @@ offer_add(struct offers *out, enum offer_kind kind, const char *fmt, ...)
 	return o;
 }
 
+/* Key scripts count the entries, so what a release had stays in front. */
+enum rank { RANK_FIRST, RANK_LATE, RANK_LAST };
+
+static enum rank
+rank_of(const struct action_menu *menu, const struct action_offer *o)
+{
+	if (!o->late)
+		return RANK_FIRST;
+	return menu->vm && strcmp(o->request.type->name, "move") ? RANK_LAST : RANK_LATE;
+}
+
 static void
-actions_add(struct offers *out, const struct action_menu *menu, bool late)
+actions_add(struct offers *out, const struct action_menu *menu, enum rank rank)
 {
 	const struct action_offer *o;
 
 	vec_each(o, &menu->offers)
-		if (o->late == late)
+		if (rank_of(menu, o) == rank)
 			offer_add(out, OFFER_OPERATION, "%s", o->label)->request = o->request;
 }
 
@@ -55,7 +66,7 @@ panel_add(struct offers *out, enum vm_purpose purpose, const char *vm, const cha
 	str_put(o->request.object, sizeof o->request.object, vm);
 }
 
-/* Changes of the cluster file come last, as key scripts count the other entries. */
+/* Changes of the cluster file. */
 static void
 edits_add(struct offers *out, const struct cockpit_row *r)
 {
@@ -93,13 +104,14 @@ cockpit_offers(const struct cockpit *c, const struct cockpit_row *r, struct offe
 		offer_add(out, OFFER_DETAILS, "%s", _("Show the whole status as text"));
 	if (r->kind == COCKPIT_CLUSTER || menu.node || menu.vm) {
 		action_menu_fill(&menu);
-		actions_add(out, &menu, false);
+		actions_add(out, &menu, RANK_FIRST);
 		own_add(out, &menu);
-		actions_add(out, &menu, true);
-		vec_free(&menu.offers);
+		actions_add(out, &menu, RANK_LATE);
 	}
 	if (c->host.edits)
 		edits_add(out, r);
+	actions_add(out, &menu, RANK_LAST);
+	vec_free(&menu.offers);
 }
 
 /* ---- several VMs ---- */

@@ -167,7 +167,7 @@ acted(void *ctx, const struct operation *op, int code)
 
 	workspace_unlock(&w->ws);
 	if (op && op->file_changed)
-		change_reload(w, code);
+		change_reload(w, op->request.object, code);
 }
 
 /* A check changes nothing, and gives way to an action. */
