@@ -114,6 +114,7 @@ libengine_plan_a_SOURCES = \
 	engine/plan/planorder.c \
 	engine/plan/planpriv.h \
 	engine/plan/plansecret.c \
+	engine/plan/planselect.c \
 	engine/plan/step.c engine/plan/step.h \
 	engine/plan/values.c engine/plan/values.h
 

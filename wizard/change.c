@@ -5,10 +5,11 @@
 #include "base/nls.h"
 #include "base/paths.h"
 #include "base/text.h"
+#include "engine/action/filechange.h"
 #include "engine/view/advice.h"
 #include "engine/view/wording.h"
 #include "wizard/cockpit.h"
-#include "wizard/vmguide.h"
+#include "wizard/examples.h"
 
 enum { FILE_MAX = 4 << 20, FAILURES_SHOWN = 3 };
 
@@ -320,6 +321,26 @@ change_run_over(struct change *c, int code)
 }
 
 /* ---- the beginning ---- */
+
+int
+change_check_file(const struct wizard *w, struct err *err)
+{
+	if (example_is_built_in(w->ws.path, err))
+		return E_INPUT;
+	return filechange_check(&w->ws, false, err);
+}
+
+void
+change_first_error(void *ctx, int line, const struct err *err)
+{
+	struct err *first = ctx;
+
+	(void)line;
+	if (!first->code) {
+		*first = *err;
+		first->code = E_INPUT;
+	}
+}
 
 int
 change_prepare(struct wizard *w, struct err *err)

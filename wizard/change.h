@@ -20,6 +20,10 @@ struct change {
 	int code;
 };
 
+/* For the panels: 0, or why they may not edit the open file; and a note_fn that fills an err. */
+int change_check_file(const struct wizard *w, struct err *err);
+void change_first_error(void *ctx, int line, const struct err *err);
+
 /* 0, or why no change can begin now. Ends a check that is in progress. */
 int change_prepare(struct wizard *w, struct err *err);
 /* Applies the file as it is saved. vm: only what this VM needs. Both texts may be "". */

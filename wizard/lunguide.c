@@ -6,7 +6,6 @@
 #include "base/nls.h"
 #include "engine/model/edit.h"
 #include "wizard/change.h"
-#include "wizard/examples.h"
 
 enum { QUORUM_BYTES = 64 << 20, WITNESS_BYTES = 1 << 30 };
 
@@ -148,7 +147,7 @@ guide_refusal(const struct wizard *w, enum lun_use use, struct err *err)
 		return err_set(err, E_BUSY, "%s",
 			       _("A run is in progress. Wait for it to finish, or stop it with "
 				 "Ctrl-C."));
-	if (example_is_built_in(w->ws.path, err))
+	if (change_check_file(w, err))
 		return E_INPUT;
 	if (w->ws.model.cluster.adopted) {
 		err_set(err, E_INPUT,
@@ -182,18 +181,6 @@ lun_guide_init(struct lun_guide *g, struct wizard *w, enum lun_use use, struct e
 
 /* ---- the cluster file ---- */
 
-static void
-first_error(void *ctx, int line, const struct err *err)
-{
-	struct err *first = ctx;
-
-	(void)line;
-	if (!first->code) {
-		*first = *err;
-		first->code = E_INPUT;
-	}
-}
-
 static struct lun *
 lun_add(const struct lun_guide *g, struct model *m, struct err *err)
 {
@@ -219,7 +206,7 @@ model_change(const struct lun_guide *g, struct model *m, struct err *err)
 	const char *name = g->offers[g->chosen].name;
 
 	*err = (struct err){ 0 };
-	if (g->w->setup.sv->inventory_read(m, g->w->ws.path, first_error, err))
+	if (g->w->setup.sv->inventory_read(m, g->w->ws.path, change_first_error, err))
 		return NULL;
 	const struct lun *l = *name ? model_lun(m, name) : lun_add(g, m, err);
 
@@ -229,7 +216,7 @@ model_change(const struct lun_guide *g, struct model *m, struct err *err)
 		str_put(m->quorum.lun, sizeof m->quorum.lun, l->name);
 		m->quorum.share[0] = '\0';
 	}
-	return l && !model_validate(m, first_error, err) ? l : NULL;
+	return l && !model_validate(m, change_first_error, err) ? l : NULL;
 }
 
 /* Likewise for a file share. */
@@ -239,11 +226,11 @@ share_change(const struct lun_guide *g, struct model *m, struct err *err)
 	*err = (struct err){ 0 };
 	if (!*g->texts[0])
 		return err_set(err, E_INPUT, _("a value is missing"));
-	if (g->w->setup.sv->inventory_read(m, g->w->ws.path, first_error, err) ||
+	if (g->w->setup.sv->inventory_read(m, g->w->ws.path, change_first_error, err) ||
 	    field_set(g->fields[0], m, &m->quorum, g->texts[0], err))
 		return E_INPUT;
 	m->quorum.lun[0] = '\0';
-	return model_validate(m, first_error, err) ? E_INPUT : 0;
+	return model_validate(m, change_first_error, err) ? E_INPUT : 0;
 }
 
 static void

@@ -5,7 +5,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/model/edit.h"
-#include "wizard/examples.h"
+#include "wizard/change.h"
 
 #define GIB (1ULL << 30)
 
@@ -219,25 +219,13 @@ lun_propose(struct vm_guide *g, const struct status *s, struct err *err)
 
 /* ---- opening ---- */
 
-static void
-first_error(void *ctx, int line, const struct err *err)
-{
-	struct err *first = ctx;
-
-	(void)line;
-	if (!first->code) {
-		*first = *err;
-		first->code = E_INPUT;
-	}
-}
-
 /* Apply would refuse these too, but only after the panel has been filled in. */
 static int
 cluster_check(struct vm_guide *g, const struct status *s, struct err *err)
 {
 	const struct status_node *n;
 
-	if (example_is_built_in(g->w->ws.path, err))
+	if (change_check_file(g->w, err))
 		return E_INPUT;
 	if (s->model->cluster.adopted) {
 		err_set(err, E_INPUT, _("bascule does not define the VMs of an adopted cluster"));
@@ -275,7 +263,7 @@ guide_fill(struct vm_guide *g, const struct status *s, const char *name, struct 
 	char next[NAME_SIZE];
 
 	if (cluster_check(g, s, err) ||
-	    g->w->setup.sv->inventory_read(&g->model, g->w->ws.path, first_error, err))
+	    g->w->setup.sv->inventory_read(&g->model, g->w->ws.path, change_first_error, err))
 		return E_INPUT;
 	edit_next_name(&g->model, SECTION_VM, -1, next);
 	g->vm = g->purpose == VM_NEW ? edit_add(&g->model, SECTION_VM, -1, next)
@@ -352,7 +340,7 @@ vm_guide_save(struct vm_guide *g, struct err *err)
 		if (word_in("install image export", (*f)->key) && vm_is_demo(g->vm))
 			return err_set(err, E_INPUT, _("%s: %s"), _((*f)->label),
 				       _("a value is missing"));
-	if (model_validate(&g->model, first_error, err))
+	if (model_validate(&g->model, change_first_error, err))
 		return E_INPUT;
 	model_copy(&copy, &g->model);
 	int code = g->w->setup.sv->inventory_write(&copy, g->w->ws.path, err);

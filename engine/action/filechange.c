@@ -32,21 +32,24 @@ is_rehearsal(const struct workspace *ws)
 }
 
 int
+filechange_check(const struct workspace *ws, bool dry, struct err *err)
+{
+	if (!dry && is_rehearsal(ws))
+		err_set(err, E_STEP, _("this would edit %s, which a real cluster uses"), ws->path);
+	else if (access(ws->path, W_OK))
+		err_set(err, E_STEP, _("cannot write '%s': %s"), ws->path, strerror(errno));
+	else
+		return 0;
+	err_hint(err, _("Run the command on a copy of the cluster file."));
+	return E_STEP;
+}
+
+int
 filechange_admit(struct operation *op)
 {
-	const struct workspace *ws = op->front.ws;
-	const char *copy = _("Run the command on a copy of the cluster file.");
-
 	if (!filechange_is_planned(op))
 		return 0;
-	if (!op->request.dry && is_rehearsal(ws))
-		return operation_refuse(op, copy,
-					_("this would edit %s, which a real cluster uses"),
-					ws->path);
-	if (access(ws->path, W_OK))
-		return operation_refuse(op, copy, _("cannot write '%s': %s"), ws->path,
-					strerror(errno));
-	return 0;
+	return filechange_check(op->front.ws, op->request.dry, &op->err);
 }
 
 void

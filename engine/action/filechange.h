@@ -15,6 +15,7 @@ int filechange_validate(const struct model *m, const struct action_request *r, s
 /* True if the last step has an edit. */
 bool filechange_is_planned(const struct operation *op);
 /* 0, or refuses if the file could not be written. */
+int filechange_check(const struct workspace *ws, bool dry, struct err *err);
 int filechange_admit(struct operation *op);
 /* Before and after the step's run. With `write`, a failure is added to op->undone. */
 void filechange_begin(struct operation *op, const struct operation_step *step);

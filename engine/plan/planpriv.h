@@ -1,5 +1,5 @@
-/* What the three parts of the planner share: plan.c (tasks and selection), planfact.c (facts tie
- * them) and planorder.c (what comes first). */
+/* What the parts of the planner share: plan.c (tasks), planfact.c (facts tie them),
+ * planselect.c (which are kept) and planorder.c (what comes first). */
 #ifndef ENGINE_PLANPRIV_H
 #define ENGINE_PLANPRIV_H
 
@@ -30,7 +30,9 @@ struct builder {
 	VEC(struct givers) givers;
 };
 
-/* plan.c */
+/* planselect.c */
+void plan_select(struct builder *b);
+void plan_mark_whole(struct builder *b);
 /* Drops the tasks that are not kept, and renumbers all that points to one. */
 void plan_keep(struct plan *p, const bool *keep);
 

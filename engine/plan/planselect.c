@@ -1,0 +1,252 @@
+/* Keeps the tasks that were selected, and those that they need. */
+#include <string.h>
+#include "engine/plan/planpriv.h"
+
+static size_t
+indices_renumber(size_t *at, size_t n, const size_t *number)
+{
+	size_t kept = 0;
+
+	for (size_t i = 0; i < n; i++) {
+		size_t new = number[at[i]];
+
+		if (new == SIZE_MAX)
+			continue;
+		at[kept++] = new;
+	}
+	return kept;
+}
+
+void
+plan_keep(struct plan *p, const bool *keep)
+{
+	size_t *number = xcalloc(p->tasks.n + 1, sizeof *number);
+	size_t n = 0;
+
+	for (size_t i = 0; i < p->tasks.n; i++)
+		number[i] = keep[i] ? n++ : SIZE_MAX;
+	n = 0;
+	for (size_t i = 0; i < p->tasks.n; i++) {
+		struct task *t = p->tasks.at[i];
+
+		if (!keep[i]) {
+			vec_free(&t->after);
+			vec_free(&t->guards);
+			vec_free(&t->leavers);
+			vec_free(&t->gives);
+			vec_free(&t->candidates);
+			continue;
+		}
+		t->after.n = indices_renumber(t->after.at, t->after.n, number);
+		t->guards.n = indices_renumber(t->guards.at, t->guards.n, number);
+		t->leavers.n = indices_renumber(t->leavers.at, t->leavers.n, number);
+		t->index = n;
+		p->tasks.at[n++] = t;
+	}
+	p->tasks.n = n;
+	free(number);
+}
+
+static bool
+named_in(const char *const *names, const char *name)
+{
+	for (; names && *names; names++)
+		if (!strcmp(*names, name))
+			return true;
+	return false;
+}
+
+/* Such as the host names, the packages and the backup schedule. A step that moves VMs reads their
+ * list only for its time limits. */
+static bool
+step_depends_on_vms(const struct step *s)
+{
+	const struct use *u;
+
+	vec_each(u, &s->uses)
+		if (word_in("vms vms.settings cluster.extras cluster.guests", u->id))
+			return !s->moves && s->risk <= RISK_REVERSIBLE;
+	return false;
+}
+
+/* From the chapter "vm" on, a task without a VM is about all of them. */
+static bool
+task_concerns(const struct plan *p, const struct task *t, const char *vm)
+{
+	const struct chapter *first = catalog_chapter(p->catalog, "vm");
+
+	if (t->vm)
+		return !strcmp(t->vm->name, vm);
+	/* The cluster's own setup is never a side effect of a VM's change. */
+	if (t->lun || task_gives(t, "cluster.member") || task_gives(t, "cluster.fencing"))
+		return false;
+	if (step_depends_on_vms(t->step))
+		return !t->undo;
+	return first && t->step->chapter->number >= first->number;
+}
+
+static bool
+task_is_wanted(const struct builder *b, const struct task *t)
+{
+	const struct selection *sel = b->sel;
+
+	if (t->step->kind == KIND_DRILL && !sel->drills)
+		return false;
+	if (sel->only && !named_in(sel->only, t->step->id) &&
+	    !named_in(sel->only, t->step->chapter->id) && !named_in(sel->only, t->key))
+		return false;
+	if (sel->nodes && t->node && !named_in(sel->nodes, t->node->name))
+		return false;
+	if (sel->vm && !task_concerns(b->plan, t, sel->vm))
+		return false;
+	return !sel->through || !strcmp(t->step->chapter->id, sel->through);
+}
+
+static bool
+task_uses(const struct task *t, const struct task *other)
+{
+	const struct use *u;
+
+	vec_each(u, &t->step->uses)
+		if (other->step != t->step && step_proves(other->step, u->id) &&
+		    (u->all || !t->lun || !other->lun || t->lun == other->lun))
+			return true;
+	return false;
+}
+
+static void
+task_make_lean(const struct plan *p, struct task *t)
+{
+	t->after.n = t->guards.n = 0;
+	for (size_t i = 0; i < t->index; i++)
+		if (task_uses(t, p->tasks.at[i]))
+			vec_push(&t->after, i);
+}
+
+static bool
+task_follows(const struct task *t, const struct task *other)
+{
+	const size_t *i;
+
+	vec_each(i, &t->after)
+		if (*i == other->index)
+			return true;
+	return false;
+}
+
+/* The checks of these tasks report what refuses an apply (engine/run/refusal.c), or what a VM
+ * would lack. */
+static bool
+task_admits(const struct task *t)
+{
+	return !t->undo && (task_gives(t, "reach") || task_gives(t, "cluster.member") ||
+			    task_gives(t, "packages") || step_proves(t->step, "node.memory"));
+}
+
+/* For a change of one VM, its tasks keep their guards and their direct needs. The rest of the build
+ * and the other VMs are not checked. */
+static void
+task_narrow(const struct plan *p, struct task *t, const char *vm)
+{
+	if (!task_concerns(p, t, vm)) {
+		task_make_lean(p, t);
+		return;
+	}
+	for (size_t i = 0; i < t->index; i++) {
+		const struct task *other = p->tasks.at[i];
+
+		if ((task_uses(t, other) || (t->vm && task_admits(other))) &&
+		    !task_follows(t, other))
+			vec_push(&t->after, i);
+	}
+	for (size_t i = t->after.n; i-- > 0;) {
+		const struct task *need = p->tasks.at[t->after.at[i]];
+
+		if (need->vm && !task_concerns(p, need, vm))
+			vec_remove(&t->after, i);
+	}
+}
+
+static void
+task_mark(struct plan *p, struct task *t, bool *keep, enum task_part part)
+{
+	keep[t->index] = true;
+	for (size_t i = 0; i < t->after.n; i++) {
+		struct task *need = p->tasks.at[t->after.at[i]];
+
+		if (!keep[need->index]) {
+			need->part = part;
+			task_mark(p, need, keep, part);
+		}
+	}
+	for (size_t i = 0; i < t->guards.n; i++) {
+		struct task *guard = p->tasks.at[t->guards.at[i]];
+
+		if (!keep[guard->index]) {
+			guard->part = part;
+			task_mark(p, guard, keep, part);
+		}
+	}
+}
+
+/* What stands on the facts that an undo takes away is asked as well, though it was not selected:
+ * while it holds, nothing is taken away under it. */
+static void
+plan_keep_users(const struct plan *p, bool *keep)
+{
+	bool more = true;
+	struct task **t;
+
+	while (more) {
+		more = false;
+		vec_each(t, &p->tasks)
+			for (size_t i = 0; !keep[(*t)->index] && i < (*t)->after.n; i++) {
+				if (!keep[(*t)->after.at[i]] || (*t)->step->kind == KIND_DRILL)
+					continue;
+				keep[(*t)->index] = more = true;
+				(*t)->part = PART_CONTEXT;
+			}
+	}
+}
+
+void
+plan_select(struct builder *b)
+{
+	struct plan *p = b->plan;
+	bool *keep = xcalloc(p->tasks.n + 1, sizeof *keep);
+	bool partial = b->sel->only || b->sel->nodes || b->sel->vm;
+	struct task **t;
+
+	vec_each(t, &p->tasks)
+		if (b->sel->lean)
+			task_make_lean(p, *t);
+		else if (b->sel->vm)
+			task_narrow(p, *t, b->sel->vm);
+	/* Wanted ones first, so that a need of one wanted task that is wanted itself stays so. */
+	vec_each(t, &p->tasks)
+		if (task_is_wanted(b, *t))
+			keep[(*t)->index] = true;
+	if (!b->sel->undo)
+		for (size_t i = 0; i < p->tasks.n; i++)
+			if (keep[i] && p->tasks.at[i]->part == PART_WANTED)
+				task_mark(p, p->tasks.at[i], keep,
+					  partial ? PART_CONTEXT : PART_NEEDED);
+	if (b->sel->undo && (partial || b->sel->through))
+		plan_keep_users(p, keep);
+	plan_keep(p, keep);
+	free(keep);
+}
+
+/* Steps that were named one by one, or nodes, leave a chapter in part. */
+void
+plan_mark_whole(struct builder *b)
+{
+	const struct selection *sel = b->sel;
+	struct chapter **c;
+
+	vec_each(c, &b->plan->catalog->chapters)
+		if (!sel->undo && !sel->nodes && !sel->vm &&
+		    (!sel->only || named_in(sel->only, (*c)->id)) &&
+		    (!sel->through || !strcmp(sel->through, (*c)->id)))
+			vec_push(&b->plan->whole, *c);
+}
