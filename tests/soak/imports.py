@@ -61,9 +61,9 @@ def host(vm):
 
 
 def migrates(vm, **hardware):
-    boot = sees(vm, **hardware)
+    hardware['boot'] = sees(vm, **hardware)
     bascule(f'move {vm}')
-    sees(vm, boot=boot, **hardware)
+    sees(vm, **hardware)
 
 
 def no_virtio():

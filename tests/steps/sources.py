@@ -104,6 +104,10 @@ class Sources(unittest.TestCase):
         self.has(imported('hyperv'), 'disk.img vpc Virtual Hard Disks/b.vhd', 'disk.2.img', 'bus=ide', 'disks-only')
         shutil.copy('seven.vhd', HYPERV_DISKS)
         self.refused('hyperv', 'boot')
+        with open(HYPERV_DISKS / 'seven.vhd', 'r+b') as file:
+            file.seek(63)  # its type
+            file.write(b'\4')
+        self.refused('hyperv', 'checkpoints Virtual Hard Disks/seven.vhd')
         os.truncate(HYPERV_DISKS / 'seven.vhd', 8192)
         self.refused('hyperv', 'cut Virtual Hard Disks/seven.vhd')
         (HYPERV_DISKS / 'b_1.AVHDX').touch()

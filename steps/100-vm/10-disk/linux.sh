@@ -109,73 +109,10 @@ disk_domain()
 	return "$1"
 }
 
-# --- its hardware, and exports -------------------------------------------------------------------------------
-
-# disk_python FILE ARG…
-disk_python()
-{
-	step_text "$1"
-	shift
-	python3 -I -X utf8 -c "$REPLY" "$@"
-}
-
-# disk_refuse ROWS: reports the refusal at the end of the output of export.py or choose.py.
-disk_refuse()
-{
-	local kind detail what="${vm_export:-${vm_image:-$vm_name}}"
-	IFS=$bascule_tab read -r _ kind detail <<-EOF
-	${1##*"$bascule_newline"}
-	EOF
-	case $kind in
-	missing) fail export-missing "$what" "$detail" ;;
-	cut) fail export-cut "$what" "$detail" ;;
-	sum) fail export-sum "$what" "$detail" ;;
-	outside) fail export-outside "$what" "$detail" ;;
-	several) fail export-several "$what" "$detail" ;;
-	checkpoints) fail export-checkpoints "$what" "$detail" ;;
-	encrypted) fail export-encrypted "$what" "$detail" ;;
-	tpm) fail export-tpm "$what" "$detail" ;;
-	packed) fail export-packed "$what" "$detail" ;;
-	limit) fail export-limit "$what" "$detail" ;;
-	boot) fail export-boot "$what" "$detail" ;;
-	proxmox) fail proxmox "$what" "$detail" ;;
-	vma) fail vma "$what" ;;
-	unknown) fail export-unknown "$what" ;;
-	*) fail export-invalid "$what" "${detail:-python3}" ;;
-	esac
-}
-
-# disk_note KIND DETAIL
-disk_note()
-{
-	case $1 in
-	dropped) hint dropped "$vm_name" "$2" ;;
-	disks-only) warn disks-only "$vm_name" ;;
-	controller) warn controller "$vm_name" "$2" "$hw_bus" ;;
-	firmware) warn firmware "$vm_name" "$2" ;;
-	bitlocker) warn bitlocker "$vm_name" "$2" ;;
-	mac) warn new-mac "$vm_name" "$2" ;;
-	esac
-}
-
-disk_chosen() { printf '%s\n' "$disk_choice" | sed -n "s/^$1$bascule_tab//p"; }
-
 disk_is_missing() { [ ! -s "$image" ] || [ -e "$disk_importing" ]; }
 
 # Hardware is chosen once. A VM that has been defined keeps it, even if its disk is made again.
 disk_needs_hardware() { disk_is_missing && [ -z "$hw_uuid" ] && [ ! -e "$folder/$disk_dom.xml" ]; }
-
-# disk_choose ROWS: sets $disk_choice to the output of choose.py.
-disk_choose()
-{
-	local used iso=
-	[ "${vm_install:-done}" = 'done' ] || [ ! -r "$vm_install" ] || iso=$vm_install
-	used=$(grep -sHEio '([0-9a-f]{2}:){5}[0-9a-f]{2}' /etc/bascule/vm/*.xml "$hypervisor_path"*/*/hardware |
-		grep -vF "$folder/" | cut -d: -f2-)
-	disk_choice=$(printf %s "$1" | disk_python choose.py "os=${vm_os:-}" "bus=${vm_bus:-}" "iso=$iso" \
-		"firmware=${vm_firmware:-}" "secure_boot=${vm_secure_boot:-}" "used=$used") ||
-		disk_refuse "$disk_choice"
-}
 
 disk_export()
 {
@@ -184,88 +121,10 @@ disk_export()
 		return
 	fi
 	[ -r "$vm_export" ] || disk_elsewhere "$vm_export" || return
-	said=$(disk_python export.py read "$vm_export") || disk_refuse "$said" || return
-	disk_choose "$said" || return
-	parts=$(disk_chosen part)$bascule_newline
+	said=$(import_python "$(step_file export.py)" read "$vm_export") || import_refuse "$said" || return
+	import_choose "$said" || return
+	parts=$(import_rows part)$bascule_newline
 }
-
-# Reading all of an export takes long, so only apply compares its checksums.
-disk_export_verify()
-{
-	[ "$vm_origin" = export ] && disk_is_missing || return 0
-	{ disk_python export.py verify "$vm_export" && echo verified; } | {
-		while IFS=$bascule_tab read -r line disk_done disk_total && [ "$line" = progress ]; do
-			progress "$disk_done" "$disk_total" bytes
-		done
-		[ "$line" = verified ] || disk_refuse "$line$bascule_tab$disk_done$bascule_tab$disk_total"
-	}
-}
-
-# Sets $hw_KEY for a new VM, and reports the choice.
-disk_hardware()
-{
-	disk_needs_hardware || return 0
-	case $vm_origin in
-	export) ;;
-	image) disk_choose "$(printf 'disk\t%s\t-\t%s\t-' "$vm_image" "${vm_image##*/}")" || return ;;
-	install) disk_choose "$(printf 'disk\t%s\t-\tdisk\t-' "$vm_disk")" || return ;;
-	*) hardware_parse </dev/null && return ;;
-	esac
-	hardware_parse <<-EOF
-	$(disk_chosen record)
-	cd=yes
-	EOF
-	[ "$vm_origin" != export ] || hw_disks=$(disk_chosen part | wc -l)
-	hint chosen "$vm_name" "$hw_os" "$hw_firmware" "$hw_bus" "${vm_processors:-$hw_processors}" "$hw_machine" \
-		"$hw_secure_boot"
-	disk_chosen note | while IFS=$bascule_tab read -r own said; do disk_note "$own" "$said"; done
-	set -- "$(echo "$hw_macs" | wc -w)" "$(echo "${vm_cards:-}" | wc -w)"
-	[ "$2" -gt 0 ] || [ "$1" -le 1 ] || warn one-switch "$vm_name" "$1"
-	[ "$2" -eq 0 ] || [ "$1" -le "$2" ] || warn fewer-nics "$vm_name" "$1" "$2"
-}
-
-# --- cloud-init ----------------------------------------------------------------------------------------------
-
-# cloud-init ignores user data of a type that it does not know. They may hold passwords, and are never printed.
-disk_seed_measure()
-{
-	[ -r "$source" ] || disk_elsewhere "$source" || return
-	head -n 1 "$source" | grep -Eqi '^(#cloud-|#!|#include|## *template:|Content-Type:|MIME-)' ||
-		fail no-user-data "$source" || return
-	[ -n "$vm_network" ] || [ -z "$vm_address" ] || warn dhcp "$vm_name" "$vm_address"
-	bytes=$(($(wc -c <"$source") + 1048576))
-}
-
-# The guest gets the DNS servers of this node.
-disk_seed_network()
-{
-	local gateway="${vm_network#* }" all=0.0.0.0/0 servers
-	printf 'version: 2\nethernets:\n  eth0:\n    match: {macaddress: "52:54:00:%s"}\n    set-name: eth0\n' "$hw_mac"
-	if [ -z "$vm_network" ]; then
-		echo '    dhcp4: true'
-		return
-	fi
-	printf '    addresses: ["%s"]\n' "${vm_network% *}"
-	[ "${gateway#*:}" = "$gateway" ] || all=::/0
-	[ -z "$gateway" ] || printf '    routes: [{to: "%s", via: "%s"}]\n' $all "$gateway"
-	servers=$(cat /run/systemd/resolve/resolv.conf /etc/resolv.conf 2>/dev/null |
-		awk '$1 == "nameserver" && $2 !~ /^(127[.]|::1$)|%/ && !seen[$2]++ { printf "\"%s\", ", $2 }')
-	[ -z "$servers" ] || printf '    nameservers: {addresses: [%s]}\n' "${servers%, }"
-}
-
-disk_seed()
-{
-	hardware_identity "$folder/$disk_dom.xml"
-	disk_copy=$(mktemp -d) || return
-	printf 'instance-id: %s\nlocal-hostname: "%s"\n' "$hw_uuid" "$disk_dom" >"$disk_copy/meta-data" &&
-		disk_seed_network >"$disk_copy/network" &&
-		(umask 077 && run cloud-localds -N "$disk_copy/network" "$file.part" "$source" "$disk_copy/meta-data")
-	set -- $?
-	rm -rf "$disk_copy"
-	return "$1"
-}
-
-# --- all its parts -------------------------------------------------------------------------------------------
 
 disk_parts()
 {
@@ -338,7 +197,7 @@ disk_elsewhere() { disk_on_no_peer "$1" && fail nowhere "$1"; }
 # Judges $source by its content (files/image.py).
 disk_is_image()
 {
-	said=$(disk_python image.py "$source" "$format" 2>&1)
+	said=$(import_python "$(step_file image.py)" "$source" "$format" 2>&1)
 	case $said in
 	'') ;;
 	export) fail is-export "$source" ;;
@@ -357,7 +216,11 @@ disk_measure()
 {
 	bytes=$source
 	case $format,$source in
-	seed,*) disk_seed_measure || return ;;
+	seed,*)
+		[ -r "$source" ] || disk_elsewhere "$source" || return
+		seed_check "$source" || return
+		bytes=$(($(wc -c <"$source") + 1048576))
+		;;
 	*,*[!0-9]*)
 		[ "$source" != "$disk_label" ] || [ -r "$source" ] || disk_elsewhere "$source" || return
 		case $format in
@@ -412,7 +275,8 @@ disk_room()
 disk_fits()
 {
 	disk_all=0
-	disk_parts && disk_each disk_measure && disk_hardware || return
+	disk_parts && disk_each disk_measure || return
+	! disk_needs_hardware || import_hardware || return
 	[ $disk_all -gt 0 ] || [ "${vm_offline_action:-}" = save ] || return 0
 	disk_room
 	[ $disk_free -lt $disk_all ] || return 0
@@ -536,7 +400,8 @@ disk_write()
 		return
 		;;
 	seed,*)
-		disk_seed
+		hardware_identity "$folder/$disk_dom.xml"
+		seed_write "$file.part" "$source" "$disk_dom"
 		return
 		;;
 	-,demo) run dd if=/dev/zero of="$file.part" bs=1M count=$((bytes >> 20)) status=none ;;
@@ -572,7 +437,9 @@ apply()
 	vm_mounted || return
 	[ -e "$image" ] || [ "$vm_origin" = domain ] || ! vm_runs "$disk_dom" || fail runs "$vm_name" || return
 	disk_xml=
-	disk_is_new && disk_fits && disk_export_verify && disk_each disk_sound && mkdir -p "$folder" || return 1
+	disk_is_new && disk_fits || return 1
+	[ "$vm_origin" != export ] || ! disk_is_missing || import_verify || return
+	disk_each disk_sound && mkdir -p "$folder" || return 1
 	if disk_needs_hardware; then
 		[ "$vm_origin" != export ] || : >"$disk_importing" || return
 		hardware_write "$folder/hardware" || return
@@ -594,5 +461,7 @@ undo()
 	rm -rf "$folder/disk.tpm" "$folder"/disk.*.part "$folder"/disk.*.sparse "$folder/disk.dtb" "$folder"/disk.acpi*
 	rm -f "$folder"/disk.tpmstate* "$folder/disk.seed" "$folder"/cd.iso* "$folder"/hardware* "$disk_importing"
 	rm -f "$folder/$disk_dom".state*
+	rm -rf "$folder"/*.before "$folder"/*.before.[0-9]* "$folder"/backup.last "$folder"/backup.series \
+		"$folder"/backup.scratch "$folder"/restore.part "$folder"/restore.ready "$folder"/restore.drill
 	rmdir "$folder" 2>/dev/null || :
 }

@@ -203,7 +203,8 @@ def checked_format(files: Files, disk: Member) -> str:
     if head.startswith(b"vhdxfile"):
         return "vhdx"  # QEMU refuses one that has a parent
     if footer.startswith(b"conectix"):
-        if footer[60:64] == b"\0\0\0\4":
+        # QEMU goes by the footer's copy at the start, and would read a differencing disk without its parent.
+        if any(copy.startswith(b"conectix") and copy[60:64] == b"\0\0\0\4" for copy in (head, footer)):
             raise Refusal("checkpoints", disk.name)
         return "vpc"
     if head.startswith((b"# Disk", b"version")):
