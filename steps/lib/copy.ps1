@@ -46,7 +46,7 @@ function room_require([long]$bytes, $path, $name) {
 
 # file_copy SOURCE DESTINATION [BLOCK]
 # Copies to DESTINATION.part with progress, runs the block, and puts the copy in place of DESTINATION.
-function file_copy($source, $to, [scriptblock]$when_copied = { }) {
+function file_copy($source, $to, [scriptblock]$when_copied = {}) {
 	$clock = [Diagnostics.Stopwatch]::StartNew()
 	$from = [IO.File]::Open($source, 'Open', 'Read', 'Read')
 	try {
@@ -75,7 +75,7 @@ function file_copy($source, $to, [scriptblock]$when_copied = { }) {
 # with_progress BYTES ARGUMENT BLOCK [TICK]
 # Runs a block as read_begin does, and returns its result. Once a second, reports its cmdlet's percentage as a part of
 # BYTES, and runs TICK.
-function with_progress([long]$bytes, $argument, [scriptblock]$work, [scriptblock]$tick = { }) {
+function with_progress([long]$bytes, $argument, [scriptblock]$work, [scriptblock]$tick = {}) {
 	$run = read_begin $work $argument
 	while (-not $run.Call.AsyncWaitHandle.WaitOne(1000)) {
 		$known = @($run.Shell.Streams.Progress.ReadAll() |

@@ -123,7 +123,7 @@ life_refusals()
 	is "no guest has restarted" "$(boot_nonces)" "$(cat "$tmp/nonces")"
 	on hv-1 'Remove-ClusterGroup seven -RemoveResources -Force'
 	edit 'vm seven' lun vm
-	console apply --only=vm
+	console apply --only=vm --confirm=cluster-1
 	stops "a VM without a role gets no new disk" 'VM seven in W:.seven, outside'
 }
 
@@ -163,12 +163,17 @@ life_interrupted()
 	good "the same command finishes the move"
 	is "with the checkpoints, and no other file" "$(vm_fact eight 'v["Path"]') $(files_of eight | wc -w)" \
 		"$(volume_of pool2)\\eight 4"
-	edit 'vm eight' lun pool
+}
+
+life_deadline()
+{
+	edit 'vm eight' lun pool2
 	move_held
 	act shutdown --deadline=300 --confirm=cluster-1
 	good "a move gives way to a UPS shutdown"
 	control copies free
 	wait $moving
+	is "it is off, and not moved" "$(vm_fact eight 'v["State"] + v["Path"]')" 'OffC:\ClusterStorage\Volume1\eight'
 }
 
 life_power()
@@ -176,7 +181,7 @@ life_power()
 	act move seven eight --to=hv-2
 	is "several VMs move" "$code $(host_of seven) $(host_of eight)" '0 hv-2 hv-2'
 	console console eight
-	good "console" 'vmconnect.* eight'
+	good "console" "vmconnect.exe hv-2 'eight'"
 	control guest seven hung
 	control guest eight locked
 	act stop seven eight --force --confirm=seven --confirm=eight
@@ -232,7 +237,7 @@ life_tpm()
 	control allow hv-2
 	for wish in no yes; do
 		edit 'vm eight' tpm $wish
-		console apply --only=vm
+		console apply --only=vm --confirm=cluster-1
 		good "tpm = $wish keeps the key protector" 'changed.*VM definition'
 	done
 	act start eight
@@ -240,8 +245,20 @@ life_tpm()
 	is "it migrates with its TPM" "$code $(asked hv-2 '(Get-VMSecurity -VM (Get-VM eight)).TpmEnabled')" '0 True'
 }
 
+rows_of() { asked hv-1 "$("$BASCULE" script "$file" "operate/$1" hv-1)" | sed -n 's/\t/ /g; s/^@[^ ]* row //p'; }
+
+life_cockpit()
+{
+	on hv-1 'mkdir C:\images\more; Set-Content C:\images\more\a.iso x; New-VHD C:\images\b.vhdx 1GB
+		New-VM local -NewVHDPath C:\images\used.vhdx -NewVHDSizeBytes 1GB; Export-VM local C:\exports'
+	is "the sources of new VMs, without disks in use" "$(rows_of sources | cut -c8- | tr '\n' ,)" \
+		'image C:\images\b.vhdx 0,install C:\images\more\a.iso 0,export C:\exports\local 0,'
+	is "load, processor use and address" \
+		"$(rows_of status | grep -c '^load 40 8 \|^usage seven [0-9]* 1 - 16$\|^ip seven 192.168.1.222')" 3
+}
+
 case_life()
 {
 	two_targets
-	parts_run targets life growth refusals interrupted power media tpm
+	parts_run targets life growth refusals interrupted deadline power media tpm cockpit
 }
