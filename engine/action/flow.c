@@ -104,7 +104,7 @@ step_run(struct operation *op, enum run_mode mode, void (*done)(void *ctx, int c
 	vms_write(op);
 	struct steprun_spec spec = {
 		.step = step->id,
-		.also = step->also,
+		.only = step->only,
 		.ordinary = step->edit,
 		.args = {
 			.vm = op->type->object == OBJECT_VM && !*op->request.others ? object : NULL,

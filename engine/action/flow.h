@@ -24,10 +24,10 @@ struct operation_step {
 	const char *id;     /* "operate/move" */
 	const char *option; /* action.option; may be NULL */
 	const char *text;   /* action.text; may be NULL */
-	/* With this, `id` and `also` are steps or chapters of `apply`. They run for the VM as this
-	 * function edits its section, and then the cluster file is written (filechange.c). */
+	/* With this, the steps of `apply` run instead (all, or `only` these), for the VM as this
+	 * function edits its section. Then the cluster file is written (filechange.c). */
 	void (*edit)(struct vm *vm);
-	const char *also;
+	const char *const *only;
 	const char *vm; /* action.vm; NULL = the request's */
 	bool optional;  /* its failure is noted, and the next step runs */
 	/* For a step that only starts a job, and prints a row on the job's node. This check is

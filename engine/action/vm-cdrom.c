@@ -111,6 +111,7 @@ install_end(struct vm *vm)
 static int
 eject_propose(struct operation *op)
 {
+	static const char *const steps[] = { "vm/define", "vm/copy", "cluster/backup", NULL };
 	static const struct tolerance for_apply = TOLERANCE_APPLY;
 	const struct status_vm *v = operation_vm(op);
 
@@ -122,9 +123,9 @@ eject_propose(struct operation *op)
 		       v->name);
 	if (!is_installing(v->vm))
 		return 0;
-	struct operation_step *step = operation_step_add(op, "vm/define");
+	struct operation_step *step = operation_step_add(op, "apply");
 
-	step->also = "vm/copy";
+	step->only = steps;
 	step->edit = install_end;
 	operation_note(op, _("The cluster file gets install = done, and the definition of %s is "
 			     "applied."), v->name);

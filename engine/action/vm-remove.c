@@ -40,10 +40,9 @@ static int
 remove_propose(struct operation *op)
 {
 	const struct status_vm *v = operation_vm(op);
-	struct operation_step *step = operation_step_add(op, "vm");
+	struct operation_step *step = operation_step_add(op, "apply");
 	bool disks = deletes_disks(op);
 
-	step->also = "ha";
 	step->edit = disks ? vm_erase : vm_leave;
 	str_addf(&op->title, disks ? _("Remove %s and delete its disks?") : _("Remove %s?"),
 		 v->name);
@@ -53,6 +52,8 @@ remove_propose(struct operation *op)
 				 : _("The disks of %s stay on the LUN %s."), v->name, v->vm->lun);
 	operation_note(op, _("%s leaves the cluster, and its section is deleted from the cluster "
 			     "file."), v->name);
+	operation_note(op, _("Host names, placement and any backup schedule are applied from that "
+			     "file."));
 	return luns_admit(op, v);
 }
 
@@ -69,8 +70,6 @@ remove_result_add(struct str *out, const struct operation *op)
 	str_addf(out, deletes_disks(op) ? _("%s is removed, and its disks are deleted.")
 					: _("%s is removed. To get it back, add its section again "
 					    "and apply."), op->request.object);
-	str_addf(out, "\n%s", _("Run 'bascule apply' to drop it from the host names and from any "
-				"backup schedule."));
 }
 
 static void

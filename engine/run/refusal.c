@@ -273,9 +273,9 @@ refusal_find(struct run *r)
 		if (!found.err.code && !r->admitted && task_removes_member(r, *t) &&
 		    !run_has_name(r, (*t)->node->name))
 			refuse_leaving(r, *t, &found);
+	obstacles_judge(r, "vm", refuse_renamed_vm, &found);
 	if (!found.err.code && !r->admitted)
 		refuse_older_file(r, &found);
-	obstacles_judge(r, "vm", refuse_renamed_vm, &found);
 	obstacles_judge(r, "member", refuse_eviction, &found);
 	obstacles_judge(r, "guest", refuse_guest, &found);
 	if (!found.err.code && found.joins_first)

@@ -223,8 +223,9 @@ steprun_start(const struct action_front *front, const struct steprun_spec *spec)
 {
 	struct workspace *ws = front->ws;
 	struct steprun *a = xcalloc(1, sizeof *a);
+	const char *const steps[] = { spec->step, spec->also, NULL };
 	const struct selection sel = {
-		.only = (const char *const[]){ spec->step, spec->also, NULL },
+		.only = spec->ordinary ? spec->only : steps,
 		.action = spec->ordinary ? NULL : &a->spec.args,
 		.vm = spec->ordinary ? spec->args.vm : NULL,
 		.simulated = ws->world == WORLD_SIMULATED,

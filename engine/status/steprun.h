@@ -31,7 +31,8 @@ struct steprun_spec {
 	const char *step; /* "operate/status" */
 	const char *also; /* a second step that runs beside it, or NULL */
 	struct action_args args;
-	bool ordinary;      /* they are steps or chapters of `apply`, and run for args.vm alone */
+	bool ordinary;           /* the steps of `apply` for args.vm run instead */
+	const char *const *only; /* of those, as in struct selection */
 	enum run_mode mode; /* anything but a check takes the lease and is kept in the journal */
 	bool seize_lease;   /* as in struct run_opts */
 	/* A check is cut off after silent_ms if only nodes without a connection are left, and after

@@ -73,7 +73,7 @@ def upload(run):
                 if file.stat().st_blocks * 512 > 32 * MIB]
 
     source = FILE.parent / 'data.raw'
-    source.write_bytes(bytes(510) + b'\x55\xaa' + random.Random(1).randbytes(100 * MIB) + bytes(30 * MIB))
+    source.write_bytes(bytes(510) + b'\x55\xaa' + random.Random(1).randbytes(100 * MIB) + bytes(30 * MIB - 512))
     with clusterfile.edit(FILE) as sections:
         sections['vm oak']['disk.data'] = 'admin:data.raw'
     run.take('apply + kill', arrived)

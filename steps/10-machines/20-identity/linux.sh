@@ -22,7 +22,7 @@ identity_block()
 	EOF
 	identity_line "$cluster_name" "$cluster_address"
 	while IFS=$bascule_tab read -r id_name _ _ id_address id_state; do
-		[ "$id_state" = leaving ] || identity_line "$id_name" "$id_address"
+		word_in "$id_state" 'leaving erased' || identity_line "$id_name" "$id_address"
 	done <<-EOF
 	$vms
 	EOF

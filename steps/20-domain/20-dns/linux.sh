@@ -48,6 +48,7 @@ dns_records()
 	EOF
 	dns_record "$cluster_name" "$cluster_address" present
 	while IFS=$bascule_tab read -r dns_name _ _ dns_at dns_state; do
+		[ "$dns_state" != erased ] || dns_state=leaving
 		dns_record "$dns_name" "$dns_at" "$dns_state"
 	done <<-EOF
 	$vms
