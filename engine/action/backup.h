@@ -36,6 +36,7 @@ const struct vm_backup *backup_chosen(const struct operation *op);
 /* "20261230-020000 (30 h old, crash-consistent, 4.0 GiB)". It lives as long as the operation. */
 const char *backup_describe(struct operation *op, const struct vm_backup *b);
 const char *backup_consistency_word(const struct vm_backup *b);
+void backup_size_add(struct str *out, uint64_t bytes);
 uint64_t backup_number(const char *text); /* 0 if it is none */
 
 /* Adds a step that runs a task of the nodes' program on the VM's node. `second` may be NULL. */

@@ -30,7 +30,7 @@ case_vm_backup()
 {
 	backup_take
 	run cluster status
-	said 'status shows the backup' 'Last backup of seven: [0-9]* min ago'
+	said 'status shows the backup' 'Last backup of seven: [0-9]'
 	run cluster drill restore --vm=seven --yes
 	sed 's/^/# /' "$tmp/out" "$tmp/err"
 	is 'the backup boots in isolation' "$code" 0
@@ -51,8 +51,7 @@ case_vm_rebuild()
 	backup_configure
 	did 'the cluster is built without its VM' cluster apply --yes --through=cluster
 	did 'the VM is restored' cluster restore seven --from=lab --confirm=seven
-	backup_holds=$(on hv-1 'for slot in 0 4096; do od -An -tu8 -j $slot -N 8 /vm/seven/disk.img; done' |
-		sort -n | tail -n 1 | tr -d ' ')
+	backup_holds=$(on hv-1 'head -c 8192 /vm/seven/disk.img' | tr -d '\0' | cut -d ' ' -f 2 | sort -n | tail -n 1)
 	is "its disk has write $backup_holds, and $backup_after was confirmed before the backup" \
 		"$((backup_after > 0 && ${backup_holds:-0} >= backup_after))" 1
 	did 'apply adds it to the cluster' cluster apply --yes

@@ -3,7 +3,6 @@ import contextlib
 import os
 import re
 import shutil
-import struct
 import subprocess
 
 import clusterfile
@@ -26,7 +25,7 @@ exec /usr/bin/restic "$@" < <(head -c 4M; : >held; while [ -e hold ]; do sleep 0
 '''
 # Puts the scratch files on a file system of their own, since the bed's LUN shares its space with the nodes.
 CRAMPED_VIRSH = '''#!/bin/sh
-[ "$1" != backup-begin ] || mount -t tmpfs -o size=16m,mode=711 none /vm/elm/backup.scratch
+[ "$1" != backup-begin ] || mount -t tmpfs -o size=48m,mode=711 none /vm/elm/backup.scratch
 exec /usr/bin/virsh "$@"
 '''
 
@@ -70,7 +69,8 @@ def use_sftp(run):
     if not clusterfile.load(FILE).has_section('backup'):
         use_folder(run)
     authorise(''.join(on(node, 'cat /etc/bascule/backup/id_ed25519.pub') for node in run.state.nodes))
-    apply(run, repository=SFTP, host_key=host_key)
+    if clusterfile.load(FILE)['backup']['repository'] != SFTP:
+        apply(run, repository=SFTP, host_key=host_key)
 
 
 def listed(run):
@@ -126,6 +126,18 @@ def failing(run):
     run.expect(not (ELM / 'backup.scratch').exists(), 'scratch files are left')
 
 
+def last_write(disk):
+    return max(map(int, re.findall(rb'bascule-guest (\d+)', disk.read_bytes())))
+
+
+def add_noise():
+    """Writes new data to a part of the disk that the guest does not use."""
+    noise = os.urandom(1 << 20)
+    with (ELM / 'disk.img').open('r+b') as disk:
+        os.pwrite(disk.fileno(), noise, 8 << 20)
+    return noise
+
+
 def round_trip(run):
     """The backup has every write before its start, and none of those during it."""
     confirmed = write(run)
@@ -133,13 +145,16 @@ def round_trip(run):
         later = write(run)
     ended(run, started, 0)
     released(run)
-    run.guests.confirmed['elm'] = 0
+    shutil.rmtree(SHARED / 'copy', ignore_errors=True)
+    command(run, 'restore elm --to=/bed/packages/copy')
+    run.expect(last_write(SHARED / 'copy/disk.img') == confirmed, f'the backup does not end with write {confirmed}')
+    noise = add_noise()
     command(run, 'restore elm --from=instant --confirm=elm')
-    # bascule's own probes only ping.
-    run.expect(write(run) == confirmed + 1, f'elm does not go on from {confirmed}: {run.guests.confirmed}')
-    replaced = (ELM / 'disk.img.before').read_bytes()
-    run.expect(max(struct.unpack_from('Q', replaced, slot)[0] for slot in (0, 4096)) > later, 'the old disk is lost')
+    run.expect(noise not in (ELM / 'disk.img').read_bytes(), 'the disk is not restored')
+    run.expect(last_write(ELM / 'disk.img.before') > later, 'the replaced disk is lost')
+    run.guests.confirmed['elm'] = confirmed
     run.state = run.look()
+    run.expect(not run.state.failed_actions, 'elm has failed to start on a node')
 
 
 def backup_folder(run):
@@ -245,8 +260,7 @@ def backup_lun_full(run):
 def backup_repository_full(run):
     use_sftp(run)
     with failing(run):
-        with (ELM / 'disk.img').open('r+b') as disk:
-            os.pwrite(disk.fileno(), os.urandom(1 << 20), 8 << 20)
+        add_noise()
         with held_backup(run) as started:
             on(SERVER, 'cat /dev/zero >/srv/filler')
         released(run)
@@ -275,5 +289,21 @@ def backup_restore_cut(run):
     run.take('start elm')
 
 
+def backup_without_vm(run):
+    """As on a rebuilt cluster, elm has neither a resource nor a folder."""
+    use_folder(run)
+    write(run)
+    command(run, 'backup --vm=elm')
+    with clusterfile.edit(FILE) as sections:
+        sections['vm elm']['state'] = 'erased'
+    command(run, 'apply --only=vm,ha --confirm=elm')
+    run.expect(not ELM.exists(), 'files of the erased VM are left')
+    with clusterfile.edit(FILE) as sections:
+        del sections['vm elm']['state']
+    command(run, 'restore elm --confirm=elm')
+    command(run, 'apply --only=vm,ha')
+    run.state = run.look()
+
+
 ALL = (backup_folder, backup_sftp, backup_schedule, backup_drill, backup_drain, backup_killed, backup_node_dies,
-       backup_lun_full, backup_repository_full, backup_repository_gone, backup_restore_cut)
+       backup_lun_full, backup_repository_full, backup_repository_gone, backup_restore_cut, backup_without_vm)

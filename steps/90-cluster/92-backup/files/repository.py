@@ -33,7 +33,7 @@ def command(*words: str, password: str = 'password') -> list[str]:
         user, host, port = login
         options += ['-o', f'sftp.command=ssh -F none -i {SETTINGS}/id_ed25519 -o IdentitiesOnly=yes -o BatchMode=yes '
                     f'-o UserKnownHostsFile={SETTINGS}/known_hosts -o GlobalKnownHostsFile=none '
-                    '-o StrictHostKeyChecking=yes -o ConnectTimeout=20 -o ServerAliveInterval=20 '
+                    '-o StrictHostKeyChecking=yes -o ConnectTimeout=20 -o ServerAliveInterval=20 -o LogLevel=ERROR '
                     f'-l {user} -p {port} {host} -s sftp']
     return ['nice', 'restic', *options, *words]
 
@@ -41,13 +41,13 @@ def command(*words: str, password: str = 'password') -> list[str]:
 def failure(stderr: str) -> Failure:
     """Newer versions of restic wrap their errors in JSON. Older ones may add a stack trace."""
     lines = []
-    for line in stderr.splitlines():
+    for line in stderr.partition('\nIs there a repository')[0].splitlines():
         if line.startswith('{"message_type"') and line.endswith('}'):
             message = json.loads(line)
             line = message.get('message') or str(message.get('error'))
         if line.strip() and not re.match(r'\s|github\.com|golang\.org|runtime\.|main\.', line):
             lines.append(line.splitlines()[0])
-    return Failure(' '.join(lines[:1]) or 'restic was killed', 'repository')
+    return Failure(' '.join(lines[:2]) or 'restic was killed', 'repository')
 
 
 def restic(*words: str, password: str = 'password', folder: Path | None = None, text: str = '') -> str:

@@ -53,14 +53,15 @@ def disks_of(definition: Element, folder: Path) -> list[Disk]:
 
 
 def copy_small_files(job: Job, disks: list[Disk], destination: Path) -> None:
+    """Without extended attributes: with them, libvirt would take a restored file for one that is in use."""
     destination.mkdir()
     for path in job.folder.iterdir():
         if NOT_BACKED_UP.fullmatch(path.name) or path.name in (disk.file for disk in disks):
             continue
         if path.name == 'disk.tpm':
-            run('cp', '-aL', path, destination)
+            run('cp', '-RLp', path, destination)
         elif path.is_file() and path.stat().st_size <= SMALL_BYTES:
-            shutil.copy2(path, destination)
+            shutil.copy(path, destination)
 
 
 # ---- the guest ----
