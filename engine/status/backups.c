@@ -40,6 +40,11 @@ status_backups_judge(const struct reading *r)
 	rows_each(row, r, "backup")
 		if ((v = status_vm(s, row->field[0])))
 			backup_read(r, row, &v->backup);
+	if (!*s->model->backup.repository && row_next(r, "backup", NULL, false))
+		status_trouble_add(s, TROUBLE_BACKUP, "", "",
+				   _("The nodes still take and delete backups, but the cluster file "
+				     "has no [backup]. Put it back; to end them, then run 'bascule "
+				     "undo FILE --only=cluster/repository,cluster/backup'."));
 	vec_each(v, &s->vms) {
 		if (!backup_covers(s->model, v->vm) || v->control == CONTROL_OUTSIDE)
 			continue;

@@ -159,6 +159,9 @@ def round_trip(run):
 
 def backup_folder(run):
     apply(run, 1, 'system disk', repository='/srv/backups')
+    (SHARED / 'link').unlink(missing_ok=True)
+    (SHARED / 'link').symlink_to('/vm')
+    apply(run, 1, 'on a LUN', repository='/bed/packages/link/backups')
     apply(run, 1, 'not the same repository', repository='/run/backups')
     use_folder(run)
     round_trip(run)

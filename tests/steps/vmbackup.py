@@ -53,6 +53,14 @@ class Retention(unittest.TestCase):
                    aged(5, drilled=True), aged(8, manifest=''), aged(900, tags={'label': 'b'})]
         self.assertEqual(self.kept(backups, '1 daily'), [0, 1, 2, 4, 900])
 
+    def test_other_vms_are_not_displaced(self):
+        backups = [aged(days, tags={'series': series}) for days, series in enumerate(['new', 'new', 'old'])]
+        backups += [Backup('removed', backup.id, manifest='m') for backup in backups]
+        put('etc/bascule/backup/settings', 'keep = 1 last')
+        with mock.patch('repository.inventory', return_value=backups), mock.patch('schedule.forget') as forget:
+            schedule.prune()
+        forget.assert_called_once_with([backups[1]])
+
     def test_manifests_go_first(self):
         with mock.patch('repository.restic') as restic:
             schedule.forget([aged(1, snapshots=['d', 'm'])])

@@ -40,7 +40,7 @@ def is_elected() -> bool:
 
 
 def expired(backups: list[Backup], keep: str, now: float) -> list[Backup]:
-    """Of one VM's backups, the newest first. A rule keeps the newest of each of its last periods that have one."""
+    """Of one series, the newest first. A rule keeps the newest of each of its last periods that have one."""
     complete = [backup for backup in backups if backup.manifest]
     labelled = [backup for backup in complete if backup.tags.get('label')]
     kept = complete[:1] + labelled + [backup for backup in complete if backup.drilled][:1]
@@ -68,7 +68,10 @@ def forget(backups: list[Backup]) -> None:
 
 
 def prune() -> None:
-    """The backups of a VM that has left the cluster file are all kept."""
-    inventory = repository.inventory()
-    forget([backup for domain in node.domains()
-            for backup in expired([one for one in inventory if one.domain == domain], setting('keep'), time.time())])
+    """A VM that has left the cluster file keeps all its backups, and a new one does not displace its namesake's."""
+    domains = node.domains()
+    series: dict[tuple[str, str], list[Backup]] = {}
+    for backup in repository.inventory():
+        if backup.domain in domains:
+            series.setdefault((backup.domain, backup.tags.get('series', '')), []).append(backup)
+    forget([backup for backups in series.values() for backup in expired(backups, setting('keep'), time.time())])

@@ -64,6 +64,13 @@ def copy_small_files(job: Job, disks: list[Disk], destination: Path) -> None:
             shutil.copy(path, destination)
 
 
+def series_of(folder: Path, backup: Backup) -> str:
+    """A restore brings this file back. A new VM with an old name begins a series of its own."""
+    if not node.read(folder / 'backup.series'):
+        node.replace(folder / 'backup.series', backup.id)
+    return node.read(folder / 'backup.series')
+
+
 # ---- the guest ----
 
 def mark(domain: str, what: str) -> Path:
@@ -228,6 +235,7 @@ def take(job: Job, label: str) -> list[object]:
         consistency = begin(job, status, disks)
     else:  # A saved guest has not unmounted its file systems.
         consistency = 'crash' if (job.folder / f'{job.domain}.state').exists() else 'stopped'
+    series = series_of(job.folder, backup)
     files = job.folder / SCRATCH / 'files'
     copy_small_files(job, disks, files)
     job.total_bytes = sum(disk.size_bytes for disk in disks)
@@ -244,7 +252,7 @@ def take(job: Job, label: str) -> list[object]:
     }
     (files / 'manifest.json').write_text(json.dumps(manifest, indent=2) + '\n')
     backup.tags = {'label': label, 'consistency': consistency, 'bytes': str(job.total_bytes),
-                   'memory': str(node.size_bytes(section['memory']))}
+                   'memory': str(node.size_bytes(section['memory'])), 'series': series}
     repository.restic(*backup.store_options('manifest', **backup.tags), '.', folder=files)
     Record(backup.time, Record.load(job.folder).drill_time).save(job.folder)
     return [*backup.fields(), sum(summary['data_added'] for summary in summaries)]
