@@ -287,8 +287,8 @@ backup_run(struct session *s, const struct options *o)
 		return EXIT_INPUT;
 	}
 	if (!o->to || !*o->to) {
-		input_refused(_("bascule: name the folder of the backup with --to=DIR, or a VM with "
-				"--vm=VM\n"));
+		input_refused(_("bascule: name the folder of the backup with --to=DIR, or a VM "
+				"with --vm=VM\n"));
 		return EXIT_INPUT;
 	}
 	int code = actionfront_open(&front, s, false);

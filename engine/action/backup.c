@@ -78,7 +78,8 @@ backup_choose(struct operation *op, const struct step_row *rows, size_t n)
 		return 0;
 	}
 	if (op->backups.n) {
-		err_set(&op->err, E_STEP, _("%s has no backup with the id or label '%s'"), vm, from);
+		err_set(&op->err, E_STEP, _("%s has no backup with the id or label '%s'"), vm,
+			from);
 		err_hint(&op->err, _("'bascule restore FILE %s --list' lists its backups."), vm);
 	} else {
 		err_set(&op->err, E_STEP, _("the repository has no backup of %s"), vm);

@@ -64,8 +64,10 @@ passed(struct operation *op, const struct step_row *rows, size_t n)
 	b->boot_ms = (int64_t)backup_number(row->field[2]);
 	duration_add(&restore, b->restore_ms);
 	duration_add(&boot, b->boot_ms);
-	operation_done(op, _("Passed: %s boots from the backup %s."), b->vm, backup_describe(op, b));
-	operation_done(op, _("The restore took %s, and the guest answered (%s) %s after its start."),
+	operation_done(op, _("Passed: %s boots from the backup %s."), b->vm,
+		       backup_describe(op, b));
+	operation_done(op,
+		       _("The restore took %s, and the guest answered (%s) %s after its start."),
 		       restore.s, row->field[0], boot.s);
 	return 0;
 }
@@ -78,8 +80,9 @@ drill_propose(struct operation *op)
 
 	str_addf(&op->title, _("Test a backup of %s?"), op->request.object);
 	backup_job_add(op, "drill", b->id, *seconds ? seconds : TIMEOUT_SECONDS)->read = passed;
-	operation_note(op, _("A copy of %s will boot from the backup %s, cut off from all networks. "
-			     "The VM is not changed."), op->request.object, backup_describe(op, b));
+	operation_note(op, _("A copy of %s will boot from the backup %s, cut off from all "
+			     "networks. The VM is not changed."),
+		       op->request.object, backup_describe(op, b));
 	return memory_check(op, operation_vm(op), b->memory_bytes);
 }
 

@@ -143,7 +143,8 @@ restore_validate(const struct model *m, const struct action_request *r, struct e
 	if (*request_get(r, "list") && (*folder || *request_get(r, "from")))
 		return err_set(err, E_INPUT, _("--list cannot be combined with --from or --to"));
 	if (*folder && *folder != '/')
-		return err_set(err, E_INPUT, _("--to needs the absolute path of a folder on a node"));
+		return err_set(err, E_INPUT,
+			       _("--to needs the absolute path of a folder on a node"));
 	return 0;
 }
 

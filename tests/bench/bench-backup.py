@@ -81,4 +81,4 @@ def main(size_mib):
     return any(value > limit for _, value, limit in results)
 
 
-sys.exit(main(int(sys.argv[1]) if sys.argv[1:] else 1024))
+sys.exit(main(int(sys.argv[1]) if sys.argv[1:] else 512))

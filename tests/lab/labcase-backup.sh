@@ -57,5 +57,6 @@ case_vm_rebuild()
 	did 'apply adds it to the cluster' cluster apply --yes
 	count_start
 	counts 'the guest writes again'
-	is 'it goes on from the restored disk' "$(awk -v held="$backup_holds" '$1 == "N" && $3 <= held' "$tmp/numbers")" ''
+	is 'it goes on from the restored disk' \
+		"$(awk -v held="$backup_holds" '$1 == "N" && $3 <= held' "$tmp/numbers")" ''
 }

@@ -36,3 +36,4 @@ put('etc/bascule/backup/password', 'only for tests\n')
 put('etc/bascule/backup/vms/web', 'name = web\nmemory = 64 MiB\n')
 put('run/bascule-backup/token/request', '')
 stand_in('bascule-job', '')
+stand_in('nice', 'exec "$@"')  # on a busy machine, restic would hardly run

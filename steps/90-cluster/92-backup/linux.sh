@@ -77,7 +77,8 @@ check()
 	[ "$task_undo" != yes ] || return 0
 	backup_each backup_compare || return
 	! backup_leftover || todo differs "$backup_left" "$node_name" || return
-	first_line $backup_settings/id_ed25519.pub || todo differs $backup_settings/id_ed25519.pub "$node_name" || return
+	first_line $backup_settings/id_ed25519.pub ||
+		todo differs $backup_settings/id_ed25519.pub "$node_name" || return
 	value node.backup_key "$line"
 	systemctl --quiet is-active bascule-backup.timer || todo no-timer "$node_name"
 }

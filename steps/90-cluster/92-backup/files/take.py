@@ -168,7 +168,7 @@ def pump(job: Job, source: int, sink: int, watch: Callable[[], None]) -> None:
         if now - moved_at > STALL_SECONDS:
             raise Failure(f'no data could be stored for {STALL_SECONDS} s', 'repository')
         if select.select([source], [], [], POLL_SECONDS)[0] and select.select([], [sink], [], POLL_SECONDS)[1]:
-            count = os.splice(source, sink, MIB)
+            count = os.splice(source, sink, MIB)  # type: ignore[attr-defined]
             if not count:
                 return
             job.done_bytes += count
