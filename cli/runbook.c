@@ -211,7 +211,8 @@ contents_print(const struct runbook *r)
 		if (step == last || !has_entry(r, *t))
 			continue;
 		if (!last || last->chapter != step->chapter)
-			fprintf(r->to, "- **%d. %s**\n", step->chapter->number, step->chapter->title);
+			fprintf(r->to, "- **%d. %s**\n", step->chapter->number,
+				step->chapter->title);
 		fprintf(r->to, "  - %s\n", step->title);
 		last = step;
 	}

@@ -75,8 +75,9 @@ nodes_ask(void *wizard, const struct dialog_answer *answer)
 	w->setup.sequel->platform = (enum platform)answer->choice;
 	dialog_open(w->app, &(struct dialog_spec){
 		.kind = DIALOG_INPUT, .title = _("Adopt an existing cluster"),
-		.text = _("Give all its nodes as [USER@]HOST, separated by spaces. The wizard closes, "
-			  "reads them over SSH, and writes a cluster file in the current directory."),
+		.text = _("Give all its nodes as [USER@]HOST, separated by spaces. The wizard "
+			  "closes, reads them over SSH, and writes a cluster file in the "
+			  "current directory."),
 		.label = _("Nodes"), .max_bytes = sizeof w->setup.sequel->nodes - 1,
 		.done = nodes_given, .ctx = w,
 	});

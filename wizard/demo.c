@@ -13,7 +13,8 @@ static const struct {
 	const char *title, *text;
 } scenes[DEMO__COUNT] = {
 	{ N_("Watch a failover"),
-	  N_("A node loses power. Its VM restarts on the other node, and the downtime is measured.") },
+	  N_("A node loses power. Its VM restarts on the other node, and the downtime is "
+	     "measured.") },
 	{ N_("Run a finished cluster"),
 	  N_("Move a VM, create one, or drain a node in the cockpit.") },
 	{ N_("Break a cluster yourself"),

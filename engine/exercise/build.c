@@ -168,7 +168,8 @@ result_add(struct str *out, const struct run *r)
 		if (view_task_word(*t) < VIEW_TODO)
 			continue;
 		task_call(*t, &call);
-		str_addf(out, _("The run stopped at \"%s\": %s."), str_text(&call), view_reason(*t));
+		str_addf(out, _("The run stopped at \"%s\": %s."), str_text(&call),
+			 view_reason(*t));
 		return;
 	}
 	plan_changes_add(out, run_plan(r));

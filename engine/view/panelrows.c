@@ -173,7 +173,8 @@ target_rows(struct panel_maker *k, const struct target *target)
 	struct session s = { .wanted = STR_INIT(900), .found = STR_INIT(900) };
 	const struct node *n;
 
-	session_find(k, target, NULL, &s);
+	vec_each(n, &k->model->nodes)
+		session_find(k, target, n, &s);
 	const struct task *t = s.good ? s.good : s.gravest;
 
 	target_row(k, t, _("Portal"), portal_text(k, target));

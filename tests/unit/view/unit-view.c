@@ -13,6 +13,7 @@
 #include "engine/view/lines.h"
 #include "engine/view/review-notes.h"
 #include "engine/view/view.h"
+#include "engine/view/viewcommands.h"
 #include "tests/support/simrun.h"
 
 static struct workspace ws;
@@ -367,6 +368,24 @@ test_other_platform(void **state)
 	closed();
 }
 
+static void
+test_diff_replaces_commands(void **state)
+{
+	CLEAN_STR before = STR_INIT(64 * 1024), after = STR_INIT(64 * 1024);
+
+	(void)state;
+	opened();
+	const struct task *t = task_called("cluster/create(hv-1)");
+
+	view_commands(view, NULL, t, COMMANDS_DIFF, line_keep, &before);
+	assert_non_null(strstr(str_text(&before), "$ systemctl"));
+	view_event(view, &(struct event){ .type = EV_DIFF, .task = t, .name = "/etc/x",
+					  .text = "+a\n", .len = 3 });
+	view_commands(view, NULL, t, COMMANDS_DIFF, line_keep, &after);
+	assert_string_equal(str_text(&after), "--- /etc/x\n+a\n(-v also lists the commands)\n");
+	closed();
+}
+
 int
 main(void)
 {
@@ -380,6 +399,7 @@ main(void)
 		cmocka_unit_test(test_hints),
 		cmocka_unit_test(test_explain),
 		cmocka_unit_test(test_other_platform),
+		cmocka_unit_test(test_diff_replaces_commands),
 	};
 	nls_init("en");
 	return cmocka_run_group_tests(tests, NULL, NULL);
