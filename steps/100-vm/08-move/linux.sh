@@ -51,7 +51,7 @@ move_bytes()
 move_possible()
 {
 	local node said
-	[ $move_work != begin ] || { [ ! -L "$folder" ] && [ -z "$(ls -A "$folder" 2>/dev/null)" ]; } ||
+	[ "$move_work" != begin ] || { [ ! -L "$folder" ] && [ -z "$(ls -A "$folder" 2>/dev/null)" ]; } ||
 		fail folder-taken "$vm_name" "$moving_from" "$folder" || return
 	[ -L "$moving_from.moved" ] || [ ! -e "$moving_from.moved" ] ||
 		fail old-copy "$vm_name" "$moving_from.moved" || return
@@ -114,7 +114,7 @@ apply()
 		;;
 	esac
 	move_possible || return
-	[ $move_work != begin ] || printf '%s\n' "$moving_from" "$folder" >"$moving_from/moving" || return
+	[ "$move_work" != begin ] || printf '%s\n' "$moving_from" "$folder" >"$moving_from/moving" || return
 	sync "$moving_from/moving" "$moving_from" && move_constrain && move_allow_old || return
 	move_job "$moving_from" "$folder" || return
 	[ ! -x $move_tpm_hook ] || ! vm_runs "$domain" || $move_tpm_hook flush "$domain" "$folder"
