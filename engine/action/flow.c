@@ -291,7 +291,8 @@ job_checked(void *ctx, int code)
 		check_run(op, step->follow, job_checked);
 	} else {
 		err_set(&op->err, E_STEP, _("the result of the job on %s is unknown: %s"),
-			op->job_node, op->run->err.code ? op->run->err.what : _("no answer in time"));
+			op->job_node,
+			 op->run->err.code ? op->run->err.what : _("no answer in time"));
 		job_ended(op, EXIT_UNTOLD);
 	}
 }

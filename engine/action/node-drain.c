@@ -54,7 +54,7 @@ drain_propose(struct operation *op)
 	vec_each(v, &op->status->vms)
 		if (runs_on(v, name))
 			(v->control == CONTROL_OUTSIDE ? outside_guest_propose : vm_propose)(op, v);
-	if (others == 1)
+	if (others == 1 && op->status->vms.n)
 		operation_note(op, _("Until %s is resumed, the VMs have no node to fail over to."),
 			       name);
 	return 0;

@@ -121,6 +121,9 @@ compose_job_name(const struct plan *p, const struct task *t, enum verb verb, cha
 	CLEAN_STR key = STR_INIT(4096);
 
 	str_addf(&key, "%s %s", verb_words[verb], t->key);
+	/* A forced power-off must not wait for the job of a shutdown that hangs. */
+	if (t->action && t->action->option && !strcmp(t->action->option, "force"))
+		str_add(&key, " force");
 	compose_list_prefix(p, prefix);
 	snprintf(out, JOB_NAME_SIZE, "%.17s%016llx", prefix,
 		 (unsigned long long)hash64(str_text(&key), key.len));

@@ -27,7 +27,7 @@ cdrom_find()
 cdrom_drives()
 {
 	drives=
-	[ $cdrom_runs = yes ] || return 0
+	[ "$cdrom_runs" = yes ] || return 0
 	drives=$(timeout 30 virsh --quiet domblklist --details --domain "$domain") ||
 		fail libvirt-silent "$node_name" || return
 	drives=$(printf '%s\n' "$drives" | awk '$2 == "cdrom" && $4 !~ /\/disk\.seed$/ { print $3, $4 }')

@@ -27,6 +27,17 @@ def several_vms(run):
 
 
 @case
+def force_hanging_stop(run):
+    """A paused guest ignores the power button, and the cluster would wait ten minutes for it."""
+    run.take('fail pause elm')
+    first = Command(['stop', 'elm'])
+    run.expect(until(lambda: 'Stopping' in on('hv-1', 'crm_mon -1'), 120, 2), 'the stop does not begin')
+    first.finish(0)
+    first.process.wait()
+    run.expect(run.take('stop elm --force').commands[0].code == 0, 'elm is not powered off')
+
+
+@case
 def iso(run):
     """The demo guest has no CD drive until its next boot."""
     run.take(f'insert elm {ISO}')

@@ -12,7 +12,8 @@ def attribute(node: minidom.Element, tag: str, name: str) -> str:
 
 
 def element(text: str) -> minidom.Element:
-    return document.importNode(minidom.parseString(text).documentElement, True)
+    made: minidom.Element = document.importNode(minidom.parseString(text).documentElement, True)
+    return made
 
 
 def drive_add(disks: list[minidom.Element]) -> minidom.Element:
@@ -22,9 +23,11 @@ def drive_add(disks: list[minidom.Element]) -> minidom.Element:
     free = [prefix + letter for letter in letters if prefix + letter not in taken]
     if not free:
         sys.exit(1)
-    return document.getElementsByTagName("devices")[0].appendChild(element(
+    drive = element(
         '<disk device="cdrom"><driver name="qemu" type="raw"/><target dev="%s" bus="%s"/><readonly/></disk>'
-        % (free[0], bus)))
+        % (free[0], bus))
+    document.getElementsByTagName("devices")[0].appendChild(drive)
+    return drive
 
 
 def main() -> None:
