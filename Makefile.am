@@ -553,6 +553,7 @@ libwizard_a_SOURCES = \
 	wizard/exercise-cockpit.c wizard/exercise-cockpit.h \
 	wizard/exercise-reference.c wizard/exercise-reference.h \
 	wizard/exercise-session.c wizard/exercise-session.h \
+	wizard/formorder.c wizard/formorder.h \
 	wizard/guide.c wizard/guide.h \
 	wizard/lunguide.c wizard/lunguide.h \
 	wizard/lunlook.c wizard/lunlook.h \

@@ -9,6 +9,7 @@
 #include "engine/view/wording.h"
 #include "wizard/change.h"
 #include "wizard/examples.h"
+#include "wizard/formorder.h"
 
 void
 linear_file_close(struct linear *l)
@@ -132,10 +133,11 @@ value_answer(struct linear *l, const char *text)
 static const struct field *
 field_at(struct linear *l, size_t n)
 {
-	for (size_t i = 0; i < nfields; i++)
-		if (fields[i].section == l->file.section && !fields[i].title &&
-		    (!fields[i].when || fields[i].when(&l->file.model, object(l))) && !--n)
-			return &fields[i];
+	const struct field *f;
+
+	for (size_t i = 0; (f = form_order_at(&l->file.model, l->file.section, i)); i++)
+		if (!f->title && (!f->when || f->when(&l->file.model, object(l))) && !--n)
+			return f;
 	return NULL;
 }
 

@@ -3,6 +3,7 @@
 
 #include "base/nls.h"
 #include "engine/model/edit.h"
+#include "wizard/formorder.h"
 
 enum { SETTING_BYTES = 16384, WORDS_MAX = 8, WORD_TABLES = 16 };
 
@@ -170,9 +171,8 @@ settings_form(struct settings *s, long row)
 		return;
 	enum section section = s->parts.at[row].section;
 	s->shown = row;
-	for (size_t i = 0; i < nfields; i++)
-		if (fields[i].section == section)
-			vec_push(&s->places, ((struct place){ s, &fields[i] }));
+	for (const struct field *f; (f = form_order_at(&s->model, section, s->places.n));)
+		vec_push(&s->places, ((struct place){ s, f }));
 	for (size_t i = 0; i < s->places.n; i++) {
 		const struct field *f = s->places.at[i].field;
 		if (settings_agent(s, &s->places.at[i]))
