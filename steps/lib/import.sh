@@ -37,7 +37,7 @@ import_refuse()
 import_note()
 {
 	case $1 in
-	dropped) hint import-dropped "$vm_name" "$2" ;;
+	dropped) warn import-dropped "$vm_name" "$2" ;;
 	disks-only) warn disks-only "$vm_name" ;;
 	controller) warn import-controller "$vm_name" "$2" "$hw_bus" ;;
 	firmware) warn import-firmware "$vm_name" "$2" ;;
@@ -77,7 +77,8 @@ import_verify()
 }
 
 # import_hardware
-# Sets $hw_KEY for a new VM, and reports the choice. For an export, call import_choose first.
+# Sets $hw_KEY for a new VM, and $import_keys to that choice in the words of the cluster file. Reports what is
+# dropped or doubtful. For an export, call import_choose first.
 import_hardware()
 {
 	case $vm_origin in
@@ -91,8 +92,8 @@ import_hardware()
 	cd=yes
 	EOF
 	[ "$vm_origin" != export ] || hw_disks=$(import_rows part | wc -l)
-	hint import-chosen "$vm_name" "$hw_os" "$hw_firmware" "$hw_bus" "${vm_processors:-$hw_processors}" \
-		"$hw_machine" "$hw_secure_boot"
+	import_keys="os = $hw_os, firmware = $hw_firmware, bus = $hw_bus, processors = ${vm_processors:-$hw_processors}"
+	[ "$hw_secure_boot" = off ] || import_keys="$import_keys, secure_boot = ${vm_secure_boot:-$hw_os}"
 	import_rows note | while IFS=$bascule_tab read -r import_row import_detail; do
 		import_note "$import_row" "$import_detail"
 	done

@@ -275,6 +275,7 @@ disk_room()
 disk_fits()
 {
 	disk_all=0
+	import_keys=
 	disk_parts && disk_each disk_measure || return
 	! disk_needs_hardware || import_hardware || return
 	[ $disk_all -gt 0 ] || [ "${vm_offline_action:-}" = save ] || return 0
@@ -340,6 +341,7 @@ check()
 	[ -e "$image" ] && [ ! -e "$folder/moving" ] || vm_arrived "$disk_dom" || return
 	disk_is_new && disk_is_on_nodes && disk_fits || return
 	[ "$disk_all" -eq 0 ] || [ ! -e "$image.part" ] || todo half "$vm_name" || return
+	[ -z "$import_keys" ] || todo to-import "$vm_name" "$import_keys" || return
 	[ "$disk_all" -eq 0 ] || todo no-disk "$vm_name" || return
 	value vm.image "$image"
 }
@@ -448,6 +450,7 @@ apply()
 	disk_each disk_make || return
 	[ ! -e "$disk_importing" ] || { rm "$disk_importing" && sync "$folder"; } || return
 	disk_sources upload_drop
+	[ -z "$import_keys" ] || hint chosen "$vm_name" "$import_keys"
 	[ -z "$disk_xml" ] || disk_take
 }
 

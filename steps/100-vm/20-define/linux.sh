@@ -355,7 +355,7 @@ check()
 		[ -z "$define_said" ] || warn tied "$vm_name" "$define_said"
 		define_edited merge >/dev/null || todo differs "$vm_name" || return
 	fi
-	[ "$hw_bus" = virtio ] || hint slow-bus "$vm_name" "$hw_bus"
+	[ "$hw_bus" = virtio ] || [ -n "${vm_bus:-}" ] || warn slow-bus "$vm_name" "$hw_bus"
 	! define_autostart || todo autostart "$vm_name" "$node_name"
 }
 
