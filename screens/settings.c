@@ -16,10 +16,14 @@ enum { SHEET_COLUMNS = 76, SHEET_BYTES = 1 << 20 };
 void
 settings_parts(struct settings *s)
 {
+	/* Older key scripts reach the last VM with End. */
+	bool backup = s->w->cockpit_is_home || model_line(&s->model, SECTION_BACKUP, "", "");
+
 	s->parts.n = 0;
 	for (enum section x = 0; x < SECTION__COUNT; x++)
 		for (size_t i = 0; i < section_count(&s->model, x); i++)
-			vec_push(&s->parts, ((struct part){ x, i }));
+			if (x != SECTION_BACKUP || backup)
+				vec_push(&s->parts, ((struct part){ x, i }));
 }
 
 /* The file's own names of them stand where a line or a new section is told. */

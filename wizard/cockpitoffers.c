@@ -169,8 +169,8 @@ static const struct repair {
 	{ TROUBLE(BACKUP), OFFER_OPERATION, "backup", N_("Back up now") },
 	{ TROUBLE(UPDATE), OFFER_UPDATE, NULL, N_("Update") },
 	{ TROUBLE(VM_MISSING), OFFER_APPLY, NULL, N_("Create the VM") },
-	{ TROUBLE(NO_FENCING) | TROUBLE(FENCING_DISABLED) | TROUBLE(NO_VOTE), OFFER_APPLY, NULL,
-	  N_("Apply the cluster file") },
+	{ TROUBLE(NO_FENCING) | TROUBLE(FENCING_DISABLED) | TROUBLE(NO_VOTE) | TROUBLE(BACKUP),
+	  OFFER_APPLY, NULL, N_("Apply the cluster file") },
 	{ TROUBLE(SPACE), OFFER_STORAGE, NULL, N_("Add storage") },
 	{ TROUBLE(NO_QUORUM) | TROUBLE(SPLIT) | TROUBLE(WITNESS_DOWN) | TROUBLE(NODE_UNCLEAN) |
 		  TROUBLE(NODE_OFFLINE) | TROUBLE(QUARANTINED) | TROUBLE(LINK) | TROUBLE(CLIENTS) |
@@ -189,6 +189,8 @@ repair_fits(const struct cockpit *c, const struct repair *r, const struct status
 		return false;
 	if (r->kind == OFFER_STORAGE)
 		return !*t->node;
+	if (t->kind == TROUBLE_BACKUP && (!v || v->backup.installed != (r->action != NULL)))
+		return false;
 	if (!r->action)
 		return true;
 	if (!action_find(r->action) || (*t->node && !(n && n->answers)))
