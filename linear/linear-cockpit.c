@@ -156,7 +156,8 @@ row_show(struct linear *l)
 
 	if (d->several.n > 1) {
 		for (size_t i = 0; i < d->several.n; i++)
-			str_addf(&text, "%s%s", i ? ", " : "", d->c->rows.at[d->several.at[i]].name);
+			str_addf(&text, "%s%s", i ? ", " : "",
+				 d->c->rows.at[d->several.at[i]].name);
 		cockpit_offers_several(d->c, d->several.at, d->several.n, &d->offers);
 	} else {
 		str_addf(&text, _("%s: %s"), r->name, r->state);

@@ -49,7 +49,8 @@ console_open(struct cockpitscreen *s, const struct cockpit_row *r)
 		vmconsole_screen_add(&command, s->c->host.ws, r->node, r->vm);
 		cockpit_text_show(s, r->name, &command);
 	} else if (s->c->host.ws->world == WORLD_SIMULATED) {
-		cockpit_say(s, _("Simulated machines have no shell. Use the lab or real machines."));
+		cockpit_say(s, _("Simulated machines have no shell. Use the lab or real "
+				 "machines."));
 	} else if (!s->w) {
 		cockpit_say(s, _("No console can be opened from here."));
 	} else if (!r->vm) {

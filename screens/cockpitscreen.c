@@ -220,7 +220,8 @@ cockpit_hint(struct screen *screen)
 		return _("A digit in [ ] starts that action, o lists all problems. Enter: "
 			 "other actions.");
 	if (s->c->host.edits && r && r->vm)
-		return _("Enter lists its actions, t opens its console, Space marks it. + adds a VM.");
+		return _("Enter lists its actions, t opens its console, Space marks it. "
+			 "+ adds a VM.");
 	if (s->c->host.edits)
 		return _("Enter lists the actions for a row, F4 shows its details. + adds a VM.");
 	return _("Enter lists the actions for a row, F4 shows its details, F5 refreshes.");

@@ -398,6 +398,11 @@ screen_drills(struct wizard *w, const char *vm)
 	}
 	if (app_top(w->app) && app_top(w->app)->ops == &pick_ops)
 		return;
+	if (!w->ws.model.vms.n && w->cockpit_is_home) {
+		wizard_message(w, _("A drill measures the downtime of a VM"),
+			       _("No VM yet. Once the cluster is built, F9 and + create one."));
+		return;
+	}
 	struct drillpick *s = xcalloc(1, sizeof *s);
 	s->screen.ops = &pick_ops;
 	s->w = w;

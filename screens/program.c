@@ -178,8 +178,8 @@ outcome_add(const struct wizard *w, int code, const struct run_stats *st, const 
 		plan_changes_add(out, w->run_plan);
 	str_add(out, out->len ? "\n\n" : "");
 	if (well && !left && !w->ws.model.vms.n) {
-		str_add(out, _("All chapters are OK. There is no VM yet: F9 opens the cockpit, where "
-			       "+ creates one."));
+		str_add(out, _("All chapters are OK. There is no VM yet: F9 opens the cockpit, "
+			       "where + creates one."));
 		return;
 	}
 	if (well && !left && plan_found_cluster(w->run_plan)) {

@@ -206,7 +206,8 @@ success_add(struct change *c)
 	if (vm_was_started(c))
 		str_addf(&c->outcome, _("%s is running, and the cluster protects it."), c->vm);
 	else if (!c->applies)
-		str_add(&c->outcome, _("The cluster matches its file: there was nothing to apply."));
+		str_add(&c->outcome,
+			_("The cluster matches its file: there was nothing to apply."));
 	else if (c->sel.vm)
 		str_addf(&c->outcome, _("%s has its new settings."), c->vm);
 	else

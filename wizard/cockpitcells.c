@@ -26,7 +26,8 @@ cockpit_column_title(enum cockpit_kind kind, enum cockpit_column column)
 		[COCKPIT_VM] = { N_("VM"), N_("STATE"), N_("NODE"), N_("CPU"), N_("MEMORY"),
 				 N_("ADDRESS"), N_("UPTIME"), N_("LUN"), N_("BACKUP"), N_("PING"),
 				 N_("NOTE") },
-		[COCKPIT_LUN] = { N_("LUN"), N_("STATE"), N_("NODES"), [COLUMN_SIZE] = N_("SPACE") },
+		[COCKPIT_LUN] = { N_("LUN"), N_("STATE"), N_("NODES"),
+				  [COLUMN_SIZE] = N_("SPACE") },
 	};
 
 	return titles[kind][column] ? _(titles[kind][column]) : "";

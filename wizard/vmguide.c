@@ -13,8 +13,8 @@ enum { TEXT_MAX = 4096, SOURCES_MAX = 200, SILENT_MS = 5000, SEARCH_MS = 30 * 10
 
 static const char *const panel_keys[] = {
 	[VM_NEW] = "memory processors disk lun address os firmware secure_boot tpm",
-	[VM_EDIT] = "memory processors address watch_port cards vlan priority prefer offline_action "
-		    "disks",
+	[VM_EDIT] = "memory processors address watch_port cards vlan priority prefer "
+		    "offline_action disks",
 	[VM_GROW] = "disk disks",
 	[VM_MOVE] = "lun",
 };
@@ -69,8 +69,10 @@ source_read(struct vm_guide *g, size_t kind, const struct step_row *row)
 	vec_each(known, &g->sources)
 		if (!strcmp(known->path, one.path))
 			return;
-	if (str_to_u64(row->field[2], &mib) && mib)
+	if (str_to_u64(row->field[2], &mib) && mib >= 1024)
 		status_size_add(&size, mib << 20);
+	else if (mib)
+		str_addf(&size, _("%llu MiB"), (unsigned long long)mib);
 	snprintf(one.label, sizeof one.label, _("%s: %s (%s)"), _(kinds[kind].found), one.path,
 		 size.len ? size.s : row->node->name);
 	vec_push(&g->sources, one);
