@@ -1,6 +1,8 @@
 /* Key scripts count the fields of a form, so a setting that a platform gains comes last there. */
 #include "wizard/formorder.h"
 
+#include "engine/model/fieldguide.h"
+
 static bool
 comes_last(const struct model *m, const struct field *f)
 {
