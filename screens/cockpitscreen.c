@@ -201,6 +201,23 @@ cockpit_title(struct screen *screen)
 	return _("cockpit");
 }
 
+/* What a narrow table leaves out of a VM's row. */
+static const char *
+hidden_cells(struct cockpitscreen *s, const struct cockpit_row *r)
+{
+	const int *width = s->tables[COCKPIT_VM].width;
+	CLEAN_STR text = STR_INIT(sizeof s->hint - 1), age = STR_INIT(64);
+
+	if (!width[COLUMN_BACKUP])
+		cockpit_cell_add(&age, s->c, r, COLUMN_BACKUP);
+	if (age.len)
+		str_addf(&text, _("Last backup: %s. "), str_text(&age));
+	if (text_width(r->note) > width[COLUMN_NOTE])
+		str_add(&text, r->note);
+	str_put(s->hint, sizeof s->hint, str_text(&text));
+	return s->hint;
+}
+
 static const char *
 cockpit_hint(struct screen *screen)
 {
@@ -213,9 +230,8 @@ cockpit_hint(struct screen *screen)
 		return _("Reading the logs of all machines.");
 	if (list_marked(&s->list))
 		return _("Enter on a VM lists the actions for the marked VMs. U unmarks all.");
-	if (r && r->kind == COCKPIT_VM &&
-	    text_width(r->note) > s->tables[COCKPIT_VM].width[COLUMN_NOTE])
-		return r->note;
+	if (r && r->guest && *hidden_cells(s, r))
+		return s->hint;
 	if (r && r->kind == COCKPIT_CLUSTER && s->c->status && s->c->status->troubles.n)
 		return _("A digit in [ ] starts that action, o lists all problems. Enter: "
 			 "other actions.");

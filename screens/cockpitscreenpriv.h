@@ -33,6 +33,7 @@ struct cockpitscreen {
 	char *expect;
 	bool outcome_shown; /* in place of the row's details, until the focus moves */
 	bool leaving;       /* the program ends with the action */
+	char hint[1024];
 	uint64_t tick;
 };
 

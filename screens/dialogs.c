@@ -127,6 +127,11 @@ question_show(struct wizard *w)
 		.done = dialog_answered,
 		.ctx = a,
 	};
+	CLEAN_STR label = STR_INIT(1024);
+	if (!strcmp(a->ask.id, "refusal")) {
+		str_addf(&label, _("Type %s to confirm:"), a->ask.expect);
+		spec.label = str_text(&label);
+	}
 	if (!strcmp(a->ask.id, "example-addresses"))
 		spec.go = _("They are mine");
 	else if (a->ask.type == ASK_HOSTKEY)

@@ -153,6 +153,7 @@ void
 change_event(struct change *c, const struct event *e)
 {
 	c->applies = c->w->mode == MODE_APPLY;
+	c->began |= e->type == EV_INTENT;
 	if (e->type == EV_RUN_START)
 		str_clear(&c->warnings);
 	if (e->type == EV_WARN && e->task && e->task->part != PART_CONTEXT &&
@@ -229,7 +230,13 @@ apply_ended(struct change *c, int code)
 		return;
 	}
 	line_add(&c->outcome, c->w->run_error.what);
-	line_add(&c->outcome, c->w->run_error.hint);
+	/* The hint after a declined question is for the command line. */
+	if (c->w->run_error.code != E_CANCELLED)
+		line_add(&c->outcome, c->w->run_error.hint);
+	if (c->w->run_error.code && !c->began) {
+		end_unapplied(c, EXIT_TODO);
+		return;
+	}
 	vec_each(t, &c->w->run_plan->tasks)
 		if (((*t)->err.code || (*t)->state == TASK_TODO) && shown++ < FAILURES_SHOWN)
 			failure_add(c, *t);

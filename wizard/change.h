@@ -16,6 +16,7 @@ struct change {
 	struct str before, after; /* the file around the edit of a VM's panel; else empty */
 	bool in_review;
 	bool applies;             /* the review was accepted */
+	bool began;               /* a job was sent to a machine */
 	bool reopens; /* at its end */
 	int code;
 };

@@ -215,7 +215,11 @@ lun_propose(struct vm_guide *g, const struct status *s, struct err *err)
 	}
 	err_set(err, E_INPUT, g->purpose == VM_MOVE ? _("no other LUN can take this VM")
 						    : _("no LUN can take another VM"));
-	err_hint(err, _("Choose 'Add storage' in the actions of the cluster first."));
+	if (g->model.cluster.platform == PLATFORM_HYPERV)
+		err_hint(err, _("A LUN with a drive letter holds one VM. Choose 'Add storage' in "
+				"the actions of the cluster, or add a LUN with csv = yes."));
+	else
+		err_hint(err, _("Choose 'Add storage' in the actions of the cluster first."));
 	return E_INPUT;
 }
 
