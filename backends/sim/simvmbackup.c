@@ -113,7 +113,7 @@ simvmbackup_apply(struct exec *e, const struct task *t)
 	else
 		str_addf(&result, "ok\t%s/%s\tkept\t-", s->model->hypervisor.path, t->vm->name);
 	sim_world_set(&s->world, "jobresult", t->vm->name, result.s);
-	exec_say(e, "@%s row\tstarted", e->req.nonce);
+	exec_say(e, "@%s row\tstarted\t%s", e->req.nonce, t->action->option);
 }
 
 static bool

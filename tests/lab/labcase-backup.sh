@@ -19,8 +19,7 @@ last_number() { awk '$1 == "N" { number = $3 } END { print number + 0 }' "$tmp/n
 backup_take()
 {
 	backup_configure
-	did 'backups are set up' cluster apply --yes \
-		--only=machines/packages,service/agents,cluster/backup,cluster/repository
+	did 'backups are set up' cluster apply --yes
 	backup_after=$(last_number)
 	did 'the writing guest is backed up' cluster backup --vm=seven --label=lab --yes
 	sed 's/^/# /' "$tmp/out"

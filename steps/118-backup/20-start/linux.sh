@@ -8,7 +8,7 @@ check()
 	vm_owner "$name"
 	backup_need || return
 	[ -d "$backup_requests/$action_option" ] || todo not-started "$vm_name" || return
-	row started
+	row started "$action_option"
 }
 
 # The request goes through a file, because systemd would expand parts of an argument.
@@ -20,5 +20,5 @@ apply()
 		printf '%s\n' "$backup_domain" "$point/$backup_domain" "$action_option" "$action_text" |
 		tr '\t' '\n' >"$backup_requests/$action_option/request" || return
 	run systemd-run --quiet --collect --unit="bascule-backup-$action_option" \
-		/usr/local/sbin/bascule-backup supervise "$action_option" && row started
+		/usr/local/sbin/bascule-backup supervise "$action_option" && row started "$action_option"
 }
