@@ -299,12 +299,12 @@ def backup_without_vm(run):
     command(run, 'backup --vm=elm')
     with clusterfile.edit(FILE) as sections:
         sections['vm elm']['state'] = 'erased'
-    command(run, 'apply --only=vm,ha --confirm=elm')
+    command(run, 'apply --only=machines,vm,ha --confirm=elm')
     run.expect(not ELM.exists(), 'files of the erased VM are left')
     with clusterfile.edit(FILE) as sections:
         del sections['vm elm']['state']
     command(run, 'restore elm --confirm=elm')
-    command(run, 'apply --only=vm,ha')
+    command(run, 'apply --only=machines,vm,ha')
     run.state = run.look()
 
 
