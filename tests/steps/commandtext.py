@@ -57,7 +57,7 @@ def main() -> None:
     steps = Path(sys.argv[1])
     library = functions("\n".join(path.read_text() for path in sorted(steps.glob("lib/*.sh"))))
     for script in sorted(steps.glob("[0-9]*/*/linux.sh")):
-        if not re.search(r"-(drill|operate)$", script.parent.parent.name):  # these are in no runbook
+        if not re.search(r"-(backup|drill|operate)$", script.parent.parent.name):  # these are in no runbook
             for problem in problems(script.parent, library):
                 print(f"{script.parent.relative_to(steps)}: {problem}")
 
