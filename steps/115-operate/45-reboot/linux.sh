@@ -41,11 +41,24 @@ reboot_patience()
 	reboot_seconds=$((REPLY > 660 ? 600 : REPLY > 105 ? REPLY - 60 : 45))
 }
 
+# NODE. Its refresh erases the second half of an earlier migration. If the source still had the first half, the
+# scheduler would take that migration for an interrupted one, and restart the VM once more.
+reboot_forget_migrations()
+{
+	for reboot_source in $members; do
+		[ "$reboot_source" != "$1" ] &&
+			cib_find "//*[@uname='$reboot_source']//*[@operation_key='${action_resource}_migrate_to_0']" ||
+			continue
+		cib_write crm_resource --refresh --resource "$action_resource" --node "$reboot_source" 2>&1 || return
+	done
+}
+
 # The probe after a refresh finds the VM off, which counts as no failure. The monitor may have been quicker.
 reboot_pinned()
 {
 	pins_set "$action_resource restart $1 $1" &&
 		guest_shut_down "$action_resource" "$1" "$reboot_seconds" force && vms_settle || return
+	reboot_forget_migrations "$1" || return
 	cib_write crm_resource --refresh --resource "$action_resource" --node "$1" 2>&1 || return
 	until_moved reboot_over && resource_where "$action_resource" || fail not-started "$vm_name" || return
 	[ "$where" = "$1" ] || ! resource_failed "$action_resource" || fail started-elsewhere "$vm_name" "$1" "$where"
