@@ -13,8 +13,8 @@ enum { TEXT_MAX = 4096, SOURCES_MAX = 200, SILENT_MS = 5000, SEARCH_MS = 30 * 10
 
 static const char *const panel_keys[] = {
 	[VM_NEW] = "memory processors disk lun address os firmware secure_boot tpm",
-	[VM_EDIT] = "memory processors address watch_port cards vlan priority prefer "
-		    "offline_action disks",
+	[VM_EDIT] = ("memory processors address watch_port cards vlan priority prefer "
+		     "offline_action disks"),
 	[VM_GROW] = "disk disks",
 	[VM_MOVE] = "lun",
 };
