@@ -394,6 +394,8 @@ drill_command(struct session *s, const struct options *o)
 
 	if (restore && (o->node || o->to))
 		input_refused(_("bascule: the restore drill takes neither --node nor --to\n"));
+	else if (restore && !o->vm && !first_vm)
+		input_refused("%s%s\n", _("bascule: "), _("the cluster file has no VM"));
 	else if (restore)
 		return operate_command(s, &action_restore_drill, o->vm ? o->vm : first_vm);
 	else if (o->dry || o->given[0].text || o->given[1].text)
