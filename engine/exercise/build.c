@@ -207,8 +207,11 @@ attempt_run(struct attempt *a, enum run_mode mode)
 int
 build_begin(struct stage *s, struct err *err)
 {
+	CLEAN_STR faults = STR_INIT(16 * 1024);
+
+	traps_find(s, &faults);
 	s->work->build.quorum = s->ws.model.quorum;
-	if (!machines_enter(s, "", err))
+	if (!machines_enter(s, str_text(&faults), err))
 		attempt_run(&(struct attempt){ .s = s, .name = "" }, MODE_CHECK);
 	s->ws.sv->world_close();
 	return err->code;
