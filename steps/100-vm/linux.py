@@ -146,6 +146,8 @@ def disk_place(disk: minidom.Element, bus: str) -> None:
         bus = "sata"
     places = [DRIVE_PREFIXES[bus] + first + c for first in ("", "a") for c in string.ascii_lowercase]
     child(disk, "target", dev=next(place for place in places if place not in taken), bus=bus)
+    if bus == "scsi" and not below(disk, "wwn"):  # as define_disk
+        set_text(child(disk, "wwn"), "5" + os.urandom(8).hex()[1:])
 
 
 def disk_add(own):
@@ -221,7 +223,7 @@ def merge_bus() -> None:
     if bus == "ide" and (is_q35() or len(disks) > 4):
         refuse("bus", 4)
     for disk in disks:
-        drop(disk, "target", "address", "alias")
+        drop(disk, "target", "address", "alias", "wwn")
     for disk in disks:
         disk_place(disk, bus)
     if not any(n.getAttribute("type") == "scsi" for n in below(theirs, "devices/controller")):

@@ -15,7 +15,6 @@ define_hardware()
 	define_had_tpm=$hw_tpm
 	define_had_secure_boot=$hw_secure_boot
 	define_older=no
-	define_sleep=$bascule_newline'<pm><suspend-to-mem enabled="no"/><suspend-to-disk enabled="no"/></pm>'
 	hw_os=${vm_os:-$hw_os}
 	hw_bus=${vm_bus:-$hw_bus}
 	hw_tpm=${vm_tpm:-$hw_tpm}
@@ -161,6 +160,9 @@ define_disk()
 	define_io=native
 	[ ! -e "$folder/$1.sparse" ] || define_io=threads
 	define_place "$hw_bus"
+	# Without a WWN, the BIOS boots from a SAS disk, but Linux does not find it.
+	[ "$hw_bus" != sas ] ||
+		define_target="$define_target<wwn>5$(echo "$hw_uuid/$1" | sha256sum | cut -c1-15)</wwn>"
 	printf '%s\n' '<disk type="file" device="disk">' \
 		"<driver name=\"qemu\" type=\"raw\" cache=\"none\" io=\"$define_io\"/>" \
 		"<source file=\"$define_folder/$1\"/>" "$define_target${2:-}" '</disk>'
@@ -268,7 +270,8 @@ define_text()
 	$define_clock
 	<on_poweroff>destroy</on_poweroff>
 	<on_reboot>restart</on_reboot>
-	<on_crash>destroy</on_crash>$define_sleep
+	<on_crash>destroy</on_crash>
+	<pm><suspend-to-mem enabled="no"/><suspend-to-disk enabled="no"/></pm>
 	<devices>
 	<emulator>/usr/bin/qemu-system-x86_64</emulator>
 	$(define_disks)
@@ -317,20 +320,6 @@ define_valid() { ! have virt-xml-validate || virt-xml-validate "$1" domain; }
 
 define_autostart() { [ -e "/etc/libvirt/qemu/autostart/$define_dom.xml" ]; }
 
-# TEXT: a VM of an earlier version does not differ just because its serial port has no keyboard, or because it may
-# sleep. Both change with its next edit, or with the key os.
-define_allow_older()
-{
-	[ -z "${vm_os:-}" ] || return 0
-	case $1 in
-	*'<serial type="file">'*) define_older=yes ;;
-	esac
-	case $1 in
-	*'<pm>'*) ;;
-	*) define_sleep= ;;
-	esac
-}
-
 # A definition that would not start fails here, before the next step gives it to the nodes.
 check()
 {
@@ -343,7 +332,10 @@ check()
 	[ "$task_undo" != yes ] || return 0
 	define_hardware && define_possible || return
 	define_said=$(cat "$file")
-	define_allow_older "$define_said"
+	# An older VM's serial port has no keyboard. It gets one with its next change, or with the key os.
+	case $define_said in
+	*'<serial type="file">'*) [ -n "${vm_os:-}" ] || define_older=yes ;;
+	esac
 	if [ "$define_said" != "$(define_text)" ]; then
 		! define_unedited || todo differs "$vm_name" || return
 		define_said=$(define_edited ties) || define_refused $? "$file" "$define_said" || return
