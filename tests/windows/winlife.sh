@@ -245,7 +245,26 @@ life_tpm()
 	is "it migrates with its TPM" "$code $(asked hv-2 '(Get-VMSecurity -VM (Get-VM eight)).TpmEnabled')" '0 True'
 }
 
-rows_of() { asked hv-1 "$("$BASCULE" script "$file" "operate/$1" hv-1)" | sed -n 's/\t/ /g; s/^@[^ ]* row //p'; }
+life_export()
+{
+	on hv-1 'New-VM first -NewVHDPath C:\first.vhdx -NewVHDSizeBytes 1GB -SwitchName cluster-lan
+		Export-VM first C:\e; Remove-VM first -Force'
+	printf '%s\n' '[vm nine]' 'lun = pool' 'memory = 1 GiB' 'export = C:\e\first' >>"$file"
+	console apply --only=vm,ha
+	good "a VM is imported"
+	edit 'vm nine' lun vm2
+	console apply --only=vm
+	is "and moves from a shared volume to a drive letter" "$code $(vm_fact nine 'v["Path"]')" '0 W:\nine'
+	act remove nine --disks --confirm=nine
+	is "its record has followed, so its disk is erased" "$code $(files_of nine)" '0 '
+}
+
+rows_of()
+{
+	"$BASCULE" script "$file" "operate/$1" hv-1 --verb=check >"$world/disks/hv-1/step.ps1"
+	asked hv-1 '$bascule_nonce = 1; . ([scriptblock]::Create([IO.File]::ReadAllText("C:\step.ps1")))' |
+		sed -n 's/\t/ /g; s/^@[^ ]* row //p'
+}
 
 life_cockpit()
 {
@@ -260,5 +279,5 @@ life_cockpit()
 case_life()
 {
 	two_targets
-	parts_run targets life growth refusals interrupted deadline power media tpm cockpit
+	parts_run targets life growth refusals interrupted deadline power media tpm export cockpit
 }
