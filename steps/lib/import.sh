@@ -53,7 +53,7 @@ import_choose()
 	local used iso=
 	[ "${vm_install:-done}" = 'done' ] || [ ! -r "$vm_install" ] || iso=$vm_install
 	used=$(grep -sHEio '([0-9a-f]{2}:){5}[0-9a-f]{2}' /etc/bascule/vm/*.xml "$hypervisor_path"*/*/hardware |
-		grep -vF "$folder/" | cut -d: -f2-)
+		grep -vF -e "$folder/" -e "/${folder##*/}.xml:" | cut -d: -f2-)
 	import_choice=$(printf %s "$1" | import_python "$(step_file choose.py)" "os=${vm_os:-}" "bus=${vm_bus:-}" \
 		"iso=$iso" "firmware=${vm_firmware:-}" "secure_boot=${vm_secure_boot:-}" "used=$used") ||
 		import_refuse "$import_choice"
