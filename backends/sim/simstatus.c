@@ -198,7 +198,7 @@ storage_rows(struct exec *e, const struct sim_cluster *c)
 	const struct lun *l, *disks[MAILBOXES_MAX];
 
 	vec_each(l, &m->luns)
-		if (l->state == PRESENT)
+		if (!model_lun_leaves(m, l))
 			lun_rows(e, l);
 	model_mailboxes(m, disks);
 	for (size_t i = 0; i < c->f.disks; i++)

@@ -90,20 +90,34 @@ is_in_vm_folder(const struct model *m, const char *path)
 	return str_starts(path, folder) && (!path[strlen(folder)] || path[strlen(folder)] == '/');
 }
 
+/* A form that clears the repository leaves such a section. */
+static bool
+has_only_defaults(const struct backup_policy *b)
+{
+	return !*b->repository && !*b->keep && !*b->host_key &&
+	       !strcmp(b->at, field_in(SECTION_BACKUP, "at")->fallback);
+}
+
+static void
+no_repository_note(int line, struct notes *notes)
+{
+	notes_add(notes, line, _("Add a line such as repository = sftp:backup@nas2:/vms."),
+		  _("[backup] has no repository"));
+}
+
 void
 backup_check(const struct model *m, struct notes *notes)
 {
 	const char *repository = m->backup.repository;
 	int line = model_line(m, SECTION_BACKUP, "", "repository");
 
-	if (!*repository && !line)
+	if (has_only_defaults(&m->backup))
 		return;
 	if (m->cluster.platform != PLATFORM_LINUX || m->cluster.adopted)
 		notes_add(notes, line, _("Remove [backup]. docs/backup.md describes other ways."),
 			  _("bascule backs up VMs only on a Linux cluster that it has built"));
 	else if (!*repository && !model_refused(m, SECTION_BACKUP, "", "repository"))
-		notes_add(notes, line, _("Add a line such as repository = sftp:backup@nas2:/vms."),
-			  _("[backup] has no repository"));
+		no_repository_note(line, notes);
 	else if (is_in_vm_folder(m, repository))
 		notes_add(notes, line, _("Use storage that does not fail together with the VMs."),
 			  _("the repository '%s' is on a LUN of the cluster"), repository);
@@ -125,8 +139,11 @@ void
 backup_warn(const struct model *m, struct notes *notes)
 {
 	const char *at = m->backup.repository + strlen("sftp:");
+	int line = model_line(m, SECTION_BACKUP, "", "repository");
 	const struct target *t;
 
+	if (line && has_only_defaults(&m->backup))
+		no_repository_note(line, notes);
 	if (!str_starts(m->backup.repository, "sftp:"))
 		return;
 	at += strspn(at, "/");
@@ -136,7 +153,7 @@ backup_warn(const struct model *m, struct notes *notes)
 
 	vec_each(t, &m->targets)
 		if (t->state == PRESENT && target_has_name(m, t, host))
-			notes_add(notes, model_line(m, SECTION_BACKUP, "", "repository"),
+			notes_add(notes, line,
 				  _("Use storage that does not fail together with the VMs."),
 				  _("the backups are on the same server as the target '%s'"),
 				  t->name);

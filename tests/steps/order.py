@@ -72,7 +72,7 @@ def identities(sections: Sections, node_ids: str) -> dict[str, str]:
     for vm in named(sections, "vm"):
         found["role " + vm] = call(script("ha/role", "hv-1", vm), 'role_names; echo "$role $folder"')
         found["domain " + vm] = call(script("vm/define", "hv-1", vm),
-                                     'define_names; define_identity; echo "$file $define_uuid $define_mac"')
+                                     'define_names; define_hardware; echo "$file $hw_uuid $hw_mac"')
     create = script("cluster/create", "hv-1")
     found["SBD devices"] = str(PARAMETER.findall(create))
     conf = call(create, f"node_ids_all='hv-1\t{node_ids}'; create_wanted; echo \"$create_want\"")

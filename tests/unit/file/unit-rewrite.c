@@ -274,6 +274,11 @@ other_value(const struct field *f, const char *now)
 		{ "vm.processors", "2", "4" },
 		{ "fence.agent", "fence_one", "fence_two" },
 		{ "fence.delay", "7", "8" },
+		{ "backup.repository", "/mnt/one", "sftp:backup@two:/vms" },
+		{ "backup.at", "03:00", "04:30" },
+		{ "backup.keep", "7 daily", "4 weekly" },
+		{ "backup.host_key", "SHA256:1111111111111111111111111111111111111111111",
+		  "SHA256:2222222222222222222222222222222222222222222" },
 	};
 	static const struct {
 		const char *one, *other;
