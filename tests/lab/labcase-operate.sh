@@ -112,6 +112,8 @@ operate_all_refused()
 	done
 }
 
+operate_direct() { [ -z "$(for node in hv-1 hv-2; do on "$node" 'ip route show table 5413'; done)" ]; }
+
 case_operate_heartbeat_tunnel()
 {
 	lab cut "$at" heartbeat off
@@ -122,8 +124,7 @@ case_operate_heartbeat_tunnel()
 	did 'and resumed' cluster resume "$at" --yes
 	lab cut "$at" heartbeat on
 	wants 'status is OK again' 600 operate_well
-	direct() { [ -z "$(for node in hv-1 hv-2; do on $node 'ip route show table 5413'; done)" ]; }
-	wants 'the tunnel is idle again' 60 direct
+	wants 'the tunnel is idle again' 60 operate_direct
 	counts 'the guest counts'
 	unharmed
 	is 'it was not restarted' "$(nonce)" "$first_nonce"
@@ -266,4 +267,13 @@ case_operate_adopted()
 	is 'the VM is off' "$(runs_on)" ''
 	did 'start' cluster start "$vm" --yes
 	counts 'the guest counts'
+}
+
+case_operate_unmanaged()
+{
+	on hv-1 'crm_resource --resource vm-seven --meta -p is-managed -v false' >/dev/null
+	operate_ends 'a drain with --yes alone is refused' 7 drain "$at" --yes
+	said 'it names the VM' 'seven'
+	on hv-1 'crm_resource --resource vm-seven --meta -d is-managed' >/dev/null
+	guest_never_restarted
 }
