@@ -59,14 +59,15 @@ watch()
 {
 	diverted=' ' recovering=' '
 	sed '1d; s/ .*//' $settings | fping --loop --period=1000 --squiet=3 2>&1 |
-		while IFS=' /' read -r peer _ word _ _ _ sent received _; do
-			[ "$word" != xmt ] || follow
+		while IFS=' /' read -r address _ word _ _ _ requests replies _; do
+			[ "$word" != xmt ] || follow "$address" "$requests" "$replies"
 		done
 	return 1
 }
 
 follow()
 {
+	peer=$1 sent=$2 received=$3
 	if [ "${diverted#*" $peer "}" = "$diverted" ]; then
 		[ "$received" = 0 ] && ip route replace "$peer" dev $device table $number || return
 		diverted="$diverted$peer "
