@@ -43,6 +43,8 @@ static const char tail[] =
 	"The tutorial's cluster, with comments for beginners.\n"
 	".TP\n"
 	".IR three\\-nodes.ini \", \" hyperv.ini \", \" two\\-domains.ini \", \" one\\-nic.ini\n"
+	".TQ\n"
+	".IR small\\-site.ini \", \" servers.ini \", \" hyperv\\-csv.ini \", \" hyperv\\-servers.ini\n"
 	"Other layouts in the same folder, with comments on what differs.\n"
 	".SH SEE ALSO\n"
 	".BR bascule (8)\n";
@@ -106,13 +108,23 @@ print_size_or_number(const struct field *f, uint64_t n)
 	print_text(str_text(&text));
 }
 
+static bool
+applies_on(const struct field *f, enum platform platform)
+{
+	struct model m = { .cluster.platform = platform, .cluster.adopted = true };
+
+	return !f->when || f->when(&m, NULL);
+}
+
 static void
 print_limits(const struct field *f)
 {
 	if (f->required)
 		puts(f->unless_adopted ? "Required, except in an adopted cluster." : "Required.");
-	if (f->when)
+	if (!applies_on(f, PLATFORM_HYPERV))
 		puts("Linux only.");
+	if (!applies_on(f, PLATFORM_LINUX))
+		puts("Hyper\\-V only.");
 	if (f->fallback) {
 		fputs("Default: ", stdout);
 		print_text(f->fallback);
