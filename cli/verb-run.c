@@ -177,6 +177,8 @@ run_opts_for(const struct execution *x, enum run_mode mode)
 		.pins_read_only = mode != x->mode,
 		.proofs_later = x->o->proofs_later,
 		.lease = mode != MODE_CHECK && x->o->world != WORLD_SIMULATED,
+		.lend_lock = workspace_lend_lock,
+		.lock_ctx = &x->s->ws,
 		.replaced = x->o->node,
 		.secret = answers_secret,
 		.confirmed = answers_confirmed,

@@ -114,6 +114,15 @@ workspace_unlock(struct workspace *w)
 }
 
 int
+workspace_lend_lock(void *workspace, bool lend, struct err *err)
+{
+	if (!lend)
+		return workspace_lock(workspace, err);
+	workspace_unlock(workspace);
+	return 0;
+}
+
+int
 workspace_record(struct workspace *w, struct err *err)
 {
 	workspace_unrecord(w);

@@ -49,6 +49,8 @@ void workspace_unrecord(struct workspace *w);
  * journal open. Both do nothing if the lock is already as they would leave it. */
 void workspace_unlock(struct workspace *w);
 int workspace_lock(struct workspace *w, struct err *err);
+/* The lend_lock of struct run_opts. */
+int workspace_lend_lock(void *workspace, bool lend, struct err *err);
 
 struct run;
 

@@ -132,14 +132,14 @@ compose_job_name(const struct plan *p, const struct task *t, enum verb verb, cha
 static void
 compose_head(const struct compose *c, const struct compose_head *h, struct str *out)
 {
-	static const char *const lease_words[] = { "", "take", "renew", "drop", "seize" };
+	static const char *const lease_words[] = { "", "take", "renew", "drop", "seize", "renew" };
 	const struct dialect *d = compose_dialect(c);
 	char prefix[JOB_NAME_SIZE];
 
 	if (h->lease != LEASE_NONE) {
 		str_addf(out, "bascule_lease %s ", lease_words[h->lease]);
 		d->quote(out, c->console);
-		str_addf(out, " %d\n", LEASE_S);
+		str_addf(out, " %d\n", h->lease == LEASE_LEND ? 0 : LEASE_S);
 	}
 	if (h->ntaken) {
 		str_add(out, "bascule_take");

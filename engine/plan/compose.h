@@ -33,8 +33,8 @@ struct compose {
 /* A renewal costs a node an SSH command, and with sudo some lines in its log. */
 enum { LEASE_S = 60, LEASE_RENEW_MS = LEASE_S * 1000 / 4 };
 
-/* How the lease of the node is treated at the head of a script. */
-enum lease { LEASE_NONE, LEASE_TAKE, LEASE_RENEW, LEASE_DROP, LEASE_SEIZE };
+/* How the lease of the node is treated at the head of a script. A lent lease has expired. */
+enum lease { LEASE_NONE, LEASE_TAKE, LEASE_RENEW, LEASE_DROP, LEASE_SEIZE, LEASE_LEND };
 
 struct compose_head {
 	const char *nonce;

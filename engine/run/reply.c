@@ -263,6 +263,17 @@ on_untried(struct request *req, const struct marker *m)
 }
 
 static void
+on_yields(struct request *req, const struct marker *m)
+{
+	struct run *r = req->link->run;
+
+	if (!request_is_job(req))
+		return;
+	run_progress(r, req->tasks.at[0])->job.yields = !strcmp(marker_arg(m, 0), "yes");
+	schedule_later(r);
+}
+
+static void
 on_boot(struct request *req, const struct marker *m)
 {
 	link_set_boot(req->link, marker_arg(m, 0));
@@ -381,6 +392,7 @@ static const struct {
 	{ "row", on_row },	     { "applied", admission_applied },
 	{ "obstacle", admission_obstacle }, { "drained", admission_obstacle },
 	{ "halted", admission_obstacle },   { "upload", upload_marker },
+	{ "yields", on_yields },
 };
 
 static const struct {

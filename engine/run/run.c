@@ -238,6 +238,38 @@ run_is_idle(const struct run *r)
 	return true;
 }
 
+static bool
+run_only_copies(const struct run *r)
+{
+	struct task **t;
+
+	vec_each(t, &r->holders)
+		if (!run_progress(r, *t)->job.yields || (*t)->state != TASK_APPLYING)
+			return false;
+	return r->holders.n > 0;
+}
+
+/* A copy may take hours, during which a drain has to get through. If another command takes a lease
+ * meanwhile, the run's checks are out of date: the node refuses the renewal, and the run stops. */
+static void
+run_lend_or_reclaim(struct run *r)
+{
+	struct err err = { 0 };
+	struct link **l;
+
+	if (!r->opts.lease || !r->opts.lend_lock || r->lent == run_only_copies(r) ||
+	    (r->lent && r->fatal.code))
+		return;
+	if (r->opts.lend_lock(r->opts.lock_ctx, !r->lent, &err)) {
+		run_fatal(r, &err);
+		return;
+	}
+	r->lent = !r->lent;
+	vec_each(l, &r->links)
+		if ((*l)->leased && link_is_ready(*l))
+			request_head(*l, r->lent ? LEASE_LEND : LEASE_RENEW);
+}
+
 static void
 run_advance(void *ctx)
 {
@@ -247,7 +279,10 @@ run_advance(void *ctx)
 	if (r->ended)
 		return;
 	if (!r->closing) {
+		if (r->lent)
+			run_lend_or_reclaim(r);
 		schedule(r);
+		run_lend_or_reclaim(r);
 		if (run_is_idle(r) && !r->schedule_due) {
 			/* Before the rest is told as blocked, every task has a last turn. */
 			agenda_wake_all(r->agenda);
@@ -284,7 +319,7 @@ run_renew_leases(void *ctx)
 	vec_each(l, &r->links)
 		if ((*l)->leased && link_is_ready(*l) && !r->closing && !run_is_renewing(r, *l) &&
 		    loop_now_ms(r->loop) - (*l)->sent_ms >= LEASE_RENEW_MS / 2)
-			request_head(*l, LEASE_RENEW);
+			request_head(*l, r->lent ? LEASE_LEND : LEASE_RENEW);
 	r->lease_timer = loop_timer_add(r->loop, LEASE_RENEW_MS, run_renew_leases, r);
 }
 

@@ -31,6 +31,10 @@ struct run_opts {
 	/* Takes a lease on every node, so that no other console changes it meanwhile. */
 	bool lease;
 	bool seize_lease; /* even from another admin host, whose run then stops */
+	/* Gives up the admin host's lock while the run only waits for jobs that yield, or takes it
+	 * back. NULL = the run keeps that lock and its leases. */
+	int (*lend_lock)(void *ctx, bool lend, struct err *err);
+	void *lock_ctx;
 	const char *replaced; /* the node of apply --replace, which is confirmed; may be NULL */
 	bool proofs_later;
 	/* A secret that is known without asking anybody; NULL = it is not. May be NULL. */

@@ -263,6 +263,7 @@ struct job {
 	bool repeated;    /* this is its second run, after that restart */
 	bool refused;     /* the gate refused it a CIB write, because of a VM that was not named */
 	char untried[32]; /* the program without which the gate could not try a write; "" = none */
+	bool yields;      /* it is in a long copy, which another command may cancel */
 	bool rolled_back; /* the node took it back, for want of a confirm */
 };
 
@@ -356,6 +357,7 @@ struct run {
 	VEC(struct native_run *) natives; /* in flight */
 	VEC(struct upload *) uploads;     /* likewise */
 	uint64_t lease_timer;
+	bool lent;        /* another command may take the lock and the leases */
 	struct err fatal; /* what ended the whole run */
 };
 

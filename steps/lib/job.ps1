@@ -229,7 +229,8 @@ function bascule_lease($word, $holder, $seconds) {
 	}
 }
 
-# Changes the file, or answers why not: busy HOLDER SECONDS, or lost HOLDER.
+# Changes the file, or answers why not: busy HOLDER SECONDS, or lost HOLDER. A holder that was replaced is
+# listed in lease.lost, so that it cannot renew after its successor has left.
 function bascule_lease_change($folder, $word, $holder, $seconds) {
 	$file = bascule_file $folder 'lease'
 	$now = bascule_uptime
@@ -253,6 +254,14 @@ function bascule_lease_change($folder, $word, $holder, $seconds) {
 		}
 	} elseif (($word -ne 'seize') -and -not $mine -and ($held -ne '')) {
 		return @('lost', $held)
+	}
+	if ($held -cne $holder) {
+		$lost = bascule_read $folder 'lease.lost'
+		if ($held -ne '') {
+			[IO.File]::WriteAllText((bascule_file $folder 'lease.lost'), ($lost + ' ' + $held))
+		} elseif (($word -eq 'renew') -and ($lost.Split(' ') -contains $holder)) {
+			return @('lost', '-')
+		}
 	}
 	[IO.File]::WriteAllText($file, ($holder + ' ' + ($now + $seconds)))
 }

@@ -104,15 +104,18 @@ bascule_verify() {
 # bascule_lease take|seize|renew|drop HOLDER SECONDS
 # One line "HOLDER UPTIME-OF-EXPIRY". Up to its first colon the holder is a state folder of a machine:
 # a new console there has the lock of that folder, and may take over what an older one left.
-# "seize" takes the lease from any holder.
+# "seize" takes the lease from any holder. A holder that was replaced is listed in lease.lost, so that it cannot
+# renew after its successor has left. A renewal for 0 seconds lends the lease.
 bascule_lease() {
 	bascule_lease_read
 	# Ours for a while yet: nobody else may touch it, so there is nothing to lock.
-	[ "$1:$bascule_held" != "renew:$2" ] || [ $((bascule_until - bascule_up)) -le $(($3 * 3 / 4)) ] || return 0
+	[ "$1:$bascule_held" != "renew:$2" ] || [ "$3" = 0 ] ||
+		[ $((bascule_until - bascule_up)) -le $(($3 * 3 / 4)) ] || return 0
 	bascule_folder
 	exec 9>>"$bascule_home/lease.lock"
 	flock 9
 	bascule_lease_read
+	[ "$1:$bascule_held" != renew: ] || ! grep -qsxF -e "$2" "$bascule_home/lease.lost" || bascule_held=-
 	case $1:$bascule_held in
 	seize:* | take:"$2" | renew:"$2" | renew: | drop:"$2" | take:"${2%%:*}":*) ;;
 	take:*)
@@ -133,6 +136,7 @@ bascule_lease() {
 	if [ "$1" = drop ]; then
 		rm -f "$bascule_home/lease"
 	else
+		[ "${bascule_held:-$2}" = "$2" ] || printf '%s\n' "$bascule_held" >>"$bascule_home/lease.lost"
 		printf '%s %s\n' "$2" "$((bascule_up + $3))" >"$bascule_home/lease"
 	fi
 	exec 9>&-

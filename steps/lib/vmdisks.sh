@@ -80,10 +80,12 @@ vm_job()
 	put_file "$program" 755
 	[ $? -ne 2 ] || return 1
 	shift
+	bascule_mark yields yes
 	{
 		run bascule-job run "$domain" "$kind" "$program" "$@" 2>&1 </dev/null
 		echo "exit $?"
-	} | vm_job_follow
+	} | vm_job_follow || return
+	bascule_mark yields no
 }
 
 # vm_job_follow

@@ -1,7 +1,6 @@
 """Cases in which the VM ash grows, or moves to the other of two LUNs. Its guest confirms writes between all steps."""
 import re
 import shlex
-import signal
 from pathlib import Path
 
 import clusterfile
@@ -156,19 +155,15 @@ def move_killed(run):
 
 @case
 def move_drained(run):
-    """libvirt would refuse the migration. Afterwards the user takes the edit back."""
+    """The apply gives way to a drain from either admin host. Afterwards the user takes the edit back."""
     move = Move(run)
-    command, node = move.hold('while it mirrors')
-    run.expect([vm['name'] for vm in run.status()['vms'] if vm.get('job') == 'move'] == ['ash'], 'status has no job')
-    early = Command(['second', 'drain', node]).finish(300)
-    run.expect(early.code != 0 and 'Ctrl-C' in early.text, f'a drain during the apply says: {early.errors()}')
-    until(lambda: command.process.send_signal(signal.SIGINT) or not command.running(), 60, 1)
-    command.finish(1)
-    expired = 'read _ end </run/bascule/lease; [ "${end:-0}" -ge "$(cut -d. -f1 /proc/uptime)" ] || echo yes'
-    until(lambda: all(on(one, expired) for one in run.state.nodes), 90, 5)
-    drain = run.take(f'second drain {node}').commands[0]
-    run.expect(drain.code == 0, f'the drain has failed: {drain.errors()}')
-    run.take(f'resume {node}')
+    for host in '', 'second ':
+        command, node = move.hold('while it mirrors')
+        moving = [vm['name'] for vm in run.status()['vms'] if vm.get('job') == 'move']
+        run.expect(moving == ['ash'], 'status has no job')
+        run.take(f'{host}drain {node}')
+        run.expect('cancelled' in command.finish(300).errors(), f'apply says: {command.errors()}')
+        run.take(f'resume {node}')
     run.take(f'apply lun:ash:{move.old}')
     run.expect(not (SHARES[move.new] / 'ash').exists(), 'the incomplete copy is left')
 

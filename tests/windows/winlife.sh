@@ -146,10 +146,10 @@ life_interrupted()
 	did "with its progress" eventually grep -q '"event":"progress"' "$tmp/moving"
 	console status
 	good "status shows it" 'eight.* 40 *%'
-	kill -KILL $moving
 	act drain hv-2
 	good "it gives way to a drain"
 	control copies free
+	wait $moving
 	is "with no guest restarted" "$(boot_nonces)" "$(cat "$tmp/nonces")"
 	act resume hv-2
 	move_held

@@ -105,6 +105,7 @@ function move_is_cancelled { @(order_get ('moving-' + $vm_name)) -contains '(can
 function move_copy($vm) {
 	$bytes = move_bytes $vm
 	order_add ('moving-' + $vm_name) @($node_name)
+	bascule_mark 'yields' @('yes')
 	try {
 		with_progress $bytes @($vm, (vm_folder)) {
 			Move-VMStorage -VM $argument[0] -DestinationStoragePath $argument[1]
@@ -121,6 +122,7 @@ function move_copy($vm) {
 	} finally {
 		order_drop ('moving-' + $vm_name)
 	}
+	bascule_mark 'yields' @('no')
 }
 
 function move_begin($vm) {

@@ -1,0 +1,99 @@
+/* A run lends its lock and its lease during a long copy. The scripts run in a local shell. */
+#include "tests/support/unit.h"
+#include "tests/support/tinyrun.h"
+
+static bool lock_is_taken;
+
+static int
+lend_lock(void *ctx, bool lend, struct err *err)
+{
+	(void)ctx;
+	hear("%s\n", lend ? "lent" : "reclaimed");
+	return !lend && lock_is_taken ? err_set(err, E_BUSY, "the lock is taken") : 0;
+}
+
+static struct transport *
+connect_local(struct loop *l, const struct model *m, enum world w, const struct node *node,
+	      const struct asker *asker, struct err *err)
+{
+	(void)node;
+	return world_connect(l, m, w, NULL, asker, err);
+}
+
+/* The copy lasts until the lease has expired. `meanwhile` is shell text that runs then. */
+static int
+copy_then_next(const char *meanwhile)
+{
+	CLEANUP(freep) char *copy = xasprintf(
+		"check() { [ -e \"$bascule_home/copied\" ] || return 7; }\n"
+		"expired() { read -r _ end <lease && [ $end -le $(cut -d. -f1 /proc/uptime) ]; }\n"
+		"apply() {\n"
+		"cd \"$bascule_home\" && ! expired && bascule_mark yields yes &&\n"
+		"until_true 30 expired && : >copied && %s\n"
+		"}\n", meanwhile);
+	const struct run_opts opts = {
+		.mode = MODE_APPLY, .world = WORLD_REAL, .lease = true, .lend_lock = lend_lock,
+	};
+	const struct sink sink = { on_event, NULL };
+	int code = -1;
+
+	setenv("bascule_home", tiny_dir, 1);
+	tiny_real_library();
+	tiny_file("10-a/10-copy/step.ini", "[step]\ntitle = Copy\non = first\ngives = copy\n");
+	tiny_file("10-a/10-copy/linux.sh", copy);
+	tiny_file("10-a/20-next/step.ini", "[step]\ntitle = Next\non = first\nneeds = copy\n");
+	tiny_file("10-a/20-next/linux.sh",
+		  "check() { [ -e \"$bascule_home/next\" ] || return 7; }\n"
+		  "apply() { echo went on | tee \"$bascule_home/next\"; }\n");
+	make_plan();
+	services.connect = connect_local;
+	heard[0] = '\0';
+	loop = loop_new();
+	running = run_new(loop, plan, &services, &person, &opts, &sink, 1);
+	run_start(running, on_done, &code);
+	loop_run(loop);
+	run_free(running);
+	loop = loop_free(loop);
+	says("lent\n");
+	return code;
+}
+
+static void
+test_nobody_comes(void **state)
+{
+	(void)state;
+	assert_int_equal(copy_then_next(":"), EXIT_DONE);
+	says("reclaimed\n");
+	says("went on");
+}
+
+static void
+test_another_host_takes_the_lease(void **state)
+{
+	(void)state;
+	assert_int_equal(copy_then_next("echo other:1:a 0 >lease"), EXIT_FAILED);
+	says("lost its lease");
+	says_not("went on");
+}
+
+static void
+test_another_process_takes_the_lock(void **state)
+{
+	(void)state;
+	lock_is_taken = true;
+	assert_int_equal(copy_then_next(":"), EXIT_FAILED);
+	says("the lock is taken");
+	says_not("went on");
+}
+
+int
+main(void)
+{
+	const struct CMUnitTest tests[] = {
+		TINY_RUN_TEST(test_nobody_comes),
+		TINY_RUN_TEST(test_another_host_takes_the_lease),
+		TINY_RUN_TEST(test_another_process_takes_the_lock),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
