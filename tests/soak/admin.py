@@ -41,7 +41,7 @@ class Command:
         match self.verb:
             case 'status' | 'why' | 'check':
                 return arguments
-            case 'stop' | 'restart' | 'remove':
+            case 'stop' | 'restart' | 'remove' | 'restore':
                 arguments = [*arguments, *(f'--confirm={vm}' for vm in objects_of(self.words))]
             case 'insert':
                 (FILE.parent / 'cd.iso').write_bytes((bytes(32769) + b'CD001').ljust(1 << 20, b'\0'))
@@ -58,6 +58,8 @@ class Command:
                     edit(*change.split(':'))
                 # An edit may lead back to an earlier file, which needs the cluster's name.
                 arguments = ['--confirm=bed'] if arguments else []
+                if SECRETS.exists():
+                    arguments.append(f'--secrets={SECRETS}')
         return [*arguments, '--yes']
 
     def running(self):

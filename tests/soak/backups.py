@@ -52,6 +52,15 @@ def use_folder(run):
         apply(run, repository=FOLDER)
 
 
+def use_on_demand(run):
+    """A scheduled backup would make that of a step fail as busy."""
+    if not clusterfile.load(FILE).has_section('backup'):
+        with clusterfile.edit(FILE) as sections:
+            for vm in run.state.vms:
+                sections[f'vm {vm}']['backup'] = 'no'
+        use_folder(run)
+
+
 def start_server():
     machines.set_power(SERVER, True)
     machines.await_boot(SERVER)

@@ -118,6 +118,15 @@ def paused(run):
 
 
 @case
+def paused_stop(run):
+    """A paused guest would ignore the power button, or be restored paused."""
+    for vm in 'elm', 'ash':
+        run.take(f'fail pause {vm}')
+        run.take(f'stop {vm}')
+        run.take(f'start {vm}')
+
+
+@case
 def crashed(run):
     """Pacemaker takes a dead VM for a running one until its next monitor."""
     run.take('fail qemu oak')

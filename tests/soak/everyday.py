@@ -28,8 +28,8 @@ def several_vms(run):
 
 @case
 def force_hanging_stop(run):
-    """A paused guest ignores the power button, and the cluster would wait ten minutes for it."""
-    run.take('fail pause elm')
+    """A frozen guest ignores the power button, and the cluster would wait ten minutes for it."""
+    on(run.state.vms['elm'], 'virsh qemu-monitor-command elm --hmp stop', check=True)
     first = Command(['stop', 'elm'])
     run.expect(until(lambda: 'Stopping' in on('hv-1', 'crm_mon -1'), 120, 2), 'the stop does not begin')
     first.finish(0)

@@ -2,7 +2,7 @@
 from dataclasses import dataclass, field
 
 COMMANDS = ('move', 'stop', 'start', 'restart', 'drain', 'resume', 'shutdown', 'apply', 'update',
-            'insert', 'eject', 'remove')
+            'insert', 'eject', 'remove', 'backup', 'restore', 'drill')
 
 # The cluster fences the node that has one of these failures.
 FATAL = ('power', 'cut', 'corosync', 'lun')
@@ -23,6 +23,7 @@ class State:
     drained: set = field(default_factory=set)
     halted: bool = False
     failures: set = field(default_factory=set)  # (kind, target) of those that are in place
+    backups: dict = field(default_factory=dict)  # by VM: its boot count and last confirmed write before its backup
 
     def failed(self, *kinds):
         return {target for kind, target in self.failures if kind in kinds}
@@ -72,10 +73,18 @@ def must_succeed(state, words):
 def choose_command(random, state, commands):
     vm = random.choice([vm for vm in sorted(state.vms) if state.vms[vm]] or sorted(state.vms))
     destination = random.choice([node for node in state.nodes if node != state.vms[vm]])
+    pair = ' '.join(random.sample(sorted(state.vms), 2))
     weights = {
         f'move {vm} --to={destination}': 20,
         f'move {vm}': 8,
+        f'move {pair}': 4,
+        f'move {pair} --to={destination}': 4,
         f'stop {vm}': 8,
+        f'stop {vm} --force': 4,
+        f'stop {pair}': 2,
+        f'start {pair}': 4,
+        f'insert {vm} {ISO}': 4,
+        f'eject {vm}': 3,
         f'restart {vm}': 6,
         f'drain {random.choice(state.nodes)}': 16,
         f'apply priority:{vm}:{random.randrange(1, 4)}': 2,
@@ -83,16 +92,17 @@ def choose_command(random, state, commands):
         'shutdown --deadline=240': 1,
         'update': 1,
         **{f'start {stopped}': 25 for stopped in sorted(state.stopped)},
-        **{f'resume {drained}': 35 for drained in sorted(state.drained)},
+        **{f'resume {drained}': 30 for drained in sorted(state.drained)},
+        **{f'resume {drained} --stay': 5 for drained in sorted(state.drained)},
     }
     if must_succeed(state, ['apply']):
         weights[f'apply {"remove" if EXTRA_VM in state.vms else "add"}:{EXTRA_VM}'] = 2
-    # The remaining forms come with insert, so that other lists of commands keep the steps of their seeds.
-    if 'insert' in commands:
-        pair = ' '.join(random.sample(sorted(state.vms), 2))
-        weights |= {f'move {pair}': 4, f'move {pair} --to={destination}': 4, f'stop {pair}': 2, f'start {pair}': 4,
-                    f'stop {vm} --force': 4, f'insert {vm} {ISO}': 4, f'eject {vm}': 3,
-                    f'remove {EXTRA_VM}': 3 * (EXTRA_VM in state.vms)}
+    if EXTRA_VM in state.vms:
+        weights |= {f'remove {EXTRA_VM}': 3, f'remove {EXTRA_VM} --disks': 3}
+    if state.vms[vm] and vm != EXTRA_VM and vm not in state.failed('pause'):
+        weights[f'backup --vm={vm}'] = 2
+    if vm in state.backups:
+        weights |= {f'restore {vm}': 4, f'drill restore --vm={vm}': 2}
     texts = [text for text in weights if text.split()[0] in commands]
     return random.choices(texts, [weights[text] for text in texts])[0].split()
 
@@ -133,7 +143,7 @@ def choose(random, state, commands=COMMANDS, failures=FAILURES, interrupt=True):
     if random.random() < 0.12 and (failure := choose_failure(random, state, failures)):
         return Step(failure)
     words = choose_command(random, state, commands)
-    if not interrupt or words[0] in ('apply', 'update', 'shutdown', 'insert', 'eject', 'remove'):
+    if not interrupt or words[0] not in ('move', 'stop', 'start', 'restart', 'drain', 'resume'):
         return Step(words)
     return random.choices([
         Step(words),

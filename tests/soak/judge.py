@@ -60,7 +60,7 @@ def guests(outcome):
         yield f'{guest} does not answer'
     for guest in before.qemus:
         named = (outcome.ordered('stop', guest) or outcome.ordered('restart', guest) or outcome.ordered('shutdown')
-                 or outcome.ordered('remove', guest)
+                 or outcome.ordered('remove', guest) or outcome.ordered('restore', guest)
                  or outcome.ordered('apply', f'remove:{guest}') or outcome.repair[0] == guest == 'stray')
         if named or outcome.hit(guest):
             continue
@@ -102,6 +102,10 @@ def achieved(words, outcome):
             return vm not in after.vms | after.qemus and (f'{vm}/disk.img' in after.files) != ('--disks' in options)
         case ['restart', vm]:
             return after.boots.get(vm, 0) > before.boots.get(vm, 0)
+        case ['backup', _]:
+            return len(outcome.commands[0].events('backup')) == 1
+        case ['restore', vm] if before.vms[vm]:
+            return after.boots.get(vm) == before.backups[vm][0] + 1 and outcome.interrupted(vm)
         case ['drain', node]:
             return node in after.drained and not any(node in after.hosts(guest) for guest in after.qemus)
         case ['resume', node, *_]:
@@ -123,8 +127,8 @@ def undisturbed_command(command, outcome):
     if command.code == 0:
         if not achieved(command.words, outcome):
             yield f'{ending}, but has not done its job'
-        # An update previews its drains, and then brings the VMs back.
-        for event in command.events('whatif') if command.verb != 'update' else []:
+        # An update previews its drains, and then brings the VMs back. A restore says that it promises no node.
+        for event in command.events('whatif') if command.verb not in ('update', 'restore') else []:
             hosts = after.hosts(event['vm'])
             if event['how'] == 'stop' and hosts or event.get('to') and hosts != [event['to']]:
                 yield f'the preview of {event["vm"]} said {event["how"]} to {event.get("to")}, but it is on {hosts}'

@@ -1,4 +1,5 @@
 """The nodes as seen from inside the bed: their power, cables, LUNs and processes."""
+import contextlib
 import os
 import subprocess
 import time
@@ -12,7 +13,8 @@ NETWORKS = {'lan': 1, 'heartbeat': 2, 'storage': 3}
 def read(path):
     """The text of a file that may have disappeared, or ''."""
     try:
-        return Path(path).read_text(errors='replace')
+        with open(path, 'rb', buffering=0) as file:
+            return file.read().decode(errors='replace')
     except OSError:
         return ''
 
@@ -41,10 +43,18 @@ def remove_group(group):
         os.rmdir(folder)
 
 
+def members(group):
+    """The pids in a cgroup and below it. A folder with two links has no subfolder, which saves most of the listing."""
+    pids = read(f'{group}/cgroup.procs').split()
+    with contextlib.suppress(OSError):
+        if os.stat(group).st_nlink != 2:
+            pids += [pid for entry in os.scandir(group) if entry.is_dir() for pid in members(entry.path)]
+    return pids
+
+
 def processes(node, name):
     """The pids of the node's processes whose name begins with `name`."""
-    pids = [pid for folder, _, _ in os.walk(group_of(node)) for pid in read(f'{folder}/cgroup.procs').split()]
-    return [int(pid) for pid in pids if read(f'/proc/{pid}/comm').startswith(name)]
+    return [int(pid) for pid in members(group_of(node)) if read(f'/proc/{pid}/comm').startswith(name)]
 
 
 def init_of(node):

@@ -50,6 +50,9 @@ lines '[Match]' Name=cluster-lan '[Network]' "Address=192.0.2.10$1/24" | put etc
 mkdir -p $units/multi-user.target.wants $units/poweroff.target.wants
 ln -s /usr/lib/systemd/system/systemd-networkd.service $units/multi-user.target.wants/
 
+# Each login would otherwise run the scripts for the message of the day.
+grep -v pam_motd $live/base/etc/pam.d/sshd | put etc/pam.d/sshd
+
 lines '[Journal]' ReadKMsg=no Audit= | put etc/systemd/journald.conf.d/bed.conf
 for unit in timers.target getty.target user@.service systemd-sysctl.service systemd-binfmt.service modprobe@.service \
 	systemd-modules-load.service systemd-udevd.service systemd-pstore.service systemd-random-seed.service \

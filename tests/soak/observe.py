@@ -1,4 +1,5 @@
 """What is true in the bed, from /proc, the CIB and the guests themselves. Nothing here asks bascule."""
+import functools
 import re
 import socket
 from dataclasses import dataclass, field
@@ -6,7 +7,7 @@ from xml.etree import ElementTree
 
 from clusterfile import ADDRESSES
 from generator import State
-from machines import LIVE, NODES, fencings, on, processes, read
+from machines import LIVE, NODES, fencings, init_of, on, processes, read
 
 
 @dataclass
@@ -59,15 +60,24 @@ def jobs():
     return [node for node in NODES for pid in processes(node, 'timeout') if '/jobs/' in read(f'/proc/{pid}/cmdline')]
 
 
+def leased():
+    return any(read(f'/proc/{init_of(node)}/root/run/bascule/lease') for node in NODES)
+
+
 def alerting():
     """True while the alert agent runs, which cleans up after the job of a fenced node."""
     return any(processes(node, 'bascule-alert') for node in NODES)
 
 
+@functools.lru_cache(len(NODES))
+def parsed(text):
+    return ElementTree.fromstring(text)
+
+
 def stored_cib():
     """The newest configuration on any node's disk."""
     texts = [read(LIVE / node / 'upper/var/lib/pacemaker/cib/cib.xml') for node in NODES]
-    return max((ElementTree.fromstring(text) for text in texts if text), key=lambda cib: int(cib.get('epoch')))
+    return max((parsed(text) for text in texts if text), key=lambda cib: int(cib.get('epoch')))
 
 
 def has(element, name, value):

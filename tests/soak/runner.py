@@ -18,6 +18,8 @@ LONG_COMMAND_LIMIT_S = 1200
 REST_LIMIT_S = 240
 FENCING_LIMIT_S = 150
 ANSWER_LIMIT_S = 90
+# A killed command keeps the other admin host out for this long.
+LEASE_S = 62
 
 
 class Violation(Exception):
@@ -36,6 +38,8 @@ class Runner:
         self.in_place = {}       # the Outcome of the step that caused each failure
         self.overlapped = set()  # the failures that were in place together with another
         self.inits = {}          # for a failure that ends at boot, the pid of its node's systemd
+        self.backups = {}        # as in State
+        self.killed_at = 0
         self.guests = observe.Guests(self.report)
         self.state = self.look()
 
@@ -81,7 +85,7 @@ class Runner:
                     or kind == 'stray' and 'stray' not in state.qemus
                     or kind in failures.UNTIL_BOOT and init_of(target) != self.inits[kind]):
                 del self.in_place[kind, target]
-        state.failures = set(self.in_place)
+        state.failures, state.backups = set(self.in_place), dict(self.backups)
         return state
 
     def status(self):
@@ -96,7 +100,8 @@ class Runner:
         def write():
             while not over.wait(1):
                 for guest in outcome.before.boots:
-                    self.guests.ask(guest, 0.3)
+                    if not outcome.ordered('restore', guest):
+                        self.guests.ask(guest, 0.3)
 
         def ask_status():
             # The first pause differs from step to step, so that every phase of an action is seen in time.
@@ -137,6 +142,7 @@ class Runner:
 
     def command(self, outcome, step, trigger):
         epoch = observe.stored_cib().get('epoch')
+        confirmed = dict(self.guests.confirmed)
         first = Command(step.words)
         outcome.commands.append(first)
         if step.meanwhile:
@@ -146,12 +152,26 @@ class Runner:
             match step.meanwhile:
                 case ['kill']:
                     first.process.kill()
+                    self.killed_at = time.time()
                 case ['fail', kind, target]:
                     self.fail(outcome, kind, target)
                 case words:
                     outcome.commands.append(Command(words))
         for command in outcome.commands:
             command.finish(LONG_COMMAND_LIMIT_S if command.verb in ('apply', 'update') else COMMAND_LIMIT_S)
+        if first.code == 0:
+            self.follow_disks(first.words, confirmed)
+
+    def follow_disks(self, words, confirmed):
+        """A restored disk must have every write that was confirmed before its backup began."""
+        match words:
+            case ['backup', option]:
+                vm = option.removeprefix('--vm=')
+                self.backups[vm] = self.state.boots[vm], confirmed[vm]
+            case ['restore', vm]:
+                self.guests.confirmed[vm] = self.backups[vm][1]
+            case ['remove', vm, '--disks']:
+                self.guests.confirmed.pop(vm, None)
 
     def ask_why(self, cause, repaired):
         def recent(incident):
@@ -171,6 +191,8 @@ class Runner:
         self.steps.append(text)
         say(f'{len(self.steps)}: {text}')
         repaired = None
+        if step.words[0] == 'second':
+            until(lambda: not observe.leased(), self.killed_at + LEASE_S - time.time(), 1)
         with self.watching(outcome):
             match step.words:
                 case ['fail', kind, target]:

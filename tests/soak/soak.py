@@ -11,6 +11,7 @@ import sys
 import time
 from pathlib import Path
 
+import backups
 import bed
 import everyday  # noqa: F401 (it adds its cases)
 import generator
@@ -35,6 +36,8 @@ def parse_options():
 
 
 def take_steps(run, options):
+    if not options.case:
+        backups.use_on_demand(run)
     for step in options.step:
         run.take(step)
     for name in [name for given in options.case for name in (QUICK if given == 'quick' else [given])]:
