@@ -68,6 +68,15 @@ wake()
 	done
 }
 
+# A paused guest would ignore the power button, or be restored paused. A move may have paused it to protect its disks.
+unpause()
+{
+	grep -qs "<domstatus state='paused' reason='user'" "/run/libvirt/qemu/$domain.xml" || return 0
+	[ ! -e "$home/moving" ] || return 0
+	say 'the guest is paused: resuming it'
+	hypervisor resume "$domain"
+}
+
 # Reads file names. Prints the inode, size, modification time and name of each, which are the same on every node.
 identify() { LC_ALL=C xargs -r -d '\n' stat -L -c '%i %s %.9Y %n' --; }
 
@@ -191,6 +200,7 @@ stop)
 	wake
 	if runs; then
 		event=stopped
+		[ "${OCF_RESKEY_force_stop:-}" = true ] || unpause
 		[ -z "$folder" ] || save
 	fi
 	OCF_RESKEY_CRM_meta_timeout=$(time_left)000
