@@ -141,7 +141,7 @@ class Job:
     reported: float = field(default=0, init=False)
 
     def report_progress(self) -> None:
-        if time.monotonic() - self.reported < 1:
+        if time.monotonic() - self.reported < 1 and self.done_bytes < self.total_bytes:
             return
         self.reported = time.monotonic()
         replace(RUN / self.token / 'progress', f'{self.done_bytes} {self.total_bytes}\n')
