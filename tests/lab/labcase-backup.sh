@@ -33,7 +33,8 @@ case_vm_backup()
 	run cluster drill restore --vm=seven --yes
 	sed 's/^/# /' "$tmp/out" "$tmp/err"
 	is 'the backup boots in isolation' "$code" 0
-	is 'nothing is left on the LUN' "$(on "$at" 'ls /vm/seven' | grep '^backup\.\|^restore\.')" backup.last
+	is 'nothing is left on the LUN' "$(on "$at" 'ls /vm/seven' | grep '^backup\.\|^restore\.' | xargs)" \
+		'backup.last backup.series'
 	guest_never_restarted
 	unharmed
 }

@@ -28,5 +28,6 @@ case_tpm()
 	tpm_kept save
 	did 'it boots again' cluster restart eight --yes --confirm=eight
 	tpm_kept boot
+	did 'it is removed' cluster remove eight --disks --yes --confirm=eight
 	counts 'the first demo guest goes on'
 }
