@@ -7,18 +7,25 @@
 #include "engine/journal/journaldrill.h"
 #include "engine/view/wording.h"
 
-enum { LAST_DEFAULT = 20, LINE_BYTES = 2048, WHAT_COLUMNS = 24 };
+enum { LAST_DEFAULT = 20, LINE_BYTES = 2048, WHAT_COLUMNS = 28 };
 
 struct history {
 	struct journal *journal;
+	bool json;
 	VEC(struct journal_run) runs; /* newest first, as are the drills */
 	VEC(struct drill_record) drills;
 };
 
+/* In text, an action's last run stands for all of its runs. */
 static int
 run_take(void *history, const struct journal_run *r)
 {
-	vec_push(&((struct history *)history)->runs, *r);
+	struct history *h = history;
+
+	for (size_t i = 0; i < h->runs.n && *r->action && !h->json; i++)
+		if (!strcmp(h->runs.at[i].action_id, r->action_id))
+			return 0;
+	vec_push(&h->runs, *r);
 	return 0;
 }
 
@@ -68,28 +75,41 @@ object_add(void *out, const struct journal_task *t)
 }
 
 static void
-run_print(const struct history *h, const struct journal_run *r)
+counts_add(struct str *out, const struct journal_run *r)
 {
-	static const char action[] = "--only=operate/";
 	const struct run_stats stats = {
 		.ok = r->ok, .changed = r->changed, .failed = r->failed, .unknown = r->unknown,
 		.todo = r->todo,
 	};
+	bool found_work = r->code == EXIT_TODO && !strcmp(r->mode, "check");
+
+	run_counts_add(out, !strcmp(r->mode, "undo") ? MODE_UNDO : MODE_APPLY, &stats);
+	if (!r->ended)
+		str_add(out, _(" (not finished)"));
+	else if (r->code && !found_work)
+		str_addf(out, _(" (exit code %d)"), r->code);
+}
+
+static void
+run_print(const struct history *h, const struct journal_run *r)
+{
+	static const char action[] = "--only=operate/";
 	CLEAN_STR what = STR_INIT(LINE_BYTES), result = STR_INIT(LINE_BYTES);
 	CLEANUP(freep) char *number = xasprintf("%lld", (long long)r->id);
 
-	if (str_starts(r->selection, action)) {
+	if (*r->action) {
+		str_add(&what, r->action);
+	} else if (str_starts(r->selection, action)) {
 		str_add(&what, r->selection + strlen(action));
 		if (r->tasks == 1)
 			journal_tasks(h->journal, r->id, object_add, &what, NULL);
 	} else {
 		str_addf(&what, "%s%s%s", r->mode, *r->selection ? " " : "", r->selection);
 	}
-	run_counts_add(&result, !strcmp(r->mode, "undo") ? MODE_UNDO : MODE_APPLY, &stats);
-	if (!r->ended)
-		str_add(&result, _(" (not finished)"));
-	else if (r->code)
-		str_addf(&result, _(" (exit code %d)"), r->code);
+	if (*r->action)
+		str_add(&result, action_result_word(r->action_code));
+	else
+		counts_add(&result, r);
 	row_print(number, r->began, str_text(&what), str_text(&result));
 }
 
@@ -120,6 +140,9 @@ run_json(const struct journal_run *r)
 	number_put(o, "began", r->began);
 	jsonl_text(o, "mode", r->mode);
 	jsonl_text(o, "selection", r->selection);
+	jsonl_text(o, "action", r->action);
+	if (r->action_code >= 0)
+		number_put(o, "action_code", r->action_code);
 	number_put(o, "tasks", (int64_t)r->tasks);
 	number_put(o, "changed", (int64_t)r->changed);
 	number_put(o, "failed", (int64_t)r->failed);
@@ -191,11 +214,10 @@ history_print(const struct history *h, const struct session *s)
 static int
 history_run(struct session *s, const struct options *o)
 {
-	struct history h = { 0 };
+	struct history h = { .json = o->json };
 	struct err err = { 0 };
 	int code = history_read(&h, &s->ws, &err);
 
-	(void)o;
 	if (code)
 		err_print(&err);
 	else

@@ -49,7 +49,7 @@ run_say(void *ctx, const struct journal_run *r)
 	CLEAN_STR line = STR_INIT(1024);
 	str_addf(&line, _("Run %lld, "), (long long)r->id);
 	moment_add(&line, r->began);
-	str_addf(&line, ", %s: ", record_mode(r->mode));
+	str_addf(&line, ", %s: ", *r->action ? r->action : record_mode(r->mode));
 	record_result(&l->w, r, &line);
 	linear_say(str_text(&line));
 	return 0;

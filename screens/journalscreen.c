@@ -60,7 +60,7 @@ row_may_mark(void *ctx, size_t row)
 static enum role
 result_role(const struct journal_run *r)
 {
-	if (r->failed)
+	if (r->failed || r->action_code == EXIT_FAILED)
 		return ROLE_FAIL;
 	if (!r->ended || r->unknown)
 		return ROLE_WARN;

@@ -32,7 +32,9 @@ record_selection(const struct wizard *w, const struct journal_run *r, struct str
 	bool named = str_starts(r->selection, "--through=") || str_starts(r->selection, "--only=");
 	const char *what = named ? strchr(r->selection, '=') + 1 : r->selection;
 	const struct chapter *c = catalog_chapter(w->ws.catalog, what);
-	if (c)
+	if (*r->action)
+		str_add(out, r->action);
+	else if (c)
 		str_addf(out, _("ch. %d"), c->number);
 	else
 		str_add(out, *what ? what : _("everything"));
@@ -55,7 +57,9 @@ record_result(const struct wizard *w, const struct journal_run *r, struct str *o
 	if (r->code && strcmp(r->mode, "check") != 0)
 		journal_tasks(w->ws.journal, r->id, declined_count, &st.declined, NULL);
 	run_counts_add(&counts, !strcmp(r->mode, "undo") ? MODE_UNDO : MODE_APPLY, &st);
-	if (r->ended)
+	if (r->action_code > 0 && !r->code) /* such as a job that this run has only started */
+		str_add(out, action_result_word(r->action_code));
+	else if (r->ended)
 		str_add(out, str_text(&counts));
 	else if (w->running && !journal_run(w->ws.journal, 0, &newest, NULL) && newest.id == r->id)
 		str_add(out, _("in progress"));

@@ -37,6 +37,8 @@ report_end(void *ctx)
 
 	op->run = steprun_free(op->run);
 	op->downtimes = downtimes_free(op->downtimes);
+	if (op->front.ws->journal && op->command.len)
+		journal_action_end(op->front.ws->journal, op->id, op->code);
 	op->hooks.done(op->hooks.ctx, op->code);
 }
 
@@ -106,6 +108,8 @@ step_run(struct operation *op, enum run_mode mode, void (*done)(void *ctx, int c
 		.step = step->id,
 		.only = step->only,
 		.ordinary = step->edit,
+		.action_id = op->id,
+		.command = str_text(&op->command),
 		.args = {
 			.vm = op->type->object == OBJECT_VM && !*op->request.others ? object : NULL,
 			.vms = op->vms.len ? op->vms.s : NULL,
@@ -392,6 +396,8 @@ act(struct operation *op)
 	};
 	const struct effect *e;
 
+	random_hex(op->id, JOURNAL_ID_BYTES);
+	request_text_add(&op->command, &op->request);
 	op->dialogue.all_named = op->type->typed && op->type->object == OBJECT_CLUSTER;
 	op->downtimes = downtimes_new(&spec);
 	vec_each(e, &op->effects)
@@ -554,7 +560,7 @@ operation_new(const struct action_request *request)
 	op->request = *request;
 	op->arena = arena_new();
 	op->type = request_variant(request);
-	op->title = op->notes = op->rows = op->undone = op->done = STR_INIT(TEXT_MAX);
+	op->title = op->notes = op->rows = op->undone = op->done = op->command = STR_INIT(TEXT_MAX);
 	op->objects = op->vms = op->moves = op->approved = op->away = STR_INIT(TEXT_MAX);
 	request_objects_add(&op->objects, request);
 	return op;
@@ -613,6 +619,7 @@ operation_free(struct operation *op)
 	vec_free(&op->backups);
 	arena_free(op->arena);
 	str_done(&op->objects);
+	str_done(&op->command);
 	str_done(&op->vms);
 	str_done(&op->moves);
 	str_done(&op->approved);

@@ -72,7 +72,8 @@ struct operation {
 	struct steprun *run;
 	struct downtimes *downtimes;
 	size_t step;
-	struct str vms, moves, approved;
+	struct str command, vms, moves, approved;
+	char id[2 * JOURNAL_ID_BYTES + 1];
 	struct vm *edited, unedited; /* during a step with `edit` */
 	char seconds[24];
 	int64_t began_ms, since_ms;

@@ -61,6 +61,7 @@ static const char *const statements[STMT__COUNT] = {
 	[STMT_TASK_FIX] = "UPDATE tasks SET fix=? WHERE id=?",
 	[STMT_EVENT] = "INSERT INTO events(run, task, node, at_ms, type, name, text, code)"
 		       " VALUES(?,?,?,?,?,?,?,?)",
+	[STMT_ACTION_END] = "UPDATE events SET code=? WHERE run=? AND type='action' AND text=?",
 	[STMT_PIECE] = "INSERT INTO pieces(task, stream, tail, start, data) VALUES(?,?,?,?,?)",
 	[STMT_OLDEST] = "SELECT id, length(data) FROM pieces WHERE task=? AND tail=1"
 			" ORDER BY id LIMIT 1",
@@ -68,8 +69,10 @@ static const char *const statements[STMT__COUNT] = {
 	[STMT_RUNS] = "SELECT r.id, r.run_id, r.mode, r.began, r.ended, r.code, r.wall_ms, r.world,"
 		      " r.selection, count(t.id), total(t.state='ok'),"
 		      " total(t.state IN ('changed','undone')), total(t.state='failed'),"
-		      " total(t.state='unknown'), total(t.state='todo')"
-		      " FROM runs r LEFT JOIN tasks t ON t.run=r.id GROUP BY r.id ORDER BY r.id DESC",
+		      " total(t.state='unknown'), total(t.state='todo'), a.name, a.text,"
+		      " ifnull(a.code,-1) FROM runs r LEFT JOIN events a ON a.type='action'"
+		      " AND a.id=(SELECT min(id) FROM events WHERE run=r.id)"
+		      " LEFT JOIN tasks t ON t.run=r.id GROUP BY r.id ORDER BY r.id DESC",
 	[STMT_TASKS] = "SELECT key, node, state, spent_ms, reason, received, at_ms, fix, hash, run"
 		       " FROM tasks WHERE run=? ORDER BY id",
 	/* What a run never began does not make an earlier answer void. */
@@ -293,6 +296,23 @@ run_begin(struct journal *j, const struct event *e)
 	j->began_ms = e->at_ms;
 	journal_commit(j);
 	journal_prune(j, run_mode(e->run) == MODE_CHECK);
+}
+
+void
+journal_action(struct journal *j, const char *id, const char *command)
+{
+	CLEAN_STR text = STR_INIT(JOURNAL_ACTION_SIZE - 1);
+	journal_begin(j);
+	journal_put(j, STMT_EVENT, "iitittti", j->run, INT64_C(0), NULL, INT64_C(0), "action",
+		    redacted(&text, command), id, INT64_C(-1));
+}
+
+void
+journal_action_end(struct journal *j, const char *id, int code)
+{
+	journal_begin(j);
+	journal_put(j, STMT_ACTION_END, "iit", (int64_t)code, j->run, id);
+	journal_commit(j);
 }
 
 static void

@@ -9,6 +9,8 @@
 #include "base/loop.h"
 #include "engine/run/event.h"
 
+enum { JOURNAL_ACTION_SIZE = 256, JOURNAL_ID_BYTES = 8 };
+
 struct journal;
 
 /* Opens or creates path (mode 0600). A file of a newer format or a broken one is an error that
@@ -25,6 +27,10 @@ int journal_error(const struct journal *j, struct err *err);
 
 /* What is selected, as a person would type it: kept with the runs from now on. */
 void journal_select(struct journal *j, const char *text);
+/* Marks the run that has just begun as a part of an action. All its runs have the same id. */
+void journal_action(struct journal *j, const char *id, const char *command);
+/* Keeps the action's exit code with its last run, and commits. */
+void journal_action_end(struct journal *j, const char *id, int code);
 /* From the next run on, older ones are dropped until at most so many checks and so many other runs
  * are left, and the file takes no more than so many bytes. Checks go first, and of those the ones
  * that found nothing new. A check never drops an apply or an undo, and the running run always
@@ -41,6 +47,9 @@ struct journal_run {
 	int64_t ended;    /* 0 = it was cut off */
 	int code;
 	int64_t wall_ms;
+	char action[JOURNAL_ACTION_SIZE]; /* "move web hv-2"; "" = it is no part of an action */
+	char action_id[2 * JOURNAL_ID_BYTES + 1];
+	int action_code; /* -1 unless the action has ended after this run */
 	size_t tasks, ok, changed, failed, unknown, todo;
 };
 struct journal_task {

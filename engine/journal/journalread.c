@@ -83,11 +83,14 @@ run_row(void *reader, sqlite3_stmt *st)
 		.failed = (size_t)libsqlite.column_int64(st, 12),
 		.unknown = (size_t)libsqlite.column_int64(st, 13),
 		.todo = (size_t)libsqlite.column_int64(st, 14),
+		.action_code = libsqlite.column_int(st, 17),
 	};
 	column_copy(st, 1, r.run_id, sizeof r.run_id);
 	column_copy(st, 2, r.mode, sizeof r.mode);
 	column_copy(st, 7, r.world, sizeof r.world);
 	column_copy(st, 8, r.selection, sizeof r.selection);
+	column_copy(st, 15, r.action, sizeof r.action);
+	column_copy(st, 16, r.action_id, sizeof r.action_id);
 	return rd->run(rd->ctx, &r);
 }
 

@@ -72,6 +72,9 @@ on_event(void *ctx, const struct event *e)
 		a->err = *e->err;
 	if (a->spec.mode != MODE_CHECK)
 		recorder_event(&a->recorder, e);
+	if (e->type == EV_RUN_START && a->spec.mode != MODE_CHECK && a->spec.command &&
+	    a->front.ws->journal)
+		journal_action(a->front.ws->journal, a->spec.action_id, a->spec.command);
 	if (a->front.sink.fn)
 		a->front.sink.fn(a->front.sink.ctx, e);
 }

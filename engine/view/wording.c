@@ -181,6 +181,19 @@ plan_changes_add(struct str *out, const struct plan *p)
 }
 
 const char *
+action_result_word(int code)
+{
+	switch (code) {
+	case -1: return _("not finished");
+	case EXIT_DONE: return _("ok");
+	case EXIT_STOPPED: return _("interrupted");
+	case EXIT_UNTOLD: return _("result unknown");
+	case EXIT_TODO: return _("refused");
+	default: return _("FAILED");
+	}
+}
+
+const char *
 run_verdict(enum run_mode mode, int code, const struct run_stats *st)
 {
 	/* a mistake of the file may show only once a fence agent is installed */

@@ -33,4 +33,6 @@ void drill_prediction_add(struct str *out, const struct drill_view *v);
 /* The end of a phase as an event, such as "VM running on hv-2". `node` may be empty. */
 void drill_event_add(struct str *out, const struct step *step, const char *name, const char *node);
 
+const char *action_result_word(int code); /* for action_code of struct journal_run */
+
 #endif
