@@ -129,18 +129,15 @@ list_one(struct activity *x, const struct step *s)
 static int
 list_print(struct activity *x)
 {
+	void (*list)(struct activity *, const struct step *) = x->o->json ? list_json : list_one;
+	const struct step restore = restore_drill_step();
 	struct step **s;
 
-	vec_each(s, &x->s->ws.catalog->steps) {
-		if ((*s)->kind != KIND_DRILL)
-			continue;
-		if (x->o->json)
-			list_json(x, *s);
-		else
-			list_one(x, *s);
-	}
-	if (!x->o->json && *x->s->ws.model.backup.repository)
-		printf("%-12s%s\n", "restore", _("Boot a backup in isolation"));
+	vec_each(s, &x->s->ws.catalog->steps)
+		if ((*s)->kind == KIND_DRILL)
+			list(x, *s);
+	if (*x->s->ws.model.backup.repository)
+		list(x, &restore);
 	return EXIT_DONE;
 }
 
@@ -390,7 +387,7 @@ static int
 drill_command(struct session *s, const struct options *o)
 {
 	const char *first_vm = s->ws.model.vms.n ? s->ws.model.vms.at[0].name : NULL;
-	bool restore = o->words.n > 1 && !strcmp(o->words.at[1], "restore");
+	bool restore = o->words.n > 1 && word_in("restore " RESTORE_DRILL, o->words.at[1]);
 
 	if (restore && (o->node || o->to))
 		input_refused(_("bascule: the restore drill takes neither --node nor --to\n"));

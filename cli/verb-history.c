@@ -32,7 +32,10 @@ run_take(void *history, const struct journal_run *r)
 static int
 drill_take(void *history, const struct drill_record *r)
 {
-	vec_push(&((struct history *)history)->drills, *r);
+	struct history *h = history;
+
+	if (h->json || strcmp(r->step, RESTORE_DRILL) != 0) /* its action has a line */
+		vec_push(&h->drills, *r);
 	return 0;
 }
 

@@ -147,6 +147,8 @@ drills_show(struct linear *l)
 		drill_offer_past(o, &line);
 		linear_line(NULL, str_text(&line));
 	}
+	if (*l->w.ws.model.backup.repository)
+		linear_say(_("The restore drill is in a VM's actions in the cockpit."));
 	linear_say(_("A number chooses a drill, < goes back."));
 	linear_prompt("[<]:");
 }

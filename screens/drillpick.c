@@ -273,7 +273,8 @@ pick_title(struct screen *screen)
 static const char *
 pick_hint(struct screen *screen)
 {
-	(void)screen;
+	if (*((struct drillpick *)screen)->w->ws.model.backup.repository)
+		return _("Enter previews a drill. The restore drill is in a VM's actions (F9).");
 	return _("Enter checks the preconditions, shows the prediction and asks to confirm.");
 }
 

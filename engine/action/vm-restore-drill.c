@@ -3,6 +3,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/action/flow.h"
+#include "engine/journal/journaldrill.h"
 #include "engine/plan/label.h"
 
 enum { TEXT_MAX = 256 };
@@ -72,6 +73,25 @@ passed(struct operation *op, const struct step_row *rows, size_t n)
 	return 0;
 }
 
+/* A job that could not run says nothing about the backup. */
+static int
+drill_ended(struct operation *op, const struct step_row *rows, size_t n)
+{
+	const struct workspace *ws = op->front.ws;
+	const struct vm_backup *b = backup_chosen(op);
+	int code = passed(op, rows, n);
+	bool tried = n && !word_in("busy cancelled room agent", rows->kind);
+
+	if (ws->journal)
+		journal_restore_drill(ws->journal, &(struct restore_record){
+			.id = op->id, .vm = b->vm, .node = op->job_node, .backup = b->id,
+			.world = ws->world, .began = op->status->at,
+			.verdict = !code ? DRILL_PASSED : tried ? DRILL_FAILED : DRILL_UNTOLD,
+			.restore_ms = b->restore_ms, .boot_ms = b->boot_ms,
+		});
+	return code;
+}
+
 static int
 drill_propose(struct operation *op)
 {
@@ -79,7 +99,9 @@ drill_propose(struct operation *op)
 	const struct vm_backup *b = backup_chosen(op);
 
 	str_addf(&op->title, _("Test a backup of %s?"), op->request.object);
-	backup_job_add(op, "drill", b->id, *seconds ? seconds : TIMEOUT_SECONDS)->read = passed;
+	if (!*seconds)
+		seconds = TIMEOUT_SECONDS;
+	backup_job_add(op, "drill", b->id, seconds)->read = drill_ended;
 	operation_note(op, _("A copy of %s will boot from the backup %s, cut off from all "
 			     "networks. The VM is not changed."),
 		       op->request.object, backup_describe(op, b));

@@ -31,8 +31,8 @@ static const char tables[] =
 	" data BLOB NOT NULL, PRIMARY KEY(drill, first_seq)) WITHOUT ROWID;";
 
 static const char row_new[] =
-	"INSERT INTO drills(drill_id, step, variant, vm, node, dest, world, began)"
-	" VALUES(?,?,?,?,?,?,?,?)";
+	"INSERT INTO drills(drill_id, step, variant, vm, node, dest, world, began, verdict)"
+	" VALUES(?,?,?,?,?,?,?,?,ifnull(?,''))";
 static const char row_end[] =
 	"UPDATE drills SET verdict=?, outage_ms=?, predicted_ms=?, redundant_ms=?, detect_ms=?,"
 	" fence_ms=?, start_ms=?, answer_ms=?, settled_ms=?, sent=?, lost=?, node=? WHERE id=?";
@@ -113,20 +113,23 @@ bind_text(sqlite3_stmt *st, int at, const char *text)
 	libsqlite.bind_text(st, at, text ? str_text(&clean) : NULL, -1, SQLITE_TRANSIENT);
 }
 
+static sqlite3_stmt *
+row_stmt(struct drill_journal *dj)
+{
+	sqlite3 *db = journal_writing(dj->journal);
+
+	if (db && libsqlite.exec(db, tables, NULL, NULL, NULL) != SQLITE_OK) {
+		dj->broken = true;
+		journal_broke(dj->journal);
+	}
+	return stmt_for(dj, row_new);
+}
+
 static void
 row_begin(struct drill_journal *dj, const struct drill *d, const struct drill_view *v)
 {
-	sqlite3 *db = journal_writing(dj->journal);
-	sqlite3_stmt *st;
+	sqlite3_stmt *st = row_stmt(dj);
 
-	if (!db)
-		return;
-	if (libsqlite.exec(db, tables, NULL, NULL, NULL) != SQLITE_OK) {
-		dj->broken = true;
-		journal_broke(dj->journal);
-		return;
-	}
-	st = stmt_for(dj, row_new);
 	if (!st)
 		return;
 	bind_text(st, 1, drill_id(d));
@@ -138,7 +141,7 @@ row_begin(struct drill_journal *dj, const struct drill *d, const struct drill_vi
 	bind_text(st, 7, world_id(v->world));
 	libsqlite.bind_int64(st, 8, wall_now());
 	stmt_run(dj, st);
-	dj->row = libsqlite.last_insert_rowid(db);
+	dj->row = libsqlite.last_insert_rowid(dj->journal->db);
 }
 
 static int64_t
@@ -234,6 +237,42 @@ event_write(struct drill_journal *dj, const struct drill_event *e, const char *t
 	bind_text(st, 5, name);
 	bind_text(st, 6, text);
 	stmt_run(dj, st);
+}
+
+struct step
+restore_drill_step(void)
+{
+	return (struct step){ .id = (char *)RESTORE_DRILL, .name = (char *)"restore",
+			      .title = (char *)_("Boot a backup in isolation") };
+}
+
+void
+journal_restore_drill(struct journal *j, const struct restore_record *r)
+{
+	struct drill_journal dj = { .journal = j };
+	sqlite3_stmt *st = row_stmt(&dj);
+	struct drill_event e = { 0 };
+
+	if (!st)
+		return;
+	bind_text(st, 1, r->id);
+	bind_text(st, 2, RESTORE_DRILL);
+	bind_text(st, 3, r->backup);
+	bind_text(st, 4, r->vm);
+	bind_text(st, 5, r->node);
+	bind_text(st, 6, "");
+	bind_text(st, 7, world_id(r->world));
+	libsqlite.bind_int64(st, 8, r->began);
+	bind_text(st, 9, drill_verdict_ids[r->verdict]);
+	stmt_run(&dj, st);
+	if (r->verdict != DRILL_PASSED)
+		return;
+	dj.row = libsqlite.last_insert_rowid(j->db);
+	event_write(&dj, &e, "stage", drill_stage_ids[DRILL_DOING], NULL);
+	e.at_ms += r->restore_ms;
+	event_write(&dj, &e, "phase", drill_phase_ids[PHASE_START], NULL);
+	e.at_ms += r->boot_ms;
+	event_write(&dj, &e, "phase", drill_phase_ids[PHASE_ANSWER], NULL);
 }
 
 void

@@ -24,6 +24,18 @@ struct drill_journal *drill_journal_new(struct journal *j);
 struct drill_journal *drill_journal_free(struct drill_journal *dj); /* returns NULL */
 void drill_journal_event(void *drill_journal, const struct drill_event *e);
 
+/* The restore drill has no step, no downtime and no samples. */
+#define RESTORE_DRILL "drill/restore"
+struct step restore_drill_step(void); /* a stand-in for lists: only an id, a name and a title */
+struct restore_record {
+	const char *id, *vm, *node, *backup;
+	enum world world;
+	enum drill_verdict verdict;
+	int64_t began, restore_ms, boot_ms;
+};
+/* Keeps the backup's id as the variant and, if it has passed, the phases "start" and "answer". */
+void journal_restore_drill(struct journal *j, const struct restore_record *r);
+
 /* Newest first, of one step and variant ("" and NULL = any). The record is borrowed; non-zero
  * from fn ends the walk. */
 int journal_drills(struct journal *j, const char *step, const char *variant,

@@ -138,7 +138,9 @@ static int
 drill_read(struct drill_source *s, size_t at, struct err *err)
 {
 	const struct drill_record *one = &s->records.at[at];
-	struct drill_sheet sheet = { .step = catalog_step(s->r->plan->catalog, one->step) };
+	const struct step restore = restore_drill_step();
+	const struct step *step = catalog_step(s->r->plan->catalog, one->step);
+	struct drill_sheet sheet = { .step = strcmp(one->step, RESTORE_DRILL) ? step : &restore };
 	CLEAN_STR name = STR_INIT(512);
 	CLEAN_STR object = STR_INIT(512);
 	struct report_drill d = { .step = one->step, .variant = one->variant, .verdict = one->verdict,

@@ -15,7 +15,7 @@ drill_take(void *ctx, const struct drill_record *r)
 	struct own_run run = { r->began * 1000, r->began * 1000 + DRILL_ENTRY_MS + took, true,
 			       arena_strdup(w->arena, slash ? slash + 1 : r->step) };
 
-	if (strcmp(r->verdict, "refused") != 0)
+	if (strcmp(r->verdict, "refused") != 0 && strcmp(r->step, RESTORE_DRILL) != 0)
 		vec_push(&w->own_runs, run);
 	return 0;
 }
