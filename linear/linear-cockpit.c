@@ -233,7 +233,8 @@ action_begin(struct dialogue *d)
 		page_show(d->l);
 	} else {
 		cockpit_command_add(&command, d->c);
-		linear_say(str_text(&command));
+		if (!o->request.asks_backup) /* its --from is not known yet */
+			linear_say(str_text(&command));
 		d->l->waiting = true;
 		linear_cockpit_return(d->l);
 	}

@@ -32,6 +32,7 @@ struct action_request {
 	char others[ACTION_OBJECTS_SIZE];           /* more VMs, each with a newline after it */
 	char values[ACTION_OPTIONS_MAX][PATH_SIZE]; /* of type->options; "" = not given */
 	bool dry;                                   /* end after the preview */
+	bool asks_backup; /* without --from, the user chooses among several backups */
 	bool agreed; /* the caller has asked already; names are still asked for */
 };
 

@@ -125,6 +125,36 @@ backup_describe(struct operation *op, const struct vm_backup *b)
 	return arena_strdup(op->arena, text.s);
 }
 
+const char *
+backup_line(struct operation *op, const struct vm_backup *b)
+{
+	CLEAN_STR text = STR_INIT(TEXT_MAX);
+
+	str_add(&text, backup_describe(op, b));
+	if (*b->label)
+		str_addf(&text, _(", label \"%s\""), b->label);
+	if (b->drilled)
+		str_add(&text, _(", passed a restore drill"));
+	return arena_strdup(op->arena, text.s);
+}
+
+bool
+backup_ask(struct operation *op, ask_answer_fn chosen)
+{
+	if (!op->request.asks_backup || *request_get(&op->request, "from"))
+		return false;
+	op->backups.n = 0;
+	backups_read(op, op->run->rows.at, op->run->rows.n);
+	if (op->backups.n < 2)
+		return false;
+	CLEANUP(freep) const char **lines = xcalloc(op->backups.n + 1, sizeof *lines);
+
+	for (size_t i = 0; i < op->backups.n; i++)
+		lines[i] = backup_line(op, &op->backups.at[i]);
+	dialogue_choose(&op->dialogue, _("Which backup?"), lines, chosen);
+	return true;
+}
+
 /* ---- jobs ---- */
 
 struct operation_step *

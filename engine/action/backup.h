@@ -35,6 +35,10 @@ int backup_choose(struct operation *op, const struct step_row *rows, size_t n);
 const struct vm_backup *backup_chosen(const struct operation *op);
 /* "20261230-020000 (30 h old, crash-consistent, 4.0 GiB)". It lives as long as the operation. */
 const char *backup_describe(struct operation *op, const struct vm_backup *b);
+/* The same, with its label and whether it has passed a drill. */
+const char *backup_line(struct operation *op, const struct vm_backup *b);
+/* True if it has asked which backup of the survey to take. chosen() gets its line, or NULL. */
+bool backup_ask(struct operation *op, ask_answer_fn chosen);
 const char *backup_consistency_word(const struct vm_backup *b);
 void backup_size_add(struct str *out, uint64_t bytes);
 uint64_t backup_number(const char *text); /* 0 if it is none */

@@ -79,6 +79,7 @@ dialogue_front(struct action_dialogue *d, bool changes)
 struct dialogue_question {
 	struct action_dialogue *dialogue;
 	char name[PATH_SIZE];
+	ask_answer_fn chosen;
 };
 
 static void
@@ -90,7 +91,9 @@ on_answer(void *ctx, const char *answer)
 	if (!d)
 		return;
 	d->question = NULL;
-	if (!*q->name) {
+	if (q->chosen) {
+		q->chosen(d->owner, answer);
+	} else if (!*q->name) {
 		d->answered(d->owner, answer ? EXIT_DONE : EXIT_STOPPED);
 	} else if (answer) {
 		vec_push(&d->typed, xstrdup(q->name));
@@ -115,6 +118,19 @@ dialogue_ask(struct action_dialogue *d, const char *id, const char *name, const 
 	d->question = xcalloc(1, sizeof *d->question);
 	d->question->dialogue = d;
 	str_put(d->question->name, sizeof d->question->name, name ? name : "");
+	ask_put(&d->front->asker, &question, on_answer, d->question);
+}
+
+void
+dialogue_choose(struct action_dialogue *d, const char *title, const char *const *choices,
+		ask_answer_fn chosen)
+{
+	const struct ask question = {
+		.type = ASK_CHOICE, .id = "choice", .title = title, .choices = choices,
+	};
+
+	d->question = xcalloc(1, sizeof *d->question);
+	*d->question = (struct dialogue_question){ .dialogue = d, .chosen = chosen };
 	ask_put(&d->front->asker, &question, on_answer, d->question);
 }
 

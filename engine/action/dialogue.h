@@ -28,6 +28,9 @@ struct action_front dialogue_front(struct action_dialogue *d, bool changes);
 /* Asks for the name, or for a yes if it is NULL. */
 void dialogue_ask(struct action_dialogue *d, const char *id, const char *name, const char *title,
 		  const char *text);
+/* Asks for one of the choices, which end with NULL. chosen() gets NULL for none. */
+void dialogue_choose(struct action_dialogue *d, const char *title, const char *const *choices,
+		     ask_answer_fn chosen);
 bool dialogue_was_typed(const struct action_dialogue *d, const char *name);
 void dialogue_forget_names(struct action_dialogue *d);
 /* Cancels the timer and defers report_end. False if it had ended already. */

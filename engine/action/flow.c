@@ -504,11 +504,27 @@ whatif_ended(void *ctx, int code)
 		whatif_known(op);
 }
 
+/* The cluster may have changed during the question, so it is read again. */
+static void
+backup_picked(void *ctx, const char *line)
+{
+	struct operation *op = ctx;
+	CLEANUP(freep) char *id = line ? xstrndup(line, strcspn(line, " ")) : NULL;
+
+	op->backups.n = 0;
+	if (id && !op->stopping && request_set(&op->request, "from", id))
+		look(op);
+	else
+		end(op, EXIT_STOPPED);
+}
+
 static void
 survey_ended(void *ctx, int code)
 {
 	struct operation *op = ctx;
 
+	if (!code && !op->stopping && backup_ask(op, backup_picked))
+		return;
 	if (code || op->stopping)
 		end_as_run(op, op->stopping ? EXIT_STOPPED : code);
 	else if (op->type->survey.read(op, op->run->rows.at, op->run->rows.n) ||

@@ -13,12 +13,8 @@ list_propose(struct operation *op)
 	str_clear(&op->done);
 	if (!op->backups.n)
 		operation_done(op, _("The repository has no backup of %s."), op->request.object);
-	vec_each(b, &op->backups) {
-		str_add(&op->done, backup_describe(op, b));
-		if (*b->label)
-			str_addf(&op->done, _(", label \"%s\""), b->label);
-		operation_done(op, "%s", b->drilled ? _(", passed a restore drill") : "");
-	}
+	vec_each(b, &op->backups)
+		operation_done(op, "%s", backup_line(op, b));
 	return 0;
 }
 
@@ -154,7 +150,7 @@ restore_offer(struct action_menu *menu)
 	if (!backup_is_offered(menu))
 		return;
 	request_set(action_offer(menu, true, _("List its backups")), "list", "yes");
-	action_offer(menu, true, _("Restore its newest backup"));
+	action_offer(menu, true, _("Restore a backup"))->asks_backup = true;
 }
 
 const struct action_type action_restore = {
