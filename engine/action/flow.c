@@ -431,6 +431,8 @@ answered(void *ctx, int code)
 {
 	struct operation *op = ctx;
 
+	if (code == EXIT_TODO)
+		operation_names_hint(op);
 	if (code || op->stopping) {
 		end(op, op->stopping ? EXIT_STOPPED : code);
 		return;

@@ -106,6 +106,8 @@ void operation_verify(struct operation *op);
 /* Lines: the effects and notes before the question; after an end with 0, what is true now. */
 void operation_whatif_add(struct str *out, const struct operation *op);
 void operation_result_add(struct str *out, const struct operation *op);
+/* If several names have to be typed, the hint of op->err gets the options for all of them. */
+void operation_names_hint(struct operation *op);
 
 /* ---- proposal.c: for the actions ---- */
 

@@ -322,3 +322,22 @@ operation_result_add(struct str *out, const struct operation *op)
 		str_addc(out, '\n');
 	}
 }
+
+void
+operation_names_hint(struct operation *op)
+{
+	CLEAN_STR options = STR_INIT(sizeof op->err.hint);
+	const struct effect *e;
+	size_t n = 0;
+
+	vec_each(e, &op->effects) {
+		if (!effect_needs_name(e))
+			continue;
+		CLEANUP(freep) char *option = xasprintf("--confirm=%s", e->name);
+
+		shell_word_add(&options, option);
+		n++;
+	}
+	if (n > 1 && !op->type->typed)
+		err_hint(&op->err, _("Each of these VMs needs its name: %s"), options.s + 1);
+}
