@@ -225,7 +225,7 @@ vm_update(struct cockpit_row *r, const struct status *s, const struct status_vm 
 	r->used = v->memory;
 	usage_update(r, v);
 	if (v->memory)
-		status_size_add(&memory, v->memory);
+		status_amount_add(&memory, v->memory);
 	texts_set(r, status_vm_word(v), v->node, str_text(&memory), v->note);
 	row_seen(r, s, v->state == GUEST_RUNNING ? ROLE_OK
 		       : v->state == GUEST_STOPPED || v->state == GUEST_UNKNOWN ? ROLE_DIM

@@ -69,10 +69,8 @@ source_read(struct vm_guide *g, size_t kind, const struct step_row *row)
 	vec_each(known, &g->sources)
 		if (!strcmp(known->path, one.path))
 			return;
-	if (str_to_u64(row->field[2], &mib) && mib >= 1024)
-		status_size_add(&size, mib << 20);
-	else if (mib)
-		str_addf(&size, _("%llu MiB"), (unsigned long long)mib);
+	if (str_to_u64(row->field[2], &mib) && mib)
+		status_amount_add(&size, mib << 20);
 	snprintf(one.label, sizeof one.label, _("%s: %s (%s)"), _(kinds[kind].found), one.path,
 		 size.len ? size.s : row->node->name);
 	vec_push(&g->sources, one);

@@ -105,22 +105,13 @@ backup_consistency_word(const struct vm_backup *b)
 	return strcmp(b->consistency, "stopped") ? _("crash-consistent") : _("VM stopped");
 }
 
-void
-backup_size_add(struct str *out, uint64_t bytes)
-{
-	if (bytes >> 30)
-		status_size_add(out, bytes);
-	else
-		str_addf(out, "%llu %s", (unsigned long long)(bytes + (1 << 19)) >> 20, _("MiB"));
-}
-
 const char *
 backup_describe(struct operation *op, const struct vm_backup *b)
 {
 	CLEAN_STR age = STR_INIT(TEXT_MAX), size = STR_INIT(TEXT_MAX), text = STR_INIT(TEXT_MAX);
 
 	status_age_add(&age, op->status->at - b->at_s);
-	backup_size_add(&size, b->bytes);
+	status_amount_add(&size, b->bytes);
 	str_addf(&text, _("%s (%s old, %s, %s)"), b->id, age.s, backup_consistency_word(b), size.s);
 	return arena_strdup(op->arena, text.s);
 }

@@ -40,7 +40,6 @@ const char *backup_line(struct operation *op, const struct vm_backup *b);
 /* True if it has asked which backup of the survey to take. chosen() gets its line, or NULL. */
 bool backup_ask(struct operation *op, ask_answer_fn chosen);
 const char *backup_consistency_word(const struct vm_backup *b);
-void backup_size_add(struct str *out, uint64_t bytes);
 uint64_t backup_number(const char *text); /* 0 if it is none */
 
 /* Adds a step that runs a task of the nodes' program on the VM's node. `second` may be NULL. */

@@ -28,8 +28,8 @@ taken(struct operation *op, const struct step_row *rows, size_t n)
 	backups_read(op, row, 1);
 	const struct vm_backup *b = &op->backups.at[op->backups.n - 1];
 
-	backup_size_add(&size, b->bytes);
-	backup_size_add(&added, backup_number(row->field[7]));
+	status_amount_add(&size, b->bytes);
+	status_amount_add(&added, backup_number(row->field[7]));
 	operation_done(op, _("%s is backed up as %s (%s): %s read, %s new."), b->vm, b->id,
 		       backup_consistency_word(b), size.s, added.s);
 	return 0;

@@ -82,7 +82,7 @@ status_size(struct status *s, uint64_t bytes)
 {
 	CLEAN_STR text = STR_INIT(TEXT_MAX);
 
-	status_size_add(&text, bytes);
+	status_amount_add(&text, bytes);
 	return arena_strdup(s->arena, str_text(&text));
 }
 

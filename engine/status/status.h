@@ -237,6 +237,7 @@ void status_free_add(struct str *out, const struct status *s, const struct statu
 void status_fenced_add(struct str *out, const struct status *s);
 /* "5 min", "30 h", "3 days". */
 void status_age_add(struct str *out, int64_t seconds);
+void status_amount_add(struct str *out, uint64_t bytes); /* "64 MiB", "1.5 GiB" */
 /* The age of the last backup, "never" or "unknown"; the same and the last drill as sentences. Both
  * add nothing for a VM without backups. */
 void status_backup_age_add(struct str *out, const struct status *s, const struct status_vm *v);

@@ -93,6 +93,15 @@ status_size_add(struct str *out, uint64_t bytes)
 }
 
 void
+status_amount_add(struct str *out, uint64_t bytes)
+{
+	if (bytes >> 30)
+		status_size_add(out, bytes);
+	else
+		str_addf(out, _("%llu MiB"), (unsigned long long)(bytes + (1 << 19)) >> 20);
+}
+
+void
 status_memory_add(struct str *out, const struct status_node *n)
 {
 	if (!n->memory)
@@ -215,7 +224,7 @@ vms_print(struct str *out, const struct status *s)
 		CLEAN_STR memory = STR_INIT(CELL_MAX);
 
 		if (v->memory)
-			status_size_add(&memory, v->memory);
+			status_amount_add(&memory, v->memory);
 		table_row(&t, (const char *[]){ v->name, status_vm_word(v), v->node,
 						str_text(&memory), v->note });
 	}

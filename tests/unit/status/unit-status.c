@@ -182,10 +182,10 @@ test_guests(void **state)
 	troubles(NO_SEVEN "hv-1 guest seven asleep",
 		 "7 vm-missing:vm-seven vm-asleep@hv-1:vm-seven");
 	says("* note vm-seven one; * note vm-seven two", "GiB one; two\n");
-	says("* vm vm-seven running hv-1 1024", "hv-1 1.0 GiB 0.1 GiB in the cluster file");
+	says("* vm vm-seven running hv-1 1024", "hv-1 1.0 GiB 64 MiB in the cluster file");
 	says("* vm vm-seven running hv-1 1024; hv-1 guest seven running 2048",
 	     "hv-1 online 2.0/12.0");
-	says("", "seven running hv-1 0.1 GiB\n");
+	says("", "seven running hv-1 64 MiB\n");
 	model_vm(&m, "seven")->state = LEAVING;
 	troubles(NO_SEVEN "hv-1 drop guest", "0");
 }
@@ -250,10 +250,10 @@ test_unlisted_guests(void **state)
 	says(ASKED "hv-3 guest dc", "2 VMs are running");
 	says("hv-3 guest dc", "dc running hv-3 - outside the cluster\n");
 	says("hv-3 guest dc", "no VM of the cluster is affected");
-	says("hv-3 guest dc running 512 yes", "0.5 GiB outside the cluster, but on its storage");
+	says("hv-3 guest dc running 512 yes", "512 MiB outside the cluster, but on its storage");
 	troubles("hv-3 guest dc paused 512 yes ioerror", "1 !vm-paused@hv-3:dc@hv-3");
 	troubles("hv-3 guest dc running 512 yes ioerror", "0");
-	says("* vm db running hv-3; hv-3 guest db running 512", "0.5 GiB not in the cluster file");
+	says("* vm db running hv-3; hv-3 guest db running 512", "512 MiB not in the cluster file");
 }
 
 static void
@@ -267,7 +267,7 @@ test_wishes(void **state)
 		str_put(vm->prefer, sizeof vm->prefer, "hv-2");
 		str_put(vm->apart, sizeof vm->apart, "pair");
 	}
-	says("", "GiB prefers hv-2\neight running hv-2 0.1 GiB\n");
+	says("", "MiB prefers hv-2\neight running hv-2 64 MiB\n");
 	says(both, "should be apart from eight");
 	says("hv-1 guest seven asleep", "!prefers");
 	vec_each(vm, &m.vms) {
