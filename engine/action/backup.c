@@ -180,10 +180,12 @@ static const struct {
 const struct step_row *
 backup_job_result(struct operation *op, const struct step_row *rows, size_t n)
 {
+	CLEAN_STR cause = STR_INIT(TEXT_MAX);
+
 	if (n && !strcmp(rows->kind, "ok"))
 		return rows;
 	err_set(&op->err, E_STEP, _("the job for %s failed on %s: %s"), operation_step_vm(op),
-		op->job_node, n ? rows->field[0] : "?");
+		op->job_node, n ? status_backup_cause(&cause, rows->field[0]) : "?");
 	err_hint(&op->err, _("See journalctl -t bascule-backup on that node."));
 	for (size_t i = 0; n && i < sizeof ways_out / sizeof *ways_out; i++)
 		if (!strcmp(rows->kind, ways_out[i].kind))

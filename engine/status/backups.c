@@ -99,7 +99,10 @@ status_backup_add(struct str *out, const struct status *s, const struct status_v
 	else
 		str_addf(out, _("Last backup of %s: %s."), v->name, last.s);
 	if (*b->error) {
+		CLEAN_STR cause = STR_INIT(out->max);
+
 		str_addc(out, ' ');
-		str_addf(out, _("The last attempt failed: %s"), b->error);
+		str_addf(out, _("The last attempt failed: %s"),
+			 status_backup_cause(&cause, b->error));
 	}
 }

@@ -238,6 +238,8 @@ void status_fenced_add(struct str *out, const struct status *s);
 /* "5 min", "30 h", "3 days". */
 void status_age_add(struct str *out, int64_t seconds);
 void status_amount_add(struct str *out, uint64_t bytes); /* "64 MiB", "1.5 GiB" */
+/* The cause of a failed job, translated in the buffer; an unknown one is returned as it is. */
+const char *status_backup_cause(struct str *buffer, const char *text);
 /* The age of the last backup, "never" or "unknown"; the same and the last drill as sentences. Both
  * add nothing for a VM without backups. */
 void status_backup_age_add(struct str *out, const struct status *s, const struct status_vm *v);

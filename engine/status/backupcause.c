@@ -1,0 +1,64 @@
+/* Translates why a backup job has failed. The nodes also run jobs alone, and write English. */
+#include <string.h>
+#include "base/nls.h"
+#include "engine/status/status.h"
+
+/* As in steps/90-cluster/92-backup/files. A translation keeps the order of the values. */
+static const char *const causes[] = {
+	N_("the VM has another job, or is starting, stopping or moving"),
+	N_("the VM still runs under the resource agent VirtualDomain"),
+	N_("the job was cancelled or killed"),
+	N_("libvirt or the guest agent does not end the previous backup"),
+	N_("the VM's move to another LUN is unfinished: run bascule apply"),
+	N_("no SSH server answers on %s, port %s"),
+	N_("the backup %s no longer exists"),
+	N_("%s is not empty"),
+	N_("the VM is running"),
+	N_("%s did not end within %s s"),
+	N_("%s needs %s MiB more free space"),
+	N_("the VM was started meanwhile"),
+	N_("the disk %s is not a raw file in %s"),
+	N_("libvirt is running another job on the VM"),
+	N_("the guest agent did not thaw the file systems"),
+	N_("no data could be stored for %s s"),
+	N_("the VM was paused by an I/O error"),
+	N_("a copy of the VM cannot be isolated, because its definition has %s"),
+	N_("the guest has powered off or crashed"),
+	N_("the guest did not answer within %s s"),
+};
+
+/* Adds the translation with the values that the text has in place of each %s of the pattern. */
+static bool
+cause_translate(struct str *out, const char *text, const char *pattern, const char *translation)
+{
+	for (;;) {
+		size_t n = strcspn(pattern, "%"), translated = strcspn(translation, "%");
+
+		if (strncmp(text, pattern, n) != 0)
+			return false;
+		str_addn(out, translation, translated);
+		text += n;
+		if (!pattern[n] || !translation[translated])
+			return !*text;
+		pattern += n + strlen("%s");
+		translation += translated + strlen("%s");
+		CLEANUP(freep) char *next = xstrndup(pattern, strcspn(pattern, "%"));
+		const char *end = *next ? strstr(text, next) : text + strlen(text);
+
+		if (!end)
+			return false;
+		str_addn(out, text, (size_t)(end - text));
+		text = end;
+	}
+}
+
+const char *
+status_backup_cause(struct str *buffer, const char *text)
+{
+	for (size_t i = 0; i < sizeof causes / sizeof *causes; i++) {
+		str_clear(buffer);
+		if (cause_translate(buffer, text, causes[i], _(causes[i])))
+			return str_text(buffer);
+	}
+	return text;
+}
