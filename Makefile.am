@@ -67,6 +67,7 @@ libengine_model_a_SOURCES = \
 	engine/model/networks.c engine/model/networks.h \
 	engine/model/nic.c \
 	engine/model/renumber.c engine/model/renumber.h \
+	engine/model/section.c \
 	engine/model/sense.c engine/model/sense.h \
 	engine/model/setting.c engine/model/setting.h \
 	engine/model/timers.c engine/model/timers.h \
@@ -206,6 +207,7 @@ libengine_journal_a_SOURCES = \
 	engine/journal/workspace.c engine/journal/workspace.h
 
 libengine_status_a_SOURCES = \
+	engine/status/backupcause.c \
 	engine/status/backups.c \
 	engine/status/guests.c \
 	engine/status/incident.c engine/status/incident.h \

@@ -3,6 +3,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 #include "cli/current.h"
+#include "engine/journal/recent.h"
 
 static int
 failed(const struct err *err)
@@ -74,6 +75,7 @@ use_choose(struct session *s, const struct options *o)
 		return code;
 	if (current_write(&c, &err))
 		return failed(&err);
+	recents_add(c.path, c.world);
 	str_put(c.name, sizeof c.name, s->ws.model.cluster.name);
 	current_print(&c);
 	return EXIT_DONE;

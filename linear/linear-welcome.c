@@ -128,6 +128,8 @@ demo_show(struct linear *l)
 static void
 scene_show(struct linear *l, enum demo_scene scene)
 {
+	linear_say(_("Preparing the simulated cluster..."));
+	fflush(stdout);
 	CLEANUP(freep) char *path = demo_prepare(&l->w, scene, l->w.demo_platform);
 	struct err err = { 0 };
 	if (path && wizard_open(&l->w, path, WORLD_SIMULATED, linear_mistake, l, &err))

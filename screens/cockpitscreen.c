@@ -214,6 +214,8 @@ hidden_cells(struct cockpitscreen *s, const struct cockpit_row *r)
 		str_addf(&text, _("Last backup: %s. "), str_text(&age));
 	if (text_width(r->note) > width[COLUMN_NOTE])
 		str_add(&text, r->note);
+	else if (age.len && s->c->host.edits)
+		str_add(&text, _("Enter: actions. t: console. +: new VM."));
 	str_put(s->hint, sizeof s->hint, str_text(&text));
 	return s->hint;
 }

@@ -53,6 +53,9 @@ sandbox_show(struct demoscreen *s)
 static void
 scene_show(struct wizard *w, enum demo_scene scene)
 {
+	app_say(w->app, ROLE_ACCENT, "%s", _("Preparing the simulated cluster..."));
+	app_show(w->app);
+	app_say(w->app, ROLE_HINT, "%s", "");
 	CLEANUP(freep) char *path = demo_prepare(w, scene, w->demo_platform);
 	struct err err = { 0 };
 
