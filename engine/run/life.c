@@ -148,6 +148,8 @@ task_turn(struct run *r, struct task *t, enum turn on)
 void
 task_end(struct run *r, struct task *t, enum task_state how)
 {
+	if (task_state_is_good(how))
+		t->err = (struct err){ 0 }; /* of a check that ran before its needs were met */
 	task_go(r, t, STAGE_OVER, false, how);
 	if (!r->closing)
 		schedule_later(r); /* others may have waited for this one */
