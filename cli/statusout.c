@@ -50,6 +50,13 @@ known_put(json_t *o, const char *key, enum known value)
 }
 
 static void
+figure_put(json_t *o, const char *key, int64_t n)
+{
+	if (n >= 0)
+		number_put(o, key, (uint64_t)n);
+}
+
+static void
 disks_put(json_t *o, const char *key, const struct status_disk *disks, size_t n)
 {
 	json_object_set_new(o, key, json_array());
@@ -77,6 +84,11 @@ node_put(json_t *o, const struct status_node *n)
 	number_put(o, "used", n->used);
 	number_put(o, "links", n->links);
 	number_put(o, "links_up", n->links_up);
+	if (n->processors) {
+		number_put(o, "processors", n->processors);
+		number_put(o, "load_percent", n->load / n->processors);
+		figure_put(o, "uptime_ms", n->uptime_s * 1000);
+	}
 	if (n->survivable != KNOWN_UNKNOWN)
 		text_put(o, "if_lost", failover_verdict_ids[n->if_lost]);
 	else if (*n->if_lost_text)
@@ -105,6 +117,11 @@ vm_put(json_t *o, const struct status_vm *v)
 	json_object_set_new(o, "saved", json_boolean(v->saved));
 	known_put(o, "on_shared", v->on_shared);
 	number_put(o, "memory", v->memory);
+	text_put(o, "address", v->address);
+	figure_put(o, "processors", v->usage.processors);
+	figure_put(o, "cpu_ms", v->usage.cpu_ms);
+	figure_put(o, "cpu_percent", v->usage.percent);
+	figure_put(o, "uptime_ms", v->usage.uptime_ms);
 	if (v->job.kind)
 		text_put(o, "job", v->job.kind);
 	if (v->job.kind && v->job.percent >= 0)
