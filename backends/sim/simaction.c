@@ -304,7 +304,10 @@ simaction_apply(struct exec *e)
 		simupdate_apply(e, t);
 	sets_each(e, t, true);
 	for (char *rest = table; move_next(s, &c, &rest, &m);) {
-		if (a->option && !strcmp(a->option, "force") && *m.vm)
+		bool forced = a->option && !strcmp(a->option, "force") && *m.vm;
+
+		sim_world_put(&s->world, SIM_FORCED_OFF, m.vm, forced);
+		if (forced)
 			simcluster_vm_end(s, m.vm);
 		if (!strcmp(m.how, "live") && sim_world_has(&s->world, "dies", m.to))
 			move_abort(s, &m);

@@ -86,6 +86,26 @@ simdisks_lun(const struct sim *s, const struct vm *vm)
 	return lun && vm_has_disk(s, vm) ? lun : vm->lun;
 }
 
+uint64_t
+simdisks_used(const struct sim *s, const char *lun)
+{
+	const struct vm *vm;
+	uint64_t bytes = 0;
+
+	vec_each(vm, &s->model->vms)
+		if (vm_has_disk(s, vm) && !strcmp(simdisks_lun(s, vm), lun))
+			bytes += vm_bytes(s, vm);
+	return bytes;
+}
+
+bool
+simdisks_has_saved_memory(const struct sim *s, const struct vm *vm)
+{
+	return sim_world_has(&s->world, "stopped", vm->name) &&
+	       !strcmp(vm->offline_action, "save") &&
+	       !sim_world_has(&s->world, SIM_FORCED_OFF, vm->name);
+}
+
 /* ---- the checks ---- */
 
 static bool
@@ -154,8 +174,7 @@ grow_check(struct exec *e, const struct task *t)
 	}
 	if (!bytes)
 		return 0;
-	if (sim_world_has(&s->world, "stopped", t->vm->name) &&
-	    !strcmp(t->vm->offline_action, "save")) {
+	if (simdisks_has_saved_memory(s, t->vm)) {
 		exec_say(e, "@%s warn\tsaved\t%s", e->req.nonce, t->vm->name);
 		return 0;
 	}

@@ -114,6 +114,9 @@ int simdisks_check(struct exec *e, const struct task *t); /* as sim_recheck() */
 void simdisks_finish(struct exec *e, const struct task *t);
 /* The LUN that has the VM's disks, or else that of the cluster file. */
 const char *simdisks_lun(const struct sim *s, const struct vm *vm);
+uint64_t simdisks_used(const struct sim *s, const char *lun); /* bytes; an image counts as 0 */
+#define SIM_FORCED_OFF "applied\tforce" /* lines of the VMs whose last action was a forced stop */
+bool simdisks_has_saved_memory(const struct sim *s, const struct vm *vm);
 
 /* simgate.c */
 /* Reports each VM that the job may not stop, as the real gate does. True if there is one. */

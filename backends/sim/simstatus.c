@@ -51,8 +51,7 @@ vm_rows(struct exec *e, const struct sim_cluster *c, const struct failover_vm *v
 	else if (!strcmp(node, e->on->name) && !sim_world_has(&s->world, "crashed", v->name))
 		ROW(e, "guest\t%s\t%s\t%s\tyes\t%s", v->name, paused ? "paused" : "running", mib,
 		    paused ? paused : "-");
-	if (sim_world_has(&s->world, "stopped", v->name) && v->vm &&
-	    !strcmp(v->vm->offline_action, "save"))
+	if (v->vm && simdisks_has_saved_memory(s, v->vm))
 		ROW(e, "saved\t%s", id);
 	job_row(e, v->name);
 	if (home)
@@ -162,14 +161,15 @@ cluster_rows(struct exec *e, const struct sim_cluster *c)
 
 /* ---- the node ---- */
 
-/* A simulated disk is empty, unless a line "free" names its LUN or its node. */
+/* Only the disks of VMs take space, unless a line "free" names its LUN or its node. */
 static void
 space_row(struct exec *e, const char *kind, const char *name, unsigned long long size_mib)
 {
 	const char *mib = sim_world_get(&e->on->sim->world, "free", name);
+	unsigned long long used = strcmp(kind, "lun") ? 0 : simdisks_used(e->on->sim, name) >> 20;
 
 	ROW(e, "space\t%s\t%s\t%llu\t%llu", kind, strcmp(kind, "root") ? name : "/",
-	    mib ? strtoull(mib, NULL, 10) : size_mib, size_mib);
+	    mib ? strtoull(mib, NULL, 10) : used < size_mib ? size_mib - used : 0, size_mib);
 }
 
 static void
@@ -179,9 +179,14 @@ lun_rows(struct exec *e, const struct lun *l)
 	const struct target *t = model_target(s->model, l->target);
 	CLEANUP(freep) char *key = xasprintf("cluster/storage(%s)", l->name);
 	const char *bytes = simvalues_applied(s, key, "lun.size");
-	bool lost = simcluster_lun_is_lost(s, l);
+	CLEANUP(freep) char *fact = xasprintf("lun.connected(%s,%s)", e->on->name, l->name);
+	bool is_new = !s->model->cluster.adopted && !sim_world_has(&s->world, "fact", fact);
+	bool lost = is_new || simcluster_lun_is_lost(s, l);
 	int paths = t && *t->portal2 ? 2 : 1;
 
+	/* Linux nodes report the LUNs of the cluster, Hyper-V nodes those of the file. */
+	if (is_new && s->model->cluster.platform == PLATFORM_LINUX)
+		return;
 	ROW(e, "lun\t%s\t%s\t%s", l->name, e->on->name, lost ? "lost" : "ok");
 	if (lost)
 		return;
