@@ -65,7 +65,7 @@ indent_line(void *ctx, const char *text)
 }
 
 /* A sentence under a task's line, wrapped. */
-static void
+void
 lines_under(struct lines *w, const char *first, const char *text, size_t n)
 {
 	CLEAN_STR clean = STR_INIT(LINE_MAX_BYTES);
@@ -179,8 +179,8 @@ task_print(struct lines *w, const struct task *t)
 		lines_under(w, "-> ", hint->s, hint->len);
 }
 
-static void
-sentence_print(struct lines *w, const char *word, const struct task *t, const char *text)
+void
+lines_sentence(struct lines *w, const char *word, const struct task *t, const char *text)
 {
 	CLEAN_STR line = STR_INIT(4096);
 	task_columns(w, t, word, &line);
@@ -334,7 +334,7 @@ lines_warnings(struct lines *w)
 			if (lines_warning_is_known(w, *t, warning))
 				known++;
 			else
-				sentence_print(w, _("warning"), *t, warning);
+				lines_sentence(w, _("warning"), *t, warning);
 	}
 	text_pad(&line, _("warning"), w->word_width + 2);
 	str_addf(&line, P_("%zu warning is the same as at the last apply; -v shows it",
@@ -414,6 +414,7 @@ lines_end(struct lines *w)
 static void
 run_ended(struct lines *w, const struct event *e)
 {
+	bool failed = w->mode == MODE_APPLY && e->code == EXIT_FAILED && !w->out.verdict;
 	struct run_stats st;
 	run_stats(e->run, &st);
 	progress_stop(w);
@@ -429,10 +430,12 @@ run_ended(struct lines *w, const struct event *e)
 		mendable_print(w);
 	else if (refusal_of(w, e->run))
 		refusal_print(w, e->run);
+	else if (failed)
+		lines_failure(w, &st);
 	else
 		advice_wrap((w->out.verdict ? w->out.verdict : run_verdict)(w->mode, e->code, &st),
 			    w->out.columns, verdict_line, w);
-	if (w->mode == MODE_APPLY)
+	if (w->mode == MODE_APPLY && !failed)
 		lines_news(w);
 	if (run_world(e->run) != WORLD_REAL) {
 		CLEAN_STR line = STR_INIT(256);
@@ -455,6 +458,7 @@ run_began(struct lines *w, const struct event *e)
 static void
 task_event(struct lines *w, const struct task *t)
 {
+	w->saw_job |= t->state == TASK_APPLYING;
 	if (t->state == TASK_APPLYING) /* what its check has advised is being done */
 		str_clear(&lines_note(w, t)->hint);
 	if (w->mode == MODE_CHECK || !lines_task_ended(w, t) ||
@@ -478,7 +482,7 @@ warn_event(struct lines *w, const struct event *e)
 {
 	struct str *warnings = &lines_note(w, e->task)->warnings;
 	if (!w->defers_warnings) {
-		sentence_print(w, _("warning"), e->task, e->text);
+		lines_sentence(w, _("warning"), e->task, e->text);
 		return;
 	}
 	text_clean(warnings, e->text, strlen(e->text), false);
@@ -497,7 +501,7 @@ copy_print(struct lines *w, const struct event *e)
 		return;
 	w->copy_told_ms = e->at_ms;
 	task_progress_add(&bar, e->task);
-	sentence_print(w, _(task_state_words[e->task->state]), e->task, str_text(&bar));
+	lines_sentence(w, _(task_state_words[e->task->state]), e->task, str_text(&bar));
 }
 
 void

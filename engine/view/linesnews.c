@@ -88,3 +88,22 @@ lines_news(struct lines *w)
 			      "file, then apply again."),
 			    w->out.columns, line_say, w);
 }
+
+/* The first failure may be hundreds of lines above. */
+void
+lines_failure(struct lines *w, const struct run_stats *st)
+{
+	struct task **t;
+
+	lines_news(w);
+	vec_each(t, &w->plan->tasks) {
+		if ((*t)->state != (st->failed ? TASK_FAILED : TASK_DECLINED))
+			continue;
+		lines_sentence(w, _(task_state_words[(*t)->state]), *t, (*t)->err.what);
+		if (*(*t)->err.hint)
+			lines_under(w, "-> ", (*t)->err.hint, strlen((*t)->err.hint));
+		break;
+	}
+	advice_wrap(w->saw_job ? run_verdict(w->mode, EXIT_FAILED, st) : _("Nothing was changed."),
+		    w->out.columns, line_say, w);
+}

@@ -22,6 +22,7 @@ struct lines {
 	bool in_paragraph; /* the last line was not empty */
 	bool fatal; /* an error of the admin host has ended the run */
 	bool began_change, defers_warnings;
+	bool saw_job; /* its own, or one that an earlier run has left */
 	struct str waiting; /* lines said while a question is open */
 	int word_width, where_width;
 	int64_t drawn_ms; /* real time: the screen has its own clock */
@@ -40,5 +41,11 @@ bool lines_task_ended(const struct lines *w, const struct task *t);
 bool lines_warning_is_known(const struct lines *w, const struct task *t, const char *text);
 /* After an apply: what it has changed, or during the first build, a sentence for each chapter. */
 void lines_news(struct lines *w);
+/* The end of a failed apply: the news, the first failure again, and the verdict. */
+void lines_failure(struct lines *w, const struct run_stats *st);
+
+/* lines.c */
+void lines_under(struct lines *w, const char *first, const char *text, size_t n);
+void lines_sentence(struct lines *w, const char *word, const struct task *t, const char *text);
 
 #endif
