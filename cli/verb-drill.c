@@ -134,7 +134,7 @@ list_print(struct activity *x)
 	struct step **s;
 
 	vec_each(s, &x->s->ws.catalog->steps)
-		if ((*s)->kind == KIND_DRILL)
+		if (drill_is_for(*s, x->s->ws.model.cluster.platform))
 			list(x, *s);
 	if (*x->s->ws.model.backup.repository)
 		list(x, &restore);
@@ -193,8 +193,10 @@ drill_find(struct activity *x)
 		return EXIT_DONE;
 	vec_each(s, &x->s->ws.catalog->steps)
 		if ((*s)->kind == KIND_DRILL && !strcmp((*s)->name, x->name)) {
-			input_refused(_("bascule: the drill '%s' does not apply to this VM or "
-					"node; check --vm and --node\n"), x->name);
+			input_refused(drill_is_for(*s, x->s->ws.model.cluster.platform)
+				? _("bascule: the drill '%s' does not apply to this VM or "
+				    "node; check --vm and --node\n")
+				: _("bascule: this platform has no drill '%s'\n"), x->name);
 			return EXIT_INPUT;
 		}
 	return drill_unknown(x);

@@ -43,7 +43,7 @@ drill_offers_fill(struct wizard *w, struct drill_offers *ret)
 	struct step **s;
 	ret->at.n = 0;
 	vec_each(s, &w->ws.catalog->steps) {
-		if ((*s)->kind != KIND_DRILL)
+		if (!drill_is_for(*s, w->ws.model.cluster.platform))
 			continue;
 		for (size_t i = 0; i < (*s)->variants.n; i++)
 			offer_add(w, ret, *s, (*s)->variants.at[i]);

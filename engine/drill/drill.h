@@ -176,6 +176,8 @@ const char *drill_id(const struct drill *d);
 const char *drill_variant_text(const struct step *s, const char *variant);
 /* What it is called in the language of the catalogue; the word for the command line stays the same. */
 const char *drill_variant_name(const struct step *s, const char *variant);
+/* True for a drill that is not limited to another platform. */
+bool drill_is_for(const struct step *s, enum platform platform);
 /* The phase's name for a person, translated; `step` may have its own as message "phase-NAME". */
 const char *drill_phase_title(const struct step *s, const char *name);
 /* The title names the event that ends a phase. This names the time that leads up to it. */

@@ -48,6 +48,18 @@ drill_phase_title(const struct step *s, const char *name)
 	return id < PHASE_OTHER ? _(phase_titles[id]) : name;
 }
 
+bool
+drill_is_for(const struct step *s, enum platform platform)
+{
+	const char *id = platform == PLATFORM_LINUX ? "linux" : "hyperv";
+	const struct condition *c;
+
+	vec_each(c, &s->when)
+		if (!strcmp(c->field, "cluster.platform") && !strcmp(c->value, id) == c->negated)
+			return false;
+	return s->kind == KIND_DRILL;
+}
+
 const char *
 drill_phase_noun(const struct step *s, const char *name)
 {
