@@ -89,6 +89,16 @@ initiator_warn(const struct model *m, const struct node *n, struct notes *notes)
 	}
 }
 
+/* With any other source this is an error. */
+static void
+memory_warn(const struct model *m, const struct vm *vm, struct notes *notes)
+{
+	if (*vm->image && vm->line && model_line(m, SECTION_VM, vm->name, "memory") == vm->line)
+		notes_add(notes, vm->line, _("Set its memory, such as memory = 2 GiB."),
+			  _("VM '%s' gets only 64 MiB of memory, too little for most systems"),
+			  vm->name);
+}
+
 void
 model_warn(struct model *m)
 {
@@ -107,6 +117,8 @@ model_warn(struct model *m)
 	networks_warn(m, &notes);
 	vec_each(n, &m->nodes)
 		initiator_warn(m, n, &notes);
+	for (size_t i = 0; i < m->vms.n; i++)
+		memory_warn(m, &m->vms.at[i], &notes);
 	for (size_t i = 0; i < m->luns.n; i++)
 		synology_warn(m, &m->luns.at[i], &notes);
 	vec_each(t, &m->targets)
