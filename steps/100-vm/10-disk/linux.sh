@@ -194,10 +194,10 @@ disk_on_no_peer()
 
 disk_elsewhere() { disk_on_no_peer "$1" && fail nowhere "$1"; }
 
-# Judges $source by its content (files/image.py).
+# disk_is_image [links]: judges $source by its content, or the files that it names (files/image.py).
 disk_is_image()
 {
-	said=$(import_python "$(step_file image.py)" "$source" "$format" 2>&1)
+	said=$(import_python "$(step_file image.py)" "$source" "$format" "$@" 2>&1)
 	case $said in
 	'') ;;
 	export) fail is-export "$source" ;;
@@ -205,6 +205,8 @@ disk_is_image()
 	archive) fail archive "$source" ;;
 	differencing) fail differencing "$source" ;;
 	truncated) fail truncated "$source" ;;
+	'foreign '*) fail foreign-link "$source" "${said#* }" ;;
+	'linked '*) warn linked "$source" "${said#* }" ;;
 	iso) fail iso "$source" ;;
 	unknown) fail no-format "$source" ;;
 	*) fail damaged "$source" "${said##*: }" ;;
@@ -233,6 +235,8 @@ disk_measure()
 		[ "$format" != - ] || format=$(printf '%s\n' "$said" | sed -n 's/^file format: //p')
 		# A disk that its domain calls raw holds whatever the guest wrote, and export.py has judged its own.
 		[ "${2:-}" = raw ] || [ "$source" != "$disk_label" ] || disk_is_image || return
+		[ "$vm_origin,${1:-}" = domain,-f ] || [ "$source" != "$disk_label" ] ||
+			! word_in "$format" 'qcow qcow2 qed vmdk' || disk_is_image links || return
 		;;
 	esac
 	if [ "$file" = "$image" ] && [ "$vm_disk" -gt 0 ]; then

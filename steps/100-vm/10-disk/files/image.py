@@ -2,13 +2,20 @@
 
 qemu-img takes whatever it does not recognise for a raw disk, reads a differencing VHD without its parent, and
 fills a truncated VDI with zeros. FORMAT is the one that it has reported.
+
+image.py PATH FORMAT links: judges the other files that the image names. A download can name any file of the node,
+which its guest could then read.
 """
+import json
 import os
 import struct
+import subprocess
 import sys
+from collections.abc import Iterator
 
 SECTOR = 512
 SAMPLE = 65536
+MAX_CHAIN = 200
 ARCHIVES = [
     (0, b"\x1f\x8b\x08"),  # gzip
     (4, b"1AY&SY"),  # bzip2
@@ -63,4 +70,40 @@ def judge(path: str, image_format: str) -> str:
     return judge_raw(path, size, head, tail) if image_format == "raw" else ""
 
 
-print(judge(sys.argv[1], sys.argv[2]))
+def linked_files(path: str, image_format: str) -> Iterator[str]:
+    """Extents, data files and backing files. A backing file is yielded before it is opened."""
+    for _ in range(MAX_CHAIN):
+        options = ["-f", image_format] if image_format else []
+        info = json.loads(subprocess.check_output(["qemu-img", "info", "--output=json", *options, "--", path]))
+        details = info.get("format-specific", {}).get("data", {})
+        yield from (extent["filename"] for extent in details.get("extents", []) if extent["filename"] != path)
+        if "data-file" in details:
+            yield details["data-file"]
+        if "backing-filename" not in info:
+            return
+        path, image_format = info["full-backing-filename"], info.get("backing-filename-format", "")
+        yield path
+    sys.exit("its backing files form a loop")
+
+
+def may_be_disk(path: str) -> bool:
+    if not os.path.isabs(path) or not os.path.isfile(path) or os.path.realpath(path).startswith("/proc/"):
+        return False
+    with open(path, "rb") as file:
+        head = file.read(SAMPLE)
+    return head.startswith((b"QFI\xfb", b"# Disk")) or not (os.path.getsize(path) % SECTOR or is_text(head))
+
+
+def judge_links(path: str, image_format: str) -> str:
+    """Returns "foreign FILE" for one that is no disk, "linked FILE…" for disks in other folders, or nothing."""
+    folder = os.path.dirname(os.path.realpath(path))
+    elsewhere = []
+    for link in linked_files(os.path.abspath(path), image_format):
+        if not may_be_disk(link):
+            return f"foreign {link}"
+        if os.path.dirname(os.path.realpath(link)) != folder:
+            elsewhere.append(link)
+    return "linked " + ", ".join(elsewhere) if elsewhere else ""
+
+
+print((judge_links if sys.argv[3:] else judge)(sys.argv[1], sys.argv[2]))
