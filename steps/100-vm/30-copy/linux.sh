@@ -21,7 +21,9 @@ check()
 {
 	copy_names
 	if [ "$task_undo" = yes ]; then
-		[ -e "$own" ] && ! copy_used || return 7
+		[ -e "$own" ] || return 7
+		# A VM that is being removed still has its resource at the first check.
+		[ "${vm_state:-present}" != present ] || ! copy_used || return 7
 		return 0
 	fi
 	[ -n "$lun_wwid" ] || todo no-definition "$vm_name" || return
