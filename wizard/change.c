@@ -156,6 +156,8 @@ change_event(struct change *c, const struct event *e)
 	c->began |= e->type == EV_INTENT;
 	if (e->type == EV_RUN_START)
 		str_clear(&c->warnings);
+	if (e->type == EV_RUN_START && !c->applies && c->w->ws.journal)
+		journal_action(c->w->ws.journal, c->preview_id, "preview");
 	if (e->type == EV_WARN && e->task && e->task->part != PART_CONTEXT &&
 	    !strstr(str_text(&c->warnings), e->text))
 		line_add(&c->warnings, e->text);
@@ -307,6 +309,11 @@ check_ended(struct change *c, int code)
 	if (code && code != EXIT_STOPPED && !needs_more(f->plan))
 		obstacles_add(c, f);
 	forecast_free(f);
+	int verdict = c->outcome.len ? EXIT_TODO : EXIT_DONE;
+
+	if (c->w->ws.journal)
+		journal_action_end(c->w->ws.journal, c->preview_id,
+				   code == EXIT_STOPPED ? code : verdict);
 	if (code == EXIT_STOPPED || c->outcome.len) {
 		end_unapplied(c, code == EXIT_STOPPED ? code : EXIT_TODO);
 	} else if (needs_more(c->w->run_plan)) {
@@ -369,6 +376,7 @@ change_new(struct wizard *w)
 	struct change *c = xcalloc(1, sizeof *c);
 
 	c->w = w;
+	random_hex(c->preview_id, JOURNAL_ID_BYTES);
 	c->path = xstrdup(w->ws.path);
 	c->summary = c->warnings = c->outcome = STR_INIT(COCKPIT_TEXT_MAX);
 	c->before = c->after = STR_INIT(FILE_MAX);

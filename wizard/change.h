@@ -8,6 +8,7 @@
 struct change {
 	struct wizard *w;
 	char vm[NAME_SIZE]; /* "" = it is about the whole cluster */
+	char preview_id[2 * JOURNAL_ID_BYTES + 1]; /* of its checks in the journal */
 	struct selection sel;
 	struct str summary;  /* of the edit */
 	struct str warnings; /* of the apply */
