@@ -199,6 +199,7 @@ libengine_journal_a_SOURCES = \
 	engine/journal/journaldrill.c engine/journal/journaldrill.h \
 	engine/journal/journalerror.c \
 	engine/journal/journalkeep.c \
+	engine/journal/journalopen.c \
 	engine/journal/journalpriv.h \
 	engine/journal/journalread.c \
 	engine/journal/libsqlite.c engine/journal/libsqlite.h \
