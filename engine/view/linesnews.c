@@ -100,7 +100,8 @@ lines_failure(struct lines *w, const struct run_stats *st)
 		if ((*t)->state != (st->failed ? TASK_FAILED : TASK_DECLINED))
 			continue;
 		lines_sentence(w, _(task_state_words[(*t)->state]), *t, (*t)->err.what);
-		if (*(*t)->err.hint)
+		/* A failed job's hint announces its output, which is not repeated. */
+		if (*(*t)->err.hint && !(st->failed && w->saw_job))
 			lines_under(w, "-> ", (*t)->err.hint, strlen((*t)->err.hint));
 		break;
 	}
