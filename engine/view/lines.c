@@ -179,8 +179,8 @@ task_print(struct lines *w, const struct task *t)
 		lines_under(w, "-> ", hint->s, hint->len);
 }
 
-void
-lines_sentence(struct lines *w, const char *word, const struct task *t, const char *text)
+static void
+sentence_print(struct lines *w, const char *word, const struct task *t, const char *text)
 {
 	CLEAN_STR line = STR_INIT(4096);
 	task_columns(w, t, word, &line);
@@ -334,7 +334,7 @@ lines_warnings(struct lines *w)
 			if (lines_warning_is_known(w, *t, warning))
 				known++;
 			else
-				lines_sentence(w, _("warning"), *t, warning);
+				sentence_print(w, _("warning"), *t, warning);
 	}
 	text_pad(&line, _("warning"), w->word_width + 2);
 	str_addf(&line, P_("%zu warning is the same as at the last apply; -v shows it",
@@ -482,7 +482,7 @@ warn_event(struct lines *w, const struct event *e)
 {
 	struct str *warnings = &lines_note(w, e->task)->warnings;
 	if (!w->defers_warnings) {
-		lines_sentence(w, _("warning"), e->task, e->text);
+		sentence_print(w, _("warning"), e->task, e->text);
 		return;
 	}
 	text_clean(warnings, e->text, strlen(e->text), false);
@@ -501,7 +501,7 @@ copy_print(struct lines *w, const struct event *e)
 		return;
 	w->copy_told_ms = e->at_ms;
 	task_progress_add(&bar, e->task);
-	lines_sentence(w, _(task_state_words[e->task->state]), e->task, str_text(&bar));
+	sentence_print(w, _(task_state_words[e->task->state]), e->task, str_text(&bar));
 }
 
 void

@@ -93,13 +93,17 @@ lines_news(struct lines *w)
 void
 lines_failure(struct lines *w, const struct run_stats *st)
 {
+	CLEAN_STR text = STR_INIT(4096);
 	struct task **t;
 
 	lines_news(w);
 	vec_each(t, &w->plan->tasks) {
 		if ((*t)->state != (st->failed ? TASK_FAILED : TASK_DECLINED))
 			continue;
-		lines_sentence(w, _(task_state_words[(*t)->state]), *t, (*t)->err.what);
+		task_call(*t, &text);
+		str_add(&text, _(": "));
+		text_clean(&text, (*t)->err.what, strlen((*t)->err.what), false);
+		advice_wrap(str_text(&text), w->out.columns, line_say, w);
 		/* A failed job's hint announces its output, which is not repeated. */
 		if (*(*t)->err.hint && !(st->failed && w->saw_job))
 			lines_under(w, "-> ", (*t)->err.hint, strlen((*t)->err.hint));

@@ -46,6 +46,5 @@ void lines_failure(struct lines *w, const struct run_stats *st);
 
 /* lines.c */
 void lines_under(struct lines *w, const char *first, const char *text, size_t n);
-void lines_sentence(struct lines *w, const char *word, const struct task *t, const char *text);
 
 #endif
