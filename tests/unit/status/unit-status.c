@@ -105,7 +105,7 @@ test_cluster(void **state)
 	says("* address hv-3; * node hv-3 unclean", "!address");
 	says("hv-2 fenced hv-3 2026-02; hv-3 fenced hv-1 2026-01", "failure: hv-3, 2026-02.");
 	says("", "!failure");
-	says("", "GiB\n\nLUN vm");
+	says("", "MiB\n\nLUN vm");
 }
 
 static void
@@ -181,7 +181,7 @@ test_guests(void **state)
 	troubles(NO_SEVEN "hv-1 drop guest", "7 vm-missing:vm-seven");
 	troubles(NO_SEVEN "hv-1 guest seven asleep",
 		 "7 vm-missing:vm-seven vm-asleep@hv-1:vm-seven");
-	says("* note vm-seven one; * note vm-seven two", "GiB one; two\n");
+	says("* note vm-seven one; * note vm-seven two", "MiB one; two\n");
 	says("* vm vm-seven running hv-1 1024", "hv-1 1.0 GiB 64 MiB in the cluster file");
 	says("* vm vm-seven running hv-1 1024; hv-1 guest seven running 2048",
 	     "hv-1 online 2.0/12.0");
