@@ -83,7 +83,9 @@ follow()
 	esac
 	work=$(mktemp) || return
 	trap 'rm -f "$work"' EXIT
-	cibadmin --query --scope resources >"$work" && best=$(heaviest) && [ -n "$best" ] || return 0
+	cibadmin --query --scope resources >"$work" || return 0
+	grep -Eq 'name="(pcmk_delay_base|bascule-favoured)"' "$work" || return 0
+	best=$(heaviest) && [ -n "$best" ] || return 0
 	change=$(delays "$best")
 	[ -z "$change" ] || cibadmin --modify --scope resources --xml-text "<resources>$change</resources>"
 }

@@ -4,17 +4,21 @@
 # from there. All else is done by ocf:heartbeat:VirtualDomain. A saved state is used once: it loses its name, for
 # certain, before it is read, so that no power cut brings it back to meet a disk that has changed since. And it has
 # that name only once it is whole. Without a snapshot folder the VM is shut down instead.
+# VirtualDomain starts dozens of programs for each action. So it is left out where one answer of libvirt is enough.
 : "${OCF_ROOT:=/usr/lib/ocf}"
 agent=$OCF_ROOT/resource.d/heartbeat/VirtualDomain
 folder=${OCF_RESKEY_snapshot:-}
-domain=${OCF_RESKEY_config:-}
-domain=${domain##*/}
+config=${OCF_RESKEY_config:-}
+domain=${config##*/}
 domain=${domain%.xml}
 state=$folder/$domain.state
 jobs=/usr/local/sbin/bascule-job
 hooks=/usr/local/lib/bascule/vm.d
 # The definition for the next migration, after a move to another LUN (ha/moved).
 moved=/run/bascule-job/$domain.xml
+seen=
+newline='
+'
 
 # Its functions are found by the name that the cluster gave the agent.
 OCF_RESOURCE_TYPE=VirtualDomain
@@ -23,10 +27,60 @@ export OCF_RESOURCE_TYPE
 say() { logger -t bascule-vm "$domain: $*"; }
 hypervisor() { virsh --quiet --connect "${OCF_RESKEY_hypervisor:-qemu:///system}" "$@"; }
 
+# Sets $seen to the VM's state, to "absent" if libvirt has no such domain, or to "" if it gives no answer.
 runs()
 {
-	case $(LC_ALL=C hypervisor domstate "$domain" 2>/dev/null) in
-	'' | 'shut off' | crashed) return 1 ;;
+	seen=$(LC_ALL=C hypervisor domstate "$domain" 2>&1) || case $seen in
+	"error: failed to get domain '$domain'") seen=absent ;;
+	*) seen= ;;
+	esac
+	case $seen in
+	'' | absent | *'shut off'* | *crashed*) return 1 ;;
+	esac
+}
+
+# True if the resource is as bascule makes it, with no parameter that gives VirtualDomain more to do. Its probe has
+# then noted the emulator, by which it finds the VM while libvirt is down.
+ordinary()
+{
+	[ "${OCF_RESKEY_hypervisor:-} $config" = "qemu:///system /etc/bascule/vm/$domain.xml" ] &&
+		[ -z "${OCF_RESKEY_monitor_scripts:-}${OCF_RESKEY_start_resources:-}${OCF_RESKEY_backingfile:-}" ] &&
+		[ -z "${OCF_RESKEY_save_config_on_stop:-}${OCF_RESKEY_sync_config_on_stop:-}" ] &&
+		[ -s "/run/resource-agents/VirtualDomain-$domain-emu.state" ] &&
+		grep -qsF "<name>$domain</name>" "$config"
+}
+
+# At a shutdown of the node, systemd leaves the VMs to the cluster only if this target is active (service/install).
+order_shutdown() { systemctl start virt-guest-shutdown.target || :; }
+
+# DOMINFO. True if the CIB has this size of the VM. VirtualDomain records it, and ha/role reads it.
+size_recorded()
+{
+	cpus=${1#*'CPU(s):'} kib=${1#*'Max memory:'}
+	cibadmin --query --xpath "//primitive[@id='${OCF_RESOURCE_INSTANCE:-}']
+		[utilization/nvpair[@name='cpu']/@value = ${cpus%%"$newline"*}]
+		[utilization/nvpair[@name='hv_memory']/@value = floor(${kib%%KiB*} div 1024)]" >/dev/null 2>&1
+}
+
+boot()
+{
+	order_shutdown
+	if ! info=$(LC_ALL=C hypervisor "create $config; dominfo $domain"); then
+		echo "ocf-exit-reason:Failed to start virtual domain $domain." >&2
+		return 1
+	fi
+	[ "${info#*State:*running}" != "$info" ] && size_recorded "$info" || "$agent" monitor
+}
+
+# ACTION. Reads $seen.
+carry_out()
+{
+	ordinary || seen=
+	case $1,$seen in
+	start,absent) boot ;;
+	migrate_from,running) order_shutdown ;;
+	stop,absent) ;;
+	*) "$agent" "$1" ;;
 	esac
 }
 
@@ -93,6 +147,7 @@ disks_unchanged()
 
 go_on()
 {
+	seen=
 	mv -f "$state" "$state.used" && sync "$folder" || return
 	if [ "$(head -c 16 "$state.used")" != LibvirtQemudSave ]; then
 		say 'its state was not saved to the end: it starts anew'
@@ -106,14 +161,13 @@ go_on()
 	rm -f "$state.used" "$state.frozen" "$state.disks"
 }
 
-now() { cut -d. -f1 /proc/uptime; }
-
 # A stop that times out fences the node with all its VMs. So saving and shutting down end 60 seconds early, which
 # leaves libvirt the time to destroy the VM. Prints the seconds that are left until then, at least 1. An argument
 # replaces those 60 seconds.
 time_left()
 {
-	left=$((limit_ms / 1000 - ${1:-60} - ($(now) - began)))
+	read -r now _ </proc/uptime
+	left=$((limit_ms / 1000 - ${1:-60} - (${now%.*} - began)))
 	echo $((left > 1 ? left : 1))
 }
 
@@ -170,6 +224,7 @@ meta-data)
 	exit
 	;;
 monitor | status)
+	[ "${OCF_RESKEY_CRM_meta_interval:-0}" != 0 ] && ordinary && runs && [ "$seen" = running ] && exit 0
 	! wake || exit 0 # it may be asleep again by now
 	exec "$agent" "$@"
 	;;
@@ -182,6 +237,7 @@ migrate_to)
 migrate_from)
 	event=started
 	job_cancel
+	runs
 	;;
 start)
 	event=started
@@ -208,7 +264,7 @@ stop)
 	;;
 *) exec "$agent" "$@" ;;
 esac
-"$agent" "$@" || exit
+carry_out "$1" || exit
 # A job may have begun before the cluster showed this start.
 [ "$1" != start ] || job_revoke
 hooks_run "$event"
