@@ -65,9 +65,11 @@ timeout_move()
 
 # until_moved COMMAND…
 # Like until_settled, for as long as the VMs may need to move, stop or start. Reads $vms. The step needs
-# "moves = yes", and 840 seconds of its limit for this wait. Returns 1 on time-out.
+# "moves = yes", and 840 seconds of its limit for this wait. Returns 1 on time-out. It polls more often at first.
 until_moved()
 {
+	# shellcheck disable=SC2034 # for until_paced
+	local paced_eager=yes
 	timeout_link
 	timeout_move "$link_speed"
 	until_settled "$move_seconds" "$@"

@@ -85,15 +85,17 @@ look_pause()
 
 # until_paced PAUSE SECONDS COMMAND…
 # Repeats the command until it succeeds, with look_pause PAUSE in between. Returns 1 after SECONDS, but not
-# before ten attempts, since a node may just be slow. Do not nest it.
+# before ten attempts, since a node may just be slow. Do not nest it. If $paced_eager is set, the pause begins at a
+# tenth of a second and grows to PAUSE with the time spent.
 until_paced()
 {
-	local paced_least paced_end paced_asked
+	local paced_least paced_end paced_asked paced_began paced_pause
 	# A poll needs fresh answers, and so do the checks after it.
 	reads_forget
 	paced_least=$1
 	now_hundredths
 	look_last=$hundredths
+	paced_began=$hundredths
 	paced_end=$((hundredths + $2 * 100))
 	paced_asked=0
 	shift 2
@@ -101,7 +103,9 @@ until_paced()
 		now_hundredths
 		paced_asked=$((paced_asked + 1))
 		[ "$hundredths" -lt "$paced_end" ] || [ "$paced_asked" -lt 10 ] || return 1
-		look_pause "$paced_least"
+		paced_pause=$((10 + (hundredths - paced_began) / 20))
+		[ -n "${paced_eager:-}" ] && [ $paced_pause -lt "$paced_least" ] || paced_pause=$paced_least
+		look_pause "$paced_pause"
 	done
 }
 
