@@ -9,12 +9,14 @@ moves_of() { printf '%s\n' "$2" | awk -v how="^($1)\$" '$2 ~ how && $1 !~ /^gues
 
 # vms_at_rest
 # True if no operation is running, and the scheduler has no more plans for a VM. Also true if Pacemaker has ended here.
+# Sets $rest_pending to the operations that are running.
 vms_at_rest()
 {
 	local rest_cib rest_answer
+	rest_pending=
 	cluster_up || return 0
 	rest_cib=$(cibadmin --query) || return
-	! printf '%s\n' "$rest_cib" | grep ' op-status="-1"' | grep -qv ' operation="monitor"' || return
+	! rest_pending=$(printf '%s\n' "$rest_cib" | grep ' op-status="-1"' | grep -v ' operation="monitor"') || return
 	rest_answer=$(printf '%s\n' "$rest_cib" | scheduler_pipe) && [ -z "$(scheduler_lines move "$rest_answer")" ]
 }
 
@@ -22,8 +24,45 @@ vms_at_rest()
 # Waits for vms_at_rest, and calls cluster_look. Returns 1 with a reason on failure. Reads $vms.
 vms_settle()
 {
-	until_moved vms_at_rest || fail not-at-rest || return
+	local settle_operation='' settle_due=0
+	until_moved vms_settle_poll || fail not-at-rest || return
 	cluster_look || fail no-cluster "$node_name"
+}
+
+# vms_settle_poll
+# Part of vms_settle. An action shows the progress of a migration that lasts, and spends a tenth of its time on that.
+vms_settle_poll()
+{
+	local poll_operation poll_began
+	! vms_at_rest || return 0
+	[ -n "${action_moves:-}" ] || return 1
+	poll_operation=$(printf '%s\n' "$rest_pending" | grep -m 1 ' operation="migrate_to"') || return 1
+	now_hundredths
+	poll_began=$hundredths
+	if [ "$poll_operation" != "$settle_operation" ]; then
+		settle_operation=$poll_operation settle_due=$((hundredths + 200))
+	elif [ "$hundredths" -ge "$settle_due" ]; then
+		migrate_progress "$poll_operation"
+		now_hundredths
+		look_last=$hundredths settle_due=$((hundredths + 100 + 9 * (hundredths - poll_began)))
+	fi
+	return 1
+}
+
+# migrate_progress OPERATION
+# Part of vms_settle. Reports how much of the memory has arrived and is still unchanged. OPERATION is an lrm_rsc_op.
+# shellcheck disable=SC2016,SC2046 # for the other node; two numbers
+migrate_progress()
+{
+	local REPLY said cib_rows progress_vm
+	xml_attribute "$1" operation_key && progress_vm=${REPLY%_migrate_to_0} && cib_resolve "$progress_vm" &&
+		xml_attribute "$1" on_node &&
+		guest_ask "$progress_vm" "$REPLY" 'timeout 10 virsh domjobinfo --rawstats --domain "$domain"' || return
+	set -- $(printf '%s\n' "$said" | awk '$2 ~ /^[0-9]+$/ { bytes[$1] = $2 + 0 } END {
+		total = bytes["data_total:"]; left = bytes["data_remaining:"]
+		if (total && left <= total) printf "%.0f %.0f", total - left, total
+	}')
+	[ $# -ne 2 ] || progress "$1" "$2" bytes
 }
 
 # $pins_path
