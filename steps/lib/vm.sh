@@ -111,22 +111,25 @@ vm_software()
 
 # vm_lacks FILE
 # Sets $lacks to the bridges, CPU model and software (vm_software) that the VM's definition needs and this node
-# does not have. Returns 1 if nothing is missing.
+# does not have. Returns 1 if nothing is missing. What it has found is noted in $lacks_not, and not asked again.
 vm_lacks()
 {
 	local lacks_one software REPLY
 	lacks=
 	for lacks_one in $(vm_needs "$1"); do
+		! word_in "$lacks_one" "${lacks_not:-}" || continue
 		software=${lacks_one#*:}
 		case $lacks_one in
 		bridge:*) [ -e "/sys/class/net/$software" ] ;;
 		cpu:qemu64) ;;
 		cpu:*)
-			cpu_models | grep -Fqx "$software" ||
-				virsh -c qemu:///system hypervisor-cpu-compare --error "$1" >/dev/null 2>&1
+			# The comparison holds for this VM alone.
+			cpu_models | grep -Fqx "$software" || {
+				virsh -c qemu:///system hypervisor-cpu-compare --error "$1" >/dev/null 2>&1 && continue
+			}
 			;;
 		*) ! vm_software "$lacks_one" || eval "$REPLY" >/dev/null 2>&1 ;;
-		esac || lacks="$lacks${lacks:+, }$software"
+		esac && lacks_not="${lacks_not:-} $lacks_one" || lacks="$lacks${lacks:+, }$software"
 	done
 	[ -n "$lacks" ]
 }
