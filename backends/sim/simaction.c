@@ -329,7 +329,8 @@ simaction_remarks(struct exec *e, const struct task *t)
 	const char *node;
 	size_t at = 0;
 
-	if (t->vm && task_gives(t, "ha.started") && sim_world_has(w, "stopped", t->vm->name))
+	if (t->vm && t->vm->state == PRESENT && task_gives(t, "ha.started") &&
+	    sim_world_has(w, "stopped", t->vm->name))
 		exec_say(e, "@%s warn\tstopped-on-purpose\t%s", e->req.nonce, t->vm->name);
 	if (task_gives(t, "cluster.storage") && sim_world_has(w, "halted", "cluster"))
 		exec_say(e, "@%s halted", e->req.nonce);

@@ -49,7 +49,9 @@ function Check {
 	cluster_member
 	$group = @(named $vm_name @(Get-ClusterGroup))
 	if (($group.Count -gt 0) -and (stopped_on_purpose $group[0]) -and -not (by_hand)) {
-		warn 'stopped-on-purpose' $vm_name
+		if ($vm_state -eq 'present') {
+			warn 'stopped-on-purpose' $vm_name
+		}
 		return
 	}
 	if (($group.Count -eq 0) -or (@('Offline', 'PartialOnline', 'Pending') -contains [string]$group[0].State)) {

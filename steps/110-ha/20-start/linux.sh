@@ -100,7 +100,7 @@ check()
 	start_failures
 	if ! start_where; then
 		! by_hand && stopped_on_purpose "$role" || todo stopped "$vm_name" || return
-		warn stopped-on-purpose "$vm_name"
+		[ "${vm_state:-present}" != present ] || warn stopped-on-purpose "$vm_name"
 		return 0
 	fi
 	value vm.node "$start_node"
