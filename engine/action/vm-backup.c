@@ -40,7 +40,7 @@ backup_propose(struct operation *op)
 {
 	const char *label = request_get(&op->request, "label");
 	const struct model *m = op->status->model;
-	bool all = op->type == &action_backup_all;
+	bool all = op->type == &action_backup_all, installed = false;
 	const struct status_vm *v;
 
 	vec_each(v, &op->status->vms) {
@@ -51,12 +51,16 @@ backup_propose(struct operation *op)
 		step->vm = v->vm->name;
 		step->read = taken;
 		step->optional = all;
+		installed |= v->backup.installed;
 		operation_note(op, _("%s will be backed up to %s, without downtime."), v->name,
 			       m->backup.repository);
 	}
 	if (!op->steps.n)
 		return operation_refuse(op, _("Name one with --vm=VM."),
 					_("no VM of the cluster file has scheduled backups"));
+	if (!installed)
+		return operation_refuse(op, _("Run 'bascule apply' first."),
+					_("the nodes do not have these backup settings yet"));
 	if (*label)
 		operation_note(op, _("A backup with a label is never deleted automatically."));
 	if (all)

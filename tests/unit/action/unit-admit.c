@@ -20,7 +20,7 @@ static const struct {
 	{ "shutdown", HEALTHY },
 	{ "startup", HEALTHY },
 	{ "replace", HEALTHY "* node hv-3 offline; hv-3 drop cluster; hv-3 cluster down" },
-	{ "backup seven", HEALTHY },
+	{ "backup seven", HEALTHY "* backup vm-seven" },
 	{ "restore seven", HEALTHY },
 	{ "restore-drill seven", HEALTHY },
 	{ "insert seven /cd.iso", HEALTHY },
