@@ -163,6 +163,13 @@ cockpit_key(struct screen *screen, const struct key *k)
 }
 
 static void
+help_add(struct action_set *set, enum action a, const char *label)
+{
+	action_add_as(set, a, label);
+	set->help_only[a] = true;
+}
+
+static void
 cockpit_actions(struct screen *screen, struct action_set *set)
 {
 	struct cockpitscreen *s = (struct cockpitscreen *)screen;
@@ -185,6 +192,9 @@ cockpit_actions(struct screen *screen, struct action_set *set)
 	if (s->c->host.edits) {
 		action_add_as(set, ACTION_ZOOM_IN, _("New VM"));
 		action_add(set, ACTION_EDIT);
+		help_add(set, ACTION_ADD, _("Add storage"));
+		help_add(set, ACTION_QUORUM, _("Quorum move"));
+		help_add(set, ACTION_APPLY, _("Apply the cluster file"));
 	}
 	if (s->w && s->w->chapters) {
 		action_add(set, ACTION_CHAPTERS);

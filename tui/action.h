@@ -37,6 +37,7 @@ extern const char *const action_groups[WHERE__COUNT];   /* headings; give them t
 struct action_set {
 	bool has[ACTION__COUNT];
 	const char *label[ACTION__COUNT]; /* translated; NULL = that of the list */
+	bool help_only[ACTION__COUNT];    /* it is left out of the key bar */
 	bool editing; /* letters are text now */
 };
 

@@ -116,7 +116,8 @@ choose(int width, const struct action_set *set)
 	for (int a = 1; a < ACTION__COUNT; a++) {
 		int i;
 
-		if (!set->has[a] || !actions[a].priority || !key_first((enum action)a, set->editing))
+		if (!set->has[a] || set->help_only[a] || !actions[a].priority ||
+		    !key_first((enum action)a, set->editing))
 			continue;
 		if (s.n == CHROME_KEYS) {
 			i = least(&s);

@@ -130,7 +130,11 @@ cockpit_probes_adjust(struct cockpit *c)
 			downtimes_drop(c->probes, r->vm);
 		if (wanted && !action_probes(c, r->vm))
 			downtimes_add(c->probes, r->vm);
-		if (!wanted && !action_probes(c, r->vm))
+		/* A drill of the host brings its own samples. */
+		bool fed = host_is_busy(c) &&
+			   loop_now_ms(ws->loop) - r->sampled_ms < paced(c, 3 * SAMPLE_MS);
+
+		if (!wanted && !fed && !action_probes(c, r->vm))
 			r->nsamples = 0;
 	}
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/view/wording.h"
+#include "wizard/cockpitpriv.h"
 #include "wizard/pings.h"
 #include "wizard/wizardcockpit.h"
 
@@ -151,7 +152,11 @@ sample_show(struct activity *x, const struct drill_view *v)
 		x->zero_ms = s->sent_ms;
 	x->silent = v->deed_ms && s->rtt_us == PING_LOST;
 	strip_sample(&x->strip, chart_ms(x, s->sent_ms), s->rtt_us);
-	pings_take(x->w, v->args->vm, s->rtt_us);
+	const struct vm *vm = model_vm(&x->w->ws.model, v->args->vm);
+	if (vm && x->w->cockpit && x->w->cockpit->status)
+		cockpit_sample(x->w->cockpit, vm, s->rtt_us); /* which passes it on to the map */
+	else
+		pings_take(x->w, v->args->vm, s->rtt_us);
 }
 
 static void

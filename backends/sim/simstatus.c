@@ -213,19 +213,22 @@ storage_rows(struct exec *e, const struct sim_cluster *c)
 }
 
 static void
-host_rows(struct exec *e, bool member)
+host_rows(struct exec *e, const struct sim_cluster *c, bool member)
 {
 	const struct sim *s = e->on->sim;
 	const struct network *net;
-	unsigned links = 0;
+	unsigned links = 0, members = 0;
 
+	for (size_t i = 0; i < c->f.n; i++)
+		members += c->f.hosts[i].member;
 	vec_each(net, &s->model->networks)
 		links += member && net->use != NET_STORAGE;
 	bool unplugged = links > 1 && sim_world_has(&s->world, "unplugged", e->on->name);
+	/* A link of Corosync is up only while it reaches a peer. */
+	unsigned up = members < 2 && c->f.platform == PLATFORM_LINUX ? 0 : links - unplugged;
 
 	ROW(e, "host\t%llu\t%u\t%u\t-",
-	    (unsigned long long)simcluster_node_bytes(s, e->on->name) >> 20, links - unplugged,
-	    links);
+	    (unsigned long long)simcluster_node_bytes(s, e->on->name) >> 20, up, links);
 	ROW(e, "hypervisor\t%s", hypervisor_answers(e) ? "ok" : "silent");
 	if (unplugged && s->model->cluster.platform == PLATFORM_LINUX &&
 	    !networks_fallback(s->model))
@@ -247,7 +250,7 @@ hypervisor_rows(struct exec *e, const struct sim_cluster *c)
 	bool member = simcluster_is_member(c, e->on->name);
 	const struct failover_vm *v;
 
-	host_rows(e, member);
+	host_rows(e, c, member);
 	if (member) {
 		storage_rows(e, c);
 		cluster_rows(e, c);
