@@ -57,7 +57,12 @@ machines_add(struct adopting *a, const struct options *o, struct err *err)
 {
 	struct model *m = &a->s->ws.model;
 
-	if (!o->words.n || o->world == WORLD_SIMULATED) {
+	if (o->world == WORLD_SIMULATED) {
+		err_set(err, E_INPUT, _("the simulated world has no cluster to adopt"));
+		err_hint(err, _("Adopt a real cluster, or one with --world=lab."));
+		return E_INPUT;
+	}
+	if (!o->words.n) {
 		err_set(err, E_INPUT, _("name the nodes of a real cluster or a lab cluster"));
 		err_hint(err, _("For example: bascule adopt hv-1 admin@hv-2"));
 		return E_INPUT;

@@ -226,7 +226,8 @@ verbs_usage(FILE *to)
 		_("FILE is a cluster file. Try this example with --world=simulated --yes:\n  %s\n"),
 		example);
 	fprintf(to, _("Exit codes: 0 success, 1 failed, 2 invalid input, 3 interrupted,\n"
-		      "4 could not be checked, 7 check found tasks to do.\n"));
+		      "4 could not be checked, 7 check found tasks to do, status found a problem,\n"
+		      "or an action was refused.\n"));
 }
 
 void
