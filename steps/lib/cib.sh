@@ -68,6 +68,7 @@ cib_node_value() { text= && cib_node "$1" && cib_value "$node_xml" "$2"; }
 
 # cib_find XPATH
 # Sets $line to the part of the live CIB that matches. Returns non-zero if nothing does.
+# The daemon of Pacemaker 2.1.5 finds nothing for an XPath with a line break, although a CIB_file does.
 cib_find() { line=$(cibadmin --query --xpath "$1" 2>/dev/null); }
 
 # cib_patience XML ID TIMEOUT

@@ -38,10 +38,10 @@ vm_moving() { [ -s "$1/moving" ] && { read -r moving_from && read -r moving_to; 
 # Removes the constraints that tie $domain to other file systems than $fs. Returns non-zero on failure.
 vm_release_luns()
 {
-	set -- "//rsc_order[@then='vm-$domain'][starts-with(@id,'vm-$domain-after-fs-')][@first!='$fs-clone'] |
-		//rsc_colocation[@rsc='vm-$domain'][starts-with(@id,'vm-$domain-with-fs-')][@with-rsc!='$fs-clone']"
-	cib_find "$1"
-	[ $? -eq 105 ] || cib_write cibadmin --delete-all --force --xpath "$1" # 105: there is none
+	set -- "//rsc_order[@then='vm-$domain'][starts-with(@id,'vm-$domain-after-fs-')][@first!='$fs-clone']" \
+		"//rsc_colocation[@rsc='vm-$domain'][starts-with(@id,'vm-$domain-with-fs-')][@with-rsc!='$fs-clone']"
+	cib_find "$1 | $2"
+	[ $? -eq 105 ] || cib_write cibadmin --delete-all --force --xpath "$1 | $2" # 105: there is none
 }
 
 # vm_room BYTES

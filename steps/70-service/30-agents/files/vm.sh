@@ -57,9 +57,9 @@ order_shutdown() { systemctl start virt-guest-shutdown.target || :; }
 size_recorded()
 {
 	cpus=${1#*'CPU(s):'} kib=${1#*'Max memory:'}
-	cibadmin --query --xpath "//primitive[@id='${OCF_RESOURCE_INSTANCE:-}']
-		[utilization/nvpair[@name='cpu']/@value = ${cpus%%"$newline"*}]
-		[utilization/nvpair[@name='hv_memory']/@value = floor(${kib%%KiB*} div 1024)]" >/dev/null 2>&1
+	cpus="utilization/nvpair[@name='cpu']/@value = ${cpus%%"$newline"*}"
+	memory="utilization/nvpair[@name='hv_memory']/@value = floor(${kib%%KiB*} div 1024)"
+	cibadmin --query --xpath "//primitive[@id='${OCF_RESOURCE_INSTANCE:-}'][$cpus][$memory]" >/dev/null 2>&1
 }
 
 boot()
