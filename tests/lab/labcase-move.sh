@@ -106,7 +106,7 @@ case_replace_nas()
 	done
 	sed -i -E '/^\[(target nas|lun .*|target new)\]$/,/^$/d' "$file"
 	cat "$tmp/new-nas" >>"$file"
-	did 'without its sections nothing is left to do' cluster check
+	did 'the file is applied without its sections' cluster apply --yes
 	is 'the VM has kept its UUID and MAC address' "$(seven_identity)" "$identity"
 	guest_never_restarted
 	unharmed
