@@ -238,6 +238,7 @@ libengine_action_a_SOURCES = \
 	engine/action/effect.c engine/action/effect.h \
 	engine/action/filechange.c engine/action/filechange.h \
 	engine/action/flow.c engine/action/flow.h \
+	engine/action/flowrun.c engine/action/flowrun.h \
 	engine/action/history.c engine/action/history.h \
 	engine/action/node-alone.c \
 	engine/action/node-drain.c \

@@ -1,10 +1,10 @@
 /* The course of an action: status, what-if, question, change, downtimes, and status again. */
 #include "engine/action/flow.h"
 
-#include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
 #include "engine/action/filechange.h"
+#include "engine/action/flowrun.h"
 #include "engine/action/history.h"
 
 enum {
@@ -14,8 +14,6 @@ enum {
 	FIRST_ANSWER_MS = 6000,  /* for the probes before the change */
 	AFTER_MOVE_MS = 20 * 1000,
 	AFTER_BOOT_MS = 120 * 1000,
-	STEP_MIN_MS = 20 * 1000, /* that a step gets, even after the deadline */
-	UNREACHED_MS = 60 * 1000, CHECK_MAX_MS = 300 * 1000, /* of a survey, or a look at a job */
 	STEADY = 3, /* answers in a row */
 };
 
@@ -57,126 +55,6 @@ end_as_run(struct operation *op, int code)
 	end(op, op->err.code == E_BUSY ? EXIT_TODO : code);
 }
 
-/* ---- runs ---- */
-
-static void
-moves_write(struct operation *op)
-{
-	const struct effect *e;
-
-	str_clear(&op->moves);
-	vec_each(e, &op->effects)
-		effect_row_add(&op->moves, e, op->status);
-	str_add(&op->moves, str_text(&op->rows));
-}
-
-static void
-vms_write(struct operation *op)
-{
-	const struct status_vm *v;
-
-	str_clear(&op->vms);
-	vec_each(v, &op->status->vms)
-		if (operation_is_for(op, v))
-			str_addf(&op->vms, "%s\t%s\n", v->id, v->name);
-}
-
-/* A step gets two thirds of the time until the deadline. Its script is told three quarters of that,
- * so that it can force off what has not stopped by then. */
-static void
-step_limit(struct operation *op, struct steprun_spec *spec)
-{
-	int64_t ms = (op->began_ms + op->deadline_ms - loop_now_ms(loop_of(op))) * 2 / 3;
-
-	spec->limit_ms = spec->silent_ms = ms > STEP_MIN_MS ? ms : STEP_MIN_MS;
-	snprintf(op->seconds, sizeof op->seconds, "%d", (int)(spec->limit_ms * 3 / 4 / 1000));
-	spec->args.text = op->seconds;
-	spec->seize_lease = true;
-}
-
-static void
-step_run(struct operation *op, enum run_mode mode, void (*done)(void *ctx, int code))
-{
-	const struct action_front front = dialogue_front(&op->dialogue, mode != MODE_CHECK);
-	const struct operation_step *step = &op->steps.at[op->step];
-	const char *object = op->request.object;
-
-	op->run = steprun_free(op->run);
-	moves_write(op);
-	vms_write(op);
-	struct steprun_spec spec = {
-		.step = step->id,
-		.only = step->only,
-		.ordinary = step->edit,
-		.action_id = op->id,
-		.command = str_text(&op->command),
-		.args = {
-			.vm = op->type->object == OBJECT_VM && !*op->request.others ? object : NULL,
-			.vms = op->vms.len ? op->vms.s : NULL,
-			.node = op->type->object == OBJECT_NODE ? object : NULL,
-			.to = request_get(&op->request, "to"),
-			.option = step->option,
-			.text = step->text,
-			.moves = str_text(&op->moves),
-			.away = str_text(&op->away),
-			.whatif = mode == MODE_CHECK,
-		},
-		.mode = mode,
-		.done = done,
-		.ctx = op,
-	};
-	if (step->vm)
-		spec.args.vm = step->vm;
-	if (step->edit)
-		filechange_begin(op, step);
-	if (op->deadline_ms)
-		step_limit(op, &spec);
-	op->run = steprun_start(&front, &spec);
-}
-
-/* A check for the current step's VM. */
-static void
-check_run(struct operation *op, const char *id, void (*done)(void *ctx, int code))
-{
-	const struct action_front front = dialogue_front(&op->dialogue, false);
-	struct steprun_spec spec = {
-		.step = id, .args = { .vm = operation_step_vm(op), .away = str_text(&op->away) },
-		.mode = MODE_CHECK, .silent_ms = CHECK_MAX_MS, .limit_ms = CHECK_MAX_MS,
-		.done = done, .ctx = op,
-	};
-
-	if (op->following) {
-		spec.args.node = op->job_node;
-		spec.args.option = op->steps.at[op->step].option;
-		spec.silent_ms = UNREACHED_MS;
-	}
-	op->run = steprun_free(op->run);
-	op->run = steprun_start(&front, &spec);
-}
-
-static void
-status_run(struct operation *op, bool fit, void (*done)(void *ctx, int code))
-{
-	const struct action_front front = dialogue_front(&op->dialogue, false);
-
-	op->run = steprun_free(op->run);
-	op->run = status_ask(&front, fit, done, op);
-}
-
-static void
-status_take(struct operation *op)
-{
-	const struct status_node *n;
-
-	status_free(op->before);
-	op->before = op->status;
-	op->status = status_of(op->run);
-	str_clear(&op->away);
-	vec_each(n, &op->status->nodes)
-		if (n->reach != REACH_ANSWERS)
-			str_addf(&op->away, "%s ", n->node->name);
-}
-
 /* ---- after the change ---- */
 
 static void
@@ -193,7 +71,7 @@ last_status_done(void *ctx, int code)
 	struct operation *op = ctx;
 
 	(void)code;
-	status_take(op);
+	flow_status_take(op);
 	operation_verify(op);
 	if (op->step == op->steps.n) {
 		finish(op);
@@ -201,7 +79,7 @@ last_status_done(void *ctx, int code)
 		end(op, EXIT_STOPPED);
 	} else {
 		op->steps.at[op->step].finally(op);
-		step_run(op, MODE_APPLY, step_ended);
+		flow_step_run(op, MODE_APPLY, step_ended);
 	}
 }
 
@@ -240,7 +118,7 @@ settle(void *ctx)
 	if (op->stopping)
 		end(op, op->step < op->steps.n ? EXIT_STOPPED : EXIT_DONE);
 	else
-		status_run(op, false, last_status_done);
+		flow_status_run(op, false, last_status_done);
 }
 
 /* ---- a step that starts a job ---- */
@@ -292,7 +170,7 @@ job_checked(void *ctx, int code)
 				       "%s."), operation_step_vm(op), op->job_node);
 		job_ended(op, EXIT_STOPPED);
 	} else if (code == EXIT_TODO) {
-		check_run(op, step->follow, job_checked);
+		flow_check_run(op, step->follow, job_checked);
 	} else {
 		err_set(&op->err, E_STEP, _("the result of the job on %s is unknown: %s"),
 			op->job_node,
@@ -358,7 +236,8 @@ static void
 step_next(struct operation *op)
 {
 	if (op->step < op->steps.n && !op->steps.at[op->step].finally && !op->stopping) {
-		step_run(op, MODE_APPLY, op->steps.at[op->step].follow ? job_started : step_ended);
+		flow_step_run(op, MODE_APPLY,
+			      op->steps.at[op->step].follow ? job_started : step_ended);
 		return;
 	}
 	op->since_ms = loop_now_ms(loop_of(op));
@@ -466,7 +345,7 @@ static void
 whatif_known(struct operation *op)
 {
 	history_predict(op->front.ws->home.folder, op->effects.at, op->effects.n);
-	moves_write(op);
+	flow_moves_write(op);
 	op->since_ms = loop_now_ms(loop_of(op));
 	if (op->approved.len && !strcmp(op->approved.s + 1, str_text(&op->moves))) {
 		act(op);
@@ -543,7 +422,7 @@ first_status_done(void *ctx, int code)
 {
 	struct operation *op = ctx;
 
-	status_take(op);
+	flow_status_take(op);
 	if (op->stopping) {
 		end(op, EXIT_STOPPED);
 	} else if (code == EXIT_INPUT) {
@@ -553,9 +432,9 @@ first_status_done(void *ctx, int code)
 	} else if (op->needless) {
 		end(op, EXIT_DONE);
 	} else if (op->type->survey.step) {
-		check_run(op, op->type->survey.step, survey_ended);
+		flow_check_run(op, op->type->survey.step, survey_ended);
 	} else if (op->type->whatif) {
-		step_run(op, MODE_CHECK, whatif_ended);
+		flow_step_run(op, MODE_CHECK, whatif_ended);
 	} else {
 		whatif_known(op);
 	}
@@ -565,7 +444,7 @@ static void
 look(struct operation *op)
 {
 	op->began_ms = loop_now_ms(loop_of(op));
-	status_run(op, op->type->places_vms, first_status_done);
+	flow_status_run(op, op->type->places_vms, first_status_done);
 }
 
 /* ---- public ---- */
