@@ -358,7 +358,7 @@ disk_tool()
 	{
 		run qemu-img "$@" 2>&1
 		printf '\rdisk_code:%s\r' $?
-	} | tr '\r' '\n' | {
+	} | stdbuf -oL tr '\r' '\n' | {
 		disk_code=1
 		disk_last=
 		while read -r line; do
