@@ -133,6 +133,13 @@ def crashed(run):
 
 
 @case
+def restarts(run):
+    """Now and then the monitor finds the guest off first. A refresh during that recovery got the node fenced."""
+    for _ in range(8):
+        run.take('restart ash')
+
+
+@case
 def journald_restart(run):
     """The line "Journal stopped" in the middle of a boot is no clean shutdown."""
     node = run.state.vms['oak']

@@ -19,6 +19,8 @@ EXEMPT = [
     ("files/lun.sh", 'attrd_updater -n "$attribute"'),
     # A preference for a node that has just been fenced holds no VM. Those of its job go once the cluster is at rest.
     ("files/alert.sh", 'cibadmin --delete-all --force --xpath "$pins"'),
+    # This is cib_write with a wait before the command.
+    ("lib/migrate.sh", "gate_pass vm_refresh_run crm_resource --refresh"),
     # A peer records the test while this node is off. No rule reads the attribute.
     ("power-test/linux.sh", "--name $power_note --update"),
     # These fence a node and configure nothing.

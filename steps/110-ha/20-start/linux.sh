@@ -125,7 +125,7 @@ apply()
 {
 	start_names
 	start_room || fail no-room "$vm_name" || return
-	cib_write crm_resource --cleanup --resource "$role" 2>&1 || return
+	vm_cleanup "$role" || return
 	cib_write crm_resource --resource "$role" --meta --set-parameter target-role --parameter-value Started || return
 	until_moved start_decided
 	start_where || fail trouble "$vm_name" || return

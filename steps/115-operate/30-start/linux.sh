@@ -70,7 +70,7 @@ start_one()
 		start_resume || return
 	fi
 	start_failures=0
-	cib_write crm_resource --cleanup --resource "$action_resource" 2>&1 &&
+	vm_cleanup "$action_resource" &&
 		cib_write crm_resource --resource "$action_resource" --meta --set-parameter target-role \
 			--parameter-value Started || return
 	# Pacemaker 3 fails to delete what is not there.

@@ -59,7 +59,7 @@ reboot_pinned()
 	pins_set "$action_resource restart $1 $1" &&
 		guest_shut_down "$action_resource" "$1" "$reboot_seconds" force && vms_settle || return
 	reboot_forget_migrations "$1" || return
-	cib_write crm_resource --refresh --resource "$action_resource" --node "$1" 2>&1 || return
+	vm_refresh "$action_resource" "$1" || return
 	until_moved reboot_over && resource_where "$action_resource" || fail not-started "$vm_name" || return
 	[ "$where" = "$1" ] || ! resource_failed "$action_resource" || fail started-elsewhere "$vm_name" "$1" "$where"
 }
