@@ -274,8 +274,8 @@ journal_action(struct journal *j, const char *id, const char *command)
 {
 	CLEAN_STR text = STR_INIT(JOURNAL_ACTION_SIZE - 1);
 	journal_begin(j);
-	journal_put(j, STMT_EVENT, "iitittti", j->run, INT64_C(0), NULL, INT64_C(0), "action",
-		    redacted(&text, command), id, INT64_C(-1));
+	journal_put(j, STMT_EVENT, "iitittti", j->run, INT64_C(0), (const char *)NULL, INT64_C(0),
+		    "action", redacted(&text, command), id, INT64_C(-1));
 }
 
 void

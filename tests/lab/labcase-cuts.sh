@@ -1,6 +1,6 @@
 # Cases of labcase.sh: the everyday actions while the guest's node has lost one network. The storage cases need two
 # paths: CASE='servers cut-paths'.
-# shellcheck shell=sh disable=SC2154,SC2317
+# shellcheck shell=sh disable=SC2034,SC2154,SC2317
 
 # works_or_is_refused ACTION OBJECT: true if it worked
 works_or_is_refused()
