@@ -38,7 +38,7 @@ class Guests:
             with socket.create_connection((ADDRESSES[guest], 1717), timeout_s) as connection:
                 connection.send(b'\n')
                 _, nonce, number = connection.recv(80).split()
-        except (OSError, ValueError):
+        except (KeyError, OSError, ValueError):
             return None
         if int(number) <= self.confirmed.get(guest, 0):
             self.report(f'{guest} lost confirmed writes: it counts {int(number)} after {self.confirmed[guest]}')
@@ -50,7 +50,7 @@ def qemus():
     found = {}
     for node in NODES:
         for pid in processes(node, 'qemu-system'):
-            if name := re.search(r'guest=(\w+),', read(f'/proc/{pid}/cmdline')):
+            if name := re.search(r'guest=([\w.]+),', read(f'/proc/{pid}/cmdline')):
                 found.setdefault(name[1], []).append((node, pid))
     return found
 
