@@ -156,6 +156,7 @@ libengine_run_a_SOURCES = \
 	engine/run/guard.c engine/run/guard.h \
 	engine/run/life.c engine/run/life.h \
 	engine/run/link.c engine/run/link.h \
+	engine/run/linkpool.c engine/run/linkpool.h \
 	engine/run/lookback.c engine/run/lookback.h \
 	engine/run/lunprobe.c engine/run/lunprobe.h \
 	engine/run/native.h \

@@ -6,6 +6,7 @@
 #include "engine/action/filechange.h"
 #include "engine/action/flowrun.h"
 #include "engine/action/history.h"
+#include "engine/run/linkpool.h"
 
 enum {
 	TEXT_MAX = 256 * 1024,
@@ -34,6 +35,7 @@ report_end(void *ctx)
 	struct operation *op = ctx;
 
 	op->run = steprun_free(op->run);
+	op->front.pool = link_pool_free(op->front.pool);
 	op->downtimes = downtimes_free(op->downtimes);
 	if (op->front.ws->journal && op->command.len)
 		journal_action_end(op->front.ws->journal, op->id, op->code);
@@ -470,6 +472,7 @@ operation_start(const struct action_front *front, const struct action_request *r
 	struct operation *op = operation_new(request);
 
 	op->front = *front;
+	op->front.pool = link_pool_new();
 	op->hooks = *hooks;
 	op->dialogue = (struct action_dialogue){
 		.front = &op->front, .owner = op, .answered = answered, .report_end = report_end,
@@ -500,6 +503,7 @@ operation_free(struct operation *op)
 	if (!op)
 		return NULL;
 	op->run = steprun_free(op->run);
+	op->front.pool = link_pool_free(op->front.pool);
 	op->downtimes = downtimes_free(op->downtimes);
 	filechange_end(op, false);
 	dialogue_done(&op->dialogue);

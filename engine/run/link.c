@@ -9,6 +9,7 @@
 #include "base/paths.h"
 #include "engine/run/life.h"
 #include "engine/run/link.h"
+#include "engine/run/linkpool.h"
 #include "engine/run/progress.h"
 
 static const char *
@@ -262,7 +263,11 @@ link_connect(struct link *l, struct err *err)
 {
 	struct run *r = l->run;
 
-	l->transport = r->sv->connect(r->loop, r->plan->model, r->opts.world, l->node, &r->asker, err);
+	if (r->opts.pool)
+		l->transport = link_pool_connect(r, l->node, err);
+	else
+		l->transport = r->sv->connect(r->loop, r->plan->model, r->opts.world, l->node,
+					      &r->asker, err);
 	if (!l->transport)
 		return false;
 	l->transport->on_link = link_reported;
@@ -297,7 +302,9 @@ link_close(struct link *l)
 	struct transport *t = l->transport;
 
 	loop_timer_del(l->run->loop, l->timer);
-	if (t)
+	if (t && l->run->opts.pool && link_is_ready(l))
+		link_pool_release(t);
+	else if (t)
 		t->ops->close(t);
 	l->transport = NULL;
 }

@@ -213,6 +213,7 @@ run_begin(struct steprun *a)
 		.secret = a->front.secret,
 		.confirmed = a->front.confirmed,
 		.given_ctx = a->front.given_ctx,
+		.pool = a->front.pool,
 	};
 
 	a->run = run_new(ws->loop, a->plan, ws->sv, &a->asker, &opts, &sink, 1);

@@ -23,6 +23,7 @@ struct action_front {
 	const char *(*secret)(void *ctx, const char *name);
 	bool (*confirmed)(void *ctx, const char *name);
 	void *given_ctx;
+	struct link_pool *pool;
 };
 
 struct steprun;

@@ -3,6 +3,7 @@
 #include "tests/support/unit.h"
 
 #include "engine/run/link.h"
+#include "engine/run/linkpool.h"
 #include "engine/run/progress.h"
 #include "tests/support/tinyrun.h"
 
@@ -19,6 +20,7 @@ struct mute {
 };
 
 static int connected; /* how often */
+static struct transport *newest;
 
 static struct exec *
 mute_exec(struct transport *t, const struct exec_req *req)
@@ -60,6 +62,7 @@ mute_connect(struct loop *l, const struct model *m, enum world w, const struct n
 	(void)l, (void)m, (void)w, (void)node, (void)asker, (void)err;
 	mute->base.ops = &mute_ops;
 	connected++;
+	newest = &mute->base;
 	return &mute->base;
 }
 
@@ -295,6 +298,55 @@ test_notices_become_events(void **state)
 	link_end();
 }
 
+/* Replaces the run. True if the new one has had to connect. */
+static bool
+next_run_connects(struct link_pool *pool)
+{
+	const struct run_opts opts = { .world = WORLD_SIMULATED, .pool = pool };
+	const struct sink sink = { on_event, NULL };
+	int before = connected;
+
+	run_free(running);
+	running = run_new(loop, plan, &services, &person, &opts, &sink, 1);
+	link_ = link_for(running, anew->node);
+	newest->on_link(newest->link_ctx, LINK_UP, NULL);
+	return connected > before;
+}
+
+static void
+keep_code(void *ctx, int status, const struct err *err)
+{
+	(void)status;
+	*(int *)ctx = err->code;
+}
+
+static void
+test_a_pool_lends_only_sound_connections(void **state)
+{
+	struct link_pool *pool = link_pool_new();
+	int code = 0;
+	const struct exec_req unfinished = { .on_done = keep_code, .ctx = &code };
+
+	(void)state;
+	link_begin();
+	assert_true(next_run_connects(pool));
+	assert_false(next_run_connects(pool));
+
+	running = run_free(running);
+	newest->on_link(newest->link_ctx, LINK_SILENT, NULL);
+	assert_true(next_run_connects(pool));
+
+	link_->transport->ops->exec(link_->transport, &unfinished);
+	assert_true(next_run_connects(pool));
+	assert_int_equal(code, E_CANCELLED);
+
+	link_renew(link_);
+	assert_true(next_run_connects(pool));
+	running = run_free(running);
+	link_pool_free(pool);
+	link_end();
+}
+
 int
 main(void)
 {
@@ -304,6 +356,8 @@ main(void)
 		cmocka_unit_test_setup_teardown(test_a_new_connection, link_setup, end),
 		cmocka_unit_test_setup_teardown(test_a_first_contact_is_final, link_setup, end),
 		cmocka_unit_test_setup_teardown(test_notices_become_events, link_setup, end),
+		cmocka_unit_test_setup_teardown(test_a_pool_lends_only_sound_connections,
+						link_setup, end),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
