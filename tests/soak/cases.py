@@ -115,6 +115,7 @@ def job_node_dies_aside(run):
 def paused(run):
     """Pacemaker takes a paused VM for a running one."""
     run.take('fail pause oak')
+    refused(run, 'apply', 'virsh resume oak')
 
 
 @case

@@ -89,7 +89,7 @@ def choose_command(random, state, commands):
         f'drain {random.choice(state.nodes)}': 16,
         f'apply priority:{vm}:{random.randrange(1, 4)}': 2,
         'shutdown': 1,
-        'shutdown --deadline=240': 1,
+        'shutdown --deadline=240': 0 if state.failed('unmanage') else 1,  # that repair needs a running cluster
         'update': 1,
         **{f'start {stopped}': 25 for stopped in sorted(state.stopped)},
         **{f'resume {drained}': 30 for drained in sorted(state.drained)},

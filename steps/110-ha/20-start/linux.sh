@@ -120,11 +120,22 @@ start_room()
 	return 1
 }
 
+# Pacemaker takes a paused VM for a running one, which would be waited for in vain.
+start_paused()
+{
+	local said
+	# shellcheck disable=SC2016 # for that node
+	start_where && cib_resolve "$role" &&
+		guest_ask "$role" "$start_node" 'virsh -c qemu:///system domstate --reason "$domain"' &&
+		[ "${said#'paused (user)'}" != "$said" ]
+}
+
 # A node where it failed to start before is out of the question for the cluster until it is told to forget.
 apply()
 {
 	start_names
 	start_room || fail no-room "$vm_name" || return
+	! start_paused || fail paused "$vm_name" "$start_node" "${role#vm-}" || return
 	vm_cleanup "$role" || return
 	cib_write crm_resource --resource "$role" --meta --set-parameter target-role --parameter-value Started || return
 	until_moved start_decided
