@@ -51,13 +51,24 @@ resume(void *ctx)
 	linear_resume(d->l);
 }
 
+static int64_t
+probe_wait_ms(const struct cockpit *c)
+{
+	const struct cockpit_row *r;
+
+	vec_each(r, &c->rows)
+		if (c->probes && r->vm && downtimes_of(c->probes, r->vm))
+			return PROBES_MS;
+	return 0;
+}
+
 static void
 looked(void *ctx)
 {
 	struct dialogue *d = ctx;
 
 	if (!d->timer && !cockpit_acts(d->c))
-		d->timer = loop_timer_add(d->l->w.loop, d->c->watching ? PROBES_MS : 0, resume, d);
+		d->timer = loop_timer_add(d->l->w.loop, probe_wait_ms(d->c), resume, d);
 }
 
 static void

@@ -314,7 +314,7 @@ bascule_follow_other() {
 		bascule_wait=$((bascule_wait + 1))
 	done
 	if [ -n "$bascule_pid" ] && [ ! -s "$bascule_dir/code" ]; then
-		tail -c "+$(($1 + 1))" -s 0.1 --pid="$bascule_pid" -f "$bascule_dir/out" 2>/dev/null
+		tail -c "+$(($1 + 1))" -s 0.03 --pid="$bascule_pid" -f "$bascule_dir/out" 2>/dev/null
 	else
 		tail -c "+$(($1 + 1))" "$bascule_dir/out" 2>/dev/null
 	fi

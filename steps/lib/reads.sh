@@ -35,6 +35,8 @@ reads_quote()
 	*\'*) ;;
 	*) REPLY="'$1'" && return ;;
 	esac
+	# The loop copies the text once for each quote.
+	[ ${#1} -lt 16384 ] || ! REPLY=\'$(printf %s "$1" | LC_ALL=C sed "s/'/'\\\\''/g" && echo \') || return 0
 	set -f
 	REPLY=\'
 	reads_glue=

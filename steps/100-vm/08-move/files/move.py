@@ -130,12 +130,13 @@ def mirror(name: str, target: str, progress: Progress) -> None:
     create(name)
     size = (new / name).stat().st_size
     virsh("blockcopy", domain, target, str(new / name), "--format=raw", "--reuse-external", "--transient-job")
+    began = time.monotonic()
     while not (disk := disks()[name]).ready:
         if not disk.mirrored:
             sys.exit(f"QEMU has given up the copy to {new / name}")
         if counts := re.search(r"cur=(\d+)\s+end=(\d+)", virsh("blockjob", domain, target, "--raw")):
             progress.show(size * int(counts[1]) // max(int(counts[2]), 1))
-        time.sleep(1)
+        time.sleep(min(1, 0.1 + (time.monotonic() - began) / 20))
     allocate(name)
     sync(new / name, new)
     if "paused" not in virsh("domstate", domain):
