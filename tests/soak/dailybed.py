@@ -139,6 +139,8 @@ def extra_vm(section=None):
             on(node, f'rm -rf /vm*/{vm} /vm*/{vm}.moved /etc/bascule/vm/{vm}.xml')
         with clusterfile.edit(FILE) as sections:
             sections.remove_section(f'vm {vm}')
+        # The file is now an earlier one, which the cockpit would refuse.
+        apply('vm/copy')
 
 
 def runbook(vm, steps):

@@ -218,14 +218,14 @@ def lun():
 def busy_guest():
     """Yields a function that moves a guest which outruns the link, with more options for `virsh migrate`."""
     def measure(options=''):
-        pair = f'<nvpair id="vm-{vm}-late-migrate_options" value="{usual} {options}"/>'
+        pair = f'<nvpair id="vm-{vm}-late-migrate_options" value="{" ".join([usual, *options.split()])}"/>'
         on('hv-1', f"cibadmin --modify --xml-text '{pair}'", check=True)
         rest()
         to = other(host(vm))
         command = bascule(f'move {vm} --to={to}')
         expect_migrated([vm], to)
         job = dict(re.findall(r'(\w+): (\d+)', on(to, f'virsh domjobinfo {vm} --completed --rawstats')))
-        expect(options or int(job['data_processed']) > 2 * int(job['data_total']), 'the guest has not outrun the link')
+        expect(options or int(job['memory_iteration']) > 3, 'the guest has not outrun the link')
         expect(options or command.events('progress'), 'the move has shown no progress')
         return {'': command.ended - command.began, ', downtime': int(job['downtime']) / 1000}
 
@@ -236,6 +236,8 @@ def busy_guest():
             port = 'dev', f'{node}-2', 'root'
             run('tc', 'qdisc', 'replace', *port, 'tbf', 'rate', '1gbit', 'burst', '1mb', 'latency', '20ms')
             cleanup.callback(run, 'tc', 'qdisc', 'delete', *port)
+        on('hv-1', 'crm_attribute -N hv-1 -n bascule-link -v 1000', check=True)
+        cleanup.callback(on, 'hv-1', 'crm_attribute -N hv-1 -n bascule-link -v 10000')
         yield measure
 
 
@@ -247,9 +249,9 @@ def busy():
 
 @row('options', None)
 def migration_options():
-    parallel = '--parallel --parallel-connections 4'
+    """With any further option, the agent does not add its own compression."""
     with busy_guest() as measure:
         yield {'bascule': measure,
-               'parallel': partial(measure, parallel),
-               'parallel with zstd': partial(measure, f'{parallel} --compressed --comp-methods zstd'),
+               'uncompressed': partial(measure, '--verbose'),
+               'parallel': partial(measure, '--parallel --parallel-connections 4'),
                'xbzrle': partial(measure, '--compressed --comp-methods xbzrle')}

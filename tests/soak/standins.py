@@ -11,6 +11,8 @@ FUNCTIONS = {
     'lun_user': 'user=/vm; [ "$disk" != sdc ] || user=/vm-second; [ "$disk" != sdb ] && mountpoint -q $user || user=',
     'lun_content': 'content=gfs2 content_uuid=bed',
     'packages_missing': 'missing=',
+    # Migrations from and to hv-3 are compressed.
+    'capacity_interface': 'capacity_speed=10000; [ "$node_name" != hv-3 ] || capacity_speed=1000',
 }
 
 # These steps are always OK, and have nothing to undo. The text gives the values that later steps need.

@@ -85,6 +85,8 @@ follow()
 	trap 'rm -f "$work"' EXIT
 	cibadmin --query --scope resources >"$work" || return 0
 	grep -Eq 'name="(pcmk_delay_base|bascule-favoured)"' "$work" || return 0
+	# The spared node has only become heavier.
+	[ "$CRM_alert_task" = stop ] || [ -n "$(delays "$CRM_alert_node")" ] || return 0
 	best=$(heaviest) && [ -n "$best" ] || return 0
 	change=$(delays "$best")
 	[ -z "$change" ] || cibadmin --modify --scope resources --xml-text "<resources>$change</resources>"

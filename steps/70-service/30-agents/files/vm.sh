@@ -72,12 +72,53 @@ boot()
 	[ "${info#*State:*running}" != "$info" ] && size_recorded "$info" || "$agent" monitor
 }
 
+# True if VirtualDomain would only run `virsh migrate`. Sets $peer to the destination's host name.
+ordinary_migration()
+{
+	peer=${OCF_RESKEY_CRM_meta_migrate_target:-.}
+	case "$peer,${OCF_RESKEY_migrate_options:-}" in
+	*.*,* | *--migrateuri*) return 1 ;;
+	esac
+	peer=$peer${OCF_RESKEY_migration_network_suffix:-}
+	[ "${OCF_RESKEY_migration_transport:-} ${OCF_RESKEY_migrateuri:-}" = 'ssh tcp://%n' ] &&
+		[ -z "${OCF_RESKEY_remoteuri:-}${OCF_RESKEY_migration_user:-}" ] &&
+		[ -z "${OCF_RESKEY_migration_speed:-}${OCF_RESKEY_migration_downtime:-}" ]
+}
+
+# Compression pays on a link of 1 Gbit/s or less. A failed migration restarts the VM, so it is only used with
+# bascule's own options, between equal versions of QEMU and of libvirt 10 or later.
+may_compress()
+{
+	case ${OCF_RESKEY_migrate_options#--auto-converge --timeout } in
+	*' '*' '*) return 1 ;;
+	[0-9]*' --timeout-suspend') ;;
+	*) return 1 ;;
+	esac
+	ends="@uname='${OCF_RESKEY_CRM_meta_migrate_source:-}' or @uname='$OCF_RESKEY_CRM_meta_migrate_target'"
+	cibadmin --query --xpath "//nodes/node[$ends]//nvpair[@name='bascule-link'][@value <= 1000]" >/dev/null 2>&1 &&
+		versions=$(LC_ALL=C hypervisor version --daemon) &&
+		[ "${versions#*daemon: [1-9][0-9].}" != "$versions" ] &&
+		[ "$(LC_ALL=C timeout 5 virsh -q --connect "qemu+ssh://$peer/system" version --daemon)" = "$versions" ]
+}
+
+migrate()
+{
+	ordinary_migration || { "$agent" migrate_to; return; }
+	# shellcheck disable=SC2086 # several options
+	set -- ${OCF_RESKEY_migrate_options:-}
+	! may_compress || set -- "$@" --parallel --parallel-connections 4 --compressed --comp-methods zstd
+	hypervisor migrate --live "$@" "$domain" "qemu+ssh://$peer/system" "tcp://$peer" && return
+	echo "ocf-exit-reason:$domain: live migration to $peer failed: $?" >&2
+	return 1
+}
+
 # ACTION. Reads $seen.
 carry_out()
 {
 	ordinary || seen=
 	case $1,$seen in
 	start,absent) boot ;;
+	migrate_to,running) migrate ;;
 	migrate_from,running) order_shutdown ;;
 	stop,absent) ;;
 	*) "$agent" "$1" ;;
@@ -233,6 +274,7 @@ migrate_to)
 	job_cancel
 	wake
 	[ ! -s "$moved" ] || export OCF_RESKEY_migrate_options="${OCF_RESKEY_migrate_options:-} --xml $moved"
+	runs
 	;;
 migrate_from)
 	event=started
