@@ -291,6 +291,9 @@ status_gaps_judge()
 	EOF
 }
 
+# DEVICE. A fence device restarts when it moves or its delay changes. Pacemaker can use it meanwhile.
+status_will_start() { cibadmin --query | scheduler_pipe | grep -q "^after $1 "; }
+
 # Each node asks about its own failure, so the time does not grow with the number of nodes.
 status_loss_judge()
 {
@@ -379,7 +382,7 @@ status_is_test()
 # Prints the records of status_view on stdin as rows, and notes or starts what they ask for.
 status_follow()
 {
-	status_files='' status_gaps='' status_spare=no
+	status_files='' status_gaps='' status_spare=no status_fencing=''
 	while IFS= read -r line; do
 		status_rest=${line#*"$bascule_tab"}
 		case $line in
@@ -391,7 +394,8 @@ status_follow()
 		.spare) status_spare=yes ;;
 		.members*) members=$status_rest ;;
 		.cluster*) status_cluster=$status_rest ;;
-		fencing*) status_fencing=$status_rest && row fencing "$status_fencing" ;;
+		.idle*) ! status_will_start "$status_rest" </dev/null || status_fencing=ready ;;
+		fencing*) status_fencing=${status_fencing:-$status_rest} && row fencing "$status_fencing" ;;
 		*) printf '@%s row\t%s\n' "$bascule_nonce" "$line" ;;
 		esac
 	done

@@ -22,6 +22,8 @@ function resource_end(    state) {
 			print "trouble", "unmanaged", id
 	} else if (agent ~ /^stonith:/ && copies && !failed) {
 		devices++
+	} else if (agent ~ /^stonith:/ && !failed) {
+		idle[id]
 	} else if (agent ~ /:IPaddr2$/ && copies && (address == "" || setting[id, "ip"] == own_address)) {
 		address = on OFS setting[id, "ip"]
 	} else if (cloned) {
@@ -187,6 +189,7 @@ $1 == "<failure" {
 	name = key = get("op_key") get("id")
 	sub("(:[0-9]+)?_(" get("task") "|last_failure)_[0-9]+$", "", name)
 	has_failed[name, get("node")]
+	delete idle[name]
 	value = get("status") ~ /^(complete|[Dd]one)?$/ ? get("exitstatus") : get("status")
 	if (get("exitreason") !~ /^(none)?$/)
 		value = value ": " get("exitreason")
@@ -233,6 +236,9 @@ END {
 	# DLM uses only the first link, unless its protocol is SCTP.
 	if (frozen && (dlm, self) in runs_on && protocol != 1)
 		print ".frozen"
+	if (fencing && quorate && !devices)
+		for (id in idle)
+			print ".idle", id
 	print "fencing", (answered && !fencing ? "disabled" : fencing && devices ? "ready" : "no")
 	print "host", memory, links_up + 0, links + 0, speed
 	if (runs)
