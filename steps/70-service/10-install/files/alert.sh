@@ -74,11 +74,20 @@ delays()
 		}' "$work"
 }
 
+# A change of the configuration would interrupt the transition between the two halves of a migration. Each migration
+# ends with a stop, which calls this agent again.
+migrating()
+{
+	cibadmin --query --xpath "//lrm_rsc_op[@op-status='-1'][starts-with(@operation,'migrate_')]" 2>/dev/null |
+		grep -q '<lrm_rsc_op'
+}
+
 # All devices in one change: levels that spared different nodes would let both be shot.
 follow()
 {
 	case $CRM_alert_rsc,$CRM_alert_task in
-	vm-*,start | vm-*,migrate_from | vm-*,stop) ;;
+	vm-*,start) ;;
+	vm-*,stop) ! migrating || return 0 ;;
 	*) return 0 ;;
 	esac
 	work=$(mktemp) || return
@@ -89,7 +98,8 @@ follow()
 	[ "$CRM_alert_task" = stop ] || [ -n "$(delays "$CRM_alert_node")" ] || return 0
 	best=$(heaviest) && [ -n "$best" ] || return 0
 	change=$(delays "$best")
-	[ -z "$change" ] || cibadmin --modify --scope resources --xml-text "<resources>$change</resources>"
+	[ -z "$change" ] || migrating ||
+		cibadmin --modify --scope resources --xml-text "<resources>$change</resources>"
 }
 
 case $CRM_alert_kind in
