@@ -47,7 +47,8 @@ shutdown_verify(struct operation *op)
 		if (n && n->service)
 			operation_undone(op, _("The cluster service still runs on %s."), name);
 		else if (may_still_run(op, name))
-			operation_undone(op, _("%s was not reached, and may still be on. If it is "
+			operation_undone(op, _("%s was not reached, and may still be on. Restore "
+					       "its SSH access and run the command again. If it is "
 					       "off, add --confirm=%s."), name, name);
 	}
 }

@@ -44,6 +44,16 @@ resume_propose(struct operation *op)
 }
 
 static void
+resume_verify(struct operation *op)
+{
+	const struct status_node *n = operation_node(op);
+
+	if (!n || !status_is_member(n))
+		operation_undone(op, _("%s has left the cluster meanwhile. See 'bascule why'."),
+				 op->request.object);
+}
+
+static void
 resume_result_add(struct str *out, const struct operation *op)
 {
 	str_add(out, str_text(&op->notes));
@@ -75,13 +85,16 @@ const struct action_type action_resume = {
 		  .help = N_("after a blackout: go on without the other nodes") },
 	},
 	.tolerates = {
-		.anywhere = TROUBLES_DEGRADED | TROUBLES_LOCAL | TROUBLE(VM_TWICE) | TROUBLE(OTHER),
+		.anywhere = TROUBLES_DEGRADED | (TROUBLES_LOCAL & ~TROUBLE(NODE_SILENT)) |
+			    TROUBLE(VM_TWICE) | TROUBLE(OTHER),
+		.elsewhere = TROUBLE(NODE_SILENT),
 		.repairs = TROUBLE(NODE_DRAINED),
 		.motion = true,
 	},
 	.places_vms = true,
 	.whatif = true,
 	.propose = resume_propose,
+	.verify = resume_verify,
 	.result_add = resume_result_add,
 	.offer = resume_offer,
 };

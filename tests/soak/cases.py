@@ -195,6 +195,16 @@ def silent_shutdown(run):
     run.take('fail ssh hv-1')
     command = run.take('shutdown').commands[0]
     run.expect(command.code != 0 and 'hv-1 was not reached' in command.text, 'shutdown does not report hv-1')
+    run.take('repair ssh hv-1')
+    run.expect(run.take('shutdown').commands[0].code == 0, 'the advice to run it again does not work')
+
+
+@case
+def silent_resume(run):
+    """The cluster takes a node that has just died for a member."""
+    run.take('drain hv-2')
+    run.take('fail ssh hv-2')
+    refused(run, 'resume hv-2', 'hv-2 does not answer')
 
 
 @case
@@ -239,3 +249,14 @@ def remove_node(run):
     place(run, 'elm', 'hv-3')
     run.take('apply remove:hv-3')
     run.take('move elm')
+
+
+@case
+def fencing_delay(run):
+    """With two nodes, the delay follows the VMs. Its change restarts the fence device, which is no reason for an
+    alarm, and must not interrupt a migration."""
+    run.take('apply remove:hv-3')
+    for node in run.state.nodes * 3:
+        run.take(f'move elm oak ash --to={node}')
+        delays = on(node, 'crm_resource -r fencing -g pcmk_delay_base', check=True)
+        run.expect(f'{node}:0s' not in delays, f'{node} has all VMs, but the delays are {delays}')

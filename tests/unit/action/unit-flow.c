@@ -109,6 +109,8 @@ static const struct script scripts[] = {
 	{ "resume hv-1", DRAINED "hv-1 host 32 2 2", .ran = "resume",
 	  .says = "seven stays on hv-3*free memory*back in service" },
 	{ "resume hv-1", DRAINED "hv-1 hypervisor silent", .ran = "resume", .says = "seven stays" },
+	{ "resume hv-3", "* node hv-3 drained", NO_HV3, .ran = "resume", .code = 1,
+	  .says = "hv-3 has left the cluster", .omits = "back in service" },
 	{ "resume hv-3", NO_HV3, .code = 7, .says = "not a member" },
 	{ "resume hv-1 --alone", .says = "Nothing to do" },
 	{ "resume hv-3 --alone", DOWN NO_HV3, .code = 7, .says = "hv-3 does not answer" },
