@@ -125,26 +125,26 @@ guest_state_take(const struct reading *r, struct status_vm *v, const struct step
 }
 
 /* The nodes do not answer at the same instant. If members disagree about a VM, it has changed in
- * between, and their guests cannot be compared. */
-static bool
-has_just_changed(const struct reading *r, const struct status_vm *v)
+ * between, and their guests cannot be compared. Returns a row that disagrees, or NULL. */
+static const struct step_row *
+other_view(const struct reading *r, const struct status_vm *v)
 {
 	const struct step_row *row;
 	struct status_node *n;
 
 	vec_each(n, &r->s->nodes) {
-		bool differs = false;
+		const struct step_row *last = NULL;
 
 		if (!n->quorate || !status_is_member(n))
 			continue;
 		rows_each(row, r, "vm")
 			if (row->node == n->node && row_is(row, 0, v->id))
-				differs = !row_is(row, 1, guest_state_ids[v->state]) ||
-					  (*v->node && !row_is(row, 2, v->node));
-		if (differs)
-			return true;
+				last = row;
+		if (last && (!row_is(last, 1, guest_state_ids[v->state]) ||
+			     (*v->node && !row_is(last, 2, v->node))))
+			return last;
 	}
-	return false;
+	return NULL;
 }
 
 /* Whether the node has a guest that might be this VM under another name. */
@@ -172,9 +172,16 @@ no_copy_judge(const struct reading *r, struct status_vm *v)
 	if (!status_is_member(n)) {
 		v->state = GUEST_UNKNOWN;
 	} else if (v->state == GUEST_RUNNING && n->answers && n->hypervisor == HYPERVISOR_OK &&
-		   !may_have_alias(r->s, v) && !has_just_changed(r, v)) {
-		v->state = GUEST_FAILED;
-		status_note_add(r->s, v, _("no process on %s"), v->node);
+		   !may_have_alias(r->s, v)) {
+		const struct step_row *other = other_view(r, v);
+
+		if (other) {
+			v->state = (enum guest_state)row_choice(other, 1, guest_state_ids);
+			v->node = row_text(r, other, 2);
+		} else {
+			v->state = GUEST_FAILED;
+			status_note_add(r->s, v, _("no process on %s"), v->node);
+		}
 	}
 }
 
@@ -185,7 +192,7 @@ one_copy_judge(const struct reading *r, struct status_vm *v, const struct step_r
 
 	if (status_is_moving(v) || v->state == GUEST_FAILED || v->state == GUEST_TWICE)
 		return;
-	if (!expected && v->control != CONTROL_OUTSIDE && !has_just_changed(r, v)) {
+	if (!expected && v->control != CONTROL_OUTSIDE && !other_view(r, v)) {
 		v->control = CONTROL_OUTSIDE;
 		status_trouble_add(r->s, TROUBLE_UNMANAGED_GUEST, guest->node->name, v->id,
 				   _("%s runs on %s, but not under the control of the cluster."),
@@ -218,7 +225,7 @@ copies_judge(const struct reading *r, struct status_vm *v)
 		no_copy_judge(r, v);
 	} else if (copies == 1) {
 		one_copy_judge(r, v, guest);
-	} else if (copies == 2 && (migrates || has_just_changed(r, v))) {
+	} else if (copies == 2 && (migrates || other_view(r, v))) {
 		v->state = GUEST_MIGRATING;
 		if (!status_member(r->s, v->node))
 			v->node = guest->node->name;

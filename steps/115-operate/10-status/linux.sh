@@ -291,6 +291,12 @@ status_gaps_judge()
 	EOF
 }
 
+# The tunnel is left as soon as link 0 works again, which may be while it is being tested.
+status_link_is_back()
+{
+	corosync-cfgtool -n 2>/dev/null | awk '/LINK: 0 / { all++; up += / connected/ } END { exit !all || up < all }'
+}
+
 # DEVICE. A fence device restarts when it moves or its delay changes. Pacemaker can use it meanwhile.
 status_will_start() { cibadmin --query | scheduler_pipe | grep -q "^after $1 "; }
 
@@ -390,7 +396,7 @@ status_follow()
 		.files*) status_files=$status_files$status_rest$bascule_newline ;;
 		.gap*) status_gaps=$status_gaps$status_rest$bascule_newline ;;
 		.fenced*) status_is_test "$status_rest" || row fenced "$node_name" "$status_rest" ;;
-		.frozen) tunnel_carries </dev/null || row local frozen & ;;
+		.frozen) { tunnel_carries || status_link_is_back; } </dev/null || row local frozen & ;;
 		.spare) status_spare=yes ;;
 		.members*) members=$status_rest ;;
 		.cluster*) status_cluster=$status_rest ;;

@@ -199,6 +199,7 @@ test_missing_process(void **state)
 	troubles("hv-1 drop guest; hv-1 drop cluster", "7 node-silent@hv-1");
 	troubles("hv-1 drop guest; * vm vm-seven starting hv-1", "0");
 	troubles("hv-1 drop guest; hv-2 vm vm-seven stopping hv-1", "0");
+	troubles("hv-1 drop guest; hv-2 vm vm-seven failed hv-1", "1 !vm-failed@hv-1:vm-seven");
 	troubles("* node hv-1 unclean; hv-1 unreached silent x",
 		 "7 !node-unclean@hv-1 !vm-unknown@hv-1:vm-seven");
 	says("* node hv-1 unclean; * vm vm-seven failed hv-1; hv-1 unreached silent x",
