@@ -185,6 +185,13 @@ def storage_away(run):
 
 
 @case
+def storage_away_drained(run):
+    """`why` must blame the storage, although a drained node does not monitor its LUNs."""
+    run.take('drain hv-1')
+    run.take('fail storage all')
+
+
+@case
 def lun_lost(run):
     run.take(f'fail lun {run.state.vms["elm"]}')
 

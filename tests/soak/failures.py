@@ -58,12 +58,16 @@ def lun(node, failed):
 
 
 def storage(_, failed):
-    """All nodes lose their LUNs."""
+    """All nodes lose their LUNs. On a drained node, only the initiator would log that."""
     def noticed(node):
         return not on(node, 'cat /run/bascule/lun-vm/told').startswith('1' if failed else '0')
 
+    line = ('Kernel reported iSCSI connection 1:0 error (1020) state (3)' if failed
+            else 'connection1:0 is operational after recovery')
     for node in NODES:
         machines.set_luns(node, not failed)
+    for node in NODES:
+        on(node, f'logger -t iscsid "{line}"')
     until(lambda: all(map(noticed, NODES)), 60, 2)
 
 

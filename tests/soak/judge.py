@@ -21,6 +21,7 @@ class Outcome:
     repair: tuple = (None, None)
     struck_at: float = 0
     disturbed: bool = False        # something happened in the middle of the first command
+    later: set = field(default_factory=set)  # each (VM, node) that was seen while the failure stayed in place
 
     def previews(self, guest):
         return [event for command in self.commands for event in command.events('whatif') if event['vm'] == guest]
@@ -235,5 +236,6 @@ def why(incidents, outcome, repaired, alone):
     for vm in right[0]['vms'] if right else []:
         if vm['down_ms'] and not outcome.hit(vm['name']):
             yield f'why counts downtime of {vm["name"]}, which {kind} {target} did not hit'
-        elif vm['down_ms'] and outcome.after.vms.get(vm['name']) not in (None, vm.get('node')):
+        elif (vm['down_ms'] and outcome.after.vms.get(vm['name']) not in (None, vm.get('node'))
+              and (vm['name'], vm.get('node')) not in outcome.later):
             yield f'why has {vm["name"]} started on {vm.get("node")}, not on {outcome.after.vms[vm["name"]]}'

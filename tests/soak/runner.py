@@ -211,6 +211,8 @@ class Runner:
             state = self.await_rest()
         self.state = outcome.after = self.look(state)
         self.report(*judge.step(outcome))
+        for cause in self.in_place.values():
+            cause.later |= {(vm, node) for vm, node in state.vms.items() if node}
         status = self.status()
         self.report(*judge.status_at_rest(status, state))
         if outcome.failure[0]:
