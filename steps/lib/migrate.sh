@@ -33,7 +33,7 @@ vms_settle()
 # Part of vms_settle. An action shows the progress of a migration that lasts, and spends a tenth of its time on that.
 vms_settle_poll()
 {
-	local poll_operation poll_began
+	local poll_operation poll_began poll_rest=9
 	! vms_at_rest || return 0
 	[ -n "${action_moves:-}" ] || return 1
 	poll_operation=$(printf '%s\n' "$rest_pending" | grep -m 1 ' operation="migrate_to"') || return 1
@@ -42,15 +42,17 @@ vms_settle_poll()
 	if [ "$poll_operation" != "$settle_operation" ]; then
 		settle_operation=$poll_operation settle_due=$((hundredths + 200))
 	elif [ "$hundredths" -ge "$settle_due" ]; then
-		migrate_progress "$poll_operation"
+		# libvirt has no figures until the destination is ready.
+		migrate_progress "$poll_operation" || poll_rest=0
 		now_hundredths
-		look_last=$hundredths settle_due=$((hundredths + 100 + 9 * (hundredths - poll_began)))
+		look_last=$hundredths settle_due=$((hundredths + 100 + poll_rest * (hundredths - poll_began)))
 	fi
 	return 1
 }
 
 # migrate_progress OPERATION
 # Part of vms_settle. Reports how much of the memory has arrived and is still unchanged. OPERATION is an lrm_rsc_op.
+# Returns non-zero if that is unknown.
 # shellcheck disable=SC2016,SC2046 # for the other node; two numbers
 migrate_progress()
 {
@@ -62,7 +64,7 @@ migrate_progress()
 		total = bytes["data_total:"]; left = bytes["data_remaining:"]
 		if (total && left <= total) printf "%.0f %.0f", total - left, total
 	}')
-	[ $# -ne 2 ] || progress "$1" "$2" bytes
+	[ $# -eq 2 ] && progress "$1" "$2" bytes
 }
 
 # vm_refresh RESOURCE NODE

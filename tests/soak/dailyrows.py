@@ -229,7 +229,7 @@ def busy_guest():
         expect(options or command.events('progress'), 'the move has shown no progress')
         return {'': command.ended - command.began, ', downtime': int(job['downtime']) / 1000}
 
-    with contextlib.ExitStack() as cleanup, extra_vm(vm_section('busy.img', memory='128 MiB')) as vm:
+    with extra_vm(vm_section('busy.img', memory='128 MiB')) as vm, contextlib.ExitStack() as cleanup:
         apply()
         usual = re.search(f'vm-{vm}-late-migrate_options.* value="(.*)"', on('hv-1', 'cibadmin -Q'))[1]
         for node in NODES:
