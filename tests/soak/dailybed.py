@@ -194,9 +194,6 @@ def share_on_disk(folder):
         set_power(node, False)
     run('cp', '-a', SHARE, folder)
     run('mount', '--bind', folder, SHARE)
-    for node in NODES:
-        set_power(node, True)
-    expect(all(map(await_boot, NODES)), 'the nodes do not boot')
 
 
 def assemble(name, *options):
@@ -211,6 +208,10 @@ def prepare(folder):
     """Builds the cluster on bare nodes, or brings the one of an earlier run up to date."""
     if not SHARE.is_mount():
         share_on_disk(folder)
+    # An interrupted run may have left a node off, too.
+    for node in NODES:
+        set_power(node, True)
+    expect(all(map(await_boot, NODES)), 'the nodes do not boot')
     assemble('halt.img')
     assemble('busy.img', '--defsym', 'BUSY=1')
     with clusterfile.edit(FILE) as sections:
