@@ -674,8 +674,8 @@ revision.h: FORCE
 	if test -e $(srcdir)/.git; then \
 		rev=`git -C $(srcdir) describe --always --match 'v$(VERSION)' 2>/dev/null`; fi; \
 	test "$$rev" != 'v$(VERSION)' || rev=; \
-	echo "#define REVISION \"$$rev\"" >$@.new; \
-	if cmp -s $@.new $@; then rm -f $@.new; else mv $@.new $@; fi
+	line="#define REVISION \"$$rev\""; \
+	echo "$$line" | cmp -s - $@ || echo "$$line" >$@
 FORCE:
 
 # ---- data: whole folders, so that a step stays one folder ---------------------------

@@ -12,6 +12,8 @@ esac
 export NUGET_PACKAGES DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_CLI_UI_LANGUAGE=en
 # No compiler server stays behind.
 export UseSharedCompilation=false MSBUILDDISABLENODEREUSE=1
+# These programs are short-lived, and spend most of their time being compiled. lab/winmodel/start.sh has the reasons.
+export DOTNET_TieredPGO=0 DOTNET_TC_CallCountThreshold=1000 DOTNET_EnableWriteXorExecute=0
 
 # dotnet_build PROJECT-FOLDER
 # Builds the project unless the build tree has it from the same sources, and prints the folder
