@@ -306,6 +306,13 @@ machine_image(const struct site *s, const struct lab_machine *m)
 	return *image == '/' ? xstrdup(image) : xasprintf("%s/%s", s->images, image);
 }
 
+/* While the membership changes, Corosync can spin at real-time priority. By default that leaves a
+ * single processor too little time for the network, so SBD loses its disk and resets the node.
+ * The runtime comes first, because it may never exceed the period. */
+static const char realtime_limits[] =
+	"sysctl.kernel.sched_rt_runtime_us=70000 sysctl.kernel.sched_rt_period_us=100000 "
+	"sysctl.kernel.sched_rr_timeslice_ms=4";
+
 static void
 args_system(struct args *a, const struct site *s, const struct lab_machine *m, const char *id)
 {
@@ -325,7 +332,8 @@ args_system(struct args *a, const struct site *s, const struct lab_machine *m, c
 	 * session look for it as a module. On a busy computer 90 s are too few for a service to start. */
 	arg(a, "console=ttyS0 quiet net.ifnames=0 mitigations=off norandmaps apparmor=%d selinux=0 "
 	       "systemd.mask=systemd-journald-audit.socket systemd.default_timeout_start_sec=300 "
-	       "8250.nr_uarts=2 systemd.machine_id=%s", apparmor && !strcmp(apparmor, "on"), id);
+	       "8250.nr_uarts=2 systemd.machine_id=%s %s",
+	    apparmor && !strcmp(apparmor, "on"), id, realtime_limits);
 	arg(a, "-drive");
 	/* power cuts end QEMU in order, so its own write cache loses nothing */
 	arg(a, "if=none,id=disk,file=%sdisk.qcow2,format=qcow2,cache=unsafe,discard=unmap", folder);
