@@ -39,6 +39,8 @@ def failover():
         order = re.findall(r'Initiating start operation vm-(\w+)_start_0', log)
         expect(fenced and len(started) == len(VMS), f'the log has not one fencing and all starts:\n{log}')
         expect(order == sorted(VMS, key=PRIORITIES.get, reverse=True), f'the VMs have started in the order {order}')
+        meanwhile = log[fenced.end():log.rindex('Initiating start operation vm-')]
+        expect(not re.search('aborted by .*Configuration change', meanwhile), f'the starts were held up:\n{meanwhile}')
         set_power(lost, True)
         await_boot(lost)
         return float(started[-1]) - float(fenced[1])

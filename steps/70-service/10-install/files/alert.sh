@@ -4,16 +4,21 @@ PATH=/usr/sbin:/usr/bin:/sbin:/bin
 export PATH
 [ "${CRM_alert_rc:-1}" = 0 ] || exit 0
 
+# After a change of the configuration, no further VM starts until the slowest of those that have begun is running.
+await_starts() { crm_resource --wait --timeout 20s >/dev/null 2>&1; }
+
 fenced()
 {
 	[ -n "$CRM_alert_node" ] || return 0
 	# The job of a move may have died with this node. Its constraint would pull the VM there when the node returns.
 	pins="//rsc_location[starts-with(@id,'bascule-move-') and @node='$CRM_alert_node']"
 	cibadmin --delete-all --force --xpath "$pins"
-	crm_attribute --type nodes --node "$CRM_alert_node" --name bascule-fenced --update "$(date +%s)"
+	when=$(date +%s)
+	await_starts
+	crm_attribute --type nodes --node "$CRM_alert_node" --name bascule-fenced --update "$when"
 	# Its constraints for other nodes must stay until the migrations have ended, or the VMs would be restarted.
 	pins="//rsc_location[starts-with(@id,'bascule-move-') and substring-after(@id,'.by.')='$CRM_alert_node']"
-	cibadmin --query --xpath "$pins" >/dev/null 2>&1 && crm_resource --wait --timeout 170s || return 0
+	cibadmin --query --xpath "$pins" >/dev/null 2>&1 && crm_resource --wait --timeout 150s || return 0
 	cibadmin --delete-all --force --xpath "$pins"
 }
 
@@ -74,19 +79,24 @@ delays()
 		}' "$work"
 }
 
+# PREDICATE. True if such an operation is running on any node.
+pending() { cibadmin --query --xpath "//lrm_rsc_op[@op-status='-1']$1" 2>/dev/null | grep -q '<lrm_rsc_op'; }
+
+others_starting()
+{
+	pending "[@operation='start'][starts-with(@id,'vm-')][@operation_key!='${CRM_alert_rsc}_start_0']"
+}
+
 # A change of the configuration would interrupt the transition between the two halves of a migration. Each migration
 # ends with a stop, which calls this agent again.
-migrating()
-{
-	cibadmin --query --xpath "//lrm_rsc_op[@op-status='-1'][starts-with(@operation,'migrate_')]" 2>/dev/null |
-		grep -q '<lrm_rsc_op'
-}
+migrating() { pending "[starts-with(@operation,'migrate_')]"; }
 
 # All devices in one change: levels that spared different nodes would let both be shot.
 follow()
 {
 	case $CRM_alert_rsc,$CRM_alert_task in
-	vm-*,start) ;;
+	# One alert waits for all. It reads the cluster only after it has released the lock, so it misses no start.
+	vm-*,start) { flock -n 9 || return 0; ! others_starting || await_starts; } 9</var/lib/pacemaker ;;
 	vm-*,stop) ! migrating || return 0 ;;
 	*) return 0 ;;
 	esac
