@@ -206,7 +206,7 @@ vm_find(void *ctx)
 	struct console *c = ctx;
 
 	disconnect(c);
-	c->run = status_ask(&c->front, false, status_came, c);
+	c->run = status_ask(&c->front, STATUS_BRIEF, status_came, c);
 }
 
 static int

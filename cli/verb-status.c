@@ -108,7 +108,7 @@ static void
 ask(struct watching *w)
 {
 	w->asked_ms = loop_now_ms(w->s->ws.loop);
-	w->run = status_ask(&w->front, false, status_came, w);
+	w->run = status_ask(&w->front, STATUS_FULL, status_came, w);
 }
 
 static void

@@ -220,7 +220,7 @@ look_begin(void *ctx)
 		c->host.idle(c->host.ctx);
 	}
 	c->asked_ms = loop_now_ms(loop_of(c));
-	c->look = status_ask(&front, false, look_ended, c);
+	c->look = status_ask(&front, STATUS_FULL, look_ended, c);
 }
 
 void

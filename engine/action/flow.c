@@ -120,7 +120,7 @@ settle(void *ctx)
 	if (op->stopping)
 		end(op, op->step < op->steps.n ? EXIT_STOPPED : EXIT_DONE);
 	else
-		flow_status_run(op, false, last_status_done);
+		flow_status_run(op, STATUS_BRIEF, last_status_done);
 }
 
 /* ---- a step that starts a job ---- */
@@ -446,7 +446,7 @@ static void
 look(struct operation *op)
 {
 	op->began_ms = loop_now_ms(loop_of(op));
-	flow_status_run(op, op->type->places_vms, first_status_done);
+	flow_status_run(op, op->type->places_vms ? STATUS_FIT : STATUS_FULL, first_status_done);
 }
 
 /* ---- public ---- */

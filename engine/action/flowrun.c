@@ -104,12 +104,12 @@ flow_check_run(struct operation *op, const char *id, void (*done)(void *ctx, int
 }
 
 void
-flow_status_run(struct operation *op, bool fit, void (*done)(void *ctx, int code))
+flow_status_run(struct operation *op, enum status_depth depth, void (*done)(void *ctx, int code))
 {
 	const struct action_front front = dialogue_front(&op->dialogue, false);
 
 	op->run = steprun_free(op->run);
-	op->run = status_ask(&front, fit, done, op);
+	op->run = status_ask(&front, depth, done, op);
 }
 
 void

@@ -9,7 +9,8 @@ void flow_moves_write(struct operation *op);
 void flow_step_run(struct operation *op, enum run_mode mode, void (*done)(void *ctx, int code));
 /* A check for the current step's VM. */
 void flow_check_run(struct operation *op, const char *id, void (*done)(void *ctx, int code));
-void flow_status_run(struct operation *op, bool fit, void (*done)(void *ctx, int code));
+void flow_status_run(struct operation *op, enum status_depth depth,
+		     void (*done)(void *ctx, int code));
 /* Makes the result of that run op->status, and the previous one op->before. */
 void flow_status_take(struct operation *op);
 

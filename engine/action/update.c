@@ -445,7 +445,7 @@ look(void *ctx)
 	const struct action_front front = front_for(u, false);
 
 	u->dialogue.timer = 0;
-	u->run = status_ask(&front, false, status_known, u);
+	u->run = status_ask(&front, STATUS_FULL, status_known, u);
 }
 
 /* ---- public ---- */

@@ -61,7 +61,7 @@ struct status *
 work_status(struct stage *s)
 {
 	const struct action_front front = { .ws = &s->ws, .asker = { .fn = stage_yes } };
-	struct steprun *run = status_ask(&front, false, stage_over, s->ws.loop);
+	struct steprun *run = status_ask(&front, STATUS_FULL, stage_over, s->ws.loop);
 	loop_run(s->ws.loop);
 	struct status *status = status_of(run);
 	steprun_free(run);

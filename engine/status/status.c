@@ -24,8 +24,11 @@ node_is_lost(const struct steprun *a, const struct node *node)
 }
 
 struct steprun *
-status_ask(const struct action_front *front, bool fit, void (*done)(void *ctx, int code), void *ctx)
+status_ask(const struct action_front *front, enum status_depth depth,
+	   void (*done)(void *ctx, int code), void *ctx)
 {
+	static const char *const options[] = { [STATUS_BRIEF] = "brief", [STATUS_FIT] = "fit" };
+	const bool fit = depth == STATUS_FIT;
 	const int limit = front->ws->world == WORLD_LAB ? LAB_LIMIT_MS : LIMIT_MS;
 	const bool space = !fit && !front->ws->model.cluster.adopted &&
 			   catalog_step(front->ws->catalog, "operate/space");
@@ -34,7 +37,7 @@ status_ask(const struct action_front *front, bool fit, void (*done)(void *ctx, i
 		.also = space ? "operate/space" : NULL,
 		/* The seconds for which a node waits for libvirt and for the scheduler. */
 		.args.text = fit || front->ws->world == WORLD_LAB ? "25" : "5",
-		.args.option = fit ? "fit" : NULL,
+		.args.option = options[depth],
 		.mode = MODE_CHECK,
 		.silent_ms = fit ? 2 * SILENT_MS : SILENT_MS,
 		.limit_ms = fit ? FIT_LIMIT_MS : limit,

@@ -132,7 +132,7 @@ struct status_vm {
 	VEC(const char *) luns; /* those that it needs; none = unknown */
 	struct status_backup backup;
 	struct status_job job;
-	bool tied; /* to a device of its node; known only to status_ask() with `fit` */
+	bool tied; /* to a device of its node; known only with STATUS_FIT */
 };
 
 struct status_lun {
@@ -181,13 +181,18 @@ struct status {
 	VEC(struct status_lun) luns;
 	VEC(struct status_space) spaces;
 	VEC(struct status_trouble) troubles; /* the worst first */
-	VEC(struct status_lack) lacks;       /* on Linux only with `fit` */
+	VEC(struct status_lack) lacks;       /* on Linux only with STATUS_FIT */
 	struct arena *arena;
 };
 
-/* Asks every hypervisor once. Takes no lock. With `fit` they also tell what they lack for each VM,
- * which takes longer. In done(), call status_of() and steprun_free(). */
-struct steprun *status_ask(const struct action_front *front, bool fit,
+enum status_depth {
+	STATUS_BRIEF, /* what a node's failure would do may stay unknown */
+	STATUS_FULL,
+	STATUS_FIT, /* also what each node lacks for each VM */
+};
+
+/* Asks every hypervisor once. Takes no lock. In done(), call status_of() and steprun_free(). */
+struct steprun *status_ask(const struct action_front *front, enum status_depth depth,
 			     void (*done)(void *ctx, int code), void *ctx);
 struct status *status_of(const struct steprun *a);
 /* The same without a run. Borrows the model. Without a step, a message is its id and arguments. */

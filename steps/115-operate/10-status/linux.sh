@@ -331,6 +331,10 @@ status_scheduler_ask()
 # it is never kept for more than ten minutes.
 status_scheduler()
 {
+	if [ "$action_option" = brief ] && [ -z "$status_gaps" ]; then
+		row loss "$node_name" unknown
+		return
+	fi
 	read -r status_age _ </proc/uptime
 	status_key=$(sed '/<last_update /d; /<pacemakerd /d' $status_cib - <<-EOF | cksum
 	$node_name $((${status_age%.*} / 600)) $status_cluster $status_gaps

@@ -174,12 +174,12 @@ __wrap_steprun_free(struct steprun *a)
 }
 
 struct steprun *
-__wrap_status_ask(const struct action_front *front, bool fit, void (*done)(void *ctx, int code),
-		  void *ctx)
+__wrap_status_ask(const struct action_front *front, enum status_depth depth,
+		  void (*done)(void *ctx, int code), void *ctx)
 {
 	const struct steprun_spec spec = { .step = "operate/status", .done = done, .ctx = ctx };
 
-	(void)fit;
+	(void)depth;
 	return __wrap_steprun_start(front, &spec);
 }
 
