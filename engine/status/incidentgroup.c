@@ -134,6 +134,16 @@ has_role(const struct incident *in, enum sign_role role)
 	return false;
 }
 
+/* If the log with the orders is missing, only the admin host's journal tells two actions apart. */
+static bool
+is_of_later_run(const struct grouping *g, const struct incident *in, const struct clue *c)
+{
+	const struct own_run *run = own_run_at(g->w, c->at);
+
+	return run && run->began > in->began && !has_role(in, SIGN_IS_ORDER) &&
+	       !has_role(in, SIGN_IS_FAULT);
+}
+
 /* Does the clue continue the latest incident? */
 static bool
 continues(const struct grouping *g, const struct clue *c)
@@ -142,7 +152,7 @@ continues(const struct grouping *g, const struct clue *c)
 	const struct clue *last = in->clues.at[in->clues.n - 1];
 	enum sign_role role = sign_names[c->sign].role;
 
-	if (role == SIGN_IS_RECOVERY || c->at - in->ended > QUIET_MS)
+	if (role == SIGN_IS_RECOVERY || c->at - in->ended > QUIET_MS || is_of_later_run(g, in, c))
 		return false;
 	if (is_open(g, in, c->at - QUIET_MS) || c->sign == SIGN_VM_STARTED)
 		return true;
@@ -198,11 +208,19 @@ awaits_fencing(const struct incident *in, const struct clue *c)
 static struct incident *
 incident_awaiting(const struct grouping *g, const struct clue *c)
 {
+	const struct node *lost = NULL;
+
 	for (size_t i = g->w->incidents.n; i-- > 0;) {
 		struct incident *in = &g->w->incidents.at[i];
+		const struct clue *loss = incident_clue(in, SIGN_LOST, NULL);
+		/* A node that was lost later may have carried out the order, unseen. */
+		bool unseen = lost && !why_covers(g->w, lost, in->began);
 
-		if (c->at - in->ended < DUE_MS && (awaits_vm(in, c) || awaits_fencing(in, c)))
+		if (c->at - in->ended < DUE_MS &&
+		    ((!unseen && awaits_vm(in, c)) || awaits_fencing(in, c)))
 			return in;
+		if (loss)
+			lost = loss->about;
 	}
 	return NULL;
 }

@@ -59,12 +59,71 @@ test_volatile_log(void **state)
 	arena_free(w.arena);
 }
 
+static const struct node survivor = { .name = "hv-1" }, victim = { .name = "hv-2" };
+
+static void
+log_line(struct why *w, int64_t second, enum sign sign, const char *vm, const char *detail)
+{
+	vec_push(&w->clues, ((struct clue){ .at = second * 1000, .sign = sign, .node = &survivor,
+					    .about = *vm ? &survivor : &victim, .vm = vm,
+					    .detail = detail, .resource = "" }));
+}
+
+/* One digit for each incident: the number of its clues. */
+static size_t
+grouped(struct why *w)
+{
+	struct incident *in;
+	size_t digits = 0;
+
+	incidents_group(w);
+	vec_each(in, &w->incidents) {
+		digits = digits * 10 + in->clues.n;
+		vec_free(&in->clues);
+	}
+	vec_free(&w->incidents);
+	return digits;
+}
+
+static void
+test_failover_is_no_result_of_an_order(void **state)
+{
+	struct log_source source = { .node = &victim };
+	struct why w = { .sources = { &source, 1, 1 } };
+
+	(void)state;
+	log_line(&w, 100, SIGN_VM_ORDER, "web", "start");
+	log_line(&w, 220, SIGN_LOST, "", "");
+	log_line(&w, 230, SIGN_VM_STARTED, "web", "");
+	assert_int_equal(grouped(&w), 12);
+	source.answered = true;
+	assert_int_equal(grouped(&w), 21);
+	vec_free(&w.clues);
+}
+
+static void
+test_own_runs_divide_moves(void **state)
+{
+	struct own_run own[] = { { 99000, 105000, false, "move" },
+				 { 110000, 120000, false, "stop" } };
+	struct why w = { .own_runs = { own, 2, 2 } };
+
+	(void)state;
+	log_line(&w, 100, SIGN_VM_MIGRATED, "web", "");
+	log_line(&w, 112, SIGN_VM_STOPPED, "db", "");
+	log_line(&w, 115, SIGN_VM_STOPPED, "mail", "");
+	assert_int_equal(grouped(&w), 12);
+	vec_free(&w.clues);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_own_runs),
 		cmocka_unit_test(test_volatile_log),
+		cmocka_unit_test(test_failover_is_no_result_of_an_order),
+		cmocka_unit_test(test_own_runs_divide_moves),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
