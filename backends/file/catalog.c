@@ -1,5 +1,6 @@
 /* Reads steps/: NN-chapter/chapter.ini, NN-chapter/NN-step/step.ini, why.txt and the script of
  * one platform. What stands in the ini files is stepfile.c's. */
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -61,22 +62,28 @@ catalog_text(struct reader *r, const char *dir, const char *file, size_t max)
 	return arena_strdup(reader_arena(r), str_text(&text));
 }
 
-/* Which verbs the script defines: "check()" at a line's start, or "function check". */
+/* True if the line begins with "check()" or "function check", for that verb. */
+static bool
+line_defines(const char *line, const char *verb, enum platform platform)
+{
+	const char *before = platform == PLATFORM_LINUX ? "" : "function ";
+	const char *after = platform == PLATFORM_LINUX ? "()" : "";
+
+	return !strncasecmp(line, before, strlen(before)) &&
+	       !strncasecmp(line + strlen(before), verb, strlen(verb)) &&
+	       str_starts(line + strlen(before) + strlen(verb), after);
+}
+
+/* Every command reads all scripts, so this makes one pass and skips most lines at once. */
 static unsigned
 script_verbs(const char *script, enum platform platform)
 {
 	unsigned verbs = 0;
 
-	for (int v = 0; verb_words[v]; v++) {
-		char pattern[48];
-
-		snprintf(pattern, sizeof pattern, platform == PLATFORM_LINUX ? "\n%s()" : "\nfunction %s",
-			 verb_words[v]);
-		/* The first line has no line end before it. */
-		if (strcasestr(script, pattern) ||
-		    !strncasecmp(script, pattern + 1, strlen(pattern + 1)))
-			verbs |= 1u << v;
-	}
+	for (const char *line = script; *line; line = strchrnul(line, '\n'), line += *line == '\n')
+		for (int v = 0; isalpha((unsigned char)*line) && verb_words[v]; v++)
+			if (line_defines(line, verb_words[v], platform))
+				verbs |= 1u << v;
 	return verbs;
 }
 
@@ -110,13 +117,14 @@ step_borrow(struct reader *r, struct step *s)
 static void
 step_inherit(struct step *s, const struct step *from)
 {
-	const struct message *shared, *own;
+	const struct message *shared;
+	size_t own = s->messages.n;
 
 	vec_each(shared, &from->messages) {
 		bool has = false;
 
-		vec_each(own, &s->messages)
-			has |= !strcmp(own->id, shared->id);
+		for (size_t i = 0; i < own && !has; i++)
+			has = !strcmp(s->messages.at[i].id, shared->id);
 		if (!has)
 			vec_push(&s->messages, *shared);
 	}
