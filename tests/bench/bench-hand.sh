@@ -30,9 +30,10 @@ task_script()
 	"$BASCULE_DATADIR/tests/support/library.sh" sh
 	sed '$d' "$1" # all but the call of the verb
 	# shellcheck disable=SC2016 # it is for the machine's shell
-	printf '%s\n' 'by_hand() { (bascule_run "$1") </dev/null; }' \
-		'by_hand check; code=$?; [ $code = 7 ] || exit $code' 'by_hand apply || exit 1'
-	[ "$2" ] || echo 'by_hand check'
+	printf '%s\n' 'bench_verb() { (bascule_run "$1") </dev/null; }' \
+		'bench_verb check; code=$?; [ $code = 7 ] || exit $code' 'bench_verb apply || exit 1' \
+		'bench_verb confirm || [ $? = 3 ] || exit 1'
+	[ "$2" ] || echo 'bench_verb check'
 }
 
 prepare()
@@ -95,7 +96,7 @@ task()
 	on "$node" sh -s <"$work/send.$n" >"$work/out.$n" 2>&1 || return
 	[ "${restarts[$n]}" ] || return 0
 	! grep -q '^@x reboot' "$work/out.$n" || restart "$node"
-	sed 's/by_hand apply || exit 1/exit 1/' "$work/send.$n" | on "$node" sh -s >>"$work/out.$n" 2>&1
+	sed 's/bench_verb apply || exit 1/exit 1/' "$work/send.$n" | on "$node" sh -s >>"$work/out.$n" 2>&1
 }
 
 # What it told goes to the tasks of the same object, or of the same machine.

@@ -38,8 +38,8 @@ stoppable()
 stop_running()
 {
 	[ -n "$running" ] || return 0
-	# Twice: at the first bascule would end what it has begun.
-	kill "$running" 2>/dev/null && sleep 0.5 && kill "$running" 2>/dev/null
+	# After SIGTERM alone, bascule would wait for its running tasks.
+	kill "$running" 2>/dev/null && sleep 0.5 && kill -INT "$running" 2>/dev/null
 	wait "$running"
 	running=
 }
