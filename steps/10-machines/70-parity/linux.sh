@@ -17,6 +17,16 @@ parity_nics()
 	done
 }
 
+# Corosync spins at real-time priority while a node joins. On a single processor, that starves the network and with it
+# SBD, unless real-time processes are limited as in the lab.
+parity_may_starve()
+{
+	first_line /sys/devices/system/cpu/online && [ "$line" = 0 ] || return
+	first_line /proc/sys/kernel/sched_rt_period_us && parity_period=$line &&
+		first_line /proc/sys/kernel/sched_rt_runtime_us || return 0
+	[ "$line" -lt 0 ] || [ $((line * 100)) -gt $((parity_period * 70)) ]
+}
+
 check()
 {
 	while IFS='=' read -r parity_key parity_text; do
@@ -32,6 +42,7 @@ check()
 	value node.cpu_model "$parity_text"
 	parity_cpu flags
 	value node.cpu_flags "$parity_text"
+	! parity_may_starve || warn one-processor "$node_name"
 	# A VM that AppArmor confines cannot migrate to a node without it.
 	first_line /sys/module/apparmor/parameters/enabled
 	if [ "$line" = Y ]; then value node.apparmor enabled; else value node.apparmor disabled; fi
