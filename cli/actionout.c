@@ -2,12 +2,14 @@
 #include "cli/actionout.h"
 
 #include <string.h>
+#include <unistd.h>
 #include "base/nls.h"
 #include "base/redact.h"
 #include "base/text.h"
 #include "cli/jsonl.h"
 #include "cli/terminal.h"
 #include "cli/verb.h"
+#include "engine/view/advice.h"
 #include "engine/view/wording.h"
 
 enum { OUTPUT_KEPT = 4096, BAR_LINE_MS = 10 * 1000 };
@@ -31,6 +33,29 @@ actionout_effects(const struct effect *effects, size_t n, bool measured)
 		jsonl_write(stdout, o);
 	}
 	fflush(stdout);
+}
+
+static void
+line_print(void *to, const char *text)
+{
+	fprintf(to, "%s\n", text);
+}
+
+void
+actionout_text(FILE *to, const char *text)
+{
+	while (*text) {
+		size_t n = strcspn(text, "\n");
+		CLEANUP(freep) char *line = xstrndup(text, n);
+
+		text += n + (text[n] != '\0');
+		if (advice_line(line, line_print, to))
+			continue;
+		if (isatty(fileno(to)) && !strstr(line, "  "))
+			text_fold(line, terminal_columns(), line_print, to);
+		else
+			line_print(to, line);
+	}
 }
 
 /* Where no line can be overwritten, a copy prints one from time to time. */

@@ -12,6 +12,8 @@ struct actionout {
 	int64_t bar_ms; /* when progress was last printed as a line */
 };
 
+/* Prints whole lines. On a terminal, sentences are wrapped, but commands and tables are not. */
+void actionout_text(FILE *to, const char *text);
 /* A sink; ctx is a struct actionout. */
 void actionout_event(void *ctx, const struct event *e);
 /* Removes the progress bar, before other output. */

@@ -5,7 +5,6 @@
 #include "base/nls.h"
 #include "cli/actionloop.h"
 #include "engine/action/flow.h"
-#include "engine/view/advice.h"
 
 enum { TEXT_MAX = 1024 * 1024 };
 
@@ -26,7 +25,7 @@ whatif_print(void *ctx, const struct operation *op)
 	operation_whatif_add(&text, op);
 	if (x->s->o->json)
 		actionout_effects(op->effects.at, op->effects.n, false);
-	advice_print(x->s->o->json || x->s->o->quiet ? stderr : stdout, str_text(&text));
+	actionout_text(x->s->o->json || x->s->o->quiet ? stderr : stdout, str_text(&text));
 	fflush(stdout);
 }
 
@@ -39,10 +38,10 @@ failure_print(const struct operating *x)
 	if (x->s->o->json && undone->len)
 		err_hint(&err, "%.*s", (int)undone->len - 1, undone->s);
 	actionout_failure(&x->loop.out, &err);
-	advice_print(stderr, str_text(undone));
-	advice_print(stderr,
-		     x->op->acted ? _("'bascule status' shows the state of the cluster now.\n")
-				  : _("Nothing was changed.\n"));
+	actionout_text(stderr, str_text(undone));
+	actionout_text(stderr,
+		       x->op->acted ? _("'bascule status' shows the state of the cluster now.\n")
+				    : _("Nothing was changed.\n"));
 }
 
 static void
@@ -57,7 +56,7 @@ ended(void *ctx, int code)
 	if (x->s->o->json)
 		actionout_backups(x->op->backups.at, x->op->backups.n);
 	else if (code && x->op->acted)
-		advice_print(stdout, str_text(&x->op->done));
+		actionout_text(stdout, str_text(&x->op->done));
 	if (code)
 		failure_print(x);
 	if (x->is_part)
@@ -71,7 +70,7 @@ ended(void *ctx, int code)
 	if (x->s->o->json)
 		actionout_end(x->op->type->name, code, x->op->acted);
 	else
-		advice_print(stdout, str_text(&text));
+		actionout_text(stdout, str_text(&text));
 }
 
 static void

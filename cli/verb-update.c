@@ -6,7 +6,6 @@
 #include "cli/actionloop.h"
 #include "cli/jsonl.h"
 #include "engine/action/update.h"
-#include "engine/view/advice.h"
 
 enum { TEXT_MAX = 1024 * 1024 };
 
@@ -20,7 +19,7 @@ struct updating {
 static void
 text_print(const struct updating *x, const char *text)
 {
-	advice_print(x->loop.out.json ? stderr : stdout, text);
+	actionout_text(x->loop.out.json ? stderr : stdout, text);
 	fflush(stdout);
 }
 
@@ -60,8 +59,9 @@ plan_print(void *ctx, const struct update *u)
 static void
 note_print(void *ctx, const char *text)
 {
-	text_print(ctx, text);
-	text_print(ctx, "\n");
+	CLEANUP(freep) char *line = xasprintf("%s\n", text);
+
+	text_print(ctx, line);
 }
 
 static void
@@ -93,7 +93,7 @@ ended(void *ctx, int code)
 	if (code)
 		actionout_failure(&x->loop.out, &x->update->err);
 	update_result_add(&text, x->update, code);
-	advice_print(code || x->loop.out.json ? stderr : stdout, str_text(&text));
+	actionout_text(code || x->loop.out.json ? stderr : stdout, str_text(&text));
 	if (x->loop.out.json)
 		actionout_end("update", code, x->update->acted);
 	x->code = code;
