@@ -74,6 +74,22 @@ has_peer(const struct status *s, const struct status_node *n)
 }
 
 static void
+links_judge(struct status *s, const struct status_node *n)
+{
+	const char *name = n->node->name;
+
+	if (!status_is_member(n) || n->links_up >= n->links || !has_peer(s, n))
+		return;
+	if (n->links_up)
+		status_trouble_add(s, TROUBLE_LINK, name, "",
+				   _("Only %u of the %u cluster links of %s are up."), n->links_up,
+				   n->links, name);
+	else
+		status_trouble_add(s, TROUBLE_LINK, name, "",
+				   _("No cluster link of %s is up."), name);
+}
+
+static void
 node_judge(struct status *s, const struct status_node *n)
 {
 	const char *name = n->node->name;
@@ -87,10 +103,7 @@ node_judge(struct status *s, const struct status_node *n)
 		status_trouble_add(s, TROUBLE_HYPERVISOR, name, "",
 				   _("%s does not answer on %s, so no VM can start, stop or migrate there."),
 				   service, name);
-	if (status_is_member(n) && n->links_up < n->links && has_peer(s, n))
-		status_trouble_add(s, TROUBLE_LINK, name, "",
-				   _("Only %u of the %u cluster links of %s are up."), n->links_up,
-				   n->links, name);
+	links_judge(s, n);
 	if (n->memory && n->used > n->memory && strcmp(s->model->hypervisor.overcommit, "allow"))
 		status_trouble_add(s, TROUBLE_OVERCOMMIT, name, "",
 				   _("The VMs on %s have %s of memory, but the node has only %s for them."),

@@ -253,6 +253,19 @@ cluster_survives(struct status_node *n, struct failover f, enum answer answer, s
 	return n->if_lost <= FAILOVER_NO_MEMORY;
 }
 
+/* A member that does not answer may have failed before the cluster has noticed. */
+static bool
+depends_on_silent_member(const struct status *s, const struct failover *f, uint64_t lost)
+{
+	struct failover_loss loss = { .hosts = lost };
+	const struct status_node *n;
+
+	vec_each(n, &s->nodes)
+		if (status_is_member(n) && n->reach == REACH_SILENT)
+			loss.hosts |= failover_bit(f, n->node->name);
+	return loss.hosts != lost && failover_after(f, &loss) != FAILOVER_HOLDS;
+}
+
 static enum known
 loss_judge(const struct reading *r, struct status_node *n, const struct failover *f,
 	   struct str *text)
@@ -271,6 +284,9 @@ loss_judge(const struct reading *r, struct status_node *n, const struct failover
 			 names_text(s, &fates.stranded));
 	} else if (answer == ANSWER_UNKNOWN || (estimated && !failover_memory_is_known(f, lost))) {
 		str_add(text, _("the result could not be checked"));
+		return KNOWN_UNKNOWN;
+	} else if (depends_on_silent_member(s, f, lost)) {
+		str_add(text, _("the result depends on a node that does not answer"));
 		return KNOWN_UNKNOWN;
 	} else if (estimated && !failover_is_certain(f, lost)) {
 		str_add(text, _("memory is tight, and a VM may find no node with room"));

@@ -131,6 +131,7 @@ test_nodes(void **state)
 	(void)state;
 	troubles(HV3_OFF, "7 !node-offline@hv-3");
 	says(HV3_OFF, "hv-3 is offline.");
+	says("hv-1 host 12288 0 2", "No cluster link of hv-1");
 	says(HV3_OFF, "hv-3 OFFLINE - -\n");
 	says("hv-3 unreached alive denied", "hv-3 does not answer: denied.");
 	says("* node hv-3 unclean", "not been fenced");
@@ -345,6 +346,10 @@ test_losses(void **state)
 	says("* fencing disabled", "no VM is affected");
 	says("hv-2 loss @ holds", "If hv-1 failed now: the result could not be checked");
 	says("hv-3 drop host", "If hv-1 failed now: the result could not be checked");
+	says(ASKED "hv-3 unreached silent x", "If hv-1 failed now: the result depends on a node");
+	says(ASKED "hv-3 unreached alive x", "seven would restart");
+	says(ASKED "* node hv-4 online; * node hv-5 online; * drop cluster;"
+		   "* cluster quorate 5 3 5; hv-3 unreached silent x", "seven would restart");
 	says("hv-1 drop host", "no VM is affected");
 	troubles(ASKED "hv-3 drop host", "0");
 	says(ASKED "hv-1 stranded hv-1 vm-seven", stranded);
