@@ -145,6 +145,10 @@ effect_outcome_add(struct str *out, const struct effect *e, const struct status 
 		return;
 	}
 	str_addf(out, _("%s runs on %s."), e->name, *e->to ? e->to : "?");
+	if (e->how == EFFECT_START && !e->unreachable && e->measured_ms < 0) {
+		str_addc(out, '\n');
+		return;
+	}
 	str_addc(out, ' ');
 	seconds_add(&time, e->measured_ms);
 	if (e->unreachable)

@@ -2,6 +2,7 @@
 #include "engine/action/flowrun.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include "engine/action/filechange.h"
 
 enum {
@@ -20,15 +21,32 @@ flow_moves_write(struct operation *op)
 	str_add(&op->moves, str_text(&op->rows));
 }
 
+static int
+by_priority(const void *left, const void *right)
+{
+	const struct vm *a = ((const struct status_vm *)left)->vm;
+	const struct vm *b = ((const struct status_vm *)right)->vm;
+
+	if (a->priority != b->priority)
+		return a->priority > b->priority ? -1 : 1;
+	return (a > b) - (a < b);
+}
+
 static void
 vms_write(struct operation *op)
 {
+	VEC(struct status_vm) chosen = { 0 };
 	const struct status_vm *v;
 
-	str_clear(&op->vms);
 	vec_each(v, &op->status->vms)
 		if (operation_is_for(op, v))
-			str_addf(&op->vms, "%s\t%s\n", v->id, v->name);
+			vec_push(&chosen, *v);
+	if (op->type->places_vms && chosen.n)
+		qsort(chosen.at, chosen.n, sizeof *chosen.at, by_priority);
+	str_clear(&op->vms);
+	vec_each(v, &chosen)
+		str_addf(&op->vms, "%s\t%s\n", v->id, v->name);
+	vec_free(&chosen);
 }
 
 /* A step gets two thirds of the time until the deadline. Its script is told three quarters of that,

@@ -99,7 +99,9 @@ drain_result_add(struct str *out, const struct operation *op)
 	vec_each(v, &op->status->vms)
 		if (runs_on(v, node) && !why.len)
 			str_addf(&why, _("it still runs %s"), v->name);
-	if (why.len || !drain_allows_power_off(op->status, node, &why))
+	if (!why.len && operation_node(op)->state == MEMBER_OFFLINE)
+		str_addf(out, _("%s is offline, and will take no VM when it returns."), node);
+	else if (why.len || !drain_allows_power_off(op->status, node, &why))
 		str_addf(out, _("%s is drained, but do NOT power it off: %s."), node,
 			 str_text(&why));
 	else if (failover_is_pair(&op->cluster))

@@ -20,6 +20,7 @@ struct script {
 	const char *lists;    /* one more row of every node about its updates */
 	const char *confirms; /* --confirm */
 	const char *updates;  /* --nodes; NULL = hv-1 */
+	const char *also;     /* a second VM of the command */
 	bool dry;             /* the update */
 	bool done;            /* the what-if finds nothing to do */
 	bool declines;        /* the user */
@@ -134,6 +135,8 @@ change_answer(struct steprun *a, const struct action_front *front)
 		 a->spec.seize_lease ? " seizes" : "",
 		 front->confirmed(front->given_ctx, "any") ? " covers all" : "",
 		 g->moves ? g->moves : "");
+	if (g->vms && !g->vm)
+		str_addf(&play.said, "vms=%s", g->vms);
 	if (play.script->after)
 		play.rows = play.script->after;
 	else
@@ -311,10 +314,12 @@ script_play(void **state)
 	workspace_init(&play.ws, NULL, NULL);
 	statusrows_model(&play.ws.model, "three-nodes.ini");
 	loop_clock_virtual(play.ws.loop, 0);
-	if (request_parse(&r, s->command))
+	if (request_parse(&r, s->command)) {
+		assert_true(!s->also || request_add_object(&r, s->also));
 		play.op = operation_start(&front, &r, &op_hooks);
-	else
+	} else {
 		play.update = update_start(&front, &update, &hooks);
+	}
 	loop_run(play.ws.loop);
 	if (play.code != s->code || strcmp(str_text(&play.ran), s->ran ? s->ran : "") ||
 	    (s->says && !transcript_has(s->says)) || (s->omits && transcript_has(s->omits)))

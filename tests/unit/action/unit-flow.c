@@ -69,6 +69,9 @@ static const struct script scripts[] = {
 	{ "start seven", "hv-1 guest seven paused", "", .ran = "start",
 	  .says = "continues on hv-1" },
 	{ "start seven", OFF "* saved vm-seven", "", .ran = "start", .says = "without a boot" },
+	/* eight has the higher priority */
+	{ "start seven", OFF, "", .also = "eight", .ran = "start",
+	  .says = "vms=vm-eight*vm-seven" },
 	{ "start seven", .ran = "start", .says = "No VM is affected" },
 	{ "start seven", OFF NO_HV3 "* node hv-1 drained; * node hv-2 drained", .code = 7,
 	  .says = "no other node" },
@@ -88,6 +91,7 @@ static const struct script scripts[] = {
 	  .omits = "no node to fail over" },
 	{ "drain hv-1", NO_HV3, OFF NO_HV3 "hv-2 guest seven; * vm vm-seven running hv-2",
 	  .ran = "drain", .says = "no node to fail over*do NOT power it off: no quorum" },
+	{ "drain hv-3", NO_HV3, .ran = "drain", .says = "when it returns", .omits = "shut down" },
 	{ "drain hv-1", SHARED_GUEST, .declines = true, .code = 7, .says = "name scratch was not" },
 	{ "drain hv-1", "hv-1 guest unsure", .declines = true, .code = 7, .says = "name unsure" },
 	{ "drain hv-1", SHARED_GUEST, DRAINED, .ran = "drain",
