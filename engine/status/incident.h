@@ -64,6 +64,7 @@ const char *cause_word(enum cause cause); /* a translated label */
 struct incident_vm {
 	const char *name;
 	const struct node *node; /* where it was started or migrated to; NULL = nowhere */
+	const struct node *via;  /* where its first migration after any start went, or NULL */
 	int64_t down_ms;         /* at least so long; 0 = not down, or not known */
 	const struct clue *start, *last; /* its last start, and its last line; each may be NULL */
 };

@@ -81,8 +81,11 @@ vm_arrive(struct following *f, const struct clue *c)
 {
 	if (c->sign == SIGN_VM_STARTED) {
 		f->vm.start = c;
+		f->vm.via = NULL;
 		if (f->down_at && f->down_at < c->at)
 			f->vm.down_ms += c->at - f->down_at;
+	} else if (!f->vm.via) {
+		f->vm.via = c->about;
 	}
 	f->vm.node = f->on = c->about;
 	f->up_at = c->at;

@@ -187,7 +187,7 @@ awaits_vm(const struct incident *in, const struct clue *c)
 	if (order->sign != SIGN_VM_ORDER || strcmp(order->vm, c->vm) || c->sign == SIGN_VM_FAILED)
 		return false;
 	if (last == order)
-		return !starts || !strcmp(order->detail, "start");
+		return !starts || word_in("start restart", order->detail);
 	return last->sign == SIGN_VM_STOPPED && strcmp(order->detail, "stop") != 0;
 }
 
@@ -331,14 +331,34 @@ notes_attach(const struct why *w, struct incident *in, int64_t not_before)
 	qsort(in->clues.at, in->clues.n, sizeof *in->clues.at, address_compare);
 }
 
+/* During a restart, the monitor may find the VM off before the cluster has been told. */
+static void
+restart_excuse(const struct why *w, struct clue *order)
+{
+	const struct own_run *run = own_run_at(w, order->at);
+	const struct clue *end = w->clues.at + w->clues.n;
+
+	for (struct clue *c = order; run && c < end && c->at <= run->ended; c++) {
+		if (strcmp(c->vm, order->vm) != 0)
+			continue;
+		if (c->sign == SIGN_VM_STARTED)
+			return;
+		if (c->sign == SIGN_VM_FAILED)
+			c->sign = SIGN_VM_STOPPED;
+	}
+}
+
 void
 incidents_group(struct why *w)
 {
 	struct grouping g = { .w = w, .latest = SIZE_MAX };
-	const struct clue *c;
+	struct clue *c;
 	struct incident *in;
 	int64_t before = 0;
 
+	vec_each(c, &w->clues)
+		if (c->sign == SIGN_VM_ORDER && !strcmp(c->detail, "restart"))
+			restart_excuse(w, c);
 	vec_each(c, &w->clues)
 		if (sign_names[c->sign].role != SIGN_IS_NOTE)
 			clue_place(&g, c);

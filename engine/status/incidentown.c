@@ -27,7 +27,9 @@ run_take(void *ctx, const struct journal_run *r)
 	struct why *w = ctx;
 	const char *name = r->mode;
 
-	if (str_starts(r->selection, action))
+	if (*r->action)
+		name = r->action;
+	else if (str_starts(r->selection, action))
 		name = r->selection + strlen(action);
 	if (strcmp(r->mode, "check") != 0 && r->changed + r->failed)
 		vec_push(&w->own_runs, ((struct own_run){ r->began * 1000, (r->ended + 1) * 1000,

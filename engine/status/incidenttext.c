@@ -342,7 +342,10 @@ vm_tell(struct telling *t, const struct incident_vm *vm)
 		     span(vm->down_ms).text, vm->start->about->name);
 	else if (vm->start)
 		tell(t, _("%s was started on %s."), vm->name, vm->start->about->name);
-	if (last == SIGN_VM_MIGRATED)
+	if (last == SIGN_VM_MIGRATED && vm->via != vm->node)
+		tell(t, _("%s was migrated to %s, and later to %s."), vm->name, vm->via->name,
+		     vm->node->name);
+	else if (last == SIGN_VM_MIGRATED)
 		tell(t, _("%s was migrated to %s."), vm->name, vm->node->name);
 	else if (last == SIGN_VM_STOPPED)
 		tell(t, _("%s was stopped on %s."), vm->name, vm->last->node->name);

@@ -10,9 +10,12 @@ static const char runs[] =
 	"INSERT INTO runs(id, run_id, world, mode, began, ended, selection) VALUES"
 	" (1, '', 'real', 'apply', 100, 200, ''),"
 	" (2, '', 'real', 'apply', 200, 250, '--only=operate/move'),"
-	" (3, '', 'real', 'check', 300, 350, ''), (4, '', 'real', 'apply', 400, 450, '');"
+	" (3, '', 'real', 'check', 300, 350, ''), (4, '', 'real', 'apply', 400, 450, ''),"
+	" (5, '', 'real', 'apply', 500, 550, '--only=operate/reboot');"
+	"INSERT INTO events(run, at_ms, type, name) VALUES (5, 0, 'action', 'restart web');"
 	"INSERT INTO tasks(run, key, node, state) VALUES (1, '', '', 'failed'),"
-	" (2, '', '', 'changed'), (3, '', '', 'failed'), (4, '', '', 'ok');";
+	" (2, '', '', 'changed'), (3, '', '', 'failed'), (4, '', '', 'ok'),"
+	" (5, '', '', 'changed');";
 
 static void
 test_own_runs(void **state)
@@ -39,6 +42,7 @@ test_own_runs(void **state)
 	assert_string_equal(own_run_at(&w, 200500)->name, "move");
 	assert_null(own_run_at(&w, 320000));
 	assert_null(own_run_at(&w, 420000));
+	assert_string_equal(own_run_at(&w, 520000)->name, "restart web");
 	vec_free(&w.own_runs);
 	arena_free(w.arena);
 	loop_free(ws.loop);
@@ -101,6 +105,38 @@ test_failover_is_no_result_of_an_order(void **state)
 	vec_free(&w.clues);
 }
 
+/* The guest shuts itself down, so the cluster logs no stop. */
+static void
+test_restart_is_no_failover(void **state)
+{
+	struct why w = { 0 };
+
+	(void)state;
+	log_line(&w, 100, SIGN_LOST, "", "");
+	log_line(&w, 160, SIGN_VM_ORDER, "web", "restart");
+	log_line(&w, 165, SIGN_VM_STARTED, "web", "");
+	assert_int_equal(grouped(&w), 12);
+	vec_free(&w.clues);
+}
+
+static void
+test_restart_is_no_failure(void **state)
+{
+	struct own_run own = { 99000, 101000, false, "restart web" };
+	struct why w = { .own_runs = { &own, 1, 1 } };
+
+	(void)state;
+	log_line(&w, 100, SIGN_VM_ORDER, "web", "restart");
+	log_line(&w, 102, SIGN_VM_FAILED, "web", "");
+	log_line(&w, 105, SIGN_VM_STARTED, "web", "");
+	assert_int_equal(grouped(&w), 12);
+	own.ended = 120000;
+	log_line(&w, 110, SIGN_VM_FAILED, "web", "");
+	assert_int_equal(grouped(&w), 31);
+	assert_int_equal(w.clues.at[3].sign, SIGN_VM_FAILED);
+	vec_free(&w.clues);
+}
+
 static void
 test_own_runs_divide_moves(void **state)
 {
@@ -123,6 +159,8 @@ main(void)
 		cmocka_unit_test(test_own_runs),
 		cmocka_unit_test(test_volatile_log),
 		cmocka_unit_test(test_failover_is_no_result_of_an_order),
+		cmocka_unit_test(test_restart_is_no_failover),
+		cmocka_unit_test(test_restart_is_no_failure),
 		cmocka_unit_test(test_own_runs_divide_moves),
 	};
 
