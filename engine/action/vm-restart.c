@@ -15,8 +15,13 @@ restart_propose(struct operation *op)
 	str_addf(&op->title, _("Restart %s?"), v->name);
 	operation_step_add(op, "operate/reboot");
 	operation_effect_add(op, effect_of(v, EFFECT_RESTART, v->node));
-	operation_note(op, _("%s shuts down and boots, with any changes that were applied to it."),
-		       v->name);
+	if (op->status->model->cluster.platform == PLATFORM_LINUX &&
+	    !strcmp(v->vm->offline_action, "off"))
+		operation_note(op, _("%s is powered off without a shutdown (offline_action = off), "
+				     "and boots."), v->name);
+	else
+		operation_note(op, _("%s shuts down and boots, with any changes that were applied "
+				     "to it."), v->name);
 	return 0;
 }
 
