@@ -81,11 +81,16 @@ drain_allows_power_off(const struct status *s, const char *node, struct str *why
 	CLEANUP(failover_done) struct failover f;
 
 	status_failover(s, &f);
-	const struct failover_loss loss = { .hosts = failover_bit(&f, node), .orderly = true };
+	struct failover_loss loss = { .hosts = failover_bit(&f, node), .orderly = true };
 
+	if (failover_after(&f, &loss) > FAILOVER_NO_MEMORY) {
+		failover_reason_add(why, &f, &loss);
+		return false;
+	}
+	loss.hosts |= status_silent_members(s, &f);
 	if (failover_after(&f, &loss) <= FAILOVER_NO_MEMORY)
 		return true;
-	failover_reason_add(why, &f, &loss);
+	str_add(why, _("the cluster would depend on a node that does not answer"));
 	return false;
 }
 

@@ -111,6 +111,18 @@ status_failover(const struct status *s, struct failover *f)
 		corosync_votes_set(s, f);
 }
 
+uint64_t
+status_silent_members(const struct status *s, const struct failover *f)
+{
+	const struct status_node *n;
+	uint64_t hosts = 0;
+
+	vec_each(n, &s->nodes)
+		if (status_is_member(n) && n->reach == REACH_SILENT)
+			hosts |= failover_bit(f, n->node->name);
+	return hosts;
+}
+
 /* ---- one node ---- */
 
 enum answer { ANSWER_UNKNOWN, ANSWER_HOLDS, ANSWER_NO_VOTES, ANSWER_NO_FENCING, ANSWER_NOT_ASKED };
@@ -253,16 +265,11 @@ cluster_survives(struct status_node *n, struct failover f, enum answer answer, s
 	return n->if_lost <= FAILOVER_NO_MEMORY;
 }
 
-/* A member that does not answer may have failed before the cluster has noticed. */
 static bool
 depends_on_silent_member(const struct status *s, const struct failover *f, uint64_t lost)
 {
-	struct failover_loss loss = { .hosts = lost };
-	const struct status_node *n;
+	const struct failover_loss loss = { .hosts = lost | status_silent_members(s, f) };
 
-	vec_each(n, &s->nodes)
-		if (status_is_member(n) && n->reach == REACH_SILENT)
-			loss.hosts |= failover_bit(f, n->node->name);
 	return loss.hosts != lost && failover_after(f, &loss) != FAILOVER_HOLDS;
 }
 

@@ -222,6 +222,8 @@ enum known status_reaches_lun(const struct status_node *n, const char *lun);
 /* The cluster as it is now. Hosts are in the order of s->members, and VMs in that of s->vms, under
  * their ids. The caller calls failover_done(). */
 void status_failover(const struct status *s, struct failover *f);
+/* The hosts of f that do not answer, and may have failed before the cluster has noticed. */
+uint64_t status_silent_members(const struct status *s, const struct failover *f);
 
 /* The ids are for JSON, NULL-terminated; the words are translated. */
 extern const char *const status_verdict_ids[], *const member_state_ids[], *const guest_state_ids[];

@@ -91,6 +91,8 @@ static const struct script scripts[] = {
 	  .omits = "no node to fail over" },
 	{ "drain hv-1", NO_HV3, OFF NO_HV3 "hv-2 guest seven; * vm vm-seven running hv-2",
 	  .ran = "drain", .says = "no node to fail over*do NOT power it off: no quorum" },
+	{ "drain hv-3", "hv-2 unreached silent x", .ran = "drain",
+	  .says = "do NOT power it off: the cluster would depend" },
 	{ "drain hv-3", NO_HV3, .ran = "drain", .says = "when it returns", .omits = "shut down" },
 	{ "drain hv-1", SHARED_GUEST, .declines = true, .code = 7, .says = "name scratch was not" },
 	{ "drain hv-1", "hv-1 guest unsure", .declines = true, .code = 7, .says = "name unsure" },
