@@ -22,16 +22,36 @@ return_propose(struct operation *op, const struct status_vm *v)
 	}
 }
 
+/* A resume retries a failed mount, but that needs a path to the LUN. */
+static const char *
+unmountable_lun(const struct status *s, const struct status_node *n)
+{
+	const struct status_disk *d;
+	const struct status_vm *v;
+
+	if (s->model->cluster.platform != PLATFORM_LINUX || n->state != MEMBER_DRAINED)
+		return NULL;
+	vec_each(d, &n->luns)
+		vec_each(v, &s->vms)
+			if (d->paths && !d->paths_up && v->luns.n && status_needs_lun(v, d->name))
+				return d->name;
+	return NULL;
+}
+
 static int
 resume_propose(struct operation *op)
 {
 	const char *name = op->request.object;
+	const char *lun = unmountable_lun(op->status, operation_node(op));
 	const struct status_vm *v;
 
 	if (!status_is_member(operation_node(op)))
 		return operation_refuse(op, _("Power it on and wait until it has joined. 'bascule "
 					      "startup' starts its cluster service."),
 					_("%s is not a member of the cluster now"), name);
+	if (lun)
+		return operation_refuse(op, _("Repair the storage server or its network first."),
+					_("%s has no path to the LUN %s"), name, lun);
 	str_addf(&op->title, _("Resume %s?"), name);
 	operation_step_add(op, "operate/resume");
 	if (*request_get(&op->request, "stay"))

@@ -189,6 +189,7 @@ def storage_away_drained(run):
     """`why` must blame the storage, although a drained node does not monitor its LUNs."""
     run.take('drain hv-1')
     run.take('fail storage all')
+    refused(run, 'resume hv-1', 'no path')
 
 
 @case
