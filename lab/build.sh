@@ -2,9 +2,9 @@
 # Builds the base image of the practice lab: one Debian disk that holds the packages of
 # every role, the kernel beside it, and a small initrd.
 #
-#	[BASCULE_LAB_DEBIAN=13] lab/build.sh OUTPUT-FOLDER
+#	[BASCULE_LAB_DEBIAN=12] lab/build.sh OUTPUT-FOLDER
 #
-# Leaves base.img, kernel and initrd there. Runs as root, or as an ordinary user
+# Leaves base.img, kernel, initrd and version there. Runs as root, or as an ordinary user
 # who has a range in /etc/subuid (packages uidmap and mmdebstrap): then all of it happens
 # in a user namespace where that user is root.
 set -euf
@@ -12,7 +12,7 @@ umask 022
 
 here=$(cd "$(dirname "$0")" && pwd)
 size=${BASCULE_LAB_DISK:-8G}
-debian=${BASCULE_LAB_DEBIAN:-12}
+debian=${BASCULE_LAB_DEBIAN:-13}
 
 say()
 {
@@ -146,6 +146,8 @@ PATH=$PATH:/usr/sbin:/sbin mke2fs -q -t ext4 -L bascule-lab -m 0 -d "$work/root"
 	-J size=32 "$out/base.img.new" "$size" >/dev/null ||
 	die 'mke2fs could not fill the disk' 'is there room in the cache folder?'
 chmod 444 "$out/base.img.new"
+# Images without this file have neither AppArmor nor KVM (backends/lab/machine.c).
+echo 2 >"$out/version"
 for f in kernel initrd base.img; do
 	mv -f "$out/$f.new" "$out/$f"
 done

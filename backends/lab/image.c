@@ -47,20 +47,26 @@ folder_hash(const char *folder, uint64_t *sum)
 	dir_list_free(names);
 }
 
+static const char *
+debian_asked(void)
+{
+	const char *version = getenv("BASCULE_LAB_DEBIAN");
+
+	return version && *version ? version : NULL;
+}
+
 /* As build.sh reads it. */
 static const char *
 debian_version(void)
 {
-	const char *version = getenv("BASCULE_LAB_DEBIAN");
-
-	return version && *version ? version : "12";
+	return debian_asked() ? debian_asked() : "13";
 }
 
 /* The note that names the image that was built last of this version. Caller frees. */
 static char *
-newest_path(const struct site *s)
+newest_path(const struct site *s, const char *version)
 {
-	return xasprintf("%s/newest%.2s", s->images, strcmp(debian_version(), "12") ? debian_version() : "");
+	return xasprintf("%s/newest%.2s", s->images, strcmp(version, "12") ? version : "");
 }
 
 /* The machines may change without a new image: only what build.sh reads counts. */
@@ -93,24 +99,40 @@ image_is_there(const struct site *s, const char *hash)
 	return *hash && !access(path, R_OK);
 }
 
+/* NULL if there is none. Caller frees. */
+static char *
+last_built(const struct site *s, const char *version)
+{
+	CLEANUP(freep) char *path = newest_path(s, version);
+	CLEAN_STR text = STR_INIT(64);
+
+	if (access(path, R_OK) || file_read(path, &text, NULL) < 0 || !text.len)
+		return NULL;
+	text.s[strcspn(text.s, "\n")] = '\0';
+	return image_is_there(s, text.s) ? xstrdup(text.s) : NULL;
+}
+
 char *
 image_newest(const struct site *s, bool *ret_stale)
 {
 	CLEANUP(freep) char *today = recipe_hash(s);
-	CLEANUP(freep) char *path = newest_path(s);
-	CLEAN_STR text = STR_INIT(64);
 	char *last;
 
 	*ret_stale = false;
 	if (image_is_there(s, today))
 		return xstrdup(today);
-	if (access(path, R_OK) || file_read(path, &text, NULL) < 0)
-		return xstrdup("");
-	last = xstrndup(str_text(&text), strcspn(str_text(&text), "\n"));
-	*ret_stale = image_is_there(s, last);
-	if (!*ret_stale)
-		*last = '\0';
-	return last;
+	last = last_built(s, debian_version());
+	/* Earlier releases built Debian 12 by default. */
+	if (!last && !debian_asked())
+		last = last_built(s, "12");
+	*ret_stale = last != NULL;
+	return last ? last : xstrdup("");
+}
+
+char *
+image_folder(const struct site *s, const char *image)
+{
+	return *image == '/' ? xstrdup(image) : xasprintf("%s/%s", s->images, image);
 }
 
 /* ---- building ---- */
@@ -126,7 +148,7 @@ build_run(struct site *s, const char *hash, struct err *err)
 {
 	CLEANUP(freep) char *script = xasprintf("%s/build.sh", s->recipe);
 	CLEANUP(freep) char *folder = xasprintf("%s/%s", s->images, hash);
-	CLEANUP(freep) char *newest = newest_path(s);
+	CLEANUP(freep) char *newest = newest_path(s, debian_version());
 	CLEANUP(freep) char *line = xasprintf("%s\n", hash);
 	const char *argv[] = { "sh", script, folder, NULL };
 
@@ -169,8 +191,9 @@ trial_line(void *ctx, const char *line)
 static bool
 kvm_trial(const struct site *s, const char *image)
 {
-	CLEANUP(freep) char *kernel = xasprintf("%s/%s/kernel", s->images, image);
-	CLEANUP(freep) char *initrd = xasprintf("%s/%s/initrd", s->images, image);
+	CLEANUP(freep) char *folder = image_folder(s, image);
+	CLEANUP(freep) char *kernel = xasprintf("%s/kernel", folder);
+	CLEANUP(freep) char *initrd = xasprintf("%s/initrd", folder);
 	const char *argv[] = { "qemu-system-x86_64", "-accel", "kvm", "-cpu", "host", "-machine",
 			       "pc,usb=off", "-m", "256", "-nodefaults", "-no-user-config",
 			       "-display", "none", "-no-reboot", "-serial", "stdio", "-kernel",

@@ -8,6 +8,8 @@
 /* The newest image there is, by the hash of its recipe; "" = none. stale: the recipe has changed
  * since. Caller frees. */
 char *image_newest(const struct site *s, bool *ret_stale);
+/* The image is a hash, or the path of a start state's copy. Caller frees. */
+char *image_folder(const struct site *s, const char *image);
 /* Makes the image of today's recipe, unless it is there; force: also then. */
 int image_build(struct site *s, bool force, struct err *err);
 /* "kvm" when a trial start of the image's kernel shows that it works here, else "tcg". */

@@ -55,12 +55,17 @@ machines_mark(struct lab *lab, bool *wanted, struct err *err)
 	return err->code;
 }
 
+/* A machine that is added to a lab gets the image of the others, and so their Debian release. */
 static char *
 image_get(struct site *s, struct err *err)
 {
 	bool stale;
-	char *image = image_newest(s, &stale);
+	char *image;
 
+	for (size_t i = 0; i < s->n; i++)
+		if (site_has(s, &s->machines[i], "disk.qcow2"))
+			return site_note(s, &s->machines[i], "image");
+	image = image_newest(s, &stale);
 	if (stale)
 		site_say(s, "", _("the image is out of date; rebuild it with 'bascule lab "
 				  "build'"));

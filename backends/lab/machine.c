@@ -15,6 +15,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "backends/lab/image.h"
 #include "backends/lab/qmp.h"
 #include "backends/lab/tool.h"
 #include "base/alloc.h"
@@ -137,7 +138,8 @@ static int
 disk_make(struct site *s, struct lab_machine *m, const char *image, struct err *err)
 {
 	CLEANUP(freep) char *disk = site_path(s, m, "disk.qcow2");
-	CLEANUP(freep) char *base = xasprintf("%s/%s/base.img", s->images, image);
+	CLEANUP(freep) char *folder = image_folder(s, image);
+	CLEANUP(freep) char *base = xasprintf("%s/base.img", folder);
 	const char *argv[] = { "qemu-img", "create", "-q",  "-f", "qcow2", "-b",
 			       base,       "-F",     "raw", disk, NULL };
 
@@ -270,8 +272,30 @@ option_text(const char *path)
 	return str_steal(&out);
 }
 
+/* The image of an earlier release has neither AppArmor nor KVM. Its machines keep their processor,
+ * which their saved memory depends on. */
+static bool
+has_old_image(const struct site *s, const struct lab_machine *m)
+{
+	CLEANUP(freep) char *image = machine_image(s, m);
+	CLEANUP(freep) char *version = xasprintf("%s/version", image);
+
+	return access(version, F_OK) != 0;
+}
+
+static bool
+is_switched_on(const char *variable, bool by_default)
+{
+	const char *value = getenv(variable);
+
+	return value && *value ? !strcmp(value, "on") : by_default;
+}
+
+/* A node gets /dev/kvm from the host's nested KVM, or from QEMU's emulation of AMD-V. If neither is
+ * offered, its module does not load, and the node emulates its guests. */
 static void
-args_board(struct args *a, const struct lab_machine *m, const char *accel, const char *id)
+args_board(struct args *a, const struct site *s, const struct lab_machine *m, const char *accel,
+	   const char *id)
 {
 	bool kvm = !strcmp(accel, "kvm");
 
@@ -283,7 +307,7 @@ args_board(struct args *a, const struct lab_machine *m, const char *accel, const
 	arg(a, "-machine");
 	arg(a, "pc,usb=off");
 	arg(a, "-cpu");
-	arg(a, "%s", kvm ? "host" : "qemu64");
+	arg(a, "%s", kvm ? "host" : has_old_image(s, m) ? "qemu64" : "qemu64,+svm,+npt");
 	arg(a, "-m");
 	arg(a, "%u", m->memory_mib);
 	arg(a, "-uuid");
@@ -303,7 +327,7 @@ machine_image(const struct site *s, const struct lab_machine *m)
 {
 	CLEANUP(freep) char *image = site_note(s, m, "image");
 
-	return *image == '/' ? xstrdup(image) : xasprintf("%s/%s", s->images, image);
+	return image_folder(s, image);
 }
 
 /* While the membership changes, Corosync can spin at real-time priority. By default that leaves a
@@ -320,7 +344,6 @@ args_system(struct args *a, const struct site *s, const struct lab_machine *m, c
 	CLEANUP(freep) char *own = site_path(s, m, "");
 	CLEANUP(freep) char *folder = option_text(own);
 	CLEANUP(freep) char *login = option_text(s->state);
-	const char *apparmor = getenv("BASCULE_LAB_APPARMOR");
 
 	arg(a, "-kernel");
 	arg(a, "%s/kernel", image);
@@ -332,8 +355,9 @@ args_system(struct args *a, const struct site *s, const struct lab_machine *m, c
 	 * session look for it as a module. On a busy computer 90 s are too few for a service to start. */
 	arg(a, "console=ttyS0 quiet net.ifnames=0 mitigations=off norandmaps apparmor=%d selinux=0 "
 	       "systemd.mask=systemd-journald-audit.socket systemd.default_timeout_start_sec=300 "
-	       "8250.nr_uarts=2 systemd.machine_id=%s %s",
-	    apparmor && !strcmp(apparmor, "on"), id, realtime_limits);
+	       "8250.nr_uarts=2 systemd.machine_id=%s %s%s",
+	    is_switched_on("BASCULE_LAB_APPARMOR", !has_old_image(s, m)), id, realtime_limits,
+	    is_switched_on("BASCULE_LAB_KVM", true) ? "" : " module_blacklist=kvm");
 	arg(a, "-drive");
 	/* power cuts end QEMU in order, so its own write cache loses nothing */
 	arg(a, "if=none,id=disk,file=%sdisk.qcow2,format=qcow2,cache=unsafe,discard=unmap", folder);
@@ -442,7 +466,7 @@ machine_start(struct site *s, struct lab_machine *m, const char *accel, const ch
 
 	if (image_present(s, m, err) || port_choose(s, m, err))
 		return err->code;
-	args_board(&a, m, accel, id);
+	args_board(&a, s, m, accel, id);
 	args_system(&a, s, m, id);
 	args_cards(&a, s, m);
 	if (m == s->machines)
