@@ -45,7 +45,8 @@ bascule_run()
 	PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin${PATH:+:$PATH}
 	# Or enabling a unit runs through its old init script as well, and that reloads all of systemd.
 	SYSTEMCTL_SKIP_SYSV=1
-	export LC_ALL PATH SYSTEMCTL_SKIP_SYSV
+	# systemctl would give up after 25 s, while a busy systemd reloads for another step.
+	export LC_ALL PATH SYSTEMCTL_SKIP_SYSV SYSTEMD_BUS_TIMEOUT=120
 	case ${1:-} in
 	check) if [ -n "${bascule_look:-}" ]; then bascule_preview; else check; fi ;;
 	apply | undo | confirm | watch | audit) "$1" ;;
