@@ -211,6 +211,8 @@ libengine_journal_a_SOURCES = \
 libengine_status_a_SOURCES = \
 	engine/status/backupcause.c \
 	engine/status/backups.c \
+	engine/status/disks.c \
+	engine/status/fit.c \
 	engine/status/guests.c \
 	engine/status/incident.c engine/status/incident.h \
 	engine/status/incidentcause.c \

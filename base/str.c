@@ -408,3 +408,16 @@ word_nearest(const char *typed, const char *const *words, size_t n)
 	}
 	return best;
 }
+
+void
+shell_word_add(struct str *out, const char *word)
+{
+	static const char plain[] =
+		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./:@+=";
+
+	str_addc(out, ' ');
+	if (word[strspn(word, plain)])
+		str_quote_sh(out, word);
+	else
+		str_add(out, word);
+}

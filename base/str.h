@@ -33,6 +33,8 @@ char *str_steal(struct str *s); /* caller frees; s is empty after */
 
 /* 'text' as one word of a POSIX shell, whatever is in it (NUL cannot be). */
 void str_quote_sh(struct str *out, const char *text);
+/* A blank and a word of a shell command, quoted if it needs that. */
+void shell_word_add(struct str *out, const char *word);
 /* 'text' as one PowerShell single-quoted string; typographic quotes, which PowerShell
  * takes for quotes, are doubled as well. */
 void str_quote_ps(struct str *out, const char *text);

@@ -218,19 +218,37 @@ values_print(struct catalog *const catalogs[PLATFORM__COUNT])
 	vec_free(&names);
 }
 
+/* Each line of lib/public.txt has a file's name, and then names that the file defines. */
+static bool
+is_public(const char *list, const char *file, const char *synopsis)
+{
+	const char *from = synopsis + (*synopsis == '$');
+	CLEANUP(freep) char *name = xstrndup(from, strcspn(from, " \n"));
+
+	for (; *list; list += strcspn(list, "\n"), list += *list == '\n') {
+		CLEANUP(freep) char *line = xstrndup(list, strcspn(list, "\n"));
+
+		if (str_starts(line, file) && word_in(line, name))
+			return true;
+	}
+	return false;
+}
+
 /* A file of the library: its first comment says its subject, and every later comment in the first
  * column is a header, whose first line is the synopsis. */
 static void
-headers_print(const char *text)
+headers_print(const char *text, const char *file, const char *public)
 {
-	bool synopsis = false;
+	bool synopsis = false, shown = true;
 
 	for (; *text; text += strcspn(text, "\n"), text += *text == '\n') {
 		bool comment = str_starts(text, "# ");
 
 		if (comment && synopsis)
+			shown = is_public(public, file, text + 2);
+		if (comment && shown && synopsis)
 			term_print(text + 2);
-		else if (comment && !str_starts(text, "# shellcheck"))
+		else if (comment && shown && !str_starts(text, "# shellcheck"))
 			line_print(text + 2);
 		synopsis = *text == '\n';
 	}
@@ -240,18 +258,21 @@ static bool
 library_print(const char *ending)
 {
 	CLEANUP(freep) char *dir = paths_data("steps/lib");
+	CLEANUP(freep) char *list = xasprintf("%s/public.txt", dir);
+	CLEAN_STR public = STR_INIT(1 << 20);
 	char **names = dir_list(dir, NULL);
-	bool good = names;
+	bool good = names && !file_read(list, &public, NULL);
 
 	for (char **n = names; good && *n; n++) {
 		CLEANUP(freep) char *path = xasprintf("%s/%s", dir, *n);
+		CLEANUP(freep) char *entry = xasprintf("\n%s ", *n);
 		CLEAN_STR text = STR_INIT(1 << 20);
 
-		if (!catalog_in_library(*n, ending))
+		if (!catalog_in_library(*n, ending) || !strstr(str_text(&public), entry))
 			continue;
 		good = !file_read(path, &text, NULL);
 		printf(".SS lib/%s\n", *n);
-		headers_print(str_text(&text));
+		headers_print(str_text(&text), *n, str_text(&public));
 	}
 	dir_list_free(names);
 	return good;
@@ -309,7 +330,8 @@ main(void)
 	parameters_print(catalogs);
 	heading_print(".SH", "SHELL LIBRARY",
 		      "A script is sent with the definitions that it names. Any function may "
-		      "change $line, $text and $REPLY.");
+		      "change $line, $text and $REPLY. Definitions that are not listed here are "
+		      "private, and may change in any release.");
 	good = library_print(".sh");
 	heading_print(".SH", "POWERSHELL LIBRARY", "Every script is sent with all of it.");
 	good &= library_print(".ps1");

@@ -381,6 +381,24 @@ catalog_in_library(const char *file, const char *ending)
 	return str_ends(file, ending) && !str_starts(file, "job.") && !str_starts(file, "ping.");
 }
 
+/* NAME.py becomes $NAME_py, and NAME.awk $NAME_awk. An empty line would end the definition. */
+static void
+library_program_add(struct reader *r, const char *dir, const char *file, struct str *out)
+{
+	const char *ending = strrchr(file, '.');
+	const char *text = catalog_text(r, dir, file, SCRIPT_FILE_MAX);
+	CLEAN_STR program = STR_INIT(SCRIPT_FILE_MAX + 1);
+
+	for (size_t n; text && *text; text += n + strspn(text + n, "\n")) {
+		n = strcspn(text, "\n");
+		str_addn(&program, text, n);
+		str_addc(&program, '\n');
+	}
+	str_addf(out, "%.*s_%s=", (int)(ending - file), file, ending + 1);
+	str_quote_sh(out, str_text(&program));
+	str_add(out, "\n\n");
+}
+
 /* Joins the library's files in the order of their names, and reads its messages. */
 static void
 catalog_library(struct reader *r, const char *steps)
@@ -397,6 +415,9 @@ catalog_library(struct reader *r, const char *steps)
 
 		if (!strcmp(*n, "messages.ini"))
 			catalog_ini(r, dir, *n, &messages_sink);
+		if (c->platform == PLATFORM_LINUX &&
+		    (catalog_in_library(*n, ".py") || catalog_in_library(*n, ".awk")))
+			library_program_add(r, dir, *n, &joined);
 		if (!catalog_in_library(*n, endings[c->platform]))
 			continue;
 		text = catalog_text(r, dir, *n, SCRIPT_FILE_MAX);

@@ -125,7 +125,5 @@ void request_text_add(struct str *out, const struct action_request *r);
 /* "bascule drain my.ini hv-2 --world=lab", quoted for a shell. */
 void request_command_add(struct str *out, const struct action_request *r,
 			 const struct workspace *ws);
-/* A blank and a word of a shell command, quoted if it needs that. */
-void shell_word_add(struct str *out, const char *word);
 
 #endif

@@ -57,7 +57,8 @@ effect_meets(const struct status *s, const struct effect *e, const struct status
 {
 	const struct status_vm *v = status_vm(s, e->id);
 
-	if (is_among(t, TROUBLES_IDLE_VM | TROUBLES_UNMANAGED_VM | TROUBLE(VM_TWICE)))
+	if (is_among(t, TROUBLES_IDLE_VM | TROUBLES_UNMANAGED_VM | TROUBLE(VM_TWICE) |
+				TROUBLE(WRONG_DISK)))
 		return !strcmp(t->object, e->id);
 	if (v && is_of_other_lun(t, v))
 		return false;
@@ -95,10 +96,11 @@ is_tolerated(const struct admission *a, const struct status_trouble *t)
 	return is_among(t, a->tolerates->elsewhere) && !is_touched(a, t);
 }
 
-static int
-trouble_refuse(const struct status *s, const struct status_trouble *t, struct err *err)
+int
+admit_refuse(const struct status *s, const struct status_trouble *t, struct err *err)
 {
-	int length = (int)strlen(t->text) - str_ends(t->text, ".");
+	int length = t->remedy ? (int)(t->remedy - t->text) - (int)strlen(". ")
+			       : (int)strlen(t->text) - str_ends(t->text, ".");
 	const struct status_vm *v = status_vm(s, t->object);
 	const char *vm = v ? v->name : t->object;
 
@@ -110,7 +112,9 @@ trouble_refuse(const struct status *s, const struct status_trouble *t, struct er
 	for (size_t i = 0; i < sizeof ways_out / sizeof *ways_out; i++)
 		if (is_among(t, ways_out[i].troubles))
 			err_hint(err, "%s", _(ways_out[i].text));
-	if (t->kind == TROUBLE_NODE_DRAINED)
+	if (t->remedy && strlen(t->remedy) < sizeof err->hint)
+		err_hint(err, "%s", t->remedy);
+	else if (t->kind == TROUBLE_NODE_DRAINED)
 		err_hint(err, _("'bascule resume FILE %s' puts that node back in service."),
 			 t->node);
 	else if (t->kind == TROUBLE_UNMANAGED_GUEST)
@@ -130,7 +134,7 @@ admit(const struct admission *a, struct err *err)
 
 	vec_each(t, &a->status->troubles)
 		if (!is_tolerated(a, t))
-			return trouble_refuse(a->status, t, err);
+			return admit_refuse(a->status, t, err);
 	vec_each(v, &a->status->vms) {
 		if (a->tolerates->motion || !status_is_moving(v))
 			continue;

@@ -10,7 +10,7 @@
 /* Every action tolerates these. */
 #define TROUBLES_REMARKS \
 	(TROUBLE(FAILED_ACTION) | TROUBLE(NO_RESERVE) | TROUBLE(CONSTRAINT) | TROUBLE(UPDATE) | \
-	 TROUBLE(BACKUP))
+	 TROUBLE(BACKUP) | TROUBLE(OUTDATED_DISK))
 /* The cluster works, but has lost some of its redundancy. */
 #define TROUBLES_DEGRADED \
 	(TROUBLE(NO_FENCING) | TROUBLE(FENCING_DISABLED) | TROUBLE(NO_VOTE) | \
@@ -31,7 +31,8 @@
 	(TROUBLE(VM_UNKNOWN) | TROUBLE(VM_MISSING) | TROUBLE(UNMANAGED) | TROUBLE(UNMANAGED_GUEST))
 /* Those that concern one node or one VM. */
 #define TROUBLES_LOCAL \
-	(TROUBLES_UNFIT_NODE | TROUBLES_STUCK_NODE | TROUBLES_IDLE_VM | TROUBLES_UNMANAGED_VM)
+	(TROUBLES_UNFIT_NODE | TROUBLES_STUCK_NODE | TROUBLES_IDLE_VM | TROUBLES_UNMANAGED_VM | \
+	 TROUBLE(WRONG_DISK))
 
 struct tolerance {
 	uint64_t anywhere;
@@ -63,5 +64,7 @@ int admit_migration(const struct status *s, const struct effect *e, struct err *
 bool admit_bars_node(const struct status_trouble *t, const struct status_vm *v);
 /* A line for each tolerated trouble that a preview has to show. */
 void admit_notes_add(struct str *out, const struct admission *a);
+/* The refusal for this trouble. Returns E_STEP. */
+int admit_refuse(const struct status *s, const struct status_trouble *t, struct err *err);
 
 #endif

@@ -114,10 +114,12 @@ start_add(struct str *out, const struct effect *e, const struct status_vm *v)
 void
 effect_preview_add(struct str *out, const struct effect *e, const struct status *s)
 {
+	const struct status_vm *v = status_vm(s, e->id);
+
 	if (e->how == EFFECT_LIVE)
 		live_add(out, e);
 	else if (e->how == EFFECT_START)
-		start_add(out, e, status_vm(s, e->id));
+		start_add(out, e, v);
 	else if (e->outside)
 		str_addf(out, _("%s will be SHUT DOWN on %s. It is outside the cluster, which will "
 				"not start it again."), e->name, e->from);
@@ -128,6 +130,10 @@ effect_preview_add(struct str *out, const struct effect *e, const struct status 
 	else
 		str_addf(out, _("%s will be RESTARTED: it stops on %s and starts on %s."), e->name,
 			 e->from, e->to);
+	if (e->how == EFFECT_RESTART && strcmp(e->from, e->to) != 0 && v && v->tied && *v->tied) {
+		str_addc(out, ' ');
+		str_addf(out, _("It cannot migrate live: %s."), v->tied);
+	}
 	str_addc(out, '\n');
 }
 

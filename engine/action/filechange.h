@@ -8,7 +8,7 @@
 /* For an action that runs steps of `apply`, which need every node. */
 #define TOLERANCE_APPLY \
 	{ .anywhere = TROUBLES_DEGRADED | TROUBLES_IDLE_VM | TROUBLE(VM_MISSING), \
-	  .elsewhere = TROUBLES_UNMANAGED_VM }
+	  .elsewhere = TROUBLES_UNMANAGED_VM | TROUBLE(WRONG_DISK) }
 
 /* The validate() of an action that works on a VM's files, and so not in an adopted cluster. */
 int filechange_validate(const struct model *m, const struct action_request *r, struct err *err);

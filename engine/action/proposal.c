@@ -146,19 +146,33 @@ largest_arrival(const struct operation *op, const struct effect *to)
 	return name;
 }
 
+static int
+lack_refuse(const struct status_lack *l, const struct effect *e, struct err *err)
+{
+	if (l->unknown) {
+		err_set(err, E_STEP, _("%s cannot read the definition of %s (%s)"), l->node,
+			e->name, l->what);
+		err_hint(err, _("Repair that first. 'bascule status' and 'bascule check' tell "
+				"more."));
+		return E_STEP;
+	}
+	err_set(err, E_STEP, _("%s cannot run on %s, which lacks %s"), e->name, e->to, l->what);
+	if (strcasestr(l->what, ".iso"))
+		err_hint(err, _("Copy the image to that node, or eject it and remove it from the "
+				"VM's definition."));
+	else
+		err_hint(err, _("Add that to the node, or move the VM to another one."));
+	return E_STEP;
+}
+
 int
 operation_room(const struct operation *op, const struct effect *e, struct err *err)
 {
 	const struct status_lack *l;
 
-	vec_each(l, &op->status->lacks) {
-		if (strcmp(l->id, e->id) || strcmp(l->node, e->to))
-			continue;
-		err_set(err, E_STEP, _("%s cannot run on %s, which lacks %s"), e->name, e->to,
-			l->what);
-		err_hint(err, _("Add that to the node, or move the VM to another one."));
-		return E_STEP;
-	}
+	vec_each(l, &op->status->lacks)
+		if (!strcmp(l->id, e->id) && !strcmp(l->node, e->to))
+			return lack_refuse(l, e, err);
 	if (!failover_overfilled(&op->cluster, failover_host(&op->cluster, e->to)))
 		return 0;
 	err_set(err, E_STEP, _("%s does not have enough free memory for %s"), e->to,

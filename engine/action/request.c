@@ -250,19 +250,6 @@ request_text_add(struct str *out, const struct action_request *r)
 }
 
 void
-shell_word_add(struct str *out, const char *word)
-{
-	static const char plain[] =
-		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./:@+=";
-
-	str_addc(out, ' ');
-	if (word[strspn(word, plain)])
-		str_quote_sh(out, word);
-	else
-		str_add(out, word);
-}
-
-void
 request_command_add(struct str *out, const struct action_request *r, const struct workspace *ws)
 {
 	char name[NAME_SIZE];

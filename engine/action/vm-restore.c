@@ -89,8 +89,8 @@ committed(struct operation *op, const struct step_row *rows, size_t n)
 		operation_done(op, _("'bascule apply' adds it to the cluster and starts it."));
 		return 0;
 	}
-	operation_done(op, _("The replaced files are %s/*.before. Delete them once you no longer "
-			     "need them."), row->field[0]);
+	operation_done(op, _("The replaced files stay in %s under names such as disk.img.before. "
+			     "Delete them once you no longer need them."), row->field[0]);
 	if (!strcmp(row->field[1], "restored"))
 		operation_done(op, _("For its earlier UUID and MAC addresses, run 'bascule apply' "
 				     "and 'bascule restart FILE %s'."), v->name);

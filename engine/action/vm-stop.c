@@ -14,8 +14,13 @@ stop_propose(struct operation *op)
 		operation_note(op, _("This is like pulling the plug: a guest loses all that it has "
 				     "not written to its disks."));
 	vec_each(v, &op->status->vms) {
+		const struct status_trouble *wrong_disk =
+			status_vm_trouble(op->status, v, TROUBLE_WRONG_DISK);
+
 		if (!operation_is_for(op, v))
 			continue;
+		if (wrong_disk && !force && status_is_active(v))
+			return admit_refuse(op->status, wrong_disk, &op->err);
 		if (status_is_active(v))
 			operation_effect_add(op, effect_of(v, EFFECT_STOP, ""));
 		operation_note(op, _("%s stays off until 'bascule start FILE %s'."), v->name,
@@ -46,7 +51,7 @@ const struct action_type action_stop = {
 	},
 	.tolerates = {
 		.anywhere = TROUBLES_DEGRADED | TROUBLES_UNFIT_NODE | TROUBLES_IDLE_VM |
-			    TROUBLE(OTHER),
+			    TROUBLE(WRONG_DISK) | TROUBLE(OTHER),
 		.elsewhere = TROUBLES_LOCAL | TROUBLE(VM_TWICE),
 		.motion = true,
 	},

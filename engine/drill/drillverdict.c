@@ -107,8 +107,8 @@ judge_silence(struct judgement *j, bool answers)
 		return;
 	if (answers && p->emulated && outage > p->limit_ms)
 		judgement_add(j, MARK_NOTE, "outage",
-			 _("downtime was %s; the limit of %s does not apply because the VM is "
-			   "emulated (its node has no /dev/kvm)"),
+			 _("downtime was %s; the limit of %s does not apply because the VM or its "
+			   "node is emulated"),
 			 seconds_text(&silent, outage),
 			 seconds_text(&limit, p->limit_ms));
 	else

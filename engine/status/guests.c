@@ -50,48 +50,12 @@ details_read(const struct reading *r)
 	rows_each(row, r, "domain")
 		if ((v = status_vm(s, row->field[0])))
 			v->domain = row_text(r, row, 1);
-	rows_each(row, r, "tied")
-		if ((v = status_vm(s, row->field[0])))
-			v->tied = true;
 	rows_each(row, r, "saved")
 		if ((v = status_vm(s, row->field[0])))
 			v->saved = true;
 	rows_each(row, r, "needs")
 		if ((v = status_vm(s, row->field[0])))
 			vec_push(&v->luns, row_text(r, row, 1));
-}
-
-static bool
-node_has(const struct reading *r, const struct status_node *n, const char *what)
-{
-	const struct step_row *row;
-
-	rows_each(row, r, "has")
-		if (row->node == n->node && row_is(row, 0, what))
-			return true;
-	return false;
-}
-
-static void
-lack_add(const struct reading *r, const struct step_row *row, const struct node *node)
-{
-	const struct status_lack lack = { row_text(r, row, 0), node->name, row_text(r, row, 1) };
-
-	vec_push(&r->s->lacks, lack);
-}
-
-static void
-lacks_read(const struct reading *r)
-{
-	const struct status_node *n;
-	const struct step_row *row;
-
-	rows_each(row, r, "lacks")
-		lack_add(r, row, row->node);
-	rows_each(row, r, "wants")
-		vec_each(n, &r->s->nodes)
-			if (n->hypervisor == HYPERVISOR_OK && !node_has(r, n, row->field[1]))
-				lack_add(r, row, n->node);
 }
 
 /* ---- the hypervisors' view ---- */
@@ -322,7 +286,6 @@ status_guests_read(const struct reading *r)
 	view_each(row, r, "vm")
 		resource_read(r, row);
 	details_read(r);
-	lacks_read(r);
 	const size_t known = s->vms.n;
 
 	rows_each(row, r, "guest")

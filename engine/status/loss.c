@@ -171,21 +171,49 @@ names_text(struct status *s, const struct names *names)
 	return arena_printf(s->arena, _("%zu VMs (%s, ...)"), names->n, names->first);
 }
 
-static const char *
-name_with_lack(struct status *s, const struct status_vm *v)
+/* What a node other than its own lacks. An unknown one comes first, since that node might do. */
+static const struct status_lack *
+lack_find(const struct status *s, const struct status_vm *v)
 {
-	const struct status_lack *lack;
+	const struct status_lack *lack, *found = NULL;
 
 	vec_each(lack, &s->lacks)
-		if (!strcmp(lack->id, v->id))
-			return arena_printf(s->arena, _("%s (%s lacks %s)"), v->name, lack->node,
-					    lack->what);
-	return v->name;
+		if (!strcmp(lack->id, v->id) && strcmp(lack->node, v->node) != 0 &&
+		    (!found || lack->unknown))
+			found = lack;
+	return found;
 }
 
 struct fates {
 	struct names restarted, stranded, outside;
+	bool unknown;
 };
+
+static void
+homeless_add(struct status *s, struct fates *fates, const struct status_vm *v)
+{
+	const struct status_lack *lack = lack_find(s, v);
+
+	if (!lack)
+		name_add(s, &fates->stranded, v->name);
+	else if (lack->unknown)
+		fates->unknown = true;
+	else
+		name_add(s, &fates->stranded, arena_printf(s->arena, _("%s (%s lacks %s)"), v->name,
+							   lack->node, lack->what));
+}
+
+static void
+restarted_add(struct status *s, struct fates *fates, const struct status_vm *v, int host)
+{
+	const struct status_node *from = status_member(s, v->node);
+	const char *name = v->name;
+
+	if (status_vm_trouble(s, v, TROUBLE_WRONG_DISK))
+		name = arena_printf(s->arena, _("%s (on an outdated disk)"), name);
+	name_add(s, &fates->restarted, name);
+	fates->unknown |= s->members.at[host]->unchecked || (from && from->unchecked);
+}
 
 static struct fates
 fates_find(const struct reading *r, const struct failover *f, const char *node)
@@ -205,11 +233,12 @@ fates_find(const struct reading *r, const struct failover *f, const char *node)
 			continue;
 		else if (v->control == CONTROL_OUTSIDE)
 			name_add(s, &fates.outside, v->name);
-		else if (v->control == CONTROL_UNMANAGED || status_has(s, TROUBLE_MAINTENANCE) ||
-			 after.vms.at[i].host == FAILOVER_NOWHERE)
-			name_add(s, &fates.stranded, name_with_lack(s, v));
+		else if (v->control == CONTROL_UNMANAGED || status_has(s, TROUBLE_MAINTENANCE))
+			name_add(s, &fates.stranded, v->name);
+		else if (after.vms.at[i].host == FAILOVER_NOWHERE)
+			homeless_add(s, &fates, v);
 		else
-			name_add(s, &fates.restarted, v->name);
+			restarted_add(s, &fates, v, after.vms.at[i].host);
 	}
 	return fates;
 }
@@ -289,7 +318,8 @@ loss_judge(const struct reading *r, struct status_node *n, const struct failover
 	if (fates.stranded.n) {
 		str_addf(text, _("the other nodes could not take over %s"),
 			 names_text(s, &fates.stranded));
-	} else if (answer == ANSWER_UNKNOWN || (estimated && !failover_memory_is_known(f, lost))) {
+	} else if (answer == ANSWER_UNKNOWN || fates.unknown ||
+		   (estimated && !failover_memory_is_known(f, lost))) {
 		str_add(text, _("the result could not be checked"));
 		return KNOWN_UNKNOWN;
 	} else if (depends_on_silent_member(s, f, lost)) {

@@ -34,9 +34,11 @@ const char *status_size(struct status *s, uint64_t bytes);
 /* The stages, in their order. */
 void status_nodes_read(const struct reading *r);
 void status_guests_read(const struct reading *r);
+void status_fit_read(const struct reading *r);
 void status_troubles_read(const struct reading *r);
 void status_cluster_judge(struct status *s);
 void status_storage_judge(const struct reading *r);
+void status_disks_judge(const struct reading *r);
 void status_objects_judge(struct status *s);
 void status_backups_judge(const struct reading *r);
 void status_losses_judge(const struct reading *r);

@@ -106,6 +106,17 @@ status_has(const struct status *s, enum trouble_kind kind)
 	return NULL;
 }
 
+const struct status_trouble *
+status_vm_trouble(const struct status *s, const struct status_vm *v, enum trouble_kind kind)
+{
+	const struct status_trouble *t;
+
+	vec_each(t, &s->troubles)
+		if (t->kind == kind && !strcmp(t->object, v->id))
+			return t;
+	return NULL;
+}
+
 bool
 status_is_member(const struct status_node *n)
 {
@@ -175,9 +186,11 @@ status_from_rows(const struct model *m, const struct step *step, const struct st
 
 	status_nodes_read(&r);
 	status_guests_read(&r);
+	status_fit_read(&r);
 	status_troubles_read(&r);
 	status_cluster_judge(s);
 	status_storage_judge(&r);
+	status_disks_judge(&r);
 	status_objects_judge(s);
 	status_backups_judge(&r);
 	if (s->quorate)

@@ -54,7 +54,8 @@ enum trouble_kind {
 	/* a VM, or another resource */
 	TROUBLE_VM_TWICE, TROUBLE_VM_FAILED, TROUBLE_VM_DOWN, TROUBLE_VM_PAUSED, TROUBLE_VM_ASLEEP,
 	TROUBLE_VM_UNKNOWN, TROUBLE_VM_MISSING, TROUBLE_UNMANAGED, TROUBLE_UNMANAGED_GUEST,
-	TROUBLE_CONSTRAINT, TROUBLE_FAILED_ACTION, TROUBLE_BACKUP,
+	TROUBLE_CONSTRAINT, TROUBLE_FAILED_ACTION, TROUBLE_BACKUP, TROUBLE_WRONG_DISK,
+	TROUBLE_OUTDATED_DISK,
 	TROUBLE_OTHER, /* any other id from a script */
 	TROUBLE__COUNT
 };
@@ -82,6 +83,7 @@ struct status_node {
 	bool quorate;          /* by its own view */
 	const char *error;     /* why it does not answer */
 	enum hypervisor_state hypervisor;
+	bool unchecked;        /* it has not said whether it has all that the VMs need */
 	uint64_t memory, used; /* bytes for VMs (0 = unknown), and those of all its guests */
 	unsigned links_up, links;
 	unsigned load, processors; /* busy processors in hundredths; all of them, 0 = unknown */
@@ -132,7 +134,7 @@ struct status_vm {
 	VEC(const char *) luns; /* those that it needs; none = unknown */
 	struct status_backup backup;
 	struct status_job job;
-	bool tied; /* to a device of its node; known only with STATUS_FIT */
+	const char *tied; /* what prevents its live migration, perhaps ""; NULL = nothing */
 };
 
 struct status_lun {
@@ -154,12 +156,14 @@ struct status_trouble {
 	enum status_verdict level;
 	enum trouble_kind kind;
 	const char *id, *text;
+	const char *remedy; /* the end of the text, which says what to do; may be NULL */
 	const char *node;   /* "" = the whole cluster, or no node */
 	const char *object; /* the id of a VM, the name of a LUN or device, or "" */
 };
 
 struct status_lack {
 	const char *id, *node, *what; /* the VM cannot run on that node, for want of this */
+	bool unknown;                 /* instead, its definition is unreadable for this reason */
 };
 
 struct status {
@@ -181,14 +185,14 @@ struct status {
 	VEC(struct status_lun) luns;
 	VEC(struct status_space) spaces;
 	VEC(struct status_trouble) troubles; /* the worst first */
-	VEC(struct status_lack) lacks;       /* on Linux only with STATUS_FIT */
+	VEC(struct status_lack) lacks;
 	struct arena *arena;
 };
 
 enum status_depth {
 	STATUS_BRIEF, /* what a node's failure would do may stay unknown */
 	STATUS_FULL,
-	STATUS_FIT, /* also what each node lacks for each VM */
+	STATUS_FIT, /* before VMs are placed: it waits longer, and asks about software again */
 };
 
 /* Asks every hypervisor once. Takes no lock. In done(), call status_of() and steprun_free(). */
@@ -208,6 +212,8 @@ struct status_node *status_member(const struct status *s, const char *name);
 struct status_vm *status_vm(const struct status *s, const char *id);
 const struct status_trouble *status_trouble(const struct status *s, const char *id);
 const struct status_trouble *status_has(const struct status *s, enum trouble_kind kind);
+const struct status_trouble *status_vm_trouble(const struct status *s, const struct status_vm *v,
+					       enum trouble_kind kind);
 /* It has a vote in the cluster now. */
 bool status_is_member(const struct status_node *n);
 /* It has a process on some node, is about to, or may still have one. */

@@ -55,6 +55,8 @@ static const struct {
 	[TROUBLE_FAILED_ACTION] = { "failed-action", .level = STATUS_WARNING, .node_at = 2,
 				    .object_at = 4 },
 	[TROUBLE_BACKUP] = { "backup", .level = STATUS_WARNING },
+	[TROUBLE_WRONG_DISK] = { "wrong-disk", .level = STATUS_CRITICAL },
+	[TROUBLE_OUTDATED_DISK] = { "outdated-disk", .level = STATUS_CRITICAL },
 	[TROUBLE_OTHER] = { "other", .level = STATUS_WARNING, .object_at = 1 },
 };
 
@@ -76,7 +78,8 @@ status_trouble_add(struct status *s, enum trouble_kind kind, const char *node, c
 	vsnprintf(text, sizeof text, fmt, ap);
 	va_end(ap);
 	vec_each(t, &s->troubles)
-		if (!strcmp(t->text, text) && !strcmp(t->node, node))
+		if ((t->remedy ? str_starts(t->text, text) : !strcmp(t->text, text)) &&
+		    !strcmp(t->node, node))
 			return t;
 	t = vec_add(&s->troubles);
 	*t = (struct status_trouble){ .level = kinds[kind].level, .kind = kind,

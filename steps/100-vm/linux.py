@@ -4,7 +4,7 @@
 #   replaced what `take` will replace because it belongs to one node, separated by commas
 #   take     prints it as it is once these are in FOLDER
 #   merge    prints it with what the cluster file decides, also the WORDs; 0 = it was so already, 7 = it differs
-#   ties     prints what binds the merged machine to one node, separated by commas; the WORD is the shared path
+#   ties     prints what `take` would change because it is of one node, separated by commas; the WORD is the shared path
 #   as-is    the same of the file as it stands, where no apply will put its disk right
 # 1 = the file is no definition of this machine, 3 = it cannot be brought along; the reason is printed.
 # 4 = a key of the cluster file, which is printed, cannot be laid over it.
@@ -276,43 +276,10 @@ def merge():
 
 
 LOCAL_ADDRESSES = ("", "127.0.0.1", "::1", "localhost")
-HOST_ELEMENTS = """memoryBacking/hugepages cputune/vcpupin cputune/emulatorpin cputune/iothreadpin cputune/cachetune
-    numatune/memory numatune/memnode devices/shmem devices/memory/source/path devices/disk/auth devices/disk/source/auth
-    devices/tpm/backend/encryption""".split()
-CHARACTER_DEVICES = "serial parallel console channel redirdev smartcard".split()
-HOST_TYPES = {
-    "devices/interface": "ethernet vhostuser vdpa",
-    "devices/disk": "dir nvme vhostuser vhostvdpa",
-    "devices/input": "evdev passthrough",
-    "devices/graphics": "sdl desktop egl-headless",
-    "devices/tpm/backend": "passthrough external",
-    "devices/tpm/backend/source": "file",
-    "os/nvram": "network",
-    **{"devices/" + tag: "dev pipe" for tag in CHARACTER_DEVICES},
-}
-
-
-def passed_through():
-    found = ["<hostdev type=%s>" % n.getAttribute("type") for n in below(theirs, "devices/hostdev")]
-    found += ["<interface type=hostdev>" for n in below(theirs, "devices/interface") if n.getAttribute("type") == "hostdev"]
-    return found + ["<filesystem>" for n in below(theirs, "devices/filesystem")]
 
 
 def label(steps: str, *details: str) -> str:
     return "<%s>" % " ".join([steps.removeprefix("devices/"), *filter(None, details)])
-
-
-def host_bound() -> list[str]:
-    """Hardware, files and secrets of one node that an import can neither carry nor replace."""
-    found = [label(steps) for steps in HOST_ELEMENTS if below(theirs, steps)]
-    for steps, types in HOST_TYPES.items():
-        found += [label(steps, "type=" + n.getAttribute("type"), attribute(n, "source", "path"))
-                  for n in below(theirs, steps) if n.getAttribute("type") in types.split()]
-    for tag in CHARACTER_DEVICES:
-        found += [label(tag, n.getAttribute("host")) for n in below(theirs, "devices/%s/source" % tag)
-                  if n.getAttribute("mode") == "bind" and n.getAttribute("host") not in (*LOCAL_ADDRESSES, "0.0.0.0")]
-    found += [label("rng", text(n)) for n in below(theirs, "devices/rng/backend") if text(n) == "/dev/hwrng"]
-    return found + [label("vcpu", "cpuset")] * bool(attribute(theirs, "vcpu", "cpuset"))
 
 
 def screen_ties(screen: minidom.Element) -> list[str]:
@@ -353,9 +320,9 @@ def state() -> list[tuple[minidom.Element, str, str, str]]:
 
 def ties(shared):
     files = [n.getAttribute("file") for n in below(theirs, "devices/disk/source")] + [text(n) for n in below(theirs, "os/nvram")]
-    found = passed_through()
+    found = []
     if mode != "as-is":  # a trainee's VM is judged by its disks and passed-through devices
-        found += host_bound() + replaced()
+        found += replaced()
         found += [label("tpm", "persistent_state=no") for node, _, own, _ in state()
                   if own == "disk.tpmstate" and node.getAttribute("persistent_state") != "yes"]
         files += [source for _, source, _, _ in state() if source not in files]
@@ -456,8 +423,6 @@ try:
     if mode == "replaced":
         refuse(", ".join(replaced()), 0)
     if mode == "files":
-        if passed_through() + host_bound():
-            refuse(", ".join(passed_through() + host_bound()), 3)
         print("\n".join("\t".join(row[1:]) for row in luggage()))
         sys.exit(0)
     ours = minidom.parse(sys.stdin.buffer).documentElement

@@ -206,7 +206,7 @@ drill_movable()
 drill_live()
 {
 	drill_movable || return
-	! drill_tied || todo tied "$drill_vm" || return
+	! drill_tied "$dom" || todo cannot-migrate "$drill_vm" "$REPLY" || return
 	predict_live
 }
 
@@ -219,13 +219,21 @@ drill_is_vm()
 	[ -n "$guest" ]
 }
 
-drill_tied() { drill_config && grep -Eq "<hostdev|type=.hostdev" "$config"; }
+# DOMAIN. Only the VM's own node can tell. Sets $REPLY to what prevents its migration.
+drill_tied() { vm_fact_of "/run/libvirt/qemu/$1.xml" blocker unreadable; }
 
-# RESOURCE DOMAIN: drill_tied for a VM other than the drill's own.
-drill_other_tied()
+# Any drill may get this node's VMs booted, and so from the disks that their definitions name.
+drill_no_overlay()
 {
-	local role="$1" dom="$2" config
-	drill_tied
+	local cib_rows guest
+	vm_facts /run/libvirt/qemu/*.xml
+	vm_fact backing && cib_resolve || return 0
+	for overlay_vm in $started; do
+		drill_is_vm "${overlay_vm%@*}" && cib_setting "${overlay_vm%@*}" param config || continue
+		vm_facts_on "$node_name" "$text"
+		overlay_file=$(guest_hazards "$text" | awk -F '\t' '$1 == "overlay" && !n++ { print $2 }')
+		[ -z "$overlay_file" ] || todo on-overlay "$guest" "$overlay_file" || return
+	done
 }
 
 # NODE: for a drill that empties it. Asks the scheduler what would happen to each of its VMs. Returns 7 and names
@@ -240,7 +248,7 @@ drill_all_live()
 	while read -r live_role live_how _; do
 		drill_is_vm "$live_role" || guest=$live_role
 		case $live_how in
-		live) drill_other_tied "$live_role" "$guest" || continue ;;
+		live) drill_tied "$guest" || continue ;;
 		restart | stop) ;;
 		*) continue ;;
 		esac
@@ -252,12 +260,6 @@ drill_all_live()
 	migrate_paths "$trial_moves"
 }
 
-# Are this node's VMs run by a processor of their own, and not by a program that plays one?
-drill_kvm()
-{
-	[ -w /dev/kvm ]
-}
-
 drill_entry()
 {
 	drill_names
@@ -266,9 +268,10 @@ drill_entry()
 	watch_from_now
 	cluster_need || return
 	! drill_adopted || ! cluster_stranger || todo half "$stranger" || return
-	drill_kvm || value emulated yes
+	guests_run_natively || value emulated yes
 	drill_whole || todo "$why_id" "$why_one" "$why_two" || return
 	drill_proven || todo no-fencing || return
+	drill_no_overlay || return
 	! drill_adopted || recovery_drill "$role" "${drill_node:-}" || return
 	[ -z "$fs" ] || ! dlm_stonith_library_missing || todo deaf "$node_name" || return
 	owner_word=no
@@ -298,8 +301,8 @@ drill_times()
 	drill_fence "$1"
 	start=8000
 	boot=10000
-	[ -w /dev/kvm ] || boot=30000
-	! drill_config || grep -q bascule.address= "$config" || boot=$((boot * 6)) # a whole system, not the demo guest
+	guests_run_natively || boot=30000
+	! drill_config || vm_fact_of "$config" demo || boot=$((boot * 6)) # a whole system, not the demo guest
 	line=$(cibadmin --query --xpath "//lrm_resource[@id='$role']/lrm_rsc_op[@operation='start']" 2>/dev/null | grep -m 1 exec-time)
 	! xml_get exec-time || [ "$text" -lt 500 ] || start=$text
 }
@@ -439,7 +442,7 @@ predict_saved()
 {
 	pace=10
 	overhead=5000
-	[ -w /dev/kvm ] || {
+	guests_run_natively || {
 		pace=50
 		overhead=15000
 	}

@@ -15,7 +15,8 @@ cdrom_find()
 		owner no
 		return 7
 	fi
-	folder=$(sed -n "s#.*file=[\"']\([^\"']*\)/disk\.img[\"'].*#\1#p" "/etc/bascule/vm/$domain.xml" | head -n 1)
+	vm_fact_of "/etc/bascule/vm/$domain.xml" folder
+	folder=$REPLY
 	[ -s "$folder/$domain.xml" ] || todo no-folder "$vm_name" "$node_name" || return
 	if [ $cdrom_runs = yes ]; then owner yes; else owner free; fi
 	[ ! -e "$folder/moving" ] || todo lun-changing "$vm_name"

@@ -4,7 +4,7 @@
 # cib_resolve [RESOURCE]
 # Reads the live configuration and follows templates, id-ref, groups, clones and defaults. Sets $cib_rows,
 # whose columns are OWNER, KIND, NAME, VALUE and PLACE. A primitive (only RESOURCE, if given) owns the kinds
-# agent (class, provider, type), param, meta, monitor (timeout) and parent (group, clone). "-" owns property,
+# agent (class, provider, type), param, meta, monitor and stop (timeout) and parent (group, clone). "-" owns property,
 # default, level (NAME is the node, or ~PATTERN) and mount (NAME is a directory, VALUE its resource).
 # PLACE is "SET NVPAIR", or empty if the value is borrowed by id-ref or has a rule. Returns non-zero on failure.
 # shellcheck disable=SC2120 # its arguments are optional
@@ -25,8 +25,9 @@ cib_resolve()
 		if (!rule) return 1
 		all = 1
 		for (k = 1; k <= kids[rule]; k++) {
-			if (tag[e = kid[rule, k]] != "rsc_expression") return -1
-			hit = fits(e, "class") && fits(e, "provider") && fits(e, "type")
+			if (tag[e = kid[rule, k]] == "op_expression") hit = of(e, "name") == "stop"
+			else if (tag[e] != "rsc_expression") return -1
+			else hit = fits(e, "class") && fits(e, "provider") && fits(e, "type")
 			all = all && hit
 			one = one || hit
 		}
@@ -66,6 +67,16 @@ cib_resolve()
 				of(op, "role") != "Stopped" && tolower(of(op, "enabled")) !~ /^(false|no|n|off|0)$/)
 				row("monitor", "timeout", of(op, "timeout"))
 	}
+	# the attribute of an operation wins over its sets
+	function stop(e,    i, k, list, op) {
+		for (i = 1; i <= kids[e]; i++) if (tag[kid[e, i]] == "operations") list = target(kid[e, i])
+		for (k = 1; k <= kids[list]; k++) {
+			if (of(op = kid[list, k], "name") != "stop") continue
+			if (of(op, "timeout") != "") row("stop", "timeout", of(op, "timeout"))
+			sets(op, "meta_attributes", "stop")
+			return 1
+		}
+	}
 	function primitive(e,    base, from, p) {
 		split("", taken)
 		who = of(e, "id")
@@ -76,6 +87,8 @@ cib_resolve()
 		sets(e, "instance_attributes", "param"); sets(base, "instance_attributes", "param")
 		sets(e, "meta_attributes", "meta"); sets(base, "meta_attributes", "meta")
 		monitors(e); monitors(base)
+		if (!stop(e)) stop(base)
+		sets(last["op_defaults"], "meta_attributes", "stop")
 		for (p = up[e]; tag[p] ~ /^(group|clone|master|bundle)$/; p = up[p]) {
 			row("parent", tag[p] == "master" ? "clone" : tag[p], of(p, "id"))
 			sets(p, "instance_attributes", "param"); sets(p, "meta_attributes", "meta")

@@ -29,7 +29,9 @@ node_ask()
 # if it has a process, and sets $pid. `domains` prints all that have one. `force_off DOMAIN` ends that process.
 # shellcheck disable=SC2016 # for the other node
 guest_prelude='
-	domain_of() { sed -n "/<name>/ { s#.*<name>\(.*\)</name>.*#\1#p; q; }" "$1"; }
+	domain_of() {
+		sed -nz "s/-->/\x01/g; s/<!--[^\x01]*\x01//g; s/<name>/\x01/; s/.*\x01\([^<]*\)<.*/\1\n/p" "$1"
+	}
 	alive() { pid=; read -r pid <"/run/libvirt/qemu/$1.pid"; [ -n "$pid" ] && [ -e "/proc/$pid" ]; }
 	domains() {
 		for file in /run/libvirt/qemu/*.xml; do

@@ -46,16 +46,16 @@ hardware_write()
 # defined on another LUN keeps those in its definition. Reads $vm_origin.
 hardware_identity()
 {
-	local found
+	local found facts REPLY
 	[ -z "$hw_uuid" ] || return 0
 	found=$(printf '%s' "$lun_wwid/$vm_name" | sha256sum |
 		sed -E 's/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).{8}(..)(..)(..).*/\1-\2-4\3-8\4-\5 \6:\7:\8/')
 	hw_uuid=${found% *}
 	hw_mac=${found#* }
 	[ -s "$1" ] && [ "$vm_origin" != domain ] || return 0
-	found=$(sed -n '/<uuid>/{s#.*<uuid>\([0-9a-f-]*\)</uuid>.*#\1#p;q}' "$1")
-	[ "${found:-$hw_uuid}" != "$hw_uuid" ] || return 0
-	hw_uuid=$found
-	found=$(sed -n '/<mac /{s#.*<mac address="52:54:00:\([0-9a-f:]*\)".*#\1#p;q}' "$1")
-	hw_mac=${found:-$hw_mac}
+	vm_facts "$1" && vm_fact uuid && [ "$REPLY" != "$hw_uuid" ] || return 0
+	hw_uuid=$REPLY
+	vm_fact mac
+	found=${REPLY%%,*}
+	[ "${found#52:54:00:}" = "$found" ] || hw_mac=${found#52:54:00:}
 }

@@ -223,20 +223,77 @@ migrate_route()
 	esac
 }
 
+# migrate_is_restart RESOURCE
+# True if the preview has announced a restart of this VM. The scheduler does not know that it cannot migrate.
+migrate_is_restart()
+{
+	case $bascule_newline${action_moves:-} in
+	*"$bascule_newline$1${bascule_tab}restart$bascule_tab"*) ;;
+	*) return 1 ;;
+	esac
+}
+
+# migrate_guest RESOURCE TO
+# Returns 7 with a reason if the VM, as it runs in $facts, would not arrive on that node. Reads $cib_rows.
+# shellcheck disable=SC2016 # for the other node
+migrate_guest()
+{
+	local said hazard_kind hazard_what hazard_name
+	cib_setting "$1" param config || return 0
+	while IFS=$bascule_tab read -r hazard_kind hazard_what hazard_name; do
+		[ "$hazard_kind" != overlay ] || todo on-overlay "${1#vm-}" "$hazard_what" || return
+		! migrate_is_restart "$1" || continue
+		case $hazard_kind in
+		# In a preview, the engine makes a restart of it.
+		blocker) [ "${action_whatif:-}" = yes ] || todo cannot-migrate "${1#vm-}" "$hazard_what" ;;
+		needs)
+			recovery_mount "$hazard_what" || node_ask "$2" '[ -e "$1" ]' "$hazard_what" </dev/null ||
+				[ $? -ne 1 ] || todo guest-needs "${1#vm-}" "$2" "$hazard_name"
+			;;
+		esac || return
+	done <<-EOF
+	$(guest_hazards "$text")
+	EOF
+}
+
+# migrate_guests MOVES
+# Calls migrate_guest for each live migration. A source that does not answer is left to migrate_route.
+migrate_guests()
+{
+	local facts guests_vm guests_from guests_to guests_asked='' guests_moves
+	guests_moves=$(moves_of live "$1" | sort -k 3)
+	set --
+	for guests_vm in $(printf '%s\n' "$guests_moves" | cut -d ' ' -f 1); do
+		! cib_setting "$guests_vm" param config || set -- "$@" "$text"
+	done
+	[ $# -gt 0 ] || return 0
+	while read -r guests_vm _ guests_from guests_to; do
+		[ "$guests_from" = "$guests_asked" ] || vm_facts_on "$guests_from" "$@" </dev/null || facts=
+		guests_asked=$guests_from
+		migrate_guest "$guests_vm" "$guests_to" || return
+	done <<-EOF
+	$guests_moves
+	EOF
+}
+
 # migrate_paths MOVES
-# Lets the source of each live migration open the connections that its agent will use. Changes nothing. Returns 7
-# with a reason if one fails: a step lists no-migration-path, libvirt-silent and no-login in `hands`.
+# Lets the source of each live migration open the connections that its agent will use, and looks for what the running
+# guest needs on its destination. Changes nothing. Returns 7 with a reason if a migration would fail: a step lists
+# no-migration-path, libvirt-silent, no-login, guest-needs and on-overlay in `hands`.
 migrate_paths()
 {
-	local cib_rows paths_from paths_to paths_here paths_uri paths_host
+	local cib_rows paths_from paths_to paths_here paths_uri paths_host paths_guests paths_code=0
 	[ "${1#*' live '}" != "$1" ] || return 0
 	cib_resolve || fail no-cluster "$node_name" || return
-	while read -r paths_from paths_to paths_here paths_uri paths_host; do
-		[ -z "$paths_from" ] ||
-			migrate_route "$paths_from" "$paths_to" "$paths_here" "$paths_uri" "$paths_host" || return
+	migrate_guests "$1" &
+	paths_guests=$!
+	while [ $paths_code = 0 ] && read -r paths_from paths_to paths_here paths_uri paths_host; do
+		[ -n "$paths_from" ] || continue
+		migrate_route "$paths_from" "$paths_to" "$paths_here" "$paths_uri" "$paths_host" || paths_code=$?
 	done <<-EOF
 	$(migrate_routes "$1")
 	EOF
+	wait $paths_guests && return $paths_code
 }
 
 # migrate_prepare MOVES
@@ -260,6 +317,7 @@ migrate_verify()
 	local where verify_vm verify_how verify_to
 	while read -r verify_vm verify_how _ verify_to; do
 		[ -n "$verify_vm" ] || continue
+		! migrate_is_restart "$verify_vm" || verify_how=restart
 		[ "$verify_how" != live ] || ! resource_failed "$verify_vm" || fail not-migrated "$verify_vm" || return
 		resource_where "$verify_vm"
 		[ "$where" = "$verify_to" ] || fail not-arrived "$verify_vm" "$verify_to" || return
@@ -274,11 +332,15 @@ migrate_verify()
 # stages. Call it under pins_during. Returns 1 with a reason on failure. Reads $vms.
 migrate_vms()
 {
-	local migrate_moves="$1"
+	local migrate_vm migrate_moves="$1"
 	shift
 	[ $# -gt 0 ] || set -- pins_set "$migrate_moves"
 	migrate_paths "$migrate_moves" && migrate_prepare "$migrate_moves" && "$@" && vms_settle &&
 		migrate_verify "$migrate_moves" || return 1
+	# Pacemaker restarts a VM that cannot migrate by trying it. That failure was announced.
+	for migrate_vm in $(moves_of restart "${action_moves:-}" | cut -d ' ' -f 1); do
+		! resource_failed "$migrate_vm" || { migrate_prepare "$migrate_vm"; vms_settle; } || return
+	done
 }
 
 # move_vm RESOURCE NODE

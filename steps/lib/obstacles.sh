@@ -68,7 +68,8 @@ obstacle_vms()
 		name=${name%.xml}
 		[ -e "$file" ] && ! word_in "$name" "$listed" &&
 			grep -qsF " id=\"vm-$name\"" /var/lib/pacemaker/cib/cib.xml || continue
-		bascule_mark obstacle vm "$name" "$(sed -n 's#.*bascule\.address=\([^/]*\)/.*#\1#p' "$file")"
+		vm_fact_of "$file" demo
+		bascule_mark obstacle vm "$name" "$REPLY"
 	done
 }
 

@@ -184,24 +184,20 @@ recovery_disks()
 		fi
 		[ "$disks_use" != writable ] || disks_local="$disks_local${disks_local:+, }$disks_path"
 	done <<-EOF
-	$(recovery_drives <"$1")
+	$(recovery_drives "$1")
 	EOF
 }
 
-# recovery_drives
-# Reads a VM's definition from stdin. Prints "file|dev writable|readonly|optional PATH" for each local drive.
+# recovery_drives [FILE]
+# Reads a VM's definition, by default from stdin. Prints "file|dev writable|readonly|optional PATH" for each
+# local drive.
 recovery_drives()
 {
-	tr "\n\t'<" '  "\n' | awk '
-		/^!--/ { comment = 1 }
-		comment { comment = !/-->/; next }
-		/^disk[ >]/ { disk = 1; path = ""; use = /device="(cdrom|floppy)"/ ? "readonly" : "writable" }
-		disk && path == "" && /^source / && match($0, / (file|dev)="[^"]*/) {
-			path = substr($0, RSTART + 1, RLENGTH - 1)
-			if (/startupPolicy="optional"/) use = "optional"
-		}
-		disk && /^readonly/ && use == "writable" { use = "readonly" }
-		/^\/disk>/ { disk = 0; if (sub(/="/, " " use " ", path)) { gsub(/&amp;/, "\\&", path); print path } }'
+	local facts
+	vm_facts "${1:--}"
+	printf '%s\n' "$facts" | awk -F '\t' '$1 == "drive" && $4 ~ /^(file|dev)$/ {
+		print $4, ($7 == "optional" ? $7 : $6 == "readonly" ? $6 : "writable"), $5
+	}'
 }
 
 # recovery_drill RESOURCE NODE

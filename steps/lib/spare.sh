@@ -77,7 +77,7 @@ lun_no_mailbox()
 # disk, and so may a VM whose definition is unreadable. Sets $line to the last XML line read.
 spare_resources()
 {
-	local spare_cib
+	local spare_cib facts
 	spare_cib=$(cibadmin --query --scope resources 2>/dev/null) || return
 	while read -r line; do
 		case $line in
@@ -91,9 +91,10 @@ spare_resources()
 			esac
 			;;
 		'<nvpair'*' name="config"'*)
-			xml_get value || return
-			grep -Eq '<hostdev|<source [^>]*(dev|pool)=' "$text" 2>/dev/null
-			[ $? -eq 1 ] || return
+			xml_get value && vm_facts "$text" && ! vm_fact passed-through || return
+			case $facts in
+			*"${bascule_tab}dev$bascule_tab"* | *"${bascule_tab}volume$bascule_tab"*) return 1 ;;
+			esac
 			;;
 		'<nvpair'*' name="'*device*) xml_get value && spare_others "$text" || return ;;
 		esac

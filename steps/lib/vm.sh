@@ -51,6 +51,13 @@ vm_processes()
 	reads_keep vm_processes vm_guests
 }
 
+# guests_run_natively
+# True if this node has KVM, and is not itself emulated as in the lab.
+guests_run_natively()
+{
+	[ -w /dev/kvm ] && { [ ! -e /sys/firmware/qemu_fw_cfg ] || [ "$(systemd-detect-virt 2>/dev/null)" != qemu ]; }
+}
+
 # cpu_models
 # Prints the CPU models that this node can offer, one on each line.
 cpu_models()
@@ -63,14 +70,9 @@ cpu_models()
 # Prints what the VM's definition needs of a node, as words KIND:NAME.
 vm_needs()
 {
-	tr "\n'<" ' "\n' <"$1" | sed -n -e '/^!--.*-->/d' -e '/^!--/,/-->/d' \
-		-e 's/^source .*bridge="\([^"]*\)".*/bridge:\1/p' \
-		-e 's/^\(loader\|emulator\)[^>]*>\([^ ]\)/file:\2/p' \
-		-e 's/^os .*firmware="efi".*/firmware:efi/p' \
-		-e '/machine="pc-i440fx-7.2"/d' -e 's/^type .*machine="\([A-Za-z0-9._-]*\)".*/machine:\1/p' \
-		-e 's/^\(graphics\|model\) .*type="\(spice\|qxl\)".*/device:\2/p' \
-		-e 's/^backend .*type="emulator".*/tpm:emulator/p' -e 's/^source .*type="dir".*/tpm:shared/p' \
-		-e '/^model fallback="allow"/d' -e 's/^model[^>]*>\([^ ]\)/cpu:\1/p'
+	local facts
+	vm_facts "$1"
+	printf '%s\n' "$facts" | awk -F '\t' "$vm_needs_awk"'need() != "" { print need() }'
 }
 
 # vm_software NEED
@@ -112,11 +114,17 @@ vm_software()
 # vm_lacks FILE
 # Sets $lacks to the bridges, CPU model and software (vm_software) that the VM's definition needs and this node
 # does not have. Returns 1 if nothing is missing. What it has found is noted in $lacks_not, and not asked again.
-vm_lacks()
+# shellcheck disable=SC2046 # a list
+vm_lacks() { vm_lacks_among "$1" $(vm_needs "$1"); }
+
+# vm_lacks_among FILE NEED…
+# Like vm_lacks, for these words of vm_needs.
+vm_lacks_among()
 {
-	local lacks_one software REPLY
+	local lacks_file="$1" lacks_one software REPLY
 	lacks=
-	for lacks_one in $(vm_needs "$1"); do
+	shift
+	for lacks_one; do
 		! word_in "$lacks_one" "${lacks_not:-}" || continue
 		software=${lacks_one#*:}
 		case $lacks_one in
@@ -125,7 +133,8 @@ vm_lacks()
 		cpu:*)
 			# The comparison holds for this VM alone.
 			cpu_models | grep -Fqx "$software" || {
-				virsh -c qemu:///system hypervisor-cpu-compare --error "$1" >/dev/null 2>&1 && continue
+				virsh -c qemu:///system hypervisor-cpu-compare --error "$lacks_file" >/dev/null 2>&1 &&
+					continue
 			}
 			;;
 		*) ! vm_software "$lacks_one" || eval "$REPLY" >/dev/null 2>&1 ;;

@@ -16,9 +16,11 @@ vm_folder()
 # XML would escape counts as none, so vm/disk refuses its move. Call vm_folder first.
 vm_home()
 {
-	home=$(sed -n -E "s#.*file=([\"'])([^<&'\"]*/$domain)/disk[.]img\\1.*#\\2#p; T; q" \
-		"/etc/bascule/vm/$domain.xml" 2>/dev/null)
-	home=${home:-$folder}
+	vm_fact_of "/etc/bascule/vm/$domain.xml" folder
+	case $REPLY in
+	'' | *[\<\>\&\'\"]*) home=$folder ;;
+	*) home=$REPLY ;;
+	esac
 }
 
 # vm_arrived DOMAIN

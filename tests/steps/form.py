@@ -9,6 +9,8 @@ COMPOSED = Path(sys.argv[3])
 LIB = TOP / "steps/lib"
 CHAPTERS = sorted(TOP.glob("steps/[0-9]*"))
 STEPS = sorted(TOP.glob("steps/[0-9]*/[0-9]*"))
+VERBS = {"check", "apply", "undo", "confirm", "watch", "audit", "files"}
+OVERRIDE = "# Overrides the library."
 KNOWN_PHASES = {"detect", "fence", "start", "settled", "redundant"}
 
 
@@ -43,6 +45,19 @@ def headers() -> Iterator[str]:
                 if name.lower() in seen:
                     yield f"{path}: {name} is defined twice"
                 seen.add(name.lower())
+
+
+def overrides() -> Iterator[str]:
+    """The library's own callers would get the step's function."""
+    for script, pattern in ("linux.sh", r"(\w+) *\(\)"), ("hyperv.ps1", r"function (\w+)"):
+        shared = "".join(map(read, library(Path(script).suffix)))
+        taken = {name.lower() for name in find("^" + pattern, shared)} - VERBS
+        for path in (folder / script for folder in CHAPTERS + STEPS):
+            for comment, name in re.findall(r"^((?:\t*#.*\n)*)\t*" + pattern, read(path), re.MULTILINE):
+                if name.lower() in taken and OVERRIDE not in comment:
+                    yield f"{path}: rename {name}, or write above it: {OVERRIDE}"
+                elif name.lower() not in taken and OVERRIDE in comment:
+                    yield f"{path}: the library has no {name}"
 
 
 def untranslated(ini: Path, *keys: str) -> Iterator[str]:
@@ -168,10 +183,12 @@ def reference() -> Iterator[str]:
         for section in re.split(r"^(?=\[)", read(step / "step.ini"), flags=re.MULTILINE):
             yield from missing(step, find(key, section), sim_keys if section.startswith("[sim]") else keys)
             yield from missing(step, find(r"(?<![@\w.])[\w.]+", " ".join(find("^uses = (.*)", section))), names)
-    for path in library(".sh"):
-        yield from missing(path, find(r"^(\w+)(?:\(\)|=)", read(path)), terms(".SH SHELL", ".SH POWERSHELL"))
-    for path in library(".ps1"):
-        yield from missing(path, find(r"^function (\w+)", read(path)), terms(".SH POWERSHELL", ".SH SEE"))
+    public = read(LIB / "public.txt")
+    for ending, first, after in (".sh", ".SH SHELL", ".SH POWERSHELL"), (".ps1", ".SH POWERSHELL", ".SH SEE"):
+        documented = terms(first, after)
+        listed = " ".join(find(rf"^\w+\{ending} (.*)", public)).split()
+        yield from missing(LIB / "public.txt", listed, documented)
+        yield from (f"{name} is private, but in the reference" for name in sorted(documented - set(listed)))
 
 
 for finding in globals()[sys.argv[1]]():

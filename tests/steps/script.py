@@ -65,7 +65,7 @@ def hashes() -> None:
 
 
 if sys.argv[1] == "whole":
-    text = Path(sys.argv[4]).read_text(encoding="utf-8")
+    text = Path(sys.argv[4]).read_text(encoding="utf-8").partition("# ---- programs")[0]
     whole(defined(text), "hyperv.ps1" if "\nfunction " in text else "linux.sh")
 else:
     hashes()

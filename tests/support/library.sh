@@ -7,3 +7,11 @@ for file in "$(dirname "$0")"/../../steps/lib/*."$1"; do
 	*) cat "$file" && echo ;;
 	esac
 done
+[ "$1" = sh ] || exit 0
+# Its programs are variables, as in backends/file/catalog.c.
+echo '# ---- programs'
+for file in "$(dirname "$0")"/../../steps/lib/*.py "$(dirname "$0")"/../../steps/lib/*.awk; do
+	name=${file##*/}
+	[ "$name" = ping.py ] || printf "# shellcheck disable=all\n%s='%s'\n" "${name%.*}_${name#*.}" \
+		"$(sed "s/'/'\\\\''/g" "$file")"
+done

@@ -32,13 +32,12 @@ move_find()
 move_foreign()
 {
 	find "$moving_from" -maxdepth 1 -type l ! -lname "$folder/*"
-	cat "$moving_from/$domain.xml" "/run/libvirt/qemu/$domain.xml" 2>/dev/null | tr "'<" '"\n' |
-		awk -F '[">]' -v lun="${moving_from%/*}/" -v own="$moving_from/" '
-		/^driver .*type="/ && !/type="raw"/ { print "<" $0 }
-		{
-			for (i = 1; i <= NF; i++)
-				if (index($i, lun) == 1 && (index($i, own) != 1 || substr($i, length(own) + 1) ~ /\//))
-					print $i
+	vm_facts "$moving_from/$domain.xml" "/run/libvirt/qemu/$domain.xml"
+	printf '%s\n' "$facts" | awk -F '\t' -v lun="${moving_from%/*}/" -v own="$moving_from/" '
+		$1 == "unreadable" { print $2 }
+		$1 == "drive" && $8 !~ /^(raw|-)$/ { print $5 " (" $8 ")" }
+		$1 == "path" && index($3, lun) == 1 && (index($3, own) != 1 || substr($3, length(own) + 1) ~ /\//) {
+			print $3
 		}'
 }
 

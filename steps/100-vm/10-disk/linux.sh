@@ -52,7 +52,7 @@ disk_runs_everywhere()
 		said=$(printf '%s\n' "$said" | sed -e "s#^$1:##" -e '/fails to validate/d' | tail -n 2)
 		fail schema "$vm_domain" "$node_name" "$said" || return
 	fi
-	for disk_need in $(vm_needs "$1"); do
+	for disk_need in $(vm_needs - <"$1"); do
 		[ "$disk_need" = tpm:shared ] || disk_everywhere "$disk_need" || disk_lacking $? || return
 	done
 }
@@ -75,7 +75,11 @@ disk_domain()
 	/*) disk_xml=$(cat "$vm_domain" 2>/dev/null) ;;
 	*) disk_xml=$(virsh dumpxml --inactive --security-info --domain "$vm_domain" 2>/dev/null) ;;
 	esac || disk_elsewhere "$vm_domain" || return
-	disk_known=$(printf %s "$disk_xml" | sed -n 's#.*<name>\([^<]*\)</name>.*#\1#p' | head -n 1)
+	vm_facts - <<-EOF
+	$disk_xml
+	EOF
+	vm_fact name
+	disk_known=$REPLY
 	case $(virsh dominfo --domain "$disk_known" 2>/dev/null | tr -d ' ') in
 	'') disk_known= ;;
 	*State:shutoff*Managedsave:no*)
@@ -85,6 +89,7 @@ disk_domain()
 	esac
 	said=$(printf '%s\n' "$disk_xml" | step_python replaced - "$folder") && [ -n "$said" ] &&
 		warn replaced "$vm_domain" "$said"
+	! vm_fact passed-through host-bound || fail tied "$vm_domain" "$REPLY" || return
 	said=$(printf '%s\n' "$disk_xml" | step_python files - "$folder")
 	case $? in
 	0) ;;

@@ -80,8 +80,7 @@ define_model()
 {
 	model=$vm_cpu
 	[ -z "$model" ] && [ "$vm_origin" != demo ] || return 0
-	model=$(sed -n 's#.*<model[^>]*>\([A-Za-z0-9._-]*\)</model>.*#\1#p' "$file" 2>/dev/null | head -n 1)
-	[ -n "$model" ] || model=$(define_common)
+	if vm_fact_of "$file" cpu-model; then model=$REPLY; else model=$(define_common); fi
 }
 
 # One model of processor that every node can offer, or a machine could not move between them.
@@ -299,6 +298,22 @@ define_edited()
 		${vm_secure_boot:+secure_boot}
 }
 
+# ties|as-is: prints what binds an edited definition to one node. A trainee's VM (as-is) is judged only by its disks
+# and passed-through devices.
+define_ties()
+{
+	local files
+	files=$(define_edited "$1") || { set -- $? && printf '%s\n' "$files" && return "$1"; }
+	if [ "$1" = as-is ]; then
+		vm_fact_of "$file" passed-through
+	else
+		vm_fact_of - passed-through host-bound <<-EOF
+		$(define_edited merge)
+		EOF
+	fi
+	printf '%s\n' "$REPLY${REPLY:+${files:+, }}$files"
+}
+
 # STATUS FILE REASON: reports why define_edited has failed.
 define_refused()
 {
@@ -338,10 +353,10 @@ check()
 	esac
 	if [ "$define_said" != "$(define_text)" ]; then
 		! define_unedited || todo differs "$vm_name" || return
-		define_said=$(define_edited ties) || define_refused $? "$file" "$define_said" || return
+		define_said=$(define_ties ties) || define_refused $? "$file" "$define_said" || return
 		define_valid "$file" || fail invalid "$vm_name" || return
 		if by_hand; then
-			define_said=$(define_edited as-is)
+			define_said=$(define_ties as-is)
 			[ -z "$define_said" ] || todo tied "$vm_name" "$define_said" || return
 		fi
 		[ -z "$define_said" ] || warn tied "$vm_name" "$define_said"

@@ -12,7 +12,7 @@ check()
 		return 0
 	fi
 	! word_in "$(findmnt -n -o FSTYPE -T "$file")" 'gfs2 ocfs2 nfs nfs4' || warn shared "$vm_name" "$node_name"
-	! grep -q 'mode=.host-passthrough' "$file" || warn host-cpu "$vm_name"
+	! vm_fact_of "$file" cpu-mode || [ "$REPLY" != host-passthrough ] || warn host-cpu "$vm_name"
 	recovery_disks "$file"
 	[ -z "$disks_local" ] || warn disk-not-shared "$vm_name" "$disks_local"
 	[ -z "$disks_missing" ] || todo no-disk "$vm_name" "$node_name" "$disks_missing" || return

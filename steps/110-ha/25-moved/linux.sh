@@ -28,11 +28,11 @@ moved_destination()
 }
 
 # Only a new QEMU lets go of UEFI variables, a kernel or a CD. The agent gives $moved_file to the next migration.
-moved_running()
+moved_round_trip()
 {
 	moved_definition dumpxml "$domain" --migratable || return $(($? != 7))
 	[ "$(virsh -q -c qemu:///system domstate "$domain")" = running ] &&
-		! printf '%s\n' "$moved_xml" | grep -Eq '<hostdev|<filesystem|type=.hostdev' &&
+		! vm_fact_of "/run/libvirt/qemu/$domain.xml" blocker unreadable &&
 		pins_during moved_destination || fail no-migration "$vm_name" "$moving_from" || return
 	printf '%s\n' "$moved_xml" >"$moved_file" || return
 	order_log move "$role"
@@ -90,7 +90,7 @@ apply()
 	mkdir -p "${moved_file%/*}" && at_exit "rm -f $moved_file" || return
 	umask 077 # a definition may hold the password of a screen
 	if vm_runs "$domain"; then
-		moved_running
+		moved_round_trip
 	elif resource_where "$role"; then
 		fail job-busy "$vm_name"
 	else

@@ -4,7 +4,7 @@ found_look()
 	wanted=
 	cib_resolve "$vm_resource" || return
 	cib_setting "$vm_resource" agent type || fail no-role "$vm_resource" || return
-	if cib_setting "$vm_resource" param config && grep -Eqs '<hostdev|type=.hostdev' "$text"; then
+	if cib_setting "$vm_resource" param config && vm_fact_of "$text" blocker; then
 		warn tied "$vm_name"
 	elif ! cib_setting "$vm_resource" meta allow-migrate || ! cib_true "$text"; then
 		warn not-live "$vm_name"

@@ -21,18 +21,30 @@ status_rows()
 	done
 }
 
-# status_bounded NAME SECONDS COMMAND…
-# Prints the command's records as rows. Returns 1 if it has not ended in time. A process that waits for a lost disk
-# cannot be killed, so it is left behind with a lock, and later calls wait for it instead of starting another.
-status_bounded()
+# status_begin NAME COMMAND…
+# Starts the command, unless it is running already. A process that waits for a lost disk cannot be killed, so it is
+# left behind with a lock, and later calls wait for it instead of starting another.
+status_begin()
 {
-	local bounded_file="$status_folder/$1" bounded_seconds="$2"
-	shift 2
+	local bounded_file="$status_folder/$1"
+	shift
 	(
 		exec </dev/null >/dev/null 2>&1 9>>"$bounded_file"
 		! flock -n 9 || { "$@" >"$bounded_file" & }
 	)
-	{ flock -w "$bounded_seconds" 0 && status_rows; } <"$bounded_file"
+}
+
+# status_await NAME SECONDS [READER]
+# Prints that command's records as rows, or gives them to the reader. Returns 1 if it has not ended in time.
+status_await() { { flock -w "$2" 0 && "${3:-status_rows}"; } <"$status_folder/$1"; }
+
+# status_bounded NAME SECONDS COMMAND…
+status_bounded()
+{
+	local bounded_name="$1" bounded_seconds="$2"
+	shift 2
+	status_begin "$bounded_name" "$@"
+	status_await "$bounded_name" "$bounded_seconds"
 }
 
 # ---- this node ----
@@ -55,14 +67,18 @@ status_libvirt()
 	fi
 }
 
-# Sets $status_guests to the lines "PID<tab>FILE OF LIBVIRT WITHOUT ITS ENDING".
+# Sets $status_guests to the lines "PID<tab>FILE OF LIBVIRT WITHOUT ITS ENDING", and $status_running to their facts.
 status_processes()
 {
 	status_guests=
+	set --
 	for status_file in /run/libvirt/qemu/*.pid; do
 		[ "${status_file##*/}" != driver.pid ] && first_line "$status_file" && [ -e "/proc/$line" ] || continue
 		status_guests=$status_guests$line$bascule_tab${status_file%.pid}$bascule_newline
+		set -- "$@" "${status_file%.pid}.xml"
 	done
+	vm_facts "$@"
+	status_running=$facts
 }
 
 status_jobs()
@@ -205,40 +221,153 @@ status_mount_read()
 	status_record lun "$1" "$node_name" lost
 }
 
+# ---- the VMs' definitions, and what they need ----
+
 # Reads $status_files, the lines "RESOURCE<tab>DEFINITION<tab>FOLDER OF SAVED MEMORY". Both may be on shared storage.
 status_definitions()
 {
-	printf %s "$status_files" | awk -F '\t' -v OFS='\t' '{
-		name = ""
-		while (name == "" && (getline text <$2) > 0)
-			if (match(text, /<name>[^<]+</)) name = substr(text, RSTART + 6, RLENGTH - 7)
-		close($2)
-		if (name != "") print "domain", $1, name
-		if ($3 != "" && (getline text <(state = $3 "/" name ".state")) >= 0) print "saved", $1
-		close(state)
-	}'
-}
-
-# RESOURCE FILE
-status_fit_one()
-{
-	[ -r "$2" ] || return 0
-	! grep -Eq "<hostdev|type=.hostdev" "$2" || row tied "$1"
-	! vm_lacks "$2" || row lacks "$1" "$lacks"
-}
-
-status_fit()
-{
-	for status_file in /etc/bascule/vm/*.xml; do
-		status_id=${status_file##*/}
-		status_fit_one "vm-${status_id%.xml}" "$status_file"
-	done
-	while IFS=$bascule_tab read -r _ status_id _; do
-		[ -n "$status_id" ] && cib_resolve "$status_id" 2>/dev/null </dev/null || continue
-		! cib_setting "$status_id" param config || status_fit_one "$status_id" "$text" </dev/null
+	status_configs='' cib_rows='' status_kvm=0
+	set --
+	while IFS=$bascule_tab read -r status_id text status_point; do
+		# The parameter may come from a template or a group.
+		if [ "$text" = - ]; then
+			[ -n "$cib_rows" ] || cib_resolve </dev/null
+			cib_setting "$status_id" param config || continue
+		fi
+		[ -n "$text" ] || continue
+		set -- "$@" "$text"
+		status_configs=${status_configs}config$bascule_tab$status_id$bascule_tab$text
+		status_configs=$status_configs$bascule_tab$status_point$bascule_newline
 	done <<-EOF
-	$resources
+	$status_files
 	EOF
+	vm_facts "$@"
+	[ ! -w /dev/kvm ] || status_kvm=1
+	step_text vms.awk
+	export status_shared
+	exec awk -F '\t' -v OFS='\t' -v kvm=$status_kvm "$vm_needs_awk$REPLY" <<-EOF
+	$status_configs$facts
+	$status_running
+	EOF
+}
+
+# Prints the records of status_definitions on stdin as rows, and notes what they ask for.
+status_vms_follow()
+{
+	status_images='' status_needs='' status_software=''
+	while IFS= read -r line; do
+		status_rest=${line#*"$bascule_tab"}$bascule_newline
+		case $line in
+		.image*) status_images=$status_images$status_rest ;;
+		.needs*) status_needs=$status_needs$status_rest ;;
+		.software*) status_software=$status_software$status_rest ;;
+		*) printf '@%s row\t%s\n' "$bascule_nonce" "$line" ;;
+		esac
+	done
+}
+
+# PATH. True if it is on a file system that the cluster would mount here first. It may have done so meanwhile.
+status_is_unmounted()
+{
+	local IFS="$bascule_newline" unmounted_real unmounted_point
+	unmounted_real=$(realpath -m -- "$1")
+	for unmounted_point in $status_shared; do
+		case $bascule_tab$1/$bascule_tab$unmounted_real/ in
+		*"$bascule_tab$unmounted_point"/*) mountpoint -q "$unmounted_point" || return 0 ;;
+		esac
+	done
+	[ -e "$1" ]
+}
+
+# status_has KIND NAME
+status_has()
+{
+	case $1 in
+	nic) [ -e "/sys/class/net/$2" ] ;;
+	network) [ -e "/run/libvirt/network/$2.xml" ] ;;
+	file) [ -e "$2" ] || status_is_unmounted "$2" ;;
+	disk)
+		# Only the folder is read. On GFS2, a stat would take the disk's lock from the node that writes to it.
+		for status_file in "${2%?}"?; do
+			[ "$status_file" != "$2" ] || return 0
+		done
+		status_has file "$2"
+		;;
+	esac
+}
+
+# Reads $status_needs and $status_images. The search for overlays is repeated when a disk's folder has changed.
+# shellcheck disable=SC2086 # one argument for each line
+status_disks()
+{
+	local IFS="$bascule_newline"
+	while IFS=$bascule_tab read -r status_id status_kind status_name; do
+		status_has "$status_kind" "$status_name" || status_record lacks "$status_id" "$status_name"
+	done <<-EOF
+	$status_needs
+	EOF
+	[ -n "$status_images" ] || return 0
+	set -f --
+	for status_file in $status_images; do
+		status_file=${status_file#* }
+		set -- "$@" "${status_file%/*}/"
+	done
+	step_text overlays.py
+	facts_cached overlays "$(stat -c '%d %i %.9Y' -- "$@")" "$REPLY" $status_images || facts=unchecked
+	[ -z "$facts" ] || printf '%s\n' "$facts"
+}
+
+# Reads $status_software, the lines "RESOURCE<tab>DEFINITION<tab>WORDS OF vm_needs". Asking libvirt and QEMU is slow,
+# so a good answer counts until the needs or the packages change. Files are looked for each time.
+# shellcheck disable=SC2086 # a list
+status_software_ask()
+{
+	while IFS=$bascule_tab read -r status_id status_file status_words; do
+		[ -n "$status_id" ] || continue
+		status_mark=$status_folder/fits-$status_id status_asked=
+		if [ "$action_option" != fit ] && [ "$status_mark" -nt /var/lib/dpkg/status ] &&
+			first_line "$status_mark" && [ "$line" = "$status_words" ]; then
+			for status_word in $status_words; do
+				[ "${status_word%%:*}" != file ] || status_asked="$status_asked $status_word"
+			done
+		else
+			status_asked=$status_words
+		fi
+		if vm_lacks_among "$status_file" $status_asked </dev/null; then
+			status_record lacks "$status_id" "$lacks"
+			status_words=
+		fi
+		printf '%s\n' "$status_words" >"$status_mark"
+	done <<-EOF
+	$status_software
+	EOF
+}
+
+# status_await_storage NAME [READER]
+# While every LUN answers, it is only the node that is slow, and it gets more time.
+status_await_storage()
+{
+	! status_await "$1" $status_storage_seconds "${2:-}" || return 0
+	for status_file in "$status_folder"/mount-*; do
+		[ ! -e "$status_file" ] || flock -n "$status_file" true || return
+	done
+	status_await "$1" $((${status_seconds%.*} > 5 ? status_seconds - 4 : 1)) "${2:-}"
+}
+
+status_vms()
+{
+	for status_file in /sys/class/net/*; do
+		[ -e "$status_file/tun_flags" ] || row has "${status_file##*/}"
+	done
+	status_begin definitions status_definitions
+	if ! status_await_storage definitions status_vms_follow; then
+		row unchecked definitions
+		return
+	fi
+	[ -z "$status_software" ] || status_bounded software "$status_seconds" status_software_ask || row unchecked &
+	status_begin disks status_disks
+	status_await_storage disks || row unchecked
+	wait
 }
 
 # ---- backups ----
@@ -327,8 +456,8 @@ status_scheduler_ask()
 	fi
 }
 
-# The answer is kept until the configuration, the state or the votes change. Rules can depend on the time of day, so
-# it is never kept for more than ten minutes.
+# The answer is kept until the configuration, the state or the votes change. Only a rule with a date and a failure that
+# expires depend on the time; with one of those, it is kept for ten minutes at most.
 status_scheduler()
 {
 	if [ "$action_option" = brief ] && [ -z "$status_gaps" ]; then
@@ -336,8 +465,9 @@ status_scheduler()
 		return
 	fi
 	read -r status_age _ </proc/uptime
-	status_key=$(sed '/<last_update /d; /<pacemakerd /d' $status_cib - <<-EOF | cksum
-	$node_name $((${status_age%.*} / 600)) $status_cluster $status_gaps
+	status_timed="/<date_expression \\|<failure \\| fail-count=/a $((${status_age%.*} / 600))"
+	status_key=$(sed -e '/<last_update /d; /<pacemakerd /d' -e "$status_timed" $status_cib - <<-EOF | cksum
+	$node_name $status_cluster $status_gaps
 	$cluster_xml
 	EOF
 	)
@@ -352,10 +482,9 @@ status_scheduler()
 
 status_view()
 {
-	status_processes
 	memory_here || memory_kib=0
 	status_speed=emulated
-	[ ! -w /dev/kvm ] || status_speed=-
+	! guests_run_natively || status_speed=-
 	first_line /sys/kernel/config/dlm/cluster/protocol
 	step_text guests.awk && status_program=$xml_awk$REPLY$bascule_newline
 	step_text view.awk && status_program=$status_program$REPLY
@@ -365,6 +494,7 @@ status_view()
 		-v own_address="${cluster_address:-}" -v stopped="$stopped_attribute" -v drained="$drained_attribute" \
 		-v clients="$clients_attribute" -v memory_name="$memory_attribute" \
 		"$status_program" $status_cib $status_conf /proc/self/mountinfo - <<-EOF
+	$status_running
 	$status_links
 	$cluster_xml
 	EOF
@@ -392,12 +522,13 @@ status_is_test()
 # Prints the records of status_view on stdin as rows, and notes or starts what they ask for.
 status_follow()
 {
-	status_files='' status_gaps='' status_spare=no status_fencing=''
+	status_files='' status_shared='' status_gaps='' status_spare=no status_fencing=''
 	while IFS= read -r line; do
 		status_rest=${line#*"$bascule_tab"}
 		case $line in
 		.mount*) status_mount "$status_rest" & ;;
 		.files*) status_files=$status_files$status_rest$bascule_newline ;;
+		.shared*) status_shared=$status_shared$status_rest$bascule_newline ;;
 		.gap*) status_gaps=$status_gaps$status_rest$bascule_newline ;;
 		.fenced*) status_is_test "$status_rest" || row fenced "$node_name" "$status_rest" ;;
 		.frozen) { tunnel_carries || status_link_is_back; } </dev/null || row local frozen & ;;
@@ -430,16 +561,16 @@ check()
 		status_links=$(corosync-cfgtool -s 2>/dev/null)
 		cluster_xml=$(crm_mon -1 --output-as=xml 2>/dev/null)
 	fi
+	status_processes
 	status_records=$(status_view) || return
 	status_follow <<-EOF
 	$status_records
 	EOF
-	[ -z "$status_files" ] || status_bounded definitions $status_storage_seconds status_definitions &
+	[ -z "$status_files" ] || status_vms &
 	case $status_cluster in
 	quorate*) status_scheduler & ;;
 	esac
 	! space_read / || row space root / "$space_free_mib" "$space_size_mib"
-	[ "$action_option" != fit ] || status_fit
 	wait
 	# shellcheck disable=SC2086 # its four fields
 	row cluster $status_cluster

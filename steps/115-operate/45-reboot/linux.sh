@@ -36,8 +36,7 @@ reboot_patience()
 {
 	reboot_seconds=0
 	! { cib_setting "$action_resource" param force_stop && cib_true "$text"; } || return 0
-	cib_find "//primitive[@id='$action_resource']//op[@name='stop']" && xml_get timeout && cib_seconds "$text" ||
-		REPLY=180
+	cib_setting "$action_resource" stop timeout && cib_seconds "$text" || REPLY=180
 	reboot_seconds=$((REPLY > 660 ? 600 : REPLY > 105 ? REPLY - 60 : 45))
 }
 

@@ -1,4 +1,4 @@
-# An action may have no pins, so the LUN is known by its mount point alone.
+# Overrides the library. An action may have no pins, so the LUN is known by its mount point alone.
 vm_mounted() { mountpoint -q "$point" || todo not-mounted "$point" "$lun_name"; }
 
 check()

@@ -80,6 +80,8 @@ static const char *const expected[TROUBLE__COUNT] = {
 	[TROUBLE_CONSTRAINT]       = ". . . . . . . . . . . . . . . . .",
 	[TROUBLE_FAILED_ACTION]    = ". . . . . . . . . . . . . . . . .",
 	[TROUBLE_BACKUP]           = ". . . . . . . . . . . . . . . . .",
+	[TROUBLE_WRONG_DISK]       = "s s s s s . . . . . s s s s s s X",
+	[TROUBLE_OUTDATED_DISK]    = ". . . . . . . . . . . . . . . . .",
 	[TROUBLE_OTHER]            = "X X . X X . . . . X . . . X X X X",
 };
 

@@ -12,8 +12,22 @@
 #define NO_HV3 "* node hv-3 offline; hv-3 unreached silent off;"
 #define SHARED_GUEST "hv-1 guest scratch running 64 yes;"
 #define LOCAL_GUEST "hv-1 guest dc running 64 no;"
+#define OVERLAY \
+	"* boots vm-seven vda /a; hv-1 writes vm-seven vda /b; hv-1 backing vm-seven vda /a;"
 
 static const struct script scripts[] = {
+	/* a guest that differs from its definition */
+	{ "stop seven", OVERLAY, .code = 7, .says = "outdated /a*Merge them on hv-1: virsh" },
+	{ "stop seven --force", OVERLAY, .after = OFF, .ran = "stop", .says = "Note: *writes" },
+	{ "start seven", OFF "* boots vm-seven vda /a; * overlay /a /b 0 intact", .code = 7,
+	  .says = "qemu-img commit" },
+	{ "move eight hv-1", OVERLAY, .ran = "move" },
+	{ "move seven hv-2", "hv-2 unreadable vm-seven x", .code = 7, .says = "hv-2 cannot read" },
+	{ "move seven hv-2", "hv-2 unchecked definitions", .code = 7, .says = "hv-2 cannot read" },
+	{ "move seven hv-2", "hv-2 lacks vm-seven /a.iso", .code = 7, .says = "/a.iso*eject" },
+	{ "move seven", "hv-1 tied vm-seven <shmem>", .declines = true, .code = 7,
+	  .says = "RESTARTED*cannot migrate live: <shmem>" },
+
 	/* the request */
 	{ "move nine", .code = 2, .says = "no VM 'nine'" },
 	{ "move seven srv-clust", .code = 2, .says = "no hypervisor" },

@@ -482,6 +482,83 @@ test_random_rows(void **state)
 	}
 }
 
+#define BOOTS "* boots vm-seven vda /vm/a -; * file /vm/a /vm/a;"
+#define WRITES_A BOOTS "hv-1 writes vm-seven vda /vm/a -; hv-1 usage seven 60000;"
+#define WRITES_B BOOTS "hv-1 writes vm-seven vda /vm/b -;"
+#define OTHER_FILE WRITES_B "hv-1 file /vm/b /vm/b;"
+#define ON_OVERLAY WRITES_B "hv-1 backing vm-seven vda /vm/a; * overlay /vm/a /vm/b 0 intact;"
+#define STOPPED BOOTS "hv-1 drop guest; * vm vm-seven stopped;"
+
+static void
+test_wrong_disk(void **state)
+{
+	(void)state;
+	troubles(ON_OVERLAY, "7 !wrong-disk@hv-1:vm-seven");
+	says(ON_OVERLAY "hv-1 snapshot vm-seven $(x) /vm/b",
+	     "on hv-1: virsh blockcommit seven vda --base /vm/a --active --pivot --delete && "
+	     "virsh snapshot-delete seven '$(x)' --metadata\n");
+	says(ON_OVERLAY, "seven (on an outdated disk) would restart");
+	says(ON_OVERLAY "hv-1 drop boots; hv-1 boots vm-seven vda /vm/b -", "definition from hv-1");
+	says(OTHER_FILE, "writes to /vm/b, but would boot from the outdated /vm/a. Correct");
+	troubles(STOPPED "* overlay /vm/a /vm/b 0 intact", "7 !wrong-disk:vm-seven");
+	says(STOPPED "* overlay /vm/a /vm/b 0 intact", "qemu-img commit -b /vm/a /vm/b && rm");
+}
+
+static void
+test_outdated_disk(void **state)
+{
+	(void)state;
+	troubles(WRITES_A "* overlay /vm/a /vm/b 90000 intact", "7 !outdated-disk:vm-seven");
+	troubles(STOPPED "* overlay /vm/a /vm/b 0 changed", "7 !outdated-disk:vm-seven");
+	says(WRITES_A "hv-3 overlay /vm/a /srv/b 90000 changed", "newer data in /srv/b");
+	says(WRITES_A "* overlay /vm/a /vm/b 500 changed", "no longer uses the overlay /vm/b");
+	troubles(WRITES_A "hv-1 overlay /vm/a /vm/b 500; hv-2 overlay /vm/a /vm/b 90000", "0");
+}
+
+static void
+test_quiet_disks(void **state)
+{
+	static const char *const cases[] = {
+		WRITES_A "* overlay /vm/other /vm/b 90000",
+		WRITES_A "hv-1 backing vm-seven vda /vm/template",
+		/* edits that await a restart: another bus, and one data disk for another */
+		BOOTS "hv-1 writes vm-seven hda /vm/a -",
+		WRITES_A "* boots vm-seven vdb /vm/y y; * file /vm/y /vm/y;"
+			 "hv-1 writes vm-seven vdb /vm/x x; hv-1 file /vm/x /vm/x",
+		/* a move to another LUN */
+		"* file /vm/a /vm/b;" OTHER_FILE,
+		OTHER_FILE "hv-1 job seven move 99",
+		WRITES_B,
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		troubles(cases[i], "0");
+		says(cases[i], "!/vm/");
+	}
+	troubles("hv-1 file /vm/a /vm/b; hv-2 file /vm/a /vm/b; * node hv-3 drained;" OTHER_FILE,
+		 "7 node-drained@hv-3");
+}
+
+static void
+test_fit(void **state)
+{
+	(void)state;
+	says("* lacks vm-seven br9", "could not take over seven (hv-2 lacks br9)");
+	says("hv-3 lacks vm-seven br9", "MiB hv-3 lacks br9");
+	says("* unreadable vm-seven x", "If hv-1 failed now: the result could not be checked");
+	says("hv-1 unchecked", "If hv-1 failed now: the result could not be checked");
+	says("hv-2 unchecked; hv-3 unchecked", "If hv-1 failed now: the result could not be");
+	says("hv-1 tied vm-seven <shmem>", "cannot migrate live: <shmem>");
+	says("hv-1 attached vm-seven file /srv/a.iso", "only to a node that has /srv/a.iso");
+	says("hv-1 attached vm-seven nic br9; hv-1 has br9", "to hv-2, which lacks br9");
+	says("hv-1 attached vm-seven nic br9; * has br9", "!br9");
+	says("hv-1 emulated vm-seven", "emulated, although hv-1 has KVM");
+	says(WRITES_A "hv-1 writes vm-seven vdb /vm/x -; hv-1 file /vm/x /vm/x", "without /vm/x");
+	troubles("hv-1 emulated vm-seven; hv-1 tied vm-seven x; hv-1 attached vm-seven file y",
+		 "0");
+}
+
 #define CASE(name) cmocka_unit_test_setup_teardown(test_##name, model_open, model_close)
 
 int
@@ -496,6 +573,8 @@ main(void)
 		CASE(losses),	       CASE(hyperv),
 		CASE(facts),	       CASE(error),
 		CASE(random_rows),     CASE(too_many_members),
+		CASE(wrong_disk),      CASE(outdated_disk),
+		CASE(quiet_disks),     CASE(fit),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

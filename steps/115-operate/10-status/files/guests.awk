@@ -1,4 +1,4 @@
-# Reads the state files of libvirt, which are there even if libvirt does not answer.
+# Reads the facts of the running guests. They come from libvirt's files, so libvirt need not answer.
 
 function guest_state(state, reason, job) {
 	if (state == "paused" && reason ~ /^(ioerror|user)$/) return "paused"
@@ -8,7 +8,7 @@ function guest_state(state, reason, job) {
 	if (state == "pmsuspended") return "asleep"
 	if (state == "crashed") return "failed"
 	if (state == "paused") return "paused"
-	return state ~ /^(running|blocked)?$/ ? "running" : "unknown"
+	return state ~ /^(running|blocked)$/ ? "running" : "unknown"
 }
 
 function guest_uses(name, path,    id) {
@@ -45,21 +45,22 @@ function usage_print(name, processors, stat,    field) {
 			(field[12] + field[13]) * 10
 }
 
-function guest_read(pid, stem,    name, state, reason, job, mib, tool, processors, ip, stat) {
+function guest_read(pid, stem,    name, state, reason, job, mib, tool, processors, ip, stat, i, field) {
 	name = stem
 	sub(/.*\//, "", name)
-	while ((getline <(stem ".xml")) > 0) {
-		gsub(/\047/, "\"")
-		if ($1 == "<domstatus") { state = get("state"); reason = get("reason") }
-		if ($1 == "<job") job = get("async")
-		if ($1 == "<memory" && !mib && match($0, />[0-9]+</)) mib = int(substr($0, RSTART + 1) / 1024)
-		if (match($0, />[0-9]+<.vcpu>/)) processors = get("current") ? get("current") : substr($0, RSTART + 1) + 0
-		if ($1 == "<mac" && ip == "") ip = neighbour[get("address")]
-		if ($1 == "<source") guest_uses(name, get("file") get("dir"))
-		if ($1 == "<disk" && get("type") ~ /^(block|network)$/ && !(name in shared)) shared[name] = "-"
+	for (i = 1; i <= fact_count[stem ".xml"]; i++) {
+		split(fact[stem ".xml", i], field, "\t")
+		if (field[1] == "state") {
+			state = field[3]; reason = field[4]; job = field[5]
+			mib = int(field[6] / 1024); processors = field[7]
+		}
+		if (field[1] == "mac" && ip == "") ip = neighbour[field[3]]
+		if (field[1] == "path") guest_uses(name, field[3])
+		if (field[1] == "drive" && field[4] ~ /^(dev|network)$/ && !(name in shared)) shared[name] = "-"
 	}
-	close(stem ".xml")
 	stat = line_of("/proc/" pid "/stat")
+	if (state == "" && stat == "")
+		return # it has just ended
 	# libvirt does not notice that a signal has stopped the process.
 	if (stat ~ /[)] T /) state = "unknown"
 	usage_print(name, processors, stat)
@@ -74,4 +75,10 @@ function guest_read(pid, stem,    name, state, reason, job, mib, tool, processor
 		close(tool)
 	}
 	print "guest", name, guest_state(state, reason, job), mib, shared[name], reason
+}
+
+FILENAME != conf && /^[a-z-]+\t\// {
+	split($0, fact_field, "\t")
+	fact[fact_field[2], ++fact_count[fact_field[2]]] = $0
+	next
 }

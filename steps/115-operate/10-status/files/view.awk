@@ -52,8 +52,7 @@ function vm_print(id,    state, on, hosts, n, config, folder, mib) {
 		print "note", id, "stopped-at", setting[id, stopped]
 	config = setting[id, "config"]
 	folder = on == "" ? setting[id, "snapshot"] : ""
-	if (config != "" && (folder != "" || config != "/etc/bascule/vm/" substr(id, 4) ".xml"))
-		print ".files", id, config, folder
+	print ".files", id, (config == "" ? "-" : config), folder
 }
 
 function filesystem_print(id, host) {
@@ -220,6 +219,8 @@ END {
 	for (id in directory)
 		if (directory[id] in mounted)
 			print ".mount", id, lun_name(id), mounted[directory[id]], directory[id]
+	for (id in directory)
+		print ".shared", directory[id]
 	for (id in configured)
 		if (!(id in vm_state) && !((id ":0") in vm_state)) {
 			vms[++vm_count] = id

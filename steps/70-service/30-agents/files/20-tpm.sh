@@ -20,14 +20,18 @@ die()
 	exit 1
 }
 
+uncommented() { sed -z 's/-->/\x01/g; s/<!--[^\x01]*\x01//g' "$1"; }
+
 # Sets $state to swtpm's file for this definition. Returns 1 if it has no TPM whose state bascule keeps.
 locate()
 {
-	grep -qs urn:bascule:tpm "$1" && grep -q '<tpm[ >]' "$1" || return 1
-	uuid=$(sed -n 's#.*<uuid>\([0-9a-fA-F-]\{36\}\)</uuid>.*#\L\1#p' "$1" | head -n 1)
+	grep -qs urn:bascule:tpm "$1" || return 1
+	uncommented "$1" | grep -q urn:bascule:tpm && uncommented "$1" | grep -Eq '<tpm([ >]|$)' || return 1
+	uuid=$(uncommented "$1" | sed -n 's#.*<uuid>\([0-9a-fA-F-]\{36\}\)</uuid>.*#\L\1#p' | head -n 1)
 	[ -n "$uuid" ] || die "a VM with a TPM needs a <uuid> in $1"
 	state=/var/lib/libvirt/swtpm/$uuid/tpm2/tpm2-00.permall
-	! grep -q '<backend [^>]*version=.1\.2' "$1" || state=/var/lib/libvirt/swtpm/$uuid/tpm1.2/tpm-00.permall
+	! uncommented "$1" | grep -qz '<backend[^>]*version=.1\.2' ||
+		state=/var/lib/libvirt/swtpm/$uuid/tpm1.2/tpm-00.permall
 }
 
 # Without its folder, libvirt silently makes a blank TPM. Only an empty file on the LUN asks for that.

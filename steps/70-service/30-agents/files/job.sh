@@ -17,9 +17,10 @@ busy=75 cancelled=76 other_agent=77
 folder()
 {
 	[ -e "/etc/bascule/vm/$domain.xml" ] || return 0
-	sed -n -E "/.*file=([\"'])([^<]*\\/$domain)\\/disk\\.img\\1.*/ {
-		s//\\2/; s/&lt;/</g; s/&gt;/>/g; s/&quot;/\"/g; s/&apos;/'/g; s/&amp;/\\&/g; p; q
-	}" "/etc/bascule/vm/$domain.xml"
+	sed -z 's/-->/\x01/g; s/<!--[^\x01]*\x01//g' "/etc/bascule/vm/$domain.xml" |
+		sed -n -E "/.*file=([\"'])([^<]*\\/$domain)\\/disk\\.img\\1.*/ {
+			s//\\2/; s/&lt;/</g; s/&gt;/>/g; s/&quot;/\"/g; s/&apos;/'/g; s/&amp;/\\&/g; p; q
+		}"
 }
 
 runs_here() { pid=$(cat "/run/libvirt/qemu/$domain.pid" 2>/dev/null) && [ -e "/proc/$pid/exe" ]; }

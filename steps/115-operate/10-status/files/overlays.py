@@ -1,0 +1,69 @@
+"""overlays.py "KIND PATH"…: finds the qcow2 overlays on VMs' disks, also after the guest that wrote them has gone.
+
+KIND is `disk` for a writable drive of a definition, `open` for one of a running guest, `other` for any other drive of
+a definition, and `snapshot` for a file in a snapshot record. Prints the records `file` and `overlay`.
+"""
+import os
+import struct
+import sys
+import time
+
+DO_NOT_CACHE = 3
+# An overlay is created empty, and its header changes no folder.
+SETTLING_SECONDS = 30
+# A job may hold the lock of such a file for hours.
+NEVER_OVERLAYS = (".part", ".raw", ".iso", ".state", ".scratch")
+QCOW_HEADER = struct.Struct(">4s4xQI")
+
+
+def backing_of(path: str) -> str:
+    """The real path of the file's backing file, or ""."""
+    if not os.path.isfile(path):
+        return ""
+    try:
+        with open(path, "rb", buffering=0) as image:
+            magic, offset, length = QCOW_HEADER.unpack(image.read(QCOW_HEADER.size).ljust(QCOW_HEADER.size))
+            if magic != b"QFI\xfb" or not 0 < offset < 1 << 21 or not 0 < length < 1024:
+                return ""
+            name = os.fsdecode(os.pread(image.fileno(), length, offset).partition(b"\0")[0])
+    except (FileNotFoundError, PermissionError):
+        return ""
+    return os.path.realpath(os.path.join(os.path.dirname(path), name))
+
+
+def disk_under(overlay: str, disks: set[str]) -> str:
+    seen: set[str] = set()
+    while overlay and overlay not in disks | seen:
+        seen.add(overlay)
+        overlay = backing_of(overlay)
+    return overlay if overlay in disks else ""
+
+
+def record(*fields: object) -> None:
+    print(*(str(field).translate(dict.fromkeys(range(32), "?")) for field in fields), sep="\t")
+
+
+def main(arguments: list[str]) -> int:
+    files: dict[str, set[str]] = {"disk": set(), "open": set(), "other": set(), "snapshot": set()}
+    folders = set()
+    for kind, path in (argument.split(" ", 1) for argument in arguments):
+        real = os.path.realpath(path)
+        files[kind].add(real)
+        if kind in ("disk", "open"):
+            record("file", path, real)
+        if kind == "disk" and os.path.isfile(real):
+            folders |= {os.path.dirname(path), os.path.dirname(real)}
+    beside = {os.path.realpath(entry) for folder in folders for entry in os.scandir(folder)
+              if not entry.name.endswith(NEVER_OVERLAYS)}
+    candidates = (beside | files["snapshot"]) - files["disk"] - files["other"]
+    overlays = {path: disk for path in candidates if (disk := disk_under(path, files["disk"]))}
+    for path in sorted(overlays.keys() - set(map(backing_of, overlays))):
+        written = os.path.getmtime(path)
+        intact = os.path.isfile(overlays[path]) and os.path.getmtime(overlays[path]) <= written
+        record("overlay", overlays[path], path, max(0, int((time.time() - written) * 1000)),
+               "intact" if intact else "changed")
+    settling = any(abs(time.time() - os.path.getmtime(folder)) < SETTLING_SECONDS for folder in folders)
+    return DO_NOT_CACHE if overlays or settling else 0
+
+
+sys.exit(main(sys.argv[1:]))

@@ -1,0 +1,76 @@
+# Reads the lines "config RESOURCE DEFINITION FOLDER-OF-SAVED-MEMORY", then the facts of the definitions, then those of
+# the running guests. Records whose kind begins with a dot are for status_vms_follow.
+
+function is_shared(path,    folders, n) {
+	for (n = split(ENVIRON["status_shared"], folders, "\n"); n; n--)
+		if (folders[n] != "" && index(path, folders[n] "/") == 1)
+			return 1
+}
+
+function image(kind, path) {
+	if (path ~ /^\// && !listed[kind, path]++)
+		print ".image", kind " " path
+}
+
+function requires(kind, what) {
+	if (running && !((vm, what) in defined) && !is_shared(what))
+		print "attached", vm, kind, what
+	else if (!running && !defined[vm, what]++)
+		print ".needs", vm, kind, what
+}
+
+function name_read(name,    file, text) {
+	vm_named[name] = vm
+	print "domain", vm, name
+	file = saves[vm] "/" name ".state"
+	if (saves[vm] != "" && (getline text <file) >= 0)
+		print "saved", vm
+	close(file)
+}
+
+$1 == "config" {
+	vm_of[$3] = $2
+	config[$2] = $3
+	saves[$2] = $4
+	if ($3 == "/etc/bascule/vm/" substr($2, 4) ".xml")
+		vm_named[substr($2, 4)] = $2
+	next
+}
+$1 == "view" { running = $3 == "running" }
+$1 == "name" && running && $3 in vm_named { vm_of[$2] = vm_named[$3] }
+(vm = vm_of[$2]) == "" { next }
+
+$1 == "missing" { print ".needs", vm, "file", $2 }
+$1 == "unreadable" { print "unreadable", vm, $2 ": " $3 }
+$1 == "name" && !running { name_read($3) }
+$1 == "type" && running && $3 == "qemu" && kvm { print "emulated", vm }
+$1 == "blocker" && running { print "tied", vm, $3 }
+$1 == "snapshot" && running { print "snapshot", vm, $3, $4 }
+$1 == "snapshot" { image("snapshot", $4) }
+$1 == "backing" && running { print "backing", vm, $3, $5; image("open", $5) }
+$1 == "drive" && $5 != "-" {
+	if ($6 == "writable") {
+		print (running ? "writes" : "boots"), vm, $3, $5, $9
+		image(running ? "open" : "disk", $5)
+	} else if (!running) {
+		image("other", $5)
+	}
+	# The cluster may activate a block device only where the VM runs.
+	if ($4 ~ /^(file|dir)$/ && (running || $7 == "required"))
+		requires($6 == "writable" ? "disk" : "file", $5)
+}
+$1 == "needs" {
+	if ($3 ~ /^(bridge|nic)$/)
+		requires("nic", $4)
+	else if ($3 == "network")
+		requires("network", $4)
+	else if ($3 == "data" && !running)
+		requires("file", $4)
+	else if (!running && need() != "" && need() != "cpu:qemu64")
+		software[vm] = software[vm] " " need()
+}
+
+END {
+	for (vm in software)
+		print ".software", vm, config[vm], substr(software[vm], 2)
+}

@@ -1,0 +1,197 @@
+"""Prints the facts of each FILE, a VM's definition or libvirt's status file of a guest (docs/dev/vm-facts.md)."""
+import os
+import sys
+from collections.abc import Iterator
+from xml.etree.ElementTree import Element, ParseError, parse
+
+Fact = tuple[str, ...]
+
+DO_NOT_CACHE = 3
+SNAPSHOTS = "/var/lib/libvirt/qemu/snapshot/"
+CHARACTER_DEVICES = "serial parallel console channel redirdev smartcard".split()
+ANY_HOST = ("", "127.0.0.1", "::1", "localhost", "0.0.0.0")
+HOST_ELEMENTS = """memoryBacking/hugepages cputune/vcpupin cputune/emulatorpin cputune/iothreadpin cputune/cachetune
+    numatune/memory numatune/memnode devices/shmem devices/memory/source/path devices/disk/auth devices/disk/source/auth
+    devices/tpm/backend/encryption""".split()
+HOST_TYPES = {
+    "devices/interface": "ethernet vhostuser vdpa",
+    "devices/disk": "dir nvme vhostuser vhostvdpa",
+    "devices/input": "evdev passthrough",
+    "devices/graphics": "sdl desktop egl-headless",
+    "devices/tpm/backend": "passthrough external",
+    "devices/tpm/backend/source": "file",
+    "os/nvram": "network",
+    **{"devices/" + tag: "dev pipe" for tag in CHARACTER_DEVICES},
+}
+UNMIGRATABLE_TYPES = ("vdpa", "nvme", "vhostvdpa", "passthrough")
+
+
+def attribute(parent: Element, path: str, name: str) -> str:
+    return next((node.get(name, "") for node in parent.iterfind(path)), "")
+
+
+def text(parent: Element, path: str = ".") -> str:
+    return parent.findtext(path, "").strip()
+
+
+def label(path: str, *details: str) -> str:
+    return "<%s>" % " ".join([path.removeprefix("devices/"), *filter(None, details)])
+
+
+def identity(domain: Element) -> Iterator[Fact]:
+    name = text(domain, "name")
+    yield "name", name
+    yield "uuid", text(domain, "uuid").lower()
+    yield "type", domain.get("type", "")
+    yield "cpu-mode", attribute(domain, "cpu", "mode")
+    yield "cpu-model", text(domain, "cpu/model")
+    files = (source_of(disk)[1] for disk in domain.iterfind("devices/disk"))
+    yield "folder", next((os.path.dirname(file) for file in files if file.endswith(f"/{name}/disk.img")), "")
+    yield "demo", text(domain, "os/cmdline").partition("bascule.address=")[2].partition("/")[0]
+    yield from (("mac", mac.get("address", "").lower()) for mac in domain.iterfind("devices/interface/mac"))
+
+
+def source_of(disk: Element) -> tuple[str, str]:
+    for kind in "file", "dev", "dir", "volume", "name":
+        if path := attribute(disk, "source", kind):
+            return "network" if kind == "name" else kind, path
+    return "", ""
+
+
+def drives(domain: Element) -> Iterator[Fact]:
+    for disk in domain.iterfind("devices/disk"):
+        target, use = attribute(disk, "target", "dev"), "writable"
+        if disk.get("device") in ("cdrom", "floppy") or disk.findall("readonly"):
+            use = "readonly"
+        elif disk.findall("transient"):
+            use = "transient"
+        presence = "optional" if attribute(disk, "source", "startupPolicy") == "optional" else "required"
+        yield "drive", target, *source_of(disk), use, presence, attribute(disk, "driver", "type"), text(disk, "serial")
+        for chain in disk.iterfind("backingStore"):
+            yield from (("backing", target, *source_of(one)) for one in chain.iter("backingStore") if source_of(one)[1])
+
+
+def needs(domain: Element) -> Iterator[tuple[str, str]]:
+    if attribute(domain, "os", "firmware") == "efi":
+        yield "firmware", "efi"
+    yield "machine", attribute(domain, "os/type", "machine")
+    yield "file", text(domain, "os/loader")
+    yield from (("data", text(domain, "os/" + tag)) for tag in ("kernel", "initrd", "dtb"))
+    if attribute(domain, "cpu/model", "fallback") != "allow":
+        yield "cpu", text(domain, "cpu/model")
+    yield "file", text(domain, "devices/emulator")
+    for source in domain.iterfind("devices/interface/source"):
+        kind = "network" if source.get("network") else "bridge"
+        yield kind, source.get(kind, "")
+    for device in domain.findall("devices/graphics[@type='spice']") + domain.findall("devices/*/model[@type='qxl']"):
+        yield "device", device.get("type", "")
+    for backend in domain.iterfind("devices/tpm/backend[@type='emulator']"):
+        yield "tpm", "emulator"
+        if attribute(backend, "source", "type") == "dir":
+            yield "tpm", "shared"
+    yield from (("nic", one.get("dev", "")) for one in domain.iterfind("devices/interface[@type='direct']/source"))
+    yield from (("data", one.get("dir", "")) for one in domain.iterfind("devices/filesystem/source"))
+    yield from (("data", one.get("path", "")) for one in domain.iterfind("devices/*[@type='dev']/source"))
+
+
+def passed_through(domain: Element) -> Iterator[str]:
+    yield from (label("hostdev", "type=" + device.get("type", "")) for device in domain.iterfind("devices/hostdev"))
+    yield from ("<interface type=hostdev>" for _ in domain.iterfind("devices/interface[@type='hostdev']"))
+    yield from ("<filesystem>" for _ in domain.iterfind("devices/filesystem"))
+
+
+def host_bound(domain: Element) -> Iterator[str]:
+    """Hardware, files and secrets of one node that an import can neither carry nor replace."""
+    yield from (label(path) for path in HOST_ELEMENTS if domain.findall(path))
+    for path, types in HOST_TYPES.items():
+        yield from (label(path, "type=" + node.get("type", ""), attribute(node, "source", "path"))
+                    for node in domain.iterfind(path) if node.get("type") in types.split())
+    for tag in CHARACTER_DEVICES:
+        hosts = (source.get("host", "") for source in domain.iterfind(f"devices/{tag}/source[@mode='bind']"))
+        yield from (label(tag, host) for host in hosts if host not in ANY_HOST)
+    yield from (label("rng", text(one)) for one in domain.iterfind("devices/rng/backend") if text(one) == "/dev/hwrng")
+    if attribute(domain, "vcpu", "cpuset"):
+        yield label("vcpu", "cpuset")
+
+
+def blockers(domain: Element) -> Iterator[str]:
+    """What libvirt's qemuMigrationSrcIsAllowed or QEMU refuses, or what would be another device on another node."""
+    yield from passed_through(domain)
+    for path in *HOST_TYPES, "devices/interface/actual":
+        yield from (label(path, "type=" + node.get("type", ""))
+                    for node in domain.iterfind(path) if node.get("type") in UNMIGRATABLE_TYPES)
+    yield from ("<interface type=hostdev>" for _ in domain.iterfind("devices/interface/actual[@type='hostdev']"))
+    yield from ("<shmem>" for node in domain.iterfind("devices/shmem") if node.get("role") != "master")
+    yield from ("<disk/transient>" for _ in domain.iterfind("devices/disk/transient"))
+    yield from ("<video accel3d>" for _ in domain.iterfind("devices/video/model/acceleration[@accel3d='yes']"))
+    for feature in domain.iterfind("cpu/feature[@name='invtsc']"):
+        if feature.get("policy") not in ("disable", "forbid") and not domain.findall("clock/timer[@frequency]"):
+            yield "<cpu invtsc>"
+
+
+def paths(domain: Element) -> list[str]:
+    """Only places that cannot contain a password are searched."""
+    found = {node.get(key, "") for node in domain.iter() for key in ("file", "dir", "dev", "path", "template")}
+    found |= {node.get("value", "") for node in domain.iterfind("{*}commandline/{*}arg")}
+    found |= {text(node) for node in domain.iterfind("os//*") if node.tag != "cmdline"}
+    return sorted(path for path in found if path.startswith("/"))
+
+
+def changed_at(path: str) -> float:
+    return os.path.getmtime(path) if os.path.exists(path) else 0
+
+
+def snapshots(name: str, running: bool) -> Iterator[Fact]:
+    """A crash leaves the records behind. libvirt loads them only at its own start, for the domains that it has then."""
+    started = changed_at(f"/run/libvirt/qemu/{name}.pid")
+    reloaded = changed_at("/run/libvirt/qemu/driver.pid") > started or changed_at(f"/etc/libvirt/qemu/{name}.xml")
+    files = os.listdir(SNAPSHOTS + name) if os.path.isdir(SNAPSHOTS + name) else []
+    for snapshot in sorted(file.removesuffix(".xml") for file in files if file.endswith(".xml")):
+        record = f"{SNAPSHOTS}{name}/{snapshot}.xml"
+        if running and not reloaded and changed_at(record) < started:
+            continue
+        if running:
+            yield "blocker", "snapshot " + snapshot
+        try:
+            disks = parse(record).findall("disks/disk[source]")
+        except (OSError, ParseError):
+            continue
+        yield from (("snapshot", snapshot, source_of(disk)[1]) for disk in disks)
+
+
+def facts_of(root: Element) -> Iterator[Fact]:
+    running = root.tag == "domstatus"
+    domain = root.find("domain") if running else root
+    if domain is None or domain.tag != "domain":
+        raise ValueError("no <domain>")
+    yield "view", "running" if running else "defined"
+    yield from (fact for fact in identity(domain) if fact[1])
+    if running:
+        yield ("state", root.get("state", ""), root.get("reason", ""), attribute(root, "job", "async"),
+               text(domain, "memory"), attribute(domain, "vcpu", "current") or text(domain, "vcpu"))
+    yield from drives(domain)
+    yield from (("needs", kind, name) for kind, name in needs(domain) if name)
+    yield from (("passed-through", what) for what in passed_through(domain))
+    yield from (("host-bound", what) for what in host_bound(domain))
+    yield from (("blocker", what) for what in blockers(domain))
+    yield from (("path", path) for path in paths(domain))
+    if text(domain, "name"):
+        yield from snapshots(text(domain, "name"), running)
+
+
+def main(files: list[str]) -> int:
+    code = 0
+    without_controls = dict.fromkeys(range(32), "?")
+    for file in files:
+        try:
+            facts = list(facts_of(parse(sys.stdin.buffer if file == "-" else file).getroot()))
+        except FileNotFoundError:
+            facts = [("missing",)]
+        except (OSError, ParseError, ValueError, LookupError) as error:
+            facts, code = [("unreadable", str(error))], DO_NOT_CACHE
+        for kind, *fields in facts:
+            print(kind, *(field.translate(without_controls) or "-" for field in (file, *fields)), sep="\t")
+    return code
+
+
+sys.exit(main(sys.argv[1:]))
