@@ -9,7 +9,7 @@ from observe import qemus
 CASES = {}
 # The cases of "make check-soak", in their order.
 QUICK = ('drain', 'slow-move', 'libvirt-down', 'heartbeat-down', 'paused', 'unmanaged', 'stray-guest',
-         'journald-restart')
+         'journald-restart', 'overlay')
 
 
 def case(function):

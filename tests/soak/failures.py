@@ -5,10 +5,12 @@ import signal
 
 import machines
 import observe
-from clusterfile import ADDRESSES
+from clusterfile import ADDRESSES, load
 from machines import LIVE, NODES, on, processes, read, until
 
 LIBVIRT = 'libvirtd.service libvirtd.socket libvirtd-ro.socket libvirtd-admin.socket'
+LOCAL_IMAGE = '/var/lib/libvirt/images/local-'
+LOCAL_BRIDGE = 'br-local'
 # These repair themselves.
 PASSING = ('corosync', 'qemu')
 # These end when their node boots.
@@ -104,5 +106,52 @@ def stray(node, failed):
        'virsh create /vm/stray.xml', check=True)
 
 
+def on_its_node(vm, script, check=False):
+    return ''.join(on(node, script, check=check) for node, _ in observe.qemus().get(vm, []))
+
+
+def overlay(vm, failed):
+    """An administrator takes a snapshot with virsh, so the guest writes to a file that its definition lacks."""
+    on_its_node(vm, f'virsh snapshot-create-as {vm} overlay --disk-only' if failed else
+                f'virsh blockcommit {vm} vda --active --pivot --delete; virsh snapshot-delete {vm} overlay --metadata',
+                failed)
+
+
+def snapshot(vm, failed):
+    """Such an overlay has been merged, but libvirt still has the snapshot, and refuses to migrate."""
+    on_its_node(vm, f'virsh snapshot-create-as {vm} merged --disk-only && virsh blockcommit {vm} vda --active --pivot'
+                ' --delete' if failed else f'virsh snapshot-delete {vm} merged --metadata', failed)
+
+
+def medium(vm, failed):
+    """The guest's CD drive, if it has one, gets an image that only its node has. Saved memory would keep that."""
+    drive = f"$(virsh domblklist {vm} --details | awk '/cdrom/ {{ print $3 }}')"
+    if not failed:
+        on_its_node(vm, f'virsh change-media {vm} {drive} --eject --force')
+    elif load(LIVE / 'first/bed.ini')[f'vm {vm}']['offline_action'] != 'save':
+        on_its_node(vm, f'image=$(mktemp {LOCAL_IMAGE}XXXX.iso) && truncate -s 1M $image &&'
+                    f'virsh change-media {vm} {drive} $image --update --force')
+
+
+def nic(vm, _):
+    """The guest gets a NIC on a bridge that only its node has. It cannot let go of it before its next boot."""
+    on_its_node(vm, f'ip link add {LOCAL_BRIDGE} type bridge;'
+                f'virsh attach-interface {vm} bridge {LOCAL_BRIDGE} --model virtio', True)
+
+
+def shmem(vm, _):
+    """The guest gets a device that prevents its migration, until its next boot."""
+    device = '<shmem name="soak"><model type="ivshmem-plain"/><size unit="M">1</size></shmem>'
+    on_its_node(vm, f"echo '{device}' >/run/device.xml && virsh attach-device {vm} /run/device.xml", True)
+
+
+def has_ended(kind, vm):
+    """True if what the administrator has done to the running guest is gone."""
+    signs = {'snapshot': 'merged.xml', 'medium': LOCAL_IMAGE, 'nic': LOCAL_BRIDGE, 'shmem': '<shmem'}
+    script = f'cd /run/libvirt/qemu; cat {vm}.xml; find /var/lib/libvirt/qemu/snapshot/{vm} -newer {vm}.pid; true'
+    return kind in signs and signs[kind] not in on_its_node(vm, script)
+
+
 KINDS = {function.__name__: function
-         for function in (power, cut, heartbeat, corosync, qemu, lun, storage, libvirt, ssh, pause, unmanage, stray)}
+         for function in (power, cut, heartbeat, corosync, qemu, lun, storage, libvirt, ssh, pause, unmanage, stray,
+                          overlay, snapshot, medium, nic, shmem)}

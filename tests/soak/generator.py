@@ -7,9 +7,11 @@ COMMANDS = ('move', 'stop', 'start', 'restart', 'drain', 'resume', 'shutdown', '
 # The cluster fences the node that has one of these failures.
 FATAL = ('power', 'cut', 'corosync', 'lun')
 # The cluster promises to survive only one of these at a time.
-SERIOUS = (*FATAL, 'qemu', 'storage', 'libvirt', 'unmanage')
-FAILURES = (*SERIOUS, 'heartbeat', 'ssh', 'stray', 'pause')
-OF_A_VM = ('qemu', 'pause', 'unmanage')
+SERIOUS = (*FATAL, 'qemu', 'storage', 'libvirt', 'unmanage', 'overlay', 'snapshot')
+FAILURES = (*SERIOUS, 'heartbeat', 'ssh', 'stray', 'pause', 'medium')
+OF_A_VM = ('qemu', 'pause', 'unmanage', 'overlay', 'snapshot', 'medium')
+# `status` only has a note for these.
+NOTED = ('stray', 'snapshot', 'medium', 'nic', 'shmem')
 SUDDEN = ('power', 'cut', 'corosync', 'qemu')
 EXTRA_VM = 'fir'
 ISO = 'admin:cd.iso'
@@ -103,6 +105,8 @@ def choose_command(random, state, commands):
         weights[f'backup --vm={vm}'] = 2
     if vm in state.backups:
         weights |= {f'restore {vm}': 4, f'drill restore --vm={vm}': 2}
+    if state.failed('overlay'):  # these go on after a warning, and its repair needs the running guest
+        weights = {text: weight for text, weight in weights.items() if 'shutdown' not in text and '--force' not in text}
     texts = [text for text in weights if text.split()[0] in commands]
     return random.choices(texts, [weights[text] for text in texts])[0].split()
 

@@ -2,7 +2,7 @@
 import json
 from dataclasses import dataclass, field
 
-from generator import FATAL, must_succeed, objects_of
+from generator import FATAL, NOTED, must_succeed, objects_of
 from observe import Snapshot
 
 # The exit codes of a command that lacks a typed name, and of one that the cluster's state does not allow.
@@ -62,7 +62,8 @@ def guests(outcome):
     for guest in before.qemus:
         named = (outcome.ordered('stop', guest) or outcome.ordered('restart', guest) or outcome.ordered('shutdown')
                  or outcome.ordered('remove', guest) or outcome.ordered('restore', guest)
-                 or outcome.ordered('apply', f'remove:{guest}') or outcome.repair[0] == guest == 'stray')
+                 or outcome.ordered('apply', f'remove:{guest}') or outcome.repair[0] == guest == 'stray'
+                 or any(f'--confirm={guest}' in command.words for command in outcome.commands))
         if named or outcome.hit(guest):
             continue
         way = f'from {before.hosts(guest)} to {after.hosts(guest)}'
@@ -90,7 +91,7 @@ def cluster(outcome):
 
 def achieved(words, outcome):
     before, after = outcome.before, outcome.after
-    match words:
+    match [word for word in words if not word.startswith('--confirm=')]:
         case ['move', *vms, option] if option.startswith('--'):
             return all(option == f'--to={after.vms[vm]}' for vm in vms)
         case ['move', *vms]:
@@ -169,7 +170,7 @@ def alarms(status, state):
 
 
 def status_at_rest(status, state):
-    troubled = state.halted or state.drained or any(kind != 'stray' for kind, _ in state.failures)
+    troubled = state.halted or state.drained or any(kind not in NOTED for kind, _ in state.failures)
     if troubled and status['verdict'] == 'ok':
         yield f'status is OK in spite of {sorted(state.failures) or "a drain or shutdown"}'
     if not troubled and alarms(status, state):

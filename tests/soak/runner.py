@@ -83,6 +83,7 @@ class Runner:
         for kind, target in list(self.in_place):
             if (kind == 'pause' and (target in state.boots or target not in state.qemus)
                     or kind == 'stray' and 'stray' not in state.qemus
+                    or failures.has_ended(kind, target)
                     or kind in failures.UNTIL_BOOT and init_of(target) != self.inits[kind]):
                 del self.in_place[kind, target]
         state.failures, state.backups = set(self.in_place), dict(self.backups)

@@ -13,6 +13,7 @@ from pathlib import Path
 
 import backups
 import bed
+import byhand  # noqa: F401 (it adds its cases)
 import everyday  # noqa: F401 (it adds its cases)
 import generator
 import moves  # noqa: F401 (it adds its cases)
