@@ -4,12 +4,12 @@
 # shellcheck shell=sh disable=SC2016,SC2086,SC2154,SC2317
 
 installer_nodes='srv-clust hv-1 hv-2'
-installer_packages='apparmor ifupdown isc-dhcp-client'
+installer_packages='ifupdown isc-dhcp-client'
 
 # The lab reads these when it starts a machine.
 installer_settings()
 {
-	export BASCULE_LAB_APPARMOR=on BASCULE_LAB_USER=admin
+	export BASCULE_LAB_USER=admin
 	cp "$top_srcdir/etc/tutorial.ini" "$file"
 	lab_secrets "$cases/secrets"
 	printf 'sudo:%s = admin\n' $installer_nodes >>"$cases/secrets"

@@ -2,8 +2,9 @@
 # What may happen to a finished cluster, one case at a time, on practice machines that start from one and the same
 # checkpoint: `make check-lab CASE=storage-away`; several names are tried one after the other on one cluster. The demo
 # guest counts meanwhile. After each case no number that it had acknowledged is lost, and it never ran twice.
-# flow.test saves the checkpoint; without one the first run builds a whole cluster. It is kept running, as a start of
+# `flow.test tutorial` saves the checkpoint; without one the first run builds it. It is kept running, as a start of
 # the exercises, in the cache folder ("bascule/cases", or BASCULE_CASES). FRESH=1 makes it anew.
+# DOMAIN=none: the same cluster without a domain, which flow.test has built.
 # AWAY=SECONDS: how long the storage machine stays away (300; more than 180 is what matters).
 # EARLIER=FOLDER: version 0.1.0, built there, makes the cluster; the case "upgrade" needs that.
 # shellcheck disable=SC2016,SC2086,SC2317 # what is quoted is for other shells; cases are called by name
@@ -189,8 +190,10 @@ finished()
 {
 	lab_secrets "$cases/secrets"
 	[ "${FRESH:-}" != 1 ] || rm -rf "$XDG_STATE_HOME/bascule/lab/checkpoints" "$BASCULE_STARTS"
-	cp "$top_srcdir/etc/tutorial.ini" "$file"
-	if [ -z "${EARLIER:-}" ]; then
+	lab_tutorial >"$file"
+	if [ "${DOMAIN:-}" = none ]; then
+		[ -d "$BASCULE_STARTS/$checkpoint" ] || ! echo 'Run tests/lab/flow.test first.'
+	elif [ -z "${EARLIER:-}" ]; then
 		"$BASCULE" exercise prepare noon
 	else
 		[ -d "$XDG_STATE_HOME/bascule/lab/checkpoints/finished" ] || earlier_build
@@ -578,5 +581,6 @@ for name; do
 	"case_$(printf %s "$name" | tr - _)"
 	# The file that `new` proposes has no VM.
 	[ "$name" = new ] || count_judge
+	nothing_denied
 done
 finish

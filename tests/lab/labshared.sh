@@ -2,8 +2,40 @@
 # shellcheck shell=sh disable=SC2034,SC2154
 
 # Where the finished cluster is kept, running, as a start state of the exercises.
-lab_cases=${BASCULE_CASES:-$images/bascule/cases${BASCULE_LAB_DEBIAN:-}${EARLIER:+-earlier}}
+lab_variant=${BASCULE_LAB_DEBIAN:-13}${BASCULE_LAB_KVM:+-kvm-$BASCULE_LAB_KVM}${EARLIER:+-earlier}
+lab_cases=${BASCULE_CASES:-$images/bascule/cases$lab_variant}
 lab_checkpoint=linux-whole
+[ "${DOMAIN:-}" != none ] || lab_checkpoint=linux-no-domain
+
+# Prints the tutorial's cluster file, without its domain if DOMAIN=none.
+lab_tutorial()
+{
+	if [ "${DOMAIN:-}" = none ]; then
+		sed -e '/^\[domain\]/,/^$/c [domain]\nmode = none\n' -e 's/^roles = dc /roles = /' \
+			"$top_srcdir/etc/tutorial.ini"
+	else
+		cat "$top_srcdir/etc/tutorial.ini"
+	fi
+}
+
+# guest_is_confined NODE DOMAIN. A host that has KVM need not offer it to the nodes.
+guest_is_confined()
+{
+	lab ssh "$1" "virsh 'dominfo $2; qemu-monitor-command $2 --hmp info kvm'" </dev/null >"$tmp/guest" 2>&1
+	says "AppArmor confines $2" '(enforcing)' "$tmp/guest"
+	if [ "${BASCULE_LAB_KVM:-on}" = on ] && lab status | grep -qw tcg; then
+		says "$2 runs under KVM" 'kvm support: enabled' "$tmp/guest"
+	fi
+}
+
+# The kernel's log covers the time since each machine's last boot.
+nothing_denied()
+{
+	for denied_on in srv-clust hv-1 hv-2; do
+		lab ssh $denied_on dmesg </dev/null 2>/dev/null | sed -n "s/.*apparmor=.DENIED./$denied_on:/p"
+	done >"$tmp/denied"
+	none 'AppArmor has denied nothing' "$tmp/denied"
+}
 
 lab_case_names()
 {

@@ -1,0 +1,86 @@
+# Lab cases (see labcase.sh): all that touches a VM's files, under AppArmor and KVM. The guests are tiny.
+# shellcheck shell=sh disable=SC2016,SC2154,SC2317
+
+firmware_starts() { on "$(guest_node fresh)" 'grep -aq "BdsDxe: .*DVD-ROM" /var/log/libvirt/qemu/fresh-console.log'; }
+
+# A VHD from the admin host, UEFI, a TPM and an ISO image. The image has no system, so the firmware tries the CD too.
+case_firmware()
+{
+	qemu-img create -q -f vpc "$tmp/fresh.vhd" 8M
+	guest_add '[vm fresh]' "image = admin:$tmp/fresh.vhd" 'memory = 128 MiB' 'firmware = uefi' 'tpm = yes' \
+		'offline_action = off'
+	did 'an image is imported, and starts with UEFI and a TPM' cluster apply --yes
+	did 'an ISO image is inserted' cluster insert fresh /usr/lib/ipxe/ipxe.iso --yes
+	wants 'the firmware looks at the CD drive' 900 firmware_starts
+	guest_is_confined "$(guest_node fresh)" fresh
+	did 'its variables and its TPM are on the LUN' \
+		on hv-1 'test -s /vm/fresh/disk.nvram -a -s /vm/fresh/disk.tpmstate'
+	did 'it migrates with them' cluster move fresh --yes
+	did 'the image is ejected' cluster eject fresh --yes
+	did 'the VM is removed' cluster remove fresh --disks --yes --confirm=fresh
+}
+
+case_vm_files()
+{
+	did 'the guest is saved' cluster stop seven --yes --confirm=seven
+	did 'and continues' cluster start seven --yes
+	printf '\n[lun spare]\ntarget = nas\nnumber = 8\nsize = 1 GiB\nuse = vm\n' >>"$file"
+	seven_goes_to spare
+	sed -i 's/^\[vm seven\]$/&\ndisk = 48 MiB/' "$file"
+	backup_take
+	seven_is_in /vm-spare
+	on "$(guest_node seven)" 'virsh domblkinfo seven vda' >"$tmp/out"
+	said 'its disk has grown' 'Capacity: 50331648 '
+	guest_never_restarted
+	did 'the backup boots in isolation' cluster drill restore --vm=seven --yes
+	count_stop
+	count_judge
+	: >"$tmp/numbers"
+	did 'it is restored' cluster restore seven --from=lab --confirm=seven
+	count_start
+	counts 'the guest writes again'
+	is 'it has every write from before the backup' "$(awk "/^N / && \$3 <= $backup_after" "$tmp/numbers")" ''
+	did 'status is OK' cluster status
+}
+
+overlay_make()
+{
+	did 'virsh takes a snapshot' on "$at" 'virsh snapshot-create-as seven before --disk-only'
+	counts 'the guest writes to the overlay'
+}
+
+case_overlay()
+{
+	overlay_make
+	run cluster status
+	said 'status is critical' 'CRITICAL.* writes to /vm[^ ]*/seven/disk.before'
+	overlay_remedy=$(sed -n "s/.*Merge them on $at: //p" "$tmp/out" | head -n 1)
+	run cluster drill power:lab --yes --node="$at"
+	cat "$tmp/err" >>"$tmp/out"
+	said 'a drill is refused' 'writes to the overlay'
+	did 'the remedy works' lab ssh "$at" "${overlay_remedy:-false}"
+	did 'status is OK again' cluster status
+	did 'its processor is pinned' on "$at" 'virsh vcpupin seven 0 0'
+	did 'the guest migrates all the same' cluster move seven --yes
+	guest_never_restarted
+	did 'it boots' cluster restart seven --yes --confirm=seven
+	counts 'and has all its writes'
+}
+
+status_names_overlay()
+{
+	run cluster status
+	grep -q 'booted from .* newer data in /vm[^ ]*/seven/disk.before' "$tmp/out"
+}
+
+# The guest loses its writes since the snapshot, so they are not counted. Give this case last.
+case_overlay_failover()
+{
+	overlay_make
+	count_stop
+	: >"$tmp/numbers"
+	lab power "$at" off
+	count_start
+	counts "the guest boots on $peer"
+	wants 'status names the file with the newer data' 120 status_names_overlay
+}
