@@ -7,8 +7,8 @@
 #include "engine/status/reading.h"
 
 enum { SILENT_MS = 5000, LIMIT_MS = 9000, FIT_LIMIT_MS = 90 * 1000 };
-/* An emulated node that has accepted the login can need this long for crm_mon. */
-enum { LAB_LIMIT_MS = 40 * 1000 };
+/* A busy emulated node can need this long for the login, and for its whole answer. */
+enum { LAB_SILENT_MS = 20 * 1000, LAB_LIMIT_MS = 75 * 1000 };
 
 /* A node that another one has lost may be reset in the middle of its answer. */
 static bool
@@ -29,17 +29,19 @@ status_ask(const struct action_front *front, enum status_depth depth,
 {
 	static const char *const options[] = { [STATUS_BRIEF] = "brief", [STATUS_FIT] = "fit" };
 	const bool fit = depth == STATUS_FIT;
-	const int limit = front->ws->world == WORLD_LAB ? LAB_LIMIT_MS : LIMIT_MS;
+	const bool lab = front->ws->world == WORLD_LAB;
+	const bool emulated = lab && front->ws->model.cluster.platform == PLATFORM_LINUX;
+	const int limit = lab ? LAB_LIMIT_MS : LIMIT_MS;
 	const bool space = !fit && !front->ws->model.cluster.adopted &&
 			   catalog_step(front->ws->catalog, "operate/space");
 	const struct steprun_spec spec = {
 		.step = "operate/status",
 		.also = space ? "operate/space" : NULL,
 		/* The seconds for which a node waits for libvirt and for the scheduler. */
-		.args.text = fit || front->ws->world == WORLD_LAB ? "25" : "5",
+		.args.text = fit || lab ? "25" : "5",
 		.args.option = options[depth],
 		.mode = MODE_CHECK,
-		.silent_ms = fit ? 2 * SILENT_MS : SILENT_MS,
+		.silent_ms = emulated ? LAB_SILENT_MS : fit ? 2 * SILENT_MS : SILENT_MS,
 		.limit_ms = fit ? FIT_LIMIT_MS : limit,
 		.given_up = node_is_lost,
 		.done = done,

@@ -20,19 +20,28 @@ case_firmware()
 	did 'the VM is removed' cluster remove fresh --disks --yes --confirm=fresh
 }
 
-case_vm_files()
+case_save()
 {
 	did 'the guest is saved' cluster stop seven --yes --confirm=seven
 	did 'and continues' cluster start seven --yes
+	guest_never_restarted
+}
+
+case_move_grow()
+{
 	printf '\n[lun spare]\ntarget = nas\nnumber = 8\nsize = 1 GiB\nuse = vm\n' >>"$file"
 	seven_goes_to spare
 	sed -i 's/^\[vm seven\]$/&\ndisk = 48 MiB/' "$file"
-	backup_take
+	did 'the VM moves to a new LUN, and grows' cluster apply --yes
 	seven_is_in /vm-spare
 	on "$(guest_node seven)" 'virsh domblkinfo seven vda' >"$tmp/out"
 	said 'its disk has grown' 'Capacity: 50331648 '
 	guest_never_restarted
-	did 'the backup boots in isolation' cluster drill restore --vm=seven --yes
+}
+
+case_restore()
+{
+	backup_take
 	count_stop
 	count_judge
 	: >"$tmp/numbers"

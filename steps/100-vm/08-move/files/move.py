@@ -233,7 +233,8 @@ def exchange() -> None:
 
 
 def clean() -> None:
-    if runs():
+    """After the exchange libvirt is not asked: on a busy node, that could outlast the time for cleaning up."""
+    if runs() and (paused.exists() or not old.is_symlink()):
         settle(disks())
     remove(paused)
     if kept.is_symlink():
