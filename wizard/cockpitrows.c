@@ -182,7 +182,7 @@ node_update(struct cockpit_row *r, const struct status *s, const struct status_n
 	r->percent = n->processors ? (int64_t)(n->load / n->processors) : -1;
 	r->uptime_s = n->processors ? n->uptime_s : -1;
 	r->guests = 0;
-	if (!n->answers || n->if_lost != FAILOVER_HOLDS)
+	if (!n->answers || n->if_lost != FAILOVER_HOLDS || n->survivable == KNOWN_NO)
 		r->note_role = ROLE_WARN;
 	else if (*n->if_lost_text)
 		vec_each(v, &s->vms)

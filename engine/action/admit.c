@@ -163,6 +163,7 @@ admit_notes_add(struct str *out, const struct admission *a)
 	const struct status_trouble *t;
 
 	vec_each(t, &a->status->troubles)
-		if (!is_among(t, TROUBLES_REMARKS | a->tolerates->repairs))
+		if (t->kind == TROUBLE_OUTDATED_DISK ||
+		    !is_among(t, TROUBLES_REMARKS | a->tolerates->repairs))
 			str_addf(out, _("Note: %s\n"), t->text);
 }

@@ -6,7 +6,7 @@
 enum { COMMAND_MAX = 2048 };
 /* The fields of the rows boots, writes and backing, and those of overlay. */
 enum { DRIVE_VM, DRIVE_TARGET, DRIVE_PATH, DRIVE_SERIAL };
-enum { OVERLAY_DISK, OVERLAY_FILE, OVERLAY_AGE_MS, OVERLAY_STATE };
+enum { OVERLAY_DISK, OVERLAY_FILE, OVERLAY_AGE_MS, OVERLAY_STATE, OVERLAY_BETWEEN };
 
 /* The drive's path without symbolic links, or NULL if its node has not said. */
 static const char *
@@ -74,6 +74,18 @@ remedy_set(struct status *s, struct status_trouble *t, const char *remedy)
 
 /* ---- the running guest ---- */
 
+/* The rows of a chain come from the top down. */
+static bool
+is_above(const struct reading *r, const struct step_row *base, const struct step_row *top,
+	 const char *path)
+{
+	const struct step_row *row = top;
+
+	while (row && row < base && !row_is(row, DRIVE_PATH, path))
+		row = row_next(r, "backing", row, false);
+	return row && row < base;
+}
+
 /* Without --base, libvirt would also merge a linked clone into its template. */
 static const char *
 blockcommit_text(const struct reading *r, const struct status_vm *v, const struct step_row *base,
@@ -90,7 +102,7 @@ blockcommit_text(const struct reading *r, const struct status_vm *v, const struc
 	shell_word_add(&command, base->field[DRIVE_PATH]);
 	str_add(&command, " --active --pivot --delete");
 	rows_each(row, r, "snapshot") {
-		if (!row_is(row, 0, v->id) || !row_is(row, 2, top->field[DRIVE_PATH]))
+		if (!row_is(row, 0, v->id) || !is_above(r, base, top, row->field[2]))
 			continue;
 		str_add(&command, " && virsh snapshot-delete");
 		shell_word_add(&command, domain);
@@ -164,23 +176,38 @@ is_repeated(const struct reading *r, const struct status_vm *v, const struct ste
 	return false;
 }
 
-static void
-unmerged_report(const struct reading *r, const struct status_vm *v, const struct step_row *overlay)
+/* An overlay that stayed behind could be merged later, over newer data. */
+static const char *
+commit_text(const struct reading *r, const struct step_row *overlay)
 {
-	const char *disk = overlay->field[OVERLAY_DISK], *file = overlay->field[OVERLAY_FILE];
 	CLEAN_STR command = STR_INIT(COMMAND_MAX);
 
 	str_add(&command, "qemu-img commit -b");
-	shell_word_add(&command, disk);
-	shell_word_add(&command, file);
+	shell_word_add(&command, overlay->field[OVERLAY_DISK]);
+	shell_word_add(&command, overlay->field[OVERLAY_FILE]);
 	str_add(&command, " && rm");
-	shell_word_add(&command, file);
+	shell_word_add(&command, overlay->field[OVERLAY_FILE]);
+	for (size_t i = OVERLAY_BETWEEN; i < overlay->n; i++)
+		shell_word_add(&command, overlay->field[i]);
+	return arena_printf(r->s->arena, _("Merge them on %s: %s"), overlay->node->name,
+			    str_text(&command));
+}
+
+/* Only a VM that stays off gets the command: any other may boot before it is typed. */
+static void
+unmerged_report(const struct reading *r, const struct status_vm *v, const struct step_row *overlay)
+{
+	const char *remedy = _("If it is not running, keep it off with 'bascule stop --force'.");
+
+	if (v->state == GUEST_STOPPED)
+		remedy = commit_text(r, overlay);
 	remedy_set(r->s,
 		   status_trouble_add(r->s, TROUBLE_WRONG_DISK, v->node, v->id,
 				      _("%s would boot from the outdated %s: its newer data are "
-					"in %s."), v->name, disk, file),
-		   arena_printf(r->s->arena, _("While the VM is off, merge them on %s: %s"),
-				overlay->node->name, str_text(&command)));
+					"in %s."),
+				      v->name, overlay->field[OVERLAY_DISK],
+				      overlay->field[OVERLAY_FILE]),
+		   remedy);
 }
 
 /* If the overlay was written during the life of this guest, then no boot has left it behind. */
@@ -200,8 +227,8 @@ overlay_judge(const struct reading *r, struct status_vm *v, const struct step_ro
 		status_trouble_add(r->s, TROUBLE_OUTDATED_DISK, "", v->id,
 				   _("%s has booted from %s without the newer data in %s, unless "
 				     "you have merged them. A merge could now damage the disk: "
-				     "recover what you need (docs/virsh.md), then delete that "
-				     "overlay."),
+				     "keep the VM stopped, recover what you need (docs/virsh.md), "
+				     "then delete that overlay."),
 				   v->name, overlay->field[OVERLAY_DISK], file);
 }
 

@@ -186,7 +186,7 @@ lack_find(const struct status *s, const struct status_vm *v)
 
 struct fates {
 	struct names restarted, stranded, outside;
-	bool unknown;
+	bool unknown, loses_data;
 };
 
 static void
@@ -209,8 +209,10 @@ restarted_add(struct status *s, struct fates *fates, const struct status_vm *v, 
 	const struct status_node *from = status_member(s, v->node);
 	const char *name = v->name;
 
-	if (status_vm_trouble(s, v, TROUBLE_WRONG_DISK))
+	if (status_vm_trouble(s, v, TROUBLE_WRONG_DISK)) {
 		name = arena_printf(s->arena, _("%s (on an outdated disk)"), name);
+		fates->loses_data = true;
+	}
 	name_add(s, &fates->restarted, name);
 	fates->unknown |= s->members.at[host]->unchecked || (from && from->unchecked);
 }
@@ -334,7 +336,7 @@ loss_judge(const struct reading *r, struct status_node *n, const struct failover
 	} else {
 		n->if_lost = FAILOVER_HOLDS;
 		recovery_add(text, s, n->node, &fates);
-		return KNOWN_YES;
+		return fates.loses_data ? KNOWN_NO : KNOWN_YES;
 	}
 	return KNOWN_NO;
 }

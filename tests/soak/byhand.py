@@ -26,7 +26,9 @@ def overlay(run):
     """The remedy that `status` prints keeps every write, also across a boot."""
     run.take('fail overlay oak')
     refused(run, 'restart oak', 'disk.overlay')
+    failures.on_its_node('oak', 'virsh snapshot-create-as oak second --disk-only', True)
     follow_remedy(run)
+    run.expect('snapshot' not in str(run.status()), 'the remedy has left a snapshot')
     run.take('repair overlay oak')
     run.take('restart oak')
 
@@ -36,8 +38,9 @@ def overlay_stopped(run):
     run.take('fail overlay elm')
     for command in 'move elm', 'stop elm', f'drain {run.state.vms["elm"]}':
         refused(run, command, 'disk.overlay')
+    failures.on_its_node('elm', 'virsh snapshot-create-as elm second --disk-only', True)
     run.take('stop elm --force')
-    refused(run, 'start elm', 'disk.overlay')
+    refused(run, 'start elm', 'disk.second')
     follow_remedy(run)
     run.take('repair overlay elm')
     run.take('start elm')

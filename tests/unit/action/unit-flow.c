@@ -21,6 +21,8 @@ static const struct script scripts[] = {
 	{ "stop seven --force", OVERLAY, .after = OFF, .ran = "stop", .says = "Note: *writes" },
 	{ "start seven", OFF "* boots vm-seven vda /a; * overlay /a /b 0 intact", .code = 7,
 	  .says = "qemu-img commit" },
+	{ "start seven", OFF "* boots vm-seven vda /a; * overlay /a /b 0 changed", .declines = true,
+	  .code = 3, .says = "Note: seven has booted from /a" },
 	{ "move eight hv-1", OVERLAY, .declines = true, .code = 3, .says = "eight migrates live" },
 	{ "move seven hv-2", "hv-2 unreadable vm-seven x", .code = 7, .says = "hv-2 cannot read" },
 	{ "move seven hv-2", "hv-2 unchecked definitions", .code = 7, .says = "hv-2 cannot read" },

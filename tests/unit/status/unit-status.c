@@ -497,11 +497,15 @@ test_wrong_disk(void **state)
 	says(ON_OVERLAY "hv-1 snapshot vm-seven $(x) /vm/b",
 	     "on hv-1: virsh blockcommit seven vda --base /vm/a --active --pivot --delete && "
 	     "virsh snapshot-delete seven '$(x)' --metadata\n");
-	says(ON_OVERLAY, "seven (on an outdated disk) would restart");
+	says(ON_OVERLAY, "failed now: seven (on an outdated disk) would restart");
 	says(ON_OVERLAY "hv-1 drop boots; hv-1 boots vm-seven vda /vm/b -", "definition from hv-1");
 	says(OTHER_FILE, "writes to /vm/b, but would boot from the outdated /vm/a. Correct");
 	troubles(STOPPED "* overlay /vm/a /vm/b 0 intact", "7 !wrong-disk:vm-seven");
-	says(STOPPED "* overlay /vm/a /vm/b 0 intact", "qemu-img commit -b /vm/a /vm/b && rm");
+	says(STOPPED "* overlay /vm/a /vm/b 0 intact /vm/c", "-b /vm/a /vm/b && rm /vm/b /vm/c");
+	says(STOPPED "* vm vm-seven down; * overlay /vm/a /vm/b 0 intact", "keep it off");
+	says(WRITES_B "hv-1 backing vm-seven vda /vm/c; hv-1 backing vm-seven vda /vm/a;"
+		      "hv-1 snapshot vm-seven one /vm/c; hv-1 snapshot vm-seven kept /vm/a",
+	     "--delete && virsh snapshot-delete seven one --metadata\n");
 }
 
 static void

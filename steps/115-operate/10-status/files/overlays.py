@@ -13,6 +13,7 @@ DO_NOT_CACHE = 3
 SETTLING_SECONDS = 30
 # A job may hold the lock of such a file for hours.
 NEVER_OVERLAYS = (".part", ".raw", ".iso", ".state", ".scratch")
+CHAIN_MAX = 11  # a row has 16 fields
 QCOW_HEADER = struct.Struct(">4s4xQI")
 
 
@@ -60,8 +61,11 @@ def main(arguments: list[str]) -> int:
     for path in sorted(overlays.keys() - set(map(backing_of, overlays))):
         written = os.path.getmtime(path)
         intact = os.path.isfile(overlays[path]) and os.path.getmtime(overlays[path]) <= written
+        chain = [backing_of(path)]
+        while chain[-1] in overlays and len(chain) < CHAIN_MAX:
+            chain.append(backing_of(chain[-1]))
         record("overlay", overlays[path], path, max(0, int((time.time() - written) * 1000)),
-               "intact" if intact else "changed")
+               "intact" if intact else "changed", *chain[:-1])
     settling = any(abs(time.time() - os.path.getmtime(folder)) < SETTLING_SECONDS for folder in folders)
     return DO_NOT_CACHE if overlays or settling else 0
 
