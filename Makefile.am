@@ -70,6 +70,7 @@ libengine_model_a_SOURCES = \
 	engine/model/section.c \
 	engine/model/sense.c engine/model/sense.h \
 	engine/model/setting.c engine/model/setting.h \
+	engine/model/stops.c engine/model/stops.h \
 	engine/model/timers.c engine/model/timers.h \
 	engine/model/twin.c engine/model/twin.h \
 	engine/model/upload.c engine/model/upload.h \
@@ -237,6 +238,7 @@ libengine_action_a_SOURCES = \
 	engine/action/backup.c engine/action/backup.h \
 	engine/action/cluster-shutdown.c \
 	engine/action/cluster-startup.c \
+	engine/action/deadline.c engine/action/deadline.h \
 	engine/action/dialogue.c engine/action/dialogue.h \
 	engine/action/effect.c engine/action/effect.h \
 	engine/action/filechange.c engine/action/filechange.h \

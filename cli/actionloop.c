@@ -20,17 +20,35 @@ question_put(void *ctx, const struct ask *question, ask_answer_fn answer, void *
 }
 
 static void
-interrupted(void *ctx)
+stop_ask(struct actionloop *l, enum stop_how how)
 {
-	struct actionloop *l = ctx;
-
-	if (!l->stopping)
+	if (!l->stopping && how == STOP_CANCEL)
+		fputs(_("\nStopping. A migration or a wait is cancelled, and other changes are "
+			"finished.\nCtrl-C again leaves that to the cluster.\n"),
+		      stderr);
+	else if (!l->stopping)
 		fputs(_("\nStopping. A change that has begun is finished; Ctrl-C again leaves it "
 			"to the cluster.\n"),
 		      stderr);
-	l->stop(l->ctx, l->stopping);
+	l->stop(l->ctx, l->stopping ? STOP_LEAVE : how);
 	answers_cancel(l->front.given_ctx);
 	l->stopping = true;
+}
+
+static void
+interrupted(void *ctx)
+{
+	const struct workspace *ws = ((struct actionloop *)ctx)->front.ws;
+	bool can_cancel = ws->model.cluster.platform == PLATFORM_LINUX &&
+			  ws->world != WORLD_SIMULATED;
+
+	stop_ask(ctx, can_cancel ? STOP_CANCEL : STOP_FINISH);
+}
+
+static void
+terminated(void *ctx)
+{
+	stop_ask(ctx, STOP_FINISH);
 }
 
 static void
@@ -65,7 +83,7 @@ actionloop_run(struct actionloop *l)
 	struct loop *loop = l->front.ws->loop;
 
 	loop_signal(loop, SIGINT, interrupted, l);
-	loop_signal(loop, SIGTERM, interrupted, l);
+	loop_signal(loop, SIGTERM, terminated, l);
 	loop_signal(loop, SIGHUP, hung_up, l);
 	loop_run(loop);
 	answers_cancel(l->front.given_ctx);

@@ -8,7 +8,7 @@
 
 struct actionloop {
 	/* Set by the caller. */
-	void (*stop)(void *ctx, bool at_once);
+	void (*stop)(void *ctx, enum stop_how how);
 	void *ctx;
 	const char *printed; /* the id of a question whose text the caller prints; may be NULL */
 
@@ -19,7 +19,7 @@ struct actionloop {
 
 /* As actionfront_open(), and prints the cluster's title. Call actionloop_close() in any case. */
 int actionloop_open(struct actionloop *l, struct session *s);
-/* Until loop_stop(). A signal calls `stop`: at once if it is the second, or a hangup. */
+/* Until loop_stop(). Ctrl-C cancels, SIGTERM finishes, and a second signal or a hangup leaves. */
 void actionloop_run(struct actionloop *l);
 void actionloop_close(struct actionloop *l);
 

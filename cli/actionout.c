@@ -27,6 +27,8 @@ actionout_effects(const struct effect *effects, size_t n, bool measured)
 		jsonl_text(o, "how", effect_how_ids[e->how]);
 		jsonl_text(o, "from", *e->from ? e->from : NULL);
 		jsonl_text(o, "to", *e->to ? e->to : NULL);
+		if (e->forced)
+			json_object_set_new(o, "forced", json_true());
 		if (ms >= 0)
 			json_object_set_new(o, measured ? "measured_ms" : "predicted_ms",
 					    json_integer(ms));
@@ -108,7 +110,7 @@ actionout_event(void *ctx, const struct event *e)
 		printf(e->task->undo ? _("Undoing the step \"%s\"...\n")
 				     : _("Running the step \"%s\"...\n"), str_text(&call));
 		fflush(stdout);
-	} else if (e->type == EV_WARN) {
+	} else if (e->type == EV_WARN || (e->type == EV_HINT && e->task->action)) {
 		clean_print(_("bascule: "), e->text);
 	} else if (e->type == EV_OUTPUT) {
 		redact_add(&x->output, e->text, e->len);

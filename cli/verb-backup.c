@@ -226,7 +226,7 @@ run_ended(void *ctx, int code)
 static void
 interrupted(void *ctx)
 {
-	steprun_stop(((struct backup *)ctx)->run, true);
+	steprun_stop(((struct backup *)ctx)->run, STOP_LEAVE);
 }
 
 static void

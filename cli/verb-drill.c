@@ -253,6 +253,13 @@ stop_asked(void *ctx)
 }
 
 static void
+cancel_asked(void *ctx)
+{
+	drill_cancel_job(((struct activity *)ctx)->drill);
+	stop_asked(ctx);
+}
+
+static void
 term_asked(void *ctx)
 {
 	struct activity *x = ctx;
@@ -343,7 +350,7 @@ drill_go(struct activity *x, const struct services *sv)
 		printf("%s\n\n", str_text(&title));
 	}
 	x->code = EXIT_FAILED;
-	loop_signal(x->s->ws.loop, SIGINT, stop_asked, x);
+	loop_signal(x->s->ws.loop, SIGINT, cancel_asked, x);
 	loop_signal(x->s->ws.loop, SIGTERM, term_asked, x);
 	loop_signal(x->s->ws.loop, SIGHUP, hangup, x);
 	drill_start(x->drill, drill_done, x);

@@ -74,9 +74,9 @@ ended(void *ctx, int code)
 }
 
 static void
-stop(void *ctx, bool at_once)
+stop(void *ctx, enum stop_how how)
 {
-	operation_stop(((struct operating *)ctx)->op, at_once);
+	operation_stop(((struct operating *)ctx)->op, how);
 }
 
 int

@@ -85,6 +85,16 @@ stop_asked(void *ctx)
 	answers_cancel(x->answers);
 }
 
+static void
+cancel_asked(void *ctx)
+{
+	struct execution *x = ctx;
+
+	if (!x->reviewing && !x->stopping && run_mode(x->run) != MODE_CHECK)
+		run_cancel(x->run);
+	stop_asked(x);
+}
+
 /* A service manager asks: stop, and never more than that. */
 static void
 term_asked(void *ctx)
@@ -108,7 +118,7 @@ hangup(void *ctx)
 static void
 signals_set(struct execution *x)
 {
-	loop_signal(x->s->ws.loop, SIGINT, stop_asked, x);
+	loop_signal(x->s->ws.loop, SIGINT, cancel_asked, x);
 	loop_signal(x->s->ws.loop, SIGTERM, term_asked, x);
 	loop_signal(x->s->ws.loop, SIGHUP, hangup, x);
 }

@@ -101,9 +101,9 @@ ended(void *ctx, int code)
 }
 
 static void
-stop(void *ctx, bool at_once)
+stop(void *ctx, enum stop_how how)
 {
-	update_stop(((struct updating *)ctx)->update, at_once);
+	update_stop(((struct updating *)ctx)->update, how);
 }
 
 static int

@@ -59,6 +59,8 @@ action_event(void *ctx, const struct event *e)
 		str_addc(&text, ' ');
 		task_progress_add(&text, e->task);
 		progress_set(c, str_text(&text));
+	} else if (e->type == EV_HINT && e->task->action) {
+		progress_set(c, e->text);
 	} else if (e->type == EV_RUN_END) {
 		progress_set(c, _("Waiting for the VMs and the cluster to settle"));
 	} else if (e->type == EV_WARN) {
@@ -110,6 +112,8 @@ action_ended(void *ctx, int code)
 	if (!code) {
 		operation_result_add(&c->outcome, c->op);
 	} else {
+		if (c->op->acted)
+			str_add(&c->outcome, str_text(&c->op->done));
 		error_add(c, &c->op->err);
 		str_add(&c->outcome, str_text(&c->op->undone));
 		str_add(&c->outcome,
@@ -204,9 +208,9 @@ void
 cockpit_stop(struct cockpit *c)
 {
 	if (c->op)
-		operation_stop(c->op, c->stopping);
+		operation_stop(c->op, c->stopping ? STOP_LEAVE : STOP_CANCEL);
 	else if (c->update)
-		update_stop(c->update, c->stopping);
+		update_stop(c->update, c->stopping ? STOP_LEAVE : STOP_CANCEL);
 	c->stopping = true;
 }
 

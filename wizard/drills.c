@@ -426,6 +426,7 @@ activity_stop(struct wizard *w)
 	w->front->note(w, v.deed_ms
 		       ? _("Stopping: restoring normal operation first. Ctrl-C again quits now.")
 				    : _("Stopping: nothing has been done yet."));
+	drill_cancel_job(x->drill);
 	drill_stop(x->drill);
 }
 

@@ -513,7 +513,7 @@ wizard_stop(struct wizard *w)
 		return;
 	}
 	w->stopping = true;
-	run_stop(w->run);
+	run_cancel(w->run);
 	w->front->unask(w);
 	w->front->note(w, _("Stopping once the running tasks finish. Ctrl-C again quits now."));
 }

@@ -263,7 +263,9 @@ const struct stepfile_key step_keys[] = {
 	{ "moves", KEY_BOOL, AT(moves),
 	  .help =
 	  "The step waits for VMs to migrate, stop or start (until_moved). Its limit grows by "
-	  "60 seconds for each VM and 0.6 seconds for each MiB of their memory." },
+	  "a minute and the time to shut down for each VM, and 0.6 seconds for each MiB." },
+	{ "allocates", KEY_BOOL, AT(allocates),
+	  .help = "The step writes the VM's disks. Its estimate grows by a second for 110 MiB." },
 	{ "check_limit", KEY_SECONDS, AT(check_limit_s),
 	  .help = "The time-out of check. Default: 120. A check may be ended up to a third later, "
 		  "30 seconds at most." },

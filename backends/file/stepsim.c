@@ -150,8 +150,8 @@ const struct stepfile_key sim_keys[] = {
 	{ "value.", KEY_CALL, .call = set_value,
 	  .help =
 	  "The value that check reports once the step is done. It may contain {node}, {lun}, "
-	  "{vm}, {target}, {index}, {hash} and {size}. This line also declares the value, so "
-	  "that other steps may use it." },
+	  "{vm}, {target}, {index}, {hash}, {size} and {mib}, the memory of the node. "
+	  "This line also declares the value, so that other steps may use it." },
 	{ "before.", KEY_CALL, .call = set_before,
 	  .help = "The value that check reports until then." },
 	{ "with", KEY_CALL, .call = set_with,

@@ -36,12 +36,29 @@ is_lost(const struct sim *s, const char *name)
 	return n ? sim_is_lost(s, n) : sim_world_has(&s->world, "down", name);
 }
 
+/* A site with a VM that is too large for the usual node has servers that can each run all VMs. */
+static uint64_t
+default_node_mib(const struct model *m)
+{
+	uint64_t all_mib = 0, server_mib = 16384;
+	const struct vm *vm;
+	bool is_large = false;
+
+	vec_each(vm, &m->vms) {
+		all_mib += vm->memory >> 20;
+		is_large |= vm->memory >> 20 > SITE_VM_MEMORY_MIB;
+	}
+	while (server_mib - SITE_OWN_MEMORY_MIB < all_mib)
+		server_mib *= 2;
+	return is_large ? server_mib - SITE_OWN_MEMORY_MIB : SITE_VM_MEMORY_MIB;
+}
+
 uint64_t
 simcluster_node_bytes(const struct sim *s, const char *node)
 {
 	const char *mib = sim_world_get(&s->world, "memory", node);
 
-	return (mib ? strtoull(mib, NULL, 10) : SITE_VM_MEMORY_MIB) << 20;
+	return (mib ? strtoull(mib, NULL, 10) : default_node_mib(s->model)) << 20;
 }
 
 bool

@@ -433,6 +433,7 @@ auth_start(struct attempt *a)
 		return attempt_fail(a, &err);
 	}
 	watchdog_start(a);
+	session_notice(a->s, NOTICE_ACCEPTED, "");
 }
 
 /* Small packets at once; a peer that vanished is noticed by the kernel as well. libssh wants a

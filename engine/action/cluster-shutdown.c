@@ -1,6 +1,6 @@
 /* shutdown: stops the VMs, then the cluster service, and on request the machines. */
 #include "base/nls.h"
-#include "engine/action/flow.h"
+#include "engine/action/deadline.h"
 
 static bool
 powers_off(const struct operation *op)
@@ -107,6 +107,11 @@ unreached_note(struct operation *op)
 	vec_each(n, &op->status->members) {
 		if ((*n)->reach == REACH_ANSWERS || is_known_off(op, op->status, (*n)->node->name))
 			continue;
+		if (op->deadline_ms && (*n)->slow) {
+			operation_note(op, _("%s is slow to answer. Its VMs stop all the same."),
+				       (*n)->node->name);
+			continue;
+		}
 		operation_note(op, _("%s cannot be shut down from here, and may run VMs. The "
 				     "storage must stay on."), (*n)->node->name);
 		count++;
@@ -114,18 +119,53 @@ unreached_note(struct operation *op)
 	return count;
 }
 
+static struct operation_step *
+step_add(struct operation *op, const char *id, int64_t until_ms)
+{
+	struct operation_step *step = operation_step_add(op, id);
+
+	step->until_ms = until_ms;
+	return step;
+}
+
+/* With a deadline, the first step asks the guests, and needs no status. When the action is proposed
+ * again after that step, it stays the first. */
+static void
+steps_propose(struct operation *op, bool in_control, bool stops_local_guests)
+{
+	const struct deadline_shares shares = deadline_divide(op->deadline_ms, stops_local_guests);
+	bool is_linux = op->status->model->cluster.platform == PLATFORM_LINUX;
+	bool hurried = op->deadline_ms && (op->acted || status_is_partial(op->status));
+	bool runs = hurried;
+	const struct status_node *n;
+
+	vec_each(n, &op->status->nodes)
+		runs |= n->service;
+	if (op->deadline_ms)
+		deadline_propose(op, &shares);
+	if (op->deadline_ms && is_linux && runs)
+		step_add(op, "operate/press", shares.clustered_ms);
+	if (in_control || (hurried && (!is_linux || !op->status->viewer)))
+		step_add(op, "operate/halt", shares.clustered_ms)->option =
+			*request_get(&op->request, "autostart") ? "autostart" : NULL;
+	if (runs || op->effects.n)
+		step_add(op, "operate/leave", shares.clustered_ms);
+	if (stops_local_guests)
+		step_add(op, "operate/locals", shares.local_ms);
+	if (powers_off(op))
+		step_add(op, "operate/poweroff", op->deadline_ms)->finally = storage_spare;
+}
+
 static int
 shutdown_propose(struct operation *op)
 {
 	const struct status *s = op->status;
-	bool autostart = *request_get(&op->request, "autostart"), runs = false;
+	const struct status_trouble *no_answer = status_has(s, TROUBLE_NO_ANSWER);
 	bool in_control = s->quorate && !status_has(s, TROUBLE_MAINTENANCE);
 	size_t guests = guests_propose(op), unreached = unreached_note(op);
-	const struct status_node *n;
-	uint64_t seconds;
 
-	if (str_to_u64(request_get(&op->request, "deadline"), &seconds))
-		op->deadline_ms = (int64_t)seconds * 1000;
+	if (no_answer && !(op->deadline_ms && status_is_partial(s)))
+		return admit_refuse(s, no_answer, &op->err);
 	if (guests && !in_control && !op->deadline_ms)
 		return operation_refuse(
 			op, _("Repair that, or add --deadline=SECONDS: each node then stops "
@@ -133,14 +173,7 @@ shutdown_propose(struct operation *op)
 			s->quorate ? _("the cluster is in maintenance mode, so it cannot stop "
 				       "its VMs")
 				   : _("the cluster has no quorum, so it cannot stop its VMs"));
-	vec_each(n, &s->nodes)
-		runs |= n->service;
-	if (in_control)
-		operation_step_add(op, "operate/halt")->option = autostart ? "autostart" : NULL;
-	if (runs || op->effects.n)
-		operation_step_add(op, "operate/leave");
-	if (powers_off(op))
-		operation_step_add(op, "operate/poweroff")->finally = storage_spare;
+	steps_propose(op, in_control, op->effects.n > guests);
 	op->needless = !op->steps.n && !unreached;
 	str_addf(&op->title, _("Shut down the cluster %s?"), s->model->cluster.name);
 	if (unreached && powers_off(op))
@@ -164,8 +197,10 @@ shutdown_result_add(struct str *out, const struct operation *op)
 	else
 		str_add(out, _("The cluster is shut down. Power off the hypervisors first and the "
 			       "storage last. 'bascule startup' brings it back."));
-	if (op->steps.n && op->steps.at[0].option)
-		str_addf(out, "\n%s", _("The VMs also start by themselves when the nodes boot."));
+	for (size_t i = 0; i < op->steps.n; i++)
+		if (op->steps.at[i].option)
+			str_addf(out, "\n%s",
+				 _("The VMs also start by themselves when the nodes boot."));
 }
 
 static void
@@ -191,8 +226,8 @@ const struct action_type action_shutdown = {
 		{ .name = "autostart", .help = N_("let the VMs start when the nodes boot again") },
 	},
 	.tolerates = {
-		.anywhere = ~(TROUBLE(ERROR) | TROUBLE(NO_ANSWER)),
-		.repairs = TROUBLE(HALTED),
+		.anywhere = ~TROUBLE(ERROR),
+		.repairs = TROUBLE(HALTED) | TROUBLE(NO_ANSWER),
 		.motion = true,
 	},
 	.typed = true,

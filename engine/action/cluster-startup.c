@@ -63,6 +63,39 @@ vms_propose(struct operation *op)
 }
 
 static int
+startup_validate(const struct model *m, const struct action_request *r, struct err *err)
+{
+	if (!*request_get(r, "sbd-timers") ||
+	    (m->cluster.platform == PLATFORM_LINUX && !m->cluster.adopted))
+		return 0;
+	return err_set(err, E_INPUT,
+		       _("--sbd-timers is only for a Linux cluster that bascule has built"));
+}
+
+/* A node with the old timers could still be running when the others take it for fenced. */
+static int
+timers_propose(struct operation *op)
+{
+	const struct cluster *c = &op->status->model->cluster;
+	struct status_node **n;
+
+	vec_each(n, &op->status->members)
+		if (!(*n)->answers || (*n)->service)
+			return operation_refuse(
+				op, _("Run 'bascule shutdown' first, and leave all nodes on."),
+				_("the SBD timers cannot change while the cluster may run on %s"),
+				(*n)->node->name);
+	operation_step_add(op, "operate/timers")->option = "possible";
+	operation_step_add(op, "operate/timers")->option = "devices";
+	operation_step_add(op, "operate/join");
+	operation_step_add(op, "operate/timers")->option = "cluster";
+	operation_note(op, _("The SBD timers become watchdog = %u and msgwait = %u. Run 'bascule "
+			     "apply' afterwards, for the delays that follow from them."),
+		       c->watchdog_s, c->msgwait_s);
+	return 0;
+}
+
+static int
 startup_propose(struct operation *op)
 {
 	const struct status *s = op->status;
@@ -87,8 +120,12 @@ startup_propose(struct operation *op)
 			_("%s does not answer, and the other nodes have no quorum without it"),
 			silent->node->name);
 	str_addf(&op->title, _("Start the cluster %s?"), s->model->cluster.name);
-	if (joins)
+	if (*request_get(&op->request, "sbd-timers")) {
+		if (timers_propose(op))
+			return E_STEP;
+	} else if (joins) {
 		operation_step_add(op, "operate/join");
+	}
 	/* `shutdown --autostart` leaves every node in standby until its service stops. */
 	if (!s->quorate || !serves || status_has(s, TROUBLE_HALTED)) {
 		operation_step_add(op, "operate/release");
@@ -139,6 +176,10 @@ const struct action_type action_startup = {
 	.help = N_("start the whole cluster again"),
 	.button = N_("Start it"),
 	.object = OBJECT_CLUSTER,
+	.options = {
+		{ .name = "sbd-timers",
+		  .help = N_("first give SBD the file's watchdog and msgwait") },
+	},
 	.tolerates = {
 		.anywhere = TROUBLES_DEGRADED | TROUBLES_LOCAL | TROUBLE(NODE_UNCLEAN) |
 			    TROUBLE(MAINTENANCE) | TROUBLE(OTHER),
@@ -146,6 +187,7 @@ const struct action_type action_startup = {
 			   TROUBLE(HALTED) | TROUBLE(VM_DOWN),
 		.motion = true,
 	},
+	.validate = startup_validate,
 	.propose = startup_propose,
 	.verify = startup_verify,
 	.result_add = startup_result_add,

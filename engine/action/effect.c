@@ -86,6 +86,15 @@ effect_row_add(struct str *out, const struct effect *e, const struct status *s)
 		 *e->to ? e->to : "-");
 }
 
+bool
+effect_has_id(const struct effect *e, const struct status *s, const char *id)
+{
+	CLEAN_STR row = STR_INIT(NAMES_MAX);
+
+	effect_row_add(&row, e, s);
+	return str_starts(str_text(&row), id) && row.s[strlen(id)] == '\t';
+}
+
 /* ---- before ---- */
 
 static void
@@ -145,6 +154,8 @@ effect_outcome_add(struct str *out, const struct effect *e, const struct status 
 	const struct status_vm *v = status_vm(s, e->id);
 	CLEAN_STR time = STR_INIT(64);
 
+	if (e->how == EFFECT_STOP && e->forced)
+		return; /* operation_forced_read() has said so */
 	if (e->how == EFFECT_STOP) {
 		str_addf(out, v && v->saved ? _("%s is shut off, and its memory is saved.\n")
 					    : _("%s is shut off.\n"), e->name);

@@ -15,6 +15,7 @@ struct effect {
 	char from[NAME_SIZE], to[NAME_SIZE]; /* "" = nowhere, or not known */
 	int64_t predicted_ms, measured_ms;   /* of its downtime; -1 = unknown */
 	bool learned;     /* the prediction comes from this VM's last migrations */
+	bool forced;      /* it did not shut down in time, and was powered off */
 	bool unreachable; /* it has not answered again */
 };
 
@@ -24,6 +25,8 @@ extern const char *const effect_how_ids[]; /* for scripts and JSON; ends with NU
 struct effect effect_of(const struct status_vm *v, enum effect_how how, const char *to);
 /* From a `whatif` row. False for any other row. */
 bool effect_read(struct effect *ret, const struct status *s, const struct step_row *row);
+/* True if scripts call its guest by this id. */
+bool effect_has_id(const struct effect *e, const struct status *s, const char *id);
 bool effect_needs_name(const struct effect *e);
 /* True if the status after the change shows that the effect has not taken place. */
 bool effect_has_failed(const struct effect *e, const struct status *after);

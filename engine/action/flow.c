@@ -211,6 +211,20 @@ effects_doubt(struct operation *op)
 		operation_undone(op, _("It is unknown whether %s is running."), e->name);
 }
 
+/* The guests have been asked to stop. The other steps are planned again with a whole status. */
+static void
+second_status_done(void *ctx, int code)
+{
+	struct operation *op = ctx;
+
+	(void)code;
+	flow_status_take(op);
+	if (operation_propose(op))
+		end(op, EXIT_UNTOLD);
+	else
+		step_next(op);
+}
+
 static void
 step_ended(void *ctx, int code)
 {
@@ -218,6 +232,7 @@ step_ended(void *ctx, int code)
 	const struct operation_step *step = &op->steps.at[op->step++];
 
 	filechange_end(op, !code);
+	operation_forced_read(op, op->run->rows.at, op->run->rows.n);
 	op->acted |= op->run->err.code != E_BUSY;
 	if (code && op->deadline_ms && !op->stopping) {
 		operation_undone(op, _("The step %s has failed: %s."), step->id,
@@ -230,6 +245,8 @@ step_ended(void *ctx, int code)
 		end_as_run(op, code == EXIT_TODO ? EXIT_FAILED : code);
 	else if (step->finally)
 		finish(op);
+	else if (op->deadline_ms && op->step == 1 && status_is_partial(op->status))
+		flow_status_run(op, STATUS_BRIEF, second_status_done);
 	else
 		step_next(op);
 }
@@ -455,8 +472,11 @@ struct operation *
 operation_new(const struct action_request *request)
 {
 	struct operation *op = xcalloc(1, sizeof *op);
+	uint64_t seconds;
 
 	op->request = *request;
+	if (str_to_u64(request_get(request, "deadline"), &seconds))
+		op->deadline_ms = (int64_t)seconds * 1000;
 	op->arena = arena_new();
 	op->type = request_variant(request);
 	op->title = op->notes = op->rows = op->undone = op->done = op->command = STR_INIT(TEXT_MAX);
@@ -486,7 +506,7 @@ operation_start(const struct action_front *front, const struct action_request *r
 }
 
 void
-operation_stop(struct operation *op, bool at_once)
+operation_stop(struct operation *op, enum stop_how how)
 {
 	bool probing = op->downtimes && !op->acted && op->run->spec.mode == MODE_CHECK;
 
@@ -494,7 +514,7 @@ operation_stop(struct operation *op, bool at_once)
 	if (probing)
 		end(op, EXIT_STOPPED);
 	else if (op->run && !op->dialogue.ended)
-		steprun_stop(op->run, at_once || op->following);
+		steprun_stop(op->run, op->following ? STOP_LEAVE : how);
 }
 
 struct operation *

@@ -29,6 +29,8 @@ struct operation_step {
 	void (*edit)(struct vm *vm);
 	const char *const *only;
 	const char *vm; /* action.vm; NULL = the request's */
+	/* With a deadline: when the step powers its guests off, from the start of the operation. */
+	int64_t until_ms;
 	bool optional;  /* its failure is noted, and the next step runs */
 	/* For a step that only starts a job, and prints a row on the job's node. This check is
 	 * repeated there, without any lock, while it returns 7. read() then gets its rows. */
@@ -91,9 +93,8 @@ struct operation *operation_start(const struct action_front *front,
 				  const struct operation_hooks *hooks);
 /* An operation that does not run, for the functions of proposal.c. */
 struct operation *operation_new(const struct action_request *request);
-/* A change that has begun is finished, unless at_once: then it goes on without being watched. The
- * front end cancels its own open question. */
-void operation_stop(struct operation *op, bool at_once);
+/* The front end cancels its own open question. */
+void operation_stop(struct operation *op, enum stop_how how);
 struct operation *operation_free(struct operation *op); /* at any time; returns NULL */
 
 /* ---- proposal.c: decisions and their words, without I/O ---- */
@@ -101,6 +102,8 @@ struct operation *operation_free(struct operation *op); /* at any time; returns 
 /* Both return 0, or refuse with an error in op->err. The second takes the rows of the what-if. */
 int operation_propose(struct operation *op);
 int operation_revise(struct operation *op, const struct step_row *rows, size_t n);
+/* Takes the `forced` rows of a step that has ended. */
+void operation_forced_read(struct operation *op, const struct step_row *rows, size_t n);
 /* Compares op->status after the change with the effects, and fills op->undone. */
 void operation_verify(struct operation *op);
 /* Lines: the effects and notes before the question; after an end with 0, what is true now. */

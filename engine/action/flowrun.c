@@ -6,7 +6,8 @@
 #include "engine/action/filechange.h"
 
 enum {
-	STEP_MIN_MS = 20 * 1000, /* that a step gets, even after the deadline */
+	STEP_MIN_MS = 30 * 1000, /* that a step or a status gets, even after the deadline */
+	HURRIED_MS = 5500,       /* for the status before the guests are asked to stop */
 	UNREACHED_MS = 60 * 1000, CHECK_MAX_MS = 300 * 1000, /* of a survey, or a look at a job */
 };
 
@@ -49,15 +50,23 @@ vms_write(struct operation *op)
 	vec_free(&chosen);
 }
 
-/* A step gets two thirds of the time until the deadline. Its script is told three quarters of that,
- * so that it can force off what has not stopped by then. */
+/* The time until so long after the start, or 0. */
+static int64_t
+ms_until(const struct operation *op, int64_t at_ms)
+{
+	int64_t ms = op->began_ms + at_ms - loop_now_ms(op->front.ws->loop);
+
+	return ms > 0 ? ms : 0;
+}
+
+/* The script is told the seconds that its guests have left, and gets some more to finish. */
 static void
 step_limit(struct operation *op, struct steprun_spec *spec)
 {
-	int64_t ms = (op->began_ms + op->deadline_ms - loop_now_ms(op->front.ws->loop)) * 2 / 3;
+	int64_t ms = ms_until(op, op->steps.at[op->step].until_ms);
 
-	spec->limit_ms = spec->silent_ms = ms > STEP_MIN_MS ? ms : STEP_MIN_MS;
-	snprintf(op->seconds, sizeof op->seconds, "%d", (int)(spec->limit_ms * 3 / 4 / 1000));
+	spec->limit_ms = spec->silent_ms = ms + STEP_MIN_MS;
+	snprintf(op->seconds, sizeof op->seconds, "%d", ms > 1000 ? (int)(ms / 1000) : 1);
 	spec->args.text = op->seconds;
 	spec->seize_lease = true;
 }
@@ -121,13 +130,28 @@ flow_check_run(struct operation *op, const char *id, void (*done)(void *ctx, int
 	op->run = steprun_start(&front, &spec);
 }
 
+/* A person who has yet to type the cluster's name is shown a whole preview. */
+static int64_t
+status_limit_ms(const struct operation *op)
+{
+	const struct action_front *front = &op->front;
+
+	if (!op->deadline_ms || op->request.dry)
+		return 0;
+	if (op->acted)
+		return STEP_MIN_MS + ms_until(op, op->deadline_ms) / 8;
+	return op->approved.len || (front->confirmed && front->confirmed(
+		front->given_ctx, front->ws->model.cluster.name)) ? HURRIED_MS : 0;
+}
+
 void
 flow_status_run(struct operation *op, enum status_depth depth, void (*done)(void *ctx, int code))
 {
 	const struct action_front front = dialogue_front(&op->dialogue, false);
 
 	op->run = steprun_free(op->run);
-	op->run = status_ask(&front, depth, done, op);
+	op->run = status_ask(&front, op->deadline_ms ? STATUS_BRIEF : depth, done, op);
+	steprun_hurry(op->run, status_limit_ms(op));
 }
 
 void
@@ -140,6 +164,6 @@ flow_status_take(struct operation *op)
 	op->status = status_of(op->run);
 	str_clear(&op->away);
 	vec_each(n, &op->status->nodes)
-		if (n->reach != REACH_ANSWERS)
+		if (n->reach != REACH_ANSWERS && !(op->deadline_ms && n->slow))
 			str_addf(&op->away, "%s ", n->node->name);
 }

@@ -292,6 +292,31 @@ operation_whatif_add(struct str *out, const struct operation *op)
 
 /* ---- after ---- */
 
+static void
+forced_note(struct operation *op, const char *id)
+{
+	const char *name = id;
+	struct effect *e;
+
+	vec_each(e, &op->effects) {
+		if (!effect_has_id(e, op->status, id))
+			continue;
+		if (e->forced)
+			return;
+		e->forced = true;
+		name = e->name;
+	}
+	operation_done(op, _("%s did not shut down in time, and was POWERED OFF."), name);
+}
+
+void
+operation_forced_read(struct operation *op, const struct step_row *rows, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		if (!strcmp(rows[i].kind, "forced"))
+			forced_note(op, rows[i].field[0]);
+}
+
 void
 operation_verify(struct operation *op)
 {

@@ -474,7 +474,7 @@ update_start(const struct action_front *front, const struct update_request *requ
 }
 
 void
-update_stop(struct update *u, bool at_once)
+update_stop(struct update *u, enum stop_how how)
 {
 	u->stopping = true;
 	if (u->dialogue.ended)
@@ -483,9 +483,9 @@ update_stop(struct update *u, bool at_once)
 		u->err = (struct err){ 0 };
 		end(u, EXIT_STOPPED);
 	} else if (u->op) {
-		operation_stop(u->op, at_once);
+		operation_stop(u->op, how);
 	} else if (u->run) {
-		steprun_stop(u->run, at_once);
+		steprun_stop(u->run, how);
 	}
 }
 

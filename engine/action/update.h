@@ -78,7 +78,7 @@ int update_check(const struct model *m, const struct update_request *r, struct e
 struct update *update_start(const struct action_front *front, const struct update_request *request,
 			    const struct update_hooks *hooks);
 /* The step that has begun is finished, unless at_once. The front end cancels its open question. */
-void update_stop(struct update *u, bool at_once);
+void update_stop(struct update *u, enum stop_how how);
 struct update *update_free(struct update *u); /* at any time; returns NULL */
 
 /* updateplan.c */

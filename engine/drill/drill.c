@@ -599,6 +599,17 @@ drill_stop(struct drill *d)
 }
 
 void
+drill_cancel_job(struct drill *d)
+{
+	struct drill_link **link;
+
+	d->cancelling = true;
+	vec_each(link, &d->links)
+		if (d->stage == DRILL_DOING && (*link)->leased)
+			drill_request_lease(d, *link, LEASE_RENEW);
+}
+
+void
 drill_abort(struct drill *d)
 {
 	d->verdict = DRILL_STOPPED;

@@ -164,6 +164,8 @@ void drill_start(struct drill *d, void (*done)(void *ctx, int code), void *ctx);
 /* Before the deed: nothing is done. After it: what it took away is put back, the audit is made, the
  * verdict is "stopped". */
 void drill_stop(struct drill *d);
+/* Before drill_stop(): the job that injects the fault cancels its migrations. */
+void drill_cancel_job(struct drill *d);
 /* Leave at once; what the deed took away stays away. drill_at_risk() tells. */
 void drill_abort(struct drill *d);
 /* The deed was begun and what it took away is not back: something must be put right by hand. */

@@ -97,6 +97,7 @@ struct drill {
 	struct err err;
 	bool node_open; /* the user chose no node: the victim is the one that runs the VM */
 	bool stopping;  /* the user asked to stop: repair, audit, and do not wait for redundancy */
+	bool cancelling; /* drill_cancel_job() */
 	bool wait_over; /* DRILL_WATCHING no longer waits for the cluster to recover */
 	size_t replies_left;     /* scripts that DRILL_CHECKING or DRILL_AUDITING still waits for */
 	enum check_result entry; /* CHECK_TODO once any node fails an entry condition */

@@ -409,6 +409,7 @@ drill_request_lease(struct drill *d, struct drill_link *link, enum lease lease)
 	struct compose c = drill_compose(d);
 	struct err err = { 0 };
 
+	head.cancel_jobs = d->cancelling && d->stage == DRILL_DOING;
 	if (compose_head_only(&c, &head, &req->remote.script, &err))
 		request_free(req);
 	else

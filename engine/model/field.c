@@ -387,6 +387,9 @@ const struct field fields[] = {
 	{ SECTION_VM, "backup", N_("Scheduled backup"),
 	  N_("no: the VM is left out of scheduled backups and of --all-vms."),
 	  FIELD_BOOL, MEMBER(vm, backup), .fallback = "yes", .when = on_linux },
+	{ SECTION_VM, "shutdown_timeout", N_("Time to shut down"),
+	  N_("Seconds that the guest gets to shut down. Empty: 1800 for Windows, otherwise 600."),
+	  FIELD_TEXT, MEMBER(vm, shutdown_timeout), .check = check_shutdown },
 
 	{ SECTION_FENCE, "name", N_("Fence device"),
 	  N_("The name of this fence device in the cluster file."),

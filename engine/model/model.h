@@ -170,6 +170,7 @@ struct vm {
 	uint32_t priority;
 	bool backup; /* it is in the scheduled backups, if there are any */
 	char offline_action[16]; /* save, shutdown, forced, off */
+	char shutdown_timeout[8]; /* seconds; "" = the default (stops.h) */
 	enum presence state;
 	int line;
 };

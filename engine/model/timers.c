@@ -1,20 +1,16 @@
-/* The fast timers: the defaults of Corosync and of SBD themselves. */
+/* The SBD timers that suit the votes and the storage. */
 #include "engine/model/timers.h"
 
-enum { FAST_TOKEN_MS = 3000, ONE_PATH_WATCHDOG_S = 5, TWO_PATHS_WATCHDOG_S = 15 };
+enum { FAST_S = 5, OWN_STORAGE_S = 15, NAS_S = 30, OUTDATED_S = 4 /* sbd's timeout_io and loop */ };
 
-void
-timers_set_fast(struct model *m)
+unsigned
+timers_watchdog_s(bool third_vote, bool on_nas)
 {
-	struct cluster *c = &m->cluster;
-	const struct target *t;
+	return third_vote ? FAST_S : on_nas ? NAS_S : OWN_STORAGE_S;
+}
 
-	if (c->platform != PLATFORM_LINUX || c->adopted)
-		return;
-	c->token_ms = FAST_TOKEN_MS;
-	c->watchdog_s = ONE_PATH_WATCHDOG_S;
-	vec_each(t, &m->targets)
-		if (*t->portal2)
-			c->watchdog_s = TWO_PATHS_WATCHDOG_S;
-	c->msgwait_s = 2 * c->watchdog_s;
+unsigned
+timers_stall_s(unsigned watchdog_s)
+{
+	return watchdog_s + OUTDATED_S;
 }

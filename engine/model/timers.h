@@ -3,14 +3,18 @@
 #ifndef ENGINE_TIMERS_H
 #define ENGINE_TIMERS_H
 
-#include "engine/model/model.h"
+#include <stdbool.h>
+
+enum { TIMERS_FAST_TOKEN_MS = 3000 };
 
 /* The lines of a [fence] section with fence_ipmilan. Both default to 2 s: the wait for an answer of
  * the BMC, and the pause after switching off and after switching on. */
 #define TIMERS_FAST_IPMI "ipmitool_timeout = 1\npower_wait = 1"
 
-/* Sets token, watchdog and msgwait. Call it once the targets are in the model: with two storage
- * paths SBD needs time for a path change. Does nothing on Hyper-V or to an adopted cluster. */
-void timers_set_fast(struct model *m);
+/* The shortest watchdog time-out that is advisable. Without a third vote, the last node lives on
+ * its SBD device alone, so a stall of the storage resets it. */
+unsigned timers_watchdog_s(bool third_vote, bool on_nas);
+/* About how long such a stall may last. */
+unsigned timers_stall_s(unsigned watchdog_s);
 
 #endif

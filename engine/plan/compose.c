@@ -158,6 +158,10 @@ compose_head(const struct compose *c, const struct compose_head *h, struct str *
 		d->quote(out, h->reboot_from);
 		str_addc(out, '\n');
 	}
+	if (h->cancel_jobs && c->plan->model->cluster.platform == PLATFORM_LINUX) {
+		compose_list_prefix(c->plan, prefix);
+		str_addf(out, "bascule_cancel %s\n", prefix);
+	}
 	if (h->list_jobs) {
 		compose_list_prefix(c->plan, prefix);
 		str_addf(out, "bascule_list %s\n", prefix);

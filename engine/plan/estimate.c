@@ -1,5 +1,6 @@
 /* A dry schedule of a plan: tasks get their locks in the order in which they become ready. */
 #include "engine/plan/estimate.h"
+#include "engine/model/field.h"
 
 enum { SIM_TRIP_MS = 60, SIM_BOOT_MS = 40 * 1000 }; /* as in backends/sim/sim.c */
 
@@ -53,13 +54,27 @@ heap_pop(struct schedule *s)
 	return first;
 }
 
+/* GFS2 writes every block that it allocates. The size of an image is only known on its node. */
+static int64_t
+allocation_ms(const struct vm *vm)
+{
+	enum { MIB_PER_S = 110 /* 1 Gbit/s */ };
+	uint64_t mib = vm->disk >> 20, bytes;
+
+	for (size_t i = 0; i < vm->disks.n; i++)
+		if (size_parse(vm->disks.at[i].text, &bytes))
+			mib += bytes >> 20;
+	return (int64_t)(mib / MIB_PER_S) * 1000;
+}
+
 int64_t
 task_takes_ms(const struct plan *p, const struct task *t)
 {
 	const struct step *s = t->step;
 
 	if (!p->simulated)
-		return s->takes_s * INT64_C(1000);
+		return s->takes_s * INT64_C(1000) +
+		       (s->allocates && t->vm && !t->undo ? allocation_ms(t->vm) : 0);
 	if (s->risk == RISK_READ_ONLY || s->sim_with)
 		return SIM_TRIP_MS;
 	return SIM_TRIP_MS + s->sim_takes_ms + (task_restarts(t) ? SIM_BOOT_MS : 0);

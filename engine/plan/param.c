@@ -12,6 +12,7 @@
 #include "engine/model/hardware.h"
 #include "engine/model/hyperv.h"
 #include "engine/model/networks.h"
+#include "engine/model/stops.h"
 #include "engine/model/upload.h"
 #include "engine/model/wish.h"
 #include "engine/plan/demoguest.h"
@@ -195,6 +196,18 @@ derive_origin(const struct scope *sc, struct str *out)
 	str_add(out, vm_origin(sc->vm));
 }
 
+static void
+derive_shutdown_seconds(const struct scope *sc, struct str *out)
+{
+	str_addf(out, "%u", vm_shutdown_seconds(sc->m, sc->vm));
+}
+
+static void
+derive_savers(const struct scope *sc, struct str *out)
+{
+	str_addf(out, "%zu", model_savers(sc->m));
+}
+
 /* Also one that is leaving gives the steps something to do. */
 static void
 derive_fenced(const struct scope *sc, struct str *out)
@@ -286,6 +299,10 @@ derive_plain_endings(const struct scope *sc, struct str *out)
 const struct param param_derived[] = {
 	{ "vm.origin", SECTION_VM, derive_origin,
 	  .help = "Where the VM comes from, such as demo or image." },
+	{ "vm.shutdown_seconds", SECTION_VM, derive_shutdown_seconds,
+	  .help = "Its shutdown_timeout, or the default for its system." },
+	{ "cluster.savers", SECTION_CLUSTER, derive_savers,
+	  .help = "How many VMs may save their memory at the same time." },
 	{ "vm.network", SECTION_VM, derive_vm_network,
 	  .help = "The VM's address with its prefix, a space, and its network's gateway." },
 	{ "node.fenced", SECTION_NODE, derive_node_fenced,

@@ -7,6 +7,7 @@
 
 #include "engine/model/agent.h"
 #include "engine/model/fence.h"
+#include "engine/model/stops.h"
 #include "engine/model/upload.h"
 #include "engine/model/wish.h"
 #include "engine/plan/paramhyperv.h"
@@ -185,8 +186,7 @@ list_saved(const struct scope *sc, struct str *out)
 	const struct vm *vm;
 
 	vec_each(vm, &sc->m->vms) {
-		if (vm->state != PRESENT || model_lun(sc->m, vm->lun) != sc->lun ||
-		    strcmp(vm->offline_action, "save"))
+		if (!vm_is_saved(vm) || model_lun(sc->m, vm->lun) != sc->lun)
 			continue;
 		cell(out, vm->name);
 		cell_number(out, vm->memory);
@@ -207,6 +207,15 @@ list_vms(const struct scope *sc, struct str *out)
 		cell_field(out, SECTION_VM, "state", vm);
 		str_addc(out, '\n');
 	}
+}
+
+static void
+list_stops(const struct scope *sc, struct str *out)
+{
+	const struct vm *vm;
+
+	vec_each(vm, &sc->m->vms)
+		str_addf(out, "%s\t%u\n", vm->name, vm_shutdown_seconds(sc->m, vm));
 }
 
 static void
@@ -374,6 +383,9 @@ const struct param param_tables[] = {
 	  "The sections of the VMs that stay. Each begins with its name, and values are as in the "
 	  "cluster file.",
 	  "vm key value" },
+	{ "vms.stops", SECTION_CLUSTER, list_stops,
+	  "The time that each VM's guest gets to shut down.",
+	  "name seconds" },
 	{ "images", SECTION_CLUSTER, list_images,
 	  "The disk images from which VMs are copied.",
 	  "vm path" },

@@ -137,6 +137,7 @@ struct step {
 	int check_limit_s; /* of a check: 120 unless the step says more */
 	enum step_reboots reboots;
 	bool optional, net;
+	bool allocates; /* its estimate grows with the disks of its VM */
 	bool moves; /* it waits for VMs: its limit grows with their memory (limit.h) */
 	bool follows; /* it copies what its needs make: a check from before they were done is void */
 	bool data; /* it makes data: they stay where a thing leaves (so does what a destructive undo would take) */

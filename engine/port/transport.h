@@ -30,6 +30,7 @@ enum link_state {
 /* What a transport has to say that is no result of a request. */
 enum link_notice {
 	NOTICE_FORWARD_REFUSED, /* a warning: another local user connected to a forwarded port */
+	NOTICE_ACCEPTED,        /* without a text: the port is open, and the login begins */
 	NOTICE_LOGIN_OUTPUT,    /* for information: the login printed text before the shell ran */
 };
 

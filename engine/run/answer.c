@@ -292,8 +292,9 @@ job_failed(struct run *r, struct task *t, int code)
 		err_set(&e, E_STEP, "%s", t->reason);
 	else
 		err_set(&e, E_STEP, _("the step exited with code %d"), code);
-	err_hint(&e, _("The last lines of output follow. Fix the cause, then run again."));
-	task_fail(r, t, TASK_FAILED, &e);
+	err_hint(&e, p->job.cancelled ? _("Run the same command again to go on.")
+				      : _("Fix the cause, then run again."));
+	task_fail(r, t, p->job.cancelled ? TASK_STOPPED : TASK_FAILED, &e);
 }
 
 void

@@ -242,6 +242,10 @@ link_noticed(void *ctx, enum link_notice notice, const char *text)
 	CLEAN_STR line = STR_INIT(1024);
 	struct task **t;
 
+	if (notice == NOTICE_ACCEPTED) {
+		l->accepted = true;
+		return;
+	}
 	vec_each(t, &l->run->plan->tasks)
 		if (!e.task || (e.task->node != l->node && (*t)->node == l->node))
 			e.task = *t;

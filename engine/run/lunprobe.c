@@ -131,6 +131,8 @@ lunprobe_judge(struct lunprobe *p, const struct probe_lun *l)
 		lunprobe_end(p, 7, NULL);
 		return;
 	}
+	if (l->thin && wanted->use != LUN_QUORUM)
+		lunprobe_tell(p, "hint", "thin", wanted->name, "");
 	lunprobe_end(p, reservations_suffice(p, l) ? 0 : 7, NULL);
 }
 

@@ -274,6 +274,14 @@ on_yields(struct request *req, const struct marker *m)
 }
 
 static void
+on_cancelled(struct request *req, const struct marker *m)
+{
+	(void)m;
+	if (request_is_job(req))
+		run_progress(req->link->run, req->tasks.at[0])->job.cancelled = true;
+}
+
+static void
 on_boot(struct request *req, const struct marker *m)
 {
 	link_set_boot(req->link, marker_arg(m, 0));
@@ -392,7 +400,7 @@ static const struct {
 	{ "row", on_row },	     { "applied", admission_applied },
 	{ "obstacle", admission_obstacle }, { "drained", admission_obstacle },
 	{ "halted", admission_obstacle },   { "upload", upload_marker },
-	{ "yields", on_yields },
+	{ "yields", on_yields },     { "cancelled", on_cancelled },
 };
 
 static const struct {

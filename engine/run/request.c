@@ -51,6 +51,7 @@ request_head_for(struct request *req, enum lease lease)
 		head.history = str_text(&l->run->history_text);
 		l->history_serial = l->run->history.entries.at[0].serial;
 	}
+	head.cancel_jobs = l->run->cancelling;
 	head.list_jobs = l->contact == CONTACT_NEW && l->requests == 1;
 	return head;
 }

@@ -432,6 +432,19 @@ run_stop(struct run *r)
 	schedule_later(r);
 }
 
+/* Every later script repeats the request, for a job that is still on its way to the node. */
+void
+run_cancel(struct run *r)
+{
+	struct link **l;
+
+	r->cancelling = true;
+	vec_each(l, &r->links)
+		if (!r->closing && (*l)->leased && link_is_ready(*l) && link_has_job(*l))
+			request_head(*l, r->lent ? LEASE_LEND : LEASE_RENEW);
+	run_stop(r);
+}
+
 void
 run_abort(struct run *r)
 {
@@ -498,6 +511,17 @@ run_skip(struct run *r, struct task *t)
 	task_end(r, t, TASK_SKIPPED);
 	run_revive_users(r, t);
 	schedule_later(r);
+}
+
+bool
+run_is_accepted(const struct run *r, const struct node *node)
+{
+	struct link **l;
+
+	vec_each(l, &r->links)
+		if ((*l)->node == node)
+			return (*l)->accepted;
+	return false;
 }
 
 const struct values *

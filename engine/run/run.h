@@ -21,6 +21,9 @@ enum {
 
 enum run_mode { MODE_CHECK, MODE_APPLY, MODE_UNDO };
 
+/* As run_stop(), run_abort() and run_cancel(). */
+enum stop_how { STOP_FINISH, STOP_LEAVE, STOP_CANCEL };
+
 struct values; /* engine/plan/values.h */
 
 struct run_opts {
@@ -59,6 +62,8 @@ struct run *run_free(struct run *r); /* returns NULL; closes all links */
 void run_start(struct run *r, void (*done)(void *ctx, int code), void *ctx);
 /* Finish what runs now, start nothing more. */
 void run_stop(struct run *r);
+/* Like run_stop(), but jobs give up what they safely can, such as a migration. */
+void run_cancel(struct run *r);
 /* Leave at once: remote jobs go on and are found again. */
 void run_abort(struct run *r);
 void run_retry(struct run *r, struct task *t); /* a failed, declined or unknown one, and what waits for it */
@@ -71,6 +76,8 @@ struct run_stats {
 	int64_t wall_ms;
 };
 void run_stats(const struct run *r, struct run_stats *ret);
+/* True if the node's SSH port has taken a connection of this run, with or without a login. */
+bool run_is_accepted(const struct run *r, const struct node *node);
 const struct values *run_values(const struct run *r);
 struct plan *run_plan(const struct run *r);
 enum run_mode run_mode(const struct run *r);

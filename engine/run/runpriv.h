@@ -108,6 +108,7 @@ struct link {
 	bool leased;
 	uint64_t history_serial; /* of the newest applied file that the node knows; 0 = none */
 	int64_t sent_ms;     /* when the last script went there; each renews the lease */
+	bool accepted;       /* its SSH port has taken a connection */
 	bool silent;         /* nothing has come from there for some seconds */
 	uint64_t timer;      /* it is tried, or looked at, again then; 0 = none */
 	bool renewed;        /* … over a new connection */
@@ -264,6 +265,7 @@ struct job {
 	bool refused;     /* the gate refused it a CIB write, because of a VM that was not named */
 	char untried[32]; /* the program without which the gate could not try a write; "" = none */
 	bool yields;      /* it is in a long copy, which another command may cancel */
+	bool cancelled;   /* it has given up its work, as the user asked */
 	bool rolled_back; /* the node took it back, for want of a confirm */
 };
 
@@ -348,6 +350,7 @@ struct run {
 	void *done_ctx;
 	int64_t began_ms, ended_ms;
 	bool started, stopping, closing, ended;
+	bool cancelling;     /* run_cancel() */
 	loop_fn advance;     /* runs the scheduler; called through schedule_later() */
 	bool schedule_due;   /* a call of advance is pending */
 	bool job_found;      /* an earlier run's job was running: a mere check sees changes too */

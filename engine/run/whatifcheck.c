@@ -7,6 +7,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/failover/parts.h"
+#include "engine/model/timers.h"
 #include "engine/port/services.h"
 
 /* A node reports the size of each VM that it runs. VMs of one size are interchangeable here. */
@@ -162,6 +163,23 @@ whatifcheck_cancel(void *work)
 	free(c);
 }
 
+static void
+pair_timers_check(const struct native_call *call)
+{
+	const struct model *m = call->model;
+	const struct lun *lun = model_lun(m, m->quorum.lun);
+	const struct target *t = lun ? model_target(m, lun->target) : NULL;
+	unsigned wanted_s = timers_watchdog_s(false, t && t->kind == TARGET_NAS);
+
+	if (m->cluster.adopted || m->cluster.watchdog_s >= wanted_s)
+		return;
+	CLEANUP(freep) char *stall = xasprintf("%u", timers_stall_s(m->cluster.watchdog_s));
+	CLEANUP(freep) char *watchdog = xasprintf("%u", wanted_s);
+	CLEANUP(freep) char *msgwait = xasprintf("%u", 2 * wanted_s);
+
+	call->tell(call->ctx, "warn", (const char *[]){ "stall", stall, watchdog, msgwait }, 4);
+}
+
 void *
 whatifcheck(const struct native_call *call)
 {
@@ -184,8 +202,10 @@ whatifcheck(const struct native_call *call)
 	call->tell(call->ctx, "value", (const char *[]){ "cluster.pairs_borne", text }, 2);
 	if (f.platform == PLATFORM_LINUX && f.n > 2 && f.n % 2 == 0 && !f.qdevice_votes)
 		call->tell(call->ctx, "warn", (const char *[]){ "even" }, 1);
-	if (failover_is_pair(&f))
+	if (failover_is_pair(&f)) {
 		call->tell(call->ctx, "warn", (const char *[]){ "pair" }, 1);
+		pair_timers_check(call);
+	}
 	failover_parts_done(&parts);
 	failover_done(&f);
 	loop_defer(call->loop, check_end, c);

@@ -296,6 +296,11 @@ status_guests_read(const struct reading *r)
 			status_trouble_add(s, TROUBLE_VM_MISSING, "", v->id,
 					   _("%s is in the cluster file, but not in the cluster."),
 					   v->name);
+		/* The cluster is told of a stop or restart only once the guest is off. */
+		rows_each(row, r, "stopping")
+			if (v->state == GUEST_RUNNING && guest_is(row, v) &&
+			    !strcmp(row->node->name, v->node))
+				v->state = GUEST_STOPPING;
 		copies_judge(r, v);
 	}
 	vec_each(v, &s->vms)

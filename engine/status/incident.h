@@ -17,7 +17,7 @@ enum sign {
 	SIGN_FENCED,
 	SIGN_LUN_LOST, SIGN_VOLUME, SIGN_PATHS, SIGN_LUN_BACK,
 	SIGN_VM_EXITED, SIGN_VM_FULL, SIGN_VM_FAILED, SIGN_VM_STUCK, SIGN_VM_ABANDONED,
-	SIGN_VM_STOPPED, SIGN_VM_MIGRATED, SIGN_VM_STARTED,
+	SIGN_VM_STOPPED, SIGN_VM_MIGRATED, SIGN_VM_STARTED, SIGN_VM_KEPT, SIGN_VM_FORCED,
 	SIGN_VM_SENT, SIGN_VM_MONITORED, /* only while the rows are read */
 	SIGN_MEMORY,
 	SIGN_SERVICE_ENDED, SIGN_PROCESS_ENDED, SIGN_SERVICE_STALLED, SIGN_NO_LIBVIRT,
@@ -66,6 +66,7 @@ struct incident_vm {
 	const struct node *node; /* where it was started or migrated to; NULL = nowhere */
 	const struct node *via;  /* where its first migration after any start went, or NULL */
 	int64_t down_ms;         /* at least so long; 0 = not down, or not known */
+	const struct clue *forced; /* it was powered off in place of a shutdown; may be NULL */
 	const struct clue *start, *last; /* its last start, and its last line; each may be NULL */
 };
 

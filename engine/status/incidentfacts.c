@@ -71,7 +71,7 @@ vm_before(const struct why *w, const struct incident *in, const char *name)
 
 	vec_each(c, &w->clues)
 		if (*c->vm && c->at < in->began && sign_names[c->sign].role == SIGN_IS_MOVE &&
-		    !strcmp(c->vm, name))
+		    c->sign != SIGN_VM_FORCED && !strcmp(c->vm, name))
 			last = c;
 	return last;
 }
@@ -102,6 +102,10 @@ vm_step(struct following *f, const struct incident *in, const struct clue *c,
 	bool starts = c->sign == SIGN_VM_STARTED || !strcmp(c->detail, "start");
 	bool stops = c->sign == SIGN_VM_STOPPED && (!f->on || f->on == c->about);
 
+	if (c->sign == SIGN_VM_FORCED) {
+		f->vm.forced = c;
+		return;
+	}
 	f->vm.last = c;
 	f->vm.node = NULL;
 	if (!f->down_at && starts && !f->was_off)
@@ -110,6 +114,8 @@ vm_step(struct following *f, const struct incident *in, const struct clue *c,
 		f->down_at = c->at;
 	if (c->sign == SIGN_VM_STARTED || c->sign == SIGN_VM_MIGRATED)
 		vm_arrive(f, c);
+	else if (c->sign == SIGN_VM_KEPT)
+		f->vm.node = f->on = c->about;
 	else if (c->sign == SIGN_VM_ABANDONED)
 		f->on = NULL;
 	else if (!strcmp(c->detail, "migrate_to"))
@@ -134,7 +140,7 @@ vm_follow(const struct why *w, struct incident *in, const char *name, const stru
 		    (*c)->sign != SIGN_VM_ORDER)
 			vm_step(&f, in, *c, victim);
 	}
-	if (hit || f.vm.last)
+	if (hit || f.vm.last || f.vm.forced)
 		vec_push(&in->vms, f.vm);
 }
 

@@ -103,6 +103,7 @@ clue_ends(const struct grouping *g, const struct loss *l, const struct clue *c)
 		return l->type == LOSS_RESOURCE && is_same_thing(l, c);
 	case SIGN_VM_STARTED:
 	case SIGN_VM_MIGRATED:
+	case SIGN_VM_KEPT:
 		return l->type == LOSS_VM && is_same_thing(l, c);
 	default:
 		return false;
@@ -186,7 +187,9 @@ awaits_vm(const struct incident *in, const struct clue *c)
 
 	if (order->sign != SIGN_VM_ORDER || strcmp(order->vm, c->vm) || c->sign == SIGN_VM_FAILED)
 		return false;
-	if (last == order)
+	if (c->sign == SIGN_VM_FORCED)
+		return word_in("stop restart", order->detail) && last->sign != SIGN_VM_STARTED;
+	if (last == order || last->sign == SIGN_VM_FORCED)
 		return !starts || word_in("start restart", order->detail);
 	return last->sign == SIGN_VM_STOPPED && strcmp(order->detail, "stop") != 0;
 }

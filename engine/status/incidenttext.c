@@ -337,6 +337,8 @@ vm_tell(struct telling *t, const struct incident_vm *vm)
 {
 	enum sign last = vm->last ? vm->last->sign : SIGN_COUNT;
 
+	if (vm->forced)
+		tell(t, _("%s did not shut down in time, and was powered off."), vm->name);
 	if (vm->down_ms)
 		tell(t, _("%s was down for at least %s, and was started on %s."), vm->name,
 		     span(vm->down_ms).text, vm->start->about->name);
@@ -347,6 +349,11 @@ vm_tell(struct telling *t, const struct incident_vm *vm)
 		     vm->node->name);
 	else if (last == SIGN_VM_MIGRATED)
 		tell(t, _("%s was migrated to %s."), vm->name, vm->node->name);
+	else if (last == SIGN_VM_KEPT && !strcmp(vm->last->detail, "failed"))
+		tell(t, _("%s kept running on %s."), vm->name, vm->node->name);
+	else if (last == SIGN_VM_KEPT)
+		tell(t, _("The migration of %s was cancelled, and it kept running on %s."),
+		     vm->name, vm->node->name);
 	else if (last == SIGN_VM_STOPPED)
 		tell(t, _("%s was stopped on %s."), vm->name, vm->last->node->name);
 	else if (last != SIGN_VM_STARTED)

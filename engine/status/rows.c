@@ -105,6 +105,7 @@ own_row_read(const struct reading *r, struct status_node *n, const struct step_r
 	} else if (!strcmp(row->kind, "unreached")) {
 		n->reach = row_is(row, 0, "alive") ? REACH_ALIVE : REACH_SILENT;
 		n->error = row_text(r, row, 1);
+		n->slow = row_is(row, 2, "slow");
 	}
 }
 

@@ -6,19 +6,20 @@
 #include "base/wall.h"
 #include "engine/status/reading.h"
 
-enum { SILENT_MS = 5000, LIMIT_MS = 9000, FIT_LIMIT_MS = 90 * 1000 };
-/* A busy emulated node can need this long for the login, and for its whole answer. */
-enum { LAB_SILENT_MS = 20 * 1000, LAB_LIMIT_MS = 75 * 1000 };
+/* For a node to accept the connection, to log in, and to answer. They hold in every world. */
+enum { SILENT_MS = 5000, LOGIN_MS = 20 * 1000, LIMIT_MS = 90 * 1000 };
 
 /* A node that another one has lost may be reset in the middle of its answer. */
 static bool
 node_is_lost(const struct steprun *a, const struct node *node)
 {
+	bool logged_in = a->connected[node - a->plan->model->nodes.at];
 	const struct step_row *row;
 
 	vec_each(row, &a->rows)
 		if (!strcmp(row->kind, "node") && !strcmp(row->field[0], node->name) &&
-		    !strcmp(row->field[1], "unclean"))
+		    (!strcmp(row->field[1], "unclean") ||
+		     (!strcmp(row->field[1], "offline") && !logged_in)))
 			return true;
 	return false;
 }
@@ -29,20 +30,18 @@ status_ask(const struct action_front *front, enum status_depth depth,
 {
 	static const char *const options[] = { [STATUS_BRIEF] = "brief", [STATUS_FIT] = "fit" };
 	const bool fit = depth == STATUS_FIT;
-	const bool lab = front->ws->world == WORLD_LAB;
-	const bool emulated = lab && front->ws->model.cluster.platform == PLATFORM_LINUX;
-	const int limit = lab ? LAB_LIMIT_MS : LIMIT_MS;
 	const bool space = !fit && !front->ws->model.cluster.adopted &&
 			   catalog_step(front->ws->catalog, "operate/space");
 	const struct steprun_spec spec = {
 		.step = "operate/status",
 		.also = space ? "operate/space" : NULL,
 		/* The seconds for which a node waits for libvirt and for the scheduler. */
-		.args.text = fit || lab ? "25" : "5",
+		.args.text = "25",
 		.args.option = options[depth],
 		.mode = MODE_CHECK,
-		.silent_ms = emulated ? LAB_SILENT_MS : fit ? 2 * SILENT_MS : SILENT_MS,
-		.limit_ms = fit ? FIT_LIMIT_MS : limit,
+		.silent_ms = fit ? 2 * SILENT_MS : SILENT_MS,
+		.login_ms = LOGIN_MS,
+		.limit_ms = LIMIT_MS,
 		.given_up = node_is_lost,
 		.done = done,
 		.ctx = ctx,
@@ -117,6 +116,17 @@ status_vm_trouble(const struct status *s, const struct status_vm *v, enum troubl
 		if (t->kind == kind && !strcmp(t->object, v->id))
 			return t;
 	return NULL;
+}
+
+bool
+status_is_partial(const struct status *s)
+{
+	const struct status_node *n;
+
+	vec_each(n, &s->nodes)
+		if (n->slow && !n->answers)
+			return true;
+	return false;
 }
 
 bool
@@ -217,10 +227,12 @@ unreached_row(const struct steprun *a, const struct task *t, struct arena *arena
 {
 	bool alive = a->connected[t->node - a->plan->model->nodes.at] || t->err.code == E_AUTH ||
 		     t->err.code == E_HOSTKEY;
-	struct step_row row = { .node = t->node, .kind = arena_strdup(arena, "unreached"), .n = 2 };
+	bool slow = !t->err.code && steprun_is_slow(a, t->node);
+	struct step_row row = { .node = t->node, .kind = arena_strdup(arena, "unreached"), .n = 3 };
 
 	row.field[0] = arena_strdup(arena, alive ? "alive" : "silent");
 	row.field[1] = arena_strdup(arena, t->err.code ? t->err.what : _("no answer in time"));
+	row.field[2] = arena_strdup(arena, slow ? "slow" : "");
 	return row;
 }
 

@@ -51,11 +51,12 @@ enum trouble_kind {
 	TROUBLE_HYPERVISOR, TROUBLE_LINK, TROUBLE_CLIENTS, TROUBLE_OVERCOMMIT, TROUBLE_NO_RESERVE,
 	/* storage */
 	TROUBLE_LUN, TROUBLE_REDIRECTED, TROUBLE_FROZEN, TROUBLE_PATH, TROUBLE_SBD, TROUBLE_SPACE,
+	TROUBLE_SLOW_LUN,
 	/* a VM, or another resource */
 	TROUBLE_VM_TWICE, TROUBLE_VM_FAILED, TROUBLE_VM_DOWN, TROUBLE_VM_PAUSED, TROUBLE_VM_ASLEEP,
 	TROUBLE_VM_UNKNOWN, TROUBLE_VM_MISSING, TROUBLE_UNMANAGED, TROUBLE_UNMANAGED_GUEST,
 	TROUBLE_CONSTRAINT, TROUBLE_FAILED_ACTION, TROUBLE_BACKUP, TROUBLE_WRONG_DISK,
-	TROUBLE_OUTDATED_DISK,
+	TROUBLE_OUTDATED_DISK, TROUBLE_VM_BLOCKED,
 	TROUBLE_OTHER, /* any other id from a script */
 	TROUBLE__COUNT
 };
@@ -79,6 +80,7 @@ struct status_node {
 	enum member_state state;
 	enum node_reach reach;
 	bool answers;          /* reach == REACH_ANSWERS */
+	bool slow;             /* it has taken the connection, and might have answered later */
 	bool service;          /* the cluster service runs there */
 	bool quorate;          /* by its own view */
 	const char *error;     /* why it does not answer */
@@ -214,6 +216,8 @@ const struct status_trouble *status_trouble(const struct status *s, const char *
 const struct status_trouble *status_has(const struct status *s, enum trouble_kind kind);
 const struct status_trouble *status_vm_trouble(const struct status *s, const struct status_vm *v,
 					       enum trouble_kind kind);
+/* A node was still at work on its answer when the time was over. */
+bool status_is_partial(const struct status *s);
 /* It has a vote in the cluster now. */
 bool status_is_member(const struct status_node *n);
 /* It has a process on some node, is about to, or may still have one. */

@@ -68,6 +68,11 @@ on_event(void *ctx, const struct event *e)
 		row_keep(a, e);
 	if (e->type == EV_LINK && e->node && e->link == LINK_UP)
 		a->connected[e->node - a->plan->model->nodes.at] = true;
+	if (e->type == EV_LINK && e->node && (e->link == LINK_UP || e->link == LINK_SILENT))
+		a->heard_ms[e->node - a->plan->model->nodes.at] =
+			e->link == LINK_UP ? a->spec.limit_ms : a->waited_ms;
+	if (e->type == EV_LINK && e->node && e->link == LINK_LOST)
+		a->heard_ms[e->node - a->plan->model->nodes.at] = 0;
 	if (e->type == EV_ERROR && !e->node && !a->err.code)
 		a->err = *e->err;
 	if (a->spec.mode != MODE_CHECK)
@@ -138,17 +143,33 @@ questions_decline(struct steprun *a)
 	vec_free(&a->questions);
 }
 
-static bool
-connected_node_is_busy(const struct steprun *a)
+bool
+steprun_is_slow(const struct steprun *a, const struct node *node)
 {
+	return (a->connected[node - a->plan->model->nodes.at] || run_is_accepted(a->run, node)) &&
+	       !(a->spec.given_up && a->spec.given_up(a, node));
+}
+
+/* The longest time that any of the remaining nodes gets. */
+static int64_t
+patience_ms(const struct steprun *a)
+{
+	int64_t most_ms = a->spec.silent_ms;
 	struct task **t;
 
-	vec_each(t, &a->plan->tasks)
-		if ((*t)->state == TASK_CHECKING && (*t)->node &&
-		    a->connected[(*t)->node - a->plan->model->nodes.at] &&
-		    !(a->spec.given_up && a->spec.given_up(a, (*t)->node)))
-			return true;
-	return false;
+	vec_each(t, &a->plan->tasks) {
+		const struct node *node = (*t)->node;
+
+		if ((*t)->state != TASK_CHECKING || !node || !steprun_is_slow(a, node))
+			continue;
+		size_t i = (size_t)(node - a->plan->model->nodes.at);
+
+		if (!a->spec.login_ms && a->connected[i])
+			return a->spec.limit_ms;
+		if (a->heard_ms[i] + a->spec.login_ms > most_ms)
+			most_ms = a->heard_ms[i] + a->spec.login_ms;
+	}
+	return most_ms < a->spec.limit_ms ? most_ms : a->spec.limit_ms;
 }
 
 static void
@@ -158,8 +179,7 @@ on_tick(void *ctx)
 
 	a->timer = 0;
 	a->waited_ms += a->questions.n ? 0 : TICK_MS;
-	if (!a->questions.n &&
-	    a->waited_ms >= (connected_node_is_busy(a) ? a->spec.limit_ms : a->spec.silent_ms))
+	if (!a->questions.n && a->waited_ms >= patience_ms(a))
 		run_abort(a->run);
 	else
 		a->timer = loop_timer_add(a->front.ws->loop, TICK_MS, on_tick, a);
@@ -241,6 +261,7 @@ steprun_start(const struct action_front *front, const struct steprun_spec *spec)
 	a->asker = (struct asker){ on_question, a, front->asker.again };
 	a->recorder = (struct recorder){ ws, &a->run, on_journal_error, a, false };
 	a->connected = xcalloc(ws->model.nodes.n + 1, sizeof *a->connected);
+	a->heard_ms = xcalloc(ws->model.nodes.n + 1, sizeof *a->heard_ms);
 	a->plan = plan_build(&ws->model, ws->catalog, &sel, on_plan_error, a);
 	if (a->plan && a->plan->tasks.n) {
 		if (spec->mode != MODE_CHECK)
@@ -257,10 +278,19 @@ steprun_start(const struct action_front *front, const struct steprun_spec *spec)
 }
 
 void
-steprun_stop(struct steprun *a, bool at_once)
+steprun_hurry(struct steprun *a, int64_t limit_ms)
 {
-	if (a->run && at_once)
+	if (limit_ms && limit_ms < a->spec.limit_ms)
+		a->spec.limit_ms = limit_ms;
+}
+
+void
+steprun_stop(struct steprun *a, enum stop_how how)
+{
+	if (a->run && how == STOP_LEAVE)
 		run_abort(a->run);
+	else if (a->run && how == STOP_CANCEL)
+		run_cancel(a->run);
 	else if (a->run)
 		run_stop(a->run);
 }
@@ -280,6 +310,7 @@ steprun_free(struct steprun *a)
 	vec_free(&a->rows);
 	arena_free(a->arena);
 	free(a->connected);
+	free(a->heard_ms);
 	free(a);
 	return NULL;
 }

@@ -40,6 +40,8 @@ struct steprun_spec {
 	/* A check is cut off after silent_ms if only nodes without a connection are left, and after
 	 * limit_ms in any case. The time of a question does not count. 0 = no limits. */
 	int64_t silent_ms, limit_ms;
+	/* Optional. For a node that has accepted the connection to log in, or to end a silence. */
+	int64_t login_ms;
 	/* Optional. A node for which this is true counts as one without a connection. */
 	bool (*given_up)(const struct steprun *a, const struct node *node);
 	/* Once, from the loop, with the run's exit code. The steprun may be freed there. */
@@ -61,6 +63,7 @@ struct steprun {
 	struct arena *arena;
 	struct asker asker;
 	bool *connected; /* by the node's index in the model */
+	int64_t *heard_ms; /* likewise: the waited_ms until which it has shown signs of life */
 	VEC(struct action_question *) questions; /* those without an answer yet */
 	int64_t waited_ms;
 	uint64_t timer;
@@ -71,8 +74,11 @@ struct steprun {
  * without a script for the platform, ends with EXIT_INPUT. */
 struct steprun *steprun_start(const struct action_front *front,
 				  const struct steprun_spec *spec);
-/* As run_stop(), or with at_once as run_abort(). */
-void steprun_stop(struct steprun *a, bool at_once);
+/* Lowers its limit_ms, unless that is 0. */
+void steprun_hurry(struct steprun *a, int64_t limit_ms);
+/* For a node without a result: true if it has taken the connection, and was not given up. */
+bool steprun_is_slow(const struct steprun *a, const struct node *node);
+void steprun_stop(struct steprun *a, enum stop_how how);
 struct steprun *steprun_free(struct steprun *a); /* at any time; returns NULL */
 
 /* What scripts call the VM: its Pacemaker resource on Linux, its name on Hyper-V. */

@@ -3,7 +3,8 @@
 #include "base/nls.h"
 #include "engine/status/reading.h"
 
-/* Space is low, or nearly gone, below both a share of the whole and an amount. */
+/* Space is low, or nearly gone, below both a share of the whole and an amount. A LUN of any size is
+ * low below that share, because GFS2 then slows down. */
 enum { LOW_PERCENT = 10, LOW_GIB = 50, GONE_PERCENT = 2, GONE_GIB = 2 };
 
 static struct status_disk *
@@ -202,7 +203,7 @@ space_judge(struct status *s, const struct status_space *p)
 		t = status_trouble_add(s, TROUBLE_SPACE, p->node, p->name,
 				       _("The system disk of %s is nearly full: %s of %s are free."),
 				       p->node, left, size);
-	else if (p->kind == SPACE_LUN && low)
+	else if (p->kind == SPACE_LUN && p->free < p->size / 100 * LOW_PERCENT)
 		t = status_trouble_add(s, TROUBLE_SPACE, "", p->name,
 				       _("The LUN %s is nearly full: %s of %s are free."), p->name,
 				       left, size);

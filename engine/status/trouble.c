@@ -42,6 +42,7 @@ static const struct {
 	[TROUBLE_PATH] = { "path", .level = STATUS_WARNING },
 	[TROUBLE_SBD] = { "sbd", .level = STATUS_WARNING },
 	[TROUBLE_SPACE] = { "space", .level = STATUS_WARNING },
+	[TROUBLE_SLOW_LUN] = { "slow-lun", .level = STATUS_WARNING, .object_at = 1 },
 	[TROUBLE_VM_TWICE] = { "vm-twice", .level = STATUS_CRITICAL },
 	[TROUBLE_VM_FAILED] = { "vm-failed", .level = STATUS_CRITICAL },
 	[TROUBLE_VM_DOWN] = { "vm-down", .level = STATUS_CRITICAL },
@@ -57,6 +58,7 @@ static const struct {
 	[TROUBLE_BACKUP] = { "backup", .level = STATUS_WARNING },
 	[TROUBLE_WRONG_DISK] = { "wrong-disk", .level = STATUS_CRITICAL },
 	[TROUBLE_OUTDATED_DISK] = { "outdated-disk", .level = STATUS_CRITICAL },
+	[TROUBLE_VM_BLOCKED] = { "vm-blocked", .level = STATUS_CRITICAL, .object_at = 1 },
 	[TROUBLE_OTHER] = { "other", .level = STATUS_WARNING, .object_at = 1 },
 };
 

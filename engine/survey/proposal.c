@@ -139,20 +139,19 @@ proposal_console_iqn(const struct findings *f, char out[IQN_SIZE])
 static void
 timers_propose(struct proposal *p, const struct layout *l)
 {
-	struct model m;
+	bool on_nas = l->storage < 0, third_vote = l->f->hosts.n - !on_nas > 2;
+	unsigned watchdog_s = timers_watchdog_s(third_vote, on_nas);
 
 	if (!layout_suits_fast_timers(l))
 		return;
-	model_init(&m);
-	timers_set_fast(&m);
-	const struct cluster *c = &m.cluster;
 	CLEANUP(freep) char *value =
-		xasprintf("%u ms, %u s, %u s", c->token_ms, c->watchdog_s, c->msgwait_s);
-	proposal_guess(p, "cluster.timers", value, "%s",
-		       _("The nodes are physical servers, so they get the fast failover timers."));
-	proposal_line(p, "token = %u\nwatchdog = %u\nmsgwait = %u", c->token_ms, c->watchdog_s,
-		      c->msgwait_s);
-	model_done(&m);
+		xasprintf("%d ms, %u s, %u s", TIMERS_FAST_TOKEN_MS, watchdog_s, 2 * watchdog_s);
+	proposal_guess(p, "cluster.timers", value, "%s", third_vote ?
+		       _("The nodes are physical servers, so they get the fast failover timers.") :
+		       _("With two votes, SBD must outlast a stall of the storage. A quorum device "
+			 "allows faster timers."));
+	proposal_line(p, "token = %d\nwatchdog = %u\nmsgwait = %u", TIMERS_FAST_TOKEN_MS,
+		      watchdog_s, 2 * watchdog_s);
 }
 
 static void

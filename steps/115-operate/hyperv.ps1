@@ -94,35 +94,94 @@ function role_offline_action($name) {
 	return @('off', 'save', 'shutdown', 'forced')[[int]$action.Value]
 }
 
-# Stops the VMs together. Each order has a VM and How to stop it. Returns the VMs that are still active when all have
-# ended or refused, or after SECONDS.
+# Gives an order, which has a VM and How to stop it, to Hyper-V.
+function guest_order($order) {
+	$order['Jobs'] = @()
+	try {
+		$order['Jobs'] = @(Stop-VM -VM $order.VM -AsJob -TurnOff:($order.How -eq 'off') `
+			-Save:($order.How -eq 'save') -Force:($order.How -ne 'shutdown'))
+	} catch {
+		[Console]::Out.WriteLine($_.Exception.Message)
+	}
+}
+
+function order_is_busy($order) { [bool]@($order['Jobs'] | Where-Object -FilterScript { $_.State -match 'Running|NotS' }) }
+
+function orders_left($orders) {
+	$ids = @(guests_active | ForEach-Object -Process { $_.Id })
+	$orders | Where-Object -FilterScript { $ids -contains $_.VM.Id }
+}
+
+# Stops the VMs together. Returns the VMs that are still active when all have ended or refused, or after SECONDS.
 function guests_order($orders, $seconds) {
-	$jobs = @(foreach ($order in $orders) {
-		try {
-			Stop-VM -VM $order.VM -AsJob -TurnOff:($order.How -eq 'off') -Save:($order.How -eq 'save') `
-				-Force:($order.How -ne 'shutdown')
-		} catch {
-			[Console]::Out.WriteLine($_.Exception.Message)
+	$orders | ForEach-Object -Process { guest_order $_ }
+	$null = until_true $seconds { -not @($orders | Where-Object -FilterScript { order_is_busy $_ }) }
+	orders_left $orders | ForEach-Object -Process { $_.VM }
+}
+
+# The time to shut down. A guest that the cluster file lacks may be a Windows that installs updates. Reads $vms_stops.
+function guest_seconds($vm) {
+	foreach ($row in @(rows $vms_stops | Where-Object -FilterScript { $_[0] -eq $vm.Name })) {
+		return [int]$row[1]
+	}
+	return 1800
+}
+
+function guest_tell_forced($vm) { row 'forced' (@('guest:', '')[[int][bool]$vm.IsClustered] + (guest_label $vm)) }
+
+# A guest that refuses is asked again, since it may have been booting or migrating. After that it is saved, if its
+# memory and that of the others fit the time at 25 MiB/s. What is left at the end is turned off.
+function guests_stop_by($orders, $seconds) {
+	$clock = [Diagnostics.Stopwatch]::StartNew()
+	foreach ($order in $orders) {
+		$order['How'] = $order.How -replace 'shutdown', 'forced'
+		guest_order $order
+	}
+	for ($round = 0; $orders -and ($clock.Elapsed.TotalSeconds -lt $seconds); $round++) {
+		$null = until_true ([Math]::Min(5, $seconds - $clock.Elapsed.TotalSeconds)) { -not (orders_left $orders) }
+		$orders = @(orders_left $orders)
+		$room = 25MB * ($seconds - $clock.Elapsed.TotalSeconds)
+		foreach ($order in @($orders | Where-Object -FilterScript { $_.How -eq 'save' })) {
+			$room -= $order.VM.MemoryAssigned
 		}
-	})
-	$null = until_true $seconds { -not @($jobs | Where-Object -FilterScript { $_.State -match 'Running|NotS' }) }
-	$ids = @($orders | ForEach-Object -Process { $_.VM.Id })
-	guests_active | Where-Object -FilterScript { $ids -contains $_.Id }
+		foreach ($order in @($orders | Where-Object -FilterScript { -not (order_is_busy $_) })) {
+			if (($round -eq 1) -and ($order.VM.MemoryAssigned -lt $room)) {
+				$room -= $order.VM.MemoryAssigned
+				warn 'guest-saved' $order.VM.Name
+				$order['How'] = 'save'
+			} else {
+				$order['How'] = 'forced'
+				guest_migrations_end $order.VM
+			}
+			guest_order $order
+		}
+	}
+	foreach ($order in $orders) {
+		warn 'guest-turned-off' $order.VM.Name
+		guest_tell_forced $order.VM
+		$order['How'] = 'off'
+	}
+	guests_order $orders 15
 }
 
 # The cluster would turn off a guest that refuses to shut down, such as a locked Windows. So Hyper-V is asked directly,
 # and saves such a guest. A guest is turned off only to meet a DEADLINE in seconds. Returns the VMs that still run.
 function guests_stop($orders, $deadline) {
-	$seconds = if ($deadline) { [int]$deadline * 0.45 } else { 600 }
-	$left = @(guests_order $orders $seconds)
-	foreach ($how in @('save') + @(if ($deadline) { 'off' })) {
-		foreach ($vm in $left) {
-			if ($how -eq 'save') { warn 'guest-saved' $vm.Name } else { warn 'guest-turned-off' $vm.Name }
-		}
-		$left = @(guests_order @($left | ForEach-Object -Process { @{ VM = $_; How = $how } }) $seconds)
+	if ($deadline) {
+		return guests_stop_by $orders ([int]$deadline)
 	}
-	return $left
+	$seconds = 0
+	$saving = 600
+	foreach ($order in $orders) {
+		$saving += $order.VM.MemoryAssigned / 10MB
+		$seconds = [Math]::Max($seconds, [int]@((guest_seconds $order.VM), $saving)[[int]($order.How -eq 'save')])
+	}
+	$left = @(guests_order $orders $seconds)
+	$left | ForEach-Object -Process { warn 'guest-saved' $_.Name }
+	guests_order @($left | ForEach-Object -Process { @{ VM = $_; How = 'save' } }) $saving
 }
+
+function moves_have($id) { [bool]@(rows $action_moves | Where-Object -FilterScript { $_[0] -eq $id }) }
 
 # The VMs outside the cluster whose stop was confirmed.
 function guests_confirmed {
@@ -131,11 +190,23 @@ function guests_confirmed {
 	guests_outside | Where-Object -FilterScript { $confirmed -contains ('guest:' + (guest_label $_)) }
 }
 
+# Those of them that use the cluster's storage. Any other may serve it, and stops after the cluster (operate/locals).
+function guests_on_storage {
+	guests_confirmed | Where-Object -FilterScript { -not (moves_have ('local:' + (guest_label $_))) }
+}
+
 # Also notes them for the next startup.
-function guests_confirmed_orders {
-	foreach ($vm in @(guests_confirmed)) {
+function guests_outside_orders($guests) {
+	foreach ($vm in $guests) {
 		proof_put 'halted-guests' ((proof_get 'halted-guests') + ' ' + $vm.Id)
 		@{ VM = $vm; How = 'shutdown' }
+	}
+}
+
+# With a deadline there is no time to ask the cluster about each VM. The engine has chosen those to save.
+function guests_clustered_orders {
+	foreach ($vm in @(guests_active | Where-Object -FilterScript { $_.IsClustered })) {
+		@{ VM = $vm; How = @('shutdown', 'save')[[int](moves_have ('save:' + $vm.Name))] }
 	}
 }
 

@@ -302,7 +302,9 @@ drill_times()
 	start=8000
 	boot=10000
 	guests_run_natively || boot=30000
-	! drill_config || vm_fact_of "$config" demo || boot=$((boot * 6)) # a whole system, not the demo guest
+	slack=60000
+	# A whole system, not the demo guest. It may check its disks while a dozen others boot.
+	! drill_config || vm_fact_of "$config" demo || boot=$((boot * 6)) slack=300000
 	line=$(cibadmin --query --xpath "//lrm_resource[@id='$role']/lrm_rsc_op[@operation='start']" 2>/dev/null | grep -m 1 exec-time)
 	! xml_get exec-time || [ "$text" -lt 500 ] || start=$text
 }
@@ -410,7 +412,7 @@ predict_lost()
 	value predict.start $((start + 5000))
 	value predict.answer $boot
 	value predict.outage $((noticed + shot + start + 5000 + boot))
-	value predict.limit $((noticed + late + start + boot + 60000))
+	value predict.limit $((noticed + late + start + boot + slack))
 	value expect.nonce new
 }
 
@@ -469,12 +471,11 @@ drill_migrates()
 	cib_write crm_resource --resource "$role" --meta --set-parameter allow-migrate --parameter-value "$1" >/dev/null
 }
 
-# For a drill that stops Pacemaker in order. Its own handover is left to it only where the VMs have one destination:
-# between several it may change its mind during a migration, which restarts the VM.
+# For a drill that stops Pacemaker in order. Its own handover would restart a VM whose migration fails.
 drill_hand_over()
 {
 	drill_names
-	[ "$nodes_n" -le 2 ] || node_drain "$drill_node" reboot
+	node_drain "$drill_node" reboot
 }
 
 # Has it arrived, and left where it was?

@@ -56,11 +56,12 @@ quorum_watching()
 # Only the fencing service starts anew, under a cluster that goes on. A message that came in the
 # seconds between must not be lost: with -S 1 the service refuses to start over one, and then
 # this machine does what the message says.
+# shellcheck disable=SC2016 # for systemd
 quorum_restart()
 {
 	quorum_drop=/run/systemd/system/sbd.service.d
 	mkdir -p $quorum_drop &&
-		printf '[Service]\nExecStop=\nExecStart=\nExecStart=/usr/sbin/sbd -S 1 -p /run/sbd.pid watch\n' >$quorum_drop/bascule-move.conf &&
+		printf '[Service]\nExecStop=\nExecStart=\nExecStart=/usr/sbin/sbd $SBD_OPTS -S 1 -p /run/sbd.pid watch\n' >$quorum_drop/bascule-move.conf &&
 		run systemctl daemon-reload || return
 	sync
 	run systemctl kill --kill-who=main -s TERM sbd || return

@@ -64,8 +64,10 @@ cib_resolve()
 		for (i = 1; i <= kids[e]; i++) if (tag[kid[e, i]] == "operations") list = target(kid[e, i])
 		for (k = 1; k <= kids[list]; k++)
 			if (of(op = kid[list, k], "name") == "monitor" && of(op, "interval") ~ /[1-9]/ &&
-				of(op, "role") != "Stopped" && tolower(of(op, "enabled")) !~ /^(false|no|n|off|0)$/)
+				of(op, "role") != "Stopped" && tolower(of(op, "enabled")) !~ /^(false|no|n|off|0)$/) {
 				row("monitor", "timeout", of(op, "timeout"))
+				if (of(op, "on-fail") != "") row("monitor", "on-fail", of(op, "on-fail"))
+			}
 	}
 	# the attribute of an operation wins over its sets
 	function stop(e,    i, k, list, op) {
@@ -73,7 +75,7 @@ cib_resolve()
 		for (k = 1; k <= kids[list]; k++) {
 			if (of(op = kid[list, k], "name") != "stop") continue
 			if (of(op, "timeout") != "") row("stop", "timeout", of(op, "timeout"))
-			sets(op, "meta_attributes", "stop")
+			sets(op, "meta_attributes", "stop"); sets(op, "instance_attributes", "stop")
 			return 1
 		}
 	}

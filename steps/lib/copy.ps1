@@ -105,6 +105,19 @@ function storage_moves_end($vm) {
 	}
 }
 
+# guest_migrations_end VM
+# Likewise for any migration of the VM, of its memory or of its disks.
+function guest_migrations_end($vm) {
+	$state = @{ RequestedState = [uint16]4 }
+	$null = holds {
+		Get-CimInstance -Namespace 'root/virtualization/v2' -ClassName Msvm_MigrationJob |
+			Where-Object -FilterScript { ($_.VirtualSystemName -eq [string]$vm.Id) -and ($_.JobState -lt 7) } |
+			ForEach-Object -Process {
+				Invoke-CimMethod -InputObject $_ -MethodName RequestStateChange -Arguments $state
+			}
+	}
+}
+
 # storage_move_cancel ROLE
 # Cancels a storage move of vm/move, and waits up to 30 seconds for its end. From another node, the request goes
 # through the mark moving-ROLE, which names the job's node.

@@ -132,6 +132,18 @@ fail()
 	return 1
 }
 
+# job_is_cancelled
+# True once the user has pressed Ctrl-C during this job. Work that can be given up without harm polls it.
+job_is_cancelled() { [ -n "${bascule_ran:-}" ] && [ -e "${bascule_ran%/*}/cancel" ]; }
+
+# job_give_up ID ARG…
+# Like `fail`, for work that the user has cancelled. The run then ends as stopped.
+job_give_up()
+{
+	bascule_mark cancelled
+	fail "$@"
+}
+
 # secret NAME
 # Prints a secret from the file $bascule_secrets. Returns 1 if it was not sent.
 secret()

@@ -121,63 +121,6 @@ guest_can_stop()
 	esac
 }
 
-# guest_shut_down ID NODE SECONDS [force]
-# Presses the guest's power button, and waits until its process has ended. With `force`, a guest that is still running
-# after that time is powered off, with a warning. Returns 1 with a reason on failure. Reads $cib_rows.
-# shellcheck disable=SC2016 # for the other node
-guest_shut_down()
-{
-	local said
-	# A guest that is booting or waking up may miss the button, so it is pressed every ten seconds.
-	guest_ask "$1" "$2" "seconds=$3 force=${4:-}"'
-		clock() { read -r now _ </proc/uptime; now=${now%.*}; }
-		printf "%s\n" "$domain"
-		exec >/dev/null
-		alive "$domain" || exit 0
-		first=$pid
-		clock
-		end=$((now + seconds)) press=0
-		while [ -e "/proc/$first" ] && clock && [ $now -lt $end ]; do
-			if [ $now -ge $press ]; then
-				case $(timeout 10 virsh domstate --domain "$domain") in
-				paused) timeout 10 virsh resume --domain "$domain" ;;
-				pmsuspended) timeout 10 virsh dompmwakeup --domain "$domain" ;;
-				esac
-				timeout 10 virsh shutdown --domain "$domain"
-				press=$((now + 10))
-			fi
-			sleep 0.5
-		done
-		[ -e "/proc/$first" ] || exit 0
-		[ -n "$force" ] && force_off "$domain" && exit 3
-		exit 1'
-	case $? in
-	0) ;;
-	3) warn forced-off "$said" "$2" ;;
-	255) fail no-login "$node_name" "$2" ;;
-	*) fail guest-stays "${said:-$1}" "$2" ;;
-	esac
-}
-
-# guests_shut_down MOVES SECONDS [force]
-# Calls guest_shut_down, for all at once, for the `stop` lines of a table like $action_moves whose guest the cluster
-# does not manage. Returns 1 with a reason if one is left. Reads $cluster_xml and $cib_rows.
-guests_shut_down()
-{
-	local down_id down_how down_node down_job down_jobs='' down_code=0
-	while IFS=$bascule_tab read -r down_id down_how down_node _; do
-		[ "$down_how" = stop ] && [ "$down_node" != - ] && ! guest_is_managed "$down_id" || continue
-		guest_shut_down "$down_id" "$down_node" "$2" "${3:-}" &
-		down_jobs="$down_jobs $!"
-	done <<-EOF
-	$1
-	EOF
-	for down_job in $down_jobs; do
-		wait "$down_job" || down_code=1
-	done
-	return $down_code
-}
-
 # guests_local NODE
 # Prints the names of the node's guests that need nothing of the cluster, according to $action_moves. The cluster may
 # need them: one can be its domain controller, its storage or the admin host.

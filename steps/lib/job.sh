@@ -172,6 +172,13 @@ bascule_list() {
 	done
 }
 
+# Asks the running jobs of one cluster to give up what they safely can (job_is_cancelled): PREFIX
+bascule_cancel() {
+	for bascule_dir in "$bascule_home/jobs/$1"*; do
+		[ ! -e "$bascule_dir/nonce" ] || [ -s "$bascule_dir/code" ] || echo >"$bascule_dir/cancel"
+	done
+}
+
 # A job without a code whose process is gone died without a word (killed, out of memory).
 bascule_alive() {
 	[ -s "$1/pid" ] || return 0

@@ -16,6 +16,25 @@ memory_here()
 	memory_kib=$((memory_kib - memory_kept))
 }
 
+# memory_share
+# Reads $vms and $nodes. Sets $share_mib to the memory of the VMs that a node runs once another has failed, and
+# $overhead_mib to what they need beside it: up to 256 MiB for each QEMU, and its page tables.
+memory_share()
+{
+	local share_one share_state nodes_in nodes_n
+	share_mib=0 overhead_mib=0
+	while IFS=$bascule_tab read -r _ share_one _ _ share_state _; do
+		[ "$share_state" = present ] || continue
+		share_one=$((share_one >> 20))
+		share_mib=$((share_mib + share_one))
+		overhead_mib=$((overhead_mib + (share_one < 2048 ? share_one / 8 : 256) + share_one / 512))
+	done <<-EOF
+	${vms:-}
+	EOF
+	[ $share_mib -gt 0 ] && [ -n "${nodes:-}" ] && cluster_nodes && [ "$nodes_n" -gt 2 ] || return 0
+	share_mib=$((share_mib / (nodes_n - 1))) overhead_mib=$((overhead_mib / (nodes_n - 1)))
+}
+
 # memory_read
 # Reads the CIB. Sets $memory_strategy to Pacemaker's placement-strategy, and $memory_sizes to the words NODE=MIB
 # and RESOURCE@=MIB. Returns 1 if the CIB cannot be read.

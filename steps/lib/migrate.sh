@@ -1,6 +1,6 @@
 # Planned migrations. A migration is two operations, the scheduler may run between them, and it restarts the VM if it
-# then prefers another node or if one of them fails. So the path is tried first, and a constraint (a pin) holds the
-# destination until all VMs are at rest. MOVES are lines "RESOURCE HOW FROM TO", as in $trial_moves.
+# then prefers another node or if one of them fails. So a constraint (a pin) holds the destination until all VMs are at
+# rest, and handover.sh makes a failure harmless. MOVES are lines "RESOURCE HOW FROM TO", as in $trial_moves.
 # shellcheck shell=dash disable=SC2154
 
 # moves_of PATTERN MOVES
@@ -8,8 +8,8 @@
 moves_of() { printf '%s\n' "$2" | awk -v how="^($1)\$" '$2 ~ how && $1 !~ /^guest:/ { print $1, $2, $3, $4 }'; }
 
 # vms_at_rest
-# True if no operation is running, and the scheduler has no more plans for a VM. Also true if Pacemaker has ended here.
-# Sets $rest_pending to the operations that are running.
+# True if no operation is running, no migration is being watched, and the scheduler has no more plans for a VM. Also
+# true if Pacemaker has ended here. Sets $rest_pending to the operations that are running.
 vms_at_rest()
 {
 	local rest_cib rest_answer
@@ -17,6 +17,15 @@ vms_at_rest()
 	cluster_up || return 0
 	rest_cib=$(cibadmin --query) || return
 	! rest_pending=$(printf '%s\n' "$rest_cib" | grep ' op-status="-1"' | grep -v ' operation="monitor"') || return
+	case $rest_cib in
+	*' id="bascule-guard.'*)
+		now_hundredths
+		[ "$hundredths" -ge "${rest_due:=$((hundredths + 1000))}" ] || return 1
+		rest_due=
+		handover_tend "$rest_cib"
+		return 1
+		;;
+	esac
 	rest_answer=$(printf '%s\n' "$rest_cib" | scheduler_pipe) && [ -z "$(scheduler_lines move "$rest_answer")" ]
 }
 
@@ -24,7 +33,7 @@ vms_at_rest()
 # Waits for vms_at_rest, and calls cluster_look. Returns 1 with a reason on failure. Reads $vms.
 vms_settle()
 {
-	local settle_operation='' settle_due=0
+	local settle_operation='' settle_due=0 rest_due=''
 	until_moved vms_settle_poll || fail not-at-rest || return
 	cluster_look || fail no-cluster "$node_name"
 }
@@ -35,6 +44,8 @@ vms_settle_poll()
 {
 	local poll_operation poll_began poll_rest=9
 	! vms_at_rest || return 0
+	[ -z "$rest_pending" ] || rest_due=
+	handover_cancel
 	[ -n "${action_moves:-}" ] || return 1
 	poll_operation=$(printf '%s\n' "$rest_pending" | grep -m 1 ' operation="migrate_to"') || return 1
 	now_hundredths
@@ -109,13 +120,15 @@ pins_path="//rsc_location[starts-with(@id,'bascule-move-')]"
 
 # pins_xml MOVES
 # Prints the constraints that hold each VM on its node TO. Their ids end with this node, so that the alert agent can
-# remove them if it is fenced.
+# remove them if it is fenced. A fifth word `ban` also bans the VM from FROM.
 pins_xml()
 {
-	local pins_vm pins_to
+	local pins_vm pins_from pins_to pins_ban
 	printf '<constraints>'
-	while read -r pins_vm _ _ pins_to; do
+	while read -r pins_vm _ pins_from pins_to pins_ban; do
 		[ "${pins_to:--}" = - ] || pin_xml "bascule-move-${pins_vm#vm-}.by.$node_name" "$pins_vm" "$pins_to"
+		[ "$pins_ban" != ban ] || printf '<rsc_location id="%s" rsc="%s" node="%s" score="-INFINITY"/>' \
+			"bascule-move-${pins_vm#vm-}.off.by.$node_name" "$pins_vm" "$pins_from"
 	done <<-EOF
 	$1
 	EOF
@@ -141,8 +154,9 @@ trial_pins()
 # Removes all pins. Without `now`, it first waits until the VMs are at rest. Returns non-zero on failure.
 pins_drop()
 {
-	cibadmin --query --xpath "$pins_path" >/dev/null 2>&1 || return 0
-	[ -n "${1:-}" ] || vms_settle || return
+	local line
+	cibadmin --query --xpath "$pins_path | $guards_path" >/dev/null 2>&1 || return 0
+	[ -n "${1:-}" ] || { vms_settle && cib_find "$pins_path"; } || return $(($? != 105)) # 105: there is none
 	cib_write cibadmin --delete-all --force --xpath "$pins_path"
 }
 
@@ -285,6 +299,7 @@ migrate_paths()
 	local cib_rows paths_from paths_to paths_here paths_uri paths_host paths_guests paths_code=0
 	[ "${1#*' live '}" != "$1" ] || return 0
 	cib_resolve || fail no-cluster "$node_name" || return
+	! grep -qs ' - gfs2 .*localflocks' /proc/self/mountinfo || warn local-locks "$node_name"
 	migrate_guests "$1" &
 	paths_guests=$!
 	while [ $paths_code = 0 ] && read -r paths_from paths_to paths_here paths_uri paths_host; do
@@ -315,7 +330,7 @@ migrate_prepare()
 migrate_verify()
 {
 	local where verify_vm verify_how verify_to
-	while read -r verify_vm verify_how _ verify_to; do
+	while read -r verify_vm verify_how _ verify_to _; do
 		[ -n "$verify_vm" ] || continue
 		! migrate_is_restart "$verify_vm" || verify_how=restart
 		[ "$verify_how" != live ] || ! resource_failed "$verify_vm" || fail not-migrated "$verify_vm" || return
@@ -334,8 +349,10 @@ migrate_vms()
 {
 	local migrate_vm migrate_moves="$1"
 	shift
-	[ $# -gt 0 ] || set -- pins_set "$migrate_moves"
-	migrate_paths "$migrate_moves" && migrate_prepare "$migrate_moves" && "$@" && vms_settle &&
+	# An action has just tried the paths for its preview.
+	{ [ -n "${action_moves:-}" ] || migrate_paths "$migrate_moves"; } && migrate_prepare "$migrate_moves" ||
+		return 1
+	if [ $# -gt 0 ]; then "$@" && vms_settle; else handover_run "$migrate_moves" "$migrate_moves"; fi &&
 		migrate_verify "$migrate_moves" || return 1
 	# Pacemaker restarts a VM that cannot migrate by trying it. That failure was announced.
 	for migrate_vm in $(moves_of restart "${action_moves:-}" | cut -d ' ' -f 1); do
@@ -385,22 +402,23 @@ node_drain_pinned()
 }
 
 # node_drain_stages NODE LIFETIME MOVES
-# Part of node_drain. One VM goes first, so that a fault which no test has shown costs only that one.
+# Part of node_drain. The standby comes last, because it would unmount the LUN under a guest whose migration fails.
 node_drain_stages()
 {
-	local drain_first="${3%%"$bascule_newline"*}"
-	[ "$drain_first" = "$3" ] || node_drain_stage "$drain_first" "$3" || return
 	[ -z "$3" ] || node_drain_stage "$3" "$3" || return
 	cib_write crm_attribute --node "$1" --name standby --lifetime "$2" --update on
 }
 
 # node_drain_stage SOME MOVES
 # Part of node_drain. Moves SOME of MOVES, and those that follow them. Any other VM that would give way is held in
-# place. A VM that its owner's constraint holds on the node leaves only with the standby.
+# place. A VM that its owner's constraint holds on the node is banned from it.
 node_drain_stage()
 {
-	local stage_vm stage_how stage_from stage_to stage_pins="$1" stage_due=''
+	local stage_vm stage_how stage_from stage_to stage_pins stage_due=''
 	trial_copy && trial_pins "$1" && trial_run || return
+	stage_pins=$(printf '%s\n' "$trial_moves" -- "$1" |
+		awk 'pins { print $0 ($1 in moves ? "" : " ban") } $0 == "--" { pins = 1 } !pins { moves[$1] }')
+	[ "$stage_pins" = "$1" ] || { trial_copy && trial_pins "$stage_pins" && trial_run; } || return
 	while read -r stage_vm stage_how stage_from stage_to; do
 		[ -n "$stage_vm" ] || continue
 		if printf '%s\n' "$2" | grep -qxF "$stage_vm $stage_how $stage_from $stage_to"; then
@@ -412,7 +430,7 @@ node_drain_stage()
 	done <<-EOF
 	$trial_moves
 	EOF
-	pins_set "$(printf '%s\n' "$stage_pins" | awk '!seen[$1]++')" && vms_settle && migrate_verify "$stage_due" ||
+	handover_run "$(printf '%s\n' "$stage_pins" | awk '!seen[$1]++')" "$stage_due" && migrate_verify "$stage_due" ||
 		return
 	# If a destination has been lost meanwhile, its VMs would leave without a pin.
 	while read -r stage_vm _ _ stage_to; do

@@ -27,6 +27,11 @@ sbd_find()
 	[ -n "$sbd_devices" ]
 }
 
+# sbd_options
+# Prints SBD_OPTS for $cluster_watchdog: how long a read may take. A node that loses its device runs on for up to two
+# such reads, a second and the watchdog's time, and that has to stay within msgwait. The least is SBD's own default.
+sbd_options() { echo "-I$(((cluster_watchdog + 7) / 4))"; }
+
 # sbd_words
 # Rewrites $sbd_devices without quotes, and with one space between devices.
 sbd_words()

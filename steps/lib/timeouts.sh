@@ -63,6 +63,24 @@ timeout_move()
 	move_seconds=$((840 + 60 * timeout_count + move_seconds))
 }
 
+# timeout_stops
+# Raises $move_seconds to the time in which all resources of $cib_xml can stop, eight at a time.
+timeout_stops()
+{
+	local - IFS="$bascule_newline" REPLY stops_line stops_sum=0 stops_longest=0
+	set -f
+	for stops_line in $cib_xml; do
+		case $stops_line in
+		*'<op'*' name="stop"'*) xml_attribute "$stops_line" timeout && cib_seconds "$REPLY" || continue ;;
+		*) continue ;;
+		esac
+		stops_sum=$((stops_sum + REPLY))
+		[ "$REPLY" -le $stops_longest ] || stops_longest=$REPLY
+	done
+	stops_sum=$((180 + stops_longest + (stops_sum - stops_longest) / 8))
+	[ $stops_sum -le "$move_seconds" ] || move_seconds=$stops_sum
+}
+
 # until_moved COMMAND…
 # Like until_settled, for as long as the VMs may need to move, stop or start. Reads $vms. The step needs
 # "moves = yes", and 840 seconds of its limit for this wait. Returns 1 on time-out. It polls more often at first.
@@ -72,6 +90,7 @@ until_moved()
 	local paced_eager=yes
 	timeout_link
 	timeout_move "$link_speed"
+	timeout_stops
 	until_settled "$move_seconds" "$@"
 }
 

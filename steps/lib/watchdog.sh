@@ -101,6 +101,8 @@ watchdog_reset()
 	read -r dog_boot </proc/sys/kernel/random/boot_id
 	mkdir -p "${proof%/*}" /run/bascule && rm -f "$proof.failed" && echo "$dog_boot $watchdog" >"$proof" || return 1
 	sync
+	# Some drivers panic instead of resetting, and Debian stays down after a panic.
+	echo 10 >/proc/sys/kernel/panic
 	# sbd returns only if the node is still alive. The trap keeps a shutdown from counting as a reset.
 	if ! run systemd-run --quiet --collect sh -c "trap : TERM
 		sbd -w $watchdog_dev -1 $cluster_watchdog test-watchdog

@@ -19,6 +19,12 @@ EXEMPT = [
     ("files/lun.sh", 'attrd_updater -n "$attribute"'),
     # A preference for a node that has just been fenced holds no VM. Those of its job go once the cluster is at rest.
     ("files/alert.sh", 'cibadmin --delete-all --force --xpath "$pins"'),
+    # The guard of a migration only keeps Pacemaker from stopping a VM. Without it, all is as Pacemaker would have it.
+    ("files/alert.sh", 'cibadmin --delete-all --force --xpath "$guards"'),
+    ("lib/handover.sh", "guards_drop() {"),
+    ("lib/handover.py", 'call("'),
+    # The cluster's name has been typed, which covers every VM, and there is no time to ask the scheduler.
+    ("68-press/linux.sh", "timeout 5 cibadmin --modify"),
     # This is cib_write with a wait before the command.
     ("lib/migrate.sh", "gate_pass vm_refresh_run crm_resource --refresh"),
     # A peer records the test while this node is off. No rule reads the attribute.

@@ -98,6 +98,8 @@ static void
 on_notice(void *ctx, enum link_notice notice, const char *text)
 {
 	(void)ctx;
+	if (notice == NOTICE_ACCEPTED)
+		return;
 	notices.count++;
 	notices.last = notice;
 	str_put(notices.text, sizeof notices.text, text);

@@ -123,6 +123,7 @@ health_shutdown()
 	control guest seven locked
 	act shutdown --poweroff --confirm=cluster-1 --confirm=dc2
 	good "shutdown names the local VM" dc2
+	good "which stops after the cluster" 'changed.*hv-2.*local VMs'
 	is "and saves a guest that refuses" "$(vm_states)" 'dc2:Off eight:Off seven:Saved'
 	act startup
 	is "startup starts only what ran" "$code $(vm_states)" '0 dc2:Running eight:Off seven:Running'
@@ -132,7 +133,7 @@ health_deadline()
 {
 	control guest seven hung
 	act shutdown --deadline=90 --autostart --confirm=cluster-1
-	is "a guest that hangs is saved before the deadline" "$code $(vm_states)" '0 eight:Off seven:Saved'
+	is "a guest with a hung program shuts down before the deadline" "$code $(vm_states)" '0 eight:Off seven:Off'
 	control reset hv-1
 	control reset hv-2
 	did "the VMs return with the next boot" eventually vms_are 'eight:Running seven:Running'

@@ -391,11 +391,30 @@ disk_sound()
 	word_in $? '0 3 63' || fail damaged "$disk_label" "$(printf '%s\n' "$said" | head -n 1)"
 }
 
-# A first write into a hole is slow on GFS2. Where holes have to stay, a mark tells vm/define.
-disk_allocate()
+# disk_fill FILE FROM: allocates it up to $bytes. GFS2 zeroes each block and heeds no signal meanwhile, so each call
+# is short. A first write into a hole is slow there: where holes have to stay, a mark tells vm/define.
+disk_fill()
 {
+	local at="$2" piece shown=0
 	rm -f "$file.sparse"
-	[ "$format,$vm_origin" = -,demo ] || run fallocate -l "$bytes" "$file.part" || : >"$file.sparse"
+	run fallocate -l 4096 "$1" || { : >"$file.sparse" && return; } || return
+	while [ "$at" -lt "$bytes" ]; do
+		! job_is_cancelled || return 1
+		piece=$((bytes - at < 268435456 ? bytes - at : 268435456))
+		fallocate -o "$at" -l $piece "$1" || return
+		at=$((at + piece))
+		now_hundredths
+		[ $((hundredths - shown)) -lt 100 ] || { shown=$hundredths && progress "$at" "$bytes" bytes; }
+	done
+}
+
+# An empty disk grows under a name of its own, so that the next apply can go on where this one was stopped.
+disk_blank()
+{
+	local blank="$file.zeros.part"
+	truncate -s "<$bytes" "$blank" && chmod 600 "$blank" || return
+	[ "$bytes" -le 1073741824 ] || bascule_mark yields yes
+	disk_fill "$blank" "$(stat -c %s "$blank")" && mv -T "$blank" "$file.part" && bascule_mark yields no
 }
 
 # Of the demo guest's disk every block is there: a write must not run out of room.
@@ -416,12 +435,13 @@ disk_write()
 		return
 		;;
 	-,demo) run dd if=/dev/zero of="$file.part" bs=1M count=$((bytes >> 20)) status=none ;;
-	-,*) : >"$file.part" ;;
+	-,*) disk_blank ;;
 	*)
 		disk_tool convert -p -t none -f "$format" -O raw -- "$source" "$file.part" &&
 			disk_tool compare -p -f "$format" -F raw -- "$source" "$file.part"
 		;;
-	esac && run truncate -s ">$bytes" "$file.part" && chmod 600 "$file.part" && disk_allocate
+	esac && run truncate -s ">$bytes" "$file.part" && chmod 600 "$file.part" || return
+	[ "$format" = - ] || disk_fill "$file.part" 0
 }
 
 disk_make()
@@ -429,6 +449,7 @@ disk_make()
 	disk_measure || return
 	disk_write && sync "$file.part" && mv -T "$file.part" "$file" && sync "$folder" && return
 	rm -rf "$file.part" "$file.sparse"
+	! job_is_cancelled || job_give_up half "$vm_name" || return
 	fail copy "$vm_name"
 }
 

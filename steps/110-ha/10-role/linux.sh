@@ -20,6 +20,14 @@ role_memory()
 	esac
 }
 
+# Sets $role_patience to the seconds that the guest gets to shut down. An import may have found that it is Windows.
+role_patience()
+{
+	role_patience=${vm_shutdown_seconds:-600}
+	[ -z "${vm_shutdown_timeout:-}${vm_os:-}" ] && [ "$vm_offline_action" != forced ] || return 0
+	! hardware_read "$folder" || [ "$hw_os" != windows ] || role_patience=$guest_seconds
+}
+
 # Sets the agent, its parameters and the time-outs in seconds (docs/placement.md). Call cluster_look and role_get
 # first. A stop that times out fences the node, so bascule:vm keeps the last 60 seconds for `virsh destroy`.
 role_settings()
@@ -34,15 +42,18 @@ role_settings()
 	role_force=false
 	role_snapshot=
 	role_agent=bascule:vm
+	role_patience
 	case $vm_offline_action in
 	save)
 		role_snapshot=$folder
+		# All that are saved at once share one link of the storage server, and its disks.
+		role_shared=$((role_mib * ${cluster_savers:-1} * 12 / (link_speed < 1000 ? link_speed : 1000)))
+		[ $role_shared -le "$save_seconds" ] || save_seconds=$((role_shared < 200000 ? role_shared : 200000))
 		[ "$vm_origin" = demo ] || save_seconds=$((save_seconds + 60)) # for its guest agent
 		role_start=$((role_start + save_seconds))
-		role_stop=$((role_stop + save_seconds))
+		role_stop=$((role_stop + save_seconds + role_patience))
 		;;
-	shutdown) role_stop=660 ;;
-	forced) role_stop=105 ;;
+	shutdown | forced) role_stop=$((role_patience + 60)) ;;
 	off) role_force=true ;;
 	esac
 	role_keep_agent
@@ -158,6 +169,14 @@ role_timeout()
 # Pacemaker does not compare with those of the last start: changing it restarts nothing.
 role_late() { echo "--auto-converge --timeout $role_suspend --timeout-suspend"; }
 
+# The part of the stop's time-out that a save must leave for a shutdown. Like role_late, it restarts nothing.
+role_after_save()
+{
+	[ -n "$role_snapshot" ] || return 0
+	printf '<instance_attributes id="%s-after-save">%s</instance_attributes>' "$role" \
+		"$(printf 'shutdown_timeout\t%s\n' "$role_patience" | role_pairs)"
+}
+
 role_pairs()
 {
 	while IFS=$bascule_tab read -r role_key role_want; do
@@ -178,7 +197,7 @@ role_xml()
 	<op id="$role-monitor" name="monitor" interval="15s" timeout="120s">
 	<instance_attributes id="$role-lightly">$(role_lightly | role_pairs)</instance_attributes></op>
 	<op id="$role-start" name="start" interval="0s" timeout="${role_start}s"/>
-	<op id="$role-stop" name="stop" interval="0s" timeout="${role_stop}s"/>
+	<op id="$role-stop" name="stop" interval="0s" timeout="${role_stop}s">$(role_after_save)</op>
 	<op id="$role-migrate_to" name="migrate_to" interval="0s" timeout="${role_migrate}s">
 	<instance_attributes id="$role-late">
 	<nvpair id="$role-late-migrate_options" name="migrate_options" value="$(role_late)"/></instance_attributes></op>

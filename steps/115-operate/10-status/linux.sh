@@ -92,11 +92,37 @@ status_jobs()
 		first_line "$status_file/progress"
 		row job "${status_file##*/}" "$status_kind" "${line:--}"
 	done
+	now_hundredths
+	for status_file in /run/bascule-job/*.shutdown; do
+		first_line "$status_file" && [ "$line" -gt $((hundredths / 100)) ] || continue
+		status_file=${status_file##*/}
+		row stopping "${status_file%.*}"
+	done
 	update_state
 	word_in "$update_state" 'none fetched' || row local update "$node_name"
 }
 
+# status_blocked RESOURCE
+status_blocked()
+{
+	for status_file in /run/bascule-handover/*/order; do
+		grep -qs "^$1 " "$status_file" && [ ! -e "${status_file%/*}/report" ] || continue
+		! flock -n "$status_file" true || row local vm-blocked "$1" "$node_name" "${status_file%/*}/watch.py"
+	done
+}
+
 # ---- storage ----
+
+# Reports what the agent ocf:bascule:lun has noted. Sets $status_slow: a read that is late then shows no loss.
+status_latency()
+{
+	status_slow=no
+	for status_file in /run/bascule/lun-*/slow; do
+		first_line "$status_file" && [ $((hundredths / 100 - ${line% *})) -le 40 ] || continue
+		status_slow=yes status_file=${status_file%/*}
+		row local slow-lun "${status_file##*/bascule/lun-}" "$node_name" "${line#* }"
+	done
+}
 
 # status_path_works FOLDER
 # True if this SCSI device is in use. Multipath also gives up a path whose session is fine, but whose commands fail.
@@ -194,7 +220,8 @@ status_sbd()
 		$status_wwids
 		EOF
 		status_bounded "sbd-${status_device##*/}" $status_storage_seconds \
-			status_sbd_read "$status_name" "$status_device" || row sbd "$status_name" lost &
+			status_sbd_read "$status_name" "$status_device" || [ $status_slow = yes ] ||
+			row sbd "$status_name" lost &
 	done
 	wait
 }
@@ -507,7 +534,7 @@ status_mount()
 	$1
 	EOF
 	status_bounded "mount-$status_id" $status_storage_seconds \
-		status_mount_read "$status_name" "$status_device" "$status_point" ||
+		status_mount_read "$status_name" "$status_device" "$status_point" || [ $status_slow = yes ] ||
 		row lun "$status_name" "$node_name" lost
 }
 
@@ -532,6 +559,7 @@ status_follow()
 		.gap*) status_gaps=$status_gaps$status_rest$bascule_newline ;;
 		.fenced*) status_is_test "$status_rest" || row fenced "$node_name" "$status_rest" ;;
 		.frozen) { tunnel_carries || status_link_is_back; } </dev/null || row local frozen & ;;
+		.blocked*) status_blocked "$status_rest" ;;
 		.spare) status_spare=yes ;;
 		.members*) members=$status_rest ;;
 		.cluster*) status_cluster=$status_rest ;;
@@ -553,6 +581,7 @@ check()
 	echo >$status_folder/writable || return
 	status_libvirt &
 	status_jobs
+	status_latency
 	status_backups
 	if cluster_up; then
 		status_runs=1

@@ -77,9 +77,10 @@ function result(op, id, outcome, vm) {
 		return
 	if (op ~ /monitor/ && outcome ~ /^not running/)
 		keep("vm", "failed", id, op)
-	else if (outcome !~ /^(ok|promoted|master) *$/ || tolower(text) ~ /(promoted|master) [(]failed[)]/)
+	else if (outcome !~ /^(ok|promoted|master) *$/ || tolower(text) ~ /(promoted|master) [(]failed[)]/) {
 		keep("vm", "stuck", id, (outcome ~ /^timed out/ ? "timeout:" : "") op)
-	else if (!vm && op == "start")
+		failure[id, op] = count
+	} else if (!vm && op == "start")
 		keep("vm", "started", id, "-")
 	else if (vm && op == "migrate_to") {
 		leaving[id]
@@ -251,6 +252,13 @@ who == "sbd" && text ~ /Rebooting system: / { keep("fence", "self", "-", "-") }
 who == "bascule" && text ~ /^(drain|resume) [^ ]+$/ { keep("order", $3, $4, "-") }
 who == "bascule" && text ~ /^(move|start|stop|restart) [^ ]+$/ { keep("order", "vm", $4, $3) }
 who == "bascule" && text ~ /^(shutdown|startup)( -)?$/ { keep("order", "cluster", "-", $3) }
+who == "bascule" && text ~ /^forced [^ :]+$/ { keep("vm", "forced", $4, "-") }
+# Pacemaker takes a cancelled migration for a failed one.
+who == "bascule" && text ~ /^kept [^ ]+ [^ ]+ [a-z]/ {
+	if ($6 != "failed")
+		delete kept[failure[$4, "migrate_to"]]
+	keep("vm", "kept", $4, $6, $5)
+}
 who == "sbd" && text ~ /No liveness for/ { keep("fence", "watchdog", "-", "-") }
 who == "corosync-qdevice" && text ~ /send echo reply message on time/ { keep("quorum", "witness", "-", "-") }
 who == "iscsid" { iscsid() }

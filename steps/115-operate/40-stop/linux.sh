@@ -52,9 +52,19 @@ stop_is_inactive()
 	cib_element "$cluster_xml" resource "$action_resource" && [ "${line#*' active="true"'}" = "$line" ]
 }
 
+# VirtualDomain presses the button only once.
+stop_press_again()
+{
+	[ "$hundredths" -ge "${stop_due:=$((hundredths + 1000))}" ] || return 0
+	stop_due=
+	resource_busy "$action_resource" && stop_is_shutdown && cib_setting "$action_resource" agent type &&
+		[ "$text" = VirtualDomain ] && guest_ask "$action_resource" "$stop_nodes" "${guest_button}press"
+}
+
 stop_over()
 {
 	cluster_look || return
+	stop_press_again
 	! stops_clean "$stop_nodes" "$action_resource" >/dev/null || stop_is_inactive
 }
 
@@ -71,7 +81,6 @@ check()
 # The mark comes first: without it, an apply would start the VM again.
 stop_order()
 {
-	order_log stop "$action_resource"
 	stop_date=$(date '+%F %H:%M')
 	cib_write crm_resource --resource "$action_resource" --meta --set-parameter "$stopped_attribute" \
 		--parameter-value "${stop_date:--}" &&
@@ -99,15 +108,51 @@ stop_if_forced()
 stop_await()
 {
 	stop_find
+	cib_resolve "$action_resource"
 	until_moved stop_over || fail does-not-stop "$vm_name" || return
 	stops_clean "$stop_nodes" "$action_resource" || return
+	for stop_node in $stop_nodes; do
+		[ "$action_option" = force ] || guest_tell_forced "$action_resource" "$stop_node"
+	done
 	# The agent may have saved a small VM before it was powered off. A guest that hangs would then hang again.
 	# shellcheck disable=SC2016 # for the VM's node
 	stop_if_forced '[ -z "$state" ] || rm -f "$state" "$state.disks" "$state.frozen"'
 }
 
+stop_is_shutdown()
+{
+	[ "$action_option" != force ] && ! cib_setting "$action_resource" param snapshot &&
+		guest_patience "$action_resource" && [ "$REPLY" -gt 0 ]
+}
+
+# True if the guest can shut down before the cluster is told. Only the cluster knows what has to stop before it.
+stop_may_wait_outside()
+{
+	resource_where "$action_resource" && [ "$where" = "${where% *}" ] && ! resource_busy "$action_resource" &&
+		cib_resolve "$action_resource" && stop_is_shutdown && cib_setting "$action_resource" agent provider &&
+		[ "$text" = bascule ] && ! cib_find "//rsc_order[@first='$action_resource']" &&
+		node_ask "$where" 'grep -q shutdown_mark /usr/lib/ocf/resource.d/bascule/vm'
+}
+
+# A failover would have to wait for a stop operation, so that one only begins once the guest is off.
+stop_begin()
+{
+	order_log stop "$action_resource"
+	stop_may_wait_outside || { stop_order; return; }
+	cib_allows crm_resource --resource "$action_resource" --meta --set-parameter target-role \
+		--parameter-value Stopped || return
+	guest_patience "$action_resource"
+	{ guest_shut_down "$action_resource" "$where" "$REPLY" force && stop_order; } &
+	stop_jobs="$stop_jobs $!"
+}
+
 apply()
 {
 	cluster_look && vms_each stop_possible || return 1
-	vms_each stop_order && vms_each stop_await
+	stop_jobs='' stop_code=0
+	vms_each stop_begin || stop_code=1
+	for stop_job in $stop_jobs; do
+		wait "$stop_job" || stop_code=1
+	done
+	[ $stop_code = 0 ] && vms_each stop_await
 }

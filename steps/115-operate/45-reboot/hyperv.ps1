@@ -22,8 +22,9 @@ function Check {
 function Apply {
 	$vm = reboot_guest
 	storage_move_cancel (vm_role $action_resource)
-	if (guests_order @(@{ VM = $vm; How = 'forced' }) 600) {
+	if (guests_order @(@{ VM = $vm; How = 'forced' }) (guest_seconds $vm)) {
 		warn 'turned-off' $vm_name
+		guest_tell_forced $vm
 		Stop-VM -VM $vm -TurnOff -Force
 	}
 	if (-not (until_true 60 { role_is_off (vm_role $action_resource) })) {

@@ -31,15 +31,6 @@ check()
 	todo not-rebooted "$vm_name"
 }
 
-# Sets $reboot_seconds to the time that the guest gets to shut down: about what the cluster would give it.
-reboot_patience()
-{
-	reboot_seconds=0
-	! { cib_setting "$action_resource" param force_stop && cib_true "$text"; } || return 0
-	cib_setting "$action_resource" stop timeout && cib_seconds "$text" || REPLY=180
-	reboot_seconds=$((REPLY > 660 ? 600 : REPLY > 105 ? REPLY - 60 : 45))
-}
-
 # NODE. Its refresh erases the second half of an earlier migration. If the source still had the first half, the
 # scheduler would take that migration for an interrupted one, and restart the VM once more.
 reboot_forget_migrations()
@@ -75,7 +66,8 @@ apply()
 	cluster_look && reboot_possible || return 1
 	cib_allows crm_resource --resource "$action_resource" --meta --set-parameter target-role \
 		--parameter-value Stopped || return
-	reboot_patience
+	guest_patience "$action_resource"
+	reboot_seconds=$REPLY
 	order_log restart "$action_resource"
 	pins_during reboot_pinned "$where" && mkdir -p "${reboot_done%/*}" && echo "$task_nonce" >$reboot_done
 }

@@ -43,7 +43,7 @@ apply()
 	cluster_look && cib_resolve || fail no-cluster "$node_name" || return
 	drain_online=
 	! word_in "$action_node" "$members" || drain_online=$action_node
-	guests_shut_down "$action_moves" 300 || return
+	guests_shut_down "$action_moves" "$guest_seconds" || return
 	drain_left=
 	! drain_noted || ! xml_get value || drain_left=${text#-}
 	moves_each live drain_note

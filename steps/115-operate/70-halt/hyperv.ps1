@@ -10,7 +10,7 @@ function halt_orphans { halt_active | Where-Object -FilterScript { -not (order_i
 function halt_is_marked { @(order_get ('halting-' + $node_name)) -contains ('option ' + $action_option) }
 
 function Check {
-	if (guests_confirmed) {
+	if (guests_on_storage) {
 		todo 'running'
 	}
 	if (-not (node_is_member)) {
@@ -80,16 +80,20 @@ function halt_set_autostart {
 
 function Apply {
 	$clock = [Diagnostics.Stopwatch]::StartNew()
-	$orders = @(guests_confirmed_orders)
+	$orders = @(guests_outside_orders @(guests_on_storage))
 	halt_set_autostart
 	$own = @()
 	$member = node_is_member
 	if ($member) {
 		halt_mark
+		$own = @(halt_own | ForEach-Object -Process { $_.Name })
+	}
+	if ($action_text) {
+		$orders += @(guests_clustered_orders)
+	} elseif ($member) {
 		foreach ($role in @(vm_roles | Where-Object -FilterScript { role_is_here $_ })) {
 			$null = holds { storage_move_cancel $role }
 		}
-		$own = @(halt_own | ForEach-Object -Process { $_.Name })
 		$orders += @($own | ForEach-Object -Process { role_stop_order $_ })
 	}
 	foreach ($vm in @(guests_stop $orders $action_text)) {
@@ -98,7 +102,7 @@ function Apply {
 	if (-not $member) {
 		return
 	}
-	$limit = if ($action_text) { [int]$action_text } else { 1400 }
+	$limit = if ($action_text) { [int]$action_text + 20 } else { $clock.Elapsed.TotalSeconds + 1400 }
 	$null = until_true ([Math]::Min(60, $limit / 2) - $clock.Elapsed.TotalSeconds) { -not (halt_orphans) }
 	foreach ($name in $own + @(halt_orphans | ForEach-Object -Process { $_.Name })) {
 		$null = holds { role_offline $name }

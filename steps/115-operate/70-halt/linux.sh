@@ -44,21 +44,20 @@ halt_until_boot()
 	cib_write crm_attribute --type crm_config --name stop-all-resources --delete
 }
 
-# With a deadline, the last 30 % of the time are for powering guests off and for the unmounts.
+# With a deadline, the guests get all of $action_text. The engine allows for the unmounts after that.
 halt_wait()
 {
 	if [ -z "$action_text" ]; then
 		until_moved halt_look
 		return
 	fi
-	deadline_left 70 0
+	deadline_left 100 0
 	until_clock "$REPLY" halt_look && return
 	for halt_node in $halt_nodes; do
 		guests_force_off "$halt_node" &
 	done
 	wait
-	deadline_left 100 0
-	until_clock "$REPLY" halt_look
+	until_clock 120 halt_look
 }
 
 # The guests that the cluster does not manage go first. It then stops the VMs, their file systems and DLM, while it
@@ -69,10 +68,12 @@ apply()
 	order_log shutdown -
 	cluster_look && cib_resolve || fail no-cluster "$node_name" || return
 	halt_left='' halt_nodes=$members halt_code=0
-	deadline_left 30 300
+	deadline_left 100 "$guest_seconds"
 	guests_shut_down "$(moves_not_local "$action_moves")" "$REPLY" force || halt_code=1
 	[ $halt_code -eq 0 ] || [ -n "$action_text" ] || return 1
-	cib_write crm_attribute --type crm_config --name stop-all-resources --update true || return
+	guards_drop
+	cib_write crm_attribute --type crm_config --name stop-all-resources --update true && pin_drop "$halt_ban" ||
+		return
 	[ "$action_option" != autostart ] || halt_until_boot || halt_code=1
 	halt_wait || fail does-not-stop "$halt_left" || return
 	stops_clean "$halt_nodes" && return $halt_code

@@ -1,5 +1,5 @@
 function Check {
-	if ((cluster_runs) -or (guests_confirmed)) {
+	if ((cluster_runs) -or (guests_on_storage)) {
 		todo 'running' $node_name
 	}
 }
@@ -7,8 +7,7 @@ function Check {
 # VMs still run here only if operate/halt was left out or has failed. Stop-ClusterNode refuses a node that the
 # quorum needs. The service stays enabled, and starts again at the next boot.
 function Apply {
-	$orders = @(guests_confirmed_orders) + @(guests_active | Where-Object -FilterScript { $_.IsClustered } |
-		ForEach-Object -Process { @{ VM = $_; How = 'shutdown' } })
+	$orders = @(guests_outside_orders @(guests_on_storage)) + @(guests_clustered_orders)
 	foreach ($vm in @(guests_stop $orders $action_text)) {
 		fail 'not-saved' $vm.Name $node_name
 	}

@@ -32,5 +32,5 @@ function Apply {
 	autostart_drop
 	join_start_guests
 	Start-Service -Name ClusSvc
-	$null = until_true 400 { node_is_member }
+	$null = until_true 1500 { node_is_member }
 }

@@ -61,5 +61,5 @@ apply()
 	release_vm=
 	order_log startup -
 	cluster_look || fail no-cluster "$node_name" || return
-	pins_during release_pinned
+	pin_drop "$halt_ban" && pins_during release_pinned
 }

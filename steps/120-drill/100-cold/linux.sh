@@ -32,10 +32,13 @@ check()
 	}
 	[ "$at" = "$node_name" ] || return 0
 	drill_times "$at"
-	value predict.start $((msgwait + start + 30000))
+	# UEFI tells how long the firmware took at the last boot, in microseconds.
+	cold_firmware=$(systemctl show --value -p FirmwareTimestampMonotonic 2>/dev/null | grep -x '[1-9][0-9]*')
+	cold_node=$((30000 + ${cold_firmware:-0} / 1000))
+	value predict.start $((msgwait + start + cold_node))
 	value predict.answer $boot
-	value predict.outage $((30000 + cold_asks + msgwait + start + 30000 + boot))
-	value predict.limit 900000
+	value predict.outage $((30000 + cold_asks + msgwait + start + cold_node + boot))
+	value predict.limit 1800000
 	value expect.nonce new
 }
 

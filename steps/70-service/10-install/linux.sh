@@ -61,10 +61,16 @@ install_text()
 			'# On a busy node, pacemakerd kills daemons that answer too slowly. Agents run at nice 0.' \
 			'Nice=-10' "TimeoutStopSec=$((shutdown_minutes + 10))min"
 		;;
+	*)
+		timeout_shutdown
+		text_lines '# After 30 minutes, systemd would kill the VMs that are still leaving.' \
+			'[Unit]' "JobTimeoutSec=$((shutdown_minutes + 40))min"
+		;;
 	esac
 }
 
-install_units='open-iscsi.service sbd.service corosync.service resource-agents-deps.target pacemaker.service'
+install_units='open-iscsi.service sbd.service corosync.service resource-agents-deps.target pacemaker.service
+	reboot.target poweroff.target halt.target kexec.target soft-reboot.target'
 install_file() { file=/etc/systemd/system/$1.d/bascule.conf; }
 
 # Two nodes that lose sight of each other shoot at the same moment unless one of them waits. The

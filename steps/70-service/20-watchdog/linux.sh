@@ -1,4 +1,5 @@
 watchdog_load=/etc/modules-load.d/bascule-watchdog.conf
+watchdog_options=/etc/modprobe.d/bascule-watchdog.conf
 
 # Somebody else who would feed it: then a node that hangs is never reset by ours.
 watchdog_taken()
@@ -56,10 +57,28 @@ watchdog_settled() { watchdog_device && watchdog_describe "$watchdog_dev" && wat
 
 watchdog_chosen() { watchdog_find && [ "$watchdog_dev,$watchdog" = "$best_dev,$best" ]; }
 
+# HPE's driver stops its timer and panics 9 seconds before the time-out, unless it is loaded with this option.
+watchdog_lacks_option() { [ -d /sys/module/hpwdt ] && [ ! -e $watchdog_options ]; }
+
+watchdog_set_option()
+{
+	echo 'options hpwdt pretimeout=0' | put_file $watchdog_options 644
+	[ $? -ne 2 ] || return 1
+	pidof -s sbd >/dev/null || ! run modprobe -r hpwdt || run modprobe hpwdt
+}
+
+watchdog_warn_early()
+{
+	[ -d /sys/module/hpwdt ] || return 0
+	! grep -qsx 9 /sys/class/watchdog/*/pretimeout || warn early-until-boot "$node_name"
+}
+
+watchdog_is_changed() { [ -e $watchdog_load ] || [ -e "$watchdog_rule" ] || [ -e $watchdog_options ]; }
+
 check()
 {
 	if [ "$task_undo" = yes ]; then
-		[ -e $watchdog_load ] || [ -e "$watchdog_rule" ] || return 7
+		watchdog_is_changed || return 7
 		return 0
 	fi
 	if ! watchdog_settled; then
@@ -72,6 +91,8 @@ check()
 	fi
 	value node.watchdog "$watchdog"
 	! watchdog_taken || fail taken "$taken" || return
+	! watchdog_lacks_option || todo early "$node_name" || return
+	watchdog_warn_early
 	watchdog_module || return 0
 	[ "$module" != softdog ] || warn software "$node_name"
 	[ -e $watchdog_load ] || todo not-lasting "$node_name"
@@ -113,6 +134,7 @@ watchdog_select()
 
 apply()
 {
+	! watchdog_lacks_option || watchdog_set_option || return
 	watchdog_settled || watchdog_select || return
 	watchdog_module || return 0
 	echo "$module" | put_file $watchdog_load 644
@@ -121,9 +143,9 @@ apply()
 
 undo()
 {
-	[ -e $watchdog_load ] || [ -e "$watchdog_rule" ] || return 0
+	watchdog_is_changed || return 0
 	! pidof -s sbd >/dev/null || fail in-use "$node_name" || return
 	first_line $watchdog_load || :
-	run rm -f $watchdog_load "$watchdog_rule"
+	run rm -f $watchdog_load "$watchdog_rule" $watchdog_options
 	[ -z "$line" ] || run modprobe -r "$line"
 }

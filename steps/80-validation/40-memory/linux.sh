@@ -21,6 +21,9 @@ check()
 	memory_running
 	value node.running "${memory_list:--}"
 	printf '%s: %s MiB for virtual machines\n' "$node_name" $((memory_kib / 1024))
+	memory_share
+	[ "$share_mib" -gt $((memory_kib / 1024)) ] || [ $((share_mib + overhead_mib)) -le $((memory_kib / 1024)) ] ||
+		warn overhead "$node_name" "$share_mib" "$overhead_mib" $((memory_kib / 1024))
 	while IFS=$bascule_tab read -r memory_vm memory_want _ _ memory_state; do
 		[ "${memory_state:-}" = present ] || continue
 		[ $((memory_want / 1024)) -le "$memory_kib" ] || todo too-large "$memory_vm" \

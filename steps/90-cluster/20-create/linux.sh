@@ -133,7 +133,7 @@ create_mailbox_text()
 	printf '# Written by bascule.\nSBD_DEVICE="%s"\nSBD_PACEMAKER=yes\nSBD_STARTMODE=always\n' "$1"
 	watchdog_device || :
 	printf 'SBD_DELAY_START=no\nSBD_WATCHDOG_DEV=%s\nSBD_WATCHDOG_TIMEOUT=%s\n' "$watchdog_dev" "$cluster_watchdog"
-	printf 'SBD_TIMEOUT_ACTION=flush,reboot\nSBD_MOVE_TO_ROOT_CGROUP=auto\nSBD_OPTS=\n'
+	printf 'SBD_TIMEOUT_ACTION=flush,reboot\nSBD_MOVE_TO_ROOT_CGROUP=auto\nSBD_OPTS=%s\n' "$(sbd_options)"
 }
 
 # At rest a node takes the mailbox that the cluster file names; in a cluster that runs it is moved by

@@ -46,15 +46,20 @@ capacity_get()
 
 # Sets $capacity_mib to the memory that Pacemaker should have. MemTotal changes a little with each kernel, so a
 # stored figure within 1% stays. So does one that cannot be lowered without moving or stopping a VM.
-# Call capacity_get first.
+# A new figure leaves room for QEMU itself; a stored one is never lowered for that. Call capacity_get first.
 capacity_memory()
 {
 	memory_here && memory_parse || return
 	capacity_mib=$((memory_kib / 1024))
-	memory_size "$node_name" || return 0
-	capacity_stored=$memory_mib
-	capacity_gap=$((capacity_stored - capacity_mib))
+	memory_share
 	memory_used "$node_name"
+	capacity_least=$((capacity_mib - (overhead_mib < capacity_mib / 8 ? overhead_mib : capacity_mib / 8)))
+	[ "$memory_taken" -le $capacity_least ] || capacity_least=$capacity_mib
+	memory_size "$node_name" || { capacity_mib=$capacity_least && return; }
+	capacity_stored=$memory_mib
+	[ "$capacity_stored" -ge $capacity_mib ] ||
+		capacity_mib=$((capacity_stored > capacity_least ? capacity_stored : capacity_least))
+	capacity_gap=$((capacity_stored - capacity_mib))
 	if [ $((${capacity_gap#-} * 100)) -le $capacity_mib ]; then
 		capacity_mib=$capacity_stored
 	elif [ "$memory_strategy" != default ] && [ $capacity_gap -gt 0 ] && [ "$memory_taken" -gt $capacity_mib ]; then

@@ -86,6 +86,10 @@ fencing_fits()
 	case ${1#*;} in
 	*';'*) return 1 ;;
 	esac
+	# The timers may have become shorter.
+	for fencing_one in "${1%;*}" "$1"; do
+		! cib_seconds "${fencing_one##*:}" || [ "$REPLY" -le "$cluster_msgwait" ] || return
+	done
 }
 
 # --- the twelve relations between the times, each with its own reason -----------------------

@@ -31,6 +31,7 @@ struct probe {
 
 static struct probe asked;
 static int logins, cancelled;
+static bool thin;
 static enum probe_trial trial; /* what comes of LUN 0, where it is asked for */
 
 static struct probe *
@@ -59,7 +60,7 @@ answer(void)
 {
 	struct probe_result *result = probe_result_new();
 	struct probe_target t = { 0 };
-	struct probe_lun l = { .size_bytes = 4096, .wwid = "naa.6001405aa" };
+	struct probe_lun l = { .size_bytes = 4096, .wwid = "naa.6001405aa", .thin = thin };
 
 	str_put(t.iqn, sizeof t.iqn, target.iqn);
 	l.pr.trial = asked.req.trial[0] ? trial : TRIAL_NONE;
@@ -132,6 +133,7 @@ begin(void **state)
 	(void)state;
 	loop = loop_new();
 	logins = cancelled = 0;
+	thin = false;
 	return 0;
 }
 
@@ -144,6 +146,19 @@ end(void **state)
 }
 
 /* ---- tests ---- */
+
+static void
+test_thin_is_advice(void **state)
+{
+	(void)state;
+	thin = true;
+	ask(0);
+	settle();
+	answer();
+	settle();
+	assert_int_equal(codes[0], 0);
+	assert_string_equal(told[0], "hint thin a");
+}
 
 static void
 test_one_login_for_all(void **state)
@@ -266,6 +281,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(test_one_login_for_all, begin, end),
+		cmocka_unit_test_setup_teardown(test_thin_is_advice, begin, end),
 		cmocka_unit_test_setup_teardown(test_a_later_question_is_asked_anew, begin, end),
 		cmocka_unit_test_setup_teardown(test_a_latecomer_looks_again, begin, end),
 		cmocka_unit_test_setup_teardown(test_a_busy_target_is_asked_once_more, begin, end),

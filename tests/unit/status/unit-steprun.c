@@ -30,7 +30,7 @@ test_stop(void **state)
 	struct steprun *run = step_start("operate/poweroff", &code);
 
 	(void)state;
-	steprun_stop(run, false);
+	steprun_stop(run, STOP_FINISH);
 	loop_run(ws.loop);
 	assert_int_equal(code, EXIT_STOPPED);
 	steprun_free(run);

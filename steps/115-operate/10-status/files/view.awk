@@ -18,8 +18,17 @@ function resource_end(    state) {
 			vms[++vm_count] = id
 		vm_state[id] = state == "twice" && moving == "migrating" ? moving : state
 		vm_on[id] = on
-		if (unmanaged && !maintenance)
+		# After a failed migration, the VM is blocked and then probed until its watcher has rescued it.
+		if (id in watcher && watcher[id] in online && (blocked || state == "down")) {
+			vm_state[id] = "migrating"
+			vm_on[id] = copies == 1 ? on : watcher[id]
+			if (blocked && watcher[id] == self)
+				print ".blocked", id
+		} else if (unmanaged && !maintenance) {
 			print "trouble", "unmanaged", id
+		}
+		if (moving != "" && !(id in watcher))
+			print "note", id, "holds-up"
 	} else if (agent ~ /^stonith:/ && copies && !failed) {
 		devices++
 	} else if (agent ~ /^stonith:/ && !failed) {
@@ -97,6 +106,9 @@ FILENAME == cib {
 		owner = ""
 	} else if ($1 == "<rsc_location" && get("id") ~ /^(cli-|bascule-move-)/) {
 		print "trouble", "constraint", get("id"), get("rsc"), get("role")
+	} else if (/ id="bascule-guard[.]block[.]/) {
+		watcher[owner] = get("id")
+		sub(/.*[.]by[.]/, "", watcher[owner])
 	} else if ($1 == "<nvpair") {
 		name = get("name")
 		setting[owner, name] = value = get("value")
@@ -165,6 +177,7 @@ $1 == "<resource" {
 	on = ""
 	copies = 0
 	failed = is("failed") && !is("failure_ignored")
+	blocked = is("blocked")
 	orphaned = is("orphaned")
 	off = tolower(get("target_role")) == "stopped"
 	unmanaged = get("managed") == "false"
@@ -194,7 +207,8 @@ $1 == "<failure" {
 		value = value ": " get("exitreason")
 	if (get("last-rc-change") != "")
 		value = value ", " get("last-rc-change")
-	print "trouble", "failed-action", key, get("node"), value, name
+	if (!(name in watcher && get("task") == "migrate_to"))
+		print "trouble", "failed-action", key, get("node"), value, name
 }
 # If a node has asked for its own fencing, perhaps through the fencer of a peer, only that node knows why.
 # The requests of the controller and of DLM, which then miss the node, are merged with it and end in the same second.

@@ -13,6 +13,9 @@ fenced()
 	# The job of a move may have died with this node. Its constraint would pull the VM there when the node returns.
 	pins="//rsc_location[starts-with(@id,'bascule-move-') and @node='$CRM_alert_node']"
 	cibadmin --delete-all --force --xpath "$pins"
+	# So has the watcher of its migrations.
+	guards="//*[starts-with(@id,'bascule-guard.') and substring-after(@id,'.by.')='$CRM_alert_node']"
+	cibadmin --delete-all --force --xpath "$guards"
 	when=$(date +%s)
 	await_starts
 	crm_attribute --type nodes --node "$CRM_alert_node" --name bascule-fenced --update "$when"

@@ -52,6 +52,7 @@ mark_watch()
 # The job has announced itself before it looks for the agent, and the agent does the reverse. So one sees the other.
 admit()
 {
+	[ -z "$(find "$state.shutdown" -newermt '1 minute ago' 2>/dev/null)" ] || exit $busy
 	! agent_works && cluster=$(crm_mon -1 --inactive --output-as=xml) || exit $busy
 	case $(printf '%s\n' "$cluster" | grep "<resource id=\"vm-$domain\" ") in
 	'') ;;
@@ -99,7 +100,7 @@ run()
 		set -- "$@" "$(printf %s "$word" | sed 's/\$/$$/g')"
 	done
 	systemd-run --quiet --collect --wait --pipe --unit="$unit" --description="bascule: $1 of $domain" \
-		-p User=root -p IgnoreSIGPIPE=no -p 'After=libvirtd.service pacemaker.service' -p TimeoutStopSec=25 \
+		-p User=root -p IgnoreSIGPIPE=no -p 'After=libvirtd.service pacemaker.service' -p TimeoutStopSec=300 \
 		-p "RuntimeDirectory=${state#/run/}" -p "ExecStopPost=-$self unit-end $domain" \
 		"$self" unit-main "$domain" "$@"
 	code=$?
@@ -111,7 +112,9 @@ cancel()
 	[ $# -eq 0 ] || { mkdir -p "${state%/*}" && echo "$1" >"$state.agent"; }
 	[ -d "$state" ] || return 0
 	logger -t bascule-job "$domain: cancelling its $(cat "$state/kind")"
-	timeout 35 systemctl stop "$unit" || [ ! -d "$state" ]
+	# The cluster cannot wait as long as a job may take to clean up on slow storage.
+	timeout 25 systemctl stop "$unit" || [ ! -d "$state" ] ||
+		{ systemctl kill --signal=KILL "$unit"; timeout 10 systemctl stop "$unit"; } || [ ! -d "$state" ]
 }
 
 case $domain in

@@ -2,12 +2,14 @@
 # Written by bascule (service/agents).
 # ocf:bascule:lun: does this node still reach the LUN, and if not, does another one? When nobody does, the
 # storage machine is away: everything waits for it, and nothing is wrong here. Who alone has lost it for "wait"
-# seconds has failed, and is fenced for it (on-fail=fence).
+# seconds has failed, and is fenced for it (on-fail=fence). A LUN that answers late is not lost.
 PATH=/usr/sbin:/usr/bin:/sbin:/bin
 export PATH
 device=${OCF_RESKEY_device:-}
 name=${OCF_RESKEY_name:-}
 patience=${OCF_RESKEY_wait:-30}
+# For a read that is still waiting on a path that is up.
+slow_patience=600
 run=/run/bascule/lun-$name
 attribute=bascule-lun-$name
 
@@ -20,17 +22,42 @@ now()
 }
 
 # A read that finds no disk may hang in the kernel for hours. So it is a process of its own that nobody waits
-# for, and a lock sees to it that there is one at a time.
+# for, and a lock sees to it that there is one at a time. An answer that came after the last look counts for this one.
 look()
 {
-	rm -f "$run/answer"
-	setsid flock -n "$run/lock" sh -c 'dd if="$1" of=/dev/null bs=4096 count=1 iflag=direct && : >"$2"' \
-		reader "$device" "$run/answer" </dev/null >/dev/null 2>&1 &
+	late=
+	[ ! -e "$run/answer" ] || { late=yes && rm -f "$run/answer"; }
+	setsid flock -n "$run/lock" sh -c 'read -r began _ </proc/uptime && echo "${began%.*}" >"$2/asked" &&
+		dd if="$1" of=/dev/null bs=4096 count=1 iflag=direct && read -r now _ </proc/uptime &&
+		took=$((${now%.*} - ${began%.*})) && : >"$2/answer" && [ $took -ge 3 ] &&
+		echo "${now%.*} $took" >"$2/slow"' reader "$device" "$run" </dev/null >/dev/null 2>&1 &
 	for pause in 0.1 0.2 0.4 0.8 1.5 2; do
 		sleep $pause
-		[ ! -e "$run/answer" ] || return 0
+		[ ! -e "$run/answer" ] || { rm -f "$run/answer"; return 0; }
 	done
-	return 1
+	[ -n "$late" ]
+}
+
+# The kernel blocks a SCSI device when its session no longer answers pings. Multipath also gives up a path whose
+# commands fail.
+has_path()
+{
+	disk=$(readlink -e "$device") || return
+	disk=/sys/block/${disk##*/}
+	if [ -d "$disk/dm" ]; then
+		grep -qsx running "$disk"/slaves/*/device/state &&
+			dmsetup status --noflush "$(cat "$disk/dm/name")" | grep -Eq ':[0-9]+ A '
+	else
+		[ ! -e "$disk/device/state" ] || grep -qx running "$disk/device/state"
+	fi
+}
+
+# True if the read is still waiting, and may yet be answered. `bascule status` shows the file "slow".
+is_slow()
+{
+	now
+	{ ! flock -n "$run/lock" true || [ -e "$run/answer" ]; } && read -r asked <"$run/asked" &&
+		[ $((now - asked)) -lt $slow_patience ] && has_path && echo "$now $((now - asked))" >"$run/slow"
 }
 
 # The others learn it when it changes, and every five minutes in case the cluster has forgotten.
@@ -82,7 +109,10 @@ monitor()
 		[ ! -e "$run/alone" ] || rm -f "$run/alone"
 		return 0
 	fi
-	tell 0
+	# 2: neither reached nor lost.
+	reached=2
+	is_slow || { reached=0 && rm -f "$run/slow"; }
+	tell $reached
 	there=$(others)
 	if [ "$there" -eq 0 ] || ! enough "$there"; then
 		[ ! -e "$run/alone" ] || say 'the others have lost it too'
@@ -92,10 +122,12 @@ monitor()
 	now
 	if [ ! -s "$run/alone" ]; then
 		echo "$now" >"$run/alone"
-		say "lost here, but not on $there other node(s)"
+		say "no answer here, but on $there other node(s)"
 	fi
 	read -r since <"$run/alone"
-	[ $((now - since)) -ge "$patience" ] || return 0
+	# A slow target may drop a session for a moment. The kernel notices a real loss within 15 seconds.
+	[ $reached = 0 ] || [ $((now - since)) -le 15 ] || echo "$now" >"$run/alone"
+	[ $reached = 0 ] && [ $((now - since)) -ge "$patience" ] || return 0
 	say "lost here alone for $((now - since)) s: failed"
 	return 1
 }

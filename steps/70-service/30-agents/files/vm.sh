@@ -16,6 +16,8 @@ jobs=/usr/local/sbin/bascule-job
 hooks=/usr/local/lib/bascule/vm.d
 # The definition for the next migration, after a move to another LUN (ha/moved).
 moved=/run/bascule-job/$domain.xml
+# The uptime until which `bascule stop` or `restart` answers for the guest, while it waits for its shutdown.
+shutdown_mark=/run/bascule-job/$domain.shutdown
 seen=
 newline='
 '
@@ -85,7 +87,7 @@ ordinary_migration()
 		[ -z "${OCF_RESKEY_migration_speed:-}${OCF_RESKEY_migration_downtime:-}" ]
 }
 
-# Compression pays on a link of 1 Gbit/s or less. A failed migration restarts the VM, so it is only used with
+# Compression pays on a link of 1 Gbit/s or less. It must not make a migration fail, so it is only used with
 # bascule's own options, between equal versions of QEMU and of libvirt 10 or later.
 may_compress()
 {
@@ -107,8 +109,10 @@ migrate()
 	# shellcheck disable=SC2086 # several options
 	set -- ${OCF_RESKEY_migrate_options:-}
 	! may_compress || set -- "$@" --parallel --parallel-connections 4 --compressed --comp-methods zstd
-	hypervisor migrate --live "$@" "$domain" "qemu+ssh://$peer/system" "tcp://$peer" && return
-	echo "ocf-exit-reason:$domain: live migration to $peer failed: $?" >&2
+	error=$(LC_ALL=C hypervisor migrate --live "$@" "$domain" "qemu+ssh://$peer/system" "tcp://$peer" 2>&1) &&
+		return
+	error=$(printf %s "${error#*error: }" | tr '\n' ' ')
+	printf 'ocf-exit-reason:%s\n' "${error:-virsh was ended during the live migration to $peer}" >&2
 	return 1
 }
 
@@ -212,11 +216,40 @@ time_left()
 	echo $((left > 1 ? left : 1))
 }
 
+is_awaited()
+{
+	[ -s "$shutdown_mark" ] && read -r expiry <"$shutdown_mark" && [ "$began" -lt "$expiry" ] &&
+		! runs && [ -n "$seen" ]
+}
+
+# VirtualDomain presses the button only once, which a guest may miss, and does not tell if it had to cut the power.
+shut_down()
+{
+	pid=$(cat "/run/libvirt/qemu/$domain.pid" 2>/dev/null) && [ -n "$pid" ] || return 0
+	pressed=
+	while [ -e "/proc/$pid" ]; do
+		left=$(time_left)
+		if [ "$left" -le 1 ]; then
+			logger -t bascule "forced ${OCF_RESOURCE_INSTANCE:-}"
+			export OCF_RESKEY_force_stop=true
+			return
+		fi
+		if [ -z "$pressed" ] || [ $((pressed - left)) -ge 10 ]; then
+			pressed=$left
+			timeout 10 virsh --quiet --connect qemu:///system shutdown "$domain"
+		fi
+		sleep 0.5
+	done
+	runs
+}
+
+# A save that fails or is late leaves the guest its time to shut down.
 save()
 {
 	disks=$(LC_ALL=C.UTF-8 hypervisor domblklist --details "$domain" | sed -n 's/^ *file  *disk  *[^ ]*  *//p')
 	freeze
-	timeout "$(time_left)" virsh --quiet --connect "${OCF_RESKEY_hypervisor:-qemu:///system}" \
+	seconds=$(time_left $((60 + ${OCF_RESKEY_shutdown_timeout:-0})))
+	timeout "$seconds" virsh --quiet --connect "${OCF_RESKEY_hypervisor:-qemu:///system}" \
 		save "$domain" "$state.part" && printf %s "$disks" | identify >"$state.disks" &&
 		sync "$state.part" "$state.disks" && mv -f "$state.part" "$state" && sync "$folder" && return
 	say 'its state could not be saved: it is shut down'
@@ -266,6 +299,7 @@ meta-data)
 	;;
 monitor | status)
 	[ "${OCF_RESKEY_CRM_meta_interval:-0}" != 0 ] && ordinary && runs && [ "$seen" = running ] && exit 0
+	[ "${OCF_RESKEY_CRM_meta_interval:-0}" != 0 ] && is_awaited && exit 0
 	! wake || exit 0 # it may be asleep again by now
 	exec "$agent" "$@"
 	;;
@@ -300,12 +334,14 @@ stop)
 		event=stopped
 		[ "${OCF_RESKEY_force_stop:-}" = true ] || unpause
 		[ -z "$folder" ] || save
+		[ "${OCF_RESKEY_force_stop:-}" = true ] || ! ordinary || shut_down
 	fi
 	OCF_RESKEY_CRM_meta_timeout=$(time_left)000
 	export OCF_RESKEY_CRM_meta_timeout
 	;;
 *) exec "$agent" "$@" ;;
 esac
+[ ! -e "$shutdown_mark" ] || rm -f "$shutdown_mark"
 carry_out "$1" || exit
 # A job may have begun before the cluster showed this start.
 [ "$1" != start ] || job_revoke
