@@ -8,7 +8,7 @@ from observe import qemus
 
 CASES = {}
 # The cases of "make check-soak", in their order.
-QUICK = ('drain', 'slow-move', 'libvirt-down', 'heartbeat-down', 'paused', 'unmanaged', 'stray-guest',
+QUICK = ('drain', 'failed-migration', 'slow-guest', 'libvirt-down', 'heartbeat-down', 'paused', 'unmanaged', 'stray-guest',
          'journald-restart', 'overlay')
 
 
@@ -84,7 +84,7 @@ def heartbeat_down(run):
 
 @case
 def destination_dies(run):
-    """Pacemaker recovers nothing until the migration's SSH connection has timed out."""
+    """Pacemaker recovers nothing while the migration waits for its SSH connection."""
     def connecting():
         return any('OCF_RESOURCE_INSTANCE' in read(f'/proc/{pid}/environ') for pid in processes(source, 'virsh')
                    if 'migrate' in read(f'/proc/{pid}/cmdline') and read(f'/proc/{pid}/task/{pid}/children'))
@@ -104,11 +104,12 @@ def job_node_dies(run):
 
 @case
 def job_node_dies_aside(run):
-    """The migration between the two other nodes goes on, and needs its constraint until it has ended."""
+    """The migration between the two other nodes gives way, and nobody is left to repeat it."""
     place(run, 'elm', 'hv-2')
     on('hv-2', 'virsh migrate-setspeed elm 1', check=True)
     run.take('move elm --to=hv-3 + fail power hv-1', lambda: len(qemus().get('elm', [])) == 2)
-    run.expect(run.state.vms['elm'] == 'hv-3', 'elm has not arrived')
+    run.expect(run.state.vms['elm'] == 'hv-2', 'elm has not given way')
+    on('hv-2', 'virsh migrate-setspeed elm 10000', check=True)
 
 
 @case

@@ -78,7 +78,7 @@ def move():
     yield {'bascule': ours, 'crm_resource': theirs}
 
 
-@row('drain', 1.0)
+@row('drain', 1.2)
 def drain():
     def measure(empty):
         node = gather()

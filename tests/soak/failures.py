@@ -73,6 +73,22 @@ def storage(_, failed):
     until(lambda: all(map(noticed, NODES)), 60, 2)
 
 
+def slowlun(node, failed):
+    """Each read of a LUN's device takes seven seconds on this node."""
+    script = r"""printf '%s\n' '#!/bin/sh' 'case $1 in if=/dev/disk/*) sleep 7 ;; esac' 'exec /usr/bin/dd "$@"'"""
+    on(node, f'{script} | install /dev/stdin /usr/sbin/dd' if failed else 'rm /usr/sbin/dd')
+    if failed:
+        until(lambda: on(node, 'cat /run/bascule/lun-vm/slow'), 30, 1)
+    else:
+        on(node, 'cd /run/bascule/lun-vm && flock lock rm -f slow')
+
+
+def slowssh(node, failed):
+    """The node needs ten seconds to begin each command of an admin host."""
+    on(node, "echo 'case $SSH_CLIENT in *.10[1-4]?[1-9]*) ;; *) sleep 10 ;; esac' >/etc/ssh/sshrc" if failed
+       else 'rm /etc/ssh/sshrc')
+
+
 def libvirt(node, failed):
     """The hypervisor does not answer. Its guests go on."""
     on(node, f'systemctl {"stop" if failed else "start"} {LIBVIRT}', check=failed)
@@ -154,4 +170,4 @@ def has_ended(kind, vm):
 
 KINDS = {function.__name__: function
          for function in (power, cut, heartbeat, corosync, qemu, lun, storage, libvirt, ssh, pause, unmanage, stray,
-                          overlay, snapshot, medium, nic, shmem)}
+                          overlay, snapshot, medium, nic, shmem, slowlun, slowssh)}

@@ -7,11 +7,11 @@ COMMANDS = ('move', 'stop', 'start', 'restart', 'drain', 'resume', 'shutdown', '
 # The cluster fences the node that has one of these failures.
 FATAL = ('power', 'cut', 'corosync', 'lun')
 # The cluster promises to survive only one of these at a time.
-SERIOUS = (*FATAL, 'qemu', 'storage', 'libvirt', 'unmanage', 'overlay', 'snapshot')
+SERIOUS = (*FATAL, 'qemu', 'storage', 'libvirt', 'unmanage', 'overlay', 'snapshot', 'slowlun', 'slowssh')
 FAILURES = (*SERIOUS, 'heartbeat', 'ssh', 'stray', 'pause', 'medium')
 OF_A_VM = ('qemu', 'pause', 'unmanage', 'overlay', 'snapshot', 'medium')
-# `status` only has a note for these.
-NOTED = ('stray', 'snapshot', 'medium', 'nic', 'shmem')
+# `status` only has a note for these, or not even that.
+NOTED = ('stray', 'snapshot', 'medium', 'nic', 'shmem', 'slowssh')
 SUDDEN = ('power', 'cut', 'corosync', 'qemu')
 EXTRA_VM = 'fir'
 ISO = 'admin:cd.iso'
@@ -107,6 +107,8 @@ def choose_command(random, state, commands):
         weights |= {f'restore {vm}': 4, f'drill restore --vm={vm}': 2}
     if state.failed('overlay'):  # these go on after a warning, and its repair needs the running guest
         weights = {text: weight for text, weight in weights.items() if 'shutdown' not in text and '--force' not in text}
+    if state.failed('slowlun'):  # only the agent of a node in service can tell slow from lost
+        weights = {text: weight for text, weight in weights.items() if not text.startswith(('drain', 'update'))}
     texts = [text for text in weights if text.split()[0] in commands]
     return random.choices(texts, [weights[text] for text in texts])[0].split()
 
@@ -120,7 +122,7 @@ def targets_of(kind, state):
         return ['all']
     if kind in OF_A_VM:
         return [vm for vm, node in sorted(state.vms.items()) if node and node not in state.failed('libvirt')]
-    if kind == 'stray':
+    if kind in ('stray', 'slowlun'):
         return [node for node in state.in_service() if node not in state.failed('libvirt')]
     if kind == 'lun':
         # A node counts as failed only if a quorum of others report the LUN, which drained nodes do not.
@@ -149,10 +151,14 @@ def choose(random, state, commands=COMMANDS, failures=FAILURES, interrupt=True):
     words = choose_command(random, state, commands)
     if not interrupt or words[0] not in ('move', 'stop', 'start', 'restart', 'drain', 'resume'):
         return Step(words)
+    sudden = choose_failure(random, state, [kind for kind in failures if kind in SUDDEN])
+    slow = ['guest', '15'] if words[0] in ('stop', 'restart') else random.choice(
+        [['cancel'], ['abort'], ['crash'], sudden or ['kill']])
     return random.choices([
         Step(words),
         Step(['second', *words]),
         Step(words, ['kill']),
         Step(words, ['second', *choose_command(random, state, ['move'])]),
-        Step(words, choose_failure(random, state, [kind for kind in failures if kind in SUDDEN])),
-    ], [75, 8, 8, 4, 5])[0]
+        Step(words, sudden),
+        Step(words, ['slow', *slow] if words[0] != 'start' else []),
+    ], [60, 8, 8, 4, 5, 20])[0]

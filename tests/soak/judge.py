@@ -21,6 +21,7 @@ class Outcome:
     repair: tuple = (None, None)
     struck_at: float = 0
     disturbed: bool = False        # something happened in the middle of the first command
+    at_home: set = field(default_factory=set)  # the guests that still ran on their source when the failure struck
     later: set = field(default_factory=set)  # each (VM, node) that was seen while the failure stayed in place
 
     def previews(self, guest):
@@ -33,8 +34,9 @@ class Outcome:
         return self.failure[1] if self.failure[0] in (*FATAL, 'qemu') else None
 
     def hit(self, guest):
-        """True if this step's failure struck the guest, its node, or the destination of its migration."""
-        places = [guest, *self.before.hosts(guest), *(event.get('to') for event in self.previews(guest))]
+        """True if this step's failure struck the guest, its node, or its destination from the switch-over on."""
+        moves = [event for event in self.previews(guest) if event['how'] != 'live' or guest not in self.at_home]
+        places = [guest, *self.before.hosts(guest), *(event.get('to') for event in moves)]
         return self.victim() is not None and self.victim() in places
 
     def interrupted(self, guest):
@@ -214,7 +216,10 @@ def status_meanwhile(status, first, last, outcome):
     planned = outcome.commands and all(command.verb in ('move', 'drain', 'resume') for command in outcome.commands)
     if planned and not outcome.before.failures and not outcome.failure[0]:
         drains = outcome.before.drained or outcome.ordered('drain')
+        rescues = outcome.disturbed and any(vm['state'] == 'migrating' for vm in status['vms'])
         for trouble in alarms(status, outcome.before):
+            if rescues and trouble['id'] == 'no-reserve' and 'could not be checked' in trouble['text']:
+                continue
             if not (drains and trouble['id'] in ('node-drained', 'no-reserve')):
                 yield f'meanwhile, status raises a false alarm: {trouble}'
 

@@ -57,8 +57,9 @@ def qemus():
 
 
 def jobs():
-    """The nodes that run a job of bascule."""
-    return [node for node in NODES for pid in processes(node, 'timeout') if '/jobs/' in read(f'/proc/{pid}/cmdline')]
+    """The nodes that run a job of bascule, or the watcher of a migration."""
+    return [node for node in NODES for name, path in (('timeout', '/jobs/'), ('python3', '/bascule-handover/'))
+            for pid in processes(node, name) if path in read(f'/proc/{pid}/cmdline')]
 
 
 def leased():
@@ -133,7 +134,8 @@ def snapshot(cib):
         starts={vm: {operation.get('transition-key') for operation in cib.iterfind(start.format(vm))} for vm in vms},
         members=members_of(cib),
         constraints=[location.get('id') for location in cib.iter('rsc_location')
-                     if location.get('node') or location.find(".//expression[@attribute='#uname']") is not None],
+                     if location.get('node') or location.find(".//expression[@attribute='#uname']") is not None]
+        + [one.get('id') for one in cib.iter() if one.get('id', '').startswith(('bascule-guard.', 'bascule-halt'))],
         failed_actions=any(map(has_failed, cib.iter('lrm_rsc_op'))),
         files={f'{file.parent.name}/{file.name}' for file in LIVE.glob('share/*/*')},
         fenced=fencings())

@@ -1,5 +1,6 @@
 """Takes steps inside the bed, watches the guests and `status` meanwhile, and hands the facts to the judge."""
 import contextlib
+import signal
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -8,6 +9,7 @@ from datetime import datetime
 import failures
 import judge
 import observe
+import slowness
 from admin import Command
 from generator import FATAL, Step
 from machines import await_boot, fencings, init_of, on, until
@@ -90,7 +92,7 @@ class Runner:
         return state
 
     def status(self):
-        command = Command(['status']).finish(60)
+        command = Command(['status']).finish(120)
         self.expect(command.events('status'), f'status gives no answer: {command.text}')
         return command.events('status')[0]
 
@@ -141,6 +143,18 @@ class Runner:
                     f'{target} is not fenced within {FENCING_LIMIT_S} s')
         until(lambda: init_of(target) != self.inits[kind], 30)
 
+    def slow_command(self, outcome, step, trigger):
+        match step.meanwhile:
+            case ['slow', 'guest', seconds]:
+                with slowness.deaf_guests(int(seconds)):
+                    self.command(outcome, Step(step.words), None)
+            case ['slow', *event]:
+                slowness.set_speed(1)
+                self.command(outcome, Step(step.words, event), trigger or (lambda: slowness.copying(outcome.before)))
+                slowness.set_speed()
+            case _:
+                self.command(outcome, step, trigger)
+
     def command(self, outcome, step, trigger):
         epoch = observe.stored_cib().get('epoch')
         confirmed = dict(self.guests.confirmed)
@@ -156,6 +170,13 @@ class Runner:
                     self.killed_at = time.time()
                 case ['fail', kind, target]:
                     self.fail(outcome, kind, target)
+                    # Without Corosync, a destination can still take a VM.
+                    if kind in ('power', 'cut'):
+                        outcome.at_home = slowness.still_at_home(outcome.before)
+                case ['cancel']:
+                    first.process.send_signal(signal.SIGINT)
+                case ['abort' | 'crash' as how]:
+                    slowness.break_migration(outcome.before, how)
                 case words:
                     outcome.commands.append(Command(words))
         for command in outcome.commands:
@@ -206,7 +227,7 @@ class Runner:
                     if kind in FATAL:
                         self.expect(await_boot(target), f'{target} does not boot')
                 case _:
-                    self.command(outcome, step, trigger)
+                    self.slow_command(outcome, step, trigger)
             if outcome.failure[0] in FATAL:
                 self.await_fencing(outcome)
             state = self.await_rest()

@@ -20,6 +20,12 @@ def move(arrives='hv-2', code=0, preview='hv-2', **changes):
     return judge.step(judge.Outcome(elm_on('hv-1'), replace(elm_on(arrives), **changes), [command]))
 
 
+def destination_dies(at_home):
+    command = SimpleNamespace(verb='move', words=[], events=lambda _: [{'vm': 'elm', 'how': 'live', 'to': 'hv-2'}])
+    return judge.guests(judge.Outcome(elm_on('hv-1'), replace(elm_on('hv-1'), boots={'elm': 2}), [command],
+                                      failure=('power', 'hv-2'), at_home=at_home))
+
+
 def status(failures=(), **changes):
     good = {'verdict': 'ok', 'troubles': [], 'nodes': [], 'vms': [{'name': 'elm', 'state': 'running', 'node': 'hv-1'}]}
     return judge.status_at_rest(good | changes, replace(elm_on('hv-1'), failures=set(failures)))
@@ -33,12 +39,13 @@ def why(count=1, **changes):
 
 class Judge(unittest.TestCase):
     def test_good(self):
-        self.assertEqual([*move(), *status(), *why()], [])
+        self.assertEqual([*move(), *status(), *why(), *destination_dies(set())], [])
 
     def test_planted(self):
         for violations, words in [
             (move(boots={'elm': 2}), 'restarted'),
             (move(starts={'elm': {'a restore'}}), 'restarted'),
+            (destination_dies({'elm'}), 'restarted'),
             (move(boots={}), 'does not answer'),
             (move(qemus={'elm': [('hv-1', 7), ('hv-2', 8)]}), 'should run once'),
             (move(arrives='hv-3'), 'the preview of elm'),
