@@ -132,7 +132,7 @@ action_stop(struct cockpitscreen *s)
 {
 	cockpit_stop(s->c);
 	question_close(s);
-	cockpit_say(s, _("Waiting for the current change to finish. Press Ctrl-C again to stop "
+	cockpit_say(s, _("Cancelling or finishing the current change. Ctrl-C again stops "
 			 "waiting."));
 }
 

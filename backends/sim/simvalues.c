@@ -80,6 +80,13 @@ simvalues_vm_memory(const struct sim *s, const char *vm)
 	return booted ? booted : simvalues_applied(s, key, "vm.memory");
 }
 
+/* An action has made the change of this value possible. */
+static bool
+is_prepared(const struct sim *s, const struct sim_compare *c)
+{
+	return c->kind == SIM_UNSURE && sim_world_has(&s->world, "prepared", c->id);
+}
+
 static void
 values_record(struct sim *s, const struct task *t, bool replace)
 {
@@ -91,6 +98,8 @@ values_record(struct sim *s, const struct task *t, bool replace)
 
 		if ((replace || !simvalues_applied(s, t->key, c->name)) && value_now(s, t, c, &now))
 			sim_world_set(&s->world, kind, c->name, str_text(&now));
+		if (replace && is_prepared(s, c))
+			sim_world_put(&s->world, "prepared", c->id, false);
 	}
 }
 
@@ -120,7 +129,7 @@ simvalues_record(struct sim *s, const struct task *t)
 static void
 change_report(struct exec *e, const struct sim_compare *c, const char *was, const char *now)
 {
-	if (c->kind == SIM_UNSURE)
+	if (c->kind == SIM_UNSURE && !is_prepared(e->on->sim, c))
 		exec_say(e, "@%s reason\tsim-unsure\t%s", e->req.nonce, c->id);
 	else if (*was == '#' || *now == '#')
 		exec_say(e, "@%s reason\tsim-differs\t%s", e->req.nonce, c->id);
@@ -147,7 +156,7 @@ values_compare(struct exec *e, const struct task *t, enum sim_change kind)
 			return 1;
 		}
 		change_report(e, c, was, now.s);
-		return kind == SIM_UNSURE ? 5 : 7;
+		return kind == SIM_UNSURE && !is_prepared(e->on->sim, c) ? 5 : 7;
 	}
 	return 0;
 }

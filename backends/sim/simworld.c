@@ -359,7 +359,7 @@ world_load_line(struct sim_world *w, char *line)
 					     "drill\t", "owner\t", "started\t", "since\t",
 					     "setting\t", "standby\t", "stopped\t",
 					     "down\t", "outside\t", "halted\t",
-					     "alone\t", "poweroff\t", "home\t",
+					     "alone\t", "poweroff\t", "home\t", "prepared\t",
 					     "cd\t", "iso\t", "vmbackup\t", "drilled\t",
 					     "jobfails\t", "jobresult\t",
 					     "version\t", "memory\t", "event\t",

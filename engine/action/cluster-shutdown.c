@@ -81,14 +81,17 @@ static size_t
 guests_propose(struct operation *op)
 {
 	const struct status_vm *v;
+	bool is_blind = op->deadline_ms && !op->status->viewer && status_is_partial(op->status);
 	size_t count = 0;
 
 	vec_each(v, &op->status->vms) {
-		count += uses_storage(v);
+		bool stops = uses_storage(v) || (is_blind && v->state == GUEST_UNKNOWN);
+
+		count += stops;
 		if (status_is_active(v) && !uses_storage(v))
 			str_addf(&op->rows, "local:%s\tlocal\t%s\t-\n",
 				 *v->domain ? v->domain : v->name, v->node);
-		if (uses_storage(v) || (status_is_active(v) && powers_off(op)))
+		if (stops || (status_is_active(v) && powers_off(op)))
 			operation_effect_add(op, effect_of(v, EFFECT_STOP, ""));
 		else if (status_is_active(v))
 			operation_note(op, _("%s is outside the cluster, and keeps running on %s."),
@@ -110,6 +113,8 @@ unreached_note(struct operation *op)
 		if (op->deadline_ms && (*n)->slow) {
 			operation_note(op, _("%s is slow to answer. Its VMs stop all the same."),
 				       (*n)->node->name);
+			/* Its scripts sort its guests into local ones and others. */
+			str_addf(&op->rows, "slow:%s\tslow\t-\t-\n", (*n)->node->name);
 			continue;
 		}
 		operation_note(op, _("%s cannot be shut down from here, and may run VMs. The "
@@ -162,9 +167,10 @@ shutdown_propose(struct operation *op)
 	const struct status *s = op->status;
 	const struct status_trouble *no_answer = status_has(s, TROUBLE_NO_ANSWER);
 	bool in_control = s->quorate && !status_has(s, TROUBLE_MAINTENANCE);
+	bool has_slow_node = op->deadline_ms && status_is_partial(s);
 	size_t guests = guests_propose(op), unreached = unreached_note(op);
 
-	if (no_answer && !(op->deadline_ms && status_is_partial(s)))
+	if (no_answer && !has_slow_node)
 		return admit_refuse(s, no_answer, &op->err);
 	if (guests && !in_control && !op->deadline_ms)
 		return operation_refuse(
@@ -173,7 +179,7 @@ shutdown_propose(struct operation *op)
 			s->quorate ? _("the cluster is in maintenance mode, so it cannot stop "
 				       "its VMs")
 				   : _("the cluster has no quorum, so it cannot stop its VMs"));
-	steps_propose(op, in_control, op->effects.n > guests);
+	steps_propose(op, in_control, op->effects.n > guests || (has_slow_node && powers_off(op)));
 	op->needless = !op->steps.n && !unreached;
 	str_addf(&op->title, _("Shut down the cluster %s?"), s->model->cluster.name);
 	if (unreached && powers_off(op))

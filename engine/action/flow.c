@@ -219,7 +219,7 @@ second_status_done(void *ctx, int code)
 
 	(void)code;
 	flow_status_take(op);
-	if (operation_propose(op))
+	if (operation_propose_rest(op))
 		end(op, EXIT_UNTOLD);
 	else
 		step_next(op);

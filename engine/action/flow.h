@@ -101,6 +101,8 @@ struct operation *operation_free(struct operation *op); /* at any time; returns 
 
 /* Both return 0, or refuse with an error in op->err. The second takes the rows of the what-if. */
 int operation_propose(struct operation *op);
+/* Likewise after a first step. The effects that have happened stay, for the result. */
+int operation_propose_rest(struct operation *op);
 int operation_revise(struct operation *op, const struct step_row *rows, size_t n);
 /* Takes the `forced` rows of a step that has ended. */
 void operation_forced_read(struct operation *op, const struct step_row *rows, size_t n);

@@ -241,6 +241,26 @@ operation_propose(struct operation *op)
 	return op->type->propose(op) ? E_STEP : effects_admit(op);
 }
 
+int
+operation_propose_rest(struct operation *op)
+{
+	VEC(struct effect) earlier = { 0 };
+	const struct effect *e;
+
+	vec_each(e, &op->effects)
+		vec_push(&earlier, *e);
+	int code = operation_propose(op);
+
+	vec_each(e, &earlier) {
+		const struct status_vm *v = status_vm(op->status, e->id);
+
+		if (v && !operation_affects(op, v))
+			operation_effect_add(op, *e);
+	}
+	vec_free(&earlier);
+	return code;
+}
+
 /* The cluster's answer replaces the proposal, except for the guests that it does not know. */
 int
 operation_revise(struct operation *op, const struct step_row *rows, size_t n)

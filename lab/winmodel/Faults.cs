@@ -18,7 +18,7 @@ static class Faults
 		switch (words) {
 		case ["fill", var disk, var freeMib]: World.With(w => Call.Fill(w, disk, ulong.Parse(freeMib))); break;
 		case ["free", var m, var mib]: World.With(w => Named(w, m).Free = long.Parse(mib) << 20); break;
-		case ["guest", var vm, "fine" or "locked" or "hung"]:
+		case ["guest", var vm, "fine" or "locked" or "hung" or "stuck"]:
 			World.With(w => Vm(w, vm).Guest = words[2]);
 			break;
 		case ["tpm", var vm, var m]:

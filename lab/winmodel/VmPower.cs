@@ -44,6 +44,9 @@ public static partial class Call
 				"The machine is locked and cannot be shut down without the force option.");
 		if (asksGuest && v.Guest == "hung" && !a.Flag("Force"))
 			return false;
+		// Neither its shutdown nor its save ever ends.
+		if (v.Guest == "stuck" && !a.Flag("TurnOff"))
+			return false;
 		Guests.Stop(w, v);
 		if (save)
 			v.State = "Saved";

@@ -105,7 +105,9 @@ function guest_order($order) {
 	}
 }
 
-function order_is_busy($order) { [bool]@($order['Jobs'] | Where-Object -FilterScript { $_.State -match 'Running|NotS' }) }
+function order_is_busy($order) {
+	[bool]@($order['Jobs'] | Where-Object -FilterScript { $_.State -match 'Running|NotS' })
+}
 
 function orders_left($orders) {
 	$ids = @(guests_active | ForEach-Object -Process { $_.Id })
@@ -127,22 +129,47 @@ function guest_seconds($vm) {
 	return 1800
 }
 
-function guest_tell_forced($vm) { row 'forced' (@('guest:', '')[[int][bool]$vm.IsClustered] + (guest_label $vm)) }
+# Hyper-V logs no difference to a turn-off by hand, so `why` reads a record of the last hundred.
+function guest_tell_forced($vm) {
+	$id = @('guest:', '')[[int][bool]$vm.IsClustered] + (guest_label $vm)
+	row 'forced' $id
+	$null = holds {
+		$at = epoch_ms (Get-CimInstance -ClassName Win32_OperatingSystem).LocalDateTime
+		proof_put 'forced' ((@("$at`t$id") + (proof_get 'forced').Split("`n"))[0..99] -join "`n")
+	}
+}
 
-# A guest that refuses is asked again, since it may have been booting or migrating. After that it is saved, if its
-# memory and that of the others fit the time at 25 MiB/s. What is left at the end is turned off.
-function guests_stop_by($orders, $seconds) {
-	$clock = [Diagnostics.Stopwatch]::StartNew()
-	foreach ($order in $orders) {
+function epoch_ms($time) {
+	$epoch = New-Object -TypeName DateTime -ArgumentList @(1970, 1, 1, 0, 0, 0, [DateTimeKind]::Utc)
+	[long](($time.ToUniversalTime() - $epoch).TotalSeconds * 1000)
+}
+
+# Gives the orders that are new. With a deadline, no open program may hold a guest up.
+function guests_press($orders) {
+	foreach ($order in @($orders | Where-Object -FilterScript { -not $_.ContainsKey('Jobs') })) {
 		$order['How'] = $order.How -replace 'shutdown', 'forced'
 		guest_order $order
 	}
+}
+
+# A guest that refuses is asked again, since it may have been booting or migrating. After that it is saved, if its
+# memory and that of the others fit half of the time at 25 MiB/s. A save that takes longer gives way to a shutdown.
+# What is left at the end is turned off.
+function guests_stop_by($orders, $seconds) {
+	$clock = [Diagnostics.Stopwatch]::StartNew()
+	guests_press $orders
 	for ($round = 0; $orders -and ($clock.Elapsed.TotalSeconds -lt $seconds); $round++) {
-		$null = until_true ([Math]::Min(5, $seconds - $clock.Elapsed.TotalSeconds)) { -not (orders_left $orders) }
+		$pause = [Math]::Min(5, $seconds - $clock.Elapsed.TotalSeconds)
+		$null = until_true $pause { -not (orders_left $orders) }
 		$orders = @(orders_left $orders)
-		$room = 25MB * ($seconds - $clock.Elapsed.TotalSeconds)
+		$saving = $seconds / 2 - $clock.Elapsed.TotalSeconds
+		$room = 25MB * $saving
 		foreach ($order in @($orders | Where-Object -FilterScript { $_.How -eq 'save' })) {
 			$room -= $order.VM.MemoryAssigned
+			if ($saving -lt 0) {
+				$null = holds { $order['Jobs'] | ForEach-Object -Process { $_.StopJob() } }
+				$order['Jobs'] = @()
+			}
 		}
 		foreach ($order in @($orders | Where-Object -FilterScript { -not (order_is_busy $_) })) {
 			if (($round -eq 1) -and ($order.VM.MemoryAssigned -lt $room)) {
@@ -174,7 +201,8 @@ function guests_stop($orders, $deadline) {
 	$saving = 600
 	foreach ($order in $orders) {
 		$saving += $order.VM.MemoryAssigned / 10MB
-		$seconds = [Math]::Max($seconds, [int]@((guest_seconds $order.VM), $saving)[[int]($order.How -eq 'save')])
+		$needed = if ($order.How -eq 'save') { $saving } else { guest_seconds $order.VM }
+		$seconds = [Math]::Max($seconds, [int]$needed)
 	}
 	$left = @(guests_order $orders $seconds)
 	$left | ForEach-Object -Process { warn 'guest-saved' $_.Name }
@@ -183,8 +211,11 @@ function guests_stop($orders, $deadline) {
 
 function moves_have($id) { [bool]@(rows $action_moves | Where-Object -FilterScript { $_[0] -eq $id }) }
 
-# The VMs outside the cluster whose stop was confirmed.
+# The VMs outside the cluster whose stop was confirmed. If this node's status came too late for a shutdown, all are.
 function guests_confirmed {
+	if (moves_have ('slow:' + $node_name)) {
+		return guests_outside
+	}
 	$confirmed = @(rows $action_moves | Where-Object -FilterScript { @('', $node_name) -contains $_[2] } |
 		ForEach-Object -Process { $_[0] })
 	guests_outside | Where-Object -FilterScript { $confirmed -contains ('guest:' + (guest_label $_)) }
@@ -192,8 +223,10 @@ function guests_confirmed {
 
 # Those of them that use the cluster's storage. Any other may serve it, and stops after the cluster (operate/locals).
 function guests_on_storage {
-	guests_confirmed | Where-Object -FilterScript { -not (moves_have ('local:' + (guest_label $_))) }
+	guests_confirmed | Where-Object -FilterScript { guest_uses_storage $_ }
 }
+
+function guest_uses_storage($vm) { [bool](@(guest_files $vm) -like '?:\ClusterStorage\*') }
 
 # Also notes them for the next startup.
 function guests_outside_orders($guests) {

@@ -111,7 +111,8 @@ function guest_migrations_end($vm) {
 	$state = @{ RequestedState = [uint16]4 }
 	$null = holds {
 		Get-CimInstance -Namespace 'root/virtualization/v2' -ClassName Msvm_MigrationJob |
-			Where-Object -FilterScript { ($_.VirtualSystemName -eq [string]$vm.Id) -and ($_.JobState -lt 7) } |
+			Where-Object -FilterScript { $_.VirtualSystemName -eq [string]$vm.Id } |
+			Where-Object -FilterScript { $_.JobState -lt 7 } |
 			ForEach-Object -Process {
 				Invoke-CimMethod -InputObject $_ -MethodName RequestStateChange -Arguments $state
 			}

@@ -129,6 +129,26 @@ guests_local()
 	printf '%s\n' "$action_moves" | awk -F '\t' -v node="$1" '$3 == node && sub(/^local:/, "", $1) { print $1 }'
 }
 
+# node_was_slow NODE
+# True if its status came too late for a shutdown, so that $action_moves lacks its guests.
+node_was_slow() { [ "${action_moves#*"slow:$1$bascule_tab"}" != "$action_moves" ]; }
+
+# moves_complete NODE
+# Adds the lines for the guests of such a node that are outside the cluster to $action_moves. Reads $cib_rows.
+moves_complete()
+{
+	local said complete_all complete_folders
+	node_was_slow "$1" && guests_on "$1" || return 0
+	complete_all=$said
+	complete_folders=$(printf '%s\n' "$cib_rows" | awk -F '\t' '$2 == "mount" { print $3 "/" }')
+	guests_on "$1" "$complete_folders" || return 0
+	action_moves=$action_moves$bascule_newline$(printf '%s\n' "$said" -- "$complete_all" | awk -v node="$1" '
+		$0 == "--" { all = 1 }
+		!all { shared[$0] }
+		!all || !/^guest:/ { next }
+		{ printf "%s\t%s\t-\n", ($0 in shared ? $0 "\tstop" : "local" substr($0, 6) "\tlocal"), node }')
+}
+
 # moves_not_local MOVES
 # Prints a table like $action_moves without the lines of those guests.
 moves_not_local()

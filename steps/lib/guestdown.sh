@@ -1,5 +1,5 @@
 # Shutting guests down without a Pacemaker operation. An ID is a VM's resource, or guest:DOMAIN.
-# shellcheck shell=dash disable=SC2154,SC2016 # what is quoted is for the guest's node
+# shellcheck shell=dash disable=SC2154
 
 # $guest_seconds
 # The time to shut down for a guest that is, or may be, a Windows that installs updates.
@@ -12,12 +12,14 @@ halt_ban=bascule-halt
 # $guest_button
 # Functions for a script of guest_ask. `press` presses the power button. `clock` sets $now to the uptime. A guest that
 # a move to another LUN has paused stays paused, to protect its disks.
+# shellcheck disable=SC2016 # for the other node
 guest_button='
 	clock() { read -r now _ </proc/uptime; now=${now%.*}; }
 	press() {
 		case $(timeout 10 virsh domstate --reason --domain "$domain") in
 		*migrating* | *saving* | *post-copy*) ;;
-		paused*) [ -e "$(bascule-job folder "$domain")/moving" ] || timeout 10 virsh resume --domain "$domain" ;;
+		paused*) [ -e "$(bascule-job folder "$domain")/moving" ] ||
+			timeout 10 virsh resume --domain "$domain" ;;
 		pmsuspended*) timeout 10 virsh dompmwakeup --domain "$domain" ;;
 		esac
 		timeout 10 virsh shutdown --domain "$domain"
@@ -37,13 +39,14 @@ guest_patience()
 	if cib_setting "$1" agent provider && [ "$text" = bascule ] && [ "$REPLY" -gt 60 ]; then
 		REPLY=$((REPLY - 60))
 	else
-		REPLY=$((REPLY > 105 ? REPLY - 60 : 45))
+		REPLY=$((REPLY > 45 ? REPLY : 45))
 	fi
 }
 
 # guest_press ID NODE SECONDS [PID]
 # Part of guest_shut_down. Presses the button once, waits, and sets $said to "PID DOMAIN". Returns 4 if the process is
 # left. For a minute, the monitor of ocf:bascule:vm accepts that the guest is off.
+# shellcheck disable=SC2016 # for the other node
 guest_press()
 {
 	guest_ask "$1" "$2" "seconds=$3 first=${4:-}$guest_button"'
@@ -65,6 +68,7 @@ guest_press()
 # Presses the guest's power button every ten seconds, and waits until its process has ended. With `force`, a guest that
 # is still running after that time is powered off, with a warning. Returns 1 with a reason on failure, or if the user
 # cancels the wait. Reads $cib_rows.
+# shellcheck disable=SC2016 # for the other node
 guest_shut_down()
 {
 	local said hundredths down_end down_left="$3" down_pid='' down_name="${1#*:}" down_silent=0
@@ -98,6 +102,7 @@ guest_shut_down()
 # guest_tell_forced ID NODE [known]
 # Reports and logs it if the guest, which should have shut down, was powered off. Whoever has done that, libvirt's log
 # of the guest says so. Reads $cib_rows.
+# shellcheck disable=SC2016 # for the other node
 guest_tell_forced()
 {
 	local said REPLY

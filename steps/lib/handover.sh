@@ -1,5 +1,5 @@
 # The watchers that keep a guest running when its migration fails or is cancelled (docs/dev/handover.md).
-# shellcheck shell=dash disable=SC2154,SC2016 # what is quoted is for the watcher's node
+# shellcheck shell=dash disable=SC2154
 
 # $guards_path
 # The XPath of all that the watchers add to the CIB. Each id ends with ".by." and the watcher's node.
@@ -7,6 +7,7 @@ guards_path="//*[starts-with(@id,'bascule-guard.')][not(starts-with(../@id,'basc
 
 # $handover_prelude
 # For a script of node_ask. It enters the watchers' folder. `launch SOURCE` returns once the guard is in place.
+# shellcheck disable=SC2016 # for the other node
 handover_prelude='
 	umask 077
 	{ [ -d /run/bascule-handover ] || mkdir /run/bascule-handover; } && cd /run/bascule-handover || exit 1
@@ -18,6 +19,7 @@ handover_prelude='
 
 # handover_start SOURCE HOST URI MOVES
 # Part of handover_begin. Starts the watcher on HOST, and sets $said to the VMs that it cannot guard.
+# shellcheck disable=SC2016 # for the other node
 handover_start()
 {
 	node_ask "$2" "$handover_prelude"'
@@ -57,6 +59,7 @@ handover_begin()
 
 # handover_stop CAUSE
 # Asks $handover_watchers to end their migrations. Returns non-zero if one of them was not reached.
+# shellcheck disable=SC2016 # for the other node
 handover_stop()
 {
 	local said stop_watcher stop_code=0
@@ -78,6 +81,7 @@ handover_cancel()
 # handover_tend CIB
 # For guards that are left while nothing happens. A watcher that waits for a migration that will not come is told so.
 # One that has died is started again once, and then its guard is removed, as is that of a node that has gone.
+# shellcheck disable=SC2016 # for the other node
 handover_tend()
 {
 	local said tend_host tend_plans tend_again
@@ -112,6 +116,7 @@ guards_drop() { cibadmin --delete-all --force --xpath "$guards_path${1:-}" >/dev
 
 # handover_reports
 # Prints the lines "RESOURCE OUTCOME REASON" of $handover_watchers. Reads $members.
+# shellcheck disable=SC2016 # for the other node
 handover_reports()
 {
 	local said reports_watcher

@@ -6,6 +6,7 @@ firmware_starts() { on "$(guest_node fresh)" 'grep -aq "BdsDxe: .*DVD-ROM" /var/
 # A VHD from the admin host, UEFI, a TPM and an ISO image. The image has no system, so the firmware tries the CD too.
 case_firmware()
 {
+	count_stop # the node has no time for that while it installs packages
 	qemu-img create -q -f vpc "$tmp/fresh.vhd" 8M
 	guest_add '[vm fresh]' "image = admin:$tmp/fresh.vhd" 'memory = 128 MiB' 'firmware = uefi' 'tpm = yes' \
 		'offline_action = off'
@@ -18,6 +19,8 @@ case_firmware()
 	did 'it migrates with them' cluster move fresh --yes
 	did 'the image is ejected' cluster eject fresh --yes
 	did 'the VM is removed' cluster remove fresh --disks --yes --confirm=fresh
+	count_start
+	guest_never_restarted
 }
 
 case_save()

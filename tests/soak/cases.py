@@ -8,8 +8,8 @@ from observe import qemus
 
 CASES = {}
 # The cases of "make check-soak", in their order.
-QUICK = ('drain', 'failed-migration', 'slow-guest', 'libvirt-down', 'heartbeat-down', 'paused', 'unmanaged', 'stray-guest',
-         'journald-restart', 'overlay')
+QUICK = ('drain', 'failed-migration', 'slow-guest', 'libvirt-down', 'heartbeat-down', 'paused', 'unmanaged',
+         'stray-guest', 'journald-restart', 'overlay')
 
 
 def case(function):

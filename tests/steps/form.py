@@ -86,7 +86,8 @@ def complete() -> Iterator[str]:
 def said(sh: str, powershell: str) -> set[str]:
     """The ids of the messages that these scripts report."""
     sh, powershell = (re.sub(r"^\s*#.*", "", text, flags=re.MULTILINE) for text in (sh, powershell))
-    ids = find(r"\b(?:todo|fail|fail_later|job_give_up|audit_fails|warn|hint|reason|passed) ([a-z][a-z-]*)(?= |$|\))", sh)
+    ids = find(r"\b(?:todo|fail|fail_later|job_give_up|audit_fails|warn|hint|reason|passed) "
+               r"([a-z][a-z-]*)(?= |$|\))", sh)
     ids += find(r"\b(?:todo|fail|warn|hint|reason|passed|because) '([a-z][a-z-]*)'", powershell)
     ids += find(r"\brow[ (]['\"]?(?:trouble|local|note['\"]?,? \S+)['\"]?,? ['\"]?([a-z][a-z-]*)", sh + powershell)
     phases = find(r"\b(?:phase|once) ([a-z]+)", sh) + find(r"\bonce '([a-z]+)'", powershell)

@@ -131,9 +131,12 @@ health_shutdown()
 
 health_deadline()
 {
-	control guest seven hung
+	control guest seven stuck
 	act shutdown --deadline=90 --autostart --confirm=cluster-1
-	is "a guest with a hung program shuts down before the deadline" "$code $(vm_states)" '0 eight:Off seven:Off'
+	good "a guest that misses the deadline is reported" 'seven did not shut down in time'
+	is "and turned off" "$(vm_states)" 'eight:Off seven:Off'
+	console why
+	good "why knows of it" 'seven did not shut down in time'
 	control reset hv-1
 	control reset hv-2
 	did "the VMs return with the next boot" eventually vms_are 'eight:Running seven:Running'

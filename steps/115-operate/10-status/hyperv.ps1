@@ -94,7 +94,7 @@ function status_guests($guests, $all, $volumes) {
 		}
 		if (guest_is_active $vm) {
 			$state, $reason = status_guest_state $vm
-			$shared = $vm.IsClustered -or (@(guest_files $vm) -like '?:\ClusterStorage\*')
+			$shared = $vm.IsClustered -or (guest_uses_storage $vm)
 			row 'guest' $name $state (mebibytes $vm.MemoryAssigned) @('no', 'yes')[[int]$shared] $reason
 			status_usage $name $vm $processors
 		}

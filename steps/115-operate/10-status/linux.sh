@@ -220,7 +220,7 @@ status_sbd()
 		$status_wwids
 		EOF
 		status_bounded "sbd-${status_device##*/}" $status_storage_seconds \
-			status_sbd_read "$status_name" "$status_device" || [ $status_slow = yes ] ||
+			status_sbd_read "$status_name" "$status_device" || [ "$status_slow" = yes ] ||
 			row sbd "$status_name" lost &
 	done
 	wait
@@ -534,7 +534,7 @@ status_mount()
 	$1
 	EOF
 	status_bounded "mount-$status_id" $status_storage_seconds \
-		status_mount_read "$status_name" "$status_device" "$status_point" || [ $status_slow = yes ] ||
+		status_mount_read "$status_name" "$status_device" "$status_point" || [ "$status_slow" = yes ] ||
 		row lun "$status_name" "$node_name" lost
 }
 

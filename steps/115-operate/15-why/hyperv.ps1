@@ -1,10 +1,5 @@
 # Events are chosen by provider and number, and read by their properties: Windows translates their texts.
 
-function why_ms($time) {
-	$epoch = New-Object -TypeName DateTime -ArgumentList @(1970, 1, 1, 0, 0, 0, [DateTimeKind]::Utc)
-	[long](($time.ToUniversalTime() - $epoch).TotalSeconds * 1000)
-}
-
 # Each line: provider, number, kind, what, and the indexes of the properties that are the subject and the detail.
 function why_table {
 	'Microsoft-Windows-Kernel-General 12 boot started - -'
@@ -38,7 +33,7 @@ function why_row($record, $rule) {
 	$line = "event $($record.Id): $($record.Message)" -replace '\s+', ' '
 	if ($what -eq 'warning') { $line = "$($record.ProviderName) $line" }
 	if ($line.Length -gt 300) { $line = $line.Substring(0, 300) }
-	$at = why_ms $record.TimeCreated
+	$at = epoch_ms $record.TimeCreated
 	row 'log' $at $rule[2] $what (why_property $record $rule[4]) $detail $line
 	if ($rule[2] -eq 'lun' -and $record.Id -in 5120, 5142) {
 		row 'log' $at 'lun' 'volume' '-' "$detail ($(why_property $record 2))" $line
@@ -67,9 +62,18 @@ function why_warnings($query, $limit) {
 	}
 }
 
+function why_forced {
+	foreach ($one in @(rows (proof_get 'forced') | Where-Object -FilterScript { $_[1] -notlike 'guest:*' })) {
+		$age = ((epoch_ms $now) - [long]$one[0]) / 1000
+		if (($age -le [long]$action_text) -and ($age -ge [long]$action_option)) {
+			row 'log' $one[0] 'vm' 'forced' $one[1] '-' "bascule: forced $($one[1])"
+		}
+	}
+}
+
 function check {
 	$now = (Get-CimInstance -ClassName Win32_OperatingSystem).LocalDateTime
-	row 'clock' (why_ms $now)
+	row 'clock' (epoch_ms $now)
 	$script:why_service = ''
 	foreach ($service in @(found { Get-Service -Name 'ClusSvc' })) {
 		$script:why_service = $service.DisplayName
@@ -79,7 +83,7 @@ function check {
 		$rule = $line.Split(' ')
 		$rules["$($rule[0].Replace('_', ' ')) $($rule[1])"] = $rule
 	}
-	$from = why_ms (Get-WinEvent -LogName 'System' -Oldest -MaxEvents 1).TimeCreated
+	$from = epoch_ms (Get-WinEvent -LogName 'System' -Oldest -MaxEvents 1).TimeCreated
 	$vmms = 'Microsoft-Windows-Hyper-V-VMMS-Admin'
 	$limit = 1000
 	$dropped = 0
@@ -97,6 +101,7 @@ function check {
 			if ($id -eq 41) { why_warnings @{ LogName = 'System'; EndTime = $record.TimeCreated } 20 }
 		}
 	}
+	why_forced
 	why_warnings @{ LogName = 'System' } $limit
 	why_warnings @{ LogName = $vmms } $limit
 	row 'covers' $from '-' $dropped

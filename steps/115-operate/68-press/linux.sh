@@ -8,11 +8,15 @@ check() { { first_line $press_done && [ "$line" = "$task_nonce" ]; } || todo not
 press_ban()
 {
 	press_vms=$(printf '%s\n' "$cib_rows" | awk -F '\t' "$xml_awk"'
-		$2 == "agent" && $3 == "type" && is_vm($4) { gsub(/[.]/, "[.]", $1); printf "%s%s", n++ ? "|" : "", $1 }')
+		$2 == "agent" && $3 == "type" && is_vm($4) {
+			gsub(/[.]/, "[.]", $1)
+			printf "%s%s", n++ ? "|" : "", $1
+		}')
 	press_end=$(date -u -d "$((action_text + 120)) seconds" '+%F %TZ')
 	[ -z "$press_vms" ] || timeout 5 cibadmin --modify --allow-create --scope constraints --xml-text "<constraints>
 		<rsc_location id='$halt_ban' rsc-pattern='^($press_vms)\$'><rule id='$halt_ban-rule' score='-INFINITY'>
-		<date_expression id='$halt_ban-end' operation='lt' end='$press_end'/></rule></rsc_location></constraints>"
+		<date_expression id='$halt_ban-end' operation='lt' end='$press_end'/>
+		</rule></rsc_location></constraints>"
 }
 
 # RESOURCE. A VM that is to be saved has half the time for that, if the cluster begins at once.

@@ -81,7 +81,6 @@ function halt_set_autostart {
 function Apply {
 	$clock = [Diagnostics.Stopwatch]::StartNew()
 	$orders = @(guests_outside_orders @(guests_on_storage))
-	halt_set_autostart
 	$own = @()
 	$member = node_is_member
 	if ($member) {
@@ -90,13 +89,16 @@ function Apply {
 	}
 	if ($action_text) {
 		$orders += @(guests_clustered_orders)
+		guests_press $orders
 	} elseif ($member) {
 		foreach ($role in @(vm_roles | Where-Object -FilterScript { role_is_here $_ })) {
 			$null = holds { storage_move_cancel $role }
 		}
 		$orders += @($own | ForEach-Object -Process { role_stop_order $_ })
 	}
-	foreach ($vm in @(guests_stop $orders $action_text)) {
+	halt_set_autostart
+	$left = if ($action_text) { [Math]::Max(1, [int]$action_text - [int]$clock.Elapsed.TotalSeconds) }
+	foreach ($vm in @(guests_stop $orders $left)) {
 		fail 'not-saved' $vm.Name $node_name
 	}
 	if (-not $member) {

@@ -68,9 +68,15 @@ apply()
 	order_log shutdown -
 	cluster_look && cib_resolve || fail no-cluster "$node_name" || return
 	halt_left='' halt_nodes=$members halt_code=0
+	for halt_node in $halt_nodes; do
+		moves_complete "$halt_node"
+	done
 	deadline_left 100 "$guest_seconds"
 	guests_shut_down "$(moves_not_local "$action_moves")" "$REPLY" force || halt_code=1
-	[ $halt_code -eq 0 ] || [ -n "$action_text" ] || return 1
+	if [ $halt_code -ne 0 ] && { [ -z "$action_text" ] || job_is_cancelled; }; then
+		pin_drop "$halt_ban"
+		return 1
+	fi
 	guards_drop
 	cib_write crm_attribute --type crm_config --name stop-all-resources --update true && pin_drop "$halt_ban" ||
 		return

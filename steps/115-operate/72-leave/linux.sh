@@ -1,6 +1,7 @@
 check()
 {
-	! cluster_up && ! pidof -s corosync >/dev/null && leave_empty || todo running "$node_name"
+	! cluster_up && ! pidof -s corosync >/dev/null && { node_was_slow "$node_name" || leave_empty; } ||
+		todo running "$node_name"
 }
 
 leave_domains() { node_ask "$node_name" "${guest_prelude}domains"; }
@@ -16,7 +17,8 @@ leave_guests()
 {
 	guests_on "$node_name" || return
 	deadline_left 100 "$guest_seconds"
-	guests_shut_down "$(moves_not_local "$(printf '%s\n' "$said" | leave_stops)")" "$REPLY" force
+	guests_shut_down "$(moves_not_local "$(printf '%s\n' "$said" | leave_stops)")" "$REPLY" force ||
+		! job_is_cancelled || return
 	systemctl stop --no-block pacemaker
 	deadline_left 100 "$guest_seconds"
 	until_clock "$REPLY" leave_empty || guests_force_off "$node_name"
@@ -52,7 +54,8 @@ apply()
 	deadline_begin "$action_text"
 	cluster_xml='' cib_rows=''
 	! cluster_look || cib_resolve
-	leave_empty || leave_guests
+	moves_complete "$node_name"
+	leave_empty || leave_guests || ! job_is_cancelled || return
 	leave_tell_forced
 	leave_in_time systemctl stop pacemaker && leave_storage && leave_in_time systemctl stop corosync
 }

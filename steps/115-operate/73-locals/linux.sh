@@ -2,7 +2,8 @@
 locals_confirmed()
 {
 	node_ask "$node_name" "${guest_prelude}domains" &&
-		printf %s "$said" | sed "s/.*/guest:&\tstop\t$node_name\t-/" | grep -xF -e "$action_moves"
+		printf %s "$said" | sed "s/.*/guest:&\tstop\t$node_name\t-/" |
+		if node_was_slow "$node_name"; then cat; else grep -xF -e "$action_moves"; fi
 }
 
 check() { [ -z "$(locals_confirmed)" ] || todo running "$node_name"; }

@@ -176,6 +176,8 @@ static const struct script scripts[] = {
 	  .says = "text=80 seizes" },
 	{ "shutdown --deadline=300", "* unreached alive late slow", DOWN,
 	  .ran = "press leave", .says = "hv-1 is slow*text=255" },
+	{ "shutdown --poweroff --deadline=300", "* unreached alive late slow", DOWN,
+	  .ran = "press leave poweroff", .says = "gets 195 s*slow:hv-1*is shut off" },
 	{ "shutdown --deadline=300", "* unreached alive denied", .code = 4, .says = "denied" },
 	{ "shutdown", "* unreached alive late slow", .code = 4, .says = "No hypervisor" },
 	{ "shutdown --poweroff --deadline=300", LOCAL_GUEST, HALTED,

@@ -272,6 +272,7 @@ other_value(const struct field *f, const char *now)
 		{ "vm.disks", "data = 1 GiB\n", "logs = 2 GiB\n" },
 		{ "vm.vlan", "7", "8" },
 		{ "vm.processors", "2", "4" },
+		{ "vm.shutdown_timeout", "60", "900" },
 		{ "fence.agent", "fence_one", "fence_two" },
 		{ "fence.delay", "7", "8" },
 		{ "backup.repository", "/mnt/one", "sftp:backup@two:/vms" },
