@@ -24,6 +24,7 @@ NOT_RUNNING = "7"
 IDLE_S = 300     # without any operation, after which no migration will come
 DISPATCH_S = 2   # until a migration that Pacemaker has already ordered shows up
 DOUBT_S = 60     # for which the guest may seem to be in the wrong state or place
+KEEPALIVE_S = 40  # until virsh gives up a silent libvirt
 
 
 def call(*command: str, stdin: str = "", limit_s: int = 60) -> Optional[str]:
@@ -177,6 +178,7 @@ class Watcher:
         self.cib = Element("cib")
         self.active_at = self.withdrawn_at = time.monotonic()
         self.doubted_at: dict[str, float] = {}
+        self.lost_at: dict[str, float] = {}
 
     def begin(self) -> None:
         guard = Guard(self.cib, self.node)
@@ -195,13 +197,15 @@ class Watcher:
     def new(self, resource: str, node: str = "") -> list[Element]:
         return [one for one in history(self.cib, resource, node) if identity(one) not in self.memory["old"]]
 
-    def virsh(self, resource: str, *command: str) -> str:
-        primitive = self.cib.find(f".//primitive[@id='{resource}']")
+    def domain(self, resource: str) -> str:
         try:
-            domain = parse(setting(primitive, "config")).findtext("name", "")
+            return parse(setting(self.cib.find(f".//primitive[@id='{resource}']"), "config")).findtext("name", "")
         except (OSError, ParseError):
             return ""
-        return call("virsh", "-q", "-c", self.uri, *command, "--domain", domain, limit_s=20) or ""
+
+    def virsh(self, resource: str, *command: str) -> str:
+        domain = self.domain(resource)
+        return domain and call("virsh", "-q", "-c", self.uri, *command, "--domain", domain, limit_s=20) or ""
 
     def agent_processes(self, resource: str) -> list[str]:
         marks = f"\0OCF_RESOURCE_INSTANCE={resource}\0", f"\0OCF_RESKEY_CRM_meta_migrate_source={self.source}\0"
@@ -241,11 +245,24 @@ class Watcher:
             right, self.withdrawn_at = False, time.monotonic()
         return right
 
+    def disconnect(self, resource: str) -> None:
+        """At the switch-over, QEMU takes no command until its writes to a lost destination have timed out."""
+        pid = read(f"/run/libvirt/qemu/{self.domain(resource)}.pid").strip() if self.node == self.source else ""
+        for line in (call("ss", "-Htnp", "dport >= :49152 and dport <= :49215") or "").splitlines():
+            if f",pid={pid}," in line:
+                call("ss", "-Htn", "--kill", "src", line.split()[3], "dst", line.split()[4])
+
     def abort(self, resource: str) -> None:
+        is_lost = self.moves[resource] not in members(self.cib)
+        if is_lost:
+            self.disconnect(resource)
         self.virsh(resource, "domjobabort")
-        if self.moves[resource] in members(self.cib) or not self.virsh(resource, "domstate").startswith("running"):
+        if not is_lost:
             return
-        # virsh would wait for the lost destination until its connection times out.
+        # virsh would wait for the destination until its connection times out. Only it can resume a paused guest.
+        waited_s = time.monotonic() - self.lost_at.setdefault(resource, time.monotonic())
+        if waited_s < KEEPALIVE_S and not self.virsh(resource, "domstate").startswith("running"):
+            return
         for folder in self.agent_processes(resource):
             if read(folder + "/comm").strip() in ("virsh", "ssh"):
                 with contextlib.suppress(ProcessLookupError):

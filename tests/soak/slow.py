@@ -1,5 +1,7 @@
 """Fixed cases in which something is slow, and the rows of the failure table in docs/dev/handover.md."""
 import itertools
+import os
+import signal
 import time
 
 import slowness
@@ -93,6 +95,21 @@ def migration_ends_fail(run):
         place(run, 'elm', 'hv-2')
         ends_with(run, f'move elm --to=hv-3 + slow fail {kind} {end}', 1)
         run.heal()
+
+
+@case
+def switch_over(run):
+    """The destination stops reading, and fails while the source sends the rest of a paused guest."""
+    def stall():
+        os.kill(next(pid for node, pid in qemus()['elm'] if node == 'hv-1'), signal.SIGSTOP)
+        on('hv-2', 'virsh migrate-setmaxdowntime elm 2000000', check=True)
+        run.expect(until(lambda: 'running' not in on('hv-2', 'timeout 5 virsh domstate elm'), 20), 'no switch-over')
+
+    place(run, 'elm', 'hv-2')
+    boots = run.state.boots['elm']
+    run.take('move elm --to=hv-1 + slow fail power hv-1', while_copying(run, stall))
+    run.expect(run.state.boots['elm'] == boots, 'elm was restarted')
+    on('hv-2', 'virsh migrate-setmaxdowntime elm 300', check=True)
 
 
 @case

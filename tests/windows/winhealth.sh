@@ -123,7 +123,7 @@ health_shutdown()
 	control guest seven locked
 	act shutdown --poweroff --confirm=cluster-1 --confirm=dc2
 	good "shutdown names the local VM" dc2
-	good "which stops after the cluster" 'changed.*hv-2.*local VMs'
+	good "which stops after the cluster" 'Stop the local VMs on hv-2'
 	is "and saves a guest that refuses" "$(vm_states)" 'dc2:Off eight:Off seven:Saved'
 	act startup
 	is "startup starts only what ran" "$code $(vm_states)" '0 dc2:Running eight:Off seven:Running'
