@@ -149,7 +149,7 @@ class Runner:
                 with slowness.deaf_guests(int(seconds)):
                     self.command(outcome, Step(step.words), None)
             case ['slow', *event]:
-                slowness.set_speed(1)
+                slowness.set_speed(1, endless=event[0] in ('cancel', 'abort', 'crash'))
                 self.command(outcome, Step(step.words, event), trigger or (lambda: slowness.copying(outcome.before)))
                 slowness.set_speed()
             case _:

@@ -101,15 +101,14 @@ def migration_ends_fail(run):
 def switch_over(run):
     """The destination stops reading, and fails while the source sends the rest of a paused guest."""
     def stall():
-        os.kill(next(pid for node, pid in qemus()['elm'] if node == 'hv-1'), signal.SIGSTOP)
-        on('hv-2', 'virsh migrate-setmaxdowntime elm 2000000', check=True)
-        run.expect(until(lambda: 'running' not in on('hv-2', 'timeout 5 virsh domstate elm'), 20), 'no switch-over')
+        os.kill(next(pid for node, pid in qemus()['elm'] if node == 'hv-2'), signal.SIGSTOP)
+        on('hv-1', 'virsh migrate-setmaxdowntime elm 2000000', check=True)
+        run.expect(until(lambda: 'running' not in on('hv-1', 'timeout 5 virsh domstate elm'), 20), 'no switch-over')
 
-    place(run, 'elm', 'hv-2')
+    place(run, 'elm', 'hv-1')
     boots = run.state.boots['elm']
-    run.take('move elm --to=hv-1 + slow fail power hv-1', while_copying(run, stall))
+    run.take('move elm --to=hv-2 + slow fail power hv-2', while_copying(run, stall))
     run.expect(run.state.boots['elm'] == boots, 'elm was restarted')
-    on('hv-2', 'virsh migrate-setmaxdowntime elm 300', check=True)
 
 
 @case
@@ -149,13 +148,13 @@ def watcher_dies(run):
 @case
 def failure_while_blocked(run):
     """The third node, the destination and the source."""
-    for node in 'hv-1', 'hv-3', 'hv-2':
+    for node in 'hv-3', 'hv-1', 'hv-2':
         def block():
             blocked(run, 'hv-2')
             on('hv-2', f'systemd-run --on-active=3 --timer-property=AccuracySec=1s systemctl kill -s CONT {WATCHER}')
 
         place(run, 'elm', 'hv-2')
-        run.take(f'move elm --to=hv-3 + slow fail power {node}', while_copying(run, block))
+        run.take(f'move elm --to=hv-1 + slow fail power {node}', while_copying(run, block))
         run.heal()
 
 
