@@ -27,7 +27,7 @@ handover_start()
 			launch "$1" || { rm -rf "./$1"; exit 1; }
 		[ ! -s "$1/unguarded" ] || cat "$1/unguarded"' "$1" "$handover_py" "$1 $2 $node_name $3
 $(printf '%s\n' "$4" | awk -v source="$1" '$3 == source { print $1, $4 }')" || return
-	handover_watchers="$handover_watchers $1@$2"
+	printf '%s ' "$1@$2" >>"$trial_dir/watchers"
 }
 
 # handover_source SOURCE MOVES
@@ -47,15 +47,30 @@ handover_source()
 }
 
 # handover_begin MOVES
-# Has these migrations watched. Sets $handover_watchers to words SOURCE@HOST. Returns 1 with a reason on failure.
+# Has these migrations watched, in the background. Sets $handover_job.
 handover_begin()
 {
-	local begin_source
-	handover_watchers=
+	: >"$trial_dir/watchers"
 	for begin_source in $(printf '%s\n' "$1" | awk '!seen[$3]++ { print $3 }'); do
-		handover_source "$begin_source" "$1" </dev/null || return
-	done
+		handover_source "$begin_source" "$1" || exit
+	done </dev/null &
+	handover_job=$!
 }
+
+# handover_await
+# Waits for handover_begin. Sets $handover_watchers to words SOURCE@HOST. Returns 1 with a reason on failure.
+handover_await()
+{
+	local await_code=0
+	[ -z "$handover_job" ] || wait "$handover_job" || await_code=1
+	handover_job=
+	read -r handover_watchers <"$trial_dir/watchers"
+	return $await_code
+}
+
+# handover_write COMMAND…
+# Part of handover_run. The watchers start while the gate tries the pins.
+handover_write() { handover_await && run "$@"; }
 
 # handover_stop CAUSE
 # Asks $handover_watchers to end their migrations. Returns non-zero if one of them was not reached.
@@ -171,11 +186,13 @@ handover_judge()
 # recovery are tried once more. Call it under pins_during. Returns 1 with a reason on failure. Reads $vms.
 handover_run()
 {
-	local handover_watchers='' handover_cancelled='' run_live run_vm run_rest
+	local handover_watchers='' handover_cancelled='' handover_job run_live run_vm run_rest
 	run_live=$(printf '%s\n' "$2" | while read -r run_vm run_rest; do
 		[ "${run_rest%% *}" != live ] || migrate_is_restart "$run_vm" || echo "$run_vm $run_rest"
 	done)
-	if ! { handover_begin "$run_live" && pins_set "$1"; }; then
+	handover_begin "$run_live"
+	if ! pins_set "$1" handover_write; then
+		handover_await
 		handover_stop withdrawn
 		[ -z "$handover_watchers" ] || vms_settle
 		return 1

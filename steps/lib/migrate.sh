@@ -135,11 +135,12 @@ pins_xml()
 	printf '</constraints>'
 }
 
-# pins_set MOVES
+# pins_set MOVES [RUNNER]
 # Adds or changes these pins in one write. Call it under pins_during. Returns non-zero on failure.
 pins_set()
 {
-	[ -z "$1" ] || cib_write cibadmin --modify --allow-create --scope constraints --xml-text "$(pins_xml "$1")"
+	[ -z "$1" ] ||
+		gate_pass "${2:-run}" cibadmin --modify --allow-create --scope constraints --xml-text "$(pins_xml "$1")"
 }
 
 # trial_pins MOVES
@@ -329,14 +330,17 @@ migrate_prepare()
 # what cluster_look sets.
 migrate_verify()
 {
-	local where verify_vm verify_how verify_to
+	local where verify_vm verify_how verify_to verify_starts
+	verify_starts=$(cibadmin --query --xpath "//lrm_rsc_op[@operation='start']" 2>/dev/null)
 	while read -r verify_vm verify_how _ verify_to _; do
 		[ -n "$verify_vm" ] || continue
 		! migrate_is_restart "$verify_vm" || verify_how=restart
 		[ "$verify_how" != live ] || ! resource_failed "$verify_vm" || fail not-migrated "$verify_vm" || return
 		resource_where "$verify_vm"
 		[ "$where" = "$verify_to" ] || fail not-arrived "$verify_vm" "$verify_to" || return
-		[ "$verify_how" != live ] || moved_live "$verify_vm" </dev/null || return
+		case $verify_how,$verify_starts in
+		live,*" id=\"${verify_vm}_last_0\""*) moved_live "$verify_vm" </dev/null || return ;;
+		esac
 	done <<-EOF
 	$1
 	EOF
@@ -394,11 +398,13 @@ node_drain() { pins_during node_drain_pinned "$1" "$2" "${3:-}"; }
 # Part of node_drain. The gate is asked before the first VM moves.
 node_drain_pinned()
 {
-	local drain_moves
-	trial_copy && node_drain_trial "$1" "$3" || return 1
+	local drain_moves drain_gate
+	cib_allows crm_attribute --node "$1" --name standby --lifetime "$2" --update on 2>"$trial_dir/refusal" &
+	drain_gate=$!
+	trial_copy && node_drain_trial "$1" "$3" || { wait $drain_gate; return 1; }
 	drain_moves=$(moves_of 'live|restart' "$trial_moves")
-	cib_allows crm_attribute --node "$1" --name standby --lifetime "$2" --update on &&
-		migrate_vms "$drain_moves" node_drain_stages "$1" "$2" "$drain_moves"
+	wait $drain_gate || { cat "$trial_dir/refusal" >&2; return 1; }
+	migrate_vms "$drain_moves" node_drain_stages "$1" "$2" "$drain_moves"
 }
 
 # node_drain_stages NODE LIFETIME MOVES

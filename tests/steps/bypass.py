@@ -27,6 +27,7 @@ EXEMPT = [
     ("68-press/linux.sh", "timeout 5 cibadmin --modify"),
     # This is cib_write with a wait before the command.
     ("lib/migrate.sh", "gate_pass vm_refresh_run crm_resource --refresh"),
+    ("lib/migrate.sh", 'gate_pass "${2:-run}" cibadmin --modify'),
     # A peer records the test while this node is off. No rule reads the attribute.
     ("power-test/linux.sh", "--name $power_note --update"),
     # These fence a node and configure nothing.

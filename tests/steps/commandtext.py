@@ -8,7 +8,7 @@ from pathlib import Path
 CHANGES = re.compile(
     r"(?:^\t+|\{ |&& |\|\| |\| |! |; )(systemctl (?:--no-reload )?(?:start|stop|restart|enable|disable|daemon-reload)"
     r"|ln -s|apt-mark|mkfs\.gfs2 -|wipefs|tunegfs2|iscsiadm -m (?:node|discovery)|modprobe|mount -t|gfs2_jadd|gfs2_grow"
-    r"|adcli (?:join|delete)|networkctl re|fallocate|virsh (?:undefine|autostart)|corosync-keygen)", re.M)
+    r"|adcli (?:join|delete)|networkctl re|fallocate(?! -o)|virsh (?:undefine|autostart)|corosync-keygen)", re.M)
 LOGGED = re.compile(r"(?:^\t+|[{(&|!;)] |if )(?:run|ran|run_input|cib_write) (?:env \S+ )?([a-z][\w.-]*)(.*)", re.M)
 
 

@@ -401,7 +401,7 @@ disk_fill()
 	while [ "$at" -lt "$bytes" ]; do
 		! job_is_cancelled || return 1
 		piece=$((bytes - at < 268435456 ? bytes - at : 268435456))
-		command fallocate -o "$at" -l $piece "$1" || return # too many for the list of commands
+		fallocate -o "$at" -l $piece "$1" || return # too many for the list of commands
 		at=$((at + piece))
 		now_hundredths
 		[ $((hundredths - shown)) -lt 100 ] || { shown=$hundredths && progress "$at" "$bytes" bytes; }

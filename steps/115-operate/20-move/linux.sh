@@ -28,8 +28,13 @@ move_try()
 	move_other=${1:-}
 	trial_copy && trial_pins "$(vms_each move_pin)" && trial_run || return
 	move_plan=$trial_moves
-	vms_each move_is_planned && trial_pins '' && trial_run && vms_each move_lasts || return
-	migrate_paths "$move_plan" || return
+	vms_each move_is_planned || return
+	migrate_paths "$move_plan" &
+	move_paths=$!
+	trial_pins '' && trial_run
+	move_tried=$?
+	wait $move_paths || return
+	[ $move_tried -eq 0 ] && vms_each move_lasts || return
 	trial_moves=$move_plan
 	trial_tell
 }
