@@ -16,7 +16,7 @@ case_cancelled()
 	is 'Ctrl-C ends the move' $? 3
 	cp "$tmp/moved" "$tmp/out"
 	said 'it says where the guest is' "cancelled. seven is still running on $at"
-	on "$at" 'virsh "migrate-setspeed seven 10000; migrate-setmaxdowntime seven 300"'
+	on "$at" 'virsh "migrate-setspeed seven 10000; migrate-setmaxdowntime seven 300"' >/dev/null
 	guest_never_restarted
 	is 'nothing is left in the CIB' "$(on "$at" 'cibadmin --query' | grep -c 'bascule-guard\|bascule-move')" 0
 	did 'status is OK' cluster status
