@@ -40,7 +40,7 @@ case_throttled()
 	throttled_end=$(($(now) + 90))
 	run cluster status
 	said 'status warns' "LUN vm answers slowly on $at"
-	throttled_over() { [ "$(boots)" != "$first_boots" ] || [ "$(now)" -ge $throttled_end ]; }
+	throttled_over() { [ "$(boots)" != "$first_boots" ] || [ "$(now)" -ge "$throttled_end" ]; }
 	until_so 200 throttled_over
 	on srv-clust 'for nic in eth1 eth2 eth3; do tc qdisc del dev $nic root; done'
 	on "$at" 'systemctl stop load; disk=$(findmnt -no SOURCE /vm)
