@@ -1,13 +1,19 @@
 # Lab cases (see labcase.sh): a migration that is cancelled, slow storage, and new SBD timers.
 # shellcheck shell=sh disable=SC2016,SC2154,SC2317
 
-memory_is_copied() { on "$at" 'virsh domjobinfo seven' | grep -q 'Data processed'; }
+# The node has one processor, so it is not polled before its peer has a QEMU.
+memory_is_copied()
+{
+	on "$peer" 'test -e /run/libvirt/qemu/seven.pid' && on "$at" 'virsh domjobinfo seven' | grep -q 'Data processed'
+}
 
 case_cancelled()
 {
 	did 'its migration is made slow' on "$at" 'virsh migrate-setspeed seven 1'
 	# That is still too fast for the polls of an emulated node.
 	did 'and never converges' on "$at" 'virsh migrate-setmaxdowntime seven 1'
+	# An idle libvirtd has exited, and under emulation its start can outlast the test of the path.
+	did "libvirt answers on $peer" on "$peer" 'virsh capabilities && systemd-run virsh event --all --timeout 600'
 	"$BASCULE" move "$file" seven --yes --world=lab >"$tmp/moved" 2>&1 &
 	mover=$!
 	wants 'its memory is being copied' 600 memory_is_copied

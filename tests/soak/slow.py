@@ -59,7 +59,7 @@ def thirty_failures(run):
     commands = itertools.cycle(['move elm', f'drain {run.state.vms["elm"]}', 'move ash', 'move ash elm oak'])
     for command, how in zip(commands, ['cancel', 'crash', 'abort'] * 10):
         ends_with(run, f'{command} + slow {how}', 3 if how == 'cancel' else 1, 'is still running')
-        run.expect(not run.state.failed_actions, 'the failure is still in the CIB')
+        run.expect('fail' not in on('hv-1', 'crm_mon -1f', check=True).lower(), 'the failure is still in the CIB')
 
 
 @case
