@@ -1,28 +1,26 @@
 # Lab cases (see labcase.sh): a migration that is cancelled, slow storage, and new SBD timers.
 # shellcheck shell=sh disable=SC2016,SC2154,SC2317
 
-# The node has one processor, so it is not polled before its peer has a QEMU.
-memory_is_copied()
-{
-	on "$peer" 'test -e /run/libvirt/qemu/seven.pid' && on "$at" 'virsh domjobinfo seven' | grep -q 'Data processed'
-}
+links_set() { on "$peer" "for n in hv-1 hv-2; do crm_attribute -N \$n -n bascule-link -v $1 || exit; done"; }
 
 case_cancelled()
 {
 	did 'its migration is made slow' on "$at" 'virsh migrate-setspeed seven 1'
-	# That is still too fast for the polls of an emulated node.
-	did 'and never converges' on "$at" 'virsh migrate-setmaxdowntime seven 1'
+	link=$(on "$peer" 'crm_attribute -N hv-1 -n bascule-link -Gq')
+	did 'it is not compressed' links_set 10000
+	did 'and hardly converges' on "$at" 'virsh migrate-setmaxdowntime seven 1'
 	# An idle libvirtd has exited, and under emulation its start can outlast the test of the path.
 	did "libvirt answers on $peer" on "$peer" 'virsh capabilities && systemd-run virsh event --all --timeout 600'
 	"$BASCULE" move "$file" seven --yes --world=lab >"$tmp/moved" 2>&1 &
 	mover=$!
-	wants 'its memory is being copied' 600 memory_is_copied
+	wants 'its memory is being copied' 600 grep -q '% of' "$tmp/moved"
 	kill -INT $mover
 	wait $mover
 	is 'Ctrl-C ends the move' $? 3
 	cp "$tmp/moved" "$tmp/out"
 	said 'it says where the guest is' "cancelled. seven is still running on $at"
 	on "$at" 'virsh "migrate-setspeed seven 10000; migrate-setmaxdowntime seven 300"' >/dev/null
+	links_set "$link"
 	guest_never_restarted
 	is 'nothing is left in the CIB' "$(on "$at" 'cibadmin --query' | grep -c 'bascule-guard\|bascule-move')" 0
 	did 'status is OK' cluster status
