@@ -216,8 +216,8 @@ migrate_routes()
 migrate_route()
 {
 	local said conf_owner conf_name conf_ids route_script='
-		timeout 30 virsh --connect "$1" uri >/dev/null || exit 3
-		timeout 45 virsh --connect "$2" uri 2>&1 || exit 4
+		timeout 120 virsh --connect "$1" uri >/dev/null || exit 3
+		timeout 120 virsh --connect "$2" uri 2>&1 || exit 4
 		[ "$3" = - ] || error=$(timeout 10 bash -c ": <>/dev/tcp/\$0/49215" "$3" 2>&1) ||
 			[ "${error#*refused}" != "$error" ] || exit 5'
 	node_ask "$1" "$route_script" "$3" "$4" "$5"

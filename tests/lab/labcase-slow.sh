@@ -9,8 +9,6 @@ case_cancelled()
 	link=$(on "$peer" 'crm_attribute -N hv-1 -n bascule-link -Gq')
 	did 'it is not compressed' links_set 10000
 	did 'and hardly converges' on "$at" 'virsh migrate-setmaxdowntime seven 1'
-	# An idle libvirtd has exited, and under emulation its start can outlast the test of the path.
-	did "libvirt answers on $peer" on "$peer" 'virsh capabilities && systemd-run virsh event --all --timeout 600'
 	"$BASCULE" move "$file" seven --yes --world=lab >"$tmp/moved" 2>&1 &
 	mover=$!
 	wants 'its memory is being copied' 600 grep -q '% of' "$tmp/moved"
