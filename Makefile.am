@@ -236,6 +236,7 @@ libengine_action_a_SOURCES = \
 	engine/action/action.h \
 	engine/action/admit.c engine/action/admit.h \
 	engine/action/backup.c engine/action/backup.h \
+	engine/action/cluster-repository.c \
 	engine/action/cluster-shutdown.c \
 	engine/action/cluster-startup.c \
 	engine/action/deadline.c engine/action/deadline.h \
@@ -245,6 +246,7 @@ libengine_action_a_SOURCES = \
 	engine/action/flow.c engine/action/flow.h \
 	engine/action/flowrun.c engine/action/flowrun.h \
 	engine/action/history.c engine/action/history.h \
+	engine/action/newvm.c engine/action/newvm.h \
 	engine/action/node-alone.c \
 	engine/action/node-drain.c \
 	engine/action/node-replace.c \
@@ -262,6 +264,9 @@ libengine_action_a_SOURCES = \
 	engine/action/vm-restart.c \
 	engine/action/vm-restore.c \
 	engine/action/vm-restore-drill.c \
+	engine/action/vm-restore-files.c \
+	engine/action/vm-restore-new.c \
+	engine/action/vm-restore-replaced.c \
 	engine/action/vm-start.c \
 	engine/action/vm-stop.c \
 	engine/action/vmconsole.c engine/action/vmconsole.h
@@ -400,6 +405,7 @@ libbackends_sim_a_SOURCES = \
 	backends/sim/simlog.c backends/sim/simlog.h \
 	backends/sim/simmember.c \
 	backends/sim/simobstacle.c \
+	backends/sim/simrestore.c \
 	backends/sim/simsite.c backends/sim/simsite.h \
 	backends/sim/simstate.c \
 	backends/sim/simstatus.c \

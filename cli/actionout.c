@@ -146,6 +146,12 @@ actionout_backups(const struct vm_backup *backups, size_t n)
 		jsonl_text(o, "id", b->id);
 		jsonl_text(o, "consistency", b->consistency);
 		jsonl_text(o, "label", *b->label ? b->label : NULL);
+		jsonl_text(o, "state", b->state);
+		jsonl_text(o, "origin", *b->origin ? b->origin : NULL);
+		if (*b->file) {
+			jsonl_text(o, "file", b->file);
+			jsonl_text(o, "node", b->node);
+		}
 		if (b->boot_ms) {
 			json_object_set_new(o, "restore_ms", json_integer(b->restore_ms));
 			json_object_set_new(o, "boot_ms", json_integer(b->boot_ms));

@@ -214,10 +214,10 @@ question_show(struct answers *a)
 		str_addf(&out, _("[%s]: "), q->ask.fallback);
 	else
 		str_add(&out, _(": "));
-	fputs(str_text(&out), stderr);
-	fflush(stderr);
 	if (q->ask.type == ASK_SECRET)
 		echo_hide();
+	fputs(str_text(&out), stderr);
+	fflush(stderr);
 	a->shown = true;
 }
 

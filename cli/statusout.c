@@ -131,6 +131,7 @@ vm_put(json_t *o, const struct status_vm *v)
 		number_put(o, "restore_drill_at", (uint64_t)v->backup.drill_s);
 		number_put(o, "backups_missed", v->backup.missed);
 		text_put(o, "backup_error", v->backup.error);
+		number_put(o, "replaced_size", v->backup.replaced_bytes);
 	}
 }
 
@@ -309,6 +310,9 @@ backups_sample(struct metrics *m, const struct status *s)
 
 	if (!*s->model->backup.repository)
 		return;
+	metric(m, "backup_check_timestamp_seconds",
+	       "When the backup repository last passed a check; 0 for never.");
+	sample(m, (uint64_t)s->repository_checked_s, NULL);
 	metric(m, "vm_backup_timestamp_seconds", "When the last backup was taken; 0 for never.");
 	vec_each(v, &s->vms)
 		if (v->backup.reported)

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <strings.h>
 #include <unistd.h>
+#include <unistd.h>
 #include "base/nls.h"
 #include "wizard/asktext.h"
 #include "wizard/demo.h"
@@ -72,6 +73,10 @@ linear_ask(void *wizard, const struct ask *q, ask_answer_fn answer, void *ctx)
 		return;
 	if (wizard_agreed(&l->w, q)) {
 		answer(ctx, "yes");
+		return;
+	}
+	if (q->repeats && !isatty(STDIN_FILENO)) {
+		answer(ctx, q->repeats);
 		return;
 	}
 	struct query *a = xcalloc(1, sizeof *a);

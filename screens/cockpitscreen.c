@@ -59,7 +59,7 @@ question_put(void *ctx, const struct ask *question, ask_answer_fn answer, void *
 		.title = question->title,
 		.text = str_text(&text),
 		.label = str_text(&label),
-		.go = s->c->op ? _(s->c->op->request.type->button) : _("Update"),
+		.go = s->c->op ? _(operation_button(s->c->op)) : _("Update"),
 		.name = question->expect,
 		.done = question_answered,
 		.ctx = s,

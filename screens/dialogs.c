@@ -154,6 +154,10 @@ question_ask(void *wizard, const struct ask *question, ask_answer_fn answer, voi
 	struct wizard *w = wizard;
 	if (demo_answers(w, question, answer, ctx))
 		return;
+	if (question->repeats && w->setup.shot) {
+		answer(ctx, question->repeats);
+		return;
+	}
 	vec_push(&w->asked, asked_new(w, question, answer, ctx));
 	question_show(w);
 }

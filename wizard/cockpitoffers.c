@@ -20,14 +20,16 @@ offer_add(struct offers *out, enum offer_kind kind, const char *fmt, ...)
 }
 
 /* Key scripts count the entries, so what a release had stays in front. */
-enum rank { RANK_FIRST, RANK_LATE, RANK_LAST };
+enum rank { RANK_FIRST, RANK_LATE, RANK_LATER, RANK_LAST };
 
 static enum rank
 rank_of(const struct action_menu *menu, const struct action_offer *o)
 {
 	if (!o->late)
 		return RANK_FIRST;
-	return menu->vm && strcmp(o->request.type->name, "move") ? RANK_LAST : RANK_LATE;
+	if (o->last)
+		return RANK_LAST;
+	return menu->vm && strcmp(o->request.type->name, "move") ? RANK_LATER : RANK_LATE;
 }
 
 static void
@@ -110,6 +112,7 @@ cockpit_offers(const struct cockpit *c, const struct cockpit_row *r, struct offe
 	}
 	if (c->host.edits)
 		edits_add(out, r);
+	actions_add(out, &menu, RANK_LATER);
 	actions_add(out, &menu, RANK_LAST);
 	vec_free(&menu.offers);
 }

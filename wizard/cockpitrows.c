@@ -419,6 +419,9 @@ vm_describe(struct str *out, const struct cockpit *c, const struct cockpit_row *
 	if (v)
 		status_backup_add(out, c->status, v);
 	line_end(out);
+	if (v)
+		status_replaced_add(out, v);
+	line_end(out);
 	if (r->vm)
 		settings_describe(out, r->vm);
 }

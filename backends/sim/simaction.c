@@ -332,6 +332,8 @@ simaction_remarks(struct exec *e, const struct task *t)
 	if (t->vm && t->vm->state == PRESENT && task_gives(t, "ha.started") &&
 	    sim_world_has(w, "stopped", t->vm->name))
 		exec_say(e, "@%s warn\tstopped-on-purpose\t%s", e->req.nonce, t->vm->name);
+	if (task_gives(t, "backup.ready") && !t->undo)
+		simrestore_advise(e);
 	if (task_gives(t, "cluster.storage") && sim_world_has(w, "halted", "cluster"))
 		exec_say(e, "@%s halted", e->req.nonce);
 	while ((node = sim_world_next(w, "standby", &at))) {

@@ -158,6 +158,15 @@ bool simvmbackup_check(struct exec *e, const struct task *t);
 void simvmbackup_apply(struct exec *e, const struct task *t);
 void simvmbackup_status(struct exec *e);
 
+/* simrestore.c */
+void simrestore_section_keep(struct sim *s, const struct vm *vm, const char *id);
+/* A backup without such lines has the VM's current section. */
+void simrestore_section(const struct sim *s, const char *vm, const char *id, struct vm *ret);
+uint64_t simrestore_bytes(const struct vm *vm); /* of the disks that are backed up */
+uint64_t simrestore_replaced_bytes(const struct sim *s, const char *vm);
+void simrestore_preview(struct exec *e, const struct action_args *a);
+void simrestore_advise(struct exec *e); /* the warnings of cluster/repository */
+
 /* simstatus.c */
 /* Prints what "[sim] rows" names. */
 void simstatus_rows(struct exec *e, const struct task *t);

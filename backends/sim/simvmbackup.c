@@ -1,138 +1,242 @@
 /* The backups of simulated VMs. They hold no data: each is a line "vmbackup VM ID SECONDS
- * CONSISTENCY LABEL". Nothing runs on a schedule. */
+ * CONSISTENCY LABEL [STATE ORIGIN REPOSITORY]". Nothing runs on a schedule. */
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
 #include "backends/sim/siminner.h"
 #include "base/wall.h"
 
-enum { LINE_BYTES = 1024, DAY = 24 * 60 * 60, DISK_BYTES = 16 << 20 };
+enum { LINE_BYTES = 1024, DAY = 24 * 60 * 60 };
+enum { VM, ID, SECONDS, CONSISTENCY, LABEL, STATE, ORIGIN, REPOSITORY, FIELDS };
 
-static const char *
-backup_next(const struct sim *s, const struct vm *vm, size_t *at)
+struct line {
+	char field[FIELDS][PATH_SIZE];
+};
+
+static void
+line_split(const char *text, struct line *ret)
 {
-	CLEANUP(freep) char *kind = xasprintf("vmbackup\t%s", vm->name);
+	for (size_t i = 0; i < FIELDS; i++) {
+		int n = (int)strcspn(text, "\t");
 
-	return sim_world_next(&s->world, kind, at);
+		snprintf(ret->field[i], PATH_SIZE, "%.*s", n, text);
+		text += n + (text[n] != '\0');
+	}
+}
+
+/* Of this VM, or of any if its name is "". */
+static bool
+backup_next(const struct sim *s, const char *vm, size_t *at, struct line *ret)
+{
+	for (const char *text; (text = sim_world_next(&s->world, "vmbackup", at));) {
+		line_split(text, ret);
+		if ((!*vm || !strcmp(vm, ret->field[VM])) &&
+		    (!*ret->field[REPOSITORY] ||
+		     !strcmp(ret->field[REPOSITORY], s->model->backup.repository)))
+			return true;
+	}
+	return false;
 }
 
 static long long
-newest_time(const struct sim *s, const struct vm *vm)
+newest_time(const struct sim *s, const char *vm)
 {
 	long long seconds = 0;
-	size_t at = 0;
+	struct line b;
 
-	for (const char *line; (line = backup_next(s, vm, &at));)
-		seconds = atoll(line + strcspn(line, "\t"));
+	for (size_t at = 0; backup_next(s, vm, &at, &b);)
+		seconds = atoll(b.field[SECONDS]);
 	return seconds;
 }
 
-static unsigned long long
-disk_bytes(const struct vm *vm)
-{
-	return vm->disk ? vm->disk : DISK_BYTES;
-}
-
-/* The row of backup/list for the rest of a line. */
+/* The fields that a list and a new backup have in common. */
 static void
-backup_row_add(struct str *out, const struct sim *s, const struct vm *vm, const char *line)
+backup_row_add(struct str *out, const struct sim *s, const struct line *b)
 {
-	CLEANUP(freep) char *copy = xasprintf("%s\t\t\t", line);
-	char *rest = copy;
-	const char *id = strsep(&rest, "\t"), *seconds = strsep(&rest, "\t");
-	const char *consistency = strsep(&rest, "\t"), *label = strsep(&rest, "\t");
-	const char *drilled = sim_world_get(&s->world, "drilled", vm->name);
+	const char *drilled = sim_world_get(&s->world, "drilled", b->field[VM]);
+	struct vm vm;
 
-	str_addf(out, "ok\t%s\t%s\t%s\t%s\t%llu\t%llu\t%s", id, seconds,
-		 drilled && str_ends(drilled, id) ? "yes" : "no", consistency, disk_bytes(vm),
-		 (unsigned long long)vm->memory, *label ? label : "-");
+	simrestore_section(s, b->field[VM], b->field[ID], &vm);
+	str_addf(out, "ok\t%s\t%s\t%s\t%s\t%llu\t%llu\t%s", b->field[ID], b->field[SECONDS],
+		 drilled && str_ends(drilled, b->field[ID]) ? "yes" : "no", b->field[CONSISTENCY],
+		 (unsigned long long)simrestore_bytes(&vm), (unsigned long long)vm.memory,
+		 *b->field[LABEL] ? b->field[LABEL] : "-");
 }
 
 static void
-backups_list(struct exec *e, const struct vm *vm)
+backups_list(struct exec *e, const char *vm)
 {
-	VEC(const char *) lines = { 0 };
-	size_t at = 0;
+	const struct sim *s = e->on->sim;
+	bool all_own = sim_world_has(&s->world, "repository", "taken-over");
+	VEC(struct line) lines = { 0 };
+	struct line next;
 
-	for (const char *line; (line = backup_next(e->on->sim, vm, &at));)
-		vec_push(&lines, line);
+	for (size_t at = 0; backup_next(s, vm, &at, &next);)
+		vec_push(&lines, next);
 	while (lines.n) {
+		const struct line *b = &lines.at[--lines.n];
 		CLEAN_STR row = STR_INIT(LINE_BYTES);
 
-		backup_row_add(&row, e->on->sim, vm, lines.at[--lines.n]);
-		exec_say(e, "@%s row\t%s", e->req.nonce, row.s);
+		backup_row_add(&row, s, b);
+		exec_say(e, "@%s row\t%s\t%s\t%s\t%s", e->req.nonce, row.s,
+			 *b->field[STATE] ? b->field[STATE] : "sound",
+			 *b->field[ORIGIN] && !all_own ? b->field[ORIGIN] : "own", b->field[VM]);
 	}
 	vec_free(&lines);
 }
 
+/* ---- jobs ---- */
+
 static void
 backup_take(struct str *result, struct sim *s, const struct vm *vm, const char *label)
 {
-	long long newest = newest_time(s, vm);
+	long long newest = newest_time(s, vm->name);
 	time_t now = wall_now() > newest ? wall_now() : newest + 1;
 	bool stopped = sim_world_has(&s->world, "stopped", vm->name);
 	char id[NAME_SIZE] = "";
+	struct line b;
 	struct tm tm;
 
 	if (gmtime_r(&now, &tm))
 		strftime(id, sizeof id, "%Y%m%d-%H%M%S", &tm);
-	CLEANUP(freep) char *line = xasprintf("%s\t%s\t%lld\t%s\t%s", vm->name, id, (long long)now,
-					      stopped ? "stopped" : "crash", *label ? label : "-");
+	CLEANUP(freep) char *text = xasprintf("%s\t%s\t%lld\t%s\t%s\tsound\town\t%s", vm->name, id,
+					      (long long)now, stopped ? "stopped" : "crash",
+					      *label ? label : "-", s->model->backup.repository);
 
-	sim_world_put(&s->world, "vmbackup", line, true);
-	backup_row_add(result, s, vm, line + strlen(vm->name) + 1);
-	str_addf(result, "\t%llu", newest ? 0 : disk_bytes(vm));
+	sim_world_put(&s->world, "vmbackup", text, true);
+	simrestore_section_keep(s, vm, id);
+	line_split(text, &b);
+	backup_row_add(result, s, &b);
+	str_addf(result, "\t%llu", newest ? 0 : (unsigned long long)simrestore_bytes(vm));
 }
 
 static void
-drill_pass(struct str *result, struct sim *s, const struct vm *vm, const char *id)
+drill_pass(struct str *result, struct sim *s, const char *vm, const char *id)
 {
 	CLEANUP(freep) char *record = xasprintf("%lld\t%s", (long long)wall_now(), id);
 
-	sim_world_set(&s->world, "drilled", vm->name, record);
+	sim_world_set(&s->world, "drilled", vm, record);
 	str_add(result, "ok\tping\t12000\t25000");
+}
+
+/* A failure is "KIND TEXT". Only a failure stays, as nothing would repeat a check. */
+static void
+outcome_keep(struct sim *s, const char *task, const char *vm, const char *failure)
+{
+	bool damaged = failure && str_starts(failure, "damaged");
+	const char *cause = failure ? failure + strcspn(failure, "\t") : "";
+	const char *what = strcmp(task, "drill") ? "restore" : task;
+	CLEANUP(freep) char *name = xasprintf("%s.%s", what, vm);
+	CLEANUP(freep) char *text = xasprintf("%lld\t%s\t0%s", (long long)wall_now(),
+					      damaged ? "damaged" : "failed", cause);
+
+	if (damaged || !strcmp(task, "check"))
+		sim_world_set(&s->world, "outcome", "check", failure ? text : NULL);
+	if (word_in("fetch verify overwrite create drill", task))
+		sim_world_set(&s->world, "outcome", name, failure ? text : NULL);
+}
+
+static void
+outcomes_dismiss(struct sim_world *w)
+{
+	struct line outcome;
+	size_t at = 0;
+
+	for (const char *text; (text = sim_world_next(w, "outcome", &at));) {
+		line_split(text, &outcome);
+		if (!strchr(outcome.field[0], '.'))
+			continue;
+		sim_world_set(w, "outcome", outcome.field[0], NULL);
+		at = 0;
+	}
+}
+
+static void
+task_do(struct str *result, struct sim *s, const char *name, const struct line *request)
+{
+	const char *task = request->field[0], *first = request->field[1], *to = request->field[3];
+	const char *file = strrchr(request->field[2], '/');
+	const struct vm *vm = model_vm(s->model, name);
+	uint64_t bytes = simrestore_replaced_bytes(s, name) + (vm ? simrestore_bytes(vm) : 0);
+	CLEANUP(freep) char *replaced = xasprintf("%llu", (unsigned long long)bytes);
+	CLEANUP(freep) char *disk = xasprintf("vm.disk(%s)", name);
+
+	if (vm && !strcmp(task, "backup"))
+		backup_take(result, s, vm, first);
+	else if (!strcmp(task, "drill"))
+		drill_pass(result, s, name, first);
+	else if (!strcmp(task, "extract") && *to)
+		str_addf(result, "ok\t%s%s", to, file ? file : "/file");
+	else if (!strcmp(task, "extract"))
+		str_addf(result, "ok\t/var/lib/bascule/restored/%s-%s%s", name, first,
+			 file ? file : "/file");
+	else
+		str_addf(result, "ok\t%s/%s\tkept", s->model->hypervisor.path, name);
+	if (!strcmp(task, "commit") && strcmp(first, "replaced") != 0 &&
+	    sim_world_has(&s->world, "fact", disk))
+		sim_world_set(&s->world, "replaced", name, replaced);
+	else if (!strcmp(task, "delete-replaced"))
+		sim_world_set(&s->world, "replaced", name, NULL);
+	else if (!strcmp(task, "take-over"))
+		sim_world_put(&s->world, "repository", "taken-over", true);
+	else if (!strcmp(task, "check"))
+		sim_world_put(&s->world, "repository", "checked", true);
+	else if (!strcmp(task, "dismiss"))
+		outcomes_dismiss(&s->world);
+}
+
+static const char *
+object_of(const struct task *t)
+{
+	return t->action->vm && *t->action->vm ? t->action->vm : "repository";
 }
 
 void
 simvmbackup_apply(struct exec *e, const struct task *t)
 {
 	struct sim *s = e->on->sim;
-	CLEANUP(freep) char *request = xstrdup(t->action->text);
-	char *rest = request;
-	const char *task = strsep(&rest, "\t"), *first = strsep(&rest, "\t");
-	const char *failure = sim_world_get(&s->world, "jobfails", t->vm->name);
+	const char *vm = object_of(t), *text = t->action->text ? t->action->text : "";
+	const char *failure = sim_world_get(&s->world, "jobfails", vm);
 	CLEAN_STR result = STR_INIT(LINE_BYTES);
+	struct line request;
 
+	line_split(strcmp(t->step->name, "launch") ? text : strchr(text, '\t') + 1, &request);
 	str_addf(&result, "%s\t", t->action->option);
 	if (failure)
 		str_add(&result, failure);
-	else if (!strcmp(task, "backup"))
-		backup_take(&result, s, t->vm, first);
-	else if (!strcmp(task, "drill"))
-		drill_pass(&result, s, t->vm, first);
 	else
-		str_addf(&result, "ok\t%s/%s\tkept\t-", s->model->hypervisor.path, t->vm->name);
-	sim_world_set(&s->world, "jobresult", t->vm->name, result.s);
+		task_do(&result, s, vm, &request);
+	outcome_keep(s, request.field[0], vm, failure);
+	sim_world_set(&s->world, "jobresult", vm, result.s);
 	exec_say(e, "@%s row\tstarted\t%s", e->req.nonce, t->action->option);
 }
+
+/* ---- checks ---- */
 
 static bool
 is_installed(const struct exec *e)
 {
+	const struct sim *s = e->on->sim;
 	CLEANUP(freep) char *fact = xasprintf("backup.ready(%s)", e->on->name);
+	CLEANUP(freep) char *key = xasprintf("cluster/repository(%s)", e->on->name);
+	const char *applied = simvalues_applied(s, key, "backup.repository");
+	const char *wanted = s->model->backup.repository;
 
-	return sim_world_has(&e->on->sim->world, "fact", fact);
+	return sim_world_has(&s->world, "fact", fact) &&
+	       (!applied || *applied == '#' || !*wanted || !strcmp(applied, wanted));
 }
 
 bool
 simvmbackup_check(struct exec *e, const struct task *t)
 {
-	const char *result = sim_world_get(&e->on->sim->world, "jobresult", t->vm->name);
+	const char *result = sim_world_get(&e->on->sim->world, "jobresult", object_of(t));
 
-	if (!strcmp(t->step->name, "list")) {
-		backups_list(e, t->vm);
+	if (!strcmp(t->step->name, "list"))
+		backups_list(e, t->action->vm);
+	if (!strcmp(t->step->name, "preview"))
+		simrestore_preview(e, t->action);
+	if (!t->action->option)
 		return true;
-	}
 	if (!result || !str_starts(result, t->action->option))
 		return false;
 	if (!strcmp(t->step->name, "follow"))
@@ -146,15 +250,24 @@ simvmbackup_status(struct exec *e)
 	const struct sim *s = e->on->sim;
 	char id[PATH_SIZE];
 	const struct vm *vm;
+	size_t at = 0;
 
 	if (!is_installed(e))
 		return;
 	vec_each(vm, &s->model->vms) {
 		const char *drilled = sim_world_get(&s->world, "drilled", vm->name);
-		long long last = newest_time(s, vm);
+		const char *replaced = sim_world_get(&s->world, "replaced", vm->name);
+		long long last = newest_time(s, vm->name);
 
 		sim_vm_id(s, vm, id);
 		exec_say(e, "@%s row\tbackup\t%s\t%lld\t%lld\t%lld", e->req.nonce, id, last,
 			 drilled ? atoll(drilled) : 0, last ? (wall_now() - last) / DAY : 0);
+		if (replaced)
+			exec_say(e, "@%s row\treplaced\t%s\t%s", e->req.nonce, id, replaced);
 	}
+	for (const char *text; (text = sim_world_next(&s->world, "outcome", &at));)
+		exec_say(e, "@%s row\toutcome\t%s", e->req.nonce, text);
+	if (sim_world_has(&s->world, "repository", "checked"))
+		exec_say(e, "@%s row\toutcome\tcheck\t0\tok\t%lld", e->req.nonce,
+			 (long long)wall_now());
 }

@@ -5,7 +5,7 @@
 
 #include "engine/action/admit.h"
 
-enum { ACTION_OPTIONS_MAX = 6, ACTION_OBJECTS_SIZE = 4096 };
+enum { ACTION_OPTIONS_MAX = 8, ACTION_OBJECTS_SIZE = 4096 };
 
 enum action_object { OBJECT_CLUSTER, OBJECT_NODE, OBJECT_VM };
 enum action_value { VALUE_NONE, VALUE_NODE, VALUE_SECONDS, VALUE_TEXT };
@@ -15,6 +15,12 @@ struct operation;
 
 /* Takes the rows of a step. Returns 0, or an error that it has put in op->err. */
 typedef int (*action_read_fn)(struct operation *op, const struct step_row *rows, size_t n);
+
+struct action_survey {
+	const char *step;
+	action_read_fn read; /* may set op->survey to another one, which runs next */
+	const char *text;    /* action.text; may be NULL */
+};
 
 struct action_option {
 	const char *name; /* NULL ends the list */
@@ -33,6 +39,7 @@ struct action_request {
 	char values[ACTION_OPTIONS_MAX][PATH_SIZE]; /* of type->options; "" = not given */
 	bool dry;                                   /* end after the preview */
 	bool asks_backup; /* without --from, the user chooses among several backups */
+	const char *asks; /* an option that a cockpit has to ask for; may be NULL */
 	bool agreed; /* the caller has asked already; names are still asked for */
 };
 
@@ -41,6 +48,7 @@ struct action_offer {
 	struct action_request request;
 	char label[256];
 	bool late; /* it comes after the cockpit's own entries */
+	bool last; /* and after the other late ones */
 };
 
 struct action_menu {
@@ -60,6 +68,8 @@ struct action_type {
 	enum action_object object;
 	struct action_option options[ACTION_OPTIONS_MAX + 1];
 	struct tolerance tolerates;
+	/* Optional. The VM need not be in the cluster file, and then this variant runs. */
+	const struct action_type *absent;
 
 	bool several;    /* it takes several VMs */
 	bool places_vms; /* the nodes are asked what each VM needs */
@@ -71,10 +81,7 @@ struct action_type {
 	/* Optional. Before any machine is contacted: 0 or E_INPUT. */
 	int (*validate)(const struct model *m, const struct action_request *r, struct err *err);
 	/* Optional. A check that runs after propose(), which is then called again. */
-	struct {
-		const char *step;
-		action_read_fn read;
-	} survey;
+	struct action_survey survey;
 	/* Sets the title, the steps and the effects from op->status. 0, or operation_refuse(). */
 	int (*propose)(struct operation *op);
 	/* The rest is optional. After the what-if; returns likewise. */
@@ -97,6 +104,9 @@ const struct action_type *action_find(const char *name); /* NULL = there is none
 /* Fills menu->offers, which the caller frees. */
 void action_menu_fill(struct action_menu *menu);
 struct action_request *action_offer(struct action_menu *menu, bool late, const char *label);
+/* A `last` entry with this option, if any. One that has a value is asked for. */
+struct action_request *action_offer_last(struct action_menu *menu, const char *option,
+					 const char *label);
 /* "move VM [NODE], start VM, …" */
 void action_usage_add(struct str *out);
 
@@ -117,6 +127,8 @@ const struct action_option *request_positional(const struct action_type *type);
 const struct action_option *request_missing(const struct action_request *r);
 /* r->type, or the variant that an option chooses. */
 const struct action_type *request_variant(const struct action_request *r);
+/* 0, or E_INPUT if the cluster file has no such VM. */
+int request_vm_check(const struct model *m, const char *name, struct err *err);
 /* 0, or E_INPUT for a bad value, or a VM or node that the cluster file does not have. */
 int request_validate(const struct model *m, const struct action_request *r, struct err *err);
 /* "move web hv-2", "resume hv-1 --stay": the form that exercises use. False for other text. */

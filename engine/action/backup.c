@@ -1,9 +1,12 @@
 /* What backup, restore and the restore drill share: the list of backups, and jobs on the nodes. */
 #include "engine/action/backup.h"
 
+#include <stdarg.h>
+#include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
 #include "engine/action/flow.h"
+#include "engine/status/job.h"
 
 enum { TEXT_MAX = 1024, TOKEN_BYTES = 8 };
 
@@ -21,6 +24,16 @@ backup_validate(const struct model *m, const struct action_request *r, struct er
 		return 0;
 	err_set(err, E_INPUT, _("the cluster file has no [backup] section"));
 	err_hint(err, _("Add one as docs/backup.md shows, then run 'bascule apply'."));
+	return E_INPUT;
+}
+
+int
+backup_validate_writing(const struct model *m, const struct action_request *r, struct err *err)
+{
+	if (!m->backup.read_only)
+		return backup_validate(m, r, err);
+	err_set(err, E_INPUT, _("the repository is read-only for this cluster"));
+	err_hint(err, _("Remove read_only from [backup], then run 'bascule apply'."));
 	return E_INPUT;
 }
 
@@ -52,8 +65,14 @@ backups_read(struct operation *op, const struct step_row *rows, size_t n)
 			.bytes = backup_number(row->field[4]),
 			.memory_bytes = backup_number(row->field[5]),
 		};
+		const char *vm = op->acted ? operation_step_vm(op) : op->request.object;
+		bool judged = *row->field[8]; /* not a new backup, nor an older node's list */
 
-		str_put(b.vm, sizeof b.vm, operation_step_vm(op));
+		str_put(b.vm, sizeof b.vm, *vm ? vm : row->field[9]);
+		str_put(b.state, sizeof b.state,
+			judged ? row->field[7] : *row->field[7] ? "sound" : "unknown");
+		if (strcmp(row->field[8], "own") != 0)
+			str_put(b.origin, sizeof b.origin, row->field[8]);
 		str_put(b.id, sizeof b.id, row->field[0]);
 		str_put(b.consistency, sizeof b.consistency, row->field[3]);
 		str_put(b.label, sizeof b.label, strcmp(row->field[6], "-") ? row->field[6] : "");
@@ -62,22 +81,39 @@ backups_read(struct operation *op, const struct step_row *rows, size_t n)
 	return 0;
 }
 
+/* A whole backup comes first, and then one of this cluster. */
+static int
+rank_of(const struct vm_backup *b)
+{
+	return 2 * (strcmp(b->state, "incomplete") != 0) + !*b->origin;
+}
+
 int
 backup_choose(struct operation *op, const struct step_row *rows, size_t n)
 {
 	const char *from = request_get(&op->request, "from"), *vm = op->request.object;
-	const struct vm_backup *b;
+	const struct vm_backup *b, *best = NULL;
 
 	op->backups.n = 0;
+	if (!*vm)
+		return operation_refuse(op, _("'bascule repository' lists what it has."),
+					_("the repository has no backup of a removed VM"));
 	backups_read(op, rows, n);
-	vec_each(b, &op->backups) {
-		if (*from && strcmp(from, b->id) != 0 && strcmp(from, b->label) != 0)
-			continue;
-		op->backups.at[0] = *b;
+	vec_each(b, &op->backups)
+		if ((!*from || !strcmp(from, b->id) || !strcmp(from, b->label)) &&
+		    (!best || rank_of(b) > rank_of(best)))
+			best = b;
+	if (best && strcmp(best->state, "incomplete") != 0) {
+		op->backups.at[0] = *best;
 		op->backups.n = 1;
 		return 0;
 	}
-	if (op->backups.n) {
+	if (!op->backups.n && request_vm_check(op->status->model, vm, &op->err))
+		return E_INPUT;
+	if (best) {
+		err_set(&op->err, E_STEP, _("the backup %s has lost a disk"), best->id);
+		err_hint(&op->err, _("'bascule restore FILE %s --list' lists its backups."), vm);
+	} else if (op->backups.n) {
 		err_set(&op->err, E_STEP, _("%s has no backup with the id or label '%s'"), vm,
 			from);
 		err_hint(&op->err, _("'bascule restore FILE %s --list' lists its backups."), vm);
@@ -87,6 +123,54 @@ backup_choose(struct operation *op, const struct step_row *rows, size_t n)
 	}
 	op->backups.n = 0;
 	return E_STEP;
+}
+
+int
+backup_preview(struct operation *op, const struct step_row *rows, size_t n)
+{
+	const char *as = request_get(&op->request, "as"), *lun = request_get(&op->request, "lun");
+	const struct vm *vm = model_vm(op->status->model, op->request.object);
+
+	if (backup_choose(op, rows, n))
+		return op->err.code;
+	CLEANUP(freep) char *text = xasprintf("%s\t%s\t%s", backup_chosen(op)->id,
+					      *as ? as : op->request.object,
+					      *lun || !vm ? lun : vm->lun);
+
+	op->survey = (struct action_survey){ .step = "backup/preview" };
+	op->survey.text = arena_strdup(op->arena, text);
+	return 0;
+}
+
+const struct step_row *
+backup_found(const struct operation *op, const char *kind)
+{
+	const struct step_row *row;
+
+	vec_each(row, &op->found)
+		if (!strcmp(row->kind, kind))
+			return row;
+	return NULL;
+}
+
+void
+backup_notes_add(struct operation *op)
+{
+	const struct status_trouble *t;
+	const struct step_row *row;
+
+	if (*backup_chosen(op)->origin)
+		operation_note(op, _("Another cluster of the same name has taken this backup "
+				     "(origin: %s)."), backup_chosen(op)->origin);
+	vec_each(row, &op->found)
+		if (!strcmp(row->kind, "empty"))
+			operation_note(op, _("%s was left out of the backup, and is created "
+					     "empty."), row->field[0]);
+	vec_each(t, &op->status->troubles)
+		if (t->kind == TROUBLE_REPOSITORY && !strcmp(t->object, "damage"))
+			operation_note(op, "%s", t->text);
+	/* If a newer backup appears during the question, it is asked again. */
+	str_addf(&op->rows, "backup:%s%s\t-\t-\t-\n", backup_chosen(op)->id, op->also_typed);
 }
 
 const struct vm_backup *
@@ -126,7 +210,21 @@ backup_line(struct operation *op, const struct vm_backup *b)
 		str_addf(&text, _(", label \"%s\""), b->label);
 	if (b->drilled)
 		str_add(&text, _(", passed a restore drill"));
+	if (*b->origin)
+		str_addf(&text, _(", from another cluster (%s)"), b->origin);
+	if (strcmp(b->state, "sound") != 0)
+		str_add(&text, strcmp(b->state, "incomplete") ? _(", not known to be complete")
+							      : _(", INCOMPLETE: a disk is lost"));
 	return arena_strdup(op->arena, text.s);
+}
+
+bool
+backup_is_newest(const struct operation *op, const struct vm_backup *b)
+{
+	for (const struct vm_backup *newer = op->backups.at; newer < b; newer++)
+		if (!strcmp(newer->vm, b->vm))
+			return false;
+	return true;
 }
 
 bool
@@ -136,39 +234,113 @@ backup_ask(struct operation *op, ask_answer_fn chosen)
 		return false;
 	op->backups.n = 0;
 	backups_read(op, op->run->rows.at, op->run->rows.n);
-	if (op->backups.n < 2)
-		return false;
 	CLEANUP(freep) const char **lines = xcalloc(op->backups.n + 1, sizeof *lines);
+	bool has_vm = *op->request.object;
+	const struct vm_backup *b;
+	size_t n = 0;
 
-	for (size_t i = 0; i < op->backups.n; i++)
-		lines[i] = backup_line(op, &op->backups.at[i]);
-	dialogue_choose(&op->dialogue, _("Which backup?"), lines, chosen);
+	vec_each(b, &op->backups)
+		if (has_vm)
+			lines[n++] = backup_line(op, b);
+		else if (backup_is_newest(op, b) && !model_vm(op->status->model, b->vm))
+			lines[n++] = arena_strdup(op->arena, b->vm);
+	if (n <= has_vm)
+		return false;
+	dialogue_choose(&op->dialogue, has_vm ? _("Which backup?") : _("Which VM?"), lines, chosen);
 	return true;
 }
 
 /* ---- jobs ---- */
 
 struct operation_step *
-backup_job_add(struct operation *op, const char *task, const char *first, const char *second)
+backup_step_add(struct operation *op, const char *id)
 {
-	struct operation_step *step = operation_step_add(op, "backup/start");
-	CLEAN_STR text = STR_INIT(TEXT_MAX);
+	struct operation_step *step = operation_step_add(op, id);
 	char token[2 * TOKEN_BYTES + 1];
 
 	random_hex(token, TOKEN_BYTES);
-	str_addf(&text, "%s\t%s", task, first);
+	step->option = arena_strdup(op->arena, token);
+	return step;
+}
+
+static int
+job_ended(struct operation *op, const struct step_row *rows, size_t n)
+{
+	return backup_job_result(op, rows, n) ? 0 : E_STEP;
+}
+
+static struct operation_step *
+job_add(struct operation *op, const char *id, const char *text)
+{
+	struct operation_step *step = backup_step_add(op, id);
+
+	step->text = arena_strdup(op->arena, text);
+	step->follow = "backup/follow";
+	step->read = job_ended;
+	return step;
+}
+
+struct operation_step *
+backup_job_add(struct operation *op, const char *task, const char *first, const char *second)
+{
+	CLEAN_STR text = STR_INIT(TEXT_MAX);
+
+	str_add(&text, task);
+	if (first)
+		str_addf(&text, "\t%s", first);
 	if (second)
 		str_addf(&text, "\t%s", second);
-	step->option = arena_strdup(op->arena, token);
-	step->text = arena_strdup(op->arena, text.s);
-	step->follow = "backup/follow";
-	return step;
+	return job_add(op, "backup/start", text.s);
+}
+
+struct operation_step *
+backup_launch_add(struct operation *op, const char *fmt, ...)
+{
+	char text[TEXT_MAX];
+	va_list ap;
+
+	va_start(ap, fmt);
+	vsnprintf(text, sizeof text, fmt, ap);
+	va_end(ap);
+	return job_add(op, "backup/launch", text);
+}
+
+void
+backup_swap_add(struct operation *op, const char *task, const char *id, action_read_fn read)
+{
+	const struct status_vm *v = operation_vm(op);
+	bool in_cluster = v->control != CONTROL_OUTSIDE;
+
+	if (in_cluster)
+		operation_step_add(op, "operate/stop");
+	backup_job_add(op, task, id, NULL)->read = read;
+	if (v->saved)
+		operation_note(op, _("Its saved memory is dropped."));
+	if (in_cluster && v->state != GUEST_STOPPED) {
+		enum effect_how how = status_is_active(v) ? EFFECT_RESTART : EFFECT_START;
+
+		operation_step_add(op, "operate/start");
+		operation_effect_add(op, effect_of(v, how, v->node));
+		operation_note(op, _("The cluster may start it on another node."));
+		return;
+	}
+	if (in_cluster)
+		operation_note(op, _("It stays off until 'bascule start FILE %s'."), v->name);
+	if (v->job.kind && word_in("backup drill", v->job.kind))
+		status_job_cancel_add(&op->notes, v);
 }
 
 static const struct {
 	const char *kind, *text;
 } ways_out[] = {
 	{ "repository", N_("Check the backup server and its free space, then try again.") },
+	{ "damaged", N_("The repository is damaged. Follow \"Repair the repository\" in "
+			"docs/backup.md.") },
+	{ "changed", N_("Check that its volume is mounted. If it is lost for good, run 'bascule "
+			"repository FILE --replace'.") },
+	{ "input", N_("Correct that, then run the command again.") },
+	{ "path", N_("Write the path as in the guest: /etc/fstab, or C:/Users.") },
+	{ "memory", N_("Stop or move another VM first.") },
 	{ "room", N_("Free some space there or enlarge the LUN, then try again.") },
 	{ "busy", N_("Wait until that has ended, then run the command again.") },
 	{ "cancelled", N_("Moving, starting or stopping a VM cancels its job. Try again.") },
@@ -184,7 +356,8 @@ backup_job_result(struct operation *op, const struct step_row *rows, size_t n)
 
 	if (n && !strcmp(rows->kind, "ok"))
 		return rows;
-	err_set(&op->err, E_STEP, _("the job for %s failed on %s: %s"), operation_step_vm(op),
+	err_set(&op->err, E_STEP, _("the job for %s failed on %s: %s"),
+		*operation_step_vm(op) ? operation_step_vm(op) : op->status->model->cluster.name,
 		op->job_node, n ? status_backup_cause(&cause, rows->field[0]) : "?");
 	err_hint(&op->err, _("See journalctl -t bascule-backup on that node."));
 	for (size_t i = 0; n && i < sizeof ways_out / sizeof *ways_out; i++)

@@ -19,7 +19,9 @@ filechange_validate(const struct model *m, const struct action_request *r, struc
 bool
 filechange_is_planned(const struct operation *op)
 {
-	return op->steps.n && op->steps.at[op->steps.n - 1].edit;
+	const struct operation_step *last = op->steps.n ? &op->steps.at[op->steps.n - 1] : NULL;
+
+	return last && (last->edit || last->adds);
 }
 
 /* A real cluster has its pins beside the file. */
@@ -52,14 +54,6 @@ filechange_admit(struct operation *op)
 	return filechange_check(op->front.ws, op->request.dry, &op->err);
 }
 
-void
-filechange_begin(struct operation *op, const struct operation_step *step)
-{
-	op->edited = model_vm(&op->front.ws->model, op->request.object);
-	op->unedited = *op->edited;
-	step->edit(op->edited);
-}
-
 /* The section of a VM that has been removed is deleted. */
 static void
 file_update(struct operation *op)
@@ -79,13 +73,36 @@ file_update(struct operation *op)
 	model_done(&copy);
 }
 
+/* A new VM has its disks by now, so `apply` can finish whatever is interrupted. */
+void
+filechange_begin(struct operation *op, const struct operation_step *step)
+{
+	struct model *m = &op->front.ws->model;
+
+	op->edited = step->adds ? vec_add(&m->vms) : model_vm(m, op->request.object);
+	op->unedited = *op->edited;
+	if (step->adds) {
+		*op->edited = op->added;
+		file_update(op);
+	} else {
+		step->edit(op->edited);
+	}
+}
+
 void
 filechange_end(struct operation *op, bool write)
 {
 	if (!op->edited)
 		return;
-	if (write)
-		file_update(op);
-	*op->edited = op->unedited;
+	if (!*op->unedited.name) {
+		op->front.ws->model.vms.n--;
+		if (!write)
+			operation_undone(op, _("%s has its disks and its section. 'bascule apply' "
+					       "finishes the rest."), op->added.name);
+	} else {
+		if (write)
+			file_update(op);
+		*op->edited = op->unedited;
+	}
 	op->edited = NULL;
 }

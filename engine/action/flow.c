@@ -168,8 +168,8 @@ job_checked(void *ctx, int code)
 		code = step->read(op, op->run->rows.at, op->run->rows.n);
 		job_ended(op, code ? EXIT_FAILED : EXIT_DONE);
 	} else if (op->stopping) {
-		operation_undone(op, _("The job goes on. To end it, run 'bascule-job cancel %s' on "
-				       "%s."), operation_step_vm(op), op->job_node);
+		operation_undone(op, _("The job goes on. To end it, run 'systemctl stop "
+				       "bascule-backup-%s' on %s."), step->option, op->job_node);
 		job_ended(op, EXIT_STOPPED);
 	} else if (code == EXIT_TODO) {
 		flow_check_run(op, step->follow, job_checked);
@@ -316,6 +316,8 @@ name_due(const struct operation *op)
 
 	if (op->type->object == OBJECT_CLUSTER)
 		name = op->front.ws->model.cluster.name;
+	if (*op->also_typed && dialogue_was_typed(&op->dialogue, name))
+		name = op->also_typed;
 	if (op->type->typed)
 		return dialogue_was_typed(&op->dialogue, name) ? NULL : name;
 	vec_each(e, &op->effects)
@@ -412,10 +414,30 @@ backup_picked(void *ctx, const char *line)
 	CLEANUP(freep) char *id = line ? xstrndup(line, strcspn(line, " ")) : NULL;
 
 	op->backups.n = 0;
-	if (id && !op->stopping && request_set(&op->request, "from", id))
+	if (id && !op->stopping &&
+	    (*op->request.object ? request_set(&op->request, "from", id)
+				 : request_add_object(&op->request, line)))
 		look(op);
 	else
 		end(op, EXIT_STOPPED);
+}
+
+/* Proposes again, unless another survey follows. */
+static int
+survey_read(struct operation *op)
+{
+	static const struct step_row none;
+
+	op->survey.step = NULL;
+	int code = op->survey.read ? op->survey.read(op, op->run->rows.at, op->run->rows.n) : 0;
+
+	if (code || op->survey.step)
+		return code;
+	op->found.at = op->run->rows.n ? op->run->rows.at : &none;
+	op->found.n = op->run->rows.n;
+	code = operation_propose(op);
+	op->found.at = NULL;
+	return code;
 }
 
 static void
@@ -423,14 +445,16 @@ survey_ended(void *ctx, int code)
 {
 	struct operation *op = ctx;
 
-	if (!code && !op->stopping && backup_ask(op, backup_picked))
+	if (!code && !op->stopping && op->survey.step == op->type->survey.step &&
+	    backup_ask(op, backup_picked))
 		return;
 	if (code || op->stopping)
 		end_as_run(op, op->stopping ? EXIT_STOPPED : code);
-	else if (op->type->survey.read(op, op->run->rows.at, op->run->rows.n) ||
-		 operation_propose(op))
-		end(op, EXIT_TODO);
-	else if (op->type->only_reads)
+	else if (survey_read(op))
+		end(op, op->err.code == E_INPUT ? EXIT_INPUT : EXIT_TODO);
+	else if (op->survey.step)
+		flow_check_run(op, op->survey.step, survey_ended);
+	else if (op->type->only_reads || op->needless)
 		end(op, EXIT_DONE);
 	else
 		whatif_known(op);
@@ -451,7 +475,8 @@ first_status_done(void *ctx, int code)
 	} else if (op->needless) {
 		end(op, EXIT_DONE);
 	} else if (op->type->survey.step) {
-		flow_check_run(op, op->type->survey.step, survey_ended);
+		op->survey = op->type->survey;
+		flow_check_run(op, op->survey.step, survey_ended);
 	} else if (op->type->whatif) {
 		flow_step_run(op, MODE_CHECK, whatif_ended);
 	} else {
@@ -498,6 +523,8 @@ operation_start(const struct action_front *front, const struct action_request *r
 		.front = &op->front, .owner = op, .answered = answered, .report_end = report_end,
 		.err = &op->err,
 	};
+	if (op->type->absent && !model_vm(&front->ws->model, request->object))
+		op->type = op->type->absent;
 	if (request_validate(&front->ws->model, request, &op->err))
 		end(op, EXIT_INPUT);
 	else

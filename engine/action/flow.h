@@ -27,7 +27,8 @@ struct operation_step {
 	/* With this, the steps of `apply` run instead (all, or `only` these), for the VM as this
 	 * function edits its section. Then the cluster file is written (filechange.c). */
 	void (*edit)(struct vm *vm);
-	const char *const *only;
+	const char *const *only; /* also without an edit */
+	bool adds; /* likewise for op->added, which the cluster file gets first */
 	const char *vm; /* action.vm; NULL = the request's */
 	/* With a deadline: when the step powers its guests off, from the start of the operation. */
 	int64_t until_ms;
@@ -66,6 +67,14 @@ struct operation {
 	struct arena *arena;     /* for the texts of its steps */
 	char job_node[NAME_SIZE];      /* of the last job that was followed */
 	VEC(struct vm_backup) backups; /* that it has listed, chosen or taken */
+	char also_typed[PATH_SIZE];    /* a second name that has to be typed, or "" */
+	struct vm added;               /* the section of a VM that it creates */
+	struct action_survey survey;   /* the next one */
+	/* The rows of the last survey. `at` is NULL except in the propose() after it. */
+	struct {
+		const struct step_row *at;
+		size_t n;
+	} found;
 
 	/* Private. */
 	struct action_front front;
@@ -111,6 +120,7 @@ void operation_verify(struct operation *op);
 /* Lines: the effects and notes before the question; after an end with 0, what is true now. */
 void operation_whatif_add(struct str *out, const struct operation *op);
 void operation_result_add(struct str *out, const struct operation *op);
+const char *operation_button(const struct operation *op); /* N_() */
 /* If several names have to be typed, the hint of op->err gets the options for all of them. */
 void operation_names_hint(struct operation *op);
 

@@ -84,7 +84,8 @@ flow_step_run(struct operation *op, enum run_mode mode, void (*done)(void *ctx, 
 	struct steprun_spec spec = {
 		.step = step->id,
 		.only = step->only,
-		.ordinary = step->edit,
+		.ordinary = step->edit || step->adds || step->only,
+		.last_vm_is_restored = step->adds,
 		.action_id = op->id,
 		.command = str_text(&op->command),
 		.args = {
@@ -104,7 +105,7 @@ flow_step_run(struct operation *op, enum run_mode mode, void (*done)(void *ctx, 
 	};
 	if (step->vm)
 		spec.args.vm = step->vm;
-	if (step->edit)
+	if (step->edit || step->adds)
 		filechange_begin(op, step);
 	if (op->deadline_ms)
 		step_limit(op, &spec);
@@ -116,12 +117,14 @@ flow_check_run(struct operation *op, const char *id, void (*done)(void *ctx, int
 {
 	const struct action_front front = dialogue_front(&op->dialogue, false);
 	struct steprun_spec spec = {
-		.step = id, .args = { .vm = operation_step_vm(op), .away = str_text(&op->away) },
+		.step = id, .args = { .vm = op->request.object, .away = str_text(&op->away) },
 		.mode = MODE_CHECK, .silent_ms = CHECK_MAX_MS, .limit_ms = CHECK_MAX_MS,
 		.done = done, .ctx = op,
 	};
 
+	spec.args.text = op->survey.text;
 	if (op->following) {
+		spec.args.vm = operation_step_vm(op);
 		spec.args.node = op->job_node;
 		spec.args.option = op->steps.at[op->step].option;
 		spec.silent_ms = UNREACHED_MS;

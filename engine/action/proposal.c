@@ -232,6 +232,7 @@ int
 operation_propose(struct operation *op)
 {
 	op->effects.n = op->steps.n = 0;
+	*op->also_typed = '\0';
 	str_clear(&op->title);
 	str_clear(&op->notes);
 	str_clear(&op->rows);
@@ -399,4 +400,10 @@ operation_names_hint(struct operation *op)
 	}
 	if (n > 1 && !op->type->typed)
 		err_hint(&op->err, _("Each of these VMs needs its name: %s"), options.s + 1);
+}
+
+const char *
+operation_button(const struct operation *op)
+{
+	return op->type->button ? op->type->button : op->request.type->button;
 }

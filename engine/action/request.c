@@ -87,7 +87,8 @@ const struct action_option *
 request_missing(const struct action_request *r)
 {
 	for (int i = 0; r->type->options[i].name; i++)
-		if (r->type->options[i].required && !*r->values[i])
+		if (!*r->values[i] && (r->type->options[i].required ||
+				       (r->asks && option_index(r->type, r->asks) == i)))
 			return &r->type->options[i];
 	return NULL;
 }
@@ -142,6 +143,12 @@ name_check(const struct model *m, bool of_vm, const char *name, struct err *err)
 	return E_INPUT;
 }
 
+int
+request_vm_check(const struct model *m, const char *name, struct err *err)
+{
+	return name_check(m, true, name, err);
+}
+
 static int
 value_check(const struct model *m, const struct action_option *o, const char *value,
 	    struct err *err)
@@ -165,9 +172,11 @@ int
 request_validate(const struct model *m, const struct action_request *r, struct err *err)
 {
 	enum action_object object = r->type->object;
+	bool absent = r->type->absent && !model_vm(m, r->object);
 	char name[NAME_SIZE];
 
-	if (object != OBJECT_CLUSTER && name_check(m, object == OBJECT_VM, r->object, err))
+	if (object != OBJECT_CLUSTER && !absent &&
+	    name_check(m, object == OBJECT_VM, r->object, err))
 		return E_INPUT;
 	for (size_t i = 1; object_get(r, i, name); i++)
 		if (name_check(m, true, name, err))

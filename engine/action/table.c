@@ -17,7 +17,8 @@
 	X(drain) \
 	X(resume) \
 	X(shutdown) \
-	X(startup)
+	X(startup) \
+	X(repository)
 
 #define DECLARE(name) extern const struct action_type action_##name;
 #define LIST(name) &action_##name,
@@ -55,6 +56,19 @@ action_offer(struct action_menu *menu, bool late, const char *label)
 	str_put(o->label, sizeof o->label, label);
 	str_put(o->request.object, sizeof o->request.object, object);
 	return &o->request;
+}
+
+struct action_request *
+action_offer_last(struct action_menu *menu, const char *option, const char *label)
+{
+	struct action_request *r = action_offer(menu, true, label);
+
+	menu->offers.at[menu->offers.n - 1].last = true;
+	for (const struct action_option *o = r->type->options; option && o->name; o++)
+		if (!strcmp(o->name, option) && o->value == VALUE_NONE)
+			request_set(r, option, "yes");
+	r->asks = option;
+	return r;
 }
 
 void

@@ -10,7 +10,7 @@ enum { TEXT_MAX = 256 };
 static int
 label_validate(const struct model *m, const struct action_request *r, struct err *err)
 {
-	if (backup_validate(m, r, err))
+	if (backup_validate_writing(m, r, err))
 		return E_INPUT;
 	if (strcmp(request_get(r, "label"), "-") != 0)
 		return 0;
@@ -52,8 +52,7 @@ backup_propose(struct operation *op)
 		step->read = taken;
 		step->optional = all;
 		installed |= v->backup.installed;
-		operation_note(op, _("%s will be backed up to %s, without downtime."), v->name,
-			       m->backup.repository);
+		operation_note(op, _("%s will be backed up, without downtime."), v->name);
 	}
 	if (!op->steps.n)
 		return operation_refuse(op, _("Name one with --vm=VM."),
@@ -61,6 +60,8 @@ backup_propose(struct operation *op)
 	if (!installed)
 		return operation_refuse(op, _("Run 'bascule apply' first."),
 					_("the nodes do not have these backup settings yet"));
+	backup_place_add(&op->notes, m);
+	str_addc(&op->notes, '\n');
 	if (*label)
 		operation_note(op, _("A backup with a label is never deleted automatically."));
 	if (all)

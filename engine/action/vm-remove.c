@@ -2,6 +2,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/action/filechange.h"
+#include "engine/action/newvm.h"
 
 static bool
 deletes_disks(const struct operation *op)
@@ -36,6 +37,19 @@ luns_admit(struct operation *op, const struct status_vm *v)
 	return 0;
 }
 
+static void
+backup_note(struct operation *op, const struct status_vm *v)
+{
+	CLEAN_STR age = STR_INIT(NAME_SIZE);
+
+	status_backup_age_add(&age, op->status, v);
+	if (v->backup.last_s)
+		operation_note(op, _("Its last backup is %s old. 'bascule restore FILE %s' can "
+				     "bring it back."), age.s, v->name);
+	else if (deletes_disks(op))
+		operation_note(op, _("bascule knows of no backup of %s."), v->name);
+}
+
 static int
 remove_propose(struct operation *op)
 {
@@ -50,6 +64,7 @@ remove_propose(struct operation *op)
 		operation_effect_add(op, effect_of(v, EFFECT_STOP, ""));
 	operation_note(op, disks ? _("The disks of %s on the LUN %s will be DELETED for good.")
 				 : _("The disks of %s stay on the LUN %s."), v->name, v->vm->lun);
+	backup_note(op, v);
 	operation_note(op, _("%s leaves the cluster, and its section is deleted from the cluster "
 			     "file."), v->name);
 	operation_note(op, _("Host names, placement and any backup schedule are applied from that "
@@ -70,6 +85,10 @@ remove_result_add(struct str *out, const struct operation *op)
 	str_addf(out, deletes_disks(op) ? _("%s is removed, and its disks are deleted.")
 					: _("%s is removed. To get it back, add its section again "
 					    "and apply."), op->request.object);
+	if (deletes_disks(op))
+		return;
+	str_addc(out, '\n');
+	newvm_section_add(out, op->status->model, operation_vm(op)->vm);
 }
 
 static void

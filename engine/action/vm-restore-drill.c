@@ -80,7 +80,7 @@ drill_ended(struct operation *op, const struct step_row *rows, size_t n)
 	const struct workspace *ws = op->front.ws;
 	const struct vm_backup *b = backup_chosen(op);
 	int code = passed(op, rows, n);
-	bool tried = n && !word_in("busy cancelled room agent", rows->kind);
+	bool tried = n && !word_in("busy cancelled room memory agent", rows->kind);
 
 	if (ws->journal)
 		journal_restore_drill(ws->journal, &(struct restore_record){
@@ -125,7 +125,7 @@ const struct action_type action_restore_drill = {
 		{ .name = "timeout", .value = VALUE_SECONDS },
 	},
 	.tolerates = TOLERANCE_BACKUP(0),
-	.survey = { "backup/list", backup_choose },
+	.survey = { .step = "backup/list", .read = backup_choose },
 	.validate = backup_validate,
 	.propose = drill_propose,
 	.offer = drill_offer,

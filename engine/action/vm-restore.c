@@ -1,78 +1,13 @@
-/* restore VM: puts a backup in place of the VM's disks, lists the backups, or writes one out. */
+/* restore VM: puts a backup in place of the VM's disks. Its variants are in vm-restore-*.c. */
+#include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
 #include "engine/action/flow.h"
+#include "engine/model/edit.h"
 
-/* ---- --list ---- */
+enum { TEXT_MAX = 64 };
 
-static int
-list_propose(struct operation *op)
-{
-	const struct vm_backup *b;
-
-	str_clear(&op->done);
-	if (!op->backups.n)
-		operation_done(op, _("The repository has no backup of %s."), op->request.object);
-	vec_each(b, &op->backups)
-		operation_done(op, "%s", backup_line(op, b));
-	return 0;
-}
-
-static const struct action_type restore_list = {
-	.name = "restore",
-	.object = OBJECT_VM,
-	.tolerates = {
-		.anywhere = ~(TROUBLE(ERROR) | TROUBLE(NO_ANSWER) | TROUBLE(NO_CLUSTER) |
-			      TROUBLE(NO_QUORUM)),
-		.motion = true,
-	},
-	.only_reads = true,
-	.survey = { "backup/list", backups_read },
-	.propose = list_propose,
-};
-
-/* ---- --to ---- */
-
-static int
-exported(struct operation *op, const struct step_row *rows, size_t n)
-{
-	if (!backup_job_result(op, rows, n))
-		return E_STEP;
-	operation_done(op, _("The files of the backup %s are in %s on %s."), backup_chosen(op)->id,
-		       request_get(&op->request, "to"), op->job_node);
-	return 0;
-}
-
-static int
-export_propose(struct operation *op)
-{
-	const char *folder = request_get(&op->request, "to");
-	const struct vm_backup *b = backup_chosen(op);
-
-	str_addf(&op->title, _("Write out a backup of %s?"), op->request.object);
-	backup_job_add(op, "export", b->id, folder)->read = exported;
-	operation_note(op, _("The backup %s will be written to %s on the VM's node. The VM is not "
-			     "changed."), backup_describe(op, b), folder);
-	return 0;
-}
-
-static const struct action_type restore_export = {
-	.name = "restore",
-	.object = OBJECT_VM,
-	.tolerates = TOLERANCE_BACKUP(TROUBLE(VM_MISSING)),
-	.survey = { "backup/list", backup_choose },
-	.propose = export_propose,
-};
-
-/* ---- in place ---- */
-
-static int
-fetched(struct operation *op, const struct step_row *rows, size_t n)
-{
-	return backup_job_result(op, rows, n) ? 0 : E_STEP;
-}
-
-/* "ok FOLDER kept|restored BLANK-DISKS" */
+/* "ok FOLDER kept|restored" */
 static int
 committed(struct operation *op, const struct step_row *rows, size_t n)
 {
@@ -80,8 +15,8 @@ committed(struct operation *op, const struct step_row *rows, size_t n)
 	const struct status_vm *v = operation_vm(op);
 
 	if (!row) {
-		operation_undone(op, _("%s is stopped, and starts with either all of its old disks "
-				       "or all restored ones. Run the restore again."), v->name);
+		operation_undone(op, _("%s is stopped, and never starts with a part of its disks "
+				       "restored. Run the restore again."), v->name);
 		return E_STEP;
 	}
 	operation_done(op, _("%s is restored from the backup %s."), v->name, backup_chosen(op)->id);
@@ -89,58 +24,132 @@ committed(struct operation *op, const struct step_row *rows, size_t n)
 		operation_done(op, _("'bascule apply' adds it to the cluster and starts it."));
 		return 0;
 	}
-	operation_done(op, _("The replaced files stay in %s under names such as disk.img.before. "
-			     "Delete them once you no longer need them."), row->field[0]);
+	if (!*op->also_typed && !v->backup.unfinished)
+		operation_done(op, _("'bascule restore FILE %s --put-back' returns to the replaced "
+				     "disks, and --delete-replaced deletes them."), v->name);
 	if (!strcmp(row->field[1], "restored"))
 		operation_done(op, _("For its earlier UUID and MAC addresses, run 'bascule apply' "
 				     "and 'bascule restart FILE %s'."), v->name);
-	if (strcmp(row->field[2], "-") != 0)
-		operation_done(op, _("These disks are not in the backup, and are now blank: %s."),
-			       row->field[2]);
+	return 0;
+}
+
+static void
+differences_note(struct operation *op)
+{
+	const struct step_row *row;
+
+	vec_each(row, &op->found) {
+		if (!strcmp(row->kind, "later"))
+			operation_note(op, _("%s is not in the backup, and keeps its current "
+					     "data."), row->field[0]);
+		else if (!strcmp(row->kind, "detached"))
+			operation_note(op, _("%s is restored too, but is no longer attached to the "
+					     "VM."), row->field[0]);
+	}
+	if (backup_found(op, "identity"))
+		operation_note(op, _("The backup is of an earlier VM with this name. Its UUID and "
+				     "MAC addresses return after the next apply and restart."));
+	if (backup_found(op, "hardware"))
+		operation_note(op, _("The VM keeps its current hardware, for which the restored "
+				     "guest may lack drivers:"));
+	vec_each(row, &op->found)
+		if (!strcmp(row->kind, "hardware"))
+			operation_note(op, _("  %s: %s in the backup, %s now"), row->field[0],
+				       row->field[1], row->field[2]);
+}
+
+/* The row has the bytes that are missing for a second copy, and without the current disks. */
+static int
+overwrite_propose(struct operation *op, const struct step_row *room)
+{
+	const struct status_vm *v = operation_vm(op);
+	uint64_t missing = backup_number(room->field[1]);
+	CLEAN_STR size = STR_INIT(TEXT_MAX);
+
+	status_amount_add(&size, missing ? missing : backup_number(room->field[0]));
+	if (missing)
+		return operation_refuse(op, _("Free some space there or enlarge the LUN, then try "
+					      "again."),
+					_("the LUN %s needs %s more free space"), v->vm->lun,
+					size.s);
+	snprintf(op->also_typed, sizeof op->also_typed, "overwrite-%s", v->name);
+	operation_note(op, _("The LUN %s lacks %s for a second copy. So the backup is verified "
+			     "first, and then the current disks are DELETED for good. %s cannot "
+			     "start until the restore has finished."), v->vm->lun, size.s, v->name);
+	if (v->backup.replaced_bytes) {
+		status_replaced_add(&op->notes, v);
+		str_addc(&op->notes, '\n');
+	}
+	backup_job_add(op, "verify", backup_chosen(op)->id, NULL);
+	backup_swap_add(op, "overwrite", backup_chosen(op)->id, committed);
 	return 0;
 }
 
 static int
 restore_propose(struct operation *op)
 {
+	const struct step_row *room = backup_found(op, "room");
 	const struct vm_backup *b = backup_chosen(op);
 	const struct status_vm *v = operation_vm(op);
-	bool in_cluster = v->control != CONTROL_OUTSIDE;
 
 	str_addf(&op->title, _("Restore %s?"), op->request.object);
+	if (op->found.at && !room)
+		return operation_refuse(op, _("Wait until the LUN is back, or repair the storage "
+					      "first."),
+					_("the LUN %s is not mounted"), v->vm->lun);
 	operation_note(op, _("The disks of %s will be replaced by the backup %s."), v->name,
 		       backup_describe(op, b));
-	/* If a newer backup appears during the question, the name is asked for again. */
-	str_addf(&op->rows, "backup:%s\t-\t-\t-\n", b->id);
-	backup_job_add(op, "fetch", b->id, NULL)->read = fetched;
-	if (in_cluster) {
-		operation_note(op, _("The backup is fetched first. The current disks are kept as "
-				     "*.before, and saved memory is dropped."));
-		operation_step_add(op, "operate/stop");
+	differences_note(op);
+	if (room && backup_number(room->field[0])) {
+		if (overwrite_propose(op, room))
+			return E_STEP;
+	} else {
+		if (v->control != CONTROL_OUTSIDE && !v->backup.unfinished)
+			operation_note(op, _("The backup is fetched first. The current disks are "
+					     "put aside, and can be put back."));
+		backup_job_add(op, "fetch", b->id, NULL);
+		backup_swap_add(op, "commit", b->id, committed);
 	}
-	backup_job_add(op, "commit", b->id, NULL)->read = committed;
-	if (in_cluster && v->state != GUEST_STOPPED) {
-		enum effect_how how = status_is_active(v) ? EFFECT_RESTART : EFFECT_START;
+	backup_notes_add(op);
+	return 0;
+}
 
-		operation_step_add(op, "operate/start");
-		operation_effect_add(op, effect_of(v, how, v->node));
-		operation_note(op, _("The cluster may start it on another node."));
-	}
+static int
+options_validate(const struct action_request *r, struct err *err)
+{
+	static const char *const partners[][2] = {
+		{ "list", "" }, { "put-back", "" }, { "delete-replaced", "" },
+		{ "as", "from lun" }, { "lun", "from as" },
+	};
+
+	for (size_t i = 0; i < sizeof partners / sizeof *partners; i++)
+		for (const struct action_option *o = r->type->options; o->name; o++)
+			if (*request_get(r, partners[i][0]) && *request_get(r, o->name) &&
+			    strcmp(o->name, partners[i][0]) && !word_in(partners[i][1], o->name))
+				return err_set(err, E_INPUT, _("--%s cannot be combined with --%s"),
+					       partners[i][0], o->name);
 	return 0;
 }
 
 static int
 restore_validate(const struct model *m, const struct action_request *r, struct err *err)
 {
-	const char *folder = request_get(r, "to");
+	const char *folder = request_get(r, "to"), *file = request_get(r, "file");
+	const char *as = request_get(r, "as"), *lun = request_get(r, "lun");
 
-	if (backup_validate(m, r, err))
+	if (backup_validate(m, r, err) || options_validate(r, err) ||
+	    (*as && edit_name_check(m, SECTION_VM, as, err)))
 		return E_INPUT;
-	if (*request_get(r, "list") && (*folder || *request_get(r, "from")))
-		return err_set(err, E_INPUT, _("--list cannot be combined with --from or --to"));
 	if (*folder && *folder != '/')
 		return err_set(err, E_INPUT,
 			       _("--to needs the absolute path of a folder on a node"));
+	if (*file && *file != '/' && file[1] != ':')
+		return err_set(err, E_INPUT, _("--file needs a full path in the guest, such as "
+					       "/etc/fstab or C:/Users"));
+	if (*lun && !*as && model_vm(m, r->object))
+		return err_set(err, E_INPUT, _("--lun is only for a removed VM, or with --as"));
+	if (*lun && (!model_lun(m, lun) || model_lun(m, lun)->use != LUN_VM))
+		return err_set(err, E_INPUT, _("the cluster file has no LUN '%s' for VMs"), lun);
 	return 0;
 }
 
@@ -151,23 +160,40 @@ restore_offer(struct action_menu *menu)
 		return;
 	request_set(action_offer(menu, true, _("List its backups")), "list", "yes");
 	action_offer(menu, true, _("Restore a backup"))->asks_backup = true;
+	action_offer_last(menu, "file", _("Restore one file or folder"))->asks_backup = true;
+	action_offer_last(menu, "as", _("Restore to a new VM"))->asks_backup = true;
+	if (!menu->vm->backup.replaced_bytes)
+		return;
+	action_offer_last(menu, "put-back", _("Put back the replaced disks"));
+	action_offer_last(menu, "delete-replaced", _("Delete the replaced disks"));
 }
 
 const struct action_type action_restore = {
 	.name = "restore",
-	.help = N_("restore a VM from a backup, or list its backups"),
+	.help = N_("restore a VM or a file from a backup"),
 	.button = N_("Restore it"),
 	.object = OBJECT_VM,
 	.options = {
 		{ .name = "list", .help = N_("list the VM's backups"), .variant = &restore_list },
 		{ .name = "from", .value = VALUE_TEXT, .arg = N_("ID|LABEL"),
 		  .help = N_("the backup to restore (default: the newest)") },
+		{ .name = "file", .value = VALUE_TEXT, .arg = N_("PATH"), .variant = &restore_file,
+		  .help = N_("the guest's file or folder to restore") },
 		{ .name = "to", .value = VALUE_TEXT, .arg = N_("DIR"), .variant = &restore_export,
 		  .help = N_("only write its files to this folder on a node") },
+		{ .name = "as", .value = VALUE_TEXT, .arg = N_("NAME"), .variant = &restore_new,
+		  .help = N_("the name of a new VM beside the original") },
+		{ .name = "lun", .value = VALUE_TEXT, .arg = N_("LUN"),
+		  .help = N_("the LUN for a new or removed VM") },
+		{ .name = "put-back", .variant = &restore_put_back,
+		  .help = N_("return to the disks that a restore replaced") },
+		{ .name = "delete-replaced", .variant = &restore_delete_replaced,
+		  .help = N_("delete the disks that restores replaced") },
 	},
 	.tolerates = TOLERANCE_BACKUP(TROUBLE(VM_MISSING)),
+	.absent = &restore_new,
 	.typed = true,
-	.survey = { "backup/list", backup_choose },
+	.survey = { .step = "backup/list", .read = backup_preview },
 	.validate = restore_validate,
 	.propose = restore_propose,
 	.offer = restore_offer,

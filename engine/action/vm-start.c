@@ -7,6 +7,9 @@ start_add(struct operation *op, const struct status_vm *v)
 {
 	if (status_is_running(v))
 		return 0;
+	if (v->backup.unfinished)
+		return operation_refuse(op, _("Wait for it, or run 'bascule restore' again."),
+					_("the restore of %s is unfinished"), v->name);
 	/* A VM that has failed may start on its own node again. */
 	failover_vm(&op->cluster, v->id)->host = FAILOVER_NOWHERE;
 	const char *to = status_is_active(v) ? v->node : operation_destination(op, v);

@@ -36,7 +36,10 @@ workspace_read(struct workspace *w, const char *path, note_fn note, void *ctx)
 {
 	free(w->path);
 	w->path = xstrdup(path);
-	return w->sv->inventory_read(&w->model, path, note, ctx);
+	int code = w->sv->inventory_read(&w->model, path, note, ctx);
+
+	vec_room(&w->model.vms); /* an action may add one while others point to the rest */
+	return code;
 }
 
 int

@@ -3,6 +3,7 @@
 #define ENGINE_MODEL_BACKUP_H
 
 #include "base/notes.h"
+#include "base/str.h"
 #include "engine/model/model.h"
 
 /* For the table of settings. Each returns 0 or E_INPUT. */
@@ -12,6 +13,10 @@ int backup_check_at(const struct model *m, const void *object, const char *text,
 int backup_check_keep(const struct model *m, const void *object, const char *text, struct err *err);
 int backup_check_host_key(const struct model *m, const void *object, const char *text,
 			  struct err *err);
+int backup_check_rate(const struct model *m, const void *object, const char *text, struct err *err);
+
+/* A line without its end: where restic will look for the repository. Nothing if there is none. */
+void backup_place_add(struct str *out, const struct model *m);
 
 void backup_check(const struct model *m, struct notes *notes);
 void backup_warn(const struct model *m, struct notes *notes);

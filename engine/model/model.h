@@ -169,6 +169,9 @@ struct vm {
 	char prefer[NAME_SIZE], apart[NAME_SIZE], together[NAME_SIZE]; /* wish.h */
 	uint32_t priority;
 	bool backup; /* it is in the scheduled backups, if there are any */
+	bool backup_freeze, backup_drill;
+	char backup_exclude[PATH_SIZE]; /* names of disks */
+	char connected[4];              /* yes, no, or "" = unchanged */
 	char offline_action[16]; /* save, shutdown, forced, off */
 	char shutdown_timeout[8]; /* seconds; "" = the default (stops.h) */
 	enum presence state;
@@ -212,6 +215,9 @@ struct backup_policy {
 	char at[8];                 /* HH:MM */
 	char keep[NAME_SIZE];       /* "7 daily 4 weekly"; "" = all */
 	char host_key[NAME_SIZE];   /* the SFTP server's fingerprint, or "" */
+	uint64_t rate_limit;        /* bytes a second on each node; 0 = none */
+	uint32_t check_days, drill_days;
+	bool single_files, read_only;
 };
 
 /* Where the cluster file says something: for mistakes that only the whole shows. */

@@ -255,6 +255,10 @@ check_other_addresses(struct validation *v)
 		if (!addr_parse(vm->address, &a))
 			continue;
 		net = network_of(v, &a);
+		if (!strcmp(vm->connected, "no"))
+			notes_add(&v->notes, line, _("Remove the address, or set connected = yes."),
+				  _("VM '%s' is disconnected, so it cannot answer at %s"), vm->name,
+				  vm->address);
 		/* on another bridge it may be in a network that no node has an address in */
 		if ((!net || net->use != NET_ENTERPRISE) && !vm->cards[0] && !vm->vlan[0] &&
 		    !vm->domain[0] && !v->m->cluster.adopted)

@@ -26,6 +26,9 @@ struct ask {
 	const char *expect; /* ASK_NAME: what must be typed */
 	const char *const *choices; /* ASK_CHOICE, NULL-terminated */
 	const char *fallback;       /* the default answer, or NULL */
+	/* ASK_SECRET: the answer that is to be typed again, or NULL. Key scripts type it once. It
+	 * is valid only during the call. */
+	const char *repeats;
 };
 
 /* answer is NULL when the user declined or there is nobody to ask; borrowed. Confirmations and

@@ -52,8 +52,18 @@ question_return(const struct question *q)
 }
 
 void
+question_forget_answer(struct question *q)
+{
+	if (q->first_answer)
+		explicit_bzero(q->first_answer, strlen(q->first_answer));
+	free(q->first_answer);
+	q->first_answer = NULL;
+}
+
+void
 question_free(struct question *q)
 {
+	question_forget_answer(q);
 	if (!q->run->ended)
 		schedule_later(q->run);
 	free(q->secret);

@@ -18,6 +18,7 @@ struct question {
 	enum stage stage;     /* the task's stage before the question */
 	enum task_state back; /* the task's state before the question */
 	int64_t asked_ms;
+	char *first_answer; /* of a new password, while it is asked for again */
 	char *secret;         /* name of the secret; NULL for a confirmation */
 	enum consent consent; /* the consent that a yes gives */
 	struct impact impact;
@@ -33,6 +34,7 @@ bool question_is_dropped(const struct question *q, const char *answer);
 /* Resumes the task where it was before the question. */
 void question_return(const struct question *q);
 /* Frees the question and wakes the scheduler. */
+void question_forget_answer(struct question *q);
 void question_free(struct question *q);
 
 #endif

@@ -232,8 +232,11 @@ static void
 refuse_older_file(struct run *r, struct refusal *ret)
 {
 	const struct model *m = r->plan->model;
-	const struct history_entry *older = history_older(&r->history, m, r->opts.replaced);
+	struct model judged = *m;
 	char then[DATE_SIZE], since[DATE_SIZE];
+
+	judged.vms.n -= r->opts.last_vm_is_restored;
+	const struct history_entry *older = history_older(&r->history, &judged, r->opts.replaced);
 
 	if (!older || run_has_name(r, m->cluster.name))
 		return;

@@ -38,6 +38,7 @@ struct run_opts {
 	 * back. NULL = the run keeps that lock and its leases. */
 	int (*lend_lock)(void *ctx, bool lend, struct err *err);
 	void *lock_ctx;
+	bool last_vm_is_restored; /* so its section does not make the cluster file an older one */
 	const char *replaced; /* the node of apply --replace, which is confirmed; may be NULL */
 	bool proofs_later;
 	/* A secret that is known without asking anybody; NULL = it is not. May be NULL. */

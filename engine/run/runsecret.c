@@ -45,6 +45,48 @@ secret_is_refused(const struct run *r, const char *name)
 	return false;
 }
 
+/* A typing error in it would go unnoticed, since the nodes then use their own copy. */
+static bool
+secret_may_be_new(const struct question *q)
+{
+	struct task **t;
+
+	if (q->task->action)
+		return !strcmp(q->secret, "backup.new_password");
+	vec_each(t, &q->run->plan->tasks)
+		if ((*t)->step == q->task->step && task_state_is_good((*t)->state))
+			return false;
+	return !strcmp(q->secret, "backup.password");
+}
+
+static void secret_answered(void *ctx, const char *answer);
+
+static void
+secret_put(struct question *q, const char *text)
+{
+	CLEANUP(freep) char *id = xasprintf("secret:%s", q->secret);
+	const struct ask ask = { .type = ASK_SECRET, .id = id, .title = q->task->step->title,
+				 .text = text, .repeats = q->first_answer };
+
+	ask_put(&q->run->asker, &ask, secret_answered, q);
+}
+
+/* True if it has asked again. */
+static bool
+secret_repeat(struct question *q, const char *answer)
+{
+	if (q->first_answer ? !strcmp(answer, q->first_answer) : !secret_may_be_new(q))
+		return false;
+	if (q->first_answer) {
+		question_forget_answer(q);
+		secret_put(q, _("The two passwords differ. Type the password again."));
+	} else {
+		q->first_answer = xstrdup(answer);
+		secret_put(q, _("Repeat the password."));
+	}
+	return true;
+}
+
 static void
 secret_answered(void *ctx, const char *answer)
 {
@@ -55,6 +97,8 @@ secret_answered(void *ctx, const char *answer)
 		question_free(q);
 		return;
 	}
+	if (answer && secret_repeat(q, answer))
+		return;
 	if (answer) {
 		secret_keep(q->run, q->secret, answer);
 		question_return(q);
@@ -116,19 +160,11 @@ static void
 secret_ask(struct run *r, struct task *t, const char *name)
 {
 	struct question *q = question_new(r, t);
-	CLEAN_STR id = STR_INIT(300);
 	CLEAN_STR text = STR_INIT(TEXT_MAX);
 
 	q->secret = xstrdup(name);
-	str_addf(&id, "secret:%s", name);
 	secret_tell(r, name, &text);
-	struct ask ask = {
-		.type = ASK_SECRET,
-		.id = str_text(&id),
-		.title = t->step->title,
-		.text = str_text(&text),
-	};
-	ask_put(&r->asker, &ask, secret_answered, q);
+	secret_put(q, str_text(&text));
 }
 
 /* Finds an unknown secret of the task and puts it in `name`. unasked: ignore refused secrets. */

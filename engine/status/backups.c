@@ -1,9 +1,12 @@
-/* Each VM's last backup and restore drill, and the backups that it has missed. */
+/* Each VM's last backup and restore drill, the backups that it has missed, and how the last
+ * check, prune and restore have ended. */
+#include <string.h>
 #include "base/nls.h"
 #include "engine/model/backup.h"
 #include "engine/status/reading.h"
 
 enum { MISSED_WARNING = 2, MINUTE = 60, HOUR = 60 * MINUTE, DAY = 24 * HOUR, TEXT_MAX = 64 };
+enum { CHECK_OVERDUE_S = 3 * DAY, CAUSE_MAX = 1024 };
 
 static int64_t
 row_time(const struct step_row *row, size_t i)
@@ -28,6 +31,113 @@ backup_read(const struct reading *r, const struct step_row *row, struct status_b
 	b->error = row_text(r, row, 4);
 }
 
+/* The fields of a row "outcome". */
+enum { OUTCOME_NAME, OUTCOME_ENDED, OUTCOME_STATE, OUTCOME_PASSED, OUTCOME_TEXT };
+
+static void
+repository_judge(struct status *s, const struct step_row *row, const char *cause)
+{
+	if (row_is(row, OUTCOME_STATE, "damaged"))
+		status_trouble_add(s, TROUBLE_REPOSITORY, "", "damage",
+				   _("The backup repository is DAMAGED, and new backups may be "
+				     "too: %s. Nothing expires until it is repaired: see "
+				     "docs/backup.md."), cause);
+	else if (row_is(row, OUTCOME_NAME, "check"))
+		status_trouble_add(s, TROUBLE_REPOSITORY, "", "check",
+				   _("The backup repository could not be checked: %s. Check the "
+				     "backup server; the nodes try again every hour."), cause);
+	else if (row_is(row, OUTCOME_NAME, "prune"))
+		status_trouble_add(s, TROUBLE_REPOSITORY, "", "prune",
+				   _("Expired backups could not be deleted: %s. Check the backup "
+				     "server; the nodes try again every hour."), cause);
+	else if (row_is(row, OUTCOME_NAME, "space"))
+		status_trouble_add(s, TROUBLE_REPOSITORY, "", "space",
+				   _("The backup repository has only %s%% of free space. Enlarge "
+				     "it, or keep fewer backups."), cause);
+}
+
+/* "restore.DOMAIN". That VM may not exist. */
+static void
+vm_outcome_judge(struct status *s, const char *name, const char *cause)
+{
+	const char *domain = strchr(name, '.') + 1;
+	CLEANUP(freep) char *resource = xasprintf("vm-%s", domain);
+	const struct status_vm *v = status_vm(s, resource);
+	const char *id = arena_strdup(s->arena, resource), *vm = v ? v->name : domain;
+
+	if (str_starts(name, "restore."))
+		status_trouble_add(s, TROUBLE_RESTORE, "", id,
+				   _("The last restore of %s failed: %s. Repeat it, or run "
+				     "'bascule repository FILE --dismiss'."), vm, cause);
+	else if (str_starts(name, "drill."))
+		status_trouble_add(s, TROUBLE_RESTORE, "", id,
+				   _("The last restore drill of %s failed: %s. Repeat it, or run "
+				     "'bascule repository FILE --dismiss'."), vm, cause);
+	else if (str_starts(name, "thaw."))
+		status_trouble_add(s, TROUBLE_BACKUP, "", id,
+				   _("The file systems of %s may still be frozen after its backup. "
+				     "Check the guest, and set backup_freeze = no."), vm);
+}
+
+/* Each node reports the copy on each LUN. */
+static bool
+outcome_is_newest(const struct reading *r, const struct step_row *row)
+{
+	const struct step_row *other;
+
+	rows_each(other, r, "outcome")
+		if (row_is(other, OUTCOME_NAME, row->field[OUTCOME_NAME]) &&
+		    row_time(other, OUTCOME_ENDED) > row_time(row, OUTCOME_ENDED))
+			return false;
+	return !str_ends(row->field[OUTCOME_NAME], ".part");
+}
+
+static void
+outcome_judge(const struct reading *r, const struct step_row *row)
+{
+	CLEAN_STR buffer = STR_INIT(CAUSE_MAX);
+	const char *name = row->field[OUTCOME_NAME];
+	const char *cause = status_backup_cause(&buffer, row_text(r, row, OUTCOME_TEXT));
+	bool ok = row_is(row, OUTCOME_STATE, "ok"), check = !strcmp(name, "check");
+	struct status *s = r->s;
+
+	if (check)
+		s->repository_checked_s = row_time(row, OUTCOME_PASSED);
+	if (!ok && strchr(name, '.'))
+		vm_outcome_judge(s, name, cause);
+	else if (!ok)
+		repository_judge(s, row, cause);
+	else if (check && s->at - s->repository_checked_s > CHECK_OVERDUE_S &&
+		 !s->model->backup.read_only)
+		status_trouble_add(s, TROUBLE_REPOSITORY, "", "check",
+				   _("The daily check of the backup repository is overdue. See "
+				     "journalctl -u bascule-backup on the nodes."));
+}
+
+static void
+restores_judge(const struct reading *r)
+{
+	const struct step_row *row;
+	struct status_vm *v;
+
+	rows_each(row, r, "replaced")
+		if ((v = status_vm(r->s, row->field[0])))
+			str_to_u64(row->field[1], &v->backup.replaced_bytes);
+	rows_each(row, r, "unfinished")
+		if ((v = status_vm(r->s, row->field[0])))
+			v->backup.unfinished = row_text(r, row, 1);
+	vec_each(v, &r->s->vms)
+		if (v->backup.unfinished && !v->job.kind)
+			status_trouble_add(r->s, TROUBLE_RESTORE, "", v->id,
+					   _("%s cannot start, because its restore is unfinished. "
+					     "Run 'bascule restore FILE %s --from=%s'."),
+					   v->name, v->name, v->backup.unfinished)
+				->level = STATUS_CRITICAL;
+	rows_each(row, r, "outcome")
+		if (outcome_is_newest(r, row))
+			outcome_judge(r, row);
+}
+
 void
 status_backups_judge(const struct reading *r)
 {
@@ -40,6 +150,7 @@ status_backups_judge(const struct reading *r)
 	rows_each(row, r, "backup")
 		if ((v = status_vm(s, row->field[0])))
 			backup_read(r, row, &v->backup);
+	restores_judge(r);
 	if (!*s->model->backup.repository && row_next(r, "backup", NULL, false))
 		status_trouble_add(s, TROUBLE_BACKUP, "", "",
 				   _("The nodes still take and delete backups, but the cluster file "
@@ -105,4 +216,25 @@ status_backup_add(struct str *out, const struct status *s, const struct status_v
 		str_addf(out, _("The last attempt failed: %s"),
 			 status_backup_cause(&cause, b->error));
 	}
+}
+
+void
+status_replaced_add(struct str *out, const struct status_vm *v)
+{
+	CLEAN_STR size = STR_INIT(TEXT_MAX);
+
+	status_amount_add(&size, v->backup.replaced_bytes);
+	if (v->backup.replaced_bytes)
+		str_addf(out, _("Replaced disks of %s: %s. 'bascule restore FILE %s "
+				"--delete-replaced' frees that space."), v->name, size.s, v->name);
+}
+
+void
+status_repository_add(struct str *out, const struct status *s)
+{
+	CLEAN_STR age = STR_INIT(TEXT_MAX);
+
+	status_age_add(&age, s->at - s->repository_checked_s);
+	if (s->repository_checked_s)
+		str_addf(out, _("The backup repository last passed a check %s ago."), age.s);
 }

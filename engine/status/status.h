@@ -56,7 +56,7 @@ enum trouble_kind {
 	TROUBLE_VM_TWICE, TROUBLE_VM_FAILED, TROUBLE_VM_DOWN, TROUBLE_VM_PAUSED, TROUBLE_VM_ASLEEP,
 	TROUBLE_VM_UNKNOWN, TROUBLE_VM_MISSING, TROUBLE_UNMANAGED, TROUBLE_UNMANAGED_GUEST,
 	TROUBLE_CONSTRAINT, TROUBLE_FAILED_ACTION, TROUBLE_BACKUP, TROUBLE_WRONG_DISK,
-	TROUBLE_OUTDATED_DISK, TROUBLE_VM_BLOCKED,
+	TROUBLE_OUTDATED_DISK, TROUBLE_VM_BLOCKED, TROUBLE_RESTORE, TROUBLE_REPOSITORY,
 	TROUBLE_OTHER, /* any other id from a script */
 	TROUBLE__COUNT
 };
@@ -103,6 +103,8 @@ struct status_backup {
 	int64_t last_s, drill_s; /* since 1970; 0 = never. Only a drill that has passed counts */
 	unsigned missed;         /* scheduled backups since the last one */
 	const char *error;       /* why the last attempt failed, or "" */
+	const char *unfinished;  /* the backup for which its disks were deleted, or NULL */
+	uint64_t replaced_bytes; /* of the disks that restores have put aside */
 };
 
 /* A guest's process on its present node. Each number is -1 if it is unknown. */
@@ -180,6 +182,7 @@ struct status {
 	unsigned votes, needed, expected;
 	const char *address, *address_on;    /* the cluster's address, and the node that has it */
 	const char *fenced_node, *fenced_at; /* the last fencing that the cluster remembers */
+	int64_t repository_checked_s;        /* when a check has last passed; 0 = never */
 	VEC(struct status_node) nodes;       /* the hypervisors, in the file's order */
 	VEC(struct status_node) unlisted;    /* members that the file lacks; they are not asked */
 	VEC(struct status_node *) members;   /* both of these */
@@ -261,6 +264,9 @@ const char *status_backup_cause(struct str *buffer, const char *text);
  * add nothing for a VM without backups. */
 void status_backup_age_add(struct str *out, const struct status *s, const struct status_vm *v);
 void status_backup_add(struct str *out, const struct status *s, const struct status_vm *v);
+/* Sentences on the disks that restores have put aside, and on the repository's last check. */
+void status_replaced_add(struct str *out, const struct status_vm *v);
+void status_repository_add(struct str *out, const struct status *s);
 /* All of it as lines of plain text. */
 void status_text_add(struct str *out, const struct status *s);
 

@@ -230,6 +230,7 @@ run_begin(struct steprun *a)
 		.pins_read_only = true,
 		.lease = a->spec.mode != MODE_CHECK && ws->world != WORLD_SIMULATED,
 		.seize_lease = a->spec.seize_lease,
+		.last_vm_is_restored = a->spec.last_vm_is_restored,
 		.secret = a->front.secret,
 		.confirmed = a->front.confirmed,
 		.given_ctx = a->front.given_ctx,

@@ -268,7 +268,11 @@ status_text_add(struct str *out, const struct status *s)
 	for (size_t i = 0; i < s->vms.n; i++) {
 		status_backup_add(out, s, &s->vms.at[i]);
 		line_end(out);
+		status_replaced_add(out, &s->vms.at[i]);
+		line_end(out);
 	}
+	status_repository_add(out, s);
+	line_end(out);
 	status_fenced_add(out, s);
 	line_end(out);
 }

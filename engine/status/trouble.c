@@ -59,6 +59,8 @@ static const struct {
 	[TROUBLE_WRONG_DISK] = { "wrong-disk", .level = STATUS_CRITICAL },
 	[TROUBLE_OUTDATED_DISK] = { "outdated-disk", .level = STATUS_CRITICAL },
 	[TROUBLE_VM_BLOCKED] = { "vm-blocked", .level = STATUS_CRITICAL, .object_at = 1 },
+	[TROUBLE_RESTORE] = { "restore", .level = STATUS_WARNING },
+	[TROUBLE_REPOSITORY] = { "repository", .level = STATUS_WARNING },
 	[TROUBLE_OTHER] = { "other", .level = STATUS_WARNING, .object_at = 1 },
 };
 

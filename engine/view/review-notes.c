@@ -4,6 +4,7 @@
 #include <unistd.h>
 #include "base/nls.h"
 #include "engine/failover/failover.h"
+#include "engine/model/backup.h"
 #include "engine/model/field.h"
 #include "engine/plan/demoguest.h"
 #include "engine/plan/estimate.h"
@@ -183,6 +184,16 @@ logins_add(struct str *out, const struct model *m)
 			 m->domain.logins);
 }
 
+static void
+repository_add(struct str *out, const struct plan *p)
+{
+	struct task **t;
+
+	vec_each(t, &p->tasks)
+		if (!out->len && (*t)->part != PART_CONTEXT && task_gives(*t, "backup.ready"))
+			backup_place_add(out, p->model);
+}
+
 /* True if the cluster may have been built with older defaults: pins lie beside its file. */
 static bool
 was_applied_before(const struct workspace *ws)
@@ -196,13 +207,14 @@ void
 review_notes(const struct workspace *ws, const struct plan *p, bool whole,
 	     void (*note)(void *ctx, bool warning, const char *text), void *ctx)
 {
-	enum { UNSCRIPTED, LUN_LOST, OFFLINE_ACTION, LOGINS, DEMO_GUEST, COUNT };
+	enum { UNSCRIPTED, LUN_LOST, REPOSITORY, OFFLINE_ACTION, LOGINS, DEMO_GUEST, COUNT };
 	struct str texts[COUNT];
 
 	for (int i = 0; i < COUNT; i++)
 		texts[i] = STR_INIT(NOTE_BYTES);
 	review_unscripted_add(&texts[UNSCRIPTED], ws, whole);
 	lun_lost_add(&texts[LUN_LOST], p);
+	repository_add(&texts[REPOSITORY], p);
 	demoguest_note_add(&texts[DEMO_GUEST], &ws->model, ws->world);
 	if (was_applied_before(ws)) {
 		offline_action_add(&texts[OFFLINE_ACTION], &ws->model);

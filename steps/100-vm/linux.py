@@ -127,6 +127,14 @@ def merge_cards():
              attribute(own, "source", "bridge"))
 
 
+def merge_connected() -> None:
+    for card in below(theirs, "devices/interface"):
+        if below(ours, "devices/interface/link"):
+            child(card, "link", state="down")
+        else:
+            drop(card, "link")
+
+
 def merge_switch():
     own = below(ours, "devices/interface")[0]
     for card in below(theirs, "devices/interface"):
@@ -267,7 +275,7 @@ def merge_tpm() -> None:
 def merge():
     if_said = {"processors": merge_processors, "cpu": merge_cpu, "firmware": merge_firmware, "cards": merge_cards,
                "sleep": merge_sleep, "os": merge_os, "bus": merge_bus, "secure_boot": merge_secure_boot,
-               "tpm": merge_tpm}
+               "tpm": merge_tpm, "connected": merge_connected}
     for part in [merge_name, merge_memory, merge_switch, merge_disks, merge_demo] + [if_said[w] for w in words if w in if_said]:
         part()
 

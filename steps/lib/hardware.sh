@@ -4,7 +4,7 @@
 # $hardware_keys
 # The keys of that file. "macs" has a word for each NIC of an export, "-" if it had no usable address; "disks" counts
 # the export's disks; "cd" is yes if the VM always has a CD drive; "mac" ends the MAC addresses that bascule assigns.
-hardware_keys='os firmware secure_boot machine bus tpm processors macs disks cd uuid mac'
+hardware_keys='os firmware secure_boot machine bus tpm processors macs disks cd uuid mac connected'
 
 # hardware_parse
 # Reads such lines from stdin, and sets $hw_KEY for each key. The defaults describe a VM that has no such file.
@@ -12,7 +12,7 @@ hardware_parse()
 {
 	local key value
 	hw_os=linux hw_firmware=bios hw_secure_boot=off hw_machine=i440fx hw_bus=virtio hw_tpm=no hw_processors=1
-	hw_macs='' hw_disks=0 hw_cd=no hw_uuid='' hw_mac=''
+	hw_macs='' hw_disks=0 hw_cd=no hw_uuid='' hw_mac='' hw_connected=yes
 	while IFS='=' read -r key value; do
 		case $key in *[!a-z_]*) continue ;; esac
 		case $value in *[!a-z0-9:\ -]*) continue ;; esac

@@ -1,4 +1,5 @@
-"""The processor time of a stopped VM's backups, against `qemu-img convert -c` with zstd.
+"""The processor time of a stopped VM's backups, against `qemu-img convert -c` with zstd, and of its restore,
+against `restic restore`.
 
 usage: bench-backup.py [MIB]    half of the disk holds this machine's libraries, and half is empty
 """
@@ -47,9 +48,9 @@ def measure(name, command):
     return seconds, added_mib
 
 
-def back_up(name):
+def run_task(name, *task):
     row = measure(name, [sys.executable, '-B', Path(take.__file__).with_name('main.py'), 'run', 'web', FOLDER, 'token',
-                         'backup', ''])
+                         *task])
     if not (outcome := node.read(node.RUN / 'token/outcome')).startswith('ok'):
         sys.exit(outcome)
     return row
@@ -69,13 +70,19 @@ def main(size_mib):
     base, _ = measure('qemu-img',
                       ['qemu-img', 'convert', '-c', '-fraw', '-Oqcow2', '-ocompression_type=zstd', DISK, copy])
     copy.unlink()
-    first, first_mib = back_up('first backup')
-    _, unchanged_mib = back_up('unchanged')
+    first, first_mib = run_task('first backup', 'backup', '')
+    _, unchanged_mib = run_task('unchanged', 'backup', '')
     with DISK.open('r+b') as disk:
         os.pwrite(disk.fileno(), random.Random(1).randbytes(size_mib * MIB // 100), size_mib * MIB // 4)
-    later, _ = back_up('1 % changed')
+    later, _ = run_task('1 % changed', 'backup', '')
+    backup = repository.backups()[0]
+    plain, _ = measure('restic restore',
+                       repository.command('restore', '--quiet', backup.disks['disk.img'], f'--target={ROOT}/plain'))
+    node.remove(ROOT / 'plain')
+    restored, _ = run_task('restore', 'fetch', backup.id)
     results = (('first / qemu-img', first / base, 3), ('later / qemu-img', later / base, 1.2),
-               ('% added if unchanged', 100 * unchanged_mib / first_mib, 1))
+               ('% added if unchanged', 100 * unchanged_mib / first_mib, 1),
+               ('restore / restic restore', restored / plain, 1.5))
     for name, value, limit in results:
         print(f'{name}: {value:.2f}, target {limit}: {"met" if value <= limit else "MISSED"}')
     return any(value > limit for _, value, limit in results)

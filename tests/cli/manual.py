@@ -12,7 +12,7 @@ from pathlib import Path
 CUT = "…"
 INDENT = "    "
 PROMPT = INDENT + "$ "
-MOMENT = re.compile(r"\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d")
+MOMENT = re.compile(r"\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d|\d{8}-\d{6}")
 OFFLINE = {"example", "explain", "plan", "script"}
 SIMULATED = "--world=simulated"
 MARK = re.compile(r"<!-- (\w+):? ?(.*?) ?-->")

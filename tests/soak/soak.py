@@ -17,6 +17,7 @@ import byhand  # noqa: F401 (it adds its cases)
 import everyday  # noqa: F401 (it adds its cases)
 import generator
 import moves  # noqa: F401 (it adds its cases)
+import restores  # noqa: F401 (it adds its cases)
 import slow  # noqa: F401 (it adds its cases)
 from cases import CASES, QUICK
 from machines import NODES

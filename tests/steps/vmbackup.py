@@ -43,7 +43,7 @@ class Retention(unittest.TestCase):
 
     def test_periods(self):
         nightly = [aged(days) for days in range(100)]
-        self.assertEqual(self.kept(nightly, '7 daily 4 weekly'), [0, 1, 2, 3, 4, 5, 6, 10, 17])
+        self.assertEqual(self.kept(nightly, '7 daily, 4 weekly'), [0, 1, 2, 3, 4, 5, 6, 10, 17])
         self.assertEqual(self.kept(nightly, '3 monthly 2 yearly'), [0, 1, 32, 91])
         self.assertEqual(self.kept(nightly[50:], '2 last'), [50, 51])
         self.assertEqual(len(self.kept(nightly, '')), 100)
@@ -53,12 +53,24 @@ class Retention(unittest.TestCase):
                    aged(5, drilled=True), aged(8, manifest=''), aged(900, tags={'label': 'b'})]
         self.assertEqual(self.kept(backups, '1 daily'), [0, 1, 2, 4, 900])
 
+    def test_only_a_whole_backup_counts(self):
+        backups = [aged(0, state='incomplete'), aged(1), aged(2), aged(8, state='incomplete'), aged(9, state='unknown')]
+        self.assertEqual(self.kept(backups, '1 daily'), [0, 1, 9])
+
+    def test_drills_due(self):
+        stand_in('bascule-job', f'echo {FOLDER}')
+        for days, backed_up, drilled, due in (7, 0, 7, True), (7, 0, 6, False), (7, 1, 9, False), (0, 0, 9, False):
+            put('etc/bascule/backup/settings', f'drill_days = {days}')
+            put(FOLDER / 'backup.last', f'{NOW - backed_up * DAY} {NOW + 60 - drilled * DAY} \n')
+            self.assertEqual(bool(schedule.drills_due(NOW)), due)
+
     def test_other_vms_are_not_displaced(self):
         backups = [aged(days, tags={'series': series}) for days, series in enumerate(['new', 'new', 'old'])]
         backups += [Backup('removed', backup.id, manifest='m') for backup in backups]
         put('etc/bascule/backup/settings', 'keep = 1 last')
         with mock.patch('repository.inventory', return_value=backups), mock.patch('schedule.forget') as forget:
-            schedule.prune()
+            with mock.patch('access.require_known'):
+                schedule.prune()
         forget.assert_called_once_with([backups[1]])
 
     def test_manifests_go_first(self):
@@ -68,7 +80,7 @@ class Retention(unittest.TestCase):
 
     def test_slot(self):
         self.assertEqual(schedule.last_slot(datetime.fromtimestamp(NOW), '02:00'), NOW)
-        self.assertEqual(schedule.last_slot(datetime.fromtimestamp(NOW - 1), '02:00'), NOW - DAY)
+        self.assertEqual(schedule.last_slot(datetime.fromtimestamp(NOW - 1), '2:00'), NOW - DAY)
 
 
 class Swap(unittest.TestCase):
@@ -122,6 +134,7 @@ class Guest(unittest.TestCase):
         put('run/libvirt/qemu/web.xml',
             f'<domstatus state="{state}" reason="{reason}">{definition(devices=agent)}</domstatus>')
         log = put('orders', '')
+        stand_in('systemd-run', f'echo later >>{log}')
         stand_in('virsh', f'[ $1 = domjobinfo ] && echo Job type: None || echo $1 >>{log}; [ $1 != {failing} ]')
         try:
             result = take.begin(job(), node.live_status('web'), [])
@@ -133,7 +146,29 @@ class Guest(unittest.TestCase):
     def test_always_thawed(self):
         for failing, result in ('nothing', 'frozen'), ('domfsfreeze', 'crash'), ('backup-begin', 'failed'):
             self.assertEqual(self.orders(failing), f'domfsthaw domfsfreeze backup-begin domfsthaw {result}')
+        self.assertEqual(self.orders('nothing'), 'backup-begin crash')  # the last freeze has cost a backup
         self.assertEqual(self.orders('domfsthaw'), 'domfsthaw backup-begin crash')
+
+    def test_freezing_is_turned_off(self):
+        with mock.patch('node.section', return_value={'backup_freeze': 'no'}):
+            self.assertEqual(self.orders('nothing'), 'backup-begin crash')
+
+    def test_late_thaw_costs_no_backup(self):
+        with mock.patch('take.thaw'):
+            self.assertEqual(self.orders('nothing'), 'domfsthaw domfsfreeze backup-begin later later crash')
+        with mock.patch('time.sleep'):
+            take.keep_thawing('web')
+        self.assertEqual(node.read(ROOT / 'orders').split()[-1], 'domfsthaw')
+
+    def test_rate_limit(self):
+        """The clock moves only while the program sleeps."""
+        slept = []
+        put('etc/bascule/backup/settings', f'rate_limit = {MIB}')
+        with subprocess.Popen(['head', '-c8M', '/dev/zero'], stdout=subprocess.PIPE) as source, \
+                subprocess.Popen(['wc'], stdin=subprocess.PIPE, stdout=subprocess.DEVNULL) as sink, \
+                mock.patch('time.sleep', slept.append), mock.patch('time.monotonic', lambda: sum(slept)):
+            take.pump(job(), source.stdout.fileno(), sink.stdin.fileno(), lambda: None)
+        self.assertEqual(round(sum(slept)), 8)
 
     def test_resumed_only_after_an_error(self):
         self.assertIn('resume', self.orders('nothing', 'paused', 'ioerror'))
@@ -178,7 +213,8 @@ class Manifest(unittest.TestCase):
             put(Path(words[-1], 'web.xml'), '<domain>/vm/elm/disk.img</domain>')
 
         FOLDER.parent.mkdir()
-        with mock.patch('repository.restic', fetch_files), mock.patch('repository.find'):
+        backup = aged(0, disks={'disk.img': 'snapshot'})
+        with mock.patch('repository.restic', fetch_files), mock.patch('repository.find', return_value=backup):
             stand_in('restic', 'head -c 15M /dev/zero')
             self.assertRaisesRegex(Failure, 'instead of', restore.fetch, job(), 'id')
             with mock.patch('node.free_bytes', return_value=MIB):
@@ -212,11 +248,12 @@ class Restic(unittest.TestCase):
             put(FOLDER / name, 'later')
         with mock.patch('repository.inventory', return_value=[backup]):
             restore.fetch(job(), backup.id)
-        self.assertEqual(restore.commit(job(), backup.id), [FOLDER, 'kept', 'disk.later.raw'])
+        self.assertEqual(restore.commit(job(), backup.id), [FOLDER, 'kept', ''])
         self.assertEqual([(FOLDER / name).read_bytes() for name in ('disk.img', 'disk.nvram', 'disk.later.raw')],
-                         [data, b'variables', bytes(5)])
+                         [data, b'variables', b'later'])
 
-        manual = re.findall(r'^    (restic .*)', (TOP / 'docs/backup.md').read_text(), re.MULTILINE)
+        manual = (TOP / 'docs/restore.md').read_text().partition('# With restic alone')[2]
+        manual = re.findall(r'^    (restic .*)', manual, re.MULTILINE)
         subprocess.run(['sh', '-ec', '\n'.join(manual)], cwd=ROOT, check=True, env={
             **os.environ, 'RESTIC_REPOSITORY': 'repository', 'RESTIC_PASSWORD_FILE': node.SETTINGS / 'password'})
         self.assertEqual((ROOT / 'web/disk.img').read_bytes(), data)

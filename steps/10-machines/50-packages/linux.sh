@@ -45,6 +45,7 @@ packages_extras()
 		cloud-init) text_lines cloud-image-utils ;;
 		member) text_lines "$packages_member" ;;
 		backup) text_lines restic libnbd-bin ;;
+		single-files) text_lines python3-guestfs libguestfs-xfs fuse3 ;;
 		*) packages_fence "$packages_extra" ;;
 		esac
 	done

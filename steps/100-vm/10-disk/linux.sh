@@ -303,6 +303,7 @@ disk_fits()
 disk_is_new()
 {
 	local other
+	[ ! -e "$folder/restore.unfinished" ] && [ ! -d "$folder/restore.ready" ] || fail restoring "$vm_name" || return
 	[ ! -e "$image" ] || return 0
 	for other in "$hypervisor_path/$disk_dom" "$hypervisor_path"-*/"$disk_dom"; do
 		[ ! -e "$other/disk.img" ] || [ "$other/disk.img" = "$vm_image" ] ||
@@ -344,7 +345,8 @@ check()
 	! vm_elsewhere "$disk_dom" || return 0
 	vm_mounted || return
 	if [ "$task_undo" = yes ]; then
-		[ -e "$image" ] || [ -e "$image.part" ] || [ -e "$folder/hardware" ] || todo no-disk "$vm_name"
+		[ -e "$image" ] || [ -e "$image.part" ] || [ -e "$folder/hardware" ] ||
+			[ -e "$folder/restore.unfinished" ] || todo no-disk "$vm_name"
 		return
 	fi
 	[ -e "$image" ] && [ ! -e "$folder/moving" ] || vm_arrived "$disk_dom" || return
@@ -495,6 +497,7 @@ undo()
 	rm -f "$folder"/disk.tpmstate* "$folder/disk.seed" "$folder"/cd.iso* "$folder"/hardware* "$disk_importing"
 	rm -f "$folder/$disk_dom".state*
 	rm -rf "$folder"/*.before "$folder"/*.before.[0-9]* "$folder"/backup.last "$folder"/backup.series \
-		"$folder"/backup.scratch "$folder"/restore.part "$folder"/restore.ready "$folder"/restore.drill
+		"$folder"/backup.scratch "$folder"/restore.part "$folder"/restore.ready "$folder"/restore.drill \
+		"$folder"/restore.unfinished
 	rmdir "$folder" 2>/dev/null || :
 }

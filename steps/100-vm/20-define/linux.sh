@@ -18,6 +18,7 @@ define_hardware()
 	hw_os=${vm_os:-$hw_os}
 	hw_bus=${vm_bus:-$hw_bus}
 	hw_tpm=${vm_tpm:-$hw_tpm}
+	hw_connected=${vm_connected:-$hw_connected}
 	hw_firmware=${vm_firmware:-$hw_firmware}
 	hw_processors=${vm_processors:-$hw_processors}
 	case ${vm_secure_boot:-},$hw_firmware in
@@ -216,6 +217,7 @@ define_cards()
 		-) printf '<mac address="52:54:%02x:%s"/>\n' $define_number "$hw_mac" ;;
 		*) printf '<mac address="%s"/>\n' "$1" ;;
 		esac
+		[ "$hw_connected" = yes ] || echo '<link state="down"/>'
 		printf '%s\n' "<source bridge=\"$define_bridge\"/>" "<model type=\"$model\"/>" '<rom enabled="no"/>' '</interface>'
 		define_number=$((define_number + 1))
 		[ $# -eq 0 ] || shift
@@ -295,7 +297,7 @@ define_edited()
 	! by_hand || sleep=
 	define_text | step_python "$1" "${2:-$file}" "$folder" "$hypervisor_path" ${vm_processors:+processors} ${vm_cpu:+cpu} \
 		${vm_firmware:+firmware} ${vm_cards:+cards} $sleep ${vm_os:+os} ${vm_bus:+bus} ${vm_tpm:+tpm} \
-		${vm_secure_boot:+secure_boot}
+		${vm_secure_boot:+secure_boot} ${vm_connected:+connected}
 }
 
 # ties|as-is: prints what binds an edited definition to one node. A trainee's VM (as-is) is judged only by its disks

@@ -416,14 +416,36 @@ status_backups_read()
 			[ "$status_last" != 0 ] || status_since=$(stat -c %Y "$status_file")
 			status_record backup "vm-$status_id" "$status_last" "$status_drill" \
 				$(((status_slot - status_since + 86399) / 86400)) "$line"
+			status_restores_read "vm-$status_id" "$status_point"
 		done
 	done
+	read -r status_pin _ </etc/bascule/backup/pinned || status_pin=-
+	for status_file in "$hypervisor_path"/.backup/* "$hypervisor_path"-*/.backup/*; do
+		[ -f "$status_file" ] &&
+			read -r status_id status_last status_state status_since _ line <"$status_file" &&
+			{ [ "$status_pin" = - ] || word_in "$status_id" "- $status_pin"; } || continue
+		status_record outcome "${status_file##*/}" "$status_last" "$status_state" "$status_since" "$line"
+	done
+}
+
+# status_restores_read RESOURCE FOLDER
+status_restores_read()
+{
+	local file bytes=0
+	! first_line "$2/restore.unfinished" || status_record unfinished "$1" "$line"
+	for file in "$2"/disk*.before "$2"/disk*.before.[0-9]*; do
+		[ ! -f "$file" ] || bytes=$((bytes + $(stat -c %s "$file")))
+	done
+	[ $bytes = 0 ] || status_record replaced "$1" $bytes
 }
 
 status_backups()
 {
 	set -- /etc/bascule/backup/vms/*
-	[ -e "$1" ] && [ -s /etc/bascule/backup/password ] || return 0
+	[ -e "$1" ] || set --
+	[ -s /etc/bascule/backup/password ] || return 0
+	# The records are about the repository that was applied last.
+	! first_line /etc/bascule/backup/verified || [ "${line% *}" = "${backup_repository:-${line% *}}" ] || return 0
 	for status_file; do
 		row backup "vm-${status_file##*/}"
 	done

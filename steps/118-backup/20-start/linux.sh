@@ -5,20 +5,17 @@ check()
 {
 	lun_point
 	plain_name "$vm_name" 40
+	start_domain=$name
 	vm_owner "$name"
-	backup_need || return
-	[ -d "$backup_requests/$action_option" ] || todo not-started "$vm_name" || return
-	row started "$action_option"
+	[ -s "$backup_settings/vms/$start_domain" ] || fail not-installed "$node_name" || return
+	backup_need && backup_is_started
 }
 
-# The request goes through a file, because systemd would expand parts of an argument.
 apply()
 {
 	lun_point
-	vm_mounted && backup_need || return 1
-	mkdir -p "$backup_requests/$action_option" &&
-		printf '%s\n' "$backup_domain" "$point/$backup_domain" "$action_option" "$action_text" |
-		tr '\t' '\n' >"$backup_requests/$action_option/request" || return
-	run systemd-run --quiet --collect --unit="bascule-backup-$action_option" \
-		/usr/local/sbin/bascule-backup supervise "$action_option" && row started "$action_option"
+	vm_mounted || return 1
+	plain_name "$vm_name" 40
+	word_in "${action_text%%"$bascule_tab"*}" 'backup drill export' || backup_need_current || return
+	backup_start "$name" "$point/$name" "$action_text"
 }

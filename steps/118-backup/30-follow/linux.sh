@@ -10,7 +10,7 @@ follow_ended()
 check()
 {
 	follow_folder=$backup_requests/$action_option
-	until_clock 60 follow_ended || todo running "$vm_name" || return
-	first_line "$follow_folder/result" || fail lost "$vm_name" "$node_name" || return
+	until_clock 60 follow_ended || todo running || return
+	first_line "$follow_folder/result" || fail lost "$node_name" || return
 	backup_row "$line"
 }

@@ -7,7 +7,9 @@ backup_unit=/etc/systemd/system/bascule-backup
 backup_settings_text()
 {
 	printf '%s = %s\n' cluster "$cluster_name" node "$node_name" vm_folder "$hypervisor_path" \
-		repository "$backup_repository" at "$backup_at" keep "$backup_keep" host_key "$backup_host_key" |
+		repository "$backup_repository" at "$backup_at" keep "$backup_keep" host_key "$backup_host_key" \
+		rate_limit "$backup_rate_limit" check_days "$backup_check_days" \
+		"drill_days" "$backup_drill_days" read_only "$backup_read_only" |
 		sed '/ = $/d'
 }
 
@@ -34,7 +36,8 @@ backup_section_text()
 backup_each()
 {
 	local one state
-	for one in node repository take restore drill schedule main; do
+	for one in node repository access outcome check definition download take restore extract drill schedule \
+		preview jobs main; do
 		step_file $one.py | "$1" $backup_library/$one.py 755 || return
 	done
 	step_file hook.sh | "$1" $backup_hook 755 &&
@@ -102,8 +105,8 @@ apply()
 # A job needs the program for its clean-up, and an interrupted restore needs it at the next start.
 undo()
 {
-	for backup_left in "$hypervisor_path"*/*/restore.ready; do
-		[ ! -d "$backup_left" ] || fail unfinished "$backup_left" || return
+	for backup_left in "$hypervisor_path"*/*/restore.ready "$hypervisor_path"*/*/restore.unfinished; do
+		[ ! -e "$backup_left" ] || fail unfinished "$backup_left" || return
 	done
 	run systemctl --quiet disable --now bascule-backup.timer bascule-backup.service
 	for backup_left in /run/bascule-job/*; do

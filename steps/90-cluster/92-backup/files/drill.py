@@ -9,9 +9,11 @@ from pathlib import Path
 from xml.etree import ElementTree
 from xml.etree.ElementTree import Element, SubElement
 
+import download
 import node
+import outcome
 import repository
-import restore
+from definition import relocate
 from node import ROOT, Failure, Job, Record, attribute, run, succeeds
 
 FOLDER = 'restore.drill'
@@ -130,9 +132,15 @@ def answer(name: str, inside: list[str], address: str, port: str) -> str:
     return 'agent' if connected and succeeds('virsh', 'domtime', name, seconds=10) else ''
 
 
-def boot(job: Job, section: dict[str, str], seconds: int) -> tuple[str, float]:
+def guests() -> set[str]:
+    return {path.stem for path in (ROOT / 'run/libvirt/qemu').glob('*.pid') if '.' not in path.stem}
+
+
+def boot(job: Job, folder: Path, section: dict[str, str], seconds: int) -> tuple[str, float]:
     """Returns how the guest has answered, and after how many seconds."""
-    folder, name, address = job.folder / FOLDER, name_of(job.domain), section.get('address', '')
+    name, address = name_of(job.domain), section.get('address', '')
+    neighbours, floor_bytes = guests(), node.floor_bytes(folder)
+    node.require_memory(node.size_bytes(section['memory']))
     file = folder / f'{job.domain}.xml'
     definition = ElementTree.parse(file).getroot()
     isolate(definition, job.domain, folder)
@@ -152,21 +160,40 @@ def boot(job: Job, section: dict[str, str], seconds: int) -> tuple[str, float]:
         while not (how := answer(name, inside, address, section.get('watch_port', '0'))):
             if time.monotonic() - began > seconds:
                 raise Failure(f'the guest did not answer within {seconds} s', 'boot')
+            if job.token == node.SCHEDULED and guests() - neighbours:
+                raise Failure('another VM has arrived, and may need the memory', 'cancelled')
+            node.require_room(folder.parent, floor_bytes)
             time.sleep(0.5)
         return how, time.monotonic() - began
+
+
+def places(domain: str, folder: Path) -> dict[Path, Path]:
+    """Where the copy may be, by LUN."""
+    return {**{lun: lun / outcome.FOLDER / f'copy.{domain}' for lun in node.luns()}, folder.parent: folder / FOLDER}
+
+
+def choose_place(job: Job, backup: repository.Backup) -> Path:
+    if node.spare_bytes(job.folder.parent) >= int(backup.tags.get('bytes', 0)):
+        return job.folder / FOLDER
+    lun, place = max(places(job.domain, job.folder).items(), key=lambda item: node.spare_bytes(item[0]))
+    outcome.folder_on(lun)
+    return place
 
 
 def drill(job: Job, backup_id: str, seconds: str) -> list[object]:
     """Returns how the guest has answered, and the milliseconds of the restore and of the boot."""
     began = time.monotonic()
-    backup, folder = repository.find(job.domain, backup_id), job.folder / FOLDER
-    manifest = restore.download(job, backup, folder, allocate=False)
-    restore.relocate(folder / f'{job.domain}.xml', manifest['folder'], folder)
+    backup = repository.find(job.domain, backup_id)
+    node.require_memory(int(backup.tags.get('memory', 0)))
+    folder = choose_place(job, backup)
+    manifest = download.sparse_copy(job, backup, folder)
+    relocate(folder / f'{job.domain}.xml', manifest['folder'], folder)
     restore_seconds = time.monotonic() - began
-    how, boot_seconds = boot(job, manifest['section'], int(seconds))
+    how, boot_seconds = boot(job, folder, manifest['section'], int(seconds))
     discard(job.domain, job.folder)
-    repository.restic(*backup.store_options('drill'), '--stdin', '--stdin-filename', 'drill.txt',
-                      text=f'answered ({how}) after {boot_seconds:.1f} s\n')
+    if not node.is_read_only():
+        repository.restic(*backup.store_options('drill'), '--stdin', '--stdin-filename', 'drill.txt',
+                          text=f'answered ({how}) after {boot_seconds:.1f} s\n')
     record = Record.load(job.folder)
     record.drill_time = int(time.time())
     record.save(job.folder)
@@ -174,10 +201,12 @@ def drill(job: Job, backup_id: str, seconds: str) -> list[object]:
 
 
 def discard(domain: str, folder: Path) -> None:
-    if not (folder / FOLDER).exists():
+    copies = [place for place in places(domain, folder).values() if place.exists()]
+    if not copies:
         return
     succeeds('virsh', 'destroy', str(uuid_of(domain)), seconds=20)
     if node.live_status(name_of(domain)) is not None:
         raise Failure(f'libvirt cannot stop {name_of(domain)}')
     node.remove(ROOT / f'var/lib/libvirt/swtpm/{uuid_of(domain)}')
-    node.remove(folder / FOLDER)
+    for place in copies:
+        node.remove(place)

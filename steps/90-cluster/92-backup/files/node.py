@@ -14,6 +14,8 @@ RUN = ROOT / 'run/bascule-backup'
 PROGRAM = '/usr/local/sbin/bascule-backup'
 MIB = 1 << 20
 DAY = 24 * 60 * 60
+SCHEDULED = 'scheduled'  # the token of the timer's jobs
+UNFINISHED = 'restore.unfinished'  # in a VM's folder: its disks were deleted to make room for the backup with this id
 
 
 class Failure(Exception):
@@ -51,7 +53,7 @@ def read(path: Path) -> str:
 
 
 def replace(path: Path, text: str) -> None:
-    part = path.with_name(path.name + '.part')
+    part = path.with_name(f'{path.name}.{os.getpid()}.part')
     part.write_text(text)
     sync(part)
     part.replace(path)
@@ -81,6 +83,10 @@ def setting(key: str) -> str:
     return read_settings(SETTINGS / 'settings').get(key, '')
 
 
+def is_read_only() -> bool:
+    return setting('read_only') == 'yes'
+
+
 def domains() -> list[str]:
     return sorted(path.name for path in (SETTINGS / 'vms').iterdir() if not path.suffix)
 
@@ -88,6 +94,18 @@ def domains() -> list[str]:
 def section(domain: str) -> dict[str, str]:
     """The VM's section of the cluster file."""
     return read_settings(SETTINGS / 'vms' / domain)
+
+
+def folders() -> dict[str, Path]:
+    """Those of the VMs that exist, by domain."""
+    found = {domain: run('bascule-job', 'folder', domain).rstrip('\n') for domain in domains()}
+    return {domain: Path(folder) for domain, folder in found.items() if os.path.isdir(folder)}
+
+
+def luns() -> list[Path]:
+    first = Path(setting('vm_folder') or ROOT / 'vm')
+    return [path for path in (first, *sorted(first.parent.glob(f'{first.name}-*')))
+            if (path.is_mount() if ROOT == Path('/') else path.is_dir())]
 
 
 def size_bytes(text: str) -> int:
@@ -125,10 +143,28 @@ def reserved_bytes(lun: Path) -> int:
     return total
 
 
+def floor_bytes(folder: Path) -> int:
+    """What has to stay free in this folder's file system. The node's own system needs more than a LUN."""
+    mount = next(path for path in (folder.resolve(), *folder.resolve().parents) if path.is_mount())
+    return 1024 * MIB if mount in (Path('/'), Path('/var')) else reserved_bytes(mount) + 64 * MIB
+
+
+def spare_bytes(folder: Path) -> int:
+    return free_bytes(folder) - floor_bytes(folder)
+
+
 def require_room(folder: Path, needed_bytes: int) -> None:
     missing = needed_bytes - free_bytes(folder)
     if missing > 0:
         raise Failure(f'{folder} needs {missing // MIB + 1} MiB more free space', 'room')
+
+
+def require_memory(needed_bytes: int) -> None:
+    """For a VM that the cluster does not know of."""
+    available_kib = int(read(Path('/proc/meminfo')).partition('MemAvailable:')[2].split()[0])
+    missing = needed_bytes + 256 * MIB - available_kib * 1024
+    if missing > 0:
+        raise Failure(f'the node needs {missing // MIB + 1} MiB more free memory', 'memory')
 
 
 @dataclass
@@ -145,7 +181,8 @@ class Job:
             return
         self.reported = time.monotonic()
         replace(RUN / self.token / 'progress', f'{self.done_bytes} {self.total_bytes}\n')
-        Path(os.environ['JOB_PROGRESS']).write_text(f'{100 * self.done_bytes // max(self.total_bytes, 1)}\n')
+        percent = 100 * self.done_bytes // max(self.total_bytes, 1)
+        Path(os.environ.get('JOB_PROGRESS', os.devnull)).write_text(f'{percent}\n')
 
     def require_valid(self) -> None:
         if not succeeds('bascule-job', 'valid', self.domain):
@@ -158,11 +195,12 @@ class Record:
     backup_time: int = 0
     drill_time: int = 0
     error: str = ''
+    seconds: int = 0  # that the last backup took
 
     @classmethod
     def load(cls, folder: Path) -> 'Record':
-        found = re.match(r'(\d+) (\d+) (.*)', read(folder / 'backup.last'))
-        return cls(int(found[1]), int(found[2]), found[3]) if found else cls()
+        found = re.match(r'(\d+) (\d+) (.*)\n?(\d*)', read(folder / 'backup.last'))
+        return cls(int(found[1]), int(found[2]), found[3], int(found[4] or 0)) if found else cls()
 
     def save(self, folder: Path) -> None:
-        replace(folder / 'backup.last', f'{self.backup_time} {self.drill_time} {self.error}\n')
+        replace(folder / 'backup.last', f'{self.backup_time} {self.drill_time} {self.error}\n{self.seconds}\n')

@@ -1,8 +1,12 @@
 """The restic repository, and how backups are stored in it (docs/dev/backups.md)."""
 import calendar
+import contextlib
+import functools
+import hmac
 import json
 import re
 import shutil
+import signal
 import subprocess
 import time
 from dataclasses import dataclass, field
@@ -10,10 +14,12 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote, unquote, urlsplit
 
-from node import ROOT, SETTINGS, Failure, read, replace, run, setting
+from node import ROOT, SETTINGS, Failure, luns, read, replace, setting
 
 MANIFEST_VERSION = 1
 ID_FORMAT = '%Y%m%d-%H%M%S'
+CACHE = ROOT / 'var/cache/bascule-backup'
+COUNT_SECONDS = 60  # that one list may spend on reading manifests
 Manifest = dict[str, Any]
 
 
@@ -26,15 +32,18 @@ def server() -> tuple[str, str, str] | None:
     return url.username or 'root', url.hostname or '', str(url.port or 22)
 
 
+def ssh_options() -> str:
+    return (f'-F none -i {SETTINGS}/id_ed25519 -o IdentitiesOnly=yes -o BatchMode=yes '
+            f'-o UserKnownHostsFile={SETTINGS}/known_hosts -o GlobalKnownHostsFile=none '
+            '-o StrictHostKeyChecking=yes -o ConnectTimeout=20 -o ServerAliveInterval=20 -o LogLevel=ERROR')
+
+
 def command(*words: str, password: str = 'password') -> list[str]:
     options = ['--repo', setting('repository'), '--password-file', str(SETTINGS / password),
-               '--cache-dir', str(ROOT / 'var/cache/bascule-backup')]
+               '--cache-dir', str(CACHE)]
     if login := server():
         user, host, port = login
-        options += ['-o', f'sftp.command=ssh -F none -i {SETTINGS}/id_ed25519 -o IdentitiesOnly=yes -o BatchMode=yes '
-                    f'-o UserKnownHostsFile={SETTINGS}/known_hosts -o GlobalKnownHostsFile=none '
-                    '-o StrictHostKeyChecking=yes -o ConnectTimeout=20 -o ServerAliveInterval=20 -o LogLevel=ERROR '
-                    f'-l {user} -p {port} {host} -s sftp']
+        options += ['-o', f'sftp.command=ssh {ssh_options()} -l {user} -p {port} {host} -s sftp']
     return ['nice', 'restic', *options, *words]
 
 
@@ -58,89 +67,123 @@ def restic(*words: str, password: str = 'password', folder: Path | None = None, 
     return done.stdout
 
 
-# ---- access ----
-
-def trust_server(host: str, port: str) -> None:
-    """Stores the server's host key, if it has the fingerprint that the cluster file gives."""
-    offered = SETTINGS / 'known_hosts.offered'
+def interrupt(process: subprocess.Popen[bytes]) -> None:
+    """Older versions of restic remove their lock only after this signal."""
+    process.send_signal(signal.SIGINT)
     try:
-        keys = [key for key in run('ssh-keyscan', '-T', '20', '-p', port, host).splitlines() if key[:1] != '#']
-    except Failure:
-        raise Failure(f'no SSH server answers on {host}, port {port}', 'repository') from None
-    keys.sort(key=lambda key: ' ssh-ed25519 ' not in key)
-    offered.write_text('\n'.join(keys) + '\n')
-    fingerprints = [line.split()[1] for line in run('ssh-keygen', '-lf', offered).splitlines()]
-    offered.unlink()
-    if setting('host_key') not in fingerprints:
-        raise Failure(fingerprints[0], 'host-key')
-    replace(SETTINGS / 'known_hosts', keys[fingerprints.index(setting('host_key'))] + '\n')
-
-
-def require_mount(folder: Path) -> None:
-    mount = next(path for path in (folder, *folder.parents) if path.is_mount())
-    if mount == Path('/'):
-        raise Failure(str(folder), 'not-mounted')
-    if mount == Path(setting('vm_folder')) or f' {mount} gfs2 ' in read(Path('/proc/mounts')):
-        raise Failure(str(folder), 'on-lun')
-
-
-def identify(password: str) -> str:
-    """Opens the repository, and returns its id."""
-    if not server():
-        require_mount(Path(setting('repository')).resolve())
-    try:
-        return str(json.loads(restic('--no-lock', 'cat', 'config', password=password))['id'])
-    except Failure as error:
-        kinds = {'wrong password': 'password', 'Permission denied (': 'login', 'unable to open config': 'absent'}
-        error.kind = next((kind for text, kind in kinds.items() if text in str(error)), error.kind)
-        raise
+        process.wait(5)
+    except subprocess.TimeoutExpired:
+        process.kill()
+        process.wait()
 
 
 # ---- backups ----
 
+@functools.cache
+def own_origin() -> str:
+    """Tells this cluster from any other that was built from the same file. Its nodes share Corosync's key."""
+    key = ROOT / 'etc/corosync/authkey'
+    secret = key.read_bytes() if key.exists() else f'{read(Path("/etc/machine-id"))}{ROOT}'.encode()
+    return hmac.digest(secret, b'bascule backup origin', 'sha256').hex()[:8]
+
+
 @dataclass
 class Backup:
-    """The snapshots with the same tags `vm` and `backup`. Without a manifest they are the remains of a failure."""
+    """The snapshots with the same tags `vm`, `backup` and `origin`. Without a manifest, they remain of a failure."""
     domain: str
     id: str
     snapshots: list[str] = field(default_factory=list)
     manifest: str = ''
     tags: dict[str, str] = field(default_factory=dict)
     drilled: bool = False
+    origin: str = field(default_factory=own_origin)  # empty if an earlier release has taken it
+    own: bool = True
+    disks: dict[str, str] = field(default_factory=dict)  # each file's snapshot. A copy has other ids than the manifest
+    trees: list[str] = field(default_factory=list)
+    state: str = 'sound'  # or incomplete, or unknown
 
     @property
     def time(self) -> int:
         return calendar.timegm(time.strptime(self.id, ID_FORMAT))
 
     def fields(self) -> list[object]:
-        """Its row in a list."""
         return [self.id, self.time, 'yes' if self.drilled else 'no',
                 *(self.tags.get(name, '') for name in ('consistency', 'bytes', 'memory', 'label'))]
 
+    def listed(self) -> list[object]:
+        """Its row in a list."""
+        return [*self.fields(), self.state, 'own' if self.own else self.origin or 'earlier',
+                self.tags.get('name', self.domain)]
+
     def store_options(self, part: str, **more: str) -> list[str]:
-        """The arguments of restic that store one part of this backup."""
-        tags = {'bascule': part, 'vm': self.domain, 'backup': self.id, **more}
-        return ['backup', '--json', '--quiet', '--force', '--host', setting('cluster'),
+        """The arguments of restic that store one part of this backup.
+
+        `restic forget` groups by host and path, and every VM has a /disk.img. So each VM is a host. All parts have the
+        same time, so that they are kept or dropped together.
+        """
+        tags = {'bascule': part, 'vm': self.domain, 'backup': self.id, 'origin': self.origin, **more}
+        host = setting('cluster') + ('' if part == 'manifest' else f'/{self.domain}/{self.origin}')
+        return ['backup', '--json', '--quiet', '--force', '--host', host,
+                '--time', time.strftime('%F %T', time.localtime(self.time)),
                 *(f'--tag={name}={quote(text)}' for name, text in tags.items() if text)]
 
 
-def inventory() -> list[Backup]:
-    """All backups of this cluster, complete or not, the newest first."""
-    found: dict[tuple[str, str], Backup] = {}
-    for snapshot in json.loads(restic('--no-lock', 'snapshots', '--json', '--host', setting('cluster'))) or []:
+def new_id() -> str:
+    return time.strftime(ID_FORMAT, time.gmtime())
+
+
+def is_own(backup: Backup) -> bool:
+    """Without an origin, it has to continue a series that this cluster has begun."""
+    if backup.origin:
+        return backup.origin == own_origin()
+    return any(read(lun / backup.domain / 'backup.series') == backup.tags.get('series') for lun in luns())
+
+
+def state_of(backup: Backup, deadline: float) -> str:
+    """Earlier releases have the number of disks only inside the manifest."""
+    cached = CACHE / f'disks-{backup.manifest}'
+    count = backup.tags.get('disks') or read(cached)
+    if not backup.disks or 'repaired' in backup.tags:
+        return 'incomplete'
+    if not count and time.monotonic() < deadline:
+        with contextlib.suppress(Failure, OSError, ValueError, KeyError):
+            count = str(len(parse_manifest(restic('--no-lock', 'dump', backup.manifest, '/manifest.json'))['disks']))
+            replace(cached, count)
+    return 'unknown' if not count else 'sound' if count == str(len(backup.disks)) else 'incomplete'
+
+
+def inventory(domain: str = '') -> list[Backup]:
+    """The backups of one VM or of all under this cluster's name, complete or not, the newest first."""
+    found: dict[tuple[str, str, str], Backup] = {}
+    cluster, taken_over = setting('cluster'), ''
+    for snapshot in json.loads(restic('--no-lock', 'snapshots', '--json')) or []:
         tags = {tag.partition('=')[0]: unquote(tag.partition('=')[2]) for tag in snapshot.get('tags') or []}
-        if not {'bascule', 'vm'} <= tags.keys() or not re.fullmatch(r'\d{8}-\d{6}', tags.get('backup', '')):
+        part, vm, backup_id, origin = (tags.get(name, '') for name in ('bascule', 'vm', 'backup', 'origin'))
+        if snapshot.get('hostname', '').partition('/')[0] != cluster or not re.fullmatch(r'\d{8}-\d{6}', backup_id):
             continue
-        backup = found.setdefault((tags['vm'], tags['backup']), Backup(tags['vm'], tags['backup']))
+        if part == 'takeover' and origin == own_origin():
+            taken_over = max(taken_over, backup_id)
+        if not part or not re.fullmatch(r'[\w-]+', vm) or domain not in ('', vm):
+            continue
+        backup = found.setdefault((vm, backup_id, origin), Backup(vm, backup_id, origin=origin))
         backup.snapshots.append(snapshot['id'])
-        backup.drilled |= tags['bascule'] == 'drill'
-        if tags['bascule'] == 'manifest':
+        backup.trees.append(snapshot['tree'][:8])
+        backup.drilled |= part == 'drill'
+        if part == 'manifest':
             backup.manifest, backup.tags = snapshot['id'], tags
-    return sorted(found.values(), key=lambda backup: backup.id, reverse=True)
+        elif part == 'disk' and 'repaired' not in tags:  # `restic repair snapshots` cuts lost data out of a file
+            backup.disks[Path(snapshot['paths'][0]).name] = snapshot['id']
+    for backup in found.values():
+        backup.own = is_own(backup) or backup.id <= taken_over
+    ordered = sorted(found.values(), key=lambda backup: (backup.id, backup.own), reverse=True)
+    deadline = time.monotonic() + COUNT_SECONDS
+    for backup in ordered:
+        backup.state = state_of(backup, deadline) if backup.manifest else 'incomplete'
+    return ordered
 
 
-def backups(domain: str) -> list[Backup]:
-    return [backup for backup in inventory() if backup.domain == domain and backup.manifest]
+def backups(domain: str = '') -> list[Backup]:
+    return [backup for backup in inventory(domain) if backup.manifest]
 
 
 def find(domain: str, backup_id: str) -> Backup:
@@ -150,12 +193,18 @@ def find(domain: str, backup_id: str) -> Backup:
     raise Failure(f'the backup {backup_id} no longer exists')
 
 
+def take_over() -> None:
+    """All backups up to now count as this cluster's."""
+    restic(*Backup('', new_id()).store_options('takeover'), '--stdin', '--stdin-filename', 'takeover.txt',
+           text='This cluster also expires the backups from before this date.\n')
+
+
 def parse_manifest(text: str) -> Manifest:
     manifest: Manifest = json.loads(text)
     if manifest['version'] != MANIFEST_VERSION:
         raise Failure(f'the manifest has version {manifest["version"]}, which needs a newer bascule')
-    for disk in manifest['disks']:
-        if not re.fullmatch(r'[^/.][^/]*', disk['file']) or not re.fullmatch(r'[0-9a-f]{8,64}', disk['snapshot']):
+    for disk in *manifest['disks'], *manifest.setdefault('omitted', []):
+        if not re.fullmatch(r'[^/.][^/]*', disk['file']):
             raise Failure(f'the manifest has an invalid disk: {disk["file"]}')
     return manifest
 
@@ -166,4 +215,8 @@ def fetch_files(backup: Backup, folder: Path) -> Manifest:
     if any(path.is_symlink() for path in folder.rglob('*')):
         shutil.rmtree(folder)
         raise Failure(f'the backup {backup.id} contains a symbolic link')
-    return parse_manifest((folder / 'manifest.json').read_text())
+    manifest = parse_manifest((folder / 'manifest.json').read_text())
+    for disk in manifest['disks']:
+        if disk['file'] not in backup.disks:
+            raise Failure(f'the backup {backup.id} has lost its disk {disk["file"]}')
+    return manifest

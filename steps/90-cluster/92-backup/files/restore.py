@@ -1,70 +1,24 @@
 """Restores a backup. Renaming restore.part to restore.ready is the one step from the old disks to the restored ones."""
 import contextlib
 import fcntl
-import hashlib
 import itertools
+import json
 import os
-import subprocess
-import tempfile
+import shutil
 import time
 from collections.abc import Iterator
 from pathlib import Path
-from xml.etree import ElementTree
-from xml.sax.saxutils import escape
 
+import definition
+import download
 import node
 import repository
-import take
-from node import MIB, RUN, Failure, Job, Record, remove, sync
+from node import UNFINISHED, Failure, Job, Record, remove, sync
 from repository import Backup, Manifest
 
 PART, READY = 'restore.part', 'restore.ready'
-COMPLETE = '.complete'  # in PART: the id of the backup that it holds, then the names of blank disks
-SYNC_BYTES = 256 * MIB  # a process cannot be cancelled while it waits for its writes
-ZEROS = bytes(MIB)
-
-
-def create_disk(path: Path, size_bytes: int, allocate: bool) -> None:
-    with path.open('xb') as file:
-        file.truncate(size_bytes)
-        for offset in range(0, size_bytes if allocate else 0, SYNC_BYTES):
-            os.posix_fallocate(file.fileno(), offset, min(SYNC_BYTES, size_bytes - offset))
-
-
-def fetch_disk(job: Job, disk: Manifest, path: Path) -> None:
-    """restic verifies the SHA-256 of every chunk that it reads."""
-    dump = repository.command('--no-lock', 'dump', disk['snapshot'], '/' + disk['file'])
-    with path.open('r+b') as file, tempfile.TemporaryFile('w+', dir=RUN) as errors:
-        with subprocess.Popen(dump, stdout=subprocess.PIPE, stderr=errors) as reader:
-            assert reader.stdout
-            while file.tell() <= disk['bytes'] and (block := reader.stdout.read(MIB)):
-                if block == ZEROS:
-                    file.seek(MIB, os.SEEK_CUR)
-                else:
-                    file.write(block)
-                if file.tell() % SYNC_BYTES == 0:
-                    os.fdatasync(file)
-                job.done_bytes += len(block)
-                job.report_progress()
-        if reader.returncode:
-            errors.seek(0)
-            raise repository.failure(errors.read())
-        if file.tell() != disk['bytes']:
-            raise Failure(f'{disk["file"]} has {file.tell()} bytes instead of {disk["bytes"]}', 'repository')
-
-
-def download(job: Job, backup: Backup, folder: Path, allocate: bool) -> Manifest:
-    """Writes all files of the backup into a new folder."""
-    folder.mkdir()
-    manifest = repository.fetch_files(backup, folder)
-    job.total_bytes = sum(disk['bytes'] for disk in manifest['disks'])
-    mount = next(path for path in folder.resolve().parents if path.is_mount())
-    node.require_room(folder.parent, job.total_bytes + node.reserved_bytes(mount) + 64 * MIB)
-    for disk in manifest['disks']:
-        create_disk(folder / disk['file'], disk['bytes'], allocate)
-        fetch_disk(job, disk, folder / disk['file'])
-    sync(*folder.rglob('*'), folder)
-    return manifest
+COMPLETE, VERIFIED = '.complete', '.verified'  # in PART: the id of the backup that is in it, or that was only read
+REPLACED = 'replaced'  # stands for an id if the files are those that the last restore has replaced
 
 
 def export_part(job: Job, destination: str) -> Path:
@@ -76,62 +30,165 @@ def export(job: Job, backup_id: str, destination: str) -> list[object]:
     backup = repository.find(job.domain, backup_id)
     folder.mkdir(parents=True, exist_ok=True)
     if any(folder.iterdir()):
-        raise Failure(f'{folder} is not empty')
-    download(job, backup, part, allocate=False)
+        raise Failure(f'{folder} is not empty', 'input')
+    manifest = download.sparse_copy(job, backup, part)
+    definition.relocate(part / f'{job.domain}.xml', manifest['folder'], folder)
+    definition.empty_drives(part / f'{job.domain}.xml')
     for path in list(part.iterdir()):
         path.rename(folder / path.name)
     sync(folder)
     return []
 
 
-def relocate(definition: Path, old: str, new: Path) -> None:
-    """The checksum tells vm/define that nobody has edited the definition, so it stays as valid as it was."""
-    def checksum() -> str:
-        return hashlib.sha256(definition.read_bytes()).hexdigest() + '  -\n'
+# ---- filling restore.part ----
 
-    record = definition.with_suffix('.xml.sum')
-    unedited = node.read(record) == checksum()
-    definition.write_text(definition.read_text().replace(escape(f'{old}/'), escape(f'{new}/')))
-    record.write_text(checksum() if unedited else '')
+def empty_disks(manifest: Manifest, folder: Path) -> list[Manifest]:
+    """Those that were left out of the backup, and that the VM no longer has."""
+    return [disk for disk in manifest['omitted'] if not (folder / disk['file']).exists()]
 
 
-def fetch(job: Job, backup_id: str) -> list[object]:
-    """Fills restore.part while the VM runs. A VM with the backup's UUID keeps its current definition."""
-    backup = repository.find(job.domain, backup_id)
+def missing_bytes(manifest: Manifest, folder: Path, deleting: bool) -> int:
+    """What the LUN lacks for a second copy, or else after deleting the current disks. Their holes are reserved."""
+    current = [folder / disk['file'] for disk in manifest['disks']]
+    freed = sum(path.stat().st_size for path in current if deleting and path.exists())
+    left = sum(path.stat().st_blocks * 512 for path in (folder / PART).glob('disk*') if path.stat().st_nlink == 1)
+    needed = download.size_of(manifest['disks'] + empty_disks(manifest, folder))
+    return max(0, needed - freed - left - node.spare_bytes(folder.parent))
+
+
+def require_room(manifest: Manifest, folder: Path, deleting: bool) -> None:
+    if missing := missing_bytes(manifest, folder, deleting):
+        raise Failure(f'{folder} needs {missing // node.MIB + 1} MiB more free space', 'room')
+
+
+def prepare(job: Job, backup: Backup, deleting: bool = False) -> Manifest:
+    """Begins restore.part with all files but the disks. A VM with the backup's UUID keeps its current definition."""
     part, name = job.folder / PART, f'{job.domain}.xml'
     if not job.folder.exists():
         job.folder.mkdir()
         job.folder.chmod(0o755)
     remove(part)
-    manifest = download(job, backup, part, allocate=True)
+    part.mkdir()
+    manifest = repository.fetch_files(backup, part)
+    require_room(manifest, job.folder, deleting)
     remove(part / 'manifest.json')
-    relocate(part / name, manifest['folder'], job.folder)
-    # A disk that was added since the backup would be of another date.
-    blank = [path for path in (*job.folder.glob('disk*.img'), *job.folder.glob('disk.*.raw'))
-             if not (part / path.name).exists()]
-    same_vm = False
-    with contextlib.suppress(FileNotFoundError, ElementTree.ParseError):
-        current = ElementTree.parse(job.folder / name).getroot()
-        same_vm = current.findtext('uuid') == ElementTree.parse(part / name).findtext('uuid')
-        blank += [job.folder / disk.file for disk in take.disks_of(current, job.folder)
-                  if not (part / disk.file).exists() and job.folder / disk.file not in blank]
-    for path in blank:
-        node.require_room(job.folder, path.stat().st_size + node.reserved_bytes(job.folder.parent))
-        create_disk(part / path.name, path.stat().st_size, allocate=True)
-    if same_vm:
+    # The second word keeps another cluster's backups without an origin from counting as this one's.
+    series = backup.tags.get('series', backup.id)
+    (part / 'backup.series').write_text(series if backup.own and not backup.origin else f'{series} restored')
+    if node.read(job.folder / 'backup.series').split()[:1] == [series]:
+        remove(part / 'backup.series')
+    definition.relocate(part / f'{backup.domain}.xml', manifest['folder'], job.folder)
+    definition.empty_drives(part / f'{backup.domain}.xml')
+    if backup.domain != job.domain:
+        definition.make_copy(part, backup.domain, job.domain)
+    elif definition.is_same_vm(definition.load(job.folder / name), definition.load(part / name)):
         for kept in name, f'{name}.sum', 'hardware':
             remove(part / kept)
+    return manifest
+
+
+def seal(part: Path, mark: str, backup_id: str) -> list[object]:
     sync(*part.iterdir())
-    node.replace(part / COMPLETE, ' '.join([backup_id, *(path.name for path in blank)]))
+    node.replace(part / mark, backup_id)
     sync(part)
     return []
 
 
+def fill(job: Job, backup: Backup, manifest: Manifest) -> list[object]:
+    for disk in empty_disks(manifest, job.folder):
+        download.create_disk(job.folder / PART / disk['file'], disk['bytes'], allocate=True)
+    download.write_disks(job, backup, manifest, job.folder / PART, allocate=True)
+    return seal(job.folder / PART, COMPLETE, backup.id)
+
+
+def fetch(job: Job, backup_id: str) -> list[object]:
+    """The VM may run meanwhile."""
+    backup = repository.find(job.domain, backup_id)
+    return fill(job, backup, prepare(job, backup))
+
+
+def create(job: Job, backup_id: str, original: str) -> list[object]:
+    """Makes the folder of a VM that the cluster does not have: one that was removed, or a copy of the original."""
+    if original != job.domain and any(job.folder.glob('disk*')):
+        raise Failure(f'{job.folder} is not empty', 'input')
+    backup = repository.find(original, backup_id)
+    fill(job, backup, prepare(job, backup))
+    result = commit(job, backup_id)
+    if original != job.domain:
+        remove(job.folder / 'backup.last')
+    return result
+
+
+def verify(job: Job, backup_id: str) -> list[object]:
+    """Reads the whole backup while the VM runs."""
+    backup = repository.find(job.domain, backup_id)
+    manifest = prepare(job, backup, deleting=True)
+    download.verify(job, backup, manifest)
+    (job.folder / PART / 'manifest.json').write_text(json.dumps(manifest))
+    return seal(job.folder / PART, VERIFIED, backup_id)
+
+
+def overwrite(job: Job, backup_id: str) -> list[object]:
+    """Deletes the disks of a stopped VM to make room. It cannot start until a restore has been committed."""
+    if node.read(job.folder / PART / VERIFIED) != backup_id:
+        raise Failure(f'the backup {backup_id} has not been verified')
+    backup = repository.find(job.domain, backup_id)
+    manifest = repository.parse_manifest(node.read(job.folder / PART / 'manifest.json'))
+    if backup.state == 'incomplete':
+        raise Failure(f'the backup {backup_id} no longer exists')
+    require_room(manifest, job.folder, deleting=True)
+    with stopped(job):
+        node.replace(job.folder / UNFINISHED, backup_id + '\n')
+        sync(job.folder)
+    for name in VERIFIED, 'manifest.json':
+        remove(job.folder / PART / name)
+    for disk in manifest['disks']:
+        remove(job.folder / disk['file'])
+    fill(job, backup, manifest)
+    return commit(job, backup_id)
+
+
 def is_pending(folder: Path) -> bool:
     """A restore waits for its VM to stop. After some hours, the admin host has given it up."""
-    complete = folder / PART / COMPLETE
-    return complete.exists() and time.time() - complete.stat().st_mtime < 6 * 60 * 60
+    marks = folder / PART / COMPLETE, folder / PART / VERIFIED
+    return any(mark.exists() and time.time() - mark.stat().st_mtime < 6 * 60 * 60 for mark in marks)
 
+
+def is_awaited(backup: Backup) -> bool:
+    """A VM's disks have been deleted for this backup, or are about to be."""
+    return any(node.read(lun / backup.domain / mark).strip() == backup.id
+               for lun in node.luns() for mark in (UNFINISHED, f'{PART}/{VERIFIED}'))
+
+
+# ---- the replaced files ----
+
+def replaced_files(folder: Path) -> list[Path]:
+    return [*folder.glob('*.before'), *folder.glob('*.before.[0-9]*')]
+
+
+def put_back(job: Job) -> list[object]:
+    """Fills restore.part with hard links to the files that the last restore has replaced."""
+    part = job.folder / PART
+    if not (job.folder / 'disk.img.before').exists():
+        raise Failure('the VM has no replaced disks', 'input')
+    remove(part)
+    part.mkdir()
+    for path in job.folder.glob('*.before'):
+        if path.is_dir():
+            shutil.copytree(path, part / path.stem)
+        else:
+            os.link(path, part / path.stem)
+    return seal(part, COMPLETE, REPLACED)
+
+
+def delete_replaced(job: Job) -> list[object]:
+    """disk.img.before goes first, so that nobody puts back the rest of a set."""
+    for path in job.folder / 'disk.img.before', *replaced_files(job.folder), job.folder / PART:
+        remove(path)
+    return []
+
+
+# ---- the swap ----
 
 @contextlib.contextmanager
 def locked(folder: Path) -> Iterator[None]:
@@ -144,47 +201,63 @@ def locked(folder: Path) -> Iterator[None]:
         os.close(descriptor)
 
 
-def put_aside(path: Path) -> None:
-    """What an earlier restore has replaced gets a number."""
-    before = path.with_name(f'{path.name}.before')
-    if before.exists():
-        numbered = (before.with_name(f'{before.name}.{number}') for number in itertools.count(1))
+@contextlib.contextmanager
+def stopped(job: Job) -> Iterator[None]:
+    """A start on another node first cancels this job, and then waits for the lock."""
+    if node.live_status(job.domain) is not None:
+        raise Failure('the VM is running', 'busy')
+    with locked(job.folder):
+        job.require_valid()
+        yield
+
+
+def retire(before: Path, returning: bool) -> None:
+    """What an earlier restore has replaced gets a number, so that all files *.before are of one date."""
+    numbered = (before.with_name(f'{before.name}.{number}') for number in itertools.count(1))
+    if returning:
+        remove(before)
+    else:
         before.rename(next(name for name in numbered if not name.exists()))
-    path.rename(before)
 
 
 def swap(domain: str, folder: Path) -> None:
     """Moves the files of restore.ready into place. It can be repeated after a crash at any point."""
     with locked(folder):
-        ready = folder / READY
+        ready, keeping = folder / READY, not (folder / UNFINISHED).exists()
         if not ready.exists():
             return
+        backup_id = node.read(ready / COMPLETE)
+        if backup_id and (keeping or backup_id == REPLACED):
+            for path in list(folder.glob('*.before')):
+                retire(path, backup_id == REPLACED)
+            sync(folder)
         for path in ready / COMPLETE, *folder.glob(f'{domain}.state*'):
             remove(path)
+        sync(ready)
         for path in sorted(ready.iterdir()):
-            if (folder / path.name).exists():
-                put_aside(folder / path.name)
-            path.rename(folder / path.name)
+            current, before = folder / path.name, folder / f'{path.name}.before'
+            if keeping and current.exists():
+                if before.exists():  # an earlier release has begun this swap
+                    retire(before, False)
+                current.rename(before)
+            remove(current)
+            path.rename(current)
         sync(folder)
+        remove(folder / UNFINISHED)
         ready.rmdir()
         sync(folder)
 
 
 def commit(job: Job, backup_id: str) -> list[object]:
-    """Replaces the disks of a stopped VM. Returns its folder, what became of its definition, and the blank disks."""
-    part, ready = job.folder / PART, job.folder / READY
-    held_id, _, blank = node.read(part / COMPLETE).partition(' ')
-    definition = 'restored' if (part / f'{job.domain}.xml').exists() else 'kept'
-    if held_id != backup_id:
+    """Replaces the disks of a stopped VM. Returns its folder, and what became of its definition."""
+    part = job.folder / PART
+    fate = 'restored' if (part / f'{job.domain}.xml').exists() else 'kept'
+    if node.read(part / COMPLETE) != backup_id:
         raise Failure(f'{part} does not hold the backup {backup_id}')
-    if node.live_status(job.domain) is not None:
-        raise Failure('the VM is running', 'busy')
-    with locked(job.folder):
-        # A start on another node first cancels this job, and then waits for the lock.
-        job.require_valid()
-        part.rename(ready)
+    with stopped(job):
+        part.rename(job.folder / READY)
         sync(job.folder)
     swap(job.domain, job.folder)
-    if not Record.load(job.folder).backup_time:
+    if backup_id != REPLACED and not Record.load(job.folder).backup_time:
         Record(Backup(job.domain, backup_id).time).save(job.folder)
-    return [job.folder, definition, blank]
+    return [job.folder, fate, '']  # an older admin host reads the third field as the disks that were blanked

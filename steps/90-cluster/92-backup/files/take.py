@@ -15,7 +15,9 @@ from pathlib import Path
 from xml.etree import ElementTree
 from xml.etree.ElementTree import Element, SubElement
 
+import access
 import node
+import outcome
 import repository
 from node import MIB, RUN, Failure, Job, Record, attribute, run, succeeds
 from repository import Backup
@@ -24,9 +26,11 @@ SCRATCH = 'backup.scratch'
 POLL_SECONDS = 0.25
 MARGIN_BYTES = 256 * MIB  # more than a guest overwrites between two polls
 STALL_SECONDS = 600
+FREEZE_SECONDS = 120  # Windows gives its VSS writers 60
+THAW_SECONDS = 120
 SMALL_BYTES = 256 * MIB
 NOT_BACKED_UP = re.compile(r'.*\.(img|raw|iso|part|previous|new|moved|before(\.\d+)?|state(\.\w+)?)|job|manifest\.json|'
-                           r'backup\.(last|scratch)|restore\.(ready|drill)')
+                           r'backup\.(last|scratch)|restore\.(ready|drill|unfinished)')
 
 
 @dataclass
@@ -52,6 +56,12 @@ def disks_of(definition: Element, folder: Path) -> list[Disk]:
     return disks
 
 
+def is_excluded(domain: str, disk: Disk) -> bool:
+    """The name "data" stands for disk.data.raw, and "vdb" for an imported disk.vdb.img."""
+    names = node.section(domain).get('backup_exclude', '').replace(',', ' ').split()
+    return any(disk.file in (f'disk.{name}.raw', f'disk.{name}.img') for name in names)
+
+
 def copy_small_files(job: Job, disks: list[Disk], destination: Path) -> None:
     """Without extended attributes: with them, libvirt would take a restored file for one that is in use."""
     destination.mkdir()
@@ -68,7 +78,7 @@ def series_of(folder: Path, backup: Backup) -> str:
     """A restore brings this file back. A new VM with an old name begins a series of its own."""
     if not node.read(folder / 'backup.series'):
         node.replace(folder / 'backup.series', backup.id)
-    return node.read(folder / 'backup.series')
+    return node.read(folder / 'backup.series').split()[0]
 
 
 # ---- the guest ----
@@ -79,17 +89,36 @@ def mark(domain: str, what: str) -> Path:
 
 
 def freeze(domain: str, status: Element) -> bool:
-    """Only an agent that can thaw is asked to freeze."""
+    """Only an agent that can thaw is asked to freeze, and not again right after that has cost a backup."""
+    if node.section(domain).get('backup_freeze') == 'no' or mark(domain, 'tried').exists():
+        return False
     agent = attribute(status, 'domain/devices/channel/target[@name="org.qemu.guest_agent.0"]', 'state')
     if agent != 'connected' or not succeeds('virsh', 'domfsthaw', domain, seconds=10):
         return False
     mark(domain, 'frozen').touch()
-    return succeeds('virsh', 'domfsfreeze', domain, seconds=20)
+    mark(domain, 'tried').touch()
+    return succeeds('virsh', 'domfsfreeze', domain, seconds=FREEZE_SECONDS)
 
 
 def thaw(domain: str, seconds: int) -> None:
     if mark(domain, 'frozen').exists() and succeeds('virsh', 'domfsthaw', domain, seconds=seconds):
         mark(domain, 'frozen').unlink(missing_ok=True)
+
+
+def keep_thawing(domain: str) -> None:
+    """Runs in a unit of its own, beside the backup and after it."""
+    began = time.monotonic()
+    while mark(domain, 'frozen').exists() and node.live_status(domain) is not None:
+        if time.monotonic() - began > THAW_SECONDS:
+            outcome.fail(f'thaw.{domain}', 'the guest agent did not thaw the file systems')
+        thaw(domain, THAW_SECONDS)
+        time.sleep(5)
+    mark(domain, 'frozen').unlink(missing_ok=True)
+    outcome.clear(f'thaw.{domain}')
+
+
+def thaw_later(domain: str) -> None:
+    succeeds('systemd-run', '--collect', f'--unit=bascule-thaw-{domain}', node.PROGRAM, 'thaw', domain)
 
 
 def begin(job: Job, status: Element, disks: list[Disk]) -> str:
@@ -110,9 +139,11 @@ def begin(job: Job, status: Element, disks: list[Disk]) -> str:
     frozen = freeze(job.domain, status)
     mark(job.domain, 'begun').touch()
     run('virsh', 'backup-begin', job.domain, file, seconds=15 if frozen else 120)
+    mark(job.domain, 'tried').unlink(missing_ok=True)
     thaw(job.domain, 15)
     if mark(job.domain, 'frozen').exists():
-        raise Failure('the guest agent did not thaw the file systems')
+        frozen = False  # this is also how Windows reports that its freeze has ended too early
+        thaw_later(job.domain)
     for disk in disks:
         disk.size_bytes = int(run('nbdinfo', '--size', disk.source))
     return 'frozen' if frozen else 'crash'
@@ -133,7 +164,7 @@ def end_libvirt_job(domain: str) -> None:
 
 
 def release(domain: str, seconds: int) -> bool:
-    """Thaws the guest, ends libvirt's job, and resumes a guest that a full LUN has paused. False if that fails."""
+    """Thaws the guest, ends libvirt's job, and resumes a guest that a full LUN has paused. False if the job stays."""
     deadline = time.monotonic() + seconds
     marks = mark(domain, 'frozen'), mark(domain, 'begun')
     while node.live_status(domain) is not None:
@@ -144,7 +175,8 @@ def release(domain: str, seconds: int) -> bool:
         if not any(path.exists() for path in marks):
             break
         if time.monotonic() > deadline:
-            return False
+            thaw_later(domain)
+            return not mark(domain, 'begun').exists()
         time.sleep(1)
     for path in marks:
         path.unlink(missing_ok=True)
@@ -155,7 +187,8 @@ def release(domain: str, seconds: int) -> bool:
 
 def pump(job: Job, source: int, sink: int, watch: Callable[[], None]) -> None:
     """Moves one pipe into another until either is closed, and calls watch() at each poll."""
-    moved_at = watched_at = time.monotonic()
+    moved_at = watched_at = allowed_at = time.monotonic()
+    rate = int(node.setting('rate_limit') or 0)
     for pipe in source, sink:
         with contextlib.suppress(PermissionError):
             fcntl.fcntl(pipe, fcntl.F_SETPIPE_SZ, MIB)
@@ -167,12 +200,15 @@ def pump(job: Job, source: int, sink: int, watch: Callable[[], None]) -> None:
             job.report_progress()
         if now - moved_at > STALL_SECONDS:
             raise Failure(f'no data could be stored for {STALL_SECONDS} s', 'repository')
-        if select.select([source], [], [], POLL_SECONDS)[0] and select.select([], [sink], [], POLL_SECONDS)[1]:
+        if now < allowed_at:
+            time.sleep(min(allowed_at - now, POLL_SECONDS))
+        elif select.select([source], [], [], POLL_SECONDS)[0] and select.select([], [sink], [], POLL_SECONDS)[1]:
             count = os.splice(source, sink, MIB)  # type: ignore[attr-defined]
             if not count:
                 return
             job.done_bytes += count
             moved_at = now
+            allowed_at = max(allowed_at, now - 1) + count / rate if rate else now
 
 
 def await_end(process: subprocess.Popen[bytes], watch: Callable[[], None]) -> int:
@@ -216,10 +252,16 @@ def store_disk(job: Job, backup: Backup, disk: Disk, watch: Callable[[], None]) 
 
 def take(job: Job, label: str) -> list[object]:
     """Returns the backup's row, and how many bytes were new."""
+    if node.is_read_only():
+        raise Failure('the repository is read-only for this cluster', 'input')
+    if (job.folder / node.UNFINISHED).exists():
+        raise Failure('the restore of the VM is unfinished')
+    access.require_known(locking=True)
     status = node.live_status(job.domain)
     definition = ElementTree.parse(job.folder / f'{job.domain}.xml').getroot() if status is None \
         else status.findall('domain')[0]
-    disks = disks_of(definition, job.folder)
+    attached = disks_of(definition, job.folder)
+    disks = [disk for disk in attached if not is_excluded(job.domain, disk)]
     floor_bytes = 0 if status is None else node.reserved_bytes(job.folder.parent) + MARGIN_BYTES
 
     def watch() -> None:
@@ -230,14 +272,14 @@ def take(job: Job, label: str) -> list[object]:
     watch()
     (job.folder / SCRATCH).mkdir()
     (job.folder / SCRATCH).chmod(0o711)
-    backup = Backup(job.domain, time.strftime(repository.ID_FORMAT, time.gmtime()))
+    backup = Backup(job.domain, repository.new_id())
     if status is not None:
         consistency = begin(job, status, disks)
     else:  # A saved guest has not unmounted its file systems.
         consistency = 'crash' if (job.folder / f'{job.domain}.state').exists() else 'stopped'
     series = series_of(job.folder, backup)
-    files = job.folder / SCRATCH / 'files'
-    copy_small_files(job, disks, files)
+    files = job.folder / SCRATCH / f'files-{backup.origin}'  # a group of its own for `restic forget`
+    copy_small_files(job, attached, files)
     job.total_bytes = sum(disk.size_bytes for disk in disks)
     summaries = [store_disk(job, backup, disk, watch) for disk in disks]
     release(job.domain, 15)
@@ -249,10 +291,12 @@ def take(job: Job, label: str) -> list[object]:
         'consistency': consistency, 'folder': str(job.folder), 'section': section,
         'disks': [{'file': disk.file, 'bytes': disk.size_bytes, 'snapshot': summary['snapshot_id']}
                   for disk, summary in zip(disks, summaries)],
+        'omitted': [{'file': disk.file, 'bytes': disk.size_bytes} for disk in attached if disk not in disks],
     }
     (files / 'manifest.json').write_text(json.dumps(manifest, indent=2) + '\n')
     backup.tags = {'label': label, 'consistency': consistency, 'bytes': str(job.total_bytes),
-                   'memory': str(node.size_bytes(section['memory'])), 'series': series}
+                   'memory': str(node.size_bytes(section['memory'])), 'series': series, 'disks': str(len(disks)),
+                   'name': section.get('name', '')}
     repository.restic(*backup.store_options('manifest', **backup.tags), '.', folder=files)
-    Record(backup.time, Record.load(job.folder).drill_time).save(job.folder)
+    Record(backup.time, Record.load(job.folder).drill_time, '', int(time.time()) - backup.time).save(job.folder)
     return [*backup.fields(), sum(summary['data_added'] for summary in summaries)]

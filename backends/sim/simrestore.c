@@ -1,0 +1,193 @@
+/* What a restore of a simulated VM would meet. A backup keeps the VM's section as lines
+ * "vmsection VM ID KEY TEXT". */
+#include <string.h>
+#include "backends/sim/siminner.h"
+#include "engine/model/backup.h"
+#include "engine/model/field.h"
+
+enum { TEXT_MAX = 4096, DISK_BYTES = 16 << 20, USUAL_RATE = 110 << 20, HOUR = 3600 };
+
+#define ROW(e, fmt, ...) exec_say(e, "@%s row\t" fmt, (e)->req.nonce, __VA_ARGS__)
+
+static char *
+kind_of(const char *vm, const char *id)
+{
+	return xasprintf("vmsection\t%s\t%s", vm, id);
+}
+
+void
+simrestore_section_keep(struct sim *s, const struct vm *vm, const char *id)
+{
+	CLEANUP(freep) char *kind = kind_of(vm->name, id);
+
+	for (const struct field *f = fields; f < fields + nfields; f++) {
+		CLEAN_STR text = STR_INIT(TEXT_MAX);
+
+		if (f->section == SECTION_VM && !f->prefix)
+			field_get(f, vm, &text);
+		if (text.len)
+			sim_world_set(&s->world, kind, f->key, text.s);
+	}
+	for (size_t i = 0; i < vm->disks.n; i++) {
+		CLEANUP(freep) char *key = xasprintf("disk.%s", vm->disks.at[i].name);
+
+		sim_world_set(&s->world, kind, key, vm->disks.at[i].text);
+	}
+}
+
+void
+simrestore_section(const struct sim *s, const char *vm, const char *id, struct vm *ret)
+{
+	CLEANUP(freep) char *kind = kind_of(vm, id);
+	const struct vm *now = model_vm(s->model, vm);
+	size_t at = 0;
+
+	*ret = now && !sim_world_get(&s->world, kind, "name") ? *now : (struct vm){ 0 };
+	for (const char *line; (line = sim_world_next(&s->world, kind, &at));) {
+		CLEANUP(freep) char *key = xstrndup(line, strcspn(line, "\t"));
+		const char *text = sim_world_get(&s->world, kind, key);
+		const struct field *f = text ? field_in(SECTION_VM, key) : NULL;
+		struct err ignored = { 0 };
+
+		if (f && f->prefix)
+			field_item_set(f, ret, key + strlen(f->prefix), text, &ignored);
+		else if (f)
+			field_set(f, (struct model *)(uintptr_t)s->model, ret, text, &ignored);
+	}
+}
+
+static bool
+is_stored(const struct vm *vm, const char *disk)
+{
+	return items_text(&vm->disks, disk) && !word_in(vm->backup_exclude, disk);
+}
+
+uint64_t
+simrestore_bytes(const struct vm *vm)
+{
+	uint64_t all = vm->disk ? vm->disk : DISK_BYTES, bytes;
+
+	for (size_t i = 0; i < vm->disks.n; i++)
+		if (is_stored(vm, vm->disks.at[i].name) && size_parse(vm->disks.at[i].text, &bytes))
+			all += bytes;
+	return all;
+}
+
+static uint64_t
+less(uint64_t bytes, uint64_t taken)
+{
+	return bytes > taken ? bytes - taken : 0;
+}
+
+static uint64_t
+spare_bytes(const struct sim *s, const struct lun *l)
+{
+	const char *mib = sim_world_get(&s->world, "free", l->name);
+	uint64_t used = simdisks_used(s, l->name);
+	const struct vm *vm;
+
+	vec_each(vm, &s->model->vms)
+		if (!strcmp(vm->lun, l->name))
+			used += simrestore_replaced_bytes(s, vm->name);
+	return mib ? strtoull(mib, NULL, 10) << 20 : less(l->size, used);
+}
+
+uint64_t
+simrestore_replaced_bytes(const struct sim *s, const char *vm)
+{
+	const char *bytes = sim_world_get(&s->world, "replaced", vm);
+
+	return bytes ? strtoull(bytes, NULL, 10) : 0;
+}
+
+static void
+differences_say(struct exec *e, const struct vm *then, const struct vm *now)
+{
+	for (size_t i = 0; i < then->disks.n; i++)
+		if (is_stored(then, then->disks.at[i].name) &&
+		    !items_text(&now->disks, then->disks.at[i].name))
+			ROW(e, "detached\tdisk.%s.raw", then->disks.at[i].name);
+	for (size_t i = 0; i < now->disks.n; i++)
+		if (!is_stored(then, now->disks.at[i].name))
+			ROW(e, "later\tdisk.%s.raw", now->disks.at[i].name);
+	for (const struct field *f = fields; f < fields + nfields; f++) {
+		CLEAN_STR old = STR_INIT(TEXT_MAX), new = STR_INIT(TEXT_MAX);
+
+		if (f->section != SECTION_VM || field_equal(f, then, now) ||
+		    !word_in("memory processors cpu firmware secure_boot tpm bus cards", f->key))
+			continue;
+		field_get(f, then, &old);
+		field_get(f, now, &new);
+		ROW(e, "hardware\t%s\t%s\t%s", f->key, old.len ? old.s : "-",
+		    new.len ? new.s : "-");
+	}
+}
+
+void
+simrestore_preview(struct exec *e, const struct action_args *a)
+{
+	const struct sim *s = e->on->sim;
+	CLEANUP(freep) char *request = xstrdup(a->text);
+	char *lun = request;
+	const char *id = strsep(&lun, "\t"), *target = strsep(&lun, "\t");
+	CLEANUP(freep) char *kind = kind_of(a->vm, id), *fact = xasprintf("vm.disk(%s)", target);
+	const struct vm *now = model_vm(s->model, target);
+	struct vm then;
+	size_t at = 0;
+
+	simrestore_section(s, a->vm, id, &then);
+	for (const char *line; (line = sim_world_next(&s->world, kind, &at));)
+		ROW(e, "section\t%s", line);
+	const struct lun *l = model_lun(s->model, *lun ? lun : then.lun);
+
+	if (!l)
+		return;
+	uint64_t missing = less(simrestore_bytes(&then), spare_bytes(s, l));
+	bool used = sim_world_has(&s->world, "fact", fact);
+
+	ROW(e, "folder\t%s/%s\t%s", s->model->hypervisor.path, target, used ? "used" : "free");
+	ROW(e, "room\t%llu\t%llu", (unsigned long long)missing,
+	    (unsigned long long)less(missing, now && used ? simrestore_bytes(now) : 0));
+	if (now)
+		differences_say(e, &then, now);
+}
+
+/* As if the VMs were spread evenly. */
+static uint64_t
+night_hours(const struct model *m)
+{
+	uint64_t rate = m->backup.rate_limit * model_count_role(m, ROLE_HYPERVISOR), bytes = 0;
+	const struct vm *vm;
+
+	vec_each(vm, &m->vms)
+		bytes += backup_covers(m, vm) ? simrestore_bytes(vm) : 0;
+	return (bytes / (rate && rate < USUAL_RATE ? rate : USUAL_RATE) + HOUR - 1) / HOUR;
+}
+
+void
+simrestore_advise(struct exec *e)
+{
+	const struct sim *s = e->on->sim;
+	const struct node *n;
+	const struct lun *l;
+	const struct vm *vm;
+
+	vec_each(n, &s->model->nodes)
+		if ((n->roles & ROLE_HYPERVISOR) && strcmp(n->name, e->on->name) < 0)
+			return;
+	vec_each(l, &s->model->luns) {
+		CLEAN_STR large = STR_INIT(TEXT_MAX);
+		uint64_t spare = spare_bytes(s, l);
+
+		vec_each(vm, &s->model->vms)
+			if (backup_covers(s->model, vm) && !strcmp(vm->lun, l->name) &&
+			    simrestore_bytes(vm) > spare)
+				str_addf(&large, "%s%s", large.len ? ", " : "", vm->name);
+		if (large.len)
+			exec_say(e, "@%s warn\tno-second-copy\t%s\t%s", e->req.nonce, l->name,
+				 large.s);
+	}
+	if (night_hours(s->model) > 24)
+		exec_say(e, "@%s warn\tlong-night\t%llu", e->req.nonce,
+			 (unsigned long long)night_hours(s->model));
+}

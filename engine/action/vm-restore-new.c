@@ -1,0 +1,132 @@
+/* restore of a VM that was removed, and restore --as: a new folder, and the backup's section. */
+#include "base/nls.h"
+#include "engine/action/filechange.h"
+#include "engine/action/newvm.h"
+#include "engine/model/field.h"
+
+enum { TEXT_MAX = 64 };
+
+static bool
+is_copy(const struct operation *op)
+{
+	const char *as = request_get(&op->request, "as");
+
+	return *as && strcmp(as, op->request.object) != 0;
+}
+
+static int
+setting_read(struct model *m, struct vm *vm, const char *key, const char *text, struct err *err)
+{
+	const struct field *f = field_in(SECTION_VM, key);
+
+	if (!f)
+		return err_set(err, E_INPUT, _("it has a key that needs a newer bascule"));
+	if (word_in("name state resource", key))
+		return 0;
+	if (f->prefix && str_starts(key, f->prefix))
+		return field_item_set(f, vm, key + strlen(f->prefix), text, err);
+	return field_set(f, m, vm, text, err);
+}
+
+static int
+section_read(struct operation *op, struct vm *vm)
+{
+	struct model *m = &op->front.ws->model;
+	const struct vm *original = model_vm(m, op->request.object);
+	const char *lun = request_get(&op->request, "lun");
+	const struct step_row *row;
+	struct err err = { 0 };
+
+	section_defaults(m, SECTION_VM, vm);
+	vec_each(row, &op->found)
+		if (!strcmp(row->kind, "section") &&
+		    setting_read(m, vm, row->field[0], row->field[1], &err))
+			return operation_refuse(op, _("--to=DIR writes out its files."),
+						_("the backup's section cannot be read (%s): %s"),
+						row->field[0], err.what);
+	if (*lun || original)
+		str_put(vm->lun, sizeof vm->lun, *lun ? lun : original->lun);
+	if (!model_node(m, vm->prefer))
+		*vm->prefer = '\0';
+	if (is_copy(op)) {
+		newvm_make_copy(vm);
+		vm->backup = false;
+	}
+	return 0;
+}
+
+/* "folder PATH used|free" and "room MISSING-BYTES …" */
+static int
+folder_admit(struct operation *op, const struct step_row *folder)
+{
+	const struct step_row *room = backup_found(op, "room");
+	CLEAN_STR size = STR_INIT(TEXT_MAX);
+
+	if (!folder || !room || *folder->field[0] != '/')
+		return operation_refuse(op, _("Name another LUN with --lun."),
+					_("the LUN %s is not mounted"), op->added.lun);
+	status_amount_add(&size, backup_number(room->field[0]));
+	if (backup_number(room->field[0]))
+		return operation_refuse(op, _("Name another LUN with --lun."),
+					_("the LUN %s needs %s more free space"), op->added.lun,
+					size.s);
+	if (strcmp(folder->field[1], "used") != 0)
+		return 0;
+	if (is_copy(op))
+		return operation_refuse(op, _("Choose another name."),
+					_("%s has the disks of another VM"), folder->field[0]);
+	operation_note(op, _("%s still has disks, which may be newer. They are put aside."),
+		       folder->field[0]);
+	return 0;
+}
+
+static int
+new_propose(struct operation *op)
+{
+	const struct step_row *folder = backup_found(op, "folder");
+	const char *name = is_copy(op) ? request_get(&op->request, "as") : op->request.object;
+	const struct vm_backup *b = backup_chosen(op);
+	struct vm *vm = &op->added;
+	char original[PATH_SIZE];
+
+	*vm = (struct vm){ 0 };
+	str_put(vm->name, sizeof vm->name, op->request.object);
+	action_vm_id(op->status->model, vm, original);
+	str_put(vm->name, sizeof vm->name, name);
+	str_addf(&op->title, _("Restore %s?"), name);
+	backup_launch_add(op, "%s\tcreate\t%s\t%s", folder ? folder->field[0] : "-", b->id,
+			  original + strlen("vm-"))->vm = vm->name;
+	newvm_step_add(op);
+	if (!op->found.at)
+		return 0;
+	operation_note(op, _("%s will be created from the backup %s."), name,
+		       backup_describe(op, b));
+	if (is_copy(op))
+		operation_note(op, _("It gets its own UUID and MAC addresses, and its network is "
+				     "disconnected. %s is not changed."), op->request.object);
+	backup_notes_add(op);
+	if (section_read(op, vm) || folder_admit(op, folder) || !folder)
+		return E_STEP;
+	/* A backup must never make the admin host send one of its files. */
+	newvm_sources_move(vm, folder->field[0], is_copy(op));
+	return newvm_admit(op);
+}
+
+static void
+new_result_add(struct str *out, const struct operation *op)
+{
+	str_addf(out, _("%s is restored from the backup %s."), op->added.name,
+		 backup_chosen(op)->id);
+	if (is_copy(op))
+		str_addf(out, "\n%s", _("Its guest still has the original's IP address. Change "
+					"that on its console before you set connected = yes."));
+}
+
+const struct action_type restore_new = {
+	.name = "restore",
+	.object = OBJECT_VM,
+	.tolerates = TOLERANCE_APPLY,
+	.survey = { .step = "backup/list", .read = backup_preview },
+	.propose = new_propose,
+	.result_add = new_result_add,
+};

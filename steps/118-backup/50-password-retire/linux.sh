@@ -1,0 +1,3 @@
+check() { [ ! -e $backup_settings/retired ] || todo not-started; }
+
+apply() { backup_ask password retire; }

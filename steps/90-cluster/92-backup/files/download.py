@@ -1,0 +1,139 @@
+"""Reads the disks of a backup out of the repository."""
+import contextlib
+import fcntl
+import os
+import re
+import select
+import subprocess
+import tempfile
+from collections.abc import Iterator
+from pathlib import Path
+
+import access
+import node
+import repository
+from node import MIB, RUN, Failure, Job, sync
+from repository import Backup, Manifest
+
+SYNC_BYTES = 256 * MIB  # a process cannot be cancelled while it waits for its writes
+ZEROS = bytes(MIB)
+NO_LOCK = re.compile(r'<lock/|create lock|already locked')
+DAMAGE = re.compile(r'verification failed|not found in|invalid (data|hash)|wrong data|does not exist|no such file|'
+                    r'loading blob|too short')
+
+
+class Reader:
+    """`restic dump` of one disk. It verifies the SHA-256 of every chunk, and its lock keeps any prune out."""
+
+    def __init__(self, backup: Backup, disk: Manifest, locking: bool) -> None:
+        self.disk = disk
+        self.errors = tempfile.TemporaryFile(dir=RUN)
+        dump = repository.command(f'--no-lock={not locking}', 'dump', backup.disks[disk['file']], '/' + disk['file'])
+        self.process = subprocess.Popen(dump, stdout=subprocess.PIPE, stderr=self.errors)
+        assert self.process.stdout
+        self.pipe = self.process.stdout
+        with contextlib.suppress(PermissionError):
+            fcntl.fcntl(self.pipe, fcntl.F_SETPIPE_SZ, MIB)
+
+    def said(self) -> str:
+        return os.pread(self.errors.fileno(), MIB, 0).decode(errors='replace')
+
+    def has_lock(self) -> bool:
+        """Waits for the first data. restic would try for minutes to write its lock to a full repository."""
+        while not select.select([self.pipe], [], [], 0.25)[0] and not NO_LOCK.search(self.said()):
+            pass
+        return not NO_LOCK.search(self.said())
+
+    def failure(self) -> Failure:
+        """Missing data are damage only if the repository itself is still there."""
+        error = repository.failure(self.said())
+        if DAMAGE.search(self.said()) and not re.search('ssh|connection lost', self.said()):
+            access.require_known()
+            error.kind = 'damaged'
+        return error
+
+    def blocks(self, job: Job) -> Iterator[bytes]:
+        count = 0
+        while count <= self.disk['bytes'] and (block := self.pipe.read(MIB)):
+            yield block
+            count += len(block)
+            job.done_bytes += len(block)
+            job.report_progress()
+        if count <= self.disk['bytes'] and self.process.wait():
+            raise self.failure()
+        if count != self.disk['bytes']:
+            raise Failure(f'{self.disk["file"]} has {count} bytes instead of {self.disk["bytes"]}', 'repository')
+
+    def close(self) -> None:
+        repository.interrupt(self.process)
+        self.pipe.close()
+        self.errors.close()
+
+
+def readers(backup: Backup, manifest: Manifest) -> Iterator[Reader]:
+    """Each is started before the one before it is read, so that the lock has no gap. A repository that takes no
+    lock is read all the same."""
+    locking, waiting = not node.is_read_only(), []
+    with contextlib.ExitStack() as stack:
+        for disk in manifest['disks']:
+            reader = stack.enter_context(contextlib.closing(Reader(backup, disk, locking)))
+            if locking and not reader.has_lock():
+                reader.close()
+                locking = False
+                reader = stack.enter_context(contextlib.closing(Reader(backup, disk, locking)))
+            waiting.append(reader)
+            if len(waiting) > 1:
+                yield waiting.pop(0)
+        yield from waiting
+
+
+def size_of(disks: list[Manifest]) -> int:
+    return sum(disk['bytes'] for disk in disks)
+
+
+def create_disk(path: Path, size_bytes: int, allocate: bool) -> None:
+    with path.open('xb') as file:
+        file.truncate(size_bytes)
+        for offset in range(0, size_bytes if allocate else 0, SYNC_BYTES):
+            os.posix_fallocate(file.fileno(), offset, min(SYNC_BYTES, size_bytes - offset))
+
+
+def write_disk(job: Job, reader: Reader, path: Path, allocate: bool) -> None:
+    """Nobody knows beforehand how much room a sparse copy takes."""
+    floor_bytes = node.floor_bytes(path.parent)
+    create_disk(path, reader.disk['bytes'], allocate)
+    with path.open('r+b') as file:
+        for block in reader.blocks(job):
+            if block == ZEROS:
+                file.seek(MIB, os.SEEK_CUR)
+            elif allocate or node.free_bytes(path.parent) > floor_bytes:
+                file.write(block)
+            else:
+                missing_mib = (job.total_bytes - job.done_bytes) // MIB + 1
+                raise Failure(f'{path.parent.parent} needs up to {missing_mib} MiB more free space', 'room')
+            if file.tell() % SYNC_BYTES == 0:
+                os.fdatasync(file)
+
+
+def write_disks(job: Job, backup: Backup, manifest: Manifest, folder: Path, allocate: bool) -> None:
+    job.total_bytes = size_of(manifest['disks'])
+    for reader in readers(backup, manifest):
+        write_disk(job, reader, folder / reader.disk['file'], allocate)
+    sync(*folder.rglob('*'), folder)
+
+
+def verify(job: Job, backup: Backup, manifest: Manifest) -> None:
+    job.total_bytes = size_of(manifest['disks'])
+    for reader in readers(backup, manifest):
+        for _ in reader.blocks(job):
+            pass
+
+
+def sparse_copy(job: Job, backup: Backup, folder: Path) -> Manifest:
+    """Writes all files of the backup into a new folder. A disk that was left out is empty."""
+    folder.mkdir()
+    manifest = repository.fetch_files(backup, folder)
+    for disk in manifest['omitted']:
+        create_disk(folder / disk['file'], disk['bytes'], allocate=False)
+    write_disks(job, backup, manifest, folder, allocate=False)
+    return manifest

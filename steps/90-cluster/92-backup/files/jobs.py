@@ -1,0 +1,200 @@
+"""Runs a task, for the admin host or for the timer, and records how it has ended."""
+import contextlib
+import re
+import subprocess
+import time
+from collections.abc import Callable
+from datetime import datetime
+from pathlib import Path
+from xml.etree import ElementTree
+
+import access
+import check
+import drill
+import extract
+import node
+import outcome
+import repository
+import restore
+import schedule
+import take
+from node import DAY, PROGRAM, RUN, SCHEDULED, Failure, Job, Record
+from outcome import Outcome
+
+Task = Callable[..., list[object] | None]
+JOB_CODES = {
+    75: Failure('the VM has another job, or is starting, stopping or moving', 'busy'),
+    77: Failure('the VM still runs under the resource agent VirtualDomain', 'agent'),
+}
+CANCELLED = Failure('the job was cancelled or killed', 'cancelled')
+DRILL_SECONDS = '600'
+
+
+def take_over(_: Job) -> None:
+    access.require_known()
+    repository.take_over()
+
+
+VM_TASKS: dict[str, Task] = {
+    'backup': take.take, 'fetch': restore.fetch, 'commit': restore.commit, 'export': restore.export,
+    'drill': drill.drill, 'verify': restore.verify, 'overwrite': restore.overwrite, 'create': restore.create,
+    'put-back': restore.put_back, 'delete-replaced': restore.delete_replaced,
+}
+# These touch no VM's folder, and so run beside its job.
+OTHER_TASKS: dict[str, Task] = {
+    'extract': extract.extract, 'check': lambda _: check.check_all(), 'take-over': take_over,
+    'dismiss': lambda _: outcome.clear('restore.*', 'drill.*', 'thaw.*'),
+}
+RESTORES = 'fetch', 'commit', 'export', 'verify', 'overwrite', 'create', 'extract'
+
+
+def row(*fields: object) -> str:
+    return '\t'.join(re.sub(r'[\t\n]', ' ', str(field)) or '-' for field in fields)
+
+
+def attempt(task: Task, *arguments: object) -> str:
+    """Returns the row of its result."""
+    try:
+        return row('ok', *(task(*arguments) or []))
+    except Failure as error:
+        return row(error.kind, error)
+    except (OSError, ValueError, KeyError, ElementTree.ParseError) as error:
+        return row('other', f'{type(error).__name__}: {error}')
+
+
+# ---- inside the VM's job (bascule-job) ----
+
+def clean(job: Job) -> None:
+    """Also removes what a job has left whose node died."""
+    if not take.release(job.domain, 5):
+        node.succeeds('systemd-run', '--collect', f'--unit=bascule-release-{job.domain}', PROGRAM, 'release',
+                      job.domain)
+        raise Failure('libvirt or the guest agent does not end the previous backup', 'busy')
+    drill.discard(job.domain, job.folder)
+    node.remove(job.folder / take.SCRATCH)
+    if not restore.is_pending(job.folder):
+        node.remove(job.folder / restore.PART)
+    with contextlib.suppress(OSError):
+        job.folder.rmdir()  # of a VM that could not be restored
+
+
+def work(job: Job, task: str, arguments: list[str]) -> list[object] | None:
+    if (job.folder / 'moving').exists():
+        raise Failure("the VM's move to another LUN is unfinished: run bascule apply")
+    clean(job)
+    if job.folder.exists() and node.live_status(job.domain) is None:
+        restore.swap(job.domain, job.folder)
+    return VM_TASKS[task](job, *arguments)
+
+
+# ---- around it ----
+
+def run_in_vm_job(job: Job, task: str, *arguments: str) -> str:
+    """A restore does not wait for hours behind a backup or a drill."""
+    other = node.read(node.ROOT / 'run/bascule-job' / job.domain / 'kind').strip()
+    if task in ('fetch', 'verify', 'put-back') and other in ('backup', 'drill'):
+        node.succeeds('bascule-job', 'cancel', job.domain)
+    try:
+        code = subprocess.call(['bascule-job', 'run', job.domain, task if task in ('backup', 'drill') else 'restore',
+                                PROGRAM, str(job.folder), job.token, task, *arguments], stdin=subprocess.DEVNULL)
+    except Failure:  # this unit is being stopped
+        node.succeeds('bascule-job', 'cancel', job.domain)
+        code = 1
+    refusal = JOB_CODES.get(code, CANCELLED)
+    if code and refusal is CANCELLED:
+        take.release(job.domain, 5)  # its clean-up may have been killed too
+    return node.read(RUN / job.token / 'outcome') or row(refusal.kind, refusal)
+
+
+def record(job: Job, task: str, kind: str, text: str) -> None:
+    """For `status`. A job that could not begin says nothing about the backups, unless nobody has seen its refusal."""
+    if kind in ('damaged', 'changed') or (task == 'check' and kind not in ('ok', 'cancelled')):
+        outcome.fail('check', text, 'damaged' if kind == 'damaged' else 'failed')
+    if task == 'backup' and kind not in ('ok', 'busy'):
+        last = Record.load(job.folder)
+        last.error = text
+        last.save(job.folder)
+    if task != 'drill' and task not in RESTORES:
+        return
+    name = f'{"drill" if task == "drill" else "restore"}.{job.domain}'
+    refused = kind in ('input', 'path', 'room', 'memory', 'agent') and job.token != SCHEDULED
+    if kind == 'ok' and task != 'extract':
+        outcome.clear(name, f'restore.{job.domain}')
+    elif kind not in ('ok', 'busy', 'cancelled') and not refused:
+        outcome.fail(name, text)
+
+
+def supervise(domain: str, folder: str, token: str, task: str, *arguments: str) -> str:
+    """Runs a task, and publishes its result after the clean-up. Returns "ok", or a Failure's kind."""
+    (RUN / token).mkdir(parents=True, exist_ok=True)
+    job = Job(domain, Path(folder), token)
+    if task in OTHER_TASKS:
+        result = attempt(OTHER_TASKS[task], job, *arguments)
+    else:
+        job.folder = Path(node.run('bascule-job', 'folder', domain).rstrip('\n') or folder)
+        result = run_in_vm_job(job, task, *arguments)
+    kind, _, text = result.partition('\t')
+    print(f'{task} of {domain}: {kind}: {text}', flush=True)
+    with contextlib.suppress(OSError):  # the LUN may be full, or unmounted by now
+        record(job, task, kind, text)
+    node.replace(RUN / token / 'result', result + '\n')
+    if 'already locked' in text:
+        repository.restic('unlock')  # only the locks of dead processes
+    return kind
+
+
+# ---- the timer ----
+
+def maintain(name: str, task: Task) -> str:
+    """A prune has to wait for the other nodes' backups, but not for days."""
+    kind, _, text = attempt(task).partition('\t')
+    print(f'{name}: {kind}: {text}', flush=True)
+    last = Outcome.load(name)
+    if name == 'prune' and 'already locked' in text and time.time() - last.passed < 2 * DAY:
+        return 'busy'
+    if kind != 'ok':
+        outcome.fail(name, text, 'damaged' if kind == 'damaged' else 'failed')
+    return kind
+
+
+def maintain_repository(slot: float) -> set[str]:
+    """Nothing expires unless the day's check has passed."""
+    def has_passed(name: str) -> bool:
+        last = Outcome.load(name)
+        return last.state == 'ok' and last.passed >= slot
+
+    if outcome.is_damaged():
+        return {'damaged'}
+    results = set() if has_passed('check') else {maintain('check', check.check_part)}
+    if not node.setting('keep'):
+        outcome.clear('prune')
+    # Pruning locks the repository, so the other nodes get half a day to finish.
+    elif has_passed('check') and not has_passed('prune') and (not schedule.due(slot) or time.time() - slot > DAY / 2):
+        results.add(maintain('prune', schedule.prune))
+    return results
+
+
+def run_schedule() -> bool:
+    """The elected node tries all VMs, and bascule-job refuses those that run elsewhere."""
+    def run(domain: str, folder: Path, *task: str) -> str:
+        if (not elected and node.live_status(domain) is None) or restore.is_pending(folder):
+            return 'busy'
+        node.remove(RUN / SCHEDULED)
+        return supervise(domain, str(folder), SCHEDULED, *task)
+
+    if node.is_read_only():
+        return True
+    slot = schedule.last_slot(datetime.now(), node.setting('at'))
+    elected, results = schedule.is_elected(), set()
+    for domain, folder in schedule.due(slot).items():
+        if Record.load(folder).backup_time < slot:
+            results.add(run(domain, folder, 'backup', ''))
+    if elected and node.luns():
+        results |= maintain_repository(slot)
+    # One drill at a time, so that the next backups do not wait behind many.
+    for domain, folder in schedule.drills_due(slot).items():
+        backup_id = time.strftime(repository.ID_FORMAT, time.gmtime(Record.load(folder).backup_time))
+        if (kind := run(domain, folder, 'drill', backup_id, DRILL_SECONDS)) != 'busy':
+            results.add(kind)
+            break
+    return results <= {'ok', 'busy'}
