@@ -47,6 +47,7 @@ libengine_model_a_SOURCES = \
 	engine/model/address.c engine/model/address.h \
 	engine/model/agent.c engine/model/agent.h \
 	engine/model/backup.c engine/model/backup.h \
+	engine/model/difference.c engine/model/difference.h \
 	engine/model/domain.c engine/model/domain.h \
 	engine/model/edit.c engine/model/edit.h \
 	engine/model/editadd.c \
@@ -196,6 +197,7 @@ libengine_drill_a_SOURCES = \
 
 libengine_journal_a_SOURCES = \
 	engine/journal/applied.c engine/journal/applied.h \
+	engine/journal/edits.c engine/journal/edits.h \
 	engine/journal/home.c engine/journal/home.h \
 	engine/journal/journal.c engine/journal/journal.h \
 	engine/journal/journaldrill.c engine/journal/journaldrill.h \
@@ -210,6 +212,7 @@ libengine_journal_a_SOURCES = \
 	engine/journal/workspace.c engine/journal/workspace.h
 
 libengine_status_a_SOURCES = \
+	engine/status/absence.c \
 	engine/status/backupcause.c \
 	engine/status/backups.c \
 	engine/status/disks.c \
@@ -236,6 +239,7 @@ libengine_action_a_SOURCES = \
 	engine/action/action.h \
 	engine/action/admit.c engine/action/admit.h \
 	engine/action/backup.c engine/action/backup.h \
+	engine/action/bystanders.c engine/action/bystanders.h \
 	engine/action/cluster-repository.c \
 	engine/action/cluster-shutdown.c \
 	engine/action/cluster-startup.c \
@@ -257,6 +261,7 @@ libengine_action_a_SOURCES = \
 	engine/action/update.c engine/action/update.h \
 	engine/action/updateplan.c \
 	engine/action/updatetext.c \
+	engine/action/vm-add.c \
 	engine/action/vm-backup.c \
 	engine/action/vm-cdrom.c \
 	engine/action/vm-move.c \
@@ -464,6 +469,7 @@ libcli_a_SOURCES = \
 	cli/drilljson.c cli/drilljson.h \
 	cli/drilltext.c cli/drilltext.h \
 	cli/dryrun.c cli/dryrun.h \
+	cli/edited.c cli/edited.h \
 	cli/errors.c cli/errors.h \
 	cli/exerciseclass.c \
 	cli/exerciselab.c \
@@ -557,6 +563,7 @@ libwizard_a_SOURCES = \
 	wizard/cockpit.c wizard/cockpit.h \
 	wizard/cockpitaction.c \
 	wizard/cockpitcells.c \
+	wizard/cockpitgroups.c \
 	wizard/cockpitoffers.c \
 	wizard/cockpitpriv.h \
 	wizard/cockpitrows.c \

@@ -20,6 +20,7 @@
 #include "backends/world.h"
 #include "base/nls.h"
 #include "base/str.h"
+#include "cli/current.h"
 #include "cli/exercises.h"
 #include "cli/options.h"
 #include "cli/session.h"
@@ -267,8 +268,10 @@ no_verb(int argc, char **argv)
 	if (argc > 1 && argv[1][0] != '-' && stat(argv[1], &st))
 		return verb_unknown(argv[1]);
 	int code = EXIT_INPUT;
-	if (options_parse(&o, &verb_wizard, &services, argc, argv))
+	if (options_parse(&o, &verb_wizard, &services, argc, argv)) {
+		current_for_wizard(&o);
 		code = o.linear || o.shot || isatty(STDIN_FILENO) ? wizard_run_front(&o) : nobody_there(&o);
+	}
 	options_done(&o);
 	return code;
 }

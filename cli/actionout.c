@@ -71,7 +71,8 @@ bar_print(struct actionout *x, const struct event *e)
 	if (out.status) {
 		out.status(out.ctx, str_text(&bar));
 		x->bar_drawn = true;
-	} else if (e->at_ms - x->bar_ms >= BAR_LINE_MS) {
+	} else if (e->at_ms - x->bar_ms >= BAR_LINE_MS && e->task->progress_done != x->bar_done) {
+		x->bar_done = e->task->progress_done;
 		x->bar_ms = e->at_ms;
 		puts(str_text(&bar));
 		fflush(stdout);

@@ -10,6 +10,7 @@ struct actionout {
 	struct str output; /* the end of what the scripts have printed */
 	bool bar_drawn;
 	int64_t bar_ms; /* when progress was last printed as a line */
+	int bar_done;
 };
 
 /* Prints whole lines. On a terminal, sentences are wrapped, but commands and tables are not. */

@@ -143,7 +143,8 @@ current_fits(struct current *c, const struct services *sv, const struct verb_ent
 	workspace_init(&ws, sv, NULL);
 	if (names_read(&names, &ws, c->path, first ? v->names[0] : 0))
 		str_put(c->name, sizeof c->name, ws.model.cluster.name);
-	bool fits = !first || (!is_file(first) && is_among(&names, v->names[0], first));
+	bool is_new = first && *c->name && v->action && v->action->absent && !strchr(first, '/');
+	bool fits = !first || (!is_file(first) && (is_new || is_among(&names, v->names[0], first)));
 
 	vec_free(&names);
 	workspace_done(&ws);
@@ -178,6 +179,33 @@ options_fill(struct options *o, struct current *c, const struct verb_entry *v)
 	o->current.sentence = owned(o, current_sentence(c));
 }
 
+void
+current_for_wizard(struct options *o)
+{
+	CLEANUP(current_done) struct current c = { 0 };
+
+	if (!o->words.n && !o->demo && !o->shot && !o->world_given && isatty(STDIN_FILENO) &&
+	    !current_read(&c, &(struct err){ 0 }) && c.path && !access(c.path, R_OK))
+		options_fill(o, &c, &verb_wizard);
+}
+
+/* "status web" */
+static bool
+is_misplaced_name(const struct services *sv, const struct verb_entry *v, const char *word)
+{
+	const struct verb_entry any = { .names = { NAMES_VM | NAMES_NODE } };
+	CLEANUP(current_done) struct current c = { 0 };
+	struct err err = { 0 };
+
+	if (current_read(&c, &(struct err){ 0 }) || !c.path || !current_fits(&c, sv, &any, word))
+		return false;
+	err_set(&err, E_INPUT, _("'%s' covers the whole cluster, and takes no name such as '%s'"),
+		v->name, word);
+	err_hint(&err, _("Leave the name out. In the cockpit, F4 shows one VM or node."));
+	err_print(&err);
+	return true;
+}
+
 bool
 current_apply(struct options *o, const struct services *sv, const struct verb_entry *v)
 {
@@ -185,6 +213,8 @@ current_apply(struct options *o, const struct services *sv, const struct verb_en
 	CLEANUP(current_done) struct current c = { 0 };
 	struct err err = { 0 };
 
+	if (v->opens != OPEN_NOTHING && v->max_args == 1 && first && !is_file(first))
+		return !is_misplaced_name(sv, v, first);
 	if (v->opens == OPEN_NOTHING || o->words.n >= v->max_args || o->file_swallowed ||
 	    (first && is_file(first)))
 		return true;

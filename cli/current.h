@@ -26,5 +26,7 @@ bool current_fits(struct current *c, const struct services *sv, const struct ver
 char *current_sentence(const struct current *c);
 /* Adds file, world and secrets to a command line without FILE. False after a message. */
 bool current_apply(struct options *o, const struct services *sv, const struct verb_entry *v);
+/* Plain `bascule` at a terminal opens the current cluster. */
+void current_for_wizard(struct options *o);
 
 #endif

@@ -127,7 +127,9 @@ session_read(struct session *s, const char *path)
 		mistakes_print(&m);
 		return EXIT_INPUT;
 	}
-	remarks_print(&s->ws.model, m.path, s->o->world == WORLD_SIMULATED);
+	/* `plan`, `check` and `apply` are enough to remind of them. */
+	if (!s->o->action && !s->o->vm && !s->o->all_vms)
+		remarks_print(&s->ws.model, m.path, s->o->world == WORLD_SIMULATED);
 	int code = session_secrets(s);
 	if (code || !workspace_world(&s->ws, (enum world)s->o->world, &err))
 		return code;
@@ -180,9 +182,11 @@ selection_check(const struct session *s)
 }
 
 static struct selection
-selection_of(const struct options *o, enum opening what)
+selection_of(const struct session *s, enum opening what)
 {
+	const struct options *o = s->o;
 	return (struct selection){
+		.absence = s->absence,
 		.through = o->through,
 		.only = o->only.at,
 		.nodes = o->nodes.at,
@@ -197,7 +201,7 @@ struct plan *
 session_plan_again(const struct session *s, enum opening what)
 {
 	struct mistakes m = { .path = s->ws.path };
-	struct selection sel = selection_of(s->o, what);
+	struct selection sel = selection_of(s, what);
 	return plan_build(&s->ws.model, s->ws.catalog, &sel, mistake_note, &m);
 }
 
@@ -205,14 +209,13 @@ int
 session_plan(struct session *s, enum opening what)
 {
 	struct mistakes m = { .path = NULL };
-	const struct options *o = s->o;
 	if (workspace_catalog(&s->ws, mistake_note, &m)) {
 		mistakes_print(&m);
 		return EXIT_INPUT;
 	}
 	if (!selection_check(s))
 		return EXIT_INPUT;
-	struct selection sel = selection_of(o, what);
+	struct selection sel = selection_of(s, what);
 	m.path = s->ws.path;
 	if (!workspace_plan(&s->ws, &sel, mistake_note, &m))
 		return EXIT_DONE;

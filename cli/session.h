@@ -9,6 +9,7 @@
 #include "engine/journal/workspace.h"
 
 struct session {
+	struct absence absence; /* for its plans */
 	struct workspace ws;
 	const struct options *o;
 	struct secrets *secrets; /* of --secrets; NULL = none */

@@ -276,12 +276,12 @@ backup_run(struct session *s, const struct options *o)
 	struct backup b = { .s = s };
 	struct action_front front;
 
-	if ((o->to != NULL) + (o->vm != NULL) + o->all_vms > 1) {
-		input_refused(_("bascule: give only one of --to, --vm and --all-vms\n"));
+	if ((o->to != NULL) + (o->vm != NULL) + o->all_vms + (o->words.n > 1) > 1) {
+		input_refused(_("bascule: give only one of VM, --to, --vm and --all-vms\n"));
 		return EXIT_INPUT;
 	}
-	if (o->vm || o->all_vms)
-		return operate_command(s, o->vm ? &action_backup : &action_backup_all, o->vm);
+	if (o->vm || o->all_vms || o->words.n > 1)
+		return operate_command(s, o->all_vms ? &action_backup_all : &action_backup, o->vm);
 	if (o->dry || o->given[0].text) {
 		input_refused(_("bascule: --label and --dry-run need --vm or --all-vms\n"));
 		return EXIT_INPUT;
@@ -315,10 +315,11 @@ static const struct option_row backup_options[] = {
 
 const struct verb_entry verb_backup = {
 	.name = "backup",
-	.args = N_("FILE --to=DIR|--vm=VM|--all-vms [OPTIONS]"),
+	.args = N_("FILE VM...|--all-vms|--to=DIR [OPTIONS]"),
 	.help = N_("back up the configuration, or VMs"),
 	.min_args = 1,
-	.max_args = 1,
+	.max_args = SIZE_MAX,
+	.names = { NAMES_VM, NAMES_VM },
 	.options = backup_options,
 	.opens = OPEN_FILE,
 	.run = backup_run,

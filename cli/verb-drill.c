@@ -7,6 +7,7 @@
 #include <unistd.h>
 #include "base/nls.h"
 #include "base/text.h"
+#include "cli/actionout.h"
 #include "cli/answers.h"
 #include "cli/drilljson.h"
 #include "cli/drilltext.h"
@@ -14,7 +15,7 @@
 #include "cli/session.h"
 #include "cli/verb-operate.h"
 #include "engine/action/backup.h"
-#include "engine/drill/drill.h"
+#include "engine/action/bystanders.h"
 #include "engine/journal/journaldrill.h"
 #include "engine/view/wording.h"
 
@@ -31,6 +32,7 @@ struct activity {
 	struct drilltext *text; /* NULL with --json */
 	struct drill_journal *kept;
 	struct drill *drill;
+	struct bystanders *others;
 	bool stopping;
 	int code;
 };
@@ -223,6 +225,42 @@ drill_done(void *ctx, int code)
 }
 
 static void
+others_print(void *ctx, bool warning, const char *line)
+{
+	const struct activity *x = ctx;
+	CLEANUP(freep) char *text = xasprintf("%s\n", line);
+
+	(void)warning;
+	actionout_text(x->o->json ? stderr : stdout, text);
+	fflush(stdout);
+}
+
+/* A dry run ends at the drill's question. */
+static void
+drill_asks(void *ctx, const struct ask *question, ask_answer_fn answer, void *answer_ctx)
+{
+	struct activity *x = ctx;
+	struct ask completed = *question;
+
+	bystanders_question(x->others, &completed);
+	if (x->o->dry && str_starts(question->id, "confirm:")) {
+		user_print(x, _("Dry run. Nothing was changed."));
+		drill_done(x, EXIT_DONE);
+	} else {
+		answers_ask(x->answers, &completed, answer, answer_ctx);
+	}
+}
+
+static bool
+others_stop(struct activity *x)
+{
+	if (!bystanders_stop(x->others))
+		return false;
+	answers_cancel(x->answers);
+	return true;
+}
+
+static void
 stopping_set(struct activity *x)
 {
 	x->stopping = true;
@@ -236,6 +274,8 @@ stop_asked(void *ctx)
 	struct activity *x = ctx;
 	struct drill_view v;
 
+	if (others_stop(x))
+		return;
 	if (x->stopping) {
 		user_print(x, drill_at_risk(x->drill)
 			  ? _("Quitting now; the injected fault is NOT reverted.")
@@ -274,6 +314,8 @@ hangup(void *ctx)
 {
 	struct activity *x = ctx;
 
+	if (others_stop(x))
+		return;
 	stopping_set(x);
 	answers_cancel(x->answers);
 	drill_stop(x->drill);
@@ -298,7 +340,7 @@ drill_prepare(struct activity *x, const struct services *sv)
 		spec.hold_ctx = x->text;
 	}
 	/* last, so that what is compared with is what was before */
-	if (s->ws.journal) {
+	if (s->ws.journal && !x->o->dry) {
 		x->kept = drill_journal_new(s->ws.journal);
 		sinks[n++] = (struct drill_sink){ drill_journal_event, x->kept };
 	}
@@ -309,18 +351,44 @@ drill_prepare(struct activity *x, const struct services *sv)
 		loop_clock_virtual(s->ws.loop, (unsigned)speed);
 	}
 	x->answers = answers_new(s->ws.loop, &spec);
-	x->asker = (struct asker){ .fn = answers_ask, .front = x->answers };
+	x->asker = (struct asker){ .fn = drill_asks, .front = x };
 	struct drill_opts opts = {
 		.world = (enum world)x->o->world,
 		.args = x->args,
 		.pins_path = s->ws.pins,
-		.lease = x->o->world != WORLD_SIMULATED,
+		.lease = x->o->world != WORLD_SIMULATED && !x->o->dry,
 	};
 	x->drill = drill_new(s->ws.loop, s->ws.plan, x->task, sv, &x->asker, &opts, sinks, n, &err);
 	if (x->drill)
 		return EXIT_DONE;
 	err_print(&err);
 	return err_exit(&err);
+}
+
+static int
+drill_run(struct activity *x)
+{
+	struct loop *loop = x->s->ws.loop;
+
+	x->others = bystanders_find(&(struct bystanders_spec){
+		.front = { .ws = &x->s->ws, .asker = { .fn = answers_ask, .front = x->answers },
+			   .secret = answers_secret, .confirmed = answers_confirmed,
+			   .given_ctx = x->answers },
+		.drill = x->drill, .person = !x->o->yes && session_has_tty(),
+		.moves = x->o->given[2].flag, .dry = x->o->dry,
+		.say = others_print, .done = drill_done, .ctx = x,
+	});
+	loop_run(loop);
+	if (x->code)
+		return x->code;
+	x->code = EXIT_FAILED;
+	drill_start(x->drill, drill_done, x);
+	loop_run(loop);
+	int code = x->code;
+
+	bystanders_await(x->others);
+	loop_run(loop);
+	return code;
 }
 
 static int
@@ -353,17 +421,16 @@ drill_go(struct activity *x, const struct services *sv)
 	loop_signal(x->s->ws.loop, SIGINT, cancel_asked, x);
 	loop_signal(x->s->ws.loop, SIGTERM, term_asked, x);
 	loop_signal(x->s->ws.loop, SIGHUP, hangup, x);
-	drill_start(x->drill, drill_done, x);
-	loop_run(x->s->ws.loop);
+	code = drill_run(x);
 	if (x->s->ws.journal && journal_error(x->s->ws.journal, &err))
 		err_print(&err);
-	return x->code;
+	return code;
 }
 
 static bool
 batch_allowed(const struct activity *x)
 {
-	if (x->o->yes || session_has_tty())
+	if (x->o->yes || x->o->dry || session_has_tty())
 		return true;
 	input_refused(_("bascule: a drill disrupts the cluster and there is no terminal to "
 			"confirm on; nothing was done\n"
@@ -381,9 +448,10 @@ failover_command(struct session *s, const struct options *o)
 	if (!code && !list && !batch_allowed(&x))
 		code = EXIT_INPUT;
 	if (!code)
-		code = session_record(s, !list);
+		code = session_record(s, !list && !o->dry);
 	if (!code)
 		code = list ? list_print(&x) : drill_go(&x, s->ws.sv);
+	x.others = bystanders_free(x.others);
 	x.drill = drill_free(x.drill);
 	x.kept = drill_journal_free(x.kept);
 	s->ws.sv->world_close();
@@ -404,9 +472,8 @@ drill_command(struct session *s, const struct options *o)
 		input_refused("%s%s\n", _("bascule: "), _("the cluster file has no VM"));
 	else if (restore)
 		return operate_command(s, &action_restore_drill, o->vm ? o->vm : first_vm);
-	else if (o->dry || o->given[0].text || o->given[1].text)
-		input_refused(_("bascule: --from, --timeout and --dry-run are only for the restore "
-				"drill\n"));
+	else if (o->given[0].text || o->given[1].text)
+		input_refused(_("bascule: --from and --timeout are only for the restore drill\n"));
 	else
 		return failover_command(s, o);
 	return EXIT_INPUT;
@@ -424,8 +491,9 @@ static const struct option_row drill_options[] = {
 	  N_("restore: the backup (default: the newest)"), NULL },
 	{ "timeout", 0, N_("SECONDS"), OPTION_TEXT, OPTION_AT(given[1].text),
 	  N_("restore: time for the guest to answer (600)"), NULL },
-	{ "dry-run", 'n', NULL, OPTION_FLAG, OPTION_AT(dry), N_("restore: only preview it"), NULL },
-	OPT_JSON, OPT_VERBOSE,
+	{ "move-others", 0, NULL, OPTION_FLAG, OPTION_AT(given[2].flag),
+	  N_("first move away the other VMs that would crash"), NULL },
+	OPT_DRY_RUN, OPT_JSON, OPT_VERBOSE,
 	{ 0 },
 };
 

@@ -7,7 +7,7 @@
 #include "engine/journal/journaldrill.h"
 #include "engine/view/wording.h"
 
-enum { LAST_DEFAULT = 20, LINE_BYTES = 2048, WHAT_COLUMNS = 28 };
+enum { LAST_DEFAULT = 20, LINE_BYTES = 2048, EDITS_BYTES = 64 * 1024, WHAT_COLUMNS = 28 };
 
 struct history {
 	struct journal *journal;
@@ -93,6 +93,23 @@ counts_add(struct str *out, const struct journal_run *r)
 		str_addf(out, _(" (exit code %d)"), r->code);
 }
 
+static int
+edits_take(void *out, const struct journal_event_row *e)
+{
+	text_clean(out, e->text, strlen(e->text), true);
+	return 0;
+}
+
+static void
+edits_print(const struct history *h, const struct journal_run *r)
+{
+	CLEAN_STR text = STR_INIT(EDITS_BYTES);
+
+	journal_events(h->journal, r->id, "edits", edits_take, &text, NULL);
+	for (char *rest = text.s; rest && *rest;)
+		printf("      %s\n", strsep(&rest, "\n"));
+}
+
 static void
 run_print(const struct history *h, const struct journal_run *r)
 {
@@ -114,6 +131,7 @@ run_print(const struct history *h, const struct journal_run *r)
 	else
 		counts_add(&result, r);
 	row_print(number, r->began, str_text(&what), str_text(&result));
+	edits_print(h, r);
 }
 
 static void
@@ -134,8 +152,9 @@ number_put(json_t *o, const char *key, int64_t value)
 }
 
 static void
-run_json(const struct journal_run *r)
+run_json(const struct history *h, const struct journal_run *r)
 {
+	CLEAN_STR edits = STR_INIT(EDITS_BYTES);
 	json_t *o = json_object();
 
 	jsonl_text(o, "event", "past-run");
@@ -144,6 +163,8 @@ run_json(const struct journal_run *r)
 	jsonl_text(o, "mode", r->mode);
 	jsonl_text(o, "selection", r->selection);
 	jsonl_text(o, "action", r->action);
+	journal_events(h->journal, r->id, "edits", edits_take, &edits, NULL);
+	jsonl_text(o, "edits", edits.len ? edits.s : NULL);
 	if (r->action_code >= 0)
 		number_put(o, "action_code", r->action_code);
 	number_put(o, "tasks", (int64_t)r->tasks);
@@ -187,7 +208,7 @@ entries_print(const struct history *h, size_t count, bool json)
 		else if (is_drill)
 			drill_print(&h->drills.at[drill++]);
 		else if (json)
-			run_json(&h->runs.at[run++]);
+			run_json(h, &h->runs.at[run++]);
 		else
 			run_print(h, &h->runs.at[run++]);
 	}

@@ -168,7 +168,8 @@ operate_command(struct session *s, const struct action_type *type, const char *v
 	struct options o = *s->o;
 
 	o.action = type;
-	o.words = (struct words){ .at = words, .n = vm ? 2 : 1 };
+	if (vm)
+		o.words = (struct words){ .at = words, .n = 2 };
 	return action_run(s, &o);
 }
 

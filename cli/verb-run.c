@@ -8,12 +8,12 @@
 #include "base/nls.h"
 #include "cli/answers.h"
 #include "cli/dryrun.h"
+#include "cli/edited.h"
 #include "cli/jsonl.h"
 #include "cli/monitor.h"
 #include "cli/preview.h"
 #include "cli/replace.h"
 #include "cli/session.h"
-#include "cli/swap.h"
 #include "cli/terminal.h"
 #include "engine/run/lookback.h"
 #include "engine/view/viewcommands.h"
@@ -131,6 +131,20 @@ journal_failed(void *ctx, const struct err *err)
 	user_print(x, err->what);
 }
 
+/* Below the title of the first run. */
+static void
+edits_print(struct execution *x, const struct event *e)
+{
+	const struct workspace *ws = &x->s->ws;
+
+	if (e->type != EV_RUN_START || !x->lines || !ws->covers_edits || !ws->edits.text.len)
+		return;
+	CLEANUP(freep) char *text = xstrdup(ws->edits.text.s);
+
+	for (char *rest = text; rest;)
+		lines_say(x->lines, strsep(&rest, "\n"));
+}
+
 /* Passes the events to the output. A run that was stopped by its journal has failed. */
 static void
 output_event(void *ctx, const struct event *e)
@@ -147,6 +161,8 @@ output_event(void *ctx, const struct event *e)
 		jsonl_event(stdout, &shown);
 	else if (x->lines)
 		lines_event(x->lines, &shown);
+	if (!x->look_plan)
+		edits_print(x, e);
 }
 
 static bool
@@ -174,6 +190,8 @@ output_open(struct execution *x, const struct plan *p, enum run_mode mode)
 	if (x->lines && x->mode != MODE_CHECK &&
 	    (p == x->look_plan || (out.brief && !x->o->verbose)))
 		lines_defer_warnings(x->lines, x->s->ws.journal);
+	else if (x->lines && *x->s->ws.edits.difference.only_vm)
+		lines_omit_old_warnings(x->lines, x->s->ws.journal);
 }
 
 static struct run_opts
@@ -189,6 +207,7 @@ run_opts_for(const struct execution *x, enum run_mode mode)
 		.lease = mode != MODE_CHECK && x->o->world != WORLD_SIMULATED,
 		.lend_lock = workspace_lend_lock,
 		.lock_ctx = &x->s->ws,
+		.edited_from = edits_origin(&x->s->ws.edits),
 		.replaced = x->o->node,
 		.secret = answers_secret,
 		.confirmed = answers_confirmed,
@@ -252,11 +271,13 @@ static void
 review_ask(struct execution *x)
 {
 	const struct lines_out aside = { .line = stderr_line, .columns = x->out.columns };
+	const char *name = x->mode == MODE_UNDO ? forecast_teardown_name(x->forecast) : NULL;
 	const struct ask q = {
-		.type = ASK_CONFIRM,
+		.type = name ? ASK_NAME : ASK_CONFIRM,
+		.expect = name,
 		.class = ASK_REVERSIBLE,
 		.id = "review",
-		.title = x->mode == MODE_UNDO ? _("Undo these tasks now?")
+		.title = x->mode == MODE_UNDO ? _("Tear this down now?")
 					      : _("Make these changes now?"),
 	};
 	bool changes = forecast_listed(x->forecast) > 0;
@@ -292,6 +313,7 @@ look_event(void *ctx, const struct event *e)
 		lines_end(x->lines);
 	else if (x->lines)
 		lines_event(x->lines, e);
+	edits_print(x, e);
 }
 
 static void
@@ -527,7 +549,14 @@ apply_once(struct session *s, const struct options *o)
 static int
 apply_run(struct session *s, const struct options *o)
 {
-	return o->node ? replace_run(s, o->node, apply_once) : swap_run(s, apply_once);
+	return o->node ? replace_run(s, o->node, apply_once) : edited_run(s, apply_once);
+}
+
+static int
+revert_run(struct session *s, const struct options *o)
+{
+	(void)o;
+	return edited_revert(s, apply_once);
 }
 
 static int
@@ -579,6 +608,22 @@ const struct verb_entry verb_apply = {
 	.run = apply_run,
 };
 
+static const struct option_row revert_options[] = {
+	OPT_WORLD, OPT_YES, OPT_CONFIRM, OPT_SECRETS, OPT_SPEED, OPT_DRY_RUN, OPT_RECORD,
+	OPT_FAULTS, OPT_JSON, OPT_QUIET, OPT_VERBOSE,
+	{ 0 },
+};
+
+const struct verb_entry verb_revert = {
+	.name = "revert",
+	.args = N_("FILE [OPTIONS]"),
+	.help = N_("take back the last edit of the cluster file"),
+	.max_args = 1,
+	.options = revert_options,
+	.opens = OPEN_FILE,
+	.run = revert_run,
+};
+
 static const struct option_row undo_options[] = {
 	OPT_WORLD, OPT_THROUGH, OPT_ONLY, OPT_NODES, OPT_YES, OPT_CONFIRM, OPT_SECRETS, OPT_SPEED,
 	OPT_DRY_RUN, OPT_RECORD, OPT_FAULTS, OPT_JSON, OPT_QUIET, OPT_VERBOSE,
@@ -588,7 +633,7 @@ static const struct option_row undo_options[] = {
 const struct verb_entry verb_undo = {
 	.name = "undo",
 	.args = N_("FILE [OPTIONS]"),
-	.help = N_("revert the changes of apply, in reverse order"),
+	.help = N_("tear down the cluster, or a part of it"),
 	.max_args = 1,
 	.options = undo_options,
 	.opens = OPEN_UNDO_PLAN,

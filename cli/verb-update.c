@@ -1,4 +1,4 @@
-/* bascule update. */
+/* bascule update, and bascule reboot. */
 #include "cli/verb.h"
 
 #include <string.h>
@@ -49,7 +49,8 @@ plan_print(void *ctx, const struct update *u)
 
 	vec_each(n, &u->nodes)
 		if (x->loop.out.json && update_is_due(n)) {
-			packages_json(n);
+			if (!update_is_reboot(n))
+				packages_json(n);
 			actionout_effects(n->moves.at, n->moves.n, false);
 		}
 	update_plan_add(&text, u);
@@ -95,7 +96,8 @@ ended(void *ctx, int code)
 	update_result_add(&text, x->update, code);
 	actionout_text(code || x->loop.out.json ? stderr : stdout, str_text(&text));
 	if (x->loop.out.json)
-		actionout_end("update", code, x->update->acted);
+		actionout_end(x->update->request.only_reboot ? "reboot" : "update", code,
+			      x->update->acted);
 	x->code = code;
 	loop_stop(x->s->ws.loop);
 }
@@ -109,7 +111,10 @@ stop(void *ctx, enum stop_how how)
 static int
 update_run(struct session *s, const struct options *o)
 {
-	const struct update_request request = { .nodes = o->nodes.at, .dry = o->dry };
+	const char *const node[] = { o->words.n > 1 ? o->words.at[1] : NULL, NULL };
+	const struct update_request request = {
+		.nodes = *node ? node : o->nodes.at, .dry = o->dry, .only_reboot = *node != NULL,
+	};
 	struct updating x = {
 		.s = s, .loop = { .stop = stop, .ctx = &x, .printed = "update" },
 	};
@@ -123,7 +128,7 @@ update_run(struct session *s, const struct options *o)
 		err_print(&err);
 		return EXIT_INPUT;
 	}
-	if (!actionout_can_ask(o, "update"))
+	if (!actionout_can_ask(o, *node ? "reboot" : "update"))
 		return EXIT_INPUT;
 	x.code = actionloop_open(&x.loop, s);
 	if (!x.code) {
@@ -149,6 +154,18 @@ const struct verb_entry verb_update = {
 	.min_args = 1,
 	.max_args = 1,
 	.options = update_options,
+	.opens = OPEN_FILE,
+	.run = update_run,
+};
+
+const struct verb_entry verb_reboot = {
+	.name = "reboot",
+	.args = N_("FILE NODE [OPTIONS]"),
+	.help = N_("drain a node, reboot it and resume it"),
+	.min_args = 2,
+	.max_args = 2,
+	.names = { NAMES_NODE },
+	.options = update_options + 1, /* without --nodes */
 	.opens = OPEN_FILE,
 	.run = update_run,
 };

@@ -17,11 +17,13 @@
 	X(plan, BUILD, "my.ini --through=luns") \
 	X(check, BUILD, "my.ini") \
 	X(apply, BUILD, "my.ini --dry-run") \
+	X(revert, BUILD, "my.ini --dry-run") \
 	X(undo, BUILD, "my.ini --only=ha --dry-run") \
 	X(use, RUN, "my.ini --world=simulated") \
 	X(status, RUN, "my.ini") \
 	X(console, RUN, "my.ini web") \
 	X(update, RUN, "my.ini --dry-run") \
+	X(reboot, RUN, "my.ini hv-2") \
 	X(backup, RUN, "my.ini --to=backup") \
 	X(drill, RUN, "my.ini live") \
 	X(why, REPAIR, "my.ini --since=2h") \
@@ -72,6 +74,8 @@ help_of(const struct verb_entry *v)
 			return fixed[i];
 	const struct action_option *last = request_positional(v->action);
 
+	if (!strcmp(v->name, "add"))
+		return (struct verb_help){ v, GROUP_RUN, "my.ini web --install=admin:debian.iso" };
 	if (last && last->value == VALUE_TEXT)
 		return (struct verb_help){ v, GROUP_RUN, "my.ini web admin:drivers.iso" };
 	if (last)

@@ -25,8 +25,8 @@ struct dialogue {
 	uint64_t timer;
 };
 
-static void
-paragraphs_say(const struct str *text)
+void
+linear_lines_say(const struct str *text)
 {
 	for (const char *at = str_text(text); *at;) {
 		size_t n = strcspn(at, "\n");
@@ -93,7 +93,7 @@ ended(void *ctx, int code)
 	if (d->l->w.change)
 		return;
 	d->l->w.code = d->c->declined ? EXIT_DONE : code;
-	paragraphs_say(&d->c->outcome);
+	linear_lines_say(&d->c->outcome);
 	refresh(d);
 }
 
@@ -177,9 +177,15 @@ row_show(struct linear *l)
 		cockpit_offers(d->c, r, &d->offers);
 	}
 	linear_say("");
-	paragraphs_say(&text);
-	for (size_t i = 0; i < d->offers.all.n; i++)
-		printf("  %zu  %s\n", i + 1, d->offers.all.at[i].label);
+	linear_lines_say(&text);
+	for (size_t i = 0; i < d->offers.all.n; i++) {
+		const struct offer *o = &d->offers.all.at[i];
+
+		if (o->group)
+			linear_say(o->group);
+		printf("  %zu  %s", i + 1, o->label);
+		printf(o->key ? " [%c]\n" : "\n", o->key);
+	}
 	linear_say(d->offers.all.n ? _("Choose an action. Its effects are shown before anything "
 				       "changes.")
 				   : _("There is no action for this row now."));
@@ -238,7 +244,7 @@ action_begin(struct dialogue *d)
 
 	if (o->kind == OFFER_OPERATION && request_missing(&o->request)) {
 		page_push(d->l, &value_page);
-	} else if (o->kind == OFFER_UPDATE ? cockpit_update(d->c, &err)
+	} else if (o->kind == OFFER_UPDATE ? cockpit_update(d->c, o->request.object, &err)
 					   : cockpit_act(d->c, &o->request, &err)) {
 		wizard_error(&d->l->w, &err);
 		page_show(d->l);
@@ -264,7 +270,7 @@ edit_begin(struct linear *l, const struct offer *o, const struct cockpit_row *r)
 		linear_vm_guide(l);
 	} else if (o->kind == OFFER_SETTINGS) {
 		linear_settings_at(l, cockpit_section(r), r->name);
-	} else if (o->kind != OFFER_APPLY) {
+	} else if (o->kind != OFFER_APPLY && o->kind != OFFER_REVERT) {
 		linear_panel_command(l, o->kind == OFFER_QUORUM ? "quorum" : "storage");
 	}
 }
@@ -307,6 +313,8 @@ row_answer(struct linear *l, const char *text)
 	struct dialogue *d = dialogue_of(l);
 	size_t n = linear_number(text, d->offers.all.n);
 
+	for (size_t i = 0; strlen(text) == 1 && i < d->offers.all.n; i++)
+		n = d->offers.all.at[i].key == *text ? i + 1 : n;
 	if (n)
 		offer_take(d, &d->offers.all.at[n - 1], d->row);
 	else
@@ -418,13 +426,14 @@ rows_show(struct linear *l)
 			str_addf(&text, "  %zu  %s\n", i + 1, str_text(&line));
 	}
 	linear_say("");
-	paragraphs_say(&text);
+	linear_lines_say(&text);
 	linear_say(_("A number lists the actions for that row; /TEXT shows only the rows with that "
 		     "text, l refreshes, m describes the map, < goes back, q quits."));
 	linear_say(_("y explains the incidents of the last 24 hours."));
 	linear_say(_("Several numbers select several VMs; s sorts them."));
 	if (d->c->host.edits)
-		linear_say(_("+ creates a VM, c shows the chapters, d lists the drills."));
+		linear_say(_("+ creates a VM, u reverts the last edit, c shows the chapters, "
+			     "d lists the drills."));
 	linear_prompt("[l]:");
 }
 
@@ -469,6 +478,8 @@ rows_answer(struct linear *l, const char *text)
 		offer_take(d, &repair, 0);
 	} else if (!strcmp(text, "+")) {
 		offer_take(d, &(struct offer){ .kind = OFFER_VM, .purpose = VM_NEW }, 0);
+	} else if (!strcmp(text, "u")) {
+		offer_take(d, &(struct offer){ .kind = OFFER_REVERT }, 0);
 	} else if (!strcmp(text, "s")) {
 		page_push(l, &orders_page);
 	} else if (!strcmp(text, "c")) {

@@ -28,7 +28,7 @@ review_answered(void *ctx, const char *answer)
 }
 
 static void
-changes_say(const struct forecast *f)
+changes_say(const struct forecast *f, bool is_edit)
 {
 	struct task *const *t;
 
@@ -40,8 +40,9 @@ changes_say(const struct forecast *f)
 		task_places(*t, &line);
 		str_add(&line, ": ");
 		task_title(&line, *t);
-		str_addf(&line, ", %s, %s", outlook_word(forecast_outlook(f, *t)),
-			 risk_sentence(task_risk(*t)));
+		str_addf(&line, ", %s", outlook_word(forecast_outlook(f, *t)));
+		if (!is_edit || task_risk(*t) > RISK_REVERSIBLE)
+			str_addf(&line, ", %s", risk_sentence(task_risk(*t)));
 		if (forecast_restarts(*t))
 			str_addf(&line, ", %s", _("restart"));
 		linear_say(str_text(&line));
@@ -114,15 +115,18 @@ linear_review(struct linear *l, const struct selection *sel)
 	}
 	linear_say(sel->undo ? _("These tasks would be undone:")
 			     : _("These changes would be made:"));
-	changes_say(l->forecast);
+	changes_say(l->forecast, l->w.change != NULL);
 	totals_say(l->forecast);
 	if (!sel->vm)
 		review_notes(&l->w.ws, p, !sel->through && !sel->only, note_say, NULL);
+	const char *name =
+		sel->undo && !l->w.version_1 ? forecast_teardown_name(l->forecast) : NULL;
 	const struct ask q = {
-		.type = ASK_CONFIRM,
+		.type = name ? ASK_NAME : ASK_CONFIRM,
+		.expect = name,
 		.class = ASK_REVERSIBLE,
 		.id = "review",
-		.title = sel->undo ? _("Undo these tasks now?") : _("Make these changes now?"),
+		.title = sel->undo ? _("Tear this down now?") : _("Make these changes now?"),
 	};
 	linear_ask(l, &q, review_answered, l);
 }

@@ -186,7 +186,7 @@ front_review(struct wizard *w, const struct selection *sel)
 {
 	struct linear *l = (struct linear *)w;
 
-	linear_say(str_text(&w->change->summary));
+	linear_lines_say(&w->change->summary);
 	linear_review(l, sel);
 	if (!l->forecast)
 		change_cancel(w);
@@ -333,6 +333,7 @@ linear_main(const struct wizard_setup *setup)
 	l.w.asker = (struct asker){ linear_ask, &l,
 				    N_("This task was not run. Type a to be asked again.") };
 	l.w.cockpit_is_home = l.person;
+	l.w.version_1 = !l.person;
 	workspace_init(&l.w.ws, setup->sv, l.w.loop);
 	loop_signal(l.w.loop, SIGINT, interrupted, &l);
 	loop_signal(l.w.loop, SIGTERM, interrupted, &l);

@@ -39,6 +39,8 @@ static const char *const run_params[][2] = {
 	{ "task.nonce", "A random word, the same on all nodes of one run." },
 	{ "task.now", "The admin host's clock, in seconds since 1970." },
 	{ "task.guard", "yes if this check runs as the guard of another task, else empty." },
+	{ "task.away", "The hypervisors that are drained, off or fenced, for a step with away = "
+		       "yes." },
 	{ "task.undo", "yes if the task is being undone, else empty. Its check then returns 0 as "
 		       "long as anything of the step is left." },
 	{ "task.by_hand", "yes if a trainee's work is being checked, else empty." },

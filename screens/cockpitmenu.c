@@ -2,6 +2,7 @@
 #include "screens/cockpitscreenpriv.h"
 
 #include "base/nls.h"
+#include "base/text.h"
 #include "engine/action/vmconsole.h"
 #include "engine/view/advice.h"
 #include "screens/lunguidedialog.h"
@@ -113,7 +114,7 @@ action_begin(struct cockpitscreen *s)
 			.text = _(request_missing(&o->request)->help),
 			.done = value_typed, .ctx = s,
 		});
-	else if (o->kind == OFFER_UPDATE ? cockpit_update(s->c, &err)
+	else if (o->kind == OFFER_UPDATE ? cockpit_update(s->c, o->request.object, &err)
 					 : cockpit_act(s->c, &o->request, &err))
 		refusal_show(s, &err);
 }
@@ -129,7 +130,7 @@ edit_begin(struct cockpitscreen *s, const struct offer *o, const struct cockpit_
 		screen_vm_guide(s->w);
 	else if (o->kind == OFFER_SETTINGS)
 		screen_settings_at(s->w, cockpit_section(r), r->name);
-	else if (o->kind != OFFER_APPLY)
+	else if (o->kind != OFFER_APPLY && o->kind != OFFER_REVERT)
 		screen_lun_guide(s->w, o->kind == OFFER_QUORUM ? LUN_QUORUM : LUN_VM);
 }
 
@@ -190,24 +191,46 @@ offers_find(struct cockpitscreen *s, const struct cockpit_row *r)
 	return _("Marked VMs");
 }
 
+/* "Operation  r  Restart the VM" */
+static const char *
+menu_line(struct arena *arena, const struct offers *menu, const struct offer *o)
+{
+	CLEAN_STR line = STR_INIT(1024);
+	const struct offer *other;
+	int width = 0;
+
+	vec_each(other, &menu->all)
+		if (other->group && text_width(other->group) > width)
+			width = text_width(other->group);
+	text_pad(&line, o->group ? o->group : "", width);
+	str_addf(&line, "  %c  %s", o->key ? o->key : ' ', o->label);
+	return arena_strdup(arena, str_text(&line));
+}
+
 static void
 offers_show(struct cockpitscreen *s, const struct cockpit_row *r)
 {
 	const char *title = offers_find(s, r);
+	bool plain = s->c->host.version_1;
+	struct arena *arena = arena_new();
 	VEC(const char *) labels = { 0 };
+	CLEAN_STR keys = STR_INIT(1024);
 	const struct offer *o;
 
 	s->outcome_shown = false;
 	s->offered = r->id;
-	vec_each(o, &s->offers.all)
-		vec_push(&labels, o->label);
+	vec_each(o, &s->offers.all) {
+		vec_push(&labels, plain ? o->label : menu_line(arena, &s->offers, o));
+		str_addf(&keys, "%c", o->key ? o->key : ' ');
+	}
 	if (labels.n)
 		dialog_open(s->screen.app, &(struct dialog_spec){
 			.kind = DIALOG_CHOICE,
 			.title = title,
-			.text = _("Choose an action. Its effects are shown before anything "
-				  "changes."),
+			.text = plain ? _("Choose an action. Its effects are shown before anything "
+					  "changes.") : NULL,
 			.choices = labels.at,
+			.keys = plain ? NULL : keys.s,
 			.nchoices = labels.n,
 			.done = offer_chosen,
 			.ctx = s,
@@ -215,6 +238,7 @@ offers_show(struct cockpitscreen *s, const struct cockpit_row *r)
 	else
 		cockpit_say(s, _("There is no action for this row now."));
 	vec_free(&labels);
+	arena_free(arena);
 }
 
 static void
@@ -260,6 +284,7 @@ shortcut_find(const struct cockpitscreen *s, const struct key *k, const struct c
 	case ACTION_ADD: ret->kind = OFFER_STORAGE; break;
 	case ACTION_QUORUM: ret->kind = OFFER_QUORUM; break;
 	case ACTION_APPLY: ret->kind = OFFER_APPLY; break;
+	case ACTION_UNDO: ret->kind = OFFER_REVERT; break;
 	default: return false;
 	}
 	return s->w != NULL;

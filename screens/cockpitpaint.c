@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "engine/plan/label.h"
 #include "wizard/change.h"
+#include "wizard/drills.h"
 
 enum {
 	CELL_MAX = 4096,
@@ -24,6 +25,12 @@ cockpit_is_busy(const struct cockpitscreen *s)
 }
 
 /* ---- the pane ---- */
+
+static bool
+shows_drill(const struct cockpitscreen *s)
+{
+	return s->w && activity_runs(s->w);
+}
 
 static void
 action_describe(const struct cockpitscreen *s, struct str *title, struct str *text)
@@ -63,6 +70,9 @@ pane_fill(struct cockpitscreen *s, struct str *title, struct str *text)
 	} else if (cockpit_is_busy(s)) {
 		str_add(title, *s->w->change->vm ? s->w->change->vm : _("Cluster"));
 		change_progress_add(text, s->w);
+	} else if (shows_drill(s)) {
+		str_add(title, s->w->activity->task->step->title);
+		str_add(text, s->w->activity->latest);
 	} else if (s->outcome_shown) {
 		str_add(title, _("Result"));
 		str_add(text, str_text(&s->c->outcome));
@@ -158,14 +168,16 @@ count_paint(const struct cockpitscreen *s, const struct area *a)
 	paint_textf(a, a->h - 1, 1, ROLE_DIM, " %s ", str_text(&text));
 }
 
-/* Details give way to the VMs on a small screen. Progress and results do not. */
+/* Details give way to the VMs on a small screen. A result keeps its first line. */
 static int
 pane_rows(const struct cockpitscreen *s, int h, int spare, int wanted)
 {
 	int least = h >= TALL_FROM ? PANE_ROWS_TALL : PANE_ROWS;
 
-	if (s->outcome_shown && spare < h / 3)
+	if (s->outcome_shown && spare < h / 3 && s->c->host.version_1)
 		spare = h / 3;
+	if ((s->outcome_shown || shows_drill(s)) && spare < least && h < TALL_FROM)
+		return spare > 1 ? spare : 1;
 	if (spare < least)
 		return h >= TALL_FROM || cockpit_is_busy(s) ? least : spare > 1 ? spare : 0;
 	return wanted < least ? least : wanted < spare ? wanted : spare;

@@ -59,7 +59,8 @@ question_put(void *ctx, const struct ask *question, ask_answer_fn answer, void *
 		.title = question->title,
 		.text = str_text(&text),
 		.label = str_text(&label),
-		.go = s->c->op ? _(operation_button(s->c->op)) : _("Update"),
+		.go = s->c->op                            ? _(operation_button(s->c->op))
+		      : s->c->update->request.only_reboot ? _("Reboot") : _("Update"),
 		.name = question->expect,
 		.done = question_answered,
 		.ctx = s,
@@ -155,6 +156,13 @@ cockpit_key(struct screen *screen, const struct key *k)
 		if (cockpit_acts(s->c))
 			action_stop(s);
 		return cockpit_acts(s->c);
+	case ACTION_CANCEL:
+		if (!s->w || !s->w->chapters || s->c->host.version_1)
+			return false;
+		if (!s->outcome_shown)
+			cockpit_say(s, _("F2 shows the chapters, F8 goes back, and q quits."));
+		s->outcome_shown = false;
+		return true;
 	case ACTION_WHY: cockpit_why(s->c, r); return true;
 	case ACTION_RECHECK: cockpit_look(s->c, false); return true;
 	case ACTION_COCKPIT: app_back(screen->app); return true;
@@ -195,6 +203,7 @@ cockpit_actions(struct screen *screen, struct action_set *set)
 		help_add(set, ACTION_ADD, _("Add storage"));
 		help_add(set, ACTION_QUORUM, _("Quorum move"));
 		help_add(set, ACTION_APPLY, _("Apply the cluster file"));
+		help_add(set, ACTION_UNDO, _("Revert the last edit"));
 	}
 	if (s->w && s->w->chapters) {
 		action_add(set, ACTION_CHAPTERS);
@@ -341,6 +350,7 @@ cockpit_open(struct app *app, struct cockpit *c, struct wizard *w)
 	s->c = c;
 	s->w = w;
 	s->scripted = w ? !w->cockpit_is_home : term_fd() < 0;
+	c->host.version_1 |= s->scripted;
 	if (!s->scripted && c->order == ORDER_FILE)
 		cockpit_sort(c, ORDER_TROUBLE);
 	cockpit_list_init(s);

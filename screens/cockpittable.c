@@ -12,7 +12,7 @@ enum {
 	CELL_MAX = 4096,
 	MARK_COLUMNS = 2,
 	NOTE_LEAST = 24,    /* columns, for which gauges and extra columns give way */
-	VM_NOTE_LEAST = 4,  /* the hint line has the note of the focused VM */
+	VM_NOTE_LEAST = 15, /* the hint line has the note of the focused VM */
 	GAUGE = 6, GAUGE_WIDE = 16,
 	BARS = 4, BARS_WIDE = 20,
 	WIDE_FROM = 110,
@@ -157,14 +157,14 @@ static void
 columns_fit(struct table *t, int w)
 {
 	static const enum cockpit_column dropped[] = {
-		COLUMN_LUN, COLUMN_BACKUP, COLUMN_PING, COLUMN_UPTIME, COLUMN_ADDRESS, COLUMN_CPU,
+		COLUMN_LUN, COLUMN_BACKUP, COLUMN_UPTIME, COLUMN_PING, COLUMN_ADDRESS, COLUMN_CPU,
 	};
 	int note = smaller(t->width[COLUMN_NOTE], NOTE_LEAST);
 	enum cockpit_column gauged = t->kind == COCKPIT_VM ? COLUMN_CPU : COLUMN_SIZE;
 	int gauge = w >= WIDE_FROM ? GAUGE_WIDE : GAUGE;
 
 	for (size_t i = 0; i < sizeof dropped / sizeof *dropped && note_room(t, w) < note; i++) {
-		if (dropped[i] == (t->kind == COCKPIT_VM ? COLUMN_PING : COLUMN_ADDRESS)) {
+		if (dropped[i] == (t->kind == COCKPIT_VM ? COLUMN_UPTIME : COLUMN_ADDRESS)) {
 			note = smaller(note, VM_NOTE_LEAST);
 			t->gap = note_room(t, w) < note ? 1 : t->gap;
 		}
@@ -249,6 +249,7 @@ cockpit_tables_measure(struct cockpitscreen *s, int w)
 static void
 heights_reduce(struct cockpitscreen *s, int excess)
 {
+	enum { NODES_KEPT = 4 };
 	static const int cost[COCKPIT_KINDS] = {
 		[COCKPIT_NODE] = 3, [COCKPIT_VM] = 2, [COCKPIT_LUN] = 16,
 	};
@@ -259,6 +260,9 @@ heights_reduce(struct cockpitscreen *s, int excess)
 		for (struct table *t = s->tables; t < s->tables + COCKPIT_KINDS; t++)
 			if ((t->height - 1) * cost[t->kind] > (most->height - 1) * cost[most->kind])
 				most = t;
+		if (most->kind == COCKPIT_NODE && most->height <= NODES_KEPT &&
+		    s->tables[COCKPIT_VM].height > NODES_KEPT)
+			most = &s->tables[COCKPIT_VM];
 		most->height -= most->height > 1;
 	}
 }
@@ -319,7 +323,7 @@ row_hit(void *ctx, int y, int x)
 static int
 first_of_interest(const struct table *t)
 {
-	uint64_t least = UINT64_MAX;
+	uint64_t most = 0;
 	int found = 0;
 
 	for (int i = 0; i < t->count; i++) {
@@ -327,8 +331,8 @@ first_of_interest(const struct table *t)
 
 		if (r->role != ROLE_OK)
 			return i;
-		if (r->kind == COCKPIT_LUN && r->total && r->total - r->used < least) {
-			least = r->total - r->used;
+		if (r->kind == COCKPIT_LUN && r->total && r->used * 100 / r->total > most) {
+			most = r->used * 100 / r->total;
 			found = i;
 		}
 	}

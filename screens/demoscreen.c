@@ -72,10 +72,10 @@ scene_show(struct wizard *w, enum demo_scene scene)
 		screen_cockpit(w);
 	if (!demo_play(w, scene))
 		return;
-	if (scene == DEMO_FAILOVER)
-		screen_drill(w);
-	else
+	if (scene != DEMO_FAILOVER)
 		chapters_follow(w, true);
+	else if (w->version_1)
+		screen_drill(w);
 }
 
 static bool

@@ -297,6 +297,12 @@ drill_over(struct wizard *w, int code)
 	}
 	wizard_verdict_look(w);
 	drill_view(w->activity->drill, &v);
+	if (app_top(w->app) == w->cockpit->front.ctx) {
+		str_clear(&w->cockpit->outcome);
+		activity_result_add(&w->cockpit->outcome, w->activity);
+		vm_guide_close(w);
+		screen_cockpit_result(w, "", EXIT_DONE);
+	}
 	app_say(w->app, code ? ROLE_WARN : ROLE_OK, _("%s: %s"), v.task->step->title,
 		activity_verdict(w->activity, &v));
 }
@@ -560,6 +566,7 @@ wizard_main(const struct wizard_setup *setup)
 	if (script)
 		shot_size(script, &app.term);
 	w.cockpit_is_home = !script || shot_starts_in_cockpit(script);
+	w.version_1 = script && shot_is_version_1(script);
 	w.front = &front;
 	w.asker = (struct asker){ question_ask, &w, N_("This task was not run. r retries only this "
 						       "task, and repeats its question.") };

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "engine/plan/estimate.h"
 #include "engine/view/wording.h"
+#include "tui/dialog.h"
 #include "tui/list.h"
 #include "wizard/change.h"
 
@@ -90,7 +91,7 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 		break;
 	case 3:
 		*role = risk_roles[task_risk(t)];
-		if (listed)
+		if (listed && (!s->w->change || task_risk(t) > RISK_REVERSIBLE))
 			str_add(out, risk_sentence(task_risk(t)));
 		break;
 	default:
@@ -134,13 +135,12 @@ rows_make(struct review *s)
 static const char *
 review_title(struct screen *screen)
 {
-	return ((struct review *)screen)->mode == MODE_UNDO ? _("review: undo") : _("review");
+	return ((struct review *)screen)->mode == MODE_UNDO ? _("review: teardown") : _("review");
 }
 
 static const char *const risk_meanings[] = {
 	[RISK_READ_ONLY] = N_("read-only: changes nothing."),
-	[RISK_REVERSIBLE] = N_("reversible: bascule can undo it; press u on the step in its "
-			       "chapter."),
+	[RISK_REVERSIBLE] = N_("reversible: stops nothing, and erases nothing."),
 	[RISK_DISRUPTIVE] = N_("disruptive: stops something for a while; asks right before it starts."),
 	[RISK_DESTRUCTIVE] = N_("destructive: erases data; asks first, unless the disk is verified empty."),
 };
@@ -152,16 +152,16 @@ risk_meaning(struct review *s)
 	long row = list_focus(&s->list);
 	const struct review_totals *r = &s->sum;
 	if (s->focus == ON_LIST && row != LIST_NONE && s->rows.at[row].task &&
-	    forecast_lists(s->forecast, s->rows.at[row].task))
+	    !s->w->change && forecast_lists(s->forecast, s->rows.at[row].task))
 		return _(risk_meanings[task_risk(s->rows.at[row].task)]);
 	if (r->risks[RISK_DESTRUCTIVE] || r->risks[RISK_DISRUPTIVE])
 		return _(risk_meanings[r->risks[RISK_DESTRUCTIVE] ? RISK_DESTRUCTIVE
 								  : RISK_DISRUPTIVE]);
 	if (s->mode == MODE_UNDO || !r->risks[RISK_REVERSIBLE])
 		return NULL;
-	return s->forecast->count[OUTLOOK_EXPECTED]
-		? _("likely: changed only if still needed. reversible: bascule can undo it (u).")
-		: _(risk_meanings[RISK_REVERSIBLE]);
+	if (s->forecast->count[OUTLOOK_EXPECTED])
+		return _("likely: changed only if still needed.");
+	return s->w->change ? NULL : _(risk_meanings[RISK_REVERSIBLE]);
 }
 
 /* How much was chosen. */
@@ -250,13 +250,32 @@ go_label(const struct review *s)
 {
 	if (!forecast_listed(s->forecast))
 		return _("Check again");
-	return s->mode == MODE_UNDO ? _("Undo") : _("Apply");
+	return s->mode == MODE_UNDO ? _("Tear down") : _("Apply");
+}
+
+/* The edit in the user's words. Returns the rows that it takes. */
+static int
+edits_paint(const struct review *s, const struct area *a)
+{
+	struct area top = area_rows(a, 0, a->h / 2);
+	CLEANUP(freep) char *text = xstrdup(s->w->change ? str_text(&s->w->change->summary) : "");
+	int y = 0;
+	top = area_cols(&top, 1, a->w - 2);
+	for (char *rest = text; rest && *rest;) {
+		const char *line = strsep(&rest, "\n");
+		if (y + paint_wrap_rows(top.w, line) >= top.h)
+			return y + paint_wrap(&top, y, ROLE_WARN, _("There are more edits: see "
+								    "'bascule apply --dry-run'."));
+		y += paint_wrap(&top, y, ROLE_TITLE, line);
+	}
+	return y;
 }
 
 static void
-review_paint(struct screen *screen, const struct area *a)
+review_paint(struct screen *screen, const struct area *whole)
 {
 	struct review *s = (struct review *)screen;
+	const struct area below = area_rows(whole, edits_paint(s, whole), -1), *a = &below;
 	struct area box = area_rows(a, 0, notes_paint(s, a));
 	struct area foot = area_rows(a, a->h - FOOT_ROWS, FOOT_ROWS);
 	CLEAN_STR title = STR_INIT(256);
@@ -299,13 +318,35 @@ review_go(struct review *s)
 }
 
 static void
+teardown_answered(void *ctx, const struct dialog_answer *answer)
+{
+	if (answer->yes)
+		review_go(ctx);
+}
+
+static void
+review_accept(struct review *s)
+{
+	const char *name = forecast_teardown_name(s->forecast);
+	if (!name || s->mode != MODE_UNDO || s->w->version_1) {
+		review_go(s);
+		return;
+	}
+	CLEANUP(freep) char *label = xasprintf(_("Type %s to confirm:"), name);
+	dialog_open(s->w->app, &(struct dialog_spec){
+		.kind = DIALOG_NAME, .title = _("Tear this down now?"), .text = s->notes.at[0].text,
+		.name = name, .label = label, .go = go_label(s), .done = teardown_answered, .ctx = s,
+	});
+}
+
+static void
 review_enter(struct review *s)
 {
 	long row = list_focus(&s->list);
 	if (s->focus == ON_BACK)
 		app_close(s->w->app, &s->screen);
 	else if (s->focus == ON_GO)
-		review_go(s);
+		review_accept(s);
 	else if (row != LIST_NONE && s->rows.at[row].task)
 		screen_explain(s->w, s->rows.at[row].task);
 }
@@ -427,8 +468,6 @@ review_fill(struct review *s)
 	s->forecast = forecast_of_known(s->plan, s->w->ws.plan);
 	rows_make(s);
 	review_count(s->plan, &s->sum);
-	if (s->w->change && s->w->change->summary.len)
-		note_keep(s, false, str_text(&s->w->change->summary));
 	if (!forecast_listed(s->forecast))
 		return;
 	forecast_risks_add(&risks, s->forecast);

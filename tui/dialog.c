@@ -131,6 +131,19 @@ part_key(struct dialog *d, const struct key *k)
 	return true;
 }
 
+static bool
+letter_key(struct dialog *d, const struct key *k)
+{
+	const char *at = k->code > ' ' && k->code <= 'z' ? strchr(d->keys, (int)k->code) : NULL;
+
+	if (!at || list_editing(&d->list))
+		return false;
+	list_set_focus(&d->list, (size_t)(at - d->keys));
+	if (list_focus(&d->list) == at - d->keys) /* a filter may hide it */
+		go(d);
+	return true;
+}
+
 /* A key that the message itself speaks of works while it is read. */
 static bool
 lead_on(struct dialog *d, const struct key *k)
@@ -149,7 +162,7 @@ dialog_key(struct screen *s, const struct key *k)
 	struct dialog *d = (struct dialog *)s;
 	int page = d->text_page > 1 ? d->text_page - 1 : 1;
 
-	if (d->answered || part_key(d, k) || lead_on(d, k))
+	if (d->answered || letter_key(d, k) || part_key(d, k) || lead_on(d, k))
 		return true;
 	switch (k->action) {
 	case ACTION_EXPLAIN:
@@ -232,6 +245,8 @@ dialog_hint(struct screen *s)
 	};
 	enum dialog_kind kind = ((struct dialog *)s)->kind;
 
+	if (*((struct dialog *)s)->keys)
+		return _("A letter or Enter chooses. You see the effects before anything changes.");
 	if (((struct dialog *)s)->pick)
 		return _("Type a value, or press Enter on the empty field for a list.");
 	return kind < sizeof hints / sizeof *hints && hints[kind] ? _(hints[kind]) : NULL;
@@ -244,7 +259,7 @@ dialog_close(struct screen *s)
 {
 	struct dialog *d = (struct dialog *)s;
 	char *const texts[] = { d->title, d->text, d->go, d->back, d->name, d->label, d->all,
-				d->to_go };
+				d->to_go, d->keys };
 
 	for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
 		free(texts[i]);
@@ -325,6 +340,7 @@ dialog_new(const struct dialog_spec *spec)
 	d->back = copy(spec->back, _("Cancel"));
 	d->name = copy(spec->name, "");
 	d->label = copy(spec->label, spec->kind == DIALOG_NAME ? _("Type its name:") : "");
+	d->keys = copy(spec->keys, "");
 	d->all = copy(spec->all, "");
 	d->explain = spec->explain;
 	d->leads_on = spec->leads_on;

@@ -33,6 +33,8 @@ middle_rows(const struct dialog *d, int w)
 {
 	int rows = 0;
 
+	if (*d->keys)
+		return (int)d->nchoices;
 	if (d->kind == DIALOG_CHOICE)
 		return d->nchoices > LIST_ROWS ? LIST_ROWS : d->nchoices ? (int)d->nchoices : 1;
 	if (!dialog_has_field(d))

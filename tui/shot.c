@@ -45,7 +45,7 @@ struct shot {
 	VEC(struct command) commands;
 	struct svg_animation animation;
 	int rows, columns;
-	bool cockpit;
+	bool cockpit, current;
 };
 
 /* ---- reading ----------------------------------------------------------------------- */
@@ -194,6 +194,8 @@ shot_parse(const char *name, const char *text, const struct shot_setup *setup, s
 		line++;
 		if (!strcmp(one, "start cockpit"))
 			s->cockpit = true;
+		else if (!strcmp(one, "version 2"))
+			s->cockpit = s->current = true;
 		else if (*one && *one != '#')
 			rc = add_command(s, one, line, e);
 		text += n + (text[n] == '\n');
@@ -234,6 +236,12 @@ bool
 shot_starts_in_cockpit(const struct shot *s)
 {
 	return s->cockpit;
+}
+
+bool
+shot_is_version_1(const struct shot *s)
+{
+	return !s->current;
 }
 
 void

@@ -40,6 +40,7 @@ struct shot *shot_parse(const char *name, const char *text, const struct shot_se
 			struct err *e);
 struct shot *shot_free(struct shot *s); /* returns NULL */
 
+bool shot_is_version_1(const struct shot *s);
 bool shot_starts_in_cockpit(const struct shot *s);
 /* The memory that app_new() shall take for its terminal. */
 void shot_size(const struct shot *s, struct term_setup *ret_setup);

@@ -11,7 +11,7 @@
 #include "wizard/cockpit.h"
 #include "wizard/examples.h"
 
-enum { FILE_MAX = 4 << 20, FAILURES_SHOWN = 3 };
+enum { FILE_MAX = 4 << 20, FAILURES_SHOWN = 3, CHECK_LASTS_MS = 30 * 1000 };
 
 static void
 line_add(struct str *out, const char *text)
@@ -110,6 +110,7 @@ change_end(void *ctx)
 		return;
 	if (!c->reopens || !c->before.len)
 		vm_guide_close(w);
+	wizard_disconnect(w);
 	str_clear(&w->cockpit->outcome);
 	str_add(&w->cockpit->outcome, str_text(&c->outcome));
 	change_free(c);
@@ -215,8 +216,8 @@ success_add(struct change *c)
 		str_addf(&c->outcome, _("%s has its new settings."), c->vm);
 	else
 		plan_changes_add(&c->outcome, c->w->run_plan);
-	str_addc(&c->outcome, '\n');
-	line_add(&c->outcome, str_text(&c->summary));
+	str_add(&c->outcome, c->sel.vm && c->summary.len ? " " : "\n");
+	str_add(&c->outcome, str_text(&c->summary));
 	str_add(&c->outcome, str_text(&c->warnings));
 }
 
@@ -291,12 +292,12 @@ obstacles_add(struct change *c, const struct forecast *f)
 
 /* Such as a package for a TPM, or a LUN that is new too. */
 static bool
-needs_more(const struct plan *p)
+needs_more(const struct change *c)
 {
 	struct task **t;
 
-	vec_each(t, &p->tasks)
-		if ((*t)->part == PART_CONTEXT && (*t)->state == TASK_TODO)
+	vec_each(t, &c->w->run_plan->tasks)
+		if (c->sel.vm && (*t)->part == PART_CONTEXT && (*t)->state == TASK_TODO)
 			return true;
 	return false;
 }
@@ -306,9 +307,10 @@ check_ended(struct change *c, int code)
 {
 	struct forecast *f = forecast_of_check(c->w->run, MODE_APPLY);
 
-	if (code && code != EXIT_STOPPED && !needs_more(f->plan))
+	if (code && code != EXIT_STOPPED && !needs_more(c))
 		obstacles_add(c, f);
 	forecast_free(f);
+	c->checked_ms = loop_now_ms(c->w->loop);
 	int verdict = c->outcome.len ? EXIT_TODO : EXIT_DONE;
 
 	if (c->w->ws.journal)
@@ -316,14 +318,21 @@ check_ended(struct change *c, int code)
 				   code == EXIT_STOPPED ? code : verdict);
 	if (code == EXIT_STOPPED || c->outcome.len) {
 		end_unapplied(c, code == EXIT_STOPPED ? code : EXIT_TODO);
-	} else if (needs_more(c->w->run_plan)) {
+	} else if (needs_more(c)) {
 		c->sel.vm = NULL;
 		loop_defer(c->w->loop, check_begin, c);
 	} else if (code) {
 		loop_defer(c->w->loop, review_begin, c);
 	} else {
+		edits_settle(&c->w->ws, NULL, 0, absence_exists(&c->sel.absence));
 		apply_ended(c, code);
 	}
+}
+
+bool
+change_is_checked(const struct change *c)
+{
+	return c->sel.vm && loop_now_ms(c->w->loop) - c->checked_ms < CHECK_LASTS_MS;
 }
 
 void
@@ -384,15 +393,36 @@ change_new(struct wizard *w)
 	return c;
 }
 
+/* The sentences are about the whole file. So if it has other edits too, all of it is applied. */
+static void
+edits_take(struct change *c)
+{
+	struct workspace *ws = &c->w->ws;
+	const struct difference *d = &ws->edits.difference;
+
+	edits_read(ws);
+	ws->edits.may_return |= c->reverts;
+	if (d->any && strcmp(d->only_vm, c->vm) != 0 && !c->w->version_1)
+		c->sel.vm = NULL;
+	if (!c->sel.vm && !edits_allow_absence(ws))
+		c->sel.absence = (struct absence){ "", "" };
+	str_add(&c->summary, str_text(&ws->edits.text));
+	absence_add(&c->summary, &c->sel.absence);
+}
+
 static void
 change_open(void *ctx)
 {
 	struct change *c = ctx;
 
-	if (!file_is_valid(c))
+	if (c->w->cockpit->status)
+		status_absence(c->w->cockpit->status, &c->sel.absence);
+	if (!file_is_valid(c)) {
 		end_unapplied(c, EXIT_TODO);
-	else if (cluster_reopen(c))
+	} else if (cluster_reopen(c)) {
+		edits_take(c);
 		check_begin(c);
+	}
 }
 
 void
@@ -402,7 +432,7 @@ change_begin(struct wizard *w, const char *vm, const char *summary)
 
 	str_put(c->vm, sizeof c->vm, vm);
 	c->sel.vm = *vm ? c->vm : NULL;
-	str_add(&c->summary, summary);
+	line_add(&c->summary, summary);
 	loop_defer(w->loop, change_open, c);
 }
 
@@ -416,8 +446,30 @@ change_vm(struct wizard *w, struct err *err)
 	change_begin(w, g->vm->name, "");
 	struct change *c = w->change;
 
-	vm_guide_changes_add(&c->summary, g);
 	str_addn(&c->before, g->model.source, g->model.source_len);
+	file_read(c->path, &c->after, NULL);
+	edits_assume(&w->ws, &c->before);
+	return 0;
+}
+
+int
+change_revert(struct wizard *w, struct err *err)
+{
+	CLEAN_STR left = STR_INIT(COCKPIT_TEXT_MAX), before = STR_INIT(FILE_MAX);
+	CLEANUP(model_done) struct model file = { 0 };
+
+	if (change_check_file(w, err) || file_read(w->ws.path, &before, err) ||
+	    edits_revert(&w->ws, NULL, &file, &left, err) ||
+	    w->setup.sv->inventory_write(&file, w->ws.path, err))
+		return err->code;
+	vm_guide_close(w);
+	change_begin(w, w->ws.edits.difference.only_vm, "");
+	struct change *c = w->change;
+
+	c->reverts = true;
+	if (left.len)
+		str_addf(&c->summary, _("This part of the last edit stays:\n%s\n"), left.s);
+	str_addn(&c->before, before.s, before.len);
 	file_read(c->path, &c->after, NULL);
 	return 0;
 }

@@ -18,6 +18,8 @@ struct change {
 	bool in_review;
 	bool applies;             /* the review was accepted */
 	bool began;               /* a job was sent to a machine */
+	bool reverts;
+	int64_t checked_ms;
 	bool reopens; /* at its end */
 	int code;
 };
@@ -32,6 +34,8 @@ int change_prepare(struct wizard *w, struct err *err);
 void change_begin(struct wizard *w, const char *vm, const char *summary);
 /* Saves w->vm_guide and begins. If nothing is applied, the file gets its old text back. */
 int change_vm(struct wizard *w, struct err *err);
+/* Takes the last edit out of the file, and begins likewise. */
+int change_revert(struct wizard *w, struct err *err);
 /* An action has written the file: opens it again, and keeps the action's outcome. */
 void change_reload(struct wizard *w, const char *vm, int code);
 /* The review was left without a run. Does nothing if no change waits for it. */
@@ -42,6 +46,7 @@ bool change_is_at_work(const struct wizard *w);
 void change_progress_add(struct str *out, const struct wizard *w);
 
 /* For wizard.c. */
+bool change_is_checked(const struct change *c); /* so recently that the apply can rely on it */
 void change_event(struct change *c, const struct event *e);
 void change_run_over(struct change *c, int code);
 /* Before the program ends. */

@@ -16,6 +16,7 @@ struct cockpit_host {
 	struct asker asker; /* for passwords and host keys; without fn they are declined */
 	unsigned speed;     /* of a simulated clock, so that looks keep their real pace */
 	bool edits;         /* the owner can change the cluster file, and apply it */
+	bool version_1;     /* see struct wizard */
 	bool (*busy)(void *ctx); /* the owner runs something: no probes and no action now */
 	/* Called before a look while nothing else uses the world, which may be opened anew. */
 	void (*idle)(void *ctx);
@@ -117,7 +118,8 @@ void cockpit_why(struct cockpit *c, const struct cockpit_row *r);
 
 /* 0, or err tells why it cannot begin. */
 int cockpit_act(struct cockpit *c, const struct action_request *request, struct err *err);
-int cockpit_update(struct cockpit *c, struct err *err); /* likewise, a rolling update */
+/* Likewise a rolling update, or the reboot of a node unless that is "". */
+int cockpit_update(struct cockpit *c, const char *node, struct err *err);
 /* The command that does the same as the action in progress. */
 void cockpit_command_add(struct str *out, const struct cockpit *c);
 /* That action, or the drain or resume of an update; NULL = none. */
@@ -164,15 +166,17 @@ enum offer_kind {
 	OFFER_OPERATION, OFFER_UPDATE, OFFER_DETAILS, OFFER_SHELL, OFFER_SERIAL, OFFER_SCREEN,
 	OFFER_WHY,
 	/* These need host.edits. */
-	OFFER_VM, OFFER_APPLY, OFFER_SETTINGS, OFFER_STORAGE, OFFER_QUORUM,
+	OFFER_VM, OFFER_APPLY, OFFER_SETTINGS, OFFER_STORAGE, OFFER_QUORUM, OFFER_REVERT,
 };
 
 struct offer {
 	enum offer_kind kind;
 	char label[256];
-	struct action_request request; /* of other kinds only the object: a VM, or "" */
+	struct action_request request; /* of other kinds only the object: a VM, a node or "" */
 	enum vm_purpose purpose;       /* of OFFER_VM */
 	size_t count;                  /* of its VMs, in an offer for several */
+	const char *group;             /* its title, if this is its first entry; or NULL */
+	char key;                      /* 0 = none */
 };
 
 struct offers {
@@ -186,5 +190,10 @@ void cockpit_offers_several(const struct cockpit *c, const size_t *rows, size_t 
 			    struct offers *out);
 /* What repairs the trouble, or finds its cause. False if the cockpit has nothing for it. */
 bool cockpit_repair(const struct cockpit *c, const struct status_trouble *t, struct offer *ret);
+
+/* ---- cockpitgroups.c ---- */
+
+/* Sorts a menu into groups, and gives the entries their keys. */
+void cockpit_offers_group(struct offers *menu);
 
 #endif

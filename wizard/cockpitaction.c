@@ -154,11 +154,13 @@ cockpit_act(struct cockpit *c, const struct action_request *request, struct err 
 		.whatif = action_whatif, .on_sample = cockpit_sample, .done = action_ended,
 		.ctx = c,
 	};
+	struct action_request own = *request;
 	struct action_front front;
 
 	if (action_prepare(c, &front, err))
 		return err->code;
-	c->op = operation_start(&front, request, &hooks);
+	own.asks_names = c->host.version_1;
+	c->op = operation_start(&front, &own, &hooks);
 	return 0;
 }
 
@@ -188,9 +190,10 @@ update_ended(void *ctx, int code)
 }
 
 int
-cockpit_update(struct cockpit *c, struct err *err)
+cockpit_update(struct cockpit *c, const char *node, struct err *err)
 {
-	const struct update_request request = { 0 };
+	const char *const nodes[] = { node, NULL };
+	const struct update_request request = { .nodes = *node ? nodes : NULL, .only_reboot = *node };
 	const struct update_hooks hooks = {
 		.note = update_noted, .on_sample = cockpit_sample, .done = update_ended, .ctx = c,
 	};
@@ -229,8 +232,12 @@ cockpit_operation(const struct cockpit *c)
 void
 cockpit_command_add(struct str *out, const struct cockpit *c)
 {
-	static const struct action_type type = { .name = "update" };
-	const struct action_request update = { .type = &type };
+	static const struct action_type types[] = { { .name = "update" }, { .name = "reboot" } };
+	bool reboots = c->update && c->update->request.only_reboot;
+	struct action_request update = { .type = &types[reboots] };
 
+	for (size_t i = 0; reboots && i < c->update->nodes.n; i++)
+		if (c->update->nodes.at[i].selected)
+			request_add_object(&update, c->update->nodes.at[i].node->name);
 	request_command_add(out, c->op ? &c->op->request : &update, c->host.ws);
 }

@@ -19,7 +19,7 @@ offer_add(struct offers *out, enum offer_kind kind, const char *fmt, ...)
 	return o;
 }
 
-/* Key scripts count the entries, so what a release had stays in front. */
+/* The order that key scripts of version 1 count on. */
 enum rank { RANK_FIRST, RANK_LATE, RANK_LATER, RANK_LAST };
 
 static enum rank
@@ -115,6 +115,14 @@ cockpit_offers(const struct cockpit *c, const struct cockpit_row *r, struct offe
 	actions_add(out, &menu, RANK_LATER);
 	actions_add(out, &menu, RANK_LAST);
 	vec_free(&menu.offers);
+	if (c->host.version_1)
+		return;
+	if (menu.node && menu.node->state == MEMBER_ONLINE)
+		request_add_object(&offer_add(out, OFFER_UPDATE, "%s",
+					      _("Drain, reboot and resume it"))->request, r->name);
+	if (c->host.edits && r->kind == COCKPIT_CLUSTER)
+		offer_add(out, OFFER_REVERT, "%s", _("Revert the last edit"));
+	cockpit_offers_group(out);
 }
 
 /* ---- several VMs ---- */
@@ -144,7 +152,8 @@ cockpit_offers_several(const struct cockpit *c, const size_t *rows, size_t n, st
 	for (size_t i = 0; i < n; i++) {
 		cockpit_offers(c, &c->rows.at[rows[i]], &own);
 		vec_each(o, &own.all)
-			if (o->kind == OFFER_OPERATION && o->request.type->several)
+			if (o->kind == OFFER_OPERATION && o->request.type->several &&
+			    (!c->host.version_1 || word_in("move start stop", o->request.type->name)))
 				offer_merge(out, o);
 	}
 	vec_each(o, &out->all) {
@@ -154,6 +163,8 @@ cockpit_offers_several(const struct cockpit *c, const size_t *rows, size_t n, st
 			 n);
 	}
 	vec_free(&own.all);
+	if (!c->host.version_1)
+		cockpit_offers_group(out);
 }
 
 /* ---- repairs ---- */
@@ -172,7 +183,8 @@ static const struct repair {
 	{ TROUBLE(BACKUP), OFFER_OPERATION, "backup", N_("Back up now") },
 	{ TROUBLE(UPDATE), OFFER_UPDATE, NULL, N_("Update") },
 	{ TROUBLE(VM_MISSING), OFFER_APPLY, NULL, N_("Create the VM") },
-	{ TROUBLE(NO_FENCING) | TROUBLE(FENCING_DISABLED) | TROUBLE(NO_VOTE) | TROUBLE(BACKUP),
+	{ TROUBLE(NO_FENCING) | TROUBLE(FENCING_DISABLED) | TROUBLE(NO_VOTE) | TROUBLE(BACKUP) |
+		  TROUBLE(BEHIND),
 	  OFFER_APPLY, NULL, N_("Apply the cluster file") },
 	{ TROUBLE(SPACE), OFFER_STORAGE, NULL, N_("Add storage") },
 	{ TROUBLE(NO_QUORUM) | TROUBLE(SPLIT) | TROUBLE(WITNESS_DOWN) | TROUBLE(NODE_UNCLEAN) |
@@ -215,6 +227,8 @@ cockpit_repair(const struct cockpit *c, const struct status_trouble *t, struct o
 
 		*ret = (struct offer){ .kind = r->kind, .request.type = type };
 		str_put(ret->label, sizeof ret->label, _(r->label));
+		if (r->kind == OFFER_UPDATE)
+			return true;
 		str_put(ret->request.object, sizeof ret->request.object,
 			type && type->object == OBJECT_NODE ? t->node : v ? v->name : "");
 		return true;

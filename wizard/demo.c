@@ -5,6 +5,7 @@
 #include <unistd.h>
 #include "base/nls.h"
 #include "base/paths.h"
+#include "engine/action/flow.h"
 #include "engine/exercise/stage.h"
 #include "engine/view/explain.h"
 #include "wizard/drills.h"
@@ -13,7 +14,7 @@ static const struct {
 	const char *title, *text;
 } scenes[DEMO__COUNT] = {
 	{ N_("Watch a failover"),
-	  N_("A node loses power. Its VM restarts on the other node, and the downtime is "
+	  N_("A node loses power. Its VMs restart on the other nodes, and the downtime is "
 	     "measured.") },
 	{ N_("Run a finished cluster"),
 	  N_("Move a VM, create one, or drain a node in the cockpit.") },
@@ -54,11 +55,14 @@ demo_platform_switch(struct wizard *w)
 
 /* Under a name of its own, so that it shares no journal with a user's copy of the example. */
 static int
-example_copy_as(const struct services *sv, enum platform platform, const char *path,
+example_copy_as(const struct services *sv, enum platform platform, bool site, const char *path,
 		struct err *err)
 {
-	CLEANUP(freep) char *example =
-		paths_data(platform == PLATFORM_LINUX ? "etc/tutorial.ini" : "etc/hyperv-csv.ini");
+	static const char *const files[PLATFORM__COUNT][2] = {
+		[PLATFORM_LINUX] = { "etc/tutorial.ini", "etc/demo/linux.ini" },
+		[PLATFORM_HYPERV] = { "etc/hyperv-csv.ini", "etc/demo/hyperv.ini" },
+	};
+	CLEANUP(freep) char *example = paths_data(files[platform][site]);
 	CLEAN_STR text = STR_INIT(64 * 1024);
 	struct model m;
 
@@ -71,6 +75,18 @@ example_copy_as(const struct services *sv, enum platform platform, const char *p
 	}
 	model_done(&m);
 	return err->code;
+}
+
+static void
+backups_take(struct workspace *ws)
+{
+	const struct action_front front = { .ws = ws, .asker.fn = stage_yes };
+	const struct operation_hooks hooks = { .done = stage_over, .ctx = ws->loop };
+	const struct action_request request = { .type = &action_backup_all };
+	struct operation *op = operation_start(&front, &request, &hooks);
+
+	loop_run(ws->loop);
+	operation_free(op);
 }
 
 static void
@@ -91,6 +107,9 @@ cluster_build(struct workspace *ws, struct err *err)
 	if (run_code(r))
 		err_set(err, E_STEP, _("the demo's cluster could not be built"));
 	run_free(r);
+	edits_settle(ws, NULL, 0, false);
+	if (!err->code && *ws->model.backup.repository)
+		backups_take(ws);
 }
 
 static void
@@ -106,6 +125,7 @@ machines_make(const struct services *sv, const char *path, bool built, struct er
 						   .folder = ws.home.machines, .anew = true };
 
 		unlink(ws.pins);
+		edits_forget(&ws);
 		if (!sv->world_open(ws.loop, &ws.model, &setup, err) && built)
 			cluster_build(&ws, err);
 		sv->world_close();
@@ -119,10 +139,11 @@ demo_prepare(struct wizard *w, enum demo_scene scene, enum platform platform)
 	struct err err = { 0 };
 	CLEANUP(freep) char *folder = paths_state("demo", &err);
 	char *path = folder ? xasprintf("%s/%s.ini", folder, platform_id(platform)) : NULL;
+	bool built = scene < DEMO_WATCH_BUILD;
 
 	wizard_close(w);
-	if (path && !example_copy_as(w->setup.sv, platform, path, &err))
-		machines_make(w->setup.sv, path, scene < DEMO_WATCH_BUILD, &err);
+	if (path && !example_copy_as(w->setup.sv, platform, built && !w->version_1, path, &err))
+		machines_make(w->setup.sv, path, built, &err);
 	if (!err.code)
 		return path;
 	wizard_error(w, &err);
@@ -137,7 +158,8 @@ demo_play(struct wizard *w, enum demo_scene scene)
 {
 	const struct step *power = w->view ? catalog_step(w->ws.catalog, "drill/power") : NULL;
 
-	if (power && scene == DEMO_FAILOVER)
+	w->unattended = power && scene == DEMO_FAILOVER;
+	if (w->unattended)
 		w->unattended = activity_begin(w, power, &(struct drill_args){ 0 });
 	else if (w->view && scene == DEMO_WATCH_BUILD)
 		w->unattended = wizard_run(w, MODE_APPLY, &(struct selection){ 0 }, NULL);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 #include "base/nls.h"
+#include "engine/action/bystanders.h"
 #include "engine/view/wording.h"
 #include "wizard/cockpitpriv.h"
 #include "wizard/pings.h"
@@ -95,6 +96,7 @@ static void
 chart_event(struct activity *x, int64_t at_ms, enum role role, const char *text)
 {
 	strip_event(&x->strip, chart_ms(x, at_ms), role, text);
+	str_put(x->latest, sizeof x->latest, text);
 }
 
 /* All of what is predicted shall fit, and a little before and after it. */
@@ -129,7 +131,7 @@ chart_phase(struct activity *x, const struct drill_event *e, const char *title)
 		x->phase_ms = at;
 	}
 	drill_event_add(&text, x->task->step, e->phase->name, e->phase->node);
-	strip_event(&x->strip, at, roles[e->phase->id], str_text(&text));
+	chart_event(x, e->phase->at_ms, roles[e->phase->id], str_text(&text));
 }
 
 /* Where the VM is now: the map moves it. */
@@ -242,6 +244,8 @@ on_ask(void *front, const struct ask *question, ask_answer_fn answer, void *ctx)
 		q.text = q.title;
 		q.title = _("Manual action");
 	} else if (q.type == ASK_CONFIRM || q.type == ASK_NAME) {
+		str_add(&text, bystanders_question(x->others, &q));
+		str_add(&text, text.len ? "\n\n" : "");
 		drill_prediction_add(&text, &v);
 		str_add(&text, "\n\n");
 		str_add(&text, x->w->ws.world == WORLD_SIMULATED
@@ -280,6 +284,8 @@ activity_drop(struct wizard *w)
 		return;
 	if (x->runs)
 		w->running = w->stopping = w->unattended = false;
+	x->others = bystanders_free(x->others);
+	str_done(&x->returns);
 	x->drill = drill_free(x->drill);
 	x->kept = drill_journal_free(x->kept);
 	x->plan = plan_free(x->plan);
@@ -290,10 +296,22 @@ activity_drop(struct wizard *w)
 	w->activity = NULL;
 }
 
-static void
-on_over(void *ctx, int code)
+void
+activity_result_add(struct str *out, const struct activity *x)
 {
-	struct activity *x = ctx;
+	struct drill_view v;
+	drill_view(x->drill, &v);
+	str_addf(out, _("%s: %s"), v.task->step->title, activity_verdict(x, &v));
+	if (v.outage_ms > 0) {
+		str_add(out, _(", downtime "));
+		duration_add(out, v.outage_ms);
+	}
+	str_addf(out, "\n%s", str_text(&x->returns));
+}
+
+static void
+activity_end(struct activity *x, int code)
+{
 	struct wizard *w = x->w;
 	x->runs = false;
 	workspace_unlock(&w->ws);
@@ -306,6 +324,64 @@ on_over(void *ctx, int code)
 	w->code = code;
 	w->front->drill_over(w, code);
 	w->front->changed(w);
+}
+
+static void
+on_over(void *ctx, int code)
+{
+	struct activity *x = ctx;
+	x->code = code;
+	if (x->w->leaving || x->stopping)
+		activity_end(x, code);
+	else
+		bystanders_await(x->others);
+}
+
+static void
+others_say(void *ctx, bool warning, const char *line)
+{
+	struct activity *x = ctx;
+	if (x->begun)
+		str_addf(&x->returns, "%s\n", line);
+	str_put(x->latest, sizeof x->latest, line);
+	x->w->front->drill_line(x->w, warning ? ROLE_WARN : ROLE_TEXT, line);
+	x->w->front->changed(x->w);
+}
+
+static void
+others_done(void *ctx, int code)
+{
+	struct activity *x = ctx;
+	if (x->begun) {
+		activity_end(x, x->code);
+		return;
+	}
+	x->begun = true;
+	drill_start(x->drill, on_over, x);
+	if (code || x->stopping)
+		drill_stop(x->drill);
+}
+
+static void
+others_find(struct activity *x)
+{
+	x->returns = STR_INIT(TEXT_BYTES);
+	x->others = bystanders_find(&(struct bystanders_spec){
+		.front = { .ws = &x->w->ws, .asker = x->w->asker }, .drill = x->drill,
+		.person = !x->w->version_1 && !x->w->unattended,
+		.say = others_say, .done = others_done, .ctx = x,
+	});
+}
+
+/* True if the drill itself has not begun, or is over. */
+static bool
+others_stop(struct activity *x)
+{
+	if (!bystanders_stop(x->others) && x->begun)
+		return false;
+	x->stopping = true;
+	x->w->front->unask(x->w);
+	return true;
 }
 
 static bool
@@ -380,7 +456,7 @@ activity_begin(struct wizard *w, const struct step *s, const struct drill_args *
 	x->on_host = v && v->node && !strcmp(v->node->name, x->args.node);
 	pings_pause(w, true);
 	x->runs = w->running = true;
-	drill_start(x->drill, on_over, x);
+	others_find(x);
 	return true;
 }
 
@@ -402,7 +478,7 @@ activity_again(struct wizard *w)
 void
 activity_abort(struct wizard *w)
 {
-	if (activity_runs(w))
+	if (activity_runs(w) && !others_stop(w->activity))
 		drill_abort(w->activity->drill);
 }
 
@@ -411,7 +487,7 @@ activity_stop(struct wizard *w)
 {
 	struct activity *x = w->activity;
 	struct drill_view v;
-	if (!activity_runs(w))
+	if (!activity_runs(w) || others_stop(x))
 		return;
 	if (x->stopping) {
 		w->front->note(w, drill_at_risk(x->drill)

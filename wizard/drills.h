@@ -34,6 +34,11 @@ struct activity {
 	struct plan *plan;
 	struct task *task;
 	struct drill_args args;
+	struct bystanders *others;
+	char latest[256]; /* the last event of the chart */
+	bool begun;
+	int code;
+	struct str returns; /* of the other VMs, in lines */
 	struct drill *drill;
 	struct drill_journal *kept;
 	struct asker asker;
@@ -64,5 +69,7 @@ void activity_drop(struct wizard *w);
 bool activity_declined(const struct activity *x, const struct drill_view *v);
 const char *activity_verdict(const struct activity *x, const struct drill_view *v);
 bool activity_runs(const struct wizard *w);
+/* The verdict, the downtime and the return of the other VMs, in lines. */
+void activity_result_add(struct str *out, const struct activity *x);
 
 #endif

@@ -12,7 +12,7 @@ const struct guide_entry guide_words[] = {
 	{ N_("To do, waiting, unknown"),
 	  N_("To do: the check found that the task is not done. Waiting: the task needs another one first; this is not an error. Unknown: the task could not be checked, usually because a machine did not answer.") },
 	{ N_("Reversible, disruptive, destructive"),
-	  N_("A reversible task can be undone with u. A disruptive task stops something for a while. A destructive task loses data. The last two ask for confirmation, except to format a LUN that is verified to be empty.") },
+	  N_("A reversible task stops and erases nothing. A disruptive task stops something for a while. A destructive task loses data. The last two ask for confirmation, except to format a LUN that is verified to be empty.") },
 	{ N_("Node"),
 	  N_("A member of the cluster. In the cluster file, every machine has a [node] section.") },
 	{ N_("Hypervisor"), N_("A machine that runs virtual machines (VMs).") },

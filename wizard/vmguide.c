@@ -4,15 +4,14 @@
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
+#include "engine/action/filechange.h"
 #include "engine/model/edit.h"
 #include "wizard/change.h"
-
-#define GIB (1ULL << 30)
 
 enum { TEXT_MAX = 4096, SOURCES_MAX = 200, SILENT_MS = 5000, SEARCH_MS = 30 * 1000 };
 
 static const char *const panel_keys[] = {
-	[VM_NEW] = "memory processors disk lun address os firmware secure_boot tpm",
+	[VM_NEW] = "memory processors disk lun",
 	[VM_EDIT] = ("memory processors address watch_port cards vlan priority prefer "
 		     "offline_action disks"),
 	[VM_GROW] = "disk disks",
@@ -42,6 +41,15 @@ fields_add(struct vm_guide *g, const char *keys)
 		if (f && (!f->when || f->when(&g->model, g->vm)))
 			vec_push(&g->fields, f);
 	}
+}
+
+static void
+new_fields_add(struct vm_guide *g)
+{
+	fields_add(g, panel_keys[VM_NEW]);
+	if (!g->w->version_1)
+		fields_add(g, "cards vlan");
+	fields_add(g, "address os firmware secure_boot tpm");
 }
 
 /* ---- sources ---- */
@@ -137,15 +145,6 @@ vm_guide_search(struct vm_guide *g, void (*found)(struct wizard *w, void *ctx), 
 
 /* ---- defaults ---- */
 
-/* Halves the size until it takes at most half of the room. */
-static uint64_t
-size_fit(uint64_t bytes, uint64_t room)
-{
-	while (room && bytes > room / 2 && bytes > GIB / 8)
-		bytes /= 2;
-	return bytes;
-}
-
 /* Only the demo guest takes its address from the file. Apply would wait in vain for any other. */
 void
 vm_guide_choose(struct vm_guide *g, size_t source)
@@ -158,57 +157,31 @@ vm_guide_choose(struct vm_guide *g, size_t source)
 		return;
 	}
 	fields_add(g, from->key);
-	fields_add(g, panel_keys[VM_NEW]);
+	new_fields_add(g);
 	if (!strcmp(from->key, "image"))
 		fields_add(g, "cloud_init");
 	if (*from->path)
 		field_set(field_in(SECTION_VM, from->key), &g->model, g->vm, from->path, NULL);
 	g->vm->address[0] = '\0';
-	g->vm->memory = size_fit(2 * GIB, g->node_free);
-	if (strcmp(from->key, "export") != 0)
-		str_put(g->vm->processors, sizeof g->vm->processors, "2");
-	if (!word_in("image export", from->key))
-		g->vm->disk = size_fit(32 * GIB, g->lun_free);
-}
-
-/* On Hyper-V, a LUN with a drive letter holds one VM. */
-static bool
-lun_takes_vm(const struct vm_guide *g, const struct lun *l)
-{
-	const struct vm *other;
-
-	vec_each(other, &g->model.vms)
-		if (g->model.cluster.platform == PLATFORM_HYPERV && !l->csv && other != g->vm &&
-		    other->state == PRESENT && !strcmp(other->lun, l->name))
-			return false;
-	return l->use == LUN_VM && !model_lun_leaves(&g->model, l) &&
-	       (g->purpose != VM_MOVE || strcmp(l->name, g->before.lun) != 0);
+	newvm_size(g->vm, from->key, &g->room);
 }
 
 /* Lists the LUNs, and proposes the one with the most free space. */
 static int
 lun_propose(struct vm_guide *g, const struct status *s, struct err *err)
 {
-	const struct status_space *p;
-	const char *best = NULL;
+	const char *except = g->purpose == VM_MOVE ? g->before.lun : "";
 	const struct lun *l;
 
-	vec_each(l, &g->model.luns) {
-		if (!lun_takes_vm(g, l))
-			continue;
-		vec_push(&g->luns, l->name);
-		vec_each(p, &s->spaces)
-			if (p->kind == SPACE_LUN && !strcmp(p->name, l->name) &&
-			    p->free > g->lun_free) {
-				g->lun_free = p->free;
-				best = l->name;
-			}
-	}
+	vec_each(l, &g->model.luns)
+		if (newvm_fits_lun(&g->model, g->vm, l) && strcmp(l->name, except) != 0)
+			vec_push(&g->luns, l->name);
+	g->room = newvm_room(&g->model, g->vm, s, except);
 	vec_push(&g->luns, NULL);
 	if (g->purpose != VM_NEW && g->purpose != VM_MOVE)
 		return 0;
 	if (g->luns.at[0]) {
-		str_put(g->vm->lun, sizeof g->vm->lun, best ? best : g->luns.at[0]);
+		str_put(g->vm->lun, sizeof g->vm->lun, g->room.lun);
 		return 0;
 	}
 	err_set(err, E_INPUT, g->purpose == VM_MOVE ? _("no other LUN can take this VM")
@@ -227,7 +200,8 @@ lun_propose(struct vm_guide *g, const struct status *s, struct err *err)
 static int
 cluster_check(struct vm_guide *g, const struct status *s, struct err *err)
 {
-	const struct status_node *n;
+	struct absence away;
+	const struct status_node *unknown = status_absence(s, &away);
 
 	if (change_check_file(g->w, err))
 		return E_INPUT;
@@ -236,17 +210,13 @@ cluster_check(struct vm_guide *g, const struct status *s, struct err *err)
 		err_hint(err, _("Use the tools that built the cluster."));
 		return E_INPUT;
 	}
-	vec_each(n, &s->nodes) {
-		if (n->state != MEMBER_ONLINE || !n->answers) {
-			err_set(err, E_STEP, _("%s is not in service"), n->node->name);
-			err_hint(err, _("Every node must be able to run the VM. Start or resume "
-					"that node first."));
-			return E_STEP;
-		}
-		if (n->memory > n->used + g->node_free)
-			g->node_free = n->memory - n->used;
-	}
-	return 0;
+	if (unknown)
+		return filechange_refuse_node(unknown, err);
+	if (g->purpose != VM_MOVE || !absence_exists(&away))
+		return 0;
+	err_set(err, E_STEP, _("disks can move only while every node is in service"));
+	err_hint(err, _("Start or resume the other nodes first."));
+	return E_STEP;
 }
 
 static bool
@@ -277,7 +247,7 @@ guide_fill(struct vm_guide *g, const struct status *s, const char *name, struct 
 	g->before = *g->vm;
 	if (g->purpose == VM_EDIT && vm_is_missing(s, name)) {
 		fields_add(g, vm_origin(g->vm));
-		fields_add(g, panel_keys[VM_NEW]);
+		new_fields_add(g);
 	} else if (g->purpose != VM_NEW) {
 		fields_add(g, panel_keys[g->purpose]);
 	}
@@ -351,33 +321,4 @@ vm_guide_save(struct vm_guide *g, struct err *err)
 
 	model_done(&copy);
 	return code;
-}
-
-static void
-value_add(struct str *out, const struct field *f, const struct vm *vm)
-{
-	field_get(f, vm, out);
-	while (out->len && out->s[out->len - 1] == '\n')
-		out->s[--out->len] = '\0';
-}
-
-void
-vm_guide_changes_add(struct str *out, const struct vm_guide *g)
-{
-	const struct field **f;
-
-	vec_each(f, &g->fields) {
-		CLEAN_STR old = STR_INIT(TEXT_MAX), new = STR_INIT(TEXT_MAX);
-
-		if ((*f)->title || field_equal(*f, g->vm, &g->before))
-			continue;
-		if (g->purpose != VM_NEW)
-			value_add(&old, *f, &g->before);
-		value_add(&new, *f, g->vm);
-		if (!old.len && !new.len)
-			continue;
-		str_add(out, out->len ? " " : "");
-		str_addf(out, old.len ? _("%s: %s, was %s.") : _("%s: %s."), _((*f)->label),
-			 new.len ? new.s : "-", str_text(&old));
-	}
 }

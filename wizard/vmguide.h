@@ -3,7 +3,7 @@
 #ifndef WIZARD_VMGUIDE_H
 #define WIZARD_VMGUIDE_H
 
-#include "engine/status/status.h"
+#include "engine/action/newvm.h"
 #include "wizard/wizard.h"
 
 enum vm_purpose { VM_NEW, VM_EDIT, VM_GROW, VM_MOVE };
@@ -28,7 +28,7 @@ struct vm_guide {
 	struct steprun *search;
 	void (*found)(struct wizard *w, void *ctx);
 	void *ctx;
-	uint64_t lun_free, node_free; /* bytes; 0 = unknown */
+	struct newvm_room room;
 };
 
 /* Replaces w->vm_guide. name: of the VM, unless it is new. 0, or why it cannot be changed now. */
@@ -44,7 +44,5 @@ void vm_guide_choose(struct vm_guide *g, size_t source);
 int vm_guide_set(struct vm_guide *g, const struct field *f, const char *text, struct err *err);
 /* Validates the whole file, and writes it. */
 int vm_guide_save(struct vm_guide *g, struct err *err);
-/* A sentence for each setting that has changed: "Memory: 2 GiB, was 1 GiB." */
-void vm_guide_changes_add(struct str *out, const struct vm_guide *g);
 
 #endif

@@ -5,6 +5,7 @@
 #include "base/alloc.h"
 #include "base/nls.h"
 #include "base/str.h"
+#include "engine/run/linkpool.h"
 #include "engine/view/advice.h"
 #include "wizard/change.h"
 #include "wizard/drills.h"
@@ -112,13 +113,20 @@ wizard_run_drop(struct wizard *w)
 }
 
 void
+wizard_disconnect(struct wizard *w)
+{
+	wizard_run_drop(w);
+	w->pool = link_pool_free(w->pool);
+}
+
+void
 wizard_close(struct wizard *w)
 {
 	advice_set_cluster(NULL, WORLD_REAL, false);
 	w->cockpit = cockpit_free(w->cockpit);
 	w->checked = false;
 	activity_drop(w);
-	wizard_run_drop(w);
+	wizard_disconnect(w);
 	pings_stop(w);
 	if (w->view)
 		w->setup.sv->world_close();
@@ -455,8 +463,16 @@ wizard_run(struct wizard *w, enum run_mode mode, const struct selection *sel,
 		wizard_error(w, &err);
 		return false;
 	}
+	struct selection rest = *sel;
+	if (w->change && mode == MODE_APPLY && change_is_checked(w->change))
+		rest.checked = w->run_plan;
+	struct plan *plan = wizard_plan(w, &rest);
 	wizard_run_drop(w);
-	w->run_plan = wizard_plan(w, sel);
+	w->run_plan = plan;
+	if (mode == MODE_APPLY && !w->change)
+		edits_read(&w->ws);
+	if (w->change && !w->pool)
+		w->pool = link_pool_new();
 	if (!w->run_plan) {
 		workspace_unlock(&w->ws);
 		return false;
@@ -470,6 +486,8 @@ wizard_run(struct wizard *w, enum run_mode mode, const struct selection *sel,
 		.lease = mode != MODE_CHECK && w->ws.world != WORLD_SIMULATED,
 		.lend_lock = workspace_lend_lock,
 		.lock_ctx = &w->ws,
+		.pool = w->pool,
+		.edited_from = w->version_1 ? NULL : edits_origin(&w->ws.edits),
 		.diffs = mode == MODE_CHECK,
 		.announced = task_is_listed,
 		.announced_ctx = w,

@@ -70,11 +70,13 @@ struct wizard {
 	struct change *change;     /* NULL = none is in progress */
 	struct vm_guide *vm_guide; /* the last panel of a VM, or NULL */
 	bool cockpit_is_home;      /* false for scripts, which expect the chapters */
+	bool version_1;            /* of key scripts: with its menus, questions and demo */
 	bool seeks_cockpit;        /* the first check may still find the cluster built */
 	bool checked;              /* all chapters, since the cluster was opened */
 	struct pings *pings; /* pings.c; NULL = nothing is probed */
 	struct run *run;    /* under way, or the last one that ended */
 	struct plan *run_plan;
+	struct link_pool *pool; /* shared by the runs of a change; else NULL */
 	struct activity *activity; /* drills.c: the drill under way, or the last one; NULL = none */
 	enum run_mode mode; /* of run */
 	VEC(enum task_state) known; /* by task of ws.plan: what was found of it last */
@@ -114,6 +116,9 @@ int wizard_open(struct wizard *w, const char *path, enum world world, note_fn no
 		struct err *err);
 void wizard_close(struct wizard *w);
 int wizard_world_enter(struct wizard *w, struct err *err); /* a part of wizard_open() */
+
+/* Frees the last run, and closes the connections that a change has kept. */
+void wizard_disconnect(struct wizard *w);
 
 /* Checks everything: nothing is changed by that. */
 void wizard_check(struct wizard *w);

@@ -187,6 +187,7 @@ wizard_cockpit_new(struct wizard *w)
 		.asker = w->asker,
 		.speed = w->setup.speed,
 		.edits = !w->setup.cockpit && !w->ws.model.cluster.adopted,
+		.version_1 = w->version_1,
 		.busy = busy,
 		.idle = w->setup.cockpit ? idle : NULL,
 		.acting = acting,
@@ -214,6 +215,8 @@ wizard_offer_begin(struct wizard *w, const struct offer *o, struct err *err)
 		return err->code;
 	if (o->kind == OFFER_VM)
 		return vm_guide_open(w, w->cockpit->status, o->purpose, o->request.object, err);
+	if (o->kind == OFFER_REVERT)
+		return change_revert(w, err);
 	if (o->kind == OFFER_APPLY)
 		change_begin(w, o->request.object, "");
 	return 0;

@@ -109,6 +109,7 @@ add_uses(struct reader *r, const struct ini_entry *e, const char *word)
 STRINGS(same)
 STRINGS(pins)
 STRINGS(variants)
+STRINGS(others)
 STRINGS(hands)
 
 static void
@@ -247,6 +248,10 @@ const struct stepfile_key step_keys[] = {
 	  "file beside the cluster file, and a later run must find the same." },
 	{ "variants", KEY_LIST, AT(variants), .one = add_variants,
 	  .help = "The variants of a drill. Each needs msg.variant-NAME and msg.name-NAME." },
+	{ "others", KEY_LIST, AT(others), .one = add_others,
+	  .help =
+	  "What a drill does to the other VMs, as WORD or VARIANT:WORD. Those on its node crash or "
+	  "move; with split, those of any node may crash; with halt, all stop." },
 	{ "hands", KEY_LIST, AT(hands), .one = add_hands,
 	  .help =
 	  "Ids of messages whose cause apply cannot fix, such as an unplugged cable. After one "
@@ -264,6 +269,10 @@ const struct stepfile_key step_keys[] = {
 	  .help =
 	  "The step waits for VMs to migrate, stop or start (until_moved). Its limit grows by "
 	  "a minute and the time to shut down for each VM, and 0.6 seconds for each MiB." },
+	{ "away", KEY_BOOL, AT(away),
+	  .help = "The step may be applied while a hypervisor is drained, off or fenced. Its "
+		  "needs are then only checked if they have this key too, or report a value "
+		  "that it uses." },
 	{ "allocates", KEY_BOOL, AT(allocates),
 	  .help = "The step writes the VM's disks. Its estimate grows by a second for 110 MiB." },
 	{ "check_limit", KEY_SECONDS, AT(check_limit_s),

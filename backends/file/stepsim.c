@@ -61,6 +61,13 @@ set_reason(struct reader *r, const struct ini_entry *e)
 }
 
 static void
+set_hyperv_reason(struct reader *r, const struct ini_entry *e)
+{
+	if (r->catalog->platform == PLATFORM_HYPERV)
+		set_reason(r, e);
+}
+
+static void
 set_with(struct reader *r, const struct ini_entry *e)
 {
 	r->step->sim_with = arena_strdup(reader_arena(r), e->value);
@@ -147,6 +154,8 @@ const struct stepfile_key sim_keys[] = {
 	{ "output", KEY_CALL, .call = set_output, .help = "What apply prints." },
 	{ "reason", KEY_CALL, .call = set_reason,
 	  .help = "The message id and arguments that check reports before apply." },
+	{ "hyperv_reason", KEY_CALL, .call = set_hyperv_reason,
+	  .help = "Replaces the reason above it on Hyper-V. It may be empty." },
 	{ "value.", KEY_CALL, .call = set_value,
 	  .help =
 	  "The value that check reports once the step is done. It may contain {node}, {lun}, "

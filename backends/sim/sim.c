@@ -559,6 +559,7 @@ sim_free(struct sim *s)
 	faults_done(&s->faults);
 	vec_free(&s->nodes);
 	vec_free(&s->pauses);
+	vec_free(&s->rebooted);
 	free(s->state_path);
 	free(s);
 	return NULL;

@@ -160,6 +160,15 @@ move_is_reboot(const struct move *m)
 }
 
 static bool
+was_rebooted(const struct sim *s, const char *vm)
+{
+	for (size_t i = 0; i < s->rebooted.n; i++)
+		if (s->rebooted.at[i] == hash64(vm, strlen(vm)))
+			return true;
+	return false;
+}
+
+static bool
 move_is_pending(const struct sim *s, const struct move *m)
 {
 	char owner[NAME_SIZE];
@@ -167,7 +176,7 @@ move_is_pending(const struct sim *s, const struct move *m)
 	if (!*m->vm)
 		return move_guest(s, m);
 	if (move_is_reboot(m))
-		return !s->rebooted;
+		return !was_rebooted(s, m->vm);
 	if (!strcmp(m->how, "start") && sim_world_get(&s->world, "paused", m->vm))
 		return true;
 	simdrill_owner(s, m->vm, owner);
@@ -187,7 +196,7 @@ moves_pending(struct exec *e, const struct task *t)
 
 	simcluster_init(&c, s);
 	if (a->whatif)
-		s->rebooted = false;
+		s->rebooted.n = 0;
 	for (char *rest = table; move_next(s, &c, &rest, &m);) {
 		pending |= move_is_pending(s, &m);
 		if (a->whatif)
@@ -217,7 +226,8 @@ move_do(struct sim *s, const struct move *m)
 		if (move_is_reboot(m) || !pause.vm || strcmp(pause.vm->offline_action, "save") != 0)
 			simcluster_vm_end(s, m->vm);
 	}
-	s->rebooted |= move_is_reboot(m);
+	if (move_is_reboot(m))
+		vec_push(&s->rebooted, hash64(m->vm, strlen(m->vm)));
 	if (pause.vm)
 		vec_push(&s->pauses, pause);
 	if (strcmp(m->to, "-") != 0)
@@ -265,6 +275,7 @@ simaction_check(struct exec *e, const struct task *t)
 		return simupdate_check(e, t);
 	if (t->step->sim_rows && word_in(t->step->sim_rows, "status")) {
 		simupdate_status(e);
+		simobstacle_status(e);
 		simvmbackup_status(e);
 	}
 	if (t->step->sim_rows && word_in(t->step->sim_rows, "backup"))

@@ -141,6 +141,24 @@ simdrill_owner(const struct sim *s, const char *vm, char out[NAME_SIZE])
 			str_put(out, NAME_SIZE, n->name);
 }
 
+static void
+crash_begin(struct sim *s, struct sim_drill *d)
+{
+	CLEAN_STR names = STR_INIT(sizeof d->crashed - 1);
+	char owner[NAME_SIZE];
+	const struct vm *vm;
+
+	vec_each(vm, &s->model->vms) {
+		simdrill_owner(s, vm->name, owner);
+		if (strcmp(owner, d->args.node) != 0)
+			continue;
+		str_addf(&names, "%s ", vm->name);
+		simcluster_vm_end(s, vm->name);
+	}
+	str_put(d->crashed, sizeof d->crashed, str_text(&names));
+	d->crash = CRASH_UNFENCED;
+}
+
 /* The node it happens to is not the VM's. */
 static bool
 drill_is_idle(const struct drill_args *a, const char *owner)
@@ -267,7 +285,7 @@ simdrill_job_over(struct exec *e, int code)
 	if (nonce && !strcmp(nonce, "new") && !drill_is_idle(&d->args, d->owner))
 		simcluster_vm_end(s, d->args.vm);
 	if (nonce && !strcmp(nonce, "new") && drill_due(s, "phase.fence") >= 0)
-		d->crash = CRASH_UNFENCED;
+		crash_begin(s, d);
 	moves = drill_text(s, d->task, "guest.moves", d->args.variant);
 	if (moves && !strcmp(moves, "yes") && !drill_is_idle(&d->args, d->owner))
 		sim_world_own(&s->world, d->args.vm, d->dest);

@@ -17,6 +17,7 @@ struct sim_drill {
 	bool begun, restored;
 	/* How far the recovery has come, in a drill that crashes its node. */
 	enum { CRASH_NONE, CRASH_UNFENCED, CRASH_FENCED, CRASH_VM_STARTED } crash;
+	char crashed[16 * 1024]; /* the VMs that were on that node, each with a blank after it */
 	int64_t begun_ms, restored_ms;
 	int64_t stretch; /* this one's time, per mille of what [sim] says */
 	const struct fault *fault;
@@ -38,7 +39,7 @@ struct sim {
 	struct sim_drill drill;
 	uint64_t guest_number;
 	VEC(struct sim_pause) pauses;
-	bool rebooted;    /* since the last preview, a VM was restarted on its own node */
+	VEC(uint64_t) rebooted; /* since the last preview: the hashes of those VMs' names */
 	int64_t epoch_ms; /* the date at the loop's time 0; 0 = no event has needed it yet */
 };
 
@@ -82,6 +83,8 @@ int sim_job_finish(struct exec *e);
 /* simvalues.c */
 /* The task is now applied with the values of the cluster file. */
 void simvalues_record(struct sim *s, const struct task *t);
+/* True for a change that Hyper-V refuses, because the VM is running. */
+bool simvalues_need_vm_off(struct sim *s, const struct task *t);
 /* Returns 0 if they have not changed since; otherwise as sim_recheck(). */
 int simvalues_check(struct exec *e, const struct task *t);
 /* One value of the task with this key, and the bytes of a VM's memory. NULL = not recorded. */
@@ -98,6 +101,7 @@ void exec_reason(struct exec *e, const struct task *t);
 
 /* simobstacle.c */
 /* Prints the obstacles that this task's check reports. */
+void simobstacle_status(struct exec *e);
 void simobstacle_tell(struct exec *e, const struct task *t);
 /* Stores the list of applied files, if the script brings one. */
 void simobstacle_keep_history(struct exec *e);

@@ -114,17 +114,43 @@ guests_tell(struct exec *e)
 	}
 }
 
+static const char *
+entry_get(const struct exec *e, unsigned i)
+{
+	CLEANUP(freep) char *key = xasprintf("applied(%u)", i);
+
+	return sim_world_setting(&e->on->sim->world, key);
+}
+
+/* The index of this node's newest entry. The world has one list, whose newest entry the nodes in
+ * its lines "away NODE" have missed. */
+static unsigned
+entry_first(const struct exec *e, struct str *away)
+{
+	unsigned i = 0;
+
+	for (const char *entry; (entry = entry_get(e, i)) && str_starts(entry, "away "); i++)
+		str_addf(away, "%s ", entry + strlen("away "));
+	return i + word_in(str_text(away), e->on->name);
+}
+
 static void
 history_tell(struct exec *e)
 {
-	for (unsigned i = 0;; i++) {
-		CLEANUP(freep) char *key = xasprintf("applied(%u)", i);
-		const char *entry = sim_world_setting(&e->on->sim->world, key);
+	CLEAN_STR away = STR_INIT(ABSENCE_SIZE);
 
-		if (!entry)
-			return;
-		exec_say(e, "@%s applied\t%s", e->req.nonce, entry);
-	}
+	for (unsigned i = entry_first(e, &away); entry_get(e, i); i++)
+		exec_say(e, "@%s applied\t%s", e->req.nonce, entry_get(e, i));
+}
+
+void
+simobstacle_status(struct exec *e)
+{
+	CLEAN_STR away = STR_INIT(ABSENCE_SIZE);
+	const char *entry = entry_get(e, entry_first(e, &away));
+
+	if (entry && away.len)
+		exec_say(e, "@%s row\tapplied\t%d\t%s", e->req.nonce, atoi(entry), away.s);
 }
 
 void

@@ -116,6 +116,10 @@ sim_job_finish(struct exec *e)
 		exec_say(e, "@%s reason\tno-room\t%s", e->req.nonce, t->vm->name);
 		return 1;
 	}
+	if (t->vm && task_gives(t, "vm.defined") && simvalues_need_vm_off(s, t)) {
+		exec_say(e, "@%s reason\truns\t%s", e->req.nonce, t->vm->name);
+		return 1;
+	}
 	simvalues_record(s, t);
 	if (t->vm && task_gives(t, "vm.defined") && sim_world_get(&s->world, "booted", t->vm->name))
 		exec_say(e, "@%s warn\tnext-start\t%s", e->req.nonce, t->vm->name);

@@ -264,12 +264,12 @@ hypervisor_rows(struct exec *e, const struct sim_cluster *c)
 	lines_print(e, "row");
 }
 
-/* A drill writes its end state into the world at once. Until then, its node and its VM are away. */
+/* A drill writes its end state into the world at once. Until then, its node and VMs are away. */
 static void
 crash_show(struct sim_cluster *c, const struct sim_drill *d)
 {
 	const struct failover_loss lost = { .hosts = failover_bit(&c->f, d->args.node) };
-	struct failover_vm *v = failover_vm(&c->f, d->args.vm);
+	struct failover_vm *v;
 
 	if (!lost.hosts)
 		return;
@@ -277,8 +277,9 @@ crash_show(struct sim_cluster *c, const struct sim_drill *d)
 	c->f.hosts[failover_host(&c->f, d->args.node)].member = false;
 	if (d->crash == CRASH_UNFENCED)
 		c->unclean |= lost.hosts;
-	if (v && d->crash != CRASH_VM_STARTED && !strcmp(d->owner, d->args.node))
-		v->host = FAILOVER_NOWHERE;
+	vec_each(v, &c->f.vms)
+		if (d->crash != CRASH_VM_STARTED && word_in(d->crashed, v->name))
+			v->host = FAILOVER_NOWHERE;
 }
 
 static void

@@ -44,14 +44,25 @@ state_of(const struct exec *e)
 	return strcmp(text, boot) ? "restarted" : "installed";
 }
 
-static void
-list_print(struct exec *e, const char *state)
+static bool
+asks_reboot(const struct task *t)
 {
+	return t->action && t->action->option && !strcmp(t->action->option, "reboot");
+}
+
+static void
+list_print(struct exec *e, const struct task *t, const char *state)
+{
+	CLEANUP(freep) char *reboot = xasprintf("reboot-%s", e->on->name);
 	const struct sim *s = e->on->sim;
 	const char *version = sim_world_get(&s->world, "version", e->on->name);
 	bool current = version && !strcmp(version, updated);
 	bool empty = !strcmp(state, "none") || (current && !strcmp(state, "fetched"));
 
+	if (asks_reboot(t) || sim_world_get(&s->world, "mark", reboot)) {
+		exec_say(e, "@%s row\tpackage\t(reboot)\t-\t-", e->req.nonce);
+		empty = true;
+	}
 	for (const char *const *p = packages[s->model->cluster.platform]; *p && !empty; p++)
 		exec_say(e, "@%s row\tpackage\t%s", e->req.nonce, *p);
 	exec_say(e, "@%s row\tupdate\t%s", e->req.nonce, state);
@@ -76,7 +87,7 @@ simupdate_check(struct exec *e, const struct task *t)
 		return !strcmp(state, "restarted");
 	if (step_is(t, "forget"))
 		return !strcmp(state, "none");
-	list_print(e, t->action && t->action->option ? "fetched" : state);
+	list_print(e, t, t->action && t->action->option ? "fetched" : state);
 	return true;
 }
 
@@ -84,16 +95,19 @@ void
 simupdate_apply(struct exec *e, const struct task *t)
 {
 	struct sim_world *w = &e->on->sim->world;
-	CLEANUP(freep) char *mark = mark_of(e);
+	CLEANUP(freep) char *mark = mark_of(e), *reboot = xasprintf("reboot-%s", e->on->name);
 	char boot[16];
 
 	boot_text(e, boot);
-	if (step_is(t, "fetch") || step_is(t, "forget"))
+	if (step_is(t, "fetch") || step_is(t, "forget")) {
 		sim_world_set(w, "mark", mark, step_is(t, "fetch") ? "fetched" : NULL);
+		sim_world_set(w, "mark", reboot, asks_reboot(t) ? "yes" : NULL);
+	}
 	if (!step_is(t, "install"))
 		return;
 	sim_world_set(w, "mark", mark, boot);
-	sim_world_set(w, "version", e->on->name, updated);
+	if (!sim_world_get(w, "mark", reboot))
+		sim_world_set(w, "version", e->on->name, updated);
 	if (e->on->node->roles & ROLE_HYPERVISOR)
 		sim_world_put(w, "outside", e->on->name, true);
 }

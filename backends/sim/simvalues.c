@@ -103,16 +103,38 @@ values_record(struct sim *s, const struct task *t, bool replace)
 	}
 }
 
+static bool
+vm_runs(const struct sim *s, const struct vm *vm)
+{
+	CLEANUP(freep) char *started = xasprintf("ha.started(%s)", vm->name);
+
+	return sim_world_has(&s->world, "fact", started) &&
+	       !sim_world_has(&s->world, "stopped", vm->name);
+}
+
+bool
+simvalues_need_vm_off(struct sim *s, const struct task *t)
+{
+	const struct sim_compare *c;
+
+	vec_each(c, &t->step->sim_compares) {
+		const char *was = simvalues_applied(s, t->key, c->name);
+		CLEAN_STR now = STR_INIT(VALUE_MAX);
+
+		if (word_in("vm.tpm vm.secure_boot", c->name) && was && value_now(s, t, c, &now) &&
+		    strcmp(was, str_text(&now)) != 0)
+			return s->model->cluster.platform == PLATFORM_HYPERV && vm_runs(s, t->vm);
+	}
+	return false;
+}
+
 /* A running VM keeps the memory that it has booted with. */
 static void
 memory_keep(struct sim *s, const struct vm *vm)
 {
-	CLEANUP(freep) char *started = xasprintf("ha.started(%s)", vm->name);
 	const char *bytes = simvalues_vm_memory(s, vm->name);
 
-	if (bytes && !sim_world_get(&s->world, "booted", vm->name) &&
-	    sim_world_has(&s->world, "fact", started) &&
-	    !sim_world_has(&s->world, "stopped", vm->name))
+	if (bytes && !sim_world_get(&s->world, "booted", vm->name) && vm_runs(s, vm))
 		sim_world_set(&s->world, "booted", vm->name, bytes);
 }
 

@@ -5,7 +5,7 @@
 
 #include "engine/action/admit.h"
 
-enum { ACTION_OPTIONS_MAX = 8, ACTION_OBJECTS_SIZE = 4096 };
+enum { ACTION_OPTIONS_MAX = 12, ACTION_OBJECTS_SIZE = 4096 };
 
 enum action_object { OBJECT_CLUSTER, OBJECT_NODE, OBJECT_VM };
 enum action_value { VALUE_NONE, VALUE_NODE, VALUE_SECONDS, VALUE_TEXT };
@@ -40,10 +40,11 @@ struct action_request {
 	bool dry;                                   /* end after the preview */
 	bool asks_backup; /* without --from, the user chooses among several backups */
 	const char *asks; /* an option that a cockpit has to ask for; may be NULL */
+	bool asks_names;  /* even where a yes is enough, as key scripts of version 1 expect */
 	bool agreed; /* the caller has asked already; names are still asked for */
 };
 
-/* An entry of a cockpit's menu. Key scripts count the entries, so a new one is `late`. */
+/* An entry of a cockpit's menu. Key scripts of version 1 count them, so a new one is `last`. */
 struct action_offer {
 	struct action_request request;
 	char label[256];

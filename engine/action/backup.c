@@ -319,7 +319,7 @@ backup_swap_add(struct operation *op, const char *task, const char *id, action_r
 	if (in_cluster && v->state != GUEST_STOPPED) {
 		enum effect_how how = status_is_active(v) ? EFFECT_RESTART : EFFECT_START;
 
-		operation_step_add(op, "operate/start");
+		operation_step_add(op, "operate/start")->option = "boot";
 		operation_effect_add(op, effect_of(v, how, v->node));
 		operation_note(op, _("The cluster may start it on another node."));
 		return;

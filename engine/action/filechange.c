@@ -47,10 +47,23 @@ filechange_check(const struct workspace *ws, bool dry, struct err *err)
 }
 
 int
+filechange_refuse_node(const struct status_node *n, struct err *err)
+{
+	err_set(err, E_STEP, _("%s is neither in service nor safely out of it"), n->node->name);
+	err_hint(err, _("VMs can change once it is back, drained or fenced, and the cluster has "
+			"quorum. See 'bascule status'."));
+	return E_STEP;
+}
+
+int
 filechange_admit(struct operation *op)
 {
 	if (!filechange_is_planned(op))
 		return 0;
+	const struct status_node *unknown = status_absence(op->status, &op->absence);
+
+	if (unknown)
+		return filechange_refuse_node(unknown, &op->err);
 	return filechange_check(op->front.ws, op->request.dry, &op->err);
 }
 
@@ -103,6 +116,14 @@ filechange_end(struct operation *op, bool write)
 		if (write)
 			file_update(op);
 		*op->edited = op->unedited;
+	}
+	if (!write && op->file_changed && *op->added.name)
+		operation_undone(op, _("[vm %s] stays in the cluster file. 'bascule apply' "
+				       "continues, and 'bascule remove' takes it out."),
+				 op->added.name);
+	if (write && op->file_changed) {
+		edits_settle(op->front.ws, NULL, 0, absence_exists(&op->absence));
+		absence_add(&op->done, &op->absence);
 	}
 	op->edited = NULL;
 }

@@ -5,9 +5,10 @@
 
 #include "engine/action/flow.h"
 
-/* For an action that runs steps of `apply`, which need every node. */
+/* For an action that runs steps of `apply`. */
 #define TOLERANCE_APPLY \
-	{ .anywhere = TROUBLES_DEGRADED | TROUBLES_IDLE_VM | TROUBLE(VM_MISSING), \
+	{ .anywhere = TROUBLES_DEGRADED | TROUBLES_IDLE_VM | TROUBLE(VM_MISSING) | \
+		      TROUBLE(NODE_OFFLINE) | TROUBLE(NODE_DRAINED), \
 	  .elsewhere = TROUBLES_UNMANAGED_VM | TROUBLE(WRONG_DISK) }
 
 /* The validate() of an action that works on a VM's files, and so not in an adopted cluster. */
@@ -16,6 +17,8 @@ int filechange_validate(const struct model *m, const struct action_request *r, s
 bool filechange_is_planned(const struct operation *op);
 /* 0, or refuses if the file could not be written. */
 int filechange_check(const struct workspace *ws, bool dry, struct err *err);
+/* For the node that status_absence() has returned. Returns E_STEP. */
+int filechange_refuse_node(const struct status_node *n, struct err *err);
 int filechange_admit(struct operation *op);
 /* Before and after the step's run. With `write`, a failure is added to op->undone. */
 void filechange_begin(struct operation *op, const struct operation_step *step);

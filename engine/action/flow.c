@@ -293,7 +293,11 @@ act(struct operation *op)
 		.on_sample = op->hooks.on_sample, .ctx = op->hooks.ctx,
 	};
 	const struct effect *e;
+	const struct vm *vm;
 
+	vec_each(vm, &ws->model.vms)
+		if (op->yes_is_enough && request_has_object(&op->request, vm->name))
+			vec_push(&op->dialogue.typed, xstrdup(vm->name));
 	random_hex(op->id, JOURNAL_ID_BYTES);
 	request_text_add(&op->command, &op->request);
 	op->dialogue.all_named = op->type->typed && op->type->object == OBJECT_CLUSTER;
@@ -307,6 +311,29 @@ act(struct operation *op)
 
 /* ---- the question ---- */
 
+static bool
+is_settled(const struct operation *op, const char *name)
+{
+	return dialogue_was_typed(&op->dialogue, name) ||
+	       (op->yes_is_enough && !op->request.asks_names &&
+		request_has_object(&op->request, name));
+}
+
+/* Their names on the command line count as that yes. */
+static bool
+objects_are_confirmed(const struct operation *op)
+{
+	const struct vm *vm;
+
+	if (!op->yes_is_enough || !op->front.confirmed)
+		return false;
+	vec_each(vm, &op->status->model->vms)
+		if (request_has_object(&op->request, vm->name) &&
+		    !op->front.confirmed(op->front.given_ctx, vm->name))
+			return false;
+	return true;
+}
+
 /* The name that is to be typed next; NULL = none. One name stands for a whole cluster. */
 static const char *
 name_due(const struct operation *op)
@@ -319,9 +346,9 @@ name_due(const struct operation *op)
 	if (*op->also_typed && dialogue_was_typed(&op->dialogue, name))
 		name = op->also_typed;
 	if (op->type->typed)
-		return dialogue_was_typed(&op->dialogue, name) ? NULL : name;
+		return is_settled(op, name) ? NULL : name;
 	vec_each(e, &op->effects)
-		if (effect_needs_name(e) && !dialogue_was_typed(&op->dialogue, e->name))
+		if (effect_needs_name(e) && !is_settled(op, e->name))
 			return e->name;
 	return NULL;
 }
@@ -347,7 +374,7 @@ ask_next(struct operation *op)
 	CLEAN_STR text = STR_INIT(TEXT_MAX);
 	const char *name = name_due(op);
 
-	if (!name && op->request.agreed) {
+	if (!name && (op->request.agreed || objects_are_confirmed(op))) {
 		str_clear(&op->approved);
 		str_addf(&op->approved, "+%s", str_text(&op->moves));
 		if (loop_now_ms(loop_of(op)) - op->since_ms > STALE_MS)

@@ -59,6 +59,7 @@ struct operation {
 	VEC(struct effect) effects;
 	struct str rows;         /* more lines for action.moves */
 	struct failover cluster; /* as it will be after the effects */
+	bool yes_is_enough;      /* for the request's own VMs, since no data is lost */
 	bool needless;           /* the cluster is so already */
 	int64_t deadline_ms;     /* from the start; until then, errors do not end it. 0 = none */
 	struct str away;         /* machines that are not contacted, each with a blank after it */
@@ -86,6 +87,7 @@ struct operation {
 	struct str command, vms, moves, approved;
 	char id[2 * JOURNAL_ID_BYTES + 1];
 	struct vm *edited, unedited; /* during a step with `edit` */
+	struct absence absence;      /* for such a step */
 	char seconds[24];
 	int64_t began_ms, since_ms;
 	bool stopping;

@@ -1,4 +1,4 @@
-/* The section of a VM that an action creates from files that exist already. */
+/* The section of a VM that an action creates. */
 #include "engine/action/newvm.h"
 
 #include <stdio.h>
@@ -6,7 +6,65 @@
 #include "engine/model/field.h"
 #include "engine/model/upload.h"
 
+#define GIB (1ULL << 30)
+
 enum { TEXT_MAX = 4096 };
+
+/* On Hyper-V, a LUN with a drive letter holds one VM. */
+bool
+newvm_fits_lun(const struct model *m, const struct vm *vm, const struct lun *l)
+{
+	const struct vm *other;
+
+	vec_each(other, &m->vms)
+		if (m->cluster.platform == PLATFORM_HYPERV && !l->csv && other != vm &&
+		    other->state == PRESENT && !strcmp(other->lun, l->name))
+			return false;
+	return l->use == LUN_VM && !model_lun_leaves(m, l);
+}
+
+struct newvm_room
+newvm_room(const struct model *m, const struct vm *vm, const struct status *s,
+	   const char *except_lun)
+{
+	struct newvm_room room = { .lun = "" };
+	const struct status_space *p;
+	const struct status_node *n;
+	const struct lun *l;
+
+	vec_each(l, &m->luns) {
+		if (!newvm_fits_lun(m, vm, l) || !strcmp(l->name, except_lun))
+			continue;
+		room.lun = *room.lun ? room.lun : l->name;
+		vec_each(p, &s->spaces)
+			if (p->kind == SPACE_LUN && !strcmp(p->name, l->name) &&
+			    p->free > room.lun_free)
+				room = (struct newvm_room){ .lun = l->name, .lun_free = p->free };
+	}
+	vec_each(n, &s->nodes)
+		if (n->state == MEMBER_ONLINE && n->memory > n->used + room.node_free)
+			room.node_free = n->memory - n->used;
+	return room;
+}
+
+/* Halves the size until it takes at most half of the room. */
+static uint64_t
+size_fit(uint64_t bytes, uint64_t room)
+{
+	while (room && bytes > room / 2 && bytes > GIB / 8)
+		bytes /= 2;
+	return bytes;
+}
+
+void
+newvm_size(struct vm *vm, const char *source, const struct newvm_room *room)
+{
+	vm->memory = size_fit(2 * GIB, room->node_free);
+	if (strcmp(source, "export") != 0)
+		str_put(vm->processors, sizeof vm->processors, "2");
+	if (!word_in("image export", source))
+		vm->disk = size_fit(32 * GIB, room->lun_free);
+}
 
 void
 newvm_make_copy(struct vm *vm)
@@ -68,7 +126,7 @@ error_keep(void *ctx, int line, const struct err *err)
 
 	(void)line;
 	if (!op->err.code)
-		operation_refuse(op, _("Change the cluster file first, or try --lun or --as."),
+		operation_refuse(op, *err->hint ? err->hint : _("Change the cluster file first."),
 				 _("the cluster file cannot take [vm %s]: %s"), op->added.name,
 				 err->what);
 }

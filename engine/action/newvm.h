@@ -1,9 +1,19 @@
-/* The section of a VM that an action creates from files that exist already: op->added. */
+/* The section of a VM that an action creates: op->added. */
 #ifndef ENGINE_ACTION_NEWVM_H
 #define ENGINE_ACTION_NEWVM_H
 
 #include "engine/action/flow.h"
 
+struct newvm_room {
+	const char *lun;              /* with the most free space; "" = none can take the VM */
+	uint64_t lun_free, node_free; /* bytes; 0 = unknown */
+};
+
+bool newvm_fits_lun(const struct model *m, const struct vm *vm, const struct lun *l);
+struct newvm_room newvm_room(const struct model *m, const struct vm *vm, const struct status *s,
+			     const char *except_lun);
+/* Proposes its memory, processors and disk. source: "install", "image", "export" or "". */
+void newvm_size(struct vm *vm, const char *source, const struct newvm_room *room);
 /* Without what only the original may have, and with its network disconnected. */
 void newvm_make_copy(struct vm *vm);
 /* Points its sources to the files in its own folder: all, or only those on the admin host. */

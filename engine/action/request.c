@@ -267,10 +267,11 @@ request_command_add(struct str *out, const struct action_request *r, const struc
 
 	str_addf(out, "bascule %.*s", first, command);
 	shell_word_add(out, ws->path);
-	if (r->type->command)
-		str_addf(out, "%s --vm", command + first);
-	for (size_t i = 0; object_get(r, i, name); i++)
+	str_add(out, command + first);
+	for (size_t i = 0; object_get(r, i, name); i++) {
+		str_add(out, r->type->command && !*r->others ? " --vm" : "");
 		shell_word_add(out, name);
+	}
 	options_add(out, r, false);
 	if (ws->world != WORLD_REAL)
 		str_addf(out, " --world=%s", world_id(ws->world));

@@ -13,6 +13,7 @@
 	X(restore_drill) \
 	X(insert) \
 	X(eject) \
+	X(add_vm) \
 	X(remove_vm) \
 	X(drain) \
 	X(resume) \

@@ -77,7 +77,9 @@ static void
 step_run(struct update *u, const char *step, const char *option, void (*then)(struct update *u))
 {
 	bool reads = !strcmp(step, "operate/updates");
-	const struct action_front front = front_for(u, !reads);
+	/* For a reboot, the other steps only keep its state. */
+	bool shown = !u->request.only_reboot || word_in("operate/restart operate/join", step);
+	const struct action_front front = front_for(u, !reads && shown);
 	const struct update_node *n;
 
 	str_clear(&u->away);
@@ -211,7 +213,9 @@ node_next(struct update *u)
 		done += n->finished;
 		due += !n->finished && update_is_due(n);
 	}
-	if (u->current->state < UPDATE_RESTARTED)
+	if (update_is_reboot(u->current))
+		note(u, xasprintf(_("Rebooting %s."), u->current->node->name));
+	else if (u->current->state < UPDATE_RESTARTED)
 		note(u, xasprintf(_("Updating %s (node %zu of %zu)."), u->current->node->name,
 				  done + 1, done + due));
 	else
@@ -311,13 +315,15 @@ list_known(struct update *u)
 static void
 list_read(struct update *u)
 {
-	step_run(u, "operate/updates", u->request.dry ? "preview" : NULL, list_known);
+	const char *preview = u->request.only_reboot ? "reboot" : "preview";
+
+	step_run(u, "operate/updates", u->request.dry ? preview : NULL, list_known);
 }
 
 static void
 fetch(struct update *u)
 {
-	step_run(u, "operate/fetch", NULL, list_read);
+	step_run(u, "operate/fetch", u->request.only_reboot ? "reboot" : NULL, list_read);
 }
 
 /* The drain of a killed run may have taken effect since the cluster was read. */

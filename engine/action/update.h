@@ -8,6 +8,7 @@
 struct update_request {
 	const char *const *nodes; /* ends with NULL; borrowed until the start. NULL = hypervisors */
 	bool dry;                 /* end after the plan; nothing is downloaded */
+	bool only_reboot;         /* its list has the one entry "(reboot)" */
 	bool agreed;              /* the caller has asked already; names are still asked for */
 };
 
@@ -89,6 +90,7 @@ void update_read(struct update *u, const struct steprun *run);
 bool update_is_begun(const struct update *u);
 /* It has packages, and this run has not finished it. */
 bool update_is_due(const struct update_node *n);
+bool update_is_reboot(const struct update_node *n);
 /* The node that an update has left out of service, or NULL. */
 struct update_node *update_node_out(const struct update *u);
 /* The node whose turn is next, or NULL. */

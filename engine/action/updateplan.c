@@ -91,6 +91,12 @@ update_is_due(const struct update_node *n)
 	return n->selected && n->packages.n && !n->finished;
 }
 
+bool
+update_is_reboot(const struct update_node *n)
+{
+	return n->packages.n == 1 && !strcmp(n->packages.at[0].name, "(reboot)");
+}
+
 /* A node that is off with a list that it has not begun is simply down. */
 static bool
 is_out(const struct update *u, const struct update_node *n)
@@ -149,7 +155,8 @@ object(struct update *u, enum update_verdict verdict, const char *why)
 	size_t n = strlen(why);
 
 	err_set(&u->err, E_STEP, "%.*s", (int)(n - (n && why[n - 1] == '.')), why);
-	err_hint(&u->err, _("An update needs a healthy cluster. See 'bascule status'."));
+	err_hint(&u->err, _("An update or a reboot needs a healthy cluster. "
+			    "See 'bascule status'."));
 	return verdict;
 }
 

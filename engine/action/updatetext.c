@@ -13,6 +13,18 @@ name_add(struct str *list, const struct update_node *n)
 	str_addf(list, "%s%s", list->len ? ", " : "", n->node->name);
 }
 
+/* An unfinished update or reboot is continued as what it was. */
+static bool
+only_reboots(const struct update *u)
+{
+	const struct update_node *n;
+
+	vec_each(n, &u->nodes)
+		if (n->selected && n->packages.n && !update_is_reboot(n))
+			return false;
+	return true;
+}
+
 void
 update_title_add(struct str *out, const struct update *u)
 {
@@ -22,7 +34,8 @@ update_title_add(struct str *out, const struct update *u)
 	vec_each(n, &u->nodes)
 		if (update_is_due(n))
 			name_add(&names, n);
-	str_addf(out, _("Update and restart %s?"), str_text(&names));
+	str_addf(out, only_reboots(u) ? _("Reboot %s?") : _("Update and restart %s?"),
+		 str_text(&names));
 }
 
 /* ---- before ---- */
@@ -89,7 +102,10 @@ update_plan_add(struct str *out, const struct update *u)
 	if (u->resumed)
 		str_add(out, _("An earlier update is unfinished, and is continued.\n"));
 	vec_each(n, &u->nodes)
-		if (update_is_due(n))
+		if (update_is_due(n) && update_is_reboot(n))
+			str_addf(out, _("%s is drained, rebooted and resumed. Nothing is "
+					"installed.\n"), n->node->name);
+		else if (update_is_due(n))
 			packages_add(out, u, n);
 		else if (n->selected && n->state == UPDATE_FETCHED)
 			str_addf(out, _("%s is up to date.\n"), n->node->name);
@@ -146,7 +162,9 @@ update_result_add(struct str *out, const struct update *u, int code)
 		if (n->finished)
 			name_add(&names, n);
 	if (names.len)
-		str_addf(out, _("Updated and restarted: %s.\n"), str_text(&names));
+		str_addf(out, only_reboots(u) ? _("Rebooted and back in service: %s.\n")
+					      : _("Updated and restarted: %s.\n"),
+			 str_text(&names));
 	if (!code && u->request.dry)
 		str_addf(out, "%s\n", _("Dry run. Nothing was changed."));
 	else if (!code && !names.len)

@@ -50,7 +50,7 @@ backup_propose(struct operation *op)
 
 		step->vm = v->vm->name;
 		step->read = taken;
-		step->optional = all;
+		step->optional = all || *op->request.others;
 		installed |= v->backup.installed;
 		operation_note(op, _("%s will be backed up, without downtime."), v->name);
 	}
@@ -67,7 +67,7 @@ backup_propose(struct operation *op)
 	if (all)
 		str_add(&op->title, _("Back up all VMs?"));
 	else
-		str_addf(&op->title, _("Back up %s?"), op->request.object);
+		str_addf(&op->title, _("Back up %s?"), str_text(&op->objects));
 	return 0;
 }
 
@@ -83,6 +83,7 @@ const struct action_type action_backup = {
 	.command = "backup",
 	.button = N_("Back it up"),
 	.object = OBJECT_VM,
+	.several = true,
 	.options = { { .name = "label", .value = VALUE_TEXT } },
 	.tolerates = TOLERANCE_BACKUP(0),
 	.validate = label_validate,

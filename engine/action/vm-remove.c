@@ -57,6 +57,7 @@ remove_propose(struct operation *op)
 	struct operation_step *step = operation_step_add(op, "apply");
 	bool disks = deletes_disks(op);
 
+	op->yes_is_enough = !disks;
 	step->edit = disks ? vm_erase : vm_leave;
 	str_addf(&op->title, disks ? _("Remove %s and delete its disks?") : _("Remove %s?"),
 		 v->name);

@@ -3,17 +3,13 @@
 #include "engine/action/flow.h"
 
 static int
-restart_propose(struct operation *op)
+restart_add(struct operation *op, const struct status_vm *v)
 {
-	const struct status_vm *v = operation_vm(op);
-
 	if (!status_is_active(v)) {
 		err_set(&op->err, E_STEP, _("%s is not running"), v->name);
 		err_hint(&op->err, _("'bascule start FILE %s' starts it."), v->name);
 		return E_STEP;
 	}
-	str_addf(&op->title, _("Restart %s?"), v->name);
-	operation_step_add(op, "operate/reboot");
 	operation_effect_add(op, effect_of(v, EFFECT_RESTART, v->node));
 	if (op->status->model->cluster.platform == PLATFORM_LINUX &&
 	    !strcmp(v->vm->offline_action, "off"))
@@ -22,6 +18,20 @@ restart_propose(struct operation *op)
 	else
 		operation_note(op, _("%s shuts down and boots, with any changes that were applied "
 				     "to it."), v->name);
+	return 0;
+}
+
+static int
+restart_propose(struct operation *op)
+{
+	const struct status_vm *v;
+
+	str_addf(&op->title, _("Restart %s?"), str_text(&op->objects));
+	operation_step_add(op, "operate/reboot");
+	op->yes_is_enough = true;
+	vec_each(v, &op->status->vms)
+		if (operation_is_for(op, v) && restart_add(op, v))
+			return E_STEP;
 	return 0;
 }
 
@@ -41,6 +51,7 @@ const struct action_type action_restart = {
 		.anywhere = TROUBLES_DEGRADED | TROUBLE(CLIENTS) | TROUBLE(REDIRECTED),
 		.elsewhere = TROUBLES_LOCAL,
 	},
+	.several = true,
 	.places_vms = true,
 	.whatif = true,
 	.propose = restart_propose,

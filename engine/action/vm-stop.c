@@ -10,6 +10,7 @@ stop_propose(struct operation *op)
 
 	str_addf(&op->title, force ? _("Power off %s?") : _("Stop %s?"), str_text(&op->objects));
 	operation_step_add(op, "operate/stop")->option = force ? "force" : NULL;
+	op->yes_is_enough = true;
 	if (force)
 		operation_note(op, _("This is like pulling the plug: a guest loses all that it has "
 				     "not written to its disks."));

@@ -138,6 +138,19 @@ errors_drop(struct plan *plan)
 			(*t)->err = (struct err){ 0 };
 }
 
+/* The simulation has one reason for each step, which fits only a task that was tried. */
+static void
+reasons_drop(struct plan *plan, enum run_mode mode)
+{
+	struct task **t;
+
+	vec_each(t, &plan->tasks)
+		if (mode == MODE_CHECK && (*t)->state == TASK_TODO) {
+			free((*t)->reason);
+			(*t)->reason = xstrdup(_("not applied yet"));
+		}
+}
+
 /* Only the cluster itself knows its votes. */
 static void
 panel_take(const struct attempt *a)
@@ -194,6 +207,7 @@ attempt_run(struct attempt *a, enum run_mode mode)
 	model_done(&b->applied);
 	model_copy(&b->applied, &s->ws.model);
 	errors_drop(s->ws.plan);
+	reasons_drop(s->ws.plan, mode);
 	panel_take(a);
 	str_clear(&s->work->result);
 	str_clear(&s->work->commands);
@@ -207,11 +221,8 @@ attempt_run(struct attempt *a, enum run_mode mode)
 int
 build_begin(struct stage *s, struct err *err)
 {
-	CLEAN_STR faults = STR_INIT(16 * 1024);
-
-	traps_find(s, &faults);
 	s->work->build.quorum = s->ws.model.quorum;
-	if (!machines_enter(s, str_text(&faults), err))
+	if (!machines_enter(s, "", err))
 		attempt_run(&(struct attempt){ .s = s, .name = "" }, MODE_CHECK);
 	s->ws.sv->world_close();
 	return err->code;

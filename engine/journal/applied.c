@@ -36,6 +36,15 @@ applied_path(const char *path, enum world world)
 }
 
 void
+applied_write(const char *path, enum world world, const char *text, size_t length)
+{
+	CLEANUP(freep) char *folder = paths_state("applied", NULL), *copy = copy_name(path, world);
+
+	if (folder && copy)
+		file_write(copy, text, length, 0600, NULL);
+}
+
+void
 applied_keep(const char *path, const struct run *r)
 {
 	const struct plan *p = run_plan(r);
@@ -45,11 +54,6 @@ applied_keep(const char *path, const struct run *r)
 	    p->tasks.at[0]->action)
 		return;
 	run_stats(r, &stats);
-	if (run_code(r) != EXIT_DONE && !stats.changed)
-		return;
-	CLEANUP(freep) char *folder = paths_state("applied", NULL);
-	CLEANUP(freep) char *copy = copy_name(path, run_world(r));
-
-	if (folder && copy)
-		file_write(copy, p->model->source, p->model->source_len, 0600, NULL);
+	if (run_code(r) == EXIT_DONE || stats.changed)
+		applied_write(path, run_world(r), p->model->source, p->model->source_len);
 }

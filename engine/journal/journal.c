@@ -279,6 +279,15 @@ journal_action(struct journal *j, const char *id, const char *command)
 }
 
 void
+journal_edits(struct journal *j, const char *lines)
+{
+	CLEAN_STR text = STR_INIT(2 * strlen(lines));
+	journal_begin(j);
+	journal_put(j, STMT_EVENT, "iitittti", j->run, INT64_C(0), (const char *)NULL, INT64_C(0),
+		    "edits", "", redacted(&text, lines), INT64_C(0));
+}
+
+void
 journal_action_end(struct journal *j, const char *id, int code)
 {
 	journal_begin(j);

@@ -29,6 +29,8 @@ int journal_error(const struct journal *j, struct err *err);
 void journal_select(struct journal *j, const char *text);
 /* Marks the run that has just begun as a part of an action. All its runs have the same id. */
 void journal_action(struct journal *j, const char *id, const char *command);
+/* Keeps what the run that has just begun applies, as an event "edits". */
+void journal_edits(struct journal *j, const char *lines);
 /* Keeps the action's exit code with its last run, and commits. */
 void journal_action_end(struct journal *j, const char *id, int code);
 /* From the next run on, older ones are dropped until at most so many checks and so many other runs

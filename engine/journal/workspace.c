@@ -25,6 +25,7 @@ workspace_done(struct workspace *w)
 	workspace_unrecord(w);
 	w->plan = plan_free(w->plan);
 	w->catalog = catalog_free(w->catalog);
+	edits_done(&w->edits);
 	model_done(&w->model);
 	w->loop = w->loop_owned ? loop_free(w->loop) : NULL;
 	free(w->path);
@@ -85,6 +86,7 @@ workspace_select(struct workspace *w, const struct selection *sel)
 		str_addf(&out, " [vm %s]", sel->vm);
 	if (sel->proofs_later)
 		str_add(&out, " --proofs=later");
+	w->covers_edits = !sel->only && !sel->nodes && !sel->through;
 	str_put(w->selection, sizeof w->selection, out.len ? str_text(&out) + 1 : "");
 	if (w->journal)
 		journal_select(w->journal, w->selection);
@@ -172,11 +174,19 @@ recorder_event(void *recorder, const struct event *e)
 {
 	struct recorder *r = recorder;
 	struct err err = { 0 };
+	bool applies = e->run && r->ws->covers_edits && run_mode(e->run) == MODE_APPLY;
+	if (applies && e->type == EV_RUN_END && !e->code && r->ws->folder && r->ws->model.source) {
+		edits_settle(r->ws, r->ws->model.source, r->ws->model.source_len,
+			     absence_exists(&run_plan(e->run)->absence));
+		str_clear(&r->ws->edits.text);
+	}
 	if (e->type == EV_RUN_END && e->run)
 		applied_keep(r->ws->path, e->run);
 	if (!r->ws->journal)
 		return;
 	journal_event(r->ws->journal, e);
+	if (applies && e->type == EV_RUN_START && r->ws->edits.text.len)
+		journal_edits(r->ws->journal, r->ws->edits.text.s);
 	if (r->failed || r->ws->journal_optional || !journal_error(r->ws->journal, &err))
 		return;
 	r->failed = true;

@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 #include "base/loop.h"
+#include "engine/journal/edits.h"
 #include "engine/journal/home.h"
 #include "engine/journal/journal.h"
 #include "engine/plan/plan.h"
@@ -20,6 +21,8 @@ struct workspace {
 	struct catalog *catalog;
 	struct plan *plan;
 	char selection[256]; /* of the plan, as it is typed; "" = everything */
+	bool covers_edits;   /* it is the whole file, or all of one VM */
+	struct edits edits;  /* empty until edits_read() */
 	struct home home;
 	const char *folder, *pins; /* of home: the history of this cluster in this world, and its pins */
 	struct journal *journal; /* NULL when another console holds it (checks only) */

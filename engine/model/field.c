@@ -344,7 +344,7 @@ const struct field fields[] = {
 	{ SECTION_VM, "firmware", N_("Firmware"),
 	  N_("bios or uefi (generation 1 or 2 on Hyper-V). Empty: unchanged; for a new VM, detected on Linux and uefi on Hyper-V."),
 	  FIELD_TEXT, MEMBER(vm, firmware), .choices = firmwares },
-	{ SECTION_VM, "cards", N_("NICs"),
+	{ SECTION_VM, "cards", N_("Networks"),
 	  N_("The bridge or virtual switch of each NIC, separated by spaces. Empty: unchanged, or the virtual switch for a new VM."),
 	  FIELD_TEXT, MEMBER(vm, cards), .check = netdev_check_cards },
 	{ SECTION_VM, "disks", N_("More disks"),

@@ -96,6 +96,8 @@ compose_own_param(const struct compose *c, const struct task *t, const char *id,
 		str_add(out, how->guard ? "yes" : "");
 	else if (!strcmp(id, "task.undo"))
 		str_add(out, t->undo ? "yes" : "");
+	else if (!strcmp(id, "task.away"))
+		str_addf(out, "%s%s", c->plan->absence.gone, c->plan->absence.idle);
 	else if (!strcmp(id, "task.by_hand"))
 		str_add(out, t->by_hand ? "yes" : "");
 	else if (!strcmp(id, "run.confirmed"))

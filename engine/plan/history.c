@@ -5,7 +5,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include "engine/model/field.h"
+#include "engine/model/difference.h"
 
 enum {
 	ENTRIES_MAX = 16,
@@ -23,14 +23,6 @@ pair_hash(const char *name, const char *text)
 	uint64_t hash = hash64(pair, strlen(pair));
 
 	return (uint32_t)(hash ^ hash >> 32);
-}
-
-/* The IQN prefix may come from this admin host's pins. */
-static bool
-field_is_local(const struct field *f)
-{
-	return str_starts(f->key, "ssh.") || str_starts(f->key, "keep.") ||
-	       !strcmp(f->key, "iqn_prefix");
 }
 
 static uint32_t
@@ -193,4 +185,48 @@ history_older(const struct history *h, const struct model *m, const char *ignore
 		}
 	}
 	return nearest == h->entries.at ? NULL : nearest;
+}
+
+bool
+history_is_newest(const struct history *h, const struct model *m)
+{
+	CLEAN_STR digest = STR_INIT(TEXT_MAX), leaving = STR_INIT(TEXT_MAX);
+
+	digest_add(&digest, &leaving, m);
+	return h->entries.n && !digest_distance(h->entries.at->digest, str_text(&digest), "");
+}
+
+static const char *
+digest_find(const char *digest, const char *name)
+{
+	while (*digest && memcmp(digest, name, HASH_DIGITS))
+		digest += SECTION_DIGITS;
+	return *digest ? digest : NULL;
+}
+
+size_t
+history_differences_add(struct str *out, const struct history *h, const struct model *m,
+			bool beyond_vms)
+{
+	CLEAN_STR digest = STR_INIT(TEXT_MAX), leaving = STR_INIT(TEXT_MAX);
+	size_t lacking = h->entries.n ? strlen(h->entries.at->digest) / SECTION_DIGITS : 0;
+
+	digest_add(&digest, &leaving, m);
+	for (enum section s = 0; h->entries.n && s < SECTION__COUNT; s++)
+		for (size_t i = 0; i < section_count(m, s); i++) {
+			const char *title = section_title(s, section_at(m, s, i));
+			CLEANUP(freep) char *name =
+				xasprintf("%08" PRIx32, pair_hash(section_names[s], title));
+			const char *now = digest_find(str_text(&digest), name);
+			const char *then = digest_find(h->entries.at->digest, name);
+			bool both = now && then;
+
+			lacking -= then != NULL;
+			if ((both ? !memcmp(now, then, SECTION_DIGITS) : now == then) ||
+			    (beyond_vms && (s == SECTION_VM || (s == SECTION_LUN && both))))
+				continue;
+			str_addf(out, "%s[%s%s%s]", out->len ? ", " : "", section_names[s],
+				 *title ? " " : "", title);
+		}
+	return lacking;
 }

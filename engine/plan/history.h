@@ -27,5 +27,12 @@ void history_add(struct str *out, const struct history *h);
  * of it. NULL if there is none. The node `ignored` makes no difference; it may be NULL. */
 const struct history_entry *history_older(const struct history *h, const struct model *m,
 					  const char *ignored);
+/* True if the newest entry is this file. */
+bool history_is_newest(const struct history *h, const struct model *m);
+/* "[vm web], [lun data]": the sections that the newest entry lacks or has otherwise. With
+ * `beyond_vms`, only those that cannot change while a node is away. Returns how many sections of
+ * that entry the file lacks. */
+size_t history_differences_add(struct str *out, const struct history *h, const struct model *m,
+			       bool beyond_vms);
 
 #endif

@@ -104,7 +104,8 @@ task_candidates(struct builder *b, struct task *t)
 	struct node *n;
 
 	vec_each(n, &b->plan->model->nodes)
-		if ((n->roles & ROLE_HYPERVISOR) && n->state == PRESENT && !node_is_away(b, n))
+		if ((n->roles & ROLE_HYPERVISOR) && n->state == PRESENT && !node_is_away(b, n) &&
+		    !absence_has(&b->sel->absence, n->name))
 			vec_push(&t->candidates, n);
 }
 
@@ -186,7 +187,8 @@ plan_add_nodes(struct builder *b, const struct step *s, const struct object *o)
 	vec_each(n, &m->nodes) {
 		if (!(n->roles & step_roles(s)) || action_skips(b, s, n, o))
 			continue;
-		if (!step_is_everywhere(s) && n->state == LEAVING)
+		if (!step_is_everywhere(s) &&
+		    (n->state == LEAVING || absence_has(&b->sel->absence, n->name)))
 			continue;
 		plan_add(b, s, n, o);
 		if (!step_is_everywhere(s))
@@ -352,6 +354,7 @@ plan_build(const struct model *m, const struct catalog *c, const struct selectio
 	b.plan->arena = arena_new();
 	b.plan->model = m;
 	b.plan->simulated = sel->simulated;
+	b.plan->absence = sel->absence;
 	b.plan->catalog = c;
 	b.plan->one_step = sel->only && sel->only[0] && !sel->only[1] && strchr(sel->only[0], '/');
 	plan_check_selection(&b);

@@ -70,6 +70,27 @@ struct task {
 	struct err err;     /* of TASK_FAILED, TASK_DECLINED and TASK_UNKNOWN */
 };
 
+enum { ABSENCE_SIZE = 1024 };
+
+/* Hypervisors that are known to run no VM now: names, each with a blank after it. While there is
+ * one, a plan has only the steps with `away = yes`, and the checks that they depend on. */
+struct absence {
+	char gone[ABSENCE_SIZE]; /* off or fenced, and not contacted */
+	char idle[ABSENCE_SIZE]; /* drained or outside the cluster, but they answer */
+};
+
+static inline bool
+absence_exists(const struct absence *a)
+{
+	return *a->gone || *a->idle;
+}
+
+static inline bool
+absence_has(const struct absence *a, const char *node)
+{
+	return word_in(a->gone, node) || word_in(a->idle, node);
+}
+
 struct selection {
 	const char *through;       /* chapter id, or NULL = everything */
 	const char *const *only;   /* step or chapter ids, NULL-terminated; NULL = all */
@@ -81,6 +102,9 @@ struct selection {
 	bool drills;               /* drills are left out unless asked for */
 	const struct action_args *action; /* plan only actions, with these; borrowed by the plan */
 	bool simulated;            /* steps that only the simulated world carries out as well */
+	/* With `vm`: a check that has just ended. What it has found OK beside the VM is left out. */
+	const struct plan *checked;
+	struct absence absence;
 };
 
 struct plan {
@@ -91,6 +115,7 @@ struct plan {
 	VEC(size_t) order;
 	VEC(const struct chapter *) whole; /* chapters of which nothing was left out */
 	bool simulated;                    /* it is for the simulated world */
+	struct absence absence;
 	bool one_step;                     /* it was asked for by its name, alone */
 };
 

@@ -97,6 +97,8 @@ task_is_wanted(const struct builder *b, const struct task *t)
 		return false;
 	if (sel->nodes && t->node && !named_in(sel->nodes, t->node->name))
 		return false;
+	if (absence_exists(&sel->absence) && !t->step->away)
+		return false;
 	if (sel->vm && !task_concerns(b->plan, t, sel->vm))
 		return false;
 	return !sel->through || !strcmp(t->step->chapter->id, sel->through);
@@ -167,6 +169,49 @@ task_narrow(const struct plan *p, struct task *t, const char *vm)
 	}
 }
 
+/* The other steps take a missing node for a fault, so they only supply values. */
+static void
+task_narrow_for_absence(const struct plan *p, struct task *t)
+{
+	for (size_t i = t->after.n; i-- > 0;)
+		if (!t->step->away || !p->tasks.at[t->after.at[i]]->step->away)
+			vec_remove(&t->after, i);
+	if (!t->step->away)
+		t->guards.n = 0;
+	for (size_t i = 0; i < t->index; i++) {
+		const struct task *other = p->tasks.at[i];
+
+		if ((task_uses(t, other) || (t->step->away && task_gives(other, "reach"))) &&
+		    !task_follows(t, other))
+			vec_push(&t->after, i);
+	}
+}
+
+/* An idle node has no LUN mounted, and takes the VMs' definitions when it returns. */
+static bool
+task_is_absent(const struct plan *p, const struct task *t)
+{
+	return t->node && (word_in(p->absence.gone, t->node->name) ||
+			   (t->vm && word_in(p->absence.idle, t->node->name)));
+}
+
+/* Nothing that the change of a VM does or reads depends on it. */
+static bool
+task_is_settled(const struct builder *b, const struct task *t, const bool *keep)
+{
+	const struct task *before = b->sel->checked ? plan_task(b->sel->checked, t->key) : NULL;
+	const struct chapter *first = catalog_chapter(b->plan->catalog, "vm");
+	struct task **user;
+
+	if (!before || before->state != TASK_OK || task_gives(t, "reach") || !first ||
+	    task_gives(t, "cluster.storage") || t->step->chapter->number >= first->number)
+		return false;
+	vec_each(user, &b->plan->tasks)
+		if (keep[(*user)->index] && ((*user)->guards.n || task_uses(*user, t)))
+			return false;
+	return true;
+}
+
 static void
 task_mark(struct plan *p, struct task *t, bool *keep, enum task_part part)
 {
@@ -214,7 +259,7 @@ plan_select(struct builder *b)
 {
 	struct plan *p = b->plan;
 	bool *keep = xcalloc(p->tasks.n + 1, sizeof *keep);
-	bool partial = b->sel->only || b->sel->nodes || b->sel->vm;
+	bool partial = b->sel->only || b->sel->nodes || b->sel->vm || absence_exists(&p->absence);
 	struct task **t;
 
 	vec_each(t, &p->tasks)
@@ -222,6 +267,9 @@ plan_select(struct builder *b)
 			task_make_lean(p, *t);
 		else if (b->sel->vm)
 			task_narrow(p, *t, b->sel->vm);
+	vec_each(t, &p->tasks)
+		if (absence_exists(&p->absence))
+			task_narrow_for_absence(p, *t);
 	/* Wanted ones first, so that a need of one wanted task that is wanted itself stays so. */
 	vec_each(t, &p->tasks)
 		if (task_is_wanted(b, *t))
@@ -233,6 +281,9 @@ plan_select(struct builder *b)
 					  partial ? PART_CONTEXT : PART_NEEDED);
 	if (b->sel->undo && (partial || b->sel->through))
 		plan_keep_users(p, keep);
+	for (size_t i = p->tasks.n; i-- > 0;)
+		keep[i] = keep[i] && !task_is_absent(p, p->tasks.at[i]) &&
+			  !task_is_settled(b, p->tasks.at[i], keep);
 	plan_keep(p, keep);
 	free(keep);
 }
@@ -245,7 +296,7 @@ plan_mark_whole(struct builder *b)
 	struct chapter **c;
 
 	vec_each(c, &b->plan->catalog->chapters)
-		if (!sel->undo && !sel->nodes && !sel->vm &&
+		if (!sel->undo && !sel->nodes && !sel->vm && !absence_exists(&sel->absence) &&
 		    (!sel->only || named_in(sel->only, (*c)->id)) &&
 		    (!sel->through || !strcmp(sel->through, (*c)->id)))
 			vec_push(&b->plan->whole, *c);

@@ -29,6 +29,7 @@ step_done(struct step *s)
 	vec_free(&s->same);
 	vec_free(&s->pins);
 	vec_free(&s->variants);
+	vec_free(&s->others);
 	vec_free(&s->hands);
 	vec_free(&s->secrets);
 	vec_free(&s->messages);

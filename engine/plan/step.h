@@ -128,7 +128,7 @@ struct step {
 	VEC(struct use) uses;
 	VEC(char *) same;    /* values compared between nodes */
 	VEC(char *) pins;    /* values kept beside the cluster file: proven identities */
-	VEC(char *) variants;
+	VEC(char *) variants, others;
 	VEC(char *) hands;   /* ids of reasons that no apply removes: a cable that is out */
 	VEC(struct secret_ref) secrets;
 	VEC(struct message) messages;
@@ -137,6 +137,7 @@ struct step {
 	int check_limit_s; /* of a check: 120 unless the step says more */
 	enum step_reboots reboots;
 	bool optional, net;
+	bool away;      /* it may be applied while a hypervisor is away */
 	bool allocates; /* its estimate grows with the disks of its VM */
 	bool moves; /* it waits for VMs: its limit grows with their memory (limit.h) */
 	bool follows; /* it copies what its needs make: a check from before they were done is void */

@@ -93,11 +93,16 @@ static void
 history_extend(struct run *r)
 {
 	const struct model *m = r->plan->model;
+	const struct node *n;
 
 	if (m->cluster.adopted || (r->opts.replaced && !model_node(m, r->opts.replaced)))
 		return;
 	history_push(&r->history, m, (uint64_t)time(NULL));
 	r->history_text = STR_INIT(SCRIPT_MAX);
+	/* `status` compares this with the node's own list once it is back. */
+	vec_each(n, &m->nodes)
+		if (word_in(r->plan->absence.gone, n->name))
+			str_addf(&r->history_text, "away %s\n", n->name);
 	history_add(&r->history_text, &r->history);
 }
 

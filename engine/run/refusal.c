@@ -22,10 +22,11 @@ refuse_drained(struct run *r, const struct obstacle *o, struct refusal *ret)
 {
 	const struct node *n = model_node(r->plan->model, o->name);
 
-	if (!n || n->state != PRESENT)
+	if (!n || n->state != PRESENT || absence_has(&r->plan->absence, n->name))
 		return;
 	err_set(&ret->err, E_STEP, _("%s is drained, so the cluster is not changed"), n->name);
-	err_hint(&ret->err, _("Run 'bascule resume FILE %s' first."), n->name);
+	err_hint(&ret->err, _("Run 'bascule resume FILE %s' first. Until then, apply only changes "
+			      "VMs and grows LUNs."), n->name);
 }
 
 /* What a stopped node has saved is outdated if the cluster runs elsewhere. */
@@ -41,6 +42,24 @@ refuse_halted(struct run *r, const struct obstacle *o, struct refusal *ret)
 	err_hint(&ret->err, _("Run 'bascule startup' first."));
 }
 
+static void
+refuse_absence(struct refusal *ret, const char *what)
+{
+	err_set(&ret->err, E_STEP, _("the change of %s needs all nodes, and one is away"), what);
+	err_hint(&ret->err, _("Take that edit out for now. VMs can change, except for their LUN, "
+			      "and LUNs can grow."));
+}
+
+static void
+refuse_beyond_vms(struct run *r, struct refusal *ret)
+{
+	CLEAN_STR sections = STR_INIT(PATH_SIZE);
+
+	history_differences_add(&sections, &r->history, r->plan->model, true);
+	if (sections.len)
+		refuse_absence(ret, sections.s);
+}
+
 /* vm/move needs both LUNs in the cluster. */
 static void
 refuse_other_lun(struct run *r, const struct obstacle *o, struct refusal *ret)
@@ -48,6 +67,8 @@ refuse_other_lun(struct run *r, const struct obstacle *o, struct refusal *ret)
 	const struct vm *vm = model_vm(r->plan->model, o->name);
 	const struct lun *old = names_lun_find(r->plan->model, o->detail);
 
+	if (vm && vm->state == PRESENT && absence_exists(&r->plan->absence))
+		refuse_absence(ret, vm->name);
 	if (!vm || vm->state != PRESENT || (old && !model_lun_leaves(r->plan->model, old)))
 		return;
 	err_set(&ret->err, E_STEP,
@@ -238,12 +259,22 @@ refuse_older_file(struct run *r, struct refusal *ret)
 	judged.vms.n -= r->opts.last_vm_is_restored;
 	const struct history_entry *older = history_older(&r->history, &judged, r->opts.replaced);
 
-	if (!older || run_has_name(r, m->cluster.name))
+	if (!older || run_has_name(r, m->cluster.name) ||
+	    (r->opts.edited_from && history_is_newest(&r->history, r->opts.edited_from)))
 		return;
+	CLEAN_STR sections = STR_INIT(PATH_SIZE);
+	size_t lacking = history_differences_add(&sections, &r->history, &judged, false);
+
+	str_add(&sections, lacking && sections.len ? ", " : "");
+	if (lacking)
+		str_addf(&sections, P_("%zu missing section", "%zu missing sections", lacking),
+			 lacking);
 	ret->name = m->cluster.name;
 	err_set(&ret->err, E_CANCELLED,
-		_("this cluster file returns to settings of %s, but a newer file was applied on %s"),
-		entry_date(older, then), entry_date(r->history.entries.at, since));
+		_("this cluster file returns to settings of %s, but a newer file was applied on "
+		  "%s. They differ in: %s"),
+		entry_date(older, then), entry_date(r->history.entries.at, since),
+		str_text(&sections));
 	err_hint(&ret->err, _("Use the newer file. To go back on purpose, use --confirm=%s."),
 		 ret->name);
 }
@@ -271,6 +302,8 @@ refusal_find(struct run *r)
 	obstacles_judge(r, "halted", refuse_halted, &found);
 	obstacles_judge(r, "drained", refuse_drained, &found);
 	obstacles_judge(r, "member", refuse_online_member, &found);
+	if (!found.err.code && !r->admitted && absence_exists(&r->plan->absence))
+		refuse_beyond_vms(r, &found);
 	obstacles_judge(r, "lun", refuse_other_lun, &found);
 	vec_each(t, &r->plan->tasks)
 		if (!found.err.code && !r->admitted && task_removes_member(r, *t) &&

@@ -38,6 +38,8 @@ struct run_opts {
 	 * back. NULL = the run keeps that lock and its leases. */
 	int (*lend_lock)(void *ctx, bool lend, struct err *err);
 	void *lock_ctx;
+	/* The file that this one was edited from, if it may return to earlier settings; or NULL. */
+	const struct model *edited_from;
 	bool last_vm_is_restored; /* so its section does not make the cluster file an older one */
 	const char *replaced; /* the node of apply --replace, which is confirmed; may be NULL */
 	bool proofs_later;

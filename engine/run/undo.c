@@ -70,7 +70,7 @@ step_is_undone(const struct run *r, const struct step *s)
 		vec_each(t, &r->plan->tasks)
 			if ((*t)->step == s)
 				return true;
-	return false;
+	return s->undo_risk == RISK_DESTRUCTIVE; /* a chapter's name must not bring it in */
 }
 
 /* A chapter of which every step that can be undone is named stands for all of them. */
@@ -97,6 +97,17 @@ steps_shorten(const struct run *r, const char *all, struct str *out)
 	}
 }
 
+static bool
+vms_depend(const struct run *r)
+{
+	struct task **t;
+
+	vec_each(t, &r->plan->tasks)
+		if ((*t)->vm && (*t)->part == PART_CONTEXT && (*t)->state == TASK_TODO)
+			return true;
+	return false;
+}
+
 void
 undo_refuse(struct run *r)
 {
@@ -110,7 +121,12 @@ undo_refuse(struct run *r)
 	steps_shorten(r, str_text(&all), &select);
 	err_set(&e, E_INPUT, _("cannot undo the selected steps because others depend on them: %s"),
 		str_text(&standing));
-	err_hint(&e, _("Nothing was changed. To undo those too, use --only=%s"),
-		 str_text(&select));
+	if (vms_depend(r))
+		err_hint(&e, _("Nothing was changed. undo tears down, and VMs depend on this. "
+			       "'bascule revert' takes back an edit, and 'bascule remove' removes "
+			       "one VM."));
+	else
+		err_hint(&e, _("Nothing was changed. To undo those too, use --only=%s"),
+			 str_text(&select));
 	run_fatal(r, &e);
 }

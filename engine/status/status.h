@@ -49,6 +49,7 @@ enum trouble_kind {
 	TROUBLE_NODE_UNCLEAN, TROUBLE_NODE_OFFLINE, TROUBLE_NODE_SILENT, TROUBLE_NODE_DRAINED,
 	TROUBLE_NODE_STATE, TROUBLE_UNLISTED, TROUBLE_QUARANTINED, TROUBLE_UPDATE,
 	TROUBLE_HYPERVISOR, TROUBLE_LINK, TROUBLE_CLIENTS, TROUBLE_OVERCOMMIT, TROUBLE_NO_RESERVE,
+	TROUBLE_BEHIND,
 	/* storage */
 	TROUBLE_LUN, TROUBLE_REDIRECTED, TROUBLE_FROZEN, TROUBLE_PATH, TROUBLE_SBD, TROUBLE_SPACE,
 	TROUBLE_SLOW_LUN,
@@ -210,6 +211,12 @@ struct status *status_from_rows(const struct model *m, const struct step *step,
 /* The status "unknown" of a cluster that could not be asked. */
 struct status *status_from_error(const struct model *m, const char *why);
 struct status *status_free(struct status *s); /* returns NULL */
+
+/* The hypervisors that a change of VMs can do without. Returns one whose state forbids that, and
+ * then finds none; otherwise NULL. */
+const struct status_node *status_absence(const struct status *s, struct absence *ret);
+/* Lines on what remains to be done for them. */
+void absence_add(struct str *out, const struct absence *a);
 
 /* NULL when there is none. status_member() also finds an unlisted one. */
 struct status_node *status_node(const struct status *s, const char *name);

@@ -250,6 +250,7 @@ steprun_start(const struct action_front *front, const struct steprun_spec *spec)
 	struct steprun *a = xcalloc(1, sizeof *a);
 	const char *const steps[] = { spec->step, spec->also, NULL };
 	const struct selection sel = {
+		.absence = spec->ordinary && spec->absence ? *spec->absence : (struct absence){ "", "" },
 		.only = spec->ordinary ? spec->only : steps,
 		.action = spec->ordinary ? NULL : &a->spec.args,
 		.vm = spec->ordinary ? spec->args.vm : NULL,
@@ -265,8 +266,10 @@ steprun_start(const struct action_front *front, const struct steprun_spec *spec)
 	a->heard_ms = xcalloc(ws->model.nodes.n + 1, sizeof *a->heard_ms);
 	a->plan = plan_build(&ws->model, ws->catalog, &sel, on_plan_error, a);
 	if (a->plan && a->plan->tasks.n) {
-		if (spec->mode != MODE_CHECK)
+		if (spec->mode != MODE_CHECK) {
 			workspace_select(ws, &sel);
+			ws->covers_edits = false;
+		}
 		run_begin(a);
 		return a;
 	}

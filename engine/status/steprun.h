@@ -33,6 +33,7 @@ struct steprun_spec {
 	const char *also; /* a second step that runs beside it, or NULL */
 	struct action_args args;
 	bool ordinary;           /* the steps of `apply` for args.vm run instead */
+	const struct absence *absence; /* for those; may be NULL */
 	const char *const *only; /* of those, as in struct selection */
 	enum run_mode mode; /* anything but a check takes the lease and is kept in the journal */
 	const char *action_id, *command; /* for journal_action(); both may be NULL */

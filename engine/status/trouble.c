@@ -36,6 +36,7 @@ static const struct {
 	[TROUBLE_CLIENTS] = { "clients", .level = STATUS_WARNING, .node_at = 1 },
 	[TROUBLE_OVERCOMMIT] = { "overcommit", .level = STATUS_WARNING },
 	[TROUBLE_NO_RESERVE] = { "no-reserve", .level = STATUS_WARNING },
+	[TROUBLE_BEHIND] = { "behind", .level = STATUS_WARNING },
 	[TROUBLE_LUN] = { "lun", .level = STATUS_WARNING },
 	[TROUBLE_REDIRECTED] = { "redirected", .level = STATUS_WARNING },
 	[TROUBLE_FROZEN] = { "frozen", .level = STATUS_CRITICAL },

@@ -64,6 +64,8 @@ const char *outlook_word(enum outlook o);
 void forecast_counts_add(struct str *out, const struct forecast *f);
 /* "4 changes are disruptive. No machine restarts." */
 void forecast_risks_add(struct str *out, const struct forecast *f);
+/* The cluster's name if VMs would be stopped, else NULL. */
+const char *forecast_teardown_name(const struct forecast *f);
 /* The tasks in groups by outlook, changes first and problems last. Unchanged tasks and tests are
  * listed only with `all`. omit: by task index, tasks that are reported elsewhere; may be NULL. */
 void forecast_lines(const struct forecast *f, bool all, const bool *omit, int columns,

@@ -80,6 +80,40 @@ restarts_add(struct str *out, const struct forecast *f)
 		str_add(out, _("No machine will restart."));
 }
 
+/* Those for which the task that gives this fact is undone. Returns their number. */
+static size_t
+vms_add(struct str *out, const struct forecast *f, const char *fact)
+{
+	struct task *const *t;
+	size_t n = 0;
+
+	vec_each(t, &f->plan->tasks)
+		if ((*t)->undo && (*t)->vm && forecast_lists(f, *t) && task_gives(*t, fact))
+			str_addf(out, "%s%s", n++ ? ", " : "", (*t)->vm->name);
+	return n;
+}
+
+const char *
+forecast_teardown_name(const struct forecast *f)
+{
+	CLEAN_STR names = STR_INIT(LINE_BYTES);
+
+	return vms_add(&names, f, "ha.started") ? f->plan->model->cluster.name : NULL;
+}
+
+static void
+teardown_add(struct str *out, const struct forecast *f)
+{
+	CLEAN_STR stopped = STR_INIT(LINE_BYTES), deleted = STR_INIT(LINE_BYTES);
+	size_t n = vms_add(&stopped, f, "ha.started");
+
+	if (n)
+		str_addf(out, P_("%zu VM will be STOPPED: %s. ", "%zu VMs will be STOPPED: %s. ",
+				 n), n, stopped.s);
+	if (vms_add(&deleted, f, "vm.disk"))
+		str_addf(out, _("The disks of %s will be DELETED. "), deleted.s);
+}
+
 void
 forecast_risks_add(struct str *out, const struct forecast *f)
 {
@@ -88,6 +122,7 @@ forecast_risks_add(struct str *out, const struct forecast *f)
 
 	vec_each(t, &f->plan->tasks)
 		risks[task_risk(*t)] += forecast_lists(f, *t);
+	teardown_add(out, f);
 	if ((n = risks[RISK_DESTRUCTIVE]))
 		str_addf(out, P_("%zu change is DESTRUCTIVE. ", "%zu changes are DESTRUCTIVE. ", n),
 			 n);
@@ -176,6 +211,8 @@ commands_add(const struct page *p, const struct task *t, struct str *out)
 	const struct forecast *f = p->f;
 	bool whole = p->all || task_risk(t) >= RISK_DISRUPTIVE;
 
+	if (!whole && task_gives(t, "backup.installed"))
+		return; /* every edit of a VM rewrites one of its many files */
 	if (f->view && (forecast_outlook(f, t) == OUTLOOK_CHANGE ||
 			(forecast_lists(f, t) && task_risk(t) == RISK_DESTRUCTIVE)))
 		view_commands(f->view, f->values, t, whole ? COMMANDS_BRIEF : COMMANDS_DIFF,

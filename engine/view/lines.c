@@ -432,6 +432,8 @@ run_ended(struct lines *w, const struct event *e)
 		refusal_print(w, e->run);
 	else if (failed)
 		lines_failure(w, &st);
+	else if (!e->code && absence_exists(&w->plan->absence))
+		lines_say(w, _("The nodes in service are up to date."));
 	else
 		advice_wrap((w->out.verdict ? w->out.verdict : run_verdict)(w->mode, e->code, &st),
 			    w->out.columns, verdict_line, w);
@@ -482,7 +484,8 @@ warn_event(struct lines *w, const struct event *e)
 {
 	struct str *warnings = &lines_note(w, e->task)->warnings;
 	if (!w->defers_warnings) {
-		sentence_print(w, _("warning"), e->task, e->text);
+		if (!lines_warning_is_known(w, e->task, e->text))
+			sentence_print(w, _("warning"), e->task, e->text);
 		return;
 	}
 	text_clean(warnings, e->text, strlen(e->text), false);

@@ -33,6 +33,7 @@ void lines_event(void *lines, const struct event *e);
 /* Keeps the warnings for lines_warnings(), which brief output calls by itself. Those of the last
  * apply in the journal (may be NULL) are then only counted. */
 void lines_defer_warnings(struct lines *w, struct journal *j);
+void lines_omit_old_warnings(struct lines *w, struct journal *j);
 bool lines_warnings(struct lines *w); /* false if there was none */
 /* In place of EV_RUN_END: removes the progress line, and adds no summary. */
 void lines_end(struct lines *w);

@@ -36,10 +36,16 @@ warning_learn(void *lines, const struct journal_event_row *e)
 void
 lines_defer_warnings(struct lines *w, struct journal *j)
 {
+	w->defers_warnings = true;
+	lines_omit_old_warnings(w, j);
+}
+
+void
+lines_omit_old_warnings(struct lines *w, struct journal *j)
+{
 	struct err ignored = { 0 }; /* every warning is then new */
 	int64_t run = 0;
 
-	w->defers_warnings = true;
 	if (j && !w->verbose)
 		(void)journal_runs(j, last_apply_find, &run, &ignored);
 	if (run)
@@ -51,7 +57,7 @@ lines_warning_is_known(const struct lines *w, const struct task *t, const char *
 {
 	const uint64_t hash = warning_hash(t->key, text);
 
-	for (size_t i = 0; t->state == TASK_OK && i < w->known.n; i++)
+	for (size_t i = 0; (t->state == TASK_OK || t->state == TASK_CHECKING) && i < w->known.n; i++)
 		if (w->known.at[i] == hash)
 			return true;
 	return false;

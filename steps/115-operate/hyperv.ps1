@@ -258,6 +258,7 @@ function role_offline($name) {
 }
 
 function role_start($name) {
+	role_resize $name
 	try {
 		$null = Start-ClusterGroup -Name $name
 		role_guest $name | Where-Object -FilterScript { [string]$_.State -like 'Paused*' } |
@@ -267,6 +268,24 @@ function role_start($name) {
 	}
 	if (-not (until_true 30 { role_runs $name })) {
 		fail 'start-failed' $name (@(role_guest $name) + (vm_role $name))[0].State
+	}
+}
+
+# Sets the memory and the processors that vm/define could not set while the VM was running.
+function role_resize($name) {
+	foreach ($due in @(order_get ('next-start-' + $name))) {
+		$size = $due.Split(' ')
+		try {
+			foreach ($vm in @(role_guest $name | Where-Object -FilterScript { [string]$_.State -eq 'Off' })) {
+				Set-VM -Name $vm.Name -MemoryStartupBytes $size[0]
+				if ($size.Count -gt 1) {
+					Set-VMProcessor -VMName $vm.Name -Count $size[1]
+				}
+				order_drop ('next-start-' + $name)
+			}
+		} catch {
+			warn 'not-resized' $name $_.Exception.Message
+		}
 	}
 }
 

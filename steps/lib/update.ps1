@@ -69,6 +69,9 @@ function update_lines($updates) {
 # Returns the updates of the list that are still due.
 function update_listed($online) {
 	$ids = @(rows ([IO.File]::ReadAllText((update_file 'list'))) | ForEach-Object -Process { $_[0] })
+	if ($ids -contains '-') {
+		return @()
+	}
 	return @(update_search $online | Where-Object -FilterScript { $ids -contains $_.Identity.UpdateID })
 }
 

@@ -36,3 +36,29 @@ case_grow()
 	guest_never_restarted
 	unharmed
 }
+
+# One node of two is fenced. The LUN grows and the VM changes, and the VM fails over as soon as that node is back.
+case_grow_away()
+{
+	did 'the nodes have this release' cluster apply --yes
+	lab power "$peer" off
+	is_offline() { on "$at" 'crm_mon -1' | grep -q "OFFLINE: . $peer"; }
+	wants "$peer is fenced" 600 is_offline
+	counts 'the guest goes on'
+	sed -i 's/^size = [45] GiB$/size = 6 GiB/; s/^memory = 64 MiB/memory = 80 MiB/' "$file"
+	did 'the LUN and the VM grow without it' cluster apply --yes
+	said 'which is said' "Away: $peer"
+	is "$at sees 6 GiB" "$(($(on "$at" 'stat -f -c %b /vm') > 1550000))" 1
+	guest_never_restarted
+	lab power "$peer" on
+	wants "$peer is back" 900 whole
+	lab power "$at" off
+	wants "the VM runs on $peer" 900 moved_to "$peer"
+	on "$peer" 'virsh dominfo seven' >"$tmp/out"
+	said 'with its new memory' 'Max memory: 81920 KiB'
+	is "$peer sees 6 GiB" "$(($(on "$peer" 'stat -f -c %b /vm') > 1550000))" 1
+	counts 'the guest counts there'
+	lab power "$at" on
+	wants "$at is back" 900 whole
+	did 'apply does the rest' cluster apply --yes
+}

@@ -37,11 +37,11 @@ class Command:
                                         stdout=self.output, stderr=self.output)
 
     def prepare(self, arguments):
-        """Returns the command's arguments. The only name that is confirmed is that of what it is meant to stop."""
+        """Returns the command's arguments. The only name that is confirmed is that of what it may erase."""
         match self.verb:
             case 'status' | 'why' | 'check':
                 return arguments
-            case 'stop' | 'restart' | 'remove' | 'restore':
+            case 'remove' | 'restore':
                 arguments = [*arguments, *(f'--confirm={vm}' for vm in objects_of(self.words))]
             case 'insert':
                 (FILE.parent / 'cd.iso').write_bytes((bytes(32769) + b'CD001').ljust(1 << 20, b'\0'))

@@ -67,7 +67,7 @@ def must_succeed(state, words):
             return bool(state.vms[vm])
         case ['drain', node]:
             return bool(set(state.in_service()) - {node})
-        case ['apply' | 'update' | 'remove', *_]:
+        case ['apply' | 'update', *_]:
             return not state.drained
     return True
 
@@ -97,7 +97,7 @@ def choose_command(random, state, commands):
         **{f'resume {drained}': 30 for drained in sorted(state.drained)},
         **{f'resume {drained} --stay': 5 for drained in sorted(state.drained)},
     }
-    if must_succeed(state, ['apply']):
+    if all(kind in FATAL for kind, _ in state.failures):
         weights[f'apply {"remove" if EXTRA_VM in state.vms else "add"}:{EXTRA_VM}'] = 2
     if EXTRA_VM in state.vms:
         weights |= {f'remove {EXTRA_VM}': 3, f'remove {EXTRA_VM} --disks': 3}

@@ -166,9 +166,10 @@ def step(outcome):
 
 
 def alarms(status, state):
-    """The troubles of a status, except the record of a failure that the CIB does have."""
+    """The troubles of a status, except the record of a failure that the CIB does have, and a missed change."""
     return [trouble for trouble in status['troubles']
-            if trouble['level'] != 'ok' and not (trouble['id'] == 'failed-action' and state.failed_actions)]
+            if trouble['level'] != 'ok' and not (trouble['id'] == 'failed-action' and state.failed_actions)
+            and not (trouble['id'] == 'behind' and state.fenced)]
 
 
 def status_at_rest(status, state):

@@ -12,6 +12,7 @@ import time
 from pathlib import Path
 
 import backups
+import away  # noqa: F401 (it adds its cases)
 import bed
 import byhand  # noqa: F401 (it adds its cases)
 import everyday  # noqa: F401 (it adds its cases)

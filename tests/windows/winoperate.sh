@@ -30,8 +30,6 @@ operate_vm()
 	good "move"
 	cluster_is "the VM has moved" "Up Up Online hv-2"
 	act stop seven
-	stops "a stop needs the VM's name" 'confirm=seven'
-	act stop seven --confirm=seven
 	good "stop"
 	status_is "a stopped VM is no fault" 0 '"name":"seven","state":"stopped"'
 	console apply --only=ha/start

@@ -144,7 +144,7 @@ case_vms()
 	is "and ejected while it runs" "$(parts fresh)" "2 1 Off:MicrosoftWindows cluster-lan fresh.vhdx"
 	sed -i 's/^processors = 4/processors = 2/' "$file"
 	console apply --only=vm/define
-	stops "a running VM keeps its processors" 'copy is running'
+	good "a running VM keeps its processors for now" 'copy is running'
 	sed -i 's/^export = .*/&\nstate = erased/' "$file"
 	console apply --confirm=copy
 	good "an imported VM is erased"
@@ -165,6 +165,39 @@ case_vms()
 }
 
 # The machines without what changes by itself.
+# VMs change while one node of two is down, and fail over to it as soon as it is back.
+case_away()
+{
+	shared_cluster
+	act move seven --to=hv-1
+	impatient
+	control off hv-1
+	eventually taken_over
+	sed -i 's/^size = 40 GiB/size = 60 GiB/; s/^memory = 512 MiB/memory = 768 MiB/
+		s/^disk.data = 4/disk.data = 6/' "$file"
+	console apply
+	good "VMs and their LUN grow" 'Away: hv-1'
+	act restart seven eight
+	good "two VMs restart"
+	act add nine --memory=256MiB --disk=1GiB
+	good "a VM is added"
+	act remove eight
+	good "and one removed"
+	control on hv-1
+	eventually answers hv-1 '"$((Get-ClusterNode).State)"' 'Up Up'
+	status_is "what is left" 7 'hv-1 was away'
+	control off hv-2
+	eventually answers hv-1 '@(Get-VM | ? State -eq Running).Count' 2
+	is "the returned node runs them as they are now" \
+		"$(asked hv-1 '"$(Get-VM | sort Name | % { $_.Name; $_.MemoryStartup / 1MB })"')" 'nine 256 seven 768'
+	control on hv-2
+	eventually answers hv-2 '"$((Get-ClusterNode).State)"' 'Up Up'
+	console apply
+	good "apply does the rest"
+	act reboot hv-1
+	good "a node reboots" 'back in service: hv-1'
+}
+
 machines_sum() { grep -v '"Started"\|"Result"' "$world/world.json" | cksum; }
 
 case_adopt()

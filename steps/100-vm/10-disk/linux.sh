@@ -34,7 +34,7 @@ disk_on_peers()
 {
 	cluster_nodes
 	for disk_node in $nodes_in; do
-		[ "$disk_node" = "$node_name" ] || peer_ask "$disk_node" "$1" || return
+		word_in "$disk_node" "$node_name ${task_away:-}" || peer_ask "$disk_node" "$1" || return
 	done
 }
 
@@ -190,8 +190,8 @@ disk_on_no_peer()
 	cluster_nodes
 	disk_quoted=\'$(printf %s "$1" | sed "s/'/'\\\\''/g")\'
 	for disk_node in $nodes_in; do
-		[ "$disk_node" != "$node_name" ] && peer_ask "$disk_node" "test -r $disk_quoted || virsh domuuid --domain $disk_quoted" ||
-			continue
+		! word_in "$disk_node" "$node_name ${task_away:-}" &&
+			peer_ask "$disk_node" "test -r $disk_quoted || virsh domuuid --domain $disk_quoted" || continue
 		[ "${vm_there:-}" != free ] || owner no
 		todo elsewhere "$1" "$disk_node" "$node_name" || return
 	done
@@ -498,6 +498,6 @@ undo()
 	rm -f "$folder/$disk_dom".state*
 	rm -rf "$folder"/*.before "$folder"/*.before.[0-9]* "$folder"/backup.last "$folder"/backup.series \
 		"$folder"/backup.scratch "$folder"/restore.part "$folder"/restore.ready "$folder"/restore.drill \
-		"$folder"/restore.unfinished
+		"$folder"/restore.unfinished "$folder/applied.definition"
 	rmdir "$folder" 2>/dev/null || :
 }

@@ -66,10 +66,23 @@ function define_new_keys($vm) {
 
 # Whether a setting differs that can only be changed while the VM is off.
 function define_differs_cold($vm) {
-	return ([long]$vm.MemoryStartup -ne [long]$vm_memory) -or (define_tpm_differs $vm) -or
-		(@('', [string]$vm.ProcessorCount) -notcontains $vm_processors) -or
-		(@(Get-VMNetworkAdapter -VMName $vm_name).Count -lt @(vm_switches).Count) -or
+	return (define_tpm_differs $vm) -or (@(Get-VMNetworkAdapter -VMName $vm_name).Count -lt @(vm_switches).Count) -or
 		(($vm_secure_boot -ne '') -and ((define_secure_boot) -ne $vm_secure_boot))
+}
+
+# "BYTES PROCESSORS" if the VM has others, or else ''. A running VM gets them from role_start.
+function define_size_due($vm) {
+	if (([long]$vm.MemoryStartup -ne [long]$vm_memory) -or
+		(@('', [string]$vm.ProcessorCount) -notcontains $vm_processors)) {
+		return ($vm_memory + ' ' + $vm_processors).Trim()
+	}
+	return ''
+}
+
+function define_size_differs($vm) {
+	$due = define_size_due $vm
+	return ((-join @(order_get ('next-start-' + $vm_name))) -ne $due) -or
+		(($due -ne '') -and ([string]$vm.State -eq 'Off'))
 }
 
 # The NICs that are connected to another switch than the cluster file names.
@@ -137,7 +150,7 @@ function Check {
 		todo 'starts-itself' $vm_name $node_name
 	}
 	if ((define_other_generation $found[0]) -or (define_differs_cold $found[0]) -or (define_dvd_differs) -or
-		(define_new_keys $found[0]) -or
+		(define_new_keys $found[0]) -or (define_size_differs $found[0]) -or
 		(@(define_stray_nics).Count + @(define_stray_vlans).Count + @(define_loose_disks).Count -gt 0)) {
 		todo 'differs' $vm_name
 	}
@@ -262,6 +275,12 @@ function Apply {
 	} elseif (define_differs_cold $vm) {
 		fail 'runs' $vm_name
 	}
+	order_drop ('next-start-' + $vm_name)
+	$due = define_size_due @(define_vm)[0]
+	if ($due -ne '') {
+		order_add ('next-start-' + $vm_name) @($due)
+		warn 'next-start' $vm_name
+	}
 	Set-VM -Name $vm_name -AutomaticStartAction Nothing
 	foreach ($stray in @(define_stray_nics)) {
 		Connect-VMNetworkAdapter -VMNetworkAdapter $stray.Nic -SwitchName $stray.Name
@@ -290,4 +309,5 @@ function Undo {
 	}
 	Remove-VM -Name $vm_name -Force
 	order_drop ('tpm-' + $vm_name)
+	order_drop ('next-start-' + $vm_name)
 }

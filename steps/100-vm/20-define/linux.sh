@@ -354,6 +354,7 @@ check()
 	*'<serial type="file">'*) [ -n "${vm_os:-}" ] || define_older=yes ;;
 	esac
 	if [ "$define_said" != "$(define_text)" ]; then
+		! define_unedited || vm_away_catch_up "$define_dom" || return
 		! define_unedited || todo differs "$vm_name" || return
 		define_said=$(define_ties ties) || define_refused $? "$file" "$define_said" || return
 		define_valid "$file" || fail invalid "$vm_name" || return
@@ -372,6 +373,7 @@ apply()
 {
 	define_names
 	vm_mounted || return
+	vm_away_catch_up "$define_dom" || return
 	[ -s "$file" ] || [ ! -s "$file.kept" ] || mv "$file.kept" "$file" || return
 	define_hardware && define_possible || return
 	umask 077 # it may hold the password of a screen
@@ -410,5 +412,6 @@ undo()
 		hardware_read "$folder" && hardware_identity "$file" && hardware_write "$folder/hardware" || return
 	fi
 	[ ! -s "$file" ] || define_unedited || mv "$file" "$file.kept" || return
+	rm -f "$folder/applied.definition"
 	run rm -f "$file" "$file.sum"
 }

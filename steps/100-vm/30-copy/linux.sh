@@ -32,6 +32,7 @@ check()
 	[ -s "$shared" ] || folder=${shared%/*} vm_arrived "$name" || return
 	[ -s "$shared" ] || todo no-definition "$vm_name" || return
 	[ ! -e "$copy_autostart" ] || todo autostart "$vm_name" "$node_name" || return
+	cmp -s "$shared" "$own" || vm_away_catch_up "$name" || return
 	cmp -s "$shared" "$own" || todo differs "$vm_name" "$node_name" || return
 	! copy_needs_rules || copy_rules_text | cmp -s - "$copy_rules" ||
 		todo apparmor "$vm_name" "$node_name" || return
@@ -44,6 +45,13 @@ copy_mounted()
 {
 	lun_user
 	[ "$user" = "$point" ]
+}
+
+# For the nodes that are away, or fail before their turn (bascule-catch-up).
+copy_publish()
+{
+	set -- "${shared%/*}/applied.definition" "${shared%/*}/applied.$node_name.part"
+	cmp -s "$shared" "$1" || { install -m 600 "$shared" "$2" && sync "$2" && mv -f "$2" "$1" && sync "${1%/*}"; }
 }
 
 apply()
@@ -60,8 +68,9 @@ apply()
 		copy_rules_text | put_file "$copy_rules" 644
 		[ $? -ne 2 ] || return 1
 	fi
+	copy_publish || return
 	put_file "$own" 600 <"$shared"
-	[ $? -ne 2 ] && sync "$own"
+	[ $? -ne 2 ] && sync "$own" && install -m 600 "$own" "$own.taken"
 }
 
 undo()
@@ -69,5 +78,6 @@ undo()
 	copy_names
 	! copy_used || return 0
 	run rm -f "$own" "$copy_rules"
+	rm -f "$own.taken"
 	rmdir "${own%/*}" 2>/dev/null || :
 }

@@ -336,6 +336,18 @@ function status_dropped {
 	}
 }
 
+function status_applied {
+	$away = ''
+	foreach ($entry in @((proof_get 'applied').Split("`n") -ne '')) {
+		$words = $entry.Split(' ')
+		if ($words[0] -ne 'away') {
+			row 'applied' $words[0] $away
+			return
+		}
+		$away += $words[1] + ' '
+	}
+}
+
 function Check {
 	$guests = read_begin { Get-VM }
 	$load = read_begin {
@@ -357,6 +369,7 @@ function Check {
 	$halted = @(order_get 'halted')
 	status_host @(Get-ClusterNetworkInterface | Where-Object -FilterScript { [string]$_.Node -eq $node_name })
 	status_nodes $members
+	status_applied
 	status_dropped
 	status_vms $members $all $halted
 	status_hypervisor $guests $all @(status_storage $storage $all)

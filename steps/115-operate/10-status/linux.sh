@@ -397,6 +397,17 @@ status_vms()
 	wait
 }
 
+# The lines "away NODE" come first, so that the long entries after the newest need not be read.
+status_applied()
+{
+	local first second away=''
+	[ -f "$history_file" ] || return 0
+	while read -r first second _ && [ "$first" = away ]; do
+		away="$away$second "
+	done <"$history_file"
+	row applied "$first" "$away"
+}
+
 # ---- backups ----
 
 # A backup counts as missed an hour after it was to begin. A VM without any counts from when it got its settings.
@@ -434,7 +445,7 @@ status_restores_read()
 	local file bytes=0
 	! first_line "$2/restore.unfinished" || status_record unfinished "$1" "$line"
 	for file in "$2"/disk*.before "$2"/disk*.before.[0-9]*; do
-		[ ! -f "$file" ] || bytes=$((bytes + $(stat -c %s "$file")))
+		[ ! -f "$file" ] || bytes=$((bytes + $(wc -c <"$file")))
 	done
 	[ $bytes = 0 ] || status_record replaced "$1" $bytes
 }
@@ -604,6 +615,7 @@ check()
 	status_libvirt &
 	status_jobs
 	status_latency
+	status_applied
 	status_backups
 	if cluster_up; then
 		status_runs=1

@@ -9,6 +9,7 @@ function Check {
 # The role first goes to the node that was announced.
 function Apply {
 	storage_move_cancel (vm_role $action_resource)
+	role_resize $action_resource
 	foreach ($move in @(rows $action_moves | Where-Object -FilterScript { $_[3] -ne '' })) {
 		$role = vm_role $move[0]
 		if (-not (role_is_active $role) -and ([string]$role.OwnerNode.Name -ne $move[3])) {

@@ -81,7 +81,8 @@ start_one()
 			return
 	fi
 	until_moved start_over && resource_where "$action_resource" || fail not-started "$vm_name" || return
-	[ $start_was_stopped = no ] || ! start_lost_memory || warn booted "$vm_name" "$where"
+	[ $start_was_stopped = no ] || [ "${action_option:-}" = boot ] || ! start_lost_memory ||
+		warn booted "$vm_name" "$where"
 }
 
 apply() { vms_each start_one; }

@@ -11,7 +11,7 @@ function reboot_guest {
 
 function Check {
 	role_owner_tell $action_resource
-	if (((proof_get 'rebooted') -ne $task_nonce) -or -not (role_runs $action_resource)) {
+	if (((proof_get ('rebooted-' + $vm_name)) -ne $task_nonce) -or -not (role_runs $action_resource)) {
 		$null = reboot_guest
 		whatif_tell
 		todo 'not-rebooted' $vm_name
@@ -31,5 +31,5 @@ function Apply {
 		fail 'not-rebooted' $vm_name
 	}
 	role_start $action_resource
-	proof_put 'rebooted' $task_nonce
+	proof_put ('rebooted-' + $vm_name) $task_nonce
 }

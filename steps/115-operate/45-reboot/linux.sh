@@ -26,7 +26,7 @@ reboot_possible()
 check()
 {
 	cluster_need || return
-	! { first_line $reboot_done && [ "$line" = "$task_nonce" ]; } || return 0
+	! { first_line "$reboot_done-$action_resource" && [ "$line" = "$task_nonce" ]; } || return 0
 	[ "$action_whatif" != yes ] || { reboot_possible && trial_tell; } || return
 	todo not-rebooted "$vm_name"
 }
@@ -69,5 +69,6 @@ apply()
 	guest_patience "$action_resource"
 	reboot_seconds=$REPLY
 	order_log restart "$action_resource"
-	pins_during reboot_pinned "$where" && mkdir -p "${reboot_done%/*}" && echo "$task_nonce" >$reboot_done
+	pins_during reboot_pinned "$where" && mkdir -p "${reboot_done%/*}" &&
+		echo "$task_nonce" >"$reboot_done-$action_resource"
 }

@@ -25,6 +25,9 @@ function Check {
 	if ($action_option -eq 'preview') {
 		$list = update_lines @(update_search $true)
 		$state = 'fetched'
+	} elseif ($action_option -eq 'reboot') {
+		row 'package' '(reboot)' '-' '-'
+		$state = 'fetched'
 	} elseif ($state -ne 'none') {
 		$list = [IO.File]::ReadAllText((update_file 'list'))
 	}

@@ -13,6 +13,9 @@ check()
 		[ -s "$updates_dir/list" ] || update_stale >"$updates_dir/list"
 		updates_tell "$updates_dir/list"
 		update_state=fetched
+	elif [ "$action_option" = reboot ]; then
+		row package '(reboot)' - -
+		update_state=fetched
 	elif [ $update_state != none ]; then
 		updates_tell "$update_list"
 	fi

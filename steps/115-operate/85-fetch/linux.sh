@@ -2,6 +2,10 @@ check() { [ -e "$update_list" ] || todo not-fetched "$node_name"; }
 
 fetch_packages()
 {
+	if [ "$action_option" = reboot ]; then
+		mkdir -p "$update_list.apt" && echo '(reboot) - -' >"$update_list.apt/list"
+		return
+	fi
 	update_resolve "$update_list.apt" || return
 	if [ ! -s "$update_list.apt/list" ]; then
 		update_stale >"$update_list.apt/list"

@@ -69,11 +69,13 @@ apply()
 	[ -e "$update_list" ] || fail no-list "$node_name" || return
 	install_is_empty || fail in-service "$node_name" || return
 	update_note begun && install_leave || return
-	at_exit install_end
-	install_quiet && install_packages || fail install-failed "$node_name" || return
-	update_prune
-	install_end || return
-	trap - EXIT
+	if ! grep -q '^(reboot) ' "$update_list"; then
+		at_exit install_end
+		install_quiet && install_packages || fail install-failed "$node_name" || return
+		update_prune
+		install_end || return
+		trap - EXIT
+	fi
 	sync
 	first_line /proc/sys/kernel/random/boot_id && update_note "$line"
 }

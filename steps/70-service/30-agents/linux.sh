@@ -1,16 +1,18 @@
 agents_folder=/usr/lib/ocf/resource.d/bascule
 agents_job=/usr/local/sbin/bascule-job
+agents_catch_up=/usr/local/sbin/bascule-catch-up
 agents_hook_folder=/usr/local/lib/bascule/vm.d
 
 # The programs in files/. Any change to their text, even to a comment, is a change on every node.
 agents_hooks='20-tpm'
-agents_all="job $agents_hooks lun vm"
+agents_all="job catch-up $agents_hooks lun vm"
 
 # Sets $agents_path to the place of $agents_one.
 agents_place()
 {
 	case $agents_one in
 	job) agents_path=$agents_job ;;
+	catch-up) agents_path=$agents_catch_up ;;
 	lun | vm) agents_path=$agents_folder/$agents_one ;;
 	*) agents_path=$agents_hook_folder/$agents_one ;;
 	esac
@@ -48,5 +50,5 @@ undo()
 {
 	cluster_daemons
 	[ -z "$daemons" ] || fail cluster-runs "$node_name" || return
-	run rm -rf "$agents_folder" "$agents_job" "$agents_hook_folder" /usr/local/lib/bascule/jobs
+	run rm -rf "$agents_folder" "$agents_job" "$agents_catch_up" "$agents_hook_folder" /usr/local/lib/bascule/jobs
 }

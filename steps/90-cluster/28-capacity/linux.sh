@@ -76,6 +76,8 @@ capacity_pairs()
 	done
 }
 
+capacity_catches_up() { [ -x /usr/local/sbin/bascule-catch-up ]; }
+
 # The figures go when the node leaves the cluster. Deleting them earlier would stop its VMs.
 check()
 {
@@ -93,10 +95,13 @@ check()
 	done <<-EOF
 	$REPLY
 	EOF
+	! capacity_catches_up || cib_value "$capacity_cib" $catch_up_attribute || todo catch-up "$node_name" || return
 	capacity_link
 	cib_value "$capacity_cib" $link_attribute
 	[ "${capacity_speed:-$text}" = "$text" ] || todo link-speed "$node_name" "$capacity_speed"
 }
+
+capacity_attribute() { printf '<nvpair id="nodes-%s-%s" name="%s" value="%s"/>' "$capacity_id" "$1" "$1" "$2"; }
 
 capacity_xml()
 {
@@ -107,11 +112,12 @@ capacity_xml()
 			"$capacity_id" "$capacity_name" "$capacity_name" "$capacity_want"
 	done
 	printf '</utilization>'
-	if [ -n "$capacity_speed" ]; then
-		printf '<instance_attributes id="nodes-%s">' "$capacity_id"
-		printf '<nvpair id="nodes-%s-%s" name="%s" value="%s"/></instance_attributes>' \
-			"$capacity_id" $link_attribute $link_attribute "$capacity_speed"
-	fi
+	capacity_more=$(
+		[ -z "$capacity_speed" ] || capacity_attribute $link_attribute "$capacity_speed"
+		! capacity_catches_up || capacity_attribute $catch_up_attribute yes
+	)
+	[ -z "$capacity_more" ] ||
+		printf '<instance_attributes id="nodes-%s">%s</instance_attributes>' "$capacity_id" "$capacity_more"
 	printf '</node></nodes>'
 }
 

@@ -165,6 +165,8 @@ meta-data) meta ;;
 start)
 	mkdir -p "$run" || exit 1
 	rm -f "$run/told" "$run/alone"
+	[ ! -x /usr/local/sbin/bascule-catch-up ] ||
+		systemd-run --quiet --collect --no-block /usr/local/sbin/bascule-catch-up lun "$name"
 	monitor
 	;;
 stop)

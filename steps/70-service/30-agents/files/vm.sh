@@ -13,6 +13,7 @@ domain=${config##*/}
 domain=${domain%.xml}
 state=$folder/$domain.state
 jobs=/usr/local/sbin/bascule-job
+catch_up=/usr/local/sbin/bascule-catch-up
 hooks=/usr/local/lib/bascule/vm.d
 # The definition for the next migration, after a move to another LUN (ha/moved).
 moved=/run/bascule-job/$domain.xml
@@ -267,6 +268,15 @@ job_cancel()
 	home=$("$jobs" folder "$domain")
 }
 
+# The VM may have been changed or created while this node was away.
+definition_renew()
+{
+	[ -x $catch_up ] && [ "$config" = "/etc/bascule/vm/$domain.xml" ] || return 0
+	[ ! -e "$config" ] || ! cmp -s "$home/applied.definition" "$config.taken" || return 0
+	$catch_up vm "$domain" "$home" || { say 'its new definition could not be copied to this node'; return 1; }
+	home=$("$jobs" folder "$domain")
+}
+
 # Cancels a job on any node. Without its link, a move of the stopped VM can no longer take effect.
 job_revoke()
 {
@@ -313,6 +323,7 @@ migrate_to)
 migrate_from)
 	event=started
 	job_cancel
+	[ -e "$config" ] || definition_renew
 	runs
 	;;
 start)
@@ -320,7 +331,7 @@ start)
 	job_cancel
 	wake
 	if ! runs; then
-		job_revoke && hooks_run pre-start || exit 1
+		definition_renew && job_revoke && hooks_run pre-start || exit 1
 		[ -z "$folder" ] || [ ! -e "$state" ] || go_on || exit 1
 	fi
 	[ -z "$folder" ] || [ ! -e "$state.used" ] || rm -f "$state.used"

@@ -30,7 +30,7 @@ FREEZE_SECONDS = 120  # Windows gives its VSS writers 60
 THAW_SECONDS = 120
 SMALL_BYTES = 256 * MIB
 NOT_BACKED_UP = re.compile(r'.*\.(img|raw|iso|part|previous|new|moved|before(\.\d+)?|state(\.\w+)?)|job|manifest\.json|'
-                           r'backup\.(last|scratch)|restore\.(ready|drill|unfinished)')
+                           r'applied\.definition|backup\.(last|scratch)|restore\.(ready|drill|unfinished)')
 
 
 @dataclass

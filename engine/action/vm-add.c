@@ -1,0 +1,105 @@
+/* add VM: writes a new section from the options, and applies it. */
+#include "base/nls.h"
+#include "engine/action/filechange.h"
+#include "engine/action/newvm.h"
+#include "engine/model/field.h"
+
+static const char *
+source_of(const struct action_request *r)
+{
+	for (const struct action_option *o = r->type->options; o->name; o++)
+		if (word_in("image install export", o->name) && *request_get(r, o->name))
+			return o->name;
+	return "";
+}
+
+/* Each option has the name of its key. */
+static int
+options_read(const struct model *m, const struct action_request *r, struct vm *vm, struct err *err)
+{
+	CLEANUP(model_done) struct model copy = { 0 };
+
+	model_copy(&copy, m);
+	for (const struct action_option *o = r->type->options; o->name; o++) {
+		const char *key = strcmp(o->name, "cloud-init") ? o->name : "cloud_init";
+		const char *value = request_get(r, o->name);
+
+		if (*value && field_set(field_in(SECTION_VM, key), &copy, vm, value, err))
+			return E_INPUT;
+	}
+	return field_set(field_in(SECTION_VM, "name"), &copy, vm, r->object, err);
+}
+
+static int
+add_validate(const struct model *m, const struct action_request *r, struct err *err)
+{
+	if (model_vm(m, r->object)) {
+		err_set(err, E_INPUT, _("the cluster file already has a VM '%s'"), r->object);
+		err_hint(err, _("Choose another name, or edit its section and run "
+				"'bascule apply'."));
+		return E_INPUT;
+	}
+	if (m->cluster.platform == PLATFORM_LINUX && !*source_of(r) &&
+	    !*request_get(r, "address")) {
+		err_set(err, E_INPUT, _("a new VM needs --image, --install or --export"));
+		err_hint(err, _("With only --address, it runs the small demo guest."));
+		return E_INPUT;
+	}
+	return filechange_validate(m, r, err) ? E_INPUT : options_read(m, r, &(struct vm){ 0 }, err);
+}
+
+static int
+add_propose(struct operation *op)
+{
+	const struct model *m = op->status->model;
+	const struct newvm_room room = newvm_room(m, NULL, op->status, "");
+	struct vm *vm = &op->added;
+
+	*vm = (struct vm){ 0 };
+	section_defaults(m, SECTION_VM, vm);
+	str_put(vm->lun, sizeof vm->lun, room.lun);
+	if (*source_of(&op->request) || m->cluster.platform == PLATFORM_HYPERV)
+		newvm_size(vm, source_of(&op->request), &room);
+	if (options_read(m, &op->request, vm, &op->err))
+		return E_STEP;
+	if (!*vm->lun)
+		return operation_refuse(op, _("Add a LUN to the cluster file first."),
+					_("no LUN can take another VM"));
+	str_addf(&op->title, _("Create %s?"), vm->name);
+	newvm_step_add(op);
+	return newvm_admit(op);
+}
+
+static void
+add_result_add(struct str *out, const struct operation *op)
+{
+	str_addf(out, _("%s is running, and the cluster protects it."), op->added.name);
+}
+
+#define KEY(key, word, text) { .name = key, .value = VALUE_TEXT, .arg = word, .help = text }
+
+const struct action_type action_add_vm = {
+	.name = "add",
+	.help = N_("create a VM, and add it to the cluster file"),
+	.button = N_("Create it"),
+	.object = OBJECT_VM,
+	.options = {
+		KEY("image", N_("PATH"), N_("copy this disk image")),
+		KEY("install", N_("PATH"), N_("boot this ISO image with an empty disk")),
+		KEY("export", N_("PATH"), N_("import this exported VM")),
+		KEY("memory", N_("SIZE"), N_("its memory (2 GiB, if there is room)")),
+		KEY("processors", N_("N"), N_("its virtual processors (2)")),
+		KEY("disk", N_("SIZE"), N_("its disk (32 GiB, or as in the image)")),
+		KEY("lun", N_("LUN"), N_("its LUN (the one with the most free space)")),
+		KEY("cards", N_("NAMES"), N_("the bridge or virtual switch of each NIC")),
+		KEY("vlan", N_("N"), N_("Hyper-V: the VLAN of each NIC")),
+		KEY("address", N_("ADDRESS"), N_("the IP address that it will have")),
+		KEY("os", N_("NAME"), N_("Linux: the guest system, linux or windows")),
+		KEY("cloud-init", N_("PATH"), N_("Linux: user data for a cloud image")),
+	},
+	.tolerates = TOLERANCE_APPLY,
+	.absent = &action_add_vm,
+	.validate = add_validate,
+	.propose = add_propose,
+	.result_add = add_result_add,
+};

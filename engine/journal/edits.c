@@ -1,0 +1,187 @@
+/* The edits of the cluster file since it was last applied. */
+#include "engine/journal/edits.h"
+
+#include <stdio.h>
+#include <unistd.h>
+#include "base/nls.h"
+#include "base/paths.h"
+#include "engine/journal/applied.h"
+#include "engine/journal/workspace.h"
+
+enum { TEXT_MAX = 64 * 1024, FILE_MAX = 4 << 20 };
+
+/* Each file has simulated machines of its own. */
+static char *
+kept_path(const struct workspace *ws, const char *name)
+{
+	bool own = ws->world == WORLD_SIMULATED;
+
+	return xasprintf("%s/%s", own ? ws->home.machines : ws->home.folder, name);
+}
+
+static void
+error_ignore(void *ctx, int line, const struct err *err)
+{
+	(void)ctx;
+	(void)line;
+	(void)err;
+}
+
+/* The open model may have the lab's settings laid over it, so files are compared as they are. */
+static bool
+model_read(const struct workspace *ws, const char *path, struct model *m)
+{
+	model_done(m);
+	model_init(m);
+	return path && !access(path, R_OK) && !ws->sv->inventory_read(m, path, error_ignore, NULL);
+}
+
+static bool
+is_same_file(const struct workspace *ws, const char *path, const struct model *m)
+{
+	CLEANUP(model_done) struct model other = { 0 };
+	CLEAN_STR text = STR_INIT(TEXT_MAX);
+
+	return model_read(ws, path, &other) && !difference_add(&text, &other, m).any;
+}
+
+void
+edits_done(struct edits *e)
+{
+	model_done(&e->from);
+	str_done(&e->text);
+	*e = (struct edits){ .text = STR_INIT(TEXT_MAX) };
+}
+
+/* Earlier releases kept only the copy that belongs to the file's path. */
+static bool
+baseline_read(const struct workspace *ws, const struct model *now, struct model *ret)
+{
+	CLEANUP(freep) char *last = kept_path(ws, "applied.ini");
+	CLEANUP(freep) char *own = applied_path(ws->path, ws->world);
+
+	return model_read(ws, last, ret) ||
+	       (model_read(ws, own, ret) && !strcmp(ret->cluster.name, now->cluster.name) &&
+		ret->cluster.platform == now->cluster.platform);
+}
+
+void
+edits_read(struct workspace *ws)
+{
+	CLEANUP(freep) char *own = applied_path(ws->path, ws->world), *away = kept_path(ws, "away");
+	CLEANUP(model_done) struct model now = { 0 };
+	struct edits *e = &ws->edits;
+
+	edits_done(e);
+	e->known = baseline_read(ws, &ws->model, &e->from) && model_read(ws, ws->path, &now);
+	if (e->known)
+		e->difference = difference_add(&e->text, &e->from, &now);
+	e->may_return = e->difference.any && !e->difference.weighty &&
+			is_same_file(ws, own, &e->from);
+	e->was_away = !access(away, F_OK);
+}
+
+const struct model *
+edits_origin(const struct edits *e)
+{
+	return e->may_return ? &e->from : NULL;
+}
+
+/* Without an edit, an apply is meant to check or repair the whole cluster. */
+bool
+edits_allow_absence(const struct workspace *ws)
+{
+	const struct edits *e = &ws->edits;
+
+	if (ws->model.cluster.adopted)
+		return false;
+	if (!e->known)
+		return !access(ws->home.pins, F_OK);
+	return e->difference.any ? !e->difference.beyond_vms : e->was_away;
+}
+
+void
+edits_settle(const struct workspace *ws, const char *text, size_t length, bool away)
+{
+	CLEANUP(freep) char *last = kept_path(ws, "applied.ini"), *mark = kept_path(ws, "away");
+	CLEANUP(freep) char *previous = kept_path(ws, "previous.ini");
+	CLEANUP(model_done) struct model before = { 0 };
+	CLEAN_STR saved = STR_INIT(FILE_MAX);
+	bool known = baseline_read(ws, &ws->model, &before);
+
+	if ((!text && file_read(ws->path, &saved, NULL)) ||
+	    file_write(last, text ? text : saved.s, text ? length : saved.len, 0600, NULL))
+		return;
+	if (known && !is_same_file(ws, last, &before))
+		file_write(previous, before.source, before.source_len, 0600, NULL);
+	if (!text)
+		applied_write(ws->path, ws->world, saved.s, saved.len);
+	if (away)
+		file_write(mark, "", 0, 0600, NULL);
+	else
+		unlink(mark);
+}
+
+void
+edits_forget(const struct workspace *ws)
+{
+	char *paths[] = { kept_path(ws, "applied.ini"), kept_path(ws, "previous.ini"),
+			  applied_path(ws->path, ws->world), NULL };
+
+	for (char **path = paths; *path; free(*path++))
+		unlink(*path);
+}
+
+void
+edits_assume(const struct workspace *ws, const struct str *text)
+{
+	CLEANUP(model_done) struct model applied = { 0 };
+
+	if (!baseline_read(ws, &ws->model, &applied))
+		edits_settle(ws, str_text(text), text->len, false);
+}
+
+static void
+error_keep(void *first, int line, const struct err *err)
+{
+	(void)line;
+	err_set(first, E_STEP, _("the reverted file would be invalid: %s"), err->what);
+	err_hint(first, _("Edit the cluster file by hand."));
+}
+
+int
+edits_revert(struct workspace *ws, struct model *open, struct model *file, struct str *left,
+	     struct err *err)
+{
+	CLEANUP(freep) char *path = kept_path(ws, "previous.ini");
+	CLEANUP(model_done) struct model previous = { 0 };
+	CLEAN_STR again = STR_INIT(TEXT_MAX);
+	struct edits *e = &ws->edits;
+
+	edits_read(ws);
+	if (e->difference.any) {
+		err_set(err, E_STEP, _("the file differs from the one that was applied last: %.*s"),
+			(int)strcspn(e->text.s, "\n"), e->text.s);
+		err_hint(err, _("Apply that edit, or take it out of the file."));
+		return E_STEP;
+	}
+	if (!e->known || !model_read(ws, path, &previous) || !model_read(ws, ws->path, file)) {
+		err_set(err, E_STEP, _("this admin host has applied no edit of the cluster file"));
+		err_hint(err, _("Edit the cluster file by hand."));
+		return E_STEP;
+	}
+	if (!difference_revert(file, &previous, &e->from, left)) {
+		err_set(err, E_STEP, _("the last edit cannot be reverted: %.*s"),
+			(int)strcspn(str_text(left), "\n"), str_text(left));
+		err_hint(err, _("Use 'bascule remove' for a new VM, and 'bascule restore' for a "
+				"removed one. Give a new key its earlier value. Nothing shrinks."));
+		return E_STEP;
+	}
+	if (model_validate(file, error_keep, err))
+		return E_STEP;
+	if (open)
+		difference_revert(open, &previous, &e->from, &again);
+	e->difference = difference_add(&e->text, &e->from, file);
+	e->may_return = true;
+	return 0;
+}
