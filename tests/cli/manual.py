@@ -11,6 +11,7 @@ from pathlib import Path
 
 CUT = "…"
 INDENT = "    "
+STEP = "   "
 PROMPT = INDENT + "$ "
 MOMENT = re.compile(r"\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d|\d{8}-\d{6}")
 OFFLINE = {"example", "explain", "plan", "script"}
@@ -28,12 +29,12 @@ class Program:
     def __init__(self, path: str, language: str) -> None:
         self.path = path
         self.language = language
-        self.faulty = False
+        self.faulty = ""
 
     def call(self, words: list[str]) -> str:
         done = subprocess.run([self.path, *words, f"--lang={self.language}"], stdin=subprocess.DEVNULL,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", check=False)
-        if done.returncode not in ((1, 4, 7) if self.faulty else (0, 7)):
+        if done.returncode not in ((1, 4, 7) if self.faulty == "fault" else (0, 7)):
             raise PageError(f"bascule {shlex.join(words)}: exit {done.returncode}\n{done.stdout}")
         return done.stdout
 
@@ -45,8 +46,8 @@ class Program:
         added = verb not in OFFLINE and SIMULATED not in words
         if verb in ("adopt", "lab", "exercise") or any(w.startswith("--world") and w != SIMULATED for w in words):
             raise PageError(f"{command}: this does not stay in the simulated world")
-        text = self.call([verb, *words] + [SIMULATED] * added + ["--faults=faults"] * self.faulty)
-        self.faulty = False
+        text = self.call([verb, *words] + [SIMULATED] * added + ["--faults=faults"] * bool(self.faulty))
+        self.faulty = ""
         if target:
             Path(target.strip()).write_text(text, encoding="utf-8")
             return []
@@ -108,14 +109,14 @@ def excerpt(shown: list[str], output: list[str]) -> list[str]:
     return result
 
 
-def block_at(lines: list[str], start: int) -> list[str]:
+def block_at(lines: list[str], start: int, margin: str) -> list[str]:
     """The indented lines from `start` to the next command or the end of the block, without their indent."""
     end = start
     for at in range(start, len(lines)):
-        if lines[at].startswith(PROMPT) or (lines[at] and not lines[at].startswith(INDENT)):
+        if lines[at].startswith(margin + PROMPT) or (lines[at] and not lines[at].startswith(margin + INDENT)):
             break
         end = at + 1 if lines[at] else end
-    return [line[len(INDENT):] for line in lines[start:end]]
+    return [line[len(margin + INDENT):] for line in lines[start:end]]
 
 
 def follow_mark(program: Program, name: str, rest: str, block: list[str]) -> None:
@@ -124,9 +125,9 @@ def follow_mark(program: Program, name: str, rest: str, block: list[str]) -> Non
     elif name == "append":
         with open(Path(rest).name, "a", encoding="utf-8") as file:
             file.write("\n".join(block) + "\n")
-    elif name == "fault":
+    elif name in ("fault", "despite"):
         Path("faults").write_text(rest + "\n", encoding="utf-8")
-        program.faulty = True
+        program.faulty = name
     elif name == "replace":
         path, old, new = shlex.split(rest)
         edited = Path(Path(path).name)
@@ -145,12 +146,15 @@ def true_page(program: Program, lines: list[str]) -> list[str]:
         line = lines[at]
         result.append(line)
         at += 1
+        # The text of a numbered step is indented by three more blanks.
+        margin = STEP if line.startswith((STEP + PROMPT, STEP + "<!--")) else ""
+        line = line.removeprefix(margin)
         if line.startswith(PROMPT):
-            shown = block_at(lines, at)
-            result += [(INDENT + text).rstrip() for text in excerpt(shown, program.run(line[len(PROMPT):]))]
+            shown = block_at(lines, at, margin)
+            result += [(margin + INDENT + text).rstrip() for text in excerpt(shown, program.run(line[len(PROMPT):]))]
             at += len(shown)
         elif mark := MARK.fullmatch(line):
-            follow_mark(program, mark[1], mark[2], block_at(lines, at))
+            follow_mark(program, mark[1], mark[2], block_at(lines, at, margin))
             if mark[1] == "glossary":  # a blank line and the table's head stay
                 result += lines[at:at + 3] + program.glossary()
                 at += 3

@@ -188,7 +188,7 @@ apply()
 	cib_merge "$(storage_xml)" || fail refused || return
 	[ "$point" != "$storage_new" ] || until_true 240 storage_here ||
 		fail not-mounted "$lun_name" "$node_name" || return
-	until_settled 240 storage_up || fail not-mounted "$lun_name" "$storage_node" || return
+	until_settled 600 storage_up || fail not-mounted "$lun_name" "$storage_node" || return
 	storage_grow
 }
 

@@ -80,7 +80,8 @@ apply()
 	address_told || ! address_answers || fail taken "$cluster_address" || return
 	cib_merge "$(address_xml)" || fail refused || return
 	cluster_settle cluster-ip@
-	until_settled 90 address_up || fail silent "$cluster_address" "$node_name"
+	# The cluster first finishes what it has begun, such as mounting a LUN.
+	until_settled 600 address_up || fail silent "$cluster_address" "$node_name"
 }
 
 undo()
