@@ -30,6 +30,7 @@ libbase_a_SOURCES = \
 	base/json.c base/json.h \
 	base/lazy.c base/lazy.h \
 	base/loop.c base/loop.h \
+	base/loopback.c base/loopback.h \
 	base/nls.c base/nls.h \
 	base/notes.c base/notes.h \
 	base/paths.c base/paths.h \
@@ -71,6 +72,7 @@ libengine_model_a_SOURCES = \
 	engine/model/section.c \
 	engine/model/sense.c engine/model/sense.h \
 	engine/model/setting.c engine/model/setting.h \
+	engine/model/source.c engine/model/source.h \
 	engine/model/stops.c engine/model/stops.h \
 	engine/model/timers.c engine/model/timers.h \
 	engine/model/twin.c engine/model/twin.h \
@@ -245,6 +247,7 @@ libengine_action_a_SOURCES = \
 	engine/action/cluster-startup.c \
 	engine/action/deadline.c engine/action/deadline.h \
 	engine/action/dialogue.c engine/action/dialogue.h \
+	engine/action/display.c engine/action/display.h \
 	engine/action/effect.c engine/action/effect.h \
 	engine/action/filechange.c engine/action/filechange.h \
 	engine/action/flow.c engine/action/flow.h \
@@ -563,6 +566,7 @@ libwizard_a_SOURCES = \
 	wizard/cockpit.c wizard/cockpit.h \
 	wizard/cockpitaction.c \
 	wizard/cockpitcells.c \
+	wizard/cockpitdisplay.c \
 	wizard/cockpitgroups.c \
 	wizard/cockpitoffers.c \
 	wizard/cockpitpriv.h \

@@ -1,4 +1,4 @@
-/* bascule console: a VM's serial console in this terminal. It follows the VM to another node. */
+/* bascule console: a VM's serial console in this terminal, or its screen. Both follow the VM. */
 #include "cli/verb.h"
 
 #include <signal.h>
@@ -7,7 +7,9 @@
 #include <unistd.h>
 #include "base/nls.h"
 #include "cli/actionfront.h"
+#include "cli/actionout.h"
 #include "cli/terminal.h"
+#include "engine/action/display.h"
 #include "engine/action/vmconsole.h"
 
 enum { LEAVE_KEY = 0x1d /* Ctrl-] */, ROWS = 24, POLL_MS = 1000, TEXT_MAX = 16 * 1024 };
@@ -17,6 +19,8 @@ struct console {
 	struct action_front front;
 	const struct vm *vm;
 	struct steprun *run;
+	struct display_spec screen;
+	struct display *display;
 	const struct node *node; /* of the last connection */
 	struct transport *transport;
 	struct shell *shell;
@@ -209,6 +213,51 @@ vm_find(void *ctx)
 	c->run = status_ask(&c->front, STATUS_BRIEF, status_came, c);
 }
 
+static void
+screen_ready(void *ctx, const char *text, const struct err *err)
+{
+	struct console *c = ctx;
+
+	actionout_text(stdout, text);
+	if (err || c->screen.use != DISPLAY_FORWARD)
+		finish(c, err ? EXIT_FAILED : EXIT_DONE, err);
+	else
+		puts(_("Ctrl-C closes it."));
+	fflush(stdout);
+}
+
+static void
+screen_warn(void *ctx, const char *text)
+{
+	(void)ctx;
+	fprintf(stderr, _("bascule: %s\n"), text);
+}
+
+/* Sets c->screen.vm if the options ask for the screen itself. */
+static int
+screen_choose(struct console *c, const struct options *o, struct err *err)
+{
+	const char *listen = o->given[1].text, *file = o->given[2].text;
+	int uses = !!listen + !!file + o->given[3].flag;
+	bool can = c->s->ws.model.cluster.platform == PLATFORM_LINUX &&
+		   c->s->ws.world != WORLD_SIMULATED && !o->dry;
+	uint64_t port = 0;
+
+	if (listen && (!str_to_u64(listen, &port) || port > UINT16_MAX))
+		return err_set(err, E_INPUT, _("'%.80s' is not a port number"), listen);
+	if (uses > can)
+		return err_set(err, E_INPUT, _("--listen, --screenshot and --ctrl-alt-del are used "
+					       "alone, and only on real Linux nodes"));
+	if (uses || (can && o->given[0].flag && isatty(STDOUT_FILENO) && session_has_tty()))
+		c->screen = (struct display_spec){
+			.vm = c->vm, .port = (int)port, .viewer = o->given[0].flag, .file = file,
+			.use = file ? DISPLAY_PICTURE
+				    : o->given[3].flag ? DISPLAY_KEYS : DISPLAY_FORWARD,
+			.ready = screen_ready, .warn = screen_warn, .ctx = c,
+		};
+	return 0;
+}
+
 static int
 console_run(struct session *s, const struct options *o)
 {
@@ -218,23 +267,28 @@ console_run(struct session *s, const struct options *o)
 	struct err err = { 0 };
 
 	str_put(request.object, sizeof request.object, o->words.at[1]);
-	if (request_validate(&s->ws.model, &request, &err)) {
+	c.vm = model_vm(&s->ws.model, request.object);
+	if (request_validate(&s->ws.model, &request, &err) || screen_choose(&c, o, &err)) {
 		err_print(&err);
 		return EXIT_INPUT;
 	}
-	c.vm = model_vm(&s->ws.model, request.object);
 	c.code = actionfront_open(&c.front, s, false);
 	if (!c.code) {
 		loop_signal(s->ws.loop, SIGINT, interrupted, &c);
 		loop_signal(s->ws.loop, SIGTERM, interrupted, &c);
 		loop_signal(s->ws.loop, SIGHUP, interrupted, &c);
-		vm_find(&c);
+		c.screen.front = c.front;
+		if (c.screen.vm)
+			c.display = display_open(&c.screen);
+		else
+			vm_find(&c);
 		loop_run(s->ws.loop);
 		answers_cancel(c.front.given_ctx);
 	}
 	keyboard_release(&c);
 	loop_timer_del(s->ws.loop, c.timer);
 	disconnect(&c);
+	display_free(c.display);
 	steprun_free(c.run);
 	actionfront_close(&c.front);
 	return c.code;
@@ -242,7 +296,13 @@ console_run(struct session *s, const struct options *o)
 
 static const struct option_row console_options[] = {
 	{ "screen", 0, NULL, OPTION_FLAG, OPTION_AT(given[0].flag),
-	  N_("print the command that shows its graphical screen"), NULL },
+	  N_("show its screen; in a script, print a command"), NULL },
+	{ "listen", 0, N_("PORT"), OPTION_TEXT, OPTION_AT(given[1].text),
+	  N_("forward its screen to this local port (0: any)"), NULL },
+	{ "screenshot", 0, N_("FILE"), OPTION_TEXT, OPTION_AT(given[2].text),
+	  N_("save its screen as a PNG image"), NULL },
+	{ "ctrl-alt-del", 0, NULL, OPTION_FLAG, OPTION_AT(given[3].flag),
+	  N_("send these keys, which may reboot the guest"), NULL },
 	OPT_WORLD, OPT_DRY_RUN, OPT_SECRETS, OPT_SPEED, OPT_FAULTS,
 	{ 0 },
 };

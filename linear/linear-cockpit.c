@@ -108,6 +108,13 @@ explained(void *ctx, const struct why *why)
 }
 
 static void
+displayed(void *ctx, const char *text)
+{
+	linear_line(NULL, text);
+	linear_resume(((struct dialogue *)ctx)->l);
+}
+
+static void
 gone(void *ctx)
 {
 	struct dialogue *d = ctx;
@@ -131,7 +138,7 @@ dialogue_of(struct linear *l)
 	*d = (struct dialogue){ .l = l, .c = c };
 	cockpit_attach(c, &(struct cockpit_front){
 		.looked = looked, .step = step, .ended = ended, .explained = explained,
-		.gone = gone, .ctx = d,
+		.displayed = displayed, .gone = gone, .ctx = d,
 	});
 	return d;
 }
@@ -282,6 +289,8 @@ offer_say(struct dialogue *d, const struct offer *o, const struct cockpit_row *r
 
 	if (o->kind == OFFER_DETAILS)
 		cockpit_status_add(&said, d->c->status);
+	else if (o->kind == OFFER_SCREEN && cockpit_forwards(d->c))
+		cockpit_display(d->c, r->vm);
 	else if (o->kind == OFFER_SCREEN && r->node)
 		vmconsole_screen_add(&said, &d->l->w.ws, r->node, r->vm);
 	else

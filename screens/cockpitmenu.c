@@ -149,6 +149,8 @@ offer_take(struct cockpitscreen *s, const struct offer *o, const struct cockpit_
 		cockpit_why(s->c, r);
 	} else if (o->kind == OFFER_DETAILS) {
 		details_show(s, r);
+	} else if (o->kind == OFFER_SCREEN && cockpit_forwards(s->c)) {
+		cockpit_display(s->c, r->vm);
 	} else if (o->kind == OFFER_SCREEN && r->node) {
 		vmconsole_screen_add(&text, s->c->host.ws, r->node, r->vm);
 		cockpit_text_show(s, r->name, &text);
@@ -302,6 +304,8 @@ cockpit_menu_key(struct cockpitscreen *s, const struct key *k, const struct cock
 		offer_take(s, &(struct offer){ .kind = OFFER_DETAILS }, cluster);
 	} else if (k->action == ACTION_CONSOLE) {
 		console_open(s, r);
+	} else if (k->action == ACTION_DISPLAY && r && r->vm) {
+		offer_take(s, &(struct offer){ .kind = OFFER_SCREEN }, r);
 	} else if (k->action == ACTION_SKIP) {
 		orders_show(s);
 	} else if (k->action == ACTION_ENTER && cockpit_is_busy(s)) {

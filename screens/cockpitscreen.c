@@ -110,6 +110,15 @@ explained(void *ctx, const struct why *why)
 }
 
 static void
+displayed(void *ctx, const char *text)
+{
+	struct cockpitscreen *s = ctx;
+
+	if (app_top(s->screen.app) == &s->screen)
+		cockpit_message(s, _("Screen"), text);
+}
+
+static void
 gone(void *ctx)
 {
 	struct cockpitscreen *s = ctx;
@@ -195,6 +204,8 @@ cockpit_actions(struct screen *screen, struct action_set *set)
 	action_add(set, ACTION_WHY);
 	if (s->w && r && r->node && s->c->host.ws->world != WORLD_SIMULATED)
 		action_add(set, ACTION_CONSOLE);
+	if (r && r->vm)
+		help_add(set, ACTION_DISPLAY, _("Screen"));
 	action_add(set, ACTION_MARK);
 	action_add_as(set, ACTION_NODE, _("Repair the problem with that number"));
 	if (s->c->host.edits) {
@@ -257,8 +268,7 @@ cockpit_hint(struct screen *screen)
 		return _("A digit in [ ] starts that action, o lists all problems. Enter: "
 			 "other actions.");
 	if (s->c->host.edits && r && r->vm)
-		return _("Enter lists its actions, t opens its console, Space marks it. "
-			 "+ adds a VM.");
+		return _("Enter: actions. t: console. v: screen. Space: mark. +: new VM.");
 	if (s->c->host.edits)
 		return _("Enter lists the actions for a row, F4 shows its details. + adds a VM.");
 	return _("Enter lists the actions for a row, F4 shows its details, F5 refreshes.");
@@ -357,7 +367,7 @@ cockpit_open(struct app *app, struct cockpit *c, struct wizard *w)
 	app_push(app, &s->screen);
 	cockpit_attach(c, &(struct cockpit_front){
 		.changed = changed, .ended = ended, .explained = explained, .gone = gone,
-		.asker = { question_put, s, NULL }, .ctx = s,
+		.displayed = displayed, .asker = { question_put, s, NULL }, .ctx = s,
 	});
 	cockpit_watch(c, true);
 	tick(s);

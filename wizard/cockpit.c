@@ -312,6 +312,7 @@ cockpit_free(struct cockpit *c)
 	loop_timer_del(loop_of(c), c->timer);
 	operation_free(c->op);
 	update_free(c->update);
+	cockpit_displays_free(c);
 	why_free(c->why);
 	steprun_free(c->look);
 	downtimes_free(c->probes);

@@ -36,6 +36,7 @@ struct cockpit_front {
 	void (*step)(void *ctx, const char *text); /* the action has begun a step */
 	void (*ended)(void *ctx, int code);        /* the action has ended: see `outcome` */
 	void (*explained)(void *ctx, const struct why *why); /* see cockpit_why() */
+	void (*displayed)(void *ctx, const char *text);      /* see cockpit_display() */
 	void (*gone)(void *ctx); /* the cockpit is freed, or has another front */
 	struct asker asker;      /* for the question of an action; without fn the host's */
 	void *ctx;
@@ -94,6 +95,7 @@ struct cockpit {
 
 	/* Private. */
 	struct downtimes *probes;
+	VEC(struct display *) displays;
 	struct str output;
 	size_t focus;
 	uint64_t timer, last_id;
@@ -190,6 +192,13 @@ void cockpit_offers_several(const struct cockpit *c, const size_t *rows, size_t 
 			    struct offers *out);
 /* What repairs the trouble, or finds its cause. False if the cockpit has nothing for it. */
 bool cockpit_repair(const struct cockpit *c, const struct status_trouble *t, struct offer *ret);
+
+/* ---- cockpitdisplay.c ---- */
+
+/* False where only a command for a VM's screen can be shown. */
+bool cockpit_forwards(const struct cockpit *c);
+void cockpit_display(struct cockpit *c, const struct vm *vm);
+void cockpit_displays_free(struct cockpit *c);
 
 /* ---- cockpitgroups.c ---- */
 

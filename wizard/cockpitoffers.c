@@ -44,7 +44,7 @@ actions_add(struct offers *out, const struct action_menu *menu, enum rank rank)
 
 /* What the cockpit offers besides the table of actions. */
 static void
-own_add(struct offers *out, const struct action_menu *menu)
+own_add(struct offers *out, const struct cockpit *c, const struct action_menu *menu)
 {
 	const struct status *s = menu->status;
 
@@ -56,7 +56,8 @@ own_add(struct offers *out, const struct action_menu *menu)
 		return;
 	if (s->model->cluster.platform == PLATFORM_LINUX)
 		offer_add(out, OFFER_SERIAL, "%s", _("Open the serial console"));
-	offer_add(out, OFFER_SCREEN, "%s", _("Show the command for its screen"));
+	offer_add(out, OFFER_SCREEN, "%s",
+		  cockpit_forwards(c) ? _("Show its screen") : _("Show the command for its screen"));
 }
 
 static void
@@ -107,7 +108,7 @@ cockpit_offers(const struct cockpit *c, const struct cockpit_row *r, struct offe
 	if (r->kind == COCKPIT_CLUSTER || menu.node || menu.vm) {
 		action_menu_fill(&menu);
 		actions_add(out, &menu, RANK_FIRST);
-		own_add(out, &menu);
+		own_add(out, c, &menu);
 		actions_add(out, &menu, RANK_LATE);
 	}
 	if (c->host.edits)

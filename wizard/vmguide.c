@@ -38,6 +38,9 @@ fields_add(struct vm_guide *g, const char *keys)
 	for (char *rest = copy, *key; (key = strsep(&rest, " "));) {
 		const struct field *f = field_in(SECTION_VM, key);
 
+		if (g->w->version_1 && g->model.cluster.platform == PLATFORM_LINUX &&
+		    !strcmp(key, "vlan"))
+			continue;
 		if (f && (!f->when || f->when(&g->model, g->vm)))
 			vec_push(&g->fields, f);
 	}
@@ -157,8 +160,12 @@ vm_guide_choose(struct vm_guide *g, size_t source)
 		return;
 	}
 	fields_add(g, from->key);
+	bool cloud = word_in(g->w->version_1 ? "image" : "image export", from->key);
+
+	if (cloud && !g->w->version_1)
+		fields_add(g, "user ssh_key");
 	new_fields_add(g);
-	if (!strcmp(from->key, "image"))
+	if (cloud)
 		fields_add(g, "cloud_init");
 	if (*from->path)
 		field_set(field_in(SECTION_VM, from->key), &g->model, g->vm, from->path, NULL);
@@ -292,9 +299,16 @@ int
 vm_guide_set(struct vm_guide *g, const struct field *f, const char *text, struct err *err)
 {
 	CLEAN_STR unused = STR_INIT(TEXT_MAX);
+	struct vm usual = *g->vm;
 
+	newvm_size(&usual, "install", &g->room);
 	if (edit_set(&g->model, f, g->vm, text, &unused, err))
 		return E_INPUT;
+	/* The proposed sizes follow the system, until the user has chosen others. */
+	if (g->purpose == VM_NEW && word_in("install os", f->key) && *g->vm->install &&
+	    usual.memory == g->vm->memory && usual.disk == g->vm->disk &&
+	    !strcmp(usual.processors, g->vm->processors))
+		newvm_size(g->vm, "install", &g->room);
 	if (g->purpose != VM_GROW || g->vm->disk >= g->before.disk)
 		return 0;
 	g->vm->disk = g->before.disk;

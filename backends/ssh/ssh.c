@@ -393,6 +393,7 @@ static const struct transport_ops ops = {
 	.exec = exec_start,
 	.cancel = exec_cancel,
 	.forward = forward_start,
+	.carry = forward_carry,
 	.shell = shell_start,
 	.shell_write = shell_write,
 	.shell_resize = shell_resize,

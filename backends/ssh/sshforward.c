@@ -1,8 +1,6 @@
 /* Connections carried through a node: forwarded ports and sockets, and the way through a jump
  * host. Each is a pipe between a local descriptor and a channel, with little held in between. */
-#include <arpa/inet.h>
 #include <errno.h>
-#include <netinet/in.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,8 +8,8 @@
 #include <unistd.h>
 #include "backends/ssh/sshinner.h"
 #include "base/alloc.h"
+#include "base/loopback.h"
 #include "base/nls.h"
-#include "base/paths.h"
 
 enum { HELD_MAX = 128 << 10, READ_BYTES = 32 << 10 };
 
@@ -235,25 +233,6 @@ pipe_close(struct pipe *p)
 
 /* ---- listeners ------------------------------------------------------------------------- */
 
-/* The user id on the other end of a loopback connection, as the kernel's table has it (the line
- * with the peer's address first); -1 when it is not there. */
-static long
-peer_uid(const struct sockaddr_in *peer, int local_port)
-{
-	CLEAN_STR table = STR_INIT(16 << 20);
-	CLEANUP(freep) char *want = NULL;
-	const char *line;
-	long uid = -1;
-
-	want = xasprintf("0100007F:%04X 0100007F:%04X 01 ", ntohs(peer->sin_port), local_port);
-	if (file_read("/proc/net/tcp", &table, NULL) < 0)
-		return -1;
-	line = strstr(str_text(&table), want);
-	if (!line || sscanf(line + strlen(want), "%*s %*s %*s %ld", &uid) != 1)
-		return -1;
-	return uid;
-}
-
 /* Names a user once in a row: somebody who connects in a loop must not fill the journal. A
  * connection without a user was closed already, as after our own test of the port. */
 static void
@@ -268,51 +247,19 @@ refusal_emit(struct listener *ln, long uid)
 	session_notice(ln->s, NOTICE_FORWARD_REFUSED, str_text(&text));
 }
 
-/* Who has made this connection; -1 = unknown. */
-static long
-peer_user(int fd)
-{
-	struct sockaddr_in peer, local;
-	socklen_t n = sizeof peer, m = sizeof local;
-
-	if (getpeername(fd, (struct sockaddr *)&peer, &n) < 0 ||
-	    getsockname(fd, (struct sockaddr *)&local, &m) < 0)
-		return -1;
-	return peer_uid(&peer, ntohs(local.sin_port));
-}
-
 /* Other users of this machine must not reach the node through our login. */
 static void
 on_accept(void *ctx, int fd, short revents)
 {
 	struct listener *ln = ctx;
-	int peer = accept4(fd, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK);
+	long uid;
+	int peer = loopback_accept(fd, &uid);
 
 	(void)revents;
-	if (peer < 0)
-		return;
-	long uid = peer_user(peer);
-	if (uid == 0 || uid == (long)geteuid()) {
+	if (peer >= 0)
 		pipe_new(ln->s, ln->host, ln->port, peer, NULL, NULL);
-		return;
-	}
-	close(peer);
-	refusal_emit(ln, uid);
-}
-
-/* Returns the port, or a negative errno. */
-static int
-listener_open(struct listener *ln)
-{
-	struct sockaddr_in addr = { .sin_family = AF_INET };
-	socklen_t n = sizeof addr;
-
-	addr.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-	ln->fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-	if (ln->fd < 0 || bind(ln->fd, (struct sockaddr *)&addr, sizeof addr) < 0 ||
-	    listen(ln->fd, 16) < 0 || getsockname(ln->fd, (struct sockaddr *)&addr, &n) < 0)
-		return -errno;
-	return ntohs(addr.sin_port);
+	else
+		refusal_emit(ln, uid);
 }
 
 static void
@@ -342,7 +289,7 @@ on_up(void *ctx, const struct err *up)
 
 	if (up)
 		err = *up;
-	else if ((port = listener_open(ln)) < 0)
+	else if ((port = loopback_listen(0, &ln->fd)) < 0)
 		err_sys(&err, -port, _("cannot listen on 127.0.0.1"));
 	if (err.code) {
 		ln->done(ln->ctx, 0, &err);
@@ -367,6 +314,13 @@ forward_start(struct transport *t, const char *host, int port,
 	ln->ctx = ctx;
 	vec_push(&ln->s->listeners, ln);
 	session_when_up(ln->s, on_up, ln);
+}
+
+void
+forward_carry(struct transport *t, const char *host, int port, int take_fd, pipe_open_fn opened,
+	      void *ctx)
+{
+	pipe_new((struct bssh *)t, host, port, take_fd, opened, ctx);
 }
 
 void

@@ -199,6 +199,8 @@ typedef void (*pipe_open_fn)(void *ctx, const struct err *err);
 /* Connects take_fd with host:port (or a socket path) as seen from the node. opened() may be NULL. */
 struct pipe *pipe_new(struct bssh *s, const char *host, int port, int take_fd,
 		      pipe_open_fn opened, void *ctx);
+void forward_carry(struct transport *t, const char *host, int port, int take_fd,
+		   pipe_open_fn opened, void *ctx);
 void forward_start(struct transport *t, const char *host, int port,
 		   void (*done)(void *ctx, int local_port, const struct err *err), void *ctx);
 void forward_end(struct bssh *s);

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include "base/nls.h"
 #include "engine/model/field.h"
+#include "engine/model/source.h"
 #include "engine/model/upload.h"
 
 #define GIB (1ULL << 30)
@@ -59,11 +60,13 @@ size_fit(uint64_t bytes, uint64_t room)
 void
 newvm_size(struct vm *vm, const char *source, const struct newvm_room *room)
 {
-	vm->memory = size_fit(2 * GIB, room->node_free);
+	uint64_t scale = source_suggests_windows(vm) ? 2 : 1;
+
+	vm->memory = size_fit(scale * 2 * GIB, room->node_free);
 	if (strcmp(source, "export") != 0)
 		str_put(vm->processors, sizeof vm->processors, "2");
 	if (!word_in("image export", source))
-		vm->disk = size_fit(32 * GIB, room->lun_free);
+		vm->disk = size_fit(scale * 32 * GIB, room->lun_free);
 }
 
 void
@@ -90,6 +93,10 @@ newvm_sources_move(struct vm *vm, const char *folder, bool all)
 	source_move(vm->domain, folder, "/taken.xml", all);
 	source_move(vm->export, folder, "", all);
 	source_move(vm->cloud_init, folder, "/disk.seed", all);
+	if (upload_is_named(vm->ssh_key)) {
+		snprintf(vm->cloud_init, PATH_SIZE, "%s/disk.seed", folder);
+		*vm->user = *vm->ssh_key = '\0';
+	}
 	for (size_t i = 0; i < vm->disks.n; i++) {
 		CLEANUP(freep) char *file = xasprintf("/disk.%s.raw", vm->disks.at[i].name);
 

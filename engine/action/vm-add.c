@@ -3,6 +3,7 @@
 #include "engine/action/filechange.h"
 #include "engine/action/newvm.h"
 #include "engine/model/field.h"
+#include "engine/model/upload.h"
 
 static const char *
 source_of(const struct action_request *r)
@@ -13,6 +14,17 @@ source_of(const struct action_request *r)
 	return "";
 }
 
+/* In the cluster file, a relative path would start beside that file. */
+static char *
+value_of(const struct action_request *r, const char *option)
+{
+	const char *value = request_get(r, option);
+	CLEANUP(freep) char *local = upload_is_named(value) ? upload_local_path(value, "") : NULL;
+	CLEANUP(freep) char *real = local && *local != '/' ? realpath(local, NULL) : NULL;
+
+	return real ? xasprintf(UPLOAD_PREFIX "%s", real) : xstrdup(value);
+}
+
 /* Each option has the name of its key. */
 static int
 options_read(const struct model *m, const struct action_request *r, struct vm *vm, struct err *err)
@@ -21,9 +33,11 @@ options_read(const struct model *m, const struct action_request *r, struct vm *v
 
 	model_copy(&copy, m);
 	for (const struct action_option *o = r->type->options; o->name; o++) {
-		const char *key = strcmp(o->name, "cloud-init") ? o->name : "cloud_init";
-		const char *value = request_get(r, o->name);
+		CLEANUP(freep) char *key = xstrdup(o->name);
+		CLEANUP(freep) char *value = value_of(r, o->name);
 
+		for (char *dash; (dash = strchr(key, '-'));)
+			*dash = '_';
 		if (*value && field_set(field_in(SECTION_VM, key), &copy, vm, value, err))
 			return E_INPUT;
 	}
@@ -58,6 +72,7 @@ add_propose(struct operation *op)
 	*vm = (struct vm){ 0 };
 	section_defaults(m, SECTION_VM, vm);
 	str_put(vm->lun, sizeof vm->lun, room.lun);
+	options_read(m, &op->request, vm, &op->err); /* the proposed sizes depend on them */
 	if (*source_of(&op->request) || m->cluster.platform == PLATFORM_HYPERV)
 		newvm_size(vm, source_of(&op->request), &room);
 	if (options_read(m, &op->request, vm, &op->err))
@@ -92,9 +107,11 @@ const struct action_type action_add_vm = {
 		KEY("disk", N_("SIZE"), N_("its disk (32 GiB, or as in the image)")),
 		KEY("lun", N_("LUN"), N_("its LUN (the one with the most free space)")),
 		KEY("cards", N_("NAMES"), N_("the bridge or virtual switch of each NIC")),
-		KEY("vlan", N_("N"), N_("Hyper-V: the VLAN of each NIC")),
+		KEY("vlan", N_("N"), N_("the VLAN of each NIC")),
 		KEY("address", N_("ADDRESS"), N_("the IP address that it will have")),
 		KEY("os", N_("NAME"), N_("Linux: the guest system, linux or windows")),
+		KEY("user", N_("NAME"), N_("Linux: the account for a cloud image")),
+		KEY("ssh-key", N_("PATH"), N_("Linux: that account's public key")),
 		KEY("cloud-init", N_("PATH"), N_("Linux: user data for a cloud image")),
 	},
 	.tolerates = TOLERANCE_APPLY,

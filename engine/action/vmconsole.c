@@ -8,9 +8,8 @@
 
 enum { COMMAND_MAX = 8192 };
 
-/* The VM's name in libvirt. */
-static const char *
-domain_name(const struct vm *vm, char resource[PATH_SIZE])
+const char *
+vmconsole_domain(const struct vm *vm, char resource[PATH_SIZE])
 {
 	names_vm_resource(vm, resource);
 	return *vm->resource ? vm->name : resource + strlen("vm-");
@@ -34,7 +33,7 @@ vmconsole_serial_add(struct str *out, const struct node *node, const struct vm *
 	str_add(out, node->ssh.sudo ? "sudo sh -c" : "sh -c");
 	shell_word_add(out, script);
 	shell_word_add(out, "sh");
-	shell_word_add(out, domain_name(vm, resource));
+	shell_word_add(out, vmconsole_domain(vm, resource));
 	shell_word_add(out, _("Read-only: this serial port writes to a file. For a keyboard, set "
 			      "os in the VM's section, apply, and restart the VM."));
 }
@@ -55,7 +54,7 @@ viewer_add(struct str *out, const struct node *n, const struct vm *vm)
 	str_add(&uri, "/system");
 	str_add(out, "virt-viewer -c");
 	shell_word_add(out, str_text(&uri));
-	shell_word_add(out, domain_name(vm, resource));
+	shell_word_add(out, vmconsole_domain(vm, resource));
 }
 
 void

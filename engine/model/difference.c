@@ -8,8 +8,8 @@
 enum { TEXT_MAX = 1024 };
 
 #define HARDWARE_KEYS "memory processors cpu firmware secure_boot tpm"
-#define LINUX_HARDWARE_KEYS "os bus cards connected disks install"
-#define SOURCE_KEYS "image domain export cloud_init"
+#define LINUX_HARDWARE_KEYS "os bus cards vlan cloud_init_instance connected disks install"
+#define SOURCE_KEYS "image domain export cloud_init user ssh_key"
 #define LIGHT_KEYS \
 	"memory processors cpu priority prefer apart together watch_port shutdown_timeout " \
 	"offline_action address cards vlan backup_freeze backup_drill"

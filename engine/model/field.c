@@ -11,6 +11,7 @@
 #include "engine/model/fieldcheck.h"
 #include "engine/model/hyperv.h"
 #include "engine/model/netdev.h"
+#include "engine/model/source.h"
 
 const char *const section_names[SECTION__COUNT] = {
 	[SECTION_CLUSTER] = "cluster", [SECTION_DOMAIN] = "domain",
@@ -34,7 +35,8 @@ static const char *const makes[] = { "other", "synology", "qnap", "truenas", NUL
 static const char *const firmwares[] = { "bios", "uefi", NULL };
 static const char *const secure_boots[] = { "windows", "linux", "off", NULL };
 static const char *const systems[] = { "linux", "windows", NULL };
-static const char *const buses[] = { "virtio", "sata", "ide", "sas", NULL };
+static const char *const buses[] = { "virtio", "sata", "ide", "sas", "pvscsi", "prepare-virtio",
+				     NULL };
 static const char *const answers[] = { "yes", "no", NULL };
 
 static bool
@@ -339,7 +341,8 @@ const struct field fields[] = {
 	  N_("The number of vCPUs. Empty: unchanged, or 1 for a new VM."),
 	  FIELD_TEXT, MEMBER(vm, processors), .check = check_processors },
 	{ SECTION_VM, "cpu", N_("CPU model"),
-	  N_("A libvirt CPU model. Empty: unchanged, or for a new VM the best model that all nodes support."),
+	  N_("A libvirt CPU model, or common for the features that all nodes have. Empty: "
+	     "unchanged, or common for a new VM."),
 	  FIELD_TEXT, MEMBER(vm, cpu), .check = check_cpu, .when = on_linux },
 	{ SECTION_VM, "firmware", N_("Firmware"),
 	  N_("bios or uefi (generation 1 or 2 on Hyper-V). Empty: unchanged; for a new VM, detected on Linux and uefi on Hyper-V."),
@@ -371,12 +374,13 @@ const struct field fields[] = {
 	  FIELD_TEXT, MEMBER(vm, together), .check = check_id },
 	{ SECTION_VM, "vlan", N_("VLAN"),
 	  N_("The VLAN number of each NIC, separated by spaces; 0 for none. Empty: unchanged."),
-	  FIELD_TEXT, MEMBER(vm, vlan), .check = netdev_check_vlans, .when = on_hyperv },
+	  FIELD_TEXT, MEMBER(vm, vlan), .check = netdev_check_vlans },
 	{ SECTION_VM, "os", N_("Guest system"),
 	  N_("linux or windows: sets the clock and a new VM's hardware. Empty: unchanged, or detected for a new VM."),
 	  FIELD_TEXT, MEMBER(vm, os), .choices = systems, .when = on_linux },
 	{ SECTION_VM, "bus", N_("Disk bus"),
-	  N_("virtio, sata, ide or sas. NICs are virtio with virtio, else Intel e1000. Empty: unchanged, or chosen for a new VM's guest."),
+	  N_("virtio (also for the NICs), sata, ide, sas or pvscsi. Windows needs prepare-virtio "
+	     "before virtio. Empty: unchanged, or detected."),
 	  FIELD_TEXT, MEMBER(vm, bus), .choices = buses, .when = on_linux },
 	{ SECTION_VM, "tpm", N_("TPM"),
 	  N_("yes gives the VM a TPM 2.0, and no removes it. Empty: unchanged, or no for a new VM."),
@@ -394,6 +398,17 @@ const struct field fields[] = {
 	  N_("no unplugs all NICs from the VM's next start on, and yes plugs them in. Empty: "
 	     "unchanged."),
 	  FIELD_TEXT, MEMBER(vm, connected), .choices = answers, .when = on_linux },
+	{ SECTION_VM, "user", N_("User (cloud image)"),
+	  N_("The account that cloud-init creates in a cloud image, with sudo and no password."),
+	  FIELD_TEXT, MEMBER(vm, user), .check = source_check_user, .when = on_linux },
+	{ SECTION_VM, "ssh_key", N_("Its SSH key"),
+	  N_("That user's public key, or its file, such as admin:~/.ssh/id_ed25519.pub."),
+	  FIELD_TEXT, MEMBER(vm, ssh_key), .check = source_check_key, .when = on_linux },
+	{ SECTION_VM, "cloud_init_instance", N_("cloud-init instance"),
+	  N_("Raise it, and cloud-init runs again at the next boot, with the current user data and "
+	     "address, and makes new host keys."),
+	  FIELD_U32, MEMBER(vm, cloud_init_instance), .fallback = "1", .min = 1, .max = 10000,
+	  .when = on_linux },
 	{ SECTION_VM, "backup_exclude", N_("Disks not backed up"),
 	  N_("Names of further disks to leave out of backups, separated by spaces."),
 	  FIELD_TEXT, MEMBER(vm, backup_exclude), .when = on_linux },

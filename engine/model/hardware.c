@@ -6,6 +6,8 @@
 #include "base/nls.h"
 #include "engine/model/address.h"
 #include "engine/model/field.h"
+#include "engine/model/netdev.h"
+#include "engine/model/source.h"
 #include "engine/model/upload.h"
 
 enum { IDE_DRIVES_MAX = 4 };
@@ -69,13 +71,13 @@ hardware_check(const struct model *m, struct notes *notes)
 			notes_add(notes, key_line(m, vm, "secure_boot"),
 				  _("Set firmware = uefi, or remove the line."),
 				  _("Secure Boot needs UEFI firmware"));
-		if (*vm->cloud_init && !*vm->image)
-			notes_add(notes, key_line(m, vm, "cloud_init"),
-				  _("Name a cloud image in the image line."),
-				  _("VM '%s' has cloud_init but no image"), vm->name);
+		source_login_check(m, vm, notes);
 		if (*vm->export && *vm->export != '/' && !upload_is_named(vm->export))
-			notes_add(notes, key_line(m, vm, "export"), _("Begin with '/', as in /vm."),
+			notes_add(notes, key_line(m, vm, "export"),
+				  _("Begin with '/' for a file on a node, or with 'admin:' for one "
+				    "on this computer."),
 				  _("'%s' is not an absolute path"), vm->export);
+		netdev_vlans_check(m, vm, notes);
 	}
 }
 
@@ -84,12 +86,18 @@ hardware_extras_add(struct str *out, const struct vm *vm)
 {
 	/* Packages are installed before the source is read, which may then call for UEFI. */
 	bool detected = !*vm->firmware && (*vm->image || *vm->export);
+	bool windows = *vm->install && strcmp(vm->os, "linux") && strcmp(vm->firmware, "bios");
 
-	if (detected || has_secure_boot(vm) || !strcmp(vm->firmware, "uefi"))
+	for (size_t i = 0; upload_source(vm, i); i++)
+		if (strstr(upload_source(vm, i), ".zst"))
+			str_add(out, "zstd ");
+	if (!vm_is_demo(vm))
+		str_add(out, "screen ");
+	if (detected || windows || has_secure_boot(vm) || !strcmp(vm->firmware, "uefi"))
 		str_add(out, "uefi ");
-	if (!strcmp(vm->tpm, "yes"))
+	if (!strcmp(vm->tpm, "yes") || (windows && !*vm->tpm))
 		str_add(out, "tpm ");
-	if (*vm->cloud_init)
+	if (*vm->cloud_init || *vm->user)
 		str_add(out, "cloud-init ");
 }
 

@@ -311,10 +311,7 @@ vm_check(const struct model *m, const struct vm *vm, struct notes *notes)
 {
 	bool vhd = has_suffix(vm->image, "vhd");
 
-	if (names_count(vm->vlan) > (*vm->cards ? names_count(vm->cards) : 1))
-		notes_add(notes, model_line(m, SECTION_VM, vm->name, "vlan"),
-			  _("Name the virtual switch of each NIC in cards."),
-			  _("VM '%s' has more VLANs than NICs"), vm->name);
+	netdev_vlans_check(m, vm, notes);
 	image_check(vm->image, model_line(m, SECTION_VM, vm->name, "image"), notes);
 	path_check(vm->export, model_line(m, SECTION_VM, vm->name, "export"), notes);
 	if (strcmp(vm->install, "done") != 0)

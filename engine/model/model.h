@@ -159,9 +159,10 @@ struct vm {
 	char image[PATH_SIZE], domain[PATH_SIZE], install[PATH_SIZE]; /* one at most: vm_origin() */
 	char export[PATH_SIZE];   /* one more source */
 	char secure_boot[8];      /* windows, linux, off, or "" */
-	char os[8], bus[8], tpm[4]; /* "" = unchanged, or as chosen at the import */
-	char cloud_init[PATH_SIZE];
-	char vlan[NAME_SIZE];     /* hyperv: one number for each NIC, or "" */
+	char os[8], bus[16], tpm[4]; /* "" = unchanged, or as chosen at the import */
+	char cloud_init[PATH_SIZE], user[NAME_SIZE], ssh_key[PATH_SIZE];
+	uint32_t cloud_init_instance;
+	char vlan[NAME_SIZE];     /* one number for each NIC, or "" */
 	char processors[8], cpu[NAME_SIZE], firmware[8], cards[PATH_SIZE]; /* "" = as its definition has it */
 	struct items disks;       /* beside the first: a size or an image */
 	char resource[PATH_SIZE]; /* its name in an adopted cluster */

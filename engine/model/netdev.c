@@ -170,3 +170,17 @@ netdevs_check(const struct model *m, struct notes *notes)
 					card_check(n, i, word, line, notes);
 		}
 }
+
+void
+netdev_vlans_check(const struct model *m, const struct vm *vm, struct notes *notes)
+{
+	const char *vlans = vm->vlan, *cards = *vm->cards ? vm->cards : "switch";
+	char word[PATH_SIZE];
+
+	while (setting_word(&cards, word))
+		setting_word(&vlans, word);
+	if (setting_word(&vlans, word))
+		notes_add(notes, model_line(m, SECTION_VM, vm->name, "vlan"),
+			  _("Name the virtual switch of each NIC in cards."),
+			  _("VM '%s' has more VLANs than NICs"), vm->name);
+}

@@ -16,5 +16,6 @@ void netdevs_check(const struct model *m, struct notes *notes);
 const char *netdev_split(const char *text, char kind[PATH_SIZE], uint64_t *vlan);
 /* Takes the next name off a list; false at its end. A name with spaces is in double quotes. */
 bool netdev_next_name(const char **text, char name[PATH_SIZE]);
+void netdev_vlans_check(const struct model *m, const struct vm *vm, struct notes *notes);
 
 #endif

@@ -56,7 +56,8 @@ upload_path_add(struct str *out, const struct model *m, const struct vm *vm, con
 const char *
 upload_source(const struct vm *vm, size_t index)
 {
-	const char *const keys[] = { vm->image, vm->export, vm->install, vm->cloud_init };
+	const char *const keys[] = { vm->image, vm->export, vm->install, vm->cloud_init,
+				     vm->ssh_key };
 	size_t n = sizeof keys / sizeof *keys;
 
 	if (index < n)

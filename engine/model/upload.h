@@ -8,7 +8,7 @@
 
 #define UPLOAD_PREFIX "admin:"
 /* The keys of [vm] that take one, besides disk.NAME. */
-#define UPLOAD_KEYS "image export install cloud_init"
+#define UPLOAD_KEYS "image export install cloud_init ssh_key"
 
 bool upload_is_named(const char *source);
 /* Its path on the admin host, without a final slash. A relative one starts beside the file

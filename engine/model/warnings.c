@@ -12,6 +12,7 @@
 #include "engine/model/hyperv.h"
 #include "engine/model/names.h"
 #include "engine/model/networks.h"
+#include "engine/model/source.h"
 
 static void
 remark_add(void *ctx, int line, const struct err *err)
@@ -117,8 +118,10 @@ model_warn(struct model *m)
 	networks_warn(m, &notes);
 	vec_each(n, &m->nodes)
 		initiator_warn(m, n, &notes);
-	for (size_t i = 0; i < m->vms.n; i++)
+	for (size_t i = 0; i < m->vms.n; i++) {
 		memory_warn(m, &m->vms.at[i], &notes);
+		source_warn(m, &m->vms.at[i], &notes);
+	}
 	for (size_t i = 0; i < m->luns.n; i++)
 		synology_warn(m, &m->luns.at[i], &notes);
 	vec_each(t, &m->targets)

@@ -12,6 +12,7 @@
 #include "engine/model/hardware.h"
 #include "engine/model/hyperv.h"
 #include "engine/model/networks.h"
+#include "engine/model/source.h"
 #include "engine/model/stops.h"
 #include "engine/model/upload.h"
 #include "engine/model/wish.h"
@@ -282,6 +283,12 @@ derive_vm_network(const struct scope *sc, struct str *out)
 }
 
 static void
+derive_seed_sum(const struct scope *sc, struct str *out)
+{
+	source_seed_sum_add(out, sc->m, sc->vm);
+}
+
+static void
 derive_secret_words(const struct scope *sc, struct str *out)
 {
 	(void)sc;
@@ -306,6 +313,8 @@ const struct param param_derived[] = {
 	  .help = "How many VMs may save their memory at the same time." },
 	{ "vm.network", SECTION_VM, derive_vm_network,
 	  .help = "The VM's address with its prefix, a space, and its network's gateway." },
+	{ "vm.seed_sum", SECTION_VM, derive_seed_sum,
+	  .help = "Four digits that change with its user data or key on the admin host." },
 	{ "node.fenced", SECTION_NODE, derive_node_fenced,
 	  .help = "yes if a fence device switches this node, else no." },
 	{ "cluster.extras", SECTION_CLUSTER, derive_extras,

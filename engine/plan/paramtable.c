@@ -297,6 +297,21 @@ list_links(const struct scope *sc, struct str *out)
 }
 
 static void
+list_uploads(const struct scope *sc, struct str *out)
+{
+	const char *source;
+
+	for (size_t i = 0; (source = upload_source(sc->vm, i)); i++) {
+		if (!upload_is_named(source))
+			continue;
+		str_addf(out, "%s%s\t", out->len ? "\n" : "", source + strlen(UPLOAD_PREFIX));
+		upload_folder_add(out, sc->m, sc->vm, source);
+		str_addc(out, '\t');
+		upload_path_add(out, sc->m, sc->vm, source);
+	}
+}
+
+static void
 list_disks(const struct scope *sc, struct str *out)
 {
 	for (size_t i = 0; i < sc->vm->disks.n; i++) {
@@ -430,6 +445,9 @@ const struct param param_tables[] = {
 	{ "vm.nics", SECTION_VM, paramhyperv_vm_nics,
 	  "Hyper-V: this VM's NICs, numbered from 0. The MAC address is for a new VM.",
 	  "number switch vlan mac" },
+	{ "vm.uploads", SECTION_VM, list_uploads,
+	  "This VM's sources on the admin host, and where a node gets them.",
+	  "local folder path" },
 	{ "vm.disks", SECTION_VM, list_disks,
 	  "This VM's additional disks. The source is a size or the path of an image.",
 	  "name source" },

@@ -87,6 +87,10 @@ struct transport_ops {
 	 * from the node. done(ctx, local port, NULL) or done(ctx, 0, err). May be NULL. */
 	void (*forward)(struct transport *t, const char *host, int port,
 			void (*done)(void *ctx, int local_port, const struct err *err), void *ctx);
+	/* Likewise for one connection that exists already; host may be a socket's path. opened()
+	 * gets NULL, or why it has failed. May be NULL. */
+	void (*carry)(struct transport *t, const char *host, int port, int take_fd,
+		      void (*opened)(void *ctx, const struct err *err), void *ctx);
 	/* Runs the command on a pty, or an interactive shell if there is none. May be NULL. */
 	struct shell *(*shell)(struct transport *t, const char *command, int columns, int rows,
 			       const struct shell_ops *ops, void *ctx);

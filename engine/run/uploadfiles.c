@@ -8,16 +8,18 @@
 #include <string.h>
 #include <unistd.h>
 #include "base/nls.h"
+#include "base/paths.h"
 
 enum { FILES_MAX = 4096, DEPTH_MAX = 8 };
 
 static const char descriptors[] = "*.@(ovf|vmx)";
-static const char members[] = "*.@(mf|vmsd|vmss|nvram|vmdk|vdi|vhd|vhdx|qcow2|raw|img)?(.gz)";
+static const char members[] = "*.@(mf|vmsd|vmss|nvram|vmdk|vdi|vhd|vhdx|qcow2|raw|img|iso)?(.gz)";
 
 struct listing {
 	struct upload_files *files;
 	size_t name_at; /* in each path */
 	struct err *err;
+	const struct str *descriptor; /* only an ISO image that it names goes along */
 };
 
 static bool
@@ -72,6 +74,9 @@ folder_add(const struct listing *l, const char *folder, const char *pattern, int
 
 		if (*e->d_name == '.' || !name_matches(e->d_name, pattern))
 			continue;
+		if (pattern == members && name_matches(e->d_name, "*.iso*") &&
+		    !strstr(str_text(l->descriptor), e->d_name))
+			continue;
 		if (depth >= DEPTH_MAX || l->files->all.n >= FILES_MAX)
 			code = refuse(l->err, path, _("the limits are 4096 files and 8 levels"));
 		else if (lstat(path, &st))
@@ -88,7 +93,8 @@ folder_add(const struct listing *l, const char *folder, const char *pattern, int
 int
 upload_files_list(struct upload_files *ret, const char *path, bool folder_ok, struct err *err)
 {
-	const struct listing l = { ret, (size_t)(basename(path) - path), err };
+	CLEAN_STR descriptor = STR_INIT(4 << 20);
+	const struct listing l = { ret, (size_t)(basename(path) - path), err, &descriptor };
 	CLEANUP(freep) char *beside = xstrndup(path, l.name_at), *below = xasprintf("%s/", path);
 	struct stat st;
 
@@ -100,7 +106,10 @@ upload_files_list(struct upload_files *ret, const char *path, bool folder_ok, st
 		return E_INPUT;
 	if (!ret->bytes)
 		return refuse(err, path, _("it is empty"));
-	return name_matches(path, descriptors) ? folder_add(&l, beside, members, 0) : 0;
+	if (!name_matches(path, descriptors))
+		return 0;
+	file_read(path, &descriptor, NULL);
+	return folder_add(&l, beside, members, 0);
 }
 
 void

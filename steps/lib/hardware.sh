@@ -4,7 +4,13 @@
 # $hardware_keys
 # The keys of that file. "macs" has a word for each NIC of an export, "-" if it had no usable address; "disks" counts
 # the export's disks; "cd" is yes if the VM always has a CD drive; "mac" ends the MAC addresses that bascule assigns.
+# "models" and "links" (up or down) go with "macs", and "given_uuid" is the export's. "edition" is 2 for a VM that gets
+# the newer defaults. "cpu" is as cpu_choose prints it, and "seed" as seed_state does.
 hardware_keys='os firmware secure_boot machine bus tpm processors macs disks cd uuid mac connected'
+
+# $hardware_later_keys
+# More of them, which are left out while they are empty.
+hardware_later_keys='edition models links given_uuid genid cpu cards vlan seed'
 
 # hardware_parse
 # Reads such lines from stdin, and sets $hw_KEY for each key. The defaults describe a VM that has no such file.
@@ -13,10 +19,11 @@ hardware_parse()
 	local key value
 	hw_os=linux hw_firmware=bios hw_secure_boot=off hw_machine=i440fx hw_bus=virtio hw_tpm=no hw_processors=1
 	hw_macs='' hw_disks=0 hw_cd=no hw_uuid='' hw_mac='' hw_connected=yes
+	hw_edition='' hw_models='' hw_links='' hw_given_uuid='' hw_genid='' hw_cpu='' hw_cards='' hw_vlan='' hw_seed=''
 	while IFS='=' read -r key value; do
 		case $key in *[!a-z_]*) continue ;; esac
-		case $value in *[!a-z0-9:\ -]*) continue ;; esac
-		! word_in "$key" "$hardware_keys" || eval "hw_$key=\$value"
+		case $value in *[!A-Za-z0-9:._+\ -]*) continue ;; esac
+		! word_in "$key" "$hardware_keys $hardware_later_keys" || eval "hw_$key=\$value"
 	done
 }
 
@@ -36,7 +43,8 @@ hardware_read()
 hardware_write()
 {
 	local key
-	for key in $hardware_keys; do
+	for key in $hardware_keys $hardware_later_keys; do
+		word_in "$key" "$hardware_keys" || eval "[ -n \"\$hw_$key\" ]" || continue
 		eval "echo \"$key=\$hw_$key\""
 	done >"$1.part" && sync "$1.part" && mv "$1.part" "$1"
 }
@@ -50,7 +58,7 @@ hardware_identity()
 	[ -z "$hw_uuid" ] || return 0
 	found=$(printf '%s' "$lun_wwid/$vm_name" | sha256sum |
 		sed -E 's/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).{8}(..)(..)(..).*/\1-\2-4\3-8\4-\5 \6:\7:\8/')
-	hw_uuid=${found% *}
+	hw_uuid=${hw_given_uuid:-${found% *}}
 	hw_mac=${found#* }
 	[ -s "$1" ] && [ "$vm_origin" != domain ] || return 0
 	vm_facts "$1" && vm_fact uuid && [ "$REPLY" != "$hw_uuid" ] || return 0

@@ -24,6 +24,8 @@ import_refuse()
 	tpm) fail export-tpm "$what" "$detail" ;;
 	packed) fail export-packed "$what" "$detail" ;;
 	limit) fail export-limit "$what" "$detail" ;;
+	arch) fail export-arch "$what" "$detail" ;;
+	networks) fail networks "$vm_name" "$detail" ;;
 	boot) fail export-boot "$what" "$detail" ;;
 	proxmox) fail proxmox "$what" "$detail" ;;
 	vma) fail vma "$what" ;;
@@ -42,6 +44,10 @@ import_note()
 	controller) warn import-controller "$vm_name" "$2" "$hw_bus" ;;
 	firmware) warn import-firmware "$vm_name" "$2" ;;
 	bitlocker) warn bitlocker "$vm_name" "$2" ;;
+	uuid) warn new-uuid "$vm_name" "$2" ;;
+	down) [ -n "${vm_connected:-}" ] || warn nics-down "$vm_name" "$2" ;;
+	model) warn nic-model "$vm_name" "$2" ;;
+	properties) warn properties "$vm_name" "$2" ;;
 	mac) warn new-mac "$vm_name" "$2" ;;
 	esac
 }
@@ -50,11 +56,14 @@ import_note()
 # Gives the rows to choose.py, and sets $import_choice to its output. Reads $folder and the keys of the VM.
 import_choose()
 {
-	local used iso=
+	local used iso='' bus="${vm_bus:-}"
+	[ "$bus" != prepare-virtio ] || bus=
 	[ "${vm_install:-done}" = 'done' ] || [ ! -r "$vm_install" ] || iso=$vm_install
-	used=$(grep -sHEio '([0-9a-f]{2}:){5}[0-9a-f]{2}' /etc/bascule/vm/*.xml "$hypervisor_path"*/*/hardware |
+	used=$(grep -sHEio '([0-9a-f]{2}:){5}[0-9a-f]{2}|[0-9a-f-]{36}' \
+		/etc/bascule/vm/*.xml "$hypervisor_path"*/*/hardware |
 		grep -vF -e "$folder/" -e "/${folder##*/}.xml:" | cut -d: -f2-)
-	import_choice=$(printf %s "$1" | import_python "$(step_file choose.py)" "os=${vm_os:-}" "bus=${vm_bus:-}" \
+	import_choice=$(printf %s "$1" | import_python "$(step_file choose.py)" "os=${vm_os:-}" "bus=$bus" \
+		"cards=${vm_cards:-}" \
 		"iso=$iso" "firmware=${vm_firmware:-}" "secure_boot=${vm_secure_boot:-}" "used=$used") ||
 		import_refuse "$import_choice"
 }
@@ -85,19 +94,26 @@ import_hardware()
 	export) ;;
 	image) import_choose "$(printf 'disk\t%s\t-\t%s\t-' "$vm_image" "${vm_image##*/}")" || return ;;
 	install) import_choose "$(printf 'disk\t%s\t-\tdisk\t-' "$vm_disk")" || return ;;
+	domain) hardware_parse </dev/null && hw_edition=2 && return ;;
 	*) hardware_parse </dev/null && return ;;
 	esac
 	hardware_parse <<-EOF
 	$(import_rows record)
 	cd=yes
+	edition=2
 	EOF
-	[ "$vm_origin" != export ] || hw_disks=$(import_rows part | wc -l)
+	[ "$vm_origin" != export ] || hw_disks=$(import_rows part | cut -f2 | grep -c img)
 	import_keys="os = $hw_os, firmware = $hw_firmware, bus = $hw_bus, processors = ${vm_processors:-$hw_processors}"
 	[ "$hw_secure_boot" = off ] || import_keys="$import_keys, secure_boot = ${vm_secure_boot:-$hw_os}"
+	if [ "${vm_tpm:-$hw_tpm},$vm_origin,$hw_os" = yes,install,windows ]; then
+		import_keys="$import_keys, tpm = yes"
+		[ $((vm_memory >> 30 >= 4 && vm_disk >> 30 >= 64 && ${vm_processors:-2} >= 2)) = 1 ] ||
+			warn windows-11 "$vm_name"
+	fi
 	import_rows note | while IFS=$bascule_tab read -r import_row import_detail; do
 		import_note "$import_row" "$import_detail"
 	done
 	set -- "$(echo "$hw_macs" | wc -w)" "$(echo "${vm_cards:-}" | wc -w)"
-	[ "$2" -gt 0 ] || [ "$1" -le 1 ] || warn one-switch "$vm_name" "$1"
+	[ "$2" -gt 0 ] || [ "${hw_links#*up*up}" = "$hw_links" ] || warn one-switch "$vm_name" "$1"
 	[ "$2" -eq 0 ] || [ "$1" -le "$2" ] || warn fewer-nics "$vm_name" "$1" "$2"
 }

@@ -1,12 +1,59 @@
 # The seed disk that gives a cloud image its user data, host name and address.
 # shellcheck shell=dash
 
-# seed_check USER-DATA
-# Fails if cloud-init would ignore this file. It may hold passwords, and is never printed.
+# seed_data SOURCE
+# Prints the user data: this file, or a login for $vm_user with this key. Returns the exit code of userdata.py.
+seed_data() { import_python "$(step_file userdata.py)" "$1" "${vm_user:-}"; }
+
+# seed_state SOURCE
+# Prints "INSTANCE SETTINGS DATA", the last two as checksums that are too short to reveal a password. DATA is "-" if
+# the source cannot be read now.
+seed_state()
+{
+	local data="${vm_seed_sum:--}"
+	case $1 in
+	"$folder"/*) ;;
+	/*) [ ! -r "$1" ] || data=$(sha256sum <"$1") ;;
+	*) data=$(echo "$1" | sha256sum) ;;
+	esac
+	printf '%s %.4s %.4s\n' "${vm_cloud_init_instance:-1}" "$(echo "${vm_user:-} ${vm_network:-}" | sha256sum)" "$data"
+}
+
+# seed_is_due
+# True if cloud_init_instance is above the one that $hw_seed has recorded.
+seed_is_due()
+{
+	set -- "${hw_seed:-1}"
+	[ "${vm_cloud_init_instance:-1}" -gt "${1%% *}" ]
+}
+
+# seed_compare SOURCE
+# Warns of an edit that the guest will not get.
+seed_compare()
+{
+	local now
+	[ -n "$1" ] && [ -n "$hw_seed" ] && [ "$1" != "$folder/disk.seed" ] || return 0
+	now=$(seed_state "$1")
+	now=${now#* }
+	case ${hw_seed#* } in
+	"${now%-}"*) ;;
+	*) warn seed-differs "$vm_name" $((${hw_seed%% *} + 1)) ;;
+	esac
+}
+
+# seed_check SOURCE
+# Fails if cloud-init would ignore the user data. They may hold passwords, and are never printed.
 seed_check()
 {
-	head -n 1 "$1" | grep -Eqi '^(#cloud-|#!|#include|## *template:|Content-Type:|MIME-)' ||
-		fail no-user-data "$1" || return
+	local data
+	data=$(seed_data "$1")
+	case $? in
+	0) ;;
+	4) fail bad-yaml "$1" "$data" ;;
+	5) fail no-ssh-key "$vm_name" ;;
+	6) warn yaml-unchecked "$1" ;;
+	*) fail no-user-data "$1" ;;
+	esac || return
 	[ -n "$vm_network" ] || [ -z "$vm_address" ] || warn seed-dhcp "$vm_name" "$vm_address"
 }
 
@@ -14,8 +61,9 @@ seed_check()
 # Prints the guest's network configuration, from $vm_network, $hw_mac and the DNS servers of this node.
 seed_network()
 {
-	local gateway="${vm_network#* }" all=0.0.0.0/0 servers
-	printf 'version: 2\nethernets:\n  eth0:\n    match: {macaddress: "52:54:00:%s"}\n    set-name: eth0\n' "$hw_mac"
+	local gateway="${vm_network#* }" all=0.0.0.0/0 servers mac="${hw_macs%% *}"
+	[ "${mac:--}" != - ] || mac=52:54:00:$hw_mac
+	printf 'version: 2\nethernets:\n  eth0:\n    match: {macaddress: "%s"}\n    set-name: eth0\n' "$mac"
 	if [ -z "$vm_network" ]; then
 		echo '    dhcp4: true'
 		return
@@ -28,15 +76,18 @@ seed_network()
 	[ -z "$servers" ] || printf '    nameservers: {addresses: [%s]}\n' "${servers%, }"
 }
 
-# seed_write FILE USER-DATA HOST-NAME
+# seed_write FILE SOURCE HOST-NAME
 # Writes the seed disk, which only root can read. Call hardware_identity first.
 seed_write()
 {
-	local scratch
+	local scratch instance="$hw_uuid"
+	[ "${vm_cloud_init_instance:-1}" = 1 ] || instance=$instance-$vm_cloud_init_instance
 	scratch=$(mktemp -d) || return
-	printf 'instance-id: %s\nlocal-hostname: "%s"\n' "$hw_uuid" "$3" >"$scratch/meta-data" &&
+	seed_data "$2" >"$scratch/user-data"
+	word_in $? '0 6' &&
+		printf 'instance-id: %s\nlocal-hostname: "%s"\n' "$instance" "$3" >"$scratch/meta-data" &&
 		seed_network >"$scratch/network" &&
-		(umask 077 && run cloud-localds -N "$scratch/network" "$1" "$2" "$scratch/meta-data")
+		(umask 077 && run cloud-localds -N "$scratch/network" "$1" "$scratch/user-data" "$scratch/meta-data")
 	set -- $?
 	rm -rf "$scratch"
 	return "$1"

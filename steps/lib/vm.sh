@@ -130,6 +130,10 @@ vm_lacks_among()
 		case $lacks_one in
 		bridge:*) [ -e "/sys/class/net/$software" ] ;;
 		cpu:qemu64) ;;
+		cpu:*/*)
+			software=${software%/*}
+			virsh -c qemu:///system hypervisor-cpu-compare --error "$lacks_file" >/dev/null 2>&1
+			;;
 		cpu:*)
 			# The comparison holds for this VM alone.
 			cpu_models | grep -Fqx "$software" || {

@@ -1,6 +1,7 @@
 """Prints the facts of each FILE, a VM's definition or libvirt's status file of a guest (docs/dev/vm-facts.md)."""
 import os
 import sys
+import zlib
 from collections.abc import Iterator
 from xml.etree.ElementTree import Element, ParseError, parse
 
@@ -45,6 +46,7 @@ def identity(domain: Element) -> Iterator[Fact]:
     yield "type", domain.get("type", "")
     yield "cpu-mode", attribute(domain, "cpu", "mode")
     yield "cpu-model", text(domain, "cpu/model")
+    yield from (("cpu-without", one.get("name", "")) for one in domain.iterfind("cpu/feature[@policy='disable']"))
     files = (source_of(disk)[1] for disk in domain.iterfind("devices/disk"))
     yield "folder", next((os.path.dirname(file) for file in files if file.endswith(f"/{name}/disk.img")), "")
     yield "demo", text(domain, "os/cmdline").partition("bascule.address=")[2].partition("/")[0]
@@ -71,6 +73,15 @@ def drives(domain: Element) -> Iterator[Fact]:
             yield from (("backing", target, *source_of(one)) for one in chain.iter("backingStore") if source_of(one)[1])
 
 
+def processor(domain: Element) -> str:
+    """A slash and a checksum follow if it is not enough that a node has the model. Old libvirt insists on MPX."""
+    model = text(domain, "cpu/model")
+    features = [(one.get("policy"), one.get("name")) for one in domain.iterfind("cpu/feature")]
+    if not model or domain.get("type") != "kvm" or domain.get("id") or not (features or "lake" in model):
+        return model
+    return f"{model}/{zlib.crc32(repr(features).encode()):x}"
+
+
 def needs(domain: Element) -> Iterator[tuple[str, str]]:
     if attribute(domain, "os", "firmware") == "efi":
         yield "firmware", "efi"
@@ -78,7 +89,7 @@ def needs(domain: Element) -> Iterator[tuple[str, str]]:
     yield "file", text(domain, "os/loader")
     yield from (("data", text(domain, "os/" + tag)) for tag in ("kernel", "initrd", "dtb"))
     if attribute(domain, "cpu/model", "fallback") != "allow":
-        yield "cpu", text(domain, "cpu/model")
+        yield "cpu", processor(domain)
     yield "file", text(domain, "devices/emulator")
     for source in domain.iterfind("devices/interface/source"):
         kind = "network" if source.get("network") else "bridge"

@@ -9,14 +9,18 @@ case_firmware()
 	count_stop # the node has no time for that while it installs packages
 	qemu-img create -q -f vpc "$tmp/fresh.vhd" 8M
 	guest_add '[vm fresh]' "image = admin:$tmp/fresh.vhd" 'memory = 128 MiB' 'firmware = uefi' 'tpm = yes' \
-		'offline_action = off'
+		'offline_action = off' 'vlan = 40' 'os = windows'
 	did 'an image is imported, and starts with UEFI and a TPM' cluster apply --yes
+	said 'its level is named' 'x86-64-v[1-4]'
+	did 'its processor has chosen features' on hv-1 'grep "disable.*rtm" /vm/fresh/fresh.xml'
+	did 'each node has its VLAN' on hv-2 'ip -d link show type vlan | grep -A2 "master vlan40" | grep "id 40"'
 	did 'an ISO image is inserted' cluster insert fresh /usr/lib/ipxe/ipxe.iso --yes
 	wants 'the firmware looks at the CD drive' 900 firmware_starts
 	guest_is_confined "$(guest_node fresh)" fresh
 	did 'its variables and its TPM are on the LUN' \
 		on hv-1 'test -s /vm/fresh/disk.nvram -a -s /vm/fresh/disk.tpmstate'
 	did 'it migrates with them' cluster move fresh --yes
+	did 'its screen can be saved' cluster console fresh --screenshot="$tmp/screen.png"
 	did 'the image is ejected' cluster eject fresh --yes
 	did 'the VM is removed' cluster remove fresh --disks --yes --confirm=fresh
 	count_start

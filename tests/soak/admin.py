@@ -28,18 +28,19 @@ class Command:
         self.old_file = FILE.read_text()
         home = LIVE / ('first' if self.host == 'first' else 'second')
         arguments = self.prepare(self.words[1:])
+        arguments = arguments + ['--json'] * (self.verb != 'console')
         if self.host == 'second':
             shutil.copy(FILE, home)
         named = ['unshare', '--uts', 'sh', '-c', 'hostname "$0" && exec "$@"', home.name]
         self.output = tempfile.TemporaryFile('w+', dir=LIVE)
-        self.process = subprocess.Popen([*named, LIVE / 'data/bascule', self.verb, 'bed.ini', *arguments, '--json'],
+        self.process = subprocess.Popen([*named, LIVE / 'data/bascule', self.verb, 'bed.ini', *arguments],
                                         cwd=home, env={**os.environ, 'HOME': home}, stdin=subprocess.DEVNULL,
                                         stdout=self.output, stderr=self.output)
 
     def prepare(self, arguments):
         """Returns the command's arguments. The only name that is confirmed is that of what it may erase."""
         match self.verb:
-            case 'status' | 'why' | 'check':
+            case 'status' | 'why' | 'check' | 'console':
                 return arguments
             case 'remove' | 'restore':
                 arguments = [*arguments, *(f'--confirm={vm}' for vm in objects_of(self.words))]

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Builds the sources for the cases of imports.py from Debian 13's packages, unless the cache has them, and prints
-their folder. Needs root, a Debian mirror, syslinux and mtools. Only the cloud image has virtio drivers."""
+their folder. Needs root, a Debian mirror, syslinux, mtools and xorriso.
+Only the cloud image has virtio drivers."""
 import hashlib
 import lzma
 import re
@@ -15,10 +16,18 @@ from bed import CACHE, HERE
 sys.path.append(str(HERE.parent / 'support'))
 import exports  # noqa: E402
 
-ADDRESSES = {'seven': '192.0.2.231', 'app': '192.0.2.232', 'eleven': '192.0.2.233', 'cloud': '192.0.2.234'}
-BOOT = CACHE / 'soak/import-boot'
-CLOUD = CACHE / 'soak/import-cloud'
+ADDRESSES = {'seven': '192.0.2.231', 'app': '192.0.2.232', 'eleven': '192.0.2.233', 'cloud': '192.0.2.234',
+             'wall': '192.0.2.235'}
+BOOT = CACHE / 'soak/import-boot-2'
+CLOUD = CACHE / 'soak/import-cloud-2'
 OPTIONS = 'console=ttyS0 quiet no_timer_check nosoftlockup cryptomgr.notests mitigations=off'
+VMX = '''uuid.bios = "56 4d 01 02 03 04 05 06-07 08 09 0a 0b 0c 0d 0e"
+scsi0.virtualDev = "pvscsi"
+scsi0:0.present = "TRUE"
+scsi0:0.fileName = "wall.vmdk"
+ethernet0.present = "TRUE"
+ethernet0.virtualDev = "vmxnet3"
+'''
 
 
 def shell(script, folder):
@@ -66,19 +75,30 @@ def build(folder):
     def system(vm, drivers):
         return boot_partition('sd_mod ' + drivers, f'address={ADDRESSES[vm]}')
 
-    debian(BOOT, 'extract', 'linux-image-amd64 busybox-static shim-signed grub-efi-amd64-signed syslinux-common')
-    debian(CLOUD, 'minbase', 'systemd-sysv udev dbus cloud-init netplan.io iproute2')
+    debian(BOOT, 'extract', 'linux-image-amd64 busybox-static shim-signed grub-efi-amd64-signed syslinux-common '
+                            'isolinux debian-installer-13-netboot-amd64')
+    debian(CLOUD, 'minbase', 'systemd-sysv udev dbus cloud-init netplan.io iproute2 openssh-server sudo')
     code, ntfs = (BOOT / 'usr/lib/syslinux/mbr/mbr.bin').read_bytes(), (7, exports.NTFS)
     seven = exports.mbr_disk(code, (0x0e, system('seven', 'ata_piix e1000')), ntfs)
     exports.write_image(folder / 'seven.vhd', seven, 'vpc', 'subformat=dynamic')
     eleven = exports.mbr_disk(b'', (0xef, system('eleven', 'ahci e1000e')), ntfs)
     exports.write_image(folder / 'eleven.vhdx', eleven, 'vhdx', 'subformat=dynamic')
     exports.write_ova(folder, exports.mbr_disk(code, (0x0e, system('app', 'mptsas e1000'))), exports.BLANK)
-    shell(f"mke2fs -q -t ext4 -d '{CLOUD}' root 512M", folder)
+    shell(f"mke2fs -q -t ext4 -d '{CLOUD}' root 640M", folder)
     boot = boot_partition('virtio_blk virtio_net crc32c_generic ext4 isofs', 'system=/dev/vda2')
     cloud = exports.mbr_disk(code, (0x0e, boot), (0x83, (folder / 'root').read_bytes()))
     (folder / 'root').unlink()
     exports.write_image(folder / 'cloud.qcow2', cloud, 'qcow2', 'compat=1.1')
+    shell('gzip -1 -k cloud.qcow2', folder)
+    wall = exports.mbr_disk(code, (0x0e, system('wall', 'vmw_pvscsi vmxnet3')))
+    exports.write_image(folder / 'wall.vmdk', wall)
+    (folder / 'wall.vmx').write_text(VMX)
+    shell(f'''mkdir cd && cd cd
+        cp '{BOOT}'/usr/lib/debian-installer/images/13/amd64/text/debian-installer/amd64/[li]* .
+        cp '{BOOT}/usr/lib/ISOLINUX/isolinux.bin' '{BOOT}/usr/lib/syslinux/modules/bios/ldlinux.c32' .
+        echo 'default linux initrd=initrd.gz {OPTIONS.partition(" ")[2]} vga=normal fb=false nomodeset' >isolinux.cfg
+        xorriso -as mkisofs -quiet -o ../debian.iso -b isolinux.bin -no-emul-boot -boot-info-table .
+        cd .. && rm -r cd''', folder)
 
 
 def sources():

@@ -18,6 +18,7 @@ if [ "${1:-}" = answer ]; then
 	fi >/dev/null
 	[ ! -c /dev/tpm0 ] || echo "tpm=$(tpm 23 14e 01500016 '0010 0000' | tail -c +17 | head -c 16)" # NV_Read
 	echo "boot=$(cat /proc/sys/kernel/random/boot_id)"
+	echo "uuid=$(cat /sys/class/dmi/id/product_uuid)"
 	echo "processors=$(nproc)"
 	echo "mac=$(cat /sys/class/net/eth0/address)"
 	echo "nic=$(basename "$(readlink /sys/class/net/eth0/device/driver)")"

@@ -3,6 +3,8 @@
 import os
 import shutil
 import socket
+import struct
+import subprocess
 import sys
 from pathlib import Path
 
@@ -87,6 +89,71 @@ def cloud():
     bascule('stop cloud')
 
 
+def login():
+    key = LIVE / 'login'
+    subprocess.run(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', key], check=True)
+    if 'vm cloud' in clusterfile.load(FILE):
+        bascule('remove cloud --disks')
+    add('cloud', 'image', 'cloud.qcow2.gz', user='ops', ssh_key=f'admin:{key}.pub')
+    ssh = ['ssh', '-F/dev/null', '-i', key, '-oBatchMode=yes', '-oStrictHostKeyChecking=accept-new',
+           f'-oUserKnownHostsFile={key}.hosts', f'ops@{ADDRESSES["cloud"]}', 'sudo -n hostname']
+    expect('the login', until(lambda: subprocess.run(ssh, capture_output=True).stdout, LIMIT_S, 5), b'cloud\n')
+    bascule('remove cloud --disks')
+
+
+def vmware():
+    shutil.copy(Path(os.environ['IMPORT_SOURCES'], 'wall.vmdk'), LIVE / 'packages')
+    add('wall', 'export', 'wall.vmx')
+    migrates('wall', controller='vmw_pvscsi', nic='vmxnet3', uuid='564d0102-0304-0506-0708-090a0b0c0d0e')
+    bascule('stop wall')
+
+
+def shows(text):
+    """Reads the text mode's memory, which says nothing of the forwarding."""
+    def screen():
+        return on(host('setup'), 'virsh qemu-monitor-command --hmp setup xp /16384hx 0xb8000').split()
+
+    expect(f'the installer shows "{text}"', until(
+        lambda: text in ''.join(chr(int(word[4:], 16)) for word in screen() if word.startswith('0x')), LIMIT_S, 5))
+
+
+def press_enter(port):
+    """gvnccapture sends no keys."""
+    with socket.create_connection(('127.0.0.1', port), 120) as rfb:
+        for answer in b'RFB 003.008\n', b'\1', b'\1', struct.pack('>BBxxIBBxxI', 4, 1, 0xff0d, 4, 0, 0xff0d):
+            rfb.recv(1024)
+            rfb.sendall(answer)
+        rfb.sendall(struct.pack('>BBHHHH', 3, 0, 0, 0, 1, 1))
+        rfb.recv(1)
+
+
+def capture(name):
+    subprocess.run(['gvnccapture', '-q', '127.0.0.1:7', LIVE / name], check=True, timeout=120)
+    return (LIVE / name).read_bytes()
+
+
+def installer():
+    """Needs gvnccapture, of the package gvncviewer."""
+    bascule(f'add setup --install=admin:{os.environ["IMPORT_SOURCES"]}/debian.iso --disk=64MiB --memory=800MiB '
+            '--processors=1')
+    forward = Command('console setup --listen=5907'.split())
+    shows('Select a language')
+    first = capture('first.png')
+    press_enter(5907)
+    shows('Select your location')
+    second = capture('second.png')
+    expect('a VNC client sees the second screen', second != first)
+    bascule('move setup')
+    expect('and the same after a migration', until(lambda: capture('moved.png') == second, 60))
+    stranger = subprocess.run(['bash', '-c', 'head -c 3 </dev/tcp/127.0.0.1/5907'], user=65534, capture_output=True)
+    expect('another account gets nothing', stranger.stdout, b'')
+    forward.process.terminate()
+    bascule(f'console setup --screenshot={LIVE}/shot.png')
+    expect('the screenshot has the same size', (LIVE / 'shot.png').read_bytes()[:24], second[:24])
+    bascule('console setup --ctrl-alt-del')
+    bascule('stop setup --force')
+
+
 def tpm():
     state = '/vm/eleven/disk.tpmstate'
     add('eleven', 'image', 'eleven.vhdx', secure_boot='windows', tpm='yes', offline_action='save')
@@ -112,7 +179,8 @@ def tpm():
     await_boot(node)
 
 
-CASES = {'no-virtio': no_virtio, 'ova': ova, 'cloud': cloud, 'tpm': tpm}
+CASES = {'no-virtio': no_virtio, 'ova': ova, 'cloud': cloud, 'login': login, 'vmware': vmware,
+         'installer': installer, 'tpm': tpm}
 
 
 def main(running, names):

@@ -42,7 +42,9 @@ packages_extras()
 		multipath) text_lines multipath-tools ;;
 		uefi) text_lines ovmf ;;
 		tpm) text_lines swtpm swtpm-tools ;;
-		cloud-init) text_lines cloud-image-utils ;;
+		cloud-init) text_lines cloud-image-utils python3-yaml ;;
+		screen) text_lines netcat-openbsd ;;
+		zstd) text_lines zstd ;;
 		member) text_lines "$packages_member" ;;
 		backup) text_lines restic libnbd-bin ;;
 		single-files) text_lines python3-guestfs libguestfs-xfs fuse3 ;;
@@ -66,12 +68,15 @@ packages_wanted()
 	esac
 }
 
+# A cluster works without these, and the repository of a lab does not have them.
+packages_spared() { word_in "$1" 'python3-yaml netcat-openbsd' && ! apt-cache show "$1" 2>/dev/null | grep -q .; }
+
 packages_missing()
 {
 	missing=
 	package_read
 	for package in $wanted; do
-		word_in "$package" "$package_installed" || word_in "$package" "$missing" ||
+		word_in "$package" "$package_installed" || word_in "$package" "$missing" || packages_spared "$package" ||
 			missing="$missing${missing:+ }$package"
 	done
 }
@@ -182,6 +187,7 @@ apply()
 	packages_missing
 	if [ -n "$missing" ]; then
 		packages_get update || warn no-update
+		packages_missing
 		packages_resolve || return
 		was installed "$missing"
 		# shellcheck disable=SC2086,SC2090 # a list of words

@@ -11,12 +11,19 @@ define_names()
 define_hardware()
 {
 	hardware_read "$folder" || return
+	define_had_tpm=no
+	[ -z "$hw_uuid" ] || define_had_tpm=$hw_tpm
 	hardware_identity "$file"
-	define_had_tpm=$hw_tpm
+	define_cpu_choose
 	define_had_secure_boot=$hw_secure_boot
 	define_older=no
 	hw_os=${vm_os:-$hw_os}
-	hw_bus=${vm_bus:-$hw_bus}
+	define_bus=${vm_bus:-}
+	define_bus=${define_bus#prepare-virtio}
+	hw_bus=${define_bus:-$hw_bus}
+	hw_vlan=${vm_vlan:-$hw_vlan}
+	[ "$hw_edition" != 2 ] || hw_cards=${vm_cards:-$hw_cards}
+	[ "${vm_connected:-}" != yes ] || hw_links=
 	hw_tpm=${vm_tpm:-$hw_tpm}
 	hw_connected=${vm_connected:-$hw_connected}
 	hw_firmware=${vm_firmware:-$hw_firmware}
@@ -64,24 +71,29 @@ define_emulation()
 	printf '</qemu:commandline>'
 }
 
-# Of the CPU models that all nodes have, the one that they rank highest together. Nodes of two vendors rank differently.
-define_common()
+# shellcheck disable=SC2046,SC2086 # lists
+define_cpu_is_common() { [ -n "$hw_cpu" ] && cpu_has "$(cpu_common_features)" $(cpu_features_of $hw_cpu); }
+
+# Sets $hw_cpu for a new VM, and with cpu = common if a node lacks a part of it. Emulation gets a plain model.
+define_cpu_choose()
 {
-	printf %s "$node_cpus_all" | awk 'NR == 1 { n = split($0, first) }
-		{ for (i = 2; i <= NF; i++) { has[$i]++; rank[$i] += i } }
-		END {
-			for (i = 2; i <= n; i++)
-				if (has[first[i]] == NR && (best == "" || rank[first[i]] < rank[best])) best = first[i]
-			print best
-		}'
+	case $vm_cpu in
+	'') [ "$hw_edition" = 2 ] && [ -z "$hw_cpu" ] && [ ! -s "$file" ] || return 0 ;;
+	common) ! define_cpu_is_common || return 0 ;;
+	*) hw_cpu= && return ;;
+	esac
+	[ -w /dev/kvm ] || return 0
+	REPLY=$(cpu_choose) || { warn cpu-unknown "$vm_name" && return; }
+	hw_cpu=$REPLY
+	[ -z "${task_away:-}" ] || warn cpu-away "$vm_name" "${task_away% }"
 }
 
 # A system of its own keeps the model that it was given, unless the cluster file names one.
 define_model()
 {
-	model=$vm_cpu
+	model=${hw_cpu:-${vm_cpu%common}}
 	[ -z "$model" ] && [ "$vm_origin" != demo ] || return 0
-	if vm_fact_of "$file" cpu-model; then model=$REPLY; else model=$(define_common); fi
+	if vm_fact_of "$file" cpu-model; then model=$REPLY; else model=$(cpu_common_model); fi
 }
 
 # One model of processor that every node can offer, or a machine could not move between them.
@@ -99,7 +111,8 @@ define_processor()
 		define_more=$(define_emulation)
 	fi
 	define_model
-	[ -z "$model" ] || define_cpu="<cpu mode=\"custom\" match=\"exact\"><model fallback=\"forbid\">$model</model></cpu>"
+	# shellcheck disable=SC2086 # with its features
+	[ -z "$model" ] || define_cpu=$(cpu_xml $model)
 }
 
 # The demo guest is started from its kernel; anything else from its disk.
@@ -130,9 +143,13 @@ define_system()
 	define_clock='<clock offset="localtime"><timer name="rtc" tickpolicy="catchup"/>'
 	if [ "$define_type" = kvm ]; then
 		define_features=$define_features'<hyperv><relaxed state="on"/><vapic state="on"/>'
-		define_features=$define_features'<spinlocks state="on" retries="8191"/></hyperv>'
+		define_features=$define_features'<spinlocks state="on" retries="8191"/>'
+		[ "$hw_edition" != 2 ] ||
+			define_features=$define_features$(printf '<%s state="on"/>' vpindex runtime synic stimer tlbflush ipi)
+		define_features=$define_features'</hyperv>'
 		define_clock=$define_clock'<timer name="hypervclock" present="yes"/>'
 	fi
+	[ "$hw_edition" != 2 ] || define_clock=$define_clock'<timer name="hpet" present="no"/>'
 	define_clock=$define_clock'</clock>'
 }
 
@@ -144,7 +161,7 @@ define_place()
 	case $bus in
 	virtio) prefix=vd ;;
 	ide) prefix=hd ;;
-	sas) bus=scsi ;;
+	sas | pvscsi) bus=scsi ;;
 	esac
 	! word_in ${prefix}z "$define_taken" || prefix=${prefix}a
 	for letter in a b c d e f g h i j k l m n o p q r s t u v w x y z; do
@@ -176,10 +193,13 @@ define_cd()
 		"$define_target<readonly/>" '</disk>'
 }
 
+define_prepares() { [ "${vm_bus:-}" = prepare-virtio ]; }
+
 define_disks()
 {
 	define_taken=
 	[ "$hw_bus" != sas ] || echo '<controller type="scsi" index="0" model="lsisas1068"/>'
+	[ "$hw_bus" != pvscsi ] || echo '<controller type="scsi" index="0" model="vmpvscsi"/>'
 	define_disk disk.img
 	define_number=1
 	while [ $((define_number += 1)) -le "$hw_disks" ]; do
@@ -192,14 +212,47 @@ define_disks()
 	EOF
 	if [ "${vm_install:-done}" != 'done' ]; then
 		define_cd disk.iso
+		# For the drivers, with `bascule insert`.
+		[ "$hw_os,$hw_edition" != windows,2 ] || define_cd cd.iso 'startupPolicy="optional"'
 	elif [ "$hw_cd" = yes ]; then
 		define_cd cd.iso 'startupPolicy="optional"'
 	fi
 	# The kernel of a cloud image may have no driver for a CD drive.
-	case ${vm_cloud_init:+$hw_bus} in
+	set -- "${vm_cloud_init:-}${vm_user:-}"
+	case ${1:+$hw_bus} in
 	virtio) define_disk disk.seed '<readonly/>' ;;
 	?*) define_cd disk.seed ;;
 	esac
+	# Windows loads a disk driver at boot only after it has seen a device for it.
+	! define_prepares || (hw_bus=virtio && define_disk disk.virtio '<readonly/>')
+}
+
+# LIST: sets $REPLY to its word for the NIC $define_number, or to "-".
+define_word()
+{
+	# shellcheck disable=SC2086 # a list
+	set -- $1
+	REPLY=-
+	[ $# -le "$define_number" ] || { shift "$define_number" && REPLY=$1; }
+}
+
+# BRIDGE MODEL
+define_card()
+{
+	echo '<interface type="bridge">'
+	define_word "$hw_macs"
+	case $REPLY in
+	-) printf '<mac address="52:54:%02x:%s"/>\n' "$define_number" "$hw_mac" ;;
+	*) printf '<mac address="%s"/>\n' "$REPLY" ;;
+	esac
+	define_word "$hw_links"
+	[ "$hw_connected" = yes ] && [ "$REPLY" != down ] || echo '<link state="down"/>'
+	define_word "$hw_vlan"
+	REPLY=${REPLY#"${REPLY%%[1-9]*}"}
+	[ -z "$REPLY" ] || set -- "vlan$REPLY-$(echo "$1" | sha256sum | cut -c1-4)" "$2" # as the hook 10-vlan
+	define_word "$hw_models"
+	[ "$REPLY" = - ] || [ "$hw_bus" = virtio ] || set -- "$1" "$REPLY"
+	printf '%s\n' "<source bridge=\"$1\"/>" "<model type=\"$2\"/>" '<rom enabled="no"/>' '</interface>'
 }
 
 define_cards()
@@ -207,20 +260,11 @@ define_cards()
 	local bridges='' model=e1000
 	[ "$hw_machine" != q35 ] || model=e1000e
 	[ "$hw_bus" != virtio ] || model=virtio
-	# shellcheck disable=SC2086 # a list
-	set -- ${hw_macs:--}
-	for _; do bridges="$bridges $hypervisor_switch"; done
+	for _ in ${hw_macs:--}; do bridges="$bridges $hypervisor_switch"; done
 	define_number=0
-	for define_bridge in ${vm_cards:-$bridges}; do
-		echo '<interface type="bridge">'
-		case ${1:--} in
-		-) printf '<mac address="52:54:%02x:%s"/>\n' $define_number "$hw_mac" ;;
-		*) printf '<mac address="%s"/>\n' "$1" ;;
-		esac
-		[ "$hw_connected" = yes ] || echo '<link state="down"/>'
-		printf '%s\n' "<source bridge=\"$define_bridge\"/>" "<model type=\"$model\"/>" '<rom enabled="no"/>' '</interface>'
+	for define_bridge in ${vm_cards:-${hw_cards:-$bridges}}; do
+		define_card "$define_bridge" $model
 		define_number=$((define_number + 1))
-		[ $# -eq 0 ] || shift
 	done
 }
 
@@ -262,7 +306,7 @@ define_text()
 	cat <<-EOF
 	<domain type="$define_type">
 	<name>$define_title</name>
-	<uuid>$hw_uuid</uuid>$define_metadata
+	<uuid>$hw_uuid</uuid>${hw_genid:+$bascule_newline<genid>$hw_genid</genid>}$define_metadata
 	<memory unit="b">$vm_memory</memory>
 	<vcpu>$hw_processors</vcpu>
 	<os><type arch="x86_64" machine="pc-$hw_machine-7.2">hvm</type>$(define_boot)</os>
@@ -296,8 +340,8 @@ define_edited()
 	local sleep=sleep
 	! by_hand || sleep=
 	define_text | step_python "$1" "${2:-$file}" "$folder" "$hypervisor_path" ${vm_processors:+processors} ${vm_cpu:+cpu} \
-		${vm_firmware:+firmware} ${vm_cards:+cards} $sleep ${vm_os:+os} ${vm_bus:+bus} ${vm_tpm:+tpm} \
-		${vm_secure_boot:+secure_boot} ${vm_connected:+connected}
+		${vm_firmware:+firmware} ${vm_cards:+cards} $sleep ${vm_os:+os} ${define_bus:+bus} ${vm_tpm:+tpm} \
+		${vm_secure_boot:+secure_boot} ${vm_connected:+connected} ${hw_vlan:+cards}
 }
 
 # ties|as-is: prints what binds an edited definition to one node. A trainee's VM (as-is) is judged only by its disks
@@ -337,6 +381,28 @@ define_valid() { ! have virt-xml-validate || virt-xml-validate "$1" domain; }
 
 define_autostart() { [ -e "/etc/libvirt/qemu/autostart/$define_dom.xml" ]; }
 
+define_has_tsx()
+{
+	local facts
+	vm_facts "$file" && vm_fact type && [ "$REPLY" = kvm ] || return
+	vm_fact cpu-without
+	[ "${REPLY#*rtm}" = "$REPLY" ] && vm_fact cpu-model || return
+	case $REPLY in
+	*well* | *lake* | *Rapids*) word_in rtm "$(cpu_features_of "$REPLY")" ;;
+	*) return 1 ;;
+	esac
+}
+
+define_advise()
+{
+	local variables="$folder/disk.nvram" authority=Microsoft
+	[ "$hw_bus" = virtio ] || [ -n "${vm_bus:-}" ] || warn slow-bus "$vm_name" "$hw_bus"
+	[ "$vm_origin" = demo ] || [ -n "$vm_cpu" ] || ! define_has_tsx || warn tsx "$vm_name"
+	[ -e "$variables" ] || variables=/usr/share/OVMF/OVMF_VARS_4M.ms.fd
+	[ "$hw_os" != windows ] || authority=Windows
+	[ "$hw_secure_boot" = off ] || grep -aqs "$authority UEFI CA 2023" "$variables" || warn old-keys "$vm_name"
+}
+
 # A definition that would not start fails here, before the next step gives it to the nodes.
 check()
 {
@@ -365,7 +431,7 @@ check()
 		[ -z "$define_said" ] || warn tied "$vm_name" "$define_said"
 		define_edited merge >/dev/null || todo differs "$vm_name" || return
 	fi
-	[ "$hw_bus" = virtio ] || [ -n "${vm_bus:-}" ] || warn slow-bus "$vm_name" "$hw_bus"
+	define_advise
 	! define_autostart || todo autostart "$vm_name" "$node_name"
 }
 
@@ -376,6 +442,8 @@ apply()
 	vm_away_catch_up "$define_dom" || return
 	[ -s "$file" ] || [ ! -s "$file.kept" ] || mv "$file.kept" "$file" || return
 	define_hardware && define_possible || return
+	define_is_new=yes
+	[ ! -s "$file" ] || define_is_new=no
 	umask 077 # it may hold the password of a screen
 	if [ ! -s "$file" ] && [ "$vm_origin" = domain ]; then
 		define_edited take "$folder/taken.xml" >"$file.new"
@@ -395,10 +463,14 @@ apply()
 		rm -f "$file.new"
 		fail invalid "$vm_name" || return
 	fi
+	! define_prepares || truncate -s 1M "$folder/disk.virtio" || return
 	! vm_runs "$define_dom" || warn next-start "$vm_name"
 	define_record && sync "$file.new" && mv "$file.new" "$file" || return
 	define_model
-	[ -z "$model" ] || hint model "$vm_name" "$model"
+	[ "$vm_origin" != domain ] || ! vm_fact_of "$file" cpu-model || [ "$REPLY" = "${model%% *}" ] || model=$REPLY
+	# shellcheck disable=SC2086 # with its features
+	[ -z "$model" ] || [ "$define_is_new${vm_cpu:+yes}" = no ] ||
+		hint model "$vm_name" "${model%% *}" "$(cpu_level "$(cpu_features_of $model)")"
 	! define_autostart || run virsh autostart --disable "$define_dom"
 }
 

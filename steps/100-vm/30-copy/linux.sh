@@ -17,6 +17,16 @@ copy_rules_text() { printf '%s\n' '# Written by bascule (vm/copy).' "\"$copy_tpm
 # Does the cluster still look after the machine here? Without its definition the agent would call it stopped.
 copy_used() { cluster_up && cibadmin --query --xpath "//primitive[@id='vm-$name']" >/dev/null 2>&1; }
 
+copy_vlans=/usr/local/lib/bascule/vm.d/10-vlan
+
+# A restore publishes a new generation ID, which a node takes when it starts the VM.
+copy_is_current()
+{
+	! cmp -s "$shared" "$own" || return 0
+	[ -s "$own" ] && cmp -s "$shared" "${shared%/*}/applied.definition" &&
+		[ "$(sed 's/<genid>[^<]*//' "$shared")" = "$(sed 's/<genid>[^<]*//' "$own")" ]
+}
+
 check()
 {
 	copy_names
@@ -32,8 +42,7 @@ check()
 	[ -s "$shared" ] || folder=${shared%/*} vm_arrived "$name" || return
 	[ -s "$shared" ] || todo no-definition "$vm_name" || return
 	[ ! -e "$copy_autostart" ] || todo autostart "$vm_name" "$node_name" || return
-	cmp -s "$shared" "$own" || vm_away_catch_up "$name" || return
-	cmp -s "$shared" "$own" || todo differs "$vm_name" "$node_name" || return
+	copy_is_current || { vm_away_catch_up "$name" && todo differs "$vm_name" "$node_name"; } || return
 	! copy_needs_rules || copy_rules_text | cmp -s - "$copy_rules" ||
 		todo apparmor "$vm_name" "$node_name" || return
 	! vm_lacks "$own" || todo lacks "$vm_name" "$node_name" "$lacks"
@@ -63,6 +72,7 @@ apply()
 	vm_mounted || return
 	[ -s "$shared" ] || fail no-definition "$vm_name" || return
 	[ ! -e "$copy_autostart" ] || run virsh autostart --disable "$(basename "$own" .xml)" || return
+	[ ! -x $copy_vlans ] || $copy_vlans make "$shared" 2>&1 || fail vlan "$vm_name" "$node_name" || return
 	! vm_lacks "$shared" || fail lacks "$vm_name" "$node_name" "$lacks" || return
 	if copy_needs_rules; then
 		copy_rules_text | put_file "$copy_rules" 644

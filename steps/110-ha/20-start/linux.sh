@@ -4,6 +4,7 @@ start_names()
 {
 	plain_name "$vm_name" 40
 	role=vm-$name
+	start_excuse=
 }
 
 # The node where the cluster runs it: $start_node.
@@ -22,6 +23,22 @@ start_installs() { [ "${vm_install:-done}" != 'done' ]; }
 
 start_by_port() { [ "${vm_watch_port:-0}" != 0 ]; }
 
+# A firewall that drops pings still answers ARP. Beyond a router, nothing tells the two apart.
+start_excused()
+{
+	[ "$vm_origin" != demo ] || return 1
+	if [ -n "$(ip neighbour show to "$vm_address" nud reachable nud delay)" ]; then
+		until_true 8 start_is_neighbour && start_excuse=blocks
+	else
+		case $(ip route get "$vm_address" 2>&1) in
+		*' via '* | *unreachable*) start_excuse=routed ;;
+		*) return 1 ;;
+		esac
+	fi
+}
+
+start_is_neighbour() { [ -n "$(ip neighbour show to "$vm_address" nud reachable)" ]; }
+
 start_ping()
 {
 	[ -n "$vm_address" ] && ! start_installs || return 0
@@ -29,7 +46,7 @@ start_ping()
 		# shellcheck disable=SC2016 # bash's own
 		timeout 3 bash -c ': 3<>"/dev/tcp/$1/$2"' bash "$vm_address" "$vm_watch_port" 2>/dev/null
 	else
-		fping -q -r 3 -t 700 "$vm_address" >/dev/null 2>&1
+		fping -q -r 3 -t 700 "$vm_address" >/dev/null 2>&1 || start_excused
 	fi
 }
 
@@ -104,9 +121,11 @@ check()
 		return 0
 	fi
 	value vm.node "$start_node"
-	! start_installs || warn installs "$vm_name" "$start_node" "${role#vm-}"
+	! start_installs || warn installs "$vm_name"
 	! start_by_port || start_ping || todo port-closed "$vm_name" "$vm_address" "$vm_watch_port" || return
 	start_by_port || start_ping || todo silent "$vm_name" "$vm_address" || return
+	[ "$start_excuse" != blocks ] || warn blocks-ping "$vm_name" "$vm_address"
+	[ "$start_excuse" != routed ] || warn routed "$vm_name" "$vm_address"
 	start_number || todo no-number "$vm_name"
 }
 

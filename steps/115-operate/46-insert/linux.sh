@@ -45,7 +45,7 @@ insert_read()
 
 insert_copy()
 {
-	: >"$folder/cd.iso.part" || return
+	install -m 600 /dev/null "$folder/cd.iso.part" || return
 	insert_read >"$folder/cd.iso.part" &
 	while kill -0 $! 2>/dev/null; do
 		progress "$(stat -c %s "$folder/cd.iso.part")" "$insert_bytes" bytes
@@ -61,6 +61,9 @@ insert_define()
 	set -- "$folder/$domain.xml"
 	insert_old=$(sha256sum <"$1")
 	(umask 077 && printf '%s\n' "$insert_xml" >"$1.new") && sync "$1.new" && mv "$1.new" "$1" || return
+	if [ "$(sha256sum 2>/dev/null <"$folder/applied.definition")" = "$insert_old" ]; then
+		cp "$1" "$1.new" && sync "$1.new" && mv "$1.new" "$folder/applied.definition" || return
+	fi
 	cluster_nodes
 	for insert_peer in $nodes_in; do
 		node_ask "$insert_peer" '[ "$(sha256sum <"$2")" = "$3" ] && cp "$1" "$2.new" && sync "$2.new" &&

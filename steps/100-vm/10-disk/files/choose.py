@@ -1,9 +1,10 @@
 """choose.py KEY=VALUE…: chooses the hardware of a new VM. Keys win over its export, and that over what its disk shows.
 
-The keys are os, bus, firmware and secure_boot of the cluster file; iso, the installation image; and used, the MAC
-addresses of other VMs. Rows have tabs between their fields, and "-" for an empty one.
+The keys are os, bus, firmware, secure_boot and cards of the cluster file; iso, the installation image; and used, the
+MAC addresses and UUIDs of other VMs. Rows have tabs between their fields, and "-" for an empty one.
 
-reads   disk SOURCE FORMAT LABEL CONTROLLER, setting KEY VALUE, nic MAC, dropped TEXT
+reads   disk SOURCE FORMAT LABEL CONTROLLER, setting KEY VALUE, nic MAC MODEL NETWORK up|down, cd SOURCE LABEL,
+        dropped TEXT
 prints  part SOURCE FILE FORMAT LABEL, record KEY=VALUE (steps/lib/hardware.sh), note KIND DETAIL,
         or refuse KIND DETAIL with exit code 1
 """
@@ -13,13 +14,19 @@ import struct
 import subprocess
 import sys
 import tempfile
+import uuid
 from dataclasses import dataclass, field
 from typing import Iterator, NoReturn
 
 SECTOR = 512
 MAX_DISK_BYTES = 64 << 40
 MAX_PROBES = 8
-ISO_PUBLISHER = 16 * 2048 + 318
+ISO_DESCRIPTOR = 16 * 2048
+# QEMU's model for each name that exports use.
+NIC_MODELS = {"vmxnet3": "vmxnet3", "e1000": "e1000", "82540em": "e1000", "82543gc": "e1000", "82545em": "e1000",
+              "e1000e": "e1000e", "pcnet32": "pcnet", "vlance": "pcnet", "am79c973": "pcnet", "am79c970a": "pcnet",
+              "virtio": "virtio", "virtio-net": "virtio", "rtl8139": "rtl8139"}
+PRIVATE_NETWORK = re.compile(r"host-?only|internalnetwork|internal$|pvn |(/dev/)?vmnet(?![08]$)\d+$", re.IGNORECASE)
 MBR_TYPES = {0x07: "data", 0x27: "data", 0x42: "data", 0xEF: "efi",
              0x82: "linux", 0x83: "linux", 0x8E: "linux", 0xFD: "linux"}
 # By the first field of the type's GUID.
@@ -109,10 +116,17 @@ def examine(disk: Disk) -> None:
         disk.signs |= {b"NTFS    ": {"windows"}, b"-FVE-FS-": {"windows", "bitlocker"}}.get(name, set())
 
 
-def is_windows_iso(path: str) -> bool:
-    with open(path, "rb") as file:
-        file.seek(ISO_PUBLISHER)
-        return file.read(9).upper() == b"MICROSOFT"
+def iso_settings(keys: dict[str, str]) -> dict[str, str]:
+    """Windows 11 insists on Secure Boot, a TPM and two cores, and every 64-bit Windows since 2012 runs with them."""
+    with open(keys["iso"], "rb") as file:
+        file.seek(ISO_DESCRIPTOR)
+        descriptor = file.read(2048).upper()
+    label, publisher, month = descriptor[40:72], descriptor[318:327], descriptor[813:819]
+    if keys.get("os", "windows" if publisher == b"MICROSOFT" else "") != "windows":
+        return {}
+    if b"X86" in label or b"1990" < month < b"201207" or keys.get("firmware") == "bios" or keys.get("bus") == "ide":
+        return {"os": "windows"}
+    return {"os": "windows", "firmware": "uefi", "secure_boot": "on", "tpm": "yes", "processors": "2"}
 
 
 def put_boot_disk_first(disks: list[Disk], order_known: bool) -> None:
@@ -131,12 +145,13 @@ def choose_bus(first: Disk, chosen: dict[str, str]) -> str:
         return "sata" if chosen["machine"] == "q35" else "ide"
     usable = {"sata": True,
               "ide": chosen["secure_boot"] == "off",  # q35 has no IDE
-              "sas": chosen["firmware"] == "bios"}  # OVMF has no driver for it
+              "sas": chosen["firmware"] == "bios",  # OVMF has no driver for these two
+              "pvscsi": chosen["firmware"] == "bios"}
     return first.controller if usable.get(first.controller) else "sata"
 
 
 def choose(keys: dict[str, str], export: dict[str, str], first: Disk) -> dict[str, str]:
-    windows = is_windows_iso(keys["iso"]) if "iso" in keys else first.signs & {"windows", "linux"} == {"windows"}
+    windows = first.signs & {"windows", "linux"} == {"windows"}
     chosen = {"os": "windows" if windows else "linux", "secure_boot": "off",
               "firmware": "uefi" if first.signs & {"efi", "bios"} == {"efi"} else "bios"}
     chosen = {key: keys.get(key) or export.get(key) or detected for key, detected in chosen.items()}
@@ -147,11 +162,15 @@ def choose(keys: dict[str, str], export: dict[str, str], first: Disk) -> dict[st
     recent_windows = chosen["os"] == "windows" and (chosen["firmware"] == "uefi" or "iso" in keys)
     chosen["machine"] = "q35" if recent_windows or chosen["secure_boot"] == "on" else "i440fx"
     chosen["bus"] = keys.get("bus") or choose_bus(first, chosen)
+    if "ide_only" in export and "bus" not in keys and chosen["bus"] != first.controller:
+        chosen["bus"] = "ide"
     if chosen["bus"] == "ide":
         chosen.update(machine="i440fx", secure_boot="off")
     if re.fullmatch(r"[1-9][0-9]*", export.get("processors", "")):
         chosen["processors"] = str(min(int(export["processors"]), 255))
-    return chosen
+    if chosen["os"] == "windows" or "genid" in export:
+        chosen["genid"] = str(uuid.uuid4())
+    return chosen | {"tpm": export.get("tpm", "no")}
 
 
 def usable_macs(given: list[str], used: set[str]) -> Iterator[str]:
@@ -165,10 +184,31 @@ def usable_macs(given: list[str], used: set[str]) -> Iterator[str]:
         yield mac if usable else "-"
 
 
+def usable_uuid(text: str, used: set[str]) -> str:
+    digits = re.sub(r"[-{} ]", "", text.lower())
+    if re.fullmatch(r"[0-9a-f]{32}", digits) and len(set(digits)) > 1 and str(uuid.UUID(digits)) not in used:
+        return str(uuid.UUID(digits))
+    if text:
+        emit("note", "uuid", text)
+    return ""
+
+
+def choose_nics(nics: list[list[str]], has_cards: bool) -> dict[str, str]:
+    """Without `cards`, all NICs are on the virtual switch."""
+    if not has_cards and len({network for _, _, network, link in nics if link == "up"}) > 1:
+        refuse("networks", ", ".join(f"{number}: {nic[2]}" for number, nic in enumerate(nics, 1)))
+    links = ["down" if not has_cards and PRIVATE_NETWORK.match(network) else link for _, _, network, link in nics]
+    if down := [f"{number + 1} ({nics[number][2]})" for number, link in enumerate(links) if link == "down"]:
+        emit("note", "down", ", ".join(down))
+    if unknown := sorted({nic[1] for nic in nics if nic[1] != "-" and nic[1].lower() not in NIC_MODELS}):
+        emit("note", "model", ", ".join(unknown))
+    return {"models": " ".join(NIC_MODELS.get(nic[1].lower(), "-") for nic in nics), "links": " ".join(links)}
+
+
 def main() -> None:
     keys = {key: value for key, _, value in (word.partition("=") for word in sys.argv[1:]) if value}
     rows = [line.split("\t") for line in sys.stdin.read().split("\n")]
-    export = {row[1]: row[2] for row in rows if row[0] == "setting"}
+    export = iso_settings(keys) if "iso" in keys else {row[1]: row[2] for row in rows if row[0] == "setting"}
     disks = [Disk(row[1], row[2], row[3], row[4]) for row in rows if row[0] == "disk"]
     for disk in disks:
         examine(disk)
@@ -177,12 +217,17 @@ def main() -> None:
     chosen = choose(keys, export, first)
     used = set(keys.get("used", "").lower().split())
     chosen["macs"] = " ".join(usable_macs([row[1] for row in rows if row[0] == "nic"], used))
+    chosen["given_uuid"] = usable_uuid(export.get("uuid", ""), used)
+    chosen |= choose_nics([row[1:] for row in rows if row[0] == "nic"], "cards" in keys)
     for key, value in chosen.items():
         emit("record", f"{key}={value}")
     for number, disk in enumerate(disks, 1):
         emit("part", disk.source, f"disk.{number}.img" if number > 1 else "disk.img", disk.format, disk.label)
+    for _, source, label in (row for row in rows if row[0] == "cd"):
+        emit("part", source, "cd.iso", "raw", label)
 
     notes = {"dropped": "".join(row[1] for row in rows if row[0] == "dropped"),
+             "properties": export.get("properties"),
              "disks-only": export.get("disks_only"),
              "bitlocker": ", ".join(disk.label for disk in disks if "bitlocker" in disk.signs)}
     if "bus" not in keys:

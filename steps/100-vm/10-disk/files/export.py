@@ -31,6 +31,8 @@ MAX_NICS = 10
 
 # ResourceType of DMTF's CIM_ResourceAllocationSettingData
 CPU, MEMORY, IDE, SCSI, NIC, DISK, OTHER_STORAGE, VIDEO, LOGICAL_DISK = "3", "4", "5", "6", "10", "17", "20", "24", "31"
+CD_DRIVES, STORAGE_EXTENT = ("15", "16"), "19"
+VMX_DRIVES_OF_HOST = ("cdrom", "atapi", "passthru")
 VMX_DROPPED = r"(sound|usb|usb_xhci|(floppy|serial|parallel|pcipassthru|sharedfolder)\d+)"
 
 
@@ -131,15 +133,34 @@ Files = Folder | Archive
 
 
 @dataclass
+class Nic:
+    mac: str
+    model: str
+    network: str
+    connected: bool
+
+
+@dataclass
 class Machine:
     disks: list[tuple[Member | int, str]] = field(default_factory=list)  # an image or a size, and its controller
-    macs: list[str] = field(default_factory=list)
+    nics: list[Nic] = field(default_factory=list)
+    cds: list[Member] = field(default_factory=list)
     settings: dict[str, str] = field(default_factory=dict)
     dropped: list[str] = field(default_factory=list)
 
 
 def beside(member: Member, name: str) -> str:
     return os.path.join(os.path.dirname(member.name), name)
+
+
+def system_read(machine: Machine, description: str) -> None:
+    words = description.lower()
+    if re.search(r"\barm-|arm64|aarch64", words):
+        raise Refusal("arch", " ".join(description.split()))
+    if re.search(r"\bwin|longhorn", words):
+        machine.settings["os"] = "windows"
+    if re.search(r"\bwin(dows)? ?(server )?(xp|net|nt|2000|2003|9[58]|me)", words):
+        machine.settings["ide_only"] = "yes"
 
 
 # --- disk images
@@ -297,7 +318,29 @@ def ovf_controller(item: Element) -> str:
     model = text(item, "ResourceSubType").lower()
     if text(item, "ResourceType") == IDE:
         return "ide"
-    return "sata" if "ahci" in model else "sas" if model == "lsilogicsas" else model or "?"
+    return "sata" if "ahci" in model else {"lsilogicsas": "sas", "virtualscsi": "pvscsi"}.get(model, model or "?")
+
+
+def ovf_nic(item: Element) -> Nic:
+    return Nic(text(item, "Address", "MACAddress"), text(item, "ResourceSubType"), text(item, "Connection"),
+               text(item, "AutomaticAllocation").lower() not in ("false", "0"))
+
+
+def virtualbox_nic(adapter: Element) -> Nic:
+    modes = [f"{mode.tag} {mode.get('name', '')}".strip() for mode in adapter if mode.tag != "DisabledModes"]
+    return Nic(adapter.get("MACAddress", ""), adapter.get("type", ""), "".join(modes[:1]),
+               adapter.get("cable") != "false" and (bool(modes) or adapter.find("DisabledModes") is None))
+
+
+def ovf_cd(files: Files, ovf: Member, root: Element, item: Element) -> Member | None:
+    """A drive may be empty, or name a medium that stayed behind."""
+    try:
+        medium = ovf_disk(files, ovf, root, item) if text(item, "HostResource") else 0
+    except Refusal as refusal:
+        if refusal.args[0] not in ("missing", "packed"):
+            raise
+        return None
+    return medium if isinstance(medium, Member) else None
 
 
 def ovf_settings(root: Element, machine: Machine) -> None:
@@ -309,11 +352,15 @@ def ovf_settings(root: Element, machine: Machine) -> None:
     if "true" in (config.get("bootOptions.efiSecureBootEnabled"), config.get("uefi.secureBoot.enabled")):
         machine.settings["secure_boot"] = "on"
     for section in root.iter("OperatingSystemSection"):
-        if re.search(r"\bwin", " ".join([section.get("osType", ""), *section.itertext()]), re.IGNORECASE):
-            machine.settings["os"] = "windows"
-    adapters = [n.get("MACAddress", "") for n in root.iter("Adapter") if n.get("enabled") == "true"]
-    if not any(machine.macs) and adapters:
-        machine.macs = adapters
+        system_read(machine, " ".join([section.get("osType", ""), *section.itertext()]))
+    adapters = [virtualbox_nic(n) for n in root.iter("Adapter") if n.get("enabled") == "true"]
+    if not any(nic.mac for nic in machine.nics) and adapters:
+        machine.nics = adapters
+    uuids = [config.get("uuid.bios"), config.get("uuid")]
+    uuids += [n.get("uuid") for tag in ("Hardware", "Machine") for n in root.iter(tag)]
+    properties = [n.get("key", "") for n in root.iterfind(".//ProductSection/Property")]
+    found = {"uuid": next(filter(None, uuids), ""), "properties": ", ".join(properties)}
+    machine.settings |= {key: value for key, value in found.items() if value}
 
 
 def read_ovf(files: Files, ovf: Member) -> Machine:
@@ -331,12 +378,14 @@ def read_ovf(files: Files, ovf: Member) -> Machine:
         kind, model = text(item, "ResourceType"), text(item, "ResourceSubType")
         if "vtpm" in model:
             raise Refusal("tpm", ovf.name)
-        if kind in (DISK, LOGICAL_DISK):
+        if kind in (DISK, LOGICAL_DISK, STORAGE_EXTENT):
             disks.append((by_id.get(text(item, "Parent"), Element("Item")), item))
         elif kind == CPU:
             machine.settings["processors"] = text(item, "VirtualQuantity")
         elif kind == NIC:
-            machine.macs.append(text(item, "Address", "MACAddress"))
+            machine.nics.append(ovf_nic(item))
+        elif kind in CD_DRIVES and (medium := ovf_cd(files, ovf, root, item)):
+            machine.cds.append(medium)
         elif kind not in (MEMORY, IDE, SCSI, OTHER_STORAGE, VIDEO) and model != "vmware.vmci":
             machine.dropped.append(text(item, "ElementName", "Caption", "ResourceType"))
     limit(len(disks), MAX_DISKS, "disks")
@@ -380,6 +429,17 @@ def verify(sums: list[tuple[Member, str, str]]) -> None:
 # --- VMX and Hyper-V
 
 
+def vmx_nic(keys: dict[str, str], device: str) -> Nic:
+    def first(*names: str) -> str:
+        return next(filter(None, (keys.get(f"{device}.{name}") for name in names)), "")
+
+    mode = first("connectiontype").lower()
+    own = mode if mode in ("hostonly", "nat") else f"pvn {first('pvnid')}" if mode == "pvn" else ""
+    return Nic(first("address", "generatedaddress"), first("virtualdev"),
+               own or first("networkname", "dvs.portgroupid", "opaquenetwork.id", "vnet"),
+               first("startconnected").lower() != "false")
+
+
 def read_vmx(files: Files, vmx: Member) -> Machine:
     lines = (line.partition("=") for line in vmx.text().splitlines())
     keys = {key.strip().lower(): value.strip().strip('"') for key, _, value in lines}
@@ -394,18 +454,21 @@ def read_vmx(files: Files, vmx: Member) -> Machine:
     machine.settings["firmware"] = "uefi" if keys.get("firmware") == "efi" else "bios"
     if keys.get("uefi.secureboot.enabled", "").lower() == "true":
         machine.settings["secure_boot"] = "on"
-    if keys.get("guestos", "").lower().startswith(("win", "longhorn")):
-        machine.settings["os"] = "windows"
+    system_read(machine, keys.get("guestos", ""))
+    machine.settings |= {ours: keys[key] for ours, key in [("uuid", "uuid.bios"), ("genid", "vm.genid")] if key in keys}
     for device in sorted(present, key=lambda name: re.sub(r"\d+", lambda digits: digits[0].zfill(4), name)):
         drive = re.fullmatch(r"((ide|sata|scsi|nvme)\d+):\d+", device)
-        if drive and "cdrom" in keys.get(device + ".devicetype", "").lower():
+        file = keys.get(device + ".filename", "")
+        if drive and re.fullmatch(r"[^/\\:]+\.iso", file, re.IGNORECASE) and files.has(file):
+            machine.cds.append(files.member(file))
+        elif drive and any(word in keys.get(device + ".devicetype", "").lower() for word in VMX_DRIVES_OF_HOST):
             machine.dropped.append("CD " + device)
         elif drive:
             model = keys.get(drive[1] + ".virtualdev", drive[2]).lower()
-            member = files.member(keys.get(device + ".filename") or device)
+            member = files.member(file or device)
             machine.disks.append((member, "sas" if model == "lsisas1068" else model))
         elif re.fullmatch(r"ethernet\d+", device):
-            machine.macs.append(keys.get(device + ".address", "") or keys.get(device + ".generatedaddress", ""))
+            machine.nics.append(vmx_nic(keys, device))
         elif re.fullmatch(VMX_DROPPED, device):
             machine.dropped.append(device)
     return machine
@@ -447,7 +510,7 @@ def open_export(path: str) -> tuple[Files, Member]:
 
 def describe(files: Files, machine: Machine) -> None:
     limit(len(machine.disks), MAX_DISKS, "disks")
-    limit(len(machine.macs), MAX_NICS, "NICs")
+    limit(len(machine.nics), MAX_NICS, "NICs")
     if not any(isinstance(disk, Member) for disk, _ in machine.disks):
         raise Refusal("missing", "*.vmdk, *.vhdx")
     for disk, controller in machine.disks:
@@ -457,9 +520,12 @@ def describe(files: Files, machine: Machine) -> None:
         else:
             emit("disk", disk, "", "", controller[:40])
     for key, value in machine.settings.items():
-        emit("setting", key, value[:40])
-    for mac in machine.macs:
-        emit("nic", mac[:40])
+        emit("setting", key, value[:400])
+    for nic in machine.nics:
+        emit("nic", nic.mac[:40], nic.model[:40], nic.network[:200], "up" if nic.connected else "down")
+    for medium in machine.cds[:1]:
+        emit("cd", qemu_name(medium, "raw"), medium.name)
+    machine.dropped += [medium.name for medium in machine.cds[1:]]
     if machine.dropped:
         emit("dropped", ", ".join(machine.dropped)[:400])
 

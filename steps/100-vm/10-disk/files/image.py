@@ -1,17 +1,20 @@
 """image.py PATH FORMAT: prints why the file is not a whole disk image, or nothing if it may be one.
 
 qemu-img takes whatever it does not recognise for a raw disk, reads a differencing VHD without its parent, and
-fills a truncated VDI with zeros. FORMAT is the one that it has reported.
+fills a truncated VDI with zeros. FORMAT is the one that it has reported, or "iso" for an installation image.
 
 image.py PATH FORMAT links: judges the other files that the image names. A download can name any file of the node,
 which its guest could then read.
 """
+import glob
 import json
 import os
 import struct
 import subprocess
 import sys
 from collections.abc import Iterator
+from pathlib import Path
+from xml.etree import ElementTree
 
 SECTOR = 512
 SAMPLE = 65536
@@ -37,6 +40,17 @@ def is_text(sample: bytes) -> bool:
     return not sample.translate(None, b"\t\n\r" + bytes(range(32, 255)))
 
 
+def iso_bytes(head: bytes) -> int:
+    blocks, block_size = struct.unpack_from("<I44xH", head.ljust(SAMPLE, b"\0"), 32768 + 80)
+    return int(blocks * block_size) if head.startswith(b"\1CD001", 32768) and block_size == 2048 else 0
+
+
+def judge_iso(size: int, head: bytes) -> str:
+    if head[32769:32774] not in (b"CD001", b"BEA01"):
+        return "no-iso"
+    return "truncated" if size < iso_bytes(head) else ""
+
+
 def judge_raw(path: str, size: int, head: bytes, tail: bytes) -> str:
     if head.startswith(b"VMA\0") or ".vma." in path:
         return "vma"
@@ -47,7 +61,8 @@ def judge_raw(path: str, size: int, head: bytes, tail: bytes) -> str:
     if not size or size % SECTOR or (is_text(head) and is_text(tail)):
         return "unknown"
     if head[510:512] == b"\x55\xaa":
-        return ""
+        # An installer that also boots from a USB stick, and not a disk that once held one.
+        return "iso" if iso_bytes(head) and (size < 2 * iso_bytes(head) or path.lower().endswith(".iso")) else ""
     if head.startswith(b"CD001", 32769):
         return "iso"
     # A download that never began has the right size and only zeros.
@@ -61,6 +76,8 @@ def judge(path: str, image_format: str) -> str:
         size = file.seek(0, os.SEEK_END)
         file.seek(max(0, size - SAMPLE))
         tail = file.read()
+    if image_format == "iso":
+        return judge_iso(size, head)
     if image_format == "vpc" and head.startswith(b"conectix") and head[60:64] == b"\0\0\0\4":
         return "differencing"
     if image_format == "vdi":
@@ -94,13 +111,28 @@ def may_be_disk(path: str) -> bool:
     return head.startswith((b"QFI\xfb", b"# Disk")) or not (os.path.getsize(path) % SECTOR or is_text(head))
 
 
+def belongs_to_vm(path: str) -> bool:
+    real = Path(path).resolve()
+    if real.with_name(real.parent.name + ".xml").exists() or real.with_name("hardware").exists():
+        return True
+    for definition in glob.glob("/etc/libvirt/qemu/*.xml") + glob.glob("/run/libvirt/qemu/*.xml"):
+        sources = ElementTree.parse(definition).iterfind(".//disk/source[@file]")
+        if any(Path(source.attrib["file"]).resolve() == real for source in sources):
+            return True
+    return False
+
+
 def judge_links(path: str, image_format: str) -> str:
-    """Returns "foreign FILE" for one that is no disk, "linked FILE…" for disks in other folders, or nothing."""
+    """Returns "foreign FILE" for one that is no disk, "taken FILE" for one that is not this image's, "linked FILE…"
+    for disks in other folders, or nothing. What was sent or unpacked has no other files on this node."""
+    alone = "/bascule/upload/" in path or "/.unpack-" in path
     folder = os.path.dirname(os.path.realpath(path))
     elsewhere = []
     for link in linked_files(os.path.abspath(path), image_format):
         if not may_be_disk(link):
             return f"foreign {link}"
+        if alone or belongs_to_vm(link):
+            return f"taken {link}"
         if os.path.dirname(os.path.realpath(link)) != folder:
             elsewhere.append(link)
     return "linked " + ", ".join(elsewhere) if elsewhere else ""

@@ -12,6 +12,9 @@ copies=/etc/bascule/vm
 # RESOURCE
 mount_point() { crm_resource --resource "$1" --get-parameter directory 2>/dev/null; }
 
+# A VM that migrates here needs them too.
+vlans_make() { /usr/local/lib/bascule/vm.d/10-vlan make "$copies"/*.xml; }
+
 # DOMAIN FOLDER
 take()
 {
@@ -38,6 +41,7 @@ vm_take()
 # NAME
 lun_take()
 {
+	vlans_make
 	point=$(mount_point "fs-$1") && [ -n "$point" ] || return 0
 	until mountpoint -q "$point"; do
 		[ -d "/run/bascule/lun-$1" ] || return 0
@@ -52,6 +56,7 @@ lun_take()
 		cibadmin --query --xpath "//primitive[@id='vm-$name']" >/dev/null 2>&1
 		[ $? -ne 105 ] || rm -f "$own" "$own.taken" # the VM was removed
 	done
+	vlans_make
 }
 
 case ${1:-},${2:-} in

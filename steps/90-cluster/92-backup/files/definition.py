@@ -57,12 +57,27 @@ def rewrite(file: Path, text: str) -> None:
 
     record = file.with_suffix('.xml.sum')
     unedited = node.read(record) == checksum()
-    file.write_text(text)
+    node.replace(file, text)
     record.write_text(checksum() if unedited else '')
 
 
 def relocate(file: Path, old: str, new: Path) -> None:
     rewrite(file, file.read_text().replace(escape(f'{old}/'), escape(f'{new}/')))
+
+
+def renew_generation(folder: Path, domain: str) -> None:
+    """Tells the guest that it has gone back in time. Nodes take applied.definition before they start it."""
+    file, published, new = folder / f'{domain}.xml', folder / 'applied.definition', str(uuid.uuid4())
+
+    def renewed(text: str) -> str:
+        return re.sub(r'(<genid>\s*|^genid=)[0-9a-fA-F-]+', lambda found: found[1] + new, text, flags=re.MULTILINE)
+
+    if '<genid>' not in node.read(file):
+        return
+    applied = node.read(published) or node.read(file)
+    node.replace(folder / 'hardware', renewed(node.read(folder / 'hardware')))
+    rewrite(file, renewed(file.read_text()))
+    node.replace(published, renewed(applied))
 
 
 def drop(parent: minidom.Element, *tags: str) -> None:
@@ -117,4 +132,5 @@ def make_copy(folder: Path, old: str, new: str) -> None:
     # As steps/lib/hardware.sh reads it.
     keys = dict(re.findall(r'(\w+)=(.*)', node.read(folder / 'hardware')))
     keys.update(uuid=new_uuid, mac=mac, macs=re.sub(r'\S+', '-', keys.get('macs', '')), connected='no')
+    keys.update(given_uuid='', genid=keys.get('genid') and texts['genid'] or '')
     (folder / 'hardware').write_text(''.join(f'{key}={text}\n' for key, text in keys.items()))

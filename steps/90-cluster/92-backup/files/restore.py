@@ -255,6 +255,7 @@ def commit(job: Job, backup_id: str) -> list[object]:
     if node.read(part / COMPLETE) != backup_id:
         raise Failure(f'{part} does not hold the backup {backup_id}')
     with stopped(job):
+        definition.renew_generation(part if fate == 'restored' else job.folder, job.domain)
         part.rename(job.folder / READY)
         sync(job.folder)
     swap(job.domain, job.folder)

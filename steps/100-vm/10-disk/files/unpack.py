@@ -1,0 +1,77 @@
+"""unpack.py PATH FOLDER LIMIT [sample]: unpacks a compressed image into FOLDER, or only its beginning.
+
+Prints rows with tabs: "progress DONE TOTAL", and last "file PATH" or "refuse KIND DETAIL".
+"""
+import bz2
+import gzip
+import io
+import lzma
+import os
+import re
+import subprocess
+import sys
+import time
+import zipfile
+import zlib
+from collections.abc import Iterator
+from typing import IO, NoReturn
+
+PIECE = 1 << 20
+IMAGE = re.compile(r"[^.].*\.(iso|img|raw|qcow2|vmdk|vdi|vhdx?|ovf|vmx)", re.IGNORECASE)
+
+
+def refuse(kind: str, detail: object) -> NoReturn:
+    print("refuse", kind, " ".join(str(detail).split())[:200] or "-", sep="\t")
+    sys.exit(1)
+
+
+def pieces(stream: IO[bytes] | io.BufferedIOBase) -> Iterator[bytes]:
+    return iter(lambda: stream.read(PIECE), b"")
+
+
+def zstd_pieces(file: IO[bytes]) -> Iterator[bytes]:
+    with subprocess.Popen(["zstd", "-dcq", "--long=30"], stdin=file, stdout=subprocess.PIPE,
+                          stderr=subprocess.DEVNULL) as tool:
+        yield from pieces(tool.stdout) if tool.stdout else ()
+    if tool.returncode:
+        refuse("damaged", "zstd")
+
+
+def content(file: IO[bytes], name: str) -> tuple[str, Iterator[bytes]]:
+    magic, name = os.pread(file.fileno(), 2, 0), re.sub(r"\.(gz|xz|bz2|zstd?)$", "", name)
+    if magic == b"PK":
+        archive = zipfile.ZipFile(file)
+        names = [member for member in archive.namelist() if IMAGE.fullmatch(os.path.basename(member))]
+        if len(names) != 1:
+            refuse("several", ", ".join(names or archive.namelist()))
+        return os.path.basename(names[0]), pieces(archive.open(names[0]))
+    if magic == b"(\xb5":
+        return name, zstd_pieces(file)
+    return name, pieces(bz2.open(file) if magic == b"BZ" else lzma.open(file) if magic == b"\xfd7" else gzip.open(file))
+
+
+def main(path: str, folder: str, limit: str, sample: str = "") -> None:
+    with open(path, "rb") as packed:
+        name, data = content(packed, os.path.basename(path))
+        target, reported = os.path.join(folder, re.sub(r"[^\w.-]", "_", name)[-100:] or "image"), time.monotonic()
+        with open(target, "xb") as image:
+            for piece in data:
+                if image.tell() + len(piece) > int(limit):
+                    refuse("large", int(limit) >> 20)
+                if piece == bytes(len(piece)):
+                    image.seek(len(piece), os.SEEK_CUR)
+                else:
+                    image.write(piece)
+                if sample:
+                    break
+                if time.monotonic() > reported + 1:
+                    reported, done = time.monotonic(), os.lseek(packed.fileno(), 0, os.SEEK_CUR)
+                    print("progress", done, os.path.getsize(path), sep="\t", flush=True)
+            image.truncate()
+    print("file", target, sep="\t")
+
+
+try:
+    main(*sys.argv[1:])
+except (OSError, EOFError, RuntimeError, ValueError, lzma.LZMAError, zlib.error, zipfile.BadZipFile) as error:
+    refuse("damaged", error)

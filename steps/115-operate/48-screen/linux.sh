@@ -1,0 +1,8 @@
+check() { [ ! -e "/run/libvirt/qemu/$action_text.pid" ] || screen_rows; }
+
+screen_rows()
+{
+	step_python "$action_option" "$action_text" | while IFS=$bascule_tab read -r screen_kind screen_one screen_two; do
+		row "$screen_kind" "$screen_one" "$screen_two"
+	done
+}

@@ -1,0 +1,44 @@
+#!/bin/sh
+# Written by bascule (service/agents).
+# A hook of ocf:bascule:vm that makes the bridges for the key vlan. The bridge vlanID-HASH carries that VLAN of the
+# uplink of the bridge whose name has this hash. They last until the next boot, after which bascule-catch-up calls this.
+#
+#	10-vlan pre-start DOMAIN, or 10-vlan make DEFINITION…
+case $1 in
+pre-start) set -- "/etc/bascule/vm/$2.xml" ;;
+make) shift ;;
+*) exit 0 ;;
+esac
+
+# HASH
+uplink_of()
+{
+	for port in /sys/class/net/*/brif/*; do
+		parent=${port%/brif/*} port=${port##*/}
+		[ -e "/sys/class/net/$port/tun_flags" ] || [ "$(echo "${parent##*/}" | sha256sum | cut -c1-4)" != "$1" ] ||
+			echo "$port"
+	done
+}
+
+# NAME. The kernel refuses a VLAN that the node uses itself. The node gets no address in the guests' one.
+bridge_make()
+{
+	id=${1%-*} tagged=tag${1#vlan}
+	[ ! -e "/sys/class/net/$1/brif/$tagged" ] || return 0
+	[ -e "/sys/class/net/$tagged" ] ||
+		ip link add link "$(uplink_of "${1#*-}")" name "$tagged" type vlan id "${id#vlan}" || return
+	[ -e "/sys/class/net/$1" ] || ip link add name "$1" type bridge forward_delay 0 mcast_snooping 0 || return
+	for link in "$tagged" "$1"; do
+		sysctl -qe "net.ipv6.conf.$link.disable_ipv6=1" "net.ipv4.conf.$link.arp_ignore=8" \
+			"net.ipv4.conf.$link.rp_filter=1" && ip link set dev "$link" up || return
+	done
+	ip link set dev "$tagged" master "$1"
+}
+
+bridges=$(grep -Eohs 'bridge=.vlan[0-9]+-[0-9a-f]{4}\b' "$@") || exit 0
+exec 9>/run/bascule-vlan.lock && flock 9
+code=0
+for bridge in $bridges; do
+	bridge_make "${bridge#bridge=?}" || code=1
+done
+exit $code
