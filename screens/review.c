@@ -335,7 +335,8 @@ review_accept(struct review *s)
 	CLEANUP(freep) char *label = xasprintf(_("Type %s to confirm:"), name);
 	dialog_open(s->w->app, &(struct dialog_spec){
 		.kind = DIALOG_NAME, .title = _("Tear this down now?"), .text = s->notes.at[0].text,
-		.name = name, .label = label, .go = go_label(s), .done = teardown_answered, .ctx = s,
+		.name = name, .label = label, .go = go_label(s),
+		.done = teardown_answered, .ctx = s,
 	});
 }
 

@@ -150,7 +150,8 @@ simobstacle_status(struct exec *e)
 	const char *entry = entry_get(e, entry_first(e, &away));
 
 	if (entry && away.len)
-		exec_say(e, "@%s row\tapplied\t%d\t%s", e->req.nonce, atoi(entry), away.s);
+		exec_say(e, "@%s row\tapplied\t%d\t%s", e->req.nonce,
+			 (int)strtol(entry, NULL, 10), away.s);
 }
 
 void

@@ -64,7 +64,8 @@ static void
 look(struct bystanders *b, void (*done)(void *ctx, int code))
 {
 	steprun_free(b->run);
-	b->run = status_ask(&b->spec.front, fate_is(b, "move") ? STATUS_FULL : STATUS_BRIEF, done, b);
+	b->run = status_ask(&b->spec.front, fate_is(b, "move") ? STATUS_FULL : STATUS_BRIEF,
+			    done, b);
 }
 
 /* ---- before ---- */
@@ -97,7 +98,8 @@ vms_list(struct bystanders *b, const struct status *s)
 		str_addf(&b->sentence, P_("%zu VM will be STOPPED: %s. ",
 					  "%zu VMs will be STOPPED: %s. ", n), n, names.s);
 	else if (n && fate_is(b, "split"))
-		str_addf(&b->sentence, _("Either side may lose, so any of these VMs may CRASH: %s."),
+		str_addf(&b->sentence,
+			 _("Either side may lose, so any of these VMs may CRASH: %s."),
 			 names.s);
 	else if (n)
 		str_addf(&b->sentence, _("These VMs cannot migrate live, and may be STOPPED: %s."),

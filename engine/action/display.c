@@ -132,7 +132,8 @@ on_accept(void *ctx, int fd, short revents)
 	if (d->waiting >= 0) {
 		nodes_ask(d, "connect", place_known);
 	} else if (user >= 0) {
-		str_addf(&text, _("a connection of user %ld to a forwarded port was refused"), user);
+		str_addf(&text, _("a connection of user %ld to a forwarded port was refused"),
+			 user);
 		d->spec.warn(d->spec.ctx, text.s);
 	}
 }
@@ -175,7 +176,8 @@ forward_begin(struct display *d, const struct step_row *row, struct str *text, s
 	}
 	d->spec.port = port;
 	CLEANUP(freep) char *url =
-		xasprintf("%s://127.0.0.1:%d", strcmp(row->field[0], "spice") ? "vnc" : "spice", port);
+		xasprintf("%s://127.0.0.1:%d", strcmp(row->field[0], "spice") ? "vnc" : "spice",
+			  port);
 
 	str_addf(text, _("The screen of %s is at %s, for your account only. After a migration, "
 			 "connect again.\n"), d->spec.vm->name, url);
@@ -185,7 +187,8 @@ forward_begin(struct display *d, const struct step_row *row, struct str *text, s
 	if (d->viewer)
 		str_add(text, _("A viewer has been started.\n"));
 	else if (desktop)
-		str_add(text, _("Open it with a viewer, such as that of the package virt-viewer.\n"));
+		str_add(text,
+			_("Open it with a viewer, such as that of the package virt-viewer.\n"));
 	else
 		str_addf(text, _("On your own computer, run this, and open the same address in a "
 				 "viewer:\n\n  ssh -N -L %d:127.0.0.1:%d %s@%s\n\n"), port, port,
@@ -211,7 +214,8 @@ first_known(void *ctx, int code)
 	CLEAN_STR text = STR_INIT(TEXT_MAX);
 	enum display_use use = d->spec.use;
 	struct err err = { 0 };
-	const struct step_row *row = answer_find(d, use == DISPLAY_FORWARD ? "display" : "done", &err);
+	const struct step_row *row =
+		answer_find(d, use == DISPLAY_FORWARD ? "display" : "done", &err);
 
 	(void)code;
 	if (row && use == DISPLAY_FORWARD)

@@ -59,7 +59,8 @@ add_validate(const struct model *m, const struct action_request *r, struct err *
 		err_hint(err, _("With only --address, it runs the small demo guest."));
 		return E_INPUT;
 	}
-	return filechange_validate(m, r, err) ? E_INPUT : options_read(m, r, &(struct vm){ 0 }, err);
+	return filechange_validate(m, r, err) ? E_INPUT
+					      : options_read(m, r, &(struct vm){ 0 }, err);
 }
 
 static int

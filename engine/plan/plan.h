@@ -102,7 +102,7 @@ struct selection {
 	bool drills;               /* drills are left out unless asked for */
 	const struct action_args *action; /* plan only actions, with these; borrowed by the plan */
 	bool simulated;            /* steps that only the simulated world carries out as well */
-	/* With `vm`: a check that has just ended. What it has found OK beside the VM is left out. */
+	/* With `vm`: a check that has just ended. What it found OK beside the VM is left out. */
 	const struct plan *checked;
 	struct absence absence;
 };

@@ -250,7 +250,8 @@ steprun_start(const struct action_front *front, const struct steprun_spec *spec)
 	struct steprun *a = xcalloc(1, sizeof *a);
 	const char *const steps[] = { spec->step, spec->also, NULL };
 	const struct selection sel = {
-		.absence = spec->ordinary && spec->absence ? *spec->absence : (struct absence){ "", "" },
+		.absence = spec->ordinary && spec->absence ? *spec->absence
+							   : (struct absence){ "", "" },
 		.only = spec->ordinary ? spec->only : steps,
 		.action = spec->ordinary ? NULL : &a->spec.args,
 		.vm = spec->ordinary ? spec->args.vm : NULL,

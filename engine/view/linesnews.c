@@ -56,8 +56,9 @@ bool
 lines_warning_is_known(const struct lines *w, const struct task *t, const char *text)
 {
 	const uint64_t hash = warning_hash(t->key, text);
+	bool unchanged = t->state == TASK_OK || t->state == TASK_CHECKING;
 
-	for (size_t i = 0; (t->state == TASK_OK || t->state == TASK_CHECKING) && i < w->known.n; i++)
+	for (size_t i = 0; unchanged && i < w->known.n; i++)
 		if (w->known.at[i] == hash)
 			return true;
 	return false;

@@ -276,7 +276,8 @@ function role_resize($name) {
 	foreach ($due in @(order_get ('next-start-' + $name))) {
 		$size = $due.Split(' ')
 		try {
-			foreach ($vm in @(role_guest $name | Where-Object -FilterScript { [string]$_.State -eq 'Off' })) {
+			foreach ($vm in @(role_guest $name |
+				Where-Object -FilterScript { [string]$_.State -eq 'Off' })) {
 				Set-VM -Name $vm.Name -MemoryStartupBytes $size[0]
 				if ($size.Count -gt 1) {
 					Set-VMProcessor -VMName $vm.Name -Count $size[1]

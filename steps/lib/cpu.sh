@@ -48,10 +48,12 @@ cpu_common_features()
 			out = "hle|rtm|tsx-.*|taa-no|mpx|sgx.*|pdcm|pconfig|intel-pt.*|waitpkg|arch-lbr|pks"
 			out = out "|vmx|svm.*|npt|nrip-save|lbrv|tsc-scale|vmcb-clean|flushbyasid|pause-filter"
 			out = out "|pfthreshold|v-vmsave-vmload|vgif|vnmi|avic|decodeassists"
-			out = out "|invtsc|monitor|ht|cmp_legacy|topoext|ds|dtes64|osxsave|ospke|core-capability|split-lock.*"
+			out = out "|invtsc|monitor|ht|cmp_legacy|topoext|ds|dtes64|osxsave|ospke"
+			out = out "|core-capability|split-lock.*"
 			if (has["sse4a"]) {
-				out = out "|arch-capabilities|(rdctl|mds|pschange-mc|gds|rfds|its|bhi|fbsdp|psdp|sbdr-ssdp)-no"
-				out = out "|skip-l1dfl-vmentry" (has["vaes"] == NR ? "" : "|xsaves")
+				out = out "|(rdctl|mds|pschange-mc|gds|rfds|its|bhi|fbsdp|psdp|sbdr-ssdp)-no"
+				out = out "|arch-capabilities|skip-l1dfl-vmentry"
+				out = out (has["vaes"] == NR ? "" : "|xsaves")
 			}
 			for (i = 2; i <= n; i++)
 				if (has[first[i]] == NR && first[i] !~ "^(" out ")$") printf "%s ", first[i]

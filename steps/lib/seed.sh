@@ -16,7 +16,8 @@ seed_state()
 	/*) [ ! -r "$1" ] || data=$(sha256sum <"$1") ;;
 	*) data=$(echo "$1" | sha256sum) ;;
 	esac
-	printf '%s %.4s %.4s\n' "${vm_cloud_init_instance:-1}" "$(echo "${vm_user:-} ${vm_network:-}" | sha256sum)" "$data"
+	printf '%s %.4s %.4s\n' "${vm_cloud_init_instance:-1}" \
+		"$(echo "${vm_user:-} ${vm_network:-}" | sha256sum)" "$data"
 }
 
 # seed_is_due

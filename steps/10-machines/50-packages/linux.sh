@@ -76,7 +76,8 @@ packages_missing()
 	missing=
 	package_read
 	for package in $wanted; do
-		word_in "$package" "$package_installed" || word_in "$package" "$missing" || packages_spared "$package" ||
+		word_in "$package" "$package_installed" || word_in "$package" "$missing" ||
+			packages_spared "$package" ||
 			missing="$missing${missing:+ }$package"
 	done
 }

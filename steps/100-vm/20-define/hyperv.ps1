@@ -66,7 +66,8 @@ function define_new_keys($vm) {
 
 # Whether a setting differs that can only be changed while the VM is off.
 function define_differs_cold($vm) {
-	return (define_tpm_differs $vm) -or (@(Get-VMNetworkAdapter -VMName $vm_name).Count -lt @(vm_switches).Count) -or
+	return (define_tpm_differs $vm) -or
+		(@(Get-VMNetworkAdapter -VMName $vm_name).Count -lt @(vm_switches).Count) -or
 		(($vm_secure_boot -ne '') -and ((define_secure_boot) -ne $vm_secure_boot))
 }
 

@@ -15,8 +15,8 @@ uplink_of()
 {
 	for port in /sys/class/net/*/brif/*; do
 		parent=${port%/brif/*} port=${port##*/}
-		[ -e "/sys/class/net/$port/tun_flags" ] || [ "$(echo "${parent##*/}" | sha256sum | cut -c1-4)" != "$1" ] ||
-			echo "$port"
+		[ -e "/sys/class/net/$port/tun_flags" ] ||
+			[ "$(echo "${parent##*/}" | sha256sum | cut -c1-4)" != "$1" ] || echo "$port"
 	done
 }
 

@@ -82,7 +82,7 @@ def renew_generation(folder: Path, domain: str) -> None:
 
 def drop(parent: minidom.Element, *tags: str) -> None:
     for child in [child for child in parent.childNodes if child.nodeName in tags]:
-        parent.removeChild(child)
+        child.parentNode.removeChild(child)
 
 
 def empty_drives(file: Path) -> None:

@@ -53,7 +53,7 @@ def missing_bytes(manifest: Manifest, folder: Path, deleting: bool) -> int:
     freed = sum(path.stat().st_size for path in current if deleting and path.exists())
     left = sum(path.stat().st_blocks * 512 for path in (folder / PART).glob('disk*') if path.stat().st_nlink == 1)
     needed = download.size_of(manifest['disks'] + empty_disks(manifest, folder))
-    return max(0, needed - freed - left - node.spare_bytes(folder.parent))
+    return int(max(0, needed - freed - left - node.spare_bytes(folder.parent)))
 
 
 def require_room(manifest: Manifest, folder: Path, deleting: bool) -> None:
