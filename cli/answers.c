@@ -212,6 +212,8 @@ question_show(struct answers *a)
 		str_addf(&out, _("type '%s' to allow it: "), q->ask.expect);
 	else if (q->ask.fallback)
 		str_addf(&out, _("[%s]: "), q->ask.fallback);
+	else if (q->ask.type == ASK_CHOICE)
+		str_add(&out, _("a number, or Ctrl-C to cancel: "));
 	else
 		str_add(&out, _(": "));
 	if (q->ask.type == ASK_SECRET)

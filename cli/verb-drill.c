@@ -257,6 +257,7 @@ others_stop(struct activity *x)
 	if (!bystanders_stop(x->others))
 		return false;
 	answers_cancel(x->answers);
+	fputc('\n', stderr);
 	return true;
 }
 

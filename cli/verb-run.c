@@ -448,7 +448,7 @@ change_allowed(const struct execution *x)
 		return true;
 	input_refused(_("bascule: '%s' changes machines and there is no terminal to confirm "
 			"on; nothing was done\n"
-			"  Review 'bascule plan', then use --yes.\n"),
+			"  Preview it with --dry-run, then use --yes.\n"),
 		x->mode == MODE_UNDO ? "undo" : "apply");
 	return false;
 }

@@ -78,15 +78,29 @@ example_copy_as(const struct services *sv, enum platform platform, bool site, co
 }
 
 static void
-backups_take(struct workspace *ws)
+action_run(struct workspace *ws, const struct action_request *request)
 {
 	const struct action_front front = { .ws = ws, .asker.fn = stage_yes };
 	const struct operation_hooks hooks = { .done = stage_over, .ctx = ws->loop };
-	const struct action_request request = { .type = &action_backup_all };
-	struct operation *op = operation_start(&front, &request, &hooks);
+	struct operation *op = operation_start(&front, request, &hooks);
 
 	loop_run(ws->loop);
 	operation_free(op);
+}
+
+/* Hyper-V starts each VM where it was created. */
+static void
+vms_spread(struct workspace *ws)
+{
+	const struct vm *vm;
+
+	vec_each(vm, &ws->model.vms) {
+		struct action_request move = { .type = action_find("move") };
+
+		if (*vm->prefer && request_add_object(&move, vm->name) &&
+		    request_set(&move, "to", vm->prefer))
+			action_run(ws, &move);
+	}
 }
 
 static void
@@ -109,7 +123,9 @@ cluster_build(struct workspace *ws, struct err *err)
 	run_free(r);
 	edits_settle(ws, NULL, 0, false);
 	if (!err->code && *ws->model.backup.repository)
-		backups_take(ws);
+		action_run(ws, &(struct action_request){ .type = &action_backup_all });
+	if (!err->code && ws->model.cluster.platform == PLATFORM_HYPERV)
+		vms_spread(ws);
 }
 
 static void

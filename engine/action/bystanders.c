@@ -16,7 +16,7 @@ struct bystanders {
 	char node[NAME_SIZE]; /* "" = all of them */
 	struct str sentence;
 	int64_t since_ms;
-	bool stopping;
+	bool moved, stopping;
 	int code;
 };
 
@@ -117,6 +117,7 @@ move_ended(void *ctx, int code)
 			 _("The other VMs were not all moved, so the drill was not started."));
 	else
 		(b->spec.dry ? operation_whatif_add : operation_result_add)(&text, b->move);
+	b->moved = b->move->acted;
 	say(b, code != 0, xstrdup(str_text(&text)));
 	if (code || b->stopping || b->spec.dry)
 		end(b, code);
@@ -267,6 +268,8 @@ bystanders_await(struct bystanders *b)
 	drill_view(b->spec.drill, &b->view);
 	b->dialogue.ended = false;
 	b->since_ms = loop_now_ms(b->spec.front.ws->loop);
+	if (b->moved)
+		say(b, false, xstrdup(_("The VMs that were moved away stay on their new nodes.")));
 	if (b->others.n && b->view.deed_ms && !drill_at_risk(b->spec.drill))
 		after_look(b);
 	else

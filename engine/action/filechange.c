@@ -86,7 +86,7 @@ file_update(struct operation *op)
 	model_done(&copy);
 }
 
-/* A new VM has its disks by now, so `apply` can finish whatever is interrupted. */
+/* The section of a new VM is written first, so `apply` can finish whatever is interrupted. */
 void
 filechange_begin(struct operation *op, const struct operation_step *step)
 {
@@ -109,9 +109,6 @@ filechange_end(struct operation *op, bool write)
 		return;
 	if (!*op->unedited.name) {
 		op->front.ws->model.vms.n--;
-		if (!write)
-			operation_undone(op, _("%s has its disks and its section. 'bascule apply' "
-					       "finishes the rest."), op->added.name);
 	} else {
 		if (write)
 			file_update(op);

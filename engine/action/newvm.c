@@ -138,6 +138,14 @@ error_keep(void *ctx, int line, const struct err *err)
 				 err->what);
 }
 
+/* Those of the cluster might be applied unannounced, as prerequisites of the VM. */
+static bool
+has_pending_edits(struct workspace *ws)
+{
+	edits_read(ws);
+	return ws->edits.difference.any && !*ws->edits.difference.only_vm;
+}
+
 int
 newvm_admit(struct operation *op)
 {
@@ -150,6 +158,12 @@ newvm_admit(struct operation *op)
 		return operation_refuse(op, _("Use the current cluster file, or another name."),
 					_("the cluster has a VM %s that its file lacks"),
 					op->added.name);
+	if (op->front.ws && has_pending_edits(op->front.ws))
+		return operation_refuse(op, _("Apply that edit, or take it out of the file."),
+					_("the file differs from the one that was applied "
+					  "last: %.*s"),
+					(int)strcspn(op->front.ws->edits.text.s, "\n"),
+					op->front.ws->edits.text.s);
 	model_copy(&with, m);
 	vec_push(&with.vms, op->added);
 	int errors = model_validate(&with, error_keep, op);
@@ -157,6 +171,7 @@ newvm_admit(struct operation *op)
 	model_done(&with);
 	operation_note(op, _("The cluster file gets this section, and the VM is started:"));
 	newvm_section_add(&op->notes, m, &op->added);
+	operation_note(op, _("What the nodes lack for it, such as packages, is set up too."));
 	return errors ? E_STEP : 0;
 }
 

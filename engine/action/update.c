@@ -79,9 +79,11 @@ step_run(struct update *u, const char *step, const char *option, void (*then)(st
 	bool reads = !strcmp(step, "operate/updates");
 	/* For a reboot, the other steps only keep its state. */
 	bool shown = !u->request.only_reboot || word_in("operate/restart operate/join", step);
-	const struct action_front front = front_for(u, !reads && shown);
+	struct action_front front = front_for(u, !reads);
 	const struct update_node *n;
 
+	if (!shown)
+		front.sink.fn = NULL;
 	str_clear(&u->away);
 	vec_each(n, &u->nodes)
 		if (u->current ? n != u->current : !n->selected)

@@ -170,7 +170,9 @@ update_result_add(struct str *out, const struct update *u, int code)
 	else if (!code && !names.len)
 		str_add(out, _("There is nothing to update.\n"));
 	else if (code && !u->acted)
-		str_add(out, _("Nothing was installed, and no VM was moved.\n"));
+		str_add(out, u->request.only_reboot
+				     ? _("Nothing was changed.\n")
+				     : _("Nothing was installed, and no VM was moved.\n"));
 	else if (code && u->current)
 		str_addf(out, _("The update has stopped at %s, which may still be out of service. "
 				"The same command continues there.\n"), u->current->node->name);

@@ -3,6 +3,7 @@
 #include "base/nls.h"
 #include "engine/action/filechange.h"
 #include "engine/model/hyperv.h"
+#include "engine/model/source.h"
 #include "engine/model/upload.h"
 
 #define TOLERANCE_CDROM \
@@ -47,6 +48,14 @@ insert_validate(const struct model *m, const struct action_request *r, struct er
 	return E_INPUT;
 }
 
+/* On real nodes, the step finds that out. */
+static bool
+may_have_two_drives(const struct status *s, const struct vm *vm)
+{
+	return s->model->cluster.platform == PLATFORM_LINUX &&
+	       (s->world != WORLD_SIMULATED || source_suggests_windows(vm));
+}
+
 static int
 insert_propose(struct operation *op)
 {
@@ -55,7 +64,7 @@ insert_propose(struct operation *op)
 
 	if (v->saved)
 		return saved_refuse(op);
-	if (is_installing(v->vm)) {
+	if (is_installing(v->vm) && !may_have_two_drives(op->status, v->vm)) {
 		err_set(&op->err, E_STEP, _("%s still has its installation image"), v->name);
 		err_hint(&op->err, _("Run 'bascule eject FILE %s' first."), v->name);
 		return E_STEP;

@@ -30,6 +30,7 @@ put_back(struct operation *op, const struct step_row *rows, size_t n)
 static int
 put_back_propose(struct operation *op)
 {
+	op->yes_is_enough = true;
 	if (replaced_require(op))
 		return E_STEP;
 	str_addf(&op->title, _("Put back the replaced disks of %s?"), op->request.object);

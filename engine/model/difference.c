@@ -275,11 +275,13 @@ static void
 change_revert(struct walk *w, const struct change *c)
 {
 	void *object = field_object(w->reverted, c->section, c->name);
+	bool had_no_vlan = is_key(c, SECTION_VM, "vlan") && !*c->old && !strchr(c->new, ' ');
 	struct err err = { 0 };
 
-	if (!c->f || !object || is_growth(c) || lacks_old_value(c) || !strcmp(c->new, "erased") ||
+	if (!c->f || !object || is_growth(c) || (lacks_old_value(c) && !had_no_vlan) ||
+	    !strcmp(c->new, "erased") ||
 	    (c->item ? field_item_set(c->f, object, c->item, c->old, &err)
-		     : field_set(c->f, w->reverted, object, c->old, &err)))
+		     : field_set(c->f, w->reverted, object, had_no_vlan ? "0" : c->old, &err)))
 		change_add(w, c);
 	else
 		w->count++;

@@ -96,6 +96,7 @@ struct selection {
 	const char *const *only;   /* step or chapter ids, NULL-terminated; NULL = all */
 	const char *const *nodes;  /* node names to keep, NULL-terminated; NULL = all */
 	const char *vm;            /* only the tasks of this VM, and those for all VMs; or NULL */
+	bool with_needs;           /* what those tasks need is applied too, and not only checked */
 	bool undo;                 /* plan the undo of the selected tasks, in reverse fact order */
 	bool proofs_later;
 	bool lean;                 /* for a check: a task needs only those that prove its values */

@@ -262,6 +262,7 @@ plan_select(struct builder *b)
 	bool partial = b->sel->only || b->sel->nodes || b->sel->vm || absence_exists(&p->absence);
 	struct task **t;
 
+	partial &= !b->sel->with_needs;
 	vec_each(t, &p->tasks)
 		if (b->sel->lean)
 			task_make_lean(p, *t);

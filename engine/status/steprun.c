@@ -255,6 +255,7 @@ steprun_start(const struct action_front *front, const struct steprun_spec *spec)
 		.only = spec->ordinary ? spec->only : steps,
 		.action = spec->ordinary ? NULL : &a->spec.args,
 		.vm = spec->ordinary ? spec->args.vm : NULL,
+		.with_needs = spec->last_vm_is_restored,
 		.simulated = ws->world == WORLD_SIMULATED,
 	};
 

@@ -1,5 +1,5 @@
 # DEFINITION ISO: prints the target of the CD drive for this file. If the definition has to change for that, the new
-# one follows. Exits with 1 if the bus has no room for a drive.
+# one follows. Exits with 1 if the bus has no room for a drive, and with 3 if the installer is in the only one.
 import sys
 from xml.dom import minidom
 
@@ -38,6 +38,8 @@ def main() -> None:
     print(attribute(drive, "target", "dev"), flush=True)
     if iso in drives:
         return
+    if attribute(drive, "source", "file").endswith("/disk.iso"):
+        sys.exit(3)
     for source in drive.getElementsByTagName("source"):
         source.parentNode.removeChild(source)
     drive.setAttribute("type", "file")

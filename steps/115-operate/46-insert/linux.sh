@@ -19,8 +19,12 @@ insert_source()
 # Sets $insert_target, and $insert_xml to the new definition if one is needed.
 insert_drive()
 {
-	insert_xml=$(step_python "$folder/$domain.xml" "$folder/cd.iso") ||
-		todo no-drive "$vm_name" "$folder/$domain.xml" || return
+	insert_xml=$(step_python "$folder/$domain.xml" "$folder/cd.iso")
+	case $? in
+	0) ;;
+	3) todo installing "$vm_name" ;;
+	*) todo no-drive "$vm_name" "$folder/$domain.xml" ;;
+	esac || return
 	insert_target=${insert_xml%%"$bascule_newline"*}
 	insert_xml=${insert_xml#"$insert_target"}
 	insert_xml=${insert_xml#?}
