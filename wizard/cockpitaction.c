@@ -193,7 +193,8 @@ int
 cockpit_update(struct cockpit *c, const char *node, struct err *err)
 {
 	const char *const nodes[] = { node, NULL };
-	const struct update_request request = { .nodes = *node ? nodes : NULL, .only_reboot = *node };
+	const struct update_request request = { .nodes = *node ? nodes : NULL,
+						.only_reboot = *node };
 	const struct update_hooks hooks = {
 		.note = update_noted, .on_sample = cockpit_sample, .done = update_ended, .ctx = c,
 	};

@@ -57,7 +57,8 @@ own_add(struct offers *out, const struct cockpit *c, const struct action_menu *m
 	if (s->model->cluster.platform == PLATFORM_LINUX)
 		offer_add(out, OFFER_SERIAL, "%s", _("Open the serial console"));
 	offer_add(out, OFFER_SCREEN, "%s",
-		  cockpit_forwards(c) ? _("Show its screen") : _("Show the command for its screen"));
+		  cockpit_forwards(c) ? _("Show its screen")
+				      : _("Show the command for its screen"));
 }
 
 static void
@@ -154,7 +155,8 @@ cockpit_offers_several(const struct cockpit *c, const size_t *rows, size_t n, st
 		cockpit_offers(c, &c->rows.at[rows[i]], &own);
 		vec_each(o, &own.all)
 			if (o->kind == OFFER_OPERATION && o->request.type->several &&
-			    (!c->host.version_1 || word_in("move start stop", o->request.type->name)))
+			    (!c->host.version_1 ||
+			     word_in("move start stop", o->request.type->name)))
 				offer_merge(out, o);
 	}
 	vec_each(o, &out->all) {

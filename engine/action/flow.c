@@ -319,21 +319,6 @@ is_settled(const struct operation *op, const char *name)
 		request_has_object(&op->request, name));
 }
 
-/* Their names on the command line count as that yes. */
-static bool
-objects_are_confirmed(const struct operation *op)
-{
-	const struct vm *vm;
-
-	if (!op->yes_is_enough || !op->front.confirmed)
-		return false;
-	vec_each(vm, &op->status->model->vms)
-		if (request_has_object(&op->request, vm->name) &&
-		    !op->front.confirmed(op->front.given_ctx, vm->name))
-			return false;
-	return true;
-}
-
 /* The name that is to be typed next; NULL = none. One name stands for a whole cluster. */
 static const char *
 name_due(const struct operation *op)
@@ -374,7 +359,7 @@ ask_next(struct operation *op)
 	CLEAN_STR text = STR_INIT(TEXT_MAX);
 	const char *name = name_due(op);
 
-	if (!name && (op->request.agreed || objects_are_confirmed(op))) {
+	if (!name && op->request.agreed) {
 		str_clear(&op->approved);
 		str_addf(&op->approved, "+%s", str_text(&op->moves));
 		if (loop_now_ms(loop_of(op)) - op->since_ms > STALE_MS)

@@ -11,8 +11,6 @@ case_firmware()
 	guest_add '[vm fresh]' "image = admin:$tmp/fresh.vhd" 'memory = 128 MiB' 'firmware = uefi' 'tpm = yes' \
 		'offline_action = off' 'vlan = 40' 'os = windows'
 	did 'an image is imported, and starts with UEFI and a TPM' cluster apply --yes
-	said 'its level is named' 'x86-64-v[1-4]'
-	did 'its processor has chosen features' on hv-1 'grep "disable.*rtm" /vm/fresh/fresh.xml'
 	did 'each node has its VLAN' on hv-2 'ip -d link show type vlan | grep -A2 "master vlan40" | grep "id 40"'
 	did 'an ISO image is inserted' cluster insert fresh /usr/lib/ipxe/ipxe.iso --yes
 	wants 'the firmware looks at the CD drive' 900 firmware_starts

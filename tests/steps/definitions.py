@@ -10,6 +10,10 @@ def drop_intended(domain):
         domain.remove(options)
     for disk in domain.findall("devices/disk[wwn]"):  # any number will do
         disk.remove(disk.find("wwn"))
+    for genid in domain.findall("genid"):  # random
+        genid.clear()
+    for feature in domain.findall("cpu/feature"):  # they follow the nodes' processors
+        domain.find("cpu").remove(feature)
     if domain.find("os/kernel") is not None:  # the demo guest's model follows the node's processor
         domain.find("cpu/model").clear()
 

@@ -14,7 +14,6 @@ define_hardware()
 	define_had_tpm=no
 	[ -z "$hw_uuid" ] || define_had_tpm=$hw_tpm
 	hardware_identity "$file"
-	define_cpu_choose
 	define_had_secure_boot=$hw_secure_boot
 	define_older=no
 	hw_os=${vm_os:-$hw_os}
@@ -32,7 +31,11 @@ define_hardware()
 	off,* | ,bios) hw_secure_boot=off ;;
 	windows,* | linux,*) hw_secure_boot=on hw_firmware=uefi hw_machine=q35 ;;
 	esac
+	define_cpu_choose
 }
+
+# The QEMU 7.2 that emulates a lab node aborts when a guest of that node's KVM writes to CR8, as OVMF does.
+define_has_kvm() { [ -w /dev/kvm ] && { [ "$hw_firmware" != uefi ] || guests_run_natively; }; }
 
 define_possible()
 {
@@ -82,7 +85,7 @@ define_cpu_choose()
 	common) ! define_cpu_is_common || return 0 ;;
 	*) hw_cpu= && return ;;
 	esac
-	[ -w /dev/kvm ] || return 0
+	define_has_kvm || return 0
 	REPLY=$(cpu_choose) || { warn cpu-unknown "$vm_name" && return; }
 	hw_cpu=$REPLY
 	[ -z "${task_away:-}" ] || warn cpu-away "$vm_name" "${task_away% }"
@@ -100,7 +103,7 @@ define_model()
 define_processor()
 {
 	define_more=
-	if [ -w /dev/kvm ]; then
+	if define_has_kvm; then
 		define_type=kvm
 		define_cpu='<cpu mode="custom" match="exact"><model fallback="forbid">qemu64</model></cpu>'
 		grep -qw ssse3 /proc/cpuinfo && grep -qw popcnt /proc/cpuinfo &&
