@@ -231,6 +231,7 @@ libengine_status_a_SOURCES = \
 	engine/status/loss.c \
 	engine/status/reading.h \
 	engine/status/rows.c \
+	engine/status/snapshots.c \
 	engine/status/status.c engine/status/status.h \
 	engine/status/steprun.c engine/status/steprun.h \
 	engine/status/storage.c \
@@ -267,6 +268,7 @@ libengine_action_a_SOURCES = \
 	engine/action/vm-add.c \
 	engine/action/vm-backup.c \
 	engine/action/vm-cdrom.c \
+	engine/action/vm-clone.c \
 	engine/action/vm-move.c \
 	engine/action/vm-remove.c \
 	engine/action/vm-restart.c \
@@ -275,6 +277,7 @@ libengine_action_a_SOURCES = \
 	engine/action/vm-restore-files.c \
 	engine/action/vm-restore-new.c \
 	engine/action/vm-restore-replaced.c \
+	engine/action/vm-snapshot.c engine/action/snapshot.h \
 	engine/action/vm-start.c \
 	engine/action/vm-stop.c \
 	engine/action/vmconsole.c engine/action/vmconsole.h
@@ -415,6 +418,7 @@ libbackends_sim_a_SOURCES = \
 	backends/sim/simobstacle.c \
 	backends/sim/simrestore.c \
 	backends/sim/simsite.c backends/sim/simsite.h \
+	backends/sim/simsnapshot.c \
 	backends/sim/simstate.c \
 	backends/sim/simstatus.c \
 	backends/sim/simtext.c \

@@ -135,6 +135,26 @@ actionout_failure(const struct actionout *x, const struct err *err)
 }
 
 void
+actionout_snapshots(const struct status *s, const char *vm)
+{
+	const struct status_vm *v;
+
+	vec_each(v, &s->vms) {
+		if (!v->snapshot.exists || (*vm && strcmp(vm, v->name) != 0))
+			continue;
+		json_t *o = json_pack("{s:s, s:b}", "event", "snapshot", "ready", v->snapshot.ready);
+
+		jsonl_text(o, "vm", v->name);
+		jsonl_text(o, "label", *v->snapshot.label ? v->snapshot.label : NULL);
+		if (v->snapshot.ready)
+			json_object_set_new(o, "taken_at", json_integer(v->snapshot.taken_s));
+		if (v->snapshot.bytes >= 0)
+			json_object_set_new(o, "size", json_integer(v->snapshot.bytes));
+		jsonl_write(stdout, o);
+	}
+}
+
+void
 actionout_backups(const struct vm_backup *backups, size_t n)
 {
 	for (size_t i = 0; i < n; i++) {

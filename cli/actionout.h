@@ -27,6 +27,7 @@ void actionout_end(const char *action, int code, bool changed);
 /* False, after a message, if the command would have to ask and there is no terminal. */
 bool actionout_can_ask(const struct options *o, const char *action);
 /* The JSON events "backup". */
+void actionout_snapshots(const struct status *s, const char *vm); /* "" = of all VMs */
 void actionout_backups(const struct vm_backup *backups, size_t n);
 
 #endif

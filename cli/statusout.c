@@ -126,6 +126,10 @@ vm_put(json_t *o, const struct status_vm *v)
 		text_put(o, "job", v->job.kind);
 	if (v->job.kind && v->job.percent >= 0)
 		number_put(o, "job_percent", (uint64_t)v->job.percent);
+	if (v->snapshot.exists) {
+		figure_put(o, "snapshot_at", v->snapshot.taken_s);
+		figure_put(o, "snapshot_size", v->snapshot.bytes);
+	}
 	if (v->backup.reported) {
 		number_put(o, "backup_at", (uint64_t)v->backup.last_s);
 		number_put(o, "restore_drill_at", (uint64_t)v->backup.drill_s);
@@ -324,6 +328,21 @@ backups_sample(struct metrics *m, const struct status *s)
 }
 
 static void
+snapshots_sample(struct metrics *m, const struct status *s)
+{
+	const struct status_vm *v;
+
+	metric(m, "vm_snapshot_timestamp_seconds", "When the VM's snapshot was taken.");
+	vec_each(v, &s->vms)
+		if (v->snapshot.ready)
+			sample(m, (uint64_t)v->snapshot.taken_s, "vm", v->name);
+	metric(m, "vm_snapshot_bytes", "The size of the changes since the VM's snapshot.");
+	vec_each(v, &s->vms)
+		if (v->snapshot.exists && v->snapshot.bytes >= 0)
+			sample(m, (uint64_t)v->snapshot.bytes, "vm", v->name);
+}
+
+static void
 disks_sample(struct metrics *m, const struct status *s)
 {
 	const struct status_node *n;
@@ -408,6 +427,7 @@ status_prometheus_write(const char *path, const struct status *s, struct err *er
 		nodes_sample(&m, s);
 		vms_sample(&m, s);
 		backups_sample(&m, s);
+		snapshots_sample(&m, s);
 		disks_sample(&m, s);
 		spaces_sample(&m, s);
 	}

@@ -4,7 +4,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "cli/actionloop.h"
-#include "engine/action/flow.h"
+#include "engine/action/snapshot.h"
 
 enum { TEXT_MAX = 1024 * 1024 };
 
@@ -53,7 +53,9 @@ ended(void *ctx, int code)
 	x->code = code;
 	actionout_bar_clear(&x->loop.out);
 	loop_stop(x->s->ws.loop);
-	if (x->s->o->json)
+	if (x->s->o->json && !code && x->op->type == &snapshot_list)
+		actionout_snapshots(x->op->status, x->op->request.object);
+	else if (x->s->o->json)
 		actionout_backups(x->op->backups.at, x->op->backups.n);
 	else if (code && x->op->acted)
 		actionout_text(stdout, str_text(&x->op->done));
@@ -212,9 +214,11 @@ args_of(const struct action_type *type)
 		[OBJECT_VM] = N_("FILE VM [OPTIONS]"),
 	};
 
+	if (request_positional(type) && type->several)
+		return N_("FILE VM... [NODE] [OPTIONS]");
 	if (request_positional(type))
-		return type->several ? N_("FILE VM... [NODE] [OPTIONS]")
-				     : N_("FILE VM ISO [OPTIONS]");
+		return strcmp(request_positional(type)->name, "iso") ? N_("FILE VM NAME [OPTIONS]")
+								     : N_("FILE VM ISO [OPTIONS]");
 	return type->several ? N_("FILE VM... [OPTIONS]") : args[type->object];
 }
 
@@ -231,7 +235,7 @@ verb_of_action(const struct action_type *type)
 		.name = type->name,
 		.args = args_of(type),
 		.help = type->help,
-		.min_args = words,
+		.min_args = type->absent && type->absent->only_reads ? 1 : words,
 		.max_args = type->several ? SIZE_MAX : words + positional,
 		.names = { names[type->object], type->several ? later : 0 },
 		.options = options_of(type),

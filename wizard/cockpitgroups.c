@@ -29,6 +29,10 @@ static const struct place {
 	{ "eject", 'o', NULL },
 	{ "apply", 'a', NULL },
 	{ "revert", 'u', NULL },
+	{ "snapshot", 'n', N_("Snapshot and clone") },
+	{ "go-back", 'U', NULL },
+	{ "merge", 'N', NULL },
+	{ "clone", 'c', NULL },
 	{ "backup", 'b', N_("Backups") },
 	{ "list", 'L', NULL },
 	{ "restore", 'R', NULL },
@@ -60,6 +64,10 @@ id_of(const struct offer *o)
 		return "force";
 	if (*request_get(&o->request, "list"))
 		return "list";
+	if (*request_get(&o->request, "revert"))
+		return "go-back";
+	if (*request_get(&o->request, "delete"))
+		return "merge";
 	for (size_t i = 0; i < PLACES; i++)
 		if (!strcmp(places[i].id, o->request.type->name))
 			return places[i].id;

@@ -417,6 +417,9 @@ vm_describe(struct str *out, const struct cockpit *c, const struct cockpit_row *
 	str_add(out, r->note);
 	line_end(out);
 	if (v)
+		status_snapshot_add(out, c->status, v);
+	line_end(out);
+	if (v)
 		status_backup_add(out, c->status, v);
 	line_end(out);
 	if (v)

@@ -277,6 +277,7 @@ simaction_check(struct exec *e, const struct task *t)
 		simupdate_status(e);
 		simobstacle_status(e);
 		simvmbackup_status(e);
+		simsnapshot_status(e);
 	}
 	if (t->step->sim_rows && word_in(t->step->sim_rows, "backup"))
 		simbackup_rows(e);

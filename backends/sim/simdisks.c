@@ -57,10 +57,11 @@ sizes_forget(struct sim *s, const struct vm *vm)
 
 	for (size_t i = 0; i <= vm->disks.n; i++)
 		sim_world_set(&s->world, kind, disk_of(s, vm, i).name, NULL);
+	sim_world_set(&s->world, "snapshot", vm->name, NULL);
 }
 
-static uint64_t
-vm_bytes(const struct sim *s, const struct vm *vm)
+uint64_t
+simdisks_bytes(const struct sim *s, const struct vm *vm)
 {
 	uint64_t bytes = 0;
 
@@ -94,7 +95,7 @@ simdisks_used(const struct sim *s, const char *lun)
 
 	vec_each(vm, &s->model->vms)
 		if (vm_has_disk(s, vm) && !strcmp(simdisks_lun(s, vm), lun))
-			bytes += vm_bytes(s, vm);
+			bytes += simdisks_bytes(s, vm);
 	return bytes;
 }
 
@@ -118,7 +119,7 @@ lun_has_room(struct exec *e, const struct task *t, uint64_t bytes)
 
 	vec_each(vm, &s->model->vms)
 		if (!mib && !strcmp(simdisks_lun(s, vm), t->lun->name))
-			used += vm_bytes(s, vm);
+			used += simdisks_bytes(s, vm);
 	if (used + bytes <= size)
 		return true;
 	exec_say(e, "@%s reason\tlun-full\t%s\t%llu\t%s\t%llu", e->req.nonce, t->vm->name,
@@ -133,7 +134,12 @@ move_check(struct exec *e, const struct task *t)
 
 	if (!strcmp(from, t->vm->lun))
 		return 0;
-	if (!lun_has_room(e, t, vm_bytes(e->on->sim, t->vm)))
+	if (simsnapshot_exists(e->on->sim, t->vm) &&
+	    e->on->sim->model->cluster.platform == PLATFORM_LINUX) {
+		exec_say(e, "@%s reason\thas-snapshot\t%s", e->req.nonce, t->vm->name);
+		return 1;
+	}
+	if (!lun_has_room(e, t, simdisks_bytes(e->on->sim, t->vm)))
 		return 1;
 	exec_say(e, "@%s reason\tto-move\t%s\tLUN %s\tLUN %s", e->req.nonce, t->vm->name, from,
 		 t->vm->lun);
@@ -174,8 +180,9 @@ grow_check(struct exec *e, const struct task *t)
 	}
 	if (!bytes)
 		return 0;
-	if (simdisks_has_saved_memory(s, t->vm)) {
-		exec_say(e, "@%s warn\tsaved\t%s", e->req.nonce, t->vm->name);
+	if (simdisks_has_saved_memory(s, t->vm) || simsnapshot_exists(s, t->vm)) {
+		exec_say(e, "@%s warn\t%s\t%s", e->req.nonce,
+			 simsnapshot_exists(s, t->vm) ? "has-snapshot" : "saved", t->vm->name);
 		return 0;
 	}
 	if (!lun_has_room(e, t, bytes))

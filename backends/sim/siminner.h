@@ -118,6 +118,7 @@ int simdisks_check(struct exec *e, const struct task *t); /* as sim_recheck() */
 void simdisks_finish(struct exec *e, const struct task *t);
 /* The LUN that has the VM's disks, or else that of the cluster file. */
 const char *simdisks_lun(const struct sim *s, const struct vm *vm);
+uint64_t simdisks_bytes(const struct sim *s, const struct vm *vm);
 uint64_t simdisks_used(const struct sim *s, const char *lun); /* bytes; an image counts as 0 */
 #define SIM_FORCED_OFF "applied\tforce" /* lines of the VMs whose last action was a forced stop */
 bool simdisks_has_saved_memory(const struct sim *s, const struct vm *vm);
@@ -168,8 +169,16 @@ void simrestore_section_keep(struct sim *s, const struct vm *vm, const char *id)
 void simrestore_section(const struct sim *s, const char *vm, const char *id, struct vm *ret);
 uint64_t simrestore_bytes(const struct vm *vm); /* of the disks that are backed up */
 uint64_t simrestore_replaced_bytes(const struct sim *s, const char *vm);
+uint64_t simrestore_spare_bytes(const struct sim *s, const struct lun *l);
 void simrestore_preview(struct exec *e, const struct action_args *a);
 void simrestore_advise(struct exec *e); /* the warnings of cluster/repository */
+
+/* simsnapshot.c */
+bool simsnapshot_exists(const struct sim *s, const struct vm *vm);
+bool simsnapshot_preview(struct exec *e, const struct task *t);
+void simsnapshot_do(struct sim *s, const char *vm, const char *task, const char *reserve,
+		    const char *label);
+void simsnapshot_status(struct exec *e);
 
 /* simstatus.c */
 /* Prints what "[sim] rows" names. */

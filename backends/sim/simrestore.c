@@ -79,8 +79,8 @@ less(uint64_t bytes, uint64_t taken)
 	return bytes > taken ? bytes - taken : 0;
 }
 
-static uint64_t
-spare_bytes(const struct sim *s, const struct lun *l)
+uint64_t
+simrestore_spare_bytes(const struct sim *s, const struct lun *l)
 {
 	const char *mib = sim_world_get(&s->world, "free", l->name);
 	uint64_t used = simdisks_used(s, l->name);
@@ -142,7 +142,7 @@ simrestore_preview(struct exec *e, const struct action_args *a)
 
 	if (!l)
 		return;
-	uint64_t missing = less(simrestore_bytes(&then), spare_bytes(s, l));
+	uint64_t missing = less(simrestore_bytes(&then), simrestore_spare_bytes(s, l));
 	bool used = sim_world_has(&s->world, "fact", fact);
 
 	ROW(e, "folder\t%s/%s\t%s", s->model->hypervisor.path, target, used ? "used" : "free");
@@ -177,7 +177,7 @@ simrestore_advise(struct exec *e)
 			return;
 	vec_each(l, &s->model->luns) {
 		CLEAN_STR large = STR_INIT(TEXT_MAX);
-		uint64_t spare = spare_bytes(s, l);
+		uint64_t spare = simrestore_spare_bytes(s, l);
 
 		vec_each(vm, &s->model->vms)
 			if (backup_covers(s->model, vm) && !strcmp(vm->lun, l->name) &&

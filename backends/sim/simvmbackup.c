@@ -183,6 +183,8 @@ task_do(struct str *result, struct sim *s, const char *name, const struct line *
 		sim_world_put(&s->world, "repository", "checked", true);
 	else if (!strcmp(task, "dismiss"))
 		outcomes_dismiss(&s->world);
+	else
+		simsnapshot_do(s, name, task, first, request->field[2]);
 }
 
 static const char *
@@ -236,7 +238,7 @@ simvmbackup_check(struct exec *e, const struct task *t)
 	if (!strcmp(t->step->name, "preview"))
 		simrestore_preview(e, t->action);
 	if (!t->action->option)
-		return true;
+		return strcmp(t->step->name, "snapshot") || simsnapshot_preview(e, t);
 	if (!result || !str_starts(result, t->action->option))
 		return false;
 	if (!strcmp(t->step->name, "follow"))

@@ -306,6 +306,23 @@ backup_launch_add(struct operation *op, const char *fmt, ...)
 }
 
 void
+backup_start_add(struct operation *op)
+{
+	const struct status_vm *v = operation_vm(op);
+
+	if (v->saved)
+		operation_note(op, _("Its saved memory is dropped."));
+	if (v->state == GUEST_STOPPED) {
+		operation_note(op, _("It stays off until 'bascule start FILE %s'."), v->name);
+		return;
+	}
+	operation_step_add(op, "operate/start")->option = "boot";
+	operation_effect_add(op, effect_of(v, status_is_active(v) ? EFFECT_RESTART : EFFECT_START,
+					   v->node));
+	operation_note(op, _("The cluster may start it on another node."));
+}
+
+void
 backup_swap_add(struct operation *op, const char *task, const char *id, action_read_fn read)
 {
 	const struct status_vm *v = operation_vm(op);
@@ -314,19 +331,9 @@ backup_swap_add(struct operation *op, const char *task, const char *id, action_r
 	if (in_cluster)
 		operation_step_add(op, "operate/stop");
 	backup_job_add(op, task, id, NULL)->read = read;
-	if (v->saved)
-		operation_note(op, _("Its saved memory is dropped."));
-	if (in_cluster && v->state != GUEST_STOPPED) {
-		enum effect_how how = status_is_active(v) ? EFFECT_RESTART : EFFECT_START;
-
-		operation_step_add(op, "operate/start")->option = "boot";
-		operation_effect_add(op, effect_of(v, how, v->node));
-		operation_note(op, _("The cluster may start it on another node."));
-		return;
-	}
 	if (in_cluster)
-		operation_note(op, _("It stays off until 'bascule start FILE %s'."), v->name);
-	if (v->job.kind && word_in("backup drill", v->job.kind))
+		backup_start_add(op);
+	if (!operation_affects(op, v) && status_job_is(v, "backup drill"))
 		status_job_cancel_add(&op->notes, v);
 }
 

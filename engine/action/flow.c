@@ -478,16 +478,16 @@ first_status_done(void *ctx, int code)
 	struct operation *op = ctx;
 
 	flow_status_take(op);
+	op->survey = op->type->survey;
 	if (op->stopping) {
 		end(op, EXIT_STOPPED);
 	} else if (code == EXIT_INPUT) {
 		end_as_run(op, code);
 	} else if (operation_propose(op) || filechange_admit(op)) {
 		end(op, op->status->viewer ? EXIT_TODO : EXIT_UNTOLD);
-	} else if (op->needless) {
+	} else if (op->needless || (op->type->only_reads && !op->survey.step)) {
 		end(op, EXIT_DONE);
-	} else if (op->type->survey.step) {
-		op->survey = op->type->survey;
+	} else if (op->survey.step) {
 		flow_check_run(op, op->survey.step, survey_ended);
 	} else if (op->type->whatif) {
 		flow_step_run(op, MODE_CHECK, whatif_ended);

@@ -145,6 +145,8 @@ int operation_room(const struct operation *op, const struct effect *e, struct er
 /* Sets op->err, and returns E_STEP. */
 int operation_refuse(struct operation *op, const char *hint, const char *fmt, ...)
 	__attribute__((format(printf, 3, 4)));
+/* Likewise, because of the VM's job. */
+int operation_refuse_job(struct operation *op, const struct status_vm *v);
 /* Each adds a sentence as a line. */
 #define operation_note(op, ...) (str_addf(&(op)->notes, __VA_ARGS__), str_addc(&(op)->notes, '\n'))
 #define operation_done(op, ...) (str_addf(&(op)->done, __VA_ARGS__), str_addc(&(op)->done, '\n'))

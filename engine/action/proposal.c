@@ -21,6 +21,16 @@ operation_refuse(struct operation *op, const char *hint, const char *fmt, ...)
 	return E_STEP;
 }
 
+int
+operation_refuse_job(struct operation *op, const struct status_vm *v)
+{
+	CLEAN_STR job = STR_INIT(PATH_SIZE);
+
+	status_job_add(&job, v);
+	return operation_refuse(op, _("Wait until that has ended, then run the command again."),
+				_("%s is busy on %s (%s)"), v->name, v->job.node, job.s);
+}
+
 const struct status_vm *
 operation_vm(const struct operation *op)
 {

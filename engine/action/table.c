@@ -11,6 +11,8 @@
 	X(backup) \
 	X(restore) \
 	X(restore_drill) \
+	X(snapshot) \
+	X(clone) \
 	X(insert) \
 	X(eject) \
 	X(add_vm) \

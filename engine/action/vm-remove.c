@@ -3,6 +3,7 @@
 #include "base/nls.h"
 #include "engine/action/filechange.h"
 #include "engine/action/newvm.h"
+#include "engine/action/snapshot.h"
 
 static bool
 deletes_disks(const struct operation *op)
@@ -57,6 +58,8 @@ remove_propose(struct operation *op)
 	struct operation_step *step = operation_step_add(op, "apply");
 	bool disks = deletes_disks(op);
 
+	if (!disks && snapshot_refuse(op))
+		return E_STEP;
 	op->yes_is_enough = !disks;
 	step->edit = disks ? vm_erase : vm_leave;
 	str_addf(&op->title, disks ? _("Remove %s and delete its disks?") : _("Remove %s?"),

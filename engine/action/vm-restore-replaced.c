@@ -1,6 +1,6 @@
 /* restore --put-back and --delete-replaced: the disks that a restore has put aside. */
 #include "base/nls.h"
-#include "engine/action/flow.h"
+#include "engine/action/snapshot.h"
 
 enum { TEXT_MAX = 64 };
 
@@ -31,7 +31,7 @@ static int
 put_back_propose(struct operation *op)
 {
 	op->yes_is_enough = true;
-	if (replaced_require(op))
+	if (replaced_require(op) || snapshot_refuse(op))
 		return E_STEP;
 	str_addf(&op->title, _("Put back the replaced disks of %s?"), op->request.object);
 	operation_note(op, _("%s gets the disks that were last put aside. Its current disks are "

@@ -2,7 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
-#include "engine/action/flow.h"
+#include "engine/action/snapshot.h"
 #include "engine/model/edit.h"
 
 enum { TEXT_MAX = 64 };
@@ -93,6 +93,8 @@ restore_propose(struct operation *op)
 	const struct status_vm *v = operation_vm(op);
 
 	str_addf(&op->title, _("Restore %s?"), op->request.object);
+	if (snapshot_refuse(op))
+		return E_STEP;
 	if (op->found.at && !room)
 		return operation_refuse(op, _("Wait until the LUN is back, or repair the storage "
 					      "first."),

@@ -10,6 +10,10 @@ start_add(struct operation *op, const struct status_vm *v)
 	if (v->backup.unfinished)
 		return operation_refuse(op, _("Wait for it, or run 'bascule restore' again."),
 					_("the restore of %s is unfinished"), v->name);
+	/* A merge may have paused it to protect its disks. */
+	if (v->state == GUEST_PAUSED && v->snapshot.exists && !v->snapshot.ready)
+		return operation_refuse(op, _("'bascule snapshot FILE VM --delete' resumes it."),
+					_("the snapshot of %s is unfinished"), v->name);
 	/* A VM that has failed may start on its own node again. */
 	failover_vm(&op->cluster, v->id)->host = FAILOVER_NOWHERE;
 	const char *to = status_is_active(v) ? v->node : operation_destination(op, v);

@@ -395,9 +395,9 @@ const struct field fields[] = {
 	  N_("Seconds that the guest gets to shut down. Empty: 1800 for Windows, otherwise 600."),
 	  FIELD_TEXT, MEMBER(vm, shutdown_timeout), .check = check_shutdown },
 	{ SECTION_VM, "connected", N_("Network connected"),
-	  N_("no unplugs all NICs from the VM's next start on, and yes plugs them in. Empty: "
-	     "unchanged."),
-	  FIELD_TEXT, MEMBER(vm, connected), .choices = answers, .when = on_linux },
+	  N_("no unplugs all NICs, and yes plugs them in; on Linux, from the VM's next start on. "
+	     "Empty: unchanged on Linux, yes on Hyper-V."),
+	  FIELD_TEXT, MEMBER(vm, connected), .choices = answers },
 	{ SECTION_VM, "user", N_("User (cloud image)"),
 	  N_("The account that cloud-init creates in a cloud image, with sudo and no password."),
 	  FIELD_TEXT, MEMBER(vm, user), .check = source_check_user, .when = on_linux },

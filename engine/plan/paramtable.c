@@ -367,7 +367,8 @@ list_vm_settings(const struct scope *sc, struct str *out)
 
 	vec_each(vm, &sc->m->vms)
 		for (const struct field *f = fields; f < fields + nfields; f++)
-			if (f->section == SECTION_VM && vm->state == PRESENT)
+			if (f->section == SECTION_VM && vm->state == PRESENT &&
+			    *sc->m->backup.repository)
 				list_vm_setting(out, vm, f);
 }
 
@@ -396,7 +397,7 @@ const struct param param_tables[] = {
 	  "name memory lun address state" },
 	{ "vms.settings", SECTION_CLUSTER, list_vm_settings,
 	  "The sections of the VMs that stay. Each begins with its name, and values are as in the "
-	  "cluster file.",
+	  "cluster file. Empty without [backup].",
 	  "vm key value" },
 	{ "vms.stops", SECTION_CLUSTER, list_stops,
 	  "The time that each VM's guest gets to shut down.",

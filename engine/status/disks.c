@@ -1,6 +1,7 @@
 /* Whether the disks that the nodes would boot have a VM's newest data. */
 #include <string.h>
 #include "base/nls.h"
+#include "engine/status/job.h"
 #include "engine/status/reading.h"
 
 enum { COMMAND_MAX = 2048 };
@@ -121,7 +122,7 @@ is_replaced(const struct reading *r, const struct status_vm *v, const struct ste
 {
 	return row_is(writes, DRIVE_SERIAL, boots->field[DRIVE_SERIAL]) && real_path(r, boots) &&
 	       real_path(r, writes) && !same_file_find(r, "boots", writes, boots->node) &&
-	       !(v->job.kind && !strcmp(v->job.kind, "move"));
+	       !status_job_is(v, "move");
 }
 
 /* Returns true if the guest writes to another file in place of this one. */
@@ -237,7 +238,8 @@ disk_judge(const struct reading *r, struct status_vm *v, const struct step_row *
 {
 	const struct step_row *overlay;
 
-	if (writer_judge(r, v, boots))
+	/* The nodes may have looked before and after the switch. */
+	if (status_job_is(v, "snapshot merge") || writer_judge(r, v, boots))
 		return;
 	rows_each(overlay, r, "overlay")
 		if (overlay->node == boots->node && !is_repeated(r, v, overlay) &&

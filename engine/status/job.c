@@ -13,12 +13,23 @@ kind_word(const char *kind)
 		{ "backup", N_("backing up") },
 		{ "restore", N_("restoring a backup") },
 		{ "drill", N_("testing a backup") },
+		{ "snapshot", N_("changing its snapshot") },
+		{ "checkpoint", N_("changing its snapshot") },
+		{ "merge", N_("merging a snapshot") },
+		{ "clone", N_("being cloned") },
+		{ "export", N_("being exported") },
 	};
 
 	for (size_t i = 0; i < sizeof words / sizeof *words; i++)
 		if (!strcmp(kind, words[i][0]))
 			return _(words[i][1]);
 	return kind;
+}
+
+bool
+status_job_is(const struct status_vm *v, const char *kinds)
+{
+	return v->job.kind && word_in(kinds, v->job.kind);
 }
 
 void

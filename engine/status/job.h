@@ -4,6 +4,8 @@
 
 #include "engine/status/status.h"
 
+/* kinds: words with blanks between them. */
+bool status_job_is(const struct status_vm *v, const char *kinds);
 /* "backing up: 40%", for a VM that has a job. */
 void status_job_add(struct str *out, const struct status_vm *v);
 /* The line of a preview that says that the job ends. */

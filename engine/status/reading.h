@@ -41,6 +41,7 @@ void status_storage_judge(const struct reading *r);
 void status_disks_judge(const struct reading *r);
 void status_objects_judge(struct status *s);
 void status_backups_judge(const struct reading *r);
+void status_snapshots_judge(const struct reading *r);
 void status_absence_judge(const struct reading *r);
 void status_losses_judge(const struct reading *r);
 void status_verdict_set(struct status *s);

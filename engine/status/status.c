@@ -205,6 +205,7 @@ status_from_rows(const struct model *m, const struct step *step, const struct st
 	status_disks_judge(&r);
 	status_objects_judge(s);
 	status_backups_judge(&r);
+	status_snapshots_judge(&r);
 	status_absence_judge(&r);
 	if (s->quorate)
 		status_losses_judge(&r);

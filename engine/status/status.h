@@ -52,12 +52,13 @@ enum trouble_kind {
 	TROUBLE_BEHIND,
 	/* storage */
 	TROUBLE_LUN, TROUBLE_REDIRECTED, TROUBLE_FROZEN, TROUBLE_PATH, TROUBLE_SBD, TROUBLE_SPACE,
-	TROUBLE_SLOW_LUN,
+	TROUBLE_SLOW_LUN, TROUBLE_POOL,
 	/* a VM, or another resource */
 	TROUBLE_VM_TWICE, TROUBLE_VM_FAILED, TROUBLE_VM_DOWN, TROUBLE_VM_PAUSED, TROUBLE_VM_ASLEEP,
 	TROUBLE_VM_UNKNOWN, TROUBLE_VM_MISSING, TROUBLE_UNMANAGED, TROUBLE_UNMANAGED_GUEST,
 	TROUBLE_CONSTRAINT, TROUBLE_FAILED_ACTION, TROUBLE_BACKUP, TROUBLE_WRONG_DISK,
 	TROUBLE_OUTDATED_DISK, TROUBLE_VM_BLOCKED, TROUBLE_RESTORE, TROUBLE_REPOSITORY,
+	TROUBLE_SNAPSHOT, TROUBLE_REPLICA,
 	TROUBLE_OTHER, /* any other id from a script */
 	TROUBLE__COUNT
 };
@@ -108,6 +109,15 @@ struct status_backup {
 	uint64_t replaced_bytes; /* of the disks that restores have put aside */
 };
 
+struct status_snapshot {
+	bool exists;
+	bool ready;      /* one can revert to it: it is neither half taken nor half deleted */
+	int64_t taken_s; /* since 1970; -1 unless it is ready */
+	int64_t bytes;   /* of the changes since; -1 = unknown */
+	int64_t reserve_bytes, largest_bytes; /* kept for it on the LUN, and its limit; or -1 */
+	const char *label, *consistency;
+};
+
 /* A guest's process on its present node. Each number is -1 if it is unknown. */
 struct status_usage {
 	int64_t uptime_ms, processors;
@@ -138,6 +148,7 @@ struct status_vm {
 	enum known on_shared;   /* of a guest outside the cluster: it uses the cluster's storage */
 	VEC(const char *) luns; /* those that it needs; none = unknown */
 	struct status_backup backup;
+	struct status_snapshot snapshot;
 	struct status_job job;
 	const char *tied; /* what prevents its live migration, perhaps ""; NULL = nothing */
 };
@@ -274,6 +285,8 @@ void status_backup_add(struct str *out, const struct status *s, const struct sta
 /* Sentences on the disks that restores have put aside, and on the repository's last check. */
 void status_replaced_add(struct str *out, const struct status_vm *v);
 void status_repository_add(struct str *out, const struct status *s);
+/* A sentence on the VM's snapshot, or nothing. */
+void status_snapshot_add(struct str *out, const struct status *s, const struct status_vm *v);
 /* All of it as lines of plain text. */
 void status_text_add(struct str *out, const struct status *s);
 

@@ -270,6 +270,8 @@ status_text_add(struct str *out, const struct status *s)
 		line_end(out);
 		status_replaced_add(out, &s->vms.at[i]);
 		line_end(out);
+		status_snapshot_add(out, s, &s->vms.at[i]);
+		line_end(out);
 	}
 	status_repository_add(out, s);
 	line_end(out);

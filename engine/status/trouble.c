@@ -62,6 +62,9 @@ static const struct {
 	[TROUBLE_VM_BLOCKED] = { "vm-blocked", .level = STATUS_CRITICAL, .object_at = 1 },
 	[TROUBLE_RESTORE] = { "restore", .level = STATUS_WARNING },
 	[TROUBLE_REPOSITORY] = { "repository", .level = STATUS_WARNING },
+	[TROUBLE_SNAPSHOT] = { "snapshot", .level = STATUS_WARNING, .object_at = 1 },
+	[TROUBLE_REPLICA] = { "replica", .level = STATUS_WARNING, .object_at = 1 },
+	[TROUBLE_POOL] = { "pool", .level = STATUS_WARNING },
 	[TROUBLE_OTHER] = { "other", .level = STATUS_WARNING, .object_at = 1 },
 };
 

@@ -11,15 +11,17 @@ halt_ban=bascule-halt
 
 # $guest_button
 # Functions for a script of guest_ask. `press` presses the power button. `clock` sets $now to the uptime. A guest that
-# a move to another LUN has paused stays paused, to protect its disks.
+# a job has paused stays paused, to protect its disks.
 # shellcheck disable=SC2016 # for the other node
 guest_button='
 	clock() { read -r now _ </proc/uptime; now=${now%.*}; }
 	press() {
 		case $(timeout 10 virsh domstate --reason --domain "$domain") in
 		*migrating* | *saving* | *post-copy*) ;;
-		paused*) [ -e "$(bascule-job folder "$domain")/moving" ] ||
-			timeout 10 virsh resume --domain "$domain" ;;
+		paused*)
+			home=$(bascule-job folder "$domain")
+			[ -e "$home/snapshot/paused" ] || { [ -e "$home/moving" ] && [ ! -L "$home/moving" ]; } ||
+				timeout 10 virsh resume --domain "$domain" ;;
 		pmsuspended*) timeout 10 virsh dompmwakeup --domain "$domain" ;;
 		esac
 		timeout 10 virsh shutdown --domain "$domain"

@@ -34,7 +34,31 @@ vm_arrived()
 
 # vm_moving FOLDER
 # Sets $moving_from and $moving_to to the folders of an unfinished move. Returns 1 if FOLDER has no such mark.
-vm_moving() { [ -s "$1/moving" ] && { read -r moving_from && read -r moving_to; } <"$1/moving"; }
+vm_moving()
+{
+	! vm_has_snapshot "$1" && [ -s "$1/moving" ] && { read -r moving_from && read -r moving_to; } <"$1/moving"
+}
+
+# vm_has_snapshot FOLDER
+# True also for an unfinished one. Its link keeps older releases away (docs/dev/snapshots.md).
+vm_has_snapshot() { [ -L "$1/moving" ] || [ -d "$1/snapshot" ]; }
+
+# snapshot_bytes FOLDER
+# Prints the size of the VM's overlays.
+snapshot_bytes() { echo $(($(stat --printf '%s + ' "$1"/snapshot/*.qcow2 2>/dev/null) 0)); }
+
+# snapshots_reserve
+# Prints the bytes by which the snapshots in $point may still grow.
+snapshots_reserve()
+{
+	local file bytes sum=0
+	for file in "$point"/*/snapshot/reserve; do
+		[ -f "$file" ] && read -r bytes _ <"$file" || continue
+		bytes=$((bytes - $(snapshot_bytes "${file%/*/*}")))
+		sum=$((sum + (bytes > 0 ? bytes : 0)))
+	done
+	echo $sum
+}
 
 # vm_release_luns
 # Removes the constraints that tie $domain to other file systems than $fs. Returns non-zero on failure.
@@ -48,12 +72,12 @@ vm_release_luns()
 
 # vm_room BYTES
 # Returns 1 with a reason unless $point has that much room beside what is reserved: the holes of disks, the memory of
-# the VMs in $lun_saved, and 64 MiB.
+# the VMs in $lun_saved, the growth of snapshots, and 64 MiB.
 vm_room()
 {
 	local name file bytes free
 	[ "$1" -gt 0 ] || return 0
-	free=$(($(stat -f -c '%a * %S' "$point") - 67108864))
+	free=$(($(stat -f -c '%a * %S' "$point") - 67108864 - $(snapshots_reserve)))
 	for file in "$point"/*/disk.*; do
 		[ -f "$file" ] && [ ! -L "${file%/*}" ] || continue
 		bytes=$(($(stat -c '%s - %b * %B' "$file")))

@@ -42,7 +42,7 @@ class Command:
         match self.verb:
             case 'status' | 'why' | 'check' | 'console':
                 return arguments
-            case 'remove' | 'restore':
+            case 'remove' | 'restore' | 'snapshot':
                 arguments = [*arguments, *(f'--confirm={vm}' for vm in objects_of(self.words))]
             case 'insert':
                 (FILE.parent / 'cd.iso').write_bytes((bytes(32769) + b'CD001').ljust(1 << 20, b'\0'))

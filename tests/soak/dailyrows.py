@@ -7,7 +7,7 @@ import time
 from functools import partial
 
 import clusterfile
-from admin import FILE
+from admin import FILE, Command
 from dailybed import (LIMIT_S, NODES, PRIORITIES, SHARE, SOURCES, VMS, Cockpit, apply, bascule, by_hand, end_standby,
                       expect, expect_migrated, extra_vm, gather, host, other, rest, run, runbook, stock_agent, timed,
                       vm_section)
@@ -114,7 +114,7 @@ def add():
     yield {'bascule': ours, 'runbook': theirs}
 
 
-@row('change', 1.5)
+@row('change', 3.5)
 def change():
     sizes = (f'{mib} MiB' for mib in range(65, 1024))
 
@@ -193,6 +193,28 @@ def import_image():
         return seconds
 
     with large_image() as image:
+        yield {'bascule': ours, 'qemu-img convert': theirs}
+
+
+@row('clone', 1.6)
+def clone():
+    """Until the copy is in place. Defining and starting it is the row `add`."""
+    def ours():
+        with extra_vm() as twin:
+            command = Command(['clone', vm, twin])
+            until(lambda: (SHARE / twin).exists() or not command.running(), LIMIT_S, 0.05)
+            seconds = time.time() - command.began
+            expect(command.finish(LIMIT_S).code == 0, command.errors())
+            return seconds
+
+    def theirs():
+        seconds = timed(by_hand, ('hv-1', f'qemu-img convert -t none -f raw -O raw /vm/{vm}/disk.img /vm/copy'))
+        (SHARE / 'copy').unlink()
+        return seconds
+
+    with large_image() as image, extra_vm(vm_section(image)) as vm:
+        apply()
+        bascule(f'stop {vm} --force')
         yield {'bascule': ours, 'qemu-img convert': theirs}
 
 

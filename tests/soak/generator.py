@@ -2,7 +2,7 @@
 from dataclasses import dataclass, field
 
 COMMANDS = ('move', 'stop', 'start', 'restart', 'drain', 'resume', 'shutdown', 'apply', 'update',
-            'insert', 'eject', 'remove', 'backup', 'restore', 'drill')
+            'insert', 'eject', 'remove', 'backup', 'restore', 'drill', 'snapshot')
 
 # The cluster fences the node that has one of these failures.
 FATAL = ('power', 'cut', 'corosync', 'lun')
@@ -26,6 +26,7 @@ class State:
     halted: bool = False
     failures: set = field(default_factory=set)  # (kind, target) of those that are in place
     backups: dict = field(default_factory=dict)  # by VM: its boot count and last confirmed write before its backup
+    snapshots: dict = field(default_factory=dict)  # likewise
 
     def failed(self, *kinds):
         return {target for kind, target in self.failures if kind in kinds}
@@ -103,8 +104,10 @@ def choose_command(random, state, commands):
         weights |= {f'remove {EXTRA_VM}': 3, f'remove {EXTRA_VM} --disks': 3}
     if state.vms[vm] and vm != EXTRA_VM and vm not in state.failed('pause'):
         weights[f'backup --vm={vm}'] = 2
+        weights |= {f'snapshot {vm} --revert': 8, f'snapshot {vm} --delete': 8} if vm in state.snapshots else {
+            f'snapshot {vm}': 8}
     if vm in state.backups:
-        weights |= {f'restore {vm}': 4, f'drill restore --vm={vm}': 2}
+        weights |= {f'restore {vm}': 4 * (vm not in state.snapshots), f'drill restore --vm={vm}': 2}
     if state.failed('overlay'):  # these go on after a warning, and its repair needs the running guest
         weights = {text: weight for text, weight in weights.items() if 'shutdown' not in text and '--force' not in text}
     if state.failed('slowlun'):  # only the agent of a node in service can tell slow from lost
@@ -121,7 +124,8 @@ def targets_of(kind, state):
     if kind == 'storage':
         return ['all']
     if kind in OF_A_VM:
-        return [vm for vm, node in sorted(state.vms.items()) if node and node not in state.failed('libvirt')]
+        return [vm for vm, node in sorted(state.vms.items()) if node and node not in state.failed('libvirt')
+                and not (kind in ('overlay', 'snapshot') and vm in state.snapshots)]  # their repair merges everything
     if kind in ('stray', 'slowlun'):
         return [node for node in state.in_service() if node not in state.failed('libvirt')]
     if kind == 'lun':

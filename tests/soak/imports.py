@@ -160,6 +160,7 @@ def tpm():
     boot = ask('eleven', 'before-move')['boot']
     migrates('eleven', controller='ahci', nic='e1000e', secure_boot='1', tpm='before-move')
     ask('eleven', 'before-save')
+    bascule('snapshot eleven')
     node = host('eleven')
     bascule('stop eleven')
     expect('no TPM state stays on the node', on(node, 'find /var/lib/libvirt/swtpm /run/bascule-tpm -type f'), '')
@@ -177,6 +178,10 @@ def tpm():
     sees('eleven', tpm='before-cut', secure_boot='1')
     set_power(node, True)
     await_boot(node)
+    expect('the node returns', until(lambda: Command(['status']).finish(120).code == 0, LIMIT_S))
+    on(node, 'echo later >>/vm/eleven/disk.nvram', check=True)  # QEMU would refuse a file of this size
+    bascule('snapshot eleven --revert')
+    sees('eleven', tpm='before-save', secure_boot='1')
 
 
 CASES = {'no-virtio': no_virtio, 'ova': ova, 'cloud': cloud, 'login': login, 'vmware': vmware,

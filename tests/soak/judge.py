@@ -30,6 +30,9 @@ class Outcome:
     def ordered(self, *words):
         return any(command.verb == words[0] and set(words) <= set(command.words) for command in self.commands)
 
+    def turns_back(self, guest):
+        return self.ordered('restore', guest) or self.ordered('snapshot', guest, '--revert')
+
     def victim(self):
         return self.failure[1] if self.failure[0] in (*FATAL, 'qemu') else None
 
@@ -63,7 +66,7 @@ def guests(outcome):
         yield f'{guest} does not answer'
     for guest in before.qemus:
         named = (outcome.ordered('stop', guest) or outcome.ordered('restart', guest) or outcome.ordered('shutdown')
-                 or outcome.ordered('remove', guest) or outcome.ordered('restore', guest)
+                 or outcome.ordered('remove', guest) or outcome.turns_back(guest)
                  or outcome.ordered('apply', f'remove:{guest}') or outcome.repair[0] == guest == 'stray'
                  or any(f'--confirm={guest}' in command.words for command in outcome.commands))
         if named or outcome.hit(guest):
@@ -110,6 +113,10 @@ def achieved(words, outcome):
             return len(outcome.commands[0].events('backup')) == 1
         case ['restore', vm] if before.vms[vm]:
             return after.boots.get(vm) == before.backups[vm][0] + 1 and outcome.interrupted(vm)
+        case ['snapshot', vm, '--revert']:
+            return after.boots.get(vm) == before.snapshots[vm][0] + 1 and outcome.interrupted(vm)
+        case ['snapshot', vm, *options]:
+            return (f'{vm}/snapshot' in after.files) != ('--delete' in options)
         case ['drain', node]:
             return node in after.drained and not any(node in after.hosts(guest) for guest in after.qemus)
         case ['resume', node, *_]:
@@ -132,7 +139,7 @@ def undisturbed_command(command, outcome):
         if not achieved(command.words, outcome):
             yield f'{ending}, but has not done its job'
         # An update previews its drains, and then brings the VMs back. A restore says that it promises no node.
-        for event in command.events('whatif') if command.verb not in ('update', 'restore') else []:
+        for event in command.events('whatif') if command.verb not in ('update', 'restore', 'snapshot') else []:
             hosts = after.hosts(event['vm'])
             if event['how'] == 'stop' and hosts or event.get('to') and hosts != [event['to']]:
                 yield f'the preview of {event["vm"]} said {event["how"]} to {event.get("to")}, but it is on {hosts}'

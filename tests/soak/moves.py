@@ -26,6 +26,29 @@ POINTS = {
 }
 
 
+def hold(run, patterns, start_until):
+    """Returns the command that start_until(reached) gives, and the node on which its job for ash waits."""
+    def file(node, name):
+        return Path(f'/proc/{init_of(node)}/root/run/{name}')
+
+    def held():
+        return [node for node in nodes if file(node, 'move-held').exists()]
+
+    nodes, program = run.state.nodes, shlex.quote(read(Path(__file__).parent / '../support/holdmove.py'))
+    for node in nodes:
+        on(node, f'''cd /usr/lib/python3/dist-packages
+            printf %s {program} >holdmove.py && echo import holdmove >holdmove.pth''', check=True)
+        file(node, 'move-held').unlink(missing_ok=True)
+        file(node, 'hold-move').write_text(patterns)
+    command = start_until(held)
+    for node in nodes:
+        file(node, 'hold-move').unlink(missing_ok=True)
+    for _ in range(20):  # far more writes than the judge's next questions make up for
+        if not run.guests.ask('ash'):
+            break
+    return command, held()[0]
+
+
 class Move:
     def __init__(self, run):
         self.run = run
@@ -38,34 +61,15 @@ class Move:
         self.new, = MOUNTS.keys() - {self.old}
         self.edit = f'apply lun:ash:{self.new}'
         self.identity = self.identity_on(self.old)
-        program = shlex.quote(read(Path(__file__).parent / '../support/holdmove.py'))
-        for node in run.state.nodes:
-            on(node, f'''rm -rf /vm*/ash.moved; cd /usr/lib/python3/dist-packages
-                printf %s {program} >holdmove.py && echo import holdmove >holdmove.pth''', check=True)
+        on(run.state.nodes[0], 'rm -rf /vm*/ash.moved', check=True)
 
     def identity_on(self, lun):
         return re.findall(r'<uuid>.*</uuid>|<mac [^>]*>', read(SHARES[lun] / 'ash/ash.xml'))
 
     def hold(self, point):
         """Starts the apply. Returns it and the node of its job, which waits at that point."""
-        def file(node, name):
-            return Path(f'/proc/{init_of(node)}/root/run/{name}')
-
-        def held():
-            return [node for node in nodes if file(node, 'move-held').exists()]
-
         say(f'{self.edit}, held {point}')
-        nodes = self.run.state.nodes
-        for node in nodes:
-            file(node, 'move-held').unlink(missing_ok=True)
-            file(node, 'hold-move').write_text(POINTS[point])
-        command = self.apply_until(held)
-        for node in nodes:
-            file(node, 'hold-move').unlink(missing_ok=True)
-        for _ in range(20):  # far more writes than the judge's next questions make up for
-            if not self.run.guests.ask('ash'):
-                break
-        return command, held()[0]
+        return hold(self.run, POINTS[point], self.apply_until)
 
     def apply_until(self, reached):
         def over():

@@ -41,6 +41,7 @@ class Runner:
         self.overlapped = set()  # the failures that were in place together with another
         self.inits = {}          # for a failure that ends at boot, the pid of its node's systemd
         self.backups = {}        # as in State
+        self.snapshots = {}
         self.killed_at = 0
         self.guests = observe.Guests(self.report)
         self.state = self.look()
@@ -88,7 +89,7 @@ class Runner:
                     or failures.has_ended(kind, target)
                     or kind in failures.UNTIL_BOOT and init_of(target) != self.inits[kind]):
                 del self.in_place[kind, target]
-        state.failures, state.backups = set(self.in_place), dict(self.backups)
+        state.failures, state.backups, state.snapshots = set(self.in_place), dict(self.backups), dict(self.snapshots)
         return state
 
     def status(self):
@@ -103,7 +104,7 @@ class Runner:
         def write():
             while not over.wait(1):
                 for guest in outcome.before.boots:
-                    if not outcome.ordered('restore', guest):
+                    if not outcome.turns_back(guest):
                         self.guests.ask(guest, 0.3)
 
         def ask_status():
@@ -192,6 +193,12 @@ class Runner:
                 self.backups[vm] = self.state.boots[vm], confirmed[vm]
             case ['restore', vm]:
                 self.guests.confirmed[vm] = self.backups[vm][1]
+            case ['snapshot', vm]:
+                self.snapshots[vm] = self.state.boots[vm], confirmed[vm]
+            case ['snapshot', vm, '--revert']:
+                self.guests.confirmed[vm] = self.snapshots[vm][1]
+            case ['snapshot', vm, '--delete']:
+                self.snapshots.pop(vm, None)
             case ['remove', vm, '--disks']:
                 self.guests.confirmed.pop(vm, None)
 
@@ -260,3 +267,5 @@ class Runner:
             self.take(f'resume {node}')
         for vm in sorted(self.state.stopped):
             self.take(f'start {vm}')
+        for vm in sorted(self.snapshots):
+            self.take(f'snapshot {vm} --delete')

@@ -1,4 +1,4 @@
-"""Holds the unchanged program of vm/move right before one of its calls. A .pth file on the node imports this.
+"""Holds the unchanged program of vm/move or of a snapshot right before one of its calls. A .pth file on the node imports this.
 
 /run/hold-move has regular expressions, one on each line, for Python's audit events. Once they have matched in turn,
 /run/move-held appears, and the program waits until that is deleted.
@@ -18,7 +18,7 @@ def hook(event, arguments):
                 time.sleep(0.2)
 
 
-if sys.orig_argv[1:3] == ['/usr/local/lib/bascule/jobs/move', 'run'] and os.path.exists('/run/hold-move'):
+if re.match(r'\S*/(jobs/move|bascule-backup) run ', ' '.join(sys.orig_argv[1:])) and os.path.exists('/run/hold-move'):
     with open('/run/hold-move') as file:
         patterns = [re.compile(line) for line in file.read().splitlines()]
     sys.addaudithook(hook)

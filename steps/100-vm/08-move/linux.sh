@@ -50,6 +50,7 @@ move_bytes()
 move_possible()
 {
 	local node said
+	! vm_has_snapshot "$moving_from" || fail has-snapshot "$vm_name" || return
 	[ "$move_work" != begin ] || { [ ! -L "$folder" ] && [ -z "$(ls -A "$folder" 2>/dev/null)" ]; } ||
 		fail folder-taken "$vm_name" "$moving_from" "$folder" || return
 	[ -L "$moving_from.moved" ] || [ ! -e "$moving_from.moved" ] ||

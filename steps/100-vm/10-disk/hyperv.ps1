@@ -108,6 +108,9 @@ function disk_test($source) {
 	if ([string]$image.ParentPath -ne '') {
 		fail 'differencing' $source
 	}
+	foreach ($child in @(disk_children $source)) {
+		fail 'has-child' $source $child
+	}
 	if ($image.Attached) {
 		fail 'attached' $source
 	}
@@ -152,6 +155,23 @@ function disk_import_copy($folder, $disks) {
 	with_progress (disk_bytes $vm_export) $report { Import-VM -CompatibilityReport $argument }
 }
 
+function disk_is_clone { path_is_below $vm_export ((vm_folder) + '.clone') }
+
+# A clone has neither the memory, nor the checkpoints, nor the MAC addresses of its original.
+function disk_make_independent($vm) {
+	if ([string]$vm.State -eq 'Saved') {
+		Remove-VMSavedState -VM $vm
+	}
+	Get-VMSnapshot -VM $vm | ForEach-Object -Process { Remove-VMSnapshot -VMSnapshot $_ }
+	guest_await $vm 7200
+	guest_media $vm | ForEach-Object -Process { Set-VMDvdDrive -VMDvdDrive $_ -Path $null }
+	foreach ($nic in @(Get-VMNetworkAdapter -VMName $vm_name)) {
+		Disconnect-VMNetworkAdapter -VMNetworkAdapter $nic
+		$mac = '02' + [Guid]::NewGuid().ToString('N').Substring(0, 10)
+		Set-VMNetworkAdapter -VMNetworkAdapter $nic -StaticMacAddress $mac
+	}
+}
+
 # The file .part shows that the disks in the folder are those of an interrupted import.
 function disk_import {
 	$folder = vm_folder
@@ -169,8 +189,14 @@ function disk_import {
 		$copy = @(disk_import_copy $folder $disks)
 	}
 	Set-VM -VM $copy[0] -NewVMName $vm_name -AutomaticStartAction Nothing
+	if (disk_is_clone) {
+		disk_make_independent @(named $vm_name @(Get-VM))[0]
+	}
 	[IO.File]::WriteAllText($part, (vm_import_text $copy[0]))
 	[IO.File]::Move($part, (vm_import_record))
+	if (disk_is_clone) {
+		[IO.Directory]::Delete($folder + '.clone', $true)
+	}
 }
 
 # The bytes of these files and exports.
@@ -213,6 +239,7 @@ function Undo {
 		fail 'runs' $vm_name
 	}
 	$paths = @(disk_files | ForEach-Object -Process { $_.Path })
+	$paths += @($paths | ForEach-Object -Process { disk_children $_ })
 	$paths += @(files_below (vm_folder) | Where-Object -FilterScript { iso_is_inserted $_ })
 	if ([IO.File]::Exists((vm_import_record))) {
 		[IO.Directory]::Delete((vm_folder) + '\Virtual Hard Disks', $true)

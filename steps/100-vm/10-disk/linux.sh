@@ -232,6 +232,8 @@ disk_is_image()
 disk_measure()
 {
 	bytes=$source
+	! word_in "${own##*.}" 'img raw' || ! vm_has_snapshot "$folder" || fail has-snapshot "$vm_name" || return
+	[ ! -e "${source%/*}/snapshot/${source##*/}.qcow2" ] || fail has-snapshot "$(basename "${source%/*}")" || return
 	case $format,$source in
 	seed,*)
 		[ -z "${vm_cloud_init:-}" ] || [ -r "$source" ] || disk_elsewhere "$source" || return
@@ -268,7 +270,7 @@ disk_measure()
 # of each VM that saves it here ($disk_saved). What an unfinished copy left behind is free.
 disk_room()
 {
-	disk_free=$(($(stat -f -c '%a * %S' "$point") - 67108864))
+	disk_free=$(($(stat -f -c '%a * %S' "$point") - 67108864 - $(snapshots_reserve)))
 	for file in "$point"/*/disk.*; do
 		[ -f "$file" ] || continue
 		if [ "${file%/*}" = "$folder" ] && { [ "${file##*.}" = part ] || [ -e "$taken.new" ]; }; then
@@ -576,5 +578,7 @@ undo()
 	rm -rf "$folder"/*.before "$folder"/*.before.[0-9]* "$folder"/backup.last "$folder"/backup.series \
 		"$folder"/backup.scratch "$folder"/restore.part "$folder"/restore.ready "$folder"/restore.drill \
 		"$folder"/restore.unfinished "$folder/applied.definition" "$folder/disk.virtio" "$point/.unpack-$disk_dom"
+	! vm_has_snapshot "$folder" || rm -rf "$folder/snapshot" "$folder/moving"
+	rm -rf "$folder/snapshot.part" "$folder/user-data"
 	rmdir "$folder" 2>/dev/null || :
 }

@@ -88,7 +88,7 @@ function define_size_differs($vm) {
 
 # The NICs that are connected to another switch than the cluster file names.
 function define_stray_nics {
-	$switches = @(vm_switches)
+	$switches = @(vm_switches | ForEach-Object -Process { if ($vm_connected -eq 'no') { '' } else { $_ } })
 	$nics = @(Get-VMNetworkAdapter -VMName $vm_name)
 	for ($i = 0; ($i -lt $switches.Count) -and ($i -lt $nics.Count); $i++) {
 		if ([string]$nics[$i].SwitchName -cne $switches[$i]) {
@@ -284,7 +284,11 @@ function Apply {
 	}
 	Set-VM -Name $vm_name -AutomaticStartAction Nothing
 	foreach ($stray in @(define_stray_nics)) {
-		Connect-VMNetworkAdapter -VMNetworkAdapter $stray.Nic -SwitchName $stray.Name
+		if ($stray.Name -eq '') {
+			Disconnect-VMNetworkAdapter -VMNetworkAdapter $stray.Nic
+		} else {
+			Connect-VMNetworkAdapter -VMNetworkAdapter $stray.Nic -SwitchName $stray.Name
+		}
 	}
 	define_set_vlans
 	foreach ($path in @(define_loose_disks)) {
@@ -298,7 +302,7 @@ function Apply {
 	}
 }
 
-# Its disk stays.
+# Its disk stays. Remove-VM would merge the checkpoints too, but only after the VM that shows the progress is gone.
 function Undo {
 	$found = @(define_vm)
 	if ($found.Count -eq 0) {
@@ -308,6 +312,9 @@ function Undo {
 	if (guest_is_active $found[0]) {
 		fail 'runs' $vm_name
 	}
+	guest_await $found[0] 600
+	Get-VMSnapshot -VM $found[0] | ForEach-Object -Process { Remove-VMSnapshot -VMSnapshot $_ }
+	guest_await $found[0] 7200
 	Remove-VM -Name $vm_name -Force
 	order_drop ('tpm-' + $vm_name)
 	order_drop ('next-start-' + $vm_name)

@@ -15,6 +15,7 @@ define_hardware()
 	[ -z "$hw_uuid" ] || define_had_tpm=$hw_tpm
 	hardware_identity "$file"
 	define_had_secure_boot=$hw_secure_boot
+	define_had_state=$hw_firmware,$hw_tpm
 	define_older=no
 	hw_os=${vm_os:-$hw_os}
 	define_bus=${vm_bus:-}
@@ -40,6 +41,8 @@ define_has_kvm() { [ -w /dev/kvm ] && { [ "$hw_firmware" != uefi ] || guests_run
 define_possible()
 {
 	[ "$hw_machine,$hw_bus" != q35,ide ] || fail no-ide "$vm_name" || return
+	[ "$define_had_state" = "$hw_firmware,$hw_tpm" ] || ! vm_has_snapshot "$folder" ||
+		fail has-snapshot "$vm_name" || return
 	# Its keys are in the variables, which libvirt makes only once. An edited definition is its owner's matter.
 	if [ "$hw_secure_boot" != "$define_had_secure_boot" ] && [ -e "$folder/disk.nvram" ] && define_is_ours; then
 		fail secure-boot "$vm_name" "$folder/disk.nvram" || return

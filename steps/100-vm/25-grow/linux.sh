@@ -54,6 +54,9 @@ grow_find()
 	if [ -e "$home/$domain.state" ] && ! vm_runs "$domain"; then
 		warn saved "$vm_name"
 		grow_list=
+	elif vm_has_snapshot "$home"; then
+		warn has-snapshot "$vm_name"
+		grow_list=
 	elif ! vm_job_allowed >/dev/null; then
 		warn job-agent "$vm_name"
 		grow_list=

@@ -323,6 +323,26 @@ status_has()
 	esac
 }
 
+# Only the VM's own node measures the overlays of a running guest, for the same reason.
+status_snapshots()
+{
+	local IFS=' ' folder state taken consistency label bytes reserve largest
+	for folder in "$hypervisor_path"*/*/; do
+		folder=${folder%/}
+		vm_has_snapshot "$folder" || continue
+		state=ready bytes=-
+		read -r _ taken consistency label <"$folder/snapshot/ready" ||
+			state=unfinished taken=- consistency=- label=
+		read -r reserve largest <"$folder/snapshot/reserve" || reserve=0 largest=0
+		if [ -e "/run/libvirt/qemu/${folder##*/}.pid" ] ||
+			[ "${cluster_xml#*"<resource id=\"vm-${folder##*/}\""}" = "$cluster_xml" ]; then
+			bytes=$(snapshot_bytes "$folder")
+		fi
+		status_record checkpoint "vm-${folder##*/}" $state "$taken" "$bytes" "$reserve" "$largest" \
+			"$consistency" "$label"
+	done
+}
+
 # Reads $status_needs and $status_images. The search for overlays is repeated when a disk's folder has changed.
 # shellcheck disable=SC2086 # one argument for each line
 status_disks()
@@ -334,6 +354,7 @@ status_disks()
 	$status_needs
 	EOF
 	[ -n "$status_images" ] || return 0
+	[ -n "$resources" ] || status_snapshots
 	set -f --
 	for status_file in $status_images; do
 		status_file=${status_file#* }

@@ -4,7 +4,7 @@ agents_catch_up=/usr/local/sbin/bascule-catch-up
 agents_hook_folder=/usr/local/lib/bascule/vm.d
 
 # The programs in files/. Any change to their text, even to a comment, is a change on every node.
-agents_hooks='10-vlan 20-tpm'
+agents_hooks='10-vlan 15-snapshot 20-tpm'
 agents_all="job catch-up $agents_hooks lun vm"
 
 # Sets $agents_path to the place of $agents_one.

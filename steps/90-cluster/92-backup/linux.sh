@@ -36,10 +36,11 @@ backup_section_text()
 backup_each()
 {
 	local one state
-	for one in node repository access outcome check definition download take restore extract drill schedule \
-		preview jobs main; do
+	for one in node repository access outcome check definition overlay download take restore snapshot clone \
+		extract drill schedule preview jobs main; do
 		step_file $one.py | "$1" $backup_library/$one.py 755 || return
 	done
+	[ -n "$backup_repository" ] || return 0
 	step_file hook.sh | "$1" $backup_hook 755 &&
 		backup_settings_text | "$1" $backup_settings/settings 644 &&
 		backup_service_text | "$1" $backup_unit.service 644 &&
@@ -76,9 +77,11 @@ backup_put()
 
 check()
 {
+	[ -n "$backup_repository" ] || ! by_hand || return 0
 	[ -L $backup_program ] || todo differs $backup_program "$node_name" || return
 	[ "$task_undo" != yes ] || return 0
 	backup_each backup_compare || return
+	[ -n "$backup_repository" ] || return 0
 	! backup_leftover || todo differs "$backup_left" "$node_name" || return
 	first_line $backup_settings/id_ed25519.pub ||
 		todo differs $backup_settings/id_ed25519.pub "$node_name" || return
@@ -92,6 +95,7 @@ apply()
 {
 	run mkdir -p $backup_settings/vms && backup_each backup_put &&
 		run ln -sf $backup_library/main.py $backup_program || return
+	[ -n "$backup_repository" ] || return 0
 	while backup_leftover; do
 		run rm "$backup_left" || return
 	done
@@ -102,15 +106,18 @@ apply()
 	run systemctl --quiet enable bascule-backup.timer && run systemctl restart bascule-backup.timer
 }
 
-# A job needs the program for its clean-up, and an interrupted restore needs it at the next start.
+# A job needs the program for its clean-up, and an interrupted restore or a snapshot needs it at the next start.
 undo()
 {
 	for backup_left in "$hypervisor_path"*/*/restore.ready "$hypervisor_path"*/*/restore.unfinished; do
 		[ ! -e "$backup_left" ] || fail unfinished "$backup_left" || return
 	done
-	run systemctl --quiet disable --now bascule-backup.timer bascule-backup.service
+	for backup_left in "$hypervisor_path"*/*/snapshot; do
+		[ ! -d "$backup_left" ] || fail has-snapshot "$(basename "${backup_left%/*}")" || return
+	done
+	[ ! -e $backup_unit.timer ] || run systemctl --quiet disable --now bascule-backup.timer bascule-backup.service
 	for backup_left in /run/bascule-job/*; do
-		! first_line "$backup_left/kind" || ! word_in "$line" 'backup restore drill' ||
+		! first_line "$backup_left/kind" || ! word_in "$line" 'backup restore drill clone' ||
 			bascule-job cancel "${backup_left##*/}" || return
 	done
 	run rm -rf $backup_unit.timer $backup_unit.service $backup_hook $backup_settings $backup_library \

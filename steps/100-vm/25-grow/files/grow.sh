@@ -5,6 +5,7 @@ set -eu
 [ "$1" = run ] || exit 0
 domain=$2 file=$3 wanted=$4 target=
 export LC_ALL=C.UTF-8 LIBVIRT_DEFAULT_URI=qemu:///system
+[ ! -d "${file%/*}/snapshot" ] || { echo "$domain has got a snapshot meanwhile"; exit 1; }
 
 # GFS2 holds up the guest's writes while it allocates, so each call is short.
 first=$(stat -L -c %s "$file")

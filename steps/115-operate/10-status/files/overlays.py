@@ -40,6 +40,13 @@ def disk_under(overlay: str, disks: set[str]) -> str:
     return overlay if overlay in disks else ""
 
 
+def names_in(folder: str) -> list[str]:
+    try:
+        return [entry.path for entry in os.scandir(folder)]
+    except OSError:
+        return []
+
+
 def record(*fields: object) -> None:
     print(*(str(field).translate(dict.fromkeys(range(32), "?")) for field in fields), sep="\t")
 
@@ -49,13 +56,16 @@ def main(arguments: list[str]) -> int:
     folders = set()
     for kind, path in (argument.split(" ", 1) for argument in arguments):
         real = os.path.realpath(path)
+        own = "{}/snapshot/{}.qcow2".format(*os.path.split(real))
+        if own in names_in(os.path.dirname(own)):  # the agent boots this one
+            real = own
         files[kind].add(real)
         if kind in ("disk", "open"):
             record("file", path, real)
         if kind == "disk" and os.path.isfile(real):
             folders |= {os.path.dirname(path), os.path.dirname(real)}
-    beside = {os.path.realpath(entry) for folder in folders for entry in os.scandir(folder)
-              if not entry.name.endswith(NEVER_OVERLAYS)}
+    beside = {os.path.realpath(entry) for folder in folders for entry in names_in(folder)
+              if not entry.endswith(NEVER_OVERLAYS)}
     candidates = (beside | files["snapshot"]) - files["disk"] - files["other"]
     overlays = {path: disk for path in candidates if (disk := disk_under(path, files["disk"]))}
     for path in sorted(overlays.keys() - set(map(backing_of, overlays))):

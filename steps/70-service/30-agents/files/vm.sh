@@ -68,7 +68,7 @@ size_recorded()
 boot()
 {
 	order_shutdown
-	if ! info=$(LC_ALL=C hypervisor "create $config; dominfo $domain"); then
+	if ! info=$(LC_ALL=C hypervisor "create $OCF_RESKEY_config; dominfo $domain"); then
 		echo "ocf-exit-reason:Failed to start virtual domain $domain." >&2
 		return 1
 	fi
@@ -168,11 +168,11 @@ wake()
 	done
 }
 
-# A paused guest would ignore the power button, or be restored paused. A move may have paused it to protect its disks.
+# A paused guest would ignore the power button, or be restored paused. A job may have paused it to protect its disks.
 unpause()
 {
 	grep -qs "<domstatus state='paused' reason='user'" "/run/libvirt/qemu/$domain.xml" || return 0
-	[ ! -e "$home/moving" ] || return 0
+	[ ! -e "$home/snapshot/paused" ] && { [ ! -e "$home/moving" ] || [ -L "$home/moving" ]; } || return 0
 	say 'the guest is paused: resuming it'
 	hypervisor resume "$domain"
 }
@@ -285,6 +285,19 @@ job_revoke()
 	[ ! -L "$home.moved" ] || rm -f "$home.moved" || [ ! -L "$home.moved" ]
 }
 
+# A VM with a snapshot boots from its overlays. The two folders are tested in the order in which they come to exist.
+overlays_use()
+{
+	export BASCULE_BOOTS_OVERLAYS=yes
+	[ -n "$home" ] && { [ -d "$home/snapshot.part" ] || [ -d "$home/snapshot" ]; } || return 0
+	if ! error=$(/usr/local/sbin/bascule-backup boot "$domain" "$home" "$config" 2>&1); then
+		error=${error##*"$newline"}
+		echo "ocf-exit-reason:${error#other?}" >&2
+		return 1
+	fi
+	export OCF_RESKEY_config="/run/bascule-backup/$domain.xml"
+}
+
 # EVENT. Only pre-start may fail, or take long. The others must not let the operation time out.
 hooks_run()
 {
@@ -331,7 +344,7 @@ start)
 	job_cancel
 	wake
 	if ! runs; then
-		definition_renew && job_revoke && hooks_run pre-start || exit 1
+		definition_renew && job_revoke && overlays_use && hooks_run pre-start || exit 1
 		[ -z "$folder" ] || [ ! -e "$state" ] || go_on || exit 1
 	fi
 	[ -z "$folder" ] || [ ! -e "$state.used" ] || rm -f "$state.used"

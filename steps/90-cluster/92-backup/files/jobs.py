@@ -10,13 +10,16 @@ from xml.etree import ElementTree
 
 import access
 import check
+import clone
 import drill
 import extract
 import node
 import outcome
+import overlay
 import repository
 import restore
 import schedule
+import snapshot
 import take
 from node import DAY, PROGRAM, RUN, SCHEDULED, Failure, Job, Record
 from outcome import Outcome
@@ -38,7 +41,8 @@ def take_over(_: Job) -> None:
 VM_TASKS: dict[str, Task] = {
     'backup': take.take, 'fetch': restore.fetch, 'commit': restore.commit, 'export': restore.export,
     'drill': drill.drill, 'verify': restore.verify, 'overwrite': restore.overwrite, 'create': restore.create,
-    'put-back': restore.put_back, 'delete-replaced': restore.delete_replaced,
+    'put-back': restore.put_back, 'delete-replaced': restore.delete_replaced, 'clone': clone.clone,
+    'snapshot': snapshot.create, 'snapshot-revert': snapshot.revert, 'snapshot-delete': snapshot.delete,
 }
 # These touch no VM's folder, and so run beside its job.
 OTHER_TASKS: dict[str, Task] = {
@@ -46,6 +50,10 @@ OTHER_TASKS: dict[str, Task] = {
     'dismiss': lambda _: outcome.clear('restore.*', 'drill.*', 'thaw.*'),
 }
 RESTORES = 'fetch', 'commit', 'export', 'verify', 'overwrite', 'create', 'extract'
+REPLACING = 'fetch', 'commit', 'verify', 'overwrite', 'create', 'put-back'
+# What `status` calls the job, if not "restore".
+KINDS = {'backup': 'backup', 'drill': 'drill', 'clone': 'clone', 'snapshot': 'snapshot', 'snapshot-revert': 'snapshot',
+         'snapshot-delete': 'merge'}
 
 
 def row(*fields: object) -> str:
@@ -78,12 +86,32 @@ def clean(job: Job) -> None:
         job.folder.rmdir()  # of a VM that could not be restored
 
 
-def work(job: Job, task: str, arguments: list[str]) -> list[object] | None:
-    if (job.folder / 'moving').exists():
+def require_no_move(folder: Path) -> None:
+    if (folder / 'moving').exists() and not (folder / 'moving').is_symlink():
         raise Failure("the VM's move to another LUN is unfinished: run bascule apply")
+
+
+def needed_bytes(domain: str, folder: Path, task: str) -> int:
+    """For the preview of a snapshot or a clone. Fails if the task would."""
+    require_no_move(folder)
+    if task == 'clone':
+        return sum(disk.size_bytes for disk in clone.disks_of(domain, folder))
+    if task == 'snapshot-revert':
+        snapshot.require_revertible(folder)
+        return 0
+    snapshot.require_possible(domain, folder)
+    return snapshot.largest_bytes(domain, folder)
+
+
+def work(job: Job, task: str, arguments: list[str]) -> list[object] | None:
+    require_no_move(job.folder)
+    if task in REPLACING and (job.folder / overlay.SNAPSHOT).exists():
+        raise Failure('the VM has a snapshot: delete that first', 'input')
     clean(job)
     if job.folder.exists() and node.live_status(job.domain) is None:
         restore.swap(job.domain, job.folder)
+        with node.locked(job.folder):
+            overlay.finish_revert(job.domain, job.folder)
     return VM_TASKS[task](job, *arguments)
 
 
@@ -95,7 +123,7 @@ def run_in_vm_job(job: Job, task: str, *arguments: str) -> str:
     if task in ('fetch', 'verify', 'put-back') and other in ('backup', 'drill'):
         node.succeeds('bascule-job', 'cancel', job.domain)
     try:
-        code = subprocess.call(['bascule-job', 'run', job.domain, task if task in ('backup', 'drill') else 'restore',
+        code = subprocess.call(['bascule-job', 'run', job.domain, KINDS.get(task, 'restore'),
                                 PROGRAM, str(job.folder), job.token, task, *arguments], stdin=subprocess.DEVNULL)
     except Failure:  # this unit is being stopped
         node.succeeds('bascule-job', 'cancel', job.domain)

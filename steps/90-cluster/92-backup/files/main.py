@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Backs up and restores the VMs of this cluster. Written by bascule (cluster/backup).
+"""Backs up, restores, snapshots and clones the VMs of this cluster. Written by bascule (cluster/backup).
 
 usage: bascule-backup list [VM]      its backups, or all
        bascule-backup forget VM ID   delete one, even if it has a label
@@ -16,12 +16,15 @@ from pathlib import Path
 
 import access
 import check
+import clone
 import jobs
 import node
+import overlay
 import preview
 import repository
 import restore
 import schedule
+import snapshot
 import take
 from jobs import row
 from node import RUN, Failure, Job
@@ -81,7 +84,11 @@ def main(words: list[str]) -> int | str | None:
             node.replace(RUN / token / 'outcome', result)
         case ['clean', domain, folder, token, task, *arguments]:
             job = Job(domain, Path(folder), token)
+            if task.startswith('snapshot'):
+                snapshot.clean(job, task)
             jobs.clean(job)
+            if task == 'clone':
+                node.remove(clone.part_of(job, arguments[0]))
             if task == 'export':
                 node.remove(restore.export_part(job, arguments[1]))
         case ['release', domain]:
@@ -90,6 +97,10 @@ def main(words: list[str]) -> int | str | None:
             take.keep_thawing(domain)
         case ['swap', domain, folder]:
             restore.swap(domain, Path(folder))
+        case ['needs', domain, folder, task]:
+            print(jobs.needed_bytes(domain, Path(folder), task))
+        case ['boot', domain, folder, stored]:
+            node.replace(RUN / f'{domain}.xml', overlay.boot_definition(domain, Path(folder), Path(stored)))
         case _:
             return __doc__
     return 0

@@ -1,9 +1,13 @@
 """The settings of this node, its VMs, and the record of each VM's last backup."""
+import contextlib
+import fcntl
 import os
 import re
+import select
 import shutil
 import subprocess
 import time
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 from xml.etree import ElementTree
@@ -75,6 +79,17 @@ def remove(path: Path) -> None:
         path.unlink(missing_ok=True)
 
 
+@contextlib.contextmanager
+def locked(folder: Path) -> Iterator[None]:
+    """On GFS2, this lock is cluster-wide."""
+    descriptor = os.open(folder, os.O_RDONLY)
+    try:
+        fcntl.flock(descriptor, fcntl.LOCK_EX)
+        yield
+    finally:
+        os.close(descriptor)
+
+
 def read_settings(path: Path) -> dict[str, str]:
     return dict(re.findall(r'^(.+?) = ?(.*)$', read(path), re.MULTILINE))
 
@@ -130,12 +145,14 @@ def free_bytes(folder: Path) -> int:
 
 
 def reserved_bytes(lun: Path) -> int:
-    """What the VMs on this LUN may still need: the holes of their disks, and their saved memory."""
+    """What the VMs on this LUN may still need: the holes of their disks, their snapshots and their saved memory."""
     total = 0
-    for domain in domains():
-        folder, settings = lun / domain, section(domain)
-        if not folder.is_dir() or folder.is_symlink():
+    for folder in lun.iterdir():
+        domain, settings = folder.name, section(folder.name)
+        if not folder.is_dir() or folder.is_symlink() or '.' in domain:
             continue
+        if reserve := read(folder / 'snapshot/reserve').split():
+            total += max(0, int(reserve[0]) - sum(top.stat().st_size for top in folder.glob('snapshot/*.qcow2')))
         for disk in *folder.glob('disk*.img'), *folder.glob('disk.*.raw'):
             total += max(0, disk.stat().st_size - disk.stat().st_blocks * 512)
         if settings.get('offline_action') == 'save' and not (folder / f'{domain}.state').exists():
@@ -187,6 +204,28 @@ class Job:
     def require_valid(self) -> None:
         if not succeeds('bascule-job', 'valid', self.domain):
             raise Failure('the VM was started meanwhile', 'cancelled')
+
+
+def qemu_img(job: Job, size_bytes: int, verb: str, *words: str | Path, watch: Callable[[], None] | None = None) -> None:
+    """Adds its progress to that of the job, and calls watch() four times a second."""
+    before, output = job.done_bytes, b''
+    with subprocess.Popen(['qemu-img', verb, '-p', *words], stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as tool:
+        assert tool.stdout
+        try:
+            while True:
+                if select.select([tool.stdout], [], [], 0.25)[0]:
+                    if not (more := os.read(tool.stdout.fileno(), 4096)):
+                        break
+                    output += more
+                if percents := re.findall(rb'(\d+)\.\d+/100%', output):
+                    job.done_bytes = before + size_bytes * int(percents[-1]) // 100
+                    job.report_progress()
+                if watch:
+                    watch()
+            if tool.wait():
+                raise Failure(os.fsdecode(re.sub(rb'\(\S+/100%\)', b'', output)))
+        finally:
+            tool.kill()
 
 
 @dataclass

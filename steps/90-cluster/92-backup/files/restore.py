@@ -1,6 +1,5 @@
 """Restores a backup. Renaming restore.part to restore.ready is the one step from the old disks to the restored ones."""
 import contextlib
-import fcntl
 import itertools
 import json
 import os
@@ -13,7 +12,7 @@ import definition
 import download
 import node
 import repository
-from node import UNFINISHED, Failure, Job, Record, remove, sync
+from node import UNFINISHED, Failure, Job, Record, locked, remove, sync
 from repository import Backup, Manifest
 
 PART, READY = 'restore.part', 'restore.ready'
@@ -189,17 +188,6 @@ def delete_replaced(job: Job) -> list[object]:
 
 
 # ---- the swap ----
-
-@contextlib.contextmanager
-def locked(folder: Path) -> Iterator[None]:
-    """On GFS2, this lock is cluster-wide."""
-    descriptor = os.open(folder, os.O_RDONLY)
-    try:
-        fcntl.flock(descriptor, fcntl.LOCK_EX)
-        yield
-    finally:
-        os.close(descriptor)
-
 
 @contextlib.contextmanager
 def stopped(job: Job) -> Iterator[None]:

@@ -18,6 +18,7 @@ from xml.etree.ElementTree import Element, SubElement
 import access
 import node
 import outcome
+import overlay
 import repository
 from node import MIB, RUN, Failure, Job, Record, attribute, run, succeeds
 from repository import Backup
@@ -30,7 +31,7 @@ FREEZE_SECONDS = 120  # Windows gives its VSS writers 60
 THAW_SECONDS = 120
 SMALL_BYTES = 256 * MIB
 NOT_BACKED_UP = re.compile(r'.*\.(img|raw|iso|part|previous|new|moved|before(\.\d+)?|state(\.\w+)?)|job|manifest\.json|'
-                           r'applied\.definition|backup\.(last|scratch)|restore\.(ready|drill|unfinished)')
+                           r'moving|applied\.definition|backup\.(last|scratch)|restore\.(ready|drill|unfinished)')
 
 
 @dataclass
@@ -48,7 +49,9 @@ def disks_of(definition: Element, folder: Path) -> list[Disk]:
         path, target = Path(attribute(disk, 'source', 'file')), attribute(disk, 'target', 'dev')
         if disk.get('device') in ('cdrom', 'floppy') or path.name == 'disk.seed':
             continue
-        if path.parent.resolve() != folder.resolve() or attribute(disk, 'driver', 'type') not in ('raw', ''):
+        is_raw = attribute(disk, 'driver', 'type') in ('raw', '') or overlay.disk_under(path) != path
+        path = overlay.disk_under(path)
+        if path.parent.resolve() != folder.resolve() or not is_raw:
             raise Failure(f'the disk {target} is not a raw file in {folder}')
         disks.append(Disk(path.name, target, str(path), path.stat().st_size))
     if not disks:
@@ -121,6 +124,16 @@ def thaw_later(domain: str) -> None:
     succeeds('systemd-run', '--collect', f'--unit=bascule-thaw-{domain}', node.PROGRAM, 'thaw', domain)
 
 
+def end_freeze(domain: str, frozen: bool) -> str:
+    """Returns the consistency of what was taken meanwhile."""
+    mark(domain, 'tried').unlink(missing_ok=True)
+    thaw(domain, 15)
+    if mark(domain, 'frozen').exists():
+        frozen = False  # this is also how Windows reports that its freeze has ended too early
+        thaw_later(domain)
+    return 'frozen' if frozen else 'crash'
+
+
 def begin(job: Job, status: Element, disks: list[Disk]) -> str:
     """Has QEMU serve all disks as they are at this instant. Returns the backup's consistency."""
     # QEMU may create a socket in its own folder, also under AppArmor.
@@ -139,14 +152,7 @@ def begin(job: Job, status: Element, disks: list[Disk]) -> str:
     frozen = freeze(job.domain, status)
     mark(job.domain, 'begun').touch()
     run('virsh', 'backup-begin', job.domain, file, seconds=15 if frozen else 120)
-    mark(job.domain, 'tried').unlink(missing_ok=True)
-    thaw(job.domain, 15)
-    if mark(job.domain, 'frozen').exists():
-        frozen = False  # this is also how Windows reports that its freeze has ended too early
-        thaw_later(job.domain)
-    for disk in disks:
-        disk.size_bytes = int(run('nbdinfo', '--size', disk.source))
-    return 'frozen' if frozen else 'crash'
+    return end_freeze(job.domain, frozen)
 
 
 def is_paused_by_storage(domain: str) -> bool:
@@ -227,9 +233,12 @@ def store_disk(job: Job, backup: Backup, disk: Disk, watch: Callable[[], None]) 
     """restic takes the end of its input for success. So it only gets that end after the whole disk."""
     store = repository.command(*backup.store_options('disk'), '--stdin', '--stdin-filename', disk.file)
     expected_bytes = job.done_bytes + disk.size_bytes
+    source = [disk.source]
+    if overlay.of(Path(disk.source)).exists():
+        source = ['[', 'qemu-nbd', '--read-only', overlay.image_name(Path(disk.source)), ']']
     with contextlib.ExitStack() as stack:
         output, errors = (stack.enter_context(tempfile.TemporaryFile('w+', dir=RUN)) for _ in range(2))
-        reader = stack.enter_context(subprocess.Popen(['nbdcopy', f'--request-size={MIB}', disk.source, '-'],
+        reader = stack.enter_context(subprocess.Popen(['nbdcopy', f'--request-size={MIB}', '--', *source, '-'],
                                                       stdout=subprocess.PIPE, stderr=subprocess.PIPE))
         stack.callback(reader.kill)
         writer = stack.enter_context(subprocess.Popen(store, stdin=subprocess.PIPE, stdout=output, stderr=errors))
@@ -250,6 +259,21 @@ def store_disk(job: Job, backup: Backup, disk: Disk, watch: Callable[[], None]) 
     return summary
 
 
+def prepare_scratch(job: Job, status: Element | None) -> Callable[[], None]:
+    """QEMU keeps there what the guest overwrites. Returns a function that fails before that fills the LUN."""
+    floor_bytes = 0 if status is None else node.reserved_bytes(job.folder.parent) + MARGIN_BYTES
+
+    def watch() -> None:
+        node.require_room(job.folder.parent, floor_bytes)
+        if is_paused_by_storage(job.domain):
+            raise Failure('the VM was paused by an I/O error', 'room')
+
+    watch()
+    (job.folder / SCRATCH).mkdir()
+    (job.folder / SCRATCH).chmod(0o711)
+    return watch
+
+
 def take(job: Job, label: str) -> list[object]:
     """Returns the backup's row, and how many bytes were new."""
     if node.is_read_only():
@@ -262,19 +286,12 @@ def take(job: Job, label: str) -> list[object]:
         else status.findall('domain')[0]
     attached = disks_of(definition, job.folder)
     disks = [disk for disk in attached if not is_excluded(job.domain, disk)]
-    floor_bytes = 0 if status is None else node.reserved_bytes(job.folder.parent) + MARGIN_BYTES
-
-    def watch() -> None:
-        node.require_room(job.folder.parent, floor_bytes)
-        if is_paused_by_storage(job.domain):
-            raise Failure('the VM was paused by an I/O error', 'room')
-
-    watch()
-    (job.folder / SCRATCH).mkdir()
-    (job.folder / SCRATCH).chmod(0o711)
+    watch = prepare_scratch(job, status)
     backup = Backup(job.domain, repository.new_id())
     if status is not None:
         consistency = begin(job, status, disks)
+        for disk in disks:
+            disk.size_bytes = int(run('nbdinfo', '--size', disk.source))
     else:  # A saved guest has not unmounted its file systems.
         consistency = 'crash' if (job.folder / f'{job.domain}.state').exists() else 'stopped'
     series = series_of(job.folder, backup)

@@ -1,0 +1,83 @@
+/* Snapshots and clones in the simulated world. A line "snapshot VM TIME RESERVE LABEL" is one. */
+#include <string.h>
+#include "backends/sim/siminner.h"
+#include "base/wall.h"
+
+enum { GROWTH_BYTES_PER_S = 20 * 1000, EMPTY_BYTES = 1 << 20 };
+
+bool
+simsnapshot_exists(const struct sim *s, const struct vm *vm)
+{
+	return sim_world_get(&s->world, "snapshot", vm->name);
+}
+
+static bool
+is_linux(const struct sim *s)
+{
+	return s->model->cluster.platform == PLATFORM_LINUX;
+}
+
+bool
+simsnapshot_preview(struct exec *e, const struct task *t)
+{
+	const struct sim *s = e->on->sim;
+	CLEANUP(freep) char *request = xstrdup(t->action->text);
+	char *rest = request;
+	const char *task = strsep(&rest, "\t"), *first = strsep(&rest, "\t");
+	bool clones = !strcmp(task, "clone");
+
+	if (!first || (!clones && !is_linux(s)))
+		return true;
+	const struct lun *l = clones ? model_lun(s->model, strrchr(rest, '\t') + 1) : t->lun;
+	unsigned long long bytes = simdisks_bytes(s, t->vm), spare = simrestore_spare_bytes(s, l);
+	unsigned long long reserve = clones ? 0 : strtoull(first, NULL, 10);
+
+	exec_say(e, "@%s row\tneeds\t%llu", e->req.nonce, bytes);
+	if (is_linux(s))
+		exec_say(e, "@%s row\tfolder\t%s/%s", e->req.nonce, s->model->hypervisor.path, first);
+	else
+		exec_say(e, "@%s row\tfolder\tC:\\ClusterStorage\\%s\\%s", e->req.nonce, l->name,
+			 first);
+	bytes = reserve && reserve < bytes ? reserve : bytes;
+	if (bytes <= spare)
+		return true;
+	exec_say(e, "@%s reason\t%s\t%s\t%llu\t%s\t%llu", e->req.nonce,
+		 clones ? "lun-full" : "no-reserve", t->vm->name, bytes >> 20, l->name, spare >> 20);
+	return false;
+}
+
+void
+simsnapshot_do(struct sim *s, const char *vm, const char *task, const char *reserve,
+	       const char *label)
+{
+	CLEANUP(freep) char *line = xasprintf("%lld\t%s\t%s", (long long)wall_now(), reserve, label);
+
+	if (!strcmp(task, "snapshot"))
+		sim_world_set(&s->world, "snapshot", vm, line);
+	else if (!strcmp(task, "snapshot-delete"))
+		sim_world_set(&s->world, "snapshot", vm, NULL);
+}
+
+void
+simsnapshot_status(struct exec *e)
+{
+	const struct sim *s = e->on->sim;
+	char id[PATH_SIZE], *rest;
+	const struct vm *vm;
+
+	vec_each(vm, &s->model->vms) {
+		const char *line = sim_world_get(&s->world, "snapshot", vm->name);
+
+		if (!line)
+			continue;
+		long long taken = strtoll(line, &rest, 10), reserve = strtoll(rest, &rest, 10);
+		long long largest = (long long)simdisks_bytes(s, vm);
+		long long bytes = EMPTY_BYTES + (wall_now() - taken) * GROWTH_BYTES_PER_S;
+
+		reserve = reserve && reserve < largest ? reserve : largest;
+		sim_vm_id(s, vm, id);
+		exec_say(e, "@%s row\tcheckpoint\t%s\tready\t%lld\t%lld\t%lld\t%lld\t-%s", e->req.nonce,
+			 id, taken, bytes < largest ? bytes : largest, is_linux(s) ? reserve : -1,
+			 is_linux(s) ? largest : -1, rest);
+	}
+}

@@ -1,0 +1,69 @@
+# $action_text has the task, then: the bytes to reserve and a label; or a clone's folder (in the preview, its name),
+# whether it has user data, and its LUN. The preview has no $action_option.
+
+# Overrides the library. An action may have no pins, so the LUN is known by its mount point alone.
+vm_mounted() { mountpoint -q "$point" || todo not-mounted "$point" "$lun_name"; }
+
+snapshot_is_known_on()
+{
+	node_ask "$1" 'grep -q overlays_use /usr/lib/ocf/resource.d/bascule/vm &&
+		grep -q overlay /usr/local/sbin/bascule-backup' || todo old-node "$1"
+}
+
+# RESERVE
+snapshot_fits()
+{
+	cluster_nodes
+	for snapshot_node in $nodes_in; do
+		snapshot_is_known_on "$snapshot_node" || return
+	done
+	set -- $(($1 > 0 && $1 < snapshot_needs ? $1 : snapshot_needs))
+	vm_room "$1" >/dev/null || todo no-reserve "$vm_name" $(($1 >> 20)) "$lun_name"
+}
+
+# NAME LUN
+snapshot_clone_fits()
+{
+	[ "$2" = "$lun_name" ] || lun_saved=
+	vm_name=$1 lun_name=$2
+	vm_folder
+	vm_mounted || return
+	[ ! -e "$folder" ] || todo folder-used "$folder" || return
+	vm_room "$snapshot_needs" || return 7
+	row folder "$folder"
+}
+
+snapshot_preview()
+{
+	IFS=$bascule_tab read -r snapshot_task snapshot_first _ snapshot_lun <<-EOF
+	$action_text
+	EOF
+	vm_mounted && snapshot_is_known_on "$node_name" || return
+	vm_job_allowed || return 7
+	[ -s "$folder/$domain.xml" ] || todo other-folder "$vm_name" "$folder" || return
+	snapshot_needs=$(bascule-backup needs "$domain" "$folder" "$snapshot_task" 2>&1) ||
+		todo impossible "$vm_name" "${snapshot_needs#*"$bascule_tab"}" || return
+	row needs "$snapshot_needs"
+	case $snapshot_task in
+	snapshot) snapshot_fits "$snapshot_first" ;;
+	clone) snapshot_clone_fits "$snapshot_first" "$snapshot_lun" ;;
+	esac
+}
+
+check()
+{
+	vm_folder
+	vm_owner "$domain"
+	if [ -n "$action_option" ]; then
+		backup_is_started
+	elif [ "$vm_there" != no ]; then
+		snapshot_preview
+	fi
+}
+
+apply()
+{
+	vm_folder
+	vm_mounted && snapshot_is_known_on "$node_name" || return 1
+	backup_start "$domain" "$folder" "$(printf '%s\n' "$action_text" | cut -f 1-3)"
+}
