@@ -182,6 +182,7 @@ libengine_run_a_SOURCES = \
 	engine/run/undo.c engine/run/undo.h \
 	engine/run/uploadfiles.c engine/run/uploadfiles.h \
 	engine/run/uploadrun.c engine/run/uploadrun.h \
+	engine/run/uploadshell.c engine/run/uploadshell.h \
 	engine/run/whatifcheck.c engine/run/whatifcheck.h
 
 libengine_drill_a_SOURCES = \

@@ -115,6 +115,14 @@ record_exec(struct transport *t, const struct exec_req *req)
 }
 
 static void
+record_feed(struct transport *t, struct exec *e, const char *data, size_t n)
+{
+	struct record *r = (struct record *)t;
+
+	r->inner->ops->feed(r->inner, e->carried, data, n);
+}
+
+static void
 record_cancel(struct transport *t, struct exec *e)
 {
 	struct record *r = (struct record *)t;
@@ -153,6 +161,7 @@ static const struct transport_ops record_ops = {
 	.name = "record",
 	.exec = record_exec,
 	.cancel = record_cancel,
+	.feed = record_feed,
 	.forward = record_forward,
 	.close = record_close,
 };

@@ -199,6 +199,10 @@ status_json_print(const struct status *s)
 	number_put(o, "needed", s->needed);
 	text_put(o, "fenced", s->fenced_node);
 	text_put(o, "fenced_at", s->fenced_at);
+	if (s->notes.n)
+		json_object_set_new(o, "notes", json_array());
+	for (size_t i = 0; i < s->notes.n; i++)
+		json_array_append_new(json_object_get(o, "notes"), json_string(s->notes.at[i]));
 	lists_put(o, s);
 	jsonl_write(stdout, o);
 }

@@ -76,6 +76,8 @@ help_of(const struct verb_entry *v)
 
 	if (!strcmp(v->name, "add"))
 		return (struct verb_help){ v, GROUP_RUN, "my.ini web --install=admin:debian.iso" };
+	if (!strcmp(v->name, "clone"))
+		return (struct verb_help){ v, GROUP_RUN, "my.ini web web2" };
 	if (last && last->value == VALUE_TEXT)
 		return (struct verb_help){ v, GROUP_RUN, "my.ini web admin:drivers.iso" };
 	if (last)

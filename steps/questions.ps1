@@ -65,7 +65,38 @@ function parameter($object, $name) {
 	return ([string](Get-ClusterParameter -InputObject $object -Name $name).Value).Trim('{}')
 }
 
+function milliseconds([scriptblock]$work) {
+	$clock = [Diagnostics.Stopwatch]::StartNew()
+	$null = & $work
+	$clock.ElapsedMilliseconds
+}
+
+# The best of the times may be three times the model's cost, which `status` has room for.
+function takes($id, $cost, [scriptblock]$times) {
+	ask $id "at most $(3 * $cost) ms" {
+		$all = [long[]]@(& $times)
+		[Array]::Sort($all)
+		if ($all.Count -gt 0) { "at most $([Math]::Max([long]3 * $cost, $all[0])) ms" }
+	}
+}
+
 $askable = $true
+takes 'time-start' 2000 { ([DateTime]::Now - [Diagnostics.Process]::GetCurrentProcess().StartTime).TotalMilliseconds }
+given (runs 'vmms') {
+	takes 'time-module' 1500 { milliseconds { Get-VMHost } }
+	takes 'time-call' 50 { 1..9 | ForEach-Object -Process { milliseconds { Get-VMHost } } }
+	takes 'time-vm-property' 167 { Get-VM | ForEach-Object -Process { milliseconds { $_.ProcessorCount } } }
+	takes 'time-object' 20 {
+		$read = { Get-CimInstance -Namespace 'root/virtualization/v2' -ClassName Msvm_SummaryInformation }
+		$count = @(& $read).Count
+		if ($count -ge 10) { (milliseconds $read) / $count }
+	}
+	ask 'setting-id' 'True' {
+		$all = Get-CimInstance -Namespace 'root/virtualization/v2' -ClassName Msvm_StorageAllocationSettingData
+		$vm = first (Get-VM | Where-Object -FilterScript { $_.HardDrives })
+		if ($vm -ne $null) { [bool](@($all.InstanceID) -like ('Microsoft:' + $vm.Id + '*')) }
+	}
+}
 $nobody = 'bascule-nobody'
 ask 'missing-feature' 'no error' { error_kind { Get-WindowsFeature -Name $nobody } }
 given (rests 'ClusSvc' 'Get-Cluster') { refused 'cluster-stopped' { Get-Cluster } }

@@ -54,7 +54,15 @@ $samples = @{
 	Win32_LogonSession = { cim 'Win32_LogonSession' }
 	Win32_PerfFormattedData_HvStats_HyperVHypervisorLogicalProcessor = {
 		cim 'Win32_PerfFormattedData_HvStats_HyperVHypervisorLogicalProcessor' }
-	Msvm_MigrationJob = { cim 'Msvm_MigrationJob' 'root/virtualization/v2' }
+	MSCluster_Resource = { cim 'MSCluster_Resource' 'root/MSCluster' }
+	MSCluster_Property = { (& $samples['MSCluster_Resource'] |
+		Where-Object -FilterScript { $_.Type -eq 'Virtual Machine' }).PrivateProperties }
+	MSCluster_ResourceToPossibleOwner = { cim 'MSCluster_ResourceToPossibleOwner' 'root/MSCluster' }
+	MPIO_DISK_INFO = { cim 'MPIO_DISK_INFO' 'root/wmi' }
+	MPIO_DRIVE_INFO = { (cim 'MPIO_DISK_INFO' 'root/wmi').DriveInfo }
+	MSFT_VirtualDisk = { Get-VirtualDisk }
+	MSFT_NetLbfoTeam = { Get-NetLbfoTeam }
+	VMSnapshot = { Get-VM | ForEach-Object -Process { Get-VMSnapshot -VM $_ } }
 	Win32_Process = { cim 'Win32_Process' }
 	Win32_Processor = { cim 'Win32_Processor' }
 	Win32_QuickFixEngineering = { cim 'Win32_QuickFixEngineering' }
@@ -110,7 +118,7 @@ $samples = @{
 # Properties that came with 2016.
 $newer = -split 'ClusterNode.StatusInformation Cluster.ResiliencyDefaultPeriod Cluster.QuarantineThreshold
 	Cluster.QuarantineDuration MSCluster_Disk.UniqueId MSFT_Disk.DiskNumber VMFirmware.SecureBootTemplate
-	Cluster.S2DEnabled VMSwitch.NetAdapterInterfaceDescriptions'
+	Cluster.S2DEnabled VMSwitch.NetAdapterInterfaceDescriptions VirtualMachine.CheckpointType'
 
 # A machine without the role has no objects.
 function objects_of($class) {
@@ -151,6 +159,9 @@ $build = ([version](cim 'Win32_OperatingSystem').Version).Build
 ask 'windows-build' $build { $build }
 $table = @($members -split '\r?\n' | Where-Object -FilterScript { $_ -match '^\w' } |
 	ForEach-Object -Process { , $_.Split("`t") })
+foreach ($row in @($table | Where-Object -FilterScript { $_[0] -like 'Msvm_*' })) {
+	$samples[$row[0]] = { cim $class 'root/virtualization/v2' }
+}
 $found = @{}
 $enums = @{}
 foreach ($row in @($table | Where-Object -FilterScript { $samples.ContainsKey($_[0]) })) {

@@ -339,6 +339,7 @@ cluster_describe(struct str *out, const struct status *s)
 		cockpit_trouble_add(out, &s->troubles.at[i]);
 		line_end(out);
 	}
+	status_notes_add(out, s);
 	status_fenced_add(out, s);
 }
 

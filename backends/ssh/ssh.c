@@ -392,6 +392,7 @@ static const struct transport_ops ops = {
 	.name = "ssh",
 	.exec = exec_start,
 	.cancel = exec_cancel,
+	.feed = exec_feed,
 	.forward = forward_start,
 	.carry = forward_carry,
 	.shell = shell_start,

@@ -199,7 +199,9 @@ exec_write(struct exec *e)
 		return;
 	str_wipe(&e->frames);
 	e->all_sent = true;
-	libssh.channel_send_eof(e->c.ch);
+	e->sent = 0;
+	if (!e->req.fed)
+		libssh.channel_send_eof(e->c.ch);
 }
 
 /* A shell that has shown that nothing comes before our command need not say "ready" first. Secrets
@@ -470,7 +472,7 @@ exec_step(struct chan *c)
 	exec_advance(e);
 	if (e->state == EXEC_GATE)
 		exec_gate(e);
-	if (e->state == EXEC_SENDING)
+	if (e->state == EXEC_SENDING || e->state == EXEC_RUNNING)
 		exec_send(e);
 	if (e->state >= EXEC_SENDING)
 		exec_pass_all(e);
@@ -557,6 +559,15 @@ exec_start(struct transport *t, const struct exec_req *req)
 	return e;
 }
 
+void
+exec_feed(struct transport *t, struct exec *e, const char *data, size_t n)
+{
+	(void)t;
+	e->frames.max = e->frames.len + 2 * n + WIRE_EXEC_MAX;
+	wire_payload(&e->frames, exec_login(e)->shell, data, n);
+	e->all_sent = false;
+	session_wake(e->c.s);
+}
 
 void
 exec_cancel(struct transport *t, struct exec *e)

@@ -210,6 +210,7 @@ void pipe_close(struct pipe *p);
 
 /* sshexec.c */
 struct exec *exec_start(struct transport *t, const struct exec_req *req);
+void exec_feed(struct transport *t, struct exec *e, const char *data, size_t n);
 void exec_cancel(struct transport *t, struct exec *e);
 
 /* sshstartup.c: why a login started no shell, from what it printed instead. */

@@ -136,8 +136,8 @@ add_base64_lines(struct str *out, const char *bytes, size_t n)
 	}
 }
 
-static void
-add_payload(struct str *out, enum wire_shell shell, const char *bytes, size_t n)
+void
+wire_payload(struct str *out, enum wire_shell shell, const char *bytes, size_t n)
 {
 	if (shell == WIRE_POWERSHELL)
 		add_base64_lines(out, bytes, n);
@@ -259,7 +259,7 @@ add_script(struct str *out, enum wire_shell shell, const struct exec_req *req)
 	}
 	if (shell != WIRE_SH || !fits_lines(req)) {
 		str_addf(out, "script %zu\n", n);
-		add_payload(out, shell, req->script, n);
+		wire_payload(out, shell, req->script, n);
 		return;
 	}
 	for (i = 0; i < n; i++)
@@ -283,11 +283,11 @@ wire_frames(struct str *out, enum wire_shell shell, const struct exec_req *req, 
 		const struct secret_value *v = &req->secrets[i];
 
 		str_addf(out, "secret %s %zu\n", v->name, strlen(v->value));
-		add_payload(out, shell, v->value, strlen(v->value));
+		wire_payload(out, shell, v->value, strlen(v->value));
 	}
 	str_add(out, req->input && shell == WIRE_SH ? "input\n" : "end\n");
 	if (req->input)
-		add_payload(out, shell, req->input, req->input_len);
+		wire_payload(out, shell, req->input, req->input_len);
 	return 0;
 }
 

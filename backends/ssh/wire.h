@@ -51,4 +51,7 @@ void wire_gate_done(struct wire_gate *g);
 /* Takes bytes until the gate is open; returns how many of them came before the output proper. */
 size_t wire_gate_feed(struct wire_gate *g, const char *data, size_t n);
 
+/* Appends these bytes as that shell reads them. */
+void wire_payload(struct str *out, enum wire_shell shell, const char *bytes, size_t n);
+
 #endif

@@ -39,6 +39,9 @@ drain_propose(struct operation *op)
 	const struct status_vm *v;
 	size_t others = 0;
 
+	/* Storage Spaces Direct loses the disks of a paused node. */
+	if (status_has(op->status, TROUBLE_POOL))
+		return admit_refuse(op->status, status_has(op->status, TROUBLE_POOL), &op->err);
 	if (!operation_node(op)->joined)
 		return operation_refuse(op, _("Run 'bascule apply' first."),
 					_("%s is not in the cluster"), name);

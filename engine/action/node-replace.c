@@ -19,6 +19,8 @@ replace_propose(struct operation *op)
 			      "ssh-keygen -R; 'bascule check' prints the whole command."),
 			_("the new %s does not answer: %s"), name, n->error);
 	str_addf(&op->title, _("Replace %s?"), name);
+	if (op->cluster.platform == PLATFORM_HYPERV && n->joined)
+		operation_step_add(op, "operate/inherit");
 	/* On Linux an apply without the node removes it, from the other machines' files too. */
 	if (op->cluster.platform == PLATFORM_HYPERV)
 		operation_step_add(op, "operate/evict");

@@ -224,6 +224,18 @@ object_admit(struct operation *op)
 	return code;
 }
 
+/* On Hyper-V these jobs are those of other software, and cannot be cancelled. */
+static int
+job_admit(struct operation *op, const struct effect *e)
+{
+	const struct status_vm *v = status_vm(op->status, e->id);
+
+	if (op->status->model->cluster.platform != PLATFORM_HYPERV || op->deadline_ms || !v ||
+	    !status_job_is(v, "backup export merge checkpoint"))
+		return 0;
+	return operation_refuse_job(op, v);
+}
+
 static int
 effects_admit(struct operation *op)
 {
@@ -233,7 +245,7 @@ effects_admit(struct operation *op)
 	if (admit(&a, &op->err))
 		return E_STEP;
 	vec_each(e, &op->effects)
-		if (operation_room(op, e, &op->err))
+		if (job_admit(op, e) || operation_room(op, e, &op->err))
 			return E_STEP;
 	return 0;
 }

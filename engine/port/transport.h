@@ -56,6 +56,7 @@ struct exec_req {
 	 * input is short and has no secrets. */
 	const char *input;
 	size_t input_len;
+	bool fed;            /* its standard input stays open for feed() */
 	int64_t deadline_ms; /* from now; 0 = none. Passing it ends in E_TIMEOUT */
 
 	bool endless; /* on_out gets all output: who asks drops what is beyond EXEC_OUTPUT_MAX */
@@ -83,6 +84,8 @@ struct transport_ops {
 	struct exec *(*exec)(struct transport *t, const struct exec_req *req);
 	/* Ends it early: on_done comes with E_CANCELLED. The remote side may go on (jobs do). */
 	void (*cancel)(struct transport *t, struct exec *e);
+	/* Adds a copy of these bytes to the input of an exec that is `fed`. May be NULL. */
+	void (*feed)(struct transport *t, struct exec *e, const char *data, size_t n);
 	/* Listens on a fresh 127.0.0.1 port and forwards each connection to host:port as seen
 	 * from the node. done(ctx, local port, NULL) or done(ctx, 0, err). May be NULL. */
 	void (*forward)(struct transport *t, const char *host, int port,

@@ -452,6 +452,21 @@ link_answered(struct link *l, int status)
 	}
 }
 
+static int64_t
+link_patience_ms(const struct link *l)
+{
+	struct task *const *t;
+
+	/* a job that has its own node switched off does not live to say so */
+	if (link_restarts_soon(l))
+		return 2 * REBOOT_PATIENCE_S * 1000;
+	vec_each(t, &l->run->holders)
+		if ((*t)->node == l->node && (*t)->step->net &&
+		    l->run->plan->model->cluster.platform == PLATFORM_HYPERV)
+			return ROLLBACK_PATIENCE_MS;
+	return LOST_PATIENCE_MS;
+}
+
 /* What a first contact fails with is final; a link that was there is tried again for a while,
  * and one whose node is being restarted, by this console or an earlier one, until its time is up. */
 void
@@ -460,8 +475,7 @@ link_broke(struct link *l, const struct err *err)
 	int64_t now = loop_now_ms(l->run->loop);
 	bool restarting = link_is_restarting(l), again;
 	bool first = l->contact == CONTACT_NEW || l->contact == CONTACT_AWAITED;
-	/* a job that has its own node switched off does not live to say so */
-	int64_t patience_ms = link_restarts_soon(l) ? 2 * REBOOT_PATIENCE_S * 1000 : LOST_PATIENCE_MS;
+	int64_t patience_ms = link_patience_ms(l);
 	struct err e = *err;
 
 	if (link_is_given_up(l) || l->run->closing || err->code == E_CANCELLED)

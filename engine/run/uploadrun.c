@@ -13,6 +13,7 @@
 #include "engine/run/link.h"
 #include "engine/run/progress.h"
 #include "engine/run/uploadfiles.h"
+#include "engine/run/uploadshell.h"
 
 enum {
 	PIECE_BYTES = 8 << 20,
@@ -36,6 +37,7 @@ struct upload {
 	bool resuming; /* the node has had all pieces of this file so far */
 	unsigned tries;
 	struct str script;
+	struct upload_shell *shell; /* on Windows */
 	uint64_t timer;
 };
 
@@ -113,6 +115,7 @@ upload_free(struct upload *u)
 		if (u->run->uploads.at[i] == u)
 			vec_remove(&u->run->uploads, i);
 	loop_timer_del(u->run->loop, u->timer);
+	upload_shell_close(u->shell);
 	upload_files_done(&u->files);
 	str_done(&u->script);
 	free(u->piece);
@@ -191,18 +194,17 @@ call_add(struct str *out, const struct upload *u)
 }
 
 static void
-script_write(struct upload *u)
+script_write(struct upload *u, const char *call)
 {
 	const char *library = u->run->plan->catalog->lib;
-	CLEAN_STR call = STR_INIT(PARAM_MAX);
 
-	call_add(&call, u);
 	str_clear(&u->script);
 	if (is_for_windows(u))
-		library_excerpt(library, true, call.s, &u->script);
+		library_excerpt(library, true, "upload_serve; upload_begin; upload_piece",
+				&u->script);
 	else
-		library_link(&library, 1, call.s, &u->script);
-	str_addf(&u->script, "\n%s", call.s);
+		library_link(&library, 1, call, &u->script);
+	str_addf(&u->script, "\n%s", is_for_windows(u) ? "upload_serve\n" : call);
 }
 
 static void on_done(void *ctx, int status, const struct err *err);
@@ -219,14 +221,21 @@ on_out(void *ctx, int stream, const char *data, size_t n)
 static void
 script_send(struct upload *u, struct transport *t)
 {
-	script_write(u);
+	CLEAN_STR call = STR_INIT(PARAM_MAX);
+
+	call_add(&call, u);
+	if (!u->shell)
+		script_write(u, call.s);
 	const struct exec_req req = {
 		.verb = VERB_APPLY, .nonce = u->run->id,
 		.script = u->script.s, .script_len = u->script.len,
 		.input = u->stage == UPLOAD_WRITES ? u->piece : NULL, .input_len = u->length,
 		.deadline_ms = PIECE_MS, .on_out = on_out, .on_done = on_done, .ctx = u,
 	};
-	t->ops->exec(t, &req);
+	if (is_for_windows(u))
+		upload_shell_call(&u->shell, u->run->loop, t, &req, call.s);
+	else
+		t->ops->exec(t, &req);
 }
 
 /* ---- pieces ---- */

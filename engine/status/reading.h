@@ -51,6 +51,8 @@ void status_verdict_set(struct status *s);
 struct status_trouble *status_trouble_add(struct status *s, enum trouble_kind kind,
 					  const char *node, const char *object, const char *fmt,
 					  ...) __attribute__((format(printf, 5, 6)));
+/* Adds a sentence to the notes of the whole status, and borrows it. */
+void status_remark(struct status *s, const char *text);
 /* Appends to the note beside a VM. */
 void status_note_add(struct status *s, struct status_vm *v, const char *fmt, ...)
 	__attribute__((format(printf, 3, 4)));

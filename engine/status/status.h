@@ -203,6 +203,7 @@ struct status {
 	VEC(struct status_space) spaces;
 	VEC(struct status_trouble) troubles; /* the worst first */
 	VEC(struct status_lack) lacks;
+	VEC(const char *) notes; /* sentences that change no verdict, such as what was not checked */
 	struct arena *arena;
 };
 
@@ -285,6 +286,7 @@ void status_backup_add(struct str *out, const struct status *s, const struct sta
 /* Sentences on the disks that restores have put aside, and on the repository's last check. */
 void status_replaced_add(struct str *out, const struct status_vm *v);
 void status_repository_add(struct str *out, const struct status *s);
+void status_notes_add(struct str *out, const struct status *s); /* lines */
 /* A sentence on the VM's snapshot, or nothing. */
 void status_snapshot_add(struct str *out, const struct status *s, const struct status_vm *v);
 /* All of it as lines of plain text. */

@@ -239,6 +239,13 @@ line_end(struct str *out)
 }
 
 void
+status_notes_add(struct str *out, const struct status *s)
+{
+	for (size_t i = 0; i < s->notes.n; i++)
+		str_addf(out, _("Note: %s\n"), s->notes.at[i]);
+}
+
+void
 status_text_add(struct str *out, const struct status *s)
 {
 	static const char *const verdicts[] = { "OK", "WARNING", "CRITICAL", "UNKNOWN" };
@@ -277,4 +284,5 @@ status_text_add(struct str *out, const struct status *s)
 	line_end(out);
 	status_fenced_add(out, s);
 	line_end(out);
+	status_notes_add(out, s);
 }

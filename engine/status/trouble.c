@@ -148,6 +148,16 @@ trouble_read(const struct reading *r, const struct step_row *row, const char *no
 		row_text(r, row, 0);
 }
 
+/* Several nodes may say the same. */
+void
+status_remark(struct status *s, const char *text)
+{
+	for (size_t i = 0; i < s->notes.n; i++)
+		if (!strcmp(s->notes.at[i], text))
+			return;
+	vec_push(&s->notes, text);
+}
+
 void
 status_troubles_read(const struct reading *r)
 {
@@ -157,4 +167,6 @@ status_troubles_read(const struct reading *r)
 		trouble_read(r, row, "");
 	rows_each(row, r, "local")
 		trouble_read(r, row, row->node->name);
+	rows_each(row, r, "remark")
+		status_remark(r->s, row_message(r, row, 0));
 }

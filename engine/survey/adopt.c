@@ -32,6 +32,8 @@ static const char *const left_kinds[][2] = {
 	{ "definition", N_("a node cannot read this VM's definition") },
 	{ "domain", N_("this VM is not managed by the cluster") },
 	{ "storage", N_("not on a single iSCSI LUN, so its storage is not checked") },
+	{ "portal", N_("a third portal, whose loss may go unnoticed") },
+	{ "workgroup", N_("a cluster without a domain is not supported: live migration may fail") },
 	{ "network", N_("a network that the cluster does not seem to use") },
 };
 

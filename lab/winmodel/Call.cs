@@ -68,6 +68,8 @@ public static partial class Call
 		AddVmPower();
 		AddVmStorage();
 		AddTpm();
+		AddCheckpoints();
+		AddInventory();
 	}
 
 	public static void Do(PSCmdlet cmdlet, Dictionary<string, object> bound)
@@ -90,8 +92,11 @@ public static partial class Call
 			if (World.Read(w => w.Me.Denied.Contains(name)))
 				throw Refused.From("Win32 error 5", "Access is denied.").As(ErrorCategory.PermissionDenied);
 			Func<World, List<object>> action = w => act(w, a).ToList();
-			foreach (object o in outside.Contains(name) ? action(null) : reads ? World.Read(action) : World.With(action))
-				cmdlet.WriteObject(o);
+			var found = outside.Contains(name) ? action(null)
+				: reads ? World.Read(action) : World.With(action);
+			if (name != "New-Object")
+				Session.Now.Costs.PayCall(Contract.ModuleOf(name), found.Count);
+			found.ForEach(cmdlet.WriteObject);
 		} catch (Refused e) {
 			cmdlet.WriteError(new ErrorRecord(e, e.Id ?? e.Origin, e.Category, null));
 		} catch (Exception e) when (e is IOException or UnauthorizedAccessException) {
@@ -106,13 +111,18 @@ public static partial class Call
 		"New-Object", "Add-Type", "Move-ClusterVirtualMachineRole", "Move-ClusterGroup", "Suspend-ClusterNode", "Resume-ClusterNode", "Stop-ClusterNode"
 	};
 
+	// What Msvm_ComputerSystem itself has.
+	static readonly string[] atHand = ["Name", "VMName", "Id", "VMId", "State", "OperationalStatus", "Uptime"];
+
 	public static PSObject New(string type, params (string, object)[] properties)
 	{
 		var o = new PSObject();
 
 		o.TypeNames.Insert(0, "Model." + type);
 		foreach (var (name, value) in properties)
-			o.Properties.Add(new PSNoteProperty(name, Members.Typed(type, name, value)));
+			o.Properties.Add(type == "VirtualMachine" && !atHand.Contains(name)
+				? new AskedProperty(name, Members.Typed(type, name, value))
+				: new PSNoteProperty(name, Members.Typed(type, name, value)));
 		return o;
 	}
 

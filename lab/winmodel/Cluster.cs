@@ -60,6 +60,8 @@ public class GroupView(ClusterGroup g)
 	public object GroupType { get; } = Members.Typed("ClusterGroup", "GroupType", g.Kind);
 	public object State { get; } = Members.Typed("ClusterGroup", "State", g.State);
 	public PSObject OwnerNode { get; } = ResourceView.Named(g.Owner);
+	public object StatusInformation => Members.Typed("ClusterGroup", "StatusInformation", World.Read(w =>
+		w.Machines.SelectMany(m => m.Vms).Any(v => v.Locked && v.Name == g.Name) ? 1 : 0));
 	public uint Priority {
 		get => (uint)g.Priority;
 		set => World.With(w => g.Priority = value is 0 or 1000 or 2000 or 3000 ? (int)value
@@ -139,6 +141,8 @@ public static partial class Call
 		};
 		acts["Stop-ClusterResource"] = (w, a) => {
 			var r = Resource(w, a);
+			if (r.Type == "Virtual Machine" && !a.Flag("IgnoreLocked"))
+				NotLocked(VmOf(w, GroupOf(w, r)));
 			if (r.Type == "Virtual Machine")
 				VmOffline(w, GroupOf(w, r));
 			(r.State, r.Stopped) = ("Offline", r.Lun != "");

@@ -64,6 +64,10 @@ public static partial class Call
 				nic.Connect(FindSwitch(w, a.Text("SwitchName")).Name);
 			return nothing;
 		};
+		acts["Disconnect-VMNetworkAdapter"] = (w, a) => {
+			((AdapterView)a["VMNetworkAdapter"]).Connect("");
+			return nothing;
+		};
 		acts["Get-VMDvdDrive"] = (w, a) => DvdDrives(VmNamed(w, a));
 		acts["Set-VMDvdDrive"] = (w, a) => { VmNamed(w, a).Iso = a.Text("Path"); return nothing; };
 		acts["Add-VMDvdDrive"] = (w, a) => {
@@ -179,7 +183,7 @@ public static partial class Call
 		WinDirectory.CreateDirectory(folder + @"\Virtual Hard Disks");
 		WinFile.WriteAllText(folder + @"\Virtual Machines\" + v.Id + type, JsonSerializer.Serialize(v,
 			exported));
-		foreach (string disk in v.Vhds)
+		foreach (string disk in v.Vhds.SelectMany(Chain))
 			WinFile.Copy(disk, folder + @"\Virtual Hard Disks\" + WinPath.GetFileName(disk), false);
 		return nothing;
 	}
@@ -191,7 +195,7 @@ public static partial class Call
 
 		if (a.Flag("GenerateNewId"))
 			v.Id = Guid.NewGuid().ToString();
-		(v.Path, v.State) = (a.Text("VirtualMachinePath", w.Me.VmPath), "Off");
+		(v.Path, v.State) = (a.Text("VirtualMachinePath", w.Me.VmPath), v.Active ? "Saved" : v.State);
 		return One(new ImportView(v, folder + @"\Virtual Hard Disks", a.Text("VhdDestinationPath",
 			w.Me.VhdPath),
 			Hypervisor(w)));
@@ -207,14 +211,18 @@ public static partial class Call
 				"Unable to import virtual machine due to configuration errors.");
 		WinDirectory.CreateDirectory(report.VhdDestinationPath);
 		(v.Vhd, v.MoreVhds) = (Copied(v.Vhd), v.MoreVhds.Select(Copied).ToList());
+		v.Checkpoints.ForEach(c => c.Vhds = [.. c.Vhds.Select(Placed)]);
 		w.Me.Vms.Add(v);
 		return One(ShowVm(w, v));
 
+		string Placed(string path) => report.VhdDestinationPath + "\\" + WinPath.GetFileName(path);
+
 		string Copied(string path)
 		{
-			string name = "\\" + WinPath.GetFileName(path);
-			WinFile.Copy(report.Source + name, report.VhdDestinationPath + name, false);
-			return report.VhdDestinationPath + name;
+			WinFile.Copy(report.Source + "\\" + WinPath.GetFileName(path), Placed(path), false);
+			if (ReadVhd(Placed(path))[2] is var parent and not "")
+				Rewrite(Placed(path), 2, Copied(parent));
+			return Placed(path);
 		}
 	}
 }

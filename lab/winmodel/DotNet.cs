@@ -206,6 +206,9 @@ public class WinProcess
 	public void WaitForExit() { }
 
 	// The process of a service: its number is what CIM tells of it.
+	public DateTime StartTime => DateTime.Now.AddSeconds(-Costs.Start);
+	public static WinProcess GetCurrentProcess() => new();
+
 	public static WinProcess GetProcessById(int id) => new() {
 		service = World.With(w => w.Me.Services.Where((s, i) => id == 1000 + i && s.Value.State == "Running").Select(s => s.Key).FirstOrDefault()) ??
 			throw new ArgumentException($"Process with an Id of {id} is not running.")

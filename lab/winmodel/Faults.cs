@@ -28,6 +28,19 @@ static class Faults
 		case ["policy", "open" or "closed"]: World.With(w => w.PolicyClosesSsh = words[1] == "closed"); break;
 		case ["copies", "held" or "free"]: World.With(w => w.CopiesHeld = words[1] == "held"); break;
 		case ["s2d"]: World.With(w => w.Cluster.SpacesDirect = 1); break;
+		case ["s2d", "repairs"]:
+			World.With(w => (w.Cluster.SpacesDirect, w.Cluster.Repairs) = (1, true));
+			break;
+		case ["costs", "real" or "counted"]: World.With(w => w.TakesTime = words[1] == "real"); break;
+		case ["backup", var vm, "begins" or "ends" or "fails"]:
+			World.With(w => Call.BackUp(w, Vm(w, vm), words[2]));
+			break;
+		case ["replica", var vm, var health]:
+			World.With(w => Vm(w, vm).ReplicationHealth = int.Parse(health));
+			break;
+		case ["lbfo", var m, .. var cards]:
+			World.With(w => Named(w, m).Team = [.. cards.Select(n => Named(w, m).Nics[int.Parse(n)].Name)]);
+			break;
 		case ["hang", var m, var cmdlet]: World.With(w => Named(w, m).Hung.Add(cmdlet)); break;
 		case ["later", var seconds]: World.With(w => w.Ahead += uint.Parse(seconds)); break;
 		case ["deny", var m, var cmdlet]: World.With(w => Named(w, m).Denied.Add(cmdlet)); break;

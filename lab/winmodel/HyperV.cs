@@ -27,6 +27,7 @@ public static partial class Call
 			var v = a.Has("VM") ? w.Me.Vms.First(x => x.Id == a.Property("VM", "Id").ToString())
 				: FindVm(w, a.Text("Name"));
 			v.Name = a.Text("NewVMName", v.Name);
+			v.CheckpointType = a.Text("CheckpointType", v.CheckpointType);
 			if (v.State != "Off" && a.Has("MemoryStartupBytes"))
 				throw Refused.Guess("set-running-vm", "The operation cannot be performed while the virtual machine is in its current state.");
 			if (a.Has("MemoryStartupBytes"))
@@ -38,21 +39,24 @@ public static partial class Call
 			var v = FindVm(w, a.Text("Name"));
 			if (v.Active)
 				throw Refused.Guess("remove-running-vm", $"'{v.Name}' cannot be removed: it is running.");
+			if (v.Checkpoints.Count > 0 || v.Merges)
+				w.Accident($"the disks of {v.Name} are still being merged after its removal");
 			w.Me.Vms.Remove(v);
 			return nothing;
 		};
 	}
 
 	static PSObject ShowVm(World w, VirtualMachine v) =>
-		New("VirtualMachine", ("Name", v.Name), ("VMName", v.Name), ("Id", v.Id), ("VMId", v.Id),
+		New("VirtualMachine", [("Name", v.Name), ("VMName", v.Name), ("Id", v.Id), ("VMId", v.Id),
 			("IsClustered", RoleOf(w, v) != null), ("State", v.State), ("MemoryStartup", v.Memory),
 			("ProcessorCount", v.Processors), ("Generation", v.Generation), ("Path", v.Path),
 			("AutomaticStartAction", v.StartAction), ("AutomaticStopAction", v.StopAction),
 			("Version", v.Version), ("MemoryAssigned", v.Active ? v.Memory : 0),
-			("OperationalStatus", v.Moving ? ["Ok", "StorageMigrationPhaseOne"] : new[] { "Ok" }),
+			("OperationalStatus", OperationalStatus(v)),
 			("CPUUsage", CpuUsage(v)), ("Uptime", v.Active ? DateTime.UtcNow - v.Booted : TimeSpan.Zero),
 			("NetworkAdapters", Adapters(w, v)),
-			("HardDrives", HardDrives(v)), ("DVDDrives", DvdDrives(v)));
+			("HardDrives", HardDrives(v)), ("DVDDrives", DvdDrives(v)),
+			.. w.Year < 2016 ? [] : new (string, object)[] { ("CheckpointType", v.CheckpointType) }]);
 
 	const int LogicalProcessors = 8;
 

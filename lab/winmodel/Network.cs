@@ -15,7 +15,8 @@ public static partial class Call
 			.Select(n => New("MSFT_NetAdapter", ("Name", n.Name), ("InterfaceAlias", n.Name),
 				("MacAddress", n.Mac), ("Speed", 1000000000UL),
 				("InterfaceIndex", w.Me.Nics.IndexOf(n) + 2),
-				("Status", n.Unplugged || w.Me.Cut.Contains(n.Network) ? "Disconnected" : "Up"),
+				("Status", n.Unplugged || w.Me.Cut.Contains(n.Network) || Trains(w.Me, n)
+					? "Disconnected" : "Up"),
 				("InterfaceDescription", Description(n)), ("DeviceID", DeviceId(n))));
 		acts["Get-NetIPAddress"] = GetAddress;
 		acts["New-NetIPAddress"] = NewAddress;
@@ -128,7 +129,7 @@ public static partial class Call
 			throw Refused.Guess("address-twice", "The object already exists.");
 		if (w.Me.Switches.Any(s => s.Ports.Contains(card.Name)))
 			throw Refused.Guess("address-on-port", "Element not found.");
-		if (card.Dhcp && w.Me.Cut.Contains(card.Network))
+		if (card.Dhcp && w.Me.Cut.Contains(card.Network) || Trains(w.Me, card))
 			throw Refused.From("Win32 error 87",
 				"Inconsistent parameters PolicyStore PersistentStore and Dhcp Enabled");
 		if (a.Has("DefaultGateway") && card.Gateway != "")

@@ -156,6 +156,7 @@ static class Power
 			else
 				m.Logins.Remove(l);
 		m.Mpio = m.Claims;
+		m.HoldSeconds = m.Mpio ? int.Parse(m.Registry.GetValueOrDefault(Call.MpioTimer, "20")) : 60;
 		foreach (var task in m.Tasks.Values.Where(t => t.AtStartup))
 			task.Due = World.Now;
 		EventLog.Booted(m);

@@ -29,7 +29,16 @@ public class Session
 	public Dictionary<string, string> Variables = new(StringComparer.OrdinalIgnoreCase);
 	public Action<int> Answer = _ => { };
 	readonly List<PowerShell> running = new();
+	public readonly Costs Costs = new();
 	int ended;
+
+	// For a control that touches the files of a machine.
+	public static void On(string machine, Action what)
+	{
+		now.Value = new Session { Machine = machine };
+		what();
+		now.Value = null;
+	}
 
 	// May this session show who it is to another machine?
 	public bool HasNetworkIdentity => Logon is "password" or "batch";
@@ -40,6 +49,7 @@ public class Session
 		if (Interlocked.Exchange(ref ended, 1) != 0)
 			return;
 		try { Out.Flush(); Output.Dispose(); Input.Dispose(); if (Error != Console.Error) Error.Dispose(); } catch (Exception e) when (e is IOException or ObjectDisposedException) { }
+		Costs.Record(Machine);
 		Answer(code);
 		lock (all)
 			all.Remove(this);
@@ -146,6 +156,7 @@ public class Session
 			all.Add(this);
 		try {
 			Boot = World.Read(w => w.Me.Boot);
+			Costs.Pay(Costs.Start);
 			using var shell = new Shell(!command.Contains("-EncodedCommand"));
 			code = command == "" ? shell.Prompt() : shell.Run(command);
 		} catch (Exception e) {

@@ -22,7 +22,7 @@ public class WinDrive(string letter)
 public static partial class Call
 {
 	const ulong PauseBelowBytes = 200 << 20;
-	const int DiskTimeoutSeconds = 60, PauseTimeoutSeconds = 1800;
+	const int PauseTimeoutSeconds = 1800;
 
 	static void AddStorage()
 	{
@@ -71,7 +71,7 @@ public static partial class Call
 			return;
 		}
 		r.LostSince ??= World.Now;
-		bool late = r.LostSince.Value.AddSeconds(DiskTimeoutSeconds) <= World.Now;
+		bool late = r.LostSince.Value.AddSeconds(w.Machines.Min(m => m.HoldSeconds)) <= World.Now;
 		if (able.Count > 0 && g.Kind != "VirtualMachine" && (r.Shared || late))
 			Move(w, g, able[0].Name);
 		else if (late && Destination(w, g, able) != null)

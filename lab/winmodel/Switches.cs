@@ -45,7 +45,9 @@ public static partial class Call
 			("AccessVlanId", (a["VMNetworkAdapter"] as AdapterView)?.Vlan ?? HostAdapter(w, a).Vlan)));
 		acts["Set-VMNetworkAdapterVlan"] = SetVlan;
 		acts["Get-NetAdapterAdvancedProperty"] = (w, a) => One(New("MSFT_NetAdapterAdvancedPropertySettingData",
-			("RegistryValue", new[] { $"{JumboCard(w, a).Frame}" }), ("ValidRegistryValues", frameSizes)));
+			("RegistryValue", new[] { $"{JumboCard(w, a).Frame}" }), ("ValidRegistryValues", frameSizes),
+			("NumericParameterMinValue", null), ("NumericParameterMaxValue", null),
+			("NumericParameterStepValue", null)));
 		acts["Set-NetAdapterAdvancedProperty"] = (w, a) => {
 			JumboCard(w, a).Frame = frameSizes.Contains(a.Text("RegistryValue")) ? a.Int("RegistryValue")
 				: throw Refused.Guess("odd-frame", "No matching keyword value found.");
@@ -67,6 +69,8 @@ public static partial class Call
 	// The physical NICs by which an interface reaches its network.
 	public static IEnumerable<Nic> Uplinks(Machine m, Nic n) => !n.Virtual ? [n]
 		: m.Nics.Where(port => m.Switches.Find(s => s.Name == n.Switch).Ports.Contains(port.Name));
+
+	static bool Trains(Machine m, Nic n) => Uplinks(m, n).Any(port => port.LinkFrom > World.Now);
 
 	static Nic CardAt(Machine m, string address) =>
 		m.Nics.Find(n => n.Addresses.Any(x => x.Split('/')[0] == address));
@@ -183,6 +187,7 @@ public static partial class Call
 			MoveAddresses(m, ports[0], adapter);
 		}
 		ports.ForEach(Unbind);
+		ports.ForEach(port => port.LinkFrom = World.Now.AddSeconds(w.TakesTime ? 8 : 0));
 		return One(New("VMSwitch", ("Name", s.Name)));
 	}
 

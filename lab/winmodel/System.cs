@@ -171,6 +171,11 @@ public static partial class Call
 			"Win32_PerfFormattedData_HvStats_HyperVHypervisorLogicalProcessor" => One(New(name,
 				("Name", "_Total"), ("PercentTotalRunTime", 1 + Hypervisor(w).Vms.Sum(CpuUsage)))),
 			"Msvm_MigrationJob" => MigrationJobs(w),
+			_ when name.StartsWith("Msvm_") =>
+				Hypervisor(w).Vms.Where(v => !IsHidden(w, v)).SelectMany(v => VmInstances(w, name, v)),
+			"MSCluster_Resource" => Resources(w, name),
+			"MSCluster_ResourceToPossibleOwner" => Owners(w, name),
+			"MPIO_DISK_INFO" => MultipathDisks(m, name),
 			"WT_Host" when m.Runs("WinTarget") =>
 				m.Targets.Select(t => New(name, ("HostName", t.Name),
 					("Sessions", TargetSessions(w, t)))),
@@ -233,8 +238,8 @@ public static partial class Call
 		};
 		if (a.Property("Trigger", "StartBoundary") is DateTime at)
 			w.Me.Tasks[a.Text("TaskName")].Due = World.Now + (at - DateTime.Now);
-		else
-			w.Me.Tasks[a.Text("TaskName")].AtStartup = a.Has("Trigger");
+		w.Me.Tasks[a.Text("TaskName")].AtStartup = a["Trigger"] is object[] { Length: 2 } ||
+			a.Has("Trigger") && a.Property("Trigger", "StartBoundary") == null;
 		return One(New("MSFT_ScheduledTask", ("TaskName", a.Text("TaskName"))));
 	}
 

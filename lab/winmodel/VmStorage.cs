@@ -13,7 +13,6 @@ public static partial class Call
 	static void AddVmStorage()
 	{
 		acts["Resize-VHD"] = ResizeVhd;
-		acts["Checkpoint-VM"] = Checkpoint;
 		acts["Move-VMStorage"] = (_, a) => MoveStorage(a);
 		acts["Move-ClusterResource"] = MoveResource;
 		acts["Update-ClusterVirtualMachineConfiguration"] = (w, a) => {
@@ -45,16 +44,6 @@ public static partial class Call
 		if (a.Size("SizeBytes") < ulong.Parse(lines[1]) || lines[2] != "")
 			w.Accident($"{path} was shrunk, or resized although it has a checkpoint");
 		Rewrite(path, 1, a.Text("SizeBytes"));
-		return nothing;
-	}
-
-	static IEnumerable<object> Checkpoint(World w, Args a)
-	{
-		ReplaceVhds(VmGiven(w, a), parent => {
-			string child = $"{parent[..parent.LastIndexOf('.')]}_{Guid.NewGuid()}.avhdx";
-			NewVhd(child, ulong.Parse(ReadVhd(parent)[1]), parent);
-			return child;
-		});
 		return nothing;
 	}
 
@@ -95,6 +84,7 @@ public static partial class Call
 					Rewrite(Copy(file), 2, Copy(parent));
 			}
 			ReplaceVhds(v, Copy);
+			v.Checkpoints.ForEach(c => c.Vhds = [.. c.Vhds.Select(Copy)]);
 			(v.Path, v.Moving) = (folder, false);
 			if (RoleOf(w, v) is { } g && DisksOf(w, v).Any(r => !r.Shared && r.Group != g.Name))
 				w.Accident($"{v.Name} was moved to a disk that does not fail over with it");
@@ -110,7 +100,7 @@ public static partial class Call
 		File.WriteAllLines(Paths.Real(vhd), lines);
 	}
 
-	static VirtualMachine NotMoving(VirtualMachine v) => v is not { Moving: true } ? v
+	static VirtualMachine NotMoving(VirtualMachine v) => v is not { Moving: true } ? NotLocked(v)
 		: throw Refused.Guess("storage-move", $"The storage of '{v.Name}' is being moved.");
 
 	static IEnumerable<object> MigrationJobs(World w) => Hypervisor(w).Vms.Where(v => v.Moving).Select(v =>

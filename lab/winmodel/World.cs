@@ -20,6 +20,7 @@ public class Nic
 	public string Adapter = "";                 // a host adapter's name in Hyper-V
 	public int Vlan, Frame = 1514;              // *JumboPacket
 	public bool Unplugged;
+	public DateTime LinkFrom;                   // it has none for a while after it has joined a switch
 }
 
 public class Service { public string State = "Stopped", Mode = "Manual"; }
@@ -71,6 +72,8 @@ public class Machine
 	public List<Nic> Trunk = new();             // the VLANs that its switch ports carry, and their networks
 	public int PortFrame = 9014;                // the largest frame that those ports pass
 	public bool Claims, Mpio;                   // MPIO is to take iSCSI disks; it has done so
+	public int HoldSeconds = 60;                // for which it keeps a lost disk
+	public List<string> Team = new();           // the NICs of an LBFO team
 	public List<string> Hung = new();           // cmdlets that do not return
 	public List<string> Certificates = new();   // for virtual TPMs
 	public long Free = 100L << 30;              // on C:
@@ -197,6 +200,12 @@ public class VirtualMachine
 	public bool TpmDisabled;
 	[JsonIgnore] public bool Tpm => Certificate != "" && !TpmDisabled;
 	public bool Moving;                         // its storage
+	public bool Locked;                         // by backup software
+	public List<Checkpoint> Checkpoints = new();
+	public string CheckpointType = "Production";
+	public DateTime MergesUntil;
+	[JsonIgnore] public bool Merges => MergesUntil > World.Now;
+	public int ReplicationHealth;               // 0 none, 1 normal, 2 warning, 3 critical
 	public DateTime Booted = DateTime.UtcNow;
 	public DateTime? PausedSince;               // for want of storage
 	[JsonIgnore] public bool Active => State is not ("Off" or "Saved");
@@ -247,6 +256,7 @@ public class Cluster
 	public bool Running = true, DrainOnShutdown = true, CauRuns;
 	public uint Enforced;                       // anti-affinity
 	public uint SpacesDirect;
+	public bool Repairs;                        // its virtual disk
 	public Dictionary<string, string> VmType = new() { // the parameters of that resource type
 		["MigrationNetworkOrder"] = "", ["MigrationExcludeNetworks"] = "" };
 	public Dictionary<string, string> Properties = new();
@@ -268,6 +278,7 @@ public class World
 	public List<string> Zones = new();
 	public List<string> Forwarders = new();
 	public Cluster Cluster;
+	public bool TakesTime;                      // Costs.cs
 	public bool CopiesHeld;                     // storage moves do not end
 	public Dictionary<string, string> Guests = new(); // VM -> the address that its system has
 	public List<string> Parted = new();         // "A B NETWORK": they do not hear each other there

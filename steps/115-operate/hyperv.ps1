@@ -66,12 +66,15 @@ function whatif_tell {
 	}
 }
 
-# A live migration that fails leaves the VM running where it is.
+# A live migration that fails leaves the VM running where it is. A backup may have locked its role since the preview.
 function role_move($name, $how, $to) {
 	if (role_runs_on (vm_role $name) $to) {
 		return
 	}
 	storage_move_cancel (vm_role $name)
+	if (-not (until_true 600 { -not ([long](vm_role $name).StatusInformation -band 1) })) {
+		fail 'vm-busy' $name (vm_role $name).OwnerNode.Name
+	}
 	try {
 		$null = Move-ClusterVirtualMachineRole -Name $name -Node $to -MigrationType $how
 	} catch {
@@ -251,7 +254,7 @@ function role_stop_order($name) {
 # Only the VM's resource goes offline. Without its configuration resource, Hyper-V would no longer list the VM.
 function role_offline($name) {
 	try {
-		$null = Stop-ClusterResource -InputObject @(role_resources $name 'Virtual Machine')[0] -Wait 0
+		$null = Stop-ClusterResource -InputObject @(role_resources $name 'Virtual Machine')[0] -Wait 0 -IgnoreLocked
 	} catch {
 		fail 'stop-failed' $name $_.Exception.Message
 	}

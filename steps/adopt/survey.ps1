@@ -62,17 +62,32 @@ function survey_nics($networks, $floating) {
 
 # --- storage ---
 
-# Tells the target of a session and returns its name. The cmdlet's page and the class's differ in the property.
+# The cmdlet's page and the class's differ in the property.
+function portals_of($iqn) {
+	$seen = @{}
+	foreach ($session in @(iscsi_sessions | Where-Object -FilterScript { $_.TargetNodeAddress -eq $iqn })) {
+		foreach ($link in @(found { Get-IscsiConnection -IscsiSession $session })) {
+			$link.psobject.Properties['TargetAddress'], $link.psobject.Properties['TargetNodeAddress'] |
+				Where-Object -FilterScript { $_ } | ForEach-Object -Process { $seen[$_.Value] = $true }
+		}
+	}
+	$seen.Keys
+}
+
+# Tells the target of a session and returns its name.
 function survey_target($session) {
 	$iqn = [string]$session.TargetNodeAddress
 	$name = $iqn.Split(':')[-1] -replace '[^A-Za-z0-9._-]', '-' -replace '^(.{40}).*', '$1'
 	$link = @(Get-IscsiConnection -IscsiSession $session)[0]
 	tell 'target' $name 'kind' 'nas'
 	tell 'target' $name 'iqn' $iqn
-	foreach ($property in @($link.psobject.Properties['TargetAddress'],
-		$link.psobject.Properties['TargetNodeAddress'])) {
-		if ($property -ne $null) {
-			tell 'target' $name 'portal' $property.Value
+	$portals = [string[]]@(portals_of $iqn)
+	[Array]::Sort($portals)
+	for ($i = 0; $i -lt $portals.Count; $i++) {
+		if ($i -lt 2) {
+			tell 'target' $name @('portal', 'portal2')[$i] $portals[$i]
+		} else {
+			leave 'portal' $portals[$i]
 		}
 	}
 	tell 'target' $name 'port' $link.TargetPortNumber
@@ -201,6 +216,9 @@ function survey_member {
 		break
 	}
 	survey_nics @(Get-ClusterNetwork) @($addresses | ForEach-Object -Process { parameter $_ 'Address' })
+	if (-not (Get-CimInstance -ClassName Win32_ComputerSystem).PartOfDomain) {
+		leave 'workgroup' $told['cluster']
+	}
 	survey_storage
 	survey_witness
 	survey_roles

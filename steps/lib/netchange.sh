@@ -5,6 +5,25 @@
 # How long a node waits for the admin host after a change: a little less than the engine tries to reconnect.
 network_rollback_seconds=110
 
+# network_boot_arm SAVED
+# A boot ends the timer, but keeps the changed files. So a unit puts the saved ones back before networkd starts.
+network_boot_arm()
+{
+	local kept=/var/lib/bascule/network-rollback unit=/etc/systemd/system/bascule-rollback.service
+	rm -rf $kept && mkdir -p ${kept%/*} ${unit%/*}/sysinit.target.wants && cp -a "$1" $kept || return
+	sed -n "s#$1/#$kept/#; /^networkctl reload/q; p" "$1/restore" >$kept/restore &&
+		echo "$network_boot_disarm" >>$kept/restore &&
+		printf '%s\n' '[Unit]' DefaultDependencies=no "RequiresMountsFor=$kept" \
+			After=systemd-remount-fs.service Before=systemd-networkd.service \
+			'[Service]' Type=oneshot "ExecStart=/bin/sh $kept/restore" >$unit &&
+		ln -sf $unit ${unit%/*}/sysinit.target.wants && sync $kept/* $unit ${unit%/*}/sysinit.target.wants
+}
+
+# $network_boot_disarm
+# The shell text that removes that unit.
+network_boot_disarm='cd /etc/systemd/system && rm -rf /var/lib/bascule/network-rollback bascule-rollback.service \
+	sysinit.target.wants/bascule-rollback.service && sync .'
+
 # network_arm [COMMAND]
 # Saves bascule's network files and the node's addresses and routes, and starts the timer that restores them. The
 # shell text COMMAND runs once networkd has read the old files again. Before that, deleting a bridge would leave
@@ -27,8 +46,9 @@ network_arm()
 		done
 		# The pause is that of network_settle.
 		printf '%s\n' 'networkctl reload' "${1:-}" 'sleep 3' "ip address restore <$saved/addresses" \
-			"ip route restore <$saved/routes" "ip route restore <$saved/routes6"
-	} >"$saved/restore" && rollback_arm $network_rollback_seconds "sh $saved/restore" || fail no-rollback
+			"ip route restore <$saved/routes" "ip route restore <$saved/routes6" "$network_boot_disarm"
+	} >"$saved/restore" && rollback_arm $network_rollback_seconds "sh $saved/restore" &&
+		echo "$network_boot_disarm" >"$rollback_dir/cancelled" && network_boot_arm "$saved" || fail no-rollback
 }
 
 # network_restore

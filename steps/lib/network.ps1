@@ -36,6 +36,10 @@ function card_configure($card, $addresses, $routes, $servers) {
 	for ($i = 0; ($i -lt 100) -and -not @(Get-NetIPInterface | Where-Object -FilterScript $here); $i++) {
 		[Threading.Thread]::Sleep(200)
 	}
+	# Its link takes seconds more, and without one New-NetIPAddress fails with error 87.
+	for ($i = 0; $addresses -and ($i -lt 150) -and ([string](Get-NetAdapter -Name $card).Status -ne 'Up'); $i++) {
+		[Threading.Thread]::Sleep(200)
+	}
 	foreach ($address in $addresses) {
 		$ip, $length = $address.Split('/')
 		$family = @('IPv4', 'IPv6')[[int]$ip.Contains(':')]
@@ -108,6 +112,11 @@ function switch_must_be_possible($name, $cards) {
 	}
 	foreach ($card in $cards) {
 		card_must_be_free $card
+		foreach ($team in @(Get-NetLbfoTeam)) {
+			if (@($team.Members) + @($team.TeamNics) -contains $card) {
+				fail 'in-team' $card $node_name $team.Name
+			}
+		}
 	}
 }
 

@@ -26,6 +26,15 @@ function upload_drop($path) {
 	}
 }
 
+# upload_end CODE
+# Exits with the code, or returns it under upload_serve.
+function upload_end($code) {
+	if (-not (have 'upload_is_served')) {
+		exit $code
+	}
+	$code
+}
+
 # upload_begin FOLDER STAMP BYTES
 # Called by the engine. Keeps what has arrived if the source has the same STAMP. Exits with 7 if the rest would leave
 # less than 1 GiB free. The lease has closed ProgramData\bascule to all but administrators.
@@ -36,7 +45,7 @@ function upload_begin($folder, $stamp, [long]$bytes) {
 		$null = put_file $file $stamp
 	}
 	$bytes -= file_bytes @(files_below $folder)
-	exit @(0, 7)[[int]((drive_of $folder).TotalFreeSpace -lt $bytes + 1GB)]
+	upload_end @(0, 7)[[int]((drive_of $folder).TotalFreeSpace -lt $bytes + 1GB)]
 }
 
 # upload_receive STREAM LENGTH
@@ -70,5 +79,18 @@ function upload_piece($file, [long]$size, [long]$offset, [int]$length, $sha256, 
 		$stream.Dispose()
 	}
 	$hash = [BitConverter]::ToString([Security.Cryptography.SHA256]::Create().ComputeHash($data))
-	exit @(0, 7)[[int]($hash.Replace('-', '') -ne $sha256)]
+	upload_end @(0, 7)[[int]($hash.Replace('-', '') -ne $sha256)]
+}
+
+# upload_serve
+# Called by the engine. Runs each call of upload_begin or upload_piece that arrives, padded to 4 KiB, until the engine
+# closes the connection. Starting PowerShell for each would take hours for a large disk.
+function upload_serve {
+	function upload_is_served { }
+	while ($true) {
+		$call = New-Object -TypeName IO.MemoryStream
+		upload_receive $call 4096
+		$code = & ([ScriptBlock]::Create([Text.Encoding]::UTF8.GetString($call.ToArray())))
+		[Console]::Out.WriteLine("`n@upload " + $code)
+	}
 }

@@ -35,17 +35,48 @@ function task_register($name, $trigger, $commands) {
 		-Argument ('-NoLogo -NoProfile -NonInteractive -ExecutionPolicy Bypass -EncodedCommand ' + $encoded)
 	$system = New-ScheduledTaskPrincipal -UserId 'S-1-5-18' -LogonType ServiceAccount -RunLevel Highest
 	# Windows takes a UPS for a battery.
-	$settings = New-ScheduledTaskSettingsSet -AllowStartIfOnBatteries -DontStopIfGoingOnBatteries
+	$settings = New-ScheduledTaskSettingsSet -AllowStartIfOnBatteries -DontStopIfGoingOnBatteries `
+		-StartWhenAvailable
 	$null = Register-ScheduledTask -TaskName $name -TaskPath '\bascule\' `
 		-Action $action -Principal $system -Trigger $trigger -Settings $settings -Force
 }
 
-# rollback_arm SECONDS COMMAND
-# Schedules a task that runs the PowerShell text COMMAND unless rollback_cancel comes first. COMMAND cannot
-# use the script's variables. Call it before the first change.
-function rollback_arm($seconds, $command) {
+# rollback_arm SECONDS COMMAND [RESTARTS]
+# Schedules a task that runs the PowerShell text COMMAND once unless rollback_cancel comes first. COMMAND cannot
+# use the script's variables. Call it before the first change. A boot runs it too, unless the step itself RESTARTS.
+function rollback_arm($seconds, $command, $restarts = $false) {
+	$global:rollback_commands = @($command)
+	$ran = literal (proof_file 'rollback-ran')
+	$triggers = @(New-ScheduledTaskTrigger -Once -At ([DateTime]::Now.AddSeconds($seconds)))
+	if (-not $restarts) {
+		$triggers += New-ScheduledTaskTrigger -AtStartup
+	}
 	proof_put 'rollback' $bascule_task
-	task_register 'rollback' (New-ScheduledTaskTrigger -Once -At ([DateTime]::Now.AddSeconds($seconds))) $command
+	proof_drop 'rollback-ran'
+	$first = "if ([IO.File]::Exists($ran)) { exit }", 'Start-Service -Name vmms -ErrorAction SilentlyContinue'
+	task_register 'rollback' $triggers ($first + @($command) + "[IO.File]::WriteAllText($ran, '')")
+}
+
+# rollback_on_error BLOCK
+# Makes the change after rollback_arm. If it fails, rolls back at once, and fails with Windows' message. Some commands
+# find nothing to take back. The last one restores the address, and if that fails too, the timer stays.
+function rollback_on_error([scriptblock]$attempt) {
+	try {
+		& $attempt
+	} catch {
+		$why = $_.Exception
+		$restored = $true
+		foreach ($command in $global:rollback_commands) {
+			$restored = holds ([ScriptBlock]::Create($command))
+		}
+		if ($restored) {
+			$null = rollback_cancel
+		}
+		if ($why.Data.Contains('bascule')) {
+			throw $why
+		}
+		fail 'change-failed' $node_name $why.Message
+	}
 }
 
 # rollback_is_armed

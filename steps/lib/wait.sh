@@ -44,6 +44,7 @@ rollback_cancel()
 	[ -d "$rollback_dir" ] || return 0
 	if mkdir "$rollback_dir/claim" 2>/dev/null; then
 		[ ! -d /run/systemd/system ] || systemctl stop "$rollback_unit.timer" 2>/dev/null
+		[ ! -e "$rollback_dir/cancelled" ] || sh "$rollback_dir/cancelled" || return 1
 		# Its session is its own; left alone, it would end the wait of the next one.
 		first_line "$rollback_dir/run.pid" && kill -TERM "-$line" 2>/dev/null
 		rm -rf "${rollback_dir:?}"

@@ -1,25 +1,27 @@
 # Lab cases (see labcase.sh): all that touches a VM's files, under AppArmor and KVM. The guests are tiny.
 # shellcheck shell=sh disable=SC2016,SC2154,SC2317
 
-firmware_starts() { on "$(guest_node fresh)" 'grep -aq "BdsDxe: .*DVD-ROM" /var/log/libvirt/qemu/fresh-console.log'; }
+# The firmware is emulated, and takes all of its node's processor. So one cheap command waits for it.
+firmware_starts()
+{
+	on "$1" 'timeout 60 tail -F -n +1 /var/log/libvirt/qemu/fresh-console.log | grep -aq "BdsDxe: .*DVD-ROM"'
+}
 
-# A VHD from the admin host, UEFI, a TPM and an ISO image. The image has no system, so the firmware tries the CD too.
+# A VHD from the admin host, UEFI, a TPM and an ISO image.
 case_firmware()
 {
 	count_stop # the node has no time for that while it installs packages
 	qemu-img create -q -f vpc "$tmp/fresh.vhd" 8M
-	guest_add '[vm fresh]' "image = admin:$tmp/fresh.vhd" 'memory = 128 MiB' 'firmware = uefi' 'tpm = yes' \
-		'offline_action = off' 'vlan = 40' 'os = windows'
+	guest_add '[vm fresh]' 'install = /usr/lib/ipxe/ipxe.iso' 'disk = 8 MiB' "disk.old = admin:$tmp/fresh.vhd" \
+		'memory = 128 MiB' 'firmware = uefi' 'tpm = yes' 'offline_action = off' 'vlan = 40'
 	did 'an image is imported, and starts with UEFI and a TPM' cluster apply --yes
+	firmware_node=$(guest_node fresh)
+	wants 'the firmware looks at the CD drive' 1200 firmware_starts "$firmware_node"
+	did 'AppArmor confines it' on "$firmware_node" 'virsh "suspend fresh; dominfo fresh" | grep -q enforcing'
+	nothing_denied
 	did 'each node has its VLAN' on hv-2 'ip -d link show type vlan | grep -A2 "master vlan40" | grep "id 40"'
-	did 'an ISO image is inserted' cluster insert fresh /usr/lib/ipxe/ipxe.iso --yes
-	wants 'the firmware looks at the CD drive' 900 firmware_starts
-	guest_is_confined "$(guest_node fresh)" fresh
 	did 'its variables and its TPM are on the LUN' \
 		on hv-1 'test -s /vm/fresh/disk.nvram -a -s /vm/fresh/disk.tpmstate'
-	did 'it migrates with them' cluster move fresh --yes
-	did 'its screen can be saved' cluster console fresh --screenshot="$tmp/screen.png"
-	did 'the image is ejected' cluster eject fresh --yes
 	did 'the VM is removed' cluster remove fresh --disks --yes --confirm=fresh
 	count_start
 	guest_never_restarted

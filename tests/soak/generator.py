@@ -9,7 +9,7 @@ FATAL = ('power', 'cut', 'corosync', 'lun')
 # The cluster promises to survive only one of these at a time.
 SERIOUS = (*FATAL, 'qemu', 'storage', 'libvirt', 'unmanage', 'overlay', 'snapshot', 'slowlun', 'slowssh')
 FAILURES = (*SERIOUS, 'heartbeat', 'ssh', 'stray', 'pause', 'medium')
-OF_A_VM = ('qemu', 'pause', 'unmanage', 'overlay', 'snapshot', 'medium')
+OF_A_VM = ('qemu', 'pause', 'unmanage', 'overlay', 'snapshot', 'medium', 'backup')  # the last is for Hyper-V
 # `status` only has a note for these, or not even that.
 NOTED = ('stray', 'snapshot', 'medium', 'nic', 'shmem', 'slowssh')
 SUDDEN = ('power', 'cut', 'corosync', 'qemu')

@@ -98,6 +98,14 @@ def login():
     ssh = ['ssh', '-F/dev/null', '-i', key, '-oBatchMode=yes', '-oStrictHostKeyChecking=accept-new',
            f'-oUserKnownHostsFile={key}.hosts', f'ops@{ADDRESSES["cloud"]}', 'sudo -n hostname']
     expect('the login', until(lambda: subprocess.run(ssh, capture_output=True).stdout, LIMIT_S, 5), b'cloud\n')
+    bascule('stop cloud')
+    bascule('clone cloud twin')
+    seeds = [on('hv-1', f'for f in user-data meta-data network-config; do isoinfo -R -i /vm/{vm}/disk.seed -x /$f;'
+                ' done') for vm in ('cloud', 'twin')]
+    expect('its clone has the login', Path(f'{key}.pub').read_text().split()[1] in seeds[1])
+    expect('but its own identity', [line for line in seeds[0].splitlines() if line in seeds[1]
+                                    and any(word in line for word in ('instance-id', 'hostname', 'address'))], [])
+    bascule('remove twin --disks --confirm=bed')
     bascule('remove cloud --disks')
 
 

@@ -50,8 +50,15 @@ case_existing()
 		"svc-join $ou true, svc-join $ou true"
 	console apply --through=cluster
 	good "a second apply finds nothing to do" 'Nothing was changed'
+	impatient
+	control off hv-2
+	eventually answers hv-1 '$n = Get-ClusterNode hv-2; "$($n.State) $($n.StatusInformation)"' 'Down Normal'
+	control wipe hv-2
+	control on hv-2
+	console apply --replace=hv-2 --confirm=hv-2
+	good "a dead node is replaced, with its account"
 	console undo --confirm=vm --confirm=quorum --confirm=seven --confirm=srv-clust --confirm=cluster-1 \
-		--only=domain,hypervisors,target,initiator,luns,service,validation,cluster
+		--only=domain,hypervisors,target,initiator,luns,service,validation,cluster,vm,ha
 	good "undo" 'account hv-1 is still in the domain'
 	is "$setting: deletes no account" "$(account hv-1 | wc -w) $(account cluster-1 | wc -w)" '3 2'
 	canaries

@@ -257,6 +257,36 @@ owned_lockout()
 			'Ethernet 192.168.1.1 0'
 }
 
+owned_failure()
+{
+	control lbfo hv-1 0 1
+	switch_apply
+	stops "an LBFO team" 'belongs to the LBFO team'
+	control lbfo hv-1
+	control deny hv-1 Add-VMNetworkAdapter
+	switch_apply
+	stops "a failed change shows the message" 'rolled back. Windows reported: Access is denied'
+	is "and is taken back at once" "$(managed_on) $(in_world '["rollback" in machines["hv-1"]["Tasks"]]')" \
+		'Ethernet False'
+	control allow hv-1
+	control costs real
+	switch_apply
+	good "a team whose links take seconds"
+}
+
+has_adapter() { grep -q '"Vlan": 99' "$world/world.json" && [ -n "$(find "$world/disks" -name 'adapter-lan')" ]; }
+
+owned_restart()
+{
+	owned_file 'link.cluster-lan = bond Ethernet "Ethernet 2"' 'link.lan = vlan 99 cluster-lan' \
+		"nic.lan = $owned_lan"
+	spoil 10-machines/25-bonds/hyperv.ps1 's/rollback_arm 240/rollback_arm 9000/'
+	(eventually has_adapter && control reset hv-1) &
+	switch_apply
+	wait $!
+	is "a restart rolls a lock-out back" "$(managed_on)" Ethernet
+}
+
 case_owned()
 {
 	if [ ! -f "$tmp/saved.roles" ]; then
@@ -265,7 +295,7 @@ case_owned()
 		good "servers with Hyper-V"
 		save roles
 	fi
-	parts_run roles owned switch team vms_only refusals removals links lockout
+	parts_run roles owned switch team vms_only refusals removals links lockout failure restart
 }
 
 case_soak()

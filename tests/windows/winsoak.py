@@ -19,7 +19,7 @@ sys.path.insert(0, str(TOP / 'tests/soak'))
 import generator  # noqa: E402
 
 COMMANDS = ('move', 'stop', 'start', 'restart', 'drain', 'resume', 'shutdown')
-FAILURES = ('power', 'lun', 'storage', 'libvirt', 'heartbeat', 'stray', 'pause')
+FAILURES = ('power', 'lun', 'storage', 'libvirt', 'heartbeat', 'stray', 'pause', 'backup')
 NODES = ['hv-1', 'hv-2']
 VMS = ['eight', 'seven']
 
@@ -88,6 +88,9 @@ class Soak:
                     wait('the cluster to notice', lambda: (self.machine(target)['Member'] == 'Down') == fails)
             case 'lun' | 'storage':
                 self.storage(target if kind == 'lun' else 'srv-clust', fails)
+            case 'backup':
+                self.lab('control', 'backup', target, 'begins' if fails else 'ends')
+                self.lab('control', 'later', '3')  # for its merge
             case 'heartbeat':
                 self.lab('control', 'pull' if fails else 'plug', target, 'heartbeat')
             case 'libvirt':
@@ -105,19 +108,19 @@ class Soak:
     def achieved(self, words, before):
         state, guests = self.state, self.guests()
         match words:
-            case ['move', vm]:
-                return state.vms[vm] not in (None, before[vm]['node'])
-            case ['move', vm, to]:
-                return to == f'--to={state.vms[vm]}'
-            case ['stop', vm]:
-                return not state.vms[vm] and vm in state.stopped
-            case ['start', vm]:
-                return guests[vm]['State'] == 'Running'
+            case ['move', *vms, to] if to.startswith('--'):
+                return all(to == f'--to={state.vms[vm]}' for vm in vms)
+            case ['move', *vms]:
+                return all(state.vms[vm] not in (None, before[vm]['node']) for vm in vms)
+            case ['stop', *_]:
+                return all(not state.vms[vm] and vm in state.stopped for vm in generator.objects_of(words))
+            case ['start', *vms]:
+                return all(guests[vm]['State'] == 'Running' for vm in vms)
             case ['restart', vm]:
                 return guests[vm]['State'] == 'Running' and guests[vm]['Nonce'] != before[vm]['Nonce']
             case ['drain', node]:
                 return node in state.drained and node not in state.vms.values()
-            case ['resume', node]:
+            case ['resume', node, *_]:
                 return node not in state.drained
             case ['shutdown', *_]:
                 return state.halted and not any(state.vms.values())
@@ -129,6 +132,7 @@ class Soak:
         code = self.bascule(*words, '--yes', *(f'--confirm={name}' for name in named)).returncode
         self.observe()
         require(code == 0 or not due, 'a healthy cluster has refused it')
+        require(code != 1 or {kind for kind, _ in self.state.failures} != {'backup'}, 'a backup has made it fail')
         require(code != 0 or self.achieved(words, before), 'it reports a success that it did not have')
         for name, guest in self.guests().items():
             if name not in named and before[name]['State'] not in ('Off', 'Saved'):
@@ -142,7 +146,8 @@ class Soak:
     def judge(self):
         state = self.state
         status = json.loads(self.bascule('status', '--json').stdout)
-        healthy = not (state.halted or state.drained or self.down() or state.failed(*set(FAILURES) - {'stray'}))
+        troubled = state.failed(*set(FAILURES) - {'stray', 'backup'})
+        healthy = not (state.halted or state.drained or self.down() or troubled)
         require(not self.world()['Accidents'], self.world()['Accidents'])
         require(not any(state.vms[vm] for vm in state.stopped), 'a VM runs that was stopped on purpose')
         require((status['verdict'] == 'ok') == healthy, f'status says {status["verdict"]}')

@@ -175,15 +175,17 @@ function Apply {
 		ssh_open_profiles
 	}
 	rollback_arm 240 @(bonds_rollback $switches $adapters $ports)
-	$settings = @{}
-	foreach ($want in $adapters) {
-		$settings[$want.Name] = bonds_take_address $want
-	}
-	foreach ($want in $switches) {
-		bonds_create_switch $want
-	}
-	foreach ($want in $adapters) {
-		bonds_create_adapter $want $settings[$want.Name]
+	rollback_on_error {
+		$settings = @{}
+		foreach ($want in $adapters) {
+			$settings[$want.Name] = bonds_take_address $want
+		}
+		foreach ($want in $switches) {
+			bonds_create_switch $want
+		}
+		foreach ($want in $adapters) {
+			bonds_create_adapter $want $settings[$want.Name]
+		}
 	}
 }
 

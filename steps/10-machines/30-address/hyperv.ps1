@@ -189,12 +189,14 @@ function Apply {
 		address_possible $want
 	}
 	rollback_arm 180 @($todo | ForEach-Object -Process { address_rollback $_ })
-	foreach ($want in $todo) {
-		address_set $want
-	}
-	$null = until_true 20 { -not (address_due) }
-	foreach ($want in $todo) {
-		address_holds $want
+	rollback_on_error {
+		foreach ($want in $todo) {
+			address_set $want
+		}
+		$null = until_true 20 { -not (address_due) }
+		foreach ($want in $todo) {
+			address_holds $want
+		}
 	}
 }
 

@@ -2,13 +2,25 @@ function mtu_property($card) { found { Get-NetAdapterAdvancedProperty -Name $car
 
 function mtu_size($card) { [int]@((mtu_property $card).RegistryValue)[0] }
 
-# A driver takes either any frame size, or one from its list, which may or may not count the header of 14 bytes.
+function mtu_sizes($property, $mtu) {
+	if ($property.ValidRegistryValues) {
+		return $property.ValidRegistryValues
+	}
+	$least = [int]$property.NumericParameterMinValue
+	$most = [int]$property.NumericParameterMaxValue
+	$step = [Math]::Max(1, [int]$property.NumericParameterStepValue)
+	$size = [int]($least + $step * [Math]::Ceiling(($mtu + 14 - $least) / $step))
+	if ($most) { [Math]::Min($size, $most) } else { $size }
+}
+
+# A driver takes a frame size from its range or one from its list, which may or may not count the header of 14 bytes.
 function mtu_wanted($card, [int]$mtu) {
 	foreach ($property in @(mtu_property $card)) {
-		if (-not $property.ValidRegistryValues) {
-			return $mtu + 14
+		# A larger size of the owner's carries these frames too.
+		if (($mtu -gt 1500) -and ((mtu_size $card) -ge $mtu + 14) -and -not (was_get $card)) {
+			return (mtu_size $card)
 		}
-		$sizes = [int[]]$property.ValidRegistryValues
+		$sizes = [int[]]@(mtu_sizes $property $mtu)
 		[Array]::Sort($sizes)
 		foreach ($size in @($sizes -ge $mtu)) {
 			return $size
@@ -72,8 +84,10 @@ function Apply {
 		"Set-NetAdapterAdvancedProperty -RegistryKeyword '*JumboPacket' -Name " + (literal $_.Card) +
 			' -RegistryValue ' + (mtu_size $_.Card)
 	})
-	foreach ($change in $changes) {
-		mtu_set $change
+	rollback_on_error {
+		foreach ($change in $changes) {
+			mtu_set $change
+		}
 	}
 }
 

@@ -65,6 +65,7 @@ function Check {
 }
 
 function Apply {
+	cluster_vm $vm_name | ForEach-Object -Process { guest_await $_ 600 }
 	foreach ($disk in @(grow_due)) {
 		grow_check_room $disk
 		with_progress ($disk.Bytes - $disk.Image.Size) $disk {

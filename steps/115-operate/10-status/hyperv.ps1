@@ -1,16 +1,14 @@
 # The reads that hang with the storage run beside the others, and get this many seconds.
-$status_patience = 7
+$status_patience = 45
 
 function status_node($name) { spelled $nodes $name }
 
-# --- this node's Hyper-V ---
+# These two read tables that Check fills once.
+function status_vm($name) { if ($status_names[$name]) { $status_names[$name] } else { $name } }
 
-# A device that is assigned to a VM cannot follow it live. 2012 R2 has no such devices.
-function status_is_tied($vm) {
-	$name = [Management.Automation.WildcardPattern]::Escape($vm.Name)
-	return @(Get-Command -Name 'Get-VMAssignableDevice' -ErrorAction SilentlyContinue |
-		ForEach-Object -Process { & $_ -VMName $name }).Count -gt 0
-}
+function status_mark($name) { if ($status_marks['bascule-' + $name]) { $status_marks['bascule-' + $name] } }
+
+# --- this node's Hyper-V ---
 
 # The state and its reason. A state ends with Critical while Hyper-V cannot use the VM's storage.
 function status_guest_state($vm) {
@@ -26,45 +24,89 @@ function status_guest_state($vm) {
 	return 'unknown', [string]$vm.State
 }
 
-# The name of each VM's role, by the VM's id. Names in Hyper-V need not be unique, nor those of the roles.
-function status_roles_by_id($all) {
-	$roles = @{}
-	foreach ($resource in @($all | Where-Object -FilterScript { $_.ResourceType.Name -eq 'Virtual Machine' })) {
-		$id = [string](Get-ClusterParameter -InputObject $resource -Name 'VmID').Value
-		$roles[$id.Trim('{}')] = spelled $vms $resource.OwnerGroup.Name
+# A key protector costs a call for each VM. So outside of a placement it is read once for the node's certificates.
+function status_certificates($guest, $has) {
+	$name = 'tpm-' + $guest.VM.Id
+	$known = (proof_get $name).Split('|')
+	if (($action_option -eq 'fit') -or ($known[0] -ne "($has)")) {
+		$known = @("($has)") + @(guest_tpm_certificates $guest.VM |
+			ForEach-Object -Process { 'vTPM ' + $_.Thumbprint.Substring(0, 8) })
+		$null = holds { proof_put $name ($known -join '|') }
 	}
-	return $roles
+	$known -like 'vTPM *'
 }
 
-function status_needs($name, $vm, $all, $volumes) {
-	$disks = @(role_resources $name 'Physical Disk' $all)
-	$files = @(guest_files $vm | ForEach-Object -Process { $_.ToLowerInvariant() + '\' }) -join '|'
-	$used = @($volumes | Where-Object -FilterScript { $_.Path -and $files.Contains($_.Path.ToLowerInvariant()) })
+function status_needs($name, $guest, $disks, $volumes, $has) {
+	$files = (@(guest_files $guest) -join '\|').ToLowerInvariant() + '\'
+	$used = @($volumes | Where-Object -FilterScript { $_.Path -and $files.Contains($_.Path.ToLowerInvariant()) } |
+		ForEach-Object -Process { $_.Name })
 	foreach ($disk in $disks + $used) {
-		row 'needs' $name (spelled $luns $disk.Name)
+		row 'needs' $name (spelled $luns $disk)
 	}
-	foreach ($what in @(guest_wants $vm)) {
+	foreach ($what in $guest.Switches + @(if ($guest.Tpm) { status_certificates $guest $has })) {
 		row 'wants' $name $what
 	}
-	foreach ($path in @(guest_local_files $vm ($disks.Count -gt 0))) {
+	foreach ($path in @(guest_local_files $guest ($disks.Count -gt 0))) {
 		row 'wants' $name $path
 		row 'has' $path
 	}
-	if (($action_option -eq 'fit') -and (status_is_tied $vm)) {
+	if ($files -match '\\\\[^\\|]+\\[^\\|]+') {
+		row 'remark' 'share' $Matches[0]
+	}
+	if (($action_option -eq 'fit') -and $guest.Tied) {
 		row 'tied' $name
 	}
-	if ([string]$vm.State -like '*Saved*') {
+	if ([string]$guest.VM.State -like '*Saved*') {
 		row 'saved' $name
 	}
 }
 
-# CPUUsage is a percentage of the whole node.
-function status_usage($name, $vm, $processors) {
-	$percent = [Math]::Min(100, [int]($vm.CPUUsage * $processors / [Math]::Max(1, [int]$vm.ProcessorCount)))
-	row 'usage' $name ([long]$vm.Uptime.TotalMilliseconds) $vm.ProcessorCount '-' $percent
-	foreach ($address in @(guest_addresses $vm)) {
+# A backup's checkpoint should be gone within a day. Those of Hyper-V Replica stay.
+function status_checkpoints($name, $guest) {
+	foreach ($one in $guest.Checkpoints) {
+		$days = ([DateTime]::Now - $one.CreationTime).TotalDays
+		$limit = @{ Realized = 3; Recovery = 1 }[($one.VirtualSystemType -replace '.*:Snapshot:')]
+		if (($limit -eq 3) -and (checkpoint_is_ours $one.ElementName)) {
+			$taken = [long]((epoch_ms $one.CreationTime) / 1000)
+			$label = $one.ElementName -replace '^bascule:? ?'
+			row 'checkpoint' $name 'ready' $taken $guest.Changes '-' '-' '-' $label
+		} elseif ($limit -and ($days -gt $limit)) {
+			row 'local' 'snapshot' $name $one.ElementName $one.CreationTime.ToString('s').Substring(0, 10)
+		} elseif ($limit -eq 1) {
+			row 'remark' 'backup-checkpoint' $name
+		}
+	}
+	if ($guest.Changes -and -not $guest.Checkpoints -and -not (guest_work $guest.VM)) {
+		row 'remark' 'unmerged' $name
+	}
+	if ($guest.Summary -and ($guest.Summary.ReplicationHealth -ge 2)) {
+		row 'local' 'replica' $name @('Warning', 'Critical')[[int]($guest.Summary.ReplicationHealth -gt 2)]
+	}
+}
+
+# ProcessorLoad is a percentage of the whole node. A VM that has just left has no summary.
+function status_guest($name, $guest, [bool]$shared, $processors) {
+	$state, $reason = status_guest_state $guest.VM
+	$summary = $guest.Summary
+	row 'guest' $name $state $(if ($summary) { [long]$summary.MemoryUsage } else { 0 }) `
+		@('no', 'yes')[[int]$shared] $reason
+	if ($summary) {
+		$count = [Math]::Max(1, [int]$summary.NumberOfProcessors)
+		$percent = [Math]::Min(100, [int]([int]$summary.ProcessorLoad * $processors / $count))
+		row 'usage' $name ([long]$summary.UpTime) $count '-' $percent
+	}
+	foreach ($address in @(guest_addresses $guest)) {
 		row 'ip' $name $address
 		return
+	}
+}
+
+function status_jobs($name, $vm) {
+	foreach ($job in @(if ($vm.OperationalStatus -match 'StorageMigration') { storage_moves $vm })) {
+		row 'job' $name 'move' $job.PercentComplete
+	}
+	foreach ($kind in @(guest_work $vm)) {
+		row 'job' $name $kind '-'
 	}
 }
 
@@ -82,46 +124,53 @@ function status_load($read) {
 	row 'load' $busy $processors ([long]($system.LocalDateTime - $system.LastBootUpTime).TotalSeconds)
 }
 
-function status_guests($guests, $all, $volumes) {
-	$roles = status_roles_by_id $all
+# Names in Hyper-V need not be unique, nor those of the roles. A local VM is named as by guest_label.
+function status_guests($guests, $roles, $volumes) {
+	$names = @{}
+	$roles.GetEnumerator() | ForEach-Object -Process { $names[$_.Value.Id] = status_vm $_.Key }
 	$processors = status_processors
-	foreach ($vm in $guests) {
-		$name = $roles[[string]$vm.Id]
-		if ($name) {
-			status_needs $name $vm $all $volumes
-		} else {
-			$name = guest_label $vm
+	$has = @(node_has)
+	foreach ($guest in $guests) {
+		$id = [string]$guest.VM.Id
+		$name = status_vm $guest.VM.Name
+		if ($names[$id]) {
+			$name = $names[$id]
+			status_needs $name $guest $roles[$name].Disks $volumes $has
+			status_checkpoints $name $guest
+		} elseif ($roles[$name] -and $roles[$name].Id) {
+			$name = $guest.VM.Name + '-' + $id.Substring(0, 8)
 		}
-		if (guest_is_active $vm) {
-			$state, $reason = status_guest_state $vm
-			$shared = $vm.IsClustered -or (guest_uses_storage $vm)
-			row 'guest' $name $state (mebibytes $vm.MemoryAssigned) @('no', 'yes')[[int]$shared] $reason
-			status_usage $name $vm $processors
+		if (guest_is_active $guest.VM) {
+			$clustered = $names[$id] -or (($roles.Count -eq 0) -and $guest.VM.IsClustered)
+			status_guest $name $guest ($clustered -or (guest_uses_storage $guest)) $processors
 		}
-		foreach ($job in @(if ($vm.OperationalStatus -match 'StorageMigration') { storage_moves $vm })) {
-			row 'job' $name 'move' $job.PercentComplete
-		}
+		status_jobs $name $guest.VM
 	}
-	foreach ($what in @(node_has)) {
+	foreach ($what in $has) {
 		row 'has' $what
 	}
 }
 
 # The cluster does not notice that a team has lost one of its cables.
 function status_ports {
-	foreach ($one in @(Get-VMSwitch)) {
-		$ports = @(switch_ports $one)
-		foreach ($port in $ports) {
-			if (($ports.Count -gt 1) -and ([string](Get-NetAdapter -Name $port).Status -ne 'Up')) {
-				row 'local' 'link' $node_name $port $one.Name
-			}
+	$teams = @(foreach ($team in @(Get-NetLbfoTeam)) {
+		@{ Name = $team.Name; Ports = @($team.Members) }
+		if ([string]$team.Status -ne 'Up') {
+			row 'remark' 'team' $node_name $team.Name
+		}
+	})
+	$teams += @(Get-VMSwitch | ForEach-Object -Process { @{ Name = $_.Name; Ports = @(switch_ports $_) } })
+	$up = @(Get-NetAdapter | Where-Object -FilterScript { [string]$_.Status -eq 'Up' })
+	foreach ($team in @($teams | Where-Object -FilterScript { $_.Ports.Count -gt 1 })) {
+		foreach ($port in @($team.Ports | Where-Object -FilterScript { -not (named $_ $up) })) {
+			row 'local' 'link' $node_name $port $team.Name
 		}
 	}
 }
 
-function status_hypervisor($read, $all, $volumes) {
+function status_hypervisor($read, $roles, $volumes) {
 	try {
-		status_guests @(read_end $read $status_patience) $all $volumes
+		status_guests @(inventory_of (read_end $read $status_patience)) $roles $volumes
 		status_ports
 		row 'hypervisor' 'ok'
 	} catch {
@@ -141,7 +190,8 @@ function status_host($links) {
 
 # --- storage ---
 
-# Returns each shared volume with this node's access to it, and the space on each fixed drive.
+# Returns each shared volume with this node's access to it, the space on each fixed drive, and the virtual disks
+# of Storage Spaces Direct.
 function status_read_storage {
 	read_begin -argument $node_name -read {
 		$volumes = @(foreach ($volume in @(Get-ClusterSharedVolume)) {
@@ -161,7 +211,8 @@ function status_read_storage {
 				$drives[$drive.Name.Substring(0, 1)] = $drive.TotalFreeSpace, $drive.TotalSize
 			}
 		}
-		@{ Volumes = $volumes; Drives = $drives }
+		$pools = @(if ((Get-Cluster).S2DEnabled) { Get-VirtualDisk })
+		@{ Volumes = $volumes; Drives = $drives; Pools = $pools }
 	}
 }
 
@@ -209,6 +260,24 @@ function status_disks($all, $storage) {
 	}
 }
 
+# Windows forgets a lost path of Fibre Channel or SAS, so only the last one shows that something is missing.
+function status_other_paths($all, $volumes) {
+	$known = @(rows $luns | ForEach-Object -Process { $_[0] })
+	$others = @($volumes + @($all | Where-Object -FilterScript { $_.ResourceType.Name -eq 'Physical Disk' }) |
+		ForEach-Object -Process { $_.Name } | Where-Object -FilterScript { $known -notcontains $_ })
+	if ($others.Count -eq 0) {
+		return
+	}
+	try {
+		foreach ($disk in @((Get-CimInstance -Namespace 'root/wmi' -ClassName MPIO_DISK_INFO).DriveInfo)) {
+			row 'paths' $disk.Name $disk.NumberPaths ([Math]::Max(2, [int]$disk.NumberPaths))
+		}
+		row 'remark' 'paths-counted' ($others -join ', ')
+	} catch {
+		row 'remark' 'paths-unknown' ($others -join ', ')
+	}
+}
+
 # Returns the shared volumes.
 function status_storage($read, $all) {
 	try {
@@ -221,6 +290,12 @@ function status_storage($read, $all) {
 		status_volume $volume
 	}
 	status_disks $all $storage
+	foreach ($disk in @($storage.Pools | Where-Object -FilterScript { [string]$_.HealthStatus -ne 'Healthy' })) {
+		row 'trouble' 'pool' $disk.FriendlyName ([string]$disk.OperationalStatus)
+	}
+	if ($storage.Pools.Count -eq 0) {
+		status_other_paths $all $storage.Volumes
+	}
 	return $storage.Volumes
 }
 
@@ -241,7 +316,7 @@ function status_nodes($members) {
 		if ($outside -eq 'Quarantined') {
 			row 'trouble' 'quarantined' $name
 		}
-		foreach ($vm in @(@(order_get ('drained-' + $name)) -ne '-')) {
+		foreach ($vm in @(@(status_mark ('drained-' + $name)) -ne '-')) {
 			row 'left' $name $vm
 		}
 	}
@@ -250,10 +325,10 @@ function status_nodes($members) {
 # A VM of the cluster file should run unless `bascule stop` has stopped it. In an adopted cluster, Offline is the
 # owner's choice. After a shutdown, only the VMs that it has stopped should run.
 function status_offline($name, $halted) {
-	$stopped = @(order_get ('stopped-' + $name))
+	$stopped = @(status_mark ('stopped-' + $name))
 	$wanted = $halted
 	if (($halted.Count -eq 0) -and ($cluster_adopted -ne 'yes')) {
-		$wanted = @(rows $vms | ForEach-Object -Process { $_[0] })
+		$wanted = @($status_names[$name])
 	}
 	if (($stopped.Count -eq 0) -and ($wanted -contains $name)) {
 		row 'vm' $name 'down' '-'
@@ -266,7 +341,7 @@ function status_offline($name, $halted) {
 }
 
 # The cluster's own rules that keep a VM off this node, or from restarting at all.
-function status_rules($name, $role, $roles, $all) {
+function status_rules($name, $role, $owners, $taken) {
 	if (role_is_here $role) {
 		if ((role_is_active $role) -and ([int]$role.Priority -eq 0)) {
 			row 'stranded' $node_name $name
@@ -274,26 +349,27 @@ function status_rules($name, $role, $roles, $all) {
 		}
 		return
 	}
-	if (role_resources $name 'Virtual Machine' $all | Where-Object -FilterScript { resource_bars_node $_ }) {
+	if ($owners -and ($owners -notcontains $node_name)) {
 		row 'lacks' $name 'Possible Owners'
 	}
-	$taken = @($roles | Where-Object -FilterScript { role_runs_on $_ $node_name } |
-		ForEach-Object -Process { $_.AntiAffinityClassNames })
-	$clashes = @($role.AntiAffinityClassNames | Where-Object -FilterScript { $_ -and ($taken -contains $_) })
-	if (($clashes.Count -gt 0) -and (wishes_enforced)) {
+	if ($taken -and @($role.AntiAffinityClassNames | Where-Object -FilterScript { $taken -contains $_ })) {
 		row 'lacks' $name 'ClusterEnforcedAntiAffinity = 0'
 	}
 }
 
 # The roles of an isolated node stay online, whatever has become of it.
-function status_vms($members, $all, $halted) {
+function status_vms($members, $resources, $halted) {
 	$states = @{ Online = 'running'; Pending = 'migrating' }
 	$present = @($members | Where-Object -FilterScript {
 		(@('Up', 'Paused') -contains [string]$_.State) -and -not (cluster_node_outside $_)
 	})
 	$roles = @(vm_roles)
+	$taken = @(if (wishes_enforced) {
+		$roles | Where-Object -FilterScript { role_runs_on $_ $node_name } |
+			ForEach-Object -Process { $_.AntiAffinityClassNames } | Where-Object -FilterScript { $_ }
+	})
 	foreach ($role in $roles) {
-		$name = spelled $vms $role.Name
+		$name = status_vm $role.Name
 		if (role_is_off $role) {
 			status_offline $name $halted
 		} elseif (-not (role_is_active $role)) {
@@ -303,7 +379,7 @@ function status_vms($members, $all, $halted) {
 		} else {
 			row 'vm' $name 'unknown' (status_node $role.OwnerNode.Name)
 		}
-		status_rules $name $role $roles $all
+		status_rules $name $role $(if ($resources[$name]) { $resources[$name].Owners }) $taken
 	}
 }
 
@@ -349,7 +425,9 @@ function status_applied {
 }
 
 function Check {
-	$guests = read_begin { Get-VM }
+	$guests = inventory_begin
+	$status_names, $status_marks = @{}, @{}
+	rows $vms | ForEach-Object -Process { $status_names[$_[0]] = $_[0] }
 	$load = read_begin {
 		Get-CimInstance -ClassName Win32_PerfFormattedData_HvStats_HyperVHypervisorLogicalProcessor
 	}
@@ -357,7 +435,7 @@ function Check {
 		row 'local' 'update' $node_name
 	}
 	if (-not (node_is_member)) {
-		status_hypervisor $guests @() @()
+		status_hypervisor $guests @{} @()
 		status_host @()
 		status_load $load
 		row 'cluster' @('down', 'inquorate')[[int](cluster_runs)] 0 0 0
@@ -365,14 +443,17 @@ function Check {
 	}
 	$storage = status_read_storage
 	$members = @(Get-ClusterNode)
-	$all = @(Get-ClusterResource)
-	$halted = @(order_get 'halted')
+	$all = @(Get-ClusterResource | Where-Object -FilterScript { $_.ResourceType.Name -notlike 'Virtual Machine*' })
+	$roles = inventory_roles
+	Get-ClusterParameter -InputObject (Get-Cluster) |
+		ForEach-Object -Process { $status_marks[$_.Name] = ([string]$_.Value).Split('|') }
+	$halted = @(status_mark 'halted')
 	status_host @(Get-ClusterNetworkInterface | Where-Object -FilterScript { [string]$_.Node -eq $node_name })
 	status_nodes $members
 	status_applied
 	status_dropped
-	status_vms $members $all $halted
-	status_hypervisor $guests $all @(status_storage $storage $all)
+	status_vms $members $roles $halted
+	status_hypervisor $guests $roles @(status_storage $storage $all)
 	foreach ($resource in $all) {
 		if (([string]$resource.OwnerGroup.GroupType -eq 'Cluster') -and
 			([string]$resource.State -eq 'Online') -and

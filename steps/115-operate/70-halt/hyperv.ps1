@@ -99,7 +99,10 @@ function Apply {
 	halt_set_autostart
 	$left = if ($action_text) { [Math]::Max(1, [int]$action_text - [int]$clock.Elapsed.TotalSeconds) }
 	foreach ($vm in @(guests_stop $orders $left)) {
-		fail 'not-saved' $vm.Name $node_name
+		# Only the cluster can stop a VM that a backup has locked.
+		if (-not ($action_text -and $vm.IsClustered -and (guest_work $vm))) {
+			fail 'not-saved' $vm.Name $node_name
+		}
 	}
 	if (-not $member) {
 		return

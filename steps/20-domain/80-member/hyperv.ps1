@@ -51,7 +51,7 @@ function member_join {
 		[Console]::Out.WriteLine($_.Exception.Message)
 		fail 'no-login' $node_name $domain_name $domain_user
 	}
-	if (($account -ne '') -and ($account -cne (proof_get 'domain-account'))) {
+	if (($account -ne '') -and (@($account, 'inherited') -cnotcontains (proof_get 'domain-account'))) {
 		fail 'taken' $node_name $domain_name
 	}
 	was 'joined' 'yes'
@@ -91,7 +91,7 @@ function Apply {
 		warn 'locked-out' $node_name $domain_name
 	} elseif (-not $joined) {
 		member_join
-		rollback_arm 900 (function_command 'member_rollback' @())
+		rollback_arm 900 (function_command 'member_rollback' @()) $true
 		reboot
 	} elseif (member_waits) {
 		reboot

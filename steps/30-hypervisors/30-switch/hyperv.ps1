@@ -70,10 +70,12 @@ function Apply {
 	$remove = 'Remove-VMSwitch -Force -Name ' + (literal $hypervisor_switch)
 	rollback_arm 180 @($remove, (card_command $row[0] $settings))
 	was 'created' $row[0]
-	if ($row[3] -ne '') {
-		switch_create_shared $row $settings
-	} else {
-		$null = New-VMSwitch -Name $hypervisor_switch -NetAdapterName $row[0] -AllowManagementOS $false
+	rollback_on_error {
+		if ($row[3] -ne '') {
+			switch_create_shared $row $settings
+		} else {
+			$null = New-VMSwitch -Name $hypervisor_switch -NetAdapterName $row[0] -AllowManagementOS $false
+		}
 	}
 }
 

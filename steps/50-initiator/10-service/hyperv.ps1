@@ -22,6 +22,12 @@ function service_lacks_mpio {
 # MPIO takes over the disks of an open session only at the next boot.
 function service_restart_due { ($cluster_multipath -ne '') -and ((proof_get 'mpio') -eq (boot_name)) }
 
+# One path holds requests for 60 s. MPIO instead removes the disk, by default 20 s after its last path has failed.
+function service_is_impatient {
+	$key = 'HKEY_LOCAL_MACHINE\SYSTEM\CurrentControlSet\Services\mpio\Parameters'
+	($cluster_multipath -ne '') -and ([int][Microsoft.Win32.Registry]::GetValue($key, 'PDORemovePeriod', 20) -lt 60)
+}
+
 function Check {
 	# An adopted cluster may have other storage than iSCSI.
 	if ($targets -eq '') {
@@ -43,6 +49,13 @@ function Check {
 	if ((service_lacks_mpio) -or (service_restart_due)) {
 		todo 'no-mpio' $node_name
 	}
+	if ((service_is_impatient) -and ($cluster_adopted -ne 'yes')) {
+		todo 'mpio-timer' $node_name
+	} elseif (service_is_impatient) {
+		warn 'mpio-timer' $node_name
+	} elseif (((proof_get 'mpio-timer') -eq (boot_name)) -and (cluster_runs)) {
+		warn 'mpio-next-boot' $node_name
+	}
 }
 
 function Apply {
@@ -62,6 +75,10 @@ function Apply {
 			proof_put 'mpio' (boot_name)
 		}
 		$null = Enable-MSDSMAutomaticClaim -BusType 'iSCSI' -Confirm:$false
+	}
+	if (service_is_impatient) {
+		$null = Set-MPIOSetting -NewPDORemovePeriod 60
+		proof_put 'mpio-timer' (boot_name)
 	}
 	if (service_restart_due) {
 		reboot

@@ -17,7 +17,8 @@ class Members
 		"InvocationInfo IsCompleted IsFaulted IsInvalid Keys Major NewLine Parameters Position " +
 		"PositionMessage Properties psbase psobject PSVersion ReceiveTimeout Result RoundtripTime " +
 		"Certificates Definition DriveType HasPrivateKey IsReady RawData Thumbprint TotalFreeSpace TotalSize " +
-		"Progress Runspace SessionStateProxy Streams TotalMilliseconds TotalSeconds").Split(' '), AnyCase);
+		"Progress Runspace SessionStateProxy Streams TotalMilliseconds TotalSeconds " +
+		"Key StartTime TotalDays").Split(' '), AnyCase);
 
 	readonly List<string[]> rows;
 

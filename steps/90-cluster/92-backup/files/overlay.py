@@ -28,6 +28,7 @@ def all_in(folder: Path) -> list[Path]:
 
 def image_name(disk: Path) -> str:
     """QEMU's name for the current data of a stopped VM's disk. It takes no lock, which would make a start fail."""
+    require_whole(disk.parent)
     driver, file = ('qcow2', of(disk)) if of(disk).exists() else ('raw', disk)
     return 'json:' + json.dumps({'driver': driver, 'force-share': True,
                                  'file': {'driver': 'file', 'filename': str(file)}})
@@ -51,6 +52,12 @@ def recorded_disks(folder: Path) -> list[Path]:
         if not disk.exists() or fingerprint(disk) != line:
             raise Failure(f'{disk} has changed beneath its snapshot: see docs/snapshots.md')
     return list(disks.values())
+
+
+def require_whole(folder: Path) -> None:
+    for disk in recorded_disks(folder):
+        if not of(disk).exists():
+            raise Failure(f'{of(disk)} has the newest data, and is missing: see docs/snapshots.md')
 
 
 def finish_revert(domain: str, folder: Path) -> None:
@@ -97,9 +104,7 @@ def boot_definition(domain: str, folder: Path, stored: Path) -> str:
     """For the resource agent: the stored definition, with each overlay in place of its disk."""
     with node.locked(folder):
         finish_revert(domain, folder)
-        for disk in recorded_disks(folder):
-            if not of(disk).exists():
-                raise Failure(f'{of(disk)} has the newest data, and is missing: see docs/snapshots.md')
+        require_whole(folder)
         if not (folder / f'{domain}.state').exists():
             remove(folder / PAUSED)
         document = minidom.parse(str(stored))

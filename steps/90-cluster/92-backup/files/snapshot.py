@@ -237,7 +237,7 @@ def merge_closed(job: Job, top: Path) -> None:
 
 def merge_all(job: Job, running: bool) -> None:
     """A merge destroys the old state, so `ready` goes first."""
-    overlay.recorded_disks(job.folder)
+    overlay.require_whole(job.folder)
     remove(job.folder / READY)
     sync(job.folder / SNAPSHOT)
     if running:

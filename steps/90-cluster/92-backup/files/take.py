@@ -234,7 +234,7 @@ def store_disk(job: Job, backup: Backup, disk: Disk, watch: Callable[[], None]) 
     store = repository.command(*backup.store_options('disk'), '--stdin', '--stdin-filename', disk.file)
     expected_bytes = job.done_bytes + disk.size_bytes
     source = [disk.source]
-    if overlay.of(Path(disk.source)).exists():
+    if Path(disk.source).with_name(overlay.SNAPSHOT).exists():
         source = ['[', 'qemu-nbd', '--read-only', overlay.image_name(Path(disk.source)), ']']
     with contextlib.ExitStack() as stack:
         output, errors = (stack.enter_context(tempfile.TemporaryFile('w+', dir=RUN)) for _ in range(2))

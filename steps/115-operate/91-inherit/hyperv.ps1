@@ -1,0 +1,7 @@
+function Check {
+	if ((proof_get 'domain-account') -ne 'inherited') {
+		todo 'not-heir' $node_name
+	}
+}
+
+function Apply { proof_put 'domain-account' 'inherited' }

@@ -1,0 +1,91 @@
+# All VMs of a node, in a number of calls that does not grow with theirs. The objects of Get-VM ask Hyper-V again for
+# most of their properties, so those come from its WMI classes.
+
+# inventory_begin
+# Starts the read for inventory_of. It may hang with the storage. The last two classes came with 2016.
+function inventory_begin {
+	read_begin {
+		$all = @{ Vms = @(Get-VM); Sizes = @{}; SecuritySettingData = @(); PciExpressSettingData = @() }
+		$classes = -split 'SummaryInformation VirtualSystemSettingData StorageAllocationSettingData
+			EthernetPortAllocationSettingData GuestNetworkAdapterConfiguration'
+		if (Get-Command -Name 'Get-VMSecurity' -ErrorAction SilentlyContinue) {
+			$classes += 'SecuritySettingData', 'PciExpressSettingData'
+		}
+		foreach ($class in $classes) {
+			$all[$class] = @(Get-CimInstance -Namespace 'root/virtualization/v2' -ClassName "Msvm_$class")
+		}
+		foreach ($path in @($all['StorageAllocationSettingData'].HostResource) -match '\.avhdx?$') {
+			if ([IO.File]::Exists($path)) {
+				$all['Sizes'][$path] = (New-Object -TypeName IO.FileInfo -ArgumentList $path).Length
+			}
+		}
+		$all
+	}
+}
+
+# inventory_each GUESTS SETTINGS BLOCK
+# Calls the block with $guest and $one for each setting of a VM. Those of a checkpoint have the checkpoint's id.
+function inventory_each($guests, $settings, [scriptblock]$take) {
+	foreach ($one in $settings) {
+		if (($one.InstanceID -match '^Microsoft:(GuestNetwork\\)?([0-9a-f-]{36})') -and $guests[$Matches[2]]) {
+			$guest = $guests[$Matches[2]]
+			& $take
+		}
+	}
+}
+
+# inventory_of READ
+# Returns a table for each VM, which guest_files and guest_addresses take like the VM itself.
+function inventory_of($all) {
+	$guests = @{}
+	foreach ($vm in $all['Vms']) {
+		$guests[[string]$vm.Id] = @{ VM = $vm; Summary = $null; Path = ''; HardDrives = @(); DVDDrives = @()
+			NetworkAdapters = @(); Switches = @(); Checkpoints = @(); Changes = [long]0; Tpm = $false
+			Tied = $false }
+	}
+	foreach ($one in @($all['SummaryInformation'] | Where-Object -FilterScript { $guests[[string]$_.Name] })) {
+		$guests[$one.Name].Summary = $one
+	}
+	foreach ($one in $all['VirtualSystemSettingData']) {
+		$guest = $guests[[string]$one.VirtualSystemIdentifier]
+		if ($guest -and ($one.VirtualSystemType -like '*:System:Realized')) {
+			$guest.Path = $one.ConfigurationDataRoot
+		} elseif ($guest -and ($one.VirtualSystemType -like '*:Snapshot:*')) {
+			$guest.Checkpoints += $one
+		}
+	}
+	inventory_each $guests $all['StorageAllocationSettingData'] {
+		$guest.HardDrives += @{ Path = [string]$one.HostResource }
+		$guest.Changes += [long]$all['Sizes'][[string]$one.HostResource]
+	}
+	inventory_each $guests $all['EthernetPortAllocationSettingData'] {
+		$guest.Switches += @(if ($one.EnabledState -eq 2) { $one.LastKnownSwitchName })
+	}
+	inventory_each $guests $all['GuestNetworkAdapterConfiguration'] { $guest.NetworkAdapters += $one }
+	inventory_each $guests $all['SecuritySettingData'] { $guest.Tpm = $one.TpmEnabled }
+	inventory_each $guests $all['PciExpressSettingData'] { $guest.Tied = $true }
+	$all['Vms'] | ForEach-Object -Process { $guests[[string]$_.Id] }
+}
+
+# inventory_roles
+# Returns a table for each role, by its name: the VM's Id, the names of its Disks, and the
+# possible Owners of its VM.
+function inventory_roles {
+	$owners = @{}
+	foreach ($pair in @(Get-CimInstance -Namespace 'root/MSCluster' -ClassName MSCluster_ResourceToPossibleOwner)) {
+		$owners[$pair.GroupComponent.Name] += @($pair.PartComponent.Name)
+	}
+	$roles = @{}
+	foreach ($one in @(Get-CimInstance -Namespace 'root/MSCluster' -ClassName MSCluster_Resource)) {
+		if (-not $roles[$one.OwnerGroup]) {
+			$roles[$one.OwnerGroup] = @{ Id = ''; Disks = @(); Owners = $null }
+		}
+		if ($one.Type -eq 'Virtual Machine') {
+			$roles[$one.OwnerGroup].Id = ([string]$one.PrivateProperties.VmID).Trim('{}')
+			$roles[$one.OwnerGroup].Owners = $owners[$one.Name]
+		} elseif ($one.Type -eq 'Physical Disk') {
+			$roles[$one.OwnerGroup].Disks += $one.Name
+		}
+	}
+	return $roles
+}

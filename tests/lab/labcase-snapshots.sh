@@ -1,0 +1,58 @@
+# Lab cases (see labcase.sh): snapshots on GFS2, where a power cut also loses the page cache.
+# shellcheck shell=sh disable=SC2016,SC2034,SC2154,SC2317
+
+last_number() { awk '/^N / { last = $3 } END { print last }' "$tmp/numbers"; }
+
+# The milliseconds for which QEMU cannot answer while it writes 4 KiB at each of these offsets.
+snapshot_stalls()
+{
+	on "$at" 'for at in 8M 9M 10M 11M 12M; do
+		echo "qemu-monitor-command seven --hmp qemu-io -d virtio-disk0/virtio-backend \\\"aio_write -q $at 4k\\\""
+	done | virsh -q -t' | sed -n 's/.*Time: \([0-9]*\).*/\1/p' | xargs
+}
+
+case_snapshot()
+{
+	snapshot_before=$(last_number)
+	echo "# stalls in ms on the raw disk: $(snapshot_stalls)"
+	did 'a snapshot is taken' cluster snapshot seven --yes
+	echo "# on the growing overlay: $(snapshot_stalls)"
+	counts 'the guest writes to its overlay'
+	snapshot_after=$(last_number)
+	did 'it migrates' cluster move seven --yes
+	sed -n 's/.*Measured/# &/p' "$tmp/out"
+	guest_never_restarted
+	lab power "$peer" off
+	wants "it boots on $at" 900 booted_again
+	lab power "$peer" on
+	wants "$peer is back" 900 whole
+	count_stop
+	count_judge
+	: >"$tmp/numbers"
+	did 'it is reverted' cluster snapshot seven --revert --confirm=seven
+	count_start
+	counts 'the guest writes again'
+	is 'from where it was at the snapshot' \
+		"$(awk "/^N / { print (\$3 > $snapshot_before && \$3 <= $snapshot_after); exit }" "$tmp/numbers")" 1
+}
+
+# This case and the next need the snapshot of the one above.
+case_snapshot_storage_away()
+{
+	did 'the VM has a snapshot' on "$at" 'test -s /vm/seven/snapshot/ready'
+	case_storage_away
+}
+
+# Both cuts come when the guest has written to the file that QEMU has just switched to.
+case_snapshot_power_cuts()
+{
+	move_hold '^os.remove .*snapshot/paused' snapshot seven --delete
+	counts 'after the pivot the guest writes'
+	move_cut whole
+	did 'the same command finishes' cluster snapshot seven --delete --yes
+	move_hold '^os.rename .*snapshot/ready' snapshot seven
+	counts 'after the switch the guest writes'
+	move_cut whole
+	did 'the unfinished snapshot is deleted' cluster snapshot seven --delete --yes
+	guest_never_restarted
+}
