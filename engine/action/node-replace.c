@@ -1,6 +1,7 @@
 /* The first part of apply --replace=NODE: the cluster forgets a dead machine. */
 #include "base/nls.h"
 #include "engine/action/flow.h"
+#include "engine/model/domain.h"
 
 /* Only the cluster can say that the old machine runs nothing any more. */
 static int
@@ -19,7 +20,7 @@ replace_propose(struct operation *op)
 			      "ssh-keygen -R; 'bascule check' prints the whole command."),
 			_("the new %s does not answer: %s"), name, n->error);
 	str_addf(&op->title, _("Replace %s?"), name);
-	if (op->cluster.platform == PLATFORM_HYPERV && n->joined)
+	if (domain_mode(op->status->model) == DOMAIN_EXISTING && n->joined)
 		operation_step_add(op, "operate/inherit");
 	/* On Linux an apply without the node removes it, from the other machines' files too. */
 	if (op->cluster.platform == PLATFORM_HYPERV)

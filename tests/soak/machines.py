@@ -72,7 +72,7 @@ def shell(node, script):
         return ['false']
     keep = ''.join(f',+cap_{bit}' for bit in range(64) if int(bounds[0], 16) >> bit & 1)
     return ['nsenter', '-a', '-t', pid, 'setpriv', '--bounding-set=-all' + keep,
-            'env', '-i', 'HOME=/root', 'PATH=/usr/sbin:/usr/bin', 'timeout', '600', 'sh', '-c', script]
+            'env', '-i', 'HOME=/root', 'PATH=/usr/sbin:/usr/bin:/usr/local/sbin', 'timeout', '600', 'sh', '-c', script]
 
 
 def on(node, script, check=False):

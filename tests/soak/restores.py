@@ -127,6 +127,7 @@ def restore_put_back(run):
 def restore_new(run):
     """A copy beside elm, and then elm after its removal."""
     use_folder(run)
+    command(run, 'apply')
     confirmed = write(run)
     command(run, 'backup --vm=elm')
     command(run, 'restore elm --as=twin')

@@ -111,6 +111,9 @@ call domain+member undo && ends 'undo' 0
 is 'has deleted the own account' "$(attribute 'KVM-A$' dn)$warned" ''
 
 call domain+member apply && ends 'the node joins again' 0
+rm -r /etc/krb5.keytab /var/lib/bascule
+call domain+member apply && ends 'a reinstalled node does not know its account' '1 taken'
+call operate+inherit apply && call domain+member apply && ends 'unless it replaces the old one' 0
 samba-tool computer delete KVM-A >/dev/null && samba-tool computer add KVM-A --computerou="$ou" >/dev/null
 call domain+member undo
 is 'undo keeps an account that somebody has replaced' "$(attribute 'KVM-A$' cn) $warned" 'KVM-A account-left'

@@ -16,7 +16,8 @@ status_calls()
 use_many()
 {
 	use_few=$(status_calls)
-	on hv-1 '3..50 | % { New-VM "vm$_" 64MB -Path C:\ClusterStorage\Volume1 -SwitchName cluster-lan
+	on hv-1 '3..50 | % { New-VM "vm$_" 64MB -Path C:\ClusterStorage\Volume1 -SwitchName cluster-lan `
+			-NewVHDPath "C:\ClusterStorage\Volume1\vm$_.vhdx" -NewVHDSizeBytes 8MB
 		Add-ClusterVirtualMachineRole -VMName "vm$_"; Start-ClusterGroup "vm$_" }'
 	is "50 VMs take as many calls as 2" "$(status_calls)" "$use_few"
 	adopted
@@ -48,10 +49,10 @@ use_unjudged()
 {
 	adopted
 	on hv-1 'Set-VMDvdDrive eight -Path \\files\images\a.iso'
-	sed -i '/^\[lun quorum/,/^$/d; /^\[quorum/,/^$/d' "$file"
+	sed -i 's/^\[lun vm/[lun other/; s/^lun = vm/lun = other/' "$file"
 	console status
 	good "a share is named" 'Note: VMs have files on the SMB share ..files.images'
-	good "and a disk that the file lacks" 'Note: For quorum, lost storage paths'
+	good "and a disk that the file lacks" 'Note: For vm, lost storage paths'
 }
 
 use_backup()
@@ -113,6 +114,7 @@ upload_shells()
 	{ printf '%32774s' CD001 && seq "$1"; } >"$tmp/tools.iso"
 	rm -rf "$tmp/record"
 	act insert eight "admin:$tmp/tools.iso" --record="$tmp/record"
+	[ "$code" = 0 ] || cat "$tmp/out" "$tmp/err"
 	cmp "$tmp/tools.iso" "$world"/volumes/*/eight/bascule-cd-*.iso && cat "$tmp/record"/* | grep -c '^\W*upload_serve$'
 }
 

@@ -80,12 +80,14 @@ member_join()
 {
 	member_password=$(secret domain.admin) || fail no-secret || return
 	member_account || fail no-login "$node_name" "$domain_name" "$domain_user" || return
-	[ $account != foreign ] || fail taken "$node_name" "$domain_name" || return
+	proof_file domain-account
+	[ $account != foreign ] || [ -e "$proof" ] || fail taken "$node_name" "$domain_name" || return
 	first_line /proc/sys/kernel/random/uuid && was mark "Created by bascule ($line)" || return
 	was controller "$dc_fqdn" && file_keep krb5.keytab /etc/krb5.keytab || return
 	run rm -f /etc/krb5.keytab
 	member_adcli join --login-type=user --host-fqdn="$node_fqdn" --description="$(was_get mark)" \
-		${domain_ou:+--domain-ou="$domain_ou"} || fail refused "$node_name" "$domain_name" "$domain_user"
+		${domain_ou:+--domain-ou="$domain_ou"} || fail refused "$node_name" "$domain_name" "$domain_user" || return
+	run rm -f "$proof"
 }
 
 apply()
