@@ -231,13 +231,15 @@ libengine_status_a_SOURCES = \
 	engine/status/judge.c \
 	engine/status/loss.c \
 	engine/status/reading.h \
+	engine/status/releases.c \
 	engine/status/rows.c \
 	engine/status/snapshots.c \
 	engine/status/status.c engine/status/status.h \
 	engine/status/steprun.c engine/status/steprun.h \
 	engine/status/storage.c \
 	engine/status/text.c \
-	engine/status/trouble.c
+	engine/status/trouble.c \
+	engine/status/updates.c
 
 libengine_action_a_SOURCES = \
 	engine/action/action.h \
@@ -509,6 +511,7 @@ libcli_a_SOURCES = \
 	cli/verb-example.c \
 	cli/verb-exercise.c \
 	cli/verb-explain.c \
+	cli/verb-health.c \
 	cli/verb-help.c \
 	cli/verb-history.c \
 	cli/verb-lab.c \

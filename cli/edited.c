@@ -24,8 +24,9 @@ status_done(void *loop, int code)
 
 /* If a node's state is unknown, nobody counts as away, and the run reports that node. */
 static int
-absence_find(struct session *s)
+cluster_ask(struct session *s, bool without_node)
 {
+	struct err err = { 0 };
 	struct action_front front;
 	int code = actionfront_open(&front, s, false);
 
@@ -35,7 +36,12 @@ absence_find(struct session *s)
 		loop_run(s->ws.loop);
 		struct status *status = status_of(run);
 
-		status_absence(status, &s->absence);
+		if (filechange_releases_admit(status, &s->ws.edits.difference, &err)) {
+			err_print(&err);
+			code = EXIT_TODO;
+		} else if (without_node) {
+			status_absence(status, &s->absence);
+		}
 		status_free(status);
 		steprun_free(run);
 	}
@@ -60,11 +66,12 @@ static int
 edits_apply(struct session *s, apply_fn apply)
 {
 	CLEAN_STR text = STR_INIT(TEXT_MAX);
+	bool without_node = may_do_without_node(s);
 	int code = 0;
 
-	if (may_do_without_node(s)) {
+	if (without_node || (s->ws.edits.difference.any && (s->o->yes || session_has_tty()))) {
 		home_done(&s->ws.home);
-		if ((code = absence_find(s)) || (code = session_plan(s, OPEN_PLAN)))
+		if ((code = cluster_ask(s, without_node)) || (code = session_plan(s, OPEN_PLAN)))
 			return code;
 	}
 	home_done(&s->ws.home);

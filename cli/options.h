@@ -44,7 +44,7 @@ struct options {
 	const char *secrets;
 	const char *target, *chap_user, *initiator, *via; /* of `probe` */
 	const char *portal;                               /* of `new` */
-	int timeout_s;                                    /* of `probe`; 0 = its own */
+	int timeout_s;                                    /* of `probe`, `health`; 0 = its own */
 	bool probe, wait;                                 /* of `nas` */
 	const char *faults;
 	int speed; /* virtual seconds per real one; 0 = at once; -1 = by the terminal */
@@ -60,6 +60,7 @@ struct options {
 	int seed, minutes; /* likewise, of an exam; 0 = not given */
 	bool csv;
 	bool watch;         /* of `status`, as the next */
+	const char *save;   /* the file for `health` */
 	const char *notify; /* a shell command */
 	const char *since, *until; /* of `why` */
 	const struct action_type *action; /* that the command runs, or NULL */

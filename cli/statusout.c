@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 #include "base/nls.h"
 #include "base/paths.h"
 #include "cli/jsonl.h"
@@ -209,17 +210,16 @@ status_json_print(const struct status *s)
 
 /* ---- Nagios ---- */
 
-int
-status_nagios_print(const struct status *s)
+static void
+nagios_add(struct str *text, struct str *figures, const struct status *s)
 {
-	CLEAN_STR text = STR_INIT(TEXT_MAX), figures = STR_INIT(256);
 	size_t online = 0, running = 0, vms = 0;
 	const struct status_node *n;
 	const struct status_vm *v;
 
-	str_add(&text, s->headline);
+	str_add(text, s->headline);
 	for (size_t i = 1; i < s->troubles.n && i < NAGIOS_TROUBLES; i++)
-		str_addf(&text, " %s", s->troubles.at[i].text);
+		str_addf(text, " %s", s->troubles.at[i].text);
 	vec_each(n, &s->nodes)
 		online += n->state == MEMBER_ONLINE;
 	vec_each(v, &s->vms) {
@@ -230,13 +230,33 @@ status_nagios_print(const struct status *s)
 		if (s->verdict != STATUS_CRITICAL || v->state != GUEST_RUNNING ||
 		    running > NAGIOS_TROUBLES)
 			continue;
-		str_addc(&text, ' ');
-		str_addf(&text, _("%s runs on %s."), v->name, v->node);
+		str_addc(text, ' ');
+		str_addf(text, _("%s runs on %s."), v->name, v->node);
 	}
 	if (s->viewer)
-		str_addf(&figures, " | nodes=%zu;;;0;%zu vms=%zu;;;0;%zu votes=%u;;;0;%u", online,
+		str_addf(figures, " | nodes=%zu;;;0;%zu vms=%zu;;;0;%zu votes=%u;;;0;%u", online,
 			 s->nodes.n, running, vms, s->votes, s->expected);
+}
+
+int
+status_nagios_print(const struct status *s)
+{
+	CLEAN_STR text = STR_INIT(TEXT_MAX), figures = STR_INIT(256);
+
+	nagios_add(&text, &figures, s);
 	return monitor_nagios_line((int)s->verdict, str_text(&text), str_text(&figures));
+}
+
+int
+status_save(const char *path, const struct status *s, struct err *err)
+{
+	CLEAN_STR text = STR_INIT(TEXT_MAX), figures = STR_INIT(256);
+
+	nagios_add(&text, &figures, s);
+	CLEANUP(freep) char *saved = xasprintf("%lld %d%s\n%s\n", (long long)time(NULL), s->verdict,
+					       figures.len ? figures.s : " ", str_text(&text));
+
+	return file_write(path, saved, strlen(saved), 0644, err);
 }
 
 /* ---- Prometheus ---- */
@@ -291,6 +311,21 @@ nodes_sample(struct metrics *m, const struct status *s)
 	vec_each(n, &s->nodes)
 		if (n->hypervisor != HYPERVISOR_NONE)
 			sample(m, n->hypervisor == HYPERVISOR_OK, "node", n->node->name);
+}
+
+static void
+updates_sample(struct metrics *m, const struct status *s)
+{
+	const struct status_node *n;
+
+	metric(m, "node_security_updates", "Security updates that wait. Left out if unknown.");
+	vec_each(n, &s->nodes)
+		if (n->updates.reported && n->updates.count >= 0)
+			sample(m, (uint64_t)n->updates.count, "node", n->node->name);
+	metric(m, "node_reboot_pending", "1 if an installed update waits for a reboot.");
+	vec_each(n, &s->nodes)
+		if (n->updates.reported && n->updates.reboot_s >= 0)
+			sample(m, n->updates.reboot_s > 0, "node", n->node->name);
 }
 
 static void
@@ -429,6 +464,7 @@ status_prometheus_write(const char *path, const struct status *s, struct err *er
 	troubles_sample(&m, s);
 	if (s->viewer) {
 		nodes_sample(&m, s);
+		updates_sample(&m, s);
 		vms_sample(&m, s);
 		backups_sample(&m, s);
 		snapshots_sample(&m, s);

@@ -7,6 +7,8 @@
 void status_json_print(const struct status *s);
 /* Prints the line, and returns the plugin's exit code. */
 int status_nagios_print(const struct status *s);
+/* For `bascule health`: a line "TIME VERDICT FIGURES", and one with the text. */
+int status_save(const char *path, const struct status *s, struct err *err);
 /* Writes the metrics; "-" is stdout. 0, or negative and err. */
 int status_prometheus_write(const char *path, const struct status *s, struct err *err);
 /* Runs the shell command if the verdict has changed, a trouble has begun or ended, or a node has

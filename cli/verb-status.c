@@ -43,6 +43,8 @@ monitors_feed(const struct options *o, const char *folder, const struct status *
 {
 	if (o->prometheus && status_prometheus_write(o->prometheus, st, err))
 		err_print(err);
+	if (o->save && status_save(o->save, st, err))
+		err_print(err);
 	if (o->notify && status_notify(o->notify, o->words.at[0], folder, st, err))
 		err_print(err);
 }
@@ -189,6 +191,8 @@ static const struct option_row status_options[] = {
 	  N_("one line and the exit codes of Nagios and Icinga"), NULL },
 	{ "prometheus", 0, N_("FILE"), OPTION_TEXT, OPTION_AT(prometheus),
 	  N_("write the state as metrics ('-' prints them)"), NULL },
+	{ "save", 0, N_("FILE"), OPTION_TEXT, OPTION_AT(save),
+	  N_("write the result for 'bascule health'"), NULL },
 	{ "notify", 0, N_("COMMAND"), OPTION_TEXT, OPTION_AT(notify),
 	  N_("run this when a problem begins or ends, or a node has failed"), NULL },
 	OPT_SECRETS, OPT_SPEED, OPT_RECORD, OPT_FAULTS, OPT_JSON,

@@ -26,6 +26,7 @@
 	X(reboot, RUN, "my.ini hv-2") \
 	X(backup, RUN, "my.ini --to=backup") \
 	X(drill, RUN, "my.ini live") \
+	X(health, RUN, "/var/lib/bascule-status/root-my.ini") \
 	X(why, REPAIR, "my.ini --since=2h") \
 	X(history, REPAIR, "my.ini --last=5") \
 	X(report, REPAIR, "my.ini --html=report.html") \

@@ -414,14 +414,23 @@ static void
 change_open(void *ctx)
 {
 	struct change *c = ctx;
+	const struct status *s = c->w->cockpit->status;
+	struct err mixed = { 0 };
 
-	if (c->w->cockpit->status)
-		status_absence(c->w->cockpit->status, &c->sel.absence);
+	if (s) {
+		status_absence(s, &c->sel.absence);
+		status_releases_admit(s, &mixed);
+	}
 	if (!file_is_valid(c)) {
 		end_unapplied(c, EXIT_TODO);
 	} else if (cluster_reopen(c)) {
 		edits_take(c);
-		check_begin(c);
+		if (mixed.code && !c->w->ws.edits.difference.nodes) {
+			line_add(&c->outcome, mixed.what);
+			end_unapplied(c, EXIT_TODO);
+		} else {
+			check_begin(c);
+		}
 	}
 }
 

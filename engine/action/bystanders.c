@@ -35,6 +35,13 @@ fate_is(const struct bystanders *b, const char *word)
 	return false;
 }
 
+static bool
+has_fate(const struct bystanders *b)
+{
+	return fate_is(b, "crash") || fate_is(b, "split") || fate_is(b, "halt") ||
+	       fate_is(b, "move");
+}
+
 static void
 report_end(void *ctx)
 {
@@ -154,8 +161,16 @@ before_read(void *ctx, int code)
 					NULL };
 	struct status *s = status_of(b->run);
 	const struct status_vm *v;
+	struct err err = { 0 };
 
 	(void)code;
+	if (status_releases_admit(s, &err) || !has_fate(b)) {
+		if (err.code)
+			say(b, true, xasprintf("%s\n%s", err.what, err.hint));
+		status_free(s);
+		end(b, err.code ? EXIT_TODO : EXIT_DONE);
+		return;
+	}
 	str_put(b->node, sizeof b->node, b->view.args->node);
 	vec_each(v, &s->vms)
 		if (b->view.node_open && v->vm && *v->node && !strcmp(v->name, b->view.args->vm))
@@ -194,10 +209,7 @@ bystanders_find(const struct bystanders_spec *spec)
 		.front = &b->spec.front, .owner = b, .report_end = report_end,
 	};
 	drill_view(spec->drill, &b->view);
-	if (fate_is(b, "crash") || fate_is(b, "split") || fate_is(b, "halt") || fate_is(b, "move"))
-		look(b, before_read);
-	else
-		end(b, EXIT_DONE);
+	look(b, before_read);
 	return b;
 }
 

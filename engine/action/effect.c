@@ -57,7 +57,7 @@ effect_read(struct effect *ret, const struct status *s, const struct step_row *r
 bool
 effect_needs_name(const struct effect *e)
 {
-	return e->how == EFFECT_RESTART || e->how == EFFECT_STOP;
+	return e->how == EFFECT_RESTART || e->how == EFFECT_STOP || e->to_older;
 }
 
 /* The step has checked its own work on the node. This is a second opinion, where there is one. */
@@ -231,6 +231,10 @@ effects_preview_add(struct str *out, const struct effect *all, size_t n, const s
 	for (size_t i = 0; many && i < n; i++)
 		if (all[i].how == EFFECT_LIVE)
 			route_add(out, all, n, &all[i]);
+	for (size_t i = 0; i < n; i++)
+		if (all[i].to_older)
+			str_addf(out, _("%s has an OLDER release, so %s may crash there.\n"),
+				 all[i].to, all[i].name);
 }
 
 void

@@ -14,6 +14,7 @@ struct effect {
 	enum effect_how how;
 	char from[NAME_SIZE], to[NAME_SIZE]; /* "" = nowhere, or not known */
 	int64_t predicted_ms, measured_ms;   /* of its downtime; -1 = unknown */
+	bool to_older;    /* it migrates to an older release of the system */
 	bool learned;     /* the prediction comes from this VM's last migrations */
 	bool forced;      /* it did not shut down in time, and was powered off */
 	bool unreachable; /* it has not answered again */

@@ -64,7 +64,20 @@ filechange_admit(struct operation *op)
 
 	if (unknown)
 		return filechange_refuse_node(unknown, &op->err);
+	if (status_releases_admit(op->status, &op->err))
+		return E_STEP;
 	return filechange_check(op->front.ws, op->request.dry, &op->err);
+}
+
+int
+filechange_releases_admit(const struct status *s, const struct difference *d, struct err *err)
+{
+	const struct status_node *n;
+
+	vec_each(n, &s->nodes)
+		if (!n->joined && status_newcomer_admit(s, n, err))
+			return E_STEP;
+	return d->any && !d->nodes ? status_releases_admit(s, err) : 0;
 }
 
 /* The section of a VM that has been removed is deleted. */

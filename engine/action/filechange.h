@@ -23,5 +23,7 @@ int filechange_admit(struct operation *op);
 /* Before and after the step's run. With `write`, a failure is added to op->undone. */
 void filechange_begin(struct operation *op, const struct operation_step *step);
 void filechange_end(struct operation *op, bool write);
+/* 0, or E_STEP if the releases of the nodes forbid this edit. */
+int filechange_releases_admit(const struct status *s, const struct difference *d, struct err *err);
 
 #endif

@@ -19,6 +19,8 @@ replace_propose(struct operation *op)
 			op, _("Install it with the same address. Remove the old host key with "
 			      "ssh-keygen -R; 'bascule check' prints the whole command."),
 			_("the new %s does not answer: %s"), name, n->error);
+	if (status_newcomer_admit(op->status, n, &op->err))
+		return E_STEP;
 	str_addf(&op->title, _("Replace %s?"), name);
 	if (domain_mode(op->status->model) == DOMAIN_EXISTING && n->joined)
 		operation_step_add(op, "operate/inherit");
@@ -27,6 +29,11 @@ replace_propose(struct operation *op)
 		operation_step_add(op, "operate/evict");
 	operation_note(op, _("The cluster forgets the old machine, and the new one joins under its "
 			     "name. The old machine must never be started again."));
+	operation_note(op, "%s", op->cluster.platform == PLATFORM_HYPERV
+		? _("Its disk holds the CHAP secrets and the keys of the VMs' TPMs. Erase it, or "
+		    "see docs/keys.md.")
+		: _("Its disk holds Corosync's key, the CHAP, fencing and backup passwords, and a "
+		    "key for the backup server. Erase it, or renew these as in docs/keys.md."));
 	return 0;
 }
 

@@ -111,6 +111,7 @@ operation_effect_add(struct operation *op, struct effect e)
 {
 	struct failover_vm *placed = failover_vm(&op->cluster, e.id);
 
+	e.to_older = e.how == EFFECT_LIVE && status_is_older(op->status, e.to, e.from);
 	vec_push(&op->effects, e);
 	if (placed) {
 		placed->host = failover_host(&op->cluster, e.to);

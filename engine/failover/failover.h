@@ -15,6 +15,7 @@ struct failover_host {
 	bool member;    /* it votes now */
 	bool takes_vms; /* as a member: it is not drained */
 	bool fence_device;
+	unsigned release; /* of its system, as in a status */
 	unsigned disks_lost; /* a bit for each of failover.disks that it does not reach */
 	bool memory_known;   /* if not, every VM is assumed to fit */
 	uint64_t memory_bytes; /* for VMs */
@@ -25,6 +26,7 @@ struct failover_vm {
 	const struct vm *vm; /* for its wishes; NULL = it is not in the cluster file */
 	int host;            /* where it takes memory */
 	bool wanted;         /* the cluster keeps it running: neither stopped nor unmanaged */
+	unsigned release;    /* of the host on which it has been running */
 	int64_t priority;
 	bool memory_known;
 	uint64_t memory_bytes;

@@ -68,7 +68,7 @@ wishes_score(const struct failover *f, const struct vm *vm, int host)
 
 struct offer {
 	int host;
-	bool usable, fits;
+	bool usable, fits, older;
 	int wishes;
 	int64_t free_bytes;
 };
@@ -80,6 +80,8 @@ offer_is_better(const struct offer *a, const struct offer *b)
 		return a->usable;
 	if (a->fits != b->fits)
 		return a->fits;
+	if (a->older != b->older)
+		return b->older;
 	if (a->fits && a->wishes != b->wishes)
 		return a->wishes > b->wishes;
 	return a->free_bytes > b->free_bytes;
@@ -97,6 +99,7 @@ offer_best(const struct failover *f, const struct failover_vm *v, const int64_t 
 		if (i == v->host || !takes_vms(f, i))
 			continue;
 		o.fits = o.usable && (!has_limit(f, i) || room[i] >= (int64_t)v->memory_bytes);
+		o.older = f->hosts[i].release && f->hosts[i].release < v->release;
 		o.wishes = v->vm ? wishes_score(f, v->vm, i) : 0;
 		if (best.host == FAILOVER_NOWHERE || offer_is_better(&o, &best))
 			best = o;

@@ -8,7 +8,7 @@
 enum { TEXT_MAX = 1024 };
 
 #define HARDWARE_KEYS "memory processors cpu firmware secure_boot tpm"
-#define LINUX_HARDWARE_KEYS "os bus cards vlan cloud_init_instance connected disks install"
+#define LINUX_HARDWARE_KEYS "os bus cards vlan trunk cloud_init_instance connected disks install"
 #define SOURCE_KEYS "image domain export cloud_init user ssh_key"
 #define LIGHT_KEYS \
 	"memory processors cpu priority prefer apart together watch_port shutdown_timeout " \
@@ -248,6 +248,7 @@ change_add(struct walk *w, const struct change *c)
 	else
 		*w->found.only_vm = '\0';
 	w->found.any = true;
+	w->found.nodes |= c->section == SECTION_NODE;
 	w->found.weighty |= !is_key(c, SECTION_VM, LIGHT_KEYS);
 	w->found.beyond_vms |= c->section == SECTION_VM ? is_key(c, SECTION_VM, "lun")
 							: !is_key(c, SECTION_LUN, "size");
@@ -268,7 +269,8 @@ difference_add(struct str *out, const struct model *old, const struct model *new
 static bool
 lacks_old_value(const struct change *c)
 {
-	return !*c->old && is_key(c, SECTION_VM, HARDWARE_KEYS " os bus cards vlan connected");
+	return !*c->old &&
+	       is_key(c, SECTION_VM, HARDWARE_KEYS " os bus cards vlan trunk connected");
 }
 
 static void

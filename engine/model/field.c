@@ -120,6 +120,10 @@ const struct field fields[] = {
 	{ SECTION_CLUSTER, "tunnel", N_("Fallback tunnel"),
 	  N_("If the heartbeat network fails, GFS2 and migration use an encrypted tunnel on the LAN."),
 	  FIELD_BOOL, MEMBER(cluster, tunnel), .fallback = "yes", .when = on_linux },
+	{ SECTION_CLUSTER, "isolate", N_("Isolate"),
+	  N_("Keeps guests and the LAN away from the storage and migration ports. Empty: only on "
+	     "machines that are set up from now on."),
+	  FIELD_TEXT, MEMBER(cluster, isolate), .choices = answers },
 
 	{ SECTION_DOMAIN, "name", N_("Domain"),
 	  N_("The DNS name of the domain. Empty: no domain."),
@@ -398,6 +402,10 @@ const struct field fields[] = {
 	  N_("no unplugs all NICs, and yes plugs them in; on Linux, from the VM's next start on. "
 	     "Empty: unchanged on Linux, yes on Hyper-V."),
 	  FIELD_TEXT, MEMBER(vm, connected), .choices = answers },
+	{ SECTION_VM, "trunk", N_("VLAN trunk"),
+	  N_("yes lets the guest tag its own frames, and so reach other VLANs. Empty: no for a new "
+	     "VM, otherwise unchanged."),
+	  FIELD_TEXT, MEMBER(vm, trunk), .choices = answers, .when = on_linux },
 	{ SECTION_VM, "user", N_("User (cloud image)"),
 	  N_("The account that cloud-init creates in a cloud image, with sudo and no password."),
 	  FIELD_TEXT, MEMBER(vm, user), .check = source_check_user, .when = on_linux },

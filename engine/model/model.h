@@ -64,6 +64,7 @@ struct cluster {
 	uint64_t keep_size;     /* bytes of the journal */
 	bool adopted;           /* another tool has built it: the file describes, it does not prescribe */
 	bool tunnel;            /* see networks_fallback() */
+	char isolate[4];        /* yes, no, or "" = on new machines only */
 	char ntp[PATH_SIZE];    /* time servers with blanks between, or "" */
 	char iqn_prefix[IQN_SIZE]; /* of the initiators' names; "" = that of the first target */
 };
@@ -172,6 +173,7 @@ struct vm {
 	bool backup; /* it is in the scheduled backups, if there are any */
 	bool backup_freeze, backup_drill;
 	char backup_exclude[PATH_SIZE]; /* names of disks */
+	char trunk[4];                  /* yes, no, or "" = unchanged */
 	char connected[4];              /* yes, no, or "" = unchanged */
 	char offline_action[16]; /* save, shutdown, forced, off */
 	char shutdown_timeout[8]; /* seconds; "" = the default (stops.h) */

@@ -111,7 +111,7 @@ heartbeat_warn(const struct model *m, struct notes *notes)
 	}
 }
 
-static void
+static bool
 portal_warn(const struct model *m, const struct target *t, const char *key, const char *portal,
 	    struct notes *notes)
 {
@@ -120,11 +120,14 @@ portal_warn(const struct model *m, const struct target *t, const char *key, cons
 
 	vec_each(net, &m->networks)
 		if (net->use == NET_ENTERPRISE && addr_parse(portal, &a) &&
-		    addr_parse(net->subnet, &subnet) && addr_within(&subnet, &a))
+		    addr_parse(net->subnet, &subnet) && addr_within(&subnet, &a)) {
 			notes_add(notes, model_line(m, SECTION_TARGET, t->name, key),
 				  _("Set chap_user, or move the portal to a storage network."),
 				  _("portal %s is on the LAN without CHAP: a client that uses a node's IQN can write to every LUN"),
 				  portal);
+			return true;
+		}
+	return false;
 }
 
 /* Only a warning, because the NIC may have a gateway that the file does not name. */
@@ -155,7 +158,13 @@ networks_warn(const struct model *m, struct notes *notes)
 	vec_each(t, &m->targets) {
 		if (t->chap_user[0] || t->state != PRESENT)
 			continue;
-		portal_warn(m, t, "portal", t->portal, notes);
-		portal_warn(m, t, "portal2", t->portal2, notes);
+		bool on_lan = portal_warn(m, t, "portal", t->portal, notes);
+
+		on_lan |= portal_warn(m, t, "portal2", t->portal2, notes);
+		if (!on_lan && !*t->node && !m->cluster.adopted)
+			notes_add(notes, model_line(m, SECTION_TARGET, t->name, ""),
+				  _("Turn CHAP on there, and set chap_user."),
+				  _("target '%s' has no CHAP, and a NAS may also accept logins "
+				    "from the LAN"), t->name);
 	}
 }

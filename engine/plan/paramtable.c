@@ -165,6 +165,24 @@ list_luns(const struct scope *sc, struct str *out)
 }
 
 static void
+list_portals(const struct scope *sc, struct str *out)
+{
+	const struct target *t;
+
+	vec_each(t, &sc->m->targets) {
+		if (strcmp(t->node, sc->node->name) != 0 || t->state != PRESENT)
+			continue;
+		cell(out, t->name);
+		cell_number(out, t->port);
+		cell(out, t->portal);
+		cell(out, t->portal2);
+		cell(out, t->probe_via);
+		cell(out, t->chap_user);
+		str_addc(out, '\n');
+	}
+}
+
+static void
 list_targets(const struct scope *sc, struct str *out)
 {
 	const struct target *t;
@@ -392,6 +410,9 @@ const struct param param_tables[] = {
 	{ "targets", SECTION_CLUSTER, list_targets,
 	  "All iSCSI targets.",
 	  "name iqn portal port node kind" },
+	{ "node.portals", SECTION_NODE, list_portals,
+	  "The iSCSI targets that this node serves.",
+	  "name port portal portal2 probe_via chap_user" },
 	{ "vms", SECTION_CLUSTER, list_vms,
 	  "All virtual machines.",
 	  "name memory lun address state" },

@@ -38,6 +38,7 @@ host_add(const struct status *s, struct failover *f, const struct status_node *n
 		       n->hypervisor != HYPERVISOR_NONE;
 	h->fence_device = node_has_fence(s->model, n->node) || s->fencing_disabled ||
 			  (s->model->cluster.adopted && !n->sbd.n);
+	h->release = n->release;
 	h->disks_lost = disks_lost(s, n);
 	h->memory_known = n->memory != 0;
 	h->memory_bytes = n->memory;
@@ -67,6 +68,8 @@ guest_add(const struct status *s, struct failover *f, const struct status_vm *v)
 
 	if (status_is_active(v))
 		guest->host = failover_host(f, v->node);
+	if (guest->host != FAILOVER_NOWHERE)
+		guest->release = f->hosts[guest->host].release;
 	guest->wanted = guest->host != FAILOVER_NOWHERE && v->control == CONTROL_MANAGED;
 	guest->memory_known = v->memory != 0;
 	guest->memory_bytes = v->memory;

@@ -34,6 +34,7 @@ const char *status_size(struct status *s, uint64_t bytes);
 /* The stages, in their order. */
 void status_nodes_read(const struct reading *r);
 void status_guests_read(const struct reading *r);
+void status_releases_read(const struct reading *r);
 void status_fit_read(const struct reading *r);
 void status_troubles_read(const struct reading *r);
 void status_cluster_judge(struct status *s);
@@ -43,6 +44,8 @@ void status_objects_judge(struct status *s);
 void status_backups_judge(const struct reading *r);
 void status_snapshots_judge(const struct reading *r);
 void status_absence_judge(const struct reading *r);
+void status_releases_judge(struct status *s);
+void status_updates_judge(const struct reading *r);
 void status_losses_judge(const struct reading *r);
 void status_verdict_set(struct status *s);
 

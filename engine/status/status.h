@@ -49,7 +49,7 @@ enum trouble_kind {
 	TROUBLE_NODE_UNCLEAN, TROUBLE_NODE_OFFLINE, TROUBLE_NODE_SILENT, TROUBLE_NODE_DRAINED,
 	TROUBLE_NODE_STATE, TROUBLE_UNLISTED, TROUBLE_QUARANTINED, TROUBLE_UPDATE,
 	TROUBLE_HYPERVISOR, TROUBLE_LINK, TROUBLE_CLIENTS, TROUBLE_OVERCOMMIT, TROUBLE_NO_RESERVE,
-	TROUBLE_BEHIND,
+	TROUBLE_BEHIND, TROUBLE_UNPATCHED, TROUBLE_MIXED,
 	/* storage */
 	TROUBLE_LUN, TROUBLE_REDIRECTED, TROUBLE_FROZEN, TROUBLE_PATH, TROUBLE_SBD, TROUBLE_SPACE,
 	TROUBLE_SLOW_LUN, TROUBLE_POOL,
@@ -73,6 +73,13 @@ struct status_disk {
 	unsigned paths_up, paths; /* 0 of 0 = unknown */
 };
 
+/* Times are in seconds since 1970; 0 = nothing waits. */
+struct status_updates {
+	bool reported;
+	int64_t count; /* of security updates; -1 = unknown */
+	int64_t since_s, reboot_s;
+};
+
 /* All texts of a status are clean, never NULL, and live as long as it does. */
 struct status_node {
 	const struct node *node; /* of an unlisted member: only a name, and not in the model */
@@ -92,6 +99,9 @@ struct status_node {
 	unsigned links_up, links;
 	unsigned load, processors; /* busy processors in hundredths; all of them, 0 = unknown */
 	int64_t uptime_s;          /* valid with processors; -1 = unknown */
+	unsigned release;          /* of its system: a newer one has a higher number; 0 = unknown */
+	const char *system;        /* valid with release: "Debian 13" */
+	struct status_updates updates;
 	VEC(struct status_disk) luns, sbd;
 	enum known witness;            /* Hyper-V: the witness is online */
 	enum known survivable;         /* all VMs would run again, safely, if the node failed now */
@@ -192,6 +202,7 @@ struct status {
 	const struct node *viewer; /* whose view of the cluster this is; NULL = nobody has one */
 	bool quorate, fencing, fencing_disabled, emulated;
 	unsigned votes, needed, expected;
+	unsigned level; /* the oldest release that can join; 0 = any */
 	const char *address, *address_on;    /* the cluster's address, and the node that has it */
 	const char *fenced_node, *fenced_at; /* the last fencing that the cluster remembers */
 	int64_t repository_checked_s;        /* when a check has last passed; 0 = never */
@@ -229,6 +240,12 @@ struct status *status_free(struct status *s); /* returns NULL */
 const struct status_node *status_absence(const struct status *s, struct absence *ret);
 /* Lines on what remains to be done for them. */
 void absence_add(struct str *out, const struct absence *a);
+
+/* Each returns 0, or refuses with E_STEP: a drill or an edit while the releases are mixed; and a
+ * node whose release cannot join. */
+int status_releases_admit(const struct status *s, struct err *err);
+int status_newcomer_admit(const struct status *s, const struct status_node *n, struct err *err);
+bool status_is_older(const struct status *s, const char *node, const char *than);
 
 /* NULL when there is none. status_member() also finds an unlisted one. */
 struct status_node *status_node(const struct status *s, const char *name);

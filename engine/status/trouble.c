@@ -37,6 +37,8 @@ static const struct {
 	[TROUBLE_OVERCOMMIT] = { "overcommit", .level = STATUS_WARNING },
 	[TROUBLE_NO_RESERVE] = { "no-reserve", .level = STATUS_WARNING },
 	[TROUBLE_BEHIND] = { "behind", .level = STATUS_WARNING },
+	[TROUBLE_UNPATCHED] = { "unpatched", .level = STATUS_WARNING },
+	[TROUBLE_MIXED] = { "mixed", .level = STATUS_WARNING },
 	[TROUBLE_LUN] = { "lun", .level = STATUS_WARNING },
 	[TROUBLE_REDIRECTED] = { "redirected", .level = STATUS_WARNING },
 	[TROUBLE_FROZEN] = { "frozen", .level = STATUS_CRITICAL },

@@ -39,6 +39,9 @@ machine_propose(struct proposal *p, const struct layout *l, const char *iqn_pref
 	ipv4_print(l->nets[use].seats[l->storage].address, -1, portal);
 	proposal_line(p, "\n[target nas]\nnode = %s\niqn = %s:nas", host->name, iqn_prefix);
 	proposal_line(p, "portal = %s\nprobe_via = %s", portal, host->name);
+	proposal_guess(p, "target.chap_user", p->name, "%s",
+		       _("CHAP protects the LUNs with a password, for which apply will ask."));
+	proposal_line(p, "chap_user = %s", p->name);
 	if (host->disk_free && !half)
 		proposal_warn(p, "disk", _("%s has less than 2 GiB of free disk space."),
 			      host->name);

@@ -25,6 +25,7 @@ public class ClusterView
 // 2016 taught it patience.
 public class PatientClusterView : ClusterView
 {
+	public uint ClusterFunctionalLevel => World.Read(w => (uint)(9 + (w.Year - 2016) / 3));
 	public uint S2DEnabled => World.Read(w => w.Cluster.SpacesDirect);
 	public uint ResiliencyDefaultPeriod { get => World.With(w => (uint)w.Cluster.ResiliencySeconds); set => World.With(w => { w.Cluster.ResiliencySeconds = (int)value; }); }
 	public uint QuarantineThreshold { get => World.With(w => (uint)w.Cluster.QuarantineThreshold); set => World.With(w => { w.Cluster.QuarantineThreshold = (int)value; }); }

@@ -252,6 +252,16 @@ static class Power
 			Address(pulled ? "del" : "add", a);
 	}
 
+	// Only 2025 restricts logins (Win32-OpenSSH issue 1639). The model's sshd does not read this file.
+	static void SshSettings(Machine m)
+	{
+		string file = Paths.Real(m, @"C:\ProgramData\ssh\sshd_config");
+		string groups = World.Read(w => w.Year) >= 2025 ? "AllowGroups administrators\r\n" : "";
+		Directory.CreateDirectory(Path.GetDirectoryName(file));
+		if (!File.Exists(file))
+			File.WriteAllText(file, "#Port 22\r\n" + groups + "Match Group administrators\r\n");
+	}
+
 	static void Serve(string key)
 	{
 		foreach (string a in World.With(w => { var m = w.Machines.First(x => x.Key == key); return m.Nics.Where(n => !m.Cut.Contains(n.Network)).SelectMany(n => n.Addresses).ToList(); }))
@@ -262,6 +272,7 @@ static class Power
 		string profile = machine.Controller && World.Read(w => w.Year) >= 2025 ? "Public" : "Domain";
 		if (machine.Box || machine.Domain != "" && !machine.LetsSshIn(profile))
 			return;
+		SshSettings(machine);
 		string conf = Path.Combine(World.Folder, "ssh", key + ".conf");
 		var start = new ProcessStartInfo("/usr/sbin/sshd", new[] { "-D", "-f", conf, "-E", Path.Combine(World.Folder, "ssh", key + ".log") });
 		lock (servers)

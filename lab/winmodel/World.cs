@@ -122,6 +122,7 @@ public class Machine
 		Name ??= "WIN-" + Boot[..11].ToUpperInvariant();
 		Started = Time.ToString("s") + "Z";
 		(Registry[Call.TimeKey + "Type"], Registry[Call.TimeKey + "NtpServer"]) = ("NTP", "time.windows.com,0x8");
+		Services["sshd"] = new Service { State = "Running", Mode = "Auto" };
 		Services["MSiSCSI"] = new Service();
 		Services["W32Time"] = new Service { State = "Running", Mode = "Auto" };
 		Services["NlaSvc"] = new Service { State = "Running", Mode = "Auto" };

@@ -143,6 +143,17 @@ def merge_connected() -> None:
             drop(card, "link")
 
 
+def merge_trunk() -> None:
+    """As define_card. A port that the owner has named keeps its name."""
+    own = attribute(ours, "devices/interface/target", "dev")
+    for number, card in enumerate(below(theirs, "devices/interface")):
+        port = attribute(card, "target", "dev")
+        if own and card.getAttribute("type") == "bridge" and port[:3] in ("", "bvm", "vne"):
+            child(card, "target", dev="%s%02x" % (own[:-2], number))
+        elif port.startswith("bvm"):
+            drop(card, "target")
+
+
 def merge_switch():
     own = below(ours, "devices/interface")[0]
     for card in below(theirs, "devices/interface"):
@@ -283,7 +294,7 @@ def merge_tpm() -> None:
 def merge():
     if_said = {"processors": merge_processors, "cpu": merge_cpu, "firmware": merge_firmware, "cards": merge_cards,
                "sleep": merge_sleep, "os": merge_os, "bus": merge_bus, "secure_boot": merge_secure_boot,
-               "tpm": merge_tpm, "connected": merge_connected}
+               "tpm": merge_tpm, "connected": merge_connected, "trunk": merge_trunk}
     for part in [merge_name, merge_memory, merge_switch, merge_disks, merge_demo] + [if_said[w] for w in words if w in if_said]:
         part()
 
@@ -421,7 +432,12 @@ def take_state(node: minidom.Element, target: str) -> None:
 
 
 def take_screens() -> None:
-    for screen in filter(screen_ties, below(theirs, "devices/graphics")):
+    """Every local account can reach a port, even on localhost."""
+    for screen in below(theirs, "devices/graphics"):
+        has_port = (screen.getAttribute("type") in ("vnc", "spice") and not screen.hasAttribute("socket")
+                    and attribute(screen, "listen", "type") not in ("socket", "none"))
+        if not has_port and not screen_ties(screen):
+            continue
         for key in filter(screen.hasAttribute, ("listen", "port", "tlsPort", "autoport", "websocket")):
             screen.removeAttribute(key)
         drop(screen, "listen")

@@ -96,3 +96,14 @@ function proof_put($name, $text) {
 function proof_drop($name) {
 	[IO.File]::Delete((proof_file $name))
 }
+
+# private_folder PATH
+# Creates the folder, unless it exists, and closes it to ordinary users. As on Hyper-V's own folders, the VMs' group may
+# list it and create files, each of which then belongs to its VM.
+function private_folder($path) {
+	if ([IO.Directory]::Exists($path)) {
+		return
+	}
+	$null = [IO.Directory]::CreateDirectory($path)
+	bascule_private $path '(A;OICI;FA;;;S-1-5-32-578)(A;OICIIO;FA;;;CO)(A;CI;0x12008f;;;S-1-5-83-0)'
+}

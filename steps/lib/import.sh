@@ -101,6 +101,7 @@ import_hardware()
 	$(import_rows record)
 	cd=yes
 	edition=2
+	trunk=no
 	EOF
 	[ "$vm_origin" != export ] || hw_disks=$(import_rows part | cut -f2 | grep -c img)
 	import_keys="os = $hw_os, firmware = $hw_firmware, bus = $hw_bus, processors = ${vm_processors:-$hw_processors}"

@@ -107,9 +107,9 @@ function bascule_forget_boot($folder) {
 	}
 }
 
-function bascule_private($folder) {
+function bascule_private($folder, $more = '') {
 	$acl = Get-Acl -Path $folder
-	$acl.SetSecurityDescriptorSddlForm($bascule_acl)
+	$acl.SetSecurityDescriptorSddlForm($bascule_acl + $more)
 	Set-Acl -Path $folder -AclObject $acl
 }
 

@@ -73,3 +73,10 @@ function mebibytes($bytes) { [long][Math]::Floor([double]$bytes / 1MB) }
 # drive_of PATH
 # Returns the DriveInfo of the path's drive letter.
 function drive_of($path) { New-Object -TypeName IO.DriveInfo -ArgumentList $path.Substring(0, 1) }
+
+# admin_group
+# Returns the name of the local group of administrators, which depends on the machine's language.
+function admin_group {
+	$sid = New-Object -TypeName Security.Principal.SecurityIdentifier -ArgumentList 'S-1-5-32-544'
+	return $sid.Translate([Security.Principal.NTAccount]).Value.Split('\')[1]
+}

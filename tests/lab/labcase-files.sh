@@ -20,10 +20,31 @@ case_firmware()
 	did 'AppArmor confines it' on "$firmware_node" 'virsh "suspend fresh; dominfo fresh" | grep -q enforcing'
 	nothing_denied
 	did 'each node has its VLAN' on hv-2 'ip -d link show type vlan | grep -A2 "master vlan40" | grep "id 40"'
+	did 'and filters its tags' on "$firmware_node" 'nft list table bridge bascule && ls -d /sys/class/net/bvm*'
 	did 'its variables and its TPM are on the LUN' \
 		on hv-1 'test -s /vm/fresh/disk.nvram -a -s /vm/fresh/disk.tpmstate'
 	did 'the VM is removed' cluster remove fresh --disks --yes --confirm=fresh
 	count_start
+	guest_never_restarted
+}
+
+# The storage server and a hypervisor each try the other's private address through the LAN, as a guest could.
+case_closed()
+{
+	closed_try='python3 -c "import socket, sys
+s = socket.socket()
+s.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, b\"eth1\")
+s.settimeout(8)
+print(\"closed\" if s.connect_ex((sys.argv[1], int(sys.argv[2]))) == 11 else \"reached\")"'
+	on hv-1 'ip route add 10.10.20.0/24 via 192.168.1.100 dev eth1 metric 9999'
+	on srv-clust 'ip route add 10.10.10.101 via 192.168.1.101'
+	closed_ports() { echo "$(on hv-1 "$closed_try 10.10.20.100 3260") $(on srv-clust "$closed_try 10.10.10.101 49152")"; }
+	is 'the LAN reaches neither the portal nor a migration port' "$(closed_ports)" 'closed closed'
+	for node in srv-clust hv-1; do on $node 'nft delete table inet bascule'; done
+	is 'without the filter it reaches both' "$(closed_ports)" 'reached reached'
+	on srv-clust 'systemctl restart nftables; systemctl reload nftables'
+	did 'apply loads it again' cluster apply --yes --only=machines/isolation --nodes=hv-1
+	is "and so does a reload of the owner's firewall" "$(closed_ports)" 'closed closed'
 	guest_never_restarted
 }
 

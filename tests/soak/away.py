@@ -1,6 +1,6 @@
 """Fixed cases: VMs change while a node is away, and fail over to it as soon as it is back."""
 from backups import command
-from cases import case, place, refused
+from cases import case, refused
 from machines import on
 
 
@@ -11,18 +11,15 @@ def done(run, text):
 
 def change_without(run, node, mib):
     done(run, f'apply memory:elm:{mib}MiB add:fir')
-    for vm in 'elm', 'fir':
-        place(run, vm, next(other for other in run.state.nodes if other != node))
+    for other in [other for other in run.state.nodes if other != node][1:]:
+        done(run, f'drain {other}')
 
 
 def fail_over_to(run, node, mib):
     """No command of the admin host changes anything between the node's return and this."""
-    for other in set(run.state.nodes) - {node, run.state.vms['elm']}:
-        on(node, f'crm_resource -r vm-elm --ban -N {other}; crm_resource -r vm-fir --ban -N {other}', check=True)
     run.take(f'fail power {run.state.vms["elm"]}')
     run.expect(run.state.vms['elm'] == run.state.vms['fir'] == node, f'the VMs are not on {node}')
     run.expect(f'{mib * 1024} KiB' in on(node, 'virsh dominfo elm'), 'elm runs from an outdated definition')
-    on(node, 'crm_resource -r vm-elm --clear; crm_resource -r vm-fir --clear', check=True)
 
 
 @case

@@ -112,7 +112,7 @@ use_snapshot()
 upload_shells()
 {
 	{ printf '%32774s' CD001 && seq "$1"; } >"$tmp/tools.iso"
-	rm -rf "$tmp/record"
+	rm -rf "$tmp/record" && mkdir "$tmp/record"
 	act insert eight "admin:$tmp/tools.iso" --record="$tmp/record"
 	[ "$code" = 0 ] || cat "$tmp/out" "$tmp/err"
 	cmp "$tmp/tools.iso" "$world"/volumes/*/eight/bascule-cd-*.iso && cat "$tmp/record"/* | grep -c '^\W*upload_serve$'
@@ -136,8 +136,23 @@ use_outage()
 	did "and has not failed" answers hv-1 '"$((Get-ClusterSharedVolume).State)"' Online
 }
 
+use_upkeep()
+{
+	control offer hv-2 5000001 fine
+	on hv-2 'Start-ScheduledTask -TaskName updates -TaskPath \bascule\ '
+	use_waits() { console status && grep -q 'security update is' "$tmp/out"; }
+	eventually use_waits
+	good "a waiting update is a note" 'Note: 1 security update is waiting on hv-2'
+	control version hv-2 10.0.20348
+	status_is "mixed releases" 7 '"id":"mixed"'
+	act drain hv-1
+	stops "a VM is too new for the other node" 'lacks VM version 12'
+	console drill live
+	stops "no drill meanwhile" 'different releases'
+}
+
 case_use()
 {
 	site_cluster
-	parts_run site use many faults unjudged backup snapshot upload outage
+	parts_run site use many faults unjudged backup snapshot upload outage upkeep
 }

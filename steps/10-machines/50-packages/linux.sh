@@ -5,10 +5,10 @@ packages_of()
 	case $1 in
 	dc) text_lines samba samba-ad-dc samba-ad-provision samba-dsdb-modules samba-vfs-modules attr winbind \
 		krb5-user smbclient ldb-tools bind9-dnsutils bind9-host ;;
-	storage) text_lines targetcli-fb python3-rtslib-fb ;;
+	storage) text_lines targetcli-fb python3-rtslib-fb nftables ;;
 	hypervisor) text_lines open-iscsi sg3-utils gfs2-utils dlm-controld corosync pacemaker pacemaker-cli-utils \
 		sbd resource-agents psmisc libvirt-daemon-system libvirt-clients libvirt-daemon-driver-qemu \
-		qemu-system-x86 qemu-utils libxml2-utils wireguard-tools "${domain_dc:+$packages_member}"
+		qemu-system-x86 qemu-utils libxml2-utils wireguard-tools nftables "${domain_dc:+$packages_member}"
 		packages_extras ;;
 	esac
 }

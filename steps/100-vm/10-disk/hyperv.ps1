@@ -218,7 +218,7 @@ function Apply {
 		}
 	}
 	room_require (disk_bytes $sources) (vm_root) $lun_name
-	$null = [IO.Directory]::CreateDirectory((vm_folder))
+	private_folder (vm_folder)
 	if (disk_import_due) {
 		disk_import
 	}

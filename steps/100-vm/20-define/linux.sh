@@ -24,6 +24,7 @@ define_hardware()
 	hw_vlan=${vm_vlan:-$hw_vlan}
 	[ "$hw_edition" != 2 ] || hw_cards=${vm_cards:-$hw_cards}
 	[ "${vm_connected:-}" != yes ] || hw_links=
+	hw_trunk=${vm_trunk:-$hw_trunk}
 	hw_tpm=${vm_tpm:-$hw_tpm}
 	hw_connected=${vm_connected:-$hw_connected}
 	hw_firmware=${vm_firmware:-$hw_firmware}
@@ -242,15 +243,14 @@ define_word()
 	[ $# -le "$define_number" ] || { shift "$define_number" && REPLY=$1; }
 }
 
-# BRIDGE MODEL
+# BRIDGE MODEL. The hook 10-vlan drops tagged frames on the ports whose name begins with bvm.
 define_card()
 {
 	echo '<interface type="bridge">'
 	define_word "$hw_macs"
-	case $REPLY in
-	-) printf '<mac address="52:54:%02x:%s"/>\n' "$define_number" "$hw_mac" ;;
-	*) printf '<mac address="%s"/>\n' "$REPLY" ;;
-	esac
+	[ "$REPLY" != - ] || REPLY=$(printf 52:54:%02x:%s "$define_number" "$hw_mac")
+	printf '<mac address="%s"/>\n' "$REPLY"
+	[ "$hw_trunk" != no ] || printf '<target dev="bvm%.10s%02x"/>\n' "$(echo "$define_dom" | sha256sum)" "$define_number"
 	define_word "$hw_links"
 	[ "$hw_connected" = yes ] && [ "$REPLY" != down ] || echo '<link state="down"/>'
 	define_word "$hw_vlan"
@@ -347,7 +347,7 @@ define_edited()
 	! by_hand || sleep=
 	define_text | step_python "$1" "${2:-$file}" "$folder" "$hypervisor_path" ${vm_processors:+processors} ${vm_cpu:+cpu} \
 		${vm_firmware:+firmware} ${vm_cards:+cards} $sleep ${vm_os:+os} ${define_bus:+bus} ${vm_tpm:+tpm} \
-		${vm_secure_boot:+secure_boot} ${vm_connected:+connected} ${hw_vlan:+cards}
+		${vm_secure_boot:+secure_boot} ${vm_connected:+connected} ${hw_vlan:+cards} ${hw_trunk:+trunk}
 }
 
 # ties|as-is: prints what binds an edited definition to one node. A trainee's VM (as-is) is judged only by its disks
@@ -404,6 +404,7 @@ define_advise()
 	local variables="$folder/disk.nvram" authority=Microsoft
 	[ "$hw_bus" = virtio ] || [ -n "${vm_bus:-}" ] || warn slow-bus "$vm_name" "$hw_bus"
 	[ "$vm_origin" = demo ] || [ -n "$vm_cpu" ] || ! define_has_tsx || warn tsx "$vm_name"
+	[ "$vm_origin" = demo ] || [ -n "$hw_trunk" ] || warn any-vlan "$vm_name"
 	[ -e "$variables" ] || variables=/usr/share/OVMF/OVMF_VARS_4M.ms.fd
 	[ "$hw_os" != windows ] || authority=Windows
 	[ "$hw_secure_boot" = off ] || grep -aqs "$authority UEFI CA 2023" "$variables" || warn old-keys "$vm_name"

@@ -155,6 +155,7 @@ apply()
 	start_names
 	start_room || fail no-room "$vm_name" || return
 	! start_paused || fail paused "$vm_name" "$start_node" "${role#vm-}" || return
+	order_log start "$role"
 	vm_cleanup "$role" || return
 	cib_write crm_resource --resource "$role" --meta --set-parameter target-role --parameter-value Started || return
 	until_moved start_decided

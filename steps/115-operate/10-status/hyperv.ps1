@@ -122,6 +122,18 @@ function status_load($read) {
 		$busy = '-'
 	}
 	row 'load' $busy $processors ([long]($system.LocalDateTime - $system.LastBootUpTime).TotalSeconds)
+	status_release ([version]$system.Version).Build
+	$updates = (proof_get 'updates').Split(' ') + @('-', '-', '-')
+	row 'updates' $updates[0] $updates[1] $updates[2] $updates[3]
+}
+
+# A release is numbered by its cluster functional level, and runs a range of VM configuration versions.
+function status_release($build) {
+	$known = @{ 9600 = 8, '2012 R2', 5, 5; 14393 = 9, '2016', 5, 8; 17763 = 10, '2019', 5, 9
+		20348 = 11, '2022', 8, 10; 26100 = 12, '2025', 8, 12 }[$build]
+	if ($known) {
+		row 'release' $known[0] ('Windows Server ' + $known[1]) $known[2] $known[3]
+	}
 }
 
 # Names in Hyper-V need not be unique, nor those of the roles. A local VM is named as by guest_label.
@@ -137,6 +149,7 @@ function status_guests($guests, $roles, $volumes) {
 			$name = $names[$id]
 			status_needs $name $guest $roles[$name].Disks $volumes $has
 			status_checkpoints $name $guest
+			row 'version' $name ([string]$guest.VM.Version).Split('.')[0]
 		} elseif ($roles[$name] -and $roles[$name].Id) {
 			$name = $guest.VM.Name + '-' + $id.Substring(0, 8)
 		}
@@ -445,7 +458,9 @@ function Check {
 	$members = @(Get-ClusterNode)
 	$all = @(Get-ClusterResource | Where-Object -FilterScript { $_.ResourceType.Name -notlike 'Virtual Machine*' })
 	$roles = inventory_roles
-	Get-ClusterParameter -InputObject (Get-Cluster) |
+	$cluster = Get-Cluster
+	row 'level' $(if (holds { $cluster.ClusterFunctionalLevel }) { $cluster.ClusterFunctionalLevel } else { 8 })
+	Get-ClusterParameter -InputObject $cluster |
 		ForEach-Object -Process { $status_marks[$_.Name] = ([string]$_.Value).Split('|') }
 	$halted = @(status_mark 'halted')
 	status_host @(Get-ClusterNetworkInterface | Where-Object -FilterScript { [string]$_.Node -eq $node_name })

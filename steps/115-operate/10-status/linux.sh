@@ -49,6 +49,13 @@ status_bounded()
 
 # ---- this node ----
 
+# apt is never waited for: its last answer counts until it has given another.
+status_updates_begin()
+{
+	set -- $status_folder/updates
+	[ "$1" -nt /var/lib/dpkg/status ] && [ "$1" -nt /var/lib/apt/lists ] || status_begin apt upkeep_search "$1"
+}
+
 status_libvirt_ask()
 {
 	if virsh -c qemu:///system uri >/dev/null; then
@@ -634,6 +641,8 @@ check()
 	[ -d $status_folder ] || mkdir -p $status_folder
 	echo >$status_folder/writable || return
 	status_libvirt &
+	status_updates_begin
+	upkeep_release $status_cib
 	status_jobs
 	status_latency
 	status_applied
@@ -657,5 +666,7 @@ check()
 	! space_read / || row space root / "$space_free_mib" "$space_size_mib"
 	wait
 	# shellcheck disable=SC2086 # its four fields
+	! first_line $status_folder/updates || row updates $line
+	# shellcheck disable=SC2086 # likewise
 	row cluster $status_cluster
 }

@@ -1,9 +1,3 @@
-# The group's name depends on the machine's language; its SID does not.
-function admin_group {
-	$sid = New-Object -TypeName Security.Principal.SecurityIdentifier -ArgumentList 'S-1-5-32-544'
-	return $sid.Translate([Security.Principal.NTAccount]).Value.Split('\')[1]
-}
-
 # NETBIOS\user, as net.exe lists it.
 function admin_account {
 	$name = New-Object -TypeName Security.Principal.NTAccount -ArgumentList ($domain_user + '@' + $domain_name)

@@ -104,7 +104,7 @@ function Apply {
 		if ([IO.File]::Exists($path)) {
 			$null = Import-IscsiVirtualDisk -Path $path
 		} else {
-			$null = [IO.Directory]::CreateDirectory($target_path)
+			private_folder $target_path
 			$null = New-IscsiVirtualDisk -Path $path -SizeBytes $lun_size
 		}
 	} elseif (@(luns_small).Count -gt 0) {

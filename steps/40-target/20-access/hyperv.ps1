@@ -28,6 +28,28 @@ function access_portals {
 		ForEach-Object -Process { [string]$_.IPEndpoint.Address })
 }
 
+function access_strays { @(access_portals) -ne $target_portal -ne $target_portal2 }
+
+# All targets of a server share its portals.
+function access_is_alone {
+	$foreign = @(Get-IscsiServerTarget | Where-Object -FilterScript { $_.TargetName -ne $target_name })
+	return ($foreign.Count -eq 0) -and (@(rows $node_portals).Count -eq 1)
+}
+
+function access_close_strays {
+	foreach ($address in @(access_strays)) {
+		proof_put 'closed-portals' ((proof_get 'closed-portals') + ' ' + $address)
+		Set-IscsiTargetServerSetting -IP $address -Enable $false
+	}
+}
+
+# Those that this step has closed, and that the condition chooses.
+function access_reopen([scriptblock]$condition) {
+	foreach ($address in @((proof_get 'closed-portals').Split(' ') -ne '' | Where-Object -FilterScript $condition)) {
+		Set-IscsiTargetServerSetting -IP $address -Enable $true
+	}
+}
+
 # What is open beyond need may serve others, so it is only a warning; a trainee was asked to close it.
 function access_too_open($id, $what) {
 	if (by_hand) {
@@ -67,8 +89,16 @@ function Check {
 			todo 'no-portal' $target_portal
 		}
 	}
-	foreach ($address in @(@(access_portals) -ne $target_portal -ne $target_portal2)) {
+	foreach ($address in @(access_strays)) {
+		if (($cluster_isolate -eq 'yes') -and ($task_undo -ne 'yes') -and (access_is_alone)) {
+			todo 'stray-portal' $address
+		}
 		access_too_open 'stray-portal' $address
+	}
+	foreach ($address in @($target_portal, [string]$target_portal2 -ne '')) {
+		if (((proof_get 'closed-portals').Split(' ') -contains $address) -and (@(access_portals) -notcontains $address)) {
+			todo 'no-portal' $address
+		}
 	}
 	$listens = @(found { Get-NetTCPConnection -LocalPort $target_port -State Listen })
 	if ($listens.Count -eq 0) {
@@ -81,6 +111,11 @@ function Apply {
 		$null = New-IscsiServerTarget -TargetName $target_name
 	}
 	Set-IscsiServerTarget -TargetName $target_name -TargetIqn $target_iqn
+	$new = @(access_have @(access_target)[0]).Count -eq 0
+	access_reopen { $target_portal, $target_portal2 -contains $_ }
+	if ((($cluster_isolate -eq 'yes') -or ($new -and ($cluster_isolate -eq ''))) -and (access_is_alone)) {
+		access_close_strays
+	}
 	$wanted = @(@(access_have @(access_target)[0]) + @(access_wanted))
 	$ids = @($wanted | ForEach-Object -Begin { $seen = @{} } -Process {
 		if (-not $seen.ContainsKey($_)) {
@@ -102,6 +137,8 @@ function Undo {
 	if ($target.Count -eq 0) {
 		return
 	}
+	access_reopen { $true }
+	proof_drop 'closed-portals'
 	$leaving = @(access_wanted)
 	$rest = @((access_have $target[0]) | Where-Object -FilterScript { $leaving -notcontains $_ })
 	if (($rest.Count -eq 0) -and (@($target[0].LunMappings).Count -eq 0)) {

@@ -3,8 +3,19 @@
 # A hook of ocf:bascule:vm that makes the bridges for the key vlan. The bridge vlanID-HASH carries that VLAN of the
 # uplink of the bridge whose name has this hash. They last until the next boot, after which bascule-catch-up calls this.
 #
-#	10-vlan pre-start DOMAIN, or 10-vlan make DEFINITION…
+#	10-vlan pre-start DOMAIN, 10-vlan make DEFINITION…, or 10-vlan filter
+
+# vm/define gives the ports of a VM without a trunk this name.
+tags_filter()
+{
+	nft 'table bridge bascule; delete table bridge bascule; table bridge bascule { chain tags {
+		type filter hook prerouting priority -300; iifname "bvm*" ether type { 8021q, 8021ad, 0x9100 } counter drop; }
+	chain others {
+		type filter hook postrouting priority 300; oifname "bvm*" ether type { 8021q, 8021ad, 0x9100 } drop; }; }'
+}
+
 case $1 in
+filter) tags_filter; exit ;;
 pre-start) set -- "/etc/bascule/vm/$2.xml" ;;
 make) shift ;;
 *) exit 0 ;;
@@ -35,6 +46,8 @@ bridge_make()
 	ip link set dev "$tagged" master "$1"
 }
 
+# A VM starts without the filter too, and `bascule check` then reports that.
+! grep -qs 'dev=.bvm' "$@" || tags_filter || logger -t bascule-vm 'cannot filter VLAN tags'
 bridges=$(grep -Eohs 'bridge=.vlan[0-9]+-[0-9a-f]{4}\b' "$@") || exit 0
 exec 9>/run/bascule-vlan.lock && flock 9
 code=0

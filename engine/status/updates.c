@@ -1,0 +1,59 @@
+/* Security updates and reboots that wait: a note at first, and later a warning. */
+#include "base/nls.h"
+#include "engine/status/reading.h"
+
+enum { DAY_S = 24 * 60 * 60, OVERDUE_S = 30 * DAY_S, STALE_S = 14 * DAY_S };
+enum { ROW_COUNT, ROW_SINCE, ROW_REBOOT, ROW_LOOKED };
+
+static void
+report(struct status *s, const char *node, int64_t since_s, const char *what)
+{
+	if (s->at - since_s < OVERDUE_S)
+		status_remark(s, arena_printf(s->arena, _("%s. Run 'bascule update FILE'."), what));
+	else
+		status_trouble_add(s, TROUBLE_UNPATCHED, node, "",
+				   _("%s, after more than 30 days. Run 'bascule update FILE'."),
+				   what);
+}
+
+static void
+node_judge(struct status *s, const char *node, const struct status_updates *u)
+{
+	unsigned count = (unsigned)u->count;
+
+	if (u->count > 0)
+		report(s, node, u->since_s,
+		       arena_printf(s->arena, P_("%u security update is waiting on %s",
+						 "%u security updates are waiting on %s", count),
+				    count, node));
+	if (u->reboot_s > 0)
+		report(s, node, u->reboot_s,
+		       arena_printf(s->arena, _("%s is waiting for a reboot"), node));
+}
+
+void
+status_updates_judge(const struct reading *r)
+{
+	struct status *s = r->s;
+	const struct step_row *row;
+	const char *unknown = "";
+
+	rows_each(row, r, "updates") {
+		struct status_node *n = status_node(s, row->node->name);
+
+		if (!n)
+			continue;
+		n->updates = (struct status_updates){ true, row_count(row, ROW_COUNT),
+						      row_count(row, ROW_SINCE),
+						      row_count(row, ROW_REBOOT) };
+		if (!n->updates.count && s->at - row_count(row, ROW_LOOKED) > STALE_S)
+			n->updates.count = -1;
+		if (n->updates.count < 0)
+			unknown = status_join(s, unknown, ", ", n->node->name);
+		node_judge(s, n->node->name, &n->updates);
+	}
+	if (*unknown)
+		status_remark(s, arena_printf(s->arena,
+					      _("There is no recent list of security updates on %s."),
+					      unknown));
+}
