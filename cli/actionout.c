@@ -142,7 +142,8 @@ actionout_snapshots(const struct status *s, const char *vm)
 	vec_each(v, &s->vms) {
 		if (!v->snapshot.exists || (*vm && strcmp(vm, v->name) != 0))
 			continue;
-		json_t *o = json_pack("{s:s, s:b}", "event", "snapshot", "ready", v->snapshot.ready);
+		json_t *o = json_pack("{s:s, s:b}", "event", "snapshot", "ready",
+				      v->snapshot.ready);
 
 		jsonl_text(o, "vm", v->name);
 		jsonl_text(o, "label", *v->snapshot.label ? v->snapshot.label : NULL);

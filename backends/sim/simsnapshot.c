@@ -34,7 +34,8 @@ simsnapshot_preview(struct exec *e, const struct task *t)
 
 	exec_say(e, "@%s row\tneeds\t%llu", e->req.nonce, bytes);
 	if (is_linux(s))
-		exec_say(e, "@%s row\tfolder\t%s/%s", e->req.nonce, s->model->hypervisor.path, first);
+		exec_say(e, "@%s row\tfolder\t%s/%s", e->req.nonce, s->model->hypervisor.path,
+			 first);
 	else
 		exec_say(e, "@%s row\tfolder\tC:\\ClusterStorage\\%s\\%s", e->req.nonce, l->name,
 			 first);
@@ -42,7 +43,8 @@ simsnapshot_preview(struct exec *e, const struct task *t)
 	if (bytes <= spare)
 		return true;
 	exec_say(e, "@%s reason\t%s\t%s\t%llu\t%s\t%llu", e->req.nonce,
-		 clones ? "lun-full" : "no-reserve", t->vm->name, bytes >> 20, l->name, spare >> 20);
+		 clones ? "lun-full" : "no-reserve", t->vm->name, bytes >> 20, l->name,
+		 spare >> 20);
 	return false;
 }
 
@@ -50,7 +52,8 @@ void
 simsnapshot_do(struct sim *s, const char *vm, const char *task, const char *reserve,
 	       const char *label)
 {
-	CLEANUP(freep) char *line = xasprintf("%lld\t%s\t%s", (long long)wall_now(), reserve, label);
+	CLEANUP(freep) char *line = xasprintf("%lld\t%s\t%s", (long long)wall_now(), reserve,
+					      label);
 
 	if (!strcmp(task, "snapshot"))
 		sim_world_set(&s->world, "snapshot", vm, line);
@@ -76,7 +79,8 @@ simsnapshot_status(struct exec *e)
 
 		reserve = reserve && reserve < largest ? reserve : largest;
 		sim_vm_id(s, vm, id);
-		exec_say(e, "@%s row\tcheckpoint\t%s\tready\t%lld\t%lld\t%lld\t%lld\t-%s", e->req.nonce,
+		exec_say(e, "@%s row\tcheckpoint\t%s\tready\t%lld\t%lld\t%lld\t%lld\t-%s",
+			 e->req.nonce,
 			 id, taken, bytes < largest ? bytes : largest, is_linux(s) ? reserve : -1,
 			 is_linux(s) ? largest : -1, rest);
 	}

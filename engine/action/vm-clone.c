@@ -56,7 +56,8 @@ clone_propose(struct operation *op)
 	if (!folder)
 		return operation_refuse(op, _("Name another LUN with --lun."),
 					_("the LUN %s is not mounted"), vm->lun);
-	operation_note(op, _("%s will be created from the current disks of %s."), vm->name, v->name);
+	operation_note(op, _("%s will be created from the current disks of %s."), vm->name,
+		       v->name);
 	operation_note(op, _("It gets its own UUID and MAC addresses, and its network is "
 			     "disconnected. %s is not changed."), v->name);
 	newvm_make_copy(vm);

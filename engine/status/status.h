@@ -214,7 +214,7 @@ struct status {
 	VEC(struct status_space) spaces;
 	VEC(struct status_trouble) troubles; /* the worst first */
 	VEC(struct status_lack) lacks;
-	VEC(const char *) notes; /* sentences that change no verdict, such as what was not checked */
+	VEC(const char *) notes; /* sentences that change no verdict */
 	struct arena *arena;
 };
 

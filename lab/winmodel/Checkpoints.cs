@@ -50,7 +50,8 @@ public static partial class Call
 
 	static string ChildOf(string parent)
 	{
-		string first = Chain(parent).Last(), child = $"{first[..first.LastIndexOf('.')]}_{Guid.NewGuid()}.avhdx";
+		string first = Chain(parent).Last();
+		string child = $"{first[..first.LastIndexOf('.')]}_{Guid.NewGuid()}.avhdx";
 
 		NewVhd(child, ulong.Parse(ReadVhd(parent)[1]), parent);
 		return child;

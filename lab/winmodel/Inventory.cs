@@ -26,7 +26,8 @@ public static partial class Call
 	static (string, object) Instance(string id) => ("InstanceID", $@"Microsoft:{id.ToUpperInvariant()}\0");
 
 	static object Settings(string name, VirtualMachine v, string type, string title, DateTime made) => New(name,
-		("VirtualSystemIdentifier", v.Id.ToUpperInvariant()), ("VirtualSystemType", "Microsoft:Hyper-V:" + type),
+		("VirtualSystemIdentifier", v.Id.ToUpperInvariant()),
+		("VirtualSystemType", "Microsoft:Hyper-V:" + type),
 		("ElementName", title), ("CreationTime", made), ("ConfigurationDataRoot", v.Path));
 
 	static IEnumerable<object> Files(string name, string id, IEnumerable<string> paths) =>
@@ -38,7 +39,8 @@ public static partial class Call
 			("MemoryUsage", v.Active ? v.Memory >> 20 : null), ("ProcessorLoad", CpuUsage(v)),
 			("UpTime", v.Active ? (DateTime.UtcNow - v.Booted).TotalMilliseconds : 0))),
 		"VirtualSystemSettingData" => v.Checkpoints
-			.Select(c => Settings(name, v, "Snapshot:" + c.Type.Replace("Standard", "Realized"), c.Name, c.Made))
+			.Select(c => Settings(name, v, "Snapshot:" + c.Type.Replace("Standard", "Realized"),
+				c.Name, c.Made))
 			.Prepend(Settings(name, v, "System:Realized", v.Name, v.Booted)),
 		"StorageAllocationSettingData" => Files(name, v.Id, v.Vhds.Append(v.Iso))
 			.Concat(v.Checkpoints.SelectMany(c => Files(name, c.Id, c.Vhds))),
@@ -60,7 +62,8 @@ public static partial class Call
 			("PartComponent", ResourceView.Named(node)))));
 
 	static IEnumerable<object> MultipathDisks(Machine m, string name) => m.Mpio
-		? One(New(name, ("DriveInfo", m.Disks.Select(d => New("MPIO_DRIVE_INFO", ("Name", $"MPIO Disk{d.Number}"),
+		? One(New(name, ("DriveInfo", m.Disks.Select(d => New("MPIO_DRIVE_INFO",
+			("Name", $"MPIO Disk{d.Number}"),
 			("NumberPaths", m.Logins.Count(l => l.Connected)))).ToArray())))
 		: throw Refused.From("WBEM_E_INVALID_CLASS", "Invalid class");
 }

@@ -252,7 +252,7 @@ static class Power
 			Address(pulled ? "del" : "add", a);
 	}
 
-	// Only 2025 restricts logins (Win32-OpenSSH issue 1639). The model's sshd does not read this file.
+	// Only 2025 restricts logins (Win32-OpenSSH#1639). The model's sshd does not read this file.
 	static void SshSettings(Machine m)
 	{
 		string file = Paths.Real(m, @"C:\ProgramData\ssh\sshd_config");

@@ -254,7 +254,8 @@ function role_stop_order($name) {
 # Only the VM's resource goes offline. Without its configuration resource, Hyper-V would no longer list the VM.
 function role_offline($name) {
 	try {
-		$null = Stop-ClusterResource -InputObject @(role_resources $name 'Virtual Machine')[0] -Wait 0 -IgnoreLocked
+		$null = Stop-ClusterResource -InputObject @(role_resources $name 'Virtual Machine')[0] `
+			-Wait 0 -IgnoreLocked
 	} catch {
 		fail 'stop-failed' $name $_.Exception.Message
 	}

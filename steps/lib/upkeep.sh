@@ -22,7 +22,8 @@ upkeep_waiting()
 	plan=$(nice -n 19 apt-get --simulate --ignore-hold -o Dir::Log::Planner= dist-upgrade) &&
 		mkdir -p ${seen%/*} && : >>$seen || return
 	printf '%s\n' "$plan" | awk -v now="$1" 'NF == 2 { since[$1] = $2 }
-		/^Inst [^ ]* \[.*\(.*-security/ { print $2 $3, ($2 $3) in since ? since[$2 $3] : now }' $seen - >$seen.new &&
+		/^Inst [^ ]* \[.*\(.*-security/ { print $2 $3, ($2 $3) in since ? since[$2 $3] : now }' \
+		$seen - >$seen.new &&
 		mv $seen.new $seen && awk 'NR == 1 || $2 < first { first = $2 } END { print NR, NR ? first : 0 }' $seen
 }
 

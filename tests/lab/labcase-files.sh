@@ -38,7 +38,10 @@ s.settimeout(8)
 print(\"closed\" if s.connect_ex((sys.argv[1], int(sys.argv[2]))) == 11 else \"reached\")"'
 	on hv-1 'ip route add 10.10.20.0/24 via 192.168.1.100 dev eth1 metric 9999'
 	on srv-clust 'ip route add 10.10.10.101 via 192.168.1.101'
-	closed_ports() { echo "$(on hv-1 "$closed_try 10.10.20.100 3260") $(on srv-clust "$closed_try 10.10.10.101 49152")"; }
+	closed_ports()
+	{
+		echo "$(on hv-1 "$closed_try 10.10.20.100 3260") $(on srv-clust "$closed_try 10.10.10.101 49152")"
+	}
 	is 'the LAN reaches neither the portal nor a migration port' "$(closed_ports)" 'closed closed'
 	for node in srv-clust hv-1; do on $node 'nft delete table inet bascule'; done
 	is 'without the filter it reaches both' "$(closed_ports)" 'reached reached'

@@ -15,7 +15,8 @@ move_is_held() { on "$at" 'test -e /run/move-held' || ! kill -0 "$applying" 2>/d
 booted_again() { [ "$(nonce)" != "$first_nonce" ]; }
 spare_is_back() { on "$at" 'mountpoint -q /vm-spare' && whole; }
 
-# move_hold PATTERN [COMMAND WORD…]: starts that, or an apply, whose job waits before that call (tests/support/holdmove.py)
+# move_hold PATTERN [COMMAND WORD…]: starts that, or an apply, whose job waits before that call
+# (tests/support/holdmove.py)
 move_hold()
 {
 	did 'the hold is set' on "$at" "cd /usr/lib/python3/dist-packages && echo '$1' >/run/hold-move &&

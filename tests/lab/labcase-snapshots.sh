@@ -7,7 +7,8 @@ last_number() { awk '/^N / { last = $3 } END { print last }' "$tmp/numbers"; }
 snapshot_stalls()
 {
 	on "$at" 'for at in 8M 9M 10M 11M 12M; do
-		echo "qemu-monitor-command seven --hmp qemu-io -d virtio-disk0/virtio-backend \\\"aio_write -q $at 4k\\\""
+		echo "qemu-monitor-command seven --hmp qemu-io" \
+			"-d virtio-disk0/virtio-backend \\\"aio_write -q $at 4k\\\""
 	done | virsh -q -t' | sed -n 's/.*Time: \([0-9]*\).*/\1/p' | xargs
 }
 

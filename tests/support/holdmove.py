@@ -1,4 +1,5 @@
-"""Holds the unchanged program of vm/move or of a snapshot right before one of its calls. A .pth file on the node imports this.
+"""Holds the unchanged program of vm/move or of a snapshot right before one of its calls.
+A .pth file on the node imports this.
 
 /run/hold-move has regular expressions, one on each line, for Python's audit events. Once they have matched in turn,
 /run/move-held appears, and the program waits until that is deleted.

@@ -38,7 +38,8 @@ use_faults()
 	control s2d repairs
 	control replica eight 3
 	console status
-	for use_fault in 'only 1 of 2 are up' 'team Team has lost a cable' 'mirror of Storage Spaces' 'health Critical'; do
+	for use_fault in 'only 1 of 2 are up' 'team Team has lost a cable' 'mirror of Storage Spaces' \
+		'health Critical'; do
 		stops "$use_fault" "$use_fault"
 	done
 	act drain hv-1
@@ -85,7 +86,8 @@ use_snapshot()
 {
 	control guest eight hung
 	act snapshot eight
-	is "no standard checkpoint stands in" "$code $(checkpoints)$(vm_fact eight 'v["CheckpointType"]')" '1 Production'
+	is "no standard checkpoint stands in" "$code $(checkpoints)$(vm_fact eight 'v["CheckpointType"]')" \
+		'1 Production'
 	control guest eight fine
 	echo 5 >"$world/numbers.eight"
 	act snapshot eight --label='before SP1'
@@ -115,7 +117,8 @@ upload_shells()
 	rm -rf "$tmp/record" && mkdir "$tmp/record"
 	act insert eight "admin:$tmp/tools.iso" --record="$tmp/record"
 	[ "$code" = 0 ] || cat "$tmp/out" "$tmp/err"
-	cmp "$tmp/tools.iso" "$world"/volumes/*/eight/bascule-cd-*.iso && cat "$tmp/record"/* | grep -c '^\W*upload_serve$'
+	cmp "$tmp/tools.iso" "$world"/volumes/*/eight/bascule-cd-*.iso &&
+		cat "$tmp/record"/* | grep -c '^\W*upload_serve$'
 }
 
 use_upload()

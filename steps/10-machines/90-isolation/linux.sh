@@ -29,7 +29,8 @@ isolation_plan()
 		enterprise,* | *,switch,* | *,- | ,,) ;;
 		*)
 			private="$private $nic" closed="$closed ${address%/*}"
-			[ "$use" != heartbeat ] || { isolation_close "${address%/*}" '21064, 49152-49215' && migration=; }
+			[ "$use" != heartbeat ] ||
+				{ isolation_close "${address%/*}" '21064, 49152-49215' && migration=; }
 			;;
 		esac
 	done <<-EOF
@@ -97,7 +98,8 @@ check()
 		[ ! -e $isolation_unit ] || todo unwanted "$node_name"
 		return
 	fi
-	file_matches $isolation_file isolation_text && step_text isolation.service && file_is $isolation_unit "$REPLY" &&
+	file_matches $isolation_file isolation_text &&
+		step_text isolation.service && file_is $isolation_unit "$REPLY" &&
 		[ -L /etc/systemd/system/sysinit.target.wants/bascule-isolation.service ] &&
 		nft list table inet bascule >/dev/null 2>&1 && return
 	isolation_cuts_nobody && todo open "$node_name"

@@ -86,7 +86,8 @@ member_join()
 	was controller "$dc_fqdn" && file_keep krb5.keytab /etc/krb5.keytab || return
 	run rm -f /etc/krb5.keytab
 	member_adcli join --login-type=user --host-fqdn="$node_fqdn" --description="$(was_get mark)" \
-		${domain_ou:+--domain-ou="$domain_ou"} || fail refused "$node_name" "$domain_name" "$domain_user" || return
+		${domain_ou:+--domain-ou="$domain_ou"} ||
+		fail refused "$node_name" "$domain_name" "$domain_user" || return
 	run rm -f "$proof"
 }
 

@@ -36,6 +36,8 @@ function access_is_alone {
 	return ($foreign.Count -eq 0) -and (@(rows $node_portals).Count -eq 1)
 }
 
+function access_closed { (proof_get 'closed-portals').Split(' ') -ne '' }
+
 function access_close_strays {
 	foreach ($address in @(access_strays)) {
 		proof_put 'closed-portals' ((proof_get 'closed-portals') + ' ' + $address)
@@ -45,7 +47,7 @@ function access_close_strays {
 
 # Those that this step has closed, and that the condition chooses.
 function access_reopen([scriptblock]$condition) {
-	foreach ($address in @((proof_get 'closed-portals').Split(' ') -ne '' | Where-Object -FilterScript $condition)) {
+	foreach ($address in @(access_closed | Where-Object -FilterScript $condition)) {
 		Set-IscsiTargetServerSetting -IP $address -Enable $true
 	}
 }
@@ -96,7 +98,7 @@ function Check {
 		access_too_open 'stray-portal' $address
 	}
 	foreach ($address in @($target_portal, [string]$target_portal2 -ne '')) {
-		if (((proof_get 'closed-portals').Split(' ') -contains $address) -and (@(access_portals) -notcontains $address)) {
+		if ((@(access_closed) -contains $address) -and (@(access_portals) -notcontains $address)) {
 			todo 'no-portal' $address
 		}
 	}

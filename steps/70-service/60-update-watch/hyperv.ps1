@@ -27,7 +27,8 @@ function Check {
 }
 
 function Apply {
-	$triggers = (New-ScheduledTaskTrigger -Daily -At ([DateTime]::Now.AddDays(1))), (New-ScheduledTaskTrigger -AtStartup)
+	$triggers = (New-ScheduledTaskTrigger -Daily -At ([DateTime]::Now.AddDays(1))),
+		(New-ScheduledTaskTrigger -AtStartup)
 	task_register 'updates' $triggers (function_command 'daily_search' @(proof_file 'updates'))
 	Start-ScheduledTask -TaskName 'updates' -TaskPath '\bascule\'
 }

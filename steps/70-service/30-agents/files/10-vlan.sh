@@ -8,10 +8,16 @@
 # vm/define gives the ports of a VM without a trunk this name.
 tags_filter()
 {
-	nft 'table bridge bascule; delete table bridge bascule; table bridge bascule { chain tags {
-		type filter hook prerouting priority -300; iifname "bvm*" ether type { 8021q, 8021ad, 0x9100 } counter drop; }
-	chain others {
-		type filter hook postrouting priority 300; oifname "bvm*" ether type { 8021q, 8021ad, 0x9100 } drop; }; }'
+	nft 'table bridge bascule; delete table bridge bascule; table bridge bascule {
+		chain sent {
+			type filter hook prerouting priority -300
+			iifname "bvm*" ether type { 8021q, 8021ad, 0x9100 } counter drop
+		}
+		chain received {
+			type filter hook postrouting priority 300
+			oifname "bvm*" ether type { 8021q, 8021ad, 0x9100 } drop
+		}
+	}'
 }
 
 case $1 in
