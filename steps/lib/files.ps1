@@ -105,5 +105,8 @@ function private_folder($path) {
 		return
 	}
 	$null = [IO.Directory]::CreateDirectory($path)
-	bascule_private $path '(A;OICI;FA;;;S-1-5-32-578)(A;OICIIO;FA;;;CO)(A;CI;0x12008f;;;S-1-5-83-0)'
+	$acl = Get-Acl -Path $path
+	$acl.SetSecurityDescriptorSddlForm('O:BAD:PAI(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)(A;OICI;FA;;;S-1-5-32-578)' +
+		'(A;OICIIO;FA;;;CO)(A;CI;0x12008f;;;S-1-5-83-0)')
+	Set-Acl -Path $path -AclObject $acl
 }

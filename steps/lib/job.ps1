@@ -107,9 +107,9 @@ function bascule_forget_boot($folder) {
 	}
 }
 
-function bascule_private($folder, $more = '') {
+function bascule_private($folder) {
 	$acl = Get-Acl -Path $folder
-	$acl.SetSecurityDescriptorSddlForm($bascule_acl + $more)
+	$acl.SetSecurityDescriptorSddlForm($bascule_acl)
 	Set-Acl -Path $folder -AclObject $acl
 }
 
