@@ -109,6 +109,10 @@ restore_propose(struct operation *op)
 		if (v->control != CONTROL_OUTSIDE && !v->backup.unfinished)
 			operation_note(op, _("The backup is fetched first. The current disks are "
 					     "put aside, and can be put back."));
+		if (v->backup.replaced_bytes)
+			operation_note(op, _("The disks that an earlier restore put aside can then "
+					     "only be put back by hand. To keep that simple, use "
+					     "--put-back first."));
 		backup_job_add(op, "fetch", b->id, NULL);
 		backup_swap_add(op, "commit", b->id, committed);
 	}

@@ -1,4 +1,5 @@
 """A year in the life of a repository: the nodes' backup program with real restic, on nodes that are folders."""
+import contextlib
 import json
 import os
 import random
@@ -16,6 +17,7 @@ import access
 import check
 import download
 import jobs
+import main
 import node
 import preview
 import repository
@@ -61,6 +63,22 @@ def run(task, *arguments, vm='web'):
 
 def largest_pack():
     return max((REPOSITORY / 'data').glob('*/*'), key=lambda path: path.stat().st_size)
+
+
+def rot(path, offset):
+    path.chmod(0o600)
+    with path.open('r+b') as file:
+        os.pwrite(file.fileno(), b'rot', offset)
+
+
+@contextlib.contextmanager
+def locked_by(*words):
+    """Another restic, which runs until the block ends."""
+    with subprocess.Popen(repository.command(*words), stdin=subprocess.PIPE, stdout=subprocess.DEVNULL) as other:
+        while other.poll() is None and not any(len(path.name) == 64 for path in (REPOSITORY / 'locks').iterdir()):
+            time.sleep(0.05)
+        yield
+        repository.interrupt(other)
 
 
 def ids():
@@ -123,9 +141,7 @@ class Damage(Case):
     def test_found_and_repaired(self):
         old = self.back_up()
         pack = largest_pack()
-        pack.chmod(0o600)
-        with pack.open('r+b') as file:
-            os.pwrite(file.fileno(), b'rot', 5000)
+        rot(pack, 5000)
         define('disk.img')
         new = self.back_up()
         self.assertEqual(jobs.maintain_repository(0.1), {'damaged'})
@@ -141,6 +157,36 @@ class Damage(Case):
         self.does('check')
         self.restore(new)
         self.assertEqual((Outcome.load('check').state, Outcome.load('restore.web').state), ('ok', 'ok'))
+
+    def test_found_beside_a_backup(self):
+        self.back_up()
+        rot(largest_pack(), 5000)
+        with locked_by('backup', '--quiet', '--stdin'):
+            self.assertEqual(run('check')[0], 'damaged')
+
+    def test_in_a_manifest(self):
+        backup_id = self.back_up()
+        for pack in (REPOSITORY / 'data').glob('*/*'):
+            if pack.stat().st_size < 5000:
+                rot(pack, 60)
+        node.remove(repository.CACHE)
+        self.assertRaises(Failure, preview.contents, 'web', backup_id)
+        self.assertEqual(Outcome.load('check').state, 'damaged')
+
+    def test_remains_can_be_forgotten(self):
+        backup_id = self.back_up()
+        repository.restic('forget', repository.find('web', backup_id).manifest)
+        self.assertRaises(Failure, repository.find, 'web', backup_id)
+        main.main(['forget', 'web', backup_id])
+        self.assertEqual(repository.inventory(), [])
+
+    def test_only_the_same_work_clears_a_failure(self):
+        def state_after(task, kind):
+            jobs.record(node.Job('web', FOLDER, 'token'), task, kind, 'why')
+            return Outcome.load('restore.web').state
+
+        results = ('extract', 'other'), ('extract', 'ok'), ('fetch', 'other'), ('extract', 'ok'), ('drill', 'ok')
+        self.assertEqual([state_after(*result) for result in results], ['files', 'ok', 'failed', 'failed', 'failed'])
 
     def test_parts_rotate_and_catch_up(self):
         configure(check_days=3)
@@ -273,6 +319,25 @@ class Restores(Case):
         backup = repository.find('web', self.back_up())
         for _ in download.readers(backup, {'disks': [{'file': 'disk.img'}]}):
             self.assertRaisesRegex(Failure, 'already locked', schedule.forget, [backup])
+
+    def test_not_during_a_prune(self):
+        (FOLDER / 'disk.img').write_bytes(noise(4 * MIB))
+        backup = repository.find('web', self.back_up())
+        with locked_by('check', '--read-data', '--limit-download=16'):
+            self.assertRaisesRegex(Failure, 'already locked', list, download.readers(backup, {'disks': [{
+                'file': 'disk.img'}]}))
+
+    def test_sizes_and_deleted_disks(self):
+        def rows():
+            return list(preview.consequences('web', older, 'web', '', {'vm': str(FOLDER.parent)}))
+
+        older = self.back_up()
+        define('disk.img', 'disk.data.raw')
+        (FOLDER / 'disk.img').write_bytes(bytes(3 * MIB))
+        self.assertEqual(rows()[-1], ('hardware', 'disk.img', '1 MiB', '3 MiB'))
+        put(FOLDER / node.UNFINISHED, '20270101-000000\n')
+        (FOLDER / 'disk.data.raw').unlink()
+        self.assertRaisesRegex(Failure, 'disk.data.raw was deleted', rows)
 
     def test_long_night(self):
         configure(rate_limit=10)

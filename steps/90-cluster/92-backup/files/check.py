@@ -25,7 +25,9 @@ def describe_damage(output: str) -> str:
 
 def restic_check(*options: str) -> None:
     """Its lock would keep all backups out for hours. So it is only taken to confirm a finding, which another
-    cluster's prune or a lost connection may have caused."""
+    cluster's prune or a lost connection may have caused. The finding of a full check stands unless it is refuted,
+    since the next daily check reads other data."""
+    found = ''
     for locking in False, not node.is_read_only():
         if locking:
             repository.restic('unlock')
@@ -34,9 +36,11 @@ def restic_check(*options: str) -> None:
         if not done.returncode:
             return
         print(done.stdout, done.stderr, flush=True)
-        if not DAMAGE.search(done.stderr):
+        if DAMAGE.search(done.stderr):
+            found = done.stderr + done.stdout
+        elif not found or '--read-data' not in options:
             raise repository.failure(done.stderr)
-    raise Failure(describe_damage(done.stderr + done.stdout), 'damaged')
+    raise Failure(describe_damage(found), 'damaged')
 
 
 def align_records() -> None:

@@ -70,14 +70,21 @@ class Reader:
         self.errors.close()
 
 
+def is_urgent(backup: Backup) -> bool:
+    """The VM's disks are deleted already, and no prune of this cluster takes its backup."""
+    return any((lun / backup.domain / node.UNFINISHED).exists() for lun in node.luns())
+
+
 def readers(backup: Backup, manifest: Manifest) -> Iterator[Reader]:
     """Each is started before the one before it is read, so that the lock has no gap. A repository that takes no
-    lock is read all the same."""
+    lock is read all the same, but not one that is being pruned."""
     locking, waiting = not node.is_read_only(), []
     with contextlib.ExitStack() as stack:
         for disk in manifest['disks']:
             reader = stack.enter_context(contextlib.closing(Reader(backup, disk, locking)))
             if locking and not reader.has_lock():
+                if 'already locked' in reader.said() and not is_urgent(backup):
+                    raise repository.failure(reader.said())
                 reader.close()
                 locking = False
                 reader = stack.enter_context(contextlib.closing(Reader(backup, disk, locking)))

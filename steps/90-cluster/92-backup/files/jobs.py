@@ -146,10 +146,12 @@ def record(job: Job, task: str, kind: str, text: str) -> None:
         return
     name = f'{"drill" if task == "drill" else "restore"}.{job.domain}'
     refused = kind in ('input', 'path', 'room', 'memory', 'agent') and job.token != SCHEDULED
-    if kind == 'ok' and task != 'extract':
-        outcome.clear(name, f'restore.{job.domain}')
-    elif kind not in ('ok', 'busy', 'cancelled') and not refused:
-        outcome.fail(name, text)
+    if task == 'extract' and Outcome.load(name).state == 'failed':
+        return  # single files say nothing about a failed restore of the whole VM
+    if kind == 'ok':
+        outcome.clear(name)
+    elif kind not in ('busy', 'cancelled') and not refused:
+        outcome.fail(name, text, 'files' if task == 'extract' else 'failed')
 
 
 def supervise(domain: str, folder: str, token: str, task: str, *arguments: str) -> str:

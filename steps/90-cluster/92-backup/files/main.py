@@ -46,7 +46,7 @@ def main(words: list[str]) -> int | str | None:
             print_rows(backup.listed() for backup in repository.backups(*words[1:]))
         case ['forget', domain, backup_id]:
             access.require_known()
-            schedule.forget([repository.find(domain, backup_id)])
+            schedule.forget([repository.find(domain, backup_id, remains=True)])
         case ['prune']:
             schedule.prune()
         case ['schedule']:

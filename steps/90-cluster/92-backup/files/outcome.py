@@ -22,7 +22,7 @@ def folder_on(lun: Path) -> Path:
 class Outcome:
     name: str  # check, prune or space; or restore, drill or thaw with a dot and the domain
     ended: int = 0
-    state: str = 'ok'  # or failed, or damaged
+    state: str = 'ok'  # or failed, damaged, or files if a restore of single files has failed
     passed: int = 0  # when it was last ok
     part: int = 0  # how many parts of the data the checks have read
     text: str = ''

@@ -8,6 +8,7 @@ from xml.etree import ElementTree
 
 import definition
 import node
+import outcome
 import repository
 import restore
 import schedule
@@ -20,7 +21,12 @@ USUAL_RATE = 110 * MIB  # of one link with 1 Gbit/s
 
 def contents(domain: str, backup_id: str) -> tuple[repository.Manifest, ElementTree.Element]:
     with tempfile.TemporaryDirectory(dir=RUN) as folder:
-        manifest = repository.fetch_files(repository.find(domain, backup_id), Path(folder))
+        try:
+            manifest = repository.fetch_files(repository.find(domain, backup_id), Path(folder))
+        except Failure as error:
+            if error.kind == 'damaged':
+                outcome.fail('check', str(error), 'damaged')
+            raise
         return manifest, ElementTree.parse(Path(folder, f'{domain}.xml')).getroot()
 
 
@@ -34,6 +40,13 @@ def differences(then: ElementTree.Element, now: ElementTree.Element, stored: lis
     for key, text in definition.hardware(then).items():
         if text != current[key]:
             yield 'hardware', key, text, current[key]
+
+
+def sizes(manifest: repository.Manifest, folder: Path) -> Rows:
+    for disk in manifest['disks']:
+        path = folder / disk['file']
+        if path.exists() and path.stat().st_size != disk['bytes']:
+            yield 'hardware', disk['file'], f'{disk["bytes"] // MIB} MiB', f'{path.stat().st_size // MIB} MiB'
 
 
 def consequences(domain: str, backup_id: str, target: str, lun: str, points: dict[str, str]) -> Rows:
@@ -50,7 +63,9 @@ def consequences(domain: str, backup_id: str, target: str, lun: str, points: dic
     if target != domain:
         definition.require_copyable(then)
     elif (now := definition.load(folder / f'{domain}.xml')) is not None:
+        restore.require_all_disks(manifest, folder, now)
         yield from differences(then, now, [disk['file'] for disk in manifest['disks']])
+        yield from sizes(manifest, folder)
 
 
 def backed_up_bytes(domain: str, folder: Path) -> int:

@@ -186,8 +186,9 @@ def backups(domain: str = '') -> list[Backup]:
     return [backup for backup in inventory(domain) if backup.manifest]
 
 
-def find(domain: str, backup_id: str) -> Backup:
-    for backup in backups(domain):
+def find(domain: str, backup_id: str, remains: bool = False) -> Backup:
+    """With `remains`, also what a failed backup has left."""
+    for backup in inventory(domain) if remains else backups(domain):
         if backup.id == backup_id:
             return backup
     raise Failure(f'the backup {backup_id} no longer exists')
@@ -211,7 +212,12 @@ def parse_manifest(text: str) -> Manifest:
 
 def fetch_files(backup: Backup, folder: Path) -> Manifest:
     """Restores all files but the disks into an empty folder."""
-    restic('--no-lock', 'restore', backup.manifest, '--target', str(folder))
+    try:
+        restic('--no-lock', 'restore', backup.manifest, '--target', str(folder))
+    except Failure as error:
+        if 'verification failed' in str(error):
+            error.kind = 'damaged'
+        raise
     if any(path.is_symlink() for path in folder.rglob('*')):
         shutil.rmtree(folder)
         raise Failure(f'the backup {backup.id} contains a symbolic link')

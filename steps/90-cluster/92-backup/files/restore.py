@@ -7,6 +7,7 @@ import shutil
 import time
 from collections.abc import Iterator
 from pathlib import Path
+from xml.etree import ElementTree
 
 import definition
 import download
@@ -58,6 +59,16 @@ def missing_bytes(manifest: Manifest, folder: Path, deleting: bool) -> int:
 def require_room(manifest: Manifest, folder: Path, deleting: bool) -> None:
     if missing := missing_bytes(manifest, folder, deleting):
         raise Failure(f'{folder} needs {missing // node.MIB + 1} MiB more free space', 'room')
+
+
+def require_all_disks(manifest: Manifest, folder: Path, current: ElementTree.Element) -> None:
+    """An unfinished restore may have deleted a disk that another backup does not bring back."""
+    awaited = node.read(folder / UNFINISHED).strip()
+    stored = [disk['file'] for disk in manifest['disks'] + manifest['omitted']]
+    for file in definition.disk_buses(current):
+        if awaited and file not in stored and not (folder / file).exists():
+            raise Failure(f'{file} was deleted for the backup {awaited}, and this one lacks it: restore that one',
+                          'input')
 
 
 def prepare(job: Job, backup: Backup, deleting: bool = False) -> Manifest:
