@@ -7,29 +7,32 @@ isolation_close()
 	local family=ip
 	case $1 in *:*) family=ip6 ;; esac
 	rules="$rules		$family daddr $1 tcp dport { $2 } counter drop$bascule_newline"
+	[ $family = ip6 ] || unanswered="$unanswered		arp daddr ip $1 drop$bascule_newline"
 }
 
 # BRIDGE. One that has an address, or answers ARP for other interfaces, may be the admin host's way in.
 isolation_close_bridge()
 {
 	if first_line "/proc/sys/net/ipv4/conf/$1/arp_ignore"; then
-		[ "$line" != 0 ] && [ -z "$(ip -4 -o address show dev "$1")" ] || return 0
+		[ "$line" != 0 ] && [ -z "$(ip -4 -o address show dev "$1")" ] ||
+			{ warn switch-open "$node_name" "$1"; return 0; }
 	fi
 	rules="$rules		iifname \"$1\" counter drop$bascule_newline"
 }
 
-# Sets $rules, $private (the interfaces that they spare), $closed (the addresses of those) and $ports (a filter for ss).
+# Sets $rules, $unanswered (those for ARP), $private (the interfaces that they spare), $closed (the addresses of those)
+# and $ports (a filter for ss).
 isolation_plan()
 {
 	local nic use address role port first second via chap migration=open
-	rules='' private="lo $tunnel_device" closed='' ports='sport = 21064'
+	rules='' unanswered='' private="lo $tunnel_device" closed='' ports='sport = 21064'
 	while IFS=$bascule_tab read -r nic _ use address role _; do
 		case $use,$role,$address in
 		*,switch,-) isolation_close_bridge "$hypervisor_switch" ;;
 		enterprise,* | *,switch,* | *,- | ,,) ;;
 		*)
 			private="$private $nic" closed="$closed ${address%/*}"
-			[ "$use" != heartbeat ] ||
+			[ "$use" != heartbeat ] || [ "${node_roles#*hypervisor}" = "$node_roles" ] ||
 				{ isolation_close "${address%/*}" '21064, 49152-49215' && migration=; }
 			;;
 		esac
@@ -51,13 +54,34 @@ isolation_plan()
 	EOF
 }
 
-isolation_text()
+# FAMILY RULES
+isolation_table()
 {
 	local nic
-	text_lines '# Written by bascule (machines/isolation).' 'table inet bascule' 'delete table inet bascule' \
-		'table inet bascule {' '	chain input {' '		type filter hook input priority -10'
+	text_lines "table $1 bascule" "delete table $1 bascule" \
+		"table $1 bascule {" '	chain input {' '		type filter hook input priority -10'
 	for nic in $private; do text_lines "		iifname \"$nic\" accept"; done
-	text_lines "$rules	}" '}'
+	text_lines "$2	}" '}'
+}
+
+# Linux answers ARP on every interface. Where the networks share a switch, peers would then send to a filtered one.
+isolation_text()
+{
+	text_lines '# Written by bascule (machines/isolation).'
+	isolation_table inet "$rules"
+	isolation_table arp "$unanswered"
+}
+
+# A peer may have learnt the wrong interface already. It learns the right one when this node asks for its address.
+isolation_announce()
+{
+	local own peer
+	ss -Htn state established "( $ports )" | tr -d '[]' | while read -r _ _ own peer; do
+		word_in "${own%:*}" "$closed" || continue
+		ip neighbour flush to "${peer%:*}"
+		ping -q -c 1 -W 2 -I "${own%:*}" "${peer%:*}"
+	done >/dev/null 2>&1
+	return 0
 }
 
 isolation_is_wanted()
@@ -125,12 +149,14 @@ apply()
 	step_file isolation.service | put_file $isolation_unit 644
 	[ $? -ne 2 ] || return 1
 	run systemctl -q enable bascule-isolation && run systemctl restart bascule-isolation ||
-		fail not-loaded "$node_name"
+		fail not-loaded "$node_name" || return
+	isolation_announce
 }
 
 undo()
 {
 	[ -e $isolation_unit ] || return 0
 	run systemctl -q disable --now bascule-isolation && run nft 'table inet bascule; delete table inet bascule' &&
+		run nft 'table arp bascule; delete table arp bascule' &&
 		run rm -f $isolation_unit $isolation_file
 }

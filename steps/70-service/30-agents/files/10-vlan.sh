@@ -5,7 +5,7 @@
 #
 #	10-vlan pre-start DOMAIN, 10-vlan make DEFINITION…, or 10-vlan filter
 
-# vm/define gives the ports of a VM without a trunk this name.
+# vm/define gives the ports of a VM without a trunk this name. VLAN 0 only gives an untagged frame a priority.
 tags_filter()
 {
 	nft 'table bridge bascule; delete table bridge bascule; table bridge bascule {
@@ -15,6 +15,7 @@ tags_filter()
 		}
 		chain received {
 			type filter hook postrouting priority 300
+			oifname "bvm*" vlan id 0 vlan type != { 8021q, 8021ad, 0x9100 } accept
 			oifname "bvm*" ether type { 8021q, 8021ad, 0x9100 } drop
 		}
 	}'
