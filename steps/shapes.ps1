@@ -118,6 +118,7 @@ $samples = @{
 # Properties that came with 2016.
 $newer = -split 'ClusterNode.StatusInformation Cluster.ResiliencyDefaultPeriod Cluster.QuarantineThreshold
 	Cluster.QuarantineDuration MSCluster_Disk.UniqueId MSFT_Disk.DiskNumber VMFirmware.SecureBootTemplate
+	Cluster.ClusterFunctionalLevel
 	Cluster.S2DEnabled VMSwitch.NetAdapterInterfaceDescriptions VirtualMachine.CheckpointType'
 
 # A machine without the role has no objects.

@@ -94,6 +94,14 @@ pooled_cancel(struct transport *t, struct exec *e)
 	inner->ops->cancel(inner, e->inner);
 }
 
+static void
+pooled_feed(struct transport *t, struct exec *e, const char *data, size_t n)
+{
+	struct transport *inner = ((struct pooled *)t)->inner;
+
+	inner->ops->feed(inner, e->inner, data, n);
+}
+
 /* A forwarded port stays open until its connection is closed. */
 static void
 pooled_forward(struct transport *t, const char *host, int port,
@@ -131,6 +139,7 @@ pooled_new(struct run *r, const struct node *node, struct err *err)
 	}
 	p->ops = (struct transport_ops){
 		.name = p->inner->ops->name, .exec = pooled_exec, .cancel = pooled_cancel,
+		.feed = p->inner->ops->feed ? pooled_feed : NULL,
 		.forward = p->inner->ops->forward ? pooled_forward : NULL, .close = pooled_close,
 	};
 	p->base = (struct transport){ .ops = &p->ops, .route = p->inner->route };

@@ -50,6 +50,9 @@ details_read(const struct reading *r)
 	rows_each(row, r, "domain")
 		if ((v = status_vm(s, row->field[0])))
 			v->domain = row_text(r, row, 1);
+	rows_each(row, r, "held")
+		if ((v = status_vm(s, row->field[0])))
+			v->held = true;
 	rows_each(row, r, "saved")
 		if ((v = status_vm(s, row->field[0])))
 			v->saved = true;

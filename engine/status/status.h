@@ -148,6 +148,7 @@ struct status_vm {
 	enum guest_control control;
 	enum guest_state state;
 	const char *reason; /* why it is paused: "ioerror", "user" …, or "" */
+	bool held;          /* backup software has a recent checkpoint of it */
 	bool saved;         /* it is off, and would continue from its saved memory */
 	const char *node;   /* "" = none; several, with commas, if it runs twice */
 	const char *home;   /* the drained node that it has left */

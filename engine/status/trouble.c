@@ -116,7 +116,7 @@ kind_of(const struct step_row *row)
 	for (enum trouble_kind kind = 0; kind < TROUBLE_OTHER; kind++)
 		if (row_is(row, 0, kinds[kind].id))
 			return kind;
-	return TROUBLE_OTHER;
+	return row_is(row, 0, "team") ? TROUBLE_LINK : TROUBLE_OTHER;
 }
 
 /* Removing the constraint of a move that is still going on would restart the VM. Only those of

@@ -26,7 +26,8 @@ public static partial class Call
 			return nothing;
 		};
 		acts["Get-VMSnapshot"] = (w, a) => VmNamed(w, a).Checkpoints.Select(c => New("VMSnapshot", ("Id", c.Id),
-			("VMId", VmNamed(w, a).Id), ("Name", c.Name), ("SnapshotType", c.Type)));
+			("VMId", VmNamed(w, a).Id), ("Name", c.Name), ("SnapshotType", c.Type),
+			("CreationTime", c.Made)));
 		acts["Remove-VMSnapshot"] = (w, a) => {
 			var (v, c) = CheckpointGiven(w, a);
 			Merge(v, c);

@@ -28,7 +28,8 @@ public static partial class Call
 	static object Settings(string name, VirtualMachine v, string type, string title, DateTime made) => New(name,
 		("VirtualSystemIdentifier", v.Id.ToUpperInvariant()),
 		("VirtualSystemType", "Microsoft:Hyper-V:" + type),
-		("ElementName", title), ("CreationTime", made), ("ConfigurationDataRoot", v.Path));
+		("ElementName", title), ("CreationTime", made), ("ConfigurationDataRoot", v.Path),
+		("Version", v.Version));
 
 	static IEnumerable<object> Files(string name, string id, IEnumerable<string> paths) =>
 		paths.Where(x => x != "").Select(x => New(name, Instance(id), ("HostResource", new[] { x })));

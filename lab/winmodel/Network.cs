@@ -165,6 +165,12 @@ public static partial class Call
 				("State", "Listen"), ("OwningProcess", SshProcess)));
 		if (a.Text("State") == "Listen")
 			return port == 3260 && w.Me.Runs("WinTarget") ? One(New("MSFT_NetTCPConnection", ("LocalAddress", "0.0.0.0"), ("LocalPort", port))) : throw Refused.None("MSFT_NetTCPConnection", "LocalPort", port);
+		if (port != 22)
+			return w.Machines.SelectMany(m => m.Logins)
+				.Where(l => l.Connected &&
+					w.Me.Nics.Any(n => n.Addresses.Any(x => x.StartsWith(l.Portal + "/"))))
+				.Select(l => New("MSFT_NetTCPConnection", ("LocalAddress", l.Portal),
+					("LocalPort", port)));
 		return Session.AddressesOf(w.Me.Key).Select(x => New("MSFT_NetTCPConnection", ("LocalAddress", x),
 			("RemoteAddress", x), ("LocalPort", port),
 			("State", "Established"), ("OwningProcess", SshProcess)));

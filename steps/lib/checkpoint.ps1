@@ -29,6 +29,21 @@ function guest_await($vm, $seconds) {
 	}
 }
 
+# role_must_be_free NAME
+# Waits for Hyper-V's work on the role's VM. Fails if backup software has taken a checkpoint of it within a day: such a
+# backup may be running without a lock.
+function role_must_be_free($name) {
+	foreach ($vm in @(cluster_vm $name)) {
+		guest_await $vm 600
+		foreach ($one in @(Get-VMSnapshot -VM $vm)) {
+			$days = ([DateTime]::Now - $one.CreationTime).TotalDays
+			if (([string]$one.SnapshotType -eq 'Recovery') -and ($days -le 1)) {
+				fail 'vm-held' $name $one.Name
+			}
+		}
+	}
+}
+
 # disk_children PATH
 # Returns the files of checkpoints beside this disk. If there is one, the disk lacks the newest data.
 function disk_children($path) {

@@ -41,7 +41,7 @@ function inventory_of($all) {
 	foreach ($vm in $all['Vms']) {
 		$guests[[string]$vm.Id] = @{ VM = $vm; Summary = $null; Path = ''; HardDrives = @(); DVDDrives = @()
 			NetworkAdapters = @(); Switches = @(); Checkpoints = @(); Changes = [long]0; Tpm = $false
-			Tied = $false }
+			Tied = $false; Version = '' }
 	}
 	foreach ($one in @($all['SummaryInformation'] | Where-Object -FilterScript { $guests[[string]$_.Name] })) {
 		$guests[$one.Name].Summary = $one
@@ -50,6 +50,7 @@ function inventory_of($all) {
 		$guest = $guests[[string]$one.VirtualSystemIdentifier]
 		if ($guest -and ($one.VirtualSystemType -like '*:System:Realized')) {
 			$guest.Path = $one.ConfigurationDataRoot
+			$guest.Version = [string]$one.Version
 		} elseif ($guest -and ($one.VirtualSystemType -like '*:Snapshot:*')) {
 			$guest.Checkpoints += $one
 		}

@@ -58,8 +58,8 @@ function rollback_arm($seconds, $command, $restarts = $false) {
 }
 
 # rollback_on_error BLOCK
-# Makes the change after rollback_arm. If it fails, rolls back at once, and fails with Windows' message. Some commands
-# find nothing to take back. The last one restores the address, and if that fails too, the timer stays.
+# Makes the change after rollback_arm. If it fails, rolls back at once, and fails with Windows' message. A Remove-
+# command may find nothing to take back. If any other fails, the timer stays.
 function rollback_on_error([scriptblock]$attempt) {
 	try {
 		& $attempt
@@ -67,7 +67,9 @@ function rollback_on_error([scriptblock]$attempt) {
 		$why = $_.Exception
 		$restored = $true
 		foreach ($command in $global:rollback_commands) {
-			$restored = holds ([ScriptBlock]::Create($command))
+			if (-not (holds ([ScriptBlock]::Create($command))) -and ($command -notlike 'Remove-*')) {
+				$restored = $false
+			}
 		}
 		if ($restored) {
 			$null = rollback_cancel

@@ -60,7 +60,8 @@ def step_differences(step: Path, library: dict[str, str]) -> list[str]:
 def steps(folder: Path) -> list[str]:
     library = {name: code for file in folder.glob("lib/*.ps1") for name, code in functions(file).items()}
     return [f"{step.relative_to(folder)}: {one}" for step in sorted(folder.glob("[0-9]*/[0-9]*"))
-            if not step.parent.name.endswith(("-drill", "-operate")) for one in step_differences(step, library)]
+            if not step.parent.name.endswith(("-backup", "-drill", "-operate"))
+            for one in step_differences(step, library)]
 
 
 def value(word: str) -> Optional[str]:

@@ -63,6 +63,8 @@ use_backup()
 	act drain hv-1
 	stops "a drain is refused" 'eight is busy on hv-1'
 	cluster_is "before the first change" "Up Up Online hv-1"
+	act remove eight --dry-run
+	stops "and so is its removal" 'backup software has a checkpoint of eight'
 	control backup eight fails
 	status_is "the checkpoint of a failed backup" 7 '"id":"snapshot"'
 	act snapshot eight
@@ -79,7 +81,7 @@ use_backup()
 	is "and leaves no disk" "$(disk_files eight)" 0
 	control backup seven begins
 	act shutdown --deadline=90 --confirm=cluster-1
-	is "the UPS stops a locked VM" "$code $(vm_states)" '0 seven:Off'
+	is "the UPS shuts a locked VM down" "$code $(vm_states) $(grep -c 'turned off' "$tmp/out")" '0 seven:Off 0'
 }
 
 use_snapshot()
@@ -134,8 +136,8 @@ use_outage()
 {
 	storage_cables pull srv-clust
 	eventually answers hv-1 '"$((Get-ClusterSharedVolumeState)[0].StateInfo)"' Paused
-	control later 30
-	status_is "with two paths, a volume outlasts 30 s" 1 ''
+	control later 45
+	status_is "with two paths, a volume outlasts 45 s" 1 ''
 	did "and has not failed" answers hv-1 '"$((Get-ClusterSharedVolume).State)"' Online
 }
 

@@ -199,7 +199,7 @@ function Check {
 
 # Hyper-V goes on with a move whose script has died.
 function Apply {
-	cluster_vm $vm_name | ForEach-Object -Process { guest_await $_ 600 }
+	role_must_be_free $vm_name
 	$vm = @(cluster_vm $vm_name)[0]
 	if (storage_moves $vm) {
 		fail 'under-way' $vm_name $node_name

@@ -71,6 +71,7 @@ function Apply {
 function Undo {
 	$group = @(role_group)
 	if ($group.Count -gt 0) {
+		role_must_be_free $vm_name
 		if ([string]$group[0].State -eq 'Online') {
 			role_shut_down $group[0]
 		}

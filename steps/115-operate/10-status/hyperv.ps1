@@ -74,6 +74,7 @@ function status_checkpoints($name, $guest) {
 			row 'local' 'snapshot' $name $one.ElementName $one.CreationTime.ToString('s').Substring(0, 10)
 		} elseif ($limit -eq 1) {
 			row 'remark' 'backup-checkpoint' $name
+			row 'held' $name
 		}
 	}
 	if ($guest.Changes -and -not $guest.Checkpoints -and -not (guest_work $guest.VM)) {
@@ -148,11 +149,11 @@ function status_guests($guests, $roles, $volumes) {
 		if ($names[$id]) {
 			$name = $names[$id]
 			status_needs $name $guest $roles[$name].Disks $volumes $has
-			status_checkpoints $name $guest
-			row 'version' $name ([string]$guest.VM.Version).Split('.')[0]
+			row 'version' $name $guest.Version.Split('.')[0]
 		} elseif ($roles[$name] -and $roles[$name].Id) {
 			$name = $guest.VM.Name + '-' + $id.Substring(0, 8)
 		}
+		status_checkpoints $name $guest
 		if (guest_is_active $guest.VM) {
 			$clustered = $names[$id] -or (($roles.Count -eq 0) -and $guest.VM.IsClustered)
 			status_guest $name $guest ($clustered -or (guest_uses_storage $guest)) $processors
@@ -166,14 +167,15 @@ function status_guests($guests, $roles, $volumes) {
 
 # The cluster does not notice that a team has lost one of its cables.
 function status_ports {
+	$up = @(Get-NetAdapter | Where-Object -FilterScript { [string]$_.Status -eq 'Up' })
 	$teams = @(foreach ($team in @(Get-NetLbfoTeam)) {
 		@{ Name = $team.Name; Ports = @($team.Members) }
-		if ([string]$team.Status -ne 'Up') {
-			row 'remark' 'team' $node_name $team.Name
+		$cut = @($team.Members | Where-Object -FilterScript { -not (named $_ $up) })
+		if (([string]$team.Status -ne 'Up') -and (($cut.Count -eq 0) -or (@($team.Members).Count -eq 1))) {
+			row 'local' 'team' $node_name $team.Name
 		}
 	})
 	$teams += @(Get-VMSwitch | ForEach-Object -Process { @{ Name = $_.Name; Ports = @(switch_ports $_) } })
-	$up = @(Get-NetAdapter | Where-Object -FilterScript { [string]$_.Status -eq 'Up' })
 	foreach ($team in @($teams | Where-Object -FilterScript { $_.Ports.Count -gt 1 })) {
 		foreach ($port in @($team.Ports | Where-Object -FilterScript { -not (named $_ $up) })) {
 			row 'local' 'link' $node_name $port $team.Name
@@ -248,6 +250,9 @@ function status_paths($lun, $sessions) {
 	if ($wanted -gt 1) {
 		row 'paths' $lun[0] $up $wanted
 	}
+	if ($own.Count -gt 2) {
+		row 'remark' 'sessions-counted' $lun[1]
+	}
 	return ($up -gt 0) -and (@(iscsi_devices $iqn | ForEach-Object -Process { $_.ScsiLun }) -contains $lun[2])
 }
 
@@ -308,6 +313,8 @@ function status_storage($read, $all) {
 	}
 	if ($storage.Pools.Count -eq 0) {
 		status_other_paths $all $storage.Volumes
+	} else {
+		row 'remark' 'pool-unchecked'
 	}
 	return $storage.Volumes
 }

@@ -78,6 +78,19 @@ function halt_set_autostart {
 	task_register 'startup' (New-ScheduledTaskTrigger -AtStartup) $command
 }
 
+# Only the cluster can stop a VM that a backup has locked. Its usual action may be a save, for which there is no time.
+function halt_locked {
+	foreach ($role in @(halt_own | Where-Object -FilterScript { [long]$_.StatusInformation -band 1 })) {
+		$resource = @(role_resources $role.Name 'Virtual Machine')[0]
+		$action = [int](Get-ClusterParameter -InputObject $resource -Name 'OfflineAction').Value
+		$null = holds {
+			Set-ClusterParameter -InputObject $resource -Name 'OfflineAction' -Value 3
+			role_offline $role.Name
+		}
+		$null = holds { Set-ClusterParameter -InputObject $resource -Name 'OfflineAction' -Value $action }
+	}
+}
+
 function Apply {
 	$clock = [Diagnostics.Stopwatch]::StartNew()
 	$orders = @(guests_outside_orders @(guests_on_storage))
@@ -90,6 +103,9 @@ function Apply {
 	if ($action_text) {
 		$orders += @(guests_clustered_orders)
 		guests_press $orders
+		if ($member) {
+			halt_locked
+		}
 	} elseif ($member) {
 		foreach ($role in @(vm_roles | Where-Object -FilterScript { role_is_here $_ })) {
 			$null = holds { storage_move_cancel $role }
@@ -99,7 +115,6 @@ function Apply {
 	halt_set_autostart
 	$left = if ($action_text) { [Math]::Max(1, [int]$action_text - [int]$clock.Elapsed.TotalSeconds) }
 	foreach ($vm in @(guests_stop $orders $left)) {
-		# Only the cluster can stop a VM that a backup has locked.
 		if (-not ($action_text -and $vm.IsClustered -and (guest_work $vm))) {
 			fail 'not-saved' $vm.Name $node_name
 		}

@@ -75,6 +75,7 @@ function snapshot_export($vm, $folder) {
 	if ([IO.Directory]::Exists($folder + '.clone')) {
 		[IO.Directory]::Delete($folder + '.clone', $true)
 	}
+	private_folder ($folder + '.clone')
 	Export-VM -Name $vm.Name -Path ($folder + '.clone')
 }
 

@@ -38,7 +38,16 @@ function access_is_alone {
 
 function access_closed { (proof_get 'closed-portals').Split(' ') -ne '' }
 
+function access_is_wanted($address) {
+	($cluster_isolate -eq 'no') -or ($target_portal, $target_portal2 -contains $address)
+}
+
 function access_close_strays {
+	foreach ($link in @(found { Get-NetTCPConnection -LocalPort $target_port -State Established })) {
+		if (@(access_strays) -contains $link.LocalAddress) {
+			fail 'would-cut' $link.LocalAddress
+		}
+	}
 	foreach ($address in @(access_strays)) {
 		proof_put 'closed-portals' ((proof_get 'closed-portals') + ' ' + $address)
 		Set-IscsiTargetServerSetting -IP $address -Enable $false
@@ -97,8 +106,8 @@ function Check {
 		}
 		access_too_open 'stray-portal' $address
 	}
-	foreach ($address in @($target_portal, [string]$target_portal2 -ne '')) {
-		if ((@(access_closed) -contains $address) -and (@(access_portals) -notcontains $address)) {
+	foreach ($address in @(access_closed)) {
+		if ((access_is_wanted $address) -and (@(access_portals) -notcontains $address)) {
 			todo 'no-portal' $address
 		}
 	}
@@ -114,7 +123,7 @@ function Apply {
 	}
 	Set-IscsiServerTarget -TargetName $target_name -TargetIqn $target_iqn
 	$new = @(access_have @(access_target)[0]).Count -eq 0
-	access_reopen { $target_portal, $target_portal2 -contains $_ }
+	access_reopen { access_is_wanted $_ }
 	if ((($cluster_isolate -eq 'yes') -or ($new -and ($cluster_isolate -eq ''))) -and (access_is_alone)) {
 		access_close_strays
 	}

@@ -53,7 +53,7 @@ function Check {
 		todo 'mpio-timer' $node_name
 	} elseif (service_is_impatient) {
 		warn 'mpio-timer' $node_name
-	} elseif (((proof_get 'mpio-timer') -eq (boot_name)) -and (cluster_runs)) {
+	} elseif ($cluster_multipath -and ((proof_get 'mpio-timer') -eq (boot_name)) -and (cluster_runs)) {
 		warn 'mpio-next-boot' $node_name
 	}
 }
@@ -79,6 +79,10 @@ function Apply {
 	if (service_is_impatient) {
 		$null = Set-MPIOSetting -NewPDORemovePeriod 60
 		proof_put 'mpio-timer' (boot_name)
+		# It counts from the next boot, which is cheap before the cluster exists.
+		if (-not (cluster_runs)) {
+			proof_put 'mpio' (boot_name)
+		}
 	}
 	if (service_restart_due) {
 		reboot
