@@ -1,8 +1,10 @@
 /* add VM: writes a new section from the options, and applies it. */
+#include <unistd.h>
 #include "base/nls.h"
 #include "engine/action/filechange.h"
 #include "engine/action/newvm.h"
 #include "engine/model/field.h"
+#include "engine/model/source.h"
 #include "engine/model/upload.h"
 
 static const char *
@@ -44,9 +46,39 @@ options_read(const struct model *m, const struct action_request *r, struct vm *v
 	return field_set(field_in(SECTION_VM, "name"), &copy, vm, r->object, err);
 }
 
+static void
+error_keep(void *kept, int line, const struct err *err)
+{
+	(void)line;
+	*(struct err *)kept = *err;
+}
+
+/* A cluster file only gets a warning, since its VM may exist already. */
+static int
+sources_validate(const struct model *m, const struct vm *vm, struct err *err)
+{
+	struct notes notes = { .fn = error_keep, .ctx = err };
+	const char *source;
+
+	source_warn(m, vm, &notes);
+	for (size_t i = 0; !notes.n && (source = upload_source(vm, i)); i++) {
+		if (!upload_is_named(source))
+			continue;
+		CLEANUP(freep) char *path = upload_local_path(source, "");
+
+		if (access(path, R_OK))
+			notes_add(&notes, 0,
+				  _("Check the path: admin: names a file on this computer."),
+				  _("cannot read '%s': %s"), path, strerror(errno));
+	}
+	return notes.n ? E_INPUT : 0;
+}
+
 static int
 add_validate(const struct model *m, const struct action_request *r, struct err *err)
 {
+	struct vm vm = { 0 };
+
 	if (model_vm(m, r->object)) {
 		err_set(err, E_INPUT, _("the cluster file already has a VM '%s'"), r->object);
 		err_hint(err, _("Choose another name, or edit its section and run "
@@ -59,8 +91,9 @@ add_validate(const struct model *m, const struct action_request *r, struct err *
 		err_hint(err, _("With only --address, it runs the small demo guest."));
 		return E_INPUT;
 	}
-	return filechange_validate(m, r, err) ? E_INPUT
-					      : options_read(m, r, &(struct vm){ 0 }, err);
+	if (filechange_validate(m, r, err) || options_read(m, r, &vm, err))
+		return E_INPUT;
+	return sources_validate(m, &vm, err);
 }
 
 static int

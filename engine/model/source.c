@@ -50,7 +50,7 @@ source_login_check(const struct model *m, const struct vm *vm, struct notes *not
 	int line = model_line(m, SECTION_VM, vm->name, key);
 
 	if (!*vm->user != !*vm->ssh_key || (*vm->user && *vm->cloud_init))
-		notes_add(notes, line, NULL,
+		notes_add(notes, line, _("Add the missing key, or take one out."),
 			  _("VM '%s' needs either both user and ssh_key, or cloud_init"), vm->name);
 	else if ((*vm->user || *vm->cloud_init) && !*vm->image && !*vm->export)
 		notes_add(notes, line, _("Name a cloud image in the image line."),

@@ -100,7 +100,7 @@ def merge_cpu():
     model = text(below(ours, "cpu/model")[0])
     if [text(n) for n in below(theirs, "cpu/model")] != [model]:
         cpu = child(theirs, "cpu", mode="custom", match="exact", migratable="", check="")
-        drop(cpu, "cache", "maxphysaddr")  # those of the host
+        drop(cpu, "cache", "maxphysaddr", "feature")  # those of the host or of the other model
         set_text(child(cpu, "model", fallback="forbid"), model)
     wanted = below(ours, "cpu/feature")
     if wanted and [n.toxml() for n in below(theirs, "cpu/feature")] != [n.toxml() for n in wanted]:
@@ -136,8 +136,9 @@ def merge_cards():
 
 
 def merge_connected() -> None:
-    for card in below(theirs, "devices/interface"):
-        if below(ours, "devices/interface/link"):
+    own = below(ours, "devices/interface")
+    for number, card in enumerate(below(theirs, "devices/interface")):
+        if below(own[min(number, len(own) - 1)], "link"):
             child(card, "link", state="down")
         else:
             drop(card, "link")
@@ -348,8 +349,10 @@ def adapt() -> None:
 
 def replaced() -> list[str]:
     found = [label("graphics", *screen_ties(n)) for n in below(theirs, "devices/graphics") if screen_ties(n)]
-    found += [label("interface", attribute(n, "source", "bridge"))
-              for n in below(theirs, "devices/interface") if mode == "replaced" and is_foreign_bridge(n)]
+    nics = below(theirs, "devices/interface") if mode == "replaced" else []
+    found += [label("interface", attribute(n, "source", "bridge")) for n in nics if is_foreign_bridge(n)]
+    found += [label("interface", "network=" + attribute(n, "source", "network")) for n in nics
+              if n.getAttribute("type") == "network" and attribute(n, "source", "network") != "default"]
     return found + [label("interface", "type=direct", attribute(n, "source", "dev"))
                     for n in below(theirs, "devices/interface") if n.getAttribute("type") == "direct"]
 
@@ -476,7 +479,7 @@ def take():
         if card.getAttribute("type") in ("network", "direct"):  # a network of libvirt, or macvtap, ends at its node
             drop(card, "target", "virtualport")
             plug(card, attribute(ours, "devices/interface/source", "bridge"))
-    if attribute(theirs, "cpu", "mode") not in ("", "custom"):
+    if attribute(theirs, "cpu", "mode") not in ("", "custom") or not below(theirs, "cpu/model"):
         merge_cpu()
     if ours.getAttribute("type") == "qemu":
         theirs.setAttribute("type", "qemu")

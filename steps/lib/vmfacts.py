@@ -51,6 +51,7 @@ def identity(domain: Element) -> Iterator[Fact]:
     yield "folder", next((os.path.dirname(file) for file in files if file.endswith(f"/{name}/disk.img")), "")
     yield "demo", text(domain, "os/cmdline").partition("bascule.address=")[2].partition("/")[0]
     yield from (("mac", mac.get("address", "").lower()) for mac in domain.iterfind("devices/interface/mac"))
+    yield from (("port", port.get("dev", "")) for port in domain.iterfind("devices/interface[@type='bridge']/target"))
 
 
 def source_of(disk: Element) -> tuple[str, str]:

@@ -205,7 +205,7 @@ disk_on_no_peer()
 
 disk_elsewhere() { disk_on_no_peer "$1" && fail nowhere "$1"; }
 
-# disk_is_image [links]: judges $source by its content, or the files that it names (files/image.py).
+# disk_is_image [links|domain-links]: judges $source by its content, or the files that it names (files/image.py).
 disk_is_image()
 {
 	local shown="$source"
@@ -253,8 +253,9 @@ disk_measure()
 		[ "$format" != - ] || format=$(printf '%s\n' "$said" | sed -n 's/^file format: //p')
 		# A disk that its domain calls raw holds whatever the guest wrote, and export.py has judged its own.
 		[ "${2:-}" = raw ] || [ "$source" != "$disk_label" ] || disk_is_image || return
-		[ "$vm_origin,${1:-}" = domain,-f ] || [ "$source" != "$disk_label" ] ||
-			! word_in "$format" 'qcow qcow2 qed vmdk' || disk_is_image links || return
+		if [ "$vm_origin,${1:-}" = domain,-f ]; then set -- domain-links; else set -- links; fi
+		[ "$source" != "$disk_label" ] || ! word_in "$format" 'qcow qcow2 qed vmdk' ||
+			disk_is_image "$1" || return
 		;;
 	esac
 	if [ "$file" = "$image" ] && [ "$vm_disk" -gt 0 ]; then

@@ -7,6 +7,9 @@ define_names()
 	file=$folder/$define_dom.xml
 }
 
+# Without cards, all NICs are on one switch, whatever networks they came from.
+define_would_join() { [ -z "${vm_cards:-$hw_cards}" ] && [ "${hw_links#* }" != "$hw_links" ]; }
+
 # Sets $hw_KEY to the recorded hardware, with the keys of the cluster file laid over it.
 define_hardware()
 {
@@ -23,7 +26,7 @@ define_hardware()
 	hw_bus=${define_bus:-$hw_bus}
 	hw_vlan=${vm_vlan:-$hw_vlan}
 	[ "$hw_edition" != 2 ] || hw_cards=${vm_cards:-$hw_cards}
-	[ "${vm_connected:-}" != yes ] || hw_links=
+	[ "${vm_connected:-}" != yes ] || define_would_join || hw_links=
 	hw_trunk=${vm_trunk:-$hw_trunk}
 	hw_tpm=${vm_tpm:-$hw_tpm}
 	hw_connected=${vm_connected:-$hw_connected}
@@ -39,11 +42,26 @@ define_hardware()
 # The QEMU 7.2 that emulates a lab node aborts when a guest of that node's KVM writes to CR8, as OVMF does.
 define_has_kvm() { [ -w /dev/kvm ] && { [ "$hw_firmware" != uefi ] || guests_run_natively; }; }
 
+# True if an owner's definition has no bridge but the virtual switch and its VLANs.
+define_is_on_switch()
+{
+	local facts kind what bridge
+	if [ -s "$file" ]; then vm_facts "$file"; else vm_facts "$folder/taken.xml"; fi || return
+	while IFS=$bascule_tab read -r kind _ what bridge; do
+		[ "$kind,$what" != needs,bridge ] || [ "$bridge" = "$hypervisor_switch" ] ||
+			[ "${bridge#vlan*-}" = "$(echo "$hypervisor_switch" | sha256sum | cut -c1-4)" ] || return
+	done <<-EOF
+	$facts
+	EOF
+}
+
 define_possible()
 {
 	[ "$hw_machine,$hw_bus" != q35,ide ] || fail no-ide "$vm_name" || return
 	[ "$define_had_state" = "$hw_firmware,$hw_tpm" ] || ! vm_has_snapshot "$folder" ||
 		fail has-snapshot "$vm_name" || return
+	[ -z "${vm_vlan:-}" ] || [ -n "${vm_cards:-$hw_cards}" ] || define_is_ours || define_is_on_switch ||
+		fail vlan-cards "$vm_name" || return
 	# Its keys are in the variables, which libvirt makes only once. An edited definition is its owner's matter.
 	if [ "$hw_secure_boot" != "$define_had_secure_boot" ] && [ -e "$folder/disk.nvram" ] && define_is_ours; then
 		fail secure-boot "$vm_name" "$folder/disk.nvram" || return
@@ -399,15 +417,26 @@ define_has_tsx()
 	esac
 }
 
+# A guest that booted before trunk = no, and a port that its owner has named, have no filter.
+define_is_filtered()
+{
+	local facts
+	vm_facts "$file" "/run/libvirt/qemu/$define_dom.xml"
+	! printf '%s\n' "$facts" | grep "^port$bascule_tab" | grep -qv "${bascule_tab}bvm[0-9a-f]*\$"
+}
+
 define_advise()
 {
 	local variables="$folder/disk.nvram" authority=Microsoft
 	[ "$hw_bus" = virtio ] || [ -n "${vm_bus:-}" ] || warn slow-bus "$vm_name" "$hw_bus"
 	[ "$vm_origin" = demo ] || [ -n "$vm_cpu" ] || ! define_has_tsx || warn tsx "$vm_name"
 	[ "$vm_origin" = demo ] || [ -n "$hw_trunk" ] || warn any-vlan "$vm_name"
+	[ "$vm_origin" = demo ] || [ "$hw_trunk" != no ] || define_is_filtered || warn unfiltered "$vm_name"
+	[ "${vm_connected:-}" != yes ] || ! word_in down "$hw_links" || warn stay-down "$vm_name"
 	[ -e "$variables" ] || variables=/usr/share/OVMF/OVMF_VARS_4M.ms.fd
 	[ "$hw_os" != windows ] || authority=Windows
-	[ "$hw_secure_boot" = off ] || grep -aqs "$authority UEFI CA 2023" "$variables" || warn old-keys "$vm_name"
+	! grep -Eq '<loader[^>]*secure=.yes' "$file" || grep -aqs "$authority UEFI CA 2023" "$variables" ||
+		warn old-keys "$vm_name"
 }
 
 # A definition that would not start fails here, before the next step gives it to the nodes.

@@ -1,13 +1,18 @@
-# Sets $insert_node to a node that has the image, and $insert_bytes. Both formats have a signature in sector 16.
+# Sets $insert_node to a node that has the image, and $insert_bytes. Both formats have a signature in sector 16,
+# and ISO 9660 has its number of blocks there too.
 # shellcheck disable=SC2016 # for that node
 insert_source()
 {
 	for insert_node in "$node_name" $members; do
 		node_ask "$insert_node" '[ -f "$1" ] && stat -L -c %s "$1" || exit 1
-			dd if="$1" bs=1 skip=32769 count=5 | grep -qaE "CD001|BEA01" || exit 3' "$action_text"
+			dd if="$1" bs=1 skip=32769 count=5 | grep -qaE "CD001|BEA01" || exit 3
+			! dd if="$1" bs=1 skip=32768 count=6 | grep -qa "$(printf "\001CD001")" ||
+				[ $(($(od -An -j32848 -N4 -tu4 "$1") * 2048)) -le "$(stat -L -c %s "$1")" ] || exit 4' \
+			"$action_text"
 		case $? in
 		0) insert_bytes=$said point=${folder%/*} ;;
 		3) todo not-iso "$action_text" "$insert_node" || return ;;
+		4) todo cut-iso "$action_text" "$insert_node" || return ;;
 		*) continue ;;
 		esac
 		vm_room "$insert_bytes" || return 7

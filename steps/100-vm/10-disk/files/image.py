@@ -4,7 +4,7 @@ qemu-img takes whatever it does not recognise for a raw disk, reads a differenci
 fills a truncated VDI with zeros. FORMAT is the one that it has reported, or "iso" for an installation image.
 
 image.py PATH FORMAT links: judges the other files that the image names. A download can name any file of the node,
-which its guest could then read.
+which its guest could then read. With domain-links instead, it is the disk of a libvirt domain.
 """
 import glob
 import json
@@ -122,6 +122,16 @@ def belongs_to_vm(path: str) -> bool:
     return False
 
 
+def judge_domain_links(path: str, image_format: str) -> str:
+    """A libvirt domain may build on devices and shared templates, but not on the disk of a VM of the cluster."""
+    folder = Path(path).resolve().parent
+    for link in linked_files(os.path.abspath(path), image_format):
+        real = Path(link).resolve()
+        if real.parent != folder and real.name.startswith("disk.") and real.with_name("hardware").exists():
+            return f"taken {link}"
+    return ""
+
+
 def judge_links(path: str, image_format: str) -> str:
     """Returns "foreign FILE" for one that is no disk, "taken FILE" for one that is not this image's, "linked FILE…"
     for disks in other folders, or nothing. What was sent or unpacked has no other files on this node."""
@@ -138,4 +148,5 @@ def judge_links(path: str, image_format: str) -> str:
     return "linked " + ", ".join(elsewhere) if elsewhere else ""
 
 
-print((judge_links if sys.argv[3:] else judge)(sys.argv[1], sys.argv[2]))
+JUDGES = {"": judge, "links": judge_links, "domain-links": judge_domain_links}
+print(JUDGES["".join(sys.argv[3:])](sys.argv[1], sys.argv[2]))

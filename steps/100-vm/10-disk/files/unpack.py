@@ -3,7 +3,6 @@
 Prints rows with tabs: "progress DONE TOTAL", and last "file PATH" or "refuse KIND DETAIL".
 """
 import bz2
-import gzip
 import io
 import lzma
 import os
@@ -29,12 +28,11 @@ def pieces(stream: IO[bytes] | io.BufferedIOBase) -> Iterator[bytes]:
     return iter(lambda: stream.read(PIECE), b"")
 
 
-def zstd_pieces(file: IO[bytes]) -> Iterator[bytes]:
-    with subprocess.Popen(["zstd", "-dcq", "--long=30"], stdin=file, stdout=subprocess.PIPE,
-                          stderr=subprocess.DEVNULL) as tool:
+def piped(file: IO[bytes], *command: str, harmless: int = 0) -> Iterator[bytes]:
+    with subprocess.Popen(command, stdin=file, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as tool:
         yield from pieces(tool.stdout) if tool.stdout else ()
-    if tool.returncode:
-        refuse("damaged", "zstd")
+    if tool.returncode not in (0, harmless):
+        refuse("damaged", command[0])
 
 
 def content(file: IO[bytes], name: str) -> tuple[str, Iterator[bytes]]:
@@ -46,8 +44,10 @@ def content(file: IO[bytes], name: str) -> tuple[str, Iterator[bytes]]:
             refuse("several", ", ".join(names or archive.namelist()))
         return os.path.basename(names[0]), pieces(archive.open(names[0]))
     if magic == b"(\xb5":
-        return name, zstd_pieces(file)
-    return name, pieces(bz2.open(file) if magic == b"BZ" else lzma.open(file) if magic == b"\xfd7" else gzip.open(file))
+        return name, piped(file, "zstd", "-dcq", "--long=30")
+    if magic == b"\x1f\x8b":  # OpenWrt appends a signature, which gzip ignores with a warning
+        return name, piped(file, "gzip", "-dcq", harmless=2)
+    return name, pieces(bz2.open(file) if magic == b"BZ" else lzma.open(file))
 
 
 def main(path: str, folder: str, limit: str, sample: str = "") -> None:
