@@ -35,6 +35,7 @@ struct execution {
 	struct event look_end;
 	struct forecast *forecast;
 	bool reviewing; /* the question about the list is open */
+	bool named;     /* its answer was the name that covers every VM in the list */
 	bool stopping;
 	struct recorder recorder;
 	struct err cause; /* what went wrong on the admin host; code 0 = nothing */
@@ -145,6 +146,26 @@ edits_print(struct execution *x, const struct event *e)
 		lines_say(x->lines, strsep(&rest, "\n"));
 }
 
+/* With --yes there is no preview, and nothing is known yet about the VMs. */
+static void
+teardown_print(struct execution *x, const struct event *e)
+{
+	CLEAN_STR names = STR_INIT(64 * 1024);
+	struct task **t;
+
+	if (e->type != EV_RUN_START || x->mode != MODE_UNDO)
+		return;
+	vec_each(t, &x->s->ws.plan->tasks)
+		if ((*t)->undo && (*t)->vm && (*t)->part != PART_CONTEXT &&
+		    task_gives(*t, "ha.started"))
+			str_addf(&names, "%s%s", names.len ? ", " : "", (*t)->vm->name);
+	CLEANUP(freep) char *text = xasprintf(_("These VMs are STOPPED if they run: %s."),
+					      str_text(&names));
+
+	if (names.len)
+		user_print(x, text);
+}
+
 /* Passes the events to the output. A run that was stopped by its journal has failed. */
 static void
 output_event(void *ctx, const struct event *e)
@@ -161,8 +182,10 @@ output_event(void *ctx, const struct event *e)
 		jsonl_event(stdout, &shown);
 	else if (x->lines)
 		lines_event(x->lines, &shown);
-	if (!x->look_plan)
+	if (!x->look_plan) {
 		edits_print(x, e);
+		teardown_print(x, e);
+	}
 }
 
 static bool
@@ -241,7 +264,10 @@ question_ask(void *ctx, const struct ask *question, ask_answer_fn answer, void *
 	CLEANUP(freep) char *text = view_ask_text(x->view, x->run, question, QUESTION_LINES);
 	struct ask shown = *question;
 	shown.text = text;
-	answers_ask(x->answers, &shown, answer, answer_ctx);
+	if (x->named && question->type == ASK_CONFIRM && question->class == ASK_DISRUPTIVE)
+		answer(answer_ctx, "yes");
+	else
+		answers_ask(x->answers, &shown, answer, answer_ctx);
 }
 
 /* ---- the list of changes ---- */
@@ -252,6 +278,7 @@ review_answered(void *ctx, const char *answer)
 	struct execution *x = ctx;
 	x->reviewing = false;
 	if (answer) {
+		x->named = x->mode == MODE_UNDO && forecast_teardown_name(x->forecast);
 		run_start(x->run, run_done, x);
 		return;
 	}

@@ -268,7 +268,7 @@ cockpit_hint(struct screen *screen)
 		return _("A digit in [ ] starts that action, o lists all problems. Enter: "
 			 "other actions.");
 	if (s->c->host.edits && r && r->vm)
-		return _("Enter: actions. t: console. v: screen. Space: mark. +: new VM.");
+		return _("Enter: actions. t: console. T: screen. Space: mark. +: new VM.");
 	if (s->c->host.edits)
 		return _("Enter lists the actions for a row, F4 shows its details. + adds a VM.");
 	return _("Enter lists the actions for a row, F4 shows its details, F5 refreshes.");

@@ -250,8 +250,8 @@ const struct stepfile_key step_keys[] = {
 	  .help = "The variants of a drill. Each needs msg.variant-NAME and msg.name-NAME." },
 	{ "others", KEY_LIST, AT(others), .one = add_others,
 	  .help =
-	  "What a drill does to the other VMs, as WORD or VARIANT:WORD. Those on its node crash or "
-	  "move; with split, those of any node may crash; with halt, all stop." },
+	  "What a drill does to the other VMs, as WORD or VARIANT:WORD. Those on its node crash, "
+	  "stop or move; with split, those of any node may crash; with halt, all stop." },
 	{ "hands", KEY_LIST, AT(hands), .one = add_hands,
 	  .help =
 	  "Ids of messages whose cause apply cannot fix, such as an unplugged cable. After one "

@@ -138,9 +138,11 @@ static void
 history_tell(struct exec *e)
 {
 	CLEAN_STR away = STR_INIT(ABSENCE_SIZE);
+	unsigned first = entry_first(e, &away);
 
-	for (unsigned i = entry_first(e, &away); entry_get(e, i); i++)
-		exec_say(e, "@%s applied\t%s", e->req.nonce, entry_get(e, i));
+	for (unsigned i = 0; entry_get(e, i); i++)
+		if (i >= first || str_starts(entry_get(e, i), "away "))
+			exec_say(e, "@%s applied\t%s", e->req.nonce, entry_get(e, i));
 }
 
 void

@@ -39,7 +39,7 @@ static bool
 has_fate(const struct bystanders *b)
 {
 	return fate_is(b, "crash") || fate_is(b, "split") || fate_is(b, "halt") ||
-	       fate_is(b, "move");
+	       fate_is(b, "stop") || fate_is(b, "move");
 }
 
 static void
@@ -101,7 +101,7 @@ vms_list(struct bystanders *b, const struct status *s)
 	if (n && fate_is(b, "crash"))
 		str_addf(&b->sentence, P_("%zu VM on %s will CRASH: %s.",
 					  "%zu VMs on %s will CRASH: %s.", n), n, b->node, names.s);
-	else if (n && fate_is(b, "halt"))
+	else if (n && (fate_is(b, "halt") || fate_is(b, "stop")))
 		str_addf(&b->sentence, P_("%zu VM will be STOPPED: %s. ",
 					  "%zu VMs will be STOPPED: %s. ", n), n, names.s);
 	else if (n && fate_is(b, "split"))
@@ -157,8 +157,9 @@ static void
 before_read(void *ctx, int code)
 {
 	struct bystanders *b = ctx;
-	const char *const choices[] = { _("Move the other VMs away first"), _("Let them crash too"),
-					NULL };
+	const char *const choices[] = { _("Move the other VMs away first"),
+					fate_is(b, "stop") ? _("Let them stop too")
+							   : _("Let them crash too"), NULL };
 	struct status *s = status_of(b->run);
 	const struct status_vm *v;
 	struct err err = { 0 };
@@ -173,7 +174,8 @@ before_read(void *ctx, int code)
 	}
 	str_put(b->node, sizeof b->node, b->view.args->node);
 	vec_each(v, &s->vms)
-		if (b->view.node_open && v->vm && *v->node && !strcmp(v->name, b->view.args->vm))
+		if ((b->view.node_open || !*b->node) && v->vm && *v->node &&
+		    !strcmp(v->name, b->view.args->vm))
 			str_put(b->node, sizeof b->node, v->node);
 	if (fate_is(b, "halt") || fate_is(b, "split"))
 		*b->node = '\0';

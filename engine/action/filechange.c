@@ -70,6 +70,21 @@ filechange_admit(struct operation *op)
 }
 
 int
+filechange_pending_admit(struct operation *op)
+{
+	if (!op->front.ws)
+		return 0;
+	const struct edits *e = &op->front.ws->edits;
+
+	edits_read(op->front.ws);
+	if (!e->difference.foundation)
+		return 0;
+	return operation_refuse(op, _("Apply that edit, or take it out of the file."),
+				_("the file differs from the one that was applied last: %.*s"),
+				(int)strcspn(e->text.s, "\n"), e->text.s);
+}
+
+int
 filechange_releases_admit(const struct status *s, const struct difference *d, struct err *err)
 {
 	const struct status_node *n;
@@ -120,6 +135,8 @@ filechange_end(struct operation *op, bool write)
 {
 	if (!op->edited)
 		return;
+	const struct vm applied = *op->edited;
+
 	if (!*op->unedited.name) {
 		op->front.ws->model.vms.n--;
 	} else {
@@ -132,7 +149,7 @@ filechange_end(struct operation *op, bool write)
 				       "continues, and 'bascule remove' takes it out."),
 				 op->added.name);
 	if (write && op->file_changed) {
-		edits_settle(op->front.ws, NULL, 0, absence_exists(&op->absence));
+		edits_settle_vm(op->front.ws, &applied, absence_exists(&op->absence));
 		absence_add(&op->done, &op->absence);
 	}
 	op->edited = NULL;

@@ -26,4 +26,8 @@ void filechange_end(struct operation *op, bool write);
 /* 0, or E_STEP if the releases of the nodes forbid this edit. */
 int filechange_releases_admit(const struct status *s, const struct difference *d, struct err *err);
 
+/* Refuses while an edit of the cluster itself is not applied. It would be applied unannounced as a
+ * prerequisite of the VM, or stop the action halfway. */
+int filechange_pending_admit(struct operation *op);
+
 #endif

@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 #include "base/nls.h"
+#include "engine/action/filechange.h"
 #include "engine/model/field.h"
 #include "engine/model/source.h"
 #include "engine/model/upload.h"
@@ -138,14 +139,6 @@ error_keep(void *ctx, int line, const struct err *err)
 				 err->what);
 }
 
-/* Those of the cluster might be applied unannounced, as prerequisites of the VM. */
-static bool
-has_pending_edits(struct workspace *ws)
-{
-	edits_read(ws);
-	return ws->edits.difference.any && !*ws->edits.difference.only_vm;
-}
-
 int
 newvm_admit(struct operation *op)
 {
@@ -158,12 +151,8 @@ newvm_admit(struct operation *op)
 		return operation_refuse(op, _("Use the current cluster file, or another name."),
 					_("the cluster has a VM %s that its file lacks"),
 					op->added.name);
-	if (op->front.ws && has_pending_edits(op->front.ws))
-		return operation_refuse(op, _("Apply that edit, or take it out of the file."),
-					_("the file differs from the one that was applied "
-					  "last: %.*s"),
-					(int)strcspn(op->front.ws->edits.text.s, "\n"),
-					op->front.ws->edits.text.s);
+	if (filechange_pending_admit(op))
+		return E_STEP;
 	model_copy(&with, m);
 	vec_push(&with.vms, op->added);
 	int errors = model_validate(&with, error_keep, op);

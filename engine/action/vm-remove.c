@@ -58,8 +58,13 @@ remove_propose(struct operation *op)
 	struct operation_step *step = operation_step_add(op, "apply");
 	bool disks = deletes_disks(op);
 
-	if (!disks && snapshot_refuse(op))
+	if ((!disks && snapshot_refuse(op)) || filechange_pending_admit(op))
 		return E_STEP;
+	if (v->held)
+		return operation_refuse(op, _("Wait until that has ended, then run the command "
+					      "again."),
+					_("backup software has a checkpoint of %s, so a backup may "
+					  "be running"), v->name);
 	op->yes_is_enough = !disks;
 	step->edit = disks ? vm_erase : vm_leave;
 	str_addf(&op->title, disks ? _("Remove %s and delete its disks?") : _("Remove %s?"),

@@ -1,4 +1,5 @@
-/* The copies are "applied/HASH-WORLD.ini" in the state folder, by the hash of the file's path. */
+/* The copies are "applied/HASH-WORLD.ini" in the state folder, by the hash of the file's path.
+ * HASH-WORLD.tried is that of the last apply, however it has ended. */
 #include "engine/journal/applied.h"
 
 #include <libgen.h>
@@ -19,29 +20,43 @@ path_resolve(const char *path)
 }
 
 static char *
-copy_name(const char *path, enum world world)
+copy_name(const char *path, enum world world, const char *ending)
 {
 	CLEANUP(freep) char *state = paths_state_name(), *real = path_resolve(path);
 	unsigned long long hash = hash64(real, strlen(real));
 
-	return state ? xasprintf("%s/applied/%016llx-%s.ini", state, hash, world_id(world)) : NULL;
+	if (!state)
+		return NULL;
+	return xasprintf("%s/applied/%016llx-%s.%s", state, hash, world_id(world), ending);
 }
 
 char *
 applied_path(const char *path, enum world world)
 {
-	CLEANUP(freep) char *copy = copy_name(path, world);
+	CLEANUP(freep) char *copy = copy_name(path, world, "ini");
 
 	return copy && !access(copy, R_OK) ? xstrdup(copy) : NULL;
+}
+
+char *
+applied_tried_path(const char *path, enum world world)
+{
+	return copy_name(path, world, "tried");
+}
+
+static void
+copy_write(char *take_copy, const char *text, size_t length)
+{
+	CLEANUP(freep) char *folder = paths_state("applied", NULL), *copy = take_copy;
+
+	if (folder && copy)
+		file_write(copy, text, length, 0600, NULL);
 }
 
 void
 applied_write(const char *path, enum world world, const char *text, size_t length)
 {
-	CLEANUP(freep) char *folder = paths_state("applied", NULL), *copy = copy_name(path, world);
-
-	if (folder && copy)
-		file_write(copy, text, length, 0600, NULL);
+	copy_write(copy_name(path, world, "ini"), text, length);
 }
 
 void
@@ -54,6 +69,9 @@ applied_keep(const char *path, const struct run *r)
 	    p->tasks.at[0]->action)
 		return;
 	run_stats(r, &stats);
+	if (!run_fatal_error(r))
+		copy_write(applied_tried_path(path, run_world(r)), p->model->source,
+			   p->model->source_len);
 	if (run_code(r) == EXIT_DONE || stats.changed)
 		applied_write(path, run_world(r), p->model->source, p->model->source_len);
 }

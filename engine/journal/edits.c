@@ -7,6 +7,7 @@
 #include "base/paths.h"
 #include "engine/journal/applied.h"
 #include "engine/journal/workspace.h"
+#include "engine/model/edit.h"
 
 enum { TEXT_MAX = 64 * 1024, FILE_MAX = 4 << 20 };
 
@@ -49,6 +50,7 @@ void
 edits_done(struct edits *e)
 {
 	model_done(&e->from);
+	model_done(&e->tried);
 	str_done(&e->text);
 	*e = (struct edits){ .text = STR_INIT(TEXT_MAX) };
 }
@@ -69,7 +71,9 @@ void
 edits_read(struct workspace *ws)
 {
 	CLEANUP(freep) char *own = applied_path(ws->path, ws->world), *away = kept_path(ws, "away");
+	CLEANUP(freep) char *tried = applied_tried_path(ws->path, ws->world);
 	CLEANUP(model_done) struct model now = { 0 };
+	CLEAN_STR ignored = STR_INIT(TEXT_MAX);
 	struct edits *e = &ws->edits;
 
 	edits_done(e);
@@ -78,13 +82,15 @@ edits_read(struct workspace *ws)
 		e->difference = difference_add(&e->text, &e->from, &now);
 	e->may_return = e->difference.any && !e->difference.weighty &&
 			is_same_file(ws, own, &e->from);
+	e->gives_up = e->known && !e->difference.any && model_read(ws, tried, &e->tried) &&
+		      !difference_add(&ignored, &e->tried, &now).beyond_vms;
 	e->was_away = !access(away, F_OK);
 }
 
 const struct model *
 edits_origin(const struct edits *e)
 {
-	return e->may_return ? &e->from : NULL;
+	return e->may_return ? &e->from : e->gives_up ? &e->tried : NULL;
 }
 
 /* Without an edit, an apply is meant to check or repair the whole cluster. */
@@ -120,6 +126,32 @@ edits_settle(const struct workspace *ws, const char *text, size_t length, bool a
 		file_write(mark, "", 0, 0600, NULL);
 	else
 		unlink(mark);
+}
+
+void
+edits_settle_vm(const struct workspace *ws, const struct vm *vm, bool away)
+{
+	CLEANUP(freep) char *part = kept_path(ws, "applied.part");
+	CLEANUP(model_done) struct model applied = { 0 }, saved = { 0 };
+	CLEAN_STR ignored = STR_INIT(TEXT_MAX);
+	struct err err = { 0 };
+
+	if (!baseline_read(ws, &ws->model, &applied) || !model_read(ws, ws->path, &saved)) {
+		edits_settle(ws, NULL, 0, away);
+		return;
+	}
+	struct vm *own = model_vm(&applied, vm->name);
+
+	if (vm->state == PRESENT)
+		*(own ? own : vec_add(&applied.vms)) = *vm;
+	else if (own)
+		edit_remove(&applied, SECTION_VM, (size_t)(own - applied.vms.at), &ignored);
+	unlink(part);
+	if (!difference_add(&ignored, &applied, &saved).any)
+		edits_settle(ws, NULL, 0, away);
+	else if (!ws->sv->inventory_write(&applied, part, &err))
+		edits_settle(ws, applied.source, applied.source_len, away);
+	unlink(part);
 }
 
 void

@@ -10,9 +10,11 @@ struct workspace;
 struct edits {
 	bool known; /* this admin host has the file that was applied last: `from` */
 	struct model from;
+	struct model tried; /* a later edit of that very file, whose apply has only begun */
 	struct str text; /* a line for each change */
 	struct difference difference;
 	bool may_return; /* to earlier settings: a harmless edit of that very file, or a revert */
+	bool gives_up;   /* the file is `from` again, after `tried` */
 	bool was_away;   /* a node was away at the last apply */
 };
 
@@ -25,6 +27,8 @@ const struct model *edits_origin(const struct edits *e);
 bool edits_allow_absence(const struct workspace *ws);
 /* This text of the cluster file has been applied. NULL stands for the file as it is saved. */
 void edits_settle(const struct workspace *ws, const char *text, size_t length, bool away);
+/* Only this VM has been applied, or removed. The file's other edits stay pending. */
+void edits_settle_vm(const struct workspace *ws, const struct vm *vm, bool away);
 /* For machines that begin bare again. */
 void edits_forget(const struct workspace *ws);
 /* Takes this text for the applied file, unless the admin host has that. */

@@ -175,10 +175,12 @@ remark_of(const struct change *c, enum platform platform)
 		return _(", which only counts when a VM is created");
 	if (is_key(c, SECTION_VM, "lun"))
 		return _(": its disks move");
-	if (is_key(c, SECTION_VM, HARDWARE_KEYS) ||
-	    (platform == PLATFORM_LINUX && is_key(c, SECTION_VM, LINUX_HARDWARE_KEYS)))
-		return _(", at its next start");
-	return "";
+	if (platform == PLATFORM_LINUX)
+		return is_key(c, SECTION_VM, HARDWARE_KEYS " " LINUX_HARDWARE_KEYS)
+			       ? _(", at its next start") : "";
+	if (is_key(c, SECTION_VM, "memory processors"))
+		return _(", when bascule next starts or restarts it");
+	return is_key(c, SECTION_VM, HARDWARE_KEYS) ? _(", for which it must be off") : "";
 }
 
 /* The "2" of "2 GiB", if the new value has the same unit. */
@@ -248,6 +250,7 @@ change_add(struct walk *w, const struct change *c)
 	else
 		*w->found.only_vm = '\0';
 	w->found.any = true;
+	w->found.foundation |= c->section != SECTION_VM && c->section != SECTION_BACKUP;
 	w->found.nodes |= c->section == SECTION_NODE;
 	w->found.weighty |= !is_key(c, SECTION_VM, LIGHT_KEYS);
 	w->found.beyond_vms |= c->section == SECTION_VM ? is_key(c, SECTION_VM, "lun")

@@ -356,6 +356,7 @@ plan_build(const struct model *m, const struct catalog *c, const struct selectio
 	b.plan->simulated = sel->simulated;
 	b.plan->absence = sel->absence;
 	b.plan->catalog = c;
+	b.plan->partial = sel->only || sel->nodes || sel->through || sel->vm;
 	b.plan->one_step = sel->only && sel->only[0] && !sel->only[1] && strchr(sel->only[0], '/');
 	plan_check_selection(&b);
 	vec_each(s, &c->steps)

@@ -117,6 +117,7 @@ struct plan {
 	VEC(const struct chapter *) whole; /* chapters of which nothing was left out */
 	bool simulated;                    /* it is for the simulated world */
 	struct absence absence;
+	bool partial;                      /* the selection leaves a part of the file out */
 	bool one_step;                     /* it was asked for by its name, alone */
 };
 

@@ -42,11 +42,17 @@ admission_obstacle(struct request *req, const struct marker *m)
 void
 admission_applied(struct request *req, const struct marker *m)
 {
-	struct link *l = req->link;
+	struct link *l = req->link, **other;
 	uint64_t serial = l->run->admitted ? 0 : history_read(&l->run->history, marker_arg(m, 0));
 
 	if (serial > l->history_serial)
 		l->history_serial = serial;
+	if (!str_starts(marker_arg(m, 0), "away "))
+		return;
+	vec_each(other, &l->run->links)
+		if ((*other)->node &&
+		    !strcmp((*other)->node->name, marker_arg(m, 0) + strlen("away ")))
+			(*other)->was_away = true;
 }
 
 static bool
@@ -93,7 +99,9 @@ static void
 history_extend(struct run *r)
 {
 	const struct model *m = r->plan->model;
+	uint64_t newest = r->history.entries.n ? r->history.entries.at->serial : 0;
 	const struct node *n;
+	struct link **l;
 
 	if (m->cluster.adopted || (r->opts.replaced && !model_node(m, r->opts.replaced)))
 		return;
@@ -103,6 +111,13 @@ history_extend(struct run *r)
 	vec_each(n, &m->nodes)
 		if (word_in(r->plan->absence.gone, n->name))
 			str_addf(&r->history_text, "away %s\n", n->name);
+	vec_each(l, &r->links) {
+		(*l)->stays_behind = r->plan->partial && (*l)->was_away &&
+				     (*l)->history_serial < newest &&
+				     !word_in(r->plan->absence.gone, (*l)->node->name);
+		if ((*l)->stays_behind)
+			str_addf(&r->history_text, "away %s\n", (*l)->node->name);
+	}
 	history_add(&r->history_text, &r->history);
 }
 
@@ -138,7 +153,7 @@ admission_owes_history(const struct link *l)
 {
 	const struct run *r = l->run;
 
-	return r->history_text.len && l->node && l->node->state == PRESENT &&
+	return r->history_text.len && l->node && l->node->state == PRESENT && !l->stays_behind &&
 	       l->history_serial < r->history.entries.at[0].serial &&
 	       (l->history_serial || node_is_member(r, l->node));
 }

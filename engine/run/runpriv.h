@@ -107,6 +107,8 @@ struct link {
 	enum contact contact;
 	enum reach noticed;  /* by the last pass of the scheduler */
 	bool leased;
+	bool was_away;           /* a list of applied files says so */
+	bool stays_behind;       /* this run does not cover all that it has missed */
 	uint64_t history_serial; /* of the newest applied file that the node knows; 0 = none */
 	int64_t sent_ms;     /* when the last script went there; each renews the lease */
 	bool accepted;       /* its SSH port has taken a connection */

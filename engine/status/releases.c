@@ -72,8 +72,12 @@ status_releases_judge(struct status *s)
 	}
 	if (oldest != newest)
 		status_trouble_add(s, TROUBLE_MIXED, "", "",
-				   _("The releases are mixed: %s has %s, and %s has %s. Finish the "
-				     "upgrade, as in docs/upgrade-system.md."),
+				   s->model->cluster.platform == PLATFORM_LINUX
+				   ? _("The releases are mixed: %s has %s, and %s has %s. An older "
+				       "node that reboots may be unable to rejoin. Finish the "
+				       "upgrade, as in docs/upgrade-system.md.")
+				   : _("The releases are mixed: %s has %s, and %s has %s. Finish "
+				       "the upgrade, as in docs/upgrade-system.md."),
 				   oldest->node->name, oldest->system, newest->node->name,
 				   newest->system);
 	else if (oldest && all_known && s->level && s->level < oldest->release)
