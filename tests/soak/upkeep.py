@@ -1,4 +1,4 @@
-"""Fixed cases for docs/keys.md and docs/upgrade-system.md. A node only claims to have another release."""
+"""Fixed cases for docs/keys.md and docs/upgrade-system.md. A node only claims to have the older release."""
 import shutil
 import subprocess
 from pathlib import Path
@@ -9,7 +9,7 @@ from backups import authorise, command, use_on_demand, use_sftp
 from cases import case, place
 from machines import LIVE, on
 
-NEWER = 'sed -i s/^VERSION_ID=.*/VERSION_ID=\\"13\\"/ /etc/os-release'
+OLDER = 'sed -i s/^VERSION_ID=.*/VERSION_ID=\\"12\\"/ /etc/os-release'
 
 
 def everywhere(run, script):
@@ -48,7 +48,6 @@ def reinstall(run, node):
     subprocess.run([Path(__file__).with_name('node.sh'), node[-1]], check=True)
     machines.set_power(node, True)
     machines.await_boot(node)
-    on(node, NEWER, check=True)
     command(run, f'apply --replace={node} --confirm={node}')
 
 
@@ -57,6 +56,7 @@ def mixed(run):
     place(run, 'elm', 'hv-1')
     done(run, 'apply')
     boots = run.state.boots
+    everywhere(run, OLDER)
     reinstall(run, 'hv-1')
     command(run, 'status', 7, 'releases are mixed')
     command(run, 'drill live --vm=elm', 7)

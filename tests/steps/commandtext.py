@@ -20,7 +20,8 @@ def functions(text: str) -> dict[str, str]:
 
 def reached(known: dict[str, str]) -> str:
     """The functions that apply and undo may call, without those that only restore or gate."""
-    seen = {"cib_write", "run", "ran", "run_input", "file_back", "put_file", "rollback_cancel"}
+    seen = {"cib_write", "run", "ran", "run_input", "file_back", "put_file", "rollback_cancel",
+            "network_boot_arm"}
     todo, code = ["apply", "undo"], ""
     while todo:
         name = todo.pop()

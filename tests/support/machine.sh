@@ -69,7 +69,8 @@ peer_says()
 # Files stand for disks, and not every file system has direct I/O.
 below_root()
 {
-	folders='boot|srv|etc|sys|proc|dev|var/lib|var/log|run|lib/systemd|usr/sbin|usr/bin|usr/lib|usr/share|usr/local'
+	folders='boot|srv|etc|sys|proc|dev|var/cache|var/lib|var/log|run|lib/systemd'
+	folders="$folders|usr/sbin|usr/bin|usr/lib|usr/share|usr/local"
 	LC_ALL=C sed -E -e "s#(^|[^A-Za-z0-9_.}])/($folders)/#\1$root/\2/#g" \
 		-e "s#^(	?PATH=).*#\1$tmp/bin:/usr/sbin:/usr/bin:/sbin:/bin#" \
 		-e 's#\[ -b "#[ -e "#g' \

@@ -92,14 +92,14 @@ static const struct script scripts[] = {
 	{ "start seven", OFF NO_HV3 "* node hv-1 drained; * node hv-2 drained", .code = 7,
 	  .says = "no other node" },
 	{ "stop seven", .after = OFF "* saved vm-seven", .ran = "stop",
-	  .says = "name seven*STOPPED on hv-1*memory is saved" },
+	  .says = "name -*STOPPED on hv-1*memory is saved" },
 	{ "stop seven", OFF, .ran = "stop", .omits = "STOPPED" },
 	{ "stop seven", "* lun vm @ lost", .code = 7, .says = "LUN vm is not available" },
 	{ "stop seven", "* lun other @ lost", OFF, .ran = "stop", .says = "is shut off." },
 	{ "stop seven", .ran = "stop", .code = 1, .says = "seven has not stopped on hv-1" },
 	{ "stop seven", .after = "hv-1 drop guest; * vm vm-seven failed hv-1", .ran = "stop",
 	  .code = 1, .says = "has not stopped" },
-	{ "restart seven", .ran = "reboot", .says = "name seven*RESTARTED on hv-1" },
+	{ "restart seven", .ran = "reboot", .says = "name -*RESTARTED on hv-1" },
 	{ "restart seven", OFF, .code = 7, .says = "not running*bascule start" },
 
 	/* drain */

@@ -24,12 +24,15 @@ test_columns(void **state)
 		   "[network x]\nuse = heartbeat\nsubnet = 10.3.0.0/24\nmtu = 9000\n"
 		   "[vm m]\nlun = v\nmemory = 64 MiB\ndisk.data = 1 GiB\nresource = r\n"
 		   "offline_action = save\nimage = /srv/m.qcow2\nprefer = n1\n"
+		   "cloud_init = admin:/srv/user-data\n"
+		   "[backup]\nrepository = /mnt/backups\n"
 		   "[fence f]\nagent = fence_ipmilan\nnode = n1\nip = 127.0.0.1\n");
 	model.networks.at[0].migration = true; /* Linux has no such key */
 	for (const struct param *p = param_tables; p->id; p++) {
 		CLEAN_STR text = STR_INIT(65536);
+		const char *node = strcmp(p->id, "node.portals") ? "n2" : "srv";
 
-		assert_int_equal(param_text(&model, model_node(&model, "n2"), NULL, NULL,
+		assert_int_equal(param_text(&model, model_node(&model, node), NULL, NULL,
 					    model.vms.at, p->id, &text, NULL), 0);
 		if (columns(str_text(&text), '\t') != columns(p->columns, ' '))
 			fail_msg("%s has not the columns '%s':\n%s", p->id, p->columns,

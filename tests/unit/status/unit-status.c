@@ -183,7 +183,8 @@ test_guests(void **state)
 	troubles(NO_SEVEN "hv-1 guest seven asleep",
 		 "7 vm-missing:vm-seven vm-asleep@hv-1:vm-seven");
 	says("* note vm-seven one; * note vm-seven two", "MiB one; two\n");
-	says("* vm vm-seven running hv-1 1024", "hv-1 1.0 GiB 64 MiB in the cluster file");
+	says("* vm vm-seven running hv-1 1024",
+	     "hv-1 1.0 GiB restart needed: 64 MiB in the cluster file");
 	says("* vm vm-seven running hv-1 1024; hv-1 guest seven running 2048",
 	     "hv-1 online 2.0/12.0");
 	says("", "seven running hv-1 64 MiB\n");
