@@ -72,8 +72,11 @@ insert_propose(struct operation *op)
 	step->option = "file";
 	step->text = request_get(&op->request, "iso");
 	str_addf(&op->title, _("Insert the ISO image into %s?"), v->name);
-	operation_note(op, _("%s is copied to the LUN %s, and replaces any medium in the CD drive "
-			     "of %s."), step->text, v->vm->lun, v->name);
+	operation_note(op, is_installing(v->vm)
+			   ? _("%s is copied to the LUN %s, and goes into the second CD drive "
+			       "of %s.")
+			   : _("%s is copied to the LUN %s, and replaces any medium in the CD "
+			       "drive of %s."), step->text, v->vm->lun, v->name);
 	return 0;
 }
 

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 #include "base/paths.h"
+#include "engine/run/lookback.h"
 
 /* An editor may have renamed the file away, so its folder is resolved if the file cannot be. */
 static char *

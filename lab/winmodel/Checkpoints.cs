@@ -114,6 +114,8 @@ public static partial class Call
 				own.Made = own.Made.AddDays(-2);
 			else
 				Merge(v, own);
+			if (how == "merges")
+				v.MergesUntil = World.Now.AddHours(1);
 		});
 	}
 }

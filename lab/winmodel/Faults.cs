@@ -32,7 +32,7 @@ static class Faults
 			World.With(w => (w.Cluster.SpacesDirect, w.Cluster.Repairs) = (1, true));
 			break;
 		case ["costs", "real" or "counted"]: World.With(w => w.TakesTime = words[1] == "real"); break;
-		case ["backup", var vm, "begins" or "ends" or "fails"]:
+		case ["backup", var vm, "begins" or "ends" or "fails" or "merges"]:
 			World.With(w => Call.BackUp(w, Vm(w, vm), words[2]));
 			break;
 		case ["replica", var vm, var health]:
@@ -41,6 +41,7 @@ static class Faults
 		case ["lbfo", var m, .. var cards]:
 			World.With(w => Named(w, m).Team = [.. cards.Select(n => Named(w, m).Nics[int.Parse(n)].Name)]);
 			break;
+		case ["lacp", var m]: World.With(w => Named(w, m).TeamDisagrees = true); break;
 		case ["hang", var m, var cmdlet]: World.With(w => Named(w, m).Hung.Add(cmdlet)); break;
 		case ["later", var seconds]: World.With(w => w.Ahead += uint.Parse(seconds)); break;
 		case ["deny", var m, var cmdlet]: World.With(w => Named(w, m).Denied.Add(cmdlet)); break;

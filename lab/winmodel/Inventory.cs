@@ -12,7 +12,8 @@ public static partial class Call
 	{
 		acts["Get-NetLbfoTeam"] = (w, a) => w.Me.Team.Count == 0 ? nothing : One(New("MSFT_NetLbfoTeam",
 			("Name", "Team"), ("TeamNics", "Team"), ("Members", w.Me.Team.ToArray()),
-			("Status", w.Me.Nics.Any(n => n.Unplugged && w.Me.Team.Contains(n.Name)) ? "Degraded" : "Up")));
+			("Status", w.Me.TeamDisagrees || w.Me.Nics.Any(n => n.Unplugged && w.Me.Team.Contains(n.Name))
+				? "Degraded" : "Up")));
 		acts["Get-VirtualDisk"] = (w, a) => w.Cluster is not { SpacesDirect: 1 } c ? nothing
 			: One(New("MSFT_VirtualDisk", ("FriendlyName", "mirror"),
 				("HealthStatus", c.Repairs ? "Warning" : "Healthy"),

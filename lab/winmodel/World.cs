@@ -73,6 +73,7 @@ public class Machine
 	public int PortFrame = 9014;                // the largest frame that those ports pass
 	public bool Claims, Mpio;                   // MPIO is to take iSCSI disks; it has done so
 	public int HoldSeconds = 60;                // for which it keeps a lost disk
+	public bool TeamDisagrees;                  // with its switch, although all links are up
 	public List<string> Team = new();           // the NICs of an LBFO team
 	public List<string> Hung = new();           // cmdlets that do not return
 	public List<string> Certificates = new();   // for virtual TPMs

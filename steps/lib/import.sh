@@ -40,6 +40,7 @@ import_note()
 {
 	case $1 in
 	dropped) warn import-dropped "$vm_name" "$2" ;;
+	memory) [ "$2" -le $((vm_memory >> 20)) ] || warn less-memory "$vm_name" $((vm_memory >> 20)) "$2" ;;
 	disks-only) warn disks-only "$vm_name" ;;
 	controller) warn import-controller "$vm_name" "$2" "$hw_bus" ;;
 	firmware) warn import-firmware "$vm_name" "$2" ;;

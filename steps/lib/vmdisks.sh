@@ -45,7 +45,7 @@ vm_has_snapshot() { [ -L "$1/moving" ] || [ -d "$1/snapshot" ]; }
 
 # snapshot_bytes FOLDER
 # Prints the size of the VM's overlays.
-snapshot_bytes() { echo $(($(stat --printf '%s + ' "$1"/snapshot/*.qcow2 2>/dev/null) 0)); }
+snapshot_bytes() { echo $(($(stat --printf '%s + ' "$1"/snapshot/*.qcow2 2>/dev/null; echo 0))); }
 
 # snapshots_reserve
 # Prints the bytes by which the snapshots in $point may still grow.

@@ -35,11 +35,13 @@ use_faults()
 	control pull hv-2 storage-2
 	control lbfo hv-1 0 1
 	control pull hv-1 'Ethernet 2'
+	control lbfo hv-2 0 1
+	control lacp hv-2
 	control s2d repairs
 	control replica eight 3
 	console status
 	for use_fault in 'only 1 of 2 are up' 'team Team has lost a cable' 'mirror of Storage Spaces' \
-		'health Critical'; do
+		'health Critical' 'WARNING: The team Team of hv-2 is degraded' 'only the virtual disks'; do
 		stops "$use_fault" "$use_fault"
 	done
 	act drain hv-1
@@ -65,6 +67,11 @@ use_backup()
 	cluster_is "before the first change" "Up Up Online hv-1"
 	act remove eight --dry-run
 	stops "and so is its removal" 'backup software has a checkpoint of eight'
+	control backup eight merges
+	act move eight
+	stops "no move during a merge" 'eight is busy on hv-1 (merging'
+	control later 3600
+	control backup eight begins
 	control backup eight fails
 	status_is "the checkpoint of a failed backup" 7 '"id":"snapshot"'
 	act snapshot eight

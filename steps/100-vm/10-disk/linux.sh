@@ -228,6 +228,12 @@ disk_is_image()
 	esac
 }
 
+disk_is_iso()
+{
+	local format=iso
+	disk_is_image
+}
+
 # $bytes that the part will have, added to $disk_all.
 disk_measure()
 {
@@ -242,7 +248,7 @@ disk_measure()
 		;;
 	*,*[!0-9]*)
 		[ "$source" != "$disk_label" ] || [ -r "$source" ] || disk_elsewhere "$source" || return
-		[ "$own" != disk.iso ] || (format=iso && disk_is_image) || return
+		[ "$own" != disk.iso ] || disk_is_iso || return
 		case $format in
 		-) set -- ;;
 		file) set -- -f raw ;;

@@ -249,7 +249,13 @@ define_disks()
 	?*) define_cd disk.seed ;;
 	esac
 	# Windows loads a disk driver at boot only after it has seen a device for it.
-	! define_prepares || (hw_bus=virtio && define_disk disk.virtio '<readonly/>')
+	! define_prepares || define_virtio_disk
+}
+
+define_virtio_disk()
+{
+	local hw_bus=virtio
+	define_disk disk.virtio '<readonly/>'
 }
 
 # LIST: sets $REPLY to its word for the NIC $define_number, or to "-".

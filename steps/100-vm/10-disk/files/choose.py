@@ -227,6 +227,7 @@ def main() -> None:
         emit("part", source, "cd.iso", "raw", label)
 
     notes = {"dropped": "".join(row[1] for row in rows if row[0] == "dropped"),
+             "memory": "".join(re.findall(r"^[1-9][0-9]{0,8}$", export.get("memory", ""))),
              "properties": export.get("properties"),
              "disks-only": export.get("disks_only"),
              "bitlocker": ", ".join(disk.label for disk in disks if "bitlocker" in disk.signs)}

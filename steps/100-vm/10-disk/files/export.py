@@ -321,6 +321,11 @@ def ovf_controller(item: Element) -> str:
     return "sata" if "ahci" in model else {"lsilogicsas": "sas", "virtualscsi": "pvscsi"}.get(model, model or "?")
 
 
+def ovf_memory_mib(item: Element) -> int:
+    unit = re.search(r"2\^(\d\d)\b|^(Giga)", text(item, "AllocationUnits"))
+    return number(item, "VirtualQuantity") << (20 if not unit else 30 if unit[2] else int(unit[1])) >> 20
+
+
 def ovf_nic(item: Element) -> Nic:
     return Nic(text(item, "Address", "MACAddress"), text(item, "ResourceSubType"), text(item, "Connection"),
                text(item, "AutomaticAllocation").lower() not in ("false", "0"))
@@ -382,11 +387,13 @@ def read_ovf(files: Files, ovf: Member) -> Machine:
             disks.append((by_id.get(text(item, "Parent"), Element("Item")), item))
         elif kind == CPU:
             machine.settings["processors"] = text(item, "VirtualQuantity")
+        elif kind == MEMORY:
+            machine.settings["memory"] = str(ovf_memory_mib(item))
         elif kind == NIC:
             machine.nics.append(ovf_nic(item))
         elif kind in CD_DRIVES and (medium := ovf_cd(files, ovf, root, item)):
             machine.cds.append(medium)
-        elif kind not in (MEMORY, IDE, SCSI, OTHER_STORAGE, VIDEO) and model != "vmware.vmci":
+        elif kind not in (IDE, SCSI, OTHER_STORAGE, VIDEO) and model != "vmware.vmci":
             machine.dropped.append(text(item, "ElementName", "Caption", "ResourceType"))
     limit(len(disks), MAX_DISKS, "disks")
     disks.sort(key=lambda d: (number(d[0], "ResourceType"), number(d[0], "Address"), number(d[1], "AddressOnParent")))
@@ -450,7 +457,7 @@ def read_vmx(files: Files, vmx: Member) -> Machine:
         raise Refusal("encrypted", vmx.name)
     if keys.get("checkpoint.vmstate"):
         raise Refusal("checkpoints", keys["checkpoint.vmstate"])
-    machine = Machine(settings={"processors": keys.get("numvcpus", "1")})
+    machine = Machine(settings={"processors": keys.get("numvcpus", "1"), "memory": keys.get("memsize", "0")})
     machine.settings["firmware"] = "uefi" if keys.get("firmware") == "efi" else "bios"
     if keys.get("uefi.secureboot.enabled", "").lower() == "true":
         machine.settings["secure_boot"] = "on"
