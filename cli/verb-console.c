@@ -245,7 +245,7 @@ screen_choose(struct console *c, const struct options *o, struct err *err)
 
 	if (listen && (!str_to_u64(listen, &port) || port > UINT16_MAX))
 		return err_set(err, E_INPUT, _("'%.80s' is not a port number"), listen);
-	if (uses > can)
+	if (uses > (can ? 1 : 0))
 		return err_set(err, E_INPUT, _("--listen, --screenshot and --ctrl-alt-del are used "
 					       "alone, and only on real Linux nodes"));
 	if (uses || (can && o->given[0].flag && isatty(STDOUT_FILENO) && session_has_tty()))

@@ -34,6 +34,7 @@ move_hold()
 	finish
 }
 
+# shellcheck disable=SC2120 # labcase-snapshots.sh passes one
 move_cut()
 {
 	lab power "$at" off

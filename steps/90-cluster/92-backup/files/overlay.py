@@ -81,7 +81,8 @@ def finish_revert(domain: str, folder: Path) -> None:
 
 
 def add_element(parent: minidom.Element, tag: str, **attributes: str) -> minidom.Element:
-    element: minidom.Element = parent.appendChild(minidom.Document().createElement(tag))
+    element = minidom.Document().createElement(tag)
+    parent.appendChild(element)  # type: ignore[no-untyped-call]
     for name, value in attributes.items():
         element.setAttribute(name, value)
     return element
