@@ -127,7 +127,7 @@ upload_shells()
 	act insert eight "admin:$tmp/tools.iso" --record="$tmp/record"
 	[ "$code" = 0 ] || cat "$tmp/out" "$tmp/err"
 	cmp "$tmp/tools.iso" "$world"/volumes/*/eight/bascule-cd-*.iso &&
-		cat "$tmp/record"/* | grep -c '^\W*upload_serve$'
+		cat "$tmp/record"/* | grep -c '^[^#a-z]*upload_serve$'
 }
 
 use_upload()
