@@ -57,6 +57,8 @@ function refused($id, [scriptblock]$order) {
 	}
 }
 
+function backed_up { Get-VM | Where-Object -FilterScript { [string]$_.OperationalStatus -match 'BackingUp' } }
+
 function resources($type) {
 	Get-ClusterResource | Where-Object -FilterScript { [string]$_.ResourceType.Name -eq $type }
 }
@@ -90,6 +92,14 @@ given (runs 'vmms') {
 		$read = { Get-CimInstance -Namespace 'root/virtualization/v2' -ClassName Msvm_SummaryInformation }
 		$count = @(& $read).Count
 		if ($count -ge 10) { (milliseconds $read) / $count }
+	}
+	ask 'summary-each' 'True' {
+		$all = @(Get-CimInstance -Namespace 'root/virtualization/v2' -ClassName Msvm_SummaryInformation)
+		if (Get-VM) { $all.Count -eq @(Get-VM).Count }
+	}
+	ask 'backup-checkpoint' 'True' {
+		$vm = first (backed_up)
+		if ($vm -ne $null) { [string[]]@(Get-VMSnapshot -VM $vm).SnapshotType -contains 'Recovery' }
 	}
 	ask 'setting-id' 'True' {
 		$all = Get-CimInstance -Namespace 'root/virtualization/v2' -ClassName Msvm_StorageAllocationSettingData
@@ -220,6 +230,12 @@ given (runs 'ClusSvc') {
 		if ($volume -ne $null) { (error_kind { parameter $volume 'DiskIdGuid' }) -ne 'no error' }
 	}
 	given ($askable -and (runs 'vmms')) {
+		ask 'backup-lock' 'True' {
+			if (backed_up | Where-Object -FilterScript { $_.IsClustered }) {
+				[bool](Get-ClusterGroup |
+					Where-Object -FilterScript { [long]$_.StatusInformation -band 1 })
+			}
+		}
 		ask 'vm-id' 'True' {
 			$vm = first (Get-VM | Where-Object -FilterScript { $_.IsClustered })
 			$ids = @(resources 'Virtual Machine' | ForEach-Object -Process { parameter $_ 'VmID' })
@@ -244,7 +260,7 @@ $unasked = 'account-twice address-twice card-follows-switch chap-length cluster-
 	starwind-no-image starwind-target-twice switch-card-bound switch-no-card target-twice validation-verdict
 	vm-no-vhd weak-restore-password witness-in-role witness-missing wrong-chap remove-csv
 	address-on-port broken-session disk-timeout mpio-restart odd-frame start-no-storage stop-job unstarted-mac
-	policy-after-unjoin resize-in-use storage-move'
+	policy-after-unjoin resize-in-use storage-move ignore-locked link-delay merge-time mpio-timer'
 foreach ($name in -split $unasked) {
 	ask $name '' { }
 }

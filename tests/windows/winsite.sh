@@ -259,6 +259,7 @@ owned_lockout()
 
 owned_failure()
 {
+	owned_file 'link.cluster-lan = bond Ethernet "Ethernet 2"' "nic.cluster-lan = $owned_lan"
 	control lbfo hv-1 0 1
 	switch_apply
 	stops "an LBFO team" 'belongs to the LBFO team'
@@ -284,6 +285,8 @@ owned_restart()
 	(eventually has_adapter && control reset hv-1) &
 	switch_apply
 	wait $!
+	is_back() { [ "$(managed_on)" = Ethernet ]; }
+	eventually is_back
 	is "a restart rolls a lock-out back" "$(managed_on)" Ethernet
 }
 

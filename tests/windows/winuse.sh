@@ -62,6 +62,9 @@ use_backup()
 {
 	control backup eight begins
 	status_is "a backup in progress" 0 '"job":"backup"'
+	console doctor --answers="$tmp/answers"
+	is "doctor compares a backup with the model" \
+		"$(grep ", expected '" "$tmp/out"; grep -c '^\(backup-[a-z]*\|summary-each\).*True' "$tmp/answers")" 3
 	act drain hv-1
 	stops "a drain is refused" 'eight is busy on hv-1'
 	cluster_is "before the first change" "Up Up Online hv-1"

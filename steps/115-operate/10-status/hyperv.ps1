@@ -163,6 +163,9 @@ function status_guests($guests, $roles, $volumes) {
 	foreach ($what in $has) {
 		row 'has' $what
 	}
+	if ($guests -and -not @($guests | Where-Object -FilterScript { $_.Summary })) {
+		row 'remark' 'no-summary' $node_name
+	}
 }
 
 # The cluster does not notice that a team has lost one of its cables.
