@@ -95,7 +95,7 @@ given (runs 'vmms') {
 	}
 	ask 'summary-each' 'True' {
 		$all = @(Get-CimInstance -Namespace 'root/virtualization/v2' -ClassName Msvm_SummaryInformation)
-		if (Get-VM) { $all.Count -eq @(Get-VM).Count }
+		if (Get-VM) { @($all).Count -eq @(Get-VM).Count }
 	}
 	ask 'backup-checkpoint' 'True' {
 		$vm = first (backed_up)

@@ -282,11 +282,10 @@ owned_restart()
 	owned_file 'link.cluster-lan = bond Ethernet "Ethernet 2"' 'link.lan = vlan 99 cluster-lan' \
 		"nic.lan = $owned_lan"
 	spoil 10-machines/25-bonds/hyperv.ps1 's/rollback_arm 240/rollback_arm 9000/'
-	(eventually has_adapter && control reset hv-1) &
+	# Once it is back, the run must not lock itself out again.
+	(eventually has_adapter && control deny hv-1 New-VMSwitch && control reset hv-1) &
 	switch_apply
 	wait $!
-	is_back() { [ "$(managed_on)" = Ethernet ]; }
-	eventually is_back
 	is "a restart rolls a lock-out back" "$(managed_on)" Ethernet
 }
 

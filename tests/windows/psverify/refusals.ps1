@@ -61,6 +61,7 @@ refusal '100-vm/08-move' {
 
 refusal '100-vm/08-move' {
 	function cluster_vm { 'seven' }
+	function role_must_be_free { }
 	function storage_moves { 'a job' }
 	Apply
 }
