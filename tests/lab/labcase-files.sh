@@ -72,7 +72,7 @@ case_move_grow()
 
 case_restore()
 {
-	backup_take
+	[ -n "${backup_after:-}" ] || backup_take
 	count_stop
 	count_judge
 	: >"$tmp/numbers"
