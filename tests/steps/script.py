@@ -23,7 +23,10 @@ NOT_CODE = re.compile("|".join([
 
 
 def bascule(*words: str) -> bytes:
-    return subprocess.run([BASCULE, *words], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, check=False).stdout
+    done = subprocess.run([BASCULE, *words], capture_output=True, check=False)
+    if not done.stdout:
+        print(f"{shlex.join(words)} ended with {done.returncode}: {done.stderr.decode(errors='replace')}")
+    return done.stdout
 
 
 def events(*words: str) -> list[dict[str, Any]]:
