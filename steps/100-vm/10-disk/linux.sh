@@ -580,7 +580,7 @@ undo()
 	run rm -f "$image" "$folder"/disk.*.img "$folder"/disk.*.raw "$folder/disk.iso" "$folder/disk.nvram" \
 		"$folder/disk.kernel" "$folder/disk.initrd" "$taken" "$taken.new" "$folder/kernel" "$folder/initrd" "$folder/$disk_dom.xml.kept"
 	rm -rf "$folder/disk.tpm" "$folder"/disk.*.part "$folder"/disk.*.sparse "$folder/disk.dtb" "$folder"/disk.acpi*
-	rm -f "$folder"/disk.tpmstate* "$folder/disk.seed" "$folder"/cd.iso* "$folder"/hardware* "$disk_importing"
+	rm -rf "$folder"/disk.tpmstate* "$folder/disk.seed" "$folder"/cd.iso* "$folder"/hardware* "$disk_importing"
 	rm -f "$folder/$disk_dom".state*
 	rm -rf "$folder"/*.before "$folder"/*.before.[0-9]* "$folder"/backup.last "$folder"/backup.series \
 		"$folder"/backup.scratch "$folder"/restore.part "$folder"/restore.ready "$folder"/restore.drill \

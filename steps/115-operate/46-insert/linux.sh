@@ -1,20 +1,29 @@
-# Sets $insert_node to a node that has the image, and $insert_bytes. Both formats have a signature in sector 16,
-# and ISO 9660 has its number of blocks there too.
+# NODE FILE: returns 7 with a reason if it is no whole image. Both formats have a signature in
+# sector 16, and ISO 9660 has its number of blocks there too.
+# shellcheck disable=SC2016 # for that node
+insert_judge()
+{
+	node_ask "$1" '[ -f "$1" ] || exit 1
+		dd if="$1" bs=1 skip=32769 count=5 | grep -qaE "CD001|BEA01" || exit 3
+		! dd if="$1" bs=1 skip=32768 count=6 | grep -qa "$(printf "\001CD001")" ||
+			[ $(($(od -An -j32848 -N4 -tu4 "$1") * 2048)) -le "$(stat -L -c %s "$1")" ] || exit 4' "$2"
+	case $? in
+	0) ;;
+	3) todo not-iso "$action_text" "$insert_node" ;;
+	4) todo cut-iso "$action_text" "$insert_node" ;;
+	*) todo no-iso "$action_text" ;;
+	esac
+}
+
+# Sets $insert_node to a node that has the image, and $insert_bytes. A packed one is judged once it is unpacked.
 # shellcheck disable=SC2016 # for that node
 insert_source()
 {
 	for insert_node in "$node_name" $members; do
-		node_ask "$insert_node" '[ -f "$1" ] && stat -L -c %s "$1" || exit 1
-			dd if="$1" bs=1 skip=32769 count=5 | grep -qaE "CD001|BEA01" || exit 3
-			! dd if="$1" bs=1 skip=32768 count=6 | grep -qa "$(printf "\001CD001")" ||
-				[ $(($(od -An -j32848 -N4 -tu4 "$1") * 2048)) -le "$(stat -L -c %s "$1")" ] || exit 4' \
-			"$action_text"
-		case $? in
-		0) insert_bytes=$said point=${folder%/*} ;;
-		3) todo not-iso "$action_text" "$insert_node" || return ;;
-		4) todo cut-iso "$action_text" "$insert_node" || return ;;
-		*) continue ;;
-		esac
+		node_ask "$insert_node" '[ -f "$1" ] && echo $(stat -L -c %s "$1") $(od -An -N8 -tx1 "$1")' \
+			"$action_text" || continue
+		insert_bytes=${said%% *} point=${folder%/*}
+		unpack_knows "${said#* }" || insert_judge "$insert_node" "$action_text" || return
 		vm_room "$insert_bytes" || return 7
 		return 0
 	done
@@ -63,6 +72,20 @@ insert_copy()
 	wait $! && [ "$(stat -c %s "$folder/cd.iso.part")" = "$insert_bytes" ] && sync "$folder/cd.iso.part"
 }
 
+# Replaces a packed copy with its content. The copy gets the source's name, which the messages show.
+insert_unpack()
+{
+	local scratch="$folder/cd.iso.unpack" free
+	unpack_is_needed "$folder/cd.iso.part" || return 0
+	free=$(($(stat -f -c '%a * %S' "$folder") / 2))
+	mkdir -m 700 "$scratch" && mv "$folder/cd.iso.part" "$scratch/${action_text##*/}" &&
+		unpack "$scratch/${action_text##*/}" "$scratch" $((free < 1 << 41 ? free : 1 << 41)) &&
+		chmod 600 "$REPLY" && mv "$REPLY" "$folder/cd.iso.part" && sync "$folder/cd.iso.part" &&
+		insert_judge "$node_name" "$folder/cd.iso.part" && rm -r "$scratch" && return
+	rm -rf "$scratch" "$folder/cd.iso.part"
+	return 1
+}
+
 # A node's copy is replaced only if it was current, so that no edit of the user's takes effect unchecked.
 # shellcheck disable=SC2016 # for the other nodes
 insert_define()
@@ -83,12 +106,14 @@ insert_define()
 
 apply()
 {
-	cdrom_find && rm -f "$folder/cd.iso.part" && insert_source || return 1
-	# The VM may have moved during the copy.
-	if ! insert_copy || ! cdrom_find; then
+	cdrom_find && rm -rf "$folder/cd.iso.part" "$folder/cd.iso.unpack" && insert_source || return 1
+	if ! insert_copy; then
 		rm -f "$folder/cd.iso.part"
 		fail not-copied "$action_text" "$folder" || return
 	fi
+	insert_unpack || return
+	# The VM may have moved during the copy.
+	cdrom_find || { rm -f "$folder/cd.iso.part" && return 1; }
 	cdrom_drives && insert_drive || return 1
 	[ -z "$insert_xml" ] || insert_define || return
 	! cdrom_loaded | grep -qx "$insert_target" || cdrom_change "$insert_target" --eject || return

@@ -18,5 +18,5 @@ apply()
 	done <<-EOF
 	$drives
 	EOF
-	run rm -f "$folder/cd.iso" "$folder/cd.iso.part" "$folder/cd.iso.run"
+	run rm -rf "$folder/cd.iso" "$folder/cd.iso.part" "$folder/cd.iso.run" "$folder/cd.iso.unpack"
 }
