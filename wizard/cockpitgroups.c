@@ -3,7 +3,8 @@
 
 #include "base/nls.h"
 
-/* An entry that starts a group has its title. The keys are the same in every language. */
+/* An id is that of an option, an action or a kind of offer. An entry that starts a group has its
+ * title. The keys are the same in every language. */
 static const struct place {
 	const char *id;
 	char key;
@@ -31,12 +32,19 @@ static const struct place {
 	{ "revert", 'u', NULL },
 	{ "snapshot", 'n', N_("Snapshot and clone") },
 	{ "go-back", 'U', NULL },
-	{ "merge", 'N', NULL },
+	{ "delete", 'N', NULL },
 	{ "clone", 'c', NULL },
 	{ "backup", 'b', N_("Backups") },
 	{ "list", 'L', NULL },
 	{ "restore", 'R', NULL },
+	{ "file", 'f', NULL },
+	{ "as", 'A', NULL },
+	{ "restore-drill", 'T', NULL },
+	{ "put-back", 'B', NULL },
+	{ "delete-replaced", 'D', NULL },
 	{ "repository", 'b', NULL },
+	{ "check", 'c', NULL },
+	{ "test-password", 'p', NULL },
 	{ "", 0, NULL }, /* any other */
 	{ "force", 'P', N_("With care") },
 	{ "shutdown", 'H', NULL },
@@ -60,14 +68,13 @@ id_of(const struct offer *o)
 
 	if (o->kind != OFFER_OPERATION)
 		return o->kind == OFFER_VM ? panels[o->purpose] : kinds[o->kind];
-	if (*request_get(&o->request, "force") || *request_get(&o->request, "alone"))
+	if (*request_get(&o->request, "alone"))
 		return "force";
-	if (*request_get(&o->request, "list"))
-		return "list";
 	if (*request_get(&o->request, "revert"))
 		return "go-back";
-	if (*request_get(&o->request, "delete"))
-		return "merge";
+	for (size_t i = 0; i < PLACES; i++)
+		if (*request_get(&o->request, places[i].id))
+			return places[i].id;
 	for (size_t i = 0; i < PLACES; i++)
 		if (!strcmp(places[i].id, o->request.type->name))
 			return places[i].id;

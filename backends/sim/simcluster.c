@@ -249,6 +249,15 @@ simcluster_vm_end(struct sim *s, const char *vm)
 }
 
 void
+simcluster_vm_crash(struct sim *s, const char *vm)
+{
+	if (s->model->cluster.platform == PLATFORM_LINUX)
+		simcluster_vm_end(s, vm);
+	else if (sim_world_get(&s->world, "paused", vm))
+		sim_world_set(&s->world, "paused", vm, NULL);
+}
+
+void
 simstatus_evacuate(struct sim *s, const char *from)
 {
 	CLEANUP(simcluster_done) struct sim_cluster c;
@@ -268,7 +277,7 @@ simstatus_evacuate(struct sim *s, const char *from)
 		if (v->host == FAILOVER_NOWHERE || v->host == failover_host(&c.f, owner))
 			continue;
 		if (is_lost(s, owner))
-			simcluster_vm_end(s, v->name);
+			simcluster_vm_crash(s, v->name);
 		sim_world_own(&s->world, v->name, c.f.hosts[v->host].name);
 	}
 }

@@ -24,6 +24,8 @@ void simcluster_destination(const struct sim *s, const char *vm, char out[NAME_S
 bool simcluster_start(struct sim *s, const struct vm *vm);
 /* The VM's process ends. The next one has the memory of its definition, and is not paused. */
 void simcluster_vm_end(struct sim *s, const char *vm);
+/* Likewise, but the cluster starts it again. On Hyper-V that applies no waiting settings. */
+void simcluster_vm_crash(struct sim *s, const char *vm);
 
 uint64_t simcluster_node_bytes(const struct sim *s, const char *node);
 bool simcluster_lun_is_lost(const struct sim *s, const struct lun *l);

@@ -153,7 +153,7 @@ crash_begin(struct sim *s, struct sim_drill *d)
 		if (strcmp(owner, d->args.node) != 0)
 			continue;
 		str_addf(&names, "%s ", vm->name);
-		simcluster_vm_end(s, vm->name);
+		simcluster_vm_crash(s, vm->name);
 	}
 	str_put(d->crashed, sizeof d->crashed, str_text(&names));
 	d->crash = CRASH_UNFENCED;
@@ -283,7 +283,7 @@ simdrill_job_over(struct exec *e, int code)
 	}
 	nonce = drill_text(s, d->task, "guest.nonce", d->args.variant);
 	if (nonce && !strcmp(nonce, "new") && !drill_is_idle(&d->args, d->owner))
-		simcluster_vm_end(s, d->args.vm);
+		simcluster_vm_crash(s, d->args.vm);
 	if (nonce && !strcmp(nonce, "new") && drill_due(s, "phase.fence") >= 0)
 		crash_begin(s, d);
 	moves = drill_text(s, d->task, "guest.moves", d->args.variant);
