@@ -7,6 +7,7 @@ import re
 import shlex
 import subprocess
 import sys
+from collections.abc import Callable
 from pathlib import Path
 
 CUT = "…"
@@ -119,6 +120,12 @@ def block_at(lines: list[str], start: int, margin: str) -> list[str]:
     return [line[len(margin + INDENT):] for line in lines[start:end]]
 
 
+def world_keep(keeps: Callable[[str], object]) -> None:
+    """Removes the other lines from the state of the simulated machines."""
+    world, = (file for file in Path("state").rglob("machines") if file.is_file())
+    world.write_text("".join(filter(keeps, world.read_text(encoding="utf-8").splitlines(True))), encoding="utf-8")
+
+
 def follow_mark(program: Program, name: str, rest: str, block: list[str]) -> None:
     if name == "run":
         program.run(rest)
@@ -135,6 +142,10 @@ def follow_mark(program: Program, name: str, rest: str, block: list[str]) -> Non
         if old not in text:
             raise PageError(f"{path} does not contain '{old}'")
         edited.write_text(text.replace(old, new, 1), encoding="utf-8")
+    elif name == "reinstall":
+        world_keep(lambda line: not re.match(rf"(done|fact|setting)\t.*[(,]{rest}[,)]", line))
+    elif name == "disaster":
+        world_keep(lambda line: re.match(r"#|vmbackup|vmsection|repository\t", line))
     elif name not in ("session", "glossary"):
         raise PageError(f"unknown mark '{name}'")
 

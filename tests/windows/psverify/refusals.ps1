@@ -66,6 +66,13 @@ refusal '100-vm/08-move' {
 	Apply
 }
 
+refusal '100-vm/08-move' {
+	function cluster_vm { 'seven' }
+	function guest_await { }
+	function Get-VMSnapshot { @{ Name = 'nightly'; SnapshotType = 'Recovery'; CreationTime = [DateTime]::Now } }
+	Apply
+}
+
 refusal '100-vm/20-define' {
 	$vm_tpm = 'yes'
 	function have { $false }
