@@ -481,6 +481,7 @@ libcli_a_SOURCES = \
 	cli/dryrun.c cli/dryrun.h \
 	cli/edited.c cli/edited.h \
 	cli/errors.c cli/errors.h \
+	cli/execution.c cli/execution.h \
 	cli/exerciseclass.c \
 	cli/exerciselab.c \
 	cli/exercisenew.c \
