@@ -1,11 +1,10 @@
 /* add VM: writes a new section from the options, and applies it. */
-#include <unistd.h>
 #include "base/nls.h"
 #include "engine/action/filechange.h"
 #include "engine/action/newvm.h"
 #include "engine/model/field.h"
 #include "engine/model/source.h"
-#include "engine/model/upload.h"
+#include "engine/run/uploadfiles.h"
 
 static const char *
 source_of(const struct action_request *r)
@@ -65,11 +64,12 @@ sources_validate(const struct model *m, const struct vm *vm, struct err *err)
 		if (!upload_is_named(source))
 			continue;
 		CLEANUP(freep) char *path = upload_local_path(source, "");
+		CLEANUP(upload_files_done) struct upload_files files = { 0 };
+		enum upload_kind kind = upload_kind(vm, source);
 
-		if (access(path, R_OK))
-			notes_add(&notes, 0,
-				  _("Check the path: admin: names a file on this computer."),
-				  _("cannot read '%s': %s"), path, strerror(errno));
+		if (upload_files_list(&files, path, kind == UPLOAD_EXPORT, err) ||
+		    upload_files_judge(&files, kind, err))
+			return E_INPUT;
 	}
 	return notes.n ? E_INPUT : 0;
 }

@@ -64,3 +64,13 @@ upload_source(const struct vm *vm, size_t index)
 		return keys[index];
 	return index - n < vm->disks.n ? vm->disks.at[index - n].text : NULL;
 }
+
+enum upload_kind
+upload_kind(const struct vm *vm, const char *source)
+{
+	if (source == vm->cloud_init || source == vm->ssh_key)
+		return UPLOAD_TEXT;
+	if (source == vm->export)
+		return UPLOAD_EXPORT;
+	return source == vm->install ? UPLOAD_ISO : UPLOAD_DISK;
+}

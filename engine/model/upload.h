@@ -23,4 +23,9 @@ void upload_path_add(struct str *out, const struct model *m, const struct vm *vm
 /* The VM's sources in turn, wherever they are; "" for an unused key, NULL after the last. */
 const char *upload_source(const struct vm *vm, size_t index);
 
+enum upload_kind { UPLOAD_TEXT, UPLOAD_EXPORT, UPLOAD_DISK, UPLOAD_ISO };
+
+/* For a pointer from upload_source(). */
+enum upload_kind upload_kind(const struct vm *vm, const char *source);
+
 #endif

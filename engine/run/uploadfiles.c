@@ -112,6 +112,39 @@ upload_files_list(struct upload_files *ret, const char *path, bool folder_ok, st
 	return folder_add(&l, beside, members, 0);
 }
 
+static bool
+is_packed(const char *head)
+{
+	static const char *const magics[] = { "\x1f\x8b", "\375" "7zXZ", "(\xb5/\xfd", "BZh", "PK" };
+
+	for (size_t i = 0; i < sizeof magics / sizeof *magics; i++)
+		if (str_starts(head, magics[i]))
+			return true;
+	return false;
+}
+
+int
+upload_files_judge(const struct upload_files *files, enum upload_kind kind, struct err *err)
+{
+	enum { TAR_AT = 257, ISO_AT = 32769, HEAD_BYTES = ISO_AT + 5 };
+	const struct upload_file *f = files->all.at;
+	char head[HEAD_BYTES + 1] = "";
+
+	if (kind != UPLOAD_DISK && kind != UPLOAD_ISO)
+		return 0;
+	if (upload_file_read(f, 0, head, files->bytes < HEAD_BYTES ? files->bytes : HEAD_BYTES, err))
+		return E_INPUT;
+	bool iso = str_starts(head + ISO_AT, "CD001") || str_starts(head + ISO_AT, "BEA01");
+
+	if (kind == UPLOAD_ISO && !iso && !is_packed(head))
+		return refuse(err, f->path, _("it is not an ISO image"));
+	if (kind == UPLOAD_DISK && iso && name_matches(f->name, "*.iso"))
+		return refuse(err, f->path, _("it is an ISO image, which belongs in 'install'"));
+	if (kind == UPLOAD_DISK && str_starts(head + TAR_AT, "ustar"))
+		return refuse(err, f->path, _("it is a tar archive; an OVA belongs in 'export'"));
+	return 0;
+}
+
 void
 upload_files_done(struct upload_files *files)
 {

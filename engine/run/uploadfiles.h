@@ -6,6 +6,7 @@
 #include "base/err.h"
 #include "base/str.h"
 #include "base/vec.h"
+#include "engine/model/upload.h"
 
 struct upload_file {
 	char *path;
@@ -22,6 +23,8 @@ struct upload_files {
 /* Lists a file, an OVF or VMX with the disks beside it, or, with `folder_ok`, a folder. Returns 0
  * or E_INPUT. The caller calls upload_files_done() in both cases. */
 int upload_files_list(struct upload_files *ret, const char *path, bool folder_ok, struct err *err);
+/* Refuses a listed source whose beginning shows another kind of file. The node judges the rest. */
+int upload_files_judge(const struct upload_files *files, enum upload_kind kind, struct err *err);
 void upload_files_done(struct upload_files *files);
 /* Reads exactly n bytes. Fails if the file has changed since it was listed. */
 int upload_file_read(const struct upload_file *f, uint64_t offset, char *data, size_t n,

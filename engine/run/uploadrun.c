@@ -84,8 +84,11 @@ source_list(struct upload_files *ret, const struct run *r, const struct task *t,
 {
 	const char *file = t->action ? "" : r->plan->model->path;
 	CLEANUP(freep) char *path = upload_local_path(source, file);
-	int code = upload_files_list(ret, path, source == t->vm->export, err);
+	enum upload_kind kind = t->action ? UPLOAD_ISO : upload_kind(t->vm, source);
+	int code = upload_files_list(ret, path, kind == UPLOAD_EXPORT, err);
 
+	if (!code && r->opts.world != WORLD_SIMULATED) /* there, any file stands for an image */
+		code = upload_files_judge(ret, kind, err);
 	if (code && *file)
 		err_prefix(err, "%s:%d", file, t->vm->line);
 	return code;

@@ -237,9 +237,11 @@ disk_is_iso()
 # $bytes that the part will have, added to $disk_all.
 disk_measure()
 {
+	local real="$source"
 	bytes=$source
 	! word_in "${own##*.}" 'img raw' || ! vm_has_snapshot "$folder" || fail has-snapshot "$vm_name" || return
-	[ ! -e "${source%/*}/snapshot/${source##*/}.qcow2" ] || fail has-snapshot "$(basename "${source%/*}")" || return
+	[ ! -L "$source" ] || real=$(readlink -f "$source")
+	[ ! -e "${real%/*}/snapshot/${real##*/}.qcow2" ] || fail has-snapshot "$(basename "${real%/*}")" || return
 	case $format,$source in
 	seed,*)
 		[ -z "${vm_cloud_init:-}" ] || [ -r "$source" ] || disk_elsewhere "$source" || return
