@@ -180,10 +180,13 @@ grow_check(struct exec *e, const struct task *t)
 	}
 	if (!bytes)
 		return 0;
-	if (simdisks_has_saved_memory(s, t->vm) || simsnapshot_exists(s, t->vm)) {
-		exec_say(e, "@%s warn\t%s\t%s", e->req.nonce,
-			 simsnapshot_exists(s, t->vm) ? "has-snapshot" : "saved", t->vm->name);
+	if (simdisks_has_saved_memory(s, t->vm)) {
+		exec_say(e, "@%s warn\tsaved\t%s", e->req.nonce, t->vm->name);
 		return 0;
+	}
+	if (simsnapshot_exists(s, t->vm)) {
+		exec_say(e, "@%s reason\thas-snapshot\t%s", e->req.nonce, t->vm->name);
+		return 1;
 	}
 	if (!lun_has_room(e, t, bytes))
 		return 1;

@@ -85,6 +85,8 @@ int sim_job_finish(struct exec *e);
 void simvalues_record(struct sim *s, const struct task *t);
 /* True for a change that Hyper-V refuses, because the VM is running. */
 bool simvalues_need_vm_off(struct sim *s, const struct task *t);
+/* True if one of these parameters, separated by blanks, was applied with another value. */
+bool simvalues_differ(struct sim *s, const struct task *t, const char *names);
 /* Returns 0 if they have not changed since; otherwise as sim_recheck(). */
 int simvalues_check(struct exec *e, const struct task *t);
 /* One value of the task with this key, and the bytes of a VM's memory. NULL = not recorded. */

@@ -90,11 +90,23 @@ vms_fit_node(struct exec *e)
 	return true;
 }
 
+static bool
+snapshot_forbids(struct sim *s, const struct task *t)
+{
+	return t->vm && s->model->cluster.platform == PLATFORM_LINUX &&
+	       (task_gives(t, "vm.disk") || task_gives(t, "vm.defined")) &&
+	       simsnapshot_exists(s, t->vm) && simvalues_differ(s, t, "vm.disks vm.firmware vm.tpm");
+}
+
 int
 sim_recheck(struct exec *e, const struct task *t)
 {
 	if (task_gives(t, "memory") && !vms_fit_node(e))
 		return 7;
+	if (snapshot_forbids(e->on->sim, t)) {
+		exec_say(e, "@%s reason\thas-snapshot\t%s", e->req.nonce, t->vm->name);
+		return 1;
+	}
 	return simdisks_has(t) ? simdisks_check(e, t) : simvalues_check(e, t);
 }
 
@@ -120,8 +132,12 @@ sim_job_finish(struct exec *e)
 		exec_say(e, "@%s reason\truns\t%s", e->req.nonce, t->vm->name);
 		return 1;
 	}
+	bool waits = s->model->cluster.platform == PLATFORM_LINUX ||
+		     simvalues_differ(s, t, "vm.memory vm.processors");
+
 	simvalues_record(s, t);
-	if (t->vm && task_gives(t, "vm.defined") && sim_world_get(&s->world, "booted", t->vm->name))
+	if (t->vm && task_gives(t, "vm.defined") && sim_world_get(&s->world, "booted", t->vm->name) &&
+	    waits)
 		exec_say(e, "@%s warn\tnext-start\t%s", e->req.nonce, t->vm->name);
 	return 0;
 }

@@ -113,7 +113,7 @@ vm_runs(const struct sim *s, const struct vm *vm)
 }
 
 bool
-simvalues_need_vm_off(struct sim *s, const struct task *t)
+simvalues_differ(struct sim *s, const struct task *t, const char *names)
 {
 	const struct sim_compare *c;
 
@@ -121,11 +121,18 @@ simvalues_need_vm_off(struct sim *s, const struct task *t)
 		const char *was = simvalues_applied(s, t->key, c->name);
 		CLEAN_STR now = STR_INIT(VALUE_MAX);
 
-		if (word_in("vm.tpm vm.secure_boot", c->name) && was && value_now(s, t, c, &now) &&
+		if (word_in(names, c->id) && was && value_now(s, t, c, &now) &&
 		    strcmp(was, str_text(&now)) != 0)
-			return s->model->cluster.platform == PLATFORM_HYPERV && vm_runs(s, t->vm);
+			return true;
 	}
 	return false;
+}
+
+bool
+simvalues_need_vm_off(struct sim *s, const struct task *t)
+{
+	return s->model->cluster.platform == PLATFORM_HYPERV && vm_runs(s, t->vm) &&
+	       simvalues_differ(s, t, "vm.tpm vm.secure_boot");
 }
 
 /* A running VM keeps the memory that it has booted with. */

@@ -30,6 +30,9 @@ function grow_due {
 			} elseif ([long]$image.Size -eq $disk.Bytes) {
 				continue
 			} elseif ($image.ParentPath) {
+				if (@(Get-VMSnapshot -VM $vm | Where-Object -FilterScript { checkpoint_is_ours $_.Name }).Count -gt 0) {
+					fail 'has-snapshot' $vm_name
+				}
 				warn 'checkpoints' $vm_name $name
 			} elseif (([string]$vm.State -ne 'Off') -and -not (grow_works_online $vm $disk.Drive)) {
 				warn 'only-off' $vm_name $name

@@ -55,8 +55,7 @@ grow_find()
 		warn saved "$vm_name"
 		grow_list=
 	elif vm_has_snapshot "$home"; then
-		warn has-snapshot "$vm_name"
-		grow_list=
+		fail has-snapshot "$vm_name"
 	elif ! vm_job_allowed >/dev/null; then
 		warn job-agent "$vm_name"
 		grow_list=

@@ -73,6 +73,15 @@ refusal '100-vm/08-move' {
 	Apply
 }
 
+refusal '100-vm/25-grow' {
+	function named { 'seven' }
+	function grow_wanted { @{ Drive = @{ Path = 'a.avhdx' }; Bytes = 2 } }
+	function Get-VHD { @{ Path = 'V:\a.avhdx'; Size = 1; ParentPath = 'a.vhdx' } }
+	function vm_disk_name { 'a' }
+	function Get-VMSnapshot { @{ Name = 'bascule: before' } }
+	grow_due
+}
+
 refusal '100-vm/20-define' {
 	$vm_tpm = 'yes'
 	function have { $false }
