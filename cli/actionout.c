@@ -199,7 +199,7 @@ actionout_can_ask(const struct options *o, const char *action)
 {
 	if (o->dry || o->yes || o->confirm.n || session_has_tty())
 		return true;
-	input_refused(_("bascule: '%s' changes the cluster, and there is no terminal to ask on\n  "
+	input_refused(_("bascule: '%s' asks before it acts, and there is no terminal to ask on\n  "
 			"Preview it with --dry-run, then give --yes.\n"),
 		      action);
 	return false;

@@ -411,12 +411,29 @@ edits_take(struct change *c)
 }
 
 static void
+room_add(struct str *out, const struct vm_guide *g, const struct status *s)
+{
+	CLEAN_STR amount = STR_INIT(64);
+	const struct status_space *p;
+
+	vec_each(p, &s->spaces)
+		if (p->kind == SPACE_LUN && !strcmp(p->name, g->vm->lun) && !amount.len)
+			status_amount_add(&amount, p->free);
+	if (amount.len && (g->purpose == VM_GROW || g->vm->disk > g->before.disk))
+		str_addf(out, _("Free on the LUN %s before this change: %s.\n"), g->vm->lun,
+			 amount.s);
+}
+
+static void
 change_open(void *ctx)
 {
 	struct change *c = ctx;
 	const struct status *s = c->w->cockpit->status;
+	CLEAN_STR room = STR_INIT(COCKPIT_TEXT_MAX);
 	struct err mixed = { 0 };
 
+	if (s && c->w->vm_guide && c->w->vm_guide->purpose != VM_NEW)
+		room_add(&room, c->w->vm_guide, s);
 	if (s) {
 		status_absence(s, &c->sel.absence);
 		status_releases_admit(s, &mixed);
@@ -425,6 +442,7 @@ change_open(void *ctx)
 		end_unapplied(c, EXIT_TODO);
 	} else if (cluster_reopen(c)) {
 		edits_take(c);
+		str_add(&c->summary, str_text(&room));
 		if (mixed.code && !c->w->ws.edits.difference.nodes) {
 			line_add(&c->outcome, mixed.what);
 			end_unapplied(c, EXIT_TODO);

@@ -110,7 +110,9 @@ action_ended(void *ctx, int code)
 	struct cockpit *c = ctx;
 
 	if (!code) {
-		operation_result_add(&c->outcome, c->op);
+		/* A small screen shows only the first line. */
+		operation_conclusion_add(&c->outcome, c->op);
+		operation_effects_add(&c->outcome, c->op);
 	} else {
 		if (c->op->acted)
 			str_add(&c->outcome, str_text(&c->op->done));

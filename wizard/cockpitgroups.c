@@ -73,7 +73,8 @@ id_of(const struct offer *o)
 	if (*request_get(&o->request, "revert"))
 		return "go-back";
 	for (size_t i = 0; i < PLACES; i++)
-		if (*request_get(&o->request, places[i].id))
+		if (*request_get(&o->request, places[i].id) ||
+		    (o->request.asks && !strcmp(o->request.asks, places[i].id)))
 			return places[i].id;
 	for (size_t i = 0; i < PLACES; i++)
 		if (!strcmp(places[i].id, o->request.type->name))

@@ -122,6 +122,9 @@ void operation_verify(struct operation *op);
 /* Lines: the effects and notes before the question; after an end with 0, what is true now. */
 void operation_whatif_add(struct str *out, const struct operation *op);
 void operation_result_add(struct str *out, const struct operation *op);
+/* The two parts of that result. */
+void operation_effects_add(struct str *out, const struct operation *op);
+void operation_conclusion_add(struct str *out, const struct operation *op);
 const char *operation_button(const struct operation *op); /* N_() */
 /* If several names have to be typed, the hint of op->err gets the options for all of them. */
 void operation_names_hint(struct operation *op);

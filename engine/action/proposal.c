@@ -387,7 +387,7 @@ operation_verify(struct operation *op)
 }
 
 void
-operation_result_add(struct str *out, const struct operation *op)
+operation_effects_add(struct str *out, const struct operation *op)
 {
 	const struct admission a = admission_of(op);
 	const struct effect *e;
@@ -400,10 +400,22 @@ operation_result_add(struct str *out, const struct operation *op)
 	vec_each(e, &op->effects)
 		effect_outcome_add(out, e, op->status);
 	str_add(out, str_text(&op->done));
+}
+
+void
+operation_conclusion_add(struct str *out, const struct operation *op)
+{
 	if (op->type->result_add) {
 		op->type->result_add(out, op);
 		str_addc(out, '\n');
 	}
+}
+
+void
+operation_result_add(struct str *out, const struct operation *op)
+{
+	operation_effects_add(out, op);
+	operation_conclusion_add(out, op);
 }
 
 void

@@ -81,7 +81,7 @@ const struct action_type action_move = {
 	.object = OBJECT_VM,
 	.options = {
 		{ .name = "to", .value = VALUE_NODE, .arg = N_("NODE"), .positional = true,
-		  .help = N_("the destination (default: the node with the most free memory)") },
+		  .help = N_("the destination (default: by placement wishes and free memory)") },
 	},
 	.tolerates = TOLERANCE_MIGRATION,
 	.several = true,

@@ -140,12 +140,14 @@ errors_drop(struct plan *plan)
 
 /* The simulation has one reason for each step, which fits only a task that was tried. */
 static void
-reasons_drop(struct plan *plan, enum run_mode mode)
+reasons_drop(void *plan, const struct event *e)
 {
 	struct task **t;
 
-	vec_each(t, &plan->tasks)
-		if (mode == MODE_CHECK && (*t)->state == TASK_TODO) {
+	if (e->type != EV_RUN_END || run_mode(e->run) != MODE_CHECK)
+		return;
+	vec_each(t, &((struct plan *)plan)->tasks)
+		if ((*t)->state == TASK_TODO) {
 			free((*t)->reason);
 			(*t)->reason = xstrdup(_("not applied yet"));
 		}
@@ -197,8 +199,10 @@ attempt_run(struct attempt *a, enum run_mode mode)
 	const struct run_opts opts = { .mode = mode, .world = WORLD_SIMULATED };
 
 	a->view = view_new(s->ws.loop, s->ws.plan);
-	const struct sink sinks[] = { { view_event, a->view }, findings_sink(s) };
-	struct run *r = run_new(s->ws.loop, s->ws.plan, s->ws.sv, &asker, &opts, sinks, 2);
+	const struct sink sinks[] = {
+		{ view_event, a->view }, { reasons_drop, s->ws.plan }, findings_sink(s),
+	};
+	struct run *r = run_new(s->ws.loop, s->ws.plan, s->ws.sv, &asker, &opts, sinks, 3);
 
 	*b->wants_name = '\0';
 	run_start(r, stage_over, s->ws.loop);
@@ -207,7 +211,6 @@ attempt_run(struct attempt *a, enum run_mode mode)
 	model_done(&b->applied);
 	model_copy(&b->applied, &s->ws.model);
 	errors_drop(s->ws.plan);
-	reasons_drop(s->ws.plan, mode);
 	panel_take(a);
 	str_clear(&s->work->result);
 	str_clear(&s->work->commands);

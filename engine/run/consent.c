@@ -18,6 +18,17 @@ enum { TEXT_MAX = 4096 };
 
 /* ---- confirmations ---- */
 
+static const char *
+task_own_name(const struct run *r, const struct task *t)
+{
+	if (run_progress(r, t)->restart == RESTART_DUE)
+		return t->node->name;
+	return t->vm     ? t->vm->name
+	       : t->lun  ? t->lun->name
+	       : t->node ? t->node->name
+			 : r->plan->model->cluster.name;
+}
+
 static void
 question_refused(struct question *q)
 {
@@ -41,7 +52,7 @@ question_refused(struct question *q)
 		err_hint(&e, "%s", _(q->run->asker.again));
 	else if (q->consent == CONSENT_BY_NAME)
 		err_hint(&e, _("Run again and type the name to confirm. In a script, use "
-			       "--confirm=NAME."));
+			       "--confirm=%s."), task_own_name(q->run, q->task));
 	else
 		err_hint(&e, _("Run again and answer yes. In a script, use --yes."));
 	task_fail(q->run, q->task, TASK_DECLINED, &e);
@@ -77,17 +88,6 @@ task_class(const struct run *r, const struct task *t)
 	return risk == RISK_DESTRUCTIVE	 ? ASK_DESTRUCTIVE
 	       : risk == RISK_DISRUPTIVE ? ASK_DISRUPTIVE
 					 : ASK_REVERSIBLE;
-}
-
-static const char *
-task_own_name(const struct run *r, const struct task *t)
-{
-	if (run_progress(r, t)->restart == RESTART_DUE)
-		return t->node->name;
-	return t->vm     ? t->vm->name
-	       : t->lun  ? t->lun->name
-	       : t->node ? t->node->name
-			 : r->plan->model->cluster.name;
 }
 
 /* ---- what the cluster bears ---- */
