@@ -95,7 +95,8 @@ snapshot_forbids(struct sim *s, const struct task *t)
 {
 	return t->vm && s->model->cluster.platform == PLATFORM_LINUX &&
 	       (task_gives(t, "vm.disk") || task_gives(t, "vm.defined")) &&
-	       simsnapshot_exists(s, t->vm) && simvalues_differ(s, t, "vm.disks vm.firmware vm.tpm");
+	       simsnapshot_exists(s, t->vm) &&
+	       simvalues_differ(s, t, "vm.disks vm.firmware vm.tpm");
 }
 
 int
@@ -136,8 +137,8 @@ sim_job_finish(struct exec *e)
 		     simvalues_differ(s, t, "vm.memory vm.processors");
 
 	simvalues_record(s, t);
-	if (t->vm && task_gives(t, "vm.defined") && sim_world_get(&s->world, "booted", t->vm->name) &&
-	    waits)
+	if (t->vm && task_gives(t, "vm.defined") && waits &&
+	    sim_world_get(&s->world, "booted", t->vm->name))
 		exec_say(e, "@%s warn\tnext-start\t%s", e->req.nonce, t->vm->name);
 	return 0;
 }

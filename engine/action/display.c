@@ -88,7 +88,7 @@ connection_carry(struct display *d, const struct step_row *row, struct err *err)
 {
 	const struct workspace *ws = d->spec.front.ws;
 	struct transport **link = &d->links[row->node - ws->model.nodes.at];
-	char *colon = *row->field[1] == '/' ? NULL : strrchr(row->field[1], ':');
+	char *colon = strrchr(row->field[1], ':');
 	uint64_t port = 0;
 
 	if (colon && str_to_u64(colon + 1, &port))

@@ -90,8 +90,8 @@ struct transport_ops {
 	 * from the node. done(ctx, local port, NULL) or done(ctx, 0, err). May be NULL. */
 	void (*forward)(struct transport *t, const char *host, int port,
 			void (*done)(void *ctx, int local_port, const struct err *err), void *ctx);
-	/* Likewise for one connection that exists already; host may be a socket's path. opened()
-	 * gets NULL, or why it has failed. May be NULL. */
+	/* Likewise for one connection that exists already. opened() gets NULL, or why it has
+	 * failed. May be NULL. */
 	void (*carry)(struct transport *t, const char *host, int port, int take_fd,
 		      void (*opened)(void *ctx, const struct err *err), void *ctx);
 	/* Runs the command on a pty, or an interactive shell if there is none. May be NULL. */

@@ -115,7 +115,9 @@ upload_files_list(struct upload_files *ret, const char *path, bool folder_ok, st
 static bool
 is_packed(const char *head)
 {
-	static const char *const magics[] = { "\x1f\x8b", "\375" "7zXZ", "(\xb5/\xfd", "BZh", "PK" };
+	static const char *const magics[] = {
+		"\x1f\x8b", "\3757zXZ", "(\xb5/\xfd", "BZh", "PK",
+	};
 
 	for (size_t i = 0; i < sizeof magics / sizeof *magics; i++)
 		if (str_starts(head, magics[i]))
@@ -128,11 +130,12 @@ upload_files_judge(const struct upload_files *files, enum upload_kind kind, stru
 {
 	enum { TAR_AT = 257, ISO_AT = 32769, HEAD_BYTES = ISO_AT + 5 };
 	const struct upload_file *f = files->all.at;
+	size_t n = files->bytes < HEAD_BYTES ? files->bytes : HEAD_BYTES;
 	char head[HEAD_BYTES + 1] = "";
 
 	if (kind != UPLOAD_DISK && kind != UPLOAD_ISO)
 		return 0;
-	if (upload_file_read(f, 0, head, files->bytes < HEAD_BYTES ? files->bytes : HEAD_BYTES, err))
+	if (upload_file_read(f, 0, head, n, err))
 		return E_INPUT;
 	bool iso = str_starts(head + ISO_AT, "CD001") || str_starts(head + ISO_AT, "BEA01");
 

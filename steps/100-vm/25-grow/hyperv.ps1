@@ -30,7 +30,9 @@ function grow_due {
 			} elseif ([long]$image.Size -eq $disk.Bytes) {
 				continue
 			} elseif ($image.ParentPath) {
-				if (@(Get-VMSnapshot -VM $vm | Where-Object -FilterScript { checkpoint_is_ours $_.Name }).Count -gt 0) {
+				$ours = @(Get-VMSnapshot -VM $vm |
+					Where-Object -FilterScript { checkpoint_is_ours $_.Name })
+				if ($ours.Count -gt 0) {
 					fail 'has-snapshot' $vm_name
 				}
 				warn 'checkpoints' $vm_name $name

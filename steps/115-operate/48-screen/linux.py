@@ -6,7 +6,7 @@ Prints rows with tabs: "display PROTOCOL SOCKET-OR-HOST:PORT", "png HEX" several
 import contextlib
 import os
 import re
-import shutil
+import signal
 import socket
 import struct
 import subprocess
@@ -34,25 +34,32 @@ def pump(source: socket.socket, sink: socket.socket) -> None:
         sink.shutdown(socket.SHUT_RDWR)
 
 
-def relay(path: str, user: int) -> str:
-    """Returns a socket that takes one connection of this user, since sshd cannot open QEMU's for a login with sudo."""
-    folder, listener = tempfile.mkdtemp(prefix="bascule-screen-", dir="/run"), socket.socket(socket.AF_UNIX)
-    listener.bind(folder + "/socket")
-    listener.listen()
-    os.chmod(folder + "/socket", 0o600)
-    os.chown(folder + "/socket", user, -1)
-    os.chmod(folder, 0o711)
+def is_from_login(connection: socket.socket) -> bool:
+    """True if sshd has made this connection for our login, and not another account of this node."""
+    ends = [f"0100007F:{port:04X}" for _, port in (connection.getpeername(), connection.getsockname())]
+    rows = map(str.split, Path("/proc/net/tcp").read_text().splitlines())
+    users = str(os.getuid()), os.environ.get("SUDO_UID")
+    # A closed socket has no inode, and shows the user 0.
+    return any(row[1:3] == ends and row[7] in users and row[9] != "0" for row in rows)
+
+
+def relay(path: str) -> str:
+    """Returns a port that leads one connection to QEMU's socket. sshd cannot open that for a login with sudo, and
+    libssh 0.10 cannot ask OpenSSH 10 for any socket."""
+    listener = socket.create_server(("127.0.0.1", 0))
     if os.fork():
-        return folder + "/socket"
+        return f"127.0.0.1:{listener.getsockname()[1]}"
     os.setsid()
     os.closerange(0, listener.fileno())
     os.closerange(listener.fileno() + 1, 64)
-    listener.settimeout(ACCEPT_S)
+    signal.signal(signal.SIGALRM, signal.SIG_DFL)
+    signal.alarm(ACCEPT_S)
     with contextlib.suppress(OSError):
-        try:
-            viewer, _ = listener.accept()
-        finally:
-            shutil.rmtree(folder)
+        while not is_from_login(viewer := listener.accept()[0]):
+            viewer.close()
+        signal.alarm(0)
+        listener.close()
+        viewer.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         qemu = socket.socket(socket.AF_UNIX)
         qemu.connect(path)
         threading.Thread(target=pump, args=(viewer, qemu), daemon=True).start()
@@ -65,8 +72,8 @@ def display() -> None:
     if not scheme.endswith("+unix"):
         host, _, port = place.partition("?")[0].rpartition(":")
         place = f"{host.strip('[]')}:{int(port) + 5900 * (scheme == 'vnc')}"
-    elif mode == "connect" and int(os.environ.get("SUDO_UID", 0)):
-        place = relay(place, int(os.environ["SUDO_UID"]))
+    elif mode == "connect":
+        place = relay(place)
     print("display", scheme.removesuffix("+unix"), place, sep="\t")
 
 
