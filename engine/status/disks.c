@@ -125,6 +125,16 @@ is_replaced(const struct reading *r, const struct status_vm *v, const struct ste
 	       !status_job_is(v, "move");
 }
 
+/* A node that has yet to mount the LUN cannot see that this path leads to a snapshot's overlay. */
+static bool
+is_unseen_overlay(const struct reading *r, const struct step_row *boots,
+		  const struct step_row *writes)
+{
+	const struct step_row *there = same_file_find(r, "boots", writes, writes->node);
+
+	return !real_path(r, boots) && there && row_is(there, DRIVE_PATH, boots->field[DRIVE_PATH]);
+}
+
 /* Returns true if the guest writes to another file in place of this one. */
 static bool
 writer_judge(const struct reading *r, const struct status_vm *v, const struct step_row *boots)
@@ -134,7 +144,7 @@ writer_judge(const struct reading *r, const struct status_vm *v, const struct st
 	const char *remedy;
 
 	if (!writes || same_file_find(r, "writes", boots, NULL) ||
-	    (!base && !is_replaced(r, v, boots, writes)))
+	    is_unseen_overlay(r, boots, writes) || (!base && !is_replaced(r, v, boots, writes)))
 		return false;
 	if (same_file_find(r, "boots", writes, writes->node))
 		remedy = arena_printf(r->s->arena, _("Copy its definition from %s to all nodes."),

@@ -488,6 +488,10 @@ test_random_rows(void **state)
 #define WRITES_B BOOTS "hv-1 writes vm-seven vda /vm/b -;"
 #define OTHER_FILE WRITES_B "hv-1 file /vm/b /vm/b;"
 #define ON_OVERLAY WRITES_B "hv-1 backing vm-seven vda /vm/a; * overlay /vm/a /vm/b 0 intact;"
+/* hv-2 has not mounted the LUN. */
+#define ON_SNAPSHOT \
+	"* boots vm-seven vda /vm/a -; hv-1 file /vm/a /vm/b; hv-1 file /vm/b /vm/b;" \
+	"hv-1 writes vm-seven vda /vm/b -; hv-1 backing vm-seven vda /vm/a;"
 #define STOPPED BOOTS "hv-1 drop guest; * vm vm-seven stopped;"
 
 static void
@@ -495,6 +499,8 @@ test_wrong_disk(void **state)
 {
 	(void)state;
 	troubles(ON_OVERLAY, "7 !wrong-disk@hv-1:vm-seven");
+	troubles(ON_SNAPSHOT, "0");
+	troubles(ON_SNAPSHOT "hv-2 file /vm/a /vm/a", "7 !wrong-disk@hv-1:vm-seven");
 	says(ON_OVERLAY "hv-1 snapshot vm-seven $(x) /vm/b",
 	     "on hv-1: virsh blockcommit seven vda --base /vm/a --active --pivot --delete && "
 	     "virsh snapshot-delete seven '$(x)' --metadata\n");

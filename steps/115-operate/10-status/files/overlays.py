@@ -60,7 +60,7 @@ def main(arguments: list[str]) -> int:
         if own in names_in(os.path.dirname(own)):  # the agent boots this one
             real = own
         files[kind].add(real)
-        if kind in ("disk", "open"):
+        if kind in ("disk", "open") and os.path.isdir(os.path.dirname(real)):  # or its LUN is not mounted
             record("file", path, real)
         if kind == "disk" and os.path.isfile(real):
             folders |= {os.path.dirname(path), os.path.dirname(real)}
