@@ -1,5 +1,5 @@
-/* Connections carried through a node: forwarded ports, and the way through a jump host. Each is a
- * pipe between a local descriptor and a channel, with little held in between. */
+/* Connections carried through a node: forwarded ports and sockets, and the way through a jump
+ * host. Each is a pipe between a local descriptor and a channel, with little held in between. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -78,8 +78,11 @@ pipe_refused(struct pipe *p)
 
 	if (!libssh.is_connected(p->c.s->session))
 		return;
-	err_set(&err, E_REMOTE, _("'%s' cannot reach %s port %d"), p->c.s->login.name, p->host,
-		p->port);
+	if (*p->host == '/')
+		err_set(&err, E_REMOTE, _("'%s' cannot reach '%s'"), p->c.s->login.name, p->host);
+	else
+		err_set(&err, E_REMOTE, _("'%s' cannot reach %s port %d"), p->c.s->login.name,
+			p->host, p->port);
 	err_hint(&err, _("Check that the service is listening, and that sshd allows forwarding."));
 	pipe_end(p, &err);
 }
@@ -92,7 +95,10 @@ pipe_connect(struct pipe *p)
 
 	if (!p->c.ch && !chan_create(&p->c))
 		return pipe_refused(p);
-	rc = libssh.channel_open_forward(p->c.ch, p->host, p->port, "127.0.0.1", 0);
+	if (*p->host == '/')
+		rc = libssh.channel_open_forward_unix(p->c.ch, p->host, "localhost", 0);
+	else
+		rc = libssh.channel_open_forward(p->c.ch, p->host, p->port, "127.0.0.1", 0);
 	if (rc == SSH_ERROR)
 		return pipe_refused(p);
 	if (rc != SSH_OK)
