@@ -6,6 +6,7 @@
 #include "base/nls.h"
 #include "base/str.h"
 #include "engine/run/linkpool.h"
+#include "engine/run/lookback.h"
 #include "engine/view/advice.h"
 #include "wizard/change.h"
 #include "wizard/drills.h"
@@ -467,6 +468,7 @@ wizard_run(struct wizard *w, enum run_mode mode, const struct selection *sel,
 	if (w->change && mode == MODE_APPLY && change_is_checked(w->change))
 		rest.checked = w->run_plan;
 	struct plan *plan = wizard_plan(w, &rest);
+	struct values *known = plan && rest.checked ? run_processors(w->run) : NULL;
 	wizard_run_drop(w);
 	w->run_plan = plan;
 	if (mode == MODE_APPLY && !w->change)
@@ -486,6 +488,7 @@ wizard_run(struct wizard *w, enum run_mode mode, const struct selection *sel,
 		.lease = mode != MODE_CHECK && w->ws.world != WORLD_SIMULATED,
 		.lend_lock = workspace_lend_lock,
 		.lock_ctx = &w->ws,
+		.take_processors = known,
 		.pool = w->pool,
 		.edited_from = w->version_1 ? NULL : edits_origin(&w->ws.edits),
 		.diffs = mode == MODE_CHECK,

@@ -58,6 +58,22 @@ run_refuse_undo(struct run *r)
 	undo_refuse(r);
 }
 
+static void
+processor_keep(void *kept, const char *key, const char *text)
+{
+	if (str_starts(key, "node.cpu"))
+		values_set(kept, key, text);
+}
+
+struct values *
+run_processors(const struct run *r)
+{
+	struct values *kept = values_new();
+
+	values_each(r->values, processor_keep, kept);
+	return kept;
+}
+
 void
 run_inherit_secrets(struct run *r, const struct run *earlier)
 {

@@ -19,6 +19,8 @@ bool run_found_data(const struct run *r, const struct task *t);
 void run_refuse_undo(struct run *r);
 /* Copies the passwords that were typed for an earlier run, so that none is asked twice. */
 void run_inherit_secrets(struct run *r, const struct run *earlier);
+/* What the run has found of the nodes' processors, for run_opts.take_processors. */
+struct values *run_processors(const struct run *r);
 
 /* Its check has found the node to be a member of the running cluster. */
 bool run_found_member(const struct run *r, const struct node *n);

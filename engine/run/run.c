@@ -342,7 +342,7 @@ run_new(struct loop *l, struct plan *p, const struct services *sv, const struct 
 	if (nsinks)
 		memcpy(r->sinks, sinks, nsinks * sizeof *sinks);
 	r->nsinks = nsinks;
-	r->values = values_new();
+	r->values = opts->take_processors ? opts->take_processors : values_new();
 	r->progress = xcalloc(p->tasks.n + 1, sizeof *r->progress);
 	for (size_t i = 0; i < p->tasks.n; i++)
 		progress_reset(&r->progress[i]);
@@ -402,6 +402,23 @@ pins_load(struct run *r, struct err *err)
 	return 0;
 }
 
+/* Asking libvirt for them again would be a third of a VM's checks. */
+static void
+known_processors_settle(struct run *r)
+{
+	struct task **t;
+
+	vec_each(t, &r->context) {
+		CLEAN_STR key = STR_INIT(512);
+
+		if (!task_gives(*t, "cpu.models"))
+			continue;
+		values_key("node.cpus", *t, &key);
+		if (values_get(r->values, str_text(&key)))
+			task_end(r, *t, TASK_OK);
+	}
+}
+
 void
 run_start(struct run *r, void (*done)(void *ctx, int code), void *ctx)
 {
@@ -416,6 +433,7 @@ run_start(struct run *r, void (*done)(void *ctx, int code), void *ctx)
 		run_fatal(r, &err);
 	if (r->opts.mode != MODE_CHECK && plan_may_change(r->plan, &err))
 		run_fatal(r, &err);
+	known_processors_settle(r);
 	if (r->opts.lease)
 		r->lease_timer = loop_timer_add(r->loop, LEASE_RENEW_MS, run_renew_leases, r);
 	schedule_later(r);

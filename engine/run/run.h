@@ -53,6 +53,7 @@ struct run_opts {
 	/* Was this change in the list that the user confirmed? NULL = all of them were. */
 	bool (*announced)(void *ctx, const struct task *t);
 	void *announced_ctx;
+	struct values *take_processors; /* from a check that has just ended; may be NULL */
 	struct link_pool *pool; /* lends connections, and takes them back; may be NULL */
 };
 
