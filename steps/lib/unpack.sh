@@ -15,9 +15,9 @@ unpack_knows()
 # True for a packed file.
 unpack_is_needed() { [ -f "$1" ] && unpack_knows "$(od -An -N8 -tx1 -- "$1")"; }
 
-# unpack PATH FOLDER LIMIT [sample]
+# unpack_into PATH FOLDER LIMIT [sample]
 # Unpacks it below the folder, and sets $REPLY to the new file. Returns 1 with a reason on failure.
-unpack()
+unpack_into()
 {
 	local into
 	into=$(mktemp -d "$2/XXXXXX") || return

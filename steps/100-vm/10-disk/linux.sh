@@ -352,7 +352,7 @@ disk_sample()
 	local source="$1" format=raw scratch
 	scratch=$(mktemp -d -t .unpack-XXXXXX) || return
 	[ "$2" != "$folder/disk.iso" ] || format=iso
-	if unpack_is_needed "$1"; then unpack "$1" "$scratch" 1048576 sample && source=$REPLY; fi &&
+	if unpack_is_needed "$1"; then unpack_into "$1" "$scratch" 1048576 sample && source=$REPLY; fi &&
 		case $(import_python "$(step_file image.py)" "$source" $format) in
 		no-iso | iso | archive | export | vma) disk_is_image ;;
 		esac
@@ -525,7 +525,7 @@ disk_unpack_one()
 	[ ! -s "$2" ] && unpack_is_needed "$1" || return 0
 	disk_room
 	mkdir -p "$disk_scratch" &&
-		unpack "$1" "$disk_scratch" $((disk_free / 2 < 1 << 41 ? disk_free / 2 : 1 << 41))
+		unpack_into "$1" "$disk_scratch" $((disk_free / 2 < 1 << 41 ? disk_free / 2 : 1 << 41))
 }
 
 # Points the VM's keys to the unpacked files.

@@ -79,7 +79,7 @@ insert_unpack()
 	unpack_is_needed "$folder/cd.iso.part" || return 0
 	free=$(($(stat -f -c '%a * %S' "$folder") / 2))
 	mkdir -m 700 "$scratch" && mv "$folder/cd.iso.part" "$scratch/${action_text##*/}" &&
-		unpack "$scratch/${action_text##*/}" "$scratch" $((free < 1 << 41 ? free : 1 << 41)) &&
+		unpack_into "$scratch/${action_text##*/}" "$scratch" $((free < 1 << 41 ? free : 1 << 41)) &&
 		chmod 600 "$REPLY" && mv "$REPLY" "$folder/cd.iso.part" && sync "$folder/cd.iso.part" &&
 		insert_judge "$node_name" "$folder/cd.iso.part" && rm -r "$scratch" && return
 	rm -rf "$scratch" "$folder/cd.iso.part"
