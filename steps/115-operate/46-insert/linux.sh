@@ -104,16 +104,19 @@ insert_define()
 	done
 }
 
+insert_give_up()
+{
+	rm -f "$folder/cd.iso.part"
+	fail not-copied "$action_text" "$folder"
+}
+
 apply()
 {
 	cdrom_find && rm -rf "$folder/cd.iso.part" "$folder/cd.iso.unpack" && insert_source || return 1
-	if ! insert_copy; then
-		rm -f "$folder/cd.iso.part"
-		fail not-copied "$action_text" "$folder" || return
-	fi
+	insert_copy || insert_give_up || return
 	insert_unpack || return
 	# The VM may have moved during the copy.
-	cdrom_find || { rm -f "$folder/cd.iso.part" && return 1; }
+	cdrom_find || insert_give_up || return
 	cdrom_drives && insert_drive || return 1
 	[ -z "$insert_xml" ] || insert_define || return
 	! cdrom_loaded | grep -qx "$insert_target" || cdrom_change "$insert_target" --eject || return
