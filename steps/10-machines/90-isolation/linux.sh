@@ -79,7 +79,7 @@ isolation_announce()
 	ss -Htn state established "( $ports )" | tr -d '[]' | while read -r _ _ own peer; do
 		word_in "${own%:*}" "$closed" || continue
 		ip neighbour flush to "${peer%:*}"
-		ping -q -c 1 -W 2 -I "${own%:*}" "${peer%:*}"
+		fping -q -c 1 -t 2000 -S "${own%:*}" "${peer%:*}"
 	done >/dev/null 2>&1
 	return 0
 }
