@@ -37,16 +37,25 @@ case_snapshot()
 		"$(awk "/^N / { print (\$3 > $snapshot_before && \$3 <= $snapshot_after); exit }" "$tmp/numbers")" 1
 }
 
-# This case and the next need the snapshot of the one above.
+# After the migration, QEMU has started on the overlay, and AppArmor lets it only read the disk.
+snapshot_need()
+{
+	! on "$at" 'test -s /vm/seven/snapshot/ready' || return 0
+	did 'a snapshot is taken' cluster snapshot seven --yes
+	did 'it migrates' cluster move seven --yes
+	before_case
+}
+
 case_snapshot_storage_away()
 {
-	did 'the VM has a snapshot' on "$at" 'test -s /vm/seven/snapshot/ready'
+	snapshot_need
 	case_storage_away
 }
 
 # Both cuts come when the guest has written to the file that QEMU has just switched to.
 case_snapshot_power_cuts()
 {
+	snapshot_need
 	move_hold '^os.remove .*snapshot/paused' snapshot seven --delete
 	counts 'after the pivot the guest writes'
 	move_cut whole

@@ -209,9 +209,21 @@ def allocate(disk: Path) -> None:
     sync(disk)
 
 
+def drop_deny_rule(domain: str, disk: Path) -> None:
+    """Before 12.1, libvirt has AppArmor deny writes to a backing file, which outranks its own grant for a merge.
+
+    It reloads the profile with that grant, and writes it afresh after the pivot.
+    """
+    rules = node.ROOT / f'etc/apparmor.d/libvirt/libvirt-{run("virsh", "domuuid", domain).strip()}.files'
+    text, rule = node.read(rules), f'  deny "{disk.resolve()}" w,\n'
+    if rule in text:
+        node.replace(rules, text.replace(rule, ''))
+
+
 def merge_live(job: Job, top: Path, target: str) -> None:
     """Without the pause, a power cut after the pivot would bring back the overlay, and lose the writes since."""
     before, size, began = job.done_bytes, top.stat().st_size, time.monotonic()
+    drop_deny_rule(job.domain, overlay.disk_under(top))
     run('virsh', 'blockcommit', job.domain, target, '--active', '--shallow', seconds=LONG_SECONDS)
     while attribute(drive := drives(job.domain)[top], 'mirror', 'ready') != 'yes':
         if drive.find('mirror') is None:
