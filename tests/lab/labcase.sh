@@ -543,7 +543,10 @@ for more in "$top_srcdir"/tests/lab/labcase-*.sh; do
 done
 
 # These cases build their own cluster, and begin with from_bare.
-builds_its_own() { case $1 in fast-timers | installer | new | runbook | servers) ;; *) false ;; esac; }
+builds_its_own()
+{
+	case $1 in debian-upgrade | fast-timers | installer | new | runbook | servers) ;; *) false ;; esac
+}
 
 # from_bare [--to=CHECKPOINT]
 from_bare()
@@ -558,7 +561,7 @@ from_bare()
 	did 'they come up' lab up
 }
 
-# own_cluster NAME COMMAND: the cluster of the file that COMMAND prints. It is built from bare machines once, and then
+# own_cluster NAME COMMAND [OPTION]: the cluster of the file that COMMAND prints. It is built from bare machines once, and then
 # resumed from a checkpoint. Other cases can follow on it.
 own_cluster()
 {
@@ -568,7 +571,7 @@ own_cluster()
 	from_bare $own_start
 	"$2" >"$file"
 	if [ -z "$own_start" ]; then
-		did 'apply builds the cluster' cluster apply --yes
+		did 'apply builds the cluster' cluster apply --yes ${3:+"$3"}
 		did 'it is saved as a checkpoint' lab keep "$1"
 	fi
 	wants 'the cluster is whole' 900 whole
