@@ -54,10 +54,12 @@ def failed_migration(run):
 
 @case
 def thirty_failures(run):
-    """Two VMs share a node, so a drain has two migrations at once."""
-    place(run, 'oak', run.state.vms['elm'])
-    commands = itertools.cycle(['move elm', f'drain {run.state.vms["elm"]}', 'move ash', 'move ash elm oak'])
+    """Before a drain, two VMs are put on its node, so that it has two migrations at once."""
+    commands = itertools.cycle(['move elm', 'drain', 'move ash', 'move ash elm oak'])
     for command, how in zip(commands, ['cancel', 'crash', 'abort'] * 10):
+        if command == 'drain':
+            place(run, 'oak', run.state.vms['elm'])
+            command = f'drain {run.state.vms["elm"]}'
         ends_with(run, f'{command} + slow {how}', 3 if how == 'cancel' else 1, 'is still running')
         run.expect('fail' not in on('hv-1', 'crm_mon -1f', check=True).lower(), 'the failure is still in the CIB')
 
