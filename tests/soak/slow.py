@@ -54,14 +54,23 @@ def failed_migration(run):
 
 @case
 def thirty_failures(run):
-    """Before a drain, two VMs are put on its node, so that it has two migrations at once."""
-    commands = itertools.cycle(['move elm', 'drain', 'move ash', 'move ash elm oak'])
-    for command, how in zip(commands, ['cancel', 'crash', 'abort'] * 10):
+    """A drain has two migrations at once. A guest that arrives before it is disturbed does not count."""
+    commands, failures = itertools.cycle(['move elm', 'drain', 'move ash', 'move ash elm oak']), 0
+    for command, how in zip(commands, ['cancel', 'crash', 'abort'] * 20):
         if command == 'drain':
             place(run, 'oak', run.state.vms['elm'])
             command = f'drain {run.state.vms["elm"]}'
-        ends_with(run, f'{command} + slow {how}', 3 if how == 'cancel' else 1, 'is still running')
+        ended = run.take(f'{command} + slow {how}').commands[0]
+        if run.state.drained:
+            run.heal()
+        elif ended.code:
+            run.expect(ended.code == (3 if how == 'cancel' else 1) and 'is still running' in ended.text,
+                       f'"{command}" exits with {ended.code}: {ended.errors()}')
+            failures += 1
         run.expect('fail' not in on('hv-1', 'crm_mon -1f', check=True).lower(), 'the failure is still in the CIB')
+        if failures == 30:
+            return
+    run.expect(False, f'only {failures} migrations have failed')
 
 
 @case
