@@ -77,7 +77,7 @@ check()
 		[ -e $repository_settings/password ] || return 7
 		return 0
 	fi
-	[ -s $repository_settings/password ] &&
+	[ -s $repository_settings/password ] && [ -s $repository_settings/id_ed25519 ] &&
 		file_is $repository_settings/verified "$backup_repository $backup_host_key" ||
 		todo not-opened "$node_name" || return
 	repository_advise
