@@ -34,6 +34,7 @@ def keys(run):
     everywhere(run, 'systemctl try-restart bascule-tunnel')
     run.expect(not set(before.splitlines()) & set(on('hv-2', show).splitlines()), 'a key is the same')
     command(run, 'reboot hv-2')
+    on('hv-2', 'systemctl start bascule-backup.timer', check=True)  # the bed starts no timer at boot
     command(run, 'check')
     run.state = run.look()
     run.expect(run.state.boots == boots, 'a guest has booted')
