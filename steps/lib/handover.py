@@ -272,7 +272,7 @@ class Watcher:
         """The CIB has none for a migration. VirtualDomain leaves libvirt's words only in its output."""
         log = call("journalctl", "-qo", "cat", f"--since=@{self.memory['began']}", "-u", "pacemaker") or ""
         name = re.escape(resource)
-        found = (re.findall(rf" {name}_migrate_to_0.*?(?:error: |ocf-exit-reason:)(.*?)(?:\\n| \])", log)
+        found = (re.findall(rf" {name}_migrate_to_0.*?(?:error: |ocf-exit-reason:)(.*?)(?:\\n| \]|\n)", log)
                  or re.findall(rf"Result of migrate_to operation for {name} on \S+ (.*)", log))
         return " ".join(found[0].split()) if found else ""
 
