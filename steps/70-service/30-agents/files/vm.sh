@@ -109,7 +109,8 @@ migrate()
 	ordinary_migration || { "$agent" migrate_to; return; }
 	# shellcheck disable=SC2086 # several options
 	set -- ${OCF_RESKEY_migrate_options:-}
-	! may_compress || set -- "$@" --parallel --parallel-connections 4 --compressed --comp-methods zstd
+	# With several connections, a failure can leave QEMU 10.0 waiting for one of them, and unable to migrate again.
+	! may_compress || set -- "$@" --parallel --parallel-connections 1 --compressed --comp-methods zstd
 	error=$(LC_ALL=C hypervisor migrate --live "$@" "$domain" "qemu+ssh://$peer/system" "tcp://$peer" 2>&1) &&
 		return
 	error=$(printf %s "${error#*error: }" | tr '\n' ' ')
