@@ -50,7 +50,7 @@ class Command:
                 arguments = [*arguments, '--confirm=bed']
             case 'update':
                 publish_update()
-            case 'apply' if arguments[:1] and arguments[0].startswith(('--only', '--through')):
+            case 'apply' if arguments[:1] and arguments[0].startswith('--'):
                 SECRETS.touch(0o600)
                 SECRETS.write_text('backup.password = only-for-the-bed\n')
                 arguments = [*arguments, '--confirm=bed', f'--secrets={SECRETS}']
