@@ -273,9 +273,8 @@ def busy():
 
 @row('options', None)
 def migration_options():
-    """With any further option, the agent does not add its own compression."""
     with busy_guest() as measure:
         yield {'bascule': measure,
-               'uncompressed': partial(measure, '--verbose'),
                'parallel': partial(measure, '--parallel --parallel-connections 4'),
+               'zstd': partial(measure, '--parallel --parallel-connections 4 --compressed --comp-methods zstd'),
                'xbzrle': partial(measure, '--compressed --comp-methods xbzrle')}

@@ -29,13 +29,10 @@ def while_copying(run, deed):
 
 
 def long_migration(run):
-    """Of elm to hv-3. Between fast links nothing is compressed, so the copy takes half a minute."""
-    link = 'crm_attribute -N hv-3 -n bascule-link'
-    speed = on('hv-1', f'{link} -Gq && {link} -v 10000', check=True).strip()
+    """Of elm to hv-3. The copy takes half a minute."""
     slowness.set_speed(1)
     command = Command(['second', 'move', 'elm', '--to=hv-3'])
     run.expect(until(lambda: slowness.copying(run.state), 60), 'elm does not migrate')
-    on('hv-1', f'{link} -v {speed}', check=True)
     return command
 
 

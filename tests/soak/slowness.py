@@ -29,7 +29,7 @@ def deaf_guests(seconds):
 
 
 def set_speed(mib_per_s=10000, endless=False):
-    """A compressed copy takes only seconds at any speed. An endless one never meets its limit of downtime."""
+    """An endless copy never meets its limit of downtime."""
     for guest, copies in observe.qemus().items():
         script = f'migrate-setspeed {guest} {mib_per_s}; migrate-setmaxdowntime {guest} {1 if endless else 300}'
         on(min(copies, key=lambda copy: copy[1])[0], f"timeout 10 virsh '{script}'")

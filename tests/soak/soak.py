@@ -83,7 +83,7 @@ def keep_evidence(cluster):
         if file.exists():
             shutil.copy(file, folder)
     for node in NODES:
-        for part in 'lib/pacemaker/pengine', 'log/pacemaker', 'log/journal':
+        for part in 'lib/pacemaker/pengine', 'log/pacemaker', 'log/journal', 'log/libvirt/qemu':
             if (source := live / node / 'upper/var' / part).exists():
                 shutil.copytree(source, folder / node / source.name)
     print(f"The scheduler's inputs, the nodes' logs and bascule's output are in {folder}")

@@ -11,7 +11,6 @@ FUNCTIONS = {
     'lun_user': 'user=/vm; [ "$disk" != sdc ] || user=/vm-second; [ "$disk" != sdb ] && mountpoint -q $user || user=',
     'lun_content': 'content=gfs2 content_uuid=bed',
     'packages_missing': 'missing=',
-    # Migrations from and to hv-3 are compressed.
     'capacity_interface': 'capacity_speed=10000; [ "$node_name" != hv-3 ] || capacity_speed=1000',
 }
 

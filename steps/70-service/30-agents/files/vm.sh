@@ -88,29 +88,12 @@ ordinary_migration()
 		[ -z "${OCF_RESKEY_migration_speed:-}${OCF_RESKEY_migration_downtime:-}" ]
 }
 
-# Compression pays on a link of 1 Gbit/s or less. It must not make a migration fail, so it is only used with
-# bascule's own options, between equal versions of QEMU and of libvirt 10 or later.
-may_compress()
-{
-	case ${OCF_RESKEY_migrate_options#--auto-converge --timeout } in
-	*' '*' '*) return 1 ;;
-	[0-9]*' --timeout-suspend') ;;
-	*) return 1 ;;
-	esac
-	ends="@uname='${OCF_RESKEY_CRM_meta_migrate_source:-}' or @uname='$OCF_RESKEY_CRM_meta_migrate_target'"
-	cibadmin --query --xpath "//nodes/node[$ends]//nvpair[@name='bascule-link'][@value <= 1000]" >/dev/null 2>&1 &&
-		versions=$(LC_ALL=C hypervisor version --daemon) &&
-		[ "${versions#*daemon: [1-9][0-9].}" != "$versions" ] &&
-		[ "$(LC_ALL=C timeout 5 virsh -q --connect "qemu+ssh://$peer/system" version --daemon)" = "$versions" ]
-}
-
+# Never add --parallel, which compression needs: when such a migration fails, QEMU 10.0 can crash on the source.
 migrate()
 {
 	ordinary_migration || { "$agent" migrate_to; return; }
 	# shellcheck disable=SC2086 # several options
 	set -- ${OCF_RESKEY_migrate_options:-}
-	# With several connections, a failure can leave QEMU 10.0 waiting for one of them, and unable to migrate again.
-	! may_compress || set -- "$@" --parallel --parallel-connections 1 --compressed --comp-methods zstd
 	error=$(LC_ALL=C hypervisor migrate --live "$@" "$domain" "qemu+ssh://$peer/system" "tcp://$peer" 2>&1) &&
 		return
 	error=$(printf %s "${error#*error: }" | tr '\n' ' ')
