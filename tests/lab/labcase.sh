@@ -150,7 +150,7 @@ fenced() { on "${1:-hv-1}" "cibadmin --query --xpath '//nvpair[@name=\"bascule-f
 whole()
 {
 	on hv-1 'crm_mon -1' >"$tmp/whole" && grep -q 'Online: \[ hv-1 hv-2 \]' "$tmp/whole" &&
-		[ "$(on hv-1 'crm_mon -1 --output-as=xml' | grep -A9 'id="fs-vm"' | grep -c 'name="hv-')" -ge 2 ]
+		[ "$(on hv-1 'crm_mon -1 --output-as=xml' | grep -c 'id="fs-vm" .*role="Started"')" -ge 2 ]
 }
 
 other() { [ "$1" = hv-1 ] && echo hv-2 || echo hv-1; }
