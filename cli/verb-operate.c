@@ -132,7 +132,7 @@ request_read(struct action_request *r, const struct session *s, const struct opt
 	size_t end = o->words.n - ends_with_value(o, &s->ws.model);
 
 	*r = (struct action_request){ .type = o->action, .dry = o->dry };
-	r->asks_names = o->confirm.n && !o->yes;
+	r->asks_names = o->confirm.n && (o->dry || !o->yes);
 	for (size_t i = 1; i < end; i++)
 		if (!request_add_object(r, o->words.at[i]))
 			return err_set(err, E_INPUT, _("the argument '%.80s' is empty or too long"),

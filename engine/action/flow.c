@@ -374,6 +374,20 @@ ask_next(struct operation *op)
 
 /* ---- the what-if ---- */
 
+/* A script is rehearsed with --dry-run, and a wrong name would stop it when it is needed. */
+static void
+wrong_name_note(struct operation *op)
+{
+	const char *name = op->front.ws->model.cluster.name;
+
+	if (!op->request.dry || !op->request.asks_names || !op->type->typed ||
+	    op->type->object != OBJECT_CLUSTER)
+		return;
+	if (op->front.confirmed && !op->front.confirmed(op->front.given_ctx, name))
+		operation_note(op, _("Warning: --confirm lacks the name %s. A script would change "
+				     "nothing."), name);
+}
+
 static void
 whatif_known(struct operation *op)
 {
@@ -386,6 +400,7 @@ whatif_known(struct operation *op)
 	}
 	op->request.agreed &= !op->approved.len;
 	dialogue_forget_names(&op->dialogue);
+	wrong_name_note(op);
 	if (op->hooks.whatif)
 		op->hooks.whatif(op->hooks.ctx, op);
 	if (op->request.dry)
