@@ -561,8 +561,8 @@ from_bare()
 	did 'they come up' lab up
 }
 
-# own_cluster NAME COMMAND [OPTION]: the cluster of the file that COMMAND prints. It is built from bare machines once, and then
-# resumed from a checkpoint. Other cases can follow on it.
+# own_cluster NAME COMMAND [OPTION]: the cluster of the file that COMMAND prints. It is built from bare machines once,
+# and then resumed from a checkpoint. Other cases can follow on it.
 own_cluster()
 {
 	[ "${FRESH:-}" != 1 ] || rm -rf "${BASCULE_STARTS:?}/$1"
