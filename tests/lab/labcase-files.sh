@@ -45,9 +45,13 @@ print(\"closed\" if s.connect_ex((sys.argv[1], int(sys.argv[2]))) == 11 else \"r
 	is 'the LAN reaches neither the portal nor a migration port' "$(closed_ports)" 'closed closed'
 	for node in srv-clust hv-1; do on $node 'nft delete table inet bascule'; done
 	is 'without the filter it reaches both' "$(closed_ports)" 'reached reached'
-	on srv-clust 'systemctl restart nftables; systemctl reload nftables'
+	for closed_verb in restart reload; do
+		on srv-clust "systemctl $closed_verb nftables"
+		wants "it is loaded after a $closed_verb of nftables" 60 on srv-clust \
+			'systemctl -q is-active bascule-isolation && nft list table inet bascule >/dev/null'
+	done
 	did 'apply loads it again' cluster apply --yes --only=machines/isolation --nodes=hv-1
-	is "and so does a reload of the owner's firewall" "$(closed_ports)" 'closed closed'
+	is 'both are closed again' "$(closed_ports)" 'closed closed'
 	guest_never_restarted
 }
 
