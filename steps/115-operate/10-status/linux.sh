@@ -637,6 +637,10 @@ check()
 	status_names='' status_links='' status_runs=0 cluster_xml=''
 	[ -r $status_cib ] || status_cib=/dev/null
 	[ -r $status_conf ] || status_conf=/dev/null
+	# Debian's package starts a cluster of its own on a new machine, and that one has quorum.
+	cluster_conf
+	status_bare=no
+	[ "$conf_owner $conf_name" != 'example debian' ] || status_bare=yes status_cib=/dev/null status_conf=/dev/null
 	umask 077
 	[ -d $status_folder ] || mkdir -p $status_folder
 	echo >$status_folder/writable || return
@@ -647,7 +651,7 @@ check()
 	status_latency
 	status_applied
 	status_backups
-	if cluster_up; then
+	if [ $status_bare = no ] && cluster_up; then
 		status_runs=1
 		status_luns
 		status_sbd &
