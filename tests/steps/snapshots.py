@@ -142,6 +142,27 @@ class Guards(unittest.TestCase):
         self.assertEqual(content(), {2})
 
 
+class AppArmor(unittest.TestCase):
+    def test_merge(self):
+        """Each disk may be written from its own merge on. Other rules stay."""
+        prepare()
+        rules = node.ROOT / f'etc/apparmor.d/libvirt/libvirt-{GENID}.files'
+        rules.parent.mkdir(parents=True, exist_ok=True)
+        disks = FOLDER / 'disk.img', FOLDER / 'disk.data.raw', FOLDER / 'disk.img.iso'
+        rules.write_text(''.join(f'  "{disk}" rk,\n  deny "{disk}" w,\n' for disk in disks))
+
+        def virsh(*words, **_):
+            if 'blockcommit' in words:
+                raise Crash
+            return GENID + '\n'
+
+        for merged in 1, 2:
+            with mock.patch('snapshot.run', virsh), self.assertRaises(Crash):
+                snapshot.merge_live(JOB, overlay.of(disks[merged - 1]), 'vda')
+            self.assertEqual(re.findall('deny "(.*)"', rules.read_text()), [*map(str, disks[merged:])])
+            self.assertEqual(rules.read_text().count(' rk,'), 3)
+
+
 class Clone(unittest.TestCase):
     def test_clone(self):
         prepare()
