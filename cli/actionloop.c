@@ -22,7 +22,12 @@ question_put(void *ctx, const struct ask *question, ask_answer_fn answer, void *
 static void
 stop_ask(struct actionloop *l, enum stop_how how)
 {
-	if (!l->stopping && how == STOP_CANCEL)
+	if (!l->stopping && how == STOP_CANCEL &&
+	    l->front.ws->model.cluster.platform == PLATFORM_HYPERV)
+		fputs(_("\nStopping. A migration is cancelled, and other changes are finished.\n"
+			"Ctrl-C again leaves that to the cluster.\n"),
+		      stderr);
+	else if (!l->stopping && how == STOP_CANCEL)
 		fputs(_("\nStopping. A migration or a wait is cancelled, and other changes are "
 			"finished.\nCtrl-C again leaves that to the cluster.\n"),
 		      stderr);
@@ -39,10 +44,8 @@ static void
 interrupted(void *ctx)
 {
 	const struct workspace *ws = ((struct actionloop *)ctx)->front.ws;
-	bool can_cancel = ws->model.cluster.platform == PLATFORM_LINUX &&
-			  ws->world != WORLD_SIMULATED;
 
-	stop_ask(ctx, can_cancel ? STOP_CANCEL : STOP_FINISH);
+	stop_ask(ctx, ws->world == WORLD_SIMULATED ? STOP_FINISH : STOP_CANCEL);
 }
 
 static void

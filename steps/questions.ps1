@@ -252,8 +252,8 @@ ask 'join-key' 'absent' {
 $unasked = 'account-twice address-twice card-follows-switch chap-length cluster-address-used cluster-long-name
 	cluster-no-address cluster-no-domain cluster-no-feature csv-of-used-disk demote-last forest-no-password
 	forest-twice import-no-disk install-no-feature join-no-cluster late-partitions lun-not-vhdx
-	mapping-twice member-twice move-no-switch move-node-down move-node-paused move-unfit new-lun-needs-rescan
-	odd-priority old-vhd-new-firmware promote-no-role ptr-no-zone remove-last-node
+	mapping-twice member-twice move-cancelled move-no-switch move-node-down move-node-paused move-unfit
+	new-lun-needs-rescan odd-priority old-vhd-new-firmware promote-no-role ptr-no-zone remove-last-node
 	remove-mapped-disk remove-online-group remove-running-vm remove-used-switch remove-witness rename-controller
 	rename-same resource-name-twice role-local-disk role-twice set-running-vm silent-portal small-vhd
 	start-disabled start-no-member start-quarantined starwind-closed starwind-image-used starwind-login

@@ -158,7 +158,7 @@ compose_head(const struct compose *c, const struct compose_head *h, struct str *
 		d->quote(out, h->reboot_from);
 		str_addc(out, '\n');
 	}
-	if (h->cancel_jobs && c->plan->model->cluster.platform == PLATFORM_LINUX) {
+	if (h->cancel_jobs) {
 		compose_list_prefix(c->plan, prefix);
 		str_addf(out, "bascule_cancel %s\n", prefix);
 	}

@@ -55,6 +55,7 @@ static class Failover
 {
 	static readonly Dictionary<string, DateTime> silent = new();
 	static readonly Dictionary<string, List<string>> drained = new();
+	static readonly HashSet<string> copying = new();
 
 	public static void Begin() => new Thread(() => {
 		for (;;) {
@@ -208,7 +209,8 @@ static class Failover
 	// --- what it is told to do ---------------------------------------------------------------------------
 
 	// Moves a virtual machine while the caller waits: Live, Quick, Shutdown, ShutdownForce or TurnOff.
-	public static void Migrate(string group, string to, string how)
+	// False if it was cancelled.
+	public static bool Migrate(string group, string to, string how)
 	{
 		var (v, seconds) = World.With(w => {
 			var g = w.Cluster.Groups.First(x => x.Name == group);
@@ -219,8 +221,8 @@ static class Failover
 		});
 		bool runs = World.With(w => Call.VmOf(w, w.Cluster.Groups.First(x => x.Name == group)).Active);
 
-		if (how == "Live")
-			Thread.Sleep(TimeSpan.FromSeconds(1 + seconds)); // its memory goes over while it runs
+		if (how == "Live" && !CopyMemory(group, 1 + seconds))
+			return false;
 		if (how.StartsWith("Shutdown"))
 			Thread.Sleep(1000);                              // its system ends
 		if (runs && how is "Live" or "Quick")
@@ -243,7 +245,22 @@ static class Failover
 		if (runs && how is "Live" or "Quick")
 			Guests.Silence(v, World.Read(w =>
 				w.Find(to).Vms.Any(x => x.Name == v && x.State != "Running")));
+		return true;
 	}
+
+	// The guest runs meanwhile. False if the migration was cancelled.
+	static bool CopyMemory(string group, double seconds)
+	{
+		var clock = System.Diagnostics.Stopwatch.StartNew();
+
+		World.Read(_ => copying.Add(group));
+		while (World.Read(w => copying.Contains(group) && (w.MigrationsHeld || clock.Elapsed.TotalSeconds < seconds)))
+			Thread.Sleep(100);
+		return Cancel(group);
+	}
+
+	// False if no memory is being copied.
+	public static bool Cancel(string group) => World.Read(_ => copying.Remove(group));
 
 	// Everything leaves that node, virtual machines in that manner; answers once it is empty.
 	public static void Empty(string node, string how)
@@ -322,7 +339,8 @@ public static partial class Call
 {
 	static void AddFailover()
 	{
-		acts["Move-ClusterVirtualMachineRole"] = (_, a) => MoveRole(a, a.Text("MigrationType", "Live"));
+		acts["Move-ClusterVirtualMachineRole"] = (_, a) =>
+			a.Flag("Cancel") ? CancelMove(a) : MoveRole(a, a.Text("MigrationType", "Live"));
 		acts["Move-ClusterGroup"] = (_, a) => MoveRole(a, null);
 		acts["Suspend-ClusterNode"] = (_, a) => {
 			string node = NodeOf(a);
@@ -461,8 +479,12 @@ public static partial class Call
 			return (g.Name, to, how ?? new[] { "TurnOff", "Quick", "Shutdown", "ShutdownForce" }[int.Parse(r.Parameters["OfflineAction"])]);
 		});
 
+		bool cancelled = false;
 		if (to != "")
-			After(a.Has("Wait") ? a.Int("Wait") : -1, () => Failover.Migrate(group, to, manner));
-		return nothing;
+			After(a.Has("Wait") ? a.Int("Wait") : -1, () => cancelled = !Failover.Migrate(group, to, manner));
+		return cancelled ? throw Refused.Guess("move-cancelled", "The operation was canceled.") : nothing;
 	}
+
+	static IEnumerable<object> CancelMove(Args a) => Failover.Cancel(World.Read(w => Group(w, a).Name)) ? nothing
+		: throw Refused.From("Win32 error 5023", "The group or resource is not in the correct state.");
 }

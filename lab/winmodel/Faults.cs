@@ -27,6 +27,7 @@ static class Faults
 		case ["frame", var m, var bytes]: World.With(w => Named(w, m).PortFrame = int.Parse(bytes)); break;
 		case ["policy", "open" or "closed"]: World.With(w => w.PolicyClosesSsh = words[1] == "closed"); break;
 		case ["copies", "held" or "free"]: World.With(w => w.CopiesHeld = words[1] == "held"); break;
+		case ["migrations", "held" or "free"]: World.With(w => w.MigrationsHeld = words[1] == "held"); break;
 		case ["s2d"]: World.With(w => w.Cluster.SpacesDirect = 1); break;
 		case ["s2d", "repairs"]:
 			World.With(w => (w.Cluster.SpacesDirect, w.Cluster.Repairs) = (1, true));

@@ -282,6 +282,7 @@ public class World
 	public Cluster Cluster;
 	public bool TakesTime;                      // Costs.cs
 	public bool CopiesHeld;                     // storage moves do not end
+	public bool MigrationsHeld;                 // nor do live migrations
 	public Dictionary<string, string> Guests = new(); // VM -> the address that its system has
 	public List<string> Parted = new();         // "A B NETWORK": they do not hear each other there
 	public List<string> Accidents = new();      // what no real machine forgives

@@ -66,19 +66,39 @@ function whatif_tell {
 	}
 }
 
+function role_is_locked($name) { [bool]([long](vm_role $name).StatusInformation -band 1) }
+
+# Returns Windows' reason if the migration has failed. The job names the role first, so that no cancel falls between.
+function role_migrate($name, $how, $to) {
+	try {
+		job_migrates @('', $name)[[int]($how -eq 'Live')]
+		if (-not (job_is_cancelled)) {
+			$null = Move-ClusterVirtualMachineRole -Name $name -Node $to -MigrationType $how
+		}
+	} catch {
+		return $_.Exception.Message
+	} finally {
+		job_migrates ''
+	}
+}
+
 # A live migration that fails leaves the VM running where it is. A backup may have locked its role since the preview.
 function role_move($name, $how, $to) {
 	if (role_runs_on (vm_role $name) $to) {
 		return
 	}
 	storage_move_cancel (vm_role $name)
-	if (-not (until_true 600 { -not ([long](vm_role $name).StatusInformation -band 1) })) {
+	if (-not (until_true 600 { (job_is_cancelled) -or -not (role_is_locked $name) })) {
 		fail 'vm-busy' $name (vm_role $name).OwnerNode.Name
 	}
-	try {
-		$null = Move-ClusterVirtualMachineRole -Name $name -Node $to -MigrationType $how
-	} catch {
-		fail 'move-failed' $name $to $_.Exception.Message
+	$from = (vm_role $name).OwnerNode.Name
+	$failure = role_migrate $name $how $to
+	if ((job_is_cancelled) -and (until_true 60 { [string](vm_role $name).State -ne 'Pending' }) -and
+		(role_runs_on (vm_role $name) $from)) {
+		job_give_up 'migration-cancelled' $name $from
+	}
+	if ($failure) {
+		fail 'move-failed' $name $to $failure
 	}
 	if (-not (until_true 60 { role_runs_on (vm_role $name) $to })) {
 		fail 'not-arrived' $name $to

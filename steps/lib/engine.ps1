@@ -137,6 +137,30 @@ function fail {
 	end_with 1
 }
 
+# job_folder
+# Returns the folder of the job that runs this script, or nothing outside a job.
+function job_folder { $ExecutionContext.SessionState.PSVariable.GetValue('bascule_dir') }
+
+# job_is_cancelled
+# True if the user has asked this job to give up what it safely can.
+function job_is_cancelled { (job_folder) -and [IO.File]::Exists([IO.Path]::Combine((job_folder), 'cancel')) }
+
+# job_migrates ROLE
+# Names the role whose live migration the user may cancel (bascule_cancel). An empty name ends that. Windows refuses
+# the write while a cancel is reading the file.
+function job_migrates($role) {
+	if (job_folder) {
+		$null = holds { [IO.File]::WriteAllText([IO.Path]::Combine((job_folder), 'migrating'), $role) }
+	}
+}
+
+# job_give_up ID ARG…
+# Like `fail`, for work that the user has cancelled. The run then ends as stopped.
+function job_give_up {
+	bascule_mark 'cancelled' @()
+	fail @args
+}
+
 # foretell BLOCK
 # Runs the refusals of Apply in a check, so that a dry run shows them. One that fails ends the verb with 7.
 function foretell([scriptblock]$refusals) {

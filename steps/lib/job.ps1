@@ -307,6 +307,22 @@ function bascule_list($prefix) {
 	}
 }
 
+# Asks the running jobs of one cluster to give up what they safely can (job_is_cancelled): PREFIX
+# A job waits inside the cmdlet that migrates, so its migration is cancelled from here. Windows refuses that until the
+# migration has begun, and again from the switch-over on.
+function bascule_cancel($prefix) {
+	foreach ($dir in [IO.Directory]::GetDirectories((bascule_jobs), ($prefix + '*'))) {
+		if (((bascule_read $dir 'nonce') -eq '') -or ((bascule_read $dir 'code') -ne '')) {
+			continue
+		}
+		$null = holds { [IO.File]::WriteAllText((bascule_file $dir 'cancel'), '') }
+		$null = until_true 5 {
+			$role = bascule_read $dir 'migrating'
+			($role -eq '') -or (holds { Move-ClusterVirtualMachineRole -Name $role -Cancel })
+		}
+	}
+}
+
 # Its code, or running, or dead: gone without a word.
 function bascule_state($dir) {
 	$alive = bascule_alive $dir

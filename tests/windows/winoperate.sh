@@ -64,6 +64,41 @@ operate_drain()
 	is "no mark is left" "$(asked hv-1 '@(Get-ClusterParameter -InputObject (Get-Cluster)).Count')" 0
 }
 
+is_migrating() { [ -n "$(find "$world/disks" -name migrating -size +0)" ]; }
+
+# interrupted SIGNAL ACTION ARG…: sends the signal during its migration, which never ends by itself
+interrupted()
+{
+	signal=$1 verb=$2
+	shift 2
+	control migrations held
+	env --default-signal=INT "$BASCULE" "$verb" "$file" --world=lab "$@" --yes --secrets="$tmp/secrets" \
+		>"$tmp/action" 2>&1 </dev/null &
+	action=$!
+	eventually is_migrating
+	kill -s "$signal" $action
+	[ "$signal" != INT ] || eventually grep -q 'still running' "$tmp/action"
+	control migrations free
+	wait $action
+	code=$?
+	cp "$tmp/action" "$tmp/out"
+}
+
+operate_cancel()
+{
+	interrupted INT move seven --to=hv-2
+	[ $code = 3 ] && printed 'seven is still running on hv-1'
+	judged "Ctrl-C cancels a move"
+	status_is "which leaves no fault" 0 '"name":"seven","state":"running"'
+	interrupted INT drain hv-1
+	is "and a drain" $code 3
+	cluster_is "whose node keeps the VM, and stays paused" "Paused Up Online hv-1"
+	act resume hv-1
+	cluster_is "until it is resumed" "Up Up Online hv-1"
+	interrupted TERM move seven --to=hv-2
+	cluster_is "SIGTERM lets a migration finish" "Up Up Online hv-2"
+}
+
 operate_shutdown()
 {
 	act shutdown --confirm=cluster-1 --poweroff
@@ -111,7 +146,7 @@ operate_node_down()
 case_operate()
 {
 	[ -f "$tmp/saved.whole" ] || { lab 2025 en && console apply && save whole; }
-	for part in vm drain shutdown node_down; do
+	for part in ${PARTS:-vm drain cancel shutdown node_down}; do
 		from whole
 		eventually all_answer
 		"operate_$part"
