@@ -1,6 +1,26 @@
 /* stop VM: stops a VM, and marks it so that it stays off. */
+#include <string.h>
+
 #include "base/nls.h"
 #include "engine/action/flow.h"
+#include "engine/model/stops.h"
+
+/* The resources of an adopted cluster have their own settings. */
+static void
+manner_note(struct operation *op, const struct status_vm *v)
+{
+	const struct model *m = op->status->model;
+
+	if (!v->vm || m->cluster.adopted)
+		return;
+	if (vm_is_saved(v->vm))
+		operation_note(op, _("%s is saved."), v->name);
+	else if (!strcmp(v->vm->offline_action, "off"))
+		operation_note(op, _("%s is powered off at once (offline_action = off)."), v->name);
+	else
+		operation_note(op, _("%s gets %d s to shut down."), v->name,
+			       (int)vm_shutdown_seconds(m, v->vm));
+}
 
 static int
 stop_propose(struct operation *op)
@@ -24,6 +44,8 @@ stop_propose(struct operation *op)
 			return admit_refuse(op->status, wrong_disk, &op->err);
 		if (status_is_active(v))
 			operation_effect_add(op, effect_of(v, EFFECT_STOP, ""));
+		if (status_is_active(v) && !force)
+			manner_note(op, v);
 		operation_note(op, _("%s stays off until 'bascule start FILE %s'."), v->name,
 			       v->name);
 	}
