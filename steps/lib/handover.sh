@@ -163,7 +163,7 @@ handover_judge()
 	read -r judge_outcome judge_vm judge_from judge_to judge_why <<-EOF
 	$({ printf '%s\n' "$1" && handover_reports; } | awk '
 		$2 == "live" { way[$1] = $1 " " $3 " " $4 }
-		$1 in way && (rank = index("yielded cancelled failed", $2)) > best {
+		$1 in way && (rank = index("yielded cancelled failed lost", $2)) > best {
 			best = rank
 			line = $2 " " way[$1] substr($0, length($1 $2) + 2)
 		}
@@ -172,6 +172,7 @@ handover_judge()
 	set -- "$1" "$2" "${judge_vm#vm-}" "$judge_from" "$judge_to"
 	case $judge_outcome in
 	failed) fail migration-failed "$3" "$4" "$5" "${judge_why:-journalctl -u pacemaker}" ;;
+	lost) fail migration-lost "$3" "$4" "$5" ;;
 	cancelled) job_give_up migration-cancelled "$3" "$4" ;;
 	yielded)
 		[ "$2" = again ] && handover_may_repeat "$1" || fail migration-yielded "$3" "$4" "$5" || return

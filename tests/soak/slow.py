@@ -106,6 +106,11 @@ def migration_ends_fail(run):
 
 
 @case
+def guest_dies(run):
+    ends_with(run, 'move elm + slow fail qemu elm', 1, 'may have restarted elm')
+
+
+@case
 def switch_over(run):
     """The destination stops reading, and fails while the source sends the rest of a paused guest."""
     def stall():
