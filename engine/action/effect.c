@@ -129,6 +129,8 @@ effect_preview_add(struct str *out, const struct effect *e, const struct status 
 		live_add(out, e);
 	else if (e->how == EFFECT_START)
 		start_add(out, e, v);
+	else if (e->how == EFFECT_STOP && !*e->from)
+		str_addf(out, _("%s will be STOPPED, wherever it runs."), e->name);
 	else if (e->outside)
 		str_addf(out, _("%s will be SHUT DOWN on %s. It is outside the cluster, which will "
 				"not start it again."), e->name, e->from);

@@ -175,7 +175,7 @@ static const struct script scripts[] = {
 	{ "shutdown --deadline=120", INQUORATE, DOWN, .ran = "press leave",
 	  .says = "text=80 seizes" },
 	{ "shutdown --deadline=300", "* unreached alive late slow", DOWN,
-	  .ran = "press leave", .says = "hv-1 is slow*text=255" },
+	  .ran = "press leave", .says = "seven will be STOPPED, wherever*hv-1 is slow*text=255" },
 	{ "shutdown --poweroff --deadline=300", "* unreached alive late slow", DOWN,
 	  .ran = "press leave poweroff", .says = "gets 195 s*slow:hv-1*is shut off" },
 	{ "shutdown --deadline=300", "* unreached alive denied", .code = 4, .says = "denied" },
