@@ -260,8 +260,8 @@ function guests_outside_orders($guests) {
 }
 
 # With a deadline there is no time to ask the cluster about each VM. The engine has chosen those to save.
-function guests_clustered_orders {
-	foreach ($vm in @(guests_active | Where-Object -FilterScript { $_.IsClustered })) {
+function guests_clustered_orders($guests) {
+	foreach ($vm in @($guests | Where-Object -FilterScript { $_.IsClustered })) {
 		@{ VM = $vm; How = @('shutdown', 'save')[[int](moves_have ('save:' + $vm.Name))] }
 	}
 }

@@ -124,6 +124,25 @@ operate_shutdown()
 	status_is "all is well again" 0 '"name":"seven","state":"running"'
 }
 
+# The status of neither node ever ends. The guest is off before its node has reached the cluster service.
+operate_slow_status()
+{
+	control costs real
+	for node in hv-1 hv-2; do control hang $node Get-ClusterQuorum; done
+	began=$(date +%s)
+	act shutdown --deadline=120 --confirm=cluster-1 &
+	shutting=$!
+	did "a UPS shutdown does not wait for it" eventually vms_are seven:Off
+	echo "# the guest was off after $(($(date +%s) - began)) s"
+	wait $shutting
+	printed 'cluster is shut down' && ! printed 'did not shut down in time'
+	judged "and its guest has shut down by itself"
+	control costs counted
+	for node in hv-1 hv-2; do control allow $node; done
+	act startup
+	is "startup knows that it ran" "$code $(vm_states)" '0 seven:Running'
+}
+
 operate_node_down()
 {
 	act move seven --to=hv-1
@@ -146,7 +165,7 @@ operate_node_down()
 case_operate()
 {
 	[ -f "$tmp/saved.whole" ] || { lab 2025 en && console apply && save whole; }
-	for part in ${PARTS:-vm drain cancel shutdown node_down}; do
+	for part in ${PARTS:-vm drain cancel shutdown slow_status node_down}; do
 		from whole
 		eventually all_answer
 		"operate_$part"

@@ -10,6 +10,10 @@ function halt_orphans { halt_active | Where-Object -FilterScript { -not (order_i
 function halt_is_marked { @(order_get ('halting-' + $node_name)) -contains ('option ' + $action_option) }
 
 function Check {
+	# With a deadline, the guests do not wait while this check loads PowerShell's modules.
+	if ($action_text -and ((proof_get 'halt-begun') -ne $task_nonce)) {
+		todo 'running'
+	}
 	if (guests_on_storage) {
 		todo 'running'
 	}
@@ -23,9 +27,14 @@ function Check {
 }
 
 # A role that was stopped stays offline when the cluster starts, so the mark lists those that a startup has to start.
-# No node stops a VM before it has written the whole list. Of two nodes that create the mark at once, one fails.
-function halt_mark {
-	$names = @(halt_active | ForEach-Object -Process { $_.Name })
+# Each node writes the whole list, and adds the guests that it has already asked, which may be off by now. Of two nodes
+# that create the mark at once, one fails.
+function halt_mark($asked) {
+	$ids = @($asked | ForEach-Object -Process { $_.VM.Id })
+	$names = @(vm_roles | Where-Object -FilterScript {
+		(role_is_active $_) -or ($ids -and (role_is_here $_) -and
+			(role_guest $_.Name | Where-Object -FilterScript { $ids -contains $_.Id }))
+	} | ForEach-Object -Process { $_.Name })
 	if (-not (holds { order_add 'halted' $names })) {
 		order_add 'halted' $names
 	}
@@ -91,17 +100,28 @@ function halt_locked {
 	}
 }
 
+# With a deadline, the guests wait neither for the cluster service nor for any module but Hyper-V's.
+function halt_guests {
+	try {
+		Get-VM | Where-Object -FilterScript { guest_is_active $_ }
+	} catch {
+		guests_active
+	}
+}
+
 function Apply {
 	$clock = [Diagnostics.Stopwatch]::StartNew()
-	$orders = @(guests_outside_orders @(guests_on_storage))
+	proof_put 'halt-begun' $task_nonce
+	$asked = @(if ($action_text) { guests_clustered_orders @(halt_guests) })
+	guests_press $asked
+	$orders = $asked + @(guests_outside_orders @(guests_on_storage))
 	$own = @()
 	$member = node_is_member
 	if ($member) {
-		halt_mark
+		halt_mark $asked
 		$own = @(halt_own | ForEach-Object -Process { $_.Name })
 	}
 	if ($action_text) {
-		$orders += @(guests_clustered_orders)
 		guests_press $orders
 		if ($member) {
 			halt_locked
