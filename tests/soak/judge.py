@@ -49,7 +49,8 @@ class Outcome:
             return False
         if guest in before.boots and guest in after.boots and before.boots[guest] != after.boots[guest]:
             return True
-        started = after.starts.get(guest, set()) - before.starts.get(guest, set())
+        # Pacemaker may start a guest that has just migrated, which does nothing.
+        started = guest not in after.migrated and after.starts.get(guest, set()) - before.starts.get(guest, set())
         return guest not in after.qemus or before.qemus[guest] != after.qemus[guest] and bool(started)
 
 

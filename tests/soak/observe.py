@@ -15,6 +15,7 @@ class Snapshot(State):
     qemus: dict = field(default_factory=dict)        # the (node, pid) of each QEMU, by guest
     boots: dict = field(default_factory=dict)        # the boot count of each guest that answers
     starts: dict = field(default_factory=dict)       # the keys of each VM's start operations in the CIB
+    migrated: set = field(default_factory=set)       # the guests whose QEMU has got them by a live migration
     members: set = field(default_factory=set)
     constraints: list = field(default_factory=list)  # the ids of location constraints that name one node
     files: set = field(default_factory=set)          # on the LUN, as VM/FILE
@@ -54,6 +55,10 @@ def qemus():
             if name := re.search(r'guest=([\w.]+),', read(f'/proc/{pid}/cmdline')):
                 found.setdefault(name[1], []).append((node, pid))
     return found
+
+
+def has_migrated(guest, node):
+    return "state='running' reason='migrated'" in read(f'/proc/{init_of(node)}/root/run/libvirt/qemu/{guest}.xml')
 
 
 def jobs():
@@ -132,6 +137,7 @@ def snapshot(cib):
         halted=is_halted(cib),
         qemus=running,
         starts={vm: {operation.get('transition-key') for operation in cib.iterfind(start.format(vm))} for vm in vms},
+        migrated={vm for vm, node in vms.items() if node and has_migrated(vm, node)},
         members=members_of(cib),
         constraints=[location.get('id') for location in cib.iter('rsc_location')
                      if location.get('node') or location.find(".//expression[@attribute='#uname']") is not None]

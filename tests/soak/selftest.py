@@ -40,11 +40,13 @@ def why(count=1, **changes):
 class Judge(unittest.TestCase):
     def test_good(self):
         self.assertEqual([*move(), *status(), *why(), *destination_dies(set())], [])
+        self.assertEqual([*move(starts={'elm': {'of a running guest'}}, migrated={'elm'})], [])
 
     def test_planted(self):
         for violations, words in [
             (move(boots={'elm': 2}), 'restarted'),
             (move(starts={'elm': {'a restore'}}), 'restarted'),
+            (move(boots={'elm': 2}, migrated={'elm'}), 'restarted'),
             (destination_dies({'elm'}), 'restarted'),
             (move(boots={}), 'does not answer'),
             (move(qemus={'elm': [('hv-1', 7), ('hv-2', 8)]}), 'should run once'),

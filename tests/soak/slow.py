@@ -111,6 +111,16 @@ def guest_dies(run):
 
 
 @case
+def start_on_arrival(run):
+    """After a change of the CIB, Pacemaker takes an earlier migration's record for the second half of this one."""
+    for node in 'hv-2', 'hv-1', 'hv-2':
+        place(run, 'elm', node)
+    change = while_copying(run, lambda: on('hv-1', 'crm_attribute -N hv-3 -n note -v $$', check=True))
+    run.take('move elm --to=hv-1 + slow kill', change)
+    run.expect(run.state.starts['elm'] and 'elm' in run.state.migrated, 'elm has not had such a start')
+
+
+@case
 def switch_over(run):
     """The destination stops reading, and fails while the source sends the rest of a paused guest."""
     def stall():
