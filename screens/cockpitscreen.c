@@ -81,6 +81,8 @@ ended(void *ctx, int code)
 {
 	struct cockpitscreen *s = ctx;
 
+	if (s->c->stopping)
+		cockpit_say(s, ""); /* another Ctrl-C would now quit */
 	if (code == EXIT_DONE)
 		s->list.marks.n = 0;
 	if (s->leaving)

@@ -92,6 +92,12 @@ gaps_of(const struct operation *op, const struct effect *e)
 	return e->vm && e->measured_ms >= 0 ? downtimes_of(op->downtimes, e->vm) : NULL;
 }
 
+static bool
+is_steady(const struct operation *op, const struct gaps *g)
+{
+	return g->tail >= STEADY && g->last_ms > op->since_ms;
+}
+
 static void
 settle(void *ctx)
 {
@@ -102,9 +108,8 @@ settle(void *ctx)
 	vec_each(e, &op->effects) {
 		const struct gaps *g = gaps_of(op, e);
 		int64_t patience = e->how == EFFECT_LIVE ? AFTER_MOVE_MS : AFTER_BOOT_MS;
-		bool steady = g && g->tail >= STEADY && g->last_ms > op->since_ms;
 
-		if (g && !steady && waited < patience && !op->stopping) {
+		if (g && !is_steady(op, g) && waited < patience && !op->stopping) {
 			op->dialogue.timer = loop_timer_add(loop_of(op), POLL_MS, settle, op);
 			return;
 		}
@@ -113,7 +118,9 @@ settle(void *ctx)
 		const struct gaps *g = gaps_of(op, e);
 
 		e->unreachable = g && !g->tail;
-		e->measured_ms = g && g->tail ? gaps_longest(g) : -1;
+		/* After Ctrl-C, the probes that would show the gap may not have timed out yet. */
+		e->measured_ms = g && g->tail && (!op->stopping || is_steady(op, g))
+					 ? gaps_longest(g) : -1;
 	}
 	op->downtimes = downtimes_free(op->downtimes);
 	history_record(op->front.ws->home.folder, op->effects.at, op->effects.n);
