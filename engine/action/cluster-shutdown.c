@@ -96,6 +96,10 @@ guests_propose(struct operation *op)
 		else if (status_is_active(v))
 			operation_note(op, _("%s is outside the cluster, and keeps running on %s."),
 				       v->name, v->node);
+		if (stops && !op->deadline_ms && v->vm && !op->status->model->cluster.adopted &&
+		    !strcmp(v->vm->offline_action, "off"))
+			operation_note(op, _("%s is powered off at once (offline_action = off)."),
+				       v->name);
 	}
 	return count;
 }

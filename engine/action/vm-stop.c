@@ -14,12 +14,15 @@ manner_note(struct operation *op, const struct status_vm *v)
 	if (!v->vm || m->cluster.adopted)
 		return;
 	if (vm_is_saved(v->vm))
-		operation_note(op, _("%s is saved."), v->name);
+		operation_note(op, _("The memory of %s will be saved, for its next start."),
+			       v->name);
 	else if (!strcmp(v->vm->offline_action, "off"))
 		operation_note(op, _("%s is powered off at once (offline_action = off)."), v->name);
 	else
-		operation_note(op, _("%s gets %d s to shut down."), v->name,
-			       (int)vm_shutdown_seconds(m, v->vm));
+		operation_note(op, m->cluster.platform == PLATFORM_HYPERV
+				   ? _("%s gets %u s to shut down, and is then saved.")
+				   : _("%s gets %u s to shut down, and is then powered off."),
+			       v->name, vm_shutdown_seconds(m, v->vm));
 }
 
 static int
