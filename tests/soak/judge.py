@@ -252,5 +252,5 @@ def why(incidents, outcome, repaired, alone):
         if vm['down_ms'] and not outcome.hit(vm['name']):
             yield f'why counts downtime of {vm["name"]}, which {kind} {target} did not hit'
         elif (vm['down_ms'] and outcome.after.vms.get(vm['name']) not in (None, vm.get('node'))
-              and (vm['name'], vm.get('node')) not in outcome.later):
+              and (vm['name'], vm.get('node')) not in outcome.later and vm['name'] not in outcome.after.migrated):
             yield f'why has {vm["name"]} started on {vm.get("node")}, not on {outcome.after.vms[vm["name"]]}'
