@@ -121,6 +121,14 @@ def start_on_arrival(run):
 
 
 @case
+def resumed_node_dies(run):
+    """The command does not wait for its mounts."""
+    place(run, 'elm', 'hv-3')
+    run.take('drain hv-3')
+    ends_with(run, 'resume hv-3 + fail power hv-3', 1, 'no VM was moved')
+
+
+@case
 def switch_over(run):
     """The destination stops reading, and fails while the source sends the rest of a paused guest."""
     def stall():

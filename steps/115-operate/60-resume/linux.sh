@@ -63,7 +63,9 @@ resume_mounted()
 	esac
 }
 
-resume_over() { resume_mounted || { resume_failures && vms_at_rest; }; }
+resume_has_left() { [ $resume_member = yes ] && [ "$quorate" = yes ] && ! word_in "$action_node" "$members"; }
+
+resume_over() { resume_mounted || resume_has_left || { resume_failures && vms_at_rest; }; }
 
 resume_pinned()
 {
@@ -90,6 +92,8 @@ apply()
 {
 	order_log resume "$action_node"
 	cluster_look || fail no-cluster "$node_name" || return
+	resume_member=no
+	! word_in "$action_node" "$members" || resume_member=yes
 	resume_failures
 	pins_during resume_pinned || return
 	cib_write crm_attribute --type nodes --node "$action_node" --name "$drained_attribute" --delete >/dev/null
