@@ -139,7 +139,13 @@ function fail {
 
 # job_folder
 # Returns the folder of the job that runs this script, or nothing outside a job.
-function job_folder { $ExecutionContext.SessionState.PSVariable.GetValue('bascule_dir') }
+function job_folder {
+	try {
+		return $bascule_dir
+	} catch {
+		return # strict mode: only a job has the variable
+	}
+}
 
 # job_is_cancelled
 # True if the user has asked this job to give up what it safely can.
