@@ -205,6 +205,8 @@ class Runner:
     def ask_why(self, cause, repaired):
         def recent(incident):
             times = [incident['began'], *(line['time'] for line in incident['evidence'])]
+            if incident['count'] > 1:  # the evidence is that of the first time
+                times.append(incident.get('ended') or incident['time'])
             return datetime.fromisoformat(max(times)).timestamp() >= cause.struck_at - 1
 
         command = Command(['why', '--since=1h']).finish(COMMAND_LIMIT_S)
