@@ -63,7 +63,7 @@ resume_mounted()
 	esac
 }
 
-resume_has_left() { [ $resume_member = yes ] && [ "$quorate" = yes ] && ! word_in "$action_node" "$members"; }
+resume_has_left() { [ "$resume_member" = yes ] && [ "$quorate" = yes ] && ! word_in "$action_node" "$members"; }
 
 resume_over() { resume_mounted || resume_has_left || { resume_failures && vms_at_rest; }; }
 
