@@ -68,20 +68,6 @@ PKG_CHECK_MODULES([LIBSSH], [libssh >= 0.10])
 PKG_CHECK_MODULES([LIBISCSI], [libiscsi >= 1.19])
 PKG_CHECK_MODULES([LIBVIRT], [libvirt >= 7.0])
 PKG_CHECK_MODULES([INIH], [inih])
-# backends/file/ini.c sets switches that only Debian's inih has at run time.
-save_CFLAGS=$CFLAGS save_LIBS=$LIBS
-CFLAGS="$CFLAGS $INIH_CFLAGS" LIBS="$LIBS $INIH_LIBS"
-AC_MSG_CHECKING([whether inih has run-time switches])
-AC_LINK_IFELSE([AC_LANG_PROGRAM([[#include <ini.h>]], [[
-	ini_allow_multiline = ini_allow_inline_comments = ini_allow_bom = 0;
-	ini_use_stack = ini_allow_realloc = 0;
-	ini_initial_alloc = 200;]])],
-	[AC_MSG_RESULT([yes])],
-	[AC_MSG_RESULT([no])
-	 AC_MSG_ERROR([this inih has no run-time switches (ini_allow_inline_comments).
-Install libinih-dev of Debian or Ubuntu, or build inih with the patches of Debian's
-source package libinih and add its folder to PKG_CONFIG_PATH.])])
-CFLAGS=$save_CFLAGS LIBS=$save_LIBS
 PKG_CHECK_MODULES([SQLITE], [sqlite3 >= 3.34])
 PKG_CHECK_MODULES([JANSSON], [jansson >= 2.13])
 PKG_CHECK_MODULES([BLKID], [blkid])

@@ -1,6 +1,5 @@
-/* Reads ini files strictly. inih skips comments and empty lines, splits keys from values, strips
- * blanks and joins indented lines to their key. Debian's run-time switches lift its limit on the
- * length of a line and turn off its comments after a value.
+/* Reads ini files strictly. inih splits keys from values and strips blanks. Its builds differ in
+ * the longest line, in comments after a value and in indented lines, so it is given none of these.
  *
  * The rest is done here, because inih cannot do it:
  * - Section headers. inih cuts them at 49 bytes or at the first ']', ignores text after them and
@@ -8,7 +7,7 @@
  * - Every error with its line and cause. inih returns only the number of the first bad line.
  * - Checks of the encoding (and so the byte order mark), of duplicates and of limits.
  * - A ':' belongs to the key, as in nic.eth0:1. inih always splits there.
- * - An indented '#' or ';' is part of a value, and an empty line or a comment ends a value. */
+ * - Indented lines continue a value, even with '#' or ';'. An empty line or a comment ends it. */
 #include "backends/file/ini.h"
 
 #include <ini.h>
@@ -21,8 +20,8 @@
 #include "base/text.h"
 #include "base/vec.h"
 
-/* Replaces a ':' of a key while inih has the line. No file can contain it. */
-enum { KEY_COLON = 0x01 };
+/* These replace ':' and ';' in a key while inih has the line. No file can contain them. */
+enum { KEY_COLON = 0x01, KEY_SEMICOLON = 0x02 };
 
 struct seen {
 	uint64_t hash;
@@ -39,6 +38,8 @@ struct scan {
 	int line;             /* the one at hand */
 	bool in_section;      /* a header was read, well formed or not */
 	bool in_value;        /* an indented line would continue something */
+	const char *tail;     /* the end of the line's value, which inih was not given */
+	size_t tail_len;
 
 	const struct ini_sink *sink;
 	ini_fold_fn fold; /* may be NULL */
@@ -228,81 +229,82 @@ value_add(struct scan *s, const char *text, size_t n)
 }
 
 static void
-key_begin(struct scan *s, const char *name)
+chars_replace(char *text, char from, char to)
 {
-	size_t n = strlen(name);
-
-	if (!n) {
-		notes_add(&s->notes, s->line, _("Write 'key = value'."),
-			  _("there is no key before the '='"));
-		return;
-	}
-	if (n > INI_KEY_MAX) {
-		notes_add(&s->notes, s->line, _("Write 'key = value'."),
-			  _("the key is %zu bytes long, the limit is %d"), n, INI_KEY_MAX);
-		return;
-	}
-	for (size_t i = 0; i <= n; i++)
-		s->key[i] = name[i] == KEY_COLON ? ':' : name[i];
-	if (!s->in_section) {
-		notes_add(&s->notes, s->line, _("Begin with a section header, such as [cluster]."),
-			  _("'%.*s' comes before the first section"), (int)n, s->key);
-		s->key[0] = '\0';
-		return;
-	}
-	if (s->fold)
-		s->fold(s->section, s->key);
-	s->first = s->line;
-	s->in_value = true;
+	while ((text = strchr(text, from)))
+		*text++ = to;
 }
 
-/* inih's handler: called for a key's line and for each line that continues it. */
+/* inih's handler: called for a key's line. */
 static int
 scan_entry(void *user, const char *section, const char *name, const char *value)
 {
 	struct scan *s = user;
 
 	(void)section;
-	if (!s->in_value)
-		key_begin(s, name);
-	if (s->in_value)
-		value_add(s, value, strlen(value));
+	snprintf(s->key, sizeof s->key, "%s", name);
+	chars_replace(s->key, KEY_COLON, ':');
+	chars_replace(s->key, KEY_SEMICOLON, ';');
+	if (s->fold)
+		s->fold(s->section, s->key);
+	s->first = s->line;
+	s->in_value = true;
+	value_add(s, value, strlen(value));
+	if (!*value)
+		s->tail = trim(s->tail, &s->tail_len);
+	str_addn(&s->value, s->tail, s->tail_len);
 	return 1;
 }
 
-/* The functions that check a line return true if inih is to parse it. */
 static bool
-line_check_indented(struct scan *s, const char *text, size_t n)
+key_check(struct scan *s, const char *key, size_t n)
 {
-	if (!s->in_value)
-		notes_add(&s->notes, s->line,
-			  _("Remove the indentation: an indented line continues the value above it."),
-			  _("this line is indented, but there is no value to continue"));
-	else if (*text == '#' || *text == ';')
-		value_add(s, text, n);
+	if (!n)
+		notes_add(&s->notes, s->line, _("Write 'key = value'."),
+			  _("there is no key before the '='"));
+	else if (n > INI_KEY_MAX)
+		notes_add(&s->notes, s->line, _("Write 'key = value'."),
+			  _("the key is %zu bytes long, the limit is %d"), n, INI_KEY_MAX);
+	else if (!s->in_section)
+		notes_add(&s->notes, s->line, _("Begin with a section header, such as [cluster]."),
+			  _("'%.*s' comes before the first section"), (int)n, key);
 	else
 		return true;
 	return false;
 }
 
-static bool
-line_check_key(struct scan *s, char *text)
+/* Copies a setting to inih's buffer, up to the value's first ';' and as far as it fits. */
+static void
+line_setting(struct scan *s, const char *text, size_t n, char *buf, size_t size)
 {
-	if (!strchr(text, '=')) {
+	const char *equals = memchr(text, '=', n), *end = text + n;
+	size_t key_len, head_len = 0;
+
+	if (!equals) {
 		notes_add(&s->notes, s->line,
-			  strchr(text, ':') ? _("Write 'key = value', with '=' instead of ':'.")
-					    : _("Write 'key = value'; comments begin with '#'."),
+			  memchr(text, ':', n) ? _("Write 'key = value', with '=' instead of ':'.")
+					       : _("Write 'key = value'; comments begin with '#'."),
 			  _("this line is not a section header, a setting or a comment"));
-		return false;
+		return;
 	}
-	for (; *text != '='; text++)
-		if (*text == ':')
-			*text = KEY_COLON;
-	return true;
+	key_len = (size_t)(equals - text);
+	trim(text, &key_len);
+	if (!key_check(s, text, key_len))
+		return;
+	snprintf(buf, size, "%.*s", (int)key_len, text);
+	chars_replace(buf, ':', KEY_COLON);
+	chars_replace(buf, ';', KEY_SEMICOLON);
+	/* inih wants room for CR, LF and NUL. */
+	while (equals + head_len < end && equals[head_len] != ';' && key_len + head_len + 3 < size)
+		head_len++;
+	trim(equals, &head_len);
+	strncat(buf, equals, head_len);
+	s->tail = equals + head_len;
+	s->tail_len = (size_t)(end - s->tail);
 }
 
-static bool
-line_check(struct scan *s, char *text, size_t n)
+static void
+line_read(struct scan *s, const char *text, size_t n, char *buf, size_t size)
 {
 	size_t len = n;
 	const char *inside = trim(text, &len);
@@ -316,16 +318,18 @@ line_check(struct scan *s, char *text, size_t n)
 	/* The keys after a bad header must not count for the section before it. */
 	if (*text == '[')
 		s->in_section = s->skip = true;
-	if (!line_check_bytes(s, text, n)) {
+	if (!line_check_bytes(s, text, n))
 		s->in_value = false;
-		return false;
-	}
-	if (indented)
-		return line_check_indented(s, inside, len);
-	if (*text != '[')
-		return !len || *text == '#' || *text == ';' || line_check_key(s, text);
-	line_header(s, inside, len);
-	return false;
+	else if (indented && s->in_value)
+		value_add(s, inside, len);
+	else if (indented)
+		notes_add(&s->notes, s->line,
+			  _("Remove the indentation: an indented line continues the value above it."),
+			  _("this line is indented, but there is no value to continue"));
+	else if (*text == '[')
+		line_header(s, inside, len);
+	else if (len && *text != '#' && *text != ';')
+		line_setting(s, inside, len, buf, size);
 }
 
 /* inih's reader. A line that was dealt with here reaches inih as an empty one. */
@@ -333,33 +337,18 @@ static char *
 scan_line(char *buf, int size, void *stream)
 {
 	struct scan *s = stream;
-	const char *newline = memchr(s->at, '\n', (size_t)(s->end - s->at));
-	size_t n = (size_t)((newline ? newline : s->end) - s->at);
+	const char *text = s->at, *newline = memchr(text, '\n', (size_t)(s->end - text));
+	size_t n = (size_t)((newline ? newline : s->end) - text);
 
-	if (s->at == s->end || n >= (size_t)size)
+	if (text == s->end)
 		return NULL;
-	if (newline && n && s->at[n - 1] == '\r')
+	if (newline && n && text[n - 1] == '\r')
 		n--;
-	memcpy(buf, s->at, n);
-	buf[n] = '\0';
 	s->at = newline ? newline + 1 : s->end;
 	s->line++;
-	if (!line_check(s, buf, n))
-		buf[0] = '\0';
+	buf[0] = '\0';
+	line_read(s, text, n, buf, (size_t)size);
 	return buf;
-}
-
-/* The switches are global, but the size is read only when parsing starts: a sink may read
- * another file. */
-static void
-inih_configure(size_t longest_line)
-{
-	ini_allow_multiline = true;
-	ini_allow_inline_comments = false;
-	ini_allow_bom = false;
-	ini_use_stack = false;
-	ini_allow_realloc = false;
-	ini_initial_alloc = (int)longest_line + 3; /* inih wants room for CR, LF and NUL */
 }
 
 int
@@ -403,7 +392,6 @@ ini_scan_folded(const char *text, size_t n, const struct ini_sink *sink, ini_fol
 	}
 	if (n >= 3 && memcmp(text, bom, 3) == 0)
 		s.at += 3;
-	inih_configure(n);
 	refused = ini_parse_stream(scan_line, &s, scan_entry, &s);
 	scan_flush(&s);
 	if (refused || s.at != s.end)

@@ -200,6 +200,23 @@ test_long_lines(void **state)
 	}
 }
 
+/* inih gets only the beginning of a long line. Blanks may lie on either side of the cut. */
+static void
+test_blanks_in_long_lines(void **state)
+{
+	char text[2048], wanted[1024];
+
+	(void)state;
+	for (int n = 0; n < 420; n++) {
+		snprintf(text, sizeof text, "[a]\nk%*s=%*sv\nl=x%*sy%*s\nm=%0*d z\n", n, "", n, "",
+			 n, "", n % 3, "", n, 0);
+		snprintf(wanted, sizeof wanted, "1[a|]\n2-2 k=v\n3-3 l=x%*sy\n4-4 m=%0*d z\n", n,
+			 "", n, 0);
+		check(text, wanted);
+	}
+	check("[a]\nk ;l:m = ;v ;w\n", "1[a|]\n2-2 k ;l:m=;v ;w\n");
+}
+
 static void
 test_limits(void **state)
 {
@@ -413,6 +430,7 @@ main(void)
 		cmocka_unit_test(test_repeated),
 		cmocka_unit_test(test_bytes),
 		cmocka_unit_test(test_long_lines),
+		cmocka_unit_test(test_blanks_in_long_lines),
 		cmocka_unit_test(test_limits),
 		cmocka_unit_test(test_counts),
 		cmocka_unit_test(test_files),
