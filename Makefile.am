@@ -34,6 +34,7 @@ libbase_a_SOURCES = \
 	base/nls.c base/nls.h \
 	base/notes.c base/notes.h \
 	base/paths.c base/paths.h \
+	base/pidfd.h \
 	base/proc.c base/proc.h \
 	base/proctree.c base/proctree.h \
 	base/redact.c base/redact.h \

@@ -7,11 +7,11 @@
 #include <spawn.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/pidfd.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/alloc.h"
+#include "base/pidfd.h"
 #include "base/proctree.h"
 #include "base/nls.h"
 #include "base/str.h"
@@ -279,7 +279,7 @@ proc_open(struct proc *p, const struct proc_spec *spec)
 	}
 	if (code)
 		return code;
-	p->pidfd = pidfd_open(p->pid, 0);
+	p->pidfd = pidfd_of(p->pid);
 	if (p->pidfd >= 0)
 		return 0;
 	code = -errno;

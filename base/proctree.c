@@ -8,8 +8,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/pidfd.h>
 #include <unistd.h>
+
+#include "base/pidfd.h"
 
 struct kin {
 	pid_t pid, parent;
@@ -81,7 +82,7 @@ proctree_find(struct proctree *b, pid_t first)
 		if (!k->ours)
 			continue;
 		b->ticks += k->ticks;
-		int fd = k->pid == first ? -1 : pidfd_open(k->pid, 0);
+		int fd = k->pid == first ? -1 : pidfd_of(k->pid);
 		if (fd >= 0)
 			vec_push(&b->pidfds, fd);
 	}
@@ -92,7 +93,7 @@ void
 proctree_signal(const struct proctree *b, int signo)
 {
 	for (size_t i = 0; i < b->pidfds.n; i++)
-		pidfd_send_signal(b->pidfds.at[i], signo, NULL, 0);
+		pidfd_kill(b->pidfds.at[i], signo);
 }
 
 void

@@ -7,7 +7,6 @@
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/pidfd.h>
 #include <sys/socket.h>
 #include <time.h>
 #include <unistd.h>
@@ -16,6 +15,7 @@
 #include "base/alloc.h"
 #include "base/nls.h"
 #include "base/paths.h"
+#include "base/pidfd.h"
 
 enum { FILE_MAX = 65536, GREETING_MS = 20000, PAUSE_MS = 500 };
 
@@ -218,7 +218,7 @@ access_wait(struct site *s, const bool *wanted, int limit_ms, struct err *err)
 			continue;
 		pid_t pid = machine_pid(s, &s->machines[i]);
 		w[n++] = (struct waiter){ .m = &s->machines[i], .fd = -1,
-					  .pidfd = pid ? pidfd_open(pid, 0) : -1,
+					  .pidfd = pid ? pidfd_of(pid) : -1,
 					  .asked_ms = since - PAUSE_MS };
 		if (!pid)
 			return waiter_died(s, &s->machines[i], err);

@@ -9,7 +9,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/pidfd.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <time.h>
@@ -21,6 +20,7 @@
 #include "base/alloc.h"
 #include "base/nls.h"
 #include "base/paths.h"
+#include "base/pidfd.h"
 #include "base/vec.h"
 
 enum { TOOL_MS = 30000, PORT_FIRST = 22001, PORT_LAST = 22999, END_MS = 10000 };
@@ -76,7 +76,7 @@ bool
 machine_wait_off(const struct site *s, const struct lab_machine *m, int limit_ms)
 {
 	pid_t pid = machine_pid(s, m);
-	struct pollfd p = { .events = POLLIN, .fd = pid ? pidfd_open(pid, 0) : -1 };
+	struct pollfd p = { .events = POLLIN, .fd = pid ? pidfd_of(pid) : -1 };
 	bool off = p.fd < 0 || poll(&p, 1, limit_ms) == 1;
 
 	if (p.fd >= 0)

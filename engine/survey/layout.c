@@ -116,18 +116,19 @@ segment_split(struct layout *l, int segment)
 	int rest = NO_WIRE, first = NO_WIRE;
 
 	for (int id = segment; id < WIRES; id++) {
-		if (l->segments[id] != segment)
+		const struct found_nic *nic = nic_at(l, id);
+
+		if (!nic || l->segments[id] != segment)
 			continue;
 		if (!subnet_is_common(l, id)) {
 			rest = rest == NO_WIRE ? id : rest;
 			wires_join(l, id, rest);
 			continue;
 		}
-		if (first == NO_WIRE || nic_at(l, id)->is_entry)
+		if (first == NO_WIRE || nic->is_entry)
 			first = id;
 		for (int other = segment; other < id; other++)
-			if (l->segments[other] == segment &&
-			    share_subnet(nic_at(l, id), nic_at(l, other)))
+			if (l->segments[other] == segment && share_subnet(nic, nic_at(l, other)))
 				wires_join(l, id, other);
 	}
 	if (rest != NO_WIRE && first != NO_WIRE)
@@ -271,6 +272,7 @@ wire_suits_heartbeat(const struct layout *l, int wire)
 static uint64_t
 wire_rank(const struct layout *l, int wire, enum net_use use)
 {
+	const struct found_nic *nic = nic_at(l, wire);
 	uint64_t rank = 0;
 
 	if (use == NET_ENTERPRISE)
@@ -282,7 +284,7 @@ wire_rank(const struct layout *l, int wire, enum net_use use)
 	}
 	rank = rank << 1 | wire_has_addresses(l, wire);
 	rank = rank << 1 | (l->segments[wire] != l->segments[l->nets[NET_ENTERPRISE].wire]);
-	return rank << 32 | (uint32_t)nic_at(l, wire)->mbps;
+	return rank << 32 | (nic ? (uint32_t)nic->mbps : 0);
 }
 
 /* The best or else the first free wire that fits. fits == NULL: any. */
