@@ -7,7 +7,6 @@ if [ -z "${domain_inside:-}" ] && unshare -mnup --fork true 2>/dev/null; then
 	exec env domain_inside=yes unshare -mnup --fork --mount-proc --kill-child "$0"
 fi
 . "${top_srcdir:=$(cd "$(dirname "$0")/../.." && pwd)}/tests/support/lib.sh"
-PATH=$PATH:/usr/sbin:/sbin
 [ -n "${domain_inside:-}" ] || skip_all "needs root, for namespaces"
 for tool in samba samba-tool winbindd ldbsearch adcli; do
 	command -v $tool >/dev/null || skip_all "there is no $tool"

@@ -7,6 +7,8 @@
 : "${BASCULE:=$top_builddir/bascule}"
 : "${BASCULE_DATADIR:=$top_srcdir}"
 export top_srcdir top_builddir BASCULE BASCULE_DATADIR
+# An ordinary user of Debian lacks these folders.
+PATH=$PATH:/usr/sbin:/sbin
 
 test_file=$(cd "$(dirname "$0")" && pwd)/${0##*/}
 tmp=$(mktemp -d "${TMPDIR:-/tmp}/bascule-test.XXXXXX") || exit 99

@@ -1,23 +1,36 @@
 #!/bin/bash
-# minimal-root.sh COMMAND…
-# Runs the command in a minimal installation of this machine's Debian release, with an empty environment.
-# The current folder is shared, under the same path. Needs root, mmdebstrap, a Debian mirror and 3 GiB of memory.
+# [DEBIAN_SUITE=bookworm] minimal-root.sh COMMAND…
+# Runs the command in a minimal Debian 13, as an ordinary user with sudo and an empty environment. That user has an
+# unbuilt copy of the current git checkout; the logs of its tests are copied back.
+# Needs root, mmdebstrap, a Debian mirror and 4 GiB of memory.
 #
 # The installation is a tmpfs in a private mount namespace, so the kernel frees it when the command ends.
 # This script deletes no file, and therefore cannot delete one through a mount.
 set -eu
+umask 022
+home=/home/tester
 
 # install_debian ROOT
 install_debian()
 {
 	mount -t tmpfs -o mode=755 minimal-root "$1"
-	mmdebstrap --quiet --mode=root --variant=minbase --skip=cleanup/apt/lists \
-		"$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)" "$1" </dev/null
+	mmdebstrap --quiet --mode=root --variant=minbase --skip=cleanup/apt/lists --include=sudo \
+		"${DEBIAN_SUITE:-trixie}" "$1" </dev/null
 	cp /etc/hosts "$1/etc/"
 	ln -s ../proc/self/mounts "$1/etc/mtab" # as at a first boot
 	# Packages must not start their services: the network is that of this machine.
 	printf '#!/bin/sh\nexit 101\n' >"$1/usr/sbin/policy-rc.d"
 	chmod 755 "$1/usr/sbin/policy-rc.d"
+}
+
+# add_user ROOT
+add_user()
+{
+	chroot "$1" useradd --create-home --shell /bin/bash tester
+	printf '%s\n' 'Defaults !fqdn' 'tester ALL=(ALL:ALL) NOPASSWD: ALL' >"$1/etc/sudoers.d/tester"
+	mkdir "$1$home/bascule"
+	git ls-files -z --cached --others --exclude-standard | tar -c --null -T - .git | tar -x -C "$1$home/bascule"
+	chroot "$1" chown -R tester: $home
 }
 
 # enter ROOT. After a mere chroot, the tests could not create user namespaces.
@@ -29,12 +42,12 @@ enter()
 	mount -t sysfs -o ro sysfs sys
 	mount -t devpts -o newinstance,gid=5,mode=620,ptmxmode=666 devpts dev/pts
 	mount -t tmpfs shm dev/shm
-	mkdir -p old-root ".$shared"
-	mount --bind "$shared" ".$shared"
+	mkdir -p old-root root/checkout
+	mount --bind "$shared" root/checkout
 	pivot_root . old-root
 	hash -r
 	umount --lazy /old-root
-	cd "$shared"
+	cd $home/bascule
 }
 
 if [ $# = 0 ] || [ "$(id -u)" != 0 ]; then
@@ -52,6 +65,13 @@ if [ $$ != 1 ] || [ -z "${BASCULE_MINIMAL_ROOT:-}" ]; then
 fi
 
 install_debian "$BASCULE_MINIMAL_ROOT"
+add_user "$BASCULE_MINIMAL_ROOT"
 enter "$BASCULE_MINIMAL_ROOT"
 # Without exec: this shell reaps the daemons that tests leave behind.
-env -i HOME=/root PATH="$PATH" "$@"
+status=0
+setpriv --reuid=tester --regid=tester --init-groups \
+	env -i HOME=$home USER=tester LOGNAME=tester PATH=/usr/local/bin:/usr/bin:/bin "$@" || status=$?
+find tests -name '*.trs' | while read -r result; do
+	cp --parents "$result" "${result%.trs}.log" /root/checkout
+done
+exit $status

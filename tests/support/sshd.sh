@@ -18,7 +18,7 @@ sshd_start()
 		printf '%s\n' "Port $port" 'ListenAddress 127.0.0.1' "HostKey $PWD/host" 'PidFile none' 'UsePAM no' \
 			"AuthorizedKeysFile $PWD/id.pub" 'StrictModes no' 'PermitRootLogin yes' "SetEnv $*" >sshd.conf
 		: >log
-		/usr/sbin/sshd -D -f sshd.conf -E log &
+		/usr/sbin/sshd -D -f sshd.conf -E "$PWD/log" &
 		sshd_pid=$!
 		until grep -q 'Server listening' log; do
 			kill -0 $sshd_pid 2>/dev/null || { sshd_pid= && break; }

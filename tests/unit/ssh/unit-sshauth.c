@@ -69,14 +69,18 @@ a_key_that_others_can_read_is_refused(void **state)
 static void
 a_slow_answer_is_no_refusal(void **state)
 {
-	struct sshd *slow = sshd_start("AuthorizedKeysFile none\nAuthorizedKeysCommand /usr/bin/sleep 8\n"
-				       "AuthorizedKeysCommandUser root\n");
+	/* An ordinary user's sshd cannot run a key command. It waits for a FIFO's writer instead. */
+	CLEANUP(freep) char *fifo = in_home("slow-keys");
+	CLEANUP(freep) char *config = xasprintf("RevokedKeys %s\n", fifo);
+	struct sshd *slow = sshd_start(config);
 	struct bssh_params p = sshd_params(slow);
 
 	(void)state;
 	fresh_front(NULL);
+	assert_int_equal(sshd_run("mkfifo slow-keys"), 0);
 	p.connect_ms = 1000;
 	assert_int_equal(try_login(&p), E_TIMEOUT);
+	assert_int_equal(sshd_run("rm slow-keys 3<>slow-keys"), 0);
 	sshd_stop(slow);
 }
 
