@@ -6,7 +6,7 @@
 
 /* For the other troubles, the text itself or `bascule status` says what to do. */
 static const struct {
-	uint64_t troubles;
+	trouble_set troubles;
 	const char *text;
 } ways_out[] = {
 	{ TROUBLE(NO_ANSWER) | TROUBLE(NODE_SILENT), N_("'bascule doctor' tests the SSH access.") },
@@ -35,7 +35,7 @@ static const struct {
 };
 
 static bool
-is_among(const struct status_trouble *t, uint64_t troubles)
+is_among(const struct status_trouble *t, trouble_set troubles)
 {
 	return troubles >> t->kind & 1;
 }

@@ -4,15 +4,22 @@
 
 #include "engine/action/effect.h"
 
-/* A set of troubles is a uint64_t. */
-#define TROUBLE(kind) (UINT64_C(1) << TROUBLE_##kind)
+/* A bit for each kind of trouble. A 32-bit machine has no wider integer than 64 bits. */
+#ifdef __SIZEOF_INT128__
+typedef __uint128_t trouble_set;
+#else
+typedef uint64_t trouble_set;
+#endif
+_Static_assert(TROUBLE__COUNT <= 8 * sizeof(trouble_set), "too many kinds of trouble");
+
+#define TROUBLE(kind) ((trouble_set)1 << TROUBLE_##kind)
 
 /* Every action tolerates these. */
 #define TROUBLES_REMARKS \
 	(TROUBLE(FAILED_ACTION) | TROUBLE(NO_RESERVE) | TROUBLE(CONSTRAINT) | TROUBLE(UPDATE) | \
 	 TROUBLE(BACKUP) | TROUBLE(OUTDATED_DISK) | TROUBLE(RESTORE) | TROUBLE(REPOSITORY) | \
 	 TROUBLE(BEHIND) | TROUBLE(SNAPSHOT) | TROUBLE(REPLICA) | TROUBLE(UNPATCHED) | \
-	 TROUBLE(MIXED))
+	 TROUBLE(MIXED) | TROUBLE(NO_START))
 /* The cluster works, but has lost some of its redundancy. */
 #define TROUBLES_DEGRADED \
 	(TROUBLE(NO_FENCING) | TROUBLE(FENCING_DISABLED) | TROUBLE(NO_VOTE) | \
@@ -37,11 +44,11 @@
 	 TROUBLE(WRONG_DISK))
 
 struct tolerance {
-	uint64_t anywhere;
-	uint64_t except_destination; /* unless a VM goes to the trouble's node */
-	uint64_t elsewhere;          /* unless the action touches the trouble's node, VM or LUN */
-	uint64_t repairs;            /* anywhere, and not worth a note: the action ends them */
-	bool motion;                 /* a VM may be starting, stopping or migrating */
+	trouble_set anywhere;
+	trouble_set except_destination; /* unless a VM goes to the trouble's node */
+	trouble_set elsewhere;          /* unless the action touches its node, VM or LUN */
+	trouble_set repairs;            /* anywhere, and without a note: the action ends them */
+	bool motion;                    /* a VM may be starting, stopping or migrating */
 };
 
 /* For a live migration. */

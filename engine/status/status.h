@@ -58,12 +58,10 @@ enum trouble_kind {
 	TROUBLE_VM_UNKNOWN, TROUBLE_VM_MISSING, TROUBLE_UNMANAGED, TROUBLE_UNMANAGED_GUEST,
 	TROUBLE_CONSTRAINT, TROUBLE_FAILED_ACTION, TROUBLE_BACKUP, TROUBLE_WRONG_DISK,
 	TROUBLE_OUTDATED_DISK, TROUBLE_VM_BLOCKED, TROUBLE_RESTORE, TROUBLE_REPOSITORY,
-	TROUBLE_SNAPSHOT, TROUBLE_REPLICA,
+	TROUBLE_SNAPSHOT, TROUBLE_REPLICA, TROUBLE_NO_START,
 	TROUBLE_OTHER, /* any other id from a script */
 	TROUBLE__COUNT
 };
-
-_Static_assert(TROUBLE__COUNT <= 64, "a set of troubles is a uint64_t");
 
 /* A LUN or an SBD device, as one node sees it. */
 struct status_disk {
@@ -101,6 +99,7 @@ struct status_node {
 	int64_t uptime_s;          /* valid with processors; -1 = unknown */
 	unsigned release;          /* of its system: a newer one has a higher number; 0 = unknown */
 	const char *system;        /* valid with release: "Debian 13" */
+	int program_level;         /* engine/status/program.h; -1 = unknown */
 	struct status_updates updates;
 	VEC(struct status_disk) luns, sbd;
 	enum known witness;            /* Hyper-V: the witness is online */
@@ -138,6 +137,7 @@ struct status_usage {
 struct status_job {
 	const char *kind, *node; /* "move", "backup" …; both are NULL if the VM has no job */
 	int percent;             /* -1 = unknown */
+	bool scheduled;          /* the timer has begun it, and repeats it if it is cancelled */
 };
 
 struct status_vm {

@@ -66,6 +66,7 @@ static const struct {
 	[TROUBLE_REPOSITORY] = { "repository", .level = STATUS_WARNING },
 	[TROUBLE_SNAPSHOT] = { "snapshot", .level = STATUS_WARNING, .object_at = 1 },
 	[TROUBLE_REPLICA] = { "replica", .level = STATUS_WARNING, .object_at = 1 },
+	[TROUBLE_NO_START] = { "no-start", .level = STATUS_CRITICAL },
 	[TROUBLE_POOL] = { "pool", .level = STATUS_WARNING },
 	[TROUBLE_OTHER] = { "other", .level = STATUS_WARNING, .object_at = 1 },
 };

@@ -95,6 +95,7 @@ static const char *const expected[TROUBLE__COUNT] = {
 	[TROUBLE_BEHIND]           = ". . . . . . . . . . . . . . . . . . . . .",
 	[TROUBLE_SNAPSHOT]         = ". . . . . . . . . . . . . . . . . . . . .",
 	[TROUBLE_REPLICA]          = ". . . . . . . . . . . . . . . . . . . . .",
+	[TROUBLE_NO_START]         = ". . . . . . . . . . . . . . . . . . . . .",
 	[TROUBLE_POOL]             = ". . . . X . . . . . . . . . . . . . . . w",
 	[TROUBLE_OTHER]            = "X X . X X . . . . X . . . X X X X . . X X",
 };
