@@ -562,6 +562,7 @@ libtui_a_SOURCES = \
 	tui/pagerpaint.c \
 	tui/pagerpriv.h \
 	tui/paint.c tui/paint.h \
+	tui/select.c tui/select.h \
 	tui/shot.c tui/shot.h \
 	tui/strip.c tui/strip.h \
 	tui/svg.c tui/svg.h \
@@ -589,7 +590,8 @@ libwizard_a_SOURCES = \
 	wizard/exercise-cockpit.c wizard/exercise-cockpit.h \
 	wizard/exercise-reference.c wizard/exercise-reference.h \
 	wizard/exercise-session.c wizard/exercise-session.h \
-	wizard/formorder.c wizard/formorder.h \
+	wizard/frozen.c wizard/frozen.h \
+	wizard/frozenlists.c wizard/frozenpriv.h \
 	wizard/guide.c wizard/guide.h \
 	wizard/lunguide.c wizard/lunguide.h \
 	wizard/lunlook.c wizard/lunlook.h \

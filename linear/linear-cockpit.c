@@ -322,8 +322,12 @@ row_answer(struct linear *l, const char *text)
 	struct dialogue *d = dialogue_of(l);
 	size_t n = linear_number(text, d->offers.all.n);
 
-	for (size_t i = 0; strlen(text) == 1 && i < d->offers.all.n; i++)
-		n = d->offers.all.at[i].key == *text ? i + 1 : n;
+	for (size_t i = 0; i < d->offers.all.n; i++) {
+		const struct offer *o = &d->offers.all.at[i];
+
+		if (!strcmp(o->id, text) || (strlen(text) == 1 && o->key == *text))
+			n = i + 1;
+	}
 	if (n)
 		offer_take(d, &d->offers.all.at[n - 1], d->row);
 	else
@@ -446,13 +450,23 @@ rows_show(struct linear *l)
 	linear_prompt("[l]:");
 }
 
-/* "5", or "5 7 8". False for any other text. */
+/* "5", "5 7 8" or "vm web". False for any other text. */
 static bool
 rows_choose(struct dialogue *d, const char *text)
 {
 	CLEANUP(freep) char *copy = xstrdup(text);
 
 	d->several.n = 0;
+	for (size_t i = 0; i < d->c->rows.n; i++) {
+		CLEAN_STR id = STR_INIT(LINE_MAX_BYTES);
+
+		cockpit_row_id_add(&id, &d->c->rows.at[i]);
+		if (!strcmp(str_text(&id), text)) {
+			d->row = i;
+			vec_push(&d->several, i);
+			return true;
+		}
+	}
 	for (char *rest = copy, *word; (word = strsep(&rest, " "));) {
 		size_t n = linear_number(word, d->c->rows.n);
 

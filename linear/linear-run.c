@@ -119,8 +119,8 @@ linear_review(struct linear *l, const struct selection *sel)
 	totals_say(l->forecast);
 	if (!sel->vm)
 		review_notes(&l->w.ws, p, !sel->through && !sel->only, note_say, NULL);
-	const char *name =
-		sel->undo && !l->w.version_1 ? forecast_teardown_name(l->forecast) : NULL;
+	bool by_name = sel->undo && script_has(l->w.script, TRAIT_TEARDOWN_NAME);
+	const char *name = by_name ? forecast_teardown_name(l->forecast) : NULL;
 	const struct ask q = {
 		.type = name ? ASK_NAME : ASK_CONFIRM,
 		.expect = name,

@@ -9,7 +9,6 @@
 #include "engine/view/wording.h"
 #include "wizard/change.h"
 #include "wizard/examples.h"
-#include "wizard/formorder.h"
 
 void
 linear_file_close(struct linear *l)
@@ -135,10 +134,22 @@ field_at(struct linear *l, size_t n)
 {
 	const struct field *f;
 
-	for (size_t i = 0; (f = form_order_at(&l->file.model, l->file.section, i)); i++)
+	for (size_t i = 0; (f = frozen_field_at(l->w.script, &l->file.model, l->file.section, i));
+	     i++)
 		if (!f->title && (!f->when || f->when(&l->file.model, object(l))) && !--n)
 			return f;
 	return NULL;
+}
+
+static const struct field *
+field_named(struct linear *l, const char *key)
+{
+	const struct field *f;
+
+	for (size_t n = 1; (f = field_at(l, n)); n++)
+		if (!strcmp(f->key, key))
+			break;
+	return f;
 }
 
 static void
@@ -165,7 +176,7 @@ section_answer(struct linear *l, const char *text)
 {
 	static const struct page page = { value_show, value_answer };
 	size_t n = linear_number(text, nfields);
-	l->file.field = n ? field_at(l, n) : NULL;
+	l->file.field = n ? field_at(l, n) : field_named(l, text);
 	if (l->file.field)
 		page_push(l, &page);
 	else if (!*text)
@@ -187,6 +198,20 @@ part_at(struct linear *l, size_t n)
 		if (n <= count)
 			return true;
 		n -= count;
+	}
+	return false;
+}
+
+/* By its number or its id. */
+static bool
+part_choose(struct linear *l, const char *text)
+{
+	for (size_t n = 1; part_at(l, n); n++) {
+		CLEAN_STR id = STR_INIT(LINE_MAX_BYTES);
+
+		section_id_add(&id, l->file.section, section_title(l->file.section, object(l)));
+		if (linear_number(text, n) == n || !strcmp(str_text(&id), text))
+			return true;
 	}
 	return false;
 }
@@ -270,7 +295,6 @@ file_reload(struct linear *l)
 static void
 file_answer(struct linear *l, const char *text)
 {
-	uint64_t n;
 	if (!*text || !strcmp(text, "w"))
 		file_write_and_open(l);
 	else if (!strcmp(text, "m"))
@@ -279,10 +303,10 @@ file_answer(struct linear *l, const char *text)
 		file_reload(l);
 	else if (!strcmp(text, "a"))
 		page_push(l, &linear_section_add);
-	else if (str_starts(text, "d ") && str_to_u64(text + 2, &n) && n && part_at(l, (size_t)n) &&
+	else if (str_starts(text, "d ") && part_choose(l, text + 2) &&
 		 section_is_named(l->file.section))
 		page_push(l, &linear_section_delete);
-	else if (str_to_u64(text, &n) && n && part_at(l, (size_t)n))
+	else if (part_choose(l, text))
 		page_push(l, &linear_section);
 	else
 		linear_refuse(l);

@@ -11,7 +11,9 @@
 #include "base/text.h"
 #include "engine/view/advice.h"
 #include "linear/linear-cockpit.h"
+#include "tui/shot.h"
 #include "wizard/change.h"
+#include "wizard/cockpit.h"
 #include "wizard/newcluster.h"
 
 /* ---- saying ---- */
@@ -250,6 +252,21 @@ takes_lines(const struct linear *l)
 	return l->questions.n || (!l->waiting && (l->w.running ? l->person : !l->w.change));
 }
 
+/* The first line of a pipe may name a version, as in a key script. */
+static bool
+version_take(struct linear *l, const char *line)
+{
+	int number = l->person || l->answered ? 0 : shot_version_parse(line);
+
+	l->answered = true;
+	if (!number)
+		return false;
+	l->w.script = script_version_of(number);
+	if (l->w.cockpit)
+		l->w.cockpit->host.script = l->w.script;
+	return true;
+}
+
 static void
 lines_take(void *ctx)
 {
@@ -259,7 +276,8 @@ lines_take(void *ctx)
 		/* what a person types ends the line by itself */
 		if (!l->person)
 			printf("\n");
-		line_take(l, line.s ? line.s : (char[]){ "" });
+		if (!version_take(l, str_text(&line)))
+			line_take(l, line.s ? line.s : (char[]){ "" });
 		if (line.s)
 			explicit_bzero(line.s, line.len);
 		str_clear(&line);
@@ -333,7 +351,7 @@ linear_main(const struct wizard_setup *setup)
 	l.w.asker = (struct asker){ linear_ask, &l,
 				    N_("This task was not run. Type a to be asked again.") };
 	l.w.cockpit_is_home = l.person;
-	l.w.version_1 = !l.person;
+	l.w.script = l.person ? SCRIPT_CURRENT : SCRIPT_1_EXTENDED;
 	workspace_init(&l.w.ws, setup->sv, l.w.loop);
 	loop_signal(l.w.loop, SIGINT, interrupted, &l);
 	loop_signal(l.w.loop, SIGTERM, interrupted, &l);

@@ -37,6 +37,7 @@ struct linear_file {
 
 struct linear {
 	struct wizard w; /* first: the front's functions get it */
+	bool answered;   /* a line has been read */
 	struct page stack[DEPTH_MAX];
 	size_t depth;
 	struct str typed;

@@ -73,7 +73,14 @@ chapter_clicked(void *ctx)
 		chapters_go(s, (size_t)row);
 }
 
+static void
+chapter_name(void *ctx, size_t row, struct str *out)
+{
+	str_add(out, ((struct chapters *)ctx)->w->view->chapters.at[row].chapter->id);
+}
+
 static const struct list_ops chapter_rows = {
+	.name = chapter_name,
 	.count = chapter_count, .cell = chapter_cell, .clicked = chapter_clicked,
 };
 static const struct list_column chapter_columns[] = {

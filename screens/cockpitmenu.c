@@ -213,9 +213,9 @@ static void
 offers_show(struct cockpitscreen *s, const struct cockpit_row *r)
 {
 	const char *title = offers_find(s, r);
-	bool plain = s->c->host.version_1;
+	bool plain = !s->offers.grouped;
 	struct arena *arena = arena_new();
-	VEC(const char *) labels = { 0 };
+	VEC(const char *) labels = { 0 }, ids = { 0 };
 	CLEAN_STR keys = STR_INIT(1024);
 	const struct offer *o;
 
@@ -223,6 +223,7 @@ offers_show(struct cockpitscreen *s, const struct cockpit_row *r)
 	s->offered = r->id;
 	vec_each(o, &s->offers.all) {
 		vec_push(&labels, plain ? o->label : menu_line(arena, &s->offers, o));
+		vec_push(&ids, o->id);
 		str_addf(&keys, "%c", o->key ? o->key : ' ');
 	}
 	if (labels.n)
@@ -232,6 +233,7 @@ offers_show(struct cockpitscreen *s, const struct cockpit_row *r)
 			.text = plain ? _("Choose an action. Its effects are shown before anything "
 					  "changes.") : NULL,
 			.choices = labels.at,
+			.ids = ids.at,
 			.keys = plain ? NULL : keys.s,
 			.nchoices = labels.n,
 			.done = offer_chosen,
@@ -240,6 +242,7 @@ offers_show(struct cockpitscreen *s, const struct cockpit_row *r)
 	else
 		cockpit_say(s, _("There is no action for this row now."));
 	vec_free(&labels);
+	vec_free(&ids);
 	arena_free(arena);
 }
 
@@ -253,12 +256,16 @@ order_chosen(void *ctx, const struct dialog_answer *answer)
 static void
 orders_show(struct cockpitscreen *s)
 {
+	static const char *const ids[COCKPIT_ORDERS] = {
+		"file", "trouble", "name", "node", "cpu", "memory", "uptime",
+	};
 	const char *labels[COCKPIT_ORDERS];
 
 	for (size_t i = 0; i < COCKPIT_ORDERS; i++)
 		labels[i] = _(cockpit_order_words[i]);
 	dialog_open(s->screen.app, &(struct dialog_spec){
 		.kind = DIALOG_CHOICE, .title = _("Sort the VMs"), .choices = labels,
+		.ids = ids, .order = frozen_list(s->c->host.script, "sort"),
 		.nchoices = COCKPIT_ORDERS, .choice = s->c->order, .done = order_chosen, .ctx = s,
 	});
 }

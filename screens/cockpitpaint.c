@@ -7,6 +7,7 @@
 #include "base/nls.h"
 #include "base/text.h"
 #include "engine/plan/label.h"
+#include "tui/select.h"
 #include "wizard/change.h"
 #include "wizard/drills.h"
 
@@ -174,7 +175,7 @@ pane_rows(const struct cockpitscreen *s, int h, int spare, int wanted)
 {
 	int least = h >= TALL_FROM ? PANE_ROWS_TALL : PANE_ROWS;
 
-	if (s->outcome_shown && spare < h / 3 && s->c->host.version_1)
+	if (s->outcome_shown && spare < h / 3 && !script_has(s->c->host.script, TRAIT_SHORT_RESULT))
 		spare = h / 3;
 	if ((s->outcome_shown || shows_drill(s)) && spare < least && h < TALL_FROM)
 		return spare > 1 ? spare : 1;
@@ -194,6 +195,7 @@ cockpit_paint(struct screen *screen, const struct area *a)
 	struct area top = area_rows(&in, 0, in.h / (tables < in.h * 2 / 3 ? 3 : 5));
 	int above = verdict_paint(s, &top);
 
+	select_offer_list(&s->list);
 	if (s->c->status)
 		moment_paint(s, a);
 	pane_fill(s, &title, &lines);

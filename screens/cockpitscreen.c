@@ -162,13 +162,15 @@ cockpit_key(struct screen *screen, const struct key *k)
 	s->outcome_shown &= !moved;
 	if (moved)
 		return true;
+	if (!frozen_includes(s->c->host.script, "cockpit keys", actions[k->action].name))
+		return false;
 	switch (k->action) {
 	case ACTION_STOP:
 		if (cockpit_acts(s->c))
 			action_stop(s);
 		return cockpit_acts(s->c);
 	case ACTION_CANCEL:
-		if (!s->w || !s->w->chapters || s->c->host.version_1)
+		if (!s->w || !s->w->chapters)
 			return false;
 		if (!s->outcome_shown)
 			cockpit_say(s, _("F2 shows the chapters, F8 goes back, and q quits."));
@@ -361,8 +363,7 @@ cockpit_open(struct app *app, struct cockpit *c, struct wizard *w)
 	s->screen.ops = &cockpit_ops;
 	s->c = c;
 	s->w = w;
-	s->scripted = w ? !w->cockpit_is_home : term_fd() < 0;
-	c->host.version_1 |= s->scripted;
+	s->scripted = w ? !w->cockpit_is_home : !script_has(c->host.script, TRAIT_EXERCISE_COCKPIT);
 	if (!s->scripted && c->order == ORDER_FILE)
 		cockpit_sort(c, ORDER_TROUBLE);
 	cockpit_list_init(s);

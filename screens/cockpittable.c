@@ -92,11 +92,24 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 		*role = cell_add(out, s, r, (enum cockpit_column)column);
 }
 
+static void
+row_name(void *ctx, size_t row, struct str *out)
+{
+	cockpit_row_id_add(out, &((struct cockpitscreen *)ctx)->c->rows.at[row]);
+}
+
+static void
+row_selected(void *ctx)
+{
+	((struct cockpitscreen *)ctx)->outcome_shown = false;
+}
+
 void
 cockpit_list_init(struct cockpitscreen *s)
 {
 	static const struct list_ops ops = {
 		.count = row_count, .cell = row_cell, .id = row_id, .may_mark = row_may_mark,
+		.name = row_name, .clicked = row_selected,
 	};
 
 	list_init(&s->list, &ops, s, NULL, COCKPIT_COLUMNS);

@@ -37,6 +37,17 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 }
 
 static void
+row_name(void *ctx, size_t row, struct str *out)
+{
+	static const char *const ids[ROWS] = {
+		"failover", "run", "break", "watch-build", "build", "platform",
+	};
+
+	(void)ctx;
+	str_add(out, ids[row]);
+}
+
+static void
 sandbox_show(struct demoscreen *s)
 {
 	struct wizard *w = s->w;
@@ -74,7 +85,7 @@ scene_show(struct wizard *w, enum demo_scene scene)
 		return;
 	if (scene != DEMO_FAILOVER)
 		chapters_follow(w, true);
-	else if (w->version_1)
+	else if (!script_has(w->script, TRAIT_DEMO_SITE))
 		screen_drill(w);
 }
 
@@ -151,7 +162,9 @@ screen_demo(struct wizard *w)
 		.hint = demo_hint, .paint = demo_paint, .key = demo_key, .actions = demo_actions,
 		.shown = demo_shown, .close = demo_close,
 	};
-	static const struct list_ops rows = { .count = row_count, .cell = row_cell };
+	static const struct list_ops rows = {
+		.count = row_count, .cell = row_cell, .name = row_name,
+	};
 	static const struct list_column column = { .min = 10, .clip = CLIP_END };
 	CLEANUP(freep) char *tutorial = paths_data("etc/tutorial.ini");
 
@@ -163,5 +176,6 @@ screen_demo(struct wizard *w)
 
 	*s = (struct demoscreen){ .screen.ops = &ops, .w = w };
 	list_init(&s->list, &rows, s, &column, 1);
+	s->list.order = frozen_list(w->script, "demo");
 	app_push(w->app, &s->screen);
 }

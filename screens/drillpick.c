@@ -246,7 +246,15 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 	}
 }
 
-static const struct list_ops rows = { .count = row_count, .cell = row_cell };
+static void
+row_name(void *ctx, size_t row, struct str *out)
+{
+	const struct drill_offer *o = &((struct drillpick *)ctx)->offers.at.at[row];
+
+	str_addf(out, "%s%s%s", o->step->id, *o->variant ? " " : "", o->variant);
+}
+
+static const struct list_ops rows = { .count = row_count, .cell = row_cell, .name = row_name };
 
 static void
 columns_make(struct list_column columns[5])

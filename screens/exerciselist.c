@@ -43,6 +43,9 @@ rows_fill(struct catalogue *s)
 		const struct exercise *before = s->rows.n ? s->rows.at[s->rows.n - 1] : NULL;
 		if (!exercise_is_open(s->t, *ex))
 			continue;
+		if (!strcmp((*ex)->id, "snapshot") &&
+		    !script_has(s->t->script, TRAIT_SNAPSHOT_EXERCISE))
+			continue;
 		if (course_heading(&s->t->course, before, *ex))
 			vec_push(&s->rows, NULL);
 		vec_push(&s->rows, *ex);
@@ -97,8 +100,14 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 	}
 }
 
+static void
+row_name(void *ctx, size_t row, struct str *out)
+{
+	str_add(out, ((struct catalogue *)ctx)->rows.at[row]->id);
+}
+
 static const struct list_ops rows = {
-	.count = row_count, .cell = row_cell, .is_heading = row_is_heading,
+	.count = row_count, .cell = row_cell, .is_heading = row_is_heading, .name = row_name,
 };
 static const struct list_column columns[] = {
 	{ .min = 2 },
@@ -296,6 +305,7 @@ course_run(struct exercise_session *t, const struct exercise_setup *setup, struc
 		.term = setup->term,
 		.chrome = { .program = "bascule", .badges = { _("SIMULATED") } },
 		.action = exercise_action,
+		.actions = frozen_list(t->script, "keys"),
 		.short_help = true,
 		.ctx = t,
 	};
@@ -328,6 +338,7 @@ exercise_main(const struct exercise_setup *setup)
 	struct shot *s = setup->shot ? shot_read(setup->shot, &script, &err) : NULL;
 	int code = EXIT_INPUT;
 	if (s) {
+		t.script = script_version_in_exercises(script_version_of(shot_version(s)));
 		loop_clock_virtual(t.loop, 0);
 		wall_follow(t.loop, FIRST_DAY_S);
 	}

@@ -232,16 +232,18 @@ example_chosen(void *ctx, const struct dialog_answer *answer)
 void
 screen_file_new(struct wizard *w)
 {
-	const char *titles[EXAMPLES_MAX];
+	const char *titles[EXAMPLES_MAX], *ids[EXAMPLES_MAX];
 	size_t n = 0;
-	while (n < EXAMPLES_MAX && (titles[n] = example_title(n)))
-		n++;
+	for (; n < EXAMPLES_MAX && (titles[n] = example_title(n)); n++)
+		ids[n] = example_id(n);
 	dialog_open(w->app, &(struct dialog_spec){
 		.kind = DIALOG_CHOICE,
 		.title = _("New cluster file"),
 		.text = _("Start from the example that best matches your machines."),
 		.go = _("Next"),
 		.choices = titles,
+		.ids = ids,
+		.order = frozen_list(w->script, "examples"),
 		.nchoices = n,
 		.done = example_chosen,
 		.ctx = w,

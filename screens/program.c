@@ -566,7 +566,8 @@ wizard_main(const struct wizard_setup *setup)
 	if (script)
 		shot_size(script, &app.term);
 	w.cockpit_is_home = !script || shot_starts_in_cockpit(script);
-	w.version_1 = script && shot_is_version_1(script);
+	w.script = script ? script_version_of(shot_version(script)) : SCRIPT_CURRENT;
+	app.actions = frozen_list(w.script, "keys");
 	w.front = &front;
 	w.asker = (struct asker){ question_ask, &w, N_("This task was not run. r retries only this "
 						       "task, and repeats its question.") };

@@ -328,7 +328,7 @@ static void
 review_accept(struct review *s)
 {
 	const char *name = forecast_teardown_name(s->forecast);
-	if (!name || s->mode != MODE_UNDO || s->w->version_1) {
+	if (!name || s->mode != MODE_UNDO || !script_has(s->w->script, TRAIT_TEARDOWN_NAME)) {
 		review_go(s);
 		return;
 	}

@@ -69,6 +69,7 @@ scope_ask(struct scope *s)
 		_("All chapters"),
 		_("Start over: reset the simulated machines"),
 	};
+	static const char *const ids[] = { "step", "chapter", "through", "all", "reset" };
 	size_t n = sizeof scopes / sizeof *scopes;
 	dialog_open(s->w->app, &(struct dialog_spec){
 		.kind = DIALOG_CHOICE,
@@ -77,6 +78,8 @@ scope_ask(struct scope *s)
 			  "The next screen lists the changes before any is made."),
 		.go = _("Show"),
 		.choices = scopes,
+		.ids = ids,
+		.order = frozen_list(s->w->script, "scope"),
 		.nchoices = s->w->ws.world == WORLD_SIMULATED ? n : n - 1,
 		.choice = SCOPE_THROUGH + 1,
 		.done = scope_chosen,

@@ -22,7 +22,8 @@ settings_parts(struct settings *s)
 	s->parts.n = 0;
 	for (enum section x = 0; x < SECTION__COUNT; x++)
 		for (size_t i = 0; i < section_count(&s->model, x); i++)
-			if (x != SECTION_BACKUP || backup)
+			if ((x != SECTION_BACKUP || backup) &&
+			    frozen_includes(s->w->script, "sections", section_names[x]))
 				vec_push(&s->parts, ((struct part){ x, i }));
 }
 
@@ -79,6 +80,7 @@ part_clicked(void *ctx)
 {
 	struct settings *s = ctx;
 	long row = list_focus(&s->list);
+	s->moved_by_e = false;
 	s->in_form = s->has_form && !form_commit_all(&s->form);
 	if (s->in_form)
 		list_set_focus(&s->list, (size_t)s->shown);
@@ -86,7 +88,19 @@ part_clicked(void *ctx)
 		settings_form(s, row);
 }
 
-static const struct list_ops part_rows = { .count = part_count, .cell = part_cell, .clicked = part_clicked };
+static void
+part_name(void *ctx, size_t row, struct str *out)
+{
+	const struct settings *s = ctx;
+	const struct part *p = &s->parts.at[row];
+
+	section_id_add(out, p->section,
+		       section_title(p->section, section_at(&s->model, p->section, p->index)));
+}
+
+static const struct list_ops part_rows = {
+	.count = part_count, .cell = part_cell, .name = part_name, .clicked = part_clicked,
+};
 static const struct list_column part_columns[] = { { .min = 8, .clip = CLIP_END } };
 
 /* The section has mistakes, but none that its form could mend. */
@@ -315,7 +329,7 @@ script_start(struct settings *s, const struct key *k)
 	bool counts = k->action == ACTION_UP || k->action == ACTION_DOWN ||
 		      k->action == ACTION_PAGE_UP || k->action == ACTION_PAGE_DOWN;
 
-	if (s->moved_by_e && s->w->setup.shot && (counts || s->shots == s->w->shots))
+	if (s->moved_by_e && (counts || s->shots == s->w->shots))
 		settings_select(s, SECTION_CLUSTER, 0);
 	s->moved_by_e = false;
 }
@@ -482,6 +496,6 @@ screen_settings_at(struct wizard *w, enum section section, const char *name)
 	if (s->mistakes.n)
 		return;
 	settings_select(s, section, index);
-	s->moved_by_e = true;
+	s->moved_by_e = !script_has(w->script, TRAIT_EDIT_IN_PLACE);
 	s->shots = w->shots;
 }

@@ -3,9 +3,8 @@
 
 #include "base/nls.h"
 #include "engine/model/edit.h"
-#include "wizard/formorder.h"
 
-enum { SETTING_BYTES = 16384, WORDS_MAX = 8, WORD_TABLES = 16 };
+enum { SETTING_BYTES = 16384, WORDS_MAX = 8, WORD_TABLES = 32 };
 
 const struct part *
 settings_part(const struct settings *s)
@@ -160,7 +159,10 @@ form_mistakes(struct settings *s)
 static void
 form_clicked(void *ctx)
 {
-	((struct settings *)ctx)->in_form = true;
+	struct settings *s = ctx;
+
+	s->in_form = true;
+	s->moved_by_e = false;
 }
 
 void
@@ -171,16 +173,18 @@ settings_form(struct settings *s, long row)
 		return;
 	enum section section = s->parts.at[row].section;
 	s->shown = row;
-	for (const struct field *f; (f = form_order_at(&s->model, section, s->places.n));)
+	for (const struct field *f;
+	     (f = frozen_field_at(s->w->script, &s->model, section, s->places.n));)
 		vec_push(&s->places, ((struct place){ s, f }));
 	for (size_t i = 0; i < s->places.n; i++) {
 		const struct field *f = s->places.at[i].field;
+		const char *const *choices = frozen_choices(s->w->script, f);
 		if (settings_agent(s, &s->places.at[i]))
 			continue;
 		vec_push(&s->fields, ((struct form_field){
 			.id = f->key, .label = _(f->label), .help = _(f->help),
-			.type = form_type_of(f), .choices = f->choices,
-			.choice_labels = word_labels(f->choices),
+			.type = form_type_of(f), .choices = choices,
+			.choice_labels = word_labels(choices),
 			.required = field_is_required(f, &s->model),
 			.get = setting_get, .set = setting_set, .when = setting_when,
 			.object = &s->places.at[i], .unused = setting_unused,

@@ -21,7 +21,7 @@ void
 settings_offer(struct settings *s, const char *title, struct offers *take_offers,
 	       const char *current, void (*taken)(void *ctx, const char *value), void *ctx)
 {
-	VEC(const char *) labels = { 0 };
+	VEC(const char *) labels = { 0 }, ids = { 0 };
 	size_t first = 0;
 
 	offers_done(&s->offers);
@@ -30,6 +30,7 @@ settings_offer(struct settings *s, const char *title, struct offers *take_offers
 	s->offer_ctx = ctx;
 	for (size_t i = 0; i < s->offers.n; i++) {
 		vec_push(&labels, s->offers.at[i].label);
+		vec_push(&ids, *s->offers.at[i].value ? s->offers.at[i].value : "none");
 		if (*current && !strcmp(s->offers.at[i].value, current))
 			first = i;
 	}
@@ -39,9 +40,10 @@ settings_offer(struct settings *s, const char *title, struct offers *take_offers
 	}
 	dialog_open(s->w->app, &(struct dialog_spec){
 		.kind = DIALOG_CHOICE, .title = title, .choices = labels.at, .nchoices = labels.n,
-		.choice = first, .done = offer_answered, .ctx = s,
+		.ids = ids.at, .choice = first, .done = offer_answered, .ctx = s,
 	});
 	vec_free(&labels);
+	vec_free(&ids);
 }
 
 /* A LUN that was found brings its size. */
@@ -66,8 +68,10 @@ values_offer(void *settings)
 	const struct field *f = settings_focused(s);
 	CLEAN_STR current = STR_INIT(PATH_SIZE);
 	struct offers offers = { 0 };
+	struct field shown = *f;
 
-	field_offers(f, &s->model, &offers);
+	shown.choices = frozen_choices(s->w->script, f);
+	field_offers(&shown, &s->model, &offers);
 	found_offers(s->found, f, &s->model, settings_object(s), &offers);
 	if (!f->refers)
 		field_get(f, settings_object(s), &current);

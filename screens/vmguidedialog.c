@@ -35,7 +35,8 @@ screen_vm_form(struct wizard *w)
 
 	*ctx = w;
 	vec_each(f, &g->fields) {
-		const char *const *choices = strcmp((*f)->key, "lun") ? (*f)->choices : g->luns.at;
+		const char *const *choices =
+			strcmp((*f)->key, "lun") ? frozen_choices(w->script, *f) : g->luns.at;
 
 		vec_push(&rows, ((struct form_field){
 			.id = (*f)->key, .label = (*f)->title ? _("Name") : _((*f)->label),
@@ -67,18 +68,21 @@ source_chosen(void *ctx, const struct dialog_answer *answer)
 static void
 sources_show(struct wizard *w, void *waiting)
 {
-	VEC(const char *) labels = { 0 };
+	VEC(const char *) labels = { 0 }, ids = { 0 };
 	const struct vm_source *one;
 
 	app_close(w->app, waiting);
-	vec_each(one, &w->vm_guide->sources)
+	vec_each(one, &w->vm_guide->sources) {
 		vec_push(&labels, one->label);
+		vec_push(&ids, *one->path ? one->path : *one->key ? one->key : "none");
+	}
 	dialog_open(w->app, &(struct dialog_spec){
 		.kind = DIALOG_CHOICE, .title = _("New VM"), .text = str_text(&w->vm_guide->intro),
-		.go = _("Next"), .choices = labels.at, .nchoices = labels.n,
+		.go = _("Next"), .choices = labels.at, .ids = ids.at, .nchoices = labels.n,
 		.done = source_chosen, .ctx = w,
 	});
 	vec_free(&labels);
+	vec_free(&ids);
 }
 
 static void

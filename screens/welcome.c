@@ -20,6 +20,7 @@ struct welcome {
 struct choice {
 	const char *title, *text;
 	void (*go)(struct wizard *w);
+	const char *id;
 };
 
 /* ---- uses that are commands of their own ---- */
@@ -34,6 +35,7 @@ platform_ask(struct wizard *w, const char *title, dialog_fn done)
 	}
 	dialog_open(w->app, &(struct dialog_spec){
 		.kind = DIALOG_CHOICE, .title = title, .text = _("Which platform?"),
+		.ids = field_find("cluster.platform")->choices,
 		.choices = platforms, .nchoices = PLATFORM__COUNT, .done = done, .ctx = w,
 	});
 }
@@ -94,25 +96,25 @@ adopt_open(struct wizard *w)
 static const struct choice choices[] = {
 	{ N_("New cluster from my machines"),
 	  N_("Give their SSH addresses. bascule finds the rest and proposes a file."),
-	  screen_new_cluster },
+	  screen_new_cluster, "new" },
 	{ N_("Explore a simulated cluster"),
 	  N_("Try bascule right away, without touching any machine."),
-	  screen_demo },
+	  screen_demo, "demo" },
 	{ N_("Lab: real VMs in QEMU"),
 	  N_("Build a real cluster from three fresh Debian VMs on this computer."),
-	  screen_lab },
+	  screen_lab, "lab" },
 	{ N_("Open a cluster file"),
 	  N_("A file that describes your machines. Errors are shown with their line."),
-	  screen_file_open },
+	  screen_file_open, "open" },
 	{ N_("New cluster file"),
 	  N_("Start from an example file and edit it in forms. No machine is touched."),
-	  screen_file_new },
+	  screen_file_new, "example" },
 	{ N_("Adopt an existing cluster"),
 	  N_("Check and test a cluster that bascule did not build. Nothing is changed."),
-	  adopt_open },
+	  adopt_open, "adopt" },
 	{ N_("Guided exercises"),
 	  N_("Learn to build, run and repair a cluster. Most exercises need no machines."),
-	  exercises_open },
+	  exercises_open, "exercises" },
 };
 static const char *const worlds[WORLD__COUNT] = { N_("real machines"), N_("LAB"), N_("SIMULATED") };
 enum { NCHOICES = sizeof choices / sizeof *choices };
@@ -150,7 +152,17 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 	*role = column ? ROLE_DIM : ROLE_TEXT;
 }
 
+static void
+row_name(void *ctx, size_t row, struct str *out)
+{
+	const struct welcome *s = ctx;
+
+	str_add(out, row < s->nchoices ? choices[row].id
+				       : s->recents.list.at[row - s->nchoices - 1].path);
+}
+
 static const struct list_ops rows = {
+	.name = row_name,
 	.count = row_count,
 	.cell = row_cell,
 	.is_heading = row_is_heading,
@@ -268,6 +280,7 @@ screen_welcome(struct wizard *w)
 	s->nchoices = w->cockpit_is_home ? NCHOICES : SCRIPT_CHOICES;
 	recents_read(&s->recents);
 	list_init(&s->list, &rows, s, columns, sizeof columns / sizeof *columns);
+	s->list.order = frozen_list(w->script, "welcome");
 	/* Key scripts count their rows from the simulated cluster. */
 	list_set_focus(&s->list, 1);
 	app_push(w->app, &s->screen);

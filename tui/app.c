@@ -206,6 +206,16 @@ default_action(struct app *app, const struct key *k)
 	}
 }
 
+static bool
+is_bound(const struct app *app, enum action a)
+{
+	const char *const *name = app->setup.actions;
+
+	while (name && *name && strcmp(*name, actions[a].name) != 0)
+		name++;
+	return !name || *name;
+}
+
 static void
 key_event(struct app *app, uint32_t code, bool pasted)
 {
@@ -218,7 +228,7 @@ key_event(struct app *app, uint32_t code, bool pasted)
 
 	app->notice[0] = '\0';
 	app->dirty = app->urgent = true;
-	if (grabs && k.action != ACTION_RELEASE)
+	if ((grabs && k.action != ACTION_RELEASE) || !is_bound(app, k.action))
 		k.action = ACTION_NONE;
 	if (s && s->ops->key && s->ops->key(s, &k))
 		return;

@@ -58,6 +58,8 @@ struct app_setup {
 	/* An action that no screen took; false = not mine either. */
 	bool (*action)(void *ctx, const struct key *k);
 	void *ctx;
+	/* The names of the actions that have keys, up to NULL; NULL = all. */
+	const char *const *actions;
 	bool short_help; /* the help leaves out the keys of other screens */
 };
 

@@ -7,6 +7,7 @@
 #include <sys/timerfd.h>
 #include <time.h>
 #include <unistd.h>
+#include "tui/select.h"
 
 enum { FRAME_MS = 50, REST_COLUMNS = 5 };
 
@@ -107,8 +108,10 @@ paint_all(struct app *app, const struct area *all)
 	paint_hint_row(app, &hint);
 	collect_actions(app);
 	chrome_keys(&keys, &app->shown);
-	for (size_t i = lowest_seen(app); i < app->stack.n; i++)
+	for (size_t i = lowest_seen(app); i < app->stack.n; i++) {
+		select_reset();
 		paint_screen_of(app->stack.at[i], &body);
+	}
 }
 
 void

@@ -263,8 +263,11 @@ dialog_close(struct screen *s)
 
 	for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
 		free(texts[i]);
-	for (size_t i = 0; i < d->nchoices; i++)
+	for (size_t i = 0; i < d->nchoices; i++) {
 		free(d->choices[i]);
+		free(d->ids[i]);
+	}
+	free(d->ids);
 	free(d->choices);
 	editor_done(&d->editor);
 	if (d->kind == DIALOG_CHOICE)
@@ -286,7 +289,21 @@ choice_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 	str_add(out, ((struct dialog *)ctx)->choices[row]);
 }
 
-static const struct list_ops choice_ops = { .count = choice_count, .cell = choice_cell };
+static void
+choice_name(void *ctx, size_t row, struct str *out)
+{
+	str_add(out, ((struct dialog *)ctx)->ids[row]);
+}
+
+static void
+choice_clicked(void *ctx)
+{
+	((struct dialog *)ctx)->part = PART_LIST;
+}
+
+static const struct list_ops choice_ops = {
+	.count = choice_count, .cell = choice_cell, .name = choice_name, .clicked = choice_clicked,
+};
 static const struct list_column choice_column = { .title = NULL, .min = 8 };
 
 static const struct screen_ops dialog_ops = {
@@ -304,9 +321,13 @@ take_choices(struct dialog *d, const struct dialog_spec *spec)
 {
 	d->nchoices = spec->nchoices;
 	d->choices = xcalloc(spec->nchoices + 1, sizeof *d->choices);
-	for (size_t i = 0; i < spec->nchoices; i++)
+	d->ids = xcalloc(spec->nchoices + 1, sizeof *d->ids);
+	for (size_t i = 0; i < spec->nchoices; i++) {
 		d->choices[i] = xstrdup(spec->choices[i]);
+		d->ids[i] = xstrdup((spec->ids ? spec->ids : spec->choices)[i]);
+	}
 	list_init(&d->list, &choice_ops, d, &choice_column, 1);
+	d->list.order = spec->order;
 	list_set_focus(&d->list, spec->choice);
 }
 

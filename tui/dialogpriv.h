@@ -14,7 +14,7 @@ struct dialog {
 	enum dialog_kind kind;
 	char *title, *text, *go, *back, *name, *label, *all;
 	char *to_go; /* the key bar's label of the key that selects `go` */
-	char **choices, *keys;
+	char **choices, **ids, *keys;
 	size_t nchoices;
 	struct editor editor;
 	struct list list;

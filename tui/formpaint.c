@@ -7,6 +7,7 @@
 #include "base/nls.h"
 #include "base/text.h"
 #include "tui/glyph.h"
+#include "tui/select.h"
 
 enum {
 	GAP = 2,
@@ -485,6 +486,7 @@ form_paint(struct form *f, const struct area *a, bool focused)
 	const struct spot *s;
 
 	form_load(f);
+	select_offer_form(f);
 	if (!f->nfields || a->h < 1 || a->w < 2)
 		return;
 	if (!form_is_there(f, f->focus))

@@ -31,6 +31,8 @@ struct list_ops {
 	uint64_t (*id)(void *ctx, size_t row);    /* NULL: the row's number */
 	bool (*is_heading)(void *ctx, size_t row); /* cell 0 over the whole width, never focused */
 	bool (*may_mark)(void *ctx, size_t row);  /* NULL: no row can be marked */
+	/* Appends what a key script calls the row. NULL: the text of its first cell. */
+	void (*name)(void *ctx, size_t row, struct str *out);
 	void (*clicked)(void *ctx); /* a row has the focus by a click: the list has it too */
 };
 
@@ -40,6 +42,9 @@ struct list {
 	const struct list_column *columns;
 	int ncolumns;
 	const char *empty; /* translated sentence for a list without rows; NULL = none */
+	/* Above the first heading, only the rows with these names are shown, in this order.
+	 * It ends with NULL; NULL = all rows. */
+	const char *const *order;
 	/* from here on its own */
 	VEC(size_t) shown; /* rows the filter lets through */
 	VEC(uint64_t) marks;
@@ -64,6 +69,7 @@ void list_unfilter(struct list *l);
 
 /* The row the focus is on, or LIST_NONE. */
 long list_focus(struct list *l);
+void list_name_add(struct str *out, const struct list *l, size_t row); /* not of a heading */
 void list_set_focus(struct list *l, size_t row);
 void list_set_top(struct list *l, size_t row); /* the same, and it is the first one seen where rows enough follow */
 bool list_is_marked(const struct list *l, size_t row);

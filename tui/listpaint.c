@@ -5,6 +5,7 @@
 #include "base/nls.h"
 #include "base/text.h"
 #include "tui/glyph.h"
+#include "tui/select.h"
 
 enum { GAP = 2, MEASURED_ROWS = 100, CELL_BYTES = 1024, MARK_COLUMNS = 2 };
 enum { TITLE_LEAST = 15, TITLE_MOST = 45 };
@@ -266,6 +267,7 @@ list_paint(struct list *l, const struct area *a, bool focused)
 	bool filter = a->h > 1 && (l->filtering || *editor_text(&l->filter)), titles;
 
 	list_update(l);
+	select_offer_list(l);
 	if (filter) {
 		line = area_rows(a, a->h - 1, 1);
 		list_paint_filter(l, &line, focused);

@@ -13,12 +13,16 @@
 #include "base/str.h"
 #include "base/text.h"
 #include "base/vec.h"
+#include "tui/select.h"
 #include "tui/svg.h"
 
 enum { SCRIPT_MAX = 1 << 20, SIZE_LEAST = 1, SIZE_MOST = 500, WAIT_MS = 60000, TURN_MS = 200 };
-enum { FRAME_MOST_MS = 60000 };
+enum { FRAME_MOST_MS = 60000, VERSION_NEWEST = 3 };
 
-enum verb { DO_KEY, DO_TYPE, DO_PASTE, DO_SIZE, DO_WAIT, DO_SHOT, DO_ROLES, DO_SVG, DO_FRAME };
+enum verb {
+	DO_KEY, DO_TYPE, DO_PASTE, DO_SIZE, DO_WAIT, DO_SHOT, DO_ROLES, DO_SVG, DO_FRAME,
+	DO_SELECT, DO_CHOOSE, DO_FIELD, DO_IDS,
+};
 
 static const struct {
 	const char *word;
@@ -28,6 +32,8 @@ static const struct {
 	{ "key", DO_KEY, true },   { "type", DO_TYPE, true },	 { "paste", DO_PASTE, true },
 	{ "size", DO_SIZE, true }, { "wait", DO_WAIT, true },	 { "shot", DO_SHOT, false },
 	{ "svg", DO_SVG, true },   { "roles", DO_ROLES, false }, { "frame", DO_FRAME, true },
+	{ "select", DO_SELECT, true }, { "choose", DO_CHOOSE, true },
+	{ "field", DO_FIELD, true },   { "ids", DO_IDS, false },
 };
 
 struct command {
@@ -45,7 +51,8 @@ struct shot {
 	VEC(struct command) commands;
 	struct svg_animation animation;
 	int rows, columns;
-	bool cockpit, current;
+	int version;
+	bool cockpit;
 };
 
 /* ---- reading ----------------------------------------------------------------------- */
@@ -187,6 +194,7 @@ shot_parse(const char *name, const char *text, const struct shot_setup *setup, s
 
 	s->name = xstrdup(name);
 	s->setup = *setup;
+	s->version = 1;
 	while (*text && rc == 0) {
 		size_t n = strcspn(text, "\n");
 		CLEANUP(freep) char *one = xstrndup(text, n);
@@ -194,8 +202,11 @@ shot_parse(const char *name, const char *text, const struct shot_setup *setup, s
 		line++;
 		if (!strcmp(one, "start cockpit"))
 			s->cockpit = true;
-		else if (!strcmp(one, "version 2"))
-			s->cockpit = s->current = true;
+		else if (shot_version_parse(one))
+			s->version = shot_version_parse(one);
+		else if (str_starts(one, "version "))
+			rc = err_set(e, E_INPUT, _("%s:%d: the version must be from 1 to %d"), name,
+				     line, VERSION_NEWEST);
 		else if (*one && *one != '#')
 			rc = add_command(s, one, line, e);
 		text += n + (text[n] == '\n');
@@ -235,13 +246,23 @@ shot_free(struct shot *s)
 bool
 shot_starts_in_cockpit(const struct shot *s)
 {
-	return s->cockpit;
+	return s->cockpit || s->version > 1;
 }
 
-bool
-shot_is_version_1(const struct shot *s)
+int
+shot_version_parse(const char *line)
 {
-	return !s->current;
+	uint64_t n;
+
+	if (!str_starts(line, "version ") || !str_to_u64(strchr(line, ' ') + 1, &n))
+		return 0;
+	return n <= VERSION_NEWEST ? (int)n : 0;
+}
+
+int
+shot_version(const struct shot *s)
+{
+	return s->version;
 }
 
 void
@@ -414,6 +435,28 @@ set_size(struct shot *s, struct app *app, const struct command *c)
 	app_resized(app);
 }
 
+/* "ID", or "ID = VALUE" */
+static int
+play_field(struct app *app, const char *rest, struct err *e)
+{
+	const char *equals = strstr(rest, " =");
+	CLEANUP(freep) char *id = xstrndup(rest, equals ? (size_t)(equals - rest) : strlen(rest));
+
+	return select_field(app, id, equals ? equals + 2 + strspn(equals + 2, " ") : NULL, e);
+}
+
+static int
+play_id(struct shot *s, struct app *app, const struct command *c, struct err *e)
+{
+	int rc = c->verb == DO_FIELD ? play_field(app, c->rest, e) : select_row(app, c->rest, e);
+
+	if (rc)
+		err_prefix(e, "%s:%d", s->name, c->line);
+	else if (c->verb == DO_CHOOSE)
+		app_key(app, key_parse("Enter"));
+	return rc;
+}
+
 static int
 play(struct shot *s, struct app *app, const struct command *c, struct err *e)
 {
@@ -426,6 +469,13 @@ play(struct shot *s, struct app *app, const struct command *c, struct err *e)
 		return 0;
 	case DO_PASTE:
 		type_text(app, c->rest, app_paste);
+		return 0;
+	case DO_SELECT:
+	case DO_CHOOSE:
+	case DO_FIELD:
+		return play_id(s, app, c, e);
+	case DO_IDS:
+		select_ids_print(app, s->setup.out);
 		return 0;
 	case DO_SIZE:
 		set_size(s, app, c);

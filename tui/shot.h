@@ -3,6 +3,11 @@
  *   key NAME…         keys by their names: F4 x ^C Enter Space PgDn
  *   type TEXT         the rest of the line, character by character
  *   paste TEXT        the same as pasted text
+ *   select ID         moves the focus to that row of a list or a menu
+ *   choose ID         the same, then Enter
+ *   field ID [= TEXT] moves the focus to that field of a form, and stores the value
+ *   ids               prints the ids on the screen
+ *   version N         which menus and forms the script was written for; 1 without this line
  *   size 132x43       columns and rows; before the first key it is the size to begin with
  *   start cockpit     a built cluster opens in the cockpit, as it does on a terminal
  *   wait text TEXT    until the screen shows TEXT
@@ -40,7 +45,8 @@ struct shot *shot_parse(const char *name, const char *text, const struct shot_se
 			struct err *e);
 struct shot *shot_free(struct shot *s); /* returns NULL */
 
-bool shot_is_version_1(const struct shot *s);
+int shot_version(const struct shot *s);
+int shot_version_parse(const char *line); /* N for "version N" if it is known, or else 0 */
 bool shot_starts_in_cockpit(const struct shot *s);
 /* The memory that app_new() shall take for its terminal. */
 void shot_size(const struct shot *s, struct term_setup *ret_setup);

@@ -402,7 +402,8 @@ edits_take(struct change *c)
 
 	edits_read(ws);
 	ws->edits.may_return |= c->reverts;
-	if (d->any && strcmp(d->only_vm, c->vm) != 0 && !c->w->version_1)
+	if (d->any && strcmp(d->only_vm, c->vm) != 0 &&
+	    script_has(c->w->script, TRAIT_TRACKS_EDITS))
 		c->sel.vm = NULL;
 	if (!c->sel.vm && !edits_allow_absence(ws))
 		c->sel.absence = (struct absence){ "", "" };

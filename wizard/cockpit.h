@@ -16,7 +16,7 @@ struct cockpit_host {
 	struct asker asker; /* for passwords and host keys; without fn they are declined */
 	unsigned speed;     /* of a simulated clock, so that looks keep their real pace */
 	bool edits;         /* the owner can change the cluster file, and apply it */
-	bool version_1;     /* see struct wizard */
+	enum script_version script;
 	bool (*busy)(void *ctx); /* the owner runs something: no probes and no action now */
 	/* Called before a look while nothing else uses the world, which may be opened anew. */
 	void (*idle)(void *ctx);
@@ -156,6 +156,8 @@ void cockpit_status_add(struct str *out, const struct status *s);
 extern const char *const cockpit_order_words[COCKPIT_ORDERS]; /* N_() */
 
 enum section cockpit_section(const struct cockpit_row *r); /* in the cluster file */
+/* For scripts: "cluster", "vm web". */
+void cockpit_row_id_add(struct str *out, const struct cockpit_row *r);
 const char *cockpit_column_title(enum cockpit_kind kind, enum cockpit_column column);
 /* Adds nothing for COLUMN_PING, and for what is unknown. */
 enum role cockpit_cell_add(struct str *out, const struct cockpit *c, const struct cockpit_row *r,
@@ -173,6 +175,7 @@ enum offer_kind {
 
 struct offer {
 	enum offer_kind kind;
+	char id[256]; /* for scripts: "edit", "stop/force", "move/to=hv-2" */
 	char label[256];
 	struct action_request request; /* of other kinds only the object: a VM, a node or "" */
 	enum vm_purpose purpose;       /* of OFFER_VM */
@@ -183,6 +186,7 @@ struct offer {
 
 struct offers {
 	VEC(struct offer) all;
+	bool grouped; /* it has groups and letter keys */
 };
 
 /* What can be done with the row now. Replaces the list; the caller frees it with vec_free(). */
@@ -202,7 +206,7 @@ void cockpit_displays_free(struct cockpit *c);
 
 /* ---- cockpitgroups.c ---- */
 
-/* Sorts a menu into groups, and gives the entries their keys. */
-void cockpit_offers_group(struct offers *menu);
+/* Sorts a menu, gives the entries their ids and keys, and drops those that the version lacks. */
+void cockpit_offers_arrange(struct offers *menu, enum script_version version);
 
 #endif

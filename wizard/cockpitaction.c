@@ -161,7 +161,7 @@ cockpit_act(struct cockpit *c, const struct action_request *request, struct err 
 
 	if (action_prepare(c, &front, err))
 		return err->code;
-	own.asks_names = c->host.version_1;
+	own.asks_names = !script_has(c->host.script, TRAIT_YES_FOR_VMS);
 	c->op = operation_start(&front, &own, &hooks);
 	return 0;
 }

@@ -16,6 +16,12 @@ cockpit_section(const struct cockpit_row *r)
 	return sections[r->kind];
 }
 
+void
+cockpit_row_id_add(struct str *out, const struct cockpit_row *r)
+{
+	section_id_add(out, cockpit_section(r), r->name);
+}
+
 const char *
 cockpit_column_title(enum cockpit_kind kind, enum cockpit_column column)
 {

@@ -28,7 +28,8 @@ bool
 cockpit_forwards(const struct cockpit *c)
 {
 	return c->host.ws->model.cluster.platform == PLATFORM_LINUX &&
-	       c->host.ws->world != WORLD_SIMULATED && !c->host.version_1 && c->host.asker.fn;
+	       c->host.ws->world != WORLD_SIMULATED && c->host.asker.fn &&
+	       script_has(c->host.script, TRAIT_FORWARDS_SCREEN);
 }
 
 void

@@ -1,107 +1,142 @@
-/* The order, the groups and the letter keys of the cockpit's menus. */
+/* The ids, the order, the groups and the letter keys of the cockpit's menus. */
 #include "wizard/cockpit.h"
 
 #include "base/nls.h"
 
-/* An id is that of an option, an action or a kind of offer. An entry that starts a group has its
- * title. The keys are the same in every language. */
-static const struct place {
-	const char *id;
-	char key;
-	const char *group;
-} places[] = {
-	{ "details", 'o', N_("View") },
-	{ "console", 't', NULL },
-	{ "screen", 'v', NULL },
-	{ "start", 's', N_("Operation") },
-	{ "restart", 'r', NULL },
-	{ "stop", 'h', NULL },
-	{ "move", 'm', NULL },
-	{ "drain", 'd', NULL },
-	{ "resume", 's', NULL },
-	{ "update", 'r', NULL },
-	{ "startup", 's', NULL },
-	{ "new", 'n', N_("Settings") },
-	{ "edit", 'e', NULL },
-	{ "grow", 'd', NULL },
-	{ "storage", 'l', NULL },
-	{ "quorum", 'm', NULL },
-	{ "insert", 'i', NULL },
-	{ "eject", 'o', NULL },
-	{ "apply", 'a', NULL },
-	{ "revert", 'u', NULL },
-	{ "snapshot", 'n', N_("Snapshot and clone") },
-	{ "go-back", 'U', NULL },
-	{ "delete", 'N', NULL },
-	{ "clone", 'c', NULL },
-	{ "backup", 'b', N_("Backups") },
-	{ "list", 'L', NULL },
-	{ "restore", 'R', NULL },
-	{ "file", 'f', NULL },
-	{ "as", 'A', NULL },
-	{ "restore-drill", 'T', NULL },
-	{ "put-back", 'B', NULL },
-	{ "delete-replaced", 'D', NULL },
-	{ "repository", 'b', NULL },
-	{ "check", 'c', NULL },
-	{ "test-password", 'p', NULL },
-	{ "", 0, NULL }, /* any other */
-	{ "force", 'P', N_("With care") },
-	{ "shutdown", 'H', NULL },
-	{ "remove", 'X', NULL },
+/* "#GROUP" starts a group, and "ID,ID:KEY" is a place in it. "*" takes the entries that have no
+ * place. The keys are the same in every language. */
+static const char *const current_places[] = {
+	"#view", "details:o", "console:t", "screen:v",
+	"#operation", "start:s", "restart:r", "stop:h", "move,move/to:m", "drain:d", "resume:s",
+	"resume/stay", "update:r", "reboot:r", "startup:s",
+	"#settings", "new:n", "edit:e", "grow:d", "move-disks:l", "add-storage:l", "quorum:m",
+	"insert:i", "eject:o", "apply:a", "revert:u",
+	"#snapshot", "snapshot:n", "snapshot/revert:U", "snapshot/delete:N", "clone:c",
+	"#backups", "backup:b", "restore/list:L", "restore:R", "restore-removed:R",
+	"restore/file:f", "restore/as:A", "restore-drill:T", "restore/put-back:B",
+	"restore/delete-replaced:D", "repository:b", "repository/check:c",
+	"repository/test-password:p", "*",
+	"#care", "stop/force:P", "resume/alone:P", "shutdown:H", "shutdown/poweroff", "remove:X",
+	"remove/disks",
+	NULL,
 };
 
-enum { PLACES = sizeof places / sizeof *places };
-
 static const char *
-id_of(const struct offer *o)
+group_title(const char *place)
+{
+	static const char *const titles[][2] = {
+		{ "#view", N_("View") },         { "#operation", N_("Operation") },
+		{ "#settings", N_("Settings") }, { "#snapshot", N_("Snapshot and clone") },
+		{ "#backups", N_("Backups") },   { "#care", N_("With care") },
+	};
+
+	for (size_t i = 0; i < sizeof titles / sizeof *titles; i++)
+		if (!strcmp(titles[i][0], place))
+			return _(titles[i][1]);
+	return NULL;
+}
+
+static void
+request_id_add(struct str *out, const struct action_request *r)
+{
+	str_add(out, r->type->name);
+	if (r->type->object == OBJECT_VM && !*r->object)
+		str_add(out, "-removed");
+	for (const struct action_option *o = r->type->options; o->name; o++) {
+		const char *value = request_get(r, o->name);
+
+		if (*value || (!o->required && r->asks && !strcmp(r->asks, o->name)))
+			str_addf(out, "/%s", o->name);
+		if (*value && o->value != VALUE_NONE)
+			str_addf(out, "=%s", value);
+	}
+}
+
+static void
+id_set(struct offer *o)
 {
 	static const char *const kinds[] = {
 		[OFFER_UPDATE] = "update", [OFFER_DETAILS] = "details", [OFFER_SHELL] = "console",
-		[OFFER_SERIAL] = "console", [OFFER_SCREEN] = "screen", [OFFER_WHY] = "details",
-		[OFFER_APPLY] = "apply", [OFFER_SETTINGS] = "edit", [OFFER_STORAGE] = "storage",
+		[OFFER_SERIAL] = "console", [OFFER_SCREEN] = "screen", [OFFER_WHY] = "why",
+		[OFFER_APPLY] = "apply", [OFFER_SETTINGS] = "edit", [OFFER_STORAGE] = "add-storage",
 		[OFFER_QUORUM] = "quorum", [OFFER_REVERT] = "revert",
 	};
 	static const char *const panels[] = {
-		[VM_NEW] = "new", [VM_EDIT] = "edit", [VM_GROW] = "grow", [VM_MOVE] = "storage",
+		[VM_NEW] = "new", [VM_EDIT] = "edit", [VM_GROW] = "grow", [VM_MOVE] = "move-disks",
 	};
+	CLEAN_STR id = STR_INIT(sizeof o->id);
 
-	if (o->kind != OFFER_OPERATION)
-		return o->kind == OFFER_VM ? panels[o->purpose] : kinds[o->kind];
-	if (*request_get(&o->request, "alone"))
-		return "force";
-	if (*request_get(&o->request, "revert"))
-		return "go-back";
-	for (size_t i = 0; i < PLACES; i++)
-		if (*request_get(&o->request, places[i].id) ||
-		    (o->request.asks && !strcmp(o->request.asks, places[i].id)))
-			return places[i].id;
-	for (size_t i = 0; i < PLACES; i++)
-		if (!strcmp(places[i].id, o->request.type->name))
-			return places[i].id;
-	return "";
+	if (o->kind == OFFER_OPERATION)
+		request_id_add(&id, &o->request);
+	else if (o->kind == OFFER_UPDATE && *o->request.object)
+		str_add(&id, "reboot");
+	else
+		str_add(&id, o->kind == OFFER_VM ? panels[o->purpose] : kinds[o->kind]);
+	str_put(o->id, sizeof o->id, str_text(&id));
+}
+
+static bool
+place_takes(const char *place, const char *id)
+{
+	CLEANUP(freep) char *ids = xasprintf(",%.*s,", (int)strcspn(place, ":"), place);
+	CLEANUP(freep) char *one = xasprintf(",%.*s,", (int)strcspn(id, "="), id);
+
+	return strstr(ids, one) != NULL;
+}
+
+/* NULL if the menu leaves the entry out. */
+static const char *
+place_find(const char *const *places, const char *id)
+{
+	for (const char *const *p = places; *p; p++)
+		if (place_takes(*p, id))
+			return *p;
+	return strcmp(id, "*") ? place_find(places, "*") : NULL;
+}
+
+/* The move to the only possible node stands where the move to the best one would. */
+static const char **
+places_assign(struct offers *menu, const char *const *places)
+{
+	const char **assigned = xcalloc(menu->all.n + 1, sizeof *assigned);
+	size_t moves = 0;
+
+	for (size_t i = 0; i < menu->all.n; i++) {
+		struct offer *o = &menu->all.at[i];
+
+		id_set(o);
+		bool first_move = place_takes("move,move/to", o->id) && !moves++;
+
+		assigned[i] = place_find(places, first_move ? "move" : o->id);
+	}
+	return assigned;
 }
 
 void
-cockpit_offers_group(struct offers *menu)
+cockpit_offers_arrange(struct offers *menu, enum script_version version)
 {
-	struct offers sorted = { 0 };
+	const char *const *frozen = frozen_list(version, "cockpit menu");
+	const char *const *places = frozen ? frozen : current_places;
+	const char **assigned = places_assign(menu, places);
+	struct offers sorted = { .grouped = **places == '#' };
 	const char *group = NULL;
 	bool taken[128] = { 0 };
-	struct offer *o;
 
-	for (const struct place *p = places; p < places + PLACES; p++) {
-		group = p->group ? _(p->group) : group;
-		vec_each(o, &menu->all) {
-			if (strcmp(id_of(o), p->id) != 0)
+	for (const char *const *p = places; *p; p++) {
+		int key = strchr(*p, ':') ? strchr(*p, ':')[1] : 0;
+
+		group = **p == '#' ? group_title(*p) : group;
+		for (size_t i = 0; i < menu->all.n; i++) {
+			if (assigned[i] != *p)
 				continue;
-			o->group = group;
-			o->key = (char)(taken[(int)p->key] ? 0 : p->key);
-			vec_push(&sorted.all, *o);
+			menu->all.at[i].group = group;
+			menu->all.at[i].key = (char)(taken[key] ? 0 : key);
+			vec_push(&sorted.all, menu->all.at[i]);
 			group = NULL;
-			taken[(int)p->key] = true;
+			taken[key] = true;
 		}
 	}
+	free(assigned);
 	vec_free(&menu->all);
 	*menu = sorted;
 }

@@ -19,27 +19,15 @@ offer_add(struct offers *out, enum offer_kind kind, const char *fmt, ...)
 	return o;
 }
 
-/* The order that key scripts of version 1 count on. */
-enum rank { RANK_FIRST, RANK_LATE, RANK_LATER, RANK_LAST };
-
-static enum rank
-rank_of(const struct action_menu *menu, const struct action_offer *o)
-{
-	if (!o->late)
-		return RANK_FIRST;
-	if (o->last)
-		return RANK_LAST;
-	return menu->vm && strcmp(o->request.type->name, "move") ? RANK_LATER : RANK_LATE;
-}
-
 static void
-actions_add(struct offers *out, const struct action_menu *menu, enum rank rank)
+actions_add(struct offers *out, struct action_menu *menu)
 {
 	const struct action_offer *o;
 
+	action_menu_fill(menu);
 	vec_each(o, &menu->offers)
-		if (rank_of(menu, o) == rank)
-			offer_add(out, OFFER_OPERATION, "%s", o->label)->request = o->request;
+		offer_add(out, OFFER_OPERATION, "%s", o->label)->request = o->request;
+	vec_free(&menu->offers);
 }
 
 /* What the cockpit offers besides the table of actions. */
@@ -107,24 +95,17 @@ cockpit_offers(const struct cockpit *c, const struct cockpit_row *r, struct offe
 	if (r->kind == COCKPIT_CLUSTER)
 		offer_add(out, OFFER_DETAILS, "%s", _("Show the whole status as text"));
 	if (r->kind == COCKPIT_CLUSTER || menu.node || menu.vm) {
-		action_menu_fill(&menu);
-		actions_add(out, &menu, RANK_FIRST);
+		actions_add(out, &menu);
 		own_add(out, c, &menu);
-		actions_add(out, &menu, RANK_LATE);
 	}
 	if (c->host.edits)
 		edits_add(out, r);
-	actions_add(out, &menu, RANK_LATER);
-	actions_add(out, &menu, RANK_LAST);
-	vec_free(&menu.offers);
-	if (c->host.version_1)
-		return;
 	if (menu.node && menu.node->state == MEMBER_ONLINE)
 		request_add_object(&offer_add(out, OFFER_UPDATE, "%s",
 					      _("Drain, reboot and resume it"))->request, r->name);
 	if (c->host.edits && r->kind == COCKPIT_CLUSTER)
 		offer_add(out, OFFER_REVERT, "%s", _("Revert the last edit"));
-	cockpit_offers_group(out);
+	cockpit_offers_arrange(out, c->host.script);
 }
 
 /* ---- several VMs ---- */
@@ -155,8 +136,7 @@ cockpit_offers_several(const struct cockpit *c, const size_t *rows, size_t n, st
 		cockpit_offers(c, &c->rows.at[rows[i]], &own);
 		vec_each(o, &own.all)
 			if (o->kind == OFFER_OPERATION && o->request.type->several &&
-			    (!c->host.version_1 ||
-			     word_in("move start stop", o->request.type->name)))
+			    frozen_includes(c->host.script, "marked VMs", o->request.type->name))
 				offer_merge(out, o);
 	}
 	vec_each(o, &out->all) {
@@ -166,8 +146,9 @@ cockpit_offers_several(const struct cockpit *c, const size_t *rows, size_t n, st
 			 n);
 	}
 	vec_free(&own.all);
-	if (!c->host.version_1)
-		cockpit_offers_group(out);
+	out->grouped = own.grouped;
+	if (out->grouped)
+		cockpit_offers_arrange(out, c->host.script);
 }
 
 /* ---- repairs ---- */

@@ -156,9 +156,10 @@ demo_prepare(struct wizard *w, enum demo_scene scene, enum platform platform)
 	CLEANUP(freep) char *folder = paths_state("demo", &err);
 	char *path = folder ? xasprintf("%s/%s.ini", folder, platform_id(platform)) : NULL;
 	bool built = scene < DEMO_WATCH_BUILD;
+	bool site = built && script_has(w->script, TRAIT_DEMO_SITE);
 
 	wizard_close(w);
-	if (path && !example_copy_as(w->setup.sv, platform, built && !w->version_1, path, &err))
+	if (path && !example_copy_as(w->setup.sv, platform, site, path, &err))
 		machines_make(w->setup.sv, path, built, &err);
 	if (!err.code)
 		return path;

@@ -368,7 +368,7 @@ others_find(struct activity *x)
 	x->returns = STR_INIT(TEXT_BYTES);
 	x->others = bystanders_find(&(struct bystanders_spec){
 		.front = { .ws = &x->w->ws, .asker = x->w->asker }, .drill = x->drill,
-		.person = !x->w->version_1 && !x->w->unattended,
+		.person = script_has(x->w->script, TRAIT_DRILL_NAME) && !x->w->unattended,
 		.say = others_say, .done = others_done, .ctx = x,
 	});
 }

@@ -12,23 +12,29 @@
 enum { EXAMPLE_MAX = 1024 * 1024 };
 
 static const struct {
-	const char *file, *title;
+	const char *id, *title;
 } examples[] = {
-	{ "etc/tutorial.ini", N_("Linux, two nodes (the tutorial)") },
-	{ "etc/three-nodes.ini", N_("Linux, three nodes") },
-	{ "etc/one-nic.ini", N_("Linux, virtual switch on a shared NIC") },
-	{ "etc/two-domains.ini", N_("A domain for the cluster and one for production") },
-	{ "etc/hyperv.ini", N_("Windows Server with Hyper-V, two nodes") },
-	{ "etc/servers.ini", N_("Linux servers: BMCs, bonds, two storage paths") },
-	{ "etc/small-site.ini", N_("Two servers, a Synology NAS, an existing domain") },
-	{ "etc/hyperv-csv.ini", N_("Hyper-V, shared volume, file share witness") },
-	{ "etc/hyperv-servers.ini", N_("Hyper-V servers: team, VLANs, two storage paths") },
+	{ "tutorial", N_("Linux, two nodes (the tutorial)") },
+	{ "three-nodes", N_("Linux, three nodes") },
+	{ "one-nic", N_("Linux, virtual switch on a shared NIC") },
+	{ "two-domains", N_("A domain for the cluster and one for production") },
+	{ "hyperv", N_("Windows Server with Hyper-V, two nodes") },
+	{ "servers", N_("Linux servers: BMCs, bonds, two storage paths") },
+	{ "small-site", N_("Two servers, a Synology NAS, an existing domain") },
+	{ "hyperv-csv", N_("Hyper-V, shared volume, file share witness") },
+	{ "hyperv-servers", N_("Hyper-V servers: team, VLANs, two storage paths") },
 };
 
 const char *
 example_title(size_t i)
 {
 	return i < sizeof examples / sizeof *examples ? _(examples[i].title) : NULL;
+}
+
+const char *
+example_id(size_t i)
+{
+	return examples[i].id;
 }
 
 int
@@ -74,7 +80,8 @@ static int
 example_write(size_t i, const char *path, struct err *err)
 {
 	CLEAN_STR text = STR_INIT(EXAMPLE_MAX), own = STR_INIT(EXAMPLE_MAX);
-	CLEANUP(freep) char *from = paths_data(examples[i].file);
+	CLEANUP(freep) char *file = xasprintf("etc/%s.ini", examples[i].id);
+	CLEANUP(freep) char *from = paths_data(file);
 	int code = file_read(from, &text, err);
 	if (code)
 		return code;

@@ -8,6 +8,7 @@
 
 /* Translated; NULL behind the last one. */
 const char *example_title(size_t i);
+const char *example_id(size_t i); /* of one that has a title */
 /* Whether a new file can be made there: 0, or why not. */
 int example_path_check(const char *path, struct err *err);
 /* Makes the file. The result remembers the example's values while the copy is edited. NULL and err

@@ -7,6 +7,7 @@
 #include "engine/exercise/sandbox.h"
 #include "engine/exercise/sheet.h"
 #include "tui/app.h"
+#include "wizard/frozen.h"
 
 struct exercise_setup {
 	const struct services *sv;
@@ -24,6 +25,7 @@ struct exercise_session {
 	struct course course;
 	struct tutor tutor;
 	bool exam_only;
+	enum script_version script;
 };
 
 /* Prints the error and its hint on stderr. */

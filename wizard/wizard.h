@@ -12,6 +12,7 @@
 #include "engine/view/viewmap.h"
 #include "tui/app.h"
 #include "tui/pager.h"
+#include "wizard/frozen.h"
 
 struct asked; /* dialogs.c */
 
@@ -70,7 +71,7 @@ struct wizard {
 	struct change *change;     /* NULL = none is in progress */
 	struct vm_guide *vm_guide; /* the last panel of a VM, or NULL */
 	bool cockpit_is_home;      /* false for scripts, which expect the chapters */
-	bool version_1;            /* of key scripts: with its menus, questions and demo */
+	enum script_version script;
 	bool seeks_cockpit;        /* the first check may still find the cluster built */
 	bool checked;              /* all chapters, since the cluster was opened */
 	struct pings *pings; /* pings.c; NULL = nothing is probed */

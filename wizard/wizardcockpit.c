@@ -187,7 +187,7 @@ wizard_cockpit_new(struct wizard *w)
 		.asker = w->asker,
 		.speed = w->setup.speed,
 		.edits = !w->setup.cockpit && !w->ws.model.cluster.adopted,
-		.version_1 = w->version_1,
+		.script = w->script,
 		.busy = busy,
 		.idle = w->setup.cockpit ? idle : NULL,
 		.acting = acting,
