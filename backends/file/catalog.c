@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 #include "backends/file/catalog.h"
 #include "backends/file/stepfile.h"
 #include "base/nls.h"
@@ -140,6 +141,72 @@ step_share(struct reader *r, struct step *s)
 		s->script = arena_printf(reader_arena(r), "%s\n%s", r->shared_script, s->script);
 }
 
+/* Adds a line for each file below a folder of steps/node. folder is "" or ends with a slash. */
+static void
+node_files_add(struct str *out, const char *steps, const char *folder)
+{
+	CLEANUP(freep) char *dir = xasprintf("%s/node/%s", steps, folder);
+	char **names = dir_list(dir, NULL);
+
+	for (char **n = names; n && *n; n++) {
+		CLEANUP(freep) char *inner = xasprintf("%s%s/", folder, *n);
+		CLEANUP(freep) char *path = xasprintf("%s%s/", dir, *n);
+
+		if (str_ends(*n, "~") || !strcmp(*n, "__pycache__"))
+			continue;
+		if (!access(path, F_OK))
+			node_files_add(out, steps, inner);
+		else
+			str_addf(out, "%s%s\n", folder, *n);
+	}
+	dir_list_free(names);
+}
+
+/* files/NAME of the step; for "node/NAME", a file of steps/node; for "node/", the list of those. */
+static const char *
+step_file_text(void *reader, const char *name)
+{
+	struct reader *r = reader;
+	CLEANUP(freep) char *dir = xasprintf("%s/files", r->step->dir ? r->step->dir : "");
+	CLEAN_STR list = STR_INIT(TEXT_FILE_MAX);
+
+	if (!strcmp(name, "node/")) {
+		node_files_add(&list, r->steps, "");
+		return arena_strdup(reader_arena(r), str_text(&list));
+	}
+	if (str_starts(name, "node/"))
+		return catalog_text(r, r->steps, name, SCRIPT_FILE_MAX);
+	return r->step->dir ? catalog_text(r, dir, name, SCRIPT_FILE_MAX) : NULL;
+}
+
+/* Returns the file's text, or "" after an error. */
+static const char *
+file_case_add(struct str *cases, struct reader *r, const char *name)
+{
+	const char *text = step_file_text(r, name);
+
+	if (!text || !str_ends(text, "\n")) {
+		notes_add(&r->notes, 0, NULL,
+			  _("files/%s must be a text file that ends with a newline"), name);
+		return "";
+	}
+	str_quote_sh(cases, name);
+	str_add(cases, ") REPLY=");
+	str_quote_sh(cases, text);
+	str_add(cases, " ;;\n");
+	return text;
+}
+
+static void
+node_cases_add(struct str *cases, struct reader *r)
+{
+	for (const char *at = file_case_add(cases, r, "node/"); *at; at = strchr(at, '\n') + 1) {
+		CLEANUP(freep) char *name = xasprintf("node/%.*s", (int)strcspn(at, "\n"), at);
+
+		file_case_add(cases, r, name);
+	}
+}
+
 /* Appends the programs in files/ to a script that calls step_file or step_text. */
 static void
 step_files(struct reader *r, struct step *s)
@@ -151,23 +218,12 @@ step_files(struct reader *r, struct step *s)
 	if (!s->script || (!strstr(s->code, "step_file ") && !strstr(s->code, "step_text ")))
 		return;
 	names = dir_list(dir, NULL);
-	for (char **n = names; n && *n; n++) {
-		const char *text;
-
-		if (str_ends(*n, "~"))
-			continue;
-		text = catalog_text(r, dir, *n, SCRIPT_FILE_MAX);
-		if (!text || !str_ends(text, "\n")) {
-			notes_add(&r->notes, 0, NULL,
-				  _("files/%s must be a text file that ends with a newline"), *n);
-			continue;
-		}
-		str_quote_sh(&cases, *n);
-		str_add(&cases, ") REPLY=");
-		str_quote_sh(&cases, text);
-		str_add(&cases, " ;;\n");
-	}
+	for (char **n = names; n && *n; n++)
+		if (!str_ends(*n, "~"))
+			file_case_add(&cases, r, *n);
 	dir_list_free(names);
+	if (strstr(s->code, "step_text node/"))
+		node_cases_add(&cases, r);
 	s->script = arena_printf(reader_arena(r),
 				 "%s\nbascule_files()\n{\ncase $1 in\n%s*) return 1 ;;\nesac\n}\n",
 				 s->script, str_text(&cases));
@@ -207,15 +263,6 @@ step_identify(struct reader *r, struct step *s)
 						    arena_strdup(reader_arena(r), "domain.name") }));
 }
 
-static const char *
-commands_include(void *reader, const char *name)
-{
-	struct reader *r = reader;
-	CLEANUP(freep) char *dir = xasprintf("%s/files", r->step->dir ? r->step->dir : "");
-
-	return r->step->dir ? catalog_text(r, dir, name, SCRIPT_FILE_MAX) : NULL;
-}
-
 /* The command text in this folder: a step's, or with s == NULL the lookups. */
 static const struct text_line *
 catalog_commands(struct reader *r, const char *dir, const struct step *s)
@@ -225,7 +272,7 @@ catalog_commands(struct reader *r, const char *dir, const struct step *s)
 	CLEANUP(freep) char *path = xasprintf("%s/%s", dir, name);
 	const struct text_source source = {
 		.arena = reader_arena(r), .notes = &r->notes, .lang = r->lang, .step = s,
-		.lookups = r->catalog->lookups, .include = commands_include, .ctx = r,
+		.lookups = r->catalog->lookups, .include = step_file_text, .ctx = r,
 	};
 	const struct text_line *parts;
 
@@ -405,6 +452,7 @@ catalog_library(struct reader *r, const char *steps)
 {
 	struct catalog *c = r->catalog;
 	CLEANUP(freep) char *dir = xasprintf("%s/lib", steps);
+	CLEANUP(freep) char *python = xasprintf("%s/node/python", steps);
 	CLEANUP(freep) char *job = xasprintf("job%s", endings[c->platform]);
 	CLEAN_STR joined = STR_INIT(4 * SCRIPT_FILE_MAX);
 	char **names = dir_list(dir, NULL);
@@ -424,6 +472,8 @@ catalog_library(struct reader *r, const char *steps)
 		str_addf(&joined, "%s\n", text ? text : "");
 	}
 	dir_list_free(names);
+	if (c->platform == PLATFORM_LINUX && joined.len && !access(python, F_OK))
+		library_program_add(r, python, "folder.py", &joined);
 	r->notes.path = steps;
 	c->lib = arena_strdup(c->arena, str_text(&joined));
 	c->lookups = catalog_commands(r, dir, NULL);
@@ -440,6 +490,7 @@ catalog_read_dir(const char *dir, enum platform platform, const char *lang, note
 	struct catalog *c = xcalloc(1, sizeof *c);
 	struct reader r = { .catalog = c,
 			    .lang = lang,
+			    .steps = dir,
 			    .notes = { .fn = note, .ctx = ctx, .code = E_STEP, .path = dir } };
 
 	c->arena = arena_new();

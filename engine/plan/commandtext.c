@@ -283,6 +283,22 @@ parse_content(struct parser *p, const char *s)
 	return line_new(p, TEXT_INCLUDE, text ? text : "");
 }
 
+/* "program FOLDER" stands for a "file" with an "include" for each file of steps/node. */
+static struct text_line *
+parse_program(struct parser *p, const char *folder)
+{
+	const char *at = p->source->include(p->source->ctx, "node/");
+	struct arena *a = p->source->arena;
+	struct text_line *first = NULL, **end = &first;
+
+	for (int n; at && *at; at += n + 1, end = &(*end)->next) {
+		n = (int)strcspn(at, "\n");
+		*end = line_new(p, TEXT_FILE, arena_printf(a, "%s/%.*s 755", folder, n, at));
+		(*end)->body = parse_content(p, arena_printf(a, "include node/%.*s", n, at));
+	}
+	return first;
+}
+
 /* A note and its translations, of which one is kept. */
 static struct text_line *
 parse_note(struct parser *p, const char *text)
@@ -322,6 +338,8 @@ parse_line(struct parser *p, char *s, size_t indent, bool content)
 	l = parse_let(p, s);
 	if (!l && content)
 		l = parse_content(p, s);
+	if (!l && str_starts(s, "program "))
+		l = parse_program(p, s + 8);
 	for (size_t i = 0; !l && i < sizeof starts / sizeof *starts; i++) {
 		bool block = starts[i].kind >= TEXT_FILE;
 
@@ -351,7 +369,8 @@ parse_block(struct parser *p, size_t indent, bool content)
 
 	while (p->line && !str_starts(p->line, "== ") && strspn(p->line, " ") >= indent) {
 		*end = parse_line(p, p->line + indent, indent, content);
-		end = &(*end)->next;
+		while (*end)
+			end = &(*end)->next;
 	}
 	return first;
 }

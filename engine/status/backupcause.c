@@ -3,7 +3,7 @@
 #include "base/nls.h"
 #include "engine/status/status.h"
 
-/* As in steps/90-cluster/92-backup/files. A translation keeps the order of the values. */
+/* As in steps/node/python. A translation keeps the order of the values. */
 static const char *const causes[] = {
 	N_("the VM has another job, or is starting, stopping or moving"),
 	N_("the VM still runs under the resource agent VirtualDomain"),

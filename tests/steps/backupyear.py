@@ -27,7 +27,7 @@ from node import MIB, Failure, Record
 from outcome import Outcome
 
 REPOSITORY = ROOT / 'repository'
-HOOK = TOP / 'steps/90-cluster/92-backup/files/hook.sh'
+HOOK = TOP / 'steps/node/hooks/10-restore.sh'
 CLUSTER = ('<r><summary><current_dc with_quorum="true"/></summary>'
            '<nodes><node name="a" online="true" standby="false"/></nodes></r>')
 noise = random.Random(1).randbytes

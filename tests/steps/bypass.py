@@ -17,7 +17,7 @@ EXEMPT = [
     ("files/alert.sh", "--name bascule-fenced --update"),
     ("files/alert.sh", 'cibadmin --modify --scope resources --xml-text "<resources>$change</resources>"'),
     ("files/alert.sh", "attrd_updater --refresh"),
-    ("files/lun.sh", 'attrd_updater -n "$attribute"'),
+    ("agents/lun.sh", 'attrd_updater -n "$attribute"'),
     # A preference for a node that has just been fenced holds no VM. Those of its job go once the cluster is at rest.
     ("files/alert.sh", 'cibadmin --delete-all --force --xpath "$pins"'),
     # The guard of a migration only keeps Pacemaker from stopping a VM. Without it, all is as Pacemaker would have it.

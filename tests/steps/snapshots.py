@@ -14,7 +14,7 @@ from xml.etree import ElementTree
 
 ROOT = tempfile.TemporaryDirectory()
 os.environ['BASCULE_BACKUP_ROOT'] = ROOT.name
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / 'steps/90-cluster/92-backup/files'))
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / 'steps/node/python'))
 import clone  # noqa: E402
 import jobs  # noqa: E402
 import node  # noqa: E402

@@ -1,4 +1,4 @@
-"""Tests of steps/90-cluster/92-backup/files."""
+"""Tests of steps/node/python."""
 import itertools
 import os
 import random

@@ -10,7 +10,7 @@ ROOT = Path(TEMPORARY.name)
 FOLDER = ROOT / 'vm/web'
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(TOP / 'steps/90-cluster/92-backup/files'))
+sys.path.insert(0, str(TOP / 'steps/node/python'))
 os.environ.update(BASCULE_BACKUP_ROOT=str(ROOT), JOB_PROGRESS=os.devnull, PATH=f'{ROOT}/bin:{os.environ["PATH"]}')
 
 

@@ -1,7 +1,5 @@
 backup_settings=/etc/bascule/backup
-backup_library=/usr/local/lib/bascule/backup
 backup_program=/usr/local/sbin/bascule-backup
-backup_hook=/usr/local/lib/bascule/vm.d/10-restore
 backup_unit=/etc/systemd/system/bascule-backup
 
 backup_settings_text()
@@ -36,13 +34,8 @@ backup_section_text()
 backup_each()
 {
 	local one state
-	for one in node repository access outcome check definition overlay download take restore snapshot clone \
-		extract drill schedule preview jobs main; do
-		step_file $one.py | "$1" $backup_library/$one.py 755 || return
-	done
 	[ -n "$backup_repository" ] || return 0
-	step_file hook.sh | "$1" $backup_hook 755 &&
-		backup_settings_text | "$1" $backup_settings/settings 644 &&
+	backup_settings_text | "$1" $backup_settings/settings 644 &&
 		backup_service_text | "$1" $backup_unit.service 644 &&
 		backup_timer_text | "$1" $backup_unit.timer 644 || return
 	backup_domains=
@@ -78,7 +71,7 @@ backup_put()
 check()
 {
 	[ -n "$backup_repository" ] || ! by_hand || return 0
-	[ -L $backup_program ] || todo differs $backup_program "$node_name" || return
+	[ -d $backup_settings/vms ] || todo differs $backup_settings/vms "$node_name" || return
 	[ "$task_undo" != yes ] || return 0
 	backup_each backup_compare || return
 	[ -n "$backup_repository" ] || return 0
@@ -93,8 +86,7 @@ files() { backup_each backup_show; }
 
 apply()
 {
-	run mkdir -p $backup_settings/vms && backup_each backup_put &&
-		run ln -sf $backup_library/main.py $backup_program || return
+	run mkdir -p $backup_settings/vms && backup_each backup_put || return
 	[ -n "$backup_repository" ] || return 0
 	while backup_leftover; do
 		run rm "$backup_left" || return
@@ -106,7 +98,7 @@ apply()
 	run systemctl --quiet enable bascule-backup.timer && run systemctl restart bascule-backup.timer
 }
 
-# A job needs the program for its clean-up, and an interrupted restore or a snapshot needs it at the next start.
+# An interrupted restore or a snapshot needs the node program, which service/agents removes once the LUNs are gone.
 undo()
 {
 	for backup_left in "$hypervisor_path"*/*/restore.ready "$hypervisor_path"*/*/restore.unfinished; do
@@ -120,6 +112,5 @@ undo()
 		! first_line "$backup_left/kind" || ! word_in "$line" 'backup restore drill clone' ||
 			bascule-job cancel "${backup_left##*/}" || return
 	done
-	run rm -rf $backup_unit.timer $backup_unit.service $backup_hook $backup_settings $backup_library \
-		/var/cache/bascule-backup $backup_program
+	run rm -rf $backup_unit.timer $backup_unit.service $backup_settings /var/cache/bascule-backup
 }

@@ -1,0 +1,8 @@
+#!/bin/sh
+# Written by bascule (service/agents).
+# A hook of libvirt, so it also sees a start by hand. It never fails, and does not wait for the LUN, which may be
+# frozen. libvirtd's AppArmor profile lets it run the programs of /usr/bin, and those are unconfined.
+case $2 in
+started | stopped) setsid --fork /usr/local/lib/bascule/current/bin/record-boot.sh "$2" >/dev/null 2>&1 ;;
+esac
+exit 0
