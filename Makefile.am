@@ -432,8 +432,10 @@ libbackends_sim_a_SOURCES = \
 	backends/sim/simworld.c backends/sim/simworld.h
 
 libbackends_ssh_a_SOURCES = \
+	backends/ssh/clixml.c backends/ssh/clixml.h \
 	backends/ssh/hostkey.c \
 	backends/ssh/libssh.c backends/ssh/libssh.h \
+	backends/ssh/powershell.c backends/ssh/powershell.h \
 	backends/ssh/ssh.c backends/ssh/ssh.h \
 	backends/ssh/sshagent.c \
 	backends/ssh/sshask.c \
@@ -441,7 +443,7 @@ libbackends_ssh_a_SOURCES = \
 	backends/ssh/sshchan.c \
 	backends/ssh/sshconfig.c \
 	backends/ssh/sshconnect.c \
-	backends/ssh/sshexec.c \
+	backends/ssh/sshexec.c backends/ssh/sshexec.h \
 	backends/ssh/sshforward.c \
 	backends/ssh/sshinner.h \
 	backends/ssh/sshjump.c \
@@ -451,6 +453,7 @@ libbackends_ssh_a_SOURCES = \
 	backends/ssh/sshshell.c \
 	backends/ssh/sshstartup.c \
 	backends/ssh/sshstranger.c \
+	backends/ssh/sshwindows.c \
 	backends/ssh/sudo.c \
 	backends/ssh/wire.c backends/ssh/wire.h
 

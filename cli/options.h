@@ -35,6 +35,8 @@ struct options {
 	bool commands; /* of `plan` */
 	bool by_hand;  /* of `check` */
 	const char *record;
+	const char *windows; /* of `doctor`, as the next */
+	bool with_job;
 	const char *through;
 	/* After options_parse() a list ends with a NULL that is not counted; `at` is NULL when
 	 * the option was not given. */

@@ -381,7 +381,8 @@ visit_script(struct visit *v)
 	if (windows && file_read(path, &v->script, NULL) < 0)
 		str_clear(&v->script);
 	str_add(&v->script, str_text(&v->d->shapes));
-	str_add(&v->script, "exit 0\n");
+	if (!windows)
+		str_add(&v->script, "exit 0\n");
 }
 
 static void

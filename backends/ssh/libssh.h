@@ -21,6 +21,7 @@
 	FN(ssh_, channel_open_session) FN(ssh_, channel_read_nonblocking) \
 	LIBSSH_TERMINAL(FN) FN(ssh_, channel_request_exec) \
 	FN(ssh_, channel_request_shell) FN(ssh_, channel_send_eof) FN(ssh_, channel_write) \
+	FN(ssh_, channel_request_subsystem) FN(ssh_, get_kex_algo) FN(ssh_, get_serverbanner) \
 	FN(ssh_, clean_pubkey_hash) FN(ssh_, connect) FN(ssh_, event_add_session) \
 	FN(ssh_, event_dopoll) FN(ssh_, event_free) FN(ssh_, event_new) \
 	FN(ssh_, event_remove_session) FN(ssh_, free) FN(ssh_, get_error) FN(ssh_, get_fd) \

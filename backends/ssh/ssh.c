@@ -226,6 +226,8 @@ session_silent(struct bssh *s, int64_t silent_ms)
 {
 	struct err err = { 0 };
 
+	if (s->unread_inputs && silent_ms < s->login.shell_ms)
+		return;
 	if (silent_ms >= s->login.lost_ms) {
 		err_set(&err, E_LOST, _("no response from '%s' for %d s"), s->login.name,
 			(int)(silent_ms / 1000));
@@ -288,7 +290,7 @@ session_up(struct bssh *s, ssh_session session)
 	s->session = session;
 	s->fd = libssh.get_fd(session);
 	s->active = 0;
-	s->login_is_sh = s->login_is_quiet = s->login_works = false;
+	s->login_is_sh = s->login_is_quiet = s->login_works = s->needs_fallback = false;
 	s->active_max = BSSH_ACTIVE_MAX;
 	s->room = 0;
 	memset(&s->counter, 0, sizeof s->counter);

@@ -472,6 +472,7 @@ set_options(ssh_session session, const struct login *l, int fd, const char *algo
 	libssh.options_set(session, SSH_OPTIONS_KNOWNHOSTS, "/dev/null");
 	libssh.options_set(session, SSH_OPTIONS_GLOBAL_KNOWNHOSTS, "/dev/null");
 	libssh.options_set(session, SSH_OPTIONS_HOSTKEYS, algorithms);
+	libssh.options_set(session, SSH_OPTIONS_REKEY_DATA, &l->rekey_bytes);
 	if (l->rsa_bits)
 		libssh.options_set(session, SSH_OPTIONS_RSA_MIN_SIZE, &l->rsa_bits);
 }

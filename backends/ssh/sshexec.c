@@ -1,41 +1,9 @@
 /* One command on a node: a channel, the ready line, the frames, the output, the end. */
 #include <stdlib.h>
 #include <string.h>
-#include "backends/ssh/sshinner.h"
+#include "backends/ssh/sshexec.h"
 #include "base/alloc.h"
 #include "base/nls.h"
-
-enum exec_state {
-	EXEC_QUEUED,
-	EXEC_OPENING,
-	EXEC_REQUESTING,
-	EXEC_GATE, /* until "ready" */
-	EXEC_SENDING,
-	EXEC_RUNNING,
-	EXEC_DONE,
-};
-
-struct exec {
-	struct chan c; /* first */
-	enum exec_state state;
-	struct exec_req req;
-	struct err refused;       /* the request itself cannot be sent */
-	char nonce[WIRE_NONCE_SIZE], prompt[WIRE_NONCE_SIZE];
-	struct wire_gate gate;
-	struct str stderr_before; /* … the gate opened: sudo speaks there */
-	bool sudo, password_sent, cancelled, late, grace_over, cut;
-	bool hurried;             /* the frames go out right behind the request */
-	bool all_sent;
-	unsigned life_asked;      /* times, since the exit status */
-	uint64_t heard_bytes;     /* from the node, when it was last asked for a sign of life */
-	struct str frames;
-	size_t sent;
-	uint64_t passed;          /* bytes of output */
-	unsigned refusals;        /* of its channel, with no other command of ours there */
-	bool awaited, shell_late; /* the ready line, since asked_ms */
-	int64_t asked_ms;
-	uint64_t deadline, grace, pause, shell_timer; /* timers */
-};
 
 static struct login *
 exec_login(struct exec *e)
@@ -57,6 +25,7 @@ exec_finish(struct exec *e, int status, const struct err *err)
 	loop_timer_del(s->loop, e->pause);
 	loop_timer_del(s->loop, e->shell_timer);
 	str_wipe(&e->frames);
+	exec_set_unread(e, false);
 	chan_drop(&e->c);
 	e->req.on_done(e->req.ctx, status, err ? err : &fine);
 }
@@ -74,20 +43,6 @@ exec_fail(struct exec *e, int code, const char *what, const char *hint)
 /* ---- getting the shell ----------------------------------------------------------------- */
 
 static void
-exec_not_ready(struct exec *e, bool late)
-{
-	const struct startup st = { &e->gate, &e->stderr_before, e->sudo };
-	struct err err = { 0 };
-
-	str_addn(&e->stderr_before, str_text(&e->c.in[1]), e->c.in[1].len);
-	if (late)
-		startup_late(exec_login(e), &st, loop_now_ms(e->c.s->loop) - e->asked_ms, &err);
-	else
-		startup_ended(exec_login(e), &st, &err);
-	exec_finish(e, 0, &err);
-}
-
-static void
 on_shell_late(void *ctx)
 {
 	struct exec *e = ctx;
@@ -98,7 +53,15 @@ on_shell_late(void *ctx)
 }
 
 /* A login that has started no shell yet may never do so. Once it has, a slow start only means a
- * busy node, and the request's own deadline applies. The user's time is not counted. */
+ * busy node, and the request's own deadline applies. PowerShell can hang in any session, so it
+ * always gets a limit to start, and another to confirm the script. */
+static bool
+exec_start_is_limited(const struct exec *e)
+{
+	return !e->c.s->login_works || exec_is_powershell(e);
+}
+
+/* The user's time is not counted. */
 static void
 exec_await_shell(struct exec *e, bool from_now)
 {
@@ -109,8 +72,36 @@ exec_await_shell(struct exec *e, bool from_now)
 	e->shell_late = false;
 	e->awaited = from_now;
 	e->asked_ms = loop_now_ms(s->loop);
-	if (from_now && !s->login_works)
+	if (from_now && exec_start_is_limited(e))
 		e->shell_timer = loop_timer_add(s->loop, s->login.shell_ms, on_shell_late, e);
+}
+
+/* Gives its channel up, to ask for another. */
+static void
+exec_release(struct exec *e)
+{
+	e->c.s->active--;
+	e->c.active = false;
+	chan_release(&e->c);
+	e->state = EXEC_QUEUED;
+	exec_await_shell(e, false);
+	session_wake(e->c.s);
+}
+
+static void
+exec_not_ready(struct exec *e, bool late)
+{
+	const struct startup st = { &e->gate, &e->stderr_before, e->sudo, e->req.fed };
+	struct err err = { 0 };
+
+	exec_output_add(&e->stderr_before, e, 2);
+	if (!late && exec_fall_back(e, &st))
+		return exec_release(e);
+	if (late)
+		startup_late(exec_login(e), &st, loop_now_ms(e->c.s->loop) - e->asked_ms, &err);
+	else
+		startup_ended(exec_login(e), &st, &err);
+	exec_finish(e, 0, &err);
 }
 
 static void
@@ -129,16 +120,12 @@ exec_requeue(struct exec *e)
 {
 	struct bssh *s = e->c.s;
 
-	s->active--;
-	e->c.active = false;
-	chan_release(&e->c);
-	e->state = EXEC_QUEUED;
+	exec_release(e);
 	if (s->active_max > 1 && s->active_max > s->room)
 		s->active_max = s->active > s->room ? s->active : s->room;
 	else
 		e->pause = loop_timer_add(s->loop, BSSH_PAUSE_MS * (1 + (int64_t)e->refusals),
 					  on_pause, e);
-	session_wake(s);
 }
 
 static void
@@ -163,6 +150,7 @@ exec_open(struct exec *e)
 		return;
 	/* who logs in may be said by ~/.ssh/config, and so is known only now */
 	e->sudo = s->login.sudo && s->login.shell == WIRE_SH && strcmp(s->login.user, "root") != 0;
+	e->fallback |= s->needs_fallback && !e->req.fed;
 	s->active++;
 	e->c.active = true;
 	if (chan_create(&e->c))
@@ -178,6 +166,8 @@ exec_request(struct exec *e)
 
 	if (e->sudo)
 		wire_command_sudo(&command, e->nonce, e->prompt);
+	else if (e->fallback)
+		powershell_command(&command, POWERSHELL_PIPELINE, e->nonce);
 	else if (e->c.s->login_is_sh)
 		wire_command_direct(&command, e->nonce);
 	else
@@ -200,7 +190,9 @@ exec_write(struct exec *e)
 	str_wipe(&e->frames);
 	e->all_sent = true;
 	e->sent = 0;
-	if (!e->req.fed)
+	exec_set_unread(e, e->fallback);
+	/* To PowerShell's usual reader, EOF means that we have left. */
+	if (exec_is_powershell(e) ? e->fallback : !e->req.fed)
 		libssh.channel_send_eof(e->c.ch);
 }
 
@@ -267,7 +259,7 @@ exec_sudo(struct exec *e)
 
 	if (e->stderr_before.len > WIRE_NOISE_MAX / 2)
 		str_drop(&e->stderr_before, e->stderr_before.len - WIRE_NOISE_MAX / 4);
-	str_addn(&e->stderr_before, str_text(&e->c.in[1]), e->c.in[1].len);
+	exec_output_add(&e->stderr_before, e, 2);
 	chan_take(&e->c, 1, e->c.in[1].len);
 	at = memmem(str_text(&e->stderr_before), e->stderr_before.len, e->prompt,
 		    strlen(e->prompt));
@@ -319,12 +311,12 @@ exec_gate(struct exec *e)
 	if (!e->gate.open) {
 		if (!e->hurried)
 			exec_sudo(e);
-		if (e->shell_late && !e->c.s->login_works && e->state == EXEC_GATE)
+		if (e->shell_late && exec_start_is_limited(e) && e->state == EXEC_GATE)
 			exec_not_ready(e, true);
 		return;
 	}
-	exec_await_shell(e, false);
-	if (!e->hurried) {
+	exec_await_shell(e, exec_is_powershell(e));
+	if (!e->hurried && !exec_is_powershell(e)) {
 		e->c.s->login_is_quiet = e->gate.login_is_sh && !e->sudo && !e->gate.noise.len &&
 					 !e->stderr_before.len && !e->c.in[1].len;
 		chan_take(&e->c, 1, e->c.in[1].len);
@@ -334,6 +326,7 @@ exec_gate(struct exec *e)
 	e->state = EXEC_SENDING;
 	if (!e->c.s->login_works)
 		exec_first_shell(e);
+	exec_keep_fallback(e);
 }
 
 static void
@@ -357,23 +350,35 @@ exec_note_cut(struct exec *e)
 }
 
 static void
-exec_pass(struct exec *e, int stream)
+exec_deliver(struct exec *e, int stream, const struct str *text)
 {
-	struct str *in = &e->c.in[stream - 1];
-	size_t n = in->len, room = e->req.endless ? n : EXEC_OUTPUT_MAX - e->passed;
+	size_t n = text->len, room = e->req.endless ? n : EXEC_OUTPUT_MAX - e->passed;
 	bool cut = n > room;
 
-	if (!n)
-		return;
 	if (cut)
 		n = room;
 	e->passed += n;
 	if (n && e->req.on_out)
-		e->req.on_out(e->req.ctx, stream, in->s, n);
+		e->req.on_out(e->req.ctx, stream, text->s, n);
 	if (cut && !e->c.dead && e->req.on_out)
 		exec_note_cut(e);
+}
+
+static void
+exec_pass(struct exec *e, int stream)
+{
+	struct str *in = &e->c.in[stream - 1];
+	CLEAN_STR plain = STR_INIT(2 * BSSH_HELD_MAX);
+
+	if (!in->len)
+		return;
+	if (exec_is_powershell(e))
+		exec_output_add(&plain, e, stream);
+	exec_deliver(e, stream, exec_is_powershell(e) ? &plain : in);
 	if (!e->c.dead)
 		chan_take(&e->c, stream - 1, in->len);
+	/* Its process may linger on a stuck thread, until the channel is closed. */
+	e->c.exited |= e->output.exited;
 }
 
 static void
@@ -413,10 +418,23 @@ on_grace(void *ctx)
 }
 
 static void
+exec_unreported(struct exec *e, bool late)
+{
+	struct err err = { 0 };
+
+	exec_missing_report(e, late, &err);
+	exec_finish(e, 0, &err);
+}
+
+static void
 exec_ended(struct exec *e)
 {
 	struct err err = { 0 };
 
+	if (e->output.exited)
+		return exec_finish(e, e->output.status, NULL);
+	if (exec_is_powershell(e))
+		return exec_unreported(e, false);
 	if (e->c.exited && !e->c.signal[0])
 		return exec_finish(e, e->c.status, NULL);
 	if (e->c.exited)
@@ -454,7 +472,9 @@ exec_gave_up(struct exec *e)
 		exec_finish(e, 0, &e->refused);
 	else if (e->cancelled)
 		exec_fail(e, E_CANCELLED, _("cancelled"), "");
-	else if (e->late && e->awaited && !e->c.s->login_works)
+	else if ((e->late || e->shell_late) && exec_is_unconfirmed(e))
+		exec_unreported(e, true);
+	else if (e->late && e->awaited && !e->gate.open && exec_start_is_limited(e))
 		exec_not_ready(e, true);
 	else if (e->late)
 		exec_fail(e, E_TIMEOUT, _("the command timed out"),
@@ -470,6 +490,8 @@ exec_step(struct chan *c)
 	if (exec_gave_up(e) || !c->s->session)
 		return;
 	exec_advance(e);
+	if (e->state == EXEC_GATE && e->fallback && !e->all_sent)
+		exec_write(e);
 	if (e->state == EXEC_GATE)
 		exec_gate(e);
 	if (e->state == EXEC_SENDING || e->state == EXEC_RUNNING)
@@ -513,6 +535,7 @@ exec_free(struct chan *c)
 	loop_forget(e->c.s->loop, e);
 	wire_gate_done(&e->gate);
 	str_done(&e->stderr_before);
+	str_done(&e->warning);
 	free(e);
 }
 
@@ -549,6 +572,8 @@ exec_start(struct transport *t, const struct exec_req *req)
 	random_hex(e->nonce, sizeof e->nonce / 2);
 	random_hex(e->prompt, sizeof e->prompt / 2);
 	wire_gate_init(&e->gate, e->nonce);
+	powershell_output_init(&e->output, e->nonce);
+	e->warning = STR_INIT(1024);
 	e->stderr_before = STR_INIT(WIRE_NOISE_MAX);
 	e->frames = STR_INIT(2 * WIRE_SCRIPT_MAX);
 	if (wire_frames(&e->frames, s->login.shell, req, &e->refused) < 0)

@@ -19,6 +19,8 @@ struct pipe {
 	int port, fd;
 	bool open, fd_ended, deaf, eof_sent, eof_passed;
 	struct str up; /* from the descriptor to the node */
+	uint64_t greeting; /* a timer, while the first byte is awaited */
+	bool greeting_late;
 	pipe_open_fn opened;
 	void *ctx;
 };
@@ -66,6 +68,7 @@ pipe_end(struct pipe *p, const struct err *err)
 	}
 	p->fd = -1;
 	p->opened = NULL;
+	loop_timer_del(p->c.s->loop, p->greeting);
 	chan_drop(&p->c);
 	if (opened)
 		opened(p->ctx, err);
@@ -88,9 +91,35 @@ pipe_refused(struct pipe *p)
 }
 
 static void
+on_greeting_late(void *ctx)
+{
+	struct pipe *p = ctx;
+
+	p->greeting_late = true;
+	session_wake(p->c.s);
+}
+
+/* Windows' sshd confirms a forward to a closed port, and then closes it. So there only the far
+ * end's first byte shows that it was reached; SSH and VNC servers both speak first. */
+static void
+pipe_confirm(struct pipe *p)
+{
+	struct bssh *s = p->c.s;
+	pipe_open_fn opened = p->opened;
+
+	if (s->login.shell != WIRE_POWERSHELL || p->c.in[0].len) {
+		p->opened = NULL;
+		opened(p->ctx, NULL);
+	} else if (p->c.eof || p->c.closed || p->greeting_late) {
+		pipe_refused(p);
+	} else if (!p->greeting) {
+		p->greeting = loop_timer_add(s->loop, s->login.connect_ms, on_greeting_late, p);
+	}
+}
+
+static void
 pipe_connect(struct pipe *p)
 {
-	pipe_open_fn opened = p->opened;
 	int rc;
 
 	if (!p->c.ch && !chan_create(&p->c))
@@ -101,12 +130,7 @@ pipe_connect(struct pipe *p)
 		rc = libssh.channel_open_forward(p->c.ch, p->host, p->port, "127.0.0.1", 0);
 	if (rc == SSH_ERROR)
 		return pipe_refused(p);
-	if (rc != SSH_OK)
-		return;
-	p->open = true;
-	p->opened = NULL;
-	if (opened)
-		opened(p->ctx, NULL);
+	p->open = rc == SSH_OK;
 }
 
 static void
@@ -148,7 +172,9 @@ pipe_step(struct chan *c)
 
 	if (!p->open)
 		pipe_connect(p);
-	if (!p->open || c->dead)
+	if (p->open && p->opened)
+		pipe_confirm(p);
+	if (!p->open || p->opened || c->dead)
 		return;
 	pipe_up(p);
 	pipe_down(p);

@@ -30,6 +30,7 @@ struct login {
 	enum wire_shell shell;
 	bool sudo, controller;
 	struct login *jump;
+	uint64_t rekey_bytes; /* 0 = as the cipher needs */
 
 	bool config;              /* it has yet to be asked: login_configure() */
 	bool user_said, port_said; /* by the cluster file: it counts first */
@@ -130,6 +131,8 @@ struct bssh {
 	bool login_works;        /* a shell has started on this connection */
 	bool login_is_sh;        /* as the first command found */
 	bool login_is_quiet;     /* … and nothing was said before it was ready */
+	bool needs_fallback;     /* PowerShell has started only with POWERSHELL_PIPELINE */
+	unsigned unread_inputs;  /* execs whose EOF may block Windows' sshd until PowerShell reads */
 
 	VEC(struct chan *) chans;
 	VEC(ssh_channel) orphans; /* given up before the node had answered */
@@ -217,11 +220,13 @@ void exec_cancel(struct transport *t, struct exec *e);
 struct startup {
 	const struct wire_gate *gate; /* its stdout */
 	const struct str *errors;     /* the end of its stderr */
-	bool sudo;
+	bool sudo, upload;
 };
 void startup_ended(const struct login *l, const struct startup *st, struct err *err);
 void startup_late(const struct login *l, const struct startup *st, int64_t waited_ms,
 		  struct err *err);
+/* The text of the warning that PowerShell is started in the second way. */
+void startup_fallback_add(struct str *out, const struct startup *st);
 
 /* sshshell.c */
 struct shell *shell_start(struct transport *t, const char *command, int columns, int rows,

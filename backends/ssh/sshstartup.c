@@ -52,6 +52,9 @@ static const struct {
 	     "and ssh.sudo = yes.") },
 	{ "must have a tty",
 	  N_("Allow sudo without a terminal: add 'Defaults !requiretty' to the node's sudoers.") },
+	{ "ConstrainedLanguage",
+	  N_("PowerShell runs in Constrained Language Mode: exempt this account in the node's "
+	     "AppLocker or App Control policy.") },
 };
 
 static const char *
@@ -64,8 +67,11 @@ cause_hint(const char *words, const char *otherwise)
 }
 
 static const char *
-login_hint(const char *words)
+login_hint(const struct login *l, const char *words)
 {
+	if (l->shell == WIRE_POWERSHELL)
+		return cause_hint(words, _("Log in with ssh and run powershell.exe. Check whether "
+					   "antivirus software blocks it."));
 	return cause_hint(words, _("Log in with ssh and check the account's login shell and "
 				   "startup files."));
 }
@@ -76,9 +82,15 @@ startup_ended(const struct login *l, const struct startup *st, struct err *err)
 	CLEAN_STR output = STR_INIT(200);
 
 	output_add(&output, st);
+	if (st->upload) {
+		err_set(err, E_REMOTE, _("PowerShell on '%s' needs Add-Type to receive files: %s"),
+			l->name, output.s);
+		err_hint(err, _("Check the free space on C: and the antivirus software."));
+		return;
+	}
 	if (!st->sudo) {
 		err_set(err, E_REMOTE, _("'%s' did not start a shell: %s"), l->name, output.s);
-		err_hint(err, "%s", login_hint(output.s));
+		err_hint(err, "%s", login_hint(l, output.s));
 		return;
 	}
 	err_set(err, E_AUTH, _("'%s' does not let '%s' use sudo: %s"), l->name, l->user, output.s);
@@ -94,5 +106,16 @@ startup_late(const struct login *l, const struct startup *st, int64_t waited_ms,
 	output_add(&output, st);
 	err_set(err, E_TIMEOUT, _("'%s' did not start a shell within %d s: %s"), l->name,
 		(int)((waited_ms + 500) / 1000), output.s);
-	err_hint(err, "%s", login_hint(output.s));
+	err_hint(err, "%s", login_hint(l, output.s));
+}
+
+void
+startup_fallback_add(struct str *out, const struct startup *st)
+{
+	CLEAN_STR output = STR_INIT(200);
+
+	output_add(&output, st);
+	str_addf(out, _("PowerShell cannot open its input with Add-Type (%s). Scripts are sent in a "
+			"less reliable way, and uploads will fail. Check the free space on C: and "
+			"the antivirus software."), output.s);
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 #define ZLIB_CONST
 #include <zlib.h>
+#include "backends/ssh/powershell.h"
 #include "backends/ssh/wire.h"
 #include "base/alloc.h"
 #include "base/nls.h"
@@ -35,28 +36,8 @@ static const char sh_after[] =
 	"(eval \"unset d k a b l s;$s\");exit;; "
 	"*)exit 125;; esac;done;exit 125";
 
-/* PowerShell reads base64 lines, since its stdin is text in a code page nobody knows. `$input` must
- * not appear: PowerShell would then read stdin itself. Nothing here needs a cmdlet, and nothing is
- * newer than PowerShell 4. */
-static const char ps_before[] =
-	"$ProgressPreference='SilentlyContinue'\n"
-	"trap{\"$_\";exit 1}\n"
-	"$c=[Console]\n"
-	"try{$c::OutputEncoding=[Activator]::CreateInstance([Text.UTF8Encoding])}catch{}\n"
-	"$i=$c::In\n"
-	"$c::WriteLine('ready ";
-static const char ps_after[] =
-	"')\n"
-	"function g($n){$b='';$n=[Math]::Ceiling($n/3)*4\n"
-	"while($b.Length -lt $n){$l=$i.ReadLine();if($l -eq $null){exit 125};$b+=$l}\n"
-	"[Text.Encoding]::UTF8.GetString([Convert]::FromBase64String($b))}\n"
-	"$bascule_secrets=@{}\n"
-	"while(1){$k=\"$($i.ReadLine())\".Split(' ')\n"
-	"if($k[0] -eq 'script'){$s=g $k[1]}"
-	"elseif($k[0] -eq 'secret'){$bascule_secrets[$k[1]]=g $k[2]}"
-	"elseif($k[0] -eq 'end'){break}else{exit 125}}\n"
-	". ([ScriptBlock]::Create($s))\n"
-	"exit 0";
+/* A PowerShell session ends itself this long after its request's deadline, or after a day. */
+enum { LIFETIME_MARGIN_MS = 60 * 1000, LIFETIME_USUAL_MS = 24 * 3600 * 1000 };
 
 static void
 command_body(struct str *out, const char *nonce)
@@ -74,33 +55,6 @@ command_sh(struct str *out, const char *nonce)
 	str_add(out, "'");
 }
 
-/* What -EncodedCommand wants: base64 of UTF-16, little end first. The text is ASCII. */
-static void
-add_utf16_base64(struct str *out, const struct str *text)
-{
-	CLEAN_STR wide = STR_INIT(2 * WIRE_EXEC_MAX);
-	size_t i;
-
-	for (i = 0; i < text->len; i++) {
-		str_addc(&wide, text->s[i]);
-		str_addc(&wide, '\0');
-	}
-	str_base64(out, wide.s, wide.len);
-}
-
-static void
-command_powershell(struct str *out, const char *nonce)
-{
-	CLEAN_STR text = STR_INIT(WIRE_EXEC_MAX);
-
-	str_add(&text, ps_before);
-	str_add(&text, nonce);
-	str_add(&text, ps_after);
-	str_add(out, "powershell.exe -NoLogo -NoProfile -NonInteractive -ExecutionPolicy Bypass "
-		     "-EncodedCommand ");
-	add_utf16_base64(out, &text);
-}
-
 void
 wire_command_direct(struct str *out, const char *nonce)
 {
@@ -111,7 +65,7 @@ void
 wire_command(struct str *out, enum wire_shell shell, const char *nonce)
 {
 	if (shell == WIRE_POWERSHELL)
-		return command_powershell(out, nonce);
+		return powershell_command(out, POWERSHELL_HANDLE, nonce);
 	/* the login shell, whichever it is, makes way */
 	str_add(out, "exec ");
 	command_sh(out, nonce);
@@ -188,6 +142,7 @@ reserve(struct str *out, const struct exec_req *req)
 {
 	size_t need = 256 + (req->script_len + (req->input ? req->input_len : 0)) * 3 / 2, i;
 
+	need += WIRE_LINE_MAX; /* the first line for PowerShell */
 	for (i = 0; i < req->nsecrets; i++)
 		need += 256 + strlen(req->secrets[i].value) * 3 / 2;
 	out->s = xcalloc(1, need);
@@ -269,6 +224,16 @@ add_script(struct str *out, enum wire_shell shell, const struct exec_req *req)
 	str_addc(out, '\n');
 }
 
+static int
+add_session(struct str *out, const struct exec_req *req, struct err *err)
+{
+	int64_t ms = req->deadline_ms > 0 ? req->deadline_ms + LIFETIME_MARGIN_MS : LIFETIME_USUAL_MS;
+	int rc = powershell_session_add(out, err);
+
+	str_addf(out, "lifetime %d\n", ms < INT32_MAX ? (int)ms : INT32_MAX);
+	return rc;
+}
+
 int
 wire_frames(struct str *out, enum wire_shell shell, const struct exec_req *req, struct err *err)
 {
@@ -278,6 +243,8 @@ wire_frames(struct str *out, enum wire_shell shell, const struct exec_req *req, 
 	if (rc < 0)
 		return rc;
 	reserve(out, req);
+	if (shell == WIRE_POWERSHELL && (rc = add_session(out, req, err)) < 0)
+		return rc;
 	add_script(out, shell, req);
 	for (i = 0; i < req->nsecrets; i++) {
 		const struct secret_value *v = &req->secrets[i];
@@ -285,7 +252,7 @@ wire_frames(struct str *out, enum wire_shell shell, const struct exec_req *req, 
 		str_addf(out, "secret %s %zu\n", v->name, strlen(v->value));
 		wire_payload(out, shell, v->value, strlen(v->value));
 	}
-	str_add(out, req->input && shell == WIRE_SH ? "input\n" : "end\n");
+	str_add(out, req->input || req->fed ? "input\n" : "end\n");
 	if (req->input)
 		wire_payload(out, shell, req->input, req->input_len);
 	return 0;

@@ -14,7 +14,7 @@ link_noticed(void *ctx, enum link_notice notice, const char *text)
 	struct drill_event e = { .type = DRILL_EV_WARN, .text = text, .len = strlen(text),
 				 .node = link->node ? link->node->name : NULL };
 
-	if (notice == NOTICE_FORWARD_REFUSED)
+	if (notice == NOTICE_FORWARD_REFUSED || notice == NOTICE_INPUT_FALLBACK)
 		drill_emit(link->drill, &e);
 }
 

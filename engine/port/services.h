@@ -19,6 +19,7 @@ struct lab_ops;   /* engine/port/lab.h */
 struct native;    /* engine/run/native.h */
 struct ping_ops;  /* engine/port/ping.h */
 struct virt_ops;  /* engine/port/virt.h */
+struct wincheck;  /* engine/port/wincheck.h */
 
 /* How a run meets the machines. All texts may be NULL. */
 struct world_setup {
@@ -65,6 +66,9 @@ struct services {
 				     struct err *err);
 	/* "0.10.6": of the library that is loaded. NULL = not built in. */
 	const char *(*ssh_version)(void);
+	/* Tests the SSH connection to a Windows machine, and runs the loop until that is done.
+	 * Returns 0, or a code and err if the login fails. */
+	int (*windows_check)(struct loop *l, const struct wincheck *check, struct err *err);
 	/* Answers the survey of `bascule new` in the simulated world. */
 	void (*site_simulate)(struct findings *f, enum site_part part);
 	const struct probe_ops *probe;

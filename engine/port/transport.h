@@ -32,6 +32,7 @@ enum link_notice {
 	NOTICE_FORWARD_REFUSED, /* a warning: another local user connected to a forwarded port */
 	NOTICE_ACCEPTED,        /* without a text: the port is open, and the login begins */
 	NOTICE_LOGIN_OUTPUT,    /* for information: the login printed text before the shell ran */
+	NOTICE_INPUT_FALLBACK,  /* a warning: PowerShell gets its scripts in a less reliable way */
 };
 
 /* Output beyond so much is dropped, and this is told in its place. */

@@ -250,6 +250,8 @@ link_noticed(void *ctx, enum link_notice notice, const char *text)
 		if (!e.task || (e.task->node != l->node && (*t)->node == l->node))
 			e.task = *t;
 	str_add(&line, text);
+	if (notice == NOTICE_INPUT_FALLBACK)
+		e.name = "input-fallback";
 	if (notice == NOTICE_LOGIN_OUTPUT) {
 		e.type = EV_OUTPUT;
 		e.name = NULL;

@@ -142,7 +142,10 @@ public static class WinConsole
 	public static TextReader In => Session.Now.In;
 	public static TextWriter Out => Session.Now.Out;
 	public static TextWriter Error => Session.Now.Error;
-	public static System.Text.Encoding OutputEncoding { get => Session.Now.Out.Encoding; set { } }
+	public static System.Text.Encoding OutputEncoding {
+		get => Session.Now.Out.Encoding;
+		set => Session.Now.Transport?.SetEncoding(value);
+	}
 	public static void SetOut(TextWriter to) => Session.Now.Out = to;
 	public static Stream OpenStandardInput() => Session.Now.Input;
 	public static Stream OpenStandardOutput() => Session.Now.Output;
@@ -155,7 +158,7 @@ public static class WinEnvironment
 	public static string MachineName => World.Read(w => w.Me.Name.ToUpperInvariant());
 	public static string SystemDirectory => @"C:\Windows\system32";
 	public static string NewLine => "\r\n";
-	public static OperatingSystem OSVersion => new(PlatformID.Win32NT, new Version(10, 0));
+	public static OperatingSystem OSVersion => new(PlatformID.Win32NT, new Version(World.Read(w => Call.Builds[w.Version])));
 	public static string GetFolderPath(string folder) => @"C:\ProgramData";
 	public static void Exit(int code) => Session.Now.End(code);
 	public static void SetEnvironmentVariable(string name, string value) => Session.Now.Variables[name] = value;
@@ -163,6 +166,7 @@ public static class WinEnvironment
 	public static string GetEnvironmentVariable(string name) => name.ToLowerInvariant() switch {
 		"programdata" => @"C:\ProgramData",
 		"windir" or "systemroot" => @"C:\Windows",
+		"ssh_connection" => Session.Now.Connection,
 		"computername" => MachineName,
 		_ => Session.Now.Variables.GetValueOrDefault(name),
 	};
@@ -202,12 +206,17 @@ public class WinProcess
 {
 	public int ExitCode;
 	string service;
+	Session session;
 
 	public void WaitForExit() { }
 
 	// The process of a service: its number is what CIM tells of it.
 	public DateTime StartTime => DateTime.Now.AddSeconds(-Costs.Start);
-	public static WinProcess GetCurrentProcess() => new();
+	public static WinProcess GetCurrentProcess() => new() { session = Session.Now };
+	public int Id => session.Id;
+
+	public static WinProcess[] GetProcessesByName(string name) => name != "powershell" ? [] :
+		[.. Session.StartedBySshd(Session.Now.Machine).Select(s => new WinProcess { session = s })];
 
 	public static WinProcess GetProcessById(int id) => new() {
 		service = World.With(w => w.Me.Services.Where((s, i) => id == 1000 + i && s.Value.State == "Running").Select(s => s.Key).FirstOrDefault()) ??
@@ -216,7 +225,9 @@ public class WinProcess
 
 	public void Kill()
 	{
-		if (service == "DcomLaunch")
+		if (session != null)
+			session.End(255);
+		else if (service == "DcomLaunch")
 			Power.Restart(Session.Now.Machine, 0, false); // Windows stops at once, and starts again
 		else if (service == "ClusSvc")
 			Failover.Crash(Session.Now.Machine);

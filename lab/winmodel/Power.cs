@@ -198,7 +198,7 @@ static class Power
 
 		if (words[0] == "status")
 			return World.With(w => string.Join(";", w.Machines.Select(x => $"{x.Key} {(x.Up ? x.Frozen ? "frozen" : "on" : "off")} {string.Join(",", x.Nics.Select(n => n.Network).Where(n => n != "").Distinct())} {string.Join(",", x.Cut)}")));
-		if (Faults.Control(words))
+		if (Faults.Control(words) || Transport.Control(words))
 			return "ok";
 		if (m == null)
 			return "there is no such machine";

@@ -16,6 +16,7 @@ public class Session
 {
 	static readonly AsyncLocal<Session> now = new();
 	static readonly List<Session> all = new();
+	static int lastId = 10000;
 
 	public static Session Now => now.Value;
 
@@ -23,10 +24,12 @@ public class Session
 	public string Connection = "";              // as in SSH_CONNECTION: client, its port, this machine's address, port
 	public string Folder = @"C:\";
 	public bool Interactive;
+	public readonly int Id = Interlocked.Increment(ref lastId);
 	public Stream Input = Stream.Null, Output = Stream.Null;
 	public TextReader In = TextReader.Null;
 	public TextWriter Out = TextWriter.Null, Error = TextWriter.Null;
 	public Dictionary<string, string> Variables = new(StringComparer.OrdinalIgnoreCase);
+	public Transport Transport;                 // null at a prompt and in a task
 	public Action<int> Answer = _ => { };
 	readonly List<PowerShell> running = new();
 	public readonly Costs Costs = new();
@@ -48,6 +51,7 @@ public class Session
 	{
 		if (Interlocked.Exchange(ref ended, 1) != 0)
 			return;
+		code = Transport?.End(code) ?? code;
 		try { Out.Flush(); Output.Dispose(); Input.Dispose(); if (Error != Console.Error) Error.Dispose(); } catch (Exception e) when (e is IOException or ObjectDisposedException) { }
 		Costs.Record(Machine);
 		Answer(code);
@@ -63,13 +67,14 @@ public class Session
 				shell.BeginStop(null, null);
 	}
 
-	readonly List<Runspace> owned = new();
+	readonly List<IDisposable> owned = new();
 
-	public Runspace Own(Runspace runspace)
+	// Runspaces and timers end with their process.
+	public T Own<T>(T thing) where T : IDisposable
 	{
 		lock (owned)
-			owned.Add(runspace);
-		return runspace;
+			owned.Add(thing);
+		return thing;
 	}
 
 	public bool Ended => ended != 0;
@@ -93,6 +98,12 @@ public class Session
 	{
 		lock (all)
 			return all.Where(s => s.Machine == machine && s.Connection != "").Select(s => s.Connection.Split(' ')[2]).Distinct().ToList();
+	}
+
+	public static List<Session> StartedBySshd(string machine)
+	{
+		lock (all)
+			return all.FindAll(s => s.Machine == machine && s.Transport != null);
 	}
 
 	public static void EndThoseOn(string machine)
@@ -128,13 +139,16 @@ public class Session
 			try { client.Send(new[] { (byte)code }); } catch (SocketException) { }
 			client.Dispose();
 		};
-		// What a session started ends with its connection, as in the job object of Windows' own sshd.
+		if (Shell.Decode(words[4]) != null)
+			s.Transport = new Transport(s, std[0], int.Parse(words[5]));
+		// A prompt ends with its connection. Windows' sshd ends no command that has no terminal.
 		new Thread(() => {
 			try {
 				while (client.Receive(new byte[1]) == 1)
 					s.Interrupt(); // Ctrl-C
 			} catch (Exception e) when (e is SocketException or ObjectDisposedException) { }
-			s.End(255);
+			if (s.Transport == null)
+				s.End(255);
 		}, 256 << 10) { IsBackground = true }.Start();
 		s.Run(words[4]);
 	}
@@ -142,9 +156,12 @@ public class Session
 	static Stream Open(int fd, FileAccess how) => new FileStream(new SafeFileHandle(fd, true), how, 0);
 
 	// What the task scheduler or a service starts: no client, no output.
-	public static void Start(string machine, string logon, string user, string command)
+	public static void Start(string machine, string logon, string user, string command, Action<int> ended = null)
 	{
-		new Thread(() => new Session { Machine = machine, Logon = logon, User = user, Error = Console.Error }.Run(command), 16 << 20) { IsBackground = true }.Start();
+		var s = new Session { Machine = machine, Logon = logon, User = user, Error = Console.Error };
+
+		s.Answer += ended;
+		new Thread(() => s.Run(command), 16 << 20) { IsBackground = true }.Start();
 	}
 
 	void Run(string command)
@@ -156,6 +173,7 @@ public class Session
 			all.Add(this);
 		try {
 			Boot = World.Read(w => w.Me.Boot);
+			Transport?.Start(Shell.Decode(command));
 			Costs.Pay(Costs.Start);
 			using var shell = new Shell(!command.Contains("-EncodedCommand"));
 			code = command == "" ? shell.Prompt() : shell.Run(command);
@@ -209,6 +227,8 @@ class Shell : IDisposable
 	{
 		var state = person ? Contract.WithTools(WinInitialState.Full()) : WinInitialState.CreateDefault2();
 
+		if (Session.Now.Transport?.Has("constrained") == true)
+			state.LanguageMode = PSLanguageMode.ConstrainedLanguage;
 		runspace = RunspaceFactory.CreateRunspace(host, state);
 		runspace.Open();
 		if (person)
@@ -228,15 +248,34 @@ class Shell : IDisposable
 
 	public void Dispose() => runspace.Dispose();
 
-	// "powershell.exe … -EncodedCommand TEXT", or any words, whose result is shown as at a prompt.
-	public int Run(string command)
+	// The script of "powershell.exe … -EncodedCommand TEXT", or null.
+	public static string Decode(string command)
 	{
 		string[] words = command.Split(' ', StringSplitOptions.RemoveEmptyEntries);
 		int at = Array.FindIndex(words, w => w.Equals("-EncodedCommand", StringComparison.OrdinalIgnoreCase));
 
-		if (at >= 0 && at + 1 < words.Length)
-			return Invoke(Encoding.Unicode.GetString(Convert.FromBase64String(words[at + 1])), false);
-		return Invoke(command, true);
+		if (at < 0 || at + 1 == words.Length)
+			return null;
+		return Encoding.Unicode.GetString(Convert.FromBase64String(words[at + 1]));
+	}
+
+	// The result of any other command is shown as at a prompt.
+	public int Run(string command) =>
+		Decode(command) is string script ? Invoke(script, false) : Invoke(command, true);
+
+	// powershell.exe reads its standard input only for a command that names $input.
+	static IEnumerable<string> InputLines()
+	{
+		while (WinConsole.In.ReadLine() is string line)
+			yield return line;
+	}
+
+	static void ReportError(string text)
+	{
+		if (Session.Now.Transport is Transport transport)
+			transport.ReportError(text);
+		else
+			WinConsole.Error.WriteLine(text);
 	}
 
 	int Invoke(string text, bool shown)
@@ -246,14 +285,19 @@ class Shell : IDisposable
 		var output = new PSDataCollection<PSObject>();
 
 		output.DataAdded += (_, e) => WinConsole.Out.WriteLine(output[e.Index]);
-		p.Streams.Error.DataAdded += (_, e) => WinConsole.Error.WriteLine(ErrorText(p.Streams.Error[e.Index]));
+		p.Streams.Error.DataAdded += (_, e) => ReportError(ErrorText(p.Streams.Error[e.Index]));
+		if (!shown && text.Contains("$input")) {
+			// PowerShell.Invoke() would read all input before the script begins.
+			runspace.SessionStateProxy.SetVariable("model_input", InputLines());
+			text = text.Replace("$input", "$model_input");
+		}
 		p.AddScript(text);
 		if (shown)
 			p.AddCommand("Out-Default");
 		try {
 			p.Invoke(null, output);
 		} catch (RuntimeException e) {
-			WinConsole.Error.WriteLine(e.Message + " " + e.ErrorRecord.InvocationInfo?.PositionMessage);
+			ReportError(e.Message + " " + e.ErrorRecord.InvocationInfo?.PositionMessage);
 			return host.Code ?? 1;
 		}
 		return host.Code ?? (p.HadErrors ? 1 : 0);

@@ -49,9 +49,11 @@ public static partial class Call
 		acts["Set-Acl"] = (w, a) => Path.Exists(Paths.Real(a.Text("Path"))) ? nothing : throw new FileNotFoundException();
 		acts["New-Object"] = (w, a) => One(Make(a));
 		acts["Add-Type"] = (w, a) => {
-			if (!a.Text("MemberDefinition").Contains(" CreateFile("))
-				throw new PSNotSupportedException("the model of Windows has nothing for Add-Type but CreateFile");
-			DotNet.Name(a.Text("Namespace") + "." + a.Text("Name"), typeof(WinDisk));
+			DotNet.Name(a.Text("Namespace") + "." + a.Text("Name"), a.Text("MemberDefinition") switch {
+				var text when text.Contains(" CreateFile(") => typeof(WinDisk),
+				var text when text.Contains(" GetStdHandle(") => typeof(WinStdin),
+				_ => throw new PSNotSupportedException("the model of Windows compiles nothing"),
+			});
 			return nothing;
 		};
 		acts["New-ScheduledTaskAction"] = (w, a) => One(New("MSFT_TaskExecAction", ("Execute", a.Text("Execute")), ("Arguments", a.Text("Argument"))));
@@ -175,6 +177,7 @@ public static partial class Call
 				Hypervisor(w).Vms.Where(v => !IsHidden(w, v)).SelectMany(v => VmInstances(w, name, v)),
 			"MSCluster_Resource" => Resources(w, name),
 			"MSCluster_ResourceToPossibleOwner" => Owners(w, name),
+			"MSFT_MpComputerStatus" or "MSFT_MpThreatDetection" => Transport.Defender(name),
 			"MPIO_DISK_INFO" => MultipathDisks(m, name),
 			"WT_Host" when m.Runs("WinTarget") =>
 				m.Targets.Select(t => New(name, ("HostName", t.Name),
@@ -262,7 +265,8 @@ public static partial class Call
 	static void Start(Machine m, ScheduledTask task)
 	{
 		task.Result = 267009; // it runs
-		Session.Start(m.Key, task.User == "" ? "system" : "batch", task.User == "" ? "SYSTEM" : task.User, "powershell.exe " + task.Arguments);
+		Session.Start(m.Key, task.User == "" ? "system" : "batch", task.User == "" ? "SYSTEM" : task.User,
+			"powershell.exe " + task.Arguments, code => task.Result = (uint)code);
 	}
 
 	// --- objects and programs --------------------------------------------------------------------
@@ -280,6 +284,12 @@ public static partial class Call
 		object list = a["ArgumentList"];
 		object[] arguments = list == null ? nothing : list as object[] ?? new[] { list };
 
+		if (type == typeof(System.Threading.CancellationTokenSource))
+			return Session.Now.Own(new WinCancellation());
+		if (type == typeof(FileStream) &&
+			PSObject.AsPSObject(arguments[0]).BaseObject is System.Runtime.InteropServices.SafeHandle handle &&
+			handle.DangerousGetHandle() == WinStdin.Handle)
+			return Session.Now.Transport.OpenHandle();
 		using var shell = PowerShell.Create(RunspaceMode.CurrentRunspace);
 		shell.AddScript("param($type, $arguments) , $type::new.Invoke($arguments)").AddArgument(type)
 			.AddArgument(arguments.Select(x => x is PSObject o ? o.BaseObject : x).ToArray());

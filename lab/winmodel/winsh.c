@@ -105,6 +105,7 @@ main(int argc, char **argv)
 	static char words[65536];
 	const char *machine = getenv("WINMACHINE"), *user = getenv("USER");
 	const char *command = argc > 2 && !strcmp(argv[1], "-c") ? argv[2] : "";
+	char sshd[16];
 	unsigned char code = 255;
 	size_t n = 0;
 	int s;
@@ -120,6 +121,8 @@ main(int argc, char **argv)
 	n = word_add(words, n, sizeof words, user ? user : "");
 	n = word_add(words, n, sizeof words, getenv("SSH_CONNECTION") ? getenv("SSH_CONNECTION") : "");
 	n = word_add(words, n, sizeof words, command);
+	snprintf(sshd, sizeof sshd, "%d", (int)getppid());
+	n = word_add(words, n, sizeof words, sshd);
 	s = model_connect("socket");
 	if (send_descriptors(s, words, n) < 0) {
 		perror("the model of Windows takes nothing");

@@ -1,16 +1,7 @@
 # What the engine itself needs on a node, after the library and before any step: checks with a
 # deadline each, jobs that outlive the console, and the lease that keeps a second console out.
+# It runs in a session of steps/session.ps1.
 
-# The code page of this console is nobody's choice; the engine's lines are UTF-8.
-if ([Console]::Out.Encoding.CodePage -ne 65001) {
-	$bascule_utf8 = New-Object -TypeName IO.StreamWriter -ArgumentList @(
-		[Console]::OpenStandardOutput(),
-		(New-Object -TypeName Text.UTF8Encoding -ArgumentList $false)
-	)
-	$bascule_utf8.AutoFlush = $true
-	[Console]::SetOut($bascule_utf8)
-}
-$bascule_out = [Console]::Out
 # What is tried below is tried with cmdlets that are functions of modules: only this ends them.
 $global:ErrorActionPreference = 'Stop'
 $bascule_runspace = $null
@@ -65,13 +56,17 @@ function bascule_reboot($boot) {
 	if ([IO.File]::Exists($flag)) {
 		return
 	}
+	bascule_uninterrupted { bascule_reboot_order $flag }
+}
+
+function bascule_reboot_order($flag) {
 	[IO.File]::WriteAllText($flag, '')
 	$going = [Diagnostics.Process]::Start('shutdown.exe', '/r /t 2 /d p:4:1')
 	$going.WaitForExit()
 	if ($going.ExitCode -ne 0) {
 		[IO.File]::Delete($flag)
 		bascule_say ('shutdown.exe ended with code ' + $going.ExitCode)
-		exit 71
+		bascule_exit 71
 	}
 }
 
@@ -198,7 +193,7 @@ function bascule_clock_start { }
 # A check that could not be ended must not keep this process from ending.
 function bascule_clock_stop {
 	if ($bascule_stuck) {
-		[Console]::Out.Flush()
+		bascule_report_exit 0
 		[Environment]::Exit(0)
 	}
 }
@@ -222,10 +217,10 @@ function bascule_uptime {
 # a new console there has the lock of that folder, and may take over what an older one left.
 function bascule_lease($word, $holder, $seconds) {
 	$folder = bascule_home
-	$refusal = @(locked { bascule_lease_change $folder $word $holder $seconds })
+	$refusal = @(locked { bascule_uninterrupted { bascule_lease_change $folder $word $holder $seconds } })
 	if ($refusal.Count -gt 0) {
 		bascule_mark $refusal[0] $refusal[1..($refusal.Count - 1)]
-		exit 75
+		bascule_exit 75
 	}
 }
 
@@ -354,6 +349,10 @@ function bascule_alive($dir) {
 # bascule_job NAME ATTEMPT LIMIT: starts the job unless it is there already. The script is in
 # $bascule_text, the secrets in $bascule_secrets.
 function bascule_job($name, $attempt, $limit) {
+	bascule_uninterrupted { bascule_job_start $name $attempt $limit }
+}
+
+function bascule_job_start($name, $attempt, $limit) {
 	$dir = bascule_file (bascule_jobs) $name
 	if ([IO.Directory]::Exists($dir) -and ((bascule_state $dir) -ne 'running') -and
 		((bascule_read $dir 'attempt') -ne [string]$attempt)) {
@@ -369,7 +368,7 @@ function bascule_job($name, $attempt, $limit) {
 		if (bascule_claim $dir) {
 			bascule_forget $dir
 			bascule_mark 'nojob' $name
-			exit 70
+			bascule_exit 70
 		}
 	}
 }
@@ -589,6 +588,7 @@ function bascule_begun($name, $dir) {
 			$clock.Restart()
 		}
 		if ((($refusal -ne '') -or -not (bascule_alive $dir)) -and (bascule_claim $dir)) {
+			[IO.File]::Delete((bascule_file $dir 'secrets'))
 			bascule_say $refusal
 		}
 		[Threading.Thread]::Sleep(50)

@@ -48,7 +48,8 @@ function held_event($one) {
 	return ''
 }
 
-while ($true) {
+# Nothing else ends a session that cannot see its connection go (steps/session.ps1).
+while ($bascule_sees_hangup -or ($clock.Elapsed.TotalSeconds -lt 3600)) {
 	if (($hold -eq 1) -and ($null -eq $held) -and ($clock.ElapsedMilliseconds - $held_began -ge 1000)) {
 		$held = tcp_begin 0
 		$held_began = $held.Began

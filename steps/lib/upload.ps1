@@ -52,7 +52,7 @@ function upload_begin($folder, $stamp, [long]$bytes) {
 # Writes LENGTH bytes, which come as lines of base64 on the standard input.
 function upload_receive($stream, $length) {
 	while ($length -gt 0) {
-		$line = [Console]::In.ReadLine()
+		$line = $bascule_stdin.ReadLine()
 		if ($null -eq $line) {
 			throw (New-Object -TypeName IO.EndOfStreamException)
 		}
@@ -66,7 +66,8 @@ function upload_receive($stream, $length) {
 # Called by the engine. Receives that part of the file if MODE is write. Exits with 0 if it has that hash, else with 7.
 function upload_piece($file, [long]$size, [long]$offset, [int]$length, $sha256, $mode) {
 	$null = [IO.Directory]::CreateDirectory([IO.Path]::GetDirectoryName($file))
-	$stream = [IO.File]::Open($file, 'OpenOrCreate', 'ReadWrite', 'None')
+	# A session whose connection broke without a word may still have the file open.
+	$stream = [IO.File]::Open($file, 'OpenOrCreate', 'ReadWrite', 'ReadWrite, Delete')
 	try {
 		$stream.SetLength($size)
 		$stream.Position = $offset
@@ -88,6 +89,7 @@ function upload_piece($file, [long]$size, [long]$offset, [int]$length, $sha256, 
 function upload_serve {
 	function upload_is_served { }
 	while ($true) {
+		$bascule_lifetime.CancelAfter(660000) # the engine waits 10 minutes for a call
 		$call = New-Object -TypeName IO.MemoryStream
 		upload_receive $call 4096
 		$code = & ([ScriptBlock]::Create([Text.Encoding]::UTF8.GetString($call.ToArray())))

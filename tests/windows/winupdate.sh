@@ -147,6 +147,7 @@ case_upgrade()
 	[ -x "${EARLIER-}/bascule" ] || { not_ok "EARLIER names the folder of a built release" && return; }
 	lab 2022 en "1r $EARLIER/etc/hyperv-csv.ini
 		d"
+	for machine in srv-clust hv-1 hv-2; do control powershell $machine lenient; done
 	run env BASCULE_DATADIR="$EARLIER" "$EARLIER/bascule" apply "$file" --world=lab --yes --secrets="$tmp/secrets"
 	good "the release builds a cluster"
 	before="$(guest_boot) $(boots srv-clust hv-1 hv-2)"

@@ -121,6 +121,7 @@ powershell_stdin_is_ascii_lines(void **state)
 		line = out.s[i] == '\n' ? 0 : line + 1;
 		assert_in_range(line, 0, WIRE_LINE_MAX);
 	}
+	str_drop(&out, (size_t)(strstr(out.s, "script 100000\n") - out.s));
 	str_drop(&out, strlen("script 100000\n"));
 	assert_true(str_ends(out.s, "end\n"));
 	str_clear(&script);

@@ -20,3 +20,11 @@ class ScriptHost : PSHost
 	public override void NotifyBeginApplication() { }
 	public override void NotifyEndApplication() { }
 }
+
+namespace Bascule
+{
+	public static class Stdin
+	{
+		public static IntPtr GetStdHandle(int which) => -10 - which;
+	}
+}

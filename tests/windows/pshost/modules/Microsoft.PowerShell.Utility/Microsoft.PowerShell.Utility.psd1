@@ -1,7 +1,7 @@
 @{
 	RootModule = 'Microsoft.PowerShell.Utility.psm1'
 	ModuleVersion = '3.1.0.0'
-	FunctionsToExport = @('New-Object')
+	FunctionsToExport = @('Add-Type', 'New-Object')
 	CmdletsToExport = @()
 	AliasesToExport = @()
 }

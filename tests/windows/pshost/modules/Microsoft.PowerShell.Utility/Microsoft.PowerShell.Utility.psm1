@@ -4,5 +4,11 @@ function New-Object([string]$TypeName, [object[]]$ArgumentList) {
 	$arguments = @(foreach ($one in $ArgumentList) {
 		if ($one -is [psobject]) { , $one.psobject.BaseObject } else { , $one }
 	})
+	if ($type -eq [IO.FileStream]) {
+		$arguments = $arguments[0..2] # only Windows has asynchronous handles
+	}
 	return , $type::new.Invoke($arguments)
 }
+
+# Host.cs has the one type that is asked for.
+function Add-Type($Namespace, $Name, $MemberDefinition) { }
