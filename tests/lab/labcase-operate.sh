@@ -235,7 +235,7 @@ case_operate_watch_port()
 }
 
 # The lab makes a new disk for a machine that has none. It keeps the host key.
-# CASE='operate-replace why-power' also cuts the power of the new node.
+# CASE='operate-replace power' also cuts the power of the new node.
 case_operate_replace()
 {
 	lab power hv-2 off

@@ -1,13 +1,9 @@
 # Lab cases (see labcase.sh): a migration that is cancelled, slow storage, and new SBD timers.
 # shellcheck shell=sh disable=SC2016,SC2154,SC2317
 
-links_set() { on "$peer" "for n in hv-1 hv-2; do crm_attribute -N \$n -n bascule-link -v $1 || exit; done"; }
-
 case_cancelled()
 {
 	did 'its migration is made slow' on "$at" 'virsh migrate-setspeed seven 1'
-	link=$(on "$peer" 'crm_attribute -N hv-1 -n bascule-link -Gq')
-	did 'it is not compressed' links_set 10000
 	did 'and hardly converges' on "$at" 'virsh migrate-setmaxdowntime seven 1'
 	"$BASCULE" move "$file" seven --yes --world=lab >"$tmp/moved" 2>&1 &
 	mover=$!
@@ -18,7 +14,6 @@ case_cancelled()
 	cp "$tmp/moved" "$tmp/out"
 	said 'it says where the guest is' "cancelled. seven is still running on $at"
 	on "$at" 'virsh "migrate-setspeed seven 10000; migrate-setmaxdowntime seven 300"' >/dev/null
-	links_set "$link"
 	guest_never_restarted
 	is 'nothing is left in the CIB' "$(on "$at" 'cibadmin --query' | grep -c 'bascule-guard\|bascule-move')" 0
 	did 'status is OK' cluster status
@@ -64,12 +59,4 @@ case_sbd_timers()
 	done
 	counts 'the guest counts again'
 	unharmed
-}
-
-case_power()
-{
-	count_stop
-	drilled power:lab "$at"
-	count_start
-	counts 'the guest counts again'
 }

@@ -1,11 +1,13 @@
-# bascule why. Read by labcase.sh.
+# A power drill, and what bascule why says of it. Read by labcase.sh.
 # shellcheck shell=sh disable=SC2154
 
-case_why_power()
+case_power()
 {
-	at=$(runs_on | tr -d ' ')
+	count_stop
 	since=$(now)
-	did 'the drill passes' cluster drill power:lab --node="$at" --yes --confirm="$at"
+	drilled power:lab "$at"
+	count_start
+	counts 'the guest counts again'
 	did 'why ends with 0' cluster why "$at" --since=$(($(now) - since))s
 	sed 's/^/# /' "$tmp/out"
 	tr -s ' \n' ' ' <"$tmp/out" >"$tmp/line" && mv "$tmp/line" "$tmp/out"

@@ -1,4 +1,4 @@
-"""Fixed cases for docs/keys.md and docs/upgrade-system.md. A node only claims to have the older release."""
+"""Fixed cases for drills, docs/keys.md and docs/upgrade-system.md. A node only claims to have the older release."""
 import shutil
 import subprocess
 from pathlib import Path
@@ -67,3 +67,13 @@ def mixed(run):
     command(run, 'status')
     run.state = run.look()
     run.expect(run.state.boots == boots, 'a guest has booted')
+
+
+@case
+def drills(run):
+    before = run.state
+    command(run, 'drill live --vm=elm')
+    run.state = run.look()
+    run.expect(run.state.boots == before.boots, 'a guest has booted')
+    command(run, 'drill service:stopped --vm=elm')
+    run.state = run.look()
