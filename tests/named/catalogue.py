@@ -1,0 +1,56 @@
+"""All named cases, found in the tests' own sources, with the shell command that runs each."""
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+TOP = Path(__file__).resolve().parents[2]
+
+# The lab cases that continue on what another case has made.
+LAB_AFTER = {'remove': 'add-vm', 'cut-paths': 'servers', 'fast-paths': 'servers', 'operate-adopted': 'adopt-pcs'}
+# The cases that are no function of a case file, or that need settings.
+SPECIAL = {
+    'lab/flow': 'FRESH=1 RUNBOOK=1 tests/lab/flow.test',
+    'lab/tutorial': 'FRESH=1 tests/lab/flow.test tutorial',
+    'lab/debian-12': 'FRESH=1 tests/lab/flow.test debian-12',
+    'lab/proofs-later': 'PROOFS=later tests/lab/flow.test',
+    'lab/machines': 'tests/lab/lab.test lab',
+    'lab/wizard': 'tests/lab/wizard-lab.test lab luns',
+    'lab/teacher': 'tests/lab/exercise-lab.test lab',
+    'lab/exercises': 'make -s check-exercises',
+    'lab/debian-guest': 'BASCULE_LAB_KVM=off sh tests/lab/labcase.sh debian-guest',
+    'lab/upgrade': 'EARLIER=$(tests/support/release.sh 36ce550) BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh upgrade',
+    'lab/release': 'export BASCULE_CASES=$NAMED_SCRATCH/release; '
+                   'make -s -C "$(tests/support/release.sh)" check-lab CASE=live && sh tests/lab/labcase.sh release',
+    'model/upgrade': 'EARLIER=$(tests/support/release.sh) tests/windows/winmodel.test upgrade',
+    'host/existing-domain': 'tests/steps/existing-domain.sh',
+    'host/single-files': 'GUESTFS=1 tests/steps/repository-long.test files',
+    'host/pacemaker3': 'tests/steps/pacemaker3.sh',
+    'host/why13': 'tests/steps/why-debian13.sh',
+    'host/tpm': 'test -n "$SWTPM" || { echo SWTPM is not set; exit 77; }; tests/steps/tpm.sh',
+}
+
+
+def shell_cases(*patterns):
+    files = [file for pattern in patterns for file in TOP.glob(pattern)]
+    return [name for file in files for name in re.findall(r'^case_(\w+)\(\)', file.read_text(), re.M)]
+
+
+def bed_cases(module):
+    script = f'import {module}; print(*{module}.CASES)'
+    return subprocess.check_output([sys.executable, '-Bc', script], cwd=TOP / 'tests/soak', text=True).split()
+
+
+def commands():
+    """Maps PLACE/NAME to its command, which runs in the top folder."""
+    found = {}
+    for name in shell_cases('tests/lab/labcase*.sh'):
+        name = name.replace('_', '-')
+        found[f'lab/{name}'] = f'sh tests/lab/labcase.sh {LAB_AFTER.get(name, "")} {name}'
+    for name in shell_cases('tests/windows/win*.sh', 'tests/windows/winmodel.test'):
+        found[f'model/{name}'] = f'tests/windows/winmodel.test {name}'
+    for name in bed_cases('soak'):
+        found[f'bed/{name}'] = f'tests/soak/soak.py --case={name}'
+    for name in bed_cases('imports'):
+        found[f'bed/import-{name}'] = f'tests/soak/imports.py {name}'
+    return found | SPECIAL

@@ -1,0 +1,81 @@
+"""Compares the table "What has run where" of the manual with the recorded results."""
+import fnmatch
+
+from catalogue import TOP
+
+PAGE = TOP / 'docs/limits.md'
+COLUMNS = 'lab', 'bed', 'model'
+UNRECORDED = '†'
+
+# For each row, by the beginning of its feature: the cases that prove it in the lab, on the bed and on the model.
+EVIDENCE = {
+    'build a cluster': ('flow', 'drain', 'oldest'),
+    'create a domain': ('tutorial existing-domain', '', 'oldest existing'),
+    'drills': ('flow debian-12', 'drills', 'drills'),
+    '`status`': ('operate-drain operate-stop operate-restart operate-shutdown operate-node-off',
+                 'drain restarts paused-stop silent-shutdown libvirt-down', 'operate'),
+    '`why`': ('power rolling', 'journald-restart update', 'why update'),
+    '`shutdown --deadline`': ('', 'ups-shutdown', 'operate'),
+    'a migration that fails': ('cancelled', 'failed-migration', 'operate'),
+    'slow storage': ('throttled sbd-timers', 'slow-lun', ''),
+    'add or remove LUNs': ('lun-above remove quorum-move', 'week', 'changes witness'),
+    'add, remove or replace a node': ('operate-replace', 'swap-node mixed', 'changes update'),
+    'change VMs and grow': ('grow-away', 'away-*', 'away'),
+    'upgrade a cluster': ('release', 'upgrade', 'upgrade'),
+    "upgrade the nodes' system": ('debian-upgrade', 'mixed', 'use'),
+    'bonds': ('two-paths', '', 'site'),
+    'the packet filter': ('closed', 'drain', ''),
+    'renew the keys': ('', 'keys', ''),
+    'fence devices': ('power-bmc bad-bmc', '', ''),
+    '`new`': ('new backup runbook', '', 'new update runbook'),
+    '`adopt`': ('adopt-*', 'adopted-migration', 'adopt'),
+    'import an image': ('firmware', 'import-no-virtio import-tpm iso', 'vms life'),
+    "a VM's VLAN": ('firmware', '', 'site'),
+    'import an export': ('', 'import-ova import-cloud import-installer', 'vms'),
+    'import a libvirt domain': ('imported', '', ''),
+    'save a VM': ('save', 'move-saved', 'operate'),
+    '`console`': ('firmware', 'console iso upload', 'life'),
+    'grow a disk': ('move-grow', 'move-and-grow', 'life'),
+    'replace the NAS': ('replace-nas', '', 'nas'),
+    'VM backups': ('vm-backup restore', 'backup-folder backup-drill', ''),
+    'check and repair the repository': ('vm-rebuild', 'repository-repair disaster', ''),
+    'snapshots': ('snapshot*', 'snapshot-round clone', 'use'),
+    "the cockpit's VM panels": ('', '', ''),
+    'heartbeat fallback': ('operate-heartbeat-tunnel', 'heartbeat-down', ''),
+    '[changes with `virsh`]': ('overlay overlay-failover', 'overlay overlay-failover', ''),
+    'placement wishes': ('', '', 'update'),
+}
+
+
+def table_rows(page):
+    section = page.split('## What has run where')[1].split('\n## ')[0]
+    lines = [line for line in section.splitlines() if line.startswith('|')]
+    return [[cell.strip() for cell in line.strip('|').split('|')] for line in lines[2:]]
+
+
+def cell_objection(cell, patterns, rows):
+    for pattern in patterns:
+        if not fnmatch.filter(rows, pattern):
+            return f'there is no case {pattern}'
+    found = {rows[name].result for pattern in patterns for name in fnmatch.filter(rows, pattern)}
+    denies = cell in ('no', 'n/a')
+    if 'failed' in found:
+        return None if 'fails' in cell else 'a case has failed, so it must say "fails"'
+    if 'fails' in cell:
+        return 'no case has failed'
+    if found == {'passed'}:
+        return 'all its cases have passed' if denies or UNRECORDED in cell else None
+    if not found:
+        return None if denies else 'no case proves it'
+    return None if denies or UNRECORDED in cell else f'a case has no result, so it needs the mark {UNRECORDED}'
+
+
+def contradictions(page, evidence, rows):
+    for feature, *cells in table_rows(page):
+        key = next((key for key in evidence if feature.startswith(key)), None)
+        if key is None:
+            yield f'"{feature}" has no cases in tests/named/claims.py'
+            continue
+        for place, cell, names in zip(COLUMNS, cells, evidence[key]):
+            if objection := cell_objection(cell, [f'{place}/{name}' for name in names.split()], rows):
+                yield f'"{feature}" says "{cell}" for the {place}, but {objection}'

@@ -1,0 +1,105 @@
+#!/usr/bin/env python3
+"""Runs the named cases that are most overdue, and records each result at once (docs/dev/tests.md)."""
+import argparse
+import fnmatch
+import os
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+
+import catalogue
+import claims
+import results
+from catalogue import TOP
+
+SKIPPED = 77
+LIMIT_S = 4 * 3600
+# What a case is expected to take until it has passed once.
+USUAL_S = {'lab': 1800, 'bed': 420, 'model': 300, 'host': 300}
+LOGS = Path(os.environ.get('XDG_CACHE_HOME') or Path.home() / '.cache', 'bascule/named')
+
+
+def tested_commit():
+    """The last commit of anything but the results and the manual. A "+" stands for uncommitted changes."""
+    def git(*words):
+        paths = ['.', ':!tests/named/results.tsv', ':!*.md']
+        return subprocess.check_output(['git', *words, '--', *paths], cwd=TOP, text=True).strip()
+
+    return git('log', '-1', '--format=%H')[:8] + ('+' if git('status', '--porcelain') else '')
+
+
+def expected_s(name, row):
+    return int(row.seconds) if row.result == 'passed' else USUAL_S[name.split('/')[0]]
+
+
+def due(rows, patterns, commit):
+    """The failed cases, then those without a result, then the oldest. One that has run on this commit is due only
+    if it is given by its full name."""
+    def urgency(name):
+        row = rows[name]
+        return ['failed', 'unknown', 'passed'].index(row.result), row.date, expected_s(name, row)
+
+    chosen = {name for pattern in patterns for name in fnmatch.filter(rows, pattern)}
+    return sorted(sorted(name for name in chosen if rows[name].commit != commit or name in patterns), key=urgency)
+
+
+def run_case(command, log, scratch):
+    environment = {'BASCULE_TEST_CACHE': scratch, **os.environ, 'BASCULE_TEST_LAB': '1', 'NAMED_SCRATCH': scratch}
+    log.parent.mkdir(parents=True, exist_ok=True)
+    with log.open('w') as output:
+        process = subprocess.Popen([TOP / 'tests/support/supervise.sh', str(LIMIT_S), 'sh', '-c', command], cwd=TOP,
+                                   env=environment, stdin=subprocess.DEVNULL, stdout=output, stderr=output)
+        try:
+            return process.wait()
+        finally:
+            process.terminate()
+            process.wait()
+
+
+def run_due(commands, patterns, seconds, commit, file=results.FILE, logs=LOGS):
+    """Starts each due case that is expected to end in time. Returns the names by outcome."""
+    end = time.monotonic() + seconds
+    rows = results.update(commands, {}, file)
+    outcomes = {'passed': [], 'failed': [], 'skipped': [], 'waiting': []}
+    with tempfile.TemporaryDirectory(prefix='bascule-named.') as scratch:
+        os.chmod(scratch, 0o755)  # the model's accounts run programs from there
+        for name in due(rows, patterns, commit):
+            began, log = time.monotonic(), logs / f'{name}.log'
+            if began + expected_s(name, rows[name]) > end:
+                outcomes['waiting'].append(name)
+                continue
+            print(f'{name}: ', end='', flush=True)
+            result = {0: 'passed', SKIPPED: 'skipped'}.get(run_case(commands[name], log, scratch), 'failed')
+            took = str(round(time.monotonic() - began))
+            if result != 'skipped':
+                results.update(commands, {name: results.Row(result, commit, time.strftime('%F'), took)}, file)
+            outcomes[result].append(name)
+            print(f'{result} after {took} s' + ('' if result == 'passed' else f'; see {log}'), flush=True)
+    return outcomes
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument('minutes', type=int, help='0 only adds and removes rows of the table')
+    parser.add_argument('case', nargs='*', default=['*'], help="such as bed/drain or 'model/*'")
+    options = parser.parse_args()
+    commands = catalogue.commands()
+    for pattern in options.case:
+        if not fnmatch.filter(commands, pattern):
+            parser.error(f"no case matches '{pattern}'; tests/named/results.tsv lists them")
+    for number in signal.SIGINT, signal.SIGTERM:
+        signal.signal(number, lambda *_: sys.exit('interrupted; the same command continues with this case'))
+    outcomes = run_due(commands, options.case, options.minutes * 60, tested_commit())
+    for sentence in claims.contradictions(claims.PAGE.read_text(), claims.EVIDENCE, results.read()):
+        print(f'docs/limits.md: {sentence}')
+    if outcomes['waiting']:
+        print(f'Still due, but not expected to end within {options.minutes} min: {len(outcomes["waiting"])}')
+    print(', '.join(f'{len(outcomes[word])} {word}' for word in ('passed', 'failed', 'skipped')))
+    return bool(outcomes['failed'])
+
+
+if __name__ == '__main__':
+    sys.exit(main())
