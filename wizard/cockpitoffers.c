@@ -154,7 +154,7 @@ cockpit_offers_several(const struct cockpit *c, const size_t *rows, size_t n, st
 /* ---- repairs ---- */
 
 static const struct repair {
-	uint64_t troubles;
+	trouble_set troubles;
 	enum offer_kind kind;
 	const char *action; /* of OFFER_OPERATION */
 	const char *label;
