@@ -11,18 +11,21 @@
 #include "base/paths.h"
 #include "base/str.h"
 
-/* The user id on the other end of a loopback connection, as the kernel's table has it (the line
- * with the peer's address first); -1 when it is not there. */
+/* The user id on the other end of a loopback connection, as this table of the kernel has it (the
+ * line with the peer's address first); -1 when it is not there. Addresses begin with the prefix. */
 static long
-peer_uid(const struct sockaddr_in *peer, int local_port)
+peer_uid(const char *path, const char *prefix, const struct sockaddr_in *peer,
+	 const struct sockaddr_in *local)
 {
 	CLEAN_STR table = STR_INIT(16 << 20);
 	CLEANUP(freep) char *want = NULL;
 	const char *line;
 	long uid = -1;
 
-	want = xasprintf("0100007F:%04X 0100007F:%04X 01 ", ntohs(peer->sin_port), local_port);
-	if (file_read("/proc/net/tcp", &table, NULL) < 0)
+	want = xasprintf(" %s%08X:%04X %s%08X:%04X 01 ", prefix, peer->sin_addr.s_addr,
+			 ntohs(peer->sin_port), prefix, local->sin_addr.s_addr,
+			 ntohs(local->sin_port));
+	if (file_read(path, &table, NULL) < 0)
 		return -1;
 	line = strstr(str_text(&table), want);
 	if (!line || sscanf(line + strlen(want), "%*s %*s %*s %ld", &uid) != 1)
@@ -40,7 +43,11 @@ peer_user(int fd)
 	if (getpeername(fd, (struct sockaddr *)&peer, &n) < 0 ||
 	    getsockname(fd, (struct sockaddr *)&local, &m) < 0)
 		return -1;
-	return peer_uid(&peer, ntohs(local.sin_port));
+	/* An IPv6 socket reaches the port as ::ffff:127.0.0.1. */
+	CLEANUP(freep) char *mapped = xasprintf("%024X", htonl(0xffff));
+	long uid = peer_uid("/proc/net/tcp", "", &peer, &local);
+
+	return uid >= 0 ? uid : peer_uid("/proc/net/tcp6", mapped, &peer, &local);
 }
 
 int
@@ -48,7 +55,7 @@ loopback_accept(int fd, long *refused)
 {
 	int peer = accept4(fd, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK);
 
-	*refused = peer < 0 ? -1 : peer_user(peer);
+	*refused = peer < 0 ? LOOPBACK_NOBODY : peer_user(peer);
 	if (peer < 0 || *refused == 0 || *refused == (long)geteuid())
 		return peer;
 	close(peer);

@@ -135,6 +135,9 @@ on_accept(void *ctx, int fd, short revents)
 		str_addf(&text, _("a connection of user %ld to a forwarded port was refused"),
 			 user);
 		d->spec.warn(d->spec.ctx, text.s);
+	} else if (user == LOOPBACK_UNKNOWN) {
+		d->spec.warn(d->spec.ctx, _("a connection to a forwarded port was refused: it was "
+					    "closed already, or its user is unknown"));
 	}
 }
 
