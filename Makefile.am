@@ -151,6 +151,7 @@ libengine_failover_a_SOURCES = \
 
 libengine_run_a_SOURCES = \
 	engine/run/admission.c engine/run/admission.h \
+	engine/run/afresh.c engine/run/afresh.h \
 	engine/run/agenda.c engine/run/agenda.h \
 	engine/run/announce.c engine/run/announce.h \
 	engine/run/answer.c engine/run/answer.h \

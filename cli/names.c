@@ -116,7 +116,7 @@ names_complete(const struct services *sv, int argc, char **argv)
 		path = xasprintf("%s%s", at_home ? getenv("HOME") : "", line.first + at_home);
 		place--;
 	}
-	if (place > 1 && v->action && v->action->several)
+	if (place > 1 && v->action && action_takes_several(v->action))
 		place = 1;
 	unsigned kinds = place < sizeof v->names / sizeof *v->names ? v->names[place] : 0;
 

@@ -11,8 +11,10 @@ enum { TEXT_MAX = 1024 * 1024 };
 struct operating {
 	struct session *s;
 	struct actionloop loop;
-	struct operation *op;
+	struct operation *op; /* the current one */
+	VEC(struct operation *) all;
 	bool is_part;
+	bool acted; /* this operation, or an earlier one of the command */
 	int code;
 };
 
@@ -40,8 +42,8 @@ failure_print(const struct operating *x)
 	actionout_failure(&x->loop.out, &err);
 	actionout_text(stderr, str_text(undone));
 	actionout_text(stderr,
-		       x->op->acted ? _("'bascule status' shows the state of the cluster now.\n")
-				    : _("Nothing was changed.\n"));
+		       x->acted ? _("'bascule status' shows the state of the cluster now.\n")
+				: _("Nothing was changed.\n"));
 }
 
 static void
@@ -53,6 +55,9 @@ ended(void *ctx, int code)
 	x->code = code;
 	actionout_bar_clear(&x->loop.out);
 	loop_stop(x->s->ws.loop);
+	x->acted |= x->op->acted;
+	if (!code && x->op->request.holds)
+		return;
 	if (x->s->o->json && !code && x->op->type == &snapshot_list)
 		actionout_snapshots(x->op->status, x->op->request.object);
 	else if (x->s->o->json)
@@ -63,22 +68,77 @@ ended(void *ctx, int code)
 		failure_print(x);
 	if (x->is_part)
 		return;
-	if (!code && x->op->request.dry && !x->op->needless)
-		str_addf(&text, "%s\n", _("Dry run. Nothing was changed."));
-	else if (!code)
+	if (!code && (!x->op->request.dry || x->op->needless))
 		operation_result_add(&text, x->op);
 	if (x->s->o->json && !code && x->op->acted)
 		actionout_effects(x->op->effects.at, x->op->effects.n, true);
-	if (x->s->o->json)
-		actionout_end(x->op->type->name, code, x->op->acted);
-	else
+	if (!x->s->o->json)
 		actionout_text(stdout, str_text(&text));
+	fflush(stdout);
+}
+
+static void
+end_print(const struct operating *x)
+{
+	if (x->s->o->json)
+		actionout_end(x->op->type->name, x->code, x->acted);
+	else if (!x->code && x->op->request.dry && !x->op->needless)
+		printf("%s\n", _("Dry run. Nothing was changed."));
 }
 
 static void
 stop(void *ctx, enum stop_how how)
 {
 	operation_stop(((struct operating *)ctx)->op, how);
+}
+
+static void
+operation_run(struct operating *x, const struct action_request *request)
+{
+	const struct operation_hooks hooks = { .whatif = whatif_print, .done = ended, .ctx = x };
+
+	x->op = operation_start(&x->loop.front, request, &hooks);
+	vec_push(&x->all, x->op);
+	actionloop_run(&x->loop);
+}
+
+/* The failure of one VM does not hold up the others. */
+static void
+held_run(struct operating *x)
+{
+	CLEAN_STR left = STR_INIT(TEXT_MAX);
+	int code = EXIT_DONE;
+
+	for (size_t i = 0; i < x->all.n; i++) {
+		x->op = x->all.at[i];
+		x->code = EXIT_STOPPED;
+		str_clear(&x->loop.out.output);
+		if (!x->loop.stopping) {
+			operation_resume(x->op);
+			actionloop_run(&x->loop);
+		}
+		if (x->code)
+			str_addf(&left, " %s", x->op->request.object);
+		code = code ? code : x->code;
+	}
+	if (code)
+		fprintf(stderr, _("Not completed for:%s\n"), left.s);
+	x->code = code == EXIT_TODO && x->acted ? EXIT_FAILED : code;
+}
+
+/* All previews and questions come first, since each VM may take hours. */
+static void
+turns_run(struct operating *x, const struct action_request *request)
+{
+	size_t n;
+	CLEANUP(freep) struct action_request *each = request_split(&x->s->ws.model, request, &n);
+
+	for (size_t i = 0; i < n && !x->code; i++) {
+		each[i].holds = !request->dry;
+		operation_run(x, &each[i]);
+	}
+	if (!x->code && !request->dry)
+		held_run(x);
 }
 
 int
@@ -88,15 +148,18 @@ operate_run(struct session *s, const struct action_request *request, bool is_par
 		.s = s, .is_part = is_part,
 		.loop = { .stop = stop, .ctx = &x, .printed = "operation" },
 	};
-	const struct operation_hooks hooks = { .whatif = whatif_print, .done = ended, .ctx = &x };
 
 	s->request = request;
 	x.code = actionloop_open(&x.loop, s);
-	if (!x.code) {
-		x.op = operation_start(&x.loop.front, request, &hooks);
-		actionloop_run(&x.loop);
-	}
-	operation_free(x.op);
+	if (!x.code && request->type->in_turn && *request->others)
+		turns_run(&x, request);
+	else if (!x.code)
+		operation_run(&x, request);
+	if (x.op && !is_part)
+		end_print(&x);
+	for (size_t i = 0; i < x.all.n; i++)
+		operation_free(x.all.at[i]);
+	vec_free(&x.all);
 	actionloop_close(&x.loop);
 	s->request = NULL;
 	return x.code;
@@ -219,7 +282,7 @@ args_of(const struct action_type *type)
 	if (request_positional(type))
 		return strcmp(request_positional(type)->name, "iso") ? N_("FILE VM NAME [OPTIONS]")
 								     : N_("FILE VM ISO [OPTIONS]");
-	return type->several ? N_("FILE VM... [OPTIONS]") : args[type->object];
+	return action_takes_several(type) ? N_("FILE VM... [OPTIONS]") : args[type->object];
 }
 
 const struct verb_entry *
@@ -236,8 +299,8 @@ verb_of_action(const struct action_type *type)
 		.args = args_of(type),
 		.help = type->help,
 		.min_args = type->absent && type->absent->only_reads ? 1 : words,
-		.max_args = type->several ? SIZE_MAX : words + positional,
-		.names = { names[type->object], type->several ? later : 0 },
+		.max_args = action_takes_several(type) ? SIZE_MAX : words + positional,
+		.names = { names[type->object], action_takes_several(type) ? later : 0 },
 		.options = options_of(type),
 		.opens = OPEN_FILE,
 		.run = action_run,

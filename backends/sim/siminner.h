@@ -163,6 +163,8 @@ void simbackup_rows(struct exec *e);
 /* simvmbackup.c: the steps of the chapter "backup", and the status rows of VM backups */
 bool simvmbackup_check(struct exec *e, const struct task *t);
 void simvmbackup_apply(struct exec *e, const struct task *t);
+/* For a VM without a disk: whose backups it has. */
+void simvmbackup_obstacle(struct exec *e, const char *vm);
 void simvmbackup_status(struct exec *e);
 
 /* simrestore.c */

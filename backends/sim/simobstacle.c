@@ -163,6 +163,9 @@ simobstacle_tell(struct exec *e, const struct task *t)
 
 	if (t->vm)
 		uploads_ask(e, t);
+	if (t->vm && !t->undo && task_gives(t, "vm.disk") && !has_fact(s, "vm.disk", t->vm->name) &&
+	    has_fact(s, "cluster.storage", t->vm->lun))
+		simvmbackup_obstacle(e, t->vm->name);
 	if (s->model->cluster.adopted || !task_gives(t, t->undo ? "cluster.member" : "reach"))
 		return;
 	guests_tell(e);

@@ -63,11 +63,17 @@ backup_row_add(struct str *out, const struct sim *s, const struct line *b)
 		 *b->field[LABEL] ? b->field[LABEL] : "-");
 }
 
+static bool
+is_own(const struct sim *s, const struct line *b)
+{
+	return !*b->field[ORIGIN] || !strcmp(b->field[ORIGIN], "own") ||
+	       sim_world_has(&s->world, "repository", "taken-over");
+}
+
 static void
 backups_list(struct exec *e, const char *vm)
 {
 	const struct sim *s = e->on->sim;
-	bool all_own = sim_world_has(&s->world, "repository", "taken-over");
 	VEC(struct line) lines = { 0 };
 	struct line next;
 
@@ -80,7 +86,7 @@ backups_list(struct exec *e, const char *vm)
 		backup_row_add(&row, s, b);
 		exec_say(e, "@%s row\t%s\t%s\t%s\t%s", e->req.nonce, row.s,
 			 *b->field[STATE] ? b->field[STATE] : "sound",
-			 *b->field[ORIGIN] && !all_own ? b->field[ORIGIN] : "own", b->field[VM]);
+			 is_own(s, b) ? "own" : b->field[ORIGIN], b->field[VM]);
 	}
 	vec_free(&lines);
 }
@@ -185,6 +191,8 @@ task_do(struct str *result, struct sim *s, const char *name, const struct line *
 		outcomes_dismiss(&s->world);
 	else
 		simsnapshot_do(s, name, task, first, request->field[2]);
+	if (word_in("commit overwrite", task))
+		sim_world_put(&s->world, "fact", disk, true);
 }
 
 static const char *
@@ -226,6 +234,23 @@ is_installed(const struct exec *e)
 
 	return sim_world_has(&s->world, "fact", fact) &&
 	       (!applied || *applied == '#' || !*wanted || !strcmp(applied, wanted));
+}
+
+void
+simvmbackup_obstacle(struct exec *e, const char *vm)
+{
+	const struct sim *s = e->on->sim;
+	bool any = false, own = false, readable = is_installed(e);
+	struct line b;
+
+	if (!*s->model->backup.repository)
+		return;
+	for (size_t at = 0; readable && backup_next(s, vm, &at, &b); any = true)
+		own |= is_own(s, &b);
+	if (own)
+		exec_say(e, "@%s warn\thas-backups\t%s", e->req.nonce, vm);
+	exec_say(e, "@%s obstacle\tbackups\t%s\t%s", e->req.nonce, vm,
+		 !readable ? "unknown" : own ? "own" : any ? "foreign" : "none");
 }
 
 bool

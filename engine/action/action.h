@@ -20,6 +20,7 @@ struct action_survey {
 	const char *step;
 	action_read_fn read; /* may set op->survey to another one, which runs next */
 	const char *text;    /* action.text; may be NULL */
+	bool optional;       /* if it fails, the proposal stays as it is */
 };
 
 struct action_option {
@@ -41,6 +42,7 @@ struct action_request {
 	bool asks_backup; /* without --from, the user chooses among several backups */
 	const char *asks; /* an option that a cockpit has to ask for; may be NULL */
 	bool asks_names;  /* even where a yes is enough: --confirm, key scripts of version 1 */
+	bool holds;  /* end after the question, until operation_resume() */
 	bool agreed; /* the caller has asked already; names are still asked for */
 };
 
@@ -73,6 +75,7 @@ struct action_type {
 	const struct action_type *absent;
 
 	bool several;    /* it takes several VMs */
+	bool in_turn;    /* its command does, and runs one operation for each (request_split) */
 	bool places_vms; /* the nodes are asked what each VM needs */
 	bool whatif;     /* the check of its first step tells what the cluster would do */
 	bool typed;      /* the object's name has to be typed. The cluster's covers every guest */
@@ -102,6 +105,7 @@ extern const struct action_type *const action_types[]; /* ends with NULL */
 extern const struct action_type action_drain, action_resume, action_replace;
 
 const struct action_type *action_find(const char *name); /* NULL = there is none */
+#define action_takes_several(type) ((type)->several || (type)->in_turn)
 /* Fills menu->offers, which the caller frees. */
 void action_menu_fill(struct action_menu *menu);
 struct action_request *action_offer(struct action_menu *menu, bool late, const char *label);
@@ -120,6 +124,9 @@ bool request_set(struct action_request *r, const char *option, const char *value
 /* Adds a VM or node, unless it is there already. False if there is no room for it. */
 bool request_add_object(struct action_request *r, const char *name);
 bool request_has_object(const struct action_request *r, const char *name);
+/* One valid request for each VM, by falling priority and then as given. The caller frees them. */
+struct action_request *request_split(const struct model *m, const struct action_request *r,
+				     size_t *n);
 /* "web, db" */
 void request_objects_add(struct str *out, const struct action_request *r);
 /* The action's positional option, or NULL. */

@@ -29,7 +29,8 @@ static const struct {
 	  N_("Wait until the LUN is back, or repair the storage first.") },
 	{ TROUBLE(VM_TWICE),
 	  N_("Power off one copy on its node at once, with virsh destroy or Stop-VM -TurnOff.") },
-	{ TROUBLE(VM_MISSING), N_("Run 'bascule apply' first.") },
+	{ TROUBLE(VM_MISSING),
+	  N_("Run 'bascule apply' first. If its disks are lost, restore its backup instead.") },
 	{ TROUBLE(UNMANAGED),
 	  N_("Let the cluster manage it again: remove its is-managed or maintenance attribute.") },
 };

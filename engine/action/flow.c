@@ -7,6 +7,7 @@
 #include "engine/action/flowrun.h"
 #include "engine/action/history.h"
 #include "engine/run/linkpool.h"
+#include "engine/run/refusal.h"
 
 enum {
 	TEXT_MAX = 256 * 1024,
@@ -132,11 +133,13 @@ settle(void *ctx)
 
 /* ---- a step that starts a job ---- */
 
+/* Then goes on with the next step, or with the status if the operation was only held. */
 static void
 lock_regain(void *ctx)
 {
 	struct operation *op = ctx;
-	bool needed = op->lock_lent && op->step < op->steps.n && !op->stopping;
+	bool needed = op->lock_lent && op->front.ws->lock < 0 && op->step < op->steps.n &&
+		      !op->stopping;
 	int code = needed ? workspace_lock(op->front.ws, &op->err) : 0;
 
 	if (code && code != E_BUSY) {
@@ -146,8 +149,10 @@ lock_regain(void *ctx)
 	op->err = (struct err){ 0 };
 	if (code)
 		op->dialogue.timer = loop_timer_add(loop_of(op), POLL_MS, lock_regain, op);
-	else
+	else if (op->step)
 		step_next(op);
+	else
+		look(op);
 }
 
 static void
@@ -246,6 +251,8 @@ step_ended(void *ctx, int code)
 				 op->run->err.code ? op->run->err.what : _("no answer in time"));
 		code = EXIT_DONE;
 	}
+	if (code && step->left)
+		operation_undone(op, "%s", step->left);
 	if (code == EXIT_UNTOLD)
 		effects_doubt(op);
 	if (code)
@@ -360,6 +367,15 @@ answered(void *ctx, int code)
 	ask_next(op);
 }
 
+/* A backup that is taken meanwhile may be that of a broken guest, so the chosen one stays. */
+static void
+hold(struct operation *op)
+{
+	request_set(&op->request, "from", backup_chosen(op)->id);
+	op->lock_lent = op->front.ws->lock >= 0;
+	end(op, EXIT_DONE);
+}
+
 static void
 ask_next(struct operation *op)
 {
@@ -369,7 +385,9 @@ ask_next(struct operation *op)
 	if (!name && op->request.agreed) {
 		str_clear(&op->approved);
 		str_addf(&op->approved, "+%s", str_text(&op->moves));
-		if (loop_now_ms(loop_of(op)) - op->since_ms > STALE_MS)
+		if (op->request.holds)
+			hold(op);
+		else if (loop_now_ms(loop_of(op)) - op->since_ms > STALE_MS)
 			look(op);
 		else
 			act(op);
@@ -474,6 +492,23 @@ survey_read(struct operation *op)
 	return code;
 }
 
+/* What would refuse the last step refuses the action, before a job has copied any disk. */
+static void
+obstacles_known(void *ctx, int code)
+{
+	struct operation *op = ctx;
+
+	if (op->stopping || code == EXIT_INPUT) {
+		end_as_run(op, op->stopping ? EXIT_STOPPED : code);
+		return;
+	}
+	op->err = refusal_find(op->run->run).err;
+	if (op->err.code)
+		end(op, EXIT_TODO);
+	else
+		whatif_known(op);
+}
+
 static void
 survey_ended(void *ctx, int code)
 {
@@ -482,7 +517,9 @@ survey_ended(void *ctx, int code)
 	if (!code && !op->stopping && op->survey.step == op->type->survey.step &&
 	    backup_ask(op, backup_picked))
 		return;
-	if (code || op->stopping)
+	if (code && op->survey.optional && !op->stopping)
+		whatif_known(op);
+	else if (code || op->stopping)
 		end_as_run(op, op->stopping ? EXIT_STOPPED : code);
 	else if (survey_read(op))
 		end(op, op->err.code == E_INPUT ? EXIT_INPUT : EXIT_TODO);
@@ -490,6 +527,8 @@ survey_ended(void *ctx, int code)
 		flow_check_run(op, op->survey.step, survey_ended);
 	else if (op->type->only_reads || op->needless)
 		end(op, EXIT_DONE);
+	else if (op->steps.n > 1 && op->steps.at[op->steps.n - 1].adds)
+		flow_obstacles_run(op, obstacles_known);
 	else
 		whatif_known(op);
 }
@@ -564,6 +603,14 @@ operation_start(const struct action_front *front, const struct action_request *r
 	else
 		look(op);
 	return op;
+}
+
+void
+operation_resume(struct operation *op)
+{
+	op->request.holds = op->dialogue.ended = false;
+	op->front.pool = link_pool_new();
+	lock_regain(op);
 }
 
 void

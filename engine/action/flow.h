@@ -32,6 +32,7 @@ struct operation_step {
 	const char *vm; /* action.vm; NULL = the request's */
 	/* With a deadline: when the step powers its guests off, from the start of the operation. */
 	int64_t until_ms;
+	const char *left; /* a sentence on what its failure leaves; may be NULL */
 	bool optional;  /* its failure is noted, and the next step runs */
 	/* For a step that only starts a job, and prints a row on the job's node. This check is
 	 * repeated there, without any lock, while it returns 7. read() then gets its rows. */
@@ -102,6 +103,9 @@ struct operation {
 struct operation *operation_start(const struct action_front *front,
 				  const struct action_request *request,
 				  const struct operation_hooks *hooks);
+/* Goes on with one whose request `holds`, after its end with 0. It reads the cluster again, asks
+ * again only if its preview has changed, and ends a second time. */
+void operation_resume(struct operation *op);
 /* An operation that does not run, for the functions of proposal.c. */
 struct operation *operation_new(const struct action_request *request);
 /* The front end cancels its own open question. */

@@ -134,6 +134,22 @@ flow_check_run(struct operation *op, const char *id, void (*done)(void *ctx, int
 	op->run = steprun_start(&front, &spec);
 }
 
+void
+flow_obstacles_run(struct operation *op, void (*done)(void *ctx, int code))
+{
+	static const char *const reach[] = { "machines/reach", NULL };
+	struct action_front front = dialogue_front(&op->dialogue, false);
+	const struct steprun_spec spec = {
+		.step = *reach, .only = reach, .ordinary = true, .absence = &op->absence,
+		.mode = MODE_CHECK, .silent_ms = UNREACHED_MS, .limit_ms = CHECK_MAX_MS,
+		.done = done, .ctx = op,
+	};
+
+	front.sink.fn = NULL;
+	op->run = steprun_free(op->run);
+	op->run = steprun_start(&front, &spec);
+}
+
 /* A person who has yet to type the cluster's name is shown a whole preview. */
 static int64_t
 status_limit_ms(const struct operation *op)

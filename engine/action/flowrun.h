@@ -13,5 +13,7 @@ void flow_status_run(struct operation *op, enum status_depth depth,
 		     void (*done)(void *ctx, int code));
 /* Makes the result of that run op->status, and the previous one op->before. */
 void flow_status_take(struct operation *op);
+/* Has the nodes report what would refuse an apply, for refusal_find(). */
+void flow_obstacles_run(struct operation *op, void (*done)(void *ctx, int code));
 
 #endif

@@ -68,10 +68,30 @@ request_add_object(struct action_request *r, const char *name)
 		return str_put(r->object, sizeof r->object, name);
 	if (request_has_object(r, name))
 		return true;
-	if (!r->type->several || used + length + 1 >= sizeof r->others)
+	if (!action_takes_several(r->type) || used + length + 1 >= sizeof r->others)
 		return false;
 	snprintf(r->others + used, sizeof r->others - used, "%s\n", name);
 	return true;
+}
+
+struct action_request *
+request_split(const struct model *m, const struct action_request *r, size_t *n)
+{
+	VEC(struct action_request) all = { 0 };
+	struct action_request one = *r;
+
+	*one.others = '\0';
+	while (object_get(r, all.n, one.object)) {
+		uint32_t priority = model_vm(m, one.object)->priority;
+		size_t at = all.n;
+
+		vec_push(&all, one);
+		for (; at && model_vm(m, all.at[at - 1].object)->priority < priority; at--)
+			all.at[at] = all.at[at - 1];
+		all.at[at] = one;
+	}
+	*n = all.n;
+	return all.at;
 }
 
 void
@@ -172,7 +192,7 @@ int
 request_validate(const struct model *m, const struct action_request *r, struct err *err)
 {
 	enum action_object object = r->type->object;
-	bool absent = r->type->absent && !model_vm(m, r->object);
+	bool absent = r->type->absent && !*r->others && !model_vm(m, r->object);
 	char name[NAME_SIZE];
 
 	if (object != OBJECT_CLUSTER && !absent &&

@@ -96,6 +96,17 @@ add_validate(const struct model *m, const struct action_request *r, struct err *
 	return sources_validate(m, &vm, err);
 }
 
+static void
+backups_warn(struct operation *op)
+{
+	if (backup_found(op, "ok"))
+		operation_note(op, _("Warning: the repository has backups of a VM with this name. "
+				     "To get that VM back, run 'bascule restore FILE %s' instead."),
+			       op->added.name);
+	else if (!op->found.at && *op->status->model->backup.repository)
+		op->survey = (struct action_survey){ .step = "backup/list", .optional = true };
+}
+
 static int
 add_propose(struct operation *op)
 {
@@ -115,6 +126,7 @@ add_propose(struct operation *op)
 		return operation_refuse(op, _("Add a LUN to the cluster file first."),
 					_("no LUN can take another VM"));
 	str_addf(&op->title, _("Create %s?"), vm->name);
+	backups_warn(op);
 	newvm_step_add(op);
 	return newvm_admit(op);
 }

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
+#include "engine/action/filechange.h"
 #include "engine/action/snapshot.h"
 #include "engine/model/edit.h"
 
@@ -20,10 +21,8 @@ committed(struct operation *op, const struct step_row *rows, size_t n)
 		return E_STEP;
 	}
 	operation_done(op, _("%s is restored from the backup %s."), v->name, backup_chosen(op)->id);
-	if (v->control == CONTROL_OUTSIDE) {
-		operation_done(op, _("'bascule apply' adds it to the cluster and starts it."));
+	if (v->control == CONTROL_OUTSIDE)
 		return 0;
-	}
 	if (!*op->also_typed && !v->backup.unfinished)
 		operation_done(op, _("'bascule restore FILE %s --put-back' returns to the replaced "
 				     "disks, and --delete-replaced deletes them."), v->name);
@@ -85,6 +84,63 @@ overwrite_propose(struct operation *op, const struct step_row *room)
 	return 0;
 }
 
+/* ---- a VM that the cluster lacks ---- */
+
+static size_t
+missing_count(const struct status *s)
+{
+	const struct status_vm *v;
+	size_t n = 0;
+
+	vec_each(v, &s->vms)
+		n += v->vm && v->vm->state == PRESENT && v->control == CONTROL_OUTSIDE;
+	return n;
+}
+
+/* Placement rules name other VMs, so they are set with the last one. */
+static int
+start_propose(struct operation *op)
+{
+	static const char *const own[] = { "vm", "ha/role", "ha/start", NULL };
+	static const char *const all[] = { "vm", "ha", NULL };
+	const struct status_node *unknown = status_absence(op->status, &op->absence);
+	const struct step_row *folder = backup_found(op, "folder");
+	struct operation_step *step = operation_step_add(op, "apply");
+
+	if (unknown)
+		return filechange_refuse_node(unknown, &op->err);
+	step->only = missing_count(op->status) > 1 ? own : all;
+	step->left = arena_printf(op->arena, _("%s has its disks, but was not started. Fix the "
+					       "cause, then run 'bascule apply'."),
+				  op->request.object);
+	operation_note(op, _("%s is then added to the cluster, and started."), op->request.object);
+	/* Without disks, nothing is lost. The cockpit keeps its question for key scripts. */
+	op->yes_is_enough = folder && !strcmp(folder->field[1], "free") && !op->request.asks_backup;
+	str_add(&op->rows, op->yes_is_enough ? "backup:no-disks\t-\t-\t-\n" : "");
+	return status_releases_admit(op->status, &op->err);
+}
+
+static void
+restore_verify(struct operation *op)
+{
+	const struct status_vm *v = operation_vm(op);
+	size_t missing = missing_count(op->status);
+
+	if (!op->steps.at[op->steps.n - 1].only || !op->status->viewer)
+		return;
+	if (v->state == GUEST_RUNNING)
+		operation_done(op, _("%s is running, and the cluster protects it."), v->name);
+	else
+		operation_undone(op, _("%s should be running now, but its state is: %s."), v->name,
+				 status_vm_word(v));
+	if (missing)
+		operation_done(op, P_("The cluster still lacks %zu VM of its file.",
+				      "The cluster still lacks %zu VMs of its file.", missing),
+			       missing);
+}
+
+/* ---- the action ---- */
+
 static int
 restore_propose(struct operation *op)
 {
@@ -92,6 +148,7 @@ restore_propose(struct operation *op)
 	const struct vm_backup *b = backup_chosen(op);
 	const struct status_vm *v = operation_vm(op);
 
+	op->yes_is_enough = false;
 	str_addf(&op->title, _("Restore %s?"), op->request.object);
 	if (snapshot_refuse(op))
 		return E_STEP;
@@ -117,7 +174,7 @@ restore_propose(struct operation *op)
 		backup_swap_add(op, "commit", b->id, committed);
 	}
 	backup_notes_add(op);
-	return 0;
+	return v->control == CONTROL_OUTSIDE ? start_propose(op) : 0;
 }
 
 static int
@@ -128,6 +185,9 @@ options_validate(const struct action_request *r, struct err *err)
 		{ "as", "from lun" }, { "lun", "from as" },
 	};
 
+	for (const struct action_option *o = r->type->options; o->name; o++)
+		if (*r->others && *request_get(r, o->name) && strcmp(o->name, "from") != 0)
+			return err_set(err, E_INPUT, _("--%s takes only one VM"), o->name);
 	for (size_t i = 0; i < sizeof partners / sizeof *partners; i++)
 		for (const struct action_option *o = r->type->options; o->name; o++)
 			if (*request_get(r, partners[i][0]) && *request_get(r, o->name) &&
@@ -198,9 +258,11 @@ const struct action_type action_restore = {
 	},
 	.tolerates = TOLERANCE_BACKUP(TROUBLE(VM_MISSING)),
 	.absent = &restore_new,
+	.in_turn = true,
 	.typed = true,
 	.survey = { .step = "backup/list", .read = backup_preview },
 	.validate = restore_validate,
 	.propose = restore_propose,
+	.verify = restore_verify,
 	.offer = restore_offer,
 };

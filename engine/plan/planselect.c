@@ -97,7 +97,8 @@ task_is_wanted(const struct builder *b, const struct task *t)
 		return false;
 	if (sel->nodes && t->node && !named_in(sel->nodes, t->node->name))
 		return false;
-	if (absence_exists(&sel->absence) && !t->step->away)
+	if (absence_exists(&sel->absence) && !t->step->away &&
+	    !(b->plan->one_step && task_gives(t, "reach")))
 		return false;
 	if (sel->vm && !task_concerns(b->plan, t, sel->vm))
 		return false;

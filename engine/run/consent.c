@@ -7,6 +7,7 @@
 #include "engine/plan/label.h"
 #include "engine/plan/param.h"
 #include "engine/run/consent.h"
+#include "engine/run/afresh.h"
 #include "engine/run/life.h"
 #include "engine/run/link.h"
 #include "engine/run/progress.h"
@@ -266,7 +267,9 @@ consent_objection(struct run *r, struct task *t, struct str *out)
 {
 	struct impact impact = { 0 };
 
-	if (task_class(r, t) >= ASK_DISRUPTIVE && question_weigh(r, t, &impact))
+	if (afresh_needs_name(r, t))
+		afresh_objection_add(out, r, t);
+	else if (task_class(r, t) >= ASK_DISRUPTIVE && question_weigh(r, t, &impact))
 		str_add(out, impact.objection);
 }
 
@@ -400,6 +403,33 @@ question_leaves(struct run *r, struct task *t, const char *objection)
 	return false;
 }
 
+/* Only the check right before the change counts, since the repository may just have been opened. */
+static bool
+creation_obtain(struct run *r, struct task *t)
+{
+	if (afresh_awaits_repository(r, t)) {
+		lock_release(r, t);
+		task_turn(r, t, TURN_WAITS);
+		return false;
+	}
+	if (run_progress(r, t)->stage != STAGE_CLEARED || !afresh_needs_name(r, t))
+		return true;
+	CLEANUP(freep) char *id = xasprintf("confirm:%s", t->key);
+	CLEANUP(freep) char *title = xasprintf(_("Create %s?"), t->vm->name);
+	CLEAN_STR text = STR_INIT(WHY_MAX);
+	struct question *q = question_new(r, t);
+
+	afresh_objection_add(&text, r, t);
+	str_put(q->impact.objection, WHY_MAX, str_text(&text));
+	q->consent = CONSENT_BY_NAME;
+	const struct ask ask = {
+		.type = ASK_NAME, .class = ASK_DESTRUCTIVE,
+		.id = id, .title = title, .text = str_text(&text), .expect = t->vm->name,
+	};
+	ask_put(&r->asker, &ask, question_answered, q);
+	return false;
+}
+
 bool
 consent_obtain(struct run *r, struct task *t)
 {
@@ -409,8 +439,10 @@ consent_obtain(struct run *r, struct task *t)
 	CLEAN_STR title = STR_INIT(1536);
 	CLEAN_STR text = STR_INIT(TEXT_MAX);
 
-	if (run_progress(r, t)->consent || class < ASK_DISRUPTIVE)
+	if (run_progress(r, t)->consent)
 		return true;
+	if (class < ASK_DISRUPTIVE)
+		return creation_obtain(r, t);
 	if (!question_weigh(r, t, &impact)) {
 		lock_release(r, t); /* who is waited for may need it to become a member */
 		task_turn(r, t, TURN_WAITS);

@@ -91,6 +91,23 @@ obstacle_guests()
 	done
 }
 
+# obstacle_backups DOMAIN
+# For a VM that would be created: reports whose backups it has, and warns of them. Reads $vm_name and
+# $backup_repository.
+obstacle_backups()
+{
+	local listed whose=unknown
+	[ -n "${backup_repository:-}" ] || return 0
+	if [ -s /etc/bascule/backup/password ] &&
+		file_has /etc/bascule/backup/settings "repository = $backup_repository" &&
+		listed=$(timeout 90 bascule-backup list "$1" 2>/dev/null); then
+		whose=$(printf %s "$listed" |
+			awk -F '\t' '$9 == "own" { own = 1 } END { print own ? "own" : NR ? "foreign" : "none" }')
+	fi
+	[ "$whose" != own ] || warn has-backups "$vm_name"
+	bascule_mark obstacle backups "$vm_name" "$whose"
+}
+
 # obstacle_halted
 # On a node without a running cluster: reports that its saved CIB is that of a cluster that was shut down.
 obstacle_halted()

@@ -120,10 +120,11 @@ def block_at(lines: list[str], start: int, margin: str) -> list[str]:
     return [line[len(margin + INDENT):] for line in lines[start:end]]
 
 
-def world_keep(keeps: Callable[[str], object]) -> None:
-    """Removes the other lines from the state of the simulated machines."""
+def world_keep(keeps: Callable[[str], object], origin: str = "own") -> None:
+    """Removes the other lines from the state of the simulated machines. Its backups get this origin."""
     world, = (file for file in Path("state").rglob("machines") if file.is_file())
-    world.write_text("".join(filter(keeps, world.read_text(encoding="utf-8").splitlines(True))), encoding="utf-8")
+    kept = "".join(filter(keeps, world.read_text(encoding="utf-8").splitlines(True)))
+    world.write_text(kept.replace("\tsound\town\t", f"\tsound\t{origin}\t"), encoding="utf-8")
 
 
 def follow_mark(program: Program, name: str, rest: str, block: list[str]) -> None:
@@ -145,7 +146,7 @@ def follow_mark(program: Program, name: str, rest: str, block: list[str]) -> Non
     elif name == "reinstall":
         world_keep(lambda line: not re.match(rf"(done|fact|setting)\t.*[(,]{rest}[,)]", line))
     elif name == "disaster":
-        world_keep(lambda line: re.match(r"#|vmbackup|vmsection|repository\t", line))
+        world_keep(lambda line: re.match(r"#|vmbackup|vmsection|repository\t", line), "5c1e07ab")
     elif name not in ("session", "glossary"):
         raise PageError(f"unknown mark '{name}'")
 

@@ -54,7 +54,7 @@ case_vm_rebuild()
 	backup_holds=$(on hv-1 'head -c 8192 /vm/seven/disk.img' | tr -d '\0' | cut -d ' ' -f 2 | sort -n | tail -n 1)
 	is "its disk has write $backup_holds, and $backup_after was confirmed before the backup" \
 		"$((backup_after > 0 && ${backup_holds:-0} >= backup_after))" 1
-	did 'apply adds it to the cluster' cluster apply --yes
+	did 'apply builds the rest' cluster apply --yes
 	count_start
 	counts 'the guest writes again'
 	is 'it goes on from the restored disk' \

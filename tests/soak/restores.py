@@ -217,13 +217,19 @@ def disaster(run):
     lose_cluster(run.state.nodes)
     with clusterfile.edit(FILE) as sections:
         sections['backup']['repository'] = OFFSITE
-    command(run, 'apply --through=cluster')
+        sections['vm elm'].update(priority='9', apart='ash')
+    command(run, 'apply', 1, 'elm would be created afresh, but has backups')
+    run.expect(not list(LIVE.glob('share/*/disk.img')), 'a blank VM was created')
     found = command(run, 'repository').events('backup')
     run.expect(all('origin' in backup for backup in found), 'the new cluster takes the backups for its own')
-    for vm in run.state.vms:
-        command(run, f'restore {vm}')
+    restored = command(run, f'restore {" ".join(sorted(run.state.vms))}')
+    order = [backup['vm'] for backup in restored.events('backup')]
+    run.expect(order[0] == 'elm', f'the VMs came back in the order {order}')
+    before_second = re.split(r'"event": ?"backup"', restored.text)[0]
+    run.expect('ha/start' in before_second, 'elm has waited for the other VMs')
+    run.expect(set(run.look().qemus) == set(run.state.vms), 'a restored VM does not run')
     run.expect(last_write(ELM / 'disk.img') >= confirmed, 'the restored disk lacks a write')
-    command(run, 'apply')
+    command(run, 'check')
     run.guests.confirmed.update(others)
     goes_on_from(run, confirmed)
     command(run, 'repository --take-over --confirm=bed')

@@ -400,6 +400,7 @@ check()
 		return
 	fi
 	[ -e "$image" ] && [ ! -e "$folder/moving" ] || vm_arrived "$disk_dom" || return
+	[ -s "$image" ] || obstacle_backups "$disk_dom"
 	disk_is_new && disk_is_at_hand && disk_fits || return
 	[ "$disk_all" -eq 0 ] || [ ! -e "$image.part" ] || todo half "$vm_name" || return
 	[ -z "$import_keys" ] || todo to-import "$vm_name" "$import_keys" || return
