@@ -70,6 +70,8 @@ reach_system()
 		VERSION_ID) reach_version=${reach_text%\"} ;;
 		esac
 	done </etc/os-release
+	# Proxmox VE has Debian's os-release, but apt would remove its hypervisor to install Debian's QEMU.
+	! have pveversion || reach_name='Proxmox VE' reach_id=proxmox
 	value node.system "$reach_name"
 	! word_in "$reach_id-$reach_version" 'debian-12 debian-13' || return 0
 	if [ "${cluster_adopted:-}" = yes ] || [ -d /var/lib/bascule/was ]; then
