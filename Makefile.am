@@ -160,6 +160,7 @@ libengine_run_a_SOURCES = \
 	engine/run/event.h \
 	engine/run/gate.c engine/run/gate.h \
 	engine/run/guard.c engine/run/guard.h \
+	engine/run/hold.c engine/run/hold.h \
 	engine/run/life.c engine/run/life.h \
 	engine/run/link.c engine/run/link.h \
 	engine/run/linkpool.c engine/run/linkpool.h \
@@ -197,6 +198,7 @@ libengine_drill_a_SOURCES = \
 	engine/drill/drillrequest.c \
 	engine/drill/drillstate.c \
 	engine/drill/drillverdict.c \
+	engine/drill/drillvictim.c engine/drill/drillvictim.h \
 	engine/drill/drillvirt.c \
 	engine/drill/measure.c engine/drill/measure.h
 

@@ -2,6 +2,7 @@
 #include "engine/action/bystanders.h"
 
 #include "base/nls.h"
+#include "engine/drill/drillvictim.h"
 
 enum { TEXT_MAX = 64 * 1024, POLL_MS = 5000, PATIENCE_MS = 10 * 60 * 1000 };
 
@@ -22,17 +23,10 @@ struct bystanders {
 
 static void before_read(void *ctx, int code);
 
-/* Whether the step's key `others` has this word, for all variants or for the chosen one. */
 static bool
 fate_is(const struct bystanders *b, const char *word)
 {
-	CLEANUP(freep) char *own = xasprintf("%s:%s", b->view.args->variant, word);
-	char *const *fate;
-
-	vec_each(fate, &b->view.task->step->others)
-		if (!strcmp(*fate, word) || !strcmp(*fate, own))
-			return true;
-	return false;
+	return drill_fate_is(b->spec.drill, word);
 }
 
 static bool
@@ -165,18 +159,19 @@ before_read(void *ctx, int code)
 	struct err err = { 0 };
 
 	(void)code;
-	if (status_releases_admit(s, &err) || !has_fate(b)) {
+	str_put(b->node, sizeof b->node, b->view.args->node);
+	vec_each(v, &s->vms)
+		if ((b->view.node_open || !*b->node) && v->vm && *v->node &&
+		    !strcmp(v->name, b->view.args->vm))
+			str_put(b->node, sizeof b->node, v->node);
+	if (status_releases_admit(s, &err) || drill_victim_admit(b->spec.drill, b->node, &err) ||
+	    !has_fate(b)) {
 		if (err.code)
 			say(b, true, xasprintf("%s\n%s", err.what, err.hint));
 		status_free(s);
 		end(b, err.code ? EXIT_TODO : EXIT_DONE);
 		return;
 	}
-	str_put(b->node, sizeof b->node, b->view.args->node);
-	vec_each(v, &s->vms)
-		if ((b->view.node_open || !*b->node) && v->vm && *v->node &&
-		    !strcmp(v->name, b->view.args->vm))
-			str_put(b->node, sizeof b->node, v->node);
 	if (fate_is(b, "halt") || fate_is(b, "split"))
 		*b->node = '\0';
 	b->others.n = 0;

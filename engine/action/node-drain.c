@@ -2,6 +2,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/action/flow.h"
+#include "engine/failover/parts.h"
 
 static bool
 runs_on(const struct status_vm *v, const char *node)
@@ -84,13 +85,14 @@ drain_allows_power_off(const struct status *s, const char *node, struct str *why
 	CLEANUP(failover_done) struct failover f;
 
 	status_failover(s, &f);
-	struct failover_loss loss = { .hosts = failover_bit(&f, node), .orderly = true };
+	struct failover_loss loss = failover_machine_loss(&f, node);
 
+	loss.orderly = true;
 	if (failover_after(&f, &loss) > FAILOVER_NO_MEMORY) {
 		failover_reason_add(why, &f, &loss);
 		return false;
 	}
-	loss.hosts |= status_silent_members(s, &f);
+	failover_hosts_lose(&f, status_silent_members(s, &f), &loss);
 	if (failover_after(&f, &loss) <= FAILOVER_NO_MEMORY)
 		return true;
 	str_add(why, _("the cluster would depend on a node that does not answer"));

@@ -2,6 +2,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/drill/drillpriv.h"
+#include "engine/drill/drillvictim.h"
 
 /* ---- the question ---- */
 
@@ -54,7 +55,7 @@ checks_passed(struct drill *d)
 {
 	struct err err = { 0 };
 
-	if (operator_wanted(d, "deed.orders"))
+	if (!drill_victim_admit(d, d->opts.args.node, &err) && operator_wanted(d, "deed.orders"))
 		d->operator = operator_new(d, "deed.orders", drill_operator_done, &err);
 	if (!err.code) {
 		drill_ask(d);

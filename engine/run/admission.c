@@ -6,6 +6,7 @@
 #include <time.h>
 #include "base/nls.h"
 #include "base/text.h"
+#include "engine/run/hold.h"
 #include "engine/run/link.h"
 #include "engine/run/progress.h"
 #include "engine/run/restart.h"
@@ -155,6 +156,7 @@ admission_owes_history(const struct link *l)
 
 	return r->history_text.len && l->node && l->node->state == PRESENT && !l->stays_behind &&
 	       l->history_serial < r->history.entries.at[0].serial &&
+	       hold_of_node(r, l->node) != NEEDS_LOST &&
 	       (l->history_serial || node_is_member(r, l->node));
 }
 

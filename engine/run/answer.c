@@ -130,7 +130,11 @@ test_failed(struct run *r, struct task *t)
 		return;
 	}
 	err_set(&e, E_STEP, "%s", t->reason ? t->reason : _("the check failed"));
-	err_hint(&e, _("bascule cannot fix this. Fix it on the machine, then run again."));
+	if (task_gives(t, "failures"))
+		err_hint(&e, _("Change the cluster file or add hardware, so that the cluster "
+			       "survives this failure. Then run again."));
+	else
+		err_hint(&e, _("bascule cannot fix this. Fix it on the machine, then run again."));
 	task_fail(r, t, TASK_FAILED, &e);
 }
 
@@ -155,6 +159,7 @@ task_checked(struct run *r, struct task *t, enum check_result code)
 		return;
 	}
 	p->check.retried = false;
+	p->check.objected = code != CHECK_HOLDS || p->check.identity_differs;
 	if (p->check.identity_differs) {
 		run_identity_failed(r, t);
 		return;

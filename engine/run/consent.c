@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include "base/nls.h"
+#include "engine/failover/parts.h"
 #include "engine/plan/label.h"
 #include "engine/plan/param.h"
 #include "engine/run/consent.h"
@@ -198,6 +199,9 @@ loss_is_tolerated(struct run *r, const struct task *t, struct str *why)
 
 	cluster_describe(r, &f);
 	loss.hosts = failover_bit(&f, t->node->name);
+	/* Only a restart takes its LUNs away too, and a first build has nothing on them yet. */
+	if (r->holds.built && (task_restarts(t) || run_progress(r, t)->restart == RESTART_DUE))
+		failover_hosts_lose(&f, loss.hosts, &loss);
 	if (t->undo && task_gives(t, "cluster.member"))
 		whatifcheck_memory(&f, r->values);
 	return cluster_continues(&f, &loss, why);

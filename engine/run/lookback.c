@@ -3,6 +3,7 @@
 
 #include <string.h>
 #include "engine/run/consent.h"
+#include "engine/run/hold.h"
 #include "engine/run/link.h"
 #include "engine/run/restart.h"
 #include "engine/run/undo.h"
@@ -28,6 +29,15 @@ void
 run_objection(struct run *r, struct task *t, struct str *out)
 {
 	consent_objection(r, t, out);
+}
+
+void
+run_holds_find(struct run *r, const bool *fails, const struct task **ret)
+{
+	holds_assume(r, fails);
+	for (size_t i = 0; i < r->plan->tasks.n; i++)
+		hold_find(r, r->plan->tasks.at[i], &ret[i]);
+	r->holds.assumed = NULL;
 }
 
 bool

@@ -11,6 +11,9 @@ const struct err *run_unreachable(const struct run *r, const struct node *node);
 const struct err *run_fatal_error(const struct run *r);
 /* Adds why the cluster would not survive this task; nothing if it would. */
 void run_objection(struct run *r, struct task *t, struct str *out);
+/* Sets ret[i] to the guard that would block the change of task i, if there is one. `fails` tells,
+ * also by task index, which tasks an apply would not pass. */
+void run_holds_find(struct run *r, const bool *fails, const struct task **ret);
 /* True if this name was given with --confirm. */
 bool run_confirmed(const struct run *r, const char *name);
 /* True if the task's check has found its LUN, and something on it. */

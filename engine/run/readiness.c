@@ -2,6 +2,7 @@
 #include "engine/run/readiness.h"
 
 #include "engine/run/answer.h"
+#include "engine/run/hold.h"
 #include "engine/run/life.h"
 #include "engine/run/link.h"
 #include "engine/run/place.h"
@@ -162,6 +163,7 @@ readiness_update(struct run *r)
 	const struct task *t;
 
 	links_notice(r);
+	holds_update(r);
 	for (size_t cursor = 0; (t = agenda_next(r->agenda, &cursor));) {
 		if (undo_found_nothing(r, t))
 			mark_needs_above(r, t);
@@ -226,6 +228,7 @@ task_may_sleep(struct run *r, struct task *t)
 		return run_needs(r, t) == NEEDS_OPEN || task_awaits_sibling(r, t);
 	case STAGE_DUE:
 		return (r->opts.mode == MODE_CHECK && t->state == TASK_TODO) ||
+		       (r->opts.mode != MODE_CHECK && r->holds.below[t->index] == NEEDS_OPEN) ||
 		       run_needs(r, t) == NEEDS_OPEN || task_awaits_lock(r, t);
 	default:
 		return false;

@@ -5,8 +5,10 @@
 #include <string.h>
 #include <time.h>
 #include "base/nls.h"
+#include "engine/failover/parts.h"
 #include "engine/model/names.h"
 #include "engine/run/consent.h"
+#include "engine/run/hold.h"
 #include "engine/run/life.h"
 #include "engine/run/progress.h"
 #include "engine/run/question.h"
@@ -42,9 +44,21 @@ refuse_halted(struct run *r, const struct obstacle *o, struct refusal *ret)
 	err_hint(&ret->err, _("Run 'bascule startup' first."));
 }
 
+/* Refuses nothing if all hypervisors are there. */
 static void
-refuse_absence(struct refusal *ret, const char *what)
+refuse_absence(const struct run *r, struct refusal *ret, const char *what)
 {
+	const struct node *silent = r->admitted ? NULL : hold_silent_node(r, ROLE_HYPERVISOR);
+
+	if (silent) {
+		err_set(&ret->err, E_STEP,
+			_("the change of %s needs all nodes, and %s does not answer"), what,
+			silent->name);
+		err_hint(&ret->err, _("Make that node reachable, or take the edit out for now. "
+				      "See docs/dead-node.md."));
+	}
+	if (silent || !absence_exists(&r->plan->absence))
+		return;
 	err_set(&ret->err, E_STEP, _("the change of %s needs all nodes, and one is away"), what);
 	err_hint(&ret->err, _("Take that edit out for now. VMs can change, except for their LUN, "
 			      "and LUNs can grow."));
@@ -57,7 +71,7 @@ refuse_beyond_vms(struct run *r, struct refusal *ret)
 
 	history_differences_add(&sections, &r->history, r->plan->model, true);
 	if (sections.len)
-		refuse_absence(ret, sections.s);
+		refuse_absence(r, ret, sections.s);
 }
 
 /* vm/move needs both LUNs in the cluster. */
@@ -67,8 +81,8 @@ refuse_other_lun(struct run *r, const struct obstacle *o, struct refusal *ret)
 	const struct vm *vm = model_vm(r->plan->model, o->name);
 	const struct lun *old = names_lun_find(r->plan->model, o->detail);
 
-	if (vm && vm->state == PRESENT && absence_exists(&r->plan->absence))
-		refuse_absence(ret, vm->name);
+	if (vm && vm->state == PRESENT)
+		refuse_absence(r, ret, vm->name);
 	if (!vm || vm->state != PRESENT || (old && !model_lun_leaves(r->plan->model, old)))
 		return;
 	err_set(&ret->err, E_STEP,
@@ -90,6 +104,27 @@ refuse_online_member(struct run *r, const struct obstacle *o, struct refusal *re
 	err_hint(&ret->err, _("Use the current cluster file. To remove the node, keep [node %s] "
 			      "and set 'state = leaving' in it."),
 		 o->name);
+}
+
+/* The validation would fail on any machines. One that does not answer may have the cluster. */
+static void
+refuse_first_build(struct run *r, struct refusal *ret)
+{
+	CLEAN_STR why = STR_INIT(WHY_MAX);
+	bool builds = false;
+	struct task **t;
+
+	if (r->holds.built || hold_silent_node(r, ROLE_HYPERVISOR))
+		return;
+	vec_each(t, &r->plan->tasks)
+		builds |= !(*t)->undo && (*t)->part != PART_CONTEXT &&
+			  task_gives(*t, "cluster.member");
+	if (!builds || !catalog_step(r->plan->catalog, "validation/failures") ||
+	    failover_file_judge(r->plan->model, &why) <= FAILOVER_NO_STORAGE)
+		return;
+	err_set(&ret->err, E_STEP, _("this cluster would fail its validation: %s"), str_text(&why));
+	err_hint(&ret->err, _("Change the cluster file or add hardware, so that the cluster "
+			      "survives this failure. Then run again."));
 }
 
 /* ---- nodes that leave ---- */
@@ -302,13 +337,15 @@ refusal_find(struct run *r)
 	obstacles_judge(r, "halted", refuse_halted, &found);
 	obstacles_judge(r, "drained", refuse_drained, &found);
 	obstacles_judge(r, "member", refuse_online_member, &found);
-	if (!found.err.code && !r->admitted && absence_exists(&r->plan->absence))
-		refuse_beyond_vms(r, &found);
+	if (!found.err.code && !r->admitted)
+		refuse_first_build(r, &found);
 	obstacles_judge(r, "lun", refuse_other_lun, &found);
 	vec_each(t, &r->plan->tasks)
 		if (!found.err.code && !r->admitted && task_removes_member(r, *t) &&
 		    !run_has_name(r, (*t)->node->name))
 			refuse_leaving(r, *t, &found);
+	if (!found.err.code && !r->admitted)
+		refuse_beyond_vms(r, &found);
 	obstacles_judge(r, "vm", refuse_renamed_vm, &found);
 	if (!found.err.code && !r->admitted)
 		refuse_older_file(r, &found);

@@ -7,6 +7,7 @@
 #include "engine/plan/composememo.h"
 #include "engine/run/admission.h"
 #include "engine/run/answer.h"
+#include "engine/run/hold.h"
 #include "engine/run/life.h"
 #include "engine/run/link.h"
 #include "engine/run/nativerun.h"
@@ -348,6 +349,7 @@ run_new(struct loop *l, struct plan *p, const struct services *sv, const struct 
 		progress_reset(&r->progress[i]);
 	r->nodes_used = xcalloc(p->model->nodes.n + 1, sizeof *r->nodes_used);
 	r->agenda = agenda_new(p);
+	holds_init(r);
 	vec_each(t, &p->tasks) {
 		if ((*t)->part == PART_CONTEXT)
 			vec_push(&r->context, *t);
@@ -382,6 +384,7 @@ run_free(struct run *r)
 	for (size_t i = 0; i < r->plan->tasks.n; i++)
 		progress_reset(&r->progress[i]);
 	compose_memo_free(r->compose.memo);
+	holds_done(r);
 	agenda_free(r->agenda);
 	vec_free(&r->context);
 	free(r->progress);
@@ -485,6 +488,8 @@ run_revive_users(struct run *r, const struct task *t)
 	for (size_t i = 0; i < r->plan->tasks.n; i++) {
 		struct task *user = r->plan->tasks.at[i];
 
+		if (user->state == TASK_BLOCKED && run_progress(r, user)->held_by == t)
+			run_revive(r, user);
 		for (size_t k = 0; k < user->after.n; k++)
 			if (user->after.at[k] == t->index && user->state == TASK_BLOCKED) {
 				run_revive(r, user);

@@ -241,6 +241,7 @@ struct check {
 	bool deferred;          /* not sent with the first ones: something below it is to do */
 	bool retried;           /* the link broke under it once */
 	bool answered;          /* with 0 or 7, and that counts */
+	bool objected;          /* its last answer was not 0 */
 	bool alike;             /* a copy was like its original, whose task had not ended */
 	bool proven_empty;      /* it found nothing on its LUN */
 	bool identity_differs;  /* a pinned value came back as another one */
@@ -299,6 +300,7 @@ struct progress {
 	bool work_below;  /* something that it needs, however far down, is known to be to do */
 	bool means_work;  /* that, or it is to do itself: as the tasks that need it last saw it */
 	enum needs above; /* of an undo that found nothing: is all that stood on it undone too? */
+	const struct task *held_by; /* the guard that has blocked it, or NULL */
 	enum consent consent;
 	bool announced;   /* it was not in the confirmed list, and the user has allowed it since */
 	struct check check;
@@ -318,6 +320,15 @@ struct obstacle {
 	char *kind, *name, *detail;
 };
 
+/* What holds changes back (hold.c). */
+struct holds {
+	bool built;            /* the first checks have found a cluster: this is no first build */
+	enum needs *below;     /* by task index: the worst result of the guards below it */
+	enum needs *passed_on; /* likewise, with its own result */
+	struct task_list access, sizing, validation; /* guards that count without a dependency */
+	const bool *assumed;   /* borrowed from a forecast, instead of the tasks' states; or NULL */
+};
+
 struct run {
 	struct loop *loop;
 	struct plan *plan;
@@ -332,6 +343,7 @@ struct run {
 	struct compose compose;
 	struct progress *progress; /* by task index */
 	struct agenda *agenda;
+	struct holds holds;
 	struct task_list context; /* the tasks that are only checked */
 	VEC(struct link *) links;
 	VEC(struct task *) holders; /* of locks */

@@ -9,6 +9,7 @@
 #include "engine/run/consent.h"
 #include "engine/run/gate.h"
 #include "engine/run/guard.h"
+#include "engine/run/hold.h"
 #include "engine/run/life.h"
 #include "engine/run/link.h"
 #include "engine/run/nativerun.h"
@@ -30,6 +31,8 @@ run_culprit(const struct run *r, const struct task *t)
 {
 	const struct task *open = NULL;
 
+	if (run_progress(r, t)->held_by)
+		return run_progress(r, t)->held_by;
 	for (size_t i = 0; i < t->after.n; i++) {
 		const struct task *need = r->plan->tasks.at[t->after.at[i]];
 
@@ -302,6 +305,23 @@ block_after_lockout(struct run *r, struct task *t)
 	return false;
 }
 
+/* True if a guard keeps the change from beginning. The task then waits, or is blocked. */
+static bool
+schedule_hold(struct run *r, struct task *t)
+{
+	struct progress *p = run_progress(r, t);
+	enum needs hold = hold_find(r, t, NULL);
+
+	if (hold == NEEDS_LOST) {
+		hold_find(r, t, &p->held_by);
+		run_block(r, t);
+	} else if (hold == NEEDS_OPEN) {
+		lock_release(r, t);
+		task_turn(r, t, TURN_WAITS);
+	}
+	return hold != NEEDS_MET;
+}
+
 static void
 schedule_apply(struct run *r, struct task *t)
 {
@@ -316,6 +336,8 @@ schedule_apply(struct run *r, struct task *t)
 		task_fail(r, t, TASK_UNKNOWN, &l->err);
 		return;
 	}
+	if (schedule_hold(r, t))
+		return;
 	if (task_guards_are_premature(r, t) || !task_try_acquire(r, t, l)) {
 		task_turn(r, t, TURN_WAITS); /* its guards speak of now, not of when its turn comes */
 		return;

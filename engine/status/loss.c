@@ -1,6 +1,7 @@
 /* What would happen if a node failed now. */
 #include <string.h>
 #include "base/nls.h"
+#include "engine/failover/parts.h"
 #include "engine/model/fence.h"
 #include "engine/status/reading.h"
 
@@ -278,7 +279,7 @@ others_take_vms(const struct failover *f, uint64_t lost)
 static bool
 cluster_survives(struct status_node *n, struct failover f, enum answer answer, struct str *why)
 {
-	const struct failover_loss loss = { .hosts = failover_bit(&f, n->node->name) };
+	const struct failover_loss loss = failover_machine_loss(&f, n->node->name);
 
 	/* The node's own answer covers weighted votes and tie breakers. */
 	if (answer == ANSWER_HOLDS)
@@ -288,7 +289,9 @@ cluster_survives(struct status_node *n, struct failover f, enum answer answer, s
 	if (answer == ANSWER_NO_FENCING && n->if_lost < FAILOVER_NO_FENCING &&
 	    others_take_vms(&f, loss.hosts))
 		n->if_lost = FAILOVER_NO_FENCING;
-	if (answer == ANSWER_NO_VOTES && n->if_lost < FAILOVER_NO_VOTES) {
+	if (loss.storage && n->if_lost <= FAILOVER_NO_FENCING && answer != ANSWER_NO_VOTES) {
+		str_add(why, _("the VMs lose their disks"));
+	} else if (answer == ANSWER_NO_VOTES && n->if_lost < FAILOVER_NO_VOTES) {
 		n->if_lost = FAILOVER_NO_VOTES;
 		str_add(why, _("the other nodes would have no quorum"));
 	} else if (n->if_lost == FAILOVER_NO_FENCING) {
@@ -300,11 +303,12 @@ cluster_survives(struct status_node *n, struct failover f, enum answer answer, s
 }
 
 static bool
-depends_on_silent_member(const struct status *s, const struct failover *f, uint64_t lost)
+depends_on_silent_member(const struct status *s, const struct failover *f, const char *node)
 {
-	const struct failover_loss loss = { .hosts = lost | status_silent_members(s, f) };
+	struct failover_loss loss = failover_machine_loss(f, node);
 
-	return loss.hosts != lost && failover_after(f, &loss) != FAILOVER_HOLDS;
+	failover_hosts_lose(f, status_silent_members(s, f), &loss);
+	return loss.hosts != failover_bit(f, node) && failover_after(f, &loss) != FAILOVER_HOLDS;
 }
 
 static enum known
@@ -327,7 +331,7 @@ loss_judge(const struct reading *r, struct status_node *n, const struct failover
 		   (estimated && !failover_memory_is_known(f, lost))) {
 		str_add(text, _("the result could not be checked"));
 		return KNOWN_UNKNOWN;
-	} else if (depends_on_silent_member(s, f, lost)) {
+	} else if (depends_on_silent_member(s, f, n->node->name)) {
 		str_add(text, _("the result depends on a node that does not answer"));
 		return KNOWN_UNKNOWN;
 	} else if (estimated && !failover_is_certain(f, lost)) {

@@ -1,6 +1,8 @@
 /* What an apply or an undo is going to do, derived from checks alone. Nothing is simulated. */
 #include "engine/view/forecast.h"
 
+#include "base/nls.h"
+#include "engine/plan/label.h"
 #include "engine/run/lookback.h"
 #include "engine/view/wording.h"
 
@@ -175,24 +177,59 @@ forecast_code(const struct forecast *f, const struct err *fatal)
 	return f->count[OUTLOOK_HELD] ? EXIT_TODO : EXIT_DONE;
 }
 
-struct forecast *
-forecast_of_check(struct run *check, enum run_mode mode)
+static void
+held_reason_set(struct task *t, const struct task *guard)
 {
-	const struct plan *p = run_plan(check);
-	struct forecast *f = forecast_new(p);
+	CLEAN_STR call = STR_INIT(OBJECTION_BYTES);
+
+	task_call(guard, &call);
+	free(t->reason);
+	t->reason = xasprintf(_("waiting for \"%s\""), str_text(&call));
+}
+
+/* Both arrays are by task index. True if more tasks fail than `fails` had: they may be guards. */
+static bool
+outlooks_find(struct forecast *f, const struct run *check, const struct task **held_by, bool *fails)
+{
+	bool more = false;
 	const size_t *i;
 
-	f->refused = mode == MODE_UNDO && undo_is_refused(p);
-	if (mode == MODE_APPLY && !run_fatal_error(check))
-		f->refusal = refusal_find(check);
-	vec_each(i, &p->order) {
-		struct task *t = p->tasks.at[*i];
+	vec_each(i, &f->plan->order) {
+		struct task *t = f->plan->tasks.at[*i];
 		struct forecast_task *ft = &f->tasks[*i];
 		struct needs_outlook needs = needs_outlook(f, t);
 
 		needs.held |= f->refused;
 		ft->behind = needs.behind;
 		ft->outlook = outlook_of_checked(check, t, needs);
+		if (held_by[*i] && outlook_is_change(ft->outlook)) {
+			ft->outlook = OUTLOOK_HELD;
+			held_reason_set(t, held_by[*i]);
+		}
+		if (ft->outlook >= OUTLOOK_HELD && !fails[*i])
+			more = fails[*i] = true;
+	}
+	return more;
+}
+
+struct forecast *
+forecast_of_check(struct run *check, enum run_mode mode)
+{
+	const struct plan *p = run_plan(check);
+	struct forecast *f = forecast_new(p);
+	CLEANUP(freep) const struct task **held_by = xcalloc(p->tasks.n + 1, sizeof *held_by);
+	CLEANUP(freep) bool *fails = xcalloc(p->tasks.n + 1, sizeof *fails);
+	const size_t *i;
+
+	f->refused = mode == MODE_UNDO && undo_is_refused(p);
+	if (mode == MODE_APPLY && !run_fatal_error(check))
+		f->refusal = refusal_find(check);
+	while (outlooks_find(f, check, held_by, fails) && mode == MODE_APPLY)
+		run_holds_find(check, fails, held_by);
+	vec_each(i, &p->order) {
+		struct task *t = p->tasks.at[*i];
+		struct forecast_task *ft = &f->tasks[*i];
+
 		if (mode == MODE_APPLY && outlook_is_change(ft->outlook))
 			objection_find(ft, check, t);
 		if (outlook_is_change(ft->outlook))

@@ -3,7 +3,7 @@
 
 #include <unistd.h>
 #include "base/nls.h"
-#include "engine/failover/failover.h"
+#include "engine/failover/parts.h"
 #include "engine/model/backup.h"
 #include "engine/model/field.h"
 #include "engine/plan/demoguest.h"
@@ -194,6 +194,20 @@ repository_add(struct str *out, const struct plan *p)
 			backup_place_add(out, p->model);
 }
 
+/* The file of an adopted cluster does not describe its fencing. */
+static void
+failover_add(struct str *out, const struct model *m)
+{
+	CLEAN_STR why = STR_INIT(NOTE_BYTES);
+	enum failover_verdict verdict = failover_file_judge(m, &why);
+
+	if (verdict == FAILOVER_HOLDS || m->cluster.adopted)
+		return;
+	str_addf(out, _("A hypervisor is a single point of failure (%s)."), str_text(&why));
+	if (verdict > FAILOVER_NO_STORAGE)
+		str_addf(out, " %s", _("apply builds no new cluster from this file."));
+}
+
 /* True if the cluster may have been built with older defaults: pins lie beside its file. */
 static bool
 was_applied_before(const struct workspace *ws)
@@ -207,7 +221,9 @@ void
 review_notes(const struct workspace *ws, const struct plan *p, bool whole,
 	     void (*note)(void *ctx, bool warning, const char *text), void *ctx)
 {
-	enum { UNSCRIPTED, LUN_LOST, REPOSITORY, OFFLINE_ACTION, LOGINS, DEMO_GUEST, COUNT };
+	enum {
+		UNSCRIPTED, LUN_LOST, REPOSITORY, OFFLINE_ACTION, LOGINS, DEMO_GUEST, FAILOVER, COUNT
+	};
 	struct str texts[COUNT];
 
 	for (int i = 0; i < COUNT; i++)
@@ -216,6 +232,7 @@ review_notes(const struct workspace *ws, const struct plan *p, bool whole,
 	lun_lost_add(&texts[LUN_LOST], p);
 	repository_add(&texts[REPOSITORY], p);
 	demoguest_note_add(&texts[DEMO_GUEST], &ws->model, ws->world);
+	failover_add(&texts[FAILOVER], &ws->model);
 	if (was_applied_before(ws)) {
 		offline_action_add(&texts[OFFLINE_ACTION], &ws->model);
 		logins_add(&texts[LOGINS], &ws->model);

@@ -2,6 +2,7 @@
 #include "engine/view/wording.h"
 
 #include "base/nls.h"
+#include "engine/failover/parts.h"
 #include "base/text.h"
 #include "engine/journal/workspace.h"
 
@@ -103,6 +104,9 @@ chapter_is_new(const struct plan *p, const struct chapter *c)
 	struct task *const *t;
 	bool looks = true, any = false;
 	if (!p->model->vms.n && word_in("vm ha", c->id))
+		return false;
+	/* That chapter's sentence promises a failover from every node. */
+	if (!strcmp(c->id, "ha") && failover_file_judge(p->model, NULL) != FAILOVER_HOLDS)
 		return false;
 	vec_each(t, &p->tasks) {
 		if ((*t)->step->chapter != c || (*t)->part == PART_CONTEXT)

@@ -1,4 +1,6 @@
 """Fixed cases: VMs change while a node is away, and fail over to it as soon as it is back."""
+import clusterfile
+from admin import FILE
 from backups import command
 from cases import case, refused
 from machines import on
@@ -50,6 +52,32 @@ def away_drained(run):
 def away_unknown(run):
     run.take('fail ssh hv-2')
     refused(run, 'apply memory:elm:96MiB', 'hv-2')
+
+
+@case
+def guards(run):
+    """A node that another cluster claims is not repaired. A dead node stops an edit, but no repair."""
+    agent, claim = '/usr/lib/ocf/resource.d/bascule/lun', '/var/lib/pcsd/pcs_settings.conf'
+    damage, damaged = f'echo "# edited" >>{agent}', f'grep -x "# edited" {agent}'
+    on('hv-1', damage, check=True)
+    on('hv-1', f"""mkdir -p /var/lib/pcsd && echo '{{"name": "other", "nodes": ["hv-1"]}}' >{claim}""", check=True)
+    ended = command(run, 'apply', 4, 'belongs to another cluster')
+    run.expect(not ended.events('intent') and on('hv-1', damaged), 'the refused node was changed')
+    on('hv-1', f'rm {claim}', check=True)
+
+    dead = list(run.state.nodes)[-1]
+    run.take(f'fail power {dead}')
+    before = FILE.read_text()
+    with clusterfile.edit(FILE) as sections:
+        sections['cluster']['token'] = '12000'
+    ended = command(run, 'apply', 1, f'needs all nodes, and {dead} does not answer')
+    FILE.write_text(before)
+    run.expect(not ended.events('intent'), 'the refused edit has begun')
+    command(run, 'apply --only=service/agents --nodes=hv-1')
+    run.expect(not on('hv-1', damaged), 'the survivor is not repaired')
+    done(run, 'apply memory:elm:80MiB')
+    run.heal()
+    done(run, 'apply')
 
 
 @case
