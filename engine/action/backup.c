@@ -347,6 +347,10 @@ static const struct {
 			"repository FILE --replace'.") },
 	{ "input", N_("Correct that, then run the command again.") },
 	{ "path", N_("Write the path as in the guest: /etc/fstab, or C:/Users.") },
+	{ "drive", N_("Name a volume in place of the letter: --file=/dev/sdb2:/PATH. A disk in "
+		      "backup_exclude is in no backup.") },
+	{ "content", N_("Such files are deduplicated, compacted or kept in a cloud. Restore a copy "
+			"of the VM with --as=NAME, and take them from there.") },
 	{ "memory", N_("Stop or move another VM first.") },
 	{ "room", N_("Free some space there or enlarge the LUN, then try again.") },
 	{ "busy", N_("Wait until that has ended, then run the command again.") },

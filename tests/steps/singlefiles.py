@@ -70,7 +70,7 @@ class Files(unittest.TestCase):
             self.assertEqual(archive.extractfile('./index.html').read(), b'on XFS')
 
     def test_ntfs(self):
-        self.assertEqual(self.get(r'D:\users\résumé 1.txt').read_bytes(), b'on NTFS')
+        self.assertEqual(self.get('/dev/sdb1:/users/résumé 1.txt').read_bytes(), b'on NTFS')
 
     def test_missing(self):
         self.assertRaisesRegex(Failure, '/srv/www has: index.html, link', self.get, '/srv/www/index.htm')

@@ -7,6 +7,7 @@ import posixpath
 import re
 import shutil
 import subprocess
+import tarfile
 import tempfile
 import time
 from collections.abc import Iterator
@@ -23,6 +24,8 @@ from repository import Backup
 Guest = Any  # guestfs.GuestFS
 MEMORY_MIB = 768
 NAMES_SHOWN = 20
+# ntfs-3g shows a file whose data it cannot read as a link to this text: deduplicated, compacted or in a cloud.
+NO_CONTENT = 'unsupported reparse '
 
 
 @contextlib.contextmanager
@@ -70,7 +73,37 @@ def layouts(guest: Guest, wanted: str) -> list[tuple[dict[str, str], str]]:
             found.append((guest.inspect_get_mountpoints(root), path))
         elif drive[1].upper() in letters:
             found.append(({'/': letters[drive[1].upper()]}, path))
+    if drive and not found:
+        devices = ', '.join(name for name, kind in guest.list_filesystems().items() if kind in ('ntfs', 'vfat'))
+        raise Failure(f'the backup has no known drive {drive[1]}:. Its Windows volumes are: {devices or "-"}', 'drive')
     return found or [({'/': name}, path) for name in guest.list_filesystems()]
+
+
+def lacking_content(count: int, first: str) -> Failure:
+    return Failure(f'only Windows can read {count} of these files, such as {first}', 'content')
+
+
+def require_readable(guest: Guest, path: str) -> None:
+    """For a path that was not found: it, or a folder above it, may be one of those links."""
+    for part in Path(path), *Path(path).parents:
+        with contextlib.suppress(RuntimeError):
+            if guest.readlink(guest.case_sensitive_path(str(part))).startswith(NO_CONTENT):
+                raise lacking_content(1, str(part))
+
+
+def require_whole(file: Path) -> None:
+    """tar takes such links for ordinary ones, and succeeds."""
+    count, first = 0, ''
+    try:
+        with tarfile.open(file, 'r:', errors='replace') as archive:
+            while member := archive.next():
+                if member.issym() and member.linkname.startswith(NO_CONTENT):
+                    count, first = count + 1, first or member.name
+                archive.members.clear()  # type: ignore[attr-defined]  # millions of them would fill the memory
+    except tarfile.TarError as error:
+        raise Failure(f'libguestfs: {error}') from None
+    if count:
+        raise lacking_content(count, first)
 
 
 def open_path(guest: Guest, mounts: dict[str, str], path: str) -> str:
@@ -80,10 +113,11 @@ def open_path(guest: Guest, mounts: dict[str, str], path: str) -> str:
         try:
             guest.mount_ro(mounts[point], point)
         except RuntimeError as error:
-            if Path(path).is_relative_to(point):
+            if Path(path).is_relative_to(point) or Path(point).is_relative_to(path):
                 raise Failure(f'{mounts[point]} cannot be read: {error}', 'input') from None
     with contextlib.suppress(RuntimeError):
         return str(guest.realpath(guest.case_sensitive_path(path) if guest.vfs_type(mounts['/']) == 'ntfs' else path))
+    require_readable(guest, path)
     folder = next(str(parent) for parent in Path(path).parents if guest.is_dir(str(parent), followsymlinks=True))
     raise Failure(f'the backup has no {path}. {folder} has: {", ".join(guest.ls(folder)[:NAMES_SHOWN])}', 'path')
 
@@ -96,6 +130,8 @@ def locate(guest: Guest, wanted: str) -> str:
             open_path(guest, mounts, path)
             matches.append((mounts, path))
         except Failure as error:
+            if error.kind == 'content':
+                raise
             errors.append(error)
     if len(matches) > 1:
         names = ', '.join(f'{mounts["/"]}:{path}' for mounts, path in matches)
@@ -120,6 +156,8 @@ def copy_out(guest: Guest, path: str, file: Path) -> str:
             guest.download(path, f'/dev/fd/{head.stdin.fileno()}')
     if head.returncode or file.stat().st_size >= room:
         raise Failure(f'{file.parent.parent} is full', 'room')
+    if is_folder:
+        require_whole(file)
     return '.tar' if is_folder else ''
 
 

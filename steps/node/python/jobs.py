@@ -145,7 +145,7 @@ def record(job: Job, task: str, kind: str, text: str) -> None:
     if task != 'drill' and task not in RESTORES:
         return
     name = f'{"drill" if task == "drill" else "restore"}.{job.domain}'
-    refused = kind in ('input', 'path', 'room', 'memory', 'agent') and job.token != SCHEDULED
+    refused = kind in ('input', 'path', 'drive', 'content', 'room', 'memory', 'agent') and job.token != SCHEDULED
     if task == 'extract' and Outcome.load(name).state == 'failed':
         return  # single files say nothing about a failed restore of the whole VM
     if kind == 'ok':
