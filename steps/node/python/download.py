@@ -8,6 +8,7 @@ import subprocess
 import tempfile
 from collections.abc import Iterator
 from pathlib import Path
+from typing import BinaryIO
 
 import access
 import node
@@ -105,10 +106,19 @@ def create_disk(path: Path, size_bytes: int, allocate: bool) -> None:
             os.posix_fallocate(file.fileno(), offset, min(SYNC_BYTES, size_bytes - offset))
 
 
+def settle(file: BinaryIO, start: int, allocate: bool) -> None:
+    """Syncs what was written since that offset, and fills its holes."""
+    file.flush()
+    os.fdatasync(file)
+    if allocate and file.tell() > start:
+        os.posix_fallocate(file.fileno(), start, file.tell() - start)
+
+
 def write_disk(job: Job, reader: Reader, path: Path, allocate: bool) -> None:
-    """Nobody knows beforehand how much room a sparse copy takes."""
-    floor_bytes = node.floor_bytes(path.parent)
-    create_disk(path, reader.disk['bytes'], allocate)
+    """Nobody knows beforehand how much room a sparse copy takes. GFS2 allocates by writing zeros, so the data go
+    first, and no block is written twice."""
+    floor_bytes, settled = node.floor_bytes(path.parent), 0
+    create_disk(path, reader.disk['bytes'], allocate=False)
     with path.open('r+b') as file:
         for block in reader.blocks(job):
             if block == ZEROS:
@@ -118,8 +128,10 @@ def write_disk(job: Job, reader: Reader, path: Path, allocate: bool) -> None:
             else:
                 missing_mib = (job.total_bytes - job.done_bytes) // MIB + 1
                 raise Failure(f'{path.parent.parent} needs up to {missing_mib} MiB more free space', 'room')
-            if file.tell() % SYNC_BYTES == 0:
-                os.fdatasync(file)
+            if file.tell() - settled >= SYNC_BYTES:
+                settle(file, settled, allocate)
+                settled = file.tell()
+        settle(file, settled, allocate)
 
 
 def write_disks(job: Job, backup: Backup, manifest: Manifest, folder: Path, allocate: bool) -> None:
