@@ -163,6 +163,7 @@ void simbackup_rows(struct exec *e);
 /* simvmbackup.c: the steps of the chapter "backup", and the status rows of VM backups */
 bool simvmbackup_check(struct exec *e, const struct task *t);
 void simvmbackup_apply(struct exec *e, const struct task *t);
+bool simvmbackup_is_installed(const struct exec *e);
 /* For a VM without a disk: whose backups it has. */
 void simvmbackup_obstacle(struct exec *e, const char *vm);
 void simvmbackup_status(struct exec *e);
@@ -176,6 +177,8 @@ uint64_t simrestore_replaced_bytes(const struct sim *s, const char *vm);
 uint64_t simrestore_spare_bytes(const struct sim *s, const struct lun *l);
 void simrestore_preview(struct exec *e, const struct action_args *a);
 void simrestore_advise(struct exec *e); /* the warnings of cluster/repository */
+/* The days on which a backup has been due since the last one. */
+long long simrestore_missed(const struct vm *vm, long long last_s);
 
 /* simsnapshot.c */
 bool simsnapshot_exists(const struct sim *s, const struct vm *vm);

@@ -1,11 +1,14 @@
 /* What a restore of a simulated VM would meet. A backup keeps the VM's section as lines
  * "vmsection VM ID KEY TEXT". */
 #include <string.h>
+#include <time.h>
 #include "backends/sim/siminner.h"
+#include "base/wall.h"
 #include "engine/model/backup.h"
 #include "engine/model/field.h"
 
 enum { TEXT_MAX = 4096, DISK_BYTES = 16 << 20, USUAL_RATE = 110 << 20, HOUR = 3600 };
+enum { DAY = 24 * HOUR, WEEK = 7 };
 
 #define ROW(e, fmt, ...) exec_say(e, "@%s row\t" fmt, (e)->req.nonce, __VA_ARGS__)
 
@@ -152,16 +155,80 @@ simrestore_preview(struct exec *e, const struct action_args *a)
 		differences_say(e, &then, now);
 }
 
-/* As if the VMs were spread evenly. */
-static uint64_t
-night_hours(const struct model *m)
+/* ---- the schedule ---- */
+
+static const char *const weekdays[WEEK] = { "mon", "tue", "wed", "thu", "fri", "sat", "sun" };
+
+static bool
+is_backup_day(const struct vm *vm, size_t day)
+{
+	return !*vm->backup_days || strstr(vm->backup_days, weekdays[day]);
+}
+
+long long
+simrestore_missed(const struct vm *vm, long long last_s)
+{
+	for (time_t at = last_s + DAY; last_s && at <= wall_now(); at += DAY) {
+		struct tm tm;
+
+		if (localtime_r(&at, &tm) && is_backup_day(vm, (size_t)(tm.tm_wday + 6) % WEEK))
+			return (wall_now() - at) / DAY + 1;
+	}
+	return 0;
+}
+
+/* As if the VMs were spread evenly. 0 if none is due. */
+static unsigned long long
+night_minutes(const struct model *m, size_t day)
 {
 	uint64_t rate = m->backup.rate_limit * model_count_role(m, ROLE_HYPERVISOR), bytes = 0;
 	const struct vm *vm;
 
 	vec_each(vm, &m->vms)
-		bytes += backup_covers(m, vm) ? simrestore_bytes(vm) : 0;
-	return (bytes / (rate && rate < USUAL_RATE ? rate : USUAL_RATE) + HOUR - 1) / HOUR;
+		bytes += backup_covers(m, vm) && is_backup_day(vm, day) ? simrestore_bytes(vm) : 0;
+	return bytes ? bytes / (rate && rate < USUAL_RATE ? rate : USUAL_RATE) / 60 + 1 : 0;
+}
+
+/* "03:20+1 (sat sun)", unless an earlier day has the same end. */
+static void
+night_end_add(struct str *out, const struct model *m, size_t day)
+{
+	CLEAN_STR days = STR_INIT(TEXT_MAX);
+	char *colon;
+	unsigned long long minutes = night_minutes(m, day);
+	unsigned long long end = 60 * strtoull(m->backup.at, &colon, 10);
+	size_t n = 0;
+
+	end = 60 * (end + strtoull(colon + 1, NULL, 10) + minutes);
+	for (size_t other = 0; other < WEEK; other++) {
+		if (night_minutes(m, other) != minutes)
+			continue;
+		if (other < day || !minutes)
+			return;
+		str_addf(&days, "%s%s", n++ ? " " : "", weekdays[other]);
+	}
+	str_addf(out, "%s%02llu:%02llu", out->len ? ", " : "", end % DAY / HOUR, end % HOUR / 60);
+	if (end >= DAY)
+		str_addf(out, "+%llu", end / DAY);
+	if (n < WEEK)
+		str_addf(out, " (%s)", str_text(&days));
+}
+
+static void
+nights_say(struct exec *e, const struct model *m)
+{
+	CLEAN_STR ends = STR_INIT(TEXT_MAX);
+	unsigned long long longest = 0;
+
+	for (size_t day = 0; day < WEEK; day++) {
+		night_end_add(&ends, m, day);
+		if (night_minutes(m, day) > longest)
+			longest = night_minutes(m, day);
+	}
+	if (ends.len)
+		exec_say(e, "@%s hint\tnight\t%s\t%s", e->req.nonce, m->backup.at, ends.s);
+	if (longest * 60 > DAY)
+		exec_say(e, "@%s warn\tlong-night\t%llu", e->req.nonce, (longest + 59) / 60);
 }
 
 void
@@ -187,7 +254,6 @@ simrestore_advise(struct exec *e)
 			exec_say(e, "@%s warn\tno-second-copy\t%s\t%s", e->req.nonce, l->name,
 				 large.s);
 	}
-	if (night_hours(s->model) > 24)
-		exec_say(e, "@%s warn\tlong-night\t%llu", e->req.nonce,
-			 (unsigned long long)night_hours(s->model));
+	if (simvmbackup_is_installed(e))
+		nights_say(e, s->model);
 }

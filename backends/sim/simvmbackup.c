@@ -6,7 +6,7 @@
 #include "backends/sim/siminner.h"
 #include "base/wall.h"
 
-enum { LINE_BYTES = 1024, DAY = 24 * 60 * 60 };
+enum { LINE_BYTES = 1024 };
 enum { VM, ID, SECONDS, CONSISTENCY, LABEL, STATE, ORIGIN, REPOSITORY, FIELDS };
 
 struct line {
@@ -223,8 +223,8 @@ simvmbackup_apply(struct exec *e, const struct task *t)
 
 /* ---- checks ---- */
 
-static bool
-is_installed(const struct exec *e)
+bool
+simvmbackup_is_installed(const struct exec *e)
 {
 	const struct sim *s = e->on->sim;
 	CLEANUP(freep) char *fact = xasprintf("backup.ready(%s)", e->on->name);
@@ -240,7 +240,7 @@ void
 simvmbackup_obstacle(struct exec *e, const char *vm)
 {
 	const struct sim *s = e->on->sim;
-	bool any = false, own = false, readable = is_installed(e);
+	bool any = false, own = false, readable = simvmbackup_is_installed(e);
 	struct line b;
 
 	if (!*s->model->backup.repository)
@@ -279,7 +279,7 @@ simvmbackup_status(struct exec *e)
 	const struct vm *vm;
 	size_t at = 0;
 
-	if (!is_installed(e))
+	if (!simvmbackup_is_installed(e))
 		return;
 	vec_each(vm, &s->model->vms) {
 		const char *drilled = sim_world_get(&s->world, "drilled", vm->name);
@@ -288,7 +288,7 @@ simvmbackup_status(struct exec *e)
 
 		sim_vm_id(s, vm, id);
 		exec_say(e, "@%s row\tbackup\t%s\t%lld\t%lld\t%lld", e->req.nonce, id, last,
-			 drilled ? atoll(drilled) : 0, last ? (wall_now() - last) / DAY : 0);
+			 drilled ? atoll(drilled) : 0, simrestore_missed(vm, last));
 		if (replaced)
 			exec_say(e, "@%s row\treplaced\t%s\t%s", e->req.nonce, id, replaced);
 	}

@@ -14,6 +14,7 @@
 #define SFTP_SHORT "sftp:" SFTP_USER SFTP_HOST ":.+"
 #define SFTP_URL "sftp://" SFTP_USER "(" SFTP_HOST "|\\[[0-9A-Fa-f:]+])(:[1-9][0-9]{0,4})?/.+"
 #define DIGITS "0123456789"
+#define WEEKDAY "(mon|tue|wed|thu|fri|sat|sun)"
 #define KEEP_RULE "[1-9][0-9]{0,3} +(last|daily|weekly|monthly|yearly)"
 
 static bool
@@ -58,6 +59,18 @@ backup_check_at(const struct model *m, const void *object, const char *text, str
 		return 0;
 	err_set(err, E_INPUT, _("'%s' is not a time of day"), text);
 	err_hint(err, _("Write HH:MM, such as 02:00."));
+	return E_INPUT;
+}
+
+int
+backup_check_days(const struct model *m, const void *object, const char *text, struct err *err)
+{
+	(void)m;
+	(void)object;
+	if (matches("^" WEEKDAY "(( +| *, *)" WEEKDAY ")*$", text))
+		return 0;
+	err_set(err, E_INPUT, _("'%s' is not a list of weekdays"), text);
+	err_hint(err, _("Write some of mon, tue, wed, thu, fri, sat and sun."));
 	return E_INPUT;
 }
 

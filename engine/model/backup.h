@@ -10,6 +10,7 @@
 int backup_check_repository(const struct model *m, const void *object, const char *text,
 			    struct err *err);
 int backup_check_at(const struct model *m, const void *object, const char *text, struct err *err);
+int backup_check_days(const struct model *m, const void *object, const char *text, struct err *err);
 int backup_check_keep(const struct model *m, const void *object, const char *text, struct err *err);
 int backup_check_host_key(const struct model *m, const void *object, const char *text,
 			  struct err *err);

@@ -12,7 +12,7 @@ enum { TEXT_MAX = 1024 };
 #define SOURCE_KEYS "image domain export cloud_init user ssh_key"
 #define LIGHT_KEYS \
 	"memory processors cpu priority prefer apart together watch_port shutdown_timeout " \
-	"offline_action address cards vlan backup_freeze backup_drill"
+	"offline_action address cards vlan backup_freeze backup_drill backup_days"
 
 /* One section that was added or deleted, or one setting or item of a section. */
 struct change {

@@ -426,6 +426,9 @@ const struct field fields[] = {
 	{ SECTION_VM, "backup_drill", N_("Scheduled restore drill"),
 	  N_("no: the VM is left out of the restore drills that drill_days schedules."),
 	  FIELD_BOOL, MEMBER(vm, backup_drill), .fallback = "yes", .when = on_linux },
+	{ SECTION_VM, "backup_days", N_("Backup days"),
+	  N_("The weekdays of its scheduled backups, such as wed sat. Empty: every day."),
+	  FIELD_TEXT, MEMBER(vm, backup_days), .check = backup_check_days, .when = on_linux },
 
 	{ SECTION_FENCE, "name", N_("Fence device"),
 	  N_("The name of this fence device in the cluster file."),

@@ -172,6 +172,7 @@ struct vm {
 	uint32_t priority;
 	bool backup; /* it is in the scheduled backups, if there are any */
 	bool backup_freeze, backup_drill;
+	char backup_days[NAME_SIZE];    /* "mon thu"; "" = every day */
 	char backup_exclude[PATH_SIZE]; /* names of disks */
 	char trunk[4];                  /* yes, no, or "" = unchanged */
 	char connected[4];              /* yes, no, or "" = unchanged */

@@ -5,6 +5,9 @@
 
 /* As in steps/node/python. A translation keeps the order of the values. */
 static const char *const causes[] = {
+	N_("only Windows can read %s of these files, such as %s"),
+	N_("the backup has no known drive %s:. Its Windows volumes are: %s"),
+	N_("the cluster's backup settings are not known here: run bascule apply"),
 	N_("the VM has another job, or is starting, stopping or moving"),
 	N_("the VM still runs under the resource agent VirtualDomain"),
 	N_("the job was cancelled or killed"),

@@ -161,6 +161,13 @@ task_columns(struct lines *w, const struct task *t, const char *word, struct str
 	str_addf(line, "  %s", str_text(&title));
 }
 
+/* A check shows when the backups will end, although their task is OK. */
+static bool
+task_has_forecast(struct lines *w, const struct task *t)
+{
+	return w->mode == MODE_CHECK && task_gives(t, "backup.ready") && lines_note(w, t)->hint.len;
+}
+
 static void
 task_print(struct lines *w, const struct task *t)
 {
@@ -175,7 +182,7 @@ task_print(struct lines *w, const struct task *t)
 	const struct str *hint = &lines_note(w, t)->hint;
 	if (!quiet)
 		cause_print(w, t);
-	else if (t->state == TASK_CHANGED && hint->len)
+	else if ((t->state == TASK_CHANGED && hint->len) || task_has_forecast(w, t))
 		lines_under(w, "-> ", hint->s, hint->len);
 }
 
@@ -357,8 +364,8 @@ brief_list(struct lines *w)
 			chapter_print(w, *c);
 	lines_warnings(w);
 	vec_each(t, &w->plan->tasks)
-		if (task_waits_for_end(w, *t) && (*t)->state != TASK_OK && !task_is_aside(w, *t) &&
-		    !unreached[(*t)->index])
+		if (task_waits_for_end(w, *t) && !task_is_aside(w, *t) && !unreached[(*t)->index] &&
+		    ((*t)->state != TASK_OK || task_has_forecast(w, *t)))
 			task_print(w, *t);
 	free(unreached);
 }

@@ -50,7 +50,7 @@ backup_start()
 	mkdir -p "$backup_requests/$action_option" &&
 		printf '%s\n' "$1" "$2" "$action_option" "$3" |
 		tr '\t' '\n' >"$backup_requests/$action_option/request" || return
-	run systemd-run --quiet --collect --unit="bascule-backup-$action_option" \
+	run systemd-run --quiet --collect --unit="bascule-backup-$action_option" -p OOMPolicy=continue \
 		/usr/local/sbin/bascule-backup supervise "$action_option" && row started "$action_option"
 }
 

@@ -229,7 +229,7 @@ def disaster(run):
     run.expect('ha/start' in before_second, 'elm has waited for the other VMs')
     run.expect(set(run.look().qemus) == set(run.state.vms), 'a restored VM does not run')
     run.expect(last_write(ELM / 'disk.img') >= confirmed, 'the restored disk lacks a write')
-    command(run, 'check')
+    command(run, 'check', 0, 'should end at about')
     run.guests.confirmed.update(others)
     goes_on_from(run, confirmed)
     command(run, 'repository --take-over --confirm=bed')

@@ -14,8 +14,10 @@ from unittest import mock
 from backupnode import FOLDER, ROOT, TOP, definition, put, stand_in
 
 import access
+import advice
 import check
 import download
+import expiry
 import jobs
 import main
 import node
@@ -38,9 +40,15 @@ def configure(**more):
     put('etc/bascule/backup/settings', ''.join(f'{key} = {text}\n' for key, text in {**keys, **more}.items()))
 
 
-def become(cluster):
-    put('etc/corosync/authkey', cluster)
+def renew_key(key):
+    put('etc/corosync/authkey', key)
     repository.own_origin.cache_clear()
+
+
+def become(cluster):
+    node.remove(repository.ORIGIN)
+    node.remove(ROOT / 'vm' / repository.SHARED_ORIGIN)
+    renew_key(cluster)
 
 
 def define(*files, vm='web', **parts):
@@ -102,6 +110,7 @@ class Case(unittest.TestCase):
             repository.restic('init', f'--repo={ROOT}/empty')
         shutil.copytree(ROOT / 'empty', REPOSITORY)
         define('disk.img')
+        expiry.publish()
         self.clock = int(time.time()) - 600
         self.enterContext(mock.patch('repository.new_id', self.next_id))
 
@@ -250,6 +259,24 @@ class Identity(Case):
         schedule.prune()
         self.assertEqual(ids(), [stale])
 
+    def test_node_that_was_away(self):
+        taken = [self.back_up() for _ in range(3)]
+        configure(keep='2 last')
+        expiry.publish()
+        configure(keep='1 last')
+        schedule.prune()
+        self.assertEqual(ids(), [taken[2], taken[1]])
+
+    def test_new_corosync_key(self):
+        become('released')  # which stored no origin
+        self.back_up()
+        expiry.publish()
+        node.remove(repository.ORIGIN)  # as on a node that joins later
+        renew_key('another')
+        new = self.back_up()
+        schedule.prune()
+        self.assertEqual(ids(), [new])
+
     def test_password(self):
         old = node.read(node.SETTINGS / 'password')
         self.addCleanup(put, node.SETTINGS / 'password', old)
@@ -287,7 +314,7 @@ class Restores(Case):
         backup_id, then = self.back_up(), disk()
         define('disk.img')
         self.enterContext(mock.patch('node.spare_bytes', spare_bytes))
-        self.assertEqual(list(preview.advice()), [('no-second-copy', FOLDER.parent, 'web')])
+        self.assertEqual(next(advice.advice()), ('no-second-copy', FOLDER.parent, 'web'))
         self.assertEqual(run('fetch', backup_id)[0], 'room')
         self.assertRegex(run('overwrite', backup_id)[1], 'not been verified')
         self.does('verify', backup_id)
@@ -341,7 +368,7 @@ class Restores(Case):
 
     def test_long_night(self):
         configure(rate_limit=10)
-        self.assertEqual(list(preview.advice()), [('long-night', 30)])
+        self.assertEqual(list(advice.advice()), [('night', '00:00', '05:08+1'), ('long-night', 30)])
 
 
 unittest.main()

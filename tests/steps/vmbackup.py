@@ -14,6 +14,7 @@ from xml.etree import ElementTree
 from backupnode import FOLDER, ROOT, TOP, definition, put, stand_in
 
 import drill
+import expiry
 import node
 import repository
 import restore
@@ -68,6 +69,8 @@ class Retention(unittest.TestCase):
         backups = [aged(days, tags={'series': series}) for days, series in enumerate(['new', 'new', 'old'])]
         backups += [Backup('removed', backup.id, manifest='m') for backup in backups]
         put('etc/bascule/backup/settings', 'keep = 1 last')
+        FOLDER.mkdir(parents=True, exist_ok=True)
+        expiry.publish()
         with mock.patch('repository.inventory', return_value=backups), mock.patch('schedule.forget') as forget:
             with mock.patch('access.require_known'):
                 schedule.prune()

@@ -438,6 +438,26 @@ status_applied()
 
 # ---- backups ----
 
+# status_missed_count SECTION-FILE SINCE
+# Sets $status_missed. A backup that was missed on one of the VM's backup_days is due on each day after it too.
+status_missed_count()
+{
+	local key text days='' today
+	status_missed=$(((status_slot - $2 + 86399) / 86400))
+	[ $status_missed -gt 0 ] || return 0
+	while read -r key _ text; do
+		[ "$key" != backup_days ] || days=$text
+	done <"$1"
+	[ -n "$days" ] || return 0
+	today=$(date -d "@$status_slot" +%w)
+	while [ $status_missed -gt 0 ]; do
+		set -- sun mon tue wed thu fri sat
+		shift $(((today + 7 - (status_missed - 1) % 7) % 7))
+		[ "${days#*"$1"}" = "$days" ] || break
+		status_missed=$((status_missed - 1))
+	done
+}
+
 # A backup counts as missed an hour after it was to begin. A VM without any counts from when it got its settings.
 status_backups_read()
 {
@@ -453,8 +473,8 @@ status_backups_read()
 				status_last=0 status_drill=0 line=
 			status_since=$status_last
 			[ "$status_last" != 0 ] || status_since=$(stat -c %Y "$status_file")
-			status_record backup "vm-$status_id" "$status_last" "$status_drill" \
-				$(((status_slot - status_since + 86399) / 86400)) "$line"
+			status_missed_count "$status_file" "$status_since"
+			status_record backup "vm-$status_id" "$status_last" "$status_drill" "$status_missed" "$line"
 			status_restores_read "vm-$status_id" "$status_point"
 		done
 	done

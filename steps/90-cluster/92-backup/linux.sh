@@ -11,9 +11,11 @@ backup_settings_text()
 		sed '/ = $/d'
 }
 
+# If restic is killed for lack of memory, the program goes on to clean up and to report it.
 backup_service_text()
 {
 	printf '%s\n' '[Unit]' 'Description=Back up the VMs that are due' '[Service]' 'Type=oneshot' \
+		'OOMPolicy=continue' \
 		'ExecCondition=systemctl --quiet is-active pacemaker' "ExecStart=$backup_program schedule"
 }
 
@@ -79,6 +81,7 @@ check()
 	first_line $backup_settings/id_ed25519.pub ||
 		todo differs $backup_settings/id_ed25519.pub "$node_name" || return
 	value node.backup_key "$line"
+	bascule-backup published 2>/dev/null || todo not-published "$node_name" || return
 	systemctl --quiet is-active bascule-backup.timer || todo no-timer "$node_name"
 }
 
@@ -91,6 +94,7 @@ apply()
 	while backup_leftover; do
 		run rm "$backup_left" || return
 	done
+	run bascule-backup publish || return
 	if [ ! -s $backup_settings/id_ed25519.pub ]; then
 		rm -f $backup_settings/id_ed25519
 		run ssh-keygen -q -t ed25519 -N '' -C "backup@$node_name" -f $backup_settings/id_ed25519 || return

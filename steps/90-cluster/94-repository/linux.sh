@@ -63,6 +63,7 @@ repository_advise()
 	while IFS=$bascule_tab read -r advice first second; do
 		case $advice in
 		no-second-copy) warn no-second-copy "$first" "$second" ;;
+		night) hint night "$first" "$second" ;;
 		long-night) warn long-night "$first" ;;
 		esac
 	done <<-EOF
@@ -80,12 +81,15 @@ check()
 	[ -s $repository_settings/password ] && [ -s $repository_settings/id_ed25519 ] &&
 		file_is $repository_settings/verified "$backup_repository $backup_host_key" ||
 		todo not-opened "$node_name" || return
-	repository_advise
-	repository_ask identify password && return
+	if repository_ask identify password; then
+		repository_advise
+		return
+	fi
 	! word_in "$repository_failure" 'changed absent' ||
 		fail repository-changed "$backup_repository" "$node_name" || return
 	! word_in "$repository_failure" 'password login' || todo not-opened "$node_name" || return
 	warn unreachable "$node_name" "$backup_repository" "${said:-time-out}"
+	repository_advise
 }
 
 # A wrong password never replaces the one that works.

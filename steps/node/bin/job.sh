@@ -101,7 +101,7 @@ run()
 	done
 	systemd-run --quiet --collect --wait --pipe --unit="$unit" --description="bascule: $1 of $domain" \
 		-p User=root -p IgnoreSIGPIPE=no -p 'After=libvirtd.service pacemaker.service' -p TimeoutStopSec=300 \
-		-p "RuntimeDirectory=${state#/run/}" -p "ExecStopPost=-$self unit-end $domain" \
+		-p "RuntimeDirectory=${state#/run/}" -p "ExecStopPost=-$self unit-end $domain" -p OOMPolicy=continue \
 		"$self" unit-main "$domain" "$@"
 	code=$?
 	exit $((code > 128 ? cancelled : code))

@@ -15,8 +15,10 @@ from collections.abc import Iterable
 from pathlib import Path
 
 import access
+import advice
 import check
 import clone
+import expiry
 import jobs
 import node
 import overlay
@@ -71,7 +73,11 @@ def main(words: list[str]) -> int | str | None:
         case ['password', 'retire']:
             access.password_retire()
         case ['advice']:
-            print_rows(preview.advice())
+            print_rows(advice.advice())
+        case ['publish']:
+            expiry.publish()
+        case ['published']:
+            return 0 if expiry.is_published() else 1
         case ['preview', domain, backup_id, target, lun, *points]:
             print_rows(preview.consequences(domain, backup_id, target, lun, dict(zip(points[::2], points[1::2]))))
         case ['init', password_file]:

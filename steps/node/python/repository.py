@@ -19,6 +19,7 @@ from node import ROOT, SETTINGS, Failure, luns, read, replace, setting
 MANIFEST_VERSION = 1
 ID_FORMAT = '%Y%m%d-%H%M%S'
 CACHE = ROOT / 'var/cache/bascule-backup'
+ORIGIN, SHARED_ORIGIN = SETTINGS / 'origin', '.backup/.origin'  # the second is on every LUN
 COUNT_SECONDS = 60  # that one list may spend on reading manifests
 Manifest = dict[str, Any]
 
@@ -44,7 +45,8 @@ def command(*words: str, password: str = 'password') -> list[str]:
     if login := server():
         user, host, port = login
         options += ['-o', f'sftp.command=ssh {ssh_options()} -l {user} -p {port} {host} -s sftp']
-    return ['nice', 'restic', *options, *words]
+    # Without memory, the kernel would otherwise kill the largest process, which is a guest.
+    return ['choom', '-n', '1000', '--', 'nice', 'restic', *options, *words]
 
 
 def failure(stderr: str) -> Failure:
@@ -81,7 +83,10 @@ def interrupt(process: subprocess.Popen[bytes]) -> None:
 
 @functools.cache
 def own_origin() -> str:
-    """Tells this cluster from any other that was built from the same file. Its nodes share Corosync's key."""
+    """Tells this cluster from any other that was built from the same file. It derives from Corosync's key until
+    `apply` has stored it. A new node finds it on the LUNs."""
+    if stored := read(ORIGIN) or next(filter(None, (read(lun / SHARED_ORIGIN) for lun in luns())), ''):
+        return stored.strip()
     key = ROOT / 'etc/corosync/authkey'
     secret = key.read_bytes() if key.exists() else f'{read(Path("/etc/machine-id"))}{ROOT}'.encode()
     return hmac.digest(secret, b'bascule backup origin', 'sha256').hex()[:8]

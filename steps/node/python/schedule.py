@@ -5,6 +5,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 import access
+import expiry
 import node
 import outcome
 import repository
@@ -14,6 +15,7 @@ from outcome import Outcome
 from repository import Backup
 
 PERIODS = {'last': '%s', 'daily': '%F', 'weekly': '%G-%V', 'monthly': '%Y-%m', 'yearly': '%Y'}
+WEEKDAYS = 'mon tue wed thu fri sat sun'.split()
 
 
 def last_slot(now: datetime, at: str) -> float:
@@ -22,23 +24,42 @@ def last_slot(now: datetime, at: str) -> float:
     return (today if today <= now else today - timedelta(days=1)).timestamp()
 
 
+def days_of(domain: str) -> list[str]:
+    return [day for day in WEEKDAYS if day in node.section(domain).get('backup_days', '')] or WEEKDAYS
+
+
+def slot_of(domain: str, slot: float) -> float:
+    """When the VM's own latest backup was to begin. One that was missed is made up for on any day."""
+    then, days = datetime.fromtimestamp(slot), days_of(domain)
+    while WEEKDAYS[then.weekday()] not in days:
+        then -= timedelta(days=1)
+    return then.timestamp()
+
+
 def covered() -> dict[str, Path]:
-    return {domain: folder for domain, folder in node.folders().items() if node.section(domain).get('backup') != 'no'}
+    """The VMs with scheduled backups, and their folders, by falling priority."""
+    folders = node.folders()
+    ordered = sorted(folders, key=lambda domain: -int(node.section(domain).get('priority') or 0))
+    return {domain: folders[domain] for domain in ordered if node.section(domain).get('backup') != 'no'}
+
+
+def is_due(domain: str, folder: Path, slot: float) -> bool:
+    """A new VM waits for its slot."""
+    return (Record.load(folder).backup_time or (SETTINGS / 'vms' / domain).stat().st_mtime) < slot_of(domain, slot)
 
 
 def due(slot: float) -> dict[str, Path]:
-    """The VMs of the whole cluster without a backup since then, and their folders. A new VM waits for its slot."""
-    return {domain: folder for domain, folder in covered().items()
-            if (Record.load(folder).backup_time or (SETTINGS / 'vms' / domain).stat().st_mtime) < slot}
+    """Of the whole cluster."""
+    return {domain: folder for domain, folder in covered().items() if is_due(domain, folder, slot)}
 
 
 def drills_due(slot: float) -> dict[str, Path]:
-    """A drill that has failed is repeated with the next day's backup."""
+    """A drill that has failed is repeated with the VM's next backup."""
     days = int(setting('drill_days') or 0)
     return {domain: folder for domain, folder in covered().items()
-            if days and node.section(domain).get('backup_drill') != 'no' and Record.load(folder).backup_time >= slot
-            and Record.load(folder).drill_time < slot - (days - 1) * DAY
-            and Outcome.load(f'drill.{domain}').ended < slot}
+            if days and node.section(domain).get('backup_drill') != 'no'
+            and Record.load(folder).backup_time >= slot_of(domain, slot) > Outcome.load(f'drill.{domain}').ended
+            and Record.load(folder).drill_time < slot - (days - 1) * DAY}
 
 
 def is_elected() -> bool:
@@ -85,12 +106,15 @@ def prune() -> None:
     """A VM that has left the cluster file keeps all its backups, and a new one does not displace its namesake's."""
     if outcome.is_damaged():
         raise Failure('nothing expires while the repository is damaged', 'input')
+    settings = expiry.cluster_settings()
+    if settings['read_only'] == 'yes':
+        raise Failure('the repository is read-only for this cluster', 'input')
     access.require_known()
-    domains = node.domains()
+    domains = settings['vms'].split()
     series: dict[tuple[str, str], list[Backup]] = {}
     for backup in repository.inventory():
         if backup.own and backup.domain in domains:
             series.setdefault((backup.domain, backup.tags.get('series', '')), []).append(backup)
-    forget([backup for backups in series.values() for backup in expired(backups, setting('keep'), time.time())
+    forget([backup for backups in series.values() for backup in expired(backups, settings['keep'], time.time())
             if not restore.is_awaited(backup)])
     Outcome('prune').save('ok')
