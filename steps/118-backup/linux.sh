@@ -9,10 +9,11 @@ backup_need()
 		fail not-installed "$node_name"
 }
 
-# Likewise, for what the program of an earlier release cannot do.
+# Like backup_need. A program without a level can only take, test and export backups.
 backup_need_current()
 {
-	[ -e /usr/local/lib/bascule/backup/preview.py ] || fail not-installed "$node_name" || return
+	program_level
+	[ "$level" -ge 1 ] || fail not-installed "$node_name" || return
 	backup_need
 }
 

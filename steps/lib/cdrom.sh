@@ -19,7 +19,7 @@ cdrom_find()
 	folder=$REPLY
 	[ -s "$folder/$domain.xml" ] || todo no-folder "$vm_name" "$node_name" || return
 	if [ $cdrom_runs = yes ]; then owner yes; else owner free; fi
-	[ ! -e "$folder/moving" ] || [ -L "$folder/moving" ] || todo lun-changing "$vm_name"
+	vm_admit insert "$folder" || return 7
 }
 
 # cdrom_drives

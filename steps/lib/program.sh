@@ -35,3 +35,11 @@ program_probe='
 # program_level
 # Sets $level to the level of this node.
 program_level() { eval "$program_probe"; }
+
+# program_suffices NODE LEVEL
+# True if that node answers, and has at least this level. engine/status/program.c lists what each level brings.
+program_suffices()
+{
+	local said
+	node_ask "$1" "$program_probe [ \$level -ge $2 ]"
+}

@@ -12,7 +12,8 @@ vm_owner()
 	elif cluster_look && [ $quorate = yes ] && ! vm_elsewhere "$1" && vm_mounted >/dev/null; then
 		vm_there=free
 	fi
-	owner $vm_there
+	# Only the node that runs the job of a stopped VM can name it, or cancel it and wait for its end.
+	if [ $vm_there = free ] && [ -d "/run/bascule-job/$1" ]; then owner yes; else owner $vm_there; fi
 }
 
 # vm_elsewhere NAME

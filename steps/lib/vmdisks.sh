@@ -1,4 +1,4 @@
-# A VM's folder on a LUN: its room, its move to another LUN, and long jobs on it (docs/dev/vm-jobs.md).
+# A VM's folder on a LUN: its room, its move to another LUN, and long jobs on it (docs/dev/node.md).
 # shellcheck shell=dash disable=SC2154
 
 # vm_folder
@@ -47,17 +47,38 @@ vm_has_snapshot() { [ -L "$1/moving" ] || [ -d "$1/snapshot" ]; }
 # Prints the size of the VM's overlays.
 snapshot_bytes() { echo $(($(stat --printf '%s + ' "$1"/snapshot/*.qcow2 2>/dev/null; echo 0))); }
 
-# snapshots_reserve
-# Prints the bytes by which the snapshots in $point may still grow.
-snapshots_reserve()
+# folder_ask ARG…
+# Runs folder.py of steps/node, which travels with the script: the node may have an older program.
+folder_ask() { python3 -IS -X utf8 -c "$folder_py" "$@" </dev/null; }
+
+# vm_is_plain FOLDER
+# True if no rule of folder.py can apply, apart from those on jobs and saved memory. It starts no process.
+vm_is_plain()
 {
-	local file bytes sum=0
-	for file in "$point"/*/snapshot/reserve; do
-		[ -f "$file" ] && read -r bytes _ <"$file" || continue
-		bytes=$((bytes - $(snapshot_bytes "${file%/*/*}")))
-		sum=$((sum + (bytes > 0 ? bytes : 0)))
+	local mark
+	for mark in moving snapshot restore.part restore.ready restore.unfinished; do
+		if [ -e "$1/$mark" ] || [ -L "$1/$mark" ]; then return 1; fi
 	done
-	echo $sum
+}
+
+# vm_refusal TASK FOLDER
+# Sets $refusal to "MESSAGE FILE" if the table of folder.py forbids the task, or else to "". Returns 1 on failure.
+vm_refusal()
+{
+	local job="/run/bascule-job/${2##*/}" running=no
+	refusal=
+	if vm_is_plain "$2" && [ ! -d "$job" ] && [ ! -e "$2/${2##*/}.state" ]; then return 0; fi
+	! vm_runs "${2##*/}" || running=yes
+	refusal=$(folder_ask admit "$2" $running "$job" "$1")
+}
+
+# vm_admit TASK FOLDER
+# Returns 1 with a reason unless that table admits the task.
+vm_admit()
+{
+	local refusal
+	vm_refusal "$@" || return 1
+	[ -z "$refusal" ] || fail "${refusal%% *}" "$vm_name" "${refusal#* }"
 }
 
 # vm_release_luns
@@ -70,26 +91,34 @@ vm_release_luns()
 	[ $? -eq 105 ] || cib_write cibadmin --delete-all --force --xpath "$1 | $2" # 105: there is none
 }
 
+# vm_free
+# Sets $free to the bytes of $point that are not reserved for the holes of disks, the growth of snapshots or saved
+# memory, less 64 MiB. Sets $free_saved to the memory of the VMs in $lun_saved. Returns 1 on failure.
+vm_free()
+{
+	local name bytes
+	free_saved=0
+	set --
+	while IFS=$bascule_tab read -r name bytes; do
+		[ -n "$name" ] || continue
+		plain_name "$name" 40
+		set -- "$@" "$name" "$bytes"
+		free_saved=$((free_saved + bytes))
+	done <<-EOF
+	${lun_saved:-}
+	EOF
+	bytes=$(folder_ask reserved "$point" "$@") || return 1
+	free=$(($(stat -f -c '%a * %S' "$point") - 67108864 - bytes))
+}
+
 # vm_room BYTES
 # Returns 1 with a reason unless $point has that much room beside what is reserved: the holes of disks, the memory of
 # the VMs in $lun_saved, the growth of snapshots, and 64 MiB.
 vm_room()
 {
-	local name file bytes free
+	local free free_saved
 	[ "$1" -gt 0 ] || return 0
-	free=$(($(stat -f -c '%a * %S' "$point") - 67108864 - $(snapshots_reserve)))
-	for file in "$point"/*/disk.*; do
-		[ -f "$file" ] && [ ! -L "${file%/*}" ] || continue
-		bytes=$(($(stat -c '%s - %b * %B' "$file")))
-		free=$((free - (bytes > 0 ? bytes : 0)))
-	done
-	while IFS=$bascule_tab read -r name bytes; do
-		[ -n "$name" ] || continue
-		plain_name "$name" 40
-		[ -e "$point/$name/$name.state" ] || free=$((free - bytes))
-	done <<-EOF
-	$lun_saved
-	EOF
+	vm_free || return
 	[ $free -ge "$1" ] || fail lun-full "$vm_name" $((($1 + 1048575) >> 20)) "$point" $((free > 0 ? free >> 20 : 0))
 }
 
@@ -106,9 +135,16 @@ vm_job()
 	put_file "$program" 755
 	[ $? -ne 2 ] || return 1
 	shift
+	vm_job_run "$kind" "$program" "$@"
+}
+
+# vm_job_run KIND PROGRAM ARG…
+# Like vm_job, for a program that the node has.
+vm_job_run()
+{
 	bascule_mark yields yes
 	{
-		run bascule-job run "$domain" "$kind" "$program" "$@" 2>&1 </dev/null
+		run bascule-job run "$domain" "$@" 2>&1 </dev/null
 		echo "exit $?"
 	} | vm_job_follow || return
 	bascule_mark yields no

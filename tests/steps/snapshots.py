@@ -35,7 +35,7 @@ class Crash(BaseException):
 
 
 def count_call(event, _):
-    if calls_left and event in ('os.rename', 'os.remove', 'os.rmdir', 'os.symlink', 'shutil.copyfile'):
+    if calls_left and event in ('os.rename', 'os.remove', 'os.rmdir', 'os.link', 'os.symlink', 'shutil.copyfile'):
         if not calls_left.pop():
             raise Crash
 
@@ -107,7 +107,7 @@ class Guards(unittest.TestCase):
     def test_before(self):
         for name, words in ('web.state', 'saved memory'), ('moving', 'move'), ('restore.unfinished', 'restore'):
             prepare(False)
-            (FOLDER / name).touch()
+            (FOLDER / name).write_text('mark')
             self.refuses(words)
         prepare(False, '<tpm/>')
         self.refuses('TPM')
@@ -128,8 +128,8 @@ class Guards(unittest.TestCase):
         prepare()
         overlay.of(FOLDER / 'disk.img').unlink()
         self.assertRaisesRegex(node.Failure, 'is missing', booted)
-        self.assertRaisesRegex(node.Failure, 'is missing', snapshot.delete, JOB)
-        self.assertRaisesRegex(node.Failure, 'is missing', overlay.image_name, FOLDER / 'disk.img')
+        for task in 'snapshot-delete', 'backup':
+            self.assertRaisesRegex(node.Failure, 'is missing', jobs.work, JOB, task, [])
         snapshot.revert(JOB)
         self.assertEqual(content(), {1})
 
@@ -137,7 +137,7 @@ class Guards(unittest.TestCase):
         prepare()
         os.utime(FOLDER / 'disk.img', (1, 1))
         self.assertRaisesRegex(node.Failure, 'has changed', booted)
-        (FOLDER / overlay.READY).unlink()
+        (FOLDER / 'snapshot/ready').unlink()
         snapshot.delete(JOB)
         self.assertEqual(content(), {2})
 
@@ -157,7 +157,7 @@ class AppArmor(unittest.TestCase):
             return GENID + '\n'
 
         for merged in 1, 2:
-            with mock.patch('snapshot.run', virsh), self.assertRaises(Crash):
+            with mock.patch('snapshot.run', virsh), mock.patch('blockjob.run', virsh), self.assertRaises(Crash):
                 snapshot.merge_live(JOB, overlay.of(disks[merged - 1]), 'vda')
             self.assertEqual(re.findall('deny "(.*)"', rules.read_text()), [*map(str, disks[merged:])])
             self.assertEqual(rules.read_text().count(' rk,'), 3)

@@ -19,7 +19,7 @@ def hook(event, arguments):
                 time.sleep(0.2)
 
 
-if re.match(r'\S*/(jobs/move|bascule-backup) run ', ' '.join(sys.orig_argv[1:])) and os.path.exists('/run/hold-move'):
+if re.match(r'\S*/python/(move|main)\.py run ', ' '.join(sys.orig_argv[1:])) and os.path.exists('/run/hold-move'):
     with open('/run/hold-move') as file:
         patterns = [re.compile(line) for line in file.read().splitlines()]
     sys.addaudithook(hook)

@@ -49,8 +49,9 @@ move_bytes()
 
 move_possible()
 {
-	local node said
-	! vm_has_snapshot "$moving_from" || fail has-snapshot "$vm_name" || return
+	local node said task=move
+	[ "$move_work" = begin ] || task=end-move
+	vm_admit $task "$moving_from" || return
 	[ "$move_work" != begin ] || { [ ! -L "$folder" ] && [ -z "$(ls -A "$folder" 2>/dev/null)" ]; } ||
 		fail folder-taken "$vm_name" "$moving_from" "$folder" || return
 	[ -L "$moving_from.moved" ] || [ ! -e "$moving_from.moved" ] ||
@@ -61,6 +62,8 @@ move_possible()
 	cluster_look
 	cluster_nodes
 	for node in $nodes_in; do
+		# Every node had the LUN when the move began, so it can end without one that has died since.
+		if [ $task = end-move ] && word_in "$node" "${task_away:-}"; then continue; fi
 		word_in "$fs@$node" "$started" || fail node-away "$vm_name" "$node" "$lun_name" || return
 	done
 	vm_job_allowed && vm_room $(($(move_bytes "$moving_from") - $(move_bytes "$folder")))
@@ -100,7 +103,7 @@ move_allow_old()
 	[ ! -f "$profile" ] || file_has "$profile" "$rule" || sed -i "/^}/i\\$rule" "$profile"
 }
 
-move_job() { step_file move.py | vm_job move "$@"; }
+move_job() { vm_job_run move /usr/local/lib/bascule/current/python/move.py "$@"; }
 
 apply()
 {
@@ -114,8 +117,8 @@ apply()
 		;;
 	esac
 	move_possible || return
-	[ "$move_work" != begin ] || printf '%s\n' "$moving_from" "$folder" >"$moving_from/moving" || return
-	sync "$moving_from/moving" "$moving_from" && move_constrain && move_allow_old || return
+	[ "$move_work" != begin ] || move_job "$moving_from" "$folder" begin || return
+	move_constrain && move_allow_old || return
 	move_job "$moving_from" "$folder" || return
 	[ ! -x $move_tpm_hook ] || ! vm_runs "$domain" || $move_tpm_hook flush "$domain" "$folder"
 }

@@ -239,7 +239,7 @@ disk_measure()
 {
 	local real="$source"
 	bytes=$source
-	! word_in "${own##*.}" 'img raw' || ! vm_has_snapshot "$folder" || fail has-snapshot "$vm_name" || return
+	! word_in "${own##*.}" 'img raw' || vm_admit edit "$folder" || return
 	[ ! -L "$source" ] || real=$(readlink -f "$source")
 	[ ! -e "${real%/*}/snapshot/${real##*/}.qcow2" ] || fail has-snapshot "$(basename "${real%/*}")" || return
 	case $format,$source in
@@ -279,27 +279,15 @@ disk_measure()
 # of each VM that saves it here ($disk_saved). What an unfinished copy left behind is free.
 disk_room()
 {
-	disk_free=$(($(stat -f -c '%a * %S' "$point") - 67108864 - $(snapshots_reserve)))
-	for file in "$point"/*/disk.*; do
+	local free free_saved
+	vm_free || return
+	disk_free=$free disk_saved=$free_saved
+	for file in "$folder"/disk.*; do
 		[ -f "$file" ] || continue
-		if [ "${file%/*}" = "$folder" ] && { [ "${file##*.}" = part ] || [ -e "$taken.new" ]; }; then
-			disk_free=$((disk_free + $(stat -c '%b * %B' "$file")))
-		else
-			bytes=$(($(stat -c '%s - %b * %B' "$file")))
-			disk_free=$((disk_free - (bytes > 0 ? bytes : 0)))
+		if [ "${file##*.}" = part ] || [ -e "$taken.new" ]; then
+			disk_free=$((disk_free + $(stat -c %s "$file")))
 		fi
 	done
-	disk_saved=0
-	while IFS=$bascule_tab read -r own bytes; do
-		[ -n "$own" ] || continue
-		disk_saved=$((disk_saved + bytes))
-		plain_name "$own" 40
-		file=$point/$name/$name.state
-		[ ! -e "$file" ] || disk_free=$((disk_free + $(stat -c '%b * %B' "$file")))
-	done <<-EOF
-	${lun_saved:-}
-	EOF
-	disk_free=$((disk_free - disk_saved))
 }
 
 # New disks must fit. A VM that has its disks already is only warned if its memory could not be saved.
@@ -310,7 +298,7 @@ disk_fits()
 	disk_parts && disk_each disk_measure || return
 	! disk_needs_hardware || import_hardware || return
 	[ $disk_all -gt 0 ] || [ "${vm_offline_action:-}" = save ] || return 0
-	disk_room
+	disk_room || return
 	[ $disk_free -lt $disk_all ] || return 0
 	if [ $disk_all -eq 0 ]; then
 		warn no-room-to-save "$vm_name" "$point" $(((1048575 - disk_free) >> 20))
@@ -325,7 +313,7 @@ disk_fits()
 disk_is_new()
 {
 	local other
-	[ ! -e "$folder/restore.unfinished" ] && [ ! -d "$folder/restore.ready" ] || fail restoring "$vm_name" || return
+	vm_admit apply "$folder" || return
 	[ ! -e "$image" ] || return 0
 	for other in "$hypervisor_path/$disk_dom" "$hypervisor_path"-*/"$disk_dom"; do
 		[ ! -e "$other/disk.img" ] || [ "$other/disk.img" = "$vm_image" ] ||
@@ -524,7 +512,7 @@ disk_unpack_one()
 {
 	REPLY=$1
 	[ ! -s "$2" ] && unpack_is_needed "$1" || return 0
-	disk_room
+	disk_room || return
 	mkdir -p "$disk_scratch" &&
 		unpack_into "$1" "$disk_scratch" $((disk_free / 2 < 1 << 41 ? disk_free / 2 : 1 << 41))
 }
@@ -580,15 +568,10 @@ undo()
 	disk_names
 	vm_mounted || return
 	! vm_runs "$disk_dom" || fail runs "$vm_name" || return
+	vm_admit remove "$folder" || return
+	[ ! -d "/run/bascule-job/$disk_dom" ] || bascule-job cancel "$disk_dom" || return
 	run rm -f "$image" "$folder"/disk.*.img "$folder"/disk.*.raw "$folder/disk.iso" "$folder/disk.nvram" \
 		"$folder/disk.kernel" "$folder/disk.initrd" "$taken" "$taken.new" "$folder/kernel" "$folder/initrd" "$folder/$disk_dom.xml.kept"
-	rm -rf "$folder/disk.tpm" "$folder"/disk.*.part "$folder"/disk.*.sparse "$folder/disk.dtb" "$folder"/disk.acpi*
-	rm -rf "$folder"/disk.tpmstate* "$folder/disk.seed" "$folder"/cd.iso* "$folder"/hardware* "$disk_importing"
-	rm -f "$folder/$disk_dom".state*
-	rm -rf "$folder"/*.before "$folder"/*.before.[0-9]* "$folder"/backup.last "$folder"/backup.series \
-		"$folder"/backup.scratch "$folder"/restore.part "$folder"/restore.ready "$folder"/restore.drill \
-		"$folder"/restore.unfinished "$folder/applied.definition" "$folder/disk.virtio" "$point/.unpack-$disk_dom"
-	! vm_has_snapshot "$folder" || rm -rf "$folder/snapshot" "$folder/moving"
-	rm -rf "$folder/snapshot.part" "$folder/user-data"
+	folder_ask erasable "$folder" | xargs -0 rm -rf "$disk_importing" "$point/.unpack-$disk_dom"
 	rmdir "$folder" 2>/dev/null || :
 }

@@ -58,8 +58,7 @@ define_is_on_switch()
 define_possible()
 {
 	[ "$hw_machine,$hw_bus" != q35,ide ] || fail no-ide "$vm_name" || return
-	[ "$define_had_state" = "$hw_firmware,$hw_tpm" ] || ! vm_has_snapshot "$folder" ||
-		fail has-snapshot "$vm_name" || return
+	[ "$define_had_state" = "$hw_firmware,$hw_tpm" ] || vm_admit edit "$folder" || return
 	[ -z "${vm_vlan:-}" ] || [ -n "${vm_cards:-$hw_cards}" ] || define_is_ours || define_is_on_switch ||
 		fail vlan-cards "$vm_name" || return
 	# Its keys are in the variables, which libvirt makes only once. An edited definition is its owner's matter.

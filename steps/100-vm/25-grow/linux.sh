@@ -50,12 +50,12 @@ grow_find()
 	$vm_disks
 	EOF
 	[ -n "$grow_list" ] || return 0
-	# The agent would drop saved memory whose disks have changed.
-	if [ -e "$home/$domain.state" ] && ! vm_runs "$domain"; then
+	vm_refusal grow "$home" || return
+	if [ "${refusal%% *}" = has-memory ]; then
 		warn saved "$vm_name"
 		grow_list=
-	elif vm_has_snapshot "$home"; then
-		fail has-snapshot "$vm_name"
+	elif [ -n "$refusal" ]; then
+		vm_admit grow "$home"
 	elif ! vm_job_allowed >/dev/null; then
 		warn job-agent "$vm_name"
 		grow_list=
@@ -82,7 +82,8 @@ apply()
 	vm_folder
 	vm_mounted && grow_find || return 1
 	for grow_one in $grow_list; do
-		step_file grow.sh | vm_job grow "$folder/${grow_one%=*}" "${grow_one#*=}" || return
+		vm_job_run grow /usr/local/lib/bascule/current/python/grow.py \
+			"$folder/${grow_one%=*}" "${grow_one#*=}" || return
 	done
 	[ -z "$grow_list" ] || hint extend "$vm_name"
 }

@@ -4,19 +4,16 @@
 # Overrides the library. An action may have no pins, so the LUN is known by its mount point alone.
 vm_mounted() { mountpoint -q "$point" || todo not-mounted "$point" "$lun_name"; }
 
-snapshot_is_known_on()
+# The admin host has judged the other nodes, by the levels in the status.
+snapshot_is_known()
 {
-	node_ask "$1" 'grep -q overlays_use /usr/lib/ocf/resource.d/bascule/vm &&
-		grep -q overlay /usr/local/sbin/bascule-backup' || todo old-node "$1"
+	program_level
+	[ "$level" -ge 2 ] || todo old-node "$node_name"
 }
 
 # RESERVE
 snapshot_fits()
 {
-	cluster_nodes
-	for snapshot_node in $nodes_in; do
-		snapshot_is_known_on "$snapshot_node" || return
-	done
 	set -- $(($1 > 0 && $1 < snapshot_needs ? $1 : snapshot_needs))
 	vm_room "$1" >/dev/null || todo no-reserve "$vm_name" $(($1 >> 20)) "$lun_name"
 }
@@ -38,7 +35,7 @@ snapshot_preview()
 	IFS=$bascule_tab read -r snapshot_task snapshot_first _ snapshot_lun <<-EOF
 	$action_text
 	EOF
-	vm_mounted && snapshot_is_known_on "$node_name" || return
+	vm_mounted && snapshot_is_known || return
 	vm_job_allowed || return 7
 	[ -s "$folder/$domain.xml" ] || todo other-folder "$vm_name" "$folder" || return
 	snapshot_needs=$(bascule-backup needs "$domain" "$folder" "$snapshot_task" 2>&1) ||
@@ -64,6 +61,6 @@ check()
 apply()
 {
 	vm_folder
-	vm_mounted && snapshot_is_known_on "$node_name" || return 1
+	vm_mounted && snapshot_is_known || return 1
 	backup_start "$domain" "$folder" "$(printf '%s\n' "$action_text" | cut -f 1-3)"
 }

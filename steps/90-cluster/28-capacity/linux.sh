@@ -76,7 +76,13 @@ capacity_pairs()
 	done
 }
 
-capacity_catches_up() { [ -x /usr/local/sbin/bascule-catch-up ]; }
+# Admin hosts of earlier releases read the second attribute.
+capacity_program_xml()
+{
+	program_level
+	capacity_attribute $program_attribute "$level"
+	[ "$level" -lt 2 ] || capacity_attribute $catch_up_attribute yes
+}
 
 # The figures go when the node leaves the cluster. Deleting them earlier would stop its VMs.
 check()
@@ -95,7 +101,9 @@ check()
 	done <<-EOF
 	$REPLY
 	EOF
-	! capacity_catches_up || cib_value "$capacity_cib" $catch_up_attribute || todo catch-up "$node_name" || return
+	program_level
+	cib_value "$capacity_cib" $program_attribute
+	[ "${text:-0}" = "$level" ] || todo level "$node_name" "$level" || return
 	capacity_link
 	cib_value "$capacity_cib" $link_attribute
 	[ "${capacity_speed:-$text}" = "$text" ] || todo link-speed "$node_name" "$capacity_speed"
@@ -112,13 +120,10 @@ capacity_xml()
 			"$capacity_id" "$capacity_name" "$capacity_name" "$capacity_want"
 	done
 	printf '</utilization>'
-	capacity_more=$(
-		[ -z "$capacity_speed" ] || capacity_attribute $link_attribute "$capacity_speed"
-		! capacity_catches_up || capacity_attribute $catch_up_attribute yes
-	)
-	[ -z "$capacity_more" ] ||
-		printf '<instance_attributes id="nodes-%s">%s</instance_attributes>' "$capacity_id" "$capacity_more"
-	printf '</node></nodes>'
+	printf '<instance_attributes id="nodes-%s">' "$capacity_id"
+	[ -z "$capacity_speed" ] || capacity_attribute $link_attribute "$capacity_speed"
+	capacity_program_xml
+	printf '</instance_attributes></node></nodes>'
 }
 
 apply()

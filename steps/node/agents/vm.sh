@@ -136,7 +136,8 @@ thaw()
 freeze()
 {
 	rm -f "$state.frozen"
-	has_agent && timeout 20 virsh --connect qemu:///system domfsthaw "$domain" >/dev/null && : >"$state.frozen" || return 0
+	has_agent && timeout 20 virsh --connect qemu:///system domfsthaw "$domain" >/dev/null &&
+		touch "$state.frozen" || return 0
 	timeout 40 virsh --connect qemu:///system domfsfreeze "$domain" && say 'its file systems are frozen'
 }
 
@@ -165,7 +166,7 @@ unpause()
 identify() { LC_ALL=C xargs -r -d '\n' stat -L -c '%i %s %.9Y %n' --; }
 
 # The guest has cached parts of its file systems, which would damage any other version of its disks. A state that an
-# earlier agent has saved has no record.
+# earlier agent has saved has no record. A guest may leave the times alone, so record-boot.sh spoils the record.
 disks_unchanged()
 {
 	if [ -e "$state.disks" ]; then

@@ -7,8 +7,9 @@
 #	bascule-job cancel DOMAIN [AGENT-PID]        ends the job on this node; none begins while that agent runs
 #	bascule-job valid DOMAIN                     fails once a start on another node has cancelled the job
 #	bascule-job folder DOMAIN                    prints the VM's folder, without reading the LUN
+#	bascule-job spare DOMAIN                     sets room aside on the VM's LUN, for the marks of jobs
 set -u
-self=/usr/local/sbin/bascule-job
+self=$0
 verb=${1:-} domain=${2:-}
 unit=bascule-job-$domain.service
 state=/run/bascule-job/$domain
@@ -70,13 +71,33 @@ environment()
 	export JOB_FOLDER JOB_PROGRESS
 }
 
+# Even a job that frees room has to write its marks first. The file .spare keeps 4 MiB of each LUN for that.
+spare_keep()
+{
+	if [ -d "$JOB_FOLDER" ] && [ ! -s "${JOB_FOLDER%/*}/.spare" ]; then
+		fallocate --length 4MiB "${JOB_FOLDER%/*}/.spare" 2>/dev/null || rm -f "${JOB_FOLDER%/*}/.spare"
+	fi
+}
+
+# KIND. The file is truncated, because GFS2 may free a deleted one late.
+spare_use()
+{
+	spare_keep
+	case $1 in backup | drill | clone | grow) return ;; esac
+	if [ -s "${JOB_FOLDER%/*}/.spare" ] && [ $(($(stat -f -c '%a * %S' "${JOB_FOLDER%/*}") >> 20)) -lt 64 ]; then
+		truncate --size 0 "${JOB_FOLDER%/*}/.spare" && sync "${JOB_FOLDER%/*}/.spare"
+	fi
+}
+
 # KIND PROGRAM ARG…
 unit_main()
 {
 	trap 'exit $cancelled' TERM
 	environment
 	echo "$1" >"$state/kind"
+	spare_use "$1"
 	program=$2
+	[ ! -e "$2" ] || program=$(readlink -f "$2")
 	shift 2
 	runs_here || [ ! -d "$JOB_FOLDER" ] || mark_set
 	admit
@@ -90,11 +111,14 @@ unit_end()
 	environment
 	[ ! -s "$state/clean" ] || xargs -0 -a "$state/clean" env 2>&1 | logger -t bascule-job
 	[ ! -L "$state/mark" ] || ! valid || rm -f "$(readlink "$state/mark")"
+	spare_keep
 }
 
+# Links are resolved, so that a job cleans up with the version that began it.
 run()
 {
 	[ ! -d "$state" ] || exit $busy
+	self=$(readlink -f "$self")
 	for word; do # systemd would expand variables
 		shift
 		set -- "$@" "$(printf %s "$word" | sed 's/\$/$$/g')"
@@ -126,10 +150,11 @@ run) run "$@" ;;
 cancel) cancel "$@" ;;
 valid) valid ;;
 folder) folder ;;
+spare) environment && spare_keep ;;
 unit-main) unit_main "$@" ;;
 unit-end) unit_end ;;
 *)
-	echo 'usage: bascule-job run|cancel|valid|folder DOMAIN …' >&2
+	echo 'usage: bascule-job run|cancel|valid|folder|spare DOMAIN …' >&2
 	exit 2
 	;;
 esac

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Written by bascule (cluster/backup).
+# Written by bascule (service/agents).
 # Completes an interrupted restore before the VM starts, so that it never sees disks of two dates. The two folders are
 # tested in the order in which they come to exist.
 [ "$1" = pre-start ] && [ -n "$3" ] || exit 0

@@ -1,12 +1,13 @@
 """Copies a running or stopped VM into the folder of a new one."""
 from pathlib import Path
 
+import blockjob
 import definition
 import node
 import overlay
 import snapshot
 import take
-from node import Failure, Job, remove, sync
+from node import Job, remove, sync
 
 
 def part_of(job: Job, destination: str) -> Path:
@@ -16,8 +17,6 @@ def part_of(job: Job, destination: str) -> Path:
 def disks_of(domain: str, folder: Path) -> list[take.Disk]:
     """Fails if the VM cannot be cloned."""
     stored = snapshot.definitions(domain, folder)[-1]
-    if (folder / node.UNFINISHED).exists():
-        raise Failure('the restore of the VM is unfinished', 'input')
     definition.require_copyable(stored)
     return take.disks_of(stored, folder)
 
@@ -48,7 +47,7 @@ def clone(job: Job, destination: str, seeded: str) -> list[object]:
     job.require_valid()
 
     for disk in disks:
-        snapshot.allocate(part / disk.file)
+        blockjob.allocate(part / disk.file)
     definition.relocate(part / f'{job.domain}.xml', str(job.folder), folder)
     definition.empty_drives(part / f'{job.domain}.xml')
     definition.make_copy(part, job.domain, folder.name)

@@ -21,12 +21,13 @@ import restore
 import schedule
 import snapshot
 import take
+from folder import BUSY, Folder, State, Task
 from node import DAY, PROGRAM, RUN, SCHEDULED, Failure, Job, Record
 from outcome import Outcome
 
-Task = Callable[..., list[object] | None]
+Work = Callable[..., list[object] | None]
 JOB_CODES = {
-    75: Failure('the VM has another job, or is starting, stopping or moving', 'busy'),
+    75: Failure(BUSY, 'busy'),
     77: Failure('the VM still runs under the resource agent VirtualDomain', 'agent'),
 }
 CANCELLED = Failure('the job was cancelled or killed', 'cancelled')
@@ -38,19 +39,18 @@ def take_over(_: Job) -> None:
     repository.take_over()
 
 
-VM_TASKS: dict[str, Task] = {
+VM_TASKS: dict[str, Work] = {
     'backup': take.take, 'fetch': restore.fetch, 'commit': restore.commit, 'export': restore.export,
     'drill': drill.drill, 'verify': restore.verify, 'overwrite': restore.overwrite, 'create': restore.create,
     'put-back': restore.put_back, 'delete-replaced': restore.delete_replaced, 'clone': clone.clone,
     'snapshot': snapshot.create, 'snapshot-revert': snapshot.revert, 'snapshot-delete': snapshot.delete,
 }
 # These touch no VM's folder, and so run beside its job.
-OTHER_TASKS: dict[str, Task] = {
+OTHER_TASKS: dict[str, Work] = {
     'extract': extract.extract, 'check': lambda _: check.check_all(), 'take-over': take_over,
     'dismiss': lambda _: outcome.clear('restore.*', 'drill.*', 'thaw.*'),
 }
 RESTORES = 'fetch', 'commit', 'export', 'verify', 'overwrite', 'create', 'extract'
-REPLACING = 'fetch', 'commit', 'verify', 'overwrite', 'create', 'put-back'
 # What `status` calls the job, if not "restore".
 KINDS = {'backup': 'backup', 'drill': 'drill', 'clone': 'clone', 'snapshot': 'snapshot', 'snapshot-revert': 'snapshot',
          'snapshot-delete': 'merge'}
@@ -60,7 +60,7 @@ def row(*fields: object) -> str:
     return '\t'.join(re.sub(r'[\t\n]', ' ', str(field)) or '-' for field in fields)
 
 
-def attempt(task: Task, *arguments: object) -> str:
+def attempt(task: Work, *arguments: object) -> str:
     """Returns the row of its result."""
     try:
         return row('ok', *(task(*arguments) or []))
@@ -80,20 +80,15 @@ def clean(job: Job) -> None:
         raise Failure('libvirt or the guest agent does not end the previous backup', 'busy')
     drill.discard(job.domain, job.folder)
     node.remove(job.folder / take.SCRATCH)
-    if not restore.is_pending(job.folder):
+    if not Folder(job.folder).signs(State.FETCHED):
         node.remove(job.folder / restore.PART)
     with contextlib.suppress(OSError):
         job.folder.rmdir()  # of a VM that could not be restored
 
 
-def require_no_move(folder: Path) -> None:
-    if (folder / 'moving').exists() and not (folder / 'moving').is_symlink():
-        raise Failure("the VM's move to another LUN is unfinished: run bascule apply")
-
-
 def needed_bytes(domain: str, folder: Path, task: str) -> int:
     """For the preview of a snapshot or a clone. Fails if the task would."""
-    require_no_move(folder)
+    node.admit(domain, folder, Task.named(task))
     if task == 'clone':
         return sum(disk.size_bytes for disk in clone.disks_of(domain, folder))
     if task == 'snapshot-revert':
@@ -104,9 +99,7 @@ def needed_bytes(domain: str, folder: Path, task: str) -> int:
 
 
 def work(job: Job, task: str, arguments: list[str]) -> list[object] | None:
-    require_no_move(job.folder)
-    if task in REPLACING and (job.folder / overlay.SNAPSHOT).exists():
-        raise Failure('the VM has a snapshot: delete that first', 'input')
+    node.admit(job.domain, job.folder, Task.named(task))
     clean(job)
     if job.folder.exists() and node.live_status(job.domain) is None:
         restore.swap(job.domain, job.folder)
@@ -118,9 +111,9 @@ def work(job: Job, task: str, arguments: list[str]) -> list[object] | None:
 # ---- around it ----
 
 def run_in_vm_job(job: Job, task: str, *arguments: str) -> str:
-    """A restore does not wait for hours behind a backup or a drill."""
-    other = node.read(node.ROOT / 'run/bascule-job' / job.domain / 'kind').strip()
-    if task in ('fetch', 'verify', 'put-back') and other in ('backup', 'drill'):
+    """The table says which task does not wait for hours behind a backup or a drill."""
+    folder = Folder(job.folder, node.live_status(job.domain) is not None, node.ROOT / 'run/bascule-job' / job.domain)
+    if folder.job_state() and not folder.refusal(Task.named(task)):
         node.succeeds('bascule-job', 'cancel', job.domain)
     try:
         code = subprocess.call(['bascule-job', 'run', job.domain, KINDS.get(task, 'restore'),
@@ -175,7 +168,7 @@ def supervise(domain: str, folder: str, token: str, task: str, *arguments: str) 
 
 # ---- the timer ----
 
-def maintain(name: str, task: Task) -> str:
+def maintain(name: str, task: Work) -> str:
     """A prune has to wait for the other nodes' backups, but not for days."""
     kind, _, text = attempt(task).partition('\t')
     print(f'{name}: {kind}: {text}', flush=True)
@@ -207,7 +200,7 @@ def maintain_repository(slot: float) -> set[str]:
 def run_schedule() -> bool:
     """The elected node tries all VMs, and bascule-job refuses those that run elsewhere."""
     def run(domain: str, folder: Path, *task: str) -> str:
-        if (not elected and node.live_status(domain) is None) or restore.is_pending(folder):
+        if (not elected and node.live_status(domain) is None) or Folder(folder).refusal(Task.SCHEDULED):
             return 'busy'
         node.remove(RUN / SCHEDULED)
         return supervise(domain, str(folder), SCHEDULED, *task)

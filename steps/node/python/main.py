@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Backs up, restores, snapshots and clones the VMs of this cluster. Written by bascule (cluster/backup).
+"""Backs up, restores, snapshots and clones the VMs of this cluster. Written by bascule (service/agents).
 
 usage: bascule-backup list [VM]      its backups, or all
        bascule-backup forget VM ID   delete one, even if it has a label
@@ -7,7 +7,6 @@ usage: bascule-backup list [VM]      its backups, or all
        bascule-backup schedule       back up the VMs that are due, as the timer does
        bascule-backup restic ARG...  run restic on the repository
 """
-import os
 import signal
 import subprocess
 import sys
@@ -113,8 +112,7 @@ def main(words: list[str]) -> int | str | None:
 
 
 if __name__ == '__main__':
-    os.umask(0o077)
-    os.environ.update(LC_ALL='C.UTF-8', LIBVIRT_DEFAULT_URI='qemu:///system')
+    node.prepare_process()
     RUN.mkdir(parents=True, exist_ok=True)
     try:
         sys.exit(main(sys.argv[1:]))

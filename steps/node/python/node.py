@@ -6,11 +6,15 @@ import re
 import select
 import shutil
 import subprocess
+import sys
 import time
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 from xml.etree import ElementTree
+
+import folder as vm_folder
+from folder import Folder, Task
 
 ROOT = Path(os.environ.get('BASCULE_BACKUP_ROOT', '/'))  # for tests
 SETTINGS = ROOT / 'etc/bascule/backup'
@@ -19,7 +23,7 @@ PROGRAM = '/usr/local/sbin/bascule-backup'
 MIB = 1 << 20
 DAY = 24 * 60 * 60
 SCHEDULED = 'scheduled'  # the token of the timer's jobs
-UNFINISHED = 'restore.unfinished'  # in a VM's folder: its disks were deleted to make room for the backup with this id
+read = vm_folder.read
 
 
 class Failure(Exception):
@@ -46,14 +50,6 @@ def succeeds(*command: str | Path, seconds: float = 120) -> bool:
     except Failure:
         return False
     return True
-
-
-def read(path: Path) -> str:
-    """A missing file is empty."""
-    try:
-        return path.read_text(errors='replace')
-    except FileNotFoundError:
-        return ''
 
 
 def replace(path: Path, text: str) -> None:
@@ -135,6 +131,13 @@ def live_status(domain: str) -> ElementTree.Element | None:
     return ElementTree.fromstring(status) if pid and status and Path('/proc', pid).exists() else None
 
 
+def admit(domain: str, folder: Path, task: Task) -> None:
+    """Fails if the state of the folder forbids the task. A job asks before it writes any mark."""
+    if refusal := Folder(folder, live_status(domain) is not None).refusal(task):
+        rule, sign = refusal
+        raise Failure(rule.text.format(sign), rule.kind)
+
+
 def attribute(element: ElementTree.Element, path: str, name: str) -> str:
     found = element.find(path)
     return '' if found is None else found.get(name, '')
@@ -145,19 +148,9 @@ def free_bytes(folder: Path) -> int:
 
 
 def reserved_bytes(lun: Path) -> int:
-    """What the VMs on this LUN may still need: the holes of their disks, their snapshots and their saved memory."""
-    total = 0
-    for folder in lun.iterdir():
-        domain, settings = folder.name, section(folder.name)
-        if not folder.is_dir() or folder.is_symlink() or '.' in domain:
-            continue
-        if reserve := read(folder / 'snapshot/reserve').split():
-            total += max(0, int(reserve[0]) - sum(top.stat().st_size for top in folder.glob('snapshot/*.qcow2')))
-        for disk in *folder.glob('disk*.img'), *folder.glob('disk.*.raw'):
-            total += max(0, disk.stat().st_size - disk.stat().st_blocks * 512)
-        if settings.get('offline_action') == 'save' and not (folder / f'{domain}.state').exists():
-            total += size_bytes(settings['memory'])
-    return total
+    sections = {path.name: section(path.name) for path in lun.iterdir() if not path.is_symlink()}
+    return vm_folder.reserved_bytes(lun, {domain: size_bytes(keys['memory']) for domain, keys in sections.items()
+                                          if keys.get('offline_action') == 'save'})
 
 
 def floor_bytes(folder: Path) -> int:
@@ -197,13 +190,38 @@ class Job:
         if time.monotonic() - self.reported < 1 and self.done_bytes < self.total_bytes:
             return
         self.reported = time.monotonic()
-        replace(RUN / self.token / 'progress', f'{self.done_bytes} {self.total_bytes}\n')
+        self.publish(f'{self.done_bytes} {self.total_bytes}')
         percent = 100 * self.done_bytes // max(self.total_bytes, 1)
         Path(os.environ.get('JOB_PROGRESS', os.devnull)).write_text(f'{percent}\n')
+
+    def publish(self, progress: str) -> None:
+        replace(RUN / self.token / 'progress', progress + '\n')
 
     def require_valid(self) -> None:
         if not succeeds('bascule-job', 'valid', self.domain):
             raise Failure('the VM was started meanwhile', 'cancelled')
+
+
+class StepJob(Job):
+    """A job of `apply`, whose step reads its output."""
+
+    def publish(self, progress: str) -> None:
+        print('progress', progress, flush=True)
+
+
+def prepare_process() -> None:
+    os.umask(0o077)
+    os.environ.update(LC_ALL='C.UTF-8', LIBVIRT_DEFAULT_URI='qemu:///system')
+
+
+@contextlib.contextmanager
+def step_job(domain: str, folder: Path) -> Iterator[StepJob]:
+    """The step takes the last line for the reason of a failure."""
+    prepare_process()
+    try:
+        yield StepJob(domain, folder, '')
+    except (Failure, OSError) as error:
+        sys.exit(str(error))
 
 
 def qemu_img(job: Job, size_bytes: int, verb: str, *words: str | Path, watch: Callable[[], None] | None = None) -> None:

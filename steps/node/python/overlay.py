@@ -6,15 +6,12 @@ from xml.dom import minidom
 
 import definition
 import node
-from node import Failure, remove, run, sync
+from folder import SNAPSHOT, SNAPSHOT_REVERT, Folder, Task, overlay_of
+from node import remove, run, sync
 
-SNAPSHOT = 'snapshot'
-READY, REVERT, PAUSED = 'snapshot/ready', 'snapshot/revert', 'snapshot/paused'
+PAUSED = 'snapshot/paused'
 FIRMWARE_FILES = 'disk.nvram', 'disk.tpmstate'
-
-
-def of(disk: Path) -> Path:
-    return disk.parent / SNAPSHOT / f'{disk.name}.qcow2'
+of = overlay_of
 
 
 def disk_under(path: Path) -> Path:
@@ -28,7 +25,6 @@ def all_in(folder: Path) -> list[Path]:
 
 def image_name(disk: Path) -> str:
     """QEMU's name for the current data of a stopped VM's disk. It takes no lock, which would make a start fail."""
-    require_whole(disk.parent)
     driver, file = ('qcow2', of(disk)) if of(disk).exists() else ('raw', disk)
     return 'json:' + json.dumps({'driver': driver, 'force-share': True,
                                  'file': {'driver': 'file', 'filename': str(file)}})
@@ -41,33 +37,16 @@ def create(path: Path, disk: Path) -> None:
     sync(path)
 
 
-def fingerprint(disk: Path) -> str:
-    return f'{disk.stat().st_size} {disk.stat().st_mtime_ns} {disk.name}'
-
-
-def recorded_disks(folder: Path) -> list[Path]:
-    """Fails if one has changed beneath its overlay."""
-    disks = {line: folder / line.split(' ', 2)[2] for line in node.read(folder / READY).split('\n')[1:-1]}
-    for line, disk in disks.items():
-        if not disk.exists() or fingerprint(disk) != line:
-            raise Failure(f'{disk} has changed beneath its snapshot: see docs/snapshots.md')
-    return list(disks.values())
-
-
-def require_whole(folder: Path) -> None:
-    for disk in recorded_disks(folder):
-        if not of(disk).exists():
-            raise Failure(f'{of(disk)} has the newest data, and is missing: see docs/snapshots.md')
-
-
 def finish_revert(domain: str, folder: Path) -> None:
-    """It can be repeated after a crash at any point. The caller has the folder's lock."""
-    if not (folder / REVERT).exists():
+    """It can be repeated after a crash at any point. It frees room before it takes any. The caller has the lock."""
+    if not (folder / SNAPSHOT_REVERT).exists():
         return
-    part = folder / SNAPSHOT / 'next.part'
-    for path in *folder.glob(f'{domain}.state*'), folder / PAUSED:
+    node.admit(domain, folder, Task.REVERT)
+    part, disks = folder / SNAPSHOT / 'next.part', Folder(folder).snapshot_disks().values()
+    for path in *folder.glob(f'{domain}.state*'), folder / PAUSED, *map(of, disks):
         remove(path)
-    for disk in recorded_disks(folder):
+    sync(folder / SNAPSHOT)
+    for disk in disks:
         create(part, disk)
         part.replace(of(disk))
     for name in FIRMWARE_FILES:
@@ -76,7 +55,7 @@ def finish_revert(domain: str, folder: Path) -> None:
             shutil.copyfile(folder / SNAPSHOT / name, folder / name)
             sync(folder / name)
     sync(folder, folder / SNAPSHOT)
-    remove(folder / REVERT)
+    remove(folder / SNAPSHOT_REVERT)
     sync(folder / SNAPSHOT)
 
 
@@ -105,7 +84,7 @@ def boot_definition(domain: str, folder: Path, stored: Path) -> str:
     """For the resource agent: the stored definition, with each overlay in place of its disk."""
     with node.locked(folder):
         finish_revert(domain, folder)
-        require_whole(folder)
+        node.admit(domain, folder, Task.START)
         if not (folder / f'{domain}.state').exists():
             remove(folder / PAUSED)
         document = minidom.parse(str(stored))

@@ -4,7 +4,6 @@ import itertools
 import json
 import os
 import shutil
-import time
 from collections.abc import Iterator
 from pathlib import Path
 from xml.etree import ElementTree
@@ -13,11 +12,11 @@ import definition
 import download
 import node
 import repository
-from node import UNFINISHED, Failure, Job, Record, locked, remove, sync
+from folder import COMPLETE, RESTORE_PART, RESTORE_READY, UNFINISHED, VERIFIED
+from node import Failure, Job, Record, locked, remove, sync
 from repository import Backup, Manifest
 
-PART, READY = 'restore.part', 'restore.ready'
-COMPLETE, VERIFIED = '.complete', '.verified'  # in PART: the id of the backup that is in it, or that was only read
+PART, READY = RESTORE_PART, RESTORE_READY
 REPLACED = 'replaced'  # stands for an id if the files are those that the last restore has replaced
 
 
@@ -51,7 +50,7 @@ def missing_bytes(manifest: Manifest, folder: Path, deleting: bool) -> int:
     """What the LUN lacks for a second copy, or else after deleting the current disks. Their holes are reserved."""
     current = [folder / disk['file'] for disk in manifest['disks']]
     freed = sum(path.stat().st_size for path in current if deleting and path.exists())
-    left = sum(path.stat().st_blocks * 512 for path in (folder / PART).glob('disk*') if path.stat().st_nlink == 1)
+    left = sum(path.stat().st_size for path in (folder / PART).glob('disk*') if path.stat().st_nlink == 1)
     needed = download.size_of(manifest['disks'] + empty_disks(manifest, folder))
     return int(max(0, needed - freed - left - node.spare_bytes(folder.parent)))
 
@@ -156,12 +155,6 @@ def overwrite(job: Job, backup_id: str) -> list[object]:
         remove(job.folder / disk['file'])
     fill(job, backup, manifest)
     return commit(job, backup_id)
-
-
-def is_pending(folder: Path) -> bool:
-    """A restore waits for its VM to stop. After some hours, the admin host has given it up."""
-    marks = folder / PART / COMPLETE, folder / PART / VERIFIED
-    return any(mark.exists() and time.time() - mark.stat().st_mtime < 6 * 60 * 60 for mark in marks)
 
 
 def is_awaited(backup: Backup) -> bool:

@@ -1,7 +1,6 @@
 """Takes, reverts to and deletes a VM's snapshot. The node may die at any point (docs/dev/snapshots.md)."""
 import contextlib
 import os
-import re
 import shutil
 import time
 from collections.abc import Iterator
@@ -9,18 +8,20 @@ from pathlib import Path
 from xml.etree import ElementTree
 from xml.etree.ElementTree import Element, SubElement
 
+import blockjob
 import definition
 import node
 import overlay
 import restore
 import take
-from node import MIB, RUN, Failure, Job, attribute, remove, run, succeeds, sync
-from overlay import PAUSED, READY, REVERT, SNAPSHOT
+from blockjob import Drives, allocate, drives
+from folder import MOVING, SNAPSHOT, SNAPSHOT_FORMAT, SNAPSHOT_READY, SNAPSHOT_REVERT, Folder, fingerprint
+from node import MIB, RUN, Failure, Job, attribute, remove, run, sync
+from overlay import PAUSED
 
 PART = 'snapshot.part'
 # Releases without snapshots leave a VM alone while it has the file `moving`, and show its two lines as folders.
 GUARD = 'its snapshot\na newer release of bascule\n'
-LONG_SECONDS = 7 * node.DAY  # slow storage is waited for; the cluster can cancel the job
 
 
 def definitions(domain: str, folder: Path) -> list[Element]:
@@ -41,17 +42,7 @@ def largest_bytes(domain: str, folder: Path) -> int:
     return sum(disk.stat().st_size * 1001 // 1000 + MIB for disk in disks_of(folder, *definitions(domain, folder)))
 
 
-def require_no_memory(domain: str, folder: Path) -> None:
-    if (folder / f'{domain}.state').exists():
-        raise Failure('the VM has saved memory: start it first', 'input')
-
-
 def require_possible(domain: str, folder: Path) -> None:
-    if (folder / SNAPSHOT).exists():
-        raise Failure('the VM has a snapshot already', 'input')
-    if (folder / node.UNFINISHED).exists() or restore.is_pending(folder):
-        raise Failure('the restore of the VM is unfinished', 'input')
-    require_no_memory(domain, folder)
     for one in definitions(domain, folder):
         if one.find('devices/tpm') is not None and one.find('metadata/{urn:bascule:tpm}tpm') is None:
             raise Failure('bascule does not keep the state of its TPM', 'input')
@@ -61,33 +52,13 @@ def require_possible(domain: str, folder: Path) -> None:
 
 # ---- the running guest ----
 
-def drives(domain: str, before: str = '') -> dict[Path, Element]:
-    """By the file that is on top. The command `before` shares the connection, which shortens the guest's pause."""
-    text = run('virsh', f'{before}dumpxml {domain}', seconds=LONG_SECONDS)
-    found = ElementTree.fromstring(text[text.index('<domain'):]).findall('devices/disk')
-    return {Path(attribute(drive, 'source', 'file')): drive for drive in found}
-
-
-def pause(job: Job) -> None:
-    """A guest that was paused before stays so."""
-    if 'paused' not in run('virsh', 'domstate', job.domain):
-        (job.folder / PAUSED).touch()
-        run('virsh', 'suspend', job.domain, seconds=LONG_SECONDS)
-
-
 def resume(job: Job) -> None:
-    if (job.folder / PAUSED).exists():
-        if 'paused' in run('virsh', f'resume {job.domain}; domstate {job.domain}'):
-            raise Failure('the guest could not be resumed')
-        remove(job.folder / PAUSED)
+    blockjob.resume(job.domain, job.folder / PAUSED)
 
 
-def settle(job: Job, now: dict[Path, Element]) -> None:
+def settle(job: Job, now: Drives) -> None:
     """Ends all merges. The guest goes on only once no overlay hides a disk that it writes to."""
-    while merging := [drive for drive in now.values() if attribute(drive, 'mirror', 'job') == 'active-commit']:
-        succeeds('virsh', 'blockjob', job.domain, attribute(merging[0], 'target', 'dev'), '--abort')
-        now = drives(job.domain)
-    for disk in now:
+    for disk in blockjob.abort(job.domain, now, lambda drive: attribute(drive, 'mirror', 'job') == 'active-commit'):
         if overlay.of(disk).exists():
             sync(disk)
             remove(overlay.of(disk))
@@ -143,9 +114,9 @@ def switch(job: Job, status: Element) -> str:
     request = write_request(job, status.findall('domain')[0])
     frozen = take.freeze(job.domain, status)
     if any((job.folder / name).exists() for name in overlay.FIRMWARE_FILES):
-        pause(job)
-    run('virsh', 'snapshot-create', job.domain, request, '--disk-only', '--atomic', '--no-metadata',
-        '--reuse-external', seconds=LONG_SECONDS)
+        blockjob.pause(job.domain, job.folder / PAUSED)
+    blockjob.virsh('snapshot-create', job.domain, request, '--disk-only', '--atomic', '--no-metadata',
+                   '--reuse-external')
     copy_firmware_state(job, running=True)
     resume(job)
     return take.end_freeze(job.domain, frozen)
@@ -165,8 +136,8 @@ def create(job: Job, reserve_bytes: str, label: str) -> list[object]:
     (part / 'guard').write_text(GUARD)
     (part / 'token').write_text(job.token)
     with exclusive(job) as status:
-        remove(job.folder / 'moving')
-        (job.folder / 'moving').symlink_to(f'{SNAPSHOT}/guard')
+        remove(job.folder / MOVING)
+        (job.folder / MOVING).symlink_to(f'{SNAPSHOT}/guard')
         sync(*part.iterdir(), part, job.folder)
         part.rename(job.folder / SNAPSHOT)
         sync(job.folder)
@@ -174,8 +145,8 @@ def create(job: Job, reserve_bytes: str, label: str) -> list[object]:
             copy_firmware_state(job, running=False)
         consistency = 'stopped' if status is None else switch(job, status)
         sync(*disks, *(job.folder / SNAPSHOT).iterdir())
-        lines = f'1 {int(time.time())} {consistency} {label}', *map(overlay.fingerprint, disks)
-        node.replace(job.folder / READY, '\n'.join(lines) + '\n')
+        lines = f'{SNAPSHOT_FORMAT} {int(time.time())} {consistency} {label}', *map(fingerprint, disks)
+        node.replace(job.folder / SNAPSHOT_READY, '\n'.join(lines) + '\n')
         sync(job.folder / SNAPSHOT)
     return []
 
@@ -183,7 +154,7 @@ def create(job: Job, reserve_bytes: str, label: str) -> list[object]:
 # ---- going back ----
 
 def require_revertible(folder: Path) -> None:
-    if not overlay.recorded_disks(folder):
+    if not Folder(folder).snapshot_disks():
         raise Failure('the VM has no finished snapshot', 'input')
 
 
@@ -191,23 +162,13 @@ def revert(job: Job) -> list[object]:
     with restore.stopped(job):
         require_revertible(job.folder)
         definition.renew_generation(job.folder, job.domain)
-        node.replace(job.folder / REVERT, '')
+        os.link(job.folder / SNAPSHOT_READY, job.folder / SNAPSHOT_REVERT)  # unlike a new file, it needs no room
         sync(job.folder, job.folder / SNAPSHOT)
         overlay.finish_revert(job.domain, job.folder)
     return []
 
 
 # ---- deleting it ----
-
-def allocate(disk: Path) -> None:
-    """Fills the holes. GFS2 holds up writes to the file meanwhile, so each call is short."""
-    size = disk.stat().st_size
-    if disk.stat().st_blocks * 512 < size and not disk.with_name(f'{disk.name}.sparse').exists():
-        with disk.open('r+b') as file:
-            for offset in range(0, size, 16 * MIB):
-                os.posix_fallocate(file.fileno(), offset, min(16 * MIB, size - offset))
-    sync(disk)
-
 
 def drop_deny_rule(domain: str, disk: Path) -> None:
     """Before 12.1, libvirt has AppArmor deny writes to a backing file, which outranks its own grant for a merge.
@@ -221,55 +182,45 @@ def drop_deny_rule(domain: str, disk: Path) -> None:
 
 
 def merge_live(job: Job, top: Path, target: str) -> None:
-    """Without the pause, a power cut after the pivot would bring back the overlay, and lose the writes since."""
-    before, size, began = job.done_bytes, top.stat().st_size, time.monotonic()
     drop_deny_rule(job.domain, overlay.disk_under(top))
-    run('virsh', 'blockcommit', job.domain, target, '--active', '--shallow', seconds=LONG_SECONDS)
-    while attribute(drive := drives(job.domain)[top], 'mirror', 'ready') != 'yes':
-        if drive.find('mirror') is None:
-            raise Failure(f'QEMU has given up the merge of {top}')
-        progress = run('virsh', 'blockjob', job.domain, target, '--raw', seconds=LONG_SECONDS)
-        if counts := re.search(r'cur=(\d+)\s+end=(\d+)', progress):
-            job.done_bytes = min(job.total_bytes, before + size * int(counts[1]) // max(int(counts[2]), 1))
-            job.report_progress()
-        time.sleep(min(1, 0.1 + (time.monotonic() - began) / 20))
-    allocate(overlay.disk_under(top))
-    pause(job)
-    settle(job, drives(job.domain, f'blockjob {job.domain} {target} --pivot; '))
+    blockjob.virsh('blockcommit', job.domain, target, '--active', '--shallow')
+    blockjob.wait(job, top)
+    sync(overlay.disk_under(top))
+    settle(job, blockjob.pivot(job.domain, target, job.folder / PAUSED))
     if top.exists():
         raise Failure(f'QEMU has not switched from {top} to its disk')
 
 
 def merge_closed(job: Job, top: Path) -> None:
     node.qemu_img(job, top.stat().st_size, 'commit', '-d', '-f', 'qcow2', top)
-    allocate(overlay.disk_under(top))
+    sync(overlay.disk_under(top))
     remove(top)
     sync(top.parent)
 
 
 def merge_all(job: Job, running: bool) -> None:
     """A merge destroys the old state, so `ready` goes first."""
-    overlay.require_whole(job.folder)
-    remove(job.folder / READY)
+    remove(job.folder / SNAPSHOT_READY)
     sync(job.folder / SNAPSHOT)
     if running:
         settle(job, drives(job.domain))
     job.total_bytes = sum(top.stat().st_size for top in overlay.all_in(job.folder))
-    for top in overlay.all_in(job.folder):
+    for top in (tops := overlay.all_in(job.folder)):
         if running and (drive := drives(job.domain).get(top)) is not None:
-            merge_live(job, top, attribute(drive, 'target', 'dev'))
+            merge_live(job, top, blockjob.target_of(drive))
         else:
             merge_closed(job, top)
+    for top in tops:  # a full LUN has room for the holes only now
+        allocate(overlay.disk_under(top))
 
 
 def delete(job: Job) -> list[object]:
-    require_no_memory(job.domain, job.folder)
     with exclusive(job) as status:
         if status is not None:
             take.disks_of(status.findall('domain')[0], job.folder)  # refuses somebody else's overlay on ours
         if (job.folder / SNAPSHOT).exists():
             merge_all(job, status is not None)
-        for name in SNAPSHOT, PART, 'moving':
+        for name in SNAPSHOT, PART, MOVING:
             remove(job.folder / name)
         sync(job.folder)
     return []

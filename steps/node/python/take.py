@@ -20,6 +20,7 @@ import node
 import outcome
 import overlay
 import repository
+from folder import SNAPSHOT, Folder, Use
 from node import MIB, RUN, Failure, Job, Record, attribute, run, succeeds
 from repository import Backup
 
@@ -30,8 +31,6 @@ STALL_SECONDS = 600
 FREEZE_SECONDS = 120  # Windows gives its VSS writers 60
 THAW_SECONDS = 120
 SMALL_BYTES = 256 * MIB
-NOT_BACKED_UP = re.compile(r'.*\.(img|raw|iso|part|previous|new|moved|before(\.\d+)?|state(\.\w+)?)|job|manifest\.json|'
-                           r'moving|applied\.definition|backup\.(last|scratch)|restore\.(ready|drill|unfinished)')
 
 
 @dataclass
@@ -68,8 +67,8 @@ def is_excluded(domain: str, disk: Disk) -> bool:
 def copy_small_files(job: Job, disks: list[Disk], destination: Path) -> None:
     """Without extended attributes: with them, libvirt would take a restored file for one that is in use."""
     destination.mkdir()
-    for path in job.folder.iterdir():
-        if NOT_BACKED_UP.fullmatch(path.name) or path.name in (disk.file for disk in disks):
+    for path in Folder(job.folder).files(Use.BACKUP):
+        if path.name in (disk.file for disk in disks):
             continue
         if path.name == 'disk.tpm':
             run('cp', '-RLp', path, destination)
@@ -234,7 +233,7 @@ def store_disk(job: Job, backup: Backup, disk: Disk, watch: Callable[[], None]) 
     store = repository.command(*backup.store_options('disk'), '--stdin', '--stdin-filename', disk.file)
     expected_bytes = job.done_bytes + disk.size_bytes
     source = [disk.source]
-    if Path(disk.source).with_name(overlay.SNAPSHOT).exists():
+    if Path(disk.source).with_name(SNAPSHOT).exists():
         source = ['[', 'qemu-nbd', '--read-only', overlay.image_name(Path(disk.source)), ']']
     with contextlib.ExitStack() as stack:
         output, errors = (stack.enter_context(tempfile.TemporaryFile('w+', dir=RUN)) for _ in range(2))
@@ -278,8 +277,6 @@ def take(job: Job, label: str) -> list[object]:
     """Returns the backup's row, and how many bytes were new."""
     if node.is_read_only():
         raise Failure('the repository is read-only for this cluster', 'input')
-    if (job.folder / node.UNFINISHED).exists():
-        raise Failure('the restore of the VM is unfinished')
     access.require_known(locking=True)
     status = node.live_status(job.domain)
     definition = ElementTree.parse(job.folder / f'{job.domain}.xml').getroot() if status is None \
