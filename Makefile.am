@@ -234,7 +234,9 @@ libengine_status_a_SOURCES = \
 	engine/status/job.c engine/status/job.h \
 	engine/status/judge.c \
 	engine/status/loss.c \
+	engine/status/program.h \
 	engine/status/reading.h \
+	engine/status/program.c \
 	engine/status/releases.c \
 	engine/status/rows.c \
 	engine/status/snapshots.c \
@@ -260,8 +262,10 @@ libengine_action_a_SOURCES = \
 	engine/action/filechange.c engine/action/filechange.h \
 	engine/action/flow.c engine/action/flow.h \
 	engine/action/flowrun.c engine/action/flowrun.h \
+	engine/action/foldertask.h \
 	engine/action/history.c engine/action/history.h \
 	engine/action/newvm.c engine/action/newvm.h \
+	engine/action/foldertask.c \
 	engine/action/node-alone.c \
 	engine/action/node-drain.c \
 	engine/action/node-replace.c \

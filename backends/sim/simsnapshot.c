@@ -2,6 +2,7 @@
 #include <string.h>
 #include "backends/sim/siminner.h"
 #include "base/wall.h"
+#include "engine/status/program.h"
 
 enum { GROWTH_BYTES_PER_S = 20 * 1000, EMPTY_BYTES = 1 << 20 };
 
@@ -61,6 +62,21 @@ simsnapshot_do(struct sim *s, const char *vm, const char *task, const char *rese
 		sim_world_set(&s->world, "snapshot", vm, NULL);
 }
 
+/* A line "program NODE LEVEL" gives a node an older program. */
+static void
+levels_say(struct exec *e)
+{
+	const struct sim *s = e->on->sim;
+	const struct node *n;
+
+	vec_each(n, &s->model->nodes) {
+		const char *level = sim_world_get(&s->world, "program", n->name);
+
+		exec_say(e, "@%s row\trecorded\t%s\t%ld", e->req.nonce, n->name,
+			 level ? strtol(level, NULL, 10) : PROGRAM_CURRENT);
+	}
+}
+
 void
 simsnapshot_status(struct exec *e)
 {
@@ -68,6 +84,8 @@ simsnapshot_status(struct exec *e)
 	char id[PATH_SIZE], *rest;
 	const struct vm *vm;
 
+	if (is_linux(s))
+		levels_say(e);
 	vec_each(vm, &s->model->vms) {
 		const char *line = sim_world_get(&s->world, "snapshot", vm->name);
 

@@ -164,7 +164,7 @@ admit_notes_add(struct str *out, const struct admission *a)
 	const struct status_trouble *t;
 
 	vec_each(t, &a->status->troubles)
-		if (is_among(t, TROUBLE(OUTDATED_DISK) | TROUBLE(MIXED)) ||
+		if (is_among(t, TROUBLE(OUTDATED_DISK) | TROUBLE(MIXED) | TROUBLE(NO_START)) ||
 		    !is_among(t, TROUBLES_REMARKS | a->tolerates->repairs))
 			str_addf(out, _("Note: %s\n"), t->text);
 }

@@ -2,6 +2,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/status/job.h"
+#include "engine/status/program.h"
 #include "engine/status/reading.h"
 
 enum { COMMAND_MAX = 2048 };
@@ -210,8 +211,12 @@ unmerged_report(const struct reading *r, const struct status_vm *v, const struct
 {
 	const char *remedy = _("If it is not running, keep it off with 'bascule stop --force'.");
 
-	if (v->state == GUEST_STOPPED)
+	if (v->state == GUEST_STOPPED && row_is(overlay, OVERLAY_STATE, "intact") &&
+	    !status_program_below(r->s, PROGRAM_BOOT_RECORDS))
 		remedy = commit_text(r, overlay);
+	else if (v->state == GUEST_STOPPED)
+		remedy = _("No record says whether it has booted from that disk since, in which "
+			   "case a merge would damage it. See docs/virsh.md.");
 	remedy_set(r->s,
 		   status_trouble_add(r->s, TROUBLE_WRONG_DISK, v->node, v->id,
 				      _("%s would boot from the outdated %s: its newer data are "
@@ -232,7 +237,7 @@ overlay_judge(const struct reading *r, struct status_vm *v, const struct step_ro
 
 	if (booted && age_ms >= 0 && age_ms < v->usage.uptime_ms)
 		status_note_add(r->s, v, _("no longer uses the overlay %s: delete it"), file);
-	else if (!booted && row_is(overlay, OVERLAY_STATE, "intact"))
+	else if (!booted && !row_is(overlay, OVERLAY_STATE, "changed"))
 		unmerged_report(r, v, overlay);
 	else
 		status_trouble_add(r->s, TROUBLE_OUTDATED_DISK, "", v->id,

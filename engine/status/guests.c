@@ -247,6 +247,7 @@ job_read(const struct reading *r, struct status_vm *v, const struct step_row *ro
 	v->job.kind = row_text(r, row, 1);
 	v->job.node = row->node->name;
 	v->job.percent = percent <= 100 ? (int)percent : -1;
+	v->job.scheduled = row_is(row, 3, "scheduled");
 	status_job_add(&text, v);
 	status_note_add(r->s, v, "%s", str_text(&text));
 }

@@ -47,6 +47,8 @@ status_job_cancel_add(struct str *out, const struct status_vm *v)
 	CLEAN_STR job = STR_INIT(PATH_SIZE);
 
 	status_job_add(&job, v);
-	str_addf(out, _("The job of %s on %s will be CANCELLED (%s). Run it again afterwards.\n"),
+	str_addf(out, v->job.scheduled
+		 ? _("The job of %s on %s will be CANCELLED (%s). It runs again by itself.\n")
+		 : _("The job of %s on %s will be CANCELLED (%s). Run it again afterwards.\n"),
 		 v->name, v->job.node, str_text(&job));
 }

@@ -239,7 +239,8 @@ fates_find(const struct reading *r, const struct failover *f, const char *node)
 			continue;
 		else if (v->control == CONTROL_OUTSIDE)
 			name_add(s, &fates.outside, v->name);
-		else if (v->control == CONTROL_UNMANAGED || status_has(s, TROUBLE_MAINTENANCE))
+		else if (v->control == CONTROL_UNMANAGED || status_has(s, TROUBLE_MAINTENANCE) ||
+			 status_vm_trouble(s, v, TROUBLE_NO_START))
 			name_add(s, &fates.stranded, v->name);
 		else if (after.vms.at[i].host == FAILOVER_NOWHERE)
 			homeless_add(s, &fates, v);

@@ -199,6 +199,7 @@ status_from_rows(const struct model *m, const struct step *step, const struct st
 	status_nodes_read(&r);
 	status_guests_read(&r);
 	status_releases_read(&r);
+	status_programs_read(&r);
 	status_fit_read(&r);
 	status_troubles_read(&r);
 	status_cluster_judge(s);
@@ -207,6 +208,7 @@ status_from_rows(const struct model *m, const struct step *step, const struct st
 	status_objects_judge(s);
 	status_backups_judge(&r);
 	status_snapshots_judge(&r);
+	status_starts_judge(s);
 	status_absence_judge(&r);
 	status_releases_judge(s);
 	status_updates_judge(&r);

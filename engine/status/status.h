@@ -161,6 +161,7 @@ struct status_vm {
 	struct status_backup backup;
 	struct status_snapshot snapshot;
 	struct status_job job;
+	const struct status_refusal *refusals; /* for status_refusal() of program.h */
 	const char *tied; /* what prevents its live migration, perhaps ""; NULL = nothing */
 };
 

@@ -11,17 +11,21 @@ program_attribute=bascule-level
 # shellcheck disable=SC2016 # for eval, or for another node
 program_probe='
 	probe_home=/usr/local/lib/bascule/current
-	probe_is_whole() {
-		[ -x /etc/libvirt/hooks/qemu.d/bascule ] || return
+	probe_files() {
 		while read -r probe_file; do
 			[ -s "$probe_home/$probe_file" ] || return
-		done <$probe_home/FILES || return
+		done <$probe_home/FILES
+	} 2>/dev/null
+	probe_links() {
+		[ -x /etc/libvirt/hooks/qemu.d/bascule ] || return
 		while read -r probe_file probe_path; do
 			[ "$probe_path" -ef "$probe_home/$probe_file" ] || return
 		done <$probe_home/LINKS
 	}
-	probe_has() { [ "$1" -ef "$probe_home/$2" ] || { [ -x "$1" ] && [ "$(cksum <"$1")" = "$3" ]; }; }
-	if probe_is_whole 2>/dev/null; then
+	probe_has() {
+		if [ "$1" -ef "$probe_home/$2" ]; then probe_files; else [ -x "$1" ] && [ "$(cksum <"$1")" = "$3" ]; fi
+	}
+	if probe_files && probe_links; then
 		read -r level <$probe_home/LEVEL
 	elif ! probe_has /usr/local/sbin/bascule-backup python/main.py "1541705510 4301"; then
 		level=0
@@ -37,7 +41,7 @@ program_probe='
 program_level() { eval "$program_probe"; }
 
 # program_suffices NODE LEVEL
-# True if that node answers, and has at least this level. engine/status/program.c lists what each level brings.
+# True if that node answers, and has at least this level. docs/dev/node.md lists what each level brings.
 program_suffices()
 {
 	local said

@@ -39,16 +39,19 @@ def label(path: str, *details: str) -> str:
     return "<%s>" % " ".join([path.removeprefix("devices/"), *filter(None, details)])
 
 
+def folder_of(domain: Element) -> str:
+    files = (source_of(disk)[1] for disk in domain.iterfind("devices/disk"))
+    return next((os.path.dirname(file) for file in files if file.endswith(f"/{text(domain, 'name')}/disk.img")), "")
+
+
 def identity(domain: Element) -> Iterator[Fact]:
-    name = text(domain, "name")
-    yield "name", name
+    yield "name", text(domain, "name")
     yield "uuid", text(domain, "uuid").lower()
     yield "type", domain.get("type", "")
     yield "cpu-mode", attribute(domain, "cpu", "mode")
     yield "cpu-model", text(domain, "cpu/model")
     yield from (("cpu-without", one.get("name", "")) for one in domain.iterfind("cpu/feature[@policy='disable']"))
-    files = (source_of(disk)[1] for disk in domain.iterfind("devices/disk"))
-    yield "folder", next((os.path.dirname(file) for file in files if file.endswith(f"/{name}/disk.img")), "")
+    yield "folder", folder_of(domain)
     yield "demo", text(domain, "os/cmdline").partition("bascule.address=")[2].partition("/")[0]
     yield from (("mac", mac.get("address", "").lower()) for mac in domain.iterfind("devices/interface/mac"))
     yield from (("port", port.get("dev", "")) for port in domain.iterfind("devices/interface[@type='bridge']/target"))
@@ -99,6 +102,8 @@ def needs(domain: Element) -> Iterator[tuple[str, str]]:
         yield "device", device.get("type", "")
     for backend in domain.iterfind("devices/tpm/backend[@type='emulator']"):
         yield "tpm", "emulator"
+        if domain.findall("metadata/{urn:bascule:tpm}tpm") and folder_of(domain) and not domain.get("id"):
+            yield "data", folder_of(domain) + "/disk.tpmstate"  # the agent starts no VM without it
         if attribute(backend, "source", "type") == "dir":
             yield "tpm", "shared"
     yield from (("nic", one.get("dev", "")) for one in domain.iterfind("devices/interface[@type='direct']/source"))

@@ -122,17 +122,17 @@ class Bed:
         finally:
             (self.group / 'cgroup.freeze').write_text('0')
 
-    def install_product(self):
+    def install_product(self, source=SOURCE, binary=BINARY):
         """Copies the binary and the steps if they have changed. A later build does not disturb a running test."""
         data = self.live() / 'data'
-        files = [BINARY, HERE / 'standins.py', *(SOURCE / 'steps').rglob('*')]
-        stamp = f'{SOURCE} {max(file.stat().st_mtime for file in files)}'
+        files = [binary, HERE / 'standins.py', *(source / 'steps').rglob('*')]
+        stamp = f'{source} {max(file.stat().st_mtime for file in files)}'
         if read(data / 'stamp') == stamp:
             return
         shutil.rmtree(data, ignore_errors=True)
-        standins.copy_steps(SOURCE / 'steps', data / 'steps')
-        shutil.copy(BINARY, data / 'bascule')
-        (data / 'etc').symlink_to(SOURCE / 'etc')
+        standins.copy_steps(source / 'steps', data / 'steps')
+        shutil.copy(binary, data / 'bascule')
+        (data / 'etc').symlink_to(source / 'etc')
         (data / 'guest').symlink_to('../guest')
         (data / 'stamp').write_text(stamp)
 

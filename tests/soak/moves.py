@@ -50,9 +50,9 @@ def hold(run, patterns, start_until):
 
 
 class Move:
-    def __init__(self, run):
+    def __init__(self, run, data_disk=True):
         self.run = run
-        if 'disk.data' not in clusterfile.load(FILE)['vm ash']:
+        if data_disk and 'disk.data' not in clusterfile.load(FILE)['vm ash']:
             with clusterfile.edit(FILE) as sections:
                 sections['lun second'] = {'target': 'nas', 'number': 2, 'size': '4 GiB'}
             run.take('apply disk.data:ash:8MiB')

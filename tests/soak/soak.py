@@ -18,6 +18,7 @@ import byhand  # noqa: F401 (it adds its cases)
 import everyday  # noqa: F401 (it adds its cases)
 import generator
 import moves  # noqa: F401 (it adds its cases)
+import program  # noqa: F401 (it adds its cases)
 import restores  # noqa: F401 (it adds its cases)
 import slow  # noqa: F401 (it adds its cases)
 import snapshots  # noqa: F401 (it adds its cases)
@@ -89,11 +90,20 @@ def keep_evidence(cluster):
     print(f"The scheduler's inputs, the nodes' logs and bascule's output are in {folder}")
 
 
-def build(cluster, nodes):
+def last_release():
+    script = bed.HERE.parent / 'support/release.sh'
+    return Path(os.environ.get('EARLIER') or subprocess.check_output([script], text=True).strip())
+
+
+def build(cluster, nodes, release=None):
     say(f'building a cluster of {nodes} nodes')
     cluster.up(nodes)
+    if release:
+        (cluster.live() / 'data').rename(cluster.live() / 'next')
+        cluster.install_product(release, release / 'bascule')
     with open(cluster.live() / 'build.log', 'w+') as log:
-        code = cluster.bascule('apply', '--yes', stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        code = cluster.run(bed.LIVE / 'data/bascule', 'apply', 'bed.ini', '--yes',
+                           stdin=subprocess.DEVNULL, stdout=log, stderr=log)
         if code:
             log.seek(0)
             print(*log.readlines()[-40:], f'apply exits with {code}', sep='')
@@ -108,8 +118,9 @@ def main(options):
         signal.signal(number, lambda *_: sys.exit(1))
     cluster = bed.Bed(None if options.running else f'soak-{os.getpid()}')
     try:
-        if options.running or build(cluster, options.nodes):
+        if options.running:
             cluster.install_product()
+        if options.running or build(cluster, options.nodes, options.case[:1] == ['upgrade'] and last_release()):
             if cluster.run(sys.executable, Path(__file__).resolve(), *sys.argv[1:]) == 0:
                 return 0
         keep_evidence(cluster)

@@ -362,7 +362,7 @@ class Restores(Case):
         define('disk.img', 'disk.data.raw')
         (FOLDER / 'disk.img').write_bytes(bytes(3 * MIB))
         self.assertEqual(rows()[-1], ('hardware', 'disk.img', '1 MiB', '3 MiB'))
-        put(FOLDER / node.UNFINISHED, '20270101-000000\n')
+        put(FOLDER / 'restore.unfinished', '20270101-000000\n')
         (FOLDER / 'disk.data.raw').unlink()
         self.assertRaisesRegex(Failure, 'disk.data.raw was deleted', rows)
 

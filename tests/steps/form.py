@@ -138,6 +138,7 @@ def messages() -> Iterator[str]:
     shared = written(LIB / "messages.ini")
     sh, powershell = ("".join(map(read, library(ending))) for ending in (".sh", ".ps1"))
     used_by_steps = {one for step in STEPS for one in said_in(step)} & shared.keys()
+    used_by_steps |= set(find(r"message='([a-z-]+)'", read(TOP / "steps/node/python/folder.py")))
     yield from compare(LIB / "messages.ini", said(sh, powershell) | used_by_steps | said_by_simulation(), {})
     for chapter in CHAPTERS:
         own = written(chapter / "chapter.ini").keys()

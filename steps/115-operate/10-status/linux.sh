@@ -97,7 +97,8 @@ status_jobs()
 		first_line "$status_file" || continue
 		status_kind=$line status_file=${status_file%/*}
 		first_line "$status_file/progress"
-		row job "${status_file##*/}" "$status_kind" "${line:--}"
+		row job "${status_file##*/}" "$status_kind" "${line:--}" \
+			"$(cut -d '' -f 5 "$status_file/clean" 2>/dev/null | grep -x scheduled || echo -)"
 	done
 	now_hundredths
 	for status_file in /run/bascule-job/*.shutdown; do
@@ -330,23 +331,43 @@ status_has()
 	esac
 }
 
-# Only the VM's own node measures the overlays of a running guest, for the same reason.
-status_snapshots()
+# status_snapshot FOLDER BYTES
+status_snapshot()
 {
-	local IFS=' ' folder state taken consistency label bytes reserve largest
+	local state=ready taken consistency label reserve largest
+	read -r _ taken consistency label <"$1/snapshot/ready" || state=unfinished taken=- consistency=- label=
+	read -r reserve largest <"$1/snapshot/reserve" || reserve=0 largest=0
+	status_record checkpoint "vm-${1##*/}" $state "$taken" "$2" "$reserve" "$largest" "$consistency" "$label"
+}
+
+# status_refusals FOLDER RUNNING
+# Prints what the table of folder.py forbids. It is asked again when a mark, or a disk beneath a snapshot, has changed.
+status_refusals()
+{
+	local folder="$1" running="$2" name facts
+	set -- "$1" "$1/snapshot" "$1/snapshot/ready" "$1/restore.part"
+	while read -r _ _ name; do
+		set -- "$@" "$folder/$name"
+	done <"$3"
+	facts_cached "folder-${folder##*/}" "$(stat -L -c '%i %s %.9Y' -- "$@")" "$folder_py" \
+		status "$folder" "$running" || facts=unchecked
+	[ -z "$facts" ] || printf '%s\n' "$facts"
+}
+
+# Only the VM's own node looks at the disks of a running guest, because a stat would take their locks on GFS2.
+status_folders()
+{
+	local IFS=' ' folder running bytes
 	for folder in "$hypervisor_path"*/*/; do
-		folder=${folder%/}
-		vm_has_snapshot "$folder" || continue
-		state=ready bytes=-
-		read -r _ taken consistency label <"$folder/snapshot/ready" ||
-			state=unfinished taken=- consistency=- label=
-		read -r reserve largest <"$folder/snapshot/reserve" || reserve=0 largest=0
-		if [ -e "/run/libvirt/qemu/${folder##*/}.pid" ] ||
+		folder=${folder%/} running=no bytes=-
+		! vm_is_plain "$folder" || continue
+		[ ! -e "/run/libvirt/qemu/${folder##*/}.pid" ] || running=yes
+		if [ $running = yes ] ||
 			[ "${cluster_xml#*"<resource id=\"vm-${folder##*/}\""}" = "$cluster_xml" ]; then
 			bytes=$(snapshot_bytes "$folder")
+			status_refusals "$folder" $running
 		fi
-		status_record checkpoint "vm-${folder##*/}" $state "$taken" "$bytes" "$reserve" "$largest" \
-			"$consistency" "$label"
+		! vm_has_snapshot "$folder" || status_snapshot "$folder" "$bytes"
 	done
 }
 
@@ -361,7 +382,7 @@ status_disks()
 	$status_needs
 	EOF
 	[ -n "$status_images" ] || return 0
-	[ -n "$resources" ] || status_snapshots
+	[ -n "$resources" ] || status_folders
 	set -f --
 	for status_file in $status_images; do
 		status_file=${status_file#* }
@@ -601,6 +622,7 @@ status_view()
 		-v memory=$((memory_kib / 1024)) -v speed=$status_speed -v protocol="$line" \
 		-v own_address="${cluster_address:-}" -v stopped="$stopped_attribute" -v drained="$drained_attribute" \
 		-v clients="$clients_attribute" -v memory_name="$memory_attribute" \
+		-v level_name="$program_attribute" -v catches_up="$catch_up_attribute" \
 		"$status_program" $status_cib $status_conf /proc/self/mountinfo - <<-EOF
 	$status_running
 	$status_links
@@ -667,6 +689,8 @@ check()
 	status_libvirt &
 	status_updates_begin
 	upkeep_release $status_cib
+	program_level
+	row program "$level"
 	status_jobs
 	status_latency
 	status_applied

@@ -34,11 +34,15 @@ version_store()
 # AppArmor lets libvirtd run only a real file in its own folder. libvirtd looks for hooks when it starts or reloads.
 libvirt_hook_install()
 {
+	if [ -x $libvirt_hooks/qemu.d/bascule ] && cmp -s current/hooks/libvirt.sh $libvirt_hooks/qemu.d/bascule; then
+		return
+	fi
 	mkdir -p $libvirt_hooks/qemu.d
 	install -m 755 current/hooks/libvirt.sh $libvirt_hooks/bascule-new
 	sync $libvirt_hooks/bascule-new
 	mv -f $libvirt_hooks/bascule-new $libvirt_hooks/qemu.d/bascule
-	if systemctl --quiet is-active libvirtd && ! systemctl reload libvirtd; then
+	if ! systemctl reload libvirtd 2>/dev/null && systemctl --quiet is-active libvirtd; then
+		echo "systemctl reload libvirtd has failed: see journalctl -u libvirtd" >&2
 		rm $libvirt_hooks/qemu.d/bascule # so that the next check finds work
 		return 1
 	fi

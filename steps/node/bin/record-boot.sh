@@ -4,7 +4,7 @@
 # Only the first record of a disk needs room on the LUN (docs/dev/node.md).
 #
 #	record-boot.sh started|stopped <DEFINITION
-event=$1
+event=$1 began=$(date +%s)
 umask 077
 
 # libvirt indents the source of a backing file or a mirror more deeply.
@@ -21,19 +21,27 @@ writable_disks()
 # LIST DISK. Adds a line that no disk matches, so that the guards of all releases refuse the list.
 outdate() { grep -qsxF -- "- booted $2" "$1" || { printf '%s\n' "- booted $2" >>"$1" && sync "$1"; }; }
 
-# DISK. The agent renames saved memory before it restores it, so its own starts outdate nothing.
+# DISK. A slow LUN may hold this program up, so what is younger than the start is left alone. The agent renames saved
+# memory before it restores it, and a merge begins by deleting snapshot/ready.
+start_judge()
+{
+	if [ -e "$state" ] && [ "$(stat -c %Y "$state")" -lt "$began" ]; then
+		outdate "$state.disks" "- $1"
+	fi
+	[ -e "$folder/snapshot/$name.qcow2" ] && [ -e "$folder/snapshot/ready" ] || return 0
+	if read -r _ taken _ <"$folder/snapshot/ready" && [ "$taken" -lt "$began" ]; then
+		outdate "$folder/snapshot/ready" "$name"
+	fi
+}
+
+# DISK
 record()
 {
 	name=${1##*/} folder=${1%/*}
 	[ -e "$folder/${folder##*/}.xml" ] || folder=${folder%/snapshot}
 	state=$folder/${folder##*/}.state
 	[ -e "${state%.*}.xml" ] || return 0
-	if [ "$event" = started ] && [ -e "$state" ]; then
-		outdate "$state.disks" "- $1"
-	fi
-	if [ -e "$folder/snapshot/ready" ] && [ -e "$folder/snapshot/$name.qcow2" ] && [ "$event" = started ]; then
-		outdate "$folder/snapshot/ready" "$name"
-	fi
+	[ "$event" != started ] || start_judge "$1"
 	[ -d "$folder/.booted" ] || mkdir "$folder/.booted"
 	touch "$folder/.booted/$name" && sync "$folder/.booted/$name"
 }

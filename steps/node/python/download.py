@@ -13,6 +13,7 @@ from typing import BinaryIO
 import access
 import node
 import repository
+from folder import UNFINISHED
 from node import MIB, RUN, Failure, Job, sync
 from repository import Backup, Manifest
 
@@ -73,7 +74,7 @@ class Reader:
 
 def is_urgent(backup: Backup) -> bool:
     """The VM's disks are deleted already, and no prune of this cluster takes its backup."""
-    return any((lun / backup.domain / node.UNFINISHED).exists() for lun in node.luns())
+    return any((lun / backup.domain / UNFINISHED).exists() for lun in node.luns())
 
 
 def readers(backup: Backup, manifest: Manifest) -> Iterator[Reader]:

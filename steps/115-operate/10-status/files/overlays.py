@@ -47,6 +47,17 @@ def names_in(folder: str) -> list[str]:
         return []
 
 
+def disk_state(disk: str, overlay_written: float) -> str:
+    """A guest may leave the disk's time alone. So only an older record of record-boot.sh shows that it is intact."""
+    folder, name = os.path.split(disk)
+    booted = os.path.join(folder.removesuffix("/snapshot") if name.endswith(".qcow2") else folder, ".booted", name)
+    if not os.path.isfile(disk) or os.path.getmtime(disk) > overlay_written:
+        return "changed"
+    if not os.path.exists(booted):
+        return "unknown"
+    return "changed" if os.path.getmtime(booted) > overlay_written else "intact"
+
+
 def record(*fields: object) -> None:
     print(*(str(field).translate(dict.fromkeys(range(32), "?")) for field in fields), sep="\t")
 
@@ -70,12 +81,11 @@ def main(arguments: list[str]) -> int:
     overlays = {path: disk for path in candidates if (disk := disk_under(path, files["disk"]))}
     for path in sorted(overlays.keys() - set(map(backing_of, overlays))):
         written = os.path.getmtime(path)
-        intact = os.path.isfile(overlays[path]) and os.path.getmtime(overlays[path]) <= written
         chain = [backing_of(path)]
         while chain[-1] in overlays and len(chain) < CHAIN_MAX:
             chain.append(backing_of(chain[-1]))
         record("overlay", overlays[path], path, max(0, int((time.time() - written) * 1000)),
-               "intact" if intact else "changed", *chain[:-1])
+               disk_state(overlays[path], written), *chain[:-1])
     settling = any(abs(time.time() - os.path.getmtime(folder)) < SETTLING_SECONDS for folder in folders)
     return DO_NOT_CACHE if overlays or settling else 0
 

@@ -102,6 +102,8 @@ FILENAME == cib {
 		type = get("type")
 		if (is_vm(type))
 			configured[owner]
+		if ($1 == "<node")
+			cib_nodes[owner]
 	} else if ($1 ~ /^<(\/primitive>|\/nodes?>|\/resources>|clone|group)/) {
 		owner = ""
 	} else if ($1 == "<rsc_location" && get("id") ~ /^(cli-|bascule-move-)/) {
@@ -262,4 +264,12 @@ END {
 		print "trouble", "election"
 	print ".members", members " "
 	print ".cluster", (!answered ? "down" : quorate ? "quorate" : "inquorate"), votes + 0, needed + 0, expected + 0
+}
+
+# The last release without levels has set only the older attribute.
+END {
+	for (owner in cib_nodes) {
+		value = setting[owner, level_name]
+		print "recorded", owner, (value != "" ? value : setting[owner, catches_up] == "yes" ? 2 : 0)
+	}
 }
