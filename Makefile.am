@@ -90,7 +90,8 @@ libengine_port_a_SOURCES = \
 	engine/port/probe.c engine/port/probe.h \
 	engine/port/services.h \
 	engine/port/transport.h \
-	engine/port/virt.h
+	engine/port/virt.h \
+	engine/port/wincheck.h
 
 libengine_plan_a_SOURCES = \
 	engine/plan/actionargs.c engine/plan/actionargs.h \
@@ -462,6 +463,8 @@ libbackends_ssh_a_SOURCES = \
 	backends/ssh/sshstranger.c \
 	backends/ssh/sshwindows.c \
 	backends/ssh/sudo.c \
+	backends/ssh/wincheck.c \
+	backends/ssh/winprobe.c backends/ssh/winprobe.h \
 	backends/ssh/wire.c backends/ssh/wire.h
 
 libbackends_watch_a_SOURCES = \

@@ -62,6 +62,7 @@ static const struct services services = {
 	.world_close = world_close,
 	.connect = world_connect,
 	.ssh_version = bssh_version,
+	.windows_check = bssh_check_windows,
 	.natives = natives,
 	.site_simulate = site_simulate,
 	.probe = &portalscan_ops,

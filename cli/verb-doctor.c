@@ -17,6 +17,8 @@
 #include "cli/jsonl.h"
 #include "cli/session.h"
 #include "cli/winanswers.h"
+#include "engine/port/probe.h"
+#include "engine/port/wincheck.h"
 
 enum verdict { PASS, WARN, FAIL };
 
@@ -41,6 +43,8 @@ struct doctor {
 	struct str shapes, record; /* of --answers: its questions, and what was answered */
 };
 
+static const char report_hint[] =
+	N_("bascule assumes the expected value: please report this difference.");
 static const char *const verdict_ids[] = { "pass", "warn", "fail" };
 
 static void
@@ -314,7 +318,7 @@ visit_differs(struct visit *v, char *line)
 			what = _(assumptions[i].what);
 	if (*here && strcmp(here, assumed) != 0)
 		doctor_row(v->d, v->node->name, WARN,
-			   _("bascule assumes the expected value: please report this difference."),
+			   _(report_hint),
 			   _("%s: found '%s', expected '%s'"), what, here, assumed);
 }
 
@@ -472,6 +476,100 @@ answers_end(struct doctor *d, const char *path)
 		doctor_row(d, _("answers"), PASS, NULL, _("written to %s"), path);
 }
 
+/* --windows: the connection to one machine, without a cluster file. */
+
+static void
+connection_row(void *ctx, const struct wincheck_answer *a)
+{
+	struct doctor *d = ctx;
+	bool unknown = !strcmp(a->found, "unknown") || !strcmp(a->found, "no-login");
+
+	if (!d->record.len)
+		str_add(&d->record,
+			"# Written by bascule doctor --windows: probe, answer, measure.\n");
+	str_addf(&d->record, "%s\t%s\t%s\n", a->id, a->found, *a->measured ? a->measured : "-");
+	if (a->expected && strcmp(a->found, a->expected) != 0)
+		doctor_row(d, a->id, a->required ? FAIL : WARN,
+			   a->hint ? a->hint : _(report_hint),
+			   _("found '%s', expected '%s'"), a->found, a->expected);
+	else if (a->expected || unknown)
+		doctor_row(d, a->id, unknown ? WARN : PASS, NULL, *a->measured ? "%s (%s)" : "%s%s",
+			   a->found, a->measured);
+	else
+		doctor_row(d, a->id, PASS, NULL, _("%s (for information)"), a->found);
+	fflush(stdout);
+}
+
+/* The user's name may have an @ of its own. The rest is written as an iSCSI portal is. */
+static int
+connection_parse(struct wincheck *check, char *text, char host[256], struct err *err)
+{
+	char *at = strrchr(text, '@');
+
+	if (!at || at == text || at[1] == '-' ||
+	    probe_portal_parse(at + 1, host, &check->port, NULL)) {
+		err_set(err, E_INPUT, _("'%s' is not of the form USER@HOST[:PORT]"), text);
+		err_hint(err, _("For example: --windows=Administrator@hv-1"));
+		return E_INPUT;
+	}
+	if (!strcmp(at + 1, host) || str_ends(at, "]"))
+		check->port = 0;
+	*at = '\0';
+	check->user = text;
+	check->host = host;
+	return 0;
+}
+
+static int
+check_connection(struct doctor *d, struct err *err)
+{
+	const struct options *o = d->s->o;
+	struct answers_spec spec = { .o = o, .tty = session_has_tty() && !d->json,
+				     .secret = session_secret, .secret_ctx = d->s };
+	struct wincheck check = { .with_job = o->with_job, .on_answer = connection_row, .ctx = d };
+	CLEANUP(freep) char *text = xstrdup(o->windows);
+	char host[256];
+
+	if (connection_parse(&check, text, host, err))
+		return err->code;
+	check.asker = (struct asker){ .fn = answers_ask,
+				      .front = answers_new(d->s->ws.loop, &spec) };
+	check_libssh(d);
+	if (d->sv->windows_check(d->s->ws.loop, &check, err))
+		doctor_row(d, "ssh", FAIL, err->hint, "%s", err->what);
+	answers_free(check.asker.front);
+	return 0;
+}
+
+static int
+check_cluster(struct doctor *d, struct err *err)
+{
+	if (d->s->o->record && answers_begin(d, d->s->o, err))
+		return err->code;
+	check_libssh(d);
+	check_programs(d);
+	check_locale(d);
+	check_data(d);
+	check_state(d);
+	check_clock(d);
+	if (d->s->o->words.n)
+		check_nodes(d);
+	return 0;
+}
+
+static int
+options_check(const struct options *o, struct err *err)
+{
+	if (o->with_job && !o->windows)
+		err_set(err, E_INPUT, _("--with-job needs --windows"));
+	else if (o->windows && (o->words.n || o->world != WORLD_REAL))
+		err_set(err, E_INPUT, _("--windows takes no cluster file and no other world"));
+	else
+		return 0;
+	err_hint(err, _("For example: --windows=Administrator@hv-1"));
+	return E_INPUT;
+}
+
 static int
 doctor_run(struct session *s, const struct options *o)
 {
@@ -482,18 +580,11 @@ doctor_run(struct session *s, const struct options *o)
 
 	if (code)
 		return code;
-	if (o->record && answers_begin(&d, o, &err)) {
+	if (options_check(o, &err) ||
+	    (o->windows ? check_connection(&d, &err) : check_cluster(&d, &err))) {
 		err_print(&err);
 		return err_exit(&err);
 	}
-	check_libssh(&d);
-	check_programs(&d);
-	check_locale(&d);
-	check_data(&d);
-	check_state(&d);
-	check_clock(&d);
-	if (o->words.n)
-		check_nodes(&d);
 	if (o->record)
 		answers_end(&d, o->record);
 	str_done(&d.shapes);
@@ -505,6 +596,10 @@ static const struct option_row doctor_options[] = {
 	OPT_WORLD, OPT_SECRETS, OPT_JSON,
 	{ "answers", 0, N_("FILE"), OPTION_TEXT, OPTION_AT(record),
 	  N_("record what Windows servers answer, without names"), NULL },
+	{ "windows", 0, N_("USER@HOST"), OPTION_TEXT, OPTION_AT(windows),
+	  N_("only test the SSH connection to this Windows machine"), NULL },
+	{ "with-job", 0, NULL, OPTION_FLAG, OPTION_AT(with_job),
+	  N_("also run and remove a scheduled task there"), NULL },
 	{ 0 },
 };
 

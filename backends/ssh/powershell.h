@@ -25,7 +25,7 @@ int powershell_session_add(struct str *out, struct err *err);
 
 /* Takes the session's own lines out of its standard output. */
 struct powershell_output {
-	char mark[WIRE_NONCE_SIZE + 2]; /* "#NONCE ", which begins such a line, even within another */
+	char mark[WIRE_NONCE_SIZE + 2]; /* "#NONCE ", the start of such a line */
 	char held[WIRE_NONCE_SIZE + 18]; /* what may be the start of one */
 	size_t nheld;
 	bool received; /* the last frame has arrived */

@@ -27,6 +27,7 @@ struct bssh_params {
 	int silent_ms;           /* 3000: the link is then called silent */
 	int lost_ms;             /* 30000: … and then lost */
 	int shell_ms;            /* 60000, for PowerShell 120000: until the first shell runs */
+	uint64_t rekey_bytes;    /* between key exchanges; 0 = as the cipher needs */
 };
 
 /* Connects when first used. Freed by its ops' close(). The asker must outlive it. */
@@ -35,6 +36,10 @@ struct transport *bssh_new(struct loop *l, const struct bssh_params *params,
 
 /* "0.10.6": the version of the library, which is loaded; NULL when it is not there. */
 const char *bssh_version(void);
+
+/* The service windows_check of engine/port/services.h. */
+struct wincheck;
+int bssh_check_windows(struct loop *l, const struct wincheck *spec, struct err *err);
 
 /* Wipes the answers kept so that no password is asked twice. */
 void bssh_forget_answers(void);

@@ -132,7 +132,7 @@ struct bssh {
 	bool login_is_sh;        /* as the first command found */
 	bool login_is_quiet;     /* … and nothing was said before it was ready */
 	bool needs_fallback;     /* PowerShell has started only with POWERSHELL_PIPELINE */
-	unsigned unread_inputs;  /* execs whose EOF may block Windows' sshd until PowerShell reads */
+	unsigned unread_inputs;  /* execs whose EOF may block Windows' sshd */
 
 	VEC(struct chan *) chans;
 	VEC(ssh_channel) orphans; /* given up before the node had answered */

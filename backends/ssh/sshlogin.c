@@ -44,6 +44,7 @@ login_copy(struct login *to, const struct bssh_params *from)
 		.silent_ms = or_default(from->silent_ms, 3000),
 		.lost_ms = or_default(from->lost_ms, 30000),
 		.shell_ms = or_default(from->shell_ms, from->shell == WIRE_SH ? 60000 : 120000),
+		.rekey_bytes = from->rekey_bytes,
 		.shell = from->shell,
 		.sudo = from->sudo,
 		.controller = from->controller,

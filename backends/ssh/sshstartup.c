@@ -115,7 +115,7 @@ startup_fallback_add(struct str *out, const struct startup *st)
 	CLEAN_STR output = STR_INIT(200);
 
 	output_add(&output, st);
-	str_addf(out, _("PowerShell cannot open its input with Add-Type (%s). Scripts are sent in a "
-			"less reliable way, and uploads will fail. Check the free space on C: and "
-			"the antivirus software."), output.s);
+	str_addf(out, _("PowerShell cannot open its input with Add-Type (%s). Scripts are sent "
+			"in a less reliable way, and uploads will fail. Check the free space on "
+			"C: and the antivirus software."), output.s);
 }

@@ -77,7 +77,8 @@ exec_missing_report(const struct exec *e, bool late, struct err *err)
 			l->name);
 	else
 		err_set(err, late ? E_TIMEOUT : E_LOST,
-			_("PowerShell on '%s' did not confirm the script, so its result is unknown"),
+			_("PowerShell on '%s' did not confirm the script, "
+			  "so its result is unknown"),
 			l->name);
 	err_hint(err, _("Check whether antivirus software stops powershell.exe, and test the "
 			"connection with 'bascule doctor --windows=%s@%s'."), l->user, l->asked);

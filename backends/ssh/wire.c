@@ -227,7 +227,8 @@ add_script(struct str *out, enum wire_shell shell, const struct exec_req *req)
 static int
 add_session(struct str *out, const struct exec_req *req, struct err *err)
 {
-	int64_t ms = req->deadline_ms > 0 ? req->deadline_ms + LIFETIME_MARGIN_MS : LIFETIME_USUAL_MS;
+	int64_t ms = req->deadline_ms > 0 ? req->deadline_ms + LIFETIME_MARGIN_MS
+					  : LIFETIME_USUAL_MS;
 	int rc = powershell_session_add(out, err);
 
 	str_addf(out, "lifetime %d\n", ms < INT32_MAX ? (int)ms : INT32_MAX);

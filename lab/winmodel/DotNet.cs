@@ -158,7 +158,8 @@ public static class WinEnvironment
 	public static string MachineName => World.Read(w => w.Me.Name.ToUpperInvariant());
 	public static string SystemDirectory => @"C:\Windows\system32";
 	public static string NewLine => "\r\n";
-	public static OperatingSystem OSVersion => new(PlatformID.Win32NT, new Version(World.Read(w => Call.Builds[w.Version])));
+	public static OperatingSystem OSVersion =>
+		new(PlatformID.Win32NT, new Version(World.Read(w => Call.Builds[w.Version])));
 	public static string GetFolderPath(string folder) => @"C:\ProgramData";
 	public static void Exit(int code) => Session.Now.End(code);
 	public static void SetEnvironmentVariable(string name, string value) => Session.Now.Variables[name] = value;

@@ -4,6 +4,7 @@ using System.Collections.Generic;
 using System.IO;
 using System.Linq;
 using System.Management.Automation;
+using System.Runtime.InteropServices;
 using System.Text.RegularExpressions;
 
 public static partial class Call
@@ -287,7 +288,7 @@ public static partial class Call
 		if (type == typeof(System.Threading.CancellationTokenSource))
 			return Session.Now.Own(new WinCancellation());
 		if (type == typeof(FileStream) &&
-			PSObject.AsPSObject(arguments[0]).BaseObject is System.Runtime.InteropServices.SafeHandle handle &&
+			PSObject.AsPSObject(arguments[0]).BaseObject is SafeHandle handle &&
 			handle.DangerousGetHandle() == WinStdin.Handle)
 			return Session.Now.Transport.OpenHandle();
 		using var shell = PowerShell.Create(RunspaceMode.CurrentRunspace);

@@ -1,5 +1,5 @@
 // What lies between Windows' sshd and a script: the default shell, the pipes, and the console of Windows PowerShell.
-// docs/dev/winmodel.md has the sources.
+// docs/dev/windows-ssh.md has the sources.
 using System;
 using System.Collections.Concurrent;
 using System.Collections.Generic;
@@ -31,7 +31,7 @@ public class Transport(Session session, int stdin, int sshd)
 			World.With(w => w.Machines.ForEach(m => m.Registry[DefaultShell] = words[1] + ".exe"));
 			return true;
 		case ["powershell", var machine,
-			"fine" or "constrained" or "slow" or "deaf" or "no-console" or "antivirus" or "lenient"]:
+			"fine" or "constrained" or "slow" or "no-console" or "antivirus" or "lenient"]:
 			faults[machine] = words[2];
 			return true;
 		case ["kill", var machine]:
@@ -57,8 +57,8 @@ public class Transport(Session session, int stdin, int sshd)
 		session.Input = new InputPipe(ReadConsole);
 		session.In = new StreamReader(session.Input);
 		Encode(CodePagesEncodingProvider.Instance.GetEncoding(850));
-		WriteError("#< CLIXML\r\n<Objs Version=\"1.1.0.1\"><Obj S=\"progress\" RefId=\"0\"><MS><PR N=\"Record\">" +
-			"<AV>Preparing modules for first use.</AV><Nil /></PR></MS></Obj>");
+		WriteError("#< CLIXML\r\n<Objs Version=\"1.1.0.1\"><Obj S=\"progress\" RefId=\"0\">" +
+			"<MS><PR N=\"Record\"><AV>Preparing modules for first use.</AV><Nil /></PR></MS></Obj>");
 		if (Has("slow"))
 			StartSlowly();
 		if (Has("antivirus") && script.Contains("DllImport")) {
@@ -119,8 +119,8 @@ public class Transport(Session session, int stdin, int sshd)
 	{
 		try {
 			while (!session.Ended)
-				if (Poll(Has("deaf") ? (short)0 : Readable, 250) && !session.Ended)
-					return Has("deaf") ? 0 : input.Read(buffer.Span[..Math.Min(buffer.Length, PipeBytes)]);
+				if (Poll(Readable, 250) && !session.Ended)
+					return input.Read(buffer.Span[..Math.Min(buffer.Length, PipeBytes)]);
 		} catch (ObjectDisposedException) { }
 		return 0;
 	}

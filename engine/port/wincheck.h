@@ -1,0 +1,27 @@
+/* The test of an SSH connection to Windows, for `doctor --windows`. */
+#ifndef ENGINE_WINCHECK_H
+#define ENGINE_WINCHECK_H
+
+#include <stdbool.h>
+#include "engine/port/ask.h"
+
+/* No member holds a name, an address or free text from the machine. */
+struct wincheck_answer {
+	const char *id;
+	const char *found;    /* a fixed word or a number */
+	const char *expected; /* NULL = bascule works with any answer */
+	bool required;        /* without the expected one, bascule cannot work as documented */
+	const char *hint;     /* translated, for another answer than the expected one */
+	const char *measured; /* a number and its unit, or "" */
+};
+
+struct wincheck {
+	const char *user, *host;
+	int port;      /* 0 = as ~/.ssh/config says */
+	bool with_job; /* also runs and removes a scheduled task */
+	struct asker asker;
+	void (*on_answer)(void *ctx, const struct wincheck_answer *answer);
+	void *ctx;
+};
+
+#endif

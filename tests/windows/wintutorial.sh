@@ -1,0 +1,106 @@
+# Cases of winmodel.test: the whole tutorial by keys in the full-screen wizard, with its drills and the quorum move.
+# shellcheck shell=sh disable=SC2016,SC2034,SC2154,SC2317
+
+is_gone() { ! shows "$1"; }
+has_proceeded() { is_gone '\[ Proceed \]' || printed 'Go to \[Proceed\]'; }
+
+# press WORDS KEY…: once the screen shows the words
+press() { eventually shows "$1" && shift && screen send-keys "$@"; }
+
+# Answers the question on the screen that was last read, if there is one.
+wizard_answer()
+{
+	if printed 'Your input is hidden'; then
+		screen send-keys "$secret" Enter
+		patience_s=10 eventually is_gone 'Your input is hidden'
+	elif printed 'Go to \[Continue\]'; then
+		screen send-keys Enter
+		eventually is_gone 'Go to \[Continue\]'
+	elif printed 'Go to \[Proceed\]'; then
+		screen send-keys F12
+		eventually is_gone 'Go to \[Proceed\]' && screen send-keys Enter && eventually has_proceeded
+	fi
+}
+
+# wizard_ends PATTERN: agrees to every question until the screen shows that
+wizard_ends()
+{
+	limit=$(($(date +%s) + 1800))
+	until shows "$1"; do
+		[ "$(date +%s)" -lt "$limit" ] || return 1
+		wizard_answer
+		sleep 1
+	done
+}
+
+# wizard_shows NAME WORDS
+wizard_shows()
+{
+	if printed "$2" && [ -z "$(accidents)" ]; then
+		ok "$setting: $1"
+	else
+		accidents >>"$tmp/out"
+		not_ok "$setting: $1" "$tmp/out"
+		return 1
+	fi
+}
+
+# wizard_applies NAME WORDS: the changes that are being previewed
+wizard_applies()
+{
+	press 'Go to \[Apply\]' F12 Enter && eventually is_gone 'Planned changes' &&
+		wizard_ends '┌ [0-9].* ok.*; \|─ Result ─\|tasks* failed\|Some tasks could not'
+	wizard_shows "$1" "$2"
+}
+
+# wizard_drill TITLE: its first variant
+wizard_drill()
+{
+	screen send-keys F2 d
+	press 'Enter Begin' / "$1" Enter Enter && wizard_ends 'r Repeat'
+	wizard_shows "drill: $1" 'PASSED · .*confirmed writes, none lost'
+}
+
+tutorial_keys()
+{
+	press '[0-9] to do, .*[0-9] s' A
+	press 'All chapters' Home Down Down Down Enter
+	wizard_applies "the wizard builds the cluster from bare machines" 'All chapters are OK' || return
+	screen send-keys Enter
+	impatient
+	for title in 'Live migration' 'Quick migration' 'Offline migration' 'Cluster service stop'; do
+		wizard_drill "$title"
+	done
+	screen send-keys F2 Q
+	press 'a new LUN' Enter && press 'Drive letter' F12 && press 'Save and preview' Enter
+	wizard_applies "the quorum moves to a new LUN" 'New quorum: quorum-2' || return
+	is "$setting: which is the witness" "$(asked hv-1 '(Get-ClusterQuorum).QuorumResource.Name')" quorum-2
+	wizard_drill 'Node power failure'
+}
+
+# tutorial VERSION LANGUAGE DEFAULT-SHELL: of the servers
+tutorial()
+{
+	command -v tmux >/dev/null || {
+		skip "the tutorial in the wizard: there is no tmux"
+		return
+	}
+	lab "$1" "$2"
+	control shell "$3"
+	setting="$setting, $3"
+	screen -u new-session -d -x 120 -y 40 env LC_ALL=C.UTF-8 "$BASCULE" "$file" --world=lab --lang=en
+	tutorial_keys
+	screen kill-server
+	eventually sessions_are hv-1 0 && eventually sessions_are hv-2 0 && eventually sessions_are srv-clust 0
+	judged "no PowerShell outlives the wizard"
+	console check
+	good "a check finds nothing to do"
+	{ printf '%32774s' CD001 && seq 1300000; } >"$tmp/tools.iso"
+	console insert seven "admin:$tmp/tools.iso" --yes --secrets="$tmp/secrets"
+	[ "$code" = 0 ] && cmp "$tmp/tools.iso" "$world"/volumes/*/seven/bascule-cd-*.iso
+	judged "an upload of two pieces arrives"
+	canaries
+}
+
+case_tutorial_2025() { tutorial 2025 en powershell; }
+case_tutorial_2019() { tutorial 2019 fr cmd; }
