@@ -6,11 +6,9 @@ sessions_are() { sh "$top_srcdir/lab/winmodel/lab.sh" control "$world" sessions 
 
 check_name() { console check --only=machines/identity --nodes=hv-1 "$@"; }
 
-# Starts a check that hangs on hv-1, as process $hanging.
+# Starts the check that hangs on hv-1, as process $hanging.
 check_hangs()
 {
-	spoil 10-machines/20-identity/hyperv.ps1 's/^function Check {/& proof_put hangs 1; Get-Service/'
-	control hang hv-1 Get-Service
 	rm -f "$world/disks/hv-1/programdata/bascule/proof/hangs"
 	"$BASCULE" check "$file" --world=lab --only=machines/identity --nodes=hv-1 >"$tmp/out" 2>&1 </dev/null &
 	hanging=$!
@@ -31,10 +29,12 @@ case_transport()
 	stops "Constrained Language Mode is named" 'runs in Constrained Language Mode'
 	control powershell hv-1 fine
 
+	spoil 10-machines/20-identity/hyperv.ps1 's/^function Check {/& proof_put hangs 1; Get-Volume/'
+	control hang hv-1 Get-Volume
 	check_hangs
 	kill -KILL "$hanging"
 	wait "$hanging" 2>/dev/null
-	eventually sessions_are hv-1 0
+	patience_s=60 eventually sessions_are hv-1 0 # before the check's own limit
 	judged "a check that hangs ends with its connection"
 	check_hangs
 	control kill hv-1
