@@ -67,7 +67,7 @@ seed_network()
 	printf 'version: 2\nethernets:\n  eth0:\n    match: {macaddress: "%s"}\n    set-name: eth0\n' "$mac"
 	if [ -z "$vm_network" ]; then
 		echo '    dhcp4: true'
-		# Only a clone has this file. It keeps the machine ID, from which networkd would derive its DHCP identity.
+		# Only a clone has this file. It keeps the machine ID, the default source of its DHCP identity.
 		[ "${vm_cloud_init:-}" != "${folder:-}/user-data" ] || echo '    dhcp-identifier: mac'
 		return
 	fi

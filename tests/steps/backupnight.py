@@ -13,6 +13,7 @@ import expiry
 import extract
 import node
 import repository
+import restore
 import schedule
 from node import DAY, MIB, Failure
 
@@ -67,6 +68,12 @@ class Night(Case):
             download.write_disk(None, mock.Mock(disk={'bytes': 3 * MIB}, blocks=blocks), path, allocate=True)
         self.assertEqual([call.args[1:] for call in allocate.mock_calls], [(0, 2 * MIB), (2 * MIB, MIB)])
         self.assertEqual(path.read_bytes(), b''.join(data))
+
+    def test_an_interrupted_restore_leaves_room_for_the_next(self):
+        os.truncate(put(FOLDER / 'restore.part/disk.img', ''), 8 * MIB)
+        manifest = {'disks': [{'file': 'disk.img', 'bytes': 8 * MIB}], 'omitted': []}
+        with mock.patch('node.spare_bytes', lambda lun: 9 * MIB - node.reserved_bytes(lun)):
+            self.assertEqual(restore.missing_bytes(manifest, FOLDER, deleting=True), 0)
 
 
 class Expiry(Case):
