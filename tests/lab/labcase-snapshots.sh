@@ -66,3 +66,37 @@ case_snapshot_power_cuts()
 	did 'the unfinished snapshot is deleted' cluster snapshot seven --delete --yes
 	guest_never_restarted
 }
+
+disk_time() { on "$at" 'stat -c %y /vm/seven/disk.img'; }
+
+# On Debian 13, the writes of this boot leave the disk's time alone. They outdate an overlay and saved memory.
+case_boot_by_hand()
+{
+	did 'the VM is saved' cluster stop seven --yes
+	wants 'its stop is recorded' 120 on "$at" \
+		'test -e /vm/seven/.booted/disk.img && ! grep -qs "record-boo[t]" /proc/[0-9]*/comm'
+	did 'it gets an overlay by hand' on "$at" \
+		'cd /vm/seven && test -e seven.state && qemu-img create -f qcow2 -F raw -b disk.img disk.hand'
+	wants 'status advises a merge' 180 status_tells 'qemu-img commit'
+	hand_time=$(disk_time)
+	did 'it is booted by hand on the other node' on "$peer" 'virsh create /etc/bascule/vm/seven.xml'
+	count_start
+	counts 'the guest writes to its disk'
+	did 'it is powered off' on "$peer" 'virsh destroy seven'
+	tell "the disk's time was $hand_time, and is $(disk_time)"
+	did 'only the record can show the boot' on "$at" "touch -d '$hand_time' /vm/seven/disk.img"
+	wants 'status warns against the merge' 180 status_tells 'A merge could now damage'
+	is 'and has no command for it' "$(grep -c qemu-img "$tmp/out")" 0
+	on "$at" 'rm /vm/seven/disk.hand'
+	did 'the cluster starts it' cluster start seven --yes
+	count_start
+	counts 'the guest writes again'
+	did 'it has booted, without its saved memory' test "$(nonce)" != "$first_nonce"
+}
+
+# status_tells TEXT
+status_tells()
+{
+	cluster status >"$tmp/out" 2>&1
+	tr -s ' \n' ' ' <"$tmp/out" | grep -q "$1"
+}

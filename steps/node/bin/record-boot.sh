@@ -40,7 +40,7 @@ record()
 	name=${1##*/} folder=${1%/*}
 	[ -e "$folder/${folder##*/}.xml" ] || folder=${folder%/snapshot}
 	state=$folder/${folder##*/}.state
-	[ -e "${state%.*}.xml" ] || return 0
+	[ -e "${state%.*}.xml" ] || [ -d "$folder/.booted" ] || return 0
 	[ "$event" != started ] || start_judge "$1"
 	[ -d "$folder/.booted" ] || mkdir "$folder/.booted"
 	touch "$folder/.booted/$name" && sync "$folder/.booted/$name"
