@@ -219,7 +219,8 @@ const struct stepfile_key step_keys[] = {
 	{ "needs", KEY_LIST, AT(needs), .one = add_needs,
 	  .help =
 	  "Facts that must be true first. A fact is NAME, NAME(ARG,…) or NAME@all, where ARG is "
-	  "node, lun, vm or target (those of this task) or * (all)." },
+	  "node, lun, vm or target (those of this task), * (all) or first (the first in the "
+	  "cluster file that gives the fact and stays)." },
 	{ "gives", KEY_LIST, AT(gives), .one = add_gives,
 	  .help = "Facts that are true once the task is done." },
 	{ "guard", KEY_LIST, AT(guard), .one = add_guard,
@@ -295,6 +296,10 @@ const struct stepfile_key step_keys[] = {
 	  .help =
 	  "Windows only: the job runs as the domain's administrator, so that it can reach other "
 	  "machines." },
+	{ "net_retry", KEY_BOOL, AT(net_retry),
+	  .help =
+	  "Windows only: if the job calls `denied`, the domain's password is asked for, and the "
+	  "job runs once more as with net = yes." },
 	{ "data", KEY_BOOL, AT(data),
 	  .help =
 	  "The step creates data. It is not undone for `state = leaving`, only for `state = "

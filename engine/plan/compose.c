@@ -503,7 +503,7 @@ compose_identity(const struct compose *c, const struct task *t, struct str *out,
 	CLEAN_STR user = STR_INIT(256);
 	int code;
 
-	if (!t->step->net)
+	if (!task_logs_on(t))
 		return 0;
 	code = param_text(c->plan->model, NULL, NULL, NULL, NULL, "domain.netbios", &domain, err);
 	if (code)

@@ -67,6 +67,7 @@ struct task {
 	int64_t progress_left_ms;          /* of that copy; 0 = unknown */
 	char *reason;       /* last reason, translated; owned by the run */
 	bool hands;         /* that reason is one of the step's `hands` */
+	bool needs_logon;   /* Windows has refused its job as SYSTEM: see task_logs_on() */
 	struct err err;     /* of TASK_FAILED, TASK_DECLINED and TASK_UNKNOWN */
 };
 
@@ -133,6 +134,8 @@ struct task *plan_task(const struct plan *p, const char *key);
 char *task_fact(struct arena *a, const struct fact_ref *f, const struct task *t);
 /* out becomes the name of the i-th secret that this task needs, "chap.nas"; false after the last. */
 bool task_secret(const struct model *m, const struct task *t, size_t i, struct str *out);
+/* True if its job runs with the domain's password on Windows, instead of as SYSTEM. */
+bool task_logs_on(const struct task *t);
 /* The node of this task is found at run time, among its candidates. */
 bool task_floats(const struct task *t);
 bool task_gives(const struct task *t, const char *fact); /* by its name, for whatever object */

@@ -19,6 +19,7 @@ fact_argument(const struct task *t, enum fact_arg arg)
 	case ARG_TARGET:
 		return t->target ? t->target->name : NULL;
 	case ARG_ANY:
+	case ARG_FIRST:
 		return "*";
 	}
 	return NULL;
@@ -168,6 +169,30 @@ task_tie(struct task *t, const struct givers *g, enum tie tie)
 	return g->tasks.n;
 }
 
+static bool
+fact_has_arg(const struct fact_ref *f, enum fact_arg arg)
+{
+	for (size_t i = 0; i < f->nargs; i++)
+		if (f->args[i] == arg)
+			return true;
+	return false;
+}
+
+/* Keeps the giver that comes first in the cluster file, of those that stay. */
+static void
+givers_keep_first(const struct plan *p, struct givers *g)
+{
+	size_t first = SIZE_MAX;
+	const size_t *i;
+
+	vec_each(i, &g->tasks)
+		if (*i < first && !p->tasks.at[*i]->undo)
+			first = *i;
+	g->tasks.n = 0;
+	if (first != SIZE_MAX)
+		vec_push(&g->tasks, first);
+}
+
 /* Ties t to every task that gives the fact. Returns how many there are. */
 static size_t
 plan_tie(struct builder *b, struct task *t, const struct fact_ref *f, enum tie tie)
@@ -178,9 +203,11 @@ plan_tie(struct builder *b, struct task *t, const struct fact_ref *f, enum tie t
 	if (!g.pattern)
 		return 0;
 	g.open = f->all || strchr(g.pattern, '*');
-	if (g.open)
+	if (g.open && !fact_has_arg(f, ARG_FIRST))
 		return task_tie(t, givers_kept(b, f, &g), tie);
 	givers_find(b, f, &g);
+	if (fact_has_arg(f, ARG_FIRST))
+		givers_keep_first(b->plan, &g);
 	found = task_tie(t, &g, tie);
 	vec_free(&g.tasks);
 	return found;
@@ -192,10 +219,8 @@ plan_tie_task(struct builder *b, struct task *t)
 	const struct fact_ref *f;
 
 	vec_each(f, &t->step->needs) {
-		bool open = f->all;
+		bool open = f->all || fact_has_arg(f, ARG_ANY);
 
-		for (size_t i = 0; i < f->nargs; i++)
-			open |= f->args[i] == ARG_ANY;
 		/* What is taken back needs nothing: it only goes in the reverse order. In an adopted
 		 * cluster others have seen to what no step gives. */
 		if (plan_tie(b, t, f, TIE_NEED) || open || t->undo || b->plan->model->cluster.adopted)

@@ -67,5 +67,14 @@ task_secret(const struct model *m, const struct task *t, size_t i, struct str *o
 			return true;
 		}
 	}
-	return false;
+	if (!t->needs_logon || i)
+		return false;
+	str_add(out, "domain.admin");
+	return true;
+}
+
+bool
+task_logs_on(const struct task *t)
+{
+	return t->step->net || t->needs_logon;
 }

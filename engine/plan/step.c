@@ -14,7 +14,7 @@ WORDS(step_category_words, "none", "inventory", "network", "storage", "system", 
 WORDS(step_reboots_words, "no", "yes", "maybe");
 WORDS(risk_words, "read-only", "reversible", "disruptive", "destructive");
 WORDS(lock_words, "lun", "pkg", "net", "cluster", "node", "address");
-WORDS(fact_arg_words, "node", "lun", "vm", "target", "*");
+WORDS(fact_arg_words, "node", "lun", "vm", "target", "*", "first");
 WORDS(verb_words, "check", "apply", "undo", "confirm", "watch", "audit");
 
 void

@@ -44,7 +44,7 @@ enum {
 	LOCKS_OF_LUN = 1 << LOCK_LUN,
 	LOCKS_OF_NODE = 1 << LOCK_PKG | 1 << LOCK_NET | 1 << LOCK_NODE,
 };
-enum fact_arg { ARG_NODE, ARG_LUN, ARG_VM, ARG_TARGET, ARG_ANY /* "*" */ };
+enum fact_arg { ARG_NODE, ARG_LUN, ARG_VM, ARG_TARGET, ARG_ANY /* "*" */, ARG_FIRST };
 
 /* "lun.connected(node,lun)"; "joined@all" has every argument open. */
 struct fact_ref {
@@ -137,6 +137,7 @@ struct step {
 	int check_limit_s; /* of a check: 120 unless the step says more */
 	enum step_reboots reboots;
 	bool optional, net;
+	bool net_retry; /* a job that reports `denied` runs again as with `net` */
 	bool away;      /* it may be applied while a hypervisor is away */
 	bool allocates; /* its estimate grows with the disks of its VM */
 	bool moves; /* it waits for VMs: its limit grows with their memory (limit.h) */

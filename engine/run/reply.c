@@ -252,6 +252,21 @@ on_stops(struct request *req, const struct marker *m)
 		gate_refused(req->link->run, req->tasks.at[0], m);
 }
 
+/* The job runs once more, with the domain's password. */
+static void
+on_denied(struct request *req, const struct marker *m)
+{
+	struct run *r = req->link->run;
+	const struct model *model = r->plan->model;
+
+	(void)m;
+	if (!request_is_job(req) || req->job_code != JOB_NONE || task_logs_on(req->tasks.at[0]) ||
+	    !req->tasks.at[0]->step->net_retry || !model->domain.name[0])
+		return;
+	req->tasks.at[0]->needs_logon = true;
+	run_progress(r, req->tasks.at[0])->job.refused = true;
+}
+
 static void
 on_untried(struct request *req, const struct marker *m)
 {
@@ -397,6 +412,7 @@ static const struct {
 	{ "member", on_claim },	     { "owner", on_claim },   { "agent", on_agent },
 	{ "ran", ranlog_marker },    { "diff", ranlog_marker },
 	{ "stops", on_stops },	     { "untried", on_untried },
+	{ "denied", on_denied },
 	{ "row", on_row },	     { "applied", admission_applied },
 	{ "obstacle", admission_obstacle }, { "drained", admission_obstacle },
 	{ "halted", admission_obstacle },   { "upload", upload_marker },

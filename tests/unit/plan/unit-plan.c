@@ -97,6 +97,18 @@ test_all(void **state)
 		     "a/one(n1) a/one(n2) a/two(n1,q) a/two(n1,v) a/two(n2,q) a/two(n2,v)");
 }
 
+static void
+test_first(void **state)
+{
+	(void)state;
+	tiny_step("10-a/10-x",
+		  "[step]\ntitle = X\non = hypervisor\nneeds = x(first)\ngives = x(node)\n",
+		  "check apply undo");
+	build(TINY_HEAD TINY_N2, (struct selection){ 0 });
+	assert_after("a/x(n1)", "");
+	assert_after("a/x(n2)", "a/x(n1)");
+}
+
 /* Names that begin alike are other facts. */
 static void
 test_prefix(void **state)
@@ -356,6 +368,10 @@ test_secret_names(void **state)
 	assert_false(task_secret(NULL, &t, 1, &out));
 	assert_true(task_secret(NULL, &t, 0, &out));
 	assert_string_equal(str_text(&out), "chap.nas.n1..{other}");
+	t.needs_logon = true;
+	assert_false(task_secret(NULL, &t, 2, &out));
+	assert_true(task_secret(NULL, &t, 1, &out));
+	assert_string_equal(str_text(&out), "domain.admin");
 }
 
 #define T(name) cmocka_unit_test_setup_teardown(name, begin, end)
@@ -365,6 +381,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		T(test_facts),	       T(test_all),
+		T(test_first),
 		T(test_prefix),	       T(test_nothing_gives),
 		T(test_circle),	       T(test_gives_without_object),
 		T(test_through),       T(test_unknown_parameter),
