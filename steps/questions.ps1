@@ -60,7 +60,7 @@ function refused($id, [scriptblock]$order) {
 function backed_up { Get-VM | Where-Object -FilterScript { [string]$_.OperationalStatus -match 'BackingUp' } }
 
 function resources($type) {
-	Get-ClusterResource | Where-Object -FilterScript { [string]$_.ResourceType.Name -eq $type }
+	Get-ClusterResource | Where-Object -FilterScript { $_.ResourceType -eq $type }
 }
 
 function parameter($object, $name) {
@@ -185,7 +185,7 @@ given (runs 'ClusSvc') {
 	ask 'cluster-by-key' 'yes' { if ((Get-Cluster).Name -ne '') { 'yes' } }
 	ask 'disk-type' 'Physical Disk' {
 		$disk = first (Get-ClusterResource | Where-Object -FilterScript { @(Get-ClusterParameter -InputObject $_ | Where-Object -FilterScript { $_.Name -eq 'DiskIdGuid' }).Count -gt 0 })
-		if ($disk -ne $null) { $disk.ResourceType.Name }
+		if ($disk -ne $null) { [string]$disk.ResourceType }
 	}
 	ask 'clustered-offline' 'GPT' {
 		$disk = first (Get-Disk | Where-Object -FilterScript { $_.IsClustered -and $_.IsOffline })
@@ -260,7 +260,7 @@ $unasked = 'account-twice address-twice card-follows-switch chap-length cluster-
 	starwind-no-image starwind-target-twice switch-card-bound switch-no-card target-twice validation-verdict
 	vm-no-vhd weak-restore-password witness-in-role witness-missing wrong-chap remove-csv
 	address-on-port broken-session disk-timeout mpio-restart odd-frame start-no-storage stop-job unstarted-mac
-	policy-after-unjoin resize-in-use storage-move ignore-locked link-delay merge-time mpio-timer'
+	policy-after-unjoin resize-in-use storage-move ignore-locked link-delay merge-time mpio-timer overlap'
 foreach ($name in -split $unasked) {
 	ask $name '' { }
 }

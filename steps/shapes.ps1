@@ -18,7 +18,8 @@ $samples = @{
 	ClusterGroup = { Get-ClusterGroup }
 	ClusterOwnerNodeList = { Get-ClusterGroup | ForEach-Object -Process { Get-ClusterOwnerNode -Group $_.Name } }
 	ClusterResource = { Get-ClusterResource }
-	ClusterResourceType = { Get-ClusterResource | ForEach-Object -Process { $_.ResourceType } }
+	ClusterResourceType = { @(Get-ClusterResource).ResourceType |
+		Where-Object -FilterScript { $_ -isnot [string] } }
 	ClusterResourceDependency = { Get-ClusterResource |
 		ForEach-Object -Process { Get-ClusterResourceDependency -Resource $_.Name } }
 	ClusterNetwork = { Get-ClusterNetwork }

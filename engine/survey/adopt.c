@@ -34,6 +34,8 @@ static const char *const left_kinds[][2] = {
 	{ "storage", N_("not on a single iSCSI LUN, so its storage is not checked") },
 	{ "portal", N_("a third portal, whose loss may go unnoticed") },
 	{ "workgroup", N_("a cluster without a domain is not supported: live migration may fail") },
+	{ "login", N_("a domain account cannot log in over SSH while no domain controller "
+		      "responds: set ssh.user to a local administrator") },
 	{ "network", N_("a network that the cluster does not seem to use") },
 };
 

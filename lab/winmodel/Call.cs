@@ -91,6 +91,7 @@ public static partial class Call
 		try {
 			if (World.Read(w => w.Me.Denied.Contains(name)))
 				throw Refused.From("Win32 error 5", "Access is denied.").As(ErrorCategory.PermissionDenied);
+			using var alone = ClusterWide.Begin(name, a);
 			Func<World, List<object>> action = w => act(w, a).ToList();
 			var found = outside.Contains(name) ? action(null)
 				: reads ? World.Read(action) : World.With(action);

@@ -31,6 +31,8 @@ public class ResourceView
 		OwnerGroup = Named(g.Name);
 		OwnerGroup.Properties.Add(new PSNoteProperty("GroupType", new GroupView(g).GroupType));
 		OwnerNode = Named(g.Owner);
+		if (w.Reads("plain-strings"))
+			(ResourceType, OwnerGroup, OwnerNode) = (new(r.Type), new(g.Name), new(g.Owner));
 	}
 
 	public static PSObject Named(string name) => new(new NamedObject(name));
@@ -447,7 +449,11 @@ public static partial class Call
 	static IEnumerable<object> AddVmRole(World w, Args a)
 	{
 		Here(w);
-		var v = FindVm(w, a.Text("VMName", a.Text("Name")));
+		// A name is looked for on every node.
+		if (!Session.Now.HasNetworkIdentity && (!a.Has("VMId") || w.Reads("role-needs-logon")))
+			throw Refused.From("cfg-is/cfgms, pstransport_preamble_windows.go", "Access is denied.");
+		var v = Hypervisor(w).Vms.Find(v => v.Id == a.Text("VMId")) ??
+			FindVm(w, a.Text("VMName", a.Text("Name")));
 		string part = w.Me.Letters.FirstOrDefault(l => v.Vhd.StartsWith(l.Value)).Key;
 		var disk = w.Cluster.Resources.FirstOrDefault(r => r.Lun != "" && w.Luns[r.Lun].Parts.Any(p => p.Guid == part));
 		string role = a.Text("Name", v.Name);

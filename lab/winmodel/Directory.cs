@@ -167,6 +167,11 @@ public static partial class Call
 		if (!Resolves(w) || !Same(a.Text("DomainName"), w.Domain))
 			throw Refused.From("Win32 error 1355", $"Computer '{w.Me.Name}' failed to join domain '{a.Text("DomainName")}' from its current workgroup 'WORKGROUP' with following error message: The specified domain either does not exist or could not be contacted.");
 		Enter(w, a["Credential"]);
+		if (w.Reads("young-domain") && !w.Me.JoinTried) {
+			w.Me.JoinTried = true;
+			throw Refused.From("DataDog/datadog-agent#50771",
+				"The directory service was unable to allocate a relative identifier.");
+		}
 		string who = IsJoiner(w, Secrets.User(a["Credential"])) ? w.Joiner : "Administrator";
 		string ou = a.Text("OUPath", "");
 		if (who == w.Joiner && !Same(ou, w.JoinerOu))

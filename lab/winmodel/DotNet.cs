@@ -28,6 +28,7 @@ static class DotNet
 			("IO.FileInfo", typeof(WinFileInfo)),
 			("Diagnostics.Process", typeof(WinProcess)),
 			("Security.Principal.NTAccount", typeof(WinName)), ("Security.Principal.SecurityIdentifier", typeof(WinNumber)),
+			("ComponentModel.Win32Exception", typeof(WinError)),
 			("Security.Principal.WindowsIdentity", typeof(WinIdentity)),
 			("Security.Principal.WindowsPrincipal", typeof(WinPrincipal)),
 			("Management.Automation.Runspaces.RunspaceFactory", typeof(WinRunspaces)),
@@ -308,7 +309,8 @@ public class WinNumber
 
 public class WinIdentity
 {
-	public string Name = Session.Now.User;
+	public string Name = World.Read(w => Session.Now.User.Contains('\\') ? Session.Now.User
+		: (w.Me.DomainLogin ? w.Domain.Split('.')[0] : w.Me.Name).ToUpperInvariant() + '\\' + Session.Now.User);
 	public static WinIdentity GetCurrent() => new();
 }
 

@@ -18,9 +18,11 @@ static class Faults
 		switch (words) {
 		case ["fill", var disk, var freeMib]: World.With(w => Call.Fill(w, disk, ulong.Parse(freeMib))); break;
 		case ["free", var m, var mib]: World.With(w => Named(w, m).Free = long.Parse(mib) << 20); break;
-		case ["guest", var vm, "fine" or "locked" or "hung" or "stuck"]:
-			World.With(w => Vm(w, vm).Guest = words[2]);
+		case ["guest", var vm, "fine" or "locked" or "hung" or "stuck" or "deaf" or "booting" or "slow"]:
+			World.With(w => Call.SetGuest(w, Vm(w, vm), words[2]));
 			break;
+		case ["gpu", var vm]: World.With(w => Vm(w, vm).GpuPartition = true); break;
+		case ["domain-login", var m]: World.With(w => Named(w, m).DomainLogin = true); break;
 		case ["tpm", var vm, var m]:
 			World.With(w => Named(w, m).Certificates.Add(Vm(w, vm).Certificate = Secrets.Hash(vm)[..40]));
 			break;
@@ -38,6 +40,9 @@ static class Faults
 			break;
 		case ["replica", var vm, var health]:
 			World.With(w => Vm(w, vm).ReplicationHealth = int.Parse(health));
+			break;
+		case ["replica", var vm, "extended", var health]:
+			World.With(w => Vm(w, vm).ExtendedHealth = int.Parse(health));
 			break;
 		case ["lbfo", var m, .. var cards]:
 			World.With(w => Named(w, m).Team = [.. cards.Select(n => Named(w, m).Nics[int.Parse(n)].Name)]);

@@ -52,7 +52,7 @@ class Guests
 	{
 		if (v.State == "Off")
 			return;
-		(v.State, v.Locked) = ("Off", false);
+		(v.State, v.Locked, v.ShutsDown) = ("Off", false, false);
 		lock (running)
 			if (running.Remove(v.Name, out var old))
 				old.End();

@@ -2,6 +2,24 @@
 using System;
 using System.Collections.Generic;
 using System.Linq;
+using System.Management.Automation;
+using System.Management.Automation.Runspaces;
+
+// Its states are numbers. The Storage module's type file makes words of them, but only in the runspace that loaded it.
+[Shows("MSFT_VirtualDisk")]
+public class VirtualDiskView(bool repairs)
+{
+	readonly Runspace loader = Runspace.DefaultRunspace;
+	readonly (string Word, ushort Number) health = repairs ? ("Warning", (ushort)1) : ("Healthy", (ushort)0);
+	readonly (string Word, ushort Number) status = repairs ? ("InService", (ushort)11) : ("OK", (ushort)2);
+
+	public readonly Dictionary<string, PSNoteProperty> CimInstanceProperties = new() {
+		["HealthStatus"] = new("HealthStatus", (ushort)(repairs ? 1 : 0)) };
+
+	public string FriendlyName => "mirror";
+	public object HealthStatus => loader == Runspace.DefaultRunspace ? health.Word : health.Number;
+	public object OperationalStatus => loader == Runspace.DefaultRunspace ? status.Word : status.Number;
+}
 
 public static partial class Call
 {
@@ -15,9 +33,7 @@ public static partial class Call
 			("Status", w.Me.TeamDisagrees || w.Me.Nics.Any(n => n.Unplugged && w.Me.Team.Contains(n.Name))
 				? "Degraded" : "Up")));
 		acts["Get-VirtualDisk"] = (w, a) => w.Cluster is not { SpacesDirect: 1 } c ? nothing
-			: One(New("MSFT_VirtualDisk", ("FriendlyName", "mirror"),
-				("HealthStatus", c.Repairs ? "Warning" : "Healthy"),
-				("OperationalStatus", c.Repairs ? "InService" : "OK")));
+			: One(new VirtualDiskView(c.Repairs));
 		acts["Set-MPIOSetting"] = (w, a) => {
 			w.Me.Registry[MpioTimer] = a.Text("NewPDORemovePeriod");
 			return nothing;
@@ -38,6 +54,7 @@ public static partial class Call
 	static IEnumerable<object> VmInstances(World w, string name, VirtualMachine v) => name[5..] switch {
 		"SummaryInformation" => One(New(name, ("Name", v.Id.ToUpperInvariant()),
 			("NumberOfProcessors", v.Processors), ("ReplicationHealth", v.ReplicationHealth),
+			("ReplicationHealthEx", new[] { (ushort)v.ReplicationHealth, (ushort)v.ExtendedHealth }),
 			("MemoryUsage", v.Active ? v.Memory >> 20 : null), ("ProcessorLoad", CpuUsage(v)),
 			("UpTime", v.Active ? (DateTime.UtcNow - v.Booted).TotalMilliseconds : 0))),
 		"VirtualSystemSettingData" => v.Checkpoints
@@ -52,6 +69,8 @@ public static partial class Call
 			New(name, Instance(@"GuestNetwork\" + v.Id), ("IPAddresses", nic.IPAddresses))),
 		"SecuritySettingData" when w.Year >= 2016 => One(New(name, Instance(v.Id), ("TpmEnabled", v.Tpm))),
 		"PciExpressSettingData" when w.Year >= 2016 => v.Assigned ? One(New(name, Instance(v.Id))) : nothing,
+		"GpuPartitionSettingData" when w.Year >= 2019 =>
+			v.GpuPartition ? One(New(name, Instance(v.Id))) : nothing,
 		_ => throw Refused.From("WBEM_E_INVALID_CLASS", "Invalid class"),
 	};
 

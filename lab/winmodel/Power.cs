@@ -100,7 +100,7 @@ static class Power
 		Session.EndThoseOn(key);
 		var addresses = World.With(w => {
 			var m = w.Machines.First(x => x.Key == key);
-			m.Up = false;
+			(m.Up, m.Unidentified) = (false, true);
 			m.Volatile.Clear();
 			m.Vms.ForEach(v => v.Moving = false);
 			foreach (var s in m.Services.Values)
@@ -267,10 +267,11 @@ static class Power
 		foreach (string a in World.With(w => { var m = w.Machines.First(x => x.Key == key); return m.Nics.Where(n => !m.Cut.Contains(n.Network)).SelectMany(n => n.Addresses).ToList(); }))
 			Address("add", a);
 		// The firewall of a machine in a domain uses the profile Domain. A controller of 2025 uses Public
-		// until KB5060842.
+		// until KB5060842. No router answers here, so any other machine uses Public once it has restarted.
 		var machine = World.Read(w => w.Machines.First(x => x.Key == key));
-		string profile = machine.Controller && World.Read(w => w.Year) >= 2025 ? "Public" : "Domain";
-		if (machine.Box || machine.Domain != "" && !machine.LetsSshIn(profile))
+		string profile = machine.Domain == "" ? machine.Unidentified ? "Public" : "Private"
+			: machine.Controller && World.Read(w => w.Year) >= 2025 ? "Public" : "Domain";
+		if (machine.Box || !machine.LetsSshIn(profile))
 			return;
 		SshSettings(machine);
 		string conf = Path.Combine(World.Folder, "ssh", key + ".conf");

@@ -49,3 +49,14 @@ class Refused : Exception
 	public static Refused NoIdentity(string machine) => From("public transcript of Test-Cluster",
 		$"You do not have administrative privileges on the server '{machine}'.").As(ErrorCategory.PermissionDenied);
 }
+
+// Win32Exception, which on Linux would give the text of an errno.
+public class WinError(int code)
+{
+	public string Message => code switch {
+		5 => "Access is denied",
+		1326 => "The user name or password is incorrect",
+		1398 => "There is a time and/or date difference between the client and server",
+		_ => $"Unknown error (0x{code:x})",
+	};
+}

@@ -43,6 +43,7 @@ public static partial class Call
 		acts["Get-CimInstance"] = (w, a) => Cim(w, a.Text("ClassName"), a.Text("Filter"));
 		acts["Invoke-CimMethod"] = (w, a) => a.Text("MethodName") switch {
 			"UnjoinDomainOrWorkgroup" => Unjoin(w),
+			"InitiateShutdown" => InitiateShutdown(w, a),
 			"RequestStateChange" => TerminateJob(w, a),
 			_ => StartProcess(w, a),
 		};
@@ -173,6 +174,7 @@ public static partial class Call
 				("VirtualizationFirmwareEnabled", !m.Has("Hyper-V")))),
 			"Win32_PerfFormattedData_HvStats_HyperVHypervisorLogicalProcessor" => One(New(name,
 				("Name", "_Total"), ("PercentTotalRunTime", 1 + Hypervisor(w).Vms.Sum(CpuUsage)))),
+			"Msvm_ShutdownComponent" => ShutdownComponents(w, asked),
 			"Msvm_MigrationJob" => MigrationJobs(w),
 			_ when name.StartsWith("Msvm_") =>
 				Hypervisor(w).Vms.Where(v => !IsHidden(w, v)).SelectMany(v => VmInstances(w, name, v)),

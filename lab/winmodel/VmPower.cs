@@ -1,6 +1,7 @@
 // Starting, pausing, saving and shutting down a VM, which its guest may refuse. docs/dev/winmodel.md has the sources.
 using System.Collections.Generic;
 using System.Linq;
+using System.Management.Automation;
 
 public static partial class Call
 {
@@ -47,12 +48,61 @@ public static partial class Call
 		// Neither its shutdown nor its save ever ends.
 		if (v.Guest == "stuck" && !a.Flag("TurnOff"))
 			return false;
+		// The five minutes that Hyper-V gives a slow guest do not pass here.
+		if (asksGuest && v.Guest == "slow" && !a.Flag("Force"))
+			throw Refused.From("Virtual PC Guy's blog, 2011-01-11", "The operation timed out.");
+		if (asksGuest && v.Guest is "deaf" or "booting" or "slow")
+			w.Accident($"Stop-VM turned off {v.Name}, whose guest is {v.Guest}");
+		EndVm(w, v, save ? "Saved" : "Off");
+		return true;
+	}
+
+	static void EndVm(World w, VirtualMachine v, string state)
+	{
 		Guests.Stop(w, v);
-		if (save)
-			v.State = "Saved";
+		v.State = state;
 		if (RoleOf(w, v) is ClusterGroup g)
 			VmOffline(w, g);
-		return true;
+	}
+
+	// A slow guest ends its shutdown when it is made fine.
+	public static void SetGuest(World w, VirtualMachine v, string kind)
+	{
+		v.Guest = kind;
+		if (v.ShutsDown && kind == "fine")
+			EndVm(w, v, "Off");
+	}
+
+	static IEnumerable<object> ShutdownComponents(World w, string id) => Hypervisor(w).Vms
+		.Where(v => v.Active && (id == "" || Same(v.Id, id)))
+		.Select(v => New("Msvm_ShutdownComponent", ("SystemName", v.Id.ToUpperInvariant()),
+			("OperationalStatus", new ushort[] { v.Guest == "deaf" ? NoContact : InContact })));
+
+	const ushort InContact = 2, NoContact = 12;
+
+	enum ShutdownCode { Begun = 0, InvalidState = 32775, NotReady = 32780, Locked = 32781, InProgress = 32782 }
+
+	// A booting guest is ready for the second request. A hung one ends only by force, and a stuck one never.
+	static IEnumerable<object> InitiateShutdown(World w, Args a)
+	{
+		var v = Hypervisor(w).Vms.Find(v => Same(v.Id, (string)a.Property("InputObject", "SystemName")));
+		bool force = LanguagePrimitives.IsTrue(((System.Collections.IDictionary)a["Arguments"])["Force"]);
+		var code = v switch {
+			null or { State: not "Running" } => ShutdownCode.InvalidState,
+			{ Moving: true } or { Locked: true } => ShutdownCode.InvalidState,
+			{ ShutsDown: true } => ShutdownCode.InProgress,
+			{ Guest: "deaf" or "booting" } => ShutdownCode.NotReady,
+			{ Guest: "locked" } when !force => ShutdownCode.Locked,
+			_ => ShutdownCode.Begun,
+		};
+
+		if (code == ShutdownCode.NotReady && v.Guest == "booting")
+			v.Guest = "fine";
+		else if (code == ShutdownCode.Begun && v.Guest == "slow")
+			v.ShutsDown = true;
+		else if (code == ShutdownCode.Begun && v.Guest != "stuck" && (force || v.Guest != "hung"))
+			EndVm(w, v, "Off");
+		return One(New("CimMethodResult", ("ReturnValue", (uint)code)));
 	}
 
 	// The VM's resource goes offline. The cluster turns off a guest that refuses.

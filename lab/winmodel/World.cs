@@ -62,6 +62,9 @@ public class Machine
 	public string CpuMaker = "GenuineIntel", Cpu = "Intel(R) Xeon(R) Silver 4210";
 	public List<string> Denied = new();         // cmdlets and programs that fail; features without files
 	public string SshProfile = "Any";           // of the firewall's rule for SSH
+	public bool Unidentified;                   // it has restarted, so its network is no longer Private
+	public bool DomainLogin;                    // SSH logs in to an account of the domain
+	public bool JoinTried;
 	public string Sid = WinNumber.Domain;
 	public string Version;                      // where it is not that of the others
 	public List<string> DnsListens;             // the DNS server's addresses; null = all
@@ -197,7 +200,8 @@ public class VirtualMachine
 	[JsonIgnore] public IEnumerable<string> Switches => MoreSwitches.Prepend(Switch);
 	public Dictionary<int, int> Vlans = new();  // by the number of the NIC
 	public Dictionary<int, string> Macs = new();
-	public string Guest = "fine";               // locked: refuses an unforced shutdown; hung: never ends one
+	public string Guest = "fine";               // how it answers a shutdown: see InitiateShutdown()
+	public bool ShutsDown;                      // a slow guest has accepted one
 	public string Certificate = "";             // that protects its TPM
 	public bool TpmDisabled;
 	[JsonIgnore] public bool Tpm => Certificate != "" && !TpmDisabled;
@@ -208,6 +212,8 @@ public class VirtualMachine
 	public DateTime MergesUntil;
 	[JsonIgnore] public bool Merges => MergesUntil > World.Now;
 	public int ReplicationHealth;               // 0 none, 1 normal, 2 warning, 3 critical
+	public int ExtendedHealth;                  // likewise, of an extended replica
+	public bool GpuPartition;
 	public DateTime Booted = DateTime.UtcNow;
 	public DateTime? PausedSince;               // for want of storage
 	[JsonIgnore] public bool Active => State is not ("Off" or "Saved");
@@ -302,6 +308,9 @@ public class World
 		["missing-disks"] = "Get-Disk leaves out the cluster's disks that another node owns",
 		["hidden-vms"] = "Get-VM leaves out a VM whose configuration resource is offline",
 		["stale-dependencies"] = "a refreshed role still depends on a disk that its VM has left",
+		["plain-strings"] = "a resource's type, group and node are strings",
+		["young-domain"] = "a machine's first join fails, since the new domain has no RIDs yet",
+		["role-needs-logon"] = "SYSTEM may not add a VM's role, even by its id",
 		["disks-come-online"] = "Initialize-Disk, Clear-Disk and New-Volume bring an offline disk online",
 	};
 	public List<string> Readings = new();

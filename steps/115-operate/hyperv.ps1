@@ -98,6 +98,9 @@ function role_move($name, $how, $to) {
 		job_give_up 'migration-cancelled' $name $from
 	}
 	if ($failure) {
+		if ($how -eq 'Live') {
+			hint 'try-quick' ("'" + $name.Replace("'", "''") + "'") $to $from
+		}
 		fail 'move-failed' $name $to $failure
 	}
 	if (-not (until_true 60 { role_runs_on (vm_role $name) $to })) {
@@ -117,19 +120,67 @@ function role_offline_action($name) {
 	return @('off', 'save', 'shutdown', 'forced')[[int]$action.Value]
 }
 
-# Gives an order, which has a VM and How to stop it, to Hyper-V.
-function guest_order($order) {
-	$order['Jobs'] = @()
+# --- stopping guests ---
+# Stop-VM never asks a guest here: it would turn off one that does not answer, and gives up after five minutes.
+
+# HOW is shutdown, forced (programs are closed, and a late guest is turned off), save or off. It changes as time runs
+# out. Since (when this way began) and AskAt (the next request) are times of guests_clock.
+function stop_order($vm, $how) {
+	return @{ VM = $vm; How = $how; Seconds = (guest_seconds $vm); Since = $null; AskAt = 0; Answer = ''
+		Heard = $false; Warned = $false; SaveTried = $false; Bytes = 0; Jobs = @() }
+}
+
+function guests_clock { [Diagnostics.Stopwatch]::GetTimestamp() / [Diagnostics.Stopwatch]::Frequency }
+
+# Returns accepted, locked, refused or unknown. The service is in contact with the status 2 (OK) or 3 (degraded).
+function guest_ask($vm, [bool]$force) {
+	$answers = @{ 0 = 'accepted'; 4096 = 'accepted'; 32782 = 'accepted'; 32781 = 'locked'
+		32771 = 'unknown'; 32772 = 'unknown' }
 	try {
-		$order['Jobs'] = @(Stop-VM -VM $order.VM -AsJob -TurnOff:($order.How -eq 'off') `
-			-Save:($order.How -eq 'save') -Force:($order.How -ne 'shutdown'))
+		$services = @(Get-CimInstance -Namespace 'root/virtualization/v2' -ClassName Msvm_ShutdownComponent `
+			-Filter ("SystemName = '" + ([string]$vm.Id).ToUpperInvariant() + "'") |
+			Where-Object -FilterScript { $_.OperationalStatus -match '^[23]$' })
+		foreach ($service in $services) {
+			$code = [int](Invoke-CimMethod -InputObject $service -MethodName InitiateShutdown `
+				-Arguments @{ Force = $force; Reason = 'bascule' } -OperationTimeoutSec 5).ReturnValue
+			if ($answers[$code]) {
+				return $answers[$code]
+			}
+		}
+		return 'refused'
 	} catch {
 		[Console]::Out.WriteLine($_.Exception.Message)
+		return 'unknown'
 	}
 }
 
-function order_is_busy($order) {
-	[bool]@($order['Jobs'] | Where-Object -FilterScript { $_.State -match 'Running|NotS' })
+# A guest that may be shutting down has Heard. Its later silence is no refusal, since its service ends before it does.
+function stop_ask($order) {
+	$order.Answer = guest_ask $order.VM ($order.How -eq 'forced')
+	$order.Heard = $order.Heard -or (@('accepted', 'unknown') -contains $order.Answer)
+	$order.AskAt = (guests_clock) + @(5, 30)[[int]$order.Heard]
+}
+
+function stop_asks($order) { @('shutdown', 'forced') -contains $order.How }
+
+function stop_is_busy($order) { [bool]@($order.Jobs | Where-Object -FilterScript { $_.State -match 'Running|NotS' }) }
+
+function stop_begin($order, $how) {
+	$order.How, $order.Since, $order.Jobs, $order.Heard = $how, (guests_clock), @(), $false
+	$order.SaveTried = $order.SaveTried -or ($how -eq 'save')
+	try {
+		if (-not (stop_asks $order)) {
+			$order.Jobs = @(Stop-VM -VM $order.VM -Force -AsJob `
+				-TurnOff:($how -eq 'off') -Save:($how -eq 'save'))
+		} elseif ([string]$order.VM.State -eq 'Paused') {
+			Resume-VM -VM $order.VM
+		}
+	} catch {
+		[Console]::Out.WriteLine($_.Exception.Message)
+	}
+	if (stop_asks $order) {
+		stop_ask $order
+	}
 }
 
 function orders_left($orders) {
@@ -137,17 +188,10 @@ function orders_left($orders) {
 	$orders | Where-Object -FilterScript { $ids -contains $_.VM.Id }
 }
 
-# Stops the VMs together. Returns the VMs that are still active when all have ended or refused, or after SECONDS.
-function guests_order($orders, $seconds) {
-	$orders | ForEach-Object -Process { guest_order $_ }
-	$null = until_true $seconds { -not @($orders | Where-Object -FilterScript { order_is_busy $_ }) }
-	orders_left $orders | ForEach-Object -Process { $_.VM }
-}
-
 # The time to shut down. A guest that the cluster file lacks may be a Windows that installs updates. Reads $vms_stops.
 function guest_seconds($vm) {
-	foreach ($row in @(rows $vms_stops | Where-Object -FilterScript { $_[0] -eq $vm.Name })) {
-		return [int]$row[1]
+	if ($vms_stops -match ('(?m)^' + [regex]::Escape($vm.Name) + '\t(\d+)')) {
+		return [int]$Matches[1]
 	}
 	return 1800
 }
@@ -167,69 +211,102 @@ function epoch_ms($time) {
 	[long](($time.ToUniversalTime() - $epoch).TotalSeconds * 1000)
 }
 
-# Gives the orders that are new. With a deadline, no open program may hold a guest up.
-function guests_press($orders) {
-	foreach ($order in @($orders | Where-Object -FilterScript { -not $_.ContainsKey('Jobs') })) {
-		$order['How'] = $order.How -replace 'shutdown', 'forced'
-		guest_order $order
+# Begins the orders that are new. With a deadline, no open program may hold a guest up.
+function guests_begin($orders, $deadline) {
+	foreach ($order in @($orders | Where-Object -FilterScript { $null -eq $_.Since })) {
+		stop_begin $order $(if ($deadline) { $order.How -replace 'shutdown', 'forced' } else { $order.How })
 	}
 }
 
-# A guest that refuses is asked again, since it may have been booting or migrating. After that it is saved, if its
-# memory and that of the others fit half of the time at 25 MiB/s. A save that takes longer gives way to a shutdown.
-# What is left at the end is turned off.
-function guests_stop_by($orders, $seconds) {
-	$clock = [Diagnostics.Stopwatch]::StartNew()
-	guests_press $orders
-	for ($round = 0; $orders -and ($clock.Elapsed.TotalSeconds -lt $seconds); $round++) {
-		$pause = [Math]::Min(5, $seconds - $clock.Elapsed.TotalSeconds)
-		$null = until_true $pause { -not (orders_left $orders) }
-		$orders = @(orders_left $orders)
-		$saving = $seconds / 2 - $clock.Elapsed.TotalSeconds
-		$room = 25MB * $saving
-		foreach ($order in @($orders | Where-Object -FilterScript { $_.How -eq 'save' })) {
-			$room -= $order.VM.MemoryAssigned
-			if ($saving -lt 0) {
-				$null = holds { $order['Jobs'] | ForEach-Object -Process { $_.StopJob() } }
-				$order['Jobs'] = @()
-			}
+# The memory of that order's VM, and of all others for which a save was begun.
+function stop_save_bytes($order, $orders) {
+	$bytes = [long]0
+	foreach ($one in @($orders | Where-Object -FilterScript { $_.SaveTried -or ($_ -eq $order) })) {
+		if (-not $one.Bytes) {
+			$one.Bytes = [long]$one.VM.MemoryAssigned
 		}
-		foreach ($order in @($orders | Where-Object -FilterScript { -not (order_is_busy $_) })) {
-			if (($round -eq 1) -and ($order.VM.MemoryAssigned -lt $room)) {
-				$room -= $order.VM.MemoryAssigned
-				warn 'guest-saved' $order.VM.Name
-				$order['How'] = 'save'
-			} else {
-				$order['How'] = 'forced'
-				guest_migrations_end $order.VM
-			}
-			guest_order $order
-		}
+		$bytes += $one.Bytes
 	}
-	foreach ($order in $orders) {
-		warn 'guest-turned-off' $order.VM.Name
-		guest_tell_forced $order.VM
-		$order['How'] = 'off'
-	}
-	guests_order $orders 15
+	return $bytes
 }
 
-# The cluster would turn off a guest that refuses to shut down, such as a locked Windows. So Hyper-V is asked directly,
-# and saves such a guest. A guest is turned off only to meet a DEADLINE in seconds. Returns the VMs that still run.
+# Returns the next way to stop the VM without a deadline, "failed", or nothing to go on. A guest that does not answer
+# may be booting, so it gets a minute before it is saved.
+function stop_next($order, $orders) {
+	$age = (guests_clock) - $order.Since
+	if ($order.How -eq 'save') {
+		if (-not (stop_is_busy $order) -or ($age -ge 600 + (stop_save_bytes $order $orders) / 10MB)) {
+			return 'failed'
+		}
+	} elseif ($age -ge $order.Seconds) {
+		return @{ shutdown = 'save'; forced = 'off' }[$order.How]
+	} elseif (-not $order.Heard -and (($order.Answer -eq 'locked') -or ($age -ge 60))) {
+		if ($order.How -eq 'shutdown') {
+			return 'save'
+		}
+		if (-not $order.Warned) {
+			$order.Warned = $true
+			warn 'guest-silent' $order.VM.Name $order.Seconds
+		}
+	}
+}
+
+# Likewise with a deadline, of which SPENT seconds have passed. A guest that does not answer is saved if that fits the
+# first half of the time at 25 MiB/s. A save that takes longer gives way to a shutdown.
+function stop_next_by($order, $orders, $spent, [int]$deadline) {
+	$room = 25MB * ($deadline / 2 - $spent)
+	if ($spent -ge $deadline) {
+		return 'off'
+	}
+	if ($order.How -eq 'save') {
+		if (($room -lt 0) -or -not (stop_is_busy $order)) {
+			return 'forced'
+		}
+	} elseif (-not $order.Heard -and -not $order.SaveTried -and ($spent -ge [Math]::Min(60.0, $deadline / 8.0)) -and
+		((stop_save_bytes $order $orders) -lt $room)) {
+		return 'save'
+	}
+}
+
+function stop_advance($order, $orders, $spent, $deadline) {
+	$next = if ($order.How -eq 'off') {
+		if ((guests_clock) - $order.Since -ge @(120, 15)[[int][bool]$deadline]) { 'failed' }
+	} elseif ($deadline) {
+		stop_next_by $order $orders $spent $deadline
+	} else {
+		stop_next $order $orders
+	}
+	if ($next -eq 'failed') {
+		$order.How = $next
+	} elseif ($next) {
+		$null = holds { $order.Jobs | ForEach-Object -Process { $_.StopJob() } }
+		stop_begin $order $next
+		if ($next -eq 'save') {
+			warn 'guest-saved' $order.VM.Name
+		} elseif ($next -eq 'off') {
+			warn 'guest-turned-off' $order.VM.Name
+			guest_tell_forced $order.VM
+		}
+	} elseif ((stop_asks $order) -and ((guests_clock) -ge $order.AskAt)) {
+		if ($deadline) {
+			guest_migrations_end $order.VM
+		}
+		stop_ask $order
+	}
+}
+
+# Stops the VMs together, each in its own time, or all within a DEADLINE in seconds. Returns those that still run.
+# The cluster is not asked, because it would turn off a guest that refuses, such as a locked Windows.
 function guests_stop($orders, $deadline) {
-	if ($deadline) {
-		return guests_stop_by $orders ([int]$deadline)
+	$began = guests_clock
+	guests_begin $orders $deadline
+	while ($open = @(orders_left $orders | Where-Object -FilterScript { $_.How -ne 'failed' })) {
+		foreach ($order in $open) {
+			stop_advance $order $orders ((guests_clock) - $began) $deadline
+		}
+		$null = until_true 1 { -not (orders_left $open) }
 	}
-	$seconds = 0
-	$saving = 600
-	foreach ($order in $orders) {
-		$saving += $order.VM.MemoryAssigned / 10MB
-		$needed = if ($order.How -eq 'save') { $saving } else { guest_seconds $order.VM }
-		$seconds = [Math]::Max($seconds, [int]$needed)
-	}
-	$left = @(guests_order $orders $seconds)
-	$left | ForEach-Object -Process { warn 'guest-saved' $_.Name }
-	guests_order @($left | ForEach-Object -Process { @{ VM = $_; How = 'save' } }) $saving
+	orders_left $orders | ForEach-Object -Process { $_.VM }
 }
 
 function moves_have($id) { [bool]@(rows $action_moves | Where-Object -FilterScript { $_[0] -eq $id }) }
@@ -255,20 +332,20 @@ function guest_uses_storage($vm) { [bool](@(guest_files $vm) -like '?:\ClusterSt
 function guests_outside_orders($guests) {
 	foreach ($vm in $guests) {
 		proof_put 'halted-guests' ((proof_get 'halted-guests') + ' ' + $vm.Id)
-		@{ VM = $vm; How = 'shutdown' }
+		stop_order $vm 'shutdown'
 	}
 }
 
 # With a deadline there is no time to ask the cluster about each VM. The engine has chosen those to save.
 function guests_clustered_orders($guests) {
 	foreach ($vm in @($guests | Where-Object -FilterScript { $_.IsClustered })) {
-		@{ VM = $vm; How = @('shutdown', 'save')[[int](moves_have ('save:' + $vm.Name))] }
+		stop_order $vm @('shutdown', 'save')[[int](moves_have ('save:' + $vm.Name))]
 	}
 }
 
 function role_stop_order($name) {
 	role_guest $name | Where-Object -FilterScript { guest_is_active $_ } |
-		ForEach-Object -Process { @{ VM = $_; How = (role_offline_action $name) } }
+		ForEach-Object -Process { stop_order $_ (role_offline_action $name) }
 }
 
 # Only the VM's resource goes offline. Without its configuration resource, Hyper-V would no longer list the VM.

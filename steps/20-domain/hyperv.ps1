@@ -83,6 +83,9 @@ function domain_limit_listening {
 	}
 }
 
+# Between a promotion and its restart, a new login needs Netlogon. The restart must go ahead even if that fails.
+function domain_admit_logins { $null = holds { Start-Service -Name Netlogon } }
+
 # A promotion or demotion shows only after the restart, and is refused a second time: where the console was lost
 # before that restart, the restart is all that is left to do.
 function domain_change_role([scriptblock]$change) {

@@ -1,3 +1,6 @@
+# The record of luns/write. It holds the nonce of the run that wrote the test file.
+function write_proof($wwid, $guid) { 'write-' + $wwid + '-' + $guid }
+
 # A trainee's work on a disk, read from its sectors: a check may not bring it online.
 
 function disk_bytes($disk, [long]$at, $count) {

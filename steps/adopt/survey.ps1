@@ -21,11 +21,7 @@ function tell($section, $name, $key, $value) { $told['settings'] += , @($section
 function leave($kind, $what, $key = '') { $told['left'] += , @($kind, [string]$what, [string]$key) }
 
 function parameter($resource, $name) {
-	named $name @(Get-ClusterParameter -InputObject $resource) | ForEach-Object -Process { [string]$_.Value }
-}
-
-function resources_of($type) {
-	Get-ClusterResource | Where-Object -FilterScript { [string]$_.ResourceType.Name -eq $type }
+	named $name @(Get-ClusterParameter -InputObject $resource.Object) | ForEach-Object -Process { [string]$_.Value }
 }
 
 # --- networks ---
@@ -111,7 +107,7 @@ function survey_lun($target, $number, $disk) {
 	} elseif ((cluster_disk_id (Get-ClusterQuorum).QuorumResource) -eq $guid) {
 		tell 'lun' $name 'use' 'quorum'
 		tell 'quorum' '' 'lun' $name
-	} elseif ([string]$found[0].OwnerGroup.GroupType -ne 'VirtualMachine') {
+	} elseif ((group_type (resource_row $found[0]).Group) -ne 'VirtualMachine') {
 		tell 'lun' $name 'use' 'data'
 	}
 	if (($volume.Count -eq 0) -and -not $disk.IsOffline) {
@@ -124,7 +120,7 @@ function survey_lun($target, $number, $disk) {
 }
 
 function survey_storage {
-	foreach ($disk in @(resources_of 'Physical Disk') + @(Get-ClusterSharedVolume)) {
+	foreach ($disk in @(cluster_resources 'Physical Disk') + @(Get-ClusterSharedVolume)) {
 		leave 'storage' $disk.Name ('disk ' + $disk.Name)
 	}
 	$disks = @(local_disks)
@@ -153,7 +149,7 @@ function survey_witness {
 
 # The names of the cluster disks and volumes that hold the VM.
 function vm_storage($role, $vm) {
-	resources_of 'Physical Disk' | Where-Object -FilterScript { $_.OwnerGroup.Name -eq $role } |
+	cluster_resources 'Physical Disk' | Where-Object -FilterScript { $_.Group -eq $role } |
 		ForEach-Object -Process { $_.Name }
 	foreach ($drive in @(Get-VMHardDiskDrive -VMName $vm.Name)) {
 		Get-ClusterSharedVolume | Where-Object -FilterScript {
@@ -165,7 +161,7 @@ function vm_storage($role, $vm) {
 
 # The section has the name of the role, which the cluster's commands take.
 function survey_vm($resource, $vm) {
-	$role = [string]$resource.OwnerGroup.Name
+	$role = $resource.Group
 	$told['placed'] += 'vm ' + $role
 	tell 'vm' $role 'resource' $resource.Name
 	tell 'vm' $role 'memory' $vm.MemoryStartup
@@ -193,8 +189,8 @@ function survey_roles {
 	if (-not (hyperv_runs)) {
 		return
 	}
-	foreach ($resource in @(resources_of 'Virtual Machine')) {
-		foreach ($vm in @(cluster_vm $resource.OwnerGroup.Name)) {
+	foreach ($resource in @(cluster_resources 'Virtual Machine')) {
+		foreach ($vm in @(cluster_vm $resource.Group)) {
 			survey_vm $resource $vm
 		}
 	}
@@ -210,8 +206,8 @@ function survey_roles {
 function survey_member {
 	$told['cluster'] = (Get-Cluster).Name
 	$told['members'] = @(Get-ClusterNode | ForEach-Object -Process { ([string]$_.Name).ToLowerInvariant() })
-	$addresses = @(resources_of 'IP Address')
-	foreach ($own in @($addresses | Where-Object -FilterScript { [string]$_.OwnerGroup.GroupType -eq 'Cluster' })) {
+	$addresses = @(cluster_resources 'IP Address')
+	foreach ($own in @(core_resources 'IP Address')) {
 		tell 'cluster' '' 'address' (parameter $own 'Address')
 		break
 	}
@@ -219,6 +215,7 @@ function survey_member {
 	if (-not (Get-CimInstance -ClassName Win32_ComputerSystem).PartOfDomain) {
 		leave 'workgroup' $told['cluster']
 	}
+	domain_login | ForEach-Object -Process { leave 'login' $_ }
 	survey_storage
 	survey_witness
 	survey_roles

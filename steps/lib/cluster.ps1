@@ -35,3 +35,41 @@ function cluster_member {
 	}
 	member 'quorate'
 }
+
+# denied
+# Reports that Windows may have refused the job for running as SYSTEM. Call it before `fail`; see net_retry.
+function denied { bascule_mark 'denied' @() }
+
+# name_of OBJECT
+# Returns the name of a resource's type, group or node. Some builds give an object for these, and others a string.
+function name_of($object) {
+	if (($null -eq $object) -or ($object -is [string])) { [string]$object } else { [string]$object.Name }
+}
+
+# resource_row RESOURCE
+# Returns the Name, Type, Group, Node and State of a cluster resource as strings. Its Object is only for cmdlets.
+function resource_row($resource) {
+	return @{ Name = [string]$resource.Name; Type = (name_of $resource.ResourceType)
+		Group = (name_of $resource.OwnerGroup); Node = (name_of $resource.OwnerNode)
+		State = [string]$resource.State; Object = $resource }
+}
+
+# cluster_resources [TYPES]
+# Returns resource_row for the resources of these types, or for all.
+function cluster_resources($types) {
+	foreach ($resource in @(Get-ClusterResource)) {
+		if (-not $types -or ($types -contains (name_of $resource.ResourceType))) {
+			resource_row $resource
+		}
+	}
+}
+
+# group_type NAME
+# Returns the type of a cluster group, such as Cluster, AvailableStorage or VirtualMachine. Their names are translated.
+function group_type($name) { [string](Get-ClusterGroup -Name $name).GroupType }
+
+# core_resources TYPE
+# Returns the rows of that type in the cluster's own group.
+function core_resources($type) {
+	cluster_resources $type | Where-Object -FilterScript { (group_type $_.Group) -eq 'Cluster' }
+}

@@ -10,7 +10,7 @@ function cluster_disk($guid) {
 # cluster_disk_id RESOURCE
 # Returns the GUID of a disk resource, or "none" for any other resource.
 function cluster_disk_id($resource) {
-	if (($resource -eq $null) -or ([string]$resource.ResourceType.Name -ne 'Physical Disk')) {
+	if (($resource -eq $null) -or ((name_of $resource.ResourceType) -ne 'Physical Disk')) {
 		return 'none'
 	}
 	return ([string](Get-ClusterParameter -InputObject $resource -Name 'DiskIdGuid').Value).Trim('{}')
@@ -42,7 +42,7 @@ function cluster_disk_add($name, $wwid, $guid) {
 # Only the owner can tell.
 function cluster_disk_lost_letter($guid, $letter) {
 	$here = @(cluster_disk $guid | Where-Object -FilterScript {
-		([string]$_.OwnerNode.Name -eq $node_name) -and ([string]$_.State -eq 'Online')
+		((name_of $_.OwnerNode) -eq $node_name) -and ([string]$_.State -eq 'Online')
 	})
 	return ($here.Count -gt 0) -and -not [IO.Directory]::Exists($letter + ':\')
 }
@@ -53,7 +53,7 @@ function cluster_owner($guid) {
 	$found = @(cluster_disk $guid)
 	if ($found.Count -eq 0) {
 		owner 'free'
-	} elseif ([string]$found[0].OwnerNode.Name -eq $node_name) {
+	} elseif ((resource_row $found[0]).Node -eq $node_name) {
 		owner 'yes'
 	} else {
 		owner 'no'

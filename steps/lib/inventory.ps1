@@ -2,17 +2,41 @@
 # most of their properties, so those come from its WMI classes.
 
 # inventory_begin
-# Starts the read for inventory_of. It may hang with the storage. The last two classes came with 2016.
+# Starts the read for inventory_of. It may hang with the storage. A VM's Object is only for what costs a further call.
+# A GPU partition ties its VM to the node from 2019 (build 17763), until 2025 can migrate it.
 function inventory_begin {
 	read_begin {
-		$all = @{ Vms = @(Get-VM); Sizes = @{}; SecuritySettingData = @(); PciExpressSettingData = @() }
-		$classes = -split 'SummaryInformation VirtualSystemSettingData StorageAllocationSettingData
-			EthernetPortAllocationSettingData GuestNetworkAdapterConfiguration'
-		if (Get-Command -Name 'Get-VMSecurity' -ErrorAction SilentlyContinue) {
-			$classes += 'SecuritySettingData', 'PciExpressSettingData'
+		$classes = @{
+			SummaryInformation = 'Name NumberOfProcessors MemoryUsage ProcessorLoad UpTime
+				ReplicationHealth ReplicationHealthEx'
+			VirtualSystemSettingData = 'VirtualSystemIdentifier VirtualSystemType Version ElementName
+				CreationTime ConfigurationDataRoot'
+			StorageAllocationSettingData = 'InstanceID HostResource'
+			EthernetPortAllocationSettingData = 'InstanceID EnabledState LastKnownSwitchName'
+			GuestNetworkAdapterConfiguration = 'InstanceID IPAddresses'
 		}
-		foreach ($class in $classes) {
-			$all[$class] = @(Get-CimInstance -Namespace 'root/virtualization/v2' -ClassName "Msvm_$class")
+		$build = ([version](Get-CimInstance -ClassName Win32_OperatingSystem).Version).Build
+		if ($build -gt 9600) {
+			$classes['SecuritySettingData'] = 'InstanceID TpmEnabled'
+			$classes['PciExpressSettingData'] = 'InstanceID'
+		}
+		if (($build -ge 17763) -and ($build -lt 26100)) {
+			$classes['GpuPartitionSettingData'] = 'InstanceID'
+		}
+		$all = @{ Sizes = @{} }
+		$all['Vms'] = @(foreach ($vm in @(Get-VM)) {
+			@{ Name = [string]$vm.Name; Id = [string]$vm.Id; State = [string]$vm.State
+				OperationalStatus = [string]$vm.OperationalStatus; Object = $vm }
+		})
+		foreach ($class in $classes.Keys) {
+			$instances = @(Get-CimInstance -Namespace 'root/virtualization/v2' -ClassName "Msvm_$class")
+			$all[$class] = @(foreach ($one in $instances) {
+				$row = @{}
+				foreach ($name in -split $classes[$class]) {
+					$row[$name] = $one.psobject.Properties[$name].Value
+				}
+				$row
+			})
 		}
 		foreach ($path in @($all['StorageAllocationSettingData'].HostResource) -match '\.avhdx?$') {
 			if ([IO.File]::Exists($path)) {
@@ -65,6 +89,7 @@ function inventory_of($all) {
 	inventory_each $guests $all['GuestNetworkAdapterConfiguration'] { $guest.NetworkAdapters += $one }
 	inventory_each $guests $all['SecuritySettingData'] { $guest.Tpm = $one.TpmEnabled }
 	inventory_each $guests $all['PciExpressSettingData'] { $guest.Tied = $true }
+	inventory_each $guests $all['GpuPartitionSettingData'] { $guest.Tied = $true }
 	$all['Vms'] | ForEach-Object -Process { $guests[[string]$_.Id] }
 }
 

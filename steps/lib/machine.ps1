@@ -51,7 +51,7 @@ function ssh_sockets($state) {
 
 # ssh_rules
 # Returns the enabled firewall rules that let SSH in. They are found by port, since their names vary.
-# bascule's own rule for the admin host is left out.
+# The rule that earlier versions made for the admin host is left out.
 function ssh_rules {
 	$ports = @(ssh_sockets 'Listen' | ForEach-Object -Process { [string]$_.LocalPort })
 	foreach ($filter in @(found { Get-NetFirewallPortFilter -Protocol TCP })) {

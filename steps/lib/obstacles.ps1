@@ -49,11 +49,11 @@ function obstacle_members {
 # Reports each clustered VM whose disk resource or Cluster Shared Volume is another LUN than $vms says.
 function obstacle_luns {
 	$names = @(rows $luns | ForEach-Object -Process { $_[0] })
-	$disks = @(Get-ClusterResource | Where-Object -FilterScript { $names -contains [string]$_.Name })
+	$disks = @(cluster_resources 'Physical Disk' | Where-Object -FilterScript { $names -contains $_.Name })
 	$volumes = @(Get-ClusterSharedVolume | Where-Object -FilterScript { $names -contains [string]$_.Name })
 	$guests = @(obstacle_vms | Where-Object -FilterScript { $_.IsClustered })
 	foreach ($row in @(rows $vms)) {
-		$used = @($disks | Where-Object -FilterScript { [string]$_.OwnerGroup.Name -eq $row[0] })
+		$used = @($disks | Where-Object -FilterScript { $_.Group -eq $row[0] })
 		foreach ($guest in @(named $row[0] $guests)) {
 			$used += @($volumes | Where-Object -FilterScript {
 				([string]$guest.Path + '\') -like ((cluster_volume_path $_) + '\*')

@@ -80,3 +80,13 @@ function admin_group {
 	$sid = New-Object -TypeName Security.Principal.SecurityIdentifier -ArgumentList 'S-1-5-32-544'
 	return $sid.Translate([Security.Principal.NTAccount]).Value.Split('\')[1]
 }
+
+# domain_login
+# Returns the account of this SSH login if another machine has to vouch for it, else nothing. sshd uses no cached logon.
+function domain_login {
+	$account = [Security.Principal.WindowsIdentity]::GetCurrent().Name
+	if (($account.Split('\')[0] -ne [Environment]::MachineName) -and
+		([int](Get-CimInstance -ClassName Win32_ComputerSystem).DomainRole -eq 3)) {
+		$account
+	}
+}

@@ -13,9 +13,8 @@ function cluster_vm_leaves {
 # cluster_vm ROLE
 # Returns the VM of that clustered role if it is on this node, else nothing. Their names may differ.
 function cluster_vm($role) {
-	$ids = @(Get-ClusterResource | Where-Object -FilterScript {
-		([string]$_.ResourceType.Name -eq 'Virtual Machine') -and ([string]$_.OwnerGroup.Name -eq $role)
-	} | ForEach-Object -Process { named 'VmID' @(Get-ClusterParameter -InputObject $_) } |
+	$ids = @(role_resources $role 'Virtual Machine' |
+		ForEach-Object -Process { named 'VmID' @(Get-ClusterParameter -InputObject $_) } |
 		ForEach-Object -Process { ([string]$_.Value).Trim('{}') })
 	if ($ids.Count -eq 0) {
 		return (named $role @(Get-VM))
@@ -142,7 +141,7 @@ function node_has {
 # Returns the role's resources of that type.
 function role_resources($role, $type, $all = @(Get-ClusterResource)) {
 	$all | Where-Object -FilterScript {
-		([string]$_.ResourceType.Name -eq $type) -and ([string]$_.OwnerGroup.Name -eq $role)
+		((name_of $_.ResourceType) -eq $type) -and ((name_of $_.OwnerGroup) -eq $role)
 	}
 }
 

@@ -117,6 +117,7 @@ function rollback_cancel {
 
 # read_begin BLOCK [ARGUMENT]
 # Starts a read that may hang, in a runspace of its own. The block cannot use the script's functions or variables.
+# It must return plain values: an object loses the properties that its module adds when it leaves that runspace.
 function read_begin([scriptblock]$read, $argument) {
 	$state = [Management.Automation.Runspaces.InitialSessionState]::CreateDefault2()
 	$shell = [PowerShell]::Create()

@@ -9,6 +9,7 @@ stages()
 	console apply --only=machines,domain/create
 	stops "no reboot after the promotion, which the next run makes up for" \
 		'FAILED srv-clust Create the domain.* check still fails'
+	is "Netlogon admits new logins meanwhile" "$(asked srv-clust '"$((Get-Service Netlogon).Status)"')" Running
 	BASCULE_DATADIR=$top_srcdir
 	console apply --only=machines,domain/create,domain/password,domain/dns,domain/accounts
 	good "a domain without members"
@@ -46,7 +47,7 @@ faults_domain()
 	stops "no reboot after the join" 'hv-1 has joined the domain'
 
 	from accounts
-	spoil 20-domain/40-join/hyperv.ps1 '/-ServerAddresses $controllers/d'
+	spoil 20-domain/40-join/hyperv.ps1 '/-ServerAddresses $controllers/d; s/-ge 600/-ge 0/'
 	console apply --only=domain/join
 	stops "a join before the name server is set" 'could not be contacted'
 
@@ -241,7 +242,7 @@ mistake()
 
 mistakes()
 {
-	mistake "a disk named by its number" initiator 60-luns/30-reservation/hyperv.ps1 's/@($lun_fsuuid)/@($disk.Number)/' luns 'No disk has the identifier'
+	mistake "a disk named by its number" initiator 60-luns/30-reservation/hyperv.ps1 's/-Disk $guids/-Disk 1/' luns 'No disk has the identifier'
 	mistake "a property that portals lack" initiator 40-target/20-access/hyperv.ps1 's/IPEndpoint.Address/IPAddress/' target "property 'IPAddress'"
 	mistake "a target without its IQN" accounts 40-target/20-access/hyperv.ps1 's/-TargetIqn $target_iqn/-TargetIqn iqn.2026-11.lan.other:x/' target 'target nas'
 	mistake "a raw disk is cleared" initiator lib/format.ps1 \

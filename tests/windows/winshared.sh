@@ -204,7 +204,8 @@ case_adopt()
 {
 	shared_cluster
 	on hv-1 'Remove-ClusterGroup eight -RemoveResources -Force
-		Add-ClusterVirtualMachineRole eight -Name "Web server"; Start-ClusterGroup "Web server"; New-VM loose'
+		Add-ClusterVirtualMachineRole -VMId (Get-VM eight).Id -Name "Web server"
+		Start-ClusterGroup "Web server"; New-VM loose'
 	before=$(machines_sum)
 	run "$BASCULE" adopt --platform=hyperv --world=lab --to="$tmp/half.ini" hv-1
 	cat "$tmp/err" >>"$tmp/out"

@@ -188,9 +188,8 @@ owned_vms_only()
 {
 	owned_file "nic.Ethernet = $owned_lan" 'nic.Ethernet 2 = enterprise switch'
 	switch_apply
-	is "a NIC without an address gets no host adapter, and SSH is not opened" "$code $(asked hv-1 \
-		'"$((Get-VMSwitch).AllowManagementOS) $((Get-NetFirewallRule OpenSSH-Server-In-TCP).Profile)"')" \
-		'0 False Domain, Private'
+	is "a NIC without an address gets no host adapter" \
+		"$code $(asked hv-1 '(Get-VMSwitch).AllowManagementOS')" '0 False'
 }
 
 owned_refusals()

@@ -18,7 +18,7 @@ use_many()
 	use_few=$(status_calls)
 	on hv-1 '3..50 | % { New-VM "vm$_" 64MB -Path C:\ClusterStorage\Volume1 -SwitchName cluster-lan `
 			-NewVHDPath "C:\ClusterStorage\Volume1\vm$_.vhdx" -NewVHDSizeBytes 8MB
-		Add-ClusterVirtualMachineRole -VMName "vm$_"; Start-ClusterGroup "vm$_" }'
+		Add-ClusterVirtualMachineRole -VMId (Get-VM "vm$_").Id; Start-ClusterGroup "vm$_" }'
 	is "50 VMs take as many calls as 2" "$(status_calls)" "$use_few"
 	adopted
 	control costs real

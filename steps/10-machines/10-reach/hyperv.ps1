@@ -1,33 +1,3 @@
-# Which kind of logon the SSH service gave us: only some may go on to another machine.
-function reach_logon {
-	$id = ''
-	try {
-		$lines = @(run_program { & klist.exe })
-	} catch {
-		return 'unknown'
-	}
-	foreach ($line in $lines) {
-		if ($line -match '0:0x([0-9a-fA-F]+)') {
-			$id = [Convert]::ToUInt64($Matches[1], 16)
-			break
-		}
-	}
-	if ($id -eq '') {
-		return 'unknown'
-	}
-	$session = @(Get-CimInstance -ClassName Win32_LogonSession -Filter ("LogonId='" + $id + "'"))
-	if ($session.Count -eq 0) {
-		return 'unknown'
-	}
-	switch ([int]$session[0].LogonType) {
-		3 { return 'network' }
-		4 { return 'batch' }
-		8 { return 'password' }
-		10 { return 'remote desktop' }
-	}
-	return 'other'
-}
-
 # The name of the cluster that this machine is in; one that is at rest does not tell it.
 function reach_cluster {
 	if ((cluster_runs) -and (holds { Get-Cluster })) {
@@ -125,5 +95,7 @@ function Check {
 	value 'node.boot' (boot_time)
 	value 'node.sid' (machine_sid)
 	value 'node.system' ($system.Caption + ' ' + $system.Version)
-	value 'node.logon' (reach_logon)
+	if ($node_roles.Split(',') -contains 'hypervisor') {
+		domain_login | ForEach-Object -Process { warn 'domain-login' $node_name $_ }
+	}
 }

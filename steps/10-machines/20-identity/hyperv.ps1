@@ -58,6 +58,7 @@ function Check {
 
 function Apply {
 	refuse_clone
+	ssh_open_profiles
 	$text = identity_hosts
 	was 'hosts' $text
 	was 'name' ([Environment]::MachineName)

@@ -171,9 +171,6 @@ function Apply {
 	$adapters = @(bonds_missing_adapters)
 	$ports = @($switches | ForEach-Object -Process { $_.Ports })
 	bonds_refusals $switches $adapters
-	if (@($adapters | Where-Object -FilterScript { $_.Manages }).Count -gt 0) {
-		ssh_open_profiles
-	}
 	rollback_arm 240 @(bonds_rollback $switches $adapters $ports)
 	rollback_on_error {
 		$settings = @{}

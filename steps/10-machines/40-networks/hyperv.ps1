@@ -24,36 +24,6 @@ function networks_echo {
 	}
 }
 
-# Once a machine is in a domain, its firewall uses the profile Domain (bit 1; 0 is any profile). On 2025 and with
-# Microsoft's installer, the rule for SSH is for Private alone.
-function networks_lockout {
-	$rules = @(ssh_rules)
-	$open = @($rules | Where-Object -FilterScript { ([int]$_.Profile -eq 0) -or ([int]$_.Profile -band 1) })
-	if ($open.Count -eq 0) {
-		$rules
-	}
-}
-
-function networks_own_rule { found { Get-NetFirewallRule -Name 'bascule-ssh' } }
-
-# Until KB5060842, a domain controller of 2025 starts with the profile Public (bit 4).
-function networks_needs_own_rule {
-	if (($node_dc -eq 'none') -or (@(networks_own_rule).Count -gt 0) -or
-		([int](Get-CimInstance -ClassName Win32_ComputerSystem).DomainRole -ge 4)) {
-		return $false
-	}
-	return -not @(ssh_rules | Where-Object -FilterScript { ([int]$_.Profile -eq 0) -or ([int]$_.Profile -band 4) })
-}
-
-function networks_admit_admin_host {
-	if (-not (until_true 30 { @(ssh_sockets 'Established').Count -gt 0 })) {
-		fail 'ssh-public' $node_name
-	}
-	$sockets = @(ssh_sockets 'Established')
-	$null = New-NetFirewallRule -Name 'bascule-ssh' -DisplayName 'bascule-ssh' -Profile Any -Protocol TCP `
-		-LocalPort $sockets[0].LocalPort -RemoteAddress $sockets.RemoteAddress
-}
-
 function Check {
 	$uses = @(rows $networks | ForEach-Object -Process { $_[1] })
 	if ($uses -notcontains 'enterprise') {
@@ -74,45 +44,23 @@ function Check {
 			todo 'deaf' $node_name
 		}
 	}
-	if (@(networks_lockout).Count -gt 0) {
+	if (($task_undo -ne 'yes') -and (ssh_narrow_rules)) {
 		todo 'ssh-profile' $node_name
-	}
-	if (networks_needs_own_rule) {
-		todo 'ssh-public' $node_name
 	}
 }
 
 # It only opens the firewall, so it needs no timer.
 function Apply {
 	refuse_clone
-	if (networks_needs_own_rule) {
-		networks_admit_admin_host
-	}
-	foreach ($rule in @(networks_lockout)) {
-		was ('profile-' + $rule.Name) ([string]$rule.Profile)
-		Set-NetFirewallRule -Name $rule.Name -Profile ('Domain, ' + $rule.Profile)
-	}
+	ssh_open_profiles
 	foreach ($rule in networks_echo) {
 		was $rule.Name ([string]$rule.Enabled)
 		Enable-NetFirewallRule -Name $rule.Name
 	}
 }
 
-function Confirm { rollback_confirm }
-
+# The rules for SSH stay open, or the restarts of the other undos could lock the admin host out.
 function Undo {
-	# A machine that is still in the domain would be locked out.
-	if (-not (Get-CimInstance -ClassName Win32_ComputerSystem).PartOfDomain) {
-		rollback_arm 180 @(ssh_rules |
-			ForEach-Object -Process { 'Set-NetFirewallRule -Profile Any -Name ' + (literal $_.Name) })
-		foreach ($rule in @(networks_own_rule)) {
-			Remove-NetFirewallRule -Name $rule.Name
-		}
-		$changed = @(ssh_rules | Where-Object -FilterScript { (was_get ('profile-' + $_.Name)) -ne $null })
-		foreach ($rule in $changed) {
-			Set-NetFirewallRule -Name $rule.Name -Profile (was_get ('profile-' + $rule.Name))
-		}
-	}
 	foreach ($rule in networks_echo) {
 		if (([string](was_get $rule.Name)).Trim() -eq 'False') {
 			Disable-NetFirewallRule -Name $rule.Name

@@ -46,6 +46,7 @@ function Apply {
 	if ((cluster_runs) -and (@($missing -ne 'Multipath-IO').Count -gt 0)) {
 		fail 'refused' 'ClusSvc'
 	}
+	ssh_open_profiles
 	$due = @($state | Where-Object -FilterScript { [string]$_.InstallState -like '*Pending' }).Count -gt 0
 	if ($missing.Count -gt 0) {
 		was 'installed' ($missing -join ' ')

@@ -55,9 +55,10 @@ function move_check_room($vm) {
 # --- LUNs with a drive letter, which must be in the VM's role to fail over with it ---
 
 function move_new_disk {
-	foreach ($disk in @(if ($lun_csv -ne 'yes') { cluster_disk $lun_fsuuid })) {
-		if (($disk.OwnerGroup.Name -ne $vm_name) -and ($disk.OwnerGroup.GroupType -ne 'AvailableStorage')) {
-			fail 'disk-taken' $vm_name $lun_name $disk.OwnerGroup.Name
+	foreach ($resource in @(if ($lun_csv -ne 'yes') { cluster_disk $lun_fsuuid })) {
+		$disk = resource_row $resource
+		if (($disk.Group -ne $vm_name) -and ((group_type $disk.Group) -ne 'AvailableStorage')) {
+			fail 'disk-taken' $vm_name $lun_name $disk.Group
 		}
 		$disk
 	}
@@ -65,7 +66,7 @@ function move_new_disk {
 
 # The role's other LUNs on which the VM has no file.
 function move_old_disks($vm) {
-	$disks = @(role_resources $vm_name 'Physical Disk')
+	$disks = @(cluster_resources 'Physical Disk' | Where-Object -FilterScript { $_.Group -eq $vm_name })
 	foreach ($lun in @(rows $luns | Where-Object -FilterScript { ($_[0] -ne $lun_name) -and $_[5] })) {
 		if (-not (@(guest_files $vm) -like ($lun[5] + ':*'))) {
 			named $lun[0] $disks
@@ -76,10 +77,10 @@ function move_old_disks($vm) {
 # Only an offline resource can join a group on another node.
 function move_disk_to($disk, $group) {
 	try {
-		if ($disk.OwnerNode.Name -ne $group.OwnerNode.Name) {
+		if ($disk.Node -ne $group.OwnerNode.Name) {
 			$null = Stop-ClusterResource -Name $disk.Name
 		}
-		if ($disk.OwnerGroup.Name -ne $group.Name) {
+		if ($disk.Group -ne $group.Name) {
 			$null = Move-ClusterResource -Name $disk.Name -Group $group.Name
 		}
 	} finally {
@@ -89,7 +90,7 @@ function move_disk_to($disk, $group) {
 
 # A resource that depends on the disk would stop or move with it.
 function move_release($disk) {
-	foreach ($resource in @(Get-ClusterResource | Where-Object -FilterScript { $_.OwnerGroup.Name -eq $vm_name })) {
+	foreach ($resource in @(cluster_resources | Where-Object -FilterScript { $_.Group -eq $vm_name })) {
 		$needs = [string](Get-ClusterResourceDependency -Resource $resource.Name).DependencyExpression
 		if ($needs.Contains('[' + $disk.Name + ']')) {
 			fail 'depends' $vm_name $disk.Name $resource.Name

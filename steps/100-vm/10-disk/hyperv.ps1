@@ -152,7 +152,8 @@ function disk_import_copy($folder, $disks) {
 		}
 		Connect-VMNetworkAdapter -VMNetworkAdapter $problem.Source -SwitchName $hypervisor_switch
 	}
-	with_progress (disk_bytes $vm_export) $report { Import-VM -CompatibilityReport $argument }
+	$id = with_progress (disk_bytes $vm_export) $report { [string](Import-VM -CompatibilityReport $argument).Id }
+	Get-VM | Where-Object -FilterScript { [string]$_.Id -eq $id }
 }
 
 function disk_is_clone { path_is_below $vm_export ((vm_folder) + '.clone') }

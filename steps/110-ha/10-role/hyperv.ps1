@@ -5,9 +5,7 @@ function role_group {
 	return @(Get-ClusterGroup | Where-Object -FilterScript { ([string]$_.GroupType -eq 'VirtualMachine') -and ([string]$_.Name -eq $vm_name) })
 }
 
-function role_resource {
-	return @(Get-ClusterResource | Where-Object -FilterScript { ([string]$_.ResourceType.Name -eq 'Virtual Machine') -and ([string]$_.OwnerGroup.Name -eq $vm_name) })
-}
+function role_resource { role_resources $vm_name 'Virtual Machine' }
 
 # The cluster has ranks where the file has numbers: 2000 is its usual one, 3000 starts first.
 function role_priority {
@@ -55,12 +53,27 @@ function Check {
 	}
 }
 
+# Given a name, the cmdlet would search the other nodes, which refuse SYSTEM. Its errors have no code that tells a
+# lack of rights from any other cause.
+function role_add {
+	foreach ($disk in @(cluster_disk $lun_fsuuid | ForEach-Object -Process { resource_row $_ })) {
+		if ((group_type $disk.Group) -eq 'VirtualMachine') {
+			fail 'disk-taken' $vm_name $disk.Group
+		}
+	}
+	$id = (Get-VM -Name $vm_name).Id
+	try {
+		$null = Add-ClusterVirtualMachineRole -VMId $id
+	} catch {
+		[Console]::Out.WriteLine($_.Exception.Message)
+		denied
+		fail 'not-added' $vm_name $node_name $_.Exception.Message
+	}
+}
+
 function Apply {
 	if (@(role_group).Count -eq 0) {
-		foreach ($disk in @(cluster_disk $lun_fsuuid | Where-Object -FilterScript { [string]$_.OwnerGroup.GroupType -eq 'VirtualMachine' })) {
-			fail 'disk-taken' $vm_name $disk.OwnerGroup.Name
-		}
-		$null = Add-ClusterVirtualMachineRole -VMName $vm_name
+		role_add
 	}
 	@(role_group)[0].Priority = role_priority
 	Set-ClusterParameter -InputObject @(role_resource)[0] -Name 'OfflineAction' -Value $role_actions[$vm_offline_action]

@@ -29,7 +29,7 @@ function status_certificates($guest, $has) {
 	$name = 'tpm-' + $guest.VM.Id
 	$known = (proof_get $name).Split('|')
 	if (($action_option -eq 'fit') -or ($known[0] -ne "($has)")) {
-		$known = @("($has)") + @(guest_tpm_certificates $guest.VM |
+		$known = @("($has)") + @(guest_tpm_certificates $guest.VM.Object |
 			ForEach-Object -Process { 'vTPM ' + $_.Thumbprint.Substring(0, 8) })
 		$null = holds { proof_put $name ($known -join '|') }
 	}
@@ -80,8 +80,13 @@ function status_checkpoints($name, $guest) {
 	if ($guest.Changes -and -not $guest.Checkpoints -and -not (guest_work $guest.VM)) {
 		row 'remark' 'unmerged' $name
 	}
-	if ($guest.Summary -and ($guest.Summary.ReplicationHealth -ge 2)) {
-		row 'local' 'replica' $name @('Warning', 'Critical')[[int]($guest.Summary.ReplicationHealth -gt 2)]
+}
+
+# ReplicationHealthEx has a value for the primary and for the extended replica: 2 is Warning, and 3 Critical.
+function status_replica($name, $summary) {
+	$health = @(if ($summary) { $summary.ReplicationHealth; $summary.ReplicationHealthEx })
+	if (($health -contains 2) -or ($health -contains 3)) {
+		row 'local' 'replica' $name @('Warning', 'Critical')[[int]($health -contains 3)]
 	}
 }
 
@@ -118,7 +123,7 @@ function status_load($read) {
 	$system = Get-CimInstance -ClassName Win32_OperatingSystem
 	$processors = status_processors
 	try {
-		$busy = [long](named '_Total' @(read_end $read 2)).PercentTotalRunTime * $processors
+		$busy = (read_end $read 2).Busy * $processors
 	} catch {
 		$busy = '-'
 	}
@@ -154,8 +159,9 @@ function status_guests($guests, $roles, $volumes) {
 			$name = $guest.VM.Name + '-' + $id.Substring(0, 8)
 		}
 		status_checkpoints $name $guest
+		status_replica $name $guest.Summary
 		if (guest_is_active $guest.VM) {
-			$clustered = $names[$id] -or (($roles.Count -eq 0) -and $guest.VM.IsClustered)
+			$clustered = $names[$id] -or (($roles.Count -eq 0) -and $guest.VM.Object.IsClustered)
 			status_guest $name $guest ($clustered -or (guest_uses_storage $guest)) $processors
 		}
 		status_jobs $name $guest.VM
@@ -216,10 +222,13 @@ function status_read_storage {
 			$one = @{ Name = $volume.Name; Path = ''; Partition = $null; Access = $null }
 			foreach ($info in $volume.SharedVolumeInfo) {
 				$one.Path = $info.FriendlyVolumeName + '\'
-				$one.Partition = $info.Partition
+				$one.Partition = @{ FreeSpace = $info.Partition.FreeSpace; Size = $info.Partition.Size }
 			}
 			if ([string]$volume.State -eq 'Online') {
-				$one.Access = @(Get-ClusterSharedVolumeState -Name $volume.Name -Node $argument)[0]
+				foreach ($state in @(Get-ClusterSharedVolumeState -Name $volume.Name -Node $argument)) {
+					$one.Access = @{ StateInfo = [string]$state.StateInfo
+						BlockRedirectedIOReason = [string]$state.BlockRedirectedIOReason }
+				}
 			}
 			$one
 		})
@@ -229,7 +238,10 @@ function status_read_storage {
 				$drives[$drive.Name.Substring(0, 1)] = $drive.TotalFreeSpace, $drive.TotalSize
 			}
 		}
-		$pools = @(if ((Get-Cluster).S2DEnabled) { Get-VirtualDisk })
+		$pools = @(foreach ($disk in @(if ((Get-Cluster).S2DEnabled) { Get-VirtualDisk })) {
+			@{ Name = [string]$disk.FriendlyName; Status = [string]$disk.OperationalStatus
+				Healthy = $disk.psbase.CimInstanceProperties['HealthStatus'].Value -eq 0 }
+		})
 		@{ Volumes = $volumes; Drives = $drives; Pools = $pools }
 	}
 }
@@ -260,7 +272,7 @@ function status_paths($lun, $sessions) {
 }
 
 # The cluster knows of a disk that is no shared volume only on its owner. Elsewhere its iSCSI session has to tell.
-function status_disks($all, $storage) {
+function status_disks($disks, $storage) {
 	$sessions = @(iscsi_sessions)
 	foreach ($lun in @(rows $luns | Where-Object -FilterScript { $_[7] -eq 'present' })) {
 		$connected = status_paths $lun $sessions
@@ -272,19 +284,19 @@ function status_disks($all, $storage) {
 			row 'space' 'lun' $lun[0] (mebibytes $space[0]) (mebibytes $space[1])
 		}
 	}
-	foreach ($disk in @($all | Where-Object -FilterScript { $_.ResourceType.Name -eq 'Physical Disk' })) {
-		if ([string]$disk.State -eq 'Failed') {
+	foreach ($disk in $disks) {
+		if ($disk.State -eq 'Failed') {
 			row 'lun' (spelled $luns $disk.Name) $node_name 'lost'
-		} elseif (([string]$disk.State -eq 'Online') -and (role_is_here $disk)) {
+		} elseif (($disk.State -eq 'Online') -and ($disk.Node -eq $node_name)) {
 			row 'lun' (spelled $luns $disk.Name) $node_name 'ok'
 		}
 	}
 }
 
 # Windows forgets a lost path of Fibre Channel or SAS, so only the last one shows that something is missing.
-function status_other_paths($all, $volumes) {
+function status_other_paths($disks, $volumes) {
 	$known = @(rows $luns | ForEach-Object -Process { $_[0] })
-	$others = @($volumes + @($all | Where-Object -FilterScript { $_.ResourceType.Name -eq 'Physical Disk' }) |
+	$others = @($volumes + $disks |
 		ForEach-Object -Process { $_.Name } | Where-Object -FilterScript { $known -notcontains $_ })
 	if ($others.Count -eq 0) {
 		return
@@ -300,7 +312,7 @@ function status_other_paths($all, $volumes) {
 }
 
 # Returns the shared volumes.
-function status_storage($read, $all) {
+function status_storage($read, $disks) {
 	try {
 		$storage = read_end $read $status_patience
 	} catch {
@@ -310,12 +322,12 @@ function status_storage($read, $all) {
 	foreach ($volume in $storage.Volumes) {
 		status_volume $volume
 	}
-	status_disks $all $storage
-	foreach ($disk in @($storage.Pools | Where-Object -FilterScript { [string]$_.HealthStatus -ne 'Healthy' })) {
-		row 'trouble' 'pool' $disk.FriendlyName ([string]$disk.OperationalStatus)
+	status_disks $disks $storage
+	foreach ($disk in @($storage.Pools | Where-Object -FilterScript { -not $_.Healthy })) {
+		row 'trouble' 'pool' $disk.Name $disk.Status
 	}
 	if ($storage.Pools.Count -eq 0) {
-		status_other_paths $all $storage.Volumes
+		status_other_paths $disks $storage.Volumes
 	} else {
 		row 'remark' 'pool-unchecked'
 	}
@@ -452,7 +464,9 @@ function Check {
 	$status_names, $status_marks = @{}, @{}
 	rows $vms | ForEach-Object -Process { $status_names[$_[0]] = $_[0] }
 	$load = read_begin {
-		Get-CimInstance -ClassName Win32_PerfFormattedData_HvStats_HyperVHypervisorLogicalProcessor
+		Get-CimInstance -ClassName Win32_PerfFormattedData_HvStats_HyperVHypervisorLogicalProcessor |
+			Where-Object -FilterScript { $_.Name -eq '_Total' } |
+			ForEach-Object -Process { @{ Busy = [long]$_.PercentTotalRunTime } }
 	}
 	if (@('none', 'fetched') -notcontains (update_state)) {
 		row 'local' 'update' $node_name
@@ -466,7 +480,8 @@ function Check {
 	}
 	$storage = status_read_storage
 	$members = @(Get-ClusterNode)
-	$all = @(Get-ClusterResource | Where-Object -FilterScript { $_.ResourceType.Name -notlike 'Virtual Machine*' })
+	$resources = @(cluster_resources @('Physical Disk', 'IP Address'))
+	$disks = @($resources | Where-Object -FilterScript { $_.Type -eq 'Physical Disk' })
 	$roles = inventory_roles
 	$cluster = Get-Cluster
 	row 'level' $(if (holds { $cluster.ClusterFunctionalLevel }) { $cluster.ClusterFunctionalLevel } else { 8 })
@@ -478,12 +493,10 @@ function Check {
 	status_applied
 	status_dropped
 	status_vms $members $roles $halted
-	status_hypervisor $guests $roles @(status_storage $storage $all)
-	foreach ($resource in $all) {
-		if (([string]$resource.OwnerGroup.GroupType -eq 'Cluster') -and
-			([string]$resource.State -eq 'Online') -and
-			([string]$resource.ResourceType.Name -eq 'IP Address')) {
-			row 'address' (status_node $resource.OwnerNode.Name)
+	status_hypervisor $guests $roles @(status_storage $storage $disks)
+	foreach ($address in @($resources | Where-Object -FilterScript { $_.Type -eq 'IP Address' })) {
+		if (($address.State -eq 'Online') -and ((group_type $address.Group) -eq 'Cluster')) {
+			row 'address' (status_node $address.Node)
 		}
 	}
 	if ($halted.Count -gt 0) {

@@ -22,12 +22,8 @@ function Check {
 function Apply {
 	$vm = reboot_guest
 	storage_move_cancel (vm_role $action_resource)
-	if (guests_order @(@{ VM = $vm; How = 'forced' }) (guest_seconds $vm)) {
-		warn 'turned-off' $vm_name
-		guest_tell_forced $vm
-		Stop-VM -VM $vm -TurnOff -Force
-	}
-	if (-not (until_true 60 { role_is_off (vm_role $action_resource) })) {
+	if ((guests_stop @(stop_order $vm 'forced') '') -or
+		-not (until_true 60 { role_is_off (vm_role $action_resource) })) {
 		fail 'not-rebooted' $vm_name
 	}
 	role_start $action_resource

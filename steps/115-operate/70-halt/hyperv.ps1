@@ -113,7 +113,7 @@ function Apply {
 	$clock = [Diagnostics.Stopwatch]::StartNew()
 	proof_put 'halt-begun' $task_nonce
 	$asked = @(if ($action_text) { guests_clustered_orders @(halt_guests) })
-	guests_press $asked
+	guests_begin $asked $action_text
 	$orders = $asked + @(guests_outside_orders @(guests_on_storage))
 	$own = @()
 	$member = node_is_member
@@ -122,7 +122,7 @@ function Apply {
 		$own = @(halt_own | ForEach-Object -Process { $_.Name })
 	}
 	if ($action_text) {
-		guests_press $orders
+		guests_begin $orders $action_text
 		if ($member) {
 			halt_locked
 		}

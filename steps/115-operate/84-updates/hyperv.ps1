@@ -3,8 +3,8 @@ function updates_cau {
 	if (-not (node_is_member)) {
 		return $false
 	}
-	$roles = @(Get-ClusterResource | Where-Object -FilterScript { [string]$_.State -ne 'Offline' } |
-		Where-Object -FilterScript { [string]$_.ResourceType.Name -eq 'ClusterAwareUpdatingResource' })
+	$roles = @(cluster_resources 'ClusterAwareUpdatingResource' |
+		Where-Object -FilterScript { $_.State -ne 'Offline' })
 	try {
 		return ($roles.Count -gt 0) -or ([string](Get-CauRun) -ne 'RunNotInProgress')
 	} catch {

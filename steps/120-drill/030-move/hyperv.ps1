@@ -16,9 +16,7 @@ function Check {
 	value 'expect.nonce' 'new'
 }
 
-function move_resource {
-	return @(Get-ClusterResource | Where-Object -FilterScript { ([string]$_.ResourceType.Name -eq 'Virtual Machine') -and ([string]$_.OwnerGroup.Name -eq $drill_vm) })[0]
-}
+function move_resource { @(role_resources $drill_vm 'Virtual Machine')[0] }
 
 # The group moves, as it does when a node is lost or a person drags it: what the machine feels is a setting, which is
 # put back as it was.

@@ -43,7 +43,7 @@ function Check {
 	# The side that loses can ask the cluster nothing: of two nodes, the one that holds the witness looks on.
 	$witness = (Get-ClusterQuorum).QuorumResource
 	if (($witness -ne $null) -and (@(drill_hypervisors).Count -eq 2)) {
-		value 'drill.watcher' @(@(drill_hypervisors) -eq [string]$witness.OwnerNode.Name)[0]
+		value 'drill.watcher' @(@(drill_hypervisors) -eq (resource_row $witness).Node)[0]
 	}
 	value 'predict.detect' (drill_noticed)
 	value 'predict.outage' ((drill_noticed) + (drill_patience) + 40000)

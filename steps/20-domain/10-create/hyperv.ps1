@@ -38,6 +38,7 @@ function Apply {
 		create_password
 		Set-DnsClientServerAddress -InterfaceAlias (domain_card) -ServerAddresses @($node_address)
 		Install-ADDSForest -DomainName $domain_name -DomainNetbiosName $domain_netbios -InstallDns -SafeModeAdministratorPassword (safe_secret 'domain.admin' 'no-secret') -NoRebootOnCompletion -Force
+		domain_admit_logins
 	}
 }
 

@@ -20,6 +20,34 @@ function join_waits {
 	return ([Microsoft.Win32.Registry]::LocalMachine.OpenSubKey('SYSTEM\CurrentControlSet\Services\Netlogon\JoinDomain') -ne $null)
 }
 
+# Waiting cures no denied access (5), wrong password (86, 1323, 1326), expired, disabled or locked account (1330, 1331,
+# 1909) or wrong clock (1398). Add-Computer gives no code, only Windows' translated text for it.
+function join_is_hopeless($message) {
+	return [bool]@(5, 86, 1323, 1326, 1330, 1331, 1398, 1909 | Where-Object -FilterScript {
+		$message.Contains((New-Object -TypeName ComponentModel.Win32Exception -ArgumentList $_).Message)
+	})
+}
+
+# A new domain answers queries some minutes before it can create accounts.
+function join_domain($who) {
+	$clock = [Diagnostics.Stopwatch]::StartNew()
+	while ($true) {
+		try {
+			Add-Computer -DomainName $domain_name -Credential $who -Force
+			return
+		} catch {
+			$message = $_.Exception.Message
+		}
+		if ((join_is_hopeless $message) -or ($clock.Elapsed.TotalSeconds -ge 600)) {
+			hint 'windows-error' $message
+			join_log
+			fail 'refused' $node_name
+		}
+		[Console]::Out.WriteLine($message)
+		[Threading.Thread]::Sleep(10000)
+	}
+}
+
 # Names are asked of the domain alone: a router that answers too sends half of the questions astray.
 function Apply {
 	$controllers = @(domain_controllers)
@@ -31,14 +59,7 @@ function Apply {
 	Set-DnsClientServerAddress -InterfaceAlias $card -ServerAddresses $controllers
 	$joins = -not (domain_system).PartOfDomain
 	if ($joins) {
-		$who = credential (domain_administrator) (safe_secret 'domain.admin' 'no-secret')
-		try {
-			Add-Computer -DomainName $domain_name -Credential $who -Force
-		} catch {
-			hint 'windows-error' $_.Exception.Message
-			join_log
-			fail 'refused' $node_name
-		}
+		join_domain (credential (domain_administrator) (safe_secret 'domain.admin' 'no-secret'))
 	}
 	if ($joins -or (join_waits)) {
 		reboot

@@ -22,6 +22,7 @@ function Apply {
 	$who = credential (domain_administrator) (safe_secret 'domain.admin' 'no-secret')
 	domain_change_role {
 		Install-ADDSDomainController -DomainName $domain_name -Credential $who -InstallDns -SafeModeAdministratorPassword (safe_secret 'domain.admin' 'no-secret') -NoRebootOnCompletion -Force
+		domain_admit_logins
 	}
 }
 

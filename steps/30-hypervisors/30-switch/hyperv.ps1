@@ -47,7 +47,6 @@ function Check {
 # Windows moves the NIC's addresses to the host adapter, but may lose its DNS servers.
 function switch_create_shared($row, $settings) {
 	$card = host_card $hypervisor_switch
-	ssh_open_profiles
 	$null = New-VMSwitch -Name $hypervisor_switch -NetAdapterName $row[0] -AllowManagementOS $true
 	card_configure $card $settings.Addresses $settings.Routes $settings.Servers
 	# This tells the firewall the adapter's kind of network. Where it cannot be restarted, the next boot does.

@@ -72,7 +72,7 @@ function connect_outgrown($disk) {
 		return
 	}
 	foreach ($held in @(cluster_disk (disk_id $disk)) + @(cluster_volume $lun_name (disk_id $disk))) {
-		if ([string]$held.OwnerNode.Name -eq $node_name) {
+		if ((name_of $held.OwnerNode) -eq $node_name) {
 			return $data[0]
 		}
 	}

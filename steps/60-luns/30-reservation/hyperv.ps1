@@ -1,8 +1,8 @@
 # Windows has no command for a reservation of one's own: Test-Cluster's storage tests make and
 # break them on the disk, from all nodes. The disk is named by its GUID: a number would be taken for
 # the signature of an MBR disk. Their report is the evidence.
-function reservation_report {
-	return 'reservation-' + $lun_wwid
+function reservation_report($wwid = $lun_wwid) {
+	return 'reservation-' + $wwid
 }
 
 # A cluster holds its disks by reservations: for a node that comes later that is the proof.
@@ -15,12 +15,26 @@ function Check {
 	}
 }
 
-function Apply {
-	$disk = lun_disk
-	lun_idle $disk
-	$members = @(rows $nodes | Where-Object -FilterScript { ($_[1].Split(',') -contains 'hypervisor') -and ($_[5] -eq 'present') } | ForEach-Object -Process { $_[0] })
+# The other untested LUNs that this run has written to, so that their guards have just found them unused.
+function reservation_others {
+	foreach ($wwid in @(rows $lun_wwid_all | ForEach-Object -Process { $_[1] }) -ne $lun_wwid) {
+		$idle = @(lun_disks $wwid | Where-Object -FilterScript { $_.IsOffline -and -not $_.IsClustered })
+		foreach ($disk in $idle) {
+			$written = proof_get (write_proof $wwid (disk_id $disk))
+			if (($written -eq $task_nonce) -and -not (proof_get (reservation_report $wwid))) {
+				@{ Wwid = $wwid; Guid = (disk_id $disk) }
+			}
+		}
+	}
+}
+
+function reservation_test($disks) {
+	$members = @(rows $nodes | Where-Object -FilterScript {
+		($_[1].Split(',') -contains 'hypervisor') -and ($_[5] -eq 'present')
+	} | ForEach-Object -Process { $_[0] })
+	$guids = [string[]]@($disks | ForEach-Object -Process { $_.Guid })
 	$path = [IO.Path]::Combine((state_folder 'reports'), (reservation_report))
-	$result = cluster_tested @(Test-Cluster -Node $members -Include (cluster_storage_tests) -Disk @($lun_fsuuid) `
+	$result = cluster_tested @(Test-Cluster -Node $members -Include (cluster_storage_tests) -Disk $guids `
 		-ReportName $path -ErrorAction Stop -WarningAction Continue -Verbose 3>&1 4>&1)
 	$own = @($result.Rows | Where-Object -FilterScript { $_.Test -match 'SCSI-3' } |
 		ForEach-Object -Process { $_.Result })
@@ -35,7 +49,19 @@ function Apply {
 		(@($result.Remarks -match 'SCSI-3').Count -gt 0)) {
 		fail 'verdict-unknown' $result.Report
 	}
-	proof_put (reservation_report) $result.Report
+	$disks | ForEach-Object -Process { proof_put (reservation_report $_.Wwid) $result.Report }
+}
+
+# The first task tests all new LUNs together. Only if that fails is each tested alone, to name the one at fault.
+function Apply {
+	if (proof_get (reservation_report)) {
+		return
+	}
+	lun_idle (lun_disk)
+	$disks = @(@{ Wwid = $lun_wwid; Guid = $lun_fsuuid }) + @(reservation_others)
+	if (($disks.Count -eq 1) -or -not (holds { reservation_test $disks })) {
+		reservation_test @($disks[0])
+	}
 }
 
 function Undo {

@@ -1,11 +1,7 @@
-function write_proof {
-	return 'write-' + $lun_wwid + '-' + $lun_fsuuid
-}
-
 function Check {
 	$held = [bool](lun_disk).IsClustered
 	value 'lun.held' @('no', 'yes')[[int]$held]
-	$nonce = proof_get (write_proof)
+	$nonce = proof_get (write_proof $lun_wwid $lun_fsuuid)
 	if ($nonce -ne '') {
 		value 'lun.nonce' $nonce
 	} elseif (-not $held) {
@@ -32,10 +28,10 @@ function Apply {
 	} finally {
 		lun_offline $disk
 	}
-	proof_put (write_proof) $task_nonce
+	proof_put (write_proof $lun_wwid $lun_fsuuid) $task_nonce
 	value 'lun.nonce' $task_nonce
 }
 
 function Undo {
-	proof_drop (write_proof)
+	proof_drop (write_proof $lun_wwid $lun_fsuuid)
 }

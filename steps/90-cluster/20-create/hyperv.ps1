@@ -171,12 +171,22 @@ function create_new {
 	}
 }
 
+# The tasks of the other nodes wait for this one, so it starts their services too if it gets no quorum alone.
+function create_start {
+	$null = Start-ClusterNode -Name $node_name
+	if (-not (until_true 30 { holds { Get-ClusterNode } })) {
+		foreach ($peer in @(create_peers)) {
+			$null = holds { Start-ClusterNode -Name $peer }
+		}
+		$null = until_true 120 { holds { Get-ClusterNode } }
+	}
+}
+
 function Apply {
 	# A stopped node has not reported the members, so nobody has been asked about them.
 	$reported = cluster_runs
 	if (create_stopped) {
-		$null = Start-ClusterNode -Name $node_name
-		$null = until_true 120 { holds { Get-ClusterNode } }
+		create_start
 	}
 	if ((create_here) -eq $null) {
 		$member = create_member
@@ -187,10 +197,10 @@ function Apply {
 			create_new
 			return
 		}
-		if (($member -eq '') -and -not (until_true 300 { (create_member) -ne '' })) {
-			fail 'alone' $node_name (@(create_peers) -join ' ')
+		if ($member -eq '') {
+			fail 'no-member' $node_name $cluster_name (@(create_peers) -join ' ')
 		}
-		$null = Add-ClusterNode -Cluster (create_member) -Name @($node_name) -NoStorage
+		$null = Add-ClusterNode -Cluster $member -Name @($node_name) -NoStorage
 	}
 	foreach ($name in @(create_strays $reported)) {
 		Remove-ClusterNode -Name @($name) -Force
@@ -221,15 +231,8 @@ function Undo {
 		return
 	}
 	if (@(Get-ClusterNode).Count -gt 1) {
-		try {
-			create_leave
-			return
-		} catch {
-			# Where all leave at once, this one may have become the last.
-			if (@(Get-ClusterNode).Count -gt 1) {
-				throw
-			}
-		}
+		create_leave
+		return
 	}
 	foreach ($group in @(create_guests)) {
 		fail 'resources' $group.Name

@@ -33,13 +33,13 @@ function Apply {
 		$null = Start-ClusterResource -Name $volume[0].Name
 		return
 	}
-	$resource = cluster_disk_add $lun_name $lun_wwid $lun_fsuuid
+	$resource = resource_row (cluster_disk_add $lun_name $lun_wwid $lun_fsuuid)
 	# The VM would lose the drive letter in the paths of its files.
-	if (($lun_csv -eq 'yes') -and ([string]$resource.OwnerGroup.GroupType -ne 'AvailableStorage')) {
-		fail 'has-letter' $lun_name $resource.OwnerGroup.Name
+	if (($lun_csv -eq 'yes') -and ((group_type $resource.Group) -ne 'AvailableStorage')) {
+		fail 'has-letter' $lun_name $resource.Group
 	}
 	if ([string]$resource.State -ne 'Online') {
-		$null = Start-ClusterResource -InputObject $resource
+		$null = Start-ClusterResource -InputObject $resource.Object
 	}
 	if ($lun_csv -eq 'yes') {
 		$null = Add-ClusterSharedVolume -Name $lun_name
@@ -73,9 +73,9 @@ function storage_unshare {
 # The disk is let go of, its data stay.
 function Undo {
 	storage_unshare
-	foreach ($resource in @(cluster_disk $lun_fsuuid)) {
-		if ([string]$resource.OwnerGroup.GroupType -eq 'VirtualMachine') {
-			fail 'needed' $resource.OwnerGroup.Name
+	foreach ($resource in @(cluster_disk $lun_fsuuid | ForEach-Object -Process { resource_row $_ })) {
+		if ((group_type $resource.Group) -eq 'VirtualMachine') {
+			fail 'needed' $resource.Group
 		}
 		Remove-ClusterResource -Name $resource.Name -Force
 	}

@@ -1,14 +1,8 @@
-function address_core($type) {
-	return @(Get-ClusterResource | Where-Object -FilterScript {
-		([string]$_.OwnerGroup.GroupType -eq 'Cluster') -and ([string]$_.ResourceType.Name -eq $type)
-	})
-}
-
 # The core group's address resource: the one with our address, else the first.
 function address_resource {
-	$all = @(address_core 'IP Address')
+	$all = @(core_resources 'IP Address')
 	$ours = @($all | Where-Object -FilterScript {
-		[string](Get-ClusterParameter -InputObject $_ -Name 'Address').Value -eq $cluster_address
+		[string](Get-ClusterParameter -InputObject $_.Object -Name 'Address').Value -eq $cluster_address
 	})
 	foreach ($resource in ($ours + $all)) {
 		return $resource
@@ -58,7 +52,7 @@ function Check {
 	if ($found.Count -eq 0) {
 		todo 'no-resource' $cluster_address
 	}
-	$address = [string](Get-ClusterParameter -InputObject $found[0] -Name 'Address').Value
+	$address = [string](Get-ClusterParameter -InputObject $found[0].Object -Name 'Address').Value
 	if ($address -ne $cluster_address) {
 		todo 'differs' $address $node_name $cluster_address $node_name
 	}
@@ -85,12 +79,12 @@ function Apply {
 	if ($found.Count -eq 0) {
 		fail 'no-resource' $cluster_address
 	}
-	if ([string](Get-ClusterParameter -InputObject $found[0] -Name 'Address').Value -ne $cluster_address) {
-		$null = Stop-ClusterResource -InputObject $found[0]
-		Set-ClusterParameter -InputObject $found[0] -Name 'Address' -Value $cluster_address
+	if ([string](Get-ClusterParameter -InputObject $found[0].Object -Name 'Address').Value -ne $cluster_address) {
+		$null = Stop-ClusterResource -InputObject $found[0].Object
+		Set-ClusterParameter -InputObject $found[0].Object -Name 'Address' -Value $cluster_address
 	}
-	$core = @(address_resource) + @(address_core 'Network Name')
+	$core = @(address_resource) + @(core_resources 'Network Name')
 	foreach ($resource in @($core | Where-Object -FilterScript { [string]$_.State -ne 'Online' })) {
-		$null = Start-ClusterResource -InputObject $resource
+		$null = Start-ClusterResource -InputObject $resource.Object
 	}
 }

@@ -55,7 +55,8 @@ $lun_csv = 'no'
 $lun_fsuuid = 'guid'
 
 refusal '100-vm/08-move' {
-	function cluster_disk { @{ OwnerGroup = @{ Name = 'eight'; GroupType = 'VirtualMachine' } } }
+	function cluster_disk { @{ Name = 'new'; ResourceType = ''; OwnerGroup = 'eight'; OwnerNode = ''; State = '' } }
+	function group_type { 'VirtualMachine' }
 	move_new_disk
 }
 
@@ -95,4 +96,13 @@ refusal '90-cluster/50-storage' {
 	function role_resources { 'configuration' }
 	function Get-ClusterParameter { @{ Name = 'DependsOnSharedVolumes'; Value = 'b2', 'A1' } }
 	Undo
+}
+
+refusal '90-cluster/20-create' {
+	$nodes = "hv-0`thypervisor`t-`t-`t-`tpresent`nhv-1`thypervisor`t-`t-`t-`tpresent"
+	$cluster_name = 'one'
+	function cluster_runs { $false }
+	function create_stopped { $false }
+	function Get-Cluster { throw 'no answer' }
+	Apply
 }
