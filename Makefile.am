@@ -77,6 +77,7 @@ libengine_model_a_SOURCES = \
 	engine/model/stops.c engine/model/stops.h \
 	engine/model/timers.c engine/model/timers.h \
 	engine/model/twin.c engine/model/twin.h \
+	engine/model/typed.c engine/model/typed.h \
 	engine/model/upload.c engine/model/upload.h \
 	engine/model/validate.c \
 	engine/model/warnings.c engine/model/warnings.h \

@@ -55,6 +55,7 @@ static const struct services services = {
 	.inventory_read = inventory_read,
 	.inventory_overlay = inventory_overlay,
 	.inventory_write = inventory_write,
+	.inventory_write_draft = inventory_write_draft,
 	.inventory_merge = inventory_merge,
 	.catalog_read = world_catalog,
 	.exercise_read = exercise_read,

@@ -95,7 +95,7 @@ adopt_file_write(const struct services *sv, struct model *m, const char *path, s
 		 struct err *err)
 {
 	CLEANUP(freep) char *draft = xasprintf("%s.%ld.new", path, (long)getpid());
-	int code = sv->inventory_write(m, draft, err);
+	int code = sv->inventory_write_draft(m, draft, err);
 
 	if (!code)
 		code = draft_settle(sv, draft, dropped, err);

@@ -6,6 +6,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/model/edit.h"
+#include "engine/model/typed.h"
 #include "engine/view/wording.h"
 #include "wizard/change.h"
 #include "wizard/examples.h"
@@ -101,7 +102,7 @@ value_set(struct linear *l, const char *text, struct err *err)
 {
 	CLEAN_STR told = STR_INIT(LINE_MAX_BYTES);
 	if (l->file.field->prefix)
-		return field_item_set_line(l->file.field, object(l), text, err);
+		return typed_item_set(l->file.field, object(l), text, err);
 	int code = edit_set(&l->file.model, l->file.field, object(l), strcmp(text, "-") ? text : "",
 			    &told, err);
 	if (told.len)

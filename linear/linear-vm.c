@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 #include "base/nls.h"
+#include "engine/model/typed.h"
 #include "wizard/change.h"
 
 static void
@@ -25,7 +26,7 @@ field_take(struct vm_guide *g, const struct field *f, const char *text, struct e
 	if (!*text)
 		return 0;
 	if (f->prefix)
-		return field_item_set_line(f, g->vm, text, err);
+		return typed_item_set(f, g->vm, text, err);
 	return vm_guide_set(g, f, strcmp(text, "-") ? text : "", err);
 }
 

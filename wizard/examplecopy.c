@@ -173,7 +173,7 @@ example_save(const struct services *sv, struct example_copy *copy, const struct 
 	}
 	for (size_t i = 0; copy && machines_differ(&copy->example, m) && i < nfields; i++)
 		unused_clear(copy, &own, &fields[i]);
-	int code = sv->inventory_write(&own, path, err);
+	int code = sv->inventory_write_draft(&own, path, err);
 
 	if (!code && follows)
 		str_put(copy->prefix, sizeof copy->prefix, own.cluster.iqn_prefix);

@@ -21,7 +21,7 @@ bool example_is_built_in(const char *path, struct err *err);
 /* examplecopy.c. `copy` may be NULL everywhere: the file is then saved as it is. */
 struct example_copy *example_copy_new(const struct model *example);
 void example_copy_free(struct example_copy *copy);
-/* Like inventory_write(), but without the example's values that the user has not made their own.
+/* Like inventory_write_draft(), without the example's values that the user has left unchanged.
  * Read the file again afterwards. */
 int example_save(const struct services *sv, struct example_copy *copy, const struct model *m,
 		 const char *path, struct err *err);

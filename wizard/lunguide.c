@@ -5,6 +5,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/model/edit.h"
+#include "engine/model/typed.h"
 #include "wizard/change.h"
 
 enum { QUORUM_BYTES = 64 << 20, WITNESS_BYTES = 1 << 30 };
@@ -193,7 +194,7 @@ lun_add(const struct lun_guide *g, struct model *m, struct err *err)
 	vec_each(other, &m->luns)
 		l->csv |= other->csv && g->use == LUN_VM;
 	for (size_t i = 1; i < g->nfields; i++)
-		if (field_set(g->fields[i], m, l, g->texts[i], err))
+		if (typed_set(g->fields[i], m, l, g->texts[i], err))
 			return NULL;
 	return l;
 }

@@ -18,8 +18,11 @@ int inventory_overlay(struct model *m, const char *path, struct err *err);
 /* Writes the settings that were changed since the model was read: every other line stays, whether it
  * was understood or not. Objects that were read and are no more in the model lose their section. A
  * missing file is made. -ESTALE: the file is no more what was read. The new text is read and compared
- * with the model before it replaces the old one, and is what the next writing begins with. */
+ * with the model before it replaces the old one, and is what the next writing begins with.
+ * E_INPUT: it would not load, and the file is left as it was. */
 int inventory_write(struct model *m, const char *path, struct err *err);
+/* The same, but the text may have errors. The caller reads the file again, and handles them. */
+int inventory_write_draft(struct model *m, const char *path, struct err *err);
 /* What was changed since the model was read, laid over what the file says now, which becomes the model.
  * note(): the mistakes of the file. conflicts: a line for each setting that has another value on both sides.
  * On error the model is as it was. */

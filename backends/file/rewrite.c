@@ -258,6 +258,14 @@ items_put(struct rewrite *w, const struct field *f, const void *object, const vo
 	}
 }
 
+/* The default memory is the demo guest's. Any other VM gets a warning without that line. */
+static bool
+needs_line(const struct field *f, const void *object)
+{
+	return f->required ||
+	       (f->section == SECTION_VM && !strcmp(f->key, "memory") && !vm_is_demo(object));
+}
+
 /* before: the object as it was read, NULL = it was not there. */
 static void
 field_put_changed(struct rewrite *w, const struct field *f, const void *object, const void *before)
@@ -265,15 +273,16 @@ field_put_changed(struct rewrite *w, const struct field *f, const void *object, 
 	const char *name = section_title(f->section, object);
 	const char *fallback = field_fallback(f, w->m);
 	bool there = written_find(w, f->section, name, f->key) != NULL;
+	bool due = f->required || (before && needs_line(f, object) && !needs_line(f, before));
 	CLEAN_STR value = STR_INIT(INI_VALUE_MAX);
 
 	field_get(f, object, &value);
 	/* what is unsaid has to mean the same as before; a required one is said */
 	if (before && field_equal(f, object, before) && !was_mended(w, f->section, name, f->key) &&
-	    (there || (!f->required && !strcmp(fallback, field_fallback(f, &w->base)))))
+	    (there || (!due && !strcmp(fallback, field_fallback(f, &w->base)))))
 		return;
 	setting_put(w, f->section, name, f->key, str_text(&value),
-		    !f->required && !strcmp(str_text(&value), fallback));
+		    !needs_line(f, object) && !strcmp(str_text(&value), fallback));
 }
 
 static void
@@ -419,14 +428,29 @@ compare_object(const struct model *m, const struct model *back, enum section s, 
 	return 0;
 }
 
-static int
-compare_text(const struct model *m, const struct str *text, struct err *err)
+static void
+first_error_keep(void *ctx, int line, const struct err *err)
 {
+	struct err *first = ctx;
+
+	(void)line;
+	if (!first->code)
+		*first = *err;
+}
+
+static int
+compare_text(const struct model *m, const struct str *text, bool draft, struct err *err)
+{
+	struct err first = { 0 };
 	struct model back;
 	int code = 0;
 
 	model_init(&back);
-	inventory_scan(&back, str_text(text), text->len, NULL, NULL);
+	if (inventory_scan(&back, str_text(text), text->len, first_error_keep, &first) && !draft) {
+		code = err_set(err, E_INPUT, _("the cluster file would no longer load: %s"),
+			       first.what);
+		err_hint(err, "%s", first.hint);
+	}
 	for (enum section s = 0; s < SECTION__COUNT && !code; s++)
 		for (size_t i = 0; i < section_count(m, s) && !code; i++)
 			code = compare_object(m, &back, s, section_at(m, s, i), err);
@@ -450,7 +474,7 @@ rewrite_text(const struct model *m, const struct str *old, struct str *out, stru
 	if (out->cut)
 		return err_set(err, -EFBIG, _("the cluster file would be larger than %d bytes"),
 			       TEXT_MAX);
-	return compare_text(m, out, err);
+	return 0;
 }
 
 /* ---- the file ------------------------------------------------------------------------- */
@@ -487,8 +511,8 @@ old_text(const struct model *m, const char *path, struct str *old, struct err *e
 	return code;
 }
 
-int
-inventory_write(struct model *m, const char *path, struct err *err)
+static int
+file_rewrite(struct model *m, const char *path, bool draft, struct err *err)
 {
 	CLEAN_STR old = STR_INIT(TEXT_MAX);
 	CLEAN_STR text = STR_INIT(TEXT_MAX);
@@ -496,6 +520,8 @@ inventory_write(struct model *m, const char *path, struct err *err)
 
 	if (!code)
 		code = rewrite_text(m, &old, &text, err);
+	if (!code)
+		code = compare_text(m, &text, draft, err);
 	/* a file that says it already is left alone, its time too */
 	if (!code && (access(path, F_OK) < 0 || text.len != old.len ||
 		      memcmp(str_text(&text), str_text(&old), old.len) != 0))
@@ -503,4 +529,16 @@ inventory_write(struct model *m, const char *path, struct err *err)
 	if (!code)
 		model_set_source(m, str_text(&text), text.len);
 	return code;
+}
+
+int
+inventory_write(struct model *m, const char *path, struct err *err)
+{
+	return file_rewrite(m, path, false, err);
+}
+
+int
+inventory_write_draft(struct model *m, const char *path, struct err *err)
+{
+	return file_rewrite(m, path, true, err);
 }

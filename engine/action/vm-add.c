@@ -4,6 +4,7 @@
 #include "engine/action/newvm.h"
 #include "engine/model/field.h"
 #include "engine/model/source.h"
+#include "engine/model/typed.h"
 #include "engine/run/uploadfiles.h"
 
 static const char *
@@ -39,7 +40,7 @@ options_read(const struct model *m, const struct action_request *r, struct vm *v
 
 		for (char *dash; (dash = strchr(key, '-'));)
 			*dash = '_';
-		if (*value && field_set(field_in(SECTION_VM, key), &copy, vm, value, err))
+		if (*value && typed_set(field_in(SECTION_VM, key), &copy, vm, value, err))
 			return E_INPUT;
 	}
 	return field_set(field_in(SECTION_VM, "name"), &copy, vm, r->object, err);

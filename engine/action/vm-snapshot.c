@@ -5,6 +5,7 @@
 #include "base/nls.h"
 #include "engine/action/filechange.h"
 #include "engine/model/field.h"
+#include "engine/model/typed.h"
 #include "engine/status/job.h"
 
 enum { TEXT_MAX = 1024, LABEL_MAX = 80, RESERVE_MIN = 1 << 20 };
@@ -186,7 +187,8 @@ take_propose(struct operation *op)
 
 	if (snapshot_refuse(op) || memory_refuse(op))
 		return E_STEP;
-	size_parse(request_get(&op->request, "reserve"), &reserve);
+	if (*request_get(&op->request, "reserve"))
+		typed_size(request_get(&op->request, "reserve"), &reserve, NULL);
 	str_addf(&op->title, _("Take a snapshot of %s?"), name);
 	operation_note(op, _("%s gets a snapshot of its disks, without its memory. It is no "
 			     "backup: it is lost with the LUN."), name);
@@ -225,8 +227,9 @@ snapshot_validate(const struct model *m, const struct action_request *r, struct 
 	}
 	if (strlen(request_get(r, "label")) > LABEL_MAX)
 		return err_set(err, E_INPUT, _("--label has more than %d bytes"), LABEL_MAX);
-	if (*reserve && (m->cluster.platform != PLATFORM_LINUX || !size_parse(reserve, &bytes) ||
-			 bytes < RESERVE_MIN))
+	if (*reserve && typed_size(reserve, &bytes, err))
+		return E_INPUT;
+	if (*reserve && (m->cluster.platform != PLATFORM_LINUX || bytes < RESERVE_MIN))
 		return err_set(err, E_INPUT, _("--reserve takes a size such as 20GiB, on Linux"));
 	return 0;
 }

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "engine/exercise/stagepriv.h"
 #include "engine/model/setting.h"
+#include "engine/model/typed.h"
 
 const char *
 work_usage(const struct exercise *ex)
@@ -166,7 +167,7 @@ setting_change(struct stage *s, const char *text, struct err *err)
 	void *object;
 	for (size_t i = 0; (f = work_field(s, i, &object)); i++) {
 		if (!strcmp(id, s->ex->edits.at[i]) || !strcmp(id, f->key))
-			return field_set(f, &s->ws.model, object, text + n + strspn(text + n, " ="),
+			return typed_set(f, &s->ws.model, object, text + n + strspn(text + n, " ="),
 					 err);
 		str_addf(&known, "%s%s", i ? ", " : "", s->ex->edits.at[i]);
 	}

@@ -9,7 +9,7 @@
 #include "engine/journal/workspace.h"
 #include "engine/model/edit.h"
 
-enum { TEXT_MAX = 64 * 1024, FILE_MAX = 4 << 20 };
+enum { TEXT_MAX = 64 * 1024 };
 
 /* Each file has simulated machines of its own. */
 static char *
@@ -111,17 +111,18 @@ edits_settle(const struct workspace *ws, const char *text, size_t length, bool a
 {
 	CLEANUP(freep) char *last = kept_path(ws, "applied.ini"), *mark = kept_path(ws, "away");
 	CLEANUP(freep) char *previous = kept_path(ws, "previous.ini");
-	CLEANUP(model_done) struct model before = { 0 };
-	CLEAN_STR saved = STR_INIT(FILE_MAX);
+	CLEANUP(model_done) struct model before = { 0 }, saved = { 0 };
 	bool known = baseline_read(ws, &ws->model, &before);
 
-	if ((!text && file_read(ws->path, &saved, NULL)) ||
-	    file_write(last, text ? text : saved.s, text ? length : saved.len, 0600, NULL))
+	/* The file may have been edited during the run, and a shutdown relies on its copy. */
+	if ((!text && !model_read(ws, ws->path, &saved)) ||
+	    file_write(last, text ? text : saved.source, text ? length : saved.source_len, 0600,
+		       NULL))
 		return;
 	if (known && !is_same_file(ws, last, &before))
 		file_write(previous, before.source, before.source_len, 0600, NULL);
 	if (!text)
-		applied_write(ws->path, ws->world, saved.s, saved.len);
+		applied_write(ws->path, ws->world, saved.source, saved.source_len);
 	if (away)
 		file_write(mark, "", 0, 0600, NULL);
 	else

@@ -6,6 +6,7 @@
 #include "base/nls.h"
 #include "engine/model/renumber.h"
 #include "engine/model/setting.h"
+#include "engine/model/typed.h"
 
 enum { VALUE_MAX = 16384, DEMO_MEMORY = 64 << 20 };
 
@@ -74,18 +75,12 @@ domain_follow(struct domain *d, const char *old, struct str *told)
 
 /* ---- one setting ---- */
 
-/* Short forms that the file would refuse: "8 GB" or "8 Go" as NAS and BIOS screens write 8 GiB,
- * and an OU without its domain. */
+/* An OU may be typed without its domain. */
 static void
-text_complete(const struct model *m, const struct field *f, const char *text, struct str *out)
+ou_complete(const struct model *m, const struct field *f, const char *text, struct str *out)
 {
-	size_t n = strlen(text);
-
-	if (f->type == FIELD_SIZE && n > 2 && strchr("MGT", text[n - 2]) &&
-	    strchr("Bo", text[n - 1])) {
-		str_addn(out, text, n - 1);
-	} else if (field_among(f, "domain.ou") && text[strspn(text, " ")] && *m->domain.name &&
-		   !strcasestr(text, "DC=")) {
+	if (field_among(f, "domain.ou") && text[strspn(text, " ")] && *m->domain.name &&
+	    !strcasestr(text, "DC=")) {
 		str_addf(out, "%s%s", strchr(text, '=') ? "" : "OU=", text);
 		dn_add(out, m->domain.name);
 	} else {
@@ -145,8 +140,8 @@ edit_set(struct model *m, const struct field *f, void *object, const char *text,
 		return setting_reject(err, _("Choose another name."), _("'%s' already exists"),
 				      text);
 	field_get(f, object, &before);
-	text_complete(m, f, text, &whole);
-	if (field_set(f, m, object, str_text(&whole), err))
+	ou_complete(m, f, text, &whole);
+	if (typed_set(f, m, object, str_text(&whole), err))
 		return E_INPUT;
 	model_mended(m, f, section_title(f->section, object));
 	field_get(f, object, &after);

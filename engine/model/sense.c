@@ -186,7 +186,7 @@ vm_lacks(struct sense *s, const struct vm *vm, const char *key)
 	sense_note(s, vm->line, &err);
 }
 
-/* The defaults of memory and disk are the demo guest's. */
+/* The default disk is the demo guest's. */
 static void
 check_origin(struct sense *s, const struct vm *vm)
 {
@@ -198,9 +198,6 @@ check_origin(struct sense *s, const struct vm *vm)
 			       _("VM '%s' has more than one source"), vm->name);
 		sense_note(s, vm->line, &err);
 	}
-	if ((*vm->domain || *vm->install || *vm->export) && vm->line &&
-	    model_line(s->m, SECTION_VM, vm->name, "memory") == vm->line)
-		vm_lacks(s, vm, "memory");
 	if (*vm->install && !vm->disk)
 		vm_lacks(s, vm, "disk");
 	if (s->m->cluster.adopted && !*vm->resource)

@@ -90,11 +90,12 @@ initiator_warn(const struct model *m, const struct node *n, struct notes *notes)
 	}
 }
 
-/* With any other source this is an error. */
+/* Not an error, since released versions left out the line when they wrote 64 MiB. */
 static void
 memory_warn(const struct model *m, const struct vm *vm, struct notes *notes)
 {
-	if (*vm->image && vm->line && model_line(m, SECTION_VM, vm->name, "memory") == vm->line)
+	if (!vm_is_demo(vm) && !*vm->resource && vm->line &&
+	    model_line(m, SECTION_VM, vm->name, "memory") == vm->line)
 		notes_add(notes, vm->line, _("Set its memory, such as memory = 2 GiB."),
 			  _("VM '%s' gets only 64 MiB of memory, too little for most systems"),
 			  vm->name);

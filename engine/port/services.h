@@ -46,6 +46,7 @@ struct services {
 	/* Writes changed settings back, all other lines kept. -ESTALE: another program has changed the
 	 * file since it was read, and nothing is written. */
 	int (*inventory_write)(struct model *m, const char *path, struct err *err);
+	int (*inventory_write_draft)(struct model *m, const char *path, struct err *err);
 	/* After -ESTALE: the model becomes what the file says now, with the changes that were made since it
 	 * was read laid over it. note(): its mistakes. conflicts: a line for each setting that has another value
 	 * on both sides. On error the model is as it was. */

@@ -222,7 +222,7 @@ check_file(const char *path, const struct str *text, bool change, size_t *refuse
 	inventory_read(&m, path, on_note, NULL);
 	if (change)
 		line = change_any(&m);
-	code = inventory_write(&m, path, &err);
+	code = inventory_write_draft(&m, path, &err);
 	assert_int_equal(file_read(path, &after, NULL), 0);
 	if (code) {
 		++*refused;
@@ -325,12 +325,12 @@ test_others_changes_are_seen(void **state)
 	replace(path, "[node hv-2]\n", "[node hv-2]\nssh.port = 2222\n");
 	replace(path, "nic.eth2 = storage 10.10.20.101/24", "nic.eth2 = storage 10.10.20.111/24");
 
-	assert_int_equal(inventory_write(&m, path, &err), -ESTALE);
+	assert_int_equal(inventory_write_draft(&m, path, &err), -ESTALE);
 	assert_true(err.what[0] && err.hint[0]);
 	assert_int_equal(inventory_merge(&m, path, on_note, NULL, &told, &err), 0);
 	assert_string_equal(str_text(&told), "[lun vm] size: the file now has '6 GiB'; your value is kept\n");
 	assert_int_equal(model_node(&m, "hv-2")->ssh.port, 2222);
-	assert_int_equal(inventory_write(&m, path, &err), 0);
+	assert_int_equal(inventory_write_draft(&m, path, &err), 0);
 
 	str_add(&wanted, good);
 	word_change(&wanted, "size = 4 GiB", "# larger\nsize = 8 GiB");

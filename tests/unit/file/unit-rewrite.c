@@ -28,7 +28,7 @@ check_write(void (*change)(struct model *m), int at, int drop, const char *wante
 	said_clear();
 	assert_int_equal(inventory_read(&m, path, on_note, NULL), 0);
 	change(&m);
-	if (inventory_write(&m, path, &err))
+	if (inventory_write_draft(&m, path, &err))
 		fail_msg("%s", err.what);
 	for (i = 1; *line; i++) {
 		size_t n = strcspn(line, "\n") + 1;
@@ -146,7 +146,7 @@ test_write_new(void **state)
 
 	(void)state;
 	assert_int_equal(scan(&m, good), 0);
-	assert_int_equal(inventory_write(&m, path, NULL), 0);
+	assert_int_equal(inventory_write_draft(&m, path, NULL), 0);
 	text = file_text(path);
 	assert_true(str_starts(text, "# A cluster file: see bascule-cluster-file(5).\n\n[cluster]\n"
 				     "name = cluster-1\naddress = 192.168.1.109\n\n[domain]\n"));
@@ -182,7 +182,7 @@ test_write_keeps_form(void **state)
 	set(&m, "cluster.name", "", "other");
 	set(&m, "vm.memory", "seven", "1 GiB");
 	set(&m, "domain.netbios", "", "OTHER");
-	assert_int_equal(inventory_write(&m, link_path, NULL), 0);
+	assert_int_equal(inventory_write_draft(&m, link_path, NULL), 0);
 	text = file_text(path);
 	assert_true(str_starts(text, "\xef\xbb\xbf[cluster]\r\nname = other\r\naddress = "));
 	assert_non_null(strstr(text, "\r\nname = cluster.lan\r\nnetbios = OTHER\r\n[quorum]"));
@@ -208,12 +208,12 @@ test_write_refuses(void **state)
 	section_add(&m, SECTION_LUN, "b");
 	/* A name that a form would never let through. */
 	str_put(m.luns.at[1].name, sizeof m.luns.at[1].name, " b");
-	assert_int_equal(inventory_write(&m, path, &err), -EIO);
+	assert_int_equal(inventory_write_draft(&m, path, &err), -EIO);
 	assert_true(err.what[0] && err.hint[0]);
 	text = file_text(path);
 	assert_string_equal(text, "[lun a]\n[lun a]\nsize = 4 GiB\n[x\n");
 	model_done(&m);
-	assert_int_equal(inventory_write(&m, "/nowhere/x.ini", &err), -ENOENT);
+	assert_int_equal(inventory_write_draft(&m, "/nowhere/x.ini", &err), -ENOENT);
 	assert_int_equal(unlink(path), 0);
 }
 
@@ -235,13 +235,13 @@ test_write_keeps_mistakes(void **state)
 	assert_int_equal(inventory_read(&m, path, on_note, NULL), E_INPUT);
 	assert_string_equal(model_refused(&m, SECTION_LUN, "v", "size"), "lots");
 	assert_null(model_refused(&m, SECTION_LUN, "v", "number"));
-	assert_int_equal(inventory_write(&m, path, NULL), 0);
+	assert_int_equal(inventory_write_draft(&m, path, NULL), 0);
 	kept = file_text(path);
 	assert_string_equal(kept, wrong);
 	set(&m, "lun.size", "v", "4 GiB");
 	set(&m, "node.nic", "hv-1", "eth1 = e");
 	model_mended(&m, field_find("node.nic"), "hv-1");
-	assert_int_equal(inventory_write(&m, path, NULL), 0);
+	assert_int_equal(inventory_write_draft(&m, path, NULL), 0);
 	mended = file_text(path);
 	assert_string_equal(mended, "[cluster]\nname = c\ntoken = soon\n[node hv-1]\n"
 				    "nic.eth1 = e\n[lun v]\nnumber = 0\nsize = 4 GiB\nuse = nothing\n");
@@ -362,7 +362,7 @@ change_and_compare(const char *text, const struct field *f, size_t k)
 	object = section_at(&m, f->section, k);
 	field_get(f, object, &now);
 	if (field_set(f, &m, object, other_value(f, str_text(&now)), &err) ||
-	    inventory_write(&m, path, &err))
+	    inventory_write_draft(&m, path, &err))
 		fail_msg("%s.%s: %s", section_names[f->section], f->key, err.what);
 	inventory_read(&back, path, on_note, NULL);
 	models_must_be_equal(&m, &back);
@@ -374,7 +374,7 @@ change_and_compare(const char *text, const struct field *f, size_t k)
 	assert_true(comments_after.len <= comments.len + 1);
 	/* And back again. */
 	assert_int_equal(field_set(f, &m, object, str_text(&now), &err), 0);
-	assert_int_equal(inventory_write(&m, path, &err), 0);
+	assert_int_equal(inventory_write_draft(&m, path, &err), 0);
 	model_done(&back);
 	model_init(&back);
 	assert_int_equal(inventory_read(&back, path, on_note, NULL), 0);

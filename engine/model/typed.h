@@ -1,0 +1,16 @@
+/* The one reader of values that a person types, into a form or after an option. It completes
+ * short forms that the cluster file refuses. All functions return 0 or E_INPUT. */
+#ifndef ENGINE_MODEL_TYPED_H
+#define ENGINE_MODEL_TYPED_H
+
+#include "engine/model/field.h"
+
+/* Like field_set(). */
+int typed_set(const struct field *f, struct model *m, void *object, const char *text,
+	      struct err *err);
+/* Like field_item_set_line(). */
+int typed_item_set(const struct field *f, void *object, const char *line, struct err *err);
+/* For a size that is no setting. */
+int typed_size(const char *text, uint64_t *ret_bytes, struct err *err);
+
+#endif
