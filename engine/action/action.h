@@ -46,12 +46,10 @@ struct action_request {
 	bool agreed; /* the caller has asked already; names are still asked for */
 };
 
-/* An entry of a cockpit's menu. Key scripts of version 1 count them, so a new one is `last`. */
+/* An entry of a cockpit's menu. wizard/cockpitgroups.c gives it its place. */
 struct action_offer {
 	struct action_request request;
 	char label[256];
-	bool late; /* it comes after the cockpit's own entries */
-	bool last; /* and after the other late ones */
 };
 
 struct action_menu {
@@ -108,9 +106,9 @@ const struct action_type *action_find(const char *name); /* NULL = there is none
 #define action_takes_several(type) ((type)->several || (type)->in_turn)
 /* Fills menu->offers, which the caller frees. */
 void action_menu_fill(struct action_menu *menu);
-struct action_request *action_offer(struct action_menu *menu, bool late, const char *label);
-/* A `last` entry with this option, if any. One that has a value is asked for. */
-struct action_request *action_offer_last(struct action_menu *menu, const char *option,
+struct action_request *action_offer(struct action_menu *menu, const char *label);
+/* An entry with this option. One that has a value is asked for. */
+struct action_request *action_offer_with(struct action_menu *menu, const char *option,
 					 const char *label);
 /* "move VM [NODE], start VM, …" */
 void action_usage_add(struct str *out);

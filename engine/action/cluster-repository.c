@@ -175,11 +175,11 @@ repository_offer(struct action_menu *menu)
 {
 	if (!*menu->status->model->backup.repository || !menu->status->quorate)
 		return;
-	action_offer_last(menu, NULL, _("Show the backup repository"));
-	action_offer_last(menu, "check", _("Check the backup repository"));
-	action_offer_last(menu, "test-password", _("Test the backup password"));
+	action_offer(menu, _("Show the backup repository"));
+	action_offer_with(menu, "check", _("Check the backup repository"));
+	action_offer_with(menu, "test-password", _("Test the backup password"));
 	menu->type = &action_restore;
-	action_offer_last(menu, NULL, _("Restore a removed VM"))->asks_backup = true;
+	action_offer(menu, _("Restore a removed VM"))->asks_backup = true;
 }
 
 const struct action_type action_repository = {

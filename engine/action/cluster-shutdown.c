@@ -218,8 +218,8 @@ shutdown_offer(struct action_menu *menu)
 {
 	if (!menu->status->quorate)
 		return;
-	action_offer(menu, true, _("Shut down the cluster"));
-	request_set(action_offer(menu, true, _("Shut down and power off all machines")), "poweroff",
+	action_offer(menu, _("Shut down the cluster"));
+	request_set(action_offer(menu, _("Shut down and power off all machines")), "poweroff",
 		    "yes");
 }
 

@@ -168,7 +168,7 @@ static void
 startup_offer(struct action_menu *menu)
 {
 	if (!menu->status->quorate || status_has(menu->status, TROUBLE_HALTED))
-		action_offer(menu, false, _("Start the cluster"));
+		action_offer(menu, _("Start the cluster"));
 }
 
 const struct action_type action_startup = {

@@ -126,7 +126,7 @@ static void
 drain_offer(struct action_menu *menu)
 {
 	if (menu->status->quorate && menu->node->state == MEMBER_ONLINE)
-		action_offer(menu, false, _("Drain: move all VMs off this node"));
+		action_offer(menu, _("Drain: move all VMs off this node"));
 }
 
 const struct action_type action_drain = {

@@ -84,12 +84,12 @@ static void
 resume_offer(struct action_menu *menu)
 {
 	if (menu->status->quorate && menu->node->state == MEMBER_DRAINED) {
-		action_offer(menu, false, _("Resume, and bring its VMs back"));
-		request_set(action_offer(menu, false, _("Resume, and leave the VMs in place")),
+		action_offer(menu, _("Resume, and bring its VMs back"));
+		request_set(action_offer(menu, _("Resume, and leave the VMs in place")),
 			    "stay", "yes");
 	}
 	if (!menu->status->quorate && menu->node->reach == REACH_ANSWERS)
-		request_set(action_offer(menu, true, _("Go on without the other nodes")), "alone",
+		request_set(action_offer(menu, _("Go on without the other nodes")), "alone",
 			    "yes");
 }
 

@@ -1,4 +1,4 @@
-/* The list of actions, in the order of the help and of the menus. */
+/* The list of actions, in the order of the help. */
 #include <string.h>
 #include "base/nls.h"
 #include "engine/action/action.h"
@@ -50,24 +50,23 @@ action_menu_fill(struct action_menu *menu)
 }
 
 struct action_request *
-action_offer(struct action_menu *menu, bool late, const char *label)
+action_offer(struct action_menu *menu, const char *label)
 {
 	const char *object = menu->vm ? menu->vm->name : menu->node ? menu->node->node->name : "";
 	struct action_offer *o = vec_add(&menu->offers);
 
-	*o = (struct action_offer){ .request.type = menu->type, .late = late };
+	*o = (struct action_offer){ .request.type = menu->type };
 	str_put(o->label, sizeof o->label, label);
 	str_put(o->request.object, sizeof o->request.object, object);
 	return &o->request;
 }
 
 struct action_request *
-action_offer_last(struct action_menu *menu, const char *option, const char *label)
+action_offer_with(struct action_menu *menu, const char *option, const char *label)
 {
-	struct action_request *r = action_offer(menu, true, label);
+	struct action_request *r = action_offer(menu, label);
 
-	menu->offers.at[menu->offers.n - 1].last = true;
-	for (const struct action_option *o = r->type->options; option && o->name; o++)
+	for (const struct action_option *o = r->type->options; o->name; o++)
 		if (!strcmp(o->name, option) && o->value == VALUE_NONE)
 			request_set(r, option, "yes");
 	r->asks = option;

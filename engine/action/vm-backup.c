@@ -75,7 +75,7 @@ static void
 backup_offer(struct action_menu *menu)
 {
 	if (backup_is_offered(menu))
-		action_offer(menu, true, _("Back up the VM now"));
+		action_offer(menu, _("Back up the VM now"));
 }
 
 const struct action_type action_backup = {

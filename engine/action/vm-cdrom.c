@@ -91,7 +91,7 @@ static void
 insert_offer(struct action_menu *menu)
 {
 	if (may_offer(menu))
-		action_offer(menu, true, _("Insert an ISO image"));
+		action_offer(menu, _("Insert an ISO image"));
 }
 
 const struct action_type action_insert = {
@@ -155,7 +155,7 @@ static void
 eject_offer(struct action_menu *menu)
 {
 	if (may_offer(menu))
-		action_offer(menu, true, _("Eject the ISO image"));
+		action_offer(menu, _("Eject the ISO image"));
 }
 
 const struct action_type action_eject = {

@@ -98,7 +98,7 @@ static void
 clone_offer(struct action_menu *menu)
 {
 	if (!menu->status->model->cluster.adopted && menu->vm->control != CONTROL_OUTSIDE)
-		action_offer_last(menu, "name", _("Clone the VM"));
+		action_offer_with(menu, "name", _("Clone the VM"));
 }
 
 const struct action_type action_clone = {

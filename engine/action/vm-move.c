@@ -65,12 +65,12 @@ move_offer(struct action_menu *menu)
 	vec_each(n, &menu->status->nodes)
 		count += is_destination(n, menu->vm);
 	if (count > 1)
-		action_offer(menu, false, _("Move to the best node"));
+		action_offer(menu, _("Move to the best node"));
 	vec_each(n, &menu->status->nodes) {
 		CLEANUP(freep) char *label = xasprintf(_("Move to %s"), n->node->name);
 
 		if (is_destination(n, menu->vm))
-			request_set(action_offer(menu, count > 1, label), "to", n->node->name);
+			request_set(action_offer(menu, label), "to", n->node->name);
 	}
 }
 

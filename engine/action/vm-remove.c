@@ -105,8 +105,8 @@ remove_offer(struct action_menu *menu)
 {
 	if (menu->status->model->cluster.adopted)
 		return;
-	action_offer(menu, true, _("Remove the VM, keeping its disks"));
-	request_set(action_offer(menu, true, _("Remove the VM and its disks")), "disks", "yes");
+	action_offer(menu, _("Remove the VM, keeping its disks"));
+	request_set(action_offer(menu, _("Remove the VM and its disks")), "disks", "yes");
 }
 
 const struct action_type action_remove_vm = {

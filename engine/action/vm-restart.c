@@ -39,7 +39,7 @@ static void
 restart_offer(struct action_menu *menu)
 {
 	if (menu->vm->state == GUEST_RUNNING)
-		action_offer(menu, true, _("Restart the VM"));
+		action_offer(menu, _("Restart the VM"));
 }
 
 const struct action_type action_restart = {

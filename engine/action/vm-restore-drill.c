@@ -112,7 +112,7 @@ static void
 drill_offer(struct action_menu *menu)
 {
 	if (backup_is_offered(menu) && menu->vm->backup.last_s)
-		action_offer(menu, true, _("Test a backup"))->asks_backup = true;
+		action_offer(menu, _("Test a backup"))->asks_backup = true;
 }
 
 const struct action_type action_restore_drill = {

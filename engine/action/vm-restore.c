@@ -224,14 +224,14 @@ restore_offer(struct action_menu *menu)
 {
 	if (!backup_is_offered(menu))
 		return;
-	request_set(action_offer(menu, true, _("List its backups")), "list", "yes");
-	action_offer(menu, true, _("Restore a backup"))->asks_backup = true;
-	action_offer_last(menu, "file", _("Restore one file or folder"))->asks_backup = true;
-	action_offer_last(menu, "as", _("Restore to a new VM"))->asks_backup = true;
+	request_set(action_offer(menu, _("List its backups")), "list", "yes");
+	action_offer(menu, _("Restore a backup"))->asks_backup = true;
+	action_offer_with(menu, "file", _("Restore one file or folder"))->asks_backup = true;
+	action_offer_with(menu, "as", _("Restore to a new VM"))->asks_backup = true;
 	if (!menu->vm->backup.replaced_bytes)
 		return;
-	action_offer_last(menu, "put-back", _("Put back the replaced disks"));
-	action_offer_last(menu, "delete-replaced", _("Delete the replaced disks"));
+	action_offer_with(menu, "put-back", _("Put back the replaced disks"));
+	action_offer_with(menu, "delete-replaced", _("Delete the replaced disks"));
 }
 
 const struct action_type action_restore = {

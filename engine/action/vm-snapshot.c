@@ -240,11 +240,11 @@ snapshot_offer(struct action_menu *menu)
 	if (menu->status->model->cluster.adopted || menu->vm->control == CONTROL_OUTSIDE)
 		return;
 	if (menu->vm->snapshot.ready)
-		action_offer_last(menu, "revert", _("Revert to its snapshot"));
+		action_offer_with(menu, "revert", _("Revert to its snapshot"));
 	if (menu->vm->snapshot.exists)
-		action_offer_last(menu, "delete", _("Delete its snapshot"));
+		action_offer_with(menu, "delete", _("Delete its snapshot"));
 	else
-		action_offer_last(menu, NULL, _("Take a snapshot"));
+		action_offer(menu, _("Take a snapshot"));
 }
 
 const struct action_type action_snapshot = {

@@ -42,7 +42,7 @@ static void
 start_offer(struct action_menu *menu)
 {
 	if (!status_is_running(menu->vm))
-		action_offer(menu, false, _("Start the VM"));
+		action_offer(menu, _("Start the VM"));
 }
 
 const struct action_type action_start = {

@@ -59,9 +59,9 @@ static void
 stop_offer(struct action_menu *menu)
 {
 	if (menu->vm->state != GUEST_STOPPED)
-		action_offer(menu, false, _("Stop the VM and keep it off"));
+		action_offer(menu, _("Stop the VM and keep it off"));
 	if (status_is_active(menu->vm))
-		request_set(action_offer(menu, true, _("Power off the VM at once")), "force",
+		request_set(action_offer(menu, _("Power off the VM at once")), "force",
 			    "yes");
 }
 
