@@ -422,7 +422,7 @@ compare_object(const struct model *m, const struct model *back, enum section s, 
 		err_set(err, -EIO,
 			_("'%s' of [%s %s] cannot be saved: it would be read back differently"),
 			fields[i].key, section_names[s], name);
-		err_hint(err, _("Fix the errors in the cluster file with an editor first."));
+		err_hint(err, _("Retype the value, or fix the errors in the cluster file first."));
 		return -EIO;
 	}
 	return 0;

@@ -115,6 +115,20 @@ file_update(struct operation *op)
 }
 
 /* The section of a new VM is written first, so `apply` can finish whatever is interrupted. */
+int
+filechange_add(struct operation *op)
+{
+	const struct workspace *ws = op->front.ws;
+	CLEANUP(model_done) struct model copy = { 0 };
+
+	model_copy(&copy, &ws->model);
+	vec_push(&copy.vms, op->added);
+	int code = ws->sv->inventory_write(&copy, ws->path, &op->err);
+
+	op->file_changed |= !code;
+	return code;
+}
+
 void
 filechange_begin(struct operation *op, const struct operation_step *step)
 {
@@ -122,12 +136,10 @@ filechange_begin(struct operation *op, const struct operation_step *step)
 
 	op->edited = step->adds ? vec_add(&m->vms) : model_vm(m, op->request.object);
 	op->unedited = *op->edited;
-	if (step->adds) {
+	if (step->adds)
 		*op->edited = op->added;
-		file_update(op);
-	} else {
+	else
 		step->edit(op->edited);
-	}
 }
 
 void

@@ -20,6 +20,8 @@ int filechange_check(const struct workspace *ws, bool dry, struct err *err);
 /* For the node that status_absence() has returned. Returns E_STEP. */
 int filechange_refuse_node(const struct status_node *n, struct err *err);
 int filechange_admit(struct operation *op);
+/* Writes the section of op->added, before the step that adds it. A failure is in op->err. */
+int filechange_add(struct operation *op);
 /* Before and after the step's run. With `write`, a failure is added to op->undone. */
 void filechange_begin(struct operation *op, const struct operation_step *step);
 void filechange_end(struct operation *op, bool write);

@@ -269,6 +269,10 @@ static void
 step_next(struct operation *op)
 {
 	if (op->step < op->steps.n && !op->steps.at[op->step].finally && !op->stopping) {
+		if (op->steps.at[op->step].adds && filechange_add(op)) {
+			end(op, EXIT_FAILED);
+			return;
+		}
 		flow_step_run(op, MODE_APPLY,
 			      op->steps.at[op->step].follow ? job_started : step_ended);
 		return;

@@ -3,6 +3,7 @@
 #include "tests/support/clusterfile.h"
 
 #include <inttypes.h>
+#include "engine/journal/workspace.h"
 #include "engine/model/typed.h"
 
 enum { WALK_STEPS = 80, TEXT_MAX = 1 << 16 };
@@ -158,12 +159,33 @@ test_combinations(void **state)
 	}
 }
 
+static void
+test_damaged_file_is_not_kept_as_applied(void **state)
+{
+	static const struct services sv = { .inventory_read = inventory_read };
+	CLEANUP(freep) char *path = file_with("damaged.ini", "nonsense\n");
+	CLEANUP(freep) char *kept = xasprintf("%s/applied.ini", folder);
+	const struct workspace ws = {
+		.sv = &sv, .path = path, .home = { .folder = folder, .machines = folder },
+	};
+	CLEAN_STR text = STR_INIT(TEXT_MAX);
+
+	(void)state;
+	edits_settle(&ws, good, strlen(good), false);
+	edits_settle(&ws, NULL, 0, false);
+	assert_int_equal(file_read(kept, &text, NULL), 0);
+	assert_string_equal(str_text(&text), good);
+	assert_int_equal(unlink(kept), 0);
+	assert_int_equal(unlink(path), 0);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_each_key),
 		cmocka_unit_test(test_combinations),
+		cmocka_unit_test(test_damaged_file_is_not_kept_as_applied),
 	};
 
 	return cmocka_run_group_tests(tests, folder_make, folder_drop);
