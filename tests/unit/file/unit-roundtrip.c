@@ -17,7 +17,7 @@ static const char *const samples[] = {
 	"OU=a,DC=cluster,DC=lan", "7 daily", "fence_ipmilan", "1 MiB", "64 MiB", "1 GiB",
 	"SHA256:AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA", "admin:~/a.pub", "a = 1 MiB",
 	"a = /srv/a #b\nb = 1 PiB", "A = 1 MiB", "a = b = c", "a = vlan 4094 eth1",
-	"Ethernet 9 = storage 10.10.20.250/24",
+	"Ethernet 9 = storage 10.10.20.250/24", "wed sat",
 };
 
 enum { SAMPLES = sizeof samples / sizeof *samples };
