@@ -7,6 +7,7 @@
 #include "engine/model/field.h"
 #include "engine/model/typed.h"
 #include "engine/status/job.h"
+#include "engine/status/program.h"
 
 enum { TEXT_MAX = 1024, LABEL_MAX = 80, RESERVE_MIN = 1 << 20 };
 
@@ -17,7 +18,15 @@ snapshot_job_add(struct operation *op, const char *task)
 
 	backup_job_add(op, task, NULL, NULL)->id = "backup/snapshot";
 	op->survey.text = task;
-	return v->job.kind ? operation_refuse_job(op, v) : 0;
+	if (!v->job.kind)
+		return 0;
+	if (!v->job.scheduled || str_starts(task, "clone") ||
+	    status_program_lacks(status_node(op->status, v->job.node), PROGRAM_CANCELS_SCHEDULED))
+		return operation_refuse_job(op, v);
+	/* The preview names the job of a VM that is restarted anyway. */
+	if (strcmp(task, "snapshot-revert") != 0 || v->state == GUEST_STOPPED)
+		status_job_cancel_add(&op->notes, v);
+	return 0;
 }
 
 int
@@ -178,6 +187,19 @@ reserve_note(struct operation *op, uint64_t reserve, uint64_t largest)
 				     "status is critical at 80%% of the reserve."));
 }
 
+/* Any node may have to start the VM, even one that is offline now. */
+static int
+programs_require(struct operation *op)
+{
+	const struct status_node *n = status_program_below(op->status, PROGRAM_SNAPSHOTS);
+
+	if (!n)
+		return 0;
+	return operation_refuse(op, _("Run 'bascule apply' while that node is online."),
+				_("the node program of %s is too old for snapshots"),
+				n->node->name);
+}
+
 static int
 take_propose(struct operation *op)
 {
@@ -185,7 +207,7 @@ take_propose(struct operation *op)
 	const char *name = op->request.object;
 	uint64_t reserve = 0;
 
-	if (snapshot_refuse(op) || memory_refuse(op))
+	if (snapshot_refuse(op) || memory_refuse(op) || programs_require(op))
 		return E_STEP;
 	if (*request_get(&op->request, "reserve"))
 		typed_size(request_get(&op->request, "reserve"), &reserve, NULL);

@@ -14,8 +14,8 @@ trap 'rm -rf "$composed"' EXIT
 	cat "$1"
 	"$BASCULE" plan "$1" --commands --through=cluster 2>/dev/null | grep -vF "$1"
 	cd "$top_srcdir"
-	find lab/build.sh lab/{machines,packages}.txt lab/{guest,image} backends/lab/*.[ch] steps/lib/job.sh steps/node \
-		tests/lab/{flow.test,labshared.sh} steps/[1-9]0-*/*/step.ini -type f ! -name '*.pyc' |
+	find lab/build.sh lab/{machines,packages}.txt lab/{guest,image} backends/lab/*.[ch] steps/lib/job.sh \
+		steps/node tests/lab/{flow.test,labshared.sh} steps/[1-9]0-*/*/step.ini -type f ! -name '*.pyc' |
 		sort | xargs sha256sum
 	for chapter in steps/[1-9]0-*; do
 		cat "$composed/${chapter#*-}"+*.{lib,sh}

@@ -14,8 +14,22 @@
 #define LOCAL_GUEST "hv-1 guest dc running 64 no;"
 #define OVERLAY \
 	"* boots vm-seven vda /a; hv-1 writes vm-seven vda /b; hv-1 backing vm-seven vda /a;"
+#define NO_START "hv-1 checkpoint vm-seven ready; hv-1 refuses vm-seven start lost-overlay /a;"
+#define SCHEDULED "hv-1 job seven backup 5 scheduled;"
 
 static const struct script scripts[] = {
+	/* what the nodes' program would refuse */
+	{ "start seven", OFF NO_START, .code = 7, .says = "/a" },
+	{ "restart seven", NO_START, .code = 7, .says = "/a" },
+	{ "stop seven", NO_START, .declines = true, .code = 3, .says = "Note: No node would" },
+	{ "move seven", NO_START, .declines = true, .code = 3, .says = "migrates live" },
+	{ "snapshot seven --revert", NO_START, .declines = true, .code = 7, .says = "LOSES" },
+	{ "snapshot seven", "hv-1 refuses vm-seven snapshot fetched /a", .code = 7, .says = "/a" },
+	{ "snapshot seven", NO_HV3 "* recorded hv-3 0", .code = 7, .says = "hv-3 is too old" },
+	{ "snapshot seven", NO_HV3 "* recorded hv-3 2", .declines = true, .code = 3 },
+	{ "snapshot seven", SCHEDULED, .declines = true, .code = 3, .says = "CANCELLED*by itself" },
+	{ "snapshot seven", SCHEDULED "hv-1 program 2", .code = 7, .says = "backing up" },
+	{ "snapshot seven", "hv-1 job seven backup 5", .code = 7, .says = "backing up" },
 	/* a guest that differs from its definition */
 	{ "stop seven", OVERLAY, .code = 7, .says = "outdated /a*Merge them on hv-1: virsh" },
 	{ "stop seven --force", OVERLAY, .after = OFF, .ran = "stop", .says = "Note: *writes" },

@@ -526,8 +526,8 @@ test_refused_start(void **state)
 	troubles(OLD_PROGRAMS, "0");
 	says(OLD_PROGRAMS "hv-1 checkpoint vm-seven ready", "seven (hv-2 lacks the node program");
 	troubles("hv-1 refuses vm-seven grow has-snapshot /a", "0");
-	troubles("hv-1 refuses vm-seven start changed-disk /a",
-		 "7 !no-start:vm-seven no-reserve@hv-1");
+	troubles("hv-1 refuses vm-seven start changed-disk /a", "7 !no-start:vm-seven");
+	says("hv-1 refuses vm-seven start changed-disk /a", "could not take over seven");
 	troubles("hv-1 refuses vm-seven start lost-overlay /a; hv-1 job seven merge", "0");
 }
 
