@@ -354,6 +354,9 @@ status_refusals()
 	[ -z "$facts" ] || printf '%s\n' "$facts"
 }
 
+# status_is_active RESOURCE
+status_is_active() { printf '%s\n' "$cluster_xml" | grep -q "<resource id=\"$1\" .* active=\"true\""; }
+
 # Only the VM's own node looks at the disks of a running guest, because a stat would take their locks on GFS2.
 status_folders()
 {
@@ -362,8 +365,7 @@ status_folders()
 		folder=${folder%/} running=no bytes=-
 		! vm_is_plain "$folder" || continue
 		[ ! -e "/run/libvirt/qemu/${folder##*/}.pid" ] || running=yes
-		if [ $running = yes ] ||
-			[ "${cluster_xml#*"<resource id=\"vm-${folder##*/}\""}" = "$cluster_xml" ]; then
+		if [ $running = yes ] || ! status_is_active "vm-${folder##*/}"; then
 			bytes=$(snapshot_bytes "$folder")
 			status_refusals "$folder" $running
 		fi
