@@ -80,6 +80,7 @@ libengine_model_a_SOURCES = \
 	engine/model/typed.c engine/model/typed.h \
 	engine/model/upload.c engine/model/upload.h \
 	engine/model/validate.c \
+	engine/model/vmsection.c engine/model/vmsection.h \
 	engine/model/warnings.c engine/model/warnings.h \
 	engine/model/wish.c engine/model/wish.h
 
@@ -224,6 +225,7 @@ libengine_status_a_SOURCES = \
 	engine/status/absence.c \
 	engine/status/backupcause.c \
 	engine/status/backups.c \
+	engine/status/comparison.c engine/status/comparison.h \
 	engine/status/disks.c \
 	engine/status/fit.c \
 	engine/status/guests.c \
@@ -238,6 +240,7 @@ libengine_status_a_SOURCES = \
 	engine/status/loss.c \
 	engine/status/program.h \
 	engine/status/reading.h \
+	engine/status/pending.c \
 	engine/status/program.c \
 	engine/status/releases.c \
 	engine/status/rows.c \
@@ -266,6 +269,7 @@ libengine_action_a_SOURCES = \
 	engine/action/flowrun.c engine/action/flowrun.h \
 	engine/action/foldertask.h \
 	engine/action/history.c engine/action/history.h \
+	engine/action/losses.c engine/action/losses.h \
 	engine/action/newvm.c engine/action/newvm.h \
 	engine/action/foldertask.c \
 	engine/action/node-alone.c \
@@ -275,6 +279,7 @@ libengine_action_a_SOURCES = \
 	engine/action/proposal.c \
 	engine/action/request.c \
 	engine/action/table.c \
+	engine/action/unlisted.c engine/action/unlisted.h \
 	engine/action/update.c engine/action/update.h \
 	engine/action/updateplan.c \
 	engine/action/updatetext.c \
@@ -437,6 +442,7 @@ libbackends_sim_a_SOURCES = \
 	backends/sim/simtext.c \
 	backends/sim/simupdate.c \
 	backends/sim/simvalues.c \
+	backends/sim/simversions.c backends/sim/simversions.h \
 	backends/sim/simvmbackup.c \
 	backends/sim/simworld.c backends/sim/simworld.h
 

@@ -8,6 +8,7 @@
 #include "base/paths.h"
 #include "cli/jsonl.h"
 #include "cli/monitor.h"
+#include "engine/status/comparison.h"
 
 enum { TEXT_MAX = 4 * 1024 * 1024, NAGIOS_TROUBLES = 3 };
 
@@ -104,6 +105,15 @@ node_put(json_t *o, const struct status_node *n)
 }
 
 static void
+keys_put(json_t *o, const char *name, const struct vm_difference *d)
+{
+	if (d)
+		json_object_set_new(o, name, json_array());
+	for (; d; d = d->next)
+		json_array_append_new(json_object_get(o, name), json_string(d->key));
+}
+
+static void
 vm_put(json_t *o, const struct status_vm *v)
 {
 	static const char *const control_ids[] = { "outside", "unmanaged", "managed" };
@@ -112,6 +122,8 @@ vm_put(json_t *o, const struct status_vm *v)
 	text_put(o, "state", guest_state_ids[v->state]);
 	text_put(o, "node", v->node);
 	text_put(o, "note", v->note);
+	keys_put(o, "not_applied", v->not_applied);
+	keys_put(o, "restart_needed", v->restart_needed);
 	text_put(o, "reason", v->reason);
 	text_put(o, "control", control_ids[v->control]);
 	json_object_set_new(o, "in_file", json_boolean(v->vm != NULL));

@@ -10,7 +10,7 @@ static const char *const current_places[] = {
 	"#operation", "start:s", "restart:r", "stop:h", "move,move/to:m", "drain:d", "resume:s",
 	"resume/stay", "update:r", "reboot:r", "startup:s",
 	"#settings", "new:n", "edit:e", "grow:d", "move-disks:l", "add-storage:l", "quorum:m",
-	"insert:i", "eject:o", "apply:a", "revert:u",
+	"insert:i", "eject:o", "apply:a", "revert:u", "add/existing:a",
 	"#snapshot", "snapshot:n", "snapshot/revert:U", "snapshot/delete:N", "clone:c",
 	"#backups", "backup:b", "restore/list:L", "restore:R", "restore-removed:R",
 	"restore/file:f", "restore/as:A", "restore-drill:T", "restore/put-back:B",

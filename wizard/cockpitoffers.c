@@ -40,7 +40,8 @@ own_add(struct offers *out, const struct cockpit *c, const struct action_menu *m
 		offer_add(out, OFFER_UPDATE, "%s", _("Update the nodes, one by one"));
 	if (menu->node && menu->node->reach == REACH_ANSWERS && s->world != WORLD_SIMULATED)
 		offer_add(out, OFFER_SHELL, "%s", _("Open a shell on this node"));
-	if (!menu->vm || menu->vm->state != GUEST_RUNNING || !status_node(s, menu->vm->node))
+	if (!menu->vm || !menu->vm->vm || menu->vm->state != GUEST_RUNNING ||
+	    !status_node(s, menu->vm->node))
 		return;
 	if (s->model->cluster.platform == PLATFORM_LINUX)
 		offer_add(out, OFFER_SERIAL, "%s", _("Open the serial console"));
@@ -90,7 +91,7 @@ cockpit_offers(const struct cockpit *c, const struct cockpit_row *r, struct offe
 		return;
 	if (r->kind == COCKPIT_NODE)
 		menu.node = status_node(c->status, r->name);
-	else if (r->vm && c->status->viewer)
+	else if (r->kind == COCKPIT_VM && c->status->viewer)
 		menu.vm = r->guest;
 	if (r->kind == COCKPIT_CLUSTER)
 		offer_add(out, OFFER_DETAILS, "%s", _("Show the whole status as text"));

@@ -404,7 +404,9 @@ vm_describe(struct str *out, const struct cockpit *c, const struct cockpit_row *
 		}
 	if (r->node && v && status_is_running(v))
 		str_addf(out, _("The VM %s is running on %s.\n"), r->name, r->node->name);
-	if (!r->vm)
+	if (!r->vm && v && v->applied)
+		str_add(out, _("Its section was deleted. Write it back, or remove the VM.\n"));
+	else if (!r->vm)
 		str_add(out, _("It is not in the cluster file, so bascule cannot act on it.\n"));
 	else if (r->nsamples && r->samples[r->nsamples - 1] == PING_LOST)
 		str_addf(out, _("Its address %s does not answer.\n"), r->vm->address);
@@ -417,8 +419,10 @@ vm_describe(struct str *out, const struct cockpit *c, const struct cockpit_row *
 		str_addf(out, _("It returns to %s when that node is resumed.\n"), v->home);
 	str_add(out, r->note);
 	line_end(out);
-	if (v)
+	if (v) {
+		status_pending_add(out, v);
 		status_snapshot_add(out, c->status, v);
+	}
 	line_end(out);
 	if (v)
 		status_backup_add(out, c->status, v);

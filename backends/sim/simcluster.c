@@ -2,6 +2,7 @@
 #include "backends/sim/simcluster.h"
 
 #include "backends/sim/simsite.h"
+#include "engine/model/field.h"
 #include "engine/model/hyperv.h"
 
 /* ---- the world's lines ---- */
@@ -77,6 +78,29 @@ simcluster_vm_id(const struct sim *s, const char *name, char out[PATH_SIZE])
 
 	str_put(unlisted.name, sizeof unlisted.name, name);
 	sim_vm_id(s, vm ? vm : &unlisted, out);
+}
+
+const struct vm *
+simcluster_vm_next(const struct sim *s, size_t *index, size_t *at, struct vm *unlisted)
+{
+	static const char start[] = "ha.role(";
+
+	if (*index < s->model->vms.n)
+		return &s->model->vms.at[(*index)++];
+	for (const char *fact; (fact = sim_world_next(&s->world, "fact", at));) {
+		if (!str_starts(fact, start))
+			continue;
+		fact += strlen(start);
+		CLEANUP(freep) char *name = xstrndup(fact, strlen(fact) - 1);
+
+		if (model_vm(s->model, name))
+			continue;
+		*unlisted = (struct vm){ 0 };
+		section_defaults(s->model, SECTION_VM, unlisted);
+		str_put(unlisted->name, sizeof unlisted->name, name);
+		return unlisted;
+	}
+	return NULL;
 }
 
 /* ---- the cluster before any loss ---- */

@@ -31,5 +31,9 @@ uint64_t simcluster_node_bytes(const struct sim *s, const char *node);
 bool simcluster_lun_is_lost(const struct sim *s, const struct lun *l);
 /* What scripts call the VM of this name. */
 void simcluster_vm_id(const struct sim *s, const char *vm, char out[PATH_SIZE]);
+/* The VMs of the file, then those that only the cluster has, which get default settings in
+ * `unlisted`. Both counters begin as 0. NULL after the last. */
+const struct vm *simcluster_vm_next(const struct sim *s, size_t *index, size_t *at,
+				    struct vm *unlisted);
 
 #endif

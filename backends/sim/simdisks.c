@@ -55,8 +55,12 @@ sizes_forget(struct sim *s, const struct vm *vm)
 {
 	CLEANUP(freep) char *kind = xasprintf("applied\tvm/grow(%s)", vm->name);
 
-	for (size_t i = 0; i <= vm->disks.n; i++)
-		sim_world_set(&s->world, kind, disk_of(s, vm, i).name, NULL);
+	for (const char *line; (line = sim_world_next(&s->world, kind, &(size_t){ 0 })) &&
+			       strchr(line, '\t');) {
+		CLEANUP(freep) char *name = xstrndup(line, strcspn(line, "\t"));
+
+		sim_world_set(&s->world, kind, name, NULL);
+	}
 	sim_world_set(&s->world, "snapshot", vm->name, NULL);
 }
 

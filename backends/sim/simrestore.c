@@ -3,6 +3,7 @@
 #include <string.h>
 #include <time.h>
 #include "backends/sim/siminner.h"
+#include "backends/sim/simversions.h"
 #include "base/wall.h"
 #include "engine/model/backup.h"
 #include "engine/model/field.h"
@@ -103,29 +104,6 @@ simrestore_replaced_bytes(const struct sim *s, const char *vm)
 	return bytes ? strtoull(bytes, NULL, 10) : 0;
 }
 
-static void
-differences_say(struct exec *e, const struct vm *then, const struct vm *now)
-{
-	for (size_t i = 0; i < then->disks.n; i++)
-		if (is_stored(then, then->disks.at[i].name) &&
-		    !items_text(&now->disks, then->disks.at[i].name))
-			ROW(e, "detached\tdisk.%s.raw", then->disks.at[i].name);
-	for (size_t i = 0; i < now->disks.n; i++)
-		if (!is_stored(then, now->disks.at[i].name))
-			ROW(e, "later\tdisk.%s.raw", now->disks.at[i].name);
-	for (const struct field *f = fields; f < fields + nfields; f++) {
-		CLEAN_STR old = STR_INIT(TEXT_MAX), new = STR_INIT(TEXT_MAX);
-
-		if (f->section != SECTION_VM || field_equal(f, then, now) ||
-		    !word_in("memory processors cpu firmware secure_boot tpm bus cards", f->key))
-			continue;
-		field_get(f, then, &old);
-		field_get(f, now, &new);
-		ROW(e, "hardware\t%s\t%s\t%s", f->key, old.len ? old.s : "-",
-		    new.len ? new.s : "-");
-	}
-}
-
 void
 simrestore_preview(struct exec *e, const struct action_args *a)
 {
@@ -151,8 +129,8 @@ simrestore_preview(struct exec *e, const struct action_args *a)
 	ROW(e, "folder\t%s/%s\t%s", s->model->hypervisor.path, target, used ? "used" : "free");
 	ROW(e, "room\t%llu\t%llu", (unsigned long long)missing,
 	    (unsigned long long)less(missing, now && used ? simrestore_bytes(now) : 0));
-	if (now)
-		differences_say(e, &then, now);
+	if (now && used)
+		simversions_backup(e, a->vm, id);
 }
 
 /* ---- the schedule ---- */

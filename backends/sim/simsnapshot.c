@@ -1,6 +1,8 @@
 /* Snapshots and clones in the simulated world. A line "snapshot VM TIME RESERVE LABEL" is one. */
 #include <string.h>
+#include "backends/sim/simcluster.h"
 #include "backends/sim/siminner.h"
+#include "backends/sim/simversions.h"
 #include "base/wall.h"
 #include "engine/status/program.h"
 
@@ -27,6 +29,8 @@ simsnapshot_preview(struct exec *e, const struct task *t)
 	const char *task = strsep(&rest, "\t"), *first = strsep(&rest, "\t");
 	bool clones = !strcmp(task, "clone");
 
+	if (!strcmp(task, "snapshot-revert"))
+		simversions_snapshot(e, t->vm->name);
 	if (!first || (!clones && !is_linux(s)))
 		return true;
 	const struct lun *l = clones ? model_lun(s->model, strrchr(rest, '\t') + 1) : t->lun;
@@ -56,10 +60,14 @@ simsnapshot_do(struct sim *s, const char *vm, const char *task, const char *rese
 	CLEANUP(freep) char *line = xasprintf("%lld\t%s\t%s", (long long)wall_now(), reserve,
 					      label);
 
-	if (!strcmp(task, "snapshot"))
+	if (!strcmp(task, "snapshot")) {
 		sim_world_set(&s->world, "snapshot", vm, line);
-	else if (!strcmp(task, "snapshot-delete"))
+		simversions_keep(s, vm, "snapshot");
+	} else if (!strcmp(task, "snapshot-delete")) {
 		sim_world_set(&s->world, "snapshot", vm, NULL);
+	} else if (!strcmp(task, "snapshot-revert") && !is_linux(s)) {
+		simversions_revert(s, vm);
+	}
 }
 
 /* A line "program NODE LEVEL" gives a node an older program. */
@@ -83,10 +91,11 @@ simsnapshot_status(struct exec *e)
 	const struct sim *s = e->on->sim;
 	char id[PATH_SIZE], *rest;
 	const struct vm *vm;
+	struct vm unlisted;
 
 	if (is_linux(s))
 		levels_say(e);
-	vec_each(vm, &s->model->vms) {
+	for (size_t i = 0, at = 0; (vm = simcluster_vm_next(s, &i, &at, &unlisted));) {
 		const char *line = sim_world_get(&s->world, "snapshot", vm->name);
 
 		if (!line)

@@ -1,6 +1,7 @@
 /* The simulated cluster: what holds on its machines. */
 #include <string.h>
 #include "backends/sim/simcluster.h"
+#include "backends/sim/simversions.h"
 #include "engine/plan/param.h"
 
 /* The text of the task's [sim] setting in the cluster file; "" for a step without one. */
@@ -93,10 +94,13 @@ vms_fit_node(struct exec *e)
 static bool
 snapshot_forbids(struct sim *s, const struct task *t)
 {
-	return t->vm && s->model->cluster.platform == PLATFORM_LINUX &&
-	       (task_gives(t, "vm.disk") || task_gives(t, "vm.defined")) &&
-	       simsnapshot_exists(s, t->vm) &&
-	       simvalues_differ(s, t, "vm.disks vm.firmware vm.tpm");
+	bool on_linux = s->model->cluster.platform == PLATFORM_LINUX;
+
+	if (!t->vm || t->undo || !simsnapshot_exists(s, t->vm) ||
+	    !(task_gives(t, "vm.defined") || (on_linux && task_gives(t, "vm.disk"))))
+		return false;
+	return simversions_adds_disk(s, t->vm) ||
+	       (on_linux && simvalues_differ(s, t, "vm.firmware vm.tpm"));
 }
 
 int

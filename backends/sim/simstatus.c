@@ -3,6 +3,7 @@
 #include <string.h>
 #include <time.h>
 #include "backends/sim/simcluster.h"
+#include "backends/sim/simversions.h"
 #include "base/wall.h"
 #include "engine/model/networks.h"
 
@@ -53,6 +54,8 @@ vm_rows(struct exec *e, const struct sim_cluster *c, const struct failover_vm *v
 		    paused ? paused : "-");
 	if (v->vm && simdisks_has_saved_memory(s, v->vm))
 		ROW(e, "saved\t%s", id);
+	if (!runs || !strcmp(node, e->on->name))
+		simversions_status(e, v->name);
 	job_row(e, v->name);
 	if (home)
 		ROW(e, "left\t%s\t%s", home, id);

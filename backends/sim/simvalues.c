@@ -2,6 +2,7 @@
  * "applied KEY NAME VALUE" keeps one of them, and a check compares it with the file. */
 #include <string.h>
 #include "backends/sim/siminner.h"
+#include "backends/sim/simversions.h"
 #include "engine/plan/param.h"
 
 enum { VALUE_MAX = 1024 * 1024, PLAIN_MAX = 300 };
@@ -148,7 +149,9 @@ memory_keep(struct sim *s, const struct vm *vm)
 void
 simvalues_record(struct sim *s, const struct task *t)
 {
-	if (t->vm && task_gives(t, "vm.defined"))
+	if (t->vm)
+		simversions_record(s, t);
+	if (t->vm && (task_gives(t, "vm.defined") || simvalues_differ(s, t, "vm.section")))
 		memory_keep(s, t->vm);
 	values_record(s, t, true);
 }

@@ -3,7 +3,9 @@
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
+#include "backends/sim/simcluster.h"
 #include "backends/sim/siminner.h"
+#include "backends/sim/simversions.h"
 #include "base/wall.h"
 
 enum { LINE_BYTES = 1024 };
@@ -111,6 +113,7 @@ backup_take(struct str *result, struct sim *s, const struct vm *vm, const char *
 
 	sim_world_put(&s->world, "vmbackup", text, true);
 	simrestore_section_keep(s, vm, id);
+	simversions_keep(s, vm->name, id);
 	line_split(text, &b);
 	backup_row_add(result, s, &b);
 	str_addf(result, "\t%llu", newest ? 0 : (unsigned long long)simrestore_bytes(vm));
@@ -257,6 +260,17 @@ simvmbackup_obstacle(struct exec *e, const char *vm)
 		 !readable ? "unknown" : own ? "own" : any ? "foreign" : "none");
 }
 
+static void
+contents_tell(struct exec *e, const struct action_args *a)
+{
+	struct line b;
+
+	simversions_folder(e, a->vm);
+	for (size_t at = 0; backup_next(e->on->sim, a->vm, &at, &b);)
+		if (!strcmp(b.field[SECONDS], a->text) && strcmp(b.field[STATE], "incomplete") != 0)
+			simversions_backup(e, a->vm, b.field[ID]);
+}
+
 bool
 simvmbackup_check(struct exec *e, const struct task *t)
 {
@@ -266,6 +280,8 @@ simvmbackup_check(struct exec *e, const struct task *t)
 		backups_list(e, t->action->vm);
 	if (!strcmp(t->step->name, "preview"))
 		simrestore_preview(e, t->action);
+	if (!strcmp(t->step->name, "contents"))
+		contents_tell(e, t->action);
 	if (!t->action->option)
 		return strcmp(t->step->name, "snapshot") || simsnapshot_preview(e, t);
 	if (!result || !str_starts(result, t->action->option))
@@ -281,11 +297,12 @@ simvmbackup_status(struct exec *e)
 	const struct sim *s = e->on->sim;
 	char id[PATH_SIZE];
 	const struct vm *vm;
+	struct vm unlisted;
 	size_t at = 0;
 
 	if (!simvmbackup_is_installed(e))
 		return;
-	vec_each(vm, &s->model->vms) {
+	for (size_t i = 0, fact = 0; (vm = simcluster_vm_next(s, &i, &fact, &unlisted));) {
 		const char *drilled = sim_world_get(&s->world, "drilled", vm->name);
 		const char *replaced = sim_world_get(&s->world, "replaced", vm->name);
 		long long last = newest_time(s, vm->name);

@@ -5,7 +5,7 @@
 
 #include "engine/action/admit.h"
 
-enum { ACTION_OPTIONS_MAX = 14, ACTION_OBJECTS_SIZE = 4096 };
+enum { ACTION_OPTIONS_MAX = 15, ACTION_OBJECTS_SIZE = 4096 };
 
 enum action_object { OBJECT_CLUSTER, OBJECT_NODE, OBJECT_VM };
 enum action_value { VALUE_NONE, VALUE_NODE, VALUE_SECONDS, VALUE_TEXT };
@@ -78,6 +78,7 @@ struct action_type {
 	bool whatif;     /* the check of its first step tells what the cluster would do */
 	bool typed;      /* the object's name has to be typed. The cluster's covers every guest */
 	bool only_reads; /* it ends after propose(), and needs neither a question nor the lock */
+	bool takes_unlisted; /* a VM that the file lacks must be in the cluster (unlisted.h) */
 	bool urgent;     /* faults of the admin host's own files do not stop it */
 
 	/* Optional. Before any machine is contacted: 0 or E_INPUT. */

@@ -228,6 +228,12 @@ backup_is_newest(const struct operation *op, const struct vm_backup *b)
 }
 
 bool
+backup_is_of_removed(const struct operation *op, const struct vm_backup *b)
+{
+	return !model_vm(op->status->model, b->vm) && !status_vm_unlisted(op->status, b->vm);
+}
+
+bool
 backup_ask(struct operation *op, ask_answer_fn chosen)
 {
 	if (!op->request.asks_backup || *request_get(&op->request, "from"))
@@ -242,7 +248,7 @@ backup_ask(struct operation *op, ask_answer_fn chosen)
 	vec_each(b, &op->backups)
 		if (has_vm)
 			lines[n++] = backup_line(op, b);
-		else if (backup_is_newest(op, b) && !model_vm(op->status->model, b->vm))
+		else if (backup_is_newest(op, b) && backup_is_of_removed(op, b))
 			lines[n++] = arena_strdup(op->arena, b->vm);
 	if (n <= has_vm)
 		return false;

@@ -60,6 +60,8 @@ const char *backup_describe(struct operation *op, const struct vm_backup *b);
 const char *backup_line(struct operation *op, const struct vm_backup *b);
 /* Among those of its VM in op->backups. */
 bool backup_is_newest(const struct operation *op, const struct vm_backup *b);
+/* Neither the cluster nor its file has its VM. */
+bool backup_is_of_removed(const struct operation *op, const struct vm_backup *b);
 /* True if it has asked which backup of the survey to take or, for a request without a VM, which
  * removed VM. chosen() gets its line, or NULL. */
 bool backup_ask(struct operation *op, ask_answer_fn chosen);

@@ -124,7 +124,7 @@ vm_describe(struct operation *op, const struct vm_backup *newest)
 	vec_each(b, &op->backups)
 		n += !strcmp(b->vm, newest->vm);
 	operation_done(op, _("%s%s: %zu in all, the newest is %s"), newest->vm,
-		       model_vm(op->status->model, newest->vm) ? "" : _(" (removed)"), n,
+		       backup_is_of_removed(op, newest) ? _(" (removed)") : "", n,
 		       backup_line(op, newest));
 }
 

@@ -121,6 +121,8 @@ filechange_add(struct operation *op)
 	const struct workspace *ws = op->front.ws;
 	CLEANUP(model_done) struct model copy = { 0 };
 
+	if (op->added.state != PRESENT)
+		return 0;
 	model_copy(&copy, &ws->model);
 	vec_push(&copy.vms, op->added);
 	int code = ws->sv->inventory_write(&copy, ws->path, &op->err);
@@ -160,7 +162,7 @@ filechange_end(struct operation *op, bool write)
 		operation_undone(op, _("[vm %s] stays in the cluster file. 'bascule apply' "
 				       "continues, and 'bascule remove' takes it out."),
 				 op->added.name);
-	if (write && op->file_changed) {
+	if (write && (op->file_changed || op->added.state != PRESENT)) {
 		edits_settle_vm(op->front.ws, &applied, absence_exists(&op->absence));
 		absence_add(&op->done, &op->absence);
 	}

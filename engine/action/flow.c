@@ -316,6 +316,8 @@ act(struct operation *op)
 	vec_each(vm, &ws->model.vms)
 		if (op->yes_is_enough && request_has_object(&op->request, vm->name))
 			vec_push(&op->dialogue.typed, xstrdup(vm->name));
+	if (op->yes_is_enough && op->type->takes_unlisted && *op->added.name)
+		vec_push(&op->dialogue.typed, xstrdup(op->added.name));
 	random_hex(op->id, JOURNAL_ID_BYTES);
 	request_text_add(&op->command, &op->request);
 	op->dialogue.all_named = op->type->typed && op->type->object == OBJECT_CLUSTER;
@@ -537,6 +539,13 @@ survey_ended(void *ctx, int code)
 		whatif_known(op);
 }
 
+static bool
+names_unknown_vm(struct operation *op)
+{
+	return op->type->takes_unlisted && !status_vm_unlisted(op->status, op->request.object) &&
+	       request_vm_check(op->status->model, op->request.object, &op->err);
+}
+
 static void
 first_status_done(void *ctx, int code)
 {
@@ -548,6 +557,8 @@ first_status_done(void *ctx, int code)
 		end(op, EXIT_STOPPED);
 	} else if (code == EXIT_INPUT) {
 		end_as_run(op, code);
+	} else if (names_unknown_vm(op)) {
+		end(op, EXIT_INPUT);
 	} else if (operation_propose(op) || filechange_admit(op)) {
 		end(op, op->status->viewer ? EXIT_TODO : EXIT_UNTOLD);
 	} else if (op->needless || (op->type->only_reads && !op->survey.step)) {

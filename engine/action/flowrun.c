@@ -86,7 +86,7 @@ flow_step_run(struct operation *op, enum run_mode mode, void (*done)(void *ctx, 
 		.only = step->only,
 		.ordinary = step->edit || step->adds || step->only,
 		.absence = &op->absence,
-		.last_vm_is_restored = step->adds,
+		.last_vm_is_restored = step->adds && op->added.state == PRESENT,
 		.action_id = op->id,
 		.command = str_text(&op->command),
 		.args = {

@@ -140,28 +140,35 @@ error_keep(void *ctx, int line, const struct err *err)
 }
 
 int
+newvm_section_admit(struct operation *op)
+{
+	CLEANUP(model_done) struct model with = { 0 };
+
+	if (filechange_pending_admit(op))
+		return E_STEP;
+	model_copy(&with, op->status->model);
+	vec_push(&with.vms, op->added);
+	return model_validate(&with, error_keep, op) ? E_STEP : 0;
+}
+
+int
 newvm_admit(struct operation *op)
 {
 	const struct model *m = op->status->model;
 	char id[PATH_SIZE];
-	struct model with;
 
 	action_vm_id(m, &op->added, id);
 	if (status_vm(op->status, id))
-		return operation_refuse(op, _("Use the current cluster file, or another name."),
+		return operation_refuse(op, _("Use the current cluster file, or another name. "
+					      "'bascule add --existing' writes its section back."),
 					_("the cluster has a VM %s that its file lacks"),
 					op->added.name);
-	if (filechange_pending_admit(op))
+	if (newvm_section_admit(op))
 		return E_STEP;
-	model_copy(&with, m);
-	vec_push(&with.vms, op->added);
-	int errors = model_validate(&with, error_keep, op);
-
-	model_done(&with);
 	operation_note(op, _("The cluster file gets this section, and the VM is started:"));
 	newvm_section_add(&op->notes, m, &op->added);
 	operation_note(op, _("What the nodes lack for it, such as packages, is set up too."));
-	return errors ? E_STEP : 0;
+	return 0;
 }
 
 void

@@ -20,6 +20,8 @@ void newvm_make_copy(struct vm *vm);
 void newvm_sources_move(struct vm *vm, const char *folder, bool all);
 /* 0, or refuses if the cluster or its file cannot take op->added. Adds its section to the notes. */
 int newvm_admit(struct operation *op);
+/* 0, or refuses if the cluster file cannot take op->added. */
+int newvm_section_admit(struct operation *op);
 /* The last step, which writes the section and applies it. */
 void newvm_step_add(struct operation *op);
 /* The lines of a VM's section, without its defaults. */

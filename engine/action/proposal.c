@@ -35,9 +35,12 @@ operation_refuse_job(struct operation *op, const struct status_vm *v)
 const struct status_vm *
 operation_vm(const struct operation *op)
 {
+	const struct vm *vm = model_vm(op->status->model, op->request.object);
 	char id[PATH_SIZE];
 
-	action_vm_id(op->status->model, model_vm(op->status->model, op->request.object), id);
+	if (!vm)
+		return status_vm_unlisted(op->status, op->request.object);
+	action_vm_id(op->status->model, vm, id);
 	return status_vm(op->status, id);
 }
 
@@ -216,7 +219,7 @@ object_admit(struct operation *op)
 	const struct status_vm *v;
 
 	vec_each(v, &op->status->vms)
-		if (operation_is_for(op, v))
+		if (operation_is_for(op, v) || (op->type->takes_unlisted && v == operation_vm(op)))
 			vec_push(&in_place, effect_of(v, EFFECT_STOP, ""));
 	a.effects = in_place.at;
 	a.neffects = in_place.n;

@@ -2,6 +2,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/action/action.h"
+#include "engine/action/unlisted.h"
 
 #define ACTIONS(X) \
 	X(move) \
@@ -42,6 +43,10 @@ action_menu_fill(struct action_menu *menu)
 {
 	enum action_object row = menu->vm ? OBJECT_VM : menu->node ? OBJECT_NODE : OBJECT_CLUSTER;
 
+	if (menu->vm && !menu->vm->vm) {
+		unlisted_offer(menu);
+		return;
+	}
 	for (const struct action_type *const *t = action_types; *t; t++) {
 		menu->type = *t;
 		if ((*t)->object == row && (*t)->offer)

@@ -2,6 +2,7 @@
 #include "base/nls.h"
 #include "engine/action/filechange.h"
 #include "engine/action/newvm.h"
+#include "engine/action/unlisted.h"
 #include "engine/model/field.h"
 #include "engine/model/source.h"
 #include "engine/model/typed.h"
@@ -76,6 +77,16 @@ sources_validate(const struct model *m, const struct vm *vm, struct err *err)
 }
 
 static int
+existing_validate(const struct model *m, const struct action_request *r, struct err *err)
+{
+	for (const struct action_option *o = r->type->options; o->name; o++)
+		if (!o->variant && *request_get(r, o->name))
+			return err_set(err, E_INPUT, _("--%s cannot be combined with --%s"),
+				       "existing", o->name);
+	return filechange_validate(m, r, err);
+}
+
+static int
 add_validate(const struct model *m, const struct action_request *r, struct err *err)
 {
 	struct vm vm = { 0 };
@@ -86,6 +97,8 @@ add_validate(const struct model *m, const struct action_request *r, struct err *
 				"'bascule apply'."));
 		return E_INPUT;
 	}
+	if (*request_get(r, "existing"))
+		return existing_validate(m, r, err);
 	if (m->cluster.platform == PLATFORM_LINUX && !*source_of(r) &&
 	    !*request_get(r, "address")) {
 		err_set(err, E_INPUT, _("a new VM needs --image, --install or --export"));
@@ -160,6 +173,8 @@ const struct action_type action_add_vm = {
 		KEY("user", N_("NAME"), N_("Linux: the account for a cloud image")),
 		KEY("ssh-key", N_("PATH"), N_("Linux: that account's public key")),
 		KEY("cloud-init", N_("PATH"), N_("Linux: user data for a cloud image")),
+		{ .name = "existing", .variant = &add_existing,
+		  .help = N_("write back the deleted section of a clustered VM") },
 	},
 	.tolerates = TOLERANCE_APPLY,
 	.absent = &action_add_vm,

@@ -44,6 +44,9 @@ backup_propose(struct operation *op)
 	const struct status_vm *v;
 
 	vec_each(v, &op->status->vms) {
+		if (all && !v->vm && v->backup.installed && backup_covers(m, v->applied))
+			operation_note(op, _("%s has no section, so only the schedule backs it "
+					     "up."), v->applied->name);
 		if (all ? !backup_covers(m, v->vm) : !operation_is_for(op, v))
 			continue;
 		struct operation_step *step = backup_job_add(op, "backup", label, NULL);

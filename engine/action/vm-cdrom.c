@@ -123,7 +123,8 @@ install_end(struct vm *vm)
 static int
 eject_propose(struct operation *op)
 {
-	static const char *const steps[] = { "vm/define", "vm/copy", "cluster/backup", NULL };
+	static const char *const steps[] = { "vm/define", "vm/copy", "cluster/backup",
+					     "ha/section", NULL };
 	static const struct tolerance for_apply = TOLERANCE_APPLY;
 	const struct status_vm *v = operation_vm(op);
 

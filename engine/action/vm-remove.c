@@ -2,8 +2,10 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/action/filechange.h"
+#include "engine/action/losses.h"
 #include "engine/action/newvm.h"
 #include "engine/action/snapshot.h"
+#include "engine/action/unlisted.h"
 
 static bool
 deletes_disks(const struct operation *op)
@@ -47,15 +49,11 @@ backup_note(struct operation *op, const struct status_vm *v)
 	if (v->backup.last_s)
 		operation_note(op, _("Its last backup is %s old. 'bascule restore FILE %s' can "
 				     "bring it back."), age.s, v->name);
-	else if (deletes_disks(op))
-		operation_note(op, _("bascule knows of no backup of %s."), v->name);
 }
 
 static int
-remove_propose(struct operation *op)
+removal_propose(struct operation *op, const struct status_vm *v)
 {
-	const struct status_vm *v = operation_vm(op);
-	struct operation_step *step = operation_step_add(op, "apply");
 	bool disks = deletes_disks(op);
 
 	if ((!disks && snapshot_refuse(op)) || filechange_pending_admit(op))
@@ -66,25 +64,47 @@ remove_propose(struct operation *op)
 					_("backup software has a checkpoint of %s, so a backup may "
 					  "be running"), v->name);
 	op->yes_is_enough = !disks;
-	step->edit = disks ? vm_erase : vm_leave;
 	str_addf(&op->title, disks ? _("Remove %s and delete its disks?") : _("Remove %s?"),
 		 v->name);
 	if (status_is_active(v))
 		operation_effect_add(op, effect_of(v, EFFECT_STOP, ""));
 	operation_note(op, disks ? _("The disks of %s on the LUN %s will be DELETED for good.")
 				 : _("The disks of %s stay on the LUN %s."), v->name, v->vm->lun);
-	backup_note(op, v);
-	operation_note(op, _("%s leaves the cluster, and its section is deleted from the cluster "
-			     "file."), v->name);
+	if (disks)
+		losses_note_removal(op, v);
+	else
+		backup_note(op, v);
+	if (v->vm != &op->added)
+		operation_note(op, _("%s leaves the cluster, and its section is deleted from the "
+				     "cluster file."), v->name);
 	operation_note(op, _("Host names, placement and any backup schedule are applied from that "
 			     "file."));
 	return luns_admit(op, v);
 }
 
+static int
+remove_propose(struct operation *op)
+{
+	void (*edit)(struct vm *vm) = deletes_disks(op) ? vm_erase : vm_leave;
+	struct status_vm v = *operation_vm(op);
+
+	if (v.vm) {
+		operation_step_add(op, "apply")->edit = edit;
+		return removal_propose(op, &v);
+	}
+	if (!unlisted_recall(op))
+		return E_STEP;
+	edit(&op->added);
+	newvm_step_add(op);
+	v.vm = &op->added;
+	v.name = op->added.name;
+	return removal_propose(op, &v);
+}
+
 static void
 remove_verify(struct operation *op)
 {
-	if (operation_vm(op)->control != CONTROL_OUTSIDE)
+	if (operation_vm(op) && operation_vm(op)->control != CONTROL_OUTSIDE)
 		operation_undone(op, _("The cluster still has %s."), op->request.object);
 }
 
@@ -96,8 +116,11 @@ remove_result_add(struct str *out, const struct operation *op)
 					    "and apply."), op->request.object);
 	if (deletes_disks(op))
 		return;
+	struct vm section = *op->added.name ? op->added : *operation_vm(op)->vm;
+
+	section.state = PRESENT;
 	str_addc(out, '\n');
-	newvm_section_add(out, op->status->model, operation_vm(op)->vm);
+	newvm_section_add(out, op->status->model, &section);
 }
 
 static void
@@ -116,6 +139,8 @@ const struct action_type action_remove_vm = {
 	.object = OBJECT_VM,
 	.options = { { .name = "disks", .help = N_("also delete its disks") } },
 	.tolerates = TOLERANCE_APPLY,
+	.absent = &action_remove_vm,
+	.takes_unlisted = true,
 	.typed = true,
 	.validate = filechange_validate,
 	.propose = remove_propose,

@@ -18,6 +18,7 @@ restart_add(struct operation *op, const struct status_vm *v)
 	else
 		operation_note(op, _("%s shuts down and boots, with any changes that were applied "
 				     "to it."), v->name);
+	status_pending_add(&op->notes, v);
 	return 0;
 }
 

@@ -2,7 +2,7 @@
 #include "base/nls.h"
 #include "engine/action/filechange.h"
 #include "engine/action/newvm.h"
-#include "engine/model/field.h"
+#include "engine/model/vmsection.h"
 
 enum { TEXT_MAX = 64 };
 
@@ -12,20 +12,6 @@ is_copy(const struct operation *op)
 	const char *as = request_get(&op->request, "as");
 
 	return *as && strcmp(as, op->request.object) != 0;
-}
-
-static int
-setting_read(struct model *m, struct vm *vm, const char *key, const char *text, struct err *err)
-{
-	const struct field *f = field_in(SECTION_VM, key);
-
-	if (!f)
-		return err_set(err, E_INPUT, _("it has a key that needs a newer bascule"));
-	if (word_in("name state resource", key))
-		return 0;
-	if (f->prefix && str_starts(key, f->prefix))
-		return field_item_set(f, vm, key + strlen(f->prefix), text, err);
-	return field_set(f, m, vm, text, err);
 }
 
 static int
@@ -39,8 +25,8 @@ section_read(struct operation *op, struct vm *vm)
 
 	section_defaults(m, SECTION_VM, vm);
 	vec_each(row, &op->found)
-		if (!strcmp(row->kind, "section") &&
-		    setting_read(m, vm, row->field[0], row->field[1], &err))
+		if (!strcmp(row->kind, "section") && strcmp(row->field[0], "name") != 0 &&
+		    vmsection_set(m, vm, row->field[0], row->field[1], &err))
 			return operation_refuse(op, _("--to=DIR writes out its files."),
 						_("the backup's section cannot be read (%s): %s"),
 						row->field[0], err.what);

@@ -3,6 +3,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/action/filechange.h"
+#include "engine/action/losses.h"
 #include "engine/action/snapshot.h"
 #include "engine/model/edit.h"
 
@@ -30,31 +31,6 @@ committed(struct operation *op, const struct step_row *rows, size_t n)
 		operation_done(op, _("For its earlier UUID and MAC addresses, run 'bascule apply' "
 				     "and 'bascule restart FILE %s'."), v->name);
 	return 0;
-}
-
-static void
-differences_note(struct operation *op)
-{
-	const struct step_row *row;
-
-	vec_each(row, &op->found) {
-		if (!strcmp(row->kind, "later"))
-			operation_note(op, _("%s is not in the backup, and keeps its current "
-					     "data."), row->field[0]);
-		else if (!strcmp(row->kind, "detached"))
-			operation_note(op, _("%s is restored too, but is no longer attached to the "
-					     "VM."), row->field[0]);
-	}
-	if (backup_found(op, "identity"))
-		operation_note(op, _("The backup is of an earlier VM with this name. Its UUID and "
-				     "MAC addresses return after the next apply and restart."));
-	if (backup_found(op, "hardware"))
-		operation_note(op, _("The VM keeps its current hardware, for which the restored "
-				     "guest may lack drivers:"));
-	vec_each(row, &op->found)
-		if (!strcmp(row->kind, "hardware"))
-			operation_note(op, _("  %s: %s in the backup, %s now"), row->field[0],
-				       row->field[1], row->field[2]);
 }
 
 /* The row has the bytes that are missing for a second copy, and without the current disks. */
@@ -101,7 +77,7 @@ missing_count(const struct status *s)
 static int
 start_propose(struct operation *op)
 {
-	static const char *const own[] = { "vm", "ha/role", "ha/start", NULL };
+	static const char *const own[] = { "vm", "ha/role", "ha/start", "ha/section", NULL };
 	static const char *const all[] = { "vm", "ha", NULL };
 	const struct status_node *unknown = status_absence(op->status, &op->absence);
 	const struct step_row *folder = backup_found(op, "folder");
@@ -158,7 +134,7 @@ restore_propose(struct operation *op)
 					_("the LUN %s is not mounted"), v->vm->lun);
 	operation_note(op, _("The disks of %s will be replaced by the backup %s."), v->name,
 		       backup_describe(op, b));
-	differences_note(op);
+	losses_note_restore(op);
 	if (room && backup_number(room->field[0])) {
 		if (overwrite_propose(op, room))
 			return E_STEP;

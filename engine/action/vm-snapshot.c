@@ -4,6 +4,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/action/filechange.h"
+#include "engine/action/losses.h"
 #include "engine/model/field.h"
 #include "engine/model/typed.h"
 #include "engine/status/job.h"
@@ -115,7 +116,7 @@ revert_propose(struct operation *op)
 	operation_note(op, _("%s is powered off, and LOSES all that it has written since. The "
 			     "snapshot stays."), v->name);
 	operation_step_add(op, "operate/stop")->option = "force";
-	if (snapshot_job_add(op, "snapshot-revert"))
+	if (snapshot_job_add(op, "snapshot-revert") || losses_note_revert(op))
 		return E_STEP;
 	backup_start_add(op);
 	return 0;

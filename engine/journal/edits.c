@@ -206,8 +206,9 @@ edits_revert(struct workspace *ws, struct model *open, struct model *file, struc
 	if (!difference_revert(file, &previous, &e->from, left)) {
 		err_set(err, E_STEP, _("the last edit cannot be reverted: %.*s"),
 			(int)strcspn(str_text(left), "\n"), str_text(left));
-		err_hint(err, _("Use 'bascule remove' for a new VM, and 'bascule restore' for a "
-				"removed one. Give a new key its earlier value. Nothing shrinks."));
+		err_hint(err, _("Use 'bascule remove' for a new VM, 'bascule restore' for a "
+				"removed one, and 'bascule add --existing' for a deleted section. "
+				"Give a new key its earlier value. Nothing shrinks."));
 		return E_STEP;
 	}
 	if (model_validate(file, error_keep, err))

@@ -41,6 +41,16 @@ field_is_local(const struct field *f)
 	       !strcmp(f->key, "iqn_prefix");
 }
 
+/* Most hardware stays as it is when its key is deleted. */
+bool
+difference_changes_vm(const char *key, const char *text, enum platform platform)
+{
+	if (word_in(SOURCE_KEYS " watch_port", key) || (!strcmp(key, "disk") && !strcmp(text, "0")))
+		return false;
+	return *text || !(word_in(HARDWARE_KEYS " os bus vlan trunk disk", key) ||
+			  (platform == PLATFORM_LINUX && word_in("cards connected", key)));
+}
+
 /* ---- finding the changes ---- */
 
 static void
@@ -236,6 +246,9 @@ change_add(struct walk *w, const struct change *c)
 	if (c->f) {
 		setting_add(w->out, c);
 		str_add(w->out, remark_of(c, w->new->cluster.platform));
+	} else if (!c->new_object && c->section == SECTION_VM) {
+		str_add(w->out, _("no longer in the file, but it stays in the cluster until "
+				  "'bascule remove'"));
 	} else if (!c->new_object) {
 		str_add(w->out, _("no longer in the file"));
 	} else if (c->section == SECTION_VM) {

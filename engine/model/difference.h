@@ -15,6 +15,8 @@ struct difference {
 
 /* It concerns only this admin host. */
 bool field_is_local(const struct field *f);
+/* False if giving a VM's key this value leaves an existing VM as it is. */
+bool difference_changes_vm(const char *key, const char *text, enum platform platform);
 /* Adds a line for each change: "web: memory 2 to 4 GiB, at its next start". */
 struct difference difference_add(struct str *out, const struct model *old, const struct model *new);
 /* Gives `m` the old value of each setting that the edit has changed, and returns their number.

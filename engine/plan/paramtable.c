@@ -9,6 +9,7 @@
 #include "engine/model/fence.h"
 #include "engine/model/stops.h"
 #include "engine/model/upload.h"
+#include "engine/model/vmsection.h"
 #include "engine/model/wish.h"
 #include "engine/plan/paramhyperv.h"
 
@@ -361,21 +362,17 @@ list_wishes(const struct scope *sc, struct str *out)
 	wishes_table_add(out, sc->m);
 }
 
-static void
-list_vm_setting(struct str *out, const struct vm *vm, const struct field *f)
-{
-	CLEAN_STR text = STR_INIT(4096);
-	const char *item;
+struct section_rows {
+	struct str *out;
+	const char *vm;
+};
 
-	for (size_t i = 0; f->prefix && (item = field_item_name(f, vm, i)); i++) {
-		str_addf(out, "%s\t%s%s\t", vm->name, f->prefix, item);
-		field_item_get(f, vm, item, out);
-		str_addc(out, '\n');
-	}
-	if (!f->prefix)
-		field_get(f, vm, &text);
-	if (text.len)
-		str_addf(out, "%s\t%s\t%s\n", vm->name, f->key, text.s);
+static void
+setting_row_add(void *ctx, const char *key, const char *text)
+{
+	const struct section_rows *rows = ctx;
+
+	str_addf(rows->out, "%s\t%s\t%s\n", rows->vm, key, text);
 }
 
 static void
@@ -383,11 +380,24 @@ list_vm_settings(const struct scope *sc, struct str *out)
 {
 	const struct vm *vm;
 
-	vec_each(vm, &sc->m->vms)
-		for (const struct field *f = fields; f < fields + nfields; f++)
-			if (f->section == SECTION_VM && vm->state == PRESENT &&
-			    *sc->m->backup.repository)
-				list_vm_setting(out, vm, f);
+	vec_each(vm, &sc->m->vms) {
+		struct section_rows rows = { out, vm->name };
+
+		if (vm->state == PRESENT && *sc->m->backup.repository)
+			vmsection_each(vm, setting_row_add, &rows);
+	}
+}
+
+static void
+setting_line_add(void *out, const char *key, const char *text)
+{
+	str_addf(out, "%s=%s\n", key, text);
+}
+
+static void
+list_vm_section(const struct scope *sc, struct str *out)
+{
+	vmsection_each(sc->vm, setting_line_add, out);
 }
 
 const struct param param_tables[] = {
@@ -467,6 +477,9 @@ const struct param param_tables[] = {
 	{ "vm.nics", SECTION_VM, paramhyperv_vm_nics,
 	  "Hyper-V: this VM's NICs, numbered from 0. The MAC address is for a new VM.",
 	  "number switch vlan mac" },
+	{ "vm.section", SECTION_VM, list_vm_section,
+	  "This VM's section, as KEY=VALUE for each key that has a value.",
+	  "setting" },
 	{ "vm.uploads", SECTION_VM, list_uploads,
 	  "This VM's sources on the admin host, and where a node gets them.",
 	  "local folder path" },

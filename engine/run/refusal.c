@@ -294,7 +294,7 @@ refuse_older_file(struct run *r, struct refusal *ret)
 	judged.vms.n -= r->opts.last_vm_is_restored;
 	const struct history_entry *older = history_older(&r->history, &judged, r->opts.replaced);
 
-	if (!older || run_has_name(r, m->cluster.name) ||
+	if (!older || run_has_name(r, m->cluster.name) || history_is_newest(&r->history, m) ||
 	    (r->opts.edited_from && history_is_newest(&r->history, r->opts.edited_from)))
 		return;
 	CLEAN_STR sections = STR_INIT(PATH_SIZE);

@@ -27,6 +27,7 @@ static const char *const causes[] = {
 	N_("the backup %s has lost its disk %s"),
 	N_("the restore of the VM is unfinished"),
 	N_("the VM has no replaced disks"),
+	N_("the snapshot lacks %s: detach that disk, or delete the snapshot"),
 	N_("the backup has no %s. %s has: %s"),
 	N_("several file systems have that path. Give one of %s"),
 	N_("libguestfs is not installed: run bascule apply"),

@@ -138,6 +138,21 @@ restores_judge(const struct reading *r)
 			outcome_judge(r, row);
 }
 
+/* Earlier releases ended its backups with its section, and kept no record of that. */
+static void
+unlisted_judge(struct status *s, const struct status_vm *v)
+{
+	static const struct vm unrecorded = { .backup = true, .state = PRESENT };
+
+	if (str_starts(v->id, "vm-") &&
+	    backup_covers(s->model, v->applied ? v->applied : &unrecorded) &&
+	    (!v->backup.installed || v->backup.missed >= MISSED_WARNING))
+		status_trouble_add(s, TROUBLE_BACKUP, "", v->id,
+				   _("%s is in the cluster, but is no longer backed up. Put its "
+				     "section back in the cluster file, and run 'bascule apply'."),
+				   v->name);
+}
+
 void
 status_backups_judge(const struct reading *r)
 {
@@ -157,6 +172,8 @@ status_backups_judge(const struct reading *r)
 				     "has no [backup]. Put it back; to end them, then run 'bascule "
 				     "undo FILE --only=cluster/repository,cluster/backup'."));
 	vec_each(v, &s->vms) {
+		if (!v->vm && v->control != CONTROL_OUTSIDE)
+			unlisted_judge(s, v);
 		if (!backup_covers(s->model, v->vm) || v->control == CONTROL_OUTSIDE)
 			continue;
 		if (!v->backup.installed)

@@ -175,11 +175,6 @@ origin_note(struct status *s, struct status_vm *v)
 					      : _("outside the cluster"));
 	else if (!v->vm)
 		status_note_add(s, v, _("not in the cluster file"));
-	else if (!s->model->cluster.adopted && v->vm->memory >> 20 != v->memory >> 20)
-		status_note_add(s, v, status_is_active(v)
-					      ? _("restart needed: %s in the cluster file")
-					      : _("%s in the cluster file"),
-				status_size(s, v->vm->memory));
 }
 
 /* An unmet wish is a note, and no trouble. */

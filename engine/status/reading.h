@@ -41,6 +41,7 @@ void status_troubles_read(const struct reading *r);
 void status_cluster_judge(struct status *s);
 void status_storage_judge(const struct reading *r);
 void status_disks_judge(const struct reading *r);
+void status_pending_judge(const struct reading *r);
 void status_objects_judge(struct status *s);
 void status_backups_judge(const struct reading *r);
 void status_snapshots_judge(const struct reading *r);

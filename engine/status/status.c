@@ -205,6 +205,7 @@ status_from_rows(const struct model *m, const struct step *step, const struct st
 	status_cluster_judge(s);
 	status_storage_judge(&r);
 	status_disks_judge(&r);
+	status_pending_judge(&r);
 	status_objects_judge(s);
 	status_backups_judge(&r);
 	status_snapshots_judge(&r);

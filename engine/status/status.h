@@ -161,6 +161,9 @@ struct status_vm {
 	struct status_backup backup;
 	struct status_snapshot snapshot;
 	struct status_job job;
+	const struct vm *applied; /* its section as the cluster has recorded it; NULL = unknown */
+	/* From that to the file, and from the guest to its definition (comparison.h); or NULL. */
+	const struct vm_difference *not_applied, *restart_needed;
 	const struct status_refusal *refusals; /* for status_refusal() of program.h */
 	const char *tied; /* what prevents its live migration, perhaps ""; NULL = nothing */
 };
@@ -253,6 +256,8 @@ bool status_is_older(const struct status *s, const char *node, const char *than)
 struct status_node *status_node(const struct status *s, const char *name);
 struct status_node *status_member(const struct status *s, const char *name);
 struct status_vm *status_vm(const struct status *s, const char *id);
+/* The cluster's VM with this name, if the cluster file has no section for it. */
+const struct status_vm *status_vm_unlisted(const struct status *s, const char *name);
 const struct status_trouble *status_trouble(const struct status *s, const char *id);
 const struct status_trouble *status_has(const struct status *s, enum trouble_kind kind);
 const struct status_trouble *status_vm_trouble(const struct status *s, const struct status_vm *v,
@@ -306,6 +311,8 @@ void status_backup_add(struct str *out, const struct status *s, const struct sta
 void status_replaced_add(struct str *out, const struct status_vm *v);
 void status_repository_add(struct str *out, const struct status *s);
 void status_notes_add(struct str *out, const struct status *s); /* lines */
+/* Lines on the changes of the VM that wait for a restart or an apply, or nothing. */
+void status_pending_add(struct str *out, const struct status_vm *v);
 /* A sentence on the VM's snapshot, or nothing. */
 void status_snapshot_add(struct str *out, const struct status *s, const struct status_vm *v);
 /* All of it as lines of plain text. */

@@ -10,6 +10,9 @@ public class Checkpoint
 	public DateTime Made = DateTime.Now;
 	public List<string> Vhds = new();           // the files that it has frozen
 	public string Number = "";                  // the guest's last write
+	public long Memory;
+	public int Processors;
+	public Dictionary<int, int> Vlans = new();
 }
 
 public static partial class Call
@@ -27,7 +30,8 @@ public static partial class Call
 		};
 		acts["Get-VMSnapshot"] = (w, a) => VmNamed(w, a).Checkpoints.Select(c => New("VMSnapshot", ("Id", c.Id),
 			("VMId", VmNamed(w, a).Id), ("Name", c.Name), ("SnapshotType", c.Type),
-			("CreationTime", c.Made)));
+			("CreationTime", c.Made), ("MemoryStartup", c.Memory), ("ProcessorCount", c.Processors),
+			("HardDrives", c.Vhds.Select(path => New("HardDiskDrive", ("Path", path))).ToArray())));
 		acts["Remove-VMSnapshot"] = (w, a) => {
 			var (v, c) = CheckpointGiven(w, a);
 			Merge(v, c);
@@ -61,6 +65,7 @@ public static partial class Call
 	static void Freeze(VirtualMachine v, string name, string type)
 	{
 		v.Checkpoints.Add(new() { Name = name, Type = type, Vhds = [.. v.Vhds],
+			Memory = v.Memory, Processors = v.Processors, Vlans = new(v.Vlans),
 			Number = File.Exists(NumbersOf(v)) ? File.ReadAllText(NumbersOf(v)) : "" });
 		ReplaceVhds(v, ChildOf);
 	}
@@ -70,6 +75,9 @@ public static partial class Call
 		var (v, c) = CheckpointGiven(w, a);
 
 		Guests.Stop(w, v);
+		if (c.Memory > 0) // the saved model of an earlier release has no settings in its checkpoints
+			(v.Memory, v.Processors, v.Vlans) = (c.Memory, c.Processors, new(c.Vlans));
+		v.MoreVhds.RemoveAll(top => !Chain(top).Any(c.Vhds.Contains));
 		ReplaceVhds(v, top => {
 			string frozen = Chain(top).First(c.Vhds.Contains);
 			WinFile.Delete(top);

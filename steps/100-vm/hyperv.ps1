@@ -41,9 +41,6 @@ function vm_more_disks {
 	}
 }
 
-# The file name of a disk. After a checkpoint, NAME_GUID.avhdx is attached in place of NAME.vhdx.
-function vm_disk_name($path) { [IO.Path]::GetFileName($path) -replace '_[0-9a-f-]{36}\.a(vhdx?)$', '.$1' }
-
 # Returns where the VM has the disk that bascule would put at PATH, or nothing. Move-VMStorage keeps a disk's name.
 function vm_attached($path) { vm_disks | Where-Object -FilterScript { (vm_disk_name $_) -eq (vm_disk_name $path) } }
 

@@ -44,6 +44,10 @@ function role_must_be_free($name) {
 	}
 }
 
+# vm_disk_name PATH
+# Returns the file name of a disk. After a checkpoint, NAME_GUID.avhdx is attached in place of NAME.vhdx.
+function vm_disk_name($path) { [IO.Path]::GetFileName($path) -replace '_[0-9a-f-]{36}\.a(vhdx?)$', '.$1' }
+
 # disk_children PATH
 # Returns the files of checkpoints beside this disk. If there is one, the disk lacks the newest data.
 function disk_children($path) {

@@ -2,6 +2,7 @@
 # stopped-VM (a date), drained-NODE (the VMs that have left it) and halted (the VMs that a shutdown has stopped).
 # halting-NODE says that this node stops its own VMs in a shutdown, and moving-VM that its storage is being moved.
 # tpm-VM lists the thumbprints of the certificates that open its TPM.
+# section-VM is its applied section, and snapshot-VM the one that it had at its snapshot.
 
 # order_get NAME
 # Returns the items of the mark, or nothing if it is not set. A mark without items has the item "-".

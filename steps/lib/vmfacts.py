@@ -1,5 +1,7 @@
 """Prints the facts of each FILE, a VM's definition or libvirt's status file of a guest (docs/dev/vm-facts.md)."""
+import hashlib
 import os
+import re
 import sys
 import zlib
 from collections.abc import Iterator
@@ -176,6 +178,80 @@ def snapshots(name: str, running: bool) -> Iterator[Fact]:
         yield from (("snapshot", snapshot, source_of(disk)[1]) for disk in disks)
 
 
+def writable_disks(domain: Element) -> Iterator[tuple[str, str]]:
+    """The name and bus of each. One in the VM's folder goes by its file, also beneath our overlay."""
+    for disk in domain.iterfind("devices/disk"):
+        if disk.get("device", "disk") == "disk" and not disk.findall("readonly"):
+            folder, file = os.path.split(re.sub(r"/snapshot/([^/]+)\.qcow2$", r"/\1", source_of(disk)[1]))
+            is_own = os.path.basename(folder) == text(domain, "name")
+            yield file if is_own else attribute(disk, "target", "dev"), attribute(disk, "target", "bus")
+
+
+def network_of(card: Element) -> tuple[str, str]:
+    """Its switch and its VLAN. The bridge of a VLAN is named after a checksum of its switch (the hook 10-vlan)."""
+    name = attribute(card, "source", "network") or attribute(card, "source", "bridge")
+    if not (tagged := re.fullmatch(r"vlan(\d+)-([0-9a-f]{4})", name)):
+        return name, "0"
+    nics = sorted(os.listdir("/sys/class/net")) if os.path.isdir("/sys/class/net") else []
+    switches = (nic for nic in nics if hashlib.sha256(os.fsencode(nic) + b"\n").hexdigest().startswith(tagged[2]))
+    return next(switches, ""), tagged[1]
+
+
+def memory_bytes(domain: Element) -> str:
+    unit, count = attribute(domain, "memory", "unit").lower() or "k", text(domain, "memory")
+    if not count.isdecimal() or unit[0] not in "bkmgt":
+        return ""
+    return str(int(count) * (1000 if unit[1:] == "b" else 1024) ** "bkmgt".index(unit[0]))
+
+
+def yes_no(condition: object) -> str:
+    return "yes" if condition else "no"
+
+
+def machine_settings(domain: Element) -> Iterator[tuple[str, str]]:
+    automatic = attribute(domain, "os", "firmware") == "efi"
+    yield "memory", memory_bytes(domain)
+    yield "processors", text(domain, "vcpu") or "1"
+    if attribute(domain, "cpu", "mode") in ("", "custom") and attribute(domain, "cpu/model", "fallback") != "allow":
+        yield "cpu", text(domain, "cpu/model")
+    if re.search(r"\d\.\d", machine := attribute(domain, "os/type", "machine")):
+        yield "machine", machine
+    yield "firmware", "uefi" if automatic or attribute(domain, "os/loader", "type") == "pflash" else "bios"
+    if not automatic:
+        yield "secure_boot", "on" if attribute(domain, "os/loader", "secure") == "yes" else "off"
+    yield "tpm", yes_no(domain.findall("devices/tpm"))
+    clock = attribute(domain, "clock", "basis") or attribute(domain, "clock", "offset")
+    yield "os", "windows" if clock == "localtime" else "linux"
+    yield "generation_id", yes_no(domain.findall("genid"))
+    yield "uuid", text(domain, "uuid").lower().replace("-", "")
+    yield "address", next(fact[1] for fact in identity(domain) if fact[0] == "demo")
+
+
+def device_settings(domain: Element) -> Iterator[tuple[str, str]]:
+    files = {os.path.basename(source_of(disk)[1]) for disk in domain.iterfind("devices/disk")}
+    cards = domain.findall("devices/interface")
+    networks = [network_of(card) for card in cards]
+    lists = {
+        "bus": sorted({bus for _, bus in writable_disks(domain)}) + ["prepare-virtio"] * ("disk.virtio" in files),
+        "cards": [switch for switch, _ in networks],
+        "nic_models": [attribute(card, "model", "type") for card in cards],
+    }
+    yield from ((key, " ".join(words)) for key, words in lists.items() if all(words))
+    # A further NIC with the defaults changes only `cards`.
+    yield "vlan", re.sub(r"( 0)+$", "", " ".join(vlan for _, vlan in networks))
+    links = " ".join(yes_no(attribute(card, "link", "state") != "down") for card in cards)
+    yield "connected", re.sub(r"^(\w+)( \1)+$", r"\1", links)
+    yield "trunk", yes_no(not any(attribute(card, "target", "dev").startswith("bvm") for card in cards))
+    yield "install", "disk.iso" if "disk.iso" in files else "done"
+
+
+def settings(domain: Element) -> Iterator[Fact]:
+    """Under the keys of the cluster file, where it has one. What libvirt chooses at the start is left out."""
+    for pairs in machine_settings(domain), device_settings(domain):
+        yield "settings", *(f"{key}={value}" for key, value in pairs if value)
+    yield from (("disk", name) for name, _ in writable_disks(domain))
+
+
 def facts_of(root: Element) -> Iterator[Fact]:
     running = root.tag == "domstatus"
     domain = root.find("domain") if running else root
@@ -187,6 +263,7 @@ def facts_of(root: Element) -> Iterator[Fact]:
         yield ("state", root.get("state", ""), root.get("reason", ""), attribute(root, "job", "async"),
                text(domain, "memory"), attribute(domain, "vcpu", "current") or text(domain, "vcpu"))
     yield from drives(domain)
+    yield from settings(domain)
     yield from (("needs", kind, name) for kind, name in needs(domain) if name)
     yield from (("passed-through", what) for what in passed_through(domain))
     yield from (("host-bound", what) for what in host_bound(domain))

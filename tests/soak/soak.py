@@ -15,6 +15,7 @@ import backups
 import away  # noqa: F401 (it adds its cases)
 import bed
 import byhand  # noqa: F401 (it adds its cases)
+import differences  # noqa: F401 (it adds its cases)
 import everyday  # noqa: F401 (it adds its cases)
 import generator
 import moves  # noqa: F401 (it adds its cases)

@@ -296,8 +296,8 @@ class Restores(Case):
         define('disk.img', 'disk.big.raw', more='<vcpu>4</vcpu>')
         now, big = disk(), disk('disk.big.raw')
         rows = list(preview.consequences('web', backup_id, 'web', '', {'vm': str(FOLDER.parent)}))
-        self.assertEqual(rows[-3:], [('detached', 'disk.gone.raw'), ('later', 'disk.big.raw'),
-                                     ('hardware', 'processors', '1', '4')])
+        self.assertEqual([f'{row[2]} {row[3].split("=")[0]}' for row in rows if row[0] == 'settings'], [
+            'backup disk:disk.img', 'backup disk:disk.gone.raw', 'defined disk:disk.img', 'defined disk:disk.big.raw'])
         self.assertEqual(run('put-back')[0], 'input')
         self.restore(backup_id)
         self.assertEqual((disk(), disk('disk.big.raw')), (then, big))
@@ -361,7 +361,8 @@ class Restores(Case):
         older = self.back_up()
         define('disk.img', 'disk.data.raw')
         (FOLDER / 'disk.img').write_bytes(bytes(3 * MIB))
-        self.assertEqual(rows()[-1], ('hardware', 'disk.img', '1 MiB', '3 MiB'))
+        self.assertEqual([row[2:] for row in rows()[-3:-1]],
+                         [('backup', f'disk:disk.img={MIB}'), ('defined', f'disk:disk.img={3 * MIB}')])
         put(FOLDER / 'restore.unfinished', '20270101-000000\n')
         (FOLDER / 'disk.data.raw').unlink()
         self.assertRaisesRegex(Failure, 'disk.data.raw was deleted', rows)

@@ -104,6 +104,23 @@ class Guards(unittest.TestCase):
     def refuses(self, words, task='snapshot'):
         self.assertRaisesRegex(node.Failure, words, jobs.needed_bytes, 'web', FOLDER, task)
 
+    def test_two_dates(self):
+        prepare()
+        (FOLDER / 'snapshot/definition.xml').unlink()  # as earlier releases took it
+        before = XML.read_text()
+        later = before.replace('<interface>',
+                               f'<disk><driver type="raw"/><source file="{FOLDER}/disk.old.raw"/></disk><interface>')
+        XML.write_text(later)
+        self.assertEqual(len(booted()), 3)
+        self.assertRaisesRegex(node.Failure, 'lacks disk.old.raw', snapshot.revert, JOB)
+        XML.write_text(before)
+        snapshot.revert(JOB)
+        self.assertEqual(content(), {1})
+        XML.write_text(later)
+        self.assertRaisesRegex(node.Failure, 'lacks disk.old.raw', booted)
+        snapshot.delete(JOB)
+        self.assertEqual(len(booted()), 3)
+
     def test_before(self):
         for name, words in ('web.state', 'saved memory'), ('moving', 'move'), ('restore.unfinished', 'restore'):
             prepare(False)

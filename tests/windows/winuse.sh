@@ -122,6 +122,31 @@ use_snapshot()
 	good "apply finds nothing to do" 'Nothing was changed'
 }
 
+use_differences()
+{
+	use_name=--confirm=$(sed -n '/^name = /{s///p;q}' "$file")
+	act snapshot seven
+	sed -i '/^\[vm seven\]/a processors = 3\ndisk.late = 8 MiB' "$file"
+	console status
+	good "an edit" 'not applied: processors, disk.late'
+	console apply --only=vm,ha
+	console status
+	good "only the size waits for a restart" 'MiB restart needed: processors; snapshot'
+	act restart seven
+	act snapshot seven --revert --confirm=seven
+	good "a revert names what goes" 'seven-late.vhdx is not in the snapshot.*processors: 1 in the snapshot, 3 now'
+	console status
+	good "and takes the edit back" 'not applied: processors, disk.late'
+	console apply --only=vm,ha
+	stops "the newer disk stays detached" 'seven has a snapshot'
+	sed -i '/^\[vm seven\]/,/^$/d' "$file"
+	act add seven --existing "$use_name"
+	good "a deleted section comes back" 'seven is in the cluster file again'
+	sed -i '/^\[vm seven\]/,/^$/d' "$file"
+	act remove seven --disks --confirm=seven "$use_name"
+	good "or its VM is removed" 'Its snapshot is deleted too.*seven is removed'
+}
+
 # LINES: prints how many shells the upload of so many numbers starts.
 upload_shells()
 {
@@ -169,5 +194,5 @@ use_upkeep()
 case_use()
 {
 	site_cluster
-	parts_run site use many faults unjudged backup snapshot upload outage upkeep
+	parts_run site use many faults unjudged backup snapshot differences upload outage upkeep
 }

@@ -112,6 +112,14 @@ function define_loose_disks {
 	vm_more_disks | ForEach-Object -Process { $_.Path } | Where-Object -FilterScript { -not (vm_attached $_) }
 }
 
+# A revert detaches the disks that were added since the snapshot. Their data are newer than those of the others.
+function define_require_one_date($vm) {
+	if ((define_loose_disks) -and (@(section_get ('snapshot-' + $vm_name)) -contains 'reverted=yes') -and
+		(Get-VMSnapshot -VM $vm | Where-Object -FilterScript { checkpoint_is_ours $_.Name })) {
+		fail 'has-snapshot' $vm_name
+	}
+}
+
 function define_dvd_differs {
 	if ($vm_install -eq '') {
 		return $false
@@ -147,6 +155,7 @@ function Check {
 			todo 'tied' $vm_name $path
 		}
 	}
+	define_require_one_date $found[0]
 	if ([string]$found[0].AutomaticStartAction -ne 'Nothing') {
 		todo 'starts-itself' $vm_name $node_name
 	}

@@ -55,10 +55,25 @@ define_is_on_switch()
 	EOF
 }
 
+# True if a line disk.NAME would attach a disk without an overlay. A revert would leave its data as they are.
+define_adds_disk()
+{
+	local disk
+	[ -d "$folder/snapshot" ] || return
+	while IFS=$bascule_tab read -r disk _; do
+		[ -z "$disk" ] || [ -e "$folder/snapshot/disk.$disk.raw.qcow2" ] ||
+			grep -qsF "/disk.$disk.raw" "$file" || return 0
+	done <<-EOF
+	$vm_disks
+	EOF
+	return 1
+}
+
 define_possible()
 {
 	[ "$hw_machine,$hw_bus" != q35,ide ] || fail no-ide "$vm_name" || return
 	[ "$define_had_state" = "$hw_firmware,$hw_tpm" ] || vm_admit edit "$folder" || return
+	! define_adds_disk || vm_admit edit "$folder" || return
 	[ -z "${vm_vlan:-}" ] || [ -n "${vm_cards:-$hw_cards}" ] || define_is_ours || define_is_on_switch ||
 		fail vlan-cards "$vm_name" || return
 	# Its keys are in the variables, which libvirt makes only once. An edited definition is its owner's matter.

@@ -385,6 +385,7 @@ status_disks()
 	EOF
 	[ -n "$status_images" ] || return 0
 	[ -n "$resources" ] || status_folders
+	[ -n "$resources" ] || { step_text sections.awk && printf %s "$status_images" | awk "$REPLY"; }
 	set -f --
 	for status_file in $status_images; do
 		status_file=${status_file#* }

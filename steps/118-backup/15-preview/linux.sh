@@ -17,9 +17,5 @@ check()
 	$luns
 	EOF
 	backup_ask preview "$@" || return
-	while IFS= read -r line; do
-		[ -z "$line" ] || backup_row "$line"
-	done <<-EOF
-	$said
-	EOF
+	version_backup "$1"
 }

@@ -43,6 +43,7 @@ snapshot_preview()
 	row needs "$snapshot_needs"
 	case $snapshot_task in
 	snapshot) snapshot_fits "$snapshot_first" ;;
+	snapshot-revert) version_snapshot "$domain" "$folder" && version_defined "$domain" "$folder" ;;
 	clone) snapshot_clone_fits "$snapshot_first" "$snapshot_lun" ;;
 	esac
 }

@@ -51,11 +51,25 @@ backup_each()
 	EOF
 }
 
-# Sets $backup_left to the file of a VM that has left the cluster file. Returns 1 if there is none.
+# DOMAIN. A VM whose section was only deleted keeps its backups, unless the saved CIB is known to lack it.
+backup_is_unlisted()
+{
+	local one name
+	while IFS=$bascule_tab read -r one _; do
+		[ -z "$one" ] || { plain_name "$one" 40 && [ "$name" != "$1" ]; } || return
+	done <<-EOF
+	$vms
+	EOF
+	grep -qsF " id=\"vm-$1\"" /var/lib/pacemaker/cib/cib.xml
+	[ $? -ne 1 ]
+}
+
+# Sets $backup_left to the file of a VM that is leaving the cluster, or has left it. Returns 1 if there is none.
 backup_leftover()
 {
 	for backup_left in "$backup_settings"/vms/*; do
-		[ ! -e "$backup_left" ] || word_in "${backup_left##*/}" "$backup_domains" || return 0
+		[ ! -e "$backup_left" ] || word_in "${backup_left##*/}" "$backup_domains" ||
+			backup_is_unlisted "${backup_left##*/}" || return 0
 	done
 	return 1
 }

@@ -283,6 +283,12 @@ overlays_use()
 	export OCF_RESKEY_config="/run/bascule-backup/$domain.xml"
 }
 
+# `status` compares the copy with the original. Saved memory continues with the hardware that it had.
+hardware_keep()
+{
+	[ -z "$home" ] || [ -e "$state" ] || [ ! -e "$home/hardware" ] || cp "$home/hardware" "$home/booted.hardware"
+}
+
 # EVENT. Only pre-start may fail, or take long. The others must not let the operation time out.
 hooks_run()
 {
@@ -330,6 +336,7 @@ start)
 	wake
 	if ! runs; then
 		definition_renew && job_revoke && overlays_use && hooks_run pre-start || exit 1
+		hardware_keep
 		[ -z "$folder" ] || [ ! -e "$state" ] || go_on || exit 1
 	fi
 	[ -z "$folder" ] || [ ! -e "$state.used" ] || rm -f "$state.used"

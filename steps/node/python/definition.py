@@ -1,4 +1,4 @@
-"""Adapts a backup's libvirt definition to the VM that it becomes, and compares it with the current one."""
+"""Adapts a backup's libvirt definition to the VM that it becomes."""
 import hashlib
 import os
 import re
@@ -10,7 +10,7 @@ from xml.etree.ElementTree import Element
 from xml.sax.saxutils import escape
 
 import node
-from node import MIB, Failure, attribute
+from node import Failure, attribute
 
 
 def load(file: Path) -> Element | None:
@@ -29,25 +29,6 @@ def disk_buses(domain: Element) -> dict[str, str]:
     return {Path(attribute(disk, 'source', 'file')).name: attribute(disk, 'target', 'bus')
             for disk in domain.findall('devices/disk')
             if disk.get('device', 'disk') == 'disk' and disk.find('readonly') is None}
-
-
-def hardware(domain: Element) -> dict[str, str]:
-    """Under the keys of the cluster file, where it has one."""
-    unit = attribute(domain, 'memory', 'unit').lower() or 'k'
-    memory = int(domain.findtext('memory') or 0) * (1000 if unit[1:] == 'b' else 1024) ** 'bkmgt'.index(unit[0])
-    uefi = attribute(domain, 'os', 'firmware') == 'efi' or attribute(domain, 'os/loader', 'type') == 'pflash'
-    return {
-        'memory': f'{memory // MIB} MiB',
-        'processors': domain.findtext('vcpu') or '1',
-        'cpu': domain.findtext('cpu/model') or attribute(domain, 'cpu', 'mode'),
-        'machine': attribute(domain, 'os/type', 'machine'),
-        'firmware': 'uefi' if uefi else 'bios',
-        'secure_boot': 'on' if attribute(domain, 'os/loader', 'secure') == 'yes' else 'off',
-        'tpm': 'no' if domain.find('devices/tpm') is None else 'yes',
-        'bus': ' '.join(dict.fromkeys(disk_buses(domain).values())),
-        'cards': ', '.join(f'{attribute(card, "source", "bridge")} ({attribute(card, "model", "type")})'
-                           for card in domain.findall('devices/interface')),
-    }
 
 
 def rewrite(file: Path, text: str) -> None:

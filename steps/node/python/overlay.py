@@ -7,9 +7,9 @@ from xml.dom import minidom
 import definition
 import node
 from folder import SNAPSHOT, SNAPSHOT_REVERT, Folder, Task, overlay_of
-from node import remove, run, sync
+from node import Failure, remove, run, sync
 
-PAUSED = 'snapshot/paused'
+PAUSED, REVERTED = 'snapshot/paused', 'snapshot/reverted'
 FIRMWARE_FILES = 'disk.nvram', 'disk.tpmstate'
 of = overlay_of
 
@@ -37,6 +37,14 @@ def create(path: Path, disk: Path) -> None:
     sync(path)
 
 
+def require_one_date(folder: Path, stored: Path) -> None:
+    """A revert leaves a disk that the snapshot lacks as it is, so the guest must not get it beside the others."""
+    kept, domain = {disk.name for disk in Folder(folder).snapshot_disks().values()}, definition.load(stored)
+    for name in definition.disk_buses(domain) if kept and domain is not None else ():
+        if name not in kept:
+            raise Failure(f'the snapshot lacks {name}: detach that disk, or delete the snapshot')
+
+
 def finish_revert(domain: str, folder: Path) -> None:
     """It can be repeated after a crash at any point. It frees room before it takes any. The caller has the lock."""
     if not (folder / SNAPSHOT_REVERT).exists():
@@ -54,6 +62,7 @@ def finish_revert(domain: str, folder: Path) -> None:
         if (folder / SNAPSHOT / name).exists():
             shutil.copyfile(folder / SNAPSHOT / name, folder / name)
             sync(folder / name)
+    (folder / REVERTED).touch()
     sync(folder, folder / SNAPSHOT)
     remove(folder / SNAPSHOT_REVERT)
     sync(folder / SNAPSHOT)
@@ -85,6 +94,8 @@ def boot_definition(domain: str, folder: Path, stored: Path) -> str:
     with node.locked(folder):
         finish_revert(domain, folder)
         node.admit(domain, folder, Task.START)
+        if (folder / REVERTED).exists():
+            require_one_date(folder, stored)
         if not (folder / f'{domain}.state').exists():
             remove(folder / PAUSED)
         document = minidom.parse(str(stored))

@@ -1,4 +1,5 @@
 """What a restore would do. It changes nothing."""
+import base64
 import tempfile
 from collections.abc import Iterator
 from pathlib import Path
@@ -9,7 +10,7 @@ import node
 import outcome
 import repository
 import restore
-from node import MIB, RUN, Failure
+from node import RUN, Failure
 
 Rows = Iterator[tuple[object, ...]]
 
@@ -25,23 +26,14 @@ def contents(domain: str, backup_id: str) -> tuple[repository.Manifest, ElementT
         return manifest, ElementTree.parse(Path(folder, f'{domain}.xml')).getroot()
 
 
-def differences(then: ElementTree.Element, now: ElementTree.Element, stored: list[str]) -> Rows:
-    if not definition.is_same_vm(then, now):
-        yield 'identity',
-    else:
-        yield from (('detached', file) for file in stored if file not in definition.disk_buses(now))
-    yield from (('later', file) for file in definition.disk_buses(now) if file not in stored)
-    current = definition.hardware(now)
-    for key, text in definition.hardware(then).items():
-        if text != current[key]:
-            yield 'hardware', key, text, current[key]
-
-
-def sizes(manifest: repository.Manifest, folder: Path) -> Rows:
+def versions(manifest: repository.Manifest, then: ElementTree.Element, now: ElementTree.Element, folder: Path) -> Rows:
+    """What steps/lib/versions.sh needs for the engine's comparison."""
+    yield 'definition', base64.b64encode(ElementTree.tostring(then)).decode()
     for disk in manifest['disks']:
-        path = folder / disk['file']
-        if path.exists() and path.stat().st_size != disk['bytes']:
-            yield 'hardware', disk['file'], f'{disk["bytes"] // MIB} MiB', f'{path.stat().st_size // MIB} MiB'
+        if disk['file'] != 'disk.virtio':  # an empty one, which only makes Windows load its driver
+            yield 'settings', f'vm-{folder.name}', 'backup', f'disk:{disk["file"]}={disk["bytes"]}'
+    for path in filter(Path.exists, map(folder.joinpath, definition.disk_buses(now))):
+        yield 'settings', f'vm-{folder.name}', 'defined', f'disk:{path.name}={path.stat().st_size}'
 
 
 def consequences(domain: str, backup_id: str, target: str, lun: str, points: dict[str, str]) -> Rows:
@@ -59,5 +51,4 @@ def consequences(domain: str, backup_id: str, target: str, lun: str, points: dic
         definition.require_copyable(then)
     elif (now := definition.load(folder / f'{domain}.xml')) is not None:
         restore.require_all_disks(manifest, folder, now)
-        yield from differences(then, now, [disk['file'] for disk in manifest['disks']])
-        yield from sizes(manifest, folder)
+        yield from versions(manifest, then, now, folder)

@@ -133,6 +133,7 @@ def create(job: Job, reserve_bytes: str, label: str) -> list[object]:
     for disk in disks:
         overlay.create(part / overlay.of(disk).name, disk)
     (part / 'reserve').write_text(f'{min(int(reserve_bytes) or largest, largest)} {largest}\n')
+    (part / 'definition.xml').write_bytes(ElementTree.tostring(definitions(job.domain, job.folder)[0]))
     (part / 'guard').write_text(GUARD)
     (part / 'token').write_text(job.token)
     with exclusive(job) as status:
@@ -161,6 +162,7 @@ def require_revertible(folder: Path) -> None:
 def revert(job: Job) -> list[object]:
     with restore.stopped(job):
         require_revertible(job.folder)
+        overlay.require_one_date(job.folder, job.folder / f'{job.domain}.xml')
         definition.renew_generation(job.folder, job.domain)
         os.link(job.folder / SNAPSHOT_READY, job.folder / SNAPSHOT_REVERT)  # unlike a new file, it needs no room
         sync(job.folder, job.folder / SNAPSHOT)

@@ -72,6 +72,18 @@ says(const char *rows, const char *part)
 #define ASKED "* loss @ holds;"
 
 static void
+test_deleted_section(void **state)
+{
+#define BACKED_UP "* backup vm-seven; * backup vm-eight; * vm vm-db stopped;"
+	(void)state;
+	str_put(m.backup.repository, sizeof m.backup.repository, "/backup");
+	troubles(BACKED_UP "* backup vm-db 5 0 1", "0");
+	troubles(BACKED_UP "* backup vm-db 5 0 2", "7 backup:vm-db");
+	troubles(BACKED_UP, "7 backup:vm-db");
+	troubles(BACKED_UP "* settings vm-db applied name=db lun=vm backup=no", "0");
+}
+
+static void
 test_cluster(void **state)
 {
 	(void)state;
@@ -183,8 +195,14 @@ test_guests(void **state)
 	troubles(NO_SEVEN "hv-1 guest seven asleep",
 		 "7 vm-missing:vm-seven vm-asleep@hv-1:vm-seven");
 	says("* note vm-seven one; * note vm-seven two", "MiB one; two\n");
-	says("* vm vm-seven running hv-1 1024",
-	     "hv-1 1.0 GiB restart needed: 64 MiB in the cluster file");
+	says("* settings vm-seven defined memory=1G", "64 MiB not applied: memory\n");
+	says("* settings vm-seven defined memory=1G; hv-1 settings vm-seven defined memory=65535K",
+	     "seven running hv-1 64 MiB\n");
+	says("* settings vm-seven defined bus=ide cpu=a disk:b= nic_models=e1000;"
+	     "hv-1 settings vm-seven running bus=sata nic_models=virtio",
+	     "64 MiB restart needed: bus\n");
+	says("* settings vm-seven applied name=eight lun=vm priority=9",
+	     "seven running hv-1 64 MiB\n");
 	says("* vm vm-seven running hv-1 1024; hv-1 guest seven running 2048",
 	     "hv-1 online 2.0/12.0");
 	says("", "seven running hv-1 64 MiB\n");
@@ -602,7 +620,7 @@ main(void)
 		CASE(random_rows),     CASE(too_many_members),
 		CASE(wrong_disk),      CASE(outdated_disk),
 		CASE(quiet_disks),     CASE(fit),
-		CASE(refused_start),
+		CASE(refused_start),   CASE(deleted_section),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -44,6 +44,8 @@ $1 == "missing" { print ".needs", vm, "file", $2 }
 $1 == "unreadable" { print "unreadable", vm, $2 ": " $3 }
 $1 == "name" && !running { name_read($3) }
 $1 == "type" && running && $3 == "qemu" && kvm { print "emulated", vm }
+$1 == "settings" { print "settings", vm, (running ? "running" : "defined"), substr($0, length($1 $2) + 3) }
+$1 == "disk" { print "settings", vm, (running ? "running" : "defined"), "disk:" $3 "=" }
 $1 == "blocker" && running { print "tied", vm, $3 }
 $1 == "snapshot" && running { print "snapshot", vm, $3, $4 }
 $1 == "snapshot" { image("snapshot", $4) }
