@@ -134,7 +134,7 @@ void
 admission_decide(struct run *r)
 {
 	if (admission_is_granted(r) || r->stopping || r->asking.name ||
-	    (!r->admitted && !first_checks_are_over(r)))
+	    (!r->admitted && !first_checks_are_over(r) && !refusal_is_certain(r)))
 		return;
 	struct refusal refusal = refusal_find(r);
 

@@ -356,6 +356,22 @@ refusal_find(struct run *r)
 	return found;
 }
 
+/* The first step reports the applied files. A node that leaves is judged by later checks. */
+bool
+refusal_is_certain(struct run *r)
+{
+	struct refusal found = { 0 };
+	const struct node *n;
+
+	if (!hold_silent_node(r, ROLE_HYPERVISOR))
+		return false;
+	vec_each(n, &r->plan->model->nodes)
+		if (n->state != PRESENT || hold_of_node(r, n) == NEEDS_OPEN)
+			return false;
+	refuse_beyond_vms(r, &found);
+	return found.err.code != 0;
+}
+
 int
 refusal_code(const struct err *fatal)
 {

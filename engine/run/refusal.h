@@ -12,6 +12,9 @@ struct refusal {
 
 /* The first refusal that follows from the checks so far. */
 struct refusal refusal_find(struct run *r);
+/* True if an edit needs a node that does not answer. The other checks would wait for that node for
+ * minutes, and cannot lift the refusal. */
+bool refusal_is_certain(struct run *r);
 /* The exit code of a run that this error has stopped. */
 int refusal_code(const struct err *fatal);
 
