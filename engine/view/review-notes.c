@@ -222,7 +222,8 @@ review_notes(const struct workspace *ws, const struct plan *p, bool whole,
 	     void (*note)(void *ctx, bool warning, const char *text), void *ctx)
 {
 	enum {
-		UNSCRIPTED, LUN_LOST, REPOSITORY, OFFLINE_ACTION, LOGINS, DEMO_GUEST, FAILOVER, COUNT
+		UNSCRIPTED, LUN_LOST, REPOSITORY, OFFLINE_ACTION, LOGINS, DEMO_GUEST,
+		FAILOVER, COUNT
 	};
 	struct str texts[COUNT];
 
