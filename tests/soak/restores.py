@@ -227,11 +227,11 @@ def disaster(run):
     run.expect(order[0] == 'elm', f'the VMs came back in the order {order}')
     before_second = re.split(r'"event": ?"backup"', restored.text)[0]
     run.expect('ha/start' in before_second, 'elm has waited for the other VMs')
-    run.expect(set(run.look().qemus) == set(run.state.vms), 'a restored VM does not run')
     run.expect(last_write(ELM / 'disk.img') >= confirmed, 'the restored disk lacks a write')
     command(run, 'check', 0, 'should end at about')
     run.guests.confirmed.update(others)
     goes_on_from(run, confirmed)
+    run.expect(set(run.state.qemus) == set(run.state.vms), 'a restored VM does not run')
     command(run, 'repository --take-over --confirm=bed')
     run.expect('"origin"' not in command(run, 'repository').text, 'the backups were not taken over')
     command(run, 'repository --check')
