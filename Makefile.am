@@ -266,6 +266,7 @@ libengine_action_a_SOURCES = \
 	engine/action/effect.c engine/action/effect.h \
 	engine/action/filechange.c engine/action/filechange.h \
 	engine/action/flow.c engine/action/flow.h \
+	engine/action/flowchange.c engine/action/flowchange.h \
 	engine/action/flowrun.c engine/action/flowrun.h \
 	engine/action/foldertask.h \
 	engine/action/history.c engine/action/history.h \

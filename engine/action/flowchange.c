@@ -1,0 +1,299 @@
+/* The course of an action after its question: change, downtimes, and status again. */
+#include "engine/action/flowchange.h"
+
+#include "base/nls.h"
+#include "engine/action/filechange.h"
+#include "engine/action/flowrun.h"
+#include "engine/action/history.h"
+#include "engine/run/linkpool.h"
+
+enum {
+	POLL_MS = 250,
+	FIRST_ANSWER_MS = 6000,  /* for the probes before the change */
+	AFTER_MOVE_MS = 20 * 1000,
+	AFTER_BOOT_MS = 120 * 1000,
+	STEADY = 3, /* answers in a row */
+};
+
+static void step_next(struct operation *op);
+static void step_ended(void *ctx, int code);
+
+/* ---- after the change ---- */
+
+static void
+finish(struct operation *op)
+{
+	if (op->undone.len)
+		err_set(&op->err, E_STEP, _("'%s' has not done all of its work"), op->type->name);
+	flow_end(op, op->undone.len ? EXIT_FAILED : EXIT_DONE);
+}
+
+static void
+last_status_done(void *ctx, int code)
+{
+	struct operation *op = ctx;
+
+	(void)code;
+	flow_status_take(op);
+	operation_verify(op);
+	if (op->step == op->steps.n) {
+		finish(op);
+	} else if (op->stopping) {
+		flow_end(op, EXIT_STOPPED);
+	} else {
+		op->steps.at[op->step].finally(op);
+		flow_step_run(op, MODE_APPLY, step_ended);
+	}
+}
+
+/* A running VM that did not answer before the change is not measured. */
+static const struct gaps *
+gaps_of(const struct operation *op, const struct effect *e)
+{
+	return e->vm && e->measured_ms >= 0 ? downtimes_of(op->downtimes, e->vm) : NULL;
+}
+
+static bool
+is_steady(const struct operation *op, const struct gaps *g)
+{
+	return g->tail >= STEADY && g->last_ms > op->since_ms;
+}
+
+static void
+settle(void *ctx)
+{
+	struct operation *op = ctx;
+	int64_t waited = loop_now_ms(flow_loop(op)) - op->since_ms;
+	struct effect *e;
+
+	vec_each(e, &op->effects) {
+		const struct gaps *g = gaps_of(op, e);
+		int64_t patience = e->how == EFFECT_LIVE ? AFTER_MOVE_MS : AFTER_BOOT_MS;
+
+		if (g && !is_steady(op, g) && waited < patience && !op->stopping) {
+			op->dialogue.timer = loop_timer_add(flow_loop(op), POLL_MS, settle, op);
+			return;
+		}
+	}
+	vec_each(e, &op->effects) {
+		const struct gaps *g = gaps_of(op, e);
+
+		e->unreachable = g && !g->tail;
+		/* After Ctrl-C, the probes that would show the gap may not have timed out yet. */
+		e->measured_ms = g && g->tail && (!op->stopping || is_steady(op, g))
+					 ? gaps_longest(g) : -1;
+	}
+	op->downtimes = downtimes_free(op->downtimes);
+	history_record(op->front.ws->home.folder, op->effects.at, op->effects.n);
+	if (op->stopping)
+		flow_end(op, op->step < op->steps.n ? EXIT_STOPPED : EXIT_DONE);
+	else
+		flow_status_run(op, STATUS_BRIEF, last_status_done);
+}
+
+/* ---- a step that starts a job ---- */
+
+/* Then goes on with the next step, or with the status if the operation was only held. */
+static void
+lock_regain(void *ctx)
+{
+	struct operation *op = ctx;
+	bool needed = op->lock_lent && op->front.ws->lock < 0 && op->step < op->steps.n &&
+		      !op->stopping;
+	int code = needed ? workspace_lock(op->front.ws, &op->err) : 0;
+
+	if (code && code != E_BUSY) {
+		flow_end(op, EXIT_FAILED);
+		return;
+	}
+	op->err = (struct err){ 0 };
+	if (code)
+		op->dialogue.timer = loop_timer_add(flow_loop(op), POLL_MS, lock_regain, op);
+	else if (op->step)
+		step_next(op);
+	else
+		flow_look(op);
+}
+
+static void
+job_ended(struct operation *op, int code)
+{
+	op->following = false;
+	if (code && (!op->steps.at[op->step].optional || op->stopping)) {
+		flow_end(op, code);
+		return;
+	}
+	if (code)
+		operation_undone(op, _("%s: %s. %s"), operation_step_vm(op), op->err.what,
+				 op->err.hint);
+	op->step++;
+	lock_regain(op);
+}
+
+static void
+job_checked(void *ctx, int code)
+{
+	struct operation *op = ctx;
+	const struct operation_step *step = &op->steps.at[op->step];
+
+	if (!code) {
+		code = step->read(op, op->run->rows.at, op->run->rows.n);
+		job_ended(op, code ? EXIT_FAILED : EXIT_DONE);
+	} else if (op->stopping) {
+		operation_undone(op, _("The job goes on. To end it, run 'systemctl stop "
+				       "bascule-backup-%s' on %s."), step->option, op->job_node);
+		job_ended(op, EXIT_STOPPED);
+	} else if (code == EXIT_TODO) {
+		flow_check_run(op, step->follow, job_checked);
+	} else {
+		err_set(&op->err, E_STEP, _("the result of the job on %s is unknown: %s"),
+			op->job_node,
+			 op->run->err.code ? op->run->err.what : _("no answer in time"));
+		job_ended(op, EXIT_UNTOLD);
+	}
+}
+
+/* A job may take hours, during which a drain or a shutdown has to get through. */
+static void
+job_started(void *ctx, int code)
+{
+	struct operation *op = ctx;
+
+	op->acted |= op->run->err.code != E_BUSY;
+	if (code || !op->run->rows.n) {
+		op->err = op->run->err;
+		job_ended(op, op->acted ? EXIT_FAILED : EXIT_TODO);
+		return;
+	}
+	str_put(op->job_node, sizeof op->job_node, op->run->rows.at[0].node->name);
+	op->lock_lent |= op->front.ws->lock >= 0;
+	workspace_unlock(op->front.ws);
+	op->following = true;
+	job_checked(op, EXIT_TODO);
+}
+
+/* ---- the change ---- */
+
+static void
+effects_doubt(struct operation *op)
+{
+	const struct effect *e;
+
+	vec_each(e, &op->effects)
+		operation_undone(op, _("It is unknown whether %s is running."), e->name);
+}
+
+/* The guests have been asked to stop. The other steps are planned again with a whole status. */
+static void
+second_status_done(void *ctx, int code)
+{
+	struct operation *op = ctx;
+
+	(void)code;
+	flow_status_take(op);
+	if (operation_propose_rest(op))
+		flow_end(op, EXIT_UNTOLD);
+	else
+		step_next(op);
+}
+
+static void
+step_ended(void *ctx, int code)
+{
+	struct operation *op = ctx;
+	const struct operation_step *step = &op->steps.at[op->step++];
+
+	filechange_end(op, !code);
+	operation_forced_read(op, op->run->rows.at, op->run->rows.n);
+	op->acted |= op->run->err.code != E_BUSY;
+	if (code && op->deadline_ms && !op->stopping) {
+		operation_undone(op, _("The step %s has failed: %s."), step->id,
+				 op->run->err.code ? op->run->err.what : _("no answer in time"));
+		code = EXIT_DONE;
+	}
+	if (code && step->left)
+		operation_undone(op, "%s", step->left);
+	if (code == EXIT_UNTOLD)
+		effects_doubt(op);
+	if (code)
+		flow_end_as_run(op, code == EXIT_TODO ? EXIT_FAILED : code);
+	else if (step->finally)
+		finish(op);
+	else if (op->deadline_ms && op->step == 1 && status_is_partial(op->status))
+		flow_status_run(op, STATUS_BRIEF, second_status_done);
+	else
+		step_next(op);
+}
+
+static void
+step_next(struct operation *op)
+{
+	if (op->step < op->steps.n && !op->steps.at[op->step].finally && !op->stopping) {
+		if (op->steps.at[op->step].adds && filechange_add(op)) {
+			flow_end(op, EXIT_FAILED);
+			return;
+		}
+		flow_step_run(op, MODE_APPLY,
+			      op->steps.at[op->step].follow ? job_started : step_ended);
+		return;
+	}
+	op->since_ms = loop_now_ms(flow_loop(op));
+	settle(op);
+}
+
+static void
+probes_await(void *ctx)
+{
+	struct operation *op = ctx;
+	bool late = loop_now_ms(flow_loop(op)) - op->since_ms >= FIRST_ANSWER_MS;
+	struct effect *e;
+
+	vec_each(e, &op->effects) {
+		const struct gaps *g = e->vm ? downtimes_of(op->downtimes, e->vm) : NULL;
+		bool ready = g && (g->tail || e->how == EFFECT_START);
+
+		if (g && !ready && !late) {
+			op->dialogue.timer =
+				loop_timer_add(flow_loop(op), POLL_MS, probes_await, op);
+			return;
+		}
+		e->measured_ms = ready ? 0 : -1;
+	}
+	step_next(op);
+}
+
+void
+flow_act(struct operation *op)
+{
+	const struct workspace *ws = op->front.ws;
+	const struct downtimes_spec spec = {
+		.loop = ws->loop, .sv = ws->sv, .model = &ws->model, .world = ws->world,
+		.emulated = op->status->emulated,
+		.on_sample = op->hooks.on_sample, .ctx = op->hooks.ctx,
+	};
+	const struct effect *e;
+	const struct vm *vm;
+
+	vec_each(vm, &ws->model.vms)
+		if (op->yes_is_enough && request_has_object(&op->request, vm->name))
+			vec_push(&op->dialogue.typed, xstrdup(vm->name));
+	if (op->yes_is_enough && op->type->takes_unlisted && *op->added.name)
+		vec_push(&op->dialogue.typed, xstrdup(op->added.name));
+	random_hex(op->id, JOURNAL_ID_BYTES);
+	request_text_add(&op->command, &op->request);
+	op->dialogue.all_named = op->type->typed && op->type->object == OBJECT_CLUSTER;
+	op->downtimes = downtimes_new(&spec);
+	vec_each(e, &op->effects)
+		if (e->vm && e->how != EFFECT_STOP)
+			downtimes_add(op->downtimes, e->vm);
+	op->since_ms = loop_now_ms(ws->loop);
+	probes_await(op);
+}
+
+void
+operation_resume(struct operation *op)
+{
+	op->request.holds = op->dialogue.ended = false;
+	op->front.pool = link_pool_new();
+	lock_regain(op);
+}

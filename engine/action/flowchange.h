@@ -1,0 +1,22 @@
+/* What the two halves of an action's course call of each other. */
+#ifndef ENGINE_FLOWCHANGE_H
+#define ENGINE_FLOWCHANGE_H
+
+#include "engine/action/flow.h"
+
+#define flow_loop(op) ((op)->front.ws->loop)
+
+/* ---- flow.c ---- */
+
+/* Reads the cluster, and goes on to the preview. */
+void flow_look(struct operation *op);
+void flow_end(struct operation *op, int code);
+/* Ends with the error of the last run. */
+void flow_end_as_run(struct operation *op, int code);
+
+/* ---- flowchange.c ---- */
+
+/* Runs the steps that the user has agreed to. */
+void flow_act(struct operation *op);
+
+#endif
