@@ -4,7 +4,6 @@
 #include "backends/sim/siminner.h"
 #include "backends/sim/simversions.h"
 #include "base/wall.h"
-#include "engine/status/program.h"
 
 enum { GROWTH_BYTES_PER_S = 20 * 1000, EMPTY_BYTES = 1 << 20 };
 
@@ -80,8 +79,8 @@ levels_say(struct exec *e)
 	vec_each(n, &s->model->nodes) {
 		const char *level = sim_world_get(&s->world, "program", n->name);
 
-		exec_say(e, "@%s row\trecorded\t%s\t%ld", e->req.nonce, n->name,
-			 level ? strtol(level, NULL, 10) : PROGRAM_CURRENT);
+		if (level)
+			exec_say(e, "@%s row\trecorded\t%s\t%s", e->req.nonce, n->name, level);
 	}
 }
 
@@ -93,8 +92,7 @@ simsnapshot_status(struct exec *e)
 	const struct vm *vm;
 	struct vm unlisted;
 
-	if (is_linux(s))
-		levels_say(e);
+	levels_say(e);
 	for (size_t i = 0, at = 0; (vm = simcluster_vm_next(s, &i, &at, &unlisted));) {
 		const char *line = sim_world_get(&s->world, "snapshot", vm->name);
 

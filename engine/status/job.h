@@ -1,4 +1,4 @@
-/* A long job on a VM's disks, which gives way to the cluster (docs/dev/vm-jobs.md). */
+/* A long job on a VM's disks, which gives way to the cluster (docs/dev/node.md). */
 #ifndef ENGINE_STATUS_JOB_H
 #define ENGINE_STATUS_JOB_H
 

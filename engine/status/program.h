@@ -9,7 +9,6 @@ enum program_level {
 	PROGRAM_SNAPSHOTS = 2,
 	PROGRAM_BOOT_RECORDS = 3,
 	PROGRAM_CANCELS_SCHEDULED = 3, /* a snapshot cancels the timer's job */
-	PROGRAM_CURRENT = 3,           /* steps/node/LEVEL */
 };
 
 bool status_program_lacks(const struct status_node *n, enum program_level level);

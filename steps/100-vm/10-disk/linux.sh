@@ -299,7 +299,7 @@ disk_fits()
 	! disk_needs_hardware || import_hardware || return
 	[ $disk_all -gt 0 ] || [ "${vm_offline_action:-}" = save ] || return 0
 	disk_room || return
-	[ $disk_free -lt $disk_all ] || return 0
+	[ "$disk_free" -lt $disk_all ] || return 0
 	if [ $disk_all -eq 0 ]; then
 		warn no-room-to-save "$vm_name" "$point" $(((1048575 - disk_free) >> 20))
 	elif [ $((disk_free + disk_saved)) -ge $disk_all ]; then
