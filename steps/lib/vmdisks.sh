@@ -119,7 +119,8 @@ vm_room()
 	local free free_saved
 	[ "$1" -gt 0 ] || return 0
 	vm_free || return
-	[ "$free" -ge "$1" ] || fail lun-full "$vm_name" $((($1 + 1048575) >> 20)) "$point" $((free > 0 ? free >> 20 : 0))
+	[ "$free" -ge "$1" ] ||
+		fail lun-full "$vm_name" $((($1 + 1048575) >> 20)) "$point" $((free > 0 ? free >> 20 : 0))
 }
 
 # vm_job_allowed

@@ -34,6 +34,7 @@ TABLE = {
     'newer':      'X s . . X X X X X X X . X . .',
     'changed':    'X s . . X X X X X X X . X . .',
     'lost':       'X s . . X . X X X X X . X . .',
+    'two-dates':  'X . . . X . . X X X X . X . .',
     'unfinished': 'X X . . X . . . X . X X . . .',
     'swapping':   '. . . . . . . . X . X X . . .',
     'fetched':    '. . X . X . . . X . X . . . .',
@@ -49,6 +50,7 @@ SAMPLES = {
     'snapshot': SNAPSHOT, 'lost': SNAPSHOT, 'changed': {**SNAPSHOT, 'disk.img': 'other'},
     'half': {'snapshot/guard': SNAPSHOT['snapshot/guard']},
     'reverting': {**SNAPSHOT, 'snapshot/revert': ''},
+    'two-dates': {**SNAPSHOT, 'snapshot/reverted': '', 'applied.definition': definition('disk.img', 'disk.old.raw')},
     'newer': {**SNAPSHOT, 'snapshot/ready': '9' + SNAPSHOT['snapshot/ready'][1:]},
     'unfinished': {'restore.unfinished': '20270101-020000\n'},
     'swapping': {'restore.unfinished': '20270101-020000\n', 'restore.ready/disk.img': 'restored'},
@@ -66,7 +68,6 @@ def install():
         text = f'#!/bin/sh\nexec {sys.executable} -B {PROGRAM / file} "$@"\n'
         put(link[1:], text if file.endswith('.py') else below_root((PROGRAM / file).read_text())).chmod(0o755)
     put('resource.d/heartbeat/VirtualDomain', '#!/bin/sh\n').chmod(0o755)
-    put('etc/bascule/vm/web.xml', definition('disk.img'))
     for program in 'virsh', 'logger', 'crm_mon', 'systemctl':
         stand_in(program, '')
     stand_in('sleep', 'kill $PPID')  # ends the loop that watches a job's mark
@@ -78,6 +79,7 @@ def prepare(state):
     for path in *FOLDER.parent.glob('*'), NEW, RUNNING_JOB:
         node.remove(path)
     put(FOLDER / 'web.xml', definition('disk.img', more='<genid>1</genid>'))
+    put('etc/bascule/vm/web.xml', definition('disk.img'))
     os.utime(put(DISK, 'a' * 65536), (1, 1))
     for name, text in SAMPLES.get(state, {}).items():
         put(FOLDER / name, text)

@@ -345,7 +345,7 @@ status_snapshot()
 status_refusals()
 {
 	local folder="$1" running="$2" name facts
-	set -- "$1" "$1/snapshot" "$1/snapshot/ready" "$1/restore.part"
+	set -- "$1" "$1/snapshot" "$1/snapshot/ready" "$1/restore.part" "$1/applied.definition"
 	while read -r _ _ name; do
 		set -- "$@" "$folder/$name"
 	done <"$3"

@@ -76,6 +76,7 @@ class State(Enum):
     NEWER_SNAPSHOT = auto()
     CHANGED_DISK = auto()
     LOST_OVERLAY = auto()
+    TWO_DATES = auto()  # after a revert, the VM has got a disk that the snapshot lacks
     UNFINISHED_RESTORE = auto()
     SWAPPING = auto()  # the next start or job moves the restored files into place
     FETCHED = auto()
@@ -111,6 +112,8 @@ RULES = (
          message='changed-disk', text='{} has changed beneath its snapshot: see docs/snapshots.md', kind='other'),
     Rule(State.LOST_OVERLAY, {Task.START, Task.DELETE}, forbids_stopped={Task.BACKUP},
          message='lost-overlay', text='{} has the newest data, and is missing: see docs/snapshots.md', kind='other'),
+    Rule(State.TWO_DATES, {Task.START}, message='two-dates',
+         text='the snapshot lacks {}: detach that disk, or delete the snapshot', kind='other'),
     Rule(State.UNFINISHED_RESTORE, {Task.START, Task.BACKUP, Task.SNAPSHOT, Task.MOVE, Task.GROW, Task.APPLY},
          message='restoring', text=RESTORING),
     Rule(State.SWAPPING, {Task.MOVE, Task.GROW, Task.APPLY}, message='restoring', text=RESTORING),
@@ -153,6 +156,15 @@ class Folder(NamedTuple):
         """By their lines in snapshot/ready. An unfinished snapshot has none."""
         return {line: self.path / line.split(' ', 2)[-1] for line in read(self.path / SNAPSHOT_READY).split('\n')[1:-1]}
 
+    def later_disks(self, definition: Path) -> list[Path]:
+        """The names of the writable disks in that definition which a finished snapshot lacks."""
+        from xml.etree import ElementTree  # it is slow to load, and seldom needed
+        kept = {disk.name for disk in self.snapshot_disks().values()}
+        drives = ElementTree.parse(definition).findall('devices/disk') if kept and definition.exists() else []
+        names = [Path(source.get('file', '')).name for drive in drives for source in drive.findall('source')
+                 if drive.get('device', 'disk') == 'disk' and drive.find('readonly') is None]
+        return [Path(name) for name in names if name not in kept]
+
     def boots(self) -> dict[str, int]:
         """When a guest has last started or stopped on each disk, as far as that is recorded."""
         return {path.name: path.stat().st_mtime_ns for path in (self.path / BOOTED).glob('*')}
@@ -183,6 +195,8 @@ class Folder(NamedTuple):
             case State.LOST_OVERLAY:
                 overlays = [] if existing(SNAPSHOT_REVERT) else [*map(overlay_of, self.snapshot_disks().values())]
                 return [top for top in overlays if not top.exists()]
+            case State.TWO_DATES:
+                return self.later_disks(self.path / 'applied.definition') if existing('snapshot/reverted') else []
             case State.UNFINISHED_RESTORE:
                 return [] if existing(RESTORE_READY) else existing(UNFINISHED)
             case State.SWAPPING:

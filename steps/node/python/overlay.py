@@ -39,10 +39,8 @@ def create(path: Path, disk: Path) -> None:
 
 def require_one_date(folder: Path, stored: Path) -> None:
     """A revert leaves a disk that the snapshot lacks as it is, so the guest must not get it beside the others."""
-    kept, domain = {disk.name for disk in Folder(folder).snapshot_disks().values()}, definition.load(stored)
-    for name in definition.disk_buses(domain) if kept and domain is not None else ():
-        if name not in kept:
-            raise Failure(f'the snapshot lacks {name}: detach that disk, or delete the snapshot')
+    for name in Folder(folder).later_disks(stored):
+        raise Failure(f'the snapshot lacks {name}: detach that disk, or delete the snapshot')
 
 
 def finish_revert(domain: str, folder: Path) -> None:
