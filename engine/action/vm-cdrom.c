@@ -123,8 +123,9 @@ install_end(struct vm *vm)
 static int
 eject_propose(struct operation *op)
 {
-	static const char *const steps[] = { "vm/define", "vm/copy", "cluster/backup",
-					     "ha/section", NULL };
+	static const char *const steps[] = { "vm/define", "vm/copy", "cluster/backup", NULL };
+	static const char *const with_record[] = { "vm/define", "vm/copy", "cluster/backup",
+						   "ha/role", "ha/section", NULL };
 	static const struct tolerance for_apply = TOLERANCE_APPLY;
 	const struct status_vm *v = operation_vm(op);
 
@@ -138,7 +139,8 @@ eject_propose(struct operation *op)
 		return 0;
 	struct operation_step *step = operation_step_add(op, "apply");
 
-	step->only = steps;
+	/* Other edits of the section wait for an apply, and so does its record. */
+	step->only = v->applied && !v->not_applied ? with_record : steps;
 	step->edit = install_end;
 	operation_note(op, _("The cluster file gets install = done, and the definition of %s is "
 			     "applied."), v->name);

@@ -119,6 +119,7 @@ vm_compare(const struct reading *r, struct status_vm *v)
 	versions_read(r, v, &c);
 	if (!s->model->cluster.adopted) {
 		v->applied = applied_parse(s, v, &c);
+		c.settings[VERSION_APPLIED] = NULL;
 		v->not_applied = v->vm ? edits_find(s, v, &c) : NULL;
 	}
 	/* A restart that would boot an outdated disk must not be asked for. */

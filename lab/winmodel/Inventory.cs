@@ -61,6 +61,7 @@ public static partial class Call
 			.Select(c => Settings(name, v, "Snapshot:" + c.Type.Replace("Standard", "Realized"),
 				c.Name, c.Made))
 			.Prepend(Settings(name, v, "System:Realized", v.Name, v.Booted)),
+		"MemorySettingData" => One(New(name, Instance(v.Id), ("VirtualQuantity", v.Memory >> 20))),
 		"StorageAllocationSettingData" => Files(name, v.Id, v.Vhds.Append(v.Iso))
 			.Concat(v.Checkpoints.SelectMany(c => Files(name, c.Id, c.Vhds))),
 		"EthernetPortAllocationSettingData" => v.Switches.Select(x =>

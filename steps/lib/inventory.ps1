@@ -11,6 +11,7 @@ function inventory_begin {
 				ReplicationHealth ReplicationHealthEx'
 			VirtualSystemSettingData = 'VirtualSystemIdentifier VirtualSystemType Version ElementName
 				CreationTime ConfigurationDataRoot'
+			MemorySettingData = 'InstanceID VirtualQuantity'
 			StorageAllocationSettingData = 'InstanceID HostResource'
 			EthernetPortAllocationSettingData = 'InstanceID EnabledState LastKnownSwitchName'
 			GuestNetworkAdapterConfiguration = 'InstanceID IPAddresses'
@@ -65,7 +66,7 @@ function inventory_of($all) {
 	foreach ($vm in $all['Vms']) {
 		$guests[[string]$vm.Id] = @{ VM = $vm; Summary = $null; Path = ''; HardDrives = @(); DVDDrives = @()
 			NetworkAdapters = @(); Switches = @(); Checkpoints = @(); Changes = [long]0; Tpm = $false
-			Tied = $false; Version = '' }
+			Tied = $false; Version = ''; StartupMib = 0 }
 	}
 	foreach ($one in @($all['SummaryInformation'] | Where-Object -FilterScript { $guests[[string]$_.Name] })) {
 		$guests[$one.Name].Summary = $one
@@ -87,6 +88,7 @@ function inventory_of($all) {
 		$guest.Switches += @(if ($one.EnabledState -eq 2) { $one.LastKnownSwitchName })
 	}
 	inventory_each $guests $all['GuestNetworkAdapterConfiguration'] { $guest.NetworkAdapters += $one }
+	inventory_each $guests $all['MemorySettingData'] { $guest.StartupMib = [long]$one.VirtualQuantity }
 	inventory_each $guests $all['SecuritySettingData'] { $guest.Tpm = $one.TpmEnabled }
 	inventory_each $guests $all['PciExpressSettingData'] { $guest.Tied = $true }
 	inventory_each $guests $all['GpuPartitionSettingData'] { $guest.Tied = $true }

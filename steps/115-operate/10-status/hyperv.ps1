@@ -61,6 +61,19 @@ function status_needs($name, $guest, $disks, $volumes, $has) {
 	}
 }
 
+# Only the memory and the processors can wait for a restart, in the mark that role_resize reads.
+function status_size($name, $guest) {
+	$now = @(if ($guest.StartupMib) { 'memory=' + $guest.StartupMib + ' MiB' })
+	if ($guest.Summary -and $guest.Summary.NumberOfProcessors) {
+		$now += 'processors=' + $guest.Summary.NumberOfProcessors
+	}
+	$due = @(status_mark ('next-start-' + $name) | ForEach-Object -Process {
+		('memory=' + $_.Replace(' ', ' processors=')).Split(' ')
+	})
+	version_rows $name 'running' $now
+	version_rows $name 'defined' ($now + $due)
+}
+
 # A backup's checkpoint should be gone within a day. Those of Hyper-V Replica stay.
 function status_checkpoints($name, $guest) {
 	foreach ($one in $guest.Checkpoints) {
@@ -154,6 +167,7 @@ function status_guests($guests, $roles, $volumes) {
 		if ($names[$id]) {
 			$name = $names[$id]
 			status_needs $name $guest $roles[$name].Disks $volumes $has
+			status_size $name $guest
 			row 'version' $name $guest.Version.Split('.')[0]
 		} elseif ($roles[$name] -and $roles[$name].Id) {
 			$name = $guest.VM.Name + '-' + $id.Substring(0, 8)
@@ -414,6 +428,7 @@ function status_vms($members, $resources, $halted) {
 		} else {
 			row 'vm' $name 'unknown' (status_node $role.OwnerNode.Name)
 		}
+		version_rows $name 'applied' @(section_of @(status_mark ('section-' + $name)))
 		status_rules $name $role $(if ($resources[$name]) { $resources[$name].Owners }) $taken
 	}
 }
