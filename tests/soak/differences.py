@@ -64,7 +64,7 @@ def deleted_section(run):
         return {'ash' in on(node, 'ls /etc/bascule/backup/vms').split() for node in run.state.nodes}
 
     section_delete()
-    command(run, APPLY)
+    command(run, APPLY + ',machines/identity')
     run.expect(is_scheduled() == {True}, 'ash has lost its backup settings')
     command(run, 'add ash --existing')
     run.expect(clusterfile.load(FILE)['vm ash']['priority'] == '3', 'the section is not the applied one')
