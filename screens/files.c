@@ -16,19 +16,28 @@ enum { PATH_BYTES = 4096, EXAMPLES_MAX = 16 };
 /* ---- opening ---- */
 
 static void
-mistake_count(void *ctx, int line, const struct err *err)
+mistake_keep(void *ctx, int line, const struct err *err)
 {
-	size_t *n = ctx;
+	struct err *first = ctx;
 	(void)line;
-	(void)err;
-	(*n)++;
+	if (!*first->what)
+		*first = *err;
+}
+
+static bool
+file_is_valid(const struct wizard *w, const char *path)
+{
+	CLEANUP(model_done) struct model m = { 0 };
+	struct err ignored = { 0 };
+
+	model_init(&m);
+	return !w->setup.sv->inventory_read(&m, path, mistake_keep, &ignored);
 }
 
 void
 screen_cluster(struct wizard *w, const char *path, enum world world)
 {
-	struct err err = { 0 };
-	size_t mistakes = 0;
+	struct err err = { 0 }, mistake = { 0 };
 	CLEANUP(freep) char *kept = xstrdup(path);
 	bool again = app_has(w->app, w->chapters);
 	if (w->running) {
@@ -42,7 +51,7 @@ screen_cluster(struct wizard *w, const char *path, enum world world)
 	app_say(w->app, ROLE_HINT, "%s", _("Reading the cluster file and the steps."));
 	app_show(w->app);
 	app_say(w->app, ROLE_HINT, "%s", "");
-	if (!wizard_open(w, kept, world, mistake_count, &mistakes, &err)) {
+	if (!wizard_open(w, kept, world, mistake_keep, &mistake, &err)) {
 		recents_add(kept, world);
 		screen_chapters(w);
 		if (!again && wizard_opens_in_cockpit(w))
@@ -52,21 +61,24 @@ screen_cluster(struct wizard *w, const char *path, enum world world)
 		w->seeks_cockpit = !again && w->running;
 		return;
 	}
-	if (mistakes)
-		screen_settings(w, kept, world);
-	else
+	if (!*mistake.what) {
 		wizard_error(w, &err);
+		return;
+	}
+	screen_settings(w, kept, world);
+	/* The settings show only the file's own errors, and not those of the steps. */
+	if (file_is_valid(w, kept))
+		wizard_error(w, &mistake);
 }
 
 void
 screen_reopen(struct wizard *w, const char *path)
 {
-	struct err err = { 0 };
-	size_t mistakes = 0;
+	struct err err = { 0 }, mistake = { 0 };
 
 	while (app_depth(w->app) > (w->setup.cockpit ? 0 : 1))
 		app_pop(w->app);
-	if (wizard_open(w, path, w->ws.world, mistake_count, &mistakes, &err)) {
+	if (wizard_open(w, path, w->ws.world, mistake_keep, &mistake, &err)) {
 		if (w->setup.cockpit)
 			app_stop(w->app);
 		w->code = EXIT_INPUT;
