@@ -194,12 +194,13 @@ task_do(struct str *result, struct sim *s, const char *name, const struct line *
 		outcomes_dismiss(&s->world);
 	else
 		simsnapshot_do(s, name, task, first, request->field[2]);
+	if (word_in("commit overwrite create", task))
+		sim_world_put(&s->world, "fact", disk, true);
 	if (!word_in("commit overwrite", task))
 		return;
 	CLEANUP(freep) char *key = xasprintf("vm/disk(%s)", name);
 
 	sim_world_put(&s->world, "done", key, true);
-	sim_world_put(&s->world, "fact", disk, true);
 }
 
 static const char *
