@@ -6,6 +6,7 @@
 #include "base/paths.h"
 #include "base/text.h"
 #include "engine/action/filechange.h"
+#include "engine/failover/parts.h"
 #include "engine/view/advice.h"
 #include "engine/view/wording.h"
 #include "wizard/cockpit.h"
@@ -208,7 +209,7 @@ static void
 success_add(struct change *c)
 {
 	if (vm_was_started(c))
-		str_addf(&c->outcome, _("%s is running, and the cluster protects it."), c->vm);
+		failover_running_add(&c->outcome, &c->w->ws.model, c->vm);
 	else if (!c->applies)
 		str_add(&c->outcome,
 			_("The cluster matches its file: there was nothing to apply."));

@@ -3,6 +3,7 @@
 #include "engine/action/filechange.h"
 #include "engine/action/newvm.h"
 #include "engine/action/unlisted.h"
+#include "engine/failover/parts.h"
 #include "engine/model/field.h"
 #include "engine/model/source.h"
 #include "engine/model/typed.h"
@@ -148,7 +149,7 @@ add_propose(struct operation *op)
 static void
 add_result_add(struct str *out, const struct operation *op)
 {
-	str_addf(out, _("%s is running, and the cluster protects it."), op->added.name);
+	failover_running_add(out, op->status->model, op->added.name);
 }
 
 #define KEY(key, word, text) { .name = key, .value = VALUE_TEXT, .arg = word, .help = text }

@@ -5,6 +5,7 @@
 #include "engine/action/filechange.h"
 #include "engine/action/losses.h"
 #include "engine/action/snapshot.h"
+#include "engine/failover/parts.h"
 #include "engine/model/edit.h"
 
 enum { TEXT_MAX = 64 };
@@ -104,8 +105,11 @@ restore_verify(struct operation *op)
 
 	if (!op->steps.at[op->steps.n - 1].only || !op->status->viewer)
 		return;
+	CLEAN_STR running = STR_INIT(PATH_SIZE);
+
+	failover_running_add(&running, op->status->model, v->name);
 	if (v->state == GUEST_RUNNING)
-		operation_done(op, _("%s is running, and the cluster protects it."), v->name);
+		operation_done(op, "%s", str_text(&running));
 	else
 		operation_undone(op, _("%s should be running now, but its state is: %s."), v->name,
 				 status_vm_word(v));

@@ -172,3 +172,15 @@ failover_file_judge(const struct model *m, struct str *why)
 	}
 	return weakest ? hypervisor_judge(m, weakest->name, why) : worst;
 }
+
+void
+failover_running_add(struct str *out, const struct model *m, const char *vm)
+{
+	CLEAN_STR why = STR_INIT(PATH_SIZE);
+
+	if (failover_file_judge(m, &why) == FAILOVER_HOLDS)
+		str_addf(out, _("%s is running, and the cluster protects it."), vm);
+	else
+		str_addf(out, _("%s is running, but a hypervisor is a single point of failure "
+				"(%s)."), vm, str_text(&why));
+}

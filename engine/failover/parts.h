@@ -24,6 +24,8 @@ void failover_hosts_lose(const struct failover *f, uint64_t hosts, struct failov
 /* The worst result of one hypervisor's failure that follows from the file alone. Unless the cluster
  * survives it, `why` gets "without hv-1: …". `why` may be NULL. */
 enum failover_verdict failover_file_judge(const struct model *m, struct str *why);
+/* Says that a new VM is running, and promises only the protection that the file allows. */
+void failover_running_add(struct str *out, const struct model *m, const char *vm);
 
 void failover_parts_init(struct failover_parts *parts, const struct failover *f);
 void failover_parts_done(struct failover_parts *parts);
