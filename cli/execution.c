@@ -228,6 +228,7 @@ run_opts_for(const struct execution *x, enum run_mode mode)
 		.lend_lock = workspace_lend_lock,
 		.lock_ctx = &x->s->ws,
 		.edited_from = edits_origin(&x->s->ws.edits),
+		.last_applied = x->s->ws.edits.known ? &x->s->ws.edits.from : NULL,
 		.replaced = x->o->node,
 		.secret = answers_secret,
 		.confirmed = answers_confirmed,

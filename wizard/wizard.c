@@ -220,6 +220,8 @@ state_shown(struct wizard *w, const struct task *from, const struct task *to)
 	bool left = s == TASK_STOPPED || (back && (s == TASK_BLOCKED || s == TASK_DECLINED));
 	if (left && (back || w->mode == MODE_CHECK || *known == TASK_OK) && *known != TASK_PENDING)
 		return *known;
+	if (from->precaution && s == TASK_SKIPPED)
+		s = TASK_TODO;
 	if (back && (s == TASK_TODO || s == TASK_OK))
 		s = s == TASK_OK ? TASK_TODO : TASK_OK;
 	if (s == TASK_TODO || s >= TASK_OK)
@@ -305,6 +307,8 @@ undo_refused(struct wizard *w, struct err *ret)
 	for (int pass = 0; pass < 2; pass++)
 		vec_each(t, &w->run_plan->tasks) {
 			bool above = (*t)->part == PART_CONTEXT;
+			if ((*t)->precaution)
+				continue;
 			if (above != !pass || (above && !task_stands(w, *t)) || standing_has(w, (*t)->step))
 				continue;
 			if (above)
@@ -492,6 +496,7 @@ wizard_run(struct wizard *w, enum run_mode mode, const struct selection *sel,
 		.pool = w->pool,
 		.edited_from = script_has(w->script, TRAIT_TRACKS_EDITS)
 				       ? edits_origin(&w->ws.edits) : NULL,
+		.last_applied = w->ws.edits.known ? &w->ws.edits.from : NULL,
 		.diffs = mode == MODE_CHECK,
 		.announced = task_is_listed,
 		.announced_ctx = w,

@@ -172,6 +172,11 @@ simobstacle_tell(struct exec *e, const struct task *t)
 	if (t->undo || !has_fact(s, "cluster.member", e->on->name))
 		return;
 	history_tell(e);
+	if (s->model->cluster.platform == PLATFORM_HYPERV &&
+	    sim_world_has(&s->world, "outside", e->on->name)) {
+		exec_say(e, "@%s obstacle\tstopped\t%s", e->req.nonce, e->on->name);
+		return;
+	}
 	members_tell(e);
 	luns_tell(e);
 	unlisted_vms_tell(e);

@@ -230,3 +230,26 @@ history_differences_add(struct str *out, const struct history *h, const struct m
 		}
 	return lacking;
 }
+
+void
+history_deletions_add(struct str *out, const struct history *h, const struct model *old,
+		      const struct model *m)
+{
+	CLEAN_STR digest = STR_INIT(TEXT_MAX);
+
+	digest_add(&digest, &digest, m);
+	for (enum section s = 0; h->entries.n && s < SECTION__COUNT; s++) {
+		if (!section_is_named(s) || s == SECTION_VM || s == SECTION_NODE)
+			continue;
+		for (size_t i = 0; i < section_count(old, s); i++) {
+			const char *title = section_title(s, section_at(old, s, i));
+			CLEANUP(freep) char *name =
+				xasprintf("%08" PRIx32, pair_hash(section_names[s], title));
+
+			if (digest_find(h->entries.at->digest, name) &&
+			    !digest_find(str_text(&digest), name))
+				str_addf(out, "%s[%s %s]", out->len ? ", " : "", section_names[s],
+					 title);
+		}
+	}
+}

@@ -34,5 +34,9 @@ bool history_is_newest(const struct history *h, const struct model *m);
  * that entry the file lacks. */
 size_t history_differences_add(struct str *out, const struct history *h, const struct model *m,
 			       bool beyond_vms);
+/* Adds the sections of the newest entry that `m` lacks, except VMs and nodes. Entries have only
+ * hashes, so the names come from `old`. */
+void history_deletions_add(struct str *out, const struct history *h, const struct model *old,
+			   const struct model *m);
 
 #endif

@@ -125,6 +125,9 @@ plan_add(struct builder *b, const struct step *s, const struct node *node, const
 	t->vm = o->vm;
 	t->action = o->action ? o->action : b->sel->action;
 	t->undo = s->kind != KIND_ACTION && (leaving || b->sel->undo);
+	/* Even a removal has to know whose machine this is. */
+	t->precaution = t->undo && task_gives(t, "reach");
+	t->undo &= !t->precaution;
 	t->pass = t->undo && (!(s->verbs & (1u << VERB_UNDO)) || data_stay(b, s, o));
 	t->key = task_key(b, s, node, o);
 	if (s->on == ON_ANY || s->on == ON_OWNER)
@@ -440,6 +443,18 @@ bool
 task_restarts(const struct task *t)
 {
 	return t->step->reboots && !(t->undo && t->step->kind == KIND_PROOF);
+}
+
+bool
+task_validates(const struct plan *p, const struct task *t)
+{
+	const struct step *s = t->step;
+
+	if (t->undo || !s->category || s->risk != RISK_READ_ONLY || s->run == RUN_MANUAL)
+		return false;
+	const struct chapter *last = catalog_chapter(p->catalog, "validation");
+
+	return last && s->chapter->number <= last->number;
 }
 
 bool

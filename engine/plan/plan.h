@@ -48,6 +48,7 @@ struct task {
 	const struct action_args *action; /* of the selection; may be NULL */
 	char *key; /* "initiator/connect(hv-1,vm)" unique in the plan; names are quoted as they are */
 	enum task_part part;
+	bool precaution; /* no selected task needs it, but it may hold one back */
 	bool placed; /* it floats, and the run has chosen its node */
 	bool undo; /* the object is leaving (or `undo` was asked): what runs is undo */
 	bool by_hand; /* a person's work is judged: the check asks whether it is right, not whose it is */
@@ -136,6 +137,8 @@ char *task_fact(struct arena *a, const struct fact_ref *f, const struct task *t)
 bool task_secret(const struct model *m, const struct task *t, size_t i, struct str *out);
 /* True if its job runs with the domain's password on Windows, instead of as SYSTEM. */
 bool task_logs_on(const struct task *t);
+/* A read-only test of the validation, up to the chapter of that name. */
+bool task_validates(const struct plan *p, const struct task *t);
 /* The node of this task is found at run time, among its candidates. */
 bool task_floats(const struct task *t);
 bool task_gives(const struct task *t, const char *fact); /* by its name, for whatever object */

@@ -59,6 +59,8 @@ plan_index_facts(struct builder *b)
 	const struct fact_ref *f;
 
 	vec_each(t, &b->plan->tasks) {
+		if ((*t)->precaution)
+			continue;
 		vec_each(f, &(*t)->step->gives) {
 			char *text = task_fact(b->plan->arena, f, *t);
 

@@ -156,7 +156,7 @@ plan_leave_first(struct plan *p)
 		needs_mark(p, *member, above);
 		vec_each(t, &p->tasks)
 			if (t != member && (*t)->node == (*member)->node && !above[(*t)->index] &&
-			    !task_waits_for(*t, *member))
+			    !(*t)->precaution && !task_waits_for(*t, *member))
 				vec_push(&(*t)->after, (*member)->index);
 	}
 }

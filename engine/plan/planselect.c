@@ -90,7 +90,7 @@ task_is_wanted(const struct builder *b, const struct task *t)
 {
 	const struct selection *sel = b->sel;
 
-	if (t->step->kind == KIND_DRILL && !sel->drills)
+	if (t->precaution || (t->step->kind == KIND_DRILL && !sel->drills))
 		return false;
 	if (sel->only && !named_in(sel->only, t->step->id) &&
 	    !named_in(sel->only, t->step->chapter->id) && !named_in(sel->only, t->key))
@@ -111,7 +111,8 @@ task_uses(const struct task *t, const struct task *other)
 	const struct use *u;
 
 	vec_each(u, &t->step->uses)
-		if (other->step != t->step && step_proves(other->step, u->id) &&
+		if (other->step != t->step && !other->precaution &&
+		    step_proves(other->step, u->id) &&
 		    (u->all || !t->lun || !other->lun || t->lun == other->lun))
 			return true;
 	return false;
@@ -142,8 +143,10 @@ task_follows(const struct task *t, const struct task *other)
 static bool
 task_admits(const struct task *t)
 {
-	return !t->undo && (task_gives(t, "reach") || task_gives(t, "cluster.member") ||
-			    task_gives(t, "packages") || step_proves(t->step, "node.memory"));
+	if (t->undo || t->precaution)
+		return false;
+	return task_gives(t, "reach") || task_gives(t, "cluster.member") ||
+	       task_gives(t, "packages") || step_proves(t->step, "node.memory");
 }
 
 /* For a change of one VM, its tasks keep their guards and their direct needs. The rest of the build
@@ -183,7 +186,7 @@ task_narrow_for_absence(const struct plan *p, struct task *t)
 		const struct task *other = p->tasks.at[i];
 
 		if ((task_uses(t, other) || (t->step->away && task_gives(other, "reach"))) &&
-		    !task_follows(t, other))
+		    !other->precaution && !task_follows(t, other))
 			vec_push(&t->after, i);
 	}
 }
@@ -255,6 +258,53 @@ plan_keep_users(const struct plan *p, bool *keep)
 	}
 }
 
+static bool
+task_is_applied(const struct task *t, const bool *keep)
+{
+	return keep[t->index] && t->part != PART_CONTEXT;
+}
+
+/* Nothing is removed from a machine before its first step has accepted it. */
+static void
+plan_keep_access(const struct plan *p, bool *keep)
+{
+	struct task **access, **t;
+
+	vec_each(access, &p->tasks) {
+		if (keep[(*access)->index] || !task_gives(*access, "reach"))
+			continue;
+		vec_each(t, &p->tasks)
+			if ((*t)->undo && task_is_applied(*t, keep) &&
+			    task_may_run_on(*t, (*access)->node)) {
+				keep[(*access)->index] = (*access)->precaution = true;
+				(*access)->part = PART_CONTEXT;
+			}
+	}
+}
+
+/* A selection that may create the cluster gets the validation tests. The changes that only those
+ * need are checked, and not made. */
+static void
+plan_keep_validation(struct plan *p, bool *keep)
+{
+	CLEANUP(freep) bool *selected = xcalloc(p->tasks.n + 1, sizeof *selected);
+	bool creates = false;
+	struct task **t;
+
+	memcpy(selected, keep, p->tasks.n * sizeof *keep);
+	vec_each(t, &p->tasks)
+		creates |= !(*t)->undo && task_is_applied(*t, keep) &&
+			   task_gives(*t, "cluster.member");
+	vec_each(t, &p->tasks)
+		if (creates && !selected[(*t)->index] && !(*t)->precaution &&
+		    task_validates(p, *t)) {
+			(*t)->part = PART_NEEDED;
+			task_mark(p, *t, keep, PART_CONTEXT);
+		}
+	vec_each(t, &p->tasks)
+		(*t)->precaution |= keep[(*t)->index] && !selected[(*t)->index];
+}
+
 void
 plan_select(struct builder *b)
 {
@@ -283,6 +333,9 @@ plan_select(struct builder *b)
 					  partial ? PART_CONTEXT : PART_NEEDED);
 	if (b->sel->undo && (partial || b->sel->through))
 		plan_keep_users(p, keep);
+	if (!b->sel->lean && !b->sel->vm && !p->model->cluster.adopted)
+		plan_keep_validation(p, keep);
+	plan_keep_access(p, keep);
 	for (size_t i = p->tasks.n; i-- > 0;)
 		keep[i] = keep[i] && !task_is_absent(p, p->tasks.at[i]) &&
 			  !task_is_settled(b, p->tasks.at[i], keep);

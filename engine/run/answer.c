@@ -4,6 +4,7 @@
 #include "base/nls.h"
 #include "engine/plan/limit.h"
 #include "engine/run/answer.h"
+#include "engine/run/hold.h"
 #include "engine/run/life.h"
 #include "engine/run/link.h"
 #include "engine/run/progress.h"
@@ -187,6 +188,8 @@ task_checked(struct run *r, struct task *t, enum check_result code)
 			task_end(r, t, TASK_OK);
 		else
 			task_turn(r, t, TURN_TODO);
+	} else if (hold_excuses(r, t)) {
+		task_end(r, t, TASK_SKIPPED);
 	} else if (code == CHECK_TODO && task_is_test(r, t)) {
 		test_failed(r, t);
 	} else if (code == CHECK_TODO && (p->check.missing & MISSING_VALUE) &&

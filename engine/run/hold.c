@@ -47,7 +47,6 @@ void
 holds_init(struct run *r)
 {
 	const struct plan *p = r->plan;
-	const struct chapter *last = catalog_chapter(p->catalog, "validation");
 	CLEANUP(freep) bool *late = xcalloc(p->tasks.n + 1, sizeof *late);
 	const size_t *i, *need;
 
@@ -65,7 +64,7 @@ holds_init(struct run *r)
 			vec_push(&r->holds.access, t);
 		else if (task_tests_sizing(t))
 			vec_push(&r->holds.sizing, t);
-		if (t->step->category && last && t->step->chapter->number <= last->number)
+		if (task_validates(p, t) && (!t->node || t->node->state == PRESENT))
 			vec_push(&r->holds.validation, t);
 	}
 }
@@ -107,12 +106,16 @@ hold_silent_node(const struct run *r, unsigned roles)
 	return NULL;
 }
 
-/* A cluster that is stopped still has its list of applied files, and its nodes in corosync.conf. */
+/* A stopped cluster still has its list of applied files, and its corosync.conf or its database. */
 static bool
 cluster_is_found(const struct run *r)
 {
+	const struct obstacle *o;
 	const struct node *n;
 
+	vec_each(o, &r->obstacles)
+		if (!strcmp(o->kind, "stopped"))
+			return true;
 	if (r->plan->model->cluster.adopted || absence_exists(&r->plan->absence) ||
 	    r->history.entries.n)
 		return true;
@@ -127,6 +130,20 @@ cluster_is_found(const struct run *r)
 }
 
 /* ---- one guard ---- */
+
+bool
+hold_excuses(const struct run *r, const struct task *t)
+{
+	const size_t *i;
+
+	if (!t->precaution || task_gives(t, "reach"))
+		return false;
+	vec_each(i, &t->after)
+		if (r->plan->tasks.at[*i]->state == TASK_SKIPPED)
+			return true;
+	return t->part == PART_CONTEXT || task_is_waived(r->plan, t) ||
+	       (r->admitted ? r->holds.built : cluster_is_found(r));
+}
 
 static enum needs
 guard_result(const struct run *r, const struct task *t)

@@ -18,5 +18,8 @@ enum needs hold_find(const struct run *r, const struct task *t, const struct tas
 enum needs hold_of_node(const struct run *r, const struct node *n);
 /* A machine with one of these roles that stays in the cluster and does not answer, or NULL. */
 const struct node *hold_silent_node(const struct run *r, unsigned roles);
+/* A validation test that was not selected counts only in a first build, and only if the changes
+ * that it needs are made. True if this task is skipped unless it is OK. */
+bool hold_excuses(const struct run *r, const struct task *t);
 
 #endif

@@ -19,6 +19,14 @@ run_unreachable(const struct run *r, const struct node *node)
 	return NULL;
 }
 
+bool
+run_counts_task(const struct run *r, const struct task *t)
+{
+	if (!t->precaution || t->part != PART_CONTEXT)
+		return true;
+	return task_gives(t, "reach") && t->state != TASK_OK && !run_unreachable(r, t->node);
+}
+
 const struct err *
 run_fatal_error(const struct run *r)
 {

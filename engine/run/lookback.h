@@ -27,5 +27,8 @@ struct values *run_processors(const struct run *r);
 
 /* Its check has found the node to be a member of the running cluster. */
 bool run_found_member(const struct run *r, const struct node *n);
+/* False for a precaution that is only checked, unless it has refused a machine. It then has no part
+ * in the totals and the exit code. */
+bool run_counts_task(const struct run *r, const struct task *t);
 
 #endif

@@ -64,12 +64,20 @@ refuse_absence(const struct run *r, struct refusal *ret, const char *what)
 			      "and LUNs can grow."));
 }
 
+/* Early releases left no list on the nodes. The admin host's copy then stands in for it. */
 static void
 refuse_beyond_vms(struct run *r, struct refusal *ret)
 {
 	CLEAN_STR sections = STR_INIT(PATH_SIZE);
+	CLEANUP(history_done) struct history local = { 0 };
+	const struct history *h = r->history.entries.n ? &r->history : &local;
+	const struct model *last = r->opts.last_applied;
 
-	history_differences_add(&sections, &r->history, r->plan->model, true);
+	if (h == &local && last && r->holds.built)
+		history_push(&local, last, 0);
+	history_differences_add(&sections, h, r->plan->model, true);
+	if (last)
+		history_deletions_add(&sections, h, last, r->plan->model);
 	if (sections.len)
 		refuse_absence(r, ret, sections.s);
 }

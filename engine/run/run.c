@@ -10,6 +10,7 @@
 #include "engine/run/hold.h"
 #include "engine/run/life.h"
 #include "engine/run/link.h"
+#include "engine/run/lookback.h"
 #include "engine/run/nativerun.h"
 #include "engine/run/place.h"
 #include "engine/run/progress.h"
@@ -79,7 +80,7 @@ run_count(const struct run *r, struct run_stats *st)
 	struct task **t;
 
 	vec_each(t, &r->plan->tasks) {
-		if (counters[(*t)->state])
+		if (counters[(*t)->state] && run_counts_task(r, *t))
 			++*counters[(*t)->state];
 		st->hands += (*t)->state == TASK_TODO && (*t)->hands;
 	}

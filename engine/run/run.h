@@ -40,6 +40,7 @@ struct run_opts {
 	void *lock_ctx;
 	/* The file that this one was edited from, if it may return to earlier settings; or NULL. */
 	const struct model *edited_from;
+	const struct model *last_applied; /* by this admin host; or NULL */
 	bool last_vm_is_restored; /* so its section does not make the cluster file an older one */
 	const char *replaced; /* the node of apply --replace, which is confirmed; may be NULL */
 	bool proofs_later;

@@ -224,7 +224,7 @@ forecast_of_check(struct run *check, enum run_mode mode)
 	f->refused = mode == MODE_UNDO && undo_is_refused(p);
 	if (mode == MODE_APPLY && !run_fatal_error(check))
 		f->refusal = refusal_find(check);
-	while (outlooks_find(f, check, held_by, fails) && mode == MODE_APPLY)
+	while (outlooks_find(f, check, held_by, fails) && mode != MODE_CHECK)
 		run_holds_find(check, fails, held_by);
 	vec_each(i, &p->order) {
 		struct task *t = p->tasks.at[*i];
@@ -235,7 +235,7 @@ forecast_of_check(struct run *check, enum run_mode mode)
 		if (outlook_is_change(ft->outlook))
 			ft->name = name_to_type(ft, check, t);
 		f->lacks_name |= ft->name && !t->step->optional;
-		f->count[ft->outlook]++;
+		f->count[ft->outlook] += run_counts_task(check, t);
 	}
 	f->code = forecast_code(f, run_fatal_error(check));
 	return f;

@@ -279,6 +279,9 @@ verdict_line(void *lines, const char *text)
 static bool
 task_is_aside(const struct lines *w, const struct task *t)
 {
+	if (t->precaution && t->part == PART_CONTEXT &&
+	    (t->state == TASK_OK || t->state == TASK_SKIPPED))
+		return true;
 	return t->state == TASK_STOPPED ||
 	       (w->mode == MODE_UNDO && t->part == PART_CONTEXT && t->state == TASK_OK);
 }

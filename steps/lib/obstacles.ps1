@@ -7,9 +7,7 @@ function obstacles_tell {
 	if (-not (cluster_runs) -or -not (holds { Get-ClusterNode })) {
 		return
 	}
-	foreach ($entry in @((proof_get 'applied').Split("`n") -ne '')) {
-		bascule_mark 'applied' @($entry)
-	}
+	history_tell
 	obstacle_members_tell
 	obstacle_luns
 	obstacle_unlisted_vms
@@ -80,6 +78,14 @@ function obstacle_guests {
 		if (-not $guest.IsClustered -and (@('Off', 'Saved') -notcontains [string]$guest.State)) {
 			bascule_mark 'obstacle' @('guest', [string]$guest.Name)
 		}
+	}
+}
+
+# history_tell
+# Reports the cluster files that were applied.
+function history_tell {
+	foreach ($entry in @((proof_get 'applied').Split("`n") -ne '')) {
+		bascule_mark 'applied' @($entry)
 	}
 }
 

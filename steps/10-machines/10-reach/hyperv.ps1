@@ -20,6 +20,10 @@ function reach_parked {
 	if (($name -ne $cluster_name) -and (($name -ne '') -or -not $starts)) {
 		fail 'parked-cluster' $node_name (@($name, '?') -ne '')[0]
 	}
+	if ($cluster_adopted -ne 'yes') {
+		bascule_mark 'obstacle' @('stopped', $node_name)
+		history_tell
+	}
 }
 
 # The eight characters at that offset; a negative one counts from the end.
