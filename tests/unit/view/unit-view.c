@@ -131,7 +131,9 @@ test_scope(void **state)
 				bool mine = (*t)->step->chapter == c;
 				own += mine;
 				assert_int_equal((*t)->part == PART_CONTEXT,
-						 !mine && scope == SCOPE_CHAPTER);
+						 (*t)->precaution
+							 ? !task_validates(p, *t)
+							 : !mine && scope == SCOPE_CHAPTER);
 			}
 			assert_int_equal(own, in_chapter.total);
 			plan_free(p);
