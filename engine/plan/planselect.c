@@ -85,6 +85,20 @@ task_concerns(const struct plan *p, const struct task *t, const char *vm)
 	return first && t->step->chapter->number >= first->number;
 }
 
+/* The record of a VM's section goes with its role, and must not hold that back. */
+static bool
+task_is_named(const struct selection *sel, const struct task *t)
+{
+	if (sel->undo && t->vm && task_gives(t, "ha.section")) {
+		CLEANUP(freep) char *role = xasprintf("ha/role(%s)", t->vm->name);
+
+		if (named_in(sel->only, "ha/role") || named_in(sel->only, role))
+			return true;
+	}
+	return named_in(sel->only, t->step->id) || named_in(sel->only, t->step->chapter->id) ||
+	       named_in(sel->only, t->key);
+}
+
 static bool
 task_is_wanted(const struct builder *b, const struct task *t)
 {
@@ -92,8 +106,7 @@ task_is_wanted(const struct builder *b, const struct task *t)
 
 	if (t->precaution || (t->step->kind == KIND_DRILL && !sel->drills))
 		return false;
-	if (sel->only && !named_in(sel->only, t->step->id) &&
-	    !named_in(sel->only, t->step->chapter->id) && !named_in(sel->only, t->key))
+	if (sel->only && !task_is_named(sel, t))
 		return false;
 	if (sel->nodes && t->node && !named_in(sel->nodes, t->node->name))
 		return false;
