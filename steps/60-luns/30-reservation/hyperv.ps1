@@ -10,7 +10,9 @@ function Check {
 	if ((lun_disk).IsClustered -and (by_hand)) {
 		return
 	}
-	if (((proof_get (reservation_report)) -eq '') -and (($lun_held -ne 'yes') -or ($task_undo -eq 'yes'))) {
+	if (proof_get (reservation_report)) {
+		value 'lun.tested' 'yes'
+	} elseif (($lun_held -ne 'yes') -or ($task_undo -eq 'yes')) {
 		todo 'unproven' $lun_name $node_name
 	}
 }
@@ -28,10 +30,14 @@ function reservation_others {
 	}
 }
 
+function reservation_members {
+	rows $nodes |
+		Where-Object -FilterScript { ($_[1].Split(',') -contains 'hypervisor') -and ($_[5] -eq 'present') } |
+		ForEach-Object -Process { $_[0] }
+}
+
 function reservation_test($disks) {
-	$members = @(rows $nodes | Where-Object -FilterScript {
-		($_[1].Split(',') -contains 'hypervisor') -and ($_[5] -eq 'present')
-	} | ForEach-Object -Process { $_[0] })
+	$members = @(reservation_members)
 	$guids = [string[]]@($disks | ForEach-Object -Process { $_.Guid })
 	$path = [IO.Path]::Combine((state_folder 'reports'), (reservation_report))
 	$result = cluster_tested @(Test-Cluster -Node $members -Include (cluster_storage_tests) -Disk $guids `
@@ -53,8 +59,13 @@ function reservation_test($disks) {
 }
 
 # The first task tests all new LUNs together. Only if that fails is each tested alone, to name the one at fault.
+# That test covers the other nodes, which only record it.
 function Apply {
 	if (proof_get (reservation_report)) {
+		return
+	}
+	if (($lun_tested -eq 'yes') -and ($node_name -ne @(reservation_members)[0])) {
+		proof_put (reservation_report) 'tested from another node'
 		return
 	}
 	lun_idle (lun_disk)
