@@ -78,7 +78,7 @@ tutorial_keys()
 	wizard_drill 'Node power failure'
 }
 
-# tutorial VERSION LANGUAGE DEFAULT-SHELL: of the servers
+# tutorial VERSION LANGUAGE DEFAULT-SHELL READING…: of the servers
 tutorial()
 {
 	command -v tmux >/dev/null || {
@@ -88,6 +88,8 @@ tutorial()
 	lab "$1" "$2"
 	control shell "$3"
 	setting="$setting, $3"
+	shift 3
+	for reading; do control reading "$reading"; done
 	screen -u new-session -d -x 120 -y 40 env LC_ALL=C.UTF-8 "$BASCULE" "$file" --world=lab --lang=en
 	tutorial_keys
 	screen kill-server
@@ -102,5 +104,5 @@ tutorial()
 	canaries
 }
 
-case_tutorial_2025() { tutorial 2025 en powershell; }
-case_tutorial_2019() { tutorial 2019 fr cmd; }
+case_tutorial_2025() { tutorial 2025 en powershell plain-strings; }
+case_tutorial_2019() { tutorial 2019 fr cmd young-domain role-needs-logon; }

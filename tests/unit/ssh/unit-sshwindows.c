@@ -128,6 +128,22 @@ constrained_language_is_named(void **state)
 	assert_non_null(strstr(err.hint, "Constrained Language Mode"));
 }
 
+/* doctor's upload says that it has survived them. */
+static void
+key_exchanges_can_be_forced(void **state)
+{
+	struct sshd *d = sshd_start("LogLevel DEBUG1\n");
+	struct bssh_params p = sshd_params(d);
+	struct replies r;
+
+	(void)state;
+	p.rekey_bytes = 1 << 20;
+	assert_int_equal(try_script(&p, "head -c 8000000 /dev/zero", &r), 0);
+	replies_free(&r);
+	assert_int_equal(sshd_run("[ $(grep -c 'KEXINIT received' %s/log) -gt 1 ]", d->dir), 0);
+	sshd_stop(d);
+}
+
 static void
 hang_up(void *ctx, int fd, short revents)
 {
@@ -162,6 +178,7 @@ main(void)
 		cmocka_unit_test(an_unconfirmed_script_is_given_up),
 		cmocka_unit_test(the_fallback_is_kept_and_takes_no_upload),
 		cmocka_unit_test(constrained_language_is_named),
+		cmocka_unit_test(key_exchanges_can_be_forced),
 		cmocka_unit_test(a_forward_that_closes_at_once_is_unreachable),
 	};
 
