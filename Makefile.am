@@ -93,7 +93,7 @@ libengine_port_a_SOURCES = \
 	engine/port/services.h \
 	engine/port/transport.h \
 	engine/port/virt.h \
-	engine/port/wincheck.h
+	engine/port/wincheck.c engine/port/wincheck.h
 
 libengine_plan_a_SOURCES = \
 	engine/plan/actionargs.c engine/plan/actionargs.h \

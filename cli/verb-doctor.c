@@ -17,7 +17,6 @@
 #include "cli/jsonl.h"
 #include "cli/session.h"
 #include "cli/winanswers.h"
-#include "engine/port/probe.h"
 #include "engine/port/wincheck.h"
 
 enum verdict { PASS, WARN, FAIL };
@@ -500,26 +499,6 @@ connection_row(void *ctx, const struct wincheck_answer *a)
 	fflush(stdout);
 }
 
-/* The user's name may have an @ of its own. The rest is written as an iSCSI portal is. */
-static int
-connection_parse(struct wincheck *check, char *text, char host[256], struct err *err)
-{
-	char *at = strrchr(text, '@');
-
-	if (!at || at == text || at[1] == '-' ||
-	    probe_portal_parse(at + 1, host, &check->port, NULL)) {
-		err_set(err, E_INPUT, _("'%s' is not of the form USER@HOST[:PORT]"), text);
-		err_hint(err, _("For example: --windows=Administrator@hv-1"));
-		return E_INPUT;
-	}
-	if (!strcmp(at + 1, host) || str_ends(at, "]"))
-		check->port = 0;
-	*at = '\0';
-	check->user = text;
-	check->host = host;
-	return 0;
-}
-
 static int
 check_connection(struct doctor *d, struct err *err)
 {
@@ -530,7 +509,7 @@ check_connection(struct doctor *d, struct err *err)
 	CLEANUP(freep) char *text = xstrdup(o->windows);
 	char host[256];
 
-	if (connection_parse(&check, text, host, err))
+	if (wincheck_parse(&check, text, host, err))
 		return err->code;
 	check.asker = (struct asker){ .fn = answers_ask,
 				      .front = answers_new(d->s->ws.loop, &spec) };

@@ -20,8 +20,8 @@ static const char *const readers[] = {
 		"$i=New-Object IO.FileStream @($i,[IO.FileAccess]::Read,1,$true)\n"
 		"$i=New-Object IO.StreamReader @($i,[Text.Encoding]::ASCII,$false,65536)\n" READY,
 	/* A cast, because module logging would record the secrets as an argument of New-Object. */
-	[POWERSHELL_PIPELINE] = READY "$i=[IO.StringReader](@($input)-join\"`n\")\n",
-	[POWERSHELL_CONSOLE] = "$i=[Console]::In\n" READY,
+	[POWERSHELL_PIPELINE] = (READY "$i=[IO.StringReader](@($input)-join\"`n\")\n"),
+	[POWERSHELL_CONSOLE] = ("$i=[Console]::In\n" READY),
 };
 
 void

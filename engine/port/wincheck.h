@@ -3,6 +3,7 @@
 #define ENGINE_WINCHECK_H
 
 #include <stdbool.h>
+#include "base/err.h"
 #include "engine/port/ask.h"
 
 /* No member holds a name, an address or free text from the machine. */
@@ -23,5 +24,9 @@ struct wincheck {
 	void (*on_answer)(void *ctx, const struct wincheck_answer *answer);
 	void *ctx;
 };
+
+/* Sets user, host and port from USER@HOST[:PORT]. They borrow `text`, which is changed, and `host`.
+ * Returns 0, or E_INPUT and err. */
+int wincheck_parse(struct wincheck *check, char *text, char host[256], struct err *err);
 
 #endif

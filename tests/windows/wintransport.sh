@@ -1,5 +1,5 @@
 # Cases of winmodel.test on the way to PowerShell (docs/dev/windows-ssh.md). Bare machines will do.
-# shellcheck shell=sh disable=SC2016,SC2154,SC2317
+# shellcheck shell=sh disable=SC2016,SC2034,SC2154,SC2317
 
 # sessions_are MACHINE COUNT
 sessions_are() { sh "$top_srcdir/lab/winmodel/lab.sh" control "$world" sessions "$@" >/dev/null; }
