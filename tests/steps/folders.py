@@ -18,7 +18,7 @@ import node  # noqa: E402
 
 PROGRAM, RUNNING_JOB = TOP / 'steps/node', ROOT / 'run/bascule-job/web'
 DISK, OVERLAY, NEW = FOLDER / 'disk.img', FOLDER / 'snapshot/disk.img.qcow2', ROOT / 'vm-b/web'
-TASKS = ('start backup scheduled export snapshot snapshot-revert snapshot-delete fetch move end-move grow apply edit '
+TASKS = ('start backup scheduled export snapshot snapshot-revert snapshot-delete fetch move end-move grow fill edit '
          'insert remove').split()
 # A column for each task. X: refused; s: refused unless the VM runs.
 TABLE = {

@@ -313,7 +313,7 @@ disk_fits()
 disk_is_new()
 {
 	local other
-	vm_admit apply "$folder" || return
+	vm_admit fill "$folder" || return
 	[ ! -e "$image" ] || return 0
 	for other in "$hypervisor_path/$disk_dom" "$hypervisor_path"-*/"$disk_dom"; do
 		[ ! -e "$other/disk.img" ] || [ "$other/disk.img" = "$vm_image" ] ||

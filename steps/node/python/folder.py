@@ -57,7 +57,7 @@ class Task(Enum):
     MOVE = 'move'
     END_MOVE = 'end-move'  # finishes or abandons it
     GROW = 'grow'
-    APPLY = 'apply'  # makes the files that are missing
+    FILL = 'fill'  # vm/disk makes the files that are missing
     EDIT = 'edit'  # a new disk, or other firmware
     INSERT = 'insert'
     REMOVE = 'remove'
@@ -92,7 +92,7 @@ class Rule(NamedTuple):
     forbids_stopped: set[Task] = set()
 
 
-JOBS = set(Task) - {Task.START, Task.APPLY, Task.EDIT, Task.INSERT, Task.REMOVE}
+JOBS = set(Task) - {Task.START, Task.FILL, Task.EDIT, Task.INSERT, Task.REMOVE}
 BUSY = 'the VM has another job, or is starting, stopping or moving'
 RESTORING = 'the restore of the VM is unfinished'
 
@@ -114,9 +114,9 @@ RULES = (
          message='lost-overlay', text='{} has the newest data, and is missing: see docs/snapshots.md', kind='other'),
     Rule(State.TWO_DATES, {Task.START}, message='two-dates',
          text='the snapshot lacks {}: detach that disk, or delete the snapshot', kind='other'),
-    Rule(State.UNFINISHED_RESTORE, {Task.START, Task.BACKUP, Task.SNAPSHOT, Task.MOVE, Task.GROW, Task.APPLY},
+    Rule(State.UNFINISHED_RESTORE, {Task.START, Task.BACKUP, Task.SNAPSHOT, Task.MOVE, Task.GROW, Task.FILL},
          message='restoring', text=RESTORING),
-    Rule(State.SWAPPING, {Task.MOVE, Task.GROW, Task.APPLY}, message='restoring', text=RESTORING),
+    Rule(State.SWAPPING, {Task.MOVE, Task.GROW, Task.FILL}, message='restoring', text=RESTORING),
     Rule(State.FETCHED, {Task.SCHEDULED, Task.SNAPSHOT, Task.MOVE, Task.GROW}, message='fetched', text=RESTORING),
     Rule(State.SAVED, set(), forbids_stopped={Task.SNAPSHOT, Task.DELETE, Task.GROW},
          message='has-memory', text='the VM has saved memory: start it first'),
