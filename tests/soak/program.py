@@ -68,7 +68,8 @@ def snapshot_during_schedule(run):
     node, before = run.state.vms['elm'], backups.listed(run)
     (SHARED / 'held').unlink(missing_ok=True)
     (SHARED / 'hold').touch()
-    on(node, "rm -f /vm/elm/backup.last; sed -i 's/^backup = no/backup = yes/' /etc/bascule/backup/vms/elm", check=True)
+    (backups.ELM / 'backup.last').write_text('1 0 \n')
+    on(node, "sed -i 's/^backup = no/backup = yes/' /etc/bascule/backup/vms/elm", check=True)
     with backups.wrapped(node, 'restic', backups.HELD_RESTIC):
         on(node, 'systemctl start --no-block bascule-backup', check=True)
         run.expect(until((SHARED / 'held').exists, 300), 'the timer begins no backup')
