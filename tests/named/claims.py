@@ -9,7 +9,7 @@ UNRECORDED = '†'
 
 # For each row, by the beginning of its feature: the cases that prove it in the lab, on the bed and on the model.
 EVIDENCE = {
-    'build a cluster': ('flow', 'drain', 'oldest'),
+    'build a cluster': ('flow', 'upgrade', 'tutorial_*'),
     'create a domain': ('tutorial existing-domain', '', 'oldest existing'),
     'drills': ('flow debian-12', 'drills', 'drills'),
     '`status`': ('operate-drain operate-stop operate-restart operate-shutdown operate-node-off',
