@@ -8,7 +8,7 @@
 #include "engine/model/fieldguide.h"
 #include "engine/model/setting.h"
 
-enum { TYPED_MAX = 64 * 1024, BARE_SIZE_MIN_BYTES = 1 << 20 };
+enum { TYPED_MAX = 64 * 1024, BARE_SIZE_MIN_BYTES = 1 << 20, LIKELY_GIB_MAX = 512 };
 
 /* "8 GB" and "8 Go" are how NAS and BIOS screens write 8 GiB. Other text is passed on. */
 static int
@@ -20,9 +20,14 @@ size_complete(const char *text, struct str *out, struct err *err)
 
 	while (n && size[n - 1] == ' ')
 		size[--n] = '\0';
-	if (str_to_u64(size, &bytes) && bytes && bytes < BARE_SIZE_MIN_BYTES)
-		return setting_reject(err, _("Add a unit, such as 64 MiB or 4 GiB."),
-				      _("the size '%.80s' has no unit"), size);
+	if (str_to_u64(size, &bytes) && bytes && bytes < BARE_SIZE_MIN_BYTES) {
+		err_set(err, E_INPUT, _("the size '%.80s' has no unit"), size);
+		if (bytes < LIKELY_GIB_MAX)
+			err_hint(err, _("Did you mean '%.80s GiB'?"), size);
+		else
+			err_hint(err, _("Add a unit, such as 64 MiB or 4 GiB."));
+		return E_INPUT;
+	}
 	bool is_short = n > 2 && strchr("MGT", size[n - 2]) && strchr("Bo", size[n - 1]);
 
 	if (is_short)
