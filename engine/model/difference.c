@@ -266,8 +266,8 @@ change_add(struct walk *w, const struct change *c)
 	w->found.foundation |= c->section != SECTION_VM && c->section != SECTION_BACKUP;
 	w->found.nodes |= c->section == SECTION_NODE;
 	w->found.weighty |= !is_key(c, SECTION_VM, LIGHT_KEYS);
-	w->found.beyond_vms |= c->section == SECTION_VM ? is_key(c, SECTION_VM, "lun")
-							: !is_key(c, SECTION_LUN, "size");
+	/* Only the nodes know whether a move to another LUN has begun, and may end without one. */
+	w->found.beyond_vms |= c->section != SECTION_VM && !is_key(c, SECTION_LUN, "size");
 }
 
 struct difference

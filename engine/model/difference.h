@@ -6,7 +6,7 @@
 
 struct difference {
 	bool any;
-	bool beyond_vms; /* more than VMs, except for their LUN, and the sizes of LUNs */
+	bool beyond_vms; /* more than VMs and the sizes of LUNs */
 	bool foundation; /* more than VMs and their backups */
 	bool nodes;      /* a node is among the changes */
 	bool weighty;    /* more than those settings of a VM that can be changed back and forth */
