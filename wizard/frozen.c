@@ -39,9 +39,8 @@ static const char *const *
 list_split(const struct frozen_list *l)
 {
 	VEC(const char *) ids = { 0 };
-	char *rest = *l->ids == '+'
-			     ? xasprintf("%s%s", list_find(SCRIPT_1, l->name)->ids, l->ids + 1)
-			     : xstrdup(l->ids);
+	const struct frozen_list *base = *l->ids == '+' ? list_find(SCRIPT_1, l->name) : NULL;
+	char *rest = base ? xasprintf("%s%s", base->ids, l->ids + 1) : xstrdup(l->ids);
 
 	while (rest)
 		vec_push(&ids, strsep(&rest, " "));
