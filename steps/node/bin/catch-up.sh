@@ -48,6 +48,7 @@ lun_take()
 		sleep 2
 	done
 	for folder in "$point"/*; do
+		case ${folder##*/} in *.*) continue ;; esac # left by a move or a clone
 		take "${folder##*/}" "$folder"
 	done
 	for own in "$copies"/*.xml; do
