@@ -282,10 +282,30 @@ version_tell(struct exec *e, const char *vm, const char *version,
 	version_say(e, vm, version, str_text(&list));
 }
 
+/* On Linux, a disk that has still to grow is recorded with its current size. */
+static void
+applied_add(struct str *out, const struct sim *s, const char *vm)
+{
+	CLEANUP(freep) char *sizes = xasprintf("vm/grow(%s)", vm);
+
+	for (const char *pair = version_get(s, vm, "applied"); *pair; pair = pair_next(pair)) {
+		CLEANUP(freep) char *key = xstrndup(pair, strcspn(pair, "="));
+		CLEANUP(freep) char *value = pair_value(pair, key);
+		const char *size = is_linux(s) ? simvalues_applied(s, sizes, key) : NULL;
+		unsigned long long bytes = size ? strtoull(size, NULL, 10) : 0;
+		uint64_t wanted;
+
+		if (value && bytes && size_parse(value, &wanted) && bytes < wanted)
+			str_addf(out, "%s=%llu MiB\t", key, bytes >> 20);
+		else if (value)
+			pair_add(out, key, value);
+	}
+}
+
 void
 simversions_status(struct exec *e, const char *vm)
 {
-	version_say(e, vm, "applied", version_get(e->on->sim, vm, "applied"));
+	version_tell(e, vm, "applied", applied_add);
 	version_tell(e, vm, "defined", defined_add);
 	version_tell(e, vm, "running", running_add);
 }
