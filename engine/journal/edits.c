@@ -93,6 +93,20 @@ edits_origin(const struct edits *e)
 	return e->may_return ? &e->from : e->gives_up ? &e->tried : NULL;
 }
 
+static bool
+gives_up_move(const struct edits *e)
+{
+	const struct vm *vm;
+
+	vec_each(vm, &e->tried.vms) {
+		const struct vm *now = model_vm(&e->from, vm->name);
+
+		if (now && strcmp(now->lun, vm->lun) != 0)
+			return e->gives_up;
+	}
+	return false;
+}
+
 /* Without an edit, an apply is meant to check or repair the whole cluster. */
 bool
 edits_allow_absence(const struct workspace *ws)
@@ -103,7 +117,7 @@ edits_allow_absence(const struct workspace *ws)
 		return false;
 	if (!e->known)
 		return !access(ws->home.pins, F_OK);
-	return e->difference.any ? !e->difference.beyond_vms : e->was_away;
+	return e->difference.any ? !e->difference.beyond_vms : e->was_away || gives_up_move(e);
 }
 
 void

@@ -192,9 +192,11 @@ class FullLun(unittest.TestCase):
 
     def job(self, kind, *command):
         RUNNING_JOB.mkdir(parents=True)
-        node.run(self.runner, 'unit-main', 'web', kind, *command)
-        node.run(self.runner, 'unit-end', 'web')
-        shutil.rmtree(RUNNING_JOB)
+        try:
+            node.run(self.runner, 'unit-main', 'web', kind, *command)
+        finally:
+            node.run(self.runner, 'unit-end', 'web')
+            shutil.rmtree(RUNNING_JOB)
 
     def task(self, task, *words):
         self.job(jobs.KINDS.get(task, 'restore'), ROOT / 'usr/local/sbin/bascule-backup', FOLDER, 'token', task, *words)
@@ -208,7 +210,8 @@ class FullLun(unittest.TestCase):
         for state, letter, *task in (('snapshot', 'a', 'snapshot-revert'), ('lost', 'a', 'snapshot-revert'),
                                      ('snapshot', 'b', 'snapshot-delete'), ('half', 'b', 'snapshot-delete'),
                                      ('guard', 'a', 'snapshot-delete'), ('fetched', 'a', 'delete-replaced'),
-                                     ('fetched', 'r', 'commit', '20270101-020000')):
+                                     ('fetched', 'r', 'commit', '20270101-020000'),
+                                     ('two-dates', 'b', 'snapshot-delete')):
             with self.subTest(state=state, task=task):
                 self.fill(state)
                 self.task(*task)
@@ -226,6 +229,18 @@ class FullLun(unittest.TestCase):
         self.fill('moving')
         self.job('move', 'move', FOLDER, NEW)
         self.assertEqual(FOLDER.resolve(), NEW)
+        self.boots_with('a')
+
+    def test_full_destination(self):
+        stand_in('move', f'exec {sys.executable} {PROGRAM}/python/move.py "$@"')
+        self.fill('moving')
+        node.run('mount', '-t', 'tmpfs', '-o', 'size=32k', 'none', NEW.parent)
+        self.addCleanup(node.run, 'umount', '--lazy', NEW.parent)
+        with self.assertRaisesRegex(node.Failure, 'No space left'):
+            self.job('move', 'move', FOLDER, NEW)
+        self.boots_with('a')
+        self.job('move', 'move', FOLDER, NEW, 'abandon')
+        self.assertEqual([*NEW.parent.iterdir()], [])
         self.boots_with('a')
 
 
