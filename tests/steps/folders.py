@@ -217,6 +217,20 @@ class FullLun(unittest.TestCase):
                 self.task(*task)
                 self.boots_with(letter)
 
+    @unittest.skipUnless(shutil.which('restic') and shutil.which('nbdcopy'), 'restic or nbdcopy is missing')
+    def test_unfinished_restore(self):
+        prepare('plain')
+        put('etc/corosync/authkey', 'only for tests')
+        node.run(ROOT / 'usr/local/sbin/bascule-backup', 'init', 'password')
+        self.task('backup', '')
+        backup_id = node.read(node.RUN / 'token/outcome').split()[1]
+        self.fill('unfinished')
+        (FOLDER / 'restore.part').mkdir()
+        DISK.rename(FOLDER / 'restore.part/disk.img')
+        self.task('fetch', backup_id)
+        self.task('commit', backup_id)
+        self.boots_with('a')
+
     def test_starts(self):
         for state, letter in ('reverting', 'a'), ('swapping', 'r'), ('saved', 'a'):
             with self.subTest(state=state):

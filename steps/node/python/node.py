@@ -21,6 +21,7 @@ SETTINGS = ROOT / 'etc/bascule/backup'
 RUN = ROOT / 'run/bascule-backup'
 PROGRAM = '/usr/local/sbin/bascule-backup'
 MIB = 1 << 20
+MARGIN_BYTES = 64 * MIB  # stays free on a LUN
 DAY = 24 * 60 * 60
 SCHEDULED = 'scheduled'  # the token of the timer's jobs
 read = vm_folder.read
@@ -156,7 +157,7 @@ def reserved_bytes(lun: Path) -> int:
 def floor_bytes(folder: Path) -> int:
     """What has to stay free in this folder's file system. The node's own system needs more than a LUN."""
     mount = next(path for path in (folder.resolve(), *folder.resolve().parents) if path.is_mount())
-    return 1024 * MIB if mount in (Path('/'), Path('/var')) else reserved_bytes(mount) + 64 * MIB
+    return 1024 * MIB if mount in (Path('/'), Path('/var')) else reserved_bytes(mount) + MARGIN_BYTES
 
 
 def spare_bytes(folder: Path) -> int:

@@ -52,7 +52,8 @@ def missing_bytes(manifest: Manifest, folder: Path, deleting: bool) -> int:
     freed = sum(path.stat().st_size for path in current if deleting and path.exists())
     left = sum(path.stat().st_size for path in (folder / PART).glob('disk*') if path.stat().st_nlink == 1)
     needed = download.size_of(manifest['disks'] + empty_disks(manifest, folder))
-    return int(max(0, needed - freed - left - node.spare_bytes(folder.parent)))
+    margin = node.MARGIN_BYTES if (folder / UNFINISHED).exists() else 0  # the VM has no other way to start
+    return int(max(0, needed - freed - left - margin - node.spare_bytes(folder.parent)))
 
 
 def require_room(manifest: Manifest, folder: Path, deleting: bool) -> None:
