@@ -579,6 +579,8 @@ static const struct option_row doctor_options[] = {
 	  N_("only test the SSH connection to this Windows machine"), NULL },
 	{ "with-job", 0, NULL, OPTION_FLAG, OPTION_AT(with_job),
 	  N_("also run and remove a scheduled task there"), NULL },
+	{ "confirm", 0, "SHA256:…", OPTION_LIST, OPTION_AT(confirm),
+	  N_("trust a new host key with this fingerprint"), NULL },
 	{ 0 },
 };
 

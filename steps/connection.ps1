@@ -3,8 +3,8 @@ $bascule_lifetime.CancelAfter(10000)
 
 function probe_text { 'text=éàç€ ' + $bascule_secrets['probe'] }
 
-# A cmdlet's error ends nothing, and goes to the standard error.
-function probe_error { Get-Command -Name 'bascule<probe>' }
+# A cmdlet's error ends nothing, and goes to the standard error. This cmdlet loads no module, which could be slow.
+function probe_error { Get-Job -Name 'bascule<probe>' }
 
 function probe_overlap {
 	[Threading.Thread]::Sleep(1000)

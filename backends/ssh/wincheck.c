@@ -23,6 +23,7 @@ enum {
 	LONG_SCRIPT_CHARS = 1467, /* makes a command of 4000 */
 	SCRIPT_MAX = 64 << 10,
 	WORD_SIZE = 64,
+	SH_NOT_FOUND = 127,
 };
 
 struct check {
@@ -36,6 +37,7 @@ struct check {
 	char sshd_address[WORD_SIZE]; /* as the machine sees itself */
 	uint64_t sshd_port;
 	int64_t detections; /* of Defender, before the probes; -1 = unknown */
+	bool unusable;      /* PowerShell is missing or restricted: no other probe can work */
 };
 
 struct probe_row {
@@ -117,6 +119,8 @@ raw_run(struct check *c, const char *script)
 	winprobe_wait(&c->p, NULL, WAIT_MS);
 }
 
+#define RESTRICTED_MODES "ConstrainedLanguage RestrictedLanguage"
+
 /* An error ends only its own line, so Constrained Language Mode still answers the others. */
 static const char facts_script[] =
 	"'mode='+$ExecutionContext.SessionState.LanguageMode\n"
@@ -158,7 +162,10 @@ probe_facts(struct check *c)
 	str_put(c->sshd_address, sizeof c->sshd_address, value_raw(c, "address"));
 	if (!str_to_u64(value_raw(c, "port"), &c->sshd_port) || c->sshd_port > UINT16_MAX)
 		c->sshd_port = 0;
-	return value_plain(c, "mode", "FullLanguage ConstrainedLanguage RestrictedLanguage");
+	const char *mode = value_plain(c, "mode", "FullLanguage " RESTRICTED_MODES);
+
+	c->unusable = c->p.status == SH_NOT_FOUND || word_in(RESTRICTED_MODES, mode);
+	return mode;
 }
 
 /* Returns the number of Defender's detections, or -1. */
@@ -516,7 +523,7 @@ bssh_check_windows(struct loop *l, const struct wincheck *spec, struct err *err)
 	};
 	int rc = file_read(path, &c.functions, err);
 
-	for (size_t i = 0; !rc && i < sizeof probes / sizeof *probes; i++)
+	for (size_t i = 0; !rc && !c.unusable && i < sizeof probes / sizeof *probes; i++)
 		if (probes[i].run != probe_job || spec->with_job)
 			rc = probe_run(&c, &probes[i], err);
 	str_done(&c.functions);

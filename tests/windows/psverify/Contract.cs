@@ -25,6 +25,7 @@ class Contract
 		["ForEach-Object"] = "Process Begin End InputObject",
 		["Where-Object"] = "FilterScript InputObject",
 		["Get-Command"] = "Name Module CommandType",
+		["Get-Job"] = "Name",
 		["Set-StrictMode"] = "Version Off",
 		["Out-Null"] = "InputObject",
 	};
