@@ -276,6 +276,7 @@ other_value(const struct field *f, const char *now)
 		{ "vm.shutdown_timeout", "60", "900" },
 		{ "fence.agent", "fence_one", "fence_two" },
 		{ "fence.delay", "7", "8" },
+		{ "vm.backup_days", "mon", "wed sat" },
 		{ "backup.repository", "/mnt/one", "sftp:backup@two:/vms" },
 		{ "backup.check_days", "7", "8" },
 		{ "backup.drill_days", "7", "8" },
