@@ -140,7 +140,7 @@ health_deadline()
 	control reset hv-1
 	control reset hv-2
 	did "the VMs return with the next boot" eventually vms_are 'eight:Running seven:Running'
-	eventually answers hv-1 '@(Get-ClusterParameter -InputObject (Get-Cluster)).Count' 0
+	eventually answers hv-1 "$marks_query" 'bascule-section-eight bascule-section-seven'
 	status_is "all is well again" 0 ''
 }
 

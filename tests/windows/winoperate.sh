@@ -20,6 +20,8 @@ status_is()
 	judged "status: $1"
 }
 
+marks_query='"$((Get-ClusterParameter -InputObject (Get-Cluster) | Sort-Object Name).Name)"'
+
 is_off() { "$BASCULE" lab status | grep -q "^$1 *off"; }
 taken_over() { answers hv-2 '(Get-ClusterGroup seven).OwnerNode.Name' hv-2; }
 
@@ -61,7 +63,7 @@ operate_drain()
 	act resume hv-1
 	good "resume"
 	cluster_is "the VM is back" "Up Up Online hv-1"
-	is "no mark is left" "$(asked hv-1 '@(Get-ClusterParameter -InputObject (Get-Cluster)).Count')" 0
+	is "only the VM's section is left as a mark" "$(asked hv-1 "$marks_query")" bascule-section-seven
 }
 
 is_migrating() { [ -n "$(find "$world/disks" -name migrating -size +0)" ]; }
