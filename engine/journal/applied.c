@@ -60,19 +60,34 @@ applied_write(const char *path, enum world world, const char *text, size_t lengt
 	copy_write(copy_name(path, world, "ini"), text, length);
 }
 
+static bool
+applies_file(const char *path, const struct run *r)
+{
+	const struct plan *p = run_plan(r);
+
+	return run_mode(r) == MODE_APPLY && path && p->model->source && p->tasks.n &&
+	       !p->tasks.at[0]->action;
+}
+
+void
+applied_keep_tried(const char *path, const struct run *r)
+{
+	const struct model *m = run_plan(r)->model;
+
+	if (applies_file(path, r) && !run_fatal_error(r))
+		copy_write(applied_tried_path(path, run_world(r)), m->source, m->source_len);
+}
+
 void
 applied_keep(const char *path, const struct run *r)
 {
 	const struct plan *p = run_plan(r);
 	struct run_stats stats;
 
-	if (run_mode(r) != MODE_APPLY || !path || !p->model->source || !p->tasks.n ||
-	    p->tasks.at[0]->action)
+	if (!applies_file(path, r))
 		return;
 	run_stats(r, &stats);
-	if (!run_fatal_error(r))
-		copy_write(applied_tried_path(path, run_world(r)), p->model->source,
-			   p->model->source_len);
+	applied_keep_tried(path, r);
 	if (run_code(r) == EXIT_DONE || stats.changed)
 		applied_write(path, run_world(r), p->model->source, p->model->source_len);
 }

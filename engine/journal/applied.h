@@ -11,6 +11,8 @@ char *applied_path(const char *path, enum world world);
  * copy need not exist. */
 char *applied_tried_path(const char *path, enum world world);
 void applied_write(const char *path, enum world world, const char *text, size_t length);
+/* Call it before a change, so that an edit can be taken back even if bascule is killed. */
+void applied_keep_tried(const char *path, const struct run *r);
 /* Call it at the end of a run. Renews the copy if an apply has succeeded or changed something. */
 void applied_keep(const char *path, const struct run *r);
 

@@ -180,6 +180,8 @@ recorder_event(void *recorder, const struct event *e)
 			     absence_exists(&run_plan(e->run)->absence));
 		str_clear(&r->ws->edits.text);
 	}
+	if (e->type == EV_INTENT && e->run && r->ws->edits.difference.any)
+		applied_keep_tried(r->ws->path, e->run);
 	if (e->type == EV_RUN_END && e->run)
 		applied_keep(r->ws->path, e->run);
 	if (!r->ws->journal)

@@ -83,17 +83,35 @@ def snapshot_during_schedule(run):
     command(run, 'apply --only=cluster/backup')
 
 
-@case
-def move_without_its_node(run):
-    """The node dies when it is too late to go back, and the move ends before it returns."""
-    move = Move(run)
-    started, node = move.hold('between the disks')
+def interrupt(run, move, point):
+    """Returns the node of the move, which has died at that point and stays off."""
+    started, node = move.hold(point)
     earlier = len(fencings())
     set_power(node, False)
     started.finish(0)
     run.expect(until(lambda: node in fencings()[earlier:], 300), f'{node} is not fenced')
     run.expect(until(lambda: run.guests.ask('ash'), 300), 'ash does not fail over')
     command(run, 'snapshot ash --dry-run', 7, 'another LUN is unfinished')
+    return node
+
+
+@case
+def move_abandoned_without_its_node(run):
+    move = Move(run)
+    node = interrupt(run, move, 'while it mirrors')
+    command(run, f'apply lun:ash:{move.old}')
+    command(run, 'snapshot ash --dry-run')
+    set_power(node, True)
+    await_boot(node)
+    move.goes_on(1)
+    command(run, 'apply')
+
+
+@case
+def move_without_its_node(run):
+    """The node dies when it is too late to go back, and the move ends before it returns."""
+    move = Move(run)
+    node = interrupt(run, move, 'between the disks')
     command(run, move.edit)
     command(run, 'snapshot ash --dry-run')
     set_power(node, True)
