@@ -10,8 +10,8 @@ TOP = Path(__file__).resolve().parents[2]
 LAB_AFTER = {'remove': 'add-vm', 'cut-paths': 'servers', 'fast-paths': 'servers', 'operate-adopted': 'adopt-pcs'}
 # The cases that are no function of a case file, or that need settings.
 SPECIAL = {
-    'lab/flow': 'FRESH=1 RUNBOOK=1 tests/lab/flow.test',
-    'lab/tutorial': 'FRESH=1 tests/lab/flow.test tutorial',
+    'lab/flow': 'FRESH=1 tests/lab/flow.test',
+    'lab/tutorial': 'FRESH=1 RUNBOOK=1 tests/lab/flow.test tutorial',
     'lab/debian-12': 'FRESH=1 tests/lab/flow.test debian-12',
     'lab/proofs-later': 'PROOFS=later tests/lab/flow.test',
     'lab/machines': 'tests/lab/lab.test lab',
