@@ -450,7 +450,8 @@ public static partial class Call
 	{
 		Here(w);
 		// A name is looked for on every node.
-		if (!Session.Now.HasNetworkIdentity && (!a.Has("VMId") || w.Reads("role-needs-logon")))
+		if (!Session.Now.HasNetworkIdentity && !Transport.IsLenient &&
+		    (!a.Has("VMId") || w.Reads("role-needs-logon")))
 			throw Refused.From("cfg-is/cfgms, pstransport_preamble_windows.go", "Access is denied.");
 		var v = Hypervisor(w).Vms.Find(v => v.Id == a.Text("VMId")) ??
 			FindVm(w, a.Text("VMName", a.Text("Name")));

@@ -13,6 +13,8 @@ sealed class ClusterWide : IDisposable
 	// Returns null for any other call.
 	public static ClusterWide Begin(string cmdlet, Args a)
 	{
+		if (Transport.IsLenient)
+			return null;
 		if (running == "Test-Cluster" && cmdlet is "Set-Disk" or "Format-Volume")
 			throw Overlap(cmdlet, "Test-Cluster");
 		if (!calls.Contains(cmdlet) || a.Flag("List"))

@@ -49,6 +49,7 @@ public class Transport(Session session, int stdin, int sshd)
 
 	public record DefenderStatus(bool RealTimeProtectionEnabled);
 
+	public static bool IsLenient => faults.GetValueOrDefault(Session.Now.Machine) == "lenient";
 	public bool Has(string fault) => faults.GetValueOrDefault(session.Machine) == fault;
 
 	public void Start(string script)

@@ -150,6 +150,7 @@ case_upgrade()
 	for machine in srv-clust hv-1 hv-2; do control powershell $machine lenient; done
 	run env BASCULE_DATADIR="$EARLIER" "$EARLIER/bascule" apply "$file" --world=lab --yes --secrets="$tmp/secrets"
 	good "the release builds a cluster"
+	for machine in srv-clust hv-1 hv-2; do control powershell $machine fine; done
 	before="$(guest_boot) $(boots srv-clust hv-1 hv-2)"
 	status_is "all is well before the upgrade" 0 '"name":"seven","state":"running"'
 	applies_as_forecast "the upgrade"
