@@ -51,7 +51,7 @@ hardware_note(struct operation *op, const struct comparison *c, enum vm_version 
 			       d->key, *d->from ? d->from : "-", *d->to ? d->to : "-");
 	}
 	if (is_defined_as(c, "os", "windows") && is_defined_as(c, "generation_id", "no"))
-		operation_note(op, _("The VM has no generation ID, so Windows is not told that it "
+		operation_note(op, _("The VM has no generation ID, so Windows cannot know that it "
 				     "has gone back in time. That can break the replication of a "
 				     "domain controller."));
 }
