@@ -25,6 +25,44 @@ static const char head[] =
 	".PP\n"
 	"\\fB^X\\fR means Ctrl\\-X.\n";
 
+static const struct action_info cockpit_keys[] = {
+	{ .keys = "x", .text = "Show the details of the row" },
+	{ .keys = "t", .text = "Open a node's shell or a VM's serial console" },
+	{ .keys = "T", .text = "Show the VM's graphical screen" },
+	{ .keys = "o", .text = "List all problems" },
+	{ .keys = "1-9", .text = "Repair the problem with that number" },
+	{ .keys = "s", .text = "Sort the VMs" },
+	{ .keys = "+", .text = "Create a VM" },
+	{ .keys = "e", .text = "Edit the settings of the row" },
+	{ .keys = "a", .text = "Add storage" },
+	{ .keys = "Q", .text = "Move the quorum" },
+	{ .keys = "A", .text = "Apply the cluster file" },
+	{ .keys = "u", .text = "Revert the last edit of the cluster file" },
+	{ 0 },
+};
+
+static const struct action_info menu_keys[] = {
+	{ .keys = "S", .text = "Start the VM or the cluster, or put the node back in service" },
+	{ .keys = "H", .text = "Halt: shut down the VM or the cluster" },
+	{ .keys = "r", .text = "Restart the VM or the node" },
+	{ .keys = "M", .text = "Move the VM" },
+	{ .keys = "D", .text = "Drain the node" },
+	{ .keys = "I", .text = "Install updates" },
+	{ .keys = "E", .text = "Enlarge a disk" },
+	{ .keys = "i", .text = "Insert an ISO image" },
+	{ .keys = "O", .text = "Eject the ISO image" },
+	{ .keys = "n", .text = "Take a snapshot" },
+	{ .keys = "z", .text = "Revert to the snapshot" },
+	{ .keys = "N", .text = "Delete the snapshot" },
+	{ .keys = "K", .text = "Clone the VM" },
+	{ .keys = "b", .text = "Back up the VM" },
+	{ .keys = "B", .text = "Restore a VM from a backup" },
+	{ .keys = "f", .text = "Restore a file" },
+	{ .keys = "P", .text = "Power off the VM" },
+	{ .keys = "X", .text = "Remove the VM" },
+	{ 0 },
+};
+
 static const char tail[] =
 	".SH ENVIRONMENT\n"
 	".TP\n"
@@ -62,6 +100,14 @@ print_action(const struct action_info *a)
 	puts(".");
 }
 
+static void
+print_section(const char *title, const char *text, const struct action_info *keys)
+{
+	printf(".SH %s\n%s\n", title, text);
+	for (; keys->keys; keys++)
+		print_action(keys);
+}
+
 int
 main(void)
 {
@@ -72,6 +118,10 @@ main(void)
 			if ((int)actions[a].where == where)
 				print_action(&actions[a]);
 	}
+	print_section("Cockpit", "A letter has one meaning in the cockpit and in all its menus.",
+		      cockpit_keys);
+	print_section("Menus of the cockpit", "These letters work after Enter on a row.",
+		      menu_keys);
 	fputs(tail, stdout);
 	return ferror(stdout) != 0;
 }

@@ -4,19 +4,20 @@
 #include "base/nls.h"
 
 /* "#GROUP" starts a group, and "ID,ID:KEY" is a place in it. "*" takes the entries that have no
- * place. The keys are the same in every language. */
+ * place. A key has one meaning in all menus, on the cockpit's screen and in every language.
+ * man/keys.c lists the meanings. Rare actions have no key. */
 static const char *const current_places[] = {
-	"#view", "details:o", "console:t", "screen:v",
-	"#operation", "start:s", "restart:r", "stop:h", "move,move/to:m", "drain:d", "resume:s",
-	"resume/stay", "update:r", "reboot:r", "startup:s",
-	"#settings", "new:n", "edit:e", "grow:d", "move-disks:l", "add-storage:l", "quorum:m",
-	"insert:i", "eject:o", "apply:a", "revert:u", "add/existing:a",
-	"#snapshot", "snapshot:n", "snapshot/revert:U", "snapshot/delete:N", "clone:c",
-	"#backups", "backup:b", "restore/list:L", "restore:R", "restore-removed:R",
-	"restore/file:f", "restore/as:A", "restore-drill:T", "restore/put-back:B",
-	"restore/delete-replaced:D", "repository:b", "repository/check:c",
-	"repository/test-password:p", "*",
-	"#care", "stop/force:P", "resume/alone:P", "shutdown:H", "shutdown/poweroff", "remove:X",
+	"#view", "details:x", "console:t", "screen:T",
+	"#operation", "start:S", "restart:r", "stop:H", "move,move/to:M", "drain:D", "resume:S",
+	"resume/stay", "update:I", "reboot:r", "startup:S",
+	"#settings", "new:+", "edit:e", "grow:E", "move-disks", "add-storage:a", "quorum:Q",
+	"insert:i", "eject:O", "apply:A", "revert:u", "add/existing",
+	"#snapshot", "snapshot:n", "snapshot/revert:z", "snapshot/delete:N", "clone:K",
+	"#backups", "backup:b", "restore/list", "restore:B", "restore-removed:B",
+	"restore/file:f", "restore/as", "restore-drill", "restore/put-back",
+	"restore/delete-replaced", "repository", "repository/check",
+	"repository/test-password", "*",
+	"#care", "stop/force:P", "resume/alone", "shutdown:H", "shutdown/poweroff", "remove:X",
 	"remove/disks",
 	NULL,
 };
