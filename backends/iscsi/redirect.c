@@ -84,7 +84,6 @@ redirect_start(struct loop *l, const char *portal, const struct redirect_route *
 	int port;
 
 	*r = (struct redirect){ .loop = l, .done = done, .ctx = ctx };
-	/* A transport takes a host that begins with a slash for a socket on the node. */
 	if (probe_portal_parse(portal, host, &port, &r->err) || *host == '/') {
 		err_set(&r->err, E_REMOTE, _("invalid portal address"));
 		err_hint(&r->err, _("Check the log on the storage server."));

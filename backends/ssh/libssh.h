@@ -17,7 +17,7 @@
 /* Every function of it that the program calls. */
 #define LIBSSH(FN) \
 	FN(ssh_, channel_change_pty_size) FN(ssh_, channel_free) FN(ssh_, channel_is_open) \
-	FN(ssh_, channel_new) FN(ssh_, channel_open_forward) FN(ssh_, channel_open_forward_unix) \
+	FN(ssh_, channel_new) FN(ssh_, channel_open_forward) \
 	FN(ssh_, channel_open_session) FN(ssh_, channel_read_nonblocking) \
 	LIBSSH_TERMINAL(FN) FN(ssh_, channel_request_exec) \
 	FN(ssh_, channel_request_shell) FN(ssh_, channel_send_eof) FN(ssh_, channel_write) \

@@ -1,4 +1,4 @@
-/* Connections carried through a node: forwarded ports and sockets, and the way through a jump
+/* Connections carried through a node: forwarded ports and commands, and the way through a jump
  * host. Each is a pipe between a local descriptor and a channel, with little held in between. */
 #include <errno.h>
 #include <stdio.h>
@@ -17,7 +17,7 @@ struct pipe {
 	struct chan c; /* first */
 	char *host;
 	int port, fd;
-	bool open, fd_ended, deaf, eof_sent, eof_passed;
+	bool has_session, open, fd_ended, deaf, eof_sent, eof_passed;
 	struct str up; /* from the descriptor to the node */
 	uint64_t greeting; /* a timer, while the first byte is awaited */
 	bool greeting_late;
@@ -81,11 +81,8 @@ pipe_refused(struct pipe *p)
 
 	if (!libssh.is_connected(p->c.s->session))
 		return;
-	if (*p->host == '/')
-		err_set(&err, E_REMOTE, _("'%s' cannot reach '%s'"), p->c.s->login.name, p->host);
-	else
-		err_set(&err, E_REMOTE, _("'%s' cannot reach %s port %d"), p->c.s->login.name,
-			p->host, p->port);
+	err_set(&err, E_REMOTE, _("'%s' cannot reach %s port %d"), p->c.s->login.name, p->host,
+		p->port);
 	err_hint(&err, _("Check that the service is listening, and that sshd allows forwarding."));
 	pipe_end(p, &err);
 }
@@ -117,6 +114,15 @@ pipe_confirm(struct pipe *p)
 	}
 }
 
+static int
+command_start(struct pipe *p)
+{
+	int rc = p->has_session ? SSH_OK : libssh.channel_open_session(p->c.ch);
+
+	p->has_session = rc == SSH_OK;
+	return p->has_session ? libssh.channel_request_exec(p->c.ch, p->host) : rc;
+}
+
 static void
 pipe_connect(struct pipe *p)
 {
@@ -124,8 +130,8 @@ pipe_connect(struct pipe *p)
 
 	if (!p->c.ch && !chan_create(&p->c))
 		return pipe_refused(p);
-	if (*p->host == '/')
-		rc = libssh.channel_open_forward_unix(p->c.ch, p->host, "localhost", 0);
+	if (p->port == FORWARD_COMMAND)
+		rc = command_start(p);
 	else
 		rc = libssh.channel_open_forward(p->c.ch, p->host, p->port, "127.0.0.1", 0);
 	if (rc == SSH_ERROR)

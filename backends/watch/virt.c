@@ -12,23 +12,14 @@
 
 enum { LINE_MAX_BYTES = 64 << 10 };
 
-/* Tried in this order. libvirt lets any user read through a read-only socket, whereas the other one
- * needs root or polkit's consent. A cluster that we did not build may have modular daemons, or no
- * read-only socket. */
-static const char *const sockets[] = {
-	"/run/libvirt/libvirt-sock-ro",
-	"/run/libvirt/virtqemud-sock-ro",
-	"/run/libvirt/libvirt-sock",
-};
+/* libvirt's own relay finds the socket of monolithic and modular daemons. Any user may use the
+ * read-only one, but a cluster that we did not build may lack it. Forwarding the socket instead
+ * would fail: libssh 0.10 misreads the version of OpenSSH 10, and then refuses to. */
+static const char relay[] = "virt-ssh-helper -r qemu:///system || virt-ssh-helper qemu:///system";
 
-enum { SOCKETS = sizeof sockets / sizeof *sockets };
-
-/* The requests for forwarded ports; they outlive a stop() that comes before the answers. */
+/* The request for a forwarded port; it outlives a stop() that comes before the answer. */
 struct passage {
 	struct virt *virt;
-	size_t answers;
-	char uris[SOCKETS][48]; /* in the order of the requests */
-	struct err err;
 };
 
 struct virt {
@@ -117,15 +108,13 @@ on_done(void *ctx, int status)
 }
 
 static int
-helper_start(struct virt *v, const char *helper, const char *const uris[SOCKETS], struct err *err)
+helper_start(struct virt *v, const char *helper, const char *uri, struct err *err)
 {
 	static const struct proc_ops ops = { .out = on_out, .done = on_done };
 	CLEANUP(freep) char *program = helper ? xstrdup(helper) : paths_libexec("bascule-virt");
-	const char *argv[SOCKETS + 3] = { program, uris[0], v->domain };
+	const char *argv[] = { program, uri, v->domain, NULL };
 	struct proc_spec spec = { .argv = argv, .keep_stdin = true };
 
-	for (size_t i = 1; i < SOCKETS; i++)
-		argv[i + 2] = uris[i];
 	v->proc = proc_start(v->loop, &spec, &ops, v, err);
 	return v->proc ? 0 : err->code;
 }
@@ -163,7 +152,7 @@ virt_follow_uri(struct loop *l, const struct virt_spec *spec, const char *helper
 {
 	struct virt *v = virt_new(l, spec);
 
-	return helper_start(v, helper, (const char *[SOCKETS]){ uri }, err) ? virt_stop(v) : v;
+	return helper_start(v, helper, uri, err) ? virt_stop(v) : v;
 }
 
 static void
@@ -171,23 +160,17 @@ on_forward(void *ctx, int local_port, const struct err *err)
 {
 	struct passage *p = ctx;
 	struct virt *v = p->virt;
-	const char *uris[SOCKETS];
+	struct err failure = err ? *err : (struct err){ 0 };
+	char uri[48];
 
-	if (err && err->code)
-		p->err = *err;
-	/* The daemon speaks on its socket what it would speak on a port. */
-	snprintf(p->uris[p->answers], sizeof *p->uris, "qemu+tcp://127.0.0.1:%d/system",
-		 local_port);
-	if (++p->answers < SOCKETS)
-		return;
-	for (size_t i = 0; i < SOCKETS; i++)
-		uris[i] = p->uris[i];
-	if (v) {
-		v->passage = NULL;
-		if (p->err.code || helper_start(v, NULL, uris, &p->err))
-			virt_fail(v, p->err.what);
-	}
 	free(p);
+	if (!v)
+		return;
+	v->passage = NULL;
+	/* The daemon speaks on its socket what it would speak on a port. */
+	snprintf(uri, sizeof uri, "qemu+tcp://127.0.0.1:%d/system", local_port);
+	if (failure.code || helper_start(v, NULL, uri, &failure))
+		virt_fail(v, failure.what);
 }
 
 static struct virt *
@@ -202,8 +185,7 @@ virt_follow(struct loop *l, const struct virt_spec *spec, struct err *err)
 	v = virt_new(l, spec);
 	struct passage *p = v->passage = xcalloc(1, sizeof *p);
 	p->virt = v;
-	for (size_t i = 0; i < SOCKETS; i++)
-		spec->via->ops->forward(spec->via, sockets[i], 0, on_forward, p);
+	spec->via->ops->forward(spec->via, relay, FORWARD_COMMAND, on_forward, p);
 	return v;
 }
 

@@ -1,8 +1,8 @@
 /* bascule-virt: follows one VM through libvirt and says what it sees, a JSON object a line.
  *
- *	bascule-virt URI DOMAIN [URI...]
+ *	bascule-virt URI DOMAIN
  *
- * It uses the first URI that opens, and only reads.
+ * It only reads.
  * A program of its own because libvirt blocks, and because linking it would cost the console more
  * time and memory than all the rest. It ends when its stdin is closed; 1 = libvirt was lost. */
 #include <libvirt/libvirt.h>
@@ -234,8 +234,8 @@ main(int argc, char **argv)
 	struct watch w = { .bytes = -1 };
 	int code;
 
-	if (argc < 3) {
-		fputs("bascule-virt URI DOMAIN [URI...]\n", stderr);
+	if (argc != 3) {
+		fputs("bascule-virt URI DOMAIN\n", stderr);
 		return 2;
 	}
 	virSetErrorFunc(NULL, silent);
@@ -243,8 +243,6 @@ main(int argc, char **argv)
 		return watch_fail();
 	w.name = argv[2];
 	w.conn = virConnectOpenReadOnly(argv[1]);
-	for (int i = 3; i < argc && !w.conn; i++)
-		w.conn = virConnectOpenReadOnly(argv[i]);
 	if (!w.conn)
 		return watch_fail();
 	code = watch_run(&w);

@@ -79,6 +79,10 @@ struct shell_ops {
 	void (*done)(void *ctx, const struct err *err); /* E_STEP: its command has failed */
 };
 
+/* As the port of forward(): the host is a command, which runs once for each connection, with that as
+ * its input and output. */
+enum { FORWARD_COMMAND = -1 };
+
 struct transport_ops {
 	const char *name; /* "ssh", "local", "sim", "record" */
 	/* Starts it; connects first where needed. Never calls back before it returns. */

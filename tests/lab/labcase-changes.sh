@@ -16,7 +16,8 @@ guest_never_restarted()
 
 case_live()
 {
-	drill_on_owner live
+	drilled live "$at" --verbose
+	says 'the drill follows the migration in libvirt' 'libvirt: downtime ' "$tmp/out"
 	guest_never_restarted
 }
 

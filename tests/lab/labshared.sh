@@ -48,13 +48,13 @@ lab_secrets()
 	(umask 077 && printf '%s = Practice.2026\n' domain.admin fence.bmc-1.password fence.bmc-2.password >"$1")
 }
 
-# drilled DRILL NODE: runs the drill and judges its exit code. Emulation excuses one condition, the
+# drilled DRILL NODE [OPTION]: runs the drill and judges its exit code. Emulation excuses one condition, the
 # limit of the downtime: emulated nodes that share two processors are slower than any prediction.
 drilled()
 {
 	drilled_from=$(date +%s)
 	drilled_code=0
-	cluster drill "$1" --yes --node="$2" >"$tmp/out" 2>&1 || drilled_code=$?
+	cluster drill "$1" --yes --node="$2" ${3:+"$3"} >"$tmp/out" 2>&1 || drilled_code=$?
 	echo "# the drill $1: code $drilled_code, $(($(date +%s) - drilled_from)) s"
 	grep '^FAILED ' "$tmp/out" >"$tmp/failed"
 	sed 's/^/# /' "$tmp/failed"

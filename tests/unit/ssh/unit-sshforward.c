@@ -1,4 +1,4 @@
-/* Through other nodes: jump hosts, forwarded ports and sockets. */
+/* Through other nodes: jump hosts, forwarded ports and commands. */
 #include "tests/support/unit.h"
 #include <arpa/inet.h>
 #include <poll.h>
@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
-#include <sys/un.h>
 #include <sys/wait.h>
 #include <unistd.h>
 #include "base/alloc.h"
@@ -88,7 +87,7 @@ on_forward(void *ctx, int port, const struct err *err)
 	local_port = err ? -1 : port;
 }
 
-/* A connection to that port (or socket) of the node's, through a port of ours. */
+/* A connection to that port (or command) of the node's, through a port of ours. */
 static int
 connect_forwarded(struct transport *t, const char *host, int far_port)
 {
@@ -106,26 +105,19 @@ connect_forwarded(struct transport *t, const char *host, int far_port)
 	return fd;
 }
 
-/* An echoing socket: TCP, or a path. Returns the listener. */
+/* An echoing socket. Returns the listener. */
 static int
-echo_listen(const char *path, int *ret_port)
+echo_listen(int *ret_port)
 {
 	struct sockaddr_in in = { .sin_family = AF_INET };
-	struct sockaddr_un un = { .sun_family = AF_UNIX };
 	socklen_t n = sizeof in;
-	int fd = socket(path ? AF_UNIX : AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+	int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 
 	in.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-	if (path)
-		str_put(un.sun_path, sizeof un.sun_path, path);
-	assert_int_equal(path ? bind(fd, (struct sockaddr *)&un, sizeof un)
-			      : bind(fd, (struct sockaddr *)&in, sizeof in),
-			 0);
+	assert_int_equal(bind(fd, (struct sockaddr *)&in, sizeof in), 0);
 	assert_int_equal(listen(fd, 4), 0);
-	if (!path) {
-		getsockname(fd, (struct sockaddr *)&in, &n);
-		*ret_port = ntohs(in.sin_port);
-	}
+	getsockname(fd, (struct sockaddr *)&in, &n);
+	*ret_port = ntohs(in.sin_port);
 	return fd;
 }
 
@@ -195,22 +187,27 @@ send_through(int listener, int fd)
 }
 
 static void
-ports_and_sockets_are_forwarded(void **state)
+ports_and_commands_are_forwarded(void **state)
 {
 	struct bssh_params p = sshd_params(server);
 	struct transport *t = bssh_new(l, &p, &asker);
-	CLEANUP(freep) char *path = in_home("echo.sock");
-	int far_port = 0, tcp = echo_listen(NULL, &far_port), un = echo_listen(path, NULL), i;
+	int far_port = 0, tcp = echo_listen(&far_port), fd;
+	int64_t end_ms;
+	char answer[8] = "";
 
 	(void)state;
 	fresh_front(NULL);
-	for (i = 0; i < 2; i++) {
-		int near = connect_forwarded(t, i ? path : "127.0.0.1", i ? 0 : far_port);
-
-		send_through(i ? un : tcp, near);
-	}
+	send_through(tcp, connect_forwarded(t, "127.0.0.1", far_port));
 	close(tcp);
-	close(un);
+
+	fd = connect_forwarded(t, "echo noise >&2; head -c 3 | tr a-z A-Z", FORWARD_COMMAND);
+	assert_int_equal(send(fd, "a\0b", 3, 0), 3);
+	end_ms = loop_now_ms(l) + PATIENCE_MS;
+	while (recv(fd, answer, sizeof answer, MSG_DONTWAIT) < 0 && loop_now_ms(l) < end_ms)
+		loop_turn(l, 5);
+	assert_memory_equal(answer, "A\0B", 4);
+	assert_true(stream_ends(fd));
+	close(fd);
 	t->ops->close(t);
 }
 
@@ -243,7 +240,7 @@ slow_readers_lose_nothing(void **state)
 	const int64_t end_ms = loop_now_ms(l) + PATIENCE_MS;
 	struct bssh_params p = sshd_params(server);
 	struct transport *t = bssh_new(l, &p, &asker);
-	int far_port = 0, listener = echo_listen(NULL, &far_port), far = -1, fd;
+	int far_port = 0, listener = echo_listen(&far_port), far = -1, fd;
 	size_t sent = 0, got = 0, wrong = 0, turns, more;
 	static char data[64 << 10];
 	ssize_t n, i;
@@ -284,7 +281,7 @@ forwarded_ports_are_ours_alone(void **state)
 	(void)state;
 	if (geteuid() != 0)
 		unit_skip("only root can be another user for a while");
-	tcp = echo_listen(NULL, &far_port);
+	tcp = echo_listen(&far_port);
 	t = bssh_new(l, &p, &asker);
 	notices_listen(t);
 	forward_done = false;
@@ -322,7 +319,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(jump_hosts),
 		cmocka_unit_test(the_key_behind_a_jump_host_is_checked),
-		cmocka_unit_test(ports_and_sockets_are_forwarded),
+		cmocka_unit_test(ports_and_commands_are_forwarded),
 		cmocka_unit_test(slow_readers_lose_nothing),
 		cmocka_unit_test(forwarded_ports_are_ours_alone),
 	};

@@ -126,8 +126,9 @@ static void
 forward_refused(struct transport *t, const char *host, int port,
 		void (*done)(void *ctx, int local_port, const struct err *err), void *ctx)
 {
-	(void)t, (void)port;
-	str_addf(&asked, "%s ", strrchr(host, '/') + 1);
+	(void)t;
+	assert_int_equal(port, FORWARD_COMMAND);
+	str_add(&asked, host);
 	done(ctx, 0, &(struct err){ .code = E_LOST, .what = "no link" });
 }
 
@@ -142,26 +143,9 @@ read_only_sockets_come_first(void **state)
 	(void)state;
 	asked = STR_INIT(256);
 	virt_libvirt.stop(virt_libvirt.follow(loop, &spec, &err));
-	assert_string_equal(str_text(&asked), "libvirt-sock-ro virtqemud-sock-ro libvirt-sock ");
+	assert_ptr_equal(strstr(asked.s, "virt-ssh-helper -r "), asked.s);
 	assert_non_null(strstr(failure.what, "no link"));
 	str_done(&asked);
-}
-
-static void
-the_first_uri_that_opens_is_used(void **state)
-{
-	static const char script[] = "{ until [ -s \"$1\" ]; do sleep 0.05; done; } | "
-				     "\"${top_builddir:-.}/bascule-virt\" test:///nowhere test "
-				     "test:///default >\"$1\"; cat \"$1\"";
-	char path[] = "/tmp/unit-virt-XXXXXX";
-	const char *argv[] = { "sh", "-c", script, "sh", path, NULL };
-	CLEAN_STR out = STR_INIT(1024);
-
-	(void)state;
-	close(mkstemp(path));
-	proc_run(argv, NULL, &out, PATIENCE_MS, NULL);
-	unlink(path);
-	assert_non_null(strstr(str_text(&out), "running"));
 }
 
 int
@@ -173,7 +157,6 @@ main(void)
 		cmocka_unit_test(a_stopped_one_is_told_as_such),
 		cmocka_unit_test(a_way_that_leads_nowhere_is_told),
 		cmocka_unit_test(read_only_sockets_come_first),
-		cmocka_unit_test(the_first_uri_that_opens_is_used),
 	};
 
 	loop = loop_new();
