@@ -56,8 +56,27 @@ hardware_note(struct operation *op, const struct comparison *c, enum vm_version 
 				     "domain controller."));
 }
 
-void
-losses_note_restore(struct operation *op)
+/* The name "data" stands for disk.data.raw, and "vdb" for an imported disk.vdb.img. */
+static bool
+is_excluded(const struct operation *op, const struct vm *vm, const char *file)
+{
+	char *rest = arena_strdup(op->arena, vm->backup_exclude);
+
+	for (const char *name; (name = strsep(&rest, " ,"));)
+		if (!strcmp(file, arena_printf(op->arena, "disk.%s.raw", name)) ||
+		    !strcmp(file, arena_printf(op->arena, "disk.%s.img", name)))
+			return true;
+	return false;
+}
+
+static const char *
+detach_hint(void)
+{
+	return _("Take its line out of the VM's section, and run 'bascule apply'. Its file stays.");
+}
+
+int
+losses_note_restore(struct operation *op, const struct status_vm *v)
 {
 	const struct comparison c = survey_read(op);
 	const struct vm_difference *d = comparison_between(&c, VERSION_BACKUP, VERSION_DEFINED);
@@ -65,7 +84,11 @@ losses_note_restore(struct operation *op)
 	bool is_namesake = uuid && !is_defined_as(&c, "uuid", uuid);
 
 	for (; d; d = d->next)
-		if (!d->from)
+		if (!d->from && !is_excluded(op, v->vm, d->key) && !v->backup.unfinished)
+			return operation_refuse(op, detach_hint(),
+						_("the backup lacks %s, so %s would boot from "
+						  "disks of two dates"), d->key, v->name);
+		else if (!d->from)
 			operation_note(op, _("%s is not in the backup, and keeps its current data. "
 					     "If it has to match the other disks, detach it "
 					     "first."), d->key);
@@ -76,6 +99,7 @@ losses_note_restore(struct operation *op)
 		operation_note(op, _("The backup is of an earlier VM with this name. Its UUID and "
 				     "MAC addresses return after the next apply and restart."));
 	hardware_note(op, &c, VERSION_BACKUP);
+	return 0;
 }
 
 int
@@ -86,8 +110,7 @@ losses_note_revert(struct operation *op)
 
 	for (; d; d = d->next)
 		if (!d->from && is_linux(op))
-			return operation_refuse(op, _("Take its line out of the VM's section, and "
-						      "run 'bascule apply'. Its file stays."),
+			return operation_refuse(op, detach_hint(),
 						_("the snapshot lacks %s, so %s would boot from "
 						  "disks of two dates"),
 						d->key, op->request.object);

@@ -5,8 +5,9 @@
 
 #include "engine/action/flow.h"
 
-void losses_note_restore(struct operation *op);
-/* Returns 0, or refuses if the guest would boot from disks of two dates. */
+/* Both return 0, or refuse if the guest would boot from disks of two dates. A disk that its owner
+ * has excluded from backups is only named, and a restore that has begun can always finish. */
+int losses_note_restore(struct operation *op, const struct status_vm *v);
 int losses_note_revert(struct operation *op);
 /* For a VM whose disks are deleted. It asks for its survey itself. */
 void losses_note_removal(struct operation *op, const struct status_vm *v);

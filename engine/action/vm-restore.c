@@ -138,7 +138,8 @@ restore_propose(struct operation *op)
 					_("the LUN %s is not mounted"), v->vm->lun);
 	operation_note(op, _("The disks of %s will be replaced by the backup %s."), v->name,
 		       backup_describe(op, b));
-	losses_note_restore(op);
+	if (losses_note_restore(op, v))
+		return E_STEP;
 	if (room && backup_number(room->field[0])) {
 		if (overwrite_propose(op, room))
 			return E_STEP;
