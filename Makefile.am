@@ -524,6 +524,7 @@ libcli_a_SOURCES = \
 	cli/session.c cli/session.h \
 	cli/statusout.c cli/statusout.h \
 	cli/swap.c cli/swap.h \
+	cli/synonyms.c cli/synonyms.h \
 	cli/terminal.c cli/terminal.h \
 	cli/verb.h \
 	cli/verb-adopt.c \

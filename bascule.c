@@ -251,6 +251,10 @@ static int
 nobody_there(const struct options *o)
 {
 	const char *word = o->words.n ? o->words.at[0] : NULL;
+	if (o->demo) {
+		input_refused(_("bascule: the demo needs a terminal, or --linear\n"));
+		return EXIT_INPUT;
+	}
 	if (!word) {
 		verbs_usage(stderr);
 		return EXIT_INPUT;
@@ -278,6 +282,18 @@ no_verb(int argc, char **argv)
 	return code;
 }
 
+/* A cluster file of that name comes first. */
+static int
+demo_front(int argc, char **argv)
+{
+	static char option[] = "--demo";
+	struct stat st;
+
+	if (stat(argv[1], &st) || !S_ISREG(st.st_mode))
+		argv[1] = option;
+	return no_verb(argc, argv);
+}
+
 /* A build between two releases says from which commit it is. */
 static int
 version_print(void)
@@ -299,6 +315,8 @@ dispatch(const struct globals *g, int argc, char **argv)
 		verbs_usage(stdout);
 	if (g->help)
 		return EXIT_DONE;
+	if (v && !strcmp(v->name, "demo"))
+		return demo_front(argc, argv);
 	if (v && !strcmp(v->name, "exercise"))
 		return exercise_front(v, argc - 1, argv + 1);
 	if (v && !strcmp(v->name, "status"))

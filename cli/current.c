@@ -201,7 +201,7 @@ is_misplaced_name(const struct services *sv, const struct verb_entry *v, const c
 		return false;
 	err_set(&err, E_INPUT, _("'%s' covers the whole cluster, and takes no name such as '%s'"),
 		v->name, word);
-	err_hint(&err, _("Leave the name out. In the cockpit, F4 shows one VM or node."));
+	err_hint(&err, _("Nothing was done."));
 	err_print(&err);
 	return true;
 }

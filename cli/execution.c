@@ -474,7 +474,7 @@ change_allowed(const struct execution *x)
 	input_refused(_("bascule: '%s' changes machines and there is no terminal to confirm "
 			"on; nothing was done\n"
 			"  Preview it with --dry-run, then use --yes.\n"),
-		x->mode == MODE_UNDO ? "undo" : "apply");
+		x->mode == MODE_UNDO ? "teardown" : "apply");
 	return false;
 }
 

@@ -1,4 +1,4 @@
-/* bascule check, apply, revert and undo. */
+/* bascule check, apply, revert and teardown. */
 #include "cli/verb.h"
 
 #include "base/nls.h"
@@ -107,10 +107,20 @@ static const struct option_row undo_options[] = {
 	{ 0 },
 };
 
+const struct verb_entry verb_teardown = {
+	.name = "teardown",
+	.args = N_("FILE [OPTIONS]"),
+	.help = N_("tear down the cluster, or a part of it"),
+	.max_args = 1,
+	.options = undo_options,
+	.opens = OPEN_UNDO_PLAN,
+	.run = undo_run,
+};
+
 const struct verb_entry verb_undo = {
 	.name = "undo",
 	.args = N_("FILE [OPTIONS]"),
-	.help = N_("tear down the cluster, or a part of it"),
+	.help = N_("another name for teardown"),
 	.max_args = 1,
 	.options = undo_options,
 	.opens = OPEN_UNDO_PLAN,

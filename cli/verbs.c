@@ -6,6 +6,7 @@
 #include "base/nls.h"
 #include "base/paths.h"
 #include "base/str.h"
+#include "cli/synonyms.h"
 #include "cli/verb-operate.h"
 
 /* The commands in the order of --help, with their group and the arguments of an example. Each is
@@ -18,20 +19,22 @@
 	X(check, BUILD, "my.ini") \
 	X(apply, BUILD, "my.ini --dry-run") \
 	X(revert, BUILD, "my.ini --dry-run") \
-	X(undo, BUILD, "my.ini --only=ha --dry-run") \
-	X(use, RUN, "my.ini --world=simulated") \
-	X(status, RUN, "my.ini") \
-	X(console, RUN, "my.ini web") \
-	X(update, RUN, "my.ini --dry-run") \
-	X(reboot, RUN, "my.ini hv-2") \
-	X(backup, RUN, "my.ini --to=backup") \
-	X(drill, RUN, "my.ini live") \
-	X(health, RUN, "/var/lib/bascule-status/root-my.ini") \
+	X(teardown, BUILD, "my.ini --only=ha --dry-run") \
+	X(undo, UNLISTED, "my.ini --only=ha --dry-run") \
+	X(backup, BACKUPS, "my.ini --to=backup") \
+	X(use, CLUSTER, "my.ini --world=simulated") \
+	X(status, CLUSTER, "my.ini") \
+	X(console, VM, "my.ini web") \
+	X(reboot, NODE, "my.ini hv-2") \
+	X(update, NODE, "my.ini --dry-run") \
+	X(drill, CLUSTER, "my.ini live") \
+	X(health, CLUSTER, "/var/lib/bascule-status/root-my.ini") \
 	X(why, REPAIR, "my.ini --since=2h") \
 	X(history, REPAIR, "my.ini --last=5") \
 	X(report, REPAIR, "my.ini --html=report.html") \
 	X(doctor, REPAIR, "my.ini") \
 	X(probe, REPAIR, "192.0.2.20") \
+	X(demo, UNLISTED, "--lang=fr") \
 	X(exercise, LEARN, "list") \
 	X(lab, LEARN, "status") \
 	X(example, LEARN, "three-nodes >my.ini") \
@@ -45,11 +48,17 @@
 #define HELP(name, group, example) { &verb_##name, GROUP_##group, example },
 VERBS(DECLARE)
 
-enum group { GROUP_BUILD, GROUP_RUN, GROUP_REPAIR, GROUP_LEARN, GROUP__COUNT };
+enum group {
+	GROUP_BUILD, GROUP_VM, GROUP_NODE, GROUP_CLUSTER, GROUP_BACKUPS, GROUP_REPAIR, GROUP_LEARN,
+	GROUP_UNLISTED
+};
 
 static const char *const group_titles[] = {
 	[GROUP_BUILD] = N_("Build a cluster:"),
-	[GROUP_RUN] = N_("Run it:"),
+	[GROUP_VM] = N_("VMs:"),
+	[GROUP_NODE] = N_("Nodes:"),
+	[GROUP_CLUSTER] = N_("The whole cluster:"),
+	[GROUP_BACKUPS] = N_("Backups:"),
 	[GROUP_REPAIR] = N_("Diagnose and repair:"),
 	[GROUP_LEARN] = N_("Learn:"),
 };
@@ -61,29 +70,38 @@ struct verb_help {
 };
 
 static struct verb_help
+action_help(const struct verb_entry *v)
+{
+	static const struct verb_help by_object[] = {
+		[OBJECT_CLUSTER] = { NULL, GROUP_CLUSTER, "my.ini --dry-run" },
+		[OBJECT_NODE] = { NULL, GROUP_NODE, "my.ini hv-2" },
+		[OBJECT_VM] = { NULL, GROUP_VM, "my.ini web" },
+	};
+	const struct action_option *last = request_positional(v->action);
+	struct verb_help help = by_object[v->action->object];
+
+	if (word_in("restore repository", v->name))
+		help.group = GROUP_BACKUPS;
+	if (!strcmp(v->name, "add"))
+		help.example = "my.ini web --install=admin:debian.iso";
+	else if (!strcmp(v->name, "clone"))
+		help.example = "my.ini web web2";
+	else if (last && last->value == VALUE_TEXT)
+		help.example = "my.ini web admin:drivers.iso";
+	else if (last)
+		help.example = "my.ini web hv-2";
+	return help;
+}
+
+static struct verb_help
 help_of(const struct verb_entry *v)
 {
 	static const struct verb_help fixed[] = { VERBS(HELP) };
-	static const char *const examples[] = {
-		[OBJECT_CLUSTER] = "my.ini --dry-run",
-		[OBJECT_NODE] = "my.ini hv-2",
-		[OBJECT_VM] = "my.ini web",
-	};
 
 	for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++)
 		if (fixed[i].verb == v)
 			return fixed[i];
-	const struct action_option *last = request_positional(v->action);
-
-	if (!strcmp(v->name, "add"))
-		return (struct verb_help){ v, GROUP_RUN, "my.ini web --install=admin:debian.iso" };
-	if (!strcmp(v->name, "clone"))
-		return (struct verb_help){ v, GROUP_RUN, "my.ini web web2" };
-	if (last && last->value == VALUE_TEXT)
-		return (struct verb_help){ v, GROUP_RUN, "my.ini web admin:drivers.iso" };
-	if (last)
-		return (struct verb_help){ v, GROUP_RUN, "my.ini web hv-2" };
-	return (struct verb_help){ v, GROUP_RUN, examples[v->action->object] };
+	return action_help(v);
 }
 
 const struct verb_entry *const *
@@ -114,6 +132,14 @@ static const struct option_row wizard_options[] = {
 const struct verb_entry verb_wizard = {
 	.name = "wizard",
 	.max_args = 1,
+	.options = wizard_options,
+};
+
+/* Another spelling of --demo. Like the wizard, it is started by bascule.c. */
+const struct verb_entry verb_demo = {
+	.name = "demo",
+	.args = N_("[OPTIONS]"),
+	.help = N_("explore the built-in simulated cluster"),
 	.options = wizard_options,
 };
 
@@ -179,6 +205,8 @@ verb_run(const struct verb_entry *v, const struct services *sv, int argc, char *
 		code = v->run(&s, &o);
 	else if (v->refused)
 		code = v->refused(&o, code);
+	if (code == EXIT_INPUT && !is_for_programs(&o))
+		synonym_object_hint(sv, v, &o);
 	session_done(&s);
 	options_done(&o);
 	return code;
@@ -188,6 +216,9 @@ int
 verb_unknown(const char *name)
 {
 	struct words names = { 0 };
+
+	if (synonym_report(name))
+		return EXIT_INPUT;
 	for (const struct verb_entry *const *v = verbs(); *v; v++)
 		vec_push(&names, (*v)->name);
 	const char *near = word_nearest(name, names.at, names.n);
@@ -215,10 +246,11 @@ verbs_usage(FILE *to)
 {
 	CLEANUP(freep) char *example = paths_example();
 	fprintf(to, _("usage: bascule [FILE] [OPTIONS]          open the wizard in a terminal\n"
-		      "       bascule COMMAND [FILE] [OPTIONS]  run one command\n"));
+		      "       bascule COMMAND [FILE] [OPTIONS]  run one command\n"
+		      "       bascule demo                      try a simulated cluster\n"));
 	fprintf(to,
 		_("Builds, tests and runs a high-availability virtualization cluster over SSH.\n"));
-	for (enum group group = 0; group < GROUP__COUNT; group++) {
+	for (enum group group = 0; group < GROUP_UNLISTED; group++) {
 		fprintf(to, "\n%s\n", _(group_titles[group]));
 		for (const struct verb_entry *const *v = verbs(); *v; v++)
 			if (help_of(*v).group == group)

@@ -303,7 +303,7 @@ const struct stepfile_key step_keys[] = {
 	{ "data", KEY_BOOL, AT(data),
 	  .help =
 	  "The step creates data. It is not undone for `state = leaving`, only for `state = "
-	  "erased` and by `bascule undo`. The same applies to undo_risk = destructive." },
+	  "erased` and by `bascule teardown`. The same applies to undo_risk = destructive." },
 	{ "msg.", KEY_CALL, .call = set_message,
 	  .help =
 	  "The text of the message ID, with {1} to {9} for its arguments. A message is looked "

@@ -336,7 +336,7 @@ check_nodes(struct validation *v)
 			  _("more than %d machines"), NODES_MAX);
 	if (hypervisors < 2 && leaving)
 		notes_add(&v->notes, model_line(v->m, SECTION_NODE, leaving->name, "state"),
-			  _("Add its replacement first. To remove the whole cluster, use 'bascule undo'."),
+			  _("Add its replacement first. To remove the whole cluster, use 'bascule teardown'."),
 			  _("machine '%s' is being removed, but at least two hypervisors must remain"),
 			  leaving->name);
 	else if (hypervisors == 0)

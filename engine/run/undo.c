@@ -122,7 +122,7 @@ undo_refuse(struct run *r)
 	err_set(&e, E_INPUT, _("cannot undo the selected steps because others depend on them: %s"),
 		str_text(&standing));
 	if (vms_depend(r))
-		err_hint(&e, _("Nothing was changed. undo tears down, and VMs depend on this. "
+		err_hint(&e, _("Nothing was changed. VMs depend on what would be torn down. "
 			       "'bascule revert' takes back an edit, and 'bascule remove' removes "
 			       "one VM."));
 	else

@@ -170,7 +170,7 @@ status_backups_judge(const struct reading *r)
 		status_trouble_add(s, TROUBLE_BACKUP, "", "",
 				   _("The nodes still take and delete backups, but the cluster file "
 				     "has no [backup]. Put it back; to end them, then run 'bascule "
-				     "undo FILE --only=cluster/repository,cluster/backup'."));
+				     "teardown FILE --only=cluster/repository,cluster/backup'."));
 	vec_each(v, &s->vms) {
 		if (!v->vm && v->control != CONTROL_OUTSIDE)
 			unlisted_judge(s, v);
