@@ -1,7 +1,8 @@
 """Watches the live migrations from one node, so that one that fails leaves its guest running (docs/dev/handover.md).
 
 It works in its own folder. `order` has a line "SOURCE THIS-NODE JOB-NODE LIBVIRT-URI", and a line "RESOURCE TO" for
-each VM. A word in `stop` ends the migrations. `report` gets a line "RESOURCE OUTCOME REASON" for each VM.
+each VM. A word in `stop` ends the migrations. `report` gets a line "RESOURCE OUTCOME REASON" for each VM. `waiting`
+has "RESOURCE NODE" once a rescue has waited long for that node.
 """
 import contextlib
 import copy
@@ -10,6 +11,7 @@ import glob
 import json
 import os
 import re
+import shlex
 import signal
 import socket
 import subprocess
@@ -25,6 +27,15 @@ IDLE_S = 300     # without any operation, after which no migration will come
 DISPATCH_S = 2   # until a migration that Pacemaker has already ordered shows up
 DOUBT_S = 60     # for which the guest may seem to be in the wrong state or place
 KEEPALIVE_S = 40  # until virsh gives up a silent libvirt
+ABORT_S = 10     # for a migration to end after its abort
+RENEW_S = 600    # before its end, the guard of a blocked VM is extended
+HEARTBEAT_SUFFIX = "-heartbeat"
+# libvirt's states of a guest that cannot have switched over.
+AT_HOME = ("running", "pmsuspended", "paused (I/O error)", "paused (user)")
+# For the destination: kills the QEMU that was to receive the domain $1.
+KILL_INCOMING = """for file in $(grep -lszF -e "guest=$1," /proc/[0-9]*/cmdline); do
+    pid=${file%/*}; ! grep -qszx -e -incoming "$file" || kill -KILL "${pid##*/}"
+done"""
 
 
 def call(*command: str, stdin: str = "", limit_s: int = 60) -> Optional[str]:
@@ -100,6 +111,10 @@ def seconds(timeout: str) -> int:
     return int(number[1]) * {"m": 60, "h": 3600}.get(number[2][:1], 1) if number else 3600
 
 
+def date_in(later_s: int) -> str:
+    return time.strftime("%F %TZ", time.gmtime(time.time() + later_s))
+
+
 class Guard:
     """The change of the CIB that makes Pacemaker leave a VM alone when its migration fails."""
 
@@ -163,7 +178,7 @@ class Guard:
 
     def commit(self) -> bool:
         for end, extra_s in self.ends:
-            end.set("end", time.strftime("%F %TZ", time.gmtime(time.time() + self.total_s + extra_s)))
+            end.set("end", date_in(self.total_s + extra_s))
         text = tostring(self.change, "unicode")
         return not self.ends or call("cibadmin", "--modify", "-o", "resources", "--xml-pipe", stdin=text) is not None
 
@@ -178,7 +193,9 @@ class Watcher:
         self.cib = Element("cib")
         self.active_at = self.withdrawn_at = time.monotonic()
         self.doubted_at: dict[str, float] = {}
-        self.lost_at: dict[str, float] = {}
+        self.aborted_at: dict[str, float] = {}
+        self.blocked_at: dict[str, float] = {}
+        self.probe_due: dict[str, float] = {}
 
     def begin(self) -> None:
         guard = Guard(self.cib, self.node)
@@ -245,23 +262,27 @@ class Watcher:
             right, self.withdrawn_at = False, time.monotonic()
         return right
 
+    def qemu_pid(self, resource: str) -> str:
+        return read(f"/run/libvirt/qemu/{self.domain(resource)}.pid").strip() if self.node == self.source else ""
+
     def disconnect(self, resource: str) -> None:
         """At the switch-over, QEMU takes no command until its writes to a lost destination have timed out."""
-        pid = read(f"/run/libvirt/qemu/{self.domain(resource)}.pid").strip() if self.node == self.source else ""
+        pid = self.qemu_pid(resource)
         for line in (call("ss", "-Htnp", "dport >= :49152 and dport <= :49215") or "").splitlines():
             if f",pid={pid}," in line:
                 call("ss", "-Htn", "--kill", "src", line.split()[3], "dst", line.split()[4])
 
     def abort(self, resource: str) -> None:
         is_lost = self.moves[resource] not in members(self.cib)
-        if is_lost:
+        waited_s = time.monotonic() - self.aborted_at.setdefault(f"{resource} {is_lost}", time.monotonic())
+        is_stuck = is_lost or waited_s > ABORT_S
+        if is_stuck:
             self.disconnect(resource)
         self.virsh(resource, "domjobabort")
-        if not is_lost:
+        if not is_stuck:
             return
-        # virsh would wait for the destination until its connection times out. Only it can resume a paused guest.
-        waited_s = time.monotonic() - self.lost_at.setdefault(resource, time.monotonic())
-        if waited_s < KEEPALIVE_S and not self.virsh(resource, "domstate").startswith("running"):
+        # virsh may wait for the destination until the operation times out. Only it can resume a paused guest.
+        if not (is_lost and waited_s > KEEPALIVE_S or self.virsh(resource, "domstate").startswith("running")):
             return
         for folder in self.agent_processes(resource):
             if read(folder + "/comm").strip() in ("virsh", "ssh"):
@@ -276,9 +297,32 @@ class Watcher:
                  or re.findall(rf"Result of migrate_to operation for {name} on \S+ (.*)", log))
         return " ".join(found[0].split()) if found else ""
 
-    def doubt(self, resource: str) -> None:
-        if time.monotonic() - self.doubted_at.setdefault(resource, time.monotonic()) > DOUBT_S:
+    def doubt(self, resource: str, guest: str) -> None:
+        """Leaves the VM to Pacemaker after a while, unless its guest runs on the source, or may do so."""
+        if guest.startswith(AT_HOME) or not guest and os.path.exists(f"/proc/{self.qemu_pid(resource) or 0}"):
+            self.doubted_at.pop(resource, None)
+        elif time.monotonic() - self.doubted_at.setdefault(resource, time.monotonic()) > DOUBT_S:
             self.memory["outcomes"][resource] = "lost"
+
+    def renew_guard(self, resource: str) -> None:
+        ends = [one for one in self.cib.iterfind(f".//primitive[@id='{resource}']//date_expression")
+                if one.attrib["id"].startswith("end." + GUARD)]
+        for end in ends if any(one.attrib["end"] < date_in(RENEW_S) for one in ends) else []:
+            is_block = end.attrib["id"].startswith(f"end.{GUARD}block.")
+            end.set("end", date_in(2 * RENEW_S + (0 if is_block else 3600)))
+            call("cibadmin", "--modify", "-o", "resources", "--xml-text", tostring(end, "unicode"))
+
+    def kill_incoming(self, resource: str) -> None:
+        """Only for a guest that is at home. A libvirt that hangs leaves this QEMU, and may resume it later."""
+        to, command = self.moves[resource], ["sh", "-c", KILL_INCOMING, "sh", self.domain(resource)]
+        if to == self.node:
+            call(*command)
+            return
+        hosts = [to + HEARTBEAT_SUFFIX, to] if to + HEARTBEAT_SUFFIX in read("/etc/hosts").split() else [to]
+        for host in hosts:
+            if call("ssh", "-o", "BatchMode=yes", "-o", "StrictHostKeyChecking=yes", "-o", "ConnectTimeout=10",
+                    f"root@{host}", shlex.join(command), limit_s=30) is not None:
+                return
 
     def probe(self, resource: str, node: str) -> str:
         """Has the VM probed there once. Returns the agent's code, or "" until it has come."""
@@ -290,19 +334,29 @@ class Watcher:
         return next((one.attrib["rc-code"] for one in operations if is_probe(one) and not is_pending(one)
                      and identity(one) not in self.memory["refreshed"][key]), "")
 
-    def is_absent_elsewhere(self, resource: str, state: Element) -> bool:
+    def is_absent_elsewhere(self, resource: str, state: Element, guest: str) -> bool:
         """The record of an earlier migration has to go too: without its other half it would count as interrupted."""
-        absent = True
+        absent, now = True, time.monotonic()
+        waited_s = now - self.blocked_at.setdefault(resource, now)
         for node in (one.attrib["name"] for one in state.iterfind("nodes/node[@online='true']")):
             key = f"{resource} {node}"
             migrated = any("migrate" in one.attrib["operation"] for one in history(self.cib, resource, node))
             if node == self.source or not (node == self.moves[resource] or migrated or key in self.memory["refreshed"]):
                 continue
-            code = self.probe(resource, node)
-            absent &= code == NOT_RUNNING
-            if code not in ("", NOT_RUNNING):
+            is_due = now >= self.probe_due.get(key, 0)
+            if (is_due and node == self.moves[resource] and key not in self.memory["refreshed"]
+                    and guest.startswith(AT_HOME)):
+                self.kill_incoming(resource)
+            code = self.probe(resource, node) if is_due else ""
+            if code == NOT_RUNNING:
+                continue
+            absent = False
+            if code:
                 del self.memory["refreshed"][key]
-                self.doubt(resource)
+                # A probe that hangs holds up every failover, so the pauses grow.
+                self.probe_due[key] = now + min(waited_s, IDLE_S)
+            if waited_s > DOUBT_S:
+                write("waiting", f"{resource} {node}\n")
         return absent
 
     def rescue(self, resource: str) -> None:
@@ -314,6 +368,7 @@ class Watcher:
                     kept = one.get("rc-code") == "0"
                     self.memory["outcomes"][resource] = self.memory["failed"][resource] if kept else "lost"
             return
+        self.renew_guard(resource)
         state = ask("crm_mon", "-1", "--inactive", "--output-as=xml")
         if (state is None or not state.findall(".//current_dc[@with_quorum='true']")
                 or state.findall("nodes/node[@unclean='true']")
@@ -322,13 +377,14 @@ class Watcher:
         # After a time-out of the operation, libvirt may still be copying.
         if "Unbounded" in self.virsh(resource, "domjobinfo"):
             self.abort(resource)
-        elif self.is_absent_elsewhere(resource, state):
-            guest = self.virsh(resource, "domstate", "--reason")
-            # A guest that a migration has left paused may have run on the destination.
-            if guest.startswith("paused") and not guest.startswith(("paused (I/O error)", "paused (user)")):
-                self.doubt(resource)
-            else:
-                self.probe(resource, self.source)
+            return
+        guest = self.virsh(resource, "domstate", "--reason")
+        # A guest that a migration has left paused may have run on the destination.
+        may_have_left = guest.startswith("paused") and not guest.startswith(AT_HOME)
+        if self.is_absent_elsewhere(resource, state, guest) and not may_have_left:
+            self.probe(resource, self.source)
+        else:
+            self.doubt(resource, guest)
 
     def follow(self, resource: str) -> bool:
         """True while its migration, or what follows from it, is under way."""

@@ -113,6 +113,7 @@ handover_tend()
 				[ "$1" != 0 ] || [ -s "$one/stop" ] || echo withdrawn >"$one/stop"
 				if ! flock -n "$one/order" true; then
 					echo alive
+					[ ! -s "$one/waiting" ] || echo "waiting $one $(cat "$one/waiting")"
 				elif [ "$2" = yes ]; then
 					launch "$one"
 					echo revived
@@ -120,9 +121,22 @@ handover_tend()
 			done' "$tend_plans" $tend_again || continue
 		case $said in
 		*revived*) handover_revived="${handover_revived:-} $tend_host" ;;
+		*'waiting '*) handover_tell_waiting "${said##*waiting }" ;;
 		'') guards_drop "[substring-after(@id,'.by.')='$tend_host']" ;;
 		esac
 	done
+}
+
+# handover_tell_waiting "SOURCE RESOURCE NODE"
+# Part of handover_tend. Warns once for each VM.
+handover_tell_waiting()
+{
+	local tell_source tell_vm tell_node
+	read -r tell_source tell_vm tell_node <<-EOF
+	$1
+	EOF
+	word_in "$tell_vm" "${handover_told:-}" || warn rescue-waits "${tell_vm#vm-}" "$tell_source" "$tell_node"
+	handover_told="${handover_told:-} $tell_vm"
 }
 
 # guards_drop [PREDICATE]

@@ -111,8 +111,13 @@ vm_cleanup()
 	case ${cluster_xml:-} in
 	*"<failure op_key=\"$1_monitor_"*) vms_settle || return ;;
 	esac
-	cib_write crm_resource --cleanup --resource "$1" 2>&1
+	gate_pass vm_cleanup_run crm_resource --cleanup --resource "$1" 2>&1
 }
+
+# vm_cleanup_run COMMAND…
+# Part of vm_cleanup. The command times out (124) if a node with an old failure has just died. The others have cleaned
+# up then, and the fencing erases that node's records.
+vm_cleanup_run() { run "$@" || [ $? -eq 124 ]; }
 
 # $pins_path
 # The XPath of all pins.

@@ -32,24 +32,31 @@ check()
 }
 
 # NODE. Its refresh erases the second half of an earlier migration. If the source still had the first half, the
-# scheduler would take that migration for an interrupted one, and restart the VM once more.
+# scheduler would take that migration for an interrupted one, and restart the VM once more. A source that dies
+# meanwhile loses its records when it is fenced.
 reboot_forget_migrations()
 {
 	for reboot_source in $members; do
 		[ "$reboot_source" != "$1" ] &&
 			cib_find "//*[@uname='$reboot_source']//*[@operation_key='${action_resource}_migrate_to_0']" ||
 			continue
-		cib_write crm_resource --refresh --resource "$action_resource" --node "$reboot_source" 2>&1 || return
+		cib_write crm_resource --refresh --resource "$action_resource" --node "$reboot_source" 2>&1 ||
+			{ cluster_look && ! word_in "$reboot_source" "$members"; } ||
+			fail not-refreshed "$vm_name" "$reboot_source" || return
 	done
 }
 
-# The probe after a refresh finds the VM off, which counts as no failure. The monitor may have been quicker.
+# NODE. Lets the monitor report that the guest is off.
+# shellcheck disable=SC2016 # for the VM's node
+reboot_unmark() { guest_ask "$action_resource" "$1" 'rm -f "/run/bascule-job/$domain.shutdown"'; }
+
+# The probe after a refresh finds the VM off, which counts as no failure. If the refresh fails, the monitor finds it.
+# No other node is needed once the guest is off.
 reboot_pinned()
 {
-	pins_set "$action_resource restart $1 $1" &&
-		guest_shut_down "$action_resource" "$1" "$reboot_seconds" force && vms_settle || return
-	reboot_forget_migrations "$1" || return
-	vm_refresh "$action_resource" "$1" || return
+	reboot_forget_migrations "$1" && pins_set "$action_resource restart $1 $1" || return
+	guest_shut_down "$action_resource" "$1" "$reboot_seconds" force || { reboot_unmark "$1"; return 1; }
+	vm_refresh "$action_resource" "$1" || reboot_unmark "$1"
 	until_moved reboot_over && resource_where "$action_resource" || fail not-started "$vm_name" || return
 	[ "$where" = "$1" ] || ! resource_failed "$action_resource" || fail started-elsewhere "$vm_name" "$1" "$where"
 }

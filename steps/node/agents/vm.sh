@@ -15,10 +15,13 @@ state=$folder/$domain.state
 jobs=/usr/local/sbin/bascule-job
 catch_up=/usr/local/sbin/bascule-catch-up
 hooks=/usr/local/lib/bascule/vm.d
+emulator=/run/resource-agents/VirtualDomain-$domain-emu.state
 # The definition for the next migration, after a move to another LUN (ha/moved).
 moved=/run/bascule-job/$domain.xml
 # The uptime until which `bascule stop` or `restart` answers for the guest, while it waits for its shutdown.
 shutdown_mark=/run/bascule-job/$domain.shutdown
+# Is left by a start that has not ended. A libvirt that hangs may carry it out at any later time.
+start_mark=/run/bascule-job/$domain.starting
 seen=
 newline='
 '
@@ -30,10 +33,11 @@ export OCF_RESOURCE_TYPE
 say() { logger -t bascule-vm "$domain: $*"; }
 hypervisor() { virsh --quiet --connect "${OCF_RESKEY_hypervisor:-qemu:///system}" "$@"; }
 
-# Sets $seen to the VM's state, to "absent" if libvirt has no such domain, or to "" if it gives no answer.
+# [SECONDS]. Sets $seen to the VM's state, to "absent" if libvirt has no such domain, or to "" if it gives no answer.
 runs()
 {
-	seen=$(LC_ALL=C hypervisor domstate "$domain" 2>&1) || case $seen in
+	seen=$(LC_ALL=C ${1:+timeout "$1"} virsh --quiet --connect "${OCF_RESKEY_hypervisor:-qemu:///system}" \
+		domstate "$domain" 2>&1) || case $seen in
 	"error: failed to get domain '$domain'") seen=absent ;;
 	*) seen= ;;
 	esac
@@ -42,15 +46,71 @@ runs()
 	esac
 }
 
-# True if the resource is as bascule makes it, with no parameter that gives VirtualDomain more to do. Its probe has
-# then noted the emulator, by which it finds the VM while libvirt is down.
-ordinary()
+# True if the resource is as bascule makes it, with no parameter that gives VirtualDomain more to do.
+is_ours()
 {
 	[ "${OCF_RESKEY_hypervisor:-} $config" = "qemu:///system /etc/bascule/vm/$domain.xml" ] &&
 		[ -z "${OCF_RESKEY_monitor_scripts:-}${OCF_RESKEY_start_resources:-}${OCF_RESKEY_backingfile:-}" ] &&
 		[ -z "${OCF_RESKEY_save_config_on_stop:-}${OCF_RESKEY_sync_config_on_stop:-}" ] &&
-		[ -s "/run/resource-agents/VirtualDomain-$domain-emu.state" ] &&
 		grep -qsF "<name>$domain</name>" "$config"
+}
+
+# True if VirtualDomain's probe has also noted the emulator, by which it finds the VM while libvirt is down.
+ordinary() { [ -s "$emulator" ] && is_ours; }
+
+has_process() { grep -qsz "^guest=$domain," /proc/[0-9]*/cmdline; }
+
+# True if the VM has no QEMU here, and will get none. One that is ending has no command line, but may still write.
+is_gone()
+{
+	pid=$(cat "/run/libvirt/qemu/$domain.pid" 2>/dev/null)
+	[ ! -e "$start_mark" ] && [ ! -e "/proc/${pid:-0}" ] && ! has_process
+}
+
+# Like runs, but the process table answers for a silent libvirt. A time-out would cost all guests of this node, and
+# hold up every failover.
+look()
+{
+	runs 10
+	[ -z "$seen" ] || return 0
+	if has_process; then
+		seen=unreachable
+	elif is_gone; then
+		seen=gone
+	fi
+}
+
+# Like runs. Exits if libvirt stays silent, so that the cluster tries another node and need not fence this one.
+runs_before_start()
+{
+	while is_ours && is_gone; do
+		runs 30 && return
+		[ -z "$seen" ] || return 1
+		read -r now _ </proc/uptime
+		if [ $((${now%.*} - began)) -ge $((limit_ms < 180000 ? limit_ms / 2000 : 90)) ]; then
+			echo 'ocf-exit-reason:libvirt does not answer' >&2
+			exit 1
+		fi
+		sleep 1
+	done
+	runs
+}
+
+# Exits if the answer needs no VirtualDomain.
+monitor()
+{
+	is_ours || return 0
+	if [ "${OCF_RESKEY_CRM_meta_interval:-0}" = 0 ]; then
+		ordinary && is_gone && exit 7
+		look
+	else
+		look
+		[ "$seen" = running ] && [ -s "$emulator" ] && exit 0
+	fi
+	case $seen in
+	unreachable) exit 0 ;;
+	gone) exit 7 ;;
+	esac
 }
 
 # At a shutdown of the node, systemd leaves the VMs to the cluster only if this target is active (service/install).
@@ -104,12 +164,12 @@ migrate()
 # ACTION. Reads $seen.
 carry_out()
 {
-	ordinary || seen=
+	[ "$seen" = gone ] || [ "$seen" = unreachable ] || ordinary || seen=
 	case $1,$seen in
 	start,absent) boot ;;
 	migrate_to,running) migrate ;;
-	migrate_from,running) order_shutdown ;;
-	stop,absent) ;;
+	migrate_from,running | migrate_from,unreachable) order_shutdown ;;
+	stop,absent | stop,gone) ;;
 	*) "$agent" "$1" ;;
 	esac
 }
@@ -312,7 +372,7 @@ meta-data)
 	exit
 	;;
 monitor | status)
-	[ "${OCF_RESKEY_CRM_meta_interval:-0}" != 0 ] && ordinary && runs && [ "$seen" = running ] && exit 0
+	monitor
 	[ "${OCF_RESKEY_CRM_meta_interval:-0}" != 0 ] && is_awaited && exit 0
 	! wake || exit 0 # it may be asleep again by now
 	exec "$agent" "$@"
@@ -328,15 +388,16 @@ migrate_from)
 	event=started
 	job_cancel
 	[ -e "$config" ] || definition_renew
-	runs
+	! is_ours || look
 	;;
 start)
 	event=started
 	job_cancel
 	wake
-	if ! runs; then
+	if ! runs_before_start; then
 		definition_renew && job_revoke && overlays_use && hooks_run pre-start || exit 1
 		hardware_keep
+		[ ! -d "${start_mark%/*}" ] || touch "$start_mark" || exit 1
 		[ -z "$folder" ] || [ ! -e "$state" ] || go_on || exit 1
 	fi
 	[ -z "$folder" ] || [ ! -e "$state.used" ] || rm -f "$state.used"
@@ -345,8 +406,8 @@ stop)
 	event=absent
 	job_cancel
 	[ ! -e "$moved" ] || rm -f "$moved"
-	wake
-	if runs; then
+	! is_ours || ! is_gone || look
+	if [ "$seen" != gone ] && [ "$seen" != absent ] && { wake; runs; }; then
 		event=stopped
 		[ "${OCF_RESKEY_force_stop:-}" = true ] || unpause
 		[ -z "$folder" ] || save
@@ -359,6 +420,7 @@ stop)
 esac
 [ ! -e "$shutdown_mark" ] || rm -f "$shutdown_mark"
 carry_out "$1" || exit
+[ ! -e "$start_mark" ] || rm -f "$start_mark"
 # A job may have begun before the cluster showed this start.
 [ "$1" != start ] || job_revoke
 hooks_run "$event"
