@@ -98,15 +98,27 @@ node_is_away(const struct builder *b, const struct node *n)
 	return b->sel->action && b->sel->action->away && word_in(b->sel->action->away, n->name);
 }
 
+static bool
+task_restarts_on(struct builder *b, const struct task *t, const struct node *n)
+{
+	return t->action && t->action->moves &&
+	       strstr(t->action->moves,
+		      arena_printf(b->plan->arena, "\trestart\t%s\t%s\n", n->name, n->name));
+}
+
+/* A guest that is restarted in place must not stay off because another node has died with the job.
+ * So its own node comes first. */
 static void
 task_candidates(struct builder *b, struct task *t)
 {
 	struct node *n;
 
-	vec_each(n, &b->plan->model->nodes)
-		if ((n->roles & ROLE_HYPERVISOR) && n->state == PRESENT && !node_is_away(b, n) &&
-		    !absence_has(&b->sel->absence, n->name))
-			vec_push(&t->candidates, n);
+	for (int own = 1; own >= 0; own--)
+		vec_each(n, &b->plan->model->nodes)
+			if ((n->roles & ROLE_HYPERVISOR) && n->state == PRESENT &&
+			    !node_is_away(b, n) && !absence_has(&b->sel->absence, n->name) &&
+			    task_restarts_on(b, t, n) == own)
+				vec_push(&t->candidates, n);
 }
 
 static void
