@@ -56,6 +56,11 @@ def obstacle():
     return None
 
 
+def last_release():
+    script = HERE.parent / 'support/release.sh'
+    return Path(os.environ.get('EARLIER') or subprocess.check_output([script], text=True).strip())
+
+
 class Bed:
     """A bed as seen from the host."""
 

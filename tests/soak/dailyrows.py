@@ -14,11 +14,13 @@ from dailybed import (LIMIT_S, NODES, PRIORITIES, SHARE, SOURCES, VMS, Cockpit, 
 from machines import await_boot, group_of, init_of, on, processes, read, set_power, until
 
 ROWS = {}
+# The target of a row whose safety checks take a fixed time: they cost at most a third more than in the last release.
+OVERHEAD = 'overhead'
 MONITOR_INTERVAL_S = 15
 
 
 def row(name, target):
-    """The target is the greatest ratio of bascule's median to the best other one."""
+    """The target is the greatest ratio of bascule's median to the best other one, or OVERHEAD."""
     def register(function):
         ROWS[name] = contextlib.contextmanager(function), target
     return register
@@ -57,7 +59,7 @@ def failover():
     yield {'bascule': ours, **{f'virsh create, {count} at once': partial(create, count) for count in (2, 4, 12)}}
 
 
-@row('move', 1.2)
+@row('move', OVERHEAD)
 def move():
     vm = VMS[0]
 
@@ -78,7 +80,7 @@ def move():
     yield {'bascule': ours, 'crm_resource': theirs}
 
 
-@row('drain', 1.2)
+@row('drain', OVERHEAD)
 def drain():
     def measure(empty):
         node = gather()
@@ -95,7 +97,7 @@ def drain():
            'standby': partial(measure, standby)}
 
 
-@row('add', 1.5)
+@row('add', OVERHEAD)
 def add():
     def ours():
         with extra_vm() as vm, Cockpit() as cockpit:
@@ -114,7 +116,7 @@ def add():
     yield {'bascule': ours, 'runbook': theirs}
 
 
-@row('change', 3.5)
+@row('change', OVERHEAD)
 def change():
     sizes = (f'{mib} MiB' for mib in range(65, 1024))
 

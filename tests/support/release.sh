@@ -1,11 +1,13 @@
 #!/bin/sh
 # release.sh [COMMIT]
-# Builds a release (default: the last one) from the git history, without optimisation, and prints its folder. The build
-# stays in the cache. Exits with 77 if this tree has no such commit.
+# Builds a release (default: the last one) from the git history, and prints its folder. It is not optimised unless
+# EARLIER_CFLAGS says so. The build stays in the cache. Exits with 77 if this tree has no such commit.
 set -eu
 commit=${1:-05ae0c6}
 top=$(cd "$(dirname "$0")/../.." && pwd)
 folder=${XDG_CACHE_HOME:-$HOME/.cache}/bascule/releases/$commit
+flags=${EARLIER_CFLAGS:--O0}
+[ "$flags" = -O0 ] || folder=$folder-$(echo "$flags" | cksum | cut -d ' ' -f 1)
 unset MAKEFLAGS MFLAGS MAKELEVEL top_srcdir top_builddir BASCULE BASCULE_DATADIR
 
 # The clone may belong to another user than the tests.
@@ -14,7 +16,7 @@ repository() { git -c safe.directory="$top" -C "$top" "$@"; }
 build()
 {
 	rm -rf "$folder" && mkdir "$folder" && cd "$folder" && repository archive "$commit" | tar -x &&
-		autoreconf --install && ./configure --disable-dependency-tracking --disable-hardening CFLAGS=-O0 &&
+		autoreconf --install && ./configure --disable-dependency-tracking --disable-hardening CFLAGS="$flags" &&
 		make -s -j"${JOBS:-$(nproc)}" && : >built
 }
 
