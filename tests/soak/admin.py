@@ -19,7 +19,8 @@ class Command:
     """One run of bascule. With "second" before its words it runs on the second admin host, with the current cluster
     file; with "stale" it runs there with the copy that this host had before."""
 
-    def __init__(self, words):
+    def __init__(self, words, is_repeat=False):
+        self.is_repeat = is_repeat
         self.host = words[0] if words[0] in ('second', 'stale') else 'first'
         self.words = words if self.host == 'first' else words[1:]
         self.verb = self.words[0]
@@ -45,10 +46,11 @@ class Command:
             case 'remove' | 'restore' | 'snapshot':
                 arguments = [*arguments, *(f'--confirm={vm}' for vm in objects_of(self.words))]
             case 'insert':
-                (FILE.parent / 'cd.iso').write_bytes((bytes(32769) + b'CD001').ljust(1 << 20, b'\0'))
+                for host in 'first', 'second':
+                    (LIVE / host / 'cd.iso').write_bytes((bytes(32769) + b'CD001').ljust(1 << 20, b'\0'))
             case 'shutdown':
                 arguments = [*arguments, '--confirm=bed']
-            case 'update':
+            case 'update' if not self.is_repeat:
                 publish_update()
             case 'apply' if arguments[:1] and arguments[0].startswith('--'):
                 SECRETS.touch(0o600)
@@ -66,6 +68,10 @@ class Command:
     def running(self):
         return self.process.poll() is None
 
+    def has_begun(self):
+        """True once it has announced its first change."""
+        return b'"event":"intent"' in os.pread(self.output.fileno(), 1 << 24, 0)
+
     def finish(self, limit_s):
         """Waits for the end. The exit code stays None if the command had to be killed for taking too long."""
         try:
@@ -77,6 +83,8 @@ class Command:
             self.output.seek(0)
             self.text = self.output.read()
             transcript.write(f'# {time.strftime("%T")} {" ".join(self.words)}: exit {self.code}\n{self.text}')
+        if self.host == 'second' and self.verb != 'apply' and (LIVE / 'second/bed.ini').read_text() != self.old_file:
+            shutil.copy(LIVE / 'second/bed.ini', FILE)
         if self.verb == 'apply' and self.code == 0:
             forget_removed()
         elif self.verb == 'apply':

@@ -14,7 +14,7 @@ LOCAL_BRIDGE = 'br-local'
 # These repair themselves.
 PASSING = ('corosync', 'qemu')
 # These end when their node boots.
-UNTIL_BOOT = ('libvirt', 'ssh')
+UNTIL_BOOT = ('libvirt', 'hang', 'ssh')
 
 
 def power(node, failed):
@@ -94,6 +94,14 @@ def libvirt(node, failed):
     on(node, f'systemctl {"stop" if failed else "start"} {LIBVIRT}', check=failed)
 
 
+def hang(node, failed):
+    """libvirtd takes connections, and never answers. An idle one may have exited, so it is started first."""
+    if failed:
+        on(node, 'timeout 30 virsh uri')
+    for pid in processes(node, 'libvirtd'):
+        os.kill(pid, signal.SIGSTOP if failed else signal.SIGCONT)
+
+
 def ssh(node, failed):
     """A member refuses SSH connections."""
     on(node, f'systemctl {"stop" if failed else "start"} ssh', check=failed)
@@ -170,4 +178,4 @@ def has_ended(kind, vm):
 
 KINDS = {function.__name__: function
          for function in (power, cut, heartbeat, corosync, qemu, lun, storage, libvirt, ssh, pause, unmanage, stray,
-                          overlay, snapshot, medium, nic, shmem, slowlun, slowssh)}
+                          overlay, snapshot, medium, nic, shmem, slowlun, slowssh, hang)}

@@ -1,19 +1,25 @@
 """Seeded random steps for a cluster. This module knows no bed: its caller observes the State and takes each Step."""
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 COMMANDS = ('move', 'stop', 'start', 'restart', 'drain', 'resume', 'shutdown', 'apply', 'update',
-            'insert', 'eject', 'remove', 'backup', 'restore', 'drill', 'snapshot')
+            'insert', 'eject', 'remove', 'backup', 'restore', 'drill', 'snapshot', 'add', 'clone')
+# These are one job that changes the CIB. Anything may happen to them.
+SIMPLE = ('move', 'stop', 'start', 'restart', 'drain', 'resume')
+# These must work while another VM's guest shuts down.
+CONCURRENT = ('move', 'stop', 'start', 'restart', 'insert', 'eject', 'backup', 'restore', 'snapshot')
 
 # The cluster fences the node that has one of these failures.
 FATAL = ('power', 'cut', 'corosync', 'lun')
 # The cluster promises to survive only one of these at a time.
-SERIOUS = (*FATAL, 'qemu', 'storage', 'libvirt', 'unmanage', 'overlay', 'snapshot', 'slowlun', 'slowssh')
+SERIOUS = (*FATAL, 'qemu', 'storage', 'libvirt', 'hang', 'unmanage', 'overlay', 'snapshot', 'slowlun', 'slowssh')
 FAILURES = (*SERIOUS, 'heartbeat', 'ssh', 'stray', 'pause', 'medium')
 OF_A_VM = ('qemu', 'pause', 'unmanage', 'overlay', 'snapshot', 'medium', 'backup')  # the last is for Hyper-V
 # `status` only has a note for these, or not even that.
 NOTED = ('stray', 'snapshot', 'medium', 'nic', 'shmem', 'slowssh')
 SUDDEN = ('power', 'cut', 'corosync', 'qemu')
 EXTRA_VM = 'fir'
+MUTE_VM = 'twin'  # a clone has no network, so nobody asks its guest
+SLOW_VM = 'elm'   # `stop` and `restart` wait for its guest
 ISO = 'admin:cd.iso'
 
 
@@ -54,12 +60,21 @@ def objects_of(words):
     return [word for word in words[1:] if not word.startswith('--')]
 
 
+def edits_only_vms(changes):
+    """True for the changes of `apply` that need no absent node."""
+    edits = [change.split(':') for change in changes]
+    return bool(edits) and all(len(edit) > 1 and edit[0] != 'lun' and not edit[1].startswith('hv-') for edit in edits)
+
+
 def must_succeed(state, words):
-    """True if the cluster has no reason to refuse this command."""
-    if state.failures:
+    """True if the cluster has no reason to refuse this command. A fenced or drained node is none: docs/dead-node.md."""
+    dead = state.failed(*FATAL)
+    if any(kind not in FATAL for kind, _ in state.failures) or dead & set(words):
         return False
     if state.halted:
-        return words[0] == 'startup'
+        return words[0] == 'startup' and not dead
+    if not state.in_service():
+        return words[0] == 'resume'
     match words:
         case ['move', *_, last]:
             destinations = {node for node in state.in_service() if last in (*state.vms, f'--to={node}')}
@@ -68,15 +83,18 @@ def must_succeed(state, words):
             return bool(state.vms[vm])
         case ['drain', node]:
             return bool(set(state.in_service()) - {node})
+        case ['apply', *changes] if edits_only_vms(changes):
+            return True
         case ['apply' | 'update', *_]:
-            return not state.drained
+            return not state.drained and not dead
     return True
 
 
 def choose_command(random, state, commands):
-    vm = random.choice([vm for vm in sorted(state.vms) if state.vms[vm]] or sorted(state.vms))
+    vms = sorted(state.vms.keys() - {MUTE_VM})
+    vm = random.choice([vm for vm in vms if state.vms[vm]] or vms)
     destination = random.choice([node for node in state.nodes if node != state.vms[vm]])
-    pair = ' '.join(random.sample(sorted(state.vms), 2))
+    pair = ' '.join(random.sample(vms, 2))
     weights = {
         f'move {vm} --to={destination}': 20,
         f'move {vm}': 8,
@@ -91,7 +109,7 @@ def choose_command(random, state, commands):
         f'restart {vm}': 6,
         f'drain {random.choice(state.nodes)}': 16,
         f'apply priority:{vm}:{random.randrange(1, 4)}': 2,
-        'shutdown': 1,
+        'shutdown': 0 if state.failed('hang') else 1,
         'shutdown --deadline=240': 0 if state.failed('unmanage') else 1,  # that repair needs a running cluster
         'update': 1,
         **{f'start {stopped}': 25 for stopped in sorted(state.stopped)},
@@ -100,6 +118,8 @@ def choose_command(random, state, commands):
     }
     if all(kind in FATAL for kind, _ in state.failures):
         weights[f'apply {"remove" if EXTRA_VM in state.vms else "add"}:{EXTRA_VM}'] = 2
+        weights |= {f'remove {MUTE_VM} --disks --confirm=bed': 20} if MUTE_VM in state.vms else {
+            f'clone {vm} {MUTE_VM}': 3, f'add {MUTE_VM} --address=192.0.2.230 --memory=64MiB': 2}
     if EXTRA_VM in state.vms:
         weights |= {f'remove {EXTRA_VM}': 3, f'remove {EXTRA_VM} --disks': 3}
     if state.vms[vm] and vm != EXTRA_VM and vm not in state.failed('pause'):
@@ -119,12 +139,15 @@ def choose_command(random, state, commands):
 def targets_of(kind, state):
     if len(state.failures) >= 2 or state.failed(kind) or kind in SERIOUS and state.failed(*SERIOUS):
         return []
+    if state.failed('hang') or kind == 'hang' and state.failures:
+        return []  # many of the others are caused, observed or repaired with virsh
     if kind == 'cut' and len(state.nodes) == 2:
         return []  # either node may win
     if kind == 'storage':
         return ['all']
     if kind in OF_A_VM:
         return [vm for vm, node in sorted(state.vms.items()) if node and node not in state.failed('libvirt')
+                and vm != MUTE_VM
                 and not (kind in ('overlay', 'snapshot') and vm in state.snapshots)]  # their repair merges everything
     if kind in ('stray', 'slowlun'):
         return [node for node in state.in_service() if node not in state.failed('libvirt')]
@@ -142,6 +165,24 @@ def choose_failure(random, state, kinds):
     return ['fail', kind, random.choice(targets_of(kind, state))]
 
 
+def choose_repetition(random, words):
+    """Only the first admin host has the edit of an `apply`. Without --to, a second move would be another one."""
+    if words[0] == 'move' and not words[-1].startswith('--to='):
+        return Step(words)
+    host = ['second'] if words[0] != 'apply' and random.random() < 0.2 else []
+    return Step(words, ['again', random.choice(['kill', 'hangup', 'cancel']), f'{random.expovariate(0.4):.1f}', *host])
+
+
+def choose_pair(random, state):
+    """Two commands at once on different VMs, or None."""
+    first = [random.choice(['stop', 'restart']), SLOW_VM]
+    others = replace(state, vms={vm: node for vm, node in state.vms.items() if vm != SLOW_VM})
+    second = choose_command(random, others, CONCURRENT)
+    if state.vms[SLOW_VM] and must_succeed(state, first) and must_succeed(state, second):
+        return Step(first, ['beside', *random.choice([[], ['second']]), *second])
+    return None
+
+
 def choose(random, state, commands=COMMANDS, failures=FAILURES, interrupt=True):
     """The next Step. Without `interrupt` it has no second part, and comes from the first admin host."""
     if state.failures and (state.halted or random.random() < 0.25):
@@ -149,15 +190,24 @@ def choose(random, state, commands=COMMANDS, failures=FAILURES, interrupt=True):
         first = [('libvirt', node) for node in state.failed('libvirt')]
         return Step(['repair', *random.choice(first or sorted(state.failures))])
     if state.halted:
-        return Step(['startup'])
+        return choose_repetition(random, ['startup']) if interrupt and random.random() < 0.5 else Step(['startup'])
     if random.random() < 0.12 and (failure := choose_failure(random, state, failures)):
         return Step(failure)
     words = choose_command(random, state, commands)
-    if not interrupt or words[0] not in ('move', 'stop', 'start', 'restart', 'drain', 'resume'):
+    if not interrupt:
         return Step(words)
+    if random.random() < 0.08 and (pair := choose_pair(random, state)):
+        return pair
+    if must_succeed(state, words) and random.random() < (0.1 if words[0] in SIMPLE else 0.4):
+        return choose_repetition(random, words)
     sudden = choose_failure(random, state, [kind for kind in failures if kind in SUDDEN])
+    if words[0] not in SIMPLE:
+        turns_back = not state.failures and (words[0] == 'restore' or '--revert' in words) and state.vms[words[1]]
+        elsewhere = turns_back and not {words[1], state.vms[words[1]]} & set(sudden)
+        return Step(words, sudden if elsewhere and random.random() < 0.3 else [])
+    hangs = [] if state.failures else [random.choice([['hang'], ['hang', 'cancel']])]
     slow = ['guest', '15'] if words[0] in ('stop', 'restart') else random.choice(
-        [['cancel'], ['abort'], ['crash'], sudden or ['kill']])
+        [['cancel'], ['abort'], ['crash'], sudden or ['kill'], *hangs])
     return random.choices([
         Step(words),
         Step(['second', *words]),

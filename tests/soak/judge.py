@@ -2,12 +2,14 @@
 import json
 from dataclasses import dataclass, field
 
-from generator import FATAL, NOTED, must_succeed, objects_of
+from generator import FATAL, MUTE_VM, NOTED, must_succeed, objects_of
 from observe import Snapshot
 
 # The exit codes of a command that lacks a typed name, and of one that the cluster's state does not allow.
 REFUSED = (2, 7)
 NO_ANSWER = 4
+# For which a failure may keep a guest off, besides the wait for the fencing. Pacemaker's tools wait 60 s for a node.
+OFF_LIMIT_S = 45
 CAUSES = {'power': 'silent', 'cut': 'cut-off', 'corosync': 'service', 'lun': 'lun', 'storage': 'storage', 'qemu': 'vm',
           'heartbeat': 'link'}
 
@@ -23,6 +25,8 @@ class Outcome:
     disturbed: bool = False        # something happened in the middle of the first command
     at_home: set = field(default_factory=set)  # the guests that still ran on their source when the failure struck
     later: set = field(default_factory=set)  # each (VM, node) that was seen while the failure stayed in place
+    repeated: bool = False         # the first command was interrupted, and the others repeat it
+    off_s: dict = field(default_factory=dict)  # by guest: its time without a QEMU while no fencing was due
 
     def previews(self, guest):
         return [event for command in self.commands for event in command.events('whatif') if event['vm'] == guest]
@@ -49,8 +53,12 @@ class Outcome:
             return False
         if guest in before.boots and guest in after.boots and before.boots[guest] != after.boots[guest]:
             return True
-        # Pacemaker may start a guest that has just migrated, which does nothing.
-        started = guest not in after.migrated and after.starts.get(guest, set()) - before.starts.get(guest, set())
+        if after.saves.get(guest, 0) > before.saves.get(guest, 0):
+            return True
+        # Pacemaker may start a guest on the node to which it has just migrated, which does nothing.
+        started = {node for node, _ in after.starts.get(guest, set()) - before.starts.get(guest, set())}
+        if guest in after.migrated:
+            started -= set(after.hosts(guest))
         return guest not in after.qemus or before.qemus[guest] != after.qemus[guest] and bool(started)
 
 
@@ -63,8 +71,11 @@ def guests(outcome):
     for vm in after.vms:
         if len(after.hosts(vm)) != should_run(after, vm):
             yield f'{vm} should {"run once" if should_run(after, vm) else "be off"}, but has QEMU on {after.hosts(vm)}'
-    for guest in after.qemus.keys() - after.boots.keys() - after.failed('pause'):
+    for guest in after.qemus.keys() - after.boots.keys() - after.failed('pause') - {MUTE_VM}:
         yield f'{guest} does not answer'
+    for guest, seconds in outcome.off_s.items():
+        if outcome.victim() and not before.failures and guest in after.qemus and seconds > OFF_LIMIT_S:
+            yield f'{guest} was off for {seconds:.0f} s, besides the wait for the fencing'
     for guest in before.qemus:
         named = (outcome.ordered('stop', guest) or outcome.ordered('restart', guest) or outcome.ordered('shutdown')
                  or outcome.ordered('remove', guest) or outcome.turns_back(guest)
@@ -91,12 +102,12 @@ def cluster(outcome):
         if not outcome.ordered('drain', node):
             yield f'{node} is left drained'
     for vm in after.stopped - before.stopped:
-        if not outcome.ordered('stop', vm) and not (outcome.ordered('restart', vm) and outcome.victim()):
+        if not outcome.ordered('stop', vm):
             yield f'{vm} is left stopped'
 
 
-def achieved(words, outcome):
-    before, after = outcome.before, outcome.after
+def achieved(command, outcome):
+    before, after, words = outcome.before, outcome.after, command.words
     match [word for word in words if not word.startswith('--confirm=')]:
         case ['move', *vms, option] if option.startswith('--'):
             return all(option == f'--to={after.vms[vm]}' for vm in vms)
@@ -111,7 +122,9 @@ def achieved(words, outcome):
         case ['restart', vm]:
             return after.boots.get(vm, 0) > before.boots.get(vm, 0)
         case ['backup', _]:
-            return len(outcome.commands[0].events('backup')) == 1
+            return len(command.events('backup')) == 1
+        case ['add', vm, *_] | ['clone', _, vm, *_]:
+            return bool(after.vms.get(vm))
         case ['restore', vm] if before.vms[vm]:
             return after.boots.get(vm) == before.backups[vm][0] + 1 and outcome.interrupted(vm)
         case ['snapshot', vm, '--revert']:
@@ -137,7 +150,7 @@ def undisturbed_command(command, outcome):
     before, after = outcome.before, outcome.after
     ending = f'{command.verb} exits with {command.code}'
     if command.code == 0:
-        if not achieved(command.words, outcome):
+        if not achieved(command, outcome):
             yield f'{ending}, but has not done its job'
         # An update previews its drains, and then brings the VMs back. A restore says that it promises no node.
         for event in command.events('whatif') if command.verb not in ('update', 'restore', 'snapshot') else []:
@@ -145,12 +158,26 @@ def undisturbed_command(command, outcome):
             if event['how'] == 'stop' and hosts or event.get('to') and hosts != [event['to']]:
                 yield f'the preview of {event["vm"]} said {event["how"]} to {event.get("to")}, but it is on {hosts}'
     elif must_succeed(before, command.words) and command.host != 'stale':
-        yield f'{ending} on a healthy cluster: {command.errors()}'
+        yield f'{ending} on a {"working" if before.failures else "healthy"} cluster: {command.errors()}'
     elif command.verb not in ('apply', 'shutdown'):
         if command.code not in (*REFUSED, NO_ANSWER):
             yield f'{ending}, and should have worked or been refused: {command.errors()}'
         elif (before.qemus, before.drained, before.stopped) != (after.qemus, after.drained, after.stopped):
             yield f'{ending}, but has changed the cluster'
+
+
+def repetition(command, outcome):
+    """A command that creates or removes something may find that the interrupted one has finished."""
+    is_single = command.verb in ('add', 'clone', 'remove') or command.verb == 'snapshot' and len(command.words) == 2
+    if not (is_single and command.code in REFUSED and achieved(command, outcome)):
+        yield from undisturbed_command(command, outcome)
+
+
+def boots_elsewhere(command, outcome):
+    """True if the command is to boot a guest again that the failure has nothing to do with."""
+    vm, *_ = objects_of(command.words) or [None]
+    return (bool(outcome.victim()) and (command.verb == 'restart' or outcome.turns_back(vm)) and not outcome.hit(vm)
+            and must_succeed(outcome.before, command.words))
 
 
 def commands(outcome):
@@ -159,8 +186,13 @@ def commands(outcome):
             yield f'{command.verb} hangs'
         elif command.code < 0 and command.code != -9:
             yield f'{command.verb} crashed with signal {-command.code}'
+        elif outcome.repeated:
+            yield from repetition(command, outcome) if command is outcome.commands[-1] else []
         elif not outcome.disturbed:
             yield from undisturbed_command(command, outcome)
+        elif boots_elsewhere(command, outcome):
+            if command.code or not achieved(command, outcome):
+                yield f'{command.verb} exits with {command.code}, and needed {outcome.victim()}: {command.errors()}'
         # A command cannot know of a failure in its last seconds.
         elif command.code == 0 and outcome.victim() and command.ended > outcome.struck_at + 15:
             for event in command.events('whatif'):
@@ -195,7 +227,7 @@ def status_at_rest(status, state):
         seen = listed.get(vm, {'state': 'absent'})
         if not node:
             right = ('stopped',) if vm in state.stopped else ('stopped', 'down')
-        elif node in state.failed('ssh', 'libvirt'):
+        elif node in state.failed('ssh', 'libvirt', 'hang'):
             right = ('running', 'paused', 'unknown')
         else:
             right = ('paused',) if vm in state.failed('pause') else ('running',)
@@ -233,6 +265,13 @@ def status_meanwhile(status, first, last, outcome):
                 yield f'meanwhile, status raises a false alarm: {trouble}'
 
 
+def moved_on(vm, outcome):
+    """True if the VM of an incident has started on a survivor, and the step's command has then migrated it."""
+    name, after = vm['name'], outcome.after
+    return (name in after.migrated and vm.get('node') in set(after.nodes) - {outcome.victim()}
+            and any(event.get('to') == after.vms[name] for event in outcome.previews(name)))
+
+
 def why(incidents, outcome, repaired, alone):
     """`incidents` are those since the failure of `outcome`. `alone` says that no other failure overlapped it."""
     kind, target = outcome.failure
@@ -252,5 +291,5 @@ def why(incidents, outcome, repaired, alone):
         if vm['down_ms'] and not outcome.hit(vm['name']):
             yield f'why counts downtime of {vm["name"]}, which {kind} {target} did not hit'
         elif (vm['down_ms'] and outcome.after.vms.get(vm['name']) not in (None, vm.get('node'))
-              and (vm['name'], vm.get('node')) not in outcome.later and vm['name'] not in outcome.after.migrated):
+              and (vm['name'], vm.get('node')) not in outcome.later and not moved_on(vm, outcome)):
             yield f'why has {vm["name"]} started on {vm.get("node")}, not on {outcome.after.vms[vm["name"]]}'

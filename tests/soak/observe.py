@@ -14,7 +14,8 @@ from machines import LIVE, NODES, fencings, init_of, on, processes, read
 class Snapshot(State):
     qemus: dict = field(default_factory=dict)        # the (node, pid) of each QEMU, by guest
     boots: dict = field(default_factory=dict)        # the boot count of each guest that answers
-    starts: dict = field(default_factory=dict)       # the keys of each VM's start operations in the CIB
+    starts: dict = field(default_factory=dict)       # the (node, key) of each VM's start operations in the CIB
+    saves: dict = field(default_factory=dict)        # how often libvirt has saved each VM
     migrated: set = field(default_factory=set)       # the guests whose QEMU has got them by a live migration
     members: set = field(default_factory=set)
     constraints: list = field(default_factory=list)  # the ids of location constraints that name one node
@@ -59,6 +60,11 @@ def qemus():
 
 def has_migrated(guest, node):
     return "state='running' reason='migrated'" in read(f'/proc/{init_of(node)}/root/run/libvirt/qemu/{guest}.xml')
+
+
+def is_awaited(guest, node):
+    """True while a command waits for the guest to shut down."""
+    return bool(read(f'/proc/{init_of(node)}/root/run/bascule-job/{guest}.shutdown'))
 
 
 def jobs():
@@ -136,7 +142,10 @@ def snapshot(cib):
         drained={node.get('uname') for node in cib.iterfind('.//nodes/node') if has(node, 'standby', 'on')},
         halted=is_halted(cib),
         qemus=running,
-        starts={vm: {operation.get('transition-key') for operation in cib.iterfind(start.format(vm))} for vm in vms},
+        starts={vm: {(one.get('on_node'), one.get('transition-key')) for one in cib.iterfind(start.format(vm))}
+                for vm in vms},
+        saves={vm: sum(read(LIVE / node / f'upper/var/log/libvirt/qemu/{vm}.log').count('reason=saved')
+                       for node in NODES) for vm in vms},
         migrated={vm for vm, node in vms.items() if node and has_migrated(vm, node)},
         members=members_of(cib),
         constraints=[location.get('id') for location in cib.iter('rsc_location')

@@ -11,7 +11,7 @@ import judge
 import observe
 import slowness
 from admin import Command
-from generator import FATAL, Step
+from generator import FATAL, MUTE_VM, Step
 from machines import await_boot, fencings, init_of, on, until
 
 # These limits only tell a hang from a slow machine.
@@ -22,6 +22,7 @@ FENCING_LIMIT_S = 150
 ANSWER_LIMIT_S = 90
 # A killed command keeps the other admin host out for this long.
 LEASE_S = 62
+SIGNALS = {'kill': signal.SIGKILL, 'hangup': signal.SIGHUP, 'cancel': signal.SIGINT}
 
 
 class Violation(Exception):
@@ -30,6 +31,10 @@ class Violation(Exception):
 
 def say(text):
     print(time.strftime('%T'), text, flush=True)
+
+
+def finish(command):
+    return command.finish(LONG_COMMAND_LIMIT_S if command.verb in ('apply', 'update') else COMMAND_LIMIT_S)
 
 
 class Runner:
@@ -77,7 +82,7 @@ class Runner:
     def look(self, state=None):
         """Completes a snapshot with the guests' answers, and with the failures that are still in place."""
         state = state or self.await_rest()
-        for guest in state.qemus:
+        for guest in state.qemus.keys() - {MUTE_VM}:
             paused = ('pause', guest) in self.in_place and (
                 state.qemus[guest] == self.state.qemus.get(guest)
                 or 'paused' in on(state.hosts(guest)[0], f'virsh domstate {guest}'))
@@ -107,6 +112,13 @@ class Runner:
                     if not outcome.turns_back(guest):
                         self.guests.ask(guest, 0.3)
 
+        def count_downtime():
+            while not over.wait(1):
+                kind, target = outcome.failure
+                if kind and (kind not in FATAL or target in fencings()[len(outcome.before.fenced):]):
+                    for guest in outcome.before.qemus.keys() - observe.qemus().keys():
+                        outcome.off_s[guest] = outcome.off_s.get(guest, 0) + 1
+
         def ask_status():
             # The first pause differs from step to step, so that every phase of an action is seen in time.
             pause_s = 0.5 + len(self.steps) % 7 * 0.5
@@ -117,7 +129,7 @@ class Runner:
                 pause_s = min(pause_s + 3, 12)
 
         with ThreadPoolExecutor() as pool:
-            watchers = [pool.submit(write), pool.submit(ask_status)]
+            watchers = [pool.submit(write), pool.submit(count_downtime), pool.submit(ask_status)]
             try:
                 yield
             finally:
@@ -150,15 +162,55 @@ class Runner:
                 with slowness.deaf_guests(int(seconds)):
                     self.command(outcome, Step(step.words), None)
             case ['slow', *event]:
-                slowness.set_speed(1, endless=event[0] in ('cancel', 'abort', 'crash'))
+                slowness.set_speed(1, endless=event[-1] in ('cancel', 'abort', 'crash'))
                 self.command(outcome, Step(step.words, event), trigger or (lambda: slowness.copying(outcome.before)))
                 slowness.set_speed()
+            case ['again', how, seconds, *host]:
+                self.repeat(outcome, step.words, SIGNALS[how], float(seconds), host, trigger)
+            case ['beside', *words]:
+                self.beside(outcome, step.words, words)
             case _:
                 self.command(outcome, step, trigger)
 
+    def await_lease(self):
+        until(lambda: not observe.leased(), self.killed_at + LEASE_S - time.time(), 1)
+
+    def repeat(self, outcome, words, number, delay_s, host, trigger):
+        """The repetition comes at once. It may be refused only while the first command's job is running."""
+        first = Command(words)
+        outcome.commands.append(first)
+        until(lambda: (trigger or first.has_begun)() or not first.running(), COMMAND_LIMIT_S, 0.05)
+        outcome.disturbed = not until(lambda: not first.running(), delay_s, 0.05)
+        first.process.send_signal(number)
+        if finish(first).code == 0 or not outcome.disturbed:
+            outcome.disturbed = False
+            return
+        outcome.repeated, self.killed_at = True, time.time()
+        if host:
+            self.await_lease()
+        was_busy = observe.jobs()
+        outcome.commands.append(finish(Command([*host, *words], is_repeat=True)))
+        if was_busy and outcome.commands[-1].code in judge.REFUSED:
+            until(lambda: not observe.jobs(), REST_LIMIT_S, 0.5)
+            outcome.commands.append(finish(Command([*host, *words], is_repeat=True)))
+
+    def beside(self, outcome, words, other):
+        """The first command's guest is deaf until the other command has ended."""
+        guest = words[-1]
+        slowness.set_buttons(False, guest)
+        first = Command(words)
+        outcome.commands.append(first)
+        until(lambda: observe.is_awaited(guest, self.state.vms[guest]) or not first.running(), COMMAND_LIMIT_S)
+        second = Command(other)
+        outcome.commands.append(second)
+        finish(second)
+        if not first.running():
+            self.report(f'{first.verb} has not waited for {guest} until the end of {second.verb}')
+        slowness.set_buttons(True, guest)
+        finish(first)
+
     def command(self, outcome, step, trigger):
         epoch = observe.stored_cib().get('epoch')
-        confirmed = dict(self.guests.confirmed)
         first = Command(step.words)
         outcome.commands.append(first)
         if step.meanwhile:
@@ -178,12 +230,16 @@ class Runner:
                     first.process.send_signal(signal.SIGINT)
                 case ['abort' | 'crash' as how]:
                     slowness.break_migration(outcome.before, how)
+                case ['hang', *cancel]:
+                    if migration := slowness.copying(outcome.before):
+                        guest, pid = migration
+                        self.fail(outcome, 'hang', {one: node for node, one in observe.qemus()[guest]}[pid])
+                    if cancel:
+                        first.process.send_signal(signal.SIGINT)
                 case words:
                     outcome.commands.append(Command(words))
         for command in outcome.commands:
-            command.finish(LONG_COMMAND_LIMIT_S if command.verb in ('apply', 'update') else COMMAND_LIMIT_S)
-        if first.code == 0:
-            self.follow_disks(first.words, confirmed)
+            finish(command)
 
     def follow_disks(self, words, confirmed):
         """A restored disk must have every write that was confirmed before its backup began."""
@@ -223,7 +279,7 @@ class Runner:
         say(f'{len(self.steps)}: {text}')
         repaired = None
         if step.words[0] == 'second':
-            until(lambda: not observe.leased(), self.killed_at + LEASE_S - time.time(), 1)
+            self.await_lease()
         with self.watching(outcome):
             match step.words:
                 case ['fail', kind, target]:
@@ -236,7 +292,11 @@ class Runner:
                     if kind in FATAL:
                         self.expect(await_boot(target), f'{target} does not boot')
                 case _:
+                    confirmed = dict(self.guests.confirmed)
                     self.slow_command(outcome, step, trigger)
+                    for command in outcome.commands:
+                        if command.code == 0 or command.is_repeat:
+                            self.follow_disks(command.words, confirmed)
             if outcome.failure[0] in FATAL:
                 self.await_fencing(outcome)
             state = self.await_rest()
@@ -254,6 +314,7 @@ class Runner:
                           for guest in sorted(state.qemus))
         endings = ''.join(f'; exit {command.code} {command.errors() if command.code else ""}'
                           for command in outcome.commands)
+        endings += ''.join(f'; {guest} off {seconds} s' for guest, seconds in outcome.off_s.items())
         say(f'  {time.time() - began:.0f} s; {places}; status {status["verdict"]}{endings}')
         if self.violations and not self.keep_going:
             raise Violation

@@ -7,6 +7,7 @@ import judge
 from observe import Snapshot
 
 NODES = ['hv-1', 'hv-2', 'hv-3']
+PROMISED = 'snapshot elm', 'clone elm twin', 'add twin', 'remove elm', 'apply memory:elm:1GiB', 'move elm'
 
 
 def elm_on(node):
@@ -37,15 +38,63 @@ def why(count=1, **changes):
     return judge.why([good | changes] * count, outcome, repaired=True, alone=True)
 
 
+def ended(text, code, events=()):
+    return SimpleNamespace(host='first', verb=text.split()[0], words=text.split(), code=code, errors=str,
+                           events=lambda _: events)
+
+
+def why_after_move(started_on, preview='hv-2'):
+    incident = {'cause': 'silent', 'node': 'hv-1', 'vms': [{'name': 'elm', 'down_ms': 9000, 'node': started_on}]}
+    command = ended('move elm', 1, [{'vm': 'elm', 'how': 'live', 'to': preview}])
+    outcome = judge.Outcome(elm_on('hv-1'), replace(elm_on('hv-2'), migrated={'elm'}), [command], ('power', 'hv-1'))
+    return judge.why([incident], outcome, repaired=True, alone=True)
+
+
+def refused(text, **changes):
+    state = replace(elm_on('hv-1'), **changes)
+    return judge.step(judge.Outcome(state, state, [ended(text, 7)]))
+
+
+def restart(code=0, off_s=5, **changes):
+    """Another node dies meanwhile."""
+    return judge.step(judge.Outcome(elm_on('hv-1'), replace(elm_on('hv-1'), boots={'elm': 2}, **changes),
+                                    [ended('restart elm', code)], ('power', 'hv-3'), disturbed=True,
+                                    off_s={'elm': off_s}))
+
+
+def repeat(text, code, **changes):
+    return judge.step(judge.Outcome(elm_on('hv-1'), replace(elm_on('hv-1'), **changes),
+                                    [ended(text, -9), ended(text, code)], disturbed=True, repeated=True))
+
+
 class Judge(unittest.TestCase):
     def test_good(self):
         self.assertEqual([*move(), *status(), *why(), *destination_dies(set())], [])
-        self.assertEqual([*move(starts={'elm': {'of a running guest'}}, migrated={'elm'})], [])
+        self.assertEqual([*move(starts={'elm': {('hv-2', 'of a running guest')}}, migrated={'elm'})], [])
+        self.assertEqual([*why_after_move('hv-3'), *restart(), *repeat('restart elm', 0, boots={'elm': 2})], [])
+        self.assertEqual([*repeat('snapshot elm', 7, files={'elm/snapshot'})], [])
+
+    def test_refusals(self):
+        for text in 'update', 'apply lun:elm:second', 'apply add:hv-4', 'move elm --to=hv-3', 'drain hv-3':
+            self.assertEqual([*refused(text, failures={('power', 'hv-3')})], [])
+        self.assertEqual([*refused('clone elm twin', failures={('ssh', 'hv-3')})], [])
 
     def test_planted(self):
         for violations, words in [
             (move(boots={'elm': 2}), 'restarted'),
-            (move(starts={'elm': {'a restore'}}), 'restarted'),
+            (move(starts={'elm': {('hv-2', 'a restore')}}), 'restarted'),
+            (move(starts={'elm': {('hv-1', 'a restore')}}, migrated={'elm'}), 'restarted'),
+            (move(saves={'elm': 1}, migrated={'elm'}), 'restarted'),
+            (why_after_move('hv-1'), 'started on hv-1'),
+            (why_after_move('hv-3', preview='hv-3'), 'started on hv-3'),
+            *((refused(text, failures={('power', 'hv-3')}), 'on a working cluster') for text in PROMISED),
+            *((refused(text, drained={'hv-3'}), 'on a healthy cluster') for text in PROMISED),
+            (restart(code=1), 'needed hv-3'),
+            (restart(off_s=51), 'was off for 51 s'),
+            (restart(stopped={'elm'}), 'left stopped'),
+            (repeat('restart elm', 0), 'has not done its job'),
+            (repeat('clone elm twin', 7), 'on a healthy cluster'),
+            (repeat('start elm', 7), 'on a healthy cluster'),
             (move(boots={'elm': 2}, migrated={'elm'}), 'restarted'),
             (destination_dies({'elm'}), 'restarted'),
             (move(boots={}), 'does not answer'),

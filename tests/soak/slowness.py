@@ -12,8 +12,8 @@ from machines import on
 BUTTON = {True: 'o /h 0x602 0x120', False: 'o /h 0x602 0x20'}
 
 
-def set_buttons(heard):
-    for guest in observe.qemus():
+def set_buttons(heard, *guests):
+    for guest in guests or observe.qemus():
         on_its_node(guest, f"timeout 5 virsh qemu-monitor-command {guest} --hmp '{BUTTON[heard]}'")
 
 

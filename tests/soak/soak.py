@@ -6,7 +6,6 @@ import random
 import shlex
 import shutil
 import signal
-import subprocess
 import sys
 import time
 from pathlib import Path
@@ -20,6 +19,7 @@ import everyday  # noqa: F401 (it adds its cases)
 import generator
 import moves  # noqa: F401 (it adds its cases)
 import program  # noqa: F401 (it adds its cases)
+import rescues  # noqa: F401 (it adds its cases)
 import restores  # noqa: F401 (it adds its cases)
 import slow  # noqa: F401 (it adds its cases)
 import snapshots  # noqa: F401 (it adds its cases)
@@ -40,6 +40,8 @@ def parse_options():
     parser.add_argument('--nodes', type=int, choices=(2, 3, 4), default=3)
     parser.add_argument('--keep-going', action='store_true', help='go on after a violation, if possible')
     parser.add_argument('--running', action='store_true', help='use the running bed of bed.py, and leave it running')
+    parser.add_argument('--saved', metavar='FILE', help='boot from this file; if it is missing, save the new bed there')
+    parser.add_argument('--settle', action='store_true', help=argparse.SUPPRESS)
     return parser.parse_args()
 
 
@@ -64,6 +66,8 @@ def take_steps(run, options):
 
 def main_inside(options):
     run = Runner(options.keep_going)
+    if options.settle:
+        return 0
     try:
         take_steps(run, options)
     except Violation:
@@ -91,14 +95,13 @@ def keep_evidence(cluster):
     print(f"The scheduler's inputs, the nodes' logs and bascule's output are in {folder}")
 
 
-def last_release():
-    script = bed.HERE.parent / 'support/release.sh'
-    return Path(os.environ.get('EARLIER') or subprocess.check_output([script], text=True).strip())
-
-
-def build(cluster, nodes, release=None):
-    say(f'building a cluster of {nodes} nodes')
-    cluster.up(nodes)
+def build(cluster, nodes, release=None, file=None):
+    """Saved disks get the current node program by the same apply."""
+    saved = file if file and os.path.exists(file) else None
+    say(f'booting {saved}' if saved else f'building a cluster of {nodes} nodes')
+    cluster.up(nodes, saved)
+    if saved and cluster.run(sys.executable, Path(__file__).resolve(), '--settle'):
+        return False
     if release:
         (cluster.live() / 'data').rename(cluster.live() / 'next')
         cluster.install_product(release, release / 'bascule')
@@ -108,6 +111,8 @@ def build(cluster, nodes, release=None):
         if code:
             log.seek(0)
             print(*log.readlines()[-40:], f'apply exits with {code}', sep='')
+    if file and not saved and not code:
+        cluster.save(file)
     return code == 0
 
 
@@ -121,7 +126,8 @@ def main(options):
     try:
         if options.running:
             cluster.install_product()
-        if options.running or build(cluster, options.nodes, options.case[:1] == ['upgrade'] and last_release()):
+        release = not options.running and options.case[:1] == ['upgrade'] and bed.last_release()
+        if options.running or build(cluster, options.nodes, release, options.saved):
             if cluster.run(sys.executable, Path(__file__).resolve(), *sys.argv[1:]) == 0:
                 return 0
         keep_evidence(cluster)

@@ -128,7 +128,7 @@ class Soak:
 
     def command(self, words):
         named = {'stop': words[1:], 'restart': words[1:], 'shutdown': ['cluster-1', *VMS]}.get(words[0], [])
-        due, before = generator.must_succeed(self.state, words), self.guests()
+        due, before = not self.state.failures and generator.must_succeed(self.state, words), self.guests()
         code = self.bascule(*words, '--yes', *(f'--confirm={name}' for name in named)).returncode
         self.observe()
         require(code == 0 or not due, 'a healthy cluster has refused it')
