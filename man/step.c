@@ -21,7 +21,10 @@ static const char head[] =
 
 static const char *const files[][2] = {
 	{ "step.ini", "Its sections are [step], [linux], [hyperv] and [sim]." },
-	{ "why.txt, why.fr.txt", "What `bascule explain` shows." },
+	{ "why.txt, why.fr.txt",
+	  "What `bascule explain` shows. A line that begins with `[linux]` or `[hyperv]` and a "
+	  "space is shown only on that platform. `[both]` marks a line that names the other "
+	  "platform on purpose." },
 	{ "linux.txt, hyperv.txt",
 	  "The commands and files of apply and undo, which `bascule plan --commands` and the "
 	  "previews show. docs/dev/commands.md describes the format." },

@@ -88,6 +88,47 @@ script_verbs(const char *script, enum platform platform)
 	return verbs;
 }
 
+/* The line without its mark; NULL if it is for another platform. */
+static const char *
+why_line(const char *line, enum platform platform)
+{
+	static const char *const marks[] = {
+		[PLATFORM_LINUX] = "[linux] ", [PLATFORM_HYPERV] = "[hyperv] ",
+		[PLATFORM__COUNT] = "[both] ",
+	};
+
+	for (enum platform p = 0; p <= PLATFORM__COUNT; p++)
+		if (str_starts(line, marks[p]))
+			return p == platform || p == PLATFORM__COUNT ? line + strlen(marks[p])
+								     : NULL;
+	return line;
+}
+
+/* Keeps this platform's lines, in place. A paragraph that loses all of them leaves no gap. */
+static void
+why_select(char *text, enum platform platform)
+{
+	char *out = text;
+	bool gap = false;
+
+	for (const char *line = text, *end; *line; line = end) {
+		const char *kept = why_line(line, platform);
+
+		end = strchrnul(line, '\n');
+		end += *end == '\n';
+		if (*line == '\n') {
+			gap = out > text;
+		} else if (kept) {
+			if (gap)
+				*out++ = '\n';
+			gap = false;
+			memmove(out, kept, (size_t)(end - kept));
+			out += end - kept;
+		}
+	}
+	*out = '\0';
+}
+
 static void
 step_why(struct reader *r, struct step *s)
 {
@@ -97,6 +138,8 @@ step_why(struct reader *r, struct step *s)
 	s->why = catalog_text(r, s->dir, name, TEXT_FILE_MAX);
 	if (!s->why)
 		s->why = catalog_text(r, s->dir, "why.txt", TEXT_FILE_MAX);
+	if (s->why)
+		why_select(s->why, r->catalog->platform);
 }
 
 /* A step that the platform has no script for yet is seen in the simulated world all the same,

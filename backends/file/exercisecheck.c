@@ -199,6 +199,10 @@ folder_check(struct folder *f)
 		char key[] = "hint.1";
 		key[5] = (char)('1' + i);
 		said_check(f, &ex->hints[i], 1, key, both);
+		CLEANUP(freep) char *model_key = xasprintf("%s.model", key);
+
+		if (ex->model_hints[i].line)
+			said_check(f, &ex->model_hints[i], 1, model_key, both);
 	}
 	if (ex->terms[0].line || ex->terms[1].line) {
 		said_check(f, &ex->terms[0], ex->terms[1].line, "term.linux", both);

@@ -216,6 +216,8 @@ exercise_said(struct folder *f, const char *name)
 		return &f->ex->terms[!strcmp(name, "term.hyperv")];
 	if (str_starts(name, "hint.") && name[5] >= '1' && name[5] <= '3' && !name[6])
 		return &f->ex->hints[name[5] - '1'];
+	if (word_in("hint.1.model hint.2.model hint.3.model", name))
+		return &f->ex->model_hints[name[5] - '1'];
 	return NULL;
 }
 

@@ -130,10 +130,20 @@ set_compares(struct reader *r, const struct ini_entry *e)
 	stepfile_words(r, e, add_compare);
 }
 
+/* A drill keeps its suffixes, because it chooses by the variant too. */
 static void
 set_value(struct reader *r, const struct ini_entry *e)
 {
-	sim_value(r, e->key + strlen("value."))->text = arena_strdup(reader_arena(r), e->value);
+	CLEANUP(freep) char *name = xstrdup(e->key + strlen("value."));
+	char *text = arena_strdup(reader_arena(r), e->value);
+
+	if (r->step->kind != KIND_DRILL && str_ends(name, "@hyperv")) {
+		if (r->catalog->platform != PLATFORM_HYPERV)
+			return;
+		name[strlen(name) - strlen("@hyperv")] = '\0';
+		text = *text ? text : NULL;
+	}
+	sim_value(r, name)->text = text;
 }
 
 static void
@@ -160,7 +170,8 @@ const struct stepfile_key sim_keys[] = {
 	  .help =
 	  "The value that check reports once the step is done. It may contain {node}, {lun}, "
 	  "{vm}, {target}, {index}, {hash}, {size} and {mib}, the memory of the node. "
-	  "This line also declares the value, so that other steps may use it." },
+	  "This line also declares the value, so that other steps may use it. "
+	  "A later value.NAME@hyperv replaces it on Hyper-V; an empty one drops it." },
 	{ "before.", KEY_CALL, .call = set_before,
 	  .help = "The value that check reports until then." },
 	{ "with", KEY_CALL, .call = set_with,
