@@ -231,6 +231,28 @@ build_begin(struct stage *s, struct err *err)
 	return err->code;
 }
 
+void
+build_follow_settings(struct stage *s)
+{
+	struct panel *shown = &s->work->build.panel, now = { 0 };
+
+	if (!s->ws.plan)
+		return;
+	struct view *view = view_new(s->ws.loop, s->ws.plan);
+
+	panel_fill(&now, view, NULL, panel_chapter(s));
+	for (size_t i = 0; i < now.rows.n && i < shown->rows.n; i++) {
+		struct panel_row *row = &shown->rows.at[i], *new = &now.rows.at[i];
+
+		if (row->wanted && new->wanted && !strcmp(row->label, new->label)) {
+			free(row->wanted);
+			row->wanted = xstrdup(new->wanted);
+		}
+	}
+	panel_done(&now);
+	view_free(view);
+}
+
 int
 build_apply(struct stage *s, const char *name, struct err *err)
 {

@@ -18,6 +18,8 @@ struct build {
 
 /* Checks the machines, for the first panel. */
 int build_begin(struct stage *s, struct err *err);
+/* After a setting has changed: updates the desired state, and keeps the actual one. */
+void build_follow_settings(struct stage *s);
 void build_done(struct build *b);
 /* name: typed to allow a destruction; "" = none. Invalid settings are an error. A task that fails
  * is not: s->work->result describes it. */

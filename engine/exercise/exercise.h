@@ -124,6 +124,7 @@ struct exercise {
 	int subject; /* 1 + its index in exercise_subject_ids; 0 = none */
 	size_t position; /* in the course as it was read */
 	struct said title, lesson, hints[HINTS_MAX], page;
+	struct said model_hints[HINTS_MAX]; /* optional: replace them on the model of Windows */
 	struct said tasks[PLACE__COUNT]; /* what is to be done on these machines */
 	enum exercise_kind kind;
 	int kind_line, place_line, minutes;

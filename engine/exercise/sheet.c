@@ -311,9 +311,12 @@ static void
 hints_put(struct sheet *s, const struct tutor *t, int columns)
 {
 	for (unsigned i = 0; i < t->progress.hints; i++) {
+		bool on_model = t->stage->deal.place == PLACE_MODEL && t->ex->model_hints[i].line;
+		const struct said *hint = on_model ? &t->ex->model_hints[i] : &t->ex->hints[i];
+
 		if (!i)
 			line_put(s, SHEET_TEXT, 0, "", "");
-		CLEANUP(freep) char *text = xasprintf(_("Hint %u: %s"), i + 1, said_text(&t->ex->hints[i]));
+		CLEANUP(freep) char *text = xasprintf(_("Hint %u: %s"), i + 1, said_text(hint));
 		text_put(s, t, SHEET_HINT, "", text, columns);
 	}
 }

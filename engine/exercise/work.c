@@ -191,6 +191,12 @@ work_redo(struct stage *s, const char *command, struct err *err)
 		return work_sandbox_do(&s->work->sandbox, command, s->work, err);
 	if (s->ex->tool == TOOL_PANEL && apply)
 		return build_apply(s, apply, err);
+	if (s->ex->tool == TOOL_PANEL && setting) {
+		int code = setting_change(s, setting, err);
+
+		build_follow_settings(s);
+		return code;
+	}
 	if (s->ex->tool != TOOL_ACTIONS)
 		return setting ? setting_change(s, setting, err)
 			       : command_unknown(s->ex, command, err);
