@@ -182,6 +182,8 @@ const char *drill_variant_name(const struct step *s, const char *variant);
 bool drill_is_for(const struct step *s, enum platform platform);
 /* The phase's name for a person, translated; `step` may have its own as message "phase-NAME". */
 const char *drill_phase_title(const struct step *s, const char *name);
+/* The step's msg.phase-NAME, or NULL. */
+const char *drill_phase_own_title(const struct step *s, const char *name);
 /* The title names the event that ends a phase. This names the time that leads up to it. */
 const char *drill_phase_noun(const struct step *s, const char *name);
 /* The task of `name` ("live", "power") in a plan that has drills; node and VM may be NULL = the

@@ -37,15 +37,23 @@ phase_id(const char *name)
 }
 
 const char *
-drill_phase_title(const struct step *s, const char *name)
+drill_phase_own_title(const struct step *s, const char *name)
 {
-	enum drill_phase_id id = phase_id(name);
 	const struct message *m;
 
 	vec_each(m, &s->messages)
 		if (str_starts(m->id, "phase-") && !strcmp(m->id + 6, name))
 			return m->text;
-	return id < PHASE_OTHER ? _(phase_titles[id]) : name;
+	return NULL;
+}
+
+const char *
+drill_phase_title(const struct step *s, const char *name)
+{
+	enum drill_phase_id id = phase_id(name);
+	const char *own = drill_phase_own_title(s, name);
+
+	return own ? own : id < PHASE_OTHER ? _(phase_titles[id]) : name;
 }
 
 bool
@@ -69,8 +77,9 @@ drill_phase_noun(const struct step *s, const char *name)
 		[PHASE_SETTLED] = N_("settling"), [PHASE_REDUNDANT] = N_("restoring redundancy"),
 	};
 	enum drill_phase_id id = phase_id(name);
+	const char *own = drill_phase_own_title(s, name);
 
-	return id < PHASE_OTHER ? _(nouns[id]) : drill_phase_title(s, name);
+	return own ? own : id < PHASE_OTHER ? _(nouns[id]) : name;
 }
 
 const char *
