@@ -305,6 +305,7 @@ libengine_view_a_SOURCES = \
 	engine/view/advice.c engine/view/advice.h \
 	engine/view/drilllines.c engine/view/drilllines.h \
 	engine/view/drilltable.c engine/view/drilltable.h \
+	engine/view/exampletext.c engine/view/exampletext.h \
 	engine/view/explain.c engine/view/explain.h \
 	engine/view/forecast.c engine/view/forecast.h \
 	engine/view/forecasttext.c \
@@ -407,6 +408,7 @@ libbackends_iscsi_a_SOURCES = \
 
 libbackends_lab_a_SOURCES = \
 	backends/lab/access.c backends/lab/access.h \
+	backends/lab/buildtext.c backends/lab/buildtext.h \
 	backends/lab/checkpoint.c backends/lab/checkpoint.h \
 	backends/lab/image.c backends/lab/image.h \
 	backends/lab/lab.c \

@@ -5,6 +5,7 @@
 #include "base/nls.h"
 #include "base/paths.h"
 #include "base/str.h"
+#include "engine/view/exampletext.h"
 
 enum { EXAMPLE_MAX = 1 << 20, NAMES_MAX = 512 };
 
@@ -59,9 +60,7 @@ example_print(const char *name)
 	} else if (i == n) {
 		code = example_unknown(name, names, n);
 	} else {
-		CLEANUP(freep) char *path = xasprintf("%s/%s.ini", folder, name);
-
-		if (file_read(path, &text, &err)) {
+		if (example_text_read(name, &text, &err)) {
 			err_print(&err);
 			code = EXIT_FAILED;
 		}

@@ -8,6 +8,7 @@
 #include "base/nls.h"
 #include "base/paths.h"
 #include "base/str.h"
+#include "engine/view/exampletext.h"
 
 enum { EXAMPLE_MAX = 1024 * 1024 };
 
@@ -80,9 +81,7 @@ static int
 example_write(size_t i, const char *path, struct err *err)
 {
 	CLEAN_STR text = STR_INIT(EXAMPLE_MAX), own = STR_INIT(EXAMPLE_MAX);
-	CLEANUP(freep) char *file = xasprintf("etc/%s.ini", examples[i].id);
-	CLEANUP(freep) char *from = paths_data(file);
-	int code = file_read(from, &text, err);
+	int code = example_text_read(examples[i].id, &text, err);
 	if (code)
 		return code;
 	example_strip(str_text(&text), &own);

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "backends/lab/buildtext.h"
 #include "backends/lab/tool.h"
 #include "base/alloc.h"
 #include "base/nls.h"
@@ -140,7 +141,9 @@ image_folder(const struct site *s, const char *image)
 static void
 build_line(void *ctx, const char *line)
 {
-	site_say(ctx, "", "%s", line);
+	CLEANUP(freep) char *text = build_text_translate(line);
+
+	site_say(ctx, "", "%s", text);
 }
 
 static int

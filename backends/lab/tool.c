@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "backends/lab/buildtext.h"
 #include "base/nls.h"
 #include "base/proc.h"
 #include "base/str.h"
@@ -72,6 +73,9 @@ tool_failed(const struct tool *t, const struct proc_spec *spec, const char *prog
 		else if (*line)
 			last = line;
 	}
+	CLEANUP(freep) char *reason = build_text_translate(last ? last : _("no reason given"));
+	CLEANUP(freep) char *advice = hint ? build_text_translate(hint) : NULL;
+
 	if (t->expired && spec->while_still)
 		err_set(err, E_TIMEOUT, _("'%s' made no progress for %d min and was killed"),
 			program, (int)(spec->limit_ms / 60000));
@@ -81,9 +85,9 @@ tool_failed(const struct tool *t, const struct proc_spec *spec, const char *prog
 	else if (t->status < 0)
 		err_set(err, -EINTR, _("'%s' was killed by signal %d"), program, -t->status);
 	else
-		err_set(err, -EIO, _("'%s' failed: %s"), program, last ? last : _("no reason given"));
-	if (hint)
-		err_hint(err, "%s", hint);
+		err_set(err, -EIO, _("'%s' failed: %s"), program, reason);
+	if (advice)
+		err_hint(err, "%s", advice);
 	return err->code;
 }
 
