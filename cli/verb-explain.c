@@ -82,7 +82,7 @@ steps_explain(const struct catalog *c, const char *name, bool json)
 			step_json(s);
 		} else if (one) {
 			step_print(s);
-		} else {
+		} else if (!s->sim_only) { /* a step of the other platform */
 			CLEAN_STR line = STR_INIT(1024);
 
 			text_pad(&line, s->id, 26);
