@@ -226,6 +226,7 @@ libengine_status_a_SOURCES = \
 	engine/status/backupcause.c \
 	engine/status/backups.c \
 	engine/status/comparison.c engine/status/comparison.h \
+	engine/status/devices.c \
 	engine/status/disks.c \
 	engine/status/fit.c \
 	engine/status/guests.c \
@@ -237,6 +238,7 @@ libengine_status_a_SOURCES = \
 	engine/status/incidenttext.c \
 	engine/status/job.c engine/status/job.h \
 	engine/status/judge.c \
+	engine/status/load.c engine/status/load.h \
 	engine/status/loss.c \
 	engine/status/program.h \
 	engine/status/reading.h \
@@ -320,6 +322,7 @@ libengine_view_a_SOURCES = \
 	engine/view/panelpriv.h \
 	engine/view/panelrows.c \
 	engine/view/review-notes.c engine/view/review-notes.h \
+	engine/view/statuspage.c engine/view/statuspage.h \
 	engine/view/unreachable.c engine/view/unreachable.h \
 	engine/view/view.c engine/view/view.h \
 	engine/view/viewcommands.c engine/view/viewcommands.h \
@@ -434,6 +437,7 @@ libbackends_sim_a_SOURCES = \
 	backends/sim/simfault.c backends/sim/simfault.h \
 	backends/sim/simgate.c \
 	backends/sim/siminner.h \
+	backends/sim/simload.c backends/sim/simload.h \
 	backends/sim/simlog.c backends/sim/simlog.h \
 	backends/sim/simmember.c \
 	backends/sim/simobstacle.c \
@@ -623,6 +627,7 @@ libwizard_a_SOURCES = \
 	wizard/newcluster.c wizard/newcluster.h \
 	wizard/pings.c wizard/pings.h \
 	wizard/records.c wizard/records.h \
+	wizard/trend.c wizard/trend.h \
 	wizard/vmguide.c wizard/vmguide.h \
 	wizard/wizard.c wizard/wizard.h \
 	wizard/wizardcockpit.c wizard/wizardcockpit.h

@@ -192,8 +192,8 @@ status_front(const struct verb_entry *v, int argc, char **argv)
 	if (!options_have(argc, argv, "--watch") || options_have(argc, argv, "--nagios"))
 		return verb_run(v, &services, argc, argv);
 	bool parsed = options_parse(&o, v, &services, argc, argv);
-	bool lines = o.json || o.nagios || o.prometheus || o.notify || o.record ||
-		     (o.secrets && !o.current.secrets);
+	bool lines = o.json || o.nagios || o.prometheus || o.notify || o.record || o.load ||
+		     o.words.n > 1 || (o.secrets && !o.current.secrets);
 	if (parsed && (lines || !o.watch || (plain_wanted(&o) && !o.linear))) {
 		code = verb_run(v, &services, argc, argv);
 	} else if (parsed) {

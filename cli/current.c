@@ -189,7 +189,7 @@ current_for_wizard(struct options *o)
 		options_fill(o, &c, &verb_wizard);
 }
 
-/* "status web" */
+/* "check web" */
 static bool
 is_misplaced_name(const struct services *sv, const struct verb_entry *v, const char *word)
 {

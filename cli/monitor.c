@@ -118,7 +118,8 @@ monitor_label_add(struct str *out, const char *text)
 void
 monitor_metric_add(struct str *out, const char *name, const char *help)
 {
-	str_addf(out, "# HELP bascule_%s %s\n# TYPE bascule_%s gauge\n", name, help, name);
+	str_addf(out, "# HELP bascule_%s %s\n# TYPE bascule_%s %s\n", name, help, name,
+		 str_ends(name, "_total") ? "counter" : "gauge");
 }
 
 static void

@@ -16,7 +16,7 @@ int monitor_prometheus(const char *path, const struct run *run, int code, struct
 
 /* For other reports. Prints a plugin's line and returns its code. Figures begin with " | ". */
 int monitor_nagios_line(int nagios, const char *text, const char *figures);
-/* The head of the gauge bascule_NAME, and the escaped value of a label. */
+/* The head of the metric bascule_NAME, and the escaped value of a label. */
 void monitor_metric_add(struct str *out, const char *name, const char *help);
 void monitor_label_add(struct str *out, const char *text);
 /* For an unreadable cluster file: the label of the previous metrics keeps the time series. */

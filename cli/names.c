@@ -27,6 +27,8 @@ names_read(struct words *names, struct workspace *ws, const char *path, unsigned
 		vec_push(names, m->nodes.at[i].name);
 	for (size_t i = 0; (kinds & NAMES_TARGET) && i < m->targets.n; i++)
 		vec_push(names, m->targets.at[i].name);
+	for (size_t i = 0; (kinds & NAMES_LUN) && i < m->luns.n; i++)
+		vec_push(names, m->luns.at[i].name);
 	if (kinds & NAMES_DRILL)
 		vec_push(names, "restore");
 	if (!(kinds & (NAMES_DRILL | NAMES_STEP)) || workspace_catalog(ws, error_ignore, NULL))

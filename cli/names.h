@@ -5,7 +5,10 @@
 #include "cli/options.h"
 #include "engine/journal/workspace.h"
 
-enum { NAMES_VM = 1, NAMES_NODE = 2, NAMES_TARGET = 4, NAMES_DRILL = 8, NAMES_STEP = 16 };
+enum {
+	NAMES_VM = 1, NAMES_NODE = 2, NAMES_TARGET = 4, NAMES_DRILL = 8, NAMES_STEP = 16,
+	NAMES_LUN = 32,
+};
 
 /* Reads the cluster file into ws and appends its names of these kinds, which are borrowed from ws.
  * Prints nothing. False if the file has errors. */

@@ -61,6 +61,7 @@ struct options {
 	const char *from; /* of `exercise`: a folder with more of them */
 	int seed, minutes; /* likewise, of an exam; 0 = not given */
 	bool csv;
+	bool load;          /* of `status` */
 	bool watch;         /* of `status`, as the next */
 	const char *save;   /* the file for `health` */
 	const char *notify; /* a shell command */

@@ -59,6 +59,19 @@ figure_put(json_t *o, const char *key, int64_t n)
 }
 
 static void
+load_put(json_t *o, const struct load *l)
+{
+	if (l->has_measure)
+		json_object_set_new(o, "measures", json_object());
+	for (enum measure m = 0; m < LOAD_MEASURES; m++)
+		figure_put(json_object_get(o, "measures"), measure_types[m].id, load_measure(l, m));
+	if (l->has_figure)
+		json_object_set_new(o, "load", json_object());
+	for (enum figure f = 0; f < LOAD_FIGURES; f++)
+		figure_put(json_object_get(o, "load"), figure_types[f].id, load_figure(l, f));
+}
+
+static void
 disks_put(json_t *o, const char *key, const struct status_disk *disks, size_t n)
 {
 	json_object_set_new(o, key, json_array());
@@ -67,6 +80,7 @@ disks_put(json_t *o, const char *key, const struct status_disk *disks, size_t n)
 
 		text_put(item, "name", disks[i].name);
 		known_put(item, "reached", disks[i].reached);
+		load_put(item, &disks[i].load);
 		if (!disks[i].paths)
 			continue;
 		number_put(item, "paths", disks[i].paths);
@@ -88,7 +102,7 @@ node_put(json_t *o, const struct status_node *n)
 	number_put(o, "links_up", n->links_up);
 	if (n->processors) {
 		number_put(o, "processors", n->processors);
-		number_put(o, "load_percent", n->load / n->processors);
+		number_put(o, "load_percent", n->load_average / n->processors);
 		figure_put(o, "uptime_ms", n->uptime_s * 1000);
 	}
 	if (n->survivable != KNOWN_UNKNOWN)
@@ -100,6 +114,7 @@ node_put(json_t *o, const struct status_node *n)
 	text_put(o, "reach", n->listed ? reach_ids[n->reach] : "");
 	text_put(o, "hypervisor", hypervisor_state_ids[n->hypervisor]);
 	known_put(o, "witness", n->witness);
+	load_put(o, &n->load);
 	disks_put(o, "luns", n->luns.at, n->luns.n);
 	disks_put(o, "sbd", n->sbd.at, n->sbd.n);
 }
@@ -111,6 +126,38 @@ keys_put(json_t *o, const char *name, const struct vm_difference *d)
 		json_object_set_new(o, name, json_array());
 	for (; d; d = d->next)
 		json_array_append_new(json_object_get(o, name), json_string(d->key));
+}
+
+static void
+volumes_put(json_t *o, const char *key, const struct status_volume *volumes, size_t n)
+{
+	json_object_set_new(o, key, json_array());
+	for (size_t i = 0; i < n; i++) {
+		json_t *item = item_add(o, key);
+
+		text_put(item, "path", volumes[i].path);
+		figure_put(item, "size", volumes[i].size);
+		figure_put(item, "used", volumes[i].used);
+	}
+}
+
+static void
+devices_put(json_t *o, const struct status_vm *v)
+{
+	json_t *addresses = json_array(), *item;
+	const struct status_nic *nic;
+
+	known_put(o, "agent", v->agent);
+	for (size_t i = 0; i < v->addresses.n; i++)
+		json_array_append_new(addresses, json_string(v->addresses.at[i]));
+	json_object_set_new(o, "addresses", addresses);
+	json_object_set_new(o, "nics", json_array());
+	vec_each(nic, &v->nics) {
+		text_put(item = item_add(o, "nics"), "mac", nic->mac);
+		text_put(item, "network", nic->network);
+	}
+	volumes_put(o, "disks", v->drives.at, v->drives.n);
+	volumes_put(o, "filesystems", v->filesystems.at, v->filesystems.n);
 }
 
 static void
@@ -135,6 +182,8 @@ vm_put(json_t *o, const struct status_vm *v)
 	figure_put(o, "cpu_ms", v->usage.cpu_ms);
 	figure_put(o, "cpu_percent", v->usage.percent);
 	figure_put(o, "uptime_ms", v->usage.uptime_ms);
+	load_put(o, &v->load);
+	devices_put(o, v);
 	if (v->job.kind)
 		text_put(o, "job", v->job.kind);
 	if (v->job.kind && v->job.percent >= 0)
@@ -164,7 +213,7 @@ space_put(json_t *o, const struct status_space *p)
 }
 
 static void
-lists_put(json_t *o, const struct status *s)
+lists_put(json_t *o, const struct status *s, const char *name)
 {
 	const struct status_trouble *t;
 	const struct status_space *p;
@@ -174,15 +223,20 @@ lists_put(json_t *o, const struct status *s)
 	json_t *item;
 
 	vec_each(n, &s->members)
-		node_put(item_add(o, "nodes"), *n);
+		if (!name || !strcmp(name, (*n)->node->name))
+			node_put(item_add(o, "nodes"), *n);
 	vec_each(v, &s->vms)
-		vm_put(item_add(o, "vms"), v);
+		if (!name || !strcmp(name, v->name))
+			vm_put(item_add(o, "vms"), v);
 	vec_each(p, &s->spaces)
 		space_put(item_add(o, "spaces"), p);
 	vec_each(l, &s->luns) {
+		if (name && strcmp(name, l->name) != 0)
+			continue;
 		text_put(item = item_add(o, "luns"), "name", l->name);
 		number_put(item, "reached", l->reached);
 		number_put(item, "asked", l->asked);
+		load_put(item, &l->load);
 	}
 	vec_each(t, &s->troubles) {
 		text_put(item = item_add(o, "troubles"), "id", t->id);
@@ -195,7 +249,7 @@ lists_put(json_t *o, const struct status *s)
 }
 
 void
-status_json_print(const struct status *s)
+status_json_print(const struct status *s, const char *name)
 {
 	json_t *o = json_pack("{s:s, s:[], s:[], s:[], s:[], s:[]}", "event", "status", "nodes",
 			      "vms", "luns", "spaces", "troubles");
@@ -216,7 +270,7 @@ status_json_print(const struct status *s)
 		json_object_set_new(o, "notes", json_array());
 	for (size_t i = 0; i < s->notes.n; i++)
 		json_array_append_new(json_object_get(o, "notes"), json_string(s->notes.at[i]));
-	lists_put(o, s);
+	lists_put(o, s, name);
 	jsonl_write(stdout, o);
 }
 
@@ -276,12 +330,14 @@ status_save(const char *path, const struct status *s, struct err *err)
 struct metrics {
 	struct str out, cluster;
 	const char *name; /* of the metric that is being written */
+	int decimals;     /* that its values include */
 };
 
 static void
 metric(struct metrics *m, const char *name, const char *help)
 {
 	m->name = name;
+	m->decimals = 0;
 	monitor_metric_add(&m->out, name, help);
 }
 
@@ -295,7 +351,11 @@ sample_add(struct metrics *m, uint64_t value, const char *const *labels)
 		monitor_label_add(&m->out, labels[1]);
 		str_addc(&m->out, '"');
 	}
-	str_addf(&m->out, "} %llu\n", (unsigned long long)value);
+	CLEANUP(freep) char *digits =
+		xasprintf("%0*llu", m->decimals + 1, (unsigned long long)value);
+	int whole = (int)strlen(digits) - m->decimals;
+
+	str_addf(&m->out, "} %.*s%s%s\n", whole, digits, m->decimals ? "." : "", digits + whole);
 }
 
 #define sample(m, value, ...) sample_add(m, value, (const char *const[]){ __VA_ARGS__, NULL })
@@ -442,6 +502,49 @@ spaces_sample(struct metrics *m, const struct status *s)
 		space_sample(m, p, p->promised);
 }
 
+/* One measure of one kind of owner. It gets its head with its first sample. */
+struct family {
+	struct metrics *m;
+	enum load_owner owner;
+	enum measure what;
+	char name[128];
+};
+
+static void
+family_sample(struct family *f, const struct load *l, const char *node, const char *name)
+{
+	const struct measure_type *type = &measure_types[f->what];
+	const char *owner = load_owner_ids[f->owner];
+
+	if (load_measure(l, f->what) < 0)
+		return;
+	if (!*f->name) {
+		snprintf(f->name, sizeof f->name, "%s_%s", owner, type->metric);
+		metric(f->m, f->name, type->help);
+		f->m->decimals = type->decimals;
+	}
+	sample(f->m, (uint64_t)load_measure(l, f->what), "node", node, name ? owner : NULL, name);
+}
+
+static void
+measures_sample(struct metrics *m, const struct status *s, enum measure what)
+{
+	struct family vms = { m, LOAD_VM, what, "" }, nodes = { m, LOAD_NODE, what, "" };
+	struct family luns = { m, LOAD_LUN, what, "" };
+	const struct status_node *n;
+	const struct status_disk *d;
+	const struct status_vm *v;
+
+	vec_each(v, &s->vms)
+		family_sample(&vms, &v->load, v->node, v->name);
+	vec_each(n, &s->nodes)
+		family_sample(&nodes, &n->load, n->node->name, NULL);
+	vec_each(n, &s->nodes)
+		vec_each(d, &n->luns)
+			family_sample(&luns, &d->load, n->node->name, d->name);
+	m->name = NULL;
+}
+
 static void
 troubles_sample(struct metrics *m, const struct status *s)
 {
@@ -460,7 +563,7 @@ troubles_sample(struct metrics *m, const struct status *s)
 int
 status_prometheus_write(const char *path, const struct status *s, struct err *err)
 {
-	struct metrics m = { STR_INIT(TEXT_MAX), STR_INIT(2 * HOST_SIZE), NULL };
+	struct metrics m = { STR_INIT(TEXT_MAX), STR_INIT(2 * HOST_SIZE), NULL, 0 };
 	char title[HOST_SIZE];
 	int code = 0;
 
@@ -482,6 +585,8 @@ status_prometheus_write(const char *path, const struct status *s, struct err *er
 		snapshots_sample(&m, s);
 		disks_sample(&m, s);
 		spaces_sample(&m, s);
+		for (enum measure what = 0; what < LOAD_MEASURES; what++)
+			measures_sample(&m, s, what);
 	}
 	if (strcmp(path, "-") != 0)
 		code = file_write(path, str_text(&m.out), m.out.len, 0644, err);

@@ -4,7 +4,8 @@
 
 #include "engine/status/status.h"
 
-void status_json_print(const struct status *s);
+/* With a name, the lists of nodes, VMs and LUNs have only what is so named. */
+void status_json_print(const struct status *s, const char *name);
 /* Prints the line, and returns the plugin's exit code. */
 int status_nagios_print(const struct status *s);
 /* For `bascule health`: a line "TIME VERDICT FIGURES", and one with the text. */

@@ -8,6 +8,7 @@
 #include "cli/monitor.h"
 #include "cli/statusout.h"
 #include "engine/view/advice.h"
+#include "engine/view/statuspage.h"
 #include "engine/view/wording.h"
 
 enum { TEXT_MAX = 4 * 1024 * 1024, WATCH_MS = 2000, WATCH_SHARE = 9, WATCH_MAX_MS = 30 * 1000 };
@@ -16,6 +17,8 @@ struct watching {
 	struct session *s;
 	struct action_front front;
 	struct steprun *run;
+	const char *name; /* of the VM, node or LUN whose page is wanted; or NULL */
+	struct status *last;
 	struct str shown; /* the last status, as text */
 	int64_t asked_ms;
 	uint64_t timer;
@@ -55,6 +58,51 @@ metrics_are_printed(const struct options *o)
 	return o->prometheus && !strcmp(o->prometheus, "-");
 }
 
+/* A VM, a node and a LUN may have the same name. Adds nothing if none has it. */
+static void
+pages_add(struct str *out, struct workspace *ws, const struct status *st, const char *name)
+{
+	const struct statuspage page = { .out = out, .s = st };
+	const struct status_lun *l;
+	const struct status_vm *v;
+
+	if (status_member(st, name))
+		statuspage_node_add(&page, status_member(st, name));
+	vec_each(v, &st->vms)
+		if (!strcmp(v->name, name)) {
+			str_add(out, out->len ? "\n" : "");
+			statuspage_vm_add(&page, v);
+			if (v->vm)
+				statuspage_events_add(out, ws, name);
+		}
+	vec_each(l, &st->luns)
+		if (!strcmp(l->name, name)) {
+			str_add(out, out->len ? "\n" : "");
+			statuspage_lun_add(&page, l);
+		}
+}
+
+/* False if the name is wrong. Without quorum, the lists may be incomplete. */
+static bool
+page_compose(struct watching *w, const struct status *st)
+{
+	CLEAN_STR pages = STR_INIT(TEXT_MAX);
+	struct err err = { 0 };
+
+	pages_add(&pages, &w->s->ws, st, w->name);
+	if (!pages.len && st->quorate && !model_lun(st->model, w->name)) {
+		err_set(&err, E_INPUT, _("the cluster has no VM, hypervisor or LUN '%s'"), w->name);
+		err_hint(&err, _("'bascule status' lists them."));
+		err_print(&err);
+		return false;
+	}
+	if (!pages.len)
+		str_addf(&pages, _("No node reports %s.\n"), w->name);
+	status_level_add(&w->shown, st->verdict, st->headline);
+	str_addf(&w->shown, "\n\n%s", pages.s);
+	return true;
+}
+
 /* Returns the exit code. With --watch, a status that has not changed is not printed again. */
 static int
 status_report(struct watching *w, const struct status *st)
@@ -65,7 +113,10 @@ status_report(struct watching *w, const struct status *st)
 	int code = o->nagios ? (int)st->verdict : st->code;
 
 	w->shown = STR_INIT(TEXT_MAX);
-	status_text_add(&w->shown, st);
+	if (w->name && !page_compose(w, st))
+		return EXIT_INPUT;
+	if (!w->name)
+		(o->load ? status_load_add : status_text_add)(&w->shown, st);
 	monitors_feed(o, w->s->ws.home.folder, st, &err);
 	if (err.code && !code)
 		return o->nagios ? monitor_nagios_error(err.what) : EXIT_FAILED;
@@ -74,7 +125,7 @@ status_report(struct watching *w, const struct status *st)
 	if (o->nagios)
 		return status_nagios_print(st);
 	if (o->json)
-		status_json_print(st);
+		status_json_print(st, w->name);
 	else
 		text_print(w, st);
 	return code;
@@ -89,12 +140,16 @@ status_came(void *ctx, int code)
 	struct workspace *ws = &w->s->ws;
 	struct status *st = status_of(w->run);
 	int64_t pause = (loop_now_ms(ws->loop) - w->asked_ms) * WATCH_SHARE;
+	bool awaits_rates = (w->name || w->s->o->load) && !w->last && st->viewer;
 
 	(void)code;
 	w->run = steprun_free(w->run);
-	w->code = status_report(w, st);
-	status_free(st);
-	if (fflush(stdout) || !w->s->o->watch) {
+	status_rates_set(st, w->last);
+	status_free(w->last);
+	w->last = st;
+	if (!awaits_rates)
+		w->code = status_report(w, st);
+	if (fflush(stdout) || w->code == EXIT_INPUT || !(awaits_rates || w->s->o->watch)) {
 		loop_stop(ws->loop);
 		return;
 	}
@@ -103,7 +158,7 @@ status_came(void *ctx, int code)
 		loop_clock_real(ws->loop);
 	}
 	pause = pause < WATCH_MS ? WATCH_MS : pause > WATCH_MAX_MS ? WATCH_MAX_MS : pause;
-	w->timer = loop_timer_add(ws->loop, pause, ask_again, w);
+	w->timer = loop_timer_add(ws->loop, awaits_rates ? WATCH_MS : pause, ask_again, w);
 }
 
 static void
@@ -148,7 +203,7 @@ unknown_report(const struct options *o, int code)
 	st->code = code;
 	monitors_feed(o, NULL, st, &(struct err){ 0 });
 	if (o->json && !o->nagios)
-		status_json_print(st);
+		status_json_print(st, NULL);
 	else if (o->understood && !o->nagios && !metrics_are_printed(o))
 		printf(_("UNKNOWN: The state of the cluster could not be checked.\n"));
 	status_free(st);
@@ -164,9 +219,25 @@ status_refused(const struct options *o, int code)
 }
 
 static int
+name_refuse(const struct options *o)
+{
+	struct err err = { 0 };
+
+	err_set(&err, E_INPUT,
+		_("--nagios, --prometheus, --save and --notify cover the whole cluster"));
+	err_hint(&err, _("Leave out the name '%s'."), o->words.at[1]);
+	err_print(&err);
+	return status_refused(o, EXIT_INPUT);
+}
+
+static int
 status_run(struct session *s, const struct options *o)
 {
 	struct watching w = { .s = s, .code = o->nagios ? STATUS_UNKNOWN : EXIT_STOPPED };
+
+	w.name = o->words.n > 1 ? o->words.at[1] : NULL;
+	if (w.name && (o->nagios || o->prometheus || o->save || o->notify))
+		return name_refuse(o);
 	int code = actionfront_open(&w.front, s, false);
 
 	if (!code) {
@@ -178,6 +249,7 @@ status_run(struct session *s, const struct options *o)
 		answers_cancel(w.front.given_ctx);
 	}
 	steprun_free(w.run);
+	status_free(w.last);
 	actionfront_close(&w.front);
 	str_done(&w.shown);
 	return code ? status_refused(o, code) : w.code;
@@ -187,6 +259,8 @@ static const struct option_row status_options[] = {
 	OPT_WORLD,
 	{ "watch", 0, NULL, OPTION_FLAG, OPTION_AT(watch),
 	  N_("keep running: the cockpit on a terminal, or else every change"), NULL },
+	{ "load", 0, NULL, OPTION_FLAG, OPTION_AT(load),
+	  N_("measure processor, memory, disk and network use, and latency"), NULL },
 	{ "nagios", 0, NULL, OPTION_FLAG, OPTION_AT(nagios),
 	  N_("one line and the exit codes of Nagios and Icinga"), NULL },
 	{ "prometheus", 0, N_("FILE"), OPTION_TEXT, OPTION_AT(prometheus),
@@ -202,9 +276,10 @@ static const struct option_row status_options[] = {
 
 const struct verb_entry verb_status = {
 	.name = "status",
-	.args = N_("FILE [OPTIONS]"),
+	.args = N_("FILE [VM|NODE|LUN] [OPTIONS]"),
 	.help = N_("show quorum, nodes, VMs and LUNs"),
-	.max_args = 1,
+	.max_args = 2,
+	.names = { NAMES_VM | NAMES_NODE | NAMES_LUN },
 	.options = status_options,
 	.opens = OPEN_FILE,
 	.refused = status_refused,

@@ -180,7 +180,8 @@ row_show(struct linear *l)
 	} else {
 		str_addf(&text, _("%s: %s"), r->name, r->state);
 		str_addc(&text, '\n');
-		cockpit_row_describe(&text, d->c, r);
+		cockpit_row_describe(&text, d->c, r, false);
+		cockpit_events_add(&text, d->c, r);
 		cockpit_offers(d->c, r, &d->offers);
 	}
 	linear_say("");
@@ -361,8 +362,13 @@ static void
 figures_add(struct str *out, const struct cockpit *c, const struct cockpit_row *r)
 {
 	const char *const before[COCKPIT_COLUMNS] = {
-		[COLUMN_CPU] = r->kind == COCKPIT_NODE ? _(", load ") : _(", CPU "),
+		[COLUMN_CPU] = _(", CPU "),
+		[COLUMN_USED] = _(", RAM "),
 		[COLUMN_SIZE] = r->kind == COCKPIT_LUN ? ". " : ", ",
+		[COLUMN_DISK] = _(", disk "),
+		[COLUMN_NETWORK] = _(", network "),
+		[COLUMN_LATENCY] = _(", latency "),
+		[COLUMN_BUSIEST] = _(", busiest VM "),
 		[COLUMN_ADDRESS] = ", ",
 		[COLUMN_UPTIME] = _(", up "),
 	};
@@ -371,8 +377,11 @@ figures_add(struct str *out, const struct cockpit *c, const struct cockpit_row *
 		CLEAN_STR cell = STR_INIT(LINE_MAX_BYTES);
 
 		cockpit_cell_add(&cell, c, r, i);
-		if (cell.len)
-			str_addf(out, "%s%s", before[i], cell.s + strspn(cell.s, " "));
+		const char *text = str_text(&cell) + strspn(str_text(&cell), " ");
+
+		if (*text && strcmp(text, "-") != 0)
+			str_addf(out, "%s%.*s", before[i], (int)strlen(text) - str_ends(text, "."),
+				 text);
 	}
 }
 

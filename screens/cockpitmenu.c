@@ -64,6 +64,26 @@ console_open(struct cockpitscreen *s, const struct cockpit_row *r)
 }
 
 static void
+page_fill(const struct screen *cockpit, struct str *out)
+{
+	const struct cockpitscreen *s = (const struct cockpitscreen *)cockpit;
+
+	for (size_t i = 0; s->c && i < s->c->rows.n; i++)
+		if (s->c->rows.at[i].id == s->paged)
+			cockpit_row_describe(out, s->c, &s->c->rows.at[i], true);
+	str_add(out, str_text(&s->events));
+}
+
+static void
+page_open(struct cockpitscreen *s, const struct cockpit_row *r)
+{
+	s->paged = r->id;
+	str_clear(&s->events);
+	cockpit_events_add(&s->events, s->c, r);
+	text_open_live(&s->screen, _("cockpit"), r->name, page_fill);
+}
+
+static void
 details_show(struct cockpitscreen *s, const struct cockpit_row *r)
 {
 	CLEAN_STR text = STR_INIT(COCKPIT_TEXT_MAX);
@@ -72,8 +92,8 @@ details_show(struct cockpitscreen *s, const struct cockpit_row *r)
 		str_add(&text, str_text(&s->c->outcome));
 	else if (r && r->kind == COCKPIT_CLUSTER && s->c->status)
 		cockpit_status_add(&text, s->c->status);
-	else if (r)
-		cockpit_row_describe(&text, s->c, r);
+	else if (r && s->c->status)
+		page_open(s, r);
 	if (text.len)
 		cockpit_text_show(s, s->outcome_shown ? _("Result") : r->name, &text);
 }
@@ -258,6 +278,7 @@ orders_show(struct cockpitscreen *s)
 {
 	static const char *const ids[COCKPIT_ORDERS] = {
 		"file", "trouble", "name", "node", "cpu", "memory", "uptime",
+		"memory-use", "disk", "network", "latency",
 	};
 	const char *labels[COCKPIT_ORDERS];
 

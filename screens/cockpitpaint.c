@@ -79,7 +79,7 @@ pane_fill(struct cockpitscreen *s, struct str *title, struct str *text)
 		str_add(text, str_text(&s->c->outcome));
 	} else if (r) {
 		str_add(title, r->name);
-		cockpit_row_describe(text, s->c, r);
+		cockpit_row_describe(text, s->c, r, true);
 	}
 }
 
@@ -92,6 +92,27 @@ cockpit_lines_add(struct str *out, const char *text)
 		str_addf(out, "%s %.*s", out->len ? "\n" : "", (int)n, text);
 		text += n + (text[n] != '\0');
 	}
+}
+
+/* A line that fits keeps its blanks, which align the columns of a page. Returns the rows that the
+ * text takes, also beyond the area. */
+static int
+lines_paint(const struct area *a, const char *text)
+{
+	CLEANUP(freep) char *copy = xstrdup(text);
+	int y = 0;
+
+	for (char *rest = copy; rest && *rest;) {
+		const char *line = strsep(&rest, "\n");
+		bool fits = text_width(line) <= a->w;
+
+		if (y < a->h && fits)
+			paint_text(a, y, 0, ROLE_TEXT, line);
+		else if (y < a->h)
+			paint_wrap(a, y, ROLE_TEXT, line);
+		y += fits ? 1 : paint_wrap_rows(a->w, line);
+	}
+	return y;
 }
 
 /* ---- the whole ---- */
@@ -189,7 +210,6 @@ cockpit_paint(struct screen *screen, const struct area *a)
 {
 	struct cockpitscreen *s = (struct cockpitscreen *)screen;
 	CLEAN_STR title = STR_INIT(CELL_MAX), text = STR_INIT(COCKPIT_TEXT_MAX);
-	CLEAN_STR lines = STR_INIT(COCKPIT_TEXT_MAX);
 	struct area in = paint_box(a, ROLE_TITLE, s->c->host.ws->model.cluster.name);
 	int tables = cockpit_tables_measure(s, in.w);
 	struct area top = area_rows(&in, 0, in.h / (tables < in.h * 2 / 3 ? 3 : 5));
@@ -198,9 +218,8 @@ cockpit_paint(struct screen *screen, const struct area *a)
 	select_offer_list(&s->list);
 	if (s->c->status)
 		moment_paint(s, a);
-	pane_fill(s, &title, &lines);
-	cockpit_lines_add(&text, str_text(&lines));
-	int wanted = paint_wrap_rows(in.w, str_text(&text));
+	pane_fill(s, &title, &text);
+	int wanted = lines_paint(&(struct area){ .w = in.w }, str_text(&text));
 	int below = pane_rows(s, in.h, in.h - above - tables - 1, wanted);
 	struct area rows = area_rows(&in, above, in.h - above - below - !!below);
 	struct area pane = area_rows(&in, in.h - below, below);
@@ -210,7 +229,7 @@ cockpit_paint(struct screen *screen, const struct area *a)
 	if (!below)
 		return;
 	paint_rule(&in, in.h - below - 1, ROLE_BORDER, str_text(&title));
-	paint_wrap(&pane, 0, ROLE_TEXT, str_text(&text));
+	lines_paint(&pane, str_text(&text));
 	if (wanted > below)
 		paint_right(a, a->h - 1, 0, a->w - 2, ROLE_DIM, _(" F4 shows more "));
 }

@@ -339,6 +339,7 @@ cockpit_close(struct screen *screen)
 		cockpit_attach(s->c, NULL);
 	}
 	loop_timer_del(app_loop(screen->app), s->tick);
+	str_done(&s->events);
 	list_done(&s->list);
 	vec_free(&s->offers.all);
 	free(s);
@@ -363,6 +364,7 @@ cockpit_open(struct app *app, struct cockpit *c, struct wizard *w)
 	s->screen.ops = &cockpit_ops;
 	s->c = c;
 	s->w = w;
+	s->events = STR_INIT(COCKPIT_TEXT_MAX);
 	s->scripted = w ? !w->cockpit_is_home : !script_has(c->host.script, TRAIT_EXERCISE_COCKPIT);
 	if (!s->scripted && c->order == ORDER_FILE)
 		cockpit_sort(c, ORDER_TROUBLE);

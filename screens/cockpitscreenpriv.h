@@ -33,6 +33,8 @@ struct cockpitscreen {
 	char *expect;
 	bool outcome_shown; /* in place of the row's details, until the focus moves */
 	bool leaving;       /* the program ends with the action */
+	uint64_t paged;     /* the id of the row whose page is open, */
+	struct str events;  /* and the end of that page */
 	char hint[1024];
 	uint64_t tick;
 };

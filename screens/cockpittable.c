@@ -13,8 +13,8 @@ enum {
 	MARK_COLUMNS = 2,
 	NOTE_LEAST = 24,    /* columns, for which gauges and extra columns give way */
 	VM_NOTE_LEAST = 15, /* the hint line has the note of the focused VM */
-	GAUGE = 6, GAUGE_WIDE = 16,
-	BARS = 4, BARS_WIDE = 20,
+	GAUGE = 6, GAUGE_WIDE = 12,
+	BARS = 4, BARS_WIDE = 12,
 	WIDE_FROM = 110,
 	SPACED_FROM = 20, /* rows, from which blank lines part the tables */
 };
@@ -44,13 +44,14 @@ cell_add(struct str *out, const struct cockpitscreen *s, const struct cockpit_ro
 	 enum cockpit_column column)
 {
 	const struct table *t = &s->tables[r->kind];
+	int64_t percent = load_figure(&r->load, FIGURE_CPU);
 
 	if (column == COLUMN_PING)
 		return pings_add(out, r, (size_t)t->width[column]);
 	if (column == COLUMN_SIZE)
 		gauge_add(out, r->used, r->total, (uint64_t)t->gauge);
-	if (column == COLUMN_CPU && r->kind == COCKPIT_VM && r->percent >= 0 && !r->missed)
-		gauge_add(out, (uint64_t)r->percent, 100, (uint64_t)t->gauge);
+	if (column == COLUMN_CPU && r->kind == COCKPIT_VM && r->load.has_measure)
+		gauge_add(out, percent > 0 ? (uint64_t)percent : 0, 100, (uint64_t)t->gauge);
 	/* Names that do not fit are counted. */
 	if (column == COLUMN_NOTE && r->guests && cockpit_row_age(s->c, r) < 0 &&
 	    text_width(r->note) > t->width[column]) {
@@ -88,6 +89,8 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 	const struct cockpitscreen *s = ctx;
 	const struct cockpit_row *r = &s->c->rows.at[row];
 
+	if (column == COLUMN_USED || (column >= COLUMN_DISK && column <= COLUMN_BUSIEST))
+		return;
 	if (column != COLUMN_LUN && (s->scripted || column != COLUMN_NOTE || r->kind == COCKPIT_VM))
 		*role = cell_add(out, s, r, (enum cockpit_column)column);
 }
@@ -170,18 +173,20 @@ static void
 columns_fit(struct table *t, int w)
 {
 	static const enum cockpit_column dropped[] = {
-		COLUMN_LUN, COLUMN_BACKUP, COLUMN_UPTIME, COLUMN_PING, COLUMN_ADDRESS, COLUMN_CPU,
+		COLUMN_LUN, COLUMN_BACKUP, COLUMN_UPTIME, COLUMN_NETWORK, COLUMN_DISK, COLUMN_USED,
+		COLUMN_BUSIEST, COLUMN_PING, COLUMN_ADDRESS, COLUMN_LATENCY, COLUMN_CPU,
 	};
+	enum cockpit_column sorted = cockpit_order_column(t->s->c->order);
 	int note = smaller(t->width[COLUMN_NOTE], NOTE_LEAST);
 	enum cockpit_column gauged = t->kind == COCKPIT_VM ? COLUMN_CPU : COLUMN_SIZE;
 	int gauge = w >= WIDE_FROM ? GAUGE_WIDE : GAUGE;
 
 	for (size_t i = 0; i < sizeof dropped / sizeof *dropped && note_room(t, w) < note; i++) {
-		if (dropped[i] == (t->kind == COCKPIT_VM ? COLUMN_UPTIME : COLUMN_ADDRESS)) {
+		if (dropped[i] == (t->kind == COCKPIT_VM ? COLUMN_UPTIME : COLUMN_ADDRESS))
 			note = smaller(note, VM_NOTE_LEAST);
-			t->gap = note_room(t, w) < note ? 1 : t->gap;
-		}
-		if (note_room(t, w) < note)
+		if (dropped[i] == COLUMN_NETWORK && note_room(t, w) < note)
+			t->gap = 1;
+		if (note_room(t, w) < note && dropped[i] != sorted)
 			t->width[dropped[i]] = 0;
 	}
 	t->gauge = 0;

@@ -88,6 +88,10 @@ void screen_guide(struct wizard *w);
 /* A text to be read: the caller fills the pager. heading: copied, as cleaned text. */
 struct pager *screen_text(struct wizard *w, const char *title, const char *heading);
 struct pager *text_open(struct app *app, const char *title, const char *heading); /* without a wizard */
+/* A text that its owner writes anew for each frame, as long as that screen is open. */
+typedef void text_fill_fn(const struct screen *owner, struct str *out);
+void text_open_live(const struct screen *owner, const char *title, const char *heading,
+		    text_fill_fn *fill);
 
 /* The engine's questions, as dialogs. */
 void question_ask(void *wizard, const struct ask *question, ask_answer_fn answer, void *ctx);

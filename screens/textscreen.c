@@ -3,11 +3,15 @@
 
 #include "base/nls.h"
 
+enum { LIVE_MAX = 256 * 1024 };
+
 struct textscreen {
 	struct screen screen;
 	const char *title;
 	char *heading;
 	struct pager pager;
+	const struct screen *owner;
+	text_fill_fn *fill; /* NULL = the text is fixed */
 };
 
 static const char *
@@ -24,10 +28,22 @@ text_hint(struct screen *screen)
 }
 
 static void
+text_refill(struct textscreen *s)
+{
+	CLEAN_STR text = STR_INIT(LIVE_MAX);
+
+	s->fill(s->owner, &text);
+	pager_replace(&s->pager, str_text(&text));
+}
+
+static void
 text_paint(struct screen *screen, const struct area *a)
 {
 	struct textscreen *s = (struct textscreen *)screen;
 	struct area in = paint_box(a, ROLE_BORDER, s->heading);
+
+	if (s->fill && app_has(screen->app, s->owner))
+		text_refill(s);
 	pager_paint(&s->pager, &in, true);
 }
 
@@ -71,8 +87,8 @@ static const struct screen_ops text_ops = {
 	.close = text_close,
 };
 
-struct pager *
-text_open(struct app *app, const char *title, const char *heading)
+static struct textscreen *
+text_push(struct app *app, const char *title, const char *heading)
 {
 	struct textscreen *s = xcalloc(1, sizeof *s);
 	s->screen.ops = &text_ops;
@@ -80,7 +96,26 @@ text_open(struct app *app, const char *title, const char *heading)
 	s->heading = xstrdup(heading);
 	pager_init(&s->pager);
 	app_push(app, &s->screen);
-	return &s->pager;
+	return s;
+}
+
+struct pager *
+text_open(struct app *app, const char *title, const char *heading)
+{
+	return &text_push(app, title, heading)->pager;
+}
+
+void
+text_open_live(const struct screen *owner, const char *title, const char *heading,
+	       text_fill_fn *fill)
+{
+	struct textscreen *s = text_push(owner->app, title, heading);
+
+	s->owner = owner;
+	s->fill = fill;
+	s->pager.wrap = true;
+	text_refill(s);
+	pager_home(&s->pager);
 }
 
 struct pager *

@@ -55,6 +55,12 @@ $samples = @{
 	Win32_LogonSession = { cim 'Win32_LogonSession' }
 	Win32_PerfFormattedData_HvStats_HyperVHypervisorLogicalProcessor = {
 		cim 'Win32_PerfFormattedData_HvStats_HyperVHypervisorLogicalProcessor' }
+	Win32_PerfRawData_Counters_HyperVVirtualStorageDevice = {
+		cim 'Win32_PerfRawData_Counters_HyperVVirtualStorageDevice' }
+	Win32_PerfRawData_NvspNicStats_HyperVVirtualNetworkAdapter = {
+		cim 'Win32_PerfRawData_NvspNicStats_HyperVVirtualNetworkAdapter' }
+	Win32_PerfRawData_Tcpip_NetworkInterface = { cim 'Win32_PerfRawData_Tcpip_NetworkInterface' }
+	Win32_PerfRawData_PerfDisk_PhysicalDisk = { cim 'Win32_PerfRawData_PerfDisk_PhysicalDisk' }
 	MSCluster_Resource = { cim 'MSCluster_Resource' 'root/MSCluster' }
 	MSCluster_Property = { (& $samples['MSCluster_Resource'] |
 		Where-Object -FilterScript { $_.Type -eq 'Virtual Machine' }).PrivateProperties }

@@ -29,6 +29,22 @@ pager_clear(struct pager *p)
 }
 
 void
+pager_replace(struct pager *p, const char *text)
+{
+	const struct pager before = *p;
+
+	pager_clear(p);
+	pager_add(p, text, strlen(text), ROLE_TEXT, false);
+	if (before.top < pager_count(p)) {
+		p->top = before.top;
+		p->top_row = before.top_row;
+	}
+	p->left = before.left;
+	p->has_hit = before.has_hit && before.hit < pager_count(p);
+	p->not_found = before.not_found;
+}
+
+void
 pager_done(struct pager *p)
 {
 	pager_clear(p);

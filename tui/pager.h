@@ -44,6 +44,8 @@ void pager_add(struct pager *p, const char *text, size_t n, enum role role, bool
 void pager_addf(struct pager *p, enum role role, bool problem, const char *fmt, ...)
 	__attribute__((format(printf, 4, 5)));
 void pager_clear(struct pager *p);
+/* Another version of the same text: the reader keeps the place and the search. */
+void pager_replace(struct pager *p, const char *text);
 size_t pager_count(const struct pager *p); /* lines there are, filtered or not */
 void pager_home(struct pager *p);          /* to the start, which ends following */
 

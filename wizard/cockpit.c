@@ -186,10 +186,12 @@ look_ended(void *ctx, int code)
 {
 	struct cockpit *c = ctx;
 	int64_t pause = (loop_now_ms(loop_of(c)) - c->asked_ms) * PAUSE_SHARE;
+	struct status *before = c->status;
 
 	(void)code;
-	status_free(c->status);
 	c->status = status_of(c->look);
+	status_rates_set(c->status, before);
+	status_free(before);
 	c->look = steprun_free(c->look);
 	pause = pause < PAUSE_MS ? PAUSE_MS : pause > PAUSE_MAX_MS ? PAUSE_MAX_MS : pause;
 	c->pause_ms = pause > paced(c, PAUSE_MS) ? pause : paced(c, PAUSE_MS);

@@ -6,6 +6,7 @@
 
 #include "engine/action/update.h"
 #include "engine/status/incident.h"
+#include "wizard/trend.h"
 #include "wizard/vmguide.h"
 
 enum { COCKPIT_SAMPLES = 24, COCKPIT_TEXT_MAX = 256 * 1024 };
@@ -45,13 +46,14 @@ struct cockpit_front {
 enum cockpit_kind { COCKPIT_CLUSTER, COCKPIT_NODE, COCKPIT_VM, COCKPIT_LUN, COCKPIT_KINDS };
 
 enum cockpit_column {
-	COLUMN_NAME, COLUMN_STATE, COLUMN_PLACE, COLUMN_CPU, COLUMN_SIZE, COLUMN_ADDRESS,
+	COLUMN_NAME, COLUMN_STATE, COLUMN_PLACE, COLUMN_CPU, COLUMN_USED, COLUMN_SIZE,
+	COLUMN_DISK, COLUMN_NETWORK, COLUMN_LATENCY, COLUMN_BUSIEST, COLUMN_ADDRESS,
 	COLUMN_UPTIME, COLUMN_LUN, COLUMN_BACKUP, COLUMN_PING, COLUMN_NOTE, COCKPIT_COLUMNS
 };
 
 enum cockpit_order {
 	ORDER_FILE, ORDER_TROUBLE, ORDER_NAME, ORDER_NODE, ORDER_CPU, ORDER_MEMORY, ORDER_UPTIME,
-	COCKPIT_ORDERS
+	ORDER_USED, ORDER_DISK, ORDER_NETWORK, ORDER_LATENCY, COCKPIT_ORDERS
 };
 
 /* A row that a look knows nothing about keeps its last texts. */
@@ -62,8 +64,9 @@ struct cockpit_row {
 	char *state, *place, *memory, *note; /* place: the links of a node, the node of a VM */
 	enum role role, note_role;
 	uint64_t used, total; /* bytes: the memory of a node or a VM, the space of a LUN */
-	int64_t percent, uptime_s;     /* -1 = unknown */
-	struct status_usage usage;     /* of a VM at the last look */
+	int64_t uptime_s;              /* -1 = unknown */
+	struct load load;              /* at the last look */
+	struct trend trends[LOAD_FIGURES];
 	enum status_verdict trouble;   /* the worst one of a VM */
 	const struct status_vm *guest; /* a VM in the latest status; may be NULL */
 	size_t guests;        /* VMs that would restart elsewhere if the node failed */
@@ -142,8 +145,11 @@ struct cockpit_row *cockpit_row_find(const struct cockpit *c, enum cockpit_kind 
 int64_t cockpit_row_age(const struct cockpit *c, const struct cockpit_row *r);
 /* "42 s old", or nothing for a row that is not stale. */
 void cockpit_age_add(struct str *out, const struct cockpit *c, const struct cockpit_row *r);
-/* All that is known of the row, in lines. */
-void cockpit_row_describe(struct str *out, const struct cockpit *c, const struct cockpit_row *r);
+/* Its page, without the events of a VM. */
+void cockpit_row_describe(struct str *out, const struct cockpit *c, const struct cockpit_row *r,
+			  bool with_charts);
+/* Those events. It reads the journal. */
+void cockpit_events_add(struct str *out, const struct cockpit *c, const struct cockpit_row *r);
 enum role cockpit_verdict_role(enum status_verdict verdict);
 /* "WARNING: hv-1 is drained." */
 void cockpit_trouble_add(struct str *out, const struct status_trouble *t);
@@ -162,6 +168,8 @@ const char *cockpit_column_title(enum cockpit_kind kind, enum cockpit_column col
 /* Adds nothing for COLUMN_PING, and for what is unknown. */
 enum role cockpit_cell_add(struct str *out, const struct cockpit *c, const struct cockpit_row *r,
 			   enum cockpit_column column);
+/* The column that shows what the rows are sorted by. */
+enum cockpit_column cockpit_order_column(enum cockpit_order order);
 void cockpit_sort(struct cockpit *c, enum cockpit_order order);
 
 /* ---- cockpitoffers.c ---- */

@@ -7,6 +7,7 @@
 #include "base/wall.h"
 #include "engine/plan/label.h"
 #include "engine/view/advice.h"
+#include "engine/view/statuspage.h"
 
 enum { CELL_MAX = 4096, OVERDUE_S = 10 };
 
@@ -82,7 +83,7 @@ row_get(struct cockpit *c, enum cockpit_kind kind, const char *name)
 	for (r = vec_add(&c->rows); r > c->rows.at && r[-1].kind > kind; r--)
 		*r = r[-1];
 	*r = (struct cockpit_row){ .kind = kind, .id = ++c->last_id, .name = xstrdup(name),
-				   .role = ROLE_DIM, .percent = -1, .uptime_s = -1 };
+				   .role = ROLE_DIM, .uptime_s = -1 };
 	texts_set(r, _("unknown"), "", "", "");
 	return r;
 }
@@ -135,27 +136,22 @@ static void
 cluster_update(struct cockpit_row *r, const struct status *s)
 {
 	CLEAN_STR votes = STR_INIT(CELL_MAX), note = STR_INIT(CELL_MAX);
+	const struct status_node *n;
+	size_t unpatched = 0;
 
+	vec_each(n, &s->nodes)
+		unpatched += n->updates.count > 0;
 	if (s->expected)
 		str_addf(&votes, _("%u of %u votes"), s->votes, s->expected);
 	if (s->troubles.n > 1)
 		str_addf(&note, _("%zu problems"), s->troubles.n);
 	else
 		status_fenced_add(&note, s);
+	if (!note.len && unpatched)
+		str_addf(&note, P_("updates are waiting on %zu node",
+				   "updates are waiting on %zu nodes", unpatched), unpatched);
 	texts_set(r, verdict_words[s->verdict], "", str_text(&votes), str_text(&note));
 	row_seen(r, s, cockpit_verdict_role(s->verdict));
-}
-
-/* Without the name of the node, with which it usually begins. */
-static const char *
-node_error(const struct status_node *n)
-{
-	size_t length = strlen(n->node->name);
-	const char *colon = strstr(n->error, ": ");
-
-	if (!str_starts(n->error, n->node->name) || !colon || colon > n->error + length + 2)
-		return n->error;
-	return colon + 2;
 }
 
 static void
@@ -166,20 +162,20 @@ node_update(struct cockpit_row *r, const struct status *s, const struct status_n
 
 	r->node = n->listed ? n->node : NULL;
 	if (!n->answers && n->state == MEMBER_UNKNOWN) {
-		text_set(&r->note, node_error(n));
+		text_set(&r->note, status_node_error(n));
 		r->guests = 0;
 		return;
 	}
 	status_links_add(&links, n);
 	status_memory_add(&memory, n);
 	texts_set(r, member_state_word(n->state, s->model->cluster.platform), str_text(&links),
-		  str_text(&memory), n->answers ? n->if_lost_text : node_error(n));
+		  str_text(&memory), n->answers ? n->if_lost_text : status_node_error(n));
 	row_seen(r, s, n->state == MEMBER_ONLINE ? ROLE_OK
 		       : status_is_member(n)     ? ROLE_WARN
 						 : ROLE_FAIL);
 	r->used = n->used;
 	r->total = n->memory;
-	r->percent = n->processors ? (int64_t)(n->load / n->processors) : -1;
+	r->load = n->load;
 	r->uptime_s = n->processors ? n->uptime_s : -1;
 	r->guests = 0;
 	if (!n->answers || n->if_lost != FAILOVER_HOLDS || n->survivable == KNOWN_NO)
@@ -188,24 +184,6 @@ node_update(struct cockpit_row *r, const struct status *s, const struct status_n
 		vec_each(v, &s->vms)
 			r->guests += status_is_active(v) && v->control == CONTROL_MANAGED &&
 				     !strcmp(v->node, r->name);
-}
-
-/* Processor times give a rate only if both are of the same process. */
-static void
-usage_update(struct cockpit_row *r, const struct status_vm *v)
-{
-	const struct status_usage *now = &v->usage, *last = &r->usage;
-	int64_t passed_ms = now->uptime_ms - last->uptime_ms;
-
-	r->percent = now->percent;
-	if (now->percent < 0 && last->cpu_ms > 0 && now->cpu_ms >= last->cpu_ms && passed_ms > 0 &&
-	    now->processors > 0 && !strcmp(r->place, v->node))
-		r->percent = (now->cpu_ms - last->cpu_ms) * 100 / passed_ms / now->processors;
-	/* The process also works for the guest's devices. */
-	if (r->percent > 100)
-		r->percent = 100;
-	r->uptime_s = now->uptime_ms < 0 ? -1 : now->uptime_ms / 1000;
-	r->usage = *now;
 }
 
 static void
@@ -223,9 +201,9 @@ vm_update(struct cockpit_row *r, const struct status *s, const struct status_vm 
 		if (t->level > r->trouble && !strcmp(t->object, v->id))
 			r->trouble = t->level;
 	r->used = v->memory;
-	usage_update(r, v);
-	if (v->memory)
-		status_amount_add(&memory, v->memory);
+	r->load = v->load;
+	r->uptime_s = v->usage.uptime_ms < 0 ? -1 : v->usage.uptime_ms / 1000;
+	status_vm_memory_add(&memory, v);
 	texts_set(r, status_vm_word(v), v->node, str_text(&memory), v->note);
 	row_seen(r, s, v->state == GUEST_RUNNING ? ROLE_OK
 		       : v->state == GUEST_STOPPED || v->state == GUEST_UNKNOWN ? ROLE_DIM
@@ -245,6 +223,7 @@ lun_update(struct cockpit_row *r, const struct status *s, const struct status_lu
 	str_addf(&nodes, "%zu/%zu", l->reached, l->asked);
 	if (!whole)
 		str_addf(&note, _("not available on %s"), l->lost_on);
+	r->load = l->load;
 	r->total = 0;
 	vec_each(p, &s->spaces)
 		if (p->kind == SPACE_LUN && !strcmp(p->name, l->name) && p->free <= p->size) {
@@ -282,6 +261,7 @@ cockpit_rows_update(struct cockpit *c)
 	vec_each(r, &c->rows) {
 		r->missed = true;
 		r->guest = NULL;
+		r->load = (struct load){ 0 };
 	}
 	cluster_update(&c->rows.at[0], s);
 	vec_each(n, &s->nodes)
@@ -295,6 +275,9 @@ cockpit_rows_update(struct cockpit *c)
 	for (size_t i = c->rows.n; s->quorate && i-- > 0;)
 		if (c->rows.at[i].missed && row_is_unlisted(&c->rows.at[i]))
 			row_remove(c, i);
+	vec_each(r, &c->rows)
+		for (enum figure f = 0; f < LOAD_FIGURES; f++)
+			trend_push(&r->trends[f], load_figure(&r->load, f));
 	cockpit_sort(c, c->order);
 }
 
@@ -333,111 +316,38 @@ line_end(struct str *out)
 static void
 cluster_describe(struct str *out, const struct status *s)
 {
+	CLEAN_STR notes = STR_INIT(out->max);
+
 	status_summary_add(out, s);
 	line_end(out);
 	for (size_t i = 1; i < s->troubles.n; i++) {
 		cockpit_trouble_add(out, &s->troubles.at[i]);
 		line_end(out);
 	}
-	status_notes_add(out, s);
 	status_fenced_add(out, s);
+	line_end(out);
+	status_notes_add(&notes, s);
+	advice_add(out, str_text(&notes));
 }
 
 static void
-node_describe(struct str *out, const struct status *s, const struct cockpit_row *r)
+chart_add(const void *row, struct str *out, enum figure f, int64_t scale)
 {
-	const struct status_node *n = status_node(s, r->name);
-	CLEAN_STR guests = STR_INIT(CELL_MAX), load = STR_INIT(CELL_MAX);
-	const struct status_vm *v;
+	const struct trend *t = &((const struct cockpit_row *)row)->trends[f];
 
-	if (n && !n->answers)
-		str_addf(out, _("%s does not answer: %s\n"), r->name, node_error(n));
-	if (n && *n->if_lost_text)
-		str_addf(out, _("If %s failed now: %s."), r->name, n->if_lost_text);
-	line_end(out);
-	vec_each(v, &s->vms)
-		if (status_is_active(v) && !strcmp(v->node, r->name))
-			str_addf(&guests, "%s%s", guests.len ? ", " : "", v->name);
-	if (guests.len)
-		str_addf(out, _("VMs on this node: %s.\n"), str_text(&guests));
-	if (n && n->processors) {
-		tenths_add(&load, (int64_t)n->load * 10);
-		str_addf(out, _("Load: %s. Processors: %u.\n"), str_text(&load), n->processors);
-	}
-	if (*r->memory)
-		str_addf(out, _("Memory used by VMs: %s. Cluster links that are up: %s."),
-			 r->memory, *r->place ? r->place : "-");
-}
-
-static void
-settings_describe(struct str *out, const struct vm *vm)
-{
-	const char *separator = "";
-
-	str_addf(out, _("%s: %s"), _("In the cluster file"), "");
-	for (const struct field *f = fields; f < fields + nfields; f++) {
-		CLEAN_STR value = STR_INIT(CELL_MAX);
-
-		if (f->section != SECTION_VM || f->title || f->prefix)
-			continue;
-		field_get(f, vm, &value);
-		if (!value.len || !strcmp(value.s, f->fallback ? f->fallback : "0"))
-			continue;
-		str_addf(out, "%s%s = %s", separator, f->key, value.s);
-		separator = ", ";
-	}
-	for (size_t i = 0; i < vm->disks.n; i++)
-		str_addf(out, ", disk.%s = %s", vm->disks.at[i].name, vm->disks.at[i].text);
-	line_end(out);
-}
-
-static void
-vm_describe(struct str *out, const struct cockpit *c, const struct cockpit_row *r)
-{
-	const struct status_vm *v = r->guest;
-	const struct status_trouble *t;
-
-	vec_each(t, &c->status->troubles)
-		if (v && !strcmp(t->object, v->id)) {
-			cockpit_trouble_add(out, t);
-			line_end(out);
-		}
-	if (r->node && v && status_is_running(v))
-		str_addf(out, _("The VM %s is running on %s.\n"), r->name, r->node->name);
-	if (!r->vm && v && v->applied)
-		str_add(out, _("Its section was deleted. Write it back, or remove the VM.\n"));
-	else if (!r->vm)
-		str_add(out, _("It is not in the cluster file, so bascule cannot act on it.\n"));
-	else if (r->nsamples && r->samples[r->nsamples - 1] == PING_LOST)
-		str_addf(out, _("Its address %s does not answer.\n"), r->vm->address);
-	else if (*r->vm->address && r->vm->watch_port)
-		str_addf(out, _("Its address is %s. It is watched on TCP port %u.\n"),
-			 r->vm->address, r->vm->watch_port);
-	else if (*r->vm->address)
-		str_addf(out, _("Its address is %s.\n"), r->vm->address);
-	if (v && *v->home)
-		str_addf(out, _("It returns to %s when that node is resumed.\n"), v->home);
-	str_add(out, r->note);
-	line_end(out);
-	if (v) {
-		status_pending_add(out, v);
-		status_snapshot_add(out, c->status, v);
-	}
-	line_end(out);
-	if (v)
-		status_backup_add(out, c->status, v);
-	line_end(out);
-	if (v)
-		status_replaced_add(out, v);
-	line_end(out);
-	if (r->vm)
-		settings_describe(out, r->vm);
+	if (trend_peak(t) < 0)
+		return;
+	trend_add(out, t, scale);
+	str_addf(out, "  %s ", _("peak"));
+	figure_text_add(out, f, trend_peak(t), false);
 }
 
 void
-cockpit_row_describe(struct str *out, const struct cockpit *c, const struct cockpit_row *r)
+cockpit_row_describe(struct str *out, const struct cockpit *c, const struct cockpit_row *r,
+		     bool with_charts)
 {
-	CLEAN_STR age = STR_INIT(64);
+	CLEAN_STR age = STR_INIT(64), text = STR_INIT(out->max), remark = STR_INIT(CELL_MAX);
+	struct statuspage page = { &text, c->status, NULL, with_charts ? chart_add : NULL, r };
 	const struct status_lun *l;
 
 	if (!c->status)
@@ -445,15 +355,28 @@ cockpit_row_describe(struct str *out, const struct cockpit *c, const struct cock
 	cockpit_age_add(&age, c, r);
 	if (age.len)
 		str_addf(out, _("This row is %s: there is no newer answer.\n"), str_text(&age));
+	if (r->vm && r->nsamples && r->samples[r->nsamples - 1] == PING_LOST)
+		str_addf(&remark, _("Its address %s does not answer.\n"), r->vm->address);
+	page.remark = str_text(&remark);
 	if (r->kind == COCKPIT_CLUSTER)
 		cluster_describe(out, c->status);
-	else if (r->kind == COCKPIT_NODE)
-		node_describe(out, c->status, r);
-	else if (r->kind == COCKPIT_VM)
-		vm_describe(out, c, r);
-	else
-		vec_each(l, &c->status->luns)
-			if (!strcmp(l->name, r->name))
-				status_lun_add(out, l);
+	else if (r->kind == COCKPIT_NODE && status_member(c->status, r->name))
+		statuspage_node_add(&page, status_member(c->status, r->name));
+	else if (r->guest)
+		statuspage_vm_add(&page, r->guest);
+	vec_each(l, &c->status->luns)
+		if (r->kind == COCKPIT_LUN && !strcmp(l->name, r->name))
+			statuspage_lun_add(&page, l);
+	advice_add(out, str_text(&text));
 	line_end(out);
+}
+
+void
+cockpit_events_add(struct str *out, const struct cockpit *c, const struct cockpit_row *r)
+{
+	CLEAN_STR text = STR_INIT(out->max);
+
+	if (r->vm)
+		statuspage_events_add(&text, c->host.ws, r->vm->name);
+	advice_add(out, str_text(&text));
 }

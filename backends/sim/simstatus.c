@@ -3,11 +3,11 @@
 #include <string.h>
 #include <time.h>
 #include "backends/sim/simcluster.h"
+#include "backends/sim/simload.h"
 #include "backends/sim/simversions.h"
-#include "base/wall.h"
 #include "engine/model/networks.h"
 
-enum { ROOT_MIB = 410 * 1024, PROCESSORS = 8, IDLE_LOAD = 15 };
+enum { ROOT_MIB = 410 * 1024 };
 
 #define ROW(e, format, ...) exec_say(e, "@%s row\t" format, (e)->req.nonce, __VA_ARGS__)
 
@@ -59,29 +59,6 @@ vm_rows(struct exec *e, const struct sim_cluster *c, const struct failover_vm *v
 	job_row(e, v->name);
 	if (home)
 		ROW(e, "left\t%s\t%s", home, id);
-}
-
-/* A simulated guest has a steady load, which follows from its name. */
-static void
-usage_rows(struct exec *e, const struct sim_cluster *c)
-{
-	const struct sim_world *w = &e->on->sim->world;
-	const struct failover_vm *v;
-	unsigned load = IDLE_LOAD;
-
-	vec_each(v, &c->f.vms) {
-		if (v->host == FAILOVER_NOWHERE || v->host != failover_host(&c->f, e->on->name))
-			continue;
-		const char *since = sim_world_get(w, "since", v->name);
-		long long seconds = since ? wall_now() - (uint32_t)atoll(since) : 0;
-		unsigned percent = 1 + hash64(v->name, strlen(v->name)) % 30;
-
-		if (sim_world_get(w, "paused", v->name))
-			percent = 0;
-		load += percent;
-		ROW(e, "usage\t%s\t%lld000\t-\t-\t%u", v->name, seconds > 0 ? seconds : 1, percent);
-	}
-	ROW(e, "load\t%u\t%d", load, PROCESSORS);
 }
 
 static void
@@ -261,7 +238,7 @@ hypervisor_rows(struct exec *e, const struct sim_cluster *c)
 	vec_each(v, &c->f.vms)
 		vm_rows(e, c, v);
 	guest_rows(e);
-	usage_rows(e, c);
+	simload_rows(e, c);
 	if (sim_world_has(&e->on->sim->world, "halted", "cluster"))
 		ROW(e, "trouble\t%s", "halted");
 	lines_print(e, "row");

@@ -4,6 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 #include "backends/sim/siminner.h"
+#include "base/wall.h"
+
+enum { WAITED_S = 2 * 86400 };
 
 static const char updated[] = "updated";
 
@@ -50,14 +53,20 @@ asks_reboot(const struct task *t)
 	return t->action && t->action->option && !strcmp(t->action->option, "reboot");
 }
 
+static bool
+is_current(const struct exec *e)
+{
+	const char *version = sim_world_get(&e->on->sim->world, "version", e->on->name);
+
+	return version && !strcmp(version, updated);
+}
+
 static void
 list_print(struct exec *e, const struct task *t, const char *state)
 {
 	CLEANUP(freep) char *reboot = xasprintf("reboot-%s", e->on->name);
 	const struct sim *s = e->on->sim;
-	const char *version = sim_world_get(&s->world, "version", e->on->name);
-	bool current = version && !strcmp(version, updated);
-	bool empty = !strcmp(state, "none") || (current && !strcmp(state, "fetched"));
+	bool empty = !strcmp(state, "none") || (is_current(e) && !strcmp(state, "fetched"));
 
 	if (asks_reboot(t) || sim_world_get(&s->world, "mark", reboot)) {
 		exec_say(e, "@%s row\tpackage\t(reboot)\t-\t-", e->req.nonce);
@@ -124,6 +133,13 @@ simupdate_failed(struct exec *e, const struct task *t)
 void
 simupdate_status(struct exec *e)
 {
+	long long now = wall_now();
+	int count = 0;
+
+	while (!is_current(e) && packages[e->on->sim->model->cluster.platform][count])
+		count++;
+	exec_say(e, "@%s row\tupdates\t%d\t%lld\t%lld\t%lld", e->req.nonce, count,
+		 count ? now - WAITED_S : 0, strcmp(state_of(e), "installed") ? 0 : now, now);
 	if (!word_in("none fetched", state_of(e)))
 		exec_say(e, "@%s row\tlocal\tupdate\t%s", e->req.nonce, e->on->name);
 }

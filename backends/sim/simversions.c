@@ -276,9 +276,11 @@ static void
 version_tell(struct exec *e, const char *vm, const char *version,
 	     void (*add)(struct str *out, const struct sim *s, const char *vm))
 {
-	CLEAN_STR list = STR_INIT(TEXT_MAX);
+	CLEAN_STR all = STR_INIT(TEXT_MAX), list = STR_INIT(TEXT_MAX);
 
-	add(&list, e->on->sim, vm);
+	add(&all, e->on->sim, vm);
+	/* Hyper-V has no choice of bus. */
+	pairs_filter(&list, str_text(&all), is_linux(e->on->sim) ? "-" : "bus", false);
 	version_say(e, vm, version, str_text(&list));
 }
 

@@ -72,12 +72,29 @@ guest_state(const struct step_row *guest)
 }
 
 static bool
-guest_is(const struct step_row *guest, const struct status_vm *v)
+has_domain(const struct status_vm *v, const char *name)
 {
 	if (*v->domain)
-		return row_is(guest, 0, v->domain);
-	return row_is(guest, 0, v->name) || row_is(guest, 0, v->id) ||
-	       (str_starts(v->id, "vm-") && row_is(guest, 0, v->id + strlen("vm-")));
+		return !strcmp(name, v->domain);
+	return !strcmp(name, v->name) || !strcmp(name, v->id) ||
+	       (str_starts(v->id, "vm-") && !strcmp(name, v->id + strlen("vm-")));
+}
+
+static bool
+guest_is(const struct step_row *guest, const struct status_vm *v)
+{
+	return has_domain(v, guest->field[0]);
+}
+
+struct status_vm *
+row_guest(const struct reading *r, const struct step_row *row, size_t i)
+{
+	struct status_vm *v;
+
+	vec_each(v, &r->s->vms)
+		if (!strcmp(row->node->name, v->node) && has_domain(v, row->field[i]))
+			return v;
+	return NULL;
 }
 
 static void
@@ -224,18 +241,13 @@ usage_read(const struct reading *r)
 	struct status_vm *v;
 
 	rows_each(row, r, "usage")
-		vec_each(v, &r->s->vms)
-			if (!strcmp(row->node->name, v->node) && guest_is(row, v))
-				v->usage = (struct status_usage){
-					.uptime_ms = row_count(row, 1),
-					.processors = row_count(row, 2),
-					.cpu_ms = row_count(row, 3),
-					.percent = row_count(row, 4),
-				};
-	rows_each(row, r, "ip")
-		vec_each(v, &r->s->vms)
-			if (!strcmp(row->node->name, v->node) && guest_is(row, v))
-				v->address = row_text(r, row, 1);
+		if ((v = row_guest(r, row, 0)))
+			v->usage = (struct status_usage){
+				.uptime_ms = row_count(row, 1),
+				.processors = row_count(row, 2),
+				.cpu_ms = row_count(row, 3),
+				.percent = row_count(row, 4),
+			};
 }
 
 static void

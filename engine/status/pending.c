@@ -117,6 +117,7 @@ vm_compare(const struct reading *r, struct status_vm *v)
 	struct comparison c = { .arena = s->arena };
 
 	versions_read(r, v, &c);
+	v->hardware = c.settings[status_is_active(v) ? VERSION_RUNNING : VERSION_DEFINED];
 	if (!s->model->cluster.adopted) {
 		v->applied = applied_parse(s, v, &c);
 		c.settings[VERSION_APPLIED] = NULL;

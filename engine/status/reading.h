@@ -30,6 +30,8 @@ const char *row_message(const struct reading *r, const struct step_row *row, siz
 const char *status_join(struct status *s, const char *list, const char *separator,
 			const char *item);
 const char *status_size(struct status *s, uint64_t bytes);
+/* guests.c. The VM on the row's node whose name in the hypervisor is in this field, or NULL. */
+struct status_vm *row_guest(const struct reading *r, const struct step_row *row, size_t i);
 
 /* The stages, in their order. */
 void status_nodes_read(const struct reading *r);
@@ -43,6 +45,8 @@ void status_storage_judge(const struct reading *r);
 void status_disks_judge(const struct reading *r);
 void status_pending_judge(const struct reading *r);
 void status_objects_judge(struct status *s);
+void status_devices_read(const struct reading *r);
+void status_load_read(const struct reading *r);
 void status_backups_judge(const struct reading *r);
 void status_snapshots_judge(const struct reading *r);
 void status_starts_judge(struct status *s);

@@ -97,7 +97,7 @@ own_row_read(const struct reading *r, struct status_node *n, const struct step_r
 		n->links = row_number(row, 2);
 		r->s->emulated |= row_is(row, 3, "emulated");
 	} else if (!strcmp(row->kind, "load") && row_count(row, 0) >= 0) {
-		n->load = row_number(row, 0);
+		n->load_average = row_number(row, 0);
 		n->processors = row_number(row, 1);
 		n->uptime_s = row_count(row, 2);
 	} else if (!strcmp(row->kind, "hypervisor")) {

@@ -166,15 +166,23 @@ status_needs_lun(const struct status_vm *v, const char *lun)
 	return !v->luns.n && v->on_shared != KNOWN_NO;
 }
 
-enum known
-status_reaches_lun(const struct status_node *n, const char *lun)
+struct status_disk *
+status_node_lun(const struct status_node *n, const char *lun)
 {
-	const struct status_disk *d;
+	struct status_disk *d;
 
 	vec_each(d, &n->luns)
 		if (!strcmp(d->name, lun))
-			return d->reached;
-	return KNOWN_UNKNOWN;
+			return d;
+	return NULL;
+}
+
+enum known
+status_reaches_lun(const struct status_node *n, const char *lun)
+{
+	const struct status_disk *d = status_node_lun(n, lun);
+
+	return d ? d->reached : KNOWN_UNKNOWN;
 }
 
 /* ---- building ---- */
@@ -207,6 +215,8 @@ status_from_rows(const struct model *m, const struct step *step, const struct st
 	status_disks_judge(&r);
 	status_pending_judge(&r);
 	status_objects_judge(s);
+	status_devices_read(&r);
+	status_load_read(&r);
 	status_backups_judge(&r);
 	status_snapshots_judge(&r);
 	status_starts_judge(s);
@@ -295,8 +305,13 @@ status_free(struct status *s)
 		vec_free(&(*n)->luns);
 		vec_free(&(*n)->sbd);
 	}
-	vec_each(v, &s->vms)
+	vec_each(v, &s->vms) {
 		vec_free(&v->luns);
+		vec_free(&v->addresses);
+		vec_free(&v->nics);
+		vec_free(&v->drives);
+		vec_free(&v->filesystems);
+	}
 	vec_free(&s->members);
 	vec_free(&s->nodes);
 	vec_free(&s->unlisted);

@@ -3,6 +3,7 @@
 #define ENGINE_STATUS_H
 
 #include "engine/failover/failover.h"
+#include "engine/status/load.h"
 #include "engine/status/steprun.h"
 
 /* In the order of the exit codes of Nagios. */
@@ -49,11 +50,12 @@ enum trouble_kind {
 	TROUBLE_NODE_UNCLEAN, TROUBLE_NODE_OFFLINE, TROUBLE_NODE_SILENT, TROUBLE_NODE_DRAINED,
 	TROUBLE_NODE_STATE, TROUBLE_UNLISTED, TROUBLE_QUARANTINED, TROUBLE_UPDATE,
 	TROUBLE_HYPERVISOR, TROUBLE_LINK, TROUBLE_CLIENTS, TROUBLE_OVERCOMMIT, TROUBLE_NO_RESERVE,
-	TROUBLE_BEHIND, TROUBLE_UNPATCHED, TROUBLE_MIXED,
+	TROUBLE_BEHIND, TROUBLE_UNPATCHED, TROUBLE_MIXED, TROUBLE_SWAPPING,
 	/* storage */
 	TROUBLE_LUN, TROUBLE_REDIRECTED, TROUBLE_FROZEN, TROUBLE_PATH, TROUBLE_SBD, TROUBLE_SPACE,
 	TROUBLE_SLOW_LUN, TROUBLE_POOL,
 	/* a VM, or another resource */
+	TROUBLE_GUEST_SILENT,
 	TROUBLE_VM_TWICE, TROUBLE_VM_FAILED, TROUBLE_VM_DOWN, TROUBLE_VM_PAUSED, TROUBLE_VM_ASLEEP,
 	TROUBLE_VM_UNKNOWN, TROUBLE_VM_MISSING, TROUBLE_UNMANAGED, TROUBLE_UNMANAGED_GUEST,
 	TROUBLE_CONSTRAINT, TROUBLE_FAILED_ACTION, TROUBLE_BACKUP, TROUBLE_WRONG_DISK,
@@ -69,6 +71,7 @@ struct status_disk {
 	enum known reached;
 	bool redirected;          /* Hyper-V: it is reached only through another node */
 	unsigned paths_up, paths; /* 0 of 0 = unknown */
+	struct load load;
 };
 
 /* Times are in seconds since 1970; 0 = nothing waits. */
@@ -95,7 +98,9 @@ struct status_node {
 	bool unchecked;        /* it has not said whether it has all that the VMs need */
 	uint64_t memory, used; /* bytes for VMs (0 = unknown), and those of all its guests */
 	unsigned links_up, links;
-	unsigned load, processors; /* busy processors in hundredths; all of them, 0 = unknown */
+	struct load load;
+	unsigned load_average;     /* in hundredths; on Hyper-V, the busy processors */
+	unsigned processors;       /* 0 = unknown */
 	int64_t uptime_s;          /* valid with processors; -1 = unknown */
 	unsigned release;          /* of its system: a newer one has a higher number; 0 = unknown */
 	const char *system;        /* valid with release: "Debian 13" */
@@ -140,6 +145,16 @@ struct status_job {
 	bool scheduled;          /* the timer has begun it, and repeats it if it is cancelled */
 };
 
+/* A drive with its target and file, or a guest's file system with its type and mount point. */
+struct status_volume {
+	const char *label, *path;
+	int64_t size, used; /* bytes; -1 = unknown */
+};
+
+struct status_nic {
+	const char *mac, *network, *model;
+};
+
 struct status_vm {
 	const struct vm *vm; /* NULL = it is not in the cluster file */
 	const char *name;
@@ -154,7 +169,13 @@ struct status_vm {
 	const char *home;   /* the drained node that it has left */
 	const char *note;
 	const char *address; /* that its node has seen; "" = none */
+	VEC(const char *) addresses; /* that one, and all others */
+	VEC(struct status_nic) nics;
+	VEC(struct status_volume) drives, filesystems;
+	const struct vm_setting *hardware; /* as it runs, or as defined while it is off; or NULL */
+	enum known agent;                  /* its guest agent, or its heartbeat, answers */
 	struct status_usage usage;
+	struct load load;
 	uint64_t memory; /* bytes, by its hypervisor, the cluster or the file; 0 = unknown */
 	enum known on_shared;   /* of a guest outside the cluster: it uses the cluster's storage */
 	VEC(const char *) luns; /* those that it needs; none = unknown */
@@ -172,6 +193,7 @@ struct status_lun {
 	const char *name;
 	size_t reached, asked; /* nodes */
 	const char *lost_on;   /* the others, with commas */
+	struct load load;      /* the figures of all nodes together */
 };
 
 enum space_kind { SPACE_LUN, SPACE_ROOT, SPACE_BACKING };
@@ -239,6 +261,8 @@ struct status *status_from_rows(const struct model *m, const struct step *step,
 /* The status "unknown" of a cluster that could not be asked. */
 struct status *status_from_error(const struct model *m, const char *why);
 struct status *status_free(struct status *s); /* returns NULL */
+/* Adds the figures that are rates since an earlier status, which may be NULL. */
+void status_rates_set(struct status *s, const struct status *before);
 
 /* The hypervisors that a change of VMs can do without. Returns one whose state forbids that, and
  * then finds none; otherwise NULL. */
@@ -256,6 +280,9 @@ bool status_is_older(const struct status *s, const char *node, const char *than)
 struct status_node *status_node(const struct status *s, const char *name);
 struct status_node *status_member(const struct status *s, const char *name);
 struct status_vm *status_vm(const struct status *s, const char *id);
+struct status_disk *status_node_lun(const struct status_node *n, const char *lun);
+/* The VM on this LUN that reads and writes most, unless all are nearly idle. */
+const struct status_vm *status_busiest(const struct status *s, const char *lun);
 /* The cluster's VM with this name, if the cluster file has no section for it. */
 const struct status_vm *status_vm_unlisted(const struct status *s, const char *name);
 const struct status_trouble *status_trouble(const struct status *s, const char *id);
@@ -298,6 +325,10 @@ void status_links_add(struct str *out, const struct status_node *n);
 void status_lun_add(struct str *out, const struct status_lun *l);
 void status_free_add(struct str *out, const struct status *s, const struct status_lun *l);
 void status_fenced_add(struct str *out, const struct status *s);
+/* "1.2/4.0 GiB", or only the size if the use is unknown. */
+void status_vm_memory_add(struct str *out, const struct status_vm *v);
+/* Why it does not answer, without its name. */
+const char *status_node_error(const struct status_node *n);
 /* "5 min", "30 h", "3 days". */
 void status_age_add(struct str *out, int64_t seconds);
 void status_amount_add(struct str *out, uint64_t bytes); /* "64 MiB", "1.5 GiB" */
@@ -317,5 +348,9 @@ void status_pending_add(struct str *out, const struct status_vm *v);
 void status_snapshot_add(struct str *out, const struct status *s, const struct status_vm *v);
 /* All of it as lines of plain text. */
 void status_text_add(struct str *out, const struct status *s);
+/* The troubles, and the figures of all nodes, VMs and LUNs. */
+void status_load_add(struct str *out, const struct status *s);
+/* "WARNING: TEXT" */
+void status_level_add(struct str *out, enum status_verdict level, const char *text);
 
 #endif

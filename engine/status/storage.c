@@ -10,11 +10,10 @@ enum { LOW_PERCENT = 10, LOW_GIB = 50, GONE_PERCENT = 2, GONE_GIB = 2 };
 static struct status_disk *
 node_lun(struct status_node *n, const char *name)
 {
-	struct status_disk *d;
+	struct status_disk *d = status_node_lun(n, name);
 
-	vec_each(d, &n->luns)
-		if (!strcmp(d->name, name))
-			return d;
+	if (d)
+		return d;
 	d = vec_add(&n->luns);
 	d->name = name;
 	return d;

@@ -112,6 +112,32 @@ status_memory_add(struct str *out, const struct status_node *n)
 }
 
 void
+status_vm_memory_add(struct str *out, const struct status_vm *v)
+{
+	int64_t used = load_figure(&v->load, FIGURE_MEMORY);
+
+	if (!v->memory)
+		return;
+	if (used >= 0 && v->memory >> 30)
+		gibibytes_add(out, (uint64_t)used);
+	else if (used >= 0)
+		str_addf(out, "%lld", (long long)used >> 20);
+	str_add(out, used >= 0 ? "/" : "");
+	status_amount_add(out, v->memory);
+}
+
+const char *
+status_node_error(const struct status_node *n)
+{
+	size_t length = strlen(n->node->name);
+	const char *colon = strstr(n->error, ": ");
+
+	if (!str_starts(n->error, n->node->name) || !colon || colon > n->error + length + 2)
+		return n->error;
+	return colon + 2;
+}
+
+void
 status_links_add(struct str *out, const struct status_node *n)
 {
 	if (n->links)
@@ -246,18 +272,80 @@ status_notes_add(struct str *out, const struct status *s)
 }
 
 void
-status_text_add(struct str *out, const struct status *s)
+status_level_add(struct str *out, enum status_verdict level, const char *text)
 {
 	static const char *const verdicts[] = { "OK", "WARNING", "CRITICAL", "UNKNOWN" };
-	const struct status_lun *l;
 
-	str_addf(out, _("%s: %s"), verdicts[s->verdict], s->headline);
+	str_addf(out, _("%s: %s"), verdicts[level], text);
+}
+
+static void
+troubles_print(struct str *out, const struct status *s)
+{
+	status_level_add(out, s->verdict, s->headline);
 	line_end(out);
 	for (size_t i = 1; i < s->troubles.n; i++) {
-		str_addf(out, _("%s: %s"), verdicts[s->troubles.at[i].level],
-			 s->troubles.at[i].text);
+		status_level_add(out, s->troubles.at[i].level, s->troubles.at[i].text);
 		line_end(out);
 	}
+}
+
+/* With l NULL, the heading. last fills the column that a LUN's figures leave. */
+static void
+load_row(struct table *t, enum load_owner owner, const char *name, const struct load *l,
+	 const char *last)
+{
+	const char *cells[COLUMNS] = { name, [COLUMNS - 1] = last };
+	struct str texts[COLUMNS];
+	size_t n = 1;
+
+	for (enum figure f = 0; f < LOAD_FIGURES && n < COLUMNS; f++) {
+		if (!figure_applies(f, owner))
+			continue;
+		texts[n] = STR_INIT(CELL_MAX);
+		if (l)
+			figure_text_add(&texts[n], f, load_figure(l, f), false);
+		cells[n] = l ? str_text(&texts[n]) : _(figure_types[f].heading);
+		n++;
+	}
+	table_row(t, cells);
+	while (--n)
+		str_done(&texts[n]);
+}
+
+void
+status_load_add(struct str *out, const struct status *s)
+{
+	struct table nodes = { 0 }, vms = { 0 }, luns = { 0 };
+	const struct status_node *n;
+	const struct status_lun *l;
+	const struct status_vm *v;
+
+	troubles_print(out, s);
+	if (!s->viewer)
+		return;
+	load_row(&nodes, LOAD_NODE, _("NODE"), NULL, "");
+	vec_each(n, &s->nodes)
+		load_row(&nodes, LOAD_NODE, n->node->name, &n->load, "");
+	table_print(out, &nodes);
+	load_row(&vms, LOAD_VM, "VM", NULL, "");
+	vec_each(v, &s->vms)
+		load_row(&vms, LOAD_VM, v->name, &v->load, "");
+	table_print(out, &vms);
+	load_row(&luns, LOAD_LUN, "LUN", NULL, _("BUSIEST"));
+	vec_each(l, &s->luns) {
+		v = status_busiest(s, l->name);
+		load_row(&luns, LOAD_LUN, l->name, &l->load, v ? v->name : "");
+	}
+	table_print(out, &luns);
+}
+
+void
+status_text_add(struct str *out, const struct status *s)
+{
+	const struct status_lun *l;
+
+	troubles_print(out, s);
 	if (!s->viewer)
 		return;
 	status_summary_add(out, s);

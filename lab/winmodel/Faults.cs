@@ -18,7 +18,8 @@ static class Faults
 		switch (words) {
 		case ["fill", var disk, var freeMib]: World.With(w => Call.Fill(w, disk, ulong.Parse(freeMib))); break;
 		case ["free", var m, var mib]: World.With(w => Named(w, m).Free = long.Parse(mib) << 20); break;
-		case ["guest", var vm, "fine" or "locked" or "hung" or "stuck" or "deaf" or "booting" or "slow"]:
+		case ["guest", var vm, "crashed"
+			or "fine" or "locked" or "hung" or "stuck" or "deaf" or "booting" or "slow"]:
 			World.With(w => Call.SetGuest(w, Vm(w, vm), words[2]));
 			break;
 		case ["gpu", var vm]: World.With(w => Vm(w, vm).GpuPartition = true); break;

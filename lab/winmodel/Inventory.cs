@@ -40,13 +40,14 @@ public static partial class Call
 		};
 	}
 
-	static (string, object) Instance(string id) => ("InstanceID", $@"Microsoft:{id.ToUpperInvariant()}\0");
+	static (string, object) Instance(string id, string device = "0") =>
+		("InstanceID", $@"Microsoft:{id.ToUpperInvariant()}\{device}");
 
 	static object Settings(string name, VirtualMachine v, string type, string title, DateTime made) => New(name,
 		("VirtualSystemIdentifier", v.Id.ToUpperInvariant()),
 		("VirtualSystemType", "Microsoft:Hyper-V:" + type),
 		("ElementName", title), ("CreationTime", made), ("ConfigurationDataRoot", v.Path),
-		("Version", v.Version));
+		("Version", v.Version), ("VirtualSystemSubType", $"Microsoft:Hyper-V:SubType:{v.Generation}"));
 
 	static IEnumerable<object> Files(string name, string id, IEnumerable<string> paths) =>
 		paths.Where(x => x != "").Select(x => New(name, Instance(id), ("HostResource", new[] { x })));
@@ -56,6 +57,9 @@ public static partial class Call
 			("NumberOfProcessors", v.Processors), ("ReplicationHealth", v.ReplicationHealth),
 			("ReplicationHealthEx", new[] { (ushort)v.ReplicationHealth, (ushort)v.ExtendedHealth }),
 			("MemoryUsage", v.Active ? v.Memory >> 20 : null), ("ProcessorLoad", CpuUsage(v)),
+			("Heartbeat", !v.Active ? null
+				: v.Guest switch { "crashed" => 13, "deaf" => 12, _ => 2 }),
+			("MemoryAvailable", v.Active && v.Guest != "deaf" ? 75 : int.MaxValue),
 			("UpTime", v.Active ? (DateTime.UtcNow - v.Booted).TotalMilliseconds : 0))),
 		"VirtualSystemSettingData" => v.Checkpoints
 			.Select(c => Settings(name, v, "Snapshot:" + c.Type.Replace("Standard", "Realized"),
@@ -64,8 +68,10 @@ public static partial class Call
 		"MemorySettingData" => One(New(name, Instance(v.Id), ("VirtualQuantity", v.Memory >> 20))),
 		"StorageAllocationSettingData" => Files(name, v.Id, v.Vhds.Append(v.Iso))
 			.Concat(v.Checkpoints.SelectMany(c => Files(name, c.Id, c.Vhds))),
-		"EthernetPortAllocationSettingData" => v.Switches.Select(x =>
-			New(name, Instance(v.Id), ("LastKnownSwitchName", x), ("EnabledState", x == "" ? 3 : 2))),
+		"EthernetPortAllocationSettingData" => v.Switches.Select((x, i) => New(name,
+			Instance(v.Id, $@"{i}\C"), ("LastKnownSwitchName", x), ("EnabledState", x == "" ? 3 : 2))),
+		"SyntheticEthernetPortSettingData" => Adapters(w, v).Select((nic, i) =>
+			New(name, Instance(v.Id, $"{i}"), ("Address", nic.MacAddress))),
 		"GuestNetworkAdapterConfiguration" => Adapters(w, v).Select(nic =>
 			New(name, Instance(@"GuestNetwork\" + v.Id), ("IPAddresses", nic.IPAddresses))),
 		"SecuritySettingData" when w.Year >= 2016 => One(New(name, Instance(v.Id), ("TpmEnabled", v.Tpm))),

@@ -174,6 +174,7 @@ public static partial class Call
 				("VirtualizationFirmwareEnabled", !m.Has("Hyper-V")))),
 			"Win32_PerfFormattedData_HvStats_HyperVHypervisorLogicalProcessor" => One(New(name,
 				("Name", "_Total"), ("PercentTotalRunTime", 1 + Hypervisor(w).Vms.Sum(CpuUsage)))),
+			_ when name.StartsWith("Win32_PerfRawData_") => RawCounters(w, name),
 			"Msvm_ShutdownComponent" => ShutdownComponents(w, asked),
 			"Msvm_MigrationJob" => MigrationJobs(w),
 			_ when name.StartsWith("Msvm_") =>

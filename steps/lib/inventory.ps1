@@ -8,12 +8,13 @@ function inventory_begin {
 	read_begin {
 		$classes = @{
 			SummaryInformation = 'Name NumberOfProcessors MemoryUsage ProcessorLoad UpTime
-				ReplicationHealth ReplicationHealthEx'
+				ReplicationHealth ReplicationHealthEx Heartbeat MemoryAvailable'
 			VirtualSystemSettingData = 'VirtualSystemIdentifier VirtualSystemType Version ElementName
-				CreationTime ConfigurationDataRoot'
+				CreationTime ConfigurationDataRoot VirtualSystemSubType'
 			MemorySettingData = 'InstanceID VirtualQuantity'
 			StorageAllocationSettingData = 'InstanceID HostResource'
 			EthernetPortAllocationSettingData = 'InstanceID EnabledState LastKnownSwitchName'
+			SyntheticEthernetPortSettingData = 'InstanceID Address'
 			GuestNetworkAdapterConfiguration = 'InstanceID IPAddresses'
 		}
 		$build = ([version](Get-CimInstance -ClassName Win32_OperatingSystem).Version).Build
@@ -39,7 +40,8 @@ function inventory_begin {
 				$row
 			})
 		}
-		foreach ($path in @($all['StorageAllocationSettingData'].HostResource) -match '\.avhdx?$') {
+		$files = @($all['StorageAllocationSettingData'].HostResource)
+		foreach ($path in $files -match '\.avhdx?$|^.:.*\.vhdx?$') {
 			if ([IO.File]::Exists($path)) {
 				$all['Sizes'][$path] = (New-Object -TypeName IO.FileInfo -ArgumentList $path).Length
 			}
@@ -66,7 +68,7 @@ function inventory_of($all) {
 	foreach ($vm in $all['Vms']) {
 		$guests[[string]$vm.Id] = @{ VM = $vm; Summary = $null; Path = ''; HardDrives = @(); DVDDrives = @()
 			NetworkAdapters = @(); Switches = @(); Checkpoints = @(); Changes = [long]0; Tpm = $false
-			Tied = $false; Version = ''; StartupMib = 0 }
+			Tied = $false; Version = ''; StartupMib = 0; SubType = ''; Nics = @() }
 	}
 	foreach ($one in @($all['SummaryInformation'] | Where-Object -FilterScript { $guests[[string]$_.Name] })) {
 		$guests[$one.Name].Summary = $one
@@ -75,17 +77,25 @@ function inventory_of($all) {
 		$guest = $guests[[string]$one.VirtualSystemIdentifier]
 		if ($guest -and ($one.VirtualSystemType -like '*:System:Realized')) {
 			$guest.Path = $one.ConfigurationDataRoot
+			$guest.SubType = [string]$one.VirtualSystemSubType
 			$guest.Version = [string]$one.Version
 		} elseif ($guest -and ($one.VirtualSystemType -like '*:Snapshot:*')) {
 			$guest.Checkpoints += $one
 		}
 	}
 	inventory_each $guests $all['StorageAllocationSettingData'] {
-		$guest.HardDrives += @{ Path = [string]$one.HostResource }
-		$guest.Changes += [long]$all['Sizes'][[string]$one.HostResource]
+		$path = [string]$one.HostResource
+		$guest.HardDrives += @{ Path = $path; Bytes = $all['Sizes'][$path] }
+		$guest.Changes += [long]$(if ($path -match '\.avhdx?$') { $all['Sizes'][$path] })
 	}
+	$switches = @{}
 	inventory_each $guests $all['EthernetPortAllocationSettingData'] {
 		$guest.Switches += @(if ($one.EnabledState -eq 2) { $one.LastKnownSwitchName })
+		$nic = $one.InstanceID -replace '\\C$'
+		$switches[$nic] = $(if ($one.EnabledState -eq 2) { $one.LastKnownSwitchName })
+	}
+	inventory_each $guests $all['SyntheticEthernetPortSettingData'] {
+		$guest.Nics += @{ Address = [string]$one.Address; Network = [string]$switches[$one.InstanceID] }
 	}
 	inventory_each $guests $all['GuestNetworkAdapterConfiguration'] { $guest.NetworkAdapters += $one }
 	inventory_each $guests $all['MemorySettingData'] { $guest.StartupMib = [long]$one.VirtualQuantity }

@@ -197,6 +197,17 @@ def network_of(card: Element) -> tuple[str, str]:
     return next(switches, ""), tagged[1]
 
 
+def monitored_devices(domain: Element) -> Iterator[Fact]:
+    for card in domain.iterfind("devices/interface"):
+        yield ("nic", attribute(card, "mac", "address").lower(),
+               network_of(card)[0] or attribute(card, "source", "dev"), attribute(card, "model", "type"),
+               attribute(card, "target", "dev"), attribute(card, "actual", "type") or card.get("type", ""))
+    if state := attribute(domain, "devices/channel/target[@name='org.qemu.guest_agent.0']", "state"):
+        yield "agent", state
+    if period := attribute(domain, "devices/memballoon/stats", "period"):
+        yield "balloon", period
+
+
 def memory_bytes(domain: Element) -> str:
     unit, count = attribute(domain, "memory", "unit").lower() or "k", text(domain, "memory")
     if not count.isdecimal() or unit[0] not in "bkmgt":
@@ -263,6 +274,7 @@ def facts_of(root: Element) -> Iterator[Fact]:
         yield ("state", root.get("state", ""), root.get("reason", ""), attribute(root, "job", "async"),
                text(domain, "memory"), attribute(domain, "vcpu", "current") or text(domain, "vcpu"))
     yield from drives(domain)
+    yield from monitored_devices(domain)
     yield from settings(domain)
     yield from (("needs", kind, name) for kind, name in needs(domain) if name)
     yield from (("passed-through", what) for what in passed_through(domain))

@@ -188,18 +188,18 @@ class Cockpit(subprocess.Popen):
         return time.monotonic() - began
 
 
-def share_on_disk(folder):
+def share_on_disk(folder, nodes=NODES):
     """The nodes bind the LUNs' folder when they boot."""
-    for node in NODES:
+    for node in nodes:
         set_power(node, False)
     run('cp', '-a', SHARE, folder)
     run('mount', '--bind', folder, SHARE)
 
 
-def assemble(name, *options):
+def assemble(name, *options, source='dailyguest.s'):
     image = SHARE / '.sources' / name
     image.parent.mkdir(exist_ok=True)
-    run('as', '--32', *options, '-o', LIVE / 'guest.o', Path(__file__).with_name('dailyguest.s'))
+    run('as', '--32', *options, '-o', LIVE / 'guest.o', Path(__file__).with_name(source))
     run('ld', '-m', 'elf_i386', '-Ttext=0x7c00', '-e', '0x7c00', '--oformat=binary', '-o', image, LIVE / 'guest.o')
     os.truncate(image, 1 << 20)
 

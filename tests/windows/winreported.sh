@@ -65,6 +65,18 @@ reported_status()
 	status_is "a virtual disk in repair" 7 InService
 }
 
+# The model's counters grow at fixed rates.
+reported_load()
+{
+	console status --load --json
+	is "the load of a VM, its node and a LUN" "$(grep '"event":"status"' "$tmp/out" | jq -c '[
+		(.vms[0] | .load.disk_bytes_per_s / 300000, .load.network_bytes_per_s / 4000,
+			.memory / .load.memory_bytes, (.disks, .nics | length)),
+		(.nodes[0].load | length), .luns[0].load.latency_us / 1000 | round]')" '[1,1,4,1,1,4,2]'
+	control guest seven crashed
+	status_is "a lost heartbeat is no warning at first" 0 '"agent":false'
+}
+
 reported_moves()
 {
 	control deny hv-1 Move-ClusterVirtualMachineRole
@@ -99,5 +111,5 @@ reported_stopped()
 case_reported()
 {
 	reported_build
-	parts_run reported reported role guests status moves login stopped
+	parts_run reported reported role guests status load moves login stopped
 }

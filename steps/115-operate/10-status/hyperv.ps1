@@ -70,8 +70,38 @@ function status_size($name, $guest) {
 	$due = @(status_mark ('next-start-' + $name) | ForEach-Object -Process {
 		('memory=' + $_.Replace(' ', ' processors=')).Split(' ')
 	})
-	version_rows $name 'running' $now
+	$fixed = @('tpm=' + @('no', 'yes')[[int][bool]$guest.Tpm])
+	$fixed += @(if ($guest.SubType) { 'firmware=' + @('bios', 'uefi')[[int]$guest.SubType.EndsWith('2')] })
+	version_rows $name 'running' ($now + $fixed)
 	version_rows $name 'defined' ($now + $due)
+}
+
+function status_devices($name, $guest) {
+	foreach ($drive in @($guest.HardDrives | Where-Object -FilterScript { $_.Path -match 'vhd[xs]?$' })) {
+		row 'drive' $name '-' $drive.Path '-' ([string]$drive.Bytes)
+	}
+	foreach ($nic in $guest.Nics) {
+		row 'nic' $name ($nic.Address.ToLowerInvariant() -replace '(..)(?!$)', '$1:') $nic.Network
+	}
+}
+
+# 2 is OK, and 13 Lost Communication. A guest that has never sent a heartbeat has 12. The record has the VM's uptime
+# at which the loss was first seen.
+function status_heartbeat($name, $guest) {
+	$record, $now = ('silent-' + $guest.VM.Id), [long]$guest.Summary.UpTime
+	$since = proof_get $record
+	if ($guest.Summary.Heartbeat -eq 13) {
+		if (($since -notmatch '^\d+$') -or ([long]$since -gt $now)) {
+			$since = $now
+			$null = holds { proof_put $record $now }
+		}
+		row 'agent' $name 'silent' ([long](($now - [long]$since) / 1000))
+	} elseif ($since) {
+		$null = holds { proof_drop $record }
+	}
+	if ($guest.Summary.Heartbeat -eq 2) {
+		row 'agent' $name 'ok'
+	}
 }
 
 # A backup's checkpoint should be gone within a day. Those of Hyper-V Replica stay.
@@ -113,10 +143,12 @@ function status_guest($name, $guest, [bool]$shared, $processors) {
 		$count = [Math]::Max(1, [int]$summary.NumberOfProcessors)
 		$percent = [Math]::Min(100, [int]([int]$summary.ProcessorLoad * $processors / $count))
 		row 'usage' $name ([long]$summary.UpTime) $count '-' $percent
+		load_guest $status_counters $name $guest
+		status_heartbeat $name $guest
 	}
-	foreach ($address in @(guest_addresses $guest)) {
-		row 'ip' $name $address
-		return
+	$addresses = @(guest_addresses $guest)
+	if ($addresses) {
+		bascule_mark 'row' (@('ip', $name) + $addresses[0..([Math]::Min(7, $addresses.Count - 1))])
 	}
 }
 
@@ -136,10 +168,12 @@ function status_load($read) {
 	$system = Get-CimInstance -ClassName Win32_OperatingSystem
 	$processors = status_processors
 	try {
-		$busy = (read_end $read 2).Busy * $processors
+		$percent = (read_end $read 2).Busy
+		$busy = $percent * $processors
 	} catch {
-		$busy = '-'
+		$percent, $busy = '-', '-'
 	}
+	load_node $status_counters $system $percent
 	row 'load' $busy $processors ([long]($system.LocalDateTime - $system.LastBootUpTime).TotalSeconds)
 	status_release ([version]$system.Version).Build
 	$updates = (proof_get 'updates').Split(' ') + @('-', '-', '-')
@@ -168,6 +202,7 @@ function status_guests($guests, $roles, $volumes) {
 			$name = $names[$id]
 			status_needs $name $guest $roles[$name].Disks $volumes $has
 			status_size $name $guest
+			status_devices $name $guest
 			row 'version' $name $guest.Version.Split('.')[0]
 		} elseif ($roles[$name] -and $roles[$name].Id) {
 			$name = $guest.VM.Name + '-' + $id.Substring(0, 8)
@@ -282,7 +317,11 @@ function status_paths($lun, $sessions) {
 	if ($own.Count -gt 2) {
 		row 'remark' 'sessions-counted' $lun[1]
 	}
-	return ($up -gt 0) -and (@(iscsi_devices $iqn | ForEach-Object -Process { $_.ScsiLun }) -contains $lun[2])
+	$devices = @(if ($up -gt 0) { iscsi_devices $iqn | Where-Object -FilterScript { $_.ScsiLun -eq $lun[2] } })
+	if ($devices) {
+		load_lun $status_counters $lun[0] $devices[0].DeviceNumber
+	}
+	return $devices.Count -gt 0
 }
 
 # The cluster knows of a disk that is no shared volume only on its owner. Elsewhere its iSCSI session has to tell.
@@ -476,6 +515,7 @@ function status_applied {
 
 function Check {
 	$guests = inventory_begin
+	$counters = load_begin
 	$status_names, $status_marks = @{}, @{}
 	rows $vms | ForEach-Object -Process { $status_names[$_[0]] = $_[0] }
 	$load = read_begin {
@@ -487,6 +527,7 @@ function Check {
 		row 'local' 'update' $node_name
 	}
 	if (-not (node_is_member)) {
+		$status_counters = load_end $counters
 		status_hypervisor $guests @{} @()
 		status_host @()
 		status_load $load
@@ -508,6 +549,7 @@ function Check {
 	status_applied
 	status_dropped
 	status_vms $members $roles $halted
+	$status_counters = load_end $counters
 	status_hypervisor $guests $roles @(status_storage $storage $disks)
 	foreach ($address in @($resources | Where-Object -FilterScript { $_.Type -eq 'IP Address' })) {
 		if (($address.State -eq 'Online') -and ((group_type $address.Group) -eq 'Cluster')) {

@@ -88,6 +88,16 @@ status_processes()
 	status_running=$facts
 }
 
+# Nobody waits for the guests: their answers are for the next status.
+# shellcheck disable=SC2086 # one argument for each line
+status_agents_ask()
+{
+	local IFS="$bascule_newline"
+	set -f
+	step_text agents.py
+	exec nice python3 -IS -X utf8 -c "$REPLY" $status_folder/answers $status_agents
+}
+
 status_jobs()
 {
 	for status_file in /run/bascule/jobs/*/pid; do
@@ -279,7 +289,7 @@ status_definitions()
 	vm_facts "$@"
 	[ ! -w /dev/kvm ] || status_kvm=1
 	step_text vms.awk
-	export status_shared
+	export status_shared status_idle
 	exec awk -F '\t' -v OFS='\t' -v kvm=$status_kvm "$vm_needs_awk$REPLY" <<-EOF
 	$status_configs$facts
 	$status_running
@@ -289,11 +299,12 @@ status_definitions()
 # Prints the records of status_definitions on stdin as rows, and notes what they ask for.
 status_vms_follow()
 {
-	status_images='' status_needs='' status_software=''
+	status_images='' status_needs='' status_software='' status_drives=''
 	while IFS= read -r line; do
 		status_rest=${line#*"$bascule_tab"}$bascule_newline
 		case $line in
 		.image*) status_images=$status_images$status_rest ;;
+		.drive*) status_drives=$status_drives$status_rest ;;
 		.needs*) status_needs=$status_needs$status_rest ;;
 		.software*) status_software=$status_software$status_rest ;;
 		*) printf '@%s row\t%s\n' "$bascule_nonce" "$line" ;;
@@ -374,6 +385,7 @@ status_folders()
 }
 
 # Reads $status_needs and $status_images. The search for overlays is repeated when a disk's folder has changed.
+# So is that for the sizes of $status_drives, and every five minutes.
 # shellcheck disable=SC2086 # one argument for each line
 status_disks()
 {
@@ -392,8 +404,12 @@ status_disks()
 		set -- "$@" "${status_file%/*}/"
 	done
 	step_text overlays.py
-	facts_cached overlays "$(stat -c '%d %i %.9Y' -- "$@")" "$REPLY" $status_images || facts=unchecked
+	status_key=$(stat -c '%d %i %.9Y' -- "$@")
+	facts_cached overlays "$status_key" "$REPLY" $status_images || facts=unchecked
 	[ -z "$facts" ] || printf '%s\n' "$facts"
+	[ -z "$action_option" ] && [ -n "$status_drives" ] || return 0
+	step_text sizes.py
+	! facts_cached sizes "$status_key $((hundredths / 30000))" "$REPLY" $status_drives || printf '%s\n' "$facts"
 }
 
 # Reads $status_software, the lines "RESOURCE<tab>DEFINITION<tab>WORDS OF vm_needs". Asking libvirt and QEMU is slow,
@@ -619,13 +635,15 @@ status_view()
 	! guests_run_natively || status_speed=-
 	first_line /sys/kernel/config/dlm/cluster/protocol
 	step_text guests.awk && status_program=$xml_awk$REPLY$bascule_newline
+	step_text load.awk && status_program=$status_program$REPLY$bascule_newline
 	step_text view.awk && status_program=$status_program$REPLY
-	export status_names status_guests
+	export status_names status_guests status_wwids
 	exec awk -v cib=$status_cib -v conf=$status_conf -v self="$node_name" -v runs="$status_runs" \
 		-v memory=$((memory_kib / 1024)) -v speed=$status_speed -v protocol="$line" \
 		-v own_address="${cluster_address:-}" -v stopped="$stopped_attribute" -v drained="$drained_attribute" \
 		-v clients="$clients_attribute" -v memory_name="$memory_attribute" \
 		-v level_name="$program_attribute" -v catches_up="$catch_up_attribute" \
+		-v state_folder=$status_folder -v depth="$action_option" \
 		"$status_program" $status_cib $status_conf /proc/self/mountinfo - <<-EOF
 	$status_running
 	$status_links
@@ -656,11 +674,14 @@ status_is_test()
 status_follow()
 {
 	status_files='' status_shared='' status_gaps='' status_spare=no status_fencing=''
+	status_agents='' status_idle=$bascule_tab
 	while IFS= read -r line; do
 		status_rest=${line#*"$bascule_tab"}
 		case $line in
 		.mount*) status_mount "$status_rest" & ;;
 		.files*) status_files=$status_files$status_rest$bascule_newline ;;
+		.ask*) status_agents=$status_agents$status_rest$bascule_newline ;;
+		.off*) status_idle=$status_idle$status_rest$bascule_tab ;;
 		.shared*) status_shared=$status_shared$status_rest$bascule_newline ;;
 		.gap*) status_gaps=$status_gaps$status_rest$bascule_newline ;;
 		.fenced*) status_is_test "$status_rest" || row fenced "$node_name" "$status_rest" ;;
@@ -710,6 +731,7 @@ check()
 	status_follow <<-EOF
 	$status_records
 	EOF
+	[ -z "$status_agents" ] || status_begin agents status_agents_ask
 	[ -z "$status_files" ] || status_vms &
 	case $status_cluster in
 	quorate*) status_scheduler & ;;

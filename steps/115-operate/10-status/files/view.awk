@@ -59,6 +59,8 @@ function vm_print(id,    state, on, hosts, n, config, folder, mib) {
 	print "vm", id, state, (on == "" ? "-" : state == "twice" ? on : hosts[1]), mib
 	if (state == "stopped" && setting[id, stopped] != "")
 		print "note", id, "stopped-at", setting[id, stopped]
+	if (on == "")
+		print ".off", id
 	config = setting[id, "config"]
 	folder = on == "" ? setting[id, "snapshot"] : ""
 	print ".files", id, (config == "" ? "-" : config), folder

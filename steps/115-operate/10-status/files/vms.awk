@@ -40,6 +40,12 @@ $1 == "view" { running = $3 == "running" }
 $1 == "name" && running && $3 in vm_named { vm_of[$2] = vm_named[$3] }
 (vm = vm_of[$2]) == "" { next }
 
+# A VM's page shows the devices of its guest, or those of its definition while it is off.
+{ shown = running || index(ENVIRON["status_idle"], "\t" vm "\t") }
+$1 == "nic" && shown { print "nic", vm, $3, $4, $5 }
+$1 == "drive" && shown && $5 != "-" && $6 == "writable" { print ".drive", vm, $3, $8, $5 }
+$1 == "backing" && shown && $5 ~ /\/disk[^\/]*[.](img|raw)$/ { print ".drive", vm, $3, "raw", $5 }
+
 $1 == "missing" { print ".needs", vm, "file", $2 }
 $1 == "unreadable" { print "unreadable", vm, $2 ": " $3 }
 $1 == "name" && !running { name_read($3) }
