@@ -211,6 +211,7 @@ libengine_journal_a_SOURCES = \
 	engine/journal/home.c engine/journal/home.h \
 	engine/journal/journal.c engine/journal/journal.h \
 	engine/journal/journaldrill.c engine/journal/journaldrill.h \
+	engine/journal/journalera.c \
 	engine/journal/journalerror.c \
 	engine/journal/journalkeep.c \
 	engine/journal/journalopen.c \
@@ -321,6 +322,7 @@ libengine_view_a_SOURCES = \
 	engine/view/panel.c engine/view/panel.h \
 	engine/view/panelpriv.h \
 	engine/view/panelrows.c \
+	engine/view/past.c engine/view/past.h \
 	engine/view/review-notes.c engine/view/review-notes.h \
 	engine/view/statuspage.c engine/view/statuspage.h \
 	engine/view/unreachable.c engine/view/unreachable.h \

@@ -42,17 +42,14 @@ linear_report(struct linear *l)
 	report_free(r);
 }
 
-static int
-run_say(void *ctx, const struct journal_run *r)
+static void
+entry_say(const struct past_entry *e)
 {
-	const struct linear *l = ctx;
-	CLEAN_STR line = STR_INIT(1024);
-	str_addf(&line, _("Run %lld, "), (long long)r->id);
-	moment_add(&line, r->began);
-	str_addf(&line, ", %s: ", *r->action ? r->action : record_mode(r->mode));
-	record_result(&l->w, r, &line);
+	CLEAN_STR line = STR_INIT(4096);
+	if (e->run.id)
+		str_addf(&line, _("Run %lld, "), (long long)e->run.id);
+	past_line_add(&line, e);
 	linear_say(str_text(&line));
-	return 0;
 }
 
 /* ---- a task's output, and the tasks of a run ---- */
@@ -150,10 +147,12 @@ run_answer(struct linear *l, const char *text)
 static void
 journal_show(struct linear *l)
 {
-	struct err err = { 0 };
+	CLEANUP(past_done) struct past past = { 0 };
+	const struct past_entry *e;
 	linear_say(_("Runs, newest first"));
-	if (journal_runs(l->w.ws.journal, run_say, l, &err))
-		wizard_error(&l->w, &err);
+	record_history(&l->w, &past);
+	vec_each(e, &past.entries)
+		entry_say(e);
 	linear_say(_("A run number lists its tasks, < goes back."));
 	linear_prompt("[<]:");
 }

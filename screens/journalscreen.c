@@ -1,4 +1,4 @@
-/* The journal: the runs of this cluster in this world, newest first. */
+/* The journal: the history of this cluster in this world, newest first. */
 #include "screens/screens.h"
 
 #include "base/nls.h"
@@ -6,32 +6,21 @@
 #include "wizard/records.h"
 #include "tui/list.h"
 
-enum { MINUTE = 16 }; /* of "2026-11-23 09:14:05 UTC" */
+enum { DETAIL_ROWS = 5, LINE_BYTES = 4096 };
 
 struct journalscreen {
 	struct screen screen;
 	struct wizard *w;
-	VEC(struct journal_run) runs;
+	struct past past;
 	struct list list;
 	bool was_running;
 };
-
-static int
-run_take(void *ctx, const struct journal_run *r)
-{
-	struct journalscreen *s = ctx;
-	vec_push(&s->runs, *r);
-	return 0;
-}
 
 static void
 load(void *ctx)
 {
 	struct journalscreen *s = ctx;
-	struct err err = { 0 };
-	s->runs.n = 0;
-	if (journal_runs(s->w->ws.journal, run_take, s, &err))
-		wizard_error(s->w, &err);
+	record_history(s->w, &s->past);
 	app_refresh(s->w->app);
 }
 
@@ -40,63 +29,47 @@ load(void *ctx)
 static size_t
 row_count(void *ctx)
 {
-	return ((struct journalscreen *)ctx)->runs.n;
+	return ((struct journalscreen *)ctx)->past.entries.n;
+}
+
+static const struct past_entry *
+entry_at(const struct journalscreen *s, size_t row)
+{
+	return &s->past.entries.at[row];
 }
 
 static uint64_t
 row_id(void *ctx, size_t row)
 {
-	return (uint64_t)((struct journalscreen *)ctx)->runs.at[row].id;
+	const struct past_entry *e = entry_at(ctx, row);
+	return (uint64_t)(e->run.id + e->drill.id) * (PAST_ERA + 1) + e->kind;
 }
 
 static bool
 row_may_mark(void *ctx, size_t row)
 {
-	(void)ctx;
-	(void)row;
-	return true;
+	return entry_at(ctx, row)->kind == PAST_RUN;
 }
 
-static enum role
-result_role(const struct journal_run *r)
-{
-	if (r->failed || r->action_code == EXIT_FAILED)
-		return ROLE_FAIL;
-	if (!r->ended || r->unknown)
-		return ROLE_WARN;
-	return r->changed ? ROLE_CHANGED : r->todo ? ROLE_TEXT : ROLE_OK;
-}
-
-/* To the minute: the run itself tells the second. */
-static void
-began_add(struct str *out, int64_t at)
-{
-	CLEAN_STR moment = STR_INIT(64);
-	moment_add(&moment, at);
-	str_addn(out, str_text(&moment), moment.len < MINUTE ? moment.len : MINUTE);
-}
+static const enum role outcome_roles[] = {
+	[PAST_PLAIN] = ROLE_TEXT,    [PAST_OK] = ROLE_OK,       [PAST_CHANGED] = ROLE_CHANGED,
+	[PAST_DOUBTFUL] = ROLE_WARN, [PAST_FAILED] = ROLE_FAIL,
+};
 
 static void
 row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 {
-	const struct journalscreen *s = ctx;
-	const struct journal_run *r = &s->runs.at[row];
+	const struct past_entry *e = entry_at(ctx, row);
 	switch (column) {
-	case 0: str_addf(out, "%lld", (long long)r->id); break;
-	case 1: began_add(out, r->began); break;
-	case 2: str_add(out, record_mode(r->mode)); break;
-	case 3:
-		*role = result_role(r);
-		record_result(s->w, r, out);
+	case 0:
+		if (e->run.id)
+			str_addf(out, "%lld", (long long)e->run.id);
 		break;
-	case 4:
-		*role = ROLE_DIM;
-		record_selection(s->w, r, out);
-		break;
+	case 1: past_date_add(out, e); break;
+	case 2: past_title_add(out, e); break;
 	default:
-		*role = ROLE_DIM;
-		if (r->ended)
-			duration_add(out, r->wall_ms);
+		*role = outcome_roles[e->outcome];
+		str_add(out, e->result);
 	}
 }
 
@@ -122,15 +95,43 @@ journal_hint(struct screen *screen)
 					 "or two marked runs.");
 }
 
+/* The selected row in full. */
+static void
+detail_paint(struct journalscreen *s, const struct area *a)
+{
+	CLEAN_STR text = STR_INIT(LINE_BYTES);
+	long row = list_focus(&s->list);
+	struct area in = paint_box(a, ROLE_BORDER, NULL);
+	if (row == LIST_NONE)
+		return;
+	const struct past_entry *e = entry_at(s, (size_t)row);
+	str_addf(&text, _("%s: %s"), e->what, e->result);
+	if (e->run.ended && !*e->run.action) {
+		str_add(&text, _("; "));
+		duration_add(&text, e->run.wall_ms);
+	}
+	if (e->drill.outage_ms > 0) {
+		str_add(&text, _(", downtime "));
+		duration_add(&text, e->drill.outage_ms);
+	}
+	int y = paint_wrap(&in, 0, outcome_roles[e->outcome], str_text(&text));
+	str_clear(&text);
+	past_title_add(&text, e);
+	if (strcmp(str_text(&text), e->what) != 0)
+		paint_wrap(&in, y, ROLE_TEXT, str_text(&text));
+}
+
 static void
 journal_paint(struct screen *screen, const struct area *a)
 {
 	struct journalscreen *s = (struct journalscreen *)screen;
-	struct area in = paint_box(a, ROLE_TITLE, _("Runs, newest first"));
+	struct area top = area_rows(a, 0, a->h - DETAIL_ROWS), below = area_rows(a, top.h, -1);
+	struct area in = paint_box(&top, ROLE_TITLE, _("Runs, newest first"));
 	if (s->was_running != s->w->running)
 		loop_defer(s->w->loop, load, s);
 	s->was_running = s->w->running;
 	list_paint(&s->list, &in, true);
+	detail_paint(s, &below);
 }
 
 struct pair {
@@ -143,8 +144,10 @@ static void
 pair_take(void *ctx, size_t row)
 {
 	struct pair *p = ctx;
+	if (entry_at(p->s, row)->kind != PAST_RUN)
+		return;
 	if (p->n < 2)
-		p->ids[p->n] = p->s->runs.at[row].id;
+		p->ids[p->n] = entry_at(p->s, row)->run.id;
 	p->n++;
 }
 
@@ -155,14 +158,14 @@ compare(struct journalscreen *s)
 	struct pair p = { .s = s };
 	long row = list_focus(&s->list);
 	list_each_chosen(&s->list, pair_take, &p);
-	if (!list_marked(&s->list) && row != LIST_NONE && (size_t)row + 1 < s->runs.n)
-		pair_take(&p, (size_t)row + 1);
+	while (!list_marked(&s->list) && p.n == 1 && (size_t)++row < s->past.entries.n)
+		pair_take(&p, (size_t)row);
 	if (p.n == 2)
 		screen_compare(s->w, p.ids[1], p.ids[0]);
 	else
 		app_say(s->w->app, ROLE_HINT, "%s",
-			list_marked(&s->list) ? _("Mark exactly two runs.")
-					      : _("There is no run before this one."));
+			list_marked(&s->list) || !p.n ? _("Mark exactly two runs.")
+						      : _("There is no run before this one."));
 }
 
 static bool
@@ -174,8 +177,8 @@ journal_key(struct screen *screen, const struct key *k)
 	long row = list_focus(&s->list);
 	switch (k->action) {
 	case ACTION_ENTER:
-		if (row != LIST_NONE)
-			screen_journal_run(s->w, s->runs.at[row].id);
+		if (row != LIST_NONE && entry_at(s, (size_t)row)->kind == PAST_RUN)
+			screen_journal_run(s->w, entry_at(s, (size_t)row)->run.id);
 		return true;
 	case ACTION_COMPARE: compare(s); return true;
 	case ACTION_JOURNAL: app_close(screen->app, screen); return true;
@@ -206,7 +209,7 @@ journal_close_screen(struct screen *screen)
 	struct journalscreen *s = (struct journalscreen *)screen;
 	loop_forget(s->w->loop, s);
 	list_done(&s->list);
-	vec_free(&s->runs);
+	past_done(&s->past);
 	free(s);
 }
 
@@ -226,20 +229,16 @@ screen_journal(struct wizard *w)
 	static struct list_column columns[] = {
 		{ .min = 3, .clip = CLIP_END, .right = true },
 		{ .min = 16, .shrink = 2, .clip = CLIP_START },
-		{ .min = 6, .shrink = 1, .clip = CLIP_END },
-		{ .min = 12, .clip = CLIP_END },
-		{ .min = 8, .shrink = 4, .clip = CLIP_START },
-		{ .min = 11, .shrink = 3, .clip = CLIP_END, .right = true },
+		{ .min = 28, .clip = CLIP_END },
+		{ .min = 21, .clip = CLIP_END },
 	};
 	if (!w->view)
 		return;
 	struct journalscreen *s = xcalloc(1, sizeof *s);
 	columns[0].title = _("Run");
 	columns[1].title = _("Start (UTC)");
-	columns[2].title = _("Mode");
+	columns[2].title = _("Action");
 	columns[3].title = _("Result");
-	columns[4].title = _("Scope");
-	columns[5].title = _("Time");
 	s->screen.ops = &journal_ops;
 	s->w = w;
 	s->was_running = w->running;

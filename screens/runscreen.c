@@ -13,6 +13,7 @@ struct runscreen {
 	struct screen screen;
 	struct wizard *w;
 	struct journal_run run;
+	VEC(int64_t) runs; /* while the tasks are read */
 	VEC(struct journal_task) all, tasks; /* tasks: those that are shown */
 	struct list list;
 	char *heading;
@@ -25,6 +26,27 @@ task_take(void *ctx, const struct journal_task *t)
 	struct runscreen *s = ctx;
 	vec_push(&s->all, *t);
 	return 0;
+}
+
+/* An action has one row in the journal, which stands for all its runs. */
+static int
+run_take(void *ctx, const struct journal_run *r)
+{
+	struct runscreen *s = ctx;
+	if (r->id == s->run.id || (*r->action && !strcmp(r->action_id, s->run.action_id) &&
+				   script_has(s->w->script, TRAIT_ONE_HISTORY)))
+		vec_push(&s->runs, r->id);
+	return 0;
+}
+
+static int
+tasks_read(struct runscreen *s, struct err *err)
+{
+	int code = journal_runs(s->w->ws.journal, run_take, s, err);
+	for (size_t i = s->runs.n; i-- && !code;)
+		code = journal_tasks(s->w->ws.journal, s->runs.at[i], task_take, s, err);
+	vec_free(&s->runs);
+	return code;
 }
 
 static void
@@ -115,7 +137,7 @@ output_open(struct runscreen *s, const struct journal_task *t)
 		pager_add(p, t->fix, strlen(t->fix), ROLE_HINT, false);
 	if (*t->hash)
 		pager_addf(p, ROLE_DIM, false, _("%lld bytes, SHA-256 %s"), (long long)t->output_bytes, t->hash);
-	record_output(s->w, s->run.id, t->key, output_add, &output);
+	record_output(s->w, t->run, t->key, output_add, &output);
 	if (p->bytes && output.len)
 		pager_add(p, "", 0, ROLE_TEXT, false);
 	if (output.len)
@@ -235,8 +257,7 @@ screen_journal_run(struct wizard *w, int64_t run)
 	CLEAN_STR heading = STR_INIT(1024);
 	s->screen.ops = &run_ops;
 	s->w = w;
-	if (journal_run(w->ws.journal, run, &s->run, &err) ||
-	    journal_tasks(w->ws.journal, run, task_take, s, &err)) {
+	if (journal_run(w->ws.journal, run, &s->run, &err) || tasks_read(s, &err)) {
 		wizard_error(w, &err);
 		vec_free(&s->all);
 		free(s);
@@ -244,8 +265,11 @@ screen_journal_run(struct wizard *w, int64_t run)
 	}
 	str_addf(&heading, _("Run %lld, "), (long long)run);
 	moment_add(&heading, s->run.began);
-	str_addf(&heading, ", %s: ", record_mode(s->run.mode));
-	record_result(w, &s->run, &heading);
+	str_addf(&heading, ", %s: ", *s->run.action ? s->run.action : record_mode(s->run.mode));
+	if (s->run.action_code >= 0)
+		str_add(&heading, action_result_word(s->run.action_code));
+	else
+		record_result(w, &s->run, &heading);
 	s->heading = xstrdup(str_text(&heading));
 	rows_make(s);
 	list_init(&s->list, &rows, s, columns, sizeof columns / sizeof *columns);

@@ -25,6 +25,10 @@ enum trait {
 	TRAIT_SNAPSHOT_EXERCISE = 1 << 7,
 	TRAIT_EDIT_IN_PLACE = 1 << 8,   /* the keys after `e` start from the selected section */
 	TRAIT_EXERCISE_COCKPIT = 1 << 9, /* it sorts and filters like any other cockpit */
+	TRAIT_CHAPTER_ORDER = 1 << 20,  /* F12 takes all earlier chapters */
+	TRAIT_ONE_HISTORY = 1 << 21,    /* the journal lists actions and drills, not each run */
+	TRAIT_EDIT_PREVIEW = 1 << 22,   /* the preview of an edit lists no routine task */
+	TRAIT_LEAVES_BARE = 1 << 23,    /* the cockpit of bare machines gives way to the chapters */
 };
 
 /* For the number in a script's line `version N`. */

@@ -25,19 +25,14 @@ record_mode(const char *id)
 	return id;
 }
 
-/* The journal keeps it as options of the command line. */
 void
-record_selection(const struct wizard *w, const struct journal_run *r, struct str *out)
+record_history(struct wizard *w, struct past *ret)
 {
-	bool named = str_starts(r->selection, "--through=") || str_starts(r->selection, "--only=");
-	const char *what = named ? strchr(r->selection, '=') + 1 : r->selection;
-	const struct chapter *c = catalog_chapter(w->ws.catalog, what);
-	if (*r->action)
-		str_add(out, r->action);
-	else if (c)
-		str_addf(out, _("ch. %d"), c->number);
-	else
-		str_add(out, *what ? what : _("everything"));
+	bool frozen = !script_has(w->script, TRAIT_ONE_HISTORY);
+	const struct past_filter filter = { .raw = frozen, .runs_only = frozen };
+	struct err err = { 0 };
+	if (past_read(ret, &w->ws, &filter, &err))
+		wizard_error(w, &err);
 }
 
 static int

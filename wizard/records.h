@@ -3,14 +3,15 @@
 #define WIZARD_RECORDS_H
 
 #include "engine/report/report.h"
+#include "engine/view/past.h"
 #include "wizard/wizard.h"
 
 /* "3 failed, 14 ok", "cut off". */
 void record_result(const struct wizard *w, const struct journal_run *r, struct str *out);
 /* "apply", "check", "take back": translated. */
 const char *record_mode(const char *id);
-/* What was selected; "ch. 3", "everything". */
-void record_selection(const struct wizard *w, const struct journal_run *r, struct str *out);
+/* Replaces *ret with the whole history. An error is shown. */
+void record_history(struct wizard *w, struct past *ret);
 /* The word of a task's state by its stable id: translated. */
 const char *record_state(const char *id);
 /* Failed, or could not be told. */

@@ -73,6 +73,7 @@ struct wizard {
 	bool cockpit_is_home;      /* false for scripts, which expect the chapters */
 	enum script_version script;
 	bool seeks_cockpit;        /* the first check may still find the cluster built */
+	bool doubts_cluster;       /* only the journal says so far that the cluster is built */
 	bool checked;              /* all chapters, since the cluster was opened */
 	struct pings *pings; /* pings.c; NULL = nothing is probed */
 	struct run *run;    /* under way, or the last one that ended */

@@ -143,6 +143,12 @@ record_file(const struct record *r, const char *real)
 	return NULL;
 }
 
+static bool
+file_was_moved(const struct known_file *f, const char *to)
+{
+	return access(f->path, F_OK) && f->written == written_at(to);
+}
+
 /* ---- whose history ---- */
 
 struct search {
@@ -177,6 +183,17 @@ is_anothers(const struct search *s, const struct record *r)
 	return taken;
 }
 
+/* Released versions gave all files of one name and address the same simulated history. */
+static bool
+had_machines(const struct search *s, const struct record *r)
+{
+	const struct known_file *f;
+	vec_each(f, &r->files)
+		if (!strcmp(f->path, s->real) || file_was_moved(f, s->real))
+			return true;
+	return false;
+}
+
 /* How surely this is the history we look for; 0 = it is not. */
 static int
 record_rank(const struct search *s, const struct record *r)
@@ -190,6 +207,8 @@ record_rank(const struct search *s, const struct record *r)
 		return 5;
 	if (s->example || r->example)
 		return own;
+	if (s->world == WORLD_SIMULATED)
+		return own ? 5 : 2 * had_machines(s, r);
 	if (r->there && same_cluster(s, r))
 		return record_file(r, s->real) ? 4 : 3;
 	/* renamed, or its address was changed: one of both still holds */
@@ -198,7 +217,7 @@ record_rank(const struct search *s, const struct record *r)
 		return 2;
 	if (own)
 		return 2;
-	return !r->there && s->world != WORLD_SIMULATED && !strncmp(name, s->title, title) &&
+	return !r->there && !strncmp(name, s->title, title) &&
 	       name[title] == '-' && strcspn(name + title + 1, "/") == 8 && !is_anothers(s, r);
 }
 
@@ -250,6 +269,10 @@ home_find(struct home *h, const struct model *m, const char *path, enum world wo
 	s.example = world == WORLD_SIMULATED && is_example(real);
 	records_read(&all, clusters, world);
 	const struct record *r = record_choose(&s);
+	if (r && world == WORLD_SIMULATED && strcmp(r->folder, h->machines) != 0) {
+		h->inherited = xstrdup(r->folder);
+		r = NULL;
+	}
 	h->folder = xstrdup(r ? r->folder : h->machines);
 	h->known = r && (record_file(r, real) || !strcmp(r->folder, h->machines));
 	if (r && !h->known)
@@ -300,7 +323,7 @@ machines_bring(struct home *h, const struct record *r, const char *title, const 
 	CLEANUP(freep) char *clusters = paths_state("clusters", NULL);
 	for (size_t i = 0; clusters && i < r->files.n && access(here, F_OK); i++) {
 		const struct known_file *f = &r->files.at[i];
-		if (!access(f->path, F_OK) || f->written != written_at(real))
+		if (!file_was_moved(f, real))
 			continue;
 		CLEANUP(freep) char *name = folder_name(title, f->path);
 		for (size_t k = 0; k < sizeof kept / sizeof *kept; k++) {
@@ -332,7 +355,7 @@ void
 home_take(struct home *h, const struct model *m, const char *path, enum world world)
 {
 	CLEANUP(freep) char *real = path_real(path);
-	struct record r = { .folder = xstrdup(h->folder) };
+	struct record r = { .folder = xstrdup(h->inherited ? h->inherited : h->folder) };
 	char title[HOST_SIZE];
 	title_of(m, title);
 	record_read(&r);
@@ -340,7 +363,8 @@ home_take(struct home *h, const struct model *m, const char *path, enum world wo
 		pins_bring(h, &r);
 	if (world == WORLD_SIMULATED)
 		machines_bring(h, &r, title, real);
-	record_write(h, &r, m, title, real, world == WORLD_SIMULATED && is_example(real));
+	record_write(h, h->inherited ? &(struct record){ 0 } : &r, m, title, real,
+		     world == WORLD_SIMULATED && is_example(real));
 	home_keep_pins(h);
 	record_done(&r);
 }
@@ -352,5 +376,6 @@ home_done(struct home *h)
 	free(h->machines);
 	free(h->pins);
 	free(h->before);
+	free(h->inherited);
 	*h = (struct home){ 0 };
 }

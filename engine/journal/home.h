@@ -1,6 +1,6 @@
 /* Where the history of a cluster is kept: by what the cluster is, not by where its file lies. A cluster is
  * the same by its name, its domain and its own address; each state folder has a record of that, and of the
- * files it was opened by. */
+ * files it was opened by. In the simulated world, each file has its own machines and history. */
 #ifndef ENGINE_JOURNAL_HOME_H
 #define ENGINE_JOURNAL_HOME_H
 
@@ -12,6 +12,7 @@ struct home {
 	char *machines; /* of this file's own: simulated machines are no other's, though named alike */
 	char *pins;     /* of this file */
 	char *before;   /* the file by which this cluster was known; NULL = this one, or none */
+	char *inherited; /* the former folder of its simulated history, or NULL */
 	bool known;     /* this file was there before */
 };
 

@@ -50,7 +50,12 @@ static const char *const statements[STMT__COUNT] = {
 	[STMT_LATEST] = "SELECT key, node, state, spent_ms, reason, received, at_ms, fix, hash, run"
 			" FROM tasks t WHERE run=(SELECT max(u.run) FROM tasks u WHERE u.key=t.key"
 			" AND u.run<=? AND u.state IN ('ok','changed','undone','failed','unknown',"
-			"'todo','skipped','blocked')) ORDER BY run, id",
+			"'todo','skipped','blocked')) AND run>? ORDER BY run, id",
+	[STMT_WARNINGS] = "SELECT e.at_ms, e.type, t.key, e.node, e.name, e.text, e.code"
+			  " FROM events e JOIN tasks t ON t.id=e.task WHERE e.type='warn'"
+			  " AND e.run IN (SELECT id FROM runs WHERE mode='apply' AND id>?)"
+			  " AND e.run=(SELECT max(u.run) FROM tasks u JOIN runs r ON r.id=u.run"
+			  " WHERE u.key=t.key AND r.mode='apply' AND r.ended)",
 	[STMT_OUTPUT] = "SELECT p.stream, p.start, p.data FROM pieces p JOIN tasks t ON p.task=t.id"
 			" WHERE t.run=? AND t.key=? ORDER BY p.id",
 	[STMT_EVENTS] = "SELECT e.at_ms, e.type, t.key, e.node, e.name, e.text, e.code FROM events e"
@@ -302,6 +307,8 @@ run_end(struct journal *j, const struct event *e)
 	journal_put(j, STMT_RUN_END, "iiii", wall_now(), (int64_t)e->code,
 		    e->at_ms - j->began_ms, j->run);
 	journal_commit(j);
+	if (e->run)
+		journal_era_follow(j, e->run);
 }
 
 /* The entry of the event's task, with its row; NULL for events without a task. */

@@ -39,6 +39,18 @@ void journal_action_end(struct journal *j, const char *id, int code);
  * stays. 0 = no limit. */
 void journal_keep(struct journal *j, uint32_t runs, uint64_t bytes);
 
+/* An era is the life of one cluster. Results of earlier eras stay in the journal, but do not count.
+ * A run begins a new one by itself if no hypervisor has a cluster any more. */
+struct journal_era {
+	int64_t run, drill; /* the last ids before it */
+	int64_t began;      /* seconds since 1970; 0 = it is the first */
+};
+struct journal_era journal_era(struct journal *j);
+/* For machines that were replaced. Does nothing if nothing was built in the current era. */
+void journal_era_begin(struct journal *j);
+/* Writes all of the journal at `from` to the new file `to`. */
+int journal_copy(struct loop *l, const char *from, const char *to, struct err *err);
+
 struct journal_run {
 	int64_t id;
 	char run_id[33];
@@ -79,7 +91,7 @@ int journal_output(struct journal *j, int64_t run, const char *key,
 /* One run; -ENOENT when it is not there. id 0 = the newest. */
 int journal_run(struct journal *j, int64_t id, struct journal_run *ret, struct err *err);
 /* What was told last of every task, in the runs up to `run` (0 = all): oldest run first. Tasks that a
- * run never began do not count. */
+ * run never began do not count, nor do earlier eras unless `run` is of one. */
 int journal_latest(struct journal *j, int64_t run,
 		   int (*fn)(void *ctx, const struct journal_task *t), void *ctx, struct err *err);
 
@@ -92,6 +104,10 @@ struct journal_event_row {
 int journal_events(struct journal *j, int64_t run, const char *type,
 		   int (*fn)(void *ctx, const struct journal_event_row *e), void *ctx,
 		   struct err *err);
+
+/* The warnings that each task had at its last apply. */
+int journal_warnings(struct journal *j, int (*fn)(void *ctx, const struct journal_event_row *e),
+		     void *ctx, struct err *err);
 
 struct journal_pair {
 	const char *key;

@@ -43,7 +43,8 @@ static const char samples_new[] =
 static const char rows_read[] =
 	"SELECT id, drill_id, step, variant, vm, node, dest, verdict, began, outage_ms, predicted_ms,"
 	" redundant_ms, detect_ms, fence_ms, start_ms, answer_ms, settled_ms, sent, lost FROM drills"
-	" WHERE (?1 = '' OR step = ?1) AND (?2 IS NULL OR variant = ?2) ORDER BY id DESC";
+	" WHERE (?1 = '' OR step = ?1) AND (?2 IS NULL OR variant = ?2) AND id > ?3"
+	" ORDER BY id DESC";
 /* the deed begins with its stage, on the same clock */
 static const char phases_read[] =
 	"SELECT p.name, p.node, p.at_ms - d.at_ms FROM drill_events p JOIN drill_events d"
@@ -388,9 +389,9 @@ drills_there(sqlite3 *db)
 	return there;
 }
 
-int
-journal_drills(struct journal *j, const char *step, const char *variant,
-	       int (*fn)(void *ctx, const struct drill_record *r), void *ctx, struct err *err)
+static int
+drills_walk(struct journal *j, const char *step, const char *variant, int64_t after,
+	    int (*fn)(void *ctx, const struct drill_record *r), void *ctx, struct err *err)
 {
 	sqlite3 *db = journal_reading(j);
 	sqlite3_stmt *st = NULL;
@@ -403,6 +404,7 @@ journal_drills(struct journal *j, const char *step, const char *variant,
 		return read_refused(db, err);
 	libsqlite.bind_text(st, 1, step ? step : "", -1, SQLITE_TRANSIENT);
 	libsqlite.bind_text(st, 2, variant, -1, SQLITE_TRANSIENT);
+	libsqlite.bind_int64(st, 3, after);
 	while ((rc = libsqlite.step(st)) == SQLITE_ROW) {
 		record_read(st, &r);
 		if (fn(ctx, &r))
@@ -410,6 +412,20 @@ journal_drills(struct journal *j, const char *step, const char *variant,
 	}
 	libsqlite.finalize(st);
 	return rc == SQLITE_ROW || rc == SQLITE_DONE ? 0 : read_refused(db, err);
+}
+
+int
+journal_drills(struct journal *j, const char *step, const char *variant,
+	       int (*fn)(void *ctx, const struct drill_record *r), void *ctx, struct err *err)
+{
+	return drills_walk(j, step, variant, journal_era(j).drill, fn, ctx, err);
+}
+
+int
+journal_drills_ever(struct journal *j, int (*fn)(void *ctx, const struct drill_record *r),
+		    void *ctx, struct err *err)
+{
+	return drills_walk(j, NULL, NULL, 0, fn, ctx, err);
 }
 
 struct outages {

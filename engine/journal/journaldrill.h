@@ -37,9 +37,12 @@ struct restore_record {
 void journal_restore_drill(struct journal *j, const struct restore_record *r);
 
 /* Newest first, of one step and variant ("" and NULL = any). The record is borrowed; non-zero
- * from fn ends the walk. */
+ * from fn ends the walk. Only the current era counts. */
 int journal_drills(struct journal *j, const char *step, const char *variant,
 		   int (*fn)(void *ctx, const struct drill_record *r), void *ctx, struct err *err);
+/* All drills of all eras. */
+int journal_drills_ever(struct journal *j, int (*fn)(void *ctx, const struct drill_record *r),
+			void *ctx, struct err *err);
 /* Median outage of the last `most` that passed or failed with this step and variant; their number in
  * *ret_n, 0 = none. */
 int64_t journal_drill_median(struct journal *j, const char *step, const char *variant, size_t most,

@@ -2,6 +2,7 @@
 #include "engine/journal/journal.h"
 
 #include <fcntl.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -151,4 +152,21 @@ journal_open_read_only(struct loop *l, const char *path, struct err *err)
 		return j;
 	}
 	return journal_close(j);
+}
+
+int
+journal_copy(struct loop *l, const char *from, const char *to, struct err *err)
+{
+	CLEANUP(freep) char *part = xasprintf("%s.part", to);
+	unlink(part);
+	struct journal *j = file_make(part, err) ? NULL : journal_open(l, from, err);
+	if (!j)
+		return err->code;
+	char *sql = libsqlite.mprintf("VACUUM INTO %Q", part);
+	int code = !sql || libsqlite.exec(j->db, sql, NULL, NULL, NULL) ? open_refused(j, err) : 0;
+	libsqlite.free(sql);
+	journal_close(j);
+	if (!code && rename(part, to))
+		code = err_sys(err, errno, _("cannot open the journal '%s'"), to);
+	return code;
 }

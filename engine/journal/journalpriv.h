@@ -16,7 +16,7 @@ enum stmt {
 	STMT_TASK_REASON,
 	STMT_TASK_RECEIVED, STMT_TASK_FIX, STMT_EVENT, STMT_PIECE, STMT_OLDEST, STMT_DROP,
 	STMT_RUNS, STMT_TASKS, STMT_LATEST, STMT_OUTPUT, STMT_EVENTS, STMT_COMPARE,
-	STMT_ACTION_END, STMT__COUNT
+	STMT_ACTION_END, STMT_WARNINGS, STMT__COUNT
 };
 
 /* What the writer keeps of one task of the running run. */
@@ -65,6 +65,9 @@ sqlite3 *journal_writing(struct journal *j);
 sqlite3 *journal_reading(struct journal *j);
 /* Keeps the data base's error as the journal's; from then on nothing more is written. */
 void journal_broke(struct journal *j);
+
+/* journalera.c: at the end of a run. */
+void journal_era_follow(struct journal *j, const struct run *r);
 
 /* journalerror.c */
 struct journal_cause {

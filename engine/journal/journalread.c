@@ -168,7 +168,9 @@ journal_latest(struct journal *j, int64_t run,
 	       int (*fn)(void *ctx, const struct journal_task *t), void *ctx, struct err *err)
 {
 	struct reader rd = { .task = fn, .ctx = ctx };
-	sqlite3_stmt *st = journal_query(j, STMT_LATEST, err, "i", run ? run : INT64_MAX);
+	int64_t last = run ? run : INT64_MAX, before = journal_era(j).run;
+	sqlite3_stmt *st = journal_query(j, STMT_LATEST, err, "ii", last,
+					 last > before ? before : INT64_C(0));
 	return st ? journal_walk(j, st, task_row, &rd, err) : -EIO;
 }
 
@@ -194,6 +196,15 @@ journal_events(struct journal *j, int64_t run, const char *type,
 {
 	struct reader rd = { .event = fn, .ctx = ctx };
 	sqlite3_stmt *st = journal_query(j, STMT_EVENTS, err, "it", run, type ? type : "");
+	return st ? journal_walk(j, st, event_row, &rd, err) : -EIO;
+}
+
+int
+journal_warnings(struct journal *j, int (*fn)(void *ctx, const struct journal_event_row *e),
+		 void *ctx, struct err *err)
+{
+	struct reader rd = { .event = fn, .ctx = ctx };
+	sqlite3_stmt *st = journal_query(j, STMT_WARNINGS, err, "i", journal_era(j).run);
 	return st ? journal_walk(j, st, event_row, &rd, err) : -EIO;
 }
 

@@ -3,6 +3,8 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
 #include "base/nls.h"
 #include "base/paths.h"
 #include "base/str.h"
@@ -77,7 +79,7 @@ workspace_select(struct workspace *w, const struct selection *sel)
 	} lists[] = { { "only", sel->only }, { "nodes", sel->nodes } };
 	CLEAN_STR out = STR_INIT(sizeof w->selection - 1);
 	if (sel->through)
-		str_addf(&out, " --through=%s", sel->through);
+		str_addf(&out, sel->with_earlier ? " [up to %s]" : " --through=%s", sel->through);
 	for (size_t l = 0; l < sizeof lists / sizeof *lists; l++)
 		for (size_t i = 0; lists[l].words && lists[l].words[i]; i++)
 			str_addf(&out, "%s%s%s%s", i ? "," : " --", i ? "" : lists[l].name,
@@ -127,6 +129,32 @@ workspace_lend_lock(void *workspace, bool lend, struct err *err)
 	return 0;
 }
 
+static int
+journal_inherit(const struct workspace *w, const char *path, struct err *err)
+{
+	if (!w->home.inherited || !access(path, F_OK))
+		return 0;
+	CLEANUP(freep) char *from = xasprintf("%s/journal.db", w->home.inherited);
+
+	return journal_copy(w->loop, from, path, err);
+}
+
+/* A reset of the lab leaves a mark. Only a run can tell that real machines are new. */
+static bool
+machines_are_new(const struct workspace *w)
+{
+	CLEANUP(freep) char *machines = xasprintf("%s/machines", w->home.machines);
+	struct journal_run last;
+	struct stat st;
+
+	if (w->world != WORLD_LAB)
+		return w->world == WORLD_SIMULATED && access(machines, F_OK);
+	CLEANUP(freep) char *lab = paths_lab(NULL), *mark = lab ? xasprintf("%s/reset", lab) : NULL;
+
+	return mark && !stat(mark, &st) && journal_era(w->journal).began < st.st_mtime &&
+	       !journal_run(w->journal, 0, &last, NULL) && last.began < st.st_mtime;
+}
+
 int
 workspace_record(struct workspace *w, struct err *err)
 {
@@ -142,9 +170,11 @@ workspace_record(struct workspace *w, struct err *err)
 	home_take(&w->home, &w->model, w->path, w->world);
 	initiators_recall(&w->model, w->pins);
 	CLEANUP(freep) char *path = xasprintf("%s/journal.db", w->folder);
-	w->journal = journal_open(w->loop, path, err);
+	w->journal = journal_inherit(w, path, err) ? NULL : journal_open(w->loop, path, err);
 	if (!w->journal)
 		return err->code;
+	if (machines_are_new(w))
+		journal_era_begin(w->journal);
 	journal_select(w->journal, w->selection);
 	journal_keep(w->journal, w->model.cluster.keep_runs, w->model.cluster.keep_size);
 	return 0;

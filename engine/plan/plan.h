@@ -68,6 +68,7 @@ struct task {
 	int64_t progress_left_ms;          /* of that copy; 0 = unknown */
 	char *reason;       /* last reason, translated; owned by the run */
 	bool hands;         /* that reason is one of the step's `hands` */
+	bool refused;       /* or one of its `refuses` */
 	bool needs_logon;   /* Windows has refused its job as SYSTEM: see task_logs_on() */
 	struct err err;     /* of TASK_FAILED, TASK_DECLINED and TASK_UNKNOWN */
 };
@@ -95,6 +96,7 @@ absence_has(const struct absence *a, const char *node)
 
 struct selection {
 	const char *through;       /* chapter id, or NULL = everything */
+	bool with_earlier;         /* all chapters before `through`, and not only what it needs */
 	const char *const *only;   /* step or chapter ids, NULL-terminated; NULL = all */
 	const char *const *nodes;  /* node names to keep, NULL-terminated; NULL = all */
 	const char *vm;            /* only the tasks of this VM, and those for all VMs; or NULL */
@@ -118,6 +120,7 @@ struct plan {
 	VEC(size_t) order;
 	VEC(const struct chapter *) whole; /* chapters of which nothing was left out */
 	bool simulated;                    /* it is for the simulated world */
+	unsigned slower_percent;           /* its machines take so much longer than steps say */
 	struct absence absence;
 	bool partial;                      /* the selection leaves a part of the file out */
 	bool one_step;                     /* it was asked for by its name, alone */

@@ -130,6 +130,7 @@ struct step {
 	VEC(char *) pins;    /* values kept beside the cluster file: proven identities */
 	VEC(char *) variants, others;
 	VEC(char *) hands;   /* ids of reasons that no apply removes: a cable that is out */
+	VEC(char *) refuses; /* ids of reasons that say why a setting cannot work */
 	VEC(struct secret_ref) secrets;
 	VEC(struct message) messages;
 	int takes_s;

@@ -413,6 +413,8 @@ source_read(struct source *s, int64_t run, struct err *err)
 		return code;
 	if ((code = journal_run(s->j, run, &last, err)))
 		return code;
+	if (!run && last.id <= journal_era(s->j).run)
+		return 0;
 	s->r->run = last.id;
 	s->r->wall_ms = last.wall_ms;
 	code = journal_latest(s->j, last.id, latest_take, s, err);
