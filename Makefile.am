@@ -220,6 +220,7 @@ libengine_journal_a_SOURCES = \
 	engine/journal/libsqlite.c engine/journal/libsqlite.h \
 	engine/journal/lock.c \
 	engine/journal/recent.c engine/journal/recent.h \
+	engine/journal/slowness.c \
 	engine/journal/workspace.c engine/journal/workspace.h
 
 libengine_status_a_SOURCES = \
@@ -307,6 +308,7 @@ libengine_action_a_SOURCES = \
 libengine_view_a_SOURCES = \
 	engine/view/advice.c engine/view/advice.h \
 	engine/view/drilllines.c engine/view/drilllines.h \
+	engine/view/drilloffer.c engine/view/drilloffer.h \
 	engine/view/drilltable.c engine/view/drilltable.h \
 	engine/view/exampletext.c engine/view/exampletext.h \
 	engine/view/explain.c engine/view/explain.h \

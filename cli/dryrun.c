@@ -34,6 +34,13 @@ dryrun_print(const struct session *s, const struct run *check, const struct fore
 		lines_say(warnings, "");
 	if (forecast_listed(f))
 		review_notes(&s->ws, f->plan, !s->o->through && !s->o->only.n, note_print, &to);
+	review_skipped_add(&text, f->plan, s->o->through);
+	if (text.len)
+		note_print(&to, false, str_text(&text));
+	str_clear(&text);
+	if (forecast_routine_add(&text, f, "-v"))
+		note_print(&to, false, str_text(&text));
+	str_clear(&text);
 	forecast_counts_add(&text, f);
 	str_add(&text, ".");
 	note_print(&to, false, str_text(&text));

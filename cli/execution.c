@@ -390,6 +390,9 @@ look_ended(void *ctx)
 	x->forecast = forecast_of_check(x->run, x->mode);
 	x->forecast->view = x->look_view;
 	x->forecast->values = run_values(x->run);
+	if (x->mode == MODE_APPLY && x->s->ws.covers_edits && x->lines && !x->o->verbose &&
+	    !x->o->quiet)
+		forecast_about(x->forecast, &x->s->ws.edits.difference);
 	if (x->o->dry)
 		dry_run_end(x);
 	else if (x->forecast->count[OUTLOOK_STOPPED] && !run_fatal_error(x->run))

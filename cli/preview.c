@@ -101,6 +101,21 @@ is_whole(const struct options *o)
 	return !o->through && !o->only.n;
 }
 
+static void
+line_print(void *to, const char *text)
+{
+	fprintf(to, "%s\n", text);
+}
+
+static void
+skipped_print(FILE *to, const struct session *s)
+{
+	CLEAN_STR text = STR_INIT(4096);
+	review_skipped_add(&text, s->ws.plan, s->o->through);
+	if (text.len)
+		text_wrap(text.s, terminal_columns(), line_print, to);
+}
+
 void
 preview_lacks(FILE *to, const struct session *s)
 {
@@ -108,12 +123,7 @@ preview_lacks(FILE *to, const struct session *s)
 	review_unscripted_add(&text, &s->ws, is_whole(s->o));
 	if (text.len)
 		fprintf(to, "%s\n", str_text(&text));
-}
-
-static void
-line_print(void *to, const char *text)
-{
-	fprintf(to, "%s\n", text);
+	skipped_print(to, s);
 }
 
 static void
@@ -146,6 +156,7 @@ preview_print(FILE *to, const struct session *s)
 	tasks_print(to, s);
 	totals_print(to, s->ws.plan);
 	review_notes(&s->ws, s->ws.plan, is_whole(s->o), note_print, to);
+	skipped_print(to, s);
 }
 
 static void

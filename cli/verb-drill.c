@@ -17,9 +17,10 @@
 #include "engine/action/backup.h"
 #include "engine/action/bystanders.h"
 #include "engine/journal/journaldrill.h"
+#include "engine/view/drilloffer.h"
 #include "engine/view/wording.h"
 
-enum { TTY_SPEED = 20, MEDIAN_OF = 5 };
+enum { TTY_SPEED = 20 };
 
 struct activity {
 	struct session *s;
@@ -39,93 +40,77 @@ struct activity {
 
 /* ---- the list ---- */
 
-struct last {
-	struct drill_record r;
-	bool had;
-};
-
-static int
-last_take(void *ctx, const struct drill_record *r)
+static void
+result_json(json_t *o, const struct drill_record *r)
 {
-	struct last *last = ctx;
-
-	last->r = *r;
-	last->had = true;
-	return 1;
+	jsonl_text(o, "last", r->verdict);
+	jsonl_text(o, "variant", r->variant);
+	json_object_set_new(o, "began", json_integer(r->began));
+	json_object_set_new(o, "outage_ms", json_integer(r->outage_ms));
 }
 
-static void
-last_add(struct activity *x, const struct step *s, struct str *out)
+static int
+newest_json(void *o, const struct drill_record *r)
 {
-	struct last last = { 0 };
-	struct err err = { 0 };
-	size_t n = 0;
-	int64_t median;
-
-	if (x->s->ws.journal)
-		journal_drills(x->s->ws.journal, s->id, NULL, last_take, &last, &err);
-	if (!last.had) {
-		str_add(out, _("never run"));
-		return;
-	}
-	for (int v = 0; drill_verdict_ids[v]; v++)
-		if (!strcmp(drill_verdict_ids[v], last.r.verdict))
-			str_add(out, *drill_verdict_words[v] ? _(drill_verdict_words[v])
-							     : _("interrupted"));
-	if (*last.r.variant)
-		str_addf(out, " (%s)", last.r.variant);
-	if (last.r.outage_ms < 0)
-		return;
-	str_add(out, _(", downtime "));
-	duration_add(out, last.r.outage_ms);
-	median = journal_drill_median(x->s->ws.journal, s->id, last.r.variant, MEDIAN_OF, &n);
-	if (n < 2)
-		return;
-	str_addf(out, _(", median of %zu: "), n);
-	duration_add(out, median);
+	result_json(o, r);
+	return 1;
 }
 
 static void
 list_json(struct activity *x, const struct step *s)
 {
-	json_t *o = json_object(), *variants = json_array();
-	struct last last = { 0 };
+	json_t *o = json_object(), *variants = json_array(), *results = json_array();
 	struct err err = { 0 };
+	char **variant;
 
-	for (size_t i = 0; i < s->variants.n; i++)
-		json_array_append_new(variants, json_string(s->variants.at[i]));
+	vec_each(variant, &s->variants) {
+		const struct drill_offer offer = drill_offer_read(x->s->ws.journal, s, *variant);
+
+		json_array_append_new(variants, json_string(*variant));
+		if (!offer.had)
+			continue;
+		json_t *result = json_object();
+
+		result_json(result, &offer.last);
+		json_array_append_new(results, result);
+	}
 	jsonl_text(o, "event", "drill");
 	jsonl_text(o, "drill", s->name);
 	jsonl_text(o, "title", s->title);
 	json_object_set_new(o, "variants", variants);
+	json_object_set_new(o, "results", results);
 	if (x->s->ws.journal)
-		journal_drills(x->s->ws.journal, s->id, NULL, last_take, &last, &err);
-	if (last.had) {
-		jsonl_text(o, "last", last.r.verdict);
-		jsonl_text(o, "variant", last.r.variant);
-		json_object_set_new(o, "began", json_integer(last.r.began));
-		json_object_set_new(o, "outage_ms", json_integer(last.r.outage_ms));
-	}
+		journal_drills(x->s->ws.journal, s->id, NULL, newest_json, o, &err);
 	jsonl_write(stdout, o);
+}
+
+static void
+result_print(struct activity *x, const struct step *s, const char *variant)
+{
+	const struct drill_offer offer = drill_offer_read(x->s->ws.journal, s, variant);
+	CLEANUP(freep) char *name = xasprintf("%s:%s", s->name, variant ? variant : "");
+	CLEAN_STR line = STR_INIT(1024);
+
+	if (variant)
+		str_addf(&line, "%-20s ", name);
+	drill_offer_past(&offer, &line);
+	if (!variant && *offer.last.variant)
+		str_addf(&line, " (%s)", offer.last.variant);
+	printf("%12s%s\n", "", str_text(&line));
 }
 
 static void
 list_one(struct activity *x, const struct step *s)
 {
 	CLEAN_STR line = STR_INIT(4096);
-	CLEAN_STR last = STR_INIT(1024);
 
 	text_pad(&line, s->name, 12);
 	text_clean(&line, s->title, strlen(s->title), false);
 	puts(str_text(&line));
-	if (s->variants.n) {
-		printf("%12s%s", "", _("variants: "));
-		for (size_t i = 0; i < s->variants.n; i++)
-			printf("%s%s", i ? ", " : "", s->variants.at[i]);
-		putchar('\n');
-	}
-	last_add(x, s, &last);
-	printf("%12s%s\n", "", str_text(&last));
+	for (size_t i = 0; i < s->variants.n; i++)
+		result_print(x, s, s->variants.at[i]);
+	if (!s->variants.n)
+		result_print(x, s, NULL);
 }
 
 static int

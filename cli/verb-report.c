@@ -172,10 +172,9 @@ report_print(const struct report *r)
 	tests_print(r, width);
 	drills_print(r, width);
 	changes_print(r);
-	printf("\n");
-	for (int m = 0; m < REPORT__MARKS; m++)
-		printf("%s%s %zu", m ? ", " : "", _(report_mark_words[m]), r->counts[m]);
-	printf("\n");
+	str_clear(&line);
+	report_counts_add(&line, r);
+	printf("\n%s\n", str_text(&line));
 }
 
 /* Another console may write the journal meanwhile: reading needs no lock. */

@@ -197,7 +197,7 @@ review_scope(struct linear *l, enum view_scope scope)
 {
 	const char *only[2];
 	struct selection sel;
-	view_selection(scope, l->w.view->chapters.at[l->chapter].chapter, only, &sel);
+	wizard_selection(&l->w, scope, l->w.view->chapters.at[l->chapter].chapter, only, &sel);
 	linear_review(l, &sel);
 }
 
@@ -212,7 +212,12 @@ chapter_show(struct linear *l)
 	for (size_t i = 0; i < c->n; i++)
 		row_say(l->w.view, &l->w.view->rows.at[c->first + i], i + 1);
 	linear_panel_say(l, c->chapter);
-	linear_say(_("A number explains that step; a applies this chapter and its prerequisites, l checks the machines, < goes back."));
+	if (script_has(l->w.script, TRAIT_CHAPTER_ORDER))
+		linear_say(_("A number explains that step; a applies all chapters up to this one, "
+			     "l checks the machines, < goes back."));
+	else
+		linear_say(_("A number explains that step; a applies this chapter and its "
+			     "prerequisites, l checks the machines, < goes back."));
 	linear_say(_("u undoes this chapter; r retries the failed tasks."));
 	linear_say(_("e edits this chapter's settings."));
 	linear_prompt("[<]:");

@@ -35,7 +35,7 @@ changes_say(const struct forecast *f, bool is_edit)
 	vec_each(t, &f->plan->tasks) {
 		CLEAN_STR line = STR_INIT(4096);
 
-		if (!forecast_lists(f, *t))
+		if (!forecast_lists(f, *t) || forecast_is_routine(f, *t))
 			continue;
 		task_places(*t, &line);
 		str_add(&line, ": ");
@@ -56,8 +56,11 @@ totals_say(const struct forecast *f)
 	struct review_totals totals;
 
 	review_count(f->plan, &totals);
-	forecast_counts_add(&text, f);
-	str_add(&text, ". ");
+	if (!forecast_routine_add(&text, f, "o")) {
+		forecast_counts_add(&text, f);
+		str_addc(&text, '.');
+	}
+	str_addc(&text, ' ');
 	forecast_risks_add(&text, f);
 	if (totals.takes_s) {
 		str_addc(&text, ' ');
@@ -113,8 +116,11 @@ linear_review(struct linear *l, const struct selection *sel)
 		review_answered(l, "yes");
 		return;
 	}
-	linear_say(sel->undo ? _("These tasks would be undone:")
-			     : _("These changes would be made:"));
+	if (l->w.change && script_has(l->w.script, TRAIT_EDIT_PREVIEW))
+		forecast_about(l->forecast, &l->w.ws.edits.difference);
+	if (!l->forecast->edit.any)
+		linear_say(sel->undo ? _("These tasks would be undone:")
+				     : _("These changes would be made:"));
 	changes_say(l->forecast, l->w.change != NULL);
 	totals_say(l->forecast);
 	if (!sel->vm)
@@ -275,6 +281,13 @@ running_skip(struct wizard *w, const char *choice)
 bool
 linear_run_command(struct linear *l, const char *text)
 {
+	if (l->forecast && l->forecast->edit.any && !strcmp(text, "o")) {
+		struct forecast whole = *l->forecast;
+
+		whole.edit.any = false;
+		changes_say(&whole, true);
+		return true;
+	}
 	if (!l->w.running || activity_runs(&l->w))
 		return false;
 	if (!strcmp(text, "r"))

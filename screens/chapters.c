@@ -115,6 +115,34 @@ follow(struct chapters *s)
 		}
 }
 
+/* The index of the first chapter that is not OK, or the number of chapters. */
+static size_t
+first_unfinished(const struct view *v)
+{
+	size_t i = 0;
+	for (; i < v->chapters.n; i++) {
+		struct view_counts n;
+		view_count(v, v->chapters.at[i].chapter, &n);
+		if (n.ok < n.total)
+			break;
+	}
+	return i;
+}
+
+/* F12 has work in an earlier chapter. An adopted cluster is changed one step at a time. */
+static bool
+is_ahead(const struct chapters *s)
+{
+	struct task *const *t;
+	if (!script_has(s->w->script, TRAIT_CHAPTER_ORDER) || s->w->ws.model.cluster.adopted)
+		return false;
+	vec_each(t, &s->w->ws.plan->tasks)
+		if ((*t)->step->chapter->number < chapters_chapter(s)->chapter->number &&
+		    view_task_word(*t) != VIEW_OK && (*t)->state != TASK_SKIPPED)
+			return true;
+	return false;
+}
+
 /* ---- title and hint ---- */
 
 static const char *
@@ -140,6 +168,8 @@ chapters_hint(struct screen *screen)
 	view_count(s->w->view, chapters_chapter(s)->chapter, &n);
 	if (chapters_at_drills(s))
 		return _("Drills move a VM or cause a failure, and measure the downtime.");
+	if (n.word <= VIEW_OK && is_ahead(s))
+		return _("An earlier chapter is unfinished. F12 shows the changes.");
 	if (!chapters_chapter(s)->n)
 		return _("F12 continues with the next chapter, e edits the settings.");
 	if (n.word == VIEW_FAILED)
@@ -179,7 +209,7 @@ next(struct chapters *s)
 		screen_drills(s->w, NULL);
 		return;
 	}
-	if (!chapters_chapter(s)->n) {
+	if (!chapters_chapter(s)->n && !is_ahead(s)) {
 		chapters_go(s, s->chapter + 1);
 		return;
 	}
@@ -189,7 +219,8 @@ next(struct chapters *s)
 			_("A run is in progress. Wait for it to finish, or stop it with Ctrl-C."));
 	else if (s->w->ws.model.cluster.adopted && t && t->state == TASK_TODO)
 		scope_review_step(scope_now(s), MODE_APPLY);
-	else if ((wizard_checking(s->w) && n.word != VIEW_OK) || n.todo || n.declined || n.failed || n.rest)
+	else if ((wizard_checking(s->w) && n.word != VIEW_OK) || n.todo || n.declined ||
+		 n.failed || n.rest || is_ahead(s))
 		scope_review(scope_now(s), SCOPE_THROUGH);
 	else if (n.word == VIEW_OK)
 		chapters_go(s, s->chapter + 1);
@@ -422,6 +453,7 @@ chapters_close(struct screen *screen)
 	if (s->w->chapters == screen) /* a screen is freed later, when its successor may be open */
 		s->w->chapters = NULL;
 	loop_timer_del(s->w->loop, s->tick);
+	loop_timer_del(s->w->loop, s->renewal);
 	loop_forget(s->w->loop, s);
 	list_done(&s->list);
 	panel_done(&s->panel);
@@ -443,6 +475,13 @@ static void
 chapters_shown(struct screen *screen)
 {
 	loop_defer(app_loop(screen->app), check_if_due, screen);
+}
+
+void
+chapters_check_if_due(struct wizard *w)
+{
+	if (w->chapters)
+		chapters_shown(w->chapters);
 }
 
 static const struct screen_ops chapters_ops = {
@@ -497,13 +536,7 @@ void
 chapters_looked(struct wizard *w)
 {
 	struct chapters *s = (struct chapters *)w->chapters;
-	size_t i = 0;
-	for (; i < w->view->chapters.n; i++) {
-		struct view_counts n;
-		view_count(w->view, w->view->chapters.at[i].chapter, &n);
-		if (n.ok < n.total)
-			break;
-	}
+	size_t i = first_unfinished(w->view);
 	if (s && s->following && i < w->view->chapters.n)
 		chapters_go(s, i);
 	if (!s || !s->review_next)

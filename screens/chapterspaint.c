@@ -5,6 +5,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "base/text.h"
+#include "base/wall.h"
 #include "engine/view/wording.h"
 #include "screens/panelpane.h"
 #include "screens/taskpane.h"
@@ -25,6 +26,7 @@ enum {
 	DETAIL_ROWS = 7,
 	DETAIL_FROM = 20,  /* rows of the screen that leave room for the task's pane */
 	TICK_MS = 1000,
+	VERDICT_LASTS_S = 30,
 };
 
 /* Where there is no room for the words. The selected chapter's word stands above the matrix. */
@@ -310,13 +312,30 @@ tick(void *ctx)
 	app_refresh(s->w->app);
 }
 
+/* Only a screen that is painted asks again. */
+static void
+verdict_renew(void *ctx)
+{
+	struct chapters *s = ctx;
+	s->renewal = 0;
+	if (wizard_verdict(s->w) && !s->w->running && !s->w->cockpit->look)
+		wizard_verdict_look(s->w);
+	app_refresh(s->w->app);
+}
+
 /* On the lowest line of the frames, so that it takes no row from them. */
 static void
-verdict_paint(const struct status *st, const struct area *a)
+verdict_paint(struct chapters *s, const struct status *st, const struct area *a)
 {
 	CLEAN_STR text = STR_INIT(4096);
 	CLEAN_STR line = STR_INIT(4096);
 	const char *key = _(" F9 Cockpit ");
+	bool ages = s->w->ws.world != WORLD_SIMULATED; /* that one changes only by our runs */
+	long long minutes = (wall_now() - st->at) / 60;
+	if (ages && !s->renewal)
+		s->renewal = loop_timer_add(s->w->loop, VERDICT_LASTS_S * 1000L, verdict_renew, s);
+	if (ages && minutes > 0)
+		str_addf(&text, _("(%lld min ago) "), minutes);
 	cockpit_verdict_add(&text, st);
 	str_addc(&line, ' ');
 	paint_shorten(&line, str_text(&text), a->w - text_width(key) - 6, CLIP_END);
@@ -439,7 +458,7 @@ chapters_paint(struct screen *screen, const struct area *a)
 	if (rows < a->h)
 		below_paint(s, &below, a->h >= TALL_FROM);
 	if (wizard_verdict(s->w))
-		verdict_paint(wizard_verdict(s->w), a);
+		verdict_paint(s, wizard_verdict(s->w), a);
 	else
 		progress_paint(s->w, a);
 }

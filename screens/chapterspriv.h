@@ -23,7 +23,7 @@ struct chapters {
 	bool words; /* in the list of chapters, not their signs */
 	bool numbers; /* there, without titles */
 	enum view_word word_shown; /* of the run's end, told once */
-	uint64_t tick;
+	uint64_t tick, renewal; /* timers: of the running seconds, of the verdict */
 	char *find; /* what was looked for last */
 	struct scope scope; /* what was asked about last */
 };

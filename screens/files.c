@@ -58,6 +58,7 @@ screen_cluster(struct wizard *w, const char *path, enum world world)
 			screen_cockpit(w);
 		else
 			wizard_check(w);
+		w->doubts_cluster = !w->running && script_has(w->script, TRAIT_LEAVES_BARE);
 		w->seeks_cockpit = !again && w->running;
 		return;
 	}

@@ -9,6 +9,7 @@
 #include "engine/view/wording.h"
 #include "wizard/change.h"
 #include "wizard/drills.h"
+#include "wizard/wizardcockpit.h"
 #include "screens/cockpitscreen.h"
 #include "screens/screens.h"
 #include "tui/dialog.h"
@@ -139,14 +140,15 @@ run_last_chapter(const struct wizard *w)
 	return last;
 }
 
-/* From the last chapter of the run on, what is still to be done there or later. */
+/* The first task that is not done, from this chapter on. */
 static const struct task *
-task_next(const struct wizard *w)
+task_next(const struct wizard *w, int chapter)
 {
 	struct task *const *t;
-	int last = run_last_chapter(w);
 	vec_each(t, &w->ws.plan->tasks)
-		if ((*t)->step->chapter->number >= last && (*t)->state != TASK_OK && (*t)->state != TASK_CHANGED)
+		if ((*t)->step->chapter->number >= chapter && view_task_word(*t) != VIEW_OK &&
+		    ((*t)->state != TASK_SKIPPED ||
+		     (*t)->step->chapter->number >= run_last_chapter(w)))
 			return *t;
 	return NULL;
 }
@@ -156,12 +158,27 @@ static const struct task *
 task_left(const struct wizard *w, int code)
 {
 	struct task *const *t;
-	const struct task *next = code == EXIT_DONE ? task_next(w) : NULL;
+	int from = script_has(w->script, TRAIT_CHAPTER_ORDER) ? 0 : run_last_chapter(w);
+	const struct task *next = code == EXIT_DONE ? task_next(w, from) : NULL;
 	if (code == EXIT_STOPPED)
 		vec_each(t, &w->run_plan->tasks)
 			if ((*t)->part != PART_CONTEXT && (*t)->state == TASK_STOPPED)
 				return plan_task(w->ws.plan, (*t)->key);
 	return next ? next : view_trouble(w->view, NULL);
+}
+
+static void
+unfinished_add(struct str *out, const struct view *v)
+{
+	CLEAN_STR numbers = STR_INIT(256);
+	const struct view_chapter *c;
+	vec_each(c, &v->chapters) {
+		struct view_counts n;
+		view_count(v, c->chapter, &n);
+		if (n.ok < n.total)
+			str_addf(&numbers, "%s%d", numbers.len ? ", " : "", c->chapter->number);
+	}
+	str_addf(out, _("Unfinished chapters: %s.\n"), str_text(&numbers));
 }
 
 /* How it went, and what comes next. */
@@ -201,10 +218,11 @@ outcome_add(const struct wizard *w, int code, const struct run_stats *st, const 
 		advice_add(out, w->run_error.hint);
 		str_add(out, w->run_error.hint[0] ? "\n\n" : "\n");
 	}
-	advice_add(out, verdict(w->mode, code, st));
-	if (!well)
+	if (!well) {
+		advice_add(out, verdict(w->mode, code, st));
 		return;
-	str_addc(out, '\n');
+	}
+	unfinished_add(out, w->view);
 	str_addf(out, _("Next is chapter %d: %s."), left->step->chapter->number, left->step->chapter->title);
 }
 
@@ -233,6 +251,28 @@ undo_more(struct wizard *w)
 	});
 }
 
+/* Stops at a dialog: an open question, or that of a form with changes. */
+static void
+back_to_chapters(struct wizard *w)
+{
+	for (int n = app_depth(w->app); n > 1 && w->chapters; n--) {
+		const struct screen *top = app_top(w->app);
+		if (top == w->chapters || top->ops->size)
+			return;
+		app_back(w->app);
+	}
+}
+
+/* The nodes have been asked whether they still have a cluster. */
+static void
+doubt_over(struct wizard *w)
+{
+	w->doubts_cluster = false;
+	if (!wizard_opens_in_cockpit(w))
+		back_to_chapters(w);
+	chapters_check_if_due(w);
+}
+
 /* The verdict, and the focus on what comes next. */
 static void
 run_over(struct wizard *w, int code)
@@ -243,6 +283,10 @@ run_over(struct wizard *w, int code)
 	w->seeks_cockpit = false;
 	if (w->leaving) {
 		app_stop(w->app);
+		return;
+	}
+	if (w->doubts_cluster) {
+		doubt_over(w);
 		return;
 	}
 	if (code != EXIT_STOPPED)
@@ -434,18 +478,6 @@ ending(void *ctx, int signo)
 	(void)signo;
 	wizard_abort(w);
 	return true;
-}
-
-/* Stops at a dialog: an open question, or that of a form with changes. */
-static void
-back_to_chapters(struct wizard *w)
-{
-	for (int n = app_depth(w->app); n > 1 && w->chapters; n--) {
-		const struct screen *top = app_top(w->app);
-		if (top == w->chapters || top->ops->size)
-			return;
-		app_back(w->app);
-	}
 }
 
 static bool

@@ -34,6 +34,7 @@ struct review {
 	VEC(const char *) only;
 	struct plan *plan;
 	struct forecast *forecast;
+	bool brief; /* the routine tasks of an edit are left out */
 	bool all; /* unchanged tasks and tests are listed too */
 	VEC(struct row) rows;
 	struct list list;
@@ -123,6 +124,8 @@ rows_make(struct review *s)
 	vec_each(t, &s->plan->tasks) {
 		if ((*t)->part == PART_CONTEXT || !(s->all || forecast_lists(s->forecast, *t)))
 			continue;
+		if (s->brief && forecast_is_routine(s->forecast, *t))
+			continue;
 		if (chapter != (*t)->step->chapter)
 			vec_push(&s->rows, ((struct row){ .heading = (*t)->step->chapter }));
 		chapter = (*t)->step->chapter;
@@ -157,7 +160,7 @@ risk_meaning(struct review *s)
 	if (r->risks[RISK_DESTRUCTIVE] || r->risks[RISK_DISRUPTIVE])
 		return _(risk_meanings[r->risks[RISK_DESTRUCTIVE] ? RISK_DESTRUCTIVE
 								  : RISK_DISRUPTIVE]);
-	if (s->mode == MODE_UNDO || !r->risks[RISK_REVERSIBLE])
+	if (s->mode == MODE_UNDO || s->brief || !r->risks[RISK_REVERSIBLE])
 		return NULL;
 	if (s->forecast->count[OUTLOOK_EXPECTED])
 		return _("likely: changed only if still needed.");
@@ -173,11 +176,13 @@ scope_text(const struct review *s, struct str *out)
 		str_add(out, _("Tasks to undo"));
 	else if (c && c->number == 1)
 		str_addf(out, _("Planned changes: chapter %d"), c->number);
+	else if (c && s->sel.with_earlier)
+		str_addf(out, _("Planned changes: chapters 1 to %d"), c->number);
 	else if (c)
 		str_addf(out, _("Planned changes: chapter %d and its prerequisites"), c->number);
 	else if (s->sel.vm)
 		str_addf(out, _("Planned changes: VM %s"), s->sel.vm);
-	else if (!s->sel.only)
+	else if (!s->sel.only && !s->brief)
 		str_add(out, _("Planned changes: all chapters"));
 	else
 		str_add(out, _("Planned changes"));
@@ -257,10 +262,9 @@ go_label(const struct review *s)
 static int
 edits_paint(const struct review *s, const struct area *a)
 {
-	struct area top = area_rows(a, 0, a->h / 2);
+	struct area top = area_cols(a, 1, a->w - 2);
 	CLEANUP(freep) char *text = xstrdup(s->w->change ? str_text(&s->w->change->summary) : "");
 	int y = 0;
-	top = area_cols(&top, 1, a->w - 2);
 	for (char *rest = text; rest && *rest;) {
 		const char *line = strsep(&rest, "\n");
 		if (y + paint_wrap_rows(top.w, line) >= top.h)
@@ -275,15 +279,24 @@ static void
 review_paint(struct screen *screen, const struct area *whole)
 {
 	struct review *s = (struct review *)screen;
-	const struct area below = area_rows(whole, edits_paint(s, whole), -1), *a = &below;
+	bool only_edit = s->brief && !s->rows.n;
+	const struct area half = area_rows(whole, 0, whole->h / 2);
+	const struct area below = area_rows(whole, only_edit ? 0 : edits_paint(s, &half), -1);
+	const struct area *a = &below;
 	struct area box = area_rows(a, 0, notes_paint(s, a));
 	struct area foot = area_rows(a, a->h - FOOT_ROWS, FOOT_ROWS);
 	CLEAN_STR title = STR_INIT(256);
 	CLEAN_STR sum = STR_INIT(512);
 	scope_text(s, &title);
 	struct area in = paint_box(&box, ROLE_BORDER, str_text(&title));
-	list_paint(&s->list, &in, s->focus == ON_LIST);
-	forecast_counts_add(&sum, s->forecast);
+	if (only_edit)
+		edits_paint(s, &in);
+	else
+		list_paint(&s->list, &in, s->focus == ON_LIST);
+	if (s->brief)
+		forecast_routine_add(&sum, s->forecast, "o");
+	else
+		forecast_counts_add(&sum, s->forecast);
 	struct area summary = area_cols(&foot, 1, foot.w - 2);
 	summary = area_rows(&summary, 0, 2);
 	if (paint_wrap(&summary, 0, ROLE_ACCENT, str_text(&sum)) == 1 && risk_meaning(s))
@@ -353,9 +366,8 @@ review_enter(struct review *s)
 }
 
 static bool
-review_key(struct screen *screen, const struct key *k)
+review_take_key(struct review *s, const struct key *k)
 {
-	struct review *s = (struct review *)screen;
 	if (k->action == ACTION_FIND)
 		s->focus = ON_LIST;
 	if (s->focus == ON_LIST && list_key(&s->list, k))
@@ -377,7 +389,8 @@ review_key(struct screen *screen, const struct key *k)
 		review_enter(s);
 		return true;
 	case ACTION_PROBLEMS:
-		s->all = !s->all;
+		s->all = !s->all && !s->brief;
+		s->brief = false;
 		rows_make(s);
 		return true;
 	case ACTION_EXPLAIN:
@@ -389,13 +402,27 @@ review_key(struct screen *screen, const struct key *k)
 	}
 }
 
+/* Going to a list that has no row yet asks for its tasks. */
+static bool
+review_key(struct screen *screen, const struct key *k)
+{
+	struct review *s = (struct review *)screen;
+	bool taken = review_take_key(s, k);
+	if (s->brief && s->focus == ON_LIST && !s->rows.n) {
+		s->brief = false;
+		rows_make(s);
+	}
+	return taken;
+}
+
 static void
 review_actions(struct screen *screen, struct action_set *set)
 {
 	struct review *s = (struct review *)screen;
 	snprintf(s->to_go, sizeof s->to_go, _("Go to [%s]"), go_label(s));
 	action_add(set, ACTION_EXPLAIN);
-	action_add_as(set, ACTION_PROBLEMS, s->all ? _("Changes") : _("All tasks"));
+	action_add_as(set, ACTION_PROBLEMS,
+		      s->brief ? _("Tasks") : s->all ? _("Changes") : _("All tasks"));
 	action_add(set, ACTION_FIND);
 	action_add(set, ACTION_BACK);
 	action_add_as(set, ACTION_NEXT, s->to_go);
@@ -467,6 +494,10 @@ review_fill(struct review *s)
 {
 	CLEAN_STR risks = STR_INIT(16 * 1024);
 	s->forecast = forecast_of_known(s->plan, s->w->ws.plan);
+	if (s->w->change && script_has(s->w->script, TRAIT_EDIT_PREVIEW))
+		forecast_about(s->forecast, &s->w->ws.edits.difference);
+	for (size_t i = 0; i < s->plan->tasks.n; i++)
+		s->brief |= forecast_is_routine(s->forecast, s->plan->tasks.at[i]);
 	rows_make(s);
 	review_count(s->plan, &s->sum);
 	if (!forecast_listed(s->forecast))

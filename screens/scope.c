@@ -10,7 +10,7 @@ scope_review(const struct scope *s, enum view_scope scope)
 {
 	const char *only[2];
 	struct selection sel;
-	view_selection(scope, s->chapter, only, &sel);
+	wizard_selection(s->w, scope, s->chapter, only, &sel);
 	screen_review(s->w, MODE_APPLY, &sel);
 }
 
@@ -65,7 +65,9 @@ scope_ask(struct scope *s)
 	const char *const scopes[] = {
 		_("Only the selected step, on all its machines"),
 		_("This chapter"),
-		_("This chapter and its prerequisites"),
+		script_has(s->w->script, TRAIT_CHAPTER_ORDER)
+			? _("All chapters up to this one")
+			: _("This chapter and its prerequisites"),
 		_("All chapters"),
 		_("Start over: reset the simulated machines"),
 	};

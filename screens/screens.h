@@ -55,6 +55,7 @@ void chapters_show(struct wizard *w, const struct task *t);
 void chapters_follow(struct wizard *w, bool begin);
 /* After a look at the machines: to the first chapter with something to do, unless a key has moved the focus. */
 void chapters_looked(struct wizard *w);
+void chapters_check_if_due(struct wizard *w); /* if they are in front, and still unchecked */
 /* The review of all chapters opens when the check under way has ended. */
 void chapters_review_after_check(struct wizard *w);
 /* The focus on the last chapter, in the list. */

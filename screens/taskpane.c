@@ -70,7 +70,7 @@ pane_running(const struct view *v, const struct task *t, struct pane *p)
 	CLEAN_STR spent = STR_INIT(64), takes = STR_INIT(64), line = STR_INIT(512);
 	view_cell(v, t, &c);
 	duration_add(&spent, c.elapsed_ms);
-	duration_add(&takes, (int64_t)t->step->takes_s * 1000);
+	duration_add(&takes, t->step->takes_s * INT64_C(10) * (100 + v->plan->slower_percent));
 	if (t->step->takes_s)
 		str_addf(&line, _("%s: %s so far; this step usually takes %s."), c.word,
 			 str_text(&spent), str_text(&takes));

@@ -43,6 +43,7 @@ change_free(struct change *c)
 	c->w->change = NULL;
 	str_done(&c->summary);
 	str_done(&c->warnings);
+	str_done(&c->standing);
 	str_done(&c->outcome);
 	str_done(&c->before);
 	str_done(&c->after);
@@ -151,6 +152,21 @@ change_cancel(struct wizard *w)
 
 /* ---- the apply ---- */
 
+static int
+standing_take(void *change, const struct journal_event_row *e)
+{
+	line_add(&((struct change *)change)->standing, e->text);
+	return 0;
+}
+
+/* Old advice on a task that this change leaves alone. */
+static bool
+warning_stands(const struct change *c, const struct event *e)
+{
+	return (e->task->state == TASK_OK || e->task->state == TASK_CHECKING) &&
+	       strstr(str_text(&c->standing), e->text);
+}
+
 void
 change_event(struct change *c, const struct event *e)
 {
@@ -161,7 +177,7 @@ change_event(struct change *c, const struct event *e)
 	if (e->type == EV_RUN_START && !c->applies && c->w->ws.journal)
 		journal_action(c->w->ws.journal, c->preview_id, "preview");
 	if (e->type == EV_WARN && e->task && e->task->part != PART_CONTEXT &&
-	    !strstr(str_text(&c->warnings), e->text))
+	    !strstr(str_text(&c->warnings), e->text) && !warning_stands(c, e))
 		line_add(&c->warnings, e->text);
 }
 
@@ -389,7 +405,7 @@ change_new(struct wizard *w)
 	random_hex(c->preview_id, JOURNAL_ID_BYTES);
 	c->path = xstrdup(w->ws.path);
 	c->summary = c->warnings = c->outcome = STR_INIT(COCKPIT_TEXT_MAX);
-	c->before = c->after = STR_INIT(FILE_MAX);
+	c->before = c->after = c->standing = STR_INIT(FILE_MAX);
 	w->change = c;
 	return c;
 }
@@ -444,6 +460,8 @@ change_open(void *ctx)
 		end_unapplied(c, EXIT_TODO);
 	} else if (cluster_reopen(c)) {
 		edits_take(c);
+		if (c->w->ws.journal)
+			journal_warnings(c->w->ws.journal, standing_take, c, NULL);
 		str_add(&c->summary, str_text(&room));
 		if (mixed.code && !c->w->ws.edits.difference.nodes) {
 			line_add(&c->outcome, mixed.what);

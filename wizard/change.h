@@ -12,6 +12,7 @@ struct change {
 	struct selection sel;
 	struct str summary;  /* of the edit */
 	struct str warnings; /* of the apply */
+	struct str standing; /* those of earlier applies */
 	struct str outcome;
 	char *path;
 	struct str before, after; /* the file around the edit of a VM's panel; else empty */

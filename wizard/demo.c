@@ -142,6 +142,7 @@ machines_make(const struct services *sv, const char *path, bool built, struct er
 
 		unlink(ws.pins);
 		edits_forget(&ws);
+		journal_era_begin(ws.journal);
 		if (!sv->world_open(ws.loop, &ws.model, &setup, err) && built)
 			cluster_build(&ws, err);
 		sv->world_close();

@@ -9,35 +9,10 @@
 #include "wizard/pings.h"
 #include "wizard/wizardcockpit.h"
 
-enum { MEDIAN_OF = 5, CHART_COLUMNS = 70, AROUND_MS = 30000, TEXT_BYTES = 8192 };
+enum { CHART_COLUMNS = 70, AROUND_MS = 30000, TEXT_BYTES = 8192 };
 enum { MARGIN_WIDTH = 9, PERCENT_STEP = 25 };
 
 /* ---- which there are ---- */
-
-static int
-last_take(void *ctx, const struct drill_record *r)
-{
-	struct drill_offer *o = ctx;
-	/* declined before it began: nothing was tried */
-	if (!strcmp(r->verdict, drill_verdict_ids[DRILL_STOPPED]) && r->outage_ms < 0)
-		return 0;
-	o->last = *r;
-	o->had = true;
-	return 1;
-}
-
-static void
-offer_add(struct wizard *w, struct drill_offers *to, const struct step *s, const char *variant)
-{
-	struct drill_offer *o = vec_add(&to->at);
-	struct err err = { 0 };
-	o->step = s;
-	o->variant = variant;
-	if (!w->ws.journal)
-		return;
-	journal_drills(w->ws.journal, s->id, variant, last_take, o, &err);
-	o->median_ms = journal_drill_median(w->ws.journal, s->id, variant, MEDIAN_OF, &o->median_n);
-}
 
 void
 drill_offers_fill(struct wizard *w, struct drill_offers *ret)
@@ -48,9 +23,10 @@ drill_offers_fill(struct wizard *w, struct drill_offers *ret)
 		if (!drill_is_for(*s, w->ws.model.cluster.platform))
 			continue;
 		for (size_t i = 0; i < (*s)->variants.n; i++)
-			offer_add(w, ret, *s, (*s)->variants.at[i]);
+			vec_push(&ret->at,
+				 drill_offer_read(w->ws.journal, *s, (*s)->variants.at[i]));
 		if (!(*s)->variants.n)
-			offer_add(w, ret, *s, "");
+			vec_push(&ret->at, drill_offer_read(w->ws.journal, *s, ""));
 	}
 }
 
@@ -58,24 +34,6 @@ void
 drill_offers_done(struct drill_offers *o)
 {
 	vec_free(&o->at);
-}
-
-void
-drill_offer_past(const struct drill_offer *o, struct str *out)
-{
-	if (!o->had) {
-		str_add(out, _("never run"));
-		return;
-	}
-	str_add(out, drill_verdict_word(o->last.verdict));
-	if (o->last.outage_ms < 0)
-		return;
-	str_add(out, _(", downtime "));
-	duration_add(out, o->last.outage_ms);
-	if (o->median_n < 2)
-		return;
-	str_addf(out, _(", median of %zu: "), o->median_n);
-	duration_add(out, o->median_ms);
 }
 
 bool

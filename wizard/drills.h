@@ -6,17 +6,8 @@
 #include "engine/journal/journaldrill.h"
 #include "engine/view/drilllines.h"
 #include "wizard/wizard.h"
+#include "engine/view/drilloffer.h"
 #include "tui/strip.h"
-
-/* A drill in one of its variants, with what the journal knows of it. */
-struct drill_offer {
-	const struct step *step;
-	const char *variant; /* "" = it has none */
-	struct drill_record last;
-	bool had;            /* last is one */
-	int64_t median_ms;   /* of the last ones; median_n = 0: there is none */
-	size_t median_n;
-};
 
 struct drill_offers {
 	VEC(struct drill_offer) at;
@@ -24,8 +15,6 @@ struct drill_offers {
 
 void drill_offers_fill(struct wizard *w, struct drill_offers *ret);
 void drill_offers_done(struct drill_offers *o);
-/* "passed, silent for 1.4 s, median of 3: 1.5 s"; "never done". */
-void drill_offer_past(const struct drill_offer *o, struct str *out);
 /* Does it happen to a node that has to be chosen? */
 bool drill_has_victim(const struct step *s);
 

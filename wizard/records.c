@@ -124,13 +124,6 @@ record_output(struct wizard *w, int64_t run, const char *key,
 
 /* ---- the report ---- */
 
-void
-report_counts_add(struct str *out, const struct report *r)
-{
-	for (int m = 0; m < REPORT__MARKS; m++)
-		str_addf(out, "%s%s %zu", m ? ", " : "", _(report_mark_words[m]), r->counts[m]);
-}
-
 static const char *
 mark_word(enum report_mark m)
 {

@@ -23,8 +23,6 @@ void record_task(const struct wizard *w, const char *key, struct str *out);
 void record_output(struct wizard *w, int64_t run, const char *key,
 		   void (*piece)(void *ctx, const char *bytes, size_t n), void *ctx);
 
-/* "3 warnings, 41 passed": every mark that there is. */
-void report_counts_add(struct str *out, const struct report *r);
 /* "Migration: pass -> FAIL" */
 void report_change_add(const struct wizard *w, struct str *out, const struct report_change *c);
 /* The report as the journal knows it now; NULL after it was told. compared = 0: with nothing. */

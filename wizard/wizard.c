@@ -125,7 +125,7 @@ wizard_close(struct wizard *w)
 {
 	advice_set_cluster(NULL, WORLD_REAL, false);
 	w->cockpit = cockpit_free(w->cockpit);
-	w->checked = false;
+	w->checked = w->doubts_cluster = false;
 	activity_drop(w);
 	wizard_disconnect(w);
 	pings_stop(w);
@@ -182,6 +182,10 @@ wizard_open(struct wizard *w, const char *path, enum world world, note_fn note, 
 		err_set(err, code, _("cannot make a plan from '%s'"), path);
 	if (!code)
 		code = w->setup.cockpit ? wizard_home_find(w, err) : workspace_record(&w->ws, err);
+	if (!code && w->anew && w->ws.journal) {
+		journal_era_begin(w->ws.journal);
+		edits_forget(&w->ws);
+	}
 	workspace_unlock(&w->ws);
 	if (!code)
 		code = wizard_world_enter(w, err);
@@ -420,6 +424,18 @@ mistake_note(void *ctx, int line, const struct err *err)
 		str_addf(&n->text, "\n  %s", err->hint);
 }
 
+void
+wizard_selection(const struct wizard *w, enum view_scope scope, const struct chapter *chapter,
+		 const char *only[2], struct selection *ret)
+{
+	const struct plan *p = w->ws.plan;
+	view_selection(scope, chapter, only, ret);
+	ret->with_earlier = ret->through && script_has(w->script, TRAIT_CHAPTER_ORDER);
+	if (ret->with_earlier && p->tasks.n &&
+	    p->tasks.at[p->tasks.n - 1]->step->chapter->number <= chapter->number)
+		*ret = (struct selection){ 0 };
+}
+
 struct plan *
 wizard_plan(struct wizard *w, const struct selection *sel)
 {
@@ -429,6 +445,8 @@ wizard_plan(struct wizard *w, const struct selection *sel)
 	struct plan *p = plan_build(&w->ws.model, w->ws.catalog, &here, mistake_note, &noted);
 	if (!p)
 		w->front->message(w, _("Cannot make a plan"), str_text(&noted.text));
+	else
+		p->slower_percent = w->ws.plan->slower_percent = workspace_slowness(&w->ws);
 	str_done(&noted.text);
 	return p;
 }
@@ -506,6 +524,7 @@ wizard_run(struct wizard *w, enum run_mode mode, const struct selection *sel,
 	const struct lines_out out = w->front->lines(w);
 	w->mode = mode;
 	w->checked |= !sel->vm;
+	w->doubts_cluster = false;
 	w->running = true;
 	str_clear(&w->refusal);
 	w->run_error = (struct err){ 0 };

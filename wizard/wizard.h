@@ -131,6 +131,9 @@ bool wizard_awaits(const struct wizard *w, const struct node *n);
  * A change that `reviewed` does not list asks first. It is NULL for a check. */
 bool wizard_run(struct wizard *w, enum run_mode mode, const struct selection *sel,
 		const struct forecast *reviewed);
+/* Like view_selection(), but SCOPE_THROUGH takes all earlier chapters where the script may. */
+void wizard_selection(const struct wizard *w, enum view_scope scope, const struct chapter *chapter,
+		      const char *only[2], struct selection *ret);
 /* A plan of the selection for a preview: the caller frees it. NULL after it was told. */
 struct plan *wizard_plan(struct wizard *w, const struct selection *sel);
 /* In the run under way; false when that can't be. t: of any plan. */

@@ -81,6 +81,30 @@ map_lun_feed(struct viewmap *m, const struct status *s, const struct status_lun 
 	}
 }
 
+/* A status cannot tell a stopped cluster from reinstalled machines, but this step's check can. */
+static void
+doubt_check(void *wizard)
+{
+	static const char *const only[] = { "cluster/create", NULL };
+	struct wizard *w = wizard;
+	const struct status_node *n;
+
+	if (!w->doubts_cluster || w->running)
+		return;
+	const struct status *s = w->cockpit->status;
+	bool may_be_bare = s && !s->model->cluster.adopted && !w->change &&
+			   !cockpit_acts(w->cockpit);
+
+	w->doubts_cluster = false;
+	if (!may_be_bare)
+		return;
+	vec_each(n, &s->nodes)
+		if (!n->answers || n->service)
+			return;
+	w->doubts_cluster = wizard_run(w, MODE_CHECK, &(struct selection){ .only = only }, NULL);
+	w->checked = false;
+}
+
 static void
 looked(void *ctx, const struct status *s)
 {
@@ -99,6 +123,8 @@ looked(void *ctx, const struct status *s)
 		map_set(w->map, &w->map->address, true, &w->map->changed_ms);
 	if (s->fencing)
 		map_set(w->map, &w->map->fencing, true, &w->map->changed_ms);
+	if (w->doubts_cluster)
+		loop_defer(w->loop, doubt_check, w);
 	pings_look(w);
 	w->front->changed(w);
 }

@@ -111,6 +111,7 @@ STRINGS(pins)
 STRINGS(variants)
 STRINGS(others)
 STRINGS(hands)
+STRINGS(refuses)
 
 static void
 add_secrets(struct reader *r, const struct ini_entry *e, const char *word)
@@ -257,6 +258,10 @@ const struct stepfile_key step_keys[] = {
 	  .help =
 	  "Ids of messages whose cause apply cannot fix, such as an unplugged cable. After one "
 	  "of these, the user is not advised to run apply." },
+	{ "refuses", KEY_LIST, AT(refuses), .one = add_refuses,
+	  .help =
+	  "Ids of messages that say why a setting cannot work, and what to do instead. A check "
+	  "that fails with one of these has refused the setting: its result is not unknown." },
 	{ "secrets", KEY_LIST, AT(secrets), .one = add_secrets,
 	  .help =
 	  "Secrets that apply reads with `secret`; check must work without them. A name may contain "

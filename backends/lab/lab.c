@@ -256,7 +256,10 @@ lab_keep(struct lab *lab, struct err *err)
 static int
 lab_resume(struct lab *lab, struct err *err)
 {
-	return machines_erase(&lab->site, err) ? err->code : start_resume(&lab->site, lab->order.name, err);
+	if (machines_erase(&lab->site, err))
+		return err->code;
+	site_mark_reset(&lab->site);
+	return start_resume(&lab->site, lab->order.name, err);
 }
 
 /* A start of the exercises serves as a checkpoint in a lab that has none of its own: their nodes would
@@ -284,6 +287,7 @@ lab_reset(struct lab *lab, struct err *err)
 		return err->code;
 	if (to)
 		return checkpoint_restore(s, to, err);
+	site_mark_reset(s);
 	site_say(s, "", _("the machines were reset to their initial state"));
 	return 0;
 }

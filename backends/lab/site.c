@@ -183,6 +183,12 @@ site_note_set(const struct site *s, const struct lab_machine *m, const char *fil
 	return file_write(path, line, strlen(line), 0600, err);
 }
 
+void
+site_mark_reset(const struct site *s)
+{
+	site_note_set(s, NULL, "reset", "", &(struct err){ 0 });
+}
+
 bool
 site_has(const struct site *s, const struct lab_machine *m, const char *file)
 {

@@ -40,5 +40,7 @@ bool site_has(const struct site *s, const struct lab_machine *m, const char *fil
 int site_lock(const char *folder, const char *busy, const char *advice, struct err *err);
 /* The SSH ports that the machines were last given, by whichever process. */
 void site_ports_read(struct site *s);
+/* Tells the journals of the lab that its machines are new from now on. */
+void site_mark_reset(const struct site *s);
 
 #endif

@@ -124,6 +124,7 @@ winlab_reset(struct site *s, struct err *err)
 		return 0;
 	if (winlab_run(s, (const char *[]){ "down", folder, NULL }, COMMAND_MS, &output, err))
 		return err->code;
+	site_mark_reset(s);
 	return proc_run((const char *[]){ "rm", "-rf", folder, NULL }, NULL, &output, COMMAND_MS, err) < 0 ? err->code : 0;
 }
 

@@ -150,7 +150,9 @@ exec_one_check(struct exec *e, const struct task *t)
 		simdrill_values(e, &here);
 	else if (code == 0 || code == 7)
 		exec_values(e, &here, holds);
-	if (code == 7)
+	if (code == 7 && holds && task_gives(t, "cluster.member") && !fault_is(e, FAULT_SAYS))
+		exec_say(e, "@%s reason\tconfiguration", e->req.nonce);
+	else if (code == 7)
 		exec_reason(e, &here);
 	if (code == 0)
 		code = sim_recheck(e, &here);

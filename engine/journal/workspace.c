@@ -101,6 +101,8 @@ workspace_plan(struct workspace *w, const struct selection *sel, note_fn note, v
 	here.simulated = w->world == WORLD_SIMULATED;
 	w->plan = plan_free(w->plan);
 	w->plan = plan_build(&w->model, w->catalog, &here, note, ctx);
+	if (w->plan)
+		w->plan->slower_percent = workspace_slowness(w);
 	workspace_select(w, sel);
 	return w->plan ? 0 : E_INPUT;
 }

@@ -42,6 +42,8 @@ int workspace_world(struct workspace *w, enum world world, struct err *err);
 int workspace_catalog(struct workspace *w, note_fn note, void *ctx);
 /* A plan of this selection, in this world, instead of the one that was; likewise. */
 int workspace_plan(struct workspace *w, const struct selection *sel, note_fn note, void *ctx);
+/* For slower_percent of a plan: 0 except in the lab. */
+unsigned workspace_slowness(const struct workspace *w);
 /* What the next run is about, as it is typed on a command line: for the journal. */
 void workspace_select(struct workspace *w, const struct selection *sel);
 /* State folder, local lock, journal. E_BUSY: another console holds them; folder and pins are

@@ -73,7 +73,7 @@ task_takes_ms(const struct plan *p, const struct task *t)
 	const struct step *s = t->step;
 
 	if (!p->simulated)
-		return s->takes_s * INT64_C(1000) +
+		return s->takes_s * INT64_C(10) * (100 + p->slower_percent) +
 		       (s->allocates && t->vm && !t->undo ? allocation_ms(t->vm) : 0);
 	if (s->risk == RISK_READ_ONLY || s->sim_with)
 		return SIM_TRIP_MS;

@@ -100,6 +100,16 @@ task_is_named(const struct selection *sel, const struct task *t)
 }
 
 static bool
+chapter_is_wanted(const struct builder *b, const struct chapter *c)
+{
+	if (!b->sel->through)
+		return true;
+	const struct chapter *last = catalog_chapter(b->plan->catalog, b->sel->through);
+
+	return c == last || (last && b->sel->with_earlier && c->number < last->number);
+}
+
+static bool
 task_is_wanted(const struct builder *b, const struct task *t)
 {
 	const struct selection *sel = b->sel;
@@ -115,7 +125,7 @@ task_is_wanted(const struct builder *b, const struct task *t)
 		return false;
 	if (sel->vm && !task_concerns(b->plan, t, sel->vm))
 		return false;
-	return !sel->through || !strcmp(t->step->chapter->id, sel->through);
+	return chapter_is_wanted(b, t->step->chapter);
 }
 
 static bool
@@ -366,6 +376,6 @@ plan_mark_whole(struct builder *b)
 	vec_each(c, &b->plan->catalog->chapters)
 		if (!sel->undo && !sel->nodes && !sel->vm && !absence_exists(&sel->absence) &&
 		    (!sel->only || named_in(sel->only, (*c)->id)) &&
-		    (!sel->through || !strcmp(sel->through, (*c)->id)))
+		    chapter_is_wanted(b, *c))
 			vec_push(&b->plan->whole, *c);
 }

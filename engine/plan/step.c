@@ -31,6 +31,7 @@ step_done(struct step *s)
 	vec_free(&s->variants);
 	vec_free(&s->others);
 	vec_free(&s->hands);
+	vec_free(&s->refuses);
 	vec_free(&s->secrets);
 	vec_free(&s->messages);
 	vec_free(&s->sim_values);

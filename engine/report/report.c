@@ -256,6 +256,16 @@ report_sum(struct report *r)
 	}
 }
 
+void
+report_counts_add(struct str *out, const struct report *r)
+{
+	for (int m = 0; m < REPORT__MARKS; m++)
+		str_addf(out, "%s%s %zu", m ? ", " : "", _(report_mark_words[m]), r->counts[m]);
+	if (r->drills_failed)
+		str_addf(out, P_("; %zu drill FAILED", "; %zu drills FAILED", r->drills_failed),
+			 r->drills_failed);
+}
+
 int
 report_code(const struct report *r)
 {

@@ -100,6 +100,7 @@ struct report {
 	VEC(struct report_value) values; /* the newest of each, in the order to show them */
 	VEC(struct report_drill) drills; /* newest first */
 	size_t drills_more;   /* older ones that are not shown */
+	size_t drills_failed; /* variants that have not passed since; these are always shown */
 	VEC(struct report_span) spans;
 	int64_t wall_ms;      /* of the run that the spans are of */
 	int64_t compared;     /* the earlier run; 0 = none */
@@ -119,6 +120,8 @@ int report_read_values(struct report *r, struct journal *j, struct err *err);
 void report_add_drill(struct report *r, const struct report_drill *d);
 /* What is another answer than in the earlier one. */
 void report_diff(struct report *r, const struct report *before);
+/* "pass 41, warning 3, FAIL 0, not run 0; 1 drill FAILED" */
+void report_counts_add(struct str *out, const struct report *r);
 /* 0 all passed, 1 a test failed, 4 one could not be told, 7 some were not run. */
 int report_code(const struct report *r);
 

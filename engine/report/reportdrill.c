@@ -166,16 +166,37 @@ drill_read(struct drill_source *s, size_t at, struct err *err)
 	return code;
 }
 
+/* It has failed, and its variant has had no result since. A restore drill counts for its VM. */
+static bool
+failure_stands(const struct drill_source *s, size_t at)
+{
+	const struct drill_record *one = &s->records.at[at];
+	bool restore = !strcmp(one->step, RESTORE_DRILL);
+
+	if (verdict_mark(one) != REPORT_FAIL || (restore && !model_vm(s->r->plan->model, one->vm)))
+		return false;
+	for (const struct drill_record *later = s->records.at; later < one; later++)
+		if (!strcmp(later->step, one->step) && word_in("passed failed", later->verdict) &&
+		    !(restore ? strcmp(later->vm, one->vm) : strcmp(later->variant, one->variant)))
+			return false;
+	return true;
+}
+
 int
 report_read_drills(struct report *r, struct journal *j, struct err *err)
 {
 	struct drill_source s = { .r = r, .j = j };
 	int code = journal_drills(j, NULL, NULL, record_take, &s, err);
-	size_t n = s.records.n < DRILLS_MAX ? s.records.n : DRILLS_MAX;
 
-	for (size_t i = 0; i < n && !code; i++)
-		code = drill_read(&s, i, err);
-	r->drills_more = s.records.n - n;
+	for (size_t i = 0; i < s.records.n && !code; i++) {
+		bool failed = failure_stands(&s, i);
+
+		r->drills_failed += failed;
+		if (i < DRILLS_MAX || failed)
+			code = drill_read(&s, i, err);
+		else
+			r->drills_more++;
+	}
 	vec_free(&s.records);
 	return code;
 }

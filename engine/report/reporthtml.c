@@ -77,6 +77,8 @@ verdict(const struct report *r)
 {
 	switch (report_code(r)) {
 	case 0:
+		if (r->drills_failed)
+			return _("The validation tests passed, but a drill has FAILED.");
 		return r->counts[REPORT_WARN] ? _("All tests passed, some with warnings.")
 					      : _("All tests passed.");
 	case 1:

@@ -178,6 +178,7 @@ reportjson_write(struct str *out, const struct report *r)
 	int_member(o, "run", r->run);
 	int_member(o, "code", report_code(r));
 	json_object_set_new(o, "counts", counts_json(r->counts));
+	int_member(o, "failed_drills", (int64_t)r->drills_failed);
 	lists_add(o, r);
 	if (r->compared) {
 		json_t *changes = json_array();

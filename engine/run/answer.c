@@ -149,6 +149,24 @@ task_looked_early(const struct run *r, const struct task *t, enum check_result c
 	       (code == CHECK_HOLDS || (missing & MISSING_VALUE));
 }
 
+/* The reason has its own remedy. For a check, this is work that apply cannot do. */
+static void
+task_refuse(struct run *r, struct task *t)
+{
+	char *reason = xasprintf(_("refused: %s"), t->reason);
+	struct err e = { 0 };
+
+	free(t->reason);
+	t->reason = reason;
+	t->err = e;
+	t->hands = true;
+	err_set(&e, E_STEP, "%s", reason);
+	if (r->opts.mode == MODE_CHECK)
+		task_turn(r, t, TURN_TODO);
+	else
+		task_fail(r, t, TASK_FAILED, &e);
+}
+
 void
 task_checked(struct run *r, struct task *t, enum check_result code)
 {
@@ -203,6 +221,8 @@ task_checked(struct run *r, struct task *t, enum check_result code)
 		/* Perhaps it can be told once what it needs is there. */
 		p->check.answered = false;
 		task_turn(r, t, TURN_EARLY);
+	} else if (t->refused && t->reason && !t->undo) {
+		task_refuse(r, t);
 	} else {
 		task_end(r, t, TASK_UNKNOWN);
 	}
@@ -224,6 +244,7 @@ task_answered(struct run *r, struct task *t, const char *code)
 {
 	struct err *e = &t->err;
 
+	t->refused &= !strcmp(code, "1");
 	if (check_code(code) == CHECK_UNKNOWN) {
 		if (t->reason)
 			err_set(e, E_STEP, "%s", t->reason);
@@ -300,8 +321,10 @@ job_failed(struct run *r, struct task *t, int code)
 		err_set(&e, E_STEP, "%s", t->reason);
 	else
 		err_set(&e, E_STEP, _("the step exited with code %d"), code);
-	err_hint(&e, p->job.cancelled ? _("Run the same command again to go on.")
-				      : _("Fix the cause, then run again."));
+	if (p->job.cancelled)
+		err_hint(&e, _("Run the same command again to go on."));
+	else if (!t->refused || !t->reason)
+		err_hint(&e, _("Fix the cause, then run again."));
 	task_fail(r, t, p->job.cancelled ? TASK_STOPPED : TASK_FAILED, &e);
 }
 

@@ -87,7 +87,9 @@ run_reason(struct run *r, struct task *t, enum event_type type, const char *id,
 	if (type == EV_REASON) {
 		free(t->reason);
 		t->reason = xstrdup(str_text(&text));
-		t->hands = false;
+		t->hands = t->refused = false;
+		vec_each(manual, &t->step->refuses)
+			t->refused |= !strcmp(*manual, id);
 		vec_each(manual, &t->step->hands)
 			t->hands |= !strcmp(*manual, id);
 	}

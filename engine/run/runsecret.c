@@ -45,18 +45,46 @@ secret_is_refused(const struct run *r, const char *name)
 	return false;
 }
 
-/* A typing error in it would go unnoticed, since the nodes then use their own copy. */
+/* The task that gives the fact sets the secret. All others only log in with it. */
+static const struct {
+	const char *secret, *fact;
+} setters[] = {
+	{ "domain.admin", "domain.created" },
+	{ "chap.", "target.access" },
+	{ "backup.password", "backup.ready" },
+};
+
+static bool
+task_sets_secret(const struct run *r, const struct task *t, const char *secret)
+{
+	CLEAN_STR name = STR_INIT(256);
+	bool sets = false;
+
+	for (size_t i = 0; i < sizeof setters / sizeof *setters; i++)
+		sets |= str_starts(secret, setters[i].secret) && task_gives(t, setters[i].fact);
+	for (size_t i = 0; sets && !t->undo && task_secret(r->plan->model, t, i, &name); i++)
+		if (!strcmp(str_text(&name), secret))
+			return true;
+	return false;
+}
+
+/* A typing error in it would go unnoticed. A check hands its secrets on to the apply after it. */
 static bool
 secret_may_be_new(const struct question *q)
 {
 	struct task **t;
+	bool is_new = false;
 
 	if (q->task->action)
 		return !strcmp(q->secret, "backup.new_password");
-	vec_each(t, &q->run->plan->tasks)
-		if ((*t)->step == q->task->step && task_state_is_good((*t)->state))
+	vec_each(t, &q->run->plan->tasks) {
+		if (!task_sets_secret(q->run, *t, q->secret))
+			continue;
+		if (task_state_is_good((*t)->state))
 			return false;
-	return !strcmp(q->secret, "backup.password");
+		is_new |= (*t)->part != PART_CONTEXT;
+	}
+	return is_new;
 }
 
 static void secret_answered(void *ctx, const char *answer);

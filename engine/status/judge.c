@@ -51,6 +51,10 @@ member_judge(struct status *s, const struct status_node *n)
 				   _("%s is up, but its cluster service is not running."), name);
 	else if (n->state == MEMBER_OFFLINE)
 		status_trouble_add(s, TROUBLE_NODE_OFFLINE, name, "", _("%s is offline."), name);
+	else if (!n->answers && n->listed && n->slow && status_is_member(n))
+		status_trouble_add(s, TROUBLE_NODE_SILENT, name, "",
+				   _("%s is slow: it is in the cluster, but its status is late."),
+				   name);
 	else if (!n->answers && n->listed)
 		status_trouble_add(s, TROUBLE_NODE_SILENT, name, "", _("%s does not answer: %s."),
 				   name, n->error);

@@ -1,6 +1,7 @@
 /* What an apply or an undo is going to do, derived from checks alone. Nothing is simulated. */
 #include "engine/view/forecast.h"
 
+#include <string.h>
 #include "base/nls.h"
 #include "engine/plan/label.h"
 #include "engine/run/lookback.h"
@@ -307,6 +308,32 @@ size_t
 forecast_listed(const struct forecast *f)
 {
 	return f->count[OUTLOOK_CHANGE] + f->count[OUTLOOK_EXPECTED];
+}
+
+void
+forecast_about(struct forecast *f, const struct difference *edit)
+{
+	if (f->plan->partial || absence_exists(&f->plan->absence) || plan_found_cluster(f->plan))
+		f->edit = *edit;
+}
+
+/* A certain change that the edit may not explain is a repair, and stays in sight. So does work on
+ * a disk, whose check knows more than the cluster file. */
+bool
+forecast_is_routine(const struct forecast *f, const struct task *t)
+{
+	const struct difference *edit = &f->edit;
+
+	if (!edit->any || !forecast_lists(f, t) || task_risk(t) > RISK_REVERSIBLE || t->undo ||
+	    forecast_restarts(t) || f->tasks[t->index].objection)
+		return false;
+	if (forecast_outlook(f, t) == OUTLOOK_EXPECTED || task_gives(t, "backup.installed"))
+		return true;
+	if (edit->beyond_vms || word_in("vm/disk vm/move vm/grow", t->step->id))
+		return false;
+	if (t->vm)
+		return !*edit->only_vm || !strcmp(edit->only_vm, t->vm->name);
+	return t->step->away && !t->lun;
 }
 
 bool

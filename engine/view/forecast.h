@@ -3,6 +3,7 @@
 #define ENGINE_FORECAST_H
 
 #include "base/str.h"
+#include "engine/model/difference.h"
 #include "engine/run/refusal.h"
 
 struct view;
@@ -38,6 +39,7 @@ struct forecast {
 	/* If the caller sets these two, forecast_lines() shows each change's commands and diffs. */
 	const struct view *view;
 	const struct values *values;
+	struct difference edit; /* see forecast_about() */
 	int code;     /* the exit code that a run with --yes is expected to have */
 };
 
@@ -52,6 +54,10 @@ enum outlook forecast_outlook(const struct forecast *f, const struct task *t);
 /* "Will change" or "expected". */
 bool forecast_lists(const struct forecast *f, const struct task *t);
 size_t forecast_listed(const struct forecast *f);
+/* From now on it is the preview of this edit, unless the cluster has still to be built. */
+void forecast_about(struct forecast *f, const struct difference *edit);
+/* A harmless change that only carries out the edit. Such tasks are shown on request. */
+bool forecast_is_routine(const struct forecast *f, const struct task *t);
 /* The same for a task of another plan; fits run_opts.announced. */
 bool forecast_announced(void *forecast, const struct task *t);
 
@@ -62,6 +68,8 @@ bool forecast_restarts(const struct task *t);
 const char *outlook_word(enum outlook o);
 /* "1 to change, 11 expected, 6 tests afterwards, 109 unchanged" */
 void forecast_counts_add(struct str *out, const struct forecast *f);
+/* "9 routine tasks carry out this edit; -v lists them." Returns their number. */
+size_t forecast_routine_add(struct str *out, const struct forecast *f, const char *request);
 /* "4 changes are disruptive. No machine restarts." */
 void forecast_risks_add(struct str *out, const struct forecast *f);
 /* The cluster's name if VMs would be stopped, else NULL. */

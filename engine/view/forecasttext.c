@@ -56,6 +56,21 @@ forecast_counts_add(struct str *out, const struct forecast *f)
 		str_addf(out, P_(", %zu not checked", ", %zu not checked", n), n);
 }
 
+size_t
+forecast_routine_add(struct str *out, const struct forecast *f, const char *request)
+{
+	struct task *const *t;
+	size_t n = 0;
+
+	vec_each(t, &f->plan->tasks)
+		n += forecast_is_routine(f, *t);
+	if (n)
+		str_addf(out, P_("%zu routine task carries out this edit; %s lists it.",
+				 "%zu routine tasks carry out this edit; %s lists them.", n),
+			 n, request);
+	return n;
+}
+
 static void
 restarts_add(struct str *out, const struct forecast *f)
 {
@@ -195,7 +210,7 @@ static bool
 task_is_shown(const struct page *p, const struct task *t, enum outlook o)
 {
 	return forecast_outlook(p->f, t) == o && !(p->omit && p->omit[t->index]) &&
-	       !(t->part == PART_CONTEXT && o == OUTLOOK_SAME);
+	       !(t->part == PART_CONTEXT && o == OUTLOOK_SAME) && !forecast_is_routine(p->f, t);
 }
 
 static void
@@ -213,6 +228,8 @@ commands_add(const struct page *p, const struct task *t, struct str *out)
 
 	if (!whole && task_gives(t, "backup.installed"))
 		return; /* every edit of a VM rewrites one of its many files */
+	if (!whole && f->edit.any && t->vm)
+		return;
 	if (f->view && (forecast_outlook(f, t) == OUTLOOK_CHANGE ||
 			(forecast_lists(f, t) && task_risk(t) == RISK_DESTRUCTIVE)))
 		view_commands(f->view, f->values, t, whole ? COMMANDS_BRIEF : COMMANDS_DIFF,

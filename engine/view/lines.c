@@ -104,7 +104,7 @@ tail_print(struct lines *w, const struct str *tail)
 		size_t n = strcspn(at, "\n");
 		CLEAN_STR clean = STR_INIT(LINE_MAX_BYTES);
 		CLEAN_STR line = STR_INIT(LINE_MAX_BYTES);
-		text_clean(&clean, at, n, false);
+		output_line_add(&clean, at, n);
 		str_addf(&line, "%*s| ", w->word_width + 2, "");
 		text_clip(&line, str_text(&clean), w->out.columns - w->word_width - 4);
 		lines_say(w, str_text(&line));
@@ -212,7 +212,7 @@ output_add(struct lines *w, const struct event *e)
 		size_t length = end ? (size_t)(end - e->text) - at : e->len - at;
 		CLEAN_STR line = STR_INIT(LINE_MAX_BYTES);
 		str_addf(&line, "%*s%s| ", w->word_width + 2, "", str_text(&where));
-		text_clean(&line, e->text + at, length, false);
+		output_line_add(&line, e->text + at, length);
 		lines_say(w, str_text(&line));
 		at += length + 1;
 	}
@@ -444,6 +444,9 @@ run_ended(struct lines *w, const struct event *e)
 		lines_failure(w, &st);
 	else if (!e->code && absence_exists(&w->plan->absence))
 		lines_say(w, _("The nodes in service are up to date."));
+	else if (!e->code && w->plan->partial && w->mode != MODE_UNDO)
+		lines_say(w, st.changed ? _("The selected tasks are OK now.")
+					: _("The selected tasks are OK. Nothing was changed."));
 	else
 		advice_wrap((w->out.verdict ? w->out.verdict : run_verdict)(w->mode, e->code, &st),
 			    w->out.columns, verdict_line, w);

@@ -16,15 +16,6 @@ warning_hash(const char *task, const char *text)
 }
 
 static int
-last_apply_find(void *id, const struct journal_run *r)
-{
-	if (strcmp(r->mode, "apply") != 0 || *r->selection || !r->ended)
-		return 0;
-	*(int64_t *)id = r->id;
-	return 1;
-}
-
-static int
 warning_learn(void *lines, const struct journal_event_row *e)
 {
 	struct lines *w = lines;
@@ -44,12 +35,9 @@ void
 lines_omit_old_warnings(struct lines *w, struct journal *j)
 {
 	struct err ignored = { 0 }; /* every warning is then new */
-	int64_t run = 0;
 
 	if (j && !w->verbose)
-		(void)journal_runs(j, last_apply_find, &run, &ignored);
-	if (run)
-		(void)journal_events(j, run, "warn", warning_learn, w, &ignored);
+		(void)journal_warnings(j, warning_learn, w, &ignored);
 }
 
 bool

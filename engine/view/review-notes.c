@@ -124,6 +124,44 @@ review_unscripted_add(struct str *out, const struct workspace *ws, bool whole)
 			 n, platform_id(ws->catalog->platform));
 }
 
+static size_t
+chapter_tasks(const struct plan *p, const struct chapter *c)
+{
+	struct task **t;
+	size_t n = 0;
+
+	vec_each(t, &p->tasks)
+		n += (*t)->step->chapter == c &&
+		     ((*t)->part != PART_CONTEXT || (*t)->state == TASK_OK);
+	return n;
+}
+
+void
+review_skipped_add(struct str *out, const struct plan *p, const char *through)
+{
+	const struct selection sel = { .simulated = p->simulated };
+	const struct chapter *last = through ? catalog_chapter(p->catalog, through) : NULL;
+	CLEAN_STR names = STR_INIT(NOTE_BYTES);
+	struct chapter **c;
+
+	if (!last || !p->whole.n)
+		return;
+	struct plan *all = plan_build(p->model, p->catalog, &sel, mistake_ignored, NULL);
+
+	vec_each(c, &p->catalog->chapters) {
+		size_t own = chapter_tasks(p, *c), total = all ? chapter_tasks(all, *c) : 0;
+
+		if ((*c)->number >= last->number || own >= total)
+			continue;
+		str_addf(&names, "%s%s", names.len ? ", " : "", (*c)->id);
+		str_addf(&names, _(" (%zu of %zu)"), total - own, total);
+	}
+	plan_free(all);
+	if (names.len)
+		str_addf(out, _("--through=%s skips the earlier tasks that this chapter does not "
+				"need: %s."), through, names.s);
+}
+
 int
 review_lun_lost_s(const struct plan *p)
 {
@@ -190,7 +228,8 @@ repository_add(struct str *out, const struct plan *p)
 	struct task **t;
 
 	vec_each(t, &p->tasks)
-		if (!out->len && (*t)->part != PART_CONTEXT && task_gives(*t, "backup.ready"))
+		if (!out->len && (*t)->part != PART_CONTEXT && (*t)->state != TASK_OK &&
+		    task_gives(*t, "backup.ready"))
 			backup_place_add(out, p->model);
 }
 

@@ -27,6 +27,8 @@ void review_notes(const struct workspace *ws, const struct plan *p, bool whole,
 		  void (*note)(void *ctx, bool warning, const char *text), void *ctx);
 /* One of these notes: steps left out because the platform has no script. Adds nothing if none. */
 void review_unscripted_add(struct str *out, const struct workspace *ws, bool whole);
+/* The earlier chapters of which p, a plan for --through, lacks tasks. `through` may be NULL. */
+void review_skipped_add(struct str *out, const struct plan *p, const char *through);
 /* Seconds until a node that lost a LUN is fenced; 0 = p sets up no agent that watches a LUN. */
 int review_lun_lost_s(const struct plan *p);
 

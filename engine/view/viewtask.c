@@ -207,7 +207,7 @@ view_output(const struct view *v, const struct task *t, size_t max,
 		const char *stop = memchr(at, '\n', (size_t)(end - at));
 		CLEAN_STR clean = STR_INIT(LINE_BYTES);
 		stop = stop ? stop : end;
-		text_clean(&clean, at, (size_t)(stop - at), false);
+		output_line_add(&clean, at, (size_t)(stop - at));
 		line(ctx, str_text(&clean));
 		at = stop + 1;
 	}

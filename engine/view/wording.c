@@ -1,6 +1,7 @@
 /* Words that all front ends use alike. */
 #include "engine/view/wording.h"
 
+#include <stdio.h>
 #include "base/nls.h"
 #include "engine/failover/parts.h"
 #include "base/text.h"
@@ -156,7 +157,7 @@ change_add(struct str *out, const struct task *t)
 	str_addf(out, t->undo ? _("%s (removal)") : "%s", str_text(&name));
 }
 
-/* The last tasks come first: they are the purpose of the earlier ones. */
+/* In the order of the work. Of many, the last ones are named: they are its purpose. */
 void
 plan_changes_add(struct str *out, const struct plan *p)
 {
@@ -165,7 +166,7 @@ plan_changes_add(struct str *out, const struct plan *p)
 
 	for (size_t i = p->tasks.n; i--;) {
 		const struct task *t = p->tasks.at[i];
-		CLEAN_STR name = STR_INIT(1024);
+		CLEAN_STR name = STR_INIT(2048);
 
 		if (t->state != TASK_CHANGED && t->state != TASK_UNDONE)
 			continue;
@@ -175,13 +176,30 @@ plan_changes_add(struct str *out, const struct plan *p)
 		if (strstr(str_text(&seen), line))
 			continue;
 		str_add(&seen, line);
-		if (n++ < CHANGES_NAMED)
-			str_addf(&list, "%s%s", list.len ? _("; ") : "", str_text(&name));
+		if (n++ >= CHANGES_NAMED)
+			continue;
+		str_addf(&name, "%s%s", list.len ? _("; ") : "", str_text(&list));
+		str_clear(&list);
+		str_add(&list, str_text(&name));
 	}
 	if (n > CHANGES_NAMED)
 		str_addf(&list, " (+%zu)", n - CHANGES_NAMED);
 	if (n)
 		str_addf(out, _("Changed: %s."), str_text(&list));
+}
+
+/* "INFO 2027-01-02 06:50:38,600 pid:812 /usr/lib/…/__init__.py #2128: Looking up addresses" */
+void
+output_line_add(struct str *out, const char *line, size_t n)
+{
+	CLEANUP(freep) char *text = xstrndup(line, n);
+	int level = 0, head = 0;
+
+	(void)sscanf(text, "%*[A-Z] %n%*[0-9-] %*[0-9:,] pid:%*[0-9] %*s #%*[0-9]: %n", &level,
+		     &head);
+	if (head && !str_starts(text, "INFO"))
+		text_clean(out, line, (size_t)level, false);
+	text_clean(out, line + head, n - (size_t)head, false);
 }
 
 const char *
@@ -228,6 +246,8 @@ run_verdict(enum run_mode mode, int code, const struct run_stats *st)
 	}
 	if (mode == MODE_UNDO)
 		return st->changed ? _("Undo complete.") : _("Nothing to undo.");
+	if (st->skipped)
+		return _("Some tasks were skipped. The others are OK.");
 	if (mode == MODE_CHECK || !st->changed)
 		return _("Everything is OK. Nothing was changed.");
 	return _("Everything is OK now.");

@@ -33,6 +33,9 @@ void drill_prediction_add(struct str *out, const struct drill_view *v);
 /* The end of a phase as an event, such as "VM running on hv-2". `node` may be empty. */
 void drill_event_add(struct str *out, const struct step *step, const char *name, const char *node);
 
+/* A line of a task's output, cleaned, and without Samba's time and source path in front. */
+void output_line_add(struct str *out, const char *line, size_t n);
+
 const char *action_result_word(int code); /* for action_code of struct journal_run */
 
 #endif

@@ -4,6 +4,12 @@
 # True if the cluster service is running.
 function cluster_runs { service_runs 'ClusSvc' }
 
+# cluster_has_database
+# True if this machine belongs to a cluster, even while its cluster service is stopped.
+function cluster_has_database {
+	return [IO.File]::Exists([IO.Path]::Combine([Environment]::GetEnvironmentVariable('windir'), 'Cluster', 'CLUSDB'))
+}
+
 # cluster_node NAME
 # Returns the cluster node of that name, or nothing. Waits up to ten seconds for a service that is still
 # joining.

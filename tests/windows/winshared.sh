@@ -35,7 +35,7 @@ case_csv()
 	drill live
 	is "one migrates alone" "$(places)" "hv-1 hv-2 hv-1"
 	console check
-	good "each is checked on its own node" 'Everything is OK'
+	good "each is checked on its own node" 'OK. Nothing was changed'
 	drill drain
 	is "a drain moves the volume too" "$(places)" "hv-2 hv-2 hv-2"
 
@@ -53,7 +53,7 @@ case_csv()
 	from shared
 	control reading bare-volumes
 	console check --only=cluster/storage,vm
-	good "a volume without parameters is found by its name" 'Everything is OK'
+	good "a volume without parameters is found by its name" 'OK. Nothing was changed'
 
 	from shared
 	sed -i 's/^csv = yes/letter = V/; /^\[vm eight/,$d' "$file"

@@ -8,8 +8,7 @@ function reach_cluster {
 
 # A member whose service is stopped or disabled still has the cluster's database, which New-Cluster would wipe.
 function reach_parked {
-	$database = [IO.Path]::Combine([Environment]::GetEnvironmentVariable('windir'), 'Cluster', 'CLUSDB')
-	if (-not [IO.File]::Exists($database)) {
+	if (-not (cluster_has_database)) {
 		return
 	}
 	$key = 'HKEY_LOCAL_MACHINE\SYSTEM\CurrentControlSet\Services\ClusSvc\Parameters'

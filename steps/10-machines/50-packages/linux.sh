@@ -130,7 +130,7 @@ packages_get()
 	{
 		run env DEBIAN_FRONTEND=noninteractive apt-get -y -q -o APT::Status-Fd=1 -o Acquire::Retries=3 \
 			-o DPkg::Lock::Timeout=120 -o Dpkg::Options::=--force-confdef \
-			-o Dpkg::Options::=--force-confold "$@" 2>&1
+			-o Dpkg::Options::=--force-confold -o Dpkg::Use-Pty=0 "$@" 2>&1
 		echo "packages_code:$?"
 	} | {
 		packages_code=1

@@ -84,6 +84,7 @@ dns_leads()
 
 check()
 {
+	[ -e $samba_private/sam.ldb ] || todo no-domain || return
 	have dig && have nsupdate || todo no-package || return
 	records=$(dns_records)
 	dns_ask || fail silent || return

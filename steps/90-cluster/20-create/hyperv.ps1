@@ -34,6 +34,9 @@ function Check {
 	$here = create_here
 	if ($here -eq $null) {
 		value 'node.member' 'no'
+		if (-not (cluster_has_database)) {
+			todo 'not-member' $node_name
+		}
 		todo 'stopped' $node_name
 	}
 	if ([string]$here.Name -ne $cluster_name) {

@@ -263,6 +263,7 @@ check()
 		return
 	fi
 	create_stranger || return
+	[ "$conf_owner" = ours ] || todo not-member "$node_name" || return
 	file_is $corosync_conf "$create_want" || todo configuration || return
 	create_unvoted || todo still-asks "$node_name" || return
 	create_has_mailbox || todo no-mailbox || return

@@ -259,7 +259,8 @@ test_simulated_machines(void **ignored)
 	assert_int_equal(file_write(machines, "boot\n", 5, 0600, NULL), 0);
 	copy(first, copied);
 	enter(&again, copied, WORLD_SIMULATED);
-	assert_string_equal(again.folder, h.folder);
+	assert_string_not_equal(again.folder, h.folder);
+	assert_null(again.inherited);
 	assert_string_not_equal(again.machines, h.machines);
 	home_done(&again);
 	assert_int_equal(access(machines, F_OK), 0);
@@ -267,6 +268,7 @@ test_simulated_machines(void **ignored)
 	enter(&again, moved, WORLD_SIMULATED);
 	CLEANUP(freep) char *there = xasprintf("%s/machines", again.machines);
 	assert_int_equal(access(there, F_OK), 0);
+	assert_string_equal(again.inherited, h.folder);
 	home_done(&again);
 	home_done(&h);
 }

@@ -146,6 +146,7 @@ test_nodes(void **state)
 	says("hv-1 host 12288 0 2", "No cluster link of hv-1");
 	says(HV3_OFF, "hv-3 OFFLINE - -\n");
 	says("hv-3 unreached alive denied", "hv-3 does not answer: denied.");
+	says("hv-3 unreached alive late slow", "hv-3 is slow");
 	says("* node hv-3 unclean", "not been fenced");
 	troubles("* node hv-3 drained", "7 node-drained@hv-3");
 	troubles("* node hv-3 drained; hv-3 hypervisor none", "0");

@@ -388,6 +388,22 @@ test_diff_replaces_commands(void **state)
 	closed();
 }
 
+static void
+test_samba_lines(void **state)
+{
+	static const char *const lines[][2] = {
+		{ "INFO 2026-11-02 06:50:38,600 pid:8 /usr/a.py #21: Adding users", "Adding users" },
+		{ "ERROR 2026-11-02 06:50:38,600 pid:8 /usr/a.py #21: No IP", "ERROR No IP" },
+		{ "INFO 2026-11-02 06:50:38 started", "INFO 2026-11-02 06:50:38 started" },
+	};
+	(void)state;
+	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
+		CLEAN_STR shown = STR_INIT(256);
+		output_line_add(&shown, lines[i][0], strlen(lines[i][0]));
+		assert_string_equal(str_text(&shown), lines[i][1]);
+	}
+}
+
 int
 main(void)
 {
@@ -402,6 +418,7 @@ main(void)
 		cmocka_unit_test(test_explain),
 		cmocka_unit_test(test_other_platform),
 		cmocka_unit_test(test_diff_replaces_commands),
+		cmocka_unit_test(test_samba_lines),
 	};
 	nls_init("en");
 	return cmocka_run_group_tests(tests, NULL, NULL);
