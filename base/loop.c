@@ -253,9 +253,12 @@ on_signal(int signo)
 void
 loop_signal(struct loop *l, int signo, loop_fn fn, void *ctx)
 {
-	struct sigaction sa = { .sa_handler = fn ? on_signal : SIG_DFL };
+	struct sigaction sa = { .sa_handler = fn ? on_signal : SIG_DFL }, before;
 	sigset_t one;
 
+	/* nohup relies on this. */
+	if (signo == SIGHUP && !sigaction(signo, NULL, &before) && before.sa_handler == SIG_IGN)
+		return;
 	sigemptyset(&one);
 	sigaddset(&one, signo);
 	l->handlers[signo] = (struct call){ fn, ctx };

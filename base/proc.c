@@ -244,6 +244,7 @@ proc_spawn(struct proc *p, const struct proc_spec *spec, int ends[3][2])
 
 	sigemptyset(&none);
 	sigfillset(&all);
+	sigdelset(&all, SIGHUP); /* under nohup, an SSH proxy has to outlive the terminal too */
 	posix_spawnattr_init(&attr);
 	posix_spawnattr_setsigmask(&attr, &none);
 	posix_spawnattr_setsigdefault(&attr, &all);
