@@ -238,6 +238,7 @@ libengine_status_a_SOURCES = \
 	engine/status/incidentgroup.c \
 	engine/status/incidentown.c \
 	engine/status/incidenttext.c \
+	engine/status/intent.c engine/status/intent.h \
 	engine/status/job.c engine/status/job.h \
 	engine/status/judge.c \
 	engine/status/load.c engine/status/load.h \
@@ -257,6 +258,7 @@ libengine_status_a_SOURCES = \
 	engine/status/updates.c
 
 libengine_action_a_SOURCES = \
+	engine/action/abandon.c \
 	engine/action/action.h \
 	engine/action/admit.c engine/action/admit.h \
 	engine/action/backup.c engine/action/backup.h \
@@ -271,6 +273,7 @@ libengine_action_a_SOURCES = \
 	engine/action/filechange.c engine/action/filechange.h \
 	engine/action/flow.c engine/action/flow.h \
 	engine/action/flowchange.c engine/action/flowchange.h \
+	engine/action/flowintent.c engine/action/flowintent.h \
 	engine/action/flowrun.c engine/action/flowrun.h \
 	engine/action/foldertask.h \
 	engine/action/history.c engine/action/history.h \
@@ -441,6 +444,7 @@ libbackends_sim_a_SOURCES = \
 	backends/sim/simfault.c backends/sim/simfault.h \
 	backends/sim/simgate.c \
 	backends/sim/siminner.h \
+	backends/sim/simintent.c backends/sim/simintent.h \
 	backends/sim/simload.c backends/sim/simload.h \
 	backends/sim/simlog.c backends/sim/simlog.h \
 	backends/sim/simmember.c \

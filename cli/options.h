@@ -32,6 +32,7 @@ struct options {
 	bool forget; /* of `use` */
 	int last;    /* of `history`; -1 = not given */
 	bool dry;
+	bool abandon;
 	bool commands; /* of `plan` */
 	bool by_hand;  /* of `check` */
 	const char *record;
@@ -126,6 +127,9 @@ extern const char *const option_worlds[], *const option_colors[], *const option_
 #define OPT_DRY_RUN \
 	{ "dry-run", 'n', NULL, OPTION_FLAG, OPTION_AT(dry), \
 	  N_("check the machines and list what would change"), NULL }
+#define OPT_ABANDON \
+	{ "abandon", 0, NULL, OPTION_FLAG, OPTION_AT(abandon), \
+	  N_("give up this command, if status calls it unfinished"), NULL }
 #define OPT_RECORD \
 	{ "record", 0, N_("DIR"), OPTION_TEXT, OPTION_AT(record), \
 	  N_("write a transcript of each node to this directory"), NULL }

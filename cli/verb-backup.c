@@ -286,7 +286,7 @@ backup_run(struct session *s, const struct options *o)
 		input_refused(_("bascule: --label and --dry-run need --vm or --all-vms\n"));
 		return EXIT_INPUT;
 	}
-	if (!o->to || !*o->to) {
+	if (!o->to || !*o->to || o->abandon) {
 		input_refused(_("bascule: name the folder of the backup with --to=DIR, or a VM "
 				"with --vm=VM\n"));
 		return EXIT_INPUT;
@@ -309,7 +309,7 @@ static const struct option_row backup_options[] = {
 	{ "label", 0, N_("TEXT"), OPTION_TEXT, OPTION_AT(given[0].text),
 	  N_("name the backup, and never let it expire"), NULL },
 	OPT_WORLD, OPT_YES, OPT_CONFIRM, OPT_DRY_RUN, OPT_SECRETS, OPT_SPEED, OPT_RECORD,
-	OPT_FAULTS, OPT_JSON,
+	OPT_FAULTS, OPT_JSON, OPT_ABANDON,
 	{ 0 },
 };
 

@@ -194,7 +194,7 @@ request_read(struct action_request *r, const struct session *s, const struct opt
 {
 	size_t end = o->words.n - ends_with_value(o, &s->ws.model);
 
-	*r = (struct action_request){ .type = o->action, .dry = o->dry };
+	*r = (struct action_request){ .type = o->action, .dry = o->dry, .abandons = o->abandon };
 	r->asks_names = o->confirm.n && (o->dry || !o->yes);
 	for (size_t i = 1; i < end; i++)
 		if (!request_add_object(r, o->words.at[i]))
@@ -209,7 +209,7 @@ request_read(struct action_request *r, const struct session *s, const struct opt
 	if (end < o->words.n &&
 	    value_read(r, request_positional(r->type)->name, o->words.at[end], err))
 		return E_INPUT;
-	return request_validate(&s->ws.model, r, err);
+	return request_name_is_taken(&s->ws.model, r) ? 0 : request_validate(&s->ws.model, r, err);
 }
 
 static int
@@ -241,7 +241,7 @@ operate_command(struct session *s, const struct action_type *type, const char *v
 
 static const struct option_row common_options[] = {
 	OPT_WORLD, OPT_YES, OPT_CONFIRM, OPT_DRY_RUN, OPT_SECRETS, OPT_SPEED, OPT_RECORD,
-	OPT_FAULTS, OPT_JSON, { 0 },
+	OPT_FAULTS, OPT_JSON, OPT_ABANDON, { 0 },
 };
 
 static const struct option_row *

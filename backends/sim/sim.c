@@ -8,6 +8,7 @@
 #include <unistd.h>
 #include "backends/sim/sim.h"
 #include "backends/sim/siminner.h"
+#include "backends/sim/simintent.h"
 #include "backends/sim/simlog.h"
 #include "base/nls.h"
 
@@ -450,6 +451,7 @@ exec_arrive(void *ctx)
 		n->base.on_link(n->base.link_ctx, LINK_UP, NULL);
 	exec_head(e);
 	simobstacle_keep_history(e);
+	simintent_keep(e);
 	const char *slow_ms = sim_world_get(&n->sim->world, "slow", n->name);
 
 	if (e->req.verb == VERB_CHECK && slow_ms)
@@ -500,6 +502,7 @@ sim_close(struct transport *t)
 	while (n->execs.n)
 		sim_cancel(t, n->execs.at[0]);
 	vec_free(&n->execs);
+	simintent_disconnect(n);
 	for (size_t i = 0; i < n->sim->nodes.n; i++)
 		if (n->sim->nodes.at[i] == n) {
 			vec_remove(&n->sim->nodes, i);

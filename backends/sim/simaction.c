@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 #include "backends/sim/simcluster.h"
+#include "backends/sim/simintent.h"
 #include "base/wall.h"
 #include "engine/model/names.h"
 
@@ -275,6 +276,7 @@ simaction_check(struct exec *e, const struct task *t)
 		return simupdate_check(e, t);
 	if (t->step->sim_rows && word_in(t->step->sim_rows, "status")) {
 		simupdate_status(e);
+		simintent_status(e);
 		simobstacle_status(e);
 		simvmbackup_status(e);
 		simsnapshot_status(e);
@@ -318,6 +320,8 @@ simaction_apply(struct exec *e)
 	for (char *rest = table; move_next(s, &c, &rest, &m);) {
 		bool forced = a->option && !strcmp(a->option, "force") && *m.vm;
 
+		if (!strcmp(t->step->name, "start"))
+			simintent_boot(s, m.id);
 		sim_world_put(&s->world, SIM_FORCED_OFF, m.vm, forced);
 		if (forced)
 			simcluster_vm_end(s, m.vm);

@@ -49,6 +49,7 @@ struct sim_node {
 	const struct node *node; /* NULL = console */
 	char name[NAME_SIZE];
 	bool connected;
+	char intent_key[NAME_SIZE]; /* of the record that this connection has brought */
 	int64_t down_until_ms; /* while it restarts */
 	VEC(struct exec *) execs;
 };

@@ -2,6 +2,7 @@
 #include <string.h>
 #include "backends/sim/simcluster.h"
 #include "backends/sim/siminner.h"
+#include "backends/sim/simintent.h"
 #include "backends/sim/simversions.h"
 #include "base/wall.h"
 
@@ -32,14 +33,23 @@ simsnapshot_preview(struct exec *e, const struct task *t)
 		simversions_snapshot(e, t->vm->name);
 	if (!first || (!clones && !is_linux(s)))
 		return true;
+	CLEANUP(freep) char *folder = simintent_folder(s, first);
+
+	if (!strcmp(task, "cloned")) {
+		exec_say(e, "@%s row\tfolder\t%s", e->req.nonce, folder);
+		return true;
+	}
+	if (clones && sim_world_get(&s->world, "copy", folder)) {
+		exec_say(e, "@%s reason\tfolder-used\t%s", e->req.nonce, folder);
+		return false;
+	}
 	const struct lun *l = clones ? model_lun(s->model, strrchr(rest, '\t') + 1) : t->lun;
 	unsigned long long bytes = simdisks_bytes(s, t->vm), spare = simrestore_spare_bytes(s, l);
 	unsigned long long reserve = clones ? 0 : strtoull(first, NULL, 10);
 
 	exec_say(e, "@%s row\tneeds\t%llu", e->req.nonce, bytes);
 	if (is_linux(s))
-		exec_say(e, "@%s row\tfolder\t%s/%s", e->req.nonce, s->model->hypervisor.path,
-			 first);
+		exec_say(e, "@%s row\tfolder\t%s", e->req.nonce, folder);
 	else
 		exec_say(e, "@%s row\tfolder\tC:\\ClusterStorage\\%s\\%s", e->req.nonce, l->name,
 			 first);

@@ -1,6 +1,7 @@
 /* The simulated cluster: what holds on its machines. */
 #include <string.h>
 #include "backends/sim/simcluster.h"
+#include "backends/sim/simintent.h"
 #include "backends/sim/simversions.h"
 #include "engine/plan/param.h"
 
@@ -137,6 +138,8 @@ sim_job_finish(struct exec *e)
 		exec_say(e, "@%s reason\truns\t%s", e->req.nonce, t->vm->name);
 		return 1;
 	}
+	if (t->vm && task_gives(t, "vm.defined"))
+		simintent_defined(s, t->vm->name);
 	bool waits = s->model->cluster.platform == PLATFORM_LINUX ||
 		     simvalues_differ(s, t, "vm.memory vm.processors");
 

@@ -5,6 +5,7 @@
 #include <time.h>
 #include "backends/sim/simcluster.h"
 #include "backends/sim/siminner.h"
+#include "backends/sim/simintent.h"
 #include "backends/sim/simversions.h"
 #include "base/wall.h"
 
@@ -216,14 +217,22 @@ simvmbackup_apply(struct exec *e, const struct task *t)
 	const char *vm = object_of(t), *text = t->action->text ? t->action->text : "";
 	const char *failure = sim_world_get(&s->world, "jobfails", vm);
 	CLEAN_STR result = STR_INIT(LINE_BYTES);
+	CLEANUP(freep) char *folder = simintent_folder(s, vm);
 	struct line request;
 
+	if (!strcmp(t->step->name, "discard")) {
+		simintent_discard(s, text, true);
+		return;
+	}
 	line_split(strcmp(t->step->name, "launch") ? text : strchr(text, '\t') + 1, &request);
 	str_addf(&result, "%s\t", t->action->option);
 	if (failure)
 		str_add(&result, failure);
 	else
 		task_do(&result, s, vm, &request);
+	if (!failure)
+		simintent_job_done(s, t->action->option, request.field[0],
+				   strcmp(request.field[0], "clone") ? folder : request.field[1]);
 	outcome_keep(s, request.field[0], vm, failure);
 	sim_world_set(&s->world, "jobresult", vm, result.s);
 	exec_say(e, "@%s row\tstarted\t%s", e->req.nonce, t->action->option);
@@ -277,6 +286,8 @@ simvmbackup_check(struct exec *e, const struct task *t)
 {
 	const char *result = sim_world_get(&e->on->sim->world, "jobresult", object_of(t));
 
+	if (!strcmp(t->step->name, "discard"))
+		return simintent_discard(e->on->sim, t->action->text, false);
 	if (!strcmp(t->step->name, "list"))
 		backups_list(e, t->action->vm);
 	if (!strcmp(t->step->name, "preview"))

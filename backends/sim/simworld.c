@@ -363,6 +363,8 @@ world_load_line(struct sim_world *w, char *line)
 					     "cd\t", "iso\t", "vmbackup\t", "drilled\t",
 					     "jobfails\t", "jobresult\t", "vmsection\t",
 					     "replaced\t", "outcome\t", "repository\t",
+					     "intent\t", "attended\t", "unbooted\t",
+					     "copy\t", "receipt\t",
 					     "snapshot\t", "program\t",
 					     "version\t", "memory\t", "event\t",
 					     "mark\t", "row\t", "applied\t", "booted\t",

@@ -42,6 +42,7 @@ struct action_request {
 	bool asks_backup; /* without --from, the user chooses among several backups */
 	const char *asks; /* an option that a cockpit has to ask for; may be NULL */
 	bool asks_names;  /* even where a yes is enough: --confirm, key scripts of version 1 */
+	bool abandons; /* give up the same request, which is unfinished */
 	bool holds;  /* end after the question, until operation_resume() */
 	bool agreed; /* the caller has asked already; names are still asked for */
 };
@@ -126,6 +127,10 @@ bool request_has_object(const struct action_request *r, const char *name);
 /* One valid request for each VM, by falling priority and then as given. The caller frees them. */
 struct action_request *request_split(const struct model *m, const struct action_request *r,
 				     size_t *n);
+/* The VM that it creates, or else its object. */
+const char *request_subject(const struct action_request *r);
+/* It creates a VM that the file has. That is an error unless the cluster has its record. */
+bool request_name_is_taken(const struct model *m, const struct action_request *r);
 /* "web, db" */
 void request_objects_add(struct str *out, const struct action_request *r);
 /* The action's positional option, or NULL. */
@@ -141,7 +146,7 @@ int request_validate(const struct model *m, const struct action_request *r, stru
 /* "move web hv-2", "resume hv-1 --stay": the form that exercises use. False for other text. */
 bool request_parse(struct action_request *ret, const char *text);
 void request_text_add(struct str *out, const struct action_request *r);
-/* "bascule drain my.ini hv-2 --world=lab", quoted for a shell. */
+/* "bascule drain my.ini hv-2 --world=lab", quoted for a shell. Without ws, the path is FILE. */
 void request_command_add(struct str *out, const struct action_request *r,
 			 const struct workspace *ws);
 

@@ -318,7 +318,7 @@ backup_start_add(struct operation *op)
 
 	if (v->saved)
 		operation_note(op, _("Its saved memory is dropped."));
-	if (v->state == GUEST_STOPPED) {
+	if (operation_vm_stays_off(op)) {
 		operation_note(op, _("It stays off until 'bascule start FILE %s'."), v->name);
 		return;
 	}

@@ -77,16 +77,21 @@ static int
 timers_propose(struct operation *op)
 {
 	const struct cluster *c = &op->status->model->cluster;
+	bool written = operation_was_at(op, "operate/join") ||
+		       operation_was_at(op, "operate/timers cluster") ||
+		       operation_was_at(op, "operate/release");
 	struct status_node **n;
 
 	vec_each(n, &op->status->members)
-		if (!(*n)->answers || (*n)->service)
+		if (!written && (!(*n)->answers || (*n)->service))
 			return operation_refuse(
 				op, _("Run 'bascule shutdown' first, and leave all nodes on."),
 				_("the SBD timers cannot change while the cluster may run on %s"),
 				(*n)->node->name);
-	operation_step_add(op, "operate/timers")->option = "possible";
-	operation_step_add(op, "operate/timers")->option = "devices";
+	if (!written) {
+		operation_step_add(op, "operate/timers")->option = "possible";
+		operation_step_add(op, "operate/timers")->option = "devices";
+	}
 	operation_step_add(op, "operate/join");
 	operation_step_add(op, "operate/timers")->option = "cluster";
 	operation_note(op, _("The SBD timers become watchdog = %u and msgwait = %u. Run 'bascule "

@@ -5,6 +5,7 @@
 #include "base/nls.h"
 #include "engine/action/filechange.h"
 #include "engine/action/flowchange.h"
+#include "engine/action/flowintent.h"
 #include "engine/action/flowrun.h"
 #include "engine/action/history.h"
 #include "engine/run/linkpool.h"
@@ -13,6 +14,7 @@
 enum {
 	TEXT_MAX = 256 * 1024,
 	STALE_MS = 30 * 1000, /* a what-if that is older when it is confirmed is made again */
+	WAIT_MS = 2000, WAITS_MAX = 30, /* for a stop or start that the earlier run has begun */
 };
 
 static void ask_next(struct operation *op);
@@ -169,12 +171,16 @@ whatif_ended(void *ctx, int code)
 		return;
 	}
 	if (operation_revise(op, op->run->rows.at, code ? op->run->rows.n : 0)) {
-		flow_end(op, EXIT_TODO);
+		/* The check may have waited for a killed run's job, since the status. */
+		if (!code && !op->waits++)
+			flow_look(op);
+		else
+			flow_end(op, EXIT_TODO);
 		return;
 	}
 	op->needless = !code && !op->effects.n && !filechange_is_planned(op);
 	if (op->needless)
-		flow_end(op, EXIT_DONE);
+		flow_close(op, EXIT_DONE);
 	else
 		whatif_known(op);
 }
@@ -187,6 +193,7 @@ backup_picked(void *ctx, const char *line)
 	CLEANUP(freep) char *id = line ? xstrndup(line, strcspn(line, " ")) : NULL;
 
 	op->backups.n = 0;
+	op->intent.command = NULL; /* the choice is a part of it */
 	if (id && !op->stopping &&
 	    (*op->request.object ? request_set(&op->request, "from", id)
 				 : request_add_object(&op->request, line)))
@@ -248,17 +255,27 @@ survey_ended(void *ctx, int code)
 		flow_check_run(op, op->survey.step, survey_ended);
 	else if (op->type->only_reads || op->needless)
 		flow_end(op, EXIT_DONE);
-	else if (op->steps.n > 1 && op->steps.at[op->steps.n - 1].adds)
+	else if (op->steps.n > 1 && op->steps.at[op->steps.n - 1].adds &&
+		 !operation_was_at(op, "apply"))
 		flow_obstacles_run(op, obstacles_known);
 	else
 		whatif_known(op);
 }
 
 static bool
-names_unknown_vm(struct operation *op)
+names_wrong_vm(struct operation *op)
 {
+	if (request_name_is_taken(op->status->model, &op->request) && !op->request.abandons)
+		return !op->has_section &&
+		       request_validate(op->status->model, &op->request, &op->err);
 	return op->type->takes_unlisted && !status_vm_unlisted(op->status, op->request.object) &&
 	       request_vm_check(op->status->model, op->request.object, &op->err);
+}
+
+static void
+look_again(void *ctx)
+{
+	flow_look(ctx);
 }
 
 static void
@@ -267,17 +284,20 @@ first_status_done(void *ctx, int code)
 	struct operation *op = ctx;
 
 	flow_status_take(op);
-	op->survey = op->type->survey;
+	flowintent_find(op);
+	op->survey = op->has_section ? (struct action_survey){ 0 } : op->type->survey;
 	if (op->stopping) {
 		flow_end(op, EXIT_STOPPED);
 	} else if (code == EXIT_INPUT) {
 		flow_end_as_run(op, code);
-	} else if (names_unknown_vm(op)) {
+	} else if (names_wrong_vm(op)) {
 		flow_end(op, EXIT_INPUT);
+	} else if (flowintent_must_wait(op) && op->waits++ < WAITS_MAX) {
+		op->dialogue.timer = loop_timer_add(flow_loop(op), WAIT_MS, look_again, op);
 	} else if (operation_propose(op) || filechange_admit(op)) {
 		flow_end(op, op->status->viewer ? EXIT_TODO : EXIT_UNTOLD);
 	} else if (op->needless || (op->type->only_reads && !op->survey.step)) {
-		flow_end(op, EXIT_DONE);
+		flow_close(op, EXIT_DONE);
 	} else if (op->survey.step) {
 		flow_check_run(op, op->survey.step, survey_ended);
 	} else if (op->type->whatif) {
@@ -290,6 +310,7 @@ first_status_done(void *ctx, int code)
 void
 flow_look(struct operation *op)
 {
+	op->err = (struct err){ 0 };
 	op->began_ms = loop_now_ms(flow_loop(op));
 	flow_status_run(op, op->type->places_vms ? STATUS_FIT : STATUS_FULL, first_status_done);
 }
@@ -321,6 +342,7 @@ operation_start(const struct action_front *front, const struct action_request *r
 
 	op->front = *front;
 	op->front.pool = link_pool_new();
+	op->front.intent = NULL;
 	op->hooks = *hooks;
 	op->dialogue = (struct action_dialogue){
 		.front = &op->front, .owner = op, .answered = answered, .report_end = report_end,
@@ -328,7 +350,8 @@ operation_start(const struct action_front *front, const struct action_request *r
 	};
 	if (op->type->absent && !model_vm(&front->ws->model, request->object))
 		op->type = op->type->absent;
-	if (request_validate(&front->ws->model, request, &op->err))
+	if (!request_name_is_taken(&front->ws->model, request) &&
+	    request_validate(&front->ws->model, request, &op->err))
 		flow_end(op, EXIT_INPUT);
 	else
 		flow_look(op);
@@ -341,6 +364,10 @@ operation_stop(struct operation *op, enum stop_how how)
 	bool probing = op->downtimes && !op->acted && op->run->spec.mode == MODE_CHECK;
 
 	op->stopping = true;
+	op->leaving = how == STOP_LEAVE;
+	if (how == STOP_CANCEL && op->front.intent && op->step < op->steps.n)
+		op->cancels_job |= step_has_task(&op->steps.at[op->step],
+						 "clone create fetch verify");
 	if (probing)
 		flow_end(op, EXIT_STOPPED);
 	else if (op->run && !op->dialogue.ended)

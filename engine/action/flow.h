@@ -8,6 +8,7 @@
 #include "engine/action/dialogue.h"
 #include "engine/drill/downtime.h"
 #include "engine/failover/failover.h"
+#include "engine/status/intent.h"
 
 struct operation_hooks {
 	/* The effects are known, and the question comes next. Called again if the cluster has
@@ -29,6 +30,7 @@ struct operation_step {
 	void (*edit)(struct vm *vm);
 	const char *const *only; /* also without an edit */
 	bool adds; /* likewise for op->added, which the cluster file gets first */
+	bool added; /* the same, when the file has that section already */
 	const char *vm; /* action.vm; NULL = the request's */
 	/* With a deadline: when the step powers its guests off, from the start of the operation. */
 	int64_t until_ms;
@@ -38,6 +40,7 @@ struct operation_step {
 	 * repeated there, without any lock, while it returns 7. read() then gets its rows. */
 	const char *follow;
 	action_read_fn read;
+	const char *started_on; /* the node on which an earlier run has started that job, or NULL */
 	/* For a last step after which the nodes no longer answer. The cluster is read and the
 	 * action verified before it, and this function may then add machines to op->away. */
 	void (*finally)(struct operation *op);
@@ -52,6 +55,9 @@ struct operation {
 	struct err err;                 /* why it did not end with 0 */
 	bool acted;                     /* something may have changed */
 	bool file_changed;              /* the cluster file is newer than the workspace's model */
+	/* In op->status, until the change: the record of the same command if that is unfinished. */
+	const struct intent *earlier;
+	bool cancels_job; /* operation_stop() also ends the job that is being followed */
 
 	/* What the action proposes. */
 	struct str title; /* "Drain hv-2?" */
@@ -91,7 +97,10 @@ struct operation {
 	struct absence absence;      /* for such a step */
 	char seconds[24];
 	int64_t began_ms, since_ms;
-	bool stopping;
+	struct intent intent;
+	bool has_section; /* the earlier run has written that of its new VM */
+	unsigned waits;
+	bool stopping, leaving;
 	bool following, lock_lent;
 	int code;
 };
@@ -159,6 +168,16 @@ int operation_refuse_job(struct operation *op, const struct status_vm *v);
 #define operation_done(op, ...) (str_addf(&(op)->done, __VA_ARGS__), str_addc(&(op)->done, '\n'))
 #define operation_undone(op, ...) \
 	(str_addf(&(op)->undone, __VA_ARGS__), str_addc(&(op)->undone, '\n'))
+
+/* ---- flowintent.c: for the proposal of a repeated command ---- */
+
+/* True if the earlier run's job is not started again: it still runs, or its result stays. Its task
+ * must be among these words, unless they are NULL. */
+bool operation_keeps(const struct operation *op, const char *tasks);
+/* True if this step, with any option after a blank, is the last that the earlier run has begun. */
+bool operation_was_at(const struct operation *op, const char *step);
+/* True if the request's VM was stopped by its owner, and not by an unfinished action. */
+bool operation_vm_stays_off(const struct operation *op);
 
 /* ---- node-drain.c ---- */
 

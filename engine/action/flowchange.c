@@ -3,6 +3,7 @@
 
 #include "base/nls.h"
 #include "engine/action/filechange.h"
+#include "engine/action/flowintent.h"
 #include "engine/action/flowrun.h"
 #include "engine/action/history.h"
 #include "engine/run/linkpool.h"
@@ -17,6 +18,73 @@ enum {
 
 static void step_next(struct operation *op);
 static void step_ended(void *ctx, int code);
+
+/* ---- early ends ---- */
+
+static void
+closed(void *ctx, int code)
+{
+	struct operation *op = ctx;
+
+	(void)code;
+	flow_status_take(op);
+	flow_end(op, op->code);
+}
+
+void
+flow_close(struct operation *op, int code)
+{
+	op->code = code;
+	if (flowintent_close(op))
+		flow_status_run(op, STATUS_BRIEF, closed);
+	else
+		flow_end(op, code);
+}
+
+static void
+whereabouts_note(struct operation *op, const struct status_vm *v)
+{
+	const struct status_node *n = status_node(op->status, v->node);
+
+	if (!op->status->quorate || v->state == GUEST_UNKNOWN || (n && !n->answers))
+		operation_undone(op, _("It is unknown whether %s is running."), v->name);
+	else if (*v->node)
+		operation_undone(op, _("%s is now on %s. Its state is: %s."), v->name, v->node,
+				 status_vm_word(v));
+	else
+		operation_undone(op, _("%s now runs on no node. Its state is: %s."), v->name,
+				 status_vm_word(v));
+}
+
+static void
+whereabouts_known(void *ctx, int code)
+{
+	struct operation *op = ctx;
+	const struct status_vm *v;
+
+	(void)code;
+	flow_status_take(op);
+	vec_each(v, &op->status->vms)
+		if (operation_affects(op, v) || operation_is_for(op, v))
+			whereabouts_note(op, v);
+	flow_end(op, op->code);
+}
+
+/* A step has not succeeded. If its node was lost, the others are asked where the guests are. */
+static void
+break_off(struct operation *op, int code)
+{
+	op->code = code;
+	if (op->front.intent && op->intent.open && op->acted)
+		operation_undone(op, _("The same command continues this, and --abandon gives it "
+				       "up."));
+	if (op->run->code == EXIT_UNTOLD || code == EXIT_UNTOLD)
+		flow_status_run(op, STATUS_BRIEF, whereabouts_known);
+	else if (!op->acted && !op->earlier)
+		flow_close(op, code);
+	else
+		flow_end(op, code);
+}
 
 /* ---- after the change ---- */
 
@@ -85,10 +153,14 @@ settle(void *ctx)
 	}
 	op->downtimes = downtimes_free(op->downtimes);
 	history_record(op->front.ws->home.folder, op->effects.at, op->effects.n);
-	if (op->stopping)
-		flow_end(op, op->step < op->steps.n ? EXIT_STOPPED : EXIT_DONE);
-	else
+	if (op->stopping && op->step < op->steps.n) {
+		break_off(op, EXIT_STOPPED);
+	} else if (op->stopping) {
+		flow_close(op, EXIT_DONE);
+	} else {
+		flowintent_close(op);
 		flow_status_run(op, STATUS_BRIEF, last_status_done);
+	}
 }
 
 /* ---- a step that starts a job ---- */
@@ -120,7 +192,11 @@ job_ended(struct operation *op, int code)
 {
 	op->following = false;
 	if (code && (!op->steps.at[op->step].optional || op->stopping)) {
-		flow_end(op, code);
+		/* A first job that has reported its failure has cleaned up too. */
+		if (!op->step && !op->earlier && !op->intent.stopped && !op->run->code)
+			flow_close(op, code);
+		else
+			break_off(op, code);
 		return;
 	}
 	if (code)
@@ -138,7 +214,12 @@ job_checked(void *ctx, int code)
 
 	if (!code) {
 		code = step->read(op, op->run->rows.at, op->run->rows.n);
-		job_ended(op, code ? EXIT_FAILED : EXIT_DONE);
+		if (code && op->cancels_job)
+			err_set(&op->err, E_CANCELLED, _("the job on %s was cancelled"),
+				op->job_node);
+		job_ended(op, !code ? EXIT_DONE : op->cancels_job ? EXIT_STOPPED : EXIT_FAILED);
+	} else if (op->cancels_job && !op->leaving && (code == EXIT_STOPPED || code == EXIT_TODO)) {
+		flow_check_run(op, step->follow, job_checked);
 	} else if (op->stopping) {
 		operation_undone(op, _("The job goes on. To end it, run 'systemctl stop "
 				       "bascule-backup-%s' on %s."), step->option, op->job_node);
@@ -155,33 +236,30 @@ job_checked(void *ctx, int code)
 
 /* A job may take hours, during which a drain or a shutdown has to get through. */
 static void
+job_follow(struct operation *op, const char *node)
+{
+	str_put(op->job_node, sizeof op->job_node, node);
+	op->lock_lent |= op->front.ws->lock >= 0;
+	workspace_unlock(op->front.ws);
+	op->following = op->acted = true;
+	job_checked(op, EXIT_TODO);
+}
+
+static void
 job_started(void *ctx, int code)
 {
 	struct operation *op = ctx;
 
 	op->acted |= op->run->err.code != E_BUSY;
-	if (code || !op->run->rows.n) {
+	if ((code && code != EXIT_STOPPED) || !op->run->rows.n) {
 		op->err = op->run->err;
-		job_ended(op, op->acted ? EXIT_FAILED : EXIT_TODO);
+		job_ended(op, op->stopping ? EXIT_STOPPED : op->acted ? EXIT_FAILED : EXIT_TODO);
 		return;
 	}
-	str_put(op->job_node, sizeof op->job_node, op->run->rows.at[0].node->name);
-	op->lock_lent |= op->front.ws->lock >= 0;
-	workspace_unlock(op->front.ws);
-	op->following = true;
-	job_checked(op, EXIT_TODO);
+	job_follow(op, op->run->rows.at[0].node->name);
 }
 
 /* ---- the change ---- */
-
-static void
-effects_doubt(struct operation *op)
-{
-	const struct effect *e;
-
-	vec_each(e, &op->effects)
-		operation_undone(op, _("It is unknown whether %s is running."), e->name);
-}
 
 /* The guests have been asked to stop. The other steps are planned again with a whole status. */
 static void
@@ -213,10 +291,14 @@ step_ended(void *ctx, int code)
 	}
 	if (code && step->left)
 		operation_undone(op, "%s", step->left);
-	if (code == EXIT_UNTOLD)
-		effects_doubt(op);
+	if (!code && step->added)
+		edits_settle_vm(op->front.ws, &op->added, absence_exists(&op->absence));
 	if (code)
-		flow_end_as_run(op, code == EXIT_TODO ? EXIT_FAILED : code);
+		op->err = op->run->err;
+	if (code && op->err.code == E_BUSY)
+		break_off(op, EXIT_TODO);
+	else if (code)
+		break_off(op, code == EXIT_TODO ? EXIT_FAILED : code);
 	else if (step->finally)
 		finish(op);
 	else if (op->deadline_ms && op->step == 1 && status_is_partial(op->status))
@@ -233,8 +315,12 @@ step_next(struct operation *op)
 			flow_end(op, EXIT_FAILED);
 			return;
 		}
-		flow_step_run(op, MODE_APPLY,
-			      op->steps.at[op->step].follow ? job_started : step_ended);
+		flowintent_step(op);
+		if (op->steps.at[op->step].started_on)
+			job_follow(op, op->steps.at[op->step].started_on);
+		else
+			flow_step_run(op, MODE_APPLY,
+				      op->steps.at[op->step].follow ? job_started : step_ended);
 		return;
 	}
 	op->since_ms = loop_now_ms(flow_loop(op));
@@ -279,6 +365,7 @@ flow_act(struct operation *op)
 			vec_push(&op->dialogue.typed, xstrdup(vm->name));
 	if (op->yes_is_enough && op->type->takes_unlisted && *op->added.name)
 		vec_push(&op->dialogue.typed, xstrdup(op->added.name));
+	op->acted |= op->earlier && !op->steps.n;
 	random_hex(op->id, JOURNAL_ID_BYTES);
 	request_text_add(&op->command, &op->request);
 	op->dialogue.all_named = op->type->typed && op->type->object == OBJECT_CLUSTER;

@@ -18,5 +18,7 @@ void flow_end_as_run(struct operation *op, int code);
 
 /* Runs the steps that the user has agreed to. */
 void flow_act(struct operation *op);
+/* Ends with this code, once any record of the action is closed. */
+void flow_close(struct operation *op, int code);
 
 #endif

@@ -84,9 +84,9 @@ flow_step_run(struct operation *op, enum run_mode mode, void (*done)(void *ctx, 
 	struct steprun_spec spec = {
 		.step = step->id,
 		.only = step->only,
-		.ordinary = step->edit || step->adds || step->only,
+		.ordinary = step->edit || step->adds || step->added || step->only,
 		.absence = &op->absence,
-		.last_vm_is_restored = step->adds && op->added.state == PRESENT,
+		.last_vm_is_restored = (step->adds || step->added) && op->added.state == PRESENT,
 		.action_id = op->id,
 		.command = str_text(&op->command),
 		.args = {
@@ -127,6 +127,7 @@ flow_check_run(struct operation *op, const char *id, void (*done)(void *ctx, int
 	if (op->following) {
 		spec.args.vm = operation_step_vm(op);
 		spec.args.node = op->job_node;
+		spec.args.text = op->cancels_job ? "cancel" : NULL;
 		spec.args.option = op->steps.at[op->step].option;
 		spec.silent_ms = UNREACHED_MS;
 	}
@@ -181,6 +182,7 @@ flow_status_take(struct operation *op)
 
 	status_free(op->before);
 	op->before = op->status;
+	op->earlier = NULL;
 	op->status = status_of(op->run);
 	str_clear(&op->away);
 	vec_each(n, &op->status->nodes)

@@ -36,6 +36,8 @@ foldertasks_admit(struct operation *op)
 	const struct operation_step *step;
 
 	vec_each(step, &op->steps) {
+		if (step->started_on)
+			return 0;
 		if (step->vm || !step->id || !word_in("backup/start backup/snapshot", step->id))
 			continue;
 		CLEANUP(freep) char *task = xstrndup(step->text, strcspn(step->text, "\t"));

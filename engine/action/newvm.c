@@ -158,7 +158,7 @@ newvm_admit(struct operation *op)
 	char id[PATH_SIZE];
 
 	action_vm_id(m, &op->added, id);
-	if (status_vm(op->status, id))
+	if (status_vm(op->status, id) && !operation_was_at(op, "apply"))
 		return operation_refuse(op, _("Use the current cluster file, or another name. "
 					      "'bascule add --existing' writes its section back."),
 					_("the cluster has a VM %s that its file lacks"),
@@ -178,4 +178,26 @@ newvm_step_add(struct operation *op)
 
 	step->vm = op->added.name;
 	step->adds = true;
+}
+
+int
+newvm_rest_propose(struct operation *op)
+{
+	const struct status_node *unknown = status_absence(op->status, &op->absence);
+	struct operation_step *step = operation_step_add(op, "apply");
+	struct vm_backup chosen = { 0 };
+
+	op->added = *model_vm(op->status->model, request_subject(&op->request));
+	step->vm = op->added.name;
+	step->added = true;
+	str_put(chosen.id, sizeof chosen.id, op->earlier->backup);
+	str_put(chosen.vm, sizeof chosen.vm, op->request.object);
+	if (*chosen.id && !op->backups.n)
+		vec_push(&op->backups, chosen);
+	str_addf(&op->title, _("Create %s?"), op->added.name);
+	operation_note(op, _("This section of the cluster file is applied:"));
+	newvm_section_add(&op->notes, op->status->model, &op->added);
+	if (unknown)
+		return filechange_refuse_node(unknown, &op->err);
+	return filechange_pending_admit(op) ? E_STEP : status_releases_admit(op->status, &op->err);
 }

@@ -26,5 +26,7 @@ int newvm_section_admit(struct operation *op);
 void newvm_step_add(struct operation *op);
 /* The lines of a VM's section, without its defaults. */
 void newvm_section_add(struct str *out, const struct model *m, const struct vm *vm);
+/* For a repeated command that has written the section: only that is left to apply. */
+int newvm_rest_propose(struct operation *op);
 
 #endif

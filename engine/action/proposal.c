@@ -5,7 +5,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/action/foldertask.h"
-#include "engine/action/flow.h"
+#include "engine/action/flowintent.h"
 #include "engine/status/job.h"
 
 int
@@ -266,7 +266,7 @@ operation_propose(struct operation *op)
 	if (object_admit(op))
 		return E_STEP;
 	cluster_reset(op);
-	return op->type->propose(op) ? E_STEP : effects_admit(op);
+	return flowintent_propose(op) ? E_STEP : effects_admit(op);
 }
 
 int

@@ -94,6 +94,23 @@ request_split(const struct model *m, const struct action_request *r, size_t *n)
 	return all.at;
 }
 
+const char *
+request_subject(const struct action_request *r)
+{
+	const char *name = request_get(r, *request_get(r, "as") ? "as" : "name");
+
+	return *name ? name : r->object;
+}
+
+bool
+request_name_is_taken(const struct model *m, const struct action_request *r)
+{
+	const char *name = request_subject(r);
+
+	return m->cluster.platform == PLATFORM_LINUX && !m->cluster.adopted && !*r->others &&
+	       model_vm(m, name) && (strcmp(name, r->object) || !strcmp(r->type->name, "add"));
+}
+
 void
 request_objects_add(struct str *out, const struct action_request *r)
 {
@@ -286,13 +303,13 @@ request_command_add(struct str *out, const struct action_request *r, const struc
 	int first = (int)strcspn(command, " ");
 
 	str_addf(out, "bascule %.*s", first, command);
-	shell_word_add(out, ws->path);
+	shell_word_add(out, ws ? ws->path : "FILE");
 	str_add(out, command + first);
 	for (size_t i = 0; object_get(r, i, name); i++) {
 		str_add(out, r->type->command && !*r->others ? " --vm" : "");
 		shell_word_add(out, name);
 	}
 	options_add(out, r, false);
-	if (ws->world != WORLD_REAL)
+	if (ws && ws->world != WORLD_REAL)
 		str_addf(out, " --world=%s", world_id(ws->world));
 }

@@ -187,9 +187,29 @@ stage_next(struct update *u)
 }
 
 static void
+intent_closed(void *ctx, int code)
+{
+	struct update *u = ctx;
+
+	(void)code;
+	end(u, u->code);
+}
+
+/* A status reaches the hypervisors that are not selected too. */
+static void
 lists_deleted(struct update *u)
 {
-	end(u, u->code);
+	const struct intent *recorded = status_intent(u->status, u->intent.key);
+
+	if (!recorded || !recorded->open) {
+		end(u, u->code);
+		return;
+	}
+	u->intent.open = false;
+	u->front.intent = intent_line(u->arena, &u->intent, u->status);
+	const struct action_front front = front_for(u, false);
+
+	u->run = status_ask(&front, STATUS_BRIEF, intent_closed, u);
 }
 
 static void
@@ -271,6 +291,7 @@ ask_next(struct update *u)
 
 	if (!name && u->request.agreed) {
 		u->approved = true;
+		u->front.intent = intent_line(u->arena, &u->intent, u->status);
 		look(u);
 		return;
 	}
@@ -458,6 +479,18 @@ look(void *ctx)
 
 /* ---- public ---- */
 
+static const char *
+command_of(struct update *u)
+{
+	CLEAN_STR text = STR_INIT(TEXT_MAX);
+	const char *before = u->request.only_reboot ? " " : " --nodes=";
+
+	str_add(&text, u->request.only_reboot ? "reboot FILE" : "update FILE");
+	for (const char *const *name = u->request.nodes; name && *name; name++, before = ",")
+		str_addf(&text, "%s%s", before, *name);
+	return arena_strdup(u->arena, text.s);
+}
+
 struct update *
 update_start(const struct action_front *front, const struct update_request *request,
 	     const struct update_hooks *hooks)
@@ -473,6 +506,7 @@ update_start(const struct action_front *front, const struct update_request *requ
 	u->hooks = *hooks;
 	u->arena = arena_new();
 	u->away = STR_INIT(TEXT_MAX);
+	u->intent = intent_new(u->arena, "update", command_of(u));
 	update_select(u);
 	if (update_check(&front->ws->model, request, &u->err))
 		end(u, EXIT_INPUT);

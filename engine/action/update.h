@@ -66,6 +66,7 @@ struct update {
 	struct operation *op;
 	struct arena *arena;
 	struct str away;
+	struct intent intent;
 	void (*then)(struct update *u);
 	size_t at; /* the node of a what-if, or the stage of the current node */
 	int64_t waiting_since_ms;

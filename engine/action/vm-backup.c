@@ -97,6 +97,7 @@ const struct action_type action_backup = {
 /* The trouble of one VM does not keep the others from being backed up. */
 const struct action_type action_backup_all = {
 	.name = "backup",
+	.command = "backup --all-vms",
 	.object = OBJECT_CLUSTER,
 	.options = { { .name = "label", .value = VALUE_TEXT } },
 	.tolerates = TOLERANCE_BACKUP(0),

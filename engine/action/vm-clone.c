@@ -50,6 +50,8 @@ clone_propose(struct operation *op)
 					      folder ? folder->field[0] : vm->name,
 					      has_user_data(vm) ? "yes" : "no", vm->lun)))
 		return E_STEP;
+	if (operation_keeps(op, NULL))
+		op->survey.text = arena_printf(op->arena, "cloned\t%s\t-\t%s", vm->name, vm->lun);
 	newvm_step_add(op);
 	if (!op->found.at)
 		return 0;

@@ -51,6 +51,8 @@ folder_admit(struct operation *op, const struct step_row *folder)
 	if (!folder || !room || *folder->field[0] != '/')
 		return operation_refuse(op, _("Name another LUN with --lun."),
 					_("the LUN %s is not mounted"), op->added.lun);
+	if (operation_keeps(op, NULL))
+		return 0;
 	status_amount_add(&size, backup_number(room->field[0]));
 	if (backup_number(room->field[0]))
 		return operation_refuse(op, _("Name another LUN with --lun."),

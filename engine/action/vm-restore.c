@@ -43,7 +43,7 @@ overwrite_propose(struct operation *op, const struct step_row *room)
 	CLEAN_STR size = STR_INIT(TEXT_MAX);
 
 	status_amount_add(&size, missing ? missing : backup_number(room->field[0]));
-	if (missing)
+	if (missing && !operation_keeps(op, NULL))
 		return operation_refuse(op, _("Free some space there or enlarge the LUN, then try "
 					      "again."),
 					_("the LUN %s needs %s more free space"), v->vm->lun,
@@ -86,7 +86,8 @@ start_propose(struct operation *op)
 
 	if (unknown)
 		return filechange_refuse_node(unknown, &op->err);
-	step->only = missing_count(op->status) > 1 ? own : all;
+	step->only = missing_count(op->status) > (operation_vm(op)->control == CONTROL_OUTSIDE)
+			     ? own : all;
 	step->left = arena_printf(op->arena, _("%s has its disks, but was not started. Fix the "
 					       "cause, then run 'bascule apply'."),
 				  op->request.object);
@@ -103,7 +104,7 @@ restore_verify(struct operation *op)
 	const struct status_vm *v = operation_vm(op);
 	size_t missing = missing_count(op->status);
 
-	if (!op->steps.at[op->steps.n - 1].only || !op->status->viewer)
+	if (!op->steps.n || !op->steps.at[op->steps.n - 1].only || !op->status->viewer)
 		return;
 	CLEAN_STR running = STR_INIT(PATH_SIZE);
 
@@ -140,7 +141,8 @@ restore_propose(struct operation *op)
 		       backup_describe(op, b));
 	if (losses_note_restore(op, v))
 		return E_STEP;
-	if (room && backup_number(room->field[0])) {
+	if (room && (operation_keeps(op, NULL) ? operation_keeps(op, "verify overwrite")
+					       : backup_number(room->field[0]) > 0)) {
 		if (overwrite_propose(op, room))
 			return E_STEP;
 	} else {
@@ -155,7 +157,9 @@ restore_propose(struct operation *op)
 		backup_swap_add(op, "commit", b->id, committed);
 	}
 	backup_notes_add(op);
-	return v->control == CONTROL_OUTSIDE ? start_propose(op) : 0;
+	if (v->control == CONTROL_OUTSIDE || operation_was_at(op, "apply"))
+		return start_propose(op);
+	return 0;
 }
 
 static int

@@ -19,7 +19,7 @@ snapshot_job_add(struct operation *op, const char *task)
 
 	backup_job_add(op, task, NULL, NULL)->id = "backup/snapshot";
 	op->survey.text = task;
-	if (!v->job.kind)
+	if (!v->job.kind || operation_keeps(op, NULL))
 		return 0;
 	if (!v->job.scheduled || str_starts(task, "clone") ||
 	    status_program_lacks(status_node(op->status, v->job.node), PROGRAM_CANCELS_SCHEDULED))

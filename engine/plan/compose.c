@@ -152,6 +152,13 @@ compose_head(const struct compose *c, const struct compose_head *h, struct str *
 		d->quote(out, h->history);
 		str_addc(out, '\n');
 	}
+	if (h->intent) {
+		str_add(out, "intent_keep ");
+		d->quote(out, h->intent);
+		str_addc(out, '\n');
+	}
+	if (h->settles_intents && c->plan->catalog->platform == PLATFORM_LINUX)
+		str_add(out, "intents_settle\n");
 	str_add(out, "bascule_boot\n");
 	if (h->reboot_from) {
 		str_add(out, "bascule_reboot ");

@@ -43,6 +43,8 @@ struct compose_head {
 	size_t ntaken;
 	const char *reboot_from; /* restart the node if this is still its boot id; NULL = no */
 	const char *history; /* the applied cluster files, for the node to keep; may be NULL */
+	const char *intent;  /* likewise the record of an action (engine/status/intent.h) */
+	bool settles_intents; /* the whole file is applied, which ends the actions that edit it */
 	bool share_reads; /* the checks may share answers of Pacemaker (steps/lib/reads.sh) */
 	bool cancel_jobs; /* the running jobs of this cluster give up what they safely can */
 	bool list_jobs; /* tell which jobs of this cluster are there */

@@ -51,6 +51,10 @@ request_head_for(struct request *req, enum lease lease)
 		head.history = str_text(&l->run->history_text);
 		l->history_serial = l->run->history.entries.at[0].serial;
 	}
+	if (l->node && (l->node->roles & ROLE_HYPERVISOR)) {
+		head.intent = l->run->opts.intent;
+		head.settles_intents = l->run->applied_all;
+	}
 	head.cancel_jobs = l->run->cancelling;
 	head.list_jobs = l->contact == CONTACT_NEW && l->requests == 1;
 	return head;

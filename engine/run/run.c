@@ -170,6 +170,7 @@ run_close(struct run *r)
 	run_compare_all(r);
 	run_count(r, &st);
 	r->applied = st.changed || run_code(r) == EXIT_DONE;
+	r->applied_all = r->admitted && !r->plan->partial && run_code(r) == EXIT_DONE;
 	vec_each(l, &r->links)
 		if ((*l)->contact == CONTACT_READY && !(r->stopping && (*l)->silent) &&
 		    ((*l)->leased || (*l)->ended.n || (r->applied && admission_owes_history(*l))))

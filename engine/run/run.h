@@ -43,6 +43,7 @@ struct run_opts {
 	const struct model *last_applied; /* by this admin host; or NULL */
 	bool last_vm_is_restored; /* so its section does not make the cluster file an older one */
 	const char *replaced; /* the node of apply --replace, which is confirmed; may be NULL */
+	const char *intent;   /* a record that each script brings to its hypervisor; may be NULL */
 	bool proofs_later;
 	/* A secret that is known without asking anybody; NULL = it is not. May be NULL. */
 	const char *(*secret)(void *ctx, const char *name);

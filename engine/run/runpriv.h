@@ -356,6 +356,7 @@ struct run {
 	bool admitted;           /* the first checks have refused nothing */
 	bool judged;             /* … and neither has what came since */
 	bool applied;            /* at its close: it has succeeded, or changed something */
+	bool applied_all; /* while closing: the cluster is as its whole file says */
 	struct history history;
 	struct str history_text; /* for the members to keep; empty = nothing */
 	struct request *requests;

@@ -53,6 +53,7 @@ void status_starts_judge(struct status *s);
 void status_absence_judge(const struct reading *r);
 void status_releases_judge(struct status *s);
 void status_updates_judge(const struct reading *r);
+void status_intents_judge(const struct reading *r);
 void status_losses_judge(const struct reading *r);
 void status_verdict_set(struct status *s);
 

@@ -223,6 +223,7 @@ status_from_rows(const struct model *m, const struct step *step, const struct st
 	status_absence_judge(&r);
 	status_releases_judge(s);
 	status_updates_judge(&r);
+	status_intents_judge(&r);
 	if (s->quorate)
 		status_losses_judge(&r);
 	status_verdict_set(s);

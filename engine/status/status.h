@@ -241,6 +241,7 @@ struct status {
 	VEC(struct status_space) spaces;
 	VEC(struct status_trouble) troubles; /* the worst first */
 	VEC(struct status_lack) lacks;
+	struct intent *intents;  /* a list (intent.h) */
 	VEC(const char *) notes; /* sentences that change no verdict */
 	struct arena *arena;
 };

@@ -235,6 +235,7 @@ run_begin(struct steprun *a)
 		.confirmed = a->front.confirmed,
 		.given_ctx = a->front.given_ctx,
 		.pool = a->front.pool,
+		.intent = a->front.intent,
 	};
 
 	a->run = run_new(ws->loop, a->plan, ws->sv, &a->asker, &opts, &sink, 1);

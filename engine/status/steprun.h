@@ -24,6 +24,7 @@ struct action_front {
 	bool (*confirmed)(void *ctx, const char *name);
 	void *given_ctx;
 	struct link_pool *pool;
+	const char *intent;
 };
 
 struct steprun;

@@ -30,7 +30,7 @@ is_completed(const char *command, bool has_placeholder)
 
 	if (action)
 		return has_placeholder || action->object == OBJECT_CLUSTER;
-	if (word_in("backup console script", command))
+	if (word_in("backup console reboot script", command))
 		return has_placeholder;
 	return word_in("apply check doctor drill history nas plan report status teardown undo "
 		       "update why", command);

@@ -102,6 +102,11 @@ class Swap(unittest.TestCase):
     def texts(self, ending=''):
         return {node.read(FOLDER / (name + ending)) for name in self.FILES}
 
+    def test_only_the_same_command_keeps_a_fetched_copy(self):
+        put(FOLDER / 'restore.part/.receipt', 'abc own\n')
+        for token, days, kept in ('abc_1', 0, True), ('abc_1', 1, False), ('def_1', 0, False), ('abc', 0, False):
+            self.assertEqual(restore.renew(node.Job('web', FOLDER, token), 'fetch', aged(days).id), kept)
+
     def test_crash_before_each_rename(self):
         for survived in range(10):
             self.setUp()

@@ -395,6 +395,7 @@ status_disks()
 	done <<-EOF
 	$status_needs
 	EOF
+	[ -n "$resources" ] || leftovers_list
 	[ -n "$status_images" ] || return 0
 	[ -n "$resources" ] || status_folders
 	[ -n "$resources" ] || { step_text sections.awk && printf %s "$status_images" | awk "$REPLY"; }
@@ -716,6 +717,7 @@ check()
 	program_level
 	row program "$level"
 	status_jobs
+	intents_each intent_tell
 	status_latency
 	status_applied
 	status_backups

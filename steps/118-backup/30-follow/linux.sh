@@ -10,6 +10,7 @@ follow_ended()
 check()
 {
 	follow_folder=$backup_requests/$action_option
+	[ "${action_text:-}" != cancel ] || systemctl stop --no-block "bascule-backup-$action_option" 2>/dev/null
 	until_clock 60 follow_ended || todo running || return
 	first_line "$follow_folder/result" || fail lost "$node_name" || return
 	backup_row "$line"

@@ -1,5 +1,6 @@
 # $action_text has the task, then: the bytes to reserve and a label; or a clone's folder (in the preview, its name),
 # whether it has user data, and its LUN. The preview has no $action_option.
+# That of a copy which is kept has the task "cloned".
 
 # Overrides the library. An action may have no pins, so the LUN is known by its mount point alone.
 vm_mounted() { mountpoint -q "$point" || todo not-mounted "$point" "$lun_name"; }
@@ -18,16 +19,19 @@ snapshot_fits()
 	vm_room "$1" >/dev/null || todo no-reserve "$vm_name" $(($1 >> 20)) "$lun_name"
 }
 
-# NAME LUN
+# NAME LUN ORIGINAL
 snapshot_clone_fits()
 {
 	[ "$2" = "$lun_name" ] || lun_saved=
 	vm_name=$1 lun_name=$2
 	vm_folder
 	vm_mounted || return
-	[ ! -e "$folder" ] || todo folder-used "$folder" || return
-	vm_room "$snapshot_needs" || return 7
 	row folder "$folder"
+	[ "$snapshot_task" != cloned ] || return 0
+	[ ! -e "$folder" ] || todo folder-used "$folder" || return
+	# The job first deletes what a power cut has left.
+	snapshot_left=$(du -s -B 1 "$point/$3.clone.part" 2>/dev/null | cut -f 1)
+	vm_room $((snapshot_needs - ${snapshot_left:-0})) || return 7
 }
 
 snapshot_preview()
@@ -36,6 +40,7 @@ snapshot_preview()
 	$action_text
 	EOF
 	vm_mounted && snapshot_is_known || return
+	[ "$snapshot_task" != cloned ] || { snapshot_clone_fits "$snapshot_first" "$snapshot_lun"; return; }
 	vm_job_allowed || return 7
 	[ -s "$folder/$domain.xml" ] || todo other-folder "$vm_name" "$folder" || return
 	snapshot_needs=$(bascule-backup needs "$domain" "$folder" "$snapshot_task" 2>&1) ||
@@ -44,7 +49,7 @@ snapshot_preview()
 	case $snapshot_task in
 	snapshot) snapshot_fits "$snapshot_first" ;;
 	snapshot-revert) version_snapshot "$domain" "$folder" && version_defined "$domain" "$folder" ;;
-	clone) snapshot_clone_fits "$snapshot_first" "$snapshot_lun" ;;
+	clone) snapshot_clone_fits "$snapshot_first" "$snapshot_lun" "$domain" ;;
 	esac
 }
 

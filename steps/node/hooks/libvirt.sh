@@ -5,4 +5,5 @@
 case $2 in
 started | stopped) setsid --fork /usr/local/lib/bascule/current/bin/record-boot.sh "$2" >/dev/null 2>&1 ;;
 esac
+[ "$2" != started ] || [ ! -e "/var/lib/bascule/intents/vm-$1" ] || touch "/var/lib/bascule/intents/vm-$1.booted"
 exit 0

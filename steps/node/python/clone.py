@@ -7,6 +7,7 @@ import node
 import overlay
 import snapshot
 import take
+from folder import RECEIPT
 from node import Job, remove, sync
 
 
@@ -37,6 +38,8 @@ def clone(job: Job, destination: str, seeded: str) -> list[object]:
     if status is not None:
         take.begin(job, status, served)
     take.copy_small_files(job, disks, part)
+    if receipt := job.receipt(is_copy=True):
+        node.replace(part / RECEIPT, receipt)
     job.total_bytes = sum(disk.size_bytes for disk in disks)
     for disk in disks:
         source = next((['-f', 'raw', one.source] for one in served if one.file == disk.file),

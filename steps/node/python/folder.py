@@ -18,6 +18,7 @@ SNAPSHOT_FORMAT = '1'
 RESTORE_PART, RESTORE_READY = 'restore.part', 'restore.ready'
 COMPLETE, VERIFIED = '.complete', '.verified'  # in restore.part: the id of its backup, or of one that was only read
 UNFINISHED = 'restore.unfinished'  # the disks were deleted to make room for the backup with this id
+RECEIPT = '.receipt'  # the id of the command that has brought these disks (docs/dev/intents.md)
 FETCHED_SECONDS = 6 * 60 * 60  # after that, the admin host has given the restore up
 DO_NOT_CACHE = 3
 
@@ -36,7 +37,7 @@ FILES = (
     ('disk.img disk.*.img disk.*.raw disk.iso cd.iso disk.tpmstate.previous @.state*', Use.MOVE | Use.ERASE),
     ('*.before *.before.[0-9]* restore.ready restore.unfinished snapshot .booted', Use.MOVE | Use.ERASE),
     ('applied.definition applied.section booted.hardware', Use.MOVE | Use.ERASE),
-    ('backup.last job cd.iso.new hardware.new', Use.MOVE | Use.ERASE),
+    ('backup.last job .receipt cd.iso.new hardware.new', Use.MOVE | Use.ERASE),
     ('*.img *.raw *.iso *.previous *.new *.state *.state.* manifest.json', Use.MOVE),
     ('disk.nvram disk.tpm disk.tpmstate* disk.*.sparse disk.seed disk.virtio cd.iso* user-data', ~Use(0)),
     ('kernel initrd disk.kernel disk.initrd disk.dtb disk.acpi* hardware* @.xml.kept backup.series', ~Use(0)),
@@ -252,7 +253,7 @@ def main(words: list[str]) -> int:
             print(reserved_bytes(Path(lun), dict(zip(saving[::2], map(int, saving[1::2])))))
         case ['erasable', path]:
             guard = [link for link in [Path(path, MOVING)] if link.is_symlink()]
-            print(*Folder(Path(path)).files(Use.ERASE), *guard, sep='\0', end='')
+            print(*Folder(Path(path)).files(Use.ERASE), *guard, f'{path}.clone.part', sep='\0', end='')
         case _:
             return 2
     return 0

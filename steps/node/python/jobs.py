@@ -100,6 +100,8 @@ def needed_bytes(domain: str, folder: Path, task: str) -> int:
 
 def work(job: Job, task: str, arguments: list[str]) -> list[object] | None:
     node.admit(job.domain, job.folder, Task.named(task))
+    if task in ('fetch', 'verify') and restore.renew(job, task, *arguments):
+        return []
     clean(job)
     if job.folder.exists() and node.live_status(job.domain) is None:
         restore.swap(job.domain, job.folder)

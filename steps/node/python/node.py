@@ -187,6 +187,11 @@ class Job:
     done_bytes: int = 0
     reported: float = field(default=0, init=False)
 
+    def receipt(self, is_copy: bool = False) -> str:
+        """Empty for a job whose command keeps no record."""
+        record_id, found, _ = self.token.partition('_')
+        return f'{record_id} {"copy" if is_copy else "own"}\n' if found else ''
+
     def report_progress(self) -> None:
         if time.monotonic() - self.reported < 1 and self.done_bytes < self.total_bytes:
             return

@@ -12,7 +12,7 @@ import definition
 import download
 import node
 import repository
-from folder import COMPLETE, RESTORE_PART, RESTORE_READY, UNFINISHED, VERIFIED
+from folder import COMPLETE, RECEIPT, RESTORE_PART, RESTORE_READY, UNFINISHED, VERIFIED
 from node import Failure, Job, Record, locked, remove, sync
 from repository import Backup, Manifest
 
@@ -81,6 +81,8 @@ def prepare(job: Job, backup: Backup, deleting: bool = False) -> Manifest:
     part.mkdir()
     manifest = repository.fetch_files(backup, part)
     require_room(manifest, job.folder, deleting)
+    if receipt := job.receipt(is_copy=backup.domain != job.domain):
+        node.replace(part / RECEIPT, receipt)
     remove(part / 'manifest.json')
     # The second word keeps another cluster's backups without an origin from counting as this one's.
     series = backup.tags.get('series', backup.id)
@@ -109,6 +111,15 @@ def fill(job: Job, backup: Backup, manifest: Manifest) -> list[object]:
         download.create_disk(job.folder / PART / disk['file'], disk['bytes'], allocate=True)
     download.write_disks(job, backup, manifest, job.folder / PART, allocate=True)
     return seal(job.folder / PART, COMPLETE, backup.id)
+
+
+def renew(job: Job, task: str, backup_id: str) -> bool:
+    """True if an earlier run of the same command has done this fetch or verify. That then counts as new."""
+    mark = job.folder / PART / (COMPLETE if task == 'fetch' else VERIFIED)
+    if not job.receipt() or node.read(mark.with_name(RECEIPT)) != job.receipt() or node.read(mark) != backup_id:
+        return False
+    mark.touch()
+    return True
 
 
 def fetch(job: Job, backup_id: str) -> list[object]:
@@ -182,6 +193,8 @@ def put_back(job: Job) -> list[object]:
             shutil.copytree(path, part / path.stem)
         else:
             os.link(path, part / path.stem)
+    if receipt := job.receipt():
+        node.replace(part / RECEIPT, receipt)
     return seal(part, COMPLETE, REPLACED)
 
 
@@ -229,7 +242,7 @@ def swap(domain: str, folder: Path) -> None:
         sync(ready)
         for path in sorted(ready.iterdir()):
             current, before = folder / path.name, folder / f'{path.name}.before'
-            if keeping and current.exists():
+            if keeping and current.exists() and path.name != RECEIPT:
                 if before.exists():  # an earlier release has begun this swap
                     retire(before, False)
                 current.rename(before)

@@ -1,0 +1,168 @@
+/* The records of actions on simulated nodes, and the copies that their jobs leave. */
+#include "backends/sim/simintent.h"
+
+#include <signal.h>
+#include <string.h>
+#include <unistd.h>
+
+enum { LINE_BYTES = 8192 };
+
+#define ROW(e, fmt, ...) exec_say(e, "@%s row\t" fmt, (e)->req.nonce, __VA_ARGS__)
+
+static char *
+first_field(const char *line)
+{
+	return xstrndup(line, strcspn(line, "\t"));
+}
+
+/* ---- records ---- */
+
+static void
+record_keep(struct sim_node *n, const char *kind, const char *quoted)
+{
+	struct sim_world *w = &n->sim->world;
+	CLEAN_STR line = STR_INIT(LINE_BYTES);
+
+	for (; !str_starts(quoted, "'\n"); quoted += *quoted == '\'' ? strlen("'\\''") : 1)
+		str_addc(&line, *quoted);
+	CLEANUP(freep) char *key = first_field(line.s), *pid = xasprintf("%d", (int)getpid());
+	const char *was = sim_world_get(w, kind, key), *rest = line.s + strlen(key) + 1;
+
+	if (was && atoll(was) >= atoll(rest))
+		return;
+	str_put(n->intent_key, sizeof n->intent_key, key);
+	sim_world_set(w, kind, key, rest);
+	sim_world_set(w, "attended", key, pid);
+	sim_world_put(w, "unbooted", key, true);
+	sim_world_save(w);
+}
+
+static void
+records_settle(struct sim_world *w, const char *kind)
+{
+	size_t at = 0;
+
+	for (const char *line; (line = sim_world_next(w, kind, &at));) {
+		const char *state = strstr(line, "\topen\tapply\t");
+
+		if (!state)
+			continue;
+		CLEANUP(freep) char *key = first_field(line);
+		CLEANUP(freep) char *rest = xasprintf("%lld\tclosed%s", atoll(line + strlen(key)),
+						      state + strlen("\topen"));
+
+		sim_world_set(w, kind, key, rest);
+	}
+}
+
+void
+simintent_keep(struct exec *e)
+{
+	static const char call[] = "\nintent_keep '";
+	CLEANUP(freep) char *kind = xasprintf("intent\t%s", e->on->name);
+	const char *at = strstr(e->req.script, call);
+
+	if (at)
+		record_keep(e->on, kind, at + strlen(call));
+	else if (!e->req.ntasks && strstr(e->req.script, "\nintents_settle\n"))
+		records_settle(&e->on->sim->world, kind);
+}
+
+void
+simintent_disconnect(struct sim_node *n)
+{
+	if (*n->intent_key)
+		sim_world_set(&n->sim->world, "attended", n->intent_key, NULL);
+}
+
+void
+simintent_boot(struct sim *s, const char *id)
+{
+	sim_world_put(&s->world, "unbooted", id, false);
+}
+
+static void
+record_tell(struct exec *e, const char *line)
+{
+	const struct sim_world *w = &e->on->sim->world;
+	CLEANUP(freep) char *key = first_field(line);
+	const char *pid = sim_world_get(w, "attended", key);
+	long long serial = atoll(line + strlen(key));
+
+	ROW(e, "intent\t%s", line);
+	if (pid && !kill((pid_t)atoll(pid), 0))
+		ROW(e, "intent-sign\t%s\t%lld\tattended", key, serial);
+	if (!sim_world_has(w, "unbooted", key))
+		ROW(e, "intent-sign\t%s\t%lld\tbooted", key, serial);
+}
+
+void
+simintent_status(struct exec *e)
+{
+	const struct sim_world *w = &e->on->sim->world;
+	CLEANUP(freep) char *kind = xasprintf("intent\t%s", e->on->name);
+	const char *line;
+
+	for (size_t at = 0; (line = sim_world_next(w, kind, &at));)
+		record_tell(e, line);
+	for (size_t at = 0; (line = sim_world_next(w, "jobresult", &at));)
+		if (strstr(line, "\tok\t"))
+			ROW(e, "intent-job%s", strchr(line, '\t'));
+	for (size_t at = 0; (line = sim_world_next(w, "receipt", &at));)
+		ROW(e, "receipt%s", line + strcspn(line, "\t"));
+	for (size_t at = 0; (line = sim_world_next(w, "copy", &at));)
+		ROW(e, "leftover\t-\t%s", line);
+}
+
+/* ---- copies ---- */
+
+void
+simintent_job_done(struct sim *s, const char *token, const char *task, const char *folder)
+{
+	if (!token || !strchr(token, '_'))
+		return;
+	CLEANUP(freep) char *id = xstrndup(token, strcspn(token, "_"));
+	CLEANUP(freep) char *part = xasprintf("%s/restore.part", folder);
+
+	if (word_in("fetch verify put-back commit overwrite", task))
+		sim_world_set(&s->world, "copy", part,
+			      word_in("commit overwrite", task) ? NULL : id);
+	if (word_in("clone create", task))
+		sim_world_set(&s->world, "copy", folder, id);
+	if (word_in("clone create commit overwrite", task))
+		sim_world_set(&s->world, "receipt", folder, id);
+}
+
+bool
+simintent_discard(struct sim *s, const char *id, bool change)
+{
+	size_t at = 0;
+
+	for (const char *line; (line = sim_world_next(&s->world, "copy", &at));) {
+		CLEANUP(freep) char *path = first_field(line);
+		CLEANUP(freep) char *disk = xasprintf("vm.disk(%s)", basename(path));
+
+		if (!str_ends(line, id))
+			continue;
+		if (change) {
+			sim_world_set(&s->world, "copy", path, NULL);
+			sim_world_put(&s->world, "fact", disk, false);
+		}
+		return false;
+	}
+	return true;
+}
+
+char *
+simintent_folder(const struct sim *s, const char *vm)
+{
+	return xasprintf("%s/%s", s->model->hypervisor.path, vm);
+}
+
+void
+simintent_defined(struct sim *s, const char *vm)
+{
+	CLEANUP(freep) char *folder = simintent_folder(s, vm);
+
+	sim_world_set(&s->world, "copy", folder, NULL);
+}

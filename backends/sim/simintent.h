@@ -1,0 +1,22 @@
+/* What steps/lib/intent.sh does on a real node. docs/dev/simulation.md has the lines. */
+#ifndef BACKENDS_SIMINTENT_H
+#define BACKENDS_SIMINTENT_H
+
+#include "backends/sim/siminner.h"
+
+/* Stores or closes records, as the script's head says. */
+void simintent_keep(struct exec *e);
+void simintent_disconnect(struct sim_node *n);
+void simintent_boot(struct sim *s, const char *id);
+void simintent_status(struct exec *e);
+
+/* The caller frees it. */
+char *simintent_folder(const struct sim *s, const char *vm);
+/* Notes the copy and the receipt that the job leaves in this folder. The token may be NULL. */
+void simintent_job_done(struct sim *s, const char *token, const char *task, const char *folder);
+/* The VM's folder is no longer a leftover. */
+void simintent_defined(struct sim *s, const char *vm);
+/* True if the record with this id has no copy. Otherwise `change` deletes it. */
+bool simintent_discard(struct sim *s, const char *id, bool change);
+
+#endif

@@ -1,0 +1,211 @@
+/* Writes and reads the records of actions, and reports those that are unfinished. */
+#include "engine/status/intent.h"
+
+#include <string.h>
+#include <unistd.h>
+#include "base/nls.h"
+#include "base/wall.h"
+#include "engine/status/reading.h"
+
+enum { KEY, SERIAL, STATE, STEP, ID, TOKEN, JOB, FLAGS, OWNER, BACKUP, LUN, MEMORY, DISK, COMMAND };
+
+static struct intent *
+intent_find(const struct status *s, const char *key)
+{
+	struct intent *i = s->intents;
+
+	while (i && strcmp(i->key, key) != 0)
+		i = i->next;
+	return i;
+}
+
+const struct intent *
+status_intent(const struct status *s, const char *key)
+{
+	return intent_find(s, key);
+}
+
+/* ---- writing ---- */
+
+struct intent
+intent_new(struct arena *arena, const char *key, const char *command)
+{
+	char id[2 * INTENT_ID_BYTES + 1], host[HOST_SIZE] = "";
+
+	random_hex(id, INTENT_ID_BYTES);
+	if (gethostname(host, sizeof host - 1))
+		*host = '\0';
+	return (struct intent){
+		.key = key, .open = true, .command = command, .owner = arena_strdup(arena, host),
+		.id = arena_strdup(arena, id), .step = "", .job = "", .token = "", .backup = "",
+		.lun = "", .job_node = "", .leftovers = "",
+	};
+}
+
+static const char *
+or_dash(const char *text)
+{
+	return *text ? text : "-";
+}
+
+/* The date lets the record outrank one that only an absent node has. */
+const char *
+intent_line(struct arena *arena, struct intent *i, const struct status *s)
+{
+	const struct intent *last = status_intent(s, i->key);
+
+	if (s->model->cluster.platform != PLATFORM_LINUX)
+		return NULL;
+	if (last && last->serial > i->serial)
+		i->serial = last->serial;
+	i->serial = wall_now() * 1000 > i->serial ? wall_now() * 1000 : i->serial + 1;
+	return arena_printf(arena,
+			    "%s\t%lld\t%s\t%s\t%s\t%s\t%s\t%s %s %s\t%s\t%s\t%s\t%llu\t%llu\t%s",
+			    i->key, (long long)i->serial, i->open ? "open" : "closed",
+			    or_dash(i->step), i->id, or_dash(i->token), or_dash(i->job),
+			    i->job_done ? "done" : "-", i->stopped ? "stopped" : "-",
+			    i->creates ? "creates" : "-", or_dash(i->owner), or_dash(i->backup),
+			    or_dash(i->lun), (unsigned long long)i->memory_bytes >> 20,
+			    (unsigned long long)i->disk_bytes >> 20, i->command);
+}
+
+/* ---- reading ---- */
+
+/* Ids and tokens become names of files on other nodes. */
+static bool
+is_token(const char *text)
+{
+	return *text && !text[strspn(text, "0123456789abcdef_-")];
+}
+
+/* `apply` closes a record without raising its serial. */
+static void
+record_read(const struct reading *r, const struct step_row *row)
+{
+	struct intent *i = intent_find(r->s, row->field[KEY]);
+	int64_t serial = row_count(row, SERIAL);
+
+	if (row->n <= COMMAND || serial < 0 || !is_token(row->field[ID]) ||
+	    !is_token(row->field[TOKEN]))
+		return;
+	if (i && (i->serial > serial || (i->serial == serial && !i->open)))
+		return;
+	if (!i) {
+		i = arena_alloc(r->s->arena, sizeof *i);
+		i->next = r->s->intents;
+		r->s->intents = i;
+	}
+	*i = (struct intent){
+		.key = row_text(r, row, KEY), .serial = serial, .open = row_is(row, STATE, "open"),
+		.command = row_text(r, row, COMMAND), .owner = row_text(r, row, OWNER),
+		.id = row_text(r, row, ID), .step = row_text(r, row, STEP),
+		.job = row_text(r, row, JOB), .token = row_text(r, row, TOKEN),
+		.job_done = word_in(row->field[FLAGS], "done"),
+		.stopped = word_in(row->field[FLAGS], "stopped"),
+		.creates = word_in(row->field[FLAGS], "creates"),
+		.backup = row_text(r, row, BACKUP), .lun = row_text(r, row, LUN),
+		.memory_bytes = row_bytes(row, MEMORY), .disk_bytes = row_bytes(row, DISK),
+		.job_node = "", .leftovers = "", .next = i->next,
+	};
+}
+
+/* A receipt on the LUN outlives the node that has run the job. */
+static void
+signs_read(const struct reading *r, struct intent *i)
+{
+	const struct step_row *row;
+
+	rows_each(row, r, "intent-sign") {
+		if (!row_is(row, 0, i->key) || row_count(row, 1) != i->serial)
+			continue;
+		i->attended |= row_is(row, 2, "attended");
+		i->booted |= row_is(row, 2, "booted");
+	}
+	rows_each(row, r, "intent-job") {
+		if (!row_is(row, 0, i->token))
+			continue;
+		i->job_node = row->node->name;
+		i->job_done |= row_is(row, 1, "ok");
+	}
+	rows_each(row, r, "receipt")
+		i->job_done |= row_is(row, 0, i->id);
+}
+
+/* "leftover VM PATH ID". One without a record is from an older release, or was given up. */
+static void
+leftover_read(const struct reading *r, const struct step_row *row)
+{
+	const struct status_vm *v = status_vm(r->s, row->field[0]);
+	const char *path = row->field[1];
+
+	for (struct intent *i = r->s->intents; i; i = i->next) {
+		if (!i->open || !row_is(row, 2, i->id))
+			continue;
+		if (!strstr(i->leftovers, path))
+			i->leftovers = status_join(r->s, i->leftovers, ", ", path);
+		return;
+	}
+	if (str_ends(path, ".part") && !(v && v->job.kind))
+		status_remark(r->s, arena_printf(r->s->arena, _("An interrupted clone or restore "
+								"has left %s. Delete it to free "
+								"its space."), path));
+}
+
+/* ---- judging ---- */
+
+/* An update has left nothing behind unless a node is out of service or has its mark. The record's
+ * warning replaces that of the marks, which cannot name the command. */
+static bool
+update_marks_take(struct status *s)
+{
+	bool begun = status_has(s, TROUBLE_NODE_DRAINED) || status_has(s, TROUBLE_NODE_OFFLINE);
+
+	for (size_t i = s->troubles.n; i-- > 0;) {
+		if (strcmp(s->troubles.at[i].id, trouble_id(TROUBLE_UPDATE)) != 0)
+			continue;
+		vec_remove(&s->troubles, i);
+		begun = true;
+	}
+	return begun;
+}
+
+static void
+unfinished_report(struct status *s, const struct intent *i)
+{
+	struct status_vm *v = status_vm(s, i->key);
+	CLEAN_STR text = STR_INIT(2 * PATH_SIZE);
+
+	str_addf(&text, _("'bascule %s' is unfinished. Run it again to finish it, or with "
+			  "--abandon to give it up."), i->command);
+	if (intent_job_runs(i))
+		str_addf(&text, _(" Its job still runs on %s."), i->job_node);
+	else if (*i->leftovers)
+		str_addf(&text, _(" It has left %s."), i->leftovers);
+	status_trouble_add(s, TROUBLE_UPDATE, "", v ? v->id : "", "%s", text.s)->id = "unfinished";
+	if (v)
+		status_note_add(s, v, _("unfinished command"));
+}
+
+void
+status_intents_judge(const struct reading *r)
+{
+	const struct step_row *row;
+
+	rows_each(row, r, "intent")
+		record_read(r, row);
+	rows_each(row, r, "leftover")
+		leftover_read(r, row);
+	for (struct intent *i = r->s->intents; i; i = i->next) {
+		bool updates = !strcmp(i->key, "update");
+
+		if (!i->open)
+			continue;
+		signs_read(r, i);
+		if (updates && update_marks_take(r->s))
+			status_trouble_add(r->s, TROUBLE_UPDATE, "", "",
+					   _("'bascule %s' is unfinished. Unless it is still "
+					     "running, run it again."), i->command);
+		else if (!updates && !i->attended)
+			unfinished_report(r->s, i);
+	}
+}
