@@ -443,6 +443,7 @@ libbackends_sim_a_SOURCES = \
 	backends/sim/simdrill.c \
 	backends/sim/simfault.c backends/sim/simfault.h \
 	backends/sim/simgate.c \
+	backends/sim/simguest.c backends/sim/simguest.h \
 	backends/sim/siminner.h \
 	backends/sim/simintent.c backends/sim/simintent.h \
 	backends/sim/simload.c backends/sim/simload.h \

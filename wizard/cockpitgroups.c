@@ -9,7 +9,7 @@
 static const char *const current_places[] = {
 	"#view", "details:x", "console:t", "screen:T",
 	"#operation", "start:S", "restart:r", "stop:H", "move,move/to:M", "drain:D", "resume:S",
-	"resume/stay", "update:I", "reboot:r", "startup:S",
+	"resume/failback:S", "resume/stay", "update:I", "reboot:r", "startup:S",
 	"#settings", "new:+", "edit:e", "grow:E", "move-disks", "add-storage:a", "quorum:Q",
 	"insert:i", "eject:O", "apply:A", "revert:u", "add/existing",
 	"#snapshot", "snapshot:n", "snapshot/revert:z", "snapshot/delete:N", "clone:K",

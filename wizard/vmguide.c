@@ -21,7 +21,7 @@ struct vm_panel {
 static const struct vm_panel panels[] = {
 	[VM_NEW] = { "new VM", NEW_KEYS },
 	[VM_EDIT] = { "edit VM", "memory processors address watch_port cards vlan priority prefer "
-				 "offline_action disks" },
+				 "offline_action disks connected disk_limit panic_device" },
 	[VM_GROW] = { "grow VM", "disk disks" },
 	[VM_MOVE] = { "move VM", "lun" },
 };

@@ -9,6 +9,7 @@
 #include "backends/sim/sim.h"
 #include "backends/sim/siminner.h"
 #include "backends/sim/simintent.h"
+#include "backends/sim/simguest.h"
 #include "backends/sim/simlog.h"
 #include "base/nls.h"
 
@@ -282,7 +283,9 @@ job_goes_on(void *ctx)
 	exec_job_lines(e, e->req.tasks[0], e->next);
 	e->job->tick = ++e->next;
 	exec_say(e, "@%s progress\t%zu\t%d", e->req.nonce, e->next, TICKS);
-	exec_after(e, e->req.tasks[0]->step->sim_takes_ms / TICKS + 1, job_goes_on);
+	int64_t waves_ms = simguest_waves_ms(e->on->sim, e->req.tasks[0]);
+
+	exec_after(e, (e->req.tasks[0]->step->sim_takes_ms + waves_ms) / TICKS + 1, job_goes_on);
 }
 
 /* The word after "\nCALL " in the script, as a node would read it; false when it is not there. */

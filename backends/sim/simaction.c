@@ -4,10 +4,11 @@
 #include <string.h>
 #include "backends/sim/simcluster.h"
 #include "backends/sim/simintent.h"
+#include "backends/sim/simguest.h"
 #include "base/wall.h"
 #include "engine/model/names.h"
 
-enum { LINE_BYTES = 1024, LIVE_MS = 1100, BOOT_MS = 25 * 1000 };
+enum { LINE_BYTES = 1024, LIVE_MS = 1100 };
 
 static const struct action_args no_args;
 
@@ -122,6 +123,7 @@ sets_each(struct exec *e, const struct task *t, bool change)
 struct move {
 	char vm[NAME_SIZE]; /* "" = a guest outside the cluster */
 	const char *id, *how, *from, *to;
+	bool was_awaited; /* it has booted in an earlier wave */
 };
 
 /* Cuts the next line off the table. */
@@ -222,7 +224,7 @@ move_do(struct sim *s, const struct move *m)
 	} else if (!strcmp(m->how, "start") && sim_world_get(&s->world, "paused", m->vm)) {
 		sim_world_set(&s->world, "paused", m->vm, NULL);
 	} else {
-		pause.until_ms += BOOT_MS;
+		pause.until_ms += m->was_awaited ? 0 : SIM_GUEST_BOOT_MS;
 		/* A VM that is saved and restored keeps its memory. */
 		if (move_is_reboot(m) || !pause.vm || strcmp(pause.vm->offline_action, "save") != 0)
 			simcluster_vm_end(s, m->vm);
@@ -233,6 +235,7 @@ move_do(struct sim *s, const struct move *m)
 		vec_push(&s->pauses, pause);
 	if (strcmp(m->to, "-") != 0)
 		sim_world_own(&s->world, m->vm, m->to);
+	simcluster_had(s, m->from, m->vm, false);
 	if (live && sim_world_has(&s->world, "standby", m->from))
 		sim_world_set(&s->world, "home", m->vm, m->from);
 }
@@ -322,6 +325,7 @@ simaction_apply(struct exec *e)
 
 		if (!strcmp(t->step->name, "start"))
 			simintent_boot(s, m.id);
+		m.was_awaited = simguest_is_awaited(s, t, model_vm(s->model, m.vm));
 		sim_world_put(&s->world, SIM_FORCED_OFF, m.vm, forced);
 		if (forced)
 			simcluster_vm_end(s, m.vm);
@@ -331,6 +335,7 @@ simaction_apply(struct exec *e)
 			move_do(s, &m);
 	}
 	homes_forget(s, &c);
+	simguest_waves_warn(e, t);
 	if (a->vm || !a->vms)
 		order_log(e, a->vm ? a->vm : a->node ? a->node : e->on->name);
 	else
@@ -368,7 +373,7 @@ simaction_silences(const struct sim *s, const struct vm *vm)
 	vec_each(p, &s->pauses)
 		if (!strcmp(p->vm->name, vm->name) && loop_now_ms(s->loop) < p->until_ms)
 			return true;
-	return sim_world_has(&s->world, "stopped", vm->name) ||
+	return sim_world_has(&s->world, "stopped", vm->name) || simguest_is_mute(s, vm) ||
 	       sim_world_get(&s->world, "paused", vm->name) ||
 	       sim_world_has(&s->world, "halted", "cluster");
 }

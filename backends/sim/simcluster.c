@@ -1,6 +1,7 @@
 /* Members, votes and the places of VMs in the simulated world. */
 #include "backends/sim/simcluster.h"
 
+#include "backends/sim/simguest.h"
 #include "backends/sim/simsite.h"
 #include "engine/model/field.h"
 #include "engine/model/hyperv.h"
@@ -266,6 +267,8 @@ simstatus_quorate(const struct sim *s, const struct node *n)
 void
 simcluster_vm_end(struct sim *s, const char *vm)
 {
+	if (sim_world_has(&s->world, "panics", vm))
+		sim_world_put(&s->world, "panics", vm, false);
 	if (sim_world_get(&s->world, "booted", vm))
 		sim_world_set(&s->world, "booted", vm, NULL);
 	if (sim_world_get(&s->world, "paused", vm))
@@ -279,6 +282,15 @@ simcluster_vm_crash(struct sim *s, const char *vm)
 		simcluster_vm_end(s, vm);
 	else if (sim_world_get(&s->world, "paused", vm))
 		sim_world_set(&s->world, "paused", vm, NULL);
+}
+
+void
+simcluster_had(struct sim *s, const char *node, const char *vm, bool had)
+{
+	CLEANUP(freep) char *pair = xasprintf("%s\t%s", node, vm);
+
+	if (sim_world_has(&s->world, "had", pair) != had)
+		sim_world_put(&s->world, "had", pair, had);
 }
 
 void
@@ -300,8 +312,10 @@ simstatus_evacuate(struct sim *s, const char *from)
 		simdrill_owner(s, v->name, owner);
 		if (v->host == FAILOVER_NOWHERE || v->host == failover_host(&c.f, owner))
 			continue;
-		if (is_lost(s, owner))
+		if (is_lost(s, owner)) {
 			simcluster_vm_crash(s, v->name);
+			simcluster_had(s, owner, v->name, true);
+		}
 		sim_world_own(&s->world, v->name, c.f.hosts[v->host].name);
 	}
 }
@@ -310,6 +324,7 @@ void
 simcluster_recover(struct sim *s)
 {
 	simstatus_evacuate(s, "");
+	simguest_recover(s);
 }
 
 void

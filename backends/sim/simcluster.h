@@ -35,5 +35,7 @@ void simcluster_vm_id(const struct sim *s, const char *vm, char out[PATH_SIZE]);
  * `unlisted`. Both counters begin as 0. NULL after the last. */
 const struct vm *simcluster_vm_next(const struct sim *s, size_t *index, size_t *at,
 				    struct vm *unlisted);
+/* Notes or forgets that the VM ran on that node when it failed. */
+void simcluster_had(struct sim *s, const char *node, const char *vm, bool had);
 
 #endif

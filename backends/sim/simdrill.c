@@ -267,6 +267,19 @@ simdrill_job_begun(struct exec *e)
 	d->stretch = drill_stretch(s, d->task, &d->args);
 }
 
+static void
+failure_note(struct sim *s, const char *node)
+{
+	char owner[NAME_SIZE];
+	const struct vm *vm;
+
+	vec_each(vm, &s->model->vms) {
+		simdrill_owner(s, vm->name, owner);
+		if (!strcmp(owner, node))
+			simcluster_had(s, node, vm->name, true);
+	}
+}
+
 void
 simdrill_job_over(struct exec *e, int code)
 {
@@ -286,6 +299,8 @@ simdrill_job_over(struct exec *e, int code)
 		simcluster_vm_crash(s, d->args.vm);
 	if (nonce && !strcmp(nonce, "new") && drill_due(s, "phase.fence") >= 0)
 		crash_begin(s, d);
+	if (nonce && !strcmp(nonce, "new") && drill_due(s, "phase.detect") >= 0)
+		failure_note(s, *d->args.node ? d->args.node : d->owner);
 	moves = drill_text(s, d->task, "guest.moves", d->args.variant);
 	if (moves && !strcmp(moves, "yes") && !drill_is_idle(&d->args, d->owner))
 		sim_world_own(&s->world, d->args.vm, d->dest);

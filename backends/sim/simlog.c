@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 #include <string.h>
-#include "backends/sim/siminner.h"
+#include "backends/sim/simguest.h"
 #include "base/wall.h"
 
 enum { LINE_BYTES = 1024, BOOT_MS = 15 * 1000, WORDS = 8 };
@@ -231,6 +231,7 @@ event_write(struct reading *r, const char *line)
 void
 simlog_rows(struct exec *e)
 {
+	simguest_recover(e->on->sim);
 	const struct sim_world *w = &e->on->sim->world;
 	const char *skew = sim_world_get(w, "mark\tclock", e->on->name), *line, *word[WORDS];
 	const char *from = sim_world_get(w, "mark\tlogs", e->on->name);

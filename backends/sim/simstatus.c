@@ -59,6 +59,10 @@ vm_rows(struct exec *e, const struct sim_cluster *c, const struct failover_vm *v
 	job_row(e, v->name);
 	if (home)
 		ROW(e, "left\t%s\t%s", home, id);
+	CLEANUP(freep) char *pair = xasprintf("%s\t%s", e->on->name, v->name);
+
+	if (sim_world_has(&s->world, "had", pair))
+		ROW(e, "had\t%s", pair);
 }
 
 static void

@@ -8,7 +8,7 @@
 enum { TEXT_MAX = 32 * 1024, PAIRS_PER_ROW = 12 };
 
 #define SIZE_KEYS "memory processors"
-#define CHECKPOINT_KEYS SIZE_KEYS " secure_boot tpm cards vlan connected disks"
+#define CHECKPOINT_KEYS SIZE_KEYS " secure_boot tpm cards vlan connected disks disk_limit"
 
 static bool
 is_linux(const struct sim *s)
@@ -99,6 +99,7 @@ disk_key(const struct sim *s, const char *vm, const char *name)
 static void
 hardware_add(struct str *out, const struct sim *s, const struct vm *vm, const char *before)
 {
+	bool is_new = !*before;
 	const char *const defaults[][2] = {
 		{ "memory", "" }, { "processors", "1" }, { "cpu", "common" },
 		{ "firmware", is_linux(s) ? "bios" : "uefi" },
@@ -106,6 +107,7 @@ hardware_add(struct str *out, const struct sim *s, const struct vm *vm, const ch
 		{ "os", "linux" }, { "bus", "virtio" }, { "vlan", "0" },
 		{ "cards", s->model->hypervisor.switch_name }, { "trunk", "no" },
 		{ "connected", "yes" }, { "cloud_init_instance", "1" },
+		{ "panic_device", is_linux(s) && is_new && !vm_is_demo(vm) ? "yes" : "no" },
 	};
 
 	for (size_t i = 0; i < sizeof defaults / sizeof *defaults; i++) {
@@ -167,6 +169,17 @@ running_add(struct str *out, const struct sim *s, const char *vm)
 		str_add(out, version_get(s, vm, "running"));
 	else
 		pair_add(out, "memory", booted);
+}
+
+bool
+simversions_runs_with(const struct sim *s, const char *vm, const char *key)
+{
+	CLEAN_STR list = STR_INIT(TEXT_MAX);
+
+	running_add(&list, s, vm);
+	CLEANUP(freep) char *value = pair_value(str_text(&list), key);
+
+	return value && !strcmp(value, "yes");
 }
 
 static void

@@ -20,5 +20,7 @@ void simversions_status(struct exec *e, const char *vm);
 void simversions_snapshot(struct exec *e, const char *vm);
 void simversions_backup(struct exec *e, const char *vm, const char *id);
 void simversions_folder(struct exec *e, const char *vm);
+/* True if the running guest has "yes" for this key. */
+bool simversions_runs_with(const struct sim *s, const char *vm, const char *key);
 
 #endif

@@ -2,6 +2,8 @@
 #include "base/nls.h"
 #include "engine/action/flow.h"
 
+enum { NAMES_MAX = 4096 };
+
 static bool
 is_due(const struct status_vm *v)
 {
@@ -60,6 +62,57 @@ vms_propose(struct operation *op)
 
 		operation_effect_add(op, effect_of(v, EFFECT_START, to));
 	}
+}
+
+static int64_t
+priority_of(const struct effect *e)
+{
+	return e->vm ? e->vm->priority : 0;
+}
+
+/* The priority of the wave after this one, or -1. */
+static int64_t
+wave_after(const struct operation *op, int64_t priority)
+{
+	const struct effect *e;
+	int64_t next = -1;
+
+	vec_each(e, &op->effects)
+		if (priority_of(e) < priority && priority_of(e) > next)
+			next = priority_of(e);
+	return next;
+}
+
+static void
+wave_note(struct operation *op, int number, int64_t priority)
+{
+	CLEAN_STR names = STR_INIT(NAMES_MAX);
+	bool is_last = wave_after(op, priority) < 0;
+	const struct effect *e;
+
+	vec_each(e, &op->effects) {
+		if (priority_of(e) != priority)
+			continue;
+		str_addf(&names, "%s%s", names.len ? ", " : "", e->name);
+		if (!is_last && !*e->vm->address)
+			str_add(&names, _(" (no address to wait for)"));
+	}
+	operation_note(op, _("  wave %d: %s"), number, str_text(&names));
+}
+
+/* False if all VMs start at once. */
+static bool
+waves_propose(struct operation *op)
+{
+	int64_t priority = wave_after(op, INT64_MAX);
+
+	if (wave_after(op, priority) < 0 ||
+	    (op->status->model->cluster.platform == PLATFORM_LINUX && !places_vms(op->status)))
+		return false;
+	operation_note(op, _("The VMs start by priority. Each wave gets 2 minutes to answer:"));
+	for (int number = 1; priority >= 0; priority = wave_after(op, priority))
+		wave_note(op, number++, priority);
+	return true;
 }
 
 static int
@@ -133,8 +186,9 @@ startup_propose(struct operation *op)
 	}
 	/* `shutdown --autostart` leaves every node in standby until its service stops. */
 	if (!s->quorate || !serves || status_has(s, TROUBLE_HALTED)) {
-		operation_step_add(op, "operate/release");
 		vms_propose(op);
+		operation_step_add(op, "operate/release")->option =
+			waves_propose(op) ? "waves" : NULL;
 	}
 	op->needless = !op->steps.n;
 	vec_each(v, &s->vms)

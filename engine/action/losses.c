@@ -39,7 +39,7 @@ hardware_note(struct operation *op, const struct comparison *c, enum vm_version 
 	const struct vm_difference *d = comparison_between(c, then, VERSION_DEFINED);
 
 	for (size_t shown = 0; d; d = d->next) {
-		if (!d->from || !d->to || !strcmp(d->key, "uuid"))
+		if (!d->from || !d->to || word_in("uuid disk_limit panic_device", d->key))
 			continue;
 		if (!shown++)
 			operation_note(op, is_linux(op)

@@ -8,11 +8,12 @@
 enum { TEXT_MAX = 1024 };
 
 #define HARDWARE_KEYS "memory processors cpu firmware secure_boot tpm"
-#define LINUX_HARDWARE_KEYS "os bus cards vlan trunk cloud_init_instance connected disks install"
+#define LINUX_HARDWARE_KEYS \
+	"os bus cards vlan trunk cloud_init_instance connected disks install panic_device"
 #define SOURCE_KEYS "image domain export cloud_init user ssh_key"
 #define LIGHT_KEYS \
 	"memory processors cpu priority prefer apart together watch_port shutdown_timeout " \
-	"offline_action address cards vlan backup_freeze backup_drill backup_days"
+	"offline_action address cards vlan backup_freeze backup_drill backup_days disk_limit"
 
 /* One section that was added or deleted, or one setting or item of a section. */
 struct change {
@@ -47,7 +48,7 @@ difference_changes_vm(const char *key, const char *text, enum platform platform)
 {
 	if (word_in(SOURCE_KEYS " watch_port", key) || (!strcmp(key, "disk") && !strcmp(text, "0")))
 		return false;
-	return *text || !(word_in(HARDWARE_KEYS " os bus vlan trunk disk", key) ||
+	return *text || !(word_in(HARDWARE_KEYS " os bus vlan trunk disk panic_device", key) ||
 			  (platform == PLATFORM_LINUX && word_in("cards connected", key)));
 }
 
@@ -286,7 +287,8 @@ static bool
 lacks_old_value(const struct change *c)
 {
 	return !*c->old &&
-	       is_key(c, SECTION_VM, HARDWARE_KEYS " os bus cards vlan trunk connected");
+	       is_key(c, SECTION_VM,
+		      HARDWARE_KEYS " os bus cards vlan trunk connected panic_device");
 }
 
 static void

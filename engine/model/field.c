@@ -429,6 +429,14 @@ const struct field fields[] = {
 	{ SECTION_VM, "backup_days", N_("Backup days"),
 	  N_("The weekdays of its scheduled backups, such as wed sat. Empty: every day."),
 	  FIELD_TEXT, MEMBER(vm, backup_days), .check = backup_check_days, .when = on_linux },
+	{ SECTION_VM, "disk_limit", N_("Disk limit"),
+	  N_("How much each disk may read and write in a second, such as 50 MiB. A request counts "
+	     "as at least 8 KiB. Empty: no limit."),
+	  FIELD_TEXT, MEMBER(vm, disk_limit), .check = check_disk_limit },
+	{ SECTION_VM, "panic_device", N_("Panic device"),
+	  N_("yes lets the guest report a crash, so that it is restarted. Empty: yes for a new VM, "
+	     "otherwise unchanged."),
+	  FIELD_TEXT, MEMBER(vm, panic_device), .choices = answers, .when = on_linux },
 
 	{ SECTION_FENCE, "name", N_("Fence device"),
 	  N_("The name of this fence device in the cluster file."),

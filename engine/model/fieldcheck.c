@@ -199,6 +199,21 @@ check_shutdown(const struct model *m, const void *object, const char *text, stru
 			      _("'%.80s' is not a time to shut down"), text);
 }
 
+int
+check_disk_limit(const struct model *m, const void *object, const char *text, struct err *err)
+{
+	uint64_t bytes;
+
+	(void)object;
+	if (m && m->cluster.adopted)
+		return setting_reject(err, _("Use the tools that built the cluster."),
+				      _("disk_limit has no effect in an adopted cluster"));
+	if (size_parse(text, &bytes) && (!bytes || (bytes >= 256 << 10 && bytes <= 1ULL << 40)))
+		return 0;
+	return setting_reject(err, _("Write a size from 256 KiB to 1 TiB, such as 50 MiB."),
+			      _("'%.80s' is not a disk limit"), text);
+}
+
 /* What libvirt calls modes would be written as a model that no node has. */
 int
 check_cpu(const struct model *m, const void *object, const char *text, struct err *err)

@@ -18,6 +18,7 @@ int check_subnet(const struct model *m, const void *object, const char *text, st
 int check_sectors(const struct model *m, const void *object, const char *text, struct err *err);
 int check_id(const struct model *m, const void *object, const char *text, struct err *err);
 int check_agent(const struct model *m, const void *object, const char *text, struct err *err);
+int check_disk_limit(const struct model *m, const void *object, const char *text, struct err *err);
 int check_shutdown(const struct model *m, const void *object, const char *text, struct err *err);
 int check_processors(const struct model *m, const void *object, const char *text, struct err *err);
 int check_cpu(const struct model *m, const void *object, const char *text, struct err *err);

@@ -176,6 +176,8 @@ struct vm {
 	char backup_exclude[PATH_SIZE]; /* names of disks */
 	char trunk[4];                  /* yes, no, or "" = unchanged */
 	char connected[4];              /* yes, no, or "" = unchanged */
+	char panic_device[4];           /* likewise */
+	char disk_limit[24];            /* a size, for each disk and second; "" = none */
 	char offline_action[16]; /* save, shutdown, forced, off */
 	char shutdown_timeout[8]; /* seconds; "" = the default (stops.h) */
 	enum presence state;

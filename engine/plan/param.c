@@ -204,6 +204,15 @@ derive_shutdown_seconds(const struct scope *sc, struct str *out)
 }
 
 static void
+derive_disk_iops(const struct scope *sc, struct str *out)
+{
+	uint64_t bytes;
+
+	if (*sc->vm->disk_limit && size_parse(sc->vm->disk_limit, &bytes))
+		str_addf(out, "%llu", (unsigned long long)bytes / 8192);
+}
+
+static void
 derive_savers(const struct scope *sc, struct str *out)
 {
 	str_addf(out, "%zu", model_savers(sc->m));
@@ -309,6 +318,8 @@ const struct param param_derived[] = {
 	  .help = "Where the VM comes from, such as demo or image." },
 	{ "vm.shutdown_seconds", SECTION_VM, derive_shutdown_seconds,
 	  .help = "Its shutdown_timeout, or the default for its system." },
+	{ "vm.disk_iops", SECTION_VM, derive_disk_iops,
+	  .help = "Its disk_limit in requests of 8 KiB; empty without that key." },
 	{ "cluster.savers", SECTION_CLUSTER, derive_savers,
 	  .help = "How many VMs may save their memory at the same time." },
 	{ "vm.network", SECTION_VM, derive_vm_network,

@@ -7,6 +7,7 @@
 
 #include "engine/model/agent.h"
 #include "engine/model/fence.h"
+#include "engine/model/names.h"
 #include "engine/model/stops.h"
 #include "engine/model/upload.h"
 #include "engine/model/vmsection.h"
@@ -238,6 +239,22 @@ list_stops(const struct scope *sc, struct str *out)
 }
 
 static void
+list_starts(const struct scope *sc, struct str *out)
+{
+	const struct vm *vm;
+	char id[PATH_SIZE];
+
+	vec_each(vm, &sc->m->vms) {
+		names_vm_resource(vm, id);
+		cell(out, sc->m->cluster.platform == PLATFORM_LINUX ? id : vm->name);
+		cell_number(out, vm->priority);
+		cell(out, vm->address);
+		cell_number(out, vm->watch_port);
+		str_addc(out, '\n');
+	}
+}
+
+static void
 row(struct str *out, const char *first, const char *second)
 {
 	cell(out, first);
@@ -430,6 +447,9 @@ const struct param param_tables[] = {
 	  "The sections of the VMs that stay. Each begins with its name, and values are as in the "
 	  "cluster file. Empty without [backup].",
 	  "vm key value" },
+	{ "vms.starts", SECTION_CLUSTER, list_starts,
+	  "The start priority of each VM, and where it answers. The port 0 stands for ping.",
+	  "id priority address port" },
 	{ "vms.stops", SECTION_CLUSTER, list_stops,
 	  "The time that each VM's guest gets to shut down.",
 	  "name seconds" },

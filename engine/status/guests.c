@@ -35,6 +35,20 @@ resource_read(const struct reading *r, const struct step_row *row)
 }
 
 static void
+failure_read(struct status *s, const struct step_row *row)
+{
+	const struct node *n = model_node(s->model, row->field[0]);
+	struct status_vm *v;
+
+	vec_each(v, &s->vms) {
+		const char *known = v->failed_nodes ? v->failed_nodes : "";
+
+		if (n && row_is(row, 1, *v->domain ? v->domain : v->id) && !word_in(known, n->name))
+			v->failed_nodes = arena_printf(s->arena, "%s %s", n->name, known);
+	}
+}
+
+static void
 details_read(const struct reading *r)
 {
 	struct status *s = r->s;
@@ -50,6 +64,8 @@ details_read(const struct reading *r)
 	rows_each(row, r, "domain")
 		if ((v = status_vm(s, row->field[0])))
 			v->domain = row_text(r, row, 1);
+	rows_each(row, r, "had")
+		failure_read(s, row);
 	rows_each(row, r, "held")
 		if ((v = status_vm(s, row->field[0])))
 			v->held = true;

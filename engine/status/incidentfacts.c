@@ -110,11 +110,12 @@ vm_step(struct following *f, const struct incident *in, const struct clue *c,
 	f->vm.node = NULL;
 	if (!f->down_at && starts && !f->was_off)
 		f->down_at = gone_at(in, f->on ? f->on : victim, f->up_at);
-	if (!f->down_at && (stops || c->sign == SIGN_VM_FAILED || c->sign == SIGN_VM_FULL))
+	if (!f->down_at && (stops || c->sign == SIGN_VM_FAILED || c->sign == SIGN_VM_FULL ||
+			    c->sign == SIGN_VM_PANICKED))
 		f->down_at = c->at;
 	if (c->sign == SIGN_VM_STARTED || c->sign == SIGN_VM_MIGRATED)
 		vm_arrive(f, c);
-	else if (c->sign == SIGN_VM_KEPT)
+	else if (c->sign == SIGN_VM_KEPT || c->sign == SIGN_VM_DUMPED)
 		f->vm.node = f->on = c->about;
 	else if (c->sign == SIGN_VM_ABANDONED)
 		f->on = NULL;

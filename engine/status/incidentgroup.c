@@ -45,6 +45,7 @@ loss_type(const struct clue *c)
 		return LOSS_CLIENTS;
 	case SIGN_LUN_LOST:
 		return LOSS_LUN;
+	case SIGN_VM_PANICKED:
 	case SIGN_VM_FAILED:
 	case SIGN_VM_STUCK:
 	case SIGN_VM_FULL:
@@ -145,6 +146,13 @@ is_of_later_run(const struct grouping *g, const struct incident *in, const struc
 	       !has_role(in, SIGN_IS_FAULT);
 }
 
+/* No order explains these. */
+static bool
+is_guest_failure(const struct clue *c)
+{
+	return c->sign >= SIGN_VM_PANICKED && c->sign <= SIGN_VM_FAILED;
+}
+
 /* Does the clue continue the latest incident? */
 static bool
 continues(const struct grouping *g, const struct clue *c)
@@ -157,6 +165,9 @@ continues(const struct grouping *g, const struct clue *c)
 		return false;
 	if (is_open(g, in, c->at - QUIET_MS) || c->sign == SIGN_VM_STARTED)
 		return true;
+	/* A guest's dump is over for the cluster, and explains nothing else. */
+	if (last->sign == SIGN_VM_DUMPED && strcmp(last->vm, c->vm) != 0)
+		return false;
 	/* Some faults have no line for their end. */
 	if (sign_names[last->sign].role == SIGN_IS_FAULT && role != SIGN_IS_ORDER &&
 	    c->at - last->at < SERIES_MS)
@@ -174,7 +185,7 @@ continues(const struct grouping *g, const struct clue *c)
 		return c->sign == SIGN_LEAVE;
 	/* The migration that a drain or a resume has caused may fail on any node. */
 	if (*c->vm)
-		return has_role(in, SIGN_IS_ORDER) && c->sign != SIGN_VM_FAILED;
+		return has_role(in, SIGN_IS_ORDER) && !is_guest_failure(c);
 	return incident_clue(in, SIGN_DRAIN, c->about) && !incident_clue(in, SIGN_RESUME, c->about);
 }
 
@@ -185,7 +196,7 @@ awaits_vm(const struct incident *in, const struct clue *c)
 	const struct clue *order = in->clues.at[0], *last = in->clues.at[in->clues.n - 1];
 	bool starts = c->sign == SIGN_VM_STARTED;
 
-	if (order->sign != SIGN_VM_ORDER || strcmp(order->vm, c->vm) || c->sign == SIGN_VM_FAILED)
+	if (order->sign != SIGN_VM_ORDER || strcmp(order->vm, c->vm) || is_guest_failure(c))
 		return false;
 	if (c->sign == SIGN_VM_FORCED)
 		return word_in("stop restart", order->detail) && last->sign != SIGN_VM_STARTED;

@@ -190,6 +190,11 @@ sign_tell(struct telling *t, const struct clue *c)
 		tell(t, _("At %s, %s could not reach the shared volume %s."), at, name, detail);
 	else if (c->sign == SIGN_VM_FULL)
 		tell(t, _("At %s, %s was paused because its storage was full."), at, name);
+	else if (c->sign == SIGN_VM_PANICKED)
+		tell(t, _("At %s, the guest system of %s crashed: it reported a panic."), at, name);
+	else if (c->sign == SIGN_VM_DUMPED)
+		tell(t, _("At %s, the guest system of %s crashed, and began to write a crash "
+			  "dump."), at, name);
 	else if (c->sign == SIGN_VM_ABANDONED)
 		tell(t, _("At %s, the cluster abandoned the live migration of %s."), at, name);
 	else if (c->sign == SIGN_SERVICE_ENDED)
@@ -356,6 +361,9 @@ vm_tell(struct telling *t, const struct incident_vm *vm)
 		     vm->name, vm->node->name);
 	else if (last == SIGN_VM_STOPPED)
 		tell(t, _("%s was stopped on %s."), vm->name, vm->last->node->name);
+	else if (last == SIGN_VM_DUMPED)
+		tell(t, _("%s was left running, to finish its dump and restart by itself."),
+		     vm->name);
 	else if (last != SIGN_VM_STARTED)
 		tell(t, _("The logs show no restart of %s."), vm->name);
 }

@@ -110,6 +110,16 @@ pending_note(struct status *s, struct status_vm *v)
 					      v->applied->name));
 }
 
+/* As a clone is at first. Hyper-V reports no link, but applies the key at once. */
+static bool
+is_unplugged(const struct status_vm *v, const struct comparison *c)
+{
+	const char *connected = comparison_get(
+		c, status_is_active(v) ? VERSION_RUNNING : VERSION_DEFINED, "connected");
+
+	return !strcmp(connected ? connected : v->applied ? v->applied->connected : "", "no");
+}
+
 static void
 vm_compare(const struct reading *r, struct status_vm *v)
 {
@@ -127,6 +137,8 @@ vm_compare(const struct reading *r, struct status_vm *v)
 	if (status_is_active(v) && !status_vm_trouble(s, v, TROUBLE_WRONG_DISK))
 		v->restart_needed = comparison_between(&c, VERSION_RUNNING, VERSION_DEFINED);
 	pending_note(s, v);
+	if (is_unplugged(v, &c))
+		status_note_add(s, v, "%s", _("network disconnected"));
 }
 
 void

@@ -167,6 +167,7 @@ struct status_vm {
 	bool saved;         /* it is off, and would continue from its saved memory */
 	const char *node;   /* "" = none; several, with commas, if it runs twice */
 	const char *home;   /* the drained node that it has left */
+	const char *failed_nodes; /* those that it ran on when they failed, with blanks; or NULL */
 	const char *note;
 	const char *address; /* that its node has seen; "" = none */
 	VEC(const char *) addresses; /* that one, and all others */

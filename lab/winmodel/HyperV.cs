@@ -17,7 +17,7 @@ public static partial class Call
 		};
 		acts["New-VHD"] = (w, a) => One(NewVhd(a.Text("Path"),
 			a.Has("ParentPath") ? 4 << 20 : a.Size("SizeBytes"), a.Text("ParentPath"), a.Flag("Fixed")));
-		acts["Set-VMHardDiskDrive"] = AttachVhd;
+		acts["Set-VMHardDiskDrive"] = (w, a) => a.Has("VMHardDiskDrive") ? LimitVhd(w, a) : AttachVhd(w, a);
 		acts["Get-VM"] = (w, a) => {
 			var found = a.Has("Name") ? [FindVm(w, a.Text("Name"))] : Hypervisor(w).Vms;
 			return found.Where(v => !IsHidden(w, v)).Select(v => ShowVm(w, v));
@@ -63,7 +63,8 @@ public static partial class Call
 	// In percent of the node.
 	static int CpuUsage(VirtualMachine v) => v.State == "Running" ? 2 * v.Processors : 0;
 
-	static object[] HardDrives(VirtualMachine v) => [.. v.Vhds.Select(path => New("HardDiskDrive",
+	static object[] HardDrives(VirtualMachine v) => [.. v.Vhds.Select((path, number) => New("HardDiskDrive",
+		("MaximumIOPS", v.MaximumIops.GetValueOrDefault(number)),
 		("VMName", v.Name), ("Path", path), ("ControllerType", OnIde(v, path) ? "IDE" : "SCSI")))];
 
 	static object[] DvdDrives(VirtualMachine v) =>
@@ -91,6 +92,15 @@ public static partial class Call
 			} catch (Refused e) {
 				m.Events.Add(e.Message);
 			}
+	}
+
+	static IEnumerable<object> LimitVhd(World w, Args a)
+	{
+		var v = FindVm(w, $"{a.Property("VMHardDiskDrive", "VMName")}");
+		int number = v.Vhds.ToList().IndexOf($"{a.Property("VMHardDiskDrive", "Path")}");
+
+		v.MaximumIops[number] = (ulong)a.Size("MaximumIOPS");
+		return nothing;
 	}
 
 	static IEnumerable<object> AttachVhd(World w, Args a)

@@ -196,6 +196,7 @@ public class VirtualMachine
 	public string Iso = "", SecureBoot = "On", Template = "MicrosoftWindows";
 	public bool DvdAdded;                       // generation 2 has no DVD drive at first
 	public List<string> MoreVhds = new(), MoreSwitches = new();
+	public Dictionary<int, ulong> MaximumIops = new(); // by the number of the drive
 	[JsonIgnore] public IEnumerable<string> Vhds => MoreVhds.Prepend(Vhd).Where(x => x != "");
 	[JsonIgnore] public IEnumerable<string> Switches => MoreSwitches.Prepend(Switch);
 	public Dictionary<int, int> Vlans = new();  // by the number of the NIC

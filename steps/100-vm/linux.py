@@ -241,11 +241,37 @@ def merge_os() -> None:
             child(port, "log", file=log, append="on")
 
 
+def writable_disks() -> list[minidom.Element]:
+    return [n for n in below(theirs, "devices/disk")
+            if n.getAttribute("device") in ("", "disk") and not below(n, "readonly")]
+
+
+def merge_limit() -> None:
+    """A limit that counts requests of 8 KiB is that of disk_limit. Without that key, any other one stays."""
+    wanted = [text(n) for n in below(ours, "devices/disk/iotune/total_iops_sec")]
+    for disk in writable_disks():
+        if wanted:
+            tune = child(disk, "iotune")
+            drop(tune, "read_iops_sec", "write_iops_sec")  # libvirt refuses them beside a total
+            set_text(child(tune, "total_iops_sec"), wanted[0])
+            set_text(child(tune, "size_iops_sec"), "8192")
+        elif below(disk, "iotune/total_iops_sec") and "8192" in map(text, below(disk, "iotune/size_iops_sec")):
+            drop(disk, "iotune/total_iops_sec", "iotune/size_iops_sec")
+            if "_sec" not in child(disk, "iotune").toxml():
+                drop(disk, "iotune")
+
+
+def merge_panic() -> None:
+    if not below(ours, "devices/panic"):
+        drop(theirs, "devices/panic")
+    elif not below(theirs, "devices/panic"):
+        copy(below(ours, "devices/panic")[0], child(theirs, "devices"))
+
+
 def merge_bus() -> None:
     """Only a change of the first disk's bus moves the others, so the owner can try a driver on a data disk."""
     bus = attribute(ours, "devices/disk/target", "bus")
-    disks = [n for n in below(theirs, "devices/disk")
-             if n.getAttribute("device") in ("", "disk") and not below(n, "readonly")]
+    disks = writable_disks()
     if not disks or attribute(disks[0], "target", "bus") == bus:
         return
     if bus == "ide" and (is_q35() or len(disks) > 4):
@@ -295,8 +321,9 @@ def merge_tpm() -> None:
 def merge():
     if_said = {"processors": merge_processors, "cpu": merge_cpu, "firmware": merge_firmware, "cards": merge_cards,
                "sleep": merge_sleep, "os": merge_os, "bus": merge_bus, "secure_boot": merge_secure_boot,
-               "tpm": merge_tpm, "connected": merge_connected, "trunk": merge_trunk}
-    for part in [merge_name, merge_memory, merge_switch, merge_disks, merge_demo] + [if_said[w] for w in words if w in if_said]:
+               "tpm": merge_tpm, "connected": merge_connected, "trunk": merge_trunk, "panic": merge_panic}
+    always = [merge_name, merge_memory, merge_switch, merge_disks, merge_demo, merge_limit]
+    for part in always + [if_said[w] for w in words if w in if_said]:
         part()
 
 

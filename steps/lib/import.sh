@@ -103,6 +103,8 @@ import_hardware()
 	cd=yes
 	edition=2
 	trunk=no
+	panic=yes
+	balloon=yes
 	EOF
 	[ "$vm_origin" != export ] || hw_disks=$(import_rows part | cut -f2 | grep -c img)
 	import_keys="os = $hw_os, firmware = $hw_firmware, bus = $hw_bus, processors = ${vm_processors:-$hw_processors}"

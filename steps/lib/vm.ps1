@@ -167,3 +167,25 @@ function resource_bars_node($resource) {
 	$owners = @((Get-ClusterOwnerNode -Resource $resource.Name).OwnerNodes | ForEach-Object -Process { $_.Name })
 	return ($owners.Count -gt 0) -and ($owners -notcontains $node_name)
 }
+
+# guest_answers ADDRESS PORT
+# True if the guest accepts a connection on that TCP port. The port 0 stands for ping.
+function guest_answers($address, [int]$port) {
+	if ($port -eq 0) {
+		$ping = New-Object -TypeName Net.NetworkInformation.Ping
+		try {
+			return ([string]$ping.Send($address, 1000).Status -eq 'Success')
+		} catch {
+			return $false
+		}
+	}
+	$parsed = [Net.IPAddress]::Parse($address)
+	$client = New-Object -TypeName Net.Sockets.TcpClient -ArgumentList $parsed.AddressFamily
+	try {
+		return $client.ConnectAsync($parsed, $port).Wait(3000)
+	} catch {
+		return $false
+	} finally {
+		$client.Close()
+	}
+}

@@ -43,6 +43,18 @@ vm_runs()
 	esac
 }
 
+# vm_answers ADDRESS PORT
+# True if the guest accepts a connection on that TCP port. The port 0 stands for ping.
+vm_answers()
+{
+	if [ "$2" = 0 ]; then
+		fping -q -r 3 -t 700 "$1" >/dev/null 2>&1
+	else
+		# shellcheck disable=SC2016 # bash's own
+		timeout 3 bash -c ': 3<>"/dev/tcp/$1/$2"' bash "$1" "$2" 2>/dev/null
+	fi
+}
+
 # vm_processes
 # Sets $vm_guests to a line "guest=NAME,…" for each QEMU on this node. grep is several times as fast as pgrep.
 vm_processes()

@@ -187,6 +187,14 @@ def writable_disks(domain: Element) -> Iterator[tuple[str, str]]:
             yield file if is_own else attribute(disk, "target", "dev"), attribute(disk, "target", "bus")
 
 
+def limits(domain: Element) -> Iterator[tuple[str, int]]:
+    """The target of each writable disk, and its requests of 8 KiB a second, as disk_limit sets them; or 0."""
+    for disk in domain.iterfind("devices/disk"):
+        if disk.get("device", "disk") == "disk" and not disk.findall("readonly"):
+            count = text(disk, "iotune/total_iops_sec") if text(disk, "iotune/size_iops_sec") == "8192" else ""
+            yield attribute(disk, "target", "dev"), int(count or 0)
+
+
 def network_of(card: Element) -> tuple[str, str]:
     """Its switch and its VLAN. The bridge of a VLAN is named after a checksum of its switch (the hook 10-vlan)."""
     name = attribute(card, "source", "network") or attribute(card, "source", "bridge")
@@ -254,6 +262,8 @@ def device_settings(domain: Element) -> Iterator[tuple[str, str]]:
     yield "connected", re.sub(r"^(\w+)( \1)+$", r"\1", links)
     yield "trunk", yes_no(not any(attribute(card, "target", "dev").startswith("bvm") for card in cards))
     yield "install", "disk.iso" if "disk.iso" in files else "done"
+    yield "panic_device", yes_no(domain.findall("devices/panic"))
+    yield "disk_limit", str(8192 * max((count for _, count in limits(domain)), default=0))
 
 
 def settings(domain: Element) -> Iterator[Fact]:
@@ -275,6 +285,7 @@ def facts_of(root: Element) -> Iterator[Fact]:
                text(domain, "memory"), attribute(domain, "vcpu", "current") or text(domain, "vcpu"))
     yield from drives(domain)
     yield from monitored_devices(domain)
+    yield from (("limit", target, str(count)) for target, count in limits(domain) if running)
     yield from settings(domain)
     yield from (("needs", kind, name) for kind, name in needs(domain) if name)
     yield from (("passed-through", what) for what in passed_through(domain))

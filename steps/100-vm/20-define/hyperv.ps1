@@ -112,6 +112,14 @@ function define_loose_disks {
 	vm_more_disks | ForEach-Object -Process { $_.Path } | Where-Object -FilterScript { -not (vm_attached $_) }
 }
 
+# The disks that have another limit than the cluster file. Without the key, only a limit that it has set is removed.
+function define_stray_limits($vm) {
+	$drives = @(guest_disks $vm | Where-Object -FilterScript { [long]$_.MaximumIOPS -ne [long]$vm_disk_iops })
+	if ($drives -and (($vm_disk_iops -ne '') -or (@(section_get ('section-' + $vm_name)) -like 'disk_limit=*'))) {
+		return $drives
+	}
+}
+
 # A revert detaches the disks that were added since the snapshot. Their data are newer than those of the others.
 function define_require_one_date($vm) {
 	if ((define_loose_disks) -and (@(section_get ('snapshot-' + $vm_name)) -contains 'reverted=yes') -and
@@ -163,6 +171,9 @@ function Check {
 		(define_new_keys $found[0]) -or (define_size_differs $found[0]) -or
 		(@(define_stray_nics).Count + @(define_stray_vlans).Count + @(define_loose_disks).Count -gt 0)) {
 		todo 'differs' $vm_name
+	}
+	if (define_stray_limits $found[0]) {
+		todo 'limit' $vm_name
 	}
 	if ((define_unlike) -and -not (Get-VMProcessor -VMName $vm_name).CompatibilityForMigrationEnabled) {
 		if ([string]$found[0].State -eq 'Off') {
@@ -302,6 +313,9 @@ function Apply {
 	define_set_vlans
 	foreach ($path in @(define_loose_disks)) {
 		Add-VMHardDiskDrive -VMName $vm_name -ControllerType SCSI -Path $path
+	}
+	foreach ($drive in @(define_stray_limits @(define_vm)[0])) {
+		Set-VMHardDiskDrive -VMHardDiskDrive $drive -MaximumIOPS ([long]$vm_disk_iops)
 	}
 	if (define_dvd_differs) {
 		define_set_dvd

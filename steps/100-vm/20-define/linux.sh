@@ -28,6 +28,7 @@ define_hardware()
 	[ "$hw_edition" != 2 ] || hw_cards=${vm_cards:-$hw_cards}
 	[ "${vm_connected:-}" != yes ] || define_would_join || hw_links=
 	hw_trunk=${vm_trunk:-$hw_trunk}
+	hw_panic=${vm_panic_device:-$hw_panic}
 	hw_tpm=${vm_tpm:-$hw_tpm}
 	hw_connected=${vm_connected:-$hw_connected}
 	hw_firmware=${vm_firmware:-$hw_firmware}
@@ -221,7 +222,10 @@ define_disk()
 		define_target="$define_target<wwn>5$(echo "$hw_uuid/$1" | sha256sum | cut -c1-15)</wwn>"
 	printf '%s\n' '<disk type="file" device="disk">' \
 		"<driver name=\"qemu\" type=\"raw\" cache=\"none\" io=\"$define_io\"/>" \
-		"<source file=\"$define_folder/$1\"/>" "$define_target${2:-}" '</disk>'
+		"<source file=\"$define_folder/$1\"/>" "$define_target${2:-}"
+	[ "${vm_disk_iops:-0}" = 0 ] || [ "${2:-}" = '<readonly/>' ] || printf '<iotune>%s</iotune>\n' \
+		"<total_iops_sec>$vm_disk_iops</total_iops_sec><size_iops_sec>8192</size_iops_sec>"
+	echo '</disk>'
 }
 
 # FILE [ATTRIBUTE]
@@ -338,6 +342,16 @@ define_console()
 		'<rng model="virtio"><backend model="random">/dev/urandom</backend></rng>'
 }
 
+# Adds the devices by which a guest reports a crash and its use of memory. The panic model hyperv would stop Windows
+# before it has written its dump. The balloon is never inflated.
+define_reporting()
+{
+	local balloon='<memballoon model="none"/>'
+	[ "$hw_balloon" != yes ] || balloon='<memballoon model="virtio"><stats period="10"/></memballoon>'
+	[ "$hw_panic" != yes ] || define_devices=$define_devices$bascule_newline'<panic model="isa"/>'
+	define_devices=$define_devices$bascule_newline$balloon
+}
+
 define_text()
 {
 	define_processor
@@ -347,6 +361,7 @@ define_text()
 	xml_text "$folder"
 	define_folder=$xml
 	define_ports
+	define_reporting
 	cat <<-EOF
 	<domain type="$define_type">
 	<name>$define_title</name>
@@ -367,7 +382,6 @@ define_text()
 	$(define_console)
 	$(define_cards)
 	$define_devices
-	<memballoon model="none"/>
 	</devices>$define_more
 	</domain>
 	EOF
@@ -385,7 +399,8 @@ define_edited()
 	! by_hand || sleep=
 	define_text | step_python "$1" "${2:-$file}" "$folder" "$hypervisor_path" ${vm_processors:+processors} ${vm_cpu:+cpu} \
 		${vm_firmware:+firmware} ${vm_cards:+cards} $sleep ${vm_os:+os} ${define_bus:+bus} ${vm_tpm:+tpm} \
-		${vm_secure_boot:+secure_boot} ${vm_connected:+connected} ${hw_vlan:+cards} ${hw_trunk:+trunk}
+		${vm_secure_boot:+secure_boot} ${vm_connected:+connected} ${hw_vlan:+cards} ${hw_trunk:+trunk} \
+		${vm_panic_device:+panic}
 }
 
 # ties|as-is: prints what binds an edited definition to one node. A trainee's VM (as-is) is judged only by its disks
@@ -445,6 +460,33 @@ define_is_filtered()
 	! printf '%s\n' "$facts" | grep "^port$bascule_tab" | grep -qv "${bascule_tab}bvm[0-9a-f]*\$"
 }
 
+# Sets $define_stale to the running guest's disks that have another limit than the cluster file.
+define_limit_differs()
+{
+	local facts live="/run/libvirt/qemu/$define_dom.xml"
+	[ -n "${vm_disk_iops:-}" ] || grep -qs size_iops_sec "$live" || return
+	vm_runs "$define_dom" && vm_facts "$live" || return
+	define_stale=$(printf '%s\n' "$facts" |
+		awk -F '\t' -v wanted="${vm_disk_iops:-0}" '$1 == "limit" && $4 != wanted { print $3 }')
+	[ -n "$define_stale" ]
+}
+
+define_limit_live()
+{
+	local disk iops="${vm_disk_iops:-0}"
+	define_limit_differs || return 0
+	for disk in $define_stale; do
+		run virsh blkdeviotune "$define_dom" "$disk" --live --total-iops-sec "$iops" \
+			--size-iops-sec $((iops ? 8192 : 0)) || fail not-limited "$vm_name" "$node_name" "$disk" ||
+			return
+	done
+}
+
+# FILE. Prints what only a start can change.
+define_cold() { tr -d ' \t\n' <"$1" | sed -E 's#<(total|size)_iops_sec>[^>]*>|</?iotune>##g' | tr "'" '"'; }
+
+define_needs_start() { [ ! -s "$file" ] || [ "$(define_cold "$file")" != "$(define_cold "$file.new")" ]; }
+
 define_advise()
 {
 	local variables="$folder/disk.nvram" authority=Microsoft
@@ -488,6 +530,7 @@ check()
 		define_edited merge >/dev/null || todo differs "$vm_name" || return
 	fi
 	define_advise
+	! define_limit_differs || todo limit "$vm_name" || return
 	! define_autostart || todo autostart "$vm_name" "$node_name"
 }
 
@@ -520,8 +563,8 @@ apply()
 		fail invalid "$vm_name" || return
 	fi
 	! define_prepares || truncate -s 1M "$folder/disk.virtio" || return
-	! vm_runs "$define_dom" || warn next-start "$vm_name"
-	define_record && sync "$file.new" && mv "$file.new" "$file" || return
+	! vm_runs "$define_dom" || ! define_needs_start || warn next-start "$vm_name"
+	define_record && sync "$file.new" && mv "$file.new" "$file" && define_limit_live || return
 	define_model
 	[ "$vm_origin" != domain ] || ! vm_fact_of "$file" cpu-model || [ "$REPLY" = "${model%% *}" ] || model=$REPLY
 	# shellcheck disable=SC2086 # with its features

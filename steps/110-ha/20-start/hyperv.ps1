@@ -2,32 +2,7 @@ function start_installs { @('', 'done') -notcontains $vm_install }
 
 function start_by_port { @('', '0') -notcontains $vm_watch_port }
 
-function start_accepts {
-	$address = [Net.IPAddress]::Parse($vm_address)
-	$client = New-Object -TypeName Net.Sockets.TcpClient -ArgumentList $address.AddressFamily
-	try {
-		return $client.ConnectAsync($address, [int]$vm_watch_port).Wait(3000)
-	} catch {
-		return $false
-	} finally {
-		$client.Close()
-	}
-}
-
-function start_answers {
-	if ($vm_address -eq '') {
-		return $true
-	}
-	if (start_by_port) {
-		return (start_accepts)
-	}
-	$ping = New-Object -TypeName Net.NetworkInformation.Ping
-	try {
-		return ([string]$ping.Send($vm_address, 1000).Status -eq 'Success')
-	} catch {
-		return $false
-	}
-}
+function start_answers { ($vm_address -eq '') -or (guest_answers $vm_address $vm_watch_port) }
 
 # The guest of the exercises answers a line with "N NONCE NUMBER", and draws its nonce at each boot.
 function start_boot {

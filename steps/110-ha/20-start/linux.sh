@@ -42,12 +42,7 @@ start_is_neighbour() { [ -n "$(ip neighbour show to "$vm_address" nud reachable)
 start_ping()
 {
 	[ -n "$vm_address" ] && ! start_installs || return 0
-	if start_by_port; then
-		# shellcheck disable=SC2016 # bash's own
-		timeout 3 bash -c ': 3<>"/dev/tcp/$1/$2"' bash "$vm_address" "$vm_watch_port" 2>/dev/null
-	else
-		fping -q -r 3 -t 700 "$vm_address" >/dev/null 2>&1 || start_excused
-	fi
+	vm_answers "$vm_address" "${vm_watch_port:-0}" || { ! start_by_port && start_excused; }
 }
 
 # A ping costs a starting machine less than a question to its cluster, so it comes first.

@@ -484,6 +484,15 @@ function status_quorum($members) {
 	row 'cluster' 'quorate' $votes ([Math]::Floor($votes / 2) + 1) ($members.Count + $witness.Count)
 }
 
+# The roles that came online here in the ten minutes after that node dropped out. Windows may wait four of them.
+function status_taken_over($node, $time) {
+	$query = @{ LogName = 'Microsoft-Windows-FailoverClustering/Operational'; Id = @(1201); StartTime = $time
+		EndTime = $time.AddSeconds(600) }
+	foreach ($start in @(found { Get-WinEvent -FilterHashtable $query -MaxEvents 256 })) {
+		row 'had' $node (status_vm ([string]@($start.Properties)[0].Value))
+	}
+}
+
 # The last node that this one has seen drop out (event 1135) within a week. A node that loses quorum soon afterwards
 # (1177) was cut off itself.
 function status_dropped {
@@ -496,6 +505,7 @@ function status_dropped {
 		} elseif (($cut_off - $record.TimeCreated).TotalSeconds -gt 120) {
 			$when = $record.TimeCreated.ToUniversalTime().ToString('u')
 			row 'fenced' (status_node @($record.Properties)[0].Value) $when
+			status_taken_over (status_node @($record.Properties)[0].Value) $record.TimeCreated
 			return
 		}
 	}

@@ -663,6 +663,23 @@ status_mount()
 		row lun "$status_name" "$node_name" lost
 }
 
+# libvirt logs each end of a guest, also after a migration. So a log without an end shows a guest that this node had
+# when it failed.
+status_had()
+{
+	set --
+	for status_log in /var/log/libvirt/qemu/*.log; do
+		status_name=${status_log##*/}
+		case $status_name in *-console.log) continue ;; esac
+		[ -e "/run/libvirt/qemu/${status_name%.log}.pid" ] || [ ! -s "$status_log" ] ||
+			set -- "$@" "$status_log"
+	done
+	[ $# -eq 0 ] || tail -v -n 8 "$@" | awk -v row="@$bascule_nonce row\thad\t$node_name\t" '
+		/^==> .* <==$/ { gsub(/.*\/|[.]log <==$/, ""); unended[name = $0] }
+		/: shutting down/ { delete unended[name] }
+		END { for (name in unended) print row name }'
+}
+
 # status_is_test WHEN
 # True if cluster/fence-test has asked for the fencing of this node that ended at that time.
 status_is_test()
@@ -725,6 +742,7 @@ check()
 		status_runs=1
 		status_luns
 		status_sbd &
+		status_had &
 		status_links=$(corosync-cfgtool -s 2>/dev/null)
 		cluster_xml=$(crm_mon -1 --output-as=xml 2>/dev/null)
 	fi

@@ -253,6 +253,10 @@ who == "bascule" && text ~ /^(drain|resume) [^ ]+$/ { keep("order", $3, $4, "-")
 who == "bascule" && text ~ /^(move|start|stop|restart) [^ ]+$/ { keep("order", "vm", $4, $3) }
 who == "bascule" && text ~ /^(shutdown|startup)( -)?$/ { keep("order", "cluster", "-", $3) }
 who == "bascule" && text ~ /^forced [^ :]+$/ { keep("vm", "forced", $4, "-") }
+who == "bascule" && text ~ /^panicked [^ :]+$/ { keep("vm", "panicked", $4, "-") }
+who == "bascule-events" && text ~ /^event .lifecycle. for domain .*: Crashed (Panicked|Crashloaded)$/ {
+	keep("vm", $NF == "Panicked" ? "panicked" : "dumped", "vm-" between("for domain .", ".: "), "-")
+}
 # Pacemaker takes a cancelled migration for a failed one.
 who == "bascule" && text ~ /^kept [^ ]+ [^ ]+ [a-z]/ {
 	if ($6 != "failed")
@@ -319,7 +323,7 @@ why_journal()
 	why_account=_UID=$(id -u hacluster 2>/dev/null || echo 0)
 	set -- _UID=0 "$why_account"
 	for why_name in pacemakerd pacemaker-controld pacemaker-fenced pacemaker-attrd pacemaker-schedulerd \
-		pacemaker-execd corosync-qdevice multipathd \
+		pacemaker-execd corosync-qdevice multipathd bascule-events \
 		corosync sbd iscsid libvirtd virtqemud systemd-logind systemd-journald systemd-shutdown bascule; do
 		set -- "$@" "SYSLOG_IDENTIFIER=$why_name"
 	done

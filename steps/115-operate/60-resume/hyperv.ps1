@@ -1,6 +1,11 @@
+function resume_has_moves {
+	@(rows $action_moves | Where-Object -FilterScript { -not (role_runs_on (vm_role $_[0]) $_[3]) }).Count -gt 0
+}
+
 function Check {
 	cluster_member
-	if (((node_state $action_node) -eq 'Paused') -or (order_is ('drained-' + $action_node))) {
+	if (((node_state $action_node) -eq 'Paused') -or (order_is ('drained-' + $action_node)) -or
+		(resume_has_moves)) {
 		whatif_tell
 		todo 'paused' $action_node
 	}

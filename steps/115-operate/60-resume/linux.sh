@@ -41,10 +41,13 @@ resume_whatif()
 	trial_pins "$(moves_of live "$action_moves")" && trial_run && migrate_paths "$trial_moves" && trial_tell
 }
 
+# RESOURCE NODE
+resume_arrived() { word_in "$1@$2" "$started"; }
+
 check()
 {
 	cluster_need || return
-	resume_failures || standby_is "$action_node" || resume_noted || return 0
+	resume_failures || standby_is "$action_node" || resume_noted || ! moves_each live resume_arrived || return 0
 	[ "$action_whatif" != yes ] || resume_whatif || return
 	[ -z "$resume_failed" ] || todo has-failures "$action_node" "$resume_failed" || return
 	todo drained "$action_node"

@@ -1,7 +1,7 @@
 # $action_text is as in linux.sh.
 
 # The keys whose settings a checkpoint brings back, besides the memory, the processors and the disks.
-$snapshot_keys = 'secure_boot', 'tpm', 'cards', 'vlan', 'connected', 'install'
+$snapshot_keys = 'secure_boot', 'tpm', 'cards', 'vlan', 'connected', 'install', 'disk_limit'
 
 function snapshot_vm {
 	foreach ($vm in @(cluster_vm $vm_name)) {

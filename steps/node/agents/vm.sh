@@ -222,6 +222,17 @@ unpause()
 	hypervisor resume "$domain"
 }
 
+# libvirt drops a panic that comes during a backup or while it restarts, and the guest would stay paused for good.
+panic_finish()
+{
+	grep -Eqs "<domstatus state='paused' reason='(unknown|panicked)'" "/run/libvirt/qemu/$domain.xml" &&
+		grep -qs '<on_crash>destroy<' "/run/libvirt/qemu/$domain.xml" || return 0
+	timeout 20 virsh --connect qemu:///system qemu-monitor-command "$domain" '{"execute":"query-status"}' |
+		grep -q guest-panicked || return 0
+	logger -t bascule "panicked ${OCF_RESOURCE_INSTANCE:-}"
+	hypervisor destroy "$domain"
+}
+
 # Reads file names. Prints the inode, size, modification time and name of each, which are the same on every node.
 identify() { LC_ALL=C xargs -r -d '\n' stat -L -c '%i %s %.9Y %n' --; }
 
@@ -373,6 +384,7 @@ meta-data)
 	;;
 monitor | status)
 	monitor
+	panic_finish
 	[ "${OCF_RESKEY_CRM_meta_interval:-0}" != 0 ] && is_awaited && exit 0
 	! wake || exit 0 # it may be asleep again by now
 	exec "$agent" "$@"

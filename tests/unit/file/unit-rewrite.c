@@ -273,6 +273,7 @@ other_value(const struct field *f, const char *now)
 		{ "vm.vlan", "7", "8" },
 		{ "vm.ssh_key", "/root/one.pub", "/root/two.pub" },
 		{ "vm.processors", "2", "4" },
+		{ "vm.disk_limit", "50 MiB", "1 GiB" },
 		{ "vm.shutdown_timeout", "60", "900" },
 		{ "fence.agent", "fence_one", "fence_two" },
 		{ "fence.delay", "7", "8" },
