@@ -18,6 +18,7 @@ import byhand  # noqa: F401 (it adds its cases)
 import differences  # noqa: F401 (it adds its cases)
 import everyday  # noqa: F401 (it adds its cases)
 import generator
+import guests  # noqa: F401 (it adds its cases)
 import interrupted  # noqa: F401 (it adds its cases)
 import load  # noqa: F401 (it adds its cases)
 import moves  # noqa: F401 (it adds its cases)

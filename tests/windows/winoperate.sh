@@ -164,6 +164,38 @@ operate_node_down()
 	cluster_is "and runs the VM" "Down Up Online hv-2" hv-2
 }
 
+# A disk limit, a failback, and the waves of a startup.
+case_guests()
+{
+	lab 2025 en '$a [vm eight]\nlun = pool\naddress = 192.168.1.223\nmemory = 512 MiB\ndisk = 2 GiB\npriority = 5
+		$a disk_limit = 50 MiB\n[lun pool]\ntarget = nas\nnumber = 2\nsize = 40 GiB\ncsv = yes'
+	console apply
+	good "a VM with a disk limit"
+	act move seven eight --to=hv-1
+	impatient
+	control off hv-1
+	eventually taken_over
+	eventually runs_on eight hv-2
+	is "it outlasts a failover" "$(asked hv-2 '(Get-VM eight).HardDrives.MaximumIOPS')" 6400
+	control on hv-1
+	eventually answers hv-1 '"$((Get-ClusterNode).State)"' 'Up Up'
+	act resume hv-1
+	good "resume offers a failback" 'it had these VMs'
+	act resume hv-1 --failback
+	is "which brings the VMs back" "$code $(host_of seven) $(host_of eight)" '0 hv-1 hv-1'
+	sed -i '/^disk_limit/d' "$file"
+	console apply --only=vm/define
+	is "the limit goes with its key" "$code $(asked hv-1 '(Get-VM eight).HardDrives.MaximumIOPS')" '0 0'
+	act shutdown --confirm=cluster-1
+	edit 'vm eight' watch_port 9
+	act startup &
+	starting=$!
+	did "the higher priority starts alone" eventually vms_are 'eight:Running seven:Off'
+	wait $starting
+	printed 'without an answer from eight' && vms_are 'eight:Running seven:Running'
+	judged "a wave that never answers is passed over"
+}
+
 case_operate()
 {
 	[ -f "$tmp/saved.whole" ] || { lab 2025 en && console apply && save whole; }
