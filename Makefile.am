@@ -164,6 +164,7 @@ libengine_run_a_SOURCES = \
 	engine/run/gate.c engine/run/gate.h \
 	engine/run/guard.c engine/run/guard.h \
 	engine/run/hold.c engine/run/hold.h \
+	engine/run/lending.c engine/run/lending.h \
 	engine/run/life.c engine/run/life.h \
 	engine/run/link.c engine/run/link.h \
 	engine/run/linkpool.c engine/run/linkpool.h \
@@ -266,6 +267,7 @@ libengine_action_a_SOURCES = \
 	engine/action/cluster-repository.c \
 	engine/action/cluster-shutdown.c \
 	engine/action/cluster-startup.c \
+	engine/action/conflicts.c engine/action/conflicts.h \
 	engine/action/deadline.c engine/action/deadline.h \
 	engine/action/dialogue.c engine/action/dialogue.h \
 	engine/action/display.c engine/action/display.h \
@@ -293,6 +295,7 @@ libengine_action_a_SOURCES = \
 	engine/action/updatetext.c \
 	engine/action/vm-add.c \
 	engine/action/vm-backup.c \
+	engine/action/vm-cancel.c \
 	engine/action/vm-cdrom.c \
 	engine/action/vm-clone.c \
 	engine/action/vm-move.c \
@@ -444,6 +447,7 @@ libbackends_sim_a_SOURCES = \
 	backends/sim/simfault.c backends/sim/simfault.h \
 	backends/sim/simgate.c \
 	backends/sim/simguest.c backends/sim/simguest.h \
+	backends/sim/simjobs.c \
 	backends/sim/siminner.h \
 	backends/sim/simintent.c backends/sim/simintent.h \
 	backends/sim/simload.c backends/sim/simload.h \
@@ -616,6 +620,7 @@ libwizard_a_SOURCES = \
 	wizard/cockpitcells.c \
 	wizard/cockpitdisplay.c \
 	wizard/cockpitgroups.c \
+	wizard/cockpitjobs.c \
 	wizard/cockpitoffers.c \
 	wizard/cockpitpriv.h \
 	wizard/cockpitrows.c \
@@ -665,6 +670,7 @@ libscreens_a_SOURCES = \
 	screens/chapters.c \
 	screens/chapterspaint.c \
 	screens/chapterspriv.h \
+	screens/cockpitjobs.c \
 	screens/cockpitmenu.c \
 	screens/cockpitpaint.c \
 	screens/cockpitscreen.c screens/cockpitscreen.h \

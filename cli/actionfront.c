@@ -5,7 +5,7 @@
 #include "base/nls.h"
 #include "engine/run/run.h"
 
-enum { TTY_SPEED = 20, LOCK_WAIT_MS = 5000, LOCK_POLL_MS = 100 };
+enum { TTY_SPEED = 20, LOCK_WAIT_MS = 5000, LOCK_HURRIED_MS = 500, LOCK_POLL_MS = 100 };
 
 static void
 step_error(void *ctx, int line, const struct err *err)
@@ -43,14 +43,15 @@ static int
 record_urgently(struct session *s, struct err *err)
 {
 	struct workspace *ws = &s->ws;
-	int64_t until_ms = loop_now_ms(ws->loop) + LOCK_WAIT_MS;
+	bool hurried = *request_get(s->request, "deadline");
+	int64_t until_ms = loop_now_ms(ws->loop) + (hurried ? LOCK_HURRIED_MS : LOCK_WAIT_MS);
 	int code;
 
 	while ((code = workspace_record(ws, err)) == E_BUSY && loop_now_ms(ws->loop) < until_ms) {
 		loop_timer_add(ws->loop, LOCK_POLL_MS, poll_due, ws->loop);
 		loop_run(ws->loop);
 	}
-	if (code == E_BUSY && !*request_get(s->request, "deadline")) {
+	if (code == E_BUSY && !hurried) {
 		err_hint(err,
 			 _("Wait for it to finish, or go ahead of it with --deadline=SECONDS."));
 		return code;

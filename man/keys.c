@@ -28,6 +28,7 @@ static const char head[] =
 static const struct action_info cockpit_keys[] = {
 	{ .keys = "x", .text = "Show the details of the row" },
 	{ .keys = "t", .text = "Open a node's shell or a VM's serial console" },
+	{ .keys = "w", .text = "List the running jobs, and cancel one" },
 	{ .keys = "T", .text = "Show the VM's graphical screen" },
 	{ .keys = "o", .text = "List all problems" },
 	{ .keys = "1-9", .text = "Repair the problem with that number" },

@@ -108,8 +108,6 @@ refusal_show(const struct cockpitscreen *s, const struct err *err)
 	cockpit_message(s, _("The action was refused"), str_text(&text));
 }
 
-static void action_begin(struct cockpitscreen *s);
-
 static void
 value_typed(void *ctx, const struct dialog_answer *answer)
 {
@@ -119,11 +117,11 @@ value_typed(void *ctx, const struct dialog_answer *answer)
 	if (!answer->yes)
 		return;
 	request_set(request, request_missing(request)->name, answer->text);
-	action_begin(s);
+	cockpit_offer_begin(s);
 }
 
-static void
-action_begin(struct cockpitscreen *s)
+void
+cockpit_offer_begin(struct cockpitscreen *s)
 {
 	const struct offer *o = &s->taken;
 	struct err err = { 0 };
@@ -162,7 +160,7 @@ offer_take(struct cockpitscreen *s, const struct offer *o, const struct cockpit_
 	s->outcome_shown = false;
 	if (o->kind == OFFER_OPERATION || o->kind == OFFER_UPDATE) {
 		s->taken = *o;
-		action_begin(s);
+		cockpit_offer_begin(s);
 	} else if (o->kind >= OFFER_VM) {
 		edit_begin(s, o, r);
 	} else if (o->kind == OFFER_WHY) {
@@ -336,7 +334,7 @@ cockpit_menu_key(struct cockpitscreen *s, const struct key *k, const struct cock
 		offer_take(s, &(struct offer){ .kind = OFFER_SCREEN }, r);
 	} else if (k->action == ACTION_SKIP) {
 		orders_show(s);
-	} else if (k->action == ACTION_ENTER && cockpit_is_busy(s)) {
+	} else if (k->action == ACTION_ENTER && cockpit_is_blocked(s)) {
 		cockpit_say(s, _("An action is in progress; Ctrl-C stops it."));
 	} else if (k->action == ACTION_ENTER && r) {
 		offers_show(s, r);

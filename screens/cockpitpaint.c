@@ -10,6 +10,7 @@
 #include "tui/select.h"
 #include "wizard/change.h"
 #include "wizard/drills.h"
+#include "wizard/wizardcockpit.h"
 
 enum {
 	CELL_MAX = 4096,
@@ -23,6 +24,13 @@ bool
 cockpit_is_busy(const struct cockpitscreen *s)
 {
 	return cockpit_acts(s->c) || (s->w && s->w->change);
+}
+
+bool
+cockpit_is_blocked(const struct cockpitscreen *s)
+{
+	return (cockpit_acts(s->c) && !cockpit_only_waits(s->c)) ||
+	       (s->w && s->w->change && !wizard_change_only_waits(s->w));
 }
 
 /* ---- the pane ---- */
@@ -142,7 +150,7 @@ trouble_paint(const struct cockpitscreen *s, const struct area *a, size_t i)
 	enum role role = cockpit_verdict_role(t->level);
 	struct offer repair;
 
-	if (!cockpit_is_busy(s) && i < TROUBLE_KEYS && cockpit_repair(s->c, t, &repair))
+	if (!cockpit_is_blocked(s) && i < TROUBLE_KEYS && cockpit_repair(s->c, t, &repair))
 		str_addf(&key, " [%zu] %s", i + 1, repair.label);
 	paint_right(a, 0, 0, a->w, ROLE_ACCENT, str_text(&key));
 	struct area left = area_cols(a, 0, a->w - text_width(str_text(&key)));
@@ -173,6 +181,28 @@ verdict_paint(const struct cockpitscreen *s, const struct area *a)
 		y += trouble_paint(s, &rest, i);
 	}
 	return y;
+}
+
+/* Returns the rows that it takes. The pane has the action in progress. */
+static int
+jobs_paint(const struct cockpitscreen *s, const struct area *a)
+{
+	CLEAN_STR text = STR_INIT(CELL_MAX);
+	struct job_lines lines = { 0 };
+	const struct job_line *line;
+
+	if (!s->c->host.overlaps)
+		return 0;
+	cockpit_job_lines(s->c, &lines);
+	vec_each(line, &lines.all)
+		if (text.len)
+			str_addf(&text, "; %s", line->text);
+		else
+			str_addf(&text, _("Jobs (w): %s"), line->text);
+	vec_free(&lines.all);
+	if (text.len)
+		paint_clip(a, 0, 0, a->w, ROLE_BUSY, text.s, CLIP_END);
+	return text.len > 0;
 }
 
 static void
@@ -214,7 +244,9 @@ cockpit_paint(struct screen *screen, const struct area *a)
 	int tables = cockpit_tables_measure(s, in.w);
 	struct area top = area_rows(&in, 0, in.h / (tables < in.h * 2 / 3 ? 3 : 5));
 	int above = verdict_paint(s, &top);
+	struct area jobs = area_rows(&in, above, 1);
 
+	above += jobs_paint(s, &jobs);
 	select_offer_list(&s->list);
 	if (s->c->status)
 		moment_paint(s, a);

@@ -85,7 +85,7 @@ ended(void *ctx, int code)
 		cockpit_say(s, ""); /* another Ctrl-C would now quit */
 	if (code == EXIT_DONE)
 		s->list.marks.n = 0;
-	if (s->leaving)
+	if (s->leaving && !cockpit_owes_steps(s->c))
 		app_stop(s->screen.app);
 	else if (code == EXIT_DONE)
 		s->outcome_shown = true;
@@ -136,6 +136,7 @@ tick(void *ctx)
 	struct cockpitscreen *s = ctx;
 
 	s->tick = loop_timer_add(app_loop(s->screen.app), TICK_MS, tick, s);
+	cockpit_reload_if_due(s);
 	app_refresh(s->screen.app);
 }
 
@@ -176,6 +177,7 @@ cockpit_key(struct screen *screen, const struct key *k)
 			cockpit_say(s, _("F2 shows the chapters, F8 goes back, and q quits."));
 		s->outcome_shown = false;
 		return true;
+	case ACTION_EXPORT: cockpit_jobs_show(s); return true;
 	case ACTION_WHY: cockpit_why(s->c, r); return true;
 	case ACTION_RECHECK: cockpit_look(s->c, false); return true;
 	case ACTION_COCKPIT: app_back(screen->app); return true;
@@ -200,10 +202,12 @@ cockpit_actions(struct screen *screen, struct action_set *set)
 	if (s->w)
 		action_add(set, ACTION_MAP);
 	action_add_as(set, ACTION_SKIP, _("Sort"));
-	if (cockpit_is_busy(s)) {
+	if (cockpit_is_busy(s))
 		action_add(set, ACTION_STOP);
+	if (cockpit_is_blocked(s))
 		return;
-	}
+	if (s->c->host.overlaps)
+		help_add(set, ACTION_EXPORT, _("Jobs"));
 	action_add_as(set, ACTION_ENTER, _("Actions"));
 	action_add(set, ACTION_WHY);
 	if (s->w && r && r->node && s->c->host.ws->world != WORLD_SIMULATED)
@@ -260,8 +264,10 @@ cockpit_hint(struct screen *screen)
 	struct cockpitscreen *s = (struct cockpitscreen *)screen;
 	const struct cockpit_row *r = cockpit_focused(s);
 
-	if (cockpit_is_busy(s))
+	if (cockpit_is_blocked(s))
 		return _("An action is in progress; Ctrl-C stops it.");
+	if (cockpit_is_busy(s))
+		return _("You can work on other VMs meanwhile. w lists the jobs.");
 	if (s->c->why)
 		return _("Reading the logs of all machines.");
 	if (list_marked(&s->list))
@@ -291,11 +297,11 @@ quit_answered(void *ctx, const struct dialog_answer *answer)
 
 	if (!answer->yes)
 		return;
-	s->leaving = cockpit_acts(s->c) && answer->choice == 0;
-	if (s->leaving)
-		action_stop(s);
-	else
+	s->leaving = (cockpit_acts(s->c) || cockpit_owes_steps(s->c)) && answer->choice == 0;
+	if (!s->leaving)
 		app_stop(s->screen.app);
+	else if (cockpit_acts(s->c))
+		action_stop(s);
 }
 
 static bool
@@ -308,7 +314,7 @@ cockpit_may_leave(struct screen *screen, bool quit)
 	/* The chapters may show the apply of a change, but must not start a run before it. */
 	if (s->w && s->w->change)
 		return quit || s->w->change->applies;
-	if (!cockpit_acts(s->c) || (quit && s->question))
+	if (!cockpit_owes_steps(s->c) && (!cockpit_acts(s->c) || (quit && s->question)))
 		return true;
 	if (!quit) {
 		cockpit_say(s, _("An action is in progress; Ctrl-C stops it."));
@@ -317,7 +323,10 @@ cockpit_may_leave(struct screen *screen, bool quit)
 	dialog_open(screen->app, &(struct dialog_spec){
 		.kind = DIALOG_CHOICE,
 		.title = _("An action is in progress"),
-		.text = _("If you quit now, the action is not cancelled: the cluster finishes the "
+		.text = cockpit_owes_steps(s->c) ?
+			_("If you quit now, the jobs stop after their current step. 'bascule "
+			  "status' then names the commands that finish them.") :
+			_("If you quit now, the action is not cancelled: the cluster finishes the "
 			  "change that has begun."),
 		.go = _("Quit"),
 		.back = _("Stay"),
@@ -342,6 +351,7 @@ cockpit_close(struct screen *screen)
 	str_done(&s->events);
 	list_done(&s->list);
 	vec_free(&s->offers.all);
+	vec_free(&s->jobs.all);
 	free(s);
 }
 
@@ -372,6 +382,7 @@ cockpit_open(struct app *app, struct cockpit *c, struct wizard *w)
 	app_push(app, &s->screen);
 	cockpit_attach(c, &(struct cockpit_front){
 		.changed = changed, .ended = ended, .explained = explained, .gone = gone,
+		.job_ended = cockpit_job_ended,
 		.displayed = displayed, .asker = { question_put, s, NULL }, .ctx = s,
 	});
 	cockpit_watch(c, true);

@@ -27,6 +27,7 @@ struct cockpitscreen {
 	struct offers offers; /* of the open menu */
 	uint64_t offered;     /* the id of its row */
 	struct offer taken;   /* while its missing value is typed */
+	struct job_lines jobs; /* of the open list */
 	struct screen *question; /* the dialog of an action; NULL = none */
 	ask_answer_fn answer;
 	void *answer_ctx;
@@ -54,8 +55,18 @@ void cockpit_text_show(const struct cockpitscreen *s, const char *heading, const
 /* The keys that open a menu, a panel or a console. r has the focus, and may be NULL. */
 bool cockpit_menu_key(struct cockpitscreen *s, const struct key *k, const struct cockpit_row *r);
 
+/* Begins the action or update s->taken. */
+void cockpit_offer_begin(struct cockpitscreen *s);
+
+/* cockpitjobs.c */
+void cockpit_jobs_show(struct cockpitscreen *s);
+void cockpit_job_ended(void *screen, const struct cockpit_job *job);
+/* Opens the cluster file again if a job has changed it. */
+void cockpit_reload_if_due(struct cockpitscreen *s);
+
 /* cockpitpaint.c */
 bool cockpit_is_busy(const struct cockpitscreen *s); /* with an action or a change */
+bool cockpit_is_blocked(const struct cockpitscreen *s); /* by one that does more than wait */
 /* Indents each line, so that wrapping keeps the lines apart. */
 void cockpit_lines_add(struct str *out, const char *text);
 void cockpit_paint(struct screen *screen, const struct area *a);

@@ -391,6 +391,12 @@ change_prepare(struct wizard *w, struct err *err)
 			       _("Only the wizard does this: run 'bascule FILE'."));
 	if (wizard_checking(w) && !w->change)
 		wizard_abort(w);
+	cockpit_set_aside(w->cockpit);
+	if (cockpit_owes_steps(w->cockpit)) {
+		err_set(err, E_BUSY, "%s", _("A job of this cockpit has more steps to do."));
+		err_hint(err, _("Wait for it, or edit the cluster in a second terminal."));
+		return E_BUSY;
+	}
 	if (w->running || w->change || cockpit_acts(w->cockpit))
 		return err_set(err, E_BUSY, "%s", _("A run is in progress; Ctrl-C stops it."));
 	return 0;

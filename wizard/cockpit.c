@@ -216,7 +216,7 @@ look_begin(void *ctx)
 	c->again = c->look != NULL;
 	if (c->again)
 		return;
-	if (c->host.idle && !c->why && !cockpit_acts(c) && !host_is_busy(c)) {
+	if (c->host.idle && !c->why && !cockpit_acts(c) && !c->jobs.n && !host_is_busy(c)) {
 		if (c->host.ws->world == WORLD_SIMULATED)
 			c->probes = downtimes_free(c->probes);
 		c->host.idle(c->host.ctx);
@@ -312,7 +312,9 @@ cockpit_free(struct cockpit *c)
 		return NULL;
 	cockpit_attach(c, NULL);
 	loop_timer_del(loop_of(c), c->timer);
-	operation_free(c->op);
+	while (c->jobs.n)
+		cockpit_job_free(c->jobs.at[0]);
+	vec_free(&c->jobs);
 	update_free(c->update);
 	cockpit_displays_free(c);
 	why_free(c->why);

@@ -17,6 +17,7 @@ struct cockpit_host {
 	struct asker asker; /* for passwords and host keys; without fn they are declined */
 	unsigned speed;     /* of a simulated clock, so that looks keep their real pace */
 	bool edits;         /* the owner can change the cluster file, and apply it */
+	bool overlaps;      /* its lock lets an action begin while others wait */
 	enum script_version script;
 	bool (*busy)(void *ctx); /* the owner runs something: no probes and no action now */
 	/* Called before a look while nothing else uses the world, which may be opened anew. */
@@ -30,12 +31,15 @@ struct cockpit_host {
 	void *ctx;
 };
 
+struct cockpit_job;
+
 /* Who shows it. Every function may be NULL. */
 struct cockpit_front {
 	void (*changed)(void *ctx);
 	void (*looked)(void *ctx);
 	void (*step)(void *ctx, const char *text); /* the action has begun a step */
 	void (*ended)(void *ctx, int code);        /* the action has ended: see `outcome` */
+	void (*job_ended)(void *ctx, const struct cockpit_job *job); /* in the background */
 	void (*explained)(void *ctx, const struct why *why); /* see cockpit_why() */
 	void (*displayed)(void *ctx, const char *text);      /* see cockpit_display() */
 	void (*gone)(void *ctx); /* the cockpit is freed, or has another front */
@@ -80,6 +84,14 @@ struct cockpit_row {
 	int64_t sampled_ms;
 };
 
+/* An action that this cockpit has begun. Unless it is c->op, it runs in the background. */
+struct cockpit_job {
+	struct cockpit *c;
+	struct operation *op; /* NULL once it has ended */
+	int code;
+	struct str command, progress, outcome;
+};
+
 struct cockpit {
 	struct cockpit_host host;
 	struct cockpit_front front;
@@ -91,6 +103,8 @@ struct cockpit {
 	struct operation *op;   /* the action in progress is this one, */
 	struct update *update;  /* or this one; both NULL = there is none */
 	int64_t op_since_ms;
+	VEC(struct cockpit_job *) jobs; /* until their outcome has been shown */
+	bool file_changed;              /* by one of them, and the host has yet to open it again */
 	struct str progress;  /* its current step */
 	struct str outcome;   /* how the last one has ended, in sentences */
 	bool declined;        /* that one was cancelled at its question */
@@ -133,6 +147,29 @@ const struct operation *cockpit_operation(const struct cockpit *c);
  * front cancels its open question. */
 void cockpit_stop(struct cockpit *c);
 bool cockpit_acts(const struct cockpit *c); /* c may be NULL */
+
+/* ---- cockpitjobs.c ---- */
+
+/* A running job, whoever has begun it, or the outcome of one of this cockpit. */
+struct job_line {
+	char text[512];
+	char vm[NAME_SIZE];      /* whose job `cancel` would end, or "" */
+	struct cockpit_job *own; /* may be NULL */
+};
+
+struct job_lines {
+	VEC(struct job_line) all;
+};
+
+/* True if the action in progress only waits, so that another one may begin. */
+bool cockpit_only_waits(const struct cockpit *c);
+/* Moves such an action to the background. */
+void cockpit_set_aside(struct cockpit *c);
+/* True if a job in the background would stay unfinished without this cockpit. c may be NULL. */
+bool cockpit_owes_steps(const struct cockpit *c);
+/* Replaces the list; the caller frees it with vec_free(). */
+void cockpit_job_lines(const struct cockpit *c, struct job_lines *out);
+void cockpit_job_free(struct cockpit_job *job);
 
 /* ---- cockpitrows.c ---- */
 

@@ -1,4 +1,4 @@
-/* The one action that the cockpit runs at a time: its progress, and its outcome in sentences. */
+/* The action that the cockpit has begun last: its progress, and its outcome in sentences. */
 #include "wizard/cockpitpriv.h"
 
 #include <string.h>
@@ -74,18 +74,45 @@ action_event(void *ctx, const struct event *e)
 }
 
 static void
-action_whatif(void *ctx, const struct operation *op)
+job_event(void *ctx, const struct event *e)
 {
-	(void)op;
-	cockpit_probes_adjust(ctx);
-	progress_set(ctx, _("Preparing the change"));
+	struct cockpit_job *job = ctx;
+
+	if (e->type == EV_INTENT || e->type == EV_PROGRESS) {
+		str_clear(&job->progress);
+		task_title(&job->progress, e->task);
+		str_addc(&job->progress, ' ');
+		task_progress_add(&job->progress, e->task);
+	}
+	if (job->op == job->c->op) {
+		action_event(job->c, e);
+	} else if (e->type == EV_WARN) {
+		text_clean(&job->outcome, e->text, strlen(e->text), false);
+		str_addc(&job->outcome, '\n');
+	}
 }
 
 static void
-error_add(struct cockpit *c, const struct err *err)
+job_sample(void *job, const struct vm *vm, int32_t rtt_us)
+{
+	cockpit_sample(((struct cockpit_job *)job)->c, vm, rtt_us);
+}
+
+static void
+action_whatif(void *job, const struct operation *op)
+{
+	struct cockpit *c = ((struct cockpit_job *)job)->c;
+
+	(void)op;
+	cockpit_probes_adjust(c);
+	progress_set(c, _("Preparing the change"));
+}
+
+static void
+error_add(struct str *out, const struct err *err)
 {
 	if (err->code)
-		str_addf(&c->outcome, "%s\n%s%s", err->what, err->hint, *err->hint ? "\n" : "");
+		str_addf(out, "%s\n%s%s", err->what, err->hint, *err->hint ? "\n" : "");
 }
 
 static void
@@ -95,7 +122,8 @@ outcome_tell(struct cockpit *c, int code, bool acted, const struct err *err)
 	c->declined = code && !acted && (!err->code || err->code == E_CANCELLED);
 	if (code && acted)
 		text_clean(&c->outcome, str_text(&c->output), c->output.len, true);
-	c->op = operation_free(c->op);
+	if (c->op)
+		cockpit_job_free(c->jobs.at[c->jobs.n - 1]);
 	c->update = update_free(c->update);
 	if (c->watching)
 		cockpit_look(c, c->quiet);
@@ -105,31 +133,47 @@ outcome_tell(struct cockpit *c, int code, bool acted, const struct err *err)
 }
 
 static void
-action_ended(void *ctx, int code)
+outcome_add(struct str *out, const struct operation *op, int code)
 {
-	struct cockpit *c = ctx;
-
 	if (!code) {
 		/* A small screen shows only the first line. */
-		operation_conclusion_add(&c->outcome, c->op);
-		operation_effects_add(&c->outcome, c->op);
-	} else {
-		if (c->op->acted)
-			str_add(&c->outcome, str_text(&c->op->done));
-		error_add(c, &c->op->err);
-		str_add(&c->outcome, str_text(&c->op->undone));
-		str_add(&c->outcome,
-			c->op->acted ? _("The action has not finished.\n")
-				     : _("Nothing was changed.\n"));
+		operation_conclusion_add(out, op);
+		operation_effects_add(out, op);
+		return;
 	}
+	if (op->acted)
+		str_add(out, str_text(&op->done));
+	error_add(out, &op->err);
+	str_add(out, str_text(&op->undone));
+	str_add(out, op->acted ? _("The action has not finished.\n") : _("Nothing was changed.\n"));
+}
+
+static void
+action_ended(void *ctx, int code)
+{
+	struct cockpit_job *job = ctx;
+	struct cockpit *c = job->c;
+
+	outcome_add(job->op == c->op ? &c->outcome : &job->outcome, job->op, code);
 	if (c->host.acted)
-		c->host.acted(c->host.ctx, c->op, code);
-	outcome_tell(c, code, c->op->acted, &c->op->err);
+		c->host.acted(c->host.ctx, job->op, code);
+	if (job->op == c->op) {
+		outcome_tell(c, code, c->op->acted, &c->op->err);
+		return;
+	}
+	advice_complete(&job->outcome);
+	job->code = code;
+	job->op = operation_free(job->op);
+	if (c->watching)
+		cockpit_look(c, c->quiet);
+	if (c->front.job_ended)
+		c->front.job_ended(c->front.ctx, job);
 }
 
 static int
 action_prepare(struct cockpit *c, struct action_front *ret, struct err *err)
 {
+	cockpit_set_aside(c);
 	if (cockpit_acts(c))
 		return err_set(err, E_BUSY, "%s", _("An action is in progress; Ctrl-C stops it."));
 	/* The host may replace what a look has borrowed from the workspace. */
@@ -152,17 +196,23 @@ action_prepare(struct cockpit *c, struct action_front *ret, struct err *err)
 int
 cockpit_act(struct cockpit *c, const struct action_request *request, struct err *err)
 {
-	const struct operation_hooks hooks = {
-		.whatif = action_whatif, .on_sample = cockpit_sample, .done = action_ended,
-		.ctx = c,
-	};
 	struct action_request own = *request;
 	struct action_front front;
 
 	if (action_prepare(c, &front, err))
 		return err->code;
+	struct cockpit_job *job = xcalloc(1, sizeof *job);
+	const struct operation_hooks hooks = {
+		.whatif = action_whatif, .on_sample = job_sample, .done = action_ended, .ctx = job,
+	};
+
+	job->c = c;
+	job->command = job->progress = job->outcome = STR_INIT(COCKPIT_TEXT_MAX);
+	request_text_add(&job->command, request);
+	vec_push(&c->jobs, job);
+	front.sink = (struct sink){ job_event, job };
 	own.asks_names = !script_has(c->host.script, TRAIT_YES_FOR_VMS);
-	c->op = operation_start(&front, &own, &hooks);
+	c->op = job->op = operation_start(&front, &own, &hooks);
 	return 0;
 }
 
@@ -184,7 +234,7 @@ update_ended(void *ctx, int code)
 	struct cockpit *c = ctx;
 
 	if (code)
-		error_add(c, &c->update->err);
+		error_add(&c->outcome, &c->update->err);
 	update_result_add(&c->outcome, c->update, code);
 	if (c->host.acted)
 		c->host.acted(c->host.ctx, NULL, code);

@@ -17,7 +17,8 @@ static const char *const current_places[] = {
 	"restore/file:f", "restore/as", "restore-drill", "restore/put-back",
 	"restore/delete-replaced", "repository", "repository/check",
 	"repository/test-password", "*",
-	"#care", "stop/force:P", "resume/alone", "shutdown:H", "shutdown/poweroff", "remove:X",
+	"#care", "cancel",
+	"stop/force:P", "resume/alone", "shutdown:H", "shutdown/poweroff", "remove:X",
 	"remove/disks",
 	NULL,
 };

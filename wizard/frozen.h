@@ -29,6 +29,7 @@ enum trait {
 	TRAIT_ONE_HISTORY = 1 << 21,    /* the journal lists actions and drills, not each run */
 	TRAIT_EDIT_PREVIEW = 1 << 22,   /* the preview of an edit lists no routine task */
 	TRAIT_LEAVES_BARE = 1 << 23,    /* the cockpit of bare machines gives way to the chapters */
+	TRAIT_JOBS = 1 << 26,           /* the cockpit lists jobs, and works while one waits */
 };
 
 /* For the number in a script's line `version N`. */

@@ -168,15 +168,24 @@ idle(void *ctx)
 	loop_stop(w->loop);
 }
 
+bool
+wizard_change_only_waits(const struct wizard *w)
+{
+	return w->change && w->running && w->cockpit->host.overlaps && run_is_lent(w->run);
+}
+
 static int
 acting(void *ctx, struct err *err)
 {
 	struct wizard *w = ctx;
 
-	if (w->change)
+	if (w->change && !wizard_change_only_waits(w))
 		return err_set(err, E_BUSY, "%s", _("A run is in progress; Ctrl-C stops it."));
 	if (wizard_checking(w))
 		wizard_abort(w);
+	if (w->ws.lock >= 0 && w->cockpit->jobs.n)
+		return err_set(err, E_BUSY, "%s",
+			       _("A job is changing the cluster. Try again in a moment."));
 	if (w->ws.journal)
 		return workspace_lock(&w->ws, err);
 	int code = workspace_record(&w->ws, err);
@@ -191,8 +200,13 @@ acted(void *ctx, const struct operation *op, int code)
 {
 	struct wizard *w = ctx;
 
-	workspace_unlock(&w->ws);
-	if (op && op->file_changed)
+	if (!op || operation_has_lock(op))
+		workspace_unlock(&w->ws);
+	if (!op || !op->file_changed)
+		return;
+	if (op != w->cockpit->op || w->change || cockpit_owes_steps(w->cockpit))
+		w->cockpit->file_changed = true;
+	else
 		change_reload(w, op->request.object, code);
 }
 
@@ -202,7 +216,7 @@ busy(void *ctx)
 {
 	const struct wizard *w = ctx;
 
-	return w->running && !wizard_checking(w);
+	return w->running && !wizard_checking(w) && !wizard_change_only_waits(w);
 }
 
 struct cockpit *
@@ -213,6 +227,7 @@ wizard_cockpit_new(struct wizard *w)
 		.asker = w->asker,
 		.speed = w->setup.speed,
 		.edits = !w->setup.cockpit && !w->ws.model.cluster.adopted,
+		.overlaps = script_has(w->script, TRAIT_JOBS),
 		.script = w->script,
 		.busy = busy,
 		.idle = w->setup.cockpit ? idle : NULL,
@@ -227,11 +242,13 @@ wizard_cockpit_new(struct wizard *w)
 bool
 wizard_cockpit_forbids(struct wizard *w)
 {
+	bool acts = cockpit_acts(w->cockpit) || cockpit_owes_steps(w->cockpit) || w->change;
+
 	if (w->setup.cockpit)
 		w->front->note(w, _("Only the wizard does this: run 'bascule FILE'."));
-	else if (cockpit_acts(w->cockpit) || w->change)
+	else if (acts)
 		w->front->note(w, _("An action is in progress; Ctrl-C stops it."));
-	return w->setup.cockpit || cockpit_acts(w->cockpit) || w->change;
+	return w->setup.cockpit || acts;
 }
 
 int

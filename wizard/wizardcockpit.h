@@ -20,5 +20,7 @@ bool wizard_opens_in_cockpit(const struct wizard *w);
 int wizard_offer_begin(struct wizard *w, const struct offer *o, struct err *err);
 /* True, after saying why, if no run or drill may change the cluster now. */
 bool wizard_cockpit_forbids(struct wizard *w);
+/* True while its change only copies disks, so that an action may begin. */
+bool wizard_change_only_waits(const struct wizard *w);
 
 #endif

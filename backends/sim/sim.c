@@ -145,7 +145,7 @@ exec_one_check(struct exec *e, const struct task *t)
 	if (t->step->kind != KIND_ACTION)
 		simaction_remarks(e, &here);
 	else if (code != 1 && code != 5 && !fault_is(e, FAULT_SAYS))
-		code = simaction_check(e, &here) ? 0 : 7;
+		code = simjobs_check(e, &here) ? 0 : 7;
 	if (code == 0 && t->step->sim_rows && word_in(t->step->sim_rows, "logs"))
 		simlog_rows(e);
 	if (drill)
@@ -260,6 +260,14 @@ job_goes_on(void *ctx)
 	struct exec *e = ctx;
 
 	e->timer = 0;
+	switch (e->next ? SIM_WAIT_OVER : simjobs_guest_wait(e)) {
+	case SIM_WAIT_LASTS: exec_after(e, 1000, job_goes_on); return;
+	case SIM_WAIT_CANCELLED:
+		sim_world_job_end(&e->on->sim->world, e->job, 1);
+		exec_job_reported(e);
+		return;
+	case SIM_WAIT_OVER: break;
+	}
 	if (e->next == TICKS / 2 && fault_is(e, FAULT_CRASH))
 		kill(getpid(), SIGKILL);
 	if (e->next == TICKS / 2 && fault_is(e, FAULT_LOST)) {

@@ -281,6 +281,7 @@ simaction_check(struct exec *e, const struct task *t)
 		simupdate_status(e);
 		simintent_status(e);
 		simobstacle_status(e);
+		simjobs_status(e);
 		simvmbackup_status(e);
 		simsnapshot_status(e);
 	}

@@ -102,6 +102,14 @@ void sim_expand(const struct exec *e, const struct task *t, const char *text, si
 void exec_values(struct exec *e, const struct task *t, bool holds);
 void exec_reason(struct exec *e, const struct task *t);
 
+/* simjobs.c */
+enum sim_wait { SIM_WAIT_OVER, SIM_WAIT_LASTS, SIM_WAIT_CANCELLED };
+/* For any job, before it does its work. */
+enum sim_wait simjobs_guest_wait(struct exec *e);
+/* Like simaction_check(), which it calls unless a job lasts. */
+bool simjobs_check(struct exec *e, const struct task *t);
+void simjobs_status(struct exec *e);
+
 /* simobstacle.c */
 /* Prints the obstacles that this task's check reports. */
 void simobstacle_status(struct exec *e);

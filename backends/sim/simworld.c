@@ -365,7 +365,7 @@ world_load_line(struct sim_world *w, char *line)
 					     "replaced\t", "outcome\t", "repository\t",
 					     "intent\t", "attended\t", "unbooted\t",
 					     "copy\t", "receipt\t",
-					     "snapshot\t", "program\t",
+					     "snapshot\t", "program\t", "stalls\t", "waits\t",
 					     "version\t", "memory\t", "event\t",
 					     "mark\t", "row\t", "applied\t", "booted\t",
 					     "unreachable\t", "guest\t", "paused\t", "lost\t",

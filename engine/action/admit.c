@@ -127,6 +127,15 @@ admit_refuse(const struct status *s, const struct status_trouble *t, struct err 
 	return E_STEP;
 }
 
+static bool
+touches_vm(const struct admission *a, const struct status_vm *v)
+{
+	for (size_t i = 0; i < a->neffects; i++)
+		if (!strcmp(a->effects[i].id, v->id))
+			return true;
+	return a->node && !strcmp(a->node, v->node);
+}
+
 int
 admit(const struct admission *a, struct err *err)
 {
@@ -137,7 +146,8 @@ admit(const struct admission *a, struct err *err)
 		if (!is_tolerated(a, t))
 			return admit_refuse(a->status, t, err);
 	vec_each(v, &a->status->vms) {
-		if (a->tolerates->motion || !status_is_moving(v))
+		if (a->tolerates->motion || !status_is_moving(v) ||
+		    (v->awaited && !touches_vm(a, v)))
 			continue;
 		err_set(err, E_STEP, _("the cluster is still starting, stopping or moving %s"),
 			v->name);

@@ -4,7 +4,10 @@
 #include <string.h>
 #include <unistd.h>
 #include "base/nls.h"
+#include "base/paths.h"
 #include "engine/model/edit.h"
+
+enum { FILE_MAX = 4 << 20 };
 
 int
 filechange_validate(const struct model *m, const struct action_request *r, struct err *err)
@@ -95,23 +98,51 @@ filechange_releases_admit(const struct status *s, const struct difference *d, st
 	return d->any && !d->nodes ? status_releases_admit(s, err) : 0;
 }
 
+static void
+error_keep(void *first, int line, const struct err *err)
+{
+	if (!((struct err *)first)->code)
+		err_set(first, E_STEP, _("line %d of the cluster file is now invalid: %s"), line,
+			err->what);
+}
+
+/* The cluster file as it is now. A person or another job may have edited it during a copy. */
+static int
+file_load(struct operation *op, struct model *ret, struct err *err)
+{
+	const struct workspace *ws = op->front.ws;
+	CLEAN_STR text = STR_INIT(FILE_MAX);
+
+	op->file_is_newer = ws->model.source && !file_read(ws->path, &text, NULL) &&
+			    (text.len != ws->model.source_len ||
+			     memcmp(str_text(&text), ws->model.source, text.len) != 0);
+	if (!op->file_is_newer) {
+		model_copy(ret, &ws->model);
+		return 0;
+	}
+	model_init(ret);
+	return ws->sv->inventory_read(ret, ws->path, error_keep, err);
+}
+
 /* The section of a VM that has been removed is deleted. */
 static void
 file_update(struct operation *op)
 {
 	const struct workspace *ws = op->front.ws;
+	CLEANUP(model_done) struct model file = { 0 };
 	CLEAN_STR others = STR_INIT(op->notes.max);
 	struct err err = { 0 };
-	struct model copy;
+	int code = file_load(op, &file, &err);
+	struct vm *vm = code ? NULL : model_vm(&file, op->edited->name);
 
-	model_copy(&copy, &ws->model);
-	if (op->edited->state != PRESENT)
-		edit_remove(&copy, SECTION_VM, (size_t)(op->edited - ws->model.vms.at), &others);
-	op->file_changed = !ws->sv->inventory_write(&copy, ws->path, &err);
+	if (vm && op->edited->state != PRESENT)
+		edit_remove(&file, SECTION_VM, (size_t)(vm - file.vms.at), &others);
+	else if (vm)
+		op->steps.at[op->step - 1].edit(vm);
+	op->file_changed = !code && !ws->sv->inventory_write(&file, ws->path, &err);
 	if (!op->file_changed)
 		operation_undone(op, _("The cluster file was not updated (%s). Run the command "
 				       "again before the next apply."), err.what);
-	model_done(&copy);
 }
 
 /* The section of a new VM is written first, so `apply` can finish whatever is interrupted. */
@@ -119,22 +150,49 @@ int
 filechange_add(struct operation *op)
 {
 	const struct workspace *ws = op->front.ws;
-	CLEANUP(model_done) struct model copy = { 0 };
+	CLEANUP(model_done) struct model file = { 0 };
 
 	if (op->added.state != PRESENT)
 		return 0;
-	model_copy(&copy, &ws->model);
-	vec_push(&copy.vms, op->added);
-	int code = ws->sv->inventory_write(&copy, ws->path, &op->err);
+	int code = file_load(op, &file, &op->err);
 
-	op->file_changed |= !code;
+	if (code || op->file_changed)
+		return code;
+	if (model_vm(&file, op->added.name))
+		return operation_refuse(op, _("Change the cluster file first."),
+					_("the cluster file has got another [vm %s] meanwhile"),
+					op->added.name);
+	vec_push(&file.vms, op->added);
+	code = ws->sv->inventory_write(&file, ws->path, &op->err);
+	op->file_changed = !code;
 	return code;
 }
 
-void
+/* The open model with the VMs of the saved file, of which the nodes may know already. It shares
+ * all else with that model. A new VM stays the last. */
+static const struct model *
+model_merge(struct operation *op, const struct model *file)
+{
+	struct model *m = arena_alloc(op->arena, sizeof *m);
+	const struct vm *vm;
+
+	*m = op->front.ws->model;
+	m->source = arena_printf(op->arena, "%.*s", (int)file->source_len, file->source);
+	m->source_len = strlen(m->source);
+	m->vms.at = arena_alloc(op->arena, (file->vms.n + 1) * sizeof *vm);
+	m->vms.n = 0;
+	vec_each(vm, &file->vms)
+		if (strcmp(vm->name, op->edited->name) != 0)
+			m->vms.at[m->vms.n++] = *vm;
+	m->vms.at[m->vms.n++] = *op->edited;
+	return m;
+}
+
+const struct model *
 filechange_begin(struct operation *op, const struct operation_step *step)
 {
 	struct model *m = &op->front.ws->model;
+	CLEANUP(model_done) struct model file = { 0 };
 
 	op->edited = step->adds ? vec_add(&m->vms) : model_vm(m, op->request.object);
 	op->unedited = *op->edited;
@@ -142,6 +200,10 @@ filechange_begin(struct operation *op, const struct operation_step *step)
 		*op->edited = op->added;
 	else
 		step->edit(op->edited);
+	if (op->file_changed && !op->file_is_newer)
+		return NULL;
+	return !file_load(op, &file, &(struct err){ 0 }) && op->file_is_newer
+		       ? model_merge(op, &file) : NULL;
 }
 
 void
@@ -158,7 +220,7 @@ filechange_end(struct operation *op, bool write)
 			file_update(op);
 		*op->edited = op->unedited;
 	}
-	if (!write && op->file_changed && *op->added.name)
+	if (!write && !op->repeats && op->file_changed && *op->added.name)
 		operation_undone(op, _("[vm %s] stays in the cluster file. 'bascule apply' "
 				       "continues, and 'bascule remove' takes it out."),
 				 op->added.name);

@@ -102,6 +102,9 @@ struct operation {
 	unsigned waits;
 	bool stopping, leaving;
 	bool following, lock_lent;
+	bool repeats;       /* its step, once another command has left the leases */
+	bool file_is_newer; /* than the workspace's model, when it was last read */
+	unsigned polls;     /* of the lock */
 	int code;
 };
 
@@ -117,6 +120,8 @@ struct operation *operation_start(const struct action_front *front,
 void operation_resume(struct operation *op);
 /* An operation that does not run, for the functions of proposal.c. */
 struct operation *operation_new(const struct action_request *request);
+/* False while it only waits for a job, and from the end of its last one. */
+bool operation_has_lock(const struct operation *op);
 /* The front end cancels its own open question. */
 void operation_stop(struct operation *op, enum stop_how how);
 struct operation *operation_free(struct operation *op); /* at any time; returns NULL */

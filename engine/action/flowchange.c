@@ -10,6 +10,8 @@
 
 enum {
 	POLL_MS = 250,
+	LEASE_RETRY_MS = 5000,
+	HEARTBEAT_MS = 60 * 1000,
 	FIRST_ANSWER_MS = 6000,  /* for the probes before the change */
 	AFTER_MOVE_MS = 20 * 1000,
 	AFTER_BOOT_MS = 120 * 1000,
@@ -163,29 +165,76 @@ settle(void *ctx)
 	}
 }
 
-/* ---- a step that starts a job ---- */
+/* ---- waiting for other commands ---- */
+
+static void lock_regain(void *ctx);
+
+bool
+operation_has_lock(const struct operation *op)
+{
+	return !op->lock_lent && !(op->run && op->run->lock_lent);
+}
+
+static void
+heartbeat_sent(void *op, int code)
+{
+	(void)code;
+	lock_regain(op);
+}
+
+/* A status tells the nodes that the action's intent is still attended. */
+static void
+lock_await(struct operation *op)
+{
+	if (op->front.intent && ++op->polls % (HEARTBEAT_MS / POLL_MS) == 0)
+		flow_status_run(op, STATUS_BRIEF, heartbeat_sent);
+	else
+		op->dialogue.timer = loop_timer_add(flow_loop(op), POLL_MS, lock_regain, op);
+}
 
 /* Then goes on with the next step, or with the status if the operation was only held. */
 static void
 lock_regain(void *ctx)
 {
 	struct operation *op = ctx;
-	bool needed = op->lock_lent && op->front.ws->lock < 0 && op->step < op->steps.n &&
-		      !op->stopping;
-	int code = needed ? workspace_lock(op->front.ws, &op->err) : 0;
+	bool needed = op->lock_lent && op->step < op->steps.n && !op->stopping;
+	int code = needed ? workspace_lend_lock(op->front.ws, false, &op->err) : 0;
 
 	if (code && code != E_BUSY) {
 		flow_end(op, EXIT_FAILED);
 		return;
 	}
 	op->err = (struct err){ 0 };
+	op->lock_lent &= code || !needed;
 	if (code)
-		op->dialogue.timer = loop_timer_add(flow_loop(op), POLL_MS, lock_regain, op);
-	else if (op->step)
+		lock_await(op);
+	else if (op->command.len)
 		step_next(op);
 	else
 		flow_look(op);
 }
+
+/* An action on a VM that has begun does not give up because another command has the leases. */
+static bool
+step_repeat_later(struct operation *op)
+{
+	op->lock_lent |= op->run->lock_lent;
+	op->acted |= op->run->has_lent;
+	op->repeats = op->run->err.code == E_BUSY && op->acted && !op->stopping &&
+		      (op->run->spec.ordinary || !op->run->has_lent) &&
+		      (op->type->object == OBJECT_VM || op->steps.at[op->step].follow);
+	if (!op->repeats)
+		return false;
+	filechange_end(op, false);
+	if (!op->lock_lent && op->front.ws->lock >= 0) {
+		op->lock_lent = true;
+		workspace_unlock(op->front.ws);
+	}
+	op->dialogue.timer = loop_timer_add(flow_loop(op), LEASE_RETRY_MS, lock_regain, op);
+	return true;
+}
+
+/* ---- a step that starts a job ---- */
 
 static void
 job_ended(struct operation *op, int code)
@@ -250,6 +299,8 @@ job_started(void *ctx, int code)
 {
 	struct operation *op = ctx;
 
+	if (step_repeat_later(op))
+		return;
 	op->acted |= op->run->err.code != E_BUSY;
 	if ((code && code != EXIT_STOPPED) || !op->run->rows.n) {
 		op->err = op->run->err;
@@ -279,8 +330,11 @@ static void
 step_ended(void *ctx, int code)
 {
 	struct operation *op = ctx;
-	const struct operation_step *step = &op->steps.at[op->step++];
+	const struct operation_step *step = &op->steps.at[op->step];
 
+	if (step_repeat_later(op))
+		return;
+	op->step++;
 	filechange_end(op, !code);
 	operation_forced_read(op, op->run->rows.at, op->run->rows.n);
 	op->acted |= op->run->err.code != E_BUSY;
@@ -304,7 +358,7 @@ step_ended(void *ctx, int code)
 	else if (op->deadline_ms && op->step == 1 && status_is_partial(op->status))
 		flow_status_run(op, STATUS_BRIEF, second_status_done);
 	else
-		step_next(op);
+		lock_regain(op);
 }
 
 static void
@@ -315,7 +369,8 @@ step_next(struct operation *op)
 			flow_end(op, EXIT_FAILED);
 			return;
 		}
-		flowintent_step(op);
+		if (!op->repeats)
+			flowintent_step(op);
 		if (op->steps.at[op->step].started_on)
 			job_follow(op, op->steps.at[op->step].started_on);
 		else
@@ -382,5 +437,6 @@ operation_resume(struct operation *op)
 {
 	op->request.holds = op->dialogue.ended = false;
 	op->front.pool = link_pool_new();
+	op->lock_lent &= op->front.ws->lock < 0;
 	lock_regain(op);
 }

@@ -107,7 +107,7 @@ flow_step_run(struct operation *op, enum run_mode mode, void (*done)(void *ctx, 
 	if (step->vm)
 		spec.args.vm = step->vm;
 	if (step->edit || step->adds)
-		filechange_begin(op, step);
+		spec.model = filechange_begin(op, step);
 	if (op->deadline_ms)
 		step_limit(op, &spec);
 	op->run = steprun_start(&front, &spec);

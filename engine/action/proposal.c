@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
+#include "engine/action/conflicts.h"
 #include "engine/action/foldertask.h"
 #include "engine/action/flowintent.h"
 #include "engine/status/job.h"
@@ -247,7 +248,7 @@ effects_admit(struct operation *op)
 	const struct admission a = admission_of(op);
 	const struct effect *e;
 
-	if (admit(&a, &op->err) || foldertasks_admit(op))
+	if (admit(&a, &op->err) || conflicts_admit(op) || foldertasks_admit(op))
 		return E_STEP;
 	vec_each(e, &op->effects)
 		if (job_admit(op, e) || operation_room(op, e, &op->err))

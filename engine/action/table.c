@@ -9,6 +9,7 @@
 	X(start) \
 	X(stop) \
 	X(restart) \
+	X(cancel) \
 	X(backup) \
 	X(restore) \
 	X(restore_drill) \

@@ -1,10 +1,16 @@
 /* start VM: starts a VM that is off, and resumes one that is paused or asleep. */
 #include "base/nls.h"
 #include "engine/action/flow.h"
+#include "engine/status/job.h"
 
 static int
 start_add(struct operation *op, const struct status_vm *v)
 {
+	/* If a job is known, conflicts_admit() names it. */
+	if (v->state == GUEST_STOPPING && !status_order(op->status, "stop restart", v->id))
+		return operation_refuse(
+			op, _("Wait until that has ended, then run the command again."),
+			_("the cluster is still starting, stopping or moving %s"), v->name);
 	if (status_is_running(v))
 		return 0;
 	if (v->backup.unfinished)

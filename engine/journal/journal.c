@@ -32,7 +32,9 @@ static const char *const statements[STMT__COUNT] = {
 	[STMT_TASK_FIX] = "UPDATE tasks SET fix=? WHERE id=?",
 	[STMT_EVENT] = "INSERT INTO events(run, task, node, at_ms, type, name, text, code)"
 		       " VALUES(?,?,?,?,?,?,?,?)",
-	[STMT_ACTION_END] = "UPDATE events SET code=? WHERE run=? AND type='action' AND text=?",
+	[STMT_ACTION_END] = "UPDATE events SET code=? WHERE rowid=(SELECT rowid"
+			    " FROM events WHERE type='action' AND text=? ORDER BY rowid DESC"
+			    " LIMIT 1)",
 	[STMT_PIECE] = "INSERT INTO pieces(task, stream, tail, start, data) VALUES(?,?,?,?,?)",
 	[STMT_OLDEST] = "SELECT id, length(data) FROM pieces WHERE task=? AND tail=1"
 			" ORDER BY id LIMIT 1",
@@ -260,6 +262,37 @@ journal_select(struct journal *j, const char *text)
 	str_put(j->selection, sizeof j->selection, text);
 }
 
+/* The runs of a cockpit overlap. Makes this one the run that is being written. */
+static void
+run_select(struct journal *j, const struct run *source)
+{
+	struct parked_run old = { .source = j->source, .run = j->run, .began_ms = j->began_ms };
+	struct entry *en;
+
+	journal_commit(j);
+	if (old.source) {
+		vec_each(en, &j->entries)
+			vec_push(&old.entries, *en);
+		vec_push(&j->parked, old);
+		j->entries.n = 0;
+	}
+	j->source = source;
+	for (size_t i = 0; i < j->parked.n; i++) {
+		struct parked_run *p = &j->parked.at[i];
+
+		if (p->source != source)
+			continue;
+		entries_clear(j);
+		j->run = p->run;
+		j->began_ms = p->began_ms;
+		vec_each(en, &p->entries)
+			vec_push(&j->entries, *en);
+		vec_free(&p->entries);
+		vec_remove(&j->parked, i);
+		break;
+	}
+}
+
 static void
 run_begin(struct journal *j, const struct event *e)
 {
@@ -296,7 +329,7 @@ void
 journal_action_end(struct journal *j, const char *id, int code)
 {
 	journal_begin(j);
-	journal_put(j, STMT_ACTION_END, "iit", (int64_t)code, j->run, id);
+	journal_put(j, STMT_ACTION_END, "it", (int64_t)code, id);
 	journal_commit(j);
 }
 
@@ -306,6 +339,7 @@ run_end(struct journal *j, const struct event *e)
 	journal_begin(j);
 	journal_put(j, STMT_RUN_END, "iiii", wall_now(), (int64_t)e->code,
 		    e->at_ms - j->began_ms, j->run);
+	j->source = NULL;
 	journal_commit(j);
 	if (e->run)
 		journal_era_follow(j, e->run);
@@ -413,6 +447,8 @@ journal_event(void *journal, const struct event *e)
 	struct journal *j = journal;
 	if (j->err.code || e->type == EV_PROGRESS || e->type == EV_DIFF)
 		return;
+	if (e->run && e->run != j->source)
+		run_select(j, e->run);
 	if (e->type == EV_RUN_START) {
 		run_begin(j, e);
 		return;
@@ -473,6 +509,11 @@ journal_close(struct journal *j)
 	if (!j)
 		return NULL;
 	journal_commit(j);
+	while (j->parked.n) {
+		j->source = NULL;
+		run_select(j, j->parked.at[0].source);
+	}
+	vec_free(&j->parked);
 	entries_clear(j);
 	vec_free(&j->entries);
 	vec_free(&j->unflushed);

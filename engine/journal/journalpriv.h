@@ -30,6 +30,13 @@ struct entry {
 	struct sha256 hash; /* of the redacted text */
 };
 
+/* A run that is not over, while another one of this process is being written. */
+struct parked_run {
+	const struct run *source;
+	int64_t run, began_ms;
+	VEC(struct entry) entries;
+};
+
 struct journal {
 	struct loop *loop;
 	sqlite3 *db;
@@ -38,6 +45,8 @@ struct journal {
 	bool open; /* a transaction is */
 	uint64_t timer;
 	size_t bytes; /* in the open transaction */
+	const struct run *source; /* of the events that are being written; NULL after its end */
+	VEC(struct parked_run) parked;
 	int64_t run;
 	int64_t began_ms;
 	char selection[256];  /* of the runs from now on */

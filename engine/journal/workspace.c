@@ -125,6 +125,8 @@ workspace_unlock(struct workspace *w)
 int
 workspace_lend_lock(void *workspace, bool lend, struct err *err)
 {
+	if (!lend && ((struct workspace *)workspace)->lock >= 0)
+		return err_set(err, E_BUSY, "%s", _("An action is in progress; Ctrl-C stops it."));
 	if (!lend)
 		return workspace_lock(workspace, err);
 	workspace_unlock(workspace);
@@ -206,7 +208,9 @@ recorder_event(void *recorder, const struct event *e)
 {
 	struct recorder *r = recorder;
 	struct err err = { 0 };
-	bool applies = e->run && r->ws->covers_edits && run_mode(e->run) == MODE_APPLY;
+	if (e->type == EV_RUN_START)
+		r->covers_edits = r->ws->covers_edits;
+	bool applies = e->run && r->covers_edits && run_mode(e->run) == MODE_APPLY;
 	if (applies && e->type == EV_RUN_END && !e->code && r->ws->folder && r->ws->model.source) {
 		edits_settle(r->ws, r->ws->model.source, r->ws->model.source_len,
 			     absence_exists(&run_plan(e->run)->absence));

@@ -54,7 +54,7 @@ void workspace_unrecord(struct workspace *w);
  * journal open. Both do nothing if the lock is already as they would leave it. */
 void workspace_unlock(struct workspace *w);
 int workspace_lock(struct workspace *w, struct err *err);
-/* The lend_lock of struct run_opts. */
+/* The lend_lock of struct run_opts. E_BUSY also while another run of this process has it. */
 int workspace_lend_lock(void *workspace, bool lend, struct err *err);
 
 struct run;
@@ -67,6 +67,7 @@ struct recorder {
 	void (*report)(void *ctx, const struct err *err);
 	void *ctx;
 	bool failed; /* the journal has failed during this run */
+	bool covers_edits; /* as the workspace said when this run began */
 };
 
 /* The sink. */

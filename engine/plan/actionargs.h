@@ -15,6 +15,7 @@ struct action_args {
 	const char *moves;  /* a table: VM, how, from, to */
 	const char *text;   /* anything else */
 	const char *away;   /* nodes that are not contacted, separated by blanks */
+	bool urgent;        /* `text` is a deadline */
 	bool whatif;        /* the check is to print what would happen */
 };
 

@@ -121,9 +121,14 @@ compose_job_name(const struct plan *p, const struct task *t, enum verb verb, cha
 	CLEAN_STR key = STR_INIT(4096);
 
 	str_addf(&key, "%s %s", verb_words[verb], t->key);
-	/* A forced power-off must not wait for the job of a shutdown that hangs. */
+	/* An urgent order must not wait for an older job, nor any for that of other VMs. */
 	if (t->action && t->action->option && !strcmp(t->action->option, "force"))
 		str_add(&key, " force");
+	if (t->action && t->action->urgent)
+		str_addf(&key, " within %s", t->action->text);
+	if (t->action && t->action->vms && !t->vm)
+		str_addf(&key, " %llx",
+			 (unsigned long long)hash64(t->action->vms, strlen(t->action->vms)));
 	compose_list_prefix(p, prefix);
 	snprintf(out, JOB_NAME_SIZE, "%.17s%016llx", prefix,
 		 (unsigned long long)hash64(str_text(&key), key.len));
@@ -132,7 +137,9 @@ compose_job_name(const struct plan *p, const struct task *t, enum verb verb, cha
 static void
 compose_head(const struct compose *c, const struct compose_head *h, struct str *out)
 {
-	static const char *const lease_words[] = { "", "take", "renew", "drop", "seize", "renew" };
+	static const char *const lease_words[] = {
+		"", "take", "renew", "drop", "seize", "lend", "share", "resume",
+	};
 	const struct dialect *d = compose_dialect(c);
 	char prefix[JOB_NAME_SIZE];
 
@@ -169,6 +176,8 @@ compose_head(const struct compose *c, const struct compose_head *h, struct str *
 		compose_list_prefix(c->plan, prefix);
 		str_addf(out, "bascule_cancel %s\n", prefix);
 	}
+	for (const char *name = h->cancelled; name && *name; name = strchr(name, ' ') + 1)
+		str_addf(out, "bascule_cancel %.*s\n", (int)strcspn(name, " "), name);
 	if (h->list_jobs) {
 		compose_list_prefix(c->plan, prefix);
 		str_addf(out, "bascule_list %s\n", prefix);

@@ -33,8 +33,11 @@ struct compose {
 /* A renewal costs a node an SSH command, and with sudo some lines in its log. */
 enum { LEASE_S = 60, LEASE_RENEW_MS = LEASE_S * 1000 / 4 };
 
-/* How the lease of the node is treated at the head of a script. A lent lease has expired. */
-enum lease { LEASE_NONE, LEASE_TAKE, LEASE_RENEW, LEASE_DROP, LEASE_SEIZE, LEASE_LEND };
+/* How the lease of the node is treated at the head of a script. See steps/lib/job.sh. */
+enum lease {
+	LEASE_NONE, LEASE_TAKE, LEASE_RENEW, LEASE_DROP, LEASE_SEIZE, LEASE_LEND, LEASE_SHARE,
+	LEASE_RESUME,
+};
 
 struct compose_head {
 	const char *nonce;
@@ -47,6 +50,7 @@ struct compose_head {
 	bool settles_intents; /* the whole file is applied, which ends the actions that edit it */
 	bool share_reads; /* the checks may share answers of Pacemaker (steps/lib/reads.sh) */
 	bool cancel_jobs; /* the running jobs of this cluster give up what they safely can */
+	const char *cancelled; /* likewise only these, each with a blank after it; may be NULL */
 	bool list_jobs; /* tell which jobs of this cluster are there */
 };
 

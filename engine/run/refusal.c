@@ -261,6 +261,8 @@ refuse_renamed_vm(struct run *r, const struct obstacle *o, struct refusal *ret)
 {
 	const struct vm *vm;
 
+	if (model_vm(r->plan->model, o->name))
+		return; /* the simulated nodes know the file as it was opened */
 	vec_each(vm, &r->plan->model->vms) {
 		bool known = *o->detail && *vm->address;
 

@@ -379,6 +379,10 @@ on_busy(struct request *req, const struct marker *m)
 {
 	struct err e = { 0 };
 
+	if (req->link->run->lending.state >= LENDING_ASKED) {
+		req->link->run->lending.state = LENDING_REFUSED;
+		return;
+	}
 	err_set(&e, E_BUSY, _("%s: another bascule session is changing this cluster: %s"),
 		req->link->node ? req->link->node->name : _("admin host"), marker_arg(m, 0));
 	err_hint(&e, _("Wait for it to finish, or quit it with Ctrl-C twice. Once it has ended, "
@@ -495,6 +499,7 @@ request_free(struct request *req)
 	vec_free(&req->guards);
 	answer_clear(&req->own_answer);
 	remote_done(&req->remote);
+	str_done(&req->cancelled);
 	free(req);
 }
 

@@ -25,6 +25,7 @@ request_new(struct link *l, enum request_kind kind, enum verb verb)
 	req->kind = kind;
 	req->verb = verb;
 	req->job_code = JOB_NONE;
+	req->cancelled = STR_INIT(SCRIPT_MAX);
 	l->run->compose.now_s = time(NULL);
 	remote_init(&req->remote, &l->ended, request_marker, request_printed, req);
 	req->next = l->run->requests;
@@ -35,18 +36,37 @@ request_new(struct link *l, enum request_kind kind, enum verb verb)
 
 /* ---- sending ---- */
 
+/* Other commands may have jobs on the node too. */
+static void
+own_jobs_add(struct str *out, const struct link *l)
+{
+	char name[JOB_NAME_SIZE];
+	struct task **t;
+
+	vec_each(t, &l->run->holders) {
+		if ((*t)->node != l->node)
+			continue;
+		compose_job_name(l->run->plan, *t, (*t)->undo ? VERB_UNDO : VERB_APPLY, name);
+		str_addf(out, "%s ", name);
+	}
+}
+
 static struct compose_head
 request_head_for(struct request *req, enum lease lease)
 {
 	struct link *l = req->link;
+	bool lent = l->run->lending.state != LENDING_NONE;
 	struct compose_head head = remote_head(
 		&req->remote,
-		&(struct remote_lease){ lease, l->run->opts.lease && l->node, l->leased });
+		&(struct remote_lease){ lease, l->run->opts.lease && l->node && !lent, l->leased });
 
-	if (head.lease == LEASE_TAKE && l->run->opts.seize_lease)
+	/* A command of this admin host that has waited for its turn could take it over. */
+	if ((head.lease == LEASE_TAKE || head.lease == LEASE_RENEW) && l->run->opts.seize_lease)
 		head.lease = LEASE_SEIZE;
+	else if (head.lease == LEASE_TAKE && l->run->opts.shares_lease)
+		head.lease = LEASE_SHARE;
 	/* An apply that fails without a change leaves no entry. */
-	if ((req->kind == REQUEST_JOB || (l->run->closing && l->run->applied)) &&
+	if ((req->kind == REQUEST_JOB || (l->run->closing && l->run->applied)) && !lent &&
 	    admission_owes_history(l)) {
 		head.history = str_text(&l->run->history_text);
 		l->history_serial = l->run->history.entries.at[0].serial;
@@ -55,7 +75,9 @@ request_head_for(struct request *req, enum lease lease)
 		head.intent = l->run->opts.intent;
 		head.settles_intents = l->run->applied_all;
 	}
-	head.cancel_jobs = l->run->cancelling;
+	if (l->run->cancelling)
+		own_jobs_add(&req->cancelled, l);
+	head.cancelled = req->cancelled.s;
 	head.list_jobs = l->contact == CONTACT_NEW && l->requests == 1;
 	return head;
 }

@@ -8,6 +8,7 @@
 #include "engine/run/admission.h"
 #include "engine/run/answer.h"
 #include "engine/run/hold.h"
+#include "engine/run/lending.h"
 #include "engine/run/life.h"
 #include "engine/run/link.h"
 #include "engine/run/lookback.h"
@@ -241,38 +242,6 @@ run_is_idle(const struct run *r)
 	return true;
 }
 
-static bool
-run_only_copies(const struct run *r)
-{
-	struct task **t;
-
-	vec_each(t, &r->holders)
-		if (!run_progress(r, *t)->job.yields || (*t)->state != TASK_APPLYING)
-			return false;
-	return r->holders.n > 0;
-}
-
-/* A copy may take hours, during which a drain has to get through. If another command takes a lease
- * meanwhile, the run's checks are out of date: the node refuses the renewal, and the run stops. */
-static void
-run_lend_or_reclaim(struct run *r)
-{
-	struct err err = { 0 };
-	struct link **l;
-
-	if (!r->opts.lease || !r->opts.lend_lock || r->lent == run_only_copies(r) ||
-	    (r->lent && r->fatal.code))
-		return;
-	if (r->opts.lend_lock(r->opts.lock_ctx, !r->lent, &err)) {
-		run_fatal(r, &err);
-		return;
-	}
-	r->lent = !r->lent;
-	vec_each(l, &r->links)
-		if ((*l)->leased && link_is_ready(*l))
-			request_head(*l, r->lent ? LEASE_LEND : LEASE_RENEW);
-}
-
 static void
 run_advance(void *ctx)
 {
@@ -282,16 +251,14 @@ run_advance(void *ctx)
 	if (r->ended)
 		return;
 	if (!r->closing) {
-		if (r->lent)
-			run_lend_or_reclaim(r);
 		schedule(r);
-		run_lend_or_reclaim(r);
+		lending_advance(r);
 		if (run_is_idle(r) && !r->schedule_due) {
 			/* Before the rest is told as blocked, every task has a last turn. */
 			agenda_wake_all(r->agenda);
 			schedule(r);
 		}
-		if (!run_is_idle(r) || r->schedule_due)
+		if (!run_is_idle(r) || r->schedule_due || lending_waits(r))
 			return;
 		run_close(r);
 	}
@@ -322,7 +289,7 @@ run_renew_leases(void *ctx)
 	vec_each(l, &r->links)
 		if ((*l)->leased && link_is_ready(*l) && !r->closing && !run_is_renewing(r, *l) &&
 		    loop_now_ms(r->loop) - (*l)->sent_ms >= LEASE_RENEW_MS / 2)
-			request_head(*l, r->lent ? LEASE_LEND : LEASE_RENEW);
+			request_head(*l, lending_renewal(r));
 	r->lease_timer = loop_timer_add(r->loop, LEASE_RENEW_MS, run_renew_leases, r);
 }
 
@@ -375,6 +342,7 @@ run_free(struct run *r)
 		return NULL;
 	r->ended = r->closing = true;
 	loop_timer_del(r->loop, r->lease_timer);
+	loop_timer_del(r->loop, r->lending.timer);
 	loop_forget(r->loop, r);
 	links_free(r);
 	natives_cancel(r);
@@ -464,7 +432,7 @@ run_cancel(struct run *r)
 	r->cancelling = true;
 	vec_each(l, &r->links)
 		if (!r->closing && (*l)->leased && link_is_ready(*l) && link_has_job(*l))
-			request_head(*l, r->lent ? LEASE_LEND : LEASE_RENEW);
+			request_head(*l, lending_renewal(r));
 	run_stop(r);
 }
 

@@ -34,6 +34,7 @@ struct run_opts {
 	/* Takes a lease on every node, so that no other console changes it meanwhile. */
 	bool lease;
 	bool seize_lease; /* even from another admin host, whose run then stops */
+	bool shares_lease; /* it acts only on VMs, so a run that has lent its lease may go on */
 	/* Gives up the admin host's lock while the run only waits for jobs that yield, or takes it
 	 * back. NULL = the run keeps that lock and its leases. */
 	int (*lend_lock)(void *ctx, bool lend, struct err *err);
@@ -84,6 +85,8 @@ struct run_stats {
 void run_stats(const struct run *r, struct run_stats *ret);
 /* True if the node's SSH port has taken a connection of this run, with or without a login. */
 bool run_is_accepted(const struct run *r, const struct node *node);
+/* True while other commands may have its lock. */
+bool run_is_lent(const struct run *r);
 const struct values *run_values(const struct run *r);
 struct plan *run_plan(const struct run *r);
 enum run_mode run_mode(const struct run *r);

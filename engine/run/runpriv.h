@@ -106,7 +106,7 @@ struct link {
 	char *restart_note;  /* the file that tells the next console of a restart; NULL = there is none */
 	enum contact contact;
 	enum reach noticed;  /* by the last pass of the scheduler */
-	bool leased;
+	bool leased, lent;
 	bool was_away;           /* a list of applied files says so */
 	bool stays_behind;       /* this run does not cover all that it has missed */
 	uint64_t history_serial; /* of the newest applied file that the node knows; 0 = none */
@@ -139,6 +139,7 @@ enum job_end { JOB_NONE = -1, JOB_DIED = -2, JOB_MISSING = -3 };
 
 /* One script on its way to one node and back. */
 struct request {
+	struct str cancelled; /* for its head */
 	struct link *link;
 	enum request_kind kind;
 	enum verb verb;
@@ -268,7 +269,7 @@ struct job {
 	bool repeated;    /* this is its second run, after that restart */
 	bool refused;     /* the gate refused it a CIB write, because of a VM that was not named */
 	char untried[32]; /* the program without which the gate could not try a write; "" = none */
-	bool yields;      /* it is in a long copy, which another command may cancel */
+	bool yields;      /* it only waits for a guest or a copy */
 	bool cancelled;   /* it has given up its work, as the user asked */
 	bool rolled_back; /* the node took it back, for want of a confirm */
 };
@@ -329,6 +330,17 @@ struct holds {
 	const bool *assumed;   /* borrowed from a forecast, instead of the tasks' states; or NULL */
 };
 
+struct lending {
+	enum {
+		LENDING_NONE,
+		LENDING_LENT,    /* another command may take the lock and the leases */
+		LENDING_ASKED,   /* the run has the lock again, and has asked for the leases */
+		LENDING_REFUSED, /* one of them is taken */
+	} state;
+	bool change_due, announced;
+	uint64_t timer;
+};
+
 struct run {
 	struct loop *loop;
 	struct plan *plan;
@@ -376,7 +388,7 @@ struct run {
 	VEC(struct native_run *) natives; /* in flight */
 	VEC(struct upload *) uploads;     /* likewise */
 	uint64_t lease_timer;
-	bool lent;        /* another command may take the lock and the leases */
+	struct lending lending;
 	struct err fatal; /* what ended the whole run */
 };
 

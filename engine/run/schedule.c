@@ -342,6 +342,11 @@ schedule_apply(struct run *r, struct task *t)
 		task_turn(r, t, TURN_WAITS); /* its guards speak of now, not of when its turn comes */
 		return;
 	}
+	if (r->lending.state != LENDING_NONE) {
+		r->lending.change_due = true;
+		task_turn(r, t, TURN_WAITS);
+		return;
+	}
 	if (block_after_lockout(r, t) || !gate_obtain(r, t))
 		return;
 	if (p->restart != RESTART_NONE) {

@@ -301,6 +301,19 @@ vm_complete(const struct reading *r, struct status_vm *v)
 		host->used += v->memory;
 }
 
+static void
+orders_read(const struct reading *r)
+{
+	const struct step_row *row;
+
+	rows_each(row, r, "order")
+		*vec_add(&r->s->orders) = (struct status_order){
+			.action = row_text(r, row, 0), .object = row_text(r, row, 1),
+			.seconds = row_count(row, 2), .job = row_text(r, row, 3),
+			.node = row->node->name,
+		};
+}
+
 void
 status_guests_read(const struct reading *r)
 {
@@ -331,11 +344,14 @@ status_guests_read(const struct reading *r)
 		/* The cluster is told of a stop or restart only once the guest is off. */
 		rows_each(row, r, "stopping")
 			if (v->state == GUEST_RUNNING && guest_is(row, v) &&
-			    !strcmp(row->node->name, v->node))
+			    !strcmp(row->node->name, v->node)) {
 				v->state = GUEST_STOPPING;
+				v->awaited = true;
+			}
 		copies_judge(r, v);
 	}
 	vec_each(v, &s->vms)
 		vm_complete(r, v);
+	orders_read(r);
 	usage_read(r);
 }

@@ -52,3 +52,22 @@ status_job_cancel_add(struct str *out, const struct status_vm *v)
 		 : _("The job of %s on %s will be CANCELLED (%s). Run it again afterwards.\n"),
 		 v->name, v->job.node, str_text(&job));
 }
+
+const struct status_order *
+status_order(const struct status *s, const char *actions, const char *object)
+{
+	const struct status_order *o;
+
+	vec_each(o, &s->orders)
+		if (word_in(actions, o->action) && (!object || !strcmp(o->object, object)))
+			return o;
+	return NULL;
+}
+
+void
+status_order_add(struct str *out, const struct status *s, const struct status_order *o)
+{
+	const struct status_vm *v = status_vm(s, o->object);
+
+	str_addf(out, "%s%s%s", o->action, *o->object ? " " : "", v ? v->name : o->object);
+}

@@ -10,5 +10,10 @@ bool status_job_is(const struct status_vm *v, const char *kinds);
 void status_job_add(struct str *out, const struct status_vm *v);
 /* The line of a preview that says that the job ends. */
 void status_job_cancel_add(struct str *out, const struct status_vm *v);
+/* An order with one of these actions for the object, or for any if that is NULL; or NULL. */
+const struct status_order *status_order(const struct status *s, const char *actions,
+					const char *object);
+/* "stop web" */
+void status_order_add(struct str *out, const struct status *s, const struct status_order *o);
 
 #endif

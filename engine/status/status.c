@@ -321,6 +321,7 @@ status_free(struct status *s)
 	vec_free(&s->spaces);
 	vec_free(&s->troubles);
 	vec_free(&s->lacks);
+	vec_free(&s->orders);
 	vec_free(&s->notes);
 	arena_free(s->arena);
 	free(s);

@@ -155,6 +155,13 @@ struct status_nic {
 	const char *mac, *network, *model;
 };
 
+/* What a running job of a node is at work on (docs/dev/jobs.md). */
+struct status_order {
+	const char *action, *object; /* the id of a VM, a node, or "" */
+	const char *node, *job;      /* the orders of one job have both in common */
+	int64_t seconds;             /* so far; -1 = unknown */
+};
+
 struct status_vm {
 	const struct vm *vm; /* NULL = it is not in the cluster file */
 	const char *name;
@@ -163,6 +170,7 @@ struct status_vm {
 	enum guest_control control;
 	enum guest_state state;
 	const char *reason; /* why it is paused: "ioerror", "user" …, or "" */
+	bool awaited;       /* it is stopping, and the cluster has no operation for that yet */
 	bool held;          /* backup software has a recent checkpoint of it */
 	bool saved;         /* it is off, and would continue from its saved memory */
 	const char *node;   /* "" = none; several, with commas, if it runs twice */
@@ -243,6 +251,7 @@ struct status {
 	VEC(struct status_trouble) troubles; /* the worst first */
 	VEC(struct status_lack) lacks;
 	struct intent *intents;  /* a list (intent.h) */
+	VEC(struct status_order) orders;
 	VEC(const char *) notes; /* sentences that change no verdict */
 	struct arena *arena;
 };

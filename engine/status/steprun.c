@@ -218,6 +218,17 @@ on_end(void *ctx, int code)
 	loop_defer(a->front.ws->loop, report_end, a);
 }
 
+static int
+lock_lend(void *ctx, bool lend, struct err *err)
+{
+	struct steprun *a = ctx;
+	int code = workspace_lend_lock(a->front.ws, lend, err);
+
+	a->lock_lent = lend || code;
+	a->has_lent = true;
+	return code;
+}
+
 static void
 run_begin(struct steprun *a)
 {
@@ -230,6 +241,9 @@ run_begin(struct steprun *a)
 		.pins_read_only = true,
 		.lease = a->spec.mode != MODE_CHECK && ws->world != WORLD_SIMULATED,
 		.seize_lease = a->spec.seize_lease,
+		.shares_lease = !a->spec.ordinary && (a->spec.args.vm || a->spec.args.vms),
+		.lend_lock = a->spec.mode != MODE_CHECK && ws->lock >= 0 ? lock_lend : NULL,
+		.lock_ctx = a,
 		.last_vm_is_restored = a->spec.last_vm_is_restored,
 		.secret = a->front.secret,
 		.confirmed = a->front.confirmed,
@@ -262,12 +276,14 @@ steprun_start(const struct action_front *front, const struct steprun_spec *spec)
 
 	a->front = *front;
 	a->spec = *spec;
+	a->spec.args.urgent = spec->seize_lease && spec->args.text;
 	a->arena = arena_new();
 	a->asker = (struct asker){ on_question, a, front->asker.again };
-	a->recorder = (struct recorder){ ws, &a->run, on_journal_error, a, false };
+	a->recorder = (struct recorder){ ws, &a->run, on_journal_error, a, false, false };
 	a->connected = xcalloc(ws->model.nodes.n + 1, sizeof *a->connected);
 	a->heard_ms = xcalloc(ws->model.nodes.n + 1, sizeof *a->heard_ms);
-	a->plan = plan_build(&ws->model, ws->catalog, &sel, on_plan_error, a);
+	a->plan = plan_build(spec->model ? spec->model : &ws->model, ws->catalog, &sel,
+			     on_plan_error, a);
 	if (a->plan && a->plan->tasks.n) {
 		if (spec->mode != MODE_CHECK) {
 			workspace_select(ws, &sel);

@@ -34,6 +34,7 @@ struct steprun_spec {
 	const char *also; /* a second step that runs beside it, or NULL */
 	struct action_args args;
 	bool ordinary;           /* the steps of `apply` for args.vm run instead */
+	const struct model *model; /* the workspace's with other VMs; may be NULL */
 	const struct absence *absence; /* for those; may be NULL */
 	const char *const *only; /* of those, as in struct selection */
 	enum run_mode mode; /* anything but a check takes the lease and is kept in the journal */
@@ -55,6 +56,8 @@ struct steprun {
 	struct plan *plan; /* its tasks tell how each node has answered */
 	VEC(struct step_row) rows;
 	struct err err; /* why it did not end with 0 */
+	bool lock_lent; /* it has given up the lock of the workspace, also after its end */
+	bool has_lent;  /* at any time */
 	bool refused;   /* the reason of a check is one of its step's `hands` */
 
 	/* Private. */

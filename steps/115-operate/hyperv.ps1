@@ -120,6 +120,59 @@ function role_offline_action($name) {
 	return @('off', 'save', 'shutdown', 'forced')[[int]$action.Value]
 }
 
+# --- the orders of running jobs (docs/dev/jobs.md) ---
+
+function job_order($action, $object) {
+	if (job_folder) {
+		$text = $action, $object, [long](guests_clock) -join "`t"
+		[IO.File]::WriteAllText([IO.Path]::Combine((job_folder), 'orders'), $text)
+	}
+}
+
+# A job keeps its file `alive` open.
+function job_orders {
+	foreach ($boot in [IO.Directory]::GetDirectories((state_folder 'run'))) {
+		$jobs = [IO.Path]::Combine($boot, 'jobs')
+		foreach ($dir in @(if ([IO.Directory]::Exists($jobs)) { [IO.Directory]::GetDirectories($jobs) })) {
+			$file, $alive = [IO.Path]::Combine($dir, 'orders'), [IO.Path]::Combine($dir, 'alive')
+			if (-not [IO.File]::Exists($file) -or (job_has_ended $alive)) {
+				continue
+			}
+			try {
+				$words = [IO.File]::ReadAllText($file).Split("`t")
+				@{ Action = $words[0]; Object = $words[1]; Since = [long]$words[2]; Folder = $dir }
+			} catch {
+				continue # it is just beginning, or has been removed
+			}
+		}
+	}
+}
+
+function job_has_ended($alive) {
+	try {
+		[IO.File]::Open($alive, 'Open', 'ReadWrite', 'None').Dispose()
+		return $true
+	} catch {
+		return -not [IO.File]::Exists($alive)
+	}
+}
+
+function jobs_replace($orders) {
+	foreach ($order in $orders) {
+		$null = holds { [IO.File]::WriteAllText([IO.Path]::Combine($order.Folder, 'replaced'), '') }
+	}
+}
+
+# Ends a job that a later order has replaced. Its saves would be in the way of that order.
+function job_give_way($stops) {
+	if ((job_folder) -and [IO.File]::Exists([IO.Path]::Combine((job_folder), 'replaced'))) {
+		foreach ($stop in $stops) {
+			$null = holds { $stop.Jobs | ForEach-Object -Process { $_.StopJob() } }
+		}
+		job_give_up 'order-replaced'
+	}
+}
+
 # --- stopping guests ---
 # Stop-VM never asks a guest here: it would turn off one that does not answer, and gives up after five minutes.
 
@@ -301,6 +354,9 @@ function guests_stop($orders, $deadline) {
 	$began = guests_clock
 	guests_begin $orders $deadline
 	while ($open = @(orders_left $orders | Where-Object -FilterScript { $_.How -ne 'failed' })) {
+		if (-not $deadline) {
+			job_give_way $open
+		}
 		foreach ($order in $open) {
 			stop_advance $order $orders ((guests_clock) - $began) $deadline
 		}

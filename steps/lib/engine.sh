@@ -136,6 +136,10 @@ fail()
 # True once the user has pressed Ctrl-C during this job. Work that can be given up without harm polls it.
 job_is_cancelled() { [ -n "${bascule_ran:-}" ] && [ -e "${bascule_ran%/*}/cancel" ]; }
 
+# job_is_replaced
+# True if a shutdown with a deadline has come after this job.
+job_is_replaced() { [ -n "${bascule_ran:-}" ] && [ -e "${bascule_ran%/*}/replaced" ]; }
+
 # job_give_up ID ARG…
 # Like `fail`, for work that the user has cancelled. The run then ends as stopped.
 job_give_up()

@@ -212,7 +212,7 @@ function bascule_uptime {
 	return [long][Math]::Floor([Diagnostics.Stopwatch]::GetTimestamp() / [Diagnostics.Stopwatch]::Frequency)
 }
 
-# bascule_lease take|renew|drop HOLDER SECONDS
+# bascule_lease take|share|seize|renew|lend|resume|drop HOLDER SECONDS, as in job.sh
 # One line "HOLDER UPTIME-OF-EXPIRY". Up to its first colon the holder is a state folder of a machine:
 # a new console there has the lock of that folder, and may take over what an older one left.
 function bascule_lease($word, $holder, $seconds) {
@@ -242,7 +242,12 @@ function bascule_lease_change($folder, $word, $holder, $seconds) {
 		}
 		return
 	}
-	if ($word -eq 'take') {
+	$lost = (bascule_read $folder 'lease.lost').Split(' ') -contains $holder
+	if (($word -eq 'lend') -and -not $mine) {
+		return
+	} elseif ($lost -and (($word -eq 'resume') -or (($word -eq 'renew') -and ($held -eq '')))) {
+		return @('lost', '-')
+	} elseif (@('take', 'share', 'resume') -contains $word) {
 		$mine = $mine -or ($held.Split(':')[0] -ceq $holder.Split(':')[0])
 		if (-not $mine -and ($held -ne '') -and ($until -gt $now)) {
 			return @('busy', $held, ($until - $now))
@@ -250,15 +255,32 @@ function bascule_lease_change($folder, $word, $holder, $seconds) {
 	} elseif (($word -ne 'seize') -and -not $mine -and ($held -ne '')) {
 		return @('lost', $held)
 	}
-	if ($held -cne $holder) {
-		$lost = bascule_read $folder 'lease.lost'
-		if ($held -ne '') {
-			[IO.File]::WriteAllText((bascule_file $folder 'lease.lost'), ($lost + ' ' + $held))
-		} elseif (($word -eq 'renew') -and ($lost.Split(' ') -contains $holder)) {
-			return @('lost', '-')
+	bascule_lease_pass $folder $word $holder $held
+	[IO.File]::WriteAllText($file, ($holder + ' ' + ($now + $seconds)))
+}
+
+# Notes who has lent the lease, and who has lost it.
+function bascule_lease_pass($folder, $word, $holder, $held) {
+	$lent = bascule_read $folder 'lease.lent'
+	$losers = ''
+	if (($held -cne $holder) -and ($lent.Split(' ') -notcontains $held)) {
+		$losers = $held
+	}
+	if (($word -eq 'lend') -and ($lent.Split(' ') -notcontains $holder)) {
+		[IO.File]::WriteAllText((bascule_file $folder 'lease.lent'), ($lent + ' ' + $holder))
+	} elseif ($lent -and (@('take', 'seize') -contains $word)) {
+		$losers += ' ' + $lent
+		[IO.File]::Delete((bascule_file $folder 'lease.lent'))
+	}
+	if ($losers) {
+		$losers += ' ' + (bascule_read $folder 'lease.lost')
+		[IO.File]::WriteAllText((bascule_file $folder 'lease.lost'), $losers)
+	}
+	if ($word -eq 'seize') {
+		foreach ($dir in [IO.Directory]::GetDirectories((bascule_file $folder 'jobs'))) {
+			$null = holds { [IO.File]::WriteAllText((bascule_file $dir 'replaced'), '') }
 		}
 	}
-	[IO.File]::WriteAllText($file, ($holder + ' ' + ($now + $seconds)))
 }
 
 # --- jobs ----------------------------------------------------------------------------------

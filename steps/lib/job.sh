@@ -101,30 +101,36 @@ bascule_verify() {
 
 # ---- the lease ----
 
-# bascule_lease take|seize|renew|drop HOLDER SECONDS
+# bascule_lease take|share|seize|renew|lend|resume|drop HOLDER SECONDS
 # One line "HOLDER UPTIME-OF-EXPIRY". Up to its first colon the holder is a state folder of a machine:
 # a new console there has the lock of that folder, and may take over what an older one left.
 # "seize" takes the lease from any holder. A holder that was replaced is listed in lease.lost, so that it cannot
-# renew after its successor has left. A renewal for 0 seconds lends the lease.
+# renew after its successor has left. It also marks the running jobs as replaced.
+# "lend" frees the lease. The lender may "resume" after holders that "share" it, but not after one that takes it.
 bascule_lease() {
 	bascule_lease_read
 	# Ours for a while yet: nobody else may touch it, so there is nothing to lock.
-	[ "$1:$bascule_held" != "renew:$2" ] || [ "$3" = 0 ] ||
+	[ "$1:$bascule_held" != "renew:$2" ] ||
 		[ $((bascule_until - bascule_up)) -le $(($3 * 3 / 4)) ] || return 0
 	bascule_folder
 	exec 9>>"$bascule_home/lease.lock"
 	flock 9
 	bascule_lease_read
 	[ "$1:$bascule_held" != renew: ] || ! grep -qsxF -e "$2" "$bascule_home/lease.lost" || bascule_held=-
-	case $1:$bascule_held in
-	seize:* | take:"$2" | renew:"$2" | renew: | drop:"$2" | take:"${2%%:*}":*) ;;
+	case $1 in
+	share) bascule_verb=take ;;
+	resume) bascule_verb=take && ! grep -qsxF -e "$2" "$bascule_home/lease.lost" || bascule_verb=lost ;;
+	*) bascule_verb=$1 ;;
+	esac
+	case $bascule_verb:$bascule_held in
+	seize:* | take:"$2" | renew:"$2" | renew: | drop:"$2" | lend:"$2" | take:"${2%%:*}":*) ;;
 	take:*)
 		if [ -n "$bascule_held" ] && [ "$bascule_until" -gt "$bascule_up" ]; then
 			bascule_mark busy "$bascule_held" "$((bascule_until - bascule_up))"
 			exit 75
 		fi
 		;;
-	drop:*)
+	drop:* | lend:*)
 		exec 9>&-
 		return 0
 		;;
@@ -136,10 +142,28 @@ bascule_lease() {
 	if [ "$1" = drop ]; then
 		rm -f "$bascule_home/lease"
 	else
-		[ "${bascule_held:-$2}" = "$2" ] || printf '%s\n' "$bascule_held" >>"$bascule_home/lease.lost"
+		bascule_lease_pass "$1" "$2"
 		printf '%s %s\n' "$2" "$((bascule_up + $3))" >"$bascule_home/lease"
 	fi
 	exec 9>&-
+}
+
+# bascule_lease_pass VERB HOLDER: notes who has lent the lease, and who has lost it.
+bascule_lease_pass() {
+	[ "${bascule_held:-$2}" = "$2" ] || grep -qsxF -e "$bascule_held" "$bascule_home/lease.lent" ||
+		printf '%s\n' "$bascule_held" >>"$bascule_home/lease.lost"
+	case $1 in
+	lend) [ "$bascule_until" -le "$bascule_up" ] || printf '%s\n' "$2" >>"$bascule_home/lease.lent" ;;
+	take | seize)
+		if [ -e "$bascule_home/lease.lent" ]; then
+			cat "$bascule_home/lease.lent" >>"$bascule_home/lease.lost" && rm "$bascule_home/lease.lent"
+		fi
+		;;
+	esac
+	[ "$1" = seize ] || return 0
+	for bascule_dir in "$bascule_home/jobs/"*; do
+		[ ! -e "$bascule_dir/nonce" ] || echo >"$bascule_dir/replaced"
+	done
 }
 
 bascule_lease_read() {
@@ -274,7 +298,11 @@ bascule_follow() {
 	bascule_code=died
 	[ ! -s "$bascule_dir/code" ] || read -r bascule_code <"$bascule_dir/code"
 	printf '\n'
-	bascule_mark jobend "$1" "$bascule_code"
+	if [ "$bascule_code" = died ] && [ ! -d "$bascule_dir" ]; then
+		bascule_mark jobgone "$1" # another admin host has found it finished, and removed it
+	else
+		bascule_mark jobend "$1" "$bascule_code"
+	fi
 }
 
 # One that this shell has started. Most end within a second: those are not worth a process that looks on.

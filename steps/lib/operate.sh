@@ -9,6 +9,30 @@ row() { bascule_mark row "$@"; }
 # Logs an administrator's order for `bascule why`. Call it before the first change.
 order_log() { logger -t bascule "$1 $2" 2>/dev/null; }
 
+# job_order ACTION [OBJECT]
+# Says what this job is at work on, until it ends (docs/dev/jobs.md). OBJECT defaults to $action_resource.
+job_order()
+{
+	local hundredths
+	[ -n "${bascule_ran:-}" ] || return 0
+	now_hundredths
+	printf '%s %s %s\n' "$1" "${2:-$action_resource}" $((hundredths / 100)) >>"${bascule_ran%/*}/orders"
+}
+
+# job_orders_each COMMAND
+# Runs COMMAND ACTION OBJECT SECONDS FOLDER for each order of the jobs that are running on this node.
+job_orders_each()
+{
+	local line hundredths file action object since
+	for file in "${bascule_home:-/run/bascule}"/jobs/*/orders; do
+		[ ! -s "${file%/*}/code" ] && first_line "${file%/*}/pid" && [ -e "/proc/$line" ] || continue
+		now_hundredths
+		while read -r action object since; do
+			"$1" "$action" "$object" $((hundredths / 100 - since)) "${file%/*}"
+		done <"$file"
+	done
+}
+
 # deadline_begin SECONDS
 # Starts the time that this script may take. With "" there is no deadline. Sets $deadline_seconds.
 deadline_begin()

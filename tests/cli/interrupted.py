@@ -47,6 +47,7 @@ CASES = (
     Case('snapshot web', refusal='has a snapshot'), Case('snapshot web --list'),
     Case('snapshot web --revert', ('snapshot web',), True), Case('snapshot web --delete', ('snapshot web',)),
     Case('clone web twin', recorded=True),
+    Case('cancel web', (f'waits\tweb\tbackup\thv-1\t{os.getpid()}\t0',)),
     Case('insert web /srv/a.iso'), Case('eject new', ('add new --install=/srv/a.iso --disk=1GiB',), True),
     Case('add new --install=/srv/a.iso', recorded=True), Case('add web --existing', (unlist,), True),
     Case('remove web --disks', recorded=True),

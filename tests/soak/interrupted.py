@@ -9,6 +9,7 @@ from admin import FILE, Command
 from backups import command, ended, last_write, use_on_demand
 from cases import case, other_node
 from machines import LIVE, init_of, on, read, until
+from overlaps import waiting
 from runner import say
 from snapshots import ASH, held, write
 
@@ -113,6 +114,11 @@ def interrupted(run):
     run.expect('fir' in run.state.boots, 'fir does not answer')
     run.take('remove fir --disks --confirm=bed')
     run.expect(each.take(f'move elm --to={node}').vms['elm'] == node, 'elm has not moved')
+    stop = waiting(run, 'stop elm')
+    each.take('cancel elm')
+    ended(run, stop, 3)
+    command(run, 'stop elm --force')  # its next boot hears the button again
+    command(run, 'start elm')
     run.expect('elm' in each.take('stop elm', boots='elm').stopped, 'elm has not stopped')
     each.take('insert elm admin:cd.iso')
     run.expect(each.take('start elm').boots.get('elm'), 'elm has not started')

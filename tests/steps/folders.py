@@ -171,6 +171,30 @@ class Table(unittest.TestCase):
             self.assertEqual({path.name for path in left}, {'web.xml', 'own.img'}, state)
 
 
+class Claims(unittest.TestCase):
+    def test_room(self):
+        """A claim shrinks as its copy grows, and counts only while its job lives."""
+        prepare('plain')
+        lun = FOLDER.parent
+        before = folder.reserved_bytes(lun, {})
+        for name in 'web.clone.part', 'copy/restore.part':
+            (lun / name).mkdir(parents=True)
+            with node.claim(lun, name, 3 << 20):
+                self.assertEqual(folder.reserved_bytes(lun, {}), before + (3 << 20))
+                with (lun / name / 'disk.img').open('wb') as disk:
+                    disk.write(b'a' * (1 << 20))
+                    disk.truncate(2 << 20)
+                self.assertEqual(folder.reserved_bytes(lun, {}), before + (2 << 20))
+            shutil.rmtree(lun / name.split('/')[0])
+        (lun / '.claim.dead').write_text('4096 dead\n')
+        self.assertEqual(folder.reserved_bytes(lun, {}), before)
+
+    def test_memory(self):
+        with node.claim_memory('small', 1), node.claim(node.RUN, 'large', 1 << 60):
+            with self.assertRaisesRegex(node.Failure, 'more free memory'), node.claim_memory('next', 1):
+                pass
+
+
 class FullLun(unittest.TestCase):
     """No other node is asked, so these also hold while one is dead."""
     runner = ROOT / 'usr/local/sbin/bascule-job'

@@ -455,8 +455,7 @@ disk_blank()
 {
 	local blank="$file.zeros.part"
 	truncate -s "<$bytes" "$blank" && chmod 600 "$blank" || return
-	[ "$bytes" -le 1073741824 ] || bascule_mark yields yes
-	disk_fill "$blank" "$(stat -c %s "$blank")" && mv -T "$blank" "$file.part" && bascule_mark yields no
+	disk_fill "$blank" "$(stat -c %s "$blank")" && mv -T "$blank" "$file.part"
 }
 
 # Of the demo guest's disk every block is there: a write must not run out of room.
@@ -485,13 +484,23 @@ disk_write()
 	[ "$format" = - ] || disk_fill "$file.part" 0
 }
 
+# Other commands may run beside a large copy.
+disk_write_yielding()
+{
+	if [ "$bytes" -gt 1073741824 ]; then
+		job_order import "vm-$disk_dom"
+		bascule_mark yields yes
+	fi
+	disk_write && sync "$file.part" && { [ "$bytes" -le 1073741824 ] || bascule_mark yields no; }
+}
+
 disk_record() { [ "$format" != seed ] || { hw_seed=$(seed_state "$source") && hardware_write "$folder/hardware"; }; }
 
 disk_make()
 {
 	disk_measure || return
 	[ "$format,$vm_origin" = file,demo ] || install -m 600 /dev/null "$file.part" || return
-	disk_write && sync "$file.part" && mv -T "$file.part" "$file" && sync "$folder" && disk_record && return
+	disk_write_yielding && mv -T "$file.part" "$file" && sync "$folder" && disk_record && return
 	rm -rf "$file.part" "$file.sparse"
 	! job_is_cancelled || job_give_up half "$vm_name" || return
 	fail copy "$vm_name"
@@ -532,10 +541,21 @@ disk_unpack()
 	vm_disks=$disks
 }
 
+# Keeps the room for all parts from other commands, while descriptor 6 is open (folder.py).
+disk_claim()
+{
+	local size
+	for size in $(stat -c %s "$folder"/disk*.img "$folder"/disk.*.raw 2>/dev/null); do
+		disk_claimed=$((disk_claimed + size))
+	done
+	echo "$disk_claimed ${folder##*/}" >&6 && flock 6
+}
+
 disk_make_all()
 {
 	local vm_image="${vm_image:-}" vm_install="${vm_install:-}" vm_disks="$vm_disks"
 	disk_is_new && disk_unpack && disk_fits || return 1
+	disk_claimed=$disk_all
 	[ "$vm_origin" != export ] || ! disk_is_missing || import_verify || return
 	disk_each disk_sound && mkdir -p "$folder" || return 1
 	if disk_needs_hardware; then
@@ -543,7 +563,7 @@ disk_make_all()
 		hardware_write "$folder/hardware" || return
 	fi
 	[ -z "$disk_xml" ] || (umask 077 && printf '%s\n' "$disk_xml" >"$taken.new") || return
-	disk_each disk_make || return
+	{ disk_claim && disk_each disk_make; } 6>"$point/.claim.$disk_dom" || return
 	[ ! -e "$disk_importing" ] || { rm "$disk_importing" && sync "$folder"; }
 }
 
@@ -556,7 +576,7 @@ apply()
 	rm -rf "$disk_scratch"
 	disk_make_all
 	set -- $?
-	rm -rf "$disk_scratch"
+	rm -rf "$disk_scratch" "$point/.claim.$disk_dom"
 	[ "$1" = 0 ] || return "$1"
 	disk_sources upload_drop
 	[ -z "$import_keys" ] || hint chosen "$vm_name" "$import_keys"

@@ -98,8 +98,11 @@ status_agents_ask()
 	exec nice python3 -IS -X utf8 -c "$REPLY" $status_folder/answers $status_agents
 }
 
+status_order() { row order "$1" "$2" "$3" "${4##*/}"; }
+
 status_jobs()
 {
+	job_orders_each status_order
 	for status_file in /run/bascule/jobs/*/pid; do
 		[ ! -s "${status_file%/*}/code" ] && first_line "$status_file" && [ -e "/proc/$line" ] && row busy job
 	done

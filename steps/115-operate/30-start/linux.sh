@@ -85,4 +85,4 @@ start_one()
 		warn booted "$vm_name" "$where"
 }
 
-apply() { vms_each start_one; }
+apply() { vms_each job_order start && vms_each start_one; }

@@ -9,11 +9,19 @@ function Check {
 	}
 }
 
+function stop_older { job_orders | Where-Object -FilterScript { $_.Object -eq $action_resource } }
+
 # The mark comes first: without it, an apply would start the VM again.
 function Apply {
+	jobs_replace @(stop_older)
+	$null = until_true 15 { -not (stop_older) }
+	job_order 'stop' $action_resource
 	order_drop ('stopped-' + $action_resource)
 	order_add ('stopped-' + $action_resource) @([DateTime]::Now.ToString('s').Substring(0, 16).Replace('T', ' '))
 	storage_move_cancel (vm_role $action_resource)
+	if ($action_option -ne 'force') {
+		bascule_mark 'yields' @('yes')
+	}
 	if ($action_option -eq 'force') {
 		role_guest $action_resource | Where-Object -FilterScript { guest_is_active $_ } |
 			ForEach-Object -Process { Stop-VM -VM $_ -TurnOff -Force }

@@ -150,7 +150,9 @@ apply()
 {
 	cluster_look && vms_each stop_possible || return 1
 	stop_jobs='' stop_code=0
+	vms_each job_order stop
 	vms_each stop_begin || stop_code=1
+	[ "$action_option" = force ] || bascule_mark yields yes
 	for stop_job in $stop_jobs; do
 		wait "$stop_job" || stop_code=1
 	done

@@ -22,10 +22,13 @@ function Check {
 function Apply {
 	$vm = reboot_guest
 	storage_move_cancel (vm_role $action_resource)
+	job_order 'restart' $action_resource
+	bascule_mark 'yields' @('yes')
 	if ((guests_stop @(stop_order $vm 'forced') '') -or
 		-not (until_true 60 { role_is_off (vm_role $action_resource) })) {
 		fail 'not-rebooted' $vm_name
 	}
+	job_give_way @()
 	role_start $action_resource
 	proof_put ('rebooted-' + $vm_name) $task_nonce
 }

@@ -50,14 +50,24 @@ reboot_forget_migrations()
 # shellcheck disable=SC2016 # for the VM's node
 reboot_unmark() { guest_ask "$action_resource" "$1" 'rm -f "/run/bascule-job/$domain.shutdown"'; }
 
+reboot_is_replaced() { job_is_replaced || halted_is || stopped_on_purpose "$action_resource"; }
+
 # The probe after a refresh finds the VM off, which counts as no failure. If the refresh fails, the monitor finds it.
 # No other node is needed once the guest is off.
 reboot_pinned()
 {
 	reboot_forget_migrations "$1" && pins_set "$action_resource restart $1 $1" || return
+	# Other commands may set pins from now on, and may remove this one.
+	pins_path="//rsc_location[@id='bascule-move-${action_resource#vm-}.by.$node_name']"
+	bascule_mark yields yes
 	guest_shut_down "$action_resource" "$1" "$reboot_seconds" force || { reboot_unmark "$1"; return 1; }
+	! reboot_is_replaced || job_give_up order-replaced || return
+	cib_find "$pins_path" || pins_set "$action_resource restart $1 $1"
 	vm_refresh "$action_resource" "$1" || reboot_unmark "$1"
-	until_moved reboot_over && resource_where "$action_resource" || fail not-started "$vm_name" || return
+	if ! until_moved reboot_over || ! resource_where "$action_resource"; then
+		! reboot_is_replaced || job_give_up order-replaced || return
+		fail not-started "$vm_name" || return
+	fi
 	[ "$where" = "$1" ] || ! resource_failed "$action_resource" || fail started-elsewhere "$vm_name" "$1" "$where"
 }
 
@@ -76,6 +86,7 @@ apply()
 	guest_patience "$action_resource"
 	reboot_seconds=$REPLY
 	order_log restart "$action_resource"
+	job_order restart
 	pins_during reboot_pinned "$where" && mkdir -p "${reboot_done%/*}" &&
 		echo "$task_nonce" >"$reboot_done-$action_resource"
 }

@@ -12,6 +12,7 @@ function Check {
 # Windows' own drain chooses the destinations and may save a VM of low priority, so it gets only what is left: stopped
 # VMs, disks and the cluster's name.
 function Apply {
+	job_order 'drain' $action_node
 	$state = node_state $action_node
 	if (@('Up', 'Paused') -notcontains $state) {
 		fail 'not-quorate' $action_node

@@ -40,6 +40,7 @@ drain_over() { standby_empty "$action_node" || ! stops_clean "$drain_online" >/d
 apply()
 {
 	order_log drain "$action_node"
+	job_order drain "$action_node"
 	cluster_look && cib_resolve || fail no-cluster "$node_name" || return
 	drain_online=
 	! word_in "$action_node" "$members" || drain_online=$action_node

@@ -14,6 +14,7 @@ function Check {
 function resume_state_is($states) { $states -contains (node_state $action_node) }
 
 function Apply {
+	job_order 'resume' $action_node
 	if (-not (until_true 300 { resume_state_is @('Up', 'Paused') })) {
 		fail 'not-quorate' $action_node
 	}

@@ -94,6 +94,7 @@ resume_pinned()
 apply()
 {
 	order_log resume "$action_node"
+	job_order resume "$action_node"
 	cluster_look || fail no-cluster "$node_name" || return
 	resume_member=no
 	! word_in "$action_node" "$members" || resume_member=yes

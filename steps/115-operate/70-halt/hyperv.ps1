@@ -114,6 +114,8 @@ function Apply {
 	proof_put 'halt-begun' $task_nonce
 	$asked = @(if ($action_text) { guests_clustered_orders @(halt_guests) })
 	guests_begin $asked $action_text
+	jobs_replace @(job_orders | Where-Object -FilterScript { $_.Action -eq 'restart' })
+	job_order 'shutdown' '-'
 	$orders = $asked + @(guests_outside_orders @(guests_on_storage))
 	$own = @()
 	$member = node_is_member
@@ -131,6 +133,9 @@ function Apply {
 			$null = holds { storage_move_cancel $role }
 		}
 		$orders += @($own | ForEach-Object -Process { role_stop_order $_ })
+	}
+	if (-not $action_text) {
+		job_give_way @()
 	}
 	halt_set_autostart
 	$left = if ($action_text) { [Math]::Max(1, [int]$action_text - [int]$clock.Elapsed.TotalSeconds) }

@@ -15,6 +15,11 @@ halt_over()
 
 halt_look() { cluster_look && halt_over; }
 
+halt_look_plainly() { job_is_replaced || halt_look; }
+
+# A plain shutdown must not set its lasting mark again, nor go on to its next step.
+halt_give_way() { [ -n "$action_text" ] || ! job_is_replaced || job_give_up order-replaced; }
+
 halt_all_standby()
 {
 	cluster_look || return
@@ -48,7 +53,7 @@ halt_until_boot()
 halt_wait()
 {
 	if [ -z "$action_text" ]; then
-		until_moved halt_look
+		until_moved halt_look_plainly
 		return
 	fi
 	deadline_left 100 0
@@ -66,6 +71,7 @@ apply()
 {
 	deadline_begin "$action_text"
 	order_log shutdown -
+	job_order shutdown -
 	cluster_look && cib_resolve || fail no-cluster "$node_name" || return
 	halt_left='' halt_nodes=$members halt_code=0
 	for halt_node in $halt_nodes; do
@@ -73,6 +79,7 @@ apply()
 	done
 	deadline_left 100 "$guest_seconds"
 	guests_shut_down "$(moves_not_local "$action_moves")" "$REPLY" force || halt_code=1
+	halt_give_way || return
 	if [ $halt_code -ne 0 ] && { [ -z "$action_text" ] || job_is_cancelled; }; then
 		pin_drop "$halt_ban"
 		return 1
@@ -82,5 +89,5 @@ apply()
 		return
 	[ "$action_option" != autostart ] || halt_until_boot || halt_code=1
 	halt_wait || fail does-not-stop "$halt_left" || return
-	stops_clean "$halt_nodes" && return $halt_code
+	halt_give_way && stops_clean "$halt_nodes" && return $halt_code
 }

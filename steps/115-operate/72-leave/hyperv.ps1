@@ -7,6 +7,7 @@ function Check {
 # VMs still run here only if operate/halt was left out or has failed. Stop-ClusterNode refuses a node that the
 # quorum needs. The service stays enabled, and starts again at the next boot.
 function Apply {
+	job_order 'shutdown' '-'
 	$orders = @(guests_outside_orders @(guests_on_storage)) + @(guests_clustered_orders @(guests_active))
 	foreach ($vm in @(guests_stop $orders $action_text)) {
 		fail 'not-saved' $vm.Name $node_name

@@ -52,6 +52,7 @@ leave_tell_forced()
 apply()
 {
 	deadline_begin "$action_text"
+	job_order shutdown -
 	cluster_xml='' cib_rows=''
 	! cluster_look || cib_resolve
 	moves_complete "$node_name"

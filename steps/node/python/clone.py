@@ -29,18 +29,24 @@ def unpack_seed(folder: Path) -> None:
 
 
 def clone(job: Job, destination: str, seeded: str) -> list[object]:
+    part, disks = part_of(job, destination), disks_of(job.domain, job.folder)
+    lun, job.total_bytes = part.parent, sum(disk.size_bytes for disk in disks)
+    remove(part)
+    with node.claim(lun, part.name, job.total_bytes,
+                    lambda: node.require_room(lun, job.total_bytes + node.reserved_bytes(lun))):
+        return copy(job, disks, destination, seeded)
+
+
+def copy(job: Job, disks: list[take.Disk], destination: str, seeded: str) -> list[object]:
     """QEMU serves the disks of a running guest as they were at one instant, as for a backup."""
     folder, part, status = Path(destination), part_of(job, destination), node.live_status(job.domain)
-    disks = disks_of(job.domain, job.folder)
     served = [] if status is None else take.disks_of(status.findall('domain')[0], job.folder)
-    remove(part)
     watch = take.prepare_scratch(job, status)
     if status is not None:
         take.begin(job, status, served)
     take.copy_small_files(job, disks, part)
     if receipt := job.receipt(is_copy=True):
         node.replace(part / RECEIPT, receipt)
-    job.total_bytes = sum(disk.size_bytes for disk in disks)
     for disk in disks:
         source = next((['-f', 'raw', one.source] for one in served if one.file == disk.file),
                       [overlay.image_name(job.folder / disk.file)])

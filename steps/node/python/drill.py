@@ -184,12 +184,12 @@ def drill(job: Job, backup_id: str, seconds: str) -> list[object]:
     """Returns how the guest has answered, and the milliseconds of the restore and of the boot."""
     began = time.monotonic()
     backup = repository.find(job.domain, backup_id)
-    node.require_memory(int(backup.tags.get('memory', 0)))
-    folder = choose_place(job, backup)
-    manifest = download.sparse_copy(job, backup, folder)
-    relocate(folder / f'{job.domain}.xml', manifest['folder'], folder)
-    restore_seconds = time.monotonic() - began
-    how, boot_seconds = boot(job, folder, manifest['section'], int(seconds))
+    with node.claim_memory(job.token, int(backup.tags.get('memory', 0))):
+        folder = choose_place(job, backup)
+        manifest = download.sparse_copy(job, backup, folder)
+        relocate(folder / f'{job.domain}.xml', manifest['folder'], folder)
+        restore_seconds = time.monotonic() - began
+        how, boot_seconds = boot(job, folder, manifest['section'], int(seconds))
     discard(job.domain, job.folder)
     if not node.is_read_only():
         repository.restic(*backup.store_options('drill'), '--stdin', '--stdin-filename', 'drill.txt',

@@ -170,10 +170,10 @@ def extract(job: Job, backup_id: str, wanted: str, destination: str) -> list[obj
     backup = repository.find(job.domain, backup_id)
     destination = destination or str(node.ROOT / f'var/lib/bascule/restored/{job.domain}-{backup_id}')
     part = restore.export_part(job, destination)
-    node.require_memory(MEMORY_MIB * node.MIB)
+    memory = node.claim_memory(job.token, MEMORY_MIB * node.MIB)
     part.mkdir(parents=True)
     try:
-        with disks_of(job, backup, part) as disks, contextlib.closing(guest):
+        with memory, disks_of(job, backup, part) as disks, contextlib.closing(guest):
             guest.set_backend('direct')
             guest.set_memsize(MEMORY_MIB)
             guest.set_cachedir(str(repository.CACHE))

@@ -3,6 +3,7 @@
 Steps also send this module to nodes that have an older program, so it imports no other.
 """
 import contextlib
+import fcntl
 import sys
 import time
 from collections.abc import Iterator
@@ -20,6 +21,7 @@ COMPLETE, VERIFIED = '.complete', '.verified'  # in restore.part: the id of its 
 UNFINISHED = 'restore.unfinished'  # the disks were deleted to make room for the backup with this id
 RECEIPT = '.receipt'  # the id of the command that has brought these disks (docs/dev/intents.md)
 FETCHED_SECONDS = 6 * 60 * 60  # after that, the admin host has given the restore up
+CLAIM = '.claim.'  # on a LUN: "BYTES FOLDER", what the disks in that folder will take once a running job is done
 DO_NOT_CACHE = 3
 
 
@@ -218,15 +220,39 @@ class Folder(NamedTuple):
         return None
 
 
+def disk_sizes(folder: Path) -> Iterator[tuple[int, int]]:
+    """The size of each disk, and how much of it is allocated. A job may delete it meanwhile."""
+    for disk in folder.glob('disk.*'):
+        if disk.suffix in ('.img', '.raw', '.part') and not disk.is_symlink():
+            with contextlib.suppress(FileNotFoundError):
+                yield disk.stat().st_size, disk.stat().st_blocks * 512
+
+
+def live_claims(folder: Path) -> Iterator[tuple[int, str]]:
+    """A job keeps its claim locked, so it ends with that job, or when its node is fenced."""
+    for path in folder.glob(CLAIM + '*'):
+        with contextlib.suppress(FileNotFoundError, ValueError), path.open() as file:
+            try:
+                fcntl.flock(file, fcntl.LOCK_SH | fcntl.LOCK_NB)
+            except BlockingIOError:
+                size, _, subject = file.read().strip().partition(' ')
+                yield int(size), subject
+
+
+def claimed(lun: Path) -> Iterator[int]:
+    """What the running copies have yet to take. The holes in a VM's own folder are reserved anyway."""
+    for size, name in live_claims(lun):
+        is_of_vm = '.' not in name.split('/')[0]
+        yield size - sum(whole if is_of_vm else allocated for whole, allocated in disk_sizes(lun / name))
+
+
 def reservations(folder: Path) -> Iterator[int]:
     """The growth of the snapshot, and the holes of the disks. A job may delete such a file meanwhile."""
     if reserve := read(folder / SNAPSHOT / 'reserve').split():
         with contextlib.suppress(FileNotFoundError):
             yield int(reserve[0]) - sum(top.stat().st_size for top in (folder / SNAPSHOT).glob('*.qcow2'))
-    for disk in *folder.glob('disk.*'), *(folder / RESTORE_PART).glob('disk.*'):
-        if disk.suffix in ('.img', '.raw', '.part') and not disk.is_symlink():
-            with contextlib.suppress(FileNotFoundError):
-                yield disk.stat().st_size - disk.stat().st_blocks * 512
+    for size, allocated in *disk_sizes(folder), *disk_sizes(folder / RESTORE_PART):
+        yield size - allocated
 
 
 def reserved_bytes(lun: Path, saving: dict[str, int]) -> int:
@@ -235,7 +261,7 @@ def reserved_bytes(lun: Path, saving: dict[str, int]) -> int:
              for size in reservations(folder)]
     for domain, size in saving.items():
         needs.append(size - sum(state.stat().st_blocks * 512 for state in Folder(lun / domain).signs(State.SAVED)))
-    return sum(max(0, size) for size in needs)
+    return sum(max(0, size) for size in (*needs, *claimed(lun)))
 
 
 def main(words: list[str]) -> int:

@@ -16,7 +16,7 @@ from pathlib import Path
 import blockjob
 import node
 from blockjob import CHUNK_BYTES, Drives
-from folder import MOVING, Folder, Task, Use
+from folder import MOVING, Folder, Task, Use, disk_sizes
 from node import Failure, Job, attribute, remove, sync
 
 AT_FDCWD, RENAME_EXCHANGE = -100, 2
@@ -243,4 +243,6 @@ with node.step_job(domain, old) as own:
         if sys.argv[5:] == ["abandon"]:
             abandon()
         else:
-            move(own)
+            sizes = [size for folder in (old, new) for size, _ in disk_sizes(folder)]
+            with node.claim(new.parent, new.name, sum(sizes)):
+                move(own)

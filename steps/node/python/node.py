@@ -178,6 +178,27 @@ def require_memory(needed_bytes: int) -> None:
         raise Failure(f'the node needs {missing // MIB + 1} MiB more free memory', 'memory')
 
 
+@contextlib.contextmanager
+def claim(folder: Path, subject: str, size_bytes: int, check: Callable[[], None] | None = None) -> Iterator[None]:
+    """Keeps that much from other jobs. No other claim comes between check() and this one."""
+    path = folder / (vm_folder.CLAIM + subject.split('/')[0])
+    with contextlib.ExitStack() as stack:
+        with locked(folder):
+            if check:
+                check()
+            with contextlib.suppress(OSError):  # a full LUN has nothing to claim, and a way out must still work
+                stack.callback(path.unlink, missing_ok=True)
+                path.write_text(f'{size_bytes} {subject}\n')
+                fcntl.flock(stack.enter_context(path.open()), fcntl.LOCK_EX)
+        yield
+
+
+def claim_memory(token: str, size_bytes: int) -> contextlib.AbstractContextManager[None]:
+    RUN.mkdir(parents=True, exist_ok=True)
+    return claim(RUN, token, size_bytes,
+                 lambda: require_memory(size_bytes + sum(size for size, _ in vm_folder.live_claims(RUN))))
+
+
 @dataclass
 class Job:
     domain: str

@@ -107,9 +107,15 @@ def seal(part: Path, mark: str, backup_id: str) -> list[object]:
 
 
 def fill(job: Job, backup: Backup, manifest: Manifest) -> list[object]:
-    for disk in empty_disks(manifest, job.folder):
-        download.create_disk(job.folder / PART / disk['file'], disk['bytes'], allocate=True)
-    download.write_disks(job, backup, manifest, job.folder / PART, allocate=True)
+    def check() -> None:
+        if not (job.folder / UNFINISHED).exists():  # GFS2 may free the deleted disks late
+            require_room(manifest, job.folder, deleting=False)
+
+    size = download.size_of(manifest['disks'] + empty_disks(manifest, job.folder))
+    with node.claim(job.folder.parent, f'{job.folder.name}/{PART}', size, check):
+        for disk in empty_disks(manifest, job.folder):
+            download.create_disk(job.folder / PART / disk['file'], disk['bytes'], allocate=True)
+        download.write_disks(job, backup, manifest, job.folder / PART, allocate=True)
     return seal(job.folder / PART, COMPLETE, backup.id)
 
 

@@ -263,6 +263,9 @@ def prepare_scratch(job: Job, status: Element | None) -> Callable[[], None]:
     floor_bytes = 0 if status is None else node.reserved_bytes(job.folder.parent) + MARGIN_BYTES
 
     def watch() -> None:
+        nonlocal floor_bytes
+        if node.free_bytes(job.folder.parent) < floor_bytes:  # a copy may have taken what it had reserved
+            floor_bytes = node.reserved_bytes(job.folder.parent) + MARGIN_BYTES
         node.require_room(job.folder.parent, floor_bytes)
         if is_paused_by_storage(job.domain):
             raise Failure('the VM was paused by an I/O error', 'room')

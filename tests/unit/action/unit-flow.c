@@ -15,6 +15,12 @@
 #define OVERLAY \
 	"* boots vm-seven vda /a; hv-1 writes vm-seven vda /b; hv-1 backing vm-seven vda /a;"
 #define NO_START "hv-1 checkpoint vm-seven ready; hv-1 refuses vm-seven start lost-overlay /a;"
+#define STOPPING "hv-1 stopping seven; hv-2 order stop vm-seven 5 a;"
+#define RESTORING "hv-1 intent vm-seven 1 open - - - - stopped desk - - 0 0 restore;"
+#define ATTENDED "hv-1 intent-sign vm-seven 1 attended;"
+/* Only hv-1 has room for the 12 GiB of a clone. */
+#define CLONING \
+	OFF NO_HV3 "hv-1 intent vm-big 1 open - - - - creates desk - - 12288 0 clone;"
 #define SCHEDULED "hv-1 job seven backup 5 scheduled;"
 
 static const struct script scripts[] = {
@@ -30,6 +36,27 @@ static const struct script scripts[] = {
 	{ "snapshot seven", SCHEDULED, .declines = true, .code = 3, .says = "CANCELLED*by itself" },
 	{ "snapshot seven", SCHEDULED "hv-1 program 2", .code = 7, .says = "backing up" },
 	{ "snapshot seven", "hv-1 job seven backup 5", .code = 7, .says = "backing up" },
+	/* beside the job of another command */
+	{ "start seven", STOPPING, .code = 7, .says = "at work on 'stop seven'*cancel" },
+	{ "start seven", "* vm vm-seven stopping hv-1", .code = 7, .says = "stopping or moving" },
+	{ "snapshot seven", STOPPING, .code = 7, .says = "stop" },
+	{ "drain hv-1", STOPPING, .code = 7, .says = "stopping or moving seven" },
+	{ "restart eight", STOPPING, .declines = true, .code = 3 },
+	{ "move eight hv-1", STOPPING, .declines = true, .code = 3 },
+	{ "stop seven --force", STOPPING, .after = OFF, .ran = "stop" },
+	{ "cancel seven", STOPPING, .declines = true, .code = 3, .says = "no longer asked" },
+	{ "cancel seven", "hv-2 order stop vm-seven", .code = 7, .says = "cannot be cancelled" },
+	{ "stop seven", OFF "hv-2 order start vm-seven", .code = 7, .says = "'start seven'" },
+	{ "restart seven", "hv-2 order import vm-seven", .code = 7, .says = "'import seven'" },
+	{ "start seven", "hv-2 order shutdown -", .code = 7, .says = "at work on 'shutdown'" },
+	{ "resume hv-1", DRAINED "hv-2 order drain hv-1", .code = 7, .says = "'drain hv-1'" },
+	{ "drain hv-1", "hv-2 order resume hv-1", .code = 7, .says = "'resume hv-1'" },
+	{ "stop seven", OFF RESTORING ATTENDED, .code = 7, .says = "restore' is still running" },
+	{ "stop seven --force", RESTORING ATTENDED, .declines = true, .code = 3,
+	  .says = "goes on, and may start seven" },
+	{ "move eight hv-1", CLONING "hv-2 host 8192 2 2", .declines = true, .code = 3 },
+	{ "move eight hv-1", CLONING "hv-2 host 8192 2 2; hv-1 intent-sign vm-big 1 attended",
+	  .code = 7, .says = "reserved for 'bascule clone'" },
 	/* a guest that differs from its definition */
 	{ "stop seven", OVERLAY, .code = 7, .says = "outdated /a*Merge them on hv-1: virsh" },
 	{ "stop seven --force", OVERLAY, .after = OFF, .ran = "stop", .says = "Note: *writes" },

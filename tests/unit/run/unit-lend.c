@@ -2,14 +2,14 @@
 #include "tests/support/unit.h"
 #include "tests/support/tinyrun.h"
 
-static bool lock_is_taken;
+static int lock_refusals;
 
 static int
 lend_lock(void *ctx, bool lend, struct err *err)
 {
 	(void)ctx;
 	hear("%s\n", lend ? "lent" : "reclaimed");
-	return !lend && lock_is_taken ? err_set(err, E_BUSY, "the lock is taken") : 0;
+	return !lend && lock_refusals && lock_refusals-- ? err_set(err, E_BUSY, "the lock is taken") : 0;
 }
 
 static struct transport *
@@ -71,7 +71,7 @@ static void
 test_another_host_takes_the_lease(void **state)
 {
 	(void)state;
-	assert_int_equal(copy_then_next("echo other:1:a 0 >lease"), EXIT_FAILED);
+	assert_int_equal(copy_then_next("mv lease.lent lease.lost"), EXIT_FAILED);
 	says("lost its lease");
 	says_not("went on");
 }
@@ -80,10 +80,19 @@ static void
 test_another_process_takes_the_lock(void **state)
 {
 	(void)state;
-	lock_is_taken = true;
-	assert_int_equal(copy_then_next(":"), EXIT_FAILED);
-	says("the lock is taken");
-	says_not("went on");
+	lock_refusals = 1;
+	assert_int_equal(copy_then_next(":"), EXIT_DONE);
+	assert_int_equal(lock_refusals, 0);
+	says("went on");
+}
+
+static void
+test_another_host_shares_the_lease(void **state)
+{
+	(void)state;
+	assert_int_equal(copy_then_next("echo b:1:a $(($(cut -d. -f1 /proc/uptime) + 3)) >lease"),
+			 EXIT_DONE);
+	says("went on");
 }
 
 int
@@ -92,6 +101,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		TINY_RUN_TEST(test_nobody_comes),
 		TINY_RUN_TEST(test_another_host_takes_the_lease),
+		TINY_RUN_TEST(test_another_host_shares_the_lease),
 		TINY_RUN_TEST(test_another_process_takes_the_lock),
 	};
 

@@ -1,0 +1,131 @@
+/* Simulated jobs that last. While the world has a line "stalls VM", its guest ignores the power
+ * button, and the copy of its disks does not end. A line "waits VM KIND NODE PID SINCE" is such a
+ * job. Only the process that has begun it can advance it, so it ends with that process. */
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+#include "backends/sim/simcluster.h"
+#include "base/wall.h"
+
+struct wait {
+	char kind[16], node[64];
+	int pid;
+	long long since_s;
+};
+
+static bool
+wait_read(const struct sim *s, const char *vm, struct wait *w)
+{
+	const char *line = sim_world_get(&s->world, "waits", vm);
+
+	return line &&
+	       sscanf(line, "%15s %63s %d %lld", w->kind, w->node, &w->pid, &w->since_s) == 4 &&
+	       w->pid > 0 && !kill(w->pid, 0);
+}
+
+/* A NULL kind ends it. */
+static void
+wait_write(struct exec *e, const char *vm, const char *kind)
+{
+	CLEANUP(freep) char *line = !kind ? NULL : xasprintf("%s\t%s\t%d\t%lld", kind, e->on->name,
+							     (int)getpid(), (long long)wall_now());
+
+	sim_world_set(&e->on->sim->world, "waits", vm, line);
+	sim_world_save(&e->on->sim->world);
+}
+
+static enum sim_wait
+wait_advance(struct exec *e, const char *vm, const char *kind)
+{
+	struct sim *s = e->on->sim;
+	struct wait w;
+
+	sim_world_refresh(&s->world);
+	bool known = wait_read(s, vm, &w), cancelled = known && !strcmp(w.kind, "cancelled");
+
+	if (!cancelled && sim_world_has(&s->world, "stalls", vm)) {
+		if (!known)
+			wait_write(e, vm, kind);
+		return SIM_WAIT_LASTS;
+	}
+	if (known)
+		wait_write(e, vm, NULL);
+	return cancelled ? SIM_WAIT_CANCELLED : SIM_WAIT_OVER;
+}
+
+static bool
+has_job(const struct sim *s, const char *vm, struct wait *w)
+{
+	return vm && wait_read(s, vm, w) && strcmp(w->kind, "cancelled") != 0;
+}
+
+enum sim_wait
+simjobs_guest_wait(struct exec *e)
+{
+	const struct task *t = e->req.tasks[0];
+	struct wait w;
+
+	if (!t->action || !word_in("operate/stop operate/reboot operate/cancel", t->step->id))
+		return SIM_WAIT_OVER;
+	const char *vm = t->vm ? t->vm->name : t->action->vm;
+
+	if (!strcmp(t->step->name, "cancel") ||
+	    (t->action->option && !strcmp(t->action->option, "force"))) {
+		if (has_job(e->on->sim, vm, &w))
+			wait_write(e, vm, "cancelled");
+		return SIM_WAIT_OVER;
+	}
+	enum sim_wait result = !vm ? SIM_WAIT_OVER
+		: wait_advance(e, vm, strcmp(t->step->name, "stop") ? "restart" : "stop");
+
+	exec_say(e, "@%s yields\tyes", e->req.nonce);
+	if (result == SIM_WAIT_CANCELLED) {
+		exec_say(e, "@%s cancelled", e->req.nonce);
+		exec_say(e, "@%s reason\torder-replaced", e->req.nonce);
+	}
+	return result;
+}
+
+bool
+simjobs_check(struct exec *e, const struct task *t)
+{
+	const char *vm = t->action ? t->action->vm : NULL;
+	struct wait w;
+
+	if (!strcmp(t->step->id, "operate/cancel"))
+		return !has_job(e->on->sim, vm, &w) || strcmp(w.node, e->on->name) != 0;
+	if (strcmp(t->step->id, "backup/follow") != 0 || !vm)
+		return simaction_check(e, t);
+	if (t->action->text && !strcmp(t->action->text, "cancel") && has_job(e->on->sim, vm, &w))
+		wait_write(e, vm, "cancelled");
+	enum sim_wait result = wait_advance(e, vm, "backup");
+
+	if (result == SIM_WAIT_CANCELLED)
+		exec_say(e, "@%s row\tcancelled\tthe job was cancelled or killed", e->req.nonce);
+	return result == SIM_WAIT_OVER ? simaction_check(e, t) : result == SIM_WAIT_CANCELLED;
+}
+
+void
+simjobs_status(struct exec *e)
+{
+	const struct sim *s = e->on->sim;
+	char id[PATH_SIZE];
+	const struct vm *vm;
+	struct wait w;
+
+	vec_each(vm, &s->model->vms) {
+		if (!has_job(s, vm->name, &w))
+			continue;
+		bool copies = !strcmp(w.kind, "backup"), here = !strcmp(w.node, e->on->name);
+
+		sim_vm_id(s, vm, id);
+		if (copies && here)
+			exec_say(e, "@%s row\tjob\t%s\tbackup\t50\t-", e->req.nonce, vm->name);
+		if (!copies && here)
+			exec_say(e, "@%s row\torder\t%s\t%s\t%lld\t%s", e->req.nonce, w.kind, id,
+				 (long long)wall_now() - w.since_s, id);
+		if (!copies && s->model->cluster.platform == PLATFORM_LINUX)
+			exec_say(e, "@%s row\tstopping\t%s", e->req.nonce, vm->name);
+	}
+}
