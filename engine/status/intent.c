@@ -153,20 +153,27 @@ leftover_read(const struct reading *r, const struct step_row *row)
 
 /* ---- judging ---- */
 
-/* An update has left nothing behind unless a node is out of service or has its mark. The record's
- * warning replaces that of the marks, which cannot name the command. */
-static bool
-update_marks_take(struct status *s)
+static const char *
+update_text(struct status *s, const struct intent *i, const char *node)
 {
-	bool begun = status_has(s, TROUBLE_NODE_DRAINED) || status_has(s, TROUBLE_NODE_OFFLINE);
+	return arena_printf(s->arena, _("An update is unfinished on %s. Unless it is still "
+					"running, 'bascule %s' finishes it."), node, i->command);
+}
 
-	for (size_t i = s->troubles.n; i-- > 0;) {
-		if (strcmp(s->troubles.at[i].id, trouble_id(TROUBLE_UPDATE)) != 0)
-			continue;
-		vec_remove(&s->troubles, i);
-		begun = true;
-	}
-	return begun;
+/* The nodes' marks cannot name the command. Without one, only a drain can be left over. */
+static void
+update_report(struct status *s, const struct intent *i)
+{
+	const struct status_trouble *drained = status_has(s, TROUBLE_NODE_DRAINED);
+	const char *id = trouble_id(TROUBLE_UPDATE);
+	struct status_trouble *t;
+
+	vec_each(t, &s->troubles)
+		if (!strcmp(t->id, id))
+			t->text = update_text(s, i, t->node);
+	if (drained && !status_trouble(s, id))
+		status_trouble_add(s, TROUBLE_UPDATE, drained->node, "", "%s",
+				   update_text(s, i, drained->node));
 }
 
 static void
@@ -196,16 +203,12 @@ status_intents_judge(const struct reading *r)
 	rows_each(row, r, "leftover")
 		leftover_read(r, row);
 	for (struct intent *i = r->s->intents; i; i = i->next) {
-		bool updates = !strcmp(i->key, "update");
-
 		if (!i->open)
 			continue;
 		signs_read(r, i);
-		if (updates && update_marks_take(r->s))
-			status_trouble_add(r->s, TROUBLE_UPDATE, "", "",
-					   _("'bascule %s' is unfinished. Unless it is still "
-					     "running, run it again."), i->command);
-		else if (!updates && !i->attended)
+		if (!strcmp(i->key, "update"))
+			update_report(r->s, i);
+		else if (!i->attended)
 			unfinished_report(r->s, i);
 	}
 }

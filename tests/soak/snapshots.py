@@ -82,6 +82,7 @@ def snapshot_interrupted(run):
     command(run, 'start ash')
     move.goes_on(1)
     run.expect(run.guests.confirmed['ash'] < later and not (ASH / 'snapshot/revert').exists(), 'it has not reverted')
+    command(run, 'snapshot ash --revert --abandon')
     started, node = held(run, 'snapshot ash --delete', PIVOTED)
     on(node, 'systemctl kill --signal=KILL bascule-job-ash')
     started.finish(120)

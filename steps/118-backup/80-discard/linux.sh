@@ -18,7 +18,8 @@ apply()
 			run mv -T "$discard_path" "$discard_path.clone.part" || exit
 			discard_path=$discard_path.clone.part
 		fi
-		run rm -rf "$discard_path/.complete" "$discard_path/.verified" "${discard_path:?}"/* "$discard_path" || exit
+		run rm -rf "$discard_path/.complete" "$discard_path/.verified" &&
+			run rm -rf "${discard_path:?}"/* "$discard_path" || exit
 		[ "${discard_path##*/}" != restore.part ] || rmdir --ignore-fail-on-non-empty "${discard_path%/*}"
 	done
 }
