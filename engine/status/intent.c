@@ -145,7 +145,7 @@ leftover_read(const struct reading *r, const struct step_row *row)
 			i->leftovers = status_join(r->s, i->leftovers, ", ", path);
 		return;
 	}
-	if (str_ends(path, ".part") && !(v && v->job.kind))
+	if (str_ends(path, ".part") && v && !v->job.kind)
 		status_remark(r->s, arena_printf(r->s->arena, _("An interrupted clone or restore "
 								"has left %s. Delete it to free "
 								"its space."), path));

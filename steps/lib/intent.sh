@@ -102,12 +102,13 @@ leftovers_list()
 			path=${path%/*}
 			[ "${path%.part}" = "$path" ] || continue
 			printf 'receipt\t%s\n' "${line% *}"
-			[ "${line#* }" = copy ] && [ "${path%.ready}" = "$path" ] || continue
+			[ "${line#* } ${path%.ready}" = "copy $path" ] || continue
 			[ -e "/etc/bascule/vm/${path##*/}.xml" ] || [ -e "$path/.booted" ] ||
 				printf 'leftover\t-\t%s\t%s\n' "$path" "${line% *}"
 		done
 		for path in "$lun"/*.clone.part "$lun"/*/restore.part; do
 			[ -d "$path" ] || continue
+			[ ! -e "${path%/*}/restore.unfinished" ] || continue # that VM has no other disks
 			first_line "$path/.receipt" || line=-
 			vm=${path#"$lun"/}
 			printf 'leftover\tvm-%s\t%s\t%s\n' "${vm%%[./]*}" "$path" "${line% *}"

@@ -48,7 +48,7 @@ CASES = (
     Case('snapshot web --revert', ('snapshot web',), True), Case('snapshot web --delete', ('snapshot web',)),
     Case('clone web twin', recorded=True),
     Case('cancel web', (f'waits\tweb\tbackup\thv-1\t{os.getpid()}\t0',)),
-    Case('insert web /srv/a.iso'), Case('eject new', ('add new --install=/srv/a.iso --disk=1GiB',), True),
+    Case('insert web /srv/a.iso'), Case('eject new', ('add new --install=/srv/a.iso --disk=1GiB', 'cd\tnew'), True),
     Case('add new --install=/srv/a.iso', recorded=True), Case('add web --existing', (unlist,), True),
     Case('remove web --disks', recorded=True),
     Case('drain hv-1'), Case('resume hv-1', ('drain hv-1',)),
