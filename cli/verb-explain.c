@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "cli/jsonl.h"
 #include "cli/terminal.h"
+#include "engine/drill/drill.h"
 #include "engine/model/fence.h"
 #include "engine/plan/step.h"
 #include "engine/view/wording.h"
@@ -82,7 +83,7 @@ steps_explain(const struct catalog *c, const char *name, bool json)
 			step_json(s);
 		} else if (one) {
 			step_print(s);
-		} else if (!s->sim_only) { /* a step of the other platform */
+		} else if (s->script || s->run != RUN_SCRIPT || drill_is_for(s, c->platform)) {
 			CLEAN_STR line = STR_INIT(1024);
 
 			text_pad(&line, s->id, 26);

@@ -246,7 +246,7 @@ lun_text(const struct map_lun *l, struct str *out)
 	str_add(out, "  ");
 	holders_add(l, out);
 	if (l->quorum)
-		str_addf(out, "  (%s)", _("fencing and quorum"));
+		str_addf(out, "  (%s)", _("quorum"));
 }
 
 void
@@ -259,6 +259,8 @@ map_row_text(const struct wizard *w, const struct map_row *r, struct str *out)
 		break;
 	case MAP_CLUSTER:
 		str_addf(out, "%s  ", w->ws.model.cluster.address);
+		if (w->ws.model.cluster.platform == PLATFORM_HYPERV)
+			break;
 		str_add(out, m->fencing == TELL_YES ? _("fencing configured")
 			     : m->fencing == TELL_NO ? _("no fencing yet") : "");
 		break;
@@ -307,9 +309,10 @@ cluster_describe(const struct wizard *w, struct str *out)
 		 title, m->cluster.address);
 	if (w->map->address != TELL_YES)
 		provider_describe(w, "cluster.address", out);
-	str_add(out, w->map->fencing == TELL_YES
-		? _("A lost node is fenced before its VMs start elsewhere.\n")
-		: _("Fencing of a lost node has not been tested.\n"));
+	if (m->cluster.platform == PLATFORM_LINUX)
+		str_add(out, w->map->fencing == TELL_YES
+			? _("A lost node is fenced before its VMs start elsewhere.\n")
+			: _("Fencing of a lost node has not been tested.\n"));
 	for (size_t i = 0; i < m->networks.n; i++)
 		str_addf(out, _("Network %s: %s.\n"), m->networks.at[i].name, m->networks.at[i].subnet);
 }
@@ -335,7 +338,7 @@ node_describe(const struct wizard *w, const struct map_node *n, struct str *out)
 	CLEAN_STR roles = STR_INIT(256);
 	map_roles_add(m, n->node, &roles);
 	str_addf(out, _("%s (%s): %s.\n"), n->node->name, str_text(&roles), node_state(w, n).word);
-	if (n->fenced == TELL_YES)
+	if (n->fenced == TELL_YES && w->ws.model.cluster.platform == PLATFORM_LINUX)
 		str_addf(out, _("Fencing of %s was tested successfully.\n"), n->node->name);
 	if (n->node->state == LEAVING)
 		str_addf(out, _("%s is being removed from the cluster.\n"), n->node->name);

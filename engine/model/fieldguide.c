@@ -58,7 +58,7 @@ static const char *const word_meanings[][2] = {
 	{ "leaving", N_("leaving: removed, data kept") },
 	{ "erased", N_("erased: removed with its data") },
 	{ "vm", N_("vm: VM disks") },
-	{ "quorum", N_("quorum: fencing and votes") },
+	{ "quorum", N_("quorum: against split brain") },
 	{ "data", N_("data: served, never formatted") },
 	{ "save", N_("save: save memory to disk") },
 	{ "shutdown", N_("shutdown: clean shutdown") },

@@ -329,6 +329,21 @@ votes_row(struct panel_maker *k)
 		panel_add(k, _("Votes"), wanted, _("not reported"), VIEW_UNASKED);
 }
 
+/* Its check waits for every new LUN, while the cluster keeps the witness that it has. */
+static void
+witness_row(struct panel_maker *k, const char *wanted)
+{
+	const struct task *t = panel_task(k, "quorum.ready", NULL, NULL);
+	const struct status_node *now =
+		k->status && k->status->viewer ? status_node(k->status, k->status->viewer->name)
+					       : NULL;
+
+	if (t && view_task_word(t) == VIEW_STOPPED && now && now->witness == KNOWN_YES)
+		panel_add(k, _("Witness"), wanted, _("current one online"), VIEW_UNASKED);
+	else
+		panel_checked(k, t, _("Witness"), wanted, NULL);
+}
+
 static void
 quorum_rows(struct panel_maker *k)
 {
@@ -341,8 +356,7 @@ quorum_rows(struct panel_maker *k)
 	for (size_t i = 0; i < count; i++)
 		str_addf(&names, "%s%s", i ? ", " : "LUN ", luns[i]->name);
 	if (!is_linux(k)) {
-		panel_checked(k, panel_task(k, "quorum.ready", NULL, NULL), _("Witness"),
-			      *m->quorum.share ? m->quorum.share : str_text(&names), NULL);
+		witness_row(k, *m->quorum.share ? m->quorum.share : str_text(&names));
 		return;
 	}
 	vec_each(n, &m->nodes) {
