@@ -5,7 +5,7 @@
 
 enum { SILENT_S = 5 * 60, FILESYSTEMS_MAX = 64 };
 
-/* Every node describes a VM that is off, and then the viewer counts. */
+/* Every Linux node describes a VM that is off, and then the viewer counts. */
 static struct status_vm *
 described_vm(const struct reading *r, const struct step_row *row)
 {
@@ -13,7 +13,9 @@ described_vm(const struct reading *r, const struct step_row *row)
 
 	if (!v || r->s->model->cluster.platform == PLATFORM_HYPERV)
 		return v;
-	return (*v->node ? !strcmp(v->node, row->node->name) : row->node == r->s->viewer) ? v : NULL;
+	if (*v->node)
+		return strcmp(v->node, row->node->name) ? NULL : v;
+	return row->node == r->s->viewer ? v : NULL;
 }
 
 static struct status_volume

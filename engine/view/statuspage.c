@@ -9,6 +9,7 @@
 #include "engine/model/vmsection.h"
 #include "engine/status/comparison.h"
 #include "engine/status/job.h"
+#include "engine/view/past.h"
 
 enum { TEXT_MAX = 8192, LABEL_COLUMNS = 14, VALUE_COLUMNS = 12, LINE_COLUMNS = 76, EVENTS = 5 };
 
@@ -375,10 +376,19 @@ statuspage_vm_add(const struct statuspage *p, const struct status_vm *v)
 void
 statuspage_events_add(struct str *out, struct workspace *ws, const char *vm)
 {
+	CLEANUP(past_done) struct past past = { 0 };
 	struct block b = { out, _("Events") };
 	CLEAN_STR line = STR_INIT(TEXT_MAX);
+	struct err err = { 0 };
 
-	(void)ws;
+	if (past_read(&past, ws, &(struct past_filter){ .vm = vm, .last = EVENTS }, &err))
+		block_line(&b, err.what);
+	else if (!past.entries.n)
+		block_line(&b, _("None in the history of this admin host."));
+	for (size_t i = 0; i < past.entries.n; i++) {
+		past_line_add(&line, &past.entries.at[i]);
+		block_add(&b, &line);
+	}
 	str_addf(&line, _("Failovers and crashes: 'bascule why FILE %s'"), vm);
 	block_line(&b, line.s);
 }

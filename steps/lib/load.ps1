@@ -25,7 +25,7 @@ function load_begin {
 				$all[$class] = @{}
 			}
 		}
-		$all['Clock'] = [long]([DateTime]::UtcNow.Ticks / 10000)
+		$all['Clock'] = [long]([DateTime]::UtcNow - [DateTime]::MinValue).TotalMilliseconds
 		$all
 	}
 }

@@ -632,8 +632,20 @@ status_scheduler()
 
 # ---- the view of this node ----
 
+# Sets $status_devices to the lines "DISK<tab>WWID". The read fails for a disk without one, which would end mawk.
+status_devices_list()
+{
+	local disk
+	status_devices=
+	for disk in /sys/block/sd*; do
+		first_line "$disk/device/wwid" || continue
+		status_devices=$status_devices${disk##*/}$bascule_tab${line#naa.}$bascule_newline
+	done
+}
+
 status_view()
 {
+	status_devices_list
 	memory_here || memory_kib=0
 	status_speed=emulated
 	! guests_run_natively || status_speed=-
@@ -641,7 +653,7 @@ status_view()
 	step_text guests.awk && status_program=$xml_awk$REPLY$bascule_newline
 	step_text load.awk && status_program=$status_program$REPLY$bascule_newline
 	step_text view.awk && status_program=$status_program$REPLY
-	export status_names status_guests status_wwids
+	export status_names status_guests status_wwids status_devices
 	exec awk -v cib=$status_cib -v conf=$status_conf -v self="$node_name" -v runs="$status_runs" \
 		-v memory=$((memory_kib / 1024)) -v speed=$status_speed -v protocol="$line" \
 		-v own_address="${cluster_address:-}" -v stopped="$stopped_attribute" -v drained="$drained_attribute" \

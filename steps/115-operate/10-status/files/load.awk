@@ -37,17 +37,17 @@ function disk_count(count, key) {
 }
 
 # A LUN is the sum of its paths, or else the device that is mounted. Returns the sum of all LUNs.
-function luns_print(    words, n, lun_of, source, count, wwid, id, key, bytes_read, bytes_written) {
+function luns_print(    words, n, lun_of, wwid_of, source, count, wwid, id, key, bytes_read, bytes_written) {
 	for (n = split(ENVIRON["status_wwids"], words, "[\t\n]") - 1; n > 0; n -= 2)
 		lun_of[words[n - 1]] = words[n]
+	for (n = split(ENVIRON["status_devices"], words, "[\t\n]") - 1; n > 0; n -= 2)
+		wwid_of[words[n - 1]] = words[n]
 	for (id in directory)
 		if (directory[id] in mounted)
 			source[lun_name(id)] = mounted[directory[id]]
 	while ((getline <"/proc/diskstats") > 0) {
 		disk_count(count, $1 ":" $2)
-		wwid = $3 ~ /^sd[a-z]+$/ ? line_of("/sys/block/" $3 "/device/wwid") : ""
-		sub(/^naa[.]/, "", wwid)
-		if (wwid in lun_of)
+		if ((wwid = wwid_of[$3]) in lun_of)
 			disk_count(count, source[lun_of[wwid]] = wwid)
 	}
 	for (id in source) {
