@@ -297,8 +297,12 @@ obstacles_add(struct change *c, const struct forecast *f)
 		line_add(&c->outcome, f->refusal.err.hint);
 		return;
 	}
-	if (!c->sel.vm && forecast_listed(f))
+	if (!c->sel.vm && forecast_listed(f)) {
+		vec_each(t, &f->plan->tasks)
+			if ((*t)->refused && forecast_outlook(f, *t) == OUTLOOK_FAILS)
+				line_add(&c->summary, view_reason(*t));
 		return;
+	}
 	vec_each(t, &f->plan->tasks) {
 		enum outlook o = forecast_outlook(f, *t);
 

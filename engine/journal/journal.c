@@ -341,8 +341,6 @@ run_end(struct journal *j, const struct event *e)
 		    e->at_ms - j->began_ms, j->run);
 	j->source = NULL;
 	journal_commit(j);
-	if (e->run)
-		journal_era_follow(j, e->run);
 }
 
 /* The entry of the event's task, with its row; NULL for events without a task. */

@@ -4,7 +4,6 @@
 
 #include "base/alloc.h"
 #include "base/wall.h"
-#include "engine/run/run.h"
 
 /* 0 also if the table is missing. */
 static int64_t
@@ -55,7 +54,7 @@ journal_era_begin(struct journal *j)
 
 /* A node that does not answer, or whose cluster is only stopped, gives no such reason. */
 void
-journal_era_follow(struct journal *j, const struct run *r)
+journal_era_follow(struct journal *j, const struct model *m)
 {
 	CLEANUP(freep) char *sql = xasprintf(
 		"SELECT count(DISTINCT t.key) FROM events e JOIN tasks t ON t.id=e.task"
@@ -64,7 +63,7 @@ journal_era_follow(struct journal *j, const struct run *r)
 	const struct node *n;
 	int64_t hypervisors = 0;
 
-	vec_each(n, &run_plan(r)->model->nodes)
+	vec_each(n, &m->nodes)
 		hypervisors += (n->roles & ROLE_HYPERVISOR) != 0;
 	if (hypervisors && number_read(j, sql) == hypervisors)
 		era_end(j, j->run - 1, WAS_MEMBER);

@@ -75,8 +75,8 @@ sqlite3 *journal_reading(struct journal *j);
 /* Keeps the data base's error as the journal's; from then on nothing more is written. */
 void journal_broke(struct journal *j);
 
-/* journalera.c: at the end of a run. */
-void journal_era_follow(struct journal *j, const struct run *r);
+/* journalera.c: for the recorder (workspace.c), at the end of a run. */
+void journal_era_follow(struct journal *j, const struct model *m);
 
 /* journalerror.c */
 struct journal_cause {

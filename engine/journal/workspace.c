@@ -9,6 +9,7 @@
 #include "base/paths.h"
 #include "base/str.h"
 #include "engine/journal/applied.h"
+#include "engine/journal/journalpriv.h"
 #include "engine/plan/initiators.h"
 #include "engine/run/run.h"
 
@@ -223,6 +224,8 @@ recorder_event(void *recorder, const struct event *e)
 	if (!r->ws->journal)
 		return;
 	journal_event(r->ws->journal, e);
+	if (e->type == EV_RUN_END)
+		journal_era_follow(r->ws->journal, &r->ws->model);
 	if (applies && e->type == EV_RUN_START && r->ws->edits.text.len)
 		journal_edits(r->ws->journal, r->ws->edits.text.s);
 	if (r->failed || r->ws->journal_optional || !journal_error(r->ws->journal, &err))

@@ -93,7 +93,8 @@ command_add(struct str *out, const struct reading *x, const struct journal_run *
 	if (*r->action || is_step)
 		str_add(out, is_step ? r->selection + strlen(step) : r->action);
 	else
-		str_addf(out, "%s%s%s", r->mode, *r->selection ? " " : "", r->selection);
+		str_addf(out, "%s%s%s", strcmp(r->mode, "undo") ? r->mode : "teardown",
+			 *r->selection ? " " : "", r->selection);
 	if ((is_step || !strcmp(r->action, "backup")) && !x->filter->vm)
 		vms_add(out, tasks);
 }

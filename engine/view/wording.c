@@ -2,6 +2,7 @@
 #include "engine/view/wording.h"
 
 #include <stdio.h>
+#include <string.h>
 #include "base/nls.h"
 #include "engine/failover/parts.h"
 #include "base/text.h"
@@ -142,8 +143,8 @@ plan_found_cluster(const struct plan *p)
 	return false;
 }
 
-/* A change is named by what is removed, by its VM or LUN, or else by its step. */
-static void
+/* A change is named by what is removed, by its VM or LUN, or else by its step: then false. */
+static bool
 change_add(struct str *out, const struct task *t)
 {
 	CLEAN_STR name = STR_INIT(512);
@@ -155,13 +156,14 @@ change_add(struct str *out, const struct task *t)
 	else
 		str_add(&name, t->step->title);
 	str_addf(out, t->undo ? _("%s (removal)") : "%s", str_text(&name));
+	return strcmp(str_text(&name), t->step->title) != 0;
 }
 
-/* In the order of the work. Of many, the last ones are named: they are its purpose. */
+/* The last objects come first, as the purpose of the work. Steps follow in their own order. */
 void
 plan_changes_add(struct str *out, const struct plan *p)
 {
-	CLEAN_STR list = STR_INIT(2048), seen = STR_INIT(256 * 1024);
+	CLEAN_STR list = STR_INIT(2048), steps = STR_INIT(2048), seen = STR_INIT(256 * 1024);
 	size_t n = 0;
 
 	for (size_t i = p->tasks.n; i--;) {
@@ -170,7 +172,7 @@ plan_changes_add(struct str *out, const struct plan *p)
 
 		if (t->state != TASK_CHANGED && t->state != TASK_UNDONE)
 			continue;
-		change_add(&name, t);
+		bool is_object = change_add(&name, t);
 		CLEANUP(freep) char *line = xasprintf("\n%s\n", str_text(&name));
 
 		if (strstr(str_text(&seen), line))
@@ -178,10 +180,15 @@ plan_changes_add(struct str *out, const struct plan *p)
 		str_add(&seen, line);
 		if (n++ >= CHANGES_NAMED)
 			continue;
-		str_addf(&name, "%s%s", list.len ? _("; ") : "", str_text(&list));
-		str_clear(&list);
-		str_add(&list, str_text(&name));
+		if (is_object) {
+			str_addf(&list, "%s%s", list.len ? _("; ") : "", str_text(&name));
+			continue;
+		}
+		str_addf(&name, "%s%s", steps.len ? _("; ") : "", str_text(&steps));
+		str_clear(&steps);
+		str_add(&steps, str_text(&name));
 	}
+	str_addf(&list, "%s%s", list.len && steps.len ? _("; ") : "", str_text(&steps));
 	if (n > CHANGES_NAMED)
 		str_addf(&list, " (+%zu)", n - CHANGES_NAMED);
 	if (n)

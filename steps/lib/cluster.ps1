@@ -7,7 +7,8 @@ function cluster_runs { service_runs 'ClusSvc' }
 # cluster_has_database
 # True if this machine belongs to a cluster, even while its cluster service is stopped.
 function cluster_has_database {
-	return [IO.File]::Exists([IO.Path]::Combine([Environment]::GetEnvironmentVariable('windir'), 'Cluster', 'CLUSDB'))
+	$database = [IO.Path]::Combine([Environment]::GetEnvironmentVariable('windir'), 'Cluster', 'CLUSDB')
+	return [IO.File]::Exists($database)
 }
 
 # cluster_node NAME

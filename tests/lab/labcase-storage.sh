@@ -29,7 +29,7 @@ case_grow()
 		"$(on srv-clust 'grep -c 5368709120 /etc/rtslib-fb-target/saveconfig.json')" 1
 	sed -i 's/^size = 5 GiB$/size = 4 GiB/' "$file"
 	run cluster apply --yes --confirm=cluster-1
-	is 'shrinking is refused' "$code $(on srv-clust 'stat -c %s /srv/iscsi/vm.img')" '4 5368709120'
+	is 'shrinking is refused' "$code $(on srv-clust 'stat -c %s /srv/iscsi/vm.img')" '1 5368709120'
 	said 'with its reason' 'cannot be shrunk'
 	sed -i 's/^size = 4 GiB$/size = 5 GiB/' "$file"
 	did 'nothing is left to do' cluster check

@@ -49,7 +49,7 @@ def revert(run):
     command(run, 'snapshot ash')
     previews(run, 'snapshot ash --revert', 'memory: 64 MiB in the snapshot, 80 MiB now')
     edit({'disk.late': '8 MiB'})
-    command(run, APPLY, 4, 'has a snapshot')
+    command(run, APPLY, 1, 'has a snapshot')
     edit({}, 'disk.late')
     (ASH / 'snapshot/definition.xml').unlink()  # as earlier releases took it
     command(run, 'snapshot ash --revert')

@@ -392,7 +392,7 @@ static void
 test_samba_lines(void **state)
 {
 	static const char *const lines[][2] = {
-		{ "INFO 2026-11-02 06:50:38,600 pid:8 /usr/a.py #21: Adding users", "Adding users" },
+		{ "INFO 2026-11-02 06:50:38,600 pid:8 /usr/a.py #21: Add users", "Add users" },
 		{ "ERROR 2026-11-02 06:50:38,600 pid:8 /usr/a.py #21: No IP", "ERROR No IP" },
 		{ "INFO 2026-11-02 06:50:38 started", "INFO 2026-11-02 06:50:38 started" },
 	};
