@@ -115,6 +115,8 @@ silence(void **state)
 	refresh("hv-1 agent seven silent 300");
 	assert_int_equal(s->verdict, STATUS_WARNING);
 	assert_string_equal(status_trouble(s, "guest-silent")->object, "vm-seven");
+	refresh("hv-1 agent seven silent 300; hv-1 stopping seven");
+	assert_null(status_trouble(s, "guest-silent"));
 	refresh("hv-1 agent seven silent 300; hv-1 guest seven paused");
 	assert_null(status_trouble(s, "guest-silent"));
 }

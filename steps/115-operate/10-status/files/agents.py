@@ -71,6 +71,8 @@ def agent_records(guest: list[str], earlier: list[Record]) -> list[Record]:
     """A closed channel is silence only if it has been open. The record `agent` ends with the start of its state."""
     pid, name, channel, _, macs = guest
     last = next((record for record in earlier if record[:2] == ["agent", pid]), None)
+    if channel == "busy":
+        return [record for record in earlier if record[1] == pid and record[0] != "balloon"]
     if channel != "connected" and not last:
         return []
     state, nics = ask(name, "guest-network-get-interfaces") if channel == "connected" else ("silent", [])

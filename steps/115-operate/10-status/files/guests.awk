@@ -44,6 +44,8 @@ function answers_read(    file, text, field, pid, age) {
 		printf "%d\n", uptime >file
 }
 
+function has_job(name) { return line_of("/run/bascule-job/" name "/kind") != "" }
+
 function answers_print(name, pid, ip,    i) {
 	if (pid in agent_addresses) ip = agent_addresses[pid]
 	if (ip != "") print "ip", name, ip
@@ -100,9 +102,10 @@ function guest_read(pid, stem,    name, state, reason, job, mib, tool, processor
 	if (stat ~ /[)] T /) state = "unknown"
 	usage_print(name, pid, processors, stat)
 	answers_print(name, pid, ip)
+	# An agent takes one command at a time, and a job may need it for a freeze.
 	if (answers_due && guest_state(state, reason, job) == "running")
 		if (channel == "connected" || had_agent[pid] || balloon)
-			print ".ask", pid, name, channel, balloon, macs
+			print ".ask", pid, name, (has_job(name) ? "busy" : channel), balloon, macs
 	# A path in the definition may lead to the shared storage through a symbolic link.
 	if (!(name in shared)) {
 		tool = "exec find /proc/" (pid + 0) "/fd -type l -printf \"%l\\n\" 2>/dev/null"
