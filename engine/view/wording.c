@@ -265,7 +265,7 @@ drill_event_add(struct str *out, const struct step *step, const char *name, cons
 {
 	if (!*node)
 		str_add(out, drill_phase_title(step, name));
-	else if (!strcmp(name, drill_phase_ids[PHASE_FENCE]))
+	else if (!strcmp(name, drill_phase_ids[PHASE_FENCE]) && !drill_phase_own_title(step, name))
 		str_addf(out, _("%s is fenced"), node);
 	else if (!strcmp(name, drill_phase_ids[PHASE_START]))
 		str_addf(out, _("VM running on %s"), node);
