@@ -88,6 +88,21 @@ break_off(struct operation *op, int code)
 		flow_end(op, code);
 }
 
+/* While a guest waits for its start, no further step waits for a node that has been lost. */
+static void
+lost_nodes_skip(struct operation *op)
+{
+	const struct model *m = &op->front.ws->model;
+	const struct effect *e;
+	bool starts = false;
+
+	vec_each(e, &op->effects)
+		starts |= e->how == EFFECT_START || e->how == EFFECT_RESTART;
+	for (size_t i = 0; starts && i < m->nodes.n; i++)
+		if (op->run->lost[i])
+			str_addf(&op->away, "%s ", m->nodes.at[i].name);
+}
+
 /* ---- after the change ---- */
 
 static void
@@ -307,6 +322,7 @@ job_started(void *ctx, int code)
 		job_ended(op, op->stopping ? EXIT_STOPPED : op->acted ? EXIT_FAILED : EXIT_TODO);
 		return;
 	}
+	lost_nodes_skip(op);
 	job_follow(op, op->run->rows.at[0].node->name);
 }
 
@@ -338,7 +354,8 @@ step_ended(void *ctx, int code)
 	filechange_end(op, !code);
 	operation_forced_read(op, op->run->rows.at, op->run->rows.n);
 	op->acted |= op->run->err.code != E_BUSY;
-	if (code && op->deadline_ms && !op->stopping) {
+	lost_nodes_skip(op);
+	if (code && (op->deadline_ms || (step->optional && op->acted)) && !op->stopping) {
 		operation_undone(op, _("The step %s has failed: %s."), step->id,
 				 op->run->err.code ? op->run->err.what : _("no answer in time"));
 		code = EXIT_DONE;

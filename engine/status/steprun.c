@@ -73,6 +73,9 @@ on_event(void *ctx, const struct event *e)
 			e->link == LINK_UP ? a->spec.limit_ms : a->waited_ms;
 	if (e->type == EV_LINK && e->node && e->link == LINK_LOST)
 		a->heard_ms[e->node - a->plan->model->nodes.at] = 0;
+	if (e->type == EV_LINK && e->node && (e->link == LINK_UP || e->err))
+		a->lost[e->node - a->plan->model->nodes.at] =
+			e->link == LINK_LOST || e->link == LINK_DOWN;
 	if (e->type == EV_ERROR && !e->node && !a->err.code)
 		a->err = *e->err;
 	if (a->spec.mode != MODE_CHECK)
@@ -281,6 +284,7 @@ steprun_start(const struct action_front *front, const struct steprun_spec *spec)
 	a->asker = (struct asker){ on_question, a, front->asker.again };
 	a->recorder = (struct recorder){ ws, &a->run, on_journal_error, a, false, false };
 	a->connected = xcalloc(ws->model.nodes.n + 1, sizeof *a->connected);
+	a->lost = xcalloc(ws->model.nodes.n + 1, sizeof *a->lost);
 	a->heard_ms = xcalloc(ws->model.nodes.n + 1, sizeof *a->heard_ms);
 	a->plan = plan_build(spec->model ? spec->model : &ws->model, ws->catalog, &sel,
 			     on_plan_error, a);
@@ -333,6 +337,7 @@ steprun_free(struct steprun *a)
 	vec_free(&a->rows);
 	arena_free(a->arena);
 	free(a->connected);
+	free(a->lost);
 	free(a->heard_ms);
 	free(a);
 	return NULL;

@@ -59,6 +59,7 @@ struct steprun {
 	bool lock_lent; /* it has given up the lock of the workspace, also after its end */
 	bool has_lent;  /* at any time */
 	bool refused;   /* the reason of a check is one of its step's `hands` */
+	bool *lost;     /* by the node's index in the model: it no longer answered at the end */
 
 	/* Private. */
 	struct action_front front;

@@ -144,6 +144,8 @@ change_answer(struct steprun *a, const struct action_front *front)
 	if (step_is(a, play.script->fails) || play.script->busy) {
 		err_set(&a->err, play.script->busy ? E_BUSY : E_STEP, "planted");
 		a->code = play.script->lost ? EXIT_UNTOLD : EXIT_FAILED;
+		a->lost[model_node(&play.ws.model, "hv-1") - play.ws.model.nodes.at] =
+			play.script->lost;
 	}
 }
 
@@ -153,6 +155,7 @@ __wrap_steprun_start(const struct action_front *front, const struct steprun_spec
 	struct steprun *a = xcalloc(1, sizeof *a);
 
 	*a = (struct steprun){ .spec = *spec, .arena = arena_new() };
+	a->lost = arena_alloc(a->arena, play.ws.model.nodes.n * sizeof *a->lost);
 	if (spec->mode == MODE_APPLY)
 		change_answer(a, front);
 	else if (spec->args.whatif)
