@@ -2,7 +2,7 @@
 
 It works in its own folder. `order` has a line "SOURCE THIS-NODE JOB-NODE LIBVIRT-URI", and a line "RESOURCE TO" for
 each VM. A word in `stop` ends the migrations. `report` gets a line "RESOURCE OUTCOME REASON" for each VM. `waiting`
-has "RESOURCE NODE" once a rescue has waited long for that node.
+has "RESOURCE NODE" after a rescue has waited long for that node.
 """
 import contextlib
 import copy
