@@ -21,7 +21,7 @@ COMPLETE, VERIFIED = '.complete', '.verified'  # in restore.part: the id of its 
 UNFINISHED = 'restore.unfinished'  # the disks were deleted to make room for the backup with this id
 RECEIPT = '.receipt'  # the id of the command that has brought these disks (docs/dev/intents.md)
 FETCHED_SECONDS = 6 * 60 * 60  # after that, the admin host has given the restore up
-CLAIM = '.claim.'  # on a LUN: "BYTES FOLDER", what the disks in that folder will take once a running job is done
+CLAIM = '.claim.'  # on a LUN: "BYTES FOLDER", what the disks in that folder will take when a running job is done
 DO_NOT_CACHE = 3
 
 
