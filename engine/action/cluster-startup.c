@@ -132,7 +132,8 @@ timers_propose(struct operation *op)
 	const struct cluster *c = &op->status->model->cluster;
 	bool written = operation_was_at(op, "operate/join") ||
 		       operation_was_at(op, "operate/timers cluster") ||
-		       operation_was_at(op, "operate/release");
+		       operation_was_at(op, "operate/release") ||
+		       operation_was_at(op, "operate/release waves");
 	struct status_node **n;
 
 	vec_each(n, &op->status->members)
