@@ -4,10 +4,10 @@
 # No restart depends on it.
 unit=bascule-events
 [ "$1" = started ] && grep -qs '<panic ' "/run/libvirt/qemu/$2.xml" || exit 0
-# Another VM may start at the same time.
-systemctl --quiet is-active $unit ||
-	systemd-run --quiet --collect --unit=$unit --description="Log the crashes of guests" --setenv=LC_ALL=C \
-		-p DefaultDependencies=no -p PartOf=pacemaker.service -p SyslogIdentifier=$unit -p StandardError=null \
-		-p Restart=always -p RestartSec=5 -p LogRateLimitIntervalSec=60 -p LogRateLimitBurst=300 \
-		virsh --readonly --connect qemu:///system event --event lifecycle --loop ||
-	systemctl --quiet is-active $unit
+[ ! -e /run/systemd/transient/$unit.service ] || exit 0
+# The VM must not wait for systemd, and another one may create the unit at the same time.
+timeout 3 systemd-run --quiet --no-block --collect --unit=$unit --description="Log the crashes of guests" \
+	-p DefaultDependencies=no -p PartOf=pacemaker.service -p SyslogIdentifier=$unit -p StandardError=null \
+	-p Restart=always -p RestartSec=5 -p LogRateLimitIntervalSec=60 -p LogRateLimitBurst=300 --setenv=LC_ALL=C \
+	virsh --readonly --connect qemu:///system event --event lifecycle --loop ||
+	[ -e /run/systemd/transient/$unit.service ]
