@@ -71,6 +71,20 @@ task_was_reached(const struct run *check, const struct task *t)
 	return !t->candidates.n && !run_unreachable(check, t->node);
 }
 
+/* A LUN that grows, a VM that makes room or new software may lift it; other settings cannot. */
+static bool
+refusal_may_lift(const struct plan *p)
+{
+	struct task *const *t;
+
+	vec_each(t, &p->tasks)
+		if ((*t)->state == TASK_TODO && !(*t)->refused &&
+		    ((*t)->undo || !strcmp((*t)->step->id, "vm/move") ||
+		     (!(*t)->vm && ((*t)->lun || !(*t)->step->away))))
+			return true;
+	return false;
+}
+
 static enum outlook
 outlook_of_checked(const struct run *check, const struct task *t, struct needs_outlook needs)
 {
@@ -96,6 +110,8 @@ outlook_of_checked(const struct run *check, const struct task *t, struct needs_o
 		return OUTLOOK_HELD;
 	if (t->state == TASK_BLOCKED)
 		return needs.behind ? outlook_later(t) : OUTLOOK_HELD;
+	if (t->refused && !refusal_may_lift(run_plan(check)))
+		return OUTLOOK_FAILS;
 	if (task_only_tests(t) || t->hands)
 		return needs.changes ? outlook_later(t) : OUTLOOK_FAILS;
 	return needs.behind ? OUTLOOK_EXPECTED : OUTLOOK_CHANGE;
@@ -325,7 +341,7 @@ forecast_is_routine(const struct forecast *f, const struct task *t)
 	const struct difference *edit = &f->edit;
 
 	if (!edit->any || !forecast_lists(f, t) || task_risk(t) > RISK_REVERSIBLE || t->undo ||
-	    forecast_restarts(t) || f->tasks[t->index].objection)
+	    forecast_restarts(t) || t->refused || f->tasks[t->index].objection)
 		return false;
 	if (forecast_outlook(f, t) == OUTLOOK_EXPECTED || task_gives(t, "backup.installed"))
 		return true;
