@@ -96,5 +96,6 @@ cockpit_reload_if_due(struct cockpitscreen *s)
 		str_add(&s->c->outcome, str_text(&(*job)->outcome));
 		code = (*job)->code ? EXIT_FAILED : code;
 	}
+	cockpit_say(s, "");
 	change_reload(s->w, "", code);
 }

@@ -101,6 +101,39 @@ operate_cancel()
 	cluster_is "SIGTERM lets a migration finish" "Up Up Online hv-2"
 }
 
+has_order() { find "$world/disks" -name orders -exec cat {} + | grep -q "^$1"; }
+
+# waiting ACTION ARG…: begins an action that waits for the guest of seven
+waiting()
+{
+	verb=$1
+	shift
+	control guest seven slow
+	"$BASCULE" "$verb" "$file" --world=lab "$@" --yes --secrets="$tmp/secrets" >"$tmp/action" 2>&1 </dev/null &
+	action=$!
+	eventually has_order "$verb"
+}
+
+start_is_refused() { act start seven; printed "still at work on 'restart seven'"; }
+
+operate_urgent()
+{
+	asked hv-1 'Get-ClusterResource | Where-Object { "$($_.ResourceType)" -eq "Virtual Machine" } |
+		Set-ClusterParameter -Name OfflineAction -Value 3' >/dev/null
+	waiting restart seven
+	did "a start is refused while a job waits" eventually start_is_refused
+	act stop seven --force
+	good "a forced stop gets through"
+	wait $action
+	is "and the older job does not start the VM" "$? $(asked hv-1 '"$((Get-VM seven).State)"')" '3 Off'
+	act start seven
+	waiting shutdown --confirm=cluster-1
+	act shutdown --confirm=cluster-1 --deadline=45 --autostart
+	good "a deadline replaces a plain shutdown" 'POWERED OFF'
+	wait $action
+	did "which does not succeed" [ $? -ne 0 ]
+}
+
 operate_shutdown()
 {
 	act shutdown --confirm=cluster-1 --poweroff
@@ -199,7 +232,7 @@ case_guests()
 case_operate()
 {
 	[ -f "$tmp/saved.whole" ] || { lab 2025 en && console apply && save whole; }
-	for part in ${PARTS:-vm drain cancel shutdown slow_status node_down}; do
+	for part in ${PARTS:-vm drain cancel urgent shutdown slow_status node_down}; do
 		from whole
 		eventually all_answer
 		"operate_$part"

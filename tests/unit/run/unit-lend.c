@@ -9,7 +9,7 @@ lend_lock(void *ctx, bool lend, struct err *err)
 {
 	(void)ctx;
 	hear("%s\n", lend ? "lent" : "reclaimed");
-	return !lend && lock_refusals && lock_refusals-- ? err_set(err, E_BUSY, "the lock is taken") : 0;
+	return !lend && lock_refusals && lock_refusals-- ? err_set(err, E_BUSY, "taken") : 0;
 }
 
 static struct transport *
