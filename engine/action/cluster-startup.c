@@ -183,7 +183,8 @@ startup_propose(struct operation *op)
 		if (timers_propose(op))
 			return E_STEP;
 	} else if (joins) {
-		operation_step_add(op, "operate/join");
+		/* If a node fails meanwhile, the others may have quorum without it. */
+		operation_step_add(op, "operate/join")->optional = true;
 	}
 	/* `shutdown --autostart` leaves every node in standby until its service stops. */
 	if (!s->quorate || !serves || status_has(s, TROUBLE_HALTED)) {

@@ -242,6 +242,8 @@ static const struct script scripts[] = {
 	  .ran = "join release", .says = "seven starts on hv-3*eight starts on hv-2" },
 	{ "startup", HALTED "* vm vm-eight down - 20000", "hv-2 drop guest; * vm vm-eight down",
 	  .ran = "join release", .code = 1, .says = "eight stays off*eight stays off" },
+	{ "startup", HALTED, "", .fails = "join", .lost = true, .ran = "join release", .code = 1,
+	  .says = "away=hv-1 *operate/join has failed" },
 	{ "startup", HALTED OFF, OFF, .ran = "join release", .omits = "seven" },
 	{ "startup", DOWN, OFF, .ran = "join release", .says = "seven starts.",
 	  .omits = "seven runs" },
