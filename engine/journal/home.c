@@ -24,6 +24,7 @@ struct known_file {
 struct record {
 	char *folder; /* …/clusters/TITLE-HASH/WORLD */
 	char title[HOST_SIZE], address[ADDR_SIZE];
+	char platform[16]; /* empty in the records of releases up to 05ae0c6 */
 	VEC(struct known_file) files; /* newest first */
 	bool there;   /* else an earlier version's folder, of which only the name is known */
 	bool example; /* the program's own: everybody begins there */
@@ -83,6 +84,8 @@ record_line(struct record *r, const char *line)
 		str_put(r->title, sizeof r->title, line + 6);
 	else if (str_starts(line, "address "))
 		str_put(r->address, sizeof r->address, line + 8);
+	else if (str_starts(line, "platform "))
+		str_put(r->platform, sizeof r->platform, line + 9);
 	else if (!strcmp(line, "example"))
 		r->example = true;
 	else if (sscanf(line, "file %lld %n", &written, &n) == 1 && n && r->files.n < FILES_MAX)
@@ -149,6 +152,32 @@ file_was_moved(const struct known_file *f, const char *to)
 	return access(f->path, F_OK) && f->written == written_at(to);
 }
 
+static const char *
+platform_of(const struct model *m)
+{
+	return m->cluster.platform == PLATFORM_LINUX ? "linux" : "hyperv";
+}
+
+static bool
+has_other_platform(const struct record *r, const struct model *m)
+{
+	return *r->platform && strcmp(r->platform, platform_of(m)) != 0;
+}
+
+/* A file whose platform has changed gets a second folder, and so other simulated machines. */
+static char *
+simulated_name(const struct model *m, const char *title, const char *real)
+{
+	CLEANUP(freep) char *state = paths_state_name(), *first = folder_name(title, real);
+	CLEANUP(record_done) struct record r = {
+		.folder = xasprintf("%s/clusters/%s/simulated", state ? state : "", first),
+	};
+
+	record_read(&r);
+	return has_other_platform(&r, m) ? xasprintf("%s-%s", first, platform_of(m))
+					 : xstrdup(first);
+}
+
 /* ---- whose history ---- */
 
 struct search {
@@ -208,7 +237,7 @@ record_rank(const struct search *s, const struct record *r)
 	if (s->example || r->example)
 		return own;
 	if (s->world == WORLD_SIMULATED)
-		return own ? 5 : 2 * had_machines(s, r);
+		return own ? 5 : 2 * (had_machines(s, r) && !has_other_platform(r, s->m));
 	if (r->there && same_cluster(s, r))
 		return record_file(r, s->real) ? 4 : 3;
 	/* renamed, or its address was changed: one of both still holds */
@@ -257,7 +286,8 @@ home_find(struct home *h, const struct model *m, const char *path, enum world wo
 	CLEANUP(freep) char *real = path_real(path);
 	*h = (struct home){ 0 };
 	title_of(m, s.title);
-	CLEANUP(freep) char *name = folder_name(s.title, real);
+	CLEANUP(freep) char *name = world == WORLD_SIMULATED ? simulated_name(m, s.title, real)
+							     : folder_name(s.title, real);
 	CLEANUP(freep) char *below = xasprintf("clusters/%s/%s", name, world_id(world));
 	CLEANUP(freep) char *clusters = paths_state("clusters", err);
 	h->machines = clusters ? paths_state(below, err) : NULL;
@@ -316,7 +346,8 @@ pins_bring(struct home *h, const struct record *r)
 
 /* Simulated machines go with a file that was moved; a copy of it has its own. */
 static void
-machines_bring(struct home *h, const struct record *r, const char *title, const char *real)
+machines_bring(struct home *h, const struct record *r, const struct model *m, const char *title,
+	       const char *real)
 {
 	static const char *const kept[] = { "machines", "pins" };
 	CLEANUP(freep) char *here = xasprintf("%s/machines", h->machines);
@@ -325,7 +356,7 @@ machines_bring(struct home *h, const struct record *r, const char *title, const 
 		const struct known_file *f = &r->files.at[i];
 		if (!file_was_moved(f, real))
 			continue;
-		CLEANUP(freep) char *name = folder_name(title, f->path);
+		CLEANUP(freep) char *name = simulated_name(m, title, f->path);
 		for (size_t k = 0; k < sizeof kept / sizeof *kept; k++) {
 			CLEANUP(freep) char *from = xasprintf("%s/%s/simulated/%s", clusters, name, kept[k]);
 			CLEANUP(freep) char *to = xasprintf("%s/%s", h->machines, kept[k]);
@@ -342,6 +373,7 @@ record_write(const struct home *h, const struct record *r, const struct model *m
 	CLEANUP(freep) char *path = xasprintf("%s/cluster", h->folder);
 	CLEAN_STR there = STR_INIT(RECORD_BYTES);
 	str_addf(&out, "title %s\naddress %s\n%s", title, m->cluster.address, example ? "example\n" : "");
+	str_addf(&out, "platform %s\n", platform_of(m));
 	if (!strchr(real, '\n'))
 		str_addf(&out, "file %lld %s\n", written_at(real), real);
 	for (size_t i = 0; i < r->files.n && i + 1 < FILES_MAX; i++)
@@ -362,7 +394,7 @@ home_take(struct home *h, const struct model *m, const char *path, enum world wo
 	if (world == WORLD_REAL && !h->known)
 		pins_bring(h, &r);
 	if (world == WORLD_SIMULATED)
-		machines_bring(h, &r, title, real);
+		machines_bring(h, &r, m, title, real);
 	record_write(h, h->inherited ? &(struct record){ 0 } : &r, m, title, real,
 		     world == WORLD_SIMULATED && is_example(real));
 	home_keep_pins(h);
