@@ -521,8 +521,13 @@ chapters_show_last(struct wizard *w)
 void
 chapters_show(struct wizard *w, const struct task *t)
 {
-	if (w->chapters)
-		task_go((struct chapters *)w->chapters, t);
+	struct chapters *s = (struct chapters *)w->chapters;
+	if (!s)
+		return;
+	task_go(s, t);
+	/* A small terminal shows the next chapter's panel only while the list has the focus. */
+	if (run_code(w->run) == EXIT_DONE && script_has(w->script, TRAIT_CHAPTER_ORDER))
+		s->in_list = true;
 }
 
 static void
