@@ -10,6 +10,9 @@
 
 enum { TEXT_BYTES = 16 * 1024 };
 
+/* Its files are longer than all the rest, so they go into an appendix. */
+#define PROGRAM_STEP "service/agents"
+
 struct runbook {
 	FILE *to;
 	const struct session *s;
@@ -18,6 +21,8 @@ struct runbook {
 	bool *printed;             /* likewise */
 	const struct chapter *chapter;
 	const struct step *explained;
+	const struct commands *appendix; /* the nodes' program, or NULL */
+	char *appendix_places;
 };
 
 /* ---- one entry ---- */
@@ -146,7 +151,14 @@ places_print(struct runbook *r, const struct task *t)
 	}
 	if (n > 1 && task_risk(t) >= RISK_DISRUPTIVE)
 		str_add(&places, _(", one after the other"));
-	commands_print(r, own, str_text(&places));
+	if (r->appendix || strcmp(t->step->id, PROGRAM_STEP) != 0 || t->undo) {
+		commands_print(r, own, str_text(&places));
+		return;
+	}
+	r->appendix = own;
+	r->appendix_places = xstrdup(str_text(&places));
+	fprintf(r->to, "\n**%s**\n",
+		_("Run the commands of the appendix now, then continue here."));
 }
 
 /* Prints what the task needs, then the task with those like it on other nodes. */
@@ -249,6 +261,11 @@ runbook_print(FILE *to, const struct session *s)
 	for (size_t i = 0; i < p->tasks.n; i++)
 		entry_print(&r, p->tasks.at[i]);
 	conclusion_print(&r);
+	if (r.appendix) {
+		fprintf(to, "\n## %s\n", _("Appendix: resource agents and node programs"));
+		commands_print(&r, r.appendix, r.appendix_places);
+	}
+	free(r.appendix_places);
 	for (size_t i = 0; i < p->tasks.n; i++)
 		commands_done(&r.commands[i]);
 	free(r.commands);

@@ -52,7 +52,8 @@ case_runbook()
 	from_bare
 	rm -f "$file.pins"
 	mkdir -p "$tmp/blocks"
-	"$BASCULE" --lang=en plan "$file" --commands | sed '/^## Check the result/,$d' >"$tmp/runbook.md"
+	"$BASCULE" --lang=en plan "$file" --commands |
+		sed '/^## Check the result/,/^```$/d' >"$tmp/runbook.md"
 	python3 "$top_srcdir/tests/support/runbook.py" blocks "$tmp/runbook.md" "$tmp/blocks"
 	for block in "$tmp"/blocks/*; do
 		case $block in

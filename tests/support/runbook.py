@@ -122,7 +122,9 @@ def compare(plan: Path, journal: Path) -> int:
 def blocks(markdown: Path, folder: Path) -> int:
     number = 0
     block = r"^On ([^\n]*):\n\n```(?:sh|powershell)\n(.*?)^```$"
-    for places, code in re.findall(block, markdown.read_text(), re.M | re.S):
+    text, _, appendix = markdown.read_text().partition("\n## Appendix")
+    text = text.replace("Run the commands of the appendix now", appendix)
+    for places, code in re.findall(block, text, re.M | re.S):
         for place in places.replace(", one after the other", "").replace("the admin host", "admin").split(", "):
             number += 1
             (folder / f"{number:03}.{place}").write_text(code)
