@@ -227,9 +227,9 @@ void
 screen_journal(struct wizard *w)
 {
 	static struct list_column columns[] = {
-		{ .min = 3, .clip = CLIP_END, .right = true },
+		{ .min = 5, .clip = CLIP_END, .right = true },
 		{ .min = 16, .shrink = 2, .clip = CLIP_START },
-		{ .min = 28, .clip = CLIP_END },
+		{ .min = 26, .clip = CLIP_END },
 		{ .min = 21, .clip = CLIP_END },
 	};
 	if (!w->view)

@@ -3,6 +3,7 @@
 
 #include <string.h>
 #include "base/nls.h"
+#include "engine/model/typed.h"
 #include "wizard/lunlook.h"
 #include "tui/glyph.h"
 #include "tui/list.h"
@@ -48,7 +49,7 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 	const struct lun_row *r = &((struct lunpicker *)ctx)->rows->rows.at[row];
 	switch (column) {
 	case 0: lun_row_name(r, out); break;
-	case 1: size_print(r->size_bytes, out); break;
+	case 1: typed_size_add(out, r->size_bytes); break;
 	case 2:
 		str_addf(out, "%s%s", *r->tail ? glyph(GLYPH_ELLIPSIS) : "", r->tail);
 		break;

@@ -49,7 +49,7 @@ const struct guide_entry guide_words[] = {
 	{ N_("Cockpit"),
 	  N_("The live status screen (F9), where you also move, start and stop VMs.") },
 	{ N_("CIB"),
-	  N_("Pacemaker's configuration and status, which all nodes share.") },
+	  N_("On Linux, Pacemaker's configuration and status, which all nodes share.") },
 	{ N_("Draining"),
 	  N_("Migrating all VMs off a node, and keeping it empty for maintenance.") },
 	{ N_("Network interface (NIC)"),

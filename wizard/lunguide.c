@@ -30,7 +30,7 @@ lun_guide_intro(const struct lun_guide *g, struct str *out)
 	if (g->use != LUN_QUORUM)
 		str_add(out, _("Choose the LUN that becomes shared storage for VMs."));
 	else
-		str_addf(out, _("Today: %s%s. Choose the LUN that replaces it."),
+		str_addf(out, _("Currently: %s%s. Choose the LUN that replaces it."),
 			 *q->lun ? "LUN " : "", *q->lun ? q->lun : q->share);
 }
 
@@ -103,7 +103,7 @@ spare_offer(struct lun_guide *g, const struct lun *l)
 	struct lun_offer *o = &g->offers[g->noffers++];
 	CLEAN_STR size = STR_INIT(64);
 
-	size_print(l->size, &size);
+	typed_size_add(&size, l->size);
 	str_put(o->name, sizeof o->name, l->name);
 	snprintf(o->label, sizeof o->label, _("%s (%s, in the cluster file)"), l->name,
 		 str_text(&size));
@@ -124,7 +124,7 @@ lun_guide_found(struct lun_guide *g, const struct lun_rows *rows)
 			continue;
 		struct lun_offer *o = &g->offers[g->noffers++];
 
-		size_print(r->size_bytes, &size);
+		typed_size_add(&size, r->size_bytes);
 		*o = (struct lun_offer){ .number = r->probed->number, .size = r->size_bytes };
 		str_put(o->target, sizeof o->target, m->targets.at[0].name);
 		snprintf(o->label, sizeof o->label, _("number %u on %s (%s, empty)"), o->number,
@@ -241,7 +241,7 @@ change_describe(const struct lun_guide *g, const struct model *m, const struct l
 	const struct target *t = model_target(m, l->target);
 	CLEAN_STR size = STR_INIT(64);
 
-	size_print(l->size, &size);
+	typed_size_add(&size, l->size);
 	str_addf(out, lun_guide_adds(g)
 			      ? _("LUN %s (number %u on %s, %s) is added to the cluster file.")
 			      : _("LUN %s (number %u on %s, %s) is in the cluster file already."),

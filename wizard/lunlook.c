@@ -5,6 +5,7 @@
 #include "base/nls.h"
 #include "engine/port/probe.h"
 #include "engine/port/transport.h"
+#include "engine/model/typed.h"
 
 enum { LOOK_MS = 30 * 1000 };
 
@@ -191,7 +192,7 @@ lun_row_describe(const struct lun_row *row, struct str *out)
 {
 	CLEAN_STR name = STR_INIT(256), size = STR_INIT(64), content = STR_INIT(512);
 	lun_row_name(row, &name);
-	size_print(row->size_bytes, &size);
+	typed_size_add(&size, row->size_bytes);
 	lun_row_content(row, &content);
 	str_addf(out, _("LUN %s: %s, contents: %s."), str_text(&name), str_text(&size),
 		 str_text(&content));

@@ -4,6 +4,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/model/field.h"
+#include "engine/model/typed.h"
 #include "wizard/pings.h"
 #include "tui/glyph.h"
 
@@ -238,7 +239,7 @@ vm_text(const struct wizard *w, const struct map_vm *v, struct str *out)
 static void
 lun_text(const struct map_lun *l, struct str *out)
 {
-	size_print(l->lun->size, out);
+	typed_size_add(out, l->lun->size);
 	if (*l->wwid) {
 		size_t n = strlen(l->wwid);
 		str_addf(out, "  %s%s", glyph(GLYPH_ELLIPSIS), l->wwid + (n > WWID_TAIL ? n - WWID_TAIL : 0));
@@ -376,7 +377,7 @@ lun_describe(const struct wizard *w, size_t index, struct str *out)
 	struct lun_rows rows = { 0 };
 	CLEAN_STR size = STR_INIT(64);
 	CLEAN_STR content = STR_INIT(512);
-	size_print(l->lun->size, &size);
+	typed_size_add(&size, l->lun->size);
 	str_addf(out, _("LUN %s: number %u of the target %s (%s), %s.\n"), l->lun->name,
 		 (unsigned)l->lun->number, l->lun->target, l->target ? l->target->portal : "?",
 		 str_text(&size));
@@ -414,7 +415,7 @@ vm_describe(const struct wizard *w, const struct map_vm *v, struct str *out)
 		str_addf(out, _("Its address is %s.\n"), v->vm->address);
 	}
 	str_clear(&text);
-	size_print(v->vm->memory, &text);
+	typed_size_add(&text, v->vm->memory);
 	str_addf(out, _("It has %s of memory. Its disk is on LUN %s.\n"), str_text(&text),
 		 v->vm->lun);
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/model/fence.h"
+#include "engine/model/typed.h"
 
 enum { TEXT_MAX = 1024 };
 
@@ -194,15 +195,24 @@ remark_of(const struct change *c, enum platform platform)
 	return is_key(c, SECTION_VM, HARDWARE_KEYS) ? _(", for which it must be off") : "";
 }
 
-/* The "2" of "2 GiB", if the new value has the same unit. */
-static int
-old_length(const struct change *c)
+static void
+value_add(struct str *out, const char *value)
 {
-	size_t number = strspn(c->old, "0123456789");
+	uint64_t bytes;
+
+	if (str_ends(value, "iB") && size_parse(value, &bytes))
+		typed_size_add(out, bytes);
+	else
+		str_add(out, value);
+}
+
+/* Whether "2 GiB to 4 GiB" can be shortened to "2 to 4 GiB". */
+static bool
+has_one_unit(const struct change *c)
+{
 	const char *unit = c->new + strspn(c->new, "0123456789");
 
-	return (int)(str_ends(unit, "iB") && !strcmp(unit, c->old + number) ? number
-									    : strlen(c->old));
+	return str_ends(unit, "iB") && !strcmp(unit, c->old + strspn(c->old, "0123456789"));
 }
 
 static void
@@ -210,15 +220,19 @@ setting_add(struct str *out, const struct change *c)
 {
 	CLEANUP(freep) char *key = c->item ? xasprintf("%s%s", c->f->prefix, c->item)
 					   : xstrdup(c->f->key);
+	CLEAN_STR old = STR_INIT(TEXT_MAX), new = STR_INIT(TEXT_MAX);
 
+	value_add(&old, c->old);
+	value_add(&new, c->new);
 	if (c->section == SECTION_FENCE && c->item && fence_param_is_secret(c->item))
 		str_addf(out, _("%s changes"), key);
 	else if (!*c->new)
-		str_addf(out, _("%s is no longer set (it was %s)"), key, c->old);
+		str_addf(out, _("%s is no longer set (it was %s)"), key, str_text(&old));
 	else if (!*c->old || (is_size(c) && !strcmp(c->old, "0")))
-		str_addf(out, _("%s set to %s"), key, c->new);
+		str_addf(out, _("%s set to %s"), key, new.s);
 	else
-		str_addf(out, _("%s %.*s to %s"), key, old_length(c), c->old, c->new);
+		str_addf(out, _("%s %.*s to %s"), key,
+			 (int)(has_one_unit(c) ? strcspn(old.s, " ") : old.len), old.s, new.s);
 }
 
 static void
@@ -226,8 +240,8 @@ new_vm_add(struct str *out, const struct vm *vm)
 {
 	CLEAN_STR memory = STR_INIT(TEXT_MAX), disk = STR_INIT(TEXT_MAX);
 
-	size_print(vm->memory, &memory);
-	size_print(vm->disk, &disk);
+	typed_size_add(&memory, vm->memory);
+	typed_size_add(&disk, vm->disk);
 	str_addf(out, _("a new VM on the LUN %s, with %s of memory"), vm->lun, memory.s);
 	if (vm->disk)
 		str_addf(out, _(" and a disk of %s"), disk.s);

@@ -103,3 +103,18 @@ typed_size(const char *text, uint64_t *ret_bytes, struct err *err)
 
 	return typed_set(&any, &none, ret_bytes, text, err);
 }
+
+void
+typed_size_add(struct str *out, uint64_t bytes)
+{
+	static const char *const units[] = { N_("KiB"), N_("MiB"), N_("GiB"), N_("TiB"), NULL };
+	CLEAN_STR size = STR_INIT(64);
+
+	size_print(bytes, &size);
+	for (const char *const *unit = units; *unit; unit++)
+		if (str_ends(size.s, *unit)) {
+			str_addf(out, "%.*s%s", (int)(size.len - strlen(*unit)), size.s, _(*unit));
+			return;
+		}
+	str_add(out, size.s);
+}

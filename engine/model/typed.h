@@ -12,5 +12,7 @@ int typed_set(const struct field *f, struct model *m, void *object, const char *
 int typed_item_set(const struct field *f, void *object, const char *line, struct err *err);
 /* For a size that is no setting. */
 int typed_size(const char *text, uint64_t *ret_bytes, struct err *err);
+/* Like size_print(), with the unit in the user's language. typed_size() reads it back. */
+void typed_size_add(struct str *out, uint64_t bytes);
 
 #endif

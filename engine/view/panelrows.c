@@ -5,6 +5,7 @@
 #include "base/nls.h"
 #include "engine/model/domain.h"
 #include "engine/view/lunseen.h"
+#include "engine/model/typed.h"
 
 static bool
 is_linux(const struct panel_maker *k)
@@ -17,7 +18,7 @@ size_text(const struct panel_maker *k, uint64_t bytes)
 {
 	CLEAN_STR text = STR_INIT(64);
 
-	size_print(bytes, &text);
+	typed_size_add(&text, bytes);
 	return panel_text(k, "%s", str_text(&text));
 }
 
@@ -214,7 +215,9 @@ lun_node_row(struct panel_maker *k, const struct lun *l, const struct node *n, b
 
 	lun_seen_parse(panel_value(k, t, "lun.seen", ""), &seen);
 	str_add(&found, size_text(k, seen.bytes ? seen.bytes : l->size));
-	if (*seen.disk)
+	if (str_starts(seen.disk, "disk "))
+		str_addf(&found, _(", disk %s"), seen.disk + strlen("disk "));
+	else if (*seen.disk)
 		str_addf(&found, ", %s", seen.disk);
 	if (*seen.content && !formatted_since)
 		str_addf(&found, ", %s", strcmp(seen.content, "empty") ? seen.content : _("blank"));

@@ -82,6 +82,18 @@ vms_add(struct str *out, const struct tasks *tasks)
 		str_addf(out, " (+%zu)", tasks->nvms - VMS_NAMED);
 }
 
+/* The wizard's selection has no option, so workspace_select() stores it in English words. */
+static void
+selection_add(struct str *out, const char *selection)
+{
+	static const char up_to[] = "[up to ";
+
+	if (str_starts(selection, up_to))
+		str_addf(out, " [%s %s", _("up to"), selection + strlen(up_to));
+	else if (*selection)
+		str_addf(out, " %s", selection);
+}
+
 /* Early releases recorded only the step of an action. */
 static void
 command_add(struct str *out, const struct reading *x, const struct journal_run *r,
@@ -90,11 +102,14 @@ command_add(struct str *out, const struct reading *x, const struct journal_run *
 	static const char step[] = "--only=operate/";
 	bool is_step = !*r->action && str_starts(r->selection, step);
 
-	if (*r->action || is_step)
-		str_add(out, is_step ? r->selection + strlen(step) : r->action);
-	else
-		str_addf(out, "%s%s%s", strcmp(r->mode, "undo") ? r->mode : "teardown",
-			 *r->selection ? " " : "", r->selection);
+	if (is_step) {
+		str_add(out, r->selection + strlen(step));
+	} else if (*r->action) {
+		str_add(out, strcmp(r->action, "preview") ? r->action : _("preview"));
+	} else {
+		str_add(out, strcmp(r->mode, "undo") ? r->mode : "teardown");
+		selection_add(out, r->selection);
+	}
 	if ((is_step || !strcmp(r->action, "backup")) && !x->filter->vm)
 		vms_add(out, tasks);
 }

@@ -1,5 +1,5 @@
 """platforms.py SOURCE-TREE PLATFORM [FILE…]: prints the terms of the other platform in these files, or else in the
-texts that steps and exercises have for PLATFORM. Deliberate comparisons are listed in platforms.txt."""
+texts of steps, exercises, forms and glossary. Deliberate comparisons are listed in platforms.txt."""
 import re
 import sys
 from pathlib import Path
@@ -74,9 +74,26 @@ def exercise_texts():
                                                   or read(ini.parent / f"page.{ending}"))
 
 
+def shared_texts():
+    """The forms' help and the glossary serve both platforms: a text with the terms of one must say which applies."""
+    def joined(path):
+        return re.sub(r'"\s*\n\s*"', "", read(TOP / path))
+
+    french = dict(re.findall(r'msgid "(.*)"\nmsgstr "(.*)"', joined("po/fr.po")))
+    name = "Linux|Windows|Hyper-V"
+    dimmed = re.search(r'\(hyperv && field_among\(f, "(.*)"', joined("engine/model/fieldguide.c"))[1].split()
+    linux_only = ("SECTION_FENCE", *(f'SECTION_{s.upper()}, "{key}"' for s, key in (d.split(".") for d in dimmed)))
+    for path in "engine/model/field.c", "wizard/guide.c":
+        for entry in joined(path).split("\n\t{ ")[1:]:
+            if f".when = on_{OTHER}" in entry or OTHER == "linux" and entry.startswith(linux_only):
+                continue
+            for english in re.findall(r'N_\("(.*?)"\)', entry)[1:2]:
+                yield from ((path, text) for text in (english, french[english]) if not re.search(name, text))
+
+
 def main():
     allowed = [line for line in read(Path(__file__).with_suffix(".txt")).splitlines() if line and line[0] != "#"]
-    texts = [(name, read(Path(name))) for name in sys.argv[3:]] or [*step_texts(), *exercise_texts()]
+    texts = [(name, read(Path(name))) for name in sys.argv[3:]] or [*step_texts(), *exercise_texts(), *shared_texts()]
     for place, text in texts:
         # A runbook contains the nodes' programs, which know of all guest systems.
         text = "".join(part for part in text.split("\n```") if "\nimport " not in part)
