@@ -395,7 +395,8 @@ home_take(struct home *h, const struct model *m, const char *path, enum world wo
 		pins_bring(h, &r);
 	if (world == WORLD_SIMULATED)
 		machines_bring(h, &r, m, title, real);
-	record_write(h, h->inherited ? &(struct record){ 0 } : &r, m, title, real,
+	const struct record none = { 0 };
+	record_write(h, h->inherited ? &none : &r, m, title, real,
 		     world == WORLD_SIMULATED && is_example(real));
 	home_keep_pins(h);
 	record_done(&r);
