@@ -80,11 +80,29 @@ def measure():
     return Command(['status', '--load']).finish(300).events('status')[0]
 
 
+@contextlib.contextmanager
+def watching():
+    """Yields a function that returns the statuses so far."""
+    def statuses():
+        watch.text = os.pread(watch.output.fileno(), 1 << 24, 0).decode()
+        return watch.events('status')
+
+    watch = Command(['status', '--load', '--watch'])
+    try:
+        yield statuses
+    finally:
+        watch.finish(0)
+
+
 def accuracy(run):
-    keys = ('spinner', 'cpu.time'), ('writer', 'block.0.wr.bytes')
-    before = [counter(*key) for key in keys]
-    found = loads(measure())
-    nanoseconds, written = map(rate, before, [counter(*key) for key in keys])
+    """libvirt's counters are read right after two statuses in a row, so that both rates cover the same time."""
+    keys, readings = (('spinner', 'cpu.time'), ('writer', 'block.0.wr.bytes')), []
+    with watching() as statuses:
+        for count in 1, 2:
+            run.expect(until(lambda: len(statuses()) >= count, 300), 'status --watch prints nothing')
+            readings.append([counter(*key) for key in keys])
+        found = loads(statuses()[1])
+    nanoseconds, written = map(rate, *readings)
     run.expect(len(found) == 12, f'status has {len(found)} guests')
     for figure, true in zip(EATERS, (nanoseconds / 1e7, TOUCHED_BYTES, written, FRAME_BYTES * FRAMES_PER_S)):
         shown = found[EATERS[figure][0]].get(figure, -1)
@@ -105,22 +123,17 @@ def order(run):
 
 def move(run):
     """The guest writes at most 32 KiB at each of the 18.2 ticks of a second."""
-    watch = Command(['status', '--load', '--watch'])
-
     def samples():
-        watch.text = os.pread(watch.output.fileno(), 1 << 24, 0).decode()
         return [(vm.get('node'), vm.get('load', {}).get('disk_bytes_per_s'))
-                for status in watch.events('status') for vm in status['vms'] if vm['name'] == 'writer']
+                for status in statuses() for vm in status['vms'] if vm['name'] == 'writer']
 
-    try:
+    with watching() as statuses:
         run.expect(until(samples, 300, 1), 'status --watch prints nothing')
         dailybed.bascule('move writer')
         node = host('writer')
         run.expect(until(lambda: samples()[-1][0] == node and samples()[-1][1], 300, 1), 'no rate after the move')
         say(f'  {samples()}')
         run.expect(all((value or 0) < 18.2 * 32768 * (1 + TOLERANCE) for _, value in samples()), 'a spike')
-    finally:
-        watch.finish(0)
 
 
 def without_libvirt(run):

@@ -21,6 +21,28 @@ status_rows()
 	done
 }
 
+# status_split FUNCTION TEXT
+# Calls the function with the lines as its arguments. `read` would make a system call for each byte.
+# shellcheck disable=SC2086 # one argument for each line
+status_split()
+{
+	local split_ifs="$IFS"
+	set -f
+	IFS=$bascule_newline
+	set -- "$1" $2
+	IFS=$split_ifs
+	set +f
+	"$@"
+}
+
+# status_print RECORD…
+status_print()
+{
+	for line; do
+		printf '@%s row\t%s\n' "$bascule_nonce" "$line"
+	done
+}
+
 # status_begin NAME COMMAND…
 # Starts the command, unless it is running already. A process that waits for a lost disk cannot be killed, so it is
 # left behind with a lock, and later calls wait for it instead of starting another.
@@ -35,8 +57,14 @@ status_begin()
 }
 
 # status_await NAME SECONDS [READER]
-# Prints that command's records as rows, or gives them to the reader. Returns 1 if it has not ended in time.
-status_await() { { flock -w "$2" 0 && "${3:-status_rows}"; } <"$status_folder/$1"; }
+# Prints that command's records as rows, or calls the reader with them. Returns 1 if it has not ended in time.
+status_await()
+{
+	{
+		flock -w "$2" 0 || return
+		if [ -n "${3:-}" ]; then status_split "$3" "$(cat)"; else status_rows; fi
+	} <"$status_folder/$1"
+}
 
 # status_bounded NAME SECONDS COMMAND…
 status_bounded()
@@ -299,11 +327,11 @@ status_definitions()
 	EOF
 }
 
-# Prints the records of status_definitions on stdin as rows, and notes what they ask for.
+# Prints these records of status_definitions as rows, and notes what they ask for.
 status_vms_follow()
 {
 	status_images='' status_needs='' status_software='' status_drives=''
-	while IFS= read -r line; do
+	for line; do
 		status_rest=${line#*"$bascule_tab"}$bascule_newline
 		case $line in
 		.image*) status_images=$status_images$status_rest ;;
@@ -465,7 +493,7 @@ status_vms()
 	fi
 	[ -z "$status_software" ] || status_bounded software "$status_seconds" status_software_ask || row unchecked &
 	status_begin disks status_disks
-	status_await_storage disks || row unchecked
+	status_await_storage disks status_print || row unchecked
 	wait
 }
 
@@ -703,12 +731,12 @@ status_is_test()
 	[ -n "$(find "$proof" -newermt "$1 180 seconds ago" 2>/dev/null)" ]
 }
 
-# Prints the records of status_view on stdin as rows, and notes or starts what they ask for.
+# Prints these records of status_view as rows, and notes or starts what they ask for.
 status_follow()
 {
 	status_files='' status_shared='' status_gaps='' status_spare=no status_fencing=''
 	status_agents='' status_idle=$bascule_tab
-	while IFS= read -r line; do
+	for line; do
 		status_rest=${line#*"$bascule_tab"}
 		case $line in
 		.mount*) status_mount "$status_rest" & ;;
@@ -763,9 +791,7 @@ check()
 	fi
 	status_processes
 	status_records=$(status_view) || return
-	status_follow <<-EOF
-	$status_records
-	EOF
+	status_split status_follow "$status_records" </dev/null
 	[ -z "$status_agents" ] || status_begin agents status_agents_ask
 	[ -z "$status_files" ] || status_vms &
 	case $status_cluster in
