@@ -295,7 +295,7 @@ static void
 load_row(struct table *t, enum load_owner owner, const char *name, const struct load *l,
 	 const char *last)
 {
-	const char *cells[COLUMNS] = { name, [COLUMNS - 1] = last };
+	const char *cells[COLUMNS] = { name, "", "", "", last };
 	struct str texts[COLUMNS];
 	size_t n = 1;
 
