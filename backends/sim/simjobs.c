@@ -24,12 +24,14 @@ wait_read(const struct sim *s, const char *vm, struct wait *w)
 	       w->pid > 0 && !kill(w->pid, 0);
 }
 
-/* A NULL kind ends it. */
+/* A NULL kind ends it. A cancelled job keeps its process, which has yet to notice. */
 static void
 wait_write(struct exec *e, const char *vm, const char *kind)
 {
+	struct wait w;
+	int pid = wait_read(e->on->sim, vm, &w) ? w.pid : (int)getpid();
 	CLEANUP(freep) char *line = !kind ? NULL : xasprintf("%s\t%s\t%d\t%lld", kind, e->on->name,
-							     (int)getpid(), (long long)wall_now());
+							     pid, (long long)wall_now());
 
 	sim_world_set(&e->on->sim->world, "waits", vm, line);
 	sim_world_save(&e->on->sim->world);
