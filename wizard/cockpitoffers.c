@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
+#include "engine/status/intent.h"
 
 static struct offer *__attribute__((format(printf, 3, 4)))
 offer_add(struct offers *out, enum offer_kind kind, const char *fmt, ...)
@@ -200,11 +201,50 @@ repair_fits(const struct cockpit *c, const struct repair *r, const struct status
 	       (v && v->vm && c->status->quorate && !status_has(c->status, TROUBLE_NODE_UNCLEAN));
 }
 
+/* The unfinished command that the trouble quotes, or "". One may be the beginning of another. */
+static const char *
+quoted_command(const struct status *s, const struct status_trouble *t)
+{
+	const char *command = "";
+
+	for (const struct intent *i = s->intents; i; i = i->next)
+		if (i->open && strstr(t->text, i->command) && strlen(i->command) > strlen(command))
+			command = i->command;
+	return command;
+}
+
+/* False unless the request is exactly that command. request_parse() reads no quotes or lists. */
+static bool
+repeat_offer(const char *command, struct offer *ret)
+{
+	const char *file = strstr(command, " FILE");
+	CLEAN_STR again = STR_INIT(sizeof ret->request);
+
+	if (!file)
+		return false;
+	const char *rest = file + strlen(" FILE");
+	CLEANUP(freep) char *text = xasprintf("%.*s%s", (int)(file - command), command, rest);
+
+	*ret = (struct offer){ .kind = OFFER_OPERATION };
+	str_put(ret->label, sizeof ret->label, _("Continue"));
+	if (str_starts(command, "reboot FILE ")) {
+		ret->kind = OFFER_UPDATE;
+		return !strchr(rest + 1, ' ') && request_add_object(&ret->request, rest + 1);
+	}
+	if (!request_parse(&ret->request, text))
+		return false;
+	request_command_add(&again, &ret->request, NULL);
+	return !strcmp(again.s + strlen("bascule "), command);
+}
+
 bool
 cockpit_repair(const struct cockpit *c, const struct status_trouble *t, struct offer *ret)
 {
 	const struct status_vm *v = status_vm(c->status, t->object);
+	const char *command = t->kind == TROUBLE_UPDATE ? quoted_command(c->status, t) : "";
 
+	if (!strcmp(t->id, "unfinished") || str_starts(command, "reboot FILE "))
+		return repeat_offer(command, ret);
 	for (const struct repair *r = repairs; r < repairs + sizeof repairs / sizeof *r; r++) {
 		if (!repair_fits(c, r, t))
 			continue;

@@ -27,6 +27,8 @@ report_end(void *ctx)
 
 	u->run = steprun_free(u->run);
 	u->op = operation_free(u->op);
+	if (u->front.ws->journal)
+		journal_action_end(u->front.ws->journal, u->intent.id, u->code);
 	u->hooks.done(u->hooks.ctx, u->code);
 }
 
@@ -88,8 +90,12 @@ step_run(struct update *u, const char *step, const char *option, void (*then)(st
 	vec_each(n, &u->nodes)
 		if (u->current ? n != u->current : !n->selected)
 			str_addf(&u->away, "%s ", n->node->name);
+	const char *command = u->intent.command, *file = strstr(command, " FILE");
 	const struct steprun_spec spec = {
 		.step = step,
+		.action_id = u->intent.id,
+		.command = arena_printf(u->arena, "%.*s%s", (int)(file - command), command,
+					file + strlen(" FILE")),
 		.args = { .option = option, .away = str_text(&u->away) },
 		.mode = reads ? MODE_CHECK : MODE_APPLY,
 		.done = step_ended,
