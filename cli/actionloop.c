@@ -19,18 +19,25 @@ question_put(void *ctx, const struct ask *question, ask_answer_fn answer, void *
 	answers_ask(l->front.given_ctx, &brief, answer, answer_ctx);
 }
 
+static const char *
+cancel_text(const struct workspace *ws)
+{
+	if (ws->world == WORLD_SIMULATED)
+		return _("\nStopping. The simulation finishes a migration or a wait; Ctrl-C again "
+			 "quits now.\n");
+	if (ws->model.cluster.platform == PLATFORM_HYPERV)
+		return _("\nStopping. A migration is cancelled, and other changes are finished.\n"
+			 "Ctrl-C again leaves that to the cluster.\n");
+	return _("\nStopping. A migration, a wait, or the copy of a clone or restore is "
+		 "cancelled.\nOther changes are finished; Ctrl-C again leaves them to the "
+		 "cluster.\n");
+}
+
 static void
 stop_ask(struct actionloop *l, enum stop_how how)
 {
-	if (!l->stopping && how == STOP_CANCEL &&
-	    l->front.ws->model.cluster.platform == PLATFORM_HYPERV)
-		fputs(_("\nStopping. A migration is cancelled, and other changes are finished.\n"
-			"Ctrl-C again leaves that to the cluster.\n"),
-		      stderr);
-	else if (!l->stopping && how == STOP_CANCEL)
-		fputs(_("\nStopping. A migration or a wait is cancelled, and other changes are "
-			"finished.\nCtrl-C again leaves that to the cluster.\n"),
-		      stderr);
+	if (!l->stopping && how == STOP_CANCEL)
+		fputs(cancel_text(l->front.ws), stderr);
 	else if (!l->stopping)
 		fputs(_("\nStopping. A change that has begun is finished; Ctrl-C again leaves it "
 			"to the cluster.\n"),
@@ -43,9 +50,7 @@ stop_ask(struct actionloop *l, enum stop_how how)
 static void
 interrupted(void *ctx)
 {
-	const struct workspace *ws = ((struct actionloop *)ctx)->front.ws;
-
-	stop_ask(ctx, ws->world == WORLD_SIMULATED ? STOP_FINISH : STOP_CANCEL);
+	stop_ask(ctx, STOP_CANCEL);
 }
 
 static void

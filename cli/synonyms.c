@@ -9,16 +9,17 @@
 static const struct synonym {
 	const char *words, *command, *arguments;
 } synonyms[] = {
-	{ "list ls nodeinfo pool-list", "status", "" },
+	{ "list ls nodeinfo pool-list jobs tasks", "status", "" },
 	{ "top", "status", " --watch" },
 	{ "config pending info show dominfo domstate domstats domblklist domiflist domifaddr "
-	  "dumpxml", "status", " VM" },
+	  "dumpxml domjobinfo domblkstat domifstat dommemstat cpu-stats", "status", " VM" },
 	{ "migrate relocate", "move", " VM" },
 	{ "create define import importovf", "add", " VM" },
 	{ "undefine delete rm", "remove", " VM" },
 	{ "destroy poweroff kill", "stop", " VM --force" },
 	{ "destroy", "remove", " VM --disks" }, /* as qm means it */
 	{ "reset", "restart", " VM" },
+	{ "domjobabort abort", "cancel", " VM" },
 	{ "terminal", "console", " VM" },
 	{ "vncdisplay domdisplay vncproxy screenshot", "console", " VM --screen" },
 	{ "change-media", "insert", " VM ISO" },

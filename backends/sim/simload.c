@@ -76,6 +76,20 @@ processors_of(const struct failover_vm *v)
 	return v->vm && str_to_u64(v->vm->processors, &count) && count ? (long long)count : 1;
 }
 
+/* Bytes since its start. A guest that wants more than its limit gets just that. */
+static long long
+disk_total(const struct sim *s, const char *vm, int64_t seconds)
+{
+	CLEANUP(freep) char *task = xasprintf("vm/define(%s)", vm);
+	const char *iops = simvalues_applied(s, task, "vm.disk_iops");
+	long long limit_kib = iops ? 8LL * (uint32_t)strtoul(iops, NULL, 10) : 0;
+	long long usual_kib = profile_of(vm).disk_kib;
+
+	if (limit_kib > 0 && limit_kib < 2 * usual_kib)
+		return seconds * (limit_kib < usual_kib ? limit_kib : usual_kib) * KIB;
+	return (long long)(counter(vm, 2, seconds) * (double)usual_kib * KIB);
+}
+
 static struct totals
 guest_totals(const struct sim *s, const struct failover_vm *v)
 {
@@ -88,7 +102,7 @@ guest_totals(const struct sim *s, const struct failover_vm *v)
 	if (sim_world_get(&s->world, "paused", v->name))
 		return own;
 	own.load = (long long)(p.cpu_percent * pace) * processors_of(v);
-	own.disk = (long long)(counter(v->name, 2, t) * p.disk_kib * KIB);
+	own.disk = disk_total(s, v->name, t);
 	own.network = (long long)(counter(v->name, 3, t) * p.network_kib * KIB);
 	return own;
 }

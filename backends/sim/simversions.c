@@ -8,6 +8,7 @@
 enum { TEXT_MAX = 32 * 1024, PAIRS_PER_ROW = 12 };
 
 #define SIZE_KEYS "memory processors"
+#define LINUX_KEYS "bus os cpu trunk panic_device"
 #define CHECKPOINT_KEYS SIZE_KEYS " secure_boot tpm cards vlan connected disks disk_limit"
 
 static bool
@@ -292,8 +293,7 @@ version_tell(struct exec *e, const char *vm, const char *version,
 	CLEAN_STR all = STR_INIT(TEXT_MAX), list = STR_INIT(TEXT_MAX);
 
 	add(&all, e->on->sim, vm);
-	/* Hyper-V has no choice of bus. */
-	pairs_filter(&list, str_text(&all), is_linux(e->on->sim) ? "-" : "bus", false);
+	pairs_filter(&list, str_text(&all), is_linux(e->on->sim) ? "-" : LINUX_KEYS, false);
 	version_say(e, vm, version, str_text(&list));
 }
 

@@ -16,6 +16,7 @@ static int
 abandon_propose(struct operation *op)
 {
 	const struct intent *i = op->earlier;
+	CLEAN_STR request = STR_INIT(sizeof op->request);
 
 	if (!i)
 		return operation_refuse(op, _("'bascule status' names each unfinished command."),
@@ -24,7 +25,8 @@ abandon_propose(struct operation *op)
 		return operation_refuse(op, _("Wait until that has ended, then run the command "
 					      "again."),
 					_("its job still runs on %s"), i->job_node);
-	str_addf(&op->title, _("Give up 'bascule %s'?"), i->command);
+	request_text_add(&request, &op->request);
+	str_addf(&op->title, _("Give up '%s'?"), request.s);
 	operation_note(op, _("Its finished steps are not undone, and no VM is started or "
 			     "stopped."));
 	if (deletes_copy(op)) {

@@ -152,6 +152,9 @@ admit(const struct admission *a, struct err *err)
 		err_set(err, E_STEP, _("the cluster is still starting, stopping or moving %s"),
 			v->name);
 		err_hint(err, _("Wait until that has ended, then run the command again."));
+		if (v->awaited)
+			err_hint(err, _("Wait for it, or end it with 'bascule cancel FILE %s' or "
+					"'bascule stop FILE %s --force'."), v->name, v->name);
 		return E_STEP;
 	}
 	return 0;

@@ -322,7 +322,7 @@ job_failed(struct run *r, struct task *t, int code)
 	else
 		err_set(&e, E_STEP, _("the step exited with code %d"), code);
 	if (p->job.cancelled)
-		err_hint(&e, _("Run the same command again to go on."));
+		err_hint(&e, _("If you still want this, run the command again."));
 	else if (!t->refused || !t->reason)
 		err_hint(&e, _("Fix the cause, then run again."));
 	task_fail(r, t, p->job.cancelled ? TASK_STOPPED : TASK_FAILED, &e);

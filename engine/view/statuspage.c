@@ -16,7 +16,7 @@ enum { TEXT_MAX = 8192, LABEL_COLUMNS = 14, VALUE_COLUMNS = 12, LINE_COLUMNS = 7
 /* Settings that another line of the page has, or that serve only the comparison. */
 #define HIDDEN_KEYS \
 	"uuid generation_id cpu_features cloud_init_instance address cards nic_models install " \
-	"backup backup_exclude"
+	"backup backup_exclude disk_limit"
 
 /* ---- lines ---- */
 
@@ -335,6 +335,23 @@ volumes_add(struct str *out, const struct status_volume *list, size_t n, bool ar
 	}
 }
 
+/* Hyper-V's status has only the limit that was applied. */
+static void
+limit_add(struct str *out, const struct status_vm *v)
+{
+	const char *limit = v->applied ? v->applied->disk_limit : "";
+	CLEAN_STR line = STR_INIT(TEXT_MAX);
+	uint64_t bytes;
+
+	for (const struct vm_setting *one = v->hardware; one; one = one->next)
+		if (!strcmp(one->key, "disk_limit"))
+			limit = one->value;
+	if (!size_parse(limit, &bytes) || !bytes)
+		return;
+	figure_text_add(&line, FIGURE_DISK, (int64_t)bytes, false);
+	str_addf(out, _("Each of its disks is limited to %s.\n"), line.s);
+}
+
 static void
 agent_add(const struct statuspage *p, const struct status_vm *v)
 {
@@ -361,6 +378,7 @@ void
 statuspage_vm_add(const struct statuspage *p, const struct status_vm *v)
 {
 	vm_state_add(p, v);
+	limit_add(p->out, v);
 	figures_add(p, LOAD_VM, &v->load, (int64_t)v->memory);
 	if (v->usage.uptime_ms >= 0)
 		uptime_add(p->out, v->usage.uptime_ms / 1000);
