@@ -70,7 +70,8 @@ start_one()
 		start_resume || return
 	fi
 	start_failures=0
-	vm_cleanup "$action_resource" &&
+	# A cleanup may erase one half of the last migration, and Pacemaker would then restart a running guest.
+	{ resource_where "$action_resource" || vm_cleanup "$action_resource"; } &&
 		cib_write crm_resource --resource "$action_resource" --meta --set-parameter target-role \
 			--parameter-value Started || return
 	# Pacemaker 3 fails to delete what is not there.
