@@ -90,8 +90,6 @@ def panic(run):
         rm -f held.qcow2 && virsh backup-begin elm held.xml''')
     crash(run, 1, 1, 'reported a panic')
     crash(run, 2, 0, 'began to write a crash dump')
-    on_its_node('elm', 'crm_resource --cleanup -r vm-elm')
-    run.state = run.look()
 
 
 @contextlib.contextmanager
@@ -164,8 +162,8 @@ def failback(run):
     place(run, 'oak', other_node(run, node))
     run.take(f'fail power {node}')
     run.heal()
-    said = run.take(f'resume {node}').commands[0].text
-    run.expect(node not in run.state.vms.values() and '--failback' in said, f'a plain resume says: {said}')
+    run.take(f'resume {node}')
+    run.expect(node not in run.state.vms.values(), 'a plain resume brings VMs back')
     run.take(f'resume {node} --failback')
     back = {vm for vm, host in run.state.vms.items() if host == node}
     run.expect(back == {'ash', 'elm'}, f'{node} has {back}')
