@@ -75,6 +75,7 @@ libengine_model_a_SOURCES = \
 	engine/model/setting.c engine/model/setting.h \
 	engine/model/source.c engine/model/source.h \
 	engine/model/stops.c engine/model/stops.h \
+	engine/model/target.c engine/model/target.h engine/model/targetcheck.c \
 	engine/model/timers.c engine/model/timers.h \
 	engine/model/twin.c engine/model/twin.h \
 	engine/model/typed.c engine/model/typed.h \
@@ -136,6 +137,7 @@ libengine_survey_a_SOURCES = \
 	engine/survey/discoverypriv.h \
 	engine/survey/discoveryquery.c \
 	engine/survey/findings.c engine/survey/findings.h \
+	engine/survey/founddisks.c \
 	engine/survey/foundoffers.c engine/survey/foundoffers.h \
 	engine/survey/layout.c engine/survey/layout.h \
 	engine/survey/proposal.c engine/survey/proposal.h \

@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
+#include "engine/model/target.h"
 #include "engine/plan/values.h"
 #include "engine/run/run.h"
 
@@ -101,7 +102,7 @@ probe_simulate(struct session *s, const char *host, int port, const char *iqn,
 	run_start(run, check_over, ws->loop);
 	loop_run(ws->loop);
 	vec_each(target, &ws->model.targets)
-		if (!strcmp(target->portal, host) && target->port == port &&
+		if (target_iqn_at(target, host) && target->port == port &&
 		    (!iqn || !strcmp(target->iqn, iqn)))
 			target_add(r, run, target);
 	run_free(run);

@@ -9,6 +9,7 @@
 #include "cli/probetext.h"
 #include "cli/secrets.h"
 #include "cli/session.h"
+#include "engine/model/target.h"
 #include "engine/port/probe.h"
 #include "engine/view/wording.h"
 
@@ -238,7 +239,7 @@ file_read_words(struct prober *p)
 	if (code)
 		return code;
 	vec_each(t, &p->s->ws.model.targets)
-		if (strcmp(t->portal, p->host) == 0)
+		if (target_iqn_at(t, p->host))
 			p->target = t;
 	if (p->target) {
 		model_console_iqn(p->target, p->console_iqn);

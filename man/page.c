@@ -67,6 +67,7 @@ static const char *const section_texts[SECTION__COUNT] = {
 static const char *const type_words[] = {
 	[FIELD_TEXT] = "text", [FIELD_NAME] = "name", [FIELD_HOST] = "host",
 	[FIELD_ADDR] = "address", [FIELD_CIDR] = "address/prefix", [FIELD_IQN] = "IQN",
+	[FIELD_WWID] = "WWID",
 	[FIELD_PATH] = "path", [FIELD_SIZE] = "size", [FIELD_U16] = "number",
 	[FIELD_U32] = "number", [FIELD_BOOL] = "yes|no", [FIELD_CHOICE] = "word",
 	[FIELD_ROLES] = "words", [FIELD_NICS] = "network [address/prefix] [manage|switch]",
@@ -119,7 +120,9 @@ applies_on(const struct field *f, enum platform platform)
 static void
 print_limits(const struct field *f)
 {
-	if (f->required)
+	if (f->unless_attached)
+		puts("Required for iSCSI.");
+	else if (f->required)
 		puts(f->unless_adopted ? "Required, except in an adopted cluster." : "Required.");
 	if (!applies_on(f, PLATFORM_HYPERV))
 		puts("Linux only.");

@@ -185,7 +185,7 @@ settings_form(struct settings *s, long row)
 			.id = f->key, .label = _(f->label), .help = _(f->help),
 			.type = form_type_of(f), .choices = choices,
 			.choice_labels = word_labels(choices),
-			.required = field_is_required(f, &s->model),
+			.required = field_is_required(f, &s->model, NULL) && !f->unless_attached,
 			.get = setting_get, .set = setting_set, .when = setting_when,
 			.object = &s->places.at[i], .unused = setting_unused,
 			.suffix = settings_has_list(s, f) && form_type_of(f) != FORM_CHOICE

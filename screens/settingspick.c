@@ -51,7 +51,8 @@ static void
 value_taken(void *ctx, const char *value)
 {
 	struct settings *s = ctx;
-	struct lun *l = settings_focused(s) == field_find("lun.number") ? settings_object(s) : NULL;
+	struct lun *l =
+		field_among(settings_focused(s), "lun.number lun.wwid") ? settings_object(s) : NULL;
 
 	settings_take(s, value);
 	if (!l || !found_lun_of(s->found, &s->model, l))
@@ -89,8 +90,10 @@ portal_offer(struct settings *s, const struct field *f)
 	struct offers known = { 0 };
 
 	found_offers(s->found, f, &s->model, settings_object(s), &known);
-	if (s->surveyed && known.n)
+	if ((s->surveyed && known.n) || field_unused(f, &s->model, settings_object(s)))
 		values_offer(s);
+	else if (t && t->kind == TARGET_ATTACHED)
+		settings_query_portal(s, t, luns, values_offer, s);
 	else if (!t || !*t->portal || (luns && !*t->iqn))
 		app_say(s->w->app, ROLE_WARN, "%s",
 			luns ? _("First enter the portal and the name of this LUN's target.")
@@ -147,7 +150,7 @@ is_bmc(const struct settings *s, const struct field *f)
 static bool
 is_of_portal(const struct field *f)
 {
-	return field_among(f, "target.iqn lun.number");
+	return field_among(f, "target.iqn lun.number lun.wwid");
 }
 
 bool
@@ -176,7 +179,7 @@ settings_pick_hint(const struct settings *s)
 	if (is_bmc(s, f))
 		return _("Ctrl-T sets up a BMC: IPMI, iDRAC, iLO or Redfish. "
 			 "Esc: back to the sections.");
-	if (is_of_portal(f))
+	if (is_of_portal(f) && f->type != FIELD_WWID)
 		return _("Ctrl-T lists what the portal offers. Esc: back to the sections.");
 	if (f->refers && f->to == SECTION_LUN)
 		return _("Ctrl-T lists the LUNs. Esc: back to the sections. "

@@ -44,6 +44,8 @@ portal_simulate(struct settings *s, const struct target *target)
 	const struct lun *l;
 	bool listed = !*target->iqn;
 
+	if (target->kind == TARGET_ATTACHED)
+		s->w->setup.sv->site_simulate(&f, SITE_ARRAY);
 	str_put(f.portal, sizeof f.portal, target->portal);
 	if (target->kind == TARGET_NAS)
 		s->w->setup.sv->site_simulate(&f, SITE_PORTAL);
@@ -72,6 +74,8 @@ query_paint(struct screen *screen, const struct area *a)
 
 	paint_wrap(&in, 0, ROLE_BUSY,
 		   q->what.node ? _("Reading the machine's interfaces. Esc cancels.")
+		   : q->what.target->kind == TARGET_ATTACHED
+				? _("Reading the nodes' disks; nothing is written. Esc cancels.")
 				: _("Reading the portal; nothing is written to it. Esc cancels."));
 	paint_cursor(&in, 0, 0);
 }
@@ -215,7 +219,7 @@ settings_query_portal(struct settings *s, const struct target *t, bool luns, loo
 	struct query q = { .s = s, .what = { .model = &s->model, .target = t, .luns = luns },
 			   .then = then, .ctx = ctx };
 
-	str_put(q.address, sizeof q.address, t->portal);
+	str_put(q.address, sizeof q.address, *t->portal ? t->portal : _("the hypervisors"));
 	if (world_of(s) != WORLD_SIMULATED) {
 		query_open(&q);
 		return;

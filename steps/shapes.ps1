@@ -65,6 +65,7 @@ $samples = @{
 	MSCluster_Property = { (& $samples['MSCluster_Resource'] |
 		Where-Object -FilterScript { $_.Type -eq 'Virtual Machine' }).PrivateProperties }
 	MSCluster_ResourceToPossibleOwner = { cim 'MSCluster_ResourceToPossibleOwner' 'root/MSCluster' }
+	MSFT_MSDSMSupportedHW = { Get-MSDSMSupportedHW }
 	MPIO_DISK_INFO = { cim 'MPIO_DISK_INFO' 'root/wmi' }
 	MPIO_DRIVE_INFO = { (cim 'MPIO_DISK_INFO' 'root/wmi').DriveInfo }
 	MSFT_VirtualDisk = { Get-VirtualDisk }

@@ -5,7 +5,9 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/model/edit.h"
+#include "engine/model/target.h"
 #include "engine/model/typed.h"
+#include "engine/survey/findings.h"
 #include "wizard/change.h"
 
 enum { QUORUM_BYTES = 64 << 20, WITNESS_BYTES = 1 << 30 };
@@ -60,10 +62,13 @@ texts_propose(struct lun_guide *g, const struct lun_offer *offer)
 		str_put(made->target, sizeof made->target, offer->target);
 		made->number = offer->number;
 		made->size = offer->size;
+		str_put(made->wwid, sizeof made->wwid, offer->wwid);
 	}
 	for (size_t i = 0; i < g->nfields; i++) {
 		CLEAN_STR text = STR_INIT(NAME_SIZE);
 
+		if (g->fields[i]->unless_attached && lun_is_attached(&m, made))
+			g->fields[i] = field_in(SECTION_LUN, "wwid");
 		field_get(g->fields[i], made, &text);
 		str_put(g->texts[i], sizeof g->texts[i], str_text(&text));
 	}
@@ -109,6 +114,24 @@ spare_offer(struct lun_guide *g, const struct lun *l)
 		 str_text(&size));
 }
 
+static void
+disk_offer(struct lun_guide *g, const struct lun_row *r)
+{
+	const struct target *t = targets_first_attached(&g->w->ws.model);
+	CLEAN_STR size = STR_INIT(64);
+
+	if (!t || r->probed->verdict != LUN_EMPTY || g->noffers == LUN_GUIDE_OFFERS)
+		return;
+	struct lun_offer *o = &g->offers[g->noffers++];
+
+	size_print_rounded(r->size_bytes, &size);
+	*o = (struct lun_offer){ .size = r->size_bytes };
+	str_put(o->target, sizeof o->target, t->name);
+	str_put(o->wwid, sizeof o->wwid, r->probed->wwid);
+	snprintf(o->label, sizeof o->label, "%.32s (%s, %s)", r->probed->wwid, str_text(&size),
+		 _("empty"));
+}
+
 /* A probe does not say on which target it found a LUN, so this needs a single one. */
 void
 lun_guide_found(struct lun_guide *g, const struct lun_rows *rows)
@@ -119,7 +142,9 @@ lun_guide_found(struct lun_guide *g, const struct lun_rows *rows)
 	vec_each(r, &rows->rows) {
 		CLEAN_STR size = STR_INIT(64);
 
-		if (r->lun || r->probed->verdict != LUN_EMPTY || m->targets.n != 1 ||
+		if (r->attached)
+			disk_offer(g, r);
+		if (r->lun || r->attached || r->probed->verdict != LUN_EMPTY || m->targets.n != 1 ||
 		    g->noffers == LUN_GUIDE_OFFERS)
 			continue;
 		struct lun_offer *o = &g->offers[g->noffers++];
@@ -242,10 +267,14 @@ change_describe(const struct lun_guide *g, const struct model *m, const struct l
 	CLEAN_STR size = STR_INIT(64);
 
 	typed_size_add(&size, l->size);
-	str_addf(out, lun_guide_adds(g)
-			      ? _("LUN %s (number %u on %s, %s) is added to the cluster file.")
-			      : _("LUN %s (number %u on %s, %s) is in the cluster file already."),
-		 l->name, l->number, l->target, str_text(&size));
+	if (*l->wwid)
+		str_addf(out, _("LUN %s is the attached disk %s (%s)."), l->name, l->wwid,
+			 str_text(&size));
+	else
+		str_addf(out, lun_guide_adds(g)
+			 ? _("LUN %s (number %u on %s, %s) is added to the cluster file.")
+			 : _("LUN %s (number %u on %s, %s) is in the cluster file already."),
+			 l->name, l->number, l->target, str_text(&size));
 	if (g->use == LUN_QUORUM)
 		str_addf(out, " %s",
 			 _("It becomes the quorum LUN. The old one is kept, with its data."));

@@ -14,6 +14,7 @@ struct lun_offer {
 	char target[NAME_SIZE];
 	uint16_t number;      /* these three: of one found on a target, whose size is not 0 */
 	uint64_t size;
+	char wwid[WWID_SIZE]; /* of an attached one, in place of the number */
 	bool share; /* Hyper-V: a file share witness in place of a LUN */
 };
 

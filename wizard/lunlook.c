@@ -3,9 +3,11 @@
 
 #include <string.h>
 #include "base/nls.h"
+#include "engine/model/target.h"
 #include "engine/port/probe.h"
 #include "engine/port/transport.h"
 #include "engine/model/typed.h"
+#include "engine/survey/discovery.h"
 
 enum { LOOK_MS = 30 * 1000 };
 
@@ -18,6 +20,7 @@ struct lunlook {
 	char initiator[IQN_SIZE];
 	struct transport *jump; /* a node lends it; NULL = straight on */
 	struct probe *probe;
+	struct discovery *survey; /* of the attached disks, once for all such targets */
 	struct probe_result *found; /* of all targets so far */
 	struct lun_rows rows;
 	struct err error;
@@ -111,6 +114,67 @@ forwarded(void *ctx, int local_port, const struct err *err)
 		look_next(k, err);
 }
 
+/* The attached disks that are not in the cluster file, as a target without an IQN. */
+static void
+disks_take(struct lunlook *k, const struct findings *f)
+{
+	struct probe_result *r = probe_result_new();
+	struct probe_target *t = vec_add(&r->targets);
+	const struct lun *l;
+
+	for (size_t i = 0; f->targets.n && i < f->targets.at[0].luns.n; i++) {
+		const struct found_lun *disk = &f->targets.at[0].luns.at[i];
+		struct probe_lun found = { .size_bytes = disk->size, .nsigns = 1,
+					   .verdict = disk->empty ? LUN_EMPTY : LUN_SIGNED };
+		bool known = false;
+
+		vec_each(l, &k->w->ws.model.luns)
+			known |= !strcmp(l->wwid, disk->wwid);
+		str_put(found.wwid, sizeof found.wwid, disk->wwid);
+		found_text_put(found.signs[0].kind, sizeof found.signs[0].kind,
+			       disk->empty ? _("nothing") : disk->content);
+		if (!known)
+			vec_push(&t->luns, found);
+	}
+	found_take(k, r);
+}
+
+static void
+survey_done(void *lunlook, const struct err *err)
+{
+	struct lunlook *k = lunlook;
+
+	disks_take(k, discovery_findings(k->survey));
+	look_next(k, err);
+}
+
+static void
+survey_begin(struct lunlook *k, const struct target *t)
+{
+	struct wizard *w = k->w;
+	const struct discovery_request request = {
+		.world = w->ws.world, .asker = &w->asker, .done = survey_done, .ctx = k,
+	};
+	const struct discovery_query query = {
+		.model = &w->ws.model, .target = t, .world_open = true,
+	};
+	struct err err = { 0 };
+
+	if (k->survey ||
+	    !(k->survey = discovery_query(w->loop, w->setup.sv, &request, &query, &err)))
+		look_next(k, &err);
+}
+
+static void
+survey_simulate(struct lunlook *k)
+{
+	struct findings f = { .world = WORLD_SIMULATED };
+
+	k->w->setup.sv->site_simulate(&f, SITE_ARRAY);
+	disks_take(k, &f);
+	findings_done(&f);
+}
+
 /* The console may have no jump to the storage network: then a node lends one. */
 static void
 target_begin(struct lunlook *k)
@@ -119,6 +183,10 @@ target_begin(struct lunlook *k)
 	const struct target *t = &m->targets.at[k->next];
 	const struct node *via = *t->probe_via ? model_node(m, t->probe_via) : NULL;
 	struct err err = { 0 };
+	if (t->kind == TARGET_ATTACHED) {
+		survey_begin(k, t);
+		return;
+	}
 	model_console_iqn(t, k->initiator);
 	if (!via) {
 		probe_begin(k, 0);
@@ -150,6 +218,8 @@ lunlook_new(struct wizard *w, void (*changed)(void *ctx), void *ctx)
 	k->runs = w->ws.world != WORLD_SIMULATED && w->setup.sv->probe;
 	if (k->runs)
 		loop_defer(w->loop, look_on, k);
+	else if (w->ws.world == WORLD_SIMULATED && targets_first_attached(&w->ws.model))
+		survey_simulate(k);
 	return k;
 }
 
@@ -158,6 +228,7 @@ lunlook_free(struct lunlook *k)
 {
 	if (k->probe)
 		k->w->setup.sv->probe->cancel(k->probe);
+	discovery_free(k->survey);
 	jump_close(k);
 	loop_forget(k->w->loop, k);
 	if (k->w->map)

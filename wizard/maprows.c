@@ -378,9 +378,13 @@ lun_describe(const struct wizard *w, size_t index, struct str *out)
 	CLEAN_STR size = STR_INIT(64);
 	CLEAN_STR content = STR_INIT(512);
 	typed_size_add(&size, l->lun->size);
-	str_addf(out, _("LUN %s: number %u of the target %s (%s), %s.\n"), l->lun->name,
-		 (unsigned)l->lun->number, l->lun->target, l->target ? l->target->portal : "?",
-		 str_text(&size));
+	if (*l->lun->wwid)
+		str_addf(out, _("LUN %s: on the attached target %s, %s.\n"), l->lun->name,
+			 l->lun->target, str_text(&size));
+	else
+		str_addf(out, _("LUN %s: number %u of the target %s (%s), %s.\n"), l->lun->name,
+			 (unsigned)l->lun->number, l->lun->target,
+			 l->target ? l->target->portal : "?", str_text(&size));
 	if (*l->wwid)
 		str_addf(out, _("WWID: %s.\n"), l->wwid);
 	lun_rows_fill(w->map, NULL, &rows);

@@ -168,7 +168,8 @@ portal_ask(void *newcluster)
 {
 	text_ask(newcluster, _("iSCSI portal"),
 		 _("The address of your NAS in the storage network, such as 172.20.7.20. Leave it "
-		   "empty if one of the machines is to serve the LUNs."), "", portal_given);
+		   "empty if one of the machines is to serve the LUNs, or if they are attached "
+		   "by SAS or Fibre Channel."), "", portal_given);
 }
 
 static void

@@ -10,6 +10,7 @@
 #include "base/paths.h"
 #include "base/str.h"
 #include "base/vec.h"
+#include "engine/model/target.h"
 #include "engine/model/warnings.h"
 
 enum { MISTAKES_MAX = 200 };
@@ -93,8 +94,8 @@ reading_close(struct reading *r)
 	for (size_t i = 0; r->line && i < nfields; i++) {
 		const struct field *f = &fields[i];
 
-		if (f->section != r->section || !field_is_required(f, r->m) || f->title ||
-		    reading_mentioned(r, f->key))
+		if (f->section != r->section || f->title || reading_mentioned(r, f->key) ||
+		    !field_is_required(f, r->m, reading_object(r)))
 			continue;
 		err_set(&err, E_INPUT, _("'%s' is missing in this section"), f->key);
 		err_hint(&err, "%s", _(f->help));
@@ -369,6 +370,24 @@ mistakes_sort(struct reading *r)
 	}
 }
 
+/* A file that was written for NFS, say, has many errors, and only one of them helps. */
+static void
+reading_blame_kind(struct reading *r)
+{
+	const struct target *t;
+
+	vec_each(t, &r->m->targets) {
+		const char *kind = model_refused(r->m, SECTION_TARGET, t->name, "kind");
+		struct err err = { 0 };
+
+		if (!kind || !target_check_kind(r->m, t, kind, &err))
+			continue;
+		r->mistakes.n = r->left_out = 0;
+		reading_note(r, model_line(r->m, SECTION_TARGET, t->name, "kind"), &err);
+		return;
+	}
+}
+
 static void
 reading_scan(struct reading *r, const char *text, size_t n)
 {
@@ -381,6 +400,7 @@ reading_scan(struct reading *r, const char *text, size_t n)
 	r->first = r->mistakes.n;
 	if (!r->refused)
 		model_validate(r->m, whole_note, r);
+	reading_blame_kind(r);
 }
 
 /* One error replaces all those that go away when the quotes around values are removed. */

@@ -258,11 +258,17 @@ items_put(struct rewrite *w, const struct field *f, const void *object, const vo
 	}
 }
 
+static bool
+is_required(const struct model *m, const struct field *f, const void *object)
+{
+	return f->unless_attached ? field_is_required(f, m, object) : f->required;
+}
+
 /* The default memory is the demo guest's. Any other VM gets a warning without that line. */
 static bool
-needs_line(const struct field *f, const void *object)
+needs_line(const struct model *m, const struct field *f, const void *object)
 {
-	return f->required ||
+	return is_required(m, f, object) ||
 	       (f->section == SECTION_VM && !strcmp(f->key, "memory") && !vm_is_demo(object));
 }
 
@@ -273,16 +279,19 @@ field_put_changed(struct rewrite *w, const struct field *f, const void *object, 
 	const char *name = section_title(f->section, object);
 	const char *fallback = field_fallback(f, w->m);
 	bool there = written_find(w, f->section, name, f->key) != NULL;
-	bool due = f->required || (before && needs_line(f, object) && !needs_line(f, before));
+	bool due = is_required(w->m, f, object) ||
+		   (before && needs_line(w->m, f, object) && !needs_line(w->m, f, before));
 	CLEAN_STR value = STR_INIT(INI_VALUE_MAX);
 
 	field_get(f, object, &value);
+	if (f->unless_attached && !due && !strcmp(str_text(&value), "0"))
+		str_clear(&value); /* an attached LUN needs no number */
 	/* what is unsaid has to mean the same as before; a required one is said */
 	if (before && field_equal(f, object, before) && !was_mended(w, f->section, name, f->key) &&
 	    (there || (!due && !strcmp(fallback, field_fallback(f, &w->base)))))
 		return;
 	setting_put(w, f->section, name, f->key, str_text(&value),
-		    !needs_line(f, object) && !strcmp(str_text(&value), fallback));
+		    !needs_line(w->m, f, object) && !strcmp(str_text(&value), fallback));
 }
 
 static void

@@ -3,6 +3,7 @@
 
 #include <arpa/inet.h>
 #include <errno.h>
+#include <glob.h>
 #include <netinet/in.h>
 #include <poll.h>
 #include <signal.h>
@@ -397,6 +398,38 @@ args_cards(struct args *a, const struct site *s, const struct lab_machine *m)
 	}
 }
 
+/* Each file in the folder $BASCULE_LAB_ARRAY is a LUN, named by its WWID of 16 digits. Every
+ * machine but the first gets it through two SCSI adapters. */
+static void
+args_array(struct args *a)
+{
+	const char *folder = getenv("BASCULE_LAB_ARRAY");
+	glob_t files;
+
+	if (!folder || !*folder)
+		return;
+	CLEANUP(freep) char *pattern = xasprintf("%s/5*", folder);
+
+	if (glob(pattern, 0, NULL, &files))
+		return;
+	for (int hba = 0; hba < 2; hba++) {
+		arg(a, "-device");
+		arg(a, "virtio-scsi-pci,id=hba%d", hba);
+		for (size_t i = 0; i < files.gl_pathc; i++) {
+			CLEANUP(freep) char *file = option_text(files.gl_pathv[i]);
+			const char *wwid = strrchr(file, '/') + 1;
+
+			arg(a, "-drive");
+			arg(a, "if=none,id=lun%d-%zu,file=%s,format=raw,cache=unsafe,"
+			       "file.locking=off", hba, i, file);
+			arg(a, "-device");
+			arg(a, "scsi-hd,bus=hba%d.0,scsi-id=0,lun=%zu,drive=lun%d-%zu,wwn=0x%s,"
+			       "serial=%s", hba, i, hba, i, wwid, wwid);
+		}
+	}
+	globfree(&files);
+}
+
 /* The first machine has the BMCs of all: bmc.c. */
 static void
 args_bmc(struct args *a, const struct site *s)
@@ -471,6 +504,8 @@ machine_start(struct site *s, struct lab_machine *m, const char *accel, const ch
 	args_cards(&a, s, m);
 	if (m == s->machines)
 		args_bmc(&a, s);
+	else
+		args_array(&a);
 	if (memory)
 		args_memory(&a, memory);
 	arg(&a, "-qmp");

@@ -1,6 +1,6 @@
 /* The simulated site answers with the rows that real machines would print. Any address is one of
  * its servers, and the second server has two cables crossed. Without a portal, the last machine
- * has large disks. */
+ * has large disks, unless the names begin with "san": those machines share an attached array. */
 #include "backends/sim/simsite.h"
 
 #include <stdarg.h>
@@ -26,9 +26,24 @@ say(struct findings *f, size_t host, const char *fmt, ...)
 }
 
 static bool
+has_array(const struct findings *f)
+{
+	return !*f->portal && str_starts(f->hosts.at[0].name, "san");
+}
+
+static void
+shared_disks_simulate(struct findings *f, size_t h)
+{
+	say(f, h, "disk\t600c0ff0005e1a7ed000000000000001\t%llu\tempty", 2ULL << 40);
+	say(f, h, "disk\t600c0ff0005e1a7ed000000000000002\t%llu\tempty", 1ULL << 30);
+	say(f, h, "disk\t600c0ff0005e1a7ed000000000000003\t%llu\tempty", 500ULL << 30);
+	say(f, h, "disk\t600c0ff0005e1a7ed000000000000004\t%llu\tgpt", 4ULL << 40);
+}
+
+static bool
 is_file_server(const struct findings *f, size_t host)
 {
-	return !*f->portal && host == f->hosts.n - 1;
+	return !*f->portal && !has_array(f) && host == f->hosts.n - 1;
 }
 
 static const char *
@@ -65,6 +80,9 @@ machine_simulate(struct findings *f, size_t h)
 	say(f, h, "host\tdns\t%s.252 %s.253", lan, lan);
 	say(f, h, "host\tdomain\tcorp.example");
 	say(f, h, "host\tdirectory\tyes");
+	if (has_array(f))
+		shared_disks_simulate(f, h);
+	say(f, h, "disk\t5000c5005e1a7e%02zx\t%llu\tempty", h, 8ULL << 40); /* its own */
 	if (!hyperv) {
 		say(f, h, "host\twatchdog\tiTCO_wdt");
 		say(f, h, "host\tbmc\tyes");
@@ -99,15 +117,20 @@ portal_simulate(struct findings *f)
 	struct found_target *t;
 
 	t = findings_target(f, "iqn.2000-01.com.synology:NAS.Target-1.5e1a7ed");
-	vec_push(&t->luns, ((struct found_lun){ 1, 500ULL << 30, true, "" }));
-	vec_push(&t->luns, ((struct found_lun){ 2, 1ULL << 30, true, "" }));
+	vec_push(&t->luns, ((struct found_lun){ 1, 500ULL << 30, true, "", "" }));
+	vec_push(&t->luns, ((struct found_lun){ 2, 1ULL << 30, true, "", "" }));
 	t = findings_target(f, "iqn.2000-01.com.synology:NAS.Backup.5e1a7ed");
-	vec_push(&t->luns, ((struct found_lun){ 1, 2ULL << 40, false, "ext4 backup" }));
+	vec_push(&t->luns, ((struct found_lun){ 1, 2ULL << 40, false, "ext4 backup", "" }));
 }
 
 void
 site_simulate(struct findings *f, enum site_part part)
 {
+	if (part == SITE_ARRAY) {
+		(void)vec_add(&f->hosts);
+		shared_disks_simulate(f, 0);
+		findings_share_disks(f);
+	}
 	for (size_t h = 0; h < f->hosts.n; h++)
 		if (part == SITE_MACHINES)
 			machine_simulate(f, h);

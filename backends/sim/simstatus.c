@@ -6,6 +6,7 @@
 #include "backends/sim/simload.h"
 #include "backends/sim/simversions.h"
 #include "engine/model/networks.h"
+#include "engine/model/target.h"
 
 enum { ROOT_MIB = 410 * 1024 };
 
@@ -156,17 +157,35 @@ space_row(struct exec *e, const char *kind, const char *name, unsigned long long
 	    mib ? strtoull(mib, NULL, 10) : used < size_mib ? size_mib - used : 0, size_mib);
 }
 
+/* A simulated attached LUN has two paths. */
+static void
+paths_row(struct exec *e, const struct lun *l)
+{
+	const struct sim *s = e->on->sim;
+	const struct target *t = model_target(s->model, l->target);
+	const char *cut = sim_world_get(&s->world, "cut", e->on->name);
+	CLEAN_STR lost = STR_INIT(4096);
+	struct node_paths paths;
+
+	target_paths(s->model, t, model_node(s->model, e->on->name), &paths);
+	size_t all = t->kind == TARGET_ATTACHED ? 2 : paths.n, up = all;
+
+	for (const struct node_path *p = paths.at; cut && p < paths.at + paths.n; p++)
+		if (p->nic && (word_in(cut, p->nic->name) || word_in(cut, p->portal.address)))
+			str_addf(&lost, "%s%s (%s)", up-- < all ? ", " : "\t", p->portal.address,
+				 p->nic->name);
+	ROW(e, "paths\t%s\t%zu\t%zu%s", l->name, up, all, str_text(&lost));
+}
+
 static void
 lun_rows(struct exec *e, const struct lun *l)
 {
 	const struct sim *s = e->on->sim;
-	const struct target *t = model_target(s->model, l->target);
 	CLEANUP(freep) char *key = xasprintf("cluster/storage(%s)", l->name);
 	const char *bytes = simvalues_applied(s, key, "lun.size");
 	CLEANUP(freep) char *fact = xasprintf("lun.connected(%s,%s)", e->on->name, l->name);
 	bool is_new = !s->model->cluster.adopted && !sim_world_has(&s->world, "fact", fact);
 	bool lost = is_new || simcluster_lun_is_lost(s, l);
-	int paths = t && *t->portal2 ? 2 : 1;
 
 	/* Linux nodes report the LUNs of the cluster, Hyper-V nodes those of the file. */
 	if (is_new && s->model->cluster.platform == PLATFORM_LINUX)
@@ -174,7 +193,7 @@ lun_rows(struct exec *e, const struct lun *l)
 	ROW(e, "lun\t%s\t%s\t%s", l->name, e->on->name, lost ? "lost" : "ok");
 	if (lost)
 		return;
-	ROW(e, "paths\t%s\t%d\t%d", l->name, paths, paths);
+	paths_row(e, l);
 	if (l->use != LUN_QUORUM && l->size)
 		space_row(e, "lun", l->name, (bytes ? strtoull(bytes, NULL, 10) : l->size) >> 20);
 }

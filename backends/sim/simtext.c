@@ -19,6 +19,7 @@ sim_place(const struct model *m, const struct task *t, const char *word, size_t 
 		{ "portal", portal },		    { "target", target ? target->name : "-" },
 		{ "lun", t->lun ? t->lun->name : "-" }, { "vm", t->vm ? t->vm->name : "-" },
 		{ "cluster", m->cluster.address },  { "domain", m->domain.name },
+		{ "wwid", t->lun ? t->lun->wwid : "" },
 	};
 
 	if (t->node)

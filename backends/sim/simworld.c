@@ -240,7 +240,8 @@ sim_world_needs_hold(const struct sim_world *w, const struct task *t)
 	vec_each(f, &t->step->needs) {
 		/* Nothing fails for lack of a test, and --proofs=later runs the tests last. */
 		bool optional = f->all || str_ends(f->name, ".proven");
-		const char *text = optional ? NULL : task_fact(a, f, t);
+		bool unprobed = t->lun && *t->lun->wwid && !strcmp(f->name, "lun.probed");
+		const char *text = optional || unprobed ? NULL : task_fact(a, f, t);
 
 		if (text && !strchr(text, '*') && !sim_world_has(w, "fact", text))
 			hold = false;
@@ -370,7 +371,7 @@ world_load_line(struct sim_world *w, char *line)
 					     "mark\t", "row\t", "applied\t", "booted\t",
 					     "unreachable\t", "guest\t", "paused\t", "lost\t",
 					     "had\t", "mute\t", "panics\t",
-					     "unplugged\t", "hypervisor\t", "free\t",
+					     "unplugged\t", "cut\t", "hypervisor\t", "free\t",
 					     "reports\t", "diskless\t", "slow\t", "dies\t",
 					     "crashed\t", NULL };
 	bool there = *line != '-';

@@ -8,6 +8,7 @@
 #include <strings.h>
 #include "base/nls.h"
 #include "engine/model/field.h"
+#include "engine/model/target.h"
 
 #define SFTP_USER "([A-Za-z0-9_][A-Za-z0-9._-]*@)?"
 #define SFTP_HOST "[A-Za-z0-9][A-Za-z0-9._-]*"
@@ -274,7 +275,7 @@ target_has_name(const struct model *m, const struct target *t, const char *host)
 
 	if (n)
 		model_node_address(n, address);
-	return !strcmp(host, t->portal) || !strcmp(host, t->portal2) || !strcmp(host, address) ||
+	return target_iqn_at(t, host) || !strcmp(host, address) ||
 	       !strcasecmp(host, t->node) || !strcasecmp(host, t->name);
 }
 

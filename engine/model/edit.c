@@ -6,6 +6,7 @@
 #include "base/nls.h"
 #include "engine/model/renumber.h"
 #include "engine/model/setting.h"
+#include "engine/model/target.h"
 #include "engine/model/typed.h"
 
 enum { VALUE_MAX = 16384, DEMO_MEMORY = 64 << 20 };
@@ -125,6 +126,12 @@ followers_change(struct model *m, const struct field *f, void *object, const cha
 	} else if (field_among(f, "target.kind") && t->kind == TARGET_NAS && *t->node) {
 		t->node[0] = '\0';
 		str_addf(told, "%s\n", _("A NAS has no storage server: that setting was cleared."));
+	} else if (field_among(f, "target.kind") && t->kind == TARGET_ATTACHED) {
+		for (const struct field *own = fields; own < fields + nfields; own++)
+			if (own->section == SECTION_TARGET && word_in(TARGET_ISCSI_KEYS, own->key))
+				field_set(own, m, t, "", NULL);
+		str_addf(told, "%s\n",
+			 _("The iSCSI settings were cleared. Give each LUN its WWID."));
 	}
 }
 

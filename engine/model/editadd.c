@@ -130,8 +130,10 @@ target_propose(const struct model *m, struct target *t, long like)
 	if (other == t || t->kind == TARGET_NAS)
 		return;
 	t->kind = other->kind;
+	if (t->kind == TARGET_ATTACHED)
+		return;
 	str_put(t->node, sizeof t->node, other->node);
-	str_put(t->portal, sizeof t->portal, other->portal);
+	memmove(t->portals, other->portals, sizeof t->portals);
 	str_put(t->probe_via, sizeof t->probe_via, other->probe_via);
 	snprintf(iqn, sizeof iqn, "%.*s:%s", (int)strcspn(other->iqn, ":"), other->iqn, t->name);
 	field_set(field_in(SECTION_TARGET, "iqn"), (struct model *)(uintptr_t)m, t, iqn, NULL);
@@ -141,7 +143,8 @@ static bool
 number_is_taken(const struct model *m, const struct lun *l)
 {
 	for (const struct lun *other = m->luns.at; other < l; other++)
-		if (other->number == l->number && !strcmp(other->target, l->target))
+		if (!*other->wwid && other->number == l->number &&
+		    !strcmp(other->target, l->target))
 			return true;
 	return false;
 }

@@ -12,6 +12,7 @@
 #include "engine/model/hyperv.h"
 #include "engine/model/netdev.h"
 #include "engine/model/source.h"
+#include "engine/model/target.h"
 
 const char *const section_names[SECTION__COUNT] = {
 	[SECTION_CLUSTER] = "cluster", [SECTION_DOMAIN] = "domain",
@@ -26,7 +27,7 @@ static const char *const presences[] = { "present", "leaving", NULL };
 static const char *const data_presences[] = { "present", "leaving", "erased", NULL };
 static const char *const net_uses[] = { "enterprise", "heartbeat", "storage", NULL };
 static const char *const roles[] = { "dc", "storage", "hypervisor", NULL };
-static const char *const target_kinds[] = { "lio", "windows", "starwind", "nas", NULL };
+static const char *const target_kinds[] = { "lio", "windows", "starwind", "nas", "attached", NULL };
 static const char *const lun_uses[] = { "vm", "quorum", "data", NULL };
 static const char *const offline_actions[] = { "save", "shutdown", "forced", "off", NULL };
 static const char *const overcommits[] = { "auto", "refuse", "allow", NULL };
@@ -239,19 +240,23 @@ const struct field fields[] = {
 	  FIELD_ITEMS, MEMBER(node, links), .prefix = "link.", .check_item = netdev_check_item },
 
 	{ SECTION_TARGET, "name", N_("Target"),
-	  N_("The name of this iSCSI target in the cluster file."),
+	  N_("The name of this target in the cluster file."),
 	  FIELD_NAME, MEMBER(target, name), .required = true, .check = check_word, .title = true },
 	{ SECTION_TARGET, "kind", N_("Kind"),
-	  N_("The type of target: lio (Linux), windows, starwind, or nas (set up by hand)."),
+	  N_("The type of target: lio (Linux), windows, starwind, nas (iSCSI, set up by hand), or attached (SAS, Fibre Channel)."),
 	  FIELD_CHOICE, MEMBER(target, kind), .fallback = "lio", .fallback_hyperv = "windows",
-	  .choices = target_kinds },
+	  .choices = target_kinds, .check = target_check_kind },
 	{ SECTION_TARGET, "node", N_("Storage server"),
 	  N_("The machine that serves this target. Empty for a NAS."),
 	  FIELD_NAME, MEMBER(target, node), REFERS(SECTION_NODE) },
-	{ SECTION_TARGET, "iqn", N_("Target name"), N_("The target's IQN."),
-	  FIELD_IQN, MEMBER(target, iqn), .required = true },
-	{ SECTION_TARGET, "portal", N_("Portal"), N_("The IP address that initiators connect to."),
-	  FIELD_ADDR, MEMBER(target, portal), .required = true },
+	{ SECTION_TARGET, "iqn", N_("Target name"),
+	  N_("The target's IQN, or one for each portal in the same order."),
+	  FIELD_IQN, MEMBER(target, iqns), .required = true, .unless_attached = true,
+	  .list = PORTALS_MAX },
+	{ SECTION_TARGET, "portal", N_("Portal"),
+	  N_("The IP addresses that initiators connect to: up to eight, separated by spaces."),
+	  FIELD_ADDR, MEMBER(target, portals), .required = true, .unless_attached = true,
+	  .list = PORTALS_MAX },
 	{ SECTION_TARGET, "port", N_("Port"), N_("The portal's TCP port."),
 	  FIELD_U16, MEMBER(target, port), .fallback = "3260", .min = 1, .max = 65535 },
 	{ SECTION_TARGET, "path", N_("Backing folder"),
@@ -271,7 +276,7 @@ const struct field fields[] = {
 	  N_("leaving: apply removes the target from the cluster and keeps its data."),
 	  FIELD_CHOICE, MEMBER(target, state), .fallback = "present", .choices = presences },
 	{ SECTION_TARGET, "portal2", N_("Second portal"),
-	  N_("The target's address in a second network. The nodes then use both paths (multipath)."),
+	  N_("One more portal. It has the same effect as a further address in portal."),
 	  FIELD_ADDR, MEMBER(target, portal2) },
 	{ SECTION_TARGET, "cache", N_("Write cache"),
 	  N_("For a NAS. safe: you have checked that a power loss cannot lose confirmed writes."),
@@ -285,7 +290,7 @@ const struct field fields[] = {
 	{ SECTION_LUN, "target", N_("Target"), N_("The target that serves this LUN."),
 	  FIELD_NAME, MEMBER(lun, target), .required = true, REFERS(SECTION_TARGET) },
 	{ SECTION_LUN, "number", N_("Number"), N_("The LUN number on its target, from 0."),
-	  FIELD_U16, MEMBER(lun, number), .required = true, .max = 255 },
+	  FIELD_U16, MEMBER(lun, number), .required = true, .unless_attached = true, .max = 255 },
 	{ SECTION_LUN, "size", N_("Size"), N_("The LUN's size, such as 64 MiB, 4 GiB or 2 TiB."),
 	  FIELD_SIZE, MEMBER(lun, size), .required = true, .min = 1 << 20, .max = 1ULL << 50,
 	  .check = check_sectors },
@@ -307,6 +312,9 @@ const struct field fields[] = {
 	{ SECTION_LUN, "csv", N_("Shared volume"),
 	  N_("yes: a Cluster Shared Volume, which holds several VMs and needs no drive letter."),
 	  FIELD_BOOL, MEMBER(lun, csv), .fallback = "no", .when = on_hyperv },
+	{ SECTION_LUN, "wwid", N_("WWID"),
+	  N_("The identifier of a LUN on an attached target: 16 or 32 hexadecimal digits."),
+	  FIELD_WWID, MEMBER(lun, wwid) },
 
 	{ SECTION_VM, "name", N_("Virtual machine"), N_("The VM's name: any text."),
 	  FIELD_NAME, MEMBER(vm, name), .required = true, .title = true },

@@ -18,6 +18,7 @@ enum field_type {
 	FIELD_ADDR,   /* IPv4 or IPv6 address, no prefix */
 	FIELD_CIDR,   /* address/prefix */
 	FIELD_IQN,
+	FIELD_WWID,
 	FIELD_PATH,
 	FIELD_SIZE,   /* uint64_t bytes; "4 GiB", "64M" */
 	FIELD_U16,
@@ -62,6 +63,8 @@ struct field {
 	const char *prefix;
 	int (*check_item)(const char *name, const char *text, struct err *err);
 	bool unless_adopted; /* required, but a cluster that was found may lack it */
+	bool unless_attached; /* required for iSCSI only */
+	size_t list; /* the member is an array of so many texts, which the file has as words */
 };
 
 extern const struct field fields[];
@@ -79,7 +82,8 @@ void field_get(const struct field *f, const void *object, struct str *out);
  * An empty text stands for the default. */
 int field_set(const struct field *f, struct model *m, void *object, const char *text,
 	      struct err *err);
-bool field_is_required(const struct field *f, const struct model *m);
+/* The object may be NULL. */
+bool field_is_required(const struct field *f, const struct model *m, const void *object);
 /* The values of a setting with a prefix: the name of the i-th, NULL after the last; the text of one, nothing
  * where it or the object is not there. An empty text removes one. line: "NAME = TEXT". */
 const char *field_item_name(const struct field *f, const void *object, size_t i);

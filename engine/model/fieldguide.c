@@ -6,6 +6,7 @@
 
 #include "base/nls.h"
 #include "engine/model/domain.h"
+#include "engine/model/target.h"
 
 bool
 field_among(const struct field *f, const char *ids)
@@ -31,6 +32,13 @@ field_unused(const struct field *f, const struct model *m, const void *object)
 	bool nas = f->section == SECTION_TARGET &&
 		   ((const struct target *)object)->kind == TARGET_NAS;
 
+	if (f->section == SECTION_TARGET &&
+	    ((const struct target *)object)->kind == TARGET_ATTACHED)
+		return word_in("name kind state cache", f->key) ? NULL : _("iSCSI only");
+	if (field_among(f, "lun.number lun.serial") && lun_is_attached(m, object))
+		return _("iSCSI only");
+	if (field_among(f, "lun.wwid") && !lun_is_attached(m, object))
+		return _("attached only");
 	if (hyperv && field_among(f, "cluster.token cluster.watchdog cluster.msgwait quorum.vote"))
 		return _("Linux only");
 	if (!hyperv && field_among(f, "lun.letter"))
@@ -69,7 +77,7 @@ static const char *const word_meanings[][2] = {
 	{ "none", N_("none: no domain (Linux only)") },
 	{ "linux", "Linux" }, { "hyperv", "Hyper-V" },
 	{ "nas", "NAS" }, { "windows", "Windows" }, { "starwind", "StarWind" },
-	{ "lio", "LIO" },
+	{ "lio", "LIO" }, { "attached", "SAS/FC" },
 	{ "synology", "Synology" }, { "qnap", "QNAP" }, { "truenas", "TrueNAS" },
 };
 
@@ -132,6 +140,6 @@ field_offers(const struct field *f, const struct model *m, struct offers *out)
 		summary_add(&summary, f->to, object);
 		offers_add(out, name, "%s (%s)", name, str_text(&summary));
 	}
-	if (f->refers && !field_is_required(f, m))
+	if (f->refers && !field_is_required(f, m, NULL))
 		offers_add(out, "", "%s", _("(none)"));
 }

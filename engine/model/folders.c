@@ -104,7 +104,7 @@ folders_check(const struct model *m, struct notes *notes)
 
 	vm_folder_check(m, notes);
 	vec_each(t, &m->targets)
-		if (t->kind != TARGET_NAS)
+		if (t->kind != TARGET_NAS && t->kind != TARGET_ATTACHED)
 			target_folder_check(m, t, notes);
 }
 

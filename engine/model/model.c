@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "engine/model/address.h"
 #include "engine/model/field.h"
+#include "engine/model/target.h"
 
 static const char *const world_sentences[WORLD__COUNT] = {
 	N_("real machines"),
@@ -191,8 +192,8 @@ model_node_iqn(const struct model *m, const struct node *n, char out[IQN_SIZE])
 {
 	const char *pattern = m->cluster.iqn_prefix;
 
-	if (!*pattern && m->targets.n)
-		pattern = m->targets.at[0].iqn;
+	if (!*pattern)
+		pattern = targets_first_iqn(m);
 	if (n->iqn[0] || !*pattern) {
 		str_put(out, IQN_SIZE, n->iqn);
 		return;

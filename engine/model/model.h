@@ -18,6 +18,8 @@ enum {
 	PATH_SIZE = 256,
 	NODES_MAX = 64,     /* planned and tested up to here; corosync's own limit is lower */
 	NICS_MAX = 12,
+	PORTALS_MAX = 8,
+	WWID_SIZE = 33,
 	ITEMS_MAX = 24,
 	MAILBOXES_MAX = 3, /* of SBD */
 	NIC_NAME_MAX = 44, /* bytes: with "nic." it is a key of the cluster file */
@@ -38,7 +40,7 @@ enum node_role { /* bits */
 enum net_use { NET_ENTERPRISE, NET_HEARTBEAT, NET_STORAGE };
 enum nic_role { NIC_PLAIN, NIC_MANAGE, NIC_SWITCH };
 enum lun_use { LUN_VM, LUN_QUORUM, LUN_DATA };
-enum target_kind { TARGET_LIO, TARGET_WINDOWS, TARGET_STARWIND, TARGET_NAS };
+enum target_kind { TARGET_LIO, TARGET_WINDOWS, TARGET_STARWIND, TARGET_NAS, TARGET_ATTACHED };
 enum login_shell { SHELL_SH, SHELL_POWERSHELL };
 
 /* The lines "link.NAME = TEXT" of a section, and their like. */
@@ -123,9 +125,14 @@ struct target {
 	char name[NAME_SIZE];
 	enum target_kind kind;
 	char node[NAME_SIZE]; /* the storage node that serves it; "" for a NAS */
-	char iqn[IQN_SIZE];
-	char portal[ADDR_SIZE]; /* address without port */
-	char portal2[ADDR_SIZE]; /* of a second path, or "" */
+	/* Two lists, read with target_portals(). The admin host uses the first entry of each. */
+	union {
+		char iqns[PORTALS_MAX][IQN_SIZE], iqn[IQN_SIZE];
+	};
+	union {
+		char portals[PORTALS_MAX][ADDR_SIZE], portal[ADDR_SIZE]; /* without the port */
+	};
+	char portal2[ADDR_SIZE]; /* one more, or "" */
 	uint16_t port;          /* 3260 */
 	char path[PATH_SIZE];   /* folder of the backing stores */
 	char chap_user[NAME_SIZE]; /* "" = no CHAP; the secret is asked as chap.<name> */
@@ -146,6 +153,7 @@ struct lun {
 	char letter[4];  /* hyperv: V, Q */
 	bool csv;        /* hyperv: a Cluster Shared Volume */
 	char label[NAME_SIZE];
+	char wwid[WWID_SIZE];   /* of an attached LUN, as wwid_parse() leaves it; else "" */
 	char serial[NAME_SIZE]; /* unit serial number; made from cluster and name when empty */
 	enum presence state;
 	int line;

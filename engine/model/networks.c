@@ -4,6 +4,7 @@
 #include "base/nls.h"
 #include "engine/model/address.h"
 #include "engine/model/field.h"
+#include "engine/model/target.h"
 
 static bool
 is_member(const struct node *n)
@@ -156,11 +157,13 @@ networks_warn(const struct model *m, struct notes *notes)
 	heartbeat_warn(m, notes);
 	gateway_warn(m, notes);
 	vec_each(t, &m->targets) {
-		if (t->chap_user[0] || t->state != PRESENT)
+		if (t->chap_user[0] || t->state != PRESENT || t->kind == TARGET_ATTACHED)
 			continue;
-		bool on_lan = portal_warn(m, t, "portal", t->portal, notes);
+		struct portals all = target_portals(t);
+		bool on_lan = false;
 
-		on_lan |= portal_warn(m, t, "portal2", t->portal2, notes);
+		for (size_t i = 0; i < all.n; i++)
+			on_lan |= portal_warn(m, t, all.at[i].key, all.at[i].address, notes);
 		if (!on_lan && !*t->node && !m->cluster.adopted)
 			notes_add(notes, model_line(m, SECTION_TARGET, t->name, ""),
 				  _("Turn CHAP on there, and set chap_user."),

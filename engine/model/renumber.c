@@ -57,7 +57,8 @@ slots_find(struct renumbering *r)
 		slot_add_loose(r, n->ssh.host, NET_ENTERPRISE);
 	}
 	vec_each(t, &r->m->targets) {
-		slot_add_loose(r, t->portal, NET_STORAGE);
+		for (size_t i = 0; i < PORTALS_MAX; i++)
+			slot_add_loose(r, t->portals[i], NET_STORAGE);
 		slot_add_loose(r, t->portal2, NET_STORAGE);
 	}
 	slot_add_loose(r, r->m->cluster.address, NET_ENTERPRISE);

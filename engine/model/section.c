@@ -1,4 +1,5 @@
 /* Finds settings in their table, and sections and their lines in a model. */
+#include "engine/model/target.h"
 #include "engine/model/field.h"
 
 #include <string.h>
@@ -16,9 +17,22 @@ field_in(enum section s, const char *key)
 	return NULL;
 }
 
-bool
-field_is_required(const struct field *f, const struct model *m)
+/* A LUN's target may come later in the file. */
+static bool
+object_is_attached(const struct model *m, enum section s, const void *object)
 {
+	if (s == SECTION_TARGET)
+		return ((const struct target *)object)->kind == TARGET_ATTACHED;
+	const struct lun *l = object;
+
+	return *l->wwid || lun_is_attached(m, l);
+}
+
+bool
+field_is_required(const struct field *f, const struct model *m, const void *object)
+{
+	if (f->unless_attached && object && object_is_attached(m, f->section, object))
+		return false;
 	return f->required && !(f->unless_adopted && m->cluster.adopted);
 }
 

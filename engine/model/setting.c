@@ -10,6 +10,7 @@
 #include "engine/model/address.h"
 #include "engine/model/field.h"
 #include "engine/model/setting.h"
+#include "engine/model/target.h"
 
 enum { SETTING_MAX = 16384 };
 
@@ -308,6 +309,16 @@ put_iqn(const struct field *f, void *at, const char *text, struct err *err)
 }
 
 static int
+put_wwid(const struct field *f, void *at, const char *text, struct err *err)
+{
+	(void)f;
+	if (wwid_parse(text, at))
+		return 0;
+	return setting_reject(err, _("Write its 16 or 32 hexadecimal digits."),
+			      _("'%.80s' is not a WWID"), text);
+}
+
+static int
 put_size(const struct field *f, void *at, const char *text, struct err *err)
 {
 	uint64_t bytes;
@@ -464,13 +475,43 @@ static const struct setting_type {
 	[FIELD_BOOL] = { put_bool, show_bool },
 	[FIELD_CHOICE] = { put_choice, show_choice },
 	[FIELD_ROLES] = { put_roles, show_roles },
+	[FIELD_WWID] = { put_wwid, show_text },
 };
+
+static int
+put_list(const struct field *f, void *at, const char *text, struct err *err)
+{
+	CLEANUP(freep) char *all = xcalloc(1, f->size);
+	struct field one = *f;
+
+	one.size = f->size / f->list;
+	for (size_t i = 0, n; (n = word_next(&text)) || !i; text += n, i++) {
+		CLEANUP(freep) char *word = xstrndup(text, n);
+
+		if (i == f->list)
+			return setting_reject(err, _("Shorten the list."),
+					      _("the list has more than %zu entries"), f->list);
+		if (setting_types[f->type].put(&one, all + i * one.size, word, err))
+			return E_INPUT;
+	}
+	memcpy(at, all, f->size);
+	return 0;
+}
+
+static void
+show_list(const struct field *f, const char *at, struct str *out)
+{
+	for (size_t i = 0; i < f->list && *at; i++, at += f->size / f->list)
+		str_addf(out, "%s%s", i ? " " : "", at);
+}
 
 void
 field_get(const struct field *f, const void *object, struct str *out)
 {
 	if (f->prefix)
 		items_get(f, object, out);
+	else if (f->list)
+		show_list(f, (const char *)object + f->offset, out);
 	else
 		setting_types[f->type].show(f, (const char *)object + f->offset, out);
 }
@@ -491,7 +532,7 @@ field_equal(const struct field *f, const void *a, const void *b)
 static int
 field_put(const struct field *f, struct model *m, void *object, const char *text, struct err *err)
 {
-	if (!*text && field_is_required(f, m)) {
+	if (!*text && field_is_required(f, m, object)) {
 		err_set(err, E_INPUT, _("a value is missing"));
 		err_hint(err, "%s", _(f->help));
 		return E_INPUT;
@@ -504,6 +545,8 @@ field_put(const struct field *f, struct model *m, void *object, const char *text
 	}
 	if (f->check && f->check(m, object, text, err))
 		return E_INPUT;
+	if (f->list)
+		return put_list(f, (char *)object + f->offset, text, err);
 	return setting_types[f->type].put(f, (char *)object + f->offset, text, err);
 }
 

@@ -6,6 +6,7 @@
 #include <string.h>
 #include "base/str.h"
 #include "engine/model/address.h"
+#include "engine/model/target.h"
 
 enum { TRIES = 65536 };
 
@@ -59,8 +60,12 @@ is_taken(const struct model *m, const struct addr *a)
 		taken |= is_same(vm->address, a);
 	vec_each(net, &m->networks)
 		taken |= is_same(net->gateway, a);
-	vec_each(t, &m->targets)
-		taken |= is_same(t->portal, a) || is_same(t->portal2, a);
+	vec_each(t, &m->targets) {
+		struct portals all = target_portals(t);
+
+		for (size_t i = 0; i < all.n; i++)
+			taken |= is_same(all.at[i].address, a);
+	}
 	vec_each(f, &m->fences)
 		taken |= is_same(items_text(&f->params, "ip"), a);
 	return taken;

@@ -18,6 +18,7 @@
 #include "engine/model/netdev.h"
 #include "engine/model/networks.h"
 #include "engine/model/sense.h"
+#include "engine/model/target.h"
 #include "engine/model/wish.h"
 
 enum { NETBIOS_MAX = 15, WITNESS_MIN = 512 << 20 };
@@ -352,35 +353,12 @@ check_nodes(struct validation *v)
 
 /* ---- storage and virtual machines ----------------------------------------------------- */
 
-static bool
-node_has_address(const struct node *n, const char *text)
-{
-	struct addr a, b;
-
-	for (size_t i = 0; addr_parse(text, &a) && i < n->nnics; i++)
-		if (addr_parse(n->nics[i].address, &b) && addr_equal(&a, &b))
-			return true;
-	return false;
-}
-
 static void
 check_target(struct validation *v, const struct target *t)
 {
 	const struct node *n = model_node(v->m, t->node);
-	const struct target *other;
 
-	for (other = v->m->targets.at; other < t; other++)
-		if (t->iqn[0] && strcmp(t->iqn, other->iqn) == 0)
-			notes_add(&v->notes, model_line(v->m, SECTION_TARGET, t->name, "iqn"),
-				  _("Give each target its own IQN."),
-				  _("target '%s' has the same IQN as '%s' (line %d)"), t->name,
-				  other->name,
-				  model_line(v->m, SECTION_TARGET, other->name, "iqn"));
-	if (t->kind != TARGET_NAS && strpbrk(t->iqn, "ABCDEFGHIJKLMNOPQRSTUVWXYZ"))
-		notes_add(&v->notes, model_line(v->m, SECTION_TARGET, t->name, "iqn"),
-			  _("Write it in lower case, such as iqn.2026-11.lan.cluster:nas."),
-			  _("'%.80s' is not an iSCSI name"), t->iqn);
-	if (!t->node[0] && t->kind != TARGET_NAS)
+	if (!t->node[0] && t->kind != TARGET_NAS && t->kind != TARGET_ATTACHED)
 		notes_add(&v->notes, model_line(v->m, SECTION_TARGET, t->name, "node"),
 			  _("Write node = NAME, or kind = nas if you set it up by hand."),
 			  _("target '%s' has no storage server"), t->name);
@@ -389,14 +367,6 @@ check_target(struct validation *v, const struct target *t)
 		notes_add(&v->notes, model_line(v->m, SECTION_TARGET, t->name, "node"),
 			  _("Add storage to its roles."),
 			  _("machine '%s' does not have the role storage"), n->name);
-	if (n && !node_has_address(n, t->portal))
-		notes_add(&v->notes, model_line(v->m, SECTION_TARGET, t->name, "portal"),
-			  _("Use the machine's address in the storage network."),
-			  _("portal %s is not an address of machine '%s'"), t->portal, n->name);
-	if (t->portal2[0] && (!strcmp(t->portal, t->portal2) || (n && !node_has_address(n, t->portal2))))
-		notes_add(&v->notes, model_line(v->m, SECTION_TARGET, t->name, "portal2"),
-			  _("Use the machine's address in another storage network."),
-			  _("%s cannot be the second portal of target '%s'"), t->portal2, t->name);
 	if (n && n->state == LEAVING && t->state == PRESENT)
 		notes_add(&v->notes, model_line(v->m, SECTION_TARGET, t->name, "node"),
 			  _("Write state = leaving in the target's section too, or serve it from "
@@ -409,8 +379,8 @@ check_target(struct validation *v, const struct target *t)
 static bool
 check_lun_pair(struct validation *v, const struct lun *l, const struct lun *other)
 {
-	bool number = l->number == other->number && l->target[0] &&
-		      strcmp(l->target, other->target) == 0;
+	bool number = l->number == other->number && l->target[0] && !*l->wwid && !*other->wwid &&
+		      !lun_is_attached(v->m, l) && strcmp(l->target, other->target) == 0;
 	bool letter = l->letter[0] && strcmp(l->letter, other->letter) == 0;
 	bool serial = l->serial[0] && strcmp(l->serial, other->serial) == 0;
 
@@ -580,6 +550,7 @@ model_validate(const struct model *m, note_fn note, void *ctx)
 	check_networks(&v);
 	check_nodes(&v);
 	check_other_addresses(&v);
+	targets_check(m, &v.notes);
 	vec_each(t, &m->targets)
 		check_target(&v, t);
 	check_luns(&v);

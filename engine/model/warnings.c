@@ -13,6 +13,7 @@
 #include "engine/model/names.h"
 #include "engine/model/networks.h"
 #include "engine/model/source.h"
+#include "engine/model/target.h"
 
 static void
 remark_add(void *ctx, int line, const struct err *err)
@@ -80,7 +81,7 @@ initiator_warn(const struct model *m, const struct node *n, struct notes *notes)
 	vec_each(t, &m->targets) {
 		size_t len = strcspn(t->iqn, ":");
 
-		if (len == strcspn(iqn, ":") && strncasecmp(t->iqn, iqn, len) == 0)
+		if (!len || (len == strcspn(iqn, ":") && strncasecmp(t->iqn, iqn, len) == 0))
 			continue;
 		notes_add(notes, model_line(m, SECTION_NODE, n->name, ""),
 			  _("Set iqn_prefix in [cluster] to the part of its current initiator name before the colon."),
@@ -117,6 +118,7 @@ model_warn(struct model *m)
 	hyperv_warn(m, &notes);
 	names_warn(m, &notes);
 	networks_warn(m, &notes);
+	targets_warn(m, &notes);
 	vec_each(n, &m->nodes)
 		initiator_warn(m, n, &notes);
 	for (size_t i = 0; i < m->vms.n; i++) {

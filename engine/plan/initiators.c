@@ -5,6 +5,7 @@
 #include <string.h>
 #include <strings.h>
 #include "base/alloc.h"
+#include "engine/model/target.h"
 
 static const char key[] = "cluster.iqn_prefix";
 
@@ -27,7 +28,7 @@ first_known_target(const struct values *v, const struct model *m)
 		vec_each(l, &m->luns) {
 			CLEANUP(freep) char *wwid = xasprintf("lun.wwid(%s)", l->name);
 
-			if (!strcmp(l->target, t->name) && values_is_pinned(v, wwid))
+			if (*t->iqn && !strcmp(l->target, t->name) && values_is_pinned(v, wwid))
 				return t->iqn;
 		}
 	return NULL;
@@ -45,7 +46,7 @@ initiators_recall(struct model *m, const char *pins_path)
 
 	if (!kept)
 		kept = first_known_target(v, m);
-	if (kept && !same_prefix(kept, m->targets.at[0].iqn)) {
+	if (kept && !same_prefix(kept, targets_first_iqn(m))) {
 		CLEANUP(freep) char *prefix = xstrndup(kept, strcspn(kept, ":"));
 
 		str_put(m->cluster.iqn_prefix, sizeof m->cluster.iqn_prefix, prefix);
@@ -60,10 +61,10 @@ initiators_pin(struct values *v, const struct model *m)
 	const struct target *t;
 	bool needed = kept != NULL;
 
-	if (!*used && m->targets.n)
-		used = m->targets.at[0].iqn;
+	if (!*used)
+		used = targets_first_iqn(m);
 	vec_each(t, &m->targets)
-		needed |= !same_prefix(t->iqn, m->targets.at[0].iqn);
+		needed |= *t->iqn && !same_prefix(t->iqn, targets_first_iqn(m));
 	if (!needed || !*used || (kept && same_prefix(kept, used)))
 		return false;
 	CLEANUP(freep) char *prefix = xstrndup(used, strcspn(used, ":"));

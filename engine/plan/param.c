@@ -14,6 +14,7 @@
 #include "engine/model/networks.h"
 #include "engine/model/source.h"
 #include "engine/model/stops.h"
+#include "engine/model/target.h"
 #include "engine/model/upload.h"
 #include "engine/model/wish.h"
 #include "engine/plan/demoguest.h"
@@ -126,6 +127,45 @@ derive_console_iqn(const struct scope *sc, struct str *out)
 
 	model_console_iqn(sc->target, text);
 	str_add(out, text);
+}
+
+static void
+derive_first_iqn(const struct scope *sc, struct str *out)
+{
+	str_add(out, sc->target->iqn);
+}
+
+static void
+derive_first_portal(const struct scope *sc, struct str *out)
+{
+	str_add(out, sc->target->portal);
+}
+
+static void
+derive_portals(const struct scope *sc, struct str *out)
+{
+	struct portals all = target_portals(sc->target);
+
+	for (size_t i = 0; i < all.n; i++)
+		str_addf(out, "%s%s", i ? " " : "", all.at[i].address);
+}
+
+static void
+derive_multipath(const struct scope *sc, struct str *out)
+{
+	str_add(out, target_is_multipath(sc->m, sc->target) ? "yes" : "no");
+}
+
+static void
+derive_attached_only(const struct scope *sc, struct str *out)
+{
+	str_add(out, sc->m->targets.n && !*targets_first_iqn(sc->m) ? "yes" : "no");
+}
+
+static void
+derive_given_wwid(const struct scope *sc, struct str *out)
+{
+	str_add(out, sc->lun->wwid);
 }
 
 static void
@@ -277,7 +317,7 @@ derive_extras(const struct scope *sc, struct str *out)
 	str_add(out, *sc->m->backup.repository ? "backup " : "");
 	str_add(out, sc->m->backup.single_files ? "single-files " : "");
 	vec_each(t, &sc->m->targets)
-		str_add(out, *t->portal2 ? "multipath " : "");
+		str_add(out, target_is_multipath(sc->m, t) ? "multipath " : "");
 	vec_each(vm, &sc->m->vms)
 		hardware_extras_add(out, vm);
 	vec_each(f, &sc->m->fences)
@@ -369,6 +409,16 @@ const struct param param_derived[] = {
 	  .help = "gives on the quorum device's host, has on its clients, else none." },
 	{ "target.console_iqn", SECTION_TARGET, derive_console_iqn,
 	  .help = "The initiator name that the admin host uses for this target." },
+	{ "target.iqn", SECTION_TARGET, derive_first_iqn, .help = "The IQN at the first portal." },
+	{ "target.portal", SECTION_TARGET, derive_first_portal, .help = "The first portal." },
+	{ "target.portals", SECTION_TARGET, derive_portals,
+	  .help = "All portals, separated by spaces." },
+	{ "target.multipath", SECTION_TARGET, derive_multipath,
+	  .help = "yes if the nodes use multipath for this target, else no." },
+	{ "cluster.attached_only", SECTION_CLUSTER, derive_attached_only,
+	  .help = "yes if all targets are attached, so that no node needs iSCSI, else no." },
+	{ "lun.given_wwid", SECTION_LUN, derive_given_wwid,
+	  .help = "The WWID in the cluster file. Empty for an iSCSI LUN." },
 	{ "lun.serial", SECTION_LUN, derive_serial, .help = "The LUN's serial number." },
 	{ "lun.label", SECTION_LUN, derive_label, .help = "The LUN's label, or else its name." },
 	{ "lun.letter", SECTION_LUN, derive_letter,
@@ -377,7 +427,7 @@ const struct param param_derived[] = {
 	{ "lun.default_disk", SECTION_LUN, paramhyperv_default_disk,
 	  .help = "Hyper-V: the bytes of an empty disk on this LUN whose size is not given." },
 	{ "cluster.multipath", SECTION_CLUSTER, paramhyperv_multipath,
-	  .help = "The names of the targets that have two portals." },
+	  .help = "The names of the targets that are used with multipath." },
 	{ "vm.memory", SECTION_VM, derive_vm_memory, .help = "The VM's memory in bytes." },
 	{ "vm.disk", SECTION_VM, derive_vm_disk, .help = "The size of the VM's disk in bytes." },
 	{ 0 },
@@ -404,7 +454,7 @@ param_field(const char *id)
 	if (!f || f->section == SECTION_NETWORK || f->section == SECTION_FENCE || f->prefix ||
 	    str_starts(f->key, "ssh."))
 		return NULL;
-	return f;
+	return f->type == FIELD_WWID ? NULL : f; /* lun.wwid is what the nodes report */
 }
 
 bool

@@ -7,6 +7,7 @@
 #include "engine/model/address.h"
 #include "engine/model/hyperv.h"
 #include "engine/model/netdev.h"
+#include "engine/model/target.h"
 
 struct adapter {
 	char switch_name[PATH_SIZE];
@@ -158,7 +159,7 @@ paramhyperv_multipath(const struct scope *sc, struct str *out)
 	const struct target *t;
 
 	vec_each(t, &sc->m->targets)
-		if (*t->portal2)
+		if (target_is_multipath(sc->m, t))
 			str_addf(out, "%s%s", out->len ? " " : "", t->name);
 }
 

@@ -12,6 +12,8 @@
 #include "engine/model/upload.h"
 #include "engine/model/vmsection.h"
 #include "engine/model/wish.h"
+#include "engine/model/address.h"
+#include "engine/model/target.h"
 #include "engine/plan/paramhyperv.h"
 
 static void
@@ -174,10 +176,14 @@ list_portals(const struct scope *sc, struct str *out)
 	vec_each(t, &sc->m->targets) {
 		if (strcmp(t->node, sc->node->name) != 0 || t->state != PRESENT)
 			continue;
+		struct portals all = target_portals(t);
+
 		cell(out, t->name);
 		cell_number(out, t->port);
 		cell(out, t->portal);
-		cell(out, t->portal2);
+		cell(out, all.n > 1 ? all.at[1].address : "");
+		for (size_t i = 2; i < all.n; i++)
+			str_addf(out, " %s", all.at[i].address);
 		cell(out, t->probe_via);
 		cell(out, t->chap_user);
 		str_addc(out, '\n');
@@ -260,6 +266,38 @@ row(struct str *out, const char *first, const char *second)
 	cell(out, first);
 	cell(out, second);
 	str_addc(out, '\n');
+}
+
+static void
+list_paths(const struct scope *sc, struct str *out)
+{
+	struct node_paths paths;
+	const struct target *t;
+
+	vec_each(t, &sc->m->targets) {
+		target_paths(sc->m, t, sc->node, &paths);
+		for (const struct node_path *p = paths.at; p < paths.at + paths.n; p++) {
+			char source[ADDR_SIZE] = "";
+
+			if (p->bound)
+				addr_bare(source, sizeof source, p->nic->address);
+			cell(out, t->name);
+			cell(out, p->portal.iqn);
+			cell(out, p->portal.address);
+			cell_number(out, t->port);
+			row(out, p->nic ? p->nic->name : "", source);
+		}
+	}
+}
+
+static void
+list_attached(const struct scope *sc, struct str *out)
+{
+	const struct lun *l;
+
+	vec_each(l, &sc->m->luns)
+		if (*l->wwid)
+			row(out, l->name, l->wwid);
 }
 
 static void
@@ -435,10 +473,17 @@ const struct param param_tables[] = {
 	  "All LUNs.",
 	  "name target number use size letter label state" },
 	{ "targets", SECTION_CLUSTER, list_targets,
-	  "All iSCSI targets.",
+	  "All targets, with their first IQN and portal.",
 	  "name iqn portal port node kind" },
+	{ "luns.attached", SECTION_CLUSTER, list_attached,
+	  "The LUNs of attached targets.",
+	  "name wwid" },
+	{ "node.paths", SECTION_NODE, list_paths,
+	  "This node's iSCSI paths. A routed one has no NIC. The source is the NIC's address if "
+	  "the session must be bound to it.",
+	  "target iqn portal port nic source" },
 	{ "node.portals", SECTION_NODE, list_portals,
-	  "The iSCSI targets that this node serves.",
+	  "The iSCSI targets that this node serves. portal2 has all further portals.",
 	  "name port portal portal2 probe_via chap_user" },
 	{ "vms", SECTION_CLUSTER, list_vms,
 	  "All virtual machines.",

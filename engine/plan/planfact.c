@@ -4,6 +4,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "base/str.h"
+#include "engine/model/target.h"
 #include "engine/plan/planpriv.h"
 
 static const char *
@@ -226,6 +227,10 @@ plan_tie_task(struct builder *b, struct task *t)
 		/* What is taken back needs nothing: it only goes in the reverse order. In an adopted
 		 * cluster others have seen to what no step gives. */
 		if (plan_tie(b, t, f, TIE_NEED) || open || t->undo || b->plan->model->cluster.adopted)
+			continue;
+		/* The admin host can neither set up nor inspect an attached target. */
+		if (lun_is_attached(b->plan->model, t->lun) &&
+		    word_in("target.lun target.access lun.probed", f->name))
 			continue;
 		notes_add(&b->notes, 0,
 			  _("Another step must give this fact for the same objects. Also check that the cluster file defines those objects."),

@@ -35,7 +35,7 @@ struct world_setup {
 };
 
 /* What the simulated site is asked for. SITE_CABLING includes the portal. */
-enum site_part { SITE_MACHINES, SITE_CABLING, SITE_PORTAL };
+enum site_part { SITE_MACHINES, SITE_CABLING, SITE_PORTAL, SITE_ARRAY };
 
 struct services {
 	/* The cluster file into an empty model. Every mistake goes to note(); returns 0 only when there

@@ -5,6 +5,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/failover/parts.h"
+#include "engine/model/target.h"
 #include "engine/plan/label.h"
 #include "engine/plan/param.h"
 #include "engine/run/consent.h"
@@ -84,8 +85,10 @@ task_class(const struct run *r, const struct task *t)
 	/* The VMs of a member can be moved away; those that use a storage machine cannot. */
 	if (run_progress(r, t)->restart == RESTART_DUE)
 		return restart_hits_storage(r, t) ? ASK_DESTRUCTIVE : ASK_DISRUPTIVE;
-	/* Nothing is lost on an object that was proven empty a moment ago. */
-	if (risk == RISK_DESTRUCTIVE && !t->undo && run_progress(r, t)->check.proven_empty)
+	/* Nothing is lost on an object that was proven empty a moment ago. But nobody can say who
+	 * else uses an attached LUN. */
+	if (risk == RISK_DESTRUCTIVE && !t->undo && run_progress(r, t)->check.proven_empty &&
+	    !lun_is_attached(r->plan->model, t->lun))
 		return ASK_REVERSIBLE;
 	return risk == RISK_DESTRUCTIVE	 ? ASK_DESTRUCTIVE
 	       : risk == RISK_DISRUPTIVE ? ASK_DISRUPTIVE
@@ -376,6 +379,10 @@ question_tell(const struct run *r, const struct task *t, const struct impact *im
 		restart_tell(r, t, out);
 	else
 		effect_tell(t, out);
+	if (task_gives(t, "lun.formatted") && lun_is_attached(r->plan->model, t->lun))
+		str_addf(paragraph(out),
+			 _("bascule cannot see who else uses an attached LUN. Check on the array "
+			   "that %s is mapped only to the nodes of this cluster."), t->lun->wwid);
 	if (t->node && node_is_member(r, t->node))
 		member_tell(r, t, impact->reserve, out);
 	str_add(paragraph(out), t->step->optional

@@ -169,7 +169,9 @@ pair_timers_check(const struct native_call *call)
 	const struct model *m = call->model;
 	const struct lun *lun = model_lun(m, m->quorum.lun);
 	const struct target *t = lun ? model_target(m, lun->target) : NULL;
-	unsigned wanted_s = timers_watchdog_s(false, t && t->kind == TARGET_NAS);
+	unsigned wanted_s =
+		timers_watchdog_s(false, t && (t->kind == TARGET_NAS ||
+					       t->kind == TARGET_ATTACHED));
 
 	if (m->cluster.adopted || m->cluster.watchdog_s >= wanted_s)
 		return;

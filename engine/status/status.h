@@ -71,6 +71,7 @@ struct status_disk {
 	enum known reached;
 	bool redirected;          /* Hyper-V: it is reached only through another node */
 	unsigned paths_up, paths; /* 0 of 0 = unknown */
+	const char *paths_lost;   /* their names; NULL or "" = none, or unknown */
 	struct load load;
 };
 

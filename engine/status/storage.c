@@ -66,6 +66,7 @@ device_read(const struct reading *r, struct status_node *n, const struct step_ro
 		d = node_lun(n, row_text(r, row, 0));
 		d->paths_up = row_number(row, 1);
 		d->paths = row_number(row, 2);
+		d->paths_lost = row_text(r, row, 3);
 	} else if (!strcmp(row->kind, "sbd")) {
 		d = vec_add(&n->sbd);
 		d->name = row_text(r, row, 0);
@@ -144,7 +145,12 @@ devices_judge(struct status *s, const struct status_node *n)
 			status_trouble_add(s, TROUBLE_REDIRECTED, node, d->name,
 					   _("%s reaches the LUN %s only through another node."),
 					   node, d->name);
-		if (d->paths_up < d->paths)
+		if (d->paths_up < d->paths && d->paths_lost && *d->paths_lost)
+			status_trouble_add(s, TROUBLE_PATH, node, d->name,
+					   _("Storage paths from %s to the LUN %s: only %u of %u "
+					     "are up. Lost: %s."),
+					   node, d->name, d->paths_up, d->paths, d->paths_lost);
+		else if (d->paths_up < d->paths)
 			status_trouble_add(s, TROUBLE_PATH, node, d->name,
 					   _("Storage paths from %s to the LUN %s: only %u of %u are up."),
 					   node, d->name, d->paths_up, d->paths);

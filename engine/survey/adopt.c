@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "engine/model/address.h"
 #include "engine/model/setting.h"
+#include "engine/model/target.h"
 #include "engine/model/twin.h"
 
 enum { LINE_BYTES = 512, SECTIONS_MAX = 1024 };
@@ -32,7 +33,7 @@ static const char *const left_kinds[][2] = {
 	{ "definition", N_("a node cannot read this VM's definition") },
 	{ "domain", N_("this VM is not managed by the cluster") },
 	{ "storage", N_("not on a single iSCSI LUN, so its storage is not checked") },
-	{ "portal", N_("a third portal, whose loss may go unnoticed") },
+	{ "portal", N_("a ninth portal, whose loss may go unnoticed") },
 	{ "workgroup", N_("a cluster without a domain is not supported: live migration may fail") },
 	{ "login", N_("a domain account cannot log in over SSH while no domain controller "
 		      "responds: set ssh.user to a local administrator") },
@@ -163,7 +164,7 @@ targets_serve(struct model *m, const struct node *n, struct err *err)
 	vec_each(t, &m->targets)
 		for (size_t i = 0; i < n->nnics; i++) {
 			addr_bare(address, sizeof address, n->nics[i].address);
-			if (!strcmp(address, t->portal))
+			if (target_iqn_at(t, address))
 				serves = str_put(t->node, sizeof t->node, n->name) &&
 					 str_put(t->probe_via, sizeof t->probe_via, n->name);
 		}

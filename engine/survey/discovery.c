@@ -168,6 +168,7 @@ stage_consent(void *discovery)
 
 	findings_name(&d->findings);
 	findings_choose_addresses(&d->findings);
+	findings_share_disks(&d->findings);
 	if (d->err.code || proposal_check_hosts(&d->findings, &d->err))
 		return stage_end(d);
 	if (d->req.platform == PLATFORM_HYPERV)
@@ -185,13 +186,14 @@ static void
 stage_facts(void *discovery)
 {
 	struct discovery *d = discovery;
+	const char *both = "survey_disks; survey_facts";
 
 	d->req.progress(d->req.ctx, _("Reading the machines."));
 	if (d->req.world == WORLD_SIMULATED)
 		d->sv->site_simulate(&d->findings, SITE_MACHINES);
 	else
 		for (size_t h = 0; h < d->findings.hosts.n; h++)
-			discovery_call(d, h, "survey_facts");
+			discovery_call(d, h, *d->findings.portal ? "survey_facts" : both);
 	discovery_then(d, stage_consent);
 }
 
@@ -223,7 +225,7 @@ discovery_start(struct loop *l, const struct services *sv, const struct discover
 	model_init(&d->model);
 	d->model.cluster.platform = req->platform;
 	if (portal_take(&d->findings, req->portal, err) ||
-	    proposal_check_count(req->nhosts, *d->findings.portal, err))
+	    proposal_check_count(req->nhosts, err))
 		return discovery_free(d);
 	for (size_t i = 0; i < req->nhosts; i++)
 		if (discovery_host_add(d, req->hosts[i], err))

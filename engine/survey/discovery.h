@@ -29,7 +29,7 @@ struct discovery *discovery_start(struct loop *l, const struct services *sv,
 struct discovery_query {
 	const struct model *model;   /* it is copied, and may have errors */
 	const struct node *node;     /* whose interfaces are read; or NULL and: */
-	const struct target *target; /* whose portal is asked */
+	const struct target *target; /* whose portal is asked; all hypervisors if it is attached */
 	bool luns;                   /* for that target's LUNs, instead of the names of all */
 	bool world_open;             /* the caller has opened the world */
 };

@@ -52,7 +52,7 @@ library_read(struct discovery *d, struct err *err)
 	static const char *const files[PLATFORM__COUNT][4] = {
 		[PLATFORM_LINUX] = { "steps/lib/engine.sh", "steps/lib/network.sh",
 				     "steps/survey/survey.sh" },
-		[PLATFORM_HYPERV] = { "steps/survey/survey.ps1" },
+		[PLATFORM_HYPERV] = { "steps/lib/content.ps1", "steps/survey/survey.ps1" },
 	};
 
 	d->library = STR_INIT(TEXT_MAX);

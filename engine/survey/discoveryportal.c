@@ -25,7 +25,7 @@ targets_take(struct findings *f, const struct probe_result *result)
 			CLEAN_STR content = STR_INIT(1024);
 
 			*found = (struct found_lun){ lun->number, lun->size_bytes,
-						     lun->verdict == LUN_EMPTY, "" };
+						     lun->verdict == LUN_EMPTY, "", "" };
 			if (lun->verdict == LUN_RESERVED)
 				str_add(&content, _("reserved by another initiator"));
 			else

@@ -1,4 +1,5 @@
-/* A discovery that asks one machine for its interfaces, or one portal for its targets or LUNs. */
+/* A discovery that asks one machine for its interfaces, one portal for its targets or LUNs, or all
+ * hypervisors for their attached disks. */
 #include "engine/survey/discoverypriv.h"
 
 #include <stdio.h>
@@ -10,6 +11,7 @@ query_end(void *discovery)
 	struct discovery *d = discovery;
 
 	discovery_disconnect(d);
+	findings_share_disks(&d->findings);
 	d->req.done(d->req.ctx, &d->err);
 }
 
@@ -18,11 +20,12 @@ query_begin(void *discovery)
 {
 	struct discovery *d = discovery;
 
-	if (d->target) {
+	if (d->target && d->target->kind != TARGET_ATTACHED) {
 		discovery_portal(d, query_end);
 		return;
 	}
-	discovery_call(d, 0, "survey_facts");
+	for (size_t h = 0; h < d->findings.hosts.n; h++)
+		discovery_call(d, h, d->target ? "survey_disks" : "survey_facts");
 	discovery_then(d, query_end);
 }
 
@@ -32,12 +35,12 @@ host_take(struct discovery *d, const char *name)
 {
 	struct node *n = model_node(&d->model, name);
 
-	if (!n)
+	if (!n || d->findings.hosts.n == NODES_MAX)
 		return;
-	struct node first = d->model.nodes.at[0];
+	struct node *place = &d->model.nodes.at[d->findings.hosts.n], other = *place;
 
-	d->model.nodes.at[0] = *n;
-	*n = first;
+	*place = *n;
+	*n = other;
 	str_put(vec_add(&d->findings.hosts)->name, NAME_SIZE, name);
 }
 
@@ -59,6 +62,17 @@ target_take(struct discovery *d, const struct discovery_query *query)
 	host_take(d, t->probe_via);
 }
 
+static void
+hypervisors_take(struct discovery *d, const struct discovery_query *query)
+{
+	const struct node *n;
+
+	d->target = model_target(&d->model, query->target->name);
+	vec_each(n, &query->model->nodes)
+		if ((n->roles & ROLE_HYPERVISOR) && n->state == PRESENT)
+			host_take(d, n->name);
+}
+
 struct discovery *
 discovery_query(struct loop *l, const struct services *sv, const struct discovery_request *req,
 		const struct discovery_query *query, struct err *err)
@@ -73,6 +87,8 @@ discovery_query(struct loop *l, const struct services *sv, const struct discover
 	model_copy(&d->model, query->model);
 	if (query->node)
 		host_take(d, query->node->name);
+	else if (query->target->kind == TARGET_ATTACHED)
+		hypervisors_take(d, query);
 	else
 		target_take(d, query);
 	if (discovery_connect(d, err))

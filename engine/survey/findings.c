@@ -50,6 +50,7 @@ findings_done(struct findings *f)
 	vec_each(t, &f->targets)
 		vec_free(&t->luns);
 	vec_free(&f->targets);
+	vec_free(&f->disks);
 	vec_free(&f->hosts);
 	vec_free(&f->links);
 	vec_free(&f->seen);
@@ -253,6 +254,8 @@ findings_row(struct findings *f, size_t host, char *row)
 	} else if (!strcmp(field[0], "route")) {
 		subnet_add(f, field[1]);
 		seen_add(f, field[2]);
+	} else if (!strcmp(field[0], "disk")) {
+		findings_disk(f, host, field[1], field[2], field[3]);
 	} else if (!strcmp(field[0], "seen")) {
 		seen_add(f, field[1]);
 	} else if (nic && !strcmp(field[0], "lower")) {
@@ -274,7 +277,7 @@ findings_row(struct findings *f, size_t host, char *row)
 struct found_target *
 findings_target(struct findings *f, const char *iqn)
 {
-	if (!setting_takes("target.iqn", iqn))
+	if (strpbrk(iqn, " ,") || !setting_takes("target.iqn", iqn))
 		return NULL;
 	struct found_target *t = vec_add(&f->targets);
 	str_put(t->iqn, sizeof t->iqn, iqn);
@@ -473,14 +476,19 @@ findings_describe(const struct findings *f, struct str *out)
 	vec_each(h, &f->hosts)
 		host_describe(h, out);
 	vec_each(t, &f->targets) {
-		str_addf(out, "%s (%s)\n", t->iqn, f->portal);
+		if (*t->iqn)
+			str_addf(out, "%s (%s)\n", t->iqn, f->portal);
+		else
+			str_addf(out, "%s\n", _("Attached disks that all machines see"));
 		vec_each(l, &t->luns) {
 			CLEANUP(freep) char *label = xasprintf("LUN %u", l->number);
 			CLEAN_STR text = STR_INIT(256);
 
 			size_print_rounded(l->size, &text);
 			str_addf(&text, ", %s", l->empty ? _("empty") : l->content);
-			value_describe(out, label, str_text(&text));
+			if (*l->wwid)
+				str_addf(&text, ", %s", l->wwid);
+			value_describe(out, *l->wwid ? "LUN" : label, str_text(&text));
 		}
 	}
 }

@@ -10,6 +10,7 @@
  *   beacon NIC ADDRESS                  its link-local address during the cabling test
  *   hears NIC ADDRESS                   a beacon, or the portal, answers on this interface
  *   seen ADDRESS                        another machine has this address
+ *   disk WWID BYTES empty|CONTENT       a SCSI disk that does not come over iSCSI
  * No row is trusted: a value that does not have the expected form is dropped. */
 #ifndef ENGINE_FINDINGS_H
 #define ENGINE_FINDINGS_H
@@ -71,10 +72,16 @@ struct found_lun {
 	uint64_t size;
 	bool empty; /* proven so */
 	char content[FOUND_TEXT_SIZE];
+	char wwid[WWID_SIZE]; /* of an attached LUN, which has no number */
+};
+
+struct found_disk {
+	struct found_lun lun;
+	bool seen_by[NODES_MAX];
 };
 
 struct found_target {
-	char iqn[IQN_SIZE];
+	char iqn[IQN_SIZE]; /* "" = the attached disks that all hosts see */
 	bool needs_chap;
 	VEC(struct found_lun) luns;
 };
@@ -90,6 +97,7 @@ struct findings {
 	int port;
 	bool portal_direct; /* the admin host reached it, and the first machine did not */
 	VEC(struct found_target) targets;
+	VEC(struct found_disk) disks;
 };
 
 void findings_done(struct findings *f);
@@ -99,6 +107,11 @@ void findings_row(struct findings *f, size_t host, char *row);
 void found_text_put(char *to, size_t size, const char *text);
 /* Adds a target and returns it; NULL if that is no IQN. */
 struct found_target *findings_target(struct findings *f, const char *iqn);
+/* Takes the fields of a row "disk". A disk is empty only if all hosts say so. */
+void findings_disk(struct findings *f, size_t host, const char *wwid, const char *bytes,
+		   const char *content);
+/* Adds a target with the disks that all hosts have reported, if there are any. */
+void findings_share_disks(struct findings *f);
 /* Chooses the address of each interface that has several. Call it when all hosts have reported. */
 void findings_choose_addresses(struct findings *f);
 /* True if one of the interface's subnets contains the address. */

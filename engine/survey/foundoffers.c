@@ -13,7 +13,7 @@ findings_merge(struct findings *kept, const struct findings *more)
 	for (size_t i = 0; i < more->hosts.n; i++)
 		if (more->hosts.at[i].nnics)
 			vec_push(&kept->hosts, more->hosts.at[i]);
-	if (!*more->portal)
+	if (!*more->portal && !more->targets.n)
 		return;
 	str_put(kept->portal, sizeof kept->portal, more->portal);
 	vec_each(t, &kept->targets)
@@ -54,7 +54,8 @@ found_lun_of(const struct findings *found, const struct model *m, const struct l
 	const struct found_target *t = target_of(found, m, l);
 
 	for (size_t i = 0; t && i < t->luns.n; i++)
-		if (t->luns.at[i].number == l->number)
+		if (*t->iqn ? t->luns.at[i].number == l->number
+			    : !strcmp(t->luns.at[i].wwid, l->wwid))
 			return &t->luns.at[i];
 	return NULL;
 }
@@ -70,7 +71,9 @@ luns_offer(const struct found_target *t, struct offers *out)
 
 		snprintf(number, sizeof number, "%u", lun->number);
 		size_print_rounded(lun->size, &size);
-		offers_add(out, number, "LUN %s (%s, %s)", number, str_text(&size),
+		const char *id = *lun->wwid ? lun->wwid : number;
+
+		offers_add(out, id, "LUN %s (%s, %s)", id, str_text(&size),
 			   lun->empty ? _("empty") : lun->content);
 	}
 }
@@ -81,9 +84,10 @@ found_offers(const struct findings *found, const struct field *f, const struct m
 {
 	if (!found)
 		return;
-	if (f == field_find("lun.number") && target_of(found, m, object))
+	if (f->section == SECTION_LUN && target_of(found, m, object) &&
+	    !strcmp(f->key, *target_of(found, m, object)->iqn ? "number" : "wwid"))
 		luns_offer(target_of(found, m, object), out);
-	if (f != field_find("target.iqn") ||
+	if (f != field_find("target.iqn") || !*found->portal ||
 	    strcmp(found->portal, ((const struct target *)object)->portal) != 0)
 		return;
 	for (size_t i = 0; i < found->targets.n; i++)

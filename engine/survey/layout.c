@@ -2,6 +2,7 @@
 #include "engine/survey/layout.h"
 
 #include "base/nls.h"
+#include "engine/survey/proposal.h"
 
 enum { WIRES = NODES_MAX * FOUND_NICS_MAX, FIRST_NUMBER = 100 };
 
@@ -548,7 +549,9 @@ serves_better(const struct found_host *a, const struct found_host *b)
 static int
 layout_fill(struct layout *l, struct err *err)
 {
-	for (size_t h = 0; !*l->f->portal && h < l->f->hosts.n; h++)
+	bool needs_server = !*l->f->portal && !proposal_is_attached(l->f);
+
+	for (size_t h = 0; needs_server && h < l->f->hosts.n; h++)
 		if (!h || serves_better(&l->f->hosts.at[h], &l->f->hosts.at[l->storage]))
 			l->storage = (int)h;
 	wires_find(l);

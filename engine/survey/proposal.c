@@ -241,7 +241,7 @@ switch_propose(struct proposal *p, const struct layout *l)
 }
 
 int
-proposal_check_count(size_t hosts, bool portal, struct err *err)
+proposal_check_count(size_t hosts, struct err *err)
 {
 	if (hosts > NODES_MAX)
 		return err_set(err, E_INPUT, _("more than %d machines"), NODES_MAX);
@@ -250,11 +250,18 @@ proposal_check_count(size_t hosts, bool portal, struct err *err)
 		err_hint(err, _("Give the SSH address of each, separated by spaces."));
 		return E_INPUT;
 	}
-	if (hosts > 2 || portal)
+	return 0;
+}
+
+static int
+storage_check(const struct findings *f, struct err *err)
+{
+	if (f->hosts.n > 2 || *f->portal || proposal_is_attached(f))
 		return 0;
 	err_set(err, E_INPUT, _("two hypervisors need shared storage"));
 	err_hint(err, _("Give the iSCSI portal of a NAS (--portal), or a third machine to serve "
-			"the LUNs."));
+			"the LUNs. With SAS or Fibre Channel, map two empty LUNs to both machines: "
+			"one for VMs, and one of 1 GiB for the quorum."));
 	return E_INPUT;
 }
 
@@ -293,7 +300,7 @@ proposal_check_hosts(const struct findings *f, struct err *err)
 			return E_INPUT;
 		}
 	}
-	return 0;
+	return storage_check(f, err);
 }
 
 int
@@ -302,7 +309,7 @@ proposal_make(struct proposal *p, const struct findings *f, struct err *err)
 	char prefix[IQN_SIZE];
 
 	*p = (struct proposal){ .text = STR_INIT(TEXT_MAX) };
-	if (proposal_check_count(f->hosts.n, *f->portal, err) || proposal_check_hosts(f, err))
+	if (proposal_check_count(f->hosts.n, err) || proposal_check_hosts(f, err))
 		return E_INPUT;
 	CLEANUP(freep) struct layout *l = layout_make(f, err);
 	if (!l)

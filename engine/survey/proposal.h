@@ -19,8 +19,10 @@ struct proposal {
 /* The hosts must have their names. Returns 0 or E_INPUT; call proposal_done() in both cases. */
 int proposal_make(struct proposal *p, const struct findings *f, struct err *err);
 void proposal_done(struct proposal *p);
-/* E_INPUT if so many machines, with or without a portal, cannot be a cluster. */
-int proposal_check_count(size_t hosts, bool portal, struct err *err);
+/* E_INPUT if so many machines cannot be a cluster. */
+int proposal_check_count(size_t hosts, struct err *err);
+/* True if all machines see empty attached disks for VMs and the quorum, and have no portal. */
+bool proposal_is_attached(const struct findings *f);
 /* E_INPUT if a machine is in a cluster already, or was named twice. */
 int proposal_check_hosts(const struct findings *f, struct err *err);
 /* The iqn_prefix of a new cluster with this name. dns_domain may be empty. */

@@ -10,6 +10,13 @@
 enum { LUN_NUMBER_MAX = 255, ISCSI_PORT = 3260 };
 
 static void
+volume_propose(struct proposal *p, const struct layout *l, const char *use)
+{
+	if (l->f->platform == PLATFORM_HYPERV)
+		proposal_line(p, "%s", strcmp(use, "vm") ? "letter = Q" : "csv = yes");
+}
+
+static void
 lun_propose(struct proposal *p, const struct layout *l, const char *use, unsigned number,
 	    uint64_t size, const char *reason)
 {
@@ -21,8 +28,7 @@ lun_propose(struct proposal *p, const struct layout *l, const char *use, unsigne
 	proposal_line(p, "\n[lun %s]\ntarget = nas", use);
 	proposal_guess(p, key, value.s, "%s", reason);
 	proposal_line(p, "number = %u\nsize = %s\nuse = %s", number, exact.s, use);
-	if (l->f->platform == PLATFORM_HYPERV)
-		proposal_line(p, "%s", strcmp(use, "vm") ? "letter = Q" : "csv = yes");
+	volume_propose(p, l, use);
 }
 
 /* ---- a storage machine ---- */
@@ -178,12 +184,50 @@ nas_propose(struct proposal *p, const struct layout *l, struct err *err)
 	return 0;
 }
 
+/* ---- an attached array ---- */
+
+bool
+proposal_is_attached(const struct findings *f)
+{
+	if (*f->portal || !f->targets.n)
+		return false;
+	struct choice c = choice_of(f->targets.at, f->platform);
+
+	return c.vm && c.quorum;
+}
+
+static void
+disk_propose(struct proposal *p, const struct layout *l, const char *use,
+	     const struct found_lun *lun, const char *reason)
+{
+	CLEANUP(freep) char *key = xasprintf("lun.%s", use);
+	CLEAN_STR size = STR_INIT(64);
+
+	size_print(lun->size, &size);
+	proposal_line(p, "\n[lun %s]\ntarget = san", use);
+	proposal_guess(p, key, lun->wwid, "%s", reason);
+	proposal_line(p, "wwid = %s\nsize = %s\nuse = %s", lun->wwid, size.s, use);
+	volume_propose(p, l, use);
+}
+
+static void
+attached_propose(struct proposal *p, const struct layout *l)
+{
+	struct choice c = choice_of(l->f->targets.at, l->f->platform);
+
+	proposal_line(p, "\n[target san]\nkind = attached");
+	disk_propose(p, l, "vm", c.vm, _("The largest empty disk that all machines see."));
+	disk_propose(p, l, "quorum", c.quorum, _("The smallest empty disk that all machines see."));
+}
+
 int
 proposal_storage(struct proposal *p, const struct layout *l, const char *iqn_prefix,
 		 struct err *err)
 {
 	if (l->storage >= 0)
 		machine_propose(p, l, iqn_prefix);
+	else if (proposal_is_attached(l->f))
+		attached_propose(p, l);
 	else if (nas_propose(p, l, err))
 		return E_INPUT;
 	proposal_line(p, "\n[quorum]\nlun = quorum");

@@ -3,6 +3,7 @@
 
 #include <string.h>
 #include "base/nls.h"
+#include "engine/model/target.h"
 #include "engine/plan/label.h"
 #include "engine/run/lookback.h"
 #include "engine/view/wording.h"
@@ -146,7 +147,9 @@ objection_find(struct forecast_task *ft, struct run *check, struct task *t)
 static const char *
 name_to_type(const struct forecast_task *ft, const struct run *check, const struct task *t)
 {
-	bool destroys = task_risk(t) == RISK_DESTRUCTIVE && (t->undo || run_found_data(check, t));
+	bool in_doubt = lun_is_attached(run_plan(check)->model, t->lun);
+	bool destroys = task_risk(t) == RISK_DESTRUCTIVE &&
+			(t->undo || in_doubt || run_found_data(check, t));
 	bool endangers = ft->objection && !(t->undo && t->node->state == LEAVING);
 	const char *name = t->vm     ? t->vm->name
 			   : t->lun  ? t->lun->name

@@ -7,6 +7,7 @@
 #include "base/nls.h"
 #include "base/text.h"
 #include "engine/model/field.h"
+#include "engine/model/target.h"
 
 const char *const nas_kind_ids[] = {
 	"portal", "target", "sessions", "chap", "digest", "node", "console", "lun", "thick",
@@ -73,12 +74,21 @@ static void
 target_items_add(struct nas_sheet *s)
 {
 	const struct target *t = s->target;
+	struct portals all = target_portals(t);
 
-	item_add(s, NAS_PORTAL, NAS_OPEN, xasprintf(_("Portal %s, port %u"), t->portal, t->port));
-	if (t->portal2[0])
-		item_add(s, NAS_PORTAL, NAS_MANUAL,
-			 xasprintf(_("Portal %s, port %u"), t->portal2, t->port));
+	/* The admin host probes the first portal. The nodes test the others. */
+	for (size_t i = 0; i < all.n; i++)
+		item_add(s, NAS_PORTAL, i ? NAS_MANUAL : NAS_OPEN,
+			 xasprintf(_("Portal %s, port %u"), all.at[i].address, t->port));
+	if (all.n > 1)
+		s->items.at[all.n - 1].how =
+			_("If there are two controllers, each node needs a portal on both.");
 	item_add(s, NAS_TARGET, NAS_OPEN, xasprintf(_("Target %s"), t->iqn));
+	for (size_t i = 1; i < all.n; i++)
+		if (strcmp(all.at[i].iqn, t->iqn) != 0)
+			item_add(s, NAS_TARGET, NAS_MANUAL,
+				 xasprintf(_("Target %s at %s, with the same LUN numbers"),
+					   all.at[i].iqn, all.at[i].address));
 	item_add(s, NAS_SESSIONS, NAS_MANUAL, xstrdup(_("Several initiators may log in at once")));
 	if (t->chap_user[0])
 		item_add(s, NAS_CHAP, NAS_OPEN,

@@ -4,6 +4,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/model/domain.h"
+#include "engine/model/target.h"
 #include "engine/view/lunseen.h"
 #include "engine/model/typed.h"
 
@@ -91,9 +92,20 @@ static const char *
 portal_text(const struct panel_maker *k, const struct target *t)
 {
 	const char *open = strchr(t->portal, ':') ? "[" : "";
+	const char *text = panel_text(k, "%s%s%s:%u", open, t->portal, *open ? "]" : "", t->port);
+	struct portals all = target_portals(t);
 
-	return panel_text(k, "%s%s%s:%u%s%s", open, t->portal, *open ? "]" : "", t->port,
-			  *t->portal2 ? ", " : "", t->portal2);
+	for (size_t i = 1; i < all.n; i++)
+		text = panel_text(k, "%s, %s", text, all.at[i].address);
+	return text;
+}
+
+static const char *
+lun_text(struct panel_maker *k, const struct lun *l)
+{
+	if (*l->wwid)
+		return panel_text(k, "%s, WWID %s", size_text(k, l->size), l->wwid);
+	return panel_text(k, _("number %u, %s"), l->number, size_text(k, l->size));
 }
 
 void
@@ -107,9 +119,7 @@ panel_target(struct panel_maker *k)
 			      panel_text(k, _("Target %s"), t->name), t->iqn, NULL);
 	vec_each(l, &k->model->luns)
 		panel_checked(k, panel_task(k, "lun.probed", NULL, l),
-			      panel_text(k, "LUN %s", l->name),
-			      panel_text(k, _("number %u, %s"), l->number, size_text(k, l->size)),
-			      NULL);
+			      panel_text(k, "LUN %s", l->name), lun_text(k, l), NULL);
 }
 
 /* The LUNs of one target on one node: their names, and two of the tasks that connect them. */
@@ -143,7 +153,7 @@ static void
 session_row(struct panel_maker *k, const struct target *target, const struct node *n)
 {
 	struct session s = { .wanted = STR_INIT(900), .found = STR_INIT(900) };
-	const char *label = panel_text(k, _("Session %s"), n->name);
+	const char *label = *target->iqn ? panel_text(k, _("Session %s"), n->name) : n->name;
 
 	session_find(k, target, n, &s);
 	const char *wanted = panel_text(k, "LUN %s", str_text(&s.wanted));
@@ -178,8 +188,10 @@ target_rows(struct panel_maker *k, const struct target *target)
 		session_find(k, target, n, &s);
 	const struct task *t = s.good ? s.good : s.gravest;
 
-	target_row(k, t, _("Portal"), portal_text(k, target));
-	target_row(k, t, panel_text(k, _("Target %s"), target->name), target->iqn);
+	if (*target->portal)
+		target_row(k, t, _("Portal"), portal_text(k, target));
+	target_row(k, t, panel_text(k, _("Target %s"), target->name),
+		   *target->iqn ? target->iqn : "SAS/FC");
 	vec_each(n, &k->model->nodes)
 		session_row(k, target, n);
 	str_done(&s.wanted);
@@ -198,8 +210,9 @@ panel_initiator(struct panel_maker *k)
 		char iqn[IQN_SIZE];
 
 		model_node_iqn(k->model, n, iqn);
-		panel_checked(k, panel_task(k, "initiator.service", n, NULL),
-			      panel_text(k, "IQN %s", n->name), iqn, NULL);
+		if (*iqn)
+			panel_checked(k, panel_task(k, "initiator.service", n, NULL),
+				      panel_text(k, "IQN %s", n->name), iqn, NULL);
 	}
 }
 
@@ -223,8 +236,7 @@ lun_node_row(struct panel_maker *k, const struct lun *l, const struct node *n, b
 		str_addf(&found, ", %s", strcmp(seen.content, "empty") ? seen.content : _("blank"));
 	if (wwid)
 		str_addf(&found, ", WWID %s", wwid);
-	panel_checked(k, t, panel_text(k, _("%s on %s"), l->name, n->name),
-		      panel_text(k, _("number %u, %s"), l->number, size_text(k, l->size)),
+	panel_checked(k, t, panel_text(k, _("%s on %s"), l->name, n->name), lun_text(k, l),
 		      str_text(&found));
 }
 

@@ -78,8 +78,10 @@ lun_rows_fill(const struct viewmap *m, const struct probe_result *r, struct lun_
 		return;
 	vec_each(t, &r->targets)
 		vec_each(p, &t->luns)
-			if (!probed_is_known(m, t, p))
+			if (!*t->iqn || !probed_is_known(m, t, p)) {
 				row_add(out, NULL, p);
+				out->rows.at[out->rows.n - 1].attached = !*t->iqn;
+			}
 }
 
 void
@@ -93,6 +95,8 @@ lun_row_name(const struct lun_row *row, struct str *out)
 {
 	if (row->lun)
 		str_add(out, row->lun->lun->name);
+	else if (row->attached)
+		str_add(out, row->probed->wwid);
 	else
 		str_addf(out, _("number %u"), row->probed->number);
 }

@@ -305,7 +305,7 @@ viewmap_probed(struct viewmap *m, const struct probe_result *r)
 	vec_each(l, &m->luns) {
 		const struct probe_lun *before = l->probed;
 		l->probed = NULL;
-		if (r && l->target)
+		if (r && l->target && *l->target->iqn)
 			vec_each(t, &r->targets)
 				vec_each(found, &t->luns)
 					if (!strcmp(t->iqn, l->target->iqn) &&

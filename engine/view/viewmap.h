@@ -102,6 +102,7 @@ struct lun_row {
 	char tail[WWID_TAIL + 1];       /* the end of its identity; "" = not known */
 	size_t logged_in, registered;
 	enum lun_allowed allowed;
+	bool attached; /* not in the cluster file, and without a number */
 };
 
 struct lun_rows {

@@ -47,12 +47,13 @@ public static partial class Call
 	public static void Rescan(World w, Machine m)
 	{
 		m.Disks.ForEach(d => d.OldSize = 0);
-		foreach (string id in m.Logins.SelectMany(l => LunsOf(w, l)).Where(id => m.Disks.All(d => d.Lun != id)))
+		foreach (string id in ReachedLuns(w, m).Where(id => m.Disks.All(d => d.Lun != id)))
 			m.Disks.Add(new Disk { Lun = id, Number = Enumerable.Range(1, 99).First(n => m.Disks.All(d => d.Number != n)) });
 	}
 
 	// Disks come and go with the sessions.
-	public static List<Disk> VisibleDisks(World w, Machine m) => m.Disks.Where(d => m.Logins.Any(l => LunsOf(w, l).Contains(d.Lun))).ToList();
+	public static List<Disk> VisibleDisks(World w, Machine m) =>
+		m.Disks.Where(d => ReachedLuns(w, m).Contains(d.Lun)).ToList();
 
 	static IEnumerable<Part> OnlineParts(World w) => VisibleDisks(w, w.Me).Where(d => !d.Offline).SelectMany(d => w.Luns[d.Lun].Parts);
 
@@ -80,15 +81,20 @@ public static partial class Call
 	static PSObject ShowDisk(World w, Disk d, bool local = true)
 	{
 		var l = w.Luns[d.Lun];
+		bool attached = w.Me.Attached.ContainsKey(d.Lun);
 		object number = local ? d.Number : null;
 		var below = new CimObject();
 
 		below.CimInstanceProperties["PartitionStyle"] = new CimValue { Value = (ushort)Array.IndexOf(styles, l.Style) };
 		return Show(below, "MSFT_Disk", ("Number", number), ("DiskNumber", number),
 			("FriendlyName", "MSFT Virtual HD"),
+			("Manufacturer", (attached ? ArrayVendor : "MSFT").PadRight(8)),
+			("Model", (attached ? ArrayProduct : "Virtual HD").PadRight(16)),
+			("Path", $@"\\?\{(IsClaimed(w.Me, d) ? "mpio" : "scsi")}#disk&ven_model#{d.Number}"),
 			("UniqueId", l.Id.ToUpperInvariant()), ("Size", SeenSize(w, d)),
 			("PartitionStyle", Word(w, l.Style)), ("IsOffline", d.Offline), ("IsReadOnly", d.ReadOnly), ("IsClustered", Managed(w, l)),
-			("Guid", l.Guid == "" ? null : l.Guid), ("BusType", "iSCSI"), ("OperationalStatus", d.Offline ? "Offline" : "Online"));
+			("Guid", l.Guid == "" ? null : l.Guid), ("BusType", attached ? "Fibre Channel" : "iSCSI"),
+			("OperationalStatus", d.Offline ? "Offline" : "Online"));
 	}
 
 	static PSObject ShowPart(World w, Part p)
@@ -102,7 +108,7 @@ public static partial class Call
 
 	static IEnumerable<object> GetDisk(World w, Args a)
 	{
-		var disks = VisibleDisks(w, w.Me);
+		var disks = VisibleDisks(w, w.Me).SelectMany(d => OnEachPath(w.Me, d)).ToList();
 
 		if (a.Has("iSCSISession")) {
 			string id = a.Property("iSCSISession", "SessionIdentifier")?.ToString();

@@ -62,6 +62,12 @@ static class Faults
 			break;
 		case ["snapshot", var m]: World.With(w => Snapshot(w, Named(w, m))); break;
 		case ["starwind", var m]: World.With(w => Call.InstallStarWind(Named(w, m))); break;
+		case ["attach", var m, var wwid, var bytes, var paths]:
+			World.With(w => Call.Attach(w, Named(w, m), wwid, ulong.Parse(bytes), int.Parse(paths)));
+			break;
+		case ["port", var box, var address, var iqn]:
+			World.With(w => Call.BoxPort(Named(w, box), address, iqn));
+			break;
 		case ["box", var name, var address, var iqn, var number, var bytes]:
 			World.With(w => Call.BoxLun(w, name, address, iqn, int.Parse(number), ulong.Parse(bytes)));
 			break;

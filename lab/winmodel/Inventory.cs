@@ -89,9 +89,10 @@ public static partial class Call
 		PossibleOwners(w, r).Select(node => New(name, ("GroupComponent", ResourceView.Named(r.Name)),
 			("PartComponent", ResourceView.Named(node)))));
 
-	static IEnumerable<object> MultipathDisks(Machine m, string name) => m.Mpio
-		? One(New(name, ("DriveInfo", m.Disks.Select(d => New("MPIO_DRIVE_INFO",
-			("Name", $"MPIO Disk{d.Number}"),
-			("NumberPaths", m.Logins.Count(l => l.Connected)))).ToArray())))
+	static IEnumerable<object> MultipathDisks(Machine m, string name) => m.Mpio || m.ArrayClaimed
+		? One(New(name, ("DriveInfo", m.Disks.Where(d => IsClaimed(m, d)).Select(d => New("MPIO_DRIVE_INFO",
+			("Name", $"MPIO Disk{d.Number}"), ("SerialNumber", d.Lun.ToUpperInvariant()),
+			("NumberPaths", m.Attached.GetValueOrDefault(d.Lun, m.Logins.Count(l => l.Connected)))))
+			.ToArray())))
 		: throw Refused.From("WBEM_E_INVALID_CLASS", "Invalid class");
 }

@@ -56,7 +56,7 @@ public static partial class Call
 			.Where(l => l.Connected && (!a.Has("IscsiSession") ||
 				l.Id.Equals(a.Property("IscsiSession", "SessionIdentifier"))))
 			.Select(l => New("MSFT_iSCSIConnection", ("TargetAddress", l.Portal),
-				("TargetPortNumber", 3260)));
+				("InitiatorAddress", l.Source), ("TargetPortNumber", 3260)));
 		acts["Register-IscsiSession"] = (w, a) => {
 			var l = FindLogin(w, a);
 			(l.Persistent, l.ChapHash) = (true, Secrets.Hash(a.Text("ChapSecret")));
@@ -223,7 +223,7 @@ public static partial class Call
 		string portal = a.Text("TargetPortalAddress", m.Portals.Find(p => Server(w, p) == TargetOf(w, iqn).Server));
 		var t = Server(w, portal)?.Targets.FirstOrDefault(x => x.Iqn == iqn && Admits(x, m));
 
-		if (t == null)
+		if (t == null || Server(w, portal).PortalIqns.GetValueOrDefault(portal, iqn) != iqn)
 			throw Refused.Iscsi("0xefff0029",
 				"The target name is not found or is marked as hidden from login.");
 		if (t.ChapUser != "" && (a.Text("AuthenticationType") != "ONEWAYCHAP" || a.Text("ChapUsername") != t.ChapUser || Secrets.Hash(Secrets.Plain(a["ChapSecret"])) != t.ChapHash))
@@ -231,9 +231,11 @@ public static partial class Call
 		if (m.Logins.Any(l => l.Iqn == iqn && l.Connected) && !a.Flag("IsMultipathEnabled"))
 			throw Refused.From("iSCSI status 0xEFFF003F", "The target has already been logged in via an iSCSI session.");
 		m.Logins.Add(new IscsiLogin { Id = Guid.NewGuid().ToString("N")[..16] + "-4000013700000001", Iqn = iqn, Portal = portal, Connected = true,
+			Source = a.Text("InitiatorPortalAddress", "0.0.0.0"),
 			Authentication = a.Text("AuthenticationType", "NONE"),
 			Persistent = a.Flag("IsPersistent"), ChapHash = Secrets.Hash(a.Text("ChapSecret")) });
-		if (!m.Mpio && m.Logins.Count(l => l.Iqn == iqn) > 1)
+		if (!m.Mpio && m.Logins.Count(l => l.Iqn == iqn ||
+			LunsOf(w, l).Intersect(LunsOf(w, m.Logins.Last())).Any()) > 1)
 			w.Accident($"{m.Name} has two sessions without MPIO, and sees each disk twice");
 		Rescan(w, m);
 		return One(New("MSFT_iSCSISession", ("TargetNodeAddress", iqn), ("IsConnected", true),

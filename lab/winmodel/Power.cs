@@ -156,7 +156,9 @@ static class Power
 			else
 				m.Logins.Remove(l);
 		m.Mpio = m.Claims;
-		m.HoldSeconds = m.Mpio ? int.Parse(m.Registry.GetValueOrDefault(Call.MpioTimer, "20")) : 60;
+		Call.ClaimArray(m);
+		m.HoldSeconds = m.Mpio || m.ArrayClaimed
+			? int.Parse(m.Registry.GetValueOrDefault(Call.MpioTimer, "20")) : 60;
 		foreach (var task in m.Tasks.Values.Where(t => t.AtStartup))
 			task.Due = World.Now;
 		EventLog.Booted(m);

@@ -26,6 +26,7 @@ public static partial class Call
 
 	static void AddStorage()
 	{
+		AddArrays();
 		acts["Get-MSDSMAutomaticClaimSettings"] = (w, a) =>
 			One(new Hashtable { ["iSCSI"] = w.Me.Claims, ["SAS"] = false });
 		acts["Enable-MSDSMAutomaticClaim"] = (w, a) => {

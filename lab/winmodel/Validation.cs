@@ -14,7 +14,7 @@ public static partial class Call
 	static List<Test> Tests(World w, List<Machine> nodes, List<Lun> luns)
 	{
 		bool Alike(Func<Machine, string> what) => nodes.Select(what).Distinct().Count() == 1;
-		bool Keeps(Lun l) => w.Machines.First(m =>
+		bool Keeps(Lun l) => w.Machines.First(m => m.Attached.ContainsKey(l.Id) ||
 			m.VirtualDisks.Any(d => d.Lun == l.Id)).Reservations == "kept";
 		bool Redundant(Machine m) =>
 			m.Nics.Where(n => n.Use != "storage").Select(n => n.Network).Except(m.Cut).Count() > 1;

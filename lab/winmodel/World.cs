@@ -35,7 +35,7 @@ public class Feature
 // A login to an iSCSI target.
 public class IscsiLogin
 {
-	public string Id, Iqn, Portal, Authentication = "NONE";
+	public string Id, Iqn, Portal, Authentication = "NONE", Source = "0.0.0.0";
 	public bool Persistent, Connected;
 	public string ChapHash;                     // of the login for the next boot; null in an older world
 }
@@ -74,6 +74,10 @@ public class Machine
 	public List<Nic> Nics = new();
 	public List<Nic> Trunk = new();             // the VLANs that its switch ports carry, and their networks
 	public int PortFrame = 9014;                // the largest frame that those ports pass
+	public Dictionary<string, int> Attached = new(); // the number of Fibre Channel paths to each LUN
+	public Dictionary<string, string> PortalIqns = new(); // of a NAS whose ports have their own names
+	public List<string[]> MpioHardware = new(); // vendor and product
+	public bool ArrayClaimed;
 	public bool Claims, Mpio;                   // MPIO is to take iSCSI disks; it has done so
 	public int HoldSeconds = 60;                // for which it keeps a lost disk
 	public bool TeamDisagrees;                  // with its switch, although all links are up

@@ -24,8 +24,8 @@ def iscsi() -> Tuple[List[Optional[Address]], Dict[str, str]]:
         addresses = sorted({path[0] for path in paths})
         say("target", target, kind="nas", iqn=iqn, port=paths[0][1],
             chap_user=read(paths[0][2] + "/username").replace("(null)", ""),
-            **dict(zip(("portal", "portal2"), addresses)))
-        left.extend(["other", "%s: %s" % (iqn, address)] for address in addresses[2:])
+            portal=" ".join(addresses[:8]))
+        left.extend(["other", "%s: %s" % (iqn, address)] for address in addresses[8:])
         for block in sorted(b for path in paths for b in glob.glob(path[2] + "/device/target*/*/block/*")):
             lun = first(r":(\d+)/block/", block)
             name = luns[os.path.basename(block)] = "%s-%s" % (target, lun)

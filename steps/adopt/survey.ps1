@@ -79,12 +79,9 @@ function survey_target($session) {
 	tell 'target' $name 'iqn' $iqn
 	$portals = [string[]]@(portals_of $iqn)
 	[Array]::Sort($portals)
-	for ($i = 0; $i -lt $portals.Count; $i++) {
-		if ($i -lt 2) {
-			tell 'target' $name @('portal', 'portal2')[$i] $portals[$i]
-		} else {
-			leave 'portal' $portals[$i]
-		}
+	tell 'target' $name 'portal' ($portals[0..([Math]::Min($portals.Count, 8) - 1)] -join ' ')
+	for ($i = 8; $i -lt $portals.Count; $i++) {
+		leave 'portal' $portals[$i]
 	}
 	tell 'target' $name 'port' $link.TargetPortNumber
 	return $name

@@ -2,7 +2,7 @@
 # shellcheck shell=dash
 
 # $multipath_folder
-# A LUN with two paths has the file bascule-WWID.conf here (initiator/connect).
+# An iSCSI LUN with multipath has the file bascule-WWID.conf here, and an attached one bascule-attached-WWID.conf.
 multipath_folder=/etc/multipath/conf.d
 
 # lun_mapped
@@ -17,6 +17,21 @@ lun_mapped()
 	lun_map=
 }
 
+# attached_map WWID
+# Sets $disk to the LUN's multipath map, which outlives its paths, and $dev to the map's own name, which never points
+# to a single path. Returns 1 if there is no map.
+attached_map()
+{
+	for disk in /sys/block/dm-*; do
+		first_line "$disk/dm/uuid"
+		case $line in
+		mpath-[23]"$1") disk=${disk##*/} dev=/dev/disk/by-id/dm-uuid-$line && return ;;
+		esac
+	done
+	disk=
+	return 1
+}
+
 # lun_find WWID
 # Finds a disk by its WWID alone. Sets $disk (sdb, or dm-0 if multipath joins all its paths), $dev (its
 # persistent name) and $paths (the number of separate disks with that WWID). Returns 1 if there is none.
@@ -28,6 +43,10 @@ lun_find()
 	dev=
 	paths=0
 	lun_maps=
+	if [ -e "$multipath_folder/bascule-attached-$1.conf" ]; then
+		attached_map "$1" && [ -b "$dev" ] && paths=1
+		return
+	fi
 	for lun_dir in /sys/block/sd*; do
 		first_line "$lun_dir/device/wwid" || continue
 		case $line in
@@ -64,32 +83,16 @@ lun_need()
 }
 
 # lun_named NAME
-# Finds a LUN's disk by its iSCSI session and LUN number. Reads $luns and $targets. Sets $lun_wwid and what
-# lun_find sets. Returns 1 if it is not connected.
+# Finds a LUN's disk by its name in the cluster file. Reads $luns and $targets, and also $node_paths for an IQN on each
+# portal and $luns_attached for an attached LUN. Sets $lun_wwid and what lun_find sets. Returns 1 if it is absent.
 lun_named()
 {
-	local named_dir named_disk named_lun named_target named_number named_name named_iqn
+	local lun_on lun_at target_iqns target_sessions
 	if reads_recall "lun_named $1"; then
 		lun_find "$lun_wwid"
 		return
 	fi
-	lun_wwid=
-	while IFS=$bascule_tab read -r named_lun named_target named_number _; do
-		[ "$named_lun" = "$1" ] || continue
-		while IFS=$bascule_tab read -r named_name named_iqn _; do
-			[ "$named_name" = "$named_target" ] || continue
-			for named_dir in /sys/class/iscsi_session/session*; do
-				first_line "$named_dir/targetname" && [ "$line" = "$named_iqn" ] || continue
-				for named_disk in "$named_dir"/device/target*/*:*:*:"$named_number"/block/*; do
-					first_line "$named_disk/device/wwid" && lun_wwid=${line#naa.}
-				done
-			done
-		done <<-EOF
-		$targets
-		EOF
-	done <<-EOF
-	$luns
-	EOF
+	lun_identify "$1"
 	[ -n "$lun_wwid" ] && reads_keep "lun_named $1" lun_wwid && lun_find "$lun_wwid"
 }
 

@@ -219,3 +219,20 @@ function survey_probe {
 	}
 	survey_optional { survey_used }
 }
+
+# Reports the disks that do not come over iSCSI (bus 9). lun_zero is in lib/content.ps1.
+function survey_disks {
+	survey_optional {
+		foreach ($disk in @(Get-Disk)) {
+			if (($disk.Number -eq $null) -or ('iSCSI', '9' -contains [string]$disk.BusType)) {
+				continue
+			}
+			try {
+				$empty = lun_zero $disk
+			} catch {
+				$empty = $false
+			}
+			survey_row 'disk' $disk.UniqueId $disk.Size @('', 'empty')[[int]$empty]
+		}
+	}
+}

@@ -331,3 +331,32 @@ survey_restore()
 	sh "$survey_dir/undo"
 	rm -rf "$survey_dir"
 }
+
+# survey_content DEVICE BYTES
+# Prints the type of what is on the disk, or "empty" if its first and last 4 MiB are zeroes, or nothing.
+survey_content()
+{
+	local offset
+	timeout 5 blkid -p -o value -s TYPE -s PTTYPE "$1" | grep -m 1 . && return
+	for offset in 0 $(($2 - 4194304)); do
+		timeout 5 dd if="$1" bs=1M skip=$offset count=4 iflag=direct,skip_bytes |
+			cmp -s -n 4194304 - /dev/zero || return 0
+	done
+	echo empty
+}
+
+# Reports each SCSI disk once, except those of iSCSI. A standby path of an array cannot be read.
+survey_disks()
+{
+	local disk wwid bytes state known=''
+	for disk in /sys/block/sd*; do
+		read -r wwid <"$disk/device/wwid" && read -r bytes <"$disk/size" || continue
+		read -r state <"$disk/device/state" && [ "$state" = running ] || continue
+		! read -r state <"$disk/device/access_state" || [ "${state#active}" != "$state" ] || continue
+		case $wwid in naa.* | eui.*) ;; *) continue ;; esac
+		[ ! -e "$disk/device/../../iscsi_session" ] && ! word_in "$wwid" "$known" || continue
+		known="$known $wwid"
+		survey_row disk "$wwid" $((bytes * 512)) "$(survey_content "/dev/${disk##*/}" $((bytes * 512)))"
+	done 2>/dev/null
+	return 0
+}

@@ -131,7 +131,7 @@ cables_pull()
 	for network in storage storage-2; do
 		pause_of path_pull $network
 		cluster check --only=initiator/connect >"$tmp/out" 2>&1
-		said 'a check tells it' 'has only one path to'
+		said 'a check tells it' 'has lost paths to'
 		operate_ends 'status warns' 7 status
 		said 'of that path' "Storage paths from $at to the LUN vm: only 1 of 2"
 		lab cut "$at" $network on

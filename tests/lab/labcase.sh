@@ -545,7 +545,10 @@ done
 # These cases build their own cluster, and begin with from_bare.
 builds_its_own()
 {
-	case $1 in debian-upgrade | fast-timers | installer | new | runbook | servers) ;; *) false ;; esac
+	case $1 in
+	attached | debian-upgrade | fast-timers | four-portals | installer | new | runbook | servers) ;;
+	*) false ;;
+	esac
 }
 
 # from_bare [--to=CHECKPOINT]

@@ -125,6 +125,36 @@ case_second_path()
 	is "with two sessions, and its VM runs on" "$(asked hv-1 '@(Get-IscsiSession).Count') $(guest_boot)" "2 $boot"
 }
 
+case_arrays()
+{
+	wwid=600c0ff000123456000000000000000
+	lab 2025 en "s/^kind = windows/kind = attached/; s/^number = /wwid = $wwid/
+		/^\[target/,/^\[lun/{ /^node\|^iqn\|^portal\|^path\|^probe_via/d; }
+		s/^nic.Ethernet 4 = storage 10.10.20.10\(.*\)/&\nnic.Ethernet 5 = storage 10.10.20.11\1/"
+	for node in hv-1 hv-2; do
+		control attach $node ${wwid}0 $((40 << 30)) 2
+		control attach $node ${wwid}1 $((1 << 30)) 2
+	done
+	console apply
+	stops "an empty attached LUN needs its name" 'confirm=quorum'
+	console apply --confirm=vm --confirm=quorum
+	good "a cluster on attached LUNs"
+	status_is "it has two paths" 0 '"paths_up":2'
+	control attach hv-2 ${wwid}0 0 1
+	status_is "one is lost" 7 'from hv-2 to the LUN vm: only 1 of 2'
+	control attach hv-2 ${wwid}0 0 2
+
+	iqn=iqn.2026-11.lan.cluster
+	control box san 10.10.20.50 $iqn:a 0 $((40 << 30))
+	for port in 51:b 52:a 53:b; do control port san "10.10.20.${port%:*}" "$iqn:${port#*:}"; done
+	printf '%s\n' '[target san]' 'kind = nas' "iqn = $iqn:a $iqn:b $iqn:a $iqn:b" 'probe_via = hv-1' \
+		'portal = 10.10.20.50 10.10.20.51 10.10.20.52 10.10.20.53' \
+		'[lun pool]' 'target = san' 'number = 0' 'size = 40 GiB' 'csv = yes' >>"$file"
+	applies "four portals with two IQNs"
+	for port in 51 53; do control port san 10.10.20.$port closed; done
+	status_is "a controller is lost" 7 'only 4 of 8 are up. Lost: 10.10.20.51 (Ethernet 4), [0-9.]* (Ethernet 5)'
+}
+
 case_site_runbook()
 {
 	site_lab 2025

@@ -31,7 +31,7 @@ use_many()
 use_faults()
 {
 	adopted
-	did "adopt has both portals" grep -q '^portal2 = 10.10.21.100' "$file"
+	did "adopt has both portals" grep -q '^portal = 10.10.20.100 10.10.21.100' "$file"
 	control pull hv-2 storage-2
 	control lbfo hv-1 0 1
 	control pull hv-1 'Ethernet 2'

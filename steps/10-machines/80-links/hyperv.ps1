@@ -54,6 +54,19 @@ function links_check_frames {
 	}
 }
 
+# The login tests each iSCSI path, but only with small frames. A portal need not answer pings at all.
+function links_check_portals {
+	foreach ($own in @(rows $node_mtus)) {
+		foreach ($path in @(rows $node_paths)) {
+			$uses_it = @($path[4], ('vEthernet (' + $path[4] + ')')) -contains $own[0]
+			if ($uses_it -and (links_carries $path[2] 576) -and
+				-not (until_true 3 { links_carries $path[2] $own[1] })) {
+				warn 'small-frames' $node_name $path[2] $own[1]
+			}
+		}
+	}
+}
+
 function Check {
 	# A peer may be away for a moment: its switch is being made, or it restarts.
 	if (-not (until_true 8 { (links_silent) -eq '' })) {
@@ -63,6 +76,7 @@ function Check {
 		}
 	}
 	links_check_frames
+	links_check_portals
 }
 
 # Nothing to change here: gives machines that are still on their way up some time to answer.

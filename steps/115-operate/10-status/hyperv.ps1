@@ -305,19 +305,40 @@ function status_volume($volume) {
 	row 'space' 'lun' $name (mebibytes $volume.Partition.FreeSpace) (mebibytes $volume.Partition.Size)
 }
 
+# Like status_paths. Returns $null if that is unknown.
+function status_attached_paths($name, $wwid) {
+	$paths = attached_paths $wwid
+	if ($paths.Up -eq $null) {
+		row 'remark' 'paths-unknown' $name
+		return $null
+	}
+	row 'paths' $name $paths.Up $paths.All
+	if ($paths.Up -gt 0) {
+		local_disks | Where-Object -FilterScript { $_.UniqueId -eq $wwid } |
+			ForEach-Object -Process { load_lun $status_counters $name $_.Number }
+	}
+	return $paths.Up -gt 0
+}
+
 # Prints the paths to a LUN of the cluster file. Returns whether this node has its disk.
 function status_paths($lun, $sessions) {
-	$iqn = @(rows $targets | Where-Object -FilterScript { $_[0] -eq $lun[1] })[0][1]
-	$own = @($sessions | Where-Object -FilterScript { $_.TargetNodeAddress -eq $iqn })
-	$up = @($own | Where-Object -FilterScript { $_.IsConnected }).Count
-	$wanted = [Math]::Max($own.Count, 1 + [int](@(-split $cluster_multipath) -contains $lun[1]))
-	if ($wanted -gt 1) {
-		row 'paths' $lun[0] $up $wanted
+	foreach ($wwid in @(attached_wwid $lun[0])) {
+		return (status_attached_paths $lun[0] $wwid)
 	}
-	if ($own.Count -gt 2) {
+	$own = @(target_sessions $lun[1] $sessions)
+	$up = @($own | Where-Object -FilterScript { $_.IsConnected })
+	$planned = @(target_paths $lun[1]).Count
+	$wanted = [Math]::Max($own.Count, $planned)
+	if (($wanted -gt 1) -and ($up.Count -lt $wanted)) {
+		$lost = @(paths_missing $lun[1] $up | ForEach-Object -Process { $_.Name })
+		row 'paths' $lun[0] $up.Count $wanted ($lost -join ', ')
+	} elseif ($wanted -gt 1) {
+		row 'paths' $lun[0] $up.Count $wanted
+	}
+	if ($own.Count -gt [Math]::Max(2, $planned)) {
 		row 'remark' 'sessions-counted' $lun[1]
 	}
-	$devices = @(if ($up -gt 0) { iscsi_devices $iqn | Where-Object -FilterScript { $_.ScsiLun -eq $lun[2] } })
+	$devices = @(if ($up) { target_devices $lun[1] | Where-Object -FilterScript { $_.ScsiLun -eq $lun[2] } })
 	if ($devices) {
 		load_lun $status_counters $lun[0] $devices[0].DeviceNumber
 	}
@@ -329,7 +350,7 @@ function status_disks($disks, $storage) {
 	$sessions = @(iscsi_sessions)
 	foreach ($lun in @(rows $luns | Where-Object -FilterScript { $_[7] -eq 'present' })) {
 		$connected = status_paths $lun $sessions
-		if (-not (named $lun[0] $storage.Volumes)) {
+		if (($connected -ne $null) -and -not (named $lun[0] $storage.Volumes)) {
 			row 'lun' $lun[0] $node_name @('lost', 'ok')[[int]$connected]
 		}
 		$space = $storage.Drives[$lun[5]]

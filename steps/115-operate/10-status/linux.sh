@@ -173,70 +173,32 @@ status_latency()
 	done
 }
 
-# status_path_works FOLDER
-# True if this SCSI device is in use. Multipath also gives up a path whose session is fine, but whose commands fail.
-status_path_works()
-{
-	first_line "$1/state" && [ "$line" = running ] || return
-	set -- "$1"/block/*/holders/dm-*
-	[ -e "$1" ] && first_line "${1%/holders/*}/dev" || return 0
-	[ -n "$status_maps" ] || status_maps=$(dmsetup status --noflush --target multipath 2>/dev/null)
-	[ "${status_maps#*" $line F "}" = "$status_maps" ]
-}
-
-# status_paths IQN NUMBER
-# Sets $status_up and $status_all to the number of paths to a LUN, and $status_wwid. Returns 1 if the target has
-# sessions, but none with this LUN.
-status_paths()
-{
-	local paths_session paths_disk paths_up paths_found=no
-	status_up=0 status_all=0 status_wwid=
-	for paths_session in /sys/class/iscsi_session/*; do
-		first_line "$paths_session/targetname" && [ "$line" = "$1" ] || continue
-		paths_up=1
-		first_line "$paths_session/state" && [ "$line" = LOGGED_IN ] || paths_up=0
-		for paths_disk in "$paths_session"/device/target*/*:*:*:"$2"; do
-			status_path_works "$paths_disk" || paths_up=0
-			[ ! -e "$paths_disk" ] || paths_found=yes
-			! first_line "$paths_disk/wwid" || status_wwid=${line#naa.}
-		done
-		status_up=$((status_up + paths_up))
-		status_all=$((status_all + 1))
-	done
-	# A path that was down at boot has no session.
-	[ $status_all != 1 ] || [ ! -e "$multipath_folder/bascule-$status_wwid.conf" ] || status_all=2
-	[ $status_all = 0 ] || [ $paths_found = yes ]
-}
-
-# status_lun NAME IQN NUMBER
+# status_lun NAME
 status_lun()
 {
+	local lun_wwid
 	# The LUN may be new in the file. If the cluster uses it, its mount or its SBD device shows the loss.
-	status_paths "$2" "$3" || return 0
+	lun_paths "$1" || return 0
 	# The session may go by another name: in an adopted cluster, or with capitals in the IQN.
-	case $status_all,$2 in
+	case $paths_all,${target_iqns# } in
 	0, | 0,- | 0,*[A-Z]*) return ;;
 	0,*) [ -z "$resources" ] || return 0 ;;
 	esac
-	if [ $status_up -gt 0 ]; then row lun "$1" "$node_name" ok; else row lun "$1" "$node_name" lost; fi
-	row paths "$1" $status_up $status_all
-	[ -z "$status_wwid" ] || status_wwids=$status_wwids$status_wwid$bascule_tab$1$bascule_newline
+	if [ "$paths_up" -gt 0 ]; then row lun "$1" "$node_name" ok; else row lun "$1" "$node_name" lost; fi
+	row paths "$1" "$paths_up" "$paths_all" ${paths_lost:+"$paths_lost"}
+	[ -z "$lun_wwid" ] || status_wwids=$status_wwids$lun_wwid$bascule_tab$1$bascule_newline
 }
 
 # The quorum LUN has no resource, and a mounted LUN hides the loss of its session for a while. Sets $status_names to
 # the lines "NAME IN THE CLUSTER<tab>NAME IN THE FILE", and $status_wwids to the lines "WWID<tab>NAME IN THE FILE".
 status_luns()
 {
-	status_wwids='' status_maps=''
-	while IFS=$bascule_tab read -r status_name status_on status_number _ _ _ _ status_state _; do
+	status_wwids='' paths_maps=''
+	while IFS=$bascule_tab read -r status_name _ _ _ _ _ _ status_state _; do
 		[ "$status_state" = present ] || continue
 		plain_name "$status_name" 30
 		status_names=$status_names$name$bascule_tab$status_name$bascule_newline
-		while IFS=$bascule_tab read -r status_target status_iqn _; do
-			[ "$status_target" != "$status_on" ] || status_lun "$status_name" "$status_iqn" "$status_number"
-		done <<-EOF
-		$targets
-		EOF
+		status_lun "$status_name"
 	done <<-EOF
 	$luns
 	EOF

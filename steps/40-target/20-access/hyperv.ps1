@@ -28,7 +28,7 @@ function access_portals {
 		ForEach-Object -Process { [string]$_.IPEndpoint.Address })
 }
 
-function access_strays { @(access_portals) -ne $target_portal -ne $target_portal2 }
+function access_strays { access_portals | Where-Object -FilterScript { $target_portals.Split(' ') -notcontains $_ } }
 
 # All targets of a server share its portals.
 function access_is_alone {
@@ -39,7 +39,7 @@ function access_is_alone {
 function access_closed { (proof_get 'closed-portals').Split(' ') -ne '' }
 
 function access_is_wanted($address) {
-	($cluster_isolate -eq 'no') -or ($target_portal, $target_portal2 -contains $address)
+	($cluster_isolate -eq 'no') -or ($target_portals.Split(' ') -contains $address)
 }
 
 function access_close_strays {

@@ -4,7 +4,7 @@ access_names()
 {
 	tpg=$access_lio/iscsi/$target_iqn/tpgt_1
 	portals=
-	for access_address in "$target_portal" ${target_portal2:-}; do
+	for access_address in $target_portals; do
 		portal_name "$access_address" "$target_port"
 		portals="$portals $portal"
 	done

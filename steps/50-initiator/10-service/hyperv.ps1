@@ -13,7 +13,7 @@ function service_name {
 }
 
 function service_lacks_mpio {
-	if (($cluster_multipath -eq '') -or ($cluster_adopted -eq 'yes')) {
+	if (($cluster_multipath -eq '') -or ($cluster_adopted -eq 'yes') -or ($cluster_attached_only -eq 'yes')) {
 		return $false
 	}
 	return -not ((have 'Get-MSDSMAutomaticClaimSettings') -and (Get-MSDSMAutomaticClaimSettings)['iSCSI'])
@@ -28,11 +28,7 @@ function service_is_impatient {
 	($cluster_multipath -ne '') -and ([int][Microsoft.Win32.Registry]::GetValue($key, 'PDORemovePeriod', 20) -lt 60)
 }
 
-function Check {
-	# An adopted cluster may have other storage than iSCSI.
-	if ($targets -eq '') {
-		return
-	}
+function service_check_initiator {
 	$state = service_state
 	if ([string]$state.StartMode -ne 'Auto') {
 		todo 'not-at-boot'
@@ -46,6 +42,18 @@ function Check {
 		}
 		todo 'name' $node_iqn
 	}
+}
+
+function Check {
+	# An adopted cluster may have other storage than iSCSI.
+	if ($targets -eq '') {
+		return
+	}
+	if ($cluster_attached_only -ne 'yes') {
+		service_check_initiator
+	} elseif ($task_undo -eq 'yes') {
+		todo 'stopped'
+	}
 	if ((service_lacks_mpio) -or (service_restart_due)) {
 		todo 'no-mpio' $node_name
 	}
@@ -58,7 +66,7 @@ function Check {
 	}
 }
 
-function Apply {
+function service_start {
 	was 'startmode' ([string](service_state).StartMode)
 	Set-Service -Name MSiSCSI -StartupType Automatic
 	Start-Service -Name MSiSCSI
@@ -69,6 +77,12 @@ function Apply {
 		run_program { & iscsicli.exe NodeName $node_iqn }
 	} elseif ($name -ne $node_iqn) {
 		fail 'alias' $name $node_iqn
+	}
+}
+
+function Apply {
+	if ($cluster_attached_only -ne 'yes') {
+		service_start
 	}
 	if (service_lacks_mpio) {
 		if (@(iscsi_sessions).Count -gt 0) {

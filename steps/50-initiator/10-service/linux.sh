@@ -46,6 +46,10 @@ service_enable()
 
 check()
 {
+	if [ "${cluster_attached_only:-}" = yes ]; then
+		[ "$task_undo" != yes ] || todo stopped
+		return
+	fi
 	have iscsiadm || todo no-package || return
 	! service_alias || fail alias "$service_alias" "$node_iqn" || return
 	service_named || todo name "$node_iqn" || return

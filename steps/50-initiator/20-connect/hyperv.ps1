@@ -1,29 +1,11 @@
-function connect_sessions {
-	return @(iscsi_sessions |
-		Where-Object -FilterScript { ($_.TargetNodeAddress -eq $target_iqn) -and $_.IsConnected })
-}
+function connect_sessions { target_sessions $target_name | Where-Object -FilterScript { $_.IsConnected } }
 
-function connect_portals($sessions) {
-	foreach ($session in $sessions) {
-		found { Get-IscsiConnection -IscsiSession $session } | ForEach-Object -Process { $_.TargetAddress }
-	}
-}
-
-# With one portal in the cluster file, any session will do.
-function connect_missing_portals {
-	$sessions = @(connect_sessions)
-	if (($target_portal2 -ne '') -or ($sessions.Count -eq 0)) {
-		$have = @(connect_portals $sessions) + ''
-		$target_portal, $target_portal2 | Where-Object -FilterScript { $have -notcontains $_ }
-	}
-}
+function connect_missing_paths { paths_missing $target_name @(connect_sessions) }
 
 # Windows keeps trying to restore these, so they must not be opened a second time.
-function connect_broken_sessions {
-	iscsi_sessions | Where-Object -FilterScript { ($_.TargetNodeAddress -eq $target_iqn) -and -not $_.IsConnected }
-}
+function connect_broken_sessions { target_sessions $target_name | Where-Object -FilterScript { -not $_.IsConnected } }
 
-function connect_devices { iscsi_devices $target_iqn }
+function connect_devices { target_devices $target_name }
 
 # A device that has no local disk in a running cluster is one that another node owns. With MPIO, the sessions have
 # the same device number.
@@ -48,67 +30,12 @@ function connect_disk {
 	return @(connect_disks @(connect_devices | Where-Object -FilterScript { [int]$_.ScsiLun -eq [int]$lun_number }))
 }
 
-# Only the owner of a clustered disk sees its size.
-function connect_small {
-	return @(connect_disk | Where-Object -FilterScript {
-		($_.Number -ne $null) -and ([uint64]$_.Size -lt [uint64]$lun_size)
-	})
-}
-
-# Returns the data partition if this node owns the clustered disk and the LUN has outgrown its partitions.
-function connect_outgrown($disk) {
-	if (($disk.Number -eq $null) -or -not $disk.IsClustered) {
-		return
-	}
-	$used = [uint64]0
-	$data = @()
-	foreach ($part in @(found { Get-Partition -DiskNumber $disk.Number })) {
-		$used += [uint64]$part.Size
-		if ([string]$part.GptType -eq '{ebd0a0a2-b9e5-4433-87c0-68b6b72699c7}') {
-			$data += $part
-		}
-	}
-	if (($data.Count -ne 1) -or (($used + $used / 100 + 67108864) -gt [uint64]$lun_size)) {
-		return
-	}
-	foreach ($held in @(cluster_disk (disk_id $disk)) + @(cluster_volume $lun_name (disk_id $disk))) {
-		if ((name_of $held.OwnerNode) -eq $node_name) {
-			return $data[0]
-		}
-	}
-}
-
-# The other nodes go by the size that the cluster file had at their last rescan.
-function connect_check_size($disk) {
-	foreach ($small in @(connect_small)) {
-		todo 'smaller' $lun_name $small.Size $lun_size
-	}
-	if (@('', [string]$lun_size) -notcontains (proof_get ('size-' + $lun_name))) {
-		todo 'rescan' $lun_name
-	}
-	foreach ($part in @(connect_outgrown $disk)) {
-		todo 'to-grow' $lun_name $part.Size
-	}
-}
-
-function connect_grow {
-	if (-not (until_true 10 { @(connect_small).Count -eq 0 })) {
-		fail 'too-small' $lun_name @(connect_small)[0].Size $lun_size
-	}
-	proof_put ('size-' + $lun_name) $lun_size
-	foreach ($part in @(connect_outgrown @(connect_disk)[0])) {
-		$limits = Get-PartitionSupportedSize -DiskNumber $part.DiskNumber -PartitionNumber $part.PartitionNumber
-		Resize-Partition -DiskNumber $part.DiskNumber -PartitionNumber $part.PartitionNumber `
-			-Size $limits.SizeMax
-	}
-}
-
 function connect_check_paths {
-	foreach ($portal in @(connect_missing_portals)) {
+	foreach ($path in @(connect_missing_paths)) {
 		if (@(connect_broken_sessions).Count -eq 0) {
-			todo 'no-session' $target_name ($portal + ':' + $target_port)
+			todo 'no-session' $target_name $path.Name
 		}
-		warn 'one-path' $node_name $target_name $portal
+		warn 'lost-paths' $node_name $target_name $path.Name
 	}
 }
 
@@ -129,7 +56,7 @@ function connect_check_login {
 function Check {
 	$sessions = @(connect_sessions)
 	if ($sessions.Count -eq 0) {
-		todo 'no-session' $target_name ($target_portal + ':' + $target_port)
+		todo 'no-session' $target_name (@(target_paths $target_name)[0].Portal + ':' + $target_port)
 	}
 	$disk = @(connect_disk)
 	if ($disk.Count -gt 1) {
@@ -157,7 +84,7 @@ function Check {
 	connect_check_paths
 	if (-not (by_hand)) {
 		connect_check_login
-		connect_check_size $disk[0]
+		disk_check_size $disk[0]
 	}
 }
 
@@ -169,30 +96,46 @@ function connect_secret {
 	return $password
 }
 
-function connect_discover($portal) {
+function connect_discover($portal, $iqn) {
 	$known = @(found { Get-IscsiTargetPortal } | ForEach-Object -Process { $_.TargetPortalAddress })
 	if ($known -notcontains $portal) {
 		$null = New-IscsiTargetPortal -TargetPortalAddress $portal -TargetPortalPortNumber $target_port
 	} else {
 		Update-IscsiTargetPortal -TargetPortalAddress $portal
 	}
-	if (@(found { Get-IscsiTarget -NodeAddress $target_iqn }).Count -eq 0) {
-		fail 'not-offered' $target_iqn $portal
+	if (@(found { Get-IscsiTarget -NodeAddress $iqn }).Count -eq 0) {
+		fail 'not-offered' $iqn $portal
 	}
 }
 
-function connect_login($portal) {
-	$multipath = $target_portal2 -ne ''
-	connect_discover $portal
+function connect_open($path) {
+	$multipath = $target_multipath -eq 'yes'
 	if ($target_chap_user -eq '') {
-		$null = Connect-IscsiTarget -NodeAddress $target_iqn -IsPersistent $true `
-			-IsMultipathEnabled $multipath -TargetPortalAddress $portal -TargetPortalPortNumber $target_port
+		Connect-IscsiTarget -NodeAddress $path.Iqn -IsPersistent $true -IsMultipathEnabled $multipath `
+			-TargetPortalAddress $path.Portal -TargetPortalPortNumber $target_port
 	} else {
-		$null = Connect-IscsiTarget -NodeAddress $target_iqn -IsPersistent $true `
-			-TargetPortalAddress $portal -TargetPortalPortNumber $target_port `
-			-IsMultipathEnabled $multipath -AuthenticationType 'ONEWAYCHAP' `
-			-ChapUsername $target_chap_user -ChapSecret (connect_secret)
+		Connect-IscsiTarget -NodeAddress $path.Iqn -IsPersistent $true -IsMultipathEnabled $multipath `
+			-TargetPortalAddress $path.Portal -TargetPortalPortNumber $target_port `
+			-AuthenticationType 'ONEWAYCHAP' -ChapUsername $target_chap_user -ChapSecret (connect_secret)
 	}
+}
+
+function connect_open_bound($path) {
+	if ($target_chap_user -eq '') {
+		Connect-IscsiTarget -NodeAddress $path.Iqn -IsPersistent $true -IsMultipathEnabled $true `
+			-TargetPortalAddress $path.Portal -TargetPortalPortNumber $target_port `
+			-InitiatorPortalAddress $path.Source
+	} else {
+		Connect-IscsiTarget -NodeAddress $path.Iqn -IsPersistent $true -IsMultipathEnabled $true `
+			-TargetPortalAddress $path.Portal -TargetPortalPortNumber $target_port `
+			-InitiatorPortalAddress $path.Source `
+			-AuthenticationType 'ONEWAYCHAP' -ChapUsername $target_chap_user -ChapSecret (connect_secret)
+	}
+}
+
+function connect_login($path) {
+	connect_discover $path.Portal $path.Iqn
+	$null = if ($path.Source) { connect_open_bound $path } else { connect_open $path }
 	# A member of a running cluster is not restarted to test a second path.
 	if (-not (cluster_runs) -or ((proof_get ('session-' + $target_name)) -eq '')) {
 		proof_put ('session-' + $target_name) (boot_name)
@@ -217,15 +160,15 @@ function connect_register($session, [bool]$multipath) {
 function Apply {
 	$broken = @(connect_broken_sessions)
 	$before = @(connect_sessions) + $broken
-	$missing = @(if ($broken.Count -eq 0) { connect_missing_portals })
+	$missing = @(if ($broken.Count -eq 0) { connect_missing_paths })
 	$new_login = chap_differs 'initiator'
 	foreach ($session in $before) {
 		if ($new_login -or ($missing.Count -gt 0) -or -not $session.IsPersistent) {
 			connect_register $session (($before.Count + $missing.Count) -gt 1)
 		}
 	}
-	foreach ($portal in $missing) {
-		connect_login $portal
+	foreach ($path in $missing) {
+		connect_login $path
 	}
 	if ($new_login) {
 		if ($before.Count -gt 0) {
@@ -237,7 +180,7 @@ function Apply {
 	if (-not (until_true 30 { @(connect_disk).Count -eq 1 })) {
 		fail 'no-disk' $lun_name $lun_number
 	}
-	connect_grow
+	disk_grow { connect_disk }
 }
 
 # One session carries all LUNs of a target: where this one leaves and another stays, so does the session.

@@ -1,31 +1,45 @@
-connect_two() { [ -n "${target_portal2:-}" ]; }
+connect_multipath() { [ "$target_multipath" = yes ]; }
 
-# connect_each FUNCTION: once for each path, with its $address, $portal and $record.
-connect_each()
+# connect_call FUNCTION: calls it with the $portal, $record and $iface of the current path. Once a node has interfaces
+# for bound paths, iscsiadm uses all of them unless one is named.
+connect_call()
 {
-	proof_file "login-$target_name"
-	for address in "$target_portal" ${target_portal2:-}; do
-		portal_name "$address" "$target_port"
-		record=$target_iqn/$address,$target_port
-		"$1" || return
+	portal_name "$path_address" "$target_port"
+	record=$path_iqn/$path_address,$target_port
+	iface=$path_iface
+	for connect_dir in /etc/iscsi/ifaces/bascule-* /var/lib/iscsi/ifaces/bascule-*; do
+		[ ! -e "$connect_dir" ] || iface=${iface:-default}
 	done
+	"$1"
 }
 
-# The sessions with this target (of two paths: on this one) that are logged in: $sessions (how many), $session (the last).
+connect_each() { path_each "$target_name" connect_call "$1"; }
+
+# connect_unbound FUNCTION: for a bound path, calls it for the unbound session that the portal may still have.
+connect_unbound()
+{
+	[ -n "$path_iface" ] || return 0
+	path_iface=default
+	connect_call "$1"
+}
+
+connect_node() { run iscsiadm -m node -T "$path_iqn" -p "$portal" ${iface:+-I "$iface"} "$@"; }
+
+# The sessions of this path that are logged in: $sessions (how many), $session (the last). Without multipath, every
+# session with the target counts.
 connect_sessions()
 {
-	! reads_recall "connect_sessions $target_iqn $address" || return 0
+	! reads_recall "connect_sessions $record $path_iface" || return 0
 	sessions=0
 	session=
 	for connect_dir in /sys/class/iscsi_session/session*; do
-		first_line "$connect_dir/targetname" && [ "$line" = "$target_iqn" ] || continue
+		first_line "$connect_dir/targetname" && [ "$line" = "$path_iqn" ] || continue
 		first_line "$connect_dir/state" && [ "$line" = LOGGED_IN ] || continue
-		first_line "/sys/class/iscsi_connection/connection${connect_dir##*session}:0/persistent_address"
-		! connect_two || [ "$line" = "$address" ] || continue
+		! connect_multipath || path_has_session "$connect_dir" || continue
 		session=$connect_dir
 		sessions=$((sessions + 1))
 	done
-	[ $sessions -gt 0 ] && reads_keep "connect_sessions $target_iqn $address" sessions session
+	[ $sessions -gt 0 ] && reads_keep "connect_sessions $record $path_iface" sessions session
 }
 
 # The disk that came through the session under this LUN's number: $disk.
@@ -61,9 +75,12 @@ connect_linked()
 # The record that open-iscsi reads at boot; a folder in newer layouts, a file in old ones.
 connect_record()
 {
-	for file in "/etc/iscsi/nodes/$record",*/default "/etc/iscsi/nodes/$record" \
-		"/var/lib/iscsi/nodes/$record",*/default "/var/lib/iscsi/nodes/$record"; do
-		[ -f "$file" ] && return
+	for connect_dir in /etc/iscsi/nodes /var/lib/iscsi/nodes; do
+		for file in "$connect_dir/$record",*/"${iface:-default}"; do
+			[ -f "$file" ] && return
+		done
+		file=$connect_dir/$record
+		[ "${iface:-default}" = default ] && [ -f "$file" ] && return
 	done
 	return 1
 }
@@ -123,28 +140,13 @@ connect_same_login()
 	! first_line "$session/password" || [ "$line" = "$connect_password" ]
 }
 
-# True if this node sees $disk smaller than the cluster file says. Sets $connect_bytes.
-connect_small()
-{
-	first_line "/sys/block/$disk/size" || return
-	connect_bytes=$((line * 512))
-	[ "$task_undo" != yes ] && [ $connect_bytes -lt "${lun_size:-0}" ]
-}
-
-connect_rescan()
-{
-	connect_small || return 0
-	echo 1 >"/sys/block/$disk/device/rescan" || return
-	! connect_small || fail too-small "$lun_name" "$connect_bytes" "$lun_size"
-}
-
 # What is written or read while the storage machine is away waits for it, however long that is: an error would
-# end the file system, and with it the node. Of two paths each gives up soon, and it is their map that waits.
+# end the file system, and with it the node. With multipath each path gives up soon, and it is their map that waits.
 # COMMAND…: runs it with the two lines of the record as further arguments.
 connect_patience()
 {
 	connect_seconds=-1
-	! connect_two || connect_seconds=5
+	! connect_multipath || connect_seconds=5
 	"$@" "node.session.timeo.replacement_timeout = $connect_seconds" 'node.conn[0].timeo.login_timeout = 5'
 }
 
@@ -162,7 +164,7 @@ connect_put_timeouts() { connect_recorded || connect_patience printf '%s\n' | co
 # The same of the session that is open, and of the disk: the rule of initiator/service sees to its tries.
 connect_waits()
 {
-	! connect_two || return 0
+	! connect_multipath || return 0
 	! first_line "$session/recovery_tmo" || [ "$line" = off ] || return
 	for connect_tries in "/sys/block/$disk/device/scsi_disk"/*/max_retries; do
 		! first_line "$connect_tries" || [ "$line" = -1 ] || return
@@ -179,7 +181,7 @@ connect_wait()
 	done
 }
 
-# --- two paths ---------------------------------------------------------------------------------
+# --- multipath ---------------------------------------------------------------------------------
 
 # Which paths carry is left to multipath, which knows the makers. It knows a disk by its kind of WWID and the
 # WWID, $serial.
@@ -192,40 +194,55 @@ connect_map_text()
 connect_joined() { lun_find "$wwid" && [ "${disk#dm-}" != "$disk" ] && connect_linked; }
 
 # By multipath's own defaults for most makers a map waits for a minute only.
-connect_queues()
-{
-	first_line "/sys/block/$disk/dm/uuid" && serial=${line#mpath-} &&
-		file_matches "$multipath_folder/bascule-$wwid.conf" connect_map_text &&
-		[ -L /etc/systemd/system/sysinit.target.wants/multipathd.service ]
-}
+connect_queues() { map_is_configured "$multipath_folder/bascule-$wwid.conf" connect_map_text; }
 
 connect_join()
 {
 	connect_joined && connect_queues && return
 	serial=$(/usr/lib/udev/scsi_id -g -u -d "/dev/$path_disk") || return
-	udevadm settle
-	connect_map_text | put_file "$multipath_folder/bascule-$wwid.conf" 644
-	[ $? -ne 2 ] || return 1
-	systemctl -q is-enabled multipathd || run systemctl --no-reload enable multipathd 2>&1 || return
-	run modprobe dm-multipath && run multipath -a "$serial" && run systemctl reload-or-restart multipathd || return
+	map_create "$multipath_folder/bascule-$wwid.conf" connect_map_text || return
 	until_true 60 connect_joined || fail no-map "$lun_name"
 }
 
-# A map keeps its size until it is told that all its paths have grown.
-connect_resize()
+# True if this node uses the target's disks without multipath. Such a disk cannot become one path of a map, and a
+# second login would make it appear twice.
+connect_is_busy()
 {
-	connect_small || return 0
-	first_line "/sys/block/$disk/dm/name" && run multipathd resize map "$line" || return
-	! connect_small || fail too-small "$lun_name" "$connect_bytes" "$lun_size"
+	local busy_session busy_disks='' disk
+	target_sessions "$target_name"
+	for busy_session in $target_sessions; do
+		for lun_dir in "$busy_session"/device/target*/*/block/*; do
+			[ -d "$lun_dir" ] || continue
+			lun_mapped
+			[ -z "$lun_map" ] || return 1
+			busy_disks="$busy_disks ${lun_dir##*/}"
+		done
+	done
+	cluster_daemons
+	for disk in $busy_disks; do
+		lun_user
+		[ -z "$daemons$user" ] || return 0
+	done
+	return 1
 }
 
-# A path that was set up and is away is no work to do while the other one carries.
+# One portal has several paths only because of the node's NICs, which is no reason to stop a cluster. So a busy node
+# keeps its single session.
+connect_postpone()
+{
+	connect_multipath && [ "$target_portals" = "$target_portal" ] && connect_is_busy || return 0
+	target_multipath=no
+	node_paths=$(printf '%s\t' "$target_name" "$target_iqn" "$target_portal" "$target_port" - -)
+	warn postponed "$node_name" "$target_name"
+}
+
+# A path that was set up and is away is no work to do while another one works.
 connect_path_holds()
 {
 	if ! connect_sessions; then
-		connect_two && connect_lasting && connect_has_chap && [ -z "$away" ] ||
-			todo no-session "$target_name" "$portal" || return
-		away=$portal
+		connect_multipath && connect_lasting && connect_has_chap ||
+			todo no-session "$target_name" "$portal${path_iface:+ ($path_nic)}" || return
+		away=$away${away:+, }$path_name
 		return 0
 	fi
 	[ "$sessions" -eq 1 ] || fail two-sessions "$target_name" "$sessions" || return
@@ -233,25 +250,39 @@ connect_path_holds()
 	connect_wwid || todo no-wwid "$lun_name" || return
 	[ "${first_wwid:=$wwid}" = "$wwid" ] || fail other-disk "$lun_name" "$portal" || return
 	value lun.wwid "$wwid"
-	connect_two || connect_linked || todo no-link "$lun_name" "$wwid" || return
+	connect_multipath || connect_linked || todo no-link "$lun_name" "$wwid" || return
 	connect_lasting || todo not-lasting "$target_name" || return
 	connect_has_chap || [ "$task_undo" = yes ] || todo no-chap "$target_name" "$target_chap_user" || return
 	connect_same_password || [ "$task_undo" = yes ] || todo other-password "$target_name" || return
 	connect_recorded && connect_waits || todo gives-up "$lun_name" "$target_name" || return
-	! connect_small || todo smaller "$lun_name" "$connect_bytes" "$lun_size" || return
+	disk_check_size || return
 	connect_same_login || warn old-login "$node_name" "$target_name"
+}
+
+connect_lacks_disk() { ! { connect_sessions && connect_disk && connect_wwid; }; }
+
+# There is something to undo also if some paths were never opened.
+connect_is_left()
+{
+	! connect_each connect_lacks_disk || ! path_each "$target_name" connect_unbound connect_lacks_disk
 }
 
 check()
 {
 	away=
 	first_wwid=
+	if [ "$task_undo" = yes ] && connect_multipath && connect_is_left; then
+		value lun.wwid "$wwid"
+		return
+	fi
+	connect_postpone
 	connect_each connect_path_holds || return
-	connect_two || return 0
+	[ -n "$first_wwid" ] || todo no-session "$target_name" "$away" || return
+	connect_multipath || return 0
 	connect_joined || todo no-map "$lun_name" || return
 	connect_queues || todo gives-up "$lun_name" "$target_name" || return
-	! connect_small || todo smaller "$lun_name" "$connect_bytes" "$lun_size" || return
-	[ -z "$away" ] || warn one-path "$node_name" "$lun_name" "$away"
+	disk_check_size || return
+	[ -z "$away" ] || warn lost-paths "$node_name" "$lun_name" "$away"
 }
 
 # connect_put NAMES: the lines from stdin take the place of those that the record has under these names (a
@@ -275,42 +306,49 @@ connect_chap()
 		"password = $connect_secret" | connect_put 'session\.auth\.(authmethod|username|password)'
 }
 
+connect_bind()
+{
+	[ -n "$path_iface" ] || return 0
+	[ -e "/etc/iscsi/ifaces/$iface" ] || [ -e "/var/lib/iscsi/ifaces/$iface" ] ||
+		run iscsiadm -m iface -I "$iface" -o new || return
+	# iscsiadm refuses to update an interface that a session uses.
+	iscsiadm -m iface -I "$iface" | grep -qxF "iface.net_ifacename = $path_nic" ||
+		run iscsiadm -m iface -I "$iface" -o update -n iface.net_ifacename -v "$path_nic"
+}
+
 # Without "-o new", a discovery resets the records of every target at the portal. If the portal wants a login for the
-# discovery too (status 24), the record is created without one.
+# discovery too (status 24), the record is created without one. Only a portal with a group tag has a record for each
+# interface; the login corrects a wrong tag.
 connect_discover()
 {
-	run iscsiadm -m discovery -t sendtargets -p "$portal" -o new
+	connect_bind || return
+	run iscsiadm -m discovery -t sendtargets -p "$portal" ${iface:+-I "$iface"} -o new
 	case $? in
 	0) ;;
-	24) run iscsiadm -m node -T "$target_iqn" -p "$portal" -o new || return ;;
+	24) run iscsiadm -m node -T "$path_iqn" -p "$portal${iface:+,1}" ${iface:+-I "$iface"} -o new || return ;;
 	*)
 		ports_rule "tcp/$target_port"
 		hint firewall "$node_name" "$portal" "$rule"
-		fail no-discovery "$portal" || return
+		fail no-discovery "$portal${path_iface:+ ($path_nic)}" || return
 		;;
 	esac
-	connect_record || fail not-offered "$target_iqn" "$portal"
+	connect_record || fail not-offered "$path_iqn" "$portal"
 }
 
 connect_login()
 {
-	connect_put_timeouts || return
-	mkdir -p "${proof%/*}"
-	first_line /proc/sys/kernel/random/boot_id
-	printf '%s\n' "$line" | put_file "$proof" 644
-	run iscsiadm -m node -T "$target_iqn" -p "$portal" -l || fail refused "$target_name" "$node_iqn" || return
+	connect_put_timeouts && login_record || return
+	connect_node -l || fail refused "$target_name" "$node_iqn"
 }
 
-connect_ready() { connect_sessions && connect_disk && connect_wwid && { connect_two || connect_linked; }; }
+connect_ready() { connect_sessions && connect_disk && connect_wwid && { connect_multipath || connect_linked; }; }
 
 connect_path()
 {
 	connect_record || connect_discover || return
 	connect_chap || return
 	connect_sessions || connect_login || return
-	if ! connect_lasting; then
-		run iscsiadm -m node -T "$target_iqn" -p "$portal" -o update -n node.startup -v automatic || return
-	fi
+	connect_lasting || connect_node -o update -n node.startup -v automatic || return
 	connect_sessions
 	connect_disk || run iscsiadm -m session -r "${session##*session}" --rescan || return
 	if ! until_true 5 connect_ready; then
@@ -318,48 +356,32 @@ connect_path()
 		! connect_disk || run udevadm trigger --settle "/sys/block/$disk"
 		until_true 25 connect_ready || fail no-disk "$lun_name" "$lun_number" || return
 	fi
+	[ "${first_wwid:=$wwid}" = "$wwid" ] || fail other-disk "$lun_name" "$portal" || return
 	path_disk=$disk
-	connect_wait && connect_rescan
+	connect_wait && disk_rescan
 }
 
-# A disk that is in use cannot become one path of a map, and a second login would make it appear twice.
-connect_at_rest()
+# The unbound session stays open, and gets new LUNs too. The next boot leaves it out.
+connect_retire()
 {
-	cluster_daemons
-	[ -n "$daemons" ] && connect_sessions || return 0
-	for lun_dir in "$session"/device/target*/*/block/*; do
-		lun_mapped
-		[ -z "$lun_map" ] || return 0
-	done
-	fail cluster-runs "$node_name" "$target_name"
+	! connect_lasting || connect_node -o update -n node.startup -v manual || return
+	! connect_sessions || connect_disk || run iscsiadm -m session -r "${session##*session}" --rescan
 }
 
 apply()
 {
-	! connect_two || connect_each connect_at_rest || return
+	first_wwid=
+	connect_postpone
+	! connect_multipath || ! connect_is_busy || fail cluster-runs "$node_name" "$target_name" || return
 	connect_each connect_path || return
-	connect_two || return 0
-	connect_join && connect_resize
-}
-
-# Nobody on this machine counts on the disk: neither the fencing service nor any other program.
-connect_let_go()
-{
-	lun_user
-	[ -z "$user" ] || fail in-use "$lun_name" "$user" || return
-	[ ! -e /etc/default/sbd ] || lun_no_mailbox || fail mailbox "$lun_name" "$node_name" || return
-	until_true 10 lun_closed || fail in-use "$lun_name" "${spare_text%%
-*}"
+	connect_multipath || return 0
+	path_each "$target_name" connect_unbound connect_retire && connect_join && disk_rescan
 }
 
 connect_part()
 {
 	connect_sessions && connect_disk && connect_wwid && connect_joined || return 0
-	connect_let_go || return
-	first_line "/sys/block/$disk/dm/uuid"
-	serial=${line#mpath-}
-	first_line "/sys/block/$disk/dm/name"
-	run multipath -w "$serial" && run multipath -f "$line" && run rm -f "$multipath_folder/bascule-$wwid.conf"
+	map_remove && run rm -f "$multipath_folder/bascule-$wwid.conf"
 }
 
 # Only this LUN's disk goes; the session goes with the last disk.
@@ -367,19 +389,22 @@ connect_leave()
 {
 	connect_sessions || return 0
 	if connect_disk; then
-		connect_let_go || return
+		disk_check_unused || return
 		echo 1 >"/sys/block/$disk/device/delete" || return
 	fi
 	for connect_dir in "$session"/device/target*/*:*:*:*/block/*; do
 		[ ! -d "$connect_dir" ] || return 0
 	done
-	run iscsiadm -m node -T "$target_iqn" -p "$portal" -u || return
-	run iscsiadm -m node -T "$target_iqn" -p "$portal" -o delete
+	connect_node -u || return
+	connect_node -o delete
+	proof_file "login-$target_name"
 	rm -f "$proof"
 }
 
 undo()
 {
-	! connect_two || connect_each connect_part || return
-	connect_each connect_leave
+	if connect_multipath; then
+		connect_each connect_part && path_each "$target_name" connect_unbound connect_part || return
+	fi
+	connect_each connect_leave && path_each "$target_name" connect_unbound connect_leave
 }

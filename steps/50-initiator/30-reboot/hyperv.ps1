@@ -1,6 +1,10 @@
-function reboot_session($iqn) {
-	return @(iscsi_sessions |
-		Where-Object -FilterScript { ($_.TargetNodeAddress -eq $iqn) -and $_.IsConnected }).Count -gt 0
+function reboot_connected($target) {
+	if ($target[5] -ne 'attached') {
+		return @(target_sessions $target[0] | Where-Object -FilterScript { $_.IsConnected }).Count -gt 0
+	}
+	return @(rows $luns | Where-Object -FilterScript {
+		($_[1] -eq $target[0]) -and ($_[7] -eq 'present') -and (@(lun_disks (attached_wwid $_[0])).Count -ne 1)
+	}).Count -eq 0
 }
 
 # The targets that have a LUN which is to stay.
@@ -26,7 +30,7 @@ function Check {
 		} elseif ($then -eq $now) {
 			todo 'same-boot' $node_name
 		}
-		if (-not (reboot_session $row[1])) {
+		if (-not (reboot_connected $row)) {
 			todo 'not-back' $row[0]
 		}
 	}

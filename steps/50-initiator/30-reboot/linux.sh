@@ -1,8 +1,12 @@
-# The sessions of one target by name: is one logged in?
-reboot_session()
+# reboot_connected TARGET: true if it has a session that is logged in, or if its attached LUNs have a path.
+reboot_connected()
 {
-	for reboot_dir in /sys/class/iscsi_session/session*; do
-		first_line "$reboot_dir/targetname" && [ "$line" = "$1" ] || continue
+	if [ "$reboot_kind" = attached ]; then
+		reboot_each "$1" reboot_reached
+		return
+	fi
+	target_sessions "$1"
+	for reboot_dir in $target_sessions; do
 		first_line "$reboot_dir/state" && [ "$line" = LOGGED_IN ] && return
 	done
 	return 1
@@ -19,24 +23,23 @@ reboot_concerns()
 	return 1
 }
 
-# True if the disk's LUN has one path, or if multipath has joined both. Until then the LUN appears twice.
+reboot_reached() { lun_paths "$1" && [ "$paths_up" -gt 0 ]; }
+
+# True if the LUN has all its paths, and multipath has joined them. Until then it appears several times.
 reboot_joined()
 {
-	first_line "/sys/block/$1/device/wwid" || return
-	[ -e "$multipath_folder/bascule-${line#naa.}.conf" ] || return 0
-	lun_find "${line#naa.}" || return
+	reboot_reached "$1" && [ "$paths_up" -eq "$paths_all" ] && lun_find "$lun_wwid" || return
+	[ -e "$multipath_folder/bascule-$lun_wwid.conf" ] || return 0
 	set -- "/sys/block/$disk/slaves"/*
-	[ $# -ge 2 ]
+	[ -e "$1" ] && [ $# -ge "$paths_all" ]
 }
 
-# Are its LUNs here as disks? They appear some time after the login.
-reboot_disks()
+# reboot_each TARGET FUNCTION: true if the function is true for each of its LUNs.
+reboot_each()
 {
-	reboot_session "$2" || return
-	while IFS=$bascule_tab read -r _ reboot_lun_target reboot_number _ _ _ _ reboot_state; do
-		[ "$reboot_lun_target,$reboot_state" = "$1,present" ] || continue
-		set -- "$1" "$2" "$reboot_dir"/device/target*/*:*:*:"$reboot_number"/block/*
-		[ -e "$3" ] && reboot_joined "${3##*/}" || return
+	paths_maps=
+	while IFS=$bascule_tab read -r reboot_lun reboot_lun_target _ _ _ _ _ reboot_state; do
+		[ "$reboot_lun_target,$reboot_state" != "$1,present" ] || "$2" "$reboot_lun" || return
 	done <<-EOF
 	$luns
 	EOF
@@ -46,8 +49,8 @@ reboot_disks()
 reboot_back()
 {
 	now_hundredths
-	[ $hundredths -ge 18000 ] || until_true 60 reboot_disks "$1" "$2" || :
-	reboot_session "$2"
+	[ $hundredths -ge 18000 ] || until_true 60 reboot_each "$1" reboot_joined || :
+	reboot_connected "$1"
 }
 
 # ID ARG: a restart is due. In a running cluster that is left to a drill.
@@ -63,7 +66,7 @@ check()
 {
 	first_line /proc/sys/kernel/random/boot_id
 	reboot_now=$line
-	while IFS=$bascule_tab read -r reboot_target reboot_iqn _; do
+	while IFS=$bascule_tab read -r reboot_target _ _ _ _ reboot_kind _; do
 		reboot_concerns "$reboot_target" || continue
 		proof_file "login-$reboot_target"
 		if ! first_line "$proof"; then
@@ -71,7 +74,7 @@ check()
 		elif [ "$line" = "$reboot_now" ]; then
 			reboot_due same-boot "$node_name" || return
 		fi
-		reboot_back "$reboot_target" "$reboot_iqn" || todo not-back "$reboot_target" || return
+		reboot_back "$reboot_target" || todo not-back "$reboot_target" || return
 	done <<-EOF
 	$targets
 	EOF

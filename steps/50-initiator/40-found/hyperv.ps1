@@ -1,10 +1,13 @@
 function Check {
-	$sessions = @(iscsi_sessions |
-		Where-Object -FilterScript { ($_.TargetNodeAddress -eq $target_iqn) -and $_.IsConnected })
+	if ($lun_given_wwid -and (@(lun_disks $lun_given_wwid).Count -gt 0)) {
+		value 'lun.wwid' $lun_given_wwid
+		return
+	}
+	$sessions = @(target_sessions $target_name | Where-Object -FilterScript { $_.IsConnected })
 	if ($sessions.Count -eq 0) {
 		todo 'absent' $lun_name $node_name
 	}
-	$devices = @(iscsi_devices $target_iqn | Where-Object -FilterScript { [int]$_.ScsiLun -eq [int]$lun_number })
+	$devices = @(target_devices $target_name | Where-Object -FilterScript { [int]$_.ScsiLun -eq [int]$lun_number })
 	if ($devices.Count -eq 0) {
 		todo 'absent' $lun_name $node_name
 	}

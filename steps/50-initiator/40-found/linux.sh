@@ -8,12 +8,17 @@ found_waits()
 	fi
 }
 
+found_lasting()
+{
+	grep -Erqs '^node\.(conn\[0\]\.)?startup = (automatic|onboot)' \
+		"/etc/iscsi/nodes/$path_iqn" "/var/lib/iscsi/nodes/$path_iqn"
+}
+
 check()
 {
 	lun_named "$lun_name" || todo absent "$lun_name" "$node_name" || return
 	[ "$paths" -eq 1 ] || fail two-paths "$lun_name" "$paths" || return
 	value lun.wwid "$lun_wwid"
-	grep -Erqs '^node\.(conn\[0\]\.)?startup = (automatic|onboot)' "/etc/iscsi/nodes/$target_iqn" "/var/lib/iscsi/nodes/$target_iqn" ||
-		warn not-lasting "$lun_name" "$node_name"
+	path_each "$target_name" found_lasting || warn not-lasting "$lun_name" "$node_name"
 	[ "$lun_use" = quorum ] || found_waits
 }

@@ -59,11 +59,10 @@ paths_find()
 	done <<-EOF
 	$addresses
 	EOF
-	while IFS=$bascule_tab read -r _ _ paths_portal _; do
-		case ${paths_portal:--} in -) continue ;; esac
-		paths_targets="$paths_targets $paths_portal"
+	while IFS=$bascule_tab read -r paths_name _ paths_portal _; do
+		word_in "$paths_name" "${cluster_multipath:-}" || paths_targets="$paths_targets $paths_portal"
 	done <<-EOF
-	$targets
+	${node_paths:-}
 	EOF
 	# One process finds all routes. paths_card asks again for an address that ip spells differently.
 	# shellcheck disable=SC2086 # a list of addresses
@@ -93,6 +92,19 @@ paths_try()
 	done
 }
 
+paths_silent()
+{
+	[ "${paths_lenient:-}" = yes ] || todo silent "$node_name" "$1" || return
+	warn silent "$node_name" "$1"
+}
+
+paths_small()
+{
+	[ "${paths_lenient:-}" = yes ] || todo small "$1" "$node_name" "$2" || return
+	warn small "$1" "$node_name" "$2"
+}
+
+# paths_judge SIZE ANSWERS [NIC]
 paths_judge()
 {
 	paths_limit=$((cluster_token / 100))
@@ -100,8 +112,11 @@ paths_judge()
 		case $paths_to,$paths_best in
 		,*) ;;
 		*,lost)
-			fping -q -r 1 -t 1000 "$paths_to" >/dev/null 2>&1 || todo silent "$node_name" "$paths_to" || return
-			todo small "$(($1 + 28))" "$node_name" "$paths_to" || return
+			if fping -q -r 1 -t 1000 ${3:+-I "$3"} "$paths_to" >/dev/null 2>&1; then
+				paths_small "$(($1 + 28))" "$paths_to${3:+ ($3)}" || return
+			else
+				paths_silent "$paths_to${3:+ ($3)}" || return
+			fi
 			;;
 		*)
 			[ "$paths_best" -le $paths_limit ] || warn slow "$node_name" "$paths_to" "$paths_best" "$paths_limit"
@@ -111,6 +126,28 @@ paths_judge()
 	done <<-EOF
 	$2
 	EOF
+}
+
+# Tests one path of a target with multipath. A bound path must not follow the route.
+paths_storage()
+{
+	local sizes='' storage_nic="${path_iface:+$path_nic}"
+	paths_card "$path_address"
+	paths_add "$path_address" "${storage_nic:-$card}"
+	[ -n "$sizes" ] || { paths_silent "$path_name"; return; }
+	paths_judge "$paths_size" "$(paths_try "$paths_size" ${storage_nic:+-I "$storage_nic"} "$path_address")" \
+		"$storage_nic"
+}
+
+# A cluster that exists must remain repairable with a bad path. It has others, or initiator/connect fails.
+paths_multipath()
+{
+	local paths_lenient=no
+	[ -n "${cluster_multipath:-}" ] || return 0
+	[ ! -e /etc/corosync/authkey ] && ! corosync_up || paths_lenient=yes
+	for paths_name in $cluster_multipath; do
+		path_each "$paths_name" paths_storage || return
+	done
 }
 
 # Corosync's ports in an adopted cluster that is stopped: its nodes may lack the SSH trust that validation/ports
@@ -191,6 +228,7 @@ check()
 		# shellcheck disable=SC2086 # a list of addresses
 		paths_judge "$paths_each" "$(paths_try "$paths_each" $paths_list)" || return
 	done
+	paths_multipath || return
 	paths_cable
 	if corosync_up; then
 		paths_running

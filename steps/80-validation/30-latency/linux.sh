@@ -7,7 +7,7 @@ latency_reads=32
 latency_cache()
 {
 	[ "$lun_use" != quorum ] || return 0
-	if [ "${target_kind:-}" = nas ]; then
+	if word_in "${target_kind:-}" 'nas attached'; then
 		[ "$target_cache" = safe ] || warn nas-cache "$lun_name" "$target_name"
 	elif first_line "/sys/block/$disk/queue/write_cache" && [ "$line" = 'write back' ]; then
 		warn write-back "$lun_name"
@@ -18,7 +18,7 @@ latency_cache()
 latency_timers()
 {
 	[ "$lun_use" = quorum ] && [ "${cluster_adopted:-}" != yes ] && [ "${cluster_watchdog:-15}" -lt 15 ] || return 0
-	[ -z "${target_portal2:-}" ] || warn path-change "$lun_name" "$cluster_watchdog"
+	[ "${target_multipath:-}" != yes ] || warn path-change "$lun_name" "$cluster_watchdog"
 	[ "$latency" -le $((cluster_watchdog * 10)) ] ||
 		warn watchdog-short "$lun_name" "$latency" "$node_name" "$cluster_watchdog"
 }

@@ -69,8 +69,8 @@ nas(const char *portal)
 
 	str_put(f.portal, sizeof f.portal, portal);
 	f.port = 3260;
-	vec_push(&t->luns, ((struct found_lun){ 1, GIB(500), true, "" }));
-	vec_push(&t->luns, ((struct found_lun){ 2, GIB(1), true, "" }));
+	vec_push(&t->luns, ((struct found_lun){ 1, GIB(500), true, "", "" }));
+	vec_push(&t->luns, ((struct found_lun){ 2, GIB(1), true, "", "" }));
 	return t;
 }
 
@@ -267,7 +267,7 @@ test_used_luns_are_left_out(void **state)
 {
 	(void)state;
 	two_and_a_nas(0);
-	f.targets.at[0].luns.at[0] = (struct found_lun){ 1, GIB(500), false, "ext4" };
+	f.targets.at[0].luns.at[0] = (struct found_lun){ 1, GIB(500), false, "ext4", "" };
 	propose();
 	assert_int_equal(model_lun(&m, "quorum")->number, 2);
 	assert_int_equal(model_lun(&m, "vm")->number, 3);

@@ -294,6 +294,7 @@ other_value(const struct field *f, const char *now)
 		[FIELD_HOST] = { "one.example.org", "10.9.9.9" },
 		[FIELD_ADDR] = { "10.9.9.9", "fd00::99" },
 		[FIELD_IQN] = { "iqn.2020-01.org.example:a", "iqn.2020-01.org.example:c" },
+		[FIELD_WWID] = { "5000000000000001", "5000000000000002" },
 		[FIELD_PATH] = { "/a ;b = c/[d] #e", "C:\\Program Files" },
 		[FIELD_SIZE] = { "3 GiB", "5 GiB" },
 		[FIELD_U16] = { "17", "18" },

@@ -14,6 +14,7 @@ static const char *const samples[] = {
 	"a:b", "[a]", "\"a\"", "a'b", "a\\", "é", "e\xcc\x81", "a\xc2\xa0z", "other.lan",
 	"192.168.1.250", "fd00::1", "10.99.0.0/24", "/srv/a", "/srv/a #b ;c", "D:\\a b.vhdx",
 	"\\\\srv\\share", "iqn.2026-01.lan.a", "iqn.2026-01.lan.a:b", "Europe/Paris", "23:59",
+	"naa.5000C50000000001", "10.0.0.1 10.0.0.2",
 	"OU=a,DC=cluster,DC=lan", "7 daily", "fence_ipmilan", "1 MiB", "64 MiB", "1 GiB",
 	"SHA256:AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA", "admin:~/a.pub", "a = 1 MiB",
 	"a = /srv/a #b\nb = 1 PiB", "A = 1 MiB", "a = b = c", "a = vlan 4094 eth1",

@@ -25,6 +25,8 @@ test_columns(void **state)
 		   "[vm m]\nlun = v\nmemory = 64 MiB\ndisk.data = 1 GiB\nresource = r\n"
 		   "offline_action = save\nimage = /srv/m.qcow2\nprefer = n1\n"
 		   "cloud_init = admin:/srv/user-data\n"
+		   "[target san]\nkind = attached\n"
+		   "[lun fc]\ntarget = san\nwwid = 5000000000000001\nsize = 1 GiB\n"
 		   "[backup]\nrepository = /mnt/backups\n"
 		   "[fence f]\nagent = fence_ipmilan\nnode = n1\nip = 127.0.0.1\n");
 	model.networks.at[0].migration = true; /* Linux has no such key */
