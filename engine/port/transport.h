@@ -79,8 +79,8 @@ struct shell_ops {
 	void (*done)(void *ctx, const struct err *err); /* E_STEP: its command has failed */
 };
 
-/* As the port of forward(): the host is a command, which runs once for each connection, with that as
- * its input and output. */
+/* As the port of forward(): the host is a command, which runs once for each connection, with that
+ * as its input and output. */
 enum { FORWARD_COMMAND = -1 };
 
 struct transport_ops {
