@@ -140,11 +140,19 @@ function job_orders {
 			}
 			try {
 				$words = [IO.File]::ReadAllText($file).Split("`t")
-				@{ Action = $words[0]; Object = $words[1]; Since = [long]$words[2]; Folder = $dir }
+				@{ Verb = $words[0]; Object = $words[1]; Since = [long]$words[2]; Folder = $dir }
 			} catch {
 				continue # it is just beginning, or has been removed
 			}
 		}
+	}
+}
+
+function job_restarts { job_orders | Where-Object -FilterScript { $_.Verb -eq 'restart' } }
+
+function job_orders_tell {
+	foreach ($order in @(job_orders)) {
+		row 'order' $order.Verb $order.Object ([long](guests_clock) - $order.Since) '-'
 	}
 }
 

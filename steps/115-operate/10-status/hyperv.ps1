@@ -554,9 +554,7 @@ function Check {
 			Where-Object -FilterScript { $_.Name -eq '_Total' } |
 			ForEach-Object -Process { @{ Busy = [long]$_.PercentTotalRunTime } }
 	}
-	foreach ($order in @(job_orders)) {
-		row 'order' $order.Action $order.Object ([long](guests_clock) - $order.Since) '-'
-	}
+	job_orders_tell
 	if (@('none', 'fetched') -notcontains (update_state)) {
 		row 'local' 'update' $node_name
 	}

@@ -114,7 +114,7 @@ function Apply {
 	proof_put 'halt-begun' $task_nonce
 	$asked = @(if ($action_text) { guests_clustered_orders @(halt_guests) })
 	guests_begin $asked $action_text
-	jobs_replace @(job_orders | Where-Object -FilterScript { $_.Action -eq 'restart' })
+	jobs_replace @(job_restarts)
 	job_order 'shutdown' '-'
 	$orders = $asked + @(guests_outside_orders @(guests_on_storage))
 	$own = @()
