@@ -1,9 +1,9 @@
-cancel_note() { [ "$2" != "$action_resource" ] || ! word_in "$1" 'stop restart' || cancel_jobs="$cancel_jobs $4"; }
+cancel_note() { [ "$2" != "$cancel_id" ] || ! word_in "$1" 'stop restart' || cancel_jobs="$cancel_jobs $4"; }
 
 # Sets $name to the VM's domain, and $cancel_jobs to the folders of the jobs that wait for its guest.
 cancel_is_done()
 {
-	cancel_jobs=
+	cancel_jobs='' cancel_id=${action_vms%%"$bascule_tab"*}
 	job_orders_each cancel_note
 	plain_name "$action_vm" 40
 	[ -z "$cancel_jobs" ] && [ ! -d "/run/bascule-job/$name" ]
