@@ -5,7 +5,7 @@ import sys
 from pathlib import Path
 
 import machines
-from admin import FILE, Command
+from admin import FILE, SECRETS, Command
 from backups import command, ended, last_write, use_on_demand
 from cases import case, other_node
 from machines import LIVE, init_of, on, read, until
@@ -17,11 +17,13 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / 'support'))
 import actiontable  # noqa: E402
 
 TWIN, PART = ASH.with_name('twin'), ASH.with_name('ash.clone.part')
+JOBS = '''for job in /run/bascule/jobs/*; do [ ! -d $job ] || [ -s $job/code ] || echo $job; done
+    systemctl list-units --no-legend "bascule-backup-*.service" '''
 
 
 def node_jobs(run):
     return {read(path) for node in run.state.nodes
-            for path in Path(f'/proc/{init_of(node)}/root/run/bascule/jobs').glob('*/nonce')} - {''}
+            for path in Path(f'/proc/{init_of(node)}/root/run/bascule/jobs').glob('*/pid')} - {''}
 
 
 def is_at(run, step):
@@ -64,8 +66,7 @@ class Round:
         if step:
             run.expect(f'bascule {verb} ' in unfinished(run), f'status does not name {text}')
         else:
-            until(lambda: not any(on(node, 'pgrep -f "[/]run/bascule/jobs|[b]ascule-backup supervise"')
-                                  for node in run.state.nodes), 600, 1)
+            until(lambda: not any(on(node, JOBS) for node in run.state.nodes), 600, 1)
         repeat(run, f'{host} {text}'.strip())
         self.verbs.add(verb)
         if verb != 'shutdown':
@@ -105,7 +106,7 @@ def interrupted(run):
     command(run, 'restore ash --delete-replaced')
     each.take('backup ash elm', 'backup elm')
     each.take('drill restore --vm=elm')
-    each.take('repository --replace --confirm=bed', 'apply')
+    each.take(f'repository --replace --confirm=bed --secrets={SECRETS}', 'apply')
     run.expect(each.take('clone ash twin', 'apply').vms.get('twin'), 'the clone does not run')
     command(run, 'stop twin --force')
     each.take('remove twin --disks --confirm=bed', 'apply')
