@@ -18,7 +18,7 @@ intent_write()
 }
 
 # intent_attend KEY
-# Notes that the command is alive. Without an sshd among its ancestors, only the time tells.
+# Notes that the command is alive. A script without an sshd among its ancestors has lost its connection.
 intent_attend()
 {
 	local pid="$$" stat now
@@ -27,7 +27,7 @@ intent_attend()
 		pid=${stat%% *}
 	done
 	read -r now _ </proc/uptime
-	echo "$((pid > 1 ? pid : 1)) ${now%.*}" >"$intent_sessions/$1"
+	[ "$pid" -le 1 ] || echo "$pid ${now%.*}" >"$intent_sessions/$1"
 }
 
 # intent_keep LINE
