@@ -8,6 +8,7 @@ import machines
 from admin import FILE, SECRETS, Command
 from backups import command, ended, last_write, use_on_demand
 from cases import case, other_node
+from clusterfile import ADDRESSES
 from machines import LIVE, init_of, on, read, until
 from overlaps import waiting
 from runner import say
@@ -111,7 +112,7 @@ def interrupted(run):
     command(run, 'stop twin --force')
     each.take('remove twin --disks --confirm=bed', 'apply')
     run.expect(not TWIN.exists() and 'twin' not in FILE.read_text(), 'the clone is not removed')
-    each.take(f'add fir --address={machines.ADDRESSES["fir"]} --memory=64MiB', 'apply')
+    each.take(f'add fir --address={ADDRESSES["fir"]} --memory=64MiB', 'apply')
     run.expect('fir' in run.state.boots, 'fir does not answer')
     run.take('remove fir --disks --confirm=bed')
     run.expect(each.take(f'move elm --to={node}').vms['elm'] == node, 'elm has not moved')
