@@ -253,6 +253,8 @@ run_verdict(enum run_mode mode, int code, const struct run_stats *st)
 	}
 	if (mode == MODE_UNDO)
 		return st->changed ? _("Undo complete.") : _("Nothing to undo.");
+	if (st->skipped && !st->changed)
+		return _("Some tasks were skipped. The others are OK. Nothing was changed.");
 	if (st->skipped)
 		return _("Some tasks were skipped. The others are OK.");
 	if (mode == MODE_CHECK || !st->changed)
