@@ -60,3 +60,10 @@ def startup_loses_node(run):
     run.take('shutdown')
     run.take('startup + fail power hv-1', lambda: on('hv-1', 'pidof corosync'))
     run.expect(all(run.state.vms.values()), 'a VM stays off')
+
+
+@case
+def move_after_crash(run):
+    """The second move clears the failure, while the first one's source still has its record."""
+    for text in 'move elm', 'fail qemu elm', 'move elm':
+        run.take(text)
