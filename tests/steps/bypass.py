@@ -29,6 +29,8 @@ EXEMPT = [
     # This is cib_write with a wait before the command.
     ("lib/migrate.sh", "gate_pass vm_refresh_run crm_resource --refresh"),
     ("lib/migrate.sh", 'gate_pass "${2:-run}" cibadmin --modify'),
+    # And this one accepts a time-out.
+    ("lib/migrate.sh", "gate_pass vm_cleanup_run crm_resource --cleanup"),
     # A peer records the test while this node is off. No rule reads the attribute.
     ("power-test/linux.sh", "--name $power_note --update"),
     # These fence a node and configure nothing.

@@ -136,12 +136,12 @@ class Table(unittest.TestCase):
             prepare(state)
             self.assertEqual(starts(), 'start' not in refused(state), state)
 
-    @mock.patch.dict(jobs.VM_TASKS, dict.fromkeys(jobs.VM_TASKS, lambda _: []))
+    @mock.patch.dict(jobs.VM_TASKS, dict.fromkeys(jobs.VM_TASKS, lambda *_: []))
     def test_jobs(self):
         for state in TABLE.keys() - JOBS.keys():
             for task in jobs.VM_TASKS:
                 prepare(state)
-                result = jobs.attempt(jobs.work, node.Job('web', FOLDER, 'token'), task, [])
+                result = jobs.attempt(jobs.work, node.Job('web', FOLDER, 'token'), task, ['backup-id'])
                 column = folder.Task.named(task).value.split()[0]
                 self.assertEqual(result != 'ok', column in refused(state), (state, task, result))
 
