@@ -285,7 +285,9 @@ first_status_done(void *ctx, int code)
 
 	flow_status_take(op);
 	flowintent_find(op);
-	op->survey = op->has_section ? (struct action_survey){ 0 } : op->type->survey;
+	op->survey = op->type->survey;
+	if (op->has_section)
+		op->survey = (struct action_survey){ 0 };
 	if (op->stopping) {
 		flow_end(op, EXIT_STOPPED);
 	} else if (code == EXIT_INPUT) {

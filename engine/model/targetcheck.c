@@ -28,7 +28,7 @@ kind_is_among(const char *words, const char *text)
 {
 	char word[NAME_SIZE] = "";
 
-	for (size_t i = 0; text[i] && i < sizeof word - 1; i++)
+	for (size_t i = 0; i < sizeof word - 1 && text[i]; i++)
 		word[i] = (char)tolower((unsigned char)text[i]);
 	return *word && word_in(words, word);
 }

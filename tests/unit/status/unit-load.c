@@ -69,8 +69,8 @@ no_spike(void **state)
 		SECOND("hv-1") "* vm vm-seven migrating hv-1",
 		SECOND("hv-1") "hv-1 usage seven 9000 2",
 		SECOND("hv-1") "hv-1 measures vm seven 14000 read_bytes=999",
-		"hv-1 usage seven 14000 2 2500; hv-1 measures vm seven 14000 read_bytes=x "
-		"written_bytes=18446744073709551615",
+		("hv-1 usage seven 14000 2 2500; hv-1 measures vm seven 14000 read_bytes=x "
+		 "written_bytes=18446744073709551615"),
 	};
 
 	(void)state;
