@@ -169,6 +169,17 @@ change_report(struct exec *e, const struct sim_compare *c, const char *was, cons
 		exec_say(e, "@%s reason\tsim-changed\t%s\t%s\t%s", e->req.nonce, c->id, was, now);
 }
 
+/* Only the step that has created a LUN refuses a smaller size. NULL for the steps after it. */
+static const char *
+shrink_reason(const struct sim *s, const struct task *t)
+{
+	const struct target *target = t->lun ? model_target(s->model, t->lun->target) : NULL;
+
+	if (!target || (target->kind != TARGET_LIO && target->kind != TARGET_WINDOWS))
+		return "sim-shrunk";
+	return task_gives(t, "target.lun") ? "shrink" : NULL;
+}
+
 /* The check's return code for the first value of this kind that has changed, or 0. */
 static int
 values_compare(struct exec *e, const struct task *t, enum sim_change kind)
@@ -183,7 +194,11 @@ values_compare(struct exec *e, const struct task *t, enum sim_change kind)
 		    !strcmp(was, str_text(&now)))
 			continue;
 		if (kind == SIM_GROWS && strtoull(now.s, NULL, 10) < strtoull(was, NULL, 10)) {
-			exec_say(e, "@%s reason\tsim-shrunk\t%s\t%s\t%s", e->req.nonce,
+			const char *reason = shrink_reason(e->on->sim, t);
+
+			if (!reason)
+				continue;
+			exec_say(e, "@%s reason\t%s\t%s\t%s\t%s", e->req.nonce, reason,
 				 sim_object_name(t), was, now.s);
 			return 1;
 		}
