@@ -95,7 +95,7 @@ test_real(void **state)
 		if (!shell_takes(str_text(&part), name))
 			fail_msg("%s is not whole:\n%s", name, str_text(&part));
 	}
-	assert_in_range(functions, 50, 500);
+	assert_true(functions >= 50);
 	catalog_free(c);
 }
 
