@@ -121,7 +121,7 @@ def said_by_program(ini: str) -> set[str]:
 
 def said_by_simulation() -> set[str]:
     sources = "".join(map(read, TOP.glob("backends/sim/*.c")))
-    return set(find(r"(?:reason|warn)\\t(sim-[a-z-]+)", sources))
+    return set(find(r'(?:reason\\t|warn\\t|return ")(sim-[a-z-]+)', sources))
 
 
 def written(ini: Path) -> dict[str, str]:
