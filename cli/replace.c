@@ -22,6 +22,8 @@ input_check(const struct session *s, const struct action_request *r, struct err 
 	else if (model_node(m, name)->roles != ROLE_HYPERVISOR)
 		err_set(err, E_INPUT, _("%s cannot be replaced: it is more than a hypervisor"),
 			name);
+	if (err->code && model_node(m, name)->roles == (ROLE_DC | ROLE_HYPERVISOR))
+		err_hint(err, _("See \"Replace a dead controller\" in the manual's domain.md."));
 	return err->code;
 }
 

@@ -167,4 +167,13 @@ domain_warn(const struct model *m, struct notes *notes)
 	if (d->mode[0] && d->forwarder[0] && domain_mode(m) != DOMAIN_NEW)
 		notes_add(notes, line_of(m, "forwarder"), _("Remove the line."),
 			  _("the DNS forwarder is ignored: it is only for a new domain"));
+	for (size_t i = 0; m->cluster.platform == PLATFORM_HYPERV && i < m->nodes.n; i++) {
+		const struct node *n = &m->nodes.at[i];
+
+		if ((n->roles & ROLE_DC) && (n->roles & ROLE_HYPERVISOR))
+			notes_add(notes, model_line(m, SECTION_NODE, n->name, "roles"),
+				  _("Give the role dc to another machine, or join an existing domain."),
+				  _("Microsoft does not support a domain controller as a cluster node, such as '%s'"),
+				  n->name);
+	}
 }

@@ -57,6 +57,13 @@ function domain_wait {
 	}
 }
 
+# Forwarders are a setting of each DNS server, and are not replicated.
+function domain_lacks_forwarder {
+	return ($domain_forwarder -ne '') -and
+		(@((Get-DnsServerForwarder).IPAddress | ForEach-Object -Process { [string]$_ }) -notcontains
+			$domain_forwarder)
+}
+
 # A DNS server registers every address that it listens on, so it must not listen on the storage network.
 function domain_stray_addresses {
 	return @((Get-DnsServerSetting -All).ListeningIPAddress | ForEach-Object -Process { [string]$_ } |

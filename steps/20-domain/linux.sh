@@ -1,25 +1,11 @@
 # What the steps of the domain share: Samba as a controller, sssd on a member, and finding an existing domain.
 
-samba_private=/var/lib/samba/private
 samba_socket=ldapi://%2Fvar%2Flib%2Fsamba%2Fprivate%2Fldap_priv%2Fldapi
-samba_conf=/etc/samba/smb.conf
-samba_wants=/etc/systemd/system/multi-user.target.wants
 
-# samba_nic ADDRESS: the network card that carries it, in $nic. Samba talks on no other.
-samba_nic()
-{
-	while IFS=$bascule_tab read -r nic _ _ samba_at _; do
-		[ "${samba_at%/*}" != "$1" ] || return 0
-	done <<-EOF
-	$nics
-	EOF
-	return 1
-}
-
-# DNS, Kerberos and LDAP have their ports, and the directory answers.
+# DNS, Kerberos and LDAP listen beyond loopback, and the directory answers.
 samba_listens()
 {
-	samba_open=" $(ss -Hltn) "
+	samba_open=" $(ss -Hltn 'not src 127.0.0.0/8 and not src [::1]') "
 	for samba_port in 53 88 389; do
 		case $samba_open in
 		*":$samba_port "*) ;;
@@ -60,27 +46,10 @@ samba_prepare()
 	mkdir -p $samba_private
 }
 
-# The controller takes the place of the file server's daemons, also at boot.
-samba_start()
-{
-	put_file /etc/krb5.conf 644 <$samba_private/krb5.conf
-	[ $? -ne 2 ] || return 1
-	for samba_unit in smbd nmbd winbind; do
-		[ ! -L $samba_wants/$samba_unit.service ] || was "$samba_unit" yes
-		run rm -f $samba_wants/$samba_unit.service
-	done
-	run systemctl stop smbd nmbd winbind 2>/dev/null
-	[ "$(readlink /etc/systemd/system/samba-ad-dc.service)" != /dev/null ] ||
-		run rm -f /etc/systemd/system/samba-ad-dc.service
-	run ln -sf /lib/systemd/system/samba-ad-dc.service $samba_wants/samba-ad-dc.service || return
-	run systemctl daemon-reload
-	run systemctl restart samba-ad-dc
-}
-
 samba_restore()
 {
 	run systemctl stop samba-ad-dc 2>&1
-	run rm -f $samba_wants/samba-ad-dc.service
+	run rm -f $samba_wants/samba-ad-dc.service $samba_dropin
 	samba_clear
 	was_get samba.tar | tar -C /var/lib/ -xf - || return
 	file_back smb.conf $samba_conf 644 && file_back krb5.conf /etc/krb5.conf 644 && resolver_back || return

@@ -23,6 +23,7 @@ SPECIAL = {
     'lab/release': 'export BASCULE_CASES=$NAMED_SCRATCH/release; '
                    'make -s -C "$(tests/support/release.sh)" check-lab CASE=live && sh tests/lab/labcase.sh release',
     'model/upgrade': 'EARLIER=$(tests/support/release.sh) tests/windows/winmodel.test upgrade',
+    'bed/controllers': 'tests/soak/domain.py',
     'host/existing-domain': 'tests/steps/existing-domain.sh',
     'host/single-files': 'GUESTFS=1 tests/steps/repository-long.test files',
     'host/pacemaker3': 'tests/steps/pacemaker3.sh',

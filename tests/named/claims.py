@@ -10,7 +10,7 @@ UNRECORDED = '†'
 # For each row, by the beginning of its feature: the cases that prove it in the lab, on the bed and on the model.
 EVIDENCE = {
     'build a cluster': ('flow', 'upgrade', 'tutorial_*'),
-    'create a domain': ('tutorial existing-domain', '', 'oldest existing'),
+    'create a domain': ('tutorial existing-domain', 'controllers', 'oldest existing'),
     'drills': ('flow debian-12', 'drills', 'drills'),
     '`status`': ('operate-drain operate-stop operate-restart operate-shutdown operate-node-off',
                  'drain restarts paused-stop silent-shutdown libvirt-down', 'operate'),

@@ -17,6 +17,7 @@ FUNCTIONS = {
 # These steps are always OK, and have nothing to undo. The text gives the values that later steps need.
 STEPS = {
     'machines/ntp': ':',
+    'domain/clock': ':',
     'target/checklist': WWID,
     'target/probe': WWID,
     'initiator/service': ':',

@@ -7,14 +7,9 @@ function Check {
 		fail 'other-domain' $system.Domain $domain_name
 	}
 	domain_wait
-	if (($domain_forwarder -ne '') -and -not (create_forwards)) {
+	if (domain_lacks_forwarder) {
 		todo 'forwarder' $domain_forwarder
 	}
-}
-
-function create_forwards {
-	$known = @((Get-DnsServerForwarder).IPAddress | ForEach-Object -Process { [string]$_ })
-	return ($known -contains $domain_forwarder)
 }
 
 # The built-in administrator, by what it is: its name is translated. It becomes the domain's.
@@ -28,7 +23,7 @@ function create_password {
 }
 
 function Apply {
-	if (($domain_forwarder -ne '') -and -not (create_forwards)) {
+	if (domain_lacks_forwarder) {
 		Set-DnsServerForwarder -IPAddress $domain_forwarder
 	}
 	if ([int](domain_system).DomainRole -ge 4) {

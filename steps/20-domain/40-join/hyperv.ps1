@@ -3,6 +3,13 @@ function Check {
 	if (-not $system.PartOfDomain -or ([string]$system.Domain -ne $domain_name)) {
 		todo 'no-member' $node_name $domain_name
 	}
+	# A controller is a member until it is demoted, and Test-ComputerSecureChannel does not work on it.
+	if ($node_dc -ne 'none') {
+		if ($task_undo -eq 'yes') {
+			todo 'no-member' $node_name $domain_name
+		}
+		return
+	}
 	if (join_waits) {
 		todo 'unrestarted' $node_name
 	}
@@ -50,6 +57,9 @@ function join_domain($who) {
 
 # Names are asked of the domain alone: a router that answers too sends half of the questions astray.
 function Apply {
+	if ($node_dc -ne 'none') {
+		return
+	}
 	$controllers = @(domain_controllers)
 	if ($controllers.Count -eq 0) {
 		fail 'no-controller' $domain_name

@@ -4,6 +4,9 @@ function Check {
 	}
 	domain_wait
 	domain_check_listening
+	if (domain_lacks_forwarder) {
+		todo 'forwarder' $domain_forwarder
+	}
 	foreach ($partner in @(Get-ADReplicationPartnerMetadata -Target $node_name)) {
 		if ([int]$partner.LastReplicationResult -ne 0) {
 			todo 'apart' $partner.Partner
@@ -14,6 +17,9 @@ function Check {
 # Each controller asks the other first, itself second. The step domain/dns removes records of other addresses.
 function Apply {
 	domain_limit_listening
+	if (domain_lacks_forwarder) {
+		Set-DnsServerForwarder -IPAddress $domain_forwarder
+	}
 	if ([int](domain_system).DomainRole -ge 4) {
 		return
 	}

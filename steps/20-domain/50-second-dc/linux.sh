@@ -1,32 +1,45 @@
-# The other controllers first: what this one is told about itself it can also ask the others.
-second_servers()
-{
-	dc_find
-	servers=$node_address
-	for second_at in $dc_addresses; do
-		[ "$second_at" = "$node_address" ] || servers="$servers $second_at"
-	done
-}
-
-# Does the copy of the directory follow the first controller's?
+# True if replication works; sets $report. Samba reports a failed attempt until the next one, five minutes later, and
+# the reboot of either controller causes one. So the first two are only a warning.
 second_follows()
 {
-	case $(samba-tool drs showrepl --summary 2>/dev/null) in
-	*'ALL GOOD'*) return 0 ;;
+	report=$(samba-tool drs showrepl --summary 2>/dev/null)
+	case $report in
+	*'ALL GOOD'*) ;;
+	*[3-9]' consecutive failure'* | *[0-9][0-9]' consecutive failure'*) return 1 ;;
+	*' consecutive failure'*) warn retrying "$node_name" ;;
+	*) return 1 ;;
 	esac
-	return 1
+}
+
+# Retries the failing partitions now.
+second_catch_up()
+{
+	local partition
+	! second_follows >/dev/null || return 0
+	for partition in $(printf '%s\n' "$report" | grep -Ex '(CN|DC)=[A-Za-z0-9=,_-]*' | sort -u); do
+		run samba-tool drs replicate "$node_fqdn" "$dc_fqdn" "$partition" 2>&1 </dev/null
+	done
+	second_follows >/dev/null
 }
 
 check()
 {
 	have samba-tool && have ldbsearch || todo no-package || return
-	second_servers
 	[ -e $samba_private/sam.ldb ] && ! samba_half || todo no-controller "$node_name" || return
-	# shellcheck disable=SC2086 # a list of addresses
-	resolver_holds $servers || todo resolver || return
-	[ -L $samba_wants/samba-ad-dc.service ] || todo not-at-boot || return
+	samba_check "$cluster_forwarder" || return
 	samba_listens || todo silent || return
 	second_follows || todo apart "$dc_fqdn"
+}
+
+# On a member that becomes a controller, this step restores the DNS and Kerberos settings from before the join.
+second_take_over()
+{
+	local file
+	bascule_was
+	for file in "${was_dir%/*}/domain+join($node_name)"/*; do
+		word_in "${file##*/}" 'resolver resolver.none krb5.conf krb5.conf.none' || continue
+		was "${file##*/}" <"$file" && rm "$file" || return
+	done
 }
 
 second_join()
@@ -35,32 +48,31 @@ second_join()
 	samba_nic "$node_address" || fail no-address "$node_address" || return
 	samba_prepare || return
 	printf '%s\n' "$second_password" | samba_tool domain join "$domain_name" DC "--server=$dc_fqdn" \
-		-UAdministrator --password=@SECRET@ --dns-backend=SAMBA_INTERNAL "--option=interfaces=lo $nic" \
-		'--option=bind interfaces only=yes' 2>&1 || fail refused "$dc_fqdn" || return
+		-UAdministrator --password=@SECRET@ --dns-backend=SAMBA_INTERNAL \
+		"--option=interfaces=lo $node_address" '--option=bind interfaces only=yes' 2>&1 ||
+		fail refused "$dc_fqdn" || return
 	was joined yes
 }
 
 apply()
 {
-	second_servers
+	dc_find
 	if [ ! -e $samba_private/sam.ldb ] || samba_half; then
 		# While it joins, only the first controller knows the domain.
-		resolver_put "$dc_address" || return
+		second_take_over && resolver_put "$dc_address" || return
 		second_join || return
 	fi
-	# shellcheck disable=SC2086 # a list of addresses
-	resolver_put $servers || return
-	samba_start || return
+	samba_start "$cluster_forwarder" || return
 	until_true 120 samba_listens || fail silent || return
 	run samba_dnsupdate 2>&1
 	run samba_spnupdate 2>&1
-	until_true 60 second_follows || fail apart "$dc_fqdn"
+	until_true 60 second_catch_up || fail apart "$dc_fqdn"
 }
 
 undo()
 {
 	was_get joined >/dev/null || samba_half || return 0
-	second_servers
+	dc_find
 	if second_password=$(secret domain.admin) && systemctl -q is-active samba-ad-dc; then
 		printf '%s\n' "$second_password" | samba_tool domain demote "--server=$dc_fqdn" -UAdministrator \
 			--password=@SECRET@ 2>&1 || warn left "$node_name"
