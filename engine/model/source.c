@@ -1,16 +1,23 @@
 /* The keys of a VM that name a file, and the login of a cloud image. */
 #include "engine/model/source.h"
 
+#include <fcntl.h>
 #include <fnmatch.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 #include "base/nls.h"
 #include "base/paths.h"
 #include "base/sha256.h"
 #include "engine/model/setting.h"
 #include "engine/model/upload.h"
 
-enum { USER_DATA_MAX = 16 << 20 };
+enum { USER_DATA_MAX = 16 << 20, ISO_DESCRIPTOR = 16 * 2048, ISO_PUBLISHER = 318 };
+
+/* cloud-init leaves an existing account as it is, and these have no shell. */
+#define SYSTEM_ACCOUNTS                                                                   \
+	"@(_apt|backup|bin|daemon|games|halt|irc|list|lp|mail|man|messagebus|news|nobody|" \
+	"polkitd|proxy|shutdown|sshd|sync|sys|syslog|systemd-*|uucp|uuidd|www-data)"
 
 static bool
 matches(const char *text, const char *pattern)
@@ -74,14 +81,41 @@ source_warn(const struct model *m, const struct vm *vm, struct notes *notes)
 						 "'admin:' for one on this computer."),
 				  _("'%s' is not an absolute path"), path);
 	}
+	if (matches(vm->user, SYSTEM_ACCOUNTS))
+		notes_add(notes, model_line(m, SECTION_VM, vm->name, "user"),
+			  _("Choose another user, such as admin."),
+			  _("'%s' is a system account of cloud images, and cannot log in"),
+			  vm->user);
+}
+
+/* Reads the publisher, as choose.py does. Returns false unless it is an ISO image on this host. */
+static bool
+iso_inspect(const char *source, bool *windows)
+{
+	char head[ISO_PUBLISHER + sizeof "MICROSOFT"] = "";
+	CLEANUP(freep) char *path = upload_is_named(source) ? upload_local_path(source, "") : NULL;
+	int fd = path ? open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC) : -1;
+
+	if (fd < 0)
+		return false;
+	ssize_t n = pread(fd, head, sizeof head - 1, ISO_DESCRIPTOR);
+
+	close(fd);
+	*windows = matches(head + ISO_PUBLISHER, "MICROSOFT");
+	return n > 0 && str_starts(head + 1, "CD001");
 }
 
 bool
 source_suggests_windows(const struct vm *vm)
 {
+	bool windows;
+
 	if (*vm->os)
 		return !strcmp(vm->os, "windows");
-	return matches(*vm->install ? vm->install : vm->image, "*@(windows|win1|win2|x64fre)*");
+	if (iso_inspect(vm->install, &windows))
+		return windows;
+	return matches(*vm->install ? vm->install : vm->image,
+		       "*@(windows|win1|win2|_win_|winserver|server_eval|x64fre)*");
 }
 
 void

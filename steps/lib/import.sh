@@ -24,7 +24,7 @@ import_refuse()
 	tpm) fail export-tpm "$what" "$detail" ;;
 	packed) fail export-packed "$what" "$detail" ;;
 	limit) fail export-limit "$what" "$detail" ;;
-	arch) fail export-arch "$what" "$detail" ;;
+	arch) fail export-arch "${vm_install:-$what}" "$detail" ;;
 	networks) fail networks "$vm_name" "$detail" ;;
 	boot) fail export-boot "$what" "$detail" ;;
 	proxmox) fail proxmox "$what" "$detail" ;;

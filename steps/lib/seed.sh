@@ -56,13 +56,32 @@ seed_check()
 	*) fail no-user-data "$1" ;;
 	esac || return
 	[ -n "$vm_network" ] || [ -z "$vm_address" ] || warn seed-dhcp "$vm_name" "$vm_address"
+	[ -z "$vm_network" ] || [ -n "$(seed_gateway)" ] || warn seed-no-route "$vm_name" "$node_name"
+}
+
+# seed_gateway
+# Prints the gateway of $vm_network, or else the first default gateway of this node that is in the guest's subnet.
+# A link-local one counts if the node reaches that subnet through the same interface.
+seed_gateway()
+{
+	local address="${vm_network% *}" family=-4
+	[ -z "${vm_network#* }" ] || { echo "${vm_network#* }" && return; }
+	[ "${address#*:}" = "$address" ] || family=-6
+	ip -j $family route show | import_python 'import ipaddress, json, sys
+guest, routes = ipaddress.ip_interface(sys.argv[1]), json.loads(sys.stdin.read() or "[]")
+links = [route.get("dev") for route in routes if route["dst"] == str(guest.network) and "gateway" not in route]
+for hop in (hop for route in routes if route["dst"] == "default" for hop in route.get("nexthops", [route])):
+    via = ipaddress.ip_address(hop.get("gateway", guest.ip))
+    if via != guest.ip and (via in guest.network or via.version == 6 and via.is_link_local and hop["dev"] in links):
+        print(via)
+        break' "$address"
 }
 
 # seed_network
 # Prints the guest's network configuration, from $vm_network, $hw_mac and the DNS servers of this node.
 seed_network()
 {
-	local gateway="${vm_network#* }" all=0.0.0.0/0 servers mac="${hw_macs%% *}"
+	local gateway all=0.0.0.0/0 servers mac="${hw_macs%% *}"
 	[ "${mac:--}" != - ] || mac=52:54:00:$hw_mac
 	printf 'version: 2\nethernets:\n  eth0:\n    match: {macaddress: "%s"}\n    set-name: eth0\n' "$mac"
 	if [ -z "$vm_network" ]; then
@@ -72,6 +91,7 @@ seed_network()
 		return
 	fi
 	printf '    addresses: ["%s"]\n' "${vm_network% *}"
+	gateway=$(seed_gateway)
 	[ "${gateway#*:}" = "$gateway" ] || all=::/0
 	[ -z "$gateway" ] || printf '    routes: [{to: "%s", via: "%s"}]\n' $all "$gateway"
 	servers=$(cat /run/systemd/resolve/resolv.conf /etc/resolv.conf 2>/dev/null |

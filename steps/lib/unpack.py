@@ -7,6 +7,7 @@ import io
 import lzma
 import os
 import re
+import shutil
 import subprocess
 import sys
 import time
@@ -16,6 +17,7 @@ from collections.abc import Iterator
 from typing import IO, NoReturn
 
 PIECE = 1 << 20
+DEFLATE64 = 9
 IMAGE = re.compile(r"[^.].*\.(iso|img|raw|qcow2|vmdk|vdi|vhdx?|ovf|vmx)", re.IGNORECASE)
 
 
@@ -29,10 +31,30 @@ def pieces(stream: IO[bytes] | io.BufferedIOBase) -> Iterator[bytes]:
 
 
 def piped(file: IO[bytes], *command: str, harmless: int = 0) -> Iterator[bytes]:
+    if not shutil.which(command[0]):
+        refuse("tool", command[0])
     with subprocess.Popen(command, stdin=file, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as tool:
         yield from pieces(tool.stdout) if tool.stdout else ()
     if tool.returncode not in (0, harmless):
         refuse("damaged", command[0])
+
+
+def unzipped(file: IO[bytes], archive: zipfile.ZipFile, name: str) -> Iterator[bytes]:
+    """Windows Explorer packs large files with Deflate64, which Python cannot read."""
+    member = archive.getinfo(name)
+    if member.compress_type != DEFLATE64 or member.flag_bits & 1:
+        try:
+            yield from pieces(archive.open(member))
+        except RuntimeError:
+            refuse("method", name)
+        return
+    # unzip takes a pattern, in an encoding of its own. The size shows whether it has matched only this member.
+    size = 0
+    for piece in piped(file, "unzip", "-p", os.path.abspath(file.name), re.sub(r"[^A-Za-z0-9.]+", "*", name)):
+        size += len(piece)
+        yield piece
+    if size != member.file_size:
+        refuse("several", ", ".join(archive.namelist()))
 
 
 def content(file: IO[bytes], name: str) -> tuple[str, Iterator[bytes]]:
@@ -42,8 +64,8 @@ def content(file: IO[bytes], name: str) -> tuple[str, Iterator[bytes]]:
         names = [member for member in archive.namelist() if IMAGE.fullmatch(os.path.basename(member))]
         if len(names) != 1:
             refuse("several", ", ".join(names or archive.namelist()))
-        return os.path.basename(names[0]), pieces(archive.open(names[0]))
-    if magic == b"(\xb5":
+        return os.path.basename(names[0]), unzipped(file, archive, names[0])
+    if magic in (b"(\xb5", b"P*"):  # pzstd begins with a skippable frame
         return name, piped(file, "zstd", "-dcq", "--long=30")
     if magic == b"\x1f\x8b":  # OpenWrt appends a signature, which gzip ignores with a warning
         return name, piped(file, "gzip", "-dcq", harmless=2)

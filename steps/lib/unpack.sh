@@ -6,7 +6,7 @@
 unpack_knows()
 {
 	case $(printf %s "$1" | tr -d ' ') in
-	1f8b08* | fd377a585a00* | 28b52ffd* | 425a68??31415926 | 504b0304*) ;;
+	1f8b08* | fd377a585a00* | 28b52ffd* | 502a4d18* | 425a68??31415926 | 504b0304*) ;;
 	*) return 1 ;;
 	esac
 }
@@ -29,6 +29,8 @@ unpack_into()
 		case $unpack_row,$unpack_kind in
 		file,*) ;;
 		*,several) fail packed-several "$1" "$unpack_detail" ;;
+		*,tool) fail packed-tool "$1" "$unpack_detail" "$node_name" ;;
+		*,method) fail packed-method "$1" ;;
 		*,large) fail packed-large "$1" "$unpack_detail" ;;
 		*) fail packed-damaged "$1" "${unpack_detail:-python3}" ;;
 		esac

@@ -122,6 +122,8 @@ def iso_settings(keys: dict[str, str]) -> dict[str, str]:
         file.seek(ISO_DESCRIPTOR)
         descriptor = file.read(2048).upper()
     label, publisher, month = descriptor[40:72], descriptor[318:327], descriptor[813:819]
+    if arm := re.search(rb"(?<![A-Z0-9])(A64FRE|ARM64|AARCH64)", label):
+        refuse("arch", arm[0].decode())
     if keys.get("os", "windows" if publisher == b"MICROSOFT" else "") != "windows":
         return {}
     if b"X86" in label or b"1990" < month < b"201207" or keys.get("firmware") == "bios" or keys.get("bus") == "ide":

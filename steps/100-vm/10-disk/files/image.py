@@ -24,6 +24,7 @@ ARCHIVES = [
     (4, b"1AY&SY"),  # bzip2
     (0, b"\xfd7zXZ\0"),
     (0, b"\x28\xb5\x2f\xfd"),  # zstd
+    (0, b"\x50\x2a\x4d\x18"),  # pzstd
     (0, b"\x04\x22\x4d\x18"),  # lz4
     (0, b"\x89LZO"),
     (0, b"PK\x03\x04"),

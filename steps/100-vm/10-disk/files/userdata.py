@@ -12,6 +12,9 @@ NO_HEADER, BAD_YAML, NO_KEY, UNCHECKED = 3, 4, 5, 6
 MAX_BYTES = 16 << 20
 HEADERS = (b"#cloud-config", b"#cloud-boothook", b"#include", b"#!", b"#part-handler", b"## template: jinja",
            b"content-type:", b"mime-version:")
+# Groups that images have without an account of that name. useradd fails if it cannot create the user's own group.
+GROUPS = """adm admin audio cdrom crontab dialout dip disk docker fax floppy input kmem kvm libvirt lock lxd netdev
+    nogroup operator plugdev render sasl sgx shadow src ssh staff sudo tape tty users utmp video voice wheel""".split()
 
 
 def login(key: str, user: str) -> str:
@@ -20,6 +23,8 @@ def login(key: str, user: str) -> str:
     if not keys or not all(re.search(r"(^| )(ssh|ecdsa|sk)-\S+ AAAA[\w+/=]{60,}", line) for line in keys):
         sys.exit(NO_KEY)
     account = {"name": user, "ssh_authorized_keys": keys, "sudo": "ALL=(ALL) NOPASSWD:ALL"}
+    if user in GROUPS:  # not for every name, since cloud-init creates a missing primary group only on Linux
+        account["primary_group"] = user
     # "user" renames the image's own account, which has the right shell and groups.
     return "#cloud-config\n" + json.dumps({"user": account, "disable_root": user != "root"}, ensure_ascii=False)
 
