@@ -277,8 +277,9 @@ simaction_check(struct exec *e, const struct task *t)
 		return simvmbackup_check(e, t);
 	if (simupdate_has(t))
 		return simupdate_check(e, t);
-	if (t->step->sim_rows && word_in(t->step->sim_rows, "status")) {
+	if (t->step->sim_rows && word_in("status updates", t->step->sim_rows))
 		simupdate_status(e);
+	if (t->step->sim_rows && word_in(t->step->sim_rows, "status")) {
 		simintent_status(e);
 		simobstacle_status(e);
 		simjobs_status(e);

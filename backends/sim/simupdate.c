@@ -140,6 +140,6 @@ simupdate_status(struct exec *e)
 		count++;
 	exec_say(e, "@%s row\tupdates\t%d\t%lld\t%lld\t%lld", e->req.nonce, count,
 		 count ? now - WAITED_S : 0, strcmp(state_of(e), "installed") ? 0 : now, now);
-	if (!word_in("none fetched", state_of(e)))
+	if ((e->on->node->roles & ROLE_HYPERVISOR) && !word_in("none fetched", state_of(e)))
 		exec_say(e, "@%s row\tlocal\tupdate\t%s", e->req.nonce, e->on->name);
 }

@@ -97,6 +97,12 @@ derive_node_dc(const struct scope *sc, struct str *out)
 		str_add(out, "none");
 }
 
+static void
+derive_node_hypervisor(const struct scope *sc, struct str *out)
+{
+	str_add(out, sc->node->roles & ROLE_HYPERVISOR ? "yes" : "no");
+}
+
 /* What the node has to do with the third vote: it gives it, or its votes count beside it. */
 static void
 derive_node_vote(const struct scope *sc, struct str *out)
@@ -395,6 +401,8 @@ const struct param param_derived[] = {
 	  .help = "The domain's NetBIOS name." },
 	{ "quorum.witness", SECTION_CLUSTER, derive_witness,
 	  .help = "share if the witness is a file share, else disk." },
+	{ "node.hypervisor", SECTION_NODE, derive_node_hypervisor,
+	  .help = "yes if that is one of its roles, else no." },
 	{ "node.dc", SECTION_NODE, derive_node_dc,
 	  .help = "Which domain controller this node is: first, other or none." },
 	{ "node.fqdn", SECTION_NODE, derive_fqdn, .help = "The node's fully qualified name." },

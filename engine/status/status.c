@@ -32,9 +32,11 @@ status_ask(const struct action_front *front, enum status_depth depth,
 	const bool fit = depth == STATUS_FIT;
 	const bool space = !fit && !front->ws->model.cluster.adopted &&
 			   catalog_step(front->ws->catalog, "operate/space");
+	const bool upkeep = space && depth == STATUS_FULL &&
+			    catalog_step(front->ws->catalog, "operate/upkeep");
 	const struct steprun_spec spec = {
 		.step = "operate/status",
-		.also = space ? "operate/space" : NULL,
+		.also = { space ? "operate/space" : NULL, upkeep ? "operate/upkeep" : NULL },
 		/* The seconds for which a node waits for libvirt and for the scheduler. */
 		.args.text = "25",
 		.args.option = options[depth],
@@ -249,6 +251,9 @@ unreached_row(const struct steprun *a, const struct task *t, struct arena *arena
 	bool slow = !t->err.code && steprun_is_slow(a, t->node);
 	struct step_row row = { .node = t->node, .kind = arena_strdup(arena, "unreached"), .n = 3 };
 
+	/* Updates that are unknown are only a note. */
+	if (!strcmp(t->step->id, "operate/upkeep"))
+		row.kind = arena_strdup(arena, "no-updates-list");
 	row.field[0] = arena_strdup(arena, alive ? "alive" : "silent");
 	row.field[1] = arena_strdup(arena, t->err.code ? t->err.what : _("no answer in time"));
 	row.field[2] = arena_strdup(arena, slow ? "slow" : "");

@@ -266,7 +266,7 @@ steprun_start(const struct action_front *front, const struct steprun_spec *spec)
 {
 	struct workspace *ws = front->ws;
 	struct steprun *a = xcalloc(1, sizeof *a);
-	const char *const steps[] = { spec->step, spec->also, NULL };
+	const char *const steps[] = { spec->step, spec->also[0], spec->also[1], NULL };
 	const struct selection sel = {
 		.absence = spec->ordinary && spec->absence ? *spec->absence
 							   : (struct absence){ "", "" },

@@ -31,7 +31,7 @@ struct steprun;
 
 struct steprun_spec {
 	const char *step; /* "operate/status" */
-	const char *also; /* a second step that runs beside it, or NULL */
+	const char *also[2]; /* steps that run beside it, up to the first NULL */
 	struct action_args args;
 	bool ordinary;           /* the steps of `apply` for args.vm run instead */
 	const struct model *model; /* the workspace's with other VMs; may be NULL */

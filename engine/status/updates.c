@@ -6,18 +6,22 @@ enum { DAY_S = 24 * 60 * 60, OVERDUE_S = 30 * DAY_S, STALE_S = 14 * DAY_S };
 enum { ROW_COUNT, ROW_SINCE, ROW_REBOOT, ROW_LOOKED };
 
 static void
-report(struct status *s, const char *node, int64_t since_s, const char *what)
+report(struct status *s, const struct node *node, int64_t since_s, const char *what)
 {
+	const char *only = node->roles & ROLE_HYPERVISOR
+				   ? "" : arena_printf(s->arena, " --nodes=%s", node->name);
+
 	if (s->at - since_s < OVERDUE_S)
-		status_remark(s, arena_printf(s->arena, _("%s. Run 'bascule update FILE'."), what));
+		status_remark(s, arena_printf(s->arena, _("%s. Run 'bascule update FILE%s'."), what,
+					      only));
 	else
-		status_trouble_add(s, TROUBLE_UNPATCHED, node, "",
-				   _("%s, after more than 30 days. Run 'bascule update FILE'."),
-				   what);
+		status_trouble_add(s, TROUBLE_UNPATCHED, node->name, "",
+				   _("%s, after more than 30 days. Run 'bascule update FILE%s'."),
+				   what, only);
 }
 
 static void
-node_judge(struct status *s, const char *node, const struct status_updates *u)
+node_judge(struct status *s, const struct node *node, const struct status_updates *u)
 {
 	unsigned count = (unsigned)u->count;
 
@@ -25,10 +29,10 @@ node_judge(struct status *s, const char *node, const struct status_updates *u)
 		report(s, node, u->since_s,
 		       arena_printf(s->arena, P_("%u security update is waiting on %s",
 						 "%u security updates are waiting on %s", count),
-				    count, node));
+				    count, node->name));
 	if (u->reboot_s > 0)
 		report(s, node, u->reboot_s,
-		       arena_printf(s->arena, _("%s is waiting for a reboot"), node));
+		       arena_printf(s->arena, _("%s is waiting for a reboot"), node->name));
 }
 
 void
@@ -40,18 +44,19 @@ status_updates_judge(const struct reading *r)
 
 	rows_each(row, r, "updates") {
 		struct status_node *n = status_node(s, row->node->name);
+		struct status_updates u = { true, row_count(row, ROW_COUNT),
+					    row_count(row, ROW_SINCE), row_count(row, ROW_REBOOT) };
 
-		if (!n)
-			continue;
-		n->updates = (struct status_updates){ true, row_count(row, ROW_COUNT),
-						      row_count(row, ROW_SINCE),
-						      row_count(row, ROW_REBOOT) };
-		if (!n->updates.count && s->at - row_count(row, ROW_LOOKED) > STALE_S)
-			n->updates.count = -1;
-		if (n->updates.count < 0)
-			unknown = status_join(s, unknown, ", ", n->node->name);
-		node_judge(s, n->node->name, &n->updates);
+		if (!u.count && s->at - row_count(row, ROW_LOOKED) > STALE_S)
+			u.count = -1;
+		if (u.count < 0)
+			unknown = status_join(s, unknown, ", ", row->node->name);
+		if (n)
+			n->updates = u;
+		node_judge(s, row->node, &u);
 	}
+	rows_each(row, r, "no-updates-list")
+		unknown = status_join(s, unknown, ", ", row->node->name);
 	if (*unknown)
 		status_remark(s, arena_printf(s->arena,
 					      _("There is no recent list of security updates on %s."),
