@@ -24,7 +24,7 @@ check()
 	[ -e $samba_private/sam.ldb ] && ! samba_half || todo no-domain "$domain_name" || return
 	samba_get realm
 	[ "$setting" = "$realm" ] || fail other-domain "$setting" "$realm" || return
-	samba_check || return
+	samba_check '' || return
 	value cluster.forwarder "${forwarder:--}"
 	create_answers || todo silent || return
 	create_named || todo no-service-name "$node_fqdn"
@@ -63,7 +63,7 @@ apply()
 	if [ ! -e $samba_private/sam.ldb ] || samba_half; then
 		create_provision || return
 	fi
-	samba_start || return
+	samba_start '' || return
 	until_true 600 create_answers || fail silent || return
 	create_named || run samba_spnupdate 2>&1
 	create_named || fail no-service-name "$node_fqdn"
