@@ -118,6 +118,7 @@ libengine_plan_a_SOURCES = \
 	engine/plan/marker.c engine/plan/marker.h \
 	engine/plan/param.c engine/plan/param.h \
 	engine/plan/paramhyperv.c engine/plan/paramhyperv.h \
+	engine/plan/paramnetwork.c engine/plan/paramnetwork.h \
 	engine/plan/paramtable.c engine/plan/paramtable.h \
 	engine/plan/plan.c engine/plan/plan.h \
 	engine/plan/planfact.c \

@@ -196,10 +196,10 @@ const struct field fields[] = {
 	  FIELD_ADDR, MEMBER(network, gateway) },
 	{ SECTION_NETWORK, "mtu", N_("MTU"),
 	  N_("9000 for jumbo frames, which the physical switches must allow too. Empty: unchanged."),
-	  FIELD_U16, MEMBER(network, mtu), .max = 9000, .when = on_hyperv },
+	  FIELD_U16, MEMBER(network, mtu), .max = 9000 },
 	{ SECTION_NETWORK, "migration", N_("Live migration"),
 	  N_("yes: live migration uses this network first, and another only if it is down."),
-	  FIELD_BOOL, MEMBER(network, migration), .fallback = "no", .when = on_hyperv },
+	  FIELD_BOOL, MEMBER(network, migration), .fallback = "no" },
 
 	{ SECTION_NODE, "name", N_("Machine"), N_("The machine's short host name."),
 	  FIELD_NAME, MEMBER(node, name), .required = true, .check = check_label, .title = true },

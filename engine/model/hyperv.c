@@ -12,7 +12,7 @@
 #include "engine/model/setting.h"
 #include "engine/model/upload.h"
 
-enum { MIB = 1 << 20, DISK_MIN = 4 * MIB, TEAM_MAX = 8, MTU_MIN = 1500 };
+enum { MIB = 1 << 20, DISK_MIN = 4 * MIB, TEAM_MAX = 8 };
 
 bool
 hyperv_is_path(const char *text)
@@ -234,7 +234,7 @@ switch_mtu_check(const struct model *m, const struct node *n, struct notes *note
 	    items_text(&n->links, m->hypervisor.switch_name))
 		return;
 	net = model_network(m, port->network);
-	if (net && net->mtu > MTU_MIN && (n->roles & ROLE_HYPERVISOR))
+	if (net && net->mtu > MTU_STANDARD && (n->roles & ROLE_HYPERVISOR))
 		notes_add(notes, model_line(m, SECTION_NETWORK, net->name, "mtu"),
 			  _("Describe the switch with link.NAME = bridge NIC."),
 			  _("jumbo frames on the virtual switch of '%s' need a link line"),
@@ -244,9 +244,6 @@ switch_mtu_check(const struct model *m, const struct node *n, struct notes *note
 static void
 network_check(const struct model *m, const struct network *net, struct notes *notes)
 {
-	if (net->mtu && net->mtu < MTU_MIN)
-		notes_add(notes, model_line(m, SECTION_NETWORK, net->name, "mtu"),
-			  _("Use 1500 to 9000."), _("the MTU of '%s' is too small"), net->name);
 	if (net->migration && net->use == NET_STORAGE)
 		notes_add(notes, model_line(m, SECTION_NETWORK, net->name, "migration"),
 			  _("Remove the line."), _("live migration cannot use a storage network"));

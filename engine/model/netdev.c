@@ -184,3 +184,72 @@ netdev_vlans_check(const struct model *m, const struct vm *vm, struct notes *not
 			  _("Name the virtual switch of each NIC in cards."),
 			  _("VM '%s' has more VLANs than NICs"), vm->name);
 }
+
+/* Adds the interface if the list lacks it. The result is valid until the next call. */
+static unsigned *
+mtu_of(struct netdev_mtus *list, const char *name)
+{
+	struct netdev_mtu *one, added = { .mtu = 0 };
+
+	str_put(added.name, sizeof added.name, name);
+	vec_each(one, &list->all)
+		if (!strcmp(one->name, added.name))
+			return &one->mtu;
+	vec_push(&list->all, added);
+	return &list->all.at[list->all.n - 1].mtu;
+}
+
+static void
+mtu_raise(struct netdev_mtus *list, const char *name, unsigned least)
+{
+	unsigned *mtu = mtu_of(list, name);
+
+	if (*mtu < least)
+		*mtu = least;
+}
+
+/* The NICs of a link carry its largest frames. */
+static void
+mtu_pass_down(struct netdev_mtus *list, const struct item *link)
+{
+	char word[PATH_SIZE];
+	uint64_t vlan;
+	const char *cards = netdev_split(link->text, word, &vlan);
+
+	while (netdev_next_name(&cards, word))
+		mtu_raise(list, word, *mtu_of(list, link->name));
+}
+
+/* A bridge follows its port. So would a VLAN at the next boot, unless it has an MTU of its own. */
+static void
+mtu_pass_up(struct netdev_mtus *list, const struct item *link)
+{
+	char word[PATH_SIZE];
+	uint64_t vlan;
+	const char *cards = netdev_split(link->text, word, &vlan);
+	unsigned below = 0;
+
+	while (netdev_next_name(&cards, word))
+		below = *mtu_of(list, word);
+	mtu_raise(list, link->name, below && vlan ? MTU_STANDARD : below);
+}
+
+struct netdev_mtus
+netdev_mtus(const struct model *m, const struct node *n)
+{
+	struct netdev_mtus list = { 0 };
+
+	/* This first pass only puts the names in order. */
+	for (size_t i = 0; i < n->links.n; i++)
+		mtu_pass_up(&list, &n->links.at[i]);
+	for (size_t i = 0; i < n->nnics; i++) {
+		const struct network *net = model_network(m, n->nics[i].network);
+
+		mtu_raise(&list, n->nics[i].name, net ? net->mtu : 0);
+	}
+	for (size_t i = n->links.n; i-- > 0;)
+		mtu_pass_down(&list, &n->links.at[i]);
+	for (size_t i = 0; i < n->links.n; i++)
+		mtu_pass_up(&list, &n->links.at[i]);
+	return list;
+}

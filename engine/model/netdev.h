@@ -18,4 +18,17 @@ const char *netdev_split(const char *text, char kind[PATH_SIZE], uint64_t *vlan)
 bool netdev_next_name(const char **text, char name[PATH_SIZE]);
 void netdev_vlans_check(const struct model *m, const struct vm *vm, struct notes *notes);
 
+enum { MTU_STANDARD = 1500 };
+
+struct netdev_mtu {
+	char name[NAME_SIZE];
+	unsigned mtu; /* 0 = unchanged */
+};
+struct netdev_mtus {
+	VEC(struct netdev_mtu) all;
+};
+
+/* The interfaces of a Linux node, each after those that it is built on. The caller frees `all`. */
+struct netdev_mtus netdev_mtus(const struct model *m, const struct node *n);
+
 #endif

@@ -4,6 +4,7 @@
 #include "base/nls.h"
 #include "engine/model/address.h"
 #include "engine/model/field.h"
+#include "engine/model/netdev.h"
 #include "engine/model/target.h"
 
 static bool
@@ -74,16 +75,56 @@ member_check(const struct model *m, const struct node *n, struct notes *notes)
 			  n->name);
 }
 
+static void
+network_check(const struct model *m, const struct network *net, struct notes *notes)
+{
+	const char *key = net->mtu ? "mtu" : "migration";
+	int line = model_line(m, SECTION_NETWORK, net->name, key);
+
+	if (net->mtu && net->mtu < MTU_STANDARD)
+		notes_add(notes, line, _("Use 1500 to 9000."), _("the MTU of '%s' is too small"),
+			  net->name);
+	else if ((net->mtu || net->migration) && m->cluster.adopted &&
+		 m->cluster.platform == PLATFORM_LINUX)
+		notes_add(notes, line, _("Remove the line."),
+			  _("'%s' has no effect on an adopted cluster"), key);
+}
+
+static void
+mtus_check(const struct model *m, const struct node *n, struct notes *notes)
+{
+	struct netdev_mtus list = netdev_mtus(m, n);
+	const struct netdev_mtu *one;
+
+	vec_each(one, &list.all) {
+		const struct nic *nic = node_nic(n, one->name);
+		const struct network *net = nic ? model_network(m, nic->network) : NULL;
+
+		if (net && *nic->address && one->mtu > MTU_STANDARD && one->mtu > net->mtu)
+			notes_add(notes, n->line,
+				  _("Give both networks the same mtu, or put each on a VLAN."),
+				  _("%s of '%s' needs the MTU %u for a VLAN, but its network '%s' "
+				    "has a smaller one"), one->name, n->name, one->mtu, net->name);
+	}
+	vec_free(&list.all);
+}
+
 void
 networks_check(const struct model *m, struct notes *notes)
 {
+	const struct network *net;
 	const struct node *n;
 
+	vec_each(net, &m->networks)
+		network_check(m, net, notes);
 	if (m->cluster.adopted)
 		return;
-	vec_each(n, &m->nodes)
+	vec_each(n, &m->nodes) {
 		if (is_member(n))
 			member_check(m, n, notes);
+		if (m->cluster.platform == PLATFORM_LINUX)
+			mtus_check(m, n, notes);
+	}
 	n = model_node(m, m->quorum.vote);
 	if (n && !has_address_in(m, n, NET_ENTERPRISE) && !has_address_in(m, n, NET_HEARTBEAT) &&
 	    !has_address_in(m, n, NET_STORAGE))
@@ -110,6 +151,35 @@ heartbeat_warn(const struct model *m, struct notes *notes)
 				  : _("no heartbeat network: live migration crosses the LAN"));
 		return;
 	}
+}
+
+static bool
+has_migration_address(const struct model *m, const struct node *n)
+{
+	for (size_t i = 0; i < n->nnics; i++) {
+		const struct network *net = model_network(m, n->nics[i].network);
+
+		if (net && net->migration && n->nics[i].address[0])
+			return true;
+	}
+	return false;
+}
+
+static void
+migration_warn(const struct model *m, struct notes *notes)
+{
+	const struct network *net;
+	const struct node *n;
+	bool wanted = false;
+
+	vec_each(net, &m->networks)
+		wanted |= net->migration;
+	vec_each(n, &m->nodes)
+		if (wanted && is_member(n) && !has_migration_address(m, n))
+			notes_add(notes, n->line,
+				  _("Add nic.NAME = NETWORK ADDRESS/PREFIX to its section."),
+				  _("hypervisor '%s' has no address in a migration network"),
+				  n->name);
 }
 
 static bool
@@ -155,6 +225,7 @@ networks_warn(const struct model *m, struct notes *notes)
 	const struct target *t;
 
 	heartbeat_warn(m, notes);
+	migration_warn(m, notes);
 	gateway_warn(m, notes);
 	vec_each(t, &m->targets) {
 		if (t->chap_user[0] || t->state != PRESENT || t->kind == TARGET_ATTACHED)

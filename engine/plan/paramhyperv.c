@@ -144,16 +144,6 @@ paramhyperv_mtus(const struct scope *sc, struct str *out)
 }
 
 void
-paramhyperv_migration(const struct scope *sc, struct str *out)
-{
-	const struct network *net;
-
-	vec_each(net, &sc->m->networks)
-		if (net->migration)
-			str_addf(out, "%s\t%s\n", net->name, net->subnet);
-}
-
-void
 paramhyperv_multipath(const struct scope *sc, struct str *out)
 {
 	const struct target *t;

@@ -8,7 +8,6 @@ void paramhyperv_cards(const struct scope *sc, struct str *out);
 void paramhyperv_ports(const struct scope *sc, struct str *out);
 void paramhyperv_adapters(const struct scope *sc, struct str *out);
 void paramhyperv_mtus(const struct scope *sc, struct str *out);
-void paramhyperv_migration(const struct scope *sc, struct str *out);
 void paramhyperv_multipath(const struct scope *sc, struct str *out);
 void paramhyperv_vm_nics(const struct scope *sc, struct str *out);
 void paramhyperv_default_disk(const struct scope *sc, struct str *out);

@@ -15,6 +15,7 @@
 #include "engine/model/address.h"
 #include "engine/model/target.h"
 #include "engine/plan/paramhyperv.h"
+#include "engine/plan/paramnetwork.h"
 
 static void
 cell(struct str *out, const char *text)
@@ -533,11 +534,14 @@ const struct param param_tables[] = {
 	{ "node.adapters", SECTION_NODE, paramhyperv_adapters,
 	  "Hyper-V: this node's host adapters. VLAN 0 is untagged.",
 	  "name switch vlan address gateway" },
-	{ "node.mtus", SECTION_NODE, paramhyperv_mtus,
-	  "Hyper-V: the interfaces that get an MTU. The NICs of a switch have no network.",
+	{ "node.bridges", SECTION_NODE, paramnetwork_bridges,
+	  "Linux: this hypervisor's bridges for guests, and its address on each.",
+	  "name address" },
+	{ "node.mtus", SECTION_NODE, paramnetwork_mtus,
+	  "The interfaces that get an MTU. Those that only carry others have no network.",
 	  "nic mtu network" },
-	{ "cluster.migration", SECTION_CLUSTER, paramhyperv_migration,
-	  "Hyper-V: the networks that live migration prefers.",
+	{ "cluster.migration", SECTION_CLUSTER, paramnetwork_migration,
+	  "The networks that live migration prefers.",
 	  "name subnet" },
 	{ "vm.nics", SECTION_VM, paramhyperv_vm_nics,
 	  "Hyper-V: this VM's NICs, numbered from 0. The MAC address is for a new VM.",

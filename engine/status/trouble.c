@@ -40,6 +40,7 @@ static const struct {
 	[TROUBLE_UNPATCHED] = { "unpatched", .level = STATUS_WARNING },
 	[TROUBLE_MIXED] = { "mixed", .level = STATUS_WARNING },
 	[TROUBLE_SWAPPING] = { "swapping", .level = STATUS_WARNING },
+	[TROUBLE_NETWORK] = { "network", .level = STATUS_WARNING },
 	[TROUBLE_LUN] = { "lun", .level = STATUS_WARNING },
 	[TROUBLE_REDIRECTED] = { "redirected", .level = STATUS_WARNING },
 	[TROUBLE_FROZEN] = { "frozen", .level = STATUS_CRITICAL },
@@ -119,6 +120,8 @@ kind_of(const struct step_row *row)
 	for (enum trouble_kind kind = 0; kind < TROUBLE_OTHER; kind++)
 		if (row_is(row, 0, kinds[kind].id))
 			return kind;
+	if (word_in("guests-dropped no-filter migration-network", row->field[0]))
+		return TROUBLE_NETWORK;
 	return row_is(row, 0, "team") ? TROUBLE_LINK : TROUBLE_OTHER;
 }
 

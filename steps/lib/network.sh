@@ -199,3 +199,46 @@ migration_link()
 	link=$migration_own
 	return 1
 }
+
+# migration_prefers NETWORK
+# True if it has migration = yes. Reads $cluster_migration.
+migration_prefers()
+{
+	case $bascule_newline${cluster_migration:-} in
+	*"$bascule_newline$1$bascule_tab"*) ;;
+	*) return 1 ;;
+	esac
+}
+
+# node_in_network NODE NETWORK
+# Reads $addresses. Sets $link to the node's first address there, $link_nic to its interface, and $link_use to the
+# network's use. Returns 1 if it has none.
+node_in_network()
+{
+	local in_rest="$bascule_newline${addresses:-}" in_key="$bascule_newline$1$bascule_tab$2$bascule_tab"
+	while [ "${in_rest#*"$in_key"}" != "$in_rest" ]; do
+		in_rest=${in_rest#*"$in_key"}
+		IFS=$bascule_tab read -r link_use link_nic link _ <<-EOF
+		${in_rest%%"$bascule_newline"*}
+		EOF
+		link=${link%/*}
+		[ "$link" = - ] || return 0
+	done
+	return 1
+}
+
+# migration_pairs PEER
+# Sets $pairs to a word "OWN-ADDRESS,ITS-ADDRESS" for each network with migration = yes that this node shares with
+# the peer. Reads $node_name, $addresses and $cluster_migration.
+migration_pairs()
+{
+	local link link_nic link_use pairs_network pairs_own
+	pairs=
+	while read -r pairs_network _; do
+		[ -n "$pairs_network" ] && node_in_network "$node_name" "$pairs_network" || continue
+		pairs_own=$link
+		! node_in_network "$1" "$pairs_network" || pairs="$pairs $pairs_own,$link"
+	done <<-EOF
+	${cluster_migration:-}
+	EOF
+}

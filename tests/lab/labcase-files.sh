@@ -45,6 +45,8 @@ print(\"closed\" if s.connect_ex((sys.argv[1], int(sys.argv[2]))) == 11 else \"r
 	is 'the LAN reaches neither the portal nor a migration port' "$(closed_ports)" 'closed closed'
 	for node in srv-clust hv-1; do on $node 'nft delete table inet bascule'; done
 	is 'without the filter it reaches both' "$(closed_ports)" 'reached reached'
+	cluster status >"$tmp/out" 2>&1
+	for node in srv-clust hv-1; do said "status names $node" "packet filter is not loaded on $node"; done
 	for closed_verb in restart reload; do
 		on srv-clust "systemctl $closed_verb nftables"
 		wants "it is loaded after a $closed_verb of nftables" 60 on srv-clust \

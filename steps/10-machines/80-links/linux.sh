@@ -50,18 +50,47 @@ links_answer()
 	[ -z "$silent" ]
 }
 
+# NIC NETWORK. Prints the portals behind the interface, and the other machines of its network.
+links_behind()
+{
+	printf '%s\n' "${node_paths:-}" | awk -F '\t' -v nic="$1" '$5 == nic { print $3 }'
+	for links_node in $links_stay; do
+		[ "$links_node" = "$node_name" ] || ! node_in_network "$links_node" "$2" || echo "$link"
+	done
+}
+
+# todo|fail. In a cluster that exists, validation/paths judges this, and knows which paths it can do without.
+links_carry_frames()
+{
+	local nic mtu network peer headers
+	[ ! -e /etc/corosync/authkey ] || return 0
+	while IFS=$bascule_tab read -r nic mtu network; do
+		[ "${mtu:-0}" -gt 1500 ] && [ "$network" != - ] || continue
+		for peer in $(links_behind "$nic" "$network"); do
+			case $peer in *:*) headers=48 ;; *) headers=28 ;; esac
+			fping -q -r 1 -t 1000 "$peer" || continue
+			fping -q -M -b $((mtu - headers)) -r 2 -t 1000 "$peer" ||
+				"$1" small-frames "$node_name" "$peer" "$mtu" || return
+		done 2>/dev/null
+	done <<-EOF
+	${node_mtus:-}
+	EOF
+}
+
 check()
 {
+	! filter_drops_guests || warn guests-dropped "$node_name" "$dropped"
 	have fping || todo no-fping || return
 	links_peers
-	links_answer || todo silent "$node_name" "$silent"
+	links_answer || todo silent "$node_name" "$silent" || return
+	links_carry_frames todo
 }
 
 # Nothing to change here: gives machines that are still on their way up some time to answer.
 apply()
 {
 	links_peers
-	! until_true 30 links_answer || return 0
+	! until_true 30 links_answer || { links_carry_frames fail; return; }
 	hint firewall "$silent"
 	fail silent "$node_name" "$silent"
 }

@@ -10,30 +10,74 @@ isolation_close()
 	[ $family = ip6 ] || unanswered="$unanswered		arp daddr ip $1 drop$bascule_newline"
 }
 
-# BRIDGE. One that has an address, or answers ARP for other interfaces, may be the admin host's way in.
-isolation_close_bridge()
+# BRIDGE. True if the node itself uses it. An automatic IPv6 address counts only while it has an SSH session.
+isolation_bridge_is_used()
 {
-	if first_line "/proc/sys/net/ipv4/conf/$1/arp_ignore"; then
-		[ "$line" != 0 ] && [ -z "$(ip -4 -o address show dev "$1")" ] ||
-			{ warn switch-open "$node_name" "$1"; return 0; }
+	local family address rest
+	[ -e "/sys/class/net/$1" ] || return
+	while read -r _ _ family address rest; do
+		case "$family $rest" in
+		' ') ;;
+		inet6*'scope link'* | inet6*dynamic*) ! ssh_doors | grep -qxF "${address%/*}" || return 0 ;;
+		*) return 0 ;;
+		esac
+	done <<-EOF
+	$(ip -o address show dev "$1")
+	EOF
+	[ -n "$(ip -4 route show dev "$1")" ]
+}
+
+# An address on the virtual switch is the usual layout, so it is named only to those who ask for isolation.
+isolation_close_bridges()
+{
+	local bridge address bridges listed=''
+	while read -r bridge address; do
+		[ -n "$bridge" ] || return 0
+		listed="$listed $bridge"
+		if [ "$address" = - ] && ! isolation_bridge_is_used "$bridge"; then
+			rules="$rules		iifname \"$bridge\" counter drop$bascule_newline"
+			unanswered="$unanswered		iifname \"$bridge\" drop$bascule_newline"
+		elif [ "$address" = - ] || [ "$bridge" != "$hypervisor_switch" ] || [ "$cluster_isolate" = yes ]; then
+			warn switch-open "$node_name" "$bridge"
+		fi
+	done <<-EOF
+	${node_bridges%"$bascule_newline"}
+	EOF
+	guest_bridges
+	for bridge in $bridges; do
+		word_in "$bridge" "$listed" || bridge_is_vlan "$bridge" || warn bridge-unlisted "$node_name" "$bridge"
+	done
+}
+
+# NETWORK USE ADDRESS, of a hypervisor's private interface.
+isolation_close_migration()
+{
+	if [ "$2" = heartbeat ]; then
+		isolation_close "$3" '21064, 49152-49215'
+		migration=
+	elif migration_prefers "$1"; then
+		isolation_close "$3" 49152-49215
 	fi
-	rules="$rules		iifname \"$1\" counter drop$bascule_newline"
 }
 
 # Sets $rules, $unanswered (those for ARP), $private (the interfaces that they spare), $closed (the addresses of those)
 # and $ports (a filter for ss).
 isolation_plan()
 {
-	local nic use address role port first second via chap migration=open
+	local nic network use address role port first second via chap migration=open
 	rules='' unanswered='' private="lo $tunnel_device" closed='' ports='sport = 21064'
-	while IFS=$bascule_tab read -r nic _ use address role _; do
+	isolation_close_bridges
+	while IFS=$bascule_tab read -r nic network use address role _; do
 		case $use,$role,$address in
-		*,switch,-) isolation_close_bridge "$hypervisor_switch" ;;
-		enterprise,* | *,switch,* | *,- | ,,) ;;
+		*,- | ,,) ;;
+		enterprise,* | *,switch,*)
+			[ "${node_roles#*hypervisor}" = "$node_roles" ] || ! migration_prefers "$network" ||
+				warn migration-public "$node_name" "$nic"
+			;;
 		*)
 			private="$private $nic" closed="$closed ${address%/*}"
-			[ "$use" != heartbeat ] || [ "${node_roles#*hypervisor}" = "$node_roles" ] ||
-				{ isolation_close "${address%/*}" '21064, 49152-49215' && migration=; }
+			[ "${node_roles#*hypervisor}" = "$node_roles" ] ||
+				isolation_close_migration "$network" "$use" "${address%/*}"
 			;;
 		esac
 	done <<-EOF
@@ -81,6 +125,7 @@ isolation_announce()
 		ip neighbour flush to "${peer%:*}"
 		fping -q -c 1 -t 2000 -S "${own%:*}" "${peer%:*}"
 	done >/dev/null 2>&1
+	ip -4 neighbour flush all >/dev/null 2>&1 # all others learn it with the next packet to them
 	return 0
 }
 
@@ -107,11 +152,7 @@ isolation_cuts_nobody()
 }
 
 # The hook 10-vlan loads that table, but `nft flush ruleset` removes it.
-isolation_lacks_tags()
-{
-	set -- /sys/class/net/bvm*
-	[ -e "$1" ] && ! nft list table bridge bascule >/dev/null 2>&1
-}
+isolation_lacks_tags() { filter_needs_tags && filter_lacks bridge; }
 
 check()
 {
@@ -125,7 +166,7 @@ check()
 	file_matches $isolation_file isolation_text &&
 		step_text isolation.service && file_is $isolation_unit "$REPLY" &&
 		[ -L /etc/systemd/system/sysinit.target.wants/bascule-isolation.service ] &&
-		nft list table inet bascule >/dev/null 2>&1 && return
+		! filter_lacks inet arp && return
 	isolation_cuts_nobody && todo open "$node_name"
 }
 

@@ -19,6 +19,34 @@ copy_used() { cluster_up && cibadmin --query --xpath "//primitive[@id='vm-$name'
 
 copy_vlans=/usr/local/lib/bascule/vm.d/10-vlan
 
+# BRIDGE. True if its uplink is a VLAN. Sets $copy_uplink.
+copy_is_tagged()
+{
+	for copy_uplink in "/sys/class/net/$1"/brif/*; do
+		copy_uplink=${copy_uplink##*/}
+		[ ! -e "/proc/net/vlan/$copy_uplink" ] || return 0
+	done
+	return 1
+}
+
+# Only a warning, since the physical switches may carry two tags. A trunk needs just one NIC on which it can tag.
+# shellcheck disable=SC2086 # lists
+copy_judge_tags()
+{
+	local bridge trunk="${vm_trunk:-no}"
+	set -- ${vm_vlan:-}
+	for bridge in ${vm_cards:-${hypervisor_switch:-}}; do
+		if ! copy_is_tagged "$bridge"; then
+			trunk=no
+		elif [ "${1:-0}" != 0 ]; then
+			warn two-tags "$vm_name" "$node_name" "$bridge" "$copy_uplink"
+			return
+		fi
+		[ $# -eq 0 ] || shift
+	done
+	[ "$trunk" != yes ] || warn two-tags "$vm_name" "$node_name" "$bridge" "$copy_uplink"
+}
+
 # A restore publishes a new generation ID, which a node takes when it starts the VM.
 copy_is_current()
 {
@@ -36,6 +64,7 @@ check()
 		[ "${vm_state:-present}" != present ] || ! copy_used || return 7
 		return 0
 	fi
+	copy_judge_tags
 	[ -n "$lun_wwid" ] || todo no-definition "$vm_name" || return
 	[ ! -s "$own" ] || ! drained_here || return 0
 	vm_mounted || return

@@ -160,6 +160,24 @@ status_blocked()
 	done
 }
 
+# Reads $members.
+# shellcheck disable=SC2086,SC2116 # a list
+status_network()
+{
+	local peer dropped pairs silent=''
+	filter_tell
+	! filter_drops_guests || row local guests-dropped "$node_name" "$dropped"
+	[ -n "${cluster_migration:-}" ] || return 0
+	set --
+	for peer in ${members:-}; do
+		[ "$peer" != "$node_name" ] || continue
+		migration_pairs "$peer"
+		for peer in $pairs; do set -- "$@" "${peer#*,}"; done
+	done
+	[ $# -eq 0 ] || silent=$(fping -q -u -r 2 -B 1 -t 700 "$@" 2>/dev/null)
+	[ -z "$silent" ] || row local migration-network "$node_name" "$(echo $silent)"
+}
+
 # ---- storage ----
 
 # Reports what the agent ocf:bascule:lun has noted. Sets $status_slow: a read that is late then shows no loss.
@@ -755,6 +773,7 @@ check()
 	status_records=$(status_view) || return
 	status_split status_follow "$status_records" </dev/null
 	[ -z "$status_agents" ] || status_begin agents status_agents_ask
+	status_network &
 	[ -z "$status_files" ] || status_vms &
 	case $status_cluster in
 	quorate*) status_scheduler & ;;

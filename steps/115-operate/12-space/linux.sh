@@ -1,5 +1,6 @@
 check()
 {
+	filter_tell
 	! space_read / || row space root / "$space_free_mib" "$space_size_mib"
 	[ -d "$target_path" ] || return 0
 	space_read "$target_path" || return

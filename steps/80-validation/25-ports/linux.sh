@@ -45,8 +45,12 @@ ports_find()
 	migration_link "$node_name"
 	ports_from=$link
 	migration_link "$1"
-	ports_add tcp 49152 "$ports_from" "$link"
-	ports_add tcp 49215 "$ports_from" "$link"
+	migration_pairs "$1"
+	word_in "$ports_from,$link" "$pairs" || pairs="$ports_from,$link$pairs"
+	for ports_pair in $pairs; do
+		ports_add tcp 49152 "${ports_pair%,*}" "${ports_pair#*,}"
+		ports_add tcp 49215 "${ports_pair%,*}" "${ports_pair#*,}"
+	done
 }
 
 # PEER: prints "PEER closed PROTOCOL PORT FROM TO" for each closed port, or PEER and an error.

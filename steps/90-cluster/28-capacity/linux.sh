@@ -2,6 +2,7 @@
 # change the resource's parameters and restart the VM. So every node gets more of them than any VM can use.
 capacity_unlimited='cpu host_memory hv_memory'
 capacity_plenty=1000000000
+capacity_networks=bascule-migration
 
 # FOLDER: lowers $capacity_speed to that of the interface. A bond reports the sum of its members, but one
 # migration uses only one of them.
@@ -10,7 +11,7 @@ capacity_interface()
 	local capacity_lower capacity_stacked
 	capacity_stacked=
 	for capacity_lower in "$1"/lower_*; do
-		[ -e "$capacity_lower" ] || continue
+		[ -e "$capacity_lower" ] && [ ! -e "$capacity_lower/tun_flags" ] || continue
 		capacity_stacked=yes
 		capacity_interface "$capacity_lower"
 	done
@@ -21,10 +22,34 @@ capacity_interface()
 	[ "$line" -ge "${capacity_speed:-10000000}" ] || capacity_speed=$line
 }
 
-# Sets $capacity_speed to the speed of the slowest link for migration or storage, or to "" if none reports one.
+# Sets $capacity_paths to the words that steps/node/bin/migration-path.sh reads, and $capacity_speed to the lowest of
+# their speeds. The list ends at the default way, which needs no entry. Only a heartbeat network may be filled.
+capacity_migration()
+{
+	local network link link_nic link_use default limit slowest=''
+	capacity_paths=
+	while read -r network _; do
+		[ -n "$network" ] || continue
+		migration_link "$node_name"
+		default=$link capacity_speed=
+		node_in_network "$node_name" "$network" || continue
+		[ "$link" != "$default" ] || break
+		capacity_interface "/sys/class/net/$link_nic"
+		limit=${capacity_speed:-1000}
+		[ "$limit" -ge "${slowest:-10000000}" ] || slowest=$limit
+		[ "$link_use" != heartbeat ] || limit=0
+		capacity_paths="$capacity_paths${capacity_paths:+ }$network,$link,$limit"
+	done <<-EOF
+	${cluster_migration:-}
+	EOF
+	capacity_speed=$slowest
+}
+
+# Sets $capacity_speed to the speed of the slowest link for migration or storage, or to "" if none reports one. The
+# default way counts too, since any migration may fall back on it.
 capacity_link()
 {
-	capacity_speed=
+	capacity_migration
 	capacity_uses='enterprise storage'
 	while IFS=$bascule_tab read -r _ _ capacity_use _; do
 		[ "$capacity_use" != heartbeat ] || capacity_uses='heartbeat storage'
@@ -105,6 +130,8 @@ check()
 	cib_value "$capacity_cib" $program_attribute
 	[ "${text:-0}" = "$level" ] || todo level "$node_name" "$level" || return
 	capacity_link
+	cib_value "$capacity_cib" $capacity_networks
+	[ "$text" = "$capacity_paths" ] || todo migration "$node_name" || return
 	cib_value "$capacity_cib" $link_attribute
 	[ "${capacity_speed:-$text}" = "$text" ] || todo link-speed "$node_name" "$capacity_speed"
 }
@@ -122,6 +149,7 @@ capacity_xml()
 	printf '</utilization>'
 	printf '<instance_attributes id="nodes-%s">' "$capacity_id"
 	[ -z "$capacity_speed" ] || capacity_attribute $link_attribute "$capacity_speed"
+	[ -z "$capacity_paths" ] || capacity_attribute $capacity_networks "$capacity_paths"
 	capacity_program_xml
 	printf '</instance_attributes></node></nodes>'
 }
@@ -131,6 +159,8 @@ apply()
 	until_settled 120 capacity_get && cluster_look || fail no-cluster "$node_name" || return
 	capacity_memory || return
 	capacity_link
+	[ -n "$capacity_paths" ] || ! cib_value "$capacity_cib" $capacity_networks ||
+		cib_drop "//node[@id='$capacity_id']//nvpair[@name='$capacity_networks']" || return
 	cib_merge "$(capacity_xml)" || fail refused "$node_name"
 }
 

@@ -14,6 +14,7 @@ domain=${domain%.xml}
 state=$folder/$domain.state
 jobs=/usr/local/sbin/bascule-job
 catch_up=/usr/local/sbin/bascule-catch-up
+migration_path=/usr/local/lib/bascule/current/bin/migration-path.sh
 hooks=/usr/local/lib/bascule/vm.d
 emulator=/run/resource-agents/VirtualDomain-$domain-emu.state
 # The definition for the next migration, after a move to another LUN (ha/moved).
@@ -148,14 +149,52 @@ ordinary_migration()
 		[ -z "${OCF_RESKEY_migration_speed:-}${OCF_RESKEY_migration_downtime:-}" ]
 }
 
+# HOST OPTION…: sends the memory to that host. Sets $error.
 # Never add --parallel, which compression needs: when such a migration fails, QEMU 10.0 can crash on the source.
+transfer()
+{
+	case $1 in *:*) host=[$1] ;; *) host=$1 ;; esac
+	shift
+	# shellcheck disable=SC2086 # several options
+	error=$(LC_ALL=C hypervisor migrate --live $options "$@" "$domain" "qemu+ssh://$peer/system" "tcp://$host" 2>&1)
+}
+
+# The guest must be paused as early as on the first try, or the operation would time out.
+timeout_shorten()
+{
+	rest=${options#*--timeout }
+	[ "$rest" != "$options" ] || return 0
+	read -r now _ </proc/uptime
+	left=$((${rest%% *} - (${now%.*} - began)))
+	options="${options%%--timeout *}--timeout $((left > 1 ? left : 1))${rest#"${rest%% *}"}"
+}
+
+# ADDRESS MIB-PER-SECOND. Only the loss of that network earns a second try: a cancelled migration must stay so.
+transfer_preferred()
+{
+	lost_mark=/run/bascule-$domain.path-lost
+	rm -f "$lost_mark"
+	$migration_path watch "$1" "$peer" "$domain" "$lost_mark" </dev/null >/dev/null 2>&1 &
+	transfer "$1" --listen-address "$1" --bandwidth "$2"
+	code=$?
+	kill $! 2>/dev/null
+	[ $code != 0 ] || return 0
+	{ rm "$lost_mark" 2>/dev/null || $migration_path lost "$1" "$peer"; } && runs && [ "$seen" = running ] || return
+	say "the migration network has failed: trying again through $peer"
+	timeout_shorten
+	transfer "$peer"
+}
+
 migrate()
 {
 	ordinary_migration || { "$agent" migrate_to; return; }
-	# shellcheck disable=SC2086 # several options
-	set -- ${OCF_RESKEY_migrate_options:-}
-	error=$(LC_ALL=C hypervisor migrate --live "$@" "$domain" "qemu+ssh://$peer/system" "tcp://$peer" 2>&1) &&
-		return
+	options=${OCF_RESKEY_migrate_options:-}
+	if path=$($migration_path choose "${OCF_RESKEY_CRM_meta_migrate_source:-}" \
+		"$OCF_RESKEY_CRM_meta_migrate_target"); then
+		transfer_preferred "${path% *}" "${path#* }"
+	else
+		transfer "$peer"
+	fi && return
 	error=$(printf %s "${error#*error: }" | tr '\n' ' ')
 	printf 'ocf-exit-reason:%s\n' "${error:-virsh was ended during the live migration to $peer}" >&2
 	return 1

@@ -75,6 +75,8 @@ done <current/LINKS
 sed 's#.* ##; s#/[^/]*$##' current/LINKS | xargs sync
 libvirt_hook_install
 versions_prune
+# An earlier release has not joined the running trunks to the VLANs.
+current/hooks/10-vlan.sh started
 # A snapshot of an earlier release may fill its LUN before any job has set room aside.
 for definition in /etc/bascule/vm/*.xml; do
 	[ ! -e "$definition" ] || timeout 20 current/bin/job.sh spare "$(basename "$definition" .xml)" || break

@@ -21,7 +21,7 @@ test_columns(void **state)
 	(void)state;
 	tiny_model(&model, TINY_HEAD TINY_N2 "link.bond0 = bond d e\n"
 		   "nic.bond0 = x 10.3.0.3/24\n"
-		   "[network x]\nuse = heartbeat\nsubnet = 10.3.0.0/24\nmtu = 9000\n"
+		   "[network x]\nuse = heartbeat\nsubnet = 10.3.0.0/24\nmtu = 9000\nmigration = yes\n"
 		   "[vm m]\nlun = v\nmemory = 64 MiB\ndisk.data = 1 GiB\nresource = r\n"
 		   "offline_action = save\nimage = /srv/m.qcow2\nprefer = n1\n"
 		   "cloud_init = admin:/srv/user-data\n"
@@ -29,7 +29,6 @@ test_columns(void **state)
 		   "[lun fc]\ntarget = san\nwwid = 5000000000000001\nsize = 1 GiB\n"
 		   "[backup]\nrepository = /mnt/backups\n"
 		   "[fence f]\nagent = fence_ipmilan\nnode = n1\nip = 127.0.0.1\n");
-	model.networks.at[0].migration = true; /* Linux has no such key */
 	for (const struct param *p = param_tables; p->id; p++) {
 		CLEAN_STR text = STR_INIT(65536);
 		const char *node = strcmp(p->id, "node.portals") ? "n2" : "srv";
