@@ -338,14 +338,28 @@ obstacles_judge(struct run *r, const char *kind,
 			rule(r, o, ret);
 }
 
+/* That needs no cluster, but a node without VMs. */
+static bool
+sets_only_mtus(const struct run *r)
+{
+	struct task **t;
+
+	vec_each(t, &r->plan->tasks)
+		if ((*t)->part != PART_CONTEXT && !task_gives(*t, "mtu"))
+			return false;
+	return true;
+}
+
 struct refusal
 refusal_find(struct run *r)
 {
 	struct refusal found = { 0 };
 	struct task **t;
 
-	obstacles_judge(r, "halted", refuse_halted, &found);
-	obstacles_judge(r, "drained", refuse_drained, &found);
+	if (!sets_only_mtus(r)) {
+		obstacles_judge(r, "halted", refuse_halted, &found);
+		obstacles_judge(r, "drained", refuse_drained, &found);
+	}
 	obstacles_judge(r, "member", refuse_online_member, &found);
 	if (!found.err.code && !r->admitted)
 		refuse_first_build(r, &found);

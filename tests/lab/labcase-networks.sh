@@ -28,7 +28,7 @@ case_trunk()
 {
 	guest_add '[vm eight]' 'memory = 64 MiB' 'address = 192.168.1.225' 'offline_action = off' \
 		'vlan = 40' 'trunk = no'
-	did 'a VM on a VLAN is added' cluster apply --yes --only=vm,ha/role
+	did 'a VM on a VLAN is added' cluster apply --yes --only=machines/identity,service/agents,vm,ha/role
 	did 'it starts' on "$at" \
 		'crm_resource --resource vm-eight --meta --set-parameter target-role --parameter-value Started'
 	wants 'the cluster has started it' 600 on "$at" 'crm_mon -1 | grep -q "vm-eight.*Started"'
@@ -55,7 +55,7 @@ case_storage_migration()
 	done
 	sed -i 's/^use = storage$/&\nmigration = yes/' "$file"
 	did 'migration takes the storage network' \
-		cluster apply --yes --only=machines/isolation,validation/ports,cluster/capacity
+		cluster apply --yes --only=machines/isolation,service/agents,validation/ports,cluster/capacity
 	is "the guest's memory is filled" \
 		"$(on "$at" "$fill_memory \$(cat /run/libvirt/qemu/seven.pid) 64" | grep -c '^[1-9]')" 1
 	storage_bytes() { on "$peer" 'cat /sys/class/net/eth4/statistics/rx_bytes'; }

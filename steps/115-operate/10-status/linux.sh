@@ -164,7 +164,7 @@ status_blocked()
 # shellcheck disable=SC2086,SC2116 # a list
 status_network()
 {
-	local peer dropped pairs silent=''
+	local peer dropped pair pairs silent=''
 	filter_tell
 	! filter_drops_guests || row local guests-dropped "$node_name" "$dropped"
 	[ -n "${cluster_migration:-}" ] || return 0
@@ -172,7 +172,7 @@ status_network()
 	for peer in ${members:-}; do
 		[ "$peer" != "$node_name" ] || continue
 		migration_pairs "$peer"
-		for peer in $pairs; do set -- "$@" "${peer#*,}"; done
+		for pair in $pairs; do set -- "$@" "${pair#*,}"; done
 	done
 	[ $# -eq 0 ] || silent=$(fping -q -u -r 2 -B 1 -t 700 "$@" 2>/dev/null)
 	[ -z "$silent" ] || row local migration-network "$node_name" "$(echo $silent)"
