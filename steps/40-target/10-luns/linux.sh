@@ -1,5 +1,6 @@
 luns_lio=/sys/kernel/config/target
 luns_saved=/etc/rtslib-fb-target/saveconfig.json
+luns_protector=/usr/local/sbin/bascule-protect-lun
 
 luns_names()
 {
@@ -7,6 +8,7 @@ luns_names()
 	store=$name
 	tpg=$luns_lio/iscsi/$target_iqn/tpgt_1
 	image=$target_path/$store.img
+	luns_unit=/etc/systemd/system/rtslib-fb-targetctl.service.d/bascule-$store.conf
 }
 
 # The store as the kernel has it: $so; 1 when it is not there.
@@ -50,9 +52,63 @@ luns_unmapped()
 	done
 }
 
+# possible|test: asks files/protect.sh about the file that the store has opened. The program may not be installed yet.
+luns_protection()
+{
+	first_line "$so/udev_path"
+	luns_file=${line:-$image}
+	step_text protect.sh && sh -c "$REPLY" protect "$1" "$luns_file"
+}
+
+luns_has_files() { word_in "${lun_use:-}" 'vm data'; }
+
+luns_is_async() { grep -qs 'Async: 1' "$so/info"; }
+
 # The store answers before its data are on the disk, so a crash of this machine takes what the nodes have
 # flushed. The kernel settles that when it opens the file: an attribute changed later would only hide it.
-luns_volatile() { grep -qs 'Buffered-WCE' "$so/info"; }
+luns_volatile() { grep -qs 'Buffered-WCE' "$so/info" || { luns_is_async && ! luns_protection possible; }; }
+
+luns_unit_text()
+{
+	text_lines '# Written by bascule (target/luns).' '[Service]' "ExecStartPre=$luns_protector boot $store"
+}
+
+# A synchronous store takes one request of a node at a time. That suits SBD, whose reads then come from memory.
+luns_parallel()
+{
+	[ "$task_undo" != yes ] || return 0
+	if luns_is_async; then
+		luns_protection test || todo unprotected "$lun_name" "$luns_file" || return
+		! by_hand || return 0
+		step_text protect.sh
+		[ -x $luns_protector ] && file_is $luns_protector "$REPLY" &&
+			file_matches "$luns_unit" luns_unit_text || todo no-boot-check "$lun_name"
+	elif by_hand || ! luns_has_files; then
+		return 0
+	elif luns_protection possible; then
+		todo serial "$lun_name"
+	else
+		warn stays-serial "$lun_name" "$target_path"
+	fi
+}
+
+luns_protector_install()
+{
+	step_file protect.sh | put_file $luns_protector 755
+	[ $? -ne 2 ] && chmod 755 $luns_protector && sync -f $luns_protector || return
+	luns_unit_text | put_file "$luns_unit" 644
+	[ $? -ne 2 ] && sync -f "$luns_unit" && run systemctl daemon-reload
+}
+
+# The kernel reads this setting for each request, so the nodes stay logged in. The protection is on the disk first.
+luns_accelerate()
+{
+	luns_store && ! luns_volatile && luns_protection possible || return 0
+	luns_has_files || luns_is_async || return 0
+	luns_protector_install && run /usr/local/sbin/bascule-protect-lun set "$luns_file" 2>&1 ||
+		fail not-protected "$lun_name" "$luns_file" || return
+	luns_is_async || { echo fd_async_io=1 >"$so/control" && luns_save; }
+}
 
 # The nodes that are logged in to the target: $busy.
 luns_busy()
@@ -95,7 +151,7 @@ luns_small() { [ "${luns_size:-$lun_size}" -lt "$lun_size" ]; }
 luns_grow()
 {
 	luns_store && echo "fd_dev_size=$lun_size" >"$so/control" || return
-	printf '%s\n' 'set global auto_save_on_exit=false' '/ saveconfig' exit | luns_cli || return
+	luns_save || return
 	grep -qsw "\"size\": $lun_size" $luns_saved && run truncate -s ">$lun_size" "$image"
 }
 
@@ -159,8 +215,9 @@ check()
 		todo not-at-boot || return
 	[ "$task_undo" = yes ] || ! luns_small || todo smaller "$lun_name" "$luns_size" "$lun_size" || return
 	luns_allocated || return
-	luns_volatile || return 0
-	if luns_busy; then
+	if ! luns_volatile; then
+		luns_parallel
+	elif luns_busy; then
 		warn volatile-busy "$lun_name" "$busy"
 	else
 		todo volatile "$lun_name"
@@ -187,6 +244,8 @@ luns_commands()
 }
 
 luns_cli() { run_input env TARGETCLI_HOME=/var/lib/bascule/targetcli targetcli; }
+
+luns_save() { printf '%s\n' 'set global auto_save_on_exit=false' '/ saveconfig' exit | luns_cli; }
 
 # Only a store that is made anew loses its write cache; its file stays. A node that is logged in meanwhile would
 # have its writes refused, and its file system would give up: so nobody is, and the door is shut until it is done.
@@ -239,7 +298,7 @@ apply()
 	luns_still || return
 	luns_commands | luns_cli || return
 	! luns_small || luns_grow || fail not-grown "$lun_name" "$lun_size" || return
-	luns_allocate
+	luns_allocate && luns_accelerate
 }
 
 # The store's file stays: taking a LUN away never deletes data.
@@ -261,5 +320,9 @@ undo()
 		echo '/ saveconfig'
 		echo exit
 	} | luns_cli
-	! luns_store || fail still-there "$lun_name"
+	! luns_store || fail still-there "$lun_name" || return
+	[ -e "$luns_unit" ] || return 0
+	run rm -f "$luns_unit" && run systemctl daemon-reload || return
+	set -- "${luns_unit%/*}"/bascule-*.conf
+	[ -e "$1" ] || run rm -f $luns_protector
 }
