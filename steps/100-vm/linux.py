@@ -174,6 +174,9 @@ def disk_place(disk: minidom.Element, bus: str) -> None:
         bus = "sata"
     places = [DRIVE_PREFIXES[bus] + first + c for first in ("", "a") for c in string.ascii_lowercase]
     child(disk, "target", dev=next(place for place in places if place not in taken), bus=bus)
+    has_first_thread = below(theirs, "iothreads") and not below(theirs, "iothreadids")
+    if below(disk, "driver") and not (bus == "virtio" and has_first_thread):
+        child(disk, "driver", iothread="")
     if bus == "scsi" and not below(disk, "wwn"):  # as define_disk
         set_text(child(disk, "wwn"), "5" + os.urandom(8).hex()[1:])
 
@@ -489,6 +492,8 @@ def take():
             child(node, "driver", discard="", detect_zeroes="")  # a write into a hole is slow on GFS2
             if os.path.exists("%s/%s.sparse" % (folder, own)):
                 child(node, "driver", io="threads")
+            elif attribute(node, "driver", "io") in ("", "threads"):  # on GFS2, they write one request at a time
+                child(node, "driver", io="native")
     take_screens()
     for drive in filter(is_empty_drive, below(theirs, "devices/disk")):
         child(drive, "source", file=folder + "/cd.iso")

@@ -10,7 +10,7 @@ hardware_keys='os firmware secure_boot machine bus tpm processors macs disks cd 
 
 # $hardware_later_keys
 # More of them, which are left out while they are empty.
-hardware_later_keys='edition models links given_uuid genid cpu cards vlan seed trunk panic balloon'
+hardware_later_keys='edition models links given_uuid genid cpu cards vlan seed trunk panic balloon iothread'
 
 # hardware_parse
 # Reads such lines from stdin, and sets $hw_KEY for each key. The defaults describe a VM that has no such file.
@@ -20,6 +20,7 @@ hardware_parse()
 	hw_os=linux hw_firmware=bios hw_secure_boot=off hw_machine=i440fx hw_bus=virtio hw_tpm=no hw_processors=1
 	hw_macs='' hw_disks=0 hw_cd=no hw_uuid='' hw_mac='' hw_connected=yes hw_trunk='' hw_panic='' hw_balloon=''
 	hw_edition='' hw_models='' hw_links='' hw_given_uuid='' hw_genid='' hw_cpu='' hw_cards='' hw_vlan='' hw_seed=''
+	hw_iothread=''
 	while IFS='=' read -r key value; do
 		case $key in *[!a-z_]*) continue ;; esac
 		case $value in *[!A-Za-z0-9:._+\ -]*) continue ;; esac

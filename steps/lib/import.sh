@@ -105,6 +105,7 @@ import_hardware()
 	trunk=no
 	panic=yes
 	balloon=yes
+	iothread=yes
 	EOF
 	[ "$vm_origin" != export ] || hw_disks=$(import_rows part | cut -f2 | grep -c img)
 	import_keys="os = $hw_os, firmware = $hw_firmware, bus = $hw_bus, processors = ${vm_processors:-$hw_processors}"

@@ -195,6 +195,16 @@ def limits(domain: Element) -> Iterator[tuple[str, int]]:
             yield attribute(disk, "target", "dev"), int(count or 0)
 
 
+def threaded(domain: Element) -> Iterator[str]:
+    """The target of each writable disk that could use native I/O, and does not."""
+    for disk in domain.iterfind("devices/disk[@type='file']"):
+        is_writable = disk.get("device", "disk") == "disk" and not disk.findall("readonly")
+        if is_writable and attribute(disk, "driver", "io") in ("", "threads"):
+            grows = attribute(disk, "driver", "type") == "qcow2" and attribute(disk, "target", "bus") != "virtio"
+            if not grows:
+                yield attribute(disk, "target", "dev")
+
+
 def network_of(card: Element) -> tuple[str, str]:
     """Its switch and its VLAN. The bridge of a VLAN is named after a checksum of its switch (the hook 10-vlan)."""
     name = attribute(card, "source", "network") or attribute(card, "source", "bridge")
@@ -286,6 +296,7 @@ def facts_of(root: Element) -> Iterator[Fact]:
     yield from drives(domain)
     yield from monitored_devices(domain)
     yield from (("limit", target, str(count)) for target, count in limits(domain) if running)
+    yield from (("threaded", target) for target in threaded(domain))
     yield from settings(domain)
     yield from (("needs", kind, name) for kind, name in needs(domain) if name)
     yield from (("passed-through", what) for what in passed_through(domain))

@@ -211,17 +211,19 @@ define_place()
 	define_target="<target dev=\"$prefix$letter\" bus=\"$bus\"/>"
 }
 
-# FILE [XML]. On GFS2 a native write into a hole would block QEMU; vm/disk marks the disks that have holes.
+# FILE [XML]. On GFS2 a native write into a hole blocks its caller, which must not be QEMU's main loop. vm/disk marks
+# the disks that have holes.
 define_disk()
 {
-	define_io=native
-	[ ! -e "$folder/$1.sparse" ] || define_io=threads
+	define_io='io="native"'
+	[ ! -e "$folder/$1.sparse" ] || define_io='io="threads"'
+	[ "$hw_iothread,$hw_bus" != yes,virtio ] || define_io='io="native" iothread="1"'
 	define_place "$hw_bus"
 	# Without a WWN, the BIOS boots from a SAS disk, but Linux does not find it.
 	[ "$hw_bus" != sas ] ||
 		define_target="$define_target<wwn>5$(echo "$hw_uuid/$1" | sha256sum | cut -c1-15)</wwn>"
 	printf '%s\n' '<disk type="file" device="disk">' \
-		"<driver name=\"qemu\" type=\"raw\" cache=\"none\" io=\"$define_io\"/>" \
+		"<driver name=\"qemu\" type=\"raw\" cache=\"none\" $define_io/>" \
 		"<source file=\"$define_folder/$1\"/>" "$define_target${2:-}"
 	[ "${vm_disk_iops:-0}" = 0 ] || [ "${2:-}" = '<readonly/>' ] || printf '<iotune>%s</iotune>\n' \
 		"<total_iops_sec>$vm_disk_iops</total_iops_sec><size_iops_sec>8192</size_iops_sec>"
@@ -362,12 +364,14 @@ define_text()
 	define_folder=$xml
 	define_ports
 	define_reporting
+	define_threads=
+	[ "$hw_iothread" != yes ] || define_threads=$bascule_newline'<iothreads>1</iothreads>'
 	cat <<-EOF
 	<domain type="$define_type">
 	<name>$define_title</name>
 	<uuid>$hw_uuid</uuid>${hw_genid:+$bascule_newline<genid>$hw_genid</genid>}$define_metadata
 	<memory unit="b">$vm_memory</memory>
-	<vcpu>$hw_processors</vcpu>
+	<vcpu>$hw_processors</vcpu>$define_threads
 	<os><type arch="x86_64" machine="pc-$hw_machine-7.2">hvm</type>$(define_boot)</os>
 	<features>$define_features</features>
 	$define_cpu
@@ -487,6 +491,18 @@ define_cold() { tr -d ' \t\n' <"$1" | sed -E 's#<(total|size)_iops_sec>[^>]*>|</
 
 define_needs_start() { [ ! -s "$file" ] || [ "$(define_cold "$file")" != "$(define_cold "$file.new")" ]; }
 
+# On GFS2, threads write one request at a time. They come from an edited definition, or from a boot on a snapshot.
+define_advise_io()
+{
+	local live="/run/libvirt/qemu/$define_dom.xml"
+	! by_hand && [ ! -e "$folder/disk.img.sparse" ] || return 0
+	if [ "$define_is_edited" = yes ] && vm_fact_of "$file" threaded; then
+		warn threads "$vm_name" "$REPLY" "$file"
+	elif grep -qs "io='threads'" "$live" && vm_runs "$define_dom" && vm_fact_of "$live" threaded; then
+		warn threads-running "$vm_name" "$REPLY"
+	fi
+}
+
 define_advise()
 {
 	local variables="$folder/disk.nvram" authority=Microsoft
@@ -517,7 +533,9 @@ check()
 	case $define_said in
 	*'<serial type="file">'*) [ -n "${vm_os:-}" ] || define_older=yes ;;
 	esac
+	define_is_edited=no
 	if [ "$define_said" != "$(define_text)" ]; then
+		define_is_edited=yes
 		! define_unedited || vm_away_catch_up "$define_dom" || return
 		! define_unedited || todo differs "$vm_name" || return
 		define_said=$(define_ties ties) || define_refused $? "$file" "$define_said" || return
@@ -530,6 +548,7 @@ check()
 		define_edited merge >/dev/null || todo differs "$vm_name" || return
 	fi
 	define_advise
+	define_advise_io
 	! define_limit_differs || todo limit "$vm_name" || return
 	! define_autostart || todo autostart "$vm_name" "$node_name"
 }

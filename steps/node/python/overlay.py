@@ -74,11 +74,31 @@ def add_element(parent: minidom.Element, tag: str, **attributes: str) -> minidom
     return element
 
 
-def put_on(drive: minidom.Element, source: minidom.Element, disk: Path) -> None:
-    """On GFS2, a native write that extends a file would block QEMU."""
+def io_thread_of(domain: minidom.Element) -> str:
+    """The id of its first I/O thread, which is added if there is none. The guest does not see it."""
+    for listed in domain.getElementsByTagName('iothreadids'):
+        for thread in listed.getElementsByTagName('iothread'):
+            return str(thread.getAttribute('id'))
+    if not any(child.nodeName == 'iothreads' and '>0<' not in child.toxml() for child in domain.childNodes):
+        definition.drop(domain, 'iothreads')
+        add_element(domain, 'iothreads').childNodes[:] = [minidom.Document().createTextNode('1')]
+    return '1'
+
+
+def choose_io(domain: minidom.Element, drive: minidom.Element, driver: minidom.Element) -> None:
+    """On GFS2, threads write one request at a time. But a native write that extends a file blocks its caller, which
+    must not be QEMU's main loop."""
+    is_virtio = any(target.getAttribute('bus') == 'virtio' for target in drive.getElementsByTagName('target'))
+    is_native = is_virtio and driver.getAttribute('cache') in ('none', 'directsync')
+    driver.setAttribute('io', 'native' if is_native else 'threads')
+    if is_native and not driver.hasAttribute('iothread') and not driver.getElementsByTagName('iothreads'):
+        driver.setAttribute('iothread', io_thread_of(domain))
+
+
+def put_on(domain: minidom.Element, drive: minidom.Element, source: minidom.Element, disk: Path) -> None:
     driver = (drive.getElementsByTagName('driver') or [add_element(drive, 'driver', name='qemu')])[0]
     driver.setAttribute('type', 'qcow2')
-    driver.setAttribute('io', 'threads')
+    choose_io(domain, drive, driver)
     source.setAttribute('file', str(of(disk)))
     definition.drop(drive, 'backingStore')
     backing = add_element(drive, 'backingStore', type='file')
@@ -100,5 +120,5 @@ def boot_definition(domain: str, folder: Path, stored: Path) -> str:
         for drive in document.getElementsByTagName('disk'):
             for source in drive.getElementsByTagName('source')[:1]:
                 if of(disk := Path(source.getAttribute('file'))).exists():
-                    put_on(drive, source, disk)
+                    put_on(document.documentElement, drive, source, disk)
     return str(document.toxml())
