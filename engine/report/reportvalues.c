@@ -24,6 +24,9 @@ static const struct shown {
 	{ "node.nics", N_("Network interfaces"), UNIT_NONE },
 	{ "node.watchdog", N_("Watchdog"), UNIT_NONE },
 	{ "lun.read_ms", N_("Read latency"), UNIT_MS },
+	{ "lun.reads", N_("Reads"), UNIT_NONE },
+	{ "lun.writes", N_("Durable writes"), UNIT_NONE },
+	{ "lun.measured", N_("Speed measured on"), UNIT_NONE },
 };
 
 struct found {

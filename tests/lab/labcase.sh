@@ -235,7 +235,10 @@ write_through()
 {
 	is 'no store has a volatile cache' \
 		"$(on srv-clust 'grep -ho "Mode: [^ ]*" /sys/kernel/config/target/core/fileio_*/*/info' | sort -u)" 'Mode: O_DSYNC'
-	is 'and the nodes see it so' \
+	is "the VMs' store is asynchronous, and its file is protected" "$(on srv-clust '
+		cd /sys/kernel/config/target/core/fileio_*/vm && grep -o "Async: ." info &&
+		lsattr "$(cat udev_path)" | cut -c3' | xargs)" 'Async: 1 S'
+	is 'the nodes see no cache' \
 		"$(for node in hv-1 hv-2; do on $node 'cat /sys/block/sd*/queue/write_cache'; done | sort -u)" 'write through'
 }
 
@@ -279,6 +282,8 @@ case_storage_restart()
 	count_start "$peer"
 	counts "the guest counts for $peer"
 	boot=$(on srv-clust 'cat /proc/sys/kernel/random/boot_id')
+	did 'the file loses its protection, which the boot must restore' on srv-clust \
+		'chattr -S "$(cat /sys/kernel/config/target/core/fileio_*/vm/udev_path)"'
 	on srv-clust 'systemctl reboot'
 	restarted() { on srv-clust "! grep -q $boot /proc/sys/kernel/random/boot_id"; }
 	wants 'the storage machine has restarted' 600 restarted

@@ -8,6 +8,8 @@ TOP = Path(__file__).resolve().parents[2]
 
 # The lab cases that continue on what another case has made.
 LAB_AFTER = {'remove': 'add-vm', 'cut-paths': 'servers', 'fast-paths': 'servers', 'operate-adopted': 'adopt-pcs'}
+ON_LAST_RELEASE = ('export BASCULE_CASES=$NAMED_SCRATCH/release; '
+                   'make -s -C "$(tests/support/release.sh)" check-lab CASE=live && sh tests/lab/labcase.sh release')
 # The cases that are no function of a case file, or that need settings.
 SPECIAL = {
     'lab/flow': 'FRESH=1 tests/lab/flow.test',
@@ -20,12 +22,15 @@ SPECIAL = {
     'lab/exercises': 'make -s check-exercises',
     'lab/debian-guest': 'BASCULE_LAB_KVM=off sh tests/lab/labcase.sh debian-guest',
     'lab/upgrade': 'EARLIER=$(tests/support/release.sh 36ce550) BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh upgrade',
-    'lab/release': 'export BASCULE_CASES=$NAMED_SCRATCH/release; '
-                   'make -s -C "$(tests/support/release.sh)" check-lab CASE=live && sh tests/lab/labcase.sh release',
+    'lab/release': ON_LAST_RELEASE,
+    'lab/speed': ON_LAST_RELEASE + ' speed',
+    'lab/lazytime': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh lazytime',
     'model/upgrade': 'EARLIER=$(tests/support/release.sh) tests/windows/winmodel.test upgrade',
     'bed/controllers': 'tests/soak/domain.py',
     'host/existing-domain': 'tests/steps/existing-domain.sh',
     'host/single-files': 'GUESTFS=1 tests/steps/repository-long.test files',
+    'host/power-cuts': 'make -s check-power-cuts',
+    'host/power-cuts-12': 'make -s check-power-cuts DEBIAN=12',
     'host/pacemaker3': 'tests/steps/pacemaker3.sh',
     'host/why13': 'tests/steps/why-debian13.sh',
     'host/tpm': 'test -n "$SWTPM" || { echo SWTPM is not set; exit 77; }; tests/steps/tpm.sh',

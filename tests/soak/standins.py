@@ -10,6 +10,7 @@ FUNCTIONS = {
                 'case $1 in *1) disk=sdb ;; *2) disk=sdc ;; *) disk=sda ;; esac; [ -e "$dev" ]',
     'lun_user': 'user=/vm; [ "$disk" != sdc ] || user=/vm-second; [ "$disk" != sdb ] && mountpoint -q $user || user=',
     'lun_content': 'content=gfs2 content_uuid=bed',
+    'speed_measure': 'echo 1.00 1000 100 1.00 1000 100',
     'packages_missing': 'missing=',
     'capacity_interface': 'capacity_speed=10000; [ "$node_name" != hv-3 ] || capacity_speed=1000',
 }

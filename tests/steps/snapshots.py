@@ -72,6 +72,30 @@ def prepare(taken=True, devices=''):
         write(2)
 
 
+class Speed(unittest.TestCase):
+    def test_only_an_io_thread_writes_natively(self):
+        prepare()
+        text, listed = XML.read_text(), '<iothreads>1</iothreads><iothreadids><iothread id="4"/></iothreadids>'
+        for bus, cache, own, io, thread, counts in (
+                ('virtio', 'none', '', 'native', '1', ['1']),
+                ('virtio', 'none', '<iothreads>2</iothreads>', 'native', '1', ['2']),
+                ('virtio', 'none', listed, 'native', '4', ['1']),
+                ('virtio', 'writeback', '', 'threads', None, []),
+                ('sata', 'none', '', 'threads', None, [])):
+            XML.write_text(text.replace('<target', f'<target bus="{bus}"').replace('<devices>', own + '<devices>')
+                           .replace('<driver', f'<driver cache="{cache}"'))
+            domain = ElementTree.fromstring(overlay.boot_definition('web', FOLDER, XML))
+            self.assertEqual({(one.get('io'), one.get('iothread')) for one in domain.iter('driver')}, {(io, thread)})
+            self.assertEqual([one.text for one in domain.iter('iothreads')], counts)
+
+    def test_the_recorded_time_is_set_for_all_nodes(self):
+        prepare(taken=False)
+        with mock.patch('os.utime', wraps=os.utime) as utime:
+            snapshot.create(JOB, '0', '')
+        self.assertEqual({f'65536 {call.kwargs["ns"][1]} {call.args[0].name}' for call in utime.mock_calls},
+                         set((FOLDER / 'snapshot/ready').read_text().splitlines()[1:]))
+
+
 class Crashes(unittest.TestCase):
     def outcomes(self, task, taken=True):
         """What the guest finds after a crash before each call. Deleting the snapshot must not change that."""

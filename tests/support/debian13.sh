@@ -1,12 +1,12 @@
 # Programs of Debian 13 for tests on another release. Needs mmdebstrap and a Debian mirror.
 # shellcheck shell=sh
 
-# debian13_extract FOLDER PACKAGE,…: unpacks the packages and their dependencies there, unless that was done before
+# debian13_extract FOLDER PACKAGE,… [SUITE]: unpacks the packages and their dependencies there, unless that is done
 debian13_extract()
 {
 	[ ! -d "$1" ] || return 0
 	mkdir -p "${1%/*}" && rm -rf "$1.new" &&
-		mmdebstrap --quiet --mode=chrootless --variant=extract --include="$2" trixie "$1.new" &&
+		mmdebstrap --quiet --mode=chrootless --variant=extract --include="$2" "${3:-trixie}" "$1.new" &&
 		chmod 755 "$1.new" && mv "$1.new" "$1"
 }
 

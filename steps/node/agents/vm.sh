@@ -275,6 +275,9 @@ panic_finish()
 # Reads file names. Prints the inode, size, modification time and name of each, which are the same on every node.
 identify() { LC_ALL=C xargs -r -d '\n' stat -L -c '%i %s %.9Y %n' --; }
 
+# Reads file names. With lazytime, each node may have its own modification time. Setting it makes all agree.
+times_settle() { xargs -r -d '\n' sh -c 'for disk; do touch -c -m -r "$disk" "$disk" && sync "$disk"; done' sh || :; }
+
 # The guest has cached parts of its file systems, which would damage any other version of its disks. A state that an
 # earlier agent has saved has no record. A guest may leave the times alone, so record-boot.sh spoils the record.
 disks_unchanged()
@@ -346,7 +349,8 @@ save()
 	freeze
 	seconds=$(time_left $((60 + ${OCF_RESKEY_shutdown_timeout:-0})))
 	timeout "$seconds" virsh --quiet --connect "${OCF_RESKEY_hypervisor:-qemu:///system}" \
-		save "$domain" "$state.part" && printf %s "$disks" | identify >"$state.disks" &&
+		save "$domain" "$state.part" && printf %s "$disks" | times_settle &&
+		printf %s "$disks" | identify >"$state.disks" &&
 		sync "$state.part" "$state.disks" && mv -f "$state.part" "$state" && sync "$folder" && return
 	say 'its state could not be saved: it is shut down'
 	hypervisor domjobabort "$domain" 2>/dev/null

@@ -43,7 +43,8 @@ record()
 	[ -e "${state%.*}.xml" ] || [ -d "$folder/.booted" ] || return 0
 	[ "$event" != started ] || start_judge "$1"
 	[ -d "$folder/.booted" ] || mkdir "$folder/.booted"
-	touch "$folder/.booted/$name" && sync "$folder/.booted/$name"
+	touch "$folder/.booted/$name" && sync "$folder/.booted/$name" || return
+	[ "$event" != stopped ] || sync "$1" # with lazytime, only this node knows its time so far
 }
 
 # libvirt waits until the definition has been read, so that comes before any access to the LUN.

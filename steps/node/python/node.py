@@ -69,6 +69,14 @@ def sync(*paths: Path) -> None:
             os.close(descriptor)
 
 
+def settle_times(*paths: Path) -> None:
+    """With lazytime, each node may have its own modification time of a file. Setting it makes all agree."""
+    for path in paths:
+        status = path.stat()
+        os.utime(path, ns=(status.st_atime_ns, status.st_mtime_ns))
+    sync(*paths)
+
+
 def remove(path: Path) -> None:
     if path.is_dir() and not path.is_symlink():
         shutil.rmtree(path)

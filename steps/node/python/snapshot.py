@@ -145,7 +145,8 @@ def create(job: Job, reserve_bytes: str, label: str) -> list[object]:
         if status is None:
             copy_firmware_state(job, running=False)
         consistency = 'stopped' if status is None else switch(job, status)
-        sync(*disks, *(job.folder / SNAPSHOT).iterdir())
+        node.settle_times(*disks)
+        sync(*(job.folder / SNAPSHOT).iterdir())
         lines = f'{SNAPSHOT_FORMAT} {int(time.time())} {consistency} {label}', *map(fingerprint, disks)
         node.replace(job.folder / SNAPSHOT_READY, '\n'.join(lines) + '\n')
         sync(job.folder / SNAPSHOT)
