@@ -35,7 +35,7 @@ speed_measure()
 	file=$(mktemp "$point/.bascule-speed.XXXXXX") || return
 	# shellcheck disable=SC2094 # it stays open
 	{
-		rm "$file" && fallocate -l ${speed_file_mib}M /proc/self/fd/3 && sync /proc/self/fd/3 &&
+		rm "$file" && run fallocate -l ${speed_file_mib}M /proc/self/fd/3 && sync /proc/self/fd/3 &&
 			writes=$(speed_figures -w --pattern=165) && reads=$(speed_figures) && echo "$reads $writes"
 	} 3<>"$file"
 }
