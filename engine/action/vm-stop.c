@@ -4,6 +4,7 @@
 #include "base/nls.h"
 #include "engine/action/flow.h"
 #include "engine/model/stops.h"
+#include "engine/status/intent.h"
 
 /* The resources of an adopted cluster have their own settings. */
 static void
@@ -55,6 +56,22 @@ stop_propose(struct operation *op)
 	return 0;
 }
 
+/* A forced stop gets through while a restore or revert waits for the guest, but does not last. */
+static void
+stop_verify(struct operation *op)
+{
+	const struct effect *e;
+
+	vec_each(e, &op->effects) {
+		const struct intent *i = status_intent(op->status, e->id);
+
+		if (i && i->open && i->attended && i->stopped)
+			operation_undone(op, _("%s will not stay off: 'bascule %s' starts it at "
+					       "its end. Stop it again then."), e->name,
+					 i->command);
+	}
+}
+
 static void
 stop_offer(struct action_menu *menu)
 {
@@ -84,5 +101,6 @@ const struct action_type action_stop = {
 	.several = true,
 	.whatif = true,
 	.propose = stop_propose,
+	.verify = stop_verify,
 	.offer = stop_offer,
 };
