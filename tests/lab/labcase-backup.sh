@@ -47,6 +47,7 @@ case_vm_rebuild()
 	[ -n "${backup_after:-}" ] || backup_take
 	did 'the repository is copied out of the lab' backup_repository_save
 	from_bare
+	lab_tutorial >"$file"
 	did 'and back to the bare server' backup_repository_load
 	backup_configure
 	did 'the cluster is built without its VM' cluster apply --yes --through=cluster

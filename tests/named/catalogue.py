@@ -7,7 +7,8 @@ from pathlib import Path
 TOP = Path(__file__).resolve().parents[2]
 
 # The lab cases that continue on what another case has made.
-LAB_AFTER = {'remove': 'add-vm', 'cut-paths': 'servers', 'fast-paths': 'servers', 'operate-adopted': 'adopt-pcs'}
+LAB_AFTER = {'remove': 'add-vm', 'cut-paths': 'servers', 'fast-paths': 'servers', 'operate-adopted': 'adopt-pcs',
+             'restore': 'vm-backup', 'vm-rebuild': 'vm-backup restore'}
 # The cases that are no function of a case file, or that need settings.
 SPECIAL = {
     'lab/flow': 'FRESH=1 tests/lab/flow.test',
@@ -29,6 +30,12 @@ SPECIAL = {
     'host/why13': 'tests/steps/why-debian13.sh',
     'host/tpm': 'test -n "$SWTPM" || { echo SWTPM is not set; exit 77; }; tests/steps/tpm.sh',
 }
+
+
+def included(name):
+    """The cases that run as the first part of this one."""
+    place, case = name.split('/')
+    return [f'lab/{first}' for first in LAB_AFTER.get(case, '').split() if place == 'lab']
 
 
 def shell_cases(*patterns):

@@ -75,7 +75,9 @@ def run_due(commands, patterns, seconds, commit, file=results.FILE, logs=LOGS):
             result = {0: 'passed', SKIPPED: 'skipped'}.get(run_case(commands[name], log, scratch), 'failed')
             took = str(round(time.monotonic() - began))
             if result != 'skipped':
-                results.update(commands, {name: results.Row(result, commit, time.strftime('%F'), took)}, file)
+                names = [name, *catalogue.included(name)] if result == 'passed' else [name]
+                row = results.Row(result, commit, time.strftime('%F'), took)
+                results.update(commands, dict.fromkeys(names, row), file)
             outcomes[result].append(name)
             print(f'{result} after {took} s' + ('' if result == 'passed' else f'; see {log}'), flush=True)
     return outcomes

@@ -33,6 +33,11 @@ class Runner(unittest.TestCase):
                          [('passed', 'now'), ('failed', 'now'), ('unknown', '-')])
         self.assertIn('cause', (self.folder / 'bed/b.log').read_text())
 
+    def test_a_first_part_shares_only_a_success(self):
+        for command, wanted in ('false', 'unknown'), ('true', 'passed'):
+            self.run_due({'lab/add-vm': 'false', 'lab/remove': command}, ['lab/remove'])
+            self.assertEqual(results.read(self.file)['lab/add-vm'].result, wanted)
+
     def test_a_long_case_waits(self):
         outcomes = self.run_due({'lab/a': 'true', 'model/b': 'true'}, seconds=1500)
         self.assertEqual((outcomes['waiting'], outcomes['passed']), (['lab/a'], ['model/b']))
