@@ -6,6 +6,8 @@
 #include "base/redact.h"
 #include "base/text.h"
 #include "engine/model/names.h"
+#include "engine/plan/label.h"
+#include "engine/run/lookback.h"
 
 enum { TICK_MS = 250, FIELD_MAX = 4096, ROWS_MAX = 200000 };
 
@@ -198,6 +200,23 @@ report_end(void *ctx)
 	a->spec.done(a->spec.ctx, a->code);
 }
 
+/* A blocked task has a reason, but no error. The first one holds up the others. */
+static void
+blockage_explain(struct steprun *a)
+{
+	CLEAN_STR name = STR_INIT(FIELD_MAX);
+	struct task **t;
+
+	vec_each(t, &a->plan->tasks) {
+		if ((*t)->state != TASK_BLOCKED || !(*t)->reason || !run_counts_task(a->run, *t))
+			continue;
+		task_call(*t, &name);
+		err_set(&a->err, E_STEP, _("%s: %s"), name.s, (*t)->reason);
+		err_hint(&a->err, _("Run 'bascule apply' first."));
+		return;
+	}
+}
+
 static void
 on_end(void *ctx, int code)
 {
@@ -218,6 +237,8 @@ on_end(void *ctx, int code)
 		else
 			a->err = (*t)->err;
 	}
+	if (code == EXIT_TODO && !a->err.code && a->spec.mode != MODE_CHECK)
+		blockage_explain(a);
 	loop_defer(a->front.ws->loop, report_end, a);
 }
 
