@@ -17,6 +17,7 @@ from node import MIB, Failure
 
 DISKS = 'disk.img', 'disk.data.raw'
 FSTAB = b'/dev/vg/root / ext4 defaults 0 1\n/dev/vg/srv /srv xfs defaults 0 2\n'
+DEDUPLICATED = '0x130000800400000000000000'  # a reparse point: its tag, its length, and four bytes
 
 
 def install():
@@ -44,6 +45,8 @@ def install():
     guest.write('/srv/www/index.html', b'on XFS')
     guest.ln_s('/etc/fstab', '/srv/www/link')
     guest.write('/mnt/Users/Résumé 1.txt', b'on NTFS')
+    guest.touch('/mnt/Users/old')
+    guest.debug('sh', [f'setfattr -n system.ntfs_reparse_data -v {DEDUPLICATED} /sysroot/mnt/Users/old'])
     guest.sync()
     guest.set_autosync(False)
     os.kill(guest.get_pid(), signal.SIGKILL)
@@ -71,6 +74,10 @@ class Files(unittest.TestCase):
 
     def test_ntfs(self):
         self.assertEqual(self.get('/dev/sdb1:/users/résumé 1.txt').read_bytes(), b'on NTFS')
+
+    def test_deduplicated(self):
+        for path in '/dev/sdb1:/Users', '/dev/sdb1:/Users/old':
+            self.assertRaisesRegex(Failure, 'only Windows can read 1 .*old', self.get, path)
 
     def test_missing(self):
         self.assertRaisesRegex(Failure, '/srv/www has: index.html, link', self.get, '/srv/www/index.htm')
