@@ -115,6 +115,8 @@ class Runner:
         def count_downtime():
             while not over.wait(1):
                 kind, target = outcome.failure
+                if outcome.before.in_service() == [target] and not init_of(target):
+                    continue
                 if kind and (kind not in FATAL or target in fencings()[len(outcome.before.fenced):]):
                     for guest in outcome.before.qemus.keys() - observe.qemus().keys():
                         outcome.off_s[guest] = outcome.off_s.get(guest, 0) + 1
