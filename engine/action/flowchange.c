@@ -1,6 +1,7 @@
 /* The course of an action after its question: change, downtimes, and status again. */
 #include "engine/action/flowchange.h"
 
+#include <string.h>
 #include "base/nls.h"
 #include "engine/action/filechange.h"
 #include "engine/action/flowintent.h"
@@ -270,13 +271,25 @@ job_ended(struct operation *op, int code)
 	lock_regain(op);
 }
 
+/* A first job that finds its VM busy has not begun, so the whole action is refused. */
+static bool
+job_is_refused(const struct operation *op)
+{
+	return !op->step && !op->earlier && !op->steps.at[0].optional && op->run->rows.n &&
+	       !strcmp(op->run->rows.at[0].kind, "busy");
+}
+
 static void
 job_checked(void *ctx, int code)
 {
 	struct operation *op = ctx;
 	const struct operation_step *step = &op->steps.at[op->step];
 
-	if (!code) {
+	if (!code && job_is_refused(op)) {
+		step->read(op, op->run->rows.at, op->run->rows.n);
+		op->acted = false;
+		job_ended(op, EXIT_TODO);
+	} else if (!code) {
 		code = step->read(op, op->run->rows.at, op->run->rows.n);
 		if (code && op->cancels_job)
 			err_set(&op->err, E_CANCELLED, _("the job on %s was cancelled"),

@@ -73,6 +73,11 @@ def jobs():
             for pid in processes(node, name) if path in read(f'/proc/{pid}/cmdline')]
 
 
+def is_busy():
+    """True during such a job, or a detached one on a VM's disks."""
+    return bool(jobs()) or any(processes(node, 'bascule-backup') for node in NODES)
+
+
 def leased():
     return any(read(f'/proc/{init_of(node)}/root/run/bascule/lease') for node in NODES)
 

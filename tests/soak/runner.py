@@ -190,10 +190,10 @@ class Runner:
         outcome.repeated, self.killed_at = True, time.time()
         if host:
             self.await_lease()
-        was_busy = observe.jobs()
+        was_busy = observe.is_busy()
         outcome.commands.append(finish(Command([*host, *words], is_repeat=True)))
         if was_busy and outcome.commands[-1].code in judge.REFUSED:
-            until(lambda: not observe.jobs(), REST_LIMIT_S, 0.5)
+            until(lambda: not observe.is_busy(), REST_LIMIT_S, 0.5)
             outcome.commands.append(finish(Command([*host, *words], is_repeat=True)))
 
     def beside(self, outcome, words, other):
