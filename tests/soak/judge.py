@@ -1,5 +1,6 @@
 """The rules that every step must keep. Each function yields one sentence for each violation, and does no I/O."""
 import json
+import re
 from dataclasses import dataclass, field
 
 from generator import FATAL, MUTE_VM, NOTED, must_succeed, objects_of
@@ -277,6 +278,11 @@ def why(incidents, outcome, repaired, alone):
     kind, target = outcome.failure
     faults = [incident for incident in incidents if incident['cause'] not in ('order', 'moved')]
     found = [(incident['cause'], incident.get('node')) for incident in incidents]
+    if kind in FATAL and outcome.before.halted and not faults:
+        # The node has not rejoined, so the incident of the shutdown goes on.
+        if not any(re.search(f'{target} was fenced|fenced {target}', incident['text']) for incident in incidents):
+            yield f'why does not show the fencing of {target}: {found}'
+        return
     if kind not in CAUSES or not alone:
         if kind in FATAL and repaired and not faults:
             yield f'why shows no failure after {kind} {target}: {found}'

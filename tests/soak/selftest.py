@@ -50,6 +50,11 @@ def why_after_move(started_on, preview='hv-2'):
     return judge.why([incident], outcome, repaired=True, alone=True)
 
 
+def why_of_order(text, halted):
+    outcome = judge.Outcome(replace(elm_on('hv-1'), halted=halted), elm_on('hv-2'), failure=('power', 'hv-1'))
+    return judge.why([{'cause': 'order', 'text': text}], outcome, repaired=True, alone=True)
+
+
 def refused(text, **changes):
     state = replace(elm_on('hv-1'), **changes)
     return judge.step(judge.Outcome(state, state, [ended(text, 7)]))
@@ -85,6 +90,8 @@ class Judge(unittest.TestCase):
             (move(starts={'elm': {('hv-2', 'a restore')}}), 'restarted'),
             (move(starts={'elm': {('hv-1', 'a restore')}}, migrated={'elm'}), 'restarted'),
             (move(saves={'elm': 1}, migrated={'elm'}), 'restarted'),
+            (why_of_order('hv-1 was told to stop', halted=True), 'does not show the fencing'),
+            (why_of_order('hv-1 was fenced', halted=False), 'should show one incident'),
             (why_after_move('hv-1'), 'started on hv-1'),
             (why_after_move('hv-3', preview='hv-3'), 'started on hv-3'),
             *((refused(text, failures={('power', 'hv-3')}), 'on a working cluster') for text in PROMISED),
