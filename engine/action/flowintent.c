@@ -17,8 +17,10 @@ enum { TEXT_MAX = 4096, BACKUPS_FRESH_S = 6 * 60 * 60 };
 static char *
 task_of(const struct operation_step *step)
 {
-	const char *text = step->follow ? step->text : "-";
+	const char *text = step->text;
 
+	if (!step->follow)
+		return xstrdup("-");
 	if (!strcmp(step->id, "backup/launch"))
 		text += strcspn(text, "\t") + 1;
 	return xstrndup(text, strcspn(text, "\t"));
