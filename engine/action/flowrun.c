@@ -87,6 +87,7 @@ flow_step_run(struct operation *op, enum run_mode mode, void (*done)(void *ctx, 
 		.ordinary = step->edit || step->adds || step->added || step->only,
 		.absence = &op->absence,
 		.last_vm_is_restored = (step->adds || step->added) && op->added.state == PRESENT,
+		.spares_lost = step->optional && !step->follow,
 		.action_id = op->id,
 		.command = str_text(&op->command),
 		.args = {

@@ -454,6 +454,28 @@ link_answered(struct link *l, int status)
 	}
 }
 
+/* Some node has done its work, and only lost ones have any left. */
+static bool
+others_are_done(const struct link *lost)
+{
+	struct task *const *t;
+	struct link *const *l;
+	bool done = false;
+
+	vec_each(l, &lost->run->links) {
+		if (*l == lost || (*l)->lost_since_ms)
+			continue;
+		vec_each(t, &lost->run->plan->tasks) {
+			if ((*t)->node != (*l)->node)
+				continue;
+			if (!task_state_is_good((*t)->state))
+				return false;
+			done = true;
+		}
+	}
+	return done;
+}
+
 static int64_t
 link_patience_ms(const struct link *l)
 {
@@ -466,6 +488,8 @@ link_patience_ms(const struct link *l)
 		if ((*t)->node == l->node && (*t)->step->net &&
 		    l->run->plan->model->cluster.platform == PLATFORM_HYPERV)
 			return ROLLBACK_PATIENCE_MS;
+	if (l->run->opts.spares_lost && others_are_done(l))
+		return SPARED_PATIENCE_MS;
 	return LOST_PATIENCE_MS;
 }
 

@@ -46,6 +46,7 @@ struct run_opts {
 	const char *replaced; /* the node of apply --replace, which is confirmed; may be NULL */
 	const char *intent;   /* a record that each script brings to its hypervisor; may be NULL */
 	bool proofs_later;
+	bool spares_lost; /* once the other nodes are done, a lost one is soon given up */
 	/* A secret that is known without asking anybody; NULL = it is not. May be NULL. */
 	const char *(*secret)(void *ctx, const char *name);
 	/* Was this object's name given beforehand, as --confirm? May be NULL. */

@@ -21,6 +21,7 @@ enum {
 	SHUTDOWN_ANSWER_MS = 3000,   /* for its answer while it goes */
 	ANSWER_MS = 20 * 1000, /* for the shortest of scripts */
 	LOST_PATIENCE_MS = 120 * 1000, /* how long a lost link is tried again */
+	SPARED_PATIENCE_MS = 15 * 1000,
 	ROLLBACK_PATIENCE_MS = 330 * 1000, /* longer than the rollback timers on Windows */
 	REBOOT_PATIENCE_S = 420,
 	GUARD_CUTS_MAX = 5,    /* how often guards are asked again after a lost link */

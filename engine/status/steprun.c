@@ -265,6 +265,7 @@ run_begin(struct steprun *a)
 		.pins_read_only = true,
 		.lease = a->spec.mode != MODE_CHECK && ws->world != WORLD_SIMULATED,
 		.seize_lease = a->spec.seize_lease,
+		.spares_lost = a->spec.spares_lost,
 		.shares_lease = !a->spec.ordinary && (a->spec.args.vm || a->spec.args.vms),
 		.lend_lock = a->spec.mode != MODE_CHECK && ws->lock >= 0 ? lock_lend : NULL,
 		.lock_ctx = a,
