@@ -25,7 +25,9 @@ case_operate_drain()
 	operate_ends 'the last node is refused' 7 drain "$(other "$at")" --yes
 	operate_ends 'check only remarks on it' 0 check
 	said 'and names the node' "$at is drained"
-	operate_ends 'apply refuses' 1 apply --yes
+	# This admin host has applied no file yet, so the file may hold an edit of the VMs.
+	operate_ends 'apply does without the node' 0 apply --yes
+	said 'and says so' "Out of service: $at"
 	did 'the node is resumed' cluster resume "$at" --yes
 	sed 's/^/# /' "$tmp/out"
 	counts 'the guest counts'
