@@ -27,11 +27,21 @@ runbook_admin()
 	. "$1"
 )
 
+# FILE. Prints the block with the optional commands that are meant for the lab's release.
+runbook_for_release()
+{
+	awk -v note="# On Debian ${BASCULE_LAB_DEBIAN:-13}" '
+		!/^# / { wanted = 0 }
+		{ print wanted ? substr($0, 3) : $0 }
+		index($0, note) == 1 { wanted = 1 }' "$1"
+}
+
 # runbook_type FILE NODE: types one block, and waits where its notes say so
 runbook_type()
 {
 	runbook_before=$(runbook_boot "$2")
-	sed -e 's/<password domain.admin>/Practice.2026/' -e '/^# .*"TSIG error/{ n; s/^/! /; }' "$1" |
+	runbook_for_release "$1" |
+		sed -e 's/<password domain.admin>/Practice.2026/' -e '/^# .*"TSIG error/{ n; s/^/! /; }' |
 		lab ssh "$2" 'umask 077; cat >/run/typed; umask 022; sh -ex /run/typed </dev/null'
 	runbook_code=$?
 	if grep -Eq '^(systemctl reboot|systemd-run )' "$1"; then
