@@ -355,6 +355,21 @@ second_status_done(void *ctx, int code)
 		step_next(op);
 }
 
+/* A job that was lost with its node runs again, and cannot see a failover that came in between. */
+static void
+restarts_report(struct operation *op)
+{
+	const struct effect *e;
+
+	vec_each(e, &op->effects) {
+		const char *node = steprun_saw_restart(op->run, e->from) ? e->from : e->to;
+
+		if (e->how == EFFECT_LIVE && steprun_saw_restart(op->run, node))
+			operation_undone(op, _("%s has restarted meanwhile, so %s may have been "
+					       "restarted too. See 'bascule why'."), node, e->name);
+	}
+}
+
 static void
 step_ended(void *ctx, int code)
 {
@@ -368,6 +383,8 @@ step_ended(void *ctx, int code)
 	operation_forced_read(op, op->run->rows.at, op->run->rows.n);
 	op->acted |= op->run->err.code != E_BUSY;
 	lost_nodes_skip(op);
+	if (!code)
+		restarts_report(op);
 	if (code && (op->deadline_ms || (step->optional && op->acted)) && !op->stopping) {
 		operation_undone(op, _("The step %s has failed: %s."), step->id,
 				 op->run->err.code ? op->run->err.what : _("no answer in time"));

@@ -111,6 +111,17 @@ links_restarting(const struct run *r)
 }
 
 bool
+run_saw_restart(const struct run *r, const char *node)
+{
+	struct link *const *l;
+
+	vec_each(l, &r->links)
+		if ((*l)->node && !strcmp((*l)->node->name, node))
+			return (*l)->has_restarted;
+	return false;
+}
+
+bool
 link_is_asked(const struct link *l)
 {
 	for (const struct request *req = l->run->requests; req; req = req->next)
@@ -532,6 +543,7 @@ link_set_boot(struct link *l, const char *boot)
 
 	if (!*boot)
 		return;
+	l->has_restarted |= *l->boot && strncmp(l->boot, boot, sizeof l->boot - 1) != 0;
 	str_put(l->boot, sizeof l->boot, boot);
 	if (strcmp(l->boot, l->old_boot) != 0)
 		restart_note_drop(l);

@@ -94,6 +94,8 @@ enum run_mode run_mode(const struct run *r);
 enum world run_world(const struct run *r);
 /* 0 done, 1 failed, 2 the selection cannot be undone, 3 stopped, 4 could not be told, 7 work to do: worst first 1, 4, 7. */
 int run_code(const struct run *r);
+/* True if that node has answered from two boots. */
+bool run_saw_restart(const struct run *r, const char *node);
 /* 16 hex digits, new for each run. */
 const char *run_id(const struct run *r);
 

@@ -101,6 +101,7 @@ struct link {
 	const struct node *node; /* NULL = console */
 	struct transport *transport;
 	char boot[64];       /* boot id as last heard */
+	bool has_restarted;  /* that has changed during this run */
 	char old_boot[64];   /* while rebooting: the one that must change */
 	struct task *rebooting; /* who wanted the restart */
 	int64_t reboot_until_ms;

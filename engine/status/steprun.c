@@ -344,6 +344,12 @@ steprun_stop(struct steprun *a, enum stop_how how)
 		run_stop(a->run);
 }
 
+bool
+steprun_saw_restart(const struct steprun *a, const char *node)
+{
+	return a->run && run_saw_restart(a->run, node);
+}
+
 struct steprun *
 steprun_free(struct steprun *a)
 {

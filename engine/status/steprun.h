@@ -85,6 +85,7 @@ void steprun_hurry(struct steprun *a, int64_t limit_ms);
 /* For a node without a result: true if it has taken the connection, and was not given up. */
 bool steprun_is_slow(const struct steprun *a, const struct node *node);
 void steprun_stop(struct steprun *a, enum stop_how how);
+bool steprun_saw_restart(const struct steprun *a, const char *node);
 struct steprun *steprun_free(struct steprun *a); /* at any time; returns NULL */
 
 /* What scripts call the VM: its Pacemaker resource on Linux, its name on Hyper-V. */

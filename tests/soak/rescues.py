@@ -63,6 +63,13 @@ def startup_loses_node(run):
 
 
 @case
+def job_node_restarts(run):
+    """The node is back before the command gives it up, so the job runs again."""
+    place(run, 'elm', 'hv-1')
+    ends_with(run, 'move elm --to=hv-2 + slow fail corosync hv-1', 1, 'hv-1 has restarted')
+
+
+@case
 def move_after_crash(run):
     """The second move clears the failure, while the first one's source still has its record."""
     for text in 'move elm', 'fail qemu elm', 'move elm':
