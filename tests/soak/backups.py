@@ -53,12 +53,14 @@ def use_folder(run):
 
 
 def use_on_demand(run):
-    """A scheduled backup would make that of a step fail as busy."""
-    if not clusterfile.load(FILE).has_section('backup'):
-        with clusterfile.edit(FILE) as sections:
-            for vm in run.state.vms:
-                sections[f'vm {vm}']['backup'] = 'no'
-        use_folder(run)
+    """A scheduled backup would make that of a step fail as busy. Returns True if the file had no [backup] yet."""
+    if clusterfile.load(FILE).has_section('backup'):
+        return False
+    with clusterfile.edit(FILE) as sections:
+        for vm in run.state.vms:
+            sections[f'vm {vm}']['backup'] = 'no'
+    use_folder(run)
+    return True
 
 
 def start_server():

@@ -51,8 +51,9 @@ def parse_options():
 
 
 def take_steps(run, options):
-    if not options.case:
-        backups.use_on_demand(run)
+    if not options.case and backups.use_on_demand(run):
+        # Until the whole file is applied, [backup] is an edit that needs every node.
+        backups.command(run, 'apply')
     for step in options.step:
         run.take(step)
     for name in [name for given in options.case for name in (QUICK if given == 'quick' else [given])]:
