@@ -14,14 +14,11 @@ operate_ends()
 	if [ $? = "$operate_code" ]; then ok "$operate_name"; else not_ok "$operate_name" "$tmp/out"; fi
 }
 
-# A node that has just resumed may not simulate its own loss in time, which is a warning.
-operate_is_ok() { cluster status >"$tmp/out" 2>&1; }
-
 case_operate_drain()
 {
 	at=$(runs_on | tr -d ' ')
 	boot=$(nonce)
-	wants 'status ends with 0' 180 operate_is_ok
+	did 'status ends with 0' cluster status
 	said 'it says where the VM runs' "seven running $at"
 	did 'the node is drained' cluster drain "$at" --yes
 	sed 's/^/# /' "$tmp/out"
