@@ -17,6 +17,7 @@ struct labscreen {
 	struct screen screen;
 	struct wizard *w;
 	struct lab *lab;
+	struct lab_status status; /* a copy: the lab's thread rewrites its own during each query */
 	struct list list;
 	struct pager log;
 	bool busy;       /* an order of a person is under way */
@@ -117,16 +118,10 @@ static const struct command commands[] = {
 };
 enum { NCOMMANDS = sizeof commands / sizeof *commands };
 
-static const struct lab_status *
-status_of(const struct labscreen *s)
-{
-	return s->lab ? s->w->setup.sv->lab->status(s->lab) : NULL;
-}
-
 static bool
 answers(const struct lab_status *st, const char *name)
 {
-	for (size_t i = 0; st && i < st->n; i++)
+	for (size_t i = 0; i < st->n; i++)
 		if (!strcmp(st->machines[i].name, name))
 			return st->machines[i].state == LAB_ANSWERS;
 	return false;
@@ -138,7 +133,7 @@ all_answer(const struct labscreen *s)
 {
 	const struct node *n;
 	vec_each(n, &s->tutorial.nodes)
-		if (!answers(status_of(s), n->name))
+		if (!answers(&s->status, n->name))
 			return false;
 	return s->tutorial.nodes.n > 0;
 }
@@ -190,8 +185,7 @@ build_answered(void *ctx, const struct dialog_answer *answer)
 static bool
 build_offer(struct labscreen *s, const struct err *err)
 {
-	const struct lab_status *st = status_of(s);
-	if (err->code != -ENOENT || s->waiting.action != LAB_UP || !st || st->built)
+	if (err->code != -ENOENT || s->waiting.action != LAB_UP || s->status.built)
 		return false;
 	dialog_open(s->w->app, &(struct dialog_spec){
 		.kind = DIALOG_CONFIRM,
@@ -210,6 +204,8 @@ lab_done(void *ctx, const struct err *err)
 	struct labscreen *s = ctx;
 	bool looked = s->looking;
 	s->looking = s->busy = false;
+	if (looked)
+		s->status = *s->w->setup.sv->lab->status(s->lab);
 	app_refresh(s->w->app);
 	if (err->code && !looked) {
 		s->open_after = false;
@@ -297,8 +293,8 @@ machine_ask(struct labscreen *s, const struct lab_machine *m)
 static size_t
 row_count(void *ctx)
 {
-	const struct lab_status *st = status_of(ctx);
-	return NCOMMANDS + 1 + (st ? st->n : 0);
+	const struct labscreen *s = ctx;
+	return NCOMMANDS + 1 + s->status.n;
 }
 
 static bool
@@ -367,7 +363,7 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 	} else if (row < NCOMMANDS) {
 		str_add(out, column ? "" : _(commands[row].title));
 	} else {
-		machine_cell(&status_of(s)->machines[row - NCOMMANDS - 1], column, out, role);
+		machine_cell(&s->status.machines[row - NCOMMANDS - 1], column, out, role);
 	}
 }
 
@@ -436,7 +432,7 @@ lab_key(struct screen *screen, const struct key *k)
 	if (row >= 0 && row < NCOMMANDS)
 		commands[row].go(s);
 	else if (row > NCOMMANDS)
-		machine_ask(s, &status_of(s)->machines[row - NCOMMANDS - 1]);
+		machine_ask(s, &s->status.machines[row - NCOMMANDS - 1]);
 	return true;
 }
 
