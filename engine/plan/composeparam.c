@@ -178,14 +178,6 @@ compose_param(const struct compose *c, const struct task *t, const struct use *u
 	return 0;
 }
 
-/* Deleting the record of a VM's section needs no WWID, which an undo has only from the pins. */
-static bool
-use_is_optional(const struct task *t, const struct use *u)
-{
-	return u->optional ||
-	       (t->undo && !strcmp(u->id, "lun.wwid") && task_gives(t, "ha.section"));
-}
-
 /* The first value that is not known yet, of those that may be missing or of those that may not. */
 static const char *
 compose_missing(const struct compose *c, const struct task *t, bool optional)
@@ -195,8 +187,7 @@ compose_missing(const struct compose *c, const struct task *t, bool optional)
 	vec_each(u, &t->step->uses) {
 		CLEAN_STR text = STR_INIT(PARAM_MAX);
 
-		if (use_is_optional(t, u) != optional ||
-		    (c->memo && compose_memo_use(c->memo, u)->is_param))
+		if (u->optional != optional || (c->memo && compose_memo_use(c->memo, u)->is_param))
 			continue;
 		if (compose_param(c, t, u, &(struct manner){ 0 }, &text, NULL) == -ENOENT)
 			return u->id;
@@ -240,7 +231,7 @@ compose_param_sent(const struct compose *c, const struct task *t, const struct u
 
 	if (code != -ENOENT)
 		return code;
-	if (use_is_optional(t, u))
+	if (u->optional)
 		return 0;
 	return err_set(err, E_STEP, _("%s needs the value '%s', which is not known yet"),
 		       t->key, u->id);
