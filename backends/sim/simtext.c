@@ -3,6 +3,21 @@
 #include <string.h>
 #include "backends/sim/simcluster.h"
 
+/* Returns the name of the node's first NIC whose network has an MTU. */
+static const char *
+nic_with_mtu(const struct model *m, const struct node *n, char ret_mtu[8])
+{
+	for (size_t i = 0; n && i < n->nnics; i++) {
+		const struct network *net = model_network(m, n->nics[i].network);
+
+		if (net && net->mtu) {
+			snprintf(ret_mtu, 8, "%u", net->mtu);
+			return n->nics[i].name;
+		}
+	}
+	return "";
+}
+
 /* Of the machine, of another one, of the storage and of the cluster; false when the word is none. */
 static bool
 sim_place(const struct model *m, const struct task *t, const char *word, size_t n, struct str *out)
@@ -10,7 +25,7 @@ sim_place(const struct model *m, const struct task *t, const char *word, size_t 
 	const struct target *target = t->lun ? model_target(m, t->lun->target) : t->target;
 	const struct nic *nic = t->node && t->node->nnics ? &t->node->nics[0] : NULL;
 	const struct node *other = &m->nodes.at[m->nodes.n > 1 && t->node == m->nodes.at];
-	char own[ADDR_SIZE] = "", peer[ADDR_SIZE] = "", portal[ADDR_SIZE + 8] = "";
+	char own[ADDR_SIZE] = "", peer[ADDR_SIZE] = "", portal[ADDR_SIZE + 8] = "", mtu[8] = "";
 	const struct {
 		const char *word, *text;
 	} places[] = {
@@ -20,6 +35,7 @@ sim_place(const struct model *m, const struct task *t, const char *word, size_t 
 		{ "lun", t->lun ? t->lun->name : "-" }, { "vm", t->vm ? t->vm->name : "-" },
 		{ "cluster", m->cluster.address },  { "domain", m->domain.name },
 		{ "wwid", t->lun ? t->lun->wwid : "" },
+		{ "mtu_nic", nic_with_mtu(m, t->node, mtu) }, { "mtu", mtu },
 	};
 
 	if (t->node)
