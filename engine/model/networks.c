@@ -1,6 +1,8 @@
 /* The networks that the nodes need: see networks.h. */
 #include "engine/model/networks.h"
 
+#include <string.h>
+
 #include "base/nls.h"
 #include "engine/model/address.h"
 #include "engine/model/field.h"
@@ -154,14 +156,25 @@ heartbeat_warn(const struct model *m, struct notes *notes)
 }
 
 static bool
-has_migration_address(const struct model *m, const struct node *n)
+is_member_in(const struct node *n, const struct network *net)
 {
-	for (size_t i = 0; i < n->nnics; i++) {
-		const struct network *net = model_network(m, n->nics[i].network);
-
-		if (net && net->migration && n->nics[i].address[0])
+	for (size_t i = 0; is_member(n) && i < n->nnics; i++)
+		if (!strcmp(n->nics[i].network, net->name) && n->nics[i].address[0])
 			return true;
-	}
+	return false;
+}
+
+static bool
+has_migration_peer(const struct model *m, const struct node *n)
+{
+	const struct network *net;
+	const struct node *peer;
+
+	vec_each(net, &m->networks)
+		vec_each(peer, &m->nodes)
+			if (net->migration && peer != n && is_member_in(n, net) &&
+			    is_member_in(peer, net))
+				return true;
 	return false;
 }
 
@@ -175,10 +188,10 @@ migration_warn(const struct model *m, struct notes *notes)
 	vec_each(net, &m->networks)
 		wanted |= net->migration;
 	vec_each(n, &m->nodes)
-		if (wanted && is_member(n) && !has_migration_address(m, n))
+		if (wanted && is_member(n) && !has_migration_peer(m, n))
 			notes_add(notes, n->line,
 				  _("Add nic.NAME = NETWORK ADDRESS/PREFIX to its section."),
-				  _("hypervisor '%s' has no address in a migration network"),
+				  _("hypervisor '%s' shares no migration network with another"),
 				  n->name);
 }
 

@@ -245,6 +245,19 @@ portal_warn(const struct model *m, const struct target *t, const struct portal *
 }
 
 static void
+own_address_warn(const struct model *m, const struct target *t, const struct portal *p,
+		 struct notes *notes)
+{
+	const struct node *n;
+
+	vec_each(n, &m->nodes)
+		if (!*t->node && is_member(n) && node_has_address(n, p->address))
+			notes_add(notes, line_of(m, t, p->key), _("Use the storage's address."),
+				  _("portal %s is an address of hypervisor '%s'"), p->address,
+				  n->name);
+}
+
+static void
 probe_warn(const struct model *m, const struct target *t, struct notes *notes)
 {
 	const struct node *via = model_node(m, t->probe_via);
@@ -270,8 +283,10 @@ targets_warn(const struct model *m, struct notes *notes)
 
 		if (t->state != PRESENT)
 			continue;
-		for (size_t i = 0; i < all.n; i++)
+		for (size_t i = 0; i < all.n; i++) {
 			portal_warn(m, t, &all.at[i], notes);
+			own_address_warn(m, t, &all.at[i], notes);
+		}
 		probe_warn(m, t, notes);
 	}
 }
