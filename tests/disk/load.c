@@ -80,6 +80,7 @@ rate_print(int command, long bytes, long depth, long duration_ms)
 static void
 longest_print(void)
 {
+	const struct timespec think_time = { .tv_nsec = 7000000 }; /* keeps this load light */
 	double longest = 0;
 
 	for (long n = 0; access("/run/stop", F_OK); n++) {
@@ -89,7 +90,7 @@ longest_print(void)
 		request_wait();
 		if (now_ms() - began > longest)
 			longest = now_ms() - began;
-		usleep(7000);
+		nanosleep(&think_time, NULL);
 	}
 	printf("%.1f\n", longest);
 }
