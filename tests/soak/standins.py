@@ -10,7 +10,6 @@ FUNCTIONS = {
                 'case $1 in *1) disk=sdb ;; *2) disk=sdc ;; *) disk=sda ;; esac; [ -e "$dev" ]',
     'lun_user': 'user=/vm; [ "$disk" != sdc ] || user=/vm-second; [ "$disk" != sdb ] && mountpoint -q $user || user=',
     'lun_content': 'content=gfs2 content_uuid=bed',
-    'speed_measure': 'echo 1.00 1000 100 1.00 1000 100',
     'packages_missing': 'missing=',
     'capacity_interface': 'capacity_speed=10000; [ "$node_name" != hv-3 ] || capacity_speed=1000',
 }
@@ -73,6 +72,8 @@ def copy_steps(source, steps):
     folders = {re.sub(r'\d+-', '', str(folder.relative_to(steps))): folder for folder in steps.glob('**')}
     for step, values in STEPS.items():
         replace_step(folders[step], values)
+    if 'cluster/speed' in folders:  # an earlier release has no such step
+        replace_function(scripts, 'speed_measure', 'echo 1.00 1000 100 1.00 1000 100')
     # A drill's audit asks for the type of the shared file system.
     append_function(folders['drill'] / 'linux.sh', 'timeout',
                     'case $* in *stat*%T*) echo gfs2 ;; *) command timeout "$@" ;; esac')
