@@ -1,6 +1,7 @@
 #!/bin/sh
 # build.sh SUITE FOLDER: makes the kernel and the system disk of the test machine. Needs root and a Debian mirror.
 set -eu
+# shellcheck source=tests/support/debian13.sh
 . "$(dirname "$0")/../support/debian13.sh"
 PATH=$PATH:/usr/sbin:/sbin
 packages=linux-image-amd64,tiny-initramfs,busybox-static,dash,coreutils,grep,sed,diffutils,mount,util-linux,e2fsprogs
