@@ -5,7 +5,7 @@ packages_of()
 	case $1 in
 	dc) text_lines samba samba-ad-dc samba-ad-provision samba-dsdb-modules samba-vfs-modules attr winbind \
 		krb5-user smbclient ldb-tools bind9-dnsutils bind9-host ;;
-	storage) text_lines targetcli-fb python3-rtslib-fb nftables ;;
+	storage) text_lines targetcli-fb python3-rtslib-fb nftables e2fsprogs ;;
 	hypervisor) text_lines open-iscsi sg3-utils gfs2-utils dlm-controld corosync pacemaker pacemaker-cli-utils \
 		sbd resource-agents psmisc libvirt-daemon-system libvirt-clients libvirt-daemon-driver-qemu \
 		qemu-system-x86 qemu-utils libxml2-utils wireguard-tools nftables "${domain_dc:+$packages_member}"
@@ -68,8 +68,11 @@ packages_wanted()
 	esac
 }
 
-# A cluster works without these, and the repository of a lab does not have them.
-packages_spared() { word_in "$1" 'python3-yaml netcat-openbsd' && ! apt-cache show "$1" 2>/dev/null | grep -q .; }
+# A cluster works without these, and the repository of a lab may lack them.
+packages_spared()
+{
+	word_in "$1" 'python3-yaml netcat-openbsd e2fsprogs' && ! apt-cache show "$1" 2>/dev/null | grep -q .
+}
 
 packages_missing()
 {
