@@ -60,6 +60,8 @@ def use_on_demand(run):
         for vm in run.state.vms:
             sections[f'vm {vm}']['backup'] = 'no'
     use_folder(run)
+    for node in run.state.nodes:  # The bed has no timers.target, which would start it after a reboot.
+        on(node, 'systemctl add-wants multi-user.target bascule-backup.timer', check=True)
     return True
 
 
