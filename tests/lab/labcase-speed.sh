@@ -2,11 +2,7 @@
 # shellcheck shell=sh disable=SC2016,SC2154,SC2317
 
 # NODE
-make_lazy()
-{
-	on "$1" '/usr/local/lib/bascule/current/bin/lazytime.sh set /vm && findmnt -n -o OPTIONS /vm' |
-		grep -qw lazytime
-}
+is_lazy() { on "$1" 'findmnt -n -o OPTIONS /vm' | grep -qw lazytime; }
 
 # After a failover with a snapshot: the guest has an I/O thread, with which it migrates and merges.
 overlay_goes_on()
@@ -24,15 +20,15 @@ overlay_goes_on()
 # For Debian 12. After the migration, each node may have its own modification time of the disk.
 case_lazytime()
 {
-	did "$at has lazytime" make_lazy "$at"
-	did "$peer has it too" make_lazy "$peer"
+	did "$at has lazytime" is_lazy "$at"
+	did "$peer has it too" is_lazy "$peer"
 	did 'the guest migrates' cluster move seven --yes
 	before_case
 	did 'a snapshot is taken' cluster snapshot seven --yes
 	lab power "$at" off
 	wants "the guest boots on $peer" 900 booted_again
 	lab power "$at" on
-	wants "$at is back, with lazytime" 900 make_lazy "$at"
+	wants "$at is back, with lazytime" 900 is_lazy "$at"
 	overlay_goes_on
 }
 

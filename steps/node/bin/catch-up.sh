@@ -4,7 +4,7 @@
 # FOLDER/applied.definition. A node takes each version once, so that it never overwrites a later change to its copy.
 #
 #	bascule-catch-up vm DOMAIN [FOLDER]   before a VM starts here; fails if its definition cannot be copied
-#	bascule-catch-up lun NAME             waits until the LUN is mounted, and does the same for all its VMs
+#	bascule-catch-up lun NAME             waits for the LUN's mount, does the same for all its VMs, and tunes it
 set -u
 umask 077
 copies=/etc/bascule/vm
@@ -58,6 +58,7 @@ lun_take()
 		[ $? -ne 105 ] || rm -f "$own" "$own.taken" # the VM was removed
 	done
 	vlans_make
+	/usr/local/lib/bascule/current/bin/lazytime.sh set "$point" || :
 }
 
 case ${1:-},${2:-} in
