@@ -551,7 +551,7 @@ done
 builds_its_own()
 {
 	case $1 in
-	attached | debian-upgrade | fast-timers | four-portals | installer | new | runbook | servers) ;;
+	attached | debian-upgrade | fast-timers | four-portals | installer | new | release | runbook | servers) ;;
 	*) false ;;
 	esac
 }

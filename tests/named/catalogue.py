@@ -8,9 +8,8 @@ TOP = Path(__file__).resolve().parents[2]
 
 # The lab cases that continue on what another case has made.
 LAB_AFTER = {'remove': 'add-vm', 'cut-paths': 'servers', 'fast-paths': 'servers', 'operate-adopted': 'adopt-pcs',
-             'restore': 'vm-backup', 'vm-rebuild': 'vm-backup restore'}
-ON_LAST_RELEASE = ('export BASCULE_CASES=$NAMED_SCRATCH/release; '
-                   'make -s -C "$(tests/support/release.sh)" check-lab CASE=live && sh tests/lab/labcase.sh release')
+             'restore': 'vm-backup', 'vm-rebuild': 'vm-backup restore', 'speed': 'release storage-restart',
+             'lazytime': 'four-portals'}
 # The cases that are no function of a case file, or that need settings.
 SPECIAL = {
     'lab/flow': 'FRESH=1 tests/lab/flow.test',
@@ -23,9 +22,7 @@ SPECIAL = {
     'lab/exercises': 'make -s check-exercises',
     'lab/debian-guest': 'BASCULE_LAB_KVM=off sh tests/lab/labcase.sh debian-guest',
     'lab/upgrade': 'EARLIER=$(tests/support/release.sh 36ce550) BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh upgrade',
-    'lab/release': ON_LAST_RELEASE,
-    'lab/speed': ON_LAST_RELEASE + ' speed',
-    'lab/lazytime': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh lazytime',
+    'lab/lazytime': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh four-portals lazytime',
     'model/upgrade': 'EARLIER=$(tests/support/release.sh) tests/windows/winmodel.test upgrade',
     'bed/controllers': 'tests/soak/domain.py',
     'host/existing-domain': 'tests/steps/existing-domain.sh',

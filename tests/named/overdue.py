@@ -47,7 +47,7 @@ def due(rows, patterns, commit):
 
 
 def run_case(command, log, scratch):
-    environment = {'BASCULE_TEST_CACHE': scratch, **os.environ, 'BASCULE_TEST_LAB': '1', 'NAMED_SCRATCH': scratch}
+    environment = {'BASCULE_TEST_CACHE': scratch, **os.environ, 'BASCULE_TEST_LAB': '1'}
     log.parent.mkdir(parents=True, exist_ok=True)
     with log.open('w') as output:
         process = subprocess.Popen([TOP / 'tests/support/supervise.sh', str(LIMIT_S), 'sh', '-c', command], cwd=TOP,
