@@ -1,7 +1,7 @@
 #!/bin/bash
 # [DEBIAN_SUITE=bookworm] minimal-root.sh COMMAND…
 # Runs the command in a minimal Debian 13, as an ordinary user with sudo and an empty environment. That user has an
-# unbuilt copy of the current git checkout; the logs of its tests are copied back.
+# unbuilt copy of the files that git tracks here; the logs of its tests are copied back.
 # Needs root, mmdebstrap, a Debian mirror and 4 GiB of memory.
 #
 # The installation is a tmpfs in a private mount namespace, so the kernel frees it when the command ends.
@@ -29,7 +29,7 @@ add_user()
 	chroot "$1" useradd --create-home --shell /bin/bash tester
 	printf '%s\n' 'Defaults !fqdn' 'tester ALL=(ALL:ALL) NOPASSWD: ALL' >"$1/etc/sudoers.d/tester"
 	mkdir "$1$home/bascule"
-	git ls-files -z --cached --others --exclude-standard | tar -c --null -T - .git | tar -x -C "$1$home/bascule"
+	git ls-files -z | tar -c --null -T - .git | tar -x -C "$1$home/bascule"
 	chroot "$1" chown -R tester: $home
 }
 
