@@ -185,6 +185,59 @@ netdev_vlans_check(const struct model *m, const struct vm *vm, struct notes *not
 			  _("VM '%s' has more VLANs than NICs"), vm->name);
 }
 
+static bool
+is_uplink(const struct model *m, const struct node *n, const char *bridge, const char *card)
+{
+	const struct nic *nic = node_nic(n, card);
+	const struct item *link;
+
+	vec_each(link, &n->links)
+		if (!strcmp(link->name, bridge))
+			return link_takes(link, card);
+	return nic && nic->role == NIC_SWITCH && !strcmp(bridge, m->hypervisor.switch_name);
+}
+
+/* Returns a hypervisor that has this VLAN itself, on the bridge's uplink. */
+static const struct node *
+vlan_user(const struct model *m, const char *bridge, uint64_t wanted)
+{
+	const struct item *link;
+	const struct node *n;
+
+	vec_each(n, &m->nodes) {
+		if (!(n->roles & ROLE_HYPERVISOR) || n->state != PRESENT)
+			continue;
+		vec_each(link, &n->links) {
+			char word[PATH_SIZE];
+			uint64_t vlan;
+			const char *cards = netdev_split(link->text, word, &vlan);
+
+			if (vlan == wanted && netdev_next_name(&cards, word) &&
+			    is_uplink(m, n, bridge, word))
+				return n;
+		}
+	}
+	return NULL;
+}
+
+void
+netdev_vlans_warn(const struct model *m, const struct vm *vm, struct notes *notes)
+{
+	const char *vlans = vm->vlan, *cards = *vm->cards ? vm->cards : m->hypervisor.switch_name;
+	char bridge[PATH_SIZE], number[PATH_SIZE];
+	const struct node *n;
+	uint64_t vlan;
+
+	if (m->cluster.platform != PLATFORM_LINUX || vm->state != PRESENT)
+		return;
+	while (setting_word(&cards, bridge) && setting_word(&vlans, number))
+		if (str_to_u64(number, &vlan) && vlan && (n = vlan_user(m, bridge, vlan)))
+			notes_add(notes, model_line(m, SECTION_VM, vm->name, "vlan"),
+				  _("Give that VLAN a bridge, and name it in cards with vlan = 0."),
+				  _("VM '%s' cannot get VLAN %.8s, which %s uses on the same NIC"),
+				  vm->name, number, n->name);
+}
+
 /* Adds the interface if the list lacks it. The result is valid until the next call. */
 static unsigned *
 mtu_of(struct netdev_mtus *list, const char *name)

@@ -17,6 +17,7 @@ const char *netdev_split(const char *text, char kind[PATH_SIZE], uint64_t *vlan)
 /* Takes the next name off a list; false at its end. A name with spaces is in double quotes. */
 bool netdev_next_name(const char **text, char name[PATH_SIZE]);
 void netdev_vlans_check(const struct model *m, const struct vm *vm, struct notes *notes);
+void netdev_vlans_warn(const struct model *m, const struct vm *vm, struct notes *notes);
 
 enum { MTU_STANDARD = 1500 };
 

@@ -52,6 +52,22 @@ networks_fallback(const struct model *m)
 	return members > 1 ? shared : NULL;
 }
 
+bool
+networks_reserve(const struct model *m, const char *address)
+{
+	const struct network *net;
+	struct addr a, subnet;
+
+	if (!addr_parse(address, &a) || !strchr(address, '.'))
+		return false;
+	vec_each(net, &m->networks)
+		if (addr_parse(net->subnet, &subnet) && addr_within(&subnet, &a) &&
+		    subnet.prefix <= 30 &&
+		    (addr_host_bits(&a, subnet.prefix, 0) || addr_host_bits(&a, subnet.prefix, 1)))
+			return true;
+	return false;
+}
+
 static bool
 has_nic_role(const struct node *n, enum nic_role role)
 {
@@ -236,10 +252,13 @@ void
 networks_warn(const struct model *m, struct notes *notes)
 {
 	const struct target *t;
+	const struct vm *vm;
 
 	heartbeat_warn(m, notes);
 	migration_warn(m, notes);
 	gateway_warn(m, notes);
+	vec_each(vm, &m->vms)
+		netdev_vlans_warn(m, vm, notes);
 	vec_each(t, &m->targets) {
 		if (t->chap_user[0] || t->state != PRESENT || t->kind == TARGET_ATTACHED)
 			continue;

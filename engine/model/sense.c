@@ -5,7 +5,7 @@
 #include <strings.h>
 
 #include "base/nls.h"
-#include "engine/model/address.h"
+#include "engine/model/networks.h"
 #include "engine/model/setting.h"
 
 struct sense {
@@ -98,25 +98,16 @@ check_network_of(struct sense *s, enum net_use use)
 	}
 }
 
-/* The first and the last address of an IPv4 network are nobody's. */
 static void
 check_address(struct sense *s, enum section section, const char *name, const char *address)
 {
-	const struct network *net;
-	struct addr a, subnet;
 	struct err err = { 0 };
 
-	if (!addr_parse(address, &a) || !strchr(address, '.'))
+	if (!networks_reserve(s->m, address))
 		return;
-	vec_each(net, &s->m->networks) {
-		if (!addr_parse(net->subnet, &subnet) || !addr_within(&subnet, &a) || subnet.prefix > 30 ||
-		    (!addr_host_bits(&a, subnet.prefix, 0) && !addr_host_bits(&a, subnet.prefix, 1)))
-			continue;
-		setting_reject(&err,
-			       _("Choose an address other than the first and last of the subnet."),
-			       _("%s is the network or broadcast address"), address);
-		sense_note(s, model_line(s->m, section, name, "address"), &err);
-	}
+	setting_reject(&err, _("Choose an address other than the first and last of the subnet."),
+		       _("%s is the network or broadcast address"), address);
+	sense_note(s, model_line(s->m, section, name, "address"), &err);
 }
 
 static void

@@ -6,6 +6,7 @@
 
 #include "base/nls.h"
 #include "engine/model/address.h"
+#include "engine/model/networks.h"
 #include "engine/model/setting.h"
 
 /* ---- kinds ---- */
@@ -258,6 +259,15 @@ own_address_warn(const struct model *m, const struct target *t, const struct por
 }
 
 static void
+broadcast_warn(const struct model *m, const struct target *t, const struct portal *p,
+	       struct notes *notes)
+{
+	if (networks_reserve(m, p->address))
+		notes_add(notes, line_of(m, t, p->key), _("Use the storage's address."),
+			  _("%s is the network or broadcast address"), p->address);
+}
+
+static void
 probe_warn(const struct model *m, const struct target *t, struct notes *notes)
 {
 	const struct node *via = model_node(m, t->probe_via);
@@ -286,6 +296,7 @@ targets_warn(const struct model *m, struct notes *notes)
 		for (size_t i = 0; i < all.n; i++) {
 			portal_warn(m, t, &all.at[i], notes);
 			own_address_warn(m, t, &all.at[i], notes);
+			broadcast_warn(m, t, &all.at[i], notes);
 		}
 		probe_warn(m, t, notes);
 	}
