@@ -127,13 +127,13 @@ packages_quietly()
 	return $packages_code
 }
 
-# apt-get with its progress as ours.
+# apt-get with its progress as ours. The packages' scripts find the status descriptor closed, so it is not stdout.
 packages_get()
 {
 	{
-		run env DEBIAN_FRONTEND=noninteractive apt-get -y -q -o APT::Status-Fd=1 -o Acquire::Retries=3 \
+		run env DEBIAN_FRONTEND=noninteractive apt-get -y -q -o APT::Status-Fd=3 -o Acquire::Retries=3 \
 			-o DPkg::Lock::Timeout=120 -o Dpkg::Options::=--force-confdef \
-			-o Dpkg::Options::=--force-confold -o Dpkg::Use-Pty=0 "$@" 2>&1
+			-o Dpkg::Options::=--force-confold -o Dpkg::Use-Pty=0 "$@" 2>&1 3>&1
 		echo "packages_code:$?"
 	} | {
 		packages_code=1
