@@ -62,7 +62,7 @@ case_four_portals()
 		/backstores/fileio create vm /srv/vm.img 4G write_back=false
 		/backstores/fileio create quorum /srv/quorum.img 64M write_back=false
 		$(controller_commands a 100 && controller_commands b 110)
-		exit' | tr -d '\t' | targetcli"
+		exit' | tr -d '\t' | targetcli && mkdir -p \$(cat /sys/kernel/config/target/dbroot)/pr"
 	array_build
 	wants 'both LUNs have four paths' 120 paths_up 8
 	pause_of controller_b_fails
