@@ -40,6 +40,7 @@ case_speed()
 	sed 's/^/# /' "$tmp/out"
 	did 'a snapshot is taken' cluster snapshot seven --yes
 	count_stop
+	wants 'the guest answers steadily' 600 steady
 	drilled power:lab "$at"
 	overlay_goes_on
 }
