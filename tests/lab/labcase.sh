@@ -570,7 +570,7 @@ from_bare()
 }
 
 # own_cluster NAME COMMAND [OPTION]: the cluster of the file that COMMAND prints. It is built from bare machines once,
-# and then resumed from a checkpoint. Other cases can follow on it.
+# and then resumed from a checkpoint. Other cases can follow on it. $own_builder replaces the function `cluster`.
 own_cluster()
 {
 	[ "${FRESH:-}" != 1 ] || rm -rf "${BASCULE_STARTS:?}/$1"
@@ -579,7 +579,7 @@ own_cluster()
 	from_bare $own_start
 	"$2" >"$file"
 	if [ -z "$own_start" ]; then
-		did 'apply builds the cluster' cluster apply --yes ${3:+"$3"}
+		did 'apply builds the cluster' ${own_builder:-cluster} apply --yes ${3:+"$3"}
 		did 'it is saved as a checkpoint' lab keep "$1"
 	fi
 	wants 'the cluster is whole' 900 whole

@@ -68,11 +68,8 @@ packages_wanted()
 	esac
 }
 
-# A cluster works without these, and the repository of a lab may lack them.
-packages_spared()
-{
-	word_in "$1" 'python3-yaml netcat-openbsd e2fsprogs' && ! apt-cache show "$1" 2>/dev/null | grep -q .
-}
+# A cluster works without these, and the repository of a lab does not have them.
+packages_spared() { word_in "$1" 'python3-yaml netcat-openbsd' && ! apt-cache show "$1" 2>/dev/null | grep -q .; }
 
 packages_missing()
 {

@@ -85,7 +85,7 @@ luns_parallel()
 			file_matches "$luns_unit" luns_unit_text || todo no-boot-check "$lun_name"
 	elif by_hand || ! luns_has_files; then
 		return 0
-	elif luns_protection possible; then
+	elif ! have chattr || luns_protection possible; then # the same run installs chattr
 		todo serial "$lun_name"
 	else
 		warn stays-serial "$lun_name" "$target_path"
