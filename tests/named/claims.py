@@ -24,6 +24,8 @@ EVIDENCE = {
     'upgrade a cluster': ('release', 'upgrade', 'upgrade'),
     "upgrade the nodes' system": ('debian-upgrade', 'mixed', 'use'),
     'bonds': ('two-paths', '', 'site'),
+    'four portals': ('four-portals', '', 'arrays'),
+    'a migration network': ('storage-migration', 'migration-network', 'site'),
     'the packet filter': ('closed', 'drain', ''),
     'renew the keys': ('', 'keys', ''),
     'fence devices': ('power-bmc bad-bmc', '', ''),
