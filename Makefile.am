@@ -252,6 +252,7 @@ libengine_status_a_SOURCES = \
 	engine/status/pending.c \
 	engine/status/program.c \
 	engine/status/releases.c \
+	engine/status/routes.c engine/status/routes.h \
 	engine/status/rows.c \
 	engine/status/snapshots.c \
 	engine/status/status.c engine/status/status.h \

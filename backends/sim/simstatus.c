@@ -238,6 +238,23 @@ host_rows(struct exec *e, const struct sim_cluster *c, bool member)
 		ROW(e, "local\t%s", "frozen");
 }
 
+/* A simulated NIC reports no speed. */
+static void
+route_rows(struct exec *e, const struct sim_cluster *c)
+{
+	const struct sim *s = e->on->sim;
+	CLEANUP(freep) char *key = xasprintf("cluster/capacity(%s)", e->on->name);
+	const char *applied = simvalues_applied(s, key, "cluster.migration");
+
+	for (size_t i = 0; applied && strcmp(applied, "-") != 0 && i < c->f.n; i++) {
+		const struct node *peer = model_node(s->model, c->f.hosts[i].name);
+		const struct network *net = networks_migration(s->model, e->on->node, peer);
+
+		if (net)
+			ROW(e, "route\t%s\t%s", peer->name, net->name);
+	}
+}
+
 static void
 lines_print(struct exec *e, const char *kind)
 {
@@ -257,6 +274,7 @@ hypervisor_rows(struct exec *e, const struct sim_cluster *c)
 	if (member) {
 		storage_rows(e, c);
 		cluster_rows(e, c);
+		route_rows(e, c);
 	}
 	vec_each(v, &c->f.vms)
 		vm_rows(e, c, v);

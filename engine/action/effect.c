@@ -3,9 +3,12 @@
 
 #include <string.h>
 #include "base/nls.h"
+#include "engine/model/networks.h"
 #include "engine/plan/label.h"
+#include "engine/status/routes.h"
 
 enum { LIVE_MS = 1300 /* QEMU's default pause, and a second for the switches to learn */ };
+enum { COPY_NOTED_MS = 10000 };
 enum { MIGRATIONS_LISTED = 5, NAMES_MAX = 64 * 1024 };
 
 #define OUTSIDE_PREFIX "guest:"
@@ -195,7 +198,22 @@ migrations_count(const struct effect *all, size_t n)
 	return count;
 }
 
-/* Adds nothing unless e is the first migration between its two nodes. */
+static bool
+migrates_like(const struct effect *o, const struct effect *e)
+{
+	return o->how == EFFECT_LIVE && !strcmp(o->from, e->from) && !strcmp(o->to, e->to);
+}
+
+/* True if e is the first migration between its two nodes. */
+static bool
+opens_route(const struct effect *all, const struct effect *e)
+{
+	for (const struct effect *o = all; o <= e; o++)
+		if (migrates_like(o, e))
+			return o == e;
+	return false;
+}
+
 static void
 route_add(struct str *out, const struct effect *all, size_t n, const struct effect *e)
 {
@@ -203,11 +221,9 @@ route_add(struct str *out, const struct effect *all, size_t n, const struct effe
 	int64_t longest_ms = 0;
 	size_t count = 0;
 
-	for (const struct effect *o = all; o < all + n; o++) {
-		if (o->how != EFFECT_LIVE || strcmp(o->from, e->from) || strcmp(o->to, e->to))
+	for (const struct effect *o = e; o < all + n; o++) {
+		if (!migrates_like(o, e))
 			continue;
-		if (o < e)
-			return;
 		str_addf(&names, "%s%s", count++ ? ", " : "", o->name);
 		if (o->predicted_ms > longest_ms)
 			longest_ms = o->predicted_ms;
@@ -222,6 +238,36 @@ route_add(struct str *out, const struct effect *all, size_t n, const struct effe
 	str_addc(out, '\n');
 }
 
+/* A short copy is worth a line only where there is a choice of networks. */
+static void
+copy_add(struct str *out, const struct effect *all, size_t n, const struct effect *e,
+	 const struct status *s)
+{
+	CLEAN_STR size = STR_INIT(64), time = STR_INIT(64);
+	uint64_t bytes = 0, largest = 0;
+	struct status_route route;
+
+	if (!status_route(s, e->from, e->to, &route))
+		return;
+	for (const struct effect *o = e; o < all + n; o++) {
+		const struct status_vm *v = migrates_like(o, e) ? status_vm(s, o->id) : NULL;
+
+		bytes += v ? v->memory : 0;
+		largest = v && v->memory > largest ? v->memory : largest;
+	}
+	int64_t ms = route_copy_ms(&route, bytes, largest);
+
+	status_amount_add(&size, bytes);
+	duration_add(&time, ms);
+	if (ms >= COPY_NOTED_MS)
+		str_addf(out, _("The memory goes to %s over the network %s, where a full copy of "
+				"%s takes at least %s.\n"),
+			 e->to, route.network, str_text(&size), str_text(&time));
+	else if (networks_prefer_migration(s->model) || *route.to)
+		str_addf(out, _("The memory goes to %s over the network %s.\n"), e->to,
+			 route.network);
+}
+
 void
 effects_preview_add(struct str *out, const struct effect *all, size_t n, const struct status *s)
 {
@@ -230,9 +276,13 @@ effects_preview_add(struct str *out, const struct effect *all, size_t n, const s
 	for (size_t i = 0; i < n; i++)
 		if (!many || all[i].how != EFFECT_LIVE)
 			effect_preview_add(out, &all[i], s);
-	for (size_t i = 0; many && i < n; i++)
-		if (all[i].how == EFFECT_LIVE)
+	for (size_t i = 0; i < n; i++) {
+		if (!opens_route(all, &all[i]))
+			continue;
+		if (many)
 			route_add(out, all, n, &all[i]);
+		copy_add(out, all, n, &all[i], s);
+	}
 	for (size_t i = 0; i < n; i++)
 		if (all[i].to_older)
 			str_addf(out, _("%s has an OLDER release, so %s may crash there.\n"),

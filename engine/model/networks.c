@@ -180,29 +180,45 @@ is_member_in(const struct node *n, const struct network *net)
 	return false;
 }
 
+const struct network *
+networks_migration(const struct model *m, const struct node *a, const struct node *b)
+{
+	const struct network *net;
+
+	vec_each(net, &m->networks)
+		if (net->migration && b && b != a && is_member_in(a, net) && is_member_in(b, net))
+			return net;
+	return NULL;
+}
+
 static bool
 has_migration_peer(const struct model *m, const struct node *n)
 {
-	const struct network *net;
 	const struct node *peer;
 
+	vec_each(peer, &m->nodes)
+		if (networks_migration(m, n, peer))
+			return true;
+	return false;
+}
+
+bool
+networks_prefer_migration(const struct model *m)
+{
+	const struct network *net;
+
 	vec_each(net, &m->networks)
-		vec_each(peer, &m->nodes)
-			if (net->migration && peer != n && is_member_in(n, net) &&
-			    is_member_in(peer, net))
-				return true;
+		if (net->migration)
+			return true;
 	return false;
 }
 
 static void
 migration_warn(const struct model *m, struct notes *notes)
 {
-	const struct network *net;
+	bool wanted = networks_prefer_migration(m);
 	const struct node *n;
-	bool wanted = false;
 
-	vec_each(net, &m->networks)
-		wanted |= net->migration;
 	vec_each(n, &m->nodes)
 		if (wanted && is_member(n) && !has_migration_peer(m, n))
 			notes_add(notes, n->line,

@@ -9,6 +9,11 @@ void networks_check(const struct model *m, struct notes *notes);
 void networks_warn(const struct model *m, struct notes *notes);
 /* The heartbeat network, if a tunnel on the LAN is to stand in for it; else NULL. */
 const struct network *networks_fallback(const struct model *m);
+/* True if some network has migration = yes. */
+bool networks_prefer_migration(const struct model *m);
+/* The first such network that two hypervisors share; else NULL. `b` may be NULL. */
+const struct network *networks_migration(const struct model *m, const struct node *a,
+					 const struct node *b);
 /* True for the first and the last address of an IPv4 network of the file. */
 bool networks_reserve(const struct model *m, const char *address);
 

@@ -38,6 +38,7 @@ void status_nodes_read(const struct reading *r);
 void status_guests_read(const struct reading *r);
 void status_releases_read(const struct reading *r);
 void status_programs_read(const struct reading *r);
+void status_routes_read(const struct reading *r);
 void status_fit_read(const struct reading *r);
 void status_troubles_read(const struct reading *r);
 void status_cluster_judge(struct status *s);

@@ -210,6 +210,7 @@ status_from_rows(const struct model *m, const struct step *step, const struct st
 	status_guests_read(&r);
 	status_releases_read(&r);
 	status_programs_read(&r);
+	status_routes_read(&r);
 	status_fit_read(&r);
 	status_troubles_read(&r);
 	status_cluster_judge(s);
@@ -326,6 +327,7 @@ status_free(struct status *s)
 	vec_free(&s->spaces);
 	vec_free(&s->troubles);
 	vec_free(&s->lacks);
+	vec_free(&s->routes);
 	vec_free(&s->orders);
 	vec_free(&s->notes);
 	arena_free(s->arena);

@@ -229,6 +229,14 @@ struct status_lack {
 	bool unknown;                 /* instead, its definition is unreadable for this reason */
 };
 
+/* The network on which a node would send a live migration. */
+struct status_route {
+	const char *from, *network;
+	const char *to;       /* "" = every node for which it has no other route */
+	unsigned mbit;        /* of the link; 0 = unknown */
+	unsigned shared_mbit; /* the speed of which a migration gets only a share; 0 = no limit */
+};
+
 struct status {
 	const struct model *model;
 	enum world world;
@@ -251,6 +259,7 @@ struct status {
 	VEC(struct status_space) spaces;
 	VEC(struct status_trouble) troubles; /* the worst first */
 	VEC(struct status_lack) lacks;
+	VEC(struct status_route) routes;
 	struct intent *intents;  /* a list (intent.h) */
 	VEC(struct status_order) orders;
 	VEC(const char *) notes; /* sentences that change no verdict */

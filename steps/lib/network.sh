@@ -242,3 +242,21 @@ migration_pairs()
 	${cluster_migration:-}
 	EOF
 }
+
+# mbit_lower FOLDER
+# Lowers $mbit to the speed of the interface with this sysfs folder, if it reports one. A bond reports the sum of its
+# members, but one migration uses only one of them.
+mbit_lower()
+{
+	local mbit_member mbit_stacked=''
+	for mbit_member in "$1"/lower_*; do
+		[ -e "$mbit_member" ] && [ ! -e "$mbit_member/tun_flags" ] || continue
+		mbit_stacked=yes
+		mbit_lower "$mbit_member"
+	done
+	[ -z "$mbit_stacked" ] && first_line "$1/speed" 2>/dev/null || return 0
+	case $line in
+	0* | *[!0-9]* | ????????*) return 0 ;;
+	esac
+	[ "$line" -ge "${mbit:-10000000}" ] || mbit=$line
+}

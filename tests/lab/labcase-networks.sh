@@ -61,6 +61,7 @@ case_storage_migration()
 	storage_bytes() { on "$peer" 'cat /sys/class/net/eth4/statistics/rx_bytes'; }
 	storage_before=$(storage_bytes)
 	did 'the guest migrates' cluster move seven --to="$peer" --yes
+	said 'its preview has named the network and the time' 'over the network storage, where a full copy'
 	is 'over 15 MiB have taken that network' "$((($(storage_bytes) - storage_before) >> 20 > 15))" 1
 	is 'it has not needed the fallback' "$(on "$at" 'journalctl -t bascule-vm' | grep -c 'migration network')" 0
 	guest_never_restarted

@@ -11,8 +11,8 @@ FUNCTIONS = {
     'lun_user': 'user=/vm; [ "$disk" != sdc ] || user=/vm-second; [ "$disk" != sdb ] && mountpoint -q $user || user=',
     'lun_content': 'content=gfs2 content_uuid=bed',
     'packages_missing': 'missing=',
-    'capacity_interface': 'capacity_speed=10000; [ "$node_name" != hv-3 ] || capacity_speed=1000',
 }
+LINK_SPEED = '{0}=10000; [ "$node_name" != hv-3 ] || {0}=1000'
 
 # These steps are always OK, and have nothing to undo. The text gives the values that later steps need.
 STEPS = {
@@ -69,6 +69,10 @@ def copy_steps(source, steps):
     scripts = list(steps.rglob('*.sh'))
     for name, body in FUNCTIONS.items():
         replace_function(scripts, name, body)
+    try:
+        replace_function(scripts, 'mbit_lower', LINK_SPEED.format('mbit'))
+    except LookupError:  # its name in earlier releases
+        replace_function(scripts, 'capacity_interface', LINK_SPEED.format('capacity_speed'))
     folders = {re.sub(r'\d+-', '', str(folder.relative_to(steps))): folder for folder in steps.glob('**')}
     for step, values in STEPS.items():
         replace_step(folders[step], values)

@@ -160,22 +160,60 @@ status_blocked()
 	done
 }
 
-# Reads $members.
-# shellcheck disable=SC2086,SC2116 # a list
-status_network()
+# Sets $silent to the addresses of $members that do not answer on a migration network.
+# shellcheck disable=SC2046 # a list
+status_silent()
 {
-	local peer dropped pair pairs silent=''
-	filter_tell
-	! filter_drops_guests || row local guests-dropped "$node_name" "$dropped"
-	[ -n "${cluster_migration:-}" ] || return 0
-	set --
+	local peer pair pairs
 	for peer in ${members:-}; do
-		[ "$peer" != "$node_name" ] || continue
+		[ -n "${cluster_migration:-}" ] && [ "$peer" != "$node_name" ] || continue
 		migration_pairs "$peer"
 		for pair in $pairs; do set -- "$@" "${pair#*,}"; done
 	done
-	[ $# -eq 0 ] || silent=$(fping -q -u -r 2 -B 1 -t 700 "$@" 2>/dev/null)
-	[ -z "$silent" ] || row local migration-network "$node_name" "$(echo $silent)"
+	[ $# -eq 0 ] || set -- $(fping -q -u -r 2 -B 1 -t 700 "$@" 2>/dev/null)
+	silent=$*
+}
+
+# status_route PEER
+# Names the migration network that steps/node/bin/migration-path.sh would choose. $status_preferred is its list.
+status_route()
+{
+	local word link link_nic link_use mbit=''
+	for word in ${status_preferred:-}; do
+		node_in_network "$1" "${word%%,*}" && ! word_in "$link" "$silent" || continue
+		node_in_network "$node_name" "${word%%,*}" || continue
+		mbit_lower "/sys/class/net/$link_nic"
+		row route "$1" "${word%%,*}" "${mbit:--}" "${word##*,}"
+		return
+	done
+}
+
+# Names the network that all other migrations take.
+status_usual_route()
+{
+	local link node network nic address mbit=''
+	migration_link "$node_name"
+	while IFS=$bascule_tab read -r node network _ nic address _; do
+		[ "$node,${address%/*}" = "$node_name,$link" ] || continue
+		mbit_lower "/sys/class/net/$nic"
+		row route - "$network" "${mbit:--}" 0
+	done <<-EOF
+	$addresses
+	EOF
+}
+
+status_network()
+{
+	local peer dropped silent
+	filter_tell
+	! filter_drops_guests || row local guests-dropped "$node_name" "$dropped"
+	status_silent
+	[ -z "$silent" ] || row local migration-network "$node_name" "$silent"
+	[ -n "${members:-}" ] && [ "$cluster_adopted" != yes ] || return 0
+	for peer in $members; do
+		[ "$peer" = "$node_name" ] || status_route "$peer"
+	done
+	status_usual_route
 }
 
 # ---- storage ----
@@ -730,6 +768,7 @@ status_follow()
 		.blocked*) status_blocked "$status_rest" ;;
 		.spare) status_spare=yes ;;
 		.members*) members=$status_rest ;;
+		.preferred*) status_preferred=$status_rest ;;
 		.cluster*) status_cluster=$status_rest ;;
 		.idle*) ! status_will_start "$status_rest" </dev/null || status_fencing=ready ;;
 		fencing*) status_fencing=${status_fencing:-$status_rest} && row fencing "$status_fencing" ;;

@@ -4,25 +4,7 @@ capacity_unlimited='cpu host_memory hv_memory'
 capacity_plenty=1000000000
 capacity_networks=bascule-migration
 
-# FOLDER: lowers $capacity_speed to that of the interface. A bond reports the sum of its members, but one
-# migration uses only one of them.
-capacity_interface()
-{
-	local capacity_lower capacity_stacked
-	capacity_stacked=
-	for capacity_lower in "$1"/lower_*; do
-		[ -e "$capacity_lower" ] && [ ! -e "$capacity_lower/tun_flags" ] || continue
-		capacity_stacked=yes
-		capacity_interface "$capacity_lower"
-	done
-	[ -z "$capacity_stacked" ] && first_line "$1/speed" 2>/dev/null || return 0
-	case $line in
-	0* | *[!0-9]* | ????????*) return 0 ;;
-	esac
-	[ "$line" -ge "${capacity_speed:-10000000}" ] || capacity_speed=$line
-}
-
-# Sets $capacity_paths to the words that steps/node/bin/migration-path.sh reads, and $capacity_speed to the lowest of
+# Sets $capacity_paths to the words that steps/node/bin/migration-path.sh reads, and $mbit to the lowest of
 # their speeds. The list ends at the default way, which needs no entry. Only a heartbeat network may be filled.
 capacity_migration()
 {
@@ -31,21 +13,21 @@ capacity_migration()
 	while read -r network _; do
 		[ -n "$network" ] || continue
 		migration_link "$node_name"
-		default=$link capacity_speed=
+		default=$link mbit=
 		node_in_network "$node_name" "$network" || continue
 		[ "$link" != "$default" ] || break
-		capacity_interface "/sys/class/net/$link_nic"
-		limit=${capacity_speed:-1000}
+		mbit_lower "/sys/class/net/$link_nic"
+		limit=${mbit:-1000}
 		[ "$limit" -ge "${slowest:-10000000}" ] || slowest=$limit
 		[ "$link_use" != heartbeat ] || limit=0
 		capacity_paths="$capacity_paths${capacity_paths:+ }$network,$link,$limit"
 	done <<-EOF
 	${cluster_migration:-}
 	EOF
-	capacity_speed=$slowest
+	mbit=$slowest
 }
 
-# Sets $capacity_speed to the speed of the slowest link for migration or storage, or to "" if none reports one. The
+# Sets $mbit to the speed of the slowest link for migration or storage, or to "" if none reports one. The
 # default way counts too, since any migration may fall back on it.
 capacity_link()
 {
@@ -57,7 +39,7 @@ capacity_link()
 	$nics
 	EOF
 	while IFS=$bascule_tab read -r capacity_nic _ capacity_use _; do
-		! word_in "$capacity_use" "$capacity_uses" || capacity_interface "/sys/class/net/$capacity_nic"
+		! word_in "$capacity_use" "$capacity_uses" || mbit_lower "/sys/class/net/$capacity_nic"
 	done <<-EOF
 	$nics
 	EOF
@@ -133,7 +115,7 @@ check()
 	cib_value "$capacity_cib" $capacity_networks
 	[ "$text" = "$capacity_paths" ] || todo migration "$node_name" || return
 	cib_value "$capacity_cib" $link_attribute
-	[ "${capacity_speed:-$text}" = "$text" ] || todo link-speed "$node_name" "$capacity_speed"
+	[ "${mbit:-$text}" = "$text" ] || todo link-speed "$node_name" "$mbit"
 }
 
 capacity_attribute() { printf '<nvpair id="nodes-%s-%s" name="%s" value="%s"/>' "$capacity_id" "$1" "$1" "$2"; }
@@ -148,7 +130,7 @@ capacity_xml()
 	done
 	printf '</utilization>'
 	printf '<instance_attributes id="nodes-%s">' "$capacity_id"
-	[ -z "$capacity_speed" ] || capacity_attribute $link_attribute "$capacity_speed"
+	[ -z "$mbit" ] || capacity_attribute $link_attribute "$mbit"
 	[ -z "$capacity_paths" ] || capacity_attribute $capacity_networks "$capacity_paths"
 	capacity_program_xml
 	printf '</instance_attributes></node></nodes>'

@@ -264,6 +264,7 @@ END {
 		votes_count()
 	if (answered && !elected && votes && votes >= needed)
 		print "trouble", "election"
+	print ".preferred", setting[self, "bascule-migration"] " "
 	print ".members", members " "
 	print ".cluster", (!answered ? "down" : quorate ? "quorate" : "inquorate"), votes + 0, needed + 0, expected + 0
 }
