@@ -158,6 +158,8 @@ exec_one_check(struct exec *e, const struct task *t)
 		exec_reason(e, &here);
 	if (code == 0)
 		code = sim_recheck(e, &here);
+	if (code == 7 && !t->undo)
+		simobstacle_guest_refuses(e, &here);
 	exec_say(e, "@%s end\t%zu\t%d", e->req.nonce, t->index, code);
 	return true;
 }
@@ -342,6 +344,11 @@ exec_job(void *ctx)
 		e->job->fault = e->fault;
 		exec_say(e, "@%s job\t%s\t1\t%s", e->req.nonce, name, e->req.nonce);
 		exec_noise(e);
+		if (simobstacle_guest_refuses(e, e->req.tasks[0])) {
+			sim_world_job_end(&s->world, e->job, 1);
+			exec_job_reported(e);
+			return;
+		}
 		if (e->req.tasks[0]->step->kind == KIND_DRILL) {
 			simdrill_job_begun(e);
 			simlog_drill_begun(e);

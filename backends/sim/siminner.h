@@ -118,6 +118,8 @@ void simobstacle_tell(struct exec *e, const struct task *t);
 void simobstacle_keep_history(struct exec *e);
 /* True if the task has to evict a member that the cluster file lacks. */
 bool simobstacle_evicts(const struct sim *s, const struct task *t);
+/* Gives the reason if the step lists "guests" in `hands`, and a VM runs on this node. */
+bool simobstacle_guest_refuses(struct exec *e, const struct task *t);
 void simobstacle_begun(struct sim *s, const struct task *t);
 
 /* simdisks.c */

@@ -1,7 +1,7 @@
 /* The simulated counterpart of steps/lib/obstacles.*. It keeps two kinds of "setting" lines in the
  * world: "lun(VM) LUN" and "applied(N) ENTRY". */
 #include <string.h>
-#include "backends/sim/siminner.h"
+#include "backends/sim/simcluster.h"
 #include "engine/model/upload.h"
 
 static bool
@@ -210,6 +210,29 @@ simobstacle_evicts(const struct sim *s, const struct task *t)
 
 	return !t->undo && !s->model->cluster.adopted && task_gives(t, "cluster.member") &&
 	       unlisted_next(s, &(size_t){ 0 }, name);
+}
+
+bool
+simobstacle_guest_refuses(struct exec *e, const struct task *t)
+{
+	const struct failover_vm *v;
+	char *const *reason;
+	bool minds = false;
+
+	vec_each(reason, &t->step->hands)
+		minds |= !strcmp(*reason, "guests");
+	if (!minds)
+		return false;
+	CLEANUP(simcluster_done) struct sim_cluster c;
+
+	simcluster_init(&c, e->on->sim);
+	vec_each(v, &c.f.vms)
+		if (v->host != FAILOVER_NOWHERE && !strcmp(c.f.hosts[v->host].name, e->on->name)) {
+			exec_say(e, "@%s reason\tguests\t%s\t%s", e->req.nonce, e->on->name,
+				 v->name);
+			return true;
+		}
+	return false;
 }
 
 void
