@@ -226,7 +226,7 @@ traps()
 	on hv-1 'Unregister-IscsiSession -SessionIdentifier (Get-IscsiSession).SessionIdentifier; Set-Date -Adjust ([TimeSpan]::FromSeconds(20))'
 	console apply --only=initiator/connect
 	console check --only=initiator/reboot --nodes=hv-1
-	stops "a clock that was set is no reboot" 'to do *hv-1 Test iSCSI after a reboot'
+	stops "a clock that was set is no reboot" 'to do *hv-1 Test LUNs after a reboot'
 	console apply --through=initiator
 	good "a login that is made to last keeps its secret"
 }
