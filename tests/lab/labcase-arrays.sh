@@ -112,7 +112,8 @@ case_attached()
 	wants 'the paths are back' 300 paths_up 4
 	array_unharmed
 	wants 'the cluster is whole' 900 whole
-	power_drill 'a power cut'
+	power_cut
+	count_start
 	counts 'the guest counts'
 	for node in $peer $at; do
 		is "$node has no iSCSI session" "$(on $node 'ls /sys/class/iscsi_session 2>/dev/null | wc -l')" 0

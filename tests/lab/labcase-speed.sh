@@ -39,8 +39,6 @@ case_speed()
 	did 'the speed of the LUN is recorded' on "$at" 'grep -Ex "[0-9-]+( [0-9.]+){6}" /vm/.bascule-speed'
 	sed 's/^/# /' "$tmp/out"
 	did 'a snapshot is taken' cluster snapshot seven --yes
-	count_stop
-	wants 'the guest answers steadily' 600 steady
-	drilled power:lab "$at"
+	power_cut
 	overlay_goes_on
 }

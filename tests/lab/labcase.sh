@@ -5,6 +5,7 @@
 # `flow.test tutorial` saves the checkpoint; without one the first run builds it. It is kept running, as a start of
 # the exercises, in the cache folder ("bascule/cases", or BASCULE_CASES). FRESH=1 makes it anew.
 # DOMAIN=none: the same cluster without a domain, which flow.test has built.
+# HOLD=1: a failure that would end the case leaves its machines running, and can be tried again. It still counts.
 # AWAY=SECONDS: how long the storage machine stays away (300; more than 180 is what matters).
 # EARLIER=FOLDER: version 0.1.0, built there, makes the cluster; the case "upgrade" needs that.
 # shellcheck disable=SC2016,SC2086,SC2317 # what is quoted is for other shells; cases are called by name
@@ -52,6 +53,14 @@ now() { date +%s; }
 began=$(now)
 tell() { echo "# $(($(now) - began)) s: $*"; }
 
+# Ends a case that has failed. With HOLD=1, it returns for another try when it gets SIGCONT.
+held()
+{
+	[ "${HOLD:-}" = 1 ] || finish
+	echo "# held, with XDG_STATE_HOME=$XDG_STATE_HOME and $file; kill -CONT $$ tries again"
+	kill -STOP $$
+}
+
 # until_so SECONDS COMMAND…: polls; 1 when the time is over. A poll slows the emulated node down, so the pause after
 # it grows with what it took.
 until_so()
@@ -81,7 +90,8 @@ wants()
 		on hv-2 'crm_mon -1 -rf; journalctl -b -p warning -n 40 --no-pager'
 	} >"$tmp/wreck"
 	not_ok "$wants_name" "$tmp/wreck"
-	finish
+	held
+	wants "$wants_name" "$@"
 }
 
 # ---- the guest counts ------------------------------------------------------------------------
@@ -168,7 +178,8 @@ did()
 		return
 	fi
 	not_ok "$did_name" "$tmp/out"
-	finish
+	held
+	did "$did_name" "$@"
 }
 
 # said NAME PATTERN: in $tmp/out, wherever its lines were broken
@@ -221,6 +232,14 @@ before_case()
 	first_fenced=$(fenced)
 	began=$(now)
 	tell "$name: it runs on $at"
+}
+
+# The power drill on $at. The counter is off afterwards.
+power_cut()
+{
+	count_stop
+	wants 'the guest answers steadily' 600 steady
+	drilled power:lab "$at"
 }
 
 unharmed()
