@@ -264,7 +264,7 @@ check_other_addresses(struct validation *v)
 		if ((!net || net->use != NET_ENTERPRISE) && !vm->cards[0] && !vm->vlan[0] &&
 		    !vm->domain[0] && !v->m->cluster.adopted)
 			notes_add(&v->notes, line,
-				  _("Give the VM an address on the LAN."),
+				  _("Give the VM an address on the LAN, or set its vlan or cards."),
 				  _("%s is not on the LAN (a network with use = enterprise)"),
 				  vm->address);
 		own_address(v, vm->address, line, "vm '%s'", vm->name);
