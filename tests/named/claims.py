@@ -25,6 +25,7 @@ EVIDENCE = {
     "upgrade the nodes' system": ('debian-upgrade', 'mixed', 'use'),
     'bonds': ('two-paths', '', 'site'),
     'four portals': ('four-portals', '', 'arrays'),
+    'an attached LUN': ('attached', '', 'arrays'),
     'a migration network': ('storage-migration', 'migration-network', 'site'),
     'the packet filter': ('closed', 'drain', ''),
     'renew the keys': ('', 'keys', ''),
