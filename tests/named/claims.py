@@ -33,7 +33,7 @@ EVIDENCE = {
     '`new`': ('new backup runbook', '', 'new update runbook'),
     '`adopt`': ('adopt-*', 'adopted-migration', 'adopt'),
     'import an image': ('firmware', 'import-no-virtio import-tpm iso', 'vms life'),
-    "a VM's VLAN": ('firmware', '', 'site'),
+    "a VM's VLAN": ('firmware trunk', '', 'site'),
     'import an export': ('', 'import-ova import-cloud import-installer', 'vms'),
     'import a libvirt domain': ('imported', '', ''),
     'save a VM': ('save', 'move-saved', 'operate'),
