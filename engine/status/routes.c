@@ -37,6 +37,14 @@ route_find(const struct status *s, const char *from, const char *to)
 	return usual;
 }
 
+static bool
+has_lost_link(const struct status *s, const char *node)
+{
+	const struct status_node *n = status_member(s, node);
+
+	return n && n->links_up < n->links;
+}
+
 static unsigned
 lower_known(unsigned a, unsigned b)
 {
@@ -49,6 +57,9 @@ status_route(const struct status *s, const char *from, const char *to, struct st
 	const struct status_route *there = route_find(s, from, to), *back = route_find(s, to, from);
 
 	if (!there || !*there->network)
+		return false;
+	/* The usual network may then be replaced by the tunnel on the LAN. */
+	if (!*there->to && (has_lost_link(s, from) || has_lost_link(s, to)))
 		return false;
 	*ret = *there;
 	if (back && !strcmp(back->network, there->network)) {

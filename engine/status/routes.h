@@ -4,7 +4,7 @@
 
 #include "engine/status/status.h"
 
-/* Fills *ret with the speeds of the slower end. False if `from` has reported no route. */
+/* Fills *ret with the speeds of the slower end. False if the route is unknown. */
 bool status_route(const struct status *s, const char *from, const char *to,
 		  struct status_route *ret);
 /* The least time to copy the memory of some VMs once; 0 if the speed is unknown. */

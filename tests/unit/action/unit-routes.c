@@ -79,12 +79,13 @@ shared_network(void **state)
 }
 
 static void
-unknown_speed(void **state)
+unknowns(void **state)
 {
 	struct network *net;
 
 	(void)state;
 	preview_is("", NULL, "");
+	preview_is(HEARTBEAT "hv-2 host 12288 1 2", NULL, "");
 	preview_is("* route - heartbeat - 0", NULL, "");
 	vec_each(net, &m.networks)
 		net->migration = net->use == NET_STORAGE;
@@ -98,7 +99,7 @@ int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
-		CASE(usual_network), CASE(slower_end), CASE(shared_network), CASE(unknown_speed),
+		CASE(usual_network), CASE(slower_end), CASE(shared_network), CASE(unknowns),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
