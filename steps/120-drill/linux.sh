@@ -709,11 +709,30 @@ audit_files()
 audit_disk()
 {
 	disk_number=
-	for disk_slot in 0 1; do
-		line=$(timeout 30 dd if="$folder/disk.img" bs=4096 count=1 skip=$disk_slot iflag=direct 2>/dev/null | head -n 1 | tr -d '\0')
-		disk_line "$line"
-	done
+	disk_slots "$folder/disk.img" iflag=direct
+	[ ! -e "$folder/snapshot/disk.img.qcow2" ] || disk_overlay "$folder/snapshot/disk.img.qcow2" || return 0
 	[ -z "$disk_number" ] || value guest.disk "$disk_number"
+}
+
+# FILE [OPTION OF DD]
+disk_slots()
+{
+	for disk_slot in 0 1; do
+		disk_line "$(timeout 30 dd if="$1" bs=4096 count=1 skip=$disk_slot ${2:+"$2"} 2>/dev/null |
+			head -n 1 | tr -d '\0')"
+	done
+}
+
+# FILE. Since a snapshot, the writes are in its overlay. If that cannot be read, the disk's own number says nothing.
+disk_overlay()
+{
+	local copy code
+	copy=$(mktemp) || return
+	timeout 60 qemu-img dd -U -f qcow2 -O raw bs=4096 count=2 if="$1" of="$copy" >/dev/null 2>&1
+	code=$?
+	disk_slots "$copy"
+	rm -f "$copy"
+	return $code
 }
 
 disk_line()
