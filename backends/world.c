@@ -59,7 +59,7 @@ world_close(void)
 
 enum {
 	JUMPS_MAX = 8,
-	CONNECT_MS = 20 * 1000, /* a machine that is busy with packages takes its time to log one in */
+	CONNECT_MS = 20 * 1000,
 };
 
 static const char *

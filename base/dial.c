@@ -120,12 +120,22 @@ on_again(void *ctx)
 }
 
 static void
-on_limit(void *ctx)
+on_silence(void *ctx)
 {
 	struct dial *d = ctx;
 
 	d->limit = 0;
-	next_address(d, d->taken ? ENOMSG : ETIMEDOUT);
+	next_address(d, ENOMSG);
+}
+
+static void
+on_limit(void *ctx)
+{
+	struct dial *d = ctx;
+
+	d->limit = d->taken ? loop_timer_add(d->loop, d->how.slow_ms, on_silence, d) : 0;
+	if (!d->taken)
+		next_address(d, ETIMEDOUT);
 }
 
 static void

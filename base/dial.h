@@ -13,6 +13,7 @@ struct dial_how {
 	int limit_ms;     /* for each address; 0 = none */
 	bool last_waits;  /* … but for the last one: whoever dials has a limit of its own */
 	bool they_begin;  /* the other side speaks first: only that makes it a connection */
+	int slow_ms;      /* added to the limit once somebody has taken the connection */
 };
 
 /* take_fd: not blocking; or -1 and why not, an errno (ENOMSG: it was taken, but nothing was said in time). By then

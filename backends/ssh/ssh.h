@@ -23,7 +23,8 @@ struct bssh_params {
 	bool sudo;               /* become root by sudo, unless the user is root */
 	bool controller;         /* creating the domain sets its password to domain.admin */
 	int family;              /* AF_INET, AF_INET6; 0 = any */
-	int connect_ms;          /* 10000: for each address, and for each wait of the login */
+	int connect_ms;          /* 10000: for each address */
+	int login_ms;            /* 60000: for each wait once the connection is taken: that machine is only slow */
 	int silent_ms;           /* 3000: the link is then called silent */
 	int lost_ms;             /* 30000: … and then lost */
 	int shell_ms;            /* 60000, for PowerShell 120000: until the first shell runs */

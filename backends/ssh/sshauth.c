@@ -393,13 +393,8 @@ auth_fail(struct auth *u, int rc)
 					   "keys, set ssh.key to the right one."));
 		return code;
 	}
-	if (auth_is_unanswered(u, rc)) {
-		code = err_set(u->err, E_TIMEOUT, _("'%s' stopped responding during login"),
-			       l->name);
-		err_hint(u->err,
-			 _("Check whether the node is overloaded or disconnected from the network."));
-		return code;
-	}
+	if (auth_is_unanswered(u, rc))
+		return login_stalled(l, u->err);
 	code = err_set(u->err, E_AUTH, _("'%s' denied SSH access to user '%s'"), l->name, l->user);
 	if (u->wrong)
 		err_hint(u->err,
@@ -460,7 +455,7 @@ log_in(struct auth *u)
 static void
 set_options(ssh_session session, const struct login *l, int fd, const char *algorithms)
 {
-	const long timeout_s = (l->connect_ms + 999) / 1000;
+	const long timeout_s = (l->login_ms + 999) / 1000;
 	const int no = 0;
 
 	libssh.options_set(session, SSH_OPTIONS_PROCESS_CONFIG, &no);
@@ -507,6 +502,8 @@ handshake(ssh_session session, const struct login *l, struct err *err)
 		err_hint(err, _("See HostKeyAlgorithms and RequiredRSASize in ~/.ssh/config."));
 		return E_HOSTKEY;
 	}
+	if (strstr(libssh.get_error(session), "Timeout connecting"))
+		return login_stalled(l, err);
 	code = err_set(err, -EPROTO, _("'%s' (%s port %d) does not answer as an SSH server: %s"),
 		       l->name, l->host, l->port, libssh.get_error(session));
 	err_hint(err, _("Check the port number and the node's sshd log."));

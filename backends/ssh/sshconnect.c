@@ -327,8 +327,7 @@ on_watchdog(void *ctx)
 	struct err err = { 0 };
 
 	a->timer = 0;
-	err_set(&err, E_TIMEOUT, _("'%s' stopped responding during login"), a->login->name);
-	err_hint(&err, _("Check whether the node is overloaded or disconnected from the network."));
+	login_stalled(a->login, &err);
 	attempt_fail(a, &err);
 }
 
@@ -338,7 +337,7 @@ static void
 watchdog_start(struct attempt *a)
 {
 	loop_timer_del(a->loop, a->timer);
-	a->timer = loop_timer_add(a->loop, 3 * (int64_t)a->login->connect_ms, on_watchdog, a);
+	a->timer = loop_timer_add(a->loop, 2 * (int64_t)a->login->login_ms, on_watchdog, a);
 }
 
 static void
@@ -491,7 +490,8 @@ on_dialled(void *ctx, int take_fd, int errnum)
 static void
 dial(struct attempt *a)
 {
-	const struct dial_how how = { .limit_ms = a->login->connect_ms, .they_begin = true };
+	const struct dial_how how = { .limit_ms = a->login->connect_ms, .they_begin = true,
+				      .slow_ms = a->login->login_ms };
 
 	a->dial = dial_new(a->loop, a->addrs, &how, on_dialled, a);
 }

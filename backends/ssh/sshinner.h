@@ -26,7 +26,7 @@ enum {
 /* A copy of struct bssh_params with the defaults filled in, and what ~/.ssh/config adds. */
 struct login {
 	char *name, *host, *user, *key, *known_hosts;
-	int port, family, connect_ms, silent_ms, lost_ms, shell_ms;
+	int port, family, connect_ms, login_ms, silent_ms, lost_ms, shell_ms;
 	enum wire_shell shell;
 	bool sudo, controller;
 	struct login *jump;
@@ -56,6 +56,7 @@ void login_copy(struct login *to, const struct bssh_params *from);
 struct login *login_dup(const struct login *from);
 void login_done(struct login *l);
 struct login *login_free(struct login *l);
+int login_stalled(const struct login *l, struct err *err);
 
 /* sshconfig.c */
 /* Asks ssh what its configuration says of the host, and fills in what is not said yet. It blocks. */

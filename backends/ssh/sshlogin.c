@@ -4,6 +4,7 @@
 #include <string.h>
 #include "backends/ssh/sshinner.h"
 #include "base/alloc.h"
+#include "base/nls.h"
 
 static char *
 dup_or_null(const char *s)
@@ -41,6 +42,7 @@ login_copy(struct login *to, const struct bssh_params *from)
 		.port = or_default(from->port, 22),
 		.family = from->family,
 		.connect_ms = or_default(from->connect_ms, 10000),
+		.login_ms = or_default(from->login_ms, 60000),
 		.silent_ms = or_default(from->silent_ms, 3000),
 		.lost_ms = or_default(from->lost_ms, 30000),
 		.shell_ms = or_default(from->shell_ms, from->shell == WIRE_SH ? 60000 : 120000),
@@ -106,4 +108,12 @@ login_free(struct login *l)
 	login_done(l);
 	free(l);
 	return NULL;
+}
+
+int
+login_stalled(const struct login *l, struct err *err)
+{
+	err_set(err, E_TIMEOUT, _("'%s' stopped responding during login"), l->name);
+	err_hint(err, _("Check whether the node is overloaded or disconnected from the network."));
+	return E_TIMEOUT;
 }

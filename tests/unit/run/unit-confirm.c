@@ -24,7 +24,7 @@ connect_ssh(struct loop *l, const struct model *m, enum world w, const struct no
 	(void)w;
 	(void)node;
 	(void)err;
-	p.connect_ms = 1500;
+	p.connect_ms = p.login_ms = 1500;
 	connections++;
 	return bssh_new(l, &p, asker);
 }

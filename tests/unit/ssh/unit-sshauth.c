@@ -78,7 +78,7 @@ a_slow_answer_is_no_refusal(void **state)
 	(void)state;
 	fresh_front(NULL);
 	assert_int_equal(sshd_run("mkfifo slow-keys"), 0);
-	p.connect_ms = 1000;
+	p.login_ms = 1000;
 	assert_int_equal(try_login(&p), E_TIMEOUT);
 	assert_int_equal(sshd_run("rm slow-keys 3<>slow-keys"), 0);
 	sshd_stop(slow);

@@ -2,6 +2,7 @@
 #include "tests/support/unit.h"
 #include <arpa/inet.h>
 #include <errno.h>
+#include <limits.h>
 #include <netdb.h>
 #include <signal.h>
 #include <stdio.h>
@@ -151,11 +152,11 @@ a_mute_server_has_a_deadline(void **state)
 
 	(void)state;
 	p.port = mute.port;
-	p.connect_ms = 1000;
+	p.connect_ms = p.login_ms = 500;
 	t = connect_to(&p, &k);
 	replies_exec(t, &r, "exit 0");
 	assert_true(replies_wait(l, &r));
-	assert_true(r.err.code == -EPROTO || r.err.code == E_TIMEOUT);
+	assert_int_equal(r.err.code, E_TIMEOUT);
 	replies_free(&r);
 
 	/* closing in the middle of it does not wait */
@@ -166,6 +167,40 @@ a_mute_server_has_a_deadline(void **state)
 	assert_int_equal(r.err.code, E_CANCELLED);
 	replies_free(&r);
 	cutproxy_stop(&mute);
+}
+
+static void
+wake(void *ctx)
+{
+	kill(*(pid_t *)ctx, SIGCONT);
+}
+
+/* Its kernel takes the connection, but its sshd gets no processor for a while. */
+static void
+a_slow_server_is_waited_for(void **state)
+{
+	struct bssh_params p = sshd_params(server);
+	struct cutproxy slow = cutproxy_start(server->port, LONG_MAX, CUT_FIN);
+	struct links k;
+	struct transport *t;
+	struct replies r;
+
+	(void)state;
+	assert_int_equal(sshd_run("echo \"[127.0.0.1]:* $(cut -d' ' -f1,2 %d/key.pub)\" >any", server->port), 0);
+	p.known_hosts = xasprintf("%s/any", sshd_home());
+	p.port = slow.port;
+	p.connect_ms = 300;
+	assert_int_equal(kill(slow.pid, SIGSTOP), 0);
+	loop_timer_add(l, 900, wake, &slow.pid);
+	t = connect_to(&p, &k);
+	replies_exec(t, &r, "exit 5");
+	assert_true(replies_wait(l, &r));
+	assert_string_equal(r.err.what, "");
+	assert_int_equal(r.status, 5);
+	replies_free(&r);
+	t->ops->close(t);
+	cutproxy_stop(&slow);
+	free((char *)p.known_hosts);
 }
 
 /* A forwarded port takes a connection for a machine that is still starting, and forgets it. */
@@ -341,7 +376,8 @@ cut_once(long after, enum cut cut, unsigned *ran, unsigned *ok)
 	unlink(mark);
 	p.port = proxy.port;
 	if (cut == CUT_STALL) {
-		p.connect_ms = 600;
+		p.connect_ms = 300;
+		p.login_ms = 600;
 		p.silent_ms = 300;
 		p.lost_ms = 900;
 	}
@@ -412,6 +448,7 @@ main(void)
 		cmocka_unit_test(a_name_that_nobody_knows),
 		cmocka_unit_test(a_black_hole_has_a_deadline),
 		cmocka_unit_test(a_mute_server_has_a_deadline),
+		cmocka_unit_test(a_slow_server_is_waited_for),
 		cmocka_unit_test(a_lost_connection_is_not_waited_for),
 		cmocka_unit_test(not_an_ssh_server),
 		cmocka_unit_test(a_frozen_server_is_silent_then_lost),
