@@ -24,6 +24,7 @@ SPECIAL = {
     'lab/upgrade': 'EARLIER=$(tests/support/release.sh 36ce550) BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh upgrade',
     'lab/lazytime': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh four-portals lazytime',
     'model/upgrade': 'EARLIER=$(tests/support/release.sh) tests/windows/winmodel.test upgrade',
+    'bed/upgrade': 'tests/soak/soak.py --case=upgrade',
     'bed/controllers': 'tests/soak/domain.py',
     'host/existing-domain': 'tests/steps/existing-domain.sh',
     'host/single-files': 'GUESTFS=1 tests/steps/repository-long.test files',
@@ -60,7 +61,7 @@ def commands():
     for name in shell_cases('tests/windows/win*.sh', 'tests/windows/winmodel.test'):
         found[f'model/{name}'] = f'tests/windows/winmodel.test {name}'
     for name in bed_cases('soak'):
-        found[f'bed/{name}'] = f'tests/soak/soak.py --case={name}'
+        found[f'bed/{name}'] = f'tests/soak/soak.py --saved="$BASCULE_TEST_CACHE/bed.tar" --case={name}'
     for name in bed_cases('imports'):
         found[f'bed/import-{name}'] = f'tests/soak/imports.py {name}'
     return found | SPECIAL

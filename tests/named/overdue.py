@@ -46,40 +46,57 @@ def due(rows, patterns, commit):
     return sorted(sorted(name for name in chosen if rows[name].commit != commit or name in patterns), key=urgency)
 
 
-def run_case(command, log, scratch):
+def start_case(command, log, scratch):
     environment = {'BASCULE_TEST_CACHE': scratch, **os.environ, 'BASCULE_TEST_LAB': '1'}
     log.parent.mkdir(parents=True, exist_ok=True)
     with log.open('w') as output:
-        process = subprocess.Popen([TOP / 'tests/support/supervise.sh', str(LIMIT_S), 'sh', '-c', command], cwd=TOP,
-                                   env=environment, stdin=subprocess.DEVNULL, stdout=output, stderr=output)
-        try:
-            return process.wait()
-        finally:
-            process.terminate()
-            process.wait()
+        return subprocess.Popen([TOP / 'tests/support/supervise.sh', str(LIMIT_S), 'sh', '-c', command], cwd=TOP,
+                                env=environment, stdin=subprocess.DEVNULL, stdout=output, stderr=output)
 
 
-def run_due(commands, patterns, seconds, commit, file=results.FILE, logs=LOGS):
+def fit_together(names, jobs):
+    """A lab needs the machine to itself, and so do the cases on the host."""
+    return len(names) == 1 or len(names) <= jobs and all(name.startswith(('bed/', 'model/')) for name in names)
+
+
+def run_due(commands, patterns, seconds, commit, file=results.FILE, logs=LOGS, jobs=1):
     """Starts each due case that is expected to end in time. Returns the names by outcome."""
     end = time.monotonic() + seconds
     rows = results.update(commands, {}, file)
     outcomes = {'passed': [], 'failed': [], 'skipped': [], 'waiting': []}
+    running = {}
+
+    def record_next():
+        os.waitid(os.P_ALL, 0, os.WEXITED | os.WNOWAIT)
+        name = next(name for name, (process, _) in running.items() if process.poll() is not None)
+        process, began = running.pop(name)
+        result = {0: 'passed', SKIPPED: 'skipped'}.get(process.returncode, 'failed')
+        took = str(round(time.monotonic() - began))
+        if result != 'skipped':
+            names = [name, *catalogue.included(name)] if result == 'passed' else [name]
+            row = results.Row(result, commit, time.strftime('%F'), took)
+            results.update(commands, dict.fromkeys(names, row), file)
+        outcomes[result].append(name)
+        print(f'{name}: {result} after {took} s' + ('' if result == 'passed' else f'; see {logs / name}.log'),
+              flush=True)
+
     with tempfile.TemporaryDirectory(prefix='bascule-named.') as scratch:
         os.chmod(scratch, 0o755)  # the model's accounts run programs from there
-        for name in due(rows, patterns, commit):
-            began, log = time.monotonic(), logs / f'{name}.log'
-            if began + expected_s(name, rows[name]) > end:
-                outcomes['waiting'].append(name)
-                continue
-            print(f'{name}: ', end='', flush=True)
-            result = {0: 'passed', SKIPPED: 'skipped'}.get(run_case(commands[name], log, scratch), 'failed')
-            took = str(round(time.monotonic() - began))
-            if result != 'skipped':
-                names = [name, *catalogue.included(name)] if result == 'passed' else [name]
-                row = results.Row(result, commit, time.strftime('%F'), took)
-                results.update(commands, dict.fromkeys(names, row), file)
-            outcomes[result].append(name)
-            print(f'{result} after {took} s' + ('' if result == 'passed' else f'; see {log}'), flush=True)
+        try:
+            for name in due(rows, patterns, commit):
+                while not fit_together([name, *running], jobs):
+                    record_next()
+                if time.monotonic() + expected_s(name, rows[name]) > end:
+                    outcomes['waiting'].append(name)
+                else:
+                    print(f'{name}: started', flush=True)
+                    running[name] = start_case(commands[name], logs / f'{name}.log', scratch), time.monotonic()
+            while running:
+                record_next()
+        finally:
+            for process, _ in running.values():
+                process.terminate()
+                process.wait()
     return outcomes
 
 
@@ -87,14 +104,15 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('minutes', type=int, help='0 only adds and removes rows of the table')
     parser.add_argument('case', nargs='*', default=['*'], help="such as bed/drain or 'model/*'")
+    parser.add_argument('--jobs', type=int, default=1, help='how many cases of the bed and the model run at once')
     options = parser.parse_args()
     commands = catalogue.commands()
     for pattern in options.case:
         if not fnmatch.filter(commands, pattern):
             parser.error(f"no case matches '{pattern}'; tests/named/results.tsv lists them")
     for number in signal.SIGINT, signal.SIGTERM:
-        signal.signal(number, lambda *_: sys.exit('interrupted; the same command continues with this case'))
-    outcomes = run_due(commands, options.case, options.minutes * 60, tested_commit())
+        signal.signal(number, lambda *_: sys.exit('interrupted; the same command continues'))
+    outcomes = run_due(commands, options.case, options.minutes * 60, tested_commit(), jobs=options.jobs)
     for sentence in claims.contradictions(claims.PAGE.read_text(), claims.EVIDENCE, results.read()):
         print(f'docs/limits.md: {sentence}')
     if outcomes['waiting']:

@@ -17,8 +17,8 @@ class Runner(unittest.TestCase):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.file = self.folder / 'results.tsv'
 
-    def run_due(self, commands, patterns=('*',), seconds=100000):
-        return overdue.run_due(commands, patterns, seconds, 'now', self.file, self.folder)
+    def run_due(self, commands, patterns=('*',), seconds=100000, jobs=1):
+        return overdue.run_due(commands, patterns, seconds, 'now', self.file, self.folder, jobs)
 
     def test_order(self):
         rows = {'bed/a': Row('passed', 'c', '2001-02-01', '1'), 'bed/b': Row('passed', 'b', '2001-01-01', '9'),
@@ -41,6 +41,14 @@ class Runner(unittest.TestCase):
     def test_a_long_case_waits(self):
         outcomes = self.run_due({'lab/a': 'true', 'model/b': 'true'}, seconds=1500)
         self.assertEqual((outcomes['waiting'], outcomes['passed']), (['lab/a'], ['model/b']))
+
+    def test_side_by_side(self):
+        os.mkfifo(fifo := self.folder / 'fifo')
+        outcomes = self.run_due({'bed/a': f'timeout 60 cat {fifo}', 'model/b': f'timeout 60 cp /dev/null {fifo}',
+                                 'lab/c': f'test "$(grep -c passed {self.file})" = 2'}, jobs=3)
+        self.assertEqual(sorted(outcomes['passed']), ['bed/a', 'lab/c', 'model/b'])
+        self.assertFalse(overdue.fit_together(['bed/a', 'lab/c'], 3))
+        self.assertFalse(overdue.fit_together(['bed/a', 'model/b'], 1))
 
     def test_resume(self):
         signal.signal(signal.SIGUSR1, signal.default_int_handler)

@@ -119,11 +119,13 @@ class Bed:
     def save(self, file):
         omitted = ['./base', './guest', './data', './ready', './boot.sh', './hv-?/pid', './hv-?/scratch',
                    './hv-?/upper/var/log/journal/*/*', './power/fenced']
+        draft = f'{file}.{self.name}'  # another bed may boot from the file meanwhile
         (self.group / 'cgroup.freeze').write_text('1')
         try:
             until(lambda: 'frozen 1' in read(self.group / 'cgroup.events'), 30, 0.02)
-            subprocess.run(['tar', '--xattrs', '--numeric-owner', '--sparse', '--warning=no-file-ignored', '-cf', file,
+            subprocess.run(['tar', '--xattrs', '--numeric-owner', '--sparse', '--warning=no-file-ignored', '-cf', draft,
                             *(f'--exclude={name}' for name in omitted), '-C', self.live(), '.'], check=True)
+            os.replace(draft, file)
         finally:
             (self.group / 'cgroup.freeze').write_text('0')
 
