@@ -386,7 +386,8 @@ status_has()
 		for status_file in "${2%?}"?; do
 			[ "$status_file" != "$2" ] || return 0
 		done
-		status_has file "$2"
+		# A start completes a restore that was cut off between two renames.
+		status_has file "$2" || [ -e "${2%/*}/restore.ready/${2##*/}" ]
 		;;
 	esac
 }
