@@ -227,6 +227,8 @@ def backup_drill(run):
     (ELM / 'initrd').write_bytes(initrd)
     command(run, 'drill restore --vm=elm --timeout=30', 1, 'the guest')
     run.expect(not (ELM / 'restore.drill').exists(), 'the copy is left')
+    run.expect('restore' in [trouble['id'] for trouble in run.status()['troubles']], 'status hides the failed drill')
+    command(run, 'repository --dismiss')
 
 
 def backup_drain(run):
