@@ -37,8 +37,11 @@ failure_print(const struct operating *x)
 	const struct str *undone = &x->op->undone;
 	struct err err = x->op->err;
 
-	if (x->s->o->json && undone->len)
+	if (x->s->o->json && undone->len) {
 		err_hint(&err, "%.*s", (int)undone->len - 1, undone->s);
+		for (char *end = err.hint; (end = strchr(end, '\n'));)
+			*end = ' ';
+	}
 	actionout_failure(&x->loop.out, &err);
 	actionout_text(stderr, str_text(undone));
 	actionout_text(stderr,
