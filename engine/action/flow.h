@@ -31,6 +31,7 @@ struct operation_step {
 	const char *const *only; /* also without an edit */
 	bool adds; /* likewise for op->added, which the cluster file gets first */
 	bool added; /* the same, when the file has that section already */
+	bool restores; /* the VM has just got its disks back from a backup */
 	const char *vm; /* action.vm; NULL = the request's */
 	/* With a deadline: when the step powers its guests off, from the start of the operation. */
 	int64_t until_ms;

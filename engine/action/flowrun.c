@@ -81,12 +81,14 @@ flow_step_run(struct operation *op, enum run_mode mode, void (*done)(void *ctx, 
 	op->run = steprun_free(op->run);
 	flow_moves_write(op);
 	vms_write(op);
+	bool is_new = (step->adds || step->added) && op->added.state == PRESENT;
 	struct steprun_spec spec = {
 		.step = step->id,
 		.only = step->only,
 		.ordinary = step->edit || step->adds || step->added || step->only,
 		.absence = &op->absence,
-		.last_vm_is_restored = (step->adds || step->added) && op->added.state == PRESENT,
+		.with_needs = is_new,
+		.new_vm = is_new ? op->added.name : step->restores ? object : NULL,
 		.spares_lost = step->optional && !step->follow,
 		.action_id = op->id,
 		.command = str_text(&op->command),

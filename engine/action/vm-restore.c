@@ -78,14 +78,16 @@ missing_count(const struct status *s)
 static int
 start_propose(struct operation *op)
 {
-	static const char *const own[] = { "vm", "ha/role", "ha/start", "ha/section", NULL };
-	static const char *const all[] = { "vm", "ha", NULL };
+	static const char *const own[] = { "machines/identity", "vm", "ha/role", "ha/start",
+					   "ha/section", NULL };
+	static const char *const all[] = { "machines/identity", "vm", "ha", NULL };
 	const struct status_node *unknown = status_absence(op->status, &op->absence);
 	const struct step_row *folder = backup_found(op, "folder");
 	struct operation_step *step = operation_step_add(op, "apply");
 
 	if (unknown)
 		return filechange_refuse_node(unknown, &op->err);
+	step->restores = true;
 	step->only = missing_count(op->status) > (operation_vm(op)->control == CONTROL_OUTSIDE)
 			     ? own : all;
 	step->left = arena_printf(op->arena, _("%s has its disks, but was not started. Fix the "

@@ -166,16 +166,17 @@ history_add(struct str *out, const struct history *h)
 
 /* A section with "state = leaving" is no sign of age: its author knows of the object. */
 const struct history_entry *
-history_older(const struct history *h, const struct model *m, const char *ignored)
+history_older(const struct history *h, const struct model *m, const char *node, const char *vm)
 {
 	CLEAN_STR digest = STR_INIT(TEXT_MAX), leaving = STR_INIT(TEXT_MAX);
 	const struct history_entry *e, *nearest = NULL;
 	size_t least = SIZE_MAX;
 
 	digest_add(&digest, &leaving, m);
-	if (ignored)
-		str_addf(&leaving, "%08" PRIx32 "00000000",
-			 pair_hash(section_names[SECTION_NODE], ignored));
+	if (node)
+		str_addf(&leaving, "%08" PRIx32 "00000000", pair_hash(section_names[SECTION_NODE], node));
+	if (vm)
+		str_addf(&leaving, "%08" PRIx32 "00000000", pair_hash(section_names[SECTION_VM], vm));
 	vec_each(e, &h->entries) {
 		size_t distance = digest_distance(e->digest, str_text(&digest), str_text(&leaving));
 

@@ -24,9 +24,9 @@ void history_push(struct history *h, const struct model *m, uint64_t time_s);
 /* The entries, one line each. */
 void history_add(struct str *out, const struct history *h);
 /* The older entry that the file resembles more than the newest: it is that file, or an edited copy
- * of it. NULL if there is none. The node `ignored` makes no difference; it may be NULL. */
+ * of it. NULL if there is none. The named node and VM make no difference; each may be NULL. */
 const struct history_entry *history_older(const struct history *h, const struct model *m,
-					  const char *ignored);
+					  const char *node, const char *vm);
 /* True if the newest entry is this file. */
 bool history_is_newest(const struct history *h, const struct model *m);
 /* "[vm web], [lun data]": the sections that the newest entry lacks or has otherwise. With

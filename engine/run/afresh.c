@@ -14,7 +14,7 @@ backups_of(const struct run *r, const struct task *t)
 	const struct obstacle *o;
 
 	/* The user of `add` has just chosen the name, and was warned. */
-	if (!t->vm || t->undo || r->opts.last_vm_is_restored || !task_gives(t, "vm.disk"))
+	if (!t->vm || t->undo || r->opts.new_vm || !task_gives(t, "vm.disk"))
 		return found;
 	vec_each(o, &r->obstacles)
 		if (!strcmp(o->kind, "backups") && !strcmp(o->name, t->vm->name) &&

@@ -298,17 +298,15 @@ static void
 refuse_older_file(struct run *r, struct refusal *ret)
 {
 	const struct model *m = r->plan->model;
-	struct model judged = *m;
+	const struct history_entry *older =
+		history_older(&r->history, m, r->opts.replaced, r->opts.new_vm);
 	char then[DATE_SIZE], since[DATE_SIZE];
-
-	judged.vms.n -= r->opts.last_vm_is_restored;
-	const struct history_entry *older = history_older(&r->history, &judged, r->opts.replaced);
 
 	if (!older || run_has_name(r, m->cluster.name) || history_is_newest(&r->history, m) ||
 	    (r->opts.edited_from && history_is_newest(&r->history, r->opts.edited_from)))
 		return;
 	CLEAN_STR sections = STR_INIT(PATH_SIZE);
-	size_t lacking = history_differences_add(&sections, &r->history, &judged, false);
+	size_t lacking = history_differences_add(&sections, &r->history, m, false);
 
 	str_add(&sections, lacking && sections.len ? ", " : "");
 	if (lacking)

@@ -269,7 +269,7 @@ run_begin(struct steprun *a)
 		.shares_lease = !a->spec.ordinary && (a->spec.args.vm || a->spec.args.vms),
 		.lend_lock = a->spec.mode != MODE_CHECK && ws->lock >= 0 ? lock_lend : NULL,
 		.lock_ctx = a,
-		.last_vm_is_restored = a->spec.last_vm_is_restored,
+		.new_vm = a->spec.new_vm,
 		.secret = a->front.secret,
 		.confirmed = a->front.confirmed,
 		.given_ctx = a->front.given_ctx,
@@ -295,7 +295,7 @@ steprun_start(const struct action_front *front, const struct steprun_spec *spec)
 		.only = spec->ordinary ? spec->only : steps,
 		.action = spec->ordinary ? NULL : &a->spec.args,
 		.vm = spec->ordinary ? spec->args.vm : NULL,
-		.with_needs = spec->last_vm_is_restored,
+		.with_needs = spec->with_needs,
 		.simulated = ws->world == WORLD_SIMULATED,
 	};
 

@@ -39,7 +39,9 @@ struct steprun_spec {
 	const char *const *only; /* of those, as in struct selection */
 	enum run_mode mode; /* anything but a check takes the lease and is kept in the journal */
 	const char *action_id, *command; /* for journal_action(); both may be NULL */
-	bool seize_lease, spares_lost, last_vm_is_restored; /* as in struct run_opts */
+	bool seize_lease, spares_lost; /* as in struct run_opts */
+	const char *new_vm;            /* likewise */
+	bool with_needs;               /* as in struct selection */
 	/* A check is cut off after silent_ms if only nodes without a connection are left, and after
 	 * limit_ms in any case. The time of a question does not count. 0 = no limits. */
 	int64_t silent_ms, limit_ms;
