@@ -5,6 +5,8 @@ import random
 import subprocess
 
 import clusterfile
+import observe
+import slowness
 from admin import FILE, Command
 from cases import case, other_node
 from generator import ISO
@@ -28,10 +30,10 @@ def several_vms(run):
 
 @case
 def force_hanging_stop(run):
-    """A frozen guest ignores the power button, and the cluster would wait ten minutes for it."""
-    on(run.state.vms['elm'], 'virsh qemu-monitor-command elm --hmp stop', check=True)
+    """The guest ignores the power button, and the first stop would wait ten minutes for it."""
+    slowness.set_buttons(False, 'elm')
     first = Command(['stop', 'elm'])
-    run.expect(until(lambda: 'Stopping' in on('hv-1', 'crm_mon -1'), 120, 2), 'the stop does not begin')
+    run.expect(until(lambda: observe.is_awaited('elm', run.state.vms['elm']), 120), 'the stop does not begin')
     first.finish(0)
     first.process.wait()
     run.expect(run.take('stop elm --force').commands[0].code == 0, 'elm is not powered off')
