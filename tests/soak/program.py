@@ -104,6 +104,9 @@ def move_abandoned_without_its_node(run):
     set_power(node, True)
     await_boot(node)
     move.goes_on(1)
+    # Only this node knows that the other file was applied, so going back has to be confirmed now.
+    command(run, 'apply', 1, 'a newer file was applied')
+    command(run, f'apply lun:ash:{move.old}')
     command(run, 'apply')
 
 
