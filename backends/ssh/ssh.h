@@ -24,7 +24,7 @@ struct bssh_params {
 	bool controller;         /* creating the domain sets its password to domain.admin */
 	int family;              /* AF_INET, AF_INET6; 0 = any */
 	int connect_ms;          /* 10000: for each address */
-	int login_ms;            /* 60000: for each wait once the connection is taken: that machine is only slow */
+	int login_ms;            /* 60000: for each wait, once the connection is taken */
 	int silent_ms;           /* 3000: the link is then called silent */
 	int lost_ms;             /* 30000: … and then lost */
 	int shell_ms;            /* 60000, for PowerShell 120000: until the first shell runs */

@@ -189,7 +189,8 @@ hop_new(const struct login *l, const char *text)
 		.name = xstrdup(host), .host = xstrdup(host), .asked = xstrdup(host),
 		.user = xstrdup(at ? copy : ""), .user_said = at, .port = port ? (int)port : 22, .port_said = port,
 		.config = true, .depth = l->depth + 1, .family = l->family, .connect_ms = l->connect_ms,
-		.login_ms = l->login_ms, .silent_ms = l->silent_ms, .lost_ms = l->lost_ms, .shell_ms = l->shell_ms,
+		.login_ms = l->login_ms, .silent_ms = l->silent_ms, .lost_ms = l->lost_ms,
+		.shell_ms = l->shell_ms,
 	};
 	return hop;
 }

@@ -174,9 +174,11 @@ history_older(const struct history *h, const struct model *m, const char *node, 
 
 	digest_add(&digest, &leaving, m);
 	if (node)
-		str_addf(&leaving, "%08" PRIx32 "00000000", pair_hash(section_names[SECTION_NODE], node));
+		str_addf(&leaving, "%08" PRIx32 "00000000",
+			 pair_hash(section_names[SECTION_NODE], node));
 	if (vm)
-		str_addf(&leaving, "%08" PRIx32 "00000000", pair_hash(section_names[SECTION_VM], vm));
+		str_addf(&leaving, "%08" PRIx32 "00000000",
+			 pair_hash(section_names[SECTION_VM], vm));
 	vec_each(e, &h->entries) {
 		size_t distance = digest_distance(e->digest, str_text(&digest), str_text(&leaving));
 

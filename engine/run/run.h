@@ -42,7 +42,7 @@ struct run_opts {
 	/* The file that this one was edited from, if it may return to earlier settings; or NULL. */
 	const struct model *edited_from;
 	const struct model *last_applied; /* by this admin host; or NULL */
-	const char *new_vm; /* being added or restored, so its section is no sign of age; may be NULL */
+	const char *new_vm; /* added or restored, so its section is no sign of age; or NULL */
 	const char *replaced; /* the node of apply --replace, which is confirmed; may be NULL */
 	const char *intent;   /* a record that each script brings to its hypervisor; may be NULL */
 	bool proofs_later;

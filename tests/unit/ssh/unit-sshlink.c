@@ -186,7 +186,9 @@ a_slow_server_is_waited_for(void **state)
 	struct replies r;
 
 	(void)state;
-	assert_int_equal(sshd_run("echo \"[127.0.0.1]:* $(cut -d' ' -f1,2 %d/key.pub)\" >any", server->port), 0);
+	assert_int_equal(sshd_run("echo \"[127.0.0.1]:* $(cut -d' ' -f1,2 %d/key.pub)\" >any",
+				  server->port),
+			 0);
 	p.known_hosts = xasprintf("%s/any", sshd_home());
 	p.port = slow.port;
 	p.connect_ms = 300;
