@@ -175,25 +175,21 @@ wake(void *ctx)
 	kill(*(pid_t *)ctx, SIGCONT);
 }
 
-/* Its kernel takes the connection, but its sshd gets no processor for a while. */
 static void
-a_slow_server_is_waited_for(void **state)
+runs_through(struct cutproxy *proxy, int connect_ms)
 {
 	struct bssh_params p = sshd_params(server);
-	struct cutproxy slow = cutproxy_start(server->port, LONG_MAX, CUT_FIN);
+	CLEANUP(freep) char *known_hosts = xasprintf("%s/any", sshd_home());
 	struct links k;
 	struct transport *t;
 	struct replies r;
 
-	(void)state;
 	assert_int_equal(sshd_run("echo \"[127.0.0.1]:* $(cut -d' ' -f1,2 %d/key.pub)\" >any",
 				  server->port),
 			 0);
-	p.known_hosts = xasprintf("%s/any", sshd_home());
-	p.port = slow.port;
-	p.connect_ms = 300;
-	assert_int_equal(kill(slow.pid, SIGSTOP), 0);
-	loop_timer_add(l, 900, wake, &slow.pid);
+	p.known_hosts = known_hosts;
+	p.port = proxy->port;
+	p.connect_ms = connect_ms;
 	t = connect_to(&p, &k);
 	replies_exec(t, &r, "exit 5");
 	assert_true(replies_wait(l, &r));
@@ -201,36 +197,29 @@ a_slow_server_is_waited_for(void **state)
 	assert_int_equal(r.status, 5);
 	replies_free(&r);
 	t->ops->close(t);
-	cutproxy_stop(&slow);
-	free((char *)p.known_hosts);
+	cutproxy_stop(proxy);
+}
+
+/* Its kernel takes the connection, but its sshd gets no processor for a while. */
+static void
+a_slow_server_is_waited_for(void **state)
+{
+	struct cutproxy slow = cutproxy_start(server->port, LONG_MAX, CUT_FIN);
+
+	(void)state;
+	assert_int_equal(kill(slow.pid, SIGSTOP), 0);
+	loop_timer_add(l, 900, wake, &slow.pid);
+	runs_through(&slow, 300);
 }
 
 /* A forwarded port takes a connection for a machine that is still starting, and forgets it. */
 static void
 a_lost_connection_is_not_waited_for(void **state)
 {
-	struct bssh_params p = sshd_params(server);
 	struct cutproxy first_mute = cutproxy_start_once(server->port, 0, CUT_STALL);
-	struct links k;
-	struct transport *t;
-	struct replies r;
 
 	(void)state;
-	assert_int_equal(sshd_run("echo \"[127.0.0.1]:* $(cut -d' ' -f1,2 %d/key.pub)\" >any",
-				  server->port),
-			 0);
-	p.known_hosts = xasprintf("%s/any", sshd_home());
-	p.port = first_mute.port;
-	p.connect_ms = PATIENCE_MS;
-	t = connect_to(&p, &k);
-	replies_exec(t, &r, "exit 5");
-	assert_true(replies_wait(l, &r));
-	assert_string_equal(r.err.what, "");
-	assert_int_equal(r.status, 5);
-	replies_free(&r);
-	t->ops->close(t);
-	cutproxy_stop(&first_mute);
-	free((char *)p.known_hosts);
+	runs_through(&first_mute, PATIENCE_MS);
 }
 
 static void
