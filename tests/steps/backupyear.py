@@ -220,6 +220,14 @@ class Identity(Case):
         self.assertRegex(run('backup', '')[1], 'not the repository that it was')
         self.assertEqual(Outcome.load('check').state, 'failed')
 
+    def test_refused_key_that_restic_does_not_report(self):
+        configure(repository='sftp:backup@127.0.0.1:/repository')
+        self.addCleanup(node.remove, ROOT / 'bin/ssh')
+        stand_in('ssh', 'grep -qx restic /proc/$PPID/comm || echo "Permission denied (publickey)." >&2; exit 255')
+        with self.assertRaises(Failure) as caught:
+            access.identify('password')
+        self.assertEqual(caught.exception.kind, 'login')
+
     def test_copy_of_a_released_backup(self):
         old = self.back_up_as_released()
         configure(repository=ROOT / 'copy')

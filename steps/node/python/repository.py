@@ -39,12 +39,15 @@ def ssh_options() -> str:
             '-o StrictHostKeyChecking=yes -o ConnectTimeout=20 -o ServerAliveInterval=20 -o LogLevel=ERROR')
 
 
+def sftp_command(user: str, host: str, port: str) -> str:
+    return f'ssh {ssh_options()} -l {user} -p {port} {host} -s sftp'
+
+
 def command(*words: str, password: str = 'password') -> list[str]:
     options = ['--repo', setting('repository'), '--password-file', str(SETTINGS / password),
                '--cache-dir', str(CACHE)]
     if login := server():
-        user, host, port = login
-        options += ['-o', f'sftp.command=ssh {ssh_options()} -l {user} -p {port} {host} -s sftp']
+        options += ['-o', f'sftp.command={sftp_command(*login)}']
     # Without memory, the kernel would otherwise kill the largest process, which is a guest.
     return ['choom', '-n', '1000', '--', 'nice', 'restic', *options, *words]
 
@@ -61,11 +64,20 @@ def failure(stderr: str) -> Failure:
     return Failure(' '.join(lines[:2]) or 'restic was killed', 'repository')
 
 
+def lost_ssh_error(stderr: str) -> str:
+    """On a busy node, restic may end before it has read why ssh failed. Another login shows the reason."""
+    if 'unable to start the sftp session' in stderr and 'subprocess ssh:' not in stderr and (login := server()):
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            return subprocess.run(sftp_command(*login).split(), input='', capture_output=True, errors='replace',
+                                  timeout=30).stderr
+    return ''
+
+
 def restic(*words: str, password: str = 'password', folder: Path | None = None, text: str = '') -> str:
     done = subprocess.run(command(*words, password=password), input=text, capture_output=True, errors='replace',
                           cwd=folder)
     if done.returncode:
-        raise failure(done.stderr)
+        raise failure(lost_ssh_error(done.stderr) + done.stderr)
     return done.stdout
 
 
