@@ -90,8 +90,8 @@ start_propose(struct operation *op)
 	step->restores = true;
 	step->only = missing_count(op->status) > (operation_vm(op)->control == CONTROL_OUTSIDE)
 			     ? own : all;
-	step->left = arena_printf(op->arena, _("%s has its disks, but was not started. Fix the "
-					       "cause, then run 'bascule apply'."),
+	step->left = arena_printf(op->arena, _("%s has its disks, but may not be running. Fix "
+					       "the cause, then run 'bascule apply'."),
 				  op->request.object);
 	operation_note(op, _("%s is then added to the cluster, and started."), op->request.object);
 	/* Without disks, nothing is lost. The cockpit keeps its question for key scripts. */
