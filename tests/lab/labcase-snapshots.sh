@@ -1,8 +1,6 @@
 # Lab cases (see labcase.sh): snapshots on GFS2, where a power cut also loses the page cache.
 # shellcheck shell=sh disable=SC2016,SC2034,SC2154,SC2317
 
-last_number() { awk '/^N / { last = $3 } END { print last }' "$tmp/numbers"; }
-
 # The milliseconds for which QEMU cannot answer while it writes 4 KiB at each of these offsets.
 snapshot_stalls()
 {

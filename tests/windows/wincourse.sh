@@ -151,7 +151,7 @@ course_settings()
 second_is() { eventually answers hv-1 '(Get-ClusterNode hv-2).State' "$1"; }
 
 # The cluster gives up on a node at once, and the events of its installation are an hour old.
-impatient()
+an_hour_later()
 {
 	from all
 	for machine in srv-clust hv-1 hv-2; do on $machine 'Set-Date -Adjust 1:00:00'; done
@@ -160,19 +160,19 @@ impatient()
 
 course_dropout()
 {
-	impatient
+	an_hour_later
 	for network in heartbeat enterprise; do control pull hv-2 $network; done
 	second_is Down
 	for network in heartbeat enterprise; do control plug hv-2 $network; done
 	second_is Up
 	recorded dropout
-	impatient
+	an_hour_later
 	control off hv-2
 	second_is Down
 	control on hv-2
 	second_is Up
 	recorded dropout 'look power'
-	impatient
+	an_hour_later
 	on hv-2 '$s = Get-CimInstance Win32_Service -Filter "Name = '\''ClusSvc'\''"
 		[Diagnostics.Process]::GetProcessById([int]$s.ProcessId).Kill()'
 	second_is Down
