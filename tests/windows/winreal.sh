@@ -109,7 +109,7 @@ case_machines()
 	good "a feature that restarts the machine twice is waited for"
 	control deny hv-1 iscsicli.exe
 	sed -i '/^\[node hv-1\]/a iqn = iqn.2026-01.lan.cluster:other' "$file"
-	console apply --only=initiator/service --nodes=hv-1
+	console apply --only=machines/networks,initiator/service --nodes=hv-1
 	stops "a program that fails" 'iscsicli.exe NodeName .*exit code 5'
 }
 
