@@ -58,6 +58,7 @@ judged()
 	}
 	{
 		awk '/^[^ ]/ { shown = !/^(ok|changed|undone|warning|waiting) / && (!/^\{/ || /"error"/) } shown && NF' "$tmp/out" | head -n 24
+		grep -m 3 -A 1 '^waiting ' "$tmp/out"
 		echo "code $code, accidents: $(accidents)"
 		grep -vx 'ready\|ok' "$world/log" | tail -n 10
 	} >"$tmp/bad"
