@@ -31,6 +31,15 @@ case_service() { drill_on_owner service; }
 
 case_partition() { drill_on_owner partition:storage; }
 
+case_panic() { drill_on_owner reboot:panic; }
+
+case_partition_heartbeat()
+{
+	drilled partition:heartbeat "$at"
+	guest_never_restarted
+	unharmed
+}
+
 # The nodes lose each other. The one with the guest is favoured.
 case_split()
 {
