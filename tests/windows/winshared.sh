@@ -77,8 +77,9 @@ case_witness()
 	applies "from the share to a disk, and a VM on a drive letter"
 	is "the disk is the only witness" "$(witness)" "quorum quorum"
 	control letter V X
-	console check --only=cluster/storage
+	console check --through=cluster
 	good "a changed drive letter is a warning" 'own does not have the drive letter V on hv-1'
+	is "for that LUN and its owner only" "$(grep -c 'does not have the drive' "$tmp/out")" 1
 	console apply --only=vm/disk
 	stops "and the VM gets no second disk" 'VM disk.*own does not have the drive letter V on hv-1'
 	control letter X V

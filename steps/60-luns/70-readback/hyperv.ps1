@@ -15,6 +15,14 @@ function readback_marks($disk) {
 	}
 }
 
+# Only the disk's owner can tell, so every node looks. Other steps report a cluster that does not answer.
+function readback_letter_warn {
+	if (($lun_use -ne 'quorum') -and -not (by_hand) -and (cluster_runs) -and (holds { Get-ClusterNode }) -and
+		(cluster_disk_lost_letter $lun_fsuuid $lun_letter)) {
+		warn 'other-letter' $lun_name $lun_letter $node_name
+	}
+}
+
 # What a cluster holds may not go online here: a node that comes later reads the GUID of its partition table instead.
 function Check {
 	$disk = lun_disk
@@ -23,6 +31,7 @@ function Check {
 		return
 	}
 	if (($disk.IsClustered -or ($lun_held -eq 'yes')) -and ($task_undo -ne 'yes') -and ((disk_id $disk) -eq $lun_fsuuid)) {
+		readback_letter_warn
 		return
 	}
 	$read = proof_get (readback_proof)

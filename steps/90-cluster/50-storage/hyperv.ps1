@@ -15,12 +15,8 @@ function Check {
 	}
 	if ($disks.Count -eq 0) {
 		cluster_volume_access $found[0]
-	} elseif ($lun_csv -eq 'yes') {
-		if ($task_undo -ne 'yes') {
-			todo 'no-volume' $lun_name
-		}
-	} elseif (-not (by_hand) -and (cluster_disk_lost_letter $lun_fsuuid $lun_letter)) {
-		warn 'other-letter' $lun_name $lun_letter $node_name
+	} elseif (($lun_csv -eq 'yes') -and ($task_undo -ne 'yes')) {
+		todo 'no-volume' $lun_name
 	}
 }
 
