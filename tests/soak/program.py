@@ -70,6 +70,8 @@ def snapshot_during_schedule(run):
     (SHARED / 'hold').touch()
     (backups.ELM / 'backup.last').write_text('1 0 \n')
     on(node, "sed -i 's/^backup = no/backup = yes/' /etc/bascule/backup/vms/elm", check=True)
+    # The day's check drops the made-up record, and a new VM would then wait for its slot.
+    on(node, 'touch -d "2 days ago" /etc/bascule/backup/vms/elm', check=True)
     with backups.wrapped(node, 'restic', backups.HELD_RESTIC):
         on(node, 'systemctl start --no-block bascule-backup', check=True)
         run.expect(until((SHARED / 'held').exists, 300), 'the timer begins no backup')
