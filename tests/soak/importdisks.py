@@ -2,6 +2,7 @@
 """Builds the sources for the cases of imports.py from Debian 13's packages, unless the cache has them, and prints
 their folder. Needs root, a Debian mirror, syslinux, mtools and xorriso.
 Only the cloud image has virtio drivers."""
+import fcntl
 import hashlib
 import lzma
 import re
@@ -104,12 +105,15 @@ def build(folder):
 def sources():
     recipe = b''.join(Path(file).read_bytes() for file in (__file__, exports.__file__, HERE / 'importguest.sh'))
     folder = CACHE / f'soak/import-{hashlib.sha256(recipe).hexdigest()[:16]}'
-    if not folder.exists():
-        new = folder.with_suffix('.new')
-        shutil.rmtree(new, ignore_errors=True)
-        new.mkdir(parents=True)
-        build(new)
-        new.rename(folder)
+    folder.parent.mkdir(parents=True, exist_ok=True)
+    with open(folder.with_name('import-lock'), 'w') as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not folder.exists():
+            new = folder.with_suffix('.new')
+            shutil.rmtree(new, ignore_errors=True)
+            new.mkdir(parents=True)
+            build(new)
+            new.rename(folder)
     return folder
 
 
