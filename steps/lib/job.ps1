@@ -81,7 +81,10 @@ function bascule_home {
 		bascule_private ([IO.Path]::GetDirectoryName($run))
 		bascule_private $run
 		foreach ($old in [IO.Directory]::GetDirectories($run)) {
-			bascule_forget_boot $old
+			# Another session may have made this boot's folder meanwhile.
+			if ([IO.Path]::GetFileName($old) -ne [IO.Path]::GetFileName($mine)) {
+				bascule_forget_boot $old
+			}
 		}
 		$null = [IO.Directory]::CreateDirectory((bascule_file $mine 'jobs'))
 	}
