@@ -333,8 +333,10 @@ task_applied(struct run *r, struct task *t, int code)
 {
 	struct progress *p = run_progress(r, t);
 
-	if (p->job.inherited || code == JOB_MISSING) {
-		/* Not begun by this run, or gone with a restart: only the check knows. */
+	if (code == JOB_MISSING && p->stage == STAGE_APPLYING && p->job.vanished) {
+		job_failed(r, t, JOB_DIED); /* whatever removes it would do so a third time */
+	} else if (p->job.inherited || code == JOB_MISSING) {
+		/* Not begun by this run, or its folder is gone: only the check knows. */
 		p->job.vanished = !p->job.inherited;
 		p->check.answered = p->job.reboots = p->job.inherited = false;
 		p->restart = RESTART_NONE;

@@ -366,6 +366,7 @@ test_not_left_out_in_its_restart(void **state)
 /* ---- a job that asks for a restart ---- */
 
 static struct exec_req asking;
+static void (*job_filter)(void *ctx, int stream, const char *text, size_t n);
 
 static void
 ask_for_restart(void *ctx, int stream, const char *text, size_t n)
@@ -387,7 +388,7 @@ asking_exec(struct transport *t, const struct exec_req *req)
 
 	if (req->verb == VERB_APPLY && req->ntasks && !strcmp(req->tasks[0]->key, "a/do")) {
 		asking = *req;
-		other.on_out = ask_for_restart;
+		other.on_out = job_filter;
 	}
 	/* cppcheck-suppress returnDanglingLifetime ; the request is copied */
 	return real_exec(t, &other);
@@ -415,6 +416,7 @@ test_a_job_asks_for_a_restart(void **state)
 		  "check apply");
 	make_plan();
 	also_heard = watch;
+	job_filter = ask_for_restart;
 	services.connect = asking_connect;
 	assert_int_equal(go(MODE_APPLY, ""), 0);
 	restart = strstr(heard, "rebooting a/do\n");
@@ -423,6 +425,50 @@ test_a_job_asks_for_a_restart(void **state)
 	assert_non_null(strstr(restart, "applying a/next(srv)\n"));
 	assert_null(strstr(restart, "verifying a/other\n"));
 	says_not("ok a/do\n");
+}
+
+/* ---- a job whose folder is removed while the connection stands ---- */
+
+static int jobs_gone;
+
+static void
+lose_result(void *ctx, int stream, const char *text, size_t n)
+{
+	CLEANUP(freep) char *line = xasprintf("@%s jobgone\tjob\n", asking.nonce);
+
+	(void)ctx;
+	if (n > 40 && !strncmp(text + 33, " jobend", 7)) {
+		assert_true(++jobs_gone <= 2);
+		asking.on_out(asking.ctx, stream, line, strlen(line));
+	}
+}
+
+static int
+go_without_results(const char *faults_text)
+{
+	tiny_step("10-a/10-do", "[step]\ntitle = Do\non = first\n", "check apply");
+	make_plan();
+	jobs_gone = 0;
+	job_filter = lose_result;
+	services.connect = asking_connect;
+	return go(MODE_APPLY, faults_text);
+}
+
+static void
+test_the_check_judges_a_vanished_job(void **state)
+{
+	(void)state;
+	assert_int_equal(go_without_results(""), 0);
+	assert_int_equal(state_of("a/do"), TASK_CHANGED);
+	assert_int_equal(jobs_gone, 1);
+}
+
+static void
+test_a_vanished_job_is_repeated_once(void **state)
+{
+	(void)state;
+	assert_int_equal(go_without_results("fail a/do apply"), 1);
+	assert_int_equal(jobs_gone, 2);
 }
 
 /* ---- a job that has its own machine switched off ---- */
@@ -518,6 +564,8 @@ main(void)
 		TINY_RUN_TEST(test_left_out_after_a_failure),
 		TINY_RUN_TEST(test_not_left_out_in_its_restart),
 		TINY_RUN_TEST(test_a_job_asks_for_a_restart),
+		TINY_RUN_TEST(test_the_check_judges_a_vanished_job),
+		TINY_RUN_TEST(test_a_vanished_job_is_repeated_once),
 		TINY_RUN_TEST(test_a_job_goes_with_its_machine),
 	};
 
