@@ -60,7 +60,6 @@ static class Failover
 	public static void Begin() => new Thread(() => {
 		for (;;) {
 			Thread.Sleep(200);
-			Memory.Tidy();
 			if (World.Read(w => w.Cluster == null && w.Machines.All(m => m.Tasks.Values.All(t => t.Due == null))))
 				continue;
 			World.With(w => {

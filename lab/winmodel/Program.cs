@@ -39,6 +39,7 @@ static class Program
 		Power.StartAll();
 		IscsiServer.Listen();
 		Failover.Begin();
+		Memory.Begin();
 		EventLog.Begin();
 		Power.Listen();
 		Console.WriteLine("ready");
