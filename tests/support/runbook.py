@@ -34,7 +34,7 @@ def fits(pattern: str, text: str) -> bool:
 
 
 def words(line: str) -> list[str]:
-    found = re.sub("['\"]", "", line).split()
+    found = re.sub("['\"]", "", line.replace(r"'\''", "")).split()
     while found and (found[0] == "env" or re.match(r"[A-Z_]+=", found[0])):
         found.pop(0)
     return found
