@@ -11,7 +11,7 @@ UNRECORDED = '†'
 EVIDENCE = {
     'build a cluster': ('flow', 'upgrade', 'tutorial_*'),
     'create a domain': ('tutorial existing-domain', 'controllers', 'oldest existing'),
-    'drills': ('flow debian-12 live panic partition-heartbeat', 'drills', 'drills'),
+    'drills': ('flow debian-12 live panic partition-heartbeat split', 'drills', 'drills'),
     '`status`': ('operate-drain operate-stop operate-restart operate-shutdown operate-node-off',
                  'drain restarts paused-stop silent-shutdown libvirt-down', 'operate'),
     '`why`': ('power rolling', 'journald-restart update', 'why update'),
