@@ -19,7 +19,6 @@ SPECIAL = {
     'lab/machines': 'tests/lab/lab.test lab',
     'lab/wizard': 'tests/lab/wizard-lab.test lab luns',
     'lab/teacher': 'tests/lab/exercise-lab.test lab',
-    'lab/exercises': 'make -s check-exercises',
     'lab/debian-guest': 'BASCULE_LAB_KVM=off sh tests/lab/labcase.sh debian-guest',
     'lab/upgrade': 'EARLIER=$(tests/support/release.sh 36ce550) BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh upgrade',
     'lab/lazytime': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh four-portals lazytime',
@@ -52,12 +51,20 @@ def bed_cases(module):
     return subprocess.check_output([sys.executable, '-Bc', script], cwd=TOP / 'tests/soak', text=True).split()
 
 
+def lab_exercises():
+    return [file.parent.name.split('-', 1)[1] for file in TOP.glob('exercises/*/exercise.ini')
+            if re.search(r'^place = .*\blab\b', file.read_text(), re.M)]
+
+
 def commands():
     """Maps PLACE/NAME to its command, which runs in the top folder."""
     found = {}
     for name in shell_cases('tests/lab/labcase*.sh'):
         name = name.replace('_', '-')
         found[f'lab/{name}'] = f'sh tests/lab/labcase.sh {LAB_AFTER.get(name, "")} {name}'
+    for name in lab_exercises():
+        found[f'lab/exercise-{name}'] = \
+            f'BASCULE_STARTS="$BASCULE_TEST_CACHE/starts" ./bascule exercise prove --world=lab --verbose {name}'
     for name in shell_cases('tests/windows/win*.sh', 'tests/windows/winmodel.test'):
         found[f'model/{name}'] = f'tests/windows/winmodel.test {name}'
     for name in bed_cases('soak'):
