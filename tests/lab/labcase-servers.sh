@@ -171,3 +171,45 @@ case_servers()
 	wants 'all paths are up' 300 paths_up 8
 	did 'a check finds nothing to do' cluster check
 }
+
+# NODE DEVICE: judges the node's last fencing in the logs
+fenced_by()
+{
+	for node in hv-1 hv-2; do on $node 'journalctl -o short-unix -t pacemaker-fenced'; done | sort -n >"$tmp/fencings"
+	grep "Operation '\(reboot\|off\)' .*targeting $1 using .* returned 0" "$tmp/fencings" | tail -n 1 >"$tmp/last"
+	if grep -q "using [^ ]*$2" "$tmp/last"; then ok "$2 has fenced $1"; else not_ok "$2 has fenced $1" "$tmp/fencings"; fi
+}
+
+# After `servers`: each cable is pulled, and each node loses its power while it runs the guest.
+case_servers_failures()
+{
+	cables_pull
+	for round in 1 2; do
+		power_drill "power cut $round"
+		fenced_by "$victim" bmc
+	done
+	wants 'all paths are up again' 300 paths_up 8
+	counts 'the guest counts'
+}
+
+# NODE: does what the drill asks of a person.
+plug_by_hand()
+{
+	until_so 300 grep -q 'drill started' "$tmp/out" || return
+	BASCULE_LAB_BMC=unplugged "$BASCULE" lab power "$1" off
+	until_so 900 grep -q 'restoring normal operation' "$tmp/out"
+	lab power "$1" on
+}
+
+# After `servers`: the BMC loses its power with its node, which leaves the fencing to SBD.
+case_power_hand()
+{
+	wants 'the guest answers steadily' 600 steady
+	: >"$tmp/out"
+	plug_by_hand "$at" &
+	person=$!
+	drilled power:hand "$at" --confirm="$at"
+	wait $person
+	fenced_by "$at" fencing
+	counts 'the guest counts'
+}

@@ -55,6 +55,17 @@ case_rolling()
 	rolling_ends
 }
 
+case_reboot()
+{
+	old_boot=$(on "$at" 'cat /proc/sys/kernel/random/boot_id')
+	did "the guest's node is rebooted" cluster reboot "$at" --yes
+	sed 's/^/# /' "$tmp/out"
+	is 'it has restarted' "$(on "$at" 'cat /proc/sys/kernel/random/boot_id' | grep -cv "$old_boot")" 1
+	is 'nobody was fenced' "$(fenced)" "$first_fenced"
+	guest_never_restarted
+	did 'status ends with 0' cluster status
+}
+
 # Another admin host has a state folder of its own. It has to wait until the lease of the killed run has ended.
 rolling_elsewhere()
 {
