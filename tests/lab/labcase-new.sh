@@ -13,6 +13,9 @@ case_new()
 	is 'all interfaces are as they were' "$(new_interfaces)" "$new_before"
 	is 'it has found the three networks' "$(grep -c '^\[network' "$file")" 3
 	is 'by testing the cables' "$(grep -c 'was not tested\|Crossed' "$file")" 0
+	echo 'chap.nas = Practice.2026' >>"$cases/secrets"
 	did 'apply builds the cluster' cluster apply --yes
+	is 'the nodes have logged in with CHAP' \
+		"$(for node in hv-1 hv-2; do on $node 'cat /sys/class/iscsi_session/*/username'; done | xargs)" 'cluster-1 cluster-1'
 	did 'and a check finds nothing to do' cluster check
 }
