@@ -169,7 +169,7 @@ survey_facts()
 	survey_row host system "$(sed -n 's/^PRETTY_NAME="\(.*\)"/\1/p' /etc/os-release)"
 	read -r _ value _ </proc/meminfo
 	survey_row host memory $((value * 1024))
-	survey_row host disk_free "$(df -B1 --output=avail /srv 2>/dev/null | sed -n '2s/ //gp')"
+	survey_row host disk_free "$(df -B1 --output=avail /srv 2>/dev/null | sed '1d; s/ //g')"
 	! grep -Eqw 'vmx|svm' /proc/cpuinfo || survey_row host virtualization yes
 	! grep -qw hypervisor /proc/cpuinfo || survey_row host guest yes
 	# Debian's package installs an example configuration, whose cluster is called debian.

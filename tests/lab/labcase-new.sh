@@ -13,6 +13,7 @@ case_new()
 	is 'all interfaces are as they were' "$(new_interfaces)" "$new_before"
 	is 'it has found the three networks' "$(grep -c '^\[network' "$file")" 3
 	is 'by testing the cables' "$(grep -c 'was not tested\|Crossed' "$file")" 0
+	says 'the LUN fits the storage server' 'Half of the free disk space' "$file"
 	echo 'chap.nas = Practice.2026' >>"$cases/secrets"
 	did 'apply builds the cluster' cluster apply --yes
 	is 'the nodes have logged in with CHAP' \
