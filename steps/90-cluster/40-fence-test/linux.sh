@@ -57,13 +57,34 @@ fence_waits()
 	all_online && fence_last && fence_reset
 }
 
+fence_device_elsewhere()
+{
+	cluster_look || return
+	case $started in
+	*" fencing@$node_name "*) return 1 ;;
+	*' fencing@'*) ;;
+	*) return 1 ;;
+	esac
+}
+
+# Pacemaker's fencer waits 10 s for the CIB when it starts. If that was too short, it knows only the devices that are
+# started on its node. This node would then be asked to fence itself, which nobody can confirm.
+fence_device_leave()
+{
+	! fence_device_elsewhere || return 0
+	fence_standby --update on || return
+	until_settled $fence_mount_wait fence_device_elsewhere && return
+	fence_standby --delete
+	fail busy "$node_name" fencing
+}
+
 # The order is given a moment after this job has ended, so that its end is heard; the engine is told
 # to expect a restart, but it is the cluster that makes it.
 apply()
 {
 	cluster_nodes
 	until_settled 300 all_online || fail alone "${members# }" || return
-	fence_drain || return
+	fence_drain && fence_device_leave || return
 	proof_file fence-asked
 	mkdir -p "${proof%/*}"
 	cat /proc/sys/kernel/random/boot_id >"$proof" && sync "$proof"
