@@ -16,7 +16,8 @@ case_new()
 	says 'the LUN fits the storage server' 'Half of the free disk space' "$file"
 	echo 'chap.nas = Practice.2026' >>"$cases/secrets"
 	did 'apply builds the cluster' cluster apply --yes
-	is 'the nodes have logged in with CHAP' \
-		"$(for node in hv-1 hv-2; do on $node 'cat /sys/class/iscsi_session/*/username'; done | xargs)" 'cluster-1 cluster-1'
+	for node in hv-1 hv-2; do
+		is "$node has logged in with CHAP" "$(on $node 'cat /sys/class/iscsi_session/*/username')" cluster-1
+	done
 	did 'and a check finds nothing to do' cluster check
 }

@@ -175,9 +175,14 @@ case_servers()
 # NODE DEVICE: judges the node's last fencing in the logs
 fenced_by()
 {
-	for node in hv-1 hv-2; do on $node 'journalctl -o short-unix -t pacemaker-fenced'; done | sort -n >"$tmp/fencings"
+	for node in hv-1 hv-2; do on $node 'journalctl -o short-unix -t pacemaker-fenced'; done |
+		sort -n >"$tmp/fencings"
 	grep "Operation '\(reboot\|off\)' .*targeting $1 using .* returned 0" "$tmp/fencings" | tail -n 1 >"$tmp/last"
-	if grep -q "using [^ ]*$2" "$tmp/last"; then ok "$2 has fenced $1"; else not_ok "$2 has fenced $1" "$tmp/fencings"; fi
+	if grep -q "using [^ ]*$2" "$tmp/last"; then
+		ok "$2 has fenced $1"
+	else
+		not_ok "$2 has fenced $1" "$tmp/fencings"
+	fi
 }
 
 # After `servers`: each cable is pulled, and each node loses its power while it runs the guest.
