@@ -87,6 +87,26 @@ table_head(const struct table *t, size_t earlier)
 	t->line(t->ctx, true, str_text(&line));
 }
 
+static bool
+phase_is(const struct drill_view *v, size_t i, enum drill_phase_id id)
+{
+	return i < v->nphases && v->phases[i].id == id;
+}
+
+/* A restarted VM may answer before the cluster reports that it runs. Its answer then includes its start. */
+static int64_t
+phase_predicted(const struct drill_view *v, size_t i)
+{
+	const int64_t *ms = v->predicted.phase_ms;
+	bool restarts = !strcmp(v->predicted.nonce, "new") && ms[PHASE_START] >= 0 && ms[PHASE_ANSWER] >= 0;
+
+	if (restarts && phase_is(v, i, PHASE_ANSWER) && phase_is(v, i + 1, PHASE_START))
+		return ms[PHASE_START] + ms[PHASE_ANSWER];
+	if (restarts && i && phase_is(v, i - 1, PHASE_ANSWER) && phase_is(v, i, PHASE_START))
+		return -1;
+	return v->phases[i].id < PHASE_OTHER ? ms[v->phases[i].id] : -1;
+}
+
 void
 drill_table(const struct drill_view *v, struct journal *journal,
 	    void (*line)(void *ctx, bool head, const char *text), void *ctx)
@@ -109,8 +129,7 @@ drill_table(const struct drill_view *v, struct journal *journal,
 
 		str_add(&title, "  ");
 		text_clean(&title, raw, strlen(raw), false);
-		table_row(&t, str_text(&title), p->took_ms,
-			  p->id < PHASE_OTHER ? v->predicted.phase_ms[p->id] : -1, NO_CELL);
+		table_row(&t, str_text(&title), p->took_ms, phase_predicted(v, i), NO_CELL);
 	}
 	str_addf(&lost, P_("%llu of %llu probe lost", "%llu of %llu probes lost", v->after->sent),
 		 (unsigned long long)v->after->lost, (unsigned long long)v->after->sent);

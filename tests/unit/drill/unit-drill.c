@@ -9,6 +9,7 @@
 #include "engine/drill/drillpriv.h"
 #include "engine/drill/measure.h"
 #include "engine/journal/journaldrill.h"
+#include "engine/view/drilltable.h"
 #include "engine/view/wording.h"
 #include "tests/support/tiny.h"
 
@@ -316,6 +317,44 @@ test_phase_reported_late(void **state)
 	assert_int_equal(d.phases.at[1].took_ms, 27000);
 	assert_int_equal(d.phases.at[2].took_ms, 5000);
 	vec_free(&d.phases);
+}
+
+static void
+keep_phase_row(void *ctx, bool head, const char *text)
+{
+	(void)head;
+	for (const char *c = text; strstr(text, "VM") && *c; c++)
+		if (*c != ' ' || c[1] != ' ')
+			str_addf(ctx, "%c", *c);
+}
+
+static void
+assert_phase_rows(const char *nonce, int64_t start_ms, int64_t answer_ms, const char *expected)
+{
+	struct step step = { 0 };
+	struct task task = { .step = &step };
+	struct drill d = { .loop = loop, .task = &task, .fault = FAULT_BEGUN };
+	struct drill_view v;
+	CLEAN_STR rows = STR_INIT(256);
+
+	str_put(d.predicted.nonce, sizeof d.predicted.nonce, nonce);
+	d.predicted.phase_ms[PHASE_START] = 20000;
+	d.predicted.phase_ms[PHASE_ANSWER] = 10000;
+	drill_phase_add(&d, "start", "n2", start_ms);
+	drill_phase_add(&d, "answer", "", answer_ms);
+	drill_view(&d, &v);
+	drill_table(&v, NULL, keep_phase_row, &rows);
+	assert_string_equal(str_text(&rows), expected);
+	vec_free(&d.phases);
+}
+
+static void
+test_predictions_follow_the_order(void **state)
+{
+	(void)state;
+	assert_phase_rows("new", 21000, 33000, " VM running 21 s 20 s VM responds again 12 s 10 s");
+	assert_phase_rows("new", 45000, 33000, " VM responds again 33 s 30 s VM running 12 s -");
+	assert_phase_rows("same", 45000, 33000, " VM responds again 33 s 10 s VM running 12 s 20 s");
 }
 
 static void
@@ -641,6 +680,8 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(test_drill_passes, world_setup, world_teardown),
+		cmocka_unit_test_setup_teardown(test_predictions_follow_the_order, world_setup,
+						world_teardown),
 		cmocka_unit_test_setup_teardown(test_phase_reported_late, world_setup,
 						world_teardown),
 		cmocka_unit_test_setup_teardown(test_drill_too_long, world_setup, world_teardown),
