@@ -71,6 +71,7 @@ case_runbook()
 		*) did "block ${block##*/}" runbook_type "$block" "${block##*.}" ;;
 		esac
 	done
+	sssd_hurry
 	if until_so 600 runbook_accepted; then ok 'check --by-hand accepts it'; else
 		not_ok 'check --by-hand accepts it' "$tmp/out"
 	fi

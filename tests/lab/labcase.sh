@@ -219,9 +219,22 @@ begin()
 	wants 'the cluster is whole' 900 whole
 }
 
+# On Debian 13, sssd gives its provider 7 s to start. On a slow host, the guest's node misses that at every attempt,
+# unless sssd comes first.
+sssd_hurry()
+{
+	for node in hv-1 hv-2; do
+		[ "$(on $node 'systemctl is-active sssd')" = activating ] || continue
+		on $node 'systemctl set-property --runtime sssd.service CPUWeight=10000'
+		wants "sssd has started on $node" 900 on $node 'systemctl -q is-active sssd'
+		on $node 'systemctl set-property --runtime sssd.service CPUWeight='
+	done
+}
+
 # How things are before a case: where the guest runs ($at), where not ($peer), and what must not change.
 before_case()
 {
+	sssd_hurry
 	count_start
 	counts 'the guest counts'
 	at=$(runs_on)
