@@ -11,10 +11,10 @@ UNRECORDED = '†'
 EVIDENCE = {
     'build a cluster': ('flow', 'upgrade', 'tutorial_*'),
     'create a domain': ('tutorial existing-domain', 'controllers', 'oldest existing'),
-    'drills': ('flow debian-12 live panic partition-heartbeat split', 'drills', 'drills'),
+    'drills': ('flow debian-12 power-hand live panic partition partition-heartbeat split', 'drills', 'drills'),
     '`status`': ('operate-drain operate-stop operate-restart operate-shutdown operate-node-off',
                  'drain restarts paused-stop silent-shutdown libvirt-down', 'operate'),
-    '`why`': ('rolling', 'journald-restart update', 'why update'),
+    '`why`': ('rolling reboot', 'journald-restart update keys', 'why update away'),
     '`shutdown --deadline`': ('', 'ups-shutdown', 'operate'),
     'a migration that fails': ('cancelled', 'failed-migration', 'operate'),
     'slow storage': ('throttled sbd-timers', 'slow-lun', ''),
