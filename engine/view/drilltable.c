@@ -93,12 +93,13 @@ phase_is(const struct drill_view *v, size_t i, enum drill_phase_id id)
 	return i < v->nphases && v->phases[i].id == id;
 }
 
-/* A restarted VM may answer before the cluster reports that it runs. Its answer then includes its start. */
+/* A restarted VM may answer before its start is reported. Its answer then includes its start. */
 static int64_t
 phase_predicted(const struct drill_view *v, size_t i)
 {
 	const int64_t *ms = v->predicted.phase_ms;
-	bool restarts = !strcmp(v->predicted.nonce, "new") && ms[PHASE_START] >= 0 && ms[PHASE_ANSWER] >= 0;
+	bool restarts = !strcmp(v->predicted.nonce, "new") && ms[PHASE_START] >= 0 &&
+			ms[PHASE_ANSWER] >= 0;
 
 	if (restarts && phase_is(v, i, PHASE_ANSWER) && phase_is(v, i + 1, PHASE_START))
 		return ms[PHASE_START] + ms[PHASE_ANSWER];

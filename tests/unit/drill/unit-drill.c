@@ -354,7 +354,8 @@ test_predictions_follow_the_order(void **state)
 	(void)state;
 	assert_phase_rows("new", 21000, 33000, " VM running 21 s 20 s VM responds again 12 s 10 s");
 	assert_phase_rows("new", 45000, 33000, " VM responds again 33 s 30 s VM running 12 s -");
-	assert_phase_rows("same", 45000, 33000, " VM responds again 33 s 10 s VM running 12 s 20 s");
+	assert_phase_rows("same", 45000, 33000,
+			  " VM responds again 33 s 10 s VM running 12 s 20 s");
 }
 
 static void
