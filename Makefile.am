@@ -86,7 +86,7 @@ libengine_model_a_SOURCES = \
 	engine/model/wish.c engine/model/wish.h
 
 libengine_port_a_SOURCES = \
-	engine/port/ask.h \
+	engine/port/ask.c engine/port/ask.h \
 	engine/port/guest.c engine/port/guest.h \
 	engine/port/lab.h \
 	engine/port/ping.h \
@@ -656,7 +656,7 @@ liblinear_a_SOURCES = \
 	linear/linear-chapters.c \
 	linear/linear-cockpit.c linear/linear-cockpit.h \
 	linear/linear-drill.c \
-	linear/linear-exercise.c \
+	linear/linear-exercise.c linear/linear-exercise.h \
 	linear/linear-luns.c \
 	linear/linear-map.c \
 	linear/linear-new.c \

@@ -30,6 +30,7 @@
 #include "engine/run/lunprobe.h"
 #include "engine/run/whatifcheck.h"
 #include "engine/view/advice.h"
+#include "linear/linear-exercise.h"
 #include "linear/linear.h"
 #include "revision.h"
 #include "screens/screens.h"
@@ -171,6 +172,7 @@ wizard_run_front(const struct options *o)
 		.faults = o->faults,
 		.speed = o->speed >= 0 ? (unsigned)o->speed : o->shot ? 0 : WIZARD_SPEED,
 		.sequel = &sequel,
+		.sandbox = screen_demo_sandbox,
 		.simulate = o->demo,
 		.cockpit = o->watch,
 		.shot = o->shot,
@@ -374,6 +376,7 @@ main(int argc, char **argv)
 	umask(077);
 	signal(SIGPIPE, SIG_IGN);
 	signal(SIGXFSZ, SIG_IGN); /* a file over its limit is an error of write(), not our end */
+	verbs_supply_exercise(&exercise_verb);
 	verb_first(argc, argv);
 	argc = globals_take(&g, argc, argv);
 	errors_json(options_have(argc, argv, "--json"));

@@ -488,3 +488,10 @@ loop_stop(struct loop *l)
 {
 	l->stop = true;
 }
+
+void
+loop_leave(void *loop, int code)
+{
+	(void)code;
+	loop_stop(loop);
+}

@@ -24,3 +24,11 @@ notes_add(struct notes *notes, int line, const char *hint, const char *fmt, ...)
 	if (notes->fn)
 		notes->fn(notes->ctx, notes->path ? 0 : line, &err);
 }
+
+void
+note_keep_first(void *err, int line, const struct err *why)
+{
+	(void)line;
+	if (!((struct err *)err)->code)
+		*(struct err *)err = *why;
+}

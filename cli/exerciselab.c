@@ -35,7 +35,7 @@ machines_use(const struct teaching *t, const char *machine)
 {
 	static const struct exercise any = { .dir = "", .id = "" };
 	struct err err = { 0 };
-	struct stage *s = stage_new(t->sv, &any, &(struct deal){ .place = PLACE_LAB }, stage_mistake_keep, &err);
+	struct stage *s = stage_new(t->sv, &any, &(struct deal){ .place = PLACE_LAB }, note_keep_first, &err);
 	if (!s)
 		return exercise_failed(&err);
 	int code = machine ? practice_shell(&s->practice, machine, &err) : stage_stop(s, &err);

@@ -6,6 +6,8 @@
 #include "cli/options.h"
 #include "engine/exercise/tutor.h"
 
+extern const struct verb_entry exercise_verb;
+
 struct teaching {
 	const struct services *sv;
 	const struct options *o;

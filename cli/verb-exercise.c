@@ -167,7 +167,7 @@ static const struct option_row exercise_options[] = {
 	{ 0 },
 };
 
-const struct verb_entry verb_exercise = {
+const struct verb_entry exercise_verb = {
 	.name = "exercise",
 	.args = N_("[list|start|answer|prove|exam|report …]"),
 	.help = N_("guided exercises, simulated or on lab VMs"),

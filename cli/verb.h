@@ -31,6 +31,8 @@ struct verb_entry {
 };
 
 const struct verb_entry *const *verbs(void); /* ends with NULL */
+/* `exercise` is defined in training/, which nothing but bascule.c may call. */
+void verbs_supply_exercise(const struct verb_entry *v);
 /* The options of `bascule [FILE]`. It is not in verbs() and has no run(): bascule.c starts it. */
 extern const struct verb_entry verb_wizard;
 

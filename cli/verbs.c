@@ -10,8 +10,8 @@
 #include "cli/verb-operate.h"
 
 /* The commands in the order of --help, with their group and the arguments of an example. Each is
- * defined in a file of its own. The actions follow `status`. */
-#define VERBS(X) \
+ * defined in a file of its own, or SUPPLIED by bascule.c. The actions follow `status`. */
+#define VERBS(X, SUPPLIED) \
 	X(new, BUILD, "root@192.0.2.11 root@192.0.2.12 --portal=192.0.2.20") \
 	X(adopt, BUILD, "root@192.0.2.11") \
 	X(nas, BUILD, "my.ini") \
@@ -35,7 +35,7 @@
 	X(doctor, REPAIR, "my.ini") \
 	X(probe, REPAIR, "192.0.2.20") \
 	X(demo, UNLISTED, "--lang=fr") \
-	X(exercise, LEARN, "list") \
+	SUPPLIED(exercise, LEARN, "list") \
 	X(lab, LEARN, "status") \
 	X(example, LEARN, "three-nodes >my.ini") \
 	X(explain, LEARN, "luns/format") \
@@ -46,7 +46,14 @@
 #define DECLARE(name, group, example) extern const struct verb_entry verb_##name;
 #define LIST(name, group, example) &verb_##name,
 #define HELP(name, group, example) { &verb_##name, GROUP_##group, example },
-VERBS(DECLARE)
+#define RESERVE(id, group, example) static struct verb_entry verb_##id = { .name = #id };
+VERBS(DECLARE, RESERVE)
+
+void
+verbs_supply_exercise(const struct verb_entry *v)
+{
+	verb_exercise = *v;
+}
 
 enum group {
 	GROUP_BUILD, GROUP_VM, GROUP_NODE, GROUP_CLUSTER, GROUP_BACKUPS, GROUP_REPAIR, GROUP_LEARN,
@@ -96,7 +103,7 @@ action_help(const struct verb_entry *v)
 static struct verb_help
 help_of(const struct verb_entry *v)
 {
-	static const struct verb_help fixed[] = { VERBS(HELP) };
+	static const struct verb_help fixed[] = { VERBS(HELP, HELP) };
 
 	for (size_t i = 0; i < sizeof fixed / sizeof *fixed; i++)
 		if (fixed[i].verb == v)
@@ -107,7 +114,7 @@ help_of(const struct verb_entry *v)
 const struct verb_entry *const *
 verbs(void)
 {
-	static const struct verb_entry *const fixed[] = { VERBS(LIST) NULL };
+	static const struct verb_entry *const fixed[] = { VERBS(LIST, LIST) NULL };
 	static VEC(const struct verb_entry *) all;
 
 	if (all.n)

@@ -1,6 +1,6 @@
 /* Exercises as sentences and questions, one at a time: for screen readers, serial lines and logs.
  */
-#include "linear/linear.h"
+#include "linear/linear-exercise.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -5,6 +5,7 @@
 #include "base/nls.h"
 #include "engine/model/typed.h"
 #include "wizard/change.h"
+#include "wizard/vmguide.h"
 
 static void
 field_ask(struct linear *l)

@@ -2,12 +2,9 @@
 #ifndef LINEAR_LINEAR_H
 #define LINEAR_LINEAR_H
 
-#include "wizard/exercise-session.h"
 #include "wizard/wizard.h"
 
 /* From the first question to the last; reads stdin, writes stdout. An exit code. */
 int linear_main(const struct wizard_setup *setup);
-/* The same for the guided exercises. */
-int exercise_linear(const struct exercise_setup *setup);
 
 #endif

@@ -4,7 +4,6 @@
 #include "base/nls.h"
 #include "base/paths.h"
 #include "screens/cockpitscreen.h"
-#include "screens/exercisescreens.h"
 #include "tui/list.h"
 #include "wizard/demo.h"
 
@@ -14,7 +13,6 @@ struct demoscreen {
 	struct screen screen;
 	struct wizard *w;
 	struct list list;
-	struct exercise_session sandbox; /* without a course or a logbook */
 };
 
 static size_t
@@ -48,20 +46,6 @@ row_name(void *ctx, size_t row, struct str *out)
 }
 
 static void
-sandbox_show(struct demoscreen *s)
-{
-	struct wizard *w = s->w;
-
-	wizard_close(w);
-	s->sandbox = (struct exercise_session){
-		.loop = w->loop, .app = w->app, .tutor.sv = w->setup.sv,
-		.course.hyperv = w->demo_platform == PLATFORM_HYPERV,
-	};
-	exercise_badge(&s->sandbox);
-	screen_sandbox(&s->sandbox);
-}
-
-static void
 scene_show(struct wizard *w, enum demo_scene scene)
 {
 	app_say(w->app, ROLE_ACCENT, "%s", _("Preparing the simulated cluster..."));
@@ -72,7 +56,7 @@ scene_show(struct wizard *w, enum demo_scene scene)
 
 	if (!path)
 		return;
-	if (wizard_open(w, path, WORLD_SIMULATED, stage_mistake_keep, &err, &err)) {
+	if (wizard_open(w, path, WORLD_SIMULATED, note_keep_first, &err, &err)) {
 		wizard_error(w, &err);
 		return;
 	}
@@ -103,7 +87,7 @@ demo_key(struct screen *screen, const struct key *k)
 	else if (row == PLATFORM_ROW)
 		demo_platform_switch(w);
 	else if (row == DEMO_BREAK)
-		sandbox_show(s);
+		w->setup.sandbox(w);
 	else
 		scene_show(w, (enum demo_scene)row);
 	return true;

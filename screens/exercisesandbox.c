@@ -227,3 +227,17 @@ screen_sandbox(struct exercise_session *t)
 	app_push(t->app, &s->screen);
 	clock_set(s);
 }
+
+void
+screen_demo_sandbox(struct wizard *w)
+{
+	static struct exercise_session session; /* without a course or a logbook */
+
+	wizard_close(w);
+	session = (struct exercise_session){
+		.loop = w->loop, .app = w->app, .tutor.sv = w->setup.sv,
+		.course.hyperv = w->demo_platform == PLATFORM_HYPERV,
+	};
+	exercise_badge(&session);
+	screen_sandbox(&session);
+}

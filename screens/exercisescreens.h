@@ -5,6 +5,7 @@
 #include "engine/exercise/scene.h"
 #include "tui/form.h"
 #include "wizard/exercise-session.h"
+#include "wizard/wizard.h"
 
 /* Runs the course, from the list of exercises to the end. Returns an exit code. */
 int exercise_main(const struct exercise_setup *setup);
@@ -15,6 +16,8 @@ void exercise_badge(struct exercise_session *t);
 void screen_exercise(struct exercise_session *t);
 /* The sandbox: that of the open exercise, or a free one if none is open. */
 void screen_sandbox(struct exercise_session *t);
+/* A free sandbox above the wizard's screens. */
+void screen_demo_sandbox(struct wizard *w);
 /* The form of the open exercise. */
 void screen_exercise_settings(struct exercise_session *t);
 /* The same above the panel of its chapter. */

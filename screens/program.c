@@ -9,6 +9,7 @@
 #include "engine/view/wording.h"
 #include "wizard/change.h"
 #include "wizard/drills.h"
+#include "wizard/vmguide.h"
 #include "wizard/wizardcockpit.h"
 #include "screens/cockpitscreen.h"
 #include "screens/screens.h"

@@ -5,6 +5,7 @@
 #include "tui/dialog.h"
 #include "tui/formdialog.h"
 #include "wizard/change.h"
+#include "wizard/vmguide.h"
 
 static void
 setting_get(const struct form_field *f, struct str *out)

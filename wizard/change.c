@@ -11,6 +11,7 @@
 #include "engine/view/wording.h"
 #include "wizard/cockpit.h"
 #include "wizard/examples.h"
+#include "wizard/vmguide.h"
 
 enum { FILE_MAX = 4 << 20, FAILURES_SHOWN = 3, CHECK_LASTS_MS = 30 * 1000 };
 

@@ -4,10 +4,14 @@
 #ifndef WIZARD_COCKPIT_H
 #define WIZARD_COCKPIT_H
 
+#include "engine/action/newvm.h"
 #include "engine/action/update.h"
 #include "engine/status/incident.h"
+#include "engine/view/lines.h"
+#include "engine/view/view.h"
+#include "tui/app.h"
+#include "wizard/frozen.h"
 #include "wizard/trend.h"
-#include "wizard/vmguide.h"
 
 enum { COCKPIT_SAMPLES = 24, COCKPIT_TEXT_MAX = 256 * 1024 };
 

@@ -6,7 +6,6 @@
 #include "base/nls.h"
 #include "base/paths.h"
 #include "engine/action/flow.h"
-#include "engine/exercise/stage.h"
 #include "engine/view/explain.h"
 #include "wizard/drills.h"
 
@@ -69,7 +68,7 @@ example_copy_as(const struct services *sv, enum platform platform, bool site, co
 	if (file_read(example, &text, err) || file_write(path, text.s, text.len, 0644, err))
 		return err->code;
 	model_init(&m);
-	if (!sv->inventory_read(&m, path, stage_mistake_keep, err)) {
+	if (!sv->inventory_read(&m, path, note_keep_first, err)) {
 		snprintf(m.cluster.name, sizeof m.cluster.name, "demo-%s", platform_id(platform));
 		sv->inventory_write(&m, path, err);
 	}
@@ -80,8 +79,8 @@ example_copy_as(const struct services *sv, enum platform platform, bool site, co
 static void
 action_run(struct workspace *ws, const struct action_request *request)
 {
-	const struct action_front front = { .ws = ws, .asker.fn = stage_yes };
-	const struct operation_hooks hooks = { .done = stage_over, .ctx = ws->loop };
+	const struct action_front front = { .ws = ws, .asker.fn = ask_yes };
+	const struct operation_hooks hooks = { .done = loop_leave, .ctx = ws->loop };
 	struct operation *op = operation_start(&front, request, &hooks);
 
 	loop_run(ws->loop);
@@ -106,17 +105,17 @@ vms_spread(struct workspace *ws)
 static void
 cluster_build(struct workspace *ws, struct err *err)
 {
-	const struct asker asker = { .fn = stage_yes };
+	const struct asker asker = { .fn = ask_yes };
 	const struct run_opts opts = { .mode = MODE_APPLY, .world = WORLD_SIMULATED,
 				       .pins_path = ws->pins };
 	const struct sink sink = { journal_event, ws->journal };
 
-	if (workspace_catalog(ws, stage_mistake_keep, err) ||
-	    workspace_plan(ws, &(struct selection){ 0 }, stage_mistake_keep, err))
+	if (workspace_catalog(ws, note_keep_first, err) ||
+	    workspace_plan(ws, &(struct selection){ 0 }, note_keep_first, err))
 		return;
 	struct run *r = run_new(ws->loop, ws->plan, ws->sv, &asker, &opts, &sink, 1);
 
-	run_start(r, stage_over, ws->loop);
+	run_start(r, loop_leave, ws->loop);
 	loop_run(ws->loop);
 	if (run_code(r))
 		err_set(err, E_STEP, _("the demo's cluster could not be built"));
@@ -135,7 +134,7 @@ machines_make(const struct services *sv, const char *path, bool built, struct er
 
 	workspace_init(&ws, sv, NULL);
 	loop_clock_virtual(ws.loop, 0);
-	if (!workspace_read(&ws, path, stage_mistake_keep, err) &&
+	if (!workspace_read(&ws, path, note_keep_first, err) &&
 	    !workspace_world(&ws, WORLD_SIMULATED, err) && !workspace_record(&ws, err)) {
 		const struct world_setup setup = { .world = WORLD_SIMULATED,
 						   .folder = ws.home.machines, .anew = true };
@@ -189,6 +188,6 @@ demo_answers(const struct wizard *w, const struct ask *question, ask_answer_fn a
 {
 	if (!w->unattended || w->ws.world != WORLD_SIMULATED)
 		return false;
-	stage_yes(NULL, question, answer, ctx);
+	ask_yes(NULL, question, answer, ctx);
 	return true;
 }

@@ -66,7 +66,7 @@ exercise_sandbox_open(const struct exercise_session *t, struct sandbox *ret, str
 		practice_file(t->course.hyperv ? PLACE_MODEL : PLACE_SIMULATED);
 	struct workspace ws;
 	workspace_init(&ws, t->tutor.sv, NULL);
-	int code = workspace_read(&ws, example, stage_mistake_keep, err);
+	int code = workspace_read(&ws, example, note_keep_first, err);
 	if (!code)
 		sandbox_init(ret, &ws.model);
 	workspace_done(&ws);

@@ -6,8 +6,6 @@
 #include "engine/action/newvm.h"
 #include "wizard/wizard.h"
 
-enum vm_purpose { VM_NEW, VM_EDIT, VM_GROW, VM_MOVE };
-
 struct vm_source {
 	const char *key;      /* install, image or export; "" = no source */
 	char path[PATH_SIZE]; /* "" = it is typed */

@@ -48,6 +48,7 @@ struct wizard_setup {
 	const struct services *sv;
 	struct term_setup term;
 	struct sequel *sequel; /* is filled in */
+	void (*sandbox)(struct wizard *w); /* opens the demo's sandbox */
 	const char *file;   /* the cluster file to begin with; NULL = Welcome */
 	enum world world;   /* of that file */
 	bool world_given;   /* --world is lab or simulated: "New cluster" does not ask */

@@ -6,6 +6,7 @@
 #include "base/nls.h"
 #include "wizard/change.h"
 #include "wizard/pings.h"
+#include "wizard/vmguide.h"
 
 /* ---- the map ---- */
 

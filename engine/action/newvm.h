@@ -4,6 +4,9 @@
 
 #include "engine/action/flow.h"
 
+/* What the panel of a VM is opened for. */
+enum vm_purpose { VM_NEW, VM_EDIT, VM_GROW, VM_MOVE };
+
 struct newvm_room {
 	const char *lun;              /* with the most free space; "" = none can take the VM */
 	uint64_t lun_free, node_free; /* bytes; 0 = unknown */

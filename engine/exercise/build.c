@@ -97,7 +97,7 @@ question_answer(void *attempt, const struct ask *question, ask_answer_fn answer,
 		return;
 	}
 	b->erased |= question->type == ASK_NAME;
-	stage_yes(NULL, question, answer, ctx);
+	ask_yes(NULL, question, answer, ctx);
 }
 
 static const struct chapter *
@@ -118,7 +118,7 @@ machines_enter(struct stage *s, const char *faults, struct err *err)
 	const struct selection steps = { .through = s->ex->start ? s->ex->panel : NULL };
 	const struct quorum wanted = s->ws.model.quorum;
 
-	if (workspace_plan(&s->ws, &steps, stage_mistake_keep, err))
+	if (workspace_plan(&s->ws, &steps, note_keep_first, err))
 		return err->code;
 	s->ws.model.quorum = s->work->build.quorum;
 	stage_enter(s, faults, err);
@@ -205,7 +205,7 @@ attempt_run(struct attempt *a, enum run_mode mode)
 	struct run *r = run_new(s->ws.loop, s->ws.plan, s->ws.sv, &asker, &opts, sinks, 3);
 
 	*b->wants_name = '\0';
-	run_start(r, stage_over, s->ws.loop);
+	run_start(r, loop_leave, s->ws.loop);
 	loop_run(s->ws.loop);
 	b->succeeded = mode == MODE_APPLY && run_code(r) == EXIT_DONE;
 	model_done(&b->applied);

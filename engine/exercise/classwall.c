@@ -48,7 +48,7 @@ question_add(const struct classroom *c, const struct services *sv, const struct 
 	     struct str *out)
 {
 	struct err err = { 0 };
-	struct stage *s = stage_new(sv, ex, &(struct deal){ 0 }, stage_mistake_keep, &err);
+	struct stage *s = stage_new(sv, ex, &(struct deal){ 0 }, note_keep_first, &err);
 	CLEANUP(freep) char *heading = xasprintf(_("%s: %s"), ex->id, said_text(&a->text));
 	CLEAN_STR text = STR_INIT(2048);
 	struct wall w = { 0 };

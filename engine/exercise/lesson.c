@@ -78,7 +78,7 @@ lesson_commands(const struct stage *s, struct str *out)
 		return out->len > 0;
 	}
 	struct plan *plan = plan_build(&s->ws.model, s->ws.catalog,
-				       &(struct selection){ .only = only }, stage_mistake_keep,
+				       &(struct selection){ .only = only }, note_keep_first,
 				       &(struct err){ 0 });
 	if (!plan)
 		return false;

@@ -102,7 +102,7 @@ starts_prepare(const struct services *sv, enum exercise_place place, struct exer
 	struct builder b = { .plain = { .dir = "", .id = "" } };
 	struct deal deal = { .place = place, .waiting = *waiting };
 	deal.waiting.verbose = true;
-	b.stage = stage_new(sv, &b.plain, &deal, stage_mistake_keep, err);
+	b.stage = stage_new(sv, &b.plain, &deal, note_keep_first, err);
 	if (!b.stage)
 		return err->code;
 	const struct catalog *c = b.stage->ws.catalog;

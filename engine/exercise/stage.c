@@ -29,14 +29,6 @@ stage_note(const struct stage *s, int line, note_fn note, void *ctx, const struc
 	note(ctx, 0, &err);
 }
 
-void
-stage_mistake_keep(void *err, int line, const struct err *why)
-{
-	(void)line;
-	if (!((struct err *)err)->code)
-		*(struct err *)err = *why;
-}
-
 /* Sections of the exercise's own, linux.ini or hyperv.ini, stand behind those of the example. */
 struct addition {
 	struct notes notes;
@@ -283,7 +275,7 @@ stage_reach(struct stage *s, enum run_mode mode,
 	vec_push(&ids, NULL);
 	if (!workspace_world(&s->ws, WORLD_LAB, err))
 		workspace_plan(&s->ws, &(struct selection){ .only = ids.at, .lean = mode == MODE_CHECK },
-			       stage_mistake_keep, err);
+			       note_keep_first, err);
 	vec_free(&ids);
 	return err->code;
 }

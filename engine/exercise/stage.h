@@ -81,12 +81,6 @@ struct stage {
 struct stage *stage_new(const struct services *sv, const struct exercise *ex,
 			const struct deal *deal, note_fn note, void *ctx);
 struct stage *stage_free(struct stage *s); /* returns NULL */
-/* A note_fn that keeps the first mistake in a struct err. */
-void stage_mistake_keep(void *err, int line, const struct err *why);
-/* For the end of a run: stops the loop. */
-void stage_over(void *loop, int code);
-/* Every question of the engine is answered with yes. */
-void stage_yes(void *front, const struct ask *question, ask_answer_fn answer, void *ctx);
 /* Asks the machines; simulated ones with the exercise's faults or once they are mended. */
 int stage_check(struct stage *s, bool mended, struct err *err);
 /* Does the drill, or returns what was measured before. fault: a word of the simulation, "" = none.

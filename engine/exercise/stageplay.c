@@ -122,7 +122,7 @@ drill_do(struct stage *s, const char *drill, const char *fault, ask_fn answer, s
 	if (!stage_enter(s, str_text(&faults), err))
 		d = drill_new(s->ws.loop, s->drills, t, s->ws.sv, &asker, &opts, &sink, 1, err);
 	if (d) {
-		drill_start(d, stage_over, s->ws.loop);
+		drill_start(d, loop_leave, s->ws.loop);
 		stage_wait(s, drill_leave, d, err);
 		drill_read(s, d, p);
 		drill_free(d);
@@ -134,7 +134,7 @@ drill_do(struct stage *s, const char *drill, const char *fault, ask_fn answer, s
 int
 stage_play_here(struct stage *s, const char *drill, struct err *err)
 {
-	const struct asker asker = { .fn = stage_yes };
+	const struct asker asker = { .fn = ask_yes };
 	struct drill_opts opts = { .world = s->ws.world };
 	const struct task *t = drill_named(s, drill, &opts.args, err);
 	if (!t)
@@ -143,7 +143,7 @@ stage_play_here(struct stage *s, const char *drill, struct err *err)
 		drill_new(s->ws.loop, s->drills, t, s->ws.sv, &asker, &opts, NULL, 0, err);
 	if (!d)
 		return err->code;
-	drill_start(d, stage_over, s->ws.loop);
+	drill_start(d, loop_leave, s->ws.loop);
 	loop_run(s->ws.loop);
 	drill_free(d);
 	return 0;
@@ -171,7 +171,7 @@ stage_play(struct stage *s, const char *drill, const char *fault, struct err *er
 	CLEANUP(freep) char *text = xasprintf(_("Running the drill '%s'…"), drill);
 	practice_say(&s->practice, text);
 	*err = (struct err){ 0 };
-	return drill_do(s, drill, fault, stage_yes, p, err) ? NULL : p;
+	return drill_do(s, drill, fault, ask_yes, p, err) ? NULL : p;
 }
 
 /* A drill asks only once its entry conditions hold. */
@@ -179,7 +179,7 @@ static void
 drill_decline(void *front, const struct ask *question, ask_answer_fn answer, void *ctx)
 {
 	if (question->type == ASK_SECRET)
-		stage_yes(front, question, answer, ctx);
+		ask_yes(front, question, answer, ctx);
 	else
 		answer(ctx, NULL);
 }

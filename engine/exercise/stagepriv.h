@@ -18,7 +18,7 @@ int stage_enter(struct stage *s, const char *faults, struct err *err);
 /* One run of the plan: its exit code, or negative and err. */
 int stage_run(struct stage *s, enum run_mode mode, const char *faults, const struct sink *sink,
 	      struct err *err);
-/* Until stage_over(); as practice_wait(). */
+/* Until loop_leave(); as practice_wait(). */
 int stage_wait(struct stage *s, loop_fn stop, void *ctx, struct err *err);
 /* After a setting has changed: forgets the drills, and sets s->invalid. */
 void stage_replan(struct stage *s);

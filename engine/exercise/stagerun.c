@@ -6,9 +6,6 @@
 #include "engine/exercise/work.h"
 #include "engine/plan/label.h"
 
-/* Of the practice domain's administrator. No secret: the manual tells it to every trainee. */
-static const char practice_password[] = "Practice.2026";
-
 bool
 stage_begins_with(const struct stage *s, const struct step *step)
 {
@@ -53,20 +50,6 @@ stage_enter(struct stage *s, const char *faults, struct err *err)
 	return code;
 }
 
-void
-stage_yes(void *front, const struct ask *question, ask_answer_fn answer, void *ctx)
-{
-	(void)front;
-	answer(ctx, question->type == ASK_SECRET ? practice_password : question->expect ? question->expect : "yes");
-}
-
-void
-stage_over(void *loop, int code)
-{
-	(void)code;
-	loop_stop(loop);
-}
-
 int
 stage_wait(struct stage *s, loop_fn stop, void *ctx, struct err *err)
 {
@@ -93,14 +76,14 @@ run_leave(void *run)
 int
 stage_run(struct stage *s, enum run_mode mode, const char *faults, const struct sink *sink, struct err *err)
 {
-	const struct asker asker = { .fn = stage_yes };
+	const struct asker asker = { .fn = ask_yes };
 	const struct run_opts opts = { .mode = mode, .world = s->ws.world, .pins_path = s->pins };
 	int code = stage_enter(s, faults, err);
 	if (s->pins)
 		unlink(s->pins); /* a trainee may make a LUN anew */
 	if (!code) {
 		struct run *r = run_new(s->ws.loop, s->ws.plan, s->ws.sv, &asker, &opts, sink, 1);
-		run_start(r, stage_over, s->ws.loop);
+		run_start(r, loop_leave, s->ws.loop);
 		code = stage_wait(s, run_leave, r, err) ? err->code : run_code(r);
 		values_free(s->now);
 		s->now = values_new();

@@ -191,7 +191,7 @@ tutor_open(struct tutor *t, const struct exercise *ex, struct err *err)
 		err_hint(err, _("Omit --world and --platform."));
 		return E_INPUT;
 	}
-	t->stage = stage_new(t->sv, ex, &deal, stage_mistake_keep, err);
+	t->stage = stage_new(t->sv, ex, &deal, note_keep_first, err);
 	if (!t->stage)
 		return err->code ? err->code : E_INPUT;
 	t->ex = ex;
@@ -404,7 +404,7 @@ tutor_reset(struct tutor *t, struct err *err)
 	/* A prediction is made again with other values. */
 	struct deal deal = t->stage->deal;
 	deal.value = t->progress.round;
-	struct stage *next = stage_new(t->sv, t->ex, &deal, stage_mistake_keep, err);
+	struct stage *next = stage_new(t->sv, t->ex, &deal, note_keep_first, err);
 	if (!next)
 		return err->code;
 	stage_free(t->stage);
@@ -441,7 +441,7 @@ tutor_machines(struct tutor *t, struct err *err)
 		return err_set(err, E_INPUT, _("'%s' cannot be done on these machines"), t->ex->id);
 	if ((t->set = stage_is_set(before)))
 		return 0;
-	t->stage = stage_new(t->sv, t->ex, &deal, stage_mistake_keep, err);
+	t->stage = stage_new(t->sv, t->ex, &deal, note_keep_first, err);
 	if (t->stage && ((t->set = stage_is_set(t->stage)) || !machines_set(t, err))) {
 		stage_free(before);
 		return 0;

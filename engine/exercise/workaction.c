@@ -60,8 +60,8 @@ state_add(struct work *w, const struct status *status)
 struct status *
 work_status(struct stage *s)
 {
-	const struct action_front front = { .ws = &s->ws, .asker = { .fn = stage_yes } };
-	struct steprun *run = status_ask(&front, STATUS_FULL, stage_over, s->ws.loop);
+	const struct action_front front = { .ws = &s->ws, .asker = { .fn = ask_yes } };
+	struct steprun *run = status_ask(&front, STATUS_FULL, loop_leave, s->ws.loop);
 	loop_run(s->ws.loop);
 	struct status *status = status_of(run);
 	steprun_free(run);
@@ -101,7 +101,7 @@ static void
 action_run(struct stage *s, const struct action_front *front,
 	   const struct action_request *request, struct err *err)
 {
-	const struct operation_hooks hooks = { .done = stage_over, .ctx = s->ws.loop };
+	const struct operation_hooks hooks = { .done = loop_leave, .ctx = s->ws.loop };
 	struct operation *op = operation_start(front, request, &hooks);
 	loop_run(s->ws.loop);
 	if (op->err.code)
@@ -127,7 +127,7 @@ update_moved(void *stage, const struct operation *op)
 static void
 update_over(void *stage, int code)
 {
-	stage_over(((struct stage *)stage)->ws.loop, code);
+	loop_leave(((struct stage *)stage)->ws.loop, code);
 }
 
 static void
@@ -166,7 +166,7 @@ why_read(struct stage *s, const struct action_front *front, struct str *out)
 int
 actions_run(struct stage *s, struct err *err)
 {
-	const struct action_front front = { .ws = &s->ws, .asker = { .fn = stage_yes } };
+	const struct action_front front = { .ws = &s->ws, .asker = { .fn = ask_yes } };
 	struct work *w = s->work;
 	if (w->live)
 		s->ws.sv->world_close();

@@ -51,4 +51,7 @@ ask_put(const struct asker *a, const struct ask *question, ask_answer_fn answer,
 	a->fn(a->front, question, answer, ctx);
 }
 
+/* An ask_fn for the demo and the exercises: it agrees to everything, and types every name. */
+void ask_yes(void *front, const struct ask *question, ask_answer_fn answer, void *ctx);
+
 #endif
