@@ -15,20 +15,21 @@ AM_LDFLAGS = $(HARDEN_LDFLAGS) -pthread
 # ---- the layers ---------------------------------------------------------------------
 
 # A library a room. Each list stands from the top to the bottom: a room calls only those behind it.
-engine_libs = libengine-exercise.a libengine-report.a libengine-view.a libengine-action.a \
+engine_libs = libengine-report.a libengine-view.a libengine-action.a \
 	libengine-status.a libengine-journal.a libengine-drill.a libengine-run.a libengine-failover.a \
 	libengine-survey.a libengine-plan.a libengine-port.a libengine-model.a
 backends_libs = libbackends.a libbackends-sim.a libbackends-lab.a libbackends-ssh.a \
 	libbackends-iscsi.a libbackends-file.a libbackends-watch.a
 front_libs = libscreens.a liblinear.a libwizard.a libcli.a
-noinst_LIBRARIES = $(front_libs) $(backends_libs) libtui.a $(engine_libs) libbase.a
+training_libs = libtraining-screens.a libtraining-linear.a libtraining-shared.a \
+	libtraining-cli.a libtraining-file.a libtraining-engine.a
+noinst_LIBRARIES = $(training_libs) $(front_libs) $(backends_libs) libtui.a $(engine_libs) libbase.a
 
 TRANSLATED = bascule.c
 pkglibexec_PROGRAMS =
 include $(srcdir)/base/Makemodule.am
 include $(srcdir)/engine/action/Makemodule.am
 include $(srcdir)/engine/drill/Makemodule.am
-include $(srcdir)/engine/exercise/Makemodule.am
 include $(srcdir)/engine/failover/Makemodule.am
 include $(srcdir)/engine/journal/Makemodule.am
 include $(srcdir)/engine/model/Makemodule.am
@@ -51,11 +52,17 @@ include $(srcdir)/cli/Makemodule.am
 include $(srcdir)/wizard/Makemodule.am
 include $(srcdir)/screens/Makemodule.am
 include $(srcdir)/linear/Makemodule.am
+include $(srcdir)/training/cli/Makemodule.am
+include $(srcdir)/training/engine/Makemodule.am
+include $(srcdir)/training/file/Makemodule.am
+include $(srcdir)/training/linear/Makemodule.am
+include $(srcdir)/training/screens/Makemodule.am
+include $(srcdir)/training/shared/Makemodule.am
 
 bin_PROGRAMS = bascule
 # libssh, libiscsi and SQLite are not here: they are loaded when they are needed. A function that the linker misses
 # belongs in the list of backends/ssh/libssh.h, backends/iscsi/libiscsi.h or engine/journal/libsqlite.h.
-bascule_LDADD = $(front_libs) $(backends_libs) libtui.a $(engine_libs) libbase.a \
+bascule_LDADD = $(training_libs) $(front_libs) $(backends_libs) libtui.a $(engine_libs) libbase.a \
 	$(NCURSES_LIBS) $(INIH_LIBS) $(JANSSON_LIBS) $(BLKID_LIBS) $(ZLIB_LIBS)
 
 # The commit, for `--version`: of a clone, or of a tree that was packed between two releases.

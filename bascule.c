@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "backends/file/exercisefile.h"
+#include "training/file/file.h"
 #include "backends/file/inventory.h"
 #include "backends/iscsi/portalscan.h"
 #include "backends/lab/labops.h"
@@ -21,7 +21,7 @@
 #include "base/nls.h"
 #include "base/str.h"
 #include "cli/current.h"
-#include "cli/exercises.h"
+#include "training/cli/exercises.h"
 #include "cli/options.h"
 #include "cli/session.h"
 #include "cli/verb.h"
@@ -30,11 +30,11 @@
 #include "engine/run/lunprobe.h"
 #include "engine/run/whatifcheck.h"
 #include "engine/view/advice.h"
-#include "linear/linear-exercise.h"
+#include "training/linear/exercise.h"
 #include "linear/linear.h"
 #include "revision.h"
 #include "screens/screens.h"
-#include "screens/exercisescreens.h"
+#include "training/screens/screens.h"
 
 /* Seconds of the simulated world in a real one: long enough to be watched, not to be waited for. */
 enum { WIZARD_SPEED = 10 };

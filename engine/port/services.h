@@ -12,7 +12,7 @@
 #include "engine/port/transport.h"
 
 struct catalog;
-struct exercise; /* engine/exercise/exercise.h */
+struct exercise; /* training/engine/exercise.h */
 struct findings; /* engine/survey/findings.h */
 struct probe_ops; /* engine/port/probe.h */
 struct lab_ops;   /* engine/port/lab.h */

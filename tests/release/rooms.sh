@@ -7,7 +7,7 @@
 up_to()
 {
 	printf base
-	for up_to_room in model port plan survey failover run drill journal status action view report exercise; do
+	for up_to_room in model port plan survey failover run drill journal status action view report; do
 		printf ' engine/%s' $up_to_room
 		[ $up_to_room != "$1" ] || break
 	done
@@ -27,17 +27,22 @@ engine/status    $(up_to journal)
 engine/action    $(up_to status)
 engine/view      $(up_to action)
 engine/report    $(up_to view)
-engine/exercise  $(up_to report)
-backends/file    $(up_to survey) engine/exercise
+backends/file    $(up_to survey)
 backends/iscsi   $(up_to port)
 backends/lab     $(up_to port)
 backends/sim     $(up_to drill)
 backends/ssh     $(up_to port)
 backends/watch   $(up_to plan)
-backends         $(up_to drill) engine/exercise $(printf 'backends/%s ' file iscsi lab sim ssh watch)
-cli              $(up_to exercise)
+backends         $(up_to drill) $(printf 'backends/%s ' file iscsi lab sim ssh watch)
+cli              $(up_to report)
 tui              base
-wizard           $(up_to exercise) tui
-linear           $(up_to exercise) tui wizard
-screens          $(up_to exercise) tui wizard
+wizard           $(up_to report) tui
+linear           $(up_to report) tui wizard
+screens          $(up_to report) tui wizard
+training/engine  $(up_to report)
+training/file    $(up_to report) backends/file training/engine
+training/cli     $(up_to report) cli training/engine
+training/shared  $(up_to report) tui wizard training/engine
+training/linear  $(up_to report) tui wizard linear training/engine training/shared
+training/screens $(up_to report) tui wizard screens training/engine training/shared
 "

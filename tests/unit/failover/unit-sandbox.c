@@ -1,7 +1,7 @@
 /* The sandbox against the failover rules, and against the lab's runs in docs/measurements.md. */
 #include "tests/support/statusrows.h"
 
-#include "engine/exercise/sandbox.h"
+#include "training/engine/sandbox.h"
 
 enum { SERVER = SCENE_SERVER, SETTLED_S = 900 };
 

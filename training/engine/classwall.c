@@ -1,0 +1,106 @@
+/* What a class has predicted, beside what is measured: a lesson begins where the class was wrong. */
+#include <string.h>
+#include "base/nls.h"
+#include "base/text.h"
+#include "training/engine/classroom.h"
+#include "training/engine/stage.h"
+
+enum { LABEL_COLUMNS = 14 };
+
+/* The first answer is the prediction: later ones have seen the measure. -1 = none. */
+static int64_t
+predicted_ms(const struct trainee *t, const struct exercise *ex, const struct exercise_ask *a)
+{
+	const struct logbook_event *e;
+	uint64_t seconds;
+	vec_each(e, &t->book.events)
+		if (!strcmp(e->exercise, ex->id) && !strcmp(e->what, "answer") && !strcmp(e->args[0], a->id))
+			return str_to_u64(e->args[1], &seconds) && seconds < INT32_MAX ? (int64_t)seconds * 1000 : -1;
+	return -1;
+}
+
+static bool
+is_predicted(const struct classroom *c, const struct exercise *ex, const struct exercise_ask *a)
+{
+	struct trainee *const *t;
+	vec_each(t, &c->trainees)
+		if (a->takes == TAKES_SECONDS && predicted_ms(*t, ex, a) >= 0)
+			return true;
+	return false;
+}
+
+static void
+predictions_count(const struct classroom *c, const struct exercise *ex,
+		  const struct exercise_ask *a, struct wall *w)
+{
+	struct trainee *const *t;
+	vec_each(t, &c->trainees) {
+		int64_t ms = predicted_ms(*t, ex, a);
+		int64_t column = (ms * WALL_HALF + w->measured_ms / 2) / w->measured_ms;
+		if (ms >= 0)
+			w->counts[column < WALL_COLUMNS ? column : WALL_COLUMNS - 1]++;
+	}
+}
+
+static void
+question_add(const struct classroom *c, const struct services *sv, const struct exercise *ex,
+	     const struct exercise_ask *a, void (*add)(struct str *out, const struct wall *w),
+	     struct str *out)
+{
+	struct err err = { 0 };
+	struct stage *s = stage_new(sv, ex, &(struct deal){ 0 }, note_keep_first, &err);
+	CLEANUP(freep) char *heading = xasprintf(_("%s: %s"), ex->id, said_text(&a->text));
+	CLEAN_STR text = STR_INIT(2048);
+	struct wall w = { 0 };
+	if (!s)
+		return;
+	if (stage_measure(s, &a->measure, &w.measured_ms, &text, &err) && w.measured_ms > 0) {
+		stage_text(s, heading, &text);
+		w.heading = str_text(&text);
+		predictions_count(c, ex, a, &w);
+		add(out, &w);
+	}
+	stage_free(s);
+}
+
+void
+classroom_walls(const struct classroom *c, const struct services *sv, const struct course *course,
+		void (*add)(struct str *out, const struct wall *w), struct str *out)
+{
+	struct exercise *const *ex;
+	const struct exercise_ask *a;
+	vec_each(ex, &course->all)
+		vec_each(a, &(*ex)->asks)
+			if (is_predicted(c, *ex, a))
+				question_add(c, sv, *ex, a, add, out);
+}
+
+static void
+line_add(void *out, const char *text)
+{
+	str_addf(out, "%s\n", text);
+}
+
+/* A digit says how many have answered so. */
+static void
+scale_add(struct str *out, const struct wall *w)
+{
+	CLEAN_STR seconds = STR_INIT(32);
+	str_addc(out, '\n');
+	text_wrap(w->heading, PAGE_COLUMNS, line_add, out);
+	str_add(out, "  ");
+	text_pad(out, _("predictions"), LABEL_COLUMNS);
+	for (size_t i = 0; i < WALL_COLUMNS; i++)
+		str_addc(out, ".123456789*"[w->counts[i] < 10 ? w->counts[i] : 10]);
+	str_addf(out, "\n  %*s%-*s^ ", LABEL_COLUMNS, "", WALL_HALF, "0 s");
+	tenths_add(&seconds, w->measured_ms);
+	str_addf(out, _("measured: %s s"), str_text(&seconds));
+	str_addc(out, '\n');
+}
+
+void
+classroom_wall(const struct classroom *c, const struct services *sv, const struct course *course,
+	       struct str *out)
+{
+	classroom_walls(c, sv, course, scale_add, out);
+}
