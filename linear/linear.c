@@ -13,7 +13,7 @@
 #include "linear/linear-cockpit.h"
 #include "tui/shot.h"
 #include "wizard/change.h"
-#include "wizard/cockpit.h"
+#include "wizard/cockpit/cockpit.h"
 #include "wizard/newcluster.h"
 
 /* ---- saying ---- */

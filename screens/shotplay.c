@@ -8,7 +8,7 @@
 #include "base/wall.h"
 #include "tui/shot.h"
 #include "wizard/change.h"
-#include "wizard/cockpit.h"
+#include "wizard/cockpit/cockpit.h"
 
 /* 15 January 2026, 9 o'clock. */
 enum { FIRST_DAY_S = 1768467600 };

@@ -9,7 +9,7 @@
 #include "engine/failover/parts.h"
 #include "engine/view/advice.h"
 #include "engine/view/wording.h"
-#include "wizard/cockpit.h"
+#include "wizard/cockpit/cockpit.h"
 #include "wizard/examples.h"
 #include "wizard/vmguide.h"
 

@@ -5,7 +5,7 @@
 #include "base/nls.h"
 #include "engine/action/bystanders.h"
 #include "engine/view/wording.h"
-#include "wizard/cockpitpriv.h"
+#include "wizard/cockpit/priv.h"
 #include "wizard/pings.h"
 #include "wizard/wizardcockpit.h"
 

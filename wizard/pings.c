@@ -4,7 +4,7 @@
 #include <string.h>
 #include "engine/drill/downtime.h"
 #include "tui/glyph.h"
-#include "wizard/cockpit.h"
+#include "wizard/cockpit/cockpit.h"
 
 enum { SHOW_MS = 1000 };
 

@@ -12,7 +12,7 @@
 #include "engine/view/viewmap.h"
 #include "tui/app.h"
 #include "tui/pager.h"
-#include "wizard/frozen.h"
+#include "wizard/keyscript/frozen.h"
 
 struct asked; /* dialogs.c */
 

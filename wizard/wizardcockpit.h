@@ -2,7 +2,7 @@
 #ifndef WIZARD_WIZARDCOCKPIT_H
 #define WIZARD_WIZARDCOCKPIT_H
 
-#include "wizard/cockpit.h"
+#include "wizard/cockpit/cockpit.h"
 #include "wizard/wizard.h"
 
 /* The cockpit of the open cluster, which feeds the map. */

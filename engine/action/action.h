@@ -47,7 +47,7 @@ struct action_request {
 	bool agreed; /* the caller has asked already; names are still asked for */
 };
 
-/* An entry of a cockpit's menu. wizard/cockpitgroups.c gives it its place. */
+/* An entry of a cockpit's menu. wizard/cockpit/groups.c gives it its place. */
 struct action_offer {
 	struct action_request request;
 	char label[256];

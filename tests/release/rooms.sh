@@ -13,6 +13,7 @@ up_to()
 	done
 }
 
+wizard='tui wizard/keyscript wizard/cockpit wizard'
 rooms="
 base
 engine/model     base
@@ -36,13 +37,15 @@ backends/watch   $(up_to plan)
 backends         $(up_to drill) $(printf 'backends/%s ' file iscsi lab sim ssh watch)
 cli              $(up_to report)
 tui              base
-wizard           $(up_to report) tui
-linear           $(up_to report) tui wizard
-screens          $(up_to report) tui wizard
+wizard/keyscript $(up_to report) tui
+wizard/cockpit   $(up_to report) tui wizard/keyscript
+wizard           $(up_to report) tui wizard/keyscript wizard/cockpit
+linear           $(up_to report) $wizard
+screens          $(up_to report) $wizard
 training/engine  $(up_to report)
 training/file    $(up_to report) backends/file training/engine
 training/cli     $(up_to report) cli training/engine
-training/shared  $(up_to report) tui wizard training/engine
-training/linear  $(up_to report) tui wizard linear training/engine training/shared
-training/screens $(up_to report) tui wizard screens training/engine training/shared
+training/shared  $(up_to report) $wizard training/engine
+training/linear  $(up_to report) $wizard linear training/engine training/shared
+training/screens $(up_to report) $wizard screens training/engine training/shared
 "

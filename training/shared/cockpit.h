@@ -5,7 +5,7 @@
 #define TRAINING_SHARED_COCKPIT_H
 
 #include "training/engine/work.h"
-#include "wizard/cockpit.h"
+#include "wizard/cockpit/cockpit.h"
 #include "training/shared/session.h"
 
 struct exercise_cockpit {

@@ -7,7 +7,7 @@
 #include "training/engine/sandbox.h"
 #include "training/engine/sheet.h"
 #include "tui/app.h"
-#include "wizard/frozen.h"
+#include "wizard/keyscript/frozen.h"
 
 struct exercise_setup {
 	const struct services *sv;

@@ -1,8 +1,8 @@
 /* What cockpit.c lends to cockpitaction.c. */
-#ifndef WIZARD_COCKPITPRIV_H
-#define WIZARD_COCKPITPRIV_H
+#ifndef WIZARD_COCKPIT_PRIV_H
+#define WIZARD_COCKPIT_PRIV_H
 
-#include "wizard/cockpit.h"
+#include "wizard/cockpit/cockpit.h"
 
 void cockpit_changed(const struct cockpit *c);
 void cockpit_sample(void *ctx, const struct vm *vm, int32_t rtt_us);

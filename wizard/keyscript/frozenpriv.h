@@ -1,8 +1,8 @@
 /* The form of the tables in frozenlists.c. */
-#ifndef WIZARD_FROZENPRIV_H
-#define WIZARD_FROZENPRIV_H
+#ifndef WIZARD_KEYSCRIPT_FROZENPRIV_H
+#define WIZARD_KEYSCRIPT_FROZENPRIV_H
 
-#include "wizard/frozen.h"
+#include "wizard/keyscript/frozen.h"
 
 struct frozen_list {
 	const char *name; /* NULL ends the table */

@@ -1,6 +1,6 @@
 /* The course of a figure since the cockpit was opened, in a fixed number of bars. */
-#ifndef WIZARD_TREND_H
-#define WIZARD_TREND_H
+#ifndef WIZARD_COCKPIT_TREND_H
+#define WIZARD_COCKPIT_TREND_H
 
 #include "base/str.h"
 

@@ -1,7 +1,7 @@
 /* What the releases showed to scripts, which count on the positions. Never add to these lists or
  * reorder them. A list that begins with + continues that of version 1, and a missing one equals it.
  * tests/cli/keyscripts.test fails if a screen no longer follows them. */
-#include "wizard/frozenpriv.h"
+#include "wizard/keyscript/frozenpriv.h"
 
 /* Release 11c0932. */
 static const struct frozen_list lists_1[] = {

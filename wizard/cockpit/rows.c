@@ -1,5 +1,5 @@
 /* The rows of the cockpit, and their words. */
-#include "wizard/cockpit.h"
+#include "wizard/cockpit/cockpit.h"
 
 #include <string.h>
 #include "base/nls.h"

@@ -1,5 +1,5 @@
 /* What goes on in the cockpit: looks and probes. */
-#include "wizard/cockpitpriv.h"
+#include "wizard/cockpit/priv.h"
 
 #include <string.h>
 

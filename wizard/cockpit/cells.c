@@ -1,5 +1,5 @@
 /* The cells of the cockpit's tables, and the order of its VMs. */
-#include "wizard/cockpit.h"
+#include "wizard/cockpit/cockpit.h"
 
 #include <string.h>
 #include "base/nls.h"

@@ -1,5 +1,5 @@
 /* The action that the cockpit has begun last: its progress, and its outcome in sentences. */
-#include "wizard/cockpitpriv.h"
+#include "wizard/cockpit/priv.h"
 
 #include <string.h>
 #include "base/nls.h"

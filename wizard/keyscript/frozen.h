@@ -1,7 +1,7 @@
 /* The menus, fields, keys and questions that a script's version has. Only frozenlists.c says how
  * the versions differ: a screen asks for a list by its name, or for a trait. */
-#ifndef WIZARD_FROZEN_H
-#define WIZARD_FROZEN_H
+#ifndef WIZARD_KEYSCRIPT_FROZEN_H
+#define WIZARD_KEYSCRIPT_FROZEN_H
 
 #include "engine/model/field.h"
 

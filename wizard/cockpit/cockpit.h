@@ -1,8 +1,8 @@
 /* The cockpit without its layout: the status that is asked again and again, its rows, the probes
  * of the VMs, and the action in progress. The screens and --linear both show it. It needs no
  * wizard, only a workspace (docs/dev/screens.md). */
-#ifndef WIZARD_COCKPIT_H
-#define WIZARD_COCKPIT_H
+#ifndef WIZARD_COCKPIT_COCKPIT_H
+#define WIZARD_COCKPIT_COCKPIT_H
 
 #include "engine/action/newvm.h"
 #include "engine/action/update.h"
@@ -10,8 +10,8 @@
 #include "engine/view/lines.h"
 #include "engine/view/view.h"
 #include "tui/app.h"
-#include "wizard/frozen.h"
-#include "wizard/trend.h"
+#include "wizard/keyscript/frozen.h"
+#include "wizard/cockpit/trend.h"
 
 enum { COCKPIT_SAMPLES = 24, COCKPIT_TEXT_MAX = 256 * 1024 };
 

@@ -1,5 +1,5 @@
 /* What the cockpit offers to do with a row, with several VMs, and about a trouble. */
-#include "wizard/cockpit.h"
+#include "wizard/cockpit/cockpit.h"
 
 #include <stdarg.h>
 #include <stdio.h>

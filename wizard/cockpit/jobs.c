@@ -1,5 +1,5 @@
 /* The cockpit's actions in the background, and its list of all running jobs. */
-#include "wizard/cockpit.h"
+#include "wizard/cockpit/cockpit.h"
 
 #include <string.h>
 #include "base/nls.h"

@@ -1,5 +1,5 @@
 /* Looks things up in the frozen lists. */
-#include "wizard/frozenpriv.h"
+#include "wizard/keyscript/frozenpriv.h"
 
 #include <string.h>
 #include "base/alloc.h"

@@ -1,5 +1,5 @@
 /* The ids, the order, the groups and the letter keys of the cockpit's menus. */
-#include "wizard/cockpit.h"
+#include "wizard/cockpit/cockpit.h"
 
 #include "base/nls.h"
 

@@ -1,5 +1,5 @@
 /* Sparklines. When all bars are taken, each two become one. */
-#include "wizard/trend.h"
+#include "wizard/cockpit/trend.h"
 
 #include "tui/glyph.h"
 

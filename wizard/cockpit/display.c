@@ -1,5 +1,5 @@
 /* The screens of VMs that the cockpit forwards, for as long as it lives. */
-#include "wizard/cockpit.h"
+#include "wizard/cockpit/cockpit.h"
 
 #include "base/nls.h"
 #include "engine/action/display.h"
