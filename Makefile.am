@@ -20,7 +20,7 @@ engine_libs = libengine-report.a libengine-view.a libengine-action.a \
 	libengine-survey.a libengine-plan.a libengine-port.a libengine-model.a
 backends_libs = libbackends.a libbackends-sim.a libbackends-lab.a libbackends-ssh.a \
 	libbackends-iscsi.a libbackends-file.a libbackends-watch.a
-front_libs = libscreens.a liblinear.a libwizard.a libwizard-cockpit.a \
+front_libs = libscreens.a libscreens-linear.a libwizard.a libwizard-cockpit.a \
 	libwizard-keyscript.a libcli.a
 training_libs = libtraining-screens.a libtraining-linear.a libtraining-shared.a \
 	libtraining-cli.a libtraining-file.a libtraining-engine.a
@@ -54,7 +54,7 @@ include $(srcdir)/wizard/Makemodule.am
 include $(srcdir)/wizard/cockpit/Makemodule.am
 include $(srcdir)/wizard/keyscript/Makemodule.am
 include $(srcdir)/screens/Makemodule.am
-include $(srcdir)/linear/Makemodule.am
+include $(srcdir)/screens/linear/Makemodule.am
 include $(srcdir)/training/cli/Makemodule.am
 include $(srcdir)/training/engine/Makemodule.am
 include $(srcdir)/training/file/Makemodule.am

@@ -31,7 +31,7 @@
 #include "engine/run/whatifcheck.h"
 #include "engine/view/advice.h"
 #include "training/linear/exercise.h"
-#include "linear/linear.h"
+#include "screens/linear/linear.h"
 #include "revision.h"
 #include "screens/screens.h"
 #include "training/screens/screens.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/view/wording.h"
-#include "screens/cockpitscreen.h"
+#include "screens/cockpit/screen.h"
 
 enum { RELEASE = 0x1d }; /* Ctrl-] */
 

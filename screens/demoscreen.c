@@ -3,7 +3,7 @@
 
 #include "base/nls.h"
 #include "base/paths.h"
-#include "screens/cockpitscreen.h"
+#include "screens/cockpit/screen.h"
 #include "tui/list.h"
 #include "wizard/demo.h"
 

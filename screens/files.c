@@ -7,7 +7,7 @@
 #include "base/nls.h"
 #include "base/paths.h"
 #include "engine/journal/recent.h"
-#include "screens/cockpitscreen.h"
+#include "screens/cockpit/screen.h"
 #include "wizard/examples.h"
 #include "tui/dialog.h"
 

@@ -11,7 +11,7 @@
 #include "wizard/drills.h"
 #include "wizard/vmguide.h"
 #include "wizard/wizardcockpit.h"
-#include "screens/cockpitscreen.h"
+#include "screens/cockpit/screen.h"
 #include "screens/screens.h"
 #include "tui/dialog.h"
 #include "tui/shot.h"

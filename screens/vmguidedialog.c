@@ -1,5 +1,5 @@
 /* The panels of a VM: for a new one the list of sources, then a small form. */
-#include "screens/cockpitscreen.h"
+#include "screens/cockpit/screen.h"
 
 #include "base/nls.h"
 #include "tui/dialog.h"

@@ -1,6 +1,8 @@
 # shellcheck shell=sh disable=SC2034
 # The rooms of the source tree: a folder, and the folders that it may include and call besides
 # itself. Below a slash is everything that stands there. Read by style.test and rooms.test.
+# The folders of $screen_parts are no rooms: they belong to screens/.
+screen_parts='cockpit panels settings'
 
 # up_to ROOM
 # Prints base and the rooms of the engine as far as this one. Each calls only those before it.
@@ -40,12 +42,12 @@ tui              base
 wizard/keyscript $(up_to report) tui
 wizard/cockpit   $(up_to report) tui wizard/keyscript
 wizard           $(up_to report) tui wizard/keyscript wizard/cockpit
-linear           $(up_to report) $wizard
+screens/linear   $(up_to report) $wizard
 screens          $(up_to report) $wizard
 training/engine  $(up_to report)
 training/file    $(up_to report) backends/file training/engine
 training/cli     $(up_to report) cli training/engine
 training/shared  $(up_to report) $wizard training/engine
-training/linear  $(up_to report) $wizard linear training/engine training/shared
+training/linear  $(up_to report) $wizard screens/linear training/engine training/shared
 training/screens $(up_to report) $wizard screens training/engine training/shared
 "

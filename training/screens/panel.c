@@ -5,7 +5,7 @@
 #include "base/nls.h"
 #include "training/engine/goal.h"
 #include "training/engine/work.h"
-#include "screens/panelpane.h"
+#include "screens/panels/panelpane.h"
 #include "tui/dialog.h"
 
 enum { PANE_ROWS_LEAST = 6, FORM_ROWS_WITH_HELP = 5, ROOMY_ROWS = 30 };

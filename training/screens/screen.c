@@ -5,7 +5,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "base/text.h"
-#include "screens/cockpitscreen.h"
+#include "screens/cockpit/screen.h"
 #include "screens/screens.h"
 #include "tui/dialog.h"
 #include "tui/pager.h"

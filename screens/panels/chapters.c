@@ -1,0 +1,569 @@
+/* The screen of the chapters, from where everything is begun: its focus and its keys. */
+#include "screens/panels/chapterspriv.h"
+
+#include <string.h>
+#include "base/nls.h"
+#include "base/text.h"
+#include "screens/panels/lunguidedialog.h"
+#include "screens/panels/panelpane.h"
+#include "wizard/drills.h"
+#include "tui/dialog.h"
+
+const struct view_chapter *
+chapters_chapter(const struct chapters *s)
+{
+	return &s->w->view->chapters.at[s->chapter];
+}
+
+bool
+chapters_at_drills(const struct chapters *s)
+{
+	return !chapters_chapter(s)->n && !strcmp(chapters_chapter(s)->chapter->id, "drill");
+}
+
+const struct task *
+chapters_task(const struct chapters *s, size_t row, size_t column)
+{
+	const struct view_chapter *c = chapters_chapter(s);
+	return row < c->n ? s->w->view->rows.at[c->first + row].cells[s->columns.at[column]] : NULL;
+}
+
+const struct task *
+chapters_focused(const struct chapters *s)
+{
+	const struct task *t = NULL;
+	if (s->grid.column != GRID_ALL && (size_t)s->grid.column < s->columns.n)
+		t = chapters_task(s, s->grid.row, (size_t)s->grid.column);
+	if (t)
+		return t;
+	for (size_t i = 0; i < s->columns.n; i++)
+		if (chapters_task(s, s->grid.row, i))
+			return chapters_task(s, s->grid.row, i);
+	return NULL;
+}
+
+/* Where a shell would be: the machine of the column. */
+static const struct node *
+node_focused(const struct chapters *s)
+{
+	size_t column = s->grid.column == GRID_ALL ? 0 : (size_t)s->grid.column;
+	return column < s->columns.n ? s->w->view->columns.at[s->columns.at[column]].node : NULL;
+}
+
+static void
+columns_find(struct chapters *s)
+{
+	const struct view *v = s->w->view;
+	const struct view_chapter *c = chapters_chapter(s);
+	s->columns.n = 0;
+	for (size_t i = 0; i < v->columns.n; i++)
+		for (size_t row = c->first; row < c->first + c->n; row++)
+			if (v->rows.at[row].cells[i]) {
+				vec_push(&s->columns, i);
+				break;
+			}
+}
+
+void
+chapters_go(struct chapters *s, size_t chapter)
+{
+	if (chapter >= s->w->view->chapters.n)
+		return;
+	s->chapter = chapter;
+	columns_find(s);
+	grid_set_focus(&s->grid, 0, 0);
+	list_set_focus(&s->list, chapter);
+}
+
+/* Takes the focus to what needs a person. */
+static void
+task_go(struct chapters *s, const struct task *t)
+{
+	struct view_focus f;
+	if (!t || !view_find(s->w->view, t, &f))
+		return;
+	chapters_go(s, f.chapter);
+	size_t column = 0;
+	for (size_t i = 0; i < s->columns.n; i++)
+		if (s->columns.at[i] == f.column)
+			column = i;
+	grid_set_focus(&s->grid, f.row - chapters_chapter(s)->first, (long)column);
+	s->in_list = false;
+}
+
+static bool
+task_changes(const struct task *t)
+{
+	return t->state == TASK_ASKING || t->state == TASK_APPLYING || t->state == TASK_REBOOTING ||
+	       t->state == TASK_VERIFYING;
+}
+
+/* Leaves a task only when it has ended: a cursor that jumps about can't be read. */
+static void
+follow(struct chapters *s)
+{
+	const struct task *now = chapters_focused(s);
+	struct task *const *t;
+	bool in_list = s->in_list;
+	if (!s->following || !s->w->running || (now && task_changes(now)))
+		return;
+	vec_each(t, &s->w->ws.plan->tasks)
+		if (task_changes(*t)) {
+			task_go(s, *t);
+			s->in_list = in_list && s->wide;
+			return;
+		}
+}
+
+/* The index of the first chapter that is not OK, or the number of chapters. */
+static size_t
+first_unfinished(const struct view *v)
+{
+	size_t i = 0;
+	for (; i < v->chapters.n; i++) {
+		struct view_counts n;
+		view_count(v, v->chapters.at[i].chapter, &n);
+		if (n.ok < n.total)
+			break;
+	}
+	return i;
+}
+
+/* F12 has work in an earlier chapter. An adopted cluster is changed one step at a time. */
+static bool
+is_ahead(const struct chapters *s)
+{
+	struct task *const *t;
+	if (!script_has(s->w->script, TRAIT_CHAPTER_ORDER) || s->w->ws.model.cluster.adopted)
+		return false;
+	vec_each(t, &s->w->ws.plan->tasks)
+		if ((*t)->step->chapter->number < chapters_chapter(s)->chapter->number &&
+		    view_task_word(*t) != VIEW_OK && (*t)->state != TASK_SKIPPED)
+			return true;
+	return false;
+}
+
+/* ---- title and hint ---- */
+
+static const char *
+chapters_title(struct screen *screen)
+{
+	static char title[64];
+	struct chapters *s = (struct chapters *)screen;
+	CLEAN_STR text = STR_INIT(sizeof title);
+	str_addf(&text, _("chapter %d/%d"), chapters_chapter(s)->chapter->number,
+		 s->w->view->chapters.at[s->w->view->chapters.n - 1].chapter->number);
+	str_put(title, sizeof title, str_text(&text));
+	return title;
+}
+
+/* What comes next, in a sentence. */
+static const char *
+chapters_hint(struct screen *screen)
+{
+	struct chapters *s = (struct chapters *)screen;
+	struct view_counts n;
+	if (s->w->running)
+		return working_hint(s->w);
+	view_count(s->w->view, chapters_chapter(s)->chapter, &n);
+	if (chapters_at_drills(s))
+		return _("Drills move a VM or cause a failure, and measure the downtime.");
+	if (n.word <= VIEW_OK && is_ahead(s))
+		return _("An earlier chapter is unfinished. F12 shows the changes.");
+	if (!chapters_chapter(s)->n)
+		return _("F12 continues with the next chapter, e edits the settings.");
+	if (n.word == VIEW_FAILED)
+		return _("A task failed; the cause is shown below. r retries, F4 explains the step.");
+	if (n.word == VIEW_UNKNOWN)
+		return _("Some tasks could not be checked; F5 checks again.");
+	if (n.word == VIEW_DECLINED)
+		return _("A declined task was not run. To retry it, select it and press r.");
+	if (n.todo || n.rest)
+		return _("A task is one step on one machine. F12 lists the changes before making "
+			 "any.");
+	if (n.word == VIEW_OK && !strcmp(chapters_chapter(s)->chapter->id, "luns"))
+		return _("This chapter is OK. a adds storage, p lists the LUNs, e edits them.");
+	if (n.word == VIEW_OK && !strcmp(chapters_chapter(s)->chapter->id, "cluster"))
+		return _("This chapter is OK. Q moves the quorum, e edits the settings.");
+	if (n.word == VIEW_OK)
+		return _("This chapter is OK. F12 continues with the next one.");
+	return _("F5 checks the machines without changing anything.");
+}
+
+/* ---- what can be done ---- */
+
+/* What the focus is on now. */
+static struct scope *
+scope_now(struct chapters *s)
+{
+	s->scope = (struct scope){ s->w, chapters_chapter(s)->chapter, chapters_focused(s) };
+	return &s->scope;
+}
+
+static void
+next(struct chapters *s)
+{
+	const struct task *t = chapters_focused(s);
+	struct view_counts n;
+	if (chapters_at_drills(s)) {
+		screen_drills(s->w, NULL);
+		return;
+	}
+	if (!chapters_chapter(s)->n && !is_ahead(s)) {
+		chapters_go(s, s->chapter + 1);
+		return;
+	}
+	view_count(s->w->view, chapters_chapter(s)->chapter, &n);
+	if (s->w->running && !wizard_checking(s->w))
+		app_say(s->w->app, ROLE_HINT, "%s",
+			_("A run is in progress. Wait for it to finish, or stop it with Ctrl-C."));
+	else if (s->w->ws.model.cluster.adopted && t && t->state == TASK_TODO)
+		scope_review_step(scope_now(s), MODE_APPLY);
+	else if ((wizard_checking(s->w) && n.word != VIEW_OK) || n.todo || n.declined ||
+		 n.failed || n.rest || is_ahead(s))
+		scope_review(scope_now(s), SCOPE_THROUGH);
+	else if (n.word == VIEW_OK)
+		chapters_go(s, s->chapter + 1);
+	else
+		wizard_check(s->w);
+}
+
+static void
+retry(struct chapters *s)
+{
+	const struct task *t = chapters_focused(s);
+	if (!t || (t->state != TASK_FAILED && t->state != TASK_DECLINED && t->state != TASK_UNKNOWN &&
+		   t->state != TASK_BLOCKED))
+		app_say(s->w->app, ROLE_HINT, "%s", _("There is nothing to retry here."));
+	else if (!wizard_retry(s->w, t))
+		scope_review_step(scope_now(s), MODE_APPLY);
+}
+
+static void
+settings_open(struct chapters *s)
+{
+	const char *name;
+	const struct task *t = s->in_list ? NULL : chapters_focused(s);
+	enum section section = panel_section(chapters_chapter(s)->chapter, t, &name);
+
+	screen_settings_at(s->w, section, name);
+}
+
+/* ---- finding ---- */
+
+static bool
+row_reads(const struct view_row *r, const char *what)
+{
+	size_t n;
+	return text_find(r->step->title, what, &n) || text_find(r->object, what, &n) ||
+	       text_find(r->step->chapter->title, what, &n);
+}
+
+/* The next step that reads so, through all chapters and round. */
+static void
+find_next(struct chapters *s, int by)
+{
+	const struct view *v = s->w->view;
+	size_t n = v->rows.n, at = chapters_chapter(s)->first + s->grid.row;
+	for (size_t seen = 0; s->find && *s->find && seen < n; seen++) {
+		at = (at + n + (size_t)by) % n;
+		if (!row_reads(&v->rows.at[at], s->find))
+			continue;
+		size_t chapter = 0;
+		while (at >= v->chapters.at[chapter].first + v->chapters.at[chapter].n)
+			chapter++;
+		chapters_go(s, chapter);
+		grid_set_focus(&s->grid, at - v->chapters.at[chapter].first, 0);
+		s->in_list = s->following = false;
+		return;
+	}
+	if (s->find && *s->find)
+		app_say(s->w->app, ROLE_WARN, _("No step matches '%s'."), s->find);
+}
+
+static void
+find_given(void *ctx, const struct dialog_answer *answer)
+{
+	struct chapters *s = ctx;
+	if (!answer->yes)
+		return;
+	free(s->find);
+	s->find = xstrdup(answer->text);
+	find_next(s, 1);
+}
+
+static void
+find_ask(struct chapters *s)
+{
+	dialog_open(s->w->app, &(struct dialog_spec){
+		.kind = DIALOG_INPUT,
+		.title = _("Find a step"),
+		.label = _("Searches all chapters by title; n goes to the next match"),
+		.go = _("Find"),
+		.initial = s->find,
+		.done = find_given,
+		.ctx = s,
+	});
+}
+
+static bool
+list_side_key(struct chapters *s, const struct key *k)
+{
+	if (list_key(&s->list, k)) {
+		long row = list_focus(&s->list);
+		if (row >= 0 && (size_t)row != s->chapter)
+			chapters_go(s, (size_t)row);
+		return true;
+	}
+	if (k->action != ACTION_ENTER && k->action != ACTION_TAB && k->action != ACTION_RIGHT)
+		return false;
+	if (chapters_chapter(s)->n)
+		s->in_list = false;
+	else if (k->action == ACTION_ENTER && chapters_at_drills(s))
+		screen_drills(s->w, NULL);
+	return true;
+}
+
+static bool
+grid_side_key(struct chapters *s, const struct key *k)
+{
+	const struct task *t = chapters_focused(s);
+	if (k->action == ACTION_LEFT && s->grid.column <= 0) {
+		s->in_list = true;
+		return true;
+	}
+	if (grid_key(&s->grid, k))
+		return true;
+	switch (k->action) {
+	case ACTION_TAB: case ACTION_BACKTAB: case ACTION_LEFT:
+		s->in_list = true;
+		return true;
+	case ACTION_ENTER:
+		if (t)
+			screen_explain(s->w, t);
+		return true;
+	default:
+		return false;
+	}
+}
+
+/* Who only wants to be rid of something does not want to be rid of the cluster. */
+static void
+cancel(struct chapters *s)
+{
+	if (s->in_list)
+		app_say(s->w->app, ROLE_HINT, "%s",
+			_("F8 goes back to the first screen, F10 quits."));
+	s->in_list = true;
+}
+
+static bool
+chapters_key(struct screen *screen, const struct key *k)
+{
+	struct chapters *s = (struct chapters *)screen;
+	s->w->seeks_cockpit = false;
+	if (k->action == ACTION_FIND) {
+		find_ask(s);
+		return true;
+	}
+	if (s->in_list ? list_side_key(s, k) : grid_side_key(s, k)) {
+		s->following = false;
+		return true;
+	}
+	const struct task *t = chapters_focused(s);
+	switch (k->action) {
+	case ACTION_CHAPTERS: s->in_list = true; return true;
+	case ACTION_FIND_NEXT: case ACTION_FIND_BEFORE:
+		find_next(s, k->action == ACTION_FIND_NEXT ? 1 : -1);
+		return true;
+	case ACTION_CANCEL: cancel(s); return true;
+	case ACTION_EXPLAIN: if (t) screen_explain(s->w, t); return true;
+	case ACTION_RECHECK: wizard_check(s->w); return true;
+	case ACTION_APPLY: scope_ask(scope_now(s)); return true;
+	case ACTION_NEXT: next(s); return true;
+	case ACTION_RETRY: retry(s); return true;
+	case ACTION_SKIP: wizard_skip(s->w, t); return true;
+	case ACTION_UNDO: scope_review_step(scope_now(s), MODE_UNDO); return true;
+	case ACTION_LUNS: screen_luns(s->w, NULL, NULL); return true;
+	case ACTION_CONSOLE: screen_console(s->w, node_focused(s), t); return true;
+	case ACTION_EDIT: settings_open(s); return true;
+	case ACTION_VALUES: screen_panels(s->w, chapters_chapter(s)->chapter); return true;
+	case ACTION_QUORUM: screen_lun_guide(s->w, LUN_QUORUM); return true;
+	case ACTION_ADD: screen_lun_guide(s->w, LUN_VM); return true;
+	case ACTION_FOLLOW: s->following = true; follow(s); return true;
+	case ACTION_PROBLEMS: task_go(s, view_trouble(s->w->view, NULL)); return true;
+	default: return false;
+	}
+}
+
+static void
+chapters_actions(struct screen *screen, struct action_set *set)
+{
+	struct chapters *s = (struct chapters *)screen;
+	const struct task *t = chapters_focused(s);
+	action_add(set, ACTION_CHAPTERS);
+	if (t)
+		action_add(set, ACTION_EXPLAIN);
+	action_add(set, ACTION_MAP);
+	action_add(set, ACTION_COCKPIT);
+	action_add(set, ACTION_LOG);
+	action_add(set, ACTION_REPORT);
+	action_add(set, ACTION_JOURNAL);
+	action_add(set, ACTION_CONSOLE);
+	action_add(set, ACTION_GUIDE);
+	action_add(set, ACTION_FIND);
+	action_add(set, ACTION_VALUES);
+	if (t && t->lun)
+		action_add(set, ACTION_LUNS);
+	action_add(set, ACTION_BACK);
+	if (s->w->running) {
+		action_add(set, ACTION_STOP);
+		if (wizard_checking(s->w))
+			action_add(set, ACTION_NEXT);
+		if (!s->following)
+			action_add_as(set, ACTION_FOLLOW, _("Running task"));
+		return;
+	}
+	action_add(set, ACTION_RECHECK);
+	action_add(set, ACTION_APPLY);
+	action_add(set, ACTION_NEXT);
+	action_add_as(set, ACTION_PROBLEMS, _("Go to the problem"));
+	action_add(set, ACTION_DRILLS);
+	action_add_as(set, ACTION_EDIT, _("Settings"));
+	action_add(set, ACTION_QUORUM);
+	action_add_as(set, ACTION_ADD, _("Add storage"));
+	if (t && (t->state == TASK_FAILED || t->state == TASK_DECLINED || t->state == TASK_UNKNOWN))
+		action_add(set, ACTION_RETRY);
+	if (t && t->step->optional && t->state == TASK_FAILED)
+		action_add(set, ACTION_SKIP);
+	if (t && (t->state == TASK_OK || t->state == TASK_CHANGED))
+		action_add(set, ACTION_UNDO);
+}
+
+static bool
+chapters_editing(struct screen *screen)
+{
+	return list_editing(&((struct chapters *)screen)->list);
+}
+
+static void
+chapters_close(struct screen *screen)
+{
+	struct chapters *s = (struct chapters *)screen;
+	if (s->w->chapters == screen) /* a screen is freed later, when its successor may be open */
+		s->w->chapters = NULL;
+	loop_timer_del(s->w->loop, s->tick);
+	loop_timer_del(s->w->loop, s->renewal);
+	loop_forget(s->w->loop, s);
+	list_done(&s->list);
+	panel_done(&s->panel);
+	vec_free(&s->columns);
+	free(s->find);
+	free(s);
+}
+
+static void
+check_if_due(void *ctx)
+{
+	struct wizard *w = ((struct chapters *)ctx)->w;
+	if (app_top(w->app) == ctx && !w->checked && !w->running && !w->change)
+		wizard_check(w);
+}
+
+/* A cluster that has opened in the cockpit is checked when its chapters are first seen. */
+static void
+chapters_shown(struct screen *screen)
+{
+	loop_defer(app_loop(screen->app), check_if_due, screen);
+}
+
+void
+chapters_check_if_due(struct wizard *w)
+{
+	if (w->chapters)
+		chapters_shown(w->chapters);
+}
+
+static const struct screen_ops chapters_ops = {
+	.shown = chapters_shown,
+	.title = chapters_title,
+	.hint = chapters_hint,
+	.paint = chapters_paint,
+	.key = chapters_key,
+	.actions = chapters_actions,
+	.editing = chapters_editing,
+	.close = chapters_close,
+};
+
+void
+screen_chapters(struct wizard *w)
+{
+	struct chapters *s = xcalloc(1, sizeof *s);
+	s->screen.ops = &chapters_ops;
+	s->w = w;
+	chapters_widgets(s);
+	s->in_list = s->following = true;
+	chapters_go(s, 0);
+	w->chapters = &s->screen;
+	app_push(w->app, &s->screen);
+}
+
+void
+chapters_show_last(struct wizard *w)
+{
+	struct chapters *s = (struct chapters *)w->chapters;
+	if (!s)
+		return;
+	chapters_go(s, w->view->chapters.n - 1);
+	s->in_list = true;
+}
+
+void
+chapters_show(struct wizard *w, const struct task *t)
+{
+	struct chapters *s = (struct chapters *)w->chapters;
+	if (!s)
+		return;
+	task_go(s, t);
+	/* A small terminal shows the next chapter's panel only while the list has the focus. */
+	if (run_code(w->run) == EXIT_DONE && script_has(w->script, TRAIT_CHAPTER_ORDER))
+		s->in_list = true;
+}
+
+static void
+review_all(void *chapters)
+{
+	scope_review(scope_now(chapters), SCOPE_ALL);
+}
+
+/* The first chapter with work is where one begins, whatever later ones have to say. */
+void
+chapters_looked(struct wizard *w)
+{
+	struct chapters *s = (struct chapters *)w->chapters;
+	size_t i = first_unfinished(w->view);
+	if (s && s->following && i < w->view->chapters.n)
+		chapters_go(s, i);
+	if (!s || !s->review_next)
+		return;
+	s->review_next = false;
+	if (run_code(w->run) != EXIT_STOPPED && app_top(w->app) == &s->screen)
+		loop_defer(w->loop, review_all, s);
+}
+
+void
+chapters_review_after_check(struct wizard *w)
+{
+	if (w->chapters && wizard_checking(w))
+		((struct chapters *)w->chapters)->review_next = true;
+}
+
+void
+chapters_follow(struct wizard *w, bool begin)
+{
+	struct chapters *s = (struct chapters *)w->chapters;
+	if (!s || (w->change && app_top(w->app) != w->chapters))
+		return;
+	s->following |= begin;
+	follow(s);
+}
