@@ -16,7 +16,7 @@ AM_LDFLAGS = $(HARDEN_LDFLAGS) -pthread
 
 # A library a room. Each list stands from the top to the bottom: a room calls only those behind it.
 engine_libs = libengine-report.a libengine-view.a libengine-action.a \
-	libengine-status.a libengine-journal.a libengine-drill.a libengine-run.a libengine-failover.a \
+	libengine-incident.a libengine-status.a libengine-journal.a libengine-drill.a libengine-run.a libengine-failover.a \
 	libengine-survey.a libengine-plan.a libengine-port.a libengine-model.a
 backends_libs = libbackends.a libbackends-sim.a libbackends-lab.a libbackends-ssh.a \
 	libbackends-iscsi.a libbackends-file.a libbackends-watch.a
@@ -32,6 +32,7 @@ include $(srcdir)/base/Makemodule.am
 include $(srcdir)/engine/action/Makemodule.am
 include $(srcdir)/engine/drill/Makemodule.am
 include $(srcdir)/engine/failover/Makemodule.am
+include $(srcdir)/engine/incident/Makemodule.am
 include $(srcdir)/engine/journal/Makemodule.am
 include $(srcdir)/engine/model/Makemodule.am
 include $(srcdir)/engine/plan/Makemodule.am

@@ -6,7 +6,7 @@
 #include "base/nls.h"
 #include "cli/actionfront.h"
 #include "cli/jsonl.h"
-#include "engine/status/incident.h"
+#include "engine/incident/incident.h"
 #include "engine/view/wording.h"
 
 enum { TEXT_MAX = 64 * 1024 * 1024, COLUMNS = 80 };

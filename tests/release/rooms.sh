@@ -9,7 +9,7 @@ screen_parts='cockpit panels settings'
 up_to()
 {
 	printf base
-	for up_to_room in model port plan survey failover run drill journal status action view report; do
+	for up_to_room in model port plan survey failover run drill journal status incident action view report; do
 		printf ' engine/%s' $up_to_room
 		[ $up_to_room != "$1" ] || break
 	done
@@ -27,7 +27,8 @@ engine/run       $(up_to failover)
 engine/drill     $(up_to run)
 engine/journal   $(up_to drill)
 engine/status    $(up_to journal)
-engine/action    $(up_to status)
+engine/incident  $(up_to status)
+engine/action    $(up_to incident)
 engine/view      $(up_to action)
 engine/report    $(up_to view)
 backends/file    $(up_to survey)

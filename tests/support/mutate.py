@@ -17,7 +17,7 @@ from typing import NamedTuple
 # Sources, and a pattern that the name or the text of their tests contains. The first match counts.
 AREAS = {
     'engine/action/*.c': r'unit/action/|simcluster\.sh|cockpit\.test',
-    'engine/status/incident*.c': r'engine/status/incident|support/why\.sh',
+    'engine/incident/*.c': r'engine/incident/|support/why\.sh',
     'engine/status/*.c': r'unit/(status|action)/|simcluster\.sh|(status|monitor|cockpit)[-\w]*\.test',
     'steps/lib/cibwrite.sh': r'support/pacemaker\.sh',
     'steps/lib/scheduler.sh': r'support/pacemaker\.sh',

@@ -6,7 +6,7 @@
 #include "training/engine/lesson.h"
 #include "training/engine/stagepriv.h"
 #include "training/engine/work.h"
-#include "engine/status/incident.h"
+#include "engine/incident/incident.h"
 
 enum { ACTIONS_MAX = 40, WHY_COLUMNS = 76 };
 

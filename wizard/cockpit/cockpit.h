@@ -6,7 +6,7 @@
 
 #include "engine/action/newvm.h"
 #include "engine/action/update.h"
-#include "engine/status/incident.h"
+#include "engine/incident/incident.h"
 #include "engine/view/lines.h"
 #include "engine/view/view.h"
 #include "tui/app.h"

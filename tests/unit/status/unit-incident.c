@@ -4,7 +4,7 @@
 #include <sqlite3.h>
 #include <unistd.h>
 
-#include "engine/status/incident.h"
+#include "engine/incident/incident.h"
 
 static const char runs[] =
 	"INSERT INTO runs(id, run_id, world, mode, began, ended, selection) VALUES"

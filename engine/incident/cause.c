@@ -1,5 +1,5 @@
 /* The cause of an incident: the first rule that its clues satisfy. */
-#include "engine/status/incident.h"
+#include "engine/incident/incident.h"
 
 enum {
 	SLACK_MS = 3000, /* clocks may differ by so much after their correction */

@@ -1,5 +1,5 @@
 /* Divides the clues into incidents. An incident lasts until all that it took away is back. */
-#include "engine/status/incident.h"
+#include "engine/incident/incident.h"
 
 enum {
 	QUIET_MS = 300 * 1000,  /* after so long without a line, a new fault is a new incident */

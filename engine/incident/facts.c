@@ -1,5 +1,5 @@
 /* What an incident did to each VM, and the log lines that are shown for it. */
-#include "engine/status/incident.h"
+#include "engine/incident/incident.h"
 
 enum {
 	EVIDENCE_MAX = 30,

@@ -1,5 +1,5 @@
 /* From the rows of operate/why to one list of clues on one clock. */
-#include "engine/status/incident.h"
+#include "engine/incident/incident.h"
 
 #include <stdio.h>
 #include <strings.h>

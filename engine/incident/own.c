@@ -1,5 +1,5 @@
 /* The drills and changes of this admin host, so that an incident can name the one that ran. */
-#include "engine/status/incident.h"
+#include "engine/incident/incident.h"
 
 #include "engine/journal/journaldrill.h"
 

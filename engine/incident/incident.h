@@ -1,6 +1,6 @@
 /* Incidents and their causes, from the merged logs of all machines (docs/dev/incidents.md). */
-#ifndef ENGINE_INCIDENT_H
-#define ENGINE_INCIDENT_H
+#ifndef ENGINE_INCIDENT_INCIDENT_H
+#define ENGINE_INCIDENT_INCIDENT_H
 
 #include "engine/status/steprun.h"
 

@@ -1,5 +1,5 @@
 /* Incidents in sentences. */
-#include "engine/status/incident.h"
+#include "engine/incident/incident.h"
 
 #include <stdarg.h>
 #include <stdio.h>
