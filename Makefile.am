@@ -81,7 +81,7 @@ revision.h: FORCE
 FORCE:
 
 # ---- data: whole folders, so that a step stays one folder ---------------------------
-# The model of Windows (lab/winmodel) is for tests: it stays in the tree.
+# The model of Windows (lab/winmodel) is for tests: it stays in the tree. etc/systemd has its own list.
 
 DATA_DIRS = steps exercises lab etc
 
@@ -89,7 +89,8 @@ install-data-hook:
 	for dir in $(DATA_DIRS); do \
 		to="$(DESTDIR)$(pkgdatadir)"; rm -rf "$$to/$$dir"; \
 		test -d "$(srcdir)/$$dir" || continue; \
-		(cd "$(srcdir)" && find $$dir -type f ! -name '*~' ! -name '.*' ! -path 'lab/winmodel/*') | \
+		(cd "$(srcdir)" && find $$dir -type f ! -name '*~' ! -name '.*' \
+			! -path 'lab/winmodel/*' ! -path 'etc/systemd/*') | \
 		while read -r file; do \
 			mode=644; test ! -x "$(srcdir)/$$file" || mode=755; \
 			$(MKDIR_P) "$$to/`dirname "$$file"`" && \
@@ -127,7 +128,7 @@ EXTRA_DIST = .ci/run .clang-format .editorconfig CONTRIBUTING.md HACKING.md LICE
 	README README.md SECURITY.md bootstrap
 CLEANFILES = revision.h
 
-include $(srcdir)/systemd/Makemodule.am
+include $(srcdir)/etc/systemd/Makemodule.am
 include $(srcdir)/po/Makemodule.am
 include $(srcdir)/man/Makemodule.am
 include $(srcdir)/tests/Makemodule.am
