@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 #include "backends/file/catalog.h"
+#include "backends/file/numbered.h"
 #include "backends/file/stepfile.h"
 #include "base/nls.h"
 #include "base/paths.h"
@@ -283,7 +284,7 @@ step_python(struct reader *r, struct step *s)
 		return;
 	program = catalog_text(r, s->dir, "linux.py", SCRIPT_FILE_MAX);
 	if (!program)
-		program = catalog_text(r, s->dir, "../linux.py", SCRIPT_FILE_MAX);
+		program = catalog_text(r, r->chapter_dir, "linux.py", SCRIPT_FILE_MAX);
 	if (!program)
 		notes_add(&r->notes, 0, NULL, _("%s or %s is missing"), "linux.py", "../linux.py");
 	str_quote_sh(&quoted, program ? program : "");
@@ -356,15 +357,6 @@ step_complete(struct reader *r, struct step *s)
 		s->sim_takes_ms = s->takes_s * 1000;
 }
 
-/* "40-format" -> "format"; NULL when the name is not of that shape. */
-static const char *
-numbered_name(const char *name)
-{
-	size_t digits = strspn(name, "0123456789");
-
-	return digits && name[digits] == '-' && name[digits + 1] ? name + digits + 1 : NULL;
-}
-
 /* A step without a script for this platform is not part of its flow, unless it runs no script or
  * can at least be simulated. */
 static void
@@ -410,29 +402,22 @@ catalog_drop_foreign(struct reader *r)
 	r->catalog->steps.n = kept;
 }
 
+/* Calls one() for each numbered folder of dir and, if there is one, of `also`. */
 static void
-catalog_each_dir(struct reader *r, const char *dir,
+catalog_each_dir(struct reader *r, const char *dir, const char *also,
 		 void (*one)(struct reader *r, const char *dir, const char *name))
 {
 	struct err err = { 0 };
-	char **names = dir_list(dir, &err);
+	char **paths = numbered_list(dir, also, &err);
 
-	if (!names) {
+	if (!paths) {
 		r->notes.n++;
 		r->notes.fn(r->notes.ctx, 0, &err);
 		return;
 	}
-	for (char **n = names; *n; n++) {
-		const char *name = numbered_name(*n);
-		char *path;
-
-		if (!name)
-			continue;
-		path = xasprintf("%s/%s", dir, *n);
-		one(r, path, name);
-		free(path);
-	}
-	dir_list_free(names);
+	for (char **path = paths; *path; path++)
+		one(r, *path, numbered_name(strrchr(*path, '/') + 1));
+	dir_list_free(paths);
 }
 
 static void
@@ -440,11 +425,14 @@ catalog_chapter_dir(struct reader *r, const char *dir, const char *name)
 {
 	struct arena *a = reader_arena(r);
 	struct chapter *c = arena_alloc(a, sizeof *c);
-	const char *number = strrchr(dir, '/');
+	const char *folder = strrchr(dir, '/') + 1;
+	/* A site's own steps may still lie in 10-machines, as 010-machines was called. */
+	CLEANUP(freep) char *former = xasprintf("%s/%s", r->steps, folder + strspn(folder, "0"));
 
 	c->id = arena_strdup(a, name);
-	c->number = (int)strtol(number ? number + 1 : dir, NULL, 10) / 10;
+	c->number = (int)strtol(folder, NULL, 10) / 10;
 	r->chapter = c;
+	r->chapter_dir = dir;
 	r->shared.messages.n = 0;
 	r->step = &r->shared;
 	r->shared_script = catalog_text(r, dir, script_names[r->catalog->platform], SCRIPT_FILE_MAX);
@@ -456,7 +444,7 @@ catalog_chapter_dir(struct reader *r, const char *dir, const char *name)
 	if (!c->now)
 		c->now = arena_strdup(r->catalog->arena, "");
 	vec_push(&r->catalog->chapters, c);
-	catalog_each_dir(r, dir, catalog_step_dir);
+	catalog_each_dir(r, dir, former, catalog_step_dir);
 	/* A chapter of actions is no part of building a cluster. */
 	size_t n = r->catalog->steps.n;
 	const struct step *last = n ? r->catalog->steps.at[n - 1] : NULL;
@@ -539,7 +527,7 @@ catalog_read_dir(const char *dir, enum platform platform, const char *lang, note
 	c->arena = arena_new();
 	c->platform = platform;
 	catalog_library(&r, dir);
-	catalog_each_dir(&r, dir, catalog_chapter_dir);
+	catalog_each_dir(&r, dir, NULL, catalog_chapter_dir);
 	catalog_drop_foreign(&r);
 	step_done(&r.shared);
 	step_done(&r.library);

@@ -15,6 +15,7 @@ struct reader {
 	struct step shared; /* messages that all steps of the chapter have */
 	char *shared_script; /* and the text before their scripts; NULL = none */
 	const char *steps; /* the folder of all steps */
+	const char *chapter_dir;
 	struct chapter *chapter;
 	bool skip; /* the section is the other platform's */
 	bool simulated; /* the step has a section [sim] */

@@ -27,7 +27,7 @@ struct agent *agent_load(const char *name);
 struct agent *agent_free(struct agent *a); /* returns NULL */
 /* NULL: it has none of that name. */
 const struct agent_param *agent_param(const struct agent *a, const char *name);
-/* json: as steps/70-service/40-fence-agents/linux.py prints it. */
+/* json: as steps/070-service/40-fence-agents/linux.py prints it. */
 int agent_keep(const char *name, const char *json, struct err *err);
 /* Where that is kept. Caller frees; NULL: it is no agent's name, or there is no home. */
 char *agent_path(const char *name);

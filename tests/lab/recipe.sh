@@ -15,9 +15,9 @@ trap 'rm -rf "$composed"' EXIT
 	"$BASCULE" plan "$1" --commands --through=cluster 2>/dev/null | grep -vF "$1"
 	cd "$top_srcdir"
 	find lab/build.sh lab/{machines,packages}.txt lab/{guest,image} backends/lab/*.[ch] steps/lib/job.sh \
-		steps/node tests/lab/{flow.test,labshared.sh} steps/[1-9]0-*/*/step.ini -type f ! -name '*.pyc' |
+		steps/node tests/lab/{flow.test,labshared.sh} steps/0[1-9]0-*/*/step.ini -type f ! -name '*.pyc' |
 		sort | xargs sha256sum
-	for chapter in steps/[1-9]0-*; do
+	for chapter in steps/0[1-9]0-*; do
 		cat "$composed/${chapter#*-}"+*.{lib,sh}
 	done
 } | sha256sum | cut -c1-32

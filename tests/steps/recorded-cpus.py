@@ -44,7 +44,7 @@ class Host:
         self.features = shell('cpu_features_of $(cpu_of_host)',
                               text=f"<mode name='host-model' supported='yes'>\n{self.xml}</mode>\n").split()
         usable = [name for name, needs in models.items() if needs - UNKNOWN_TO_QEMU <= set(self.features)]
-        self.models = subprocess.check_output([sys.executable, STEPS / '30-hypervisors/15-cpu/linux.py', self.vendor],
+        self.models = subprocess.check_output([sys.executable, STEPS / '030-hypervisors/15-cpu/linux.py', self.vendor],
                                               input=' '.join(usable), text=True).strip()
 
     def updated(self):

@@ -5,7 +5,7 @@
 stages()
 {
 	save bare
-	spoil 20-domain/hyperv.ps1 '/^\t*reboot$/d'
+	spoil 020-domain/hyperv.ps1 '/^\t*reboot$/d'
 	console apply --only=machines,domain/create
 	stops "no reboot after the promotion, which the next run makes up for" \
 		'FAILED srv-clust Create the domain.* check still fails'
@@ -42,12 +42,12 @@ faults_domain()
 	stops "a wrong password" 'password is incorrect'
 
 	from accounts
-	spoil 20-domain/40-join/hyperv.ps1 '/^\t*reboot$/d'
+	spoil 020-domain/40-join/hyperv.ps1 '/^\t*reboot$/d'
 	console apply --only=domain/join
 	stops "no reboot after the join" 'hv-1 has joined the domain'
 
 	from accounts
-	spoil 20-domain/40-join/hyperv.ps1 '/-ServerAddresses $controllers/d; s/-ge 600/-ge 0/'
+	spoil 020-domain/40-join/hyperv.ps1 '/-ServerAddresses $controllers/d; s/-ge 600/-ge 0/'
 	console apply --only=domain/join
 	stops "a join before the name server is set" 'could not be contacted'
 
@@ -134,7 +134,7 @@ faults_forming()
 	stops "a policy against tasks with a password" 'policy on hv-2 forbids scheduled tasks'
 
 	from luns
-	spoil 80-validation/60-windows/step.ini '/^net = yes/d'
+	spoil 080-validation/60-windows/step.ini '/^net = yes/d'
 	console apply --through=validation
 	stops "no identity for a step that reaches others" "administrative privileges on the server 'hv-2'"
 
@@ -242,16 +242,16 @@ mistake()
 
 mistakes()
 {
-	mistake "a disk named by its number" initiator 60-luns/30-reservation/hyperv.ps1 's/-Disk $guids/-Disk 1/' luns 'No disk has the identifier'
-	mistake "a property that portals lack" initiator 40-target/20-access/hyperv.ps1 's/IPEndpoint.Address/IPAddress/' target "property 'IPAddress'"
-	mistake "a target without its IQN" accounts 40-target/20-access/hyperv.ps1 's/-TargetIqn $target_iqn/-TargetIqn iqn.2026-11.lan.other:x/' target 'target nas'
+	mistake "a disk named by its number" initiator 060-luns/30-reservation/hyperv.ps1 's/-Disk $guids/-Disk 1/' luns 'No disk has the identifier'
+	mistake "a property that portals lack" initiator 040-target/20-access/hyperv.ps1 's/IPEndpoint.Address/IPAddress/' target "property 'IPAddress'"
+	mistake "a target without its IQN" accounts 040-target/20-access/hyperv.ps1 's/-TargetIqn $target_iqn/-TargetIqn iqn.2026-11.lan.other:x/' target 'target nas'
 	mistake "a raw disk is cleared" initiator lib/format.ps1 \
 		"s/(disk_style \$disk) -ne 'RAW'/\$true/" luns 'not been initialized'
 	mistake "a disk that stays read-only" initiator lib/lun.ps1 '/-IsReadOnly $false/d' luns 'read only'
 	mistake "a disk that stays offline" initiator lib/lun.ps1 '/-IsOffline $false/d' luns 'disk is offline'
 
 	from bare
-	spoil 10-machines/20-identity/hyperv.ps1 '/^\t*reboot$/d'
+	spoil 010-machines/20-identity/hyperv.ps1 '/^\t*reboot$/d'
 	console apply --only=machines/identity
 	stops "no reboot after a new name" 'hv-1 takes effect at the next boot'
 }

@@ -241,7 +241,7 @@ owned_refusals()
 	switch_apply
 	stops "a switch with other NICs" 'exists on hv-1, but without Ethernet'
 	on hv-1 'New-VM dc2 -NoVHD; Start-VM dc2'
-	spoil 10-machines/20-identity/hyperv.ps1 '$a function Check { end_with 7 }\nfunction Apply { reboot }'
+	spoil 010-machines/20-identity/hyperv.ps1 '$a function Check { end_with 7 }\nfunction Apply { reboot }'
 	console apply --only=machines/identity --nodes=hv-1
 	stops "a restart under a local VM" 'confirm=dc2'
 }
@@ -265,7 +265,7 @@ owned_links()
 	switch_apply
 	stops "a NIC for VMs that has an address" 'would lose its address 10.10.20.101'
 	owned_file "nic.Ethernet = $owned_lan" 'link.cluster-lan = bridge "Ethernet 2"'
-	spoil 10-machines/25-bonds/hyperv.ps1 's/{ rollback_confirm }/{ }/'
+	spoil 010-machines/25-bonds/hyperv.ps1 's/{ rollback_confirm }/{ }/'
 	switch_apply
 	stops "a change whose timer still runs" 'never confirmed'
 	BASCULE_DATADIR=$top_srcdir
@@ -278,7 +278,7 @@ owned_lockout()
 {
 	owned_file 'link.cluster-lan = bond Ethernet "Ethernet 2"' 'link.lan = vlan 99 cluster-lan' \
 		"nic.lan = $owned_lan"
-	spoil 10-machines/25-bonds/hyperv.ps1 's/rollback_arm 240/rollback_arm 10/'
+	spoil 010-machines/25-bonds/hyperv.ps1 's/rollback_arm 240/rollback_arm 10/'
 	switch_apply
 	stops "a team that locks the admin host out is rolled back" 'rolled back automatically'
 	is "with the address and its gateway" \
@@ -310,7 +310,7 @@ owned_restart()
 {
 	owned_file 'link.cluster-lan = bond Ethernet "Ethernet 2"' 'link.lan = vlan 99 cluster-lan' \
 		"nic.lan = $owned_lan"
-	spoil 10-machines/25-bonds/hyperv.ps1 's/rollback_arm 240/rollback_arm 9000/'
+	spoil 010-machines/25-bonds/hyperv.ps1 's/rollback_arm 240/rollback_arm 9000/'
 	# Once it is back, the run must not lock itself out again.
 	(eventually has_adapter && control deny hv-1 New-VMSwitch && control reset hv-1) &
 	switch_apply

@@ -19,7 +19,7 @@ case_transport()
 {
 	lab 2019 fr
 	control shell powershell
-	spoil 10-machines/20-identity/hyperv.ps1 's/^function Check {/& throw "déjà €"/'
+	spoil 010-machines/20-identity/hyperv.ps1 's/^function Check {/& throw "déjà €"/'
 	control powershell hv-1 no-console
 	check_name --json
 	stops "accents arrive from a console that keeps code page 850" 'déjà €'
@@ -29,7 +29,7 @@ case_transport()
 	stops "Constrained Language Mode is named" 'runs in Constrained Language Mode'
 	control powershell hv-1 fine
 
-	spoil 10-machines/20-identity/hyperv.ps1 's/^function Check {/& proof_put hangs 1; Get-Volume/'
+	spoil 010-machines/20-identity/hyperv.ps1 's/^function Check {/& proof_put hangs 1; Get-Volume/'
 	control hang hv-1 Get-Volume
 	check_hangs
 	kill -KILL "$hanging"

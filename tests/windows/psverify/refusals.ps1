@@ -20,23 +20,23 @@ $vm_name = 'seven'
 $hypervisor_switch = 'lan'
 function Get-VM { @{ Name = 'local'; NetworkAdapters = @(@{ SwitchName = 'lan' }) } }
 
-refusal '10-machines/25-bonds' {
+refusal '010-machines/25-bonds' {
 	function service_runs { $false }
 	Apply
 }
 
-refusal '10-machines/25-bonds' {
+refusal '010-machines/25-bonds' {
 	function bonds_own_switches { @{ Name = 'lan' } }
 	Undo
 }
 
-refusal '30-hypervisors/30-switch' {
+refusal '030-hypervisors/30-switch' {
 	function was_get { 'Ethernet' }
 	function switch_named { $true }
 	Undo
 }
 
-refusal '10-machines/75-mtu' {
+refusal '010-machines/75-mtu' {
 	$adapter = @{ Status = 'Up' }
 	function Get-NetAdapter { $adapter }
 	function Set-NetAdapterAdvancedProperty { $adapter.Status = 'Disconnected' }
@@ -89,7 +89,7 @@ refusal '100-vm/20-define' {
 	Apply
 }
 
-refusal '90-cluster/50-storage' {
+refusal '090-cluster/50-storage' {
 	$vms = "seven`t512`tother"
 	function storage_volume { @{ Id = 'a1' } }
 	function Get-ClusterGroup { @{ Name = 'seven'; GroupType = 'VirtualMachine' } }
@@ -98,7 +98,7 @@ refusal '90-cluster/50-storage' {
 	Undo
 }
 
-refusal '90-cluster/20-create' {
+refusal '090-cluster/20-create' {
 	$nodes = "hv-0`thypervisor`t-`t-`t-`tpresent`nhv-1`thypervisor`t-`t-`t-`tpresent"
 	$cluster_name = 'one'
 	function cluster_runs { $false }
