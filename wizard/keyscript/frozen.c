@@ -9,7 +9,9 @@
 enum script_version
 script_version_of(int number)
 {
-	return number == 1 ? SCRIPT_1 : number == 2 ? SCRIPT_2 : SCRIPT_CURRENT;
+	static const enum script_version frozen[] = { SCRIPT_1, SCRIPT_2, SCRIPT_3 };
+
+	return number >= 1 && number <= 3 ? frozen[number - 1] : SCRIPT_CURRENT;
 }
 
 enum script_version
@@ -32,7 +34,7 @@ list_find(enum script_version v, const char *name)
 	for (const struct frozen_list *l = frozen_versions[v].lists; l->name; l++)
 		if (!strcmp(l->name, name))
 			return l;
-	return v == SCRIPT_1 ? NULL : list_find(SCRIPT_1, name);
+	return v == SCRIPT_1 || v == SCRIPT_3 ? NULL : list_find(SCRIPT_1, name);
 }
 
 static const char *const *
@@ -119,5 +121,5 @@ frozen_choices(enum script_version v, const struct field *f)
 {
 	CLEANUP(freep) char *name = xasprintf("%s.%s", section_names[f->section], f->key);
 
-	return v == SCRIPT_CURRENT ? f->choices : frozen_list(v, name);
+	return v == SCRIPT_CURRENT || v == SCRIPT_3 ? f->choices : frozen_list(v, name);
 }

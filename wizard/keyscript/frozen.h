@@ -6,10 +6,11 @@
 #include "engine/model/field.h"
 
 enum script_version {
-	SCRIPT_CURRENT, /* a person, or a script that uses ids: nothing is frozen */
+	SCRIPT_CURRENT, /* a person, or a script of the newest version: nothing is frozen */
 	SCRIPT_1,
 	SCRIPT_1_EXTENDED, /* with more entries at the ends of its lists */
 	SCRIPT_2,
+	SCRIPT_3, /* chooses by id, so that few of its lists are frozen */
 	SCRIPT__COUNT
 };
 
@@ -30,6 +31,9 @@ enum trait {
 	TRAIT_EDIT_PREVIEW = 1 << 22,   /* the preview of an edit lists no routine task */
 	TRAIT_LEAVES_BARE = 1 << 23,    /* the cockpit of bare machines gives way to the chapters */
 	TRAIT_JOBS = 1 << 26,           /* the cockpit lists jobs, and works while one waits */
+	/* The keys of version 4: one first screen, chapters as panels that Enter leads through,
+	 * a preview with folded chapters, merged problems in the cockpit, and a kept password. */
+	TRAIT_PANELS = 1 << 27,
 };
 
 /* For the number in a script's line `version N`. */

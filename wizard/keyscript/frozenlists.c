@@ -148,6 +148,13 @@ static const struct frozen_list lists_2[] = {
 	{ NULL, NULL },
 };
 
+/* Release db94560. Unlike the others, it takes no list from version 1. */
+static const struct frozen_list lists_3[] = {
+	{ "welcome", "new demo lab open example adopt exercises" },
+	{ "demo", "failover run break watch-build build platform" },
+	{ NULL, NULL },
+};
+
 const struct frozen frozen_versions[SCRIPT__COUNT] = {
 	[SCRIPT_CURRENT] = { .traits = ~0u },
 	[SCRIPT_1] = { lists_1, 0 },
@@ -156,4 +163,10 @@ const struct frozen frozen_versions[SCRIPT__COUNT] = {
 		       TRAIT_YES_FOR_VMS | TRAIT_TEARDOWN_NAME | TRAIT_DRILL_NAME |
 			       TRAIT_TRACKS_EDITS | TRAIT_FORWARDS_SCREEN | TRAIT_SHORT_RESULT |
 			       TRAIT_DEMO_SITE | TRAIT_SNAPSHOT_EXERCISE },
+	[SCRIPT_3] = { lists_3,
+		       TRAIT_YES_FOR_VMS | TRAIT_TEARDOWN_NAME | TRAIT_DRILL_NAME |
+			       TRAIT_TRACKS_EDITS | TRAIT_FORWARDS_SCREEN | TRAIT_SHORT_RESULT |
+			       TRAIT_DEMO_SITE | TRAIT_SNAPSHOT_EXERCISE | TRAIT_EDIT_IN_PLACE |
+			       TRAIT_EXERCISE_COCKPIT | TRAIT_CHAPTER_ORDER | TRAIT_ONE_HISTORY |
+			       TRAIT_EDIT_PREVIEW | TRAIT_LEAVES_BARE | TRAIT_JOBS },
 };
