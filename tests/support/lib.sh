@@ -19,6 +19,12 @@ export HOME="$tmp/home" XDG_STATE_HOME="$tmp/state" XDG_CACHE_HOME="$tmp/cache"
 export XDG_RUNTIME_DIR="$tmp/run" BASCULE_STARTS="$tmp/starts"
 mkdir -m 700 "$HOME" "$XDG_STATE_HOME" "$XDG_CACHE_HOME" "$XDG_RUNTIME_DIR"
 
+# A version manager's python3 is a bash script, which starts slowly and fails where bash is a stand-in.
+if [ -x /usr/bin/python3 ] && [ "$(head -c 2 "$(command -v python3)")" = '#!' ]; then
+	mkdir "$tmp/.python" && ln -s /usr/bin/python3 "$tmp/.python/python3"
+	PATH=$tmp/.python:$PATH
+fi
+
 unset BASCULE_USE BASCULE_TEST_BEGAN BASCULE_TEST_HINT
 test_count=0
 test_failed=0

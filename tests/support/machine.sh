@@ -104,7 +104,7 @@ verb()
 		done
 	} >"$tmp/parameters"
 	cat "$sent.lib.moved" "$tmp/parameters" "$sent.$sent_part.moved" >"$tmp/script"
-	LC_ALL=C sed -E -e 's/^[[:space:]]*#.*//' -e "s#${root}[a-z/]*##g" -e '/^	?PATH=/d' \
+	LC_ALL=C sed -E -e 's/^[[:space:]]*#.*//' -e "s#${tmp}[a-z/]*##g" -e '/^	?PATH=/d' \
 		-e '\#(^|[^A-Za-z0-9_.}])/(etc|sys|proc|dev|var|run|usr|srv)/#!d' "$tmp/script" >"$tmp/left"
 	if [ -s "$tmp/left" ]; then
 		not_ok "$step: a folder of this machine is named" "$tmp/left"
