@@ -48,6 +48,8 @@ command_push(struct frame *f, struct command c)
 	const struct command *known;
 
 	c.optional = f->optional;
+	c.main = f->main;
+	c.lookup = f->depth > 0;
 	vec_each(known, &f->out->list)
 		if (f->depth && !strcmp(known->typed, c.typed))
 			return;
@@ -149,6 +151,11 @@ frame_run(struct frame *f, const struct text_line *l, struct str *content, bool 
 			frame_run(f, l->body, content, xml);
 			f->optional = optional;
 			break;
+		case TEXT_MAIN:
+			f->main = true;
+			frame_run(f, l->body, content, xml);
+			f->main = false;
+			break;
 		case TEXT_LET:
 		case TEXT_ADD: frame_set(f, l); break;
 		default: block_run(f, l);
@@ -175,6 +182,21 @@ commands_done(struct commands *c)
 	vec_free(&c->list);
 	if (c->arena)
 		c->arena = arena_free(c->arena);
+}
+
+const struct command *
+commands_main(const struct commands *c)
+{
+	const struct command *one, *first = NULL;
+
+	vec_each(one, &c->list) {
+		if (one->kind == TEXT_NOTE || one->optional || one->lookup)
+			continue;
+		if (one->main)
+			return one;
+		first = first ? first : one;
+	}
+	return first;
 }
 
 bool

@@ -8,6 +8,8 @@
 struct command {
 	enum text_kind kind; /* from TEXT_NOTE to TEXT_CIB */
 	bool optional;       /* it runs only if the state of the machine calls for it */
+	bool main;           /* the text marks it with `main:` */
+	bool lookup;         /* it only finds a value that another command needs */
 	const char *line;    /* the note, or the command without its here-document */
 	const char *typed;   /* all that a person types */
 	const char *path;    /* of a file; else NULL */
@@ -26,6 +28,8 @@ struct commands {
 void commands_of_task(const struct plan *p, const struct task *t, const struct values *values,
 		      const char *reason, struct commands *out);
 void commands_done(struct commands *c);
+/* The first command that is marked as main, or else the first that always runs; NULL if none. */
+const struct command *commands_main(const struct commands *c);
 bool commands_equal(const struct commands *a, const struct commands *b);
 
 #endif

@@ -245,6 +245,8 @@ parse_control(struct parser *p, const char *s, size_t indent, bool content)
 		l = line_new(p, TEXT_ELSE, "");
 	} else if (!content && !strcmp(head, "optional")) {
 		l = line_new(p, TEXT_OPTIONAL, "");
+	} else if (!content && !strcmp(head, "main")) {
+		l = line_new(p, TEXT_MAIN, "");
 	} else if (str_starts(head, "if ")) {
 		l = line_new(p, TEXT_IF, "");
 		condition_check(p, l->text = head + 3);

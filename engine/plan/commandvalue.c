@@ -104,7 +104,7 @@ lookup_value(const struct frame *f, const struct text_line *lookup, struct str *
 
 	inner.locals = NULL;
 	inner.row = NULL;
-	inner.optional = false;
+	inner.optional = inner.main = false;
 	if (++inner.depth > LOOKUP_DEPTH_MAX)
 		return;
 	frame_run(&inner, lookup->body, NULL, false);

@@ -51,13 +51,21 @@ diff_shows(const char *diff, const char *path)
 	return head && strstr(diff, head);
 }
 
+static const struct view_note *
+task_note(const struct view *v, const struct task *t)
+{
+	static const struct view_note none;
+	const struct task *own = plan_task((struct plan *)v->plan, t->key);
+
+	return own ? &v->notes[own->index] : &none;
+}
+
 void
 view_commands(const struct view *v, const struct values *values, const struct task *t,
 	      enum command_detail detail, void (*line)(void *ctx, const char *text), void *ctx)
 {
 	const struct printer p = { line, ctx };
-	const struct task *own = plan_task((struct plan *)v->plan, t->key);
-	const struct view_note *note = own ? &v->notes[own->index] : &(struct view_note){ 0 };
+	const struct view_note *note = task_note(v, t);
 	const char *diff = str_text(&note->diff);
 	CLEAN_COMMANDS commands = { 0 };
 	const struct command *c;
@@ -85,6 +93,50 @@ view_commands(const struct view *v, const struct values *values, const struct ta
 		else
 			lines_print(&p, prompt, "", c->line);
 	}
+}
+
+/* ---- the main command ---- */
+
+/* The line of an input that says most: a resource of the CIB, what is created, or the first. */
+static const char *
+input_gist(const char *content)
+{
+	static const char *const signs[] = { "<primitive ", "<nvpair ", "<rsc_", " create ", " add " };
+
+	for (size_t i = 0; i < sizeof signs / sizeof *signs; i++) {
+		const char *at = strstr(content, signs[i]);
+
+		while (at && at > content && at[-1] != '\n')
+			at--;
+		if (at)
+			return at + strspn(at, " \t");
+	}
+	return content;
+}
+
+bool
+view_main_command(const struct view *v, const struct values *values, const struct task *t,
+		  struct str *out)
+{
+	CLEAN_STR line = STR_INIT(LINE_BYTES), safe = STR_INIT(LINE_BYTES);
+	CLEAN_COMMANDS commands = { 0 };
+	const struct command *c;
+
+	commands_of_task(v->plan, t, values, task_note(v, t)->reason_id, &commands);
+	if (!(c = commands_main(&commands)))
+		return false;
+	if (c->path)
+		str_addf(&line, "cat %s %s", c->kind == TEXT_FILE ? ">" : ">>", c->path);
+	else
+		str_add(&line, c->kind == TEXT_CIB ? "cibadmin --modify" : c->line);
+	if (c->content && !c->path) {
+		const char *gist = input_gist(c->content);
+
+		str_addf(&line, " <<< '%.*s'", (int)strcspn(gist, "\n"), gist);
+	}
+	redact_add(&safe, line.s, line.len);
+	text_clean(out, str_text(&safe), safe.len, false);
+	return true;
 }
 
 /* ---- in a question ---- */

@@ -17,6 +17,10 @@ enum command_detail {
 void view_commands(const struct view *v, const struct values *values, const struct task *t,
 		   enum command_detail detail, void (*line)(void *ctx, const char *text),
 		   void *ctx);
+/* Appends the task's main command as one cleaned line, without a prompt. False if it has none, as
+ * a test that only reads. The other arguments are those of view_commands(). */
+bool view_main_command(const struct view *v, const struct values *values, const struct task *t,
+		       struct str *out);
 /* The text of a question of this run. For a risky task, at most `most` lines of its commands
  * follow. The caller frees it; NULL if the question has no text. v and run may be NULL. */
 char *view_ask_text(const struct view *v, struct run *run, const struct ask *question, size_t most);

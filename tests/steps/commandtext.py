@@ -54,6 +54,14 @@ def problems(step: Path, library: dict[str, str]) -> list[str]:
     return sorted(set(found))
 
 
+def lacks_main(text: str) -> bool:
+    """True if the apply part has several commands that are not optional, and marks none as main."""
+    part = text.split("== undo")[0]
+    part = re.sub(r"(?m)^( *)(?:.*: )?optional:(?: .*\n|\n(?:\1 .*\n)*)", "", part)
+    commands = re.findall(r"(?m)(?:^ *|: )(?:\$ |admin\$ |file /|append /|input |cib:|program /)", part)
+    return len(commands) > 1 and "main: " not in part
+
+
 def main() -> None:
     steps = Path(sys.argv[1])
     library = functions("\n".join(path.read_text() for path in sorted(steps.glob("lib/*.sh"))))
@@ -61,6 +69,9 @@ def main() -> None:
         if not re.search(r"-(backup|drill|operate)$", script.parent.parent.name):  # these are in no runbook
             for problem in problems(script.parent, library):
                 print(f"{script.parent.relative_to(steps)}: {problem}")
+    for path in sorted([*steps.glob("[0-9]*/*/linux.txt"), *steps.glob("[0-9]*/*/hyperv.txt")]):
+        if lacks_main(path.read_text()):
+            print(f"{path.relative_to(steps)}: no command is marked with main:")
 
 
 main()
