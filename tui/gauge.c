@@ -18,3 +18,11 @@ gauge_paint(const struct area *a, int y, enum role role, long done, long total, 
 	paint_gauge(a, y, 0, bar, role, done, total);
 	paint_clip(a, y, bar + GAP, a->w - bar - GAP, ROLE_TEXT, words, CLIP_END);
 }
+
+enum role
+gauge_role(uint64_t used, uint64_t total, bool alarm)
+{
+	if (alarm)
+		return ROLE_FAIL;
+	return total && used >= total - total / 4 ? ROLE_WARN : ROLE_OK;
+}

@@ -27,7 +27,8 @@ static const struct {
 	[GLYPH_BULLET] = { "•", "*" },
 	[GLYPH_DOT] = { "·", "-" },
 	[GLYPH_FULL] = { "█", "#" },
-	[GLYPH_EMPTY] = { "░", "." },
+	[GLYPH_GAUGE_ON] = { "■", "#" },
+	[GLYPH_GAUGE_OFF] = { "·", "." },
 	[GLYPH_SECRET] = { "•", "*" },
 	[GLYPH_BAR_1] = { "▁", "_" },
 	[GLYPH_BAR_2] = { "▂", "_" },
@@ -54,10 +55,11 @@ static const struct {
 	{ 0x2014, '-' }, { 0x2018, '\'' }, { 0x2019, '\'' }, { 0x201c, '"' },  { 0x201d, '"' },
 	{ 0x2022, '*' }, { 0x2026, '~' },  { 0x202f, ' ' },  { 0x2190, '<' },  { 0x2192, '>' },
 	{ 0x2192, '>' }, { 0x2212, '-' },  { 0x2500, '-' },  { 0x2502, '|' },  { 0x2588, '#' },
-	{ 0x2591, '.' }, { 0x25aa, '.' },  { 0x20ac, 'E' },
+	{ 0x25a0, '#' }, { 0x25aa, '.' },  { 0x20ac, 'E' },
 };
 
 static int ascii = -1; /* -1: not asked yet */
+static bool console;
 
 void
 glyph_force_ascii(bool force)
@@ -74,10 +76,18 @@ glyph_is_ascii(void)
 	return ascii;
 }
 
+void
+glyph_set_console(bool is_console)
+{
+	console = is_console;
+}
+
 const char *
 glyph(enum glyph g)
 {
-	return glyph_is_ascii() ? glyphs[g].ascii : glyphs[g].utf8;
+	bool missing = console && g >= GLYPH_BAR_1 && g <= GLYPH_PING_OK;
+
+	return glyph_is_ascii() || missing ? glyphs[g].ascii : glyphs[g].utf8;
 }
 
 char

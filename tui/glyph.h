@@ -24,8 +24,9 @@ enum glyph {
 	GLYPH_OFF,
 	GLYPH_BULLET,
 	GLYPH_DOT, /* between words of a title */
-	GLYPH_FULL,
-	GLYPH_EMPTY,
+	GLYPH_FULL,     /* the thumb of a scroll bar */
+	GLYPH_GAUGE_ON, /* the two parts of a gauge */
+	GLYPH_GAUGE_OFF,
 	GLYPH_SECRET, /* a character of a password */
 	GLYPH_BAR_1,  /* eight heights of a bar */
 	GLYPH_BAR_2,
@@ -44,6 +45,8 @@ const char *glyph(enum glyph g);
 /* From now on nothing but ASCII goes to the terminal. At first this follows the locale. */
 void glyph_force_ascii(bool ascii);
 bool glyph_is_ascii(void);
+/* On the Linux console the bars of charts are ASCII, since its fonts often lack those blocks. */
+void glyph_set_console(bool is_console);
 /* The ASCII character that stands best for a wider one: 'e' for é, '?' at the worst. */
 char glyph_fold(unsigned ch);
 

@@ -17,6 +17,7 @@
 #include "tui/themepriv.h"
 
 enum { TEXT_MAX = 1 << 16, RUN_MAX = 512 };
+enum { LABEL_MARGIN = 3 }; /* a corner, a line and a blank */
 
 static struct {
 	unsigned char *at; /* enum role, rows * columns */
@@ -388,13 +389,50 @@ paint_rule(const struct area *a, int y, enum role r, const char *title)
 }
 
 void
+paint_divider(const struct area *frame, int y, const char *title)
+{
+	paint_rule(frame, y, ROLE_BORDER, NULL);
+	put_clipped(frame, y, 0, frame->w, ROLE_BORDER, glyph(GLYPH_TEE_LEFT));
+	put_clipped(frame, y, frame->w - 1, frame->w, ROLE_BORDER, glyph(GLYPH_TEE_RIGHT));
+	paint_label(frame, y, frame->w, ROLE_TITLE, title);
+}
+
+/* Text between two blanks, which part it from the line that it interrupts. */
+static int
+label_at(const struct area *frame, int y, int x, int w, enum role r, const char *text)
+{
+	int used = paint_clip(frame, y, x + 1, w, r, text, CLIP_END);
+
+	put_clipped(frame, y, x, frame->w, ROLE_BORDER, " ");
+	put_clipped(frame, y, x + 1 + used, frame->w, ROLE_BORDER, " ");
+	return used + LABEL_MARGIN;
+}
+
+int
+paint_label(const struct area *frame, int y, int w, enum role r, const char *text)
+{
+	w = (w < frame->w ? w : frame->w) - 2 * LABEL_MARGIN;
+	return text && *text && w > 1 ? label_at(frame, y, 2, w, r, text) : 0;
+}
+
+int
+paint_label_right(const struct area *frame, int y, enum role r, const char *text)
+{
+	int w = text ? text_width(text) : 0;
+
+	if (!w || w > frame->w - 2 * LABEL_MARGIN)
+		return 0;
+	return label_at(frame, y, frame->w - w - LABEL_MARGIN - 1, w, r, text);
+}
+
+void
 paint_gauge(const struct area *a, int y, int x, int w, enum role r, long done, long total)
 {
 	long full = total > 0 ? between(0, (int)(done * w / total), w) : 0;
 
 	for (int i = 0; i < w; i++)
 		put_clipped(a, y, x + i, x + w, i < full ? r : ROLE_DIM,
-			    glyph(i < full ? GLYPH_FULL : GLYPH_EMPTY));
+			    glyph(i < full ? GLYPH_GAUGE_ON : GLYPH_GAUGE_OFF));
 }
 
 void

@@ -52,6 +52,12 @@ void paint_fill(const struct area *a, enum role r);         /* blanks */
 /* A frame with a title, and its inside blank; returns area_in(). title may be NULL. */
 struct area paint_box(const struct area *a, enum role frame, const char *title);
 void paint_rule(const struct area *a, int y, enum role r, const char *title);
+/* A rule across row y of a frame, joined to both its sides. title may be NULL. */
+void paint_divider(const struct area *frame, int y, const char *title);
+/* Text within the line in row y of a frame: at the left, in the first w columns, or at the right,
+ * if it fits. Both return the columns that they take from their corner on. */
+int paint_label(const struct area *frame, int y, int w, enum role r, const char *text);
+int paint_label_right(const struct area *frame, int y, enum role r, const char *text);
 /* done of total as a bar of w columns; total 0 = unknown. */
 void paint_gauge(const struct area *a, int y, int x, int w, enum role r, long done, long total);
 /* Which part of `total` rows is seen: a column of signs at the right edge of a. */

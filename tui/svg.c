@@ -22,9 +22,9 @@ static const struct {
 	[ROLE_DIM] = { "dim", "#8b919c", NULL, false },
 	[ROLE_TITLE] = { "title", "#ffffff", NULL, true },
 	[ROLE_ACCENT] = { "accent", "#67d4e6", NULL, true },
-	[ROLE_BORDER] = { "border", "#4f9fb0", NULL, false },
+	[ROLE_BORDER] = { "border", "#5c6370", NULL, false },
 	[ROLE_FOCUS] = { "focus", "#10131a", "#67d4e6", false },
-	[ROLE_SELECTED] = { "selected", "#f0d264", NULL, true },
+	[ROLE_SELECTED] = { "selected", "#67d4e6", NULL, true },
 	[ROLE_OK] = { "ok", "#7fce7a", NULL, false },
 	[ROLE_CHANGED] = { "changed", "#9be88f", NULL, true },
 	[ROLE_WARN] = { "warn", "#f0c04a", NULL, false },
@@ -34,10 +34,10 @@ static const struct {
 	[ROLE_FIELD_BAD] = { "field-bad", "#ff9d96", "#2a303c", true },
 	[ROLE_MATCH] = { "match", "#10131a", "#f0d264", false },
 	[ROLE_BUTTON] = { "button", "#ffffff", NULL, true },
-	[ROLE_HINT] = { "hint", "#67d4e6", NULL, false },
+	[ROLE_HINT] = { "hint", "#d4d7dd", NULL, false },
 	[ROLE_KEY] = { "key", "#ffffff", NULL, true },
-	[ROLE_BAR] = { "bar", "#f2f4f8", "#2c4a8f", false },
-	[ROLE_BADGE] = { "badge", "#ffe37a", "#2c4a8f", true },
+	[ROLE_BAR] = { "bar", "#ffffff", NULL, true },
+	[ROLE_BADGE] = { "badge", "#f0c04a", NULL, true },
 };
 
 /* Which halves of a line meet in a cell. */

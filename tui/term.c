@@ -234,6 +234,7 @@ term_enter(const struct term_setup *setup, struct err *e)
 		return -ENOTTY;
 	}
 	glyph_force_ascii(setup->ascii);
+	glyph_set_console(str_starts(termname(), "linux"));
 	set_modes();
 	theme_start(theme_wants_color(setup->color));
 	term.color = theme_wants_color(setup->color) && has_colors();

@@ -27,7 +27,7 @@ gauge_add(struct str *out, uint64_t used, uint64_t total, uint64_t n)
 	for (uint64_t i = 0; total && i < n; i++) {
 		bool full = 2 * used * n >= (2 * i + 1) * total;
 
-		str_addf(out, "%s%s", glyph(full ? GLYPH_FULL : GLYPH_EMPTY), i + 1 < n ? "" : " ");
+		str_addf(out, "%s%s", glyph(full ? GLYPH_GAUGE_ON : GLYPH_GAUGE_OFF), i + 1 < n ? "" : " ");
 	}
 }
 

@@ -197,9 +197,9 @@ test_wrap_and_gauge(void **state)
 	assert_string_equal(screen_row(0), "one two");
 	assert_string_equal(screen_row(1), "three four");
 	assert_string_equal(screen_row(3), "five");
-	assert_string_equal(screen_row(5), "███░░░░░░░");
-	assert_string_equal(screen_row(6), "██████████");
-	assert_string_equal(screen_row(7), "░░░░░░░░░░");
+	assert_string_equal(screen_row(5), "■■■·······");
+	assert_string_equal(screen_row(6), "■■■■■■■■■■");
+	assert_string_equal(screen_row(7), "··········");
 }
 
 static void

@@ -182,15 +182,23 @@ static void
 test_gauge(void **state)
 {
 	(void)state;
-	gauge(26, 12, 48, " ██░░░░░░  12 sur 48 tâches");
+	gauge(26, 12, 48, " ■■······  12 sur 48 tâches");
 	assert_int_equal(paint_role_at(1, 1), ROLE_BUSY);
 	assert_int_equal(paint_role_at(1, 3), ROLE_DIM);
-	gauge(26, 60, 48, " ████████  12 sur 48 tâches");
-	gauge(26, -3, 48, " ░░░░░░░░  12 sur 48 tâches");
+	gauge(26, 60, 48, " ■■■■■■■■  12 sur 48 tâches");
+	gauge(26, -3, 48, " ········  12 sur 48 tâches");
 	gauge(25, 12, 48, " 12 sur 48 tâches");
 	gauge(26, 12, 0, " 12 sur 48 tâches");
 	gauge(8, 12, 48, " 12 sur …");
 	gauge(0, 12, 48, "");
+	assert_int_equal(gauge_role(74, 100, false), ROLE_OK);
+	assert_int_equal(gauge_role(75, 100, false), ROLE_WARN);
+	assert_int_equal(gauge_role(120, 100, false), ROLE_WARN);
+	assert_int_equal(gauge_role(10, 100, true), ROLE_FAIL);
+	glyph_set_console(true);
+	gauge(26, 12, 48, " ■■······  12 sur 48 tâches");
+	assert_string_equal(glyph(GLYPH_BAR_3), ".");
+	glyph_set_console(false);
 	glyph_force_ascii(true);
 	gauge(26, 24, 48, " ####....  12 sur 48 taches");
 }
