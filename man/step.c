@@ -330,7 +330,9 @@ main(void)
 	keys_print(step_keys);
 	heading_print(".SS", "[sim]", "What the step does in the simulated world.");
 	keys_print(sim_keys);
-	heading_print(".SH", "CHAPTER.INI", "Its only section is [chapter].");
+	heading_print(".SH", "CHAPTER.INI",
+		      "Its sections are [chapter], [linux] and [hyperv]. A platform's section "
+		      "overrides [chapter].");
 	keys_print(chapter_keys);
 	parameters_print(catalogs);
 	heading_print(".SH", "SHELL LIBRARY",

@@ -424,10 +424,16 @@ stepfile_language(const struct reader *r, const char *key, char *name, size_t si
 
 /* A platform's section overrides [step], and within a section the wanted language overrides the
  * plain text, whichever comes first in the file. */
+static int
+text_rank(const struct ini_entry *e)
+{
+	return 2 * (ini_word(platform_words, e->section) >= 0) + !!strchr(e->key, '[');
+}
+
 static void
 set_message(struct reader *r, const struct ini_entry *e)
 {
-	int rank = 2 * (ini_word(platform_words, e->section) >= 0) + !!strchr(e->key, '[');
+	int rank = text_rank(e);
 	char name[INI_KEY_MAX + 1];
 	struct message new = { .rank = rank }, *m;
 
@@ -493,8 +499,10 @@ static bool
 chapter_section(void *ctx, const char *section, const char *name, int line)
 {
 	struct reader *r = ctx;
+	int platform = ini_word(platform_words, section);
 
-	if (!strcmp(section, "chapter") && !*name)
+	r->skip = platform >= 0 && platform != (int)r->catalog->platform;
+	if ((platform >= 0 || !strcmp(section, "chapter")) && !*name)
 		return true;
 	notes_add(&r->notes, line, NULL, _("unknown section [%s] in a chapter"), section);
 	return false;
@@ -520,7 +528,7 @@ chapter_entry(void *ctx, const struct ini_entry *e)
 	char name[INI_KEY_MAX + 1];
 	const struct stepfile_key *k;
 
-	if (!stepfile_language(r, e->key, name, sizeof name))
+	if (r->skip || !stepfile_language(r, e->key, name, sizeof name))
 		return;
 	k = stepfile_key_find(chapter_keys, name);
 	if (!k) {
@@ -529,9 +537,12 @@ chapter_entry(void *ctx, const struct ini_entry *e)
 		k->call(r, e);
 	} else {
 		char **at = (void *)((char *)r->chapter + k->offset);
+		int *best = &r->chapter_ranks[k - chapter_keys];
 
-		if (!*at || strchr(e->key, '['))
-			*at = arena_strdup(reader_arena(r), e->value);
+		if (*at && text_rank(e) < *best)
+			return;
+		*best = text_rank(e);
+		*at = arena_strdup(reader_arena(r), e->value);
 	}
 }
 

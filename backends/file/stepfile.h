@@ -20,6 +20,7 @@ struct reader {
 	bool skip; /* the section is the other platform's */
 	bool simulated; /* the step has a section [sim] */
 	const char *said_in; /* the section that has the title in the wanted language */
+	int chapter_ranks[3]; /* how well the chapter's title, summary and "now" fit so far */
 };
 
 /* For ini_read() with a struct reader. */

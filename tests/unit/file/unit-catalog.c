@@ -129,6 +129,31 @@ test_language(void **state)
 	assert_string_equal(s->title, "Y");
 }
 
+/* The platform's section wins wherever it stands in the file. */
+static void
+test_chapter_by_platform(void **state)
+{
+	static const struct {
+		enum platform platform;
+		const char *lang, *title, *summary;
+	} cases[] = {
+		{ PLATFORM_LINUX, "en", "a", "s" },  { PLATFORM_LINUX, "fr", "A", "S" },
+		{ PLATFORM_HYPERV, "en", "h", "s" }, { PLATFORM_HYPERV, "fr", "H", "S" },
+	};
+
+	(void)state;
+	tiny_file("10-a/chapter.ini", "[hyperv]\ntitle[fr] = H\ntitle = h\n[chapter]\ntitle = a\n"
+				      "title[fr] = A\nsummary[fr] = S\nsummary = s\n");
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		catalog_free(catalog);
+		catalog = catalog_read_dir(tiny_dir, cases[i].platform, cases[i].lang, tiny_note,
+					   NULL);
+		assert_string_equal(tiny_notes, "");
+		assert_string_equal(catalog->chapters.at[0]->title, cases[i].title);
+		assert_string_equal(catalog->chapters.at[0]->summary, cases[i].summary);
+	}
+}
+
 static void
 test_platform_messages(void **state)
 {
@@ -303,7 +328,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		T(test_defaults), T(test_everything), T(test_language), T(test_mistakes),
-		T(test_platform_messages),
+		T(test_platform_messages), T(test_chapter_by_platform),
 		T(test_no_title), T(test_no_check),   T(test_no_file),	T(test_platforms),
 		T(test_no_title), T(test_no_check),   T(test_no_file),	T(test_sim_only),
 		T(test_order),	  T(test_noise),
