@@ -22,11 +22,24 @@ struct drillpick {
 	VEC(const struct node *) nodes; /* of the dialog */
 };
 
+/* NULL for the two headings, which stand above the tutorial's drills and above the others. */
+static const struct drill_offer *
+offer_at(const struct drillpick *s, size_t row)
+{
+	size_t tutorial = s->offers.tutorial;
+
+	if (!tutorial)
+		return &s->offers.at.at[row];
+	if (!row || row == tutorial + 1)
+		return NULL;
+	return &s->offers.at.at[row - 1 - (row > tutorial)];
+}
+
 static const struct drill_offer *
 offer_focused(struct drillpick *s)
 {
 	long row = list_focus(&s->list);
-	return row < 0 ? NULL : &s->offers.at.at[row];
+	return row < 0 ? NULL : offer_at(s, (size_t)row);
 }
 
 void
@@ -208,7 +221,15 @@ vm_ask(struct drillpick *s)
 static size_t
 row_count(void *ctx)
 {
-	return ((struct drillpick *)ctx)->offers.at.n;
+	const struct drill_offers *o = &((struct drillpick *)ctx)->offers;
+
+	return o->at.n + (o->tutorial ? 2 : 0);
+}
+
+static bool
+row_is_heading(void *ctx, size_t row)
+{
+	return !offer_at(ctx, row);
 }
 
 /* As wide as most times are, so that a column of none still shows its title. */
@@ -225,10 +246,15 @@ static void
 row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 {
 	const struct drillpick *s = ctx;
-	const struct drill_offer *o = &s->offers.at.at[row];
+	const struct drill_offer *o = offer_at(s, row);
+	if (!o) {
+		str_add(out, row ? _("Other drills and variants")
+				 : _("The tutorial's three migrations and three failures"));
+		return;
+	}
 	switch (column) {
 	case 0:
-		str_add(out, o->step->title);
+		str_addf(out, "%s%s", s->offers.tutorial ? "  " : "", o->step->title);
 		break;
 	case 1:
 		str_add(out, drill_variant_name(o->step, o->variant));
@@ -249,12 +275,14 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 static void
 row_name(void *ctx, size_t row, struct str *out)
 {
-	const struct drill_offer *o = &((struct drillpick *)ctx)->offers.at.at[row];
+	const struct drill_offer *o = offer_at(ctx, row);
 
 	str_addf(out, "%s%s%s", o->step->id, *o->variant ? " " : "", o->variant);
 }
 
-static const struct list_ops rows = { .count = row_count, .cell = row_cell, .name = row_name };
+static const struct list_ops rows = {
+	.count = row_count, .cell = row_cell, .name = row_name, .is_heading = row_is_heading,
+};
 
 static void
 columns_make(struct list_column columns[5])
@@ -291,26 +319,28 @@ pick_paint(struct screen *screen, const struct area *a)
 {
 	struct drillpick *s = (struct drillpick *)screen;
 	const struct drill_offer *o = offer_focused(s);
-	int below = a->h / 2 - 1;
-	struct area top = area_rows(a, 0, a->h - below), box = area_rows(a, a->h - below, below);
-	struct area in = paint_box(&top, ROLE_TITLE, _("Drills"));
-	list_paint(&s->list, &in, true);
+	int below = a->h / 3 + 1;
+	struct area frame = paint_box(a, ROLE_BORDER, _("Drills"));
+	struct area body = area_cols(&frame, 1, -2);
+	struct area top = area_rows(&body, 0, body.h - below - 1);
+	struct area in = area_rows(&body, body.h - below, below);
+	list_paint(&s->list, &top, true);
 	CLEAN_STR title = STR_INIT(512);
 	if (o)
 		str_add(&title, o->step->title);
 	if (o && *o->variant)
 		str_addf(&title, " (%s)", drill_variant_name(o->step, o->variant));
-	in = paint_box(&box, ROLE_BORDER, o ? str_text(&title) : NULL);
+	paint_divider(a, top.h + 1, str_text(&title));
 	if (!o)
 		return;
 	CLEAN_STR past = STR_INIT(512);
 	str_addf(&past, _("Risk: %s. Last run: "), risk_sentence(o->step->risk));
 	drill_offer_past(o, &past);
-	int y = paint_wrap(&in, 0, ROLE_HINT, str_text(&past));
+	int y = paint_wrap(&in, 0, ROLE_DIM, str_text(&past));
 	const char *variant = drill_variant_text(o->step, o->variant);
 	if (*variant) {
 		struct area note = area_rows(&in, y, -1);
-		y += paint_wrap(&note, 0, ROLE_ACCENT, variant);
+		y += paint_wrap(&note, 0, ROLE_TITLE, variant);
 	}
 	struct area rest = area_rows(&in, y, -1);
 	/* its first paragraph; F4 shows all of it */

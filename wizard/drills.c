@@ -14,11 +14,42 @@ enum { MARGIN_WIDTH = 9, PERCENT_STEP = 25 };
 
 /* ---- which there are ---- */
 
+static const char *
+power_variant(const struct wizard *w)
+{
+	if (w->ws.world == WORLD_REAL)
+		return "hand";
+	return w->ws.world == WORLD_LAB || w->ws.model.cluster.platform == PLATFORM_HYPERV ? "lab"
+											 : "agent";
+}
+
+static void
+tutorial_first(const struct wizard *w, struct drill_offers *o)
+{
+	const char *const drills[][2] = {
+		{ "drill/live", "" },           { "drill/quick", "" },
+		{ "drill/move", "shutdown" },   { "drill/service", "stopped" },
+		{ "drill/reboot", "ordered" },  { "drill/power", power_variant(w) },
+	};
+
+	for (size_t d = 0; d < sizeof drills / sizeof *drills; d++)
+		for (size_t i = o->tutorial; i < o->at.n; i++) {
+			const struct drill_offer found = o->at.at[i];
+			struct drill_offer *place = &o->at.at[o->tutorial];
+
+			if (strcmp(found.step->id, drills[d][0]) != 0 ||
+			    strcmp(found.variant, drills[d][1]) != 0)
+				continue;
+			memmove(place + 1, place, (i - o->tutorial++) * sizeof *place);
+			*place = found;
+		}
+}
+
 void
 drill_offers_fill(struct wizard *w, struct drill_offers *ret)
 {
 	struct step **s;
-	ret->at.n = 0;
+	ret->at.n = ret->tutorial = 0;
 	vec_each(s, &w->ws.catalog->steps) {
 		if (!drill_is_for(*s, w->ws.model.cluster.platform))
 			continue;
@@ -28,6 +59,8 @@ drill_offers_fill(struct wizard *w, struct drill_offers *ret)
 		if (!(*s)->variants.n)
 			vec_push(&ret->at, drill_offer_read(w->ws.journal, *s, ""));
 	}
+	if (script_has(w->script, TRAIT_PANELS))
+		tutorial_first(w, ret);
 }
 
 void
