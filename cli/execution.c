@@ -392,7 +392,7 @@ look_ended(void *ctx)
 	x->forecast->values = run_values(x->run);
 	if (x->mode == MODE_APPLY && x->s->ws.covers_edits && x->lines && !x->o->verbose &&
 	    !x->o->quiet)
-		forecast_about(x->forecast, &x->s->ws.edits.difference);
+		forecast_about(x->forecast, &x->s->ws.edits);
 	if (x->o->dry)
 		dry_run_end(x);
 	else if (x->forecast->count[OUTLOOK_STOPPED] && !run_fatal_error(x->run))

@@ -82,9 +82,10 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 		task_places(t, out);
 		break;
 	case 1:
-		if (t->undo && s->mode != MODE_UNDO)
-			str_add(out, _("Undo: "));
-		task_title(out, t);
+		if (s->mode == MODE_UNDO)
+			task_title(out, t);
+		else
+			forecast_title_add(out, s->forecast, t);
 		break;
 	case 2:
 		*role = listed ? ROLE_CHANGED : ROLE_DIM;
@@ -495,7 +496,7 @@ review_fill(struct review *s)
 	CLEAN_STR risks = STR_INIT(16 * 1024);
 	s->forecast = forecast_of_known(s->plan, s->w->ws.plan);
 	if (s->w->change && script_has(s->w->script, TRAIT_EDIT_PREVIEW))
-		forecast_about(s->forecast, &s->w->ws.edits.difference);
+		forecast_about(s->forecast, &s->w->ws.edits);
 	for (size_t i = 0; i < s->plan->tasks.n; i++)
 		s->brief |= forecast_is_routine(s->forecast, s->plan->tasks.at[i]);
 	rows_make(s);

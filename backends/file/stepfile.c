@@ -212,7 +212,8 @@ const struct stepfile_key step_keys[] = {
 	  "What apply can do. Default: reversible. A disruptive step asks first and needs "
 	  "msg.ask. A destructive one can destroy data." },
 	{ "undo_risk", KEY_WORD, AT(undo_risk), .words = risk_words,
-	  .help = "The same for undo. Default: the value of risk." },
+	  .help = "The same for undo. Default: the value of risk. A preview names the undo by "
+		  "msg.undo, if the step has that; {1} is its LUN or target." },
 	{ "when", KEY_CALL, .call = set_when,
 	  .help =
 	  "Conditions joined by the word `and`, each NAME = VALUE or NAME != VALUE. A task exists only "

@@ -106,18 +106,55 @@ simcluster_vm_next(const struct sim *s, size_t *index, size_t *at, struct vm *un
 
 /* ---- the cluster before any loss ---- */
 
+/* What the task was last applied with; NULL if it is not done, or was done by the first build. */
+static const char *
+done_setting(const struct sim *s, const char *key)
+{
+	return sim_world_has(&s->world, "done", key) ? sim_world_setting(&s->world, key) : NULL;
+}
+
+/* The SBD devices or the witness as they were last applied, or else those of the file. */
+static void
+disks_read(struct sim_cluster *c, const struct sim *s)
+{
+	const struct quorum *q = &s->model->quorum;
+	struct failover *f = &c->f;
+	const char *key = f->platform == PLATFORM_LINUX && f->n
+		? arena_printf(c->arena, "cluster/quorum(%s)", f->hosts[0].name) : "cluster/quorum";
+	const char *lun = done_setting(s, key), *share = done_setting(s, "cluster/witness");
+	const char *names[MAILBOXES_MAX] = { lun ? lun : q->lun, q->lun2, q->lun3 };
+
+	if (lun && f->platform == PLATFORM_LINUX) {
+		const char *second = simvalues_applied(s, key, "quorum.lun2");
+		const char *third = simvalues_applied(s, key, "quorum.lun3");
+
+		names[1] = second ? second : q->lun2;
+		names[2] = third ? third : q->lun3;
+	}
+	bool has_lun = lun && (!share || !strcmp(lun, q->lun));
+
+	f->share_is_witness = !has_lun && (share || *q->share);
+	memset(f->disk_luns, 0, sizeof f->disk_luns);
+	c->disk_names[0] = arena_strdup(c->arena, share ? share : q->share);
+	f->disks = f->share_is_witness;
+	for (size_t i = 0; !f->share_is_witness && i < MAILBOXES_MAX; i++)
+		if (*names[i] && strcmp(names[i], "-") != 0) {
+			f->disk_luns[f->disks] = model_lun(s->model, names[i]);
+			c->disk_names[f->disks++] = arena_strdup(c->arena, names[i]);
+		}
+}
+
 static unsigned
-disks_lost(const struct sim *s)
+disks_lost(const struct failover *f, const struct sim *s)
 {
 	const struct node *sharing = hyperv_share_node(s->model);
-	const struct lun *disks[MAILBOXES_MAX];
-	size_t count = model_mailboxes(s->model, disks);
 	unsigned lost = 0;
 
-	if (*s->model->quorum.share)
+	if (f->share_is_witness)
 		return sharing && sim_is_lost(s, sharing);
-	for (size_t i = 0; i < count; i++)
-		lost |= (unsigned)simcluster_lun_is_lost(s, disks[i]) << i;
+	for (size_t i = 0; i < f->disks; i++)
+		if (f->disk_luns[i] && simcluster_lun_is_lost(s, f->disk_luns[i]))
+			lost |= 1u << i;
 	return lost;
 }
 
@@ -134,9 +171,10 @@ hosts_read(struct sim_cluster *c, const struct sim *s)
 	for (const char *fact, *name; (fact = sim_world_next(&s->world, "fact", &at));)
 		if ((name = fact_object(c, fact, "cluster.member(")) && !failover_bit(f, name))
 			failover_host_add(f, name);
+	disks_read(c, s);
 	for (struct failover_host *h = f->hosts; h < f->hosts + f->n; h++) {
 		h->takes_vms = !sim_world_has(&s->world, "standby", h->name);
-		h->disks_lost = disks_lost(s);
+		h->disks_lost = disks_lost(f, s);
 		h->memory_known = true;
 		h->memory_bytes = simcluster_node_bytes(s, h->name);
 	}

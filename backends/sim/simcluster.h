@@ -7,7 +7,8 @@
 
 /* It also has the members and VMs that the cluster file no longer lists. */
 struct sim_cluster {
-	struct failover f; /* a VM has its name of the cluster file, and a host while it runs */
+	struct failover f;
+	const char *disk_names[MAILBOXES_MAX]; /* of f.disks */ /* a VM has its name of the cluster file, and a host while it runs */
 	struct failover_votes votes;
 	uint64_t unclean; /* lost hosts that cannot be fenced */
 	struct arena *arena;

@@ -185,10 +185,9 @@ lun_rows(struct exec *e, const struct lun *l)
 	const char *bytes = simvalues_applied(s, key, "lun.size");
 	CLEANUP(freep) char *fact = xasprintf("lun.connected(%s,%s)", e->on->name, l->name);
 	bool is_new = !s->model->cluster.adopted && !sim_world_has(&s->world, "fact", fact);
-	bool lost = is_new || simcluster_lun_is_lost(s, l);
+	bool lost = simcluster_lun_is_lost(s, l);
 
-	/* Linux nodes report the LUNs of the cluster, Hyper-V nodes those of the file. */
-	if (is_new && s->model->cluster.platform == PLATFORM_LINUX)
+	if (is_new)
 		return;
 	ROW(e, "lun\t%s\t%s\t%s", l->name, e->on->name, lost ? "lost" : "ok");
 	if (lost)
@@ -203,16 +202,14 @@ storage_rows(struct exec *e, const struct sim_cluster *c)
 {
 	const struct model *m = c->f.model;
 	unsigned lost = c->f.hosts[failover_host(&c->f, e->on->name)].disks_lost;
-	const struct lun *l, *disks[MAILBOXES_MAX];
+	const struct lun *l;
 
 	vec_each(l, &m->luns)
 		if (!model_lun_leaves(m, l))
 			lun_rows(e, l);
-	model_mailboxes(m, disks);
 	for (size_t i = 0; i < c->f.disks; i++)
 		ROW(e, "%s\t%s\t%s", c->f.platform == PLATFORM_LINUX ? "sbd" : "witness",
-		    *m->quorum.share ? m->quorum.share : disks[i]->name,
-		    lost >> i & 1 ? "lost" : "ok");
+		    c->disk_names[i], lost >> i & 1 ? "lost" : "ok");
 }
 
 static void

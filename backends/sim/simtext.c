@@ -154,11 +154,28 @@ exec_values(struct exec *e, const struct task *t, bool holds)
 	}
 }
 
+/* Why a running cluster's SBD device or disk witness has to change. NULL for other tasks. */
+static char *
+quorum_reason(const struct sim *s, const struct task *t)
+{
+	const char *was = sim_world_setting(&s->world, t->key), *lun = s->model->quorum.lun;
+
+	if (!was || !*lun || !strcmp(was, lun))
+		return NULL;
+	if (task_gives(t, "quorum.joined"))
+		return xasprintf("not-told %s {node}", lun);
+	if (!task_gives(t, "quorum.ready"))
+		return NULL;
+	return t->step->on == ON_ANY ? xasprintf("other-witness %s %s", lun, was)
+				     : xasprintf("others {node} %s", was);
+}
+
 /* "id argument argument": blanks part the arguments. */
 void
 exec_reason(struct exec *e, const struct task *t)
 {
-	const char *text = t->step->sim_reason ? t->step->sim_reason : "";
+	CLEANUP(freep) char *moved = quorum_reason(e->on->sim, t);
+	const char *text = moved ? moved : t->step->sim_reason ? t->step->sim_reason : "";
 	CLEAN_STR out = STR_INIT(4096);
 
 	if (e->fault && e->fault->kind == FAULT_FOREIGN)

@@ -42,6 +42,8 @@ struct failover {
 	struct failover_host hosts[NODES_MAX];
 	VEC(struct failover_vm) vms;
 	size_t disks; /* how many SBD devices or witnesses there are */
+	const struct lun *disk_luns[MAILBOXES_MAX]; /* of each; NULL = no LUN of the cluster file */
+	bool share_is_witness;                      /* the file share of the cluster file */
 	unsigned qdevice_votes;
 	bool qdevice_lost;
 	bool needed_known; /* Corosync has reported `needed`, which replaces the majority rule */

@@ -31,16 +31,15 @@ target_has_vms(const struct model *m, const struct target *t)
 }
 
 static struct failover_loss
-target_loss(const struct model *m, const struct target *t)
+target_loss(const struct failover *f, const struct target *t)
 {
-	const struct lun *disks[MAILBOXES_MAX];
 	struct failover_loss loss = { 0 };
 
 	if (t->state != PRESENT)
 		return loss;
-	loss.storage = target_has_vms(m, t);
-	for (size_t i = model_mailboxes(m, disks); i-- > 0;)
-		if (!strcmp(disks[i]->target, t->name))
+	loss.storage = target_has_vms(f->model, t);
+	for (size_t i = 0; i < MAILBOXES_MAX; i++)
+		if (f->disk_luns[i] && !strcmp(f->disk_luns[i]->target, t->name))
 			loss.disks |= 1u << i;
 	return loss;
 }
@@ -49,7 +48,7 @@ struct failover_loss
 failover_machine_loss(const struct failover *f, const char *name)
 {
 	const struct model *m = f->model;
-	const struct node *sharing = *m->quorum.share ? hyperv_share_node(m) : NULL;
+	const struct node *sharing = f->share_is_witness ? hyperv_share_node(m) : NULL;
 	struct failover_loss loss = {
 		.hosts = failover_bit(f, name),
 		.disks = sharing && !strcmp(sharing->name, name),
@@ -59,7 +58,7 @@ failover_machine_loss(const struct failover *f, const char *name)
 
 	vec_each(t, &m->targets)
 		if (*t->node && !strcmp(t->node, name)) {
-			struct failover_loss served = target_loss(m, t);
+			struct failover_loss served = target_loss(f, t);
 
 			loss = failover_both(&loss, &served);
 		}
@@ -103,7 +102,7 @@ storage_add(struct failover_parts *parts, const struct failover *f)
 		vec_push(&parts->all, ((struct failover_part){ disks[i]->name, FAILOVER_LUN,
 							       { .disks = 1u << i } }));
 	vec_each(t, &f->model->targets) {
-		struct failover_part part = { t->name, FAILOVER_TARGET, target_loss(f->model, t) };
+		struct failover_part part = { t->name, FAILOVER_TARGET, target_loss(f, t) };
 
 		if (!part.loss.disks && !part.loss.storage)
 			continue;

@@ -5,16 +5,16 @@
 void
 failover_init(struct failover *f, const struct model *m, bool leaving_too)
 {
-	const struct lun *disks[MAILBOXES_MAX];
 	const struct node *n;
 
 	*f = (struct failover){
 		.model = m,
 		.platform = m->cluster.platform,
-		.disks = *m->quorum.share ? 1 : model_mailboxes(m, disks),
+		.share_is_witness = *m->quorum.share != '\0',
 		.fencing = true,
 		.memory_limits = strcmp(m->hypervisor.overcommit, "allow") != 0,
 	};
+	f->disks = f->share_is_witness ? 1 : model_mailboxes(m, f->disk_luns);
 	if (f->platform == PLATFORM_LINUX && model_node(m, m->quorum.vote))
 		f->qdevice_votes = 1;
 	vec_each(n, &m->nodes)

@@ -180,6 +180,9 @@ remark_of(const struct change *c, enum platform platform)
 	if (is_size(c))
 		return is_growth(c) ? _(", which cannot be taken back")
 				    : _(", which shrinks nothing");
+	if (!strcmp(c->new, "leaving") &&
+	    (is_key(c, SECTION_LUN, "state") || is_key(c, SECTION_TARGET, "state")))
+		return _(": it is removed from the cluster, and its data stay");
 	if (is_key(c, c->section, "state"))
 		return !strcmp(c->new, "erased")    ? _(": its data are DELETED for good")
 		       : !strcmp(c->new, "leaving") ? _(": it is removed from the cluster") : "";
@@ -226,6 +229,8 @@ setting_add(struct str *out, const struct change *c)
 	value_add(&new, c->new);
 	if (c->section == SECTION_FENCE && c->item && fence_param_is_secret(c->item))
 		str_addf(out, _("%s changes"), key);
+	else if (is_key(c, SECTION_QUORUM, "lun lun2 lun3") && *c->old && *c->new)
+		str_addf(out, _("moves from the LUN %s to the LUN %s"), c->old, c->new);
 	else if (!*c->new)
 		str_addf(out, _("%s is no longer set (it was %s)"), key, str_text(&old));
 	else if (!*c->old || (is_size(c) && !strcmp(c->old, "0")))
@@ -250,6 +255,15 @@ new_vm_add(struct str *out, const struct vm *vm)
 }
 
 static void
+new_lun_add(struct str *out, const struct lun *l)
+{
+	CLEAN_STR size = STR_INIT(TEXT_MAX);
+
+	typed_size_add(&size, l->size);
+	str_addf(out, _("a new LUN of %s on the target %s"), size.s, l->target);
+}
+
+static void
 change_add(struct walk *w, const struct change *c)
 {
 	if (c->section == SECTION_VM)
@@ -268,6 +282,8 @@ change_add(struct walk *w, const struct change *c)
 		str_add(w->out, _("no longer in the file"));
 	} else if (c->section == SECTION_VM) {
 		new_vm_add(w->out, c->new_object);
+	} else if (c->section == SECTION_LUN && ((const struct lun *)c->new_object)->size) {
+		new_lun_add(w->out, c->new_object);
 	} else {
 		str_add(w->out, _("new in the file"));
 	}

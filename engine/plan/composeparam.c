@@ -119,6 +119,10 @@ compose_all_line(const struct compose *c, const struct task *t, const struct tas
 
 	if (!whose || (of->undo && !t->undo))
 		return 0;
+	/* The check of the witness does not wait for a new LUN that is not to be the witness. */
+	if (of->lun && task_gives(t, "quorum.ready") &&
+	    strcmp(of->lun->name, c->plan->model->quorum.lun) != 0)
+		return 0;
 	values_key(id, of, &key);
 	value = values_get(c->values, str_text(&key));
 	if (!value && of->node && of->node->state == LEAVING && of->state == TASK_OK)

@@ -98,6 +98,12 @@ message_text(const struct step *s, const char *id)
 	return NULL;
 }
 
+bool
+step_says(const struct step *s, const char *id)
+{
+	return message_text(s, id) != NULL;
+}
+
 void
 step_message(const struct step *s, const char *id, const char *const *args, size_t nargs,
 	     struct str *out)

@@ -176,6 +176,7 @@ const struct step *catalog_step(const struct catalog *c, const char *id);
 const struct chapter *catalog_chapter(const struct catalog *c, const char *id);
 /* Does the step pin this value, as the one that proves or makes the object? */
 bool step_pins(const struct step *s, const char *name);
+bool step_says(const struct step *s, const char *id); /* it has this message */
 /* The message's sentence with its arguments put in; the id and the arguments where the step
  * has no such message. */
 void step_message(const struct step *s, const char *id, const char *const *args, size_t nargs,

@@ -299,17 +299,6 @@ more(struct str *out)
 	return out;
 }
 
-static bool
-step_says(const struct step *s, const char *id)
-{
-	const struct message *m;
-
-	vec_each(m, &s->messages)
-		if (!strcmp(m->id, id))
-			return true;
-	return false;
-}
-
 /* What happens after a yes: in the step's own words where it has them. */
 static void
 effect_tell(const struct task *t, struct str *out)

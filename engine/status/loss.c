@@ -9,19 +9,32 @@ enum { TEXT_MAX = 2048, NAMED_MAX = 3, MINUTE_MS = 60 * 1000 };
 
 /* ---- the input of engine/failover ---- */
 
-static unsigned
-disks_lost(const struct status *s, const struct status_node *n)
+/* The SBD devices or the witness that this node uses. The file may name others already. */
+static void
+disks_read(const struct status *s, struct failover *f, const struct status_node *n)
 {
-	const struct lun *luns[MAILBOXES_MAX];
+	if (!n->sbd.n && n->witness == KNOWN_UNKNOWN)
+		return;
+	const struct lun *witness = n->sbd.n ? NULL : status_witness_lun(s, n);
+
+	memset(f->disk_luns, 0, sizeof f->disk_luns);
+	f->disk_luns[0] = witness;
+	f->share_is_witness &= !witness;
+	f->disks = n->sbd.n ? 0 : 1;
+	for (; f->disks < n->sbd.n && f->disks < MAILBOXES_MAX; f->disks++)
+		f->disk_luns[f->disks] = model_lun(s->model, n->sbd.at[f->disks].name);
+}
+
+static unsigned
+disks_lost(const struct status *s, const struct failover *f, const struct status_node *n)
+{
 	unsigned lost = status_has(s, TROUBLE_WITNESS_DOWN) ? 1 : 0;
 
 	for (size_t i = 0; i < n->sbd.n && i < MAILBOXES_MAX; i++)
 		if (n->sbd.at[i].reached == KNOWN_NO)
 			lost |= 1u << i;
-	if (n->sbd.n)
-		return lost;
-	for (size_t i = model_mailboxes(s->model, luns); i-- > 0;)
-		if (status_reaches_lun(n, luns[i]->name) == KNOWN_NO)
+	for (size_t i = 0; !n->sbd.n && i < MAILBOXES_MAX; i++)
+		if (f->disk_luns[i] && status_reaches_lun(n, f->disk_luns[i]->name) == KNOWN_NO)
 			lost |= 1u << i;
 	return lost;
 }
@@ -40,13 +53,9 @@ host_add(const struct status *s, struct failover *f, const struct status_node *n
 	h->fence_device = node_has_fence(s->model, n->node) || s->fencing_disabled ||
 			  (s->model->cluster.adopted && !n->sbd.n);
 	h->release = n->release;
-	h->disks_lost = disks_lost(s, n);
+	h->disks_lost = disks_lost(s, f, n);
 	h->memory_known = n->memory != 0;
 	h->memory_bytes = n->memory;
-	if (n->sbd.n)
-		f->disks = n->sbd.n < MAILBOXES_MAX ? n->sbd.n : MAILBOXES_MAX;
-	else if (n->witness != KNOWN_UNKNOWN)
-		f->disks = 1;
 }
 
 static bool
@@ -98,6 +107,17 @@ corosync_votes_set(const struct status *s, struct failover *f)
 	f->needed = s->needed;
 }
 
+static unsigned
+joined_count(const struct status *s)
+{
+	struct status_node **n;
+	unsigned count = 0;
+
+	vec_each(n, &s->members)
+		count += (*n)->joined;
+	return count;
+}
+
 void
 status_failover(const struct status *s, struct failover *f)
 {
@@ -106,6 +126,13 @@ status_failover(const struct status *s, struct failover *f)
 
 	failover_init(f, s->model, false);
 	f->n = 0;
+	vec_each(n, &s->members)
+		disks_read(s, f, *n);
+	/* Windows has no witness yet if it expects only the votes of its nodes. */
+	if (f->platform == PLATFORM_HYPERV && s->expected && s->viewer &&
+	    status_node(s, s->viewer->name)->witness == KNOWN_UNKNOWN &&
+	    s->expected == joined_count(s))
+		f->disks = 0;
 	vec_each(n, &s->members)
 		host_add(s, f, *n);
 	vec_each(v, &s->vms)

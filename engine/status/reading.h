@@ -33,6 +33,9 @@ const char *status_size(struct status *s, uint64_t bytes);
 /* guests.c. The VM on the row's node whose name in the hypervisor is in this field, or NULL. */
 struct status_vm *row_guest(const struct reading *r, const struct step_row *row, size_t i);
 
+/* storage.c. The LUN of the file that is the node's witness, or NULL. */
+const struct lun *status_witness_lun(const struct status *s, const struct status_node *n);
+
 /* The stages, in their order. */
 void status_nodes_read(const struct reading *r);
 void status_guests_read(const struct reading *r);

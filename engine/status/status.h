@@ -109,6 +109,7 @@ struct status_node {
 	struct status_updates updates;
 	VEC(struct status_disk) luns, sbd;
 	enum known witness;            /* Hyper-V: the witness is online */
+	const char *witness_name;      /* valid unless that is unknown */
 	enum known survivable;         /* all VMs would run again, safely, if the node failed now */
 	enum failover_verdict if_lost; /* why they would not */
 	const char *if_lost_text;      /* "" unless it is a member of a quorate cluster */

@@ -1,5 +1,6 @@
 /* The storage in a status: LUNs, their paths, SBD devices, the witness and free space. */
 #include <string.h>
+#include <strings.h>
 #include "base/nls.h"
 #include "engine/status/reading.h"
 
@@ -74,6 +75,7 @@ device_read(const struct reading *r, struct status_node *n, const struct step_ro
 		qsort(n->sbd.at, n->sbd.n, sizeof *d, disk_compare);
 	} else if (!strcmp(row->kind, "witness")) {
 		n->witness = reached;
+		n->witness_name = row_text(r, row, 0);
 		if (reached == KNOWN_NO && !status_has(r->s, TROUBLE_WITNESS_DOWN))
 			status_trouble_add(r->s, TROUBLE_WITNESS_DOWN, "", "",
 					   _("The witness %s is not online. Check its disk or file share."),
@@ -159,6 +161,98 @@ devices_judge(struct status *s, const struct status_node *n)
 		if (d->reached == KNOWN_NO)
 			status_trouble_add(s, TROUBLE_SBD, node, d->name,
 					   _("%s cannot read the SBD device %s."), node, d->name);
+}
+
+/* ---- edits that are not applied ---- */
+
+/* Others may have given the witness disk another name, such as "Cluster Disk 1". */
+const struct lun *
+status_witness_lun(const struct status *s, const struct status_node *n)
+{
+	const struct lun *l;
+
+	vec_each(l, &s->model->luns)
+		if (n->witness != KNOWN_UNKNOWN && !strcasecmp(l->name, n->witness_name))
+			return l;
+	l = model_lun(s->model, s->model->quorum.lun);
+	return l && status_node_lun(n, l->name) ? l : NULL;
+}
+
+/* The SBD devices or the witness in use, with blanks. NULL unless all are LUNs of the file. */
+static const char *
+quorum_luns(struct status *s, const struct status_node *n)
+{
+	const struct lun *witness = n->witness != KNOWN_UNKNOWN ? status_witness_lun(s, n) : NULL;
+	const char *names = witness ? witness->name : "";
+	const struct status_disk *d;
+
+	vec_each(d, &n->sbd) {
+		if (!model_lun(s->model, d->name))
+			return NULL;
+		names = status_join(s, names, " ", d->name);
+	}
+	return *names ? names : NULL;
+}
+
+/* A node in service reports each LUN that it has, or that the cluster wants it to have. */
+static bool
+is_only_in_file(const struct reading *r, const struct lun *l)
+{
+	const struct step_row *row;
+	struct status_node **n;
+	bool asked = false;
+
+	rows_each(row, r, "local")
+		if (row_is(row, 0, "storage-unknown"))
+			return false;
+	rows_each(row, r, "remark")
+		if (row_is(row, 0, "paths-unknown") && row_is(row, 1, l->name))
+			return false;
+	vec_each(n, &r->s->members) {
+		const char *quorum = quorum_luns(r->s, *n);
+
+		if (status_node_lun(*n, l->name) ||
+		    (l->use == LUN_QUORUM && (quorum ? word_in(quorum, l->name) : (*n)->sbd.n > 0)))
+			return false;
+		asked |= (*n)->answers && (*n)->state == MEMBER_ONLINE && (*n)->luns.n;
+	}
+	return asked;
+}
+
+static void
+quorum_edit_note(struct status *s, const char *used)
+{
+	const struct lun *wanted[MAILBOXES_MAX];
+	bool differs = *s->model->quorum.share;
+
+	for (size_t i = model_mailboxes(s->model, wanted); i-- > 0;)
+		differs |= !word_in(used, wanted[i]->name);
+	if (differs)
+		status_remark(s, arena_printf(s->arena, s->model->cluster.platform == PLATFORM_LINUX
+			? _("The change of [quorum] is not applied: SBD uses LUN %s.")
+			: _("The change of [quorum] is not applied: the witness is LUN %s."),
+			used));
+}
+
+/* These are notes, and no troubles: nothing that the cluster relies on is missing. */
+static void
+edits_note(const struct reading *r)
+{
+	struct status *s = r->s;
+	const struct lun *l;
+
+	if (!s->quorate || s->model->cluster.adopted)
+		return;
+	const char *used = quorum_luns(s, status_node(s, s->viewer->name));
+
+	vec_each(l, &s->model->luns)
+		if (!model_lun_leaves(s->model, l) && is_only_in_file(r, l))
+			status_remark(s, arena_printf(s->arena,
+						      _("The LUN %s is not applied: it is only in the "
+							"cluster file. 'bascule apply' adds it."),
+						      l->name));
+	if (used)
+		quorum_edit_note(s, used);
 }
 
 /* ---- free space ---- */
@@ -257,5 +351,6 @@ status_storage_judge(const struct reading *r)
 		lun_judge(s, l);
 	vec_each(n, &s->members)
 		devices_judge(s, *n);
+	edits_note(r);
 	spaces_judge(r);
 }

@@ -5,10 +5,11 @@
 #include "base/nls.h"
 #include "engine/model/target.h"
 #include "engine/plan/label.h"
+#include "engine/plan/param.h"
 #include "engine/run/lookback.h"
 #include "engine/view/wording.h"
 
-enum { OBJECTION_BYTES = 1024 };
+enum { OBJECTION_BYTES = 1024, PARAM_BYTES = 1024 * 1024 };
 
 /* What is forecast for the tasks that one task needs. */
 struct needs_outlook {
@@ -329,30 +330,99 @@ forecast_listed(const struct forecast *f)
 	return f->count[OUTLOOK_CHANGE] + f->count[OUTLOOK_EXPECTED];
 }
 
-void
-forecast_about(struct forecast *f, const struct difference *edit)
+/* ---- the preview of an edit ---- */
+
+/* The task is new since `old`, or its script gets another value from the cluster file. */
+static bool
+task_is_edited(const struct task *t, const struct model *old, const struct model *now)
 {
-	if (f->plan->partial || absence_exists(&f->plan->absence) || plan_found_cluster(f->plan))
-		f->edit = *edit;
+	const struct node *node = t->node ? model_node(old, t->node->name) : NULL;
+	const struct vm *vm = t->vm ? model_vm(old, t->vm->name) : NULL;
+	const struct lun *lun = t->lun ? model_lun(old, t->lun->name) : NULL;
+	const struct target *target = t->target ? model_target(old, t->target->name) : NULL;
+	const struct use *u;
+
+	if (!node != !t->node || !vm != !t->vm || !lun != !t->lun || !target != !t->target)
+		return true;
+	vec_each(u, &t->step->uses) {
+		CLEAN_STR was = STR_INIT(PARAM_BYTES), is = STR_INIT(PARAM_BYTES);
+
+		param_text(old, node, vm ? NULL : lun, vm ? NULL : target, vm, u->id, &was, NULL);
+		param_text(now, t->node, t->lun, t->target, t->vm, u->id, &is, NULL);
+		if (strcmp(str_text(&was), str_text(&is)) != 0)
+			return true;
+	}
+	return false;
 }
 
-/* A certain change that the edit may not explain is a repair, and stays in sight. So does work on
- * a disk, whose check knows more than the cluster file. */
+/* The file had this VM before the edit, but no apply has got as far as creating it. */
+static bool
+vm_is_unfinished(const struct plan *p, const struct model *old, const struct vm *vm)
+{
+	struct task *const *t;
+	bool planned = false;
+
+	vec_each(t, &p->tasks) {
+		if ((*t)->vm != vm || !task_gives(*t, "ha.started"))
+			continue;
+		if ((*t)->state == TASK_OK)
+			return false;
+		planned = true;
+	}
+	vec_each(t, &p->tasks)
+		if ((*t)->vm == vm && (*t)->state == TASK_OK &&
+		    task_gives(*t, planned ? "ha.role" : "vm.disk"))
+			return false;
+	return model_vm(old, vm->name) != NULL;
+}
+
+/* A task whose own check has found work needs a cause of its own, unless it copies what others
+ * make. The rest is only checked again because of the changes before it. */
+static bool
+task_is_of_edit(const struct forecast *f, const struct task *t, const struct model *old)
+{
+	bool behind = false;
+	const size_t *i;
+
+	vec_each(i, &t->after)
+		behind |= f->tasks[*i].of_edit;
+	if (!forecast_lists(f, t))
+		return behind;
+	if (t->vm && vm_is_unfinished(f->plan, old, t->vm))
+		return false;
+	return (behind && (t->state != TASK_TODO || t->step->follows)) ||
+	       task_is_edited(t, old, f->plan->model);
+}
+
+void
+forecast_about(struct forecast *f, const struct edits *edits)
+{
+	const size_t *i;
+
+	if (!edits->difference.any ||
+	    !(f->plan->partial || absence_exists(&f->plan->absence) || plan_found_cluster(f->plan)))
+		return;
+	f->edit = edits->difference;
+	vec_each(i, &f->plan->order)
+		f->tasks[*i].of_edit = task_is_of_edit(f, f->plan->tasks.at[*i], &edits->from);
+}
+
+/* Repairs and unfinished work stay in sight. So do the steps of a storage edit, and work on a VM's
+ * disk, whose check knows more than the cluster file. */
 bool
 forecast_is_routine(const struct forecast *f, const struct task *t)
 {
-	const struct difference *edit = &f->edit;
+	bool of_storage = t->step->per == FOR_LUN || t->step->per == FOR_TARGET;
 
-	if (!edit->any || !forecast_lists(f, t) || task_risk(t) > RISK_REVERSIBLE || t->undo ||
-	    forecast_restarts(t) || t->refused || f->tasks[t->index].objection)
+	if (!f->tasks[t->index].of_edit || !forecast_lists(f, t) || of_storage ||
+	    task_risk(t) > RISK_REVERSIBLE || t->undo || forecast_restarts(t) || t->refused ||
+	    f->tasks[t->index].objection)
 		return false;
 	if (forecast_outlook(f, t) == OUTLOOK_EXPECTED || task_gives(t, "backup.installed"))
 		return true;
-	if (edit->beyond_vms || word_in("vm/disk vm/move vm/grow", t->step->id))
+	if (f->edit.beyond_vms || word_in("vm/disk vm/move vm/grow", t->step->id))
 		return false;
-	if (t->vm)
-		return !*edit->only_vm || !strcmp(edit->only_vm, t->vm->name);
-	return t->step->away && !t->lun;
+	return t->vm || t->step->away;
 }
 
 bool

@@ -3,7 +3,7 @@
 #define ENGINE_FORECAST_H
 
 #include "base/str.h"
-#include "engine/model/difference.h"
+#include "engine/journal/edits.h"
 #include "engine/run/refusal.h"
 
 struct view;
@@ -25,6 +25,7 @@ enum outlook {
 struct forecast_task {
 	enum outlook outlook;
 	bool behind;     /* behind a change, however far down */
+	bool of_edit;    /* the edit of forecast_about() causes it */
 	char *objection; /* why the cluster would not survive it; NULL = it would */
 	const char *name; /* that has to be typed, as --confirm does not give it; NULL = none */
 };
@@ -55,7 +56,7 @@ enum outlook forecast_outlook(const struct forecast *f, const struct task *t);
 bool forecast_lists(const struct forecast *f, const struct task *t);
 size_t forecast_listed(const struct forecast *f);
 /* From now on it is the preview of this edit, unless the cluster has still to be built. */
-void forecast_about(struct forecast *f, const struct difference *edit);
+void forecast_about(struct forecast *f, const struct edits *edits);
 /* A harmless change that only carries out the edit. Such tasks are shown on request. */
 bool forecast_is_routine(const struct forecast *f, const struct task *t);
 /* The same for a task of another plan; fits run_opts.announced. */
@@ -65,6 +66,8 @@ bool forecast_announced(void *forecast, const struct task *t);
 
 /* Its machine restarts, or may have to. */
 bool forecast_restarts(const struct task *t);
+/* The task's title; for an undo, its effect: "Disconnect LUN vm; its data stay". */
+void forecast_title_add(struct str *out, const struct forecast *f, const struct task *t);
 const char *outlook_word(enum outlook o);
 /* "1 to change, 11 expected, 6 tests afterwards, 109 unchanged" */
 void forecast_counts_add(struct str *out, const struct forecast *f);

@@ -153,6 +153,35 @@ forecast_restarts(const struct task *t)
 	return t->step->reboots && !(t->undo && t->step->kind == KIND_PROOF);
 }
 
+static bool
+lun_is_erased(const struct forecast *f, const struct lun *l)
+{
+	struct task *const *t;
+
+	vec_each(t, &f->plan->tasks)
+		if ((*t)->lun == l && (*t)->undo && task_risk(*t) == RISK_DESTRUCTIVE)
+			return true;
+	return l->state == ERASED;
+}
+
+void
+forecast_title_add(struct str *out, const struct forecast *f, const struct task *t)
+{
+	const char *object = t->lun ? t->lun->name : t->target ? t->target->name : "";
+	CLEAN_STR effect = STR_INIT(LINE_BYTES);
+
+	if (!t->undo || !step_says(t->step, "undo")) {
+		str_add(out, t->undo ? _("Undo: ") : "");
+		task_title(out, t);
+		return;
+	}
+	step_message(t->step, "undo", &object, 1, &effect);
+	if (t->lun && task_risk(t) == RISK_DISRUPTIVE && !lun_is_erased(f, t->lun))
+		str_addf(out, _("%s; its data stay"), str_text(&effect));
+	else
+		str_add(out, str_text(&effect));
+}
+
 /* ---- the list ---- */
 
 struct page {
@@ -293,9 +322,7 @@ entry_print(struct page *p, const struct task *t, const char *places)
 	bool listed = forecast_lists(p->f, t);
 	const char *name = p->f->tasks[t->index].name;
 
-	if (t->undo)
-		str_add(&title, _("Undo: "));
-	task_title(&title, t);
+	forecast_title_add(&title, p->f, t);
 	if (listed && task_risk(t) >= RISK_DISRUPTIVE)
 		str_addf(&title, " [%s]", risk_sentence(task_risk(t)));
 	if (listed && forecast_restarts(t))

@@ -39,7 +39,7 @@ changes_say(const struct forecast *f, bool is_edit)
 			continue;
 		task_places(*t, &line);
 		str_add(&line, ": ");
-		task_title(&line, *t);
+		forecast_title_add(&line, f, *t);
 		str_addf(&line, ", %s", outlook_word(forecast_outlook(f, *t)));
 		if (!is_edit || task_risk(*t) > RISK_REVERSIBLE)
 			str_addf(&line, ", %s", risk_sentence(task_risk(*t)));
@@ -117,7 +117,7 @@ linear_review(struct linear *l, const struct selection *sel)
 		return;
 	}
 	if (l->w.change && script_has(l->w.script, TRAIT_EDIT_PREVIEW))
-		forecast_about(l->forecast, &l->w.ws.edits.difference);
+		forecast_about(l->forecast, &l->w.ws.edits);
 	if (!l->forecast->edit.any)
 		linear_say(sel->undo ? _("These tasks would be undone:")
 				     : _("These changes would be made:"));

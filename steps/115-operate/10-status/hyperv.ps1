@@ -345,10 +345,24 @@ function status_paths($lun, $sessions) {
 	return $devices.Count -gt 0
 }
 
+# True if the LUN is only in the cluster file: the cluster does not use it, and this node has never had its disk.
+function status_is_new($lun, $resources) {
+	if (($cluster_adopted -eq 'yes') -or (named $lun[0] $resources) -or (proof_get ('size-' + $lun[0]))) {
+		return $false
+	}
+	foreach ($wwid in @(attached_wwid $lun[0])) {
+		return (attached_paths $wwid).All -eq 0
+	}
+	return @(target_devices $lun[1] | Where-Object -FilterScript { $_.ScsiLun -eq $lun[2] }).Count -eq 0
+}
+
 # The cluster knows of a disk that is no shared volume only on its owner. Elsewhere its iSCSI session has to tell.
 function status_disks($disks, $storage) {
 	$sessions = @(iscsi_sessions)
 	foreach ($lun in @(rows $luns | Where-Object -FilterScript { $_[7] -eq 'present' })) {
+		if (status_is_new $lun ($disks + $storage.Volumes)) {
+			continue
+		}
 		$connected = status_paths $lun $sessions
 		if (($connected -ne $null) -and -not (named $lun[0] $storage.Volumes)) {
 			row 'lun' $lun[0] $node_name @('lost', 'ok')[[int]$connected]
