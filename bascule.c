@@ -22,6 +22,7 @@
 #include "base/str.h"
 #include "cli/current.h"
 #include "training/cli/exercises.h"
+#include "cli/dryrun.h"
 #include "cli/options.h"
 #include "cli/session.h"
 #include "cli/verb.h"
@@ -175,6 +176,7 @@ wizard_run_front(const struct options *o)
 		.sandbox = screen_demo_sandbox,
 		.simulate = o->demo,
 		.cockpit = o->watch,
+		.dry_run = o->dry,
 		.shot = o->shot,
 	};
 	int code = plain_wanted(o) ? linear_main(&setup) : wizard_main(&setup);
@@ -267,6 +269,21 @@ nobody_there(const struct options *o)
 	return EXIT_INPUT;
 }
 
+/* `bascule FILE --dry-run`. The file is read first, so that its errors are printed as by `plan`. */
+static int
+dry_run_front(const struct options *o)
+{
+	struct session s;
+	int code;
+
+	session_init(&s, &services, o);
+	code = session_open(&s, OPEN_PLAN);
+	if (!code && plain_wanted(o))
+		dryrun_offline_print(&s);
+	session_done(&s);
+	return code || plain_wanted(o) ? code : wizard_run_front(o);
+}
+
 /* `bascule`, `bascule FILE`, and what is neither a file nor a verb. */
 static int
 no_verb(int argc, char **argv)
@@ -278,7 +295,12 @@ no_verb(int argc, char **argv)
 	int code = EXIT_INPUT;
 	if (options_parse(&o, &verb_wizard, &services, argc, argv)) {
 		current_for_wizard(&o);
-		code = o.linear || o.shot || isatty(STDIN_FILENO) ? wizard_run_front(&o) : nobody_there(&o);
+		if (o.dry)
+			code = dry_run_front(&o);
+		else if (o.linear || o.shot || isatty(STDIN_FILENO))
+			code = wizard_run_front(&o);
+		else
+			code = nobody_there(&o);
 	}
 	options_done(&o);
 	return code;

@@ -5,9 +5,13 @@
 #include "base/nls.h"
 #include "base/text.h"
 #include "cli/jsonl.h"
+#include "cli/terminal.h"
 #include "engine/view/advice.h"
+#include "engine/view/explain.h"
 #include "engine/view/review-notes.h"
+#include "engine/view/review-summary.h"
 #include "engine/view/unreachable.h"
+#include "engine/view/viewcommands.h"
 
 enum { TEXT_BYTES = 16 * 1024 };
 
@@ -68,6 +72,98 @@ dryrun_secrets_add(struct str *out, struct session *s, const struct forecast *f)
 			str_addf(out, "%s%s", out->len ? ", " : "", str_text(&name));
 		}
 	}
+}
+
+/* ---- offline ---- */
+
+static void
+command_print(void *lines_out, const char *text)
+{
+	const struct lines_out *out = lines_out;
+	CLEANUP(freep) char *line = xasprintf("      %s", text);
+
+	out->line(out->ctx, line);
+}
+
+/* "  Create the domain, on srv-clust [restart]". Its commands are not wrapped, and can be copied. */
+static void
+entry_print(const struct forecast *f, const struct review_entry *e, struct lines_out *out)
+{
+	CLEAN_STR title = STR_INIT(TEXT_BYTES), places = STR_INIT(TEXT_BYTES);
+	CLEAN_STR line = STR_INIT(TEXT_BYTES);
+	const struct task *t = e->tasks.at[0];
+	enum risk risk;
+	const char *effect = entry_effect(f, e, &risk);
+
+	entry_title_add(&title, f, e);
+	entry_places_add(&places, f->plan->model, e, out->columns / 3);
+	str_add(&line, "   ");
+	str_addf(&line, _("%s on %s"), title.s, str_text(&places));
+	if (*effect || !forecast_lists(f, t))
+		str_addf(&line, " [%s]", *effect ? effect : outlook_word(OUTLOOK_TEST));
+	out->line(out->ctx, line.s);
+	view_commands(f->view, NULL, t, COMMANDS_MAIN, command_print, out);
+}
+
+static void
+chapter_print(const struct forecast *f, const struct review_entries *entries,
+	      const struct chapter *c, const struct lines_out *out)
+{
+	CLEAN_STR line = STR_INIT(TEXT_BYTES);
+	struct review_entry all;
+
+	review_chapter_entry(entries, f, c, &all);
+	str_addf(&line, "%-2d %s (", c->number, c->title);
+	entry_counts_add(&line, f, &all);
+	str_add(&line, ", ");
+	estimate_add(&line, all.takes_ms);
+	str_addc(&line, ')');
+	out->line(out->ctx, "");
+	out->line(out->ctx, line.s);
+	vec_free(&all.tasks);
+}
+
+struct forecast *
+dryrun_offline_forecast(const struct session *s)
+{
+	review_assume_new(s->ws.plan);
+	return forecast_of_known(s->ws.plan, s->ws.plan);
+}
+
+void
+dryrun_offline_print(const struct session *s)
+{
+	struct forecast *f = dryrun_offline_forecast(s);
+	struct view *view = view_new(s->ws.loop, s->ws.plan);
+	CLEANUP(review_entries_done) struct review_entries entries = { 0 };
+	CLEAN_SUMMARY summary = { 0 };
+	CLEAN_STR title = STR_INIT(TEXT_BYTES);
+	struct lines_out out = terminal_out();
+	const struct chapter *chapter = NULL;
+	const struct review_entry *e;
+	char name[HOST_SIZE];
+
+	f->view = view;
+	model_title(&s->ws.model, name);
+	str_addf(&title, "%s  %s  %s", name, platform_id(s->ws.catalog->platform), _("OFFLINE"));
+	out.line(out.ctx, title.s);
+	out.line(out.ctx, "");
+	review_summary_make(&summary, f, REVIEW_OFFLINE, "");
+	review_summary_lines(&summary, out.columns, out.line, out.ctx);
+	review_entries_make(&entries, f, ENTRIES_MERGED | ENTRIES_OFFLINE);
+	vec_each(e, &entries.list) {
+		if (chapter != e->tasks.at[0]->step->chapter)
+			chapter_print(f, &entries, chapter = e->tasks.at[0]->step->chapter, &out);
+		entry_print(f, e, &out);
+	}
+	out.line(out.ctx, "");
+	review_notes(&s->ws, f->plan, true, note_print, &out);
+	note_print(&out, false,
+		   _("No machine was contacted. A step shows the main command of its first machine."));
+	note_print(&out, false, _("All commands: 'bascule plan --commands'"));
+	note_print(&out, false, _("What the machines lack now: 'bascule apply --dry-run'"));
+	forecast_free(f);
+	view_free(view);
 }
 
 /* ---- JSON ---- */

@@ -1,4 +1,4 @@
-/* The words of virsh and qm, and bascule's commands for them. */
+/* The words of virsh and qm, other words that newcomers try, and bascule's commands for them. */
 #include "cli/synonyms.h"
 
 #include <string.h>
@@ -34,11 +34,29 @@ static const struct synonym {
 	  "attach-disk attach-interface", "apply", "" },
 };
 
+/* The uses of bascule that are no command. Returns the lines that lead to one, or NULL. */
+static const char *
+use_lines(const char *word)
+{
+	if (word_in("wizard assistant tui tutorial", word))
+		return _("  bascule          opens the wizard\n"
+			 "  bascule demo     the same on simulated machines\n");
+	if (word_in("dry-run dryrun dry preview whatif simulate", word))
+		return _("  bascule FILE --dry-run         each step and its command, offline\n"
+			 "  bascule apply FILE --dry-run   what the machines lack now\n");
+	if (word_in("quorum witness", word))
+		return _("  bascule FILE          the wizard; its last chapter moves the quorum\n"
+			 "  bascule status FILE   shows the votes and the witness\n");
+	return NULL;
+}
+
 bool
 synonym_report(const char *word)
 {
 	CLEAN_STR lines = STR_INIT(4096);
 
+	if (use_lines(word))
+		str_add(&lines, use_lines(word));
 	for (size_t i = 0; i < sizeof synonyms / sizeof *synonyms; i++) {
 		const struct synonym *s = &synonyms[i];
 

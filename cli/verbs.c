@@ -132,6 +132,8 @@ static const struct option_row wizard_options[] = {
 	OPT_WORLD, OPT_SPEED, OPT_FAULTS,
 	{ "demo", 0, NULL, OPTION_FLAG, OPTION_AT(demo),
 	  N_("explore the built-in simulated cluster"), NULL },
+	{ "dry-run", 'n', NULL, OPTION_FLAG, OPTION_AT(dry),
+	  N_("show each step of FILE and its command, offline"), NULL },
 	OPT_LINEAR, OPT_COLOR, OPT_ASCII, OPT_MOUSE, OPT_SHOT,
 	{ 0 },
 };

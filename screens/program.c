@@ -60,7 +60,9 @@ title_bar(struct wizard *w)
 		w->place = xstrdup(title);
 		c->place = w->place;
 		c->detail = platforms[w->ws.model.cluster.platform];
-		if (badges[w->ws.world])
+		if (w->offline)
+			c->badges[0] = _("OFFLINE");
+		else if (badges[w->ws.world])
 			c->badges[0] = _(badges[w->ws.world]);
 	}
 	app_refresh(w->app);
@@ -487,6 +489,8 @@ wizard_action(void *ctx, const struct key *k)
 	struct wizard *w = ctx;
 	bool needs_lock = k->action == ACTION_DRILLS || k->action == ACTION_REPORT ||
 			  k->action == ACTION_JOURNAL;
+	if (w->offline && k->action != ACTION_BACK && k->action != ACTION_CANCEL)
+		return false;
 	if (needs_lock && w->setup.cockpit)
 		return wizard_cockpit_forbids(w);
 	switch (k->action) {
@@ -558,6 +562,10 @@ wizard_begin(void *ctx)
 {
 	struct wizard *w = ctx;
 	const struct wizard_setup *setup = &w->setup;
+	if (setup->dry_run) {
+		screen_dry_run(w, setup->file);
+		return;
+	}
 	screen_welcome(w);
 	if (setup->simulate)
 		screen_demo(w);

@@ -1,55 +1,23 @@
-/* The review: the changes that would be made, on which machine and at what risk.
- * The focus begins on the button that does nothing. */
-#include "screens/screens.h"
+/* The preview: the changes that would be made, on which machines and with which commands. Offline it
+ * is the dry run. Unless the machines are simulated, it opens on the button that does nothing. */
+#include "screens/review-private.h"
 
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
-#include "base/text.h"
-#include "engine/plan/estimate.h"
-#include "engine/view/wording.h"
+#include "engine/view/advice.h"
 #include "tui/dialog.h"
-#include "tui/list.h"
 #include "wizard/change.h"
 
-enum { FOOT_ROWS = 3, BOX_MIN_ROWS = 3 };
-enum focus { ON_LIST, ON_BACK, ON_GO, FOCUS__COUNT };
+enum { UNFOLDED_MOST = 10 /* rows of a list that is never folded */ };
 
-struct row {
-	const struct chapter *heading; /* NULL: a task */
-	const struct task *task;
-};
-
-struct note {
-	enum role role;
-	const char *text; /* in words */
-};
-
-struct review {
-	struct screen screen;
-	struct wizard *w;
-	enum run_mode mode;
-	struct selection sel;
-	VEC(char *) words; /* what sel and notes point to, ours */
-	VEC(const char *) only;
-	struct plan *plan;
-	struct forecast *forecast;
-	bool brief; /* the routine tasks of an edit are left out */
-	bool all; /* unchanged tasks and tests are listed too */
-	VEC(struct row) rows;
-	struct list list;
-	struct review_totals sum;
-	char to_go[64]; /* the key bar's label of F12 */
-	VEC(struct note) notes;
-	enum focus focus;
-};
-
-static const enum role risk_roles[] = {
-	[RISK_READ_ONLY] = ROLE_DIM,
-	[RISK_REVERSIBLE] = ROLE_TEXT,
-	[RISK_DISRUPTIVE] = ROLE_WARN,
-	[RISK_DESTRUCTIVE] = ROLE_FAIL,
-};
+/* Returns a copy that lasts as long as the screen. */
+static const char *
+keep(struct review *s, const char *word)
+{
+	vec_push(&s->words, xstrdup(word));
+	return s->words.at[s->words.n - 1];
+}
 
 /* ---- rows ---- */
 
@@ -59,267 +27,327 @@ row_count(void *ctx)
 	return ((struct review *)ctx)->rows.n;
 }
 
+/* A chapter takes the focus only to be unfolded. */
 static bool
 row_is_heading(void *ctx, size_t row)
 {
-	return ((struct review *)ctx)->rows.at[row].heading != NULL;
+	const struct review *s = ctx;
+
+	return !s->rows.at[row].step && (!s->folds || s->filtered);
+}
+
+/* It stays the same when other rows come and go. */
+static uint64_t
+row_id(void *ctx, size_t row)
+{
+	const struct review *s = ctx;
+	const struct review_row *r = &s->rows.at[row];
+
+	if (!s->merged)
+		return row;
+	return r->step ? r->entry->tasks.at[0]->index : UINT64_MAX - (uint64_t)r->chapter->number;
 }
 
 static void
-row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
+row_name(void *ctx, size_t row, struct str *out)
 {
 	const struct review *s = ctx;
-	const struct row *r = &s->rows.at[row];
-	if (r->heading) {
-		*role = ROLE_TITLE;
-		str_addf(out, "%d  %s", r->heading->number, r->heading->title);
-		return;
-	}
-	const struct task *t = r->task;
-	bool listed = forecast_lists(s->forecast, t);
-	switch (column) {
-	case 0:
-		task_places(t, out);
-		break;
-	case 1:
-		if (s->mode == MODE_UNDO)
-			task_title(out, t);
-		else
-			forecast_title_add(out, s->forecast, t);
-		break;
-	case 2:
-		*role = listed ? ROLE_CHANGED : ROLE_DIM;
-		str_add(out, outlook_word(forecast_outlook(s->forecast, t)));
-		break;
-	case 3:
-		*role = risk_roles[task_risk(t)];
-		if (listed && (!s->w->change || task_risk(t) > RISK_REVERSIBLE))
-			str_add(out, risk_sentence(task_risk(t)));
-		break;
-	default:
-		*role = ROLE_DIM;
-		if (t->step->takes_s && t->state != TASK_OK)
-			duration_add(out, task_takes_ms(s->plan, t));
-	}
+	const struct review_row *r = &s->rows.at[row];
+
+	if (!s->merged)
+		task_places(r->entry->tasks.at[0], out);
+	else
+		str_add(out, r->step ? r->entry->tasks.at[0]->step->id : r->chapter->id);
+}
+
+/* The filter also finds a machine whose name the column has no room for. */
+static void
+row_text(void *ctx, size_t row, int column, struct str *out, enum role *role)
+{
+	const struct review *s = ctx;
+
+	if (column == COLUMN_PLACES && s->rows.at[row].step)
+		entry_places_add(out, s->plan->model, s->rows.at[row].entry, INT32_MAX);
+	else
+		review_cell(ctx, row, column, out, role);
 }
 
 static void
 row_clicked(void *ctx)
 {
-	((struct review *)ctx)->focus = ON_LIST;
+	struct review *s = ctx;
+
+	s->focus = ON_LIST;
+	s->task = 0;
 }
 
-static const struct list_ops rows = {
+static const struct list_ops row_ops = {
 	.clicked = row_clicked,
 	.count = row_count,
-	.cell = row_cell,
+	.cell = row_text,
+	.id = row_id,
 	.is_heading = row_is_heading,
+	.name = row_name,
 };
+
+static const struct chapter *
+entry_chapter(const struct review_entry *e)
+{
+	return e->tasks.at[0]->step->chapter;
+}
 
 static void
 rows_make(struct review *s)
 {
-	const struct chapter *chapter = NULL;
-	struct task **t;
+	const struct review_entry *chapter = s->chapters.list.at;
+	const struct chapter *last = NULL;
+
 	s->rows.n = 0;
-	vec_each(t, &s->plan->tasks) {
-		if ((*t)->part == PART_CONTEXT || !(s->all || forecast_lists(s->forecast, *t)))
-			continue;
-		if (s->brief && forecast_is_routine(s->forecast, *t))
-			continue;
-		if (chapter != (*t)->step->chapter)
-			vec_push(&s->rows, ((struct row){ .heading = (*t)->step->chapter }));
-		chapter = (*t)->step->chapter;
-		vec_push(&s->rows, ((struct row){ .task = *t }));
+	for (size_t i = 0; i < s->entries.list.n; i++) {
+		const struct review_entry *e = &s->entries.list.at[i];
+
+		if (last != entry_chapter(e))
+			vec_push(&s->rows, ((struct review_row){ entry_chapter(e), chapter++, 0 }));
+		last = entry_chapter(e);
+		if (!s->folds || s->filtered || last == s->open)
+			vec_push(&s->rows, ((struct review_row){ last, e, i + 1 }));
 	}
 }
 
-/* ---- painting ---- */
+static void
+entries_make(struct review *s)
+{
+	const struct chapter *last = NULL;
+	const struct review_entry *e;
+
+	review_entries_make(&s->entries, s->forecast,
+			    (s->merged ? ENTRIES_MERGED : 0) | (s->brief ? ENTRIES_BRIEF : 0) |
+				    (s->all ? ENTRIES_ALL : 0) | (s->offline ? ENTRIES_OFFLINE : 0));
+	review_entries_done(&s->chapters);
+	vec_each(e, &s->entries.list) {
+		if (last != entry_chapter(e))
+			review_chapter_entry(&s->entries, s->forecast, entry_chapter(e),
+					     vec_add(&s->chapters.list));
+		last = entry_chapter(e);
+	}
+	s->folds = s->merged && s->chapters.list.n > 1 &&
+		   s->chapters.list.n + s->entries.list.n > UNFOLDED_MOST;
+	s->task = 0;
+	rows_make(s);
+}
+
+const struct review_row *
+review_row_selected(struct review *s)
+{
+	long row = list_focus(&s->list);
+
+	return row == LIST_NONE ? NULL : &s->rows.at[row];
+}
+
+const struct task *
+review_task_selected(struct review *s)
+{
+	const struct review_row *r = review_row_selected(s);
+
+	if (!r || !r->step)
+		return NULL;
+	s->task = s->task < r->entry->tasks.n ? s->task : 0;
+	return r->entry->tasks.at[s->task];
+}
+
+/* Unfolds that chapter alone, or none if `step` is 0, and selects the step or else the chapter. */
+static void
+row_select(struct review *s, const struct chapter *c, size_t step)
+{
+	s->open = step ? c : NULL;
+	s->focus = ON_LIST;
+	s->task = 0;
+	rows_make(s);
+	for (size_t row = 0; row < s->rows.n; row++)
+		if (s->rows.at[row].chapter == c && s->rows.at[row].step == step)
+			list_set_focus(&s->list, row);
+}
+
+static void
+step_select(struct review *s, size_t step)
+{
+	const struct chapter *c = entry_chapter(&s->entries.list.at[step - 1]);
+	bool unfolds = s->folds && !s->filtered && c != s->open;
+
+	row_select(s, c, step);
+	for (size_t row = 0; unfolds && row < s->rows.n; row++)
+		if (s->rows.at[row].chapter == c && !s->rows.at[row].step)
+			s->list.top = row;
+}
+
+/* The number of the chapter's first step. */
+static size_t
+step_first(const struct review *s, const struct chapter *c)
+{
+	size_t i = 0;
+
+	while (entry_chapter(&s->entries.list.at[i]) != c)
+		i++;
+	return i + 1;
+}
+
+/* After the last step of the dry run come its notes, and the way out. */
+static void
+step_next(struct review *s)
+{
+	const struct review_row *r = review_row_selected(s);
+
+	if (!r)
+		return;
+	s->task = 0;
+	if (s->filtered)
+		list_key(&s->list, &(struct key){ .action = ACTION_DOWN });
+	else if (!r->step)
+		step_select(s, step_first(s, r->chapter));
+	else if (r->step < s->entries.list.n)
+		step_select(s, r->step + 1);
+	else
+		s->focus = ON_BACK;
+}
+
+/* To the first step of the next chapter, or of the one before. */
+static void
+chapter_turn(struct review *s, bool forward)
+{
+	const struct review_row *r = review_row_selected(s);
+	size_t at = 0;
+
+	while (entry_chapter(&s->chapters.list.at[at]) != r->chapter)
+		at++;
+	if (forward && at + 1 < s->chapters.list.n)
+		at++;
+	else if (!forward && at)
+		at--;
+	step_select(s, step_first(s, entry_chapter(&s->chapters.list.at[at])));
+}
+
+/* A filter searches all chapters. When it ends, the selected step stays in sight. */
+static void
+filter_follow(struct review *s)
+{
+	bool filtered = list_editing(&s->list) || *editor_text(&s->list.filter);
+	const struct review_row *r = filtered == s->filtered ? NULL : review_row_selected(s);
+
+	if (r && r->step)
+		s->open = r->chapter;
+	s->filtered = filtered;
+	rows_make(s);
+}
+
+/* ---- texts ---- */
 
 static const char *
 review_title(struct screen *screen)
 {
-	return ((struct review *)screen)->mode == MODE_UNDO ? _("review: teardown") : _("review");
+	const struct review *s = (struct review *)screen;
+
+	if (s->offline)
+		return _("dry run");
+	return s->mode == MODE_UNDO ? _("preview: teardown") : _("preview");
 }
 
-static const char *const risk_meanings[] = {
-	[RISK_READ_ONLY] = N_("read-only: changes nothing."),
-	[RISK_REVERSIBLE] = N_("reversible: stops nothing, and erases nothing."),
-	[RISK_DISRUPTIVE] = N_("disruptive: stops something for a while; asks right before it starts."),
-	[RISK_DESTRUCTIVE] = N_("destructive: erases data; asks first, unless the disk is verified empty."),
-};
-
-/* What the word of risk means, of the row with the focus or of the worst there is. */
-static const char *
-risk_meaning(struct review *s)
+/* `bascule FILE --dry-run` has no screen below this one. */
+static bool
+is_only_screen(const struct review *s)
 {
-	long row = list_focus(&s->list);
-	const struct review_totals *r = &s->sum;
-	if (s->focus == ON_LIST && row != LIST_NONE && s->rows.at[row].task &&
-	    !s->w->change && forecast_lists(s->forecast, s->rows.at[row].task))
-		return _(risk_meanings[task_risk(s->rows.at[row].task)]);
-	if (r->risks[RISK_DESTRUCTIVE] || r->risks[RISK_DISRUPTIVE])
-		return _(risk_meanings[r->risks[RISK_DESTRUCTIVE] ? RISK_DESTRUCTIVE
-								  : RISK_DISRUPTIVE]);
-	if (s->mode == MODE_UNDO || s->brief || !r->risks[RISK_REVERSIBLE])
-		return NULL;
-	if (s->forecast->count[OUTLOOK_EXPECTED])
-		return _("likely: changed only if still needed.");
-	return s->w->change ? NULL : _(risk_meanings[RISK_REVERSIBLE]);
+	return s->offline && s->w->setup.dry_run;
 }
 
-/* How much was chosen. */
-static void
-scope_text(const struct review *s, struct str *out)
+const char *
+review_back_label(const struct review *s)
 {
-	const struct chapter *c = s->sel.through ? catalog_chapter(s->w->ws.catalog, s->sel.through) : NULL;
-	if (s->mode == MODE_UNDO)
-		str_add(out, _("Tasks to undo"));
-	else if (c && c->number == 1)
-		str_addf(out, _("Planned changes: chapter %d"), c->number);
-	else if (c && s->sel.with_earlier)
-		str_addf(out, _("Planned changes: chapters 1 to %d"), c->number);
-	else if (c)
-		str_addf(out, _("Planned changes: chapter %d and its prerequisites"), c->number);
-	else if (s->sel.vm)
-		str_addf(out, _("Planned changes: VM %s"), s->sel.vm);
-	else if (!s->sel.only && !s->brief)
-		str_add(out, _("Planned changes: all chapters"));
-	else
-		str_add(out, _("Planned changes"));
+	return is_only_screen(s) ? _("Quit") : _("Back");
 }
 
-/* Beside the buttons, so that the counts and the meaning of the risk have a line each. */
-static void
-estimate_paint(const struct review *s, const struct area *a, int y, int x)
+const char *
+review_go_label(const struct review *s)
 {
-	CLEAN_STR text = STR_INIT(128);
-	if (!s->sum.takes_s)
-		return;
-	str_add(&text, _("Estimated time: "));
-	duration_add(&text, s->sum.about_ms);
-	if (s->plan->simulated)
-		str_add(&text, _(" (the simulation is faster)"));
-	paint_clip(a, y, x, a->w - x, ROLE_ACCENT, str_text(&text), CLIP_END);
-}
-
-static int
-button_paint(const struct area *a, int y, int x, const char *label, bool focused, paint_hit_fn hit, struct review *s)
-{
-	int used = paint_textf(a, y, x, focused ? ROLE_FOCUS : ROLE_BUTTON, "[ %s ]", label);
-	struct area row = area_rows(a, y, 1), button = area_cols(&row, x, used);
-	paint_target(&button, hit, s);
-	if (focused)
-		paint_cursor(a, y, x + 2);
-	return x + used + 2;
-}
-
-static void
-back_hit(void *ctx, int y, int x)
-{
-	struct review *s = ctx;
-	(void)y;
-	(void)x;
-	app_close(s->w->app, &s->screen);
-}
-
-/* A click is the first of the two that begin. */
-static void
-go_hit(void *ctx, int y, int x)
-{
-	(void)y;
-	(void)x;
-	((struct review *)ctx)->focus = ON_GO;
-}
-
-/* Paints the notes above the foot. Returns the rows that are left for the list. */
-static int
-notes_paint(const struct review *s, const struct area *a)
-{
-	struct area inner = area_cols(a, 1, a->w - 2);
-	int room = a->h - FOOT_ROWS, height = 0, y = 0;
-	const struct note *note;
-	vec_each(note, &s->notes)
-		height += paint_wrap_rows(inner.w, note->text);
-	if (height > room - BOX_MIN_ROWS)
-		height = room - BOX_MIN_ROWS;
-	if (height <= 0)
-		return room;
-	inner = area_rows(&inner, room - height, height);
-	vec_each(note, &s->notes)
-		y += paint_wrap(&inner, y, note->role, note->text);
-	return room - height;
-}
-
-static const char *
-go_label(const struct review *s)
-{
+	if (s->offline)
+		return _("Next step");
 	if (!forecast_listed(s->forecast))
 		return _("Check again");
 	return s->mode == MODE_UNDO ? _("Tear down") : _("Apply");
 }
 
-/* The edit in the user's words. Returns the rows that it takes. */
-static int
-edits_paint(const struct review *s, const struct area *a)
+static const char *
+list_hint(struct review *s)
 {
-	struct area top = area_cols(a, 1, a->w - 2);
-	CLEANUP(freep) char *text = xstrdup(s->w->change ? str_text(&s->w->change->summary) : "");
-	int y = 0;
-	for (char *rest = text; rest && *rest;) {
-		const char *line = strsep(&rest, "\n");
-		if (y + paint_wrap_rows(top.w, line) >= top.h)
-			return y + paint_wrap(&top, y, ROLE_WARN, _("There are more edits: see "
-								    "'bascule apply --dry-run'."));
-		y += paint_wrap(&top, y, ROLE_TITLE, line);
-	}
-	return y;
-}
+	const struct review_row *r = review_row_selected(s);
 
-static void
-review_paint(struct screen *screen, const struct area *whole)
-{
-	struct review *s = (struct review *)screen;
-	bool only_edit = s->brief && !s->rows.n;
-	const struct area half = area_rows(whole, 0, whole->h / 2);
-	const struct area below = area_rows(whole, only_edit ? 0 : edits_paint(s, &half), -1);
-	const struct area *a = &below;
-	struct area box = area_rows(a, 0, notes_paint(s, a));
-	struct area foot = area_rows(a, a->h - FOOT_ROWS, FOOT_ROWS);
-	CLEAN_STR title = STR_INIT(256);
-	CLEAN_STR sum = STR_INIT(512);
-	scope_text(s, &title);
-	struct area in = paint_box(&box, ROLE_BORDER, str_text(&title));
-	if (only_edit)
-		edits_paint(s, &in);
-	else
-		list_paint(&s->list, &in, s->focus == ON_LIST);
-	if (s->brief)
-		forecast_routine_add(&sum, s->forecast, "o");
-	else
-		forecast_counts_add(&sum, s->forecast);
-	struct area summary = area_cols(&foot, 1, foot.w - 2);
-	summary = area_rows(&summary, 0, 2);
-	if (paint_wrap(&summary, 0, ROLE_ACCENT, str_text(&sum)) == 1 && risk_meaning(s))
-		paint_clip(&summary, 1, 0, summary.w, ROLE_HINT, risk_meaning(s), CLIP_END);
-	int x = button_paint(&foot, 2, 1, _("Back"), s->focus == ON_BACK, back_hit, s);
-	x = button_paint(&foot, 2, x, go_label(s), s->focus == ON_GO, go_hit, s);
-	estimate_paint(s, &foot, 2, x);
+	if (r && !r->step)
+		return s->offline ? _("No machine is contacted. Enter shows each step and its command.")
+				  : _("Enter shows this chapter's steps. F12 goes to the button.");
+	if (r && r->entry->tasks.n > 1)
+		return _("Right shows the next machine, LUN or VM. F4 shows all commands.");
+	return _("F4 explains this step and shows all its commands.");
 }
 
 static const char *
 review_hint(struct screen *screen)
 {
 	struct review *s = (struct review *)screen;
+
+	if (s->focus == ON_LIST)
+		return list_hint(s);
+	if (s->offline)
+		return _("No machine is contacted. Up and Down go to the steps.");
 	if (s->focus == ON_GO)
 		return _("Enter starts the run. You will be asked before any change not listed "
 			 "here.");
-	if (s->focus == ON_LIST)
-		return _("Enter explains the task and shows its script.");
-	return _("Nothing has been changed yet. To start, press F12, then Enter. Tab: task list.");
+	return _("Nothing has been changed yet. F12, then Enter starts. Down goes to the steps.");
 }
 
 /* ---- keys ---- */
+
+static void
+review_leave(struct review *s)
+{
+	if (is_only_screen(s))
+		app_quit(s->w->app);
+	else
+		app_close(s->w->app, &s->screen);
+}
+
+void
+review_back_hit(void *review, int y, int x)
+{
+	(void)y;
+	(void)x;
+	review_leave(review);
+}
+
+/* A click is the first of the two that begin a run. */
+void
+review_go_hit(void *review, int y, int x)
+{
+	struct review *s = review;
+
+	(void)y;
+	(void)x;
+	if (s->offline)
+		step_next(s);
+	else
+		s->focus = ON_GO;
+}
+
+void
+review_row_hit(void *review, int y, int x)
+{
+	struct review *s = review;
+	size_t at = s->list.top + (size_t)y;
+
+	(void)x;
+	if (at >= s->list.shown.n || row_is_heading(s, s->list.shown.at[at]))
+		return;
+	const struct review_row r = s->rows.at[s->list.shown.at[at]];
+
+	row_select(s, r.chapter, r.step || r.chapter == s->open ? r.step : step_first(s, r.chapter));
+}
 
 static void
 review_go(struct review *s)
@@ -342,28 +370,70 @@ static void
 review_accept(struct review *s)
 {
 	const char *name = forecast_teardown_name(s->forecast);
+	CLEAN_STR risks = STR_INIT(16 * 1024);
+
 	if (!name || s->mode != MODE_UNDO || !script_has(s->w->script, TRAIT_TEARDOWN_NAME)) {
 		review_go(s);
 		return;
 	}
 	CLEANUP(freep) char *label = xasprintf(_("Type %s to confirm:"), name);
+
+	forecast_risks_add(&risks, s->forecast);
 	dialog_open(s->w->app, &(struct dialog_spec){
-		.kind = DIALOG_NAME, .title = _("Tear this down now?"), .text = s->notes.at[0].text,
-		.name = name, .label = label, .go = go_label(s),
+		.kind = DIALOG_NAME, .title = _("Tear this down now?"), .text = keep(s, risks.s),
+		.name = name, .label = label, .go = review_go_label(s),
 		.done = teardown_answered, .ctx = s,
 	});
+}
+
+/* On a chapter's row, its first step is explained. */
+static void
+review_explain(struct review *s)
+{
+	const struct review_row *r = review_row_selected(s);
+
+	s->focus = ON_LIST;
+	if (r && !r->step)
+		step_next(s);
+	if (review_task_selected(s))
+		screen_explain(s->w, review_task_selected(s));
 }
 
 static void
 review_enter(struct review *s)
 {
-	long row = list_focus(&s->list);
 	if (s->focus == ON_BACK)
-		app_close(s->w->app, &s->screen);
-	else if (s->focus == ON_GO)
+		review_leave(s);
+	else if (s->focus == ON_GO && !s->offline)
 		review_accept(s);
-	else if (row != LIST_NONE && s->rows.at[row].task)
-		screen_explain(s->w, s->rows.at[row].task);
+	else if (s->offline || !review_task_selected(s))
+		step_next(s);
+	else
+		review_explain(s);
+}
+
+/* Left and Right fold a chapter, and go through the machines that share a row. */
+static bool
+tree_key(struct review *s, enum action action)
+{
+	const struct review_row *r = review_row_selected(s);
+	bool turns = s->folds && !s->filtered;
+
+	if (!r || !s->merged || list_editing(&s->list))
+		return false;
+	if (action == ACTION_RIGHT && !r->step)
+		step_next(s);
+	else if (action == ACTION_RIGHT)
+		s->task = (s->task + 1) % r->entry->tasks.n;
+	else if (action == ACTION_LEFT && s->task)
+		s->task--;
+	else if (action == ACTION_LEFT && turns)
+		row_select(s, r->chapter, 0);
+	else if ((action == ACTION_PAGE_DOWN || action == ACTION_PAGE_UP) && turns)
+		chapter_turn(s, action == ACTION_PAGE_DOWN);
+	else
+		return action == ACTION_LEFT;
+	return true;
 }
 
 static bool
@@ -371,8 +441,12 @@ review_take_key(struct review *s, const struct key *k)
 {
 	if (k->action == ACTION_FIND)
 		s->focus = ON_LIST;
-	if (s->focus == ON_LIST && list_key(&s->list, k))
+	if (s->focus == ON_LIST && tree_key(s, k->action))
 		return true;
+	if (s->focus == ON_LIST && list_key(&s->list, k)) {
+		s->task = 0;
+		return true;
+	}
 	switch (k->action) {
 	case ACTION_TAB: case ACTION_RIGHT:
 		s->focus = (s->focus + 1) % FOCUS__COUNT;
@@ -384,7 +458,10 @@ review_take_key(struct review *s, const struct key *k)
 		s->focus = ON_LIST;
 		return true;
 	case ACTION_NEXT: case ACTION_APPLY:
-		s->focus = ON_GO;
+		if (!s->offline)
+			s->focus = ON_GO;
+		else if (k->action == ACTION_NEXT)
+			step_next(s);
 		return true;
 	case ACTION_ENTER:
 		review_enter(s);
@@ -392,11 +469,10 @@ review_take_key(struct review *s, const struct key *k)
 	case ACTION_PROBLEMS:
 		s->all = !s->all && !s->brief;
 		s->brief = false;
-		rows_make(s);
+		entries_make(s);
 		return true;
 	case ACTION_EXPLAIN:
-		s->focus = ON_LIST;
-		review_enter(s);
+		review_explain(s);
 		return true;
 	default:
 		return false;
@@ -409,10 +485,12 @@ review_key(struct screen *screen, const struct key *k)
 {
 	struct review *s = (struct review *)screen;
 	bool taken = review_take_key(s, k);
+
 	if (s->brief && s->focus == ON_LIST && !s->rows.n) {
 		s->brief = false;
-		rows_make(s);
+		entries_make(s);
 	}
+	filter_follow(s);
 	return taken;
 }
 
@@ -420,13 +498,20 @@ static void
 review_actions(struct screen *screen, struct action_set *set)
 {
 	struct review *s = (struct review *)screen;
-	snprintf(s->to_go, sizeof s->to_go, _("Go to [%s]"), go_label(s));
+
+	snprintf(s->to_go, sizeof s->to_go, _("Go to [%s]"), review_go_label(s));
 	action_add(set, ACTION_EXPLAIN);
 	action_add_as(set, ACTION_PROBLEMS,
 		      s->brief ? _("Tasks") : s->all ? _("Changes") : _("All tasks"));
 	action_add(set, ACTION_FIND);
-	action_add(set, ACTION_BACK);
-	action_add_as(set, ACTION_NEXT, s->to_go);
+	if (!is_only_screen(s))
+		action_add(set, ACTION_BACK);
+	if (s->folds)
+		action_add_as(set, ACTION_PAGE_DOWN, _("Next chapter"));
+	if (!s->offline)
+		action_add_as(set, ACTION_NEXT, s->to_go);
+	else if (s->focus != ON_BACK)
+		action_add_as(set, ACTION_ENTER, review_go_label(s));
 }
 
 static bool
@@ -435,15 +520,23 @@ review_editing(struct screen *screen)
 	return list_editing(&((struct review *)screen)->list);
 }
 
+/* ---- opening and closing ---- */
+
 static void
 review_close(struct screen *screen)
 {
 	struct review *s = (struct review *)screen;
 	char **word;
+
 	change_cancel(s->w);
 	list_done(&s->list);
+	review_entries_done(&s->entries);
+	review_entries_done(&s->chapters);
+	review_summary_done(&s->summary);
 	s->forecast = forecast_free(s->forecast);
 	s->plan = plan_free(s->plan);
+	if (s->offline && s->w->offline)
+		wizard_close(s->w);
 	vec_each(word, &s->words)
 		free(*word);
 	vec_free(&s->words);
@@ -463,14 +556,6 @@ static const struct screen_ops review_ops = {
 	.close = review_close,
 };
 
-/* The selection is kept until the button is pressed. */
-static const char *
-keep(struct review *s, const char *word)
-{
-	vec_push(&s->words, xstrdup(word));
-	return s->words.at[s->words.n - 1];
-}
-
 static void
 selection_keep(struct review *s, const struct selection *sel)
 {
@@ -487,38 +572,61 @@ static void
 note_keep(void *ctx, bool warning, const char *text)
 {
 	struct review *s = ctx;
-	vec_push(&s->notes, ((struct note){ warning ? ROLE_WARN : ROLE_TEXT, keep(s, text) }));
+
+	vec_push(&s->notes, ((struct review_note){ warning ? ROLE_WARN : ROLE_TEXT, keep(s, text) }));
 }
 
 static void
 review_fill(struct review *s)
 {
-	CLEAN_STR risks = STR_INIT(16 * 1024);
 	s->forecast = forecast_of_known(s->plan, s->w->ws.plan);
 	if (s->w->change && script_has(s->w->script, TRAIT_EDIT_PREVIEW))
 		forecast_about(s->forecast, &s->w->ws.edits);
 	for (size_t i = 0; i < s->plan->tasks.n; i++)
 		s->brief |= forecast_is_routine(s->forecast, s->plan->tasks.at[i]);
-	rows_make(s);
-	review_count(s->plan, &s->sum);
-	if (!forecast_listed(s->forecast))
-		return;
-	forecast_risks_add(&risks, s->forecast);
-	note_keep(s, false, str_text(&risks));
-	if (!s->sel.vm)
+	entries_make(s);
+	review_summary_make(&s->summary, s->forecast, s->offline ? REVIEW_OFFLINE : REVIEW_CHECKED,
+			    "o");
+	if (forecast_listed(s->forecast) && !s->sel.vm)
 		review_notes(&s->w->ws, s->plan, !s->sel.through && !s->sel.only, note_keep, s);
+	if (s->offline)
+		note_keep(s, false, _("This dry run has contacted no machine. 'bascule apply "
+				      "--dry-run' asks the machines, and lists only what they lack."));
+}
+
+/* Enter alone changes only simulated machines. */
+static enum review_focus
+focus_first(const struct review *s)
+{
+	if (s->offline)
+		return ON_LIST;
+	if (s->merged && s->w->ws.world == WORLD_SIMULATED && s->mode != MODE_UNDO)
+		return ON_GO;
+	return ON_BACK;
+}
+
+static void
+review_open(struct wizard *w, enum run_mode mode, const struct selection *sel,
+	    struct plan *take_plan)
+{
+	struct review *s = xcalloc(1, sizeof *s);
+
+	s->screen.ops = &review_ops;
+	s->w = w;
+	s->mode = mode;
+	s->plan = take_plan;
+	s->offline = w->offline;
+	s->merged = s->offline || script_has(w->script, TRAIT_PANELS);
+	selection_keep(s, sel);
+	review_fill(s);
+	s->focus = focus_first(s);
+	list_init(&s->list, &row_ops, s, NULL, COLUMN__COUNT);
+	app_push(w->app, &s->screen);
 }
 
 void
 screen_review(struct wizard *w, enum run_mode mode, const struct selection *sel)
 {
-	static const struct list_column columns[] = {
-		{ .min = 9, .shrink = 1, .clip = CLIP_MIDDLE },
-		{ .min = 38, .clip = CLIP_TITLE },
-		{ .min = 11, .clip = CLIP_END },
-		{ .min = 13, .shrink = 2, .clip = CLIP_END },
-		{ .min = 11, .shrink = 3, .clip = CLIP_END, .right = true },
-	};
 	if (wizard_checking(w))
 		wizard_abort(w);
 	if (w->running) {
@@ -532,19 +640,8 @@ screen_review(struct wizard *w, enum run_mode mode, const struct selection *sel)
 		wizard_error(w, &err);
 		plan = plan_free(plan);
 	}
-	if (!plan)
-		return;
-	struct review *s = xcalloc(1, sizeof *s);
-	s->screen.ops = &review_ops;
-	s->w = w;
-	s->mode = mode;
-	s->plan = plan;
-	s->focus = ON_BACK;
-	selection_keep(s, sel);
-	review_fill(s);
-	list_init(&s->list, &rows, s, columns, sizeof columns / sizeof *columns);
-	s->list.empty = _("Nothing to change.");
-	app_push(w->app, &s->screen);
+	if (plan)
+		review_open(w, mode, sel, plan);
 }
 
 void
@@ -553,4 +650,56 @@ screen_review_change(struct wizard *w, const struct selection *sel)
 	screen_review(w, MODE_APPLY, sel);
 	if (app_top(w->app)->ops != &review_ops)
 		change_cancel(w);
+}
+
+static void
+error_keep(void *first, int line, const struct err *err)
+{
+	(void)line;
+	if (!*((struct err *)first)->what)
+		*(struct err *)first = *err;
+}
+
+/* Only reads the file and the steps: no world, journal or lock is opened. */
+static int
+offline_open(struct wizard *w, const char *path, struct err *err)
+{
+	enum world world = w->setup.dry_run && w->setup.world_given ? w->setup.world : WORLD_REAL;
+	int code;
+
+	wizard_close(w);
+	if ((code = workspace_read(&w->ws, path, error_keep, err)) ||
+	    (code = workspace_world(&w->ws, world, err)) ||
+	    (code = workspace_catalog(&w->ws, error_keep, err)) ||
+	    (code = workspace_plan(&w->ws, &(struct selection){ 0 }, error_keep, err)))
+		return code;
+	advice_set_cluster(path, world, false);
+	review_assume_new(w->ws.plan);
+	w->view = view_new(w->loop, w->ws.plan);
+	w->offline = true;
+	w->front->opened(w);
+	return 0;
+}
+
+void
+screen_dry_run(struct wizard *w, const char *path)
+{
+	const struct selection all = { 0 };
+	CLEANUP(freep) char *kept = xstrdup(path);
+	struct err err = { 0 };
+	struct plan *plan;
+
+	if (w->running) {
+		app_say(w->app, ROLE_WARN, "%s",
+			_("A run is in progress. Wait for it to finish, or stop it with Ctrl-C."));
+		return;
+	}
+	while (app_depth(w->app) > 1)
+		app_pop(w->app);
+	if (offline_open(w, kept, &err)) {
+		wizard_close(w);
+		wizard_error(w, &err);
+	} else if ((plan = wizard_plan(w, &all))) {
+		review_open(w, MODE_APPLY, &all, plan);
+	}
 }

@@ -63,6 +63,8 @@ void chapters_show_last(struct wizard *w);
 void screen_explain(struct wizard *w, const struct task *t);
 void screen_review(struct wizard *w, enum run_mode mode, const struct selection *sel);
 void screen_review_change(struct wizard *w, const struct selection *sel); /* see change.h */
+/* The offline dry run of a cluster file, above the first screen. It closes the open cluster. */
+void screen_dry_run(struct wizard *w, const char *path);
 bool screen_cockpit_is_open(const struct wizard *w);
 void screen_log(struct wizard *w);
 void screen_map(struct wizard *w);

@@ -125,7 +125,7 @@ wizard_close(struct wizard *w)
 {
 	advice_set_cluster(NULL, WORLD_REAL, false);
 	w->cockpit = cockpit_free(w->cockpit);
-	w->checked = w->doubts_cluster = false;
+	w->checked = w->doubts_cluster = w->offline = false;
 	activity_drop(w);
 	wizard_disconnect(w);
 	pings_stop(w);

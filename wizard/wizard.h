@@ -56,6 +56,7 @@ struct wizard_setup {
 	unsigned speed;     /* of the simulated world's clock; 0 = at once */
 	bool simulate;      /* begin with the demo */
 	bool cockpit;       /* `status --watch`: only the cockpit, and no lock while it watches */
+	bool dry_run;       /* only the offline dry run of `file` */
 	const char *shot;   /* a script of keys instead of a terminal; NULL = none */
 };
 
@@ -75,6 +76,7 @@ struct wizard {
 	enum script_version script;
 	bool seeks_cockpit;        /* the first check may still find the cluster built */
 	bool doubts_cluster;       /* only the journal says so far that the cluster is built */
+	bool offline;              /* the file is open for its dry run, without any machine */
 	bool checked;              /* all chapters, since the cluster was opened */
 	struct pings *pings; /* pings.c; NULL = nothing is probed */
 	struct run *run;    /* under way, or the last one that ended */

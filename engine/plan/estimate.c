@@ -68,13 +68,19 @@ allocation_ms(const struct vm *vm)
 }
 
 int64_t
+task_real_ms(const struct plan *p, const struct task *t)
+{
+	return t->step->takes_s * INT64_C(10) * (100 + p->slower_percent) +
+	       (t->step->allocates && t->vm && !t->undo ? allocation_ms(t->vm) : 0);
+}
+
+static int64_t
 task_takes_ms(const struct plan *p, const struct task *t)
 {
 	const struct step *s = t->step;
 
 	if (!p->simulated)
-		return s->takes_s * INT64_C(10) * (100 + p->slower_percent) +
-		       (s->allocates && t->vm && !t->undo ? allocation_ms(t->vm) : 0);
+		return task_real_ms(p, t);
 	if (s->risk == RISK_READ_ONLY || s->sim_with)
 		return SIM_TRIP_MS;
 	return SIM_TRIP_MS + s->sim_takes_ms + (task_restarts(t) ? SIM_BOOT_MS : 0);
@@ -157,7 +163,8 @@ schedule_init(struct schedule *s, const struct plan *p)
 }
 
 int64_t
-plan_estimate_ms(const struct plan *p, bool (*is_done)(const struct task *t))
+plan_estimate_ms(const struct plan *p, bool (*runs)(const void *ctx, const struct task *t),
+		 const void *ctx)
 {
 	struct schedule s;
 	int64_t total_ms = 0;
@@ -166,7 +173,7 @@ plan_estimate_ms(const struct plan *p, bool (*is_done)(const struct task *t))
 	while (s.heap.n) {
 		const struct task *t = p->tasks.at[heap_pop(&s)];
 		struct slot *slot = &s.slots[t->index];
-		int64_t end_ms = is_done(t) ? slot->ready_ms : task_schedule(&s, t);
+		int64_t end_ms = runs(ctx, t) ? task_schedule(&s, t) : slot->ready_ms;
 		const size_t *user;
 
 		total_ms = end_ms > total_ms ? end_ms : total_ms;
@@ -183,4 +190,14 @@ plan_estimate_ms(const struct plan *p, bool (*is_done)(const struct task *t))
 	free(s.slots);
 	free(s.free_ms);
 	return total_ms;
+}
+
+int64_t
+plan_real_ms(const struct plan *p, bool (*runs)(const void *ctx, const struct task *t),
+	     const void *ctx)
+{
+	struct plan real = *p;
+
+	real.simulated = false;
+	return plan_estimate_ms(&real, runs, ctx);
 }

@@ -15,18 +15,26 @@ enum { NOTE_BYTES = 4096, VMS_NAMED = 6 };
 
 /* ---- counts and time ---- */
 
-/* An estimate is told in quarters of a minute, then in minutes. */
-static int64_t
-duration_round_ms(int64_t s)
+void
+estimate_add(struct str *out, int64_t ms)
 {
-	int64_t step = s < 60 ? 5 : s < 300 ? 15 : 60;
-	return (s + step - 1) / step * step * 1000;
+	long long s = (ms + 999) / 1000, minutes = (s + 30) / 60;
+
+	if (s > 10)
+		s = (s + 4) / 5 * 5;
+	if (s <= 90)
+		str_addf(out, _("%lld s"), s ? s : 1);
+	else if (minutes < 60)
+		str_addf(out, _("%lld min"), minutes);
+	else
+		duration_add(out, minutes * 60 * 1000);
 }
 
 static bool
-task_takes_no_time(const struct task *t)
+task_takes_time(const void *ctx, const struct task *t)
 {
-	return t->part == PART_CONTEXT || view_task_word(t) == VIEW_OK;
+	(void)ctx;
+	return t->part != PART_CONTEXT && view_task_word(t) != VIEW_OK;
 }
 
 void
@@ -44,8 +52,9 @@ review_count(const struct plan *p, struct review_totals *ret)
 		else
 			ret->risks[task_risk(*t)]++;
 	}
-	ret->takes_s = (plan_estimate_ms(p, task_takes_no_time) + 999) / 1000;
-	ret->about_ms = duration_round_ms(ret->takes_s);
+	ret->takes_s = (plan_estimate_ms(p, task_takes_time, NULL) + 999) / 1000;
+	ret->about_ms = plan_real_ms(p, task_takes_time, NULL);
+	ret->simulated = p->simulated;
 }
 
 static void
@@ -89,8 +98,10 @@ review_time_add(struct str *out, const struct review_totals *t)
 {
 	CLEAN_STR about = STR_INIT(64);
 
-	duration_add(&about, t->about_ms);
-	str_addf(out, _("Estimated time: about %s if every task has to run."), str_text(&about));
+	estimate_add(&about, t->about_ms);
+	str_addf(out, t->simulated
+		 ? _("Estimated time: about %s on real machines, if every task has to run.")
+		 : _("Estimated time: about %s if every task has to run."), str_text(&about));
 }
 
 /* ---- notes ---- */

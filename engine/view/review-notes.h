@@ -12,9 +12,12 @@ struct review_totals {
 	size_t done;                        /* of total, those whose state is OK */
 	size_t risks[RISK_DESTRUCTIVE + 1]; /* the others, by risk */
 	int64_t takes_s;                    /* the longest path through them */
-	int64_t about_ms;                   /* takes_s, rounded up for display */
+	int64_t about_ms;                   /* the same on real machines, for estimate_add() */
+	bool simulated;
 };
 
+/* An estimate, rounded: "3 s", "45 s", "13 min", "1 h 05 min". */
+void estimate_add(struct str *out, int64_t ms);
 void review_count(const struct plan *p, struct review_totals *ret);
 /* "12 tasks, 2 done already: 7 reversible, 3 disruptive" */
 void review_counts_add(struct str *out, const struct review_totals *t);

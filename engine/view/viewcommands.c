@@ -8,7 +8,7 @@
 #include "engine/plan/commands.h"
 #include "engine/view/viewpriv.h"
 
-enum { LINE_BYTES = 16 * 1024, DIFF_BYTES = 256 * 1024 };
+enum { LINE_BYTES = 16 * 1024, DIFF_BYTES = 256 * 1024, CONTENT_LINES = 8 };
 
 struct printer {
 	void (*line)(void *ctx, const char *text);
@@ -60,6 +60,90 @@ task_note(const struct view *v, const struct task *t)
 	return own ? &v->notes[own->index] : &none;
 }
 
+/* A command that writes a file is shown as the shortest one that would. */
+static void
+command_line_add(struct str *out, const struct command *c)
+{
+	if (c->path)
+		str_addf(out, "cat %s %s", c->kind == TEXT_FILE ? ">" : ">>", c->path);
+	else
+		str_add(out, c->kind == TEXT_CIB ? "cibadmin --modify" : c->line);
+}
+
+static void
+command_line_print(const struct printer *p, const struct command *c)
+{
+	CLEAN_STR line = STR_INIT(LINE_BYTES);
+
+	command_line_add(&line, c);
+	lines_print(p, c->kind == TEXT_ADMIN ? "admin$ " : "$ ", "", line.s);
+}
+
+/* The first lines of a command's input, without comments and the envelope of the CIB. */
+static void
+content_print(const struct printer *p, const struct command *c)
+{
+	CLEANUP(freep) char *content = xstrdup(c->content ? c->content : "");
+	size_t n = 0;
+
+	for (char *rest = content, *line; (line = strsep(&rest, "\n"));)
+		if (*line && *line != '#' && !strstr(line, "configuration>") && n++ < CONTENT_LINES)
+			lines_print(p, "  ", "", line);
+	if (n <= CONTENT_LINES)
+		return;
+	n -= CONTENT_LINES;
+	CLEANUP(freep) char *more = xasprintf(P_("(and %zu more line)", "(and %zu more lines)", n), n);
+
+	lines_print(p, "  ", "", more);
+}
+
+static bool
+command_is_main(const struct commands *all, const struct command *c)
+{
+	return c == commands_main(all) || (c->main && !c->optional && c->kind != TEXT_NOTE);
+}
+
+/* A task without any command shows its notes. */
+static void
+main_print(const struct printer *p, const struct commands *all, const char *diff)
+{
+	const struct command *c;
+
+	vec_each(c, &all->list) {
+		if (!commands_main(all) && c->kind == TEXT_NOTE && !c->optional)
+			lines_print(p, "# ", "", c->line);
+		if (!command_is_main(all, c) || diff_shows(diff, c->path))
+			continue;
+		command_line_print(p, c);
+		content_print(p, c);
+	}
+	lines_print(p, "", "", diff);
+}
+
+static void
+full_print(const struct printer *p, const struct command *c)
+{
+	const char *sign = c->kind == TEXT_ADMIN ? "admin$" : c->kind == TEXT_NOTE ? "#" : "$";
+	CLEANUP(freep) char *prompt = xasprintf("%s%s ", c->optional ? _("(if needed) ") : "", sign);
+
+	lines_print(p, prompt, "", c->typed);
+}
+
+static void
+brief_print(const struct printer *p, const struct command *c, const char *diff)
+{
+	if (c->kind == TEXT_NOTE || c->optional || diff_shows(diff, c->path))
+		return;
+	if (c->kind == TEXT_INPUT)
+		lines_print(p, "$ ", "  ", c->typed);
+	else if (c->kind == TEXT_FILE)
+		lines_print(p, _("writes "), "", c->path);
+	else if (c->kind == TEXT_APPEND)
+		lines_print(p, _("appends to "), "", c->path);
+	else
+		lines_print(p, c->kind == TEXT_ADMIN ? "admin$ " : "$ ", "", c->line);
+}
+
 void
 view_commands(const struct view *v, const struct values *values, const struct task *t,
 	      enum command_detail detail, void (*line)(void *ctx, const char *text), void *ctx)
@@ -71,28 +155,21 @@ view_commands(const struct view *v, const struct values *values, const struct ta
 	const struct command *c;
 
 	commands_of_task(v->plan, t, values, note->reason_id, &commands);
-	lines_print(&p, "", "", diff);
-	if (detail == COMMANDS_DIFF && *diff) {
+	if (detail == COMMANDS_MAIN || (detail == COMMANDS_DIFF && !*diff)) {
+		main_print(&p, &commands, diff);
+		return;
+	}
+	if (detail != COMMANDS_OTHERS)
+		lines_print(&p, "", "", diff);
+	if (detail == COMMANDS_DIFF) {
 		line(ctx, _("(-v also lists the commands)"));
 		return;
 	}
-	vec_each(c, &commands.list) {
-		const char *sign = c->kind == TEXT_ADMIN ? "admin$" : "$";
-		CLEANUP(freep) char *prompt =
-			xasprintf("%s%s ", c->optional ? _("(if needed) ") : "",
-				  c->kind == TEXT_NOTE ? "#" : sign);
-
+	vec_each(c, &commands.list)
 		if (detail == COMMANDS_FULL)
-			lines_print(&p, prompt, "", c->typed);
-		else if (c->kind == TEXT_INPUT && !c->optional)
-			lines_print(&p, prompt, "  ", c->typed);
-		else if (c->kind == TEXT_NOTE || c->optional || diff_shows(diff, c->path))
-			continue;
-		else if (c->kind == TEXT_FILE && detail == COMMANDS_BRIEF)
-			lines_print(&p, _("writes "), "", c->path);
-		else
-			lines_print(&p, prompt, "", c->line);
-	}
+			full_print(&p, c);
+		else if (detail == COMMANDS_BRIEF || !command_is_main(&commands, c))
+			brief_print(&p, c, diff);
 }
 
 /* ---- the main command ---- */
@@ -125,10 +202,7 @@ view_main_command(const struct view *v, const struct values *values, const struc
 	commands_of_task(v->plan, t, values, task_note(v, t)->reason_id, &commands);
 	if (!(c = commands_main(&commands)))
 		return false;
-	if (c->path)
-		str_addf(&line, "cat %s %s", c->kind == TEXT_FILE ? ">" : ">>", c->path);
-	else
-		str_add(&line, c->kind == TEXT_CIB ? "cibadmin --modify" : c->line);
+	command_line_add(&line, c);
 	if (c->content && !c->path) {
 		const char *gist = input_gist(c->content);
 
@@ -172,8 +246,16 @@ view_ask_text(const struct view *v, struct run *run, const struct ask *question,
 	str_add(&e.text, question->text);
 	view_commands(v, run_values(run), t, COMMANDS_BRIEF, excerpt_add, &e);
 	if (e.lines > most) {
+		CLEAN_STR main = STR_INIT(LINE_BYTES);
 		size_t more = e.lines - most;
 
+		/* The first lines may only prepare what the question is about. */
+		if (view_main_command(v, run_values(run), t, &main) && !strstr(e.text.s, main.s)) {
+			str_clear(&e.text);
+			str_addf(&e.text, "%s\n\n%s\n  $ %s", question->text,
+				 _("The task's main command is:"), main.s);
+			more = e.lines - 1;
+		}
 		str_add(&e.text, "\n  ");
 		str_addf(&e.text, P_("(and %zu more line)", "(and %zu more lines)", more), more);
 	}

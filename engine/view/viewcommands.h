@@ -7,9 +7,11 @@
 #include "engine/view/view.h"
 
 enum command_detail {
-	COMMANDS_DIFF,  /* the diffs alone if there are any, else as the next */
-	COMMANDS_BRIEF, /* the diffs, and one line for each command */
-	COMMANDS_FULL,  /* also notes, optional commands and the content of files */
+	COMMANDS_DIFF,   /* the diffs alone if there are any, else the main commands */
+	COMMANDS_MAIN,   /* the main commands with the first lines of their input, then the diffs */
+	COMMANDS_OTHERS, /* one line for each other command */
+	COMMANDS_BRIEF,  /* the diffs, and one line for each command */
+	COMMANDS_FULL,   /* also notes, optional commands and the content of files */
 };
 
 /* values: of the last check; NULL if there was none. The lines are cleaned. The task is one of

@@ -380,7 +380,7 @@ test_diff_replaces_commands(void **state)
 	const struct task *t = task_called("cluster/create(hv-1)");
 
 	view_commands(view, NULL, t, COMMANDS_DIFF, line_keep, &before);
-	assert_non_null(strstr(str_text(&before), "$ systemctl"));
+	assert_non_null(strstr(str_text(&before), "$ cat > /etc/corosync/corosync.conf\n  totem"));
 	view_event(view, &(struct event){ .type = EV_DIFF, .task = t, .name = "/etc/x",
 					  .text = "+a\n", .len = 3 });
 	view_commands(view, NULL, t, COMMANDS_DIFF, line_keep, &after);
