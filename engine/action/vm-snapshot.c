@@ -62,7 +62,8 @@ known_require(struct operation *op)
 		looked += n->state == MEMBER_ONLINE && n->answers && !n->unchecked &&
 			  (shared || n->hypervisor != HYPERVISOR_SILENT);
 	}
-	if (looked && (shared || looked == online) && !status_has(op->status, TROUBLE_HALTED))
+	if (looked && (shared ? status_files_are_read(op->status) : looked == online) &&
+	    !status_has(op->status, TROUBLE_HALTED))
 		return 0;
 	return operation_refuse(op, _("Repair that first. 'bascule status' and 'bascule check' "
 				      "tell more."), _("the nodes could not look for snapshots"));

@@ -3,6 +3,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/model/backup.h"
+#include "engine/status/job.h"
 #include "engine/status/reading.h"
 
 enum { MISSED_WARNING = 2, MINUTE = 60, HOUR = 60 * MINUTE, DAY = 24 * HOUR, TEXT_MAX = 64 };
@@ -115,6 +116,23 @@ outcome_judge(const struct reading *r, const struct step_row *row)
 }
 
 static void
+unfinished_report(struct status *s, const struct status_vm *v)
+{
+	struct status_trouble *t;
+
+	if (status_vm_is_observed(s, v))
+		t = status_trouble_add(s, TROUBLE_RESTORE, "", v->id,
+				       _("%s cannot start, because its restore is unfinished. "
+					 "Run 'bascule restore FILE %s --from=%s'."),
+				       v->name, v->name, v->backup.unfinished);
+	else
+		t = status_trouble_add(s, TROUBLE_RESTORE, "", v->id,
+				       _("%s cannot start, because its restore is unfinished. %s"),
+				       v->name, status_unobserved_text());
+	t->level = STATUS_CRITICAL;
+}
+
+static void
 restores_judge(const struct reading *r)
 {
 	const struct step_row *row;
@@ -128,11 +146,7 @@ restores_judge(const struct reading *r)
 			v->backup.unfinished = row_text(r, row, 1);
 	vec_each(v, &r->s->vms)
 		if (v->backup.unfinished && !v->job.kind)
-			status_trouble_add(r->s, TROUBLE_RESTORE, "", v->id,
-					   _("%s cannot start, because its restore is unfinished. "
-					     "Run 'bascule restore FILE %s --from=%s'."),
-					   v->name, v->name, v->backup.unfinished)
-				->level = STATUS_CRITICAL;
+			unfinished_report(r->s, v);
 	rows_each(row, r, "outcome")
 		if (outcome_is_newest(r, row))
 			outcome_judge(r, row);
@@ -144,6 +158,8 @@ unlisted_judge(struct status *s, const struct status_vm *v)
 {
 	static const struct vm unrecorded = { .backup = true, .state = PRESENT };
 
+	if (!v->applied && !v->backup.installed && !status_files_are_read(s))
+		return;
 	if (str_starts(v->id, "vm-") &&
 	    backup_covers(s->model, v->applied ? v->applied : &unrecorded) &&
 	    (!v->backup.installed || v->backup.missed >= MISSED_WARNING))

@@ -115,38 +115,71 @@ blockcommit_text(const struct reading *r, const struct status_vm *v, const struc
 			    str_text(&command));
 }
 
+/* Whether this node knows where each path in the VM's definition leads. */
+static bool
+boots_are_known(const struct reading *r, const struct status_vm *v, const struct node *node)
+{
+	const struct step_row *row;
+
+	rows_each(row, r, "boots")
+		if (row->node == node && row_is(row, DRIVE_VM, v->id) &&
+		    *row->field[DRIVE_PATH] == '/' && !real_path(r, row))
+			return false;
+	return true;
+}
+
+/* Whether the guest writes to the file in which a snapshot of bascule keeps this disk's changes. */
+static bool
+is_own_overlay(const struct step_row *writes, const struct step_row *base)
+{
+	const char *path = base->field[DRIVE_PATH], *slash = strrchr(path, '/');
+	CLEANUP(freep) char *end = xasprintf("/snapshot%s.qcow2", slash ? slash : "/");
+
+	return str_ends(writes->field[DRIVE_PATH], end);
+}
+
+/* The guest's drive differs from this one in its path, and only a node that can read both can tell
+ * whether they are one file. An overlay of another origin stays a trouble, which refuses restarts. */
+static void
+unread_judge(const struct reading *r, struct status_vm *v, const struct step_row *base,
+	     const struct step_row *writes)
+{
+	v->disk_unknown = true;
+	if (base && !is_own_overlay(writes, base))
+		status_trouble_add(r->s, TROUBLE_WRONG_DISK, writes->node->name, v->id,
+				   _("%s writes to an overlay, %s. Its files cannot be read on %s, "
+				     "so it is unknown whether its next boot would use that one."),
+				   v->name, writes->field[DRIVE_PATH], writes->node->name);
+}
+
 /* An edit that awaits its restart may give a target to another disk, which has another serial
  * number. While a VM moves to another LUN, the link to its copy comes after the switch. */
 static bool
 is_replaced(const struct reading *r, const struct status_vm *v, const struct step_row *boots,
 	    const struct step_row *writes)
 {
-	return row_is(writes, DRIVE_SERIAL, boots->field[DRIVE_SERIAL]) && real_path(r, boots) &&
-	       real_path(r, writes) && !same_file_find(r, "boots", writes, boots->node) &&
-	       !status_job_is(v, "move");
+	return row_is(writes, DRIVE_SERIAL, boots->field[DRIVE_SERIAL]) &&
+	       *boots->field[DRIVE_PATH] == '/' && *writes->field[DRIVE_PATH] == '/' &&
+	       !same_file_find(r, "boots", writes, boots->node) && !status_job_is(v, "move");
 }
 
-/* A node that has yet to mount the LUN cannot see that this path leads to a snapshot's overlay. */
+/* Returns true if the guest writes to another file in place of this one, or if that is unknown. */
 static bool
-is_unseen_overlay(const struct reading *r, const struct step_row *boots,
-		  const struct step_row *writes)
-{
-	const struct step_row *there = same_file_find(r, "boots", writes, writes->node);
-
-	return !real_path(r, boots) && there && row_is(there, DRIVE_PATH, boots->field[DRIVE_PATH]);
-}
-
-/* Returns true if the guest writes to another file in place of this one. */
-static bool
-writer_judge(const struct reading *r, const struct status_vm *v, const struct step_row *boots)
+writer_judge(const struct reading *r, struct status_vm *v, const struct step_row *boots)
 {
 	const struct step_row *base = same_file_find(r, "backing", boots, NULL);
 	const struct step_row *writes = writer_find(r, base ? base : boots);
 	const char *remedy;
 
 	if (!writes || same_file_find(r, "writes", boots, NULL) ||
-	    is_unseen_overlay(r, boots, writes) || (!base && !is_replaced(r, v, boots, writes)))
+	    (!base && !is_replaced(r, v, boots, writes)))
 		return false;
+	if (!real_path(r, writes) || !boots_are_known(r, v, writes->node)) {
+		unread_judge(r, v, base, writes);
+		return true;
+	}
+	if (!boots_are_known(r, v, boots->node))
+		return true;
 	if (same_file_find(r, "boots", writes, writes->node))
 		remedy = arena_printf(r->s->arena, _("Copy its definition from %s to all nodes."),
 				      writes->node->name);
@@ -166,7 +199,7 @@ writer_judge(const struct reading *r, const struct status_vm *v, const struct st
 static void
 extra_disk_note(const struct reading *r, struct status_vm *v, const struct step_row *writes)
 {
-	if (status_vm_trouble(r->s, v, TROUBLE_WRONG_DISK))
+	if (status_vm_trouble(r->s, v, TROUBLE_WRONG_DISK) || !boots_are_known(r, v, writes->node))
 		return;
 	if (!strcmp(v->node, writes->node->name) && !v->job.kind && real_path(r, writes) &&
 	    !*row_text(r, writes, DRIVE_SERIAL) && !same_file_find(r, "boots", writes, NULL))
@@ -209,14 +242,18 @@ commit_text(const struct reading *r, const struct step_row *overlay)
 static void
 unmerged_report(const struct reading *r, const struct status_vm *v, const struct step_row *overlay)
 {
-	const char *remedy = _("If it is not running, keep it off with 'bascule stop --force'.");
+	const char *remedy;
 
-	if (v->state == GUEST_STOPPED && row_is(overlay, OVERLAY_STATE, "intact") &&
-	    !status_program_below(r->s, PROGRAM_BOOT_RECORDS))
-		remedy = commit_text(r, overlay);
-	else if (v->state == GUEST_STOPPED)
+	if (v->state != GUEST_STOPPED)
+		remedy = _("If it is not running, keep it off with 'bascule stop --force'.");
+	else if (!row_is(overlay, OVERLAY_STATE, "intact") ||
+		 status_program_below(r->s, PROGRAM_BOOT_RECORDS))
 		remedy = _("No record says whether it has booted from that disk since, in which "
 			   "case a merge would damage it. See docs/virsh.md.");
+	else if (!status_vm_is_observed(r->s, v))
+		remedy = status_unobserved_text();
+	else
+		remedy = commit_text(r, overlay);
 	remedy_set(r->s,
 		   status_trouble_add(r->s, TROUBLE_WRONG_DISK, v->node, v->id,
 				      _("%s would boot from the outdated %s: its newer data are "
@@ -235,6 +272,8 @@ overlay_judge(const struct reading *r, struct status_vm *v, const struct step_ro
 	const int64_t age_ms = row_count(overlay, OVERLAY_AGE_MS);
 	const char *file = overlay->field[OVERLAY_FILE];
 
+	if (booted && v->usage.uptime_ms < 0)
+		return;
 	if (booted && age_ms >= 0 && age_ms < v->usage.uptime_ms)
 		status_note_add(r->s, v, _("no longer uses the overlay %s: delete it"), file);
 	else if (!booted && !row_is(overlay, OVERLAY_STATE, "changed"))
@@ -248,13 +287,29 @@ overlay_judge(const struct reading *r, struct status_vm *v, const struct step_ro
 				   v->name, overlay->field[OVERLAY_DISK], file);
 }
 
+/* A guest on a member that has not listed its drives may use any of these files. */
+static bool
+has_unknown_drives(const struct reading *r, const struct status_vm *v)
+{
+	const struct status_node *n = status_member(r->s, v->node);
+	const struct step_row *row;
+
+	if (!n || !status_is_member(n) || !status_is_active(v))
+		return false;
+	rows_each(row, r, "writes")
+		if (row_is(row, DRIVE_VM, v->id))
+			return false;
+	return !n->answers || n->unchecked || v->state == GUEST_UNKNOWN;
+}
+
 static void
 disk_judge(const struct reading *r, struct status_vm *v, const struct step_row *boots)
 {
 	const struct step_row *overlay;
 
 	/* The nodes may have looked before and after the switch. */
-	if (status_job_is(v, "snapshot merge") || writer_judge(r, v, boots))
+	if (status_job_is(v, "snapshot merge") || writer_judge(r, v, boots) ||
+	    has_unknown_drives(r, v))
 		return;
 	rows_each(overlay, r, "overlay")
 		if (overlay->node == boots->node && !is_repeated(r, v, overlay) &&

@@ -3,6 +3,8 @@
 #include "base/nls.h"
 #include "engine/status/reading.h"
 
+enum { UNCHECKED_WHAT, UNCHECKED_FOLDER };
+
 static bool
 node_has(const struct reading *r, const struct status_node *n, const char *what)
 {
@@ -36,9 +38,36 @@ unchecked_read(const struct reading *r, const struct step_row *row)
 		const struct status_lack lack = { v->id, n->node->name, _("no answer in time"),
 						  .unknown = true };
 
-		if (row_is(row, 0, "definitions") && v->control != CONTROL_OUTSIDE)
+		if (row_is(row, UNCHECKED_WHAT, "definitions") && v->control != CONTROL_OUTSIDE)
 			vec_push(&r->s->lacks, lack);
 	}
+}
+
+/* "unchecked files FOLDER": one note for each folder, which names all those nodes. */
+static void
+unread_remark(const struct reading *r, const struct step_row *unread)
+{
+	const struct node *last = NULL;
+	const struct step_row *row;
+	const char *nodes = "";
+
+	rows_each(row, r, "unchecked")
+		if (row->node != last && row_is(row, UNCHECKED_WHAT, "files") &&
+		    row_is(row, UNCHECKED_FOLDER, unread->field[UNCHECKED_FOLDER])) {
+			nodes = status_join(r->s, nodes, ", ", row->node->name);
+			last = row->node;
+		}
+	const char *folder = row_text(r, unread, UNCHECKED_FOLDER);
+
+	if (*folder)
+		status_remark(r->s, arena_printf(r->s->arena,
+						 _("Files in %s could not be read on %s, so the "
+						   "state of the VMs' disks there is unknown."),
+						 folder, nodes));
+	else
+		status_remark(r->s, arena_printf(r->s->arena,
+						 _("Some files of the VMs could not be read on %s."),
+						 nodes));
 }
 
 static void
@@ -55,8 +84,28 @@ lacks_read(const struct reading *r)
 				lack_add(r, row, n->node);
 	rows_each(row, r, "unreadable")
 		lack_add(r, row, row->node);
-	rows_each(row, r, "unchecked")
+	rows_each(row, r, "unchecked") {
 		unchecked_read(r, row);
+		if (row_is(row, UNCHECKED_WHAT, "files"))
+			unread_remark(r, row);
+	}
+}
+
+bool
+status_files_are_read(const struct status *s)
+{
+	const struct status_node *n;
+	const struct status_disk *d;
+
+	vec_each(n, &s->nodes) {
+		bool read = n->state == MEMBER_ONLINE && n->answers && !n->unchecked;
+
+		vec_each(d, &n->luns)
+			read &= d->reached != KNOWN_NO;
+		if (read)
+			return true;
+	}
+	return false;
 }
 
 static bool

@@ -5,6 +5,7 @@
 #include <unistd.h>
 #include "base/nls.h"
 #include "base/wall.h"
+#include "engine/status/job.h"
 #include "engine/status/reading.h"
 
 enum { KEY, SERIAL, STATE, STEP, ID, TOKEN, JOB, FLAGS, OWNER, BACKUP, LUN, MEMORY, DISK, COMMAND };
@@ -145,7 +146,7 @@ leftover_read(const struct reading *r, const struct step_row *row)
 			i->leftovers = status_join(r->s, i->leftovers, ", ", path);
 		return;
 	}
-	if (str_ends(path, ".part") && v && !v->job.kind)
+	if (str_ends(path, ".part") && v && !v->job.kind && status_vm_is_observed(r->s, v))
 		status_remark(r->s, arena_printf(r->s->arena, _("An interrupted clone or restore "
 								"has left %s. Delete it to free "
 								"its space."), path));

@@ -32,6 +32,26 @@ status_job_is(const struct status_vm *v, const char *kinds)
 	return v->job.kind && word_in(kinds, v->job.kind);
 }
 
+bool
+status_vm_is_observed(const struct status *s, const struct status_vm *v)
+{
+	const struct status_node *host = status_is_active(v) ? status_member(s, v->node) : NULL;
+	struct status_node **n;
+
+	vec_each(n, &s->members)
+		if (!(*n)->answers && (host ? *n == host : (*n)->joined) &&
+		    ((*n)->state != MEMBER_OFFLINE || !s->quorate))
+			return false;
+	return true;
+}
+
+const char *
+status_unobserved_text(void)
+{
+	return _("A node that does not answer may be working on it. Change nothing until it "
+		 "answers.");
+}
+
 void
 status_job_add(struct str *out, const struct status_vm *v)
 {

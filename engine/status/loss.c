@@ -240,7 +240,7 @@ restarted_add(struct status *s, struct fates *fates, const struct status_vm *v, 
 	const struct status_node *from = status_member(s, v->node);
 	const char *name = v->name;
 
-	if (status_vm_trouble(s, v, TROUBLE_WRONG_DISK)) {
+	if (!v->disk_unknown && status_vm_trouble(s, v, TROUBLE_WRONG_DISK)) {
 		name = arena_printf(s->arena, _("%s (on an outdated disk)"), name);
 		fates->loses_data = true;
 	}

@@ -134,7 +134,7 @@ vm_compare(const struct reading *r, struct status_vm *v)
 		v->not_applied = v->vm ? edits_find(s, v, &c) : NULL;
 	}
 	/* A restart that would boot an outdated disk must not be asked for. */
-	if (status_is_active(v) && !status_vm_trouble(s, v, TROUBLE_WRONG_DISK))
+	if (status_is_active(v) && !v->disk_unknown && !status_vm_trouble(s, v, TROUBLE_WRONG_DISK))
 		v->restart_needed = comparison_between(&c, VERSION_RUNNING, VERSION_DEFINED);
 	pending_note(s, v);
 	if (is_unplugged(v, &c))

@@ -78,7 +78,14 @@ snapshot_judge(const struct reading *r, struct status_vm *v)
 	CLEAN_STR age = STR_INIT(TEXT_MAX);
 
 	if (!v->snapshot.ready) {
-		report(s, v, arena_printf(s->arena, _("%s has an unfinished snapshot."), v->name));
+		const char *what = arena_printf(s->arena, _("%s has an unfinished snapshot."),
+						v->name);
+
+		if (status_vm_is_observed(s, v))
+			report(s, v, what);
+		else
+			status_trouble_add(s, TROUBLE_SNAPSHOT, "", v->id, "%s %s", what,
+					   status_unobserved_text());
 		return;
 	}
 	status_age_add(&age, s->at - v->snapshot.taken_s);

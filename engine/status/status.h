@@ -197,6 +197,7 @@ struct status_vm {
 	/* From that to the file, and from the guest to its definition (comparison.h); or NULL. */
 	const struct vm_difference *not_applied, *restart_needed;
 	const struct status_refusal *refusals; /* for status_refusal() of program.h */
+	bool disk_unknown; /* a failed read hides whether it would boot the file that it writes to */
 	const char *tied; /* what prevents its live migration, perhaps ""; NULL = nothing */
 };
 
@@ -313,6 +314,8 @@ const struct status_trouble *status_vm_trouble(const struct status *s, const str
 					       enum trouble_kind kind);
 /* A node was still at work on its answer when the time was over. */
 bool status_is_partial(const struct status *s);
+/* Some node has read the VMs' files on all LUNs, so what no node has reported there is absent. */
+bool status_files_are_read(const struct status *s);
 /* It has a vote in the cluster now. */
 bool status_is_member(const struct status_node *n);
 /* It has a process on some node, is about to, or may still have one. */

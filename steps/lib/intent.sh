@@ -90,26 +90,31 @@ intent_tell()
 	fi
 }
 
-# leftovers_list
+# leftovers_list [LUN…]
 # Prints "receipt ID" for each job that has put its disks in place, and "leftover VM PATH ID" for each copy that no VM
-# uses, with tabs. Reads $hypervisor_path.
+# uses, with tabs. Looks in those folders, or else in all of $hypervisor_path. A failed read shows no leftover.
 leftovers_list()
 {
 	local IFS=' ' lun path vm line
-	for lun in "$hypervisor_path" "$hypervisor_path"-*; do
+	[ $# -gt 0 ] || set -- "$hypervisor_path" "$hypervisor_path"-*
+	for lun; do
 		for path in "$lun"/*/.receipt "$lun"/*/restore.ready/.receipt; do
 			first_line "$path" || continue
 			path=${path%/*}
 			[ "${path%.part}" = "$path" ] || continue
 			printf 'receipt\t%s\n' "${line% *}"
 			[ "${line#* } ${path%.ready}" = "copy $path" ] || continue
-			[ -e "/etc/bascule/vm/${path##*/}.xml" ] || [ -e "$path/.booted" ] ||
+			if [ ! -e "/etc/bascule/vm/${path##*/}.xml" ] && file_is_absent "$path/.booted"; then
 				printf 'leftover\t-\t%s\t%s\n' "$path" "${line% *}"
+			fi
 		done
 		for path in "$lun"/*.clone.part "$lun"/*/restore.part; do
 			[ -d "$path" ] || continue
-			[ ! -e "${path%/*}/restore.unfinished" ] || continue # that VM has no other disks
-			first_line "$path/.receipt" || line=-
+			file_is_absent "${path%/*}/restore.unfinished" || continue # or that VM has no other disks
+			if ! first_line "$path/.receipt"; then
+				file_is_absent "$path/.receipt" || continue
+				line=-
+			fi
 			vm=${path#"$lun"/}
 			printf 'leftover\tvm-%s\t%s\t%s\n' "${vm%%[./]*}" "$path" "${line% *}"
 		done

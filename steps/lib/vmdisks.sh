@@ -44,20 +44,48 @@ vm_moving()
 vm_has_snapshot() { [ -L "$1/moving" ] || [ -d "$1/snapshot" ]; }
 
 # snapshot_bytes FOLDER
-# Prints the size of the VM's overlays.
-snapshot_bytes() { echo $(($(stat --printf '%s + ' "$1"/snapshot/*.qcow2 2>/dev/null; echo 0))); }
+# Prints the size of the VM's overlays. Returns 1 if it has none, or if they cannot be read.
+snapshot_bytes()
+{
+	local sizes
+	sizes=$(stat --printf '%s + ' "$1"/snapshot/*.qcow2 2>/dev/null) && echo $((${sizes% + }))
+}
+
+# file_is_absent PATH
+# True if the file is known not to exist, whereas `[ ! -e ]` is also true after an I/O error. It starts no process
+# if the folder's list shows that.
+file_is_absent()
+{
+	local entry
+	[ ! -e "$1" ] || return 1
+	for entry in "${1%/*}"/*; do
+		[ "$entry" != "$1" ] || break
+	done
+	case $entry:${1##*/} in
+	"$1":* | *'/*':* | *:.*) ;; # it is listed, the folder could not be listed, or such names are not listed
+	*) return 0 ;;
+	esac
+	case $(LC_ALL=C stat -L -c %i -- "$1" 2>&1) in
+	*': No such file or directory' | *': Not a directory') ;;
+	*) return 1 ;;
+	esac
+}
 
 # folder_ask ARG…
 # Runs folder.py of steps/node, which travels with the script: the node may have an older program.
 folder_ask() { python3 -IS -X utf8 -c "$folder_py" "$@" </dev/null; }
 
 # vm_is_plain FOLDER
-# True if no rule of folder.py can apply, apart from those on jobs and saved memory. It starts no process.
+# True if no rule of folder.py can apply, apart from those on jobs and saved memory. False if the folder cannot be
+# read. It starts no process for a folder that has files.
 vm_is_plain()
 {
-	local mark
-	for mark in moving snapshot restore.part restore.ready restore.unfinished; do
-		if [ -e "$1/$mark" ] || [ -L "$1/$mark" ]; then return 1; fi
+	local entry
+	for entry in "$1"/*; do
+		case ${entry##*/} in
+		moving | snapshot | restore.part | restore.ready | restore.unfinished) return 1 ;;
+		'*') file_is_absent "$1" || return ;;
+		esac
 	done
 }
 

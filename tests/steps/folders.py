@@ -282,5 +282,6 @@ class FullLun(unittest.TestCase):
         self.boots_with('a')
 
 
-install()
-unittest.main()
+if __name__ == '__main__':
+    install()
+    unittest.main()

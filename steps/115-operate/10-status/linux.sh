@@ -317,7 +317,8 @@ status_mount_read()
 
 # ---- the VMs' definitions, and what they need ----
 
-# Reads $status_files, the lines "RESOURCE<tab>DEFINITION<tab>FOLDER OF SAVED MEMORY". Both may be on shared storage.
+# Reads $status_files, the lines "RESOURCE<tab>DEFINITION<tab>FOLDER OF SAVED MEMORY". A definition may be on shared
+# storage.
 status_definitions()
 {
 	status_configs='' cib_rows='' status_kvm=0
@@ -348,17 +349,42 @@ status_definitions()
 # Prints these records of status_definitions as rows, and notes what they ask for.
 status_vms_follow()
 {
-	status_images='' status_needs='' status_software='' status_drives=''
+	status_wanted='' status_software=''
 	for line; do
-		status_rest=${line#*"$bascule_tab"}$bascule_newline
+		case $line in
+		.software*) status_software=$status_software${line#*"$bascule_tab"}$bascule_newline ;;
+		.*) status_wanted=$status_wanted$line$bascule_newline ;;
+		*) printf '@%s row\t%s\n' "$bascule_nonce" "$line" ;;
+		esac
+	done
+}
+
+# Notes what those of these records ask for that are about the file system $status_point.
+status_disks_select()
+{
+	status_images='' status_needs='' status_drives=''
+	for line; do
+		status_rest=${line#*"$bascule_tab"}
+		[ "${status_rest%%"$bascule_tab"*}" = "$status_point" ] || continue
+		status_rest=${status_rest#*"$bascule_tab"}$bascule_newline
 		case $line in
 		.image*) status_images=$status_images$status_rest ;;
 		.drive*) status_drives=$status_drives$status_rest ;;
 		.needs*) status_needs=$status_needs$status_rest ;;
-		.software*) status_software=$status_software$status_rest ;;
-		*) printf '@%s row\t%s\n' "$bascule_nonce" "$line" ;;
 		esac
 	done
+}
+
+# Says that a read in $status_point has failed. Nothing may then be concluded from it.
+status_unread() { status_record unchecked files "$status_point"; }
+
+# status_is_absent PATH
+# True if the file is known not to exist. Otherwise it should have been readable, so that is reported.
+status_is_absent()
+{
+	! file_is_absent "$1" || return 0
+	status_unread
+	return 1
 }
 
 # PATH. True if it is on a file system that the cluster would mount here first. It may have done so meanwhile.
@@ -375,29 +401,45 @@ status_is_unmounted()
 }
 
 # status_has KIND NAME
+# False only if it is known to be missing.
 status_has()
 {
 	case $1 in
 	nic) [ -e "/sys/class/net/$2" ] ;;
 	network) [ -e "/run/libvirt/network/$2.xml" ] ;;
-	file) [ -e "$2" ] || status_is_unmounted "$2" ;;
+	file) [ -e "$2" ] || ! status_is_absent "$2" || status_is_unmounted "$2" ;;
 	disk)
 		# Only the folder is read. On GFS2, a stat would take the disk's lock from the node that writes to it.
 		for status_file in "${2%?}"?; do
 			[ "$status_file" != "$2" ] || return 0
 		done
 		# A start completes a restore that was cut off between two renames.
-		status_has file "$2" || [ -e "${2%/*}/restore.ready/${2##*/}" ]
+		status_file=${2%/*}/restore.ready/${2##*/}
+		status_has file "$2" || [ -e "$status_file" ] || ! status_is_absent "$status_file"
 		;;
 	esac
+}
+
+# status_is_blank FILE
+# For a file that has given no line: true if it has none, or does not exist.
+status_is_blank()
+{
+	if [ -e "$1" ] && cat -- "$1" >/dev/null; then return 0; fi
+	status_is_absent "$1"
 }
 
 # status_snapshot FOLDER BYTES
 status_snapshot()
 {
 	local state=ready taken consistency label reserve largest
-	read -r _ taken consistency label <"$1/snapshot/ready" || state=unfinished taken=- consistency=- label=
-	read -r reserve largest <"$1/snapshot/reserve" || reserve=0 largest=0
+	if ! read -r _ taken consistency label <"$1/snapshot/ready"; then
+		status_is_blank "$1/snapshot/ready" || return
+		state=unfinished taken=- consistency=- label=
+	fi
+	if ! read -r reserve largest <"$1/snapshot/reserve"; then
+		status_is_blank "$1/snapshot/reserve" || set -- "$1" -
+		reserve=0 largest=0
+	fi
 	status_record checkpoint "vm-${1##*/}" $state "$taken" "$2" "$reserve" "$largest" "$consistency" "$label"
 }
 
@@ -410,8 +452,8 @@ status_refusals()
 	while read -r _ _ name; do
 		set -- "$@" "$folder/$name"
 	done <"$3"
-	facts_cached "folder-${folder##*/}" "$(stat -L -c '%i %s %.9Y' -- "$@")" "$folder_py" \
-		status "$folder" "$running" || facts=unchecked
+	facts_cached "folder-${folder##*/}" "$(stat -L -c '%i %s %.9Y' -- "$@" 2>&1)" "$folder_py" \
+		status "$folder" "$running" || facts=$(status_unread)
 	[ -z "$facts" ] || printf '%s\n' "$facts"
 }
 
@@ -422,45 +464,92 @@ status_is_active() { printf '%s\n' "$cluster_xml" | grep -q "<resource id=\"$1\"
 status_folders()
 {
 	local IFS=' ' folder running bytes
-	for folder in "$hypervisor_path"*/*/; do
-		folder=${folder%/} running=no bytes=-
+	for folder in "$status_point"/*; do
+		if [ ! -d "$folder" ]; then
+			if [ "$folder" = "$status_point/*" ]; then
+				ls -f -- "$status_point" >/dev/null || status_is_absent "$status_point"
+			elif [ ! -e "$folder" ]; then
+				status_is_absent "$folder"
+			fi
+			continue
+		fi
+		first_line "$folder/applied.section" || status_is_blank "$folder/applied.section"
 		! vm_is_plain "$folder" || continue
+		running=no bytes=-
 		[ ! -e "/run/libvirt/qemu/${folder##*/}.pid" ] || running=yes
 		if [ $running = yes ] || ! status_is_active "vm-${folder##*/}"; then
-			bytes=$(snapshot_bytes "$folder")
+			bytes=$(snapshot_bytes "$folder") || bytes=-
 			status_refusals "$folder" $running
 		fi
-		! vm_has_snapshot "$folder" || status_snapshot "$folder" "$bytes"
+		if vm_has_snapshot "$folder"; then
+			status_snapshot "$folder" "$bytes"
+		else
+			status_is_absent "$folder/snapshot"
+		fi
 	done
 }
 
-# Reads $status_needs and $status_images. The search for overlays is repeated when a disk's folder has changed.
-# So is that for the sizes of $status_drives, and every five minutes.
-# shellcheck disable=SC2086 # one argument for each line
-status_disks()
+# Reads $status_needs.
+status_needs_look()
 {
-	local IFS="$bascule_newline"
 	while IFS=$bascule_tab read -r status_id status_kind status_name; do
-		status_has "$status_kind" "$status_name" || status_record lacks "$status_id" "$status_name"
+		if [ "$status_kind" != memory ]; then
+			status_has "$status_kind" "$status_name" || status_record lacks "$status_id" "$status_name"
+		elif [ -e "$status_name" ]; then
+			status_record saved "$status_id"
+		else
+			status_is_absent "$status_name"
+		fi
 	done <<-EOF
 	$status_needs
 	EOF
-	[ -n "$resources" ] || leftovers_list
-	[ -n "$status_images" ] || return 0
-	[ -n "$resources" ] || status_folders
-	[ -n "$resources" ] || { step_text sections.awk && printf %s "$status_images" | awk "$REPLY"; }
+}
+
+# status_images_look NAME
+# Reads $status_images. The search for overlays is repeated when a disk's folder has changed. So is that for the
+# sizes of $status_drives, and every five minutes. NAME is for their caches.
+# shellcheck disable=SC2086 # one argument for each line
+status_images_look()
+{
+	local IFS="$bascule_newline" cache="$1"
+	[ -n "$resources" ] || { step_text sections.awk && printf %s "$status_images" | awk "$REPLY"; } || status_unread
 	set -f --
 	for status_file in $status_images; do
 		status_file=${status_file#* }
 		set -- "$@" "${status_file%/*}/"
 	done
 	step_text overlays.py
-	status_key=$(stat -c '%d %i %.9Y' -- "$@")
-	facts_cached overlays "$status_key" "$REPLY" $status_images || facts=unchecked
+	status_key=$(stat -c '%d %i %.9Y' -- "$@" 2>&1)
+	facts_cached "overlays-$cache" "$status_key" "$REPLY" "$status_point" $status_images || facts=$(status_unread)
 	[ -z "$facts" ] || printf '%s\n' "$facts"
 	[ -z "$action_option" ] && [ -n "$status_drives" ] || return 0
 	step_text sizes.py
-	! facts_cached sizes "$status_key $((hundredths / 30000))" "$REPLY" $status_drives || printf '%s\n' "$facts"
+	status_key="$status_key $((hundredths / 30000))"
+	! facts_cached "sizes-$cache" "$status_key" "$REPLY" $status_drives || printf '%s\n' "$facts"
+}
+
+# status_disks NAME
+# Looks at the VMs' files in $status_point. Its last record shows that it has not been cut short.
+status_disks()
+{
+	status_split status_disks_select "$status_wanted"
+	status_needs_look
+	if [ -z "$resources" ] && [ "$status_point" != - ]; then
+		leftovers_list "$status_point"
+		status_folders
+	fi
+	[ -z "$status_images" ] || status_images_look "$1"
+	status_record .end
+}
+
+# status_disks_print RECORD…
+status_disks_print()
+{
+	for line; do
+		[ "$line" != .end ] || return 0
+		printf '@%s row\t%s\n' "$bascule_nonce" "$line"
+	done
+	row unchecked files "$status_point"
 }
 
 # Reads $status_software, the lines "RESOURCE<tab>DEFINITION<tab>WORDS OF vm_needs". Asking libvirt and QEMU is slow,
@@ -480,7 +569,11 @@ status_software_ask()
 			status_asked=$status_words
 		fi
 		if vm_lacks_among "$status_file" $status_asked </dev/null; then
-			status_record lacks "$status_id" "$lacks"
+			if virsh -c qemu:///system uri >/dev/null </dev/null; then
+				status_record lacks "$status_id" "$lacks"
+			else
+				status_record unchecked
+			fi
 			status_words=
 		fi
 		printf '%s\n' "$status_words" >"$status_mark"
@@ -489,17 +582,20 @@ status_software_ask()
 	EOF
 }
 
-# status_await_storage NAME [READER]
-# While every LUN answers, it is only the node that is slow, and it gets more time.
+# status_await_storage NAME READER [RESOURCE]
+# While that file system answers, or else all of them, it is only the node that is slow, and it gets more time.
 status_await_storage()
 {
-	! status_await "$1" $status_storage_seconds "${2:-}" || return 0
-	for status_file in "$status_folder"/mount-*; do
+	! status_await "$1" $status_storage_seconds "$2" || return 0
+	for status_file in "$status_folder/mount-${3:-}"*; do
+		[ -z "${3:-}" ] || [ "${status_file##*/}" = "mount-$3" ] || continue
 		[ ! -e "$status_file" ] || flock -n "$status_file" true || return
 	done
-	status_await "$1" $((${status_seconds%.*} > 5 ? status_seconds - 4 : 1)) "${2:-}"
+	status_await "$1" $((${status_seconds%.*} > 5 ? status_seconds - 4 : 1)) "$2"
 }
 
+# Each shared file system is read by a process of its own, so that one that hangs hides nothing on the others. A
+# further one, with the folder "-", looks at all that is elsewhere.
 status_vms()
 {
 	for status_file in /sys/class/net/*; do
@@ -511,8 +607,13 @@ status_vms()
 		return
 	fi
 	[ -z "$status_software" ] || status_bounded software "$status_seconds" status_software_ask || row unchecked &
-	status_begin disks status_disks
-	status_await_storage disks status_print || row unchecked
+	while IFS=$bascule_tab read -r status_id status_point; do
+		status_begin "disks-$status_id" status_disks "$status_id"
+		status_await_storage "disks-$status_id" status_disks_print "${status_id#-}" ||
+			row unchecked files "$status_point" &
+	done <<-EOF
+	$status_points-$bascule_tab-
+	EOF
 	wait
 }
 
@@ -549,28 +650,32 @@ status_missed_count()
 	done
 }
 
-# A backup counts as missed an hour after it was to begin. A VM without any counts from when it got its settings.
+# status_backups_read SECTION-FILE…
+# Reads the records on the LUN $status_point. A backup counts as missed an hour after it was to begin. A VM without any
+# counts from when it got its settings.
 status_backups_read()
 {
+	local folder
 	status_slot=$(date -d "$backup_at" +%s) && status_now=$(date +%s) || return
 	while [ $((status_slot + 3600)) -gt "$status_now" ]; do
 		status_slot=$((status_slot - 86400))
 	done
 	for status_file; do
 		status_id=${status_file##*/}
-		for status_point in "$hypervisor_path/$status_id" "$hypervisor_path"-*/"$status_id"; do
-			[ -d "$status_point" ] || continue
-			read -r status_last status_drill line <"$status_point/backup.last" ||
-				status_last=0 status_drill=0 line=
-			status_since=$status_last
-			[ "$status_last" != 0 ] || status_since=$(stat -c %Y "$status_file")
-			status_missed_count "$status_file" "$status_since"
-			status_record backup "vm-$status_id" "$status_last" "$status_drill" "$status_missed" "$line"
-			status_restores_read "vm-$status_id" "$status_point"
-		done
+		folder=$status_point/$status_id
+		[ -d "$folder" ] || continue
+		status_restores_read "vm-$status_id" "$folder"
+		if ! read -r status_last status_drill line <"$folder/backup.last"; then
+			status_is_blank "$folder/backup.last" || continue
+			status_last=0 status_drill=0 line=
+		fi
+		status_since=$status_last
+		[ "$status_last" != 0 ] || status_since=$(stat -c %Y "$status_file")
+		status_missed_count "$status_file" "$status_since"
+		status_record backup "vm-$status_id" "$status_last" "$status_drill" "$status_missed" "$line"
 	done
 	read -r status_pin _ </etc/bascule/backup/pinned || status_pin=-
-	for status_file in "$hypervisor_path"/.backup/* "$hypervisor_path"-*/.backup/*; do
+	for status_file in "$status_point"/.backup/*; do
 		[ -f "$status_file" ] &&
 			read -r status_id status_last status_state status_since _ line <"$status_file" &&
 			{ [ "$status_pin" = - ] || word_in "$status_id" "- $status_pin"; } || continue
@@ -581,10 +686,12 @@ status_backups_read()
 # status_restores_read RESOURCE FOLDER
 status_restores_read()
 {
-	local file bytes=0
+	local file size bytes=0
 	! first_line "$2/restore.unfinished" || status_record unfinished "$1" "$line"
 	for file in "$2"/disk*.before "$2"/disk*.before.[0-9]*; do
-		[ ! -f "$file" ] || bytes=$((bytes + $(wc -c <"$file")))
+		[ -f "$file" ] || continue
+		size=$(wc -c <"$file") || return
+		bytes=$((bytes + size))
 	done
 	[ $bytes = 0 ] || status_record replaced "$1" $bytes
 }
@@ -599,7 +706,10 @@ status_backups()
 	for status_file; do
 		row backup "vm-${status_file##*/}"
 	done
-	status_bounded backups $status_storage_seconds status_backups_read "$@" &
+	for status_point in "$hypervisor_path" "$hypervisor_path"-*; do
+		[ "$status_point" != "$hypervisor_path-*" ] || continue
+		status_bounded "backups-${status_point##*/}" $status_storage_seconds status_backups_read "$@" &
+	done
 }
 
 # ---- the scheduler ----
@@ -753,7 +863,7 @@ status_is_test()
 # Prints these records of status_view as rows, and notes or starts what they ask for.
 status_follow()
 {
-	status_files='' status_shared='' status_gaps='' status_spare=no status_fencing=''
+	status_files='' status_shared='' status_points='' status_gaps='' status_spare=no status_fencing=''
 	status_agents='' status_idle=$bascule_tab
 	for line; do
 		status_rest=${line#*"$bascule_tab"}
@@ -762,7 +872,10 @@ status_follow()
 		.files*) status_files=$status_files$status_rest$bascule_newline ;;
 		.ask*) status_agents=$status_agents$status_rest$bascule_newline ;;
 		.off*) status_idle=$status_idle$status_rest$bascule_tab ;;
-		.shared*) status_shared=$status_shared$status_rest$bascule_newline ;;
+		.shared*)
+			status_points=$status_points$status_rest$bascule_newline
+			status_shared=$status_shared${status_rest#*"$bascule_tab"}$bascule_newline
+			;;
 		.gap*) status_gaps=$status_gaps$status_rest$bascule_newline ;;
 		.fenced*) status_is_test "$status_rest" || row fenced "$node_name" "$status_rest" ;;
 		.frozen) { tunnel_carries || status_link_is_back; } </dev/null || row local frozen & ;;

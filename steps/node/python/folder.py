@@ -134,6 +134,23 @@ def read(path: Path) -> str:
         return ''
 
 
+def exists(path: Path) -> bool:
+    """A failed read raises its error, which newer versions of Path.exists() hide."""
+    try:
+        path.stat()
+    except (FileNotFoundError, NotADirectoryError):
+        return False
+    return True
+
+
+def entries(folder: Path) -> list[Path]:
+    """A missing folder is empty. A failed read raises its error, which Path.glob() hides."""
+    try:
+        return sorted(folder.iterdir())
+    except (FileNotFoundError, NotADirectoryError):
+        return []
+
+
 def overlay_of(disk: Path) -> Path:
     return disk.parent / SNAPSHOT / f'{disk.name}.qcow2'
 
@@ -153,7 +170,7 @@ class Folder(NamedTuple):
             return next(uses for patterns, uses in FILES
                         if any(fnmatchcase(name, one.replace('@', self.path.name)) for one in patterns.split()))
 
-        return [path for path in sorted(self.path.glob('*')) if use in uses_of(path.name)]
+        return [path for path in entries(self.path) if use in uses_of(path.name)]
 
     def snapshot_disks(self) -> dict[str, Path]:
         """By their lines in snapshot/ready. An unfinished snapshot has none."""
@@ -163,14 +180,14 @@ class Folder(NamedTuple):
         """The names of the writable disks in that definition which a finished snapshot lacks."""
         from xml.etree import ElementTree  # it is slow to load, and seldom needed
         kept = {disk.name for disk in self.snapshot_disks().values()}
-        drives = ElementTree.parse(definition).findall('devices/disk') if kept and definition.exists() else []
+        drives = ElementTree.parse(definition).findall('devices/disk') if kept and exists(definition) else []
         names = [Path(source.get('file', '')).name for drive in drives for source in drive.findall('source')
                  if drive.get('device', 'disk') == 'disk' and drive.find('readonly') is None]
         return [Path(name) for name in names if name not in kept]
 
     def boots(self) -> dict[str, int]:
         """When a guest has last started or stopped on each disk, as far as that is recorded."""
-        return {path.name: path.stat().st_mtime_ns for path in (self.path / BOOTED).glob('*')}
+        return {path.name: path.stat().st_mtime_ns for path in entries(self.path / BOOTED)}
 
     def job_state(self) -> State | None:
         if not self.job or not self.job.is_dir():
@@ -183,7 +200,7 @@ class Folder(NamedTuple):
     def signs(self, state: State) -> list[Path]:
         """The files that show this state; none if the folder is not in it."""
         def existing(*names: str) -> list[Path]:
-            return [self.path / name for name in names if (self.path / name).exists()]
+            return [self.path / name for name in names if exists(self.path / name)]
 
         match state:
             case State.MOVING:
@@ -194,10 +211,10 @@ class Folder(NamedTuple):
                 return [one for one in existing(SNAPSHOT_READY) if read(one).split()[:1] not in ([], [SNAPSHOT_FORMAT])]
             case State.CHANGED_DISK:
                 return [disk for line, disk in self.snapshot_disks().items()
-                        if not disk.exists() or fingerprint(disk) != line]
+                        if not exists(disk) or fingerprint(disk) != line]
             case State.LOST_OVERLAY:
                 overlays = [] if existing(SNAPSHOT_REVERT) else [*map(overlay_of, self.snapshot_disks().values())]
-                return [top for top in overlays if not top.exists()]
+                return [top for top in overlays if not exists(top)]
             case State.TWO_DATES:
                 return self.later_disks(self.path / 'applied.definition') if existing('snapshot/reverted') else []
             case State.UNFINISHED_RESTORE:

@@ -506,7 +506,7 @@ test_random_rows(void **state)
 #define WRITES_A BOOTS "hv-1 writes vm-seven vda /vm/a -; hv-1 usage seven 60000;"
 #define WRITES_B BOOTS "hv-1 writes vm-seven vda /vm/b -;"
 #define OTHER_FILE WRITES_B "hv-1 file /vm/b /vm/b;"
-#define ON_OVERLAY WRITES_B "hv-1 backing vm-seven vda /vm/a; * overlay /vm/a /vm/b 0 intact;"
+#define ON_OVERLAY OTHER_FILE "hv-1 backing vm-seven vda /vm/a; * overlay /vm/a /vm/b 0 intact;"
 /* hv-2 has not mounted the LUN. */
 #define ON_SNAPSHOT \
 	"* boots vm-seven vda /vm/a -; hv-1 file /vm/a /vm/b; hv-1 file /vm/b /vm/b;" \
@@ -531,8 +531,8 @@ test_wrong_disk(void **state)
 	says(STOPPED "* overlay /vm/a /vm/b 0 unknown", "in /vm/b. No record says");
 	says(STOPPED "* overlay /vm/a /vm/b 0 intact; hv-2 program 2", "in /vm/b. No record says");
 	says(STOPPED "* vm vm-seven down; * overlay /vm/a /vm/b 0 intact", "keep it off");
-	says(WRITES_B "hv-1 backing vm-seven vda /vm/c; hv-1 backing vm-seven vda /vm/a;"
-		      "hv-1 snapshot vm-seven one /vm/c; hv-1 snapshot vm-seven kept /vm/a",
+	says(OTHER_FILE "hv-1 backing vm-seven vda /vm/c; hv-1 backing vm-seven vda /vm/a;"
+			"hv-1 snapshot vm-seven one /vm/c; hv-1 snapshot vm-seven kept /vm/a",
 	     "--delete && virsh snapshot-delete seven one --metadata\n");
 }
 
@@ -559,6 +559,31 @@ test_outdated_disk(void **state)
 	says(WRITES_A "hv-3 overlay /vm/a /srv/b 90000 changed", "newer data in /srv/b");
 	says(WRITES_A "* overlay /vm/a /vm/b 500 changed", "no longer uses the overlay /vm/b");
 	troubles(WRITES_A "hv-1 overlay /vm/a /vm/b 500; hv-2 overlay /vm/a /vm/b 90000", "0");
+}
+
+#define UNREAD "* drop file; * unchecked files /vm;"
+#define HV1_SILENT "hv-1 unreached silent x;"
+#define HV3_SILENT "hv-3 unreached silent x;"
+
+/* tests/steps/unreadable.py takes such rows from the real script. */
+static void
+test_unknown_files(void **state)
+{
+	(void)state;
+	troubles(BOOTS "hv-1 writes vm-seven vda /vm/snapshot/a.qcow2 -;"
+		       "hv-1 backing vm-seven vda /vm/a;" UNREAD, "7");
+	says(UNREAD, "Files in /vm could not be read on hv-1, hv-2, hv-3,");
+	troubles(ON_OVERLAY "* drop overlay;" UNREAD, "7 !wrong-disk@hv-1:vm-seven");
+	says(ON_OVERLAY "* drop overlay;" UNREAD, "!virsh");
+	says(ON_OVERLAY "* drop overlay;" UNREAD, "!outdated");
+	says(BOOTS "* overlay /vm/a /vm/b 0 changed;" HV1_SILENT, "!/vm/b");
+	says(STOPPED "* overlay /vm/a /vm/b 0 intact;" HV3_SILENT, "in /vm/b. A node that does");
+	says(STOPPED "* overlay /vm/a /vm/b 0 intact;" HV3_OFF, "qemu-img commit");
+	says("* checkpoint vm-seven unfinished;" HV3_SILENT, "--delete");
+	says("* checkpoint vm-seven unfinished;" HV1_SILENT, "snapshot. A node that does not");
+	says(STOPPED "* unfinished vm-seven 1;" HV3_SILENT, "unfinished. A node that does not");
+	says("* leftover vm-seven /vm/a.part -;", "Delete it");
+	says("* leftover vm-seven /vm/a.part -;" HV1_SILENT, "!Delete it");
 }
 
 static void
@@ -622,6 +647,7 @@ main(void)
 		CASE(wrong_disk),      CASE(outdated_disk),
 		CASE(quiet_disks),     CASE(fit),
 		CASE(refused_start),   CASE(deleted_section),
+		CASE(unknown_files),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

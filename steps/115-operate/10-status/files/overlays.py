@@ -1,9 +1,12 @@
-"""overlays.py "KIND PATH"…: finds the qcow2 overlays on VMs' disks, also after the guest that wrote them has gone.
+"""overlays.py POINT "KIND PATH"…: finds the qcow2 overlays on VMs' disks, also after their guest has gone.
 
 KIND is `disk` for a writable drive of a definition, `open` for one of a running guest, `other` for any other drive of
-a definition, and `snapshot` for a file in a snapshot record. Prints the records `file` and `overlay`.
+a definition, and `snapshot` for a file in a snapshot record. Prints the records `file` and `overlay`. If a read fails,
+it prints none for that disk, and `unchecked files POINT`. The tests of os.path would take such a file for absent.
 """
+import functools
 import os
+import stat
 import struct
 import sys
 import time
@@ -17,9 +20,30 @@ CHAIN_MAX = 11  # a row has 16 fields
 QCOW_HEADER = struct.Struct(">4s4xQI")
 
 
+def status_of(path: str) -> os.stat_result | None:
+    """None if the file does not exist."""
+    try:
+        return os.stat(path)
+    except (FileNotFoundError, NotADirectoryError):
+        return None
+
+
+def is_file(path: str) -> bool:
+    return (info := status_of(path)) is not None and stat.S_ISREG(info.st_mode)
+
+
+@functools.cache
+def real_path(path: str) -> str:
+    try:
+        return os.path.realpath(path, strict=True)
+    except (FileNotFoundError, NotADirectoryError):
+        return os.path.realpath(path)
+
+
+@functools.cache
 def backing_of(path: str) -> str:
     """The real path of the file's backing file, or ""."""
-    if not os.path.isfile(path):
+    if not is_file(path):
         return ""
     try:
         with open(path, "rb", buffering=0) as image:
@@ -27,9 +51,9 @@ def backing_of(path: str) -> str:
             if magic != b"QFI\xfb" or not 0 < offset < 1 << 21 or not 0 < length < 1024:
                 return ""
             name = os.fsdecode(os.pread(image.fileno(), length, offset).partition(b"\0")[0])
-    except (FileNotFoundError, PermissionError):
+    except FileNotFoundError:
         return ""
-    return os.path.realpath(os.path.join(os.path.dirname(path), name))
+    return real_path(os.path.join(os.path.dirname(path), name))
 
 
 def disk_under(overlay: str, disks: set[str]) -> str:
@@ -40,10 +64,11 @@ def disk_under(overlay: str, disks: set[str]) -> str:
     return overlay if overlay in disks else ""
 
 
+@functools.cache
 def names_in(folder: str) -> list[str]:
     try:
         return [entry.path for entry in os.scandir(folder)]
-    except OSError:
+    except (FileNotFoundError, NotADirectoryError):
         return []
 
 
@@ -51,9 +76,9 @@ def disk_state(disk: str, overlay_written: float) -> str:
     """A guest may leave the disk's time alone. So only an older record of record-boot.sh shows that it is intact."""
     folder, name = os.path.split(disk)
     booted = os.path.join(folder.removesuffix("/snapshot") if name.endswith(".qcow2") else folder, ".booted", name)
-    if not os.path.isfile(disk) or os.path.getmtime(disk) > overlay_written:
+    if not is_file(disk) or os.path.getmtime(disk) > overlay_written:
         return "changed"
-    if not os.path.exists(booted):
+    if not status_of(booted):
         return "unknown"
     return "changed" if os.path.getmtime(booted) > overlay_written else "intact"
 
@@ -62,32 +87,61 @@ def record(*fields: object) -> None:
     print(*(str(field).translate(dict.fromkeys(range(32), "?")) for field in fields), sep="\t")
 
 
-def main(arguments: list[str]) -> int:
-    files: dict[str, set[str]] = {"disk": set(), "open": set(), "other": set(), "snapshot": set()}
-    folders = set()
-    for kind, path in (argument.split(" ", 1) for argument in arguments):
-        real = os.path.realpath(path)
-        own = "{}/snapshot/{}.qcow2".format(*os.path.split(real))
-        if own in names_in(os.path.dirname(own)):  # the agent boots this one
-            real = own
-        files[kind].add(real)
-        if kind in ("disk", "open") and os.path.isdir(os.path.dirname(real)):  # or its LUN is not mounted
-            record("file", path, real)
-        if kind == "disk" and os.path.isfile(real):
-            folders |= {os.path.dirname(path), os.path.dirname(real)}
-    beside = {os.path.realpath(entry) for folder in folders for entry in names_in(folder)
+def file_used(path: str) -> str:
+    """The agent boots the overlay of a snapshot in place of its disk."""
+    real = real_path(path)
+    own = "{}/snapshot/{}.qcow2".format(*os.path.split(real))
+    return own if own in names_in(os.path.dirname(own)) else real
+
+
+def overlays_on(disk: str, folders: set[str], files: dict[str, set[str]]) -> list[tuple[object, ...]]:
+    """The record of each top overlay. A file that root may not open, as on NFS, could be a higher one."""
+    beside = {real_path(entry) for folder in folders for entry in names_in(folder)
               if not entry.endswith(NEVER_OVERLAYS)}
-    candidates = (beside | files["snapshot"]) - files["disk"] - files["other"]
-    overlays = {path: disk for path in candidates if (disk := disk_under(path, files["disk"]))}
-    for path in sorted(overlays.keys() - set(map(backing_of, overlays))):
+    overlays, all_read = set(), True
+    for path in (beside | files["snapshot"]) - files["disk"] - files["other"]:
+        try:
+            if disk_under(path, files["disk"]) == disk:
+                overlays.add(path)
+        except PermissionError:
+            all_read = False
+    found: list[tuple[object, ...]] = []
+    for path in sorted(overlays - set(map(backing_of, overlays))):
         written = os.path.getmtime(path)
         chain = [backing_of(path)]
         while chain[-1] in overlays and len(chain) < CHAIN_MAX:
             chain.append(backing_of(chain[-1]))
-        record("overlay", overlays[path], path, max(0, int((time.time() - written) * 1000)),
-               disk_state(overlays[path], written), *chain[:-1])
-    settling = any(abs(time.time() - os.path.getmtime(folder)) < SETTLING_SECONDS for folder in folders)
-    return DO_NOT_CACHE if overlays or settling else 0
+        found.append(("overlay", disk, path, max(0, int((time.time() - written) * 1000)),
+                      disk_state(disk, written) if all_read else "unknown", *chain[:-1]))
+    return found
 
 
-sys.exit(main(sys.argv[1:]))
+def main(point: str, *arguments: str) -> int:
+    files: dict[str, set[str]] = {"disk": set(), "open": set(), "other": set(), "snapshot": set()}
+    folders: dict[str, set[str]] = {}
+    failed = changing = False
+    for kind, path in (argument.split(" ", 1) for argument in arguments):
+        try:
+            real = file_used(path)
+            files[kind].add(real)
+            if kind in ("disk", "open") and status_of(os.path.dirname(real)):  # or its LUN is not mounted
+                record("file", path, real)
+            if kind == "disk" and is_file(real):
+                folders.setdefault(real, set()).update(map(os.path.dirname, (path, real)))
+        except OSError:
+            files[kind].add(path)
+            failed = True
+    for disk, near in sorted(folders.items()):
+        try:
+            for fields in overlays_on(disk, near, files):
+                record(*fields)
+                changing = True
+            changing |= any(abs(time.time() - os.path.getmtime(folder)) < SETTLING_SECONDS for folder in near)
+        except OSError:
+            failed = True
+    if failed:
+        record("unchecked", "files", point)
+    return DO_NOT_CACHE if failed or changing else 0
+
+
+sys.exit(main(*sys.argv[1:]))

@@ -3,6 +3,8 @@ import os
 import stat
 import sys
 
+DO_NOT_CACHE = 3
+
 
 def sizes(path: str, kind: str) -> tuple[object, object]:
     """The size that the guest sees, and the bytes that the file takes."""
@@ -16,8 +18,11 @@ def sizes(path: str, kind: str) -> tuple[object, object]:
         return int.from_bytes(image.read(32)[24:], "big"), info.st_blocks * 512
 
 
+code = 0
 for vm, target, kind, path in (argument.split("\t") for argument in sys.argv[1:]):
     try:
         print("drive", vm, target, path, *sizes(path, kind), sep="\t")
-    except OSError:
+    except OSError as error:
         print("drive", vm, target, path, sep="\t")
+        code = code if isinstance(error, FileNotFoundError) else DO_NOT_CACHE
+sys.exit(code)

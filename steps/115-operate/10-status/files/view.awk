@@ -238,7 +238,7 @@ END {
 		if (directory[id] in mounted)
 			print ".mount", id, lun_name(id), mounted[directory[id]], directory[id]
 	for (id in directory)
-		print ".shared", directory[id]
+		print ".shared", id, directory[id]
 	for (id in configured)
 		if (!(id in vm_state) && !((id ":0") in vm_state)) {
 			vms[++vm_count] = id

@@ -1,31 +1,40 @@
 # Reads the lines "config RESOURCE DEFINITION FOLDER-OF-SAVED-MEMORY", then the facts of the definitions, then those of
-# the running guests. Records whose kind begins with a dot are for status_vms_follow.
+# the running guests. Records whose kind begins with a dot are for status_vms_follow and status_disks_select.
 
-function is_shared(path,    folders, n) {
+# The mount point of the shared file system that has this path, or "-".
+function point_of(path,    folders, n, found) {
 	for (n = split(ENVIRON["status_shared"], folders, "\n"); n; n--)
-		if (folders[n] != "" && index(path, folders[n] "/") == 1)
-			return 1
+		if (index(path, folders[n] "/") == 1 && length(folders[n]) > length(found))
+			found = folders[n]
+	return found == "" ? "-" : found
 }
 
-function image(kind, path) {
-	if (path ~ /^\// && !listed[kind, path]++)
-		print ".image", kind " " path
+function is_shared(path) { return point_of(path) != "-" }
+
+# A snapshot's file is looked at together with the disks of its VM, wherever it is.
+function image(kind, path,    points, n) {
+	if (path !~ /^\//)
+		return
+	if (kind == "disk")
+		disk_points[vm] = disk_points[vm] point_of(path) "\n"
+	for (n = split(kind == "snapshot" ? disk_points[vm] : point_of(path), points, "\n"); n; n--)
+		if (points[n] != "" && !listed[points[n], kind, path]++)
+			print ".image", points[n], kind " " path
 }
 
 function requires(kind, what) {
 	if (running && !((vm, what) in defined) && !is_shared(what))
 		print "attached", vm, kind, what
 	else if (!running && !defined[vm, what]++)
-		print ".needs", vm, kind, what
+		print ".needs", point_of(what), vm, kind, what
 }
 
-function name_read(name,    file, text) {
+function name_read(name,    file) {
 	vm_named[name] = vm
 	print "domain", vm, name
 	file = saves[vm] "/" name ".state"
-	if (saves[vm] != "" && (getline text <file) >= 0)
-		print "saved", vm
-	close(file)
+	if (saves[vm] != "")
+		print ".needs", point_of(file), vm, "memory", file
 }
 
 $1 == "config" {
@@ -43,10 +52,10 @@ $1 == "name" && running && $3 in vm_named { vm_of[$2] = vm_named[$3] }
 # A VM's page shows the devices of its guest, or those of its definition while it is off.
 { shown = running || index(ENVIRON["status_idle"], "\t" vm "\t") }
 $1 == "nic" && shown { print "nic", vm, $3, $4, $5 }
-$1 == "drive" && shown && $5 != "-" && $6 == "writable" { print ".drive", vm, $3, $8, $5 }
-$1 == "backing" && shown && $5 ~ /\/disk[^\/]*[.](img|raw)$/ { print ".drive", vm, $3, "raw", $5 }
+$1 == "drive" && shown && $5 != "-" && $6 == "writable" { print ".drive", point_of($5), vm, $3, $8, $5 }
+$1 == "backing" && shown && $5 ~ /\/disk[^\/]*[.](img|raw)$/ { print ".drive", point_of($5), vm, $3, "raw", $5 }
 
-$1 == "missing" { print ".needs", vm, "file", $2 }
+$1 == "missing" { print ".needs", point_of($2), vm, "file", $2 }
 $1 == "unreadable" { print "unreadable", vm, $2 ": " $3 }
 $1 == "name" && !running { name_read($3) }
 $1 == "type" && running && $3 == "qemu" && kvm { print "emulated", vm }
