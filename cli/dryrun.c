@@ -29,9 +29,14 @@ dryrun_print(const struct session *s, const struct run *check, const struct fore
 	     struct lines *warnings, const struct lines_out *out)
 {
 	CLEAN_STR text = STR_INIT(TEXT_BYTES);
+	CLEAN_SUMMARY summary = { 0 };
 	struct lines_out to = *out;
 	bool *omit = s->o->verbose ? NULL : unreachable_tasks(check);
 
+	review_summary_make(&summary, f, REVIEW_CHECKED, "-v");
+	review_summary_lines(&summary, out->columns, out->line, out->ctx);
+	if (forecast_listed(f))
+		out->line(out->ctx, "");
 	forecast_lines(f, s->o->verbose, omit, out->columns, out->line, out->ctx);
 	free(omit);
 	if (warnings && lines_warnings(warnings))
@@ -42,15 +47,14 @@ dryrun_print(const struct session *s, const struct run *check, const struct fore
 	if (text.len)
 		note_print(&to, false, str_text(&text));
 	str_clear(&text);
-	if (forecast_routine_add(&text, f, "-v"))
-		note_print(&to, false, str_text(&text));
-	str_clear(&text);
 	forecast_counts_add(&text, f);
 	str_add(&text, ".");
 	note_print(&to, false, str_text(&text));
 	str_clear(&text);
+	/* The summary may have left the screen, and the question comes next. */
 	forecast_risks_add(&text, f);
-	note_print(&to, false, str_text(&text));
+	if (review_summary_has_risk(&summary))
+		note_print(&to, false, str_text(&text));
 	unreachable_lines(check, out->columns, out->line, out->ctx);
 }
 

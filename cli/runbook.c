@@ -3,21 +3,29 @@
 
 #include <string.h>
 #include "base/nls.h"
+#include "base/text.h"
+#include "cli/dryrun.h"
 #include "cli/jsonl.h"
 #include "engine/plan/commands.h"
 #include "engine/view/advice.h"
+#include "engine/view/review-summary.h"
+#include "engine/view/viewcommands.h"
 #include "engine/view/wording.h"
 
-enum { TEXT_BYTES = 16 * 1024 };
+enum { TEXT_BYTES = 16 * 1024, GIST_COLUMNS = 60 };
 
 /* Its files are longer than all the rest, so they go into an appendix. */
 #define PROGRAM_STEP "service/agents"
+/* They serve only bascule itself, and `check --by-hand` does not ask for them. */
+#define OWN_STEPS "service/update-watch ha/section"
 
 struct runbook {
 	FILE *to;
 	const struct session *s;
 	const struct plan *plan;
 	struct commands *commands; /* by task index */
+	struct commands *once;     /* likewise: those marked `once:`, in the arena of the others */
+	bool *once_printed;        /* likewise */
 	bool *printed;             /* likewise */
 	const struct chapter *chapter;
 	const struct step *explained;
@@ -107,6 +115,8 @@ has_work(const struct task *t)
 static bool
 has_entry(const struct runbook *r, const struct task *t)
 {
+	if (word_in(OWN_STEPS, t->step->id) && !r->s->o->verbose && !r->s->o->only.n)
+		return false;
 	return has_work(t) && (!t->step->commands || r->commands[t->index].list.n);
 }
 
@@ -126,6 +136,48 @@ is_same_work(const struct task *a, const struct task *b)
 	       a->target == b->target && a->undo == b->undo;
 }
 
+/* Moves the commands that are marked `once:` into a list of their own. */
+static void
+once_split(struct commands *all, struct commands *once)
+{
+	size_t kept = 0;
+
+	for (size_t i = 0; i < all->list.n; i++)
+		if (all->list.at[i].once)
+			vec_push(&once->list, all->list.at[i]);
+		else
+			all->list.at[kept++] = all->list.at[i];
+	all->list.n = kept;
+}
+
+static bool
+once_is_due(const struct runbook *r, const struct task *t)
+{
+	for (size_t i = 0; i < r->plan->tasks.n; i++)
+		if (r->once_printed[i] && r->plan->tasks.at[i]->node == t->node &&
+		    commands_equal(&r->once[i], &r->once[t->index]))
+			return false;
+	return r->once[t->index].list.n > 0;
+}
+
+/* One block for all machines of this step that have not had these commands yet. */
+static void
+once_print(struct runbook *r, const struct task *t)
+{
+	CLEAN_STR places = STR_INIT(TEXT_BYTES);
+	struct task *const *other;
+
+	vec_each(other, &r->plan->tasks) {
+		if (!is_same_work(t, *other) || !has_work(*other) || !once_is_due(r, *other) ||
+		    !commands_equal(&r->once[t->index], &r->once[(*other)->index]))
+			continue;
+		r->once_printed[(*other)->index] = true;
+		str_add(&places, places.len ? ", " : "");
+		task_places(*other, &places);
+	}
+	commands_print(r, &r->once[t->index], str_text(&places));
+}
+
 /* Prints a task's commands once for all nodes that have the same. */
 static void
 places_print(struct runbook *r, const struct task *t)
@@ -135,6 +187,8 @@ places_print(struct runbook *r, const struct task *t)
 	struct task *const *other;
 	size_t n = 1;
 
+	if (once_is_due(r, t))
+		once_print(r, t);
 	if (task_floats(t) && t->node)
 		str_add(&places, t->node->name);
 	else
@@ -194,6 +248,24 @@ entry_print(struct runbook *r, const struct task *t)
 /* ---- the page ---- */
 
 static void
+summary_print(const struct runbook *r)
+{
+	struct forecast *f = dryrun_offline_forecast(r->s);
+	CLEAN_SUMMARY summary = { 0 };
+
+	review_summary_make(&summary, f, REVIEW_BY_HAND, "");
+	for (enum summary_row row = 0; row < SUMMARY__COUNT; row++) {
+		if (!summary.rows[row].len)
+			continue;
+		fputs("\n- ", r->to);
+		if (summary_label(row))
+			fprintf(r->to, "**%s** ", summary_label(row));
+		fputs(summary.rows[row].s, r->to);
+	}
+	forecast_free(f);
+}
+
+static void
 introduction_print(const struct runbook *r)
 {
 	char title[HOST_SIZE];
@@ -203,6 +275,8 @@ introduction_print(const struct runbook *r)
 	model_title(r->plan->model, title);
 	fputs("# ", r->to);
 	fprintf(r->to, _("Runbook for %s"), title);
+	fputc('\n', r->to);
+	summary_print(r);
 	fprintf(r->to, "\n\n%s\n",
 		_("These commands build the cluster from newly installed machines. Type them in "
 		  "this order, with\nadministrator rights. Replace each `<password NAME>` with "
@@ -210,9 +284,26 @@ introduction_print(const struct runbook *r)
 		  "left out. **Nothing here checks that a\nLUN is empty before it is formatted.**"));
 }
 
+/* The start of the main command, up to a backtick, which would end Markdown's code. */
+static void
+gist_print(const struct runbook *r, const struct view *view, const struct task *t)
+{
+	CLEAN_STR main = STR_INIT(TEXT_BYTES), start = STR_INIT(TEXT_BYTES);
+
+	if (!view_main_command(view, NULL, t, &main))
+		return;
+	CLEANUP(freep) char *plain = xstrndup(main.s, strcspn(main.s, "`"));
+
+	text_clip(&start, plain, GIST_COLUMNS);
+	if (start.len < main.len && strrchr(start.s, ' '))
+		*strrchr(start.s, ' ') = '\0';
+	fprintf(r->to, "%s`%s%s`", _(": "), start.s, start.len < main.len ? " …" : "");
+}
+
 static void
 contents_print(const struct runbook *r)
 {
+	struct view *view = view_new(r->s->ws.loop, r->plan);
 	const struct step *last = NULL;
 	struct task *const *t;
 
@@ -225,9 +316,12 @@ contents_print(const struct runbook *r)
 		if (!last || last->chapter != step->chapter)
 			fprintf(r->to, "- **%d. %s**\n", step->chapter->number,
 				step->chapter->title);
-		fprintf(r->to, "  - %s\n", step->title);
+		fprintf(r->to, "  - %s", step->title);
+		gist_print(r, view, *t);
+		fputc('\n', r->to);
 		last = step;
 	}
+	view_free(view);
 }
 
 static void
@@ -254,8 +348,12 @@ runbook_print(FILE *to, const struct session *s)
 
 	r.commands = xcalloc(p->tasks.n + 1, sizeof *r.commands);
 	r.printed = xcalloc(p->tasks.n + 1, sizeof *r.printed);
-	for (size_t i = 0; i < p->tasks.n; i++)
+	r.once = xcalloc(p->tasks.n + 1, sizeof *r.once);
+	r.once_printed = xcalloc(p->tasks.n + 1, sizeof *r.once_printed);
+	for (size_t i = 0; i < p->tasks.n; i++) {
 		commands_of_task(p, p->tasks.at[i], NULL, NULL, &r.commands[i]);
+		once_split(&r.commands[i], &r.once[i]);
+	}
 	introduction_print(&r);
 	contents_print(&r);
 	for (size_t i = 0; i < p->tasks.n; i++)
@@ -266,8 +364,12 @@ runbook_print(FILE *to, const struct session *s)
 		commands_print(&r, r.appendix, r.appendix_places);
 	}
 	free(r.appendix_places);
-	for (size_t i = 0; i < p->tasks.n; i++)
+	for (size_t i = 0; i < p->tasks.n; i++) {
+		commands_done(&r.once[i]);
 		commands_done(&r.commands[i]);
+	}
+	free(r.once);
+	free(r.once_printed);
 	free(r.commands);
 	free(r.printed);
 }

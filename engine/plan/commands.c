@@ -49,6 +49,7 @@ command_push(struct frame *f, struct command c)
 
 	c.optional = f->optional;
 	c.main = f->main;
+	c.once = f->once;
 	c.lookup = f->depth > 0;
 	vec_each(known, &f->out->list)
 		if (f->depth && !strcmp(known->typed, c.typed))
@@ -155,6 +156,11 @@ frame_run(struct frame *f, const struct text_line *l, struct str *content, bool 
 			f->main = true;
 			frame_run(f, l->body, content, xml);
 			f->main = false;
+			break;
+		case TEXT_ONCE:
+			f->once = true;
+			frame_run(f, l->body, content, xml);
+			f->once = false;
 			break;
 		case TEXT_LET:
 		case TEXT_ADD: frame_set(f, l); break;

@@ -9,6 +9,7 @@ struct command {
 	enum text_kind kind; /* from TEXT_NOTE to TEXT_CIB */
 	bool optional;       /* it runs only if the state of the machine calls for it */
 	bool main;           /* the text marks it with `main:` */
+	bool once;           /* other steps repeat it, but a machine needs it only once */
 	bool lookup;         /* it only finds a value that another command needs */
 	const char *line;    /* the note, or the command without its here-document */
 	const char *typed;   /* all that a person types */

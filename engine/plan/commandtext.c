@@ -247,6 +247,8 @@ parse_control(struct parser *p, const char *s, size_t indent, bool content)
 		l = line_new(p, TEXT_OPTIONAL, "");
 	} else if (!content && !strcmp(head, "main")) {
 		l = line_new(p, TEXT_MAIN, "");
+	} else if (!content && !strcmp(head, "once")) {
+		l = line_new(p, TEXT_ONCE, "");
 	} else if (str_starts(head, "if ")) {
 		l = line_new(p, TEXT_IF, "");
 		condition_check(p, l->text = head + 3);

@@ -21,6 +21,7 @@ enum text_kind {
 	TEXT_EACH,     /* name: the table or list; text: the condition, or "" */
 	TEXT_OPTIONAL,
 	TEXT_MAIN,
+	TEXT_ONCE,
 	TEXT_LET,      /* name = text */
 	TEXT_ADD,
 	TEXT_PART,     /* "== name" */

@@ -370,6 +370,24 @@ list_has(const char *list, const char *word)
 	return *word && word_in(words, word);
 }
 
+/* A placeholder is one word, even if its value has blanks: the LUN "vm 2" is not the LUN "vm". */
+static bool
+words_have(struct frame *f, const char *words, const char *value)
+{
+	for (size_t n; *words; words += n + strspn(words + n, " ")) {
+		CLEAN_STR filled = STR_INIT(COMMAND_BYTES);
+
+		for (n = 0; words[n] && words[n] != ' ';)
+			n += commandtext_placeholder(words, n) ? commandtext_placeholder(words, n) : 1;
+		CLEANUP(freep) char *word = xstrndup(words, n);
+
+		frame_fill(f, word, false, &filled);
+		if (!strcmp(str_text(&filled), value))
+			return true;
+	}
+	return false;
+}
+
 /* "NAME = WORD…": a value that is not known counts as empty. */
 static bool
 comparison_holds(struct frame *f, char *rest)
@@ -384,7 +402,7 @@ comparison_holds(struct frame *f, char *rest)
 	words = str_text(&right);
 	if (word_in("has lacks", operator))
 		return list_has(value, words) == (*operator == 'h');
-	return (!strcmp(value, words) || (*value && word_in(words, value))) == (*operator == '=');
+	return (*value ? words_have(f, rest ? rest : "", value) : !*words) == (*operator == '=');
 }
 
 bool

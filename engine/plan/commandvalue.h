@@ -30,7 +30,7 @@ struct frame {
 	struct local *locals;
 	const struct row *row;
 	int depth; /* of lookups */
-	bool optional, main;
+	bool optional, main, once;
 };
 
 /* commands.c. content: where content lines go; NULL outside a file or an input. */

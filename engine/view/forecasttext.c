@@ -275,6 +275,22 @@ commands_differ(const struct page *p, const struct task *a, const struct task *b
 	return strcmp(str_text(&of_a), str_text(&of_b));
 }
 
+/* For a change that is only likely: the start of its main command, in one line. */
+static void
+gist_add(const struct page *p, const struct task *t, struct str *out)
+{
+	CLEAN_STR main = STR_INIT(LINE_BYTES);
+	const struct forecast *f = p->f;
+	int room = p->columns - p->places_width - (int)strlen("        $ ...");
+
+	if (!f->view || f->edit.any || forecast_outlook(f, t) != OUTLOOK_EXPECTED || room < 20 ||
+	    !view_main_command(f->view, f->values, t, &main))
+		return;
+	str_add(out, "$ ");
+	if (text_clip(out, main.s, room) < text_width(main.s))
+		str_add(out, "...");
+}
+
 /* Not wrapped, so that they can be copied. */
 static void
 commands_print(struct page *p, const struct task *t)
@@ -282,6 +298,8 @@ commands_print(struct page *p, const struct task *t)
 	CLEAN_STR text = STR_INIT(COMMANDS_BYTES);
 
 	commands_add(p, t, &text);
+	if (!text.len)
+		gist_add(p, t, &text);
 	p->indent = 4;
 	for (char *rest = text.s; rest && *rest;)
 		entry_line(p, strsep(&rest, "\n"));
@@ -290,7 +308,7 @@ commands_print(struct page *p, const struct task *t)
 /* The same work on several machines is one entry, as far as their names fit. Returns the index
  * of the last task that it covers. */
 static size_t
-entry_places(const struct page *p, size_t first, struct str *places)
+entry_merge(const struct page *p, size_t first, size_t width, struct str *places)
 {
 	const struct plan *plan = p->f->plan;
 	const struct task *t = plan->tasks.at[first];
@@ -308,10 +326,30 @@ entry_places(const struct page *p, size_t first, struct str *places)
 		    p->f->tasks[next->index].name != p->f->tasks[first].name ||
 		    strcmp(task_why(p->f, next), task_why(p->f, t)) != 0 ||
 		    commands_differ(p, next, t) ||
-		    places->len + 2 + where.len > (size_t)p->places_width)
+		    places->len + 2 + where.len > width)
 			break;
 		str_addf(places, ", %s", str_text(&where));
 	}
+	return last;
+}
+
+/* Likewise, but all machines, or all hypervisors, are one entry however long their names are. */
+static size_t
+entry_places(const struct page *p, size_t first, struct str *places)
+{
+	const struct plan *plan = p->f->plan;
+	size_t last = entry_merge(p, first, SIZE_MAX, places), n = last - first + 1;
+
+	if (n == 1 || places->len <= (size_t)p->places_width)
+		return last;
+	str_clear(places);
+	if (plan->tasks.at[first]->step->on == ON_HYPERVISOR &&
+	    n == model_count_role(plan->model, ROLE_HYPERVISOR))
+		str_addf(places, P_("%zu node", "%zu nodes", n), n);
+	else if (n == plan->model->nodes.n)
+		str_addf(places, P_("%zu machine", "%zu machines", n), n);
+	else
+		return entry_merge(p, first, (size_t)p->places_width, places);
 	return last;
 }
 

@@ -280,6 +280,15 @@ review_summary_done(struct review_summary *s)
 		str_done(&s->rows[row]);
 }
 
+bool
+review_summary_has_risk(const struct review_summary *s)
+{
+	for (enum summary_row row = 0; row < SUMMARY__COUNT; row++)
+		if (summary_label(row) && s->rows[row].len)
+			return true;
+	return false;
+}
+
 /* ---- as lines ---- */
 
 const char *

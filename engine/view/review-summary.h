@@ -34,7 +34,9 @@ struct review_summary {
 void review_summary_make(struct review_summary *out, const struct forecast *f,
 			 enum review_basis basis, const char *request);
 void review_summary_done(struct review_summary *s);
-/* "Erases"; NULL for a row that is a sentence. */
+/* Something is stopped, erased, restarted or disrupted. */
+bool review_summary_has_risk(const struct review_summary *s);
+/* "ERASES"; NULL for a row that is a sentence. */
 const char *summary_label(enum summary_row row);
 /* The columns that the labels of these rows take, with the gap after them. */
 int summary_label_width(const struct review_summary *s);
