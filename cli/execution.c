@@ -210,8 +210,13 @@ output_open(struct execution *x, const struct plan *p, enum run_mode mode)
 	if (x->lines && x->mode != MODE_CHECK &&
 	    (p == x->look_plan || (out.brief && !x->o->verbose)))
 		lines_defer_warnings(x->lines, x->s->ws.journal);
-	else if (x->lines && *x->s->ws.edits.difference.only_vm)
+	else if (x->lines && (x->mode != MODE_CHECK || *x->s->ws.edits.difference.only_vm))
 		lines_omit_old_warnings(x->lines, x->s->ws.journal);
+	if (x->lines && x->s->ws.journal) {
+		CLEANUP(freep) char *path = xasprintf("%s/journal.db", x->s->ws.folder);
+
+		lines_name_journal(x->lines, path);
+	}
 }
 
 static struct run_opts
@@ -460,7 +465,7 @@ journal_print(const struct execution *x)
 {
 	if (x->recorder.failed)
 		err_print(&x->cause);
-	else if (x->s->ws.journal && x->lines && x->code == EXIT_FAILED && !x->o->dry)
+	else if (x->s->ws.journal && x->lines && x->code == EXIT_FAILED && x->mode == MODE_CHECK)
 		printf(_("Journal: %s/journal.db\n"), x->s->ws.folder);
 }
 
@@ -534,7 +539,7 @@ execution_run(struct session *s, const struct options *o, enum run_mode mode)
 		run_go(&x);
 		if (o->quiet)
 			terminal_release(x.code == EXIT_FAILED || x.code == EXIT_UNTOLD);
-		else if (x.lines && !o->dry)
+		else if (x.lines && !o->dry && (x.code != EXIT_FAILED || mode == MODE_CHECK))
 			preview_lacks(stdout, s);
 		journal_print(&x);
 	}

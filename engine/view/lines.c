@@ -8,7 +8,6 @@
 #include "engine/run/lookback.h"
 #include "engine/view/advice.h"
 #include "engine/view/linespriv.h"
-#include "engine/view/unreachable.h"
 #include "engine/view/wording.h"
 
 enum { TAIL_BYTES = 4096, TAIL_LINES = 6, LINE_MAX_BYTES = 16 * 1024, WAITING_MAX = 1024 * 1024 };
@@ -42,6 +41,7 @@ lines_say(struct lines *w, const char *text)
 {
 	lines_progress_clear(w);
 	w->in_paragraph = *text;
+	w->said_ms = loop_now_ms(w->loop);
 	if (w->held)
 		str_addf(&w->waiting, "%s\n", text);
 	else
@@ -75,7 +75,7 @@ lines_under(struct lines *w, const char *first, const char *text, size_t n)
 	advice_wrap(str_text(&clean), columns > 20 ? columns : 20, indent_line, &in);
 }
 
-static struct note *
+struct note *
 lines_note(struct lines *w, const struct task *t)
 {
 	while (w->notes.n <= t->index) {
@@ -128,6 +128,25 @@ cause_seen(struct lines *w, const struct node *node, const char *cause)
 }
 
 static void
+hint_print(struct lines *w, const struct task *t)
+{
+	const struct note *note = lines_note(w, t);
+
+	if (note->hint.len)
+		lines_under(w, "-> ", note->hint.s, note->hint.len);
+	else if (t->err.hint[0])
+		lines_under(w, "-> ", t->err.hint, strlen(t->err.hint));
+}
+
+void
+lines_cause(struct lines *w, const struct task *t)
+{
+	if (t->state == TASK_FAILED)
+		tail_print(w, &lines_note(w, t)->tail);
+	hint_print(w, t);
+}
+
+static void
 cause_print(struct lines *w, const struct task *t)
 {
 	const struct note *note = lines_note(w, t);
@@ -137,17 +156,14 @@ cause_print(struct lines *w, const struct task *t)
 		lines_under(w, "", t->err.what, strlen(t->err.what));
 	else if (t->reason)
 		lines_under(w, "", t->reason, strlen(t->reason));
-	if (note->hint.len)
-		lines_under(w, "-> ", note->hint.s, note->hint.len);
-	else if (t->err.hint[0])
-		lines_under(w, "-> ", t->err.hint, strlen(t->err.hint));
+	hint_print(w, t);
 	if (t->state == TASK_FAILED || t->state == TASK_UNKNOWN)
 		tail_print(w, &note->tail);
 }
 
 /* Word, node, title: the columns of a task's line. */
-static void
-task_columns(struct lines *w, const struct task *t, const char *word, struct str *line)
+void
+lines_task_columns(struct lines *w, const struct task *t, const char *word, struct str *line)
 {
 	CLEAN_STR where = STR_INIT(1024);
 	CLEAN_STR fit = STR_INIT(1024);
@@ -162,17 +178,17 @@ task_columns(struct lines *w, const struct task *t, const char *word, struct str
 }
 
 /* A check shows when the backups will end, although their task is OK. */
-static bool
-task_has_forecast(struct lines *w, const struct task *t)
+bool
+lines_task_has_forecast(struct lines *w, const struct task *t)
 {
 	return w->mode == MODE_CHECK && task_gives(t, "backup.ready") && lines_note(w, t)->hint.len;
 }
 
-static void
-task_print(struct lines *w, const struct task *t)
+void
+lines_task_print(struct lines *w, const struct task *t)
 {
 	CLEAN_STR line = STR_INIT(4096);
-	task_columns(w, t, _(task_state_words[t->state]), &line);
+	lines_task_columns(w, t, _(task_state_words[t->state]), &line);
 	if (t->spent_ms > 0 && t->state >= TASK_CHANGED) {
 		str_add(&line, "  ");
 		duration_add(&line, t->spent_ms);
@@ -182,15 +198,15 @@ task_print(struct lines *w, const struct task *t)
 	const struct str *hint = &lines_note(w, t)->hint;
 	if (!quiet)
 		cause_print(w, t);
-	else if ((t->state == TASK_CHANGED && hint->len) || task_has_forecast(w, t))
+	else if ((t->state == TASK_CHANGED && hint->len) || lines_task_has_forecast(w, t))
 		lines_under(w, "-> ", hint->s, hint->len);
 }
 
-static void
-sentence_print(struct lines *w, const char *word, const struct task *t, const char *text)
+void
+lines_sentence(struct lines *w, const char *word, const struct task *t, const char *text)
 {
 	CLEAN_STR line = STR_INIT(4096);
-	task_columns(w, t, word, &line);
+	lines_task_columns(w, t, word, &line);
 	lines_say(w, str_text(&line));
 	lines_under(w, "", text, strlen(text));
 }
@@ -236,8 +252,8 @@ link_print(struct lines *w, const struct event *e)
 	lines_say(w, str_text(&clean));
 }
 
-static void
-error_print(struct lines *w, const struct event *e)
+void
+lines_error(struct lines *w, const struct event *e)
 {
 	CLEAN_STR line = STR_INIT(1024);
 	if (cause_seen(w, e->node, e->err->what))
@@ -252,211 +268,6 @@ error_print(struct lines *w, const struct event *e)
 	lines_say(w, str_text(&clean));
 	if (e->err->hint[0])
 		lines_under(w, "-> ", e->err->hint, strlen(e->err->hint));
-}
-
-/* The end */
-
-static void
-counts_print(struct lines *w, const struct run_stats *st)
-{
-	CLEAN_STR line = STR_INIT(1024);
-	run_counts_add(&line, w->mode, st);
-	str_add(&line, _("; "));
-	duration_add(&line, st->wall_ms);
-	str_addf(&line, P_(", %llu round trip", ", %llu round trips", st->round_trips),
-		 (unsigned long long)st->round_trips);
-	lines_say(w, str_text(&line));
-}
-
-static void
-verdict_line(void *lines, const char *text)
-{
-	lines_say(lines, text);
-}
-
-/* Counted in the end, not listed: what never began, and what is only in the way of an undo but was
- * undone already. */
-static bool
-task_is_aside(const struct lines *w, const struct task *t)
-{
-	if (t->precaution && t->part == PART_CONTEXT &&
-	    (t->state == TASK_OK || t->state == TASK_SKIPPED))
-		return true;
-	return t->state == TASK_STOPPED ||
-	       (w->mode == MODE_UNDO && t->part == PART_CONTEXT && t->state == TASK_OK);
-}
-
-/* A check is read as a whole: its tasks stand in the order of the flow, under their chapters. */
-static void
-tasks_list(struct lines *w)
-{
-	const struct chapter *chapter = NULL;
-	struct task **t;
-	vec_each(t, &w->plan->tasks) {
-		if (chapter != (*t)->step->chapter) {
-			CLEAN_STR line = STR_INIT(1024);
-			str_addf(&line, "%s%d  %s", chapter ? "\n" : "", (*t)->step->chapter->number,
-				 (*t)->step->chapter->title);
-			lines_say(w, str_text(&line));
-		}
-		chapter = (*t)->step->chapter;
-		task_print(w, *t);
-	}
-}
-
-/* "ok  3  Hypervisors: 12 tasks", if all its tasks were found ok without a warning. */
-static void
-chapter_print(struct lines *w, const struct chapter *c)
-{
-	CLEAN_STR line = STR_INIT(1024);
-	struct task **t;
-	size_t n = 0;
-	vec_each(t, &w->plan->tasks) {
-		if ((*t)->step->chapter != c || task_is_aside(w, *t))
-			continue;
-		if ((*t)->state != TASK_OK || lines_note(w, *t)->warnings.len)
-			return;
-		n++;
-	}
-	text_pad(&line, _(task_state_words[TASK_OK]), w->word_width);
-	str_addf(&line, P_("  %2d  %s: %zu task", "  %2d  %s: %zu tasks", n), c->number,
-		 c->title, n);
-	if (n)
-		lines_say(w, str_text(&line));
-}
-
-/* What has not ended well, or has not begun, may be due to an unreachable machine. */
-static bool
-task_waits_for_end(const struct lines *w, const struct task *t)
-{
-	return w->mode == MODE_CHECK || t->state == TASK_UNKNOWN || t->state == TASK_BLOCKED;
-}
-
-bool
-lines_warnings(struct lines *w)
-{
-	CLEAN_STR line = STR_INIT(1024);
-	struct task **t;
-	size_t known = 0, all = 0;
-	vec_each(t, &w->plan->tasks) {
-		char *rest = lines_note(w, *t)->warnings.s, *warning;
-		for (; (warning = strsep(&rest, "\n")) && *warning; all++)
-			if (lines_warning_is_known(w, *t, warning))
-				known++;
-			else
-				sentence_print(w, _("warning"), *t, warning);
-	}
-	text_pad(&line, _("warning"), w->word_width + 2);
-	str_addf(&line, P_("%zu warning is the same as at the last apply; -v shows it",
-			   "%zu warnings are the same as at the last apply; -v shows them", known),
-		 known);
-	if (known)
-		lines_say(w, str_text(&line));
-	return all > 0;
-}
-
-/* The chapters that are OK would push the changes off the screen. */
-static void
-brief_list(struct lines *w)
-{
-	bool *unreached = unreachable_tasks(w->run);
-	struct chapter **c;
-	struct task **t;
-	vec_each(c, &w->plan->catalog->chapters)
-		if (!w->began_change)
-			chapter_print(w, *c);
-	lines_warnings(w);
-	vec_each(t, &w->plan->tasks)
-		if (task_waits_for_end(w, *t) && !task_is_aside(w, *t) && !unreached[(*t)->index] &&
-		    ((*t)->state != TASK_OK || task_has_forecast(w, *t)))
-			task_print(w, *t);
-	free(unreached);
-}
-
-/* Of an adopted cluster, where each has to be asked for by its name. */
-static void
-mendable_print(struct lines *w)
-{
-	const struct step *last = NULL;
-	struct task *const *t;
-	vec_each(t, &w->plan->tasks) {
-		if ((*t)->state != TASK_TODO || (*t)->step == last || (*t)->step->risk == RISK_READ_ONLY)
-			continue;
-		CLEANUP(freep) char *line = xasprintf("  --only=%s", (*t)->step->id);
-		if (!last)
-			advice_wrap(_("'bascule apply' can fix these, one at a time; fix the rest "
-				      "manually:"), w->out.columns, verdict_line, w);
-		lines_say(w, line);
-		last = (*t)->step;
-	}
-}
-
-/* The error that has ended an apply before its first change; NULL if there is none. */
-static const struct err *
-refusal_of(const struct lines *w, const struct run *r)
-{
-	return w->mode == MODE_APPLY && !w->began_change ? run_fatal_error(r) : NULL;
-}
-
-static void
-refusal_print(struct lines *w, const struct run *r)
-{
-	error_print(w, &(struct event){ .run = r, .err = refusal_of(w, r) });
-	lines_say(w, _("Nothing was changed."));
-}
-
-static void
-progress_stop(struct lines *w)
-{
-	lines_progress_clear(w);
-	loop_timer_del(w->loop, w->timer);
-	w->timer = 0;
-}
-
-void
-lines_end(struct lines *w)
-{
-	progress_stop(w);
-	if (w->in_paragraph)
-		lines_say(w, "");
-}
-
-static void
-run_ended(struct lines *w, const struct event *e)
-{
-	bool failed = w->mode == MODE_APPLY && e->code == EXIT_FAILED && !w->out.verdict;
-	struct run_stats st;
-	run_stats(e->run, &st);
-	progress_stop(w);
-	if (w->out.brief)
-		brief_list(w);
-	else if (w->mode == MODE_CHECK && (!w->fatal || st.ok || st.todo))
-		tasks_list(w);
-	w->run = NULL;
-	lines_say(w, "");
-	counts_print(w, &st);
-	unreachable_lines(e->run, w->out.columns, verdict_line, w);
-	if (w->plan->model->cluster.adopted && w->mode == MODE_CHECK && e->code == EXIT_TODO)
-		mendable_print(w);
-	else if (refusal_of(w, e->run))
-		refusal_print(w, e->run);
-	else if (failed)
-		lines_failure(w, &st);
-	else if (!e->code && absence_exists(&w->plan->absence))
-		lines_say(w, _("The nodes in service are up to date."));
-	else if (!e->code && w->plan->partial && w->mode != MODE_UNDO)
-		lines_say(w, st.changed ? _("The selected tasks are OK now.")
-					: _("The selected tasks are OK. Nothing was changed."));
-	else
-		advice_wrap((w->out.verdict ? w->out.verdict : run_verdict)(w->mode, e->code, &st),
-			    w->out.columns, verdict_line, w);
-	if (w->mode == MODE_APPLY && !failed)
-		lines_news(w);
-	if (run_world(e->run) != WORLD_REAL) {
-		CLEAN_STR line = STR_INIT(256);
-		str_addf(&line, "(%s)", world_sentence(run_world(e->run)));
-		lines_say(w, str_text(&line));
-	}
 }
 
 static void
@@ -476,11 +287,11 @@ task_event(struct lines *w, const struct task *t)
 	w->saw_job |= t->state == TASK_APPLYING;
 	if (t->state == TASK_APPLYING) /* what its check has advised is being done */
 		str_clear(&lines_note(w, t)->hint);
-	if (w->mode == MODE_CHECK || !lines_task_ended(w, t) ||
-	    (!w->verbose && task_is_aside(w, t)))
+	if (w->mode == MODE_CHECK || !lines_task_ended(w, t) || lines_task_is_counted(w, t) ||
+	    (!w->verbose && lines_task_is_aside(w, t)))
 		return;
-	if (!w->out.brief || (t->state != TASK_OK && !task_waits_for_end(w, t)))
-		task_print(w, t);
+	if (!w->out.brief || (t->state != TASK_OK && !lines_task_waits_for_end(w, t)))
+		lines_task_print(w, t);
 }
 
 /* A command is shown like a line of its task's output. */
@@ -497,8 +308,10 @@ warn_event(struct lines *w, const struct event *e)
 {
 	struct str *warnings = &lines_note(w, e->task)->warnings;
 	if (!w->defers_warnings) {
-		if (!lines_warning_is_known(w, e->task, e->text))
-			sentence_print(w, _("warning"), e->task, e->text);
+		if (lines_warning_is_known(w, e->task, e->text))
+			w->omitted++;
+		else
+			lines_sentence(w, _("warning"), e->task, e->text);
 		return;
 	}
 	text_clean(warnings, e->text, strlen(e->text), false);
@@ -516,8 +329,9 @@ copy_print(struct lines *w, const struct event *e)
 	    e->at_ms - w->copy_told_ms < EVERY_MS)
 		return;
 	w->copy_told_ms = e->at_ms;
+	w->alive_ms = loop_now_ms(w->loop);
 	task_progress_add(&bar, e->task);
-	sentence_print(w, _(task_state_words[e->task->state]), e->task, str_text(&bar));
+	lines_sentence(w, _(task_state_words[e->task->state]), e->task, str_text(&bar));
 }
 
 void
@@ -530,6 +344,7 @@ lines_event(void *lines, const struct event *e)
 		break;
 	case EV_TASK:
 		task_event(w, e->task);
+		lines_alive_schedule(w);
 		break;
 	case EV_OUTPUT:
 		output_add(w, e);
@@ -546,11 +361,11 @@ lines_event(void *lines, const struct event *e)
 		break;
 	case EV_ERROR:
 		w->fatal |= !e->node;
-		if (e->node || !refusal_of(w, e->run)) /* a refusal comes last */
-			error_print(w, e);
+		if (e->node || !lines_refusal(w, e->run)) /* a refusal comes last */
+			lines_error(w, e);
 		break;
 	case EV_RUN_END:
-		run_ended(w, e);
+		lines_run_ended(w, e);
 		break;
 	case EV_RAN:
 		ran_print(w, e);
@@ -604,6 +419,7 @@ lines_free(struct lines *w)
 	vec_free(&w->reported);
 	vec_free(&w->known);
 	str_done(&w->waiting);
+	free(w->journal);
 	loop_timer_del(w->loop, w->timer);
 	free(w);
 	return NULL;

@@ -34,6 +34,8 @@ void lines_event(void *lines, const struct event *e);
  * apply in the journal (may be NULL) are then only counted. */
 void lines_defer_warnings(struct lines *w, struct journal *j);
 void lines_omit_old_warnings(struct lines *w, struct journal *j);
+/* A failed run names this file before its errors. */
+void lines_name_journal(struct lines *w, const char *path);
 bool lines_warnings(struct lines *w); /* false if there was none */
 /* In place of EV_RUN_END: removes the progress line, and adds no summary. */
 void lines_end(struct lines *w);

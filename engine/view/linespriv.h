@@ -1,4 +1,4 @@
-/* What lines.c shares with linesnews.c and linesprogress.c. */
+/* What lines.c shares with lines-end.c, linesnews.c and linesprogress.c. */
 #ifndef ENGINE_LINESPRIV_H
 #define ENGINE_LINESPRIV_H
 
@@ -27,6 +27,9 @@ struct lines {
 	int word_width, where_width;
 	int64_t drawn_ms; /* real time: the screen has its own clock */
 	int64_t copy_told_ms; /* when a copy last printed a line of progress */
+	int64_t said_ms, alive_ms; /* when the last line was printed, and the last sign of life */
+	size_t omitted; /* warnings that the last apply had too */
+	char *journal;  /* the path that a failed run names; NULL = none */
 	uint64_t timer;
 	VEC(struct note) notes; /* by task index */
 	VEC(uint64_t) reported;     /* hashes of causes */
@@ -36,15 +39,35 @@ struct lines {
 /* Does nothing where lines cannot be replaced. */
 void lines_progress_start(struct lines *w);
 void lines_progress_clear(struct lines *w);
+/* Where they cannot, a line is printed each minute while a task runs. Called after each event. */
+void lines_alive_schedule(struct lines *w);
 bool lines_task_ended(const struct lines *w, const struct task *t);
 /* The task is OK, and had the same warning at the last apply. */
 bool lines_warning_is_known(const struct lines *w, const struct task *t, const char *text);
 /* After an apply: what it has changed, or during the first build, a sentence for each chapter. */
 void lines_news(struct lines *w);
-/* The end of a failed apply: the news, the first failure again, and the verdict. */
-void lines_failure(struct lines *w, const struct run_stats *st);
+/* After a run that did not end well: what it has changed in a cluster that existed before. */
+void lines_changes(struct lines *w);
+/* All tasks that could not start, as one entry. skip: by task index; may be NULL. */
+void lines_blocked(struct lines *w, const bool *skip, bool with_reasons);
+/* The end of a failed run: each error again, with its next step. */
+void lines_failure(struct lines *w, const struct run *r, const struct run_stats *st);
+
+/* lines-end.c. Each of these tasks is left out, kept for the end, or only counted there. */
+bool lines_task_is_aside(const struct lines *w, const struct task *t);
+bool lines_task_waits_for_end(const struct lines *w, const struct task *t);
+bool lines_task_is_counted(const struct lines *w, const struct task *t);
+const struct err *lines_refusal(const struct lines *w, const struct run *r);
+void lines_run_ended(struct lines *w, const struct event *e);
 
 /* lines.c */
+struct note *lines_note(struct lines *w, const struct task *t);
+bool lines_task_has_forecast(struct lines *w, const struct task *t);
+void lines_sentence(struct lines *w, const char *word, const struct task *t, const char *text);
+void lines_error(struct lines *w, const struct event *e);
+void lines_task_columns(struct lines *w, const struct task *t, const char *word, struct str *line);
+void lines_task_print(struct lines *w, const struct task *t);
+void lines_cause(struct lines *w, const struct task *t); /* its output, then what to do */
 void lines_under(struct lines *w, const char *first, const char *text, size_t n);
 
 #endif

@@ -1,11 +1,12 @@
-/* The one line of progress that is overwritten while a run goes on. */
+/* The one line of progress that is overwritten while a run goes on. Where no line can be
+ * overwritten, a sign of life each minute. */
 #include <time.h>
 #include "base/nls.h"
 #include "base/text.h"
 #include "engine/view/linespriv.h"
 #include "engine/view/wording.h"
 
-enum { TICK_MS = 100 };
+enum { TICK_MS = 100, ALIVE_MS = 60 * 1000 };
 
 static int64_t
 real_ms(void)
@@ -109,4 +110,85 @@ lines_progress_start(struct lines *w)
 {
 	if (w->out.status)
 		w->timer = loop_timer_add(w->loop, TICK_MS, progress_tick, w);
+}
+
+/* ---- the sign of life ---- */
+
+static const struct task *
+task_longest(const struct lines *w, size_t *ret_running)
+{
+	const struct task *longest = NULL;
+	struct task **t;
+
+	*ret_running = 0;
+	vec_each(t, &w->plan->tasks) {
+		if (!task_runs(*t))
+			continue;
+		++*ret_running;
+		if (!longest || (*t)->since_ms < longest->since_ms)
+			longest = *t;
+	}
+	return longest;
+}
+
+/* A minute after the task began or the output fell silent, and then each minute. */
+static int64_t
+alive_due_ms(const struct lines *w, const struct task *longest)
+{
+	int64_t from = longest->since_ms < w->said_ms ? longest->since_ms : w->said_ms;
+
+	return (from > w->alive_ms ? from : w->alive_ms) + ALIVE_MS;
+}
+
+static void
+alive_print(struct lines *w, const struct task *t, size_t running)
+{
+	CLEAN_STR line = STR_INIT(4096);
+
+	lines_task_columns(w, t, _("working"), &line);
+	str_add(&line, "  ");
+	duration_add(&line, loop_now_ms(w->loop) - t->since_ms);
+	str_add(&line, t->progress_total > 0 ? "  " : "");
+	task_progress_add(&line, t);
+	if (running > 1)
+		str_addf(&line, _("  and %zu more"), running - 1);
+	lines_say(w, line.s);
+}
+
+static void
+alive_tick(void *lines)
+{
+	struct lines *w = lines;
+	size_t running;
+	const struct task *t = w->run ? task_longest(w, &running) : NULL;
+
+	w->timer = 0;
+	if (!t)
+		return;
+	if (alive_due_ms(w, t) <= loop_now_ms(w->loop)) {
+		w->alive_ms = loop_now_ms(w->loop);
+		if (!w->held)
+			alive_print(w, t, running);
+	}
+	lines_alive_schedule(w);
+}
+
+/* There is no timer while no task runs: it would drive a simulated clock on during a question. */
+void
+lines_alive_schedule(struct lines *w)
+{
+	const struct task *t;
+	size_t running;
+
+	if (w->out.status || !w->run)
+		return;
+	t = task_longest(w, &running);
+	if (!t) {
+		loop_timer_del(w->loop, w->timer);
+		w->timer = 0;
+	} else if (!w->timer) {
+		int64_t in_ms = alive_due_ms(w, t) - loop_now_ms(w->loop);
+
+		w->timer = loop_timer_add(w->loop, in_ms > 0 ? in_ms : 0, alive_tick, w);
+	}
 }
