@@ -41,6 +41,15 @@ filter_case(const char *s, const char *arg, struct str *out)
 		str_addc(out, (char)(*arg == 'A' ? toupper : tolower)((unsigned char)*s));
 }
 
+/* The LUNs a-b and a_b must not share a variable. */
+static void
+filter_variable(const char *s, const char *arg, struct str *out)
+{
+	(void)arg;
+	for (; *s; s++)
+		str_add(out, *s == '_' ? "__" : *s == '-' ? "_" : (char[]){ *s, 0 });
+}
+
 /* arg: the character to replace, then its replacement. */
 static void
 filter_replace(const char *s, const char *arg, struct str *out)
@@ -164,7 +173,7 @@ static const struct {
 	{ "family", filter_family, "" },    { "host", filter_host, "" },
 	{ "upper", filter_case, "A" },	    { "lower", filter_case, "a" },
 	{ "commas", filter_replace, " ," }, { "semicolons", filter_replace, " ;" },
-	{ "labels", filter_replace, ". " }, { "variable", filter_replace, "-_" },
+	{ "labels", filter_replace, ". " }, { "variable", filter_variable, "" },
 	{ "words", filter_replace, "  " },  { "word", filter_word, NULL },
 	{ "rest", filter_rest, "" },	    { "count", filter_count, "" },
 	{ "xml", filter_xml, "" },	    { "id", filter_id, NULL },
