@@ -1,10 +1,12 @@
 /* The simulated site answers with the rows that real machines would print. Any address is one of
- * its servers, and the second server has two cables crossed. Without a portal, the last machine
+ * its servers, and the second hypervisor has two cables crossed. Without a portal, one machine
  * has large disks, unless the names begin with "san": those machines share an attached array. */
 #include "backends/sim/simsite.h"
 
+#include <ctype.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 
 enum { LAN, HEARTBEAT, STORAGE, PORTS };
 
@@ -40,16 +42,57 @@ shared_disks_simulate(struct findings *f, size_t h)
 	say(f, h, "disk\t600c0ff0005e1a7ed000000000000004\t%llu\tgpt", 4ULL << 40);
 }
 
+/* The last machine, unless an earlier one is named like a storage server. */
+static size_t
+file_server_find(const struct findings *f)
+{
+	static const char *const starts[] = { "stor", "nas", "srv", "file" };
+
+	for (size_t h = 0; h < f->hosts.n; h++)
+		for (size_t i = 0; i < sizeof starts / sizeof *starts; i++)
+			if (str_starts(f->hosts.at[h].name, starts[i]) ||
+			    str_starts(f->hosts.at[h].ssh.host, starts[i]))
+				return h;
+	return f->hosts.n - 1;
+}
+
 static bool
 is_file_server(const struct findings *f, size_t host)
 {
-	return !*f->portal && !has_array(f) && host == f->hosts.n - 1;
+	return !*f->portal && !has_array(f) && host == file_server_find(f);
+}
+
+/* The host that is the n-th hypervisor, from 0. */
+static size_t
+hypervisor_at(const struct findings *f, size_t n)
+{
+	for (size_t h = 0; h <= n; h++)
+		if (is_file_server(f, h))
+			return n + 1;
+	return n;
 }
 
 static const char *
 port_on(const struct findings *f, size_t host, int wire)
 {
-	return ports[f->platform][host == 1 && wire != LAN ? HEARTBEAT + STORAGE - wire : wire];
+	bool crossed = host == hypervisor_at(f, 1) && wire != LAN;
+
+	return ports[f->platform][crossed ? HEARTBEAT + STORAGE - wire : wire];
+}
+
+/* A machine that was typed by name has that name. */
+static void
+hostname_simulate(struct findings *f, size_t h)
+{
+	const char *typed = f->hosts.at[h].ssh.host;
+
+	if (isalpha((unsigned char)*typed) && !strchr(typed, ':'))
+		say(f, h, "host\thostname\t%s", typed);
+	else if (is_file_server(f, h))
+		say(f, h, "host\thostname\tstore");
+	else
+		say(f, h, "host\thostname\t%s-%c%.0zu", f->platform == PLATFORM_HYPERV ? "hv" : "kvm",
+		    (int)('a' + h % 26), h / 26);
 }
 
 static void
@@ -64,11 +107,7 @@ machine_simulate(struct findings *f, size_t h)
 	ipv4_print(own, -1, address);
 	ipv4_print(own, -1, lan);
 	*strrchr(lan, '.') = '\0';
-	if (is_file_server(f, h))
-		say(f, h, "host\thostname\tstore");
-	else
-		say(f, h, "host\thostname\t%s-%c%.0zu", hyperv ? "hv" : "kvm", (int)('a' + h % 26),
-		    h / 26);
+	hostname_simulate(f, h);
 	say(f, h, "host\tvendor\tSIMULATED Dell Inc.");
 	say(f, h, "host\tsystem\t%s", hyperv ? "Windows Server 2022" : "Debian GNU/Linux 12");
 	say(f, h, "host\tmemory\t%llu",
@@ -101,13 +140,15 @@ machine_simulate(struct findings *f, size_t h)
 static void
 cabling_simulate(struct findings *f, size_t h)
 {
+	size_t first = hypervisor_at(f, 0);
+
 	for (int wire = 0; wire < PORTS; wire++)
 		say(f, h, "link\t%s\tup\t10000", port_on(f, h, wire));
-	for (int wire = 0; h && wire < PORTS; wire++)
+	for (int wire = 0; h != first && wire < PORTS; wire++)
 		if (wire == HEARTBEAT && is_file_server(f, h))
 			say(f, h, "link\t%s\tnone", port_on(f, h, wire));
 		else
-			say(f, h, "hears\t%s\tfe80::1:%d", port_on(f, h, wire), wire);
+			say(f, h, "hears\t%s\tfe80::%zx:%d", port_on(f, h, wire), first + 1, wire);
 	say(f, h, "hears\t%s\t%s", port_on(f, h, STORAGE), f->portal);
 }
 
