@@ -17,6 +17,7 @@
 #include "cli/jsonl.h"
 #include "cli/session.h"
 #include "cli/winanswers.h"
+#include "engine/port/lab.h"
 #include "engine/port/wincheck.h"
 
 enum verdict { PASS, WARN, FAIL };
@@ -145,6 +146,23 @@ check_libssh(struct doctor *d)
 			   version);
 }
 
+/* /dev/kvm may open and still run no guest. Only the lab's trial tells. */
+static void
+check_kvm(struct doctor *d)
+{
+	static const char *const texts[] = {
+		[LAB_KVM_UNTESTED] = N_("/dev/kvm opens; the lab tests it at its first start"),
+		[LAB_KVM_WORKS] = N_("usable"),
+		[LAB_KVM_FAILS] = N_("/dev/kvm opens, but ran no guest in the lab's test"),
+	};
+	bool opens = !access("/dev/kvm", R_OK | W_OK);
+	enum lab_kvm known = d->sv->lab->kvm_known();
+
+	doctor_row(d, "kvm", opens && known != LAB_KVM_FAILS ? PASS : WARN,
+		   _("The lab works without it, but about ten times slower."), "%s",
+		   opens ? _(texts[known]) : _("not usable"));
+}
+
 static void
 check_programs(struct doctor *d)
 {
@@ -160,10 +178,7 @@ check_programs(struct doctor *d)
 		doctor_row(d, i ? "qemu" : programs[i].name, there ? PASS : WARN,
 			   _(programs[i].why), "%s", there ? _("installed") : _("not found"));
 	}
-	bool kvm = !access("/dev/kvm", R_OK | W_OK);
-	doctor_row(d, "kvm", kvm ? PASS : WARN,
-		   _("The lab works without it, but about ten times slower."), "%s",
-		   kvm ? _("usable") : _("not usable"));
+	check_kvm(d);
 }
 
 static void

@@ -209,10 +209,25 @@ kvm_trial(const struct site *s, const char *image)
 }
 
 /* The answer holds until this machine starts anew. */
+enum lab_kvm
+image_kvm_known(void)
+{
+	CLEAN_STR boot = STR_INIT(64), known = STR_INIT(64);
+	CLEANUP(freep) char *folder = paths_cache("lab", &(struct err){ 0 });
+	CLEANUP(freep) char *path = folder ? xasprintf("%s/kvm-works", folder) : NULL;
+
+	file_read("/proc/sys/kernel/random/boot_id", &boot, NULL);
+	if (!path || access(path, R_OK) || file_read(path, &known, NULL) < 0 ||
+	    !str_starts(str_text(&known), str_text(&boot)))
+		return LAB_KVM_UNTESTED;
+	return strstr(str_text(&known), "yes") ? LAB_KVM_WORKS : LAB_KVM_FAILS;
+}
+
 const char *
 image_accel(struct site *s, const char *image)
 {
-	CLEAN_STR boot = STR_INIT(64), known = STR_INIT(64);
+	CLEAN_STR boot = STR_INIT(64);
+	enum lab_kvm known = image_kvm_known();
 	CLEANUP(freep) char *path = xasprintf("%s/kvm-works", s->images);
 	CLEANUP(freep) char *note = NULL;
 	bool works;
@@ -220,9 +235,8 @@ image_accel(struct site *s, const char *image)
 	if (access("/dev/kvm", R_OK | W_OK))
 		return "tcg";
 	file_read("/proc/sys/kernel/random/boot_id", &boot, NULL);
-	if (!access(path, R_OK) && file_read(path, &known, NULL) >= 0 &&
-	    str_starts(str_text(&known), str_text(&boot)))
-		return strstr(str_text(&known), "yes") ? "kvm" : "tcg";
+	if (known != LAB_KVM_UNTESTED)
+		return known == LAB_KVM_WORKS ? "kvm" : "tcg";
 	site_say(s, "", _("testing whether KVM works"));
 	works = kvm_trial(s, image);
 	site_say(s, "", works ? _("KVM works")

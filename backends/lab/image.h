@@ -12,6 +12,7 @@ char *image_newest(const struct site *s, bool *ret_stale);
 char *image_folder(const struct site *s, const char *image);
 /* Makes the image of today's recipe, unless it is there; force: also then. */
 int image_build(struct site *s, bool force, struct err *err);
+enum lab_kvm image_kvm_known(void); /* see lab_ops.kvm_known */
 /* "kvm" when a trial start of the image's kernel shows that it works here, else "tcg". */
 const char *image_accel(struct site *s, const char *image);
 

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "backends/lab/access.h"
+#include "backends/lab/image.h"
 #include "backends/lab/labpriv.h"
 #include "backends/lab/power.h"
 #include "backends/lab/winlab.h"
@@ -226,6 +227,7 @@ const struct lab_ops lab_qemu = {
 	.close = lab_close,
 	.order = lab_order,
 	.off_unplugs = power_off_unplugs,
+	.kvm_known = image_kvm_known,
 	.status = lab_status,
 	.ssh = lab_ssh,
 	.client = lab_client,

@@ -83,6 +83,8 @@ struct lab_status {
 	struct lab_part parts[LAB_PARTS_MAX];
 };
 
+enum lab_kvm { LAB_KVM_UNTESTED, LAB_KVM_WORKS, LAB_KVM_FAILS };
+
 struct lab;
 /* One line of progress; machine is "" when it is about all. */
 typedef void (*lab_say_fn)(void *ctx, const char *machine, const char *text);
@@ -99,6 +101,8 @@ struct lab_ops {
 	int (*order)(struct lab *lab, const struct lab_order *order, struct err *err);
 	/* True if an order to power a machine off also cuts the power of its BMC. */
 	bool (*off_unplugs)(void);
+	/* What the lab's trial of KVM has found since this host started. */
+	enum lab_kvm (*kvm_known)(void);
 	/* After a LAB_STATUS order is done: what it found, valid until the next one. */
 	const struct lab_status *(*status)(const struct lab *lab);
 	/* The argv of ssh to a machine with this command (NULL-terminated; NULL = a shell). The
