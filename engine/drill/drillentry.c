@@ -96,11 +96,25 @@ drill_follow_vm(struct drill *d)
 	return true;
 }
 
+/* The refusal has to be about the node that the drill would have hit. */
+static void
+refusal_settle(struct drill *d)
+{
+	d->entry = CHECK_HOLDS;
+	if (drill_value(d, "drill.owner") && drill_follow_vm(d))
+		return;
+	d->node_open = false;
+	drill_forget(d);
+	checks_send(d);
+}
+
 static void
 checks_answered(struct drill *d)
 {
 	if (d->err.code)
 		drill_over(d, DRILL_UNTOLD);
+	else if (d->entry == CHECK_TODO && d->node_open)
+		refusal_settle(d);
 	else if (d->entry == CHECK_TODO)
 		drill_over(d, DRILL_REFUSED);
 	else if (!drill_follow_vm(d))

@@ -109,7 +109,9 @@ request_sentence(struct drill_request *req, const struct marker *m, enum drill_e
 static void
 on_reason(struct drill_request *req, const struct marker *m)
 {
-	request_sentence(req, m, DRILL_EV_REASON);
+	/* It may be about the wrong node. A refusal is checked again once the node is settled. */
+	if (!req->drill->node_open)
+		request_sentence(req, m, DRILL_EV_REASON);
 }
 
 static void
@@ -153,6 +155,8 @@ on_member(struct drill_request *req, const struct marker *m)
 	if (req->verb != VERB_CHECK || !strcmp(marker_arg(m, 0), "quorate"))
 		return;
 	req->drill->entry = CHECK_TODO;
+	if (req->drill->node_open)
+		return;
 	err_set(&err, E_STEP, _("%s is not a cluster member with quorum"), request_node(req));
 	drill_emit(req->drill, &(struct drill_event){ .type = DRILL_EV_ERROR,
 						      .node = request_node(req),

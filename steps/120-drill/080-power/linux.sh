@@ -2,7 +2,11 @@ check()
 {
 	drill_entry || return
 	if [ "$drill_variant" = agent ]; then
-		drill_power "$drill_node" || todo no-agent "$drill_node" || return
+		if ! drill_power "$drill_node"; then
+			# Every node finds this, and that of the VM reports it.
+			[ "$at" != "$node_name" ] || reason no-agent "$drill_node"
+			return 7
+		fi
 		[ "$drill_node" = "$node_name" ] || value drill.on "$node_name"
 	else
 		value deed.by "$drill_variant"
