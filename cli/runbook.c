@@ -12,7 +12,7 @@
 #include "engine/view/viewcommands.h"
 #include "engine/view/wording.h"
 
-enum { TEXT_BYTES = 16 * 1024, GIST_COLUMNS = 60 };
+enum { TEXT_BYTES = 16 * 1024, GIST_COLUMNS = 72 };
 
 /* Its files are longer than all the rest, so they go into an appendix. */
 #define PROGRAM_STEP "service/agents"

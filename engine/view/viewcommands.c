@@ -103,17 +103,22 @@ command_is_main(const struct commands *all, const struct command *c)
 	return c == commands_main(all) || (c->main && !c->optional && c->kind != TEXT_NOTE);
 }
 
-/* A task without any command shows its notes. */
+/* Of several files, only the first shows its content. A task without a command shows its notes. */
 static void
 main_print(const struct printer *p, const struct commands *all, const char *diff)
 {
 	const struct command *c;
+	size_t files = 0;
 
 	vec_each(c, &all->list) {
 		if (!commands_main(all) && c->kind == TEXT_NOTE && !c->optional)
 			lines_print(p, "# ", "", c->line);
 		if (!command_is_main(all, c) || diff_shows(diff, c->path))
 			continue;
+		if (c->path && files++) {
+			lines_print(p, _("writes "), "", c->path);
+			continue;
+		}
 		command_line_print(p, c);
 		content_print(p, c);
 	}
