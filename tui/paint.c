@@ -411,8 +411,8 @@ label_at(const struct area *frame, int y, int x, int w, enum role r, const char 
 int
 paint_label(const struct area *frame, int y, int w, enum role r, const char *text)
 {
-	w = (w < frame->w ? w : frame->w) - 2 * LABEL_MARGIN;
-	return text && *text && w > 1 ? label_at(frame, y, 2, w, r, text) : 0;
+	w = (w < frame->w ? w : frame->w) - 2 * LABEL_MARGIN + 1;
+	return text && *text && w > 1 ? label_at(frame, y, 1, w, r, text) - 1 : 0;
 }
 
 int

@@ -3,6 +3,7 @@
 
 #include <string.h>
 #include "base/nls.h"
+#include "engine/status/status.h"
 #include "engine/model/field.h"
 #include "engine/model/typed.h"
 #include "wizard/pings.h"
@@ -140,7 +141,9 @@ vm_state(const struct map_vm *v)
 	if (v->pinged && v->rtt_us < 0)
 		return (struct state){ _("no reply"), ROLE_FAIL };
 	if (v->started == TELL_YES)
-		return (struct state){ v->pinged ? _("reachable") : _("running"), ROLE_OK };
+		return (struct state){
+			v->pinged ? _("reachable") : guest_state_word(GUEST_RUNNING), ROLE_OK
+		};
 	if (v->started == TELL_NO)
 		return (struct state){ _("not running"), ROLE_TEXT };
 	return (struct state){ _("not checked"), ROLE_DIM };

@@ -35,12 +35,15 @@ const char *
 guest_state_word(enum guest_state state)
 {
 	static const char *const words[] = {
-		N_("unknown"), N_("running"), N_("starting"), N_("stopping"), N_("migrating"),
+		N_("unknown"),
+		/* TRANSLATORS: only what follows the | is shown. */
+		N_("VM|running"), N_("starting"), N_("stopping"), N_("migrating"),
 		N_("shut off"), N_("DOWN"), N_("FAILED"), N_("RUNS TWICE"), N_("PAUSED"),
 		N_("ASLEEP"),
 	};
+	const char *word = _(words[state]), *bar = strchr(word, '|');
 
-	return _(words[state]);
+	return bar ? bar + 1 : word;
 }
 
 const char *
@@ -274,9 +277,11 @@ status_notes_add(struct str *out, const struct status *s)
 void
 status_level_add(struct str *out, enum status_verdict level, const char *text)
 {
-	static const char *const verdicts[] = { "OK", "WARNING", "CRITICAL", "UNKNOWN" };
+	static const char *const verdicts[] = {
+		"OK", N_("WARNING"), N_("CRITICAL"), N_("UNKNOWN"),
+	};
 
-	str_addf(out, _("%s: %s"), verdicts[level], text);
+	str_addf(out, _("%s: %s"), _(verdicts[level]), text);
 }
 
 static void

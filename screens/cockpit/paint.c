@@ -7,6 +7,7 @@
 #include "base/nls.h"
 #include "base/text.h"
 #include "engine/plan/label.h"
+#include "engine/view/advice.h"
 #include "tui/select.h"
 #include "wizard/change.h"
 #include "wizard/drills.h"
@@ -18,6 +19,9 @@ enum {
 	PANE_ROWS_TALL = 4,
 	TALL_FROM = 30,
 	TROUBLE_KEYS = 9,
+	CLOCK_FROM = 80, /* columns, from which the time has room beside a count of problems */
+	LABEL_ROOM = 6,  /* the corners and blanks around a text in the frame */
+	TITLE_ROOM = 24, /* and the cluster's name beside it */
 };
 
 bool
@@ -125,62 +129,141 @@ lines_paint(const struct area *a, const char *text)
 
 /* ---- the whole ---- */
 
+/* In the top line of the frame, from the right: the time, the votes, and hidden problems. */
 static void
-moment_paint(const struct cockpitscreen *s, const struct area *a)
+corner_paint(const struct cockpitscreen *s, const struct area *a, bool hides_problems)
 {
-	time_t at = (time_t)s->c->status->at;
-	CLEAN_STR text = STR_INIT(128);
+	const struct status *st = s->c->status;
+	const struct cockpit_row *cluster = &s->c->rows.at[0];
+	CLEAN_STR moment = STR_INIT(128), problems = STR_INIT(128);
+	struct area left = *a;
+	time_t at = (time_t)st->at;
 	char clock[16];
 	struct tm tm;
 
-	if (!localtime_r(&at, &tm) || !strftime(clock, sizeof clock, "%H:%M:%S", &tm))
-		return;
-	str_addc(&text, ' ');
-	str_addf(&text, _("as of %s"), clock);
-	str_addc(&text, ' ');
-	paint_right(a, 0, 0, a->w - 2, ROLE_DIM, str_text(&text));
+	cockpit_age_add(&moment, s->c, cluster);
+	bool stale = moment.len;
+
+	if (!stale && (!hides_problems || a->w >= CLOCK_FROM) && localtime_r(&at, &tm) &&
+	    strftime(clock, sizeof clock, "%H:%M:%S", &tm))
+		str_addf(&moment, _("as of %s"), clock);
+	if (hides_problems)
+		str_addf(&problems, _("%zu problems (o)"), st->troubles.n);
+	const struct {
+		const char *text;
+		enum role role;
+	} labels[] = {
+		{ str_text(&moment), stale ? ROLE_WARN : ROLE_DIM },
+		{ cluster->memory, st->votes < st->expected ? ROLE_WARN : ROLE_TEXT },
+		{ str_text(&problems), cockpit_verdict_role(st->verdict) },
+	};
+
+	for (size_t i = 0; i < sizeof labels / sizeof *labels; i++)
+		if (text_width(labels[i].text) + TITLE_ROOM < left.w)
+			left.w -= paint_label_right(&left, 0, labels[i].role, labels[i].text);
 }
 
-/* With its repair at the right edge. Returns the rows that it takes. */
+/* The level keeps its colour beside the focus. `key` stands at the right edge. Returns the rows that
+ * the line takes. */
 static int
-trouble_paint(const struct cockpitscreen *s, const struct area *a, size_t i)
+verdict_line_paint(const struct area *a, enum status_verdict level, const char *text,
+		   const char *key, enum role over)
 {
-	const struct status_trouble *t = &s->c->status->troubles.at[i];
-	CLEAN_STR text = STR_INIT(CELL_MAX), key = STR_INIT(CELL_MAX);
-	enum role role = cockpit_verdict_role(t->level);
-	struct offer repair;
+	CLEAN_STR word = STR_INIT(CELL_MAX);
 
-	if (!cockpit_is_blocked(s) && i < TROUBLE_KEYS && cockpit_repair(s->c, t, &repair))
-		str_addf(&key, " [%zu] %s", i + 1, repair.label);
-	paint_right(a, 0, 0, a->w, ROLE_ACCENT, str_text(&key));
-	struct area left = area_cols(a, 0, a->w - text_width(str_text(&key)));
+	status_level_add(&word, level, "");
+	int x = paint_text(a, 0, 0, cockpit_verdict_role(level), word.s);
+	struct area rest = area_cols(a, x, a->w - x - (*key ? text_width(key) + 1 : 0));
+	int rows = paint_wrap_rows(rest.w, text);
 
-	cockpit_trouble_add(&text, t);
-	if (paint_wrap_rows(left.w, str_text(&text)) <= left.h)
-		return paint_wrap(&left, 0, role, str_text(&text));
-	paint_clip(&left, 0, 0, left.w, role, str_text(&text), CLIP_END);
-	return 1;
+	rows = rows <= rest.h ? larger(rows, 1) : 1;
+	if (over)
+		paint_fill(&(struct area){ rest.y, rest.x, rows, a->w - x + 1 }, over);
+	if (over == ROLE_FOCUS)
+		paint_cursor(a, 0, 0);
+	paint_right(a, 0, 0, a->w, over ? over : ROLE_KEY, key);
+	if (rows > 1)
+		paint_wrap(&rest, 0, over, text);
+	else
+		paint_clip(&rest, 0, 0, rest.w, over, text, CLIP_END);
+	return rows;
 }
 
-/* Returns the rows that it takes. The cluster's row counts the troubles that find no room. */
+static bool
+has_digit(const struct cockpitscreen *s, const struct cockpit_problems *problems, size_t i)
+{
+	return !cockpit_is_blocked(s) && i < TROUBLE_KEYS && problems->all.at[i].has_repair;
+}
+
+bool
+cockpit_shows_digits(const struct cockpitscreen *s)
+{
+	struct cockpit_problems problems = { 0 };
+	bool found = false;
+
+	cockpit_problems(s->c, &problems);
+	for (size_t i = 0; i < problems.all.n && i < s->problems_shown; i++)
+		found |= has_digit(s, &problems, i);
+	vec_free(&problems.all);
+	return found;
+}
+
+/* Each problem gets a row before any gets a second one. Returns the rows that they take. */
 static int
-verdict_paint(const struct cockpitscreen *s, const struct area *a)
+problems_paint(struct cockpitscreen *s, const struct area *a, const struct cockpit_problems *all,
+	       enum role over)
+{
+	int y = 0;
+
+	s->problems_shown = (size_t)a->h;
+	for (size_t i = 0; i < all->all.n && y < a->h; i++) {
+		const struct cockpit_problem *p = &all->all.at[i];
+		CLEAN_STR text = STR_INIT(CELL_MAX), key = STR_INIT(CELL_MAX);
+		int later = (int)(all->all.n - i - 1);
+		struct area rest = area_rows(a, y, larger(a->h - y - later, 1));
+
+		if (has_digit(s, all, i))
+			str_addf(&key, "[%zu] %s", i + 1, p->repair.label);
+		cockpit_problem_add(&text, s->c, p);
+		y += verdict_line_paint(&rest, p->trouble->level, str_text(&text), str_text(&key),
+					i ? ROLE_TEXT : over);
+	}
+	return y;
+}
+
+static void
+cluster_hit(void *screen, int y, int x)
+{
+	struct cockpitscreen *s = screen;
+
+	(void)y;
+	(void)x;
+	list_set_focus(&s->list, 0);
+}
+
+/* Its first line is the cluster's row. Returns the rows that it takes. */
+static int
+verdict_paint(struct cockpitscreen *s, const struct area *frame, const struct area *a)
 {
 	const struct status *st = s->c->status;
+	const struct cockpit_row *r = cockpit_focused(s);
+	struct cockpit_problems problems = { 0 };
 	CLEAN_STR text = STR_INIT(CELL_MAX);
-	int y = 0;
+	enum role over = !r || r->kind != COCKPIT_CLUSTER ? ROLE_TEXT
+			 : list_editing(&s->list)         ? ROLE_SELECTED
+							  : ROLE_FOCUS;
+	int rows;
 
 	if (!st)
 		return paint_wrap(a, 0, ROLE_BUSY, _("Asking the hypervisors."));
-	cockpit_verdict_add(&text, st);
-	if (!st->troubles.n)
-		return paint_wrap(a, 0, cockpit_verdict_role(st->verdict), str_text(&text));
-	for (size_t i = 0; i < st->troubles.n && y < a->h; i++) {
-		struct area rest = area_rows(a, y, -1);
-
-		y += trouble_paint(s, &rest, i);
-	}
-	return y;
+	cockpit_problems(s->c, &problems);
+	advice_add(&text, st->headline);
+	rows = problems.all.n ? problems_paint(s, a, &problems, over)
+			      : verdict_line_paint(a, st->verdict, str_text(&text), "", over);
+	corner_paint(s, frame, s->problems_shown < problems.all.n);
+	paint_target(&(struct area){ a->y, a->x, rows, a->w }, cluster_hit, s);
+	vec_free(&problems.all);
+	return rows;
 }
 
 /* Returns the rows that it takes. The pane has the action in progress. */
@@ -205,19 +288,58 @@ jobs_paint(const struct cockpitscreen *s, const struct area *a)
 	return text.len > 0;
 }
 
+/* What the tables leave out, their order and their marks; nothing if there is nothing to say. */
 static void
-count_paint(const struct cockpitscreen *s, const struct area *a)
+count_add(struct str *out, const struct cockpitscreen *s)
 {
 	const struct table *t = &s->tables[COCKPIT_VM];
-	CLEAN_STR text = STR_INIT(CELL_MAX);
+	int nodes = s->tables[COCKPIT_NODE].count - s->tables[COCKPIT_NODE].height;
+	int luns = s->tables[COCKPIT_LUN].count - s->tables[COCKPIT_LUN].height;
+	bool sorted = s->c->order > ORDER_TROUBLE || (s->c->order == ORDER_FILE && !s->scripted);
 
-	if (t->count < 2 && !s->indent)
-		return;
-	str_addf(&text, _("VMs %d-%d of %d, %s"), t->top + !!t->count, t->top + t->height, t->count,
-		 _(cockpit_order_words[s->c->order]));
+	if (t->height < t->count || sorted || s->indent)
+		str_addf(out, _("VMs %d-%d of %d, %s"), t->top + !!t->count, t->top + t->height,
+			 t->count, _(cockpit_order_words[s->c->order]));
 	if (s->indent)
-		str_addf(&text, _("; marked: %zu"), list_marked(&s->list));
-	paint_textf(a, a->h - 1, 1, ROLE_DIM, " %s ", str_text(&text));
+		str_addf(out, _("; marked: %zu"), list_marked(&s->list));
+	if (nodes) {
+		str_add(out, out->len ? _("; ") : "");
+		str_addf(out, P_("%d more node", "%d more nodes", nodes), nodes);
+	}
+	if (luns) {
+		str_add(out, out->len ? _("; ") : "");
+		str_addf(out, P_("%d more LUN", "%d more LUNs", luns), luns);
+	}
+}
+
+/* The last line of the frame. The updates are left out if the pane has them, or room is short. */
+static void
+footer_paint(const struct cockpitscreen *s, const struct area *a, bool with_updates, bool is_cut)
+{
+	CLEAN_STR count = STR_INIT(CELL_MAX), updates = STR_INIT(CELL_MAX);
+	struct area left = *a;
+
+	count_add(&count, s);
+	left.w -= paint_label_right(a, a->h - 1, ROLE_DIM, is_cut ? _("F4 shows more") : NULL);
+	if (count.len) {
+		paint_label(a, a->h - 1, left.w, ROLE_DIM, count.s);
+		return;
+	}
+	if (with_updates && s->c->status && !cockpit_is_busy(s))
+		cockpit_updates_add(&updates, s->c);
+	if (text_width(str_text(&updates)) + LABEL_ROOM <= left.w)
+		paint_label(a, a->h - 1, left.w, ROLE_TEXT, str_text(&updates));
+}
+
+/* Only where all of them fit. */
+static void
+charts_paint(const struct cockpitscreen *s, const struct area *a)
+{
+	CLEAN_STR text = STR_INIT(COCKPIT_TEXT_MAX);
+
+	cockpit_charts_add(&text, s->c);
+	if (lines_paint(&(struct area){ .w = a->w }, str_text(&text)) <= a->h)
+		lines_paint(a, str_text(&text));
 }
 
 /* Details give way to the VMs on a small screen. A result keeps its first line. */
@@ -240,28 +362,33 @@ cockpit_paint(struct screen *screen, const struct area *a)
 {
 	struct cockpitscreen *s = (struct cockpitscreen *)screen;
 	CLEAN_STR title = STR_INIT(CELL_MAX), text = STR_INIT(COCKPIT_TEXT_MAX);
-	struct area in = paint_box(a, ROLE_TITLE, s->c->host.ws->model.cluster.name);
+	struct area box = paint_box(a, ROLE_BORDER, s->c->host.ws->model.cluster.name);
+	struct area in = area_cols(&box, 1, -2);
+	const struct cockpit_row *r = cockpit_focused(s);
 	int tables = cockpit_tables_measure(s, in.w);
-	struct area top = area_rows(&in, 0, in.h / (tables < in.h * 2 / 3 ? 3 : 5));
-	int above = verdict_paint(s, &top);
+	struct area top = area_rows(&in, 0, larger(in.h / (tables < in.h * 2 / 3 ? 3 : 5), 1));
+	int above = verdict_paint(s, a, &top);
 	struct area jobs = area_rows(&in, above, 1);
 
 	above += jobs_paint(s, &jobs);
 	select_offer_list(&s->list);
-	if (s->c->status)
-		moment_paint(s, a);
 	pane_fill(s, &title, &text);
 	int wanted = lines_paint(&(struct area){ .w = in.w }, str_text(&text));
 	int below = pane_rows(s, in.h, in.h - above - tables - 1, wanted);
-	struct area rows = area_rows(&in, above, in.h - above - below - !!below);
+
+	/* The pane follows the tables, so that it stays in place as the focus moves. */
+	if (below)
+		below = larger(below, in.h - above - tables - 1);
+	struct area rows = area_rows(a, 1 + above, in.h - above - below - !!below);
 	struct area pane = area_rows(&in, in.h - below, below);
 
 	cockpit_tables_paint(s, &rows, tables);
-	count_paint(s, a);
+	footer_paint(s, a, !below || !r || r->kind != COCKPIT_CLUSTER, below && wanted > below);
 	if (!below)
 		return;
-	paint_rule(&in, in.h - below - 1, ROLE_BORDER, str_text(&title));
+	paint_divider(a, in.h - below, str_text(&title));
 	lines_paint(&pane, str_text(&text));
-	if (wanted > below)
-		paint_right(a, a->h - 1, 0, a->w - 2, ROLE_DIM, _(" F4 shows more "));
+	pane = area_rows(&pane, wanted + 1, -1);
+	if (r && r->kind == COCKPIT_CLUSTER && !s->outcome_shown)
+		charts_paint(s, &pane);
 }

@@ -215,6 +215,8 @@ cockpit_actions(struct screen *screen, struct action_set *set)
 	if (r && r->vm)
 		help_add(set, ACTION_DISPLAY, _("Screen"));
 	action_add(set, ACTION_MARK);
+	if (script_has(s->c->host.script, TRAIT_PANELS))
+		help_add(set, ACTION_UPDATE, _("Update the nodes, one by one"));
 	action_add_as(set, ACTION_NODE, _("Repair the problem with that number"));
 	if (s->c->host.edits) {
 		action_add_as(set, ACTION_ZOOM_IN, _("New VM"));
@@ -274,9 +276,11 @@ cockpit_hint(struct screen *screen)
 		return _("Enter on a VM lists the actions for the marked VMs. U unmarks all.");
 	if (r && r->guest && *hidden_cells(s, r))
 		return s->hint;
-	if (r && r->kind == COCKPIT_CLUSTER && s->c->status && s->c->status->troubles.n)
+	if (r && r->kind == COCKPIT_CLUSTER && cockpit_shows_digits(s))
 		return _("A digit in [ ] starts that action, o lists all problems. Enter: "
 			 "other actions.");
+	if (r && r->kind == COCKPIT_CLUSTER && s->c->status && s->c->status->troubles.n)
+		return _("o lists all problems, y finds their cause. Enter lists the actions.");
 	if (s->c->host.edits && r && r->vm)
 		return _("Enter: actions. t: console. T: screen. Space: mark. +: new VM.");
 	if (s->c->host.edits)
@@ -374,6 +378,7 @@ cockpit_open(struct app *app, struct cockpit *c, struct wizard *w)
 	s->screen.ops = &cockpit_ops;
 	s->c = c;
 	s->w = w;
+	s->problems_shown = 3; /* as on the usual screen */
 	s->events = STR_INIT(COCKPIT_TEXT_MAX);
 	s->scripted = w ? !w->cockpit_is_home : !script_has(c->host.script, TRAIT_EXERCISE_COCKPIT);
 	if (!s->scripted && c->order == ORDER_FILE)

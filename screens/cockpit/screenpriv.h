@@ -3,6 +3,7 @@
 #define SCREENS_COCKPIT_SCREENPRIV_H
 
 #include "screens/cockpit/screen.h"
+#include "tui/glyph.h"
 #include "tui/list.h"
 
 /* The rows of one kind. */
@@ -12,8 +13,9 @@ struct table {
 	size_t first;           /* its place in list.shown */
 	int count, top, height; /* rows: all, those scrolled away, and those in view */
 	int width[COCKPIT_COLUMNS]; /* 0 = left out */
-	int lead_gap, gap;          /* after each of the three shared columns, and after the rest */
-	int gauge;                  /* a part of COLUMN_SIZE, or of a VM's COLUMN_CPU */
+	int gap;                    /* after each column that the tables do not share */
+	int unit;                   /* of COLUMN_SIZE, as a shift: 30 is GiB */
+	bool used_tenths, total_tenths;
 };
 
 struct cockpitscreen {
@@ -22,6 +24,9 @@ struct cockpitscreen {
 	struct wizard *w;  /* may be NULL */
 	struct list list;
 	struct table tables[COCKPIT_KINDS];
+	int gap, gauge;              /* after each shared column; the width of a bar, or 0 */
+	int used_width, total_width; /* of the two numbers in COLUMN_SIZE */
+	size_t problems_shown;       /* at most, in the last frame */
 	int indent;    /* columns for the marks */
 	bool scripted; /* rows and filter are those that older key scripts expect */
 	struct offers offers; /* of the open menu */
@@ -40,11 +45,34 @@ struct cockpitscreen {
 	uint64_t tick;
 };
 
-/* cockpittable.c */
+static inline int
+larger(int a, int b)
+{
+	return a > b ? a : b;
+}
+
+static inline int
+smaller(int a, int b)
+{
+	return a < b ? a : b;
+}
+
+/* columns.c */
+void cockpit_columns_fit(struct cockpitscreen *s, int w);
+/* The text of a cell, without its bar. */
+enum role cockpit_text_add(struct str *out, const struct cockpitscreen *s,
+			   const struct cockpit_row *r, enum cockpit_column column);
+/* `over` replaces every role, unless it is ROLE_TEXT. */
+void cockpit_cells_paint(const struct table *t, const struct area *line,
+			 const struct cockpit_row *r, enum role over);
+void cockpit_heading_paint(const struct table *t, const struct area *line); /* over a rule */
+
+/* table.c */
 void cockpit_list_init(struct cockpitscreen *s);
 /* The row with the focus; NULL = none. */
 struct cockpit_row *cockpit_focused(struct cockpitscreen *s);
-/* Returns the rows that the tables want, which the second function takes as `wanted`. */
+/* Returns the rows that the tables want, which the second function takes as `wanted`. Its area
+ * includes the sides of the frame. The cluster's row is the first line of the verdict. */
 int cockpit_tables_measure(struct cockpitscreen *s, int w);
 void cockpit_tables_paint(struct cockpitscreen *s, const struct area *a, int wanted);
 
@@ -69,6 +97,8 @@ bool cockpit_is_busy(const struct cockpitscreen *s); /* with an action or a chan
 bool cockpit_is_blocked(const struct cockpitscreen *s); /* by one that does more than wait */
 /* Indents each line, so that wrapping keeps the lines apart. */
 void cockpit_lines_add(struct str *out, const char *text);
+/* True if a problem on the screen has a digit for its repair. */
+bool cockpit_shows_digits(const struct cockpitscreen *s);
 void cockpit_paint(struct screen *screen, const struct area *a);
 
 #endif

@@ -49,7 +49,7 @@ wizard_shows()
 wizard_applies()
 {
 	press 'Go to \[Apply\]' F12 Enter && eventually is_gone 'Planned changes' &&
-		wizard_ends '┌ [0-9].* ok.*; \|─ Result ─\|tasks* failed\|Some tasks could not'
+		wizard_ends '┌ [0-9].* ok.*; \|├ Result ─\|tasks* failed\|Some tasks could not'
 	wizard_shows "$1" "$2"
 }
 

@@ -186,9 +186,11 @@ struct cockpit_row *cockpit_row_find(const struct cockpit *c, enum cockpit_kind 
 int64_t cockpit_row_age(const struct cockpit *c, const struct cockpit_row *r);
 /* "42 s old", or nothing for a row that is not stale. */
 void cockpit_age_add(struct str *out, const struct cockpit *c, const struct cockpit_row *r);
-/* Its page, without the events of a VM. */
+/* Its page, without the events of a VM. `on_screen`: with charts, and with short notes. */
 void cockpit_row_describe(struct str *out, const struct cockpit *c, const struct cockpit_row *r,
-			  bool with_charts);
+			  bool on_screen);
+/* A line for each node, with the chart of its CPU. */
+void cockpit_charts_add(struct str *out, const struct cockpit *c);
 /* Those events. It reads the journal. */
 void cockpit_events_add(struct str *out, const struct cockpit *c, const struct cockpit_row *r);
 enum role cockpit_verdict_role(enum status_verdict verdict);
@@ -245,6 +247,32 @@ void cockpit_offers_several(const struct cockpit *c, const size_t *rows, size_t 
 			    struct offers *out);
 /* What repairs the trouble, or finds its cause. False if the cockpit has nothing for it. */
 bool cockpit_repair(const struct cockpit *c, const struct status_trouble *t, struct offer *ret);
+
+/* ---- problems.c ---- */
+
+enum { COCKPIT_NAMED = 3 };
+
+/* A trouble, and those that say the same of other VMs, nodes or LUNs. It borrows the status. */
+struct cockpit_problem {
+	const struct status_trouble *trouble;
+	size_t count;
+	const char *names[COCKPIT_NAMED]; /* of the first ones */
+	bool has_repair;
+	struct offer repair; /* for all of them */
+};
+
+struct cockpit_problems {
+	VEC(struct cockpit_problem) all;
+};
+
+/* The worst first; released scripts get one for each trouble. Replaces the list; the caller frees
+ * it with vec_free(). */
+void cockpit_problems(const struct cockpit *c, struct cockpit_problems *out);
+/* Its sentence, without its level. */
+void cockpit_problem_add(struct str *out, const struct cockpit *c, const struct cockpit_problem *p);
+/* Both need a status. One sentence on the nodes' waiting updates, or nothing; and all notes. */
+void cockpit_updates_add(struct str *out, const struct cockpit *c);
+void cockpit_notes_add(struct str *out, const struct cockpit *c);
 
 /* ---- cockpitdisplay.c ---- */
 

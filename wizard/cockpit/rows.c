@@ -11,7 +11,7 @@
 
 enum { CELL_MAX = 4096, OVERDUE_S = 10 };
 
-static const char *const verdict_words[] = { "OK", "WARNING", "CRITICAL", "UNKNOWN" };
+static const char *const verdict_words[] = { "OK", N_("WARNING"), N_("CRITICAL"), N_("UNKNOWN") };
 
 enum role
 cockpit_verdict_role(enum status_verdict verdict)
@@ -31,14 +31,14 @@ cockpit_status_add(struct str *out, const struct status *s)
 void
 cockpit_trouble_add(struct str *out, const struct status_trouble *t)
 {
-	str_addf(out, _("%s: %s"), verdict_words[t->level], "");
+	status_level_add(out, t->level, "");
 	advice_add(out, t->text);
 }
 
 void
 cockpit_verdict_add(struct str *out, const struct status *s)
 {
-	str_addf(out, _("%s: %s"), verdict_words[s->verdict], "");
+	status_level_add(out, s->verdict, "");
 	advice_add(out, s->headline);
 }
 
@@ -150,7 +150,7 @@ cluster_update(struct cockpit_row *r, const struct status *s)
 	if (!note.len && unpatched)
 		str_addf(&note, P_("updates are waiting on %zu node",
 				   "updates are waiting on %zu nodes", unpatched), unpatched);
-	texts_set(r, verdict_words[s->verdict], "", str_text(&votes), str_text(&note));
+	texts_set(r, _(verdict_words[s->verdict]), "", str_text(&votes), str_text(&note));
 	row_seen(r, s, cockpit_verdict_role(s->verdict));
 }
 
@@ -342,12 +342,41 @@ chart_add(const void *row, struct str *out, enum figure f, int64_t scale)
 	figure_text_add(out, f, trend_peak(t), false);
 }
 
+static void
+cluster_summarize(struct str *out, const struct cockpit *c)
+{
+	status_summary_add(out, c->status);
+	line_end(out);
+	status_fenced_add(out, c->status);
+	line_end(out);
+	cockpit_notes_add(out, c);
+}
+
+void
+cockpit_charts_add(struct str *out, const struct cockpit *c)
+{
+	const struct cockpit_row *r;
+	int width = 0;
+
+	vec_each(r, &c->rows)
+		if (r->kind == COCKPIT_NODE && text_width(r->name) > width)
+			width = text_width(r->name);
+	vec_each(r, &c->rows) {
+		if (r->kind != COCKPIT_NODE || trend_peak(&r->trends[FIGURE_CPU]) < 0)
+			continue;
+		str_addf(out, "%s  ", _(figure_types[FIGURE_CPU].label));
+		text_pad(out, r->name, width + 2);
+		chart_add(r, out, FIGURE_CPU, figure_types[FIGURE_CPU].scale);
+		str_addc(out, '\n');
+	}
+}
+
 void
 cockpit_row_describe(struct str *out, const struct cockpit *c, const struct cockpit_row *r,
-		     bool with_charts)
+		     bool on_screen)
 {
 	CLEAN_STR age = STR_INIT(64), text = STR_INIT(out->max), remark = STR_INIT(CELL_MAX);
-	struct statuspage page = { &text, c->status, NULL, with_charts ? chart_add : NULL, r };
+	struct statuspage page = { &text, c->status, NULL, on_screen ? chart_add : NULL, r };
 	const struct status_lun *l;
 
 	if (!c->status)
@@ -358,7 +387,9 @@ cockpit_row_describe(struct str *out, const struct cockpit *c, const struct cock
 	if (r->vm && r->nsamples && r->samples[r->nsamples - 1] == PING_LOST)
 		str_addf(&remark, _("Its address %s does not answer.\n"), r->vm->address);
 	page.remark = str_text(&remark);
-	if (r->kind == COCKPIT_CLUSTER)
+	if (r->kind == COCKPIT_CLUSTER && on_screen)
+		cluster_summarize(out, c);
+	else if (r->kind == COCKPIT_CLUSTER)
 		cluster_describe(out, c->status);
 	else if (r->kind == COCKPIT_NODE && status_member(c->status, r->name))
 		statuspage_node_add(&page, status_member(c->status, r->name));
