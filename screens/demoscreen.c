@@ -69,7 +69,7 @@ scene_show(struct wizard *w, enum demo_scene scene)
 		return;
 	if (scene != DEMO_FAILOVER)
 		chapters_follow(w, true);
-	else if (!script_has(w->script, TRAIT_DEMO_SITE))
+	else if (!script_has(w->script, TRAIT_DEMO_SITE) || script_has(w->script, TRAIT_PANELS))
 		screen_drill(w);
 }
 

@@ -254,7 +254,7 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 	}
 	switch (column) {
 	case 0:
-		str_addf(out, "%s%s", s->offers.tutorial ? "  " : "", o->step->title);
+		str_add(out, o->step->title);
 		break;
 	case 1:
 		str_add(out, drill_variant_name(o->step, o->variant));
@@ -319,11 +319,12 @@ pick_paint(struct screen *screen, const struct area *a)
 {
 	struct drillpick *s = (struct drillpick *)screen;
 	const struct drill_offer *o = offer_focused(s);
-	int below = a->h / 3 + 1;
+	int below = a->h / 4;
 	struct area frame = paint_box(a, ROLE_BORDER, _("Drills"));
-	struct area body = area_cols(&frame, 1, -2);
+	struct area body = area_cols(&frame, 1, -1);
 	struct area top = area_rows(&body, 0, body.h - below - 1);
 	struct area in = area_rows(&body, body.h - below, below);
+	in.w--;
 	list_paint(&s->list, &top, true);
 	CLEAN_STR title = STR_INIT(512);
 	if (o)

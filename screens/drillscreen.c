@@ -5,7 +5,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/view/wording.h"
-#include "wizard/drills.h"
+#include "screens/drill-show.h"
 #include "tui/gauge.h"
 #include "tui/glyph.h"
 
@@ -14,6 +14,7 @@ enum { HEAD_ROWS = 3, CHART_MIN = 7, TELL_MIN = 6, TICK_MS = 500 };
 struct drillscreen {
 	struct screen screen;
 	struct wizard *w;
+	struct show_buttons buttons;
 	uint64_t tick;
 };
 
@@ -21,6 +22,13 @@ static struct activity *
 activity_of(struct screen *screen)
 {
 	return ((struct drillscreen *)screen)->w->activity;
+}
+
+/* A show that was stopped, or went wrong, ends as any drill does: with its log. */
+static bool
+is_show(const struct activity *x)
+{
+	return x && x->show && !x->stopping && (x->runs || x->show->stage == SHOW_OVER);
 }
 
 static const char *
@@ -37,6 +45,8 @@ drill_hint(struct screen *screen)
 	struct drill_view v;
 	if (!x)
 		return NULL;
+	if (is_show(x))
+		return show_hint(&((struct drillscreen *)screen)->buttons);
 	if (!x->runs)
 		return _("Arrows scroll the chart, + and - zoom; PgUp and PgDn scroll the text.");
 	drill_view(x->drill, &v);
@@ -176,9 +186,13 @@ drill_paint(struct screen *screen, const struct area *a)
 		return;
 	if (x->runs && !s->tick)
 		s->tick = loop_timer_add(s->w->loop, TICK_MS, tick, s);
+	if (is_show(x)) {
+		show_paint(x->show, &s->buttons, a);
+		return;
+	}
 	drill_view(x->drill, &v);
 	box_title(&v, &title);
-	struct area in = paint_box(a, ROLE_TITLE, str_text(&title));
+	struct area box = paint_box(a, ROLE_BORDER, str_text(&title)), in = area_cols(&box, 1, -2);
 	int head_rows = HEAD_ROWS - !x->runs; /* the last one is the gauge's */
 	struct area head = area_rows(&in, 0, head_rows), rest = area_rows(&in, head_rows, -1);
 	head_paint(x, &v, &head);
@@ -190,7 +204,8 @@ drill_paint(struct screen *screen, const struct area *a)
 	struct area chart = area_rows(&rest, 0, rows), log = area_rows(&rest, rows + (rows > 0), -1);
 	if (rows) {
 		strip_paint(&x->strip, &chart, true);
-		paint_rule(&rest, rows, ROLE_BORDER, NULL);
+		if (rows < rest.h)
+			paint_divider(a, rest.y - a->y + rows, NULL);
 	}
 	pager_paint(&x->log, &log, !rows);
 }
@@ -204,6 +219,8 @@ drill_key(struct screen *screen, const struct key *k)
 		     k->action == ACTION_PAGE_DOWN;
 	if (!x)
 		return false;
+	if (is_show(x) && k->action != ACTION_SKIP && k->action != ACTION_EXPLAIN)
+		return show_key(&s->buttons, k);
 	reads |= x->log.finding || k->action == ACTION_FIND || k->action == ACTION_FIND_NEXT ||
 		 k->action == ACTION_FIND_BEFORE || k->action == ACTION_CANCEL;
 	if (reads ? pager_key(&x->log, k) : strip_key(&x->strip, k))
@@ -235,16 +252,22 @@ static void
 drill_actions(struct screen *screen, struct action_set *set)
 {
 	struct activity *x = activity_of(screen);
-	action_add(set, ACTION_ZOOM_IN);
-	action_add(set, ACTION_ZOOM_OUT);
-	action_add(set, ACTION_FOLLOW);
-	action_add(set, ACTION_FIND);
+	if (is_show(x)) {
+		action_add(set, ACTION_EXPLAIN);
+	} else {
+		action_add(set, ACTION_ZOOM_IN);
+		action_add(set, ACTION_ZOOM_OUT);
+		action_add(set, ACTION_FOLLOW);
+		action_add(set, ACTION_FIND);
+	}
 	action_add(set, ACTION_MAP);
 	action_add(set, ACTION_BACK);
 	if (x && x->runs) {
 		action_add(set, ACTION_STOP);
 		if (x->w->ws.world == WORLD_SIMULATED)
 			action_add_as(set, ACTION_SKIP, _("Fast-forward"));
+	} else if (is_show(x)) {
+		action_add(set, ACTION_ENTER);
 	} else {
 		action_add_as(set, ACTION_RETRY, _("Repeat"));
 		action_add_as(set, ACTION_COMPARE, _("History"));
@@ -284,5 +307,6 @@ screen_drill(struct wizard *w)
 	struct drillscreen *s = xcalloc(1, sizeof *s);
 	s->screen.ops = &drill_ops;
 	s->w = w;
+	s->buttons = (struct show_buttons){ .focus = BUTTON_COCKPIT, .w = w };
 	app_push(w->app, &s->screen);
 }

@@ -350,6 +350,8 @@ drill_over(struct wizard *w, int code)
 		vm_guide_close(w);
 		screen_cockpit_result(w, "", EXIT_DONE);
 	}
+	if (w->activity->show && !code)
+		return;
 	app_say(w->app, code ? ROLE_WARN : ROLE_OK, _("%s: %s"), v.task->step->title,
 		activity_verdict(w->activity, &v));
 }

@@ -111,7 +111,8 @@ chart_paint(struct stripscreen *s, struct chart *c, const struct area *a, bool f
 	duration_add(&title, r->outage_ms);
 	if (*r->node)
 		str_addf(&title, " %s %s", glyph(GLYPH_DOT), r->node);
-	struct area in = paint_box(a, focused ? ROLE_TITLE : ROLE_BORDER, str_text(&title));
+	struct area in = paint_box(a, ROLE_BORDER, str_text(&title));
+	in = area_cols(&in, 1, -2);
 	strip_paint(&c->strip, &in, focused);
 }
 

@@ -246,7 +246,7 @@ paint_bar(const struct area *a, int x, const struct bin *b, int scale)
 	int eighths = (int)((int64_t)b->worst_us * a->h * 8 / scale);
 
 	if (b->lost) {
-		for (int y = 0; y < a->h; y++)
+		for (int y = a->h > BARS_MAX ? a->h - BARS_MAX : 0; y < a->h; y++)
 			paint_text(a, y, x, ROLE_FAIL, glyph(GLYPH_PING_LOST));
 		return;
 	}
@@ -455,9 +455,9 @@ static int
 bar_rows(const struct strip *s, int h)
 {
 	int fixed = 4 + (int)(s->events.n < EVENT_ROWS ? s->events.n : EVENT_ROWS);
-	int rows = h - fixed;
+	int rows = h - (s->bare ? 3 : s->tall ? 4 + EVENT_ROWS : fixed);
 
-	rows = rows > BARS_MAX ? BARS_MAX : rows;
+	rows = rows > BARS_MAX && !s->tall ? BARS_MAX : rows;
 	return rows < 1 ? 1 : rows;
 }
 
@@ -483,7 +483,8 @@ strip_paint(struct strip *s, const struct area *a, bool focused)
 	part = area_rows(a, y, bars);
 	paint_bars(s, &part);
 	y += bars;
-	part = area_rows(a, y++, 1);
+	part = area_rows(a, y, !s->bare);
+	y += !s->bare;
 	paint_marks(s, &part);
 	part = area_rows(a, y++, 1);
 	if (part.h)
@@ -492,7 +493,8 @@ strip_paint(struct strip *s, const struct area *a, bool focused)
 	at = paint_clip(a, y, 0, a->w, ROLE_TEXT, str_text(&words), CLIP_END);
 	paint_legend(a, y++, at + 2);
 	part = area_rows(a, y, -1);
-	paint_events(s, &part);
+	if (!s->bare)
+		paint_events(s, &part);
 	at = column_of(s, last_ms(s));
 	if (focused)
 		paint_cursor(a, a->h > 1 ? bar_rows(s, a->h) : 0, at < 0 ? 0 : at);

@@ -36,6 +36,8 @@ struct strip {
 	VEC(struct strip_phase) phases;
 	int per_column_ms; /* zooming changes it */
 	int64_t zero_ms;   /* of the chart: what is told as 0 s */
+	bool tall;         /* the bars take all spare rows */
+	bool bare;         /* the events are left out */
 	/* from here on its own */
 	int64_t left_ms;   /* time of the first column */
 	int width;

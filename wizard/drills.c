@@ -6,6 +6,7 @@
 #include "engine/action/bystanders.h"
 #include "engine/view/wording.h"
 #include "wizard/cockpit/priv.h"
+#include "wizard/failover-show.h"
 #include "wizard/pings.h"
 #include "wizard/wizardcockpit.h"
 
@@ -83,10 +84,18 @@ chart_ms(const struct activity *x, int64_t at_ms)
 	return x->zero_ms && at_ms > x->zero_ms ? at_ms - x->zero_ms : 0;
 }
 
+/* The demo's chart ends when the VMs are back. */
+static bool
+chart_is_over(const struct activity *x)
+{
+	return x->show && x->show->stage == SHOW_OVER;
+}
+
 static void
 chart_event(struct activity *x, int64_t at_ms, enum role role, const char *text)
 {
-	strip_event(&x->strip, chart_ms(x, at_ms), role, text);
+	if (!chart_is_over(x))
+		strip_event(&x->strip, chart_ms(x, at_ms), role, text);
 	str_put(x->latest, sizeof x->latest, text);
 }
 
@@ -116,8 +125,12 @@ chart_phase(struct activity *x, const struct drill_event *e, const char *title)
 	/* that it answers again ends the silence alone */
 	if (e->phase->id == PHASE_ANSWER && x->silence_ms > x->phase_ms)
 		x->phase_ms = x->silence_ms;
-	if (at > x->phase_ms) {
-		strip_phase(&x->strip, x->phase_ms, roles[e->phase->id], title);
+	if (at > x->phase_ms && !chart_is_over(x) && !(x->show && e->phase->id == PHASE_SETTLED)) {
+		str_add(&text, title);
+		if (x->show)
+			str_addf(&text, " %d s", (int)((at - x->phase_ms + 500) / 1000));
+		strip_phase(&x->strip, x->phase_ms, roles[e->phase->id], text.s);
+		str_clear(&text);
 		strip_phase(&x->strip, at, ROLE_TEXT, NULL);
 		x->phase_ms = at;
 	}
@@ -144,7 +157,8 @@ sample_show(struct activity *x, const struct drill_view *v)
 	if (!x->zero_ms)
 		x->zero_ms = s->sent_ms;
 	x->silent = v->deed_ms && s->rtt_us == PING_LOST;
-	strip_sample(&x->strip, chart_ms(x, s->sent_ms), s->rtt_us);
+	if (!chart_is_over(x))
+		strip_sample(&x->strip, chart_ms(x, s->sent_ms), s->rtt_us);
 	const struct vm *vm = model_vm(&x->w->ws.model, v->args->vm);
 	if (vm && x->w->cockpit && x->w->cockpit->status)
 		cockpit_sample(x->w->cockpit, vm, s->rtt_us); /* which passes it on to the map */
@@ -275,6 +289,7 @@ activity_drop(struct wizard *w)
 		return;
 	if (x->runs)
 		w->running = w->stopping = w->unattended = false;
+	x->show = failover_show_free(x->show);
 	x->others = bystanders_free(x->others);
 	str_done(&x->returns);
 	x->drill = drill_free(x->drill);
@@ -340,17 +355,28 @@ others_say(void *ctx, bool warning, const char *line)
 }
 
 static void
+activity_start(void *ctx)
+{
+	struct activity *x = ctx;
+	x->begun = true;
+	drill_start(x->drill, on_over, x);
+	if (x->stopping)
+		drill_stop(x->drill);
+}
+
+static void
 others_done(void *ctx, int code)
 {
 	struct activity *x = ctx;
 	if (x->begun) {
 		activity_end(x, x->code);
-		return;
+	} else if (!code && x->show) {
+		show_count_down(x->show, activity_start);
+	} else {
+		activity_start(x);
+		if (code && !x->stopping)
+			drill_stop(x->drill);
 	}
-	x->begun = true;
-	drill_start(x->drill, on_over, x);
-	if (code || x->stopping)
-		drill_stop(x->drill);
 }
 
 static void
@@ -502,6 +528,7 @@ activity_hurry(struct wizard *w)
 {
 	if (!activity_runs(w))
 		return;
+	w->activity->hurried = true;
 	if (w->ws.world == WORLD_SIMULATED)
 		loop_clock_virtual(w->loop, 0);
 	else

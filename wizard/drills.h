@@ -34,7 +34,7 @@ struct activity {
 	struct drill *drill;
 	struct drill_journal *kept;
 	struct asker asker;
-	bool runs, stopping;
+	bool runs, stopping, hurried;
 	/* what it tells, for a chart; times count from zero_ms */
 	struct strip strip;
 	int64_t zero_ms;     /* loop clock; of the first probe */
@@ -43,6 +43,7 @@ struct activity {
 	struct pager log;
 	bool silent;
 	bool on_host;        /* it happens to the node that had the VM */
+	struct failover_show *show; /* of the demo; NULL for any other drill */
 	struct drill_lines lines;
 	char *order;         /* what a person has been asked to do to a machine; NULL = nothing now */
 };
