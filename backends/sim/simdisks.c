@@ -111,6 +111,12 @@ simdisks_has_saved_memory(const struct sim *s, const struct vm *vm)
 	       !sim_world_has(&s->world, SIM_FORCED_OFF, vm->name);
 }
 
+bool
+simdisks_is_moving(const struct sim *s, const struct vm *vm)
+{
+	return sim_world_get(&s->world, MOVING, vm->name);
+}
+
 /* ---- the checks ---- */
 
 static bool
@@ -138,12 +144,13 @@ move_check(struct exec *e, const struct task *t)
 
 	if (!strcmp(from, t->vm->lun))
 		return 0;
-	if (simsnapshot_exists(e->on->sim, t->vm) &&
-	    e->on->sim->model->cluster.platform == PLATFORM_LINUX) {
-		exec_say(e, "@%s reason\thas-snapshot\t%s", e->req.nonce, t->vm->name);
+	if (simdisks_is_moving(e->on->sim, t->vm)) {
+		exec_say(e, "@%s reason\tunfinished\t%s\tLUN %s\tLUN %s", e->req.nonce, t->vm->name,
+			 sim_world_get(&e->on->sim->world, MOVING, t->vm->name), from);
 		return 1;
 	}
-	if (!lun_has_room(e, t, simdisks_bytes(e->on->sim, t->vm)))
+	if (!simfolder_admits(e, t->vm, "move") ||
+	    !lun_has_room(e, t, simdisks_bytes(e->on->sim, t->vm)))
 		return 1;
 	exec_say(e, "@%s reason\tto-move\t%s\tLUN %s\tLUN %s", e->req.nonce, t->vm->name, from,
 		 t->vm->lun);
@@ -184,11 +191,15 @@ grow_check(struct exec *e, const struct task *t)
 	}
 	if (!bytes)
 		return 0;
-	if (simdisks_has_saved_memory(s, t->vm)) {
+	const char *refusal = simfolder_refusal(s, t->vm, "grow");
+
+	if (refusal ? !strcmp(refusal, "has-memory") : simdisks_has_saved_memory(s, t->vm)) {
 		exec_say(e, "@%s warn\tsaved\t%s", e->req.nonce, t->vm->name);
 		return 0;
 	}
-	if (simsnapshot_exists(s, t->vm)) {
+	if (!simfolder_admits(e, t->vm, "grow"))
+		return 1;
+	if (simsnapshot_exists(s, t->vm)) { /* on Hyper-V */
 		exec_say(e, "@%s reason\thas-snapshot\t%s", e->req.nonce, t->vm->name);
 		return 1;
 	}

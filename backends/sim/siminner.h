@@ -109,6 +109,10 @@ enum sim_wait simjobs_guest_wait(struct exec *e);
 /* Like simaction_check(), which it calls unless a job lasts. */
 bool simjobs_check(struct exec *e, const struct task *t);
 void simjobs_status(struct exec *e);
+/* The kind of the job that lasts on this VM, as on a Linux node, or "". */
+const char *simjobs_kind(const struct sim *s, const char *vm);
+/* A task of bascule-backup begins on the VM. */
+void simjobs_begin(struct sim *s, const char *vm, const char *task);
 
 /* simobstacle.c */
 /* Prints the obstacles that this task's check reports. */
@@ -135,6 +139,16 @@ uint64_t simdisks_bytes(const struct sim *s, const struct vm *vm);
 uint64_t simdisks_used(const struct sim *s, const char *lun); /* bytes; an image counts as 0 */
 #define SIM_FORCED_OFF "applied\tforce" /* lines of the VMs whose last action was a forced stop */
 bool simdisks_has_saved_memory(const struct sim *s, const struct vm *vm);
+bool simdisks_is_moving(const struct sim *s, const struct vm *vm);
+
+/* simfolder.c. The tasks are named as in steps/node/python/folder.py. */
+/* The id of the message with which a Linux node would refuse the task, or NULL. */
+const char *simfolder_refusal(const struct sim *s, const struct vm *vm, const char *task);
+/* "KIND<tab>TEXT" with which a job would fail instead, or NULL. The VM may be NULL. */
+const char *simfolder_job_failure(const struct sim *s, const struct vm *vm, const char *task);
+/* Gives that message as the reason, and then returns false. */
+bool simfolder_admits(struct exec *e, const struct vm *vm, const char *task);
+void simfolder_status(struct exec *e, const struct vm *vm);
 
 /* simgate.c */
 /* Reports each VM that the job may not stop, as the real gate does. True if there is one. */

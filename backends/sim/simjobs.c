@@ -8,6 +8,8 @@
 #include "backends/sim/simcluster.h"
 #include "base/wall.h"
 
+#define JOB_KIND "applied\tjob" /* lines "VM KIND" of the jobs that copy disks */
+
 struct wait {
 	char kind[16], node[64];
 	int pid;
@@ -62,6 +64,30 @@ has_job(const struct sim *s, const char *vm, struct wait *w)
 	return vm && wait_read(s, vm, w) && strcmp(w->kind, "cancelled") != 0;
 }
 
+const char *
+simjobs_kind(const struct sim *s, const char *vm)
+{
+	struct wait w;
+
+	if (!has_job(s, vm, &w) || strcmp(w.kind, "backup") != 0)
+		return "";
+	const char *kind = sim_world_get(&s->world, JOB_KIND, vm);
+
+	return kind ? kind : "backup";
+}
+
+void
+simjobs_begin(struct sim *s, const char *vm, const char *task)
+{
+	const char *kind = word_in("backup drill clone snapshot", task) ? task
+			   : !strcmp(task, "snapshot-revert")		? "snapshot"
+			   : !strcmp(task, "snapshot-delete")		? "merge"
+									: "restore";
+
+	sim_world_set(&s->world, JOB_KIND, vm,
+		      sim_world_has(&s->world, "stalls", vm) ? kind : NULL);
+}
+
 enum sim_wait
 simjobs_guest_wait(struct exec *e)
 {
@@ -97,6 +123,9 @@ simjobs_check(struct exec *e, const struct task *t)
 
 	if (!strcmp(t->step->id, "operate/cancel"))
 		return !has_job(e->on->sim, vm, &w) || strcmp(w.node, e->on->name) != 0;
+	if (t->vm && word_in("operate/insert operate/eject", t->step->id) &&
+	    !simfolder_admits(e, t->vm, "insert"))
+		return false;
 	if (strcmp(t->step->id, "backup/follow") != 0 || !vm)
 		return simaction_check(e, t);
 	if (t->action->text && !strcmp(t->action->text, "cancel") && has_job(e->on->sim, vm, &w))
@@ -123,7 +152,8 @@ simjobs_status(struct exec *e)
 
 		sim_vm_id(s, vm, id);
 		if (copies && here)
-			exec_say(e, "@%s row\tjob\t%s\tbackup\t50\t-", e->req.nonce, vm->name);
+			exec_say(e, "@%s row\tjob\t%s\t%s\t50\t-", e->req.nonce, vm->name,
+				 simjobs_kind(s, vm->name));
 		if (!copies && here)
 			exec_say(e, "@%s row\torder\t%s\t%s\t%lld\t%s", e->req.nonce, w.kind, id,
 				 (long long)wall_now() - w.since_s, id);

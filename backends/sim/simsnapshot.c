@@ -106,6 +106,7 @@ simsnapshot_status(struct exec *e)
 	for (size_t i = 0, at = 0; (vm = simcluster_vm_next(s, &i, &at, &unlisted));) {
 		const char *line = sim_world_get(&s->world, "snapshot", vm->name);
 
+		simfolder_status(e, vm);
 		if (!line)
 			continue;
 		long long taken = strtoll(line, &rest, 10), reserve = strtoll(rest, &rest, 10);

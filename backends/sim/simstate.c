@@ -92,16 +92,24 @@ vms_fit_node(struct exec *e)
 	return true;
 }
 
+/* Whether the task may give the VM a new disk or other firmware. If not, it gives the reason. */
 static bool
-snapshot_forbids(struct sim *s, const struct task *t)
+edit_is_admitted(struct exec *e, const struct task *t)
 {
-	bool on_linux = s->model->cluster.platform == PLATFORM_LINUX;
+	struct sim *s = e->on->sim;
 
-	if (!t->vm || t->undo || !simsnapshot_exists(s, t->vm) ||
-	    !(task_gives(t, "vm.defined") || (on_linux && task_gives(t, "vm.disk"))))
-		return false;
-	return simversions_adds_disk(s, t->vm) ||
-	       (on_linux && simvalues_differ(s, t, "vm.firmware vm.tpm"));
+	if (!t->vm || t->undo)
+		return true;
+	if (s->model->cluster.platform == PLATFORM_LINUX)
+		return !(task_gives(t, "vm.defined") || task_gives(t, "vm.disk")) ||
+		       !(simversions_adds_disk(s, t->vm) ||
+			 simvalues_differ(s, t, "vm.firmware vm.tpm")) ||
+		       simfolder_admits(e, t->vm, "edit");
+	if (!task_gives(t, "vm.defined") || !simsnapshot_exists(s, t->vm) ||
+	    !simversions_adds_disk(s, t->vm))
+		return true;
+	exec_say(e, "@%s reason\thas-snapshot\t%s", e->req.nonce, t->vm->name);
+	return false;
 }
 
 int
@@ -109,10 +117,8 @@ sim_recheck(struct exec *e, const struct task *t)
 {
 	if (task_gives(t, "memory") && !vms_fit_node(e))
 		return 7;
-	if (snapshot_forbids(e->on->sim, t)) {
-		exec_say(e, "@%s reason\thas-snapshot\t%s", e->req.nonce, t->vm->name);
+	if (!edit_is_admitted(e, t))
 		return 1;
-	}
 	return simdisks_has(t) ? simdisks_check(e, t) : simvalues_check(e, t);
 }
 
@@ -123,6 +129,9 @@ sim_job_finish(struct exec *e)
 	const struct task *t = e->req.tasks[0];
 	bool starts = t->vm && task_gives(t, "ha.started");
 
+	if (t->vm && word_in("operate/insert operate/eject", t->step->id) &&
+	    !simfolder_admits(e, t->vm, "insert"))
+		return 1;
 	if (t->vm)
 		simdisks_finish(e, t);
 	if (e->job->undo) {

@@ -225,6 +225,10 @@ simvmbackup_apply(struct exec *e, const struct task *t)
 		return;
 	}
 	line_split(strcmp(t->step->name, "launch") ? text : strchr(text, '\t') + 1, &request);
+	if (!failure)
+		failure = simfolder_job_failure(s, model_vm(s->model, vm), request.field[0]);
+	if (!failure)
+		simjobs_begin(s, vm, request.field[0]);
 	str_addf(&result, "%s\t", t->action->option);
 	if (failure)
 		str_add(&result, failure);
