@@ -24,6 +24,9 @@ function status_guest_state($vm) {
 	return 'unknown', [string]$vm.State
 }
 
+# Hyper-V lists a VM whose storage is lost, but may lack its settings and its checkpoints. Those are then unknown.
+function status_is_read($guest) { $guest.Version -and ([string]$guest.VM.State -notmatch 'Critical$') }
+
 # A key protector costs a call for each VM. So outside of a placement it is read once for the node's certificates.
 function status_certificates($guest, $has) {
 	$name = 'tpm-' + $guest.VM.Id
@@ -106,13 +109,16 @@ function status_heartbeat($name, $guest) {
 
 # A backup's checkpoint should be gone within a day. Those of Hyper-V Replica stay.
 function status_checkpoints($name, $guest) {
+	$unread = @($guest.HardDrives |
+		Where-Object -FilterScript { ($_.Path -match '\.avhdx?$') -and ($_.Bytes -eq $null) })
+	$changes = $(if ($unread) { '-' } else { $guest.Changes })
 	foreach ($one in $guest.Checkpoints) {
 		$days = ([DateTime]::Now - $one.CreationTime).TotalDays
 		$limit = @{ Realized = 3; Recovery = 1 }[($one.VirtualSystemType -replace '.*:Snapshot:')]
 		if (($limit -eq 3) -and (checkpoint_is_ours $one.ElementName)) {
 			$taken = [long]((epoch_ms $one.CreationTime) / 1000)
 			$label = $one.ElementName -replace '^bascule:? ?'
-			row 'checkpoint' $name 'ready' $taken $guest.Changes '-' '-' '-' $label
+			row 'checkpoint' $name 'ready' $taken $changes '-' '-' '-' $label
 		} elseif ($limit -and ($days -gt $limit)) {
 			row 'local' 'snapshot' $name $one.ElementName $one.CreationTime.ToString('s').Substring(0, 10)
 		} elseif ($limit -eq 1) {
@@ -120,7 +126,7 @@ function status_checkpoints($name, $guest) {
 			row 'held' $name
 		}
 	}
-	if ($guest.Changes -and -not $guest.Checkpoints -and -not (guest_work $guest.VM)) {
+	if ($guest.Changes -and -not $guest.Checkpoints -and (status_is_read $guest) -and -not (guest_work $guest.VM)) {
 		row 'remark' 'unmerged' $name
 	}
 }
@@ -201,9 +207,13 @@ function status_guests($guests, $roles, $volumes) {
 		if ($names[$id]) {
 			$name = $names[$id]
 			status_needs $name $guest $roles[$name].Disks $volumes $has
-			status_size $name $guest
-			status_devices $name $guest
-			row 'version' $name $guest.Version.Split('.')[0]
+			if ($guest.Version) {
+				status_size $name $guest
+				status_devices $name $guest
+				row 'version' $name $guest.Version.Split('.')[0]
+			} else {
+				row 'unchecked' 'files'
+			}
 		} elseif ($roles[$name] -and $roles[$name].Id) {
 			$name = $guest.VM.Name + '-' + $id.Substring(0, 8)
 		}
