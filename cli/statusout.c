@@ -226,7 +226,7 @@ lists_put(json_t *o, const struct status *s, const char *name)
 		if (!name || !strcmp(name, (*n)->node->name))
 			node_put(item_add(o, "nodes"), *n);
 	vec_each(v, &s->vms)
-		if (!name || !strcmp(name, v->name))
+		if (!name || !strcmp(name, v->name) || (!v->vm && !strcmp(name, v->id)))
 			vm_put(item_add(o, "vms"), v);
 	vec_each(p, &s->spaces)
 		space_put(item_add(o, "spaces"), p);

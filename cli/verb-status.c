@@ -69,7 +69,7 @@ pages_add(struct str *out, struct workspace *ws, const struct status *st, const 
 	if (status_member(st, name))
 		statuspage_node_add(&page, status_member(st, name));
 	vec_each(v, &st->vms)
-		if (!strcmp(v->name, name)) {
+		if (!strcmp(v->name, name) || (!v->vm && !strcmp(v->id, name))) {
 			str_add(out, out->len ? "\n" : "");
 			statuspage_vm_add(&page, v);
 			if (v->vm)

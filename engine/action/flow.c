@@ -70,8 +70,8 @@ name_due(const struct operation *op)
 	if (op->type->typed)
 		return is_settled(op, name) ? NULL : name;
 	vec_each(e, &op->effects)
-		if (effect_needs_name(e) && !is_settled(op, e->name))
-			return e->name;
+		if (effect_needs_name(e) && !is_settled(op, effect_typed_name(e)))
+			return effect_typed_name(e);
 	return NULL;
 }
 

@@ -268,8 +268,9 @@ name_due(const struct update *u)
 		    !dialogue_was_typed(&u->dialogue, n->node->name))
 			return n->node->name;
 		vec_each(e, &n->moves)
-			if (effect_needs_name(e) && !dialogue_was_typed(&u->dialogue, e->name))
-				return e->name;
+			if (effect_needs_name(e) &&
+			    !dialogue_was_typed(&u->dialogue, effect_typed_name(e)))
+				return effect_typed_name(e);
 	}
 	return NULL;
 }

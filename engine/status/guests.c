@@ -19,6 +19,35 @@ vm_add(struct status *s, const struct vm *vm, const char *id)
 
 /* ---- the cluster's view ---- */
 
+static bool
+name_fits(const struct model *m, const char *name, const char *id)
+{
+	struct vm named = { 0 };
+	char own[PATH_SIZE];
+
+	str_put(named.name, sizeof named.name, name);
+	action_vm_id(m, &named, own);
+	return *name && !strcmp(name, named.name) && !strcmp(own, id) && !model_vm(m, name);
+}
+
+/* The name that a VM had in its section. Its id has only a checksum of an unusual one, which is
+ * then known from the record of that section. */
+static const char *
+unlisted_name(const struct reading *r, const char *id)
+{
+	const struct model *m = r->s->model;
+	const struct step_row *row;
+
+	if (m->cluster.adopted || !str_starts(id, "vm-"))
+		return id;
+	rows_each(row, r, "settings")
+		for (size_t i = 2; row_is(row, 0, id) && i < row->n; i++)
+			if (str_starts(row->field[i], "name=") &&
+			    name_fits(m, row->field[i] + strlen("name="), id))
+				return arena_strdup(r->s->arena, row->field[i] + strlen("name="));
+	return name_fits(m, id + strlen("vm-"), id) ? id + strlen("vm-") : id;
+}
+
 static void
 resource_read(const struct reading *r, const struct step_row *row)
 {
@@ -27,6 +56,8 @@ resource_read(const struct reading *r, const struct step_row *row)
 
 	if (!v)
 		v = vm_add(r->s, action_vm_find(r->s->model, id), id);
+	if (!v->vm)
+		v->name = unlisted_name(r, v->id);
 	v->control = CONTROL_MANAGED;
 	v->state = (enum guest_state)row_choice(row, 1, guest_state_ids);
 	v->node = row_text(r, row, 2);

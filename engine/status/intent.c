@@ -183,8 +183,14 @@ unfinished_report(struct status *s, const struct intent *i)
 	struct status_vm *v = status_vm(s, i->key);
 	CLEAN_STR text = STR_INIT(2 * PATH_SIZE);
 
-	str_addf(&text, _("'bascule %s' is unfinished. Run it again to finish it, or with "
-			  "--abandon to give it up."), i->command);
+	/* The job's node, or else its receipt on the LUN, would show that it has done its work. */
+	if (*i->token && !i->job_done && !*i->job_node &&
+	    (!status_vm_is_observed(s, NULL) || !status_files_are_read(s)))
+		str_addf(&text, _("'bascule %s' is unfinished. How far it has come is unknown "
+				  "until all nodes answer and can read their LUNs."), i->command);
+	else
+		str_addf(&text, _("'bascule %s' is unfinished. Run it again to finish it, or with "
+				  "--abandon to give it up."), i->command);
 	if (intent_job_runs(i))
 		str_addf(&text, _(" Its job still runs on %s."), i->job_node);
 	else if (*i->leftovers)

@@ -35,9 +35,11 @@ status_job_is(const struct status_vm *v, const char *kinds)
 bool
 status_vm_is_observed(const struct status *s, const struct status_vm *v)
 {
-	const struct status_node *host = status_is_active(v) ? status_member(s, v->node) : NULL;
+	const struct status_node *host = NULL;
 	struct status_node **n;
 
+	if (v && status_is_active(v))
+		host = status_member(s, v->node);
 	vec_each(n, &s->members)
 		if (!(*n)->answers && (host ? *n == host : (*n)->joined) &&
 		    ((*n)->state != MEMBER_OFFLINE || !s->quorate))

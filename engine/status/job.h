@@ -18,7 +18,7 @@ void status_order_add(struct str *out, const struct status *s, const struct stat
 
 /* Whether every node that could run the VM, or a job on its files, has answered. Otherwise a state
  * that looks abandoned may be in use, and gets the sentence of status_unobserved_text() in place
- * of a remedy that changes data. */
+ * of a remedy that changes data. Without a VM, all nodes count. */
 bool status_vm_is_observed(const struct status *s, const struct status_vm *v);
 const char *status_unobserved_text(void);
 

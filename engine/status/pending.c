@@ -108,6 +108,12 @@ pending_note(struct status *s, struct status_vm *v)
 						"'bascule remove FILE %s' removes the VM."),
 					      v->applied->name, v->applied->name,
 					      v->applied->name));
+	else if (!v->vm && strcmp(v->name, v->id) != 0)
+		status_remark(s, arena_printf(s->arena,
+					      _("%s has no section in the cluster file, and no node "
+						"has reported a record of it. Take the section "
+						"from an earlier cluster file, or write it by "
+						"hand."), v->name));
 }
 
 /* As a clone is at first. Hyper-V reports no link, but applies the key at once. */

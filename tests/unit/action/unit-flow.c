@@ -13,7 +13,8 @@
 #define SHARED_GUEST "hv-1 guest scratch running 64 yes;"
 #define LOCAL_GUEST "hv-1 guest dc running 64 no;"
 #define OVERLAY \
-	"* boots vm-seven vda /a; hv-1 writes vm-seven vda /b; hv-1 backing vm-seven vda /a;"
+	"* boots vm-seven vda /a; hv-1 writes vm-seven vda /b; hv-1 backing vm-seven vda /a;" \
+	"* file /a /a; hv-1 file /b /b;"
 #define NO_START "hv-1 checkpoint vm-seven ready; hv-1 refuses vm-seven start lost-overlay /a;"
 #define STOPPING "hv-1 stopping seven; hv-2 order stop vm-seven 5 a;"
 #define RESTORING "hv-1 intent vm-seven 1 open - - - - stopped desk - - 0 0 restore;"
@@ -62,6 +63,9 @@ static const struct script scripts[] = {
 	  .code = 7, .says = "reserved for 'bascule clone'" },
 	/* a guest that differs from its definition */
 	{ "stop seven", OVERLAY, .code = 7, .says = "outdated /a*Merge them on hv-1: virsh" },
+	{ "restart seven", OVERLAY "* drop file", .code = 7, .says = "cannot be read on hv-1" },
+	{ "snapshot seven --list", "* unchecked files /vm", .code = 7, .says = "could not look" },
+	{ "snapshot seven --list", "* lun vm @ unmounted", .code = 7, .says = "could not look" },
 	{ "stop seven --force", OVERLAY, .after = OFF, .ran = "stop", .says = "Note: *writes" },
 	{ "start seven", OFF "* boots vm-seven vda /a; * overlay /a /b 0 intact", .code = 7,
 	  .says = "qemu-img commit" },

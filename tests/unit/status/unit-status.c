@@ -81,6 +81,12 @@ test_deleted_section(void **state)
 	troubles(BACKED_UP "* backup vm-db 5 0 2", "7 backup:vm-db");
 	troubles(BACKED_UP, "7 backup:vm-db");
 	troubles(BACKED_UP "* settings vm-db applied name=db lun=vm backup=no", "0");
+	troubles(BACKED_UP "* unchecked files /vm", "7");
+	says(BACKED_UP, "\ndb shut off");
+	says(BACKED_UP, "db has no section in the cluster file, and no node has reported");
+	says("* vm vm-x3846131354 stopped; * settings vm-x3846131354 applied name=a.b lun=vm",
+	     "\na.b shut off");
+	says("* vm vm-db stopped; * settings vm-db applied name=seven lun=vm", "\ndb shut off");
 }
 
 static void
@@ -562,6 +568,7 @@ test_outdated_disk(void **state)
 }
 
 #define UNREAD "* drop file; * unchecked files /vm;"
+#define RESTORE_CUT_OFF "* intent vm-seven 1 open - a1 b2 - - - - - 0 0 restore;"
 #define HV1_SILENT "hv-1 unreached silent x;"
 #define HV3_SILENT "hv-3 unreached silent x;"
 
@@ -582,6 +589,9 @@ test_unknown_files(void **state)
 	says("* checkpoint vm-seven unfinished;" HV3_SILENT, "--delete");
 	says("* checkpoint vm-seven unfinished;" HV1_SILENT, "snapshot. A node that does not");
 	says(STOPPED "* unfinished vm-seven 1;" HV3_SILENT, "unfinished. A node that does not");
+	says(RESTORE_CUT_OFF, "--abandon");
+	says(RESTORE_CUT_OFF UNREAD, "'bascule restore' is unfinished. How far");
+	says(RESTORE_CUT_OFF HV3_SILENT, "!--abandon");
 	says("* leftover vm-seven /vm/a.part -;", "Delete it");
 	says("* leftover vm-seven /vm/a.part -;" HV1_SILENT, "!Delete it");
 }
