@@ -84,7 +84,9 @@ line_check_bytes(struct scan *s, const char *text, size_t n)
 			return false;
 		}
 		if ((c < ' ' && c != '\t') || (c >= 0x7f && c < 0xa0)) {
-			notes_add(&s->notes, s->line, _("Remove it."),
+			notes_add(&s->notes, s->line,
+				  c == '\r' ? _("Save it with LF or CRLF line endings.")
+					    : _("Remove it."),
 				  _("this line contains a control character (%02X)"), c);
 			return false;
 		}
@@ -113,7 +115,7 @@ section_is_new(struct scan *s)
 	int before;
 
 	if (s->sections.n == INI_SECTIONS_MAX) {
-		notes_add(&s->notes, s->first, _("Split the file or remove unused sections."),
+		notes_add(&s->notes, s->first, _("Remove unused sections."),
 			  _("more than %d sections in one file"), INI_SECTIONS_MAX);
 		vec_push(&s->sections, ((struct seen){ 0, s->first }));
 	}
@@ -360,6 +362,12 @@ ini_refuse(const char *text, size_t n, struct err *err)
 		return E_INPUT;
 	}
 	return text_refuse_utf16(text, n, err);
+}
+
+bool
+ini_is_duplicate(const struct err *err)
+{
+	return !strcmp(err->hint, _("Keep one of the two."));
 }
 
 int

@@ -43,6 +43,8 @@ int ini_read(const char *path, const struct ini_sink *sink, note_fn note, void *
 /* What no line of can be read: text in another encoding, or too much of it. 0, or E_INPUT with the way
  * out. */
 int ini_refuse(const char *text, size_t n, struct err *err);
+/* The error is about a section or key that is there twice, and not about an unreadable line. */
+bool ini_is_duplicate(const struct err *err);
 /* The same as ini_read() for text in memory. */
 int ini_scan(const char *text, size_t n, const struct ini_sink *sink, note_fn note, void *ctx);
 /* Corrects the case of a key in place, or of the section's first word if key is NULL. */

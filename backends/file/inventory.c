@@ -18,6 +18,7 @@ enum { MISTAKES_MAX = 200 };
 struct inventory_mistake {
 	int line;
 	struct err err;
+	size_t repeats; /* further lines that cannot be read for the same cause */
 };
 
 struct reading {
@@ -30,6 +31,7 @@ struct reading {
 	size_t first;    /* of the section's mentions */
 	bool unquote;    /* values are read without the quotes around them */
 	int quoted;      /* the first line that has such quotes; 0 = none */
+	bool unreadable; /* a line could not be read */
 };
 
 static void
@@ -40,7 +42,27 @@ reading_note(void *ctx, int line, const struct err *err)
 	if (r->mistakes.n == MISTAKES_MAX)
 		r->left_out++;
 	else
-		vec_push(&r->mistakes, ((struct inventory_mistake){ line, *err }));
+		vec_push(&r->mistakes, ((struct inventory_mistake){ line, *err, 0 }));
+}
+
+/* What such a line was meant to say is unknown, so nothing after it is reported as missing. */
+static void
+unreadable_note(void *ctx, int line, const struct err *err)
+{
+	struct reading *r = ctx;
+	struct inventory_mistake *one;
+
+	if (ini_is_duplicate(err)) {
+		reading_note(r, line, err);
+		return;
+	}
+	r->unreadable = true;
+	vec_each(one, &r->mistakes)
+		if (!strcmp(one->err.what, err->what) && !strcmp(one->err.hint, err->hint)) {
+			one->repeats++;
+			return;
+		}
+	reading_note(r, line, err);
 }
 
 static void *
@@ -91,7 +113,7 @@ reading_close(struct reading *r)
 {
 	struct err err = { 0 };
 
-	for (size_t i = 0; r->line && i < nfields; i++) {
+	for (size_t i = 0; r->line && !r->unreadable && i < nfields; i++) {
 		const struct field *f = &fields[i];
 
 		if (f->section != r->section || f->title || reading_mentioned(r, f->key) ||
@@ -227,8 +249,7 @@ entry_join(const struct ini_entry *e, struct str *out)
 	return 0;
 }
 
-/* An indented line that is a setting of its own: its number, and what to tell; 0 = there is none. */
-static int
+int
 entry_stray(const struct ini_entry *e, struct err *err)
 {
 	CLEAN_STR value = STR_INIT(INI_VALUE_MAX);
@@ -241,7 +262,7 @@ entry_stray(const struct ini_entry *e, struct err *err)
 	return line;
 }
 
-static int
+int
 entry_apply(struct model *m, enum section s, void *object, const struct ini_entry *e,
 	    struct err *err)
 {
@@ -282,7 +303,7 @@ reading_entry(struct reading *r, const struct ini_entry *e)
 	}
 	stray = entry_stray(e, &err);
 	if (stray)
-		reading_note(r, stray, &err);
+		unreadable_note(r, stray, &err);
 }
 
 static void
@@ -322,7 +343,7 @@ check_cluster_section(struct reading *r)
 {
 	struct err err = { 0 };
 
-	if (model_line(r->m, SECTION_CLUSTER, "", ""))
+	if (r->unreadable || model_line(r->m, SECTION_CLUSTER, "", ""))
 		return;
 	CLEANUP(freep) char *example = paths_example();
 	err_set(&err, E_INPUT, _("the section [cluster] is missing"));
@@ -393,38 +414,66 @@ reading_scan(struct reading *r, const char *text, size_t n)
 {
 	static const struct ini_sink sink = { reading_section, reading_key };
 
-	cluster_scan(text, n, &sink, reading_note, r);
+	cluster_scan(text, n, &sink, unreadable_note, r);
 	reading_close(r);
 	platform_defaults(r->m);
 	check_cluster_section(r);
 	r->first = r->mistakes.n;
-	if (!r->refused)
+	if (!r->refused && !r->unreadable)
 		model_validate(r->m, whole_note, r);
 	reading_blame_kind(r);
 }
 
-/* One error replaces all those that go away when the quotes around values are removed. */
+static size_t
+mistakes_count(const struct reading *r)
+{
+	const struct inventory_mistake *one;
+	size_t count = r->left_out;
+
+	vec_each(one, &r->mistakes)
+		count += 1 + one->repeats;
+	return count;
+}
+
+/* Reads another spelling of the file. If that has at least `fewer` errors less, `cause` replaces
+ * all those that go away. */
 static void
-reading_blame_quotes(struct reading *r, const char *text, size_t n)
+reading_blame(struct reading *r, const char *text, size_t n, bool unquote, size_t fewer,
+	      const struct inventory_mistake *cause)
 {
 	struct model m;
-	struct reading bare = { .m = &m, .unquote = true };
+	struct reading other = { .m = &m, .unquote = unquote };
 	const struct inventory_mistake *one;
-	struct err err = { 0 };
 
 	model_init(&m);
-	reading_scan(&bare, text, n);
-	if (bare.mistakes.n + bare.left_out < r->mistakes.n + r->left_out) {
+	reading_scan(&other, text, n);
+	if (mistakes_count(&other) + fewer <= mistakes_count(r)) {
 		vec_free(&r->mistakes);
-		r->left_out = bare.left_out;
-		err_set(&err, E_INPUT, _("values are written without quotes"));
-		err_hint(&err, _("Remove the quotes, here and in the lines below."));
-		reading_note(r, r->quoted, &err);
-		vec_each(one, &bare.mistakes)
-			reading_note(r, one->line, &one->err);
+		r->left_out = other.left_out;
+		vec_push(&r->mistakes, *cause);
+		vec_each(one, &other.mistakes)
+			vec_push(&r->mistakes, *one);
 	}
-	vec_free(&bare.mistakes);
+	vec_free(&other.mistakes);
 	model_done(&m);
+}
+
+static void
+reading_blame_spelling(struct reading *r, const char *text, size_t n)
+{
+	CLEAN_STR flush = STR_INIT(INI_FILE_MAX);
+	struct inventory_mistake cause = { .line = spelling_unindent(&flush, text, n) };
+
+	err_set(&cause.err, E_INPUT, _("settings and section headers are indented"));
+	err_hint(&cause.err, _("Remove the indentation, here and in the lines below: an indented "
+			       "line continues the value above it."));
+	if (cause.line)
+		reading_blame(r, str_text(&flush), flush.len, false, 2, &cause);
+	cause.line = r->quoted;
+	err_set(&cause.err, E_INPUT, _("values are written without quotes"));
+	err_hint(&cause.err, _("Remove the quotes, here and in the lines below."));
+	if (cause.line)
+		reading_blame(r, text, n, true, 1, &cause);
 }
 
 static int
@@ -434,9 +483,18 @@ reading_finish(struct reading *r, note_fn note, void *ctx)
 	int result;
 
 	mistakes_sort(r);
-	vec_each(one, &r->mistakes)
+	vec_each(one, &r->mistakes) {
+		struct err err = one->err;
+
+		if (one->repeats) {
+			err_set(&err, E_INPUT, P_("%s (and %zu more such line)",
+						  "%s (and %zu more such lines)", one->repeats),
+				one->err.what, one->repeats);
+			err_hint(&err, "%s", one->err.hint);
+		}
 		if (note)
-			note(ctx, one->line, &one->err);
+			note(ctx, one->line, &err);
+	}
 	if (r->left_out && note) {
 		struct err err = { 0 };
 
@@ -473,17 +531,21 @@ inventory_scan(struct model *m, const char *text, size_t n, note_fn note, void *
 			note(ctx, 0, &err);
 		return E_INPUT;
 	}
+	if (spelling_refuse_line_ends(text, n, &err)) {
+		reading_note(&r, 1, &err);
+		return reading_finish(&r, note, ctx);
+	}
 	int excess = excess_section_line(text, n);
 
 	if (excess) {
 		err_set(&err, E_INPUT, _("more than %d sections in one file"), INI_SECTIONS_MAX);
-		err_hint(&err, _("Split the file or remove unused sections."));
+		err_hint(&err, _("Remove unused sections."));
 		reading_note(&r, excess, &err);
 		return reading_finish(&r, note, ctx);
 	}
 	reading_scan(&r, text, n);
-	if (r.mistakes.n && r.quoted)
-		reading_blame_quotes(&r, text, n);
+	if (r.mistakes.n)
+		reading_blame_spelling(&r, text, n);
 	model_warn(m);
 	return reading_finish(&r, note, ctx);
 }
@@ -502,79 +564,4 @@ inventory_read(struct model *m, const char *path, note_fn note, void *ctx)
 	}
 	model_set_source(m, str_text(&text), text.len);
 	return inventory_scan(m, str_text(&text), text.len, note, ctx);
-}
-
-/* ---- the lab's overlay ---------------------------------------------------------------- */
-
-struct overlay {
-	struct model *m;
-	const char *path;
-	struct node *node; /* NULL = not in the model */
-	struct err err;    /* the first mistake */
-};
-
-static void
-overlay_note(void *ctx, int line, const struct err *err)
-{
-	struct overlay *o = ctx;
-
-	if (o->err.code)
-		return;
-	o->err = *err;
-	if (line)
-		err_prefix(&o->err, "%s:%d", o->path, line);
-}
-
-static bool
-overlay_section(void *ctx, const char *word, const char *name, int line)
-{
-	struct overlay *o = ctx;
-	struct err err = { 0 };
-
-	o->node = model_node(o->m, name);
-	if (strcmp(word, "node") == 0)
-		return o->node != NULL;
-	err_set(&err, E_INPUT, _("section '%s' is not allowed in an overlay"), word);
-	err_hint(&err, _("Write [node NAME]."));
-	overlay_note(o, line, &err);
-	return false;
-}
-
-static void
-overlay_key(void *ctx, const struct ini_entry *e)
-{
-	struct overlay *o = ctx;
-	struct err err = { 0 };
-	int line = e->line;
-
-	if (!str_starts(e->key, "ssh.")) {
-		err_set(&err, E_INPUT, _("an overlay cannot change '%s'"), e->key);
-		err_hint(&err,
-			 _("An overlay contains only ssh settings. Put the others in the cluster file."));
-		overlay_note(o, line, &err);
-	} else if (entry_apply(o->m, SECTION_NODE, o->node, e, &err) ||
-		   (line = entry_stray(e, &err))) {
-		overlay_note(o, line, &err);
-	}
-}
-
-int
-inventory_overlay(struct model *m, const char *path, struct err *err)
-{
-	static const struct ini_sink sink = { overlay_section, overlay_key };
-	struct model fresh;
-	struct overlay o = { .m = &fresh, .path = path };
-
-	model_copy(&fresh, m);
-	ini_read(path, &sink, overlay_note, &o);
-	if (o.err.code) {
-		model_done(&fresh);
-		if (err)
-			*err = o.err;
-		return o.err.code;
-	}
-	model_done(m);
-	*m = fresh;
-	m->overlaid = true;
-	return 0;
 }

@@ -35,5 +35,10 @@ int cluster_scan(const char *text, size_t n, const struct ini_sink *sink, note_f
 /* The value of an entry as one line of text. Returns 0, or the indented line that looks like a setting
  * of its own: what stands above it is the value. */
 int entry_join(const struct ini_entry *e, struct str *out);
+/* The line of an indented setting within the entry's value, with its error; 0 if there is none. */
+int entry_stray(const struct ini_entry *e, struct err *err);
+/* Sets the entry's key in this object of the model. 0, or E_INPUT. */
+int entry_apply(struct model *m, enum section s, void *object, const struct ini_entry *e,
+		struct err *err);
 
 #endif

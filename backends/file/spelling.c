@@ -6,6 +6,8 @@
 
 #include "base/nls.h"
 #include "base/text.h"
+#include "engine/model/fieldguide.h"
+#include "engine/model/notation.h"
 #include "engine/model/setting.h"
 #include "engine/model/warnings.h"
 
@@ -54,6 +56,38 @@ spelling_unquote(const char *value)
 	return xstrndup(value + 1, n - 2);
 }
 
+int
+spelling_refuse_line_ends(const char *text, size_t n, struct err *err)
+{
+	if (n < 2 || !memchr(text, '\r', n - 1) || memchr(text, '\n', n - 1))
+		return 0;
+	return setting_reject(err, _("Save it with LF or CRLF line endings."),
+			      _("the lines of this file end with CR alone"));
+}
+
+int
+spelling_unindent(struct str *out, const char *text, size_t n)
+{
+	CLEAN_STR plain = STR_INIT(2 * INI_FILE_MAX);
+	int line = 0, first = 0;
+
+	text_compose(&plain, text, n);
+	for (const char *at = str_text(&plain); *at;) {
+		size_t blanks = strspn(at, " \t"), length = strcspn(at, "\n");
+		bool stands_alone = memchr("[#;", at[blanks], 3) || memchr(at, '=', length);
+
+		line++;
+		if (!stands_alone)
+			blanks = 0;
+		if (blanks && !first)
+			first = line;
+		length += at[length] == '\n';
+		str_addn(out, at + blanks, length - blanks);
+		at += length;
+	}
+	return first;
+}
+
 static bool
 has_comment(const char *value)
 {
@@ -94,7 +128,15 @@ spelling_warn(struct model *m, const struct field *f, const struct ini_entry *e)
 	bool is_text = f->type == FIELD_TEXT || f->type == FIELD_NAME || f->type == FIELD_PATH;
 
 	entry_join(e, &value);
-	if (f->type == FIELD_SIZE)
+	bool is_path = f->type == FIELD_PATH ||
+		       field_among(f, "vm.disks quorum.share backup.repository");
+	unsigned odd = is_path ? notation_odd_character(str_text(&value)) : 0;
+
+	if (odd)
+		notes_add(&notes, e->line, _("If it came with copied text, type the path by hand."),
+			  _("%s: the path has the character U+%04X, which is invisible or looks like '-'"),
+			  e->key, odd);
+	else if (f->type == FIELD_SIZE)
 		bare_size_warn(&notes, e, str_text(&value));
 	else if (is_text && has_comment(str_text(&value)))
 		notes_add(&notes, e->line, _("Put comments on lines of their own."),

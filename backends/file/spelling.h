@@ -10,5 +10,10 @@ char *spelling_unquote(const char *value);
 void spelling_blame_comment(const char *value, struct err *err);
 /* Adds a warning to the model if an accepted value was probably meant otherwise. */
 void spelling_warn(struct model *m, const struct field *f, const struct ini_entry *e);
+/* 0, or E_INPUT if all lines end with CR alone. */
+int spelling_refuse_line_ends(const char *text, size_t n, struct err *err);
+/* Copies the text without the indentation of its settings, headers and comments. Returns the first
+ * such line, or 0. */
+int spelling_unindent(struct str *out, const char *text, size_t n);
 
 #endif

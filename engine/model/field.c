@@ -254,7 +254,8 @@ const struct field fields[] = {
 	  FIELD_IQN, MEMBER(target, iqns), .required = true, .unless_attached = true,
 	  .list = PORTALS_MAX },
 	{ SECTION_TARGET, "portal", N_("Portal"),
-	  N_("The IP addresses that initiators connect to: up to eight, separated by spaces."),
+	  N_("The IP addresses that initiators connect to: up to eight, separated by spaces. "
+	     "Several give multipath: the LUNs survive the loss of one path."),
 	  FIELD_ADDR, MEMBER(target, portals), .required = true, .unless_attached = true,
 	  .list = PORTALS_MAX },
 	{ SECTION_TARGET, "port", N_("Port"), N_("The portal's TCP port."),

@@ -3,6 +3,7 @@
 
 #include "base/nls.h"
 #include "engine/model/field.h"
+#include "engine/model/notation.h"
 #include "engine/model/setting.h"
 
 static struct items *
@@ -84,13 +85,14 @@ item_check(const struct field *f, const char *name, const char *text, struct err
 int
 field_item_set(const struct field *f, void *object, const char *name, const char *text, struct err *err)
 {
-	CLEAN_STR bare = STR_INIT(4096);
+	CLEAN_STR given = STR_INIT(4096), bare = STR_INIT(4096);
 	struct items *all = items_of(f, object);
 	size_t i;
 
 	if (f->type == FIELD_NICS)
 		return field_set_nic(object, name, text, err);
-	trimmed_add(&bare, text, strlen(text));
+	trimmed_add(&given, text, strlen(text));
+	notation_add(&bare, f, str_text(&given), false);
 	if (item_check(f, name, str_text(&bare), err))
 		return E_INPUT;
 	i = items_index(all, name);

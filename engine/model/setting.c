@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "engine/model/address.h"
 #include "engine/model/field.h"
+#include "engine/model/notation.h"
 #include "engine/model/setting.h"
 #include "engine/model/target.h"
 
@@ -325,7 +326,7 @@ put_size(const struct field *f, void *at, const char *text, struct err *err)
 
 	if (!size_parse(text, &bytes))
 		return setting_reject(err,
-				      _("Write a whole number and a unit: 64 MiB, 4 GiB, 2 TiB."),
+				      _("Write a number and a binary unit: 64 MiB, 1.5 GiB, 2 TiB."),
 				      _("'%.80s' is not a size"), text);
 	if (bytes < f->min || (f->max && bytes > f->max)) {
 		CLEAN_STR range = STR_INIT(64);
@@ -553,7 +554,7 @@ field_put(const struct field *f, struct model *m, void *object, const char *text
 int
 field_set(const struct field *f, struct model *m, void *object, const char *text, struct err *err)
 {
-	CLEAN_STR bare = STR_INIT(SETTING_MAX);
+	CLEAN_STR bare = STR_INIT(SETTING_MAX), usual = STR_INIT(SETTING_MAX);
 	size_t n;
 
 	if (setting_check_text(text, f->prefix != NULL, err))
@@ -567,5 +568,6 @@ field_set(const struct field *f, struct model *m, void *object, const char *text
 	str_addn(&bare, text, n);
 	if (bare.cut)
 		return setting_too_long(err, text, SETTING_MAX);
-	return field_put(f, m, object, str_text(&bare), err);
+	notation_add(&usual, f, str_text(&bare), false);
+	return field_put(f, m, object, str_text(&usual), err);
 }

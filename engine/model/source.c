@@ -9,6 +9,8 @@
 #include "base/nls.h"
 #include "base/paths.h"
 #include "base/sha256.h"
+#include "engine/model/hyperv.h"
+#include "engine/model/notation.h"
 #include "engine/model/setting.h"
 #include "engine/model/upload.h"
 
@@ -68,15 +70,22 @@ void
 source_warn(const struct model *m, const struct vm *vm, struct notes *notes)
 {
 	static const char *const keys[] = { "image", "export", "install", "cloud_init" };
+	bool on_linux = m->cluster.platform == PLATFORM_LINUX;
 
-	for (size_t i = 0; m->cluster.platform == PLATFORM_LINUX && i < 4; i++) {
+	/* On Hyper-V, a wrong export or install is an error, which hyperv.c finds. */
+	for (size_t i = 0; i < (on_linux ? 4 : 1); i++) {
 		const char *path = upload_source(vm, i);
 		int line = model_line(m, SECTION_VM, vm->name, keys[i]);
 
 		if (matches(path, "?(" UPLOAD_PREFIX ")@(http|https|ftp)://*"))
 			notes_add(notes, line, _("Download it, and write admin:PATH."),
 				  _("%s names a URL, which bascule does not fetch"), keys[i]);
-		else if (*path && *path != '/' && !upload_is_named(path) && strcmp(path, "done"))
+		else if (!*path || upload_is_named(path) || (vm->line && notation_odd_character(path)))
+			continue; /* the reader of the file has named such a character */
+		else if (!on_linux && !hyperv_is_path(path))
+			notes_add(notes, line, _("Include the drive, as in C:\\vm."),
+				  _("'%s' is not an absolute path"), path);
+		else if (on_linux && *path != '/' && strcmp(path, "done"))
 			notes_add(notes, line, _("Begin with '/' for a file on a node, or with "
 						 "'admin:' for one on this computer."),
 				  _("'%s' is not an absolute path"), path);

@@ -6,13 +6,14 @@
 #include "base/nls.h"
 #include "base/text.h"
 #include "engine/model/fieldguide.h"
+#include "engine/model/notation.h"
 #include "engine/model/setting.h"
 
 enum { TYPED_MAX = 64 * 1024, BARE_SIZE_MIN_BYTES = 1 << 20, LIKELY_GIB_MAX = 512 };
 
-/* "8 GB" and "8 Go" are how NAS and BIOS screens write 8 GiB. Other text is passed on. */
+/* A small number without a unit is refused. Text that is no size is passed on. */
 static int
-size_complete(const char *text, struct str *out, struct err *err)
+size_complete(const struct field *f, const char *text, struct str *out, struct err *err)
 {
 	CLEANUP(freep) char *size = xstrdup(text + strspn(text, " "));
 	size_t n = strlen(size);
@@ -28,20 +29,13 @@ size_complete(const char *text, struct str *out, struct err *err)
 			err_hint(err, _("Add a unit, such as 64 MiB or 4 GiB."));
 		return E_INPUT;
 	}
-	bool is_short = n > 2 && strchr("MGT", size[n - 2]) && strchr("Bo", size[n - 1]);
-
-	if (is_short)
-		size[n - 1] = '\0';
-	if (is_short && size_parse(size, &bytes))
-		size_print(bytes, out);
-	else
-		str_add(out, text);
+	notation_add(out, f, size, true);
 	return 0;
 }
 
 /* Lines of "NAME = SIZE" or "NAME = PATH". */
 static int
-disks_complete(const char *text, struct str *out, struct err *err)
+disks_complete(const struct field *f, const char *text, struct str *out, struct err *err)
 {
 	CLEANUP(freep) char *copy = xstrdup(text);
 
@@ -49,7 +43,7 @@ disks_complete(const char *text, struct str *out, struct err *err)
 		size_t name = strcspn(line, "=") + (strchr(line, '=') != NULL);
 
 		str_addn(out, line, name);
-		if (size_complete(line + name, out, err))
+		if (size_complete(f, line + name, out, err))
 			return E_INPUT;
 		str_add(out, rest ? "\n" : "");
 	}
@@ -65,10 +59,10 @@ text_complete(const struct field *f, const char *typed, struct str *out, struct 
 	text_compose(&plain, typed, strlen(typed));
 	const char *text = str_text(&plain);
 
-	if (f->type == FIELD_SIZE)
-		return size_complete(text, out, err);
+	if (f->type == FIELD_SIZE || field_among(f, "vm.disk_limit"))
+		return size_complete(f, text, out, err);
 	if (field_among(f, "vm.disks"))
-		return disks_complete(text, out, err);
+		return disks_complete(f, text, out, err);
 	str_add(out, text);
 	return 0;
 }

@@ -290,11 +290,8 @@ test_all_at_once(void **state)
 			 E_INPUT);
 	assert_string_equal(str_text(&said),
 			    "1: 'key' comes before the first section\n"
-			    "2: 'name' is missing in this section\n"
 			    "3: unknown setting 'nam' in section [cluster]\n"
 			    "4: address: '1.2.3' is not an address\n"
-			    "5: 'target' is missing in this section\n"
-			    "5: 'size' is missing in this section\n"
 			    "6: this line is not a section header, a setting or a comment\n"
 			    "7: number: 'x' is not a number\n"
 			    "8: this indented line continues the value of 'number'\n"
@@ -381,9 +378,9 @@ test_many_mistakes(void **state)
 
 	(void)state;
 	for (int i = 0; i < 1000; i++)
-		str_add(&text, "nonsense\n");
+		str_addf(&text, "key%d = 1\n", i);
 	assert_int_equal(scan(&m, str_text(&text)), E_INPUT);
-	assert_true(str_ends(str_text(&said), "0: 801 more errors are not listed\n"));
+	assert_true(str_ends(str_text(&said), "0: 800 more errors are not listed\n"));
 	model_done(&m);
 }
 

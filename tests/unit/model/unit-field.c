@@ -73,9 +73,22 @@ test_sizes(void **state)
 	check_set("lun.size", "1048576", 0, "1 MiB");
 	check_set("lun.size", "1536 KiB", 0, "1536 KiB");
 	check_set("lun.size", "4 GB", E_INPUT, "'4 GB' is not a size");
-	check_set("lun.size", "4 gib", E_INPUT, "'4 gib' is not a size");
+	check_set("lun.size", "4 gib", 0, "4 GiB");
+	check_set("lun.size", "100g", 0, "100 GiB");
 	check_set("lun.size", "-4 GiB", E_INPUT, "'-4 GiB' is not a size");
-	check_set("lun.size", "4.5 GiB", E_INPUT, "'4.5 GiB' is not a size");
+	check_set("lun.size", "4.5 GiB", 0, "4608 MiB");
+	check_set("lun.size", "0,5Gio", 0, "512 MiB");
+	check_set("lun.size", "0.125 GiB", 0, "128 MiB");
+	check_set("lun.size", "1.3G", 0, "1331 MiB");
+	check_set("lun.size", "1,024 MiB", E_INPUT, "'1,024 MiB' is not a size");
+	check_set("lun.size", "4. GiB", E_INPUT, "'4. GiB' is not a size");
+	check_set("lun.size", "4.5", E_INPUT, "'4.5' is not a size");
+	check_set("lun.size", "4 GiB/s", E_INPUT, "'4 GiB/s' is not a size");
+	check_set("lun.size", "999999999999 pib", E_INPUT, "'999999999999 pib' is not a size");
+	check_set("vm.disk_limit", "50 MiB/s", 0, "50 MiB");
+	check_set("backup.rate_limit", "50 MiB/s", 0, "50 MiB");
+	check_set("vm.backup_days", "Wed, SATURDAY", 0, "wed, sat");
+	check_set("vm.backup_days", "Wedn", E_INPUT, "'Wedn' is not a list of weekdays");
 	check_set("lun.size", "GiB", E_INPUT, "'GiB' is not a size");
 	check_set("lun.size", "99999999999999999999", E_INPUT,
 		  "'99999999999999999999' is not a size");
