@@ -225,7 +225,9 @@ vm_was_started(const struct change *c)
 static void
 success_add(struct change *c)
 {
-	if (vm_was_started(c))
+	if (vm_was_started(c) && c->lacks_memory)
+		str_addf(&c->outcome, _("%s has been started."), c->vm);
+	else if (vm_was_started(c))
 		failover_running_add(&c->outcome, &c->w->ws.model, c->vm);
 	else if (!c->applies)
 		str_add(&c->outcome,
@@ -463,6 +465,10 @@ change_open(void *ctx)
 
 	if (s && c->w->vm_guide && c->w->vm_guide->purpose != VM_NEW)
 		room_add(&room, c->w->vm_guide, s);
+	if (s && c->w->vm_guide && c->w->vm_guide->purpose == VM_NEW) {
+		newvm_memory_warn(&room, s, c->w->vm_guide->vm);
+		c->lacks_memory = room.len > 0;
+	}
 	if (s) {
 		status_absence(s, &c->sel.absence);
 		status_releases_admit(s, &mixed);

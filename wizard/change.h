@@ -23,6 +23,7 @@ struct change {
 	int64_t checked_ms;
 	bool reopens; /* at its end */
 	int code;
+	bool lacks_memory; /* its new VM fits on no node, or leaves no failover reserve */
 };
 
 /* For the panels: 0, or why they may not edit the open file; and a note_fn that fills an err. */

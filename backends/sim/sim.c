@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 #include "backends/sim/sim.h"
-#include "backends/sim/siminner.h"
+#include "backends/sim/simcluster.h"
 #include "backends/sim/simintent.h"
 #include "backends/sim/simguest.h"
 #include "backends/sim/simlog.h"
@@ -194,6 +194,13 @@ exec_job_reported(struct exec *e)
 		exec_end(e, 0, &none);
 }
 
+static bool
+start_fails(const struct exec *e, const struct task *t)
+{
+	return t->vm && !t->undo && task_gives(t, "ha.started") &&
+	       (fault_is(e, FAULT_FAIL) || !simcluster_start(e->on->sim, t->vm, true));
+}
+
 /* What the step prints, a part at each tick. */
 static void
 exec_job_lines(struct exec *e, const struct task *t, size_t tick)
@@ -209,7 +216,7 @@ exec_job_lines(struct exec *e, const struct task *t, size_t tick)
 		CLEAN_STR out = STR_INIT(4096);
 
 		sim_expand(e, t, line, n, &out);
-		if (i >= from && i < (tick + 1) * count / TICKS)
+		if (i >= from && i < (tick + 1) * count / TICKS && !start_fails(e, t))
 			exec_say(e, "%s", str_text(&out));
 		line += n + (line[n] == '\n');
 	}

@@ -60,7 +60,18 @@ simcluster_node_bytes(const struct sim *s, const char *node)
 {
 	const char *mib = sim_world_get(&s->world, "memory", node);
 
+	if (!mib)
+		mib = sim_world_get(&s->world, "memory", "*");
 	return (mib ? strtoull(mib, NULL, 10) : default_node_mib(s->model)) << 20;
+}
+
+void
+simcluster_memory_keep(struct sim *s)
+{
+	CLEANUP(freep) char *mib = xasprintf("%llu", (unsigned long long)default_node_mib(s->model));
+
+	if (!sim_world_get(&s->world, "memory", "*"))
+		sim_world_set(&s->world, "memory", "*", mib);
 }
 
 bool
@@ -400,7 +411,7 @@ start_is_harmless(const struct failover *f, const struct failover_vm *v, int hos
 
 /* On Hyper-V, a VM starts on the node that has created it if it can. */
 bool
-simcluster_start(struct sim *s, const struct vm *vm)
+simcluster_start(struct sim *s, const struct vm *vm, bool trial)
 {
 	CLEANUP(simcluster_done) struct sim_cluster c;
 	const struct vm *other;
@@ -428,7 +439,7 @@ simcluster_start(struct sim *s, const struct vm *vm)
 		v->host = host;
 	else
 		failover_place(&c.f, 0);
-	if (v->host != FAILOVER_NOWHERE)
+	if (v->host != FAILOVER_NOWHERE && !trial)
 		sim_world_own(&s->world, vm->name, c.f.hosts[v->host].name);
 	return v->host != FAILOVER_NOWHERE;
 }

@@ -7,8 +7,8 @@
 
 /* It also has the members and VMs that the cluster file no longer lists. */
 struct sim_cluster {
-	struct failover f;
-	const char *disk_names[MAILBOXES_MAX]; /* of f.disks */ /* a VM has its name of the cluster file, and a host while it runs */
+	struct failover f; /* a VM has its name of the cluster file, and a host while it runs */
+	const char *disk_names[MAILBOXES_MAX]; /* of f.disks */
 	struct failover_votes votes;
 	uint64_t unclean; /* lost hosts that cannot be fenced */
 	struct arena *arena;
@@ -21,14 +21,16 @@ bool simcluster_is_member(const struct sim_cluster *c, const char *node);
 void simcluster_recover(struct sim *s);
 /* Where the VM goes when its node is emptied; "" if no other node takes VMs. */
 void simcluster_destination(const struct sim *s, const char *vm, char out[NAME_SIZE]);
-/* Chooses the node for a VM's first start. False if none has room. */
-bool simcluster_start(struct sim *s, const struct vm *vm);
+/* Chooses the node for a VM's first start. False if none has room. A trial changes nothing. */
+bool simcluster_start(struct sim *s, const struct vm *vm, bool trial);
 /* The VM's process ends. The next one has the memory of its definition, and is not paused. */
 void simcluster_vm_end(struct sim *s, const char *vm);
 /* Likewise, but the cluster starts it again. On Hyper-V that applies no waiting settings. */
 void simcluster_vm_crash(struct sim *s, const char *vm);
 
 uint64_t simcluster_node_bytes(const struct sim *s, const char *node);
+/* Once the cluster is built, its nodes no longer grow with the VMs of the file. */
+void simcluster_memory_keep(struct sim *s);
 bool simcluster_lun_is_lost(const struct sim *s, const struct lun *l);
 /* What scripts call the VM of this name. */
 void simcluster_vm_id(const struct sim *s, const char *vm, char out[PATH_SIZE]);

@@ -191,6 +191,8 @@ void simvmbackup_apply(struct exec *e, const struct task *t);
 bool simvmbackup_is_installed(const struct exec *e);
 /* For a VM without a disk: whose backups it has. */
 void simvmbackup_obstacle(struct exec *e, const char *vm);
+/* The cluster is gone. To the next one, its backups are those of another cluster. */
+void simvmbackup_disown(struct sim *s);
 void simvmbackup_status(struct exec *e);
 
 /* simrestore.c */

@@ -2,6 +2,7 @@
 #include "backends/sim/simload.h"
 
 #include <string.h>
+#include "backends/sim/simversions.h"
 #include "base/wall.h"
 
 enum { PROCESSORS = 8, IDLE_LOAD = 15, KIB = 1024, REQUEST_BYTES = 32 * KIB, REQUEST_US = 1800 };
@@ -103,7 +104,8 @@ guest_totals(const struct sim *s, const struct failover_vm *v)
 		return own;
 	own.load = (long long)(p.cpu_percent * pace) * processors_of(v);
 	own.disk = disk_total(s, v->name, t);
-	own.network = (long long)(counter(v->name, 3, t) * p.network_kib * KIB);
+	if (!simversions_is_unplugged(s, v->name))
+		own.network = (long long)(counter(v->name, 3, t) * p.network_kib * KIB);
 	return own;
 }
 

@@ -3,6 +3,7 @@
 #include "backends/sim/simcluster.h"
 #include "backends/sim/simintent.h"
 #include "backends/sim/simversions.h"
+#include "engine/model/networks.h"
 #include "engine/plan/param.h"
 
 /* The text of the task's [sim] setting in the cluster file; "" for a step without one. */
@@ -61,6 +62,16 @@ task_done(struct sim *s, const struct task *t)
 	return sim_world_has(&s->world, "done", t->key) && (!was || !strcmp(was, str_text(&setting)));
 }
 
+static bool
+tunnel_lacks(const struct sim *s, const struct task *t)
+{
+	if (!task_gives(t, "tunnel.tested") || !networks_fallback(s->model))
+		return false;
+	CLEANUP(freep) char *fact = xasprintf("tunnel(%s)", t->node->name);
+
+	return !sim_world_has(&s->world, "fact", fact);
+}
+
 /* Nothing has to be done for a read-only step: it holds as soon as what it looks at is there. */
 bool
 sim_holds(struct sim *s, const struct task *t)
@@ -69,7 +80,8 @@ sim_holds(struct sim *s, const struct task *t)
 
 	if (t->step->risk != RISK_READ_ONLY && !simdisks_has(t))
 		return task_done(s, t);
-	if (!(simdisks_has(t) ? simdisks_mounted(s, t) : sim_world_needs_hold(&s->world, t)))
+	if (tunnel_lacks(s, t) ||
+	    !(simdisks_has(t) ? simdisks_mounted(s, t) : sim_world_needs_hold(&s->world, t)))
 		return false;
 	vec_each(fact, &t->gives)
 		sim_world_put(&s->world, "fact", *fact, true);
@@ -122,6 +134,16 @@ sim_recheck(struct exec *e, const struct task *t)
 	return simdisks_has(t) ? simdisks_check(e, t) : simvalues_check(e, t);
 }
 
+static size_t
+member_count(const struct sim *s)
+{
+	size_t count = 0, at = 0;
+
+	for (const char *fact; (fact = sim_world_next(&s->world, "fact", &at));)
+		count += str_starts(fact, "cluster.member(");
+	return count;
+}
+
 int
 sim_job_finish(struct exec *e)
 {
@@ -137,9 +159,13 @@ sim_job_finish(struct exec *e)
 	if (e->job->undo) {
 		if (starts)
 			simcluster_vm_end(s, t->vm->name);
+		if (task_gives(t, "cluster.member") && member_count(s) == 1) {
+			sim_world_set(&s->world, "memory", "*", NULL);
+			simvmbackup_disown(s);
+		}
 		return 0;
 	}
-	if (starts && !simcluster_start(s, t->vm)) {
+	if (starts && !simcluster_start(s, t->vm, false)) {
 		exec_say(e, "@%s reason\tno-room\t%s", e->req.nonce, t->vm->name);
 		return 1;
 	}

@@ -151,9 +151,10 @@ static void
 space_row(struct exec *e, const char *kind, const char *name, unsigned long long size_mib)
 {
 	const char *mib = sim_world_get(&e->on->sim->world, "free", name);
+	const char *root = e->on->sim->model->cluster.platform == PLATFORM_LINUX ? "/" : "C:\\";
 	unsigned long long used = strcmp(kind, "lun") ? 0 : simdisks_used(e->on->sim, name) >> 20;
 
-	ROW(e, "space\t%s\t%s\t%llu\t%llu", kind, strcmp(kind, "root") ? name : "/",
+	ROW(e, "space\t%s\t%s\t%llu\t%llu", kind, strcmp(kind, "root") ? name : root,
 	    mib ? strtoull(mib, NULL, 10) : used < size_mib ? size_mib - used : 0, size_mib);
 }
 

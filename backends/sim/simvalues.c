@@ -1,7 +1,7 @@
 /* The values of the cluster file that each simulated task was applied with. A line
  * "applied KEY NAME VALUE" keeps one of them, and a check compares it with the file. */
 #include <string.h>
-#include "backends/sim/siminner.h"
+#include "backends/sim/simcluster.h"
 #include "backends/sim/simversions.h"
 #include "engine/plan/param.h"
 
@@ -153,6 +153,8 @@ simvalues_record(struct sim *s, const struct task *t)
 		simversions_record(s, t);
 	if (t->vm && (task_gives(t, "vm.defined") || simvalues_differ(s, t, "vm.section")))
 		memory_keep(s, t->vm);
+	if (task_gives(t, "cluster.address"))
+		simcluster_memory_keep(s);
 	values_record(s, t, true);
 }
 

@@ -172,15 +172,27 @@ running_add(struct str *out, const struct sim *s, const char *vm)
 		pair_add(out, "memory", booted);
 }
 
-bool
-simversions_runs_with(const struct sim *s, const char *vm, const char *key)
+static bool
+running_is(const struct sim *s, const char *vm, const char *key, const char *wanted)
 {
 	CLEAN_STR list = STR_INIT(TEXT_MAX);
 
 	running_add(&list, s, vm);
 	CLEANUP(freep) char *value = pair_value(str_text(&list), key);
 
-	return value && !strcmp(value, "yes");
+	return value && !strcmp(value, wanted);
+}
+
+bool
+simversions_runs_with(const struct sim *s, const char *vm, const char *key)
+{
+	return running_is(s, vm, key, "yes");
+}
+
+bool
+simversions_is_unplugged(const struct sim *s, const char *vm)
+{
+	return running_is(s, vm, "connected", "no");
 }
 
 static void

@@ -22,5 +22,6 @@ void simversions_backup(struct exec *e, const char *vm, const char *id);
 void simversions_folder(struct exec *e, const char *vm);
 /* True if the running guest has "yes" for this key. */
 bool simversions_runs_with(const struct sim *s, const char *vm, const char *key);
+bool simversions_is_unplugged(const struct sim *s, const char *vm);
 
 #endif

@@ -94,14 +94,54 @@ backups_list(struct exec *e, const char *vm)
 	vec_free(&lines);
 }
 
+void
+simvmbackup_disown(struct sim *s)
+{
+	VEC(char *) texts = { 0 };
+	uint64_t origin = 0;
+	size_t at = 0;
+	char **text;
+
+	for (const char *line; (line = sim_world_next(&s->world, "vmbackup", &at));) {
+		vec_push(&texts, xstrdup(line));
+		origin ^= hash64(line, strlen(line));
+	}
+	vec_each(text, &texts) {
+		struct line b;
+
+		line_split(*text, &b);
+		if (!*b.field[ORIGIN] || !strcmp(b.field[ORIGIN], "own")) {
+			CLEANUP(freep) char *foreign = xasprintf(
+				"%s\t%s\t%s\t%s\t%s\t%s\t%08x\t%s", b.field[VM], b.field[ID],
+				b.field[SECONDS], b.field[CONSISTENCY], b.field[LABEL],
+				b.field[STATE], (unsigned)origin, b.field[REPOSITORY]);
+
+			sim_world_put(&s->world, "vmbackup", *text, false);
+			sim_world_put(&s->world, "vmbackup", foreign, true);
+		}
+		free(*text);
+	}
+	vec_free(&texts);
+	sim_world_put(&s->world, "repository", "taken-over", false);
+}
+
 /* ---- jobs ---- */
+
+/* All guests but the demo guest have an agent. */
+static const char *
+consistency_of(const struct sim *s, const struct vm *vm)
+{
+	if (sim_world_has(&s->world, "stopped", vm->name))
+		return "stopped";
+	return vm_is_demo(vm) || !vm->backup_freeze || sim_world_get(&s->world, "paused", vm->name)
+		       ? "crash" : "frozen";
+}
 
 static void
 backup_take(struct str *result, struct sim *s, const struct vm *vm, const char *label)
 {
 	long long newest = newest_time(s, vm->name);
 	time_t now = wall_now() > newest ? wall_now() : newest + 1;
-	bool stopped = sim_world_has(&s->world, "stopped", vm->name);
 	char id[NAME_SIZE] = "";
 	struct line b;
 	struct tm tm;
@@ -109,7 +149,7 @@ backup_take(struct str *result, struct sim *s, const struct vm *vm, const char *
 	if (gmtime_r(&now, &tm))
 		strftime(id, sizeof id, "%Y%m%d-%H%M%S", &tm);
 	CLEANUP(freep) char *text = xasprintf("%s\t%s\t%lld\t%s\t%s\tsound\town\t%s", vm->name, id,
-					      (long long)now, stopped ? "stopped" : "crash",
+					      (long long)now, consistency_of(s, vm),
 					      *label ? label : "-", s->model->backup.repository);
 
 	sim_world_put(&s->world, "vmbackup", text, true);

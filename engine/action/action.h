@@ -5,7 +5,7 @@
 
 #include "engine/action/admit.h"
 
-enum { ACTION_OPTIONS_MAX = 15, ACTION_OBJECTS_SIZE = 4096 };
+enum { ACTION_OPTIONS_MAX = 16, ACTION_OBJECTS_SIZE = 4096 };
 
 enum action_object { OBJECT_CLUSTER, OBJECT_NODE, OBJECT_VM };
 enum action_value { VALUE_NONE, VALUE_NODE, VALUE_SECONDS, VALUE_TEXT };

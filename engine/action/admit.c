@@ -3,6 +3,7 @@
 
 #include <string.h>
 #include "base/nls.h"
+#include "engine/model/causes.h"
 
 /* For the other troubles, the text itself or `bascule status` says what to do. */
 static const struct {
@@ -136,28 +137,44 @@ touches_vm(const struct admission *a, const struct status_vm *v)
 	return a->node && !strcmp(a->node, v->node);
 }
 
+static void
+motion_refuse(const struct status_vm *v, struct err *err)
+{
+	err_set(err, E_STEP, _("the cluster is still starting, stopping or moving %s"), v->name);
+	err_hint(err, _("Wait until that has ended, then run the command again."));
+	if (v->awaited)
+		err_hint(err, _("Wait for it, or end it with 'bascule cancel FILE %s' or "
+				"'bascule stop FILE %s --force'."), v->name, v->name);
+}
+
+/* A trouble of the whole cluster explains those after it, and is named alone. */
 int
 admit(const struct admission *a, struct err *err)
 {
+	const trouble_set fundamental = TROUBLE(ERROR) | TROUBLE(NO_ANSWER) | TROUBLE(NO_CLUSTER) |
+					TROUBLE(NO_QUORUM) | TROUBLE(HALTED);
+	struct err all = { 0 }, one = { 0 };
 	const struct status_trouble *t;
 	const struct status_vm *v;
 
-	vec_each(t, &a->status->troubles)
-		if (!is_tolerated(a, t))
+	vec_each(t, &a->status->troubles) {
+		if (is_tolerated(a, t))
+			continue;
+		if (!all.code && is_among(t, fundamental))
 			return admit_refuse(a->status, t, err);
+		admit_refuse(a->status, t, &one);
+		causes_add(&all, &one);
+	}
 	vec_each(v, &a->status->vms) {
 		if (a->tolerates->motion || !status_is_moving(v) ||
 		    (v->awaited && !touches_vm(a, v)))
 			continue;
-		err_set(err, E_STEP, _("the cluster is still starting, stopping or moving %s"),
-			v->name);
-		err_hint(err, _("Wait until that has ended, then run the command again."));
-		if (v->awaited)
-			err_hint(err, _("Wait for it, or end it with 'bascule cancel FILE %s' or "
-					"'bascule stop FILE %s --force'."), v->name, v->name);
-		return E_STEP;
+		motion_refuse(v, &one);
+		causes_add(&all, &one);
 	}
-	return 0;
+	if (all.code && err)
+		*err = all;
+	return all.code;
 }
 
 /* Whether other VMs are in motion is a question for the whole action. */

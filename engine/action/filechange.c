@@ -221,8 +221,10 @@ filechange_end(struct operation *op, bool write)
 		*op->edited = op->unedited;
 	}
 	if (!write && !op->repeats && op->file_changed && *op->added.name)
-		operation_undone(op, _("[vm %s] stays in the cluster file. 'bascule apply' "
-				       "continues, and 'bascule remove' takes it out."),
+		operation_undone(op, op->front.intent && op->intent.open
+					 ? _("[vm %s] stays in the cluster file.")
+					 : _("[vm %s] stays in the cluster file. 'bascule apply' "
+					     "continues, and 'bascule remove' takes it out."),
 				 op->added.name);
 	if (write && (op->file_changed || op->added.state != PRESENT)) {
 		edits_settle_vm(op->front.ws, &applied, absence_exists(&op->absence));

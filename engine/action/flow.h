@@ -167,6 +167,8 @@ int operation_room(const struct operation *op, const struct effect *e, struct er
 /* Sets op->err, and returns E_STEP. */
 int operation_refuse(struct operation *op, const char *hint, const char *fmt, ...)
 	__attribute__((format(printf, 3, 4)));
+/* Likewise for what causes_add() has collected. Returns 0 if that is nothing. */
+int operation_refuse_all(struct operation *op, const struct err *causes);
 /* Likewise, because of the VM's job. */
 int operation_refuse_job(struct operation *op, const struct status_vm *v);
 /* Each adds a sentence as a line. */

@@ -3,6 +3,7 @@
 
 #include <string.h>
 #include "base/nls.h"
+#include "engine/model/causes.h"
 #include "engine/status/program.h"
 
 static int
@@ -10,13 +11,14 @@ task_admit(struct operation *op, const struct status_vm *v, const char *task)
 {
 	const char *why = v ? status_refusal(v, task) : NULL;
 
-	return why ? err_set(&op->err, E_STEP, "%s", why) : 0;
+	return why ? operation_refuse(op, "", "%s", why) : 0;
 }
 
 /* One VM that cannot start must not keep a node or the cluster from starting. */
 static int
 starts_admit(struct operation *op)
 {
+	struct err causes = { 0 };
 	const struct effect *e;
 
 	vec_each(e, &op->effects) {
@@ -24,9 +26,9 @@ starts_admit(struct operation *op)
 
 		if ((starts || e->how == EFFECT_RESTART) &&
 		    task_admit(op, status_vm(op->status, e->id), "start"))
-			return E_STEP;
+			causes_add(&causes, &op->err);
 	}
-	return 0;
+	return operation_refuse_all(op, &causes);
 }
 
 /* A start that follows a job is not judged, because a revert or a restore is the way out. */

@@ -70,9 +70,11 @@ is_excluded(const struct operation *op, const struct vm *vm, const char *file)
 }
 
 static const char *
-detach_hint(void)
+detach_hint(size_t disks)
 {
-	return _("Take its line out of the VM's section, and run 'bascule apply'. Its file stays.");
+	return P_("Take its line out of the VM's section, and run 'bascule apply'. Its file stays.",
+		  "Take their lines out of the VM's section, and run 'bascule apply'. Their files stay.",
+		  disks);
 }
 
 int
@@ -82,12 +84,12 @@ losses_note_restore(struct operation *op, const struct status_vm *v)
 	const struct vm_difference *d = comparison_between(&c, VERSION_BACKUP, VERSION_DEFINED);
 	const char *uuid = comparison_get(&c, VERSION_BACKUP, "uuid");
 	bool is_namesake = uuid && !is_defined_as(&c, "uuid", uuid);
+	CLEAN_STR lacking = STR_INIT(TEXT_MAX);
+	size_t n = 0;
 
 	for (; d; d = d->next)
 		if (!d->from && !is_excluded(op, v->vm, d->key) && !v->backup.unfinished)
-			return operation_refuse(op, detach_hint(),
-						_("the backup lacks %s, so %s would boot from "
-						  "disks of two dates"), d->key, v->name);
+			str_addf(&lacking, "%s%s", n++ ? ", " : "", d->key);
 		else if (!d->from)
 			operation_note(op, _("%s is not in the backup, and keeps its current data. "
 					     "If it has to match the other disks, detach it "
@@ -95,6 +97,10 @@ losses_note_restore(struct operation *op, const struct status_vm *v)
 		else if (!d->to && !is_namesake)
 			operation_note(op, _("%s is restored too, but is no longer attached to the "
 					     "VM."), d->key);
+	if (n)
+		return operation_refuse(op, detach_hint(n),
+					_("the backup lacks %s, so %s would boot from disks of two "
+					  "dates"), lacking.s, v->name);
 	if (is_namesake)
 		operation_note(op, _("The backup is of an earlier VM with this name. Its UUID and "
 				     "MAC addresses return after the next apply and restart."));
@@ -107,19 +113,22 @@ losses_note_revert(struct operation *op)
 {
 	const struct comparison c = survey_read(op);
 	const struct vm_difference *d = comparison_between(&c, VERSION_SNAPSHOT, VERSION_DEFINED);
+	CLEAN_STR lacking = STR_INIT(TEXT_MAX);
+	size_t n = 0;
 
 	for (; d; d = d->next)
 		if (!d->from && is_linux(op))
-			return operation_refuse(op, detach_hint(),
-						_("the snapshot lacks %s, so %s would boot from "
-						  "disks of two dates"),
-						d->key, op->request.object);
+			str_addf(&lacking, "%s%s", n++ ? ", " : "", d->key);
 		else if (!d->from)
 			operation_note(op, _("%s is not in the snapshot, and is detached."),
 				       d->key);
 		else if (!d->to && is_linux(op))
 			operation_note(op, _("%s is reverted too, but is no longer attached to the "
 					     "VM."), d->key);
+	if (n)
+		return operation_refuse(op, detach_hint(n),
+					_("the snapshot lacks %s, so %s would boot from disks of "
+					  "two dates"), lacking.s, op->request.object);
 	if (op->found.at && !comparison_get(&c, VERSION_SNAPSHOT, "tpm"))
 		operation_note(op, _("The snapshot has no record of the VM's settings, so changes "
 				     "since then may not be listed."));

@@ -4,6 +4,9 @@
 #include <stdio.h>
 #include "base/nls.h"
 #include "engine/action/filechange.h"
+#include "engine/failover/new-vm.h"
+#include "engine/failover/parts.h"
+#include "engine/model/causes.h"
 #include "engine/model/field.h"
 #include "engine/model/source.h"
 #include "engine/model/upload.h"
@@ -127,47 +130,94 @@ newvm_section_add(struct str *out, const struct model *m, const struct vm *vm)
 		str_addf(out, "  disk.%s = %s\n", vm->disks.at[i].name, vm->disks.at[i].text);
 }
 
+bool
+newvm_memory_warn(struct str *out, const struct status *s, const struct vm *vm)
+{
+	CLEANUP(failover_done) struct failover f;
+
+	status_failover(s, &f);
+	/* `apply` sets no limits in a cluster that is overcommitted already. */
+	for (int host = 0; host < (int)f.n; host++)
+		if (failover_overfilled(&f, host) && strcmp(s->model->hypervisor.overcommit, "refuse"))
+			f.memory_limits = false;
+	if (!failover_start_judge(out, &f, vm))
+		return false;
+	failover_reserve_warn(out, &f);
+	return true;
+}
+
+void
+newvm_running_add(struct str *out, const struct status *s, const char *name)
+{
+	struct vm named = { 0 };
+	char id[PATH_SIZE];
+
+	str_put(named.name, sizeof named.name, name);
+	action_vm_id(s->model, &named, id);
+	const struct status_vm *v = status_vm(s, id);
+	const struct status_node *n = v ? status_node(s, v->node) : NULL;
+
+	if (failover_file_judge(s->model, NULL) != FAILOVER_HOLDS ||
+	    (n && n->survivable == KNOWN_YES))
+		failover_running_add(out, s->model, name);
+	else if (n && n->survivable == KNOWN_NO)
+		str_addf(out, _("%s is running, but if %s failed now, its VMs might not all "
+				"restart. See 'bascule status'."), name, v->node);
+	else
+		str_addf(out, _("%s has been started."), name);
+}
+
 static void
 error_keep(void *ctx, int line, const struct err *err)
 {
-	struct operation *op = ctx;
+	struct err *all = ctx, one = *err;
 
 	(void)line;
-	if (!op->err.code)
-		operation_refuse(op, *err->hint ? err->hint : _("Change the cluster file first."),
-				 _("the cluster file cannot take [vm %s]: %s"), op->added.name,
-				 err->what);
+	if (!*one.hint)
+		err_hint(&one, _("Change the cluster file first."));
+	causes_add(all, &one);
 }
 
 int
 newvm_section_admit(struct operation *op)
 {
 	CLEANUP(model_done) struct model with = { 0 };
+	struct err all = { 0 };
 
 	if (filechange_pending_admit(op))
 		return E_STEP;
 	model_copy(&with, op->status->model);
 	vec_push(&with.vms, op->added);
-	return model_validate(&with, error_keep, op) ? E_STEP : 0;
+	if (!model_validate(&with, error_keep, &all))
+		return 0;
+	return operation_refuse(op, all.hint, _("the cluster file cannot take [vm %s]: %s"),
+				op->added.name, all.what);
 }
 
 int
 newvm_admit(struct operation *op)
 {
 	const struct model *m = op->status->model;
+	CLEAN_STR warnings = STR_INIT(TEXT_MAX);
 	char id[PATH_SIZE];
 
 	action_vm_id(m, &op->added, id);
-	if (status_vm(op->status, id) && !operation_was_at(op, "apply"))
+	const struct status_vm *v = status_vm(op->status, id);
+
+	if (v && !operation_was_at(op, "apply"))
 		return operation_refuse(op, _("Use the current cluster file, or another name. "
 					      "'bascule add --existing' writes its section back."),
 					_("the cluster has a VM %s that its file lacks"),
 					op->added.name);
 	if (newvm_section_admit(op))
 		return E_STEP;
-	operation_note(op, _("The cluster file gets this section, and the VM is started:"));
+	if ((v && status_is_active(v)) || newvm_memory_warn(&warnings, op->status, &op->added))
+		operation_note(op, _("The cluster file gets this section, and the VM is started:"));
+	else
+		operation_note(op, _("The cluster file gets this section:"));
 	newvm_section_add(&op->notes, m, &op->added);
 	operation_note(op, _("What the nodes lack for it, such as packages, is set up too."));
+	str_add(&op->notes, str_text(&warnings));
 	return 0;
 }
 
@@ -186,6 +236,7 @@ newvm_rest_propose(struct operation *op)
 	const struct status_node *unknown = status_absence(op->status, &op->absence);
 	struct operation_step *step = operation_step_add(op, "apply");
 	struct vm_backup chosen = { 0 };
+	char id[PATH_SIZE];
 
 	op->added = *model_vm(op->status->model, request_subject(&op->request));
 	step->vm = op->added.name;
@@ -197,6 +248,11 @@ newvm_rest_propose(struct operation *op)
 	str_addf(&op->title, _("Create %s?"), op->added.name);
 	operation_note(op, _("This section of the cluster file is applied:"));
 	newvm_section_add(&op->notes, op->status->model, &op->added);
+	action_vm_id(op->status->model, &op->added, id);
+	const struct status_vm *v = status_vm(op->status, id);
+
+	if (!v || !status_is_active(v))
+		newvm_memory_warn(&op->notes, op->status, &op->added);
 	if (unknown)
 		return filechange_refuse_node(unknown, &op->err);
 	return filechange_pending_admit(op) ? E_STEP : status_releases_admit(op->status, &op->err);

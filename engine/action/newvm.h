@@ -21,6 +21,10 @@ void newvm_size(struct vm *vm, const char *source, const struct newvm_room *room
 void newvm_make_copy(struct vm *vm);
 /* Points its sources to the files in its own folder: all, or only those on the admin host. */
 void newvm_sources_move(struct vm *vm, const char *folder, bool all);
+/* Adds lines if the VM fits on no node, and then returns false, or leaves no failover reserve. */
+bool newvm_memory_warn(struct str *out, const struct status *s, const struct vm *vm);
+/* A sentence for the result: the VM is running, and whether it would survive its node. */
+void newvm_running_add(struct str *out, const struct status *s, const char *name);
 /* 0, or refuses if the cluster or its file cannot take op->added. Adds its section to the notes. */
 int newvm_admit(struct operation *op);
 /* 0, or refuses if the cluster file cannot take op->added. */

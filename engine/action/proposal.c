@@ -7,6 +7,7 @@
 #include "engine/action/conflicts.h"
 #include "engine/action/foldertask.h"
 #include "engine/action/flowintent.h"
+#include "engine/model/causes.h"
 #include "engine/status/job.h"
 
 int
@@ -21,6 +22,14 @@ operation_refuse(struct operation *op, const char *hint, const char *fmt, ...)
 	err_set(&op->err, E_STEP, "%s", text);
 	err_hint(&op->err, "%s", hint);
 	return E_STEP;
+}
+
+int
+operation_refuse_all(struct operation *op, const struct err *causes)
+{
+	if (causes->code)
+		op->err = *causes;
+	return causes->code;
 }
 
 int
@@ -184,17 +193,21 @@ lack_refuse(const struct status_lack *l, const struct effect *e, struct err *err
 int
 operation_room(const struct operation *op, const struct effect *e, struct err *err)
 {
+	struct err all = { 0 }, one = { 0 };
 	const struct status_lack *l;
 
 	vec_each(l, &op->status->lacks)
-		if (!strcmp(l->id, e->id) && !strcmp(l->node, e->to))
-			return lack_refuse(l, e, err);
-	if (!failover_overfilled(&op->cluster, failover_host(&op->cluster, e->to)))
-		return 0;
-	err_set(err, E_STEP, _("%s does not have enough free memory for %s"), e->to,
-		largest_arrival(op, e));
-	err_hint(err, _("Stop or move another VM first."));
-	return E_STEP;
+		if (!strcmp(l->id, e->id) && !strcmp(l->node, e->to) && lack_refuse(l, e, &one))
+			causes_add(&all, &one);
+	if (failover_overfilled(&op->cluster, failover_host(&op->cluster, e->to))) {
+		err_set(&one, E_STEP, _("%s does not have enough free memory for %s"), e->to,
+			largest_arrival(op, e));
+		err_hint(&one, _("Stop or move another VM first."));
+		causes_add(&all, &one);
+	}
+	if (all.code && err)
+		*err = all;
+	return all.code;
 }
 
 /* ---- before ---- */
@@ -246,14 +259,21 @@ static int
 effects_admit(struct operation *op)
 {
 	const struct admission a = admission_of(op);
+	struct err causes = { 0 };
 	const struct effect *e;
 
-	if (admit(&a, &op->err) || conflicts_admit(op) || foldertasks_admit(op))
-		return E_STEP;
-	vec_each(e, &op->effects)
-		if (job_admit(op, e) || operation_room(op, e, &op->err))
-			return E_STEP;
-	return 0;
+	admit(&a, &causes);
+	if (conflicts_admit(op))
+		causes_add(&causes, &op->err);
+	if (foldertasks_admit(op))
+		causes_add(&causes, &op->err);
+	vec_each(e, &op->effects) {
+		if (job_admit(op, e))
+			causes_add(&causes, &op->err);
+		if (operation_room(op, e, &op->err))
+			causes_add(&causes, &op->err);
+	}
+	return operation_refuse_all(op, &causes);
 }
 
 int

@@ -3,7 +3,6 @@
 #include "engine/action/filechange.h"
 #include "engine/action/newvm.h"
 #include "engine/action/unlisted.h"
-#include "engine/failover/parts.h"
 #include "engine/model/field.h"
 #include "engine/model/source.h"
 #include "engine/model/typed.h"
@@ -149,7 +148,7 @@ add_propose(struct operation *op)
 static void
 add_result_add(struct str *out, const struct operation *op)
 {
-	failover_running_add(out, op->status->model, op->added.name);
+	newvm_running_add(out, op->status, op->added.name);
 }
 
 #define KEY(key, word, text) { .name = key, .value = VALUE_TEXT, .arg = word, .help = text }
@@ -170,6 +169,7 @@ const struct action_type action_add_vm = {
 		KEY("cards", N_("NAMES"), N_("the bridge or virtual switch of each NIC")),
 		KEY("vlan", N_("N"), N_("the VLAN of each NIC")),
 		KEY("address", N_("ADDRESS"), N_("the IP address that it will have")),
+		KEY("priority", N_("N"), N_("its start priority: higher ones start first (0)")),
 		KEY("os", N_("NAME"), N_("Linux: the guest system, linux or windows")),
 		KEY("user", N_("NAME"), N_("Linux: the account for a cloud image")),
 		KEY("ssh-key", N_("PATH"), N_("Linux: that account's public key")),

@@ -2,6 +2,7 @@
 #include "base/nls.h"
 #include "engine/action/filechange.h"
 #include "engine/action/newvm.h"
+#include "engine/model/causes.h"
 #include "engine/model/vmsection.h"
 
 enum { TEXT_MAX = 64 };
@@ -47,6 +48,7 @@ folder_admit(struct operation *op, const struct step_row *folder)
 {
 	const struct step_row *room = backup_found(op, "room");
 	CLEAN_STR size = STR_INIT(TEXT_MAX);
+	struct err causes = { 0 };
 
 	if (!folder || !room || *folder->field[0] != '/')
 		return operation_refuse(op, _("Name another LUN with --lun."),
@@ -54,18 +56,20 @@ folder_admit(struct operation *op, const struct step_row *folder)
 	if (operation_keeps(op, NULL))
 		return 0;
 	status_amount_add(&size, backup_number(room->field[0]));
-	if (backup_number(room->field[0]))
-		return operation_refuse(op, _("Name another LUN with --lun."),
-					_("the LUN %s needs %s more free space"), op->added.lun,
-					size.s);
-	if (strcmp(folder->field[1], "used") != 0)
-		return 0;
-	if (is_copy(op))
-		return operation_refuse(op, _("Choose another name."),
-					_("%s has the disks of another VM"), folder->field[0]);
-	operation_note(op, _("%s still has disks, which may be newer. They are put aside."),
-		       folder->field[0]);
-	return 0;
+	if (backup_number(room->field[0])) {
+		operation_refuse(op, _("Name another LUN with --lun."),
+				 _("the LUN %s needs %s more free space"), op->added.lun, size.s);
+		causes = op->err;
+	}
+	if (!strcmp(folder->field[1], "used") && is_copy(op)) {
+		operation_refuse(op, _("Choose another name."),
+				 _("%s has the disks of another VM"), folder->field[0]);
+		causes_add(&causes, &op->err);
+	} else if (!strcmp(folder->field[1], "used")) {
+		operation_note(op, _("%s still has disks, which may be newer. They are put aside."),
+			       folder->field[0]);
+	}
+	return operation_refuse_all(op, &causes);
 }
 
 static int
@@ -75,6 +79,7 @@ new_propose(struct operation *op)
 	const char *name = is_copy(op) ? request_get(&op->request, "as") : op->request.object;
 	const struct vm_backup *b = backup_chosen(op);
 	struct vm *vm = &op->added;
+	struct err causes = { 0 };
 	char original[PATH_SIZE];
 
 	*vm = (struct vm){ 0 };
@@ -93,11 +98,17 @@ new_propose(struct operation *op)
 		operation_note(op, _("It gets its own UUID and MAC addresses, and its network is "
 				     "disconnected. %s is not changed."), op->request.object);
 	backup_notes_add(op);
-	if (section_read(op, vm) || folder_admit(op, folder) || !folder)
+	if (section_read(op, vm))
+		return E_STEP;
+	if (folder_admit(op, folder))
+		causes = op->err;
+	if (!folder)
 		return E_STEP;
 	/* A backup must never make the admin host send one of its files. */
 	newvm_sources_move(vm, folder->field[0], is_copy(op));
-	return newvm_admit(op);
+	if (newvm_admit(op))
+		causes_add(&causes, &op->err);
+	return operation_refuse_all(op, &causes);
 }
 
 static void

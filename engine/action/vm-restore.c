@@ -4,8 +4,9 @@
 #include "base/nls.h"
 #include "engine/action/filechange.h"
 #include "engine/action/losses.h"
+#include "engine/action/newvm.h"
 #include "engine/action/snapshot.h"
-#include "engine/failover/parts.h"
+#include "engine/model/causes.h"
 #include "engine/model/edit.h"
 
 enum { TEXT_MAX = 64 };
@@ -84,16 +85,19 @@ start_propose(struct operation *op)
 	const struct status_node *unknown = status_absence(op->status, &op->absence);
 	const struct step_row *folder = backup_found(op, "folder");
 	struct operation_step *step = operation_step_add(op, "apply");
+	const struct status_vm *v = operation_vm(op);
+	CLEAN_STR warnings = STR_INIT(op->notes.max);
 
 	if (unknown)
 		return filechange_refuse_node(unknown, &op->err);
 	step->restores = true;
-	step->only = missing_count(op->status) > (operation_vm(op)->control == CONTROL_OUTSIDE)
-			     ? own : all;
+	step->only = missing_count(op->status) > (v->control == CONTROL_OUTSIDE) ? own : all;
 	step->left = arena_printf(op->arena, _("%s has its disks, but may not be running. Fix "
 					       "the cause, then run 'bascule apply'."),
 				  op->request.object);
-	operation_note(op, _("%s is then added to the cluster, and started."), op->request.object);
+	if (status_is_active(v) || newvm_memory_warn(&warnings, op->status, v->vm))
+		operation_note(op, _("%s is then added to the cluster, and started."), v->name);
+	str_add(&op->notes, str_text(&warnings));
 	/* Without disks, nothing is lost. The cockpit keeps its question for key scripts. */
 	op->yes_is_enough = folder && !strcmp(folder->field[1], "free") && !op->request.asks_backup;
 	str_add(&op->rows, op->yes_is_enough ? "backup:no-disks\t-\t-\t-\n" : "");
@@ -110,7 +114,7 @@ restore_verify(struct operation *op)
 		return;
 	CLEAN_STR running = STR_INIT(PATH_SIZE);
 
-	failover_running_add(&running, op->status->model, v->name);
+	newvm_running_add(&running, op->status, v->name);
 	if (v->state == GUEST_RUNNING)
 		operation_done(op, "%s", str_text(&running));
 	else
@@ -130,6 +134,7 @@ restore_propose(struct operation *op)
 	const struct step_row *room = backup_found(op, "room");
 	const struct vm_backup *b = backup_chosen(op);
 	const struct status_vm *v = operation_vm(op);
+	struct err causes = { 0 };
 
 	op->yes_is_enough = false;
 	str_addf(&op->title, _("Restore %s?"), op->request.object);
@@ -142,11 +147,11 @@ restore_propose(struct operation *op)
 	operation_note(op, _("The disks of %s will be replaced by the backup %s."), v->name,
 		       backup_describe(op, b));
 	if (losses_note_restore(op, v))
-		return E_STEP;
+		causes_add(&causes, &op->err);
 	if (room && (operation_keeps(op, NULL) ? operation_keeps(op, "verify overwrite")
 					       : backup_number(room->field[0]) > 0)) {
 		if (overwrite_propose(op, room))
-			return E_STEP;
+			causes_add(&causes, &op->err);
 	} else {
 		if (v->control != CONTROL_OUTSIDE && !v->backup.unfinished)
 			operation_note(op, _("The backup is fetched first. The current disks are "
@@ -158,6 +163,8 @@ restore_propose(struct operation *op)
 		backup_job_add(op, "fetch", b->id, NULL);
 		backup_swap_add(op, "commit", b->id, committed);
 	}
+	if (causes.code)
+		return operation_refuse_all(op, &causes);
 	backup_notes_add(op);
 	if (v->control == CONTROL_OUTSIDE || operation_was_at(op, "apply"))
 		return start_propose(op);

@@ -134,6 +134,9 @@ test_failed(struct run *r, struct task *t)
 	if (task_gives(t, "failures"))
 		err_hint(&e, _("Change the cluster file or add hardware, so that the cluster "
 			       "survives this failure. Then run again."));
+	else if (task_gives(t, "memory"))
+		err_hint(&e, _("Give the VM less memory in the cluster file, or add memory to the "
+			       "node. Then run again."));
 	else
 		err_hint(&e, _("bascule cannot fix this. Fix it on the machine, then run again."));
 	task_fail(r, t, TASK_FAILED, &e);

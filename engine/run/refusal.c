@@ -6,6 +6,7 @@
 #include <time.h>
 #include "base/nls.h"
 #include "engine/failover/parts.h"
+#include "engine/model/causes.h"
 #include "engine/model/names.h"
 #include "engine/run/consent.h"
 #include "engine/run/hold.h"
@@ -331,9 +332,15 @@ obstacles_judge(struct run *r, const char *kind,
 {
 	const struct obstacle *o;
 
-	vec_each(o, &r->obstacles)
-		if (!ret->err.code && !strcmp(o->kind, kind))
-			rule(r, o, ret);
+	vec_each(o, &r->obstacles) {
+		struct refusal one = { 0 };
+
+		if (!strcmp(o->kind, kind))
+			rule(r, o, &one);
+		if (!ret->err.code)
+			ret->name = one.name;
+		causes_add(&ret->err, &one.err);
+	}
 }
 
 /* That needs no cluster, but a node without VMs. */

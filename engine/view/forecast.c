@@ -258,6 +258,8 @@ forecast_of_check(struct run *check, enum run_mode mode)
 		f->lacks_name |= ft->name && !t->step->optional;
 		f->count[ft->outlook] += run_counts_task(check, t);
 	}
+	if (mode == MODE_APPLY)
+		forecast_memory_judge(f, run_values(check));
 	f->code = forecast_code(f, run_fatal_error(check));
 	return f;
 }
@@ -307,6 +309,7 @@ forecast_free(struct forecast *f)
 		return NULL;
 	for (size_t i = 0; i < f->plan->tasks.n; i++)
 		free(f->tasks[i].objection);
+	free(f->warnings);
 	free(f->tasks);
 	free(f);
 	return NULL;
@@ -416,7 +419,7 @@ forecast_is_routine(const struct forecast *f, const struct task *t)
 
 	if (!f->tasks[t->index].of_edit || !forecast_lists(f, t) || of_storage ||
 	    task_risk(t) > RISK_REVERSIBLE || t->undo || forecast_restarts(t) || t->refused ||
-	    f->tasks[t->index].objection)
+	    f->tasks[t->index].objection || f->tasks[t->index].no_room)
 		return false;
 	if (forecast_outlook(f, t) == OUTLOOK_EXPECTED || task_gives(t, "backup.installed"))
 		return true;

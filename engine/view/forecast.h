@@ -26,6 +26,7 @@ struct forecast_task {
 	enum outlook outlook;
 	bool behind;     /* behind a change, however far down */
 	bool of_edit;    /* the edit of forecast_about() causes it */
+	bool no_room;    /* it starts a VM that fits on no node */
 	char *objection; /* why the cluster would not survive it; NULL = it would */
 	const char *name; /* that has to be typed, as --confirm does not give it; NULL = none */
 };
@@ -41,6 +42,7 @@ struct forecast {
 	const struct view *view;
 	const struct values *values;
 	struct difference edit; /* see forecast_about() */
+	char *warnings; /* lines on the memory of new VMs; may be NULL */
 	int code;     /* the exit code that a run with --yes is expected to have */
 };
 
@@ -61,6 +63,9 @@ void forecast_about(struct forecast *f, const struct edits *edits);
 bool forecast_is_routine(const struct forecast *f, const struct task *t);
 /* The same for a task of another plan; fits run_opts.announced. */
 bool forecast_announced(void *forecast, const struct task *t);
+
+/* forecast-memory.c, a part of forecast_of_check(): sets `warnings` and each `no_room`. */
+void forecast_memory_judge(struct forecast *f, const struct values *values);
 
 /* ---- forecasttext.c: all translated ---- */
 

@@ -137,6 +137,8 @@ forecast_risks_add(struct str *out, const struct forecast *f)
 
 	vec_each(t, &f->plan->tasks)
 		risks[task_risk(*t)] += forecast_lists(f, *t);
+	for (const char *c = f->warnings; c && *c; c++)
+		str_addc(out, *c == '\n' ? ' ' : *c);
 	teardown_add(out, f);
 	if ((n = risks[RISK_DESTRUCTIVE]))
 		str_addf(out, P_("%zu change is DESTRUCTIVE. ", "%zu changes are DESTRUCTIVE. ", n),
@@ -230,6 +232,8 @@ task_why(const struct forecast *f, const struct task *t)
 
 	if (ft->objection)
 		return ft->objection;
+	if (ft->no_room)
+		return _("it is expected to fail: no node has enough free memory");
 	if (ft->outlook == OUTLOOK_CHANGE || ft->outlook >= OUTLOOK_SKIPPED)
 		return view_reason(t);
 	return "";

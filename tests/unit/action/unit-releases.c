@@ -71,7 +71,9 @@ updates_give(int waiting, int reboot, int looked, enum status_verdict verdict, s
 
 	assert_int_equal(propose("drain hv-1", rows), 0);
 	assert_int_equal(op->status->verdict, verdict);
-	assert_int_equal(op->status->notes.n, notes);
+	/* The rows lack the example's third LUN. */
+	assert_int_equal(op->status->notes.n, notes + 1);
+	assert_non_null(strstr(op->status->notes.at[0], "is not applied"));
 }
 
 static void
