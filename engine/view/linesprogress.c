@@ -148,8 +148,10 @@ alive_print(struct lines *w, const struct task *t, size_t running)
 	lines_task_columns(w, t, _("working"), &line);
 	str_add(&line, "  ");
 	duration_add(&line, loop_now_ms(w->loop) - t->since_ms);
-	str_add(&line, t->progress_total > 0 ? "  " : "");
-	task_progress_add(&line, t);
+	if (t->state == TASK_APPLYING && t->progress_total > 0) {
+		str_add(&line, "  ");
+		task_progress_add(&line, t);
+	}
 	if (running > 1)
 		str_addf(&line, _("  and %zu more"), running - 1);
 	lines_say(w, line.s);
@@ -181,6 +183,9 @@ lines_alive_schedule(struct lines *w)
 	size_t running;
 
 	if (w->out.status || !w->run)
+		return;
+	/* Nobody waits through a simulated minute. -v shows what a real run would print. */
+	if (w->plan->simulated && (!w->verbose || w->out.verdict))
 		return;
 	t = task_longest(w, &running);
 	if (!t) {
