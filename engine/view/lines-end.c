@@ -231,6 +231,11 @@ lines_run_ended(struct lines *w, const struct event *e)
 
 		lines_say(w, line);
 	}
+	if (troubled && e->code == EXIT_UNTOLD && !w->out.brief && !w->out.verdict) {
+		CLEANUP(freep) bool *unreached = unreachable_tasks(e->run);
+
+		lines_errors(w, TASK_UNKNOWN, unreached);
+	}
 	unreachable_lines(e->run, w->out.columns, verdict_line, w);
 	if (w->plan->model->cluster.adopted && w->mode == MODE_CHECK && e->code == EXIT_TODO)
 		mendable_print(w);

@@ -112,27 +112,25 @@ waits_for_blocked(const struct plan *p, const struct task *t)
 	return false;
 }
 
-/* Each reason once, of the tasks that do not merely wait for another waiting one. */
+/* One reason for each step, of the tasks that do not merely wait for another waiting one. */
 static void
 reasons_print(struct lines *w, const bool *skip)
 {
-	const char *said[REASONS_MOST];
+	const struct step *last = NULL;
 	struct task **t;
 	size_t n = 0;
 
 	vec_each(t, &w->plan->tasks) {
 		const char *reason = (*t)->err.code ? (*t)->err.what : (*t)->reason;
-		size_t i = 0;
+		CLEAN_STR text = STR_INIT(4096);
 
 		if ((*t)->state != TASK_BLOCKED || !reason || (skip && skip[(*t)->index]) ||
-		    waits_for_blocked(w->plan, *t))
+		    (*t)->step == last || waits_for_blocked(w->plan, *t) || n++ >= REASONS_MOST)
 			continue;
-		while (i < n && strcmp(said[i], reason) != 0)
-			i++;
-		if (i < n || n == REASONS_MOST)
-			continue;
-		said[n++] = reason;
-		lines_under(w, "", reason, strlen(reason));
+		last = (*t)->step;
+		task_call(*t, &text);
+		str_addf(&text, "%s%s", _(": "), reason);
+		lines_under(w, "", text.s, text.len);
 		lines_cause(w, *t);
 	}
 }
@@ -187,32 +185,40 @@ error_print(struct lines *w, const struct task *t, const char *what)
 }
 
 /* The errors may be hundreds of lines above. */
-void
-lines_failure(struct lines *w, const struct run *r, const struct run_stats *st)
+size_t
+lines_errors(struct lines *w, enum task_state state, const bool *skip)
 {
-	const struct err *fatal = run_fatal_error(r);
 	size_t shown = 0, more = 0;
 	struct task **t;
 
-	lines_say(w, "");
 	vec_each(t, &w->plan->tasks) {
-		if ((*t)->state != (st->failed ? TASK_FAILED : TASK_DECLINED))
+		if ((*t)->state != state || !(*t)->err.code || (skip && skip[(*t)->index]))
 			continue;
 		if (shown == ERRORS_MOST || error_is_repeated(w->plan, *t)) {
 			more++;
 			continue;
 		}
-		shown++;
+		if (!shown++)
+			lines_say(w, "");
 		error_print(w, *t, (*t)->err.what);
 		lines_cause(w, *t);
 	}
-	if (more && st->failed) {
+	if (more && state == TASK_FAILED) {
 		CLEANUP(freep) char *line = xasprintf(P_("%zu more task has failed; see above.",
 							 "%zu more tasks have failed; see above.",
 							 more), more);
 
 		lines_say(w, line);
 	}
+	return shown;
+}
+
+void
+lines_failure(struct lines *w, const struct run *r, const struct run_stats *st)
+{
+	const struct err *fatal = run_fatal_error(r);
+	size_t shown = lines_errors(w, st->failed ? TASK_FAILED : TASK_DECLINED, NULL);
+
 	if (fatal && !shown) {
 		error_print(w, NULL, fatal->what);
 		lines_under(w, "-> ", fatal->hint, strlen(fatal->hint));

@@ -50,7 +50,9 @@ void lines_news(struct lines *w);
 void lines_changes(struct lines *w);
 /* All tasks that could not start, as one entry. skip: by task index; may be NULL. */
 void lines_blocked(struct lines *w, const bool *skip, bool with_reasons);
-/* The end of a failed run: each error again, with its next step. */
+/* The errors of the tasks in that state again, each with its next step. Returns their number. */
+size_t lines_errors(struct lines *w, enum task_state state, const bool *skip);
+/* The end of a failed run: those errors, and the verdict. */
 void lines_failure(struct lines *w, const struct run *r, const struct run_stats *st);
 
 /* lines-end.c. Each of these tasks is left out, kept for the end, or only counted there. */
