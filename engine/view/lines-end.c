@@ -206,7 +206,7 @@ rest_print(struct lines *w, const struct run_stats *st)
 		return;
 	CLEANUP(freep) bool *unreached = w->out.brief ? unreachable_tasks(w->run) : NULL;
 
-	lines_blocked(w, unreached, !st->failed && !st->declined);
+	lines_blocked(w, unreached, !st->failed && !st->declined && !st->unknown);
 }
 
 /* An apply or undo that did not end well ends with its error. */
