@@ -419,7 +419,8 @@ reading_scan(struct reading *r, const char *text, size_t n)
 	platform_defaults(r->m);
 	check_cluster_section(r);
 	r->first = r->mistakes.n;
-	if (!r->refused && !r->unreadable)
+	/* With an unknown platform, the rules of the wrong one would be applied. */
+	if (!r->refused && !r->unreadable && !model_refused(r->m, SECTION_CLUSTER, "", "platform"))
 		model_validate(r->m, whole_note, r);
 	reading_blame_kind(r);
 }

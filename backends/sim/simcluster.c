@@ -68,7 +68,8 @@ simcluster_node_bytes(const struct sim *s, const char *node)
 void
 simcluster_memory_keep(struct sim *s)
 {
-	CLEANUP(freep) char *mib = xasprintf("%llu", (unsigned long long)default_node_mib(s->model));
+	unsigned long long size = default_node_mib(s->model);
+	CLEANUP(freep) char *mib = xasprintf("%llu", size);
 
 	if (!sim_world_get(&s->world, "memory", "*"))
 		sim_world_set(&s->world, "memory", "*", mib);

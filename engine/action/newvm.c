@@ -138,7 +138,8 @@ newvm_memory_warn(struct str *out, const struct status *s, const struct vm *vm)
 	status_failover(s, &f);
 	/* `apply` sets no limits in a cluster that is overcommitted already. */
 	for (int host = 0; host < (int)f.n; host++)
-		if (failover_overfilled(&f, host) && strcmp(s->model->hypervisor.overcommit, "refuse"))
+		if (failover_overfilled(&f, host) &&
+		    strcmp(s->model->hypervisor.overcommit, "refuse"))
 			f.memory_limits = false;
 	if (!failover_start_judge(out, &f, vm))
 		return false;

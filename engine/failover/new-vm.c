@@ -1,4 +1,4 @@
-/* What a new VM does to the cluster's memory: whether it can start, and whether a reserve is left. */
+/* What a new VM does to the cluster's memory: whether it can start, and leaves a reserve. */
 #include "engine/failover/new-vm.h"
 
 #include "base/nls.h"
@@ -68,7 +68,7 @@ failover_reserve_warn(struct str *out, const struct failover *f)
 	}
 	if (!hosts.len)
 		return;
-	str_addf(out, _("Warning: the cluster will have no failover reserve. If %s fails, the other "
-			"nodes may not have enough memory for all VMs."), hosts.s);
+	str_addf(out, _("Warning: the cluster will have no failover reserve. If %s fails, the "
+			"other nodes may not have enough memory for all VMs."), hosts.s);
 	str_addc(out, '\n');
 }

@@ -1,4 +1,4 @@
-/* What a new VM does to the cluster's memory: whether it can start, and whether a reserve is left. */
+/* What a new VM does to the cluster's memory: whether it can start, and leaves a reserve. */
 #ifndef ENGINE_FAILOVER_NEW_VM_H
 #define ENGINE_FAILOVER_NEW_VM_H
 

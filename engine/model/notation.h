@@ -6,7 +6,7 @@
 #include "engine/model/field.h"
 
 /* Reads what size_parse() does, and also "100g" and "0.5 GiB". With `typed`, "8 GB" and "8 Go" mean
- * 8 GiB, as on the screens of a NAS or a BIOS. A file may not say that: a disk vendor means less. */
+ * 8 GiB, as on the screens of a NAS. A file may not say that, since a disk vendor means less. */
 bool notation_size(const char *text, bool typed, uint64_t *ret_bytes);
 /* Appends this value of the field in its usual form, or else as it is. */
 void notation_add(struct str *out, const struct field *f, const char *text, bool typed);

@@ -80,7 +80,8 @@ source_warn(const struct model *m, const struct vm *vm, struct notes *notes)
 		if (matches(path, "?(" UPLOAD_PREFIX ")@(http|https|ftp)://*"))
 			notes_add(notes, line, _("Download it, and write admin:PATH."),
 				  _("%s names a URL, which bascule does not fetch"), keys[i]);
-		else if (!*path || upload_is_named(path) || (vm->line && notation_odd_character(path)))
+		else if (!*path || upload_is_named(path) ||
+			 (vm->line && notation_odd_character(path)))
 			continue; /* the reader of the file has named such a character */
 		else if (!on_linux && !hyperv_is_path(path))
 			notes_add(notes, line, _("Include the drive, as in C:\\vm."),

@@ -108,7 +108,7 @@ def said_by_library(step: Path) -> set[str]:
 
 
 def said_by_program(ini: str) -> set[str]:
-    """Before a disruptive step or an undo, about values that differ, and about a drill's variants and renamed phases."""
+    """Before a disruptive step or an undo, about values that differ, and about a drill's variants and phases."""
     variants = " ".join(find(r"^variants = (.*)", ini)).split()
     ids = {kind + variant for variant in variants for kind in ("variant-", "name-")}
     if find("^risk = disruptive", ini) and not find("^kind = drill", ini):
