@@ -396,7 +396,7 @@ others_stop(struct activity *x)
 {
 	if (!bystanders_stop(x->others) && x->begun)
 		return false;
-	x->stopping = true;
+	x->stopping = x->lines.stopping = true;
 	x->w->front->unask(x->w);
 	return true;
 }

@@ -55,6 +55,8 @@ checks_passed(struct drill *d)
 {
 	struct err err = { 0 };
 
+	if (d->stage == DRILL_ENDED)
+		return;
 	if (!drill_victim_admit(d, d->opts.args.node, &err) && operator_wanted(d, "deed.orders"))
 		d->operator = operator_new(d, "deed.orders", drill_operator_done, &err);
 	if (!err.code) {
