@@ -292,6 +292,13 @@ find_key(struct pager *p, const struct key *k)
 static void
 only_problems(struct pager *p)
 {
+	size_t i = 0;
+
+	while (i < pager_count(p) && !pager_line(p, i)->problem)
+		i++;
+	/* A finished text without problems would only go blank. */
+	if (!p->only_problems && !p->follow && i == pager_count(p))
+		return;
 	p->only_problems = !p->only_problems;
 	p->top_row = 0;
 	while (p->top < pager_count(p) && !pager_shows(p, p->top))
