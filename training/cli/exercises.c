@@ -22,15 +22,16 @@ static void
 list_line(const struct exercise *ex, int id_columns)
 {
 	CLEAN_STR line = STR_INIT(512);
-	CLEAN_STR number = STR_INIT(16);
-	if (ex->number)
-		str_addf(&number, "%2d", ex->number);
-	text_pad(&line, str_text(&number), 3);
+	str_add(&line, "  ");
 	text_pad(&line, ex->id, id_columns);
 	text_pad(&line, said_text(&ex->title), 50 - id_columns);
 	str_addc(&line, ' ');
 	text_pad(&line, _(exercise_kind_words[ex->kind]), 12);
 	str_addf(&line, _("%3d min"), ex->minutes);
+	if (ex->number) {
+		str_add(&line, "  ");
+		str_addf(&line, _("no. %d"), ex->number);
+	}
 	printf("%s\n", str_text(&line));
 }
 

@@ -3,8 +3,11 @@
 
 #include <string.h>
 #include <sys/stat.h>
+#include "base/nls.h"
 #include "base/paths.h"
 #include "base/str.h"
+
+enum { FIRST_SUBJECT = 1 };
 
 void
 course_add(struct course *c, struct exercise *ex)
@@ -38,21 +41,50 @@ subject_compare(const void *left, const void *right)
 	return position_compare(left, right);
 }
 
+static bool
+is_panel(const struct exercise *ex)
+{
+	return ex->subject && ex->panel;
+}
+
+/* The wizard's panels build a cluster from start to end, so they are one part, after the first. */
+static int
+part_compare(const void *left, const void *right)
+{
+	const struct exercise *const *a = left, *const *b = right;
+
+	if (is_panel(*a) && is_panel(*b))
+		return position_compare(left, right);
+	if (is_panel(*a))
+		return (*b)->subject == FIRST_SUBJECT ? 1 : -1;
+	if (is_panel(*b))
+		return (*a)->subject == FIRST_SUBJECT ? -1 : 1;
+	return subject_compare(left, right);
+}
+
 void
 course_sort(struct course *c, bool by_subject)
 {
 	c->by_subject = by_subject;
 	if (c->all.n)
 		qsort(c->all.at, c->all.n, sizeof *c->all.at,
-		      by_subject ? subject_compare : position_compare);
+		      !by_subject       ? position_compare
+		      : c->panels_apart ? subject_compare : part_compare);
+}
+
+const char *
+course_part(const struct course *c, const struct exercise *ex)
+{
+	return is_panel(ex) && !c->panels_apart ? _("Build a cluster in the wizard's panels")
+						: exercise_subject_title(ex);
 }
 
 const char *
 course_heading(const struct course *c, const struct exercise *before, const struct exercise *ex)
 {
-	if (!c->by_subject || (before && before->subject == ex->subject))
+	if (!c->by_subject || (before && !strcmp(course_part(c, before), course_part(c, ex))))
 		return NULL;
-	return exercise_subject_title(ex);
+	return course_part(c, ex);
 }
 
 static bool

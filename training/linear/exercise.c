@@ -321,7 +321,7 @@ list_say(const struct exercise_session *t)
 		if (!exercise_is_open(t, *ex))
 			continue;
 		if (course_heading(&t->course, before, *ex))
-			printf("%s\n", exercise_subject_title(*ex));
+			printf("%s\n", course_part(&t->course, *ex));
 		before = *ex;
 		progress_read(&t->tutor.book, *ex, tutor_examines(&t->tutor), &p);
 		progress_words(&p, &words);

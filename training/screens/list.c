@@ -71,15 +71,21 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 	const struct exercise *ex = s->rows.at[row];
 	struct progress p;
 	if (!ex) {
-		str_add(out, column ? "" : exercise_subject_title(s->rows.at[row + 1]));
-		*role = ROLE_ACCENT;
+		str_add(out, column ? "" : course_part(&s->t->course, s->rows.at[row + 1]));
 		return;
 	}
 	progress_read(&s->t->tutor.book, ex, tutor_examines(&s->t->tutor), &p);
+	/* A number is only a name. At the left, it would suggest another order. */
+	bool leads = !s->t->course.by_subject;
 	switch (column) {
 	case 0:
-		if (ex->number)
+		if (ex->number && leads)
 			str_addf(out, "%2d", ex->number);
+		break;
+	case 4:
+		if (ex->number && !leads)
+			str_addf(out, _("no. %d"), ex->number);
+		*role = ROLE_DIM;
 		break;
 	case 1:
 		str_add(out, said_text(&ex->title));
@@ -114,6 +120,7 @@ static const struct list_column columns[] = {
 	{ .min = 24, .shrink = 1 },
 	{ .min = 9, .shrink = 3 },
 	{ .min = 7, .shrink = 4 },
+	{ .min = 5, .shrink = 5 },
 	{ .min = 10, .shrink = 2 },
 };
 
@@ -130,7 +137,7 @@ static const char *
 catalogue_hint(struct screen *screen)
 {
 	if (((struct catalogue *)screen)->t->course.by_subject)
-		return _("No exercise touches anybody else's machines. Tab sorts by number.");
+		return _("Do them from top to bottom. Tab sorts them by number.");
 	return _("The exercises never touch anybody else's machines.");
 }
 
