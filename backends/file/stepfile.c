@@ -312,7 +312,8 @@ const struct stepfile_key step_keys[] = {
 	  "erased` and by `bascule teardown`. The same applies to undo_risk = destructive." },
 	{ "msg.", KEY_CALL, .call = set_message,
 	  .help =
-	  "The text of the message ID, with {1} to {9} for its arguments. A message is looked "
+	  "The text of the message ID, with {1} to {9} for its arguments; {1:size} shows a "
+	  "number of bytes as 200 GiB. A message is looked "
 	  "for in the platform's section, then in [step], then in the chapter, then in "
 	  "lib/messages.ini." },
 	{ 0 },

@@ -456,7 +456,7 @@ check_quorum(struct validation *v, const char *key, const char *name)
 			  _("LUN '%s' is named twice"), name);
 	if (l->use != LUN_QUORUM)
 		notes_add(&v->notes, line,
-			  _("Write use = quorum in its section, or name another LUN."),
+			  _("Name a small LUN that is only for the quorum (use = quorum)."),
 			  _("LUN '%s' is not a quorum LUN"), l->name);
 	if (model_lun_leaves(v->m, l))
 		notes_add(&v->notes, line, _("Name the LUN that replaces it."),

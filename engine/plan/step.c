@@ -104,6 +104,18 @@ step_says(const struct step *s, const char *id)
 	return message_text(s, id) != NULL;
 }
 
+/* A number of bytes, exactly and as the cluster file spells it. */
+static void
+size_argument_add(struct str *out, const char *argument)
+{
+	uint64_t bytes;
+
+	if (str_to_u64(argument, &bytes))
+		size_print(bytes, out);
+	else
+		str_add(out, argument);
+}
+
 void
 step_message(const struct step *s, const char *id, const char *const *args, size_t nargs,
 	     struct str *out)
@@ -122,6 +134,12 @@ step_message(const struct step *s, const char *id, const char *const *args, size
 
 			str_add(out, i < nargs ? args[i] : "");
 			text += 2;
+		} else if (text[0] == '{' && text[1] >= '1' && text[1] <= '9' &&
+			   str_starts(text + 2, ":size}")) {
+			size_t i = (size_t)(text[1] - '1');
+
+			size_argument_add(out, i < nargs ? args[i] : "");
+			text += strlen("1:size}");
 		} else {
 			str_addc(out, *text);
 		}
