@@ -229,13 +229,12 @@ current_apply(struct options *o, const struct services *sv, const struct verb_en
 		return true;
 	}
 	if (*c.name)
-		err_set(&err, E_INPUT,
-			_("'%s' is neither a file nor a name that '%s' takes in the cluster %s"),
-			first, v->name, c.name);
+		names_refuse(&err, sv, c.path, v->names[0], first);
 	else
 		err_set(&err, E_INPUT,
 			_("the current cluster's file '%s' is missing or has errors"), c.path);
-	err_hint(&err, _("Nothing was done. 'bascule use' shows the current cluster."));
+	if (!*err.hint)
+		err_hint(&err, _("Nothing was done. 'bascule use' shows the current cluster."));
 	err_print(&err);
 	return false;
 }

@@ -2,6 +2,7 @@
 #include "cli/names.h"
 
 #include <string.h>
+#include "base/nls.h"
 #include "cli/current.h"
 #include "cli/verb.h"
 
@@ -39,6 +40,60 @@ names_read(struct words *names, struct workspace *ws, const char *path, unsigned
 		else if ((*s)->kind == KIND_DRILL)
 			vec_push(names, (*s)->name);
 	return true;
+}
+
+/* "VM, node or LUN" */
+static void
+kinds_add(struct str *out, unsigned kinds)
+{
+	static const struct {
+		unsigned kind;
+		const char *word;
+	} all[] = {
+		{ NAMES_VM, N_("VM") },         { NAMES_NODE, N_("node") },   { NAMES_LUN, N_("LUN") },
+		{ NAMES_TARGET, N_("target") }, { NAMES_DRILL, N_("drill") }, { NAMES_STEP, N_("step") },
+	};
+
+	for (size_t i = 0; i < sizeof all / sizeof *all; i++)
+		if (kinds & all[i].kind) {
+			kinds &= ~all[i].kind;
+			str_addf(out, !out->len ? "%s" : kinds ? ", %s" : _(" or %s"), _(all[i].word));
+		}
+}
+
+static const char *
+name_nearest(const struct words *names, const char *typed)
+{
+	for (size_t i = 0; i < names->n; i++)
+		if (!strcasecmp(names->at[i], typed))
+			return names->at[i];
+	return word_nearest(typed, names->at, names->n);
+}
+
+void
+names_refuse(struct err *err, const struct services *sv, const char *path, unsigned kinds,
+	     const char *typed)
+{
+	CLEAN_STR words = STR_INIT(256);
+	struct words names = { 0 };
+	struct workspace ws;
+
+	workspace_init(&ws, sv, NULL);
+	names_read(&names, &ws, path, kinds);
+	kinds_add(&words, kinds);
+	const char *near = name_nearest(&names, typed), *cluster = ws.model.cluster.name;
+
+	if (!kinds || !*typed || (!near && strpbrk(typed, "/.")))
+		err_set(err, E_INPUT, _("there is no file '%s'"), typed);
+	else if (near)
+		err_set(err, E_INPUT, _("the cluster %s has no %s '%s'; did you mean '%s'?"), cluster,
+			words.s, typed, near);
+	else
+		err_set(err, E_INPUT, _("the cluster %s has no %s '%s'"), cluster, words.s, typed);
+	if (near)
+		err_hint(err, _("Nothing was done."));
+	vec_free(&names);
+	workspace_done(&ws);
 }
 
 unsigned

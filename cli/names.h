@@ -17,5 +17,8 @@ bool names_read(struct words *names, struct workspace *ws, const char *path, uns
 unsigned names_of_option(const struct option_row *r);
 /* `bascule completion names -- WORD…`: prints the names that fit in place of the last word. */
 int names_complete(const struct services *sv, int argc, char **argv);
+/* Sets the error for a word that is none of these names, with the nearest one. */
+void names_refuse(struct err *err, const struct services *sv, const char *path, unsigned kinds,
+		  const char *typed);
 
 #endif
