@@ -297,6 +297,10 @@ job_checked(void *ctx, int code)
 		job_ended(op, !code ? EXIT_DONE : op->cancels_job ? EXIT_STOPPED : EXIT_FAILED);
 	} else if (op->cancels_job && !op->leaving && (code == EXIT_STOPPED || code == EXIT_TODO)) {
 		flow_check_run(op, step->follow, job_checked);
+	} else if (op->stopping && model_vm(op->status->model, operation_step_vm(op))) {
+		operation_undone(op, _("The job goes on. To end it, run 'bascule cancel FILE %s'."),
+				 operation_step_vm(op));
+		job_ended(op, EXIT_STOPPED);
 	} else if (op->stopping) {
 		operation_undone(op, _("The job goes on. To end it, run 'systemctl stop "
 				       "bascule-backup-%s' on %s."), step->option, op->job_node);

@@ -89,14 +89,15 @@ losses_note_restore(struct operation *op, const struct status_vm *v)
 
 	for (; d; d = d->next)
 		if (!d->from && !is_excluded(op, v->vm, d->key) && !v->backup.unfinished)
-			str_addf(&lacking, "%s%s", n++ ? ", " : "", d->key);
+			str_addf(&lacking, "%s%s", n++ ? ", " : "",
+				 comparison_key_word(&c, d->key));
 		else if (!d->from)
 			operation_note(op, _("%s is not in the backup, and keeps its current data. "
 					     "If it has to match the other disks, detach it "
-					     "first."), d->key);
+					     "first."), comparison_key_word(&c, d->key));
 		else if (!d->to && !is_namesake)
 			operation_note(op, _("%s is restored too, but is no longer attached to the "
-					     "VM."), d->key);
+					     "VM."), comparison_key_word(&c, d->key));
 	if (n)
 		return operation_refuse(op, detach_hint(n),
 					_("the backup lacks %s, so %s would boot from disks of two "
@@ -118,13 +119,14 @@ losses_note_revert(struct operation *op)
 
 	for (; d; d = d->next)
 		if (!d->from && is_linux(op))
-			str_addf(&lacking, "%s%s", n++ ? ", " : "", d->key);
+			str_addf(&lacking, "%s%s", n++ ? ", " : "",
+				 comparison_key_word(&c, d->key));
 		else if (!d->from)
 			operation_note(op, _("%s is not in the snapshot, and is detached."),
-				       d->key);
+				       comparison_key_word(&c, d->key));
 		else if (!d->to && is_linux(op))
 			operation_note(op, _("%s is reverted too, but is no longer attached to the "
-					     "VM."), d->key);
+					     "VM."), comparison_key_word(&c, d->key));
 	if (n)
 		return operation_refuse(op, detach_hint(n),
 					_("the snapshot lacks %s, so %s would boot from disks of "

@@ -148,14 +148,34 @@ comparison_between(const struct comparison *c, enum vm_version from, enum vm_ver
 	return list;
 }
 
+/* A disk goes by its key in the cluster file, not by its file: "disk.data" for disk.data.raw. */
+static void
+key_add(struct str *out, const char *key)
+{
+	bool is_file = str_starts(key, "disk.") && (str_ends(key, ".raw") || !strcmp(key, "disk.img"));
+
+	str_addn(out, key, is_file ? (size_t)(strrchr(key, '.') - key) : strlen(key));
+}
+
+const char *
+comparison_key_word(const struct comparison *c, const char *key)
+{
+	CLEAN_STR word = STR_INIT(TEXT_MAX);
+
+	key_add(&word, key);
+	return arena_strdup(c->arena, str_text(&word));
+}
+
 const char *
 comparison_lacking(const struct comparison *c, enum vm_version version, enum vm_version other)
 {
 	CLEAN_STR names = STR_INIT(TEXT_MAX);
 
 	for (const struct vm_setting *s = c->settings[version]; s; s = s->next)
-		if (disk_of(s->key) && !comparison_get(c, other, s->key))
-			str_addf(&names, "%s%s", names.len ? ", " : "", disk_of(s->key));
+		if (disk_of(s->key) && !comparison_get(c, other, s->key)) {
+			str_add(&names, names.len ? ", " : "");
+			key_add(&names, disk_of(s->key));
+		}
 	return arena_strdup(c->arena, str_text(&names));
 }
 
@@ -163,12 +183,15 @@ void
 vm_differences_add(struct str *out, const struct vm_difference *list, bool with_values)
 {
 	for (const struct vm_difference *d = list; d; d = d->next) {
+		CLEAN_STR key = STR_INIT(TEXT_MAX);
+
+		key_add(&key, d->key);
 		if (!with_values)
-			str_add(out, d->key);
+			str_add(out, key.s);
 		else if (!d->from || !d->to)
-			str_addf(out, d->to ? _("%s (attached)") : _("%s (detached)"), d->key);
+			str_addf(out, d->to ? _("%s (attached)") : _("%s (detached)"), key.s);
 		else
-			str_addf(out, _("%s (%s to %s)"), d->key, *d->from ? d->from : "-",
+			str_addf(out, _("%s (%s to %s)"), key.s, *d->from ? d->from : "-",
 				 *d->to ? d->to : "-");
 		str_add(out, d->next ? ", " : "");
 	}

@@ -50,5 +50,7 @@ const char *comparison_lacking(const struct comparison *c, enum vm_version versi
 
 /* "memory, vlan"; with values, "memory (2 GiB to 4 GiB), vlan (0 to 40)". */
 void vm_differences_add(struct str *out, const struct vm_difference *list, bool with_values);
+/* For a person: "disk.data" for the file disk.data.raw, as the cluster file calls it. */
+const char *comparison_key_word(const struct comparison *c, const char *key);
 
 #endif

@@ -107,7 +107,9 @@ command_add(struct str *out, const struct reading *x, const struct journal_run *
 	} else if (*r->action) {
 		str_add(out, strcmp(r->action, "preview") ? r->action : _("preview"));
 	} else {
-		str_add(out, strcmp(r->mode, "undo") ? r->mode : "teardown");
+		const char *command = strcmp(r->mode, "undo") ? r->mode : N_("teardown");
+
+		str_add(out, x->filter->raw ? command : _(command));
 		selection_add(out, r->selection);
 	}
 	if ((is_step || !strcmp(r->action, "backup")) && !x->filter->vm)
@@ -223,7 +225,8 @@ drill_list(struct reading *x, const struct drill_record *r)
 	x->past->total++;
 	if (is_full(x))
 		return;
-	str_addf(&what, "drill %s%s%s (%s)", slash ? slash + 1 : r->step, *r->variant ? ":" : "",
+	str_addf(&what, "%s %s%s%s (%s)", x->filter->raw ? "drill" : _("drill"),
+		 slash ? slash + 1 : r->step, *r->variant ? ":" : "",
 		 r->variant, *r->node ? r->node : r->vm);
 	*vec_add(&x->past->entries) = (struct past_entry){
 		.kind = PAST_DRILL,

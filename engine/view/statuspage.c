@@ -6,12 +6,14 @@
 #include <string.h>
 #include "base/nls.h"
 #include "base/text.h"
+#include "engine/model/field.h"
 #include "engine/model/vmsection.h"
 #include "engine/status/comparison.h"
 #include "engine/status/job.h"
 #include "engine/view/past.h"
 
 enum { TEXT_MAX = 8192, LABEL_COLUMNS = 14, VALUE_COLUMNS = 12, LINE_COLUMNS = 76, EVENTS = 5 };
+enum { TITLE_LEAST = 24 };
 
 /* Settings that another line of the page has, or that serve only the comparison. */
 #define HIDDEN_KEYS \
@@ -250,11 +252,13 @@ vm_state_add(const struct statuspage *p, const struct status_vm *v)
 	line_end(out);
 }
 
-/* A line never ends within a setting. */
+/* By its label in the forms, where it has one. A line never ends within a setting. */
 static void
 setting_add(struct block *b, struct str *line, const char *key, const char *value)
 {
-	CLEANUP(freep) char *pair = xasprintf("%s = %s", key, value);
+	const struct field *f = field_in(SECTION_VM, key);
+	CLEANUP(freep) char *pair =
+		xasprintf(_("%s: %s"), f && !f->prefix ? _(f->label) : key, value);
 
 	if (text_width(str_text(line)) + text_width(pair) + 2 > LINE_COLUMNS - LABEL_COLUMNS)
 		block_add(b, line);
@@ -271,8 +275,12 @@ hardware_add(struct str *out, const struct status_vm *v)
 		if (*one->value && !word_in(HIDDEN_KEYS, one->key) && !strchr(one->key, ':'))
 			setting_add(&b, &line, one->key, one->value);
 	if (!v->hardware && v->usage.processors > 0) {
-		str_addf(&line, "processors = %lld, memory = ", (long long)v->usage.processors);
-		status_amount_add(&line, v->memory);
+		CLEANUP(freep) char *count = xasprintf("%lld", (long long)v->usage.processors);
+		CLEAN_STR memory = STR_INIT(TEXT_MAX);
+
+		status_amount_add(&memory, v->memory);
+		setting_add(&b, &line, "processors", count);
+		setting_add(&b, &line, "memory", memory.s);
 	}
 	str_add(&line, line.len ? "" : _("unknown"));
 	block_add(&b, &line);
@@ -391,6 +399,28 @@ statuspage_vm_add(const struct statuspage *p, const struct status_vm *v)
 	policy_add(p->out, v);
 }
 
+/* In one line: a long title is shortened, and `history` has all of it. */
+static void
+event_add(struct str *line, const struct past_entry *e)
+{
+	CLEAN_STR title = STR_INIT(TEXT_MAX), result = STR_INIT(TEXT_MAX);
+
+	past_date_add(line, e);
+	str_add(line, "  ");
+	past_title_add(&title, e);
+	str_addf(&result, "%s%s", _(": "), e->result);
+	int room = LINE_COLUMNS - LABEL_COLUMNS - text_width(line->s) - text_width(result.s);
+
+	room = room > TITLE_LEAST ? room : TITLE_LEAST;
+	if (text_width(str_text(&title)) <= room) {
+		str_add(line, str_text(&title));
+	} else {
+		text_clip(line, title.s, room - (int)strlen("..."));
+		str_add(line, "...");
+	}
+	str_add(line, result.s);
+}
+
 void
 statuspage_events_add(struct str *out, struct workspace *ws, const char *vm)
 {
@@ -404,8 +434,9 @@ statuspage_events_add(struct str *out, struct workspace *ws, const char *vm)
 	else if (!past.entries.n)
 		block_line(&b, _("None in the history of this admin host."));
 	for (size_t i = 0; i < past.entries.n; i++) {
-		past_line_add(&line, &past.entries.at[i]);
-		block_add(&b, &line);
+		event_add(&line, &past.entries.at[i]);
+		block_line(&b, line.s);
+		str_clear(&line);
 	}
 	str_addf(&line, _("Failovers and crashes: 'bascule why FILE %s'"), vm);
 	block_line(&b, line.s);
