@@ -290,8 +290,8 @@ columns_make(struct list_column columns[5])
 	/* at 80 columns the head has no more room than "1 min 43 s" */
 	const char *downtime = strlen(_("Downtime")) <= 10 ? _("Downtime") : _("Outage");
 	const struct list_column made[5] = {
-		{ .title = _("Drill"), .min = 20, .clip = CLIP_END },
-		{ .title = _("Variant"), .min = 12, .clip = CLIP_END },
+		{ .title = _("Drill"), .min = 30, .clip = CLIP_END },
+		{ .title = _("Variant"), .min = 18, .clip = CLIP_END },
 		{ .title = _("Last run"), .min = 8, .clip = CLIP_END },
 		{ .title = downtime, .min = 12, .shrink = 1, .clip = CLIP_END, .right = true },
 		{ .title = _("Median"), .min = 11, .shrink = 2, .clip = CLIP_END, .right = true },

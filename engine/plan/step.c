@@ -1,6 +1,7 @@
 /* The words of step.ini and the look-ups of a catalogue. */
 #include <string.h>
 #include "base/str.h"
+#include "engine/model/field.h"
 #include "engine/plan/step.h"
 
 #define WORDS(name, ...) const char *const name[] = { __VA_ARGS__, NULL }
