@@ -196,6 +196,60 @@ task_narrow(const struct plan *p, struct task *t, const char *vm)
 	}
 }
 
+/* An idle node has no LUN mounted, and takes the VMs' definitions when it returns. */
+static bool
+task_is_absent(const struct plan *p, const struct task *t)
+{
+	return t->node && (word_in(p->absence.gone, t->node->name) ||
+			   (t->vm && word_in(p->absence.idle, t->node->name)));
+}
+
+/* A read-only task that can pass while a node is away. */
+static bool
+task_guards_in_absence(const struct plan *p, const struct task *t)
+{
+	return t->step->away && t->step->risk == RISK_READ_ONLY && t->step->run != RUN_MANUAL &&
+	       !t->undo && !t->precaution && !task_is_absent(p, t);
+}
+
+/* Gives t the guards that `need` depends on, however indirectly. seen: by task index, the last task
+ * for which it was visited. */
+static void
+guards_inherit(const struct plan *p, struct task *t, const struct task *need,
+	       const struct task **seen)
+{
+	for (size_t i = 0; i < need->after.n; i++) {
+		const struct task *below = p->tasks.at[need->after.at[i]];
+
+		if (seen[below->index] == t)
+			continue;
+		seen[below->index] = t;
+		if (!task_guards_in_absence(p, below))
+			guards_inherit(p, t, below, seen);
+		else if (!task_follows(t, below))
+			vec_push(&t->after, below->index);
+	}
+}
+
+/* A guard holds a change back also through the tasks that an absence leaves out. */
+static void
+plan_bridge_absence(const struct plan *p)
+{
+	CLEANUP(freep) const struct task **seen = xcalloc(p->tasks.n + 1, sizeof *seen);
+	struct task **t;
+
+	vec_each(t, &p->tasks) {
+		if (!(*t)->step->away || (*t)->undo || task_is_absent(p, *t))
+			continue;
+		for (size_t i = (*t)->after.n; i-- > 0;) {
+			const struct task *need = p->tasks.at[(*t)->after.at[i]];
+
+			if (!need->step->away || task_is_absent(p, need))
+				guards_inherit(p, *t, need, seen);
+		}
+	}
+}
+
 /* The other steps take a missing node for a fault, so they only supply values. */
 static void
 task_narrow_for_absence(const struct plan *p, struct task *t)
@@ -212,14 +266,6 @@ task_narrow_for_absence(const struct plan *p, struct task *t)
 		    !other->precaution && !task_follows(t, other))
 			vec_push(&t->after, i);
 	}
-}
-
-/* An idle node has no LUN mounted, and takes the VMs' definitions when it returns. */
-static bool
-task_is_absent(const struct plan *p, const struct task *t)
-{
-	return t->node && (word_in(p->absence.gone, t->node->name) ||
-			   (t->vm && word_in(p->absence.idle, t->node->name)));
 }
 
 /* Nothing that the change of a VM does or reads depends on it. */
@@ -342,6 +388,8 @@ plan_select(struct builder *b)
 			task_make_lean(p, *t);
 		else if (b->sel->vm)
 			task_narrow(p, *t, b->sel->vm);
+	if (absence_exists(&p->absence))
+		plan_bridge_absence(p);
 	vec_each(t, &p->tasks)
 		if (absence_exists(&p->absence))
 			task_narrow_for_absence(p, *t);

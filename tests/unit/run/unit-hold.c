@@ -1,8 +1,9 @@
 /* Each read-only step of both platforms fails in turn, on bare, half-built and built machines.
- * No change that depends on it may begin. Simulated, and in memory. */
+ * No change that depends on it may begin, also while a node is dead. Simulated, and in memory. */
 #include "tests/support/unit.h"
 
 #include "tests/support/simrun.h"
+#include "tests/support/sitefile.h"
 
 enum machines { BARE, HALF_BUILT, BUILT };
 
@@ -135,13 +136,122 @@ test_each_guard(void **example)
 	simrun_close(&ws);
 }
 
+/* ---- with a dead node ---- */
+
+static void
+plan_for(const struct selection *sel)
+{
+	assert_int_equal(workspace_plan(&ws, sel, simrun_note, NULL), 0);
+}
+
+/* The cluster is built, and no VM is. Returns by task index which changes have begun. */
+static bool *
+apply_new_vms(const struct plan *whole, const char *faults)
+{
+	bool *began = xcalloc(ws.plan->tasks.n, sizeof *began);
+	const struct run_opts opts = { .mode = MODE_APPLY, .world = WORLD_SIMULATED };
+	const struct asker asker = { .fn = simrun_yes };
+	const struct sink sink = { change_note, began };
+	VEC(struct task *) done = { 0 };
+	struct err err = { 0 };
+	struct task **t;
+
+	vec_each(t, &whole->tasks)
+		if (!(*t)->vm)
+			vec_push(&done, *t);
+	const struct world_setup setup = { .world = WORLD_SIMULATED, .spoilt = faults,
+					   .held = done.at, .nheld = done.n };
+
+	assert_int_equal(world_open(ws.loop, &ws.model, &setup, &err), 0);
+	vec_each(t, &ws.plan->tasks) {
+		(*t)->state = TASK_PENDING;
+		(*t)->err = (struct err){ 0 };
+		(*t)->placed = false;
+	}
+	struct run *r = run_new(ws.loop, ws.plan, ws.sv, &asker, &opts, &sink, 1);
+
+	run_start(r, simrun_done, ws.loop);
+	loop_run(ws.loop);
+	run_free(r);
+	world_close();
+	vec_free(&done);
+	return began;
+}
+
+/* The dependencies are those of the plan with all nodes. Returns how many changes were held. */
+static size_t
+guard_fail_beside(const char *dead, struct plan *whole, const struct task *guard, const char *how,
+		  const bool *due)
+{
+	CLEANUP(freep) char *faults = xasprintf("refuse %s\n%s %s check", dead, how, guard->key);
+	CLEANUP(freep) bool *began = apply_new_vms(whole, faults);
+	struct plan *partial = ws.plan;
+	size_t held = 0;
+	struct task **t;
+
+	ws.plan = whole;
+	CLEANUP(freep) bool *uses = users_find(guard);
+
+	ws.plan = partial;
+	vec_each(t, &partial->tasks) {
+		if (!uses[plan_task(whole, (*t)->key)->index])
+			continue;
+		if (began[(*t)->index])
+			fail_msg("%s: %s has begun", faults, (*t)->key);
+		held += due[(*t)->index];
+	}
+	return held;
+}
+
+/* Each node is dead in turn, and each guard that can run without it fails in turn. */
+static void
+test_dead_node(void **platform)
+{
+	CLEANUP(freep) char *path = sitefile_write(*platform, SITE_ATTACHED, NULL, NULL);
+	const struct node *n;
+	struct task **t;
+
+	simrun_open(&ws, path);
+	*ws.catalog->lib = '\0';
+	struct plan *whole = plan_build(&ws.model, ws.catalog,
+					&(struct selection){ .simulated = true }, simrun_note, NULL);
+
+	vec_each(n, &ws.model.nodes) {
+		CLEANUP(freep) char *dead = xasprintf("refuse %s", n->name);
+		struct selection sel = { 0 };
+		size_t turn = 0;
+
+		snprintf(sel.absence.gone, sizeof sel.absence.gone, "%s ", n->name);
+		plan_for(&sel);
+		CLEANUP(freep) bool *due = apply_new_vms(whole, dead);
+
+		assert_true(due[plan_task(ws.plan, "vm/disk(web)")->index]);
+		vec_each(t, &whole->tasks) {
+			if (!is_read_only(*t) || !(*t)->step->away || (*t)->node == n ||
+			    (*t)->step->run == RUN_MANUAL)
+				continue;
+			size_t held = guard_fail_beside(n->name, whole, *t,
+							turn++ % 2 ? "unknown" : "unready", due);
+
+			if (task_gives(*t, "lun.identified") && (*t)->lun->use != LUN_QUORUM)
+				assert_true(held > 0);
+		}
+	}
+	plan_free(whole);
+	simrun_close(&ws);
+	unlink(path);
+}
+
 int
 main(void)
 {
 	static char on_linux[] = "tutorial.ini", on_hyperv[] = "hyperv.ini";
+	static char linux_site[] = "linux", hyperv_site[] = "hyperv";
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_prestate(test_each_guard, on_linux),
 		cmocka_unit_test_prestate(test_each_guard, on_hyperv),
+		cmocka_unit_test_prestate(test_dead_node, linux_site),
+		cmocka_unit_test_prestate(test_dead_node, hyperv_site),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
