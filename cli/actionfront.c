@@ -81,6 +81,7 @@ actionfront_open(struct action_front *front, struct session *s, bool changes)
 	struct workspace *ws = &s->ws;
 	const struct answers_spec spec = {
 		.o = s->o, .tty = session_has_tty(), .secret = session_secret, .secret_ctx = s,
+		.model = &ws->model,
 	};
 	struct answers *answers = answers_new(ws->loop, &spec);
 	int speed = s->o->speed >= 0 ? s->o->speed : isatty(STDOUT_FILENO) ? TTY_SPEED : 0;

@@ -12,6 +12,7 @@
 #include "base/str.h"
 #include "base/text.h"
 #include "cli/terminal.h"
+#include "engine/model/model.h"
 
 enum { ANSWER_MAX = 4096 };
 
@@ -26,6 +27,7 @@ struct answers {
 	struct loop *loop;
 	struct answers_spec spec;
 	VEC(struct question) queue; /* [0] stands on the terminal */
+	VEC(char *) confirmed; /* the values of --confirm, and the entries of those that are lists */
 	bool shown;
 	struct str typed;
 };
@@ -74,12 +76,37 @@ echo_hide(void)
 
 /* ---- what the command line has answered already ---- */
 
+static bool
+names_object(const struct model *m, const char *name)
+{
+	return model_vm(m, name) || model_lun(m, name) || model_node(m, name) ||
+	       !strcmp(m->cluster.name, name);
+}
+
+static void
+confirmed_add(struct answers *a, const char *value)
+{
+	const struct model *m = a->spec.model;
+	const char *after_kind = strchr(value, ':');
+	CLEANUP(freep) char *list = xstrdup(value);
+	char *rest = list, *entry;
+
+	vec_push(&a->confirmed, xstrdup(value));
+	if (!strchr(value, ',') || (m && names_object(m, value)))
+		return;
+	if (m && after_kind && after_kind < strchr(value, ',') && names_object(m, after_kind + 1))
+		return;
+	while ((entry = strsep(&rest, ",")))
+		if (*entry)
+			vec_push(&a->confirmed, xstrdup(entry));
+}
+
 bool
 answers_confirmed(void *answers, const char *name)
 {
 	const struct answers *a = answers;
-	for (size_t i = 0; name && i < a->spec.o->confirm.n; i++)
-		if (!strcmp(a->spec.o->confirm.at[i], name))
+	for (size_t i = 0; name && i < a->confirmed.n; i++)
+		if (!strcmp(a->confirmed.at[i], name))
 			return true;
 	return false;
 }
@@ -88,8 +115,8 @@ answers_confirmed(void *answers, const char *name)
 static bool
 fingerprint_confirmed(const struct answers *a, const struct ask *q)
 {
-	for (size_t i = 0; q->text && i < a->spec.o->confirm.n; i++) {
-		const char *given = a->spec.o->confirm.at[i];
+	for (size_t i = 0; q->text && i < a->confirmed.n; i++) {
+		const char *given = a->confirmed.at[i];
 		/* who knows a machine's fingerprint knows whose machines they are */
 		if (!strcmp(q->id, "example-addresses") && str_starts(given, "SHA256:"))
 			return true;
@@ -427,6 +454,8 @@ answers_new(struct loop *l, const struct answers_spec *spec)
 	a->loop = l;
 	a->spec = *spec;
 	a->typed = STR_INIT(ANSWER_MAX);
+	for (size_t i = 0; i < spec->o->confirm.n; i++)
+		confirmed_add(a, spec->o->confirm.at[i]);
 	return a;
 }
 
@@ -438,6 +467,9 @@ answers_free(struct answers *a)
 	answers_cancel(a);
 	loop_forget(a->loop, a);
 	vec_free(&a->queue);
+	for (size_t i = 0; i < a->confirmed.n; i++)
+		free(a->confirmed.at[i]);
+	vec_free(&a->confirmed);
 	str_wipe(&a->typed);
 	free(a);
 	return NULL;

@@ -9,9 +9,11 @@
 #include "engine/port/ask.h"
 
 struct answers;
+struct model;
 
 struct answers_spec {
 	const struct options *o;
+	const struct model *model; /* a value of --confirm is no list if it names an object; or NULL */
 	bool tty; /* a person can be asked, on stderr and stdin */
 	/* A secret given on the command line, by name; NULL = none. May be NULL. */
 	const char *(*secret)(void *ctx, const char *name);

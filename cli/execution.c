@@ -438,7 +438,7 @@ run_go(struct execution *x)
 	struct session *s = x->s;
 	const struct answers_spec spec = {
 		.o = x->o, .tty = session_has_tty(), .secret = session_secret, .secret_ctx = s,
-		.hold = output_hold, .hold_ctx = x,
+		.hold = output_hold, .hold_ctx = x, .model = &s->ws.model,
 	};
 	if (x->o->world == WORLD_SIMULATED) {
 		int usual = isatty(STDOUT_FILENO) ? TTY_SPEED : 0;

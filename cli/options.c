@@ -97,7 +97,11 @@ option_store(struct options *o, const struct option_row *r, const char *text)
 		*(const char **)member = text;
 		return true;
 	case OPTION_LIST:
-		list_store(o, member, text);
+		/* A name may contain a comma, so answers.c splits these. */
+		if (member != &o->confirm)
+			list_store(o, member, text);
+		else if (*text)
+			vec_push(&o->confirm, text);
 		return true;
 	case OPTION_NUMBER:
 		if (!str_to_u64(text, &number) || number > 100000) {

@@ -311,7 +311,7 @@ static int
 drill_prepare(struct activity *x, const struct services *sv)
 {
 	struct session *s = x->s;
-	struct answers_spec spec = { .o = x->o, .tty = session_has_tty(),
+	struct answers_spec spec = { .o = x->o, .tty = session_has_tty(), .model = &s->ws.model,
 				     .secret = session_secret, .secret_ctx = s };
 	struct drill_sink sinks[2];
 	struct err err = { 0 };
