@@ -198,6 +198,20 @@ faults_strike(struct faults *f, const struct task *t, const char *node, enum ver
 }
 
 bool
+faults_fill_lun(const struct faults *f, const struct lun *l)
+{
+	const char *step = l->use == LUN_QUORUM ? "luns/quorum" : "luns/format";
+	CLEANUP(freep) char *key = xasprintf("%s(%s)", step, l->name);
+	const struct fault *fault;
+
+	vec_each(fault, &f->all)
+		if (fault->kind == FAULT_FOREIGN &&
+		    (!strcmp(fault->where, step) || !strcmp(fault->where, key)))
+			return true;
+	return false;
+}
+
+bool
 faults_silence(const struct faults *f, const char *node)
 {
 	const struct fault *fault;

@@ -54,6 +54,8 @@ void faults_done(struct faults *f);
 /* The fault that strikes now, counted; NULL = none. task may be NULL: then only nodes match. */
 const struct fault *faults_strike(struct faults *f, const struct task *t, const char *node,
 				  enum verb verb);
+/* Does a fault put foreign data on this LUN? Counts nothing. */
+bool faults_fill_lun(const struct faults *f, const struct lun *l);
 /* Would this node refuse or not answer a check now? Counts nothing. */
 bool faults_silence(const struct faults *f, const char *node);
 

@@ -156,6 +156,16 @@ simobstacle_status(struct exec *e)
 			 (int)strtol(entry, NULL, 10), away.s);
 }
 
+static void
+outside_use_tell(struct exec *e, const struct task *t)
+{
+	CLEANUP(freep) char *kind = xasprintf("uses\t%s", e->on->name);
+	const char *user = sim_world_get(&e->on->sim->world, kind, t->lun->name);
+
+	if (user)
+		exec_say(e, "@%s obstacle\tused\t%s\t%s", e->req.nonce, t->lun->name, user);
+}
+
 void
 simobstacle_tell(struct exec *e, const struct task *t)
 {
@@ -163,6 +173,8 @@ simobstacle_tell(struct exec *e, const struct task *t)
 
 	if (t->vm)
 		uploads_ask(e, t);
+	if (!t->undo && task_gives(t, "lun.connected") && !s->model->cluster.adopted)
+		outside_use_tell(e, t);
 	if (t->vm && !t->undo && task_gives(t, "vm.disk") && !has_fact(s, "vm.disk", t->vm->name) &&
 	    has_fact(s, "cluster.storage", t->vm->lun))
 		simvmbackup_obstacle(e, t->vm->name);

@@ -144,6 +144,16 @@ member_count(const struct sim *s)
 	return count;
 }
 
+static void
+erasure_report(struct exec *e, const struct task *t)
+{
+	const char *text = *t->lun->wwid ? "{wwid}" : "6001405{hash}";
+	CLEAN_STR wwid = STR_INIT(WWID_SIZE);
+
+	sim_expand(e, t, text, strlen(text), &wwid);
+	exec_say(e, "@%s warn\terased\t%s\t%s\text4", e->req.nonce, t->lun->name, wwid.s);
+}
+
 int
 sim_job_finish(struct exec *e)
 {
@@ -165,6 +175,8 @@ sim_job_finish(struct exec *e)
 		}
 		return 0;
 	}
+	if (task_gives(t, "lun.formatted") && faults_fill_lun(&s->faults, t->lun))
+		erasure_report(e, t);
 	if (starts && !simcluster_start(s, t->vm, false)) {
 		exec_say(e, "@%s reason\tno-room\t%s", e->req.nonce, t->vm->name);
 		return 1;

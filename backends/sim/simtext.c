@@ -141,11 +141,14 @@ exec_values(struct exec *e, const struct task *t, bool holds)
 
 	vec_each(v, &t->step->sim_values) {
 		const char *text = holds ? v->text : v->before;
+		bool signature = !strcmp(v->name, "lun.signature"); /* read on a single path */
 		CLEAN_STR out = STR_INIT(4096);
 
-		if (!text || !seen)
+		if (!text || !(seen || signature))
 			continue;
-		if (!holds && e->fault && e->fault->kind == FAULT_FOREIGN &&
+		if (signature && faults_fill_lun(&e->on->sim->faults, t->lun))
+			str_add(&out, "ext4");
+		else if (!holds && e->fault && e->fault->kind == FAULT_FOREIGN &&
 		    !strcmp(v->name, "lun.content"))
 			str_add(&out, "foreign:ext4 data");
 		else

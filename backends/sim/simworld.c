@@ -370,7 +370,7 @@ world_load_line(struct sim_world *w, char *line)
 					     "version\t", "memory\t", "event\t",
 					     "mark\t", "row\t", "applied\t", "booted\t",
 					     "unreachable\t", "guest\t", "paused\t", "lost\t",
-					     "had\t", "mute\t", "panics\t",
+					     "had\t", "mute\t", "panics\t", "uses\t",
 					     "unplugged\t", "cut\t", "hypervisor\t", "free\t",
 					     "reports\t", "diskless\t", "slow\t", "dies\t",
 					     "crashed\t", NULL };

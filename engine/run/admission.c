@@ -6,6 +6,7 @@
 #include <time.h>
 #include "base/nls.h"
 #include "base/text.h"
+#include "engine/run/confirm.h"
 #include "engine/run/hold.h"
 #include "engine/run/link.h"
 #include "engine/run/progress.h"
@@ -73,7 +74,7 @@ name_answered(void *ctx, const char *answer)
 	struct run *r = ctx;
 
 	if (answer)
-		vec_push(&r->names, r->asking.name);
+		confirm_add_typed(r, (struct object){ r->asking.kind, r->asking.name });
 	else if (!r->stopping && !r->ended)
 		run_fatal(r, &r->asking.err);
 	r->asking.name = NULL;
@@ -127,7 +128,20 @@ admission_is_granted(const struct run *r)
 {
 	bool action = r->plan->tasks.n && r->plan->tasks.at[0]->action;
 
-	return r->opts.mode != MODE_APPLY || action || r->judged;
+	if (r->opts.mode == MODE_CHECK || action || r->judged)
+		return true;
+	return r->opts.mode == MODE_UNDO && !confirm_fits_vm_and_lun(r);
+}
+
+static void
+undo_admit(struct run *r)
+{
+	struct refusal refusal = refusal_of_names(r);
+
+	if (refusal.err.code)
+		run_fatal(r, &refusal.err);
+	else
+		r->judged = true;
 }
 
 void
@@ -136,6 +150,10 @@ admission_decide(struct run *r)
 	if (admission_is_granted(r) || r->stopping || r->asking.name ||
 	    (!r->admitted && !first_checks_are_over(r) && !refusal_is_certain(r)))
 		return;
+	if (r->opts.mode == MODE_UNDO) {
+		undo_admit(r);
+		return;
+	}
 	struct refusal refusal = refusal_find(r);
 
 	if (refusal.name) {
@@ -171,7 +189,6 @@ admission_done(struct run *r)
 		free(o->detail);
 	}
 	vec_free(&r->obstacles);
-	vec_free(&r->names);
 	history_done(&r->history);
 	str_done(&r->history_text);
 }

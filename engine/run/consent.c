@@ -8,6 +8,7 @@
 #include "engine/model/target.h"
 #include "engine/plan/label.h"
 #include "engine/plan/param.h"
+#include "engine/run/confirm.h"
 #include "engine/run/consent.h"
 #include "engine/run/afresh.h"
 #include "engine/run/life.h"
@@ -20,17 +21,6 @@
 enum { TEXT_MAX = 4096 };
 
 /* ---- confirmations ---- */
-
-static const char *
-task_own_name(const struct run *r, const struct task *t)
-{
-	if (run_progress(r, t)->restart == RESTART_DUE)
-		return t->node->name;
-	return t->vm     ? t->vm->name
-	       : t->lun  ? t->lun->name
-	       : t->node ? t->node->name
-			 : r->plan->model->cluster.name;
-}
 
 static void
 question_refused(struct question *q)
@@ -55,7 +45,7 @@ question_refused(struct question *q)
 		err_hint(&e, "%s", _(q->run->asker.again));
 	else if (q->consent == CONSENT_BY_NAME)
 		err_hint(&e, _("Run again and type the name to confirm. In a script, use "
-			       "--confirm=%s."), task_own_name(q->run, q->task));
+			       "--confirm=%s."), confirm_object(q->run, q->task).name);
 	else
 		err_hint(&e, _("Run again and answer yes. In a script, use --yes."));
 	task_fail(q->run, q->task, TASK_DECLINED, &e);
@@ -394,7 +384,7 @@ consent_is_premature(const struct run *r, const struct task *t)
 static bool
 question_leaves(struct run *r, struct task *t, const char *objection)
 {
-	if (!*objection || run_has_name(r, t->node->name))
+	if (!*objection || confirm_claim(r, (struct object){ NAMED_NODE, t->node->name }))
 		return true;
 	free(t->reason);
 	t->reason = xasprintf(_("the node stays a member until the cluster can run without it: %s"),
@@ -426,7 +416,7 @@ creation_obtain(struct run *r, struct task *t)
 		.type = ASK_NAME, .class = ASK_DESTRUCTIVE,
 		.id = id, .title = title, .text = str_text(&text), .expect = t->vm->name,
 	};
-	ask_put(&r->asker, &ask, question_answered, q);
+	question_put_name(q, confirm_object(r, t), &ask, question_answered);
 	return false;
 }
 
@@ -466,12 +456,15 @@ consent_obtain(struct run *r, struct task *t)
 		.id = str_text(&id),
 		.title = str_text(&title),
 		.text = str_text(&text),
-		.expect = task_own_name(r, t),
+		.expect = confirm_object(r, t).name,
 	};
 	struct question *q = question_new(r, t);
 
 	q->consent = class == ASK_DESTRUCTIVE ? CONSENT_BY_NAME : CONSENT_YES;
 	q->impact = impact;
-	ask_put(&r->asker, &ask, question_answered, q);
+	if (class == ASK_DESTRUCTIVE)
+		question_put_name(q, confirm_object(r, t), &ask, question_answered);
+	else
+		ask_put(&r->asker, &ask, question_answered, q);
 	return false;
 }

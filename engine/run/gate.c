@@ -7,6 +7,7 @@
 #include "base/nls.h"
 #include "engine/model/names.h"
 #include "engine/plan/label.h"
+#include "engine/run/confirm.h"
 #include "engine/run/life.h"
 #include "engine/run/progress.h"
 #include "engine/run/question.h"
@@ -148,8 +149,20 @@ gate_obtain(struct run *r, struct task *t)
 		.text = str_text(&text),
 		.expect = stop_name(r, stop),
 	};
-	ask_put(&r->asker, &ask, gate_answered, question_new(r, t));
+	confirm_claim_format(r, ask.expect);
+	question_put_name(question_new(r, t), (struct object){ NAMED_VM, ask.expect }, &ask,
+			  gate_answered);
 	return false;
+}
+
+/* A name that may mean another object too is judged when the gate asks for it. An action has asked
+ * for the names of its own objects. */
+static bool
+vm_is_named(const struct run *r, const struct task *t, const char *name)
+{
+	const struct object vm = { NAMED_VM, name };
+
+	return t->action ? confirm_is_given(r, vm) : confirm_is_certain(r, vm);
 }
 
 void
@@ -166,7 +179,7 @@ gate_may_stop(const struct run *r, const struct task *t, struct str *out)
 		return;
 	}
 	vec_each(vm, &r->plan->model->vms) {
-		if (vm->state == PRESENT && !run_has_name(r, vm->name) &&
+		if (vm->state == PRESENT && !vm_is_named(r, t, vm->name) &&
 		    !(vm == t->vm && p->consent == CONSENT_BY_NAME))
 			continue;
 		names_vm_resource(vm, resource);
@@ -174,7 +187,7 @@ gate_may_stop(const struct run *r, const struct task *t, struct str *out)
 	}
 	vec_each(o, &r->obstacles)
 		if (o->node == t->node && !strcmp(o->kind, "guest") && resource_is_valid(o->name) &&
-		    run_has_name(r, o->name))
+		    vm_is_named(r, t, o->name))
 			str_addf(out, "%sguest:%s", out->len ? " " : "", o->name);
 	vec_each(stop, &p->stops)
 		if (stop->named)

@@ -2,6 +2,7 @@
 #include "engine/run/hold.h"
 
 #include <string.h>
+#include "engine/run/identity.h"
 #include "engine/run/life.h"
 #include "engine/run/link.h"
 #include "engine/run/progress.h"
@@ -299,7 +300,14 @@ enum needs
 hold_find(const struct run *r, const struct task *t, const struct task **guard)
 {
 	struct verdict v = { r->holds.below[t->index], t };
+	const struct task *witness = NULL;
+	enum needs identity = identity_hold(r, t, &witness);
 
+	if (identity == NEEDS_LOST || needs_are_worse(identity, v.needs)) {
+		if (guard)
+			*guard = witness;
+		return identity;
+	}
 	if (!task_gives(t, "reach") && (!task_floats(t) || t->placed))
 		access_add(&v, r, t->node);
 	if (!r->holds.built && !t->undo)

@@ -332,16 +332,23 @@ run_value(struct run *r, struct task *t, const char *name, const char *text)
 			value_spread(r, t, name, str_text(&key), changed);
 		return;
 	}
-	/* Whoever makes the object may give it another identity; whoever looks at it may not. */
-	if (t->state == TASK_APPLYING)
+	/* A job that makes an object may give it another identity. No job makes a disk's WWID. */
+	bool of_disk = t->lun && !strcmp(name, "lun.wwid");
+
+	if (t->state == TASK_APPLYING && !of_disk)
 		values_unpin(r->values, str_text(&key));
 	bool known = values_is_pinned(r->values, str_text(&key));
 
 	if (values_pin(r->values, str_text(&key), text, &err)) {
+		if (of_disk)
+			run_wwid_error(r, t->lun, text, before, &err);
 		t->err = err;
 		run_progress(r, t)->check.identity_differs = true;
+		r->identities.sightings[t->index] = SIGHTING_OTHER;
 		return;
 	}
+	if (!run_progress(r, t)->check.identity_differs)
+		r->identities.sightings[t->index] = SIGHTING_SAME;
 	if (changed || fresh)
 		value_spread(r, t, name, str_text(&key), changed);
 	if (!known && r->opts.pins_path && !r->opts.pins_read_only &&

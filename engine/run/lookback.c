@@ -2,7 +2,9 @@
 #include "engine/run/lookback.h"
 
 #include <string.h>
+#include "engine/run/confirm.h"
 #include "engine/run/consent.h"
+#include "engine/run/erasure.h"
 #include "engine/run/hold.h"
 #include "engine/run/link.h"
 #include "engine/run/restart.h"
@@ -49,19 +51,21 @@ run_holds_find(struct run *r, const bool *fails, const struct task **ret)
 }
 
 bool
-run_confirmed(const struct run *r, const char *name)
+run_confirmed(const struct run *r, const struct task *t)
 {
-	return r->opts.confirmed && r->opts.confirmed(r->opts.given_ctx, name);
+	return confirm_is_given(r, confirm_object(r, t));
 }
 
 bool
 run_found_data(const struct run *r, const struct task *t)
 {
-	CLEAN_STR key = STR_INIT(1024);
+	return erasure_finds_data(r, t);
+}
 
-	values_key("lun.content", t, &key);
-	const char *content = values_get(r->values, str_text(&key));
-	return content && strcmp(content, "empty") != 0;
+void
+run_describe_erasure(struct run *r, struct task *t)
+{
+	erasure_describe(r, t);
 }
 
 bool

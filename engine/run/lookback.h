@@ -14,10 +14,12 @@ void run_objection(struct run *r, struct task *t, struct str *out);
 /* Sets ret[i] to the guard that would block the change of task i, if there is one. `fails` tells,
  * also by task index, which tasks an apply would not pass. */
 void run_holds_find(struct run *r, const bool *fails, const struct task **ret);
-/* True if this name was given with --confirm. */
-bool run_confirmed(const struct run *r, const char *name);
-/* True if the task's check has found its LUN, and something on it. */
+/* True if the name of the task's object was given with --confirm. */
+bool run_confirmed(const struct run *r, const struct task *t);
+/* True if a check has found something on the task's LUN. */
 bool run_found_data(const struct run *r, const struct task *t);
+/* If the task formats a LUN, makes its reason say what is on it, or that this is unknown. */
+void run_describe_erasure(struct run *r, struct task *t);
 /* After the check of an undo plan: reports the steps that depend on the selection. */
 void run_refuse_undo(struct run *r);
 /* Copies the passwords that were typed for an earlier run, so that none is asked twice. */

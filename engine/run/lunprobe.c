@@ -85,6 +85,23 @@ lunprobe_tell_wwid(struct lunprobe *p, const struct probe_lun *l)
 	p->call->tell(p->call->ctx, "value", (const char *[]){ "lun.wwid", str_text(&wwid) }, 2);
 }
 
+/* For the dry run: the nodes cannot read the LUN before they have connected it. */
+static void
+lunprobe_tell_signature(struct lunprobe *p, const struct probe_lun *l)
+{
+	CLEAN_STR text = STR_INIT(sizeof l->signs->kind + sizeof l->signs->label);
+
+	if (!l->seen.head_read)
+		return;
+	if (l->nsigns)
+		str_addf(&text, "%s%s%s", l->signs->kind, *l->signs->label ? " " : "",
+			 l->signs->label);
+	else if (l->verdict == LUN_EMPTY || l->verdict == LUN_UNKNOWN_DATA)
+		str_add(&text, l->verdict == LUN_EMPTY ? "empty" : "unknown");
+	if (text.len)
+		p->call->tell(p->call->ctx, "value", (const char *[]){ "lun.signature", text.s }, 2);
+}
+
 static void
 lunprobe_say(struct lunprobe *p, const struct probe_lun *l)
 {
@@ -123,6 +140,7 @@ lunprobe_judge(struct lunprobe *p, const struct probe_lun *l)
 		return;
 	}
 	lunprobe_tell_wwid(p, l);
+	lunprobe_tell_signature(p, l);
 	if (l->size_bytes != wanted->size) {
 		snprintf(is, sizeof is, "%llu", (unsigned long long)l->size_bytes);
 		snprintf(should, sizeof should, "%llu", (unsigned long long)wanted->size);
@@ -230,6 +248,24 @@ trials_choose(const struct native_call *call, struct probe_request *req)
 			req->trial[lun->number] = true;
 }
 
+/* In an apply, the nodes read a LUN right before its format. */
+static bool
+contents_matter(const struct native_call *call)
+{
+	const struct lun *lun;
+
+	if (call->applying || !call->values)
+		return false;
+	vec_each(lun, &call->model->luns) {
+		CLEANUP(freep) char *key = xasprintf("lun.fsuuid(%s)", lun->name);
+
+		if (!strcmp(lun->target, call->task->target->name) && lun->state == PRESENT &&
+		    !call->model->cluster.adopted && !values_get(call->values, key))
+			return true;
+	}
+	return false;
+}
+
 static struct transport *
 look_via(void *ctx)
 {
@@ -254,8 +290,7 @@ look_go(struct look *k)
 		.initiator = k->initiator,
 		.target = target->iqn,
 		.timeout_ms = PROBE_TIMEOUT_MS,
-		/* what is on it is asked of the nodes, right before it matters */
-		.identity_only = true,
+		.identity_only = !contents_matter(k->call),
 		.on_done = look_done,
 		.ctx = k,
 	};

@@ -1,6 +1,7 @@
 /* The lowest layer of a run: per-task state, events, and the wake-up of the scheduler. */
 #include <stdlib.h>
 #include <string.h>
+#include "base/nls.h"
 #include "engine/run/progress.h"
 
 enum { REASON_MAX = 1024 };
@@ -123,15 +124,18 @@ run_error(struct run *r, const struct node *node, const struct err *err)
 	run_emit(r, &(struct event){ .type = EV_ERROR, .node = node, .err = err });
 }
 
-bool
-run_has_name(const struct run *r, const char *name)
+void
+run_wwid_error(const struct run *r, const struct lun *l, const char *named, const char *pinned,
+	       struct err *err)
 {
-	const char **typed;
-
-	vec_each(typed, &r->names)
-		if (!strcmp(*typed, name))
-			return true;
-	return r->opts.confirmed && r->opts.confirmed(r->opts.given_ctx, name);
+	err_set(err, E_STEP, _("the cluster file names the disk %s for the LUN %s, but the disk %s "
+			       "was recorded for it"), named, l->name, pinned);
+	if (r->opts.pins_path)
+		err_hint(err, _("If the new disk is the right one, remove the lines that contain "
+				"'(%s)' from %s, and read the dry run again."),
+			 l->name, r->opts.pins_path);
+	else
+		err_hint(err, _("Check that all nodes reach the same LUN."));
 }
 
 void

@@ -38,8 +38,9 @@ void run_row(struct run *r, struct task *t, const struct node *node, const char 
 	     size_t nargs);
 /* Emits an error that belongs to no task. node may be NULL. */
 void run_error(struct run *r, const struct node *node, const struct err *err);
-/* The name was given with --confirm, or typed to lift a refusal. */
-bool run_has_name(const struct run *r, const char *name);
+/* Sets the error of a LUN that the cluster file names, and that is not the pinned disk. */
+void run_wwid_error(const struct run *r, const struct lun *l, const char *named, const char *pinned,
+		    struct err *err);
 /* Stops the run because going on would be unsafe (a lost lease). Only the first error is kept. */
 void run_fatal(struct run *r, const struct err *err);
 

@@ -1,5 +1,6 @@
 /* What confirmations and prompts for secrets share: the task waits, then resumes. */
 #include <stdlib.h>
+#include "engine/run/confirm.h"
 #include "engine/run/life.h"
 #include "engine/run/progress.h"
 #include "engine/run/question.h"
@@ -15,6 +16,23 @@ question_new(struct run *r, struct task *t)
 				.back = t->state, .asked_ms = loop_now_ms(r->loop) };
 	task_turn(r, t, TURN_QUESTION);
 	return q;
+}
+
+void
+question_put_name(struct question *q, struct object o, const struct ask *ask,
+		  ask_answer_fn answered)
+{
+	struct run *r = q->run;
+	struct err err = { 0 };
+
+	if (confirm_is_exact(r, o)) {
+		answered(q, o.name);
+	} else if (confirm_claim(r, o) && confirm_is_ambiguous(r, o.name, &err)) {
+		task_fail(r, q->task, TASK_DECLINED, &err);
+		question_free(q);
+	} else {
+		ask_put(&r->asker, ask, answered, q);
+	}
 }
 
 bool

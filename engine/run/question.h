@@ -26,6 +26,10 @@ struct question {
 
 /* Moves the task to STAGE_ASKING. The answer's callback frees the question. */
 struct question *question_new(struct run *r, struct task *t);
+/* Asks for the object's name, unless --confirm gives it with its kind. If --confirm gives a bare
+ * name that another object needs too, the task is declined and the question is freed. */
+void question_put_name(struct question *q, struct object o, const struct ask *ask,
+		       ask_answer_fn answered);
 /* True if the run has ended or the task no longer waits for the answer. */
 bool question_is_stale(const struct question *q);
 /* If the question was withdrawn because the run stops, ends the task as stopped, not as declined,

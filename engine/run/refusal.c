@@ -8,6 +8,7 @@
 #include "engine/failover/parts.h"
 #include "engine/model/causes.h"
 #include "engine/model/names.h"
+#include "engine/run/confirm.h"
 #include "engine/run/consent.h"
 #include "engine/run/hold.h"
 #include "engine/run/life.h"
@@ -115,6 +116,17 @@ refuse_online_member(struct run *r, const struct obstacle *o, struct refusal *re
 		 o->name);
 }
 
+/* No name allows this: even attaching the LUN would change how the node treats its own disk. */
+static void
+refuse_used_lun(struct run *r, const struct obstacle *o, struct refusal *ret)
+{
+	(void)r;
+	err_set(&ret->err, E_STEP, _("%s uses the LUN %s outside this cluster: %s"), o->node->name,
+		o->name, o->detail);
+	err_hint(&ret->err, _("Check that [lun %s] names the right disk. If it does, stop using "
+			      "that disk on %s first."), o->name, o->node->name);
+}
+
 /* The validation would fail on any machines. One that does not answer may have the cluster. */
 static void
 refuse_first_build(struct run *r, struct refusal *ret)
@@ -168,6 +180,8 @@ refuse_leaving(struct run *r, const struct task *t, struct refusal *ret)
 	const char *name = t->node->name;
 
 	consent_leaving_objection(r, &why);
+	if ((why.len || node_joining(r)) && confirm_claim(r, (struct object){ NAMED_NODE, name }))
+		return;
 	ret->joins_first = !why.len && node_joining(r);
 	if (!why.len)
 		return;
@@ -189,12 +203,23 @@ refuse_swap(struct run *r, struct refusal *ret)
 
 /* ---- refusals that a name lifts ---- */
 
+/* True if the object's name was given. Otherwise typing it lifts the refusal that follows. */
+static bool
+name_lifts(struct run *r, enum named_kind kind, const char *name, struct refusal *ret)
+{
+	if (confirm_claim(r, (struct object){ kind, name }))
+		return true;
+	ret->name = name;
+	ret->kind = kind;
+	return false;
+}
+
 static void
 refuse_eviction(struct run *r, const struct obstacle *o, struct refusal *ret)
 {
-	if (run_has_name(r, o->name) || (r->opts.replaced && !strcmp(r->opts.replaced, o->name)))
+	if ((r->opts.replaced && !strcmp(r->opts.replaced, o->name)) ||
+	    name_lifts(r, NAMED_NODE, o->name, ret))
 		return;
-	ret->name = o->name;
 	err_set(&ret->err, E_CANCELLED,
 		_("%s is a member that the cluster file lacks, so it would be evicted"), o->name);
 	err_hint(&ret->err, _("Use the current cluster file. If the node is gone for good, use "
@@ -222,9 +247,8 @@ refuse_guest(struct run *r, const struct obstacle *o, struct refusal *ret)
 
 	vec_each(t, &r->plan->tasks)
 		stops |= (*t)->node == o->node && task_stops_guests(r, *t);
-	if (!stops || run_has_name(r, o->name))
+	if (!stops || name_lifts(r, NAMED_VM, o->name, ret))
 		return;
-	ret->name = o->name;
 	str_quote_sh(&quoted, option);
 	err_set(&ret->err, E_CANCELLED,
 		o->node->state == LEAVING
@@ -268,9 +292,9 @@ refuse_renamed_vm(struct run *r, const struct obstacle *o, struct refusal *ret)
 		bool known = *o->detail && *vm->address;
 
 		if (r->admitted || !vm_is_new(r, vm) ||
-		    (known ? strcmp(o->detail, vm->address) != 0 : run_has_name(r, vm->name)))
+		    (known ? strcmp(o->detail, vm->address) != 0
+			   : name_lifts(r, NAMED_VM, vm->name, ret)))
 			continue;
-		ret->name = known ? NULL : vm->name;
 		err_set(&ret->err, known ? E_STEP : E_CANCELLED,
 			known ? _("%s would be a second VM with the address of %s, which the "
 				  "cluster file lacks")
@@ -303,8 +327,9 @@ refuse_older_file(struct run *r, struct refusal *ret)
 		history_older(&r->history, m, r->opts.replaced, r->opts.new_vm);
 	char then[DATE_SIZE], since[DATE_SIZE];
 
-	if (!older || run_has_name(r, m->cluster.name) || history_is_newest(&r->history, m) ||
-	    (r->opts.edited_from && history_is_newest(&r->history, r->opts.edited_from)))
+	if (!older || history_is_newest(&r->history, m) ||
+	    (r->opts.edited_from && history_is_newest(&r->history, r->opts.edited_from)) ||
+	    name_lifts(r, NAMED_CLUSTER, m->cluster.name, ret))
 		return;
 	CLEAN_STR sections = STR_INIT(PATH_SIZE);
 	size_t lacking = history_differences_add(&sections, &r->history, m, false);
@@ -313,7 +338,6 @@ refuse_older_file(struct run *r, struct refusal *ret)
 	if (lacking)
 		str_addf(&sections, P_("%zu missing section", "%zu missing sections", lacking),
 			 lacking);
-	ret->name = m->cluster.name;
 	err_set(&ret->err, E_CANCELLED,
 		_("this cluster file returns to settings of %s, but a newer file was applied on "
 		  "%s. They differ in: %s"),
@@ -366,12 +390,12 @@ refusal_find(struct run *r)
 		obstacles_judge(r, "drained", refuse_drained, &found);
 	}
 	obstacles_judge(r, "member", refuse_online_member, &found);
+	obstacles_judge(r, "used", refuse_used_lun, &found);
 	if (!found.err.code && !r->admitted)
 		refuse_first_build(r, &found);
 	obstacles_judge(r, "lun", refuse_other_lun, &found);
 	vec_each(t, &r->plan->tasks)
-		if (!found.err.code && !r->admitted && task_removes_member(r, *t) &&
-		    !run_has_name(r, (*t)->node->name))
+		if (!found.err.code && !r->admitted && task_removes_member(r, *t))
 			refuse_leaving(r, *t, &found);
 	if (!found.err.code && !r->admitted)
 		refuse_beyond_vms(r, &found);
@@ -382,6 +406,16 @@ refusal_find(struct run *r)
 	obstacles_judge(r, "guest", refuse_guest, &found);
 	if (!found.err.code && found.joins_first)
 		refuse_swap(r, &found);
+	return found.err.code ? found : refusal_of_names(r);
+}
+
+struct refusal
+refusal_of_names(struct run *r)
+{
+	struct refusal found = { 0 };
+
+	confirm_claim_erasures(r);
+	confirm_is_ambiguous(r, NULL, &found.err);
 	return found;
 }
 

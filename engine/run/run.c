@@ -7,7 +7,9 @@
 #include "engine/plan/composememo.h"
 #include "engine/run/admission.h"
 #include "engine/run/answer.h"
+#include "engine/run/confirm.h"
 #include "engine/run/hold.h"
+#include "engine/run/identity.h"
 #include "engine/run/lending.h"
 #include "engine/run/life.h"
 #include "engine/run/link.h"
@@ -319,6 +321,7 @@ run_new(struct loop *l, struct plan *p, const struct services *sv, const struct 
 	r->nodes_used = xcalloc(p->model->nodes.n + 1, sizeof *r->nodes_used);
 	r->agenda = agenda_new(p);
 	holds_init(r);
+	identities_init(r);
 	vec_each(t, &p->tasks) {
 		if ((*t)->part == PART_CONTEXT)
 			vec_push(&r->context, *t);
@@ -355,6 +358,8 @@ run_free(struct run *r)
 		progress_reset(&r->progress[i]);
 	compose_memo_free(r->compose.memo);
 	holds_done(r);
+	identities_done(r);
+	confirms_done(r);
 	agenda_free(r->agenda);
 	vec_free(&r->context);
 	free(r->progress);
@@ -407,6 +412,8 @@ run_start(struct run *r, void (*done)(void *ctx, int code), void *ctx)
 	if (r->opts.mode != MODE_CHECK && plan_may_change(r->plan, &err))
 		run_fatal(r, &err);
 	known_processors_settle(r);
+	for (size_t i = 0; i < r->plan->tasks.n; i++)
+		identity_refuse(r, r->plan->tasks.at[i]);
 	if (r->opts.lease)
 		r->lease_timer = loop_timer_add(r->loop, LEASE_RENEW_MS, run_renew_leases, r);
 	schedule_later(r);
@@ -478,7 +485,9 @@ run_revive(struct run *r, struct task *t)
 	task_turn(r, t, TURN_AGAIN);
 	progress_reset(p);
 	p->job.attempt = attempt;
-	run_revive_users(r, t);
+	identity_refuse(r, t);
+	if (!task_state_is_final(t->state))
+		run_revive_users(r, t);
 }
 
 void

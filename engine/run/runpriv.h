@@ -332,6 +332,27 @@ struct holds {
 	const bool *assumed;   /* borrowed from a forecast, instead of the tasks' states; or NULL */
 };
 
+/* How the identity that a task has reported last compares with the pinned one. */
+enum sighting { SIGHTING_NONE, SIGHTING_SAME, SIGHTING_OTHER };
+
+/* Whether each LUN is the pinned disk (identity.c). */
+struct identities {
+	struct task_list *naming; /* by LUN: the tasks that export it, or pin a value of it */
+	size_t luns;
+	enum sighting *sightings; /* by task index */
+};
+
+/* What a name confirms (confirm.c). */
+struct object {
+	enum named_kind kind;
+	const char *name;
+};
+
+struct objects {
+	struct object *at;
+	size_t n, cap;
+};
+
 struct lending {
 	enum {
 		LENDING_NONE,
@@ -358,6 +379,7 @@ struct run {
 	struct progress *progress; /* by task index */
 	struct agenda *agenda;
 	struct holds holds;
+	struct identities identities;
 	struct task_list context; /* the tasks that are only checked */
 	VEC(struct link *) links;
 	VEC(struct task *) holders; /* of locks */
@@ -365,7 +387,8 @@ struct run {
 	VEC(char *) refused;  /* names of secrets that nobody gave before the first change */
 	bool prepared;        /* all secrets that the changes need are known: they may begin */
 	VEC(struct obstacle) obstacles;
-	VEC(const char *) names; /* that were typed to lift refusals */
+	struct objects typed;  /* their names were typed to lift refusals */
+	struct objects claims; /* they need a name that --confirm gives without a kind */
 	struct refusal asking;   /* its name is being asked for, unless that is NULL */
 	bool admitted;           /* the first checks have refused nothing */
 	bool judged;             /* … and neither has what came since */

@@ -157,7 +157,7 @@ name_to_type(const struct forecast_task *ft, const struct run *check, const stru
 			   : t->node ? t->node->name
 				     : NULL;
 
-	return name && (destroys || endangers) && !run_confirmed(check, name) ? name : NULL;
+	return name && (destroys || endangers) && !run_confirmed(check, t) ? name : NULL;
 }
 
 static struct forecast *
@@ -245,6 +245,8 @@ forecast_of_check(struct run *check, enum run_mode mode)
 	f->refused = mode == MODE_UNDO && undo_is_refused(p);
 	if (mode == MODE_APPLY && !run_fatal_error(check))
 		f->refusal = refusal_find(check);
+	else if (mode == MODE_UNDO && !f->refused)
+		f->refusal = refusal_of_names(check);
 	while (outlooks_find(f, check, held_by, fails) && mode != MODE_CHECK)
 		run_holds_find(check, fails, held_by);
 	vec_each(i, &p->order) {
@@ -253,6 +255,8 @@ forecast_of_check(struct run *check, enum run_mode mode)
 
 		if (mode == MODE_APPLY && outlook_is_change(ft->outlook))
 			objection_find(ft, check, t);
+		if (outlook_is_change(ft->outlook))
+			run_describe_erasure(check, t);
 		if (outlook_is_change(ft->outlook))
 			ft->name = name_to_type(ft, check, t);
 		f->lacks_name |= ft->name && !t->step->optional;

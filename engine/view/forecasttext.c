@@ -234,7 +234,8 @@ task_why(const struct forecast *f, const struct task *t)
 		return ft->objection;
 	if (ft->no_room)
 		return _("it is expected to fail: no node has enough free memory");
-	if (ft->outlook == OUTLOOK_CHANGE || ft->outlook >= OUTLOOK_SKIPPED)
+	if (ft->outlook == OUTLOOK_CHANGE || ft->outlook >= OUTLOOK_SKIPPED ||
+	    (ft->outlook == OUTLOOK_EXPECTED && !t->undo && task_gives(t, "lun.formatted")))
 		return view_reason(t);
 	return "";
 }

@@ -53,3 +53,32 @@ function disk_grow([scriptblock]$find_disk) {
 			-Size $limits.SizeMax
 	}
 }
+
+# Refuses the whole apply if this node has a partitioned disk online that is not the cluster's, such as its system disk.
+function lun_report_outside_use($disk) {
+	if (($task_undo -eq 'yes') -or ($disk.Number -eq $null) -or $disk.IsOffline -or $disk.IsClustered -or
+		((disk_style $disk) -eq 'RAW')) {
+		return
+	}
+	# The format and the tests that follow it have the disk online for a moment.
+	$wwid = ([string]$disk.UniqueId).ToLowerInvariant()
+	$id = disk_id $disk
+	if ((proof_get ('begun-' + $wwid)) -or ($id -and (@($lun_fsuuid, (proof_get ('made-' + $wwid))) -contains $id))) {
+		return
+	}
+	bascule_mark 'obstacle' @('used', $lun_name, ('disk ' + $disk.Number))
+}
+
+# Reports what is on a disk that is not connected yet, for the dry run. A passive path cannot be read.
+function lun_report_signature($disk) {
+	if ((disk_style $disk) -ne 'RAW') {
+		value 'lun.signature' (disk_style $disk)
+		return
+	}
+	try {
+		$zero = lun_zero $disk
+	} catch {
+		return
+	}
+	value 'lun.signature' @('data without a partition table', 'empty')[[int]$zero]
+}

@@ -16,12 +16,33 @@ function lun_format_check {
 	}
 }
 
+# lun_check_name DISK
+# Fails unless the cluster file names this disk: by its WWID, or by the IQN and LUN number through which this node
+# reaches it now. Reads $lun_given_wwid, $lun_number, $target_name and $node_paths.
+function lun_check_name($disk) {
+	$named = @($lun_given_wwid)
+	if ($lun_given_wwid -eq '') {
+		$numbers = @(target_devices $target_name |
+			Where-Object -FilterScript { [int]$_.ScsiLun -eq [int]$lun_number } |
+			ForEach-Object -Process { $_.DeviceNumber })
+		$named = @(local_disks | Where-Object -FilterScript { $numbers -contains $_.Number } |
+			ForEach-Object -Process { ([string]$_.UniqueId).ToLowerInvariant() })
+	}
+	if ($named.Count -eq 0) {
+		fail 'not-named' $lun_name $lun_wwid '-'
+	}
+	foreach ($other in @($named | Where-Object -FilterScript { $_ -ne [string]$disk.UniqueId })) {
+		fail 'not-named' $lun_name $lun_wwid $other
+	}
+}
+
 # lun_format_apply
 # Erases the LUN and creates one NTFS volume, unless it is ours already. Fails on foreign data unless
 # $run_confirmed is yes. Reads $lun_letter and $lun_label. Reports lun.fsuuid.
 function lun_format_apply {
 	$disk = lun_disk
 	lun_idle $disk
+	lun_check_name $disk
 	$look = lun_look $disk
 	if ($look.Found -eq 'wanted') {
 		return
@@ -40,6 +61,9 @@ function lun_format_apply {
 			Clear-Disk -Number $disk.Number -RemoveData -RemoveOEM -Confirm:$false
 		}
 		Initialize-Disk -Number $disk.Number -PartitionStyle GPT
+		if ($look.Found -eq 'foreign') {
+			warn 'erased' $lun_name $lun_wwid $look.Text
+		}
 		$id = disk_id (Get-Disk -Number $disk.Number)
 		proof_put ('begun-' + $lun_wwid) $id
 		$part = New-Partition -DiskNumber $disk.Number -UseMaximumSize -DriveLetter $lun_letter
@@ -57,6 +81,7 @@ function lun_format_apply {
 function lun_format_undo {
 	$disk = lun_disk
 	lun_idle $disk
+	lun_check_name $disk
 	$look = lun_look $disk
 	if ($look.Found -ne 'wanted') {
 		return

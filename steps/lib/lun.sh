@@ -97,18 +97,29 @@ lun_named()
 }
 
 # lun_user
-# Sets $user to what uses $disk on this node: a mount point, a device stacked on it, or "".
+# Sets $user to what uses $disk on this node: a mount point, a device stacked on it, another use by the kernel, or "".
 lun_user()
 {
-	local lun_majors lun_part lun_holder lun_major mount_rows
+	local lun_holder
 	! reads_recall "lun_user $disk" || return 0
 	user=
+	for lun_holder in "/sys/block/$disk"/holders/* "/sys/block/$disk/$disk"*/holders/*; do
+		[ ! -e "$lun_holder" ] || user=${lun_holder##*/}
+	done
+	disk_mount_user
+	reads_keep "lun_user $disk" user
+}
+
+# disk_mount_user
+# Part of lun_user. Sets $user if $disk or one of its partitions is mounted, or in other use by the kernel.
+disk_mount_user()
+{
+	local lun_majors lun_part lun_major lun_point mount_rows
 	lun_majors=' '
 	for lun_part in "/sys/block/$disk" "/sys/block/$disk/$disk"*; do
-		first_line "$lun_part/dev" && lun_majors="$lun_majors$line "
-		for lun_holder in "$lun_part"/holders/*; do
-			[ ! -e "$lun_holder" ] || user=${lun_holder##*/}
-		done
+		first_line "$lun_part/dev" || continue
+		lun_majors="$lun_majors$line "
+		device_kernel_user "${lun_part##*/}"
 	done
 	mount_table
 	while read -r lun_major lun_point; do
@@ -118,7 +129,41 @@ lun_user()
 	done <<-EOF
 	$mount_rows
 	EOF
-	reads_keep "lun_user $disk" user
+}
+
+# device_kernel_user NAME
+# Part of lun_user. Sets $user for a use that has neither a holder nor a mount in sight: a mount in a container, a
+# further disk of btrfs, a loop device, swap or a ZFS pool.
+device_kernel_user()
+{
+	local kernel_entry kernel_zfs
+	for kernel_entry in /sys/fs/*/"$1" /sys/fs/btrfs/*/devices/"$1"; do
+		[ -e "$kernel_entry" ] || continue
+		user=${kernel_entry#/sys/fs/}
+		user=${user%%/*}
+	done
+	for kernel_entry in /sys/block/loop*; do
+		first_line "$kernel_entry/loop/backing_file" || continue
+		! path_is_device "$line" "$1" || user=${kernel_entry##*/}
+	done
+	[ ! -r /proc/swaps ] || while read -r kernel_entry _; do
+		! path_is_device "$kernel_entry" "$1" || user=swap
+	done </proc/swaps
+	[ -d /sys/module/zfs ] || return 0
+	kernel_zfs=$(zpool list -vHP 2>/dev/null)
+	for kernel_entry in $kernel_zfs; do
+		! path_is_device "$kernel_entry" "$1" || user=zfs
+	done
+}
+
+# path_is_device PATH NAME
+# True if the path leads to that block device. No other path is followed, since its file system may hang.
+path_is_device()
+{
+	case $1 in
+	/dev/*) [ "$1" -ef "/dev/$2" ] ;;
+	*) return 1 ;;
+	esac
 }
 
 # lun_persist ARG…

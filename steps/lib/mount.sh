@@ -27,13 +27,28 @@ lun_point()
 # Sets $mount_rows to one line "MAJOR:MINOR FOLDER" for each mount of a block device on this node.
 mount_table()
 {
-	local mount_device mount_folder
+	local mount_device mount_folder mount_rest
 	! reads_recall mount_table || return 0
 	mount_rows=
-	while read -r _ _ mount_device _ mount_folder _; do
+	while read -r _ _ mount_device _ mount_folder mount_rest; do
+		case $mount_device,$mount_rest in
+		0:*' - '*' /dev/'*) mount_source "${mount_rest#* - * }" ;;
+		esac
 		[ "${mount_device%:*}" = 0 ] || mount_rows="$mount_rows$mount_device $mount_folder$bascule_newline"
 	done </proc/self/mountinfo
 	reads_keep mount_table mount_rows
+}
+
+# mount_source FIELDS
+# Part of mount_table. A file system such as btrfs has a device number of its own, so this sets $mount_device to that of
+# its source, which is the first field.
+mount_source()
+{
+	local source_dir line
+	for source_dir in /sys/block/* /sys/block/*/*[0-9]; do
+		[ "${1%% *}" -ef "/dev/${source_dir##*/}" ] || continue
+		! first_line "$source_dir/dev" || mount_device=$line
+	done
 }
 
 # point_mounted

@@ -92,7 +92,7 @@ verb()
 	[ -e "$sent.lib.moved" ] || below_root <"$sent.lib" >"$sent.lib.moved"
 	[ -e "$sent.$sent_part.moved" ] || below_root <"$sent.$sent_part" >"$sent.$sent_part.moved"
 	{
-		printf '%s\n' 'bascule_nonce=N' "bascule_task='$step'" "task_undo=''"
+		printf '%s\n' 'bascule_nonce=N' "bascule_task='$step'" "task_undo=''" 'cluster_name=cluster-1'
 		# As in `bascule undo` and `bascule drill`.
 		case $verb:$step in undo:* | *:drill/*) echo "bascule_may_stop='*'" ;; esac
 		for parameter; do

@@ -70,6 +70,7 @@ function Check {
 		if ([string]$disk[0].UniqueId -eq '') {
 			todo 'no-wwid' $lun_name
 		}
+		lun_report_outside_use $disk[0]
 		value 'lun.wwid' ([string]$disk[0].UniqueId).ToLowerInvariant()
 	}
 	if ((connect_needed) -and (@(connect_busy $disk).Count -eq 0)) {

@@ -249,6 +249,8 @@ connect_path_holds()
 	connect_disk || todo no-disk "$lun_name" "$lun_number" || return
 	connect_wwid || todo no-wwid "$lun_name" || return
 	[ "${first_wwid:=$wwid}" = "$wwid" ] || fail other-disk "$lun_name" "$portal" || return
+	[ -n "$connect_examined" ] || lun_check_outside_use "$disk" || return
+	connect_examined=yes
 	value lun.wwid "$wwid"
 	connect_multipath || connect_linked || todo no-link "$lun_name" "$wwid" || return
 	connect_lasting || todo not-lasting "$target_name" || return
@@ -270,6 +272,7 @@ connect_is_left()
 check()
 {
 	away=
+	connect_examined=
 	first_wwid=
 	if [ "$task_undo" = yes ] && connect_multipath && connect_is_left; then
 		value lun.wwid "$wwid"

@@ -39,9 +39,11 @@ function Check {
 	if ($disks.Count -eq 0) {
 		todo 'unseen' $node_name $lun_name $lun_given_wwid
 	}
+	$disks | ForEach-Object -Process { lun_report_outside_use $_ }
 	$unclaimed = @(attach_unclaimed)
 	attach_check_unused $unclaimed
 	if ($unclaimed.Count -gt 0) {
+		lun_report_signature $unclaimed[0]
 		todo 'no-map' $lun_name
 	}
 	value 'lun.wwid' $lun_given_wwid

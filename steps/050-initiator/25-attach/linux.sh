@@ -29,15 +29,25 @@ attach_find()
 	[ -n "$attach_disks" ]
 }
 
-# Fails if the node uses one of these disks directly: multipath could not take it.
 attach_check_unused()
 {
+	# shellcheck disable=SC2086 # a list of names
+	lun_check_outside_use $attach_disks
+}
+
+# Reports what is on the LUN, for the dry run. A path to the passive controller of an array cannot be read.
+attach_inspect()
+{
+	local disk dev
 	for disk in $attach_disks; do
-		lun_dir=/sys/block/$disk
-		lun_mapped
-		[ -z "$lun_map" ] || continue
-		lun_user
-		[ -z "$user" ] || fail in-use "$lun_name" "$user" || return
+		dev=/dev/$disk
+		first_line "/sys/block/$disk/device/state"
+		[ "$line" = running ] || continue
+		first_line "/sys/block/$disk/device/access_state"
+		case $line in '' | active*) ;; *) continue ;; esac
+		lun_content || continue
+		value lun.signature "$content"
+		return
 	done
 }
 
@@ -83,7 +93,10 @@ check()
 	attach_ports
 	attach_find || todo unseen "$node_name" "$lun_name" "$lun_wwid" "${attach_ports:--}" || return
 	attach_check_unused || return
-	[ -e "$attach_file" ] && attach_joined || todo no-map "$lun_name" || return
+	if [ ! -e "$attach_file" ] || ! attach_joined; then
+		attach_inspect
+		todo no-map "$lun_name" || return
+	fi
 	value lun.wwid "$lun_wwid"
 	map_is_configured "$attach_file" attach_text || todo gives-up "$lun_name" "$target_name" || return
 	disk_check_size || return

@@ -14,6 +14,23 @@ strangers_known()
 	return 1
 }
 
+# The nodes know a LUN by its number. Only the storage server can tell which file is behind it.
+strangers_check_store()
+{
+	local store_link store_file=- store_serial=-
+	for store_link in "$strangers_tpg/lun/lun_$lun_number"/*; do
+		first_line "$store_link/udev_path" || continue
+		store_file=$line
+		first_line "$store_link/wwn/vpd_unit_serial"
+		store_serial=${line##* }
+	done
+	plain_name "$lun_name" 16
+	if [ ! "$store_file" -ef "$target_path/$name.img" ] || [ "$store_serial" != "$lun_serial" ]; then
+		fail other-store "$lun_number" "$target_name" "$store_file" "$store_serial" "$target_path/$name.img" \
+			"$lun_serial"
+	fi
+}
+
 check()
 {
 	strangers_tpg=$strangers_lio/iscsi/$target_iqn/tpgt_1
@@ -28,4 +45,5 @@ check()
 	if first_line "$strangers_tpg/dynamic_sessions"; then
 		strangers_known "$line" || fail stranger "$line" "$target_name" || return
 	fi
+	[ "$task_guard" != yes ] || strangers_check_store
 }

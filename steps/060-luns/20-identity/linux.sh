@@ -52,7 +52,8 @@ check()
 	# Asked as a guard: nobody at all may use it, whatever is on it. Otherwise the cluster may, it will
 	# own it one day.
 	if [ "$task_guard" = yes ]; then
-		lun_idle && identity_members
+		lun_idle && identity_members || return
+		! disk_held_open || todo in-use "$lun_name" "$outside_user"
 		return
 	fi
 	lun_content || fail unreadable "$lun_name" || return

@@ -66,7 +66,7 @@ apply()
 {
 	reservation_evidence
 	have sg_persist || fail no-tool || return
-	lun_need || return
+	lun_need && lun_check_name || return
 	lun_idle || return
 	reservation_keys || fail unsupported "$lun_name" || return
 	[ -z "$foreign" ] || fail foreign "$lun_name" "$foreign" || return

@@ -56,6 +56,7 @@ format_make()
 {
 	blkid -p "$dev" | was signature
 	[ "$found" = empty ] || run wipefs -q -a "$dev" || return
+	[ "$found" != foreign ] || warn erased "$lun_name" "$lun_wwid" "$content"
 	read -r format_uuid </proc/sys/kernel/random/uuid
 	mkdir -p "${proof%/*}" && : >"$proof.begun" || return
 	printf '%s\n' "$format_uuid" | put_file "$proof" 644
@@ -71,7 +72,7 @@ format_make()
 
 apply()
 {
-	lun_need || return
+	lun_need && lun_check_name || return
 	lun_idle || return
 	format_table
 	format_look || return
@@ -92,7 +93,7 @@ apply()
 # Data goes with it, so it must be the very file system that was made here.
 undo()
 {
-	lun_need || return
+	lun_need && lun_check_name || return
 	lun_idle || return
 	format_table
 	format_look || return

@@ -59,7 +59,7 @@ check()
 
 apply()
 {
-	lun_need || return
+	lun_need && lun_check_name || return
 	lun_idle || return
 	quorum_look || return
 	case $found in
@@ -69,7 +69,10 @@ apply()
 	blkid -p "$dev" | was signature
 	mkdir -p "${proof%/*}" && : >"$proof.begun" && sync "$proof.begun" || return
 	lun_drop_keys
-	[ "$found" != foreign ] || run wipefs -q -a "$dev" || return
+	if [ "$found" = foreign ]; then
+		run wipefs -q -a "$dev" || return
+		warn erased "$lun_name" "$lun_wwid" "$content"
+	fi
 	# 255 slots are written one by one: on slow storage one of them may take longer than sbd waits.
 	run sbd -I 30 -d "$dev" -1 "$cluster_watchdog" -4 "$cluster_msgwait" create
 	quorum_code=$?
@@ -85,7 +88,7 @@ apply()
 # Whoever still uses this mailbox for fencing would be cut off: it must be ours and at rest.
 undo()
 {
-	lun_need || return
+	lun_need && lun_check_name || return
 	lun_idle || return
 	quorum_look || return
 	case $found in

@@ -32,6 +32,7 @@ struct probe {
 static struct probe asked;
 static int logins, cancelled;
 static bool thin;
+static const struct probe_lun *content; /* what is read on the LUNs; NULL = nothing */
 static enum probe_trial trial; /* what comes of LUN 0, where it is asked for */
 
 static struct probe *
@@ -63,6 +64,12 @@ answer(void)
 	struct probe_lun l = { .size_bytes = 4096, .wwid = "naa.6001405aa", .thin = thin };
 
 	str_put(t.iqn, sizeof t.iqn, target.iqn);
+	if (content) {
+		l.seen.head_read = true;
+		l.verdict = content->verdict;
+		l.nsigns = content->nsigns;
+		*l.signs = *content->signs;
+	}
 	l.pr.trial = asked.req.trial[0] ? trial : TRIAL_NONE;
 	vec_push(&t.luns, l);
 	l.number = 1;
@@ -158,6 +165,31 @@ test_thin_is_advice(void **state)
 	settle();
 	assert_int_equal(codes[0], 0);
 	assert_string_equal(told[0], "hint thin a");
+}
+
+static void
+test_content_is_reported(void **state)
+{
+	static const struct {
+		struct probe_lun lun;
+		const char *told;
+	} cases[] = {
+		{ { .verdict = LUN_EMPTY }, "value lun.signature empty" },
+		{ { .verdict = LUN_UNKNOWN_DATA }, "value lun.signature unknown" },
+		{ { .verdict = LUN_UNREADABLE }, "value lun.wwid 6001405aa" },
+		{ { .verdict = LUN_SIGNED, .nsigns = 1, .signs = { { "ext4", .label = "pay" } } },
+		  "value lun.signature ext4 pay" },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		content = &cases[i].lun;
+		ask(0);
+		settle();
+		answer();
+		assert_string_equal(told[0], cases[i].told);
+	}
+	content = NULL;
 }
 
 static void
@@ -281,6 +313,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(test_one_login_for_all, begin, end),
+		cmocka_unit_test_setup_teardown(test_content_is_reported, begin, end),
 		cmocka_unit_test_setup_teardown(test_thin_is_advice, begin, end),
 		cmocka_unit_test_setup_teardown(test_a_later_question_is_asked_anew, begin, end),
 		cmocka_unit_test_setup_teardown(test_a_latecomer_looks_again, begin, end),
