@@ -74,6 +74,20 @@ redact_register(const char *value)
 }
 
 void
+redact_unregister(const char *value)
+{
+	pthread_mutex_lock(&mutex);
+	for (size_t i = secrets.n; i-- > 0;) {
+		if (strcmp(secrets.at[i], value) != 0)
+			continue;
+		explicit_bzero(secrets.at[i], strlen(secrets.at[i]));
+		free(secrets.at[i]);
+		vec_remove(&secrets, i);
+	}
+	pthread_mutex_unlock(&mutex);
+}
+
+void
 redact_forget(void)
 {
 	pthread_mutex_lock(&mutex);

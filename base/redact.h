@@ -7,6 +7,7 @@
 
 /* Secrets of at least 4 bytes are remembered (zeroed at exit) for redact_add(). */
 void redact_register(const char *value);
+void redact_unregister(const char *value); /* wipes its copy */
 void redact_forget(void);
 struct str;
 /* Appends text with every known secret replaced. */

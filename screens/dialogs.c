@@ -5,7 +5,6 @@
 #include "base/nls.h"
 #include "wizard/drills.h"
 #include "tui/dialog.h"
-#include "wizard/demo.h"
 #include "wizard/asktext.h"
 
 struct asked {
@@ -72,7 +71,7 @@ dialog_answered(void *ctx, const struct dialog_answer *given)
 		text = given->text;
 	vec_remove(&w->asked, 0);
 	if (given->yes && a->ask.type == ASK_CONFIRM)
-		wizard_agree(w, &a->ask, given->choice != 0);
+		wizard_agree(w, &a->ask, given->choice || wizard_asks_once(w, &a->ask));
 	a->answer(a->ctx, given->yes ? text : NULL);
 	asked_free(a);
 	question_show(w);
@@ -140,7 +139,11 @@ question_show(struct wizard *w)
 		spec.go = _("Proceed");
 	if (a->ask.type == ASK_CONFIRM || a->ask.type == ASK_NAME)
 		spec.back = _("Decline");
-	if (wizard_asks_more(w, &a->ask))
+	if (wizard_asks_once(w, &a->ask) && wizard_asks_more(w, &a->ask))
+		spec.go = _("Proceed on all nodes");
+	if (wizard_asks_once(w, &a->ask))
+		spec.harmless = true;
+	else if (wizard_asks_more(w, &a->ask))
 		spec.all = _("Run this step everywhere");
 	if (activity_runs(w) || wizard_asked_task(w, &a->ask))
 		spec.explain = question_explain;
@@ -152,7 +155,7 @@ void
 question_ask(void *wizard, const struct ask *question, ask_answer_fn answer, void *ctx)
 {
 	struct wizard *w = wizard;
-	if (demo_answers(w, question, answer, ctx))
+	if (wizard_answers(w, question, answer, ctx))
 		return;
 	if (question->repeats && w->setup.shot) {
 		answer(ctx, question->repeats);

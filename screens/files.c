@@ -77,6 +77,8 @@ screen_reopen(struct wizard *w, const char *path)
 {
 	struct err err = { 0 }, mistake = { 0 };
 
+	if (chapters_change_reopen(w))
+		return;
 	while (app_depth(w->app) > (w->setup.cockpit ? 0 : 1))
 		app_pop(w->app);
 	if (wizard_open(w, path, w->ws.world, mistake_keep, &mistake, &err)) {

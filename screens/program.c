@@ -304,9 +304,13 @@ run_over(struct wizard *w, int code)
 		screen_cockpit(w);
 	} else if (w->mode == MODE_CHECK) {
 		chapters_looked(w);
-		app_say(w->app, code == 0 ? ROLE_OK : ROLE_HINT, st.todo
-			? _("Tasks: %s. F12 shows the changes.") : "%s",
-			str_text(&counts));
+		if (!script_has(w->script, TRAIT_PANELS))
+			app_say(w->app, code == 0 ? ROLE_OK : ROLE_HINT,
+				st.todo ? _("Tasks: %s. F12 shows the changes.") : "%s",
+				str_text(&counts));
+	} else if (w->mode == MODE_APPLY && chapters_applied(w, code)) {
+		app_say(w->app, code ? ROLE_WARN : ROLE_OK, "%s",
+			app_top(w->app) == w->chapters ? "" : str_text(&counts));
 	} else {
 		const struct task *left = task_left(w, code);
 		CLEAN_STR text = STR_INIT(1024);
@@ -356,6 +360,20 @@ drill_over(struct wizard *w, int code)
 		activity_verdict(w->activity, &v));
 }
 
+static void
+change_review(struct wizard *w, const struct selection *sel)
+{
+	if (!chapters_change_review(w, sel))
+		screen_review_change(w, sel);
+}
+
+static void
+change_over(struct wizard *w, const char *vm, int code)
+{
+	if (!chapters_change_over(w, code))
+		screen_cockpit_result(w, vm, code);
+}
+
 static const struct front front = {
 	.message = wizard_message,
 	.note = note,
@@ -369,8 +387,8 @@ static const struct front front = {
 	.drill_over = drill_over,
 	.unask = question_cancel,
 	.reopen = screen_reopen,
-	.review = screen_review_change,
-	.change_over = screen_cockpit_result,
+	.review = change_review,
+	.change_over = change_over,
 };
 
 /* The first chapter in which something runs; 0 = none at the moment. */
@@ -583,6 +601,7 @@ wizard_end(struct wizard *w)
 		app_pop(w->app);
 	change_drop(w);
 	wizard_close(w);
+	passwords_wipe(&w->passwords);
 	w->app = app_free(w->app);
 	free(w->place);
 	vec_free(&w->asked);
@@ -611,6 +630,7 @@ wizard_main(const struct wizard_setup *setup)
 	w.cockpit_is_home = !script || shot_starts_in_cockpit(script);
 	w.script = script ? script_version_of(shot_version(script)) : SCRIPT_CURRENT;
 	app.actions = frozen_list(w.script, "keys");
+	app.next_confirms = script_has(w.script, TRAIT_PANELS);
 	w.front = &front;
 	w.asker = (struct asker){ question_ask, &w, N_("This task was not run. r retries only this "
 						       "task, and repeats its question.") };

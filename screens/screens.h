@@ -17,7 +17,7 @@ int wizard_main(const struct wizard_setup *setup);
 void wizard_message(struct wizard *w, const char *title, const char *text);
 
 void screen_welcome(struct wizard *w);
-/* The menu of the demo. A key script gets the example itself, unless it has `start cockpit`. */
+/* For key scripts before version 4: the demo's menu, or without `start cockpit` the example. */
 void screen_demo(struct wizard *w);
 /* Opens the cluster file and shows its chapters; with mistakes in it, these. */
 void screen_cluster(struct wizard *w, const char *path, enum world world);
@@ -58,6 +58,13 @@ void chapters_looked(struct wizard *w);
 void chapters_check_if_due(struct wizard *w); /* if they are in front, and still unchecked */
 /* The review of all chapters opens when the check under way has ended. */
 void chapters_review_after_check(struct wizard *w);
+/* The panels show these by themselves. Each returns false if the caller has to: the end of an
+ * apply, "Add storage" or "Quorum move", and the stages of a change that a panel has begun. */
+bool chapters_applied(struct wizard *w, int code);
+bool chapters_show_extra(struct wizard *w, enum lun_use use);
+bool chapters_change_reopen(struct wizard *w);
+bool chapters_change_review(struct wizard *w, const struct selection *sel);
+bool chapters_change_over(struct wizard *w, int code);
 /* The focus on the last chapter, in the list. */
 void chapters_show_last(struct wizard *w);
 void screen_explain(struct wizard *w, const struct task *t);

@@ -1,27 +1,58 @@
-/* Welcome: what can be begun with, the recent cluster files among it. */
+/* The first screen: the three uses, the demo's scenes, the user's own machines and the recent files.
+ * Key scripts before version 4 get its entries as two menus, in their frozen orders. */
 #include "screens/screens.h"
 
 #include <string.h>
 #include "base/nls.h"
+#include "base/paths.h"
+#include "base/text.h"
 #include "engine/journal/recent.h"
+#include "screens/cockpit/screen.h"
 #include "tui/dialog.h"
 #include "tui/list.h"
+#include "wizard/demo.h"
 
-enum { WELCOME_BOX = 76 };
+enum { BOX_COLUMNS = 88, FRAME_ROWS = 2, RECENTS_WANTED = 3 };
+enum { SCRIPT_CHOICES = 5 }; /* without `start cockpit`, scripts count to the recent files */
+
+enum group { GROUP_USES, GROUP_SCENES, GROUP_OWN, GROUP_RECENT, GROUP_FROZEN };
+
+struct choice {
+	const char *id;
+	enum group group;
+	const char *title, *gist, *hint;
+	void (*go)(struct wizard *w);
+};
+
+/* A choice, a recent file, a rule with a heading, or with none of them a blank row. */
+struct row {
+	const struct choice *choice;
+	const struct recent *recent;
+	const char *heading;
+};
 
 struct welcome {
 	struct screen screen;
 	struct wizard *w;
+	bool demo; /* it offers only simulated machines */
 	struct recents recents;
-	size_t nchoices;
+	VEC(struct row) rows;
 	struct list list;
 };
 
-struct choice {
-	const char *title, *text;
-	void (*go)(struct wizard *w);
-	const char *id;
-};
+static bool
+has_one_screen(const struct wizard *w)
+{
+	return script_has(w->script, TRAIT_PANELS);
+}
+
+static bool
+is_busy(struct wizard *w)
+{
+	if (w->running)
+		app_say(w->app, ROLE_WARN, "%s", working_hint(w));
+	return w->running;
+}
 
 /* ---- uses that are commands of their own ---- */
 
@@ -29,32 +60,38 @@ static void
 platform_ask(struct wizard *w, const char *title, dialog_fn done)
 {
 	static const char *const platforms[] = { "Linux (KVM, Pacemaker)", "Hyper-V" };
-	if (w->running) {
-		app_say(w->app, ROLE_WARN, "%s", working_hint(w));
+	if (is_busy(w))
 		return;
-	}
 	dialog_open(w->app, &(struct dialog_spec){
 		.kind = DIALOG_CHOICE, .title = title, .text = _("Which platform?"),
 		.ids = field_find("cluster.platform")->choices,
 		.choices = platforms, .nchoices = PLATFORM__COUNT, .done = done, .ctx = w,
+		.choice = has_one_screen(w) ? w->demo_platform : PLATFORM_LINUX,
 	});
+}
+
+static void
+course_begin(struct wizard *w, enum platform platform)
+{
+	w->setup.sequel->command = SEQUEL_EXERCISE;
+	w->setup.sequel->platform = platform;
+	app_stop(w->app);
 }
 
 static void
 course_chosen(void *wizard, const struct dialog_answer *answer)
 {
-	struct wizard *w = wizard;
-	if (!answer->yes)
-		return;
-	w->setup.sequel->command = SEQUEL_EXERCISE;
-	w->setup.sequel->platform = (enum platform)answer->choice;
-	app_stop(w->app);
+	if (answer->yes)
+		course_begin(wizard, (enum platform)answer->choice);
 }
 
 static void
 exercises_open(struct wizard *w)
 {
-	platform_ask(w, _("Guided exercises"), course_chosen);
+	if (!has_one_screen(w))
+		platform_ask(w, _("Guided exercises"), course_chosen);
+	else if (!is_busy(w))
+		course_begin(w, w->demo_platform);
 }
 
 static void
@@ -91,167 +128,376 @@ adopt_open(struct wizard *w)
 	platform_ask(w, _("Adopt an existing cluster"), nodes_ask);
 }
 
-/* ---- the list ---- */
+/* ---- the example, on simulated machines ---- */
+
+static void
+scene_show(struct wizard *w, enum demo_scene scene)
+{
+	if (is_busy(w))
+		return;
+	app_say(w->app, ROLE_ACCENT, "%s", _("Preparing the simulated cluster..."));
+	app_show(w->app);
+	app_say(w->app, ROLE_HINT, "%s", "");
+	CLEANUP(freep) char *path = demo_prepare(w, scene, w->demo_platform);
+	struct err err = { 0 };
+
+	if (!path)
+		return;
+	if (wizard_open(w, path, WORLD_SIMULATED, note_keep_first, &err, &err)) {
+		wizard_error(w, &err);
+		return;
+	}
+	screen_chapters(w);
+	if (scene == DEMO_BUILD)
+		wizard_check(w);
+	else if (scene != DEMO_WATCH_BUILD)
+		screen_cockpit(w);
+	if (!demo_play(w, scene))
+		return;
+	if (scene != DEMO_FAILOVER)
+		chapters_follow(w, true);
+	else if (!script_has(w->script, TRAIT_DEMO_SITE) || has_one_screen(w))
+		screen_drill(w);
+}
+
+static void
+build_open(struct wizard *w)
+{
+	scene_show(w, DEMO_BUILD);
+}
+
+static void
+build_watch(struct wizard *w)
+{
+	scene_show(w, DEMO_WATCH_BUILD);
+}
+
+static void
+failover_watch(struct wizard *w)
+{
+	scene_show(w, DEMO_FAILOVER);
+}
+
+static void
+cluster_run(struct wizard *w)
+{
+	scene_show(w, DEMO_RUN);
+}
+
+static void
+sandbox_open(struct wizard *w)
+{
+	if (!is_busy(w))
+		w->setup.sandbox(w);
+}
+
+static void
+dry_run_open(struct wizard *w)
+{
+	CLEANUP(freep) char *path = paths_data(demo_tutorial(w->demo_platform));
+
+	if (!is_busy(w))
+		screen_dry_run(w, path);
+}
+
+/* ---- the rows ---- */
 
 static const struct choice choices[] = {
-	{ N_("New cluster from my machines"),
-	  N_("Give their SSH addresses. bascule finds the rest and proposes a file."),
-	  screen_new_cluster, "new" },
-	{ N_("Explore a simulated cluster"),
-	  N_("Try bascule right away, without touching any machine."),
-	  screen_demo, "demo" },
-	{ N_("Lab: real VMs in QEMU"),
-	  N_("Build a real cluster from three fresh Debian VMs on this computer."),
-	  screen_lab, "lab" },
-	{ N_("Open a cluster file"),
-	  N_("A file that describes your machines. Errors are shown with their line."),
-	  screen_file_open, "open" },
-	{ N_("New cluster file"),
-	  N_("Start from an example file and edit it in forms. No machine is touched."),
-	  screen_file_new, "example" },
-	{ N_("Adopt an existing cluster"),
-	  N_("Check and test a cluster that bascule did not build. Nothing is changed."),
-	  adopt_open, "adopt" },
-	{ N_("Guided exercises"),
+	{ "wizard", GROUP_USES, N_("Wizard"), N_("Build the tutorial's cluster, step by step"),
+	  N_("Three simulated machines; nothing real is touched. Enter leads all the way."),
+	  build_open },
+	{ "exercises", GROUP_USES, N_("Guided exercises"),
+	  N_("Practice for trainees, with hints and checks"),
 	  N_("Learn to build, run and repair a cluster. Most exercises need no machines."),
-	  exercises_open, "exercises" },
+	  exercises_open },
+	{ "dry-run", GROUP_USES, N_("Dry run"), N_("Read each step and its command, offline"),
+	  N_("Shows what building the tutorial's cluster would do. No machine is contacted."),
+	  dry_run_open },
+	{ "platform", GROUP_USES, N_("Platform"), NULL,
+	  N_("Left and Right choose the platform of the examples and the exercises."),
+	  demo_platform_switch },
+	{ "failover", GROUP_SCENES, N_("Watch a failover"),
+	  N_("A node loses power; its VMs come back"), NULL, failover_watch },
+	{ "run", GROUP_SCENES, N_("Run a finished cluster"),
+	  N_("Move, create and stop VMs in the cockpit"), NULL, cluster_run },
+	{ "break", GROUP_SCENES, N_("Break a cluster yourself"),
+	  N_("Pull cables and cut the power"), NULL, sandbox_open },
+	{ "new", GROUP_OWN, N_("New cluster from my machines"),
+	  N_("Give SSH addresses; the wizard follows"),
+	  N_("Give their SSH addresses. bascule finds the rest and proposes a file."),
+	  screen_new_cluster },
+	{ "open", GROUP_OWN, N_("Open a cluster file"), N_("Continue a build, or run the cluster"),
+	  N_("A file that describes your machines. Errors are shown with their line."),
+	  screen_file_open },
+	{ "example", GROUP_OWN, N_("New cluster file"), N_("Start from an example"),
+	  N_("Start from an example file and edit it in forms. No machine is touched."),
+	  screen_file_new },
+	{ "adopt", GROUP_OWN, N_("Adopt an existing cluster"),
+	  N_("Check and test it; nothing is changed"),
+	  N_("Check and test a cluster that bascule did not build. Nothing is changed."),
+	  adopt_open },
+	{ "lab", GROUP_OWN, N_("Lab: real VMs in QEMU"), N_("Three Debian VMs on this computer"),
+	  N_("Build a real cluster from three fresh Debian VMs on this computer."), screen_lab },
+	{ "demo", GROUP_FROZEN, N_("Explore a simulated cluster"), NULL,
+	  N_("Try bascule right away, without touching any machine."), screen_demo },
+	{ "watch-build", GROUP_FROZEN, N_("Watch the build"), NULL, NULL, build_watch },
+	{ "build", GROUP_FROZEN, N_("Build it step by step"), NULL, NULL, build_open },
 };
-static const char *const worlds[WORLD__COUNT] = { N_("real machines"), N_("LAB"), N_("SIMULATED") };
 enum { NCHOICES = sizeof choices / sizeof *choices };
-enum { SCRIPT_CHOICES = 5 }; /* key scripts count their way to the recent files */
+
+static bool
+is_platform(const struct choice *c)
+{
+	return c && c->go == demo_platform_switch;
+}
+
+static void
+blank_add(struct welcome *s, bool wanted)
+{
+	if (wanted)
+		vec_push(&s->rows, ((struct row){ 0 }));
+}
+
+static void
+heading_add(struct welcome *s, enum group group, bool blank)
+{
+	static const char *const headings[] = {
+		[GROUP_SCENES] = N_("A running cluster, simulated"),
+		[GROUP_OWN] = N_("Your own machines"),
+		[GROUP_RECENT] = N_("Recent files"),
+	};
+
+	blank_add(s, blank);
+	if (headings[group])
+		vec_push(&s->rows, ((struct row){ .heading = _(headings[group]) }));
+}
+
+static void
+groups_add(struct welcome *s, bool blanks)
+{
+	enum group last = s->demo ? GROUP_SCENES : GROUP_OWN;
+
+	for (const struct choice *c = choices; c->group <= last; c++) {
+		if (c == choices || c->group != c[-1].group)
+			heading_add(s, c->group, blanks);
+		blank_add(s, blanks && is_platform(c));
+		vec_push(&s->rows, ((struct row){ .choice = c }));
+	}
+}
+
+static void
+frozen_add(struct welcome *s)
+{
+	const char *const *ids = frozen_list(s->w->script, s->demo ? "demo" : "welcome");
+
+	for (size_t n = 0; ids[n] && (s->w->cockpit_is_home || n < SCRIPT_CHOICES); n++)
+		for (size_t i = 0; i < NCHOICES; i++)
+			if (!strcmp(choices[i].id, ids[n]))
+				vec_push(&s->rows, ((struct row){ .choice = &choices[i] }));
+}
+
+static void
+rows_make(struct welcome *s, bool blanks)
+{
+	const struct recent *r;
+
+	s->rows.n = 0;
+	if (has_one_screen(s->w))
+		groups_add(s, blanks);
+	else
+		frozen_add(s);
+	if (s->recents.list.n)
+		heading_add(s, GROUP_RECENT, blanks);
+	vec_each(r, &s->recents.list)
+		vec_push(&s->rows, ((struct row){ .recent = r }));
+	blank_add(s, blanks);
+}
 
 static size_t
 row_count(void *ctx)
 {
-	const struct welcome *s = ctx;
-	return s->nchoices + (s->recents.list.n ? s->recents.list.n + 1 : 0);
+	return ((struct welcome *)ctx)->rows.n;
 }
 
 static bool
 row_is_heading(void *ctx, size_t row)
 {
+	const struct row *r = &((struct welcome *)ctx)->rows.at[row];
+
+	return !r->choice && !r->recent;
+}
+
+/* The focus keeps its row when the blank rows come and go. */
+static uint64_t
+row_id(void *ctx, size_t row)
+{
 	const struct welcome *s = ctx;
-	return row == s->nchoices;
+	const struct row *r = &s->rows.at[row];
+
+	if (r->recent)
+		return NCHOICES + (uint64_t)(r->recent - s->recents.list.at);
+	return r->choice ? (uint64_t)(r->choice - choices) : UINT64_MAX - row;
 }
 
 static void
 row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 {
+	static const char *const worlds[WORLD__COUNT] = {
+		N_("real machines"), N_("LAB"), N_("SIMULATED"),
+	};
 	const struct welcome *s = ctx;
-	if (row < s->nchoices) {
-		str_add(out, column ? "" : _(choices[row].title));
-		return;
+	const struct row *r = &s->rows.at[row];
+	bool hyperv = s->w->demo_platform == PLATFORM_HYPERV;
+
+	if (r->recent && !column) {
+		str_addf(out, " %s", _(worlds[r->recent->world]));
+		*role = ROLE_DIM;
+	} else if (r->recent) {
+		paint_shorten(out, r->recent->path, s->screen.area.w * 5 / 9, CLIP_START);
+	} else if (is_platform(r->choice) && !has_one_screen(s->w)) {
+		str_addf(out, " %s", column ? "" : demo_platform_title(s->w->demo_platform));
+	} else if (is_platform(r->choice) && column) {
+		str_addf(out, "(%c) Linux  (%c) %s", hyperv ? ' ' : '*', hyperv ? '*' : ' ',
+			 _("Hyper-V, as in the tutorial"));
+	} else if (r->choice && column) {
+		str_add(out, r->choice->gist && has_one_screen(s->w) ? _(r->choice->gist) : "");
+		*role = r->choice->group == GROUP_USES ? ROLE_TEXT : ROLE_DIM;
+	} else if (r->choice) {
+		str_addf(out, " %s", _(r->choice->title));
+		if (r->choice->group == GROUP_USES && !is_platform(r->choice))
+			*role = ROLE_TITLE;
 	}
-	if (row == s->nchoices) {
-		*role = ROLE_TITLE;
-		str_add(out, column ? "" : _("Recent files"));
-		return;
-	}
-	const struct recent *r = &s->recents.list.at[row - s->nchoices - 1];
-	str_add(out, column ? _(worlds[r->world]) : r->path);
-	*role = column ? ROLE_DIM : ROLE_TEXT;
 }
 
 static void
 row_name(void *ctx, size_t row, struct str *out)
 {
-	const struct welcome *s = ctx;
+	const struct row *r = &((struct welcome *)ctx)->rows.at[row];
 
-	str_add(out, row < s->nchoices ? choices[row].id
-				       : s->recents.list.at[row - s->nchoices - 1].path);
+	str_add(out, r->choice ? r->choice->id : r->recent->path);
 }
 
-static const struct list_ops rows = {
-	.name = row_name,
-	.count = row_count,
-	.cell = row_cell,
-	.is_heading = row_is_heading,
-};
-static const struct list_column columns[] = {
-	{ .min = 30, .clip = CLIP_START },
-	{ .min = 10, .shrink = 1, .clip = CLIP_END },
-};
+/* ---- the screen ---- */
+
+static const struct row *
+row_focused(struct welcome *s)
+{
+	long row = list_focus(&s->list);
+
+	return row == LIST_NONE ? NULL : &s->rows.at[row];
+}
 
 static const char *
 welcome_hint(struct screen *screen)
 {
-	struct welcome *s = (struct welcome *)screen;
-	long row = list_focus(&s->list);
-	if (row >= 0 && row < (long)s->nchoices)
-		return _(choices[row].text);
-	if (row < 0)
+	const struct row *r = row_focused((struct welcome *)screen);
+
+	if (!r)
 		return NULL;
-	return _("Open this cluster file again, with the same machines: real, lab or simulated.");
+	if (r->recent)
+		return _("Open this cluster file again, with the same machines: real, lab or "
+			 "simulated.");
+	return r->choice->hint
+		       ? _(r->choice->hint)
+		       : _("Each choice starts on a fresh copy of the example. Nothing real is "
+			   "touched.");
 }
 
-static void
-box_paint(struct welcome *s, const struct area *a)
+static const char *
+box_title(const struct welcome *s)
 {
-	const char *text = _("Build and test a high-availability cluster from bare machines, with every step explained.");
-	int width = a->w < WELCOME_BOX ? a->w : WELCOME_BOX, around = 4; /* frame, blank, filter */
-	int rows_wanted = paint_wrap_rows(width - 2, text) + around + (int)row_count(s);
-	struct area box = area_center(a, rows_wanted, WELCOME_BOX);
-	struct area in = paint_box(&box, ROLE_BORDER, _("Welcome"));
-	int used = paint_wrap(&in, 0, ROLE_TEXT, text);
-	struct area rest = area_rows(&in, used + 1, -1);
-	list_paint(&s->list, &rest, true);
+	if (has_one_screen(s->w))
+		return _("Build a failover cluster over SSH, from the domain to the quorum move");
+	return s->demo ? _("Demo, on simulated machines") : _("Welcome");
 }
 
 /* Box on box would be hard to read: a dialog stands alone. */
 static void
 welcome_paint(struct screen *screen, const struct area *a)
 {
-	if (app_top(screen->app) == screen)
-		box_paint((struct welcome *)screen, a);
-}
+	struct welcome *s = (struct welcome *)screen;
 
-static void
-welcome_enter(struct welcome *s)
-{
-	long row = list_focus(&s->list);
-	if (row >= 0 && row < (long)s->nchoices)
-		choices[row].go(s->w);
-	else if (row > (long)s->nchoices)
-		screen_cluster(s->w, s->recents.list.at[row - s->nchoices - 1].path,
-			       s->recents.list.at[row - s->nchoices - 1].world);
+	if (app_top(screen->app) != screen)
+		return;
+	rows_make(s, true);
+	if ((int)s->rows.n + FRAME_ROWS > a->h)
+		rows_make(s, false);
+	struct area box = area_center(a, (int)s->rows.n + FRAME_ROWS, BOX_COLUMNS);
+	struct area in = paint_box(&box, ROLE_BORDER, box_title(s)), rows = area_cols(&in, 1, -1);
+
+	list_paint(&s->list, &rows, true);
+	for (size_t at = s->list.top; at < s->list.shown.n; at++) {
+		const struct row *r = &s->rows.at[s->list.shown.at[at]];
+		int y = (int)(at - s->list.top);
+
+		if (r->heading && y < s->list.page)
+			paint_divider(&box, y + 1, r->heading);
+	}
 }
 
 static bool
 welcome_key(struct screen *screen, const struct key *k)
 {
 	struct welcome *s = (struct welcome *)screen;
+	bool sideways = k->action == ACTION_LEFT || k->action == ACTION_RIGHT;
+
+	if (sideways && has_one_screen(s->w) && !list_editing(&s->list)) {
+		demo_platform_switch(s->w);
+		return true;
+	}
+	if (k->action == ACTION_FIND && s->demo)
+		return false;
 	if (list_key(&s->list, k))
 		return true;
 	if (k->action != ACTION_ENTER && k->action != ACTION_NEXT)
 		return false;
-	welcome_enter(s);
+	const struct row *r = row_focused(s);
+
+	if (r && r->choice)
+		r->choice->go(s->w);
+	else if (r)
+		screen_cluster(s->w, r->recent->path, r->recent->world);
 	return true;
 }
 
 static void
 welcome_actions(struct screen *screen, struct action_set *set)
 {
-	(void)screen;
+	const struct welcome *s = (struct welcome *)screen;
+
 	action_add_as(set, ACTION_ENTER, _("Open"));
 	action_add(set, ACTION_GUIDE);
-	action_add(set, ACTION_FIND);
+	if (has_one_screen(s->w)) {
+		action_lead(set, ACTION_ENTER, _("Open"));
+		action_lead(set, ACTION_RIGHT, _("Platform"));
+	}
+	if (!s->demo)
+		action_add(set, ACTION_FIND);
+	if (app_depth(screen->app) > 1)
+		action_add(set, ACTION_BACK);
 }
 
-/* A cluster file may have been opened meanwhile. */
+/* A cluster file may have been opened meanwhile, and the sandbox leaves its badge in the title. */
 static void
 welcome_shown(struct screen *screen)
 {
 	struct welcome *s = (struct welcome *)screen;
+
 	recents_done(&s->recents);
-	recents_read(&s->recents);
+	if (!s->demo)
+		recents_read(&s->recents);
+	rows_make(s, false);
+	s->w->front->opened(s->w);
 }
 
 static void
 welcome_close(struct screen *screen)
 {
 	struct welcome *s = (struct welcome *)screen;
+
 	list_done(&s->list);
 	recents_done(&s->recents);
+	vec_free(&s->rows);
 	free(s);
 }
 
@@ -261,27 +507,44 @@ welcome_editing(struct screen *screen)
 	return list_editing(&((struct welcome *)screen)->list);
 }
 
-static const struct screen_ops welcome_ops = {
-	.hint = welcome_hint,
-	.paint = welcome_paint,
-	.key = welcome_key,
-	.actions = welcome_actions,
-	.editing = welcome_editing,
-	.shown = welcome_shown,
-	.close = welcome_close,
-};
+static void
+welcome_open(struct wizard *w, bool demo)
+{
+	static const struct screen_ops ops = {
+		.hint = welcome_hint, .paint = welcome_paint, .key = welcome_key,
+		.actions = welcome_actions, .editing = welcome_editing, .shown = welcome_shown,
+		.close = welcome_close,
+	};
+	static const struct list_ops rows = {
+		.count = row_count, .cell = row_cell, .id = row_id, .name = row_name,
+		.is_heading = row_is_heading,
+	};
+	static const struct list_column columns[] = {
+		{ .min = 30, .clip = CLIP_END },
+		{ .min = 20, .shrink = 1, .clip = CLIP_END },
+	};
+	struct welcome *s = xcalloc(1, sizeof *s);
+
+	*s = (struct welcome){ .screen.ops = &ops, .w = w, .demo = demo };
+	list_init(&s->list, &rows, s, columns, sizeof columns / sizeof *columns);
+	app_push(w->app, &s->screen);
+	/* Older key scripts count their rows from the simulated cluster. */
+	list_set_focus(&s->list, has_one_screen(w) || demo ? 0 : 1);
+}
 
 void
 screen_welcome(struct wizard *w)
 {
-	struct welcome *s = xcalloc(1, sizeof *s);
-	s->screen.ops = &welcome_ops;
-	s->w = w;
-	s->nchoices = w->cockpit_is_home ? NCHOICES : SCRIPT_CHOICES;
-	recents_read(&s->recents);
-	list_init(&s->list, &rows, s, columns, sizeof columns / sizeof *columns);
-	s->list.order = frozen_list(w->script, "welcome");
-	/* Key scripts count their rows from the simulated cluster. */
-	list_set_focus(&s->list, 1);
-	app_push(w->app, &s->screen);
+	welcome_open(w, has_one_screen(w) && w->setup.simulate);
+}
+
+void
+screen_demo(struct wizard *w)
+{
+	CLEANUP(freep) char *tutorial = paths_data("etc/tutorial.ini");
+
+	if (!w->cockpit_is_home)
+		screen_cluster(w, tutorial, WORLD_SIMULATED);
+	else if (!has_one_screen(w))
+		welcome_open(w, true);
 }

@@ -33,6 +33,14 @@ action_add_as(struct action_set *set, enum action a, const char *label)
 }
 
 void
+action_lead(struct action_set *set, enum action a, const char *label)
+{
+	action_add_as(set, a, label);
+	set->leads[a] = true;
+	set->help_only[a] = false;
+}
+
+void
 action_remove(struct action_set *set, enum action a)
 {
 	set->has[a] = false;

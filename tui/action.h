@@ -38,12 +38,14 @@ struct action_set {
 	bool has[ACTION__COUNT];
 	const char *label[ACTION__COUNT]; /* translated; NULL = that of the list */
 	bool help_only[ACTION__COUNT];    /* it is left out of the key bar */
+	bool leads[ACTION__COUNT];        /* it opens the key bar, whatever its priority */
 	bool editing; /* letters are text now */
 };
 
 void action_add(struct action_set *set, enum action a);
 /* label: translated already, and lives as long as the set. */
 void action_add_as(struct action_set *set, enum action a, const char *label);
+void action_lead(struct action_set *set, enum action a, const char *label); /* see `leads` */
 void action_remove(struct action_set *set, enum action a);
 const char *action_label(const struct action_set *set, enum action a); /* translated */
 

@@ -509,6 +509,12 @@ app_chrome(struct app *app)
 	return &app->setup.chrome;
 }
 
+bool
+app_next_confirms(const struct app *app)
+{
+	return app->setup.next_confirms;
+}
+
 struct loop *
 app_loop(const struct app *app)
 {

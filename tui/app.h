@@ -44,6 +44,7 @@ struct screen {
 	const struct screen_ops *ops;
 	struct app *app;   /* set by app_push */
 	struct area area;  /* where it was painted last */
+	bool framed;       /* one frame surrounds it, which dialogs leave whole */
 };
 
 struct app_setup {
@@ -60,6 +61,7 @@ struct app_setup {
 	void *ctx;
 	/* The names of the actions that have keys, up to NULL; NULL = all. */
 	const char *const *actions;
+	bool next_confirms; /* F12 presses the button of a dialog that risks nothing */
 	bool short_help; /* the help leaves out the keys of other screens */
 };
 
@@ -89,6 +91,7 @@ void app_lent_put(struct app *app, const char *bytes, size_t n);
 void app_unlend(struct app *app); /* harmless when it is not lent */
 
 struct chrome *app_chrome(struct app *app); /* to be changed, then app_refresh() */
+bool app_next_confirms(const struct app *app);
 struct loop *app_loop(const struct app *app);
 
 /* As if the key had been pressed. */

@@ -29,23 +29,23 @@ app_refresh(struct app *app)
 /* A dialog in the middle, with a blank column on each side: frames that touch are hard to read, and so
  * are rests of a few columns, which go altogether. */
 static void
-place_dialog(struct screen *s, const struct area *body)
+place_dialog(struct screen *s, const struct area *body, bool framed)
 {
 	int h = body->h, w = body->w;
 	struct area apart;
 
 	s->ops->size(s, &h, &w);
 	s->area = area_center(body, h, w);
-	apart = area_center(body, h, body->w - w > 2 * REST_COLUMNS ? w + 2 : body->w);
+	apart = area_center(body, h, body->w - w > 2 * REST_COLUMNS ? w + 2 : body->w - 2 * framed);
 	paint_fill(&apart, ROLE_TEXT);
 }
 
 static void
-paint_screen_of(struct screen *s, const struct area *body)
+paint_screen_of(struct screen *s, const struct area *body, bool framed)
 {
 	s->area = *body;
 	if (s->ops->size)
-		place_dialog(s, body);
+		place_dialog(s, body, framed);
 	if (s->ops->paint)
 		s->ops->paint(s, &s->area);
 }
@@ -110,7 +110,7 @@ paint_all(struct app *app, const struct area *all)
 	chrome_keys(&keys, &app->shown);
 	for (size_t i = lowest_seen(app); i < app->stack.n; i++) {
 		select_reset();
-		paint_screen_of(app->stack.at[i], &body);
+		paint_screen_of(app->stack.at[i], &body, app->stack.at[lowest_seen(app)]->framed);
 	}
 }
 

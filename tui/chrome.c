@@ -1,6 +1,7 @@
 /* Title bar, hint line, key bar: one row each; the hint has two where it is narrow. */
 #include "tui/chrome.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -96,14 +97,20 @@ drop(struct shown *s, int i)
 	s->n--;
 }
 
+static int
+priority(const struct action_set *set, int a)
+{
+	return set->leads[a] ? INT_MAX : actions[a].priority;
+}
+
 /* The first of those with the lowest priority. */
 static int
-least(const struct shown *s)
+least(const struct action_set *set, const struct shown *s)
 {
 	int found = 0;
 
 	for (int i = 1; i < s->n; i++)
-		if (actions[s->at[i]].priority <= actions[s->at[found]].priority)
+		if (priority(set, s->at[i]) <= priority(set, s->at[found]))
 			found = i;
 	return found;
 }
@@ -116,19 +123,21 @@ choose(int width, const struct action_set *set)
 	for (int a = 1; a < ACTION__COUNT; a++) {
 		int i;
 
-		if (!set->has[a] || set->help_only[a] || !actions[a].priority ||
+		if (!set->has[a] || set->help_only[a] || !priority(set, a) ||
 		    !key_first((enum action)a, set->editing))
 			continue;
 		if (s.n == CHROME_KEYS) {
-			i = least(&s);
-			if (actions[s.at[i]].priority >= actions[a].priority)
+			i = least(set, &s);
+			if (priority(set, s.at[i]) >= priority(set, a))
 				continue;
 			drop(&s, i);
 		}
-		s.at[s.n++] = (enum action)a;
+		i = set->leads[a] ? 0 : s.n;
+		memmove(s.at + i + 1, s.at + i, (size_t)(s.n++ - i) * sizeof *s.at);
+		s.at[i] = (enum action)a;
 	}
 	while (s.n && total_width(set, &s) > width)
-		drop(&s, least(&s));
+		drop(&s, least(set, &s));
 	s.gap = 2;
 	if (total_width(set, &s) > width)
 		s.gap = 1;

@@ -156,6 +156,13 @@ lead_on(struct dialog *d, const struct key *k)
 	return true;
 }
 
+/* Where something is at risk, F12 only goes to the button. */
+static bool
+next_confirms(const struct dialog *d)
+{
+	return app_next_confirms(d->screen.app) && !d->risky;
+}
+
 static bool
 dialog_key(struct screen *s, const struct key *k)
 {
@@ -192,8 +199,10 @@ dialog_key(struct screen *s, const struct key *k)
 		if (d->pick)
 			d->pick(d->ctx, s);
 		return d->pick != NULL;
-	case ACTION_NEXT: /* to the button, never through it */
+	case ACTION_NEXT:
 		d->part = PART_GO;
+		if (next_confirms(d))
+			go(d);
 		return true;
 	case ACTION_UP:
 	case ACTION_DOWN:
@@ -222,7 +231,9 @@ dialog_actions(struct screen *s, struct action_set *set)
 	struct dialog *d = (struct dialog *)s;
 
 	action_add(set, ACTION_ENTER);
-	if (dialog_has_back(d) && d->part != PART_GO)
+	if (dialog_has_back(d) && next_confirms(d))
+		action_add_as(set, ACTION_NEXT, d->go);
+	else if (dialog_has_back(d) && d->part != PART_GO)
 		action_add_as(set, ACTION_NEXT, d->to_go);
 	if (d->kind == DIALOG_CHOICE)
 		action_add(set, ACTION_FIND);
@@ -370,6 +381,7 @@ dialog_new(const struct dialog_spec *spec)
 	d->done = spec->done;
 	d->ctx = spec->ctx;
 	d->part = first_part(spec);
+	d->risky = d->kind == DIALOG_NAME || d->part == PART_BACK;
 	if (spec->kind == DIALOG_CHOICE)
 		take_choices(d, spec);
 	editor_init(&d->editor, spec->max_bytes ? spec->max_bytes : TEXT_BYTES,

@@ -22,6 +22,7 @@ struct dialog {
 	int top, text_rows, text_page; /* of the text */
 	struct err mistake;
 	bool answered, leads_on;
+	bool risky; /* its button stops or erases something */
 	void (*explain)(void *ctx);
 	void (*pick)(void *ctx, struct screen *dialog);
 	int (*check)(void *ctx, const char *text, struct err *e);

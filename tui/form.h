@@ -63,6 +63,9 @@ struct form {
 	int pick;     /* choice pointed at while they are open */
 	bool open;    /* the choices of the focused field */
 	bool mirrored; /* of two buttons side by side, the first one stands on the right */
+	/* For a few fields within a larger picture: they stand in brackets, those that are read-only
+	 * are plain text and take no focus, and the owner shows form_help(). */
+	bool compact;
 	bool unsaved; /* something was stored since the owner last cleared this */
 	const char *note; /* stands where a field's help does, instead of it; NULL = the help */
 };
@@ -73,6 +76,9 @@ void form_done(struct form *f); /* wipes secrets that were typed */
 /* True when the key was for the form. Tab and arrows at its ends are not. */
 bool form_key(struct form *f, const struct key *k);
 void form_paint(struct form *f, const struct area *a, bool focused);
+int form_rows(struct form *f, int w); /* that its fields and their errors take */
+/* What to do about the error of the focused field, or else what that field is for. */
+const char *form_help(const struct form *f);
 bool form_editing(const struct form *f); /* keys are text now */
 
 /* Whether the focused field has text that was neither stored nor refused yet. */

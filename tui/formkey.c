@@ -12,7 +12,8 @@ focused_field(const struct form *f)
 static bool
 can_focus(const struct form *f, size_t i)
 {
-	return f->fields[i].type != FORM_HEADING && form_is_there(f, i);
+	return f->fields[i].type != FORM_HEADING && form_is_there(f, i) &&
+	       !(f->compact && f->fields[i].read_only);
 }
 
 /* ---- between fields ------------------------------------------------------------------ */

@@ -40,7 +40,7 @@ label_columns(const struct form *f, int w)
 {
 	int widest = 0, n;
 
-	if (w < STACKED)
+	if (w < STACKED && !f->compact)
 		return 0;
 	for (size_t i = 0; i < f->nfields; i++) {
 		if (!form_is_there(f, i) || f->fields[i].type == FORM_HEADING ||
@@ -49,6 +49,8 @@ label_columns(const struct form *f, int w)
 		n = text_width(f->fields[i].label);
 		widest = n > widest ? n : widest;
 	}
+	if (f->compact)
+		return widest > w * 2 / 3 ? w * 2 / 3 : widest;
 	return widest > w * 2 / 5 ? w * 2 / 5 : widest;
 }
 
@@ -98,7 +100,7 @@ static void
 place_mistake(const struct form *f, struct layout *l, struct spot *s)
 {
 	const char *what = f->state[s->field].mistake.what;
-	int beside = s->x + s->w + GAP;
+	int beside = s->x + s->w + GAP + f->compact;
 
 	if (!f->state[s->field].mistake.code)
 		return;
@@ -109,8 +111,8 @@ place_mistake(const struct form *f, struct layout *l, struct spot *s)
 	    text_width(what) <= l->w - beside)
 		return;
 	s->wrong_y = l->h;
-	s->wrong_x = s->x;
-	s->wrong_rows = paint_wrap_rows(l->w - s->x, what);
+	s->wrong_x = f->compact ? 0 : s->x;
+	s->wrong_rows = paint_wrap_rows(l->w - s->wrong_x, what);
 	l->h += s->wrong_rows;
 }
 
@@ -144,7 +146,7 @@ static void
 place_field(const struct form *f, struct layout *l, size_t i)
 {
 	const struct form_field *ff = &f->fields[i];
-	bool stacked = is_stacked(f, l, i);
+	bool stacked = !f->compact && is_stacked(f, l, i);
 	int x = !stacked ? l->label + GAP : l->w > 12 ? GAP : 0, items = form_items(f, i);
 	int label_y = l->h, room = l->w - x, wrong = f->state[i].wrong_line;
 
@@ -155,7 +157,7 @@ place_field(const struct form *f, struct layout *l, size_t i)
 		struct spot *s = vec_add(&l->spots);
 
 		*s = (struct spot){ .field = i, .item = item, .y = l->h++, .x = x, .label_y = -1 };
-		s->w = value_columns(ff, typed_columns(f, i), room);
+		s->w = value_columns(ff, typed_columns(f, i), room - f->compact);
 		if (!item)
 			s->label_y = label_y;
 		if (item + 1 == (wrong && wrong <= items ? wrong : items))
@@ -256,7 +258,7 @@ value_role(const struct form *f, const struct spot *s, bool here)
 		return ROLE_FOCUS;
 	if (f->fields[s->field].read_only || unused(&f->fields[s->field]))
 		return ROLE_DIM;
-	return ROLE_FIELD;
+	return f->compact ? ROLE_TEXT : ROLE_FIELD;
 }
 
 /* A stored secret looks like any typed one. */
@@ -351,6 +353,37 @@ paint_value(struct form *f, const struct spot *s, const struct area *a, bool her
 	}
 }
 
+/* In a compact form. The brackets stand just outside the value's columns. */
+static void
+paint_bracketed(struct form *f, const struct spot *s, const struct area *row, bool here)
+{
+	const struct form_field *ff = &f->fields[s->field];
+	struct area value = area_cols(row, s->x, s->w);
+	CLEAN_STR text = STR_INIT(FORM_VALUE_MAX);
+
+	if (!ff->read_only) {
+		paint_text(row, 0, s->x - 1, ROLE_DIM, "[");
+		paint_text(row, 0, s->x + s->w, ROLE_DIM, "]");
+		paint_value(f, s, &value, here);
+		if (!here && !ff->required && typed_columns(f, s->field) == 1)
+			paint_clip(&value, 0, 0, value.w, ROLE_DIM, _("optional"), CLIP_END);
+		if (ff->suffix && !s->wrong_rows)
+			paint_text(row, 0, s->x + s->w + 2, ROLE_DIM, ff->suffix);
+		return;
+	}
+	form_value(ff, &text);
+	const char *shown = str_text(&text);
+
+	for (int i = 0; i < form_choices(ff); i++)
+		if (!strcmp(ff->choices[i], str_text(&text)))
+			shown = form_choice_label(ff, i);
+	int used = paint_clip(row, 0, s->x, row->w - s->x, *shown ? ROLE_TEXT : ROLE_DIM,
+			      *shown ? shown : _("default"), CLIP_MIDDLE);
+
+	if (ff->suffix)
+		paint_text(row, 0, s->x + used + 1, ROLE_DIM, ff->suffix);
+}
+
 /* ---- the whole ----------------------------------------------------------------------- */
 
 static void
@@ -361,7 +394,7 @@ paint_spot(struct form *f, const struct layout *l, const struct spot *s, const s
 	struct area row = area_rows(a, s->y - f->top, 1), value = area_cols(&row, s->x, s->w);
 	struct area wrong = area_cols(a, s->wrong_x, -1);
 	bool here = focused && s->field == f->focus && s->item == f->item;
-	enum role plain = unused(ff) ? ROLE_DIM : ROLE_TEXT;
+	enum role plain = unused(ff) || f->compact ? ROLE_DIM : ROLE_TEXT;
 	int y = s->label_y - f->top;
 
 	if (ff->type == FORM_HEADING) {
@@ -372,11 +405,13 @@ paint_spot(struct form *f, const struct layout *l, const struct spot *s, const s
 		paint_clip(a, y, 0, s->label_y == s->y ? l->label : a->w,
 			   s->field == f->focus && focused ? ROLE_ACCENT : plain, ff->label,
 			   CLIP_END);
-	if (!s->item && suffix_of(ff) && s->label_y != s->y)
+	if (f->compact)
+		paint_bracketed(f, s, s->y >= f->top ? &row : &(struct area){ 0 }, here);
+	else if (!s->item && suffix_of(ff) && s->label_y != s->y)
 		paint_right(a, y, 0, a->w, ROLE_DIM, suffix_of(ff));
 	else if (!s->item && suffix_of(ff) && !(s->wrong_rows && s->wrong_y == s->y))
 		paint_text(a, s->y - f->top, s->x + s->w + 1, ROLE_DIM, suffix_of(ff));
-	if (s->y >= f->top && s->y < f->top + a->h)
+	if (!f->compact && s->y >= f->top && s->y < f->top + a->h)
 		paint_value(f, s, &value, here);
 	if (s->wrong_rows)
 		paint_wrap(&wrong, s->wrong_y - f->top, ROLE_FAIL, f->state[s->field].mistake.what);
@@ -454,6 +489,25 @@ paint_help(const struct form *f, const struct layout *l, const struct area *all)
 		paint_wrap(a, 0, ROLE_HINT, help);
 }
 
+const char *
+form_help(const struct form *f)
+{
+	const struct err *mistake = &f->state[f->focus].mistake;
+
+	return mistake->code && mistake->hint[0] ? mistake->hint : f->fields[f->focus].help;
+}
+
+int
+form_rows(struct form *f, int w)
+{
+	struct layout l = { .label = 0 };
+
+	form_load(f);
+	place(f, &l, w - !f->compact);
+	vec_free(&l.spots);
+	return l.h;
+}
+
 /* To the field of that row; what was typed in the one before is stored. */
 static void
 hit(void *form, int y, int x)
@@ -479,7 +533,7 @@ hit(void *form, int y, int x)
 void
 form_paint(struct form *f, const struct area *a, bool focused)
 {
-	int help = help_rows(a->h);
+	int help = f->compact ? 0 : help_rows(a->h);
 	struct area rows = area_rows(a, 0, a->h - help - (help > 1)), in = rows;
 	struct area foot = area_rows(a, a->h - help, help);
 	struct layout l = { .label = 0 };
@@ -491,7 +545,7 @@ form_paint(struct form *f, const struct area *a, bool focused)
 		return;
 	if (!form_is_there(f, f->focus))
 		form_focus_end(f, false);
-	in = area_cols(&rows, 0, rows.w - 1);
+	in = area_cols(&rows, 0, rows.w - !f->compact);
 	f->width = in.w;
 	place(f, &l, in.w);
 	if (!f->open)

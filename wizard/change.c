@@ -500,6 +500,15 @@ change_begin(struct wizard *w, const char *vm, const char *summary)
 	loop_defer(w->loop, change_open, c);
 }
 
+void
+change_try(struct wizard *w, const char *summary, const struct str *before)
+{
+	change_begin(w, "", summary);
+	str_addn(&w->change->before, before->s, before->len);
+	file_read(w->change->path, &w->change->after, NULL);
+	edits_assume(&w->ws, before);
+}
+
 int
 change_vm(struct wizard *w, struct err *err)
 {

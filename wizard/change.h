@@ -34,6 +34,8 @@ void change_first_error(void *ctx, int line, const struct err *err);
 int change_prepare(struct wizard *w, struct err *err);
 /* Applies the file as it is saved. vm: only what this VM needs. Both texts may be "". */
 void change_begin(struct wizard *w, const char *vm, const char *summary);
+/* The same for an edit that was just saved. If nothing is applied, the file gets `before` back. */
+void change_try(struct wizard *w, const char *summary, const struct str *before);
 /* Saves w->vm_guide and begins. If nothing is applied, the file gets its old text back. */
 int change_vm(struct wizard *w, struct err *err);
 /* Takes the last edit out of the file, and begins likewise. */

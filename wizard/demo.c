@@ -52,16 +52,29 @@ demo_platform_switch(struct wizard *w)
 
 /* ---- the copy ---- */
 
+const char *
+demo_tutorial(enum platform platform)
+{
+	return platform == PLATFORM_LINUX ? "etc/tutorial.ini" : "etc/hyperv.ini";
+}
+
+/* Older key scripts build a Hyper-V cluster with a file share witness. */
+static const char *
+example_of(const struct wizard *w, enum platform platform, bool built)
+{
+	if (built && script_has(w->script, TRAIT_DEMO_SITE))
+		return platform == PLATFORM_LINUX ? "etc/demo/linux.ini" : "etc/demo/hyperv.ini";
+	if (platform == PLATFORM_HYPERV && !script_has(w->script, TRAIT_PANELS))
+		return "etc/hyperv-csv.ini";
+	return demo_tutorial(platform);
+}
+
 /* Under a name of its own, so that it shares no journal with a user's copy of the example. */
 static int
-example_copy_as(const struct services *sv, enum platform platform, bool site, const char *path,
-		struct err *err)
+example_copy_as(const struct services *sv, enum platform platform, const char *file,
+		const char *path, struct err *err)
 {
-	static const char *const files[PLATFORM__COUNT][2] = {
-		[PLATFORM_LINUX] = { "etc/tutorial.ini", "etc/demo/linux.ini" },
-		[PLATFORM_HYPERV] = { "etc/hyperv-csv.ini", "etc/demo/hyperv.ini" },
-	};
-	CLEANUP(freep) char *example = paths_data(files[platform][site]);
+	CLEANUP(freep) char *example = paths_data(file);
 	CLEAN_STR text = STR_INIT(64 * 1024);
 	struct model m;
 
@@ -156,10 +169,10 @@ demo_prepare(struct wizard *w, enum demo_scene scene, enum platform platform)
 	CLEANUP(freep) char *folder = paths_state("demo", &err);
 	char *path = folder ? xasprintf("%s/%s.ini", folder, platform_id(platform)) : NULL;
 	bool built = scene < DEMO_WATCH_BUILD;
-	bool site = built && script_has(w->script, TRAIT_DEMO_SITE);
+	const char *example = example_of(w, platform, built);
 
 	wizard_close(w);
-	if (path && !example_copy_as(w->setup.sv, platform, site, path, &err))
+	if (path && !example_copy_as(w->setup.sv, platform, example, path, &err))
 		machines_make(w->setup.sv, path, built, &err);
 	if (!err.code)
 		return path;

@@ -11,6 +11,8 @@ const char *demo_title(enum demo_scene scene);
 const char *demo_text(enum demo_scene scene);
 const char *demo_platform_title(enum platform platform);
 void demo_platform_switch(struct wizard *w);
+/* The tutorial's cluster file, for paths_data(). */
+const char *demo_tutorial(enum platform platform);
 
 /* Closes the open cluster, and makes the copy with bare machines, or built ones if the scene needs
  * them. Returns the file's path, which the caller frees; NULL after the error was shown. */

@@ -4,13 +4,15 @@
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
+#include "base/paths.h"
 #include "engine/model/edit.h"
 #include "engine/model/target.h"
+#include "engine/model/twin.h"
 #include "engine/model/typed.h"
 #include "engine/survey/findings.h"
 #include "wizard/change.h"
 
-enum { QUORUM_BYTES = 64 << 20, WITNESS_BYTES = 1 << 30 };
+enum { QUORUM_BYTES = 64 << 20, WITNESS_BYTES = 1 << 30, FILE_MAX = 4 << 20 };
 
 const char *
 lun_guide_title(const struct lun_guide *g)
@@ -22,6 +24,31 @@ bool
 lun_guide_adds(const struct lun_guide *g)
 {
 	return !*g->offers[g->chosen].name;
+}
+
+const char *
+lun_guide_name(const struct lun_guide *g)
+{
+	return lun_guide_adds(g) ? g->texts[0] : g->offers[g->chosen].name;
+}
+
+const char *
+lun_guide_label(const struct field *f)
+{
+	if (field_among(f, "target.iqn"))
+		return _("Target IQN");
+	return field_among(f, "lun.name")     ? _("LUN name")
+	       : field_among(f, "lun.number") ? _("LUN number")
+					      : _(f->label);
+}
+
+bool
+lun_guide_is_manual(const struct lun_guide *g)
+{
+	const struct target *t = model_target(&g->w->ws.model, g->texts[1]);
+
+	return g->offers[g->chosen].new_target ||
+	       (!g->chosen && t && (t->kind == TARGET_NAS || t->kind == TARGET_STARWIND));
 }
 
 void
@@ -37,6 +64,33 @@ lun_guide_intro(const struct lun_guide *g, struct str *out)
 }
 
 /* ---- choices ---- */
+
+/* A NAS beside the last target, which the admin host reaches in the same way. Its portal and IQN
+ * are invented: they are valid, but only a simulated NAS has them. */
+static struct target *
+target_add(struct model *m)
+{
+	long like = (long)m->targets.n - 1;
+	char name[NAME_SIZE], after[ADDR_SIZE] = "";
+	const struct network *net;
+
+	edit_next_name(m, SECTION_TARGET, like, name);
+	struct target *t = section_add(m, SECTION_TARGET, name);
+	const char *iqn = *targets_first_iqn(m) ? targets_first_iqn(m) : "iqn.2026-01.org.example";
+
+	t->kind = TARGET_NAS;
+	if (like >= 0) {
+		str_put(t->probe_via, sizeof t->probe_via, m->targets.at[like].probe_via);
+		str_put(after, sizeof after, m->targets.at[like].portal);
+	}
+	vec_each(net, &m->networks)
+		if (net->use == NET_STORAGE && !*t->portal)
+			address_free(m, net->subnet, after, false, t->portal);
+	CLEANUP(freep) char *own = xasprintf("%.*s:%s", (int)strcspn(iqn, ":"), iqn, name);
+
+	field_set(field_in(SECTION_TARGET, "iqn"), m, t, own, NULL);
+	return t;
+}
 
 /* The settings of the LUN that would be added. */
 static void
@@ -64,12 +118,21 @@ texts_propose(struct lun_guide *g, const struct lun_offer *offer)
 		made->size = offer->size;
 		str_put(made->wwid, sizeof made->wwid, offer->wwid);
 	}
+	const struct target *target = offer->new_target ? target_add(&m) : NULL;
+
+	if (target) {
+		str_put(made->target, sizeof made->target, target->name);
+		made->number = 0;
+	}
 	for (size_t i = 0; i < g->nfields; i++) {
-		CLEAN_STR text = STR_INIT(NAME_SIZE);
+		CLEAN_STR text = STR_INIT(PATH_SIZE);
 
 		if (g->fields[i]->unless_attached && lun_is_attached(&m, made))
 			g->fields[i] = field_in(SECTION_LUN, "wwid");
-		field_get(g->fields[i], made, &text);
+		if (g->fields[i]->section == SECTION_LUN)
+			field_get(g->fields[i], made, &text);
+		else if (g->w->ws.world == WORLD_SIMULATED)
+			field_get(g->fields[i], target, &text);
 		str_put(g->texts[i], sizeof g->texts[i], str_text(&text));
 	}
 	model_done(&m);
@@ -78,7 +141,12 @@ texts_propose(struct lun_guide *g, const struct lun_offer *offer)
 void
 lun_guide_choose(struct lun_guide *g, size_t offer)
 {
-	static const char *const keys[] = { "name", "target", "number", "size", "letter" };
+	static const char *const ids[] = {
+		"lun.name", "lun.target", "target.portal", "target.iqn", "lun.number", "lun.size",
+		"lun.letter",
+	};
+	const char *left_out = g->offers[offer].new_target ? "lun.target" : "target.portal target.iqn";
+	bool hyperv = g->w->ws.model.cluster.platform == PLATFORM_HYPERV;
 
 	g->chosen = offer;
 	if (g->offers[offer].share) {
@@ -87,11 +155,19 @@ lun_guide_choose(struct lun_guide *g, size_t offer)
 		g->texts[0][0] = '\0';
 		return;
 	}
-	g->nfields = LUN_GUIDE_FIELDS - (g->w->ws.model.cluster.platform == PLATFORM_LINUX);
-	for (size_t i = 0; i < g->nfields; i++)
-		g->fields[i] = field_in(SECTION_LUN, keys[i]);
+	g->nfields = 0;
+	for (size_t i = 0; i < sizeof ids / sizeof *ids; i++)
+		if (!word_in(left_out, ids[i]) && (hyperv || strcmp(ids[i], "lun.letter") != 0))
+			g->fields[g->nfields++] = field_find(ids[i]);
 	if (lun_guide_adds(g))
 		texts_propose(g, &g->offers[offer]);
+}
+
+/* The last two rows are kept for the file share and the new target. */
+static bool
+offers_are_full(const struct lun_guide *g)
+{
+	return g->noffers >= LUN_GUIDE_OFFERS - 2;
 }
 
 static bool
@@ -110,6 +186,7 @@ spare_offer(struct lun_guide *g, const struct lun *l)
 
 	typed_size_add(&size, l->size);
 	str_put(o->name, sizeof o->name, l->name);
+	snprintf(o->id, sizeof o->id, "lun %s", l->name);
 	snprintf(o->label, sizeof o->label, _("%s (%s, in the cluster file)"), l->name,
 		 str_text(&size));
 }
@@ -120,7 +197,7 @@ disk_offer(struct lun_guide *g, const struct lun_row *r)
 	const struct target *t = targets_first_attached(&g->w->ws.model);
 	CLEAN_STR size = STR_INIT(64);
 
-	if (!t || r->probed->verdict != LUN_EMPTY || g->noffers == LUN_GUIDE_OFFERS)
+	if (!t || r->probed->verdict != LUN_EMPTY || offers_are_full(g))
 		return;
 	struct lun_offer *o = &g->offers[g->noffers++];
 
@@ -128,6 +205,7 @@ disk_offer(struct lun_guide *g, const struct lun_row *r)
 	*o = (struct lun_offer){ .size = r->size_bytes };
 	str_put(o->target, sizeof o->target, t->name);
 	str_put(o->wwid, sizeof o->wwid, r->probed->wwid);
+	snprintf(o->id, sizeof o->id, "wwid %.32s", r->probed->wwid);
 	snprintf(o->label, sizeof o->label, "%.32s (%s, %s)", r->probed->wwid, str_text(&size),
 		 _("empty"));
 }
@@ -137,42 +215,51 @@ void
 lun_guide_found(struct lun_guide *g, const struct lun_rows *rows)
 {
 	const struct model *m = &g->w->ws.model;
+	const struct lun_offer chosen = g->offers[g->chosen];
 	const struct lun_row *r;
 
+	g->noffers = g->in_file;
 	vec_each(r, &rows->rows) {
 		CLEAN_STR size = STR_INIT(64);
 
 		if (r->attached)
 			disk_offer(g, r);
 		if (r->lun || r->attached || r->probed->verdict != LUN_EMPTY || m->targets.n != 1 ||
-		    g->noffers == LUN_GUIDE_OFFERS)
+		    offers_are_full(g))
 			continue;
 		struct lun_offer *o = &g->offers[g->noffers++];
 
 		typed_size_add(&size, r->size_bytes);
 		*o = (struct lun_offer){ .number = r->probed->number, .size = r->size_bytes };
 		str_put(o->target, sizeof o->target, m->targets.at[0].name);
+		snprintf(o->id, sizeof o->id, "number %u", o->number);
 		snprintf(o->label, sizeof o->label, _("number %u on %s (%s, empty)"), o->number,
 			 m->targets.at[0].name, str_text(&size));
 	}
-	if (g->use == LUN_QUORUM && m->cluster.platform == PLATFORM_HYPERV &&
-	    g->noffers < LUN_GUIDE_OFFERS) {
+	if (g->use == LUN_QUORUM && m->cluster.platform == PLATFORM_HYPERV) {
 		struct lun_offer *o = &g->offers[g->noffers++];
 
-		*o = (struct lun_offer){ .share = true };
+		*o = (struct lun_offer){ "share", .share = true };
 		str_put(o->label, sizeof o->label, _("a file share, in place of a LUN"));
 	}
+	if (script_has(g->w->script, TRAIT_PANELS)) {
+		struct lun_offer *o = &g->offers[g->noffers++];
+
+		*o = (struct lun_offer){ "new-target", .new_target = true };
+		str_put(o->label, sizeof o->label, _("a LUN on a new target"));
+	}
+	for (g->chosen = g->noffers - 1; g->chosen; g->chosen--)
+		if (!strcmp(g->offers[g->chosen].id, chosen.id))
+			return;
+	if (strcmp(g->offers[0].id, chosen.id) != 0)
+		lun_guide_choose(g, 0);
 }
 
-static int
-guide_refusal(const struct wizard *w, enum lun_use use, struct err *err)
+int
+lun_guide_refusal(const struct wizard *w, enum lun_use use, struct err *err)
 {
 	const struct lun *used[MAILBOXES_MAX];
 
-	if (w->running)
-		return err_set(err, E_BUSY, "%s",
-			       _("A run is in progress. Wait for it to finish, or stop it with "
-				 "Ctrl-C."));
 	if (change_check_file(w, err))
 		return E_INPUT;
 	if (w->ws.model.cluster.adopted) {
@@ -189,19 +276,30 @@ guide_refusal(const struct wizard *w, enum lun_use use, struct err *err)
 	return 0;
 }
 
-int
-lun_guide_init(struct lun_guide *g, struct wizard *w, enum lun_use use, struct err *err)
+void
+lun_guide_fill(struct lun_guide *g, struct wizard *w, enum lun_use use)
 {
 	const struct map_lun *l;
 
-	if (guide_refusal(w, use, err))
-		return err->code;
-	*g = (struct lun_guide){ .w = w, .use = use, .noffers = 1 };
+	*g = (struct lun_guide){ .w = w, .use = use, .offers[0].id = "new", .noffers = 1 };
 	str_put(g->offers[0].label, sizeof g->offers[0].label, _("a new LUN"));
 	vec_each(l, &w->map->luns)
-		if (lun_is_spare(g, l) && g->noffers < LUN_GUIDE_OFFERS)
+		if (lun_is_spare(g, l) && !offers_are_full(g))
 			spare_offer(g, l->lun);
+	g->in_file = g->noffers;
 	lun_guide_choose(g, 0);
+}
+
+int
+lun_guide_init(struct lun_guide *g, struct wizard *w, enum lun_use use, struct err *err)
+{
+	if (w->running)
+		return err_set(err, E_BUSY, "%s",
+			       _("A run is in progress. Wait for it to finish, or stop it with "
+				 "Ctrl-C."));
+	if (lun_guide_refusal(w, use, err))
+		return err->code;
+	lun_guide_fill(g, w, use);
 	return 0;
 }
 
@@ -218,10 +316,40 @@ lun_add(const struct lun_guide *g, struct model *m, struct err *err)
 	l->use = g->use;
 	vec_each(other, &m->luns)
 		l->csv |= other->csv && g->use == LUN_VM;
-	for (size_t i = 1; i < g->nfields; i++)
-		if (typed_set(g->fields[i], m, l, g->texts[i], err))
+	struct target *t = g->offers[g->chosen].new_target ? target_add(m) : NULL;
+
+	if (t)
+		str_put(l->target, sizeof l->target, t->name);
+	for (size_t i = 1; i < g->nfields; i++) {
+		bool of_lun = g->fields[i]->section == SECTION_LUN;
+
+		/* So that the other fields can be judged: lun_guide_missing() objects to this one. */
+		if (!of_lun && !*g->texts[i])
+			continue;
+		if (typed_set(g->fields[i], m, of_lun ? (void *)l : t, g->texts[i], err))
 			return NULL;
+	}
 	return l;
+}
+
+size_t
+lun_guide_missing(const struct lun_guide *g)
+{
+	for (size_t i = 0; i < g->nfields && lun_guide_adds(g); i++)
+		if (!*g->texts[i] && g->fields[i]->section != SECTION_LUN)
+			return i;
+	return g->nfields;
+}
+
+static int
+missing_refuse(const struct lun_guide *g, struct err *err)
+{
+	size_t i = lun_guide_missing(g);
+
+	if (i == g->nfields || g->offers[g->chosen].share)
+		return 0;
+	return err_set(err, E_INPUT, _("%s: %s"), lun_guide_label(g->fields[i]),
+		       _("a value is missing"));
 }
 
 /* Reads the file anew, since the open model may have the lab's settings laid over it, and makes
@@ -260,10 +388,8 @@ share_change(const struct lun_guide *g, struct model *m, struct err *err)
 }
 
 static void
-change_describe(const struct lun_guide *g, const struct model *m, const struct lun *l,
-		struct str *out)
+change_describe(const struct lun_guide *g, const struct lun *l, struct str *out)
 {
-	const struct target *t = model_target(m, l->target);
 	CLEAN_STR size = STR_INIT(64);
 
 	typed_size_add(&size, l->size);
@@ -278,7 +404,7 @@ change_describe(const struct lun_guide *g, const struct model *m, const struct l
 	if (g->use == LUN_QUORUM)
 		str_addf(out, " %s",
 			 _("It becomes the quorum LUN. The old one is kept, with its data."));
-	if (t && !g->chosen && (t->kind == TARGET_NAS || t->kind == TARGET_STARWIND))
+	if (lun_guide_is_manual(g))
 		str_addf(out, "\n\n%s",
 			 _("Create this LUN on the storage server yourself; "
 			   "the run waits for it."));
@@ -288,16 +414,35 @@ change_describe(const struct lun_guide *g, const struct model *m, const struct l
 }
 
 int
+lun_guide_set(struct lun_guide *g, size_t field, const char *text, struct err *err)
+{
+	CLEANUP(freep) char *old = xstrdup(g->texts[field]);
+	struct model m;
+
+	text += strspn(text, " ");
+	str_put(g->texts[field], sizeof *g->texts, text);
+	model_init(&m);
+	bool refused = g->offers[g->chosen].share ? share_change(g, &m, err) : !model_change(g, &m, err);
+
+	model_done(&m);
+	if (refused)
+		str_put(g->texts[field], sizeof *g->texts, old);
+	return refused ? E_INPUT : 0;
+}
+
+int
 lun_guide_describe(const struct lun_guide *g, struct str *out, struct err *err)
 {
 	struct model m;
 
+	if (missing_refuse(g, err))
+		return E_INPUT;
 	model_init(&m);
 	bool share = g->offers[g->chosen].share;
 	const struct lun *l = share ? NULL : model_change(g, &m, err);
 
 	if (l)
-		change_describe(g, &m, l, out);
+		change_describe(g, l, out);
 	else if (share && !share_change(g, &m, err))
 		str_addf(out, _("The file share %s becomes the witness."), m.quorum.share);
 	model_done(&m);
@@ -309,6 +454,8 @@ lun_guide_save(const struct lun_guide *g, struct err *err)
 {
 	struct model m;
 
+	if (missing_refuse(g, err))
+		return E_INPUT;
 	model_init(&m);
 	int code = g->offers[g->chosen].share ? share_change(g, &m, err)
 		   : model_change(g, &m, err) ? 0 : E_INPUT;
@@ -319,13 +466,29 @@ lun_guide_save(const struct lun_guide *g, struct err *err)
 	return code;
 }
 
+static char *
+summary_of(const struct lun_guide *g)
+{
+	return xasprintf(g->use == LUN_QUORUM ? _("New quorum: %s.") : _("New LUN for VMs: %s."),
+			 lun_guide_name(g));
+}
+
 void
 lun_guide_apply(const struct lun_guide *g)
 {
-	const char *name = lun_guide_adds(g) ? g->texts[0] : g->offers[g->chosen].name;
-	CLEANUP(freep) char *summary = xasprintf(g->use == LUN_QUORUM ? _("New quorum: %s.")
-								      : _("New LUN for VMs: %s."),
-						 name);
+	CLEANUP(freep) char *summary = summary_of(g);
 
 	change_begin(g->w, "", summary);
+}
+
+int
+lun_guide_try(const struct lun_guide *g, struct err *err)
+{
+	CLEANUP(freep) char *summary = summary_of(g);
+	CLEAN_STR before = STR_INIT(FILE_MAX);
+
+	if (file_read(g->w->ws.path, &before, err) || lun_guide_save(g, err))
+		return err->code;
+	change_try(g->w, summary, &before);
+	return 0;
 }

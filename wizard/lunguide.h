@@ -6,9 +6,10 @@
 #include "engine/model/field.h"
 #include "wizard/wizard.h"
 
-enum { LUN_GUIDE_FIELDS = 5, LUN_GUIDE_OFFERS = 32 };
+enum { LUN_GUIDE_FIELDS = 6, LUN_GUIDE_OFFERS = 32 };
 
 struct lun_offer {
+	char id[NAME_SIZE + 16]; /* for key scripts */
 	char label[256];
 	char name[NAME_SIZE]; /* of a LUN in the file; "" = one that is added */
 	char target[NAME_SIZE];
@@ -16,6 +17,7 @@ struct lun_offer {
 	uint64_t size;
 	char wwid[WWID_SIZE]; /* of an attached one, in place of the number */
 	bool share; /* Hyper-V: a file share witness in place of a LUN */
+	bool new_target; /* the LUN is on a NAS that the file lacks */
 };
 
 struct lun_guide {
@@ -23,6 +25,7 @@ struct lun_guide {
 	enum lun_use use; /* LUN_QUORUM: the quorum moves; LUN_VM: storage is added */
 	struct lun_offer offers[LUN_GUIDE_OFFERS]; /* the first one is a new LUN */
 	size_t noffers, chosen;
+	size_t in_file; /* the offers that need no look at a target */
 	/* The settings of a LUN that is added, as text. */
 	const struct field *fields[LUN_GUIDE_FIELDS];
 	char texts[LUN_GUIDE_FIELDS][PATH_SIZE];
@@ -31,10 +34,21 @@ struct lun_guide {
 
 /* Proposes a new LUN and lists those of the file that fit. 0, or why the guide cannot be used. */
 int lun_guide_init(struct lun_guide *g, struct wizard *w, enum lun_use use, struct err *err);
-/* Also offers the empty LUNs that the targets have beside those of the file, and a file share. */
+/* Its two halves, but for the refusal during a run. */
+int lun_guide_refusal(const struct wizard *w, enum lun_use use, struct err *err);
+void lun_guide_fill(struct lun_guide *g, struct wizard *w, enum lun_use use);
+/* Also offers the empty LUNs that the targets have beside those of the file, a file share, and a
+ * new target. A second call replaces these offers. */
 void lun_guide_found(struct lun_guide *g, const struct lun_rows *rows);
 void lun_guide_choose(struct lun_guide *g, size_t offer);
 bool lun_guide_adds(const struct lun_guide *g); /* the chosen LUN is not in the file */
+bool lun_guide_is_manual(const struct lun_guide *g); /* a person creates it on the storage server */
+const char *lun_guide_name(const struct lun_guide *g); /* of the chosen LUN, or the share */
+const char *lun_guide_label(const struct field *f);    /* translated */
+/* Stores the text of a field, unless the cluster file could not take it. */
+int lun_guide_set(struct lun_guide *g, size_t field, const char *text, struct err *err);
+/* The first field that needs a value and has none; nfields or more if there is none. */
+size_t lun_guide_missing(const struct lun_guide *g);
 const char *lun_guide_title(const struct lun_guide *g);
 /* The state today, in a sentence. */
 void lun_guide_intro(const struct lun_guide *g, struct str *out);
@@ -44,5 +58,7 @@ int lun_guide_describe(const struct lun_guide *g, struct str *out, struct err *e
 int lun_guide_save(const struct lun_guide *g, struct err *err);
 /* Or it calls this, for a change that ends in the cockpit. */
 void lun_guide_apply(const struct lun_guide *g);
+/* Saves and begins that change. If nothing is applied, the file gets its old text back. */
+int lun_guide_try(const struct lun_guide *g, struct err *err);
 
 #endif

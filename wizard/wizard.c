@@ -9,6 +9,7 @@
 #include "engine/run/lookback.h"
 #include "engine/view/advice.h"
 #include "wizard/change.h"
+#include "wizard/demo.h"
 #include "wizard/drills.h"
 #include "wizard/pings.h"
 #include "wizard/wizardcockpit.h"
@@ -98,6 +99,20 @@ wizard_asks_more(const struct wizard *w, const struct ask *question)
 	return false;
 }
 
+bool
+wizard_asks_once(const struct wizard *w, const struct ask *question)
+{
+	return script_has(w->script, TRAIT_PANELS) && w->ws.world == WORLD_SIMULATED &&
+	       w->running && w->mode == MODE_APPLY && task_of_kind(w, question);
+}
+
+bool
+wizard_answers(const struct wizard *w, const struct ask *question, ask_answer_fn answer, void *ctx)
+{
+	return demo_answers(w, question, answer, ctx) ||
+	       passwords_answer(&w->passwords, w->running && !activity_runs(w), question, answer, ctx);
+}
+
 /* ---- clusters ---- */
 
 static void
@@ -147,6 +162,17 @@ wizard_close(struct wizard *w)
 	w->front->opened(w);
 }
 
+void
+wizard_leave(struct wizard *w)
+{
+	if (wizard_checking(w))
+		wizard_abort(w);
+	if (w->running || w->change || cockpit_acts(w->cockpit) || cockpit_owes_steps(w->cockpit))
+		return;
+	wizard_close(w);
+	passwords_wipe(&w->passwords);
+}
+
 int
 wizard_world_enter(struct wizard *w, struct err *err)
 {
@@ -171,6 +197,7 @@ wizard_open(struct wizard *w, const char *path, enum world world, note_fn note, 
 {
 	struct selection all = { .drills = false };
 	wizard_close(w);
+	passwords_open(&w->passwords, path, world);
 	advice_set_cluster(path, world, false);
 	int code = workspace_read(&w->ws, path, note, ctx);
 	if (code)
@@ -385,6 +412,8 @@ static void
 run_over(void *ctx, int code)
 {
 	struct wizard *w = ctx;
+	if (script_has(w->script, TRAIT_PANELS))
+		passwords_take(&w->passwords, w->run);
 	w->running = w->stopping = w->unattended = false;
 	if (w->mode != MODE_CHECK) {
 		w->code = recorder_code(&w->recorder, code);
@@ -451,15 +480,20 @@ wizard_plan(struct wizard *w, const struct selection *sel)
 	return p;
 }
 
-static bool
-task_is_listed(void *wizard, const struct task *t)
+bool
+wizard_has_listed(const struct wizard *w, const struct task *t)
 {
-	const struct wizard *w = wizard;
 	char *const *key;
 	vec_each(key, &w->listed)
 		if (!strcmp(*key, t->key))
 			return true;
 	return false;
+}
+
+static bool
+task_is_listed(void *wizard, const struct task *t)
+{
+	return wizard_has_listed(wizard, t);
 }
 
 static void

@@ -13,6 +13,7 @@
 #include "tui/app.h"
 #include "tui/pager.h"
 #include "wizard/keyscript/frozen.h"
+#include "wizard/passwords.h"
 
 struct asked; /* dialogs.c */
 
@@ -66,6 +67,7 @@ struct wizard {
 	struct loop *loop;
 	struct app *app;
 	struct asker asker;
+	struct passwords passwords;
 	struct workspace ws;
 	struct view *view;  /* of ws.plan; NULL = no cluster is open */
 	struct viewmap *map; /* likewise */
@@ -112,6 +114,11 @@ bool wizard_agreed(const struct wizard *w, const struct ask *question);
 void wizard_agree(struct wizard *w, const struct ask *question, bool all);
 /* Is there another machine about which this step will ask? */
 bool wizard_asks_more(const struct wizard *w, const struct ask *question);
+/* Answers it with a password that is kept, or as the demo. False if a person has to answer. */
+bool wizard_answers(const struct wizard *w, const struct ask *question, ask_answer_fn answer,
+		    void *ctx);
+/* One yes, which Enter gives, covers all machines: they are simulated, and nothing is erased. */
+bool wizard_asks_once(const struct wizard *w, const struct ask *question);
 /* What the question is about; NULL = no task. */
 const struct task *wizard_asked_task(const struct wizard *w, const struct ask *question);
 
@@ -120,6 +127,8 @@ const struct task *wizard_asked_task(const struct wizard *w, const struct ask *q
 int wizard_open(struct wizard *w, const char *path, enum world world, note_fn note, void *ctx,
 		struct err *err);
 void wizard_close(struct wizard *w);
+/* The user has left the cluster: unless something runs, closes it and wipes its passwords. */
+void wizard_leave(struct wizard *w);
 int wizard_world_enter(struct wizard *w, struct err *err); /* a part of wizard_open() */
 
 /* Frees the last run, and closes the connections that a change has kept. */
@@ -134,6 +143,8 @@ bool wizard_awaits(const struct wizard *w, const struct node *n);
  * A change that `reviewed` does not list asks first. It is NULL for a check. */
 bool wizard_run(struct wizard *w, enum run_mode mode, const struct selection *sel,
 		const struct forecast *reviewed);
+/* True if the preview of this run has listed the task as a change. */
+bool wizard_has_listed(const struct wizard *w, const struct task *t);
 /* Like view_selection(), but SCOPE_THROUGH takes all earlier chapters where the script may. */
 void wizard_selection(const struct wizard *w, enum view_scope scope, const struct chapter *chapter,
 		      const char *only[2], struct selection *ret);

@@ -26,8 +26,11 @@ answer_find(const char *id)
 	struct answer *a;
 
 	vec_each(a, &answers)
-		if (strcmp(a->id, id) == 0)
+		if (strcmp(a->id, id) == 0) {
+			/* A closed cluster may have unregistered the same password. */
+			redact_register(a->value);
 			return a->value;
+		}
 	return NULL;
 }
 

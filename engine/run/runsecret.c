@@ -93,7 +93,9 @@ static void
 secret_put(struct question *q, const char *text)
 {
 	CLEANUP(freep) char *id = xasprintf("secret:%s", q->secret);
-	const struct ask ask = { .type = ASK_SECRET, .id = id, .title = q->task->step->title,
+	const char *title = strcmp(q->secret, "domain.admin") ? q->task->step->title
+							      : _("Domain password");
+	const struct ask ask = { .type = ASK_SECRET, .id = id, .title = title,
 				 .text = text, .repeats = q->first_answer };
 
 	ask_put(&q->run->asker, &ask, secret_answered, q);
@@ -150,7 +152,7 @@ secret_answered(void *ctx, const char *answer)
 
 /* Whose password it is, and what becomes of it. */
 static void
-secret_tell(const struct run *r, const char *name, struct str *out)
+secret_tell(const struct run *r, const char *name, bool is_new, struct str *out)
 {
 	const struct domain *d = &r->plan->model->domain;
 
@@ -158,6 +160,8 @@ secret_tell(const struct run *r, const char *name, struct str *out)
 		str_addf(out,
 			 _("Password of %s, the account that joins the machines to the domain %s (%s)."),
 			 d->user, d->name, name);
+	else if (!strcmp(name, "domain.admin") && !is_new)
+		str_addf(out, _("Password of the Administrator of the domain %s (%s)."), d->name, name);
 	else if (!strcmp(name, "domain.admin"))
 		str_addf(out, _("Password of the domain Administrator (%s). Creating the domain "
 				"sets this password, and machines join the domain with it."),
@@ -191,7 +195,7 @@ secret_ask(struct run *r, struct task *t, const char *name)
 	CLEAN_STR text = STR_INIT(TEXT_MAX);
 
 	q->secret = xstrdup(name);
-	secret_tell(r, name, &text);
+	secret_tell(r, name, secret_may_be_new(q), &text);
 	secret_put(q, str_text(&text));
 }
 

@@ -8,7 +8,6 @@
 #include <unistd.h>
 #include "base/nls.h"
 #include "wizard/asktext.h"
-#include "wizard/demo.h"
 
 struct query {
 	struct ask ask;
@@ -69,7 +68,7 @@ void
 linear_ask(void *wizard, const struct ask *q, ask_answer_fn answer, void *ctx)
 {
 	struct linear *l = wizard;
-	if (demo_answers(&l->w, q, answer, ctx))
+	if (wizard_answers(&l->w, q, answer, ctx))
 		return;
 	if (wizard_agreed(&l->w, q)) {
 		answer(ctx, "yes");

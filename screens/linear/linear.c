@@ -366,6 +366,7 @@ linear_main(const struct wizard_setup *setup)
 	l.newcluster = newcluster_free(l.newcluster);
 	change_drop(&l.w);
 	wizard_close(&l.w);
+	passwords_wipe(&l.w.passwords);
 	workspace_done(&l.w.ws);
 	loop_free(l.w.loop);
 	recents_done(&l.recents);

@@ -65,30 +65,41 @@ columns_find(struct chapters *s)
 }
 
 void
-chapters_go(struct chapters *s, size_t chapter)
+chapters_matrix_go(struct chapters *s, size_t chapter)
 {
-	if (chapter >= s->w->view->chapters.n)
-		return;
 	s->chapter = chapter;
 	columns_find(s);
 	grid_set_focus(&s->grid, 0, 0);
 	list_set_focus(&s->list, chapter);
 }
 
-/* Takes the focus to what needs a person. */
-static void
-task_go(struct chapters *s, const struct task *t)
+/* "Add storage" and "Quorum move" stay behind the matrix, whichever chapter that shows. */
+void
+chapters_go(struct chapters *s, size_t chapter)
+{
+	if (chapter >= s->w->view->chapters.n)
+		return;
+	if (s->has_panels && chapter != s->chapter && !(panel_extra(s) && !s->in_list))
+		panel_go(s, chapter);
+	else
+		chapters_matrix_go(s, chapter);
+}
+
+void
+chapters_go_task(struct chapters *s, const struct task *t)
 {
 	struct view_focus f;
 	if (!t || !view_find(s->w->view, t, &f))
 		return;
+	s->in_list = false;
 	chapters_go(s, f.chapter);
+	if (s->chapter != f.chapter)
+		return;
 	size_t column = 0;
 	for (size_t i = 0; i < s->columns.n; i++)
 		if (s->columns.at[i] == f.column)
 			column = i;
 	grid_set_focus(&s->grid, f.row - chapters_chapter(s)->first, (long)column);
-	s->in_list = false;
 }
 
 static bool
@@ -104,13 +115,16 @@ follow(struct chapters *s)
 {
 	const struct task *now = chapters_focused(s);
 	struct task *const *t;
-	bool in_list = s->in_list;
-	if (!s->following || !s->w->running || (now && task_changes(now)))
+	bool in_list = s->in_list, following = s->following;
+	if (s->has_panels)
+		panel_follow(s);
+	if ((s->has_panels && s->in_list) || !s->following || !s->w->running || (now && task_changes(now)))
 		return;
 	vec_each(t, &s->w->ws.plan->tasks)
 		if (task_changes(*t)) {
-			task_go(s, *t);
+			chapters_go_task(s, *t);
 			s->in_list = in_list && s->wide;
+			s->following = following;
 			return;
 		}
 }
@@ -145,14 +159,21 @@ is_ahead(const struct chapters *s)
 
 /* ---- title and hint ---- */
 
+static bool
+shows_panel(const struct chapters *s)
+{
+	return s->has_panels && s->in_list;
+}
+
 static const char *
 chapters_title(struct screen *screen)
 {
 	static char title[64];
 	struct chapters *s = (struct chapters *)screen;
 	CLEAN_STR text = STR_INIT(sizeof title);
-	str_addf(&text, _("chapter %d/%d"), chapters_chapter(s)->chapter->number,
-		 s->w->view->chapters.at[s->w->view->chapters.n - 1].chapter->number);
+	size_t pages = s->has_panels ? panel_pages(s) : s->w->view->chapters.n;
+	str_addf(&text, _("chapter %d/%d"), panel_number(s, shows_panel(s) ? s->page : s->chapter),
+		 panel_number(s, pages - 1));
 	str_put(title, sizeof title, str_text(&text));
 	return title;
 }
@@ -163,8 +184,12 @@ chapters_hint(struct screen *screen)
 {
 	struct chapters *s = (struct chapters *)screen;
 	struct view_counts n;
+	if (shows_panel(s))
+		return panel_hint(s);
 	if (s->w->running)
 		return working_hint(s->w);
+	if (s->has_panels)
+		return _("Enter explains the task. Esc goes back to the panel.");
 	view_count(s->w->view, chapters_chapter(s)->chapter, &n);
 	if (chapters_at_drills(s))
 		return _("Drills move a VM or cause a failure, and measure the downtime.");
@@ -362,11 +387,13 @@ chapters_key(struct screen *screen, const struct key *k)
 {
 	struct chapters *s = (struct chapters *)screen;
 	s->w->seeks_cockpit = false;
+	if (shows_panel(s) && panel_key(s, k))
+		return true;
 	if (k->action == ACTION_FIND) {
 		find_ask(s);
 		return true;
 	}
-	if (s->in_list ? list_side_key(s, k) : grid_side_key(s, k)) {
+	if (s->in_list ? !s->has_panels && list_side_key(s, k) : grid_side_key(s, k)) {
 		s->following = false;
 		return true;
 	}
@@ -391,15 +418,14 @@ chapters_key(struct screen *screen, const struct key *k)
 	case ACTION_QUORUM: screen_lun_guide(s->w, LUN_QUORUM); return true;
 	case ACTION_ADD: screen_lun_guide(s->w, LUN_VM); return true;
 	case ACTION_FOLLOW: s->following = true; follow(s); return true;
-	case ACTION_PROBLEMS: task_go(s, view_trouble(s->w->view, NULL)); return true;
+	case ACTION_PROBLEMS: chapters_go_task(s, view_trouble(s->w->view, NULL)); return true;
 	default: return false;
 	}
 }
 
 static void
-chapters_actions(struct screen *screen, struct action_set *set)
+actions_add(struct chapters *s, struct action_set *set)
 {
-	struct chapters *s = (struct chapters *)screen;
 	const struct task *t = chapters_focused(s);
 	action_add(set, ACTION_CHAPTERS);
 	if (t)
@@ -440,18 +466,34 @@ chapters_actions(struct screen *screen, struct action_set *set)
 		action_add(set, ACTION_UNDO);
 }
 
+static void
+chapters_actions(struct screen *screen, struct action_set *set)
+{
+	struct chapters *s = (struct chapters *)screen;
+	actions_add(s, set);
+	if (shows_panel(s))
+		panel_actions(s, set);
+}
+
 static bool
 chapters_editing(struct screen *screen)
 {
-	return list_editing(&((struct chapters *)screen)->list);
+	struct chapters *s = (struct chapters *)screen;
+	return shows_panel(s) ? s->focus == ON_FORM && form_editing(&s->form) : list_editing(&s->list);
 }
 
 static void
 chapters_close(struct screen *screen)
 {
 	struct chapters *s = (struct chapters *)screen;
-	if (s->w->chapters == screen) /* a screen is freed later, when its successor may be open */
-		s->w->chapters = NULL;
+	struct wizard *w = s->w;
+	if (s->has_panels)
+		panel_free(s);
+	if (w->chapters == screen) { /* a screen is freed later, when its successor may be open */
+		w->chapters = NULL;
+		if (s->has_panels && app_depth(w->app) == 1)
+			wizard_leave(w);
+	}
 	loop_timer_del(s->w->loop, s->tick);
 	loop_timer_del(s->w->loop, s->renewal);
 	loop_forget(s->w->loop, s);
@@ -492,6 +534,7 @@ static const struct screen_ops chapters_ops = {
 	.key = chapters_key,
 	.actions = chapters_actions,
 	.editing = chapters_editing,
+	.may_leave = panel_may_leave,
 	.close = chapters_close,
 };
 
@@ -504,6 +547,8 @@ screen_chapters(struct wizard *w)
 	chapters_widgets(s);
 	s->in_list = s->following = true;
 	chapters_go(s, 0);
+	if (script_has(w->script, TRAIT_PANELS))
+		panel_init(s);
 	w->chapters = &s->screen;
 	app_push(w->app, &s->screen);
 }
@@ -524,7 +569,7 @@ chapters_show(struct wizard *w, const struct task *t)
 	struct chapters *s = (struct chapters *)w->chapters;
 	if (!s)
 		return;
-	task_go(s, t);
+	chapters_go_task(s, t);
 	/* A small terminal shows the next chapter's panel only while the list has the focus. */
 	if (run_code(w->run) == EXIT_DONE && script_has(w->script, TRAIT_CHAPTER_ORDER))
 		s->in_list = true;
@@ -542,7 +587,9 @@ chapters_looked(struct wizard *w)
 {
 	struct chapters *s = (struct chapters *)w->chapters;
 	size_t i = first_unfinished(w->view);
-	if (s && s->following && i < w->view->chapters.n)
+	if (s && s->has_panels)
+		panel_looked(s);
+	else if (s && s->following && i < w->view->chapters.n)
 		chapters_go(s, i);
 	if (!s || !s->review_next)
 		return;

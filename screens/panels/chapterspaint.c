@@ -36,6 +36,12 @@ static const char *const word_marks[VIEW__WORDS] = {
 	[VIEW_FAILED] = "!",  [VIEW_DECLINED] = "",
 };
 
+const char *
+chapters_mark(enum view_word word)
+{
+	return word_marks[word];
+}
+
 /* ---- the list of chapters ---- */
 
 static size_t
@@ -272,8 +278,8 @@ chapters_widgets(struct chapters *s)
 	s->grid.corner = s->overview.corner = _("Step");
 }
 
-static const char *
-empty_text(const struct chapters *s)
+const char *
+chapters_empty_text(const struct chapters *s)
 {
 	if (chapters_at_drills(s))
 		return _("Apply never runs drills. Press Enter to list them.");
@@ -296,7 +302,7 @@ matrix_paint(struct chapters *s, const struct area *a, bool overview)
 	int used = in.h > 8 ? paint_wrap(&in, 0, ROLE_TEXT, c->summary) : 0;
 	struct area grid = area_rows(&in, used ? used + 1 : 0, -1);
 	if (!chapters_chapter(s)->n) {
-		paint_wrap(&grid, 0, ROLE_HINT, empty_text(s));
+		paint_wrap(&grid, 0, ROLE_HINT, chapters_empty_text(s));
 		return;
 	}
 	s->overview.row = s->grid.row;
@@ -324,12 +330,15 @@ verdict_renew(void *ctx)
 }
 
 /* On the lowest line of the frames, so that it takes no row from them. */
-static void
-verdict_paint(struct chapters *s, const struct status *st, const struct area *a)
+bool
+chapters_verdict_paint(struct chapters *s, const struct area *a)
 {
+	const struct status *st = wizard_verdict(s->w);
+	if (!st)
+		return false;
 	CLEAN_STR text = STR_INIT(4096);
 	CLEAN_STR line = STR_INIT(4096);
-	const char *key = _(" F9 Cockpit ");
+	const char *key = s->has_panels && s->in_list ? "" : _(" F9 Cockpit ");
 	bool ages = s->w->ws.world != WORLD_SIMULATED; /* that one changes only by our runs */
 	long long minutes = (wall_now() - st->at) / 60;
 	if (ages && !s->renewal)
@@ -342,6 +351,7 @@ verdict_paint(struct chapters *s, const struct status *st, const struct area *a)
 	str_addc(&line, ' ');
 	paint_text(a, a->h - 1, 1, cockpit_verdict_role(st->verdict), str_text(&line));
 	paint_right(a, a->h - 1, 0, a->w - 2, ROLE_KEY, key);
+	return true;
 }
 
 /* Where the list and the matrix do not both fit, the one with the focus is whole: beside the list
@@ -349,7 +359,7 @@ verdict_paint(struct chapters *s, const struct status *st, const struct area *a)
 static void
 top_paint(struct chapters *s, const struct area *a)
 {
-	s->wide = a->w >= SIDE_FROM;
+	s->wide = a->w >= SIDE_FROM && !s->has_panels;
 	s->numbers = false;
 	int side = s->wide ? side_width(s, a->w) : s->in_list ? a->w : 0;
 	bool tight = side + matrix_width(s) > a->w;
@@ -454,11 +464,14 @@ chapters_paint(struct screen *screen, const struct area *a)
 
 	if (s->w->running && !s->tick)
 		s->tick = loop_timer_add(s->w->loop, TICK_MS, tick, s);
+	if (s->has_panels && s->in_list) {
+		panel_paint(s, a);
+		return;
+	}
+	screen->framed = false;
 	top_paint(s, &top);
 	if (rows < a->h)
 		below_paint(s, &below, a->h >= TALL_FROM);
-	if (wizard_verdict(s->w))
-		verdict_paint(s, wizard_verdict(s->w), a);
-	else
+	if (!chapters_verdict_paint(s, a))
 		progress_paint(s->w, a);
 }

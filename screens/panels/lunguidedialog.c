@@ -16,7 +16,6 @@ enum { COLUMNS = 64, ROWS_BESIDES = 5 };
 struct guide_screen {
 	struct screen screen;
 	struct lun_guide guide;
-	size_t in_file; /* its offers before the targets were read */
 	struct lunlook *look;
 	struct list list;
 	uint64_t timer;
@@ -87,11 +86,12 @@ form_open(struct guide_screen *s)
 
 	*ctx = s;
 	for (size_t i = 0; i < g->nfields; i++)
-		rows[i] = (struct form_field){ g->fields[i]->key, _(g->fields[i]->label),
+		rows[i] = (struct form_field){ g->fields[i]->key, lun_guide_label(g->fields[i]),
 					       _(g->fields[i]->help), FORM_TEXT,
 					       FORM_CHARS(g->texts[i]) };
 	form_dialog_open(g->w->app, &(struct form_dialog_spec){
 		.title = lun_guide_title(g), .fields = rows, .nfields = g->nfields,
+		.proposes = script_has(g->w->script, TRAIT_PANELS),
 		.accept = form_accept, .take_ctx = ctx,
 	});
 }
@@ -119,7 +119,6 @@ looked(void *ctx)
 
 	if (!s->look || lunlook_runs(s->look))
 		return;
-	s->guide.noffers = s->in_file;
 	lun_guide_found(&s->guide, lunlook_rows(s->look));
 	app_refresh(s->guide.w->app);
 }
@@ -215,8 +214,11 @@ screen_lun_guide(struct wizard *w, enum lun_use use)
 	};
 	static const struct list_ops rows = { .count = offer_count, .cell = offer_cell };
 	static const struct list_column column = { .min = 10, .clip = CLIP_END };
-	struct guide_screen *s = xcalloc(1, sizeof *s);
 	struct err err = { 0 };
+
+	if (chapters_show_extra(w, use))
+		return;
+	struct guide_screen *s = xcalloc(1, sizeof *s);
 
 	if (lun_guide_init(&s->guide, w, use, &err)) {
 		wizard_error(w, &err);
@@ -224,7 +226,6 @@ screen_lun_guide(struct wizard *w, enum lun_use use)
 		return;
 	}
 	s->screen.ops = &ops;
-	s->in_file = s->guide.noffers;
 	list_init(&s->list, &rows, s, &column, 1);
 	s->look = lunlook_new(w, looked, s);
 	looked(s);

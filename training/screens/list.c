@@ -313,6 +313,7 @@ course_run(struct exercise_session *t, const struct exercise_setup *setup, struc
 		.chrome = { .program = "bascule", .badges = { _("SIMULATED") } },
 		.action = exercise_action,
 		.actions = frozen_list(t->script, "keys"),
+		.next_confirms = script_has(t->script, TRAIT_PANELS),
 		.short_help = true,
 		.ctx = t,
 	};

@@ -1,0 +1,426 @@
+/* Which facts each chapter shows, and the words for their states. */
+#include "engine/view/panel-facts.h"
+
+#include <string.h>
+#include "base/nls.h"
+#include "engine/model/domain.h"
+#include "engine/model/typed.h"
+#include "engine/view/lunseen.h"
+#include "engine/view/panelpriv.h"
+
+enum { OBJECTS_MAX = 4 }; /* more LUNs, targets or VMs than this share one row */
+
+/* What a cell says when its task is OK, and when it is to do. */
+struct pair {
+	const char *yes, *no;
+};
+
+static const struct pair present = { N_("present"), N_("absent") },
+			 ready = { N_("ready"), N_("not ready") },
+			 tested = { N_("tested"), N_("not tested") },
+			 set = { N_("set"), N_("not set") }, yes_no = { N_("yes"), N_("no") },
+			 installed = { N_("installed"), N_("absent") },
+			 reachable = { N_("works"), N_("not tested") },
+			 connected = { N_("connected"), N_("absent") },
+			 shared = { N_("shared"), N_("not shared") },
+			 in_use = { N_("in use"), N_("not in use") },
+			 started = { N_("started"), N_("not started") },
+			 other = { N_("ok"), N_("to do") };
+
+static const struct fact_kind {
+	const char *chapter;
+	const char *facts; /* that the tasks of the row give, with blanks between */
+	const char *label; /* with `each`, the object's name follows it */
+	const struct pair *words;
+	bool each; /* one row for each LUN, target or VM */
+} kinds[] = {
+	{ "machines", "reach", N_("SSH access"), &reachable, false },
+	{ "machines", "identity", N_("Host name"), &set, false },
+	{ "machines", "address", N_("IP addresses"), &set, false },
+	{ "machines", "packages", N_("Packages"), &installed, false },
+	{ "machines", "links", N_("Network links"), &tested, false },
+	{ "domain", "domain.created domain.controller", N_("Controller"), &present, false },
+	{ "domain", "domain.found", N_("Domain found"), &yes_no, false },
+	{ "domain", "domain.dns", N_("DNS records"), &present, false },
+	{ "domain", "domain.joined", N_("Domain member"), &yes_no, false },
+	{ "domain", "clock", N_("Domain time"), &yes_no, false },
+	{ "hypervisors", "hypervisor.role", N_("Hypervisor"), &ready, false },
+	{ "hypervisors", "hypervisor.ready", N_("VM folder"), &ready, false },
+	{ "hypervisors", "switch.ready", N_("Virtual switch"), &present, false },
+	{ "hypervisors", "trust.ready", N_("SSH between nodes"), &tested, false },
+	{ "target", "target.lun", "LUN", &present, true },
+	{ "target", "target.access", N_("Access list"), &set, false },
+	{ "target", "lun.probed", N_("iSCSI login"), &tested, false },
+	{ "initiator", "initiator.service", N_("Initiator service"), &ready, false },
+	{ "initiator", "lun.connected", "LUN", &connected, true },
+	{ "initiator", "initiator.proven", N_("After a restart"), &tested, false },
+	{ "luns", "lun.identified", "LUN", &tested, true },
+	{ "luns", "lun.reserved", N_("SCSI reservations"), &tested, false },
+	{ "luns", "lun.readable", N_("Test file read"), &yes_no, false },
+	{ "service", "service.installed", N_("Cluster service"), &ready, false },
+	{ "service", "watchdog.loaded", N_("Watchdog"), &ready, false },
+	{ "service", "service.watchdog", N_("Watchdog reset"), &tested, false },
+	{ "service", "service.agents", N_("Resource agents"), &installed, false },
+	{ "service", "update.watch", N_("Update check"), &set, false },
+	{ "validation", "names", N_("Host names"), &tested, false },
+	{ "validation", "paths ports", N_("Network paths"), &tested, false },
+	{ "validation", "lun.latency", N_("Disk latency"), &tested, false },
+	{ "validation", "memory", N_("Memory"), &tested, false },
+	{ "validation", "validation.windows", "Test-Cluster", &tested, false },
+	{ "validation", "failures", N_("Redundancy"), &tested, false },
+	{ "cluster", "cluster.member", N_("Member"), &yes_no, false },
+	{ "cluster", "cluster.address", N_("Cluster address"), &set, false },
+	{ "cluster", "cluster.storage", N_("VM storage"), &shared, false },
+	{ "cluster", "quorum.ready", N_("Quorum"), &set, false },
+	{ "cluster", "fencing.proven", N_("Fencing"), &tested, false },
+	{ "vm", "vm.disk", N_("Disk of"), &present, true },
+	{ "vm", "vm.defined", "VM", &present, true },
+	{ "ha", "ha.role", N_("Resource"), &present, true },
+	{ "ha", "ha.started", "VM", &started, true },
+};
+
+static const struct {
+	const char *chapter, *text;
+	const char *hyperv; /* NULL = the same */
+} purposes[] = {
+	{ "machines", N_("Each machine needs its name, its addresses and its software."), NULL },
+	{ "domain", N_("The nodes of a cluster share one Active Directory domain, and its DNS."),
+	  NULL },
+	{ "hypervisors",
+	  N_("A VM can move only between nodes with the same VM folder and virtual switch."), NULL },
+	{ "target", N_("The storage server exports disks (LUNs) for the VMs and for the quorum."),
+	  NULL },
+	{ "initiator",
+	  N_("Each node connects to the same LUNs, and must find them again after a restart."),
+	  NULL },
+	{ "luns", N_("Each LUN is formatted once. One node writes a test file, and all read it back."),
+	  N_("Each LUN gets NTFS and a letter. One node writes a test file, and all read it back.") },
+	{ "service", N_("Each node gets Pacemaker, and a watchdog that resets it if it hangs."),
+	  N_("Each node gets the Failover Clustering feature.") },
+	{ "validation", N_("Names, networks and disks are tested before the cluster depends on them."),
+	  NULL },
+	{ "cluster", N_("The nodes become one cluster, with one name, one address and a quorum."),
+	  NULL },
+	{ "vm", N_("Each VM has its disk on shared storage, so that any node can run it."), NULL },
+	{ "ha", N_("The cluster starts each VM, and restarts it elsewhere if its node fails."), NULL },
+	{ "drill", N_("A drill moves a VM or causes a failure, and measures the downtime."), NULL },
+};
+
+const char *
+facts_purpose(const struct model *m, const struct chapter *chapter)
+{
+	bool hyperv = m->cluster.platform == PLATFORM_HYPERV;
+
+	if (!strcmp(chapter->id, "domain") && domain_mode(m) == DOMAIN_NONE)
+		return _("This cluster has no domain.");
+	for (size_t i = 0; i < sizeof purposes / sizeof *purposes; i++)
+		if (!strcmp(purposes[i].chapter, chapter->id))
+			return _(hyperv && purposes[i].hyperv ? purposes[i].hyperv : purposes[i].text);
+	return chapter->summary;
+}
+
+struct filling {
+	struct facts *facts;
+	struct panel_maker maker;
+	const struct view_chapter *chapter;
+	bool *taken; /* by row of the view: a fact stands for it */
+};
+
+/* ---- cells ---- */
+
+enum view_word
+facts_word(const struct view *v, const struct task *t)
+{
+	const size_t *i;
+
+	if (t->state == TASK_UNKNOWN)
+		vec_each(i, &t->after) {
+			const struct task *need = v->plan->tasks.at[*i];
+
+			if (need->state == TASK_TODO || need->state == TASK_BLOCKED ||
+			    (need->state == TASK_UNKNOWN && facts_word(v, need) == VIEW_STOPPED))
+				return VIEW_STOPPED;
+		}
+	return view_task_word(t);
+}
+
+/* A task is also to do where its thing exists and only differs from the cluster file. */
+static bool
+may_exist(const struct panel_maker *k, const struct task *t)
+{
+	struct task *const *later;
+	const size_t *i;
+
+	vec_each(later, &k->view->plan->tasks) {
+		if (view_task_word(*later) != VIEW_OK)
+			continue;
+		if (!t->lun && !t->vm && t->step->risk != RISK_READ_ONLY &&
+		    task_gives(*later, "quorum.ready"))
+			return true;
+		vec_each(i, &(*later)->after)
+			if (*i == t->index && (*later)->step->risk != RISK_READ_ONLY)
+				return true;
+	}
+	return false;
+}
+
+static struct fact_cell
+cell_of(const struct panel_maker *k, const struct task *t, const struct pair *words)
+{
+	enum view_word word = facts_word(k->view, t);
+
+	if (word == VIEW_OK)
+		return (struct fact_cell){ _(words->yes), word };
+	if (word == VIEW_TODO && !may_exist(k, t))
+		return (struct fact_cell){ _(words->no), word };
+	if (word == VIEW_RUNNING || t->state == TASK_SKIPPED)
+		return (struct fact_cell){ _(task_state_words[t->state]), word };
+	return (struct fact_cell){ _(view_words[word]), word };
+}
+
+static const char *
+lun_content(const struct panel_maker *k, const struct task *identified)
+{
+	const struct lun *l = identified->lun;
+	const struct task *format = panel_task(k, "lun.formatted", NULL, l);
+	struct lun_seen seen;
+
+	if (format && view_task_word(format) == VIEW_OK)
+		return k->model->cluster.platform == PLATFORM_HYPERV ? "NTFS"
+		       : l->use == LUN_QUORUM                        ? "SBD"
+								     : "GFS2";
+	lun_seen_parse(panel_value(k, identified, "lun.seen", ""), &seen);
+	const char *content = *seen.content ? seen.content : panel_value(k, format, "lun.content", "");
+
+	if (*content)
+		return strcmp(content, "empty") ? _("not blank") : _("blank");
+	return format && format->state == TASK_TODO ? _("unformatted") : _("connected");
+}
+
+/* What the running cluster, or a value of the check, says better than "yes". */
+static void
+cell_refine(const struct panel_maker *k, const struct task *t, const struct node *n, bool alone,
+	    struct fact_cell *cell)
+{
+	const struct status_node *member = k->status && n ? status_node(k->status, n->name) : NULL;
+	const struct status_vm *v;
+
+	if (task_gives(t, "lun.identified") && alone) {
+		const struct task *format = panel_task(k, "lun.formatted", NULL, t->lun);
+
+		cell->text = lun_content(k, t);
+		cell->word = format && view_task_word(format) != VIEW_OK ? VIEW_TODO : VIEW_OK;
+	} else if (member && member->state != MEMBER_UNKNOWN && task_gives(t, "cluster.member")) {
+		cell->text = member_state_word(member->state, k->model->cluster.platform);
+		cell->word = member->state == MEMBER_ONLINE ? VIEW_OK : VIEW_UNKNOWN;
+	} else if (member && *k->status->address_on && task_gives(t, "cluster.address")) {
+		cell->text = strcmp(k->status->address_on, n->name) ? NULL : _("here");
+	} else if (member && alone && task_gives(t, "ha.started")) {
+		vec_each(v, &k->status->vms)
+			if (v->vm == t->vm && status_is_running(v))
+				cell->text = strcmp(v->node, n->name) ? NULL : _("runs here");
+	}
+}
+
+/* ---- rows ---- */
+
+static struct fact_row *
+row_add(struct facts *f, const struct view *v, const char *label)
+{
+	struct fact_row *row = vec_add(&f->rows);
+
+	row->label = label;
+	row->cells = xcalloc(v->columns.n + 1, sizeof *row->cells);
+	return row;
+}
+
+static const struct task *
+first_task(const struct view *v, size_t row)
+{
+	for (size_t c = 0; c < v->columns.n; c++)
+		if (v->rows.at[row].cells[c])
+			return v->rows.at[row].cells[c];
+	return NULL;
+}
+
+static bool
+row_is_of(const struct view *v, size_t row, const struct fact_kind *kind)
+{
+	const struct task *t = first_task(v, row);
+	const struct fact_ref *fact;
+
+	if (t && !t->undo)
+		vec_each(fact, &t->step->gives)
+			if (word_in(kind->facts, fact->name))
+				return true;
+	return false;
+}
+
+/* Takes a row of the view into the last row of facts: each cell keeps the gravest state. */
+static void
+row_take(struct filling *g, size_t row, const struct pair *words, bool alone)
+{
+	const struct view *v = g->maker.view;
+	struct fact_cell *cells = g->facts->rows.at[g->facts->rows.n - 1].cells;
+
+	g->taken[row] = true;
+	for (size_t c = 0; c < v->columns.n; c++) {
+		const struct task *t = v->rows.at[row].cells[c];
+
+		if (!t || facts_word(v, t) <= cells[c].word)
+			continue;
+		cells[c] = cell_of(&g->maker, t, words);
+		if (cells[c].word == VIEW_OK && words != &other)
+			cell_refine(&g->maker, t, v->columns.at[c].node, alone, &cells[c]);
+	}
+}
+
+static const char *
+object_label(const struct panel_maker *k, const struct fact_kind *kind, const struct task *t)
+{
+	CLEAN_STR size = STR_INIT(64);
+
+	if (t->vm || !t->lun)
+		return panel_text(k, "%s %s", _(kind->label), t->vm ? t->vm->name : "");
+	typed_size_add(&size, t->lun->size);
+	return panel_text(k, "LUN %s, %s", t->lun->name, str_text(&size));
+}
+
+static void
+kind_add(struct filling *g, const struct fact_kind *kind)
+{
+	const struct view *v = g->maker.view;
+	size_t end = g->chapter->first + g->chapter->n, n = 0, seen = 0;
+
+	for (size_t row = g->chapter->first; row < end; row++)
+		n += row_is_of(v, row, kind);
+	bool alone = kind->each && n <= OBJECTS_MAX;
+
+	for (size_t row = g->chapter->first; row < end; row++) {
+		const struct task *t = first_task(v, row);
+
+		if (!t || !row_is_of(v, row, kind))
+			continue;
+		if (alone)
+			row_add(g->facts, v, object_label(&g->maker, kind, t));
+		else if (!seen++)
+			row_add(g->facts, v,
+				kind->each ? panel_text(&g->maker, _("%s all %zu"), _(kind->label), n)
+					   : _(kind->label));
+		row_take(g, row, kind->words, alone);
+	}
+}
+
+/* The other steps give a machine a column of its own only if they are in trouble there. */
+static void
+others_trim(struct facts *f, const struct view *v)
+{
+	struct fact_cell *cells = f->rows.at[f->rows.n - 1].cells;
+	bool any = false;
+
+	for (size_t c = 0; c < v->columns.n; c++) {
+		bool used = cells[c].word >= VIEW_UNKNOWN;
+
+		for (size_t i = 0; i + 1 < f->rows.n; i++)
+			used |= f->rows.at[i].cells[c].word != VIEW_NONE;
+		if (!used)
+			cells[c] = (struct fact_cell){ 0 };
+		any |= cells[c].text != NULL;
+	}
+	if (!any)
+		free(f->rows.at[--f->rows.n].cells);
+}
+
+void
+facts_of_chapter(struct facts *f, const struct view *v, const struct status *status,
+		 const struct chapter *chapter)
+{
+	CLEANUP(freep) bool *taken = xcalloc(v->rows.n + 1, sizeof *taken);
+	struct filling g = {
+		.facts = f, .chapter = v->chapters.at, .taken = taken,
+		.maker = { NULL, v, v->plan->model, status, arena_new() },
+	};
+	size_t others = 0;
+
+	f->arena = g.maker.arena;
+	while (g.chapter->chapter != chapter)
+		g.chapter++;
+	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+		if (!strcmp(kinds[i].chapter, chapter->id))
+			kind_add(&g, &kinds[i]);
+	for (size_t row = g.chapter->first; row < g.chapter->first + g.chapter->n; row++) {
+		if (taken[row])
+			continue;
+		if (!others++)
+			row_add(f, v, _("Other steps"));
+		row_take(&g, row, &other, false);
+	}
+	if (others && f->rows.n > 1)
+		others_trim(f, v);
+}
+
+/* ---- added storage, and the quorum move ---- */
+
+/* The first stage that the LUN has not reached on this node. */
+static struct fact_cell
+lun_stage(const struct panel_maker *k, const struct lun *l, const struct node *n)
+{
+	static const struct pair formatted = { N_("formatted"), N_("connected") },
+				 spare = { N_("spare"), N_("old") };
+	const struct lun *used[MAILBOXES_MAX];
+	bool witness = false;
+
+	for (size_t i = model_mailboxes(k->model, used); i-- > 0;)
+		witness |= used[i] == l;
+	const struct task *connect = panel_task(k, "lun.connected", n, l);
+	const struct task *format = panel_task(k, "lun.formatted", NULL, l);
+	const struct task *use = l->use == LUN_QUORUM ? panel_task(k, "quorum.ready", n, NULL)
+						      : panel_task(k, "cluster.storage", n, l);
+
+	if (!connect)
+		return (struct fact_cell){ 0 };
+	if (view_task_word(connect) != VIEW_OK || !format)
+		return cell_of(k, connect, &connected);
+	if (view_task_word(format) != VIEW_OK || !use)
+		return cell_of(k, format, &formatted);
+	if (l->use != LUN_QUORUM || witness)
+		return cell_of(k, use, l->use == LUN_QUORUM ? &in_use : &shared);
+	return (struct fact_cell){ view_task_word(use) == VIEW_OK ? _(spare.yes) : _(spare.no),
+				   VIEW_NONE };
+}
+
+void
+facts_of_luns(struct facts *f, const struct view *v, enum lun_use use, const char *planned)
+{
+	const struct panel_maker k = { NULL, v, v->plan->model, NULL, arena_new() };
+	const struct lun *l;
+
+	f->arena = k.arena;
+	vec_each(l, &k.model->luns) {
+		if (l->use != use)
+			continue;
+		struct fact_row *row = row_add(f, v, panel_text(&k, _("%s on %s"), l->name, l->target));
+
+		for (size_t c = 0; c < v->columns.n; c++)
+			if (v->columns.at[c].node)
+				row->cells[c] = lun_stage(&k, l, v->columns.at[c].node);
+	}
+	if (!planned || model_lun(k.model, planned))
+		return;
+	struct fact_row *row = row_add(f, v, panel_text(&k, "%s", planned));
+
+	for (size_t c = 0; c < v->columns.n; c++)
+		if (v->columns.at[c].node && (v->columns.at[c].node->roles & ROLE_HYPERVISOR))
+			row->cells[c] = (struct fact_cell){ _("planned"), VIEW_UNASKED };
+}
+
+void
+facts_done(struct facts *f)
+{
+	struct fact_row *row;
+
+	vec_each(row, &f->rows)
+		free(row->cells);
+	vec_free(&f->rows);
+	f->arena = arena_free(f->arena);
+}

@@ -1,0 +1,37 @@
+/* The short facts of a chapter's panel: a word or two for each machine, from its last check. */
+#ifndef ENGINE_VIEW_PANEL_FACTS_H
+#define ENGINE_VIEW_PANEL_FACTS_H
+
+#include "engine/model/model.h"
+#include "engine/status/status.h"
+#include "engine/view/view.h"
+
+/* The texts are clean and translated. */
+struct fact_cell {
+	const char *text; /* NULL = the fact is not about this machine */
+	enum view_word word;
+};
+
+struct fact_row {
+	const char *label;
+	struct fact_cell *cells; /* by column of the view */
+};
+
+struct facts {
+	VEC(struct fact_row) rows;
+	struct arena *arena;
+};
+
+/* Like view_task_word(). But a check that cannot tell before earlier work is done only waits. */
+enum view_word facts_word(const struct view *v, const struct task *t);
+/* Why the chapter is there, in two lines of a panel; translated. */
+const char *facts_purpose(const struct model *m, const struct chapter *chapter);
+
+/* Both fill an empty table. status: of the running cluster; may be NULL. */
+void facts_of_chapter(struct facts *f, const struct view *v, const struct status *status,
+		      const struct chapter *chapter);
+/* How far each LUN for this use has come. planned: the name of one that is to be added, or NULL. */
+void facts_of_luns(struct facts *f, const struct view *v, enum lun_use use, const char *planned);
+void facts_done(struct facts *f);
+
+#endif

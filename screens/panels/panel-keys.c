@@ -1,0 +1,621 @@
+/* The keys and buttons of a panel, and what follows when a run ends. Only simulated machines are
+ * changed at once: for all others, Apply opens the preview, whose focus is on Back. */
+#include "screens/panels/chapterspriv.h"
+
+#include "base/nls.h"
+#include "engine/view/advice.h"
+#include "screens/cockpit/screen.h"
+#include "wizard/change.h"
+#include "wizard/wizardcockpit.h"
+
+/* ---- pages ---- */
+
+static void
+page_show(struct chapters *s, size_t page)
+{
+	size_t last = s->w->view->chapters.n - 1;
+
+	s->page = page;
+	s->prospect.known = false;
+	s->file_refusal = (struct err){ 0 };
+	change_check_file(s->w, &s->file_refusal);
+	if (panel_extra(s) && !s->file_refusal.code)
+		lun_guide_refusal(s->w, page - last - 1 == EXTRA_QUORUM ? LUN_QUORUM : LUN_VM,
+				  &s->file_refusal);
+	chapters_matrix_go(s, page < last ? page : last);
+	panel_form_make(s);
+}
+
+/* The screen stays, with its page. False if the file cannot be opened: the screen is then gone. */
+static bool
+cluster_reopen(struct chapters *s)
+{
+	struct wizard *w = s->w;
+	CLEANUP(freep) char *path = xstrdup(w->ws.path);
+	struct err err = { 0 }, first = { 0 };
+
+	while (app_top(w->app) != &s->screen)
+		app_pop(w->app);
+	panel_form_drop(s);
+	if (wizard_open(w, path, w->ws.world, change_first_error, &first, &err)) {
+		app_close(w->app, &s->screen);
+		wizard_error(w, first.code ? &first : &err);
+		return false;
+	}
+	s->stale = false;
+	s->in_list = true;
+	page_show(s, s->page);
+	return true;
+}
+
+/* Writes edited settings, and checks the machines against them. */
+static bool
+settings_save(struct chapters *s)
+{
+	struct err err = { 0 };
+
+	if (!panel_form_commit(s, false))
+		return false;
+	if (!s->settings.draft)
+		return true;
+	if (change_prepare(s->w, &err) || chapter_settings_save(&s->settings, &err)) {
+		wizard_error(s->w, &err);
+		return false;
+	}
+	if (!cluster_reopen(s))
+		return false;
+	s->following = s->outcome.known = false;
+	wizard_check(s->w);
+	return true;
+}
+
+/* Tasks that had to wait for an earlier chapter can be checked now. */
+static void
+check_if_stale(struct chapters *s)
+{
+	const char *only[2];
+	struct selection sel;
+	struct task *const *t;
+
+	if (!s->stale || s->w->running || s->w->change || panel_extra(s) ||
+	    panel_first_unfinished(s) != s->page)
+		return;
+	vec_each(t, &s->w->ws.plan->tasks)
+		if ((*t)->step->chapter == chapters_chapter(s)->chapter &&
+		    ((*t)->state == TASK_BLOCKED || (*t)->state == TASK_UNKNOWN)) {
+			wizard_selection(s->w, SCOPE_CHAPTER, (*t)->step->chapter, only, &sel);
+			wizard_run(s->w, MODE_CHECK, &sel, NULL);
+			return;
+		}
+}
+
+bool
+panel_go(struct chapters *s, size_t page)
+{
+	struct extra *left = panel_extra(s);
+
+	if (page == s->page || page >= panel_pages(s))
+		return true;
+	if (!left && !settings_save(s))
+		return false;
+	if (left && !s->change)
+		left->edited = false;
+	s->following = false;
+	s->queued = PRESS_NOTHING;
+	if (s->focus == ON_FORM)
+		s->focus = ON_NEXT;
+	page_show(s, page);
+	return true;
+}
+
+void
+panel_back(struct chapters *s)
+{
+	if (s->page)
+		panel_go(s, s->page - 1);
+	else if (!panel_is_busy(s))
+		app_back(s->w->app);
+}
+
+/* ---- applying ---- */
+
+static void
+run_directly(struct chapters *s, const struct selection *sel)
+{
+	struct wizard *w = s->w;
+	struct plan *plan = wizard_plan(w, sel);
+	struct forecast *forecast = plan ? forecast_of_known(plan, w->ws.plan) : NULL;
+
+	if (plan && wizard_run(w, MODE_APPLY, sel, forecast))
+		chapters_follow(w, true);
+	else
+		change_cancel(w);
+	forecast_free(forecast);
+	plan_free(plan);
+}
+
+static bool
+runs_directly(const struct chapters *s, enum press press)
+{
+	return press != PRESS_PREVIEW && s->w->ws.world == WORLD_SIMULATED;
+}
+
+static void
+extra_apply(struct chapters *s, struct extra *x, enum press press)
+{
+	struct err err = { 0 };
+
+	if (!panel_form_commit(s, true))
+		return;
+	panel_form_look(s, false);
+	if (change_prepare(s->w, &err) || lun_guide_try(&x->guide, &err)) {
+		wizard_error(s->w, &err);
+		return;
+	}
+	x->saved = x->edited = true;
+	s->change = press;
+	s->outcome.known = false;
+	s->outcome.page = s->page;
+}
+
+/* An adopted cluster is changed one step at a time, from the matrix. */
+static void
+apply(struct chapters *s, enum press press)
+{
+	struct extra *x = panel_extra(s);
+	const char *only[2];
+	struct selection sel;
+
+	if (!settings_save(s))
+		return;
+	panel_selection(s, only, &sel);
+	if (wizard_checking(s->w))
+		s->queued = press;
+	else if (s->w->ws.model.cluster.adopted)
+		panel_press(s, PRESS_TASKS);
+	else if (x && !x->saved && panel_has_cluster(s))
+		extra_apply(s, x, press);
+	else if (runs_directly(s, press))
+		run_directly(s, &sel);
+	else
+		screen_review(s->w, MODE_APPLY, &sel);
+}
+
+static void
+tasks_open(struct chapters *s)
+{
+	const struct task *t = panel_trouble(s);
+	struct task *const *warned;
+
+	if (!t && (panel_extra(s) || s->w->ws.model.cluster.adopted))
+		t = view_trouble(s->w->view, NULL);
+	vec_each(warned, &s->w->ws.plan->tasks)
+		if (!t && (*warned)->step->chapter == chapters_chapter(s)->chapter &&
+		    view_warns(s->w->view, *warned))
+			t = *warned;
+	if (t)
+		chapters_go_task(s, t);
+	else if (chapters_chapter(s)->n)
+		s->in_list = false;
+}
+
+void
+panel_press(struct chapters *s, enum press press)
+{
+	switch (press) {
+	case PRESS_PREVIEW:
+	case PRESS_APPLY:
+	case PRESS_RETRY:
+		if (!panel_is_busy(s))
+			apply(s, press);
+		break;
+	case PRESS_TASKS:
+		if (settings_save(s))
+			tasks_open(s);
+		break;
+	case PRESS_ANOTHER:
+		*panel_extra(s) = (struct extra){ 0 };
+		s->outcome.known = false;
+		s->focus = ON_NEXT;
+		page_show(s, s->page);
+		break;
+	case PRESS_NEXT:
+		if (panel_go(s, s->page + 1))
+			check_if_stale(s);
+		break;
+	case PRESS_CHECK:
+		if (settings_save(s) && !s->w->running)
+			wizard_check(s->w);
+		break;
+	case PRESS_DRILLS: screen_drills(s->w, NULL); break;
+	case PRESS_COCKPIT: screen_cockpit(s->w); break;
+	default: break;
+	}
+}
+
+/* ---- what the wizard reports ---- */
+
+/* A run of many chapters takes the panel along, once this one is done. */
+void
+panel_follow(struct chapters *s)
+{
+	if (!s->w->running || wizard_checking(s->w) || s->w->change)
+		return;
+	size_t first = panel_first_unfinished(s);
+
+	if (s->following && first > s->page && first < s->w->view->chapters.n &&
+	    panel_word(s, first) == VIEW_RUNNING && !s->w->asked.n &&
+	    (s->w->run_plan->tasks.at[s->w->run_plan->tasks.n - 1]->step->chapter->number >=
+	     panel_number(s, first)))
+		page_show(s, first);
+	s->outcome.known = false;
+	if (s->following)
+		s->outcome.page = s->page;
+}
+
+static void
+queued_press(void *ctx)
+{
+	struct chapters *s = ctx;
+	enum press press = s->queued;
+
+	s->queued = PRESS_NOTHING;
+	if (app_top(s->w->app) == &s->screen && s->in_list && panel_right(s) == PRESS_APPLY)
+		panel_press(s, press);
+}
+
+void
+panel_looked(struct chapters *s)
+{
+	size_t first = panel_first_unfinished(s), last = s->w->view->chapters.n - 1;
+	struct extra *x = panel_extra(s);
+
+	s->prospect.known = false;
+	if (s->following && s->in_list && !x && first != s->page && !s->settings.draft) {
+		s->queued = PRESS_NOTHING;
+		page_show(s, first < last ? first : last);
+	} else if (x && !x->edited && s->focus != ON_FORM) {
+		panel_form_make(s);
+	}
+	s->following = false;
+	if (run_code(s->w->run) == EXIT_STOPPED)
+		s->queued = PRESS_NOTHING;
+	if (s->queued)
+		loop_defer(s->w->loop, queued_press, s);
+}
+
+static struct chapters *
+panels_of(const struct wizard *w)
+{
+	struct chapters *s = (struct chapters *)w->chapters;
+
+	return s && s->has_panels && app_has(w->app, w->chapters) ? s : NULL;
+}
+
+static void
+outcome_keep(struct chapters *s, int code, const char *text)
+{
+	struct run_stats st = { 0 };
+
+	if (s->w->run)
+		run_stats(s->w->run, &st);
+	s->outcome.known = true;
+	s->outcome.code = code;
+	s->outcome.wall_ms = st.wall_ms;
+	s->prospect.known = s->following = false;
+	str_clear(&s->outcome.text);
+	advice_add(&s->outcome.text, text);
+}
+
+bool
+chapters_applied(struct wizard *w, int code)
+{
+	struct chapters *s = panels_of(w);
+	const struct err *err = &w->run_error;
+
+	if (!s)
+		return false;
+	CLEANUP(freep) char *text = xasprintf("%s\n%s", err->what, err->hint);
+
+	s->stale = true;
+	outcome_keep(s, code, err->code && err->code != E_CANCELLED ? text : "");
+	if (s->in_list && s->focus != ON_RAIL)
+		s->focus = ON_NEXT;
+	return s->in_list;
+}
+
+/* The cockpit keeps its user, and has dialogs for these two. */
+bool
+chapters_show_extra(struct wizard *w, enum lun_use use)
+{
+	struct chapters *s = panels_of(w);
+
+	if (!s || screen_cockpit_is_open(w))
+		return false;
+	while (app_top(w->app) != &s->screen)
+		app_pop(w->app);
+	s->in_list = true;
+	if (!panel_go(s, w->view->chapters.n + (use == LUN_QUORUM ? EXTRA_QUORUM : EXTRA_STORAGE)))
+		return true;
+	s->focus = ON_NEXT;
+	if (panel_middle(s) == PRESS_ANOTHER)
+		panel_press(s, PRESS_ANOTHER);
+	return true;
+}
+
+bool
+chapters_change_reopen(struct wizard *w)
+{
+	struct chapters *s = panels_of(w);
+
+	if (!s || !s->change)
+		return false;
+	cluster_reopen(s);
+	return true;
+}
+
+bool
+chapters_change_review(struct wizard *w, const struct selection *sel)
+{
+	struct chapters *s = panels_of(w);
+
+	if (!s || !s->change || !runs_directly(s, s->change))
+		return false;
+	run_directly(s, sel);
+	return true;
+}
+
+/* A change that has applied nothing has put the old file back, and opened it again. */
+bool
+chapters_change_over(struct wizard *w, int code)
+{
+	struct chapters *s = panels_of(w);
+
+	if (!s || !s->change)
+		return false;
+	s->change = PRESS_NOTHING;
+	s->extras[s->outcome.page - w->view->chapters.n].saved = w->checked;
+	bool told = w->checked && (!code || code == EXIT_STOPPED || panel_trouble(s));
+
+	outcome_keep(s, code, told ? "" : str_text(&w->cockpit->outcome));
+	str_clear(&w->cockpit->outcome);
+	if (!w->checked)
+		wizard_check(w);
+	else if (code != EXIT_STOPPED)
+		wizard_verdict_look(w);
+	app_refresh(w->app);
+	return true;
+}
+
+/* ---- keys ---- */
+
+static bool
+form_enter(struct chapters *s, bool last)
+{
+	if (!panel_form_update(s))
+		return false;
+	s->focus = ON_FORM;
+	form_focus_end(&s->form, last);
+	form_propose(&s->form, 0);
+	return true;
+}
+
+static bool
+form_side_key(struct chapters *s, const struct key *k)
+{
+	bool up = k->action == ACTION_UP || k->action == ACTION_BACKTAB;
+	bool down = k->action == ACTION_DOWN || k->action == ACTION_TAB || k->action == ACTION_ENTER;
+	bool pages = k->action == ACTION_PAGE_UP || k->action == ACTION_PAGE_DOWN;
+
+	if ((up || down) && !s->form.open && !form_commit(&s->form))
+		return true;
+	if ((!pages || s->form.open) && form_key(&s->form, k))
+		return true;
+	if (down || k->action == ACTION_CANCEL)
+		s->focus = ON_NEXT;
+	else if (k->action == ACTION_BACKTAB)
+		s->focus = ON_RAIL;
+	return up || down || k->action == ACTION_CANCEL;
+}
+
+static bool
+rail_side_key(struct chapters *s, const struct key *k)
+{
+	switch (k->action) {
+	case ACTION_UP: panel_go(s, s->page - 1); return true;
+	case ACTION_DOWN: panel_go(s, s->page + 1); return true;
+	case ACTION_HOME: panel_go(s, 0); return true;
+	case ACTION_END: panel_go(s, panel_pages(s) - 1); return true;
+	case ACTION_RIGHT: panel_press(s, PRESS_TASKS); return true;
+	case ACTION_ENTER: case ACTION_BACKTAB: s->focus = ON_NEXT; return true;
+	case ACTION_TAB:
+		if (!form_enter(s, false))
+			s->focus = ON_NEXT;
+		return true;
+	default:
+		return false;
+	}
+}
+
+static bool
+button_side_key(struct chapters *s, const struct key *k)
+{
+	switch (k->action) {
+	case ACTION_ENTER:
+	case ACTION_MARK:
+		if (s->focus == ON_BACK)
+			panel_back(s);
+		else
+			panel_press(s, s->focus == ON_NEXT ? panel_right(s) : panel_middle(s));
+		return true;
+	case ACTION_LEFT:
+		s->focus = s->focus == ON_BACK ? ON_RAIL : s->focus - 1;
+		return true;
+	case ACTION_BACKTAB:
+		if (s->focus != ON_BACK || !form_enter(s, true))
+			s->focus = s->focus == ON_BACK ? ON_RAIL : s->focus - 1;
+		return true;
+	case ACTION_RIGHT:
+		s->focus += s->focus != ON_NEXT;
+		return true;
+	case ACTION_TAB:
+		s->focus = s->focus == ON_NEXT ? ON_RAIL : s->focus + 1;
+		return true;
+	case ACTION_UP:
+		if (form_enter(s, false))
+			return true;
+		s->focus = ON_RAIL;
+		return rail_side_key(s, k);
+	case ACTION_DOWN:
+	case ACTION_HOME:
+	case ACTION_END:
+		s->focus = ON_RAIL;
+		return rail_side_key(s, k);
+	default:
+		return false;
+	}
+}
+
+/* The other keys belong to chapters.c, and see the file with the edited settings. */
+static bool
+common_key(struct chapters *s, const struct key *k)
+{
+	switch (k->action) {
+	case ACTION_PAGE_UP: panel_go(s, s->page - 1); return true;
+	case ACTION_PAGE_DOWN: panel_go(s, s->page + 1); return true;
+	case ACTION_CHAPTERS:
+	case ACTION_CANCEL:
+		if (s->focus == ON_RAIL && k->action == ACTION_CANCEL)
+			return false;
+		if (panel_form_commit(s, false))
+			s->focus = ON_RAIL;
+		return true;
+	case ACTION_NEXT:
+		if (!panel_form_commit(s, false))
+			return true;
+		if (!panel_extra(s) && !s->settings.draft)
+			return false;
+		panel_press(s, panel_right(s) == PRESS_APPLY || panel_right(s) == PRESS_RETRY
+				       ? PRESS_PREVIEW : panel_right(s));
+		return true;
+	case ACTION_RETRY:
+		if (panel_trouble(s))
+			panel_press(s, panel_right(s));
+		return panel_trouble(s) || s->w->running;
+	case ACTION_APPLY: case ACTION_RECHECK: case ACTION_EDIT: case ACTION_COCKPIT:
+	case ACTION_DRILLS: case ACTION_UNDO: case ACTION_VALUES: case ACTION_FIND:
+	case ACTION_PROBLEMS:
+		return !settings_save(s) || (k->action == ACTION_RECHECK && wizard_checking(s->w));
+	default:
+		return false;
+	}
+}
+
+bool
+panel_key(struct chapters *s, const struct key *k)
+{
+	panel_form_update(s);
+	bool taken = s->focus == ON_FORM   ? form_side_key(s, k)
+		     : s->focus == ON_RAIL ? rail_side_key(s, k)
+					   : button_side_key(s, k);
+
+	if (!app_has(s->w->app, &s->screen))
+		return true;
+	panel_form_look(s, taken && s->focus == ON_FORM);
+	return taken || common_key(s, k);
+}
+
+bool
+panel_may_leave(struct screen *screen, bool quit)
+{
+	struct chapters *s = (struct chapters *)screen;
+	struct err err = { 0 };
+
+	if (!s->has_panels || (!quit && s->change))
+		return !s->change;
+	form_commit_all(&s->form);
+	if (!s->settings.draft || !chapter_settings_save(&s->settings, &err))
+		return true;
+	wizard_error(s->w, &err);
+	return false;
+}
+
+const char *
+panel_hint(struct chapters *s)
+{
+	bool settings = panel_form_update(s), simulated = s->w->ws.world == WORLD_SIMULATED;
+
+	if (s->focus == ON_FORM)
+		return form_help(&s->form);
+	if (s->w->running)
+		return working_hint(s->w);
+	if (s->focus == ON_RAIL)
+		return _("Up and Down choose a chapter. Enter opens it, Right lists its tasks.");
+	if (s->focus == ON_BACK)
+		return s->page ? _("Enter shows the previous chapter. Nothing is undone.")
+			       : _("Enter goes back to the first screen.");
+	switch (s->focus == ON_NEXT ? panel_right(s) : panel_middle(s)) {
+	case PRESS_APPLY:
+		if (!simulated)
+			return settings ? _("Enter lists the changes before any is made. Up edits "
+					    "the settings.")
+					: _("Enter lists the changes before any is made.");
+		return settings ? _("Enter applies this chapter. Up edits the settings, Tab goes to "
+				    "the chapters.")
+				: _("Enter applies this chapter. Tab goes to the chapters.");
+	case PRESS_PREVIEW: return _("Enter lists the changes before any is made.");
+	case PRESS_TASKS: return _("Enter lists each task of this chapter, with its output.");
+	case PRESS_DRILLS: return _("Drills move a VM or cause a failure, and measure the downtime.");
+	case PRESS_ANOTHER: return _("Enter proposes another LUN.");
+	case PRESS_RETRY: return _("Fix the cause, then press Enter. [ Tasks ] shows the output.");
+	case PRESS_CHECK: return _("Enter checks the machines again. e edits their settings.");
+	case PRESS_COCKPIT: return _("Enter opens the cockpit, where you run the cluster.");
+	case PRESS_NEXT: return _("Enter goes to the next chapter. e opens all settings.");
+	default: return NULL;
+	}
+}
+
+/* The key bar keeps to the few keys of a first visit; the help has all. */
+void
+panel_actions(struct chapters *s, struct action_set *set)
+{
+	static const enum action shown[] = {
+		ACTION_HELP, ACTION_EXPLAIN, ACTION_RECHECK, ACTION_MAP, ACTION_QUIT, ACTION_STOP,
+	};
+	enum press press = s->focus == ON_NEXT ? panel_right(s) : panel_middle(s);
+
+	for (int a = 0; a < ACTION__COUNT; a++)
+		set->help_only[a] = true;
+	for (size_t i = 0; i < sizeof shown / sizeof *shown; i++)
+		set->help_only[shown[i]] = false;
+	set->help_only[ACTION_LOG] = !s->w->running;
+	set->help_only[ACTION_COCKPIT] = !wizard_verdict(s->w);
+	if (s->focus == ON_FORM)
+		action_lead(set, ACTION_ENTER, s->fields[s->form.focus].type == FORM_CHOICE
+						       ? _("Choose") : _("Next field"));
+	else if (s->focus == ON_RAIL || s->focus == ON_BACK)
+		action_lead(set, ACTION_ENTER, s->focus == ON_RAIL ? _("Open") : _("Back"));
+	else if (press && !(press == PRESS_APPLY && panel_is_busy(s)))
+		action_lead(set, ACTION_ENTER, panel_press_label(press));
+}
+
+void
+panel_init(struct chapters *s)
+{
+	s->has_panels = true;
+	s->focus = ON_NEXT;
+	s->outcome.text = s->prospect.text = s->prospect.erases = STR_INIT(PANEL_TEXT_BYTES);
+	panel_rail_init(s);
+	page_show(s, 0);
+}
+
+void
+panel_free(struct chapters *s)
+{
+	panel_form_drop(s);
+	list_done(&s->rail);
+	vec_free(&s->rail_rows);
+	str_done(&s->outcome.text);
+	str_done(&s->prospect.text);
+	str_done(&s->prospect.erases);
+}

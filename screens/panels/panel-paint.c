@@ -1,0 +1,511 @@
+/* How a panel looks: the rail of chapters, and beside it purpose, settings, facts, summary and
+ * buttons. The buttons and the summary keep their rows, and the facts take what is left. */
+#include "screens/panels/chapterspriv.h"
+
+#include <string.h>
+#include "base/nls.h"
+#include "base/text.h"
+#include "engine/view/panel-facts.h"
+#include "screens/panels/panelpane.h"
+#include "tui/glyph.h"
+#include "tui/select.h"
+#include "wizard/drills.h"
+#include "wizard/wizardcockpit.h"
+
+enum {
+	RAIL_FROM = 76,   /* columns of the screen that hold the rail beside a panel */
+	DETAILS_FROM = 64, /* columns of a panel in which the matrix of tasks is not cut */
+	RAIL_BESIDES = 9, /* columns of a row of the rail without its title */
+	GAP = 2,
+	CELL_LEAST = 9, CELL_MOST = 18, LABEL_LEAST = 12,
+	FACT_ROWS_LEAST = 3, /* the heading, a fact and "2 more" */
+	MATRIX_ROWS_LEAST = 6,
+};
+
+static int
+larger(int a, int b)
+{
+	return a > b ? a : b;
+}
+
+/* "To do" is no fault, and so has no colour. */
+static enum role
+word_role(enum view_word word)
+{
+	return word == VIEW_STOPPED ? ROLE_DIM : view_word_role(word);
+}
+
+/* ---- the rail ---- */
+
+static size_t
+rail_count(void *ctx)
+{
+	return ((struct chapters *)ctx)->rail_rows.n;
+}
+
+static bool
+rail_is_blank(void *ctx, size_t row)
+{
+	return ((struct chapters *)ctx)->rail_rows.at[row] < 0;
+}
+
+static void
+rail_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
+{
+	const struct chapters *s = ctx;
+
+	if (rail_is_blank(ctx, row))
+		return;
+	size_t page = (size_t)s->rail_rows.at[row];
+
+	if (column) {
+		str_addf(out, "%2d %s", panel_number(s, page), panel_title(s, page));
+		return;
+	}
+	str_addf(out, "%-2s", chapters_mark(panel_word(s, page)));
+	*role = panel_word(s, page) == VIEW_TODO ? ROLE_DIM : word_role(panel_word(s, page));
+}
+
+static void
+rail_name(void *ctx, size_t row, struct str *out)
+{
+	const struct chapters *s = ctx;
+	size_t page = (size_t)s->rail_rows.at[row], chapters = s->w->view->chapters.n;
+
+	if (page < chapters)
+		str_add(out, s->w->view->chapters.at[page].chapter->id);
+	else
+		str_add(out, page - chapters == EXTRA_QUORUM ? "quorum" : "add-storage");
+}
+
+static void
+rail_focus(struct chapters *s)
+{
+	for (size_t row = 0; row < s->rail_rows.n; row++)
+		if (s->rail_rows.at[row] == (long)s->page)
+			list_set_focus(&s->rail, row);
+}
+
+static void
+rail_clicked(void *ctx)
+{
+	struct chapters *s = ctx;
+
+	s->following = false;
+	if (panel_go(s, (size_t)s->rail_rows.at[list_focus(&s->rail)]))
+		s->focus = ON_RAIL;
+	rail_focus(s);
+}
+
+void
+panel_rail_init(struct chapters *s)
+{
+	static const struct list_ops ops = {
+		.count = rail_count, .cell = rail_cell, .name = rail_name,
+		.is_heading = rail_is_blank, .clicked = rail_clicked,
+	};
+	static const struct list_column columns[] = {
+		{ .min = 2, .clip = CLIP_END },
+		{ .min = 10, .clip = CLIP_END },
+	};
+
+	list_init(&s->rail, &ops, s, columns, sizeof columns / sizeof *columns);
+}
+
+/* Blank rows part machines, storage, cluster, VMs and the optional panels, if there is room. */
+static void
+rail_rows_make(struct chapters *s, int h)
+{
+	enum { GROUP = 3 };
+	size_t pages = panel_pages(s);
+	bool blanks = (int)(pages + (pages - 1) / GROUP) <= h;
+
+	s->rail_rows.n = 0;
+	for (size_t page = 0; page < pages; page++) {
+		if (blanks && page && page % GROUP == 0)
+			vec_push(&s->rail_rows, -1L);
+		vec_push(&s->rail_rows, (long)page);
+	}
+	rail_focus(s);
+}
+
+static int
+rail_width(const struct chapters *s)
+{
+	int widest = 0;
+
+	for (size_t page = 0; page < panel_pages(s); page++)
+		widest = larger(widest, text_width(panel_title(s, page)));
+	return widest + RAIL_BESIDES + 1;
+}
+
+/* How much of the cluster is built, in the lowest line of the frame. */
+static void
+total_paint(const struct chapters *s, const struct area *frame)
+{
+	enum { BAR = 8 };
+	CLEAN_STR text = STR_INIT(64);
+	struct task *const *t;
+	size_t done = 0, total = s->w->ws.plan->tasks.n;
+
+	vec_each(t, &s->w->ws.plan->tasks)
+		done += s->w->known.at[(*t)->index] == TASK_OK;
+	str_addf(&text, "%*s ", BAR, "");
+	str_addf(&text, _("%zu of %zu"), done, total);
+	paint_label(frame, frame->h - 1, frame->w, ROLE_DIM, str_text(&text));
+	paint_gauge(frame, frame->h - 1, 3, BAR, ROLE_OK, (long)done, (long)total);
+}
+
+static void
+rail_paint(struct chapters *s, const struct area *frame)
+{
+	struct area in = paint_box(frame, ROLE_BORDER, _("Chapters")), rows = area_cols(&in, 1, -1);
+
+	list_paint(&s->rail, &rows, s->focus == ON_RAIL);
+	if (!wizard_verdict(s->w))
+		total_paint(s, frame);
+}
+
+/* ---- the facts ---- */
+
+static const char *
+machine_name(const struct view *v, size_t column)
+{
+	return v->columns.at[column].node ? v->columns.at[column].node->name : _("admin host");
+}
+
+static bool
+column_is_used(const struct facts *f, size_t column)
+{
+	const struct fact_row *row;
+
+	vec_each(row, &f->rows)
+		if (row->cells[column].word != VIEW_NONE || row->cells[column].text)
+			return true;
+	return false;
+}
+
+static void
+heading_paint(const struct area *a, int x, int w, const char *text)
+{
+	if (x)
+		paint_text(a, 0, x - 1, ROLE_TEXT, " ");
+	x += paint_clip(a, 0, x, w, ROLE_TITLE, text, CLIP_MIDDLE);
+	paint_text(a, 0, x, ROLE_TEXT, " ");
+}
+
+static void
+section_paint(const struct area *a, const char *title)
+{
+	paint_rule(a, 0, ROLE_BORDER, NULL);
+	heading_paint(a, 0, a->w, title);
+}
+
+/* With too many machines for a column each: the gravest state, and where it is. */
+static void
+merged_paint(const struct view *v, const struct fact_row *row, const struct area *a)
+{
+	const struct fact_cell *gravest = NULL;
+	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES), names = STR_INIT(PANEL_TEXT_BYTES);
+	size_t all = 0, same = 0;
+
+	for (size_t c = 0; c < v->columns.n; c++)
+		if (row->cells[c].text && (!gravest || row->cells[c].word > gravest->word))
+			gravest = &row->cells[c];
+	for (size_t c = 0; gravest && c < v->columns.n; c++) {
+		all += row->cells[c].text != NULL;
+		if (row->cells[c].text && !strcmp(row->cells[c].text, gravest->text))
+			str_addf(&names, "%s%s", same++ ? ", " : "", machine_name(v, c));
+	}
+	if (!gravest)
+		return;
+	if (same == all && all > 1)
+		str_addf(&text, _("%s on all %zu"), gravest->text, all);
+	else
+		str_addf(&text, _("%s on %s"), gravest->text, str_text(&names));
+	paint_clip(a, 0, 0, a->w, word_role(gravest->word), str_text(&text), CLIP_END);
+}
+
+/* The columns follow from the labels and the machines, so that a run moves nothing. */
+static void
+facts_paint(const struct view *v, const struct facts *f, const struct area *a)
+{
+	int used = 0, label = LABEL_LEAST;
+	size_t shown = (int)f->rows.n < a->h ? f->rows.n : (size_t)larger(a->h - 2, 0);
+
+	for (size_t c = 0; c < v->columns.n; c++)
+		used += column_is_used(f, c);
+	for (size_t i = 0; i < f->rows.n; i++)
+		label = larger(label, text_width(f->rows.at[i].label));
+	label = (label > a->w / 2 ? a->w / 2 : label) + GAP;
+	int cell = (a->w + 1 - label) / larger(used, 1);
+	bool merged = cell <= CELL_LEAST;
+
+	cell = cell > CELL_MOST ? CELL_MOST : cell;
+	section_paint(a, _("Now"));
+	for (size_t c = 0, n = 0; c < v->columns.n && !merged; c++) {
+		int x = label + cell * (int)n;
+
+		if (!column_is_used(f, c))
+			continue;
+		n++;
+		heading_paint(a, x, cell - 1, machine_name(v, c));
+		for (size_t i = 0; i < shown; i++)
+			if (f->rows.at[i].cells[c].text)
+				paint_clip(a, (int)i + 1, x, cell - 1,
+					   word_role(f->rows.at[i].cells[c].word),
+					   f->rows.at[i].cells[c].text, CLIP_END);
+	}
+	for (size_t i = 0; i < shown; i++) {
+		struct area line = area_rows(a, (int)i + 1, 1), rest = area_cols(&line, label, -1);
+
+		paint_clip(&line, 0, 0, label - 1, ROLE_DIM, f->rows.at[i].label, CLIP_END);
+		if (merged)
+			merged_paint(v, &f->rows.at[i], &rest);
+	}
+	if (shown < f->rows.n)
+		paint_textf(a, (int)shown + 1, 0, ROLE_DIM,
+			    P_("%zu more", "%zu more", f->rows.n - shown), f->rows.n - shown);
+}
+
+static void
+drills_paint(const struct drill_offers *all, const struct area *a)
+{
+	int label = 0;
+
+	section_paint(a, _("The tutorial's drills"));
+	for (size_t i = 0; i < all->tutorial; i++)
+		label = larger(label, text_width(all->at.at[i].step->title) + GAP);
+	for (size_t i = 0; i < all->tutorial; i++) {
+		const struct drill_offer *o = &all->at.at[i];
+		bool passed = o->had && !strcmp(o->last.verdict, "passed");
+		CLEAN_STR past = STR_INIT(PANEL_TEXT_BYTES);
+
+		drill_offer_past(o, &past);
+		paint_text(a, (int)i + 1, 0, ROLE_TEXT, o->step->title);
+		paint_clip(a, (int)i + 1, label, a->w - label,
+			   passed ? ROLE_OK : o->had ? ROLE_WARN : ROLE_DIM, str_text(&past), CLIP_END);
+	}
+}
+
+/* A large screen adds the values that the checks have found, and the matrix of tasks. */
+static void
+details_paint(struct chapters *s, const struct area *a)
+{
+	int matrix = (int)chapters_chapter(s)->n + 2, y = 0, label = a->w / 3;
+	const struct panel_row *row;
+
+	panel_fill(&s->panel, s->w->view, wizard_verdict(s->w), chapters_chapter(s)->chapter);
+	if (s->panel.rows.n && (int)s->panel.rows.n + 2 + matrix <= a->h) {
+		section_paint(a, _("Values"));
+		vec_each(row, &s->panel.rows) {
+			if (!row->wanted)
+				continue;
+			paint_clip(a, ++y, 0, label - 1, ROLE_DIM, row->label, CLIP_END);
+			paint_clip(a, y, label, a->w - label, ROLE_TEXT,
+				   row->word == VIEW_OK ? row->found : row->wanted, CLIP_END);
+		}
+		y += 2;
+	}
+	struct area rest = area_rows(a, y, -1), grid = area_rows(&rest, 1, -1);
+
+	if (rest.h < MATRIX_ROWS_LEAST && rest.h < matrix)
+		return;
+	section_paint(&rest, _("Tasks"));
+	s->grid.plain = true;
+	grid_paint(&s->grid, &grid, false);
+	s->grid.plain = false;
+}
+
+/* ---- the buttons ---- */
+
+static void
+button_hit(struct chapters *s, enum panel_focus button)
+{
+	if (!panel_form_commit(s, false))
+		return;
+	s->focus = button;
+	app_key(s->w->app, KEYC_ENTER);
+}
+
+static void
+back_hit(void *ctx, int y, int x)
+{
+	(void)y;
+	(void)x;
+	button_hit(ctx, ON_BACK);
+}
+
+static void
+middle_hit(void *ctx, int y, int x)
+{
+	(void)y;
+	(void)x;
+	button_hit(ctx, ON_MIDDLE);
+}
+
+static void
+next_hit(void *ctx, int y, int x)
+{
+	(void)y;
+	(void)x;
+	button_hit(ctx, ON_NEXT);
+}
+
+static int
+button_paint(struct chapters *s, const struct area *row, int x, enum panel_focus button,
+	     const char *text, bool works)
+{
+	static const paint_hit_fn hits[] = {
+		[ON_BACK] = back_hit, [ON_MIDDLE] = middle_hit, [ON_NEXT] = next_hit,
+	};
+	enum role role = s->focus == button ? ROLE_FOCUS : works ? ROLE_BUTTON : ROLE_DIM;
+
+	if (button == ON_NEXT && !works)
+		role = ROLE_DIM;
+	struct area place = area_cols(row, x, paint_text(row, 0, x, role, text));
+
+	paint_target(&place, hits[button], s);
+	if (s->focus == button)
+		paint_cursor(row, 0, x + 2);
+	return x + place.w + GAP;
+}
+
+static void
+buttons_paint(struct chapters *s, const struct area *row)
+{
+	enum press middle = panel_middle(s), right = panel_right(s);
+	CLEANUP(freep) char *back = xasprintf("[ < %s ]", _("Back"));
+	CLEANUP(freep) char *second = xasprintf("[ %s ]", panel_press_label(middle));
+	CLEANUP(freep) char *next = xasprintf("[ %s > ]", panel_press_label(right));
+	int x = button_paint(s, row, 0, ON_BACK, back, true);
+
+	button_paint(s, row, x, ON_MIDDLE, second, middle != PRESS_NOTHING);
+	button_paint(s, row, row->w - text_width(next), ON_NEXT, next,
+		     right != PRESS_APPLY || !panel_is_busy(s));
+}
+
+/* ---- the panel ---- */
+
+static const char *
+purpose(struct chapters *s)
+{
+	const struct extra *x = panel_extra(s);
+
+	if (!x)
+		return facts_purpose(&s->w->ws.model, chapters_chapter(s)->chapter);
+	return x == &s->extras[EXTRA_QUORUM]
+		       ? _("Moves the quorum to another disk or another NAS.")
+		       : _("Gives the running cluster another LUN for VMs.");
+}
+
+/* Rows of the parts above the summary, each with the blank row after it. */
+struct heights {
+	int purpose, form, facts;
+};
+
+/* The purpose gives way before the last facts do, and the form scrolls last of all. */
+static void
+heights_fit(struct heights *h, int room)
+{
+	int least = h->facts < FACT_ROWS_LEAST + 1 ? h->facts : FACT_ROWS_LEAST + 1;
+
+	if (h->purpose + h->form + least > room + 1)
+		h->purpose = 0;
+	if (h->form > room)
+		h->form = room;
+	if (h->facts > room - h->purpose - h->form)
+		h->facts = room - h->purpose - h->form;
+}
+
+static void
+body_paint(struct chapters *s, const struct area *a)
+{
+	const struct extra *x = panel_extra(s);
+	struct facts facts = { 0 };
+	struct drill_offers drills = { 0 };
+
+	if (x)
+		facts_of_luns(&facts, s->w->view, x->guide.use,
+			      x->guide.offers[x->guide.chosen].share ? NULL : lun_guide_name(&x->guide));
+	else if (chapters_at_drills(s))
+		drill_offers_fill(s->w, &drills);
+	else
+		facts_of_chapter(&facts, s->w->view, wizard_verdict(s->w), chapters_chapter(s)->chapter);
+	int form = form_rows(&s->form, a->w), table = (int)(facts.rows.n + drills.tutorial);
+	struct heights h = {
+		paint_wrap_rows(a->w, purpose(s)) + 1, form ? form + 1 : 0, table ? table + 2 : 0,
+	};
+
+	heights_fit(&h, a->h);
+	struct area rest = area_rows(a, h.purpose + h.form, -1), part = area_rows(&rest, 0, h.facts);
+
+	if (h.purpose)
+		paint_wrap(a, 0, ROLE_TEXT, purpose(s));
+	if (part.h > table + 1 || part.h > FACT_ROWS_LEAST + 1)
+		part = area_rows(&part, 0, part.h - (part.h != table + 1));
+	if (drills.tutorial && part.h > 1)
+		drills_paint(&drills, &part);
+	else if (part.h >= FACT_ROWS_LEAST || (table && part.h > table))
+		facts_paint(s->w->view, &facts, &part);
+	part = area_rows(&rest, h.facts, larger(rest.h - h.facts - 1, 0));
+	if (!x && chapters_chapter(s)->n && a->w >= DETAILS_FROM)
+		details_paint(s, &part);
+	part = area_rows(a, h.purpose, s->form.open ? -1 : h.form < form ? h.form : form);
+	form_paint(&s->form, &part, s->focus == ON_FORM);
+	facts_done(&facts);
+	drill_offers_done(&drills);
+}
+
+static void
+page_paint(struct chapters *s, const struct area *frame)
+{
+	enum view_word word = panel_word(s, s->page);
+	CLEANUP(freep) char *title = xasprintf("%d %s %s", panel_number(s, s->page), glyph(GLYPH_DOT),
+					       panel_title(s, s->page));
+	struct area box = paint_box(frame, ROLE_BORDER, title);
+	int margin = box.w > RAIL_FROM ? 2 : 1, top = box.h > 24;
+	struct area wide = area_cols(&box, margin, box.w - 2 * margin), in = area_rows(&wide, top, -1);
+	struct area none = area_rows(&in, 0, 0), buttons = area_rows(&in, in.h - 1, 1);
+	int summary = panel_summary_paint(s, &none);
+
+	summary = summary > in.h - 2 ? in.h - 2 : summary;
+	struct area lines = area_rows(&in, in.h - 2 - summary, summary);
+	struct area body = area_rows(&in, 0, in.h - 2 - summary);
+
+	if (word == VIEW_STOPPED)
+		word = VIEW_TODO;
+	if (word != VIEW_NONE)
+		paint_label_right(frame, 0, word_role(word), _(view_words[word]));
+	else if (panel_extra(s) || chapters_at_drills(s))
+		paint_label_right(frame, 0, ROLE_DIM, _("optional"));
+	panel_summary_paint(s, &lines);
+	buttons_paint(s, &buttons);
+	body_paint(s, &body);
+}
+
+void
+panel_paint(struct chapters *s, const struct area *a)
+{
+	int side = a->w >= RAIL_FROM ? rail_width(s) : 0;
+	struct area left = area_cols(a, 0, side + 1), right = area_cols(a, side, -1);
+
+	s->screen.framed = true;
+	panel_form_update(s);
+	rail_rows_make(s, a->h - 2);
+	select_offer_list(&s->rail);
+	if (!side && s->focus == ON_RAIL) {
+		rail_paint(s, a);
+		return;
+	}
+	if (side)
+		rail_paint(s, &left);
+	page_paint(s, &right);
+	if (side) {
+		paint_text(a, 0, side, ROLE_BORDER, glyph(GLYPH_TEE_TOP));
+		paint_text(a, a->h - 1, side, ROLE_BORDER, glyph(GLYPH_TEE_BOTTOM));
+	}
+	if (side && s->focus != ON_RAIL)
+		paint_text(a, (int)(s->rail.focus - s->rail.top) + 1, side, ROLE_SELECTED, ">");
+	chapters_verdict_paint(s, a);
+}

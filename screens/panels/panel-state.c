@@ -1,0 +1,205 @@
+/* The state of each panel, and what its buttons do in that state. */
+#include "screens/panels/chapterspriv.h"
+
+#include "base/nls.h"
+#include "engine/view/panel-facts.h"
+
+static size_t
+chapter_count(const struct chapters *s)
+{
+	return s->w->view->chapters.n;
+}
+
+size_t
+panel_pages(const struct chapters *s)
+{
+	return chapter_count(s) + EXTRA__COUNT;
+}
+
+int
+panel_number(const struct chapters *s, size_t page)
+{
+	size_t chapter = page < chapter_count(s) ? page : chapter_count(s) - 1;
+
+	return s->w->view->chapters.at[chapter].chapter->number + (int)(page - chapter);
+}
+
+const char *
+panel_title(const struct chapters *s, size_t page)
+{
+	bool hyperv = s->w->ws.model.cluster.platform == PLATFORM_HYPERV;
+
+	if (page < chapter_count(s))
+		return s->w->view->chapters.at[page].chapter->title;
+	if (page - chapter_count(s) == EXTRA_QUORUM)
+		return _("Quorum move");
+	return hyperv ? _("Add a disk") : _("Add storage");
+}
+
+struct extra *
+panel_extra(struct chapters *s)
+{
+	return s->page < chapter_count(s) ? NULL : &s->extras[s->page - chapter_count(s)];
+}
+
+/* A task that is being checked again keeps its word, so that no run makes the rail flicker. */
+static enum view_word
+task_word(const struct wizard *w, const struct task *t)
+{
+	struct task shown = *t;
+
+	if (t->state == TASK_CHECKING)
+		shown.state = w->known.at[t->index];
+	return shown.state == TASK_SKIPPED ? VIEW_OK : facts_word(w->view, &shown);
+}
+
+static enum view_word
+chapter_word(const struct chapters *s, size_t chapter)
+{
+	enum view_word gravest = VIEW_NONE;
+	struct task *const *t;
+
+	vec_each(t, &s->w->ws.plan->tasks)
+		if ((*t)->step->chapter == s->w->view->chapters.at[chapter].chapter &&
+		    task_word(s->w, *t) > gravest)
+			gravest = task_word(s->w, *t);
+	return gravest;
+}
+
+size_t
+panel_first_unfinished(const struct chapters *s)
+{
+	size_t i = 0;
+
+	while (i < chapter_count(s) && chapter_word(s, i) <= VIEW_OK)
+		i++;
+	return i;
+}
+
+bool
+panel_has_cluster(const struct chapters *s)
+{
+	const struct chapter *cluster = catalog_chapter(s->w->ws.catalog, "cluster");
+
+	for (size_t i = 0; i < chapter_count(s); i++)
+		if ((!cluster || panel_number(s, i) >= cluster->number) && chapter_word(s, i) > VIEW_OK)
+			return false;
+	return true;
+}
+
+bool
+panel_is_busy(const struct chapters *s)
+{
+	return s->w->change || (s->w->running && !wizard_checking(s->w));
+}
+
+enum view_word
+panel_word(const struct chapters *s, size_t page)
+{
+	if (page < chapter_count(s))
+		return chapter_word(s, page);
+	if (!s->extras[page - chapter_count(s)].saved)
+		return VIEW_NONE;
+	if (s->change && page == s->outcome.page)
+		return VIEW_RUNNING;
+	if (page != s->outcome.page || panel_has_cluster(s))
+		return VIEW_OK;
+	return s->outcome.code == EXIT_FAILED ? VIEW_FAILED : VIEW_TODO;
+}
+
+static bool
+has_work(const struct chapters *s)
+{
+	return s->page < chapter_count(s) ? chapter_word(s, s->page) > VIEW_OK : !panel_has_cluster(s);
+}
+
+/* A machine that does not answer comes first, since it explains the rest. */
+const struct task *
+panel_trouble(const struct chapters *s)
+{
+	const struct task *found[VIEW__WORDS] = { 0 };
+	struct task *const *t;
+
+	if (!has_work(s))
+		return NULL;
+	vec_each(t, &s->w->ws.plan->tasks) {
+		enum view_word word = task_word(s->w, *t);
+
+		if ((*t)->step->chapter->number > panel_number(s, s->page))
+			continue;
+		if (word >= VIEW_UNKNOWN && task_gives(*t, "reach"))
+			return *t;
+		found[word] = found[word] ? found[word] : *t;
+	}
+	if (found[VIEW_FAILED])
+		return found[VIEW_FAILED];
+	return found[VIEW_UNKNOWN] ? found[VIEW_UNKNOWN] : found[VIEW_DECLINED];
+}
+
+/* The optional panels are not on the way of someone who builds real machines. */
+static enum press
+press_onward(const struct chapters *s)
+{
+	bool simulated = s->w->ws.world == WORLD_SIMULATED && !s->file_refusal.code;
+	bool last = s->page + 1 == (simulated ? panel_pages(s) : chapter_count(s));
+
+	if (s->page + 1 == panel_pages(s))
+		return PRESS_COCKPIT;
+	return last && panel_has_cluster(s) ? PRESS_COCKPIT : PRESS_NEXT;
+}
+
+enum press
+panel_right(struct chapters *s)
+{
+	const struct task *trouble = panel_trouble(s);
+	struct extra *x = panel_extra(s);
+
+	if (panel_is_busy(s) && (has_work(s) || x || s->page == s->outcome.page))
+		return PRESS_APPLY;
+	if (trouble && task_gives(trouble, "reach"))
+		return PRESS_CHECK;
+	if (trouble)
+		return PRESS_RETRY;
+	if (!x && chapter_word(s, s->page) == VIEW_UNASKED && !s->w->running)
+		return PRESS_CHECK;
+	if (has_work(s) || s->settings.draft || (x && !x->saved && !s->file_refusal.code))
+		return PRESS_APPLY;
+	return press_onward(s);
+}
+
+enum press
+panel_middle(struct chapters *s)
+{
+	struct extra *x = panel_extra(s);
+
+	if (panel_is_busy(s) || panel_trouble(s))
+		return PRESS_TASKS;
+	if (panel_right(s) == PRESS_APPLY)
+		return PRESS_PREVIEW;
+	if (x)
+		return x->saved ? PRESS_ANOTHER : PRESS_NOTHING;
+	if (chapters_at_drills(s))
+		return PRESS_DRILLS;
+	return chapters_chapter(s)->n ? PRESS_TASKS : PRESS_NOTHING;
+}
+
+const char *
+panel_press_label(enum press press)
+{
+	static const char *const labels[PRESS__COUNT] = {
+		[PRESS_NOTHING] = N_("Preview"), [PRESS_PREVIEW] = N_("Preview"),
+		[PRESS_TASKS] = N_("Tasks"),     [PRESS_DRILLS] = N_("Run one"),
+		[PRESS_ANOTHER] = N_("Again"),   [PRESS_APPLY] = N_("Apply"),
+		[PRESS_RETRY] = N_("Retry"),     [PRESS_CHECK] = N_("Re-check"),
+		[PRESS_NEXT] = N_("Next"),       [PRESS_COCKPIT] = N_("Cockpit"),
+	};
+
+	return _(labels[press]);
+}
+
+void
+panel_selection(struct chapters *s, const char *only[2], struct selection *ret)
+{
+	wizard_selection(s->w, panel_extra(s) ? SCOPE_ALL : SCOPE_THROUGH,
+			 chapters_chapter(s)->chapter, only, ret);
+}

@@ -1,0 +1,343 @@
+/* The lines above a panel's buttons: what Apply will do, what it is doing, or how it has ended. */
+#include "screens/panels/chapterspriv.h"
+
+#include <string.h>
+#include "base/nls.h"
+#include "base/text.h"
+#include "engine/view/advice.h"
+#include "engine/view/viewcommands.h"
+#include "tui/glyph.h"
+#include "wizard/drills.h"
+#include "wizard/wizardcockpit.h"
+
+enum { BAR_COLUMNS = 12, RUN_ROWS = 3, NAMED_MAX = 4 };
+
+struct writer {
+	const struct area *a;
+	int y;
+};
+
+static void
+say(struct writer *out, enum role role, const char *text)
+{
+	if (*text)
+		out->y += paint_wrap(out->a, out->y, role, text);
+}
+
+/* ---- before ---- */
+
+/* "a, b, c, d (+2)" */
+struct names {
+	struct str text;
+	size_t n;
+};
+
+static void
+name_add(struct names *all, const char *name)
+{
+	if (all->n++ < NAMED_MAX)
+		str_addf(&all->text, "%s%s", all->text.len ? ", " : "", name);
+}
+
+static const char *
+names_text(struct names *all)
+{
+	if (all->n > NAMED_MAX)
+		str_addf(&all->text, " (+%zu)", all->n - NAMED_MAX);
+	return str_text(&all->text);
+}
+
+static void
+restarts_add(struct str *out, const struct forecast *f)
+{
+	struct names nodes = { STR_INIT(PANEL_TEXT_BYTES), 0 };
+	const struct node *n;
+	struct task *const *t;
+
+	vec_each(n, &f->plan->model->nodes)
+		vec_each(t, &f->plan->tasks)
+			if (forecast_lists(f, *t) && forecast_restarts(*t) && task_may_run_on(*t, n)) {
+				name_add(&nodes, n->name);
+				break;
+			}
+	if (nodes.n)
+		str_addf(out, _(" May restart: %s."), names_text(&nodes));
+	str_done(&nodes.text);
+}
+
+static void
+erasures_add(struct str *out, const struct forecast *f)
+{
+	struct names objects = { STR_INIT(PANEL_TEXT_BYTES), 0 };
+	struct task *const *t;
+
+	vec_each(t, &f->plan->tasks) {
+		CLEAN_STR object = STR_INIT(PANEL_TEXT_BYTES);
+
+		if (!forecast_lists(f, *t) || task_risk(*t) != RISK_DESTRUCTIVE)
+			continue;
+		task_object(*t, &object);
+		name_add(&objects, object.len ? object.s : (*t)->step->title);
+	}
+	if (objects.n)
+		str_addf(out, _("ERASES %s. Where there is data, you must type the name first."),
+			 names_text(&objects));
+	str_done(&objects.text);
+}
+
+static void
+work_add(struct str *out, const struct forecast *f, const struct plan *p)
+{
+	size_t changes = forecast_listed(f), tests = f->count[OUTLOOK_TEST];
+	CLEAN_STR takes = STR_INIT(64);
+	struct review_totals totals;
+
+	review_count(p, &totals);
+	estimate_add(&takes, totals.about_ms);
+	if (changes)
+		str_addf(out, P_("Apply makes %zu change", "Apply makes %zu changes", changes), changes);
+	else
+		str_addf(out, P_("Apply runs %zu test", "Apply runs %zu tests", tests), tests);
+	if (!totals.about_ms)
+		str_addc(out, '.');
+	else
+		str_addf(out, p->simulated ? _(", in about %s on real machines.")
+					   : _(", in about %s."), str_text(&takes));
+}
+
+static void
+prospect_make(struct chapters *s)
+{
+	struct prospect *p = &s->prospect;
+	const char *only[2];
+	struct selection sel;
+
+	if (p->known && (p->changes == s->w->view->changes || s->w->running))
+		return;
+	p->known = true;
+	p->changes = s->w->view->changes;
+	str_clear(&p->text);
+	str_clear(&p->erases);
+	panel_selection(s, only, &sel);
+	struct plan *plan = wizard_plan(s->w, &sel);
+	struct forecast *f = plan ? forecast_of_known(plan, s->w->ws.plan) : NULL;
+
+	if (f) {
+		work_add(&p->text, f, plan);
+		restarts_add(&p->text, f);
+		erasures_add(&p->erases, f);
+	}
+	forecast_free(f);
+	plan_free(plan);
+}
+
+static void
+unfinished_say(struct writer *out, const struct chapters *s)
+{
+	size_t first = panel_first_unfinished(s);
+	CLEANUP(freep) char *text = xasprintf(_("Apply begins with the unfinished chapter %d."),
+					      panel_number(s, first));
+
+	if (first < s->page && first < s->w->view->chapters.n)
+		say(out, ROLE_WARN, text);
+}
+
+static void
+extra_say(struct writer *out, const struct lun_guide *g)
+{
+	const char *name = lun_guide_name(g);
+	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES);
+
+	if (g->offers[g->chosen].share) {
+		say(out, ROLE_TEXT, _("Apply makes the file share the witness."));
+		return;
+	}
+	str_addf(&text, g->use == LUN_QUORUM
+		 ? _("Apply moves the quorum to %s. The VMs keep running, and the old LUN keeps its "
+		     "data.")
+		 : _("Apply connects %s to every node, and adds it to the cluster."), name);
+	if (lun_guide_is_manual(g) && g->w->ws.world != WORLD_SIMULATED)
+		str_addf(&text, " %s", _("You create the LUN on the NAS."));
+	say(out, ROLE_TEXT, str_text(&text));
+	str_clear(&text);
+	str_addf(&text, _("ERASES LUN %s; asks if it holds data."), name);
+	say(out, ROLE_FAIL, str_text(&text));
+}
+
+/* ---- during ---- */
+
+/* The task that has been at work for the longest, so that the line can be read. */
+static const struct task *
+task_at_work(const struct wizard *w)
+{
+	const struct task *found = NULL;
+	struct task *const *t;
+
+	vec_each(t, &w->run_plan->tasks)
+		if ((*t)->state >= TASK_ASKING && (*t)->state <= TASK_VERIFYING &&
+		    (!found || (*t)->since_ms < found->since_ms))
+			found = *t;
+	return found;
+}
+
+static void
+progress_say(struct writer *out, const struct wizard *w, const char *doing)
+{
+	CLEAN_STR count = STR_INIT(64);
+	size_t done = 0, total = 0;
+	struct task *const *t;
+
+	vec_each(t, &w->run_plan->tasks) {
+		if (w->mode != MODE_CHECK && !wizard_has_listed(w, *t))
+			continue;
+		total++;
+		done += (*t)->state >= TASK_OK || ((*t)->state == TASK_TODO && w->mode == MODE_CHECK);
+	}
+	if (total)
+		str_addf(&count, _("%zu of %zu"), done, total);
+	paint_gauge(out->a, out->y, 0, BAR_COLUMNS, ROLE_BUSY, (long)done, (long)total);
+	paint_clip(out->a, out->y, BAR_COLUMNS + 1, out->a->w - BAR_COLUMNS - 1, ROLE_TEXT, doing,
+		   CLIP_END);
+	paint_right(out->a, out->y++, 0, out->a->w, ROLE_DIM, str_text(&count));
+}
+
+static void
+run_say(struct writer *out, const struct wizard *w)
+{
+	const struct task *t = w->running && w->mode != MODE_CHECK ? task_at_work(w) : NULL;
+	CLEAN_STR line = STR_INIT(PANEL_TEXT_BYTES), spent = STR_INIT(64);
+	int end = out->y + RUN_ROWS;
+
+	if (t)
+		duration_add(&spent, (loop_now_ms(w->loop) - t->since_ms) / 1000 * 1000);
+	if (t && t->progress_total) {
+		str_clear(&spent);
+		task_progress_add(&spent, t);
+	}
+	if (w->running)
+		progress_say(out, w, t ? _(task_state_words[t->state]) : _("Checking the machines"));
+	if (t) {
+		task_places(t, &line);
+		str_add(&line, _(": "));
+		task_title(&line, t);
+		if (loop_now_ms(w->loop) - t->since_ms >= 1000)
+			str_addf(&line, " %s %s", glyph(GLYPH_DOT), str_text(&spent));
+		paint_clip(out->a, out->y++, 0, out->a->w, ROLE_BUSY, str_text(&line), CLIP_MIDDLE);
+		str_clear(&line);
+		str_add(&line, "$ ");
+	}
+	if (t && view_main_command(w->view, run_values(w->run), t, &line))
+		paint_clip(out->a, out->y, 0, out->a->w, ROLE_DIM, str_text(&line), CLIP_END);
+	out->y = end;
+}
+
+/* ---- after ---- */
+
+static void
+trouble_say(struct writer *out, const struct view *v, const struct task *t)
+{
+	enum role role = t->state == TASK_FAILED ? ROLE_FAIL : ROLE_WARN;
+	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES);
+
+	task_call(t, &text);
+	str_addf(&text, "%s%s", _(": "), _(view_words[view_task_word(t)]));
+	say(out, role, str_text(&text));
+	str_clear(&text);
+	advice_add(&text, view_reason(t));
+	say(out, ROLE_TEXT, str_text(&text));
+	str_clear(&text);
+	if (t->state != TASK_DECLINED)
+		advice_add(&text, view_hint(v, t));
+	say(out, ROLE_TEXT, str_text(&text));
+}
+
+static void
+warnings_say(struct writer *out, const struct chapters *s)
+{
+	const struct view *v = s->w->view;
+	struct task *const *t;
+	size_t n = 0;
+
+	vec_each(t, &v->plan->tasks)
+		if ((*t)->step->chapter == chapters_chapter(s)->chapter)
+			n += view_warns(v, *t);
+	CLEANUP(freep) char *text = xasprintf(
+		P_("%zu warning: see [ Tasks ].", "%zu warnings: see [ Tasks ].", n), n);
+
+	if (n)
+		say(out, ROLE_WARN, text);
+}
+
+static void
+done_say(struct writer *out, struct chapters *s, bool ran)
+{
+	const struct extra *x = panel_extra(s);
+	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES), took = STR_INIT(64);
+
+	duration_add(&took, s->outcome.wall_ms);
+	if (ran && s->outcome.wall_ms)
+		str_addf(&text, _("Done in %s. "), str_text(&took));
+	if (!x)
+		str_add(&text, chapters_chapter(s)->chapter->now);
+	else
+		str_addf(&text, x->guide.use == LUN_QUORUM ? _("The quorum is now on %s.")
+							   : _("Every node can now run VMs on %s."),
+			 lun_guide_name(&x->guide));
+	say(out, ROLE_OK, str_text(&text));
+	if (!x)
+		warnings_say(out, s);
+}
+
+static void
+idle_say(struct writer *out, struct chapters *s)
+{
+	const struct extra *x = panel_extra(s);
+	bool ran = s->outcome.known && s->outcome.page == s->page;
+	const struct task *trouble = panel_trouble(s);
+	enum press press = panel_right(s);
+
+	if (ran && s->outcome.text.len && (!trouble || x)) {
+		say(out, s->outcome.code == EXIT_STOPPED ? ROLE_TEXT : ROLE_FAIL,
+		    str_text(&s->outcome.text));
+	} else if (trouble) {
+		trouble_say(out, s->w->view, trouble);
+	} else if (press == PRESS_CHECK) {
+		say(out, ROLE_TEXT, _("The machines have not been checked yet."));
+	} else if (s->settings.draft) {
+		say(out, ROLE_TEXT, _("Apply saves these settings in the cluster file, and checks the "
+				      "machines against them first."));
+	} else if (x && panel_has_cluster(s) && !x->saved && s->file_refusal.code) {
+		say(out, ROLE_WARN, s->file_refusal.what);
+		say(out, ROLE_TEXT, s->file_refusal.hint);
+	} else if (x && panel_has_cluster(s) && !x->saved) {
+		unfinished_say(out, s);
+		extra_say(out, &x->guide);
+	} else if (press == PRESS_APPLY) {
+		prospect_make(s);
+		if (ran && s->outcome.code == EXIT_STOPPED)
+			say(out, ROLE_WARN, _("Stopped. The finished tasks are kept."));
+		unfinished_say(out, s);
+		say(out, ROLE_TEXT, str_text(&s->prospect.text));
+		say(out, ROLE_FAIL, str_text(&s->prospect.erases));
+	} else if (x || chapters_chapter(s)->n) {
+		done_say(out, s, ran);
+	} else if (chapters_at_drills(s)) {
+		say(out, ROLE_TEXT, _("Drills are optional. Apply never runs one."));
+	} else {
+		say(out, ROLE_TEXT, chapters_empty_text(s));
+	}
+}
+
+int
+panel_summary_paint(struct chapters *s, const struct area *a)
+{
+	struct writer out = { a, 0 };
+
+	if (activity_runs(s->w))
+		say(&out, ROLE_BUSY, working_hint(s->w));
+	else if (s->w->running || s->w->change)
+		run_say(&out, s->w);
+	else
+		idle_say(&out, s);
+	return out.y;
+}

@@ -1,0 +1,159 @@
+/* The panels on machines that the wizard takes for real ones, or for the lab's. They are simulated
+ * behind its back, so nothing is contacted. Also the wiping of the kept password. */
+#include "tests/support/unit.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include "backends/file/inventory.h"
+#include "backends/world.h"
+#include "base/paths.h"
+#include "base/proc.h"
+#include "base/redact.h"
+#include "engine/run/native.h"
+#include "screens/screens.h"
+
+static char home[] = "/tmp/bascule-panels.XXXXXX";
+
+static int
+open_simulated(struct loop *l, const struct model *m, const struct world_setup *setup,
+	       struct err *err)
+{
+	struct world_setup simulated = *setup;
+
+	simulated.world = WORLD_SIMULATED;
+	simulated.folder = home;
+	return world_open(l, m, &simulated, err);
+}
+
+static struct transport *
+connect_simulated(struct loop *l, const struct model *m, enum world w, const struct node *node,
+		  const struct asker *asker, struct err *err)
+{
+	(void)w;
+	return world_connect(l, m, WORLD_SIMULATED, node, asker, err);
+}
+
+static int
+overlay_nothing(struct model *m, const char *path, struct err *err)
+{
+	(void)m;
+	(void)path;
+	(void)err;
+	return 0;
+}
+
+static const struct native no_natives[] = { { NULL, NULL, NULL, false } };
+static const struct services services = {
+	.inventory_read = inventory_read, .inventory_write = inventory_write,
+	.inventory_overlay = overlay_nothing, .catalog_read = world_catalog,
+	.world_open = open_simulated, .world_close = world_close, .connect = connect_simulated,
+	.natives = no_natives,
+};
+
+static int
+home_make(void **state)
+{
+	CLEANUP(freep) char *example = paths_data("etc/tutorial.ini");
+	CLEAN_STR text = STR_INIT(1 << 16);
+
+	(void)state;
+	snprintf(home, sizeof home, "/tmp/bascule-panels.XXXXXX");
+	if (!mkdtemp(home) || setenv("XDG_STATE_HOME", home, 1) ||
+	    setenv("XDG_CACHE_HOME", home, 1) || file_read(example, &text, NULL))
+		return -1;
+	CLEANUP(freep) char *path = xasprintf("%s/mine.ini", home);
+
+	return file_write(path, text.s, text.len, 0644, NULL);
+}
+
+static int
+home_remove(void **state)
+{
+	const char *const argv[] = { "rm", "-rf", home, NULL };
+	CLEAN_STR out = STR_INIT(1024);
+
+	(void)state;
+	proc_run(argv, NULL, &out, 10000, NULL);
+	return 0;
+}
+
+/* Every `wait text` of the script is an assertion. */
+static void
+play(enum world world, const char *keys)
+{
+	CLEANUP(freep) char *file = xasprintf("%s/mine.ini", home);
+	CLEANUP(freep) char *script = xasprintf("%s/keys", home);
+	CLEANUP(freep) char *text = xasprintf("version 4\nwait idle\n%s", keys);
+	struct sequel sequel = { 0 };
+	const struct wizard_setup setup = {
+		.sv = &services, .sequel = &sequel, .file = file, .world = world, .shot = script,
+	};
+
+	assert_int_equal(file_write(script, text, strlen(text), 0644, NULL), 0);
+	assert_int_equal(wizard_main(&setup), 0);
+}
+
+static void
+enter_alone_changes_nothing(enum world world)
+{
+	CLEAN_STR keys = STR_INIT(1 << 16);
+
+	for (int i = 0; i < 10; i++)
+		str_add(&keys, "key Enter\nwait text Planned changes\n"
+			       "key Enter\nwait gone Planned changes\nwait idle\n");
+	str_add(&keys, "key F5\nwait idle\nwait text -    1 Machines\n"
+		       "wait text Host name      not set    not set    not set\n");
+	play(world, str_text(&keys));
+}
+
+static void
+enter_alone_changes_no_real_machine(void **state)
+{
+	(void)state;
+	enter_alone_changes_nothing(WORLD_REAL);
+}
+
+static void
+enter_alone_changes_no_lab_machine(void **state)
+{
+	(void)state;
+	enter_alone_changes_nothing(WORLD_LAB);
+}
+
+static void
+real_machines_keep_their_questions(void **state)
+{
+	(void)state;
+	play(WORLD_SIMULATED, "select domain\nkey Enter Enter\nwait asking\ntype Secret-42\n"
+			      "key Enter\nwait idle\nwait text ok   2 Domain\n");
+	play(WORLD_REAL, "select hypervisors\nkey Enter Enter\nwait text Planned changes\n"
+			 "key F12 Enter\nwait asking\nwait text [ Run this step everywhere ]\n"
+			 "key Enter\nwait 1 s\nkey Enter\nwait idle\nwait text declined\n");
+}
+
+static void
+the_password_is_wiped_at_the_end(void **state)
+{
+	(void)state;
+	play(WORLD_SIMULATED, "select domain\nkey Enter Enter\nwait asking\ntype Other-43\n"
+			      "key Enter\nwait idle\nwait text ok   2 Domain\n");
+	assert_false(redact_finds("Other-43", strlen("Other-43")));
+}
+
+int
+main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(enter_alone_changes_no_real_machine, home_make,
+						home_remove),
+		cmocka_unit_test_setup_teardown(enter_alone_changes_no_lab_machine, home_make,
+						home_remove),
+		cmocka_unit_test_setup_teardown(real_machines_keep_their_questions, home_make,
+						home_remove),
+		cmocka_unit_test_setup_teardown(the_password_is_wiped_at_the_end, home_make,
+						home_remove),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
