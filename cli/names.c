@@ -50,14 +50,16 @@ kinds_add(struct str *out, unsigned kinds)
 		unsigned kind;
 		const char *word;
 	} all[] = {
-		{ NAMES_VM, N_("VM") },         { NAMES_NODE, N_("node") },   { NAMES_LUN, N_("LUN") },
-		{ NAMES_TARGET, N_("target") }, { NAMES_DRILL, N_("drill") }, { NAMES_STEP, N_("step") },
+		{ NAMES_VM, N_("VM") },       { NAMES_NODE, N_("node") },
+		{ NAMES_LUN, N_("LUN") },     { NAMES_TARGET, N_("target") },
+		{ NAMES_DRILL, N_("drill") }, { NAMES_STEP, N_("step") },
 	};
 
 	for (size_t i = 0; i < sizeof all / sizeof *all; i++)
 		if (kinds & all[i].kind) {
 			kinds &= ~all[i].kind;
-			str_addf(out, !out->len ? "%s" : kinds ? ", %s" : _(" or %s"), _(all[i].word));
+			str_addf(out, !out->len ? "%s" : kinds ? ", %s" : _(" or %s"),
+				 _(all[i].word));
 		}
 }
 
@@ -86,8 +88,8 @@ names_refuse(struct err *err, const struct services *sv, const char *path, unsig
 	if (!kinds || !*typed || (!near && strpbrk(typed, "/.")))
 		err_set(err, E_INPUT, _("there is no file '%s'"), typed);
 	else if (near)
-		err_set(err, E_INPUT, _("the cluster %s has no %s '%s'; did you mean '%s'?"), cluster,
-			words.s, typed, near);
+		err_set(err, E_INPUT, _("the cluster %s has no %s '%s'; did you mean '%s'?"),
+			cluster, words.s, typed, near);
 	else
 		err_set(err, E_INPUT, _("the cluster %s has no %s '%s'"), cluster, words.s, typed);
 	if (near)

@@ -24,8 +24,10 @@ static const struct {
 	const char *label, *hint;
 } buttons[SHOW_BUTTONS] = {
 	{ N_("Again"), N_("Cuts the power of the node that now runs the measured VM.") },
-	{ N_("Break it yourself"), N_("Opens the sandbox, where you pull cables and cut the power.") },
-	{ N_("Open the cockpit >"), N_("Shows this cluster, where you move, create and stop VMs.") },
+	{ N_("Break it yourself"),
+	  N_("Opens the sandbox, where you pull cables and cut the power.") },
+	{ N_("Open the cockpit >"),
+	  N_("Shows this cluster, where you move, create and stop VMs.") },
 };
 
 static void

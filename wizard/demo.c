@@ -193,7 +193,8 @@ demo_play(struct wizard *w, enum demo_scene scene)
 		w->unattended = activity_begin(w, power, &(struct drill_args){ 0 });
 	else if (w->view && scene == DEMO_WATCH_BUILD)
 		w->unattended = wizard_run(w, MODE_APPLY, &(struct selection){ 0 }, NULL);
-	if (w->unattended && scene == DEMO_FAILOVER && w->app && script_has(w->script, TRAIT_PANELS))
+	if (w->unattended && scene == DEMO_FAILOVER && w->app &&
+	    script_has(w->script, TRAIT_PANELS))
 		w->activity->show = failover_show_new(w->activity);
 	return w->unattended;
 }

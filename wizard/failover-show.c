@@ -91,8 +91,9 @@ vms_follow(struct failover_show *f, const struct status *s)
 			if (guest->vm != one->vm || !node || !status_is_active(guest))
 				continue;
 			one->node = node;
-			one->back |= node != f->victim &&
-				     (g ? g->tail && gaps_longest(g) : guest->state == GUEST_RUNNING);
+			if (node != f->victim)
+				one->back |= g ? g->tail && gaps_longest(g)
+					       : guest->state == GUEST_RUNNING;
 		}
 		all &= !one->lost || one->back;
 	}
@@ -249,8 +250,9 @@ show_explanation(const struct failover_show *f)
 	case SHOW_FENCED: return _("Its VMs can now start elsewhere.");
 	case SHOW_STARTING: return _("They boot from the shared storage, as after a power cut.");
 	default:
-		return f->x->runs ? _("The node is being powered on again.")
-				  : _("That was the result. The node has been powered on again since.");
+		if (f->x->runs)
+			return _("The node is being powered on again.");
+		return _("That was the result. The node has been powered on again since.");
 	}
 }
 

@@ -119,7 +119,8 @@ resume_result_add(struct str *out, const struct operation *op)
 	struct action_request offered = *r;
 
 	str_add(out, str_text(&op->notes));
-	str_addf(out, op->needless ? _("%s is in service.") : _("%s is back in service."), r->object);
+	str_addf(out, op->needless ? _("%s is in service.") : _("%s is back in service."),
+		 r->object);
 	if (*request_get(r, "failback") || *request_get(r, "stay") ||
 	    !failbacks_add(&names, op->status, r->object))
 		return;

@@ -152,7 +152,8 @@ comparison_between(const struct comparison *c, enum vm_version from, enum vm_ver
 static void
 key_add(struct str *out, const char *key)
 {
-	bool is_file = str_starts(key, "disk.") && (str_ends(key, ".raw") || !strcmp(key, "disk.img"));
+	bool is_file = str_starts(key, "disk.") &&
+		       (str_ends(key, ".raw") || !strcmp(key, "disk.img"));
 
 	str_addn(out, key, is_file ? (size_t)(strrchr(key, '.') - key) : strlen(key));
 }

@@ -1,5 +1,5 @@
 /* The columns of the cockpit's tables: which ones fit, and how a cell is painted. All tables share
- * the widths of their first five columns, so that names, bars and numbers stand below each other. */
+ * the widths of their first five columns, so that their bars and numbers line up. */
 #include "screens/cockpit/screenpriv.h"
 
 #include <string.h>
@@ -122,7 +122,8 @@ cockpit_text_add(struct str *out, const struct cockpitscreen *s, const struct co
 	if (column == COLUMN_PING) {
 		for (size_t i = r->nsamples > w ? r->nsamples - w : 0; i < r->nsamples; i++)
 			str_add(out, pings_bar(r->samples[i]));
-		return r->nsamples && r->samples[r->nsamples - 1] == PING_LOST ? ROLE_FAIL : ROLE_OK;
+		return r->nsamples && r->samples[r->nsamples - 1] == PING_LOST ? ROLE_FAIL
+									       : ROLE_OK;
 	}
 	/* Names that do not fit are counted. */
 	if (column == COLUMN_NOTE && r->guests && cockpit_row_age(s->c, r) < 0 &&
@@ -231,11 +232,11 @@ tail_fit(struct table *t, int w)
 	for (size_t i = 0; i < sizeof dropped / sizeof *dropped; i++) {
 		enum cockpit_column c = dropped[i];
 		bool is_main = c == COLUMN_PING || c == COLUMN_ADDRESS;
-		bool is_rate = c == COLUMN_DISK || c == COLUMN_NETWORK;
+		bool too_narrow = (c == COLUMN_DISK || c == COLUMN_NETWORK) &&
+				  t->kind != COCKPIT_LUN && w < RATES_FROM;
 		int note = is_main || t->kind == COCKPIT_VM ? NOTE_LEAST : NOTE_WANTED;
 
-		if (c == sorted || !t->width[c] ||
-		    (has_room(t, w, note) && (!is_rate || t->kind == COCKPIT_LUN || w >= RATES_FROM)))
+		if (c == sorted || !t->width[c] || (has_room(t, w, note) && !too_narrow))
 			continue;
 		t->width[c] = 0;
 		whole &= !is_main || replaced;
@@ -246,7 +247,8 @@ tail_fit(struct table *t, int w)
 	if (t->width[COLUMN_NOTE])
 		t->width[COLUMN_NOTE] = larger(note_room(t, w), 0);
 	else if (t->width[COLUMN_PING])
-		t->width[COLUMN_PING] = larger(smaller(PINGS + note_room(t, w) + t->gap, PINGS_MOST), 1);
+		t->width[COLUMN_PING] =
+			larger(smaller(PINGS + note_room(t, w) + t->gap, PINGS_MOST), 1);
 	return whole;
 }
 
@@ -262,8 +264,8 @@ tables_fit(struct cockpitscreen *s, int natural[][COCKPIT_COLUMNS], int amounts,
 	shared[COLUMN_NAME] = smaller(widest(s, COLUMN_NAME), w / 5);
 	shared[COLUMN_STATE] = widest(s, COLUMN_STATE);
 	shared[COLUMN_PLACE] = smaller(widest(s, COLUMN_PLACE), w / 7);
-	shared[COLUMN_CPU] = shared[COLUMN_LATENCY] =
-		larger(widest(s, COLUMN_CPU) ? bar + PERCENT_COLUMNS : 0, widest(s, COLUMN_LATENCY));
+	shared[COLUMN_CPU] = shared[COLUMN_LATENCY] = larger(
+		widest(s, COLUMN_CPU) ? bar + PERCENT_COLUMNS : 0, widest(s, COLUMN_LATENCY));
 	shared[COLUMN_SIZE] = amounts ? larger(bar + amounts, widest(s, COLUMN_SIZE)) : 0;
 	for (enum cockpit_kind kind = COCKPIT_NODE; kind < COCKPIT_KINDS; kind++) {
 		struct table *t = &s->tables[kind];
@@ -345,7 +347,8 @@ bar_paint(const struct cell *c, int64_t used, uint64_t total)
 
 	if (used < 0 || !total)
 		return;
-	int full = (uint64_t)used >= total ? n : (int)(((uint64_t)used * 2 * n + total) / total / 2);
+	uint64_t part = (uint64_t)used < total ? (uint64_t)used : total;
+	int full = (int)((part * (uint64_t)n + total / 2) / total);
 
 	for (int x = 0; x < n; x++)
 		paint_text(&c->a, 0, x, x < full || c->over ? role : ROLE_DIM,
@@ -366,7 +369,8 @@ size_paint(const struct cell *c)
 	amount_add(&used, c->t, size_used(c->r), c->t->used_tenths);
 	str_addc(&total, '/');
 	amount_add(&total, c->t, (int64_t)size_total(c->r), c->t->total_tenths);
-	paint_right(&c->a, 0, 0, slash, c->over ? c->over : c->alarm ? ROLE_FAIL : ROLE_TEXT, used.s);
+	paint_right(&c->a, 0, 0, slash, c->over ? c->over : c->alarm ? ROLE_FAIL : ROLE_TEXT,
+		    used.s);
 	paint_text(&c->a, 0, slash, c->over ? c->over : ROLE_DIM, total.s);
 }
 

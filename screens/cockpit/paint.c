@@ -163,8 +163,8 @@ corner_paint(const struct cockpitscreen *s, const struct area *a, bool hides_pro
 			left.w -= paint_label_right(&left, 0, labels[i].role, labels[i].text);
 }
 
-/* The level keeps its colour beside the focus. `key` stands at the right edge. Returns the rows that
- * the line takes. */
+/* The level keeps its colour beside the focus. `key` stands at the right edge. Returns the rows
+ * that the line takes. */
 static int
 verdict_line_paint(const struct area *a, enum status_verdict level, const char *text,
 		   const char *key, enum role over)

@@ -11,7 +11,7 @@ struct course {
 	bool simulated;             /* and without machines */
 	size_t mistakes;	    /* folders that could not be read; they are left out */
 	bool by_subject;
-	bool panels_apart; /* the wizard's panels stay in their subjects, as released scripts expect */
+	bool panels_apart; /* the panels stay in their subjects, as released scripts expect */
 };
 
 /* from: a folder with more of them; NULL = none. Mistakes go to note(). */

@@ -149,7 +149,8 @@ cockpit_updates_add(struct str *out, const struct cockpit *c)
 	}
 	if (unpatched)
 		str_addf(out, P_("Security updates are waiting on %zu node.",
-				 "Security updates are waiting on %zu nodes.", unpatched), unpatched);
+				 "Security updates are waiting on %zu nodes.", unpatched),
+			 unpatched);
 	else if (unbooted)
 		str_addf(out, P_("%zu node is waiting for a reboot.",
 				 "%zu nodes are waiting for a reboot.", unbooted), unbooted);

@@ -155,6 +155,18 @@ test_only_problems(void **state)
 }
 
 static void
+test_no_problems(void **state)
+{
+	(void)state;
+	add_lines(1, 3);
+	p.follow = false;
+	paint();
+	press("o");
+	paint();
+	screen_has("line 001");
+}
+
+static void
 test_long_lines(void **state)
 {
 	(void)state;
@@ -270,6 +282,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		CASE(test_following),  CASE(test_finding),  CASE(test_only_problems),
+		CASE(test_no_problems),
 		CASE(test_long_lines), CASE(test_wrapping), CASE(test_ceilings),
 		CASE(test_hostile_lines_any_keys),
 	};
