@@ -139,7 +139,8 @@ is_own_overlay(const struct step_row *writes, const struct step_row *base)
 }
 
 /* The guest's drive differs from this one in its path, and only a node that can read both can tell
- * whether they are one file. An overlay of another origin stays a trouble, which refuses restarts. */
+ * whether they are one file. An overlay that is not bascule's stays a trouble, so that restarts
+ * are refused. */
 static void
 unread_judge(const struct reading *r, struct status_vm *v, const struct step_row *base,
 	     const struct step_row *writes)

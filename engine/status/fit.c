@@ -66,8 +66,8 @@ unread_remark(const struct reading *r, const struct step_row *unread)
 						 folder, nodes));
 	else
 		status_remark(r->s, arena_printf(r->s->arena,
-						 _("Some files of the VMs could not be read on %s."),
-						 nodes));
+						 _("Some files of the VMs could not be read on "
+						   "%s."), nodes));
 }
 
 static void

@@ -197,7 +197,7 @@ struct status_vm {
 	/* From that to the file, and from the guest to its definition (comparison.h); or NULL. */
 	const struct vm_difference *not_applied, *restart_needed;
 	const struct status_refusal *refusals; /* for status_refusal() of program.h */
-	bool disk_unknown; /* a failed read hides whether it would boot the file that it writes to */
+	bool disk_unknown; /* a failed read hides whether it would boot the file that it uses */
 	const char *tied; /* what prevents its live migration, perhaps ""; NULL = nothing */
 };
 

@@ -22,8 +22,8 @@ case_unreadable()
 	sed 's/^/# /' "$tmp/out"
 	said 'status reports the LUN' 'The LUN vm is not available'
 	said 'and that the files are unknown' 'Files in /vm could not be read'
-	is 'no status has drawn a conclusion from them' \
-		"$(grep -Eo 'virsh|qemu-img|--delete|--revert|outdated|unfinished|lacks|restart needed' "$tmp/outage")" ''
+	grep -Eo 'virsh|qemu-img|--delete|--revert|outdated|unfinished|lacks|restart needed' "$tmp/outage" >"$tmp/drawn"
+	none 'no status has drawn a conclusion from them' "$tmp/drawn"
 	lab power srv-clust on
 	tell 'the storage server is on'
 	storage_back

@@ -24,7 +24,8 @@ AS_NOBODY = os.environ['AS_NOBODY'].split()
 SITE = WORK / 'site'
 LUNS = {'vm': SITE / 'vm', 'b': SITE / 'vm-b'}
 NODES = ('hv-1', 'hv-2')  # the first runs the guests, and has the failures
-CHANGES_DATA = re.compile(r'blockcommit|blockcopy|qemu-img|--delete|--revert|--abandon|bascule restore|[Dd]elete (it|that)')
+CHANGES_DATA = re.compile(r'blockcommit|blockcopy|qemu-img|--delete|--revert|--abandon|bascule restore'
+                          r'|[Dd]elete (it|that)')
 SAYS_UNKNOWN = re.compile('could not be read|cannot be read|does not answer may be working')
 DAY = 24 * 60 * 60
 
@@ -37,7 +38,8 @@ OUTAGES = {
     'libvirt': dict(virsh='exit 1'), 'hang': dict(virsh='flock -s "$LIBVIRT_GATE" false', seconds=8),
     'storage': {}, 'lun': dict(readers=NODES[:1]), 'slowlun': dict(readers=NODES[:1], slow=True),
     'qemu': dict(guests=False), 'pause': dict(state='paused'), 'unmanage': dict(managed='false'),
-    'stray': dict(stray=True), 'overlay': dict(overlay=True), 'snapshot': dict(record=True), 'medium': dict(medium=True),
+    'stray': dict(stray=True), 'overlay': dict(overlay=True), 'snapshot': dict(record=True),
+    'medium': dict(medium=True),
 }
 
 
@@ -53,7 +55,8 @@ class Vm(NamedTuple):
 
 
 # Besides the states of the table: what an administrator, or a job that was cut off, may leave.
-OTHER_STATES = ('foreign', 'stacked', 'outdated', 'copied', 'linked', 'leftover', 'emptied', 'no-disk', 'no-bridge', 'missed')
+OTHER_STATES = ('foreign', 'stacked', 'outdated', 'copied', 'linked', 'leftover', 'emptied', 'no-disk', 'no-bridge',
+                'missed')
 VMS = [Vm(f'{lun}-{state}-{"on" if runs else "off"}', state, lun, runs)
        for lun, states in (('vm', (*folders.TABLE, *OTHER_STATES)), ('b', ('foreign', 'changed', 'no-disk', 'missed')))
        for state in states for runs in (True, False)]
@@ -120,8 +123,9 @@ def cib(root):
 
     return (''.join(f'<node uname="{node}">\n<nvpair name="bascule-level" value="3"/>\n</node>\n' for node in NODES)
             + ''.join(primitive(f'fs-{lun}', 'Filesystem', directory=point) for lun, point in LUNS.items())
-            + ''.join(primitive(f'vm-{vm.name}', 'vm', config=f'{root}/etc/bascule/vm/{vm.name}.xml', snapshot=vm.folder,
-                                **{'target-role': 'Started' if vm.runs else 'Stopped'}) for vm in VMS))
+            + ''.join(primitive(f'vm-{vm.name}', 'vm', config=f'{root}/etc/bascule/vm/{vm.name}.xml',
+                                snapshot=vm.folder, **{'target-role': 'Started' if vm.runs else 'Stopped'})
+                      for vm in VMS))
 
 
 def crm_mon(viewer, outage):
@@ -173,7 +177,8 @@ def setUpModule():
                                    'corosync-quorumtool': 'echo Total votes: 2'}).items():
         put(WORK / 'bin' / program, f'#!/bin/sh\n{script}\n').chmod(0o755)
     example = (folders.TOP / 'etc/tutorial.ini').read_text().partition('\n[vm ')[0]
-    put(SITE / 'cluster.ini', f'{example}\n[lun b]\ntarget = nas\nnumber = 7\nsize = 4 GiB\n[backup]\nrepository = /backup\n'
+    put(SITE / 'cluster.ini', f'{example}\n[lun b]\ntarget = nas\nnumber = 7\nsize = 4 GiB\n'
+        + '[backup]\nrepository = /backup\n'
         + ''.join(f'[vm {vm.name}]\nlun = {vm.lun}\nimage = /srv/a.qcow2\nmemory = 64 MiB\n' for vm in VMS))
 
 
@@ -189,8 +194,8 @@ def guests_put(root, outage):
         if outage.get('medium'):
             devices = f'<disk device="cdrom"><source file="{root}/cd.iso"/><target dev="sda"/></disk>'
         put(run / f'{vm.name}.pid', '77')
-        put(run / f'{vm.name}.xml',
-            f'<domstatus state="{outage.get("state", "running")}" reason="user">{domain(vm, chain, devices)}</domstatus>')
+        put(run / f'{vm.name}.xml', f'<domstatus state="{outage.get("state", "running")}" reason="user">'
+                                    f'{domain(vm, chain, devices)}</domstatus>')
         if outage.get('record'):
             put(root / f'var/lib/libvirt/qemu/snapshot/{vm.name}/one.xml', '<domainsnapshot/>')
 
@@ -200,15 +205,17 @@ def node_begin(name, outage, reads):
     put(root / 'crm_mon', crm_mon(name, outage))
     put(root / 'virsh', own.get('virsh', ''))
     put(root / 'links', f'LINK ID 0\nnodeid: 2: connected\nLINK ID 1\nnodeid: 2: {outage.get("link", "connected")}\n')
-    put(root / 'proc/self/mountinfo', ''.join(f'1 1 8:0 / {point} rw\n' for point in LUNS.values() if any(point.iterdir())))
+    put(root / 'proc/self/mountinfo',
+        ''.join(f'1 1 8:0 / {point} rw\n' for point in LUNS.values() if any(point.iterdir())))
     put(root / 'run/bascule/lun-vm/slow', '499 9\n' if own.get('slow') else '')
     (root / 'no-service').unlink(missing_ok=True)
     if not own.get('service', True):
         put(root / 'no-service', '')
     guests_put(root, own if name == NODES[0] else dict(guests=False))
     values = dict(bascule_nonce='N', bascule_task='operate/status', node_name=name, hypervisor_path=LUNS['vm'],
-                  action_text=outage.get('seconds', 120), cluster_adopted='no', backup_at='02:00',
-                  **dict.fromkeys('task_undo cluster_address luns targets resources action_option nodes addresses'.split(), ''))
+                  action_text=outage.get('seconds', 120), cluster_adopted='no', backup_at='02:00')
+    values |= dict.fromkeys('task_undo cluster_address luns targets resources action_option nodes addresses'.split(),
+                            '')
     script = put(root / 'status.sh', (WORK / 'status.sh').read_text().replace(f'{WORK}/root', str(root))
                  + ''.join(f"\n{key}='{value}'" for key, value in values.items()) + '\nbascule_run check\n')
     if AS_NOBODY:
@@ -240,7 +247,8 @@ def findings(outage, reads=None):
                            stdout=subprocess.PIPE, check=True).stdout.replace(str(SITE), '')
     lines = re.sub('Merge them on hv-.', 'Merge them', lines)
     return {(vm, kind, part) for vm, kind, text in (line.split('\t') for line in lines.splitlines())
-            for part in (text.split('; ') if kind == 'note' else [text]) if vm != '-' or kind in ('remark', 'files-read')}
+            for part in (text.split('; ') if kind == 'note' else [text])
+            if vm != '-' or kind in ('remark', 'files-read')}
 
 
 def failing(pattern='', **more):
@@ -261,7 +269,8 @@ class Case(unittest.TestCase):
         """Nothing new is claimed, apart from what is unknown; and all that needs no read of the LUN is still said."""
         new = {one for one in found - truth if one[1] != 'files-read'}
         # The name of its mark shows an unfinished restore, even if the id of its backup cannot be read.
-        new -= {one for one in new for vm, kind, _ in truth if (vm, kind) == (one[0], 'restore') and ': restoring ' in one[2]}
+        new -= {one for one in new for vm, kind, _ in truth
+                if (vm, kind) == (one[0], 'restore') and ': restoring ' in one[2]}
         self.assertEqual(remedies(new), set())
         self.assertEqual({one for one in new if not SAYS_UNKNOWN.search(one[2])}, set())
         self.assertEqual({one for one in truth - found if one[0].startswith('vm-b-') or 'br9' in one[2]}, set())
@@ -293,8 +302,9 @@ class Storage(Case):
         """The faults that the other tests expect to keep, or to lose, are found in the first place."""
         found = '\n'.join(map(' '.join, findings({})))
         for wanted in ('b-foreign-on wrong-disk .*virsh blockcommit', 'b-foreign-off wrong-disk .*qemu-img commit',
-                       'b-changed-off no-start', 'b-no-disk-off lacks', 'b-missed-on backup .*missed', 'vm-saved-off saved',
-                       'vm-copied-on wrong-disk', 'vm-half-on snapshot .*--delete', 'vm-snapshot-on snapshot ready',
+                       'b-changed-off no-start', 'b-no-disk-off lacks', 'b-missed-on backup .*missed',
+                       'vm-saved-off saved', 'vm-copied-on wrong-disk',
+                       'vm-half-on snapshot .*--delete', 'vm-snapshot-on snapshot ready',
                        'vm-outdated-on outdated-disk', 'vm-no-bridge-on lacks hv-2 br9', 'vm-emptied-off restore',
                        'has left /vm/vm-leftover-off/restore.part', 'files-read yes'):
             self.assertRegex(found, wanted)

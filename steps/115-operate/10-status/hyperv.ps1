@@ -126,7 +126,8 @@ function status_checkpoints($name, $guest) {
 			row 'held' $name
 		}
 	}
-	if ($guest.Changes -and -not $guest.Checkpoints -and (status_is_read $guest) -and -not (guest_work $guest.VM)) {
+	if ($guest.Changes -and -not $guest.Checkpoints -and (status_is_read $guest) -and
+		-not (guest_work $guest.VM)) {
 		row 'remark' 'unmerged' $name
 	}
 }
