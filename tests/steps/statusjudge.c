@@ -1,5 +1,5 @@
-/* statusjudge FILE: judges the rows on stdin, the lines "NODE<tab>KIND<tab>FIELD…", as the status of
- * that cluster file. Prints the lines "VM<tab>KIND<tab>FINDING", with "-" for the cluster. */
+/* statusjudge FILE: judges the rows on stdin, the lines "NODE<tab>KIND<tab>FIELD…", as the status
+ * of that cluster file. Prints the lines "VM<tab>KIND<tab>FINDING", with "-" for the cluster. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
