@@ -88,6 +88,7 @@ def write_until_cut(machine, first, batches):
 
 def copy_file(machine, lun):
     machine.run(f'cp --sparse=never {image(lun)} /srv/{lun}/copy && mv /srv/{lun}/copy {image(lun)} && sync')
+    machine.run(f'/usr/local/sbin/bascule-lun-guard accept {image(lun)} && sync')
     machine.run(f'/usr/local/sbin/bascule-protect-lun test {image(lun)}', 1)
 
 
@@ -122,7 +123,8 @@ def move_to_other_file_system(machine):
     machine.cut_power()
     boot(machine)
     machine.run(f'cp {image(CONTROL)} /run/copy && mount -t tmpfs other /srv/{CONTROL} && '
-                f'mv /run/copy {image(CONTROL)} && target_start')
+                f'mv /run/copy {image(CONTROL)} && '
+                f'/usr/local/sbin/bascule-lun-guard accept {image(CONTROL)} && target_start')
     expect('a file that cannot be protected is served synchronously', not is_async(machine, CONTROL))
     expect('and check names the gain', 'stays-serial' in step(machine, 'check', CONTROL))
 

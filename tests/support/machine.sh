@@ -31,6 +31,7 @@ mkdir -p "$tmp/bin" "$root/etc" "$root/dev" "$root/var/lib" "$root/sys/block" "$
 	"$root/proc/self" "$root/proc/sys/kernel/random" "$root/usr/sbin" || exit 99
 ln -s /dev/null "$root/dev/null"
 ln -s /dev/zero "$root/dev/zero"
+mkdir -p "$root/usr/bin" && ln -s /usr/bin/python3 "$root/usr/bin/"
 : >"$root/proc/self/mountinfo"
 ln -s /proc/uptime "$root/proc/uptime"
 echo 11111111-2222-3333-4444-555555555555 >"$root/proc/sys/kernel/random/boot_id"

@@ -44,6 +44,22 @@ function luns_small {
 	}
 }
 
+function luns_record {
+	return [IO.Path]::Combine((state_folder 'served'), (plain_file $lun_name))
+}
+
+# Fails if the file of a disk that has been served is gone. The target may or may not still list such a disk, and an
+# administrator may have removed its entry, so the step keeps a record too: the lines TARGET, LUN and PATH.
+function luns_present {
+	$path = luns_path
+	if (($task_undo -eq 'yes') -or [IO.File]::Exists($path)) {
+		return
+	}
+	if ([IO.File]::Exists((luns_record)) -or (@(luns_disk).Count -gt 0)) {
+		fail 'file-missing' $lun_name $path
+	}
+}
+
 # What must not be touched because it belongs to somebody else.
 function luns_free {
 	$disk = @(luns_disk)
@@ -83,6 +99,7 @@ function Check {
 		luns_as_made
 		return
 	}
+	luns_present
 	luns_free
 	$disk = @(luns_disk)
 	if ($disk.Count -eq 0) {
@@ -95,9 +112,13 @@ function Check {
 	if (($task_undo -ne 'yes') -and ([uint64]$disk[0].Size -lt [uint64]$lun_size)) {
 		todo 'smaller' $lun_name $disk[0].Size $lun_size
 	}
+	if (($task_undo -ne 'yes') -and -not [IO.File]::Exists((luns_record))) {
+		todo 'no-guard' $lun_name
+	}
 }
 
 function Apply {
+	luns_present
 	luns_free
 	$path = luns_path
 	if (@(luns_disk).Count -eq 0) {
@@ -111,6 +132,7 @@ function Apply {
 		# 2012 R2 has no -SizeBytes here, and later versions take -Size as its abbreviation.
 		Resize-IscsiVirtualDisk -Path $path -Size $lun_size
 	}
+	$null = put_file (luns_record) (($target_name, $lun_name, $path) -join "`n")
 	if (@(luns_target).Count -eq 0) {
 		# Windows names it after the machine; the initiators ask for the cluster file's name.
 		$null = New-IscsiServerTarget -TargetName $target_name
@@ -130,4 +152,5 @@ function Undo {
 	if (@(luns_disk).Count -gt 0) {
 		Remove-IscsiVirtualDisk -Path (luns_path)
 	}
+	[IO.File]::Delete((luns_record))
 }

@@ -1,6 +1,10 @@
 luns_lio=/sys/kernel/config/target
 luns_saved=/etc/rtslib-fb-target/saveconfig.json
 luns_protector=/usr/local/sbin/bascule-protect-lun
+luns_records=/etc/bascule/luns
+luns_waiter=/etc/systemd/system/bascule-lun-guard.service
+# Its name sorts first, because the protector would take a missing file for one that cannot be protected.
+luns_hook=/etc/systemd/system/rtslib-fb-targetctl.service.d/00-bascule-guard.conf
 
 luns_names()
 {
@@ -18,6 +22,12 @@ luns_store()
 		[ -d "$so" ] && return
 	done
 	return 1
+}
+
+# Sets $image to the file that the store has opened, if there is a store. A new `path` moves no file.
+luns_opened()
+{
+	if luns_store && first_line "$so/udev_path" && [ -n "$line" ]; then image=$line; fi
 }
 
 luns_mine()
@@ -109,6 +119,83 @@ luns_accelerate()
 		fail not-protected "$lun_name" "$luns_file" || return
 	luns_is_async || { echo fd_async_io=1 >"$so/control" && luns_save; }
 }
+
+luns_hook_text()
+{
+	text_lines '# Written by bascule (target/luns).' '[Unit]' 'Wants=bascule-lun-guard.service' \
+		'[Service]' "ExecStartPre=$guard_program hold" 'Restart=on-failure' 'RestartSec=10'
+}
+
+luns_waiter_text()
+{
+	text_lines '# Written by bascule (target/luns).' '[Unit]' \
+		'Description=Serve iSCSI targets once the files of their LUNs are back' \
+		'After=rtslib-fb-targetctl.service' 'PartOf=rtslib-fb-targetctl.service' \
+		'ConditionPathExists=/etc/rtslib-fb-target/bascule-held.json' 'StartLimitIntervalSec=0' \
+		'[Service]' "ExecStart=$guard_program wait" 'Restart=on-failure' 'RestartSec=10'
+}
+
+luns_guard_is_installed()
+{
+	step_text guard.py
+	[ -x $guard_program ] && file_is $guard_program "$REPLY" && file_matches $luns_hook luns_hook_text &&
+		file_matches $luns_waiter luns_waiter_text
+}
+
+luns_guard_install()
+{
+	! luns_guard_is_installed || return 0
+	step_file guard.py | put_file $guard_program 755
+	[ $? -ne 2 ] && chmod 755 $guard_program && sync -f $guard_program || return
+	luns_waiter_text | put_file $luns_waiter 644
+	[ $? -ne 2 ] || return
+	luns_hook_text | put_file $luns_hook 644
+	[ $? -ne 2 ] && sync -f $luns_hook && run systemctl daemon-reload
+}
+
+luns_record()
+{
+	luns_guard_install && run /usr/local/sbin/bascule-lun-guard record "$store" "$lun_name" "$image" 2>&1 ||
+		fail not-guarded "$lun_name" "$image"
+}
+
+luns_guarded()
+{
+	[ "$task_undo" != yes ] && ! by_hand || return 0
+	[ "$image" = "$target_path/$store.img" ] || warn other-path "$lun_name" "$image" "$target_path"
+	[ -e "$luns_records/$store.json" ] && luns_guard_is_installed || todo no-guard "$lun_name"
+}
+
+# The LUN's last record takes the guard with it.
+luns_guard_remove()
+{
+	[ -e "$luns_records/$store.json" ] || return 0
+	run rm -f "$luns_records/$store.json" || return
+	set -- "$luns_records"/*.json
+	[ -e "$1" ] || { run rm -f $luns_hook $luns_waiter $guard_program && run systemctl daemon-reload; }
+}
+
+# Fails if a LUN that has been served is without its file. Until the guard has a record, the signs of that are a saved
+# store without a file, and a file that is smaller than its store: LIO has then created it.
+luns_present()
+{
+	local size
+	if [ "$task_undo" = yes ] || by_hand; then
+		guard_allows "$store"
+		return
+	fi
+	guard_allows "$store" "$lun_name" || return
+	if [ ! -e "$image" ]; then
+		[ ! -e "$luns_records/$store.json" ] && ! grep -qs "$lun_serial" $luns_saved ||
+			fail file-missing "$lun_name" "$image"
+	elif [ ! -e "$luns_records/$store.json" ] && luns_store && luns_mine; then
+		size=$(sed -n 's/.* Size: \([0-9]*\) .*/\1/p' "$so/info" 2>/dev/null)
+		[ ! -f "$image" ] || [ "$(stat -L -c %s "$image")" -ge "${size:-0}" ] ||
+			fail file-blank "$lun_name" "$image" "$size"
+	fi
+}
+
+luns_is_released() { ! grep -qsF "\"$target_iqn\"" /etc/rtslib-fb-target/bascule-held.json; }
 
 # The nodes that are logged in to the target: $busy.
 luns_busy()
@@ -203,6 +290,8 @@ check()
 {
 	have targetcli || todo no-targetcli || return
 	luns_names
+	luns_opened
+	luns_present || return
 	! by_hand || luns_as_made || todo no-lun "$lun_number" "$target_name" || return
 	luns_free || return
 	luns_store || todo no-store "$lun_name" || return
@@ -221,7 +310,7 @@ check()
 		warn volatile-busy "$lun_name" "$busy"
 	else
 		todo volatile "$lun_name"
-	fi
+	fi && luns_guarded
 }
 
 # The whole change as targetcli's own commands, only those that are still needed.
@@ -287,17 +376,25 @@ apply()
 	case $target_path in
 	*[!A-Za-z0-9._/+-]*) fail bad-path "$target_path" || return ;;
 	esac
+	luns_opened
+	luns_present >/dev/null || [ $? -eq 7 ] || luns_present || return
 	luns_wake || fail no-service || return
+	until_true 60 luns_is_released || fail target-held "$target_name" || return
+	luns_opened
 	luns_reservations || (umask 077 && mkdir -p "$line/pr") || return
 	luns_free || return
 	if [ ! -e "$image" ]; then
 		(umask 077 && mkdir -p "$target_path" && run truncate -s "$lun_size" "$image") ||
 			fail no-room "$image" || return
 	fi
+	luns_record || return
 	mkdir -p /var/lib/bascule/targetcli
 	luns_still || return
 	luns_commands | luns_cli || return
-	! luns_small || luns_grow || fail not-grown "$lun_name" "$lun_size" || return
+	if luns_small; then
+		luns_grow || fail not-grown "$lun_name" "$lun_size" || return
+		luns_record || return
+	fi
 	luns_allocate && luns_accelerate
 }
 
@@ -321,6 +418,7 @@ undo()
 		echo exit
 	} | luns_cli
 	! luns_store || fail still-there "$lun_name" || return
+	luns_guard_remove || return
 	[ -e "$luns_unit" ] || return 0
 	run rm -f "$luns_unit" && run systemctl daemon-reload || return
 	set -- "${luns_unit%/*}"/bascule-*.conf
