@@ -45,6 +45,7 @@ void status_routes_read(const struct reading *r);
 void status_fit_read(const struct reading *r);
 void status_troubles_read(const struct reading *r);
 void status_cluster_judge(struct status *s);
+void status_lun_files_judge(const struct reading *r);
 void status_storage_judge(const struct reading *r);
 void status_disks_judge(const struct reading *r);
 void status_pending_judge(const struct reading *r);

@@ -213,6 +213,7 @@ status_from_rows(const struct model *m, const struct step *step, const struct st
 	status_routes_read(&r);
 	status_fit_read(&r);
 	status_troubles_read(&r);
+	status_lun_files_judge(&r);
 	status_cluster_judge(s);
 	status_storage_judge(&r);
 	status_disks_judge(&r);
