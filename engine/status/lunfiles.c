@@ -13,21 +13,27 @@ cause(const struct reading *r, const struct step_row *row)
 	struct arena *a = r->s->arena;
 
 	if (row_is(row, FIELD_PROBLEM, "unmounted"))
-		return arena_printf(a, _("%s lacks the disk %s, which holds the LUN %s and belongs at %s."),
+		return arena_printf(a,
+				    _("%s lacks the disk %s, which holds the LUN %s and belongs at %s."),
 				    node, disk, lun, row_text(r, row, FIELD_MOUNT));
 	if (row_is(row, FIELD_PROBLEM, "missing"))
-		return arena_printf(a, _("%s lacks the file %s of the LUN %s, which was on the disk %s."),
+		return arena_printf(a,
+				    _("%s lacks the file %s of the LUN %s, which was on the disk %s."),
 				    node, file, lun, disk);
 	if (row_is(row, FIELD_PROBLEM, "replaced"))
-		return arena_printf(a, _("On %s, %s is not the file of the LUN %s that apply left on the disk %s."),
+		return arena_printf(a,
+				    _("On %s, %s is not the file of the LUN %s that apply left on the disk %s."),
 				    node, file, lun, disk);
 	if (row_is(row, FIELD_PROBLEM, "unusable"))
-		return arena_printf(a, _("On %s, the file %s of the LUN %s is read-only or does not answer. Check the disk %s."),
+		return arena_printf(a,
+				    _("On %s, the file %s of the LUN %s is read-only or does not answer. Check the disk %s."),
 				    node, file, lun, disk);
 	if (row_is(row, FIELD_PROBLEM, "waiting"))
-		return arena_printf(a, _("%s has the files of the target %s again, but does not serve it yet. If this lasts, run there: journalctl -u bascule-lun-guard"),
+		return arena_printf(a,
+				    _("%s has the files of the target %s again, but does not serve it yet. If this lasts, run there: journalctl -u bascule-lun-guard"),
 				    node, target);
-	return arena_printf(a, _("The LUN files of the target %s could not be checked on %s."),
+	return arena_printf(a,
+				    _("The LUN files of the target %s could not be checked on %s."),
 			    target, node);
 }
 
@@ -45,7 +51,7 @@ consequence(const struct reading *r, const struct step_row *row)
 	return "";
 }
 
-/* A file that the target still has open stops no VM, so it restricts actions only as low space does. */
+/* A file that the target still has open stops no VM, and restricts actions like low space. */
 void
 status_lun_files_judge(const struct reading *r)
 {

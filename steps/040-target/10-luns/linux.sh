@@ -129,7 +129,7 @@ luns_hook_text()
 luns_waiter_text()
 {
 	text_lines '# Written by bascule (target/luns).' '[Unit]' \
-		'Description=Serve iSCSI targets once the files of their LUNs are back' \
+		'Description=Serve iSCSI targets when the files of their LUNs are back' \
 		'After=rtslib-fb-targetctl.service' 'PartOf=rtslib-fb-targetctl.service' \
 		'ConditionPathExists=/etc/rtslib-fb-target/bascule-held.json' 'StartLimitIntervalSec=0' \
 		'[Service]' "ExecStart=$guard_program wait" 'Restart=on-failure' 'RestartSec=10'
