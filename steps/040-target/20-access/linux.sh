@@ -107,7 +107,7 @@ access_entry()
 check()
 {
 	access_names
-	guard_allows || return
+	guard_allows '' || return
 	[ -d "$tpg" ] || todo no-target "$target_name" || return
 	for portal in $portals; do
 		[ ! -d "$tpg/np/$portal" ] || continue
@@ -185,7 +185,7 @@ apply()
 {
 	access_names
 	access_wanted
-	guard_allows || return 1
+	guard_allows '' || return 1
 	access_left_free || return
 	(umask 077 && mkdir -p /var/lib/bascule/targetcli)
 	{
