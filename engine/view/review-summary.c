@@ -223,17 +223,22 @@ restarts_add(struct str *out, const struct forecast *f)
 static void
 disrupts_add(struct str *out, const struct forecast *f)
 {
-	const struct step *last = NULL;
+	const struct task *last = NULL;
 	CLEAN_NAMES(steps);
 	struct task *const *t;
 
 	vec_each(t, &f->plan->tasks) {
-		if (!forecast_lists(f, *t) || task_risk(*t) != RISK_DISRUPTIVE || (*t)->step == last)
-			continue;
+		bool has_effect = (*t)->undo && step_says((*t)->step, "undo");
 		CLEAN_STR title = STR_INIT(1024);
 
-		last = (*t)->step;
-		str_addf(&title, "%s%s", (*t)->undo ? _("Undo: ") : "", last->title);
+		if (!forecast_lists(f, *t) || task_risk(*t) != RISK_DISRUPTIVE ||
+		    (last && (*t)->step == last->step && (!has_effect || (*t)->lun == last->lun)))
+			continue;
+		last = *t;
+		if (has_effect)
+			forecast_title_add(&title, f, last);
+		else
+			str_addf(&title, "%s%s", last->undo ? _("Undo: ") : "", last->step->title);
 		names_push(&steps, title.s);
 	}
 	names_add(out, &steps);
