@@ -47,6 +47,10 @@ dryrun_print(const struct session *s, const struct run *check, const struct fore
 	if (text.len)
 		note_print(&to, false, str_text(&text));
 	str_clear(&text);
+	str_add(&text, f->warnings ? f->warnings : "");
+	for (char *rest = text.s; rest && *rest;)
+		note_print(&to, true, strsep(&rest, "\n"));
+	str_clear(&text);
 	forecast_counts_add(&text, f);
 	str_add(&text, ".");
 	note_print(&to, false, str_text(&text));

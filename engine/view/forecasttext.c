@@ -137,8 +137,6 @@ forecast_risks_add(struct str *out, const struct forecast *f)
 
 	vec_each(t, &f->plan->tasks)
 		risks[task_risk(*t)] += forecast_lists(f, *t);
-	for (const char *c = f->warnings; c && *c; c++)
-		str_addc(out, *c == '\n' ? ' ' : *c);
 	teardown_add(out, f);
 	if ((n = risks[RISK_DESTRUCTIVE]))
 		str_addf(out, P_("%zu change is DESTRUCTIVE. ", "%zu changes are DESTRUCTIVE. ", n),
