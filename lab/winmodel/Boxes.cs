@@ -4,15 +4,21 @@ using System.Collections.Generic;
 using System.IO;
 using System.Linq;
 
+[Shows("StarWindLogin")]
+public class StarWindLogin
+{
+	public string Password { get; set; }
+}
+
 [Shows("StarWindServer")]
 public class StarWindServer
 {
-	internal string Password;                   // hashed
-
+	public StarWindLogin AuthentificationInfo { get; } = new();
 	public bool Connected { get; private set; }
 	public object[] Targets => World.Read(w => Open(w).Targets.Select(t => (object)ResourceView.Named(t.Iqn)).ToArray());
 
-	public void Connect() => Connected = Password == Secrets.Hash("starwind") ? true : throw Refused.Guess("starwind-login", "Login failed.");
+	public void Connect() => Connected = AuthentificationInfo.Password == "starwind" ? true
+		: throw Refused.Guess("starwind-login", "Login failed.");
 	public void Disconnect() => Connected = false;
 	internal Machine Open(World w) => Connected ? w.Me : throw Refused.Guess("starwind-closed", "The server is not connected.");
 }
@@ -24,7 +30,7 @@ public static partial class Call
 		static Machine Open(World w, Args a) => ((StarWindServer)a["server"]).Open(w);
 		static string Image(Args a) => a.Text("path") + "\\" + a.Text("fileName") + ".img";
 
-		acts["New-SWServer"] = (w, a) => One(new StarWindServer { Password = Secrets.Hash(a.Text("password")) });
+		acts["New-SWServer"] = (w, a) => One(new StarWindServer { AuthentificationInfo = { Password = a.Text("password") } });
 		acts["New-ImageFile"] = (w, a) => {
 			Open(w, a);
 			NewLun(w, Paths.Real(Image(a)), a.Size("size") << 20, eui: true);

@@ -86,11 +86,18 @@ public static partial class Call
 			return;
 		if (!reads && name != "New-Object")
 			CommandLog.Add(cmdlet, bound);
+		ModuleLog.Add(cmdlet, bound);
 		while (World.Read(w => w.Me.Hung.Contains(name)) && !Session.Now.Ended)
 			System.Threading.Thread.Sleep(200);
 		try {
 			if (World.Read(w => w.Me.Denied.Contains(name)))
 				throw Refused.From("Win32 error 5", "Access is denied.").As(ErrorCategory.PermissionDenied);
+			Modules.Resolve(name);
+			if (Contract.ModuleOf(name) == "FailoverClusters" && Session.Now is { Scripted: true, Logon: "key" } &&
+				World.Read(w => w.Reads("cluster-refuses-login") && w.Me.Runs("ClusSvc")))
+				throw Refused.From("MicrosoftDocs/azure-docs#42640",
+					"You do not have administrative privileges on the cluster. Access is denied")
+					.As(ErrorCategory.AuthenticationError);
 			using var alone = ClusterWide.Begin(name, a);
 			Func<World, List<object>> action = w => act(w, a).ToList();
 			var found = outside.Contains(name) ? action(null)

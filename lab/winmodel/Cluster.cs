@@ -377,6 +377,8 @@ public static partial class Call
 		int number = Convert.ToInt32(a.Property("InputObject", "Number") ?? -1);
 		var l = Available(w).Find(l => w.Me.Disks.Any(d => d.Lun == l.Id && d.Number == number)) ??
 			throw Refused.Guess("unsuitable-disk", "No disk suitable for cluster disks was found.");
+		if (w.Reads("letter-changes"))
+			Reletter(w, l.Parts.Last(), "DEFGHIJK".Select(c => $"{c}").First(c => !w.Me.Letters.ContainsValue(c)));
 		return One(new ResourceView(TakeDisk(w, l), w));
 	}
 

@@ -80,7 +80,7 @@ static class Contract
 			throw new PSArgumentException($"Cannot bind parameter '{parameter}': '{word}' is none of {allowed.Replace("|", ", ")}.");
 	}
 
-	public static string ModuleOf(string cmdlet) => cmdlets[cmdlet].Module;
+	public static string ModuleOf(string cmdlet) => cmdlets.GetValueOrDefault(cmdlet)?.Module;
 
 	public static string ModulesOf(Machine m) =>
 		string.Join(" ", cmdlets.Values.Select(c => c.Module).Distinct().Where(x => !feature.TryGetValue(x, out string f) || m.Has(f)).Order());

@@ -24,14 +24,14 @@ public class Costs
 			Thread.Sleep(TimeSpan.FromSeconds(cost));
 	}
 
-	public void PayCall(string module, int objects)
+	double Load(string module)
 	{
-		bool loads;
-
 		lock (this)
-			loads = loaded.Add((Runspace.DefaultRunspace, module));
-		Pay((loads ? Module : 0) + Call + objects * PerObject);
+			return loaded.Add((Runspace.DefaultRunspace, module)) ? Module : 0;
 	}
+
+	public void PayLoad(string module) => Pay(Load(module));
+	public void PayCall(string module, int objects) => Pay(Load(module) + Call + objects * PerObject);
 
 	public void Record(string machine)
 	{

@@ -23,8 +23,19 @@ public static partial class Call
 		? Secrets.Hash(password) == w.JoinerPassword
 		: Same(user, w.Administrator) && Secrets.Hash(password) == w.DomainPassword;
 
-	public static object JoinerNumber(World w, string name) =>
-		w.Me.Domain != "" && Same(name, w.Joiner + "@" + w.Domain) ? new WinNumber(JoinerSid) : null;
+	// Why a task cannot have this account of the domain, as a Win32 error; 0 if it can.
+	public static int LogonError(World w, string user, string password) => AccountName(user) switch {
+		var name when w.Me.Domain == "" || !Same(name, w.Administrator) && !IsJoiner(w, name) => 1332,
+		var name when !Accepts(w, name, password) => 1326,
+		var name when IsJoiner(w, name) && !w.Me.Admins.Contains(JoinerName(w)) => 1385,
+		_ => 0,
+	};
+
+	static string AccountName(string user) => user.Split('@')[0].Split('\\').Last();
+
+	public static WinNumber AccountNumber(World w, string user) => w.Me.Domain == "" ? null
+		: IsJoiner(w, AccountName(user)) ? new(JoinerSid)
+		: Same(AccountName(user), w.Administrator) ? new(WinNumber.Domain + "-500") : null;
 
 	public static object NameOfNumber(World w, string sid) => sid switch {
 		JoinerSid => new WinName(JoinerName(w)),

@@ -90,7 +90,8 @@ public static partial class Call
 			("FriendlyName", "MSFT Virtual HD"),
 			("Manufacturer", (attached ? ArrayVendor : "MSFT").PadRight(8)),
 			("Model", (attached ? ArrayProduct : "Virtual HD").PadRight(16)),
-			("Path", $@"\\?\{(IsClaimed(w.Me, d) ? "mpio" : "scsi")}#disk&ven_model#{d.Number}"),
+			("Path", Managed(w, l) ? $@"\\?\Disk{l.Guid}"
+				: $@"\\?\{(IsClaimed(w.Me, d) ? "mpio" : "scsi")}#disk&ven_model#{d.Number}"),
 			("UniqueId", l.Id.ToUpperInvariant()), ("Size", SeenSize(w, d)),
 			("PartitionStyle", Word(w, l.Style)), ("IsOffline", d.Offline), ("IsReadOnly", d.ReadOnly), ("IsClustered", Managed(w, l)),
 			("Guid", l.Guid == "" ? null : l.Guid), ("BusType", attached ? "Fibre Channel" : "iSCSI"),
@@ -194,13 +195,24 @@ public static partial class Call
 		var d = FindDisk(w, a, "Number");
 		var l = w.Luns[d.Lun];
 
+		if (w.Reads("set-disk-elsewhere") && w.Me.Runs("ClusSvc"))
+			d = w.Cluster.Nodes.Select(w.Find).Where(m => m != w.Me && m.Up).SelectMany(m => VisibleDisks(w, m))
+				.FirstOrDefault(x => x.Lun == d.Lun, d);
 		if (a.Has("IsReadOnly"))
 			d.ReadOnly = a.Flag("IsReadOnly");
 		if (!a.Has("IsOffline"))
 			return nothing;
 		if (Managed(w, l))
 			throw Refused.Storage(40018, "The operation is not supported on a disk that is clustered.");
-		d.Offline = a.Flag("IsOffline");
+		SetOffline(w, d, a.Flag("IsOffline"));
+		return nothing;
+	}
+
+	static void SetOffline(World w, Disk d, bool offline)
+	{
+		var l = w.Luns[d.Lun];
+
+		d.Offline = offline;
 		d.PartsFrom = World.Now.AddSeconds(0.5);
 		var users = w.Machines.Where(m => m.Up && m.Disks.Any(x => x.Lun == d.Lun && !x.Offline)).Select(m => m.Name).ToList();
 		if (users.Count > 1) {
@@ -208,7 +220,6 @@ public static partial class Call
 			l.Parts.ForEach(Sectors.Empty);
 		}
 		Sectors.Flush(l);
-		return nothing;
 	}
 
 	static IEnumerable<object> InitializeDisk(World w, Args a)

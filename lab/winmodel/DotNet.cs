@@ -90,6 +90,7 @@ public static class WinPath
 		string.Join("\\", parts.Select((p, i) => i < parts.Length - 1 ? p.TrimEnd('\\') : p));
 	public static string GetDirectoryName(string path) => path[..Math.Max(0, path.LastIndexOf('\\'))];
 	public static string GetFileName(string path) => path[(path.LastIndexOf('\\') + 1)..];
+	public static char PathSeparator => ';';
 	public static string GetTempPath() => @"C:\Windows\Temp\";
 	public static string GetPathRoot(string path) => path[..3];
 }
@@ -170,6 +171,7 @@ public static class WinEnvironment
 		"windir" or "systemroot" => @"C:\Windows",
 		"ssh_connection" => Session.Now.Connection,
 		"computername" => MachineName,
+		"psmodulepath" => Session.Now.Variables.GetValueOrDefault(name, Modules.DefaultPath),
 		_ => Session.Now.Variables.GetValueOrDefault(name),
 	};
 }
@@ -286,7 +288,7 @@ public class WinName
 	public string Value;
 	public WinName(string name) { Value = name; }
 
-	public object Translate(Type to) => World.With(w => Call.JoinerNumber(w, Value)) ??
+	public object Translate(Type to) => World.With(w => Call.AccountNumber(w, Value)) ??
 		World.With(w => w.Me.Controller ||
 		w.Me.Domain != "" && w.Accounts.Any(a =>
 			Value.EndsWith("\\" + a.Name + "$", StringComparison.OrdinalIgnoreCase))
@@ -339,7 +341,16 @@ public static class WinInitialState
 // They end with their session, as they would with its process.
 public static class WinRunspaces
 {
-	public static Runspace CreateRunspace(InitialSessionState state) => Session.Now.Own(RunspaceFactory.CreateRunspace(state));
+	public static Runspace CreateRunspace(InitialSessionState state)
+	{
+		var runspace = Session.Now.Own(RunspaceFactory.CreateRunspace(state));
+
+		runspace.StateChanged += (_, e) => {
+			if (e.RunspaceStateInfo.State == RunspaceState.Opened)
+				Session.Now.Modules.Opened(runspace);
+		};
+		return runspace;
+	}
 }
 
 // kernel32.dll's CreateFile for \\.\PhysicalDriveN: the file that holds the LUN's bytes.

@@ -23,6 +23,8 @@ static class Faults
 			World.With(w => Call.SetGuest(w, Vm(w, vm), words[2]));
 			break;
 		case ["gpu", var vm]: World.With(w => Vm(w, vm).GpuPartition = true); break;
+		case ["logging", var m]: World.With(w => Named(w, m).Registry[ModuleLog.Policy] = "1"); break;
+		case ["powercli", var m]: World.With(w => Named(w, m).PowerCli = true); break;
 		case ["domain-login", var m]: World.With(w => Named(w, m).DomainLogin = true); break;
 		case ["tpm", var vm, var m]:
 			World.With(w => Named(w, m).Certificates.Add(Vm(w, vm).Certificate = Secrets.Hash(vm)[..40]));

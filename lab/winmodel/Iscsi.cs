@@ -26,10 +26,13 @@ public static partial class Call
 			return nothing;
 		};
 		acts["Get-IscsiTargetServerSetting"] = (w, a) => One(New("IscsiTargetServerSetting", ("ComputerName", w.Me.Name), ("Portals", w.Me.Nics.SelectMany(n => n.Addresses)
+			.Concat(w.Reads("ipv6-portal") ? ["fe80::215:5dff:fe00:1%12"] : [])
 			.Select(x => w.Reads("bare-mappings") ? New("IscsiTargetPortal") : New("IscsiTargetPortal",
 				("Enabled", !w.Me.ClosedPortals.Contains(x.Split('/')[0])),
 				("IPEndpoint", new IPEndPoint(IPAddress.Parse(x.Split('/')[0]), 3260)))).ToArray())));
 		acts["Set-IscsiTargetServerSetting"] = (w, a) => {
+			if (a.Text("IP").Contains(':'))
+				throw Refused.Guess("ipv6-portal", "The parameter is incorrect.");
 			if (a.Flag("Enable"))
 				w.Me.ClosedPortals.RemoveAll(x => x == a.Text("IP"));
 			else if (a.Has("Enable"))

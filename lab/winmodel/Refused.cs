@@ -56,6 +56,8 @@ public class WinError(int code)
 	public string Message => code switch {
 		5 => "Access is denied",
 		1326 => "The user name or password is incorrect",
+		1332 => "No mapping between account names and security IDs was done",
+		1385 => "The user has not been granted the requested logon type",
 		1398 => "There is a time and/or date difference between the client and server",
 		_ => $"Unknown error (0x{code:x})",
 	};

@@ -24,6 +24,7 @@ public class Session
 	public string Connection = "";              // as in SSH_CONNECTION: client, its port, this machine's address, port
 	public string Folder = @"C:\";
 	public bool Interactive;
+	public bool Scripted;                       // it runs an encoded command, and no person's
 	public readonly int Id = Interlocked.Increment(ref lastId);
 	public Stream Input = Stream.Null, Output = Stream.Null;
 	public TextReader In = TextReader.Null;
@@ -33,6 +34,7 @@ public class Session
 	public Action<int> Answer = _ => { };
 	readonly List<PowerShell> running = new();
 	public readonly Costs Costs = new();
+	public readonly Modules Modules = new();
 	int ended;
 
 	// For a control that touches the files of a machine.
@@ -175,7 +177,8 @@ public class Session
 			Boot = World.Read(w => w.Me.Boot);
 			Transport?.Start(Shell.Decode(command));
 			Costs.Pay(Costs.Start);
-			using var shell = new Shell(!command.Contains("-EncodedCommand"));
+			Scripted = command.Contains("-EncodedCommand");
+			using var shell = new Shell(!Scripted);
 			code = command == "" ? shell.Prompt() : shell.Run(command);
 		} catch (Exception e) {
 			try { Error.WriteLine(e); } catch (Exception) { }

@@ -10,7 +10,7 @@ using System.Text.RegularExpressions;
 public static partial class Call
 {
 	public static readonly string[] Programs = { "klist.exe", "iscsicli.exe", "w32tm.exe", "hostname.exe", "shutdown.exe",
-		"net.exe", "icacls.exe", "gpupdate.exe" };
+		"net.exe", "icacls.exe", "gpupdate.exe", "diskpart.exe" };
 
 	// Feature -> needs a restart, brings these tools with -IncludeManagementTools.
 	static readonly Dictionary<string, (bool Restart, string Tools)> features = new(StringComparer.OrdinalIgnoreCase) {
@@ -40,7 +40,12 @@ public static partial class Call
 		acts["Stop-Service"] = (w, a) => { FindService(w, a).State = "Stopped"; return nothing; };
 		acts["Rename-Computer"] = RenameComputer;
 		acts["Restart-Computer"] = (w, a) => { Power.Restart(w.Me.Key, 1); return nothing; };
-		acts["Get-CimInstance"] = (w, a) => Cim(w, a.Text("ClassName"), a.Text("Filter"));
+		acts["Get-CimInstance"] = (w, a) => !a.Has("ComputerName") ? Cim(w, a.Text("ClassName"), a.Text("Filter"))
+			: a.Text("ClassName") == "Win32_ComputerSystem"
+			? One(New("Win32_ComputerSystem", ("Name", Reach(w, a.Text("ComputerName")).Name.ToUpperInvariant())))
+			: throw new PSNotSupportedException("the model of Windows asks another machine only for its name");
+		acts["Remove-CimInstance"] = (w, a) => w.Me.Profiles.Remove($"{a.Property("InputObject", "SID")}") ? nothing
+			: throw new PSNotSupportedException("the model of Windows removes only profiles");
 		acts["Invoke-CimMethod"] = (w, a) => a.Text("MethodName") switch {
 			"UnjoinDomainOrWorkgroup" => Unjoin(w),
 			"InitiateShutdown" => InitiateShutdown(w, a),
@@ -169,6 +174,7 @@ public static partial class Call
 			"Win32_UserAccount" when m.Controller => nothing, // a controller has no local accounts
 			"Win32_UserAccount" => One(New(name, ("Name", w.Administrator), ("SID", m.Sid + "-500")),
 				New(name, ("Name", "Guest"), ("SID", m.Sid + "-501"))),
+			"Win32_UserProfile" => m.Profiles.Select(sid => New(name, ("SID", sid))),
 			"Win32_Process" => One(New(name, ("Name", "sshd.exe"), ("ProcessId", SshProcess))),
 			"Win32_Processor" => One(New(name, ("Manufacturer", m.CpuMaker), ("Name", m.Cpu),
 				("VirtualizationFirmwareEnabled", !m.Has("Hyper-V")))),
@@ -231,14 +237,10 @@ public static partial class Call
 	static IEnumerable<object> RegisterTask(World w, Args a)
 	{
 		string user = a.Has("User") ? a.Text("User") : a.Property("Principal", "UserId")?.ToString() ?? "";
-		string name = user.Split('@')[0].Split('\\').Last();
 
-		if (a.Has("Password") && !Same(name, w.Administrator) && !IsJoiner(w, name))
-			throw Refused.From("Win32 error 1332", "No mapping between account names and security IDs was done.");
-		if (a.Has("Password") && !Accepts(w, name, a.Text("Password")))
-			throw Refused.From("Win32 error 1326", "The user name or password is incorrect.");
-		if (IsJoiner(w, name) && !w.Me.Admins.Contains(JoinerName(w)))
-			throw Refused.From("Win32 error 1385", "The user has not been granted the requested logon type.");
+		if (a.Has("Password") && LogonError(w, user, a.Text("Password")) is var code and not 0)
+			throw Refused.From("Win32 error " + code, new WinError(code).Message + ".");
+		w.Me.TaskFolders.Add(a.Text("TaskPath").TrimEnd('\\'));
 		w.Me.Tasks[a.Text("TaskName")] = new ScheduledTask {
 			Arguments = a.Property("Action", "Arguments")?.ToString() ?? "", User = a.Has("Password") ? user : "",
 			Limit = a.Property("Settings", "ExecutionTimeLimit") is TimeSpan t ? t.TotalSeconds : 0,
@@ -261,6 +263,8 @@ public static partial class Call
 
 	static IEnumerable<object> StartTask(World w, Args a)
 	{
+		if (AccountNumber(w, FindTask(w, a).User) is { } account)
+			w.Me.Profiles.Add(account.Value);
 		Start(w.Me, FindTask(w, a));
 		File.AppendAllText(Path.Combine(World.Folder, "started"), $"{w.Me.Key} {a.Text("TaskName")}\n");
 		return nothing;
@@ -309,6 +313,8 @@ public static partial class Call
 			return World.With(w => LocalGroup(w, words.Skip(1).Select(x => x.ToString()).ToArray()));
 		case "icacls.exe" when words is [var folder, "/grant", var right]:
 			return World.With(w => GrantFolder(w, folder.ToString(), right.ToString()));
+		case "diskpart.exe" when words is ["/s", var script]:
+			return World.With(w => DiskPart(w, WinFile.ReadAllLines(script.ToString())));
 		case "gpupdate.exe":
 			if (World.Read(w => w.PolicyClosesSsh && w.Me.Domain != "") &&
 				Power.Unserve(Session.Now.Machine))

@@ -3,6 +3,7 @@ using System;
 using System.Collections.Generic;
 using System.Linq;
 using System.Management.Automation;
+using System.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
@@ -20,11 +21,19 @@ public record WinCertificate(string Thumbprint)
 		HasPrivateKey = flags.HasFlag(Lasting);
 	}
 
+	public WinCertificate(byte[] pfx, SecureString password, X509KeyStorageFlags flags)
+		: this(pfx, Secrets.Plain(password), flags) { }
+
 	public bool HasPrivateKey { get; } = true;
 	public byte[] RawData => Convert.FromHexString(Thumbprint);
 
-	public byte[] Export(X509ContentType type, string password) =>
-		Encoding.UTF8.GetBytes($"{Thumbprint} {type} {password}");
+	public byte[] Export(X509ContentType type, SecureString password) => Export(type, Secrets.Plain(password));
+
+	public byte[] Export(X509ContentType type, string password)
+	{
+		ModuleLog.Learn(password);
+		return Encoding.UTF8.GetBytes($"{Thumbprint} {type} {password}");
+	}
 }
 
 // The store of these certificates. It does not exist before the first one.
@@ -89,7 +98,7 @@ public static partial class Call
 		Session.Now.Machine = World.Read(w => Reach(w, a.Text("ComputerName")).Key);
 		try {
 			using var shell = PowerShell.Create(WinInitialState.CreateDefault2());
-			return shell.AddScript(a.Text("ScriptBlock")).AddParameters(a.List("ArgumentList")).Invoke();
+			return shell.AddScript(a.Text("ScriptBlock")).AddParameters((object[])a["ArgumentList"]).Invoke();
 		} finally {
 			Session.Now.Machine = home;
 		}

@@ -118,6 +118,7 @@ public static partial class Call
 
 		acts["New-Object"] = (w, a) => a.Text("ComObject") switch {
 			"" => make(w, a),
+			"Schedule.Service" => [new TaskService()],
 			"Microsoft.Update.Session" => [new UpdateSession()],
 			"Microsoft.Update.UpdateColl" => [new UpdateCollection()],
 			var other => throw new PSNotSupportedException("the model of Windows has no " + other),

@@ -91,6 +91,9 @@ public class Machine
 	public List<AddedRule> AddedRules = new();
 	public Dictionary<string, string> Registry = new(), Volatile = new();
 	public Dictionary<string, ScheduledTask> Tasks = new(StringComparer.OrdinalIgnoreCase);
+	public HashSet<string> TaskFolders = new();
+	public HashSet<string> Profiles = new();    // the SIDs of the domain's accounts that have logged on
+	public bool PowerCli;                       // VMware's modules are installed
 	// the iSCSI initiator
 	public string SetInitiatorName;             // null: it follows the machine's full name
 	[JsonIgnore] public string FullName => Domain == "" ? Name : Name + "." + Domain;
@@ -317,6 +320,11 @@ public class World
 		["young-domain"] = "a machine's first join fails, since the new domain has no RIDs yet",
 		["role-needs-logon"] = "SYSTEM may not add a VM's role, even by its id",
 		["disks-come-online"] = "Initialize-Disk, Clear-Disk and New-Volume bring an offline disk online",
+		["ipv6-portal"] = "a target server lists a link-local IPv6 portal, which cannot be closed",
+		["cluster-refuses-login"] = "the cluster's cmdlets refuse bascule's login by key",
+		["letter-changes"] = "Add-ClusterDisk gives a volume the first free drive letter",
+		["set-disk-elsewhere"] = "on a member, Set-Disk acts on another node that sees the disk",
+		["module-race"] = "a module fails to load while another runspace of the process is loading one",
 	};
 	public List<string> Readings = new();
 	public bool Reads(string reading) => Readings.Contains(reading);
