@@ -186,7 +186,8 @@ function foretell([scriptblock]$refusals) {
 function by_hand { $task_by_hand -eq 'yes' }
 
 # secret NAME
-# Returns a secret from $bascule_secrets, or $null if it was not sent.
+# Returns a secret from $bascule_secrets, or $null if it was not sent. Module logging records the arguments and the
+# input of every cmdlet, New-Object too, so give a cmdlet only what safe_secret returns. A method's are not recorded.
 function secret($name) {
 	if ($bascule_secrets -is [Collections.IDictionary]) {
 		return $bascule_secrets[$name]

@@ -496,29 +496,12 @@ function bascule_arguments($dir) {
 		[Convert]::ToBase64String([Text.Encoding]::Unicode.GetBytes($text))
 }
 
-# The domain's administrator by what he is called there: his number, 500, is the same in every language. The account
-# of this machine tells the domain's own number.
-function bascule_administrator($user) {
-	if ($user.Contains('@')) {
-		return $user # the join account of an existing domain
-	}
-	try {
-		$machine = New-Object -TypeName Security.Principal.NTAccount `
-			-ArgumentList ($user.Split('\')[0] + '\' + [Environment]::MachineName + '$')
-		$domain = $machine.Translate([Security.Principal.SecurityIdentifier]).AccountDomainSid.Value
-		$number = New-Object -TypeName Security.Principal.SecurityIdentifier -ArgumentList ($domain + '-500')
-		return $number.Translate([Security.Principal.NTAccount]).Value
-	} catch {
-		return $user
-	}
-}
-
 # As a scheduled task: what a session starts dies with it. A task of SYSTEM, or, where another
 # machine must be reached, one of the user whose password was sent for that.
 function bascule_start($name, $dir, $limit) {
 	$user = [string]$bascule_secrets['task.user']
 	if ($user -ne '') {
-		bascule_task $name $dir $limit (bascule_administrator $user)
+		bascule_task $name $dir $limit (task_administrator $user)
 		return
 	}
 	try {
@@ -530,17 +513,15 @@ function bascule_start($name, $dir, $limit) {
 }
 
 function bascule_task($name, $dir, $limit, $user) {
-	$action = New-ScheduledTaskAction -Execute 'powershell.exe' -Argument (bascule_arguments $dir)
-	$settings = New-ScheduledTaskSettingsSet -AllowStartIfOnBatteries -DontStopIfGoingOnBatteries `
-		-Priority 5 -ExecutionTimeLimit ([TimeSpan]::FromSeconds($limit))
 	if ($user -eq '') {
+		$action = New-ScheduledTaskAction -Execute 'powershell.exe' -Argument (bascule_arguments $dir)
+		$settings = New-ScheduledTaskSettingsSet -AllowStartIfOnBatteries -DontStopIfGoingOnBatteries `
+			-Priority 5 -ExecutionTimeLimit ([TimeSpan]::FromSeconds($limit))
 		$system = New-ScheduledTaskPrincipal -UserId 'S-1-5-18' -LogonType ServiceAccount -RunLevel Highest
 		$null = Register-ScheduledTask -TaskName $name -TaskPath '\bascule\' -Action $action `
 			-Settings $settings -Principal $system -Force
 	} else {
-		$null = Register-ScheduledTask -TaskName $name -TaskPath '\bascule\' -Action $action `
-			-Settings $settings -User $user -Password ([string]$bascule_secrets['task.password']) `
-			-RunLevel Highest -Force
+		task_register_user '\bascule' $name (bascule_arguments $dir) $limit $user
 	}
 	$null = Start-ScheduledTask -TaskName $name -TaskPath '\bascule\'
 }

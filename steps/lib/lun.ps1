@@ -94,8 +94,8 @@ function lun_offline($disk) {
 # $target_chap_user.
 function chap_digest($salt) {
 	$login = $target_chap_user + ':' + (secret ('chap.' + $target_name))
-	$hash = New-Object -TypeName Security.Cryptography.Rfc2898DeriveBytes `
-		-ArgumentList $login, ([Text.Encoding]::ASCII.GetBytes($salt)), 20000
+	$hash = [Activator]::CreateInstance([Security.Cryptography.Rfc2898DeriveBytes],
+		[object[]]@([string]$login, [Text.Encoding]::ASCII.GetBytes($salt), 20000))
 	return $salt + ' ' + [Convert]::ToBase64String($hash.GetBytes(20))
 }
 

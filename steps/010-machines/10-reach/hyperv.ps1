@@ -67,6 +67,20 @@ function reach_features($system) {
 	}
 }
 
+# The iSCSI initiator's cmdlets take a CHAP secret only as plain text.
+function reach_logging {
+	$key = 'HKEY_LOCAL_MACHINE\SOFTWARE\Policies\Microsoft\Windows\PowerShell\ModuleLogging'
+	if ([string][Microsoft.Win32.Registry]::GetValue($key, 'EnableModuleLogging', 0) -ne '1') {
+		return
+	}
+	foreach ($target in @(rows $targets)) {
+		$name, $port, $portal, $more_portals, $probe_via, $chap_user = $target[0..5]
+		if ($chap_user -ne '') {
+			warn 'chap-logged' $node_name $name
+		}
+	}
+}
+
 function Check {
 	$system = Get-CimInstance -ClassName Win32_OperatingSystem
 	# 6.3 is 2012 R2. Product type 1 is a desktop edition.
@@ -100,5 +114,8 @@ function Check {
 	value 'node.system' ($system.Caption + ' ' + $system.Version)
 	if ($node_roles.Split(',') -contains 'hypervisor') {
 		domain_login | ForEach-Object -Process { warn 'domain-login' $node_name $_ }
+		if ($cluster_adopted -ne 'yes') {
+			reach_logging
+		}
 	}
 }

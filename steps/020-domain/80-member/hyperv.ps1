@@ -11,8 +11,8 @@ function member_credential {
 # The GUID of the computer account with this node's name, anywhere in the domain, or '' if there is none.
 function member_account {
 	$user = $domain_user + '@' + $domain_name
-	$root = New-Object -TypeName DirectoryServices.DirectoryEntry `
-		-ArgumentList @(('LDAP://' + $domain_name), $user, (secret 'domain.admin'))
+	$root = [Activator]::CreateInstance([DirectoryServices.DirectoryEntry],
+		[object[]]@([string]('LDAP://' + $domain_name), [string]$user, [string](secret 'domain.admin')))
 	$search = New-Object -TypeName DirectoryServices.DirectorySearcher `
 		-ArgumentList @($root, ('(sAMAccountName=' + $node_name + '$)'))
 	$found = $search.FindOne()

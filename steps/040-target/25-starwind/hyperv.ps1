@@ -50,7 +50,8 @@ function Apply {
 	if ($password -eq '') {
 		fail 'no-secret' ('starwind.' + $target_name)
 	}
-	$server = New-SWServer -host '127.0.0.1' -port 3261 -user 'root' -password $password
+	$server = New-SWServer -host '127.0.0.1' -port 3261 -user 'root' -password 'unused'
+	$server.AuthentificationInfo.Password = $password # module logging would record an argument
 	$server.Connect()
 	try {
 		$name = starwind_target $server

@@ -32,7 +32,7 @@ function keys_store($pfx, $password) {
 }
 
 function Apply {
-	$password = [Guid]::NewGuid().ToString()
+	$password = ([Net.NetworkCredential]@{ Password = [Guid]::NewGuid().ToString() }).SecurePassword
 	$errors = @()
 	foreach ($node in @(@(Get-ClusterNode | ForEach-Object -Process { $_.Name }) -ne $node_name)) {
 		try {

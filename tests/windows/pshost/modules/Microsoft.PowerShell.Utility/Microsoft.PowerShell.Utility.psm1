@@ -1,5 +1,8 @@
 # The cmdlets of this module that the engine package lacks and that the scripts use.
-function New-Object([string]$TypeName, [object[]]$ArgumentList) {
+function New-Object([string]$TypeName, [object[]]$ArgumentList, [string]$ComObject) {
+	if ($ComObject -eq 'Schedule.Service') {
+		return New-StubTaskService
+	}
 	$type = [Management.Automation.LanguagePrimitives]::ConvertTo($TypeName, [type])
 	$arguments = @(foreach ($one in $ArgumentList) {
 		if ($one -is [psobject]) { , $one.psobject.BaseObject } else { , $one }

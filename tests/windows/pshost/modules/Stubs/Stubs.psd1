@@ -5,7 +5,7 @@
 		'Get-Acl', 'Set-Acl', 'Get-CimInstance', 'Invoke-CimMethod', 'Get-Service', 'Set-Service',
 		'Start-Service', 'Get-IscsiSession', 'New-ScheduledTaskAction', 'New-ScheduledTaskPrincipal',
 		'New-ScheduledTaskSettingsSet', 'Register-ScheduledTask', 'Start-ScheduledTask',
-		'Get-ScheduledTaskInfo', 'Unregister-ScheduledTask'
+		'Get-ScheduledTaskInfo', 'Unregister-ScheduledTask', 'New-StubTaskService'
 	)
 	CmdletsToExport = @()
 	AliasesToExport = @()

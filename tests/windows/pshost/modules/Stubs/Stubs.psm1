@@ -95,12 +95,28 @@ function New-ScheduledTaskSettingsSet([switch]$AllowStartIfOnBatteries, [switch]
 	return @{ Limit = $ExecutionTimeLimit.TotalSeconds }
 }
 
-function Register-ScheduledTask($TaskName, $TaskPath, $Action, $Settings, $Principal, $User, $Password, $RunLevel, [switch]$Force) {
+function Register-ScheduledTask($TaskName, $TaskPath, $Action, $Settings, $Principal, [switch]$Force) {
 	if ((recall 'no-tasks' '') -ne '') { throw 'the task scheduler does not run' }
-	$who = $User
-	if ($Principal) { $who = $Principal.UserId }
-	log_call ('register ' + $TaskPath + ' ' + $who + ' ' + $Settings.Limit + ' ' + [bool]$Password)
+	log_call ('register ' + $TaskPath + ' ' + $Principal.UserId + ' ' + $Settings.Limit)
 	keep ('tasks/' + $TaskName) ($Action.Execute + ' ' + $Action.Argument)
+}
+
+# One object stands for the service, its folders, a task and its action.
+function New-StubTaskService {
+	$all = [pscustomobject]@{ Principal = @{}; Settings = @{}; Actions = $null; Path = ''; Arguments = ''; Folder = '' }
+	$all.Actions = $all
+	$methods = @{
+		Connect = { }; NewTask = { $this }; Create = { $this }; GetFolder = { $this.Folder = $args[0]; $this }
+		RegisterTaskDefinition = {
+			param($name, $task, $flags, $user, $password)
+			log_call "register $($this.Folder) $user $($task.Settings.ExecutionTimeLimit) $([bool]$password)"
+			keep ('tasks/' + $name) ($task.Path + ' ' + $task.Arguments)
+		}
+	}
+	foreach ($name in $methods.Keys) {
+		$all.psobject.Methods.Add([psscriptmethod]::new($name, $methods[$name]))
+	}
+	return $all
 }
 
 function Start-ScheduledTask($TaskName, $TaskPath) {
