@@ -70,22 +70,24 @@ function attached_wwid($name) {
 }
 
 # attached_paths WWID
-# Returns @{ Up; All; Recorded }. Windows forgets a lost path, so All includes those that initiator/attach has recorded.
-# Up is $null if MPIO does not answer, or may list the disk under another name than its WWID.
+# Returns @{ Up; All; Recorded; Unclaimed }. Windows forgets a lost path, so All includes those that initiator/attach has
+# recorded. Up is $null if MPIO does not answer, or may list the disk under another name than its WWID. Unclaimed is
+# true if MPIO lists no disk that could be this one. Without any disk, it may not answer.
 function attached_paths($wwid) {
 	$recorded = [int](proof_get ('paths-' + $wwid))
 	$up = if ($recorded -gt 0) { 0 } else { $null }
+	$unclaimed = $true
 	try {
 		foreach ($drive in @((Get-CimInstance -Namespace 'root/wmi' -ClassName MPIO_DISK_INFO).DriveInfo)) {
 			if ($drive -and ([string]$drive.SerialNumber -eq $wwid)) {
-				$up = [int]$drive.NumberPaths
+				$up, $unclaimed = [int]$drive.NumberPaths, $false
 				break
 			} elseif ($drive -and ([string]$drive.SerialNumber -notmatch '^([0-9a-f]{16}){1,2}$')) {
-				$up = $null
+				$up, $unclaimed = $null, $false
 			}
 		}
 	} catch {
 		$up = $null
 	}
-	return @{ Up = $up; All = [Math]::Max($recorded, [int]$up); Recorded = $recorded }
+	return @{ Up = $up; All = [Math]::Max($recorded, [int]$up); Recorded = $recorded; Unclaimed = $unclaimed }
 }

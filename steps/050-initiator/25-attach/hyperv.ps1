@@ -4,9 +4,27 @@ function attach_disks {
 		Where-Object -FilterScript { ($_.Number -ne $null) -or ((attached_paths $lun_given_wwid).Up -ne 0) }
 }
 
-# The disks that no DSM manages, neither Microsoft's nor the array's own. There is one for each path.
+# The record of a restart that MPIO's claim has needed: the boot before it, and the run.
+function attach_restart { (proof_get ('claim-' + $lun_given_wwid)).Split(' ') }
+
+function attach_has_restarted { @('', (boot_name)) -notcontains @(attach_restart)[0] }
+
+# The disks that no DSM manages, neither Microsoft's nor the array's own. There is one for each path. A disk of the
+# cluster is left as it is, and so is an only disk that was attached before, whatever MPIO answers now.
 function attach_unclaimed {
-	attach_disks | Where-Object -FilterScript { ($_.Number -ne $null) -and ($_.Path -notmatch '^....mpio#') }
+	$own = @(attach_disks | Where-Object -FilterScript { $_.Number -ne $null })
+	if (@($own | Where-Object -FilterScript { $_.IsClustered }).Count -gt 0) {
+		return
+	}
+	$attached = (attach_has_restarted) -or ((proof_get ('paths-' + $lun_given_wwid)) -and -not @(attach_restart)[0])
+	if (($own.Count -gt 1) -or (-not $attached -and (attached_paths $lun_given_wwid).Unclaimed)) {
+		$own
+	}
+}
+
+function attach_record_paths {
+	proof_put ('paths-' + $lun_given_wwid) ([string](attached_paths $lun_given_wwid).All)
+	proof_drop ('claim-' + $lun_given_wwid)
 }
 
 function attach_check_unused($disks) {
@@ -16,6 +34,10 @@ function attach_check_unused($disks) {
 }
 
 function attach_check_paths {
+	# MPIO counts the paths only after the restart, so the check that follows it in the same run completes Apply.
+	if ((attach_restart) -contains $task_nonce) {
+		attach_record_paths
+	}
 	$paths = attached_paths $lun_given_wwid
 	if (($paths.All -gt $paths.Recorded) -or -not (proof_get ('paths-' + $lun_given_wwid))) {
 		todo 'new-paths' $node_name $lun_name
@@ -77,12 +99,16 @@ function Apply {
 	$unclaimed = @(attach_unclaimed)
 	attach_check_unused $unclaimed
 	if (($unclaimed.Count -gt 0) -and -not (attach_claim $unclaimed[0])) {
-		proof_put ('paths-' + $lun_given_wwid) ([string]$unclaimed.Count)
+		if (attach_has_restarted) {
+			fail 'not-claimed' $node_name $lun_name $unclaimed.Count
+		}
+		proof_put ('paths-' + $lun_given_wwid) '0'
+		proof_put ('claim-' + $lun_given_wwid) ((boot_name) + ' ' + $task_nonce)
 		reboot
 		return
 	}
 	disk_grow { attach_disks }
-	proof_put ('paths-' + $lun_given_wwid) ([string](attached_paths $lun_given_wwid).All)
+	attach_record_paths
 }
 
 function Undo {
@@ -90,5 +116,6 @@ function Undo {
 		fail 'in-use' $lun_name ('disk ' + $disk.Number)
 	}
 	proof_drop ('size-' + $lun_name)
+	proof_drop ('claim-' + $lun_given_wwid)
 	proof_drop ('paths-' + $lun_given_wwid)
 }
