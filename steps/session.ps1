@@ -3,6 +3,11 @@
 $bascule_stdin = $i
 $bascule_session = $n
 
+# Windows' own modules come first, in every runspace of this process: see modules_command in lib/wait.ps1.
+$bascule_modules = [IO.Path]::Combine([Environment]::SystemDirectory, 'WindowsPowerShell\v1.0\Modules')
+[Environment]::SetEnvironmentVariable('PSModulePath',
+	$bascule_modules + [IO.Path]::PathSeparator + [Environment]::GetEnvironmentVariable('PSModulePath'))
+
 try {
 	[Console]::OutputEncoding = New-Object -TypeName Text.UTF8Encoding
 } catch {

@@ -407,7 +407,7 @@ function bascule_job_folder($dir, $attempt) {
 	[IO.File]::WriteAllText((bascule_file $new 'attempt'), [string]$attempt)
 	[IO.File]::WriteAllText((bascule_file $new 'script'), $bascule_text)
 	[IO.File]::WriteAllText((bascule_file $new 'out'), '')
-	[IO.File]::WriteAllText((bascule_file $new 'run'), (bascule_runner))
+	[IO.File]::WriteAllText((bascule_file $new 'run'), ((modules_command) + "`n" + (bascule_runner)))
 	[IO.File]::WriteAllText((bascule_file $new 'secrets'), (bascule_secret_lines))
 	try {
 		[IO.Directory]::Move($new, $dir)

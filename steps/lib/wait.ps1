@@ -27,10 +27,20 @@ function function_command($name, $arguments) {
 	return '& {' + $source + '} ' + (@($arguments | ForEach-Object -Process { literal $_ }) -join ' ')
 }
 
+# modules_command
+# Returns the first line of a task. It makes its process look for commands in Windows' own modules first: PowerCLI has
+# a Get-VM too. The other folders stay in the path, or each new runspace would insert Program Files before Windows'.
+function modules_command {
+	"[Environment]::SetEnvironmentVariable('PSModulePath', [IO.Path]::Combine([Environment]::SystemDirectory, " +
+		"'WindowsPowerShell\v1.0\Modules') + [IO.Path]::PathSeparator + " +
+		"[Environment]::GetEnvironmentVariable('PSModulePath'))"
+}
+
 # task_register NAME TRIGGER COMMANDS
 # Registers a scheduled task that runs these lines of PowerShell as SYSTEM. A line that fails does not end the task.
 function task_register($name, $trigger, $commands) {
-	$encoded = [Convert]::ToBase64String([Text.Encoding]::Unicode.GetBytes((@($commands) -join "`n") + "`n"))
+	$lines = @(modules_command) + @($commands)
+	$encoded = [Convert]::ToBase64String([Text.Encoding]::Unicode.GetBytes(($lines -join "`n") + "`n"))
 	$action = New-ScheduledTaskAction -Execute 'powershell.exe' `
 		-Argument ('-NoLogo -NoProfile -NonInteractive -ExecutionPolicy Bypass -EncodedCommand ' + $encoded)
 	$system = New-ScheduledTaskPrincipal -UserId 'S-1-5-18' -LogonType ServiceAccount -RunLevel Highest

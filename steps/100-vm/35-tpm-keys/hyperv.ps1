@@ -11,7 +11,8 @@ function Check {
 
 # Returns the missing certificates that the other node has, each as a PFX in base64.
 function keys_fetch($node, $password) {
-	$arguments = (function_command 'tpm_certificates' @()), (@(keys_missing) -join ' '), $password
+	$list = (modules_command) + "`n" + (function_command 'tpm_certificates' @())
+	$arguments = $list, (@(keys_missing) -join ' '), $password
 	Invoke-Command -ComputerName $node -ArgumentList $arguments -ScriptBlock {
 		param($list, $wanted, $password)
 		& ([scriptblock]::Create($list)) | Where-Object -FilterScript { $wanted.Contains($_.Thumbprint) } |
