@@ -43,6 +43,18 @@ function cluster_member {
 	member 'quorate'
 }
 
+# cluster_refuses_login ERROR
+# True if a cluster cmdlet has denied access to the SSH login. The engine then repeats the verb as SYSTEM.
+function cluster_refuses_login($failure) {
+	if (([string]$failure.CategoryInfo.Activity -notlike 'Get-Cluster*') -or (job_folder)) {
+		return $false
+	}
+	$cause = $failure.Exception.GetBaseException()
+	return (@('AuthenticationError', 'PermissionDenied') -contains [string]$failure.CategoryInfo.Category) -or
+		(($cause -is [Runtime.InteropServices.ExternalException]) -and (holds { $cause.NativeErrorCode }) -and
+		($cause.NativeErrorCode -eq 5))
+}
+
 # denied
 # Reports that Windows may have refused the job for running as SYSTEM. Call it before `fail`; see net_retry.
 function denied { bascule_mark 'denied' @() }

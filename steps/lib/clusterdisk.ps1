@@ -47,6 +47,46 @@ function cluster_disk_lost_letter($guid, $letter) {
 	return ($here.Count -gt 0) -and -not [IO.Directory]::Exists($letter + ':\')
 }
 
+# cluster_disk_partition GUID
+# Returns the data partition of a disk that is online on this node.
+function cluster_disk_partition($guid) {
+	local_disks | Where-Object -FilterScript { (disk_id $_) -eq $guid } |
+		ForEach-Object -Process { Get-Partition -DiskNumber $_.Number } |
+		Where-Object -FilterScript { [string]$_.GptType -eq '{ebd0a0a2-b9e5-4433-87c0-68b6b72699c7}' }
+}
+
+# cluster_letter_must_be_free NAME GUID LETTER
+# Fails with a reason unless the disk can get its drive letter back. A VM that still runs from the old letter stands in
+# the way, and so does any VM that has files on the new one.
+function cluster_letter_must_be_free($name, $guid, $letter) {
+	$drives = @([IO.DriveInfo]::GetDrives() | Where-Object -FilterScript { $_.Name -eq ($letter + ':\') })
+	if (($drives.Count -gt 0) -or (found { Get-Volume -DriveLetter $letter })) {
+		fail 'letter-used' $name $letter $node_name
+	}
+	$now = [string]@(cluster_disk_partition $guid | ForEach-Object -Process { $_.DriveLetter }) -replace '[^A-Z]'
+	foreach ($vm in @(Get-VM)) {
+		$files = @(guest_files $vm)
+		if (($files -like ($now + ':*')) -or ((guest_is_active $vm) -and ($files -like ($letter + ':*')))) {
+			fail 'letter-vm' $name $letter $node_name $vm.Name
+		}
+	}
+}
+
+# cluster_letter_restore NAME GUID LETTER
+# Gives a disk of this node the drive letter back that the cluster has changed. Fails with a reason if it cannot.
+function cluster_letter_restore($name, $guid, $letter) {
+	if (-not (cluster_disk_lost_letter $guid $letter)) {
+		return
+	}
+	cluster_letter_must_be_free $name $guid $letter
+	$parts = @(cluster_disk_partition $guid)
+	if ($parts.Count -ne 1) {
+		fail 'absent' $name $guid
+	}
+	$commands = ('select partition ' + $parts[0].PartitionNumber), ('assign letter=' + $letter)
+	diskpart_run @{ Number = $parts[0].DiskNumber } $commands { [IO.Directory]::Exists($letter + ':\') }
+}
+
 # cluster_owner GUID
 # Calls `owner`: yes if $node_name holds the disk, free if the cluster does not have it, otherwise no.
 function cluster_owner($guid) {

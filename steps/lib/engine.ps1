@@ -39,7 +39,7 @@ function unknown_verb { end_with 3 }
 
 # bascule_run VERB
 # Called by the engine. Turns on strict mode, makes every error terminate, and runs the verb. Returns only its
-# status: 0, the code of end_with, or 1 after any other exception.
+# status: 0, the code of end_with, 77 after cluster_refuses_login, or 1 after any other exception.
 function bascule_run($verb) {
 	# Global ones: a cmdlet that is a function of a module (Storage, iSCSI, NetTCPIP …) sees no others.
 	$global:ErrorActionPreference = 'Stop'
@@ -62,6 +62,9 @@ function bascule_run($verb) {
 			return [int]$why.Data['bascule']
 		}
 		[Console]::Out.WriteLine($_.Exception.Message)
+		if (cluster_refuses_login $_) {
+			return 77
+		}
 		[Console]::Out.WriteLine([string]$_.InvocationInfo.PositionMessage)
 		return 1
 	}
@@ -252,7 +255,8 @@ function found([scriptblock]$read) {
 }
 
 # holds BLOCK
-# True if the block runs without an exception. Its lines for the engine are dropped.
+# True if the block runs without an exception. Its lines for the engine are dropped. A login that the cluster refuses
+# is no answer, and ends the verb.
 function holds([scriptblock]$question) {
 	$console = [Console]::Out
 	[Console]::SetOut([IO.TextWriter]::Null)
@@ -260,6 +264,9 @@ function holds([scriptblock]$question) {
 		$null = & $question
 		return $true
 	} catch {
+		if (cluster_refuses_login $_) {
+			throw
+		}
 		return $false
 	} finally {
 		[Console]::SetOut($console)

@@ -146,12 +146,17 @@ function bascule_one($task, $limit, $script, $parameters, $verb) {
 		$runspace.SessionStateProxy.SetVariable('bascule_secrets', $bascule_secrets)
 		$shell = [PowerShell]::Create()
 		$shell.Runspace = $runspace
-		$null = $shell.AddScript(($parameters + "`n" + $script + "`nbascule_run '" + $verb + "'"), $true)
+		$text = $parameters + "`n" + $script + "`nbascule_run '" + $verb + "'"
+		$null = $shell.AddScript($text, $true)
 		$asked = $shell.BeginInvoke()
 		if ($asked.AsyncWaitHandle.WaitOne([TimeSpan]::FromSeconds($limit))) {
 			$code = bascule_answer $shell $asked
 			if ($runspace.SessionStateProxy.GetVariable('bascule_stuck')) {
 				$script:bascule_stuck = $true
+			}
+			if ($code -eq 77) {
+				$code = 1
+				$code = bascule_as_system $text $limit
 			}
 		} else {
 			$code = 'timeout'
@@ -164,6 +169,29 @@ function bascule_one($task, $limit, $script, $parameters, $verb) {
 	[Console]::SetOut($bascule_out)
 	$script:bascule_code = [string]$code
 	bascule_mark 'end' @($task, $code)
+}
+
+# Repeats a check in a task of SYSTEM, to which the cluster grants full access, and returns its code. A later one
+# removes what a check has left that ran out of time or lost its session.
+function bascule_as_system($text, $limit) {
+	foreach ($old in [IO.Directory]::GetDirectories((bascule_jobs), 'check-*')) {
+		$age = [DateTime]::UtcNow - [IO.File]::GetLastWriteTimeUtc((bascule_file $old 'nonce'))
+		if (($age.TotalSeconds -gt 600) -and ($old -notlike '*.new.*') -and ((bascule_state $old) -ne 'running')) {
+			bascule_forget $old
+		}
+	}
+	$name = 'check-' + [Guid]::NewGuid().ToString('N')
+	$dir = bascule_file (bascule_jobs) $name
+	$bascule_text = "`$bascule_nonce = '$bascule_nonce'`n" + $bascule_lib + "`n" + $text
+	$null = bascule_job_folder $dir 1
+	bascule_task $name $dir $limit ''
+	bascule_begun $name $dir
+	$state = bascule_relay $dir 0 $limit
+	if ($state -eq 'running') {
+		return 'timeout'
+	}
+	bascule_forget $dir
+	return ($state -replace 'dead', '1')
 }
 
 # Its code is the last thing that comes out; what PowerShell noted beside it is log.
@@ -567,14 +595,7 @@ function bascule_follow($name, $offset) {
 	}
 	bascule_mark 'job' @($name, (bascule_read $dir 'attempt'), (bascule_read $dir 'nonce'))
 	bascule_begun $name $dir
-	$offset = [long]$offset
-	do {
-		$state = bascule_state $dir
-		$offset = bascule_copy $dir $offset
-		if ($state -eq 'running') {
-			[Threading.Thread]::Sleep(100)
-		}
-	} while ($state -eq 'running')
+	$state = bascule_relay $dir $offset ([int]::MaxValue)
 	bascule_say ''
 	if ($state -eq 'dead') {
 		$state = 'died'
@@ -582,6 +603,19 @@ function bascule_follow($name, $offset) {
 	$script:bascule_code = $state
 	bascule_untask $name
 	bascule_mark 'jobend' @($name, $state)
+}
+
+# Passes a job's output on until it ends, or for so many seconds. Returns its last bascule_state.
+function bascule_relay($dir, [long]$offset, [int]$seconds) {
+	$clock = [Diagnostics.Stopwatch]::StartNew()
+	while ($true) {
+		$state = bascule_state $dir
+		$offset = bascule_copy $dir $offset
+		if (($state -ne 'running') -or ($clock.Elapsed.TotalSeconds -ge $seconds)) {
+			return $state
+		}
+		[Threading.Thread]::Sleep(100)
+	}
 }
 
 # Waits until it has begun, or makes sure that it never will.

@@ -76,9 +76,39 @@ function lun_idle($disk) {
 	}
 }
 
+# diskpart_run DISK COMMANDS BLOCK
+# Runs the commands of diskpart on this node's disk until the block returns true, or fails with a reason. On a member
+# of a cluster the storage cmdlets act for all nodes, and may choose another. Microsoft asks for 15 s between two runs.
+function diskpart_run($disk, $commands, [scriptblock]$done) {
+	$script = proof_file ('diskpart-' + $disk.Number)
+	[IO.File]::WriteAllText($script, ((@('select disk ' + $disk.Number) + $commands) -join "`r`n"))
+	try {
+		foreach ($try in 1..3) {
+			try {
+				$null = run_program { & diskpart.exe /s $script }
+			} catch {
+				[Console]::Out.WriteLine($_.Exception.Message)
+			}
+			if (until_true 15 $done) {
+				return
+			}
+		}
+	} finally {
+		[IO.File]::Delete($script)
+	}
+	fail 'diskpart' $disk.Number ($commands -join ', ')
+}
+
 # lun_online DISK
 # Makes the disk online and writable. Only one node at a time may do so: the step needs `lock = lun`.
 function lun_online($disk) {
+	if (cluster_runs) {
+		diskpart_run $disk @('online disk noerr', 'attributes disk clear readonly') {
+			$now = Get-Disk -Number $disk.Number
+			-not $now.IsOffline -and -not $now.IsReadOnly
+		}
+		return
+	}
 	Set-Disk -Number $disk.Number -IsOffline $false
 	Set-Disk -Number $disk.Number -IsReadOnly $false
 }
@@ -86,6 +116,10 @@ function lun_online($disk) {
 # lun_offline DISK
 # Takes the disk offline.
 function lun_offline($disk) {
+	if (cluster_runs) {
+		diskpart_run $disk @('offline disk noerr') { (Get-Disk -Number $disk.Number).IsOffline }
+		return
+	}
 	Set-Disk -Number $disk.Number -IsOffline $true
 }
 

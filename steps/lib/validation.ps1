@@ -57,15 +57,17 @@ function cluster_verdict($rows, $words, $remarks) {
 	return @('passed', 'warnings')[[int](($remarks.Count -gt 0) -or ($words -cmatch 'Conditionally'))]
 }
 
-# cluster_tested OUTPUT
+# cluster_tested OUTPUT [REPORT]
 # Parses all output streams of Test-Cluster and its report, and prints its messages. Returns @{ Verdict; Rows;
-# Remarks; Report }; see cluster_verdict and cluster_report_rows.
-function cluster_tested($output) {
-	$result = @{ Verdict = 'unknown'; Rows = @(); Remarks = @(); Report = '' }
+# Remarks; Report }; see cluster_verdict and cluster_report_rows. REPORT is the file, unless the output names one.
+function cluster_tested($output, $report = '') {
+	$result = @{ Verdict = 'unknown'; Rows = @(); Remarks = @(); Report = $report }
 	$words = ''
 	foreach ($one in $output) {
 		if ($one -isnot [Management.Automation.InformationalRecord]) {
-			$result.Report = [string]$one.FullName
+			if (($null -ne $one) -and (holds { $one.FullName })) {
+				$result.Report = [string]$one.FullName
+			}
 			continue
 		}
 		[Console]::Out.WriteLine($one.Message)
@@ -75,9 +77,25 @@ function cluster_tested($output) {
 			$result.Remarks += ($one.Message -replace '\s+', ' ').Trim().TrimEnd('.')
 		}
 	}
-	if (($result.Report -ne '') -and [IO.File]::Exists($result.Report)) {
-		$result.Rows = @(cluster_report_rows ([IO.File]::ReadAllText($result.Report)))
-	}
+	$null = holds { $result.Rows = @(cluster_report_rows ([IO.File]::ReadAllText($result.Report))) }
 	$result.Verdict = cluster_verdict $result.Rows $words $result.Remarks
 	return $result
+}
+
+# cluster_report_unread NAME REPORT
+# Fails with a reason that tells the user how to accept the report, and remembers it under NAME. Reads $node_name.
+function cluster_report_unread($name, $report) {
+	proof_put ('unread-' + $name) $report
+	fail 'verdict-unknown' $report $node_name
+}
+
+# cluster_report_accepted NAME
+# Returns the report of cluster_report_unread if the user has accepted it since. That counts once.
+function cluster_report_accepted($name) {
+	$report = proof_get ('unread-' + $name)
+	proof_drop ('unread-' + $name)
+	if (($report -ne '') -and [IO.File]::Exists($report + '.accepted')) {
+		[IO.File]::Delete($report + '.accepted')
+		$report
+	}
 }

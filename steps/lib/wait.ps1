@@ -128,6 +128,7 @@ function rollback_cancel {
 # read_begin BLOCK [ARGUMENT]
 # Starts a read that may hang, in a runspace of its own. The block cannot use the script's functions or variables.
 # It must return plain values: an object loses the properties that its module adds when it leaves that runspace.
+# Its modules are loaded before it starts, because runspaces that load modules at the same time fail at random.
 function read_begin([scriptblock]$read, $argument) {
 	$state = [Management.Automation.Runspaces.InitialSessionState]::CreateDefault2()
 	$shell = [PowerShell]::Create()
@@ -135,6 +136,10 @@ function read_begin([scriptblock]$read, $argument) {
 	$shell.Runspace.Open()
 	$shell.Runspace.SessionStateProxy.SetVariable('ErrorActionPreference', 'Stop')
 	$shell.Runspace.SessionStateProxy.SetVariable('argument', $argument)
+	$names = @([regex]::Matches($read.ToString(), '\b[A-Z][a-z]+-[A-Z]\w+') | ForEach-Object -Process { $_.Value })
+	$find = 'param($names) foreach ($name in $names) { $ExecutionContext.InvokeCommand.GetCommand($name, "All") }'
+	$null = holds { $shell.AddScript($find, $true).AddArgument($names).Invoke() }
+	$shell.Commands.Clear()
 	$call = $shell.AddScript($read.ToString()).BeginInvoke()
 	return @{ Shell = $shell; Call = $call; Clock = [Diagnostics.Stopwatch]::StartNew() }
 }

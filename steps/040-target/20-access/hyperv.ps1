@@ -42,6 +42,18 @@ function access_is_wanted($address) {
 	($cluster_isolate -eq 'no') -or ($target_portals.Split(' ') -contains $address)
 }
 
+# Windows may refuse to change an IPv6 portal.
+function access_set_portal($address, [bool]$enable) {
+	try {
+		Set-IscsiTargetServerSetting -IP $address -Enable $enable
+	} catch {
+		if (-not $address.Contains(':')) {
+			throw
+		}
+		[Console]::Out.WriteLine($address + ': ' + $_.Exception.Message)
+	}
+}
+
 function access_close_strays {
 	foreach ($link in @(found { Get-NetTCPConnection -LocalPort $target_port -State Established })) {
 		if (@(access_strays) -contains $link.LocalAddress) {
@@ -49,15 +61,17 @@ function access_close_strays {
 		}
 	}
 	foreach ($address in @(access_strays)) {
-		proof_put 'closed-portals' ((proof_get 'closed-portals') + ' ' + $address)
-		Set-IscsiTargetServerSetting -IP $address -Enable $false
+		if (@(access_closed) -notcontains $address) {
+			proof_put 'closed-portals' ((proof_get 'closed-portals') + ' ' + $address)
+		}
+		access_set_portal $address $false
 	}
 }
 
 # Those that this step has closed, and that the condition chooses.
 function access_reopen([scriptblock]$condition) {
 	foreach ($address in @(access_closed | Where-Object -FilterScript $condition)) {
-		Set-IscsiTargetServerSetting -IP $address -Enable $true
+		access_set_portal $address $true
 	}
 }
 
@@ -101,6 +115,10 @@ function Check {
 		}
 	}
 	foreach ($address in @(access_strays)) {
+		if ($address.Contains(':') -and ((by_hand) -or (@(access_closed) -contains $address))) {
+			warn 'ipv6-portal' $address $target_port
+			continue
+		}
 		if (($cluster_isolate -eq 'yes') -and ($task_undo -ne 'yes') -and (access_is_alone)) {
 			todo 'stray-portal' $address
 		}

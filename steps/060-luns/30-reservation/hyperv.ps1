@@ -41,7 +41,7 @@ function reservation_test($disks) {
 	$guids = [string[]]@($disks | ForEach-Object -Process { $_.Guid })
 	$path = [IO.Path]::Combine((state_folder 'reports'), (reservation_report))
 	$result = cluster_tested @(Test-Cluster -Node $members -Include (cluster_storage_tests) -Disk $guids `
-		-ReportName $path -ErrorAction Stop -WarningAction Continue -Verbose 3>&1 4>&1)
+		-ReportName $path -ErrorAction Stop -WarningAction Continue -Verbose 3>&1 4>&1) ($path + '.htm')
 	$own = @($result.Rows | Where-Object -FilterScript { $_.Test -match 'SCSI-3' } |
 		ForEach-Object -Process { $_.Result })
 	if (($own -contains 'failed') -or (@($result.Remarks -match 'SCSI-3.*reported failure').Count -gt 0)) {
@@ -53,7 +53,7 @@ function reservation_test($disks) {
 	# A test that found no disk to try is only a warning to Windows.
 	if (($result.Verdict -eq 'unknown') -or (@($own -ne 'passed').Count -gt 0) -or
 		(@($result.Remarks -match 'SCSI-3').Count -gt 0)) {
-		fail 'verdict-unknown' $result.Report
+		cluster_report_unread (reservation_report) $result.Report
 	}
 	$disks | ForEach-Object -Process { proof_put (reservation_report $_.Wwid) $result.Report }
 }
@@ -66,6 +66,10 @@ function Apply {
 	}
 	if (($lun_tested -eq 'yes') -and ($node_name -ne @(reservation_members)[0])) {
 		proof_put (reservation_report) 'tested from another node'
+		return
+	}
+	foreach ($report in @(cluster_report_accepted (reservation_report))) {
+		proof_put (reservation_report) $report
 		return
 	}
 	lun_idle (lun_disk)

@@ -21,6 +21,10 @@ function Check {
 	for ($i = 3; $i -lt $proof.Count; $i++) {
 		warn 'remark' $proof[$i]
 	}
+	if ($proof[1] -eq 'accepted') {
+		warn 'accepted' $proof[2]
+		return
+	}
 	# Earlier versions recorded Test-Cluster's own word.
 	if (@('passed', 'ClusterApproved') -notcontains $proof[1]) {
 		warn 'warnings' $proof[2]
@@ -29,6 +33,10 @@ function Check {
 
 # Storage that a cluster holds already is left out.
 function Apply {
+	foreach ($report in @(cluster_report_accepted 'validation')) {
+		proof_put 'validation' (@((windows_what), 'accepted', $report) -join "`t")
+		return
+	}
 	$path = [IO.Path]::Combine((state_folder 'reports'), 'validation')
 	if (cluster_runs) {
 		$output = @(Test-Cluster -Node @(windows_members) -Ignore (cluster_storage_tests) -ReportName $path `
@@ -37,9 +45,9 @@ function Apply {
 		$output = @(Test-Cluster -Node @(windows_members) -ReportName $path `
 			-ErrorAction Stop -WarningAction Continue -Verbose 3>&1 4>&1)
 	}
-	$result = cluster_tested $output
+	$result = cluster_tested $output ($path + '.htm')
 	if ($result.Verdict -eq 'unknown') {
-		fail 'verdict-unknown' $result.Report
+		cluster_report_unread 'validation' $result.Report
 	}
 	if ($result.Verdict -eq 'failed') {
 		if ($result.Remarks.Count -gt 0) {

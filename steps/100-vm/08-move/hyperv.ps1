@@ -129,6 +129,7 @@ function move_copy($vm) {
 function move_begin($vm) {
 	foreach ($disk in @(move_new_disk)) {
 		move_disk_to $disk (Get-ClusterGroup -Name $vm_name)
+		cluster_letter_restore $lun_name $lun_fsuuid $lun_letter
 	}
 	move_check_room $vm
 	foreach ($path in @(move_leftovers $vm)) {

@@ -74,7 +74,8 @@ function Check {
 		return
 	}
 	if (($task_undo -ne 'yes') -and ($lun_csv -ne 'yes') -and (cluster_disk_lost_letter $lun_fsuuid $lun_letter)) {
-		fail 'other-letter' $lun_name $lun_letter $node_name
+		cluster_letter_must_be_free $lun_name $lun_fsuuid $lun_letter
+		todo 'other-letter' $lun_name $lun_letter $node_name
 	}
 	if ($absent.Count -gt 0) {
 		fail 'no-source-file' $absent[0] $node_name $vm_name
@@ -206,6 +207,9 @@ function disk_bytes($sources) {
 }
 
 function Apply {
+	if ($lun_csv -ne 'yes') {
+		cluster_letter_restore $lun_name $lun_fsuuid $lun_letter
+	}
 	vm_name_is_free
 	disk_check_attached
 	$missing = @(disk_missing)

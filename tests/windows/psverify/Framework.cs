@@ -19,7 +19,7 @@ static class Framework
 	static readonly HashSet<string> known = new(StringComparer.OrdinalIgnoreCase) {
 		// not .NET's: of PowerShell itself, of ADSI, of StarWindX
 		"AddScript/1", "AddScript/2", "BeginInvoke/0", "BeginStop/2", "SetVariable/2", "SetPassword/1", "Connect/0", "Disconnect/0",
-		"GetVariable/1", "ReadAll/0", "StopJob/0",
+		"AddArgument/1", "GetVariable/1", "ReadAll/0", "StopJob/0",
 		// of the Task Scheduler
 		"NewTask/1", "GetFolder/1", "CreateFolder/1", "Create/1", "RegisterTaskDefinition/7",
 		// of the Windows Update Agent
