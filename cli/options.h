@@ -38,6 +38,7 @@ struct options {
 	const char *record;
 	const char *windows; /* of `doctor`, as the next */
 	bool with_job;
+	const char *account, *peer;
 	const char *through;
 	/* After options_parse() a list ends with a NULL that is not counted; `at` is NULL when
 	 * the option was not given. */

@@ -520,7 +520,8 @@ check_connection(struct doctor *d, struct err *err)
 	const struct options *o = d->s->o;
 	struct answers_spec spec = { .o = o, .tty = session_has_tty() && !d->json,
 				     .secret = session_secret, .secret_ctx = d->s };
-	struct wincheck check = { .with_job = o->with_job, .on_answer = connection_row, .ctx = d };
+	struct wincheck check = { .with_job = o->with_job, .account = o->account, .peer = o->peer,
+				  .on_answer = connection_row, .ctx = d };
 	CLEANUP(freep) char *text = xstrdup(o->windows);
 	char host[256];
 
@@ -528,11 +529,15 @@ check_connection(struct doctor *d, struct err *err)
 		return err->code;
 	check.asker = (struct asker){ .fn = answers_ask,
 				      .front = answers_new(d->s->ws.loop, &spec) };
-	check_libssh(d);
-	if (d->sv->windows_check(d->s->ws.loop, &check, err))
+	int rc = wincheck_account_ask(&check, d->s->ws.loop, err);
+
+	if (!rc)
+		check_libssh(d);
+	if (!rc && d->sv->windows_check(d->s->ws.loop, &check, err))
 		doctor_row(d, "ssh", FAIL, err->hint, "%s", err->what);
 	answers_free(check.asker.front);
-	return 0;
+	str_wipe(&check.password);
+	return rc;
 }
 
 static int
@@ -554,8 +559,8 @@ check_cluster(struct doctor *d, struct err *err)
 static int
 options_check(const struct options *o, struct err *err)
 {
-	if (o->with_job && !o->windows)
-		err_set(err, E_INPUT, _("--with-job needs --windows"));
+	if ((o->with_job || o->account || o->peer) && !o->windows)
+		err_set(err, E_INPUT, _("--with-job, --account and --peer need --windows"));
 	else if (o->windows && (o->words.n || o->world != WORLD_REAL))
 		err_set(err, E_INPUT, _("--windows takes no cluster file and no other world"));
 	else
@@ -594,6 +599,10 @@ static const struct option_row doctor_options[] = {
 	  N_("only test the SSH connection to this Windows machine"), NULL },
 	{ "with-job", 0, NULL, OPTION_FLAG, OPTION_AT(with_job),
 	  N_("also run and remove a scheduled task there"), NULL },
+	{ "account", 0, N_("USER@DOMAIN"), OPTION_TEXT, OPTION_AT(account),
+	  N_("also test a task with this account's password"), NULL },
+	{ "peer", 0, N_("HOST"), OPTION_TEXT, OPTION_AT(peer),
+	  N_("a second machine for that task to call"), NULL },
 	{ "confirm", 0, "SHA256:…", OPTION_LIST, OPTION_AT(confirm),
 	  N_("trust a new host key with this fingerprint"), NULL },
 	{ 0 },

@@ -61,7 +61,7 @@ function probe_job {
 			-Principal $system
 		try {
 			$null = Start-ScheduledTask -TaskName $name -TaskPath '\'
-			$result = probe_job_result $name
+			$result = probe_job_result $name 15
 		} finally {
 			Unregister-ScheduledTask -TaskName $name -TaskPath '\' -Confirm:$false
 		}
@@ -69,11 +69,114 @@ function probe_job {
 	}
 }
 
-function probe_job_result($name) {
+# 267009 is running, 267011 is not begun yet, and 267045 is queued.
+function probe_job_result($name, $seconds) {
 	$clock = [Diagnostics.Stopwatch]::StartNew()
 	do {
 		[Threading.Thread]::Sleep(200)
 		$result = (Get-ScheduledTaskInfo -TaskName $name -TaskPath '\').LastTaskResult
-	} while (($result -ne 75) -and ($clock.Elapsed.TotalSeconds -lt 15))
+	} while ((@(0, 267009, 267011, 267045) -contains $result) -and ($clock.Elapsed.TotalSeconds -lt $seconds))
 	$result
+}
+
+function probe_cluster {
+	$bascule_lifetime.CancelAfter(30000)
+	$global:ErrorActionPreference = 'Stop'
+	if (-not @(Get-Service | Where-Object -FilterScript { ($_.Name -eq 'ClusSvc') -and ($_.Status -eq 'Running') })) {
+		return 'cluster=none'
+	}
+	try {
+		$null = Get-ClusterNode
+		'cluster=ok'
+	} catch {
+		'cluster=failed'
+	}
+}
+
+# What a job of the domain's account does in the probe. Its exit code is 64, plus 1 if it is an administrator here,
+# 2 if a domain controller answers it, and 4 if the peer does.
+function probe_account_work($peer) {
+	$code = 64
+	$me = New-Object -TypeName Security.Principal.WindowsPrincipal `
+		-ArgumentList ([Security.Principal.WindowsIdentity]::GetCurrent())
+	$code += [int]$me.IsInRole([Security.Principal.WindowsBuiltInRole]::Administrator)
+	try {
+		$code += 2 * [int]($null -ne ([adsisearcher]('(name=' + [Environment]::MachineName + ')')).FindOne())
+	} catch {
+		$_.Exception.Message
+	}
+	try {
+		if ($peer -and (Get-CimInstance -ClassName Win32_ComputerSystem -ComputerName $peer -ErrorAction Stop)) {
+			$code += 4
+		}
+	} catch {
+		$_.Exception.Message
+	}
+	exit $code
+}
+
+function probe_profiles($sid) {
+	Get-CimInstance -ClassName Win32_UserProfile | Where-Object -FilterScript { $_.SID -eq $sid }
+}
+
+# Windows unloads a profile some time after its last process.
+function probe_profile_remove($sid) {
+	foreach ($try in 1..20) {
+		try {
+			probe_profiles $sid | ForEach-Object -Process { Remove-CimInstance -InputObject $_ }
+			return 'profile=ok'
+		} catch {
+			[Threading.Thread]::Sleep(1000)
+		}
+	}
+	'profile=left'
+}
+
+function probe_account_task($user) {
+	$name = 'bascule-doctor-' + $bascule_session
+	$text = '& {' + ((Get-Command -Name 'probe_account_work').Definition -replace '\t') + "} '" +
+		$bascule_secrets['probe.peer'] + "'"
+	$encoded = [Convert]::ToBase64String([Text.Encoding]::Unicode.GetBytes($text))
+	$arguments = '-NoLogo -NoProfile -NonInteractive -ExecutionPolicy Bypass -EncodedCommand ' + $encoded
+	task_register_user '\' $name $arguments 90 $user
+	try {
+		$null = Start-ScheduledTask -TaskName $name -TaskPath '\'
+		probe_job_result $name 90
+	} finally {
+		Unregister-ScheduledTask -TaskName $name -TaskPath '\' -Confirm:$false
+	}
+}
+
+# Runs a task with the domain's password as a job does (lib/task.ps1), and removes the profile that it may have made.
+# It tries the password once. A failure is Windows' error number.
+function probe_account {
+	$bascule_lifetime.CancelAfter(180000)
+	$global:ErrorActionPreference = 'Stop'
+	$user = [string]$bascule_secrets['task.user']
+	if ($user -like '*\Administrator') {
+		$user = task_administrator $user
+	}
+	try {
+		$account = New-Object -TypeName Security.Principal.NTAccount -ArgumentList $user
+		$sid = $account.Translate([Security.Principal.SecurityIdentifier]).Value
+	} catch {
+		return 'task=1332'
+	}
+	$had_profile = @(probe_profiles $sid).Count -gt 0
+	bascule_uninterrupted {
+		try {
+			$result = [long](probe_account_task $user)
+		} catch {
+			$result = [long]$_.Exception.GetBaseException().HResult
+		}
+		if (($result -ge 64) -and ($result -lt 72)) {
+			'task=ok'
+			foreach ($bit in @{ admin = 1; directory = 2; peer = 4 }.GetEnumerator()) {
+				$bit.Key + '=' + @('failed', 'ok')[[int](($result -band $bit.Value) -ne 0)]
+			}
+		} else {
+			'task=' + ($result -band 0xffff)
+		}
+		if ($had_profile) { 'profile=ok' } else { probe_profile_remove $sid }
+	}
 }

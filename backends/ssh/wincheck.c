@@ -16,6 +16,7 @@ enum {
 	LIFETIME_MS = 10 * 1000, /* of a probe's process, from its start */
 	WAIT_MS = 40 * 1000,     /* for that start as well */
 	HANG_MS = 30 * 1000,
+	ACCOUNT_MS = 180 * 1000,
 	PAUSE_MS = 1500,
 	INPUT_BYTES = 256 << 10,
 	STREAM_BYTES = 4 << 20,
@@ -30,7 +31,7 @@ struct check {
 	const struct wincheck *spec;
 	struct loop *loop;
 	struct bssh_params params;
-	struct str functions; /* steps/connection.ps1 */
+	struct str functions; /* steps/connection.ps1 and steps/lib/task.ps1 */
 	const struct probe_row *row; /* the probe that runs */
 	struct winprobe p;
 	char word[WORD_SIZE], measured[WORD_SIZE];
@@ -449,6 +450,49 @@ probe_job(struct check *c)
 	return value_plain(c, "result", NULL);
 }
 
+static const char *
+probe_cluster(struct check *c)
+{
+	call_run(c, "probe_cluster");
+	return value_plain(c, "cluster", "ok failed none");
+}
+
+/* One task answers all of these, so that a wrong password is tried only once. */
+static const char *
+probe_account(struct check *c)
+{
+	static const struct probe_row parts[] = {
+		{ "account-admin", .expected = "ok", .required = true,
+		  .hint = N_("Make the account a local administrator of every node.") },
+		{ "account-directory", .expected = "ok", .required = true,
+		  .hint = N_("Check this machine's DNS servers, its clock and its domain.") },
+		{ "account-peer", .expected = "ok", .required = true,
+		  .hint = N_("Check that the peer is in the domain, that WinRM runs there, and that "
+			     "the account is its administrator.") },
+		{ "account-profile", .expected = "ok",
+		  .hint = N_("Delete the account's new profile in the system properties.") },
+	};
+	const struct secret_value secrets[] = {
+		{ "task.user", c->spec->account }, { "task.password", c->spec->password.s },
+		{ "probe.peer", c->spec->peer },
+	};
+	CLEANUP(freep) char *script = xasprintf("%s\nprobe_account\n", str_text(&c->functions));
+
+	winprobe_start(&c->p, (struct exec_req){
+		.script = script, .script_len = strlen(script), .secrets = secrets,
+		.nsecrets = c->spec->peer ? 3 : 2 });
+	winprobe_wait(&c->p, NULL, ACCOUNT_MS);
+	if (strcmp(value_raw(c, "task"), "ok") != 0)
+		return value_plain(c, "task", NULL);
+	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
+		const char *key = parts[i].id + strlen("account-");
+
+		if (c->spec->peer || strcmp(key, "peer") != 0)
+			answer_emit(c, &parts[i], value_plain(c, key, "ok failed left"));
+	}
+	return "ok";
+}
+
 /* ---- the table ---- */
 
 #define HINT_HANDLE N_("Check the free space on C: and the antivirus software.")
@@ -488,6 +532,11 @@ static const struct probe_row probes[] = {
 	{ "sftp", .run = probe_sftp },
 	{ "job", probe_job, "75", true,
 	  .hint = N_("Log in as an administrator, and check the Task Scheduler's history.") },
+	{ "cluster", .run = probe_cluster },
+	{ "account-task", probe_account, "ok", true,
+	  .hint = N_("1326 is a wrong password, 1332 an unknown account or no domain, 1385 no "
+		     "right to log on as a batch job, and 1312 a policy against stored "
+		     "passwords. 'net helpmsg NUMBER' explains any other.") },
 	{ "detections", probe_detections, "0",
 	  .hint = N_("Read the history of the machine's antivirus software.") },
 };
@@ -512,19 +561,37 @@ probe_run(struct check *c, const struct probe_row *row, struct err *err)
 	return rc;
 }
 
+static bool
+probe_is_wanted(const struct probe_row *row, const struct wincheck *spec)
+{
+	return row->run == probe_job ? spec->with_job : row->run != probe_account || spec->account;
+}
+
+static int
+script_add(struct str *out, const char *name, struct err *err)
+{
+	CLEANUP(freep) char *path = paths_data(name);
+	CLEAN_STR text = STR_INIT(SCRIPT_MAX);
+	int rc = file_read(path, &text, err);
+
+	str_add(out, str_text(&text));
+	return rc;
+}
+
 int
 bssh_check_windows(struct loop *l, const struct wincheck *spec, struct err *err)
 {
-	CLEANUP(freep) char *path = paths_data("steps/connection.ps1");
 	struct check c = {
 		.spec = spec, .loop = l, .functions = STR_INIT(SCRIPT_MAX), .detections = -1,
 		.params = { .host = spec->host, .port = spec->port, .user = spec->user,
 			    .config = true, .shell = WIRE_POWERSHELL },
 	};
-	int rc = file_read(path, &c.functions, err);
+	int rc = script_add(&c.functions, "steps/connection.ps1", err);
 
+	if (!rc)
+		rc = script_add(&c.functions, "steps/lib/task.ps1", err);
 	for (size_t i = 0; !rc && !c.unusable && i < sizeof probes / sizeof *probes; i++)
-		if (probes[i].run != probe_job || spec->with_job)
+		if (probe_is_wanted(&probes[i], spec))
 			rc = probe_run(&c, &probes[i], err);
 	str_done(&c.functions);
 	return rc;

@@ -26,6 +26,12 @@ public static partial class Call
 		acts["Get-ClusterSharedVolume"] = (w, a) => Resources(w, a, true).Select(r => new VolumeView(r, w));
 		acts["Add-ClusterSharedVolume"] = AddSharedVolume;
 		acts["Remove-ClusterSharedVolume"] = RemoveSharedVolume;
+		acts["Move-ClusterSharedVolume"] = (w, a) => {
+			var volume = Resources(w, a, true).First();
+			w.Cluster.Groups.First(g => g.Name == volume.Group).Owner = w.Find(a.Text("Node")).Name;
+			Hold(w);
+			return One(new VolumeView(volume, w));
+		};
 		acts["Get-ClusterSharedVolumeState"] = (w, a) => Resources(w, a, true).SelectMany(r => w.Cluster.Nodes
 			.Where(n => Same(n, a.Text("Node", n)))
 			.Select(w.Find).Where(m => m.Member is "Up" or "Paused").Select(m => ShowAccess(w, r, m)));

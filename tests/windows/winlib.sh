@@ -1,6 +1,6 @@
 # For tests on the model of Windows, after lib.sh: its machines as `bascule lab up` starts them, a seat at each, and
 # control of what no cmdlet reaches (lab/winmodel/Faults.cs).
-# shellcheck shell=sh disable=SC2034,SC2154
+# shellcheck shell=sh disable=SC2016,SC2034,SC2154
 
 built="$XDG_CACHE_HOME/bascule/lab/windows"
 world="$XDG_STATE_HOME/bascule/lab/windows"
@@ -86,6 +86,35 @@ applies()
 	good "$1"
 	console apply
 	good "a second apply finds nothing to do" 'Nothing was changed'
+}
+
+owners() { asked hv-1 '@(Get-ClusterGroup) + @(Get-ClusterSharedVolume) | % { $_.Name + " " + $_.OwnerNode.Name }'; }
+
+# applies_after_failover: when every role and disk has changed its owner, there is still nothing to do
+applies_after_failover()
+{
+	boots hv-1 hv-2 >"$tmp/boots"
+	owners >"$tmp/owners"
+	on hv-1 '$other = @{ "hv-1" = "hv-2"; "hv-2" = "hv-1" }
+		Get-ClusterSharedVolume | % { Move-ClusterSharedVolume -Name $_.Name -Node $other[$_.OwnerNode.Name] }
+		foreach ($group in @(Get-ClusterGroup)) {
+			$to = $other[$group.OwnerNode.Name]
+			if ($group.GroupType -ne "VirtualMachine") { Move-ClusterGroup -Name $group.Name -Node $to }
+			else { Move-ClusterVirtualMachineRole -Name $group.Name -Node $to -MigrationType Quick }
+		}'
+	is "$setting: every owner has changed" "$(owners | grep -xFf "$tmp/owners")" ''
+	console apply
+	good "nothing is to do after the roles and disks have changed their owner" 'Nothing was changed'
+	is "$setting: and no node has restarted" "$(boots hv-1 hv-2)" "$(grep -x '[0-9][0-9]*' "$tmp/boots")"
+}
+
+# strict: the machines log every cmdlet's arguments, and have PowerCLI with its own Get-VM and Get-Cluster
+strict()
+{
+	for strict_machine in srv-clust hv-1 hv-2; do
+		control logging $strict_machine
+		control powercli $strict_machine
+	done
 }
 
 # The machines, the cluster file and what the console remembers of them.

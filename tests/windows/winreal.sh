@@ -120,7 +120,7 @@ case_readings()
 	control reading no-icons
 	control reading no-last-word
 	console apply --through=validation
-	stops "a verdict that cannot be read" 'result of Test-Cluster is unknown'
+	stops "a verdict that cannot be read" 'result of Test-Cluster is unknown.*validation.htm.accepted'
 
 	from luns
 	for name in approved-words no-icons core-address missing-disks bare-mappings; do

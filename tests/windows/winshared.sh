@@ -81,7 +81,7 @@ case_witness()
 	good "a changed drive letter is a warning" 'own does not have the drive letter V on hv-1'
 	is "for that LUN and its owner only" "$(grep -c 'does not have the drive' "$tmp/out")" 1
 	console apply --only=vm/disk
-	stops "and the VM gets no second disk" 'VM disk.*own does not have the drive letter V on hv-1'
+	stops "and the VM gets no second disk" 'own does not have the drive letter V on hv-1, and .* uses that volume'
 	control letter X V
 	sed -i 's/^lun = quorum/share = \\\\nobody\\witness/' "$file"
 	console apply --only=cluster/witness

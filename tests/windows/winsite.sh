@@ -135,10 +135,15 @@ case_arrays()
 		control attach $node ${wwid}0 $((40 << 30)) 2
 		control attach $node ${wwid}1 $((1 << 30)) 2
 	done
+	strict
 	console apply
 	stops "an empty attached LUN needs its name" 'confirm=quorum'
 	console apply --confirm=vm --confirm=quorum
 	good "a cluster on attached LUNs"
+	is "it runs its VM" "$(vm_states)" seven:Running
+	console apply
+	good "a second apply finds nothing to do" 'Nothing was changed'
+	applies_after_failover
 	status_is "it has two paths" 0 '"paths_up":2'
 	control attach hv-2 ${wwid}0 0 1
 	status_is "one is lost" 7 'from hv-2 to the LUN vm: only 1 of 2'
@@ -151,6 +156,7 @@ case_arrays()
 		'portal = 10.10.20.50 10.10.20.51 10.10.20.52 10.10.20.53' \
 		'[lun pool]' 'target = san' 'number = 0' 'size = 40 GiB' 'csv = yes' >>"$file"
 	applies "four portals with two IQNs"
+	applies_after_failover
 	for port in 51 53; do control port san 10.10.20.$port closed; done
 	status_is "a controller is lost" 7 'only 4 of 8 are up. Lost: 10.10.20.51 (Ethernet 4), [0-9.]* (Ethernet 5)'
 }

@@ -68,6 +68,32 @@ self_test()
 # answers_of PROBE…
 answers_of() { for probe; do awk -v id="$probe" '$1 == id { print $2 }' "$tmp/answers"; done | xargs; }
 
+# account_test PASSWORD PEER
+account_test()
+{
+	(umask 077 && echo "domain.admin = $1" >"$tmp/password")
+	self_test --account='CLUSTER\Administrator' --peer="$2" --secrets="$tmp/password"
+}
+
+selftest_account()
+{
+	console apply --through=domain
+	good "the machines are in a domain"
+	control logging hv-1
+	find "$world/disks/hv-1" >"$tmp/files"
+	account_test "$secret" hv-2
+	good "doctor passes with the domain's account"
+	is "its task reaches the directory and the peer" \
+		"$(answers_of account-task account-admin account-directory account-peer account-profile)" 'ok ok ok ok ok'
+	is "no task and no profile is left" "$(in_world 'machines["hv-1"]["Profiles"] + [*machines["hv-1"]["Tasks"]]')" ''
+	is "and no file" "$(find "$world/disks/hv-1" | diff - "$tmp/files")" ''
+	is "the password is in no output and no log" "$(grep -l "$secret" "$tmp/out" "$tmp/answers" "$world/module-log")" ''
+	account_test wrong-word hv-2
+	stops "a wrong password" "FAIL account-task found '1326'"
+	account_test "$secret" nobody
+	stops "a peer that does not answer" "FAIL account-peer found 'failed'"
+}
+
 case_selftest()
 {
 	lab 2025 en
@@ -84,6 +110,8 @@ case_selftest()
 	eventually sessions_are hv-1 0 && ! grep -q bascule-doctor "$world/world.json" &&
 		find "$world/disks/hv-1" | cmp -s - "$tmp/files"
 	judged "no process, task or file is left"
+
+	selftest_account
 
 	control shell cmd
 	control powershell hv-1 antivirus

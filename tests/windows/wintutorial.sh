@@ -87,6 +87,7 @@ tutorial()
 	}
 	lab "$1" "$2"
 	control shell "$3"
+	strict
 	setting="$setting, $3"
 	shift 3
 	for reading; do control reading "$reading"; done
@@ -101,8 +102,9 @@ tutorial()
 	console insert seven "admin:$tmp/tools.iso" --yes --secrets="$tmp/secrets"
 	[ "$code" = 0 ] && cmp "$tmp/tools.iso" "$world"/volumes/*/seven/bascule-cd-*.iso
 	judged "an upload of two pieces arrives"
+	did "$setting: the module log has the calls of the domain's jobs" grep -q ' New-Cluster ' "$world/module-log"
 	canaries
 }
 
-case_tutorial_2025() { tutorial 2025 en powershell plain-strings; }
-case_tutorial_2019() { tutorial 2019 fr cmd young-domain role-needs-logon; }
+case_tutorial_2025() { tutorial 2025 en powershell plain-strings letter-changes ipv6-portal; }
+case_tutorial_2019() { tutorial 2019 fr cmd young-domain role-needs-logon set-disk-elsewhere module-race; }
