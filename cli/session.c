@@ -61,7 +61,7 @@ session_secrets(struct session *s)
 {
 	struct err err = { 0 };
 	CLEAN_STR warning = STR_INIT(1024);
-	if (!s->o->secrets)
+	if (!s->o->secrets || s->secrets)
 		return EXIT_DONE;
 	s->secrets = secrets_load(s->o->secrets, &warning, &err);
 	if (warning.len)
@@ -90,7 +90,7 @@ int
 session_open(struct session *s, enum opening what)
 {
 	if (what == OPEN_NOTHING)
-		return EXIT_DONE;
+		return session_secrets(s);
 	if (!s->o->words.n) {
 		CLEANUP(freep) char *example = paths_example();
 		input_refused(_("bascule: name a cluster file, for example %s\n"), example);
