@@ -44,15 +44,22 @@ function cluster_disk_lost_letter($guid, $letter) {
 	$here = @(cluster_disk $guid | Where-Object -FilterScript {
 		((name_of $_.OwnerNode) -eq $node_name) -and ([string]$_.State -eq 'Online')
 	})
-	return ($here.Count -gt 0) -and -not [IO.Directory]::Exists($letter + ':\')
+	return ($here.Count -gt 0) -and
+		(-not [IO.Directory]::Exists($letter + ':\') -or (@('', $letter) -notcontains (cluster_disk_letter $guid)))
 }
 
 # cluster_disk_partition GUID
 # Returns the data partition of a disk that is online on this node.
 function cluster_disk_partition($guid) {
 	local_disks | Where-Object -FilterScript { (disk_id $_) -eq $guid } |
-		ForEach-Object -Process { Get-Partition -DiskNumber $_.Number } |
+		ForEach-Object -Process { $number = $_.Number; found { Get-Partition -DiskNumber $number } } |
 		Where-Object -FilterScript { [string]$_.GptType -eq '{ebd0a0a2-b9e5-4433-87c0-68b6b72699c7}' }
+}
+
+# cluster_disk_letter GUID
+# Returns the drive letter of that partition, or ''.
+function cluster_disk_letter($guid) {
+	[string]@(cluster_disk_partition $guid | ForEach-Object -Process { $_.DriveLetter }) -replace '[^A-Z]'
 }
 
 # cluster_letter_must_be_free NAME GUID LETTER
@@ -63,7 +70,7 @@ function cluster_letter_must_be_free($name, $guid, $letter) {
 	if (($drives.Count -gt 0) -or (found { Get-Volume -DriveLetter $letter })) {
 		fail 'letter-used' $name $letter $node_name
 	}
-	$now = [string]@(cluster_disk_partition $guid | ForEach-Object -Process { $_.DriveLetter }) -replace '[^A-Z]'
+	$now = cluster_disk_letter $guid
 	foreach ($vm in @(Get-VM)) {
 		$files = @(guest_files $vm)
 		if (($files -like ($now + ':*')) -or ((guest_is_active $vm) -and ($files -like ($letter + ':*')))) {

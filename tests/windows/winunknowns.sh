@@ -66,10 +66,10 @@ unknowns_report()
 	from luns
 	control reading no-icons
 	control reading no-last-word
-	console apply --only=service,validation
+	console apply --through=validation
 	stops "a report that cannot be read is named" 'Open C:.*validation.htm on hv-1'
 	report_accept hv-1
-	console apply --only=validation
+	console apply --through=validation
 	good "the administrator can accept it" 'which an administrator has accepted'
 }
 
