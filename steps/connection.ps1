@@ -82,7 +82,8 @@ function probe_job_result($name, $seconds) {
 function probe_cluster {
 	$bascule_lifetime.CancelAfter(30000)
 	$global:ErrorActionPreference = 'Stop'
-	if (-not @(Get-Service | Where-Object -FilterScript { ($_.Name -eq 'ClusSvc') -and ($_.Status -eq 'Running') })) {
+	if (-not @(Get-Service |
+		Where-Object -FilterScript { ($_.Name -eq 'ClusSvc') -and ($_.Status -eq 'Running') })) {
 		return 'cluster=none'
 	}
 	try {
@@ -106,7 +107,8 @@ function probe_account_work($peer) {
 		$_.Exception.Message
 	}
 	try {
-		if ($peer -and (Get-CimInstance -ClassName Win32_ComputerSystem -ComputerName $peer -ErrorAction Stop)) {
+		if ($peer -and
+			(Get-CimInstance -ClassName Win32_ComputerSystem -ComputerName $peer -ErrorAction Stop)) {
 			$code += 4
 		}
 	} catch {

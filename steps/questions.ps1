@@ -260,7 +260,8 @@ $unasked = 'account-twice address-twice card-follows-switch chap-length cluster-
 	starwind-no-image starwind-target-twice switch-card-bound switch-no-card target-twice validation-verdict
 	vm-no-vhd weak-restore-password witness-in-role witness-missing wrong-chap remove-csv
 	address-on-port broken-session disk-timeout mpio-restart odd-frame start-no-storage stop-job unstarted-mac
-	policy-after-unjoin resize-in-use storage-move ignore-locked link-delay merge-time mpio-timer overlap ipv6-portal'
+	policy-after-unjoin resize-in-use storage-move ignore-locked link-delay merge-time mpio-timer overlap
+	ipv6-portal'
 foreach ($name in -split $unasked) {
 	ask $name '' { }
 }

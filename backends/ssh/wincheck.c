@@ -467,8 +467,8 @@ probe_account(struct check *c)
 		{ "account-directory", .expected = "ok", .required = true,
 		  .hint = N_("Check this machine's DNS servers, its clock and its domain.") },
 		{ "account-peer", .expected = "ok", .required = true,
-		  .hint = N_("Check that the peer is in the domain, that WinRM runs there, and that "
-			     "the account is its administrator.") },
+		  .hint = N_("Check that the peer is in the domain, that WinRM runs there, and "
+			     "that the account is its administrator.") },
 		{ "account-profile", .expected = "ok",
 		  .hint = N_("Delete the account's new profile in the system properties.") },
 	};

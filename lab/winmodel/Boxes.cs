@@ -30,7 +30,8 @@ public static partial class Call
 		static Machine Open(World w, Args a) => ((StarWindServer)a["server"]).Open(w);
 		static string Image(Args a) => a.Text("path") + "\\" + a.Text("fileName") + ".img";
 
-		acts["New-SWServer"] = (w, a) => One(new StarWindServer { AuthentificationInfo = { Password = a.Text("password") } });
+		acts["New-SWServer"] = (w, a) =>
+			One(new StarWindServer { AuthentificationInfo = { Password = a.Text("password") } });
 		acts["New-ImageFile"] = (w, a) => {
 			Open(w, a);
 			NewLun(w, Paths.Real(Image(a)), a.Size("size") << 20, eui: true);

@@ -93,7 +93,8 @@ public static partial class Call
 			if (World.Read(w => w.Me.Denied.Contains(name)))
 				throw Refused.From("Win32 error 5", "Access is denied.").As(ErrorCategory.PermissionDenied);
 			Modules.Resolve(name);
-			if (Contract.ModuleOf(name) == "FailoverClusters" && Session.Now is { Scripted: true, Logon: "key" } &&
+			if (Contract.ModuleOf(name) == "FailoverClusters" &&
+				Session.Now is { Scripted: true, Logon: "key" } &&
 				World.Read(w => w.Reads("cluster-refuses-login") && w.Me.Runs("ClusSvc")))
 				throw Refused.From("MicrosoftDocs/azure-docs#42640",
 					"You do not have administrative privileges on the cluster. Access is denied")

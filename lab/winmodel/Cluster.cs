@@ -378,7 +378,8 @@ public static partial class Call
 		var l = Available(w).Find(l => w.Me.Disks.Any(d => d.Lun == l.Id && d.Number == number)) ??
 			throw Refused.Guess("unsuitable-disk", "No disk suitable for cluster disks was found.");
 		if (w.Reads("letter-changes"))
-			Reletter(w, l.Parts.Last(), "DEFGHIJK".Select(c => $"{c}").First(c => !w.Me.Letters.ContainsValue(c)));
+			Reletter(w, l.Parts.Last(),
+				"DEFGHIJK".Select(c => $"{c}").First(c => !w.Me.Letters.ContainsValue(c)));
 		return One(new ResourceView(TakeDisk(w, l), w));
 	}
 

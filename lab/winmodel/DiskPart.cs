@@ -13,7 +13,8 @@ public static partial class Call
 			switch (line.Split(' ')) {
 			case ["select", "disk", var number]:
 				disk = VisibleDisks(w, w.Me).Find(d => $"{d.Number}" == number) ??
-					throw Refused.From("Microsoft: select disk", "The disk you specified is not valid.");
+					throw Refused.From("Microsoft: select disk",
+						"The disk you specified is not valid.");
 				break;
 			case ["select", "partition", var number]:
 				part = w.Luns[disk.Lun].Parts.First(p => $"{p.Number}" == number);
@@ -31,7 +32,8 @@ public static partial class Call
 					Reletter(w, part, word[^1..]);
 				break;
 			default:
-				throw new PSNotSupportedException("the model of Windows does not know diskpart's " + line);
+				throw new PSNotSupportedException(
+					"the model of Windows does not know diskpart's " + line);
 			}
 		}
 		return "Microsoft DiskPart";
@@ -39,5 +41,6 @@ public static partial class Call
 
 	// The letter of a clustered disk is the same on every node.
 	static void Reletter(World w, Part part, string letter) =>
-		w.Machines.Where(m => m.Letters.ContainsKey(part.Guid)).ToList().ForEach(m => m.Letters[part.Guid] = letter);
+		w.Machines.Where(m => m.Letters.ContainsKey(part.Guid)).ToList()
+			.ForEach(m => m.Letters[part.Guid] = letter);
 }

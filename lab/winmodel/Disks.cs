@@ -196,7 +196,8 @@ public static partial class Call
 		var l = w.Luns[d.Lun];
 
 		if (w.Reads("set-disk-elsewhere") && w.Me.Runs("ClusSvc"))
-			d = w.Cluster.Nodes.Select(w.Find).Where(m => m != w.Me && m.Up).SelectMany(m => VisibleDisks(w, m))
+			d = w.Cluster.Nodes.Select(w.Find).Where(m => m != w.Me && m.Up)
+				.SelectMany(m => VisibleDisks(w, m))
 				.FirstOrDefault(x => x.Lun == d.Lun, d);
 		if (a.Has("IsReadOnly"))
 			d.ReadOnly = a.Flag("IsReadOnly");

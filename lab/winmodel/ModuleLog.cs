@@ -44,7 +44,8 @@ static class ModuleLog
 		var texts = bound.ToDictionary(p => p.Key, p => Spelling(p.Value) ?? "");
 		foreach (var (parameter, text) in texts.Where(p => p.Key != "ChapSecret"))
 			if (secrets.Values.Any(s => s.IsMatch(text)))
-				World.With(w => w.Accident($"module logging would record a secret: {name} -{parameter}"));
+				World.With(w =>
+					w.Accident($"module logging would record a secret: {name} -{parameter}"));
 		if (World.Read(w => w.Me.Registry.GetValueOrDefault(Policy)) != "1")
 			return;
 		lock (secrets)

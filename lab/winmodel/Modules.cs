@@ -12,10 +12,12 @@ public class Modules
 	const string Shared = @"C:\Program Files\WindowsPowerShell\Modules";
 	const int LoadMilliseconds = 150;
 
-	public const string DefaultPath = @"C:\Users\Administrator\Documents\WindowsPowerShell\Modules;" + Shared + ";" + Own;
+	public const string DefaultPath =
+		@"C:\Users\Administrator\Documents\WindowsPowerShell\Modules;" + Shared + ";" + Own;
 
 	// The commands that VMware's PowerCLI has too. It is installed in the shared folder.
-	static readonly string[] powerCli = ("Get-VM Start-VM Stop-VM Restart-VM Suspend-VM New-VM Set-VM Remove-VM Move-VM " +
+	static readonly string[] powerCli =
+		("Get-VM Start-VM Stop-VM Restart-VM Suspend-VM New-VM Set-VM Remove-VM Move-VM " +
 		"Get-VMHost Set-VMHost Get-Cluster New-Cluster Remove-Cluster").Split(' ');
 
 	int loading;

@@ -40,11 +40,15 @@ public static partial class Call
 		acts["Stop-Service"] = (w, a) => { FindService(w, a).State = "Stopped"; return nothing; };
 		acts["Rename-Computer"] = RenameComputer;
 		acts["Restart-Computer"] = (w, a) => { Power.Restart(w.Me.Key, 1); return nothing; };
-		acts["Get-CimInstance"] = (w, a) => !a.Has("ComputerName") ? Cim(w, a.Text("ClassName"), a.Text("Filter"))
+		acts["Get-CimInstance"] = (w, a) => !a.Has("ComputerName")
+			? Cim(w, a.Text("ClassName"), a.Text("Filter"))
 			: a.Text("ClassName") == "Win32_ComputerSystem"
-			? One(New("Win32_ComputerSystem", ("Name", Reach(w, a.Text("ComputerName")).Name.ToUpperInvariant())))
-			: throw new PSNotSupportedException("the model of Windows asks another machine only for its name");
-		acts["Remove-CimInstance"] = (w, a) => w.Me.Profiles.Remove($"{a.Property("InputObject", "SID")}") ? nothing
+			? One(New("Win32_ComputerSystem",
+				("Name", Reach(w, a.Text("ComputerName")).Name.ToUpperInvariant())))
+			: throw new PSNotSupportedException(
+				"the model of Windows asks another machine only for its name");
+		acts["Remove-CimInstance"] = (w, a) =>
+			w.Me.Profiles.Remove($"{a.Property("InputObject", "SID")}") ? nothing
 			: throw new PSNotSupportedException("the model of Windows removes only profiles");
 		acts["Invoke-CimMethod"] = (w, a) => a.Text("MethodName") switch {
 			"UnjoinDomainOrWorkgroup" => Unjoin(w),

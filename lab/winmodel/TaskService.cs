@@ -14,7 +14,8 @@ public class TaskService
 	public TaskDefinition NewTask(int flags) => new();
 
 	public TaskFolder GetFolder(string path) =>
-		!connected ? throw new COMException("This operation is supported only when you are connected to the server.")
+		!connected
+			? throw new COMException("This operation is supported only when you are connected to the server.")
 		: path == @"\" || World.Read(w => w.Me.TaskFolders.Contains(path)) ? new()
 		: throw new COMException("The system cannot find the file specified.", unchecked((int)0x80070002));
 }
@@ -24,7 +25,8 @@ public class TaskFolder
 	const int CreateOrUpdate = 6, LogonPassword = 1, RunLevelHighest = 1;
 
 	public TaskFolder CreateFolder(string path) => World.With(w => w.Me.TaskFolders.Add(path)) ? new()
-		: throw new COMException("Cannot create a file when that file already exists.", unchecked((int)0x800700b7));
+		: throw new COMException("Cannot create a file when that file already exists.",
+			unchecked((int)0x800700b7));
 
 	public object RegisterTaskDefinition(string name, TaskDefinition task, int flags, string user, string password,
 		int logon, object sddl)
@@ -71,7 +73,8 @@ public class TaskActions
 
 	public TaskAction Create(int type)
 	{
-		All.Add(type == 0 ? new() : throw new PSNotSupportedException("the model of Windows only runs programs"));
+		All.Add(type == 0 ? new()
+			: throw new PSNotSupportedException("the model of Windows only runs programs"));
 		return All.Last();
 	}
 }

@@ -98,7 +98,8 @@ public static partial class Call
 		Session.Now.Machine = World.Read(w => Reach(w, a.Text("ComputerName")).Key);
 		try {
 			using var shell = PowerShell.Create(WinInitialState.CreateDefault2());
-			return shell.AddScript(a.Text("ScriptBlock")).AddParameters((object[])a["ArgumentList"]).Invoke();
+			return shell.AddScript(a.Text("ScriptBlock"))
+				.AddParameters((object[])a["ArgumentList"]).Invoke();
 		} finally {
 			Session.Now.Machine = home;
 		}

@@ -45,7 +45,8 @@ function cluster_disk_lost_letter($guid, $letter) {
 		((name_of $_.OwnerNode) -eq $node_name) -and ([string]$_.State -eq 'Online')
 	})
 	return ($here.Count -gt 0) -and
-		(-not [IO.Directory]::Exists($letter + ':\') -or (@('', $letter) -notcontains (cluster_disk_letter $guid)))
+		(-not [IO.Directory]::Exists($letter + ':\') -or
+			(@('', $letter) -notcontains (cluster_disk_letter $guid)))
 }
 
 # cluster_disk_partition GUID

@@ -176,7 +176,8 @@ function bascule_one($task, $limit, $script, $parameters, $verb) {
 function bascule_as_system($text, $limit) {
 	foreach ($old in [IO.Directory]::GetDirectories((bascule_jobs), 'check-*')) {
 		$age = [DateTime]::UtcNow - [IO.File]::GetLastWriteTimeUtc((bascule_file $old 'nonce'))
-		if (($age.TotalSeconds -gt 600) -and ($old -notlike '*.new.*') -and ((bascule_state $old) -ne 'running')) {
+		if (($age.TotalSeconds -gt 600) -and ($old -notlike '*.new.*') -and
+			((bascule_state $old) -ne 'running')) {
 			bascule_forget $old
 		}
 	}

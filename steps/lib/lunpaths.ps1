@@ -70,9 +70,9 @@ function attached_wwid($name) {
 }
 
 # attached_paths WWID
-# Returns @{ Up; All; Recorded; Unclaimed }. Windows forgets a lost path, so All includes those that initiator/attach has
-# recorded. Up is $null if MPIO does not answer, or may list the disk under another name than its WWID. Unclaimed is
-# true if MPIO lists no disk that could be this one. Without any disk, it may not answer.
+# Returns @{ Up; All; Recorded; Unclaimed }. Windows forgets a lost path, so All includes those that initiator/attach
+# has recorded. Up is $null if MPIO does not answer, or may list the disk under another name than its WWID. Unclaimed
+# is true if MPIO lists no disk that could be this one. Without any disk, it may not answer.
 function attached_paths($wwid) {
 	$recorded = [int](proof_get ('paths-' + $wwid))
 	$up = if ($recorded -gt 0) { 0 } else { $null }

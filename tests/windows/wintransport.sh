@@ -84,10 +84,13 @@ selftest_account()
 	account_test "$secret" hv-2
 	good "doctor passes with the domain's account"
 	is "its task reaches the directory and the peer" \
-		"$(answers_of account-task account-admin account-directory account-peer account-profile)" 'ok ok ok ok ok'
-	is "no task and no profile is left" "$(in_world 'machines["hv-1"]["Profiles"] + [*machines["hv-1"]["Tasks"]]')" ''
+		"$(answers_of account-task account-admin account-directory account-peer account-profile)" \
+			'ok ok ok ok ok'
+	is "no task and no profile is left" \
+		"$(in_world 'machines["hv-1"]["Profiles"] + [*machines["hv-1"]["Tasks"]]')" ''
 	is "and no file" "$(find "$world/disks/hv-1" | diff - "$tmp/files")" ''
-	is "the password is in no output and no log" "$(grep -l "$secret" "$tmp/out" "$tmp/answers" "$world/module-log")" ''
+	is "the password is in no output and no log" \
+		"$(grep -l "$secret" "$tmp/out" "$tmp/answers" "$world/module-log")" ''
 	account_test wrong-word hv-2
 	stops "a wrong password" "FAIL account-task found '1326'"
 	account_test "$secret" nobody

@@ -18,7 +18,8 @@ class Members
 		"PositionMessage Properties psbase psobject PSVersion ReceiveTimeout Result RoundtripTime " +
 		"Certificates Definition DriveType HasPrivateKey IsReady RawData Thumbprint TotalFreeSpace TotalSize " +
 		"Progress Runspace SessionStateProxy Streams TotalMilliseconds TotalSeconds " +
-		"Activity Commands HResult NativeErrorCode SecurePassword Key StartTime Token TotalDays").Split(' '), AnyCase);
+		"Activity Commands HResult NativeErrorCode SecurePassword " +
+		"Key StartTime Token TotalDays").Split(' '), AnyCase);
 
 	readonly List<string[]> rows;
 

@@ -18,11 +18,13 @@ static class Secrets
 	// What a method makes of a secret, such as a hash or an object, is taken to be none.
 	static bool IsPlain(Ast ast, int depth) => ast switch {
 		CommandAst c => c.GetCommandName() == "secret",
-		IndexExpressionAst { Index: StringConstantExpressionAst { Value: "task.user" or "probe.peer" } } => false,
+		IndexExpressionAst { Index: StringConstantExpressionAst { Value: "task.user" or "probe.peer" } }
+			=> false,
 		VariableExpressionAst { VariablePath.UserPath: "bascule_secrets" } => true,
 		VariableExpressionAst v => depth > 0 && Function(v).FindAll(a =>
 			a is AssignmentStatementAst { Left: VariableExpressionAst l } set &&
-			l.VariablePath.UserPath == v.VariablePath.UserPath && IsPlain(set.Right, depth - 1), true).Any(),
+			l.VariablePath.UserPath == v.VariablePath.UserPath &&
+				IsPlain(set.Right, depth - 1), true).Any(),
 		InvokeMemberExpressionAst or ScriptBlockExpressionAst => false,
 		_ => ast.FindAll(a => a.Parent == ast, false).Any(a => IsPlain(a, depth)),
 	};

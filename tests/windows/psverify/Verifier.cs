@@ -54,7 +54,8 @@ static class Verifier
 			if (ast is CommandAst read && HidesRefusal(read))
 				yield return Found("hidden", "a refused read would look like nothing: put it in found { }", ast);
 			if (ast is CommandAst call && contract.Has(call.GetCommandName() ?? "") && Secrets.Reach(call))
-				yield return Found("secret", "module logging would record this secret: use a method", ast);
+				yield return Found("secret",
+					"module logging would record this secret: use a method", ast);
 			if (ast is CommandAst command)
 				foreach (var f in JudgeCommand(command, known, contract))
 					yield return f;

@@ -103,13 +103,15 @@ function Register-ScheduledTask($TaskName, $TaskPath, $Action, $Settings, $Princ
 
 # One object stands for the service, its folders, a task and its action.
 function New-StubTaskService {
-	$all = [pscustomobject]@{ Principal = @{}; Settings = @{}; Actions = $null; Path = ''; Arguments = ''; Folder = '' }
+	$all = [pscustomobject]@{ Principal = @{}; Settings = @{}; Actions = $null;
+		Path = ''; Arguments = ''; Folder = '' }
 	$all.Actions = $all
 	$methods = @{
 		Connect = { }; NewTask = { $this }; Create = { $this }; GetFolder = { $this.Folder = $args[0]; $this }
 		RegisterTaskDefinition = {
 			param($name, $task, $flags, $user, $password)
-			log_call "register $($this.Folder) $user $($task.Settings.ExecutionTimeLimit) $([bool]$password)"
+			$limit = $task.Settings.ExecutionTimeLimit
+			log_call "register $($this.Folder) $user $limit $([bool]$password)"
 			keep ('tasks/' + $name) ($task.Path + ' ' + $task.Arguments)
 		}
 	}
