@@ -373,6 +373,9 @@ function watch_until_whole([scriptblock]$look) {
 			& $look
 			$whole = ((proof_get 'drill-hit') -ne '') -and (@(drill_whole).Count -eq 0)
 		} catch {
+			if (cluster_refuses_login $_) {
+				throw
+			}
 			$whole = $false
 		}
 		[Threading.Thread]::Sleep(300)
