@@ -15,7 +15,7 @@ public class TaskService
 
 	public TaskFolder GetFolder(string path) =>
 		!connected
-			? throw new COMException("This operation is supported only when you are connected to the server.")
+			? throw new COMException("Not connected to the server.")
 		: path == @"\" || World.Read(w => w.Me.TaskFolders.Contains(path)) ? new()
 		: throw new COMException("The system cannot find the file specified.", unchecked((int)0x80070002));
 }
