@@ -170,6 +170,22 @@ review_chapter_entry(const struct review_entries *entries, const struct forecast
 
 /* ---- in words ---- */
 
+/* Each LUN is named, since one may keep its data while another is erased. */
+static void
+effects_add(struct str *out, const struct forecast *f, const struct review_entry *e)
+{
+	for (size_t i = 0; i < e->tasks.n; i++) {
+		size_t first = 0;
+
+		while (e->tasks.at[first]->lun != e->tasks.at[i]->lun)
+			first++;
+		if (first < i)
+			continue;
+		str_add(out, i ? ". " : "");
+		forecast_title_add(out, f, e->tasks.at[i]);
+	}
+}
+
 void
 entry_title_add(struct str *out, const struct forecast *f, const struct review_entry *e)
 {
@@ -182,6 +198,10 @@ entry_title_add(struct str *out, const struct forecast *f, const struct review_e
 		task_title(out, t);
 	if (n == 1)
 		return;
+	if (f && t->undo && t->step->per == FOR_LUN && step_says(t->step, "undo")) {
+		effects_add(out, f, e);
+		return;
+	}
 	str_addf(out, "%s%s (", f && t->undo ? _("Undo: ") : "", t->step->title);
 	if (t->vm)
 		str_addf(out, P_("%zu VM", "%zu VMs", n), n);
