@@ -27,7 +27,7 @@ struct answers {
 	struct loop *loop;
 	struct answers_spec spec;
 	VEC(struct question) queue; /* [0] stands on the terminal */
-	VEC(char *) confirmed; /* the values of --confirm, and the entries of those that are lists */
+	VEC(char *) confirmed; /* the values of --confirm, and the entries of its lists */
 	bool shown;
 	struct str typed;
 };

@@ -13,7 +13,7 @@ struct model;
 
 struct answers_spec {
 	const struct options *o;
-	const struct model *model; /* a value of --confirm is no list if it names an object; or NULL */
+	const struct model *model; /* its names are no lists in --confirm; may be NULL */
 	bool tty; /* a person can be asked, on stderr and stdin */
 	/* A secret given on the command line, by name; NULL = none. May be NULL. */
 	const char *(*secret)(void *ctx, const char *name);

@@ -13,7 +13,7 @@ bool confirm_is_given(const struct run *r, struct object o);
 bool confirm_is_exact(const struct run *r, struct object o);
 /* True if it was given, and can mean no other object of the cluster file. */
 bool confirm_is_certain(const struct run *r, struct object o);
-/* As confirm_is_given(), for a caller that needs the name: a bare one now stands for this object. */
+/* As confirm_is_given(), where the name is needed: a bare one now stands for this object. */
 bool confirm_claim(struct run *r, struct object o);
 /* Claims the names that the checks so far have shown to be needed for erasing. */
 void confirm_claim_erasures(struct run *r);

@@ -203,7 +203,9 @@ lun_hold(const struct run *r, const struct task *t, const struct lun *l,
 		if (agreement != NEEDS_MET)
 			return agreement;
 	}
-	return task_is_witness(t) || r->holds.assumed ? NEEDS_MET : confirmation_find(r, l, witness);
+	if (task_is_witness(t) || r->holds.assumed)
+		return NEEDS_MET;
+	return confirmation_find(r, l, witness);
 }
 
 enum needs

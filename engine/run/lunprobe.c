@@ -99,7 +99,8 @@ lunprobe_tell_signature(struct lunprobe *p, const struct probe_lun *l)
 	else if (l->verdict == LUN_EMPTY || l->verdict == LUN_UNKNOWN_DATA)
 		str_add(&text, l->verdict == LUN_EMPTY ? "empty" : "unknown");
 	if (text.len)
-		p->call->tell(p->call->ctx, "value", (const char *[]){ "lun.signature", text.s }, 2);
+		p->call->tell(p->call->ctx, "value",
+			      (const char *[]){ "lun.signature", text.s }, 2);
 }
 
 static void

@@ -63,7 +63,8 @@ function lun_report_outside_use($disk) {
 	# The format and the tests that follow it have the disk online for a moment.
 	$wwid = ([string]$disk.UniqueId).ToLowerInvariant()
 	$id = disk_id $disk
-	if ((proof_get ('begun-' + $wwid)) -or ($id -and (@($lun_fsuuid, (proof_get ('made-' + $wwid))) -contains $id))) {
+	$ours = @($lun_fsuuid, (proof_get ('made-' + $wwid)))
+	if ((proof_get ('begun-' + $wwid)) -or ($id -and ($ours -contains $id))) {
 		return
 	}
 	bascule_mark 'obstacle' @('used', $lun_name, ('disk ' + $disk.Number))

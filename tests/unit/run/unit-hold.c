@@ -213,8 +213,8 @@ test_dead_node(void **platform)
 
 	simrun_open(&ws, path);
 	*ws.catalog->lib = '\0';
-	struct plan *whole = plan_build(&ws.model, ws.catalog,
-					&(struct selection){ .simulated = true }, simrun_note, NULL);
+	const struct selection all = { .simulated = true };
+	struct plan *whole = plan_build(&ws.model, ws.catalog, &all, simrun_note, NULL);
 
 	vec_each(n, &ws.model.nodes) {
 		CLEANUP(freep) char *dead = xasprintf("refuse %s", n->name);

@@ -1,5 +1,5 @@
-/* Each key that names a LUN is edited between two runs, after each step of the first. The edit leads
- * to another disk. No job of the second run may get a disk that the file does not name.
+/* Each key that names a LUN is edited between two runs, after each step of the first. The edit
+ * leads to another disk. No job of the second run may get a disk that the file does not name.
  * The machines are simulated, except that this file decides which disk they find.
  * Without the argument "all", the keys take turns, so that each step gets one of them. */
 #include "tests/support/unit.h"
