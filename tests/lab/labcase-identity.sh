@@ -32,8 +32,7 @@ identity_apply()
 {
 	identity_name=$1 identity_code=$2
 	shift 2
-	cluster apply --only=target/probe,initiator/connect,luns/identity,luns/reservation,luns/format "$@" \
-		>"$tmp/out" 2>&1
+	cluster apply --only=target/probe,initiator,luns/identity,luns/reservation,luns/format "$@" >"$tmp/out" 2>&1
 	if [ $? = "$identity_code" ]; then ok "$identity_name"; else not_ok "$identity_name" "$tmp/out"; fi
 	tell "$identity_name"
 }
