@@ -261,7 +261,7 @@ $unasked = 'account-twice address-twice card-follows-switch chap-length cluster-
 	vm-no-vhd weak-restore-password witness-in-role witness-missing wrong-chap remove-csv
 	address-on-port broken-session disk-timeout mpio-restart odd-frame start-no-storage stop-job unstarted-mac
 	policy-after-unjoin resize-in-use storage-move ignore-locked link-delay merge-time mpio-timer overlap
-	ipv6-portal'
+	link-local-portal'
 foreach ($name in -split $unasked) {
 	ask $name '' { }
 }

@@ -32,7 +32,7 @@ public static partial class Call
 				("IPEndpoint", new IPEndPoint(IPAddress.Parse(x.Split('/')[0]), 3260)))).ToArray())));
 		acts["Set-IscsiTargetServerSetting"] = (w, a) => {
 			if (a.Text("IP").Contains(':'))
-				throw Refused.Guess("ipv6-portal", "The parameter is incorrect.");
+				throw Refused.Guess("link-local-portal", "The parameter is incorrect.");
 			if (a.Flag("Enable"))
 				w.Me.ClosedPortals.RemoveAll(x => x == a.Text("IP"));
 			else if (a.Has("Enable"))
