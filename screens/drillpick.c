@@ -292,7 +292,7 @@ columns_make(struct list_column columns[5])
 	const struct list_column made[5] = {
 		{ .title = _("Drill"), .min = 30, .clip = CLIP_END },
 		{ .title = _("Variant"), .min = 18, .clip = CLIP_END },
-		{ .title = _("Last run"), .min = 8, .clip = CLIP_END },
+		{ .title = _("Last run"), .min = 12, .clip = CLIP_END },
 		{ .title = downtime, .min = 12, .shrink = 1, .clip = CLIP_END, .right = true },
 		{ .title = _("Median"), .min = 11, .shrink = 2, .clip = CLIP_END, .right = true },
 	};

@@ -109,7 +109,7 @@ cockpit_lines_add(struct str *out, const char *text)
 /* A line that fits keeps its blanks, which align the columns of a page. Returns the rows that the
  * text takes, also beyond the area. */
 static int
-lines_paint(const struct area *a, const char *text)
+lines_paint(const struct area *a, enum role role, const char *text)
 {
 	CLEANUP(freep) char *copy = xstrdup(text);
 	int y = 0;
@@ -119,9 +119,9 @@ lines_paint(const struct area *a, const char *text)
 		bool fits = text_width(line) <= a->w;
 
 		if (y < a->h && fits)
-			paint_text(a, y, 0, ROLE_TEXT, line);
+			paint_text(a, y, 0, role, line);
 		else if (y < a->h)
-			paint_wrap(a, y, ROLE_TEXT, line);
+			paint_wrap(a, y, role, line);
 		y += fits ? 1 : paint_wrap_rows(a->w, line);
 	}
 	return y;
@@ -338,8 +338,8 @@ charts_paint(const struct cockpitscreen *s, const struct area *a)
 	CLEAN_STR text = STR_INIT(COCKPIT_TEXT_MAX);
 
 	cockpit_charts_add(&text, s->c);
-	if (lines_paint(&(struct area){ .w = a->w }, str_text(&text)) <= a->h)
-		lines_paint(a, str_text(&text));
+	if (lines_paint(&(struct area){ .w = a->w }, ROLE_DIM, str_text(&text)) <= a->h)
+		lines_paint(a, ROLE_DIM, str_text(&text));
 }
 
 /* Details give way to the VMs on a small screen. A result keeps its first line. */
@@ -373,7 +373,7 @@ cockpit_paint(struct screen *screen, const struct area *a)
 	above += jobs_paint(s, &jobs);
 	select_offer_list(&s->list);
 	pane_fill(s, &title, &text);
-	int wanted = lines_paint(&(struct area){ .w = in.w }, str_text(&text));
+	int wanted = lines_paint(&(struct area){ .w = in.w }, ROLE_TEXT, str_text(&text));
 	int below = pane_rows(s, in.h, in.h - above - tables - 1, wanted);
 
 	/* The pane follows the tables, so that it stays in place as the focus moves. */
@@ -387,7 +387,7 @@ cockpit_paint(struct screen *screen, const struct area *a)
 	if (!below)
 		return;
 	paint_divider(a, in.h - below, str_text(&title));
-	lines_paint(&pane, str_text(&text));
+	lines_paint(&pane, ROLE_TEXT, str_text(&text));
 	pane = area_rows(&pane, wanted + 1, -1);
 	if (r && r->kind == COCKPIT_CLUSTER && !s->outcome_shown)
 		charts_paint(s, &pane);
