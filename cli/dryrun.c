@@ -93,7 +93,7 @@ command_print(void *lines_out, const char *text)
 	out->line(out->ctx, line);
 }
 
-/* "  Create the domain, on srv-clust [restart]". Its commands are not wrapped, and can be copied. */
+/* "Create the domain on srv-clust [restart]". Its commands are not wrapped, and can be copied. */
 static void
 entry_print(const struct forecast *f, const struct review_entry *e, struct lines_out *out)
 {

@@ -19,7 +19,7 @@ void dryrun_json_end(const struct event *end, const struct forecast *f);
 
 /* What new machines would need. The caller frees it. */
 struct forecast *dryrun_offline_forecast(const struct session *s);
-/* The offline dry run where there is no screen: the summary, then each step and its main command. */
+/* The offline dry run in print: the summary, then each step and its main command. */
 void dryrun_offline_print(const struct session *s);
 
 #endif

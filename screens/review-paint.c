@@ -168,8 +168,9 @@ summary_add(struct text *t, const struct review *s, bool tall)
 		if (!*text)
 			continue;
 		if (!summary_label(row)) {
-			prose_add(t, row == SUMMARY_HEADLINE && !s->w->change ? ROLE_TITLE : ROLE_TEXT,
-				  text);
+			bool leads = row == SUMMARY_HEADLINE && !s->w->change;
+
+			prose_add(t, leads ? ROLE_TITLE : ROLE_TEXT, text);
 			continue;
 		}
 		t->next = (struct text_row){ summary_label(row), grave ? ROLE_FAIL : ROLE_WARN,
@@ -253,7 +254,7 @@ struct columns {
 static struct columns
 columns_fit(int width)
 {
-	enum { TIME = 6, TIME_LONG = 10, EFFECT = 11, PLACES = 14, WIDE = 100, NARROW = 70 };
+	enum { TIME = 6, TIME_LONG = 10, EFFECT = 11, PLACES = 14, WIDE = 90, NARROW = 70 };
 	struct columns c = { .x[COLUMN_STEP] = STEP_X };
 	int x = width;
 
@@ -481,7 +482,8 @@ pane_paint(struct review *s, const struct area *frame, int y, int room)
 	if (!s->folds && h < room - listed)
 		h = room - listed;
 	if (pane_has_notes(s)) {
-		int most = room - (listed < LIST_LEAST ? listed : LIST_LEAST);
+		int least = room > 2 * LIST_LEAST ? LIST_LEAST : 1;
+		int most = room - (listed < least ? listed : least);
 
 		notes_add_all(&text, s);
 		if (h < (int)text.rows.n || listed > room - h)
@@ -497,8 +499,10 @@ pane_paint(struct review *s, const struct area *frame, int y, int room)
 	y += room - h;
 	if (r && r->step)
 		step_title_paint(s, frame, y, r);
+	else if (r)
+		paint_divider(frame, y, r->chapter->title);
 	else
-		paint_divider(frame, y, r ? r->chapter->title : pane_has_notes(s) ? _("Notes") : NULL);
+		paint_divider(frame, y, pane_has_notes(s) ? _("Notes") : NULL);
 	const struct area band = area_rows(frame, y + 1, h), pane = area_cols(&band, 2, text.width);
 
 	text_paint(&text, &pane);
@@ -550,7 +554,8 @@ void
 review_paint(struct screen *screen, const struct area *a)
 {
 	struct review *s = (struct review *)screen;
-	const struct area inside = area_cols(a, 2, a->w - 4), foot = area_rows(&inside, a->h - 2, 1);
+	const struct area inside = area_cols(a, 2, a->w - 4);
+	const struct area foot = area_rows(&inside, a->h - 2, 1);
 	bool only_edit = s->brief && !s->rows.n;
 	CLEAN_TEXT top = { .width = inside.w };
 	CLEAN_STR title = STR_INIT(256);

@@ -1,5 +1,5 @@
-/* The preview: the changes that would be made, on which machines and with which commands. Offline it
- * is the dry run. Unless the machines are simulated, it opens on the button that does nothing. */
+/* The preview: the changes that would be made, on which machines and with which commands.
+ * Offline it is the dry run. On real machines and in the lab, it opens on Back. */
 #include "screens/review-private.h"
 
 #include <stdio.h>
@@ -117,12 +117,12 @@ rows_make(struct review *s)
 static void
 entries_make(struct review *s)
 {
+	unsigned flags = (s->merged ? ENTRIES_MERGED : 0) | (s->brief ? ENTRIES_BRIEF : 0) |
+			 (s->all ? ENTRIES_ALL : 0) | (s->offline ? ENTRIES_OFFLINE : 0);
 	const struct chapter *last = NULL;
 	const struct review_entry *e;
 
-	review_entries_make(&s->entries, s->forecast,
-			    (s->merged ? ENTRIES_MERGED : 0) | (s->brief ? ENTRIES_BRIEF : 0) |
-				    (s->all ? ENTRIES_ALL : 0) | (s->offline ? ENTRIES_OFFLINE : 0));
+	review_entries_make(&s->entries, s->forecast, flags);
 	review_entries_done(&s->chapters);
 	vec_each(e, &s->entries.list) {
 		if (last != entry_chapter(e))
@@ -279,9 +279,10 @@ list_hint(struct review *s)
 {
 	const struct review_row *r = review_row_selected(s);
 
+	if (r && !r->step && s->offline)
+		return _("No machine is contacted. Enter shows each step and its command.");
 	if (r && !r->step)
-		return s->offline ? _("No machine is contacted. Enter shows each step and its command.")
-				  : _("Enter shows this chapter's steps. F12 goes to the button.");
+		return _("Enter shows this chapter's steps. F12 goes to the button.");
 	if (r && r->entry->tasks.n > 1)
 		return _("Right shows the next machine, LUN or VM. F4 shows all commands.");
 	return _("F4 explains this step and shows all its commands.");
@@ -345,8 +346,9 @@ review_row_hit(void *review, int y, int x)
 	if (at >= s->list.shown.n || row_is_heading(s, s->list.shown.at[at]))
 		return;
 	const struct review_row r = s->rows.at[s->list.shown.at[at]];
+	bool unfolds = !r.step && r.chapter != s->open;
 
-	row_select(s, r.chapter, r.step || r.chapter == s->open ? r.step : step_first(s, r.chapter));
+	row_select(s, r.chapter, unfolds ? step_first(s, r.chapter) : r.step);
 }
 
 static void
@@ -572,14 +574,16 @@ static void
 note_keep(void *ctx, bool warning, const char *text)
 {
 	struct review *s = ctx;
+	const struct review_note note = { warning ? ROLE_WARN : ROLE_TEXT, keep(s, text) };
 
-	vec_push(&s->notes, ((struct review_note){ warning ? ROLE_WARN : ROLE_TEXT, keep(s, text) }));
+	vec_push(&s->notes, note);
 }
 
 static void
 review_fill(struct review *s)
 {
 	s->forecast = forecast_of_known(s->plan, s->w->ws.plan);
+	s->forecast->view = s->w->view;
 	if (s->w->change && script_has(s->w->script, TRAIT_EDIT_PREVIEW))
 		forecast_about(s->forecast, &s->w->ws.edits);
 	for (size_t i = 0; i < s->plan->tasks.n; i++)

@@ -91,8 +91,8 @@ hostname_simulate(struct findings *f, size_t h)
 	else if (is_file_server(f, h))
 		say(f, h, "host\thostname\tstore");
 	else
-		say(f, h, "host\thostname\t%s-%c%.0zu", f->platform == PLATFORM_HYPERV ? "hv" : "kvm",
-		    (int)('a' + h % 26), h / 26);
+		say(f, h, "host\thostname\t%s-%c%.0zu",
+		    f->platform == PLATFORM_HYPERV ? "hv" : "kvm", (int)('a' + h % 26), h / 26);
 }
 
 static void

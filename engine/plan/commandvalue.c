@@ -374,11 +374,11 @@ list_has(const char *list, const char *word)
 static bool
 words_have(struct frame *f, const char *words, const char *value)
 {
-	for (size_t n; *words; words += n + strspn(words + n, " ")) {
+	for (size_t n, step; *words; words += n + strspn(words + n, " ")) {
 		CLEAN_STR filled = STR_INIT(COMMAND_BYTES);
 
-		for (n = 0; words[n] && words[n] != ' ';)
-			n += commandtext_placeholder(words, n) ? commandtext_placeholder(words, n) : 1;
+		for (n = 0; words[n] && words[n] != ' '; n += step ? step : 1)
+			step = commandtext_placeholder(words, n);
 		CLEANUP(freep) char *word = xstrndup(words, n);
 
 		frame_fill(f, word, false, &filled);

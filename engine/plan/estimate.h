@@ -6,8 +6,8 @@
 #include "engine/plan/plan.h"
 
 /* Milliseconds until the last task ends, if each begins once its dependencies have ended and its
- * locks are free. Only the tasks for which runs() holds take time. A plan for the simulated world is
- * reckoned with the durations of the simulation. */
+ * locks are free. Only the tasks for which runs() holds take time. A plan for the simulated
+ * world is reckoned with the durations of the simulation. */
 int64_t plan_estimate_ms(const struct plan *p, bool (*runs)(const void *ctx, const struct task *t),
 			 const void *ctx);
 /* The same on real machines, also for a simulated plan. Only the tasks that runs() names count. */

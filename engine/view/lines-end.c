@@ -47,8 +47,8 @@ tasks_list(struct lines *w)
 	vec_each(t, &w->plan->tasks) {
 		if (chapter != (*t)->step->chapter) {
 			CLEAN_STR line = STR_INIT(1024);
-			str_addf(&line, "%s%d  %s", chapter ? "\n" : "", (*t)->step->chapter->number,
-				 (*t)->step->chapter->title);
+			str_addf(&line, "%s%d  %s", chapter ? "\n" : "",
+				 (*t)->step->chapter->number, (*t)->step->chapter->title);
 			lines_say(w, str_text(&line));
 		}
 		chapter = (*t)->step->chapter;
@@ -140,7 +140,8 @@ mendable_print(struct lines *w)
 	const struct step *last = NULL;
 	struct task *const *t;
 	vec_each(t, &w->plan->tasks) {
-		if ((*t)->state != TASK_TODO || (*t)->step == last || (*t)->step->risk == RISK_READ_ONLY)
+		if ((*t)->state != TASK_TODO || (*t)->step == last ||
+		    (*t)->step->risk == RISK_READ_ONLY)
 			continue;
 		CLEANUP(freep) char *line = xasprintf("  --only=%s", (*t)->step->id);
 		if (!last)
@@ -200,7 +201,7 @@ rest_print(struct lines *w, const struct run_stats *st)
 		brief_list(w);
 	else if (w->mode == MODE_CHECK && (!w->fatal || st->ok || st->todo))
 		tasks_list(w);
-	else if (w->omitted)
+	else if (w->omitted || !w->defers_warnings)
 		lines_warnings(w);
 	if (w->mode == MODE_CHECK || w->verbose || w->out.verdict)
 		return;

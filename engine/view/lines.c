@@ -312,7 +312,9 @@ warn_event(struct lines *w, const struct event *e)
 			w->omitted++;
 		else
 			lines_sentence(w, _("warning"), e->task, e->text);
-		return;
+		/* What a task has erased is said again at the end. */
+		if (e->task->state != TASK_APPLYING || task_risk(e->task) != RISK_DESTRUCTIVE)
+			return;
 	}
 	text_clean(warnings, e->text, strlen(e->text), false);
 	str_addc(warnings, '\n');

@@ -99,8 +99,8 @@ lines_news(struct lines *w)
 		formed |= !strcmp(c->id, "cluster");
 	}
 	if (formed && !w->plan->model->vms.n)
-		advice_wrap(_("The cluster has no VM yet. Create one with 'bascule add FILE NAME'."),
-			    w->out.columns, line_say, w);
+		advice_wrap(_("The cluster has no VM yet. Create one with "
+			      "'bascule add FILE NAME'."), w->out.columns, line_say, w);
 }
 
 static bool

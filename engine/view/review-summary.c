@@ -7,6 +7,7 @@
 #include "engine/model/typed.h"
 #include "engine/plan/estimate.h"
 #include "engine/view/review-notes.h"
+#include "engine/view/viewpriv.h"
 #include "engine/view/wording.h"
 
 enum { ROW_BYTES = 16 * 1024, NAMED_MOST = 8, LABEL_GAP = 2 };
@@ -124,10 +125,21 @@ stops_add(struct str *out, const struct forecast *f)
 	names_add(out, &vms);
 }
 
-static void
-lun_push(struct names *luns, const struct task *t)
+static bool
+holds_foreign_data(const struct forecast *f, const struct task *t)
+{
+	const struct task *seen = f->view ? plan_task(f->view->plan, t->key) : NULL;
+	const char *reason = seen ? f->view->notes[seen->index].reason_id : NULL;
+
+	return !t->undo && reason && !strcmp(reason, "foreign");
+}
+
+/* Returns true if the check has found data on the LUN. */
+static bool
+lun_push(struct names *luns, const struct forecast *f, const struct task *t)
 {
 	CLEAN_STR name = STR_INIT(1024);
+	bool holds_data = holds_foreign_data(f, t);
 
 	task_object(t, &name);
 	if (t->lun->size) {
@@ -135,7 +147,10 @@ lun_push(struct names *luns, const struct task *t)
 		typed_size_add(&name, t->lun->size);
 		str_addc(&name, ')');
 	}
+	if (holds_data)
+		str_add(&name, _(" with the FOREIGN DATA on it"));
 	names_push(luns, name.s);
+	return holds_data;
 }
 
 static void
@@ -150,7 +165,7 @@ erases_add(struct str *out, const struct forecast *f, enum review_basis basis)
 	CLEAN_NAMES(luns);
 	CLEAN_NAMES(vms);
 	CLEAN_NAMES(others);
-	bool formats = false;
+	bool formats = false, has_data = false;
 	struct task *const *t;
 
 	vec_each(t, &f->plan->tasks) {
@@ -160,7 +175,7 @@ erases_add(struct str *out, const struct forecast *f, enum review_basis basis)
 		if ((*t)->vm)
 			names_push(&vms, (*t)->vm->name);
 		else if ((*t)->lun)
-			lun_push(&luns, *t);
+			has_data |= lun_push(&luns, f, *t);
 		else if (!strcmp((*t)->step->id, "domain/create"))
 			names_push(&others, _("the domain and its accounts"));
 		else
@@ -175,7 +190,7 @@ erases_add(struct str *out, const struct forecast *f, enum review_basis basis)
 	if (others.n)
 		part_begin(out);
 	names_add(out, &others);
-	if (formats && basis != REVIEW_BY_HAND)
+	if (formats && !has_data && basis != REVIEW_BY_HAND)
 		str_add(out, P_("; asks first if it holds data", "; asks first if one holds data",
 				luns.n));
 }
@@ -314,9 +329,12 @@ summary_label_width(const struct review_summary *s)
 {
 	int width = 0;
 
-	for (enum summary_row row = 0; row < SUMMARY__COUNT; row++)
-		if (s->rows[row].len && summary_label(row) && text_width(summary_label(row)) > width)
-			width = text_width(summary_label(row));
+	for (enum summary_row row = 0; row < SUMMARY__COUNT; row++) {
+		const char *label = s->rows[row].len ? summary_label(row) : NULL;
+
+		if (label && text_width(label) > width)
+			width = text_width(label);
+	}
 	return width + LABEL_GAP;
 }
 

@@ -92,7 +92,8 @@ content_print(const struct printer *p, const struct command *c)
 	if (n <= CONTENT_LINES)
 		return;
 	n -= CONTENT_LINES;
-	CLEANUP(freep) char *more = xasprintf(P_("(and %zu more line)", "(and %zu more lines)", n), n);
+	CLEANUP(freep) char *more =
+		xasprintf(P_("(and %zu more line)", "(and %zu more lines)", n), n);
 
 	lines_print(p, "  ", "", more);
 }
@@ -129,7 +130,8 @@ static void
 full_print(const struct printer *p, const struct command *c)
 {
 	const char *sign = c->kind == TEXT_ADMIN ? "admin$" : c->kind == TEXT_NOTE ? "#" : "$";
-	CLEANUP(freep) char *prompt = xasprintf("%s%s ", c->optional ? _("(if needed) ") : "", sign);
+	CLEANUP(freep) char *prompt =
+		xasprintf("%s%s ", c->optional ? _("(if needed) ") : "", sign);
 
 	lines_print(p, prompt, "", c->typed);
 }
@@ -183,7 +185,9 @@ view_commands(const struct view *v, const struct values *values, const struct ta
 static const char *
 input_gist(const char *content)
 {
-	static const char *const signs[] = { "<primitive ", "<nvpair ", "<rsc_", " create ", " add " };
+	static const char *const signs[] = {
+		"<primitive ", "<nvpair ", "<rsc_", " create ", " add ",
+	};
 
 	for (size_t i = 0; i < sizeof signs / sizeof *signs; i++) {
 		const char *at = strstr(content, signs[i]);
