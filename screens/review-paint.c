@@ -297,6 +297,15 @@ object_shorten(struct str *title)
 	title->len -= n;
 }
 
+/* "1 h 05 min" becomes "1 h 05" in a narrow column. */
+static const char *
+time_fit(struct str *time, int columns)
+{
+	if (text_width(str_text(time)) > columns && str_ends(time->s, " min"))
+		time->s[time->len -= strlen(" min")] = '\0';
+	return str_text(time);
+}
+
 static void
 row_paint(struct review *s, const struct area *a, int y, size_t at, const struct columns *c)
 {
@@ -324,8 +333,8 @@ row_paint(struct review *s, const struct area *a, int y, size_t at, const struct
 			object_shorten(&text);
 		if (i == COLUMN_PLACES && !r->step) /* a count is never cut */
 			paint_text(a, y, c->x[i], role, str_text(&text));
-		else if (i == COLUMN_TIME) /* "1 h 05 min" reaches into the column before it */
-			paint_right(a, y, 0, a->w, role, str_text(&text));
+		else if (i == COLUMN_TIME)
+			paint_right(a, y, 0, a->w, role, time_fit(&text, c->w[i]));
 		else
 			paint_clip(a, y, c->x[i] + indent, c->w[i] - indent, role, str_text(&text),
 				   i == COLUMN_STEP ? CLIP_TITLE : CLIP_MIDDLE);
@@ -458,8 +467,10 @@ step_title_paint(struct review *s, const struct area *frame, int y, const struct
 	const struct task *t = review_task_selected(s);
 
 	forecast_title_add(&title, s->forecast, t);
-	str_addf(&title, " %s ", glyph(GLYPH_DOT));
-	task_where(t, &title);
+	if (!task_floats(t)) {
+		str_addf(&title, " %s ", glyph(GLYPH_DOT));
+		task_where(t, &title);
+	}
 	if (r->entry->tasks.n > 1)
 		str_addf(&title, " (%zu/%zu)", s->task + 1, r->entry->tasks.n);
 	str_addf(&place, _("%zu of %zu"), r->step, s->entries.list.n);
