@@ -1,5 +1,5 @@
 # Case of winmodel.test: only the disk that the cluster file names is erased.
-# shellcheck shell=sh disable=SC2016,SC2154
+# shellcheck shell=sh disable=SC2016,SC2034,SC2154
 
 case_erasing()
 {
