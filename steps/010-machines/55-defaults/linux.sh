@@ -4,17 +4,36 @@ defaults_limit=/etc/systemd/system/$defaults_online.d/60-bascule.conf
 defaults_dhclient=/etc/dhcp/dhclient-enter-hooks.d/zz-bascule
 defaults_dhcpcd=/etc/dhcpcd.enter-hook
 defaults_sssd=/etc/systemd/system/sssd.service.wants
-defaults_sockets='sssd-nss.socket sssd-pam.socket sssd-pam-priv.socket'
+defaults_sockets='sssd-nss.socket sssd-pac.socket sssd-pam.socket sssd-pam-priv.socket'
+defaults_sleep=/etc/systemd/sleep.conf.d/zz-bascule.conf
+defaults_sudo=/etc/sssd/conf.d/60-bascule.conf
 
 defaults_in_domain() { [ -n "$domain_dc" ] || [ "${domain_mode:-}" = existing ]; }
 
-# defaults_each FUNCTION: calls it with each FILE and the LINE that this machine needs there.
+defaults_has_sssd()
+{
+	case ,$node_roles, in
+	*,hypervisor,*) defaults_in_domain ;;
+	*) return 1 ;;
+	esac
+}
+
+# defaults_each FUNCTION: calls it with each FILE, the LINE that this machine needs there, and any MODE but 644.
 # The DHCP clients read their hooks at each renewal. The hooks act only while resolv.conf is the domain's.
 defaults_each()
 {
 	if [ -e /lib/systemd/system/$defaults_online ] && [ ! -L /etc/systemd/system/$defaults_online ]; then
 		"$1" $defaults_limit '[Service]
 TimeoutStartSec=30' || return
+	fi
+	by_hand || "$1" $defaults_sleep '[Sleep]
+AllowSuspend=no
+AllowHibernation=no
+AllowHybridSleep=no
+AllowSuspendThenHibernate=no' || return
+	if ! by_hand && defaults_has_sssd; then
+		"$1" $defaults_sudo "[domain/$domain_name]
+sudo_provider = none" 600 || return
 	fi
 	defaults_in_domain || return 0
 	defaults_if="if grep -qs '^# Written by bascule' /etc/resolv.conf; then"
@@ -39,7 +58,7 @@ defaults_put()
 	{
 		defaults_rest "$1"
 		printf '%s\n' "$2"
-	} | put_file "$1" 644
+	} | put_file "$1" "${3:-644}"
 	[ $? -ne 2 ]
 }
 
@@ -48,11 +67,7 @@ defaults_put()
 defaults_find_sockets()
 {
 	sockets=
-	defaults_in_domain || return 0
-	case ,$node_roles, in
-	*,hypervisor,*) ;;
-	*) return 0 ;;
-	esac
+	defaults_has_sssd || return 0
 	for socket in $defaults_sockets; do
 		[ ! -L "$defaults_sssd/$socket" ] || sockets="$sockets${sockets:+ }$socket"
 	done
@@ -72,7 +87,8 @@ apply()
 	was applied yes && defaults_each defaults_put || return
 	defaults_find_sockets
 	[ -n "$sockets" ] || return 0
-	was sockets "$sockets" || return
+	# An earlier apply may have disabled some already, and undo enables all of them.
+	was sockets '' && echo " $sockets" >>"$was_dir/sockets" || return
 	for socket in $sockets; do
 		run rm "$defaults_sssd/$socket" || return
 	done
@@ -82,7 +98,7 @@ apply()
 
 undo()
 {
-	run rm -f $defaults_limit $defaults_dhclient
+	run rm -f $defaults_limit $defaults_dhclient $defaults_sleep $defaults_sudo
 	if defaults_left=$(defaults_rest $defaults_dhcpcd); then
 		printf '%s\n' "$defaults_left" | put_file $defaults_dhcpcd 644
 		[ $? -ne 2 ] || return 1
