@@ -23,16 +23,23 @@ install_restarts_text()
 
 install_panic_text()
 {
-	printf '%s\n' '# Written by bascule (service/install): a node whose kernel has given up comes back by itself.' 'kernel.panic = 10'
+	printf '%s\n' '# Written by bascule (service/install): a node whose kernel has given up comes back by itself.' \
+		'kernel.panic = 10' 'kernel.panic_on_oops = 1'
 }
 
 # Who stays down after a panic is missed until somebody comes. The kernel tells `read`, which takes single
 # bytes, only the first digit.
 install_put_panic()
 {
-	was panic "$(cat /proc/sys/kernel/panic)" || return
+	was panic "$(cat /proc/sys/kernel/panic)" && was oops "$(cat /proc/sys/kernel/panic_on_oops)" || return
 	install_panic_text | put_file $install_panic 644
-	[ $? -ne 2 ] && echo 10 >/proc/sys/kernel/panic
+	[ $? -ne 2 ] && echo 10 >/proc/sys/kernel/panic && echo 1 >/proc/sys/kernel/panic_on_oops
+}
+
+# After an oops, Corosync and SBD may run on while the node keeps its GFS2 locks.
+install_panics_on_oops()
+{
+	first_line /proc/sys/kernel/panic_on_oops && [ "$line" = 1 ] && file_has $install_panic 'kernel.panic_on_oops = 1'
 }
 
 install_hold()
@@ -73,6 +80,7 @@ install_habits()
 {
 	[ ! -L /etc/systemd/system/multi-user.target.wants/libvirt-guests.service ] || todo guests || return
 	[ "$(cat /proc/sys/kernel/panic)" = 10 ] && [ -e $install_panic ] || todo panic "$node_name" || return
+	by_hand || install_panics_on_oops || todo oops "$node_name" || return
 	! install_loose && [ -e $install_restarts ] || todo loose "${loose:-needrestart}" || return
 	by_hand || [ -e $install_journal ] || todo journal "$node_name"
 }

@@ -42,10 +42,10 @@ init)
 	mount -t proc proc proc
 	for part in sys irq bus fs; do mount --bind -o ro proc/$part proc/$part; done
 	for part in sysrq-trigger kmsg kcore; do [ ! -e proc/$part ] || mount --bind dev/null proc/$part; done
-	# Plain files cover these two values of the host's kernel.
+	# Plain files cover these three values of the host's kernel.
 	cat /proc/sys/kernel/random/uuid >run/boot_id
 	mount --bind -o ro run/boot_id proc/sys/kernel/random/boot_id
-	mount --bind ../panic proc/sys/kernel/panic
+	for value in panic panic_on_oops; do mount --bind ../$value proc/sys/kernel/$value; done
 
 	mount -t sysfs -o ro sys sys
 	mount --bind -o ro sys/class/net ../class/net

@@ -11,7 +11,7 @@ lines() { printf '%s\n' "$@"; }
 cd $live
 mkdir -p "$node" && cd "$node"
 mkdir -p upper root disk/by-id class/net
-echo 0 >panic
+echo 0 | tee panic >panic_on_oops
 
 # What sysfs shows of an iSCSI session with three LUNs. Their devices are plain files.
 session=class/iscsi_session/session1

@@ -147,6 +147,7 @@ undo()
 	run rm -f $install_agent $install_panic $install_restarts $install_journal
 	! was_get flush >/dev/null || run systemctl --no-reload mask $install_flush
 	! was_get panic >/dev/null || was_get panic >/proc/sys/kernel/panic
+	! was_get oops >/dev/null || was_get oops >/proc/sys/kernel/panic_on_oops
 	# shellcheck disable=SC2046 # a list of words
 	! was_get held >/dev/null || run apt-mark unhold $(was_get held)
 	was_drop
