@@ -107,6 +107,7 @@ add_uses(struct reader *r, const struct ini_entry *e, const char *word)
 }
 
 STRINGS(same)
+STRINGS(distinct)
 STRINGS(pins)
 STRINGS(variants)
 STRINGS(others)
@@ -245,6 +246,9 @@ const struct stepfile_key step_keys[] = {
 	{ "same", KEY_LIST, AT(same), .one = add_same,
 	  .help =
 	  "Values that should be equal on all nodes. A difference is reported with msg.differs." },
+	{ "distinct", KEY_LIST, AT(distinct), .one = add_distinct,
+	  .help =
+	  "Values that no two nodes should share. Such a pair is reported with msg.shared." },
 	{ "pins", KEY_LIST, AT(pins), .one = add_pins,
 	  .help =
 	  "Values that identify an object, such as a LUN's WWID. They are stored in the pins "

@@ -28,6 +28,7 @@ step_done(struct step *s)
 	vec_free(&s->leavers);
 	vec_free(&s->uses);
 	vec_free(&s->same);
+	vec_free(&s->distinct);
 	vec_free(&s->pins);
 	vec_free(&s->variants);
 	vec_free(&s->others);

@@ -126,6 +126,7 @@ struct step {
 	VEC(struct fact_ref) guard;
 	VEC(struct fact_ref) leavers; /* who gives these and is being taken back goes first */
 	VEC(struct use) uses;
+	VEC(char *) distinct; /* values that no two nodes should share */
 	VEC(char *) same;    /* values compared between nodes */
 	VEC(char *) pins;    /* values kept beside the cluster file: proven identities */
 	VEC(char *) variants, others;

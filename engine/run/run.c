@@ -26,6 +26,15 @@ enum { REASON_MAX = 1024 };
 
 /* ---- what only shows side by side ---- */
 
+static const char *
+task_value(const struct run *r, const struct task *t, const char *name)
+{
+	CLEAN_STR key = STR_INIT(512);
+
+	values_key(name, t, &key);
+	return values_get(r->values, str_text(&key));
+}
+
 /* Values that only differ between nodes: told as one warning per value. */
 static void
 run_compare(struct run *r, const struct step *s)
@@ -39,13 +48,11 @@ run_compare(struct run *r, const struct step *s)
 		struct task **t, *any = NULL;
 
 		vec_each(t, &r->plan->tasks) {
-			CLEAN_STR key = STR_INIT(512);
 			const char *value;
 
 			if ((*t)->step != s)
 				continue;
-			values_key(*name, *t, &key);
-			value = values_get(r->values, str_text(&key));
+			value = task_value(r, *t, *name);
 			any = *t;
 			differs |= first && value && strcmp(first, value) != 0;
 			first = first ? first : value;
@@ -58,14 +65,41 @@ run_compare(struct run *r, const struct step *s)
 	}
 }
 
+/* Warns of each node that has the same value as an earlier one, and names both. */
+static void
+run_find_shared(struct run *r, const struct step *s, const char *name)
+{
+	VEC(const struct task *) seen = { 0 };
+	struct task **t;
+
+	vec_each(t, &r->plan->tasks) {
+		const char *value = (*t)->step == s && (*t)->node ? task_value(r, *t, name) : NULL;
+		size_t i = 0;
+
+		if (!value || !*value)
+			continue;
+		while (i < seen.n && strcmp(task_value(r, seen.at[i], name), value) != 0)
+			i++;
+		if (i == seen.n)
+			vec_push(&seen, *t);
+		else
+			run_reason(r, *t, EV_WARN, "shared",
+				   (const char *[]){ seen.at[i]->node->name, (*t)->node->name }, 2);
+	}
+	vec_free(&seen);
+}
+
 static void
 run_compare_all(struct run *r)
 {
 	struct step **s;
+	char **name;
 
-	vec_each(s, &r->plan->catalog->steps)
-		if ((*s)->same.n)
-			run_compare(r, *s);
+	vec_each(s, &r->plan->catalog->steps) {
+		run_compare(r, *s);
+		vec_each(name, &(*s)->distinct)
+			run_find_shared(r, *s, *name);
+	}
 }
 
 /* ---- the end ---- */

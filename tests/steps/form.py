@@ -118,6 +118,8 @@ def said_by_program(ini: str) -> set[str]:
     ids |= {"phase-" + phase for phase in KNOWN_PHASES if f"msg.phase-{phase} =" in ini}
     if find("^same = ", ini):
         ids.add("differs")
+    if find("^distinct = ", ini):
+        ids.add("shared")
     return ids
 
 

@@ -36,6 +36,8 @@ check()
 	value node.distribution "${parity_system%\"}"
 	first_line /proc/sys/kernel/osrelease
 	value node.kernel "$line"
+	# The whole ID is confidential. Its first half tells machines apart.
+	! first_line /etc/machine-id || value node.machine_id "${line%????????????????}"
 	parity_cpu vendor_id
 	value node.cpu_vendor "$parity_text"
 	parity_cpu 'model name'

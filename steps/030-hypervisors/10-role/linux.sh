@@ -3,6 +3,8 @@ role_wants=/etc/systemd/system/sockets.target.wants
 role_conf=/etc/libvirt/qemu.conf
 role_mark='# bascule (hypervisors/role)'
 role_stale=/run/bascule-stale-libvirtd
+role_daemon_conf=/etc/libvirt/libvirtd.conf
+role_stale_uuid=/run/bascule-stale-host-uuid
 
 # Sets $role_lines to what qemu.conf needs. Without migration_address, the QEMU that receives a VM listens on all
 # addresses and accepts any sender. migration_host tells that address to a `virsh migrate` run by hand.
@@ -41,11 +43,50 @@ role_write()
 	! first_line /run/libvirtd.pid || printf '%s\n' "$line" >$role_stale
 }
 
+# FILE: true if the libvirtd whose process id is in FILE still runs.
 role_pending()
 {
-	first_line $role_stale || return
+	first_line "$1" || return
 	role_pid=$line
 	first_line /run/libvirtd.pid && [ "$line" = "$role_pid" ]
+}
+
+# libvirt refuses a migration between hosts with one UUID, and many boards share theirs. So each node gets its own.
+# The line names the node, because a cloned disk brings along another node's line.
+# Sets $role_uuid to ours. True if the node has that, or a setting of the administrator's own.
+role_has_uuid()
+{
+	role_uuid=
+	role_set=$(grep -s '^[[:space:]]*host_uuid' $role_daemon_conf)
+	case $role_set in
+	*" $role_mark $node_name")
+		role_uuid=${role_set##*= \"}
+		role_uuid=${role_uuid%%\"*}
+		;;
+	'' | *"$role_mark"*) return 1 ;;
+	esac
+}
+
+# [LINE]: replaces our line in libvirtd.conf. Like qemu.conf, it takes effect when libvirtd next starts.
+role_put_uuid()
+{
+	[ $# -gt 0 ] || grep -qsF "$role_mark" $role_daemon_conf || return 0
+	role_mode=$(stat -c %a $role_daemon_conf 2>/dev/null) || role_mode=644
+	{
+		grep -svF "$role_mark" $role_daemon_conf
+		[ $# -eq 0 ] || printf '%s\n' "$1"
+	} | put_file $role_daemon_conf "$role_mode"
+	[ $? -ne 2 ] || return 1
+	! first_line /run/libvirtd.pid || printf '%s\n' "$line" >$role_stale_uuid
+}
+
+# Reports the UUID that libvirtd uses now.
+role_report_uuid()
+{
+	if role_pending $role_stale_uuid && first_line /sys/class/dmi/id/product_uuid; then
+		role_uuid=$line
+	fi
+	[ -z "$role_uuid" ] || value node.host_uuid "$role_uuid"
 }
 
 # With the processor's help or by emulation: $acceleration. Emulation works, twenty times slower.
@@ -63,7 +104,7 @@ role_acceleration()
 
 check()
 {
-	if [ "$task_undo" = yes ] && grep -qsF "$role_mark" $role_conf; then
+	if [ "$task_undo" = yes ] && grep -qsF "$role_mark" $role_conf $role_daemon_conf; then
 		return 0
 	fi
 	still_ours units || return
@@ -75,7 +116,9 @@ check()
 	if ! by_hand && [ "$task_undo" != yes ]; then
 		role_migration
 		role_written || todo migration "$node_name" || return
-		! role_pending || warn pending "$node_name"
+		! role_pending $role_stale || warn pending "$node_name"
+		role_has_uuid || todo uuid "$node_name" || return
+		role_report_uuid
 	fi
 	role_acceleration
 	value node.acceleration "$acceleration"
@@ -88,6 +131,9 @@ apply()
 {
 	role_migration
 	role_write || return
+	if ! role_has_uuid; then
+		role_put_uuid "host_uuid = \"$(cat /proc/sys/kernel/random/uuid)\" $role_mark $node_name" || return
+	fi
 	role_new=
 	mkdir -p $role_wants
 	for role_unit in $role_units; do
@@ -105,7 +151,7 @@ apply()
 undo()
 {
 	role_lines=
-	role_ours=$(was_get units) || { role_write; return; }
+	role_ours=$(was_get units) || { role_write && role_put_uuid; return; }
 	role_guests=$(virsh -q -c qemu:///system list --name 2>/dev/null)
 	[ -z "$role_guests" ] || fail guests "$role_guests" || return
 	for role_unit in $role_ours; do
@@ -113,5 +159,5 @@ undo()
 	done
 	# shellcheck disable=SC2086 # a list of units
 	run systemctl stop libvirtd.service virtlogd.service $role_ours 2>&1
-	role_write && was_drop
+	role_write && role_put_uuid && was_drop
 }
