@@ -19,6 +19,7 @@
 #include "backends/watch/virtops.h"
 #include "backends/world.h"
 #include "base/nls.h"
+#include "base/paths.h"
 #include "base/str.h"
 #include "cli/current.h"
 #include "training/cli/exercises.h"
@@ -36,6 +37,7 @@
 #include "revision.h"
 #include "screens/screens.h"
 #include "training/screens/screens.h"
+#include "wizard/demo.h"
 
 /* Seconds of the simulated world in a real one: long enough to be watched, not to be waited for. */
 enum { WIZARD_SPEED = 10 };
@@ -159,6 +161,23 @@ sequel_exercise(const struct wizard_setup *setup, const struct options *o)
 	return plain_wanted(o) ? exercise_linear(&course) : exercise_main(&course);
 }
 
+static int dry_run_front(const struct options *o);
+
+static int
+sequel_dry_run(const struct wizard_setup *setup, const struct options *o)
+{
+	CLEANUP(freep) char *path = paths_data(demo_tutorial(setup->sequel->platform));
+	struct options example = *o;
+
+	example.dry = true;
+	example.words = (typeof(example.words)){ 0 };
+	vec_push(&example.words, path);
+	int code = dry_run_front(&example);
+
+	vec_free(&example.words);
+	return code;
+}
+
 static int
 wizard_run_front(const struct options *o)
 {
@@ -183,6 +202,8 @@ wizard_run_front(const struct options *o)
 
 	if (!sequel.command || o->shot)
 		return code;
+	if (sequel.command == SEQUEL_DRY_RUN)
+		return sequel_dry_run(&setup, o);
 	return sequel.command == SEQUEL_ADOPT ? sequel_adopt(&setup) : sequel_exercise(&setup, o);
 }
 

@@ -80,7 +80,7 @@ const struct guide_entry guide_signs[] = {
 
 const struct guide_entry guide_stuck[] = {
 	{ N_("I do not know what comes next"),
-	  N_("Press F12 in the chapter list to review the changes. Nothing is changed until you confirm.") },
+	  N_("Press Enter on a chapter's panel. Only simulated machines are changed at once; for others you first review the changes.") },
 	{ N_("I want to see the commands first"),
 	  N_("Press F4 on a step to see its purpose and the exact script for this machine.") },
 	{ N_("I want to add a node"),

@@ -129,7 +129,9 @@ texts_propose(struct lun_guide *g, const struct lun_offer *offer)
 
 		if (g->fields[i]->unless_attached && lun_is_attached(&m, made))
 			g->fields[i] = field_in(SECTION_LUN, "wwid");
-		if (g->fields[i]->section == SECTION_LUN)
+		if (g->fields[i]->type == FIELD_SIZE && script_has(g->w->script, TRAIT_PANELS))
+			typed_size_add(&text, made->size);
+		else if (g->fields[i]->section == SECTION_LUN)
 			field_get(g->fields[i], made, &text);
 		else if (g->w->ws.world == WORLD_SIMULATED)
 			field_get(g->fields[i], target, &text);

@@ -40,7 +40,9 @@ struct front {
 
 /* A use that was chosen on Welcome, and runs after the wizard has ended. */
 struct sequel {
-	enum sequel_command { SEQUEL_NONE, SEQUEL_EXERCISE, SEQUEL_SANDBOX, SEQUEL_ADOPT } command;
+	enum sequel_command {
+		SEQUEL_NONE, SEQUEL_EXERCISE, SEQUEL_SANDBOX, SEQUEL_ADOPT, SEQUEL_DRY_RUN,
+	} command;
 	enum platform platform;
 	char nodes[1024]; /* to adopt, separated by blanks */
 };

@@ -73,7 +73,7 @@ static const struct fact_kind {
 	{ "cluster", "cluster.storage", N_("VM storage"), &shared, false },
 	{ "cluster", "quorum.ready", N_("Quorum"), &set, false },
 	{ "cluster", "fencing.proven", N_("Fencing"), &tested, false },
-	{ "vm", "vm.disk", N_("Disk of"), &present, true },
+	{ "vm", "vm.disk", N_("Disk"), &present, true },
 	{ "vm", "vm.defined", "VM", &present, true },
 	{ "ha", "ha.role", N_("Resource"), &present, true },
 	{ "ha", "ha.started", "VM", &started, true },
@@ -305,7 +305,7 @@ kind_add(struct filling *g, const struct fact_kind *kind)
 			row_add(g->facts, v, object_label(&g->maker, kind, t));
 		else if (!seen++)
 			row_add(g->facts, v,
-				kind->each ? panel_text(&g->maker, _("%s all %zu"), _(kind->label), n)
+				kind->each ? panel_text(&g->maker, _("%s (all %zu)"), _(kind->label), n)
 					   : _(kind->label));
 		row_take(g, row, kind->words, alone);
 	}

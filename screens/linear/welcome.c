@@ -179,19 +179,48 @@ linear_demo(struct linear *l)
 /* ---- Welcome ---- */
 
 static void
+wizard_answer(struct linear *l, const char *text)
+{
+	size_t n = linear_number(*text ? text : "1", PLATFORM__COUNT);
+	if (!n) {
+		linear_refuse(l);
+		return;
+	}
+	l->w.demo_platform = (enum platform)(n - 1);
+	l->depth--;
+	scene_show(l, DEMO_BUILD);
+}
+
+static void
+dry_run_answer(struct linear *l, const char *text)
+{
+	size_t n = linear_number(*text ? text : "1", PLATFORM__COUNT);
+	if (n)
+		sequel_begin(l, SEQUEL_DRY_RUN, (enum platform)(n - 1));
+	else
+		linear_refuse(l);
+}
+
+static void
 welcome_show(struct linear *l)
 {
 	*l->w.setup.sequel->nodes = '\0';
 	recents_done(&l->recents);
 	recents_read(&l->recents);
 	linear_say(_("Welcome"));
+	if (l->person) {
+		printf("  w  %s\n", _("Wizard"));
+		printf("  e  %s\n", _("Guided exercises"));
+		printf("  d  %s\n", _("Dry run"));
+	}
 	printf("  n  %s\n", _("New cluster from my machines"));
 	printf("  1  %s\n", _("Explore a simulated cluster"));
 	printf("  2  %s\n", _("Lab: real VMs in QEMU"));
 	printf("  3  %s\n", _("Open a cluster file"));
 	printf("  4  %s\n", _("New cluster file"));
 	printf("  a  %s\n", _("Adopt an existing cluster"));
-	printf("  e  %s\n", _("Guided exercises"));
+	if (!l->person)
+		printf("  e  %s\n", _("Guided exercises"));
 	for (size_t i = 0; i < l->recents.list.n; i++)
 		printf("  %zu  %s (%s)\n", i + CHOICES + 1, l->recents.list.at[i].path,
 		       world_sentence(l->recents.list.at[i].world));
@@ -204,10 +233,16 @@ welcome_answer(struct linear *l, const char *text)
 {
 	static const struct page path_page = { path_show, path_answer };
 	static const struct page nodes_page = { nodes_show, nodes_answer };
+	static const struct page wizard_page = { platform_show, wizard_answer };
+	static const struct page dry_run_page = { platform_show, dry_run_answer };
 	CLEANUP(freep) char *tutorial = paths_data("etc/tutorial.ini");
 	size_t n = linear_number(*text ? text : "1", l->recents.list.n + CHOICES);
 	if (!strcmp(text, "n"))
 		linear_new_cluster(l);
+	else if (!strcmp(text, "w") && script_has(l->w.script, TRAIT_PANELS))
+		page_push(l, &wizard_page);
+	else if (!strcmp(text, "d") && script_has(l->w.script, TRAIT_PANELS))
+		page_push(l, &dry_run_page);
 	else if (!strcmp(text, "a"))
 		page_push(l, &nodes_page);
 	else if (!strcmp(text, "e"))

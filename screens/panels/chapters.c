@@ -404,6 +404,11 @@ chapters_key(struct screen *screen, const struct key *k)
 		find_next(s, k->action == ACTION_FIND_NEXT ? 1 : -1);
 		return true;
 	case ACTION_CANCEL: cancel(s); return true;
+	case ACTION_BACK:
+		if (!s->has_panels || s->in_list)
+			return false;
+		s->in_list = true;
+		return true;
 	case ACTION_EXPLAIN: if (t) screen_explain(s->w, t); return true;
 	case ACTION_RECHECK: wizard_check(s->w); return true;
 	case ACTION_APPLY: scope_ask(scope_now(s)); return true;

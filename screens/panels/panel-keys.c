@@ -193,6 +193,8 @@ tasks_open(struct chapters *s)
 		if (!t && (*warned)->step->chapter == chapters_chapter(s)->chapter &&
 		    view_warns(s->w->view, *warned))
 			t = *warned;
+	if (s->focus != ON_RAIL)
+		s->focus = ON_NEXT;
 	if (t)
 		chapters_go_task(s, t);
 	else if (chapters_chapter(s)->n)

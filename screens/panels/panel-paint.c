@@ -28,13 +28,6 @@ larger(int a, int b)
 	return a > b ? a : b;
 }
 
-/* "To do" is no fault, and so has no colour. */
-static enum role
-word_role(enum view_word word)
-{
-	return word == VIEW_STOPPED ? ROLE_DIM : view_word_role(word);
-}
-
 /* ---- the rail ---- */
 
 static size_t
@@ -63,7 +56,7 @@ rail_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 		return;
 	}
 	str_addf(out, "%-2s", chapters_mark(panel_word(s, page)));
-	*role = panel_word(s, page) == VIEW_TODO ? ROLE_DIM : word_role(panel_word(s, page));
+	*role = panel_word(s, page) == VIEW_TODO ? ROLE_DIM : view_word_role(panel_word(s, page));
 }
 
 static void
@@ -153,7 +146,7 @@ total_paint(const struct chapters *s, const struct area *frame)
 	str_addf(&text, "%*s ", BAR, "");
 	str_addf(&text, _("%zu of %zu"), done, total);
 	paint_label(frame, frame->h - 1, frame->w, ROLE_DIM, str_text(&text));
-	paint_gauge(frame, frame->h - 1, 3, BAR, ROLE_OK, (long)done, (long)total);
+	paint_gauge(frame, frame->h - 1, 2, BAR, ROLE_OK, (long)done, (long)total);
 }
 
 static void
@@ -223,7 +216,7 @@ merged_paint(const struct view *v, const struct fact_row *row, const struct area
 		str_addf(&text, _("%s on all %zu"), gravest->text, all);
 	else
 		str_addf(&text, _("%s on %s"), gravest->text, str_text(&names));
-	paint_clip(a, 0, 0, a->w, word_role(gravest->word), str_text(&text), CLIP_END);
+	paint_clip(a, 0, 0, a->w, view_word_role(gravest->word), str_text(&text), CLIP_END);
 }
 
 /* The columns follow from the labels and the machines, so that a run moves nothing. */
@@ -253,7 +246,7 @@ facts_paint(const struct view *v, const struct facts *f, const struct area *a)
 		for (size_t i = 0; i < shown; i++)
 			if (f->rows.at[i].cells[c].text)
 				paint_clip(a, (int)i + 1, x, cell - 1,
-					   word_role(f->rows.at[i].cells[c].word),
+					   view_word_role(f->rows.at[i].cells[c].word),
 					   f->rows.at[i].cells[c].text, CLIP_END);
 	}
 	for (size_t i = 0; i < shown; i++) {
@@ -476,7 +469,7 @@ page_paint(struct chapters *s, const struct area *frame)
 	if (word == VIEW_STOPPED)
 		word = VIEW_TODO;
 	if (word != VIEW_NONE)
-		paint_label_right(frame, 0, word_role(word), _(view_words[word]));
+		paint_label_right(frame, 0, view_word_role(word), _(view_words[word]));
 	else if (panel_extra(s) || chapters_at_drills(s))
 		paint_label_right(frame, 0, ROLE_DIM, _("optional"));
 	panel_summary_paint(s, &lines);

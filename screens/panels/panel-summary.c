@@ -316,7 +316,10 @@ idle_say(struct writer *out, struct chapters *s)
 		prospect_make(s);
 		if (ran && s->outcome.code == EXIT_STOPPED)
 			say(out, ROLE_WARN, _("Stopped. The finished tasks are kept."));
-		unfinished_say(out, s);
+		if (x && !x->saved)
+			say(out, ROLE_WARN, _("The cluster must be built first."));
+		else if (!x)
+			unfinished_say(out, s);
 		say(out, ROLE_TEXT, str_text(&s->prospect.text));
 		say(out, ROLE_FAIL, str_text(&s->prospect.erases));
 	} else if (x || chapters_chapter(s)->n) {
