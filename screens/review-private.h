@@ -1,4 +1,4 @@
-/* What review.c, which has the keys of the preview, shares with review-paint.c. */
+/* What review.c, which has the keys of the preview, shares with its rows and its painting. */
 #ifndef SCREENS_REVIEW_PRIVATE_H
 #define SCREENS_REVIEW_PRIVATE_H
 
@@ -47,14 +47,22 @@ struct review {
 	char to_go[64]; /* the key bar's label of F12 */
 };
 
-/* review.c */
+/* review-rows.c */
+extern const struct list_ops review_row_ops;
+void review_rows_fill(struct review *s); /* after a change of `brief` or `all` */
+void review_row_select(struct review *s, const struct chapter *c, size_t step);
+void review_step_next(struct review *s);
+void review_chapter_turn(struct review *s, bool forward);
+void review_filter_follow(struct review *s);
+void review_row_hit(void *review, int y, int x);
 const struct review_row *review_row_selected(struct review *s); /* NULL if there is none */
 const struct task *review_task_selected(struct review *s);      /* NULL on a chapter's row */
+
+/* review.c */
 const char *review_back_label(const struct review *s);
 const char *review_go_label(const struct review *s);
 void review_back_hit(void *review, int y, int x);
 void review_go_hit(void *review, int y, int x);
-void review_row_hit(void *review, int y, int x);
 
 /* review-paint.c */
 void review_cell(void *review, size_t row, int column, struct str *out, enum role *role);

@@ -9,234 +9,12 @@
 #include "tui/dialog.h"
 #include "wizard/change.h"
 
-enum { UNFOLDED_MOST = 10 /* rows of a list that is never folded */ };
-
 /* Returns a copy that lasts as long as the screen. */
 static const char *
 keep(struct review *s, const char *word)
 {
 	vec_push(&s->words, xstrdup(word));
 	return s->words.at[s->words.n - 1];
-}
-
-/* ---- rows ---- */
-
-static size_t
-row_count(void *ctx)
-{
-	return ((struct review *)ctx)->rows.n;
-}
-
-/* A chapter takes the focus only to be unfolded. */
-static bool
-row_is_heading(void *ctx, size_t row)
-{
-	const struct review *s = ctx;
-
-	return !s->rows.at[row].step && (!s->folds || s->filtered);
-}
-
-/* It stays the same when other rows come and go. */
-static uint64_t
-row_id(void *ctx, size_t row)
-{
-	const struct review *s = ctx;
-	const struct review_row *r = &s->rows.at[row];
-
-	if (!s->merged)
-		return row;
-	return r->step ? r->entry->tasks.at[0]->index : UINT64_MAX - (uint64_t)r->chapter->number;
-}
-
-static void
-row_name(void *ctx, size_t row, struct str *out)
-{
-	const struct review *s = ctx;
-	const struct review_row *r = &s->rows.at[row];
-
-	if (!s->merged)
-		task_places(r->entry->tasks.at[0], out);
-	else
-		str_add(out, r->step ? r->entry->tasks.at[0]->step->id : r->chapter->id);
-}
-
-/* The filter also finds a machine whose name the column has no room for. */
-static void
-row_text(void *ctx, size_t row, int column, struct str *out, enum role *role)
-{
-	const struct review *s = ctx;
-
-	if (column == COLUMN_PLACES && s->rows.at[row].step)
-		entry_places_add(out, s->plan->model, s->rows.at[row].entry, INT32_MAX);
-	else
-		review_cell(ctx, row, column, out, role);
-}
-
-static void
-row_clicked(void *ctx)
-{
-	struct review *s = ctx;
-
-	s->focus = ON_LIST;
-	s->task = 0;
-}
-
-static const struct list_ops row_ops = {
-	.clicked = row_clicked,
-	.count = row_count,
-	.cell = row_text,
-	.id = row_id,
-	.is_heading = row_is_heading,
-	.name = row_name,
-};
-
-static const struct chapter *
-entry_chapter(const struct review_entry *e)
-{
-	return e->tasks.at[0]->step->chapter;
-}
-
-static void
-rows_make(struct review *s)
-{
-	const struct review_entry *chapter = s->chapters.list.at;
-	const struct chapter *last = NULL;
-
-	s->rows.n = 0;
-	for (size_t i = 0; i < s->entries.list.n; i++) {
-		const struct review_entry *e = &s->entries.list.at[i];
-
-		if (last != entry_chapter(e))
-			vec_push(&s->rows, ((struct review_row){ entry_chapter(e), chapter++, 0 }));
-		last = entry_chapter(e);
-		if (!s->folds || s->filtered || last == s->open)
-			vec_push(&s->rows, ((struct review_row){ last, e, i + 1 }));
-	}
-}
-
-static void
-entries_make(struct review *s)
-{
-	unsigned flags = (s->merged ? ENTRIES_MERGED : 0) | (s->brief ? ENTRIES_BRIEF : 0) |
-			 (s->all ? ENTRIES_ALL : 0) | (s->offline ? ENTRIES_OFFLINE : 0);
-	const struct chapter *last = NULL;
-	const struct review_entry *e;
-
-	review_entries_make(&s->entries, s->forecast, flags);
-	review_entries_done(&s->chapters);
-	vec_each(e, &s->entries.list) {
-		if (last != entry_chapter(e))
-			review_chapter_entry(&s->entries, s->forecast, entry_chapter(e),
-					     vec_add(&s->chapters.list));
-		last = entry_chapter(e);
-	}
-	s->folds = s->merged && s->chapters.list.n > 1 &&
-		   s->chapters.list.n + s->entries.list.n > UNFOLDED_MOST;
-	s->task = 0;
-	rows_make(s);
-}
-
-const struct review_row *
-review_row_selected(struct review *s)
-{
-	long row = list_focus(&s->list);
-
-	return row == LIST_NONE ? NULL : &s->rows.at[row];
-}
-
-const struct task *
-review_task_selected(struct review *s)
-{
-	const struct review_row *r = review_row_selected(s);
-
-	if (!r || !r->step)
-		return NULL;
-	s->task = s->task < r->entry->tasks.n ? s->task : 0;
-	return r->entry->tasks.at[s->task];
-}
-
-/* Unfolds that chapter alone, or none if `step` is 0, and selects the step or else the chapter. */
-static void
-row_select(struct review *s, const struct chapter *c, size_t step)
-{
-	s->open = step ? c : NULL;
-	s->focus = ON_LIST;
-	s->task = 0;
-	rows_make(s);
-	for (size_t row = 0; row < s->rows.n; row++)
-		if (s->rows.at[row].chapter == c && s->rows.at[row].step == step)
-			list_set_focus(&s->list, row);
-}
-
-static void
-step_select(struct review *s, size_t step)
-{
-	const struct chapter *c = entry_chapter(&s->entries.list.at[step - 1]);
-	bool unfolds = s->folds && !s->filtered && c != s->open;
-
-	row_select(s, c, step);
-	for (size_t row = 0; unfolds && row < s->rows.n; row++)
-		if (s->rows.at[row].chapter == c && !s->rows.at[row].step)
-			s->list.top = row;
-}
-
-/* The number of the chapter's first step. */
-static size_t
-step_first(const struct review *s, const struct chapter *c)
-{
-	size_t i = 0;
-
-	while (entry_chapter(&s->entries.list.at[i]) != c)
-		i++;
-	return i + 1;
-}
-
-/* After the last step of the dry run come its notes, and the way out. */
-static void
-step_next(struct review *s)
-{
-	const struct review_row *r = review_row_selected(s);
-
-	if (!r)
-		return;
-	s->task = 0;
-	if (s->filtered)
-		list_key(&s->list, &(struct key){ .action = ACTION_DOWN });
-	else if (!r->step)
-		step_select(s, step_first(s, r->chapter));
-	else if (r->step < s->entries.list.n)
-		step_select(s, r->step + 1);
-	else
-		s->focus = ON_BACK;
-}
-
-/* To the first step of the next chapter, or of the one before. */
-static void
-chapter_turn(struct review *s, bool forward)
-{
-	const struct review_row *r = review_row_selected(s);
-	size_t at = 0;
-
-	while (entry_chapter(&s->chapters.list.at[at]) != r->chapter)
-		at++;
-	if (forward && at + 1 < s->chapters.list.n)
-		at++;
-	else if (!forward && at)
-		at--;
-	step_select(s, step_first(s, entry_chapter(&s->chapters.list.at[at])));
-}
-
-/* A filter searches all chapters. When it ends, the selected step stays in sight. */
-static void
-filter_follow(struct review *s)
-{
-	bool filtered = list_editing(&s->list) || *editor_text(&s->list.filter);
-	const struct review_row *r = filtered == s->filtered ? NULL : review_row_selected(s);
-
-	if (r && r->step)
-		s->open = r->chapter;
-	s->filtered = filtered;
-	rows_make(s);
 }
 
 /* ---- texts ---- */
@@ -331,24 +109,9 @@ review_go_hit(void *review, int y, int x)
 	(void)y;
 	(void)x;
 	if (s->offline)
-		step_next(s);
+		review_step_next(s);
 	else
 		s->focus = ON_GO;
-}
-
-void
-review_row_hit(void *review, int y, int x)
-{
-	struct review *s = review;
-	size_t at = s->list.top + (size_t)y;
-
-	(void)x;
-	if (at >= s->list.shown.n || row_is_heading(s, s->list.shown.at[at]))
-		return;
-	const struct review_row r = s->rows.at[s->list.shown.at[at]];
-	bool unfolds = !r.step && r.chapter != s->open;
-
-	row_select(s, r.chapter, unfolds ? step_first(s, r.chapter) : r.step);
 }
 
 static void
@@ -396,7 +159,7 @@ review_explain(struct review *s)
 
 	s->focus = ON_LIST;
 	if (r && !r->step)
-		step_next(s);
+		review_step_next(s);
 	if (review_task_selected(s))
 		screen_explain(s->w, review_task_selected(s));
 }
@@ -409,7 +172,7 @@ review_enter(struct review *s)
 	else if (s->focus == ON_GO && !s->offline)
 		review_accept(s);
 	else if (s->offline || !review_task_selected(s))
-		step_next(s);
+		review_step_next(s);
 	else
 		review_explain(s);
 }
@@ -424,15 +187,15 @@ tree_key(struct review *s, enum action action)
 	if (!r || !s->merged || list_editing(&s->list))
 		return false;
 	if (action == ACTION_RIGHT && !r->step)
-		step_next(s);
+		review_step_next(s);
 	else if (action == ACTION_RIGHT)
 		s->task = (s->task + 1) % r->entry->tasks.n;
 	else if (action == ACTION_LEFT && s->task)
 		s->task--;
 	else if (action == ACTION_LEFT && turns)
-		row_select(s, r->chapter, 0);
+		review_row_select(s, r->chapter, 0);
 	else if ((action == ACTION_PAGE_DOWN || action == ACTION_PAGE_UP) && turns)
-		chapter_turn(s, action == ACTION_PAGE_DOWN);
+		review_chapter_turn(s, action == ACTION_PAGE_DOWN);
 	else
 		return action == ACTION_LEFT;
 	return true;
@@ -463,7 +226,7 @@ review_take_key(struct review *s, const struct key *k)
 		if (!s->offline)
 			s->focus = ON_GO;
 		else if (k->action == ACTION_NEXT)
-			step_next(s);
+			review_step_next(s);
 		return true;
 	case ACTION_ENTER:
 		review_enter(s);
@@ -471,7 +234,7 @@ review_take_key(struct review *s, const struct key *k)
 	case ACTION_PROBLEMS:
 		s->all = !s->all && !s->brief;
 		s->brief = false;
-		entries_make(s);
+		review_rows_fill(s);
 		return true;
 	case ACTION_EXPLAIN:
 		review_explain(s);
@@ -490,9 +253,9 @@ review_key(struct screen *screen, const struct key *k)
 
 	if (s->brief && s->focus == ON_LIST && !s->rows.n) {
 		s->brief = false;
-		entries_make(s);
+		review_rows_fill(s);
 	}
-	filter_follow(s);
+	review_filter_follow(s);
 	return taken;
 }
 
@@ -588,7 +351,7 @@ review_fill(struct review *s)
 		forecast_about(s->forecast, &s->w->ws.edits);
 	for (size_t i = 0; i < s->plan->tasks.n; i++)
 		s->brief |= forecast_is_routine(s->forecast, s->plan->tasks.at[i]);
-	entries_make(s);
+	review_rows_fill(s);
 	review_summary_make(&s->summary, s->forecast, s->offline ? REVIEW_OFFLINE : REVIEW_CHECKED,
 			    "o");
 	if (forecast_listed(s->forecast) && !s->sel.vm)
@@ -624,7 +387,7 @@ review_open(struct wizard *w, enum run_mode mode, const struct selection *sel,
 	selection_keep(s, sel);
 	review_fill(s);
 	s->focus = focus_first(s);
-	list_init(&s->list, &row_ops, s, NULL, COLUMN__COUNT);
+	list_init(&s->list, &review_row_ops, s, NULL, COLUMN__COUNT);
 	app_push(w->app, &s->screen);
 }
 
