@@ -214,10 +214,10 @@ test_roles_reach_the_terminal(void **state)
 	paint_text(&all, 1, 0, ROLE_FOCUS, "te");
 	screen_show();
 	pane_cell(screen_pane, 0, 0, &cell);
-	assert_int_equal(cell.fg, 1);
+	assert_int_equal(cell.fg, 196);
 	assert_true(cell.look & LOOK_BOLD);
 	pane_cell(screen_pane, 1, 0, &cell);
-	assert_int_equal(cell.bg, 6);
+	assert_int_equal(cell.bg, 74);
 	assert_string_equal(cell.utf8, "t");
 	pane_cell(screen_pane, 1, 2, &cell);
 	assert_int_equal(cell.bg, -1);
