@@ -63,7 +63,7 @@ struct form {
 	int pick;     /* choice pointed at while they are open */
 	bool open;    /* the choices of the focused field */
 	bool mirrored; /* of two buttons side by side, the first one stands on the right */
-	/* For a few fields within a larger picture: they stand in brackets, those that are read-only
+	/* For a few fields within a larger picture: they stand in brackets, read-only ones
 	 * are plain text and take no focus, and the owner shows form_help(). */
 	bool compact;
 	bool unsaved; /* something was stored since the owner last cleared this */

@@ -140,7 +140,8 @@ chapter_setting_is_open(const struct chapter_settings *s, const struct chapter_s
 		enum task_state state = w->known.at[(*t)->index];
 		bool silent = (*t)->node && task_gives(*t, "reach") && state != TASK_OK;
 
-		if (silent || (task_decides(*t, one) && (state == TASK_OK || state == TASK_PENDING)))
+		if (silent ||
+		    (task_decides(*t, one) && (state == TASK_OK || state == TASK_PENDING)))
 			return false;
 	}
 	return true;
@@ -151,7 +152,8 @@ chapter_setting_get(const struct chapter_settings *s, const struct chapter_setti
 		    struct str *out)
 {
 	const struct field *f = one->field;
-	const char *object = field_object(s->draft ? s->draft : &s->w->ws.model, f->section, one->name);
+	const char *object =
+		field_object(s->draft ? s->draft : &s->w->ws.model, f->section, one->name);
 	uint64_t bytes;
 
 	if (object && f->type == FIELD_SIZE) {

@@ -12,7 +12,7 @@ struct chapter_setting {
 	char name[NAME_SIZE]; /* of its LUN, target or VM; else "" */
 	char id[2 * NAME_SIZE]; /* for key scripts: "netbios", "size vm" */
 	char label[2 * NAME_SIZE];
-	const char *fact; /* once a task that gives it is done, the value is in use; NULL = always */
+	const char *fact; /* the value is in use once a task has given one; NULL = always */
 };
 
 struct chapter_settings {

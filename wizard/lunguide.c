@@ -147,7 +147,8 @@ lun_guide_choose(struct lun_guide *g, size_t offer)
 		"lun.name", "lun.target", "target.portal", "target.iqn", "lun.number", "lun.size",
 		"lun.letter",
 	};
-	const char *left_out = g->offers[offer].new_target ? "lun.target" : "target.portal target.iqn";
+	const char *left_out =
+		g->offers[offer].new_target ? "lun.target" : "target.portal target.iqn";
 	bool hyperv = g->w->ws.model.cluster.platform == PLATFORM_HYPERV;
 
 	g->chosen = offer;
@@ -325,7 +326,7 @@ lun_add(const struct lun_guide *g, struct model *m, struct err *err)
 	for (size_t i = 1; i < g->nfields; i++) {
 		bool of_lun = g->fields[i]->section == SECTION_LUN;
 
-		/* So that the other fields can be judged: lun_guide_missing() objects to this one. */
+		/* The other fields can still be judged; lun_guide_missing() finds this one. */
 		if (!of_lun && !*g->texts[i])
 			continue;
 		if (typed_set(g->fields[i], m, of_lun ? (void *)l : t, g->texts[i], err))
@@ -424,7 +425,8 @@ lun_guide_set(struct lun_guide *g, size_t field, const char *text, struct err *e
 	text += strspn(text, " ");
 	str_put(g->texts[field], sizeof *g->texts, text);
 	model_init(&m);
-	bool refused = g->offers[g->chosen].share ? share_change(g, &m, err) : !model_change(g, &m, err);
+	bool refused =
+		g->offers[g->chosen].share ? share_change(g, &m, err) : !model_change(g, &m, err);
 
 	model_done(&m);
 	if (refused)

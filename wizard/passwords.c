@@ -4,6 +4,7 @@
 #include <string.h>
 #include "base/redact.h"
 #include "engine/run/runsecret.h"
+#include "engine/view/panel-facts.h"
 
 enum { NAME_BYTES = 256, PASSWORD_BYTES = 4096 };
 
@@ -50,7 +51,7 @@ passwords_take(struct passwords *p, struct run *r)
 		for (size_t i = 0; task_secret(plan->model, *t, i, &name); i++)
 			kept_add(p, str_text(&name), runsecret_find(r, str_text(&name)));
 	vec_each(t, &plan->tasks) {
-		if ((*t)->state != TASK_FAILED && (*t)->state != TASK_UNKNOWN)
+		if (facts_word(plan, *t) < VIEW_UNKNOWN)
 			continue;
 		for (size_t i = 0; task_secret(plan->model, *t, i, &name); i++)
 			kept_drop(p, kept_find(p, str_text(&name)));

@@ -110,7 +110,8 @@ bool
 wizard_answers(const struct wizard *w, const struct ask *question, ask_answer_fn answer, void *ctx)
 {
 	return demo_answers(w, question, answer, ctx) ||
-	       passwords_answer(&w->passwords, w->running && !activity_runs(w), question, answer, ctx);
+	       passwords_answer(&w->passwords, w->running && !activity_runs(w), question, answer,
+				ctx);
 }
 
 /* ---- clusters ---- */

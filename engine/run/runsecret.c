@@ -161,7 +161,8 @@ secret_tell(const struct run *r, const char *name, bool is_new, struct str *out)
 			 _("Password of %s, the account that joins the machines to the domain %s (%s)."),
 			 d->user, d->name, name);
 	else if (!strcmp(name, "domain.admin") && !is_new)
-		str_addf(out, _("Password of the Administrator of the domain %s (%s)."), d->name, name);
+		str_addf(out, _("Password of the Administrator of the domain %s (%s)."), d->name,
+			 name);
 	else if (!strcmp(name, "domain.admin"))
 		str_addf(out, _("Password of the domain Administrator (%s). Creating the domain "
 				"sets this password, and machines join the domain with it."),

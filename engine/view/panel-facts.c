@@ -87,22 +87,26 @@ static const struct {
 	{ "domain", N_("The nodes of a cluster share one Active Directory domain, and its DNS."),
 	  NULL },
 	{ "hypervisors",
-	  N_("A VM can move only between nodes with the same VM folder and virtual switch."), NULL },
+	  N_("A VM can move only between nodes with the same VM folder and virtual switch."),
+	  NULL },
 	{ "target", N_("The storage server exports disks (LUNs) for the VMs and for the quorum."),
 	  NULL },
 	{ "initiator",
 	  N_("Each node connects to the same LUNs, and must find them again after a restart."),
 	  NULL },
-	{ "luns", N_("Each LUN is formatted once. One node writes a test file, and all read it back."),
-	  N_("Each LUN gets NTFS and a letter. One node writes a test file, and all read it back.") },
+	{ "luns",
+	  N_("Each LUN is formatted once. One node writes a test file, and all read it back."),
+	  N_("Each LUN gets NTFS and a letter. One node writes a test file, and all read it "
+	     "back.") },
 	{ "service", N_("Each node gets Pacemaker, and a watchdog that resets it if it hangs."),
 	  N_("Each node gets the Failover Clustering feature.") },
-	{ "validation", N_("Names, networks and disks are tested before the cluster depends on them."),
-	  NULL },
+	{ "validation",
+	  N_("Names, networks and disks are tested before the cluster depends on them."), NULL },
 	{ "cluster", N_("The nodes become one cluster, with one name, one address and a quorum."),
 	  NULL },
 	{ "vm", N_("Each VM has its disk on shared storage, so that any node can run it."), NULL },
-	{ "ha", N_("The cluster starts each VM, and restarts it elsewhere if its node fails."), NULL },
+	{ "ha", N_("The cluster starts each VM, and restarts it elsewhere if its node fails."),
+	  NULL },
 	{ "drill", N_("A drill moves a VM or causes a failure, and measures the downtime."), NULL },
 };
 
@@ -115,7 +119,8 @@ facts_purpose(const struct model *m, const struct chapter *chapter)
 		return _("This cluster has no domain.");
 	for (size_t i = 0; i < sizeof purposes / sizeof *purposes; i++)
 		if (!strcmp(purposes[i].chapter, chapter->id))
-			return _(hyperv && purposes[i].hyperv ? purposes[i].hyperv : purposes[i].text);
+			return _(hyperv && purposes[i].hyperv ? purposes[i].hyperv
+							      : purposes[i].text);
 	return chapter->summary;
 }
 
@@ -129,16 +134,16 @@ struct filling {
 /* ---- cells ---- */
 
 enum view_word
-facts_word(const struct view *v, const struct task *t)
+facts_word(const struct plan *p, const struct task *t)
 {
 	const size_t *i;
 
 	if (t->state == TASK_UNKNOWN)
 		vec_each(i, &t->after) {
-			const struct task *need = v->plan->tasks.at[*i];
+			const struct task *need = p->tasks.at[*i];
 
 			if (need->state == TASK_TODO || need->state == TASK_BLOCKED ||
-			    (need->state == TASK_UNKNOWN && facts_word(v, need) == VIEW_STOPPED))
+			    (need->state == TASK_UNKNOWN && facts_word(p, need) == VIEW_STOPPED))
 				return VIEW_STOPPED;
 		}
 	return view_task_word(t);
@@ -167,7 +172,7 @@ may_exist(const struct panel_maker *k, const struct task *t)
 static struct fact_cell
 cell_of(const struct panel_maker *k, const struct task *t, const struct pair *words)
 {
-	enum view_word word = facts_word(k->view, t);
+	enum view_word word = facts_word(k->view->plan, t);
 
 	if (word == VIEW_OK)
 		return (struct fact_cell){ _(words->yes), word };
@@ -190,7 +195,8 @@ lun_content(const struct panel_maker *k, const struct task *identified)
 		       : l->use == LUN_QUORUM                        ? "SBD"
 								     : "GFS2";
 	lun_seen_parse(panel_value(k, identified, "lun.seen", ""), &seen);
-	const char *content = *seen.content ? seen.content : panel_value(k, format, "lun.content", "");
+	const char *content =
+		*seen.content ? seen.content : panel_value(k, format, "lun.content", "");
 
 	if (*content)
 		return strcmp(content, "empty") ? _("not blank") : _("blank");
@@ -267,7 +273,7 @@ row_take(struct filling *g, size_t row, const struct pair *words, bool alone)
 	for (size_t c = 0; c < v->columns.n; c++) {
 		const struct task *t = v->rows.at[row].cells[c];
 
-		if (!t || facts_word(v, t) <= cells[c].word)
+		if (!t || facts_word(v->plan, t) <= cells[c].word)
 			continue;
 		cells[c] = cell_of(&g->maker, t, words);
 		if (cells[c].word == VIEW_OK && words != &other)
@@ -305,7 +311,8 @@ kind_add(struct filling *g, const struct fact_kind *kind)
 			row_add(g->facts, v, object_label(&g->maker, kind, t));
 		else if (!seen++)
 			row_add(g->facts, v,
-				kind->each ? panel_text(&g->maker, _("%s (all %zu)"), _(kind->label), n)
+				kind->each ? panel_text(&g->maker, _("%s (all %zu)"),
+							_(kind->label), n)
 					   : _(kind->label));
 		row_take(g, row, kind->words, alone);
 	}
@@ -399,7 +406,8 @@ facts_of_luns(struct facts *f, const struct view *v, enum lun_use use, const cha
 	vec_each(l, &k.model->luns) {
 		if (l->use != use)
 			continue;
-		struct fact_row *row = row_add(f, v, panel_text(&k, _("%s on %s"), l->name, l->target));
+		struct fact_row *row =
+			row_add(f, v, panel_text(&k, _("%s on %s"), l->name, l->target));
 
 		for (size_t c = 0; c < v->columns.n; c++)
 			if (v->columns.at[c].node)

@@ -23,7 +23,7 @@ struct facts {
 };
 
 /* Like view_task_word(). But a check that cannot tell before earlier work is done only waits. */
-enum view_word facts_word(const struct view *v, const struct task *t);
+enum view_word facts_word(const struct plan *p, const struct task *t);
 /* Why the chapter is there, in two lines of a panel; translated. */
 const char *facts_purpose(const struct model *m, const struct chapter *chapter);
 

@@ -118,7 +118,8 @@ follow(struct chapters *s)
 	bool in_list = s->in_list, following = s->following;
 	if (s->has_panels)
 		panel_follow(s);
-	if ((s->has_panels && s->in_list) || !s->following || !s->w->running || (now && task_changes(now)))
+	if ((s->has_panels && s->in_list) || !s->following || !s->w->running ||
+	    (now && task_changes(now)))
 		return;
 	vec_each(t, &s->w->ws.plan->tasks)
 		if (task_changes(*t)) {
@@ -484,7 +485,8 @@ static bool
 chapters_editing(struct screen *screen)
 {
 	struct chapters *s = (struct chapters *)screen;
-	return shows_panel(s) ? s->focus == ON_FORM && form_editing(&s->form) : list_editing(&s->list);
+	return shows_panel(s) ? s->focus == ON_FORM && form_editing(&s->form)
+			      : list_editing(&s->list);
 }
 
 static void

@@ -127,6 +127,8 @@ enum press panel_right(struct chapters *s);
 const char *panel_press_label(enum press press);
 /* What Apply takes on this page. only: see view_selection(). */
 void panel_selection(struct chapters *s, const char *only[2], struct selection *ret);
+const char *panel_hint(struct chapters *s);
+void panel_actions(struct chapters *s, struct action_set *set);
 
 /* panel-form.c */
 void panel_form_make(struct chapters *s);
@@ -146,8 +148,6 @@ void panel_press(struct chapters *s, enum press press);
 void panel_back(struct chapters *s);
 bool panel_key(struct chapters *s, const struct key *k);
 bool panel_may_leave(struct screen *screen, bool quit);
-const char *panel_hint(struct chapters *s);
-void panel_actions(struct chapters *s, struct action_set *set);
 void panel_follow(struct chapters *s);
 void panel_looked(struct chapters *s);
 

@@ -36,10 +36,17 @@ settings_add(struct chapters *s)
 		const struct field *f = one->field;
 
 		s->fields[i] = (struct form_field){
-			.id = one->id, .label = one->label, .help = _(f->help), .type = FORM_TEXT,
-			.get = setting_get, .set = setting_set, .object = s, .data = one,
+			.id = one->id,
+			.label = one->label,
+			.help = _(f->help),
+			.type = FORM_TEXT,
+			.get = setting_get,
+			.set = setting_set,
+			.object = s,
+			.data = one,
 			.suffix = field_unit(f),
-			.max_bytes = f->type == FIELD_SIZE || f->type == FIELD_U32 ? 12 : f->size - 1,
+			.max_bytes =
+				f->type == FIELD_SIZE || f->type == FIELD_U32 ? 12 : f->size - 1,
 		};
 	}
 	return s->settings.n;
@@ -248,7 +255,8 @@ panel_form_commit(struct chapters *s, bool whole)
 	size_t missing = x ? lun_guide_missing(&x->guide) : 0;
 
 	if (good && whole && x && missing < x->guide.nfields) {
-		form_set_mistake(&s->form, s->fields[missing + 1].id, _("a value is missing"), NULL);
+		form_set_mistake(&s->form, s->fields[missing + 1].id, _("a value is missing"),
+				 NULL);
 		form_focus_on(&s->form, s->fields[missing + 1].id);
 		good = false;
 	}

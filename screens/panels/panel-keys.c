@@ -4,6 +4,7 @@
 
 #include "base/nls.h"
 #include "engine/view/advice.h"
+#include "engine/view/panel-facts.h"
 #include "screens/cockpit/screen.h"
 #include "wizard/change.h"
 #include "wizard/wizardcockpit.h"
@@ -82,7 +83,7 @@ check_if_stale(struct chapters *s)
 		return;
 	vec_each(t, &s->w->ws.plan->tasks)
 		if ((*t)->step->chapter == chapters_chapter(s)->chapter &&
-		    ((*t)->state == TASK_BLOCKED || (*t)->state == TASK_UNKNOWN)) {
+		    ((*t)->state == TASK_BLOCKED || view_task_word(*t) >= VIEW_UNKNOWN)) {
 			wizard_selection(s->w, SCOPE_CHAPTER, (*t)->step->chapter, only, &sel);
 			wizard_run(s->w, MODE_CHECK, &sel, NULL);
 			return;
@@ -266,12 +267,24 @@ queued_press(void *ctx)
 		panel_press(s, press);
 }
 
+/* A check that came too early must not count as a fault once the work before it is done. */
+static void
+early_checks_wait(struct wizard *w)
+{
+	struct task *const *t;
+
+	vec_each(t, &w->ws.plan->tasks)
+		if ((*t)->state == TASK_UNKNOWN && facts_word(w->ws.plan, *t) == VIEW_STOPPED)
+			(*t)->state = w->known.at[(*t)->index] = TASK_BLOCKED;
+}
+
 void
 panel_looked(struct chapters *s)
 {
 	size_t first = panel_first_unfinished(s), last = s->w->view->chapters.n - 1;
 	struct extra *x = panel_extra(s);
 
+	early_checks_wait(s->w);
 	s->prospect.known = false;
 	if (s->following && s->in_list && !x && first != s->page && !s->settings.draft) {
 		s->queued = PRESS_NOTHING;
@@ -406,7 +419,8 @@ static bool
 form_side_key(struct chapters *s, const struct key *k)
 {
 	bool up = k->action == ACTION_UP || k->action == ACTION_BACKTAB;
-	bool down = k->action == ACTION_DOWN || k->action == ACTION_TAB || k->action == ACTION_ENTER;
+	bool down =
+		k->action == ACTION_DOWN || k->action == ACTION_TAB || k->action == ACTION_ENTER;
 	bool pages = k->action == ACTION_PAGE_UP || k->action == ACTION_PAGE_DOWN;
 
 	if ((up || down) && !s->form.open && !form_commit(&s->form))
@@ -540,65 +554,6 @@ panel_may_leave(struct screen *screen, bool quit)
 		return true;
 	wizard_error(s->w, &err);
 	return false;
-}
-
-const char *
-panel_hint(struct chapters *s)
-{
-	bool settings = panel_form_update(s), simulated = s->w->ws.world == WORLD_SIMULATED;
-
-	if (s->focus == ON_FORM)
-		return form_help(&s->form);
-	if (s->w->running)
-		return working_hint(s->w);
-	if (s->focus == ON_RAIL)
-		return _("Up and Down choose a chapter. Enter opens it, Right lists its tasks.");
-	if (s->focus == ON_BACK)
-		return s->page ? _("Enter shows the previous chapter. Nothing is undone.")
-			       : _("Enter goes back to the first screen.");
-	switch (s->focus == ON_NEXT ? panel_right(s) : panel_middle(s)) {
-	case PRESS_APPLY:
-		if (!simulated)
-			return settings ? _("Enter lists the changes before any is made. Up edits "
-					    "the settings.")
-					: _("Enter lists the changes before any is made.");
-		return settings ? _("Enter applies this chapter. Up edits the settings, Tab goes to "
-				    "the chapters.")
-				: _("Enter applies this chapter. Tab goes to the chapters.");
-	case PRESS_PREVIEW: return _("Enter lists the changes before any is made.");
-	case PRESS_TASKS: return _("Enter lists each task of this chapter, with its output.");
-	case PRESS_DRILLS: return _("Drills move a VM or cause a failure, and measure the downtime.");
-	case PRESS_ANOTHER: return _("Enter proposes another LUN.");
-	case PRESS_RETRY: return _("Fix the cause, then press Enter. [ Tasks ] shows the output.");
-	case PRESS_CHECK: return _("Enter checks the machines again. e edits their settings.");
-	case PRESS_COCKPIT: return _("Enter opens the cockpit, where you run the cluster.");
-	case PRESS_NEXT: return _("Enter goes to the next chapter. e opens all settings.");
-	default: return NULL;
-	}
-}
-
-/* The key bar keeps to the few keys of a first visit; the help has all. */
-void
-panel_actions(struct chapters *s, struct action_set *set)
-{
-	static const enum action shown[] = {
-		ACTION_HELP, ACTION_EXPLAIN, ACTION_RECHECK, ACTION_MAP, ACTION_QUIT, ACTION_STOP,
-	};
-	enum press press = s->focus == ON_NEXT ? panel_right(s) : panel_middle(s);
-
-	for (int a = 0; a < ACTION__COUNT; a++)
-		set->help_only[a] = true;
-	for (size_t i = 0; i < sizeof shown / sizeof *shown; i++)
-		set->help_only[shown[i]] = false;
-	set->help_only[ACTION_LOG] = !s->w->running;
-	set->help_only[ACTION_COCKPIT] = !wizard_verdict(s->w);
-	if (s->focus == ON_FORM)
-		action_lead(set, ACTION_ENTER, s->fields[s->form.focus].type == FORM_CHOICE
-						       ? _("Choose") : _("Next field"));
-	else if (s->focus == ON_RAIL || s->focus == ON_BACK)
-		action_lead(set, ACTION_ENTER, s->focus == ON_RAIL ? _("Open") : _("Back"));
-	else if (press && !(press == PRESS_APPLY && panel_is_busy(s)))
-		action_lead(set, ACTION_ENTER, panel_press_label(press));
 }
 
 void

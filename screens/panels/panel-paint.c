@@ -277,7 +277,10 @@ drills_paint(const struct drill_offers *all, const struct area *a)
 		drill_offer_past(o, &past);
 		paint_text(a, (int)i + 1, 0, ROLE_TEXT, o->step->title);
 		paint_clip(a, (int)i + 1, label, a->w - label,
-			   passed ? ROLE_OK : o->had ? ROLE_WARN : ROLE_DIM, str_text(&past), CLIP_END);
+			   passed   ? ROLE_OK
+			   : o->had ? ROLE_WARN
+				    : ROLE_DIM,
+			   str_text(&past), CLIP_END);
 	}
 }
 
@@ -420,18 +423,21 @@ body_paint(struct chapters *s, const struct area *a)
 
 	if (x)
 		facts_of_luns(&facts, s->w->view, x->guide.use,
-			      x->guide.offers[x->guide.chosen].share ? NULL : lun_guide_name(&x->guide));
+			      x->guide.offers[x->guide.chosen].share ? NULL
+								     : lun_guide_name(&x->guide));
 	else if (chapters_at_drills(s))
 		drill_offers_fill(s->w, &drills);
 	else
-		facts_of_chapter(&facts, s->w->view, wizard_verdict(s->w), chapters_chapter(s)->chapter);
+		facts_of_chapter(&facts, s->w->view, wizard_verdict(s->w),
+				 chapters_chapter(s)->chapter);
 	int form = form_rows(&s->form, a->w), table = (int)(facts.rows.n + drills.tutorial);
 	struct heights h = {
 		paint_wrap_rows(a->w, purpose(s)) + 1, form ? form + 1 : 0, table ? table + 2 : 0,
 	};
 
 	heights_fit(&h, a->h);
-	struct area rest = area_rows(a, h.purpose + h.form, -1), part = area_rows(&rest, 0, h.facts);
+	struct area rest = area_rows(a, h.purpose + h.form, -1),
+		    part = area_rows(&rest, 0, h.facts);
 
 	if (h.purpose)
 		paint_wrap(a, 0, ROLE_TEXT, purpose(s));
@@ -454,11 +460,13 @@ static void
 page_paint(struct chapters *s, const struct area *frame)
 {
 	enum view_word word = panel_word(s, s->page);
-	CLEANUP(freep) char *title = xasprintf("%d %s %s", panel_number(s, s->page), glyph(GLYPH_DOT),
-					       panel_title(s, s->page));
+	CLEANUP(freep)
+	char *title = xasprintf("%d %s %s", panel_number(s, s->page), glyph(GLYPH_DOT),
+				panel_title(s, s->page));
 	struct area box = paint_box(frame, ROLE_BORDER, title);
 	int margin = box.w > RAIL_FROM ? 2 : 1, top = box.h > 24;
-	struct area wide = area_cols(&box, margin, box.w - 2 * margin), in = area_rows(&wide, top, -1);
+	struct area wide = area_cols(&box, margin, box.w - 2 * margin),
+		    in = area_rows(&wide, top, -1);
 	struct area none = area_rows(&in, 0, 0), buttons = area_rows(&in, in.h - 1, 1);
 	int summary = panel_summary_paint(s, &none);
 

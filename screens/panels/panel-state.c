@@ -1,8 +1,9 @@
-/* The state of each panel, and what its buttons do in that state. */
+/* The state of each panel, what its buttons do in that state, and the hints that say so. */
 #include "screens/panels/chapterspriv.h"
 
 #include "base/nls.h"
 #include "engine/view/panel-facts.h"
+#include "wizard/wizardcockpit.h"
 
 static size_t
 chapter_count(const struct chapters *s)
@@ -50,7 +51,7 @@ task_word(const struct wizard *w, const struct task *t)
 
 	if (t->state == TASK_CHECKING)
 		shown.state = w->known.at[t->index];
-	return shown.state == TASK_SKIPPED ? VIEW_OK : facts_word(w->view, &shown);
+	return shown.state == TASK_SKIPPED ? VIEW_OK : facts_word(w->ws.plan, &shown);
 }
 
 static enum view_word
@@ -82,7 +83,8 @@ panel_has_cluster(const struct chapters *s)
 	const struct chapter *cluster = catalog_chapter(s->w->ws.catalog, "cluster");
 
 	for (size_t i = 0; i < chapter_count(s); i++)
-		if ((!cluster || panel_number(s, i) >= cluster->number) && chapter_word(s, i) > VIEW_OK)
+		if ((!cluster || panel_number(s, i) >= cluster->number) &&
+		    chapter_word(s, i) > VIEW_OK)
 			return false;
 	return true;
 }
@@ -110,7 +112,8 @@ panel_word(const struct chapters *s, size_t page)
 static bool
 has_work(const struct chapters *s)
 {
-	return s->page < chapter_count(s) ? chapter_word(s, s->page) > VIEW_OK : !panel_has_cluster(s);
+	return s->page < chapter_count(s) ? chapter_word(s, s->page) > VIEW_OK
+					  : !panel_has_cluster(s);
 }
 
 /* A machine that does not answer comes first, since it explains the rest. */
@@ -202,4 +205,64 @@ panel_selection(struct chapters *s, const char *only[2], struct selection *ret)
 {
 	wizard_selection(s->w, panel_extra(s) ? SCOPE_ALL : SCOPE_THROUGH,
 			 chapters_chapter(s)->chapter, only, ret);
+}
+
+const char *
+panel_hint(struct chapters *s)
+{
+	bool settings = panel_form_update(s), simulated = s->w->ws.world == WORLD_SIMULATED;
+
+	if (s->focus == ON_FORM)
+		return form_help(&s->form);
+	if (s->w->running)
+		return working_hint(s->w);
+	if (s->focus == ON_RAIL)
+		return _("Up and Down choose a chapter. Enter opens it, Right lists its tasks.");
+	if (s->focus == ON_BACK)
+		return s->page ? _("Enter shows the previous chapter. Nothing is undone.")
+			       : _("Enter goes back to the first screen.");
+	switch (s->focus == ON_NEXT ? panel_right(s) : panel_middle(s)) {
+	case PRESS_APPLY:
+		if (!simulated)
+			return settings ? _("Enter lists the changes before any is made. Up edits "
+					    "the settings.")
+					: _("Enter lists the changes before any is made.");
+		return settings ? _("Enter applies this chapter. Up edits the settings, Tab goes "
+				    "to the chapters.")
+				: _("Enter applies this chapter. Tab goes to the chapters.");
+	case PRESS_PREVIEW: return _("Enter lists the changes before any is made.");
+	case PRESS_TASKS: return _("Enter lists each task of this chapter, with its output.");
+	case PRESS_DRILLS:
+		return _("Drills move a VM or cause a failure, and measure the downtime.");
+	case PRESS_ANOTHER: return _("Enter proposes another LUN.");
+	case PRESS_RETRY: return _("Fix the cause, then press Enter. [ Tasks ] shows the output.");
+	case PRESS_CHECK: return _("Enter checks the machines again. e edits their settings.");
+	case PRESS_COCKPIT: return _("Enter opens the cockpit, where you run the cluster.");
+	case PRESS_NEXT: return _("Enter goes to the next chapter. e opens all settings.");
+	default: return NULL;
+	}
+}
+
+/* The key bar keeps to the few keys of a first visit; the help has all. */
+void
+panel_actions(struct chapters *s, struct action_set *set)
+{
+	static const enum action shown[] = {
+		ACTION_HELP, ACTION_EXPLAIN, ACTION_RECHECK, ACTION_MAP, ACTION_QUIT, ACTION_STOP,
+	};
+	enum press press = s->focus == ON_NEXT ? panel_right(s) : panel_middle(s);
+
+	for (int a = 0; a < ACTION__COUNT; a++)
+		set->help_only[a] = true;
+	for (size_t i = 0; i < sizeof shown / sizeof *shown; i++)
+		set->help_only[shown[i]] = false;
+	set->help_only[ACTION_LOG] = !s->w->running;
+	set->help_only[ACTION_COCKPIT] = !wizard_verdict(s->w);
+	if (s->focus == ON_FORM)
+		action_lead(set, ACTION_ENTER, s->fields[s->form.focus].type == FORM_CHOICE
+						       ? _("Choose") : _("Next field"));
+	else if (s->focus == ON_RAIL || s->focus == ON_BACK)
+		action_lead(set, ACTION_ENTER, s->focus == ON_RAIL ? _("Open") : _("Back"));
+	else if (press && !(press == PRESS_APPLY && panel_is_busy(s)))
+		action_lead(set, ACTION_ENTER, panel_press_label(press));
 }

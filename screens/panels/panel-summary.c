@@ -56,7 +56,8 @@ restarts_add(struct str *out, const struct forecast *f)
 
 	vec_each(n, &f->plan->model->nodes)
 		vec_each(t, &f->plan->tasks)
-			if (forecast_lists(f, *t) && forecast_restarts(*t) && task_may_run_on(*t, n)) {
+			if (forecast_lists(f, *t) && forecast_restarts(*t) &&
+			    task_may_run_on(*t, n)) {
 				name_add(&nodes, n->name);
 				break;
 			}
@@ -95,7 +96,8 @@ work_add(struct str *out, const struct forecast *f, const struct plan *p)
 	review_count(p, &totals);
 	estimate_add(&takes, totals.about_ms);
 	if (changes)
-		str_addf(out, P_("Apply makes %zu change", "Apply makes %zu changes", changes), changes);
+		str_addf(out, P_("Apply makes %zu change", "Apply makes %zu changes", changes),
+			 changes);
 	else
 		str_addf(out, P_("Apply runs %zu test", "Apply runs %zu tests", tests), tests);
 	if (!totals.about_ms)
@@ -153,8 +155,8 @@ extra_say(struct writer *out, const struct lun_guide *g)
 		return;
 	}
 	str_addf(&text, g->use == LUN_QUORUM
-		 ? _("Apply moves the quorum to %s. The VMs keep running, and the old LUN keeps its "
-		     "data.")
+		 ? _("Apply moves the quorum to %s. The VMs keep running, and the old LUN keeps "
+		     "its data.")
 		 : _("Apply connects %s to every node, and adds it to the cluster."), name);
 	if (lun_guide_is_manual(g) && g->w->ws.world != WORLD_SIMULATED)
 		str_addf(&text, " %s", _("You create the LUN on the NAS."));
@@ -191,7 +193,8 @@ progress_say(struct writer *out, const struct wizard *w, const char *doing)
 		if (w->mode != MODE_CHECK && !wizard_has_listed(w, *t))
 			continue;
 		total++;
-		done += (*t)->state >= TASK_OK || ((*t)->state == TASK_TODO && w->mode == MODE_CHECK);
+		done += (*t)->state >= TASK_OK ||
+			((*t)->state == TASK_TODO && w->mode == MODE_CHECK);
 	}
 	if (total)
 		str_addf(&count, _("%zu of %zu"), done, total);
@@ -215,7 +218,8 @@ run_say(struct writer *out, const struct wizard *w)
 		task_progress_add(&spent, t);
 	}
 	if (w->running)
-		progress_say(out, w, t ? _(task_state_words[t->state]) : _("Checking the machines"));
+		progress_say(out, w,
+			     t ? _(task_state_words[t->state]) : _("Checking the machines"));
 	if (t) {
 		task_places(t, &line);
 		str_add(&line, _(": "));
@@ -304,8 +308,8 @@ idle_say(struct writer *out, struct chapters *s)
 	} else if (press == PRESS_CHECK) {
 		say(out, ROLE_TEXT, _("The machines have not been checked yet."));
 	} else if (s->settings.draft) {
-		say(out, ROLE_TEXT, _("Apply saves these settings in the cluster file, and checks the "
-				      "machines against them first."));
+		say(out, ROLE_TEXT, _("Apply saves these settings in the cluster file, and checks "
+				      "the machines against them first."));
 	} else if (x && panel_has_cluster(s) && !x->saved && s->file_refusal.code) {
 		say(out, ROLE_WARN, s->file_refusal.what);
 		say(out, ROLE_TEXT, s->file_refusal.hint);

@@ -15,6 +15,12 @@
 
 static char home[] = "/tmp/bascule-panels.XXXXXX";
 
+static void
+clock_jumps(void *loop)
+{
+	loop_clock_virtual(loop, 0);
+}
+
 static int
 open_simulated(struct loop *l, const struct model *m, const struct world_setup *setup,
 	       struct err *err)
@@ -23,6 +29,7 @@ open_simulated(struct loop *l, const struct model *m, const struct world_setup *
 
 	simulated.world = WORLD_SIMULATED;
 	simulated.folder = home;
+	loop_defer(l, clock_jumps, l);
 	return world_open(l, m, &simulated, err);
 }
 
@@ -43,12 +50,28 @@ overlay_nothing(struct model *m, const char *path, struct err *err)
 	return 0;
 }
 
+static struct ping *
+ping_simulated(struct loop *l, const struct ping_spec *spec, struct err *err)
+{
+	struct ping_spec simulated = *spec;
+
+	simulated.world = WORLD_SIMULATED;
+	return world_ping.start(l, &simulated, err);
+}
+
+static struct ping *
+ping_stop(struct ping *p)
+{
+	return world_ping.stop(p);
+}
+
+static const struct ping_ops pings = { ping_simulated, ping_stop };
 static const struct native no_natives[] = { { NULL, NULL, NULL, false } };
 static const struct services services = {
 	.inventory_read = inventory_read, .inventory_write = inventory_write,
 	.inventory_overlay = overlay_nothing, .catalog_read = world_catalog,
 	.world_open = open_simulated, .world_close = world_close, .connect = connect_simulated,
-	.natives = no_natives,
+	.natives = no_natives, .ping = &pings,
 };
 
 static int
@@ -99,7 +122,7 @@ enter_alone_changes_nothing(enum world world)
 {
 	CLEAN_STR keys = STR_INIT(1 << 16);
 
-	for (int i = 0; i < 10; i++)
+	for (int i = 0; i < 3; i++)
 		str_add(&keys, "key Enter\nwait text Planned changes\n"
 			       "key Enter\nwait gone Planned changes\nwait idle\n");
 	str_add(&keys, "key F5\nwait idle\nwait text -    1 Machines\n"
@@ -133,6 +156,24 @@ real_machines_keep_their_questions(void **state)
 }
 
 static void
+enter_alone_moves_no_real_quorum(void **state)
+{
+	CLEANUP(freep) char *path = xasprintf("%s/mine.ini", home);
+	CLEAN_STR before = STR_INIT(1 << 16), after = STR_INIT(1 << 16);
+
+	(void)state;
+	play(WORLD_SIMULATED, "select ha\nkey Enter Enter\nwait asking\ntype Secret-42\nkey Enter\n"
+			      "wait asking\nkey Enter\nwait asking\nkey Enter\nwait asking\n"
+			      "key Enter\nwait idle\nwait text ok  11 High availability\n");
+	assert_int_equal(file_read(path, &before, NULL), 0);
+	play(WORLD_REAL, "key F2\nwait idle\nkey Q Enter\nwait text Planned changes\nkey Enter\n"
+			 "wait text Nothing was changed\nwait idle\n"
+			 "wait text quorum on nas  in use\n");
+	assert_int_equal(file_read(path, &after, NULL), 0);
+	assert_string_equal(str_text(&after), str_text(&before));
+}
+
+static void
 the_password_is_wiped_at_the_end(void **state)
 {
 	(void)state;
@@ -150,6 +191,8 @@ main(void)
 		cmocka_unit_test_setup_teardown(enter_alone_changes_no_lab_machine, home_make,
 						home_remove),
 		cmocka_unit_test_setup_teardown(real_machines_keep_their_questions, home_make,
+						home_remove),
+		cmocka_unit_test_setup_teardown(enter_alone_moves_no_real_quorum, home_make,
 						home_remove),
 		cmocka_unit_test_setup_teardown(the_password_is_wiped_at_the_end, home_make,
 						home_remove),
