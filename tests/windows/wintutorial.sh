@@ -2,7 +2,9 @@
 # shellcheck shell=sh disable=SC2016,SC2034,SC2154,SC2317
 
 is_gone() { ! shows "$1"; }
-has_proceeded() { is_gone '\[ Proceed \]' || printed 'Go to \[Proceed\]'; }
+offers_proceed() { printed 'F12 \(Go to \[\)\?Proceed'; }
+is_on_proceed() { shows . && ! offers_proceed; }
+has_proceeded() { is_gone '\[ Proceed' || offers_proceed; }
 
 # press WORDS KEY…: once the screen shows the words
 press() { eventually shows "$1" && shift && screen send-keys "$@"; }
@@ -13,12 +15,15 @@ wizard_answer()
 	if printed 'Your input is hidden'; then
 		screen send-keys "$secret" Enter
 		patience_s=10 eventually is_gone 'Your input is hidden'
-	elif printed 'Go to \[Continue\]'; then
+	elif printed 'F12 Continue'; then
 		screen send-keys Enter
-		eventually is_gone 'Go to \[Continue\]'
-	elif printed 'Go to \[Proceed\]'; then
+		eventually is_gone 'F12 Continue'
+	elif offers_proceed; then
 		screen send-keys F12
-		eventually is_gone 'Go to \[Proceed\]' && screen send-keys Enter && eventually has_proceeded
+		patience_s=5 eventually is_on_proceed
+	elif printed '\[ Proceed'; then
+		screen send-keys Enter
+		eventually has_proceeded
 	fi
 }
 
@@ -49,7 +54,7 @@ wizard_shows()
 wizard_applies()
 {
 	press 'Go to \[Apply\]' F12 Enter && eventually is_gone 'Planned changes' &&
-		wizard_ends '┌ [0-9].* ok.*; \|├ Result ─\|tasks* failed\|Some tasks could not'
+		wizard_ends 'Done in .*VMs are running\|The quorum is now on\|tasks* failed\|Some tasks could not'
 	wizard_shows "$1" "$2"
 }
 
@@ -63,17 +68,17 @@ wizard_drill()
 
 tutorial_keys()
 {
-	press '[0-9] to do, .*[0-9] s' A
+	press 'Apply makes [0-9]* changes' A
 	press 'All chapters' Home Down Down Down Enter
-	wizard_applies "the wizard builds the cluster from bare machines" 'All chapters are OK' || return
+	wizard_applies "the wizard builds the cluster from bare machines" 'Done in .*The VMs are running' || return
 	screen send-keys Enter
 	impatient
 	for title in 'Live migration' 'Quick migration' 'Offline migration' 'Cluster service stop'; do
 		wizard_drill "$title"
 	done
 	screen send-keys F2 Q
-	press 'a new LUN' Enter && press 'Drive letter' F12 && press 'Save and preview' Enter
-	wizard_applies "the quorum moves to a new LUN" 'New quorum: quorum-2' || return
+	press 'Move to' Up Up Up Up Up Up Space && press 'a file share' Home Enter && press 'LUN name' F12
+	wizard_applies "the quorum moves to a new LUN" 'The quorum is now on quorum-2' || return
 	is "$setting: which is the witness" "$(asked hv-1 '(Get-ClusterQuorum).QuorumResource.Name')" quorum-2
 	wizard_drill 'Node power failure'
 }
