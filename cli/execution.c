@@ -13,6 +13,8 @@
 #include "cli/session.h"
 #include "cli/terminal.h"
 #include "engine/run/lookback.h"
+#include "engine/view/advice.h"
+#include "engine/view/forecast-memory.h"
 #include "engine/view/viewcommands.h"
 
 enum { TTY_SPEED = 20, QUESTION_LINES = 16 };
@@ -33,6 +35,7 @@ struct execution {
 	struct forecast *forecast;
 	bool reviewing; /* the question about the list is open */
 	bool named;     /* its answer was the name that covers every VM in the list */
+	bool memory_judged; /* of the new VMs */
 	bool stopping;
 	struct recorder recorder;
 	struct err cause; /* what went wrong on the admin host; code 0 = nothing */
@@ -163,6 +166,37 @@ teardown_print(struct execution *x, const struct event *e)
 		user_print(x, text);
 }
 
+static void
+warning_line(void *execution, const char *text)
+{
+	user_print(execution, text);
+}
+
+static void
+warning_print(void *execution, bool warning, const char *text)
+{
+	struct execution *x = execution;
+
+	(void)warning;
+	if (x->lines)
+		advice_wrap(text, x->out.columns, warning_line, x);
+	else
+		user_print(x, text);
+}
+
+/* With --yes, these warnings of the preview come before the first change for a new VM. */
+static void
+memory_print(struct execution *x, const struct event *e)
+{
+	const struct workspace *ws = &x->s->ws;
+
+	if (e->type != EV_INTENT || x->memory_judged ||
+	    !forecast_vm_is_added(&ws->edits, e->task->vm))
+		return;
+	x->memory_judged = true;
+	forecast_memory_notes(ws->plan, x->run, &ws->edits, warning_print, x);
+}
+
 /* Passes the events to the output. A run that was stopped by its journal has failed. */
 static void
 output_event(void *ctx, const struct event *e)
@@ -182,6 +216,7 @@ output_event(void *ctx, const struct event *e)
 	if (!x->look_plan) {
 		edits_print(x, e);
 		teardown_print(x, e);
+		memory_print(x, e);
 	}
 }
 

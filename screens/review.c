@@ -6,6 +6,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/view/advice.h"
+#include "engine/view/forecast-memory.h"
 #include "tui/dialog.h"
 #include "wizard/change.h"
 
@@ -356,6 +357,10 @@ review_fill(struct review *s)
 			    "o");
 	if (forecast_listed(s->forecast) && !s->sel.vm)
 		review_notes(&s->w->ws, s->plan, !s->sel.through && !s->sel.only, note_keep, s);
+	if (s->w->run && !s->w->change) {
+		edits_read(&s->w->ws);
+		forecast_memory_notes(s->plan, s->w->run, &s->w->ws.edits, note_keep, s);
+	}
 	if (s->offline)
 		note_keep(s, false, _("This dry run has contacted no machine. 'bascule apply "
 				      "--dry-run' asks the machines, and lists only what they lack."));

@@ -333,6 +333,9 @@ check_ended(struct change *c, int code)
 
 	if (code && code != EXIT_STOPPED && !needs_more(c))
 		obstacles_add(c, f);
+	if (f->warnings && !c->lacks_memory)
+		str_add(&c->summary, f->warnings);
+	c->lacks_memory |= f->warnings != NULL;
 	forecast_free(f);
 	c->checked_ms = loop_now_ms(c->w->loop);
 	int verdict = c->outcome.len ? EXIT_TODO : EXIT_DONE;
@@ -455,6 +458,22 @@ room_add(struct str *out, const struct vm_guide *g, const struct status *s)
 			 amount.s);
 }
 
+/* That of the panel, or the one whose section the cluster lacks. NULL if there is none. */
+static const struct vm *
+vm_to_create(const struct change *c, const struct status *s)
+{
+	const struct vm_guide *g = c->w->vm_guide;
+	const struct status_vm *v;
+
+	if (g)
+		return g->purpose == VM_NEW ? g->vm : NULL;
+	vec_each(v, &s->vms)
+		if (v->vm && v->vm->state == PRESENT && v->control == CONTROL_OUTSIDE &&
+		    !status_is_active(v) && !strcmp(v->vm->name, c->vm))
+			return v->vm;
+	return NULL;
+}
+
 static void
 change_open(void *ctx)
 {
@@ -465,8 +484,8 @@ change_open(void *ctx)
 
 	if (s && c->w->vm_guide && c->w->vm_guide->purpose != VM_NEW)
 		room_add(&room, c->w->vm_guide, s);
-	if (s && c->w->vm_guide && c->w->vm_guide->purpose == VM_NEW) {
-		newvm_memory_warn(&room, s, c->w->vm_guide->vm);
+	if (s && vm_to_create(c, s)) {
+		newvm_memory_warn(&room, s, vm_to_create(c, s));
 		c->lacks_memory = room.len > 0;
 	}
 	if (s) {

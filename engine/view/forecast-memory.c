@@ -1,5 +1,5 @@
 /* Whether the VMs that an apply starts for the first time fit on the nodes of a running cluster. */
-#include "engine/view/forecast.h"
+#include "engine/view/forecast-memory.h"
 
 #include <string.h>
 #include "engine/failover/new-vm.h"
@@ -43,19 +43,19 @@ host_read(struct failover *f, int host, const struct values *values)
 }
 
 static bool
-starts_vm(const struct forecast *f, const struct task *t, const struct values *values)
+is_for_idle_vm(const struct task *t, const struct values *values)
 {
-	return t->vm && !t->undo && task_gives(t, "ha.started") && forecast_lists(f, t) &&
+	return t->vm && !t->undo && t->part != PART_CONTEXT &&
 	       !value_of(values, "vm.node", t->vm->name);
 }
 
-void
-forecast_memory_judge(struct forecast *f, const struct values *values)
+/* Both arrays are by task index. `starts` has one task of each VM to judge. */
+static void
+starts_judge(struct str *warnings, const struct plan *p, const struct values *values,
+	     const bool *starts, bool *no_room)
 {
-	const struct plan *p = f->plan;
 	CLEANUP(failover_done) struct failover cluster;
-	CLEAN_STR warnings = STR_INIT(WARNINGS_BYTES);
-	bool starts = false;
+	bool any_fits = false;
 	const size_t *i;
 
 	failover_init(&cluster, p->model, false);
@@ -64,14 +64,50 @@ forecast_memory_judge(struct forecast *f, const struct values *values)
 		cluster.hosts[host].takes_vms = !absence_has(&p->absence, cluster.hosts[host].name);
 	}
 	vec_each(i, &p->order) {
-		const struct task *t = p->tasks.at[*i];
-
-		if (!starts_vm(f, t, values))
+		if (!starts[*i] || !is_for_idle_vm(p->tasks.at[*i], values))
 			continue;
-		f->tasks[*i].no_room = !failover_start_judge(&warnings, &cluster, t->vm);
-		starts |= !f->tasks[*i].no_room;
+		no_room[*i] = !failover_start_judge(warnings, &cluster, p->tasks.at[*i]->vm);
+		any_fits |= !no_room[*i];
 	}
-	if (starts && !absence_exists(&p->absence))
-		failover_reserve_warn(&warnings, &cluster);
+	if (any_fits && !absence_exists(&p->absence))
+		failover_reserve_warn(warnings, &cluster);
+}
+
+void
+forecast_memory_judge(struct forecast *f, const struct values *values)
+{
+	const struct plan *p = f->plan;
+	CLEANUP(freep) bool *starts = xcalloc(p->tasks.n + 1, sizeof *starts);
+	CLEANUP(freep) bool *no_room = xcalloc(p->tasks.n + 1, sizeof *no_room);
+	CLEAN_STR warnings = STR_INIT(WARNINGS_BYTES);
+
+	for (size_t i = 0; i < p->tasks.n; i++)
+		starts[i] = forecast_lists(f, p->tasks.at[i]) &&
+			    task_gives(p->tasks.at[i], "ha.started");
+	starts_judge(&warnings, p, values, starts, no_room);
+	for (size_t i = 0; i < p->tasks.n; i++)
+		f->tasks[i].no_room = no_room[i];
 	f->warnings = warnings.len ? xstrdup(warnings.s) : NULL;
+}
+
+bool
+forecast_vm_is_added(const struct edits *edits, const struct vm *vm)
+{
+	return vm && vm->state == PRESENT && edits->known && !model_vm(&edits->from, vm->name);
+}
+
+void
+forecast_memory_notes(const struct plan *p, const struct run *run, const struct edits *edits,
+		      void (*note)(void *ctx, bool warning, const char *text), void *ctx)
+{
+	CLEANUP(freep) bool *starts = xcalloc(p->tasks.n + 1, sizeof *starts);
+	CLEANUP(freep) bool *no_room = xcalloc(p->tasks.n + 1, sizeof *no_room);
+	CLEAN_STR warnings = STR_INIT(WARNINGS_BYTES);
+
+	for (size_t i = 0; i < p->tasks.n; i++)
+		starts[i] = forecast_vm_is_added(edits, p->tasks.at[i]->vm) &&
+			    !strcmp(p->tasks.at[i]->step->id, "vm/disk");
+	starts_judge(&warnings, p, run_values(run), starts, no_room);
+	for (char *rest = warnings.s; rest && *rest;)
+		note(ctx, true, strsep(&rest, "\n"));
 }

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
+#include "engine/view/forecast-memory.h"
 #include "engine/view/wording.h"
 #include "wizard/change.h"
 
@@ -125,6 +126,10 @@ linear_review(struct linear *l, const struct selection *sel)
 	totals_say(l->forecast);
 	if (!sel->vm)
 		review_notes(&l->w.ws, p, !sel->through && !sel->only, note_say, NULL);
+	if (l->w.run && !l->w.change) {
+		edits_read(&l->w.ws);
+		forecast_memory_notes(p, l->w.run, &l->w.ws.edits, note_say, NULL);
+	}
 	bool by_name = sel->undo && script_has(l->w.script, TRAIT_TEARDOWN_NAME);
 	const char *name = by_name ? forecast_teardown_name(l->forecast) : NULL;
 	const struct ask q = {
