@@ -5,7 +5,8 @@
 #include "base/nls.h"
 #include "engine/status/comparison.h"
 
-enum { TEXT_MAX = 4096 };
+/* A refusal has to hold its reason after the list of disks. */
+enum { TEXT_MAX = 4096, DISKS_TEXT_MAX = 180 };
 
 static bool
 is_linux(const struct operation *op)
@@ -69,9 +70,21 @@ is_excluded(const struct operation *op, const struct vm *vm, const char *file)
 	return false;
 }
 
-static const char *
-detach_hint(size_t disks)
+/* Counts the disk in *unnamed if the list has no room for it. */
+static void
+disk_list_add(struct str *list, size_t *unnamed, const char *disk)
 {
+	if (list->len && list->len + strlen(disk) > DISKS_TEXT_MAX)
+		++*unnamed;
+	else
+		str_addf(list, "%s%s", list->len ? ", " : "", disk);
+}
+
+static const char *
+detach_hint(const struct str *list)
+{
+	size_t disks = strchr(list->s, ',') ? 2 : 1;
+
 	return P_("Take its line out of the VM's section, and run 'bascule apply'. Its file stays.",
 		  "Take their lines out of the VM's section, and run 'bascule apply'. Their files stay.",
 		  disks);
@@ -85,12 +98,11 @@ losses_note_restore(struct operation *op, const struct status_vm *v)
 	const char *uuid = comparison_get(&c, VERSION_BACKUP, "uuid");
 	bool is_namesake = uuid && !is_defined_as(&c, "uuid", uuid);
 	CLEAN_STR lacking = STR_INIT(TEXT_MAX);
-	size_t n = 0;
+	size_t unnamed = 0;
 
 	for (; d; d = d->next)
 		if (!d->from && !is_excluded(op, v->vm, d->key) && !v->backup.unfinished)
-			str_addf(&lacking, "%s%s", n++ ? ", " : "",
-				 comparison_key_word(&c, d->key));
+			disk_list_add(&lacking, &unnamed, comparison_key_word(&c, d->key));
 		else if (!d->from)
 			operation_note(op, _("%s is not in the backup, and keeps its current data. "
 					     "If it has to match the other disks, detach it "
@@ -98,8 +110,10 @@ losses_note_restore(struct operation *op, const struct status_vm *v)
 		else if (!d->to && !is_namesake)
 			operation_note(op, _("%s is restored too, but is no longer attached to the "
 					     "VM."), comparison_key_word(&c, d->key));
-	if (n)
-		return operation_refuse(op, detach_hint(n),
+	if (unnamed)
+		str_addf(&lacking, _(" and %zu more"), unnamed);
+	if (lacking.len)
+		return operation_refuse(op, detach_hint(&lacking),
 					_("the backup lacks %s, so %s would boot from disks of two "
 					  "dates"), lacking.s, v->name);
 	if (is_namesake)
@@ -115,20 +129,21 @@ losses_note_revert(struct operation *op)
 	const struct comparison c = survey_read(op);
 	const struct vm_difference *d = comparison_between(&c, VERSION_SNAPSHOT, VERSION_DEFINED);
 	CLEAN_STR lacking = STR_INIT(TEXT_MAX);
-	size_t n = 0;
+	size_t unnamed = 0;
 
 	for (; d; d = d->next)
 		if (!d->from && is_linux(op))
-			str_addf(&lacking, "%s%s", n++ ? ", " : "",
-				 comparison_key_word(&c, d->key));
+			disk_list_add(&lacking, &unnamed, comparison_key_word(&c, d->key));
 		else if (!d->from)
 			operation_note(op, _("%s is not in the snapshot, and is detached."),
 				       comparison_key_word(&c, d->key));
 		else if (!d->to && is_linux(op))
 			operation_note(op, _("%s is reverted too, but is no longer attached to the "
 					     "VM."), comparison_key_word(&c, d->key));
-	if (n)
-		return operation_refuse(op, detach_hint(n),
+	if (unnamed)
+		str_addf(&lacking, _(" and %zu more"), unnamed);
+	if (lacking.len)
+		return operation_refuse(op, detach_hint(&lacking),
 					_("the snapshot lacks %s, so %s would boot from disks of "
 					  "two dates"), lacking.s, op->request.object);
 	if (op->found.at && !comparison_get(&c, VERSION_SNAPSHOT, "tpm"))
