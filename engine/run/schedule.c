@@ -73,7 +73,14 @@ run_tell_waiting(struct run *r, struct task *t)
 		const char *giver = compose_giver(&r->compose, missing);
 		const struct step *s = giver ? catalog_step(r->plan->catalog, giver) : NULL;
 
-		str_addf(&text, _("waiting for the result of \"%s\""), s ? s->title : missing);
+		if (t->lun && t->lun->state == LEAVING && !strcmp(missing, "lun.fsuuid"))
+			str_addf(&text, _("no file system of %s is recorded. If bascule has never "
+					  "formatted it, set 'state = erased', which leaves "
+					  "foreign data alone. Otherwise, apply once without "
+					  "'state'"), t->lun->name);
+		else
+			str_addf(&text, _("waiting for the result of \"%s\""),
+				 s ? s->title : missing);
 	} else if (culprit) {
 		task_call(culprit, &call);
 		str_addf(&text, _("waiting for \"%s\""), str_text(&call));
