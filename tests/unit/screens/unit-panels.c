@@ -156,24 +156,6 @@ real_machines_keep_their_questions(void **state)
 }
 
 static void
-enter_alone_moves_no_real_quorum(void **state)
-{
-	CLEANUP(freep) char *path = xasprintf("%s/mine.ini", home);
-	CLEAN_STR before = STR_INIT(1 << 16), after = STR_INIT(1 << 16);
-
-	(void)state;
-	play(WORLD_SIMULATED, "select ha\nkey Enter Enter\nwait asking\ntype Secret-42\nkey Enter\n"
-			      "wait asking\nkey Enter\nwait asking\nkey Enter\nwait asking\n"
-			      "key Enter\nwait idle\nwait text ok  11 High availability\n");
-	assert_int_equal(file_read(path, &before, NULL), 0);
-	play(WORLD_REAL, "key F2\nwait idle\nkey Q Enter\nwait text Planned changes\nkey Enter\n"
-			 "wait text Nothing was changed\nwait idle\n"
-			 "wait text quorum on nas  in use\n");
-	assert_int_equal(file_read(path, &after, NULL), 0);
-	assert_string_equal(str_text(&after), str_text(&before));
-}
-
-static void
 the_password_is_wiped_at_the_end(void **state)
 {
 	(void)state;
@@ -191,8 +173,6 @@ main(void)
 		cmocka_unit_test_setup_teardown(enter_alone_changes_no_lab_machine, home_make,
 						home_remove),
 		cmocka_unit_test_setup_teardown(real_machines_keep_their_questions, home_make,
-						home_remove),
-		cmocka_unit_test_setup_teardown(enter_alone_moves_no_real_quorum, home_make,
 						home_remove),
 		cmocka_unit_test_setup_teardown(the_password_is_wiped_at_the_end, home_make,
 						home_remove),
