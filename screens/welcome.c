@@ -1,4 +1,4 @@
-/* The first screen: the three uses, the demo's scenes, the user's own machines and the recent files.
+/* The first screen: the three uses, the demo's scenes, the user's machines and the recent files.
  * Key scripts before version 4 get its entries as two menus, in their frozen orders. */
 #include "screens/screens.h"
 
