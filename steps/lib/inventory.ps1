@@ -2,10 +2,12 @@
 # most of their properties, so those come from its WMI classes.
 
 # inventory_begin
-# Starts the read for inventory_of. It may hang with the storage. A VM's Object is only for what costs a further call.
+# Starts the read for inventory_end. It may hang with the storage. A VM's Object is only for what costs a further call.
 # A GPU partition ties its VM to the node from 2019 (build 17763), until 2025 can migrate it.
 function inventory_begin {
-	read_begin {
+	$all = @{ Sizes = @{}; Listed = $false; Unread = $false }
+	$read = read_begin -argument $all -read {
+		$all = $argument
 		$classes = @{
 			SummaryInformation = 'Name NumberOfProcessors MemoryUsage ProcessorLoad UpTime
 				ReplicationHealth ReplicationHealthEx Heartbeat MemoryAvailable'
@@ -25,7 +27,6 @@ function inventory_begin {
 		if (($build -ge 17763) -and ($build -lt 26100)) {
 			$classes['GpuPartitionSettingData'] = 'InstanceID'
 		}
-		$all = @{ Sizes = @{} }
 		$all['Vms'] = @(foreach ($vm in @(Get-VM)) {
 			@{ Name = [string]$vm.Name; Id = [string]$vm.Id; State = [string]$vm.State
 				OperationalStatus = [string]$vm.OperationalStatus; Object = $vm }
@@ -41,13 +42,39 @@ function inventory_begin {
 			})
 		}
 		$files = @($all['StorageAllocationSettingData'].HostResource)
+		$all['Listed'] = $true
 		foreach ($path in $files -match '\.avhdx?$|^.:.*\.vhdx?$') {
-			if ([IO.File]::Exists($path)) {
-				$all['Sizes'][$path] = (New-Object -TypeName IO.FileInfo -ArgumentList $path).Length
+			try {
+				if ([IO.File]::Exists($path)) {
+					$file = New-Object -TypeName IO.FileInfo -ArgumentList $path
+					$all['Sizes'][$path] = $file.Length
+					if ($file.Length -eq $null) { # a property that fails throws nothing
+						$all['Unread'] = $true
+					}
+				}
+			} catch {
+				$all['Unread'] = $true
 			}
 		}
-		$all
 	}
+	$read['All'] = $all
+	return $read
+}
+
+# inventory_end READ SECONDS
+# Returns what has been read, for inventory_of. Throws only if Hyper-V has not answered: if the size of a disk hangs or
+# fails, Unread is true. The read may then still add to Sizes, which a hashtable allows beside its readers.
+function inventory_end($read, $seconds) {
+	$all = $read['All']
+	try {
+		$null = read_end $read $seconds
+	} catch {
+		if (-not $all['Listed']) {
+			throw
+		}
+		$all['Unread'] = $true
+	}
+	return $all
 }
 
 # inventory_each GUESTS SETTINGS BLOCK
@@ -61,7 +88,7 @@ function inventory_each($guests, $settings, [scriptblock]$take) {
 	}
 }
 
-# inventory_of READ
+# inventory_of ALL
 # Returns a table for each VM, which guest_files and guest_addresses take like the VM itself.
 function inventory_of($all) {
 	$guests = @{}

@@ -254,7 +254,11 @@ function status_ports {
 
 function status_hypervisor($read, $roles, $volumes) {
 	try {
-		status_guests @(inventory_of (read_end $read $status_patience)) $roles $volumes
+		$all = inventory_end $read $status_patience
+		status_guests @(inventory_of $all) $roles $volumes
+		if ($all['Unread']) {
+			row 'unchecked' 'files'
+		}
 		status_ports
 		row 'hypervisor' 'ok'
 	} catch {
