@@ -176,8 +176,8 @@ name_check(const struct model *m, bool of_vm, const char *name, struct err *err)
 	if (near)
 		err_hint(err, _("Did you mean '%s'?"), near);
 	else if (of_vm && !m->cluster.adopted)
-		err_hint(err, _("'bascule status' lists the VMs. If only its section is missing, "
-				"'bascule add FILE %s --existing' writes that back."), name);
+		err_hint(err, _("'bascule status' lists the VMs, and says what to do about any "
+				"that the file lacks."));
 	else
 		err_hint(err, _("'bascule status' lists the nodes and VMs."));
 	return E_INPUT;
