@@ -106,7 +106,7 @@ admit_refuse(const struct status *s, const struct status_trouble *t, struct err 
 	const struct status_vm *v = status_vm(s, t->object);
 	const char *vm = v ? v->name : t->object;
 
-	if (t->kind == TROUBLE_NO_ANSWER && s->nodes.n)
+	if (t->kind == TROUBLE_NO_ANSWER && s->nodes.n && !s->nodes.at[0].answers)
 		err_set(err, E_STEP, "%.*s (%s)", length, t->text, s->nodes.at[0].error);
 	else
 		err_set(err, E_STEP, "%.*s", length, t->text);

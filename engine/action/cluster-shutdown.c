@@ -128,6 +128,17 @@ unreached_note(struct operation *op)
 	return count;
 }
 
+static bool
+service_runs(const struct status *s)
+{
+	const struct status_node *n;
+
+	vec_each(n, &s->nodes)
+		if (n->service)
+			return true;
+	return false;
+}
+
 static struct operation_step *
 step_add(struct operation *op, const char *id, int64_t until_ms)
 {
@@ -145,16 +156,14 @@ steps_propose(struct operation *op, bool in_control, bool stops_local_guests)
 	const struct deadline_shares shares = deadline_divide(op->deadline_ms, stops_local_guests);
 	bool is_linux = op->status->model->cluster.platform == PLATFORM_LINUX;
 	bool hurried = op->deadline_ms && (op->acted || status_is_partial(op->status));
-	bool runs = hurried;
-	const struct status_node *n;
+	bool runs = hurried || service_runs(op->status);
+	bool is_blind = !op->status->viewer && !service_runs(op->status);
 
-	vec_each(n, &op->status->nodes)
-		runs |= n->service;
 	if (op->deadline_ms)
 		deadline_propose(op, &shares);
 	if (op->deadline_ms && is_linux && runs)
 		step_add(op, "operate/press", shares.clustered_ms);
-	if (in_control || (hurried && (!is_linux || !op->status->viewer)))
+	if (in_control || (hurried && (!is_linux || is_blind)))
 		step_add(op, "operate/halt", shares.clustered_ms)->option =
 			*request_get(&op->request, "autostart") ? "autostart" : NULL;
 	if (runs || op->effects.n)
@@ -174,7 +183,8 @@ shutdown_propose(struct operation *op)
 	bool has_slow_node = op->deadline_ms && status_is_partial(s);
 	size_t guests = guests_propose(op), unreached = unreached_note(op);
 
-	if (no_answer && !has_slow_node)
+	/* With a deadline, each node stops its own guests, and needs no answer from Pacemaker. */
+	if (no_answer && !has_slow_node && !(op->deadline_ms && service_runs(s)))
 		return admit_refuse(s, no_answer, &op->err);
 	if (guests && !in_control && !op->deadline_ms)
 		return operation_refuse(

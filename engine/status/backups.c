@@ -120,7 +120,12 @@ unfinished_report(struct status *s, const struct status_vm *v)
 {
 	struct status_trouble *t;
 
-	if (status_vm_is_observed(s, v))
+	if (!*v->backup.unfinished)
+		t = status_trouble_add(s, TROUBLE_RESTORE, "", v->id,
+				       _("%s cannot start, because its restore is unfinished. %s"),
+				       v->name, _("The id of that backup could not be read. Check "
+						  "the storage first."));
+	else if (status_vm_is_observed(s, v))
 		t = status_trouble_add(s, TROUBLE_RESTORE, "", v->id,
 				       _("%s cannot start, because its restore is unfinished. "
 					 "Run 'bascule restore FILE %s --from=%s'."),
@@ -142,7 +147,8 @@ restores_judge(const struct reading *r)
 		if ((v = status_vm(r->s, row->field[0])))
 			str_to_u64(row->field[1], &v->backup.replaced_bytes);
 	rows_each(row, r, "unfinished")
-		if ((v = status_vm(r->s, row->field[0])))
+		if ((v = status_vm(r->s, row->field[0])) &&
+		    (!v->backup.unfinished || !*v->backup.unfinished))
 			v->backup.unfinished = row_text(r, row, 1);
 	vec_each(v, &r->s->vms)
 		if (v->backup.unfinished && !v->job.kind)

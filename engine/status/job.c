@@ -38,6 +38,8 @@ status_vm_is_observed(const struct status *s, const struct status_vm *v)
 	const struct status_node *host = NULL;
 	struct status_node **n;
 
+	if (!s->viewer)
+		return false;
 	if (v && status_is_active(v))
 		host = status_member(s, v->node);
 	vec_each(n, &s->members)

@@ -8,13 +8,20 @@ void
 status_cluster_judge(struct status *s)
 {
 	const struct status_node *n;
+	bool runs = false;
 
+	vec_each(n, &s->nodes)
+		runs |= n->service;
 	vec_each(n, &s->nodes)
 		if (n->quorate && n->state >= MEMBER_OFFLINE && n->node != s->viewer)
 			status_trouble_add(s, TROUBLE_SPLIT, "", "",
 					   _("The cluster is split: %s and %s each claim quorum."),
 					   s->viewer->name, n->node->name);
-	if (!s->viewer)
+	if (!s->viewer && runs)
+		status_trouble_add(s, TROUBLE_NO_ANSWER, "", "",
+				   _("The state of the cluster is unknown: Pacemaker answers on "
+				     "no node."));
+	else if (!s->viewer)
 		status_trouble_add(s, TROUBLE_NO_ANSWER, "", "", _("No hypervisor answers."));
 	else if (!status_node(s, s->viewer->name)->service)
 		status_trouble_add(s, TROUBLE_NO_CLUSTER, "", "",
@@ -61,7 +68,7 @@ member_judge(struct status *s, const struct status_node *n)
 	else if (n->state == MEMBER_DRAINED && n->hypervisor != HYPERVISOR_NONE)
 		status_trouble_add(s, TROUBLE_NODE_DRAINED, name, "",
 				   _("%s is drained: it takes no VM until it is resumed."), name);
-	else if (n->state != MEMBER_ONLINE && n->state != MEMBER_DRAINED)
+	else if (n->state != MEMBER_ONLINE && n->state != MEMBER_DRAINED && s->viewer)
 		status_trouble_add(s, TROUBLE_NODE_STATE, name, "", _("The state of %s is: %s."),
 				   name, member_state_word(n->state, s->model->cluster.platform));
 }

@@ -121,12 +121,13 @@ hypervisor_add(const struct reading *r, const struct node *node)
 			own_row_read(r, n, &r->rows[i]);
 }
 
-/* The view of the first quorate node counts; else that of a node whose cluster service runs. */
+/* The view of the first quorate node counts; else that of a node whose cluster service runs. If
+ * such a service does not answer, the nodes without one cannot say that the cluster is down. */
 static void
 viewer_choose(const struct reading *r)
 {
-	enum { NONE, DOWN, INQUORATE, QUORATE };
-	static const char *const ranks[] = { "", "down", "inquorate", "quorate", NULL };
+	enum { NONE, DOWN, UNKNOWN, INQUORATE, QUORATE };
+	static const char *const ranks[] = { "", "down", "unknown", "inquorate", "quorate", NULL };
 	struct status *s = r->s;
 	const struct step_row *row;
 	int best = NONE;
@@ -141,6 +142,11 @@ viewer_choose(const struct reading *r)
 		n->answers = true;
 		n->service = rank != DOWN;
 		n->quorate = rank == QUORATE;
+		if (rank == UNKNOWN)
+			status_trouble_add(s, TROUBLE_NODE_SILENT, n->node->name, "",
+					   _("Pacemaker runs on %s, but does not answer. See "
+					     "'crm_mon -1' and 'journalctl -u pacemaker' there."),
+					   n->node->name);
 		if (rank < best || (rank == best && row->node >= s->viewer))
 			continue;
 		best = rank;
@@ -150,6 +156,8 @@ viewer_choose(const struct reading *r)
 		s->needed = row_number(row, 2);
 		s->expected = row_number(row, 3);
 	}
+	if (best == UNKNOWN)
+		s->viewer = NULL;
 }
 
 static void

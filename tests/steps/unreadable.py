@@ -268,9 +268,6 @@ class Case(unittest.TestCase):
     def assert_no_more(self, found, truth, whole_lun=True):
         """Nothing new is claimed, apart from what is unknown; and all that needs no read of the LUN is still said."""
         new = {one for one in found - truth if one[1] != 'files-read'}
-        # The name of its mark shows an unfinished restore, even if the id of its backup cannot be read.
-        new -= {one for one in new for vm, kind, _ in truth
-                if (vm, kind) == (one[0], 'restore') and ': restoring ' in one[2]}
         self.assertEqual(remedies(new), set())
         self.assertEqual({one for one in new if not SAYS_UNKNOWN.search(one[2])}, set())
         self.assertEqual({one for one in truth - found if one[0].startswith('vm-b-') or 'br9' in one[2]}, set())
@@ -317,6 +314,15 @@ class Storage(Case):
 
     def test_cached_lookups(self):
         self.assert_file_holds('/*/*', findings({}), FAILING_DATA_ONLY='1')
+
+    def test_unfinished_restore(self):
+        truth = findings({})
+        self.assert_file_holds('/*/restore.unfinished', truth)
+        reads = failing('/*/restore.unfinished', FAILING_DATA_ONLY='1')
+        found = findings({}, reads)
+        self.assert_no_more(found, truth)
+        self.assertRegex(str(found), "'vm-vm-emptied-off', 'restore', '[^']*backup could not be read")
+        self.assertEqual(remedies(findings(OUTAGES['lun'], reads)), remedies(truth), 'the other node can read it')
 
     def test_unmounted(self):
         truth = findings({})

@@ -448,6 +448,11 @@ status_snapshot()
 status_refusals()
 {
 	local folder="$1" running="$2" name facts
+	# The table only looks for this mark, and would advise a restore whose backup is unknown.
+	if ! first_line "$1/restore.unfinished" && ! status_is_blank "$1/restore.unfinished"; then
+		[ ! -e "$1/restore.unfinished" ] || status_record unfinished "vm-${1##*/}" -
+		return
+	fi
 	set -- "$1" "$1/snapshot" "$1/snapshot/ready" "$1/restore.part" "$1/applied.definition"
 	while read -r _ _ name; do
 		set -- "$@" "$folder/$name"
@@ -457,8 +462,12 @@ status_refusals()
 	[ -z "$facts" ] || printf '%s\n' "$facts"
 }
 
-# status_is_active RESOURCE
-status_is_active() { printf '%s\n' "$cluster_xml" | grep -q "<resource id=\"$1\" .* active=\"true\""; }
+# status_may_be_active RESOURCE
+status_may_be_active()
+{
+	[ "${status_cluster#unknown}" = "$status_cluster" ] || return 0
+	printf '%s\n' "$cluster_xml" | grep -q "<resource id=\"$1\" .* active=\"true\""
+}
 
 # Only the VM's own node looks at the disks of a running guest, because a stat would take their locks on GFS2.
 status_folders()
@@ -477,7 +486,7 @@ status_folders()
 		! vm_is_plain "$folder" || continue
 		running=no bytes=-
 		[ ! -e "/run/libvirt/qemu/${folder##*/}.pid" ] || running=yes
-		if [ $running = yes ] || ! status_is_active "vm-${folder##*/}"; then
+		if [ $running = yes ] || ! status_may_be_active "vm-${folder##*/}"; then
 			bytes=$(snapshot_bytes "$folder") || bytes=-
 			status_refusals "$folder" $running
 		fi
@@ -920,7 +929,10 @@ check()
 		status_sbd &
 		status_had &
 		status_links=$(corosync-cfgtool -s 2>/dev/null)
-		cluster_xml=$(crm_mon -1 --output-as=xml 2>/dev/null)
+		if ! cluster_xml=$(crm_mon -1 --output-as=xml 2>/dev/null); then
+			cluster_xml=
+			cluster_up || status_runs=0 # it has stopped meanwhile
+		fi
 	fi
 	status_processes
 	status_records=$(status_view) || return

@@ -79,7 +79,7 @@ static const struct script scripts[] = {
 	  .says = "RESTARTED*cannot migrate live: <shmem>" },
 
 	/* the request */
-	{ "move nine", .code = 2, .says = "no VM 'nine'" },
+	{ "move nine", .code = 2, .says = "no VM 'nine'", .omits = "--existing" },
 	{ "move seven srv-clust", .code = 2, .says = "no hypervisor" },
 	{ "shutdown --deadline=29", .code = 2, .says = "number of seconds" },
 	{ "shutdown --deadline=86401", .code = 2, .says = "number of seconds" },
@@ -229,6 +229,10 @@ static const struct script scripts[] = {
 	{ "shutdown --poweroff --deadline=300", "* unreached alive late slow", DOWN,
 	  .ran = "press leave poweroff", .says = "gets 195 s*slow:hv-1*is shut off" },
 	{ "shutdown --deadline=300", "* unreached alive denied", .code = 4, .says = "denied" },
+	{ "shutdown --deadline=120", "* drop cluster; * cluster unknown", DOWN,
+	  .ran = "press leave", .says = "seven" },
+	{ "shutdown", "* drop cluster; * cluster unknown", .code = 4, .says = "is unknown",
+	  .omits = "in time" },
 	{ "shutdown", "* unreached alive late slow", .code = 4, .says = "No hypervisor" },
 	{ "shutdown --poweroff --deadline=300", LOCAL_GUEST, HALTED,
 	  .ran = "press halt leave locals poweroff", .says = "dc stops last*text=195*text=285" },

@@ -103,6 +103,12 @@ test_cluster(void **state)
 		 "1 !no-cluster !node-offline@hv-1 !node-offline@hv-2 !node-offline@hv-3");
 	says(ALL_DOWN, "hv-1 is up, but its cluster service is not running");
 	says(ALL_DOWN, "!Votes");
+	troubles("* drop cluster; * cluster unknown",
+		 "4 no-answer node-silent@hv-1 node-silent@hv-2 node-silent@hv-3");
+	says("* drop cluster; * cluster unknown", "UNKNOWN: The state of the cluster is unknown");
+	says(ALL_DOWN "hv-2 drop cluster; hv-2 cluster unknown", "!not running on any node");
+	troubles("hv-1 drop cluster; hv-1 cluster unknown", "7 node-silent@hv-1");
+	says("hv-1 drop cluster; hv-1 cluster unknown", "Pacemaker runs on hv-1, but does not");
 	troubles(ALL_DOWN "* vm vm-seven down; * trouble halted; hv-1 local update",
 		 "1 !halted update@hv-1");
 	troubles("* trouble halted; * fencing no", "7 !halted");

@@ -225,6 +225,7 @@ $1 == "<fence_event" && get("status") == "success" && get("action") != "on" {
 }
 
 END {
+	missing = runs && !answered ? "unknown" : "down"
 	for (key in fence_target)
 		if (!(key in fence_own))
 			print "fenced", fence_target[key], fence_time[key]
@@ -242,7 +243,7 @@ END {
 	for (id in configured)
 		if (!(id in vm_state) && !((id ":0") in vm_state)) {
 			vms[++vm_count] = id
-			vm_state[id] = tolower(setting[id, "target-role"]) == "stopped" ? "stopped" : "down"
+			vm_state[id] = tolower(setting[id, "target-role"]) == "stopped" ? "stopped" : missing
 		}
 	for (k = 1; k <= vm_count; k++)
 		vm_print(vms[k])
@@ -266,7 +267,7 @@ END {
 		print "trouble", "election"
 	print ".preferred", setting[self, "bascule-migration"] " "
 	print ".members", members " "
-	print ".cluster", (!answered ? "down" : quorate ? "quorate" : "inquorate"), votes + 0, needed + 0, expected + 0
+	print ".cluster", (!answered ? missing : quorate ? "quorate" : "inquorate"), votes + 0, needed + 0, expected + 0
 }
 
 # The last release without levels has set only the older attribute.
