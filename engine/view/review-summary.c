@@ -87,6 +87,17 @@ counts_add(struct str *out, const struct forecast *f, enum review_basis basis)
 		str_addf(out, P_(" and %zu test", " and %zu tests", tests), tests);
 }
 
+static bool
+has_work_beside_edit(const struct forecast *f)
+{
+	struct task *const *t;
+
+	vec_each(t, &f->plan->tasks)
+		if (forecast_lists(f, *t) && !(*t)->undo && !f->tasks[(*t)->index].of_edit)
+			return true;
+	return false;
+}
+
 static void
 headline_add(struct str *out, const struct forecast *f, enum review_basis basis,
 	     const char *request)
@@ -97,7 +108,11 @@ headline_add(struct str *out, const struct forecast *f, enum review_basis basis,
 	estimate_add(&takes, plan_real_ms(f->plan, basis == REVIEW_CHECKED ? task_will_run
 									    : task_is_planned, f));
 	counts_add(&counts, f, basis);
-	if (forecast_routine_add(out, f, request))
+	bool has_routine = forecast_routine_add(out, f, request);
+
+	if (has_routine && has_work_beside_edit(f))
+		str_addf(out, _(" %s in all; about %s."), counts.s, takes.s);
+	else if (has_routine)
 		str_addf(out, _(" About %s in all."), takes.s);
 	else if (basis == REVIEW_CHECKED && f->plan->simulated)
 		str_addf(out, _("%s; about %s on real machines."), counts.s, takes.s);
