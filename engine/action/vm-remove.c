@@ -77,8 +77,8 @@ removal_propose(struct operation *op, const struct status_vm *v)
 	if (v->vm != &op->added)
 		operation_note(op, _("%s leaves the cluster, and its section is deleted from the "
 				     "cluster file."), v->name);
-	operation_note(op, _("Host names, placement and any backup schedule are applied from that "
-			     "file."));
+	operation_note(op, _("Host names, placement and any backup schedule are applied from the "
+			     "cluster file."));
 	return luns_admit(op, v);
 }
 
