@@ -32,7 +32,8 @@ identity_apply()
 {
 	identity_name=$1 identity_code=$2
 	shift 2
-	cluster apply --only=target/probe,initiator,luns/identity,luns/reservation,luns/format "$@" >"$tmp/out" 2>&1
+	cluster apply --only=target/luns,target/probe,initiator,luns/identity,luns/reservation,luns/format "$@" \
+		>"$tmp/out" 2>&1
 	if [ $? = "$identity_code" ]; then ok "$identity_name"; else not_ok "$identity_name" "$tmp/out"; fi
 	tell "$identity_name"
 }
