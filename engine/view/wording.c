@@ -245,7 +245,8 @@ run_verdict(enum run_mode mode, int code, const struct run_stats *st)
 		if (mode == MODE_UNDO)
 			return _("Some tasks could not be undone.");
 		if (mode == MODE_APPLY)
-			return _("Some tasks could not start. The reason is under 'waiting' above.");
+			return _("Some tasks could not start. The reason is under 'waiting' "
+				 "above.");
 		if (st->hands)
 			return _("Manual work is needed. See the reasons given, then check again.");
 		return _("Changes are needed. Run 'bascule apply' to make them.");
