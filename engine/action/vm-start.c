@@ -13,6 +13,10 @@ start_add(struct operation *op, const struct status_vm *v)
 			_("the cluster is still starting, stopping or moving %s"), v->name);
 	if (status_is_running(v))
 		return 0;
+	if (v->backup.unfinished && !*v->backup.unfinished)
+		return operation_refuse(op, _("The id of that backup could not be read. Check the "
+					      "storage first."),
+					_("the restore of %s is unfinished"), v->name);
 	if (v->backup.unfinished)
 		return operation_refuse(op, _("Wait for it, or run 'bascule restore' again."),
 					_("the restore of %s is unfinished"), v->name);
