@@ -36,14 +36,14 @@ sim_learn(struct sim *s, const struct task *t)
 		sim_world_put(&s->world, "fact", *fact, true);
 }
 
-/* Has another step done this one as well? Then it is found done. */
+/* True if another step has done this one as well. An undo goes by the task's own record. */
 static bool
 task_done_along(struct sim *s, const struct task *t)
 {
 	CLEAN_STR key = STR_INIT(1024);
 	const char *objects = strchr(t->key, '(');
 
-	if (!t->step->sim_with || sim_world_setting(&s->world, t->key))
+	if (t->undo || !t->step->sim_with || sim_world_setting(&s->world, t->key))
 		return false;
 	str_addf(&key, "%s%s", t->step->sim_with, objects ? objects : "");
 	return sim_world_has(&s->world, "done", str_text(&key));
