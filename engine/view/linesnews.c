@@ -177,6 +177,7 @@ error_print(struct lines *w, const struct task *t, const char *what)
 	CLEAN_STR text = STR_INIT(4096);
 
 	if (t) {
+		str_add(&text, t->undo ? _("Undo: ") : "");
 		task_call(t, &text);
 		str_add(&text, _(": "));
 	}
