@@ -137,17 +137,23 @@ review_task_selected(struct review *s)
 	return r->entry->tasks.at[s->task];
 }
 
-/* Unfolds that chapter alone, or none if `step` is 0, and selects the step or else the chapter. */
-void
-review_row_select(struct review *s, const struct chapter *c, size_t step)
+static void
+row_select(struct review *s, const struct chapter *c, size_t step, bool unfolded)
 {
-	s->open = step ? c : NULL;
+	s->open = unfolded ? c : NULL;
 	s->focus = ON_LIST;
 	s->task = 0;
 	rows_make(s);
 	for (size_t row = 0; row < s->rows.n; row++)
 		if (s->rows.at[row].chapter == c && s->rows.at[row].step == step)
 			list_set_focus(&s->list, row);
+}
+
+/* Unfolds that chapter alone, or none if `step` is 0, and selects the step or else the chapter. */
+void
+review_row_select(struct review *s, const struct chapter *c, size_t step)
+{
+	row_select(s, c, step, step != 0);
 }
 
 static void
@@ -221,6 +227,7 @@ review_filter_follow(struct review *s)
 	rows_make(s);
 }
 
+/* A click selects the row under the pointer. On a chapter it also folds or unfolds it. */
 void
 review_row_hit(void *review, int y, int x)
 {
@@ -231,7 +238,7 @@ review_row_hit(void *review, int y, int x)
 	if (at >= s->list.shown.n || row_is_heading(s, s->list.shown.at[at]))
 		return;
 	const struct review_row r = s->rows.at[s->list.shown.at[at]];
-	bool unfolds = !r.step && r.chapter != s->open;
+	bool unfolds = r.step || r.chapter != s->open;
 
-	review_row_select(s, r.chapter, unfolds ? step_first(s, r.chapter) : r.step);
+	row_select(s, r.chapter, r.step, unfolds);
 }
