@@ -145,7 +145,7 @@ sequel_adopt(const struct wizard_setup *setup)
 
 /* The course on Hyper-V is the one that needs no machines. */
 static int
-sequel_exercise(const struct wizard_setup *setup, const struct options *o)
+sequel_exercise(const struct wizard_setup *setup, const struct options *o, bool *went_back)
 {
 	struct exercise_setup course = {
 		.sv = &services,
@@ -158,7 +158,7 @@ sequel_exercise(const struct wizard_setup *setup, const struct options *o)
 		course.venue.world = WORLD_SIMULATED;
 		course.venue.machines = PLACE_MODEL;
 	}
-	return plain_wanted(o) ? exercise_linear(&course) : exercise_main(&course);
+	return plain_wanted(o) ? exercise_linear(&course) : exercise_main(&course, went_back);
 }
 
 static int dry_run_front(const struct options *o);
@@ -176,6 +176,21 @@ sequel_dry_run(const struct wizard_setup *setup, const struct options *o)
 
 	vec_free(&example.words);
 	return code;
+}
+
+/* Runs the wizard, and then the command that was chosen on its first screen. */
+static int
+wizard_and_sequel(const struct wizard_setup *setup, const struct options *o, bool *went_back)
+{
+	int code = plain_wanted(o) ? linear_main(setup) : wizard_main(setup);
+
+	if (!setup->sequel->command || o->shot)
+		return code;
+	if (setup->sequel->command == SEQUEL_DRY_RUN)
+		return sequel_dry_run(setup, o);
+	if (setup->sequel->command == SEQUEL_ADOPT)
+		return sequel_adopt(setup);
+	return sequel_exercise(setup, o, went_back);
 }
 
 static int
@@ -198,13 +213,17 @@ wizard_run_front(const struct options *o)
 		.dry_run = o->dry,
 		.shot = o->shot,
 	};
-	int code = plain_wanted(o) ? linear_main(&setup) : wizard_main(&setup);
 
-	if (!sequel.command || o->shot)
-		return code;
-	if (sequel.command == SEQUEL_DRY_RUN)
-		return sequel_dry_run(&setup, o);
-	return sequel.command == SEQUEL_ADOPT ? sequel_adopt(&setup) : sequel_exercise(&setup, o);
+	for (;;) {
+		bool went_back = false;
+		int code = wizard_and_sequel(&setup, o, &went_back);
+
+		if (!went_back)
+			return code;
+		paths_lab_use(NULL); /* the exercises have used a lab of their own */
+		sequel.command = SEQUEL_NONE;
+		setup.file = NULL;
+	}
 }
 
 /* `status --watch` is the cockpit for a person at a terminal. Other options keep the lines. */
@@ -266,7 +285,7 @@ exercise_front(const struct verb_entry *v, int argc, char **argv)
 	if (parsed && (!front || exam))
 		code = verb_run(v, &services, argc, argv);
 	if (front && (code == EXIT_DONE || code == EXIT_TODO))
-		code = plain_wanted(&o) ? exercise_linear(&setup) : exercise_main(&setup);
+		code = plain_wanted(&o) ? exercise_linear(&setup) : exercise_main(&setup, NULL);
 	options_done(&o);
 	return code;
 }

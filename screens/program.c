@@ -631,6 +631,8 @@ wizard_main(const struct wizard_setup *setup)
 	w.script = script ? script_version_of(shot_version(script)) : SCRIPT_CURRENT;
 	app.actions = frozen_list(w.script, "keys");
 	app.next_confirms = script_has(w.script, TRAIT_PANELS);
+	if (setup->sequel) /* after the exercises, the first screen has the same platform */
+		w.demo_platform = setup->sequel->platform;
 	w.front = &front;
 	w.asker = (struct asker){ question_ask, &w, N_("This task was not run. r retries only this "
 						       "task, and repeats its question.") };

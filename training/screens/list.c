@@ -30,6 +30,7 @@ struct catalogue {
 	struct exercise_session *t;
 	struct list list;
 	VEC(const struct exercise *) rows; /* NULL: the heading of the next row's part */
+	bool *went_back; /* NULL: no screen came before the list */
 	uint64_t clock;
 	struct str title;
 };
@@ -172,6 +173,11 @@ catalogue_key(struct screen *screen, const struct key *k)
 	struct catalogue *s = (struct catalogue *)screen;
 	if (list_key(&s->list, k))
 		return true;
+	if (s->went_back && (k->action == ACTION_BACK || k->action == ACTION_CANCEL)) {
+		*s->went_back = true;
+		app_stop(s->t->app);
+		return true;
+	}
 	if (k->action == ACTION_NODE_ALL && exercise_has_sandbox(s->t)) {
 		screen_sandbox(s->t);
 		return true;
@@ -195,6 +201,8 @@ catalogue_actions(struct screen *screen, struct action_set *set)
 	action_add_as(set, ACTION_ENTER, _("Open"));
 	action_add_as(set, ACTION_TAB, _("Sort"));
 	action_add(set, ACTION_FIND);
+	if (((struct catalogue *)screen)->went_back)
+		action_add(set, ACTION_BACK);
 }
 
 static bool
@@ -247,11 +255,12 @@ clock_ticks(void *ctx)
 }
 
 static void
-catalogue_show(struct exercise_session *t)
+catalogue_show(struct exercise_session *t, bool *went_back)
 {
 	struct catalogue *s = xcalloc(1, sizeof *s);
 	s->screen.ops = &catalogue_ops;
 	s->t = t;
+	s->went_back = went_back;
 	s->title = STR_INIT(256);
 	list_init(&s->list, &rows, s, columns, sizeof columns / sizeof *columns);
 	s->list.empty = _("There are no exercises here.");
@@ -305,7 +314,8 @@ progress_show(void *ctx, const char *text)
 }
 
 static int
-course_run(struct exercise_session *t, const struct exercise_setup *setup, struct shot *script)
+course_run(struct exercise_session *t, const struct exercise_setup *setup, struct shot *script,
+	   bool *went_back)
 {
 	struct err err = { 0 };
 	struct app_setup app = {
@@ -326,7 +336,7 @@ course_run(struct exercise_session *t, const struct exercise_setup *setup, struc
 		return EXIT_FAILED;
 	}
 	t->tutor.venue.waiting = (struct waiting){ .say = progress_show, .ctx = t, .raw = !script };
-	catalogue_show(t);
+	catalogue_show(t, went_back);
 	if (script)
 		code = script_play(t, script);
 	else
@@ -336,7 +346,7 @@ course_run(struct exercise_session *t, const struct exercise_setup *setup, struc
 }
 
 int
-exercise_main(const struct exercise_setup *setup)
+exercise_main(const struct exercise_setup *setup, bool *went_back)
 {
 	struct exercise_session t = { .loop = loop_new() };
 	struct err err = { 0 };
@@ -353,7 +363,7 @@ exercise_main(const struct exercise_setup *setup)
 	if (err.code)
 		exercise_error_print(&err);
 	else if (!(code = exercise_session_begin(&t, setup)))
-		code = course_run(&t, setup, s);
+		code = course_run(&t, setup, s, went_back);
 	exercise_session_end(&t);
 	wall_follow(NULL, 0);
 	shot_free(s);

@@ -7,8 +7,9 @@
 #include "training/shared/session.h"
 #include "wizard/wizard.h"
 
-/* Runs the course, from the list of exercises to the end. Returns an exit code. */
-int exercise_main(const struct exercise_setup *setup);
+/* Runs the course, from the list of exercises to the end. Returns an exit code.
+ * Unless `went_back` is NULL, Back leaves the list too, and sets it. */
+int exercise_main(const struct exercise_setup *setup, bool *went_back);
 
 /* The title bar says on which machines one is. */
 void exercise_badge(struct exercise_session *t);
