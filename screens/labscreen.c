@@ -10,6 +10,7 @@
 #include "tui/dialog.h"
 #include "tui/list.h"
 #include "tui/pager.h"
+#include "wizard/demo.h"
 
 enum { STATUS_MS = 3000, LOG_ROWS = 8, SMALL_ROWS = 20 };
 
@@ -141,7 +142,13 @@ all_answer(const struct labscreen *s)
 static void
 lab_open_tutorial(struct labscreen *s)
 {
-	CLEANUP(freep) char *path = paths_data("etc/tutorial.ini");
+	struct err err = { 0 };
+	CLEANUP(freep) char *path = demo_lab_file(&err);
+
+	if (!path) {
+		wizard_error(s->w, &err);
+		return;
+	}
 	if (all_answer(s)) {
 		screen_cluster(s->w, path, WORLD_LAB);
 		return;

@@ -58,6 +58,22 @@ demo_tutorial(enum platform platform)
 	return platform == PLATFORM_LINUX ? "etc/tutorial.ini" : "etc/hyperv.ini";
 }
 
+char *
+demo_lab_file(struct err *err)
+{
+	CLEANUP(freep) char *example = paths_data(demo_tutorial(PLATFORM_LINUX));
+	CLEANUP(freep) char *folder = paths_state("demo", err);
+	CLEAN_STR text = STR_INIT(64 * 1024);
+	char *path = folder ? xasprintf("%s/lab.ini", folder) : NULL;
+
+	if (!path || !access(path, F_OK))
+		return path;
+	if (!file_read(example, &text, err) && !file_write(path, text.s, text.len, 0644, err))
+		return path;
+	free(path);
+	return NULL;
+}
+
 /* Older key scripts build a Hyper-V cluster with a file share witness. */
 static const char *
 example_of(const struct wizard *w, enum platform platform, bool built)

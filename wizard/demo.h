@@ -13,6 +13,9 @@ const char *demo_platform_title(enum platform platform);
 void demo_platform_switch(struct wizard *w);
 /* The tutorial's cluster file, for paths_data(). */
 const char *demo_tutorial(enum platform platform);
+/* The copy of the tutorial that is built in the lab. It is made once, and keeps its edits.
+ * Returns its path, which the caller frees; NULL and err on failure. */
+char *demo_lab_file(struct err *err);
 
 /* Closes the open cluster, and makes the copy with bare machines, or built ones if the scene needs
  * them. Returns the file's path, which the caller frees; NULL after the error was shown. */

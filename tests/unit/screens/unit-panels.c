@@ -12,6 +12,8 @@
 #include "base/redact.h"
 #include "engine/run/native.h"
 #include "screens/screens.h"
+#include "wizard/demo.h"
+#include "wizard/examples.h"
 
 static char home[] = "/tmp/bascule-panels.XXXXXX";
 
@@ -164,6 +166,25 @@ the_password_is_wiped_at_the_end(void **state)
 	assert_false(redact_finds("Other-43", strlen("Other-43")));
 }
 
+static void
+the_lab_has_a_copy_that_keeps_its_edits(void **state)
+{
+	struct err err = { 0 };
+	CLEANUP(freep) char *path = demo_lab_file(&err);
+	CLEAN_STR made = STR_INIT(1 << 16), kept = STR_INIT(1 << 16);
+
+	(void)state;
+	assert_non_null(path);
+	assert_false(example_is_built_in(path, &err));
+	assert_int_equal(file_read(path, &made, NULL), 0);
+	assert_non_null(strstr(str_text(&made), "[node hv-1]"));
+	assert_int_equal(file_write(path, "# mine\n", strlen("# mine\n"), 0644, NULL), 0);
+	CLEANUP(freep) char *again = demo_lab_file(&err);
+
+	assert_int_equal(file_read(again, &kept, NULL), 0);
+	assert_string_equal(str_text(&kept), "# mine\n");
+}
+
 int
 main(void)
 {
@@ -175,6 +196,8 @@ main(void)
 		cmocka_unit_test_setup_teardown(real_machines_keep_their_questions, home_make,
 						home_remove),
 		cmocka_unit_test_setup_teardown(the_password_is_wiped_at_the_end, home_make,
+						home_remove),
+		cmocka_unit_test_setup_teardown(the_lab_has_a_copy_that_keeps_its_edits, home_make,
 						home_remove),
 	};
 
