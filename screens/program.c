@@ -437,7 +437,8 @@ working_hint(const struct wizard *w)
 	}
 	if (wizard_checking(w))
 		return _("Checking the machines; nothing is changed.");
-	if (!number)
+	/* An edit, such as more storage, runs steps of other chapters than the one that is shown. */
+	if (!number || (w->change && script_has(w->script, TRAIT_PANELS)))
 		return _("Working. Ctrl-C stops after the running tasks.");
 	snprintf(text, sizeof text,
 		 _("Working on chapter %d. Ctrl-C stops after the running tasks."), number);

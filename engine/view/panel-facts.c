@@ -17,10 +17,10 @@ struct pair {
 
 static const struct pair present = { N_("present"), N_("absent") },
 			 ready = { N_("ready"), N_("not ready") },
-			 tested = { N_("tested"), N_("not tested") },
+			 tested = { N_("tested"), N_("untested") },
 			 set = { N_("set"), N_("not set") }, yes_no = { N_("yes"), N_("no") },
 			 installed = { N_("installed"), N_("absent") },
-			 reachable = { N_("works"), N_("not tested") },
+			 reachable = { N_("works"), N_("untested") },
 			 connected = { N_("connected"), N_("absent") },
 			 shared = { N_("shared"), N_("not shared") },
 			 in_use = { N_("in use"), N_("not in use") },

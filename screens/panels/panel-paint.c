@@ -132,6 +132,22 @@ rail_width(const struct chapters *s)
 	return widest + RAIL_BESIDES + 1;
 }
 
+/* A VM that the build has not reached yet is no reason for a warning. */
+static bool
+shows_verdict(const struct chapters *s)
+{
+	const struct status *st = wizard_verdict(s->w);
+	const struct status_trouble *t;
+
+	if (!st || !status_has(st, TROUBLE_VM_MISSING) ||
+	    panel_first_unfinished(s) >= s->w->view->chapters.n)
+		return st != NULL;
+	vec_each(t, &st->troubles)
+		if (t->kind != TROUBLE_VM_MISSING && t->level != STATUS_OK)
+			return true;
+	return false;
+}
+
 /* How much of the cluster is built, in the lowest line of the frame. */
 static void
 total_paint(const struct chapters *s, const struct area *frame)
@@ -155,7 +171,7 @@ rail_paint(struct chapters *s, const struct area *frame)
 	struct area in = paint_box(frame, ROLE_BORDER, _("Chapters")), rows = area_cols(&in, 1, -1);
 
 	list_paint(&s->rail, &rows, s->focus == ON_RAIL);
-	if (!wizard_verdict(s->w))
+	if (!shows_verdict(s))
 		total_paint(s, frame);
 }
 
@@ -508,5 +524,6 @@ panel_paint(struct chapters *s, const struct area *a)
 	}
 	if (side && s->focus != ON_RAIL)
 		paint_text(a, (int)(s->rail.focus - s->rail.top) + 1, side, ROLE_SELECTED, ">");
-	chapters_verdict_paint(s, a);
+	if (shows_verdict(s))
+		chapters_verdict_paint(s, a);
 }
