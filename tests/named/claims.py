@@ -18,6 +18,7 @@ EVIDENCE = {
     '`shutdown --deadline`': ('', 'ups-shutdown', 'operate'),
     'a migration that fails': ('cancelled', 'failed-migration', 'operate'),
     'slow storage': ('throttled sbd-timers', 'slow-lun', ''),
+    'a storage server without': ('data-disk wrong-lun unreadable', '', 'data_disk erasing'),
     'add or remove LUNs': ('lun-above remove quorum-move', 'week', 'changes witness'),
     'add, remove or replace a node': ('operate-replace', 'swap-node mixed', 'changes update'),
     'change VMs and grow': ('grow-away', 'away-*', 'away'),
