@@ -33,7 +33,8 @@ message_wants(const char *text)
 {
 	size_t most = 0;
 	for (const char *c = text; (c = strchr(c, '{')); c++)
-		if (c[1] >= '1' && c[1] <= '9' && c[2] == '}' && (size_t)(c[1] - '0') > most)
+		if (c[1] >= '1' && c[1] <= '9' && (c[2] == '}' || c[2] == ':') &&
+		    (size_t)(c[1] - '0') > most)
 			most = (size_t)(c[1] - '0');
 	return most;
 }
