@@ -18,7 +18,7 @@ static const struct {
 	[GREEN] = { COLOR_GREEN, 34 },
 	[YELLOW] = { COLOR_YELLOW, 172 },
 	[RED] = { COLOR_RED, 196 },
-	[BLACK] = { COLOR_BLACK, 16 },
+	[BLACK] = { COLOR_BLACK, COLOR_BLACK },
 	[CYAN_GROUND] = { COLOR_CYAN, 74 },
 	[YELLOW_GROUND] = { COLOR_YELLOW, 221 },
 };
