@@ -95,7 +95,9 @@ work_add(struct str *out, const struct forecast *f, const struct plan *p)
 
 	review_count(p, &totals);
 	estimate_add(&takes, totals.about_ms);
-	if (changes)
+	if (changes > 1 && f->count[OUTLOOK_EXPECTED])
+		str_addf(out, _("Apply makes up to %zu changes"), changes);
+	else if (changes)
 		str_addf(out, P_("Apply makes %zu change", "Apply makes %zu changes", changes),
 			 changes);
 	else

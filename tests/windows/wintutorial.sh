@@ -68,7 +68,7 @@ wizard_drill()
 
 tutorial_keys()
 {
-	press 'Apply makes [0-9]* changes' A
+	press 'Apply makes .*[0-9] changes' A
 	press 'All chapters' Home Down Down Down Enter
 	wizard_applies "the wizard builds the cluster from bare machines" 'Done in .*The VMs are running' || return
 	screen send-keys Enter
