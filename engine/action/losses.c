@@ -111,7 +111,7 @@ losses_note_restore(struct operation *op, const struct status_vm *v)
 			operation_note(op, _("%s is restored too, but is no longer attached to the "
 					     "VM."), comparison_key_word(&c, d->key));
 	if (unnamed)
-		str_addf(&lacking, _(" and %zu more"), unnamed);
+		str_addf(&lacking, P_(" and %zu more", " and %zu more", unnamed), unnamed);
 	if (lacking.len)
 		return operation_refuse(op, detach_hint(&lacking),
 					_("the backup lacks %s, so %s would boot from disks of two "
@@ -141,7 +141,7 @@ losses_note_revert(struct operation *op)
 			operation_note(op, _("%s is reverted too, but is no longer attached to the "
 					     "VM."), comparison_key_word(&c, d->key));
 	if (unnamed)
-		str_addf(&lacking, _(" and %zu more"), unnamed);
+		str_addf(&lacking, P_(" and %zu more", " and %zu more", unnamed), unnamed);
 	if (lacking.len)
 		return operation_refuse(op, detach_hint(&lacking),
 					_("the snapshot lacks %s, so %s would boot from disks of "

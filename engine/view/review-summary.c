@@ -38,7 +38,8 @@ names_add(struct str *out, const struct names *names)
 {
 	text_clean(out, str_text(&names->text), names->text.len, false);
 	if (names->n > NAMED_MOST)
-		str_addf(out, _(" and %zu more"), names->n - NAMED_MOST);
+		str_addf(out, P_(" and %zu more", " and %zu more", names->n - NAMED_MOST),
+			 names->n - NAMED_MOST);
 }
 
 /* ---- the headline ---- */

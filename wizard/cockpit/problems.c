@@ -110,7 +110,7 @@ names_add(struct str *out, const char *const *names, size_t n, bool either)
 		str_addf(out, !i ? "%s" : i + 1 < n ? ", %s" : either ? _(" or %s") : _(" and %s"),
 			 names[i]);
 	if (shown < n)
-		str_addf(out, _(" and %zu more"), n - shown);
+		str_addf(out, P_(" and %zu more", " and %zu more", n - shown), n - shown);
 }
 
 void
