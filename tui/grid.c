@@ -295,7 +295,7 @@ arrange(const struct grid *g, struct layout *l, int w)
 	seen = room_for(w - SIDE, narrow, l->column);
 	l->seen = seen < 1 ? 1 : seen > columns ? columns : seen;
 	l->first = w - SIDE - (int)l->seen * (l->column + GAP);
-	if (l->first < w / 3) {
+	if (l->seen == 1 && l->first < w / 3) {
 		l->first = w / 3;
 		l->column = w - SIDE - l->first - GAP;
 	}
