@@ -25,6 +25,7 @@
 enum {
 	NODES = 16,
 	CHAPTERS = 6,
+	CLOSING = 2, /* chapters that the wizard adds to those of the steps */
 	KEYS = 300,
 	ANSWER_MS = 50,   /* what a key may take */
 	STALL_MS = 1000,  /* what not even one may: something was waited for */
@@ -222,38 +223,29 @@ struct press {
 /* Frames come in pieces, and two of them may come as one: that something has changed says nothing. What
  * a key leads to stays until the next one, and is not what was there before. */
 static bool
-key_answered(const struct ttyrun *r, const struct press *p, int first_row)
+key_answered(const struct ttyrun *r, const struct press *p)
 {
-	CLEANUP(freep) char *title = xasprintf("chapter %d/%d", p->chapter, CHAPTERS);
+	CLEANUP(freep) char *title = xasprintf("chapter %d/%d", p->chapter, CHAPTERS + CLOSING);
+	CLEANUP(freep) char *entry = xasprintf(" %d Chapter %c", p->chapter, 'A' + p->chapter - 1);
 	const char *shown = pane_row_text(r->pane, 0);
 
 	if (!p->chapter)
 		return strstr(shown, " map") != NULL;
-	return strstr(shown, title) && cursor_row(r) == first_row + p->chapter - 1;
-}
-
-/* Where the list of chapters begins. */
-static int
-first_chapter_row(const struct ttyrun *r)
-{
-	int y = 0, h, w;
-
-	pane_size(r->pane, &h, &w);
-	while (y < h && !strstr(pane_row_text(r->pane, y), " 1 Chapter A"))
-		y++;
-	return y;
+	return strstr(shown, title) && cursor_row(r) >= 0 &&
+	       strstr(pane_row_text(r->pane, cursor_row(r)), entry);
 }
 
 static struct answer
-key_time(struct ttyrun *r, const struct press *p, int first_row)
+key_time(struct ttyrun *r, const struct press *p)
 {
 	struct shares its = shares_of(r->pid), mine = shares_of(getpid());
 	double start = now_ms(), computed;
 	struct answer a;
 
 	ttyrun_type(r, p->key);
-	while (!key_answered(r, p, first_row) && now_ms() - start < LIMIT_MS && !r->closed)
+	while (!key_answered(r, p) && now_ms() - start < LIMIT_MS && !r->closed)
 		ttyrun_turn(r, 100);
+	assert_true(key_answered(r, p));
 	a.all_ms = now_ms() - start;
 	computed = shares_of(r->pid).run_ms - its.run_ms;
 	a.own_ms = a.all_ms - (shares_of(r->pid).queued_ms - its.queued_ms) -
@@ -278,11 +270,10 @@ keys_time(struct ttyrun *r, const char *when, struct answer *a, size_t n)
 		{ "\033OB", 2 }, { "\033OB", 3 }, { "\033OB", 4 }, { "\033OA", 3 },
 		{ "\033OA", 2 }, { "\033OA", 1 }, { "m", 0 },	  { "m", 1 },
 	};
-	int first_row = first_chapter_row(r);
 	double longest = 0;
 
 	for (size_t i = 0; i < n; i++) {
-		a[i] = key_time(r, &presses[i % 8], first_row);
+		a[i] = key_time(r, &presses[i % 8]);
 		longest = a[i].all_ms > longest ? a[i].all_ms : longest;
 		/* as fast as a person's fingers would be all too fast: it lets the others have their turn */
 		ttyrun_turn(r, 5);
@@ -379,12 +370,13 @@ test_keys(void **state)
 	assert_true(ttyrun_is_restored(r));
 }
 
-/* At 80 columns, Tab shows the state of each machine. */
+/* Tab, then Right shows the state of the chapter's tasks on each machine. */
 static void
 machines_show(struct ttyrun *r)
 {
+	assert_true(ttyrun_wait(r, "Checking the machines", LIMIT_MS));
+	ttyrun_type(r, "\t\033OC");
 	assert_true(ttyrun_wait(r, "Step of A", LIMIT_MS));
-	ttyrun_type(r, "\t");
 	assert_true(ttyrun_wait(r, "to do", LIMIT_MS));
 }
 
@@ -399,11 +391,12 @@ test_others_go_on(void **state)
 	for (int i = 1; i < NODES; i++)
 		ttyrun_type(r, "\033OC");
 	assert_true(ttyrun_wait(r, "n15 10", LIMIT_MS));
+	assert_non_null(strstr(pane_row_text(r->pane, 2), "n15"));
 	/* the look still goes on; after some seconds it names who keeps it waiting */
 	assert_true(ttyrun_shows(r, "Checking the machines") || ttyrun_shows(r, "Still no answer from"));
 	/* a look leaves nothing behind: it ends at once */
 	ttyrun_type(r, "\003");
-	assert_true(ttyrun_wait(r, "not started; ", LIMIT_MS));
+	assert_true(ttyrun_wait(r, "Enter explains the task", LIMIT_MS));
 	ttyrun_type(r, "q");
 	assert_int_equal(ttyrun_end(r, LIMIT_MS), 0);
 	assert_true(ttyrun_is_restored(r));
@@ -432,12 +425,12 @@ test_console(void **state)
 	/* another screen, the mouse, other letters: the wizard comes back as it was */
 	ttyrun_type(r, "printf '\\033[?1049h\\033[?1000h\\033(0\\033[5;6r'; exit\r");
 	assert_true(ttyrun_wait(r, "The shell has ended", LIMIT_MS));
-	assert_true(ttyrun_wait(r, "chapter 1/6", LIMIT_MS));
+	assert_true(ttyrun_wait(r, "chapter 1/", LIMIT_MS));
 	/* and once more, left by its key in the middle */
 	ttyrun_type(r, "t");
 	assert_true(ttyrun_wait(r, "Ctrl-] closes the shell", LIMIT_MS));
 	ttyrun_type(r, "q\003x\035");
-	assert_true(ttyrun_wait(r, "chapter 1/6", LIMIT_MS));
+	assert_true(ttyrun_wait(r, "chapter 1/", LIMIT_MS));
 	ttyrun_type(r, "q");
 	assert_int_equal(ttyrun_end(r, LIMIT_MS), 0);
 	assert_true(ttyrun_is_restored(r));
