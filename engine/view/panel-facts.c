@@ -292,6 +292,28 @@ object_label(const struct panel_maker *k, const struct fact_kind *kind, const st
 	return panel_text(k, "LUN %s, %s", t->lun->name, str_text(&size));
 }
 
+/* The last row stands for many LUNs or VMs: a cell that holds for only some says how many. */
+static void
+shares_add(struct filling *g, const struct fact_kind *kind, size_t n)
+{
+	const struct view *v = g->maker.view;
+	struct fact_cell *cells = g->facts->rows.at[g->facts->rows.n - 1].cells;
+	size_t end = g->chapter->first + g->chapter->n;
+
+	for (size_t c = 0; c < v->columns.n; c++) {
+		size_t alike = 0;
+
+		for (size_t row = g->chapter->first; row < end; row++) {
+			const struct task *t = v->rows.at[row].cells[c];
+
+			alike += t && row_is_of(v, row, kind) &&
+				 facts_word(v->plan, t) == cells[c].word;
+		}
+		if (cells[c].text && cells[c].word != VIEW_OK && alike < n)
+			cells[c].text = panel_text(&g->maker, "%s (%zu/%zu)", cells[c].text, alike, n);
+	}
+}
+
 static void
 kind_add(struct filling *g, const struct fact_kind *kind)
 {
@@ -316,6 +338,8 @@ kind_add(struct filling *g, const struct fact_kind *kind)
 					   : _(kind->label));
 		row_take(g, row, kind->words, alone);
 	}
+	if (kind->each && !alone)
+		shares_add(g, kind, n);
 }
 
 /* The other steps give a machine a column of its own only if they are in trouble there. */
