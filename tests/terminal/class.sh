@@ -1,4 +1,4 @@
-# A server for a class, as docs/classroom.md has it: an sshd whose only command is `bascule exercise`.
+# A server for a class, as docs/exercises.md has it: an sshd whose only command is `bascule exercise`.
 # shellcheck shell=sh disable=SC2154
 
 # class_serve OPTION: makes $tmp/ssh, by which a trainee logs in. An sshd is started for each connection, as by inetd.
