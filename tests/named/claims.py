@@ -5,7 +5,8 @@ from catalogue import TOP
 
 PAGE = TOP / 'docs/limits.md'
 COLUMNS = 'lab', 'bed', 'model'
-UNRECORDED = '†'
+DENIALS = 'no', 'n/a'
+ANSWERS = 'yes', 'partly', 'fails', *DENIALS
 
 # For each row, by the beginning of its feature: the cases that prove it in the lab, on the bed and on the model.
 EVIDENCE = {
@@ -54,25 +55,27 @@ EVIDENCE = {
 
 def table_rows(page):
     section = page.split('## What has run where')[1].split('\n## ')[0]
-    lines = [line for line in section.splitlines() if line.startswith('|')]
+    table = section[section.index('| feature |'):].split('\n\n')[0]
+    lines = table.splitlines()
     return [[cell.strip() for cell in line.strip('|').split('|')] for line in lines[2:]]
 
 
 def cell_objection(cell, patterns, rows):
+    if cell not in ANSWERS:
+        return 'a cell must be one of: ' + ', '.join(ANSWERS)
     for pattern in patterns:
         if not fnmatch.filter(rows, pattern):
             return f'there is no case {pattern}'
     found = {rows[name].result for pattern in patterns for name in fnmatch.filter(rows, pattern)}
-    denies = cell in ('no', 'n/a')
     if 'failed' in found:
-        return None if 'fails' in cell else 'a case has failed, so it must say "fails"'
-    if 'fails' in cell:
+        return None if cell == 'fails' else 'a case has failed, so it must say "fails"'
+    if cell == 'fails':
         return 'no case has failed'
     if found == {'passed'}:
-        return 'all its cases have passed' if denies or UNRECORDED in cell else None
-    if not found:
-        return None if denies else 'no case proves it'
-    return None if denies or UNRECORDED in cell else f'a case has no result, so it needs the mark {UNRECORDED}'
+        return 'all its cases have passed' if cell in DENIALS else None
+    if 'passed' not in found:
+        return None if cell in DENIALS else 'no case proves it'
+    return 'a case has no result, so it can say "partly" at most' if cell == 'yes' else None
 
 
 def contradictions(page, evidence, rows):

@@ -64,11 +64,14 @@ class Claims(unittest.TestCase):
             rows = {'bed/a': Row('passed'), 'bed/b': Row(result)}
             return not list(claims.contradictions(page, {'move': ('', 'a b', '')}, rows))
 
-        for result, wanted in ('passed', ['yes']), ('failed', ['fails']), ('unknown', ['yes†', 'no']):
-            self.assertEqual([cell for cell in ('yes', 'yes†', 'no', 'fails') if accepted(cell, result)], wanted)
+        cells = 'yes', 'partly', 'no', 'fails', 'mostly'
+        for result, wanted in ('passed', ['yes', 'partly']), ('failed', ['fails']), ('unknown', ['partly', 'no']):
+            self.assertEqual([cell for cell in cells if accepted(cell, result)], wanted)
 
     def test_a_claim_needs_a_case(self):
-        self.assertEqual(claims.cell_objection('yes†', [], {}), 'no case proves it')
+        for cell in 'yes', 'partly':
+            self.assertEqual(claims.cell_objection(cell, [], {}), 'no case proves it')
+            self.assertEqual(claims.cell_objection(cell, ['bed/a'], {'bed/a': Row('unknown')}), 'no case proves it')
         self.assertEqual(claims.cell_objection('no', ['bed/a'], {}), 'there is no case bed/a')
 
 
