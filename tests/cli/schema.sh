@@ -21,7 +21,7 @@ documented()
 		        elif line[:4] == "### ":
 		            at = events.setdefault(name, {})
 		        else:
-		            at = common if not events else None
+		            at = common if name == "JSON output" else None
 		    elif row and at is not None and row[0][:1] in ("`", "…"):
 		        for member in re.findall(r"`([^`]+)`|(…\w+)", row[0]):
 		            at[member[0] or member[1]] = row[1]
