@@ -17,7 +17,7 @@ SPECIAL = {
     'lab/debian-12': 'FRESH=1 tests/lab/flow.test debian-12',
     'lab/proofs-later': 'PROOFS=later tests/lab/flow.test',
     'lab/machines': 'tests/lab/lab.test lab',
-    'lab/wizard': 'tests/lab/wizard-lab.test lab luns',
+    'lab/wizard': 'tests/lab/wizard-lab.test lab tutorial',
     'lab/teacher': 'tests/lab/exercise-lab.test lab',
     'lab/debian-guest': 'BASCULE_LAB_KVM=off sh tests/lab/labcase.sh debian-guest',
     'lab/upgrade': 'EARLIER=$(tests/support/release.sh 36ce550) BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh upgrade',
