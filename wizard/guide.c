@@ -59,8 +59,8 @@ const struct guide_entry guide_words[] = {
 	{ N_("Probe"),
 	  N_("A ping or TCP connection that tests whether a VM responds. Lost probes measure the "
 	     "downtime.") },
-	{ N_("Run and journal"),
-	  N_("One check, apply or undo, from start to end. The journal records every run.") },
+	{ N_("Run and history"),
+	  N_("One check, apply or teardown, from start to end. The history lists every run.") },
 	{ N_("Watchdog"),
 	  N_("A timer that resets its machine unless software keeps restarting it.") },
 	{ N_("World"),
