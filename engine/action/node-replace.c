@@ -31,9 +31,9 @@ replace_propose(struct operation *op)
 			     "name. The old machine must never be started again."));
 	operation_note(op, "%s", op->cluster.platform == PLATFORM_HYPERV
 		? _("Its disk holds the CHAP secrets and the keys of the VMs' TPMs. Erase it, or "
-		    "see docs/keys.md.")
+		    "see docs/safety.md.")
 		: _("Its disk holds Corosync's key, the CHAP, fencing and backup passwords, and a "
-		    "key for the backup server. Erase it, or renew these as in docs/keys.md."));
+		    "key for the backup server. Erase it, or renew these as in docs/safety.md."));
 	return 0;
 }
 

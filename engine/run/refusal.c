@@ -57,7 +57,7 @@ refuse_absence(const struct run *r, struct refusal *ret, const char *what)
 			_("the change of %s needs all nodes, and %s does not answer"), what,
 			silent->name);
 		err_hint(&ret->err, _("Make that node reachable, or take the edit out for now. "
-				      "See docs/dead-node.md."));
+				      "See docs/nodes.md."));
 	}
 	if (silent || !absence_exists(&r->plan->absence))
 		return;

@@ -250,7 +250,7 @@ unmerged_report(const struct reading *r, const struct status_vm *v, const struct
 	else if (!row_is(overlay, OVERLAY_STATE, "intact") ||
 		 status_program_below(r->s, PROGRAM_BOOT_RECORDS))
 		remedy = _("No record says whether it has booted from that disk since, in which "
-			   "case a merge would damage it. See docs/virsh.md.");
+			   "case a merge would damage it. See docs/repair.md.");
 	else if (!status_vm_is_observed(r->s, v))
 		remedy = status_unobserved_text();
 	else
@@ -283,7 +283,7 @@ overlay_judge(const struct reading *r, struct status_vm *v, const struct step_ro
 		status_trouble_add(r->s, TROUBLE_OUTDATED_DISK, "", v->id,
 				   _("%s has booted from %s without the newer data in %s, unless "
 				     "you have merged them. A merge could now damage the disk: "
-				     "keep the VM stopped, recover what you need (docs/virsh.md), "
+				     "keep the VM stopped, recover what you need (docs/repair.md), "
 				     "then delete that overlay."),
 				   v->name, overlay->field[OVERLAY_DISK], file);
 }

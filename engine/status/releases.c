@@ -1,4 +1,4 @@
-/* A cluster whose nodes have different releases of their system (docs/upgrade-system.md). */
+/* A cluster whose nodes have different releases of their system (docs/update.md). */
 #include "base/nls.h"
 #include "engine/status/reading.h"
 
@@ -75,9 +75,9 @@ status_releases_judge(struct status *s)
 				   s->model->cluster.platform == PLATFORM_LINUX
 				   ? _("The releases are mixed: %s has %s, and %s has %s. An older "
 				       "node that reboots may be unable to rejoin. Finish the "
-				       "upgrade, as in docs/upgrade-system.md.")
+				       "upgrade, as in docs/update.md.")
 				   : _("The releases are mixed: %s has %s, and %s has %s. Finish "
-				       "the upgrade, as in docs/upgrade-system.md."),
+				       "the upgrade, as in docs/update.md."),
 				   oldest->node->name, oldest->system, newest->node->name,
 				   newest->system);
 	else if (oldest && all_known && s->level && s->level < oldest->release)

@@ -1,4 +1,4 @@
-# A lab case (see labcase.sh): docs/upgrade-system.md, from Debian 12 to 13 under a guest that writes.
+# A lab case (see labcase.sh): docs/update.md, from Debian 12 to 13 under a guest that writes.
 # shellcheck shell=sh disable=SC2016,SC2034,SC2154,SC2317
 
 debian_file() { (DOMAIN=none && lab_tutorial); }

@@ -67,7 +67,7 @@ def edits_only_vms(changes):
 
 
 def must_succeed(state, words):
-    """True if the cluster has no reason to refuse this command. A fenced or drained node is none: docs/dead-node.md."""
+    """True if the cluster has no reason to refuse this command. A fenced or drained node is none: docs/nodes.md."""
     dead = state.failed(*FATAL)
     if any(kind not in FATAL for kind, _ in state.failures) or dead & set(words):
         return False

@@ -1,4 +1,4 @@
-"""Fixed cases for drills, docs/keys.md and docs/upgrade-system.md. A node only claims to have the older release."""
+"""Fixed cases for drills, docs/safety.md and docs/update.md. A node only claims to have the older release."""
 import shutil
 import subprocess
 from pathlib import Path
