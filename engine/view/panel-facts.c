@@ -310,7 +310,8 @@ shares_add(struct filling *g, const struct fact_kind *kind, size_t n)
 				 facts_word(v->plan, t) == cells[c].word;
 		}
 		if (cells[c].text && cells[c].word != VIEW_OK && alike < n)
-			cells[c].text = panel_text(&g->maker, "%s (%zu/%zu)", cells[c].text, alike, n);
+			cells[c].text =
+				panel_text(&g->maker, "%s (%zu/%zu)", cells[c].text, alike, n);
 	}
 }
 
