@@ -119,7 +119,7 @@ why_page(struct explain *s)
 	pager_addf(p, ROLE_TEXT, false, "  %s", risk_text(step->risk));
 	if (step->takes_s) {
 		CLEAN_STR took = STR_INIT(64);
-		duration_add(&took, (int64_t)step->takes_s * 1000);
+		whole_seconds_add(&took, step->takes_s);
 		pager_addf(p, ROLE_TEXT, false, _("  It takes about %s."), str_text(&took));
 	}
 	const struct task *known = plan_task(s->w->ws.plan, s->task.key);

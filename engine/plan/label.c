@@ -20,6 +20,15 @@ duration_add(struct str *out, int64_t ms)
 }
 
 void
+whole_seconds_add(struct str *out, long long s)
+{
+	if (s < 60)
+		str_addf(out, _("%lld s"), s);
+	else
+		duration_add(out, s * 1000);
+}
+
+void
 seconds_add(struct str *out, int64_t ms)
 {
 	CLEAN_STR number = STR_INIT(32);

@@ -8,6 +8,8 @@
 
 /* "0.4 s", "12 s", "3 min 05 s", "2 h 03 min". */
 void duration_add(struct str *out, int64_t ms);
+/* The same without tenths, for a time that a step declares. */
+void whole_seconds_add(struct str *out, long long s);
 /* "12.3 s", however long it is. */
 void seconds_add(struct str *out, int64_t ms);
 /* "2026-11-23 09:14:05 UTC"; nothing for 0. */

@@ -297,7 +297,7 @@ effect_tell(const struct task *t, struct str *out)
 	bool erases = t->undo && t->step->undo_risk == RISK_DESTRUCTIVE;
 	CLEAN_STR takes = STR_INIT(64);
 
-	duration_add(&takes, (int64_t)t->step->takes_s * 1000);
+	whole_seconds_add(&takes, t->step->takes_s);
 	if (!t->undo && step_says(t->step, "ask"))
 		step_message(t->step, "ask", &name, 1, paragraph(out));
 	else if (!t->undo && t->step->risk == RISK_DESTRUCTIVE)
@@ -319,7 +319,7 @@ effect_tell(const struct task *t, struct str *out)
 		str_add(paragraph(out), _("Services that depend on it may be interrupted "
 					  "briefly."));
 	if (t->step->takes_s)
-		str_addf(more(out), _("This takes about %s."), str_text(&takes));
+		str_addf(more(out), _("The whole step takes about %s."), str_text(&takes));
 }
 
 /* Which virtual machines it concerns, as far as their places were told in this run; and whether the
