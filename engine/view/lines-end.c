@@ -96,7 +96,7 @@ lines_warnings(struct lines *w)
 {
 	CLEAN_STR line = STR_INIT(1024);
 	struct task **t;
-	size_t known = w->omitted, all = w->omitted;
+	size_t known = w->omitted, all = known;
 	vec_each(t, &w->plan->tasks) {
 		char *rest = lines_note(w, *t)->warnings.s, *warning;
 		for (; (warning = strsep(&rest, "\n")) && *warning; all++)

@@ -115,6 +115,7 @@ tap_exec(struct transport *t, const struct exec_req *req)
 	tapped.on_out = tap_out;
 	tapped.on_done = tap_done;
 	tapped.ctx = tap;
+	/* cppcheck-suppress returnDanglingLifetime ; exec() copies the request */
 	return sim_ops->exec(t, &tapped);
 }
 

@@ -58,6 +58,7 @@ ping_simulated(struct loop *l, const struct ping_spec *spec, struct err *err)
 	struct ping_spec simulated = *spec;
 
 	simulated.world = WORLD_SIMULATED;
+	/* cppcheck-suppress returnDanglingLifetime ; start() copies the settings */
 	return world_ping.start(l, &simulated, err);
 }
 
