@@ -277,7 +277,8 @@ row_name(void *ctx, size_t row, struct str *out)
 {
 	const struct drill_offer *o = offer_at(ctx, row);
 
-	str_addf(out, "%s%s%s", o->step->id, *o->variant ? " " : "", o->variant);
+	if (o)
+		str_addf(out, "%s%s%s", o->step->id, *o->variant ? " " : "", o->variant);
 }
 
 static const struct list_ops rows = {

@@ -205,6 +205,8 @@ review_chapter_turn(struct review *s, bool forward)
 	const struct review_row *r = review_row_selected(s);
 	size_t at = 0;
 
+	if (!r)
+		return;
 	while (entry_chapter(&s->chapters.list.at[at]) != r->chapter)
 		at++;
 	if (forward && at + 1 < s->chapters.list.n)
