@@ -1,5 +1,6 @@
 service_file=/etc/iscsi/initiatorname.iscsi
-service_rule=/etc/udev/rules.d/60-bascule-iscsi.rules
+service_rule=/etc/udev/rules.d/99-bascule-iscsi.rules
+service_old_rule=/etc/udev/rules.d/60-bascule-iscsi.rules
 service_wants=/etc/systemd/system/sysinit.target.wants
 
 # A session that was opened under another name: $service_alias.
@@ -26,14 +27,41 @@ service_lasting() { [ -L $service_wants/iscsid.service ] && [ -L $service_wants/
 
 # A disk that is back after an interruption first answers that it has changed. The kernel repeats a command then
 # only while that is younger than all its tries together may take (three minutes), unless it may try for ever.
+# A path of a multipath map keeps the kernel's five tries: only when it fails does the map take
+# another one, or wait.
 service_rule_text()
 {
+	local disk='ACTION=="add|change", ENV{DEVTYPE}=="disk", DEVPATH=="*/session[0-9]*/block/sd*"'
+	local tries='ATTR{device/scsi_disk/*/max_retries}'
 	text_lines \
-	'# Written by bascule (initiator/service): what waits for a storage machine that is away never fails.' \
-	'ACTION=="add|change", SUBSYSTEM=="scsi_disk", DEVPATH=="*/session[0-9]*/target*", ATTR{max_retries}="-1"'
+	'# Written by bascule (initiator/service): I/O waits for a storage server that is away.' \
+		"$disk, ENV{DM_MULTIPATH_DEVICE_PATH}!=\"1\", $tries=\"-1\"" \
+		"$disk, ENV{DM_MULTIPATH_DEVICE_PATH}==\"1\", $tries=\"5\""
 }
 
 service_patient() { file_matches $service_rule service_rule_text; }
+
+# service_each_disk FUNCTION: calls it with each iSCSI disk's file max_retries, and sets $lun_map.
+service_each_disk()
+{
+	local lun_dir tries
+	for lun_dir in /sys/class/iscsi_session/session*/device/target*/*/block/*; do
+		lun_dir=/sys/block/${lun_dir##*/}
+		for tries in "$lun_dir"/device/scsi_disk/*/max_retries; do
+			[ -e "$tries" ] || continue
+			lun_mapped
+			"$1" "$tries" || return
+		done
+	done
+}
+
+service_path_yields() { [ -z "$lun_map" ] || ! first_line "$1" || [ "$line" != -1 ]; }
+
+# A udev event would read the disk, which hangs while its storage server is away.
+service_put_tries()
+{
+	if [ -z "$lun_map" ]; then echo -1 >"$1"; else service_path_yields "$1" || echo 5 >"$1"; fi
+}
 
 # What "systemctl enable" does, without the run through the old init scripts that it adds to it.
 service_enable()
@@ -55,7 +83,9 @@ check()
 	service_named || todo name "$node_iqn" || return
 	service_lasting || todo not-at-boot || return
 	service_runs || todo stopped || return
-	service_patient || todo impatient "$node_name"
+	service_each_disk service_path_yields && [ ! -e $service_old_rule ] ||
+		[ "$task_undo" = yes ] || todo sick-path "$node_name" || return
+	[ -e $service_old_rule ] || service_patient || todo impatient "$node_name"
 }
 
 files()
@@ -75,10 +105,13 @@ apply()
 	service_enable || return
 	service_runs || run systemctl restart iscsid || return
 	until_true 10 service_runs || fail stopped || return
-	service_patient && return
-	service_rule_text | put_file $service_rule 644
-	[ $? -ne 2 ] || return 1
-	run udevadm control --reload && run udevadm trigger --settle --subsystem-match=scsi_disk
+	if ! service_patient || [ -e $service_old_rule ]; then
+		service_rule_text | put_file $service_rule 644
+		[ $? -ne 2 ] || return 1
+		[ ! -e $service_old_rule ] || run rm -f $service_old_rule || return
+		run udevadm control --reload || return
+	fi
+	service_each_disk service_put_tries
 }
 
 undo()
@@ -87,7 +120,7 @@ undo()
 		[ ! -d "$service_session" ] || fail sessions "$node_name" || return
 	done
 	run systemctl disable --now open-iscsi iscsid 2>&1
-	run rm -f $service_rule
+	run rm -f $service_rule $service_old_rule
 	if was_get initiatorname >/dev/null; then
 		was_get initiatorname | put_file $service_file 600
 		[ $? -ne 2 ] || return 1
