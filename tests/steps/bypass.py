@@ -18,6 +18,8 @@ EXEMPT = [
     ("files/alert.sh", 'cibadmin --modify --scope resources --xml-text "<resources>$change</resources>"'),
     ("files/alert.sh", "attrd_updater --refresh"),
     ("agents/lun.sh", 'attrd_updater -n "$attribute"'),
+    # This only brings forward the end of a failed mount's failure-timeout.
+    ("agents/lun.sh", 'crm_resource --cleanup --resource "fs-$name"'),
     # A preference for a node that has just been fenced holds no VM. Those of its job go once the cluster is at rest.
     ("files/alert.sh", 'cibadmin --delete-all --force --xpath "$pins"'),
     # The guard of a migration only keeps Pacemaker from stopping a VM. Without it, all is as Pacemaker would have it.

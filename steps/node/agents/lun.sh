@@ -96,6 +96,29 @@ withdrawn()
 	return 1
 }
 
+is_mounted()
+{
+	set -- /sys/fs/gfs2/*:"$name"
+	[ -e "$1" ]
+}
+
+# True once a LUN that was absent at the start can be mounted. With multipath, its name leads to a
+# single path at first.
+has_arrived()
+{
+	disk=$(readlink -e "$device") || return
+	[ ! -e "/etc/multipath/conf.d/bascule-${device##*/wwn-0x}.conf" ] ||
+		[ -d "/sys/block/${disk##*/}/dm" ]
+}
+
+# Its mount has failed meanwhile, and Pacemaker would wait for the failure-timeout.
+mount_again()
+{
+	rm -f "$run/absent"
+	systemd-run --quiet --collect --no-block \
+		crm_resource --cleanup --resource "fs-$name" --node "$(uname -n)" --operation start
+}
+
 # The time counts from when the others have it: who is back some seconds after them is not alone for long.
 monitor()
 {
@@ -104,7 +127,14 @@ monitor()
 		say 'its file system has given up on this node'
 		return 1
 	fi
+	# A node that has not had the LUN since its boot holds nothing of it. Fencing would only stop
+	# its other VMs.
+	if [ -e "$run/absent" ] && [ ! -e "$device" ] && ! is_mounted; then
+		tell 0
+		return 0
+	fi
 	if look; then
+		[ ! -e "$run/absent" ] || ! has_arrived || mount_again
 		tell 1
 		[ ! -e "$run/alone" ] || rm -f "$run/alone"
 		return 0
@@ -164,7 +194,8 @@ case ${1:-} in
 meta-data) meta ;;
 start)
 	mkdir -p "$run" || exit 1
-	rm -f "$run/told" "$run/alone"
+	rm -f "$run/told" "$run/alone" "$run/absent"
+	[ -e "$device" ] || : >"$run/absent"
 	[ ! -x /usr/local/sbin/bascule-catch-up ] ||
 		systemd-run --quiet --collect --no-block /usr/local/sbin/bascule-catch-up lun "$name"
 	monitor
