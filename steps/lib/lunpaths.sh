@@ -5,14 +5,15 @@
 # path_each TARGET COMMAND…
 # Runs the command for each of this node's iSCSI paths, until it fails. It gets $path_iqn, $path_address, $path_nic
 # ("-" if routed), $path_name for messages, and $path_iface: the open-iscsi interface of a bound path, else "". A step
-# that does not use node.paths gets the first portal from $targets.
+# that does not use node.paths gets the first portal from $targets. $path_port is the portal's port.
 path_each()
 {
 	local each_target="$1" each_rest each_name each_source
 	shift
 	each_rest=${node_paths-${targets:-}}$bascule_newline
 	while [ -n "$each_rest" ]; do
-		IFS=$bascule_tab read -r each_name path_iqn path_address _ path_nic each_source _ <<-EOF
+		IFS=$bascule_tab read -r each_name path_iqn path_address path_port path_nic \
+			each_source _ <<-EOF
 		${each_rest%%"$bascule_newline"*}
 		EOF
 		each_rest=${each_rest#*"$bascule_newline"}
@@ -44,7 +45,7 @@ target_iqn_add() { target_iqns="$target_iqns $path_iqn"; }
 # Sets $target_iqns, and $target_sessions to the sysfs folders of all sessions with them, in any state.
 target_sessions()
 {
-	local sessions_dir path_iqn path_address path_nic path_name path_iface
+	local sessions_dir path_iqn path_address path_port path_nic path_name path_iface
 	target_iqns='' target_sessions=''
 	path_each "$1" target_iqn_add
 	for sessions_dir in /sys/class/iscsi_session/session*; do

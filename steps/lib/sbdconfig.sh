@@ -44,3 +44,13 @@ sbd_words()
 	done
 	sbd_devices=$words_all
 }
+
+# sbd_start_state
+# True if SBD's start is under way on this node. Sets $sbd_start to "waiting" (for devices) or
+# "failing", $sbd_readable to the number of devices that can be read, and $sbd_needed.
+sbd_start_state()
+{
+	local start_pid start_file=/run/bascule/sbd-start/state
+	{ read -r start_pid sbd_start sbd_readable sbd_needed <$start_file; } 2>/dev/null &&
+		[ -d "/proc/$start_pid" ]
+}

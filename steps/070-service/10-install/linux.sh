@@ -1,4 +1,7 @@
 install_agent=/usr/local/sbin/bascule-alert
+install_connector=/etc/systemd/system/bascule-connect.service
+install_list=/etc/bascule/storage
+install_programs='connect start-sbd'
 
 # Who shoots a node first has to miss it (token, then consensus), may have to wait its turn (of two nodes one
 # does, as long as a watchdog) and then waits for the mailbox's message time. A machine that is back before
@@ -36,12 +39,16 @@ install_text()
 			'[Service]' 'Restart=on-failure' 'RestartSec=10'
 		;;
 	sbd.service)
-		text_lines '# The fencing mailbox lies on iSCSI, is waited for (-s, a day), and may move while the cluster runs.' \
-			'[Unit]' 'After=open-iscsi.service iscsid.service' 'RefuseManualStart=no' \
+		text_lines '# SBD waits for its devices, which may move while the cluster runs.' \
+			'[Unit]' 'After=open-iscsi.service iscsid.service' \
+			'Wants=bascule-connect.service' 'RefuseManualStart=no' \
 			'[Service]' 'TimeoutStartSec=infinity' \
 			"ExecStartPre=/usr/bin/awk '{ left = $install_late - \$\$1; if (left > 0) system(\"sleep \" left) }' /proc/uptime" \
-			'ExecStart=' \
-			"ExecStart=/usr/sbin/sbd \$SBD_OPTS -s 86400 -p /run/sbd.pid watch"
+			'ExecStart=' 'ExecStart=/usr/local/sbin/bascule-start-sbd'
+		;;
+	corosync-qdevice.service)
+		text_lines '# After five quick failures, systemd would give up.' \
+			'[Unit]' 'StartLimitIntervalSec=0' '[Service]' 'RestartSec=2'
 		;;
 	corosync.service)
 		text_lines '# Who cannot be fenced is no member: its peers would wait for it.' '[Unit]' 'After=sbd.service'
@@ -69,7 +76,60 @@ install_text()
 	esac
 }
 
-install_units='open-iscsi.service sbd.service corosync.service resource-agents-deps.target pacemaker.service
+install_connector_text()
+{
+	text_lines '# Written by bascule (service/install).' '[Unit]' \
+		'Description=Connect the LUNs and paths that come late' \
+		'After=open-iscsi.service iscsid.service multipathd.service' \
+		'StartLimitIntervalSec=0' '[Service]' 'ExecStart=/usr/local/sbin/bascule-connect' \
+		'Restart=on-failure' 'RestartSec=10'
+}
+
+install_list_path()
+{
+	text_lines "iscsi $list_number $path_iqn $path_address $path_port $list_name"
+}
+
+# What bascule-connect waits for.
+install_list_text()
+{
+	local list_name list_target list_number list_state list_wwid
+	text_lines '# Written by bascule (service/install): the paths to wait for at boot.'
+	while IFS=$bascule_tab read -r list_name list_target list_number _ _ _ _ list_state; do
+		[ "$list_state" != present ] || path_each "$list_target" install_list_path
+	done <<-EOF
+	$luns
+	EOF
+	while IFS=$bascule_tab read -r list_name list_wwid; do
+		[ -z "$list_name" ] || text_lines "attached - $list_wwid - - $list_name"
+	done <<-EOF
+	${luns_attached:-}
+	EOF
+}
+
+install_programs_are_current()
+{
+	for install_program in $install_programs; do
+		step_text "$install_program.sh"
+		[ -x "/usr/local/sbin/bascule-$install_program" ] &&
+			file_is "/usr/local/sbin/bascule-$install_program" "$REPLY" || return
+	done
+}
+
+# SBD's unit needs them at the next boot, which may follow a power cut.
+install_put_programs()
+{
+	! install_programs_are_current || return 0
+	for install_program in $install_programs; do
+		install_path=/usr/local/sbin/bascule-$install_program
+		step_file "$install_program.sh" | put_file "$install_path" 755
+		[ $? -ne 2 ] && chmod 755 "$install_path" && sync "$install_path" || return
+	done
+	sync "${install_path%/*}"
+}
+
+install_units='open-iscsi.service sbd.service corosync.service corosync-qdevice.service
+	resource-agents-deps.target pacemaker.service
 	reboot.target poweroff.target halt.target kexec.target soft-reboot.target'
 install_file() { file=/etc/systemd/system/$1.d/bascule.conf; }
 
@@ -98,6 +158,9 @@ check()
 		install_file "$install_unit"
 		file_matches "$file" install_text "$install_unit" || todo order "$install_unit" || return
 	done
+	install_programs_are_current && file_matches $install_connector install_connector_text &&
+		file_matches $install_list install_list_text ||
+		todo late-storage "$node_name" || return
 	[ -x $install_agent ] && [ "$(cat $install_agent)" = "$(install_agent_text)" ] || todo agent || return
 	install_habits
 }
@@ -108,6 +171,12 @@ files()
 		install_file "$install_unit"
 		install_text "$install_unit" | show_file "$file"
 	done
+	for install_program in $install_programs; do
+		step_file "$install_program.sh" |
+			show_file "/usr/local/sbin/bascule-$install_program"
+	done
+	install_connector_text | show_file $install_connector
+	install_list_text | show_file $install_list
 	install_agent_text | show_file $install_agent
 	install_panic_text | show_file $install_panic
 	install_restarts_text | show_file $install_restarts
@@ -118,7 +187,15 @@ apply()
 {
 	install_delay
 	install_mounts
-	install_changed=
+	install_put_programs || return
+	install_list_text | put_file $install_list 644
+	[ $? -ne 2 ] || return 1
+	install_connector_text | put_file $install_connector 644
+	case $? in
+	0) install_changed=yes install_is_new=yes ;;
+	1) install_changed='' install_is_new='' ;;
+	*) return 1 ;;
+	esac
 	for install_unit in $install_units; do
 		install_file "$install_unit"
 		install_text "$install_unit" | put_file "$file" 644
@@ -133,6 +210,10 @@ apply()
 	[ -n "$install_changed" ] || return 0
 	run systemctl daemon-reload
 	run systemctl start virt-guest-shutdown.target || :
+	# A node that has booted with an earlier release may still lack a path, or wait for one.
+	[ -n "$install_is_new" ] || return 0
+	[ -L /etc/systemd/system/corosync.service.requires/sbd.service ] || return 0
+	run systemctl start --no-block bascule-connect
 }
 
 undo()
@@ -144,6 +225,9 @@ undo()
 		run rm -f "$file"
 		rmdir "${file%/*}" 2>/dev/null
 	done
+	[ ! -e $install_connector ] || run systemctl stop bascule-connect
+	run rm -f $install_connector $install_list /usr/local/sbin/bascule-connect \
+		/usr/local/sbin/bascule-start-sbd
 	run rm -f $install_agent $install_panic $install_restarts $install_journal
 	! was_get flush >/dev/null || run systemctl --no-reload mask $install_flush
 	! was_get panic >/dev/null || was_get panic >/proc/sys/kernel/panic

@@ -346,7 +346,8 @@ create_start()
 	create_prepare
 	prepared=$?
 	wait $slots_pid && [ $prepared -eq 0 ] || return 1
-	run systemctl start pacemaker || fail not-started "$node_name"
+	# SBD's start never gives up.
+	run timeout 600 systemctl start pacemaker || fail not-started "$node_name"
 }
 
 # A running cluster takes the new list of its nodes in when every node has it.

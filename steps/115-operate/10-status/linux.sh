@@ -293,6 +293,18 @@ status_sbd()
 	wait
 }
 
+# Why the cluster has not started on this node since its boot.
+status_start()
+{
+	sbd_start_state || return 0
+	if [ "$sbd_start" = waiting ]; then
+		first_line /run/bascule/connect/state
+		row local sbd-waits "$node_name" "$sbd_readable" "$sbd_needed" "${line:--}"
+	else
+		row local sbd-fails "$node_name"
+	fi
+}
+
 # status_space KIND NAME FOLDER
 status_space() { space_read "$3" && status_record space "$1" "$2" "$space_free_mib" "$space_size_mib"; }
 
@@ -934,6 +946,7 @@ check()
 			cluster_up || status_runs=0 # it has stopped meanwhile
 		fi
 	fi
+	[ $status_runs = 1 ] || status_start
 	status_processes
 	status_records=$(status_view) || return
 	status_split status_follow "$status_records" </dev/null
