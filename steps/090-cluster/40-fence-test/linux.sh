@@ -30,7 +30,7 @@ fence_settle()
 	first_line "$proof" || return
 	! file_is /proc/sys/kernel/random/boot_id "$line" || return
 	read -r fence_up _ </proc/uptime
-	[ "${fence_up%%.*}" -le 240 ] && until_settled 150 fence_waits || return
+	[ "${fence_up%%.*}" -le 240 ] && until_settled 270 fence_waits || return
 	# The run that builds the cluster ends only when the node could take over a VM again.
 	! power_first_run "${task_nonce:-}" || until_settled $fence_mount_wait fence_mounted
 }
@@ -89,7 +89,7 @@ apply()
 	mkdir -p "${proof%/*}"
 	cat /proc/sys/kernel/random/boot_id >"$proof" && sync "$proof"
 	if ! run systemd-run --quiet --collect --on-active=4 --timer-property=AccuracySec=100ms \
-		stonith_admin --reboot "$node_name" --timeout 120; then
+		stonith_admin --reboot "$node_name" --timeout $((cluster_msgwait + 90)); then
 		fence_standby --delete
 		fail not-asked "$node_name" || return
 	fi
