@@ -169,7 +169,8 @@ const struct stepfile_key sim_keys[] = {
 	{ "value.", KEY_CALL, .call = set_value,
 	  .help =
 	  "The value that check reports once the step is done. It may contain {node}, {lun}, "
-	  "{vm}, {target}, {index}, {hash}, {size} and {mib}, the memory of the node. "
+	  "{vm}, {target}, {index}, {hash}, {size}, {watchdog} and {mib}, the memory of the "
+	  "node. "
 	  "This line also declares the value, so that other steps may use it. "
 	  "A later value.NAME@hyperv replaces it on Hyper-V; an empty one drops it." },
 	{ "before.", KEY_CALL, .call = set_before,

@@ -95,6 +95,8 @@ sim_word(const struct exec *e, const struct task *t, const char *word, size_t n,
 	else if (n == 3 && !memcmp(word, "mib", n))
 		str_addf(out, "%llu",
 			 (unsigned long long)simcluster_node_bytes(e->on->sim, e->on->name) >> 20);
+	else if (n == 8 && !memcmp(word, "watchdog", n))
+		str_addf(out, "%u", m->cluster.watchdog_s);
 	else if (n == 7 && !memcmp(word, "running", n))
 		running_add(e, out);
 	else if (n == 5 && !memcmp(word, "owner", n) && t->vm) {

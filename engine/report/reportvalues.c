@@ -23,6 +23,7 @@ static const struct shown {
 	{ "node.versions", N_("Package versions"), UNIT_NONE },
 	{ "node.nics", N_("Network interfaces"), UNIT_NONE },
 	{ "node.watchdog", N_("Watchdog"), UNIT_NONE },
+	{ "node.watchdog_ms", N_("Watchdog reset after"), UNIT_MS },
 	{ "lun.read_ms", N_("Read latency"), UNIT_MS },
 	{ "lun.reads", N_("Reads"), UNIT_NONE },
 	{ "lun.writes", N_("Durable writes"), UNIT_NONE },

@@ -203,6 +203,17 @@ lun_content(const struct panel_maker *k, const struct task *identified)
 	return format && format->state == TASK_TODO ? _("unformatted") : _("connected");
 }
 
+/* The test is also OK, with a warning, on a member whose watchdog has never been measured. */
+static const char *
+watchdog_delay(const struct panel_maker *k, const struct task *test)
+{
+	uint64_t ms;
+
+	if (!str_to_u64(panel_value(k, test, "node.watchdog_ms", ""), &ms))
+		return _("delay unknown");
+	return panel_text(k, _("after %llu s"), (unsigned long long)((ms + 500) / 1000));
+}
+
 /* What the running cluster, or a value of the check, says better than "yes". */
 static void
 cell_refine(const struct panel_maker *k, const struct task *t, const struct node *n, bool alone,
@@ -216,6 +227,8 @@ cell_refine(const struct panel_maker *k, const struct task *t, const struct node
 
 		cell->text = lun_content(k, t);
 		cell->word = format && view_task_word(format) != VIEW_OK ? VIEW_TODO : VIEW_OK;
+	} else if (task_gives(t, "service.watchdog")) {
+		cell->text = watchdog_delay(k, t);
 	} else if (member && member->state != MEMBER_UNKNOWN && task_gives(t, "cluster.member")) {
 		cell->text = member_state_word(member->state, k->model->cluster.platform);
 		cell->word = member->state == MEMBER_ONLINE ? VIEW_OK : VIEW_UNKNOWN;

@@ -2,7 +2,7 @@
 # shellcheck shell=dash
 
 # $watchdog_link
-# A stable name for the chosen watchdog of a node that has several: their numbers can change with each boot.
+# A stable name for the chosen watchdog. Another driver can take /dev/watchdog at any boot.
 watchdog_link=/dev/bascule-watchdog
 
 # $watchdog_rule
@@ -90,23 +90,78 @@ watchdog_result()
 	fi
 }
 
-# watchdog_reset
-# Starts the watchdog that watchdog_find has found and does not feed it, so that it resets this node in
-# $cluster_watchdog seconds. If it does not, the failure is recorded and the node restarts in order. SBD must
-# not be running. Returns 1 if the test could not be started.
+# watchdog_measured RECORD TIMEOUT
+# Judges the line that watchdogtest.py has left, for the time-out TIMEOUT. Sets $watchdog_ms to the
+# delay of the reset in that test, $watchdog_delay to the seconds that fencing must count on, and
+# $watchdog_msgwait to twice that. Returns 1 if the delay is not known for certain. The last two are
+# then lower limits.
+watchdog_measured()
+{
+	local IFS=' ' timeout="$2" step times
+	watchdog_ms=0
+	watchdog_delay=$timeout
+	watchdog_msgwait=$((timeout * 2))
+	case $1 in *[!0-9a-z\ -]*) return 1 ;; esac
+	# shellcheck disable=SC2086 # boot, attempt, time-out, time lived, longest pause
+	set -- $1
+	[ $# -eq 5 ] || return 1
+	case ,$3,$4,$5 in ,0* | *,0[0-9]* | *[!0-9,]*) return 1 ;; esac
+	watchdog_ms=$(($4 * 10))
+	# The record ends before the reset, so it is rounded up to a multiple of the time-out. Each
+	# may be a fifth longer, which the doubling in msgwait covers.
+	step=$(($3 * 120))
+	times=$(($4 / step + 1))
+	watchdog_delay=$((timeout * times))
+	watchdog_msgwait=$((watchdog_delay * 2))
+	# In doubt: a record that ends early, a pause that could hide the next multiple, and a
+	# shorter time-out.
+	[ "$4" -ge $(($3 * 66)) ] && [ $((($4 + $5) / step + 1)) -eq $times ] &&
+		[ "$timeout" -ge "$3" ]
+}
+
+# watchdog_delay_find
+# Calls watchdog_result, and watchdog_measured for that test and $cluster_watchdog, and returns its
+# status. Sets $watchdog_attempt to the argument that watchdog_reset had, if it is known.
+watchdog_delay_find()
+{
+	local boot record=''
+	watchdog_result
+	watchdog_attempt=
+	boot=${line%% *}
+	# An earlier release repeats the test without measuring.
+	if [ $watchdog_test = passed ] && first_line "$proof.delay" &&
+		[ "${line%% *}" = "$boot" ]; then
+		record=$line
+		watchdog_attempt=${line#* }
+		watchdog_attempt=${watchdog_attempt%% *}
+	fi
+	watchdog_measured "$record" "$cluster_watchdog"
+}
+
+# watchdog_reset [first]
+# Starts the watchdog that watchdog_find has found and does not feed it, so that it resets this
+# node. The delay is recorded. If there is no reset within two and a half times $cluster_watchdog,
+# the failure is recorded and the node restarts in order. With `first`, service/watchdog-test
+# repeats a measurement that is in doubt. SBD must not be running. Returns 1 if the test could not
+# be started.
 watchdog_reset()
 {
 	local dog_boot
 	proof_file watchdog
 	read -r dog_boot </proc/sys/kernel/random/boot_id
-	mkdir -p "${proof%/*}" /run/bascule && rm -f "$proof.failed" && echo "$dog_boot $watchdog" >"$proof" || return 1
+	mkdir -p "${proof%/*}" /run/bascule &&
+		printf '%s\n' "$watchdogtest_py" >/run/bascule/watchdogtest.py &&
+		rm -f "$proof.failed" && echo "$dog_boot $watchdog" >"$proof" || return 1
 	sync
 	# Some drivers panic instead of resetting, and Debian stays down after a panic.
 	echo 10 >/proc/sys/kernel/panic
-	# sbd returns only if the node is still alive. The trap keeps a shutdown from counting as a reset.
+	# The program returns only if the node is still alive. The trap keeps a shutdown from
+	# counting as a reset.
 	if ! run systemd-run --quiet --collect sh -c "trap : TERM
-		sbd -w $watchdog_dev -1 $cluster_watchdog test-watchdog
-		touch $proof.failed; sync; printf V >$watchdog_dev; systemctl reboot"; then
+		python3 -IS /run/bascule/watchdogtest.py $watchdog_dev $cluster_watchdog \
+			$proof.delay '$dog_boot ${1:-last} $cluster_watchdog'
+		if [ \$? = 3 ]; then touch $proof.failed; else rm $proof; fi
+		sync; systemctl reboot"; then
 		rm -f "$proof"
 		return 1
 	fi

@@ -85,7 +85,7 @@ reboot_by_watchdog()
 {
 	! watchdog_in_cluster && watchdog_find && watchdog_fits || return
 	watchdog_result
-	[ "$watchdog_test" = none ] && watchdog_reset
+	[ "$watchdog_test" = none ] && watchdog_reset first
 }
 
 apply()

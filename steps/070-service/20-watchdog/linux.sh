@@ -1,6 +1,3 @@
-watchdog_load=/etc/modules-load.d/bascule-watchdog.conf
-watchdog_options=/etc/modprobe.d/bascule-watchdog.conf
-
 # Somebody else who would feed it: then a node that hangs is never reset by ours.
 watchdog_taken()
 {
@@ -14,57 +11,34 @@ watchdog_taken()
 	[ -n "$taken" ]
 }
 
-# Sets $module to the driver of $watchdog if the kernel does not load it by itself. Returns 1 otherwise.
-watchdog_module()
+# Fails if the node has no usable watchdog only because the cluster file's time-out is too long.
+watchdog_timeout_possible()
 {
-	case $watchdog in
-	'Software Watchdog'*) module=softdog ;;
-	ipmi_watchdog) module=ipmi_watchdog ;;
-	*) return 1 ;;
-	esac
-}
-
-# Sets $best to the driver to use and $best_dev to its device: the first that accepts the time-out, hardware
-# before softdog. Sets $found to the number of watchdogs. Returns 1 if none is suitable.
-watchdog_choose()
-{
-	best=
-	best_dev=/dev/watchdog
-	found=0
-	for candidate in /dev/watchdog /dev/watchdog[1-9]*; do
-		watchdog_describe "$candidate" || continue
-		found=$((found + 1))
-		watchdog_fits || continue
-		case $best in
-		'' | 'Software Watchdog'*) best=$watchdog ;;
-		esac
+	! watchdog_choose || return 0
+	for candidate in /dev/watchdog[0-9]*; do
+		watchdog_describe "$candidate" && ! watchdog_is_excluded "$watchdog" || continue
+		[ "$watchdog_max" -eq 0 ] || [ "$watchdog_max" -ge "$cluster_watchdog" ] ||
+			fail too-short "$watchdog" "$watchdog_max" "$cluster_watchdog" || return
 	done
-	[ $found -le 1 ] || [ "$best" = ipmi_watchdog ] || best_dev=$watchdog_link
-	[ -n "$best" ]
 }
 
-# Explains why no watchdog is suitable.
-watchdog_refuse()
+# True if the watchdog that SBD has, or will get, is to stay. In a cluster, only the drill replaces
+# a suitable one.
+watchdog_settled()
 {
-	watchdog_describe /dev/watchdog || fail none "$node_name" || return
-	[ "$watchdog_min" -le "$cluster_watchdog" ] ||
-		fail too-long "$watchdog" "$watchdog_min" "$cluster_watchdog" "$node_name" || return
-	fail too-short "$watchdog" "$watchdog_max" "$cluster_watchdog"
+	watchdog_find && watchdog_fits || return
+	watchdog_in_cluster || { ! watchdog_is_excluded "$watchdog" && ! watchdog_outranked; }
 }
-
-# A suitable watchdog that SBD is configured with is never replaced.
-watchdog_settled() { watchdog_device && watchdog_describe "$watchdog_dev" && watchdog_fits; }
-
-watchdog_chosen() { watchdog_find && [ "$watchdog_dev,$watchdog" = "$best_dev,$best" ]; }
 
 # HPE's driver stops its timer and panics 9 seconds before the time-out, unless it is loaded with this option.
-watchdog_lacks_option() { [ -d /sys/module/hpwdt ] && [ ! -e $watchdog_options ]; }
+watchdog_lacks_option() { [ -d /sys/module/hpwdt ] && [ ! -e "$watchdog_options" ]; }
 
 watchdog_set_option()
 {
-	echo 'options hpwdt pretimeout=0' | put_file $watchdog_options 644
+	echo 'options hpwdt pretimeout=0' | put_file "$watchdog_options" 644
 	[ $? -ne 2 ] || return 1
-	pidof -s sbd >/dev/null || ! run modprobe -r hpwdt || run modprobe hpwdt
+	pidof -s sbd >/dev/null || ! run modprobe -r hpwdt || run modprobe hpwdt || return
+	udevadm settle || :
 }
 
 watchdog_warn_early()
@@ -73,7 +47,20 @@ watchdog_warn_early()
 	! grep -qsx 9 /sys/class/watchdog/*/pretimeout || warn early-until-boot "$node_name"
 }
 
-watchdog_is_changed() { [ -e $watchdog_load ] || [ -e "$watchdog_rule" ] || [ -e $watchdog_options ]; }
+watchdog_is_changed()
+{
+	[ -e "$watchdog_load" ] || [ -e "$watchdog_rule" ] || [ -e "$watchdog_options" ] ||
+		[ -e "$watchdog_excluded" ] || watchdog_initramfs_stale
+}
+
+watchdog_warn_software()
+{
+	if watchdog_outranked; then
+		warn hardware-unused "$node_name" "$watchdog_best"
+	else
+		warn software "$node_name"
+	fi
+}
 
 check()
 {
@@ -82,70 +69,45 @@ check()
 		return 0
 	fi
 	if ! watchdog_settled; then
-		if ! watchdog_choose; then
-			[ $found -gt 0 ] || todo none "$node_name" || return
-			watchdog_refuse
+		! watchdog_choose || todo not-chosen "$node_name" "$watchdog_best" || return
+		watchdog_timeout_possible || return
+		! watchdog_describe /dev/watchdog || [ "$watchdog_min" -le "$cluster_watchdog" ] ||
+			todo too-long "$watchdog" "$watchdog_min" "$cluster_watchdog" "$node_name" ||
 			return
-		fi
-		watchdog_chosen || todo not-chosen "$node_name" "$best" || return
+		todo none "$node_name"
+		return
 	fi
 	value node.watchdog "$watchdog"
 	! watchdog_taken || fail taken "$taken" || return
 	! watchdog_lacks_option || todo early "$node_name" || return
+	by_hand || watchdog_is_pinned || todo not-pinned "$node_name" "$watchdog" || return
+	by_hand || ! watchdog_initramfs_stale || todo initramfs "$node_name" || return
 	watchdog_warn_early
 	watchdog_module || return 0
-	[ "$module" != softdog ] || warn software "$node_name"
-	[ -e $watchdog_load ] || todo not-lasting "$node_name"
-}
-
-watchdog_present() { watchdog_choose || [ $found -gt 0 ]; }
-
-# The BMC's timer is tried before the kernel's.
-watchdog_load_driver()
-{
-	if [ -e /dev/ipmi0 ] && run modprobe ipmi_watchdog; then
-		! until_true 5 watchdog_present || return 0
-		run modprobe -r ipmi_watchdog
-	fi
-	run modprobe softdog && until_true 5 watchdog_present
-}
-
-watchdog_select()
-{
-	watchdog_present || watchdog_load_driver || fail none "$node_name" || return
-	watchdog_choose || watchdog_refuse || return
-	! watchdog_chosen || return 0
-	! pidof -s sbd >/dev/null || fail in-use "$node_name" || return
-	if [ "$best_dev" = "$watchdog_link" ]; then
-		printf 'SUBSYSTEM=="watchdog", ATTR{identity}=="%s", SYMLINK+="%s"\n' "$best" "${watchdog_link##*/}" |
-			put_file "$watchdog_rule" 644
-		[ $? -ne 2 ] && run udevadm control --reload &&
-			run udevadm trigger --settle --subsystem-match=watchdog || return
-	else
-		run rm -f "$watchdog_rule"
-	fi
-	if watchdog_device; then
-		{ grep -v '^SBD_WATCHDOG_DEV=' /etc/default/sbd; echo "SBD_WATCHDOG_DEV=$best_dev"; } |
-			put_file /etc/default/sbd 644
-		[ $? -ne 2 ] || return 1
-	fi
-	until_true 5 watchdog_chosen || fail not-chosen "$node_name" "$best"
+	[ "$module" != softdog ] || watchdog_warn_software
+	[ -e "$watchdog_load" ] || todo not-lasting "$node_name"
 }
 
 apply()
 {
 	! watchdog_lacks_option || watchdog_set_option || return
-	watchdog_settled || watchdog_select || return
-	watchdog_module || return 0
-	echo "$module" | put_file $watchdog_load 644
-	[ $? -ne 2 ]
+	if watchdog_settled; then
+		set -- "$watchdog"
+		watchdog_pin "$1" || fail not-chosen "$node_name" "$1" || return
+	else
+		watchdog_timeout_possible || return
+		! pidof -s sbd >/dev/null || fail in-use "$node_name" || return
+		watchdog_select || fail none "$node_name" || return
+	fi
+	watchdog_initramfs_update || fail no-initramfs "$node_name"
 }
 
 undo()
 {
 	watchdog_is_changed || return 0
 	! pidof -s sbd >/dev/null || fail in-use "$node_name" || return
-	first_line $watchdog_load || :
-	run rm -f $watchdog_load "$watchdog_rule" $watchdog_options
+	first_line "$watchdog_load" || :
+	run rm -f "$watchdog_load" "$watchdog_rule" "$watchdog_options" "$watchdog_excluded"
 	[ -z "$line" ] || run modprobe -r "$line"
+	watchdog_initramfs_update || fail no-initramfs "$node_name"
 }

@@ -6,6 +6,9 @@ timers_possible()
 	cluster_daemons
 	[ -z "$daemons" ] || fail running "$node_name" || return
 	watchdog_find && watchdog_fits || fail watchdog "$node_name" "$cluster_watchdog" || return
+	watchdog_delay_find || :
+	[ "$cluster_msgwait" -ge "$watchdog_msgwait" ] ||
+		fail slow "$node_name" "$watchdog_delay" "$watchdog_msgwait" || return
 	sbd_find || fail no-header - "$node_name" || return
 	for dev in $sbd_devices; do
 		sbd_header_read && sbd_header_decode || fail no-header "$dev" "$node_name" || return

@@ -20,7 +20,12 @@ dog_test()
 	systemctl stop pacemaker && systemctl stop corosync && until_true 60 dog_released ||
 		fail not-stopped "$drill_node" || return
 	! watchdog_guests || fail guests "$drill_node" || return
-	watchdog_find && watchdog_reset || fail no-watchdog "$drill_node"
+	watchdog_prepare
+	case $? in
+	0) watchdog_reset || fail no-watchdog "$drill_node" ;;
+	2) fail no-initramfs "$drill_node" ;;
+	*) fail no-watchdog "$drill_node" ;;
+	esac
 }
 
 apply()
@@ -42,13 +47,32 @@ watch()
 	done
 }
 
+# RECORD. What counts is the msgwait of the SBD device, whatever the cluster file says.
+dog_judge()
+{
+	if ! drill_mailbox; then
+		audit_fails no-result "$drill_node"
+		return
+	fi
+	watchdog_measured "$1" "$cluster_watchdog"
+	dog_doubt=$?
+	if [ "$msgwait" -lt $((watchdog_msgwait * 1000)) ]; then
+		audit_fails slow "$drill_node" "$watchdog_delay" "$watchdog_msgwait"
+	elif [ $dog_doubt -ne 0 ]; then
+		audit_fails doubtful "$drill_node"
+	else
+		passed fired "$drill_node" $(((watchdog_ms + 500) / 1000))
+	fi
+}
+
 audit_own()
 {
 	proof_file watchdog
-	peer_ask "$drill_node" "test -s $proof && test ! -e $proof.failed"
+	peer_ask "$drill_node" "if test -e $proof.failed; then (exit 3)
+		else test -s $proof && cat $proof.delay; fi"
 	case $? in
-	0) passed fired "$drill_node" ;;
-	1) audit_fails dead "$drill_node" ;;
+	0) dog_judge "$said" ;;
+	3) audit_fails dead "$drill_node" ;;
 	*) audit_fails no-result "$drill_node" ;;
 	esac
 }
