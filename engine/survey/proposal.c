@@ -136,22 +136,46 @@ proposal_console_iqn(const struct findings *f, char out[IQN_SIZE])
 
 /* ---- sections ---- */
 
+enum { DEFAULT_WATCHDOG_S = 15 };
+
+/* The first hypervisor whose watchdog is known to be slow on many boards, or NULL. */
+static const struct found_host *
+host_with_slow_watchdog(const struct layout *l)
+{
+	for (size_t h = 0; h < l->f->hosts.n; h++)
+		if (layout_is_hypervisor(l, h) && !strcmp(l->f->hosts.at[h].watchdog, "iTCO_wdt"))
+			return &l->f->hosts.at[h];
+	return NULL;
+}
+
 static void
 timers_propose(struct proposal *p, const struct layout *l)
 {
+	const struct found_host *slow = host_with_slow_watchdog(l);
 	bool on_nas = l->storage < 0, third_vote = l->f->hosts.n - !on_nas > 2;
-	unsigned watchdog_s = timers_watchdog_s(third_vote, on_nas);
+	bool fast = layout_suits_fast_timers(l);
+	unsigned watchdog_s = fast ? timers_watchdog_s(third_vote, on_nas) : DEFAULT_WATCHDOG_S;
+	unsigned msgwait_s = (slow ? 4 : 2) * watchdog_s;
+	CLEANUP(freep) char *timers =
+		xasprintf("%d ms, %u s, %u s", TIMERS_FAST_TOKEN_MS, watchdog_s, msgwait_s);
+	CLEANUP(freep) char *msgwait = xasprintf("%u s", msgwait_s);
 
-	if (!layout_suits_fast_timers(l))
-		return;
-	CLEANUP(freep) char *value =
-		xasprintf("%d ms, %u s, %u s", TIMERS_FAST_TOKEN_MS, watchdog_s, 2 * watchdog_s);
-	proposal_guess(p, "cluster.timers", value, "%s", third_vote ?
+	if (fast) {
+		proposal_guess(p, "cluster.timers", timers, "%s", third_vote ?
 		       _("The nodes are physical servers, so they get the fast failover timers.") :
 		       _("With two votes, SBD must outlast a stall of the storage. A quorum device "
 			 "allows faster timers."));
-	proposal_line(p, "token = %d\nwatchdog = %u\nmsgwait = %u", TIMERS_FAST_TOKEN_MS,
-		      watchdog_s, 2 * watchdog_s);
+		proposal_line(p, "token = %d", TIMERS_FAST_TOKEN_MS);
+	}
+	if (!fast && !slow)
+		return;
+	proposal_line(p, "watchdog = %u", watchdog_s);
+	if (slow)
+		proposal_guess(p, "cluster.msgwait", msgwait,
+			       _("%s has Intel's TCO watchdog, which often takes twice its "
+				 "time-out. So msgwait is doubled. 'bascule apply' measures the "
+				 "real delay."), slow->name);
+	proposal_line(p, "msgwait = %u", msgwait_s);
 }
 
 static void

@@ -155,6 +155,20 @@ survey_bmc()
 	done
 }
 
+# Reports the watchdog that SBD will probably get: the first in hardware that accepts the usual
+# time-outs.
+survey_watchdog()
+{
+	local dog
+	for dog in /sys/class/watchdog/watchdog*; do
+		! first_line "$dog/min_timeout" || [ "$line" -le 30 ] || continue
+		first_line "$dog/identity" && [ "${line#Software Watchdog}" = "$line" ] || continue
+		survey_row host watchdog "$line"
+		return
+	done
+	survey_file watchdog /sys/class/watchdog/watchdog0/identity
+}
+
 # Reports the machine. Changes nothing.
 survey_facts()
 {
@@ -165,7 +179,7 @@ survey_facts()
 	fi
 	survey_file hostname /proc/sys/kernel/hostname
 	survey_file vendor /sys/class/dmi/id/sys_vendor
-	survey_file watchdog /sys/class/watchdog/watchdog0/identity
+	survey_watchdog
 	survey_row host system "$(sed -n 's/^PRETTY_NAME="\(.*\)"/\1/p' /etc/os-release)"
 	read -r _ value _ </proc/meminfo
 	survey_row host memory $((value * 1024))

@@ -147,6 +147,30 @@ test_one_interface(void **state)
 }
 
 static void
+test_tco_watchdog(void **state)
+{
+	(void)state;
+	two_and_a_nas(0);
+	rows(1, "host|watchdog|iTCO_wdt");
+	propose();
+	assert_int_equal(m.cluster.watchdog_s, 30);
+	assert_int_equal(m.cluster.msgwait_s, 120);
+	has("kvm-b has Intel's TCO watchdog");
+}
+
+static void
+test_tco_watchdog_of_a_guest(void **state)
+{
+	(void)state;
+	two_and_a_nas(0);
+	rows(0, "host|watchdog|iTCO_wdt;host|guest|yes");
+	propose();
+	assert_int_equal(m.cluster.watchdog_s, 15);
+	assert_int_equal(m.cluster.msgwait_s, 60);
+	assert_null(strstr(p.text.s, "token ="));
+}
+
+static void
 test_straight_cables(void **state)
 {
 	(void)state;
@@ -529,7 +553,7 @@ main(void)
 		CASE(used_luns_are_left_out), CASE(portal_without_target),
 		CASE(domain_bmc_and_initiators), CASE(hyperv), CASE(member_of_a_cluster),
 		CASE(default_names_and_malformed_rows), CASE(existing_hyperv_switch),
-		CASE(generated_sites),
+		CASE(tco_watchdog), CASE(tco_watchdog_of_a_guest), CASE(generated_sites),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
