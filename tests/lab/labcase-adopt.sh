@@ -89,6 +89,8 @@ case_adopt_pcs()
 	pcs resource enable shared-clone Guest7
 	END
 	adopted
+	wants 'both nodes are online again' 900 on hv-1 "crm_mon -1 | grep -q 'Online.*hv-1 hv-2'"
+	operate_adopted
 }
 
 # Debian's crm gives up in the middle of a join: what that would copy and start is done by hand.

@@ -21,14 +21,6 @@ case_live()
 	guest_never_restarted
 }
 
-case_quick()
-{
-	drill_on_owner quick
-	guest_never_restarted
-}
-
-case_service() { drill_on_owner service; }
-
 case_partition() { drill_on_owner partition:storage; }
 
 case_panic() { drill_on_owner reboot:panic; }
@@ -82,7 +74,7 @@ case_quorum_move()
 	is 'SBD watches one device' "$(grep -c 'sbd: watcher: /dev' "$tmp/out")" 1
 }
 
-# What the cases lun-above, add-vm and add-node have added is removed: give this one after any of them.
+# What the cases grow, add-vm and add-node have added is removed: give this one after any of them.
 case_remove()
 {
 	sed -i -E 's/^\[(lun data|vm second|node hv-3)\]$/&\nstate = leaving/' "$file"

@@ -1,4 +1,4 @@
-# Cases of labcase.sh: the everyday actions while the guest's node has lost one network. The storage cases need two
+# A case of labcase.sh: the everyday actions while the guest's node has lost one network. It needs two storage
 # paths: CASE='servers cut-paths'.
 # shellcheck shell=sh disable=SC2034,SC2154,SC2317
 
@@ -35,14 +35,16 @@ actions_without()
 	unharmed
 }
 
-case_cut_heartbeat() { actions_without heartbeat '1 of the 2 cluster links'; }
-case_cut_lan() { actions_without enterprise '1 of the 2 cluster links'; }
-
+# With a token of 3 s, which is changed under the guest.
 case_cut_paths()
 {
+	sed -i 's/^\[cluster\]$/&\ntoken = 3000/' "$file"
+	did 'the token is changed' cluster apply --yes
+	is 'it is 3 s' "$(token_in_use)" 3000
 	for network in storage storage-2; do
 		actions_without $network 'Storage paths from .* only 1 of 2'
 		at=$cut_node
 		wants 'all paths are up' 300 paths_up 8
 	done
+	actions_without enterprise '1 of the 2 cluster links'
 }

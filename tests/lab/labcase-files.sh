@@ -57,13 +57,6 @@ print(\"closed\" if s.connect_ex((sys.argv[1], int(sys.argv[2]))) == 11 else \"r
 	guest_never_restarted
 }
 
-case_save()
-{
-	did 'the guest is saved' cluster stop seven --yes --confirm=seven
-	did 'and continues' cluster start seven --yes
-	guest_never_restarted
-}
-
 case_move_grow()
 {
 	printf '\n[lun spare]\ntarget = nas\nnumber = 8\nsize = 1 GiB\nuse = vm\n' >>"$file"

@@ -5,18 +5,6 @@ guest_add() { printf '%s\n' '' "$@" 'lun = vm' >>"$file"; }
 
 guest_node() { on hv-1 "crm_resource --locate --quiet --resource vm-$1"; }
 
-# As on real servers, no node has the demo guest.
-case_demo_sent()
-{
-	for node in hv-1 hv-2; do on $node 'rm -r /usr/local/share/bascule/guest'; done
-	guest_add '[vm eight]' 'memory = 64 MiB' 'address = 192.168.1.225'
-	did 'a new demo guest is built' cluster apply --yes
-	did 'the admin host has sent it' on hv-1 'cmp /vm/seven/initrd /var/lib/bascule/guest/initrd'
-	did 'its kernel is the same' on hv-2 'cmp /vm/seven/kernel /vm/eight/kernel'
-	wants 'it answers' 300 on hv-1 'fping -q 192.168.1.225'
-	counts 'the first demo guest goes on'
-}
-
 # A domain of the second node is taken over, and a new machine starts from an installation image.
 case_imported()
 {

@@ -19,17 +19,3 @@ applies_as_forecast()
 	is 'every "will change" was made' "$(comm -23 "$tmp/certain" "$tmp/changed")" ''
 	is 'every change was announced' "$(comm -13 "$tmp/announced" "$tmp/changed")" ''
 }
-
-case_preview()
-{
-	printf '\n[lun preview]\ntarget = nas\nnumber = 7\nsize = 1 GiB\nuse = vm\n' >>"$file"
-	did 'a dry run for one more LUN ends with 0' cluster apply --dry-run
-	is 'it has made no backing file' "$(on srv-clust 'ls /srv/iscsi' | grep -c preview)" 0
-	printf '\n[vm preview]\nlun = preview\nmemory = 64 MiB\n' >>"$file"
-	applies_as_forecast 'a LUN and a VM are added'
-	says 'the format of the new LUN was announced' 'luns/format(preview)' "$tmp/announced"
-	is 'no LUN or VM in use was named' "$(grep '[(,]\(vm\|quorum\|seven\))' "$tmp/announced")" ''
-	did 'a second dry run ends with 0' cluster apply --dry-run
-	said 'and has nothing to change' '0 to change, [0-9]* unchanged'
-	counts 'the guest goes on'
-}

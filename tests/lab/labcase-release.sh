@@ -19,4 +19,10 @@ case_release()
 	did 'then nothing is left to do' cluster check
 	guest_never_restarted
 	unharmed
+	write_through
+	did 'the speed of the LUN is recorded' on "$at" 'grep -Ex "[0-9-]+( [0-9.]+){6}" /vm/.bascule-speed'
+	sed 's/^/# /' "$tmp/out"
+	did 'a snapshot is taken' cluster snapshot seven --yes
+	power_cut
+	overlay_goes_on
 }

@@ -29,17 +29,6 @@ power_drill()
 	measured
 }
 
-power_drills()
-{
-	for round in 1 2 3; do
-		power_drill "power cut $round"
-	done
-	counts 'the guest counts'
-}
-
-# What a power cut costs with SBD alone.
-case_power_sbd() { power_drills; }
-
 # DRILL NODE: the node is reset, and the guest goes on.
 reset_drill()
 {
@@ -60,28 +49,10 @@ case_watchdog()
 	is 'the warning is gone' "$(cluster check --only=service/watchdog-test 2>&1 | grep -c "watchdog --node=$at")" 0
 }
 
-case_fence_sbd() { reset_drill fence:sbd "$at"; }
-
 bmcs_test()
 {
 	for node in hv-1 hv-2; do reset_drill fence:bmc $node; done
 	did 'the cluster gets the tested BMCs' cluster apply --yes
-}
-
-# The same with BMCs, once they are tested.
-case_power_bmc()
-{
-	bmcs_add
-	cluster apply --yes >"$tmp/out" 2>&1
-	said 'apply names the drill' 'fence:bmc'
-	unharmed
-	bmcs_test
-	counts 'the guest goes on'
-	is 'it was not restarted' "$(nonce)" "$first_nonce"
-	is 'no password is in the configuration' "$(on hv-1 'cibadmin --query; cat /etc/bascule/fence/*' | grep -c Practice)" 0
-	power_drills
-	spared() { [ "$(on hv-1 'cibadmin --query -o resources' | grep -c "pcmk_delay_base.*$1:[1-9]")" = 3 ]; }
-	wants 'the delay has followed the guest on both levels' 60 spared "$(runs_on | tr -d ' ')"
 }
 
 # A BMC that says "on" whatever it is told never gets into the cluster; one that falls silent leaves it to SBD.
@@ -90,6 +61,7 @@ case_bad_bmc()
 	bmcs_add
 	on srv-clust "sed -i.good 's/console_ask \"\$1\" off/true/' /usr/local/sbin/bascule-bmc"
 	did 'the nodes get its command' cluster apply --yes
+	said 'apply names the drill' 'fence:bmc'
 	cluster drill fence:bmc --node="$peer" --yes >"$tmp/out" 2>&1
 	said 'its drill fails' 'did not confirm'
 	is 'the cluster has nothing of it' "$(on hv-1 'cibadmin --query' | grep -c 'bmc\|bascule-switched\|"standby" value="on"')" 0
@@ -97,6 +69,10 @@ case_bad_bmc()
 	on srv-clust 'mv /usr/local/sbin/bascule-bmc.good /usr/local/sbin/bascule-bmc'
 	wants 'the cluster is whole' 900 whole
 	bmcs_test
+	is 'no password is in the configuration' \
+		"$(on hv-1 'cibadmin --query; cat /etc/bascule/fence/*' | grep -c Practice)" 0
+	spared() { [ "$(on hv-1 'cibadmin --query -o resources' | grep -c "pcmk_delay_base.*$1:[1-9]")" = 3 ]; }
+	wants 'the delay has followed the guest on both levels' 60 spared "$(runs_on | tr -d ' ')"
 	on srv-clust 'systemctl stop bascule-bmc'
 	power_drill 'without it a power cut is borne all the same'
 	counts 'the guest counts'

@@ -44,12 +44,6 @@ snapshot_need()
 	before_case
 }
 
-case_snapshot_storage_away()
-{
-	snapshot_need
-	case_storage_away
-}
-
 # Both cuts come when the guest has written to the file that QEMU has just switched to.
 case_snapshot_power_cuts()
 {

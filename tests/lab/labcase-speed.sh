@@ -31,14 +31,3 @@ case_lazytime()
 	wants "$at is back, with lazytime" 900 is_lazy "$at"
 	overlay_goes_on
 }
-
-# Follows the case release.
-case_speed()
-{
-	write_through
-	did 'the speed of the LUN is recorded' on "$at" 'grep -Ex "[0-9-]+( [0-9.]+){6}" /vm/.bascule-speed'
-	sed 's/^/# /' "$tmp/out"
-	did 'a snapshot is taken' cluster snapshot seven --yes
-	power_cut
-	overlay_goes_on
-}

@@ -4,21 +4,23 @@
 # gfs2_mounts NODE: prints the node's GFS2 mount points on one line
 gfs2_mounts() { on "$1" 'findmnt -n -t gfs2 -o TARGET' | LC_ALL=C sort | paste -sd' '; }
 
-case_lun_above()
+lun_add_above()
 {
 	sed -i 's/^\[lun vm\]$/[lun data]\ntarget = nas\nnumber = 5\nsize = 1 GiB\nuse = vm\n\n&/' "$file"
-	did 'a LUN is added above the first' cluster apply --yes
+	did 'a dry run for one more LUN ends with 0' cluster apply --dry-run
+	is 'it has made no backing file' "$(on srv-clust 'ls /srv/iscsi' | grep -c data)" 0
+	applies_as_forecast 'a LUN is added above the first'
+	says 'its format was announced' 'luns/format(data)' "$tmp/announced"
+	is 'no LUN or VM in use was named' "$(grep '[(,]\(vm\|quorum\|seven\))' "$tmp/announced")" ''
 	for node in hv-1 hv-2; do
 		is "$node has both mounted" "$(gfs2_mounts $node)" '/vm /vm-data'
 	done
 	is 'the VM is still in /vm' "$(on hv-1 'ls -d /vm*/seven')" /vm/seven
-	did 'nothing is left to do' cluster check
-	guest_never_restarted
-	unharmed
 }
 
 case_grow()
 {
+	lun_add_above
 	sed -i 's/^size = 4 GiB$/size = 5 GiB/' "$file"
 	did 'the LUN is grown' cluster apply --yes
 	grown() { [ "$(on "$1" 'stat -f -c %b /vm')" -gt 1300000 ]; }
@@ -33,6 +35,10 @@ case_grow()
 	said 'with its reason' 'cannot be shrunk'
 	sed -i 's/^size = 4 GiB$/size = 5 GiB/' "$file"
 	did 'nothing is left to do' cluster check
+	did 'the LUN is filled' on "$at" 'fallocate -l $(($(stat -f -c "%a * %S" /vm-data) - 50000000)) /vm-data/filler'
+	wants 'status warns of it' 120 operate_says 'LUN data is nearly full'
+	on "$at" 'rm /vm-data/filler'
+	wants 'status is OK again' 180 operate_well
 	guest_never_restarted
 	unharmed
 }

@@ -13,6 +13,7 @@ fast_file()
 
 token_in_use() { on "$at" 'corosync-cmapctl -g runtime.config.totem.token' | sed 's/.* = //'; }
 
+# The guest's node freezes, and its BMC fences it. Then a plug is pulled.
 # The cases after this one run with the fast timers, as in CASE='fast-timers storage-away'.
 case_fast_timers()
 {
@@ -20,15 +21,11 @@ case_fast_timers()
 	is 'the token is 3 s' "$(token_in_use)" 3000
 	is 'the watchdog is 5 s' "$(on "$at" 'cat /sys/class/watchdog/watchdog0/timeout')" 5
 	is 'no fencing is delayed' "$(on "$at" 'cibadmin --query -o resources' | grep -c pcmk_delay_base)" 0
-}
-
-# After `servers`: with two storage paths only the token is shorter. It can change under the guest.
-case_fast_paths()
-{
-	sed -i 's/^\[cluster\]$/&\ntoken = 3000/' "$file"
-	did 'the token is changed' cluster apply --yes
-	is 'it is 3 s' "$(token_in_use)" 3000
-	cables_pull
+	drill_on_owner reboot:freeze
+	logged_times
+	wants 'the cluster is whole' 900 whole
+	before_case
+	plug_is_pulled
 }
 
 # A drill polls, and so sees each event seconds late. The survivor's log has the times since Corosync's last token.
@@ -46,21 +43,9 @@ logged_times()
 		END { print "# by the log: lost, fencing requested and fenced after " logged " s" }' "$tmp/journal"
 }
 
-# The node of the guest freezes. With BMCs in the file, its BMC fences it.
-case_hang()
-{
-	drill_on_owner reboot:freeze
-	logged_times
-}
-
 # The plug is pulled: the BMC is asked once in vain, and SBD fences the node.
-case_pulled_plug()
+plug_is_pulled()
 {
-	if ! grep -q '^\[fence ' "$file"; then
-		bmcs_add
-		did 'the nodes get the commands of the BMCs' cluster apply --yes
-		bmcs_test
-	fi
 	is 'each BMC gets one try' \
 		"$(on hv-1 'cibadmin --query -o resources' | grep -c 'pcmk_reboot_retries" value="1"')" 2
 	export BASCULE_LAB_BMC=unplugged

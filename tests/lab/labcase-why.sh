@@ -1,7 +1,7 @@
 # A power drill, and what bascule why says of it. Read by labcase.sh.
 # shellcheck shell=sh disable=SC2154
 
-case_power()
+power_is_explained()
 {
 	count_stop
 	since=$(now)

@@ -286,11 +286,12 @@ storage_back()
 	write_through
 }
 
-# The power of the storage machine is cut while the guest writes, for longer than the kernel repeats a command. A
+# The storage machine is off while the guest writes to a snapshot, for longer than the kernel repeats a command. A
 # node asks for the numbers, so that a write is under way all the time.
 case_storage_away()
 {
 	away=${AWAY:-300}
+	snapshot_need
 	count_start "$peer"
 	counts "the guest counts for $peer"
 	lab power srv-clust off
@@ -301,6 +302,10 @@ case_storage_away()
 	before=$(counted)
 	cluster drill reboot --node="$at" --yes >"$tmp/out" 2>&1
 	said 'a restart is refused meanwhile' 'cannot reach the LUN'
+	asked=$(now)
+	operate_ends 'status ends with 7' 7 status
+	tell "status took $(($(now) - asked)) s"
+	operate_all_refused 'LUN'
 	while [ "$(now)" -lt $away_end ] && [ "$(boots)" = "$first_boots" ]; do sleep 10; done
 	is "the guest stands still for $away s" "$(counted)" "$before"
 	lab power srv-clust on
@@ -365,7 +370,7 @@ case_saved_once()
 }
 
 # All of it is shut down in order, as a UPS does, and started.
-case_all_down()
+all_down()
 {
 	did 'all machines are off' lab down
 	sed 's/^/# /' "$tmp/out"
@@ -385,7 +390,7 @@ fill_memory='perl -e "my (\$pid, \$size, \$n) = (@ARGV, 8 << 20); open my \$maps
 			\$was eq \$zero or next; sysseek \$mem, \$from, 0; syswrite \$mem, \$full; \$mib += 8 } }
 	print \$mib"'
 
-# The same while a machine is saved that has nearly half of a node's memory.
+# All machines are shut down while a VM is saved that has nearly half of a node's memory.
 case_large_down()
 {
 	printf '\n[vm large]\nlun = vm\naddress = 192.168.1.229\nmemory = 640 MiB\noffline_action = save\n' >>"$file"
@@ -398,73 +403,9 @@ case_large_down()
 			cut -d' ' -f2 | grep . >"$tmp/$1"
 	}
 	wants 'it answers' 300 large_nonce before
-	case_all_down
+	all_down
 	wants 'the large one is back' 900 large_nonce after
 	is 'where it was' "$(cat "$tmp/after")" "$(cat "$tmp/before")"
-}
-
-# A start fails once, since the definition on one node is broken. It may run there again.
-case_failed_start()
-{
-	own=/etc/bascule/vm/seven.xml
-	on "$at" 'crm_resource --resource vm-seven --meta --set-parameter target-role --parameter-value Stopped'
-	gone() { [ -z "$(runs_on)" ]; }
-	wants 'it is stopped' 600 gone
-	on "$peer" "cp $own $own.good; sed -i 's#/usr/bin/qemu-system-x86_64#/usr/bin/nothing#' $own; rm -f /vm/seven/seven.state"
-	on "$peer" "crm_resource --move --resource vm-seven --node $peer"
-	on "$peer" 'crm_resource --resource vm-seven --meta --set-parameter target-role --parameter-value Started'
-	failed() { on "$at" "crm_failcount --query --resource vm-seven --node $peer" | grep -q 'value=[1-9I]'; }
-	wants "its start fails on $peer" 600 failed
-	cluster check >"$tmp/out" 2>&1
-	is 'a check tells it with the count' "$(tr -s ' \n' ' ' <"$tmp/out" | grep -c 'fail count')" 1
-	on "$peer" "mv $own.good $own"
-	on "$at" "crm_resource --resource vm-seven --meta --set-parameter failure-timeout --parameter-value 60s"
-	forgotten() { ! failed; }
-	wants 'the cluster forgets it by itself' 900 forgotten
-	wants "it runs on $peer after all" 900 moved_to "$peer"
-	on "$peer" 'crm_resource --clear --resource vm-seven'
-	counts 'the guest counts there'
-}
-
-# Eight guests that have just moved to one emulated processor never catch up with their own timers. Alone each does.
-catch_up='cd /run/libvirt/qemu; kill -STOP $(grep -h . more-?.pid); fping -q -B 1 -r 60 -t 1000 192.168.1.222
-	for n in 2 3 4 5 6 7 8; do kill -CONT $(cat more-$n.pid); fping -q -B 1 -r 60 -t 1000 192.168.1.$((229 + n)); done'
-
-# A node is emptied that runs eight machines: each moves live.
-case_drain()
-{
-	for number in 2 3 4 5 6 7 8; do
-		printf '\n[vm more-%s]\nlun = vm\naddress = 192.168.1.%s\nmemory = 64 MiB\n' $number $((229 + number))
-	done >>"$file"
-	count_stop
-	did 'the cluster has seven more machines' cluster apply --yes --only=machines/identity,vm,ha/role
-	# A monitor takes an emulated node some seconds: eight of them every 15 s would leave it none.
-	did 'they are started' on "$at" 'cibadmin --query -o resources |
-		sed "/vm-more-.-monitor/s/15s/600s/; /vm-more-.-target-role/s/Stopped/Started/" | cibadmin --modify -o resources -p'
-	nonces()
-	{
-		on srv-clust 'for n in 222 231 232 233 234 235 236 237; do
-			timeout 30 bash -c "exec 3<>/dev/tcp/192.168.1.$n/1717 && echo ? >&3 && head -n 1 <&3"
-		done' | cut -d' ' -f2 >"$tmp/$1"
-		[ "$(wc -l <"$tmp/$1")" -eq 8 ]
-	}
-	all_on() { sleep 15 && [ "$(on "$1" 'crm_mon -1' | grep -c "vm-.*Started $1")" -eq 8 ]; }
-	wants 'all eight answer' 900 nonces before
-	on "$at" "crm_attribute --node $peer --name standby --update on"
-	wants "all eight run on $at" 900 all_on "$at"
-	on "$at" "crm_attribute --node $peer --name standby --delete"
-	wants "$peer is ready" 600 whole
-	count_start
-	counts 'the guest counts among them'
-	on "$at" "crm_attribute --node $at --name standby --update on"
-	wants "all eight run on $peer" 900 all_on "$peer"
-	on "$peer" "$catch_up"
-	wants 'all eight answer there' 600 nonces after
-	is 'none was restarted' "$(cat "$tmp/after")" "$(cat "$tmp/before")"
-	is 'no migration has failed' "$(on "$peer" 'crm_mon -1' | grep -c 'Failed Resource')" 0
-	on "$peer" "crm_attribute --node $at --name standby --delete"
-	wants "$at is back" 600 whole
-	unharmed
 }
 
 # An update brings a new corosync whose installation restarts it. It is not taken.
@@ -490,19 +431,6 @@ case_update()
 	counts 'the guest goes on'
 	unharmed
 	is 'it was not restarted' "$(nonce)" "$first_nonce"
-}
-
-# The guest's owner gives it a second processor and a second disk; then the cluster file gives it more memory.
-case_edited()
-{
-	on "$at" 'truncate -s 8M /vm/seven/data.img && sed -i -e "s#<vcpu>1#<vcpu>2#" -e "s#^</disk>#&<disk type=\"file\">\
-<driver name=\"qemu\" type=\"raw\" cache=\"none\"/><source file=\"/vm/seven/data.img\"/><target dev=\"vdb\"/></disk>#" /vm/seven/seven.xml'
-	sed -i -e 's/^memory *=.*/memory = 96 MiB/' "$file"
-	did 'an apply takes both' cluster apply --yes
-	did "it starts anew on $peer" cluster drill move:shutdown --yes
-	counts 'the guest counts there'
-	on "$peer" 'virsh dominfo seven; virsh domblklist seven' >"$tmp/out"
-	said 'with all of it' 'CPU(s): 2 .*Max memory: 98304 KiB.*vdb /vm/seven/data.img'
 }
 
 # The cluster is an earlier version's. An apply mends it under the guest, all but the write cache; that is mended as

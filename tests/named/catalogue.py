@@ -7,9 +7,9 @@ from pathlib import Path
 TOP = Path(__file__).resolve().parents[2]
 
 # The lab cases that continue on what another case has made.
-LAB_AFTER = {'remove': 'add-vm', 'cut-paths': 'servers', 'fast-paths': 'servers', 'operate-adopted': 'adopt-pcs',
+LAB_AFTER = {'remove': 'add-vm', 'cut-paths': 'servers',
              'restore': 'vm-backup', 'vm-rebuild': 'vm-backup restore', 'lazytime': 'four-portals',
-             'speed': 'release', 'servers-failures': 'servers', 'power-hand': 'servers'}
+             'servers-failures': 'servers', 'power-hand': 'servers'}
 # The cases that are no function of a case file, or that need settings.
 SPECIAL = {
     'lab/flow': 'FRESH=1 tests/lab/flow.test',
