@@ -119,23 +119,27 @@ watchdog_measured()
 		[ "$timeout" -ge "$3" ]
 }
 
+# watchdog_record
+# After watchdog_result: sets $line to what watchdogtest.py has recorded in that test. Returns 1 if
+# an earlier release has made it, which measured nothing and took a slow watchdog for a dead one.
+watchdog_record()
+{
+	local boot
+	[ "$watchdog_test" != none ] && first_line "$proof" || return
+	boot=${line%% *}
+	first_line "$proof.delay" && [ "${line%% *}" = "$boot" ]
+}
+
 # watchdog_delay_find
 # Calls watchdog_result, and watchdog_measured for that test and $cluster_watchdog, and returns its
 # status. Sets $watchdog_attempt to the argument that watchdog_reset had, if it is known.
 watchdog_delay_find()
 {
-	local boot record=''
 	watchdog_result
-	watchdog_attempt=
-	boot=${line%% *}
-	# An earlier release repeats the test without measuring.
-	if [ $watchdog_test = passed ] && first_line "$proof.delay" &&
-		[ "${line%% *}" = "$boot" ]; then
-		record=$line
-		watchdog_attempt=${line#* }
-		watchdog_attempt=${watchdog_attempt%% *}
-	fi
-	watchdog_measured "$record" "$cluster_watchdog"
+	[ "$watchdog_test" = passed ] && watchdog_record || line=
+	watchdog_attempt=${line#* }
+	watchdog_attempt=${watchdog_attempt%% *}
+	watchdog_measured "$line" "$cluster_watchdog"
 }
 
 # watchdog_reset [first]

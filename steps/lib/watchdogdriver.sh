@@ -186,9 +186,9 @@ watchdog_prepare()
 {
 	watchdog_find || return
 	watchdog_result
-	if [ "$watchdog_test" = failed ]; then
+	if [ "$watchdog_test" = failed ] && watchdog_record; then
 		watchdog_exclude "$watchdog_dev" && watchdog_select || return 1
-	elif watchdog_outranked; then
+	elif watchdog_is_excluded "$watchdog" || watchdog_outranked; then
 		watchdog_select || return 1
 	fi
 	watchdog_initramfs_update || return 2

@@ -34,7 +34,10 @@ test_member()
 test_newcomer()
 {
 	case $state in
-	failed) todo dead "$node_name" "$watchdog" || return ;;
+	failed)
+		watchdog_record || todo again "$node_name" || return
+		todo dead "$node_name" "$watchdog" || return
+		;;
 	none) todo never "$node_name" || return ;;
 	again) todo again "$node_name" || return ;;
 	doubtful)
