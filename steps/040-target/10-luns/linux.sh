@@ -286,6 +286,26 @@ luns_allocated()
 	fi
 }
 
+# FOLDER: prints the disks under its file system.
+luns_disks()
+{
+	lsblk -nslo NAME,TYPE "$(findmnt -nvo SOURCE -T "$1")" 2>/dev/null | grep ' disk$' | sort -u
+}
+
+# If a disk of fstab without nofail is 90 s late, the boot ends in the emergency shell, without SSH.
+luns_check_fstab()
+{
+	local source point options
+	[ -r /etc/fstab ] || return 0
+	while read -r source point _ options _; do
+		case $source in '#'*) continue ;; esac
+		case $target_path/ in "${point:-none}"/*) ;; *) continue ;; esac
+		case ,$options, in *,nofail,* | *,noauto,* | *,_netdev,*) continue ;; esac
+		[ "$(luns_disks "$point")" = "$(luns_disks /)" ] ||
+			warn needs-nofail "$target_name" "$point"
+	done </etc/fstab
+}
+
 check()
 {
 	have targetcli || todo no-targetcli || return
@@ -304,6 +324,7 @@ check()
 		todo not-at-boot || return
 	[ "$task_undo" = yes ] || ! luns_small || todo smaller "$lun_name" "$luns_size" "$lun_size" || return
 	luns_allocated || return
+	luns_check_fstab
 	if ! luns_volatile; then
 		luns_parallel
 	elif luns_busy; then
