@@ -29,6 +29,7 @@ MAPPED = ['600a0', '600a1', '600c1', ARRAY]
 NO_CONNECTION, SESSION_EXISTS, NO_RECORD = 8, 15, 21
 # The rounds that a node may need after the last event. A scan for a second path is the slowest.
 PATIENCE = 9
+FATES = 'all come', 'one stays off', 'the first hangs'
 
 
 def put(path, text=''):
@@ -62,7 +63,7 @@ class Node:
     """Its methods with a program's name return that program's exit code, or None while it hangs."""
 
     def __init__(self, seed):
-        self.random = random.Random(seed)
+        self.seed, self.random = seed, random.Random(seed)
         self.up, self.hung, self.sessions, self.disks, self.usable = set(), set(), {}, {}, set()
         self.programs, self.pending, self.sbd_runs = {}, [], False
         self.meanwhile = {wwid: self.random.choice(['absent', 'empty', 'no disk']) for wwid in LUNS}
@@ -183,7 +184,7 @@ class Node:
     def serve(self):
         """Answers until each program sleeps, hangs or has ended, as has all that it has started."""
         while True:
-            while select.select([self.requests], [], [], 0.002)[0]:
+            while select.select([self.requests], [], [], 0.005)[0]:
                 self.pending += map(str.split, os.read(self.requests, 65536).decode().splitlines())
             for call in [call for call in self.pending if call[1] != 'sleep']:
                 if (code := getattr(self, call[1])(*call[2:])) is not None:
@@ -213,7 +214,7 @@ class Node:
     def boot(self):
         events = [*ROUTES, *LUNS, ARRAY, *PORTS, 'watchdog']
         self.random.shuffle(events)
-        fate = self.random.choice(['all come', 'one stays off', 'the first hangs'])
+        fate = FATES[self.seed % len(FATES)]
         if fate == 'one stays off':
             off = self.random.choice('abc')
             events = [event for event in events if getattr(event, 'target', '') != off]
@@ -260,16 +261,19 @@ def main():
             [ {file.name},$code != dd,0 ] || echo SBD_SBD_
             exit $code\n''')
         file.chmod(0o755)
+    passed = 0
     for seed in range(int(sys.argv[3]), int(sys.argv[4]) + 1):
         node = Node(seed)
         try:
             node.boot()
+            passed += 1
         except AssertionError as error:
             print(f'seed {seed}: {error}')
         finally:
             node.cut_power()
     for file in stand_ins:
         file.unlink()
+    print(passed, 'came back')
 
 
 main()
