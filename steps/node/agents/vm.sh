@@ -23,7 +23,12 @@ moved=/run/bascule-job/$domain.xml
 shutdown_mark=/run/bascule-job/$domain.shutdown
 # Is left by a start that has not ended. A libvirt that hangs may carry it out at any later time.
 start_mark=/run/bascule-job/$domain.starting
+# The uptimes of the first and the last unanswered question since libvirt has last answered.
+silence=/run/bascule-job/libvirt.silent
+# The seconds of that silence after which a start leaves the VM to another node.
+start_patience=90
 seen=
+abandoned=
 newline='
 '
 
@@ -42,6 +47,7 @@ runs()
 	"error: failed to get domain '$domain'") seen=absent ;;
 	*) seen= ;;
 	esac
+	[ -z "$seen" ] || [ ! -e "$silence" ] || rm -f "$silence"
 	case $seen in
 	'' | absent | *'shut off'* | *crashed*) return 1 ;;
 	esac
@@ -68,12 +74,52 @@ is_gone()
 	[ ! -e "$start_mark" ] && [ ! -e "/proc/${pid:-0}" ] && ! has_process
 }
 
+# True if the VM's QEMU is the destination of a migration, and has never run the guest. libvirt
+# records the phase "finish3" before it resumes the guest, and QEMU locks byte 101 of each writable
+# disk before the guest runs. Sets $pid.
+is_incoming()
+{
+	record=/run/libvirt/qemu/$domain.xml
+	grep -Eqs "<job .* async='migration in' phase='(prepare|finish3)'" "$record" &&
+		pid=$(sed -n "s/^<domstatus state='paused' .* pid='\([0-9]*\)'.*/\1/p" "$record") &&
+		grep -qsz "^guest=$domain," "/proc/${pid:-0}/cmdline" &&
+		! grep -Eqs '^lock:.*OFDLCK.* 10[01] 10[1-9]$' "/proc/$pid"/fdinfo/*
+}
+
+# Kills such a QEMU, whose migration the cluster has given up. A libvirt that hangs would not end
+# it, and might resume it later.
+incoming_end()
+{
+	is_ours && is_incoming && kill -KILL "$pid" || return 0
+	say 'its migration to this node has not finished: the incoming QEMU is killed'
+	abandoned=yes
+	# shellcheck disable=SC2016 # for the inner shell
+	timeout 30 sh -c 'while [ -e "/proc/$1" ]; do sleep 0.1; done' sh "$pid"
+}
+
+# Sets $since to the uptime at which libvirt has fallen silent, or to that of this action.
+silence_read()
+{
+	[ -s "$silence" ] && read -r since last <"$silence" &&
+		[ $((began - ${last:-0})) -le 120 ] || since=$began
+}
+
+# A libvirt that has also left an incoming QEMU behind has had its time.
+silence_note()
+{
+	silence_read
+	[ -z "$abandoned" ] || since=$((began - start_patience))
+	[ ! -d "${silence%/*}" ] || echo "$since $began" >"$silence"
+}
+
 # Like runs, but the process table answers for a silent libvirt. A time-out would cost all guests of this node, and
 # hold up every failover.
 look()
 {
-	runs 10
+	silence_read
+	runs $((began - since < start_patience ? 10 : 2))
 	[ -z "$seen" ] || return 0
+	silence_note
 	if has_process; then
 		seen=unreachable
 	elif is_gone; then
@@ -84,11 +130,14 @@ look()
 # Like runs. Exits if libvirt stays silent, so that the cluster tries another node and need not fence this one.
 runs_before_start()
 {
+	[ -z "$abandoned" ] || silence_note
+	silence_read
 	while is_ours && is_gone; do
-		runs 30 && return
+		runs $((began - since < start_patience ? 30 : 10)) && return
 		[ -z "$seen" ] || return 1
 		read -r now _ </proc/uptime
-		if [ $((${now%.*} - began)) -ge $((limit_ms < 180000 ? limit_ms / 2000 : 90)) ]; then
+		if [ $((${now%.*} - since)) -ge $start_patience ] ||
+			[ $((${now%.*} - began)) -ge $((limit_ms / 2000)) ]; then
 			echo 'ocf-exit-reason:libvirt does not answer' >&2
 			exit 1
 		fi
@@ -107,6 +156,10 @@ monitor()
 	else
 		look
 		[ "$seen" = running ] && [ -s "$emulator" ] && exit 0
+		if [ "$seen" = unreachable ] && is_incoming; then
+			echo 'ocf-exit-reason:its migration to this node has not finished' >&2
+			exit 1
+		fi
 	fi
 	case $seen in
 	unreachable) exit 0 ;;
@@ -448,6 +501,7 @@ migrate_from)
 start)
 	event=started
 	job_cancel
+	incoming_end
 	wake
 	if ! runs_before_start; then
 		definition_renew && job_revoke && overlays_use && hooks_run pre-start || exit 1
@@ -461,6 +515,7 @@ stop)
 	event=absent
 	job_cancel
 	[ ! -e "$moved" ] || rm -f "$moved"
+	incoming_end
 	! is_ours || ! is_gone || look
 	if [ "$seen" != gone ] && [ "$seen" != absent ] && { wake; runs; }; then
 		event=stopped
