@@ -266,6 +266,51 @@ copies_judge(const struct reading *r, struct status_vm *v)
 	}
 }
 
+/* On the destination of a migration, or before its start has ended, QEMU does not run the guest. */
+static bool
+guest_waits(const struct step_row *guest)
+{
+	return guest_state(guest) == GUEST_STARTING ||
+	       (guest_state(guest) == GUEST_MIGRATING && row_is(guest, 4, "migration"));
+}
+
+static bool
+hypervisor_is_silent(const struct status *s, const char *node)
+{
+	const struct status_node *n = status_node(s, node);
+
+	return n && n->hypervisor == HYPERVISOR_SILENT;
+}
+
+/* The cluster calls a VM starting, stopping or migrating for as long as its operation hangs. */
+static void
+stall_judge(const struct reading *r, struct status_vm *v)
+{
+	const char *silent = hypervisor_is_silent(r->s, v->node) ? v->node : NULL;
+	bool wanted = v->state == GUEST_STARTING || v->state == GUEST_MIGRATING;
+	const struct step_row *row;
+
+	view_each(row, r, "recovers")
+		wanted |= v->state == GUEST_STOPPING && row_is(row, 0, v->id);
+	if (!wanted || r->s->model->cluster.platform != PLATFORM_LINUX ||
+	    may_have_alias(r->s, v) || !status_vm_is_observed(r->s, NULL))
+		return;
+	rows_each(row, r, "guest") {
+		if (!guest_is(row, v))
+			continue;
+		if (!guest_waits(row))
+			return;
+		if (hypervisor_is_silent(r->s, row->node->name))
+			silent = row->node->name;
+	}
+	if (!silent)
+		return;
+	status_trouble_add(r->s, TROUBLE_VM_DOWN, silent, v->id,
+			   _("%s is down: the cluster is waiting for libvirt on %s."), v->name,
+			   silent);
+	status_note_add(r->s, v, _("down, waiting for libvirt"));
+}
+
 static void
 outsider_read(const struct reading *r, const struct step_row *guest, size_t known)
 {
@@ -380,6 +425,7 @@ status_guests_read(const struct reading *r)
 				v->awaited = true;
 			}
 		copies_judge(r, v);
+		stall_judge(r, v);
 	}
 	vec_each(v, &s->vms)
 		vm_complete(r, v);

@@ -3,6 +3,11 @@
 
 enum { TEXT_MAX = 16384 };
 
+/* The stop of an incoming QEMU waits for libvirt. */
+#define STALLED \
+	"* vm vm-seven stopping hv-1; hv-1 hypervisor silent;" \
+	"hv-1 drop guest; hv-1 guest seven migrating - - migration;"
+
 static struct model m;
 
 static int
@@ -196,6 +201,15 @@ test_guests(void **state)
 	troubles("hv-1 guest seven -", "0");
 	troubles("* vm vm-seven failed hv-1", "1 !vm-failed@hv-1:vm-seven");
 	troubles("* vm vm-seven down; hv-1 drop guest", "1 !vm-down:vm-seven");
+	troubles(STALLED "* recovers vm-seven", "1 !vm-down@hv-1:vm-seven hypervisor@hv-1");
+	says(STALLED "* recovers vm-seven", "seven is down: the cluster is waiting for libvirt");
+	troubles(STALLED "hv-1 drop guest; * vm vm-seven starting hv-1",
+		 "1 !vm-down@hv-1:vm-seven hypervisor@hv-1");
+	troubles(STALLED, "7 hypervisor@hv-1");
+	troubles(STALLED "* recovers vm-seven; hv-1 guest seven running", "7 hypervisor@hv-1");
+	troubles(STALLED "* recovers vm-seven; hv-1 hypervisor ok", "0");
+	troubles(STALLED "* vm vm-seven migrating hv-2; hv-2 guest seven migrating - - booted",
+		 "7 hypervisor@hv-1");
 	troubles("* vm vm-seven stopped; hv-1 drop guest", "0");
 	says("* vm vm-seven stopped; hv-1 drop guest", "1 VM is running");
 	says("* vm vm-seven stopped; hv-1 drop guest", "seven shut off");

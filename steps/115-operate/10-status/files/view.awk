@@ -27,6 +27,8 @@ function resource_end(    state) {
 		} else if (unmanaged && !maintenance) {
 			print "trouble", "unmanaged", id
 		}
+		if (moving == "stopping" && !off)
+			print "recovers", id
 		if (moving != "" && !(id in watcher))
 			print "note", id, "holds-up"
 	} else if (agent ~ /^stonith:/ && copies && !failed) {
