@@ -100,6 +100,10 @@ sim_claims(struct exec *e, const struct task *here)
 	bool twice = e->fault && e->fault->kind == FAULT_TWICE;
 
 	exec_say(e, "@%s member\t%s", e->req.nonce, quorate ? "quorate" : "no");
+	if (quorate && word_in("operate/move operate/start operate/stop", here->step->id) &&
+	    e->on->sim->model->cluster.platform == PLATFORM_LINUX &&
+	    sim_world_has(&e->on->sim->world, "standby", e->on->name))
+		exec_say(e, "@%s member\tdrained", e->req.nonce);
 	if (here->step->on != ON_OWNER || !quorate)
 		return;
 	const struct node *owner = model_node(e->on->sim->model, exec_owner(e, here));

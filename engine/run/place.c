@@ -35,7 +35,9 @@ answer_claim(struct answer *a, const char *kind, const char *word)
 {
 	bool member = !strcmp(kind, "member");
 
-	if (member)
+	if (member && !strcmp(word, "drained"))
+		a->claims |= CLAIM_DRAINED;
+	else if (member)
 		a->claims |= !strcmp(word, "quorate") ? CLAIM_QUORATE : CLAIM_APART;
 	else if (!strcmp(word, "yes"))
 		a->claims |= CLAIM_OWNER;
@@ -88,14 +90,17 @@ place_rank(const struct step *s, const struct answer *a)
 	return a->claims & CLAIM_OWNER ? 2 : a->claims & CLAIM_FREE ? 1 : 0;
 }
 
-/* Of two that are as good, the one that could tell, else the first. */
+/* Of two that are as good, the one that could tell, else one in service, else the first. */
 static bool
 answer_is_better(const struct task *t, const struct answer *a, const struct answer *than)
 {
 	int rank = place_rank(t->step, a), other = than ? place_rank(t->step, than) : 0;
 
-	return rank > other ||
-	       (rank && rank == other && a->code != CHECK_UNKNOWN && than->code == CHECK_UNKNOWN);
+	if (!rank || !than || rank != other)
+		return rank > other;
+	if ((a->code == CHECK_UNKNOWN) != (than->code == CHECK_UNKNOWN))
+		return a->code != CHECK_UNKNOWN;
+	return than->claims & ~a->claims & CLAIM_DRAINED;
 }
 
 const struct answer *

@@ -36,7 +36,9 @@ struct guard {
 };
 
 /* What one candidate said of a task that floats. */
-enum claim { CLAIM_QUORATE = 1, CLAIM_APART = 2, CLAIM_OWNER = 4, CLAIM_FREE = 8 };
+enum claim {
+	CLAIM_QUORATE = 1, CLAIM_APART = 2, CLAIM_OWNER = 4, CLAIM_FREE = 8, CLAIM_DRAINED = 16,
+};
 
 struct held_event {
 	enum event_type type; /* EV_VALUE, EV_REASON, EV_WARN, EV_HINT, EV_OUTPUT */

@@ -130,7 +130,11 @@ cluster_need()
 		return
 	fi
 	case $quorate$members in
-	yes*" $node_name "*) member quorate ;;
+	yes*" $node_name "*)
+		member quorate
+		# A drained node may be unplugged at any time, so it runs no job for a VM.
+		[ -z "${action_vms:-}" ] || ! standby_is "$node_name" || member drained
+		;;
 	*)
 		member no
 		todo not-quorate "$node_name"

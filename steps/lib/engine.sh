@@ -95,8 +95,9 @@ warn() { bascule_mark warn "$@"; }
 # Reports a message as advice, which is shown under the task's line.
 hint() { bascule_mark hint "$@"; }
 
-# member quorate|no
-# For `on = any`: reports whether this node is a member of a quorate cluster.
+# member quorate|no|drained
+# For `on = any`: reports whether this node is a member of a quorate cluster. After `quorate`,
+# `drained` says that another member should take the task.
 member() { bascule_mark member "$1"; }
 
 # owner yes|free|no
