@@ -1,5 +1,6 @@
 """Seeded random steps for a cluster. This module knows no bed: its caller observes the State and takes each Step."""
 from dataclasses import dataclass, field, replace
+from random import Random
 
 COMMANDS = ('move', 'stop', 'start', 'restart', 'drain', 'resume', 'shutdown', 'apply', 'update',
             'insert', 'eject', 'remove', 'backup', 'restore', 'drill', 'snapshot', 'add', 'clone')
@@ -7,6 +8,8 @@ COMMANDS = ('move', 'stop', 'start', 'restart', 'drain', 'resume', 'shutdown', '
 SIMPLE = ('move', 'stop', 'start', 'restart', 'drain', 'resume')
 # These must work while another VM's guest shuts down.
 CONCURRENT = ('move', 'stop', 'start', 'restart', 'insert', 'eject', 'backup', 'restore', 'snapshot')
+# These have several steps, so a command that wakes up has some left.
+STEPWISE = ('restore', 'clone', 'add')
 
 # The cluster fences the node that has one of these failures.
 FATAL = ('power', 'cut', 'corosync', 'lun')
@@ -58,6 +61,15 @@ class Step:
 
 def objects_of(words):
     return [word for word in words[1:] if not word.startswith('--')]
+
+
+def vms_of(words: list[str]) -> set[str]:
+    """The VMs that a command may name. The other words do no harm."""
+    return {word.removeprefix('--vm=') for word in words[1:]}
+
+
+def turns_back(words: list[str]) -> bool:
+    return words[0] == 'restore' or '--revert' in words
 
 
 def edits_only_vms(changes):
@@ -175,11 +187,29 @@ def choose_repetition(random, words):
 
 def choose_pair(random, state):
     """Two commands at once on different VMs, or None."""
-    first = [random.choice(['stop', 'restart']), SLOW_VM]
+    restorable = SLOW_VM in state.backups and SLOW_VM not in state.snapshots
+    first = [random.choice(['stop', 'restart', 'restart'] + ['restore'] * 2 * restorable), SLOW_VM]
     others = replace(state, vms={vm: node for vm, node in state.vms.items() if vm != SLOW_VM})
     second = choose_command(random, others, CONCURRENT)
     if state.vms[SLOW_VM] and must_succeed(state, first) and must_succeed(state, second):
-        return Step(first, ['beside', *random.choice([[], ['second']]), *second])
+        how = random.choice(['beside', 'midway', 'midway'])
+        return Step(first, [how, *random.choice([[], ['second']]), *second])
+    return None
+
+
+def choose_suspension(random: Random, state: State) -> Step | None:
+    """A command whose admin host sleeps during another VM's command, its repeat, or a shutdown."""
+    words = choose_command(random, state, random.choice([CONCURRENT, STEPWISE + ('snapshot',)]))
+    rest = {vm: node for vm, node in state.vms.items() if vm not in vms_of(words)}
+    others = []
+    if len(rest.keys() - {MUTE_VM}) > 1:
+        elsewhere = replace(state, vms=rest, stopped=state.stopped & rest.keys())
+        others += [choose_command(random, elsewhere, CONCURRENT)] * 2
+    if words[0] in STEPWISE or turns_back(words):
+        others += [words, ['shutdown', '--deadline=240']]
+    other = others and random.choice(others)
+    if other and must_succeed(state, words) and must_succeed(state, other):
+        return Step(words, ['suspend', f'{random.expovariate(0.5):.1f}', 'second', *other])
     return None
 
 
@@ -198,12 +228,14 @@ def choose(random, state, commands=COMMANDS, failures=FAILURES, interrupt=True):
         return Step(words)
     if random.random() < 0.08 and (pair := choose_pair(random, state)):
         return pair
+    if not state.failures and random.random() < 0.07 and (step := choose_suspension(random, state)):
+        return step
     if must_succeed(state, words) and random.random() < (0.1 if words[0] in SIMPLE else 0.4):
         return choose_repetition(random, words)
     sudden = choose_failure(random, state, [kind for kind in failures if kind in SUDDEN])
     if words[0] not in SIMPLE:
-        turns_back = not state.failures and (words[0] == 'restore' or '--revert' in words) and state.vms[words[1]]
-        elsewhere = turns_back and not {words[1], state.vms[words[1]]} & set(sudden)
+        boots = not state.failures and turns_back(words) and state.vms[words[1]]
+        elsewhere = boots and not {words[1], state.vms[words[1]]} & set(sudden)
         return Step(words, sudden if elsewhere and random.random() < 0.3 else [])
     hangs = [] if state.failures else [random.choice([['hang'], ['hang', 'cancel']])]
     slow = ['guest', '15'] if words[0] in ('stop', 'restart') else random.choice(

@@ -3,7 +3,7 @@ import json
 import re
 from dataclasses import dataclass, field
 
-from generator import FATAL, MUTE_VM, NOTED, must_succeed, objects_of
+from generator import FATAL, MUTE_VM, NOTED, must_succeed, objects_of, turns_back, vms_of
 from observe import Snapshot
 
 # The exit codes of a command that lacks a typed name, and of one that the cluster's state does not allow.
@@ -11,6 +11,8 @@ REFUSED = (2, 7)
 NO_ANSWER = 4
 # For which a failure may keep a guest off, besides the wait for the fencing. Pacemaker's tools wait 60 s for a node.
 OFF_LIMIT_S = 45
+# For which a migration may go on while a guest waits for its boot. Its abort may take ten seconds.
+GIVE_WAY_LIMIT_S = 30
 CAUSES = {'power': 'silent', 'cut': 'cut-off', 'corosync': 'service', 'lun': 'lun', 'storage': 'storage', 'qemu': 'vm',
           'heartbeat': 'link'}
 
@@ -28,6 +30,11 @@ class Outcome:
     later: set = field(default_factory=set)  # each (VM, node) that was seen while the failure stayed in place
     repeated: bool = False         # the first command was interrupted, and the others repeat it
     off_s: dict = field(default_factory=dict)  # by guest: its time without a QEMU while no fencing was due
+    held_up_s: dict = field(default_factory=dict)  # by guest: its time off during a migration
+    # For a suspended first command: the pids by guest or daemon when it woke up, and after its end.
+    at_wake: dict = None
+    after_wake: dict = None
+    returned: set = field(default_factory=set)  # the guests that ran after the next startup
 
     def previews(self, guest):
         return [event for command in self.commands for event in command.events('whatif') if event['vm'] == guest]
@@ -77,6 +84,9 @@ def guests(outcome):
     for guest, seconds in outcome.off_s.items():
         if outcome.victim() and not before.failures and guest in after.qemus and seconds > OFF_LIMIT_S:
             yield f'{guest} was off for {seconds:.0f} s, besides the wait for the fencing'
+    for guest, seconds in outcome.held_up_s.items():
+        if seconds > GIVE_WAY_LIMIT_S and not outcome.ordered('stop', guest):
+            yield f'{guest} waited {seconds:.0f} s for its boot, because a migration went on'
     for guest in before.qemus:
         named = (outcome.ordered('stop', guest) or outcome.ordered('restart', guest) or outcome.ordered('shutdown')
                  or outcome.ordered('remove', guest) or outcome.turns_back(guest)
@@ -147,6 +157,13 @@ def achieved(command, outcome):
     return True
 
 
+def spares_a_boot(command, outcome):
+    """True if a move is refused for the guest that the step's restore or revert has yet to boot."""
+    first = outcome.commands[0]
+    return (command.verb == 'move' and command.code in REFUSED and turns_back(first.words)
+            and f'would keep {first.words[1]} off' in command.errors())
+
+
 def undisturbed_command(command, outcome):
     before, after = outcome.before, outcome.after
     ending = f'{command.verb} exits with {command.code}'
@@ -158,6 +175,8 @@ def undisturbed_command(command, outcome):
             hosts = after.hosts(event['vm'])
             if event['how'] == 'stop' and hosts or event.get('to') and hosts != [event['to']]:
                 yield f'the preview of {event["vm"]} said {event["how"]} to {event.get("to")}, but it is on {hosts}'
+    elif spares_a_boot(command, outcome):
+        return
     elif must_succeed(before, command.words) and command.host != 'stale':
         yield f'{ending} on a {"working" if before.failures else "healthy"} cluster: {command.errors()}'
     elif command.verb not in ('apply', 'shutdown'):
@@ -181,12 +200,38 @@ def boots_elsewhere(command, outcome):
             and must_succeed(outcome.before, command.words))
 
 
+def suspension(outcome):
+    """The first command has slept during the second. After a shutdown come startup and a repeat."""
+    first, other, *later = outcome.commands
+    is_replaced = other.verb == 'shutdown' or other.words == first.words
+    for name in sorted(outcome.at_wake.keys() | outcome.after_wake.keys()):
+        if (outcome.at_wake.get(name) != outcome.after_wake.get(name)
+                and (is_replaced or name not in vms_of(first.words))):
+            yield f'{first.verb} woke up after {other.verb}, and has started or stopped {name}'
+    if not is_replaced:
+        for command in first, other:
+            yield from undisturbed_command(command, outcome)
+        return
+    *between, repeat = other, *later
+    for command in between:
+        if command.code:
+            yield f'{command.verb} exits with {command.code}: {command.errors()}'
+    for guest in sorted(outcome.before.qemus.keys() - outcome.returned) if later else []:
+        if not re.search(rf'\b{guest} (stays|will stay) off', other.text):
+            yield f'{guest} has not returned after the shutdown, which did not name it'
+    yield from repetition(repeat, outcome)
+
+
 def commands(outcome):
+    if outcome.at_wake is not None:
+        yield from suspension(outcome)
     for command in outcome.commands:
         if command.code is None:
             yield f'{command.verb} hangs'
         elif command.code < 0 and command.code != -9:
             yield f'{command.verb} crashed with signal {-command.code}'
+        elif outcome.at_wake is not None:
+            continue
         elif outcome.repeated:
             yield from repetition(command, outcome) if command is outcome.commands[-1] else []
         elif not outcome.disturbed:

@@ -58,6 +58,10 @@ def qemus():
     return found
 
 
+def guests_and_daemons() -> dict[str, list]:
+    return qemus() | {f'Corosync on {node}': processes(node, 'corosync') for node in NODES}
+
+
 def has_migrated(guest, node):
     return "state='running' reason='migrated'" in read(f'/proc/{init_of(node)}/root/run/libvirt/qemu/{guest}.xml')
 

@@ -1,13 +1,16 @@
 """Fixed cases for commands that come while another one waits for a guest or copies disks."""
+import re
 import shutil
 import signal
 import time
 
+import backups
 import observe
+import slowness
 from admin import FILE, Command
 from backups import command
 from cases import case
-from machines import LIVE, on, until
+from machines import LIVE, await_boot, on, set_power, until
 from runner import say
 from slowness import set_buttons
 from snapshots import held
@@ -83,6 +86,67 @@ def deadline_after_a_shutdown(run):
                'no VM would return with the power')
     command(run, 'startup')
     run.state = run.look()
+
+
+@case
+def boot_during_migration(run):
+    """The copies would never end. The last one has outlived its command."""
+    backups.use_on_demand(run)
+    move = run.take('restart elm + midway second move ash').commands[1]
+    run.expect('gave way' in move.text, 'the migration has not given way to the restart')
+    run.take('backup --vm=elm')
+    move = run.take('restore elm + midway second move ash').commands[1]
+    run.expect(move.code == 7, 'the move is not refused during the restore')
+    run.take('stop elm')
+    slowness.set_speed(1, endless=True)
+    move = Command(['move', 'ash'])
+    run.expect(until(lambda: slowness.copying(run.state), 120), 'ash does not migrate')
+    move.finish(0)
+    start = Command(['start', 'elm'])
+    run.expect(until(lambda: 'elm' in observe.qemus(), 120), 'elm waits for the migration')
+    slowness.set_speed()
+    ends(run, start, 0)
+    before, run.state = run.state, run.look()
+    run.expect(run.state.vms['ash'] != before.vms['ash'] and 'ash' in run.state.migrated,
+               'the migration has not been repeated')
+
+
+@case
+def ups_during_restore(run):
+    """The restore waits for elm, and has not touched its disks. A plain stop waits for oak."""
+    backups.use_on_demand(run)
+    run.take('backup --vm=elm')
+    restore = waiting(run, 'restore elm')
+    set_buttons(False, 'oak')
+    stop = Command(['stop', 'oak'])
+    run.expect(until(lambda: observe.is_awaited('oak', run.state.vms['oak']), 120),
+               'oak is not stopping')
+    shutdown = Command('second shutdown --deadline=90 --autostart'.split())
+    run.expect(until(lambda: 'ash' not in observe.qemus(), 90), 'the shutdown does not begin')
+    set_buttons(True)
+    ends(run, shutdown, 0)
+    ends(run, restore, 3, 7)
+    stop.finish(180)
+    for powered in False, True:
+        for node in run.state.nodes:
+            set_power(node, powered)
+    run.expect(all(map(await_boot, run.state.nodes)), 'a node does not boot')
+    run.expect(until(lambda: {'ash', 'elm'} <= observe.qemus().keys(), 300, 1),
+               'a VM does not return')
+    run.state = run.look()
+    named = re.findall(r'(\w+) (?:stays|will stay) off', shutdown.text)
+    run.expect(named == sorted(run.state.stopped), f'the shutdown has named {named}')
+    run.take('restore elm')
+
+
+@case
+def suspended_admin_host(run):
+    """During another VM's command, a shutdown, and its own repeat."""
+    backups.use_on_demand(run)
+    run.take('backup --vm=elm')
+    for other in 'restart oak', 'shutdown --deadline=240', 'restore elm':
+        outcome = run.take(f'restore elm + suspend 1 second {other}')
+        run.expect(outcome.at_wake is not None, 'the restore has ended before its suspension')
 
 
 @case

@@ -1,11 +1,15 @@
 """Fixed cases in which a guest must not pay for the failure of another node."""
 import os
+import re
 import signal
+from glob import glob
 
 import backups
+import failures
+import judge
 import slowness
 from cases import case, place
-from machines import on, until
+from machines import init_of, on, read, until
 from observe import qemus
 from slow import ends_with, while_copying
 
@@ -23,6 +27,30 @@ def destination_hangs(run):
     freeze = while_copying(run, lambda: os.kill(slowness.copying(run.state)[1], signal.SIGSTOP))
     ends_with(run, 'move ash --to=hv-2 + slow cancel', 3, 'ash is still running', freeze)
     run.take('move ash --to=hv-2')
+
+
+@case
+def source_dies_destination_hangs(run):
+    """elm fails over while libvirtd stays frozen. oak runs on there."""
+    def hang():
+        pid = slowness.copying(run.state)[1]
+        for _, one in qemus()['elm']:
+            locks = ''.join(map(read, glob(f'/proc/{one}/fdinfo/*')))
+            run.expect(bool(re.search(r' 10[01] 10[1-9]$', locks, re.M)) != (one == pid),
+                       'the source is not alone in locking the disk for writing')
+        failures.hang('hv-2', True)
+        run.inits['hang'] = init_of('hv-2')
+        run.in_place['hang', 'hv-2'] = judge.Outcome(run.state, failure=('hang', 'hv-2'))
+
+    for vm, node in ('elm', 'hv-1'), ('oak', 'hv-2'), ('ash', 'hv-3'):
+        place(run, vm, node)
+    outcome = run.take('move elm --to=hv-2 + slow fail corosync hv-1', while_copying(run, hang))
+    run.expect(run.state.vms['elm'] != 'hv-2', 'elm has not failed over')
+    run.expect(outcome.commands[0].code == 1, 'the move does not report the failover')
+    failures.hang('hv-2', False)
+    del run.in_place['hang', 'hv-2']
+    run.state = run.look()
+    run.take('move elm --to=hv-2')
 
 
 @case
@@ -67,6 +95,13 @@ def job_node_restarts(run):
     """The node is back before the command gives it up, so the job runs again."""
     place(run, 'elm', 'hv-1')
     ends_with(run, 'move elm --to=hv-2 + slow fail corosync hv-1', 1, 'hv-1 has restarted')
+
+
+@case
+def drained_node_is_cut(run):
+    """It is the first of the file. The migration may give way to its fencing."""
+    run.take('drain hv-1')
+    ends_with(run, 'move ash + fail cut hv-1', 0)
 
 
 @case

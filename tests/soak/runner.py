@@ -22,6 +22,8 @@ FENCING_LIMIT_S = 150
 ANSWER_LIMIT_S = 90
 # A killed command keeps the other admin host out for this long.
 LEASE_S = 62
+# And a suspended one keeps its record for this long.
+ATTENDED_S = 155
 SIGNALS = {'kill': signal.SIGKILL, 'hangup': signal.SIGHUP, 'cancel': signal.SIGINT}
 
 
@@ -169,8 +171,10 @@ class Runner:
                 slowness.set_speed()
             case ['again', how, seconds, *host]:
                 self.repeat(outcome, step.words, SIGNALS[how], float(seconds), host, trigger)
-            case ['beside', *words]:
-                self.beside(outcome, step.words, words)
+            case ['beside' | 'midway' as how, *words]:
+                self.beside(outcome, step.words, words, how == 'midway')
+            case ['suspend', seconds, *words]:
+                self.suspend(outcome, step.words, float(seconds), words, trigger)
             case _:
                 self.command(outcome, step, trigger)
 
@@ -196,20 +200,60 @@ class Runner:
             until(lambda: not observe.is_busy(), REST_LIMIT_S, 0.5)
             outcome.commands.append(finish(Command([*host, *words], is_repeat=True)))
 
-    def beside(self, outcome, words, other):
-        """The first command's guest is deaf until the other command has ended."""
+    def beside(self, outcome, words, other, midway):
+        """The first command's guest is deaf until the end of the other command, or its middle."""
         guest = words[-1]
         slowness.set_buttons(False, guest)
         first = Command(words)
         outcome.commands.append(first)
         until(lambda: observe.is_awaited(guest, self.state.vms[guest]) or not first.running(), COMMAND_LIMIT_S)
+        migrates = midway and 'move' in other
+        if migrates:
+            slowness.set_speed(1, endless=True)
         second = Command(other)
         outcome.commands.append(second)
-        finish(second)
+        is_due = (lambda: slowness.copying(outcome.before)) if migrates else second.has_begun
+        until(lambda: midway and is_due() or not second.running(), COMMAND_LIMIT_S)
         if not first.running():
-            self.report(f'{first.verb} has not waited for {guest} until the end of {second.verb}')
+            self.report(f'{first.verb} has not waited for {guest} during {second.verb}')
         slowness.set_buttons(True, guest)
+        if migrates:
+            limit_s = 0 if first.verb == 'stop' else judge.GIVE_WAY_LIMIT_S + 5
+            outcome.held_up_s[guest] = slowness.time_off_during_copy(guest, outcome.before, limit_s)
+            slowness.set_speed()
+        finish(second)
         finish(first)
+
+    def suspend(self, outcome, words, delay_s, other, trigger):
+        """The other command is tried again when the first one's lease or record has expired."""
+        first = Command(words)
+        outcome.commands.append(first)
+        until(lambda: (trigger or first.has_begun)() or not first.running(), COMMAND_LIMIT_S, 0.05)
+        if until(lambda: not first.running(), delay_s, 0.05):
+            finish(first)
+            return
+        first.process.send_signal(signal.SIGSTOP)
+        try:
+            free_at = time.time() + (ATTENDED_S if other[1:] == words else LEASE_S)
+            while True:
+                is_last = time.time() > free_at and not observe.is_busy()
+                second = finish(Command(other, is_repeat=other[1:] == words))
+                if second.code not in judge.REFUSED or is_last:
+                    break
+                time.sleep(max(0, free_at - time.time()))
+                self.expect(until(lambda: not observe.is_busy(), REST_LIMIT_S), 'a job hangs')
+            outcome.commands.append(second)
+            until(lambda: not observe.is_busy(), REST_LIMIT_S, 0.5)
+            outcome.at_wake = observe.guests_and_daemons()
+        finally:
+            first.process.send_signal(signal.SIGCONT)
+        finish(first)
+        until(lambda: not observe.is_busy(), REST_LIMIT_S, 0.5)
+        outcome.after_wake = observe.guests_and_daemons()
+        if second.verb == 'shutdown':
+            outcome.commands.append(finish(Command(['startup'])))
+            outcome.returned = set(observe.qemus())
+            outcome.commands.append(finish(Command(words, is_repeat=True)))
 
     def command(self, outcome, step, trigger):
         epoch = observe.stored_cib().get('epoch')

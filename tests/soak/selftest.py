@@ -8,6 +8,7 @@ from observe import Snapshot
 
 NODES = ['hv-1', 'hv-2', 'hv-3']
 PROMISED = 'snapshot elm', 'clone elm twin', 'add twin', 'remove elm', 'apply memory:elm:1GiB', 'move elm'
+KEEPS_OFF = 'a live migration would keep elm off'
 
 
 def elm_on(node):
@@ -72,12 +73,47 @@ def repeat(text, code, **changes):
                                     [ended(text, -9), ended(text, code)], disturbed=True, repeated=True))
 
 
+def said(text, code=0, words=''):
+    command = ended(text, code)
+    command.text, command.errors = words, lambda: words
+    return command
+
+
+def midway(first, held_up_s=0, code=0, words=''):
+    """elm hears its button while oak is to move."""
+    before = replace(elm_on('hv-1'), backups={'elm': (1, 0)})
+    before.vms['oak'], before.qemus['oak'], before.boots['oak'] = 'hv-1', [('hv-1', 8)], 1
+    after = replace(before, boots={'elm': 2, 'oak': 1})
+    commands = [said(first), said(f'move oak --to=hv-{2 if code else 1}', code, words)]
+    return judge.step(judge.Outcome(before, after, commands, held_up_s={'elm': held_up_s}))
+
+
+def suspended(*others, code=0, woken=None, returned=('elm',)):
+    """A restore of elm sleeps during the others. `woken` has the processes that it then changes."""
+    before = replace(elm_on('hv-1'), backups={'elm': (1, 0)})
+    at_wake = {'elm': [7], 'oak': [8], 'Corosync on hv-1': []}
+    return judge.step(judge.Outcome(
+        before, replace(before, boots={'elm': 2}), [said('restore elm', code), *others],
+        at_wake=at_wake, after_wake=at_wake | (woken or {}), returned=set(returned)))
+
+
+def shutdown(code=0, words=''):
+    return said('shutdown', code, words), said('startup'), said('restore elm')
+
+
 class Judge(unittest.TestCase):
     def test_good(self):
         self.assertEqual([*move(), *status(), *why(), *destination_dies(set())], [])
         self.assertEqual([*move(starts={'elm': {('hv-2', 'of a running guest')}}, migrated={'elm'})], [])
         self.assertEqual([*why_after_move('hv-3'), *restart(), *repeat('restart elm', 0, boots={'elm': 2})], [])
         self.assertEqual([*repeat('snapshot elm', 7, files={'elm/snapshot'})], [])
+
+    def test_good_pairs(self):
+        self.assertEqual([*midway('restart elm', 10), *midway('restore elm', 0, 7, KEEPS_OFF)], [])
+        self.assertEqual([*suspended(said('eject oak'), woken={'elm': [9]})], [])
+        self.assertEqual([*suspended(said('restore elm'), code=7)], [])
+        self.assertEqual([*suspended(*shutdown(), code=7)], [])
+        self.assertEqual([*suspended(*shutdown(words='elm will stay off'), returned=[])], [])
 
     def test_refusals(self):
         for text in 'update', 'apply lun:elm:second', 'apply add:hv-4', 'move elm --to=hv-3', 'drain hv-3':
@@ -96,6 +132,17 @@ class Judge(unittest.TestCase):
             (why_after_move('hv-3', preview='hv-3'), 'started on hv-3'),
             *((refused(text, failures={('power', 'hv-3')}), 'on a working cluster') for text in PROMISED),
             *((refused(text, drained={'hv-3'}), 'on a healthy cluster') for text in PROMISED),
+            (midway('restart elm', 35), 'waited 35 s for its boot'),
+            (midway('restart elm', 0, 7, KEEPS_OFF), 'on a healthy cluster'),
+            (midway('restore elm', 0, 7, 'another reason'), 'on a healthy cluster'),
+            (suspended(said('eject oak'), code=7), 'restore exits with 7'),
+            (suspended(said('snapshot oak', 7)), 'snapshot exits with 7'),
+            (suspended(said('eject oak'), woken={'oak': []}), 'started or stopped oak'),
+            (suspended(said('restore elm'), woken={'elm': []}), 'started or stopped elm'),
+            (suspended(said('restore elm', 7)), 'restore exits with 7'),
+            (suspended(*shutdown(), woken={'Corosync on hv-1': [9]}), 'stopped Corosync'),
+            (suspended(*shutdown(), returned=[]), 'did not name it'),
+            (suspended(*shutdown(1)), 'shutdown exits with 1'),
             (restart(code=1), 'needed hv-3'),
             (restart(off_s=51), 'was off for 51 s'),
             (restart(stopped={'elm'}), 'left stopped'),

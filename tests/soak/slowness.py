@@ -3,10 +3,11 @@ import contextlib
 import os
 import signal
 import threading
+import time
 
 import observe
 from failures import on_its_node
-from machines import on
+from machines import on, until
 
 # The ACPI register that enables the power button, with and without that bit.
 BUTTON = {True: 'o /h 0x602 0x120', False: 'o /h 0x602 0x20'}
@@ -42,6 +43,20 @@ def copying(before):
         if len(copies) == 2 and 'Data processed' in on(before.vms[guest], f'virsh domjobinfo {guest}'):
             return guest, arrivals.pop()[1]
     return None
+
+
+def time_off_during_copy(guest: str, before: observe.Snapshot, limit_s: float) -> float:
+    """Waits for the guest's shutdown, and measures for how long the current migration goes on."""
+    def goes_on() -> bool:
+        now = observe.qemus()
+        return guest not in now and any(pid == migration[1] for _, pid in now.get(migration[0], []))
+
+    migration = copying(before)
+    if not migration or not until(lambda: observe.qemus().get(guest) != before.qemus[guest], 120):
+        return 0
+    began = time.monotonic()
+    until(lambda: not goes_on(), limit_s)
+    return time.monotonic() - began
 
 
 def break_migration(before, how):
