@@ -67,6 +67,8 @@ ended(void *ctx, int code)
 		actionout_backups(x->op->backups.at, x->op->backups.n);
 	else if (code && x->op->acted)
 		actionout_text(stdout, str_text(&x->op->done));
+	if (x->s->o->json && x->op->type->urgent) /* the VMs that a shutdown leaves off */
+		actionout_text(stderr, str_text(&x->op->done));
 	if (code)
 		failure_print(x);
 	if (x->is_part)

@@ -1,6 +1,7 @@
 /* Simulated jobs that last. While the world has a line "stalls VM", its guest ignores the power
  * button, and the copy of its disks does not end. A line "waits VM KIND NODE PID SINCE" is such a
- * job. Only the process that has begun it can advance it, so it ends with that process. */
+ * job. Only the process that has begun it can advance it, so it ends with that process. The kind
+ * "boot" is the stop of a restore or revert. */
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
@@ -88,12 +89,40 @@ simjobs_begin(struct sim *s, const char *vm, const char *task)
 		      sim_world_has(&s->world, "stalls", vm) ? kind : NULL);
 }
 
+/* A shutdown ends every guest. Only a plain stop then still marks its VM. */
+static void
+waits_replace(struct exec *e)
+{
+	struct sim *s = e->on->sim;
+	const struct vm *vm;
+	struct wait w;
+
+	vec_each(vm, &s->model->vms) {
+		if (!has_job(s, vm->name, &w) || !word_in("stop boot restart", w.kind))
+			continue;
+		if (!strcmp(w.kind, "stop"))
+			sim_world_put(&s->world, "stopped", vm->name, true);
+		wait_write(e, vm->name, "cancelled");
+	}
+}
+
+static const char *
+wait_kind(const struct task *t)
+{
+	if (strcmp(t->step->name, "stop") != 0)
+		return "restart";
+	return t->action->text && !strcmp(t->action->text, "boot") ? "boot" : "stop";
+}
+
 enum sim_wait
 simjobs_guest_wait(struct exec *e)
 {
 	const struct task *t = e->req.tasks[0];
 	struct wait w;
 
+	if (!strcmp(t->step->id, "operate/halt") &&
+	    e->on->sim->model->cluster.platform == PLATFORM_LINUX)
+		waits_replace(e);
 	if (!t->action || !word_in("operate/stop operate/reboot operate/cancel", t->step->id))
 		return SIM_WAIT_OVER;
 	const char *vm = t->vm ? t->vm->name : t->action->vm;
@@ -104,8 +133,7 @@ simjobs_guest_wait(struct exec *e)
 			wait_write(e, vm, "cancelled");
 		return SIM_WAIT_OVER;
 	}
-	enum sim_wait result = !vm ? SIM_WAIT_OVER
-		: wait_advance(e, vm, strcmp(t->step->name, "stop") ? "restart" : "stop");
+	enum sim_wait result = vm ? wait_advance(e, vm, wait_kind(t)) : SIM_WAIT_OVER;
 
 	exec_say(e, "@%s yields\tyes", e->req.nonce);
 	if (result == SIM_WAIT_CANCELLED) {
@@ -155,7 +183,8 @@ simjobs_status(struct exec *e)
 			exec_say(e, "@%s row\tjob\t%s\t%s\t50\t-", e->req.nonce, vm->name,
 				 simjobs_kind(s, vm->name));
 		if (!copies && here)
-			exec_say(e, "@%s row\torder\t%s\t%s\t%lld\t%s", e->req.nonce, w.kind, id,
+			exec_say(e, "@%s row\torder\t%s\t%s\t%lld\t%s", e->req.nonce,
+				 strcmp(w.kind, "boot") ? w.kind : "stop", id,
 				 (long long)wall_now() - w.since_s, id);
 		if (!copies && s->model->cluster.platform == PLATFORM_LINUX)
 			exec_say(e, "@%s row\tstopping\t%s", e->req.nonce, vm->name);

@@ -311,6 +311,15 @@ backup_launch_add(struct operation *op, const char *fmt, ...)
 	return job_add(op, "backup/launch", text);
 }
 
+struct operation_step *
+backup_stop_add(struct operation *op)
+{
+	struct operation_step *step = operation_step_add(op, "operate/stop");
+
+	step->text = operation_vm_stays_off(op) ? NULL : "boot";
+	return step;
+}
+
 void
 backup_start_add(struct operation *op)
 {
@@ -335,7 +344,7 @@ backup_swap_add(struct operation *op, const char *task, const char *id, action_r
 	bool in_cluster = v->control != CONTROL_OUTSIDE;
 
 	if (in_cluster)
-		operation_step_add(op, "operate/stop");
+		backup_stop_add(op);
 	backup_job_add(op, task, id, NULL)->read = read;
 	if (in_cluster)
 		backup_start_add(op);

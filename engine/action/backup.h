@@ -76,6 +76,8 @@ struct operation_step *backup_step_add(struct operation *op, const char *id);
 /* A job on any node. The text has the folder of a new VM or "-", the task and its arguments. */
 struct operation_step *backup_launch_add(struct operation *op, const char *fmt, ...)
 	__attribute__((format(printf, 2, 3)));
+/* Adds the step that stops the VM for that boot. */
+struct operation_step *backup_stop_add(struct operation *op);
 /* Adds the step that boots the VM from its new disks, unless it was off on purpose. */
 void backup_start_add(struct operation *op);
 /* Adds the steps that stop the VM, run the task that replaces its disks, and start it again. */

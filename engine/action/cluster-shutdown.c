@@ -1,6 +1,7 @@
 /* shutdown: stops the VMs, then the cluster service, and on request the machines. */
 #include "base/nls.h"
 #include "engine/action/deadline.h"
+#include "engine/status/intent.h"
 
 static bool
 powers_off(const struct operation *op)
@@ -35,11 +36,34 @@ may_still_run(const struct operation *op, const char *name)
 	return n && n->reach == REACH_ANSWERS ? n->service : !is_known_off(op, op->before, name);
 }
 
+/* Names a VM that ran, or that a command was to start, if it will not return with the cluster. */
+static void
+absence_tell(struct operation *op, const struct status_vm *was)
+{
+	const struct status_vm *now = op->status->viewer ? status_vm(op->status, was->id) : NULL;
+	const struct intent *i = status_intent(op->before, was->id);
+	bool is_marked = (now ? now : was)->state == GUEST_STOPPED;
+
+	if (is_marked && i && i->open && i->stopped && !i->booted)
+		operation_done(op, _("%s will stay off, because 'bascule %s' is unfinished. Run "
+				     "that again when the cluster is back."), was->name,
+			       i->command);
+	else if (is_marked && status_is_active(was))
+		operation_done(op, _("%s stays off until 'bascule start FILE %s'."), was->name,
+			       was->name);
+	else if (uses_storage(was) && was->control != CONTROL_MANAGED)
+		operation_done(op, _("%s will stay off, because the cluster does not manage it."),
+			       was->name);
+}
+
 static void
 shutdown_verify(struct operation *op)
 {
+	const struct status_vm *v;
 	struct status_node **was;
 
+	vec_each(v, &op->before->vms)
+		absence_tell(op, v);
 	vec_each(was, &op->before->members) {
 		const char *name = (*was)->node->name;
 		const struct status_node *n = status_node(op->status, name);

@@ -95,6 +95,36 @@ steps_admit(struct operation *op, const struct status_vm *v)
 	return 0;
 }
 
+/* A migration holds the leases and Pacemaker, both of which a restore or revert needs to boot its
+ * guest. A restart needs no lease, so a migration gives way to it on the nodes. */
+int
+conflicts_admit_migration(const struct status *s, struct err *err)
+{
+	for (const struct intent *i = s->intents; i; i = i->next) {
+		const struct status_vm *v = status_vm(s, i->key);
+
+		if (!v || !i->open || !i->attended || !i->stopped ||
+		    (v->state == GUEST_RUNNING && !status_order(s, "stop", v->id)))
+			continue;
+		err_set(err, E_STEP, _("a live migration would keep %s off: 'bascule %s' on %s has "
+				       "yet to start it"), v->name, i->command, i->owner);
+		err_hint(err, _("Wait until that has ended, then run the command again."));
+		return E_STEP;
+	}
+	return 0;
+}
+
+static bool
+migrates(const struct operation *op)
+{
+	const struct effect *e;
+
+	vec_each(e, &op->effects)
+		if (e->how == EFFECT_LIVE)
+			return true;
+	return false;
+}
+
 /* ---- memory ---- */
 
 /* Of a VM that the recorded action is going to start. */
@@ -182,5 +212,7 @@ conflicts_admit(struct operation *op)
 	vec_each(v, &op->status->vms)
 		if (operation_is_for(op, v) && steps_admit(op, v))
 			return E_STEP;
+	if (migrates(op) && conflicts_admit_migration(op->status, &op->err))
+		return E_STEP;
 	return op->type->object == OBJECT_VM ? memory_admit(op) : 0;
 }

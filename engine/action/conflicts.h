@@ -6,5 +6,7 @@
 
 /* After propose(). Returns 0, or refuses with E_STEP if a job is in the way. */
 int conflicts_admit(struct operation *op);
+/* E_STEP while a running command has stopped a VM that it has yet to start. */
+int conflicts_admit_migration(const struct status *s, struct err *err);
 
 #endif

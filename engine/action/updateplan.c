@@ -1,6 +1,7 @@
 /* Which nodes an update takes, in which order, and when it must not go on. */
 #include <string.h>
 #include "base/nls.h"
+#include "engine/action/conflicts.h"
 #include "engine/action/update.h"
 
 static bool
@@ -233,6 +234,8 @@ guests_judge(struct update *u, const struct node *n)
 {
 	const struct status_vm *v;
 
+	if (conflicts_admit_migration(u->status, &u->err))
+		return UPDATE_REFUSE;
 	vec_each(v, &u->status->vms) {
 		if (v->control != CONTROL_OUTSIDE || strcmp(v->node, n->name) != 0)
 			continue;

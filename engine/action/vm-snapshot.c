@@ -116,7 +116,7 @@ revert_propose(struct operation *op)
 	snapshot_line_add(&op->notes, op->status, v);
 	operation_note(op, _("%s is powered off, and LOSES all that it has written since. The "
 			     "snapshot stays."), v->name);
-	operation_step_add(op, "operate/stop")->option = "force";
+	backup_stop_add(op)->option = "force";
 	if (snapshot_job_add(op, "snapshot-revert") || losses_note_revert(op))
 		return E_STEP;
 	backup_start_add(op);

@@ -21,6 +21,7 @@ from typing import Optional
 from xml.etree.ElementTree import Element, ParseError, SubElement, fromstring, parse, tostring
 
 GUARD = "bascule-guard."
+BOOT_PIN = ".boot.by."
 TRUE = ("true", "yes", "y", "on", "1")
 NOT_RUNNING = "7"
 IDLE_S = 300     # without any operation, after which no migration will come
@@ -99,6 +100,11 @@ def must_empty(cib: Element, node: str) -> bool:
     places = cib.findall(f".//*[@uname='{node}']")
     return setting(cib.find(".//crm_config"), "stop-all-resources").lower() in TRUE or any(
         setting(place, "standby").lower() in TRUE or setting(place, "shutdown") not in ("", "0") for place in places)
+
+
+def stopped(cib: Element) -> set[str]:
+    return {one.attrib["id"] for one in cib.iter("primitive")
+            if setting(one, "target-role").lower() == "stopped"}
 
 
 def history(cib: Element, resource: str, node: str = "") -> list[Element]:
@@ -205,6 +211,7 @@ class Watcher:
             "began": int(time.time()), "members": members(self.cib), "dc": self.cib.get("dc-uuid"),
             "old": [identity(operation) for operation in self.cib.iter("lrm_rsc_op")],
             "pinned": False, "cause": "", "failed": {}, "refreshed": {},
+            "stopped": sorted(stopped(self.cib)),
             "outcomes": dict.fromkeys(unguarded, "unguarded"),
         }
         write("memory", json.dumps(self.memory))
@@ -229,8 +236,17 @@ class Watcher:
         folders = glob.glob("/proc/[0-9]*") if self.node == self.source else []
         return [folder for folder in folders if all(mark in "\0" + read(folder + "/environ") for mark in marks)]
 
+    def is_boot_due(self) -> bool:
+        """True if a VM has been told to start, or its guest has shut down for a restart."""
+        started = set(self.memory["stopped"]) - stopped(self.cib)
+        self.memory["stopped"] = sorted(stopped(self.cib))
+        return (any(one.get("id") in started for one in self.cib.iter("primitive"))
+                or any(BOOT_PIN in one.get("id", "") for one in self.cib.iter("rsc_location")))
+
     def is_needed_elsewhere(self) -> bool:
         """Pacemaker plans nothing new while a migration runs."""
+        if self.is_boot_due():
+            return True
         if (set(self.memory["members"]) - set(members(self.cib)) or self.cib.get("dc-uuid") != self.memory["dc"]
                 or any(must_empty(self.cib, to) for to in set(self.moves.values()))):
             return True

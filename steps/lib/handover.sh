@@ -161,9 +161,11 @@ handover_reports()
 handover_stayed() { printf '%s\n' "$1" | awk -v started="$started" 'index(started, " " $1 "@" $3 " ")'; }
 
 # handover_may_repeat MOVES
-# True if the cluster would now carry out exactly these moves. A failover may have taken their room.
+# True if the cluster would now carry out exactly these moves. A failover may have taken their
+# room. A guest that is being restarted boots first.
 handover_may_repeat()
 {
+	until_clock 300 pins_boots_are_over || return
 	! job_is_cancelled && trial_copy &&
 		trial_write cibadmin --modify --allow-create --scope constraints --xml-text "$(pins_xml "$1")" &&
 		trial_run && [ "$(printf '%s\n' "$trial_moves" | sort)" = "$(moves_of live "$1" | sort)" ]
@@ -198,7 +200,8 @@ handover_judge()
 
 # handover_run PINS MOVES [last]
 # Sets the pins, which bring about MOVES, and waits until the VMs are at rest. Migrations that have given way to a
-# recovery are tried once more. Call it under pins_during. Returns 1 with a reason on failure. Reads $vms.
+# recovery or a boot are tried once more. Call it under pins_during. Returns 1 with a reason on
+# failure. Reads $vms.
 handover_run()
 {
 	local handover_watchers='' handover_cancelled='' handover_job run_live run_vm run_rest

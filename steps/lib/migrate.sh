@@ -123,9 +123,22 @@ vm_cleanup_run() { run "$@" || [ $? -eq 124 ]; }
 # The XPath of all pins.
 pins_path="//rsc_location[starts-with(@id,'bascule-move-')]"
 
+# $pins_boot
+# The XPath test for a boot pin. Its guest has shut down for a restart, and migrations give way.
+pins_boot="contains(@id,'.boot.by.')"
+
+# pins_boots_are_over
+# True if no guest has a boot pin, or if the user has cancelled this job.
+pins_boots_are_over()
+{
+	local line
+	job_is_cancelled || ! cib_find "${pins_path}[$pins_boot]"
+}
+
 # pins_xml MOVES
 # Prints the constraints that hold each VM on its node TO. Their ids end with this node, so that the alert agent can
-# remove them if it is fenced. A fifth word `ban` also bans the VM from FROM.
+# remove them if it is fenced. A fifth word `ban` also bans the VM from FROM, and `boot` adds a
+# boot pin.
 pins_xml()
 {
 	local pins_vm pins_from pins_to pins_ban
@@ -134,6 +147,9 @@ pins_xml()
 		[ "${pins_to:--}" = - ] || pin_xml "bascule-move-${pins_vm#vm-}.by.$node_name" "$pins_vm" "$pins_to"
 		[ "$pins_ban" != ban ] || printf '<rsc_location id="%s" rsc="%s" node="%s" score="-INFINITY"/>' \
 			"bascule-move-${pins_vm#vm-}.off.by.$node_name" "$pins_vm" "$pins_from"
+		[ "$pins_ban" != boot ] ||
+			pin_xml "bascule-move-${pins_vm#vm-}.boot.by.$node_name" "$pins_vm" \
+				"$pins_to"
 	done <<-EOF
 	$1
 	EOF
@@ -157,22 +173,28 @@ trial_pins()
 }
 
 # pins_drop [now]
-# Removes all pins. Without `now`, it first waits until the VMs are at rest. Returns non-zero on failure.
+# Removes all pins, or those that pass the XPath test $pins_own. Without `now`, it first waits until
+# the VMs are at rest. Returns non-zero on failure.
 pins_drop()
 {
-	local line
-	cibadmin --query --xpath "$pins_path | $guards_path" >/dev/null 2>&1 || return 0
-	[ -n "${1:-}" ] || { vms_settle && cib_find "$pins_path"; } || return $(($? != 105)) # 105: there is none
-	cib_write cibadmin --delete-all --force --xpath "$pins_path"
+	local line drop_path="$pins_path${pins_own:+[$pins_own]}"
+	cibadmin --query --xpath "$drop_path | $guards_path" >/dev/null 2>&1 || return 0
+	[ -n "${1:-}" ] || { vms_settle && cib_find "$drop_path"; } ||
+		return $(($? != 105)) # 105: there is none
+	cib_write cibadmin --delete-all --force --xpath "$drop_path"
 }
 
 # pins_during COMMAND…
 # Runs a command that sets pins, may use trial_copy, and succeeds only with the VMs at rest. Removes all pins before and
 # after it. If the script is killed meanwhile, a second process does that: it waits on a pipe, descriptor 7, where a
-# line dismisses it. Returns 1 on failure.
+# line dismisses it. Boot pins are spared, unless they last two minutes or are those of the
+# resource $pins_booting. Returns 1 on failure.
 pins_during()
 {
-	local trial_dir pins_code=1
+	local trial_dir pins_code=1 pins_own=
+	if pins_boots_are_over || until_clock 120 pins_boots_are_over; then
+		pins_own="not($pins_boot) or @rsc='${pins_booting:-}'"
+	fi
 	pins_drop && trial_dir=$(mktemp -d) && mkfifo "$trial_dir/pipe" || return
 	(
 		trap - EXIT
@@ -351,6 +373,20 @@ migrate_verify()
 	EOF
 }
 
+# migrate_sources MOVES
+# Part of migrate_vms. Prints the lines with the nodes FROM of now. Reads $started.
+migrate_sources()
+{
+	local where sources_vm sources_how sources_from sources_to
+	while read -r sources_vm sources_how sources_from sources_to; do
+		! resource_where "$sources_vm" || [ "$where" != "${where% *}" ] ||
+			[ "$where" = "${sources_to%% *}" ] || sources_from=$where
+		[ -z "$sources_vm" ] || echo "$sources_vm $sources_how $sources_from $sources_to"
+	done <<-EOF
+	$1
+	EOF
+}
+
 # migrate_vms MOVES [COMMAND…]
 # Tries the paths, pins the VMs, waits for them, and verifies the result. COMMAND replaces the pinning, to do it in
 # stages. Call it under pins_during. Returns 1 with a reason on failure. Reads $vms.
@@ -361,6 +397,11 @@ migrate_vms()
 	# An action has just tried the paths for its preview.
 	{ [ -n "${action_moves:-}" ] || migrate_paths "$migrate_moves"; } && migrate_prepare "$migrate_moves" ||
 		return 1
+	# A job that was lost with its node runs again, after the failover.
+	if [ "$(handover_stayed "$migrate_moves")" != "$migrate_moves" ]; then
+		vms_settle && migrate_moves=$(migrate_sources "$migrate_moves") &&
+			migrate_paths "$(handover_stayed "$migrate_moves")" || return 1
+	fi
 	if [ $# -gt 0 ]; then "$@" && vms_settle; else handover_run "$migrate_moves" "$migrate_moves"; fi &&
 		migrate_verify "$migrate_moves" || return 1
 	# Pacemaker restarts a VM that cannot migrate by trying it. That failure was announced.

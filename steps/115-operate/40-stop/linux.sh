@@ -78,9 +78,30 @@ check()
 	return 7
 }
 
+# A restore or revert stops the VM only to boot it again. After a shutdown it would not, so the VM
+# gets no mark.
+stop_is_still_wanted()
+{
+	[ "${action_text:-}" = boot ] || return 0
+	cluster_look
+	! job_is_replaced && ! halted_is || job_give_up order-replaced
+}
+
+stop_has_its_turn() { job_is_cancelled || ! cib_find "$guards_path" || vms_at_rest; }
+
+# Its guest would stay off until the end of a migration that has outlived its command.
+stop_await_turn()
+{
+	[ "${action_text:-}" = boot ] && cib_find "$guards_path" || return 0
+	until_moved stop_has_its_turn || fail not-at-rest || return
+	! job_is_cancelled || job_give_up stop-cancelled "$vm_name" || return
+	stop_is_still_wanted
+}
+
 # The mark comes first: without it, an apply would start the VM again.
 stop_order()
 {
+	stop_is_still_wanted || return
 	stop_date=$(date '+%F %H:%M')
 	cib_write crm_resource --resource "$action_resource" --meta --set-parameter "$stopped_attribute" \
 		--parameter-value "${stop_date:--}" &&
@@ -148,7 +169,7 @@ stop_begin()
 
 apply()
 {
-	cluster_look && vms_each stop_possible || return 1
+	vms_each stop_await_turn && cluster_look && vms_each stop_possible || return 1
 	stop_jobs='' stop_code=0
 	vms_each job_order stop
 	vms_each stop_begin || stop_code=1

@@ -58,11 +58,13 @@ reboot_pinned()
 {
 	reboot_forget_migrations "$1" && pins_set "$action_resource restart $1 $1" || return
 	# Other commands may set pins from now on, and may remove this one.
-	pins_path="//rsc_location[@id='bascule-move-${action_resource#vm-}.by.$node_name']"
+	set -- "$1" "bascule-move-${action_resource#vm-}"
+	pins_path="//rsc_location[@id='$2.by.$node_name' or @id='$2.boot.by.$node_name']"
 	bascule_mark yields yes
 	guest_shut_down "$action_resource" "$1" "$reboot_seconds" force || { reboot_unmark "$1"; return 1; }
 	! reboot_is_replaced || job_give_up order-replaced || return
-	cib_find "$pins_path" || pins_set "$action_resource restart $1 $1"
+	# Pacemaker starts nothing while a migration runs. Its watcher cancels it for a boot pin.
+	pins_set "$action_resource restart $1 $1 boot"
 	vm_refresh "$action_resource" "$1" || reboot_unmark "$1"
 	if ! until_moved reboot_over || ! resource_where "$action_resource"; then
 		! reboot_is_replaced || job_give_up order-replaced || return
@@ -87,6 +89,7 @@ apply()
 	reboot_seconds=$REPLY
 	order_log restart "$action_resource"
 	job_order restart
+	pins_booting=$action_resource
 	pins_during reboot_pinned "$where" && mkdir -p "${reboot_done%/*}" &&
 		echo "$task_nonce" >"$reboot_done-$action_resource"
 }
