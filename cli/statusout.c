@@ -283,9 +283,14 @@ nagios_add(struct str *text, struct str *figures, const struct status *s)
 	const struct status_node *n;
 	const struct status_vm *v;
 
-	str_add(text, s->headline);
-	for (size_t i = 1; i < s->troubles.n && i < NAGIOS_TROUBLES; i++)
-		str_addf(text, " %s", s->troubles.at[i].text);
+	status_verdict_add(text, s);
+	for (size_t i = 1, lines = 1; i < s->shown.n && lines < NAGIOS_TROUBLES; i++) {
+		CLEAN_STR line = STR_INIT(TEXT_MAX);
+
+		status_line_add(&line, s, i);
+		str_addf(text, "%s%s", line.len ? " " : "", str_text(&line));
+		lines += line.len > 0;
+	}
 	vec_each(n, &s->nodes)
 		online += n->state == MEMBER_ONLINE;
 	vec_each(v, &s->vms) {

@@ -98,7 +98,8 @@ page_compose(struct watching *w, const struct status *st)
 	}
 	if (!pages.len)
 		str_addf(&pages, _("No node reports %s.\n"), w->name);
-	status_level_add(&w->shown, st->verdict, st->headline);
+	status_level_add(&w->shown, st->verdict, "");
+	status_verdict_add(&w->shown, st);
 	str_addf(&w->shown, "\n\n%s", pages.s);
 	return true;
 }

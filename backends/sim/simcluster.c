@@ -253,6 +253,19 @@ members_remove(struct failover *f, uint64_t hosts)
 			v->host = FAILOVER_NOWHERE;
 }
 
+bool
+simcluster_awaits_sbd(const struct sim_cluster *c, const struct sim *s, const char *node)
+{
+	int host = failover_host(&c->f, node);
+
+	if (c->f.platform != PLATFORM_LINUX || host == FAILOVER_NOWHERE ||
+	    sim_world_has(&s->world, "outside", node))
+		return false;
+	size_t lost = (size_t)__builtin_popcount(c->f.hosts[host].disks_lost);
+
+	return sim_world_has(&s->world, "diskless", node) || (lost && 2 * lost >= c->f.disks);
+}
+
 static void
 losses_apply(struct sim_cluster *c, const struct sim *s)
 {
@@ -262,7 +275,9 @@ losses_apply(struct sim_cluster *c, const struct sim *s)
 
 	for (size_t i = 0; i < f->n; i++)
 		if (is_lost(s, f->hosts[i].name) ||
-		    sim_world_has(&s->world, "outside", f->hosts[i].name))
+		    sim_world_has(&s->world, "outside", f->hosts[i].name) ||
+		    (sim_world_has(&s->world, "booting", f->hosts[i].name) &&
+		     simcluster_awaits_sbd(c, s, f->hosts[i].name)))
 			away.hosts |= UINT64_C(1) << i;
 	if (verdict == FAILOVER_NO_PEER)
 		away.hosts = failover_members(f);

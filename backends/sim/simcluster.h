@@ -16,6 +16,8 @@ struct sim_cluster {
 
 void simcluster_init(struct sim_cluster *c, const struct sim *s);
 void simcluster_done(struct sim_cluster *c);
+/* After a boot, this node's cluster service would wait for SBD devices. */
+bool simcluster_awaits_sbd(const struct sim_cluster *c, const struct sim *s, const char *node);
 bool simcluster_is_member(const struct sim_cluster *c, const char *node);
 /* The cluster moves or restarts the VMs whose node is drained or lost, as far as it can. */
 void simcluster_recover(struct sim *s);

@@ -273,6 +273,8 @@ hypervisor_rows(struct exec *e, const struct sim_cluster *c)
 		storage_rows(e, c);
 		cluster_rows(e, c);
 		route_rows(e, c);
+	} else if (simcluster_awaits_sbd(c, e->on->sim, e->on->name)) {
+		ROW(e, "starting\t%s", "sbd");
 	}
 	vec_each(v, &c->f.vms)
 		vm_rows(e, c, v);

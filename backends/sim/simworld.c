@@ -373,7 +373,8 @@ world_load_line(struct sim_world *w, char *line)
 					     "had\t", "mute\t", "panics\t", "uses\t",
 					     "unplugged\t", "cut\t", "hypervisor\t", "free\t",
 					     "reports\t", "diskless\t", "slow\t", "dies\t",
-					     "crashed\t", "lunfile\t", NULL };
+					     "crashed\t", "lunfile\t", "booting\t", "unserved\t",
+					     NULL };
 	bool there = *line != '-';
 
 	if (str_starts(line, "-job\t")) {

@@ -53,6 +53,12 @@ member_judge(struct status *s, const struct status_node *n)
 		status_trouble_add(s, TROUBLE_NODE_UNCLEAN, name, "",
 				   _("%s is isolated: the cluster has lost contact with it."),
 				   name);
+	else if (n->state == MEMBER_OFFLINE && n->start == START_AWAITS_SBD)
+		status_trouble_add(s, TROUBLE_NODE_OFFLINE, name, "",
+				   _("%s is up, but waits for SBD devices."), name);
+	else if (n->state == MEMBER_OFFLINE && n->start)
+		status_trouble_add(s, TROUBLE_NODE_OFFLINE, name, "",
+				   _("%s is starting its cluster service."), name);
 	else if (n->state == MEMBER_OFFLINE && n->answers && !n->service)
 		status_trouble_add(s, TROUBLE_NODE_OFFLINE, name, "",
 				   _("%s is up, but its cluster service is not running."), name);
@@ -64,7 +70,7 @@ member_judge(struct status *s, const struct status_node *n)
 				   name);
 	else if (!n->answers && n->listed)
 		status_trouble_add(s, TROUBLE_NODE_SILENT, name, "", _("%s does not answer: %s."),
-				   name, n->error);
+				   name, status_node_error(n));
 	else if (n->state == MEMBER_DRAINED && n->hypervisor != HYPERVISOR_NONE)
 		status_trouble_add(s, TROUBLE_NODE_DRAINED, name, "",
 				   _("%s is drained: it takes no VM until it is resumed."), name);
@@ -285,7 +291,6 @@ status_verdict_set(struct status *s)
 	troubles_sort(s);
 	if (s->troubles.n) {
 		s->verdict = s->troubles.at[0].level;
-		s->headline = s->troubles.at[0].text;
 		return;
 	}
 	vec_each(v, &s->vms)

@@ -61,6 +61,9 @@ void status_updates_judge(const struct reading *r);
 void status_intents_judge(const struct reading *r);
 void status_losses_judge(const struct reading *r);
 void status_verdict_set(struct status *s);
+void status_cause_find(const struct reading *r);
+/* For s->shown.at[0]. With `storage`, that is a target which the nodes have lost. */
+void status_outlook_set(const struct reading *r, bool storage);
 
 /* Adds a trouble with the usual level of its kind, unless the status has the same one already.
  * Borrows node and object. The result is valid until the next call. */

@@ -102,6 +102,8 @@ own_row_read(const struct reading *r, struct status_node *n, const struct step_r
 		n->uptime_s = row_count(row, 2);
 	} else if (!strcmp(row->kind, "hypervisor")) {
 		n->hypervisor = (enum hypervisor_state)row_choice(row, 0, hypervisor_state_ids);
+	} else if (!strcmp(row->kind, "starting")) {
+		n->start = row_is(row, 0, "sbd") ? START_AWAITS_SBD : START_UNDER_WAY;
 	} else if (!strcmp(row->kind, "unreached")) {
 		n->reach = row_is(row, 0, "alive") ? REACH_ALIVE : REACH_SILENT;
 		n->error = row_text(r, row, 1);

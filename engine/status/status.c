@@ -1,6 +1,7 @@
 /* Asks the nodes for a status, builds it from their rows, and looks things up in it. */
 #include "engine/status/status.h"
 
+#include <errno.h>
 #include <string.h>
 #include "base/nls.h"
 #include "base/wall.h"
@@ -195,7 +196,7 @@ status_new(const struct model *m)
 	struct status *s = xcalloc(1, sizeof *s);
 
 	*s = (struct status){ .model = m, .at = wall_now(), .arena = arena_new() };
-	s->address = s->address_on = s->fenced_node = s->fenced_at = "";
+	s->address = s->address_on = s->fenced_node = s->fenced_at = s->outlook = "";
 	return s;
 }
 
@@ -231,6 +232,7 @@ status_from_rows(const struct model *m, const struct step *step, const struct st
 	if (s->quorate)
 		status_losses_judge(&r);
 	status_verdict_set(s);
+	status_cause_find(&r);
 	return s;
 }
 
@@ -242,6 +244,7 @@ status_from_error(const struct model *m, const char *why)
 	status_nodes_read(&(struct reading){ .s = s });
 	status_trouble_add(s, TROUBLE_ERROR, "", "", "%s", why);
 	status_verdict_set(s);
+	status_cause_find(&(struct reading){ .s = s });
 	return s;
 }
 
@@ -251,7 +254,7 @@ unreached_row(const struct steprun *a, const struct task *t, struct arena *arena
 	bool alive = a->connected[t->node - a->plan->model->nodes.at] || t->err.code == E_AUTH ||
 		     t->err.code == E_HOSTKEY;
 	bool slow = !t->err.code && steprun_is_slow(a, t->node);
-	struct step_row row = { .node = t->node, .kind = arena_strdup(arena, "unreached"), .n = 3 };
+	struct step_row row = { .node = t->node, .kind = arena_strdup(arena, "unreached"), .n = 4 };
 
 	/* Updates that are unknown are only a note. */
 	if (!strcmp(t->step->id, "operate/upkeep"))
@@ -259,6 +262,7 @@ unreached_row(const struct steprun *a, const struct task *t, struct arena *arena
 	row.field[0] = arena_strdup(arena, alive ? "alive" : "silent");
 	row.field[1] = arena_strdup(arena, t->err.code ? t->err.what : _("no answer in time"));
 	row.field[2] = arena_strdup(arena, slow ? "slow" : "");
+	row.field[3] = arena_strdup(arena, t->err.code == -ENETUNREACH ? "no-route" : "");
 	return row;
 }
 
@@ -327,6 +331,7 @@ status_free(struct status *s)
 	vec_free(&s->luns);
 	vec_free(&s->spaces);
 	vec_free(&s->troubles);
+	vec_free(&s->shown);
 	vec_free(&s->lacks);
 	vec_free(&s->routes);
 	vec_free(&s->orders);

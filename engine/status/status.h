@@ -22,6 +22,9 @@ enum member_state {
 	MEMBER_OFFLINE, MEMBER_UNCLEAN,
 };
 
+/* Linux: the cluster service does not run yet, but systemd is starting it. */
+enum node_start { START_NONE, START_UNDER_WAY, START_AWAITS_SBD };
+
 enum hypervisor_state {
 	HYPERVISOR_UNKNOWN, HYPERVISOR_OK, HYPERVISOR_SILENT,
 	HYPERVISOR_NONE, /* none is installed: the node only votes */
@@ -93,6 +96,7 @@ struct status_node {
 	bool answers;          /* reach == REACH_ANSWERS */
 	bool slow;             /* it has taken the connection, and might have answered later */
 	bool service;          /* the cluster service runs there */
+	enum node_start start;
 	bool quorate;          /* by its own view */
 	const char *error;     /* why it does not answer */
 	enum hypervisor_state hypervisor;
@@ -245,7 +249,8 @@ struct status {
 	int64_t at; /* seconds since 1970 */
 	enum status_verdict verdict;
 	int code;             /* the exit code of `bascule status` */
-	const char *headline; /* the verdict in one sentence */
+	const char *headline; /* the verdict in one sentence; in an outage, its cause */
+	const char *outlook;  /* what waits for that, and whether it goes on by itself; or "" */
 	const struct node *viewer; /* whose view of the cluster this is; NULL = nobody has one */
 	bool quorate, fencing, fencing_disabled, emulated;
 	unsigned votes, needed, expected;
@@ -260,6 +265,8 @@ struct status {
 	VEC(struct status_lun) luns;
 	VEC(struct status_space) spaces;
 	VEC(struct status_trouble) troubles; /* the worst first */
+	/* For people: the cause first. One that is not among the troubles has the id "". */
+	VEC(const struct status_trouble *) shown;
 	VEC(struct status_lack) lacks;
 	VEC(struct status_route) routes;
 	struct intent *intents;  /* a list (intent.h) */
@@ -375,6 +382,24 @@ void status_snapshot_add(struct str *out, const struct status *s, const struct s
 void status_text_add(struct str *out, const struct status *s);
 /* The troubles, and the figures of all nodes, VMs and LUNs. */
 void status_load_add(struct str *out, const struct status *s);
+/* The headline and the outlook. */
+void status_verdict_add(struct str *out, const struct status *s);
+
+enum { STATUS_NAMED = 3 };
+
+/* "web", "web and files", "web, files and db", or beyond `most`, "web, files and 3 more". */
+void status_names_add(struct str *out, const char *const *names, size_t n, size_t most,
+		      bool either);
+/* The name of the VM, LUN or node that the trouble is about, or "". */
+const char *status_subject(const struct status *s, const struct status_trouble *t);
+/* The trouble's sentence for these subjects. False if it has none for several. */
+bool status_plural_add(struct str *out, const struct status *s, const struct status_trouble *t,
+		       const char *names);
+/* Both have the same such sentence. */
+bool status_are_alike(const struct status *s, const struct status_trouble *a,
+		      const struct status_trouble *b);
+/* The text for s->shown.at[i] and all that are alike; nothing if an earlier one is. */
+void status_line_add(struct str *out, const struct status *s, size_t i);
 /* "WARNING: TEXT" */
 void status_level_add(struct str *out, enum status_verdict level, const char *text);
 

@@ -284,13 +284,24 @@ status_level_add(struct str *out, enum status_verdict level, const char *text)
 	str_addf(out, _("%s: %s"), _(verdicts[level]), text);
 }
 
+void
+status_verdict_add(struct str *out, const struct status *s)
+{
+	str_addf(out, "%s%s%s", s->headline, *s->outlook ? " " : "", s->outlook);
+}
+
 static void
 troubles_print(struct str *out, const struct status *s)
 {
-	status_level_add(out, s->verdict, s->headline);
+	status_level_add(out, s->verdict, "");
+	status_verdict_add(out, s);
 	line_end(out);
-	for (size_t i = 1; i < s->troubles.n; i++) {
-		status_level_add(out, s->troubles.at[i].level, s->troubles.at[i].text);
+	for (size_t i = 1; i < s->shown.n; i++) {
+		CLEAN_STR line = STR_INIT(CELL_MAX);
+
+		status_line_add(&line, s, i);
+		if (line.len)
+			status_level_add(out, s->shown.at[i]->level, line.s);
 		line_end(out);
 	}
 }

@@ -35,6 +35,18 @@ node_judge(struct status *s, const struct node *node, const struct status_update
 		       arena_printf(s->arena, _("%s is waiting for a reboot"), node->name));
 }
 
+/* Such a storage server has a trouble, or is the cause of others. */
+static bool
+is_unreached(const struct reading *r, const struct node *node)
+{
+	const struct step_row *row;
+
+	rows_each(row, r, "unreached")
+		if (row->node == node && row_is(row, 0, "silent"))
+			return true;
+	return false;
+}
+
 void
 status_updates_judge(const struct reading *r)
 {
@@ -56,7 +68,8 @@ status_updates_judge(const struct reading *r)
 		node_judge(s, row->node, &u);
 	}
 	rows_each(row, r, "no-updates-list")
-		unknown = status_join(s, unknown, ", ", row->node->name);
+		if (!is_unreached(r, row->node))
+			unknown = status_join(s, unknown, ", ", row->node->name);
 	if (*unknown)
 		status_remark(s, arena_printf(s->arena,
 					      _("There is no recent list of security updates on %s."),

@@ -291,20 +291,6 @@ orders_show(struct cockpitscreen *s)
 
 /* ---- keys ---- */
 
-static bool
-repair_find(const struct cockpit *c, size_t i, struct offer *ret)
-{
-	struct cockpit_problems problems = { 0 };
-
-	cockpit_problems(c, &problems);
-	bool found = i < problems.all.n && problems.all.at[i].has_repair;
-
-	if (found)
-		*ret = problems.all.at[i].repair;
-	vec_free(&problems.all);
-	return found;
-}
-
 /* The entry of a menu that has this key of its own. */
 static bool
 shortcut_find(const struct cockpitscreen *s, const struct key *k, const struct cockpit_row *r,
@@ -313,7 +299,7 @@ shortcut_find(const struct cockpitscreen *s, const struct key *k, const struct c
 	*ret = (struct offer){ .kind = OFFER_VM };
 	switch (k->action) {
 	case ACTION_NODE:
-		return repair_find(s->c, k->code - '1', ret);
+		return cockpit_problem_repair(s->c, k->code - '1', ret);
 	case ACTION_UPDATE:
 		ret->kind = OFFER_UPDATE;
 		return script_has(s->c->host.script, TRAIT_PANELS);

@@ -208,18 +208,38 @@ cockpit_shows_digits(const struct cockpitscreen *s)
 	return found;
 }
 
-/* Each problem gets a row before any gets a second one. Returns the rows that they take. */
+/* Returns the rows that it takes. In an area without rows, returns those that it needs. */
+static int
+outlook_paint(const struct cockpitscreen *s, const struct area *a)
+{
+	CLEAN_STR text = STR_INIT(CELL_MAX);
+	struct area in = area_cols(a, 2, a->w - 2);
+
+	advice_add(&text, cockpit_outlook(s->c));
+	if (!text.len)
+		return 0;
+	int rows = paint_wrap_rows(in.w, text.s);
+
+	if (!a->h)
+		return rows;
+	paint_wrap(&in, 0, ROLE_TEXT, text.s);
+	return rows < a->h ? rows : a->h;
+}
+
+/* The cause of an outage is shown whole, with its outlook. Each other problem gets a row before
+ * any gets a second one. Returns the rows that they take. */
 static int
 problems_paint(struct cockpitscreen *s, const struct area *a, const struct cockpit_problems *all,
 	       enum role over)
 {
 	int y = 0;
 
-	s->problems_shown = (size_t)a->h;
+	s->problems_shown = 0;
 	for (size_t i = 0; i < all->all.n && y < a->h; i++) {
 		const struct cockpit_problem *p = &all->all.at[i];
 		CLEAN_STR text = STR_INIT(CELL_MAX), key = STR_INIT(CELL_MAX);
-		int later = (int)(all->all.n - i - 1);
+		bool outlook = cockpit_has_outlook(s->c, p);
+		int later = outlook ? 0 : (int)(all->all.n - i - 1);
 		struct area rest = area_rows(a, y, larger(a->h - y - later, 1));
 
 		if (has_digit(s, all, i))
@@ -227,6 +247,9 @@ problems_paint(struct cockpitscreen *s, const struct area *a, const struct cockp
 		cockpit_problem_add(&text, s->c, p);
 		y += verdict_line_paint(&rest, p->trouble->level, str_text(&text), str_text(&key),
 					i ? ROLE_TEXT : over);
+		s->problems_shown++;
+		if (outlook && y < a->h)
+			y += outlook_paint(s, &(struct area){ a->y + y, a->x, a->h - y, a->w });
 	}
 	return y;
 }
@@ -366,7 +389,9 @@ cockpit_paint(struct screen *screen, const struct area *a)
 	struct area in = area_cols(&box, 1, -2);
 	const struct cockpit_row *r = cockpit_focused(s);
 	int tables = cockpit_tables_measure(s, in.w);
-	struct area top = area_rows(&in, 0, larger(in.h / (tables < in.h * 2 / 3 ? 3 : 5), 1));
+	int share = larger(in.h / (tables < in.h * 2 / 3 ? 3 : 5), 1);
+	int outlook = outlook_paint(s, &(struct area){ .w = in.w });
+	struct area top = area_rows(&in, 0, share + (outlook < share ? outlook : share));
 	int above = verdict_paint(s, a, &top);
 	struct area jobs = area_rows(&in, above, 1);
 

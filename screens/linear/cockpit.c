@@ -417,16 +417,25 @@ row_add(struct str *out, const struct cockpit *c, const struct cockpit_row *r)
 static void
 troubles_add(struct str *out, const struct cockpit *c)
 {
-	struct offer repair;
+	struct cockpit_problems problems = { 0 };
 
-	if (!c->status->troubles.n)
+	cockpit_problems(c, &problems);
+	if (!problems.all.n)
 		cockpit_verdict_add(out, c->status);
-	for (size_t i = 0; i < c->status->troubles.n; i++) {
+	for (size_t i = 0; i < problems.all.n; i++) {
+		const struct cockpit_problem *p = &problems.all.at[i];
+
 		str_add(out, i ? "\n" : "");
-		cockpit_trouble_add(out, &c->status->troubles.at[i]);
-		if (cockpit_repair(c, &c->status->troubles.at[i], &repair))
-			str_addf(out, " [r%zu] %s", i + 1, repair.label);
+		status_level_add(out, p->trouble->level, "");
+		cockpit_problem_add(out, c, p);
+		if (cockpit_has_outlook(c, p)) {
+			str_addc(out, ' ');
+			advice_add(out, c->status->outlook);
+		}
+		if (p->has_repair)
+			str_addf(out, " [r%zu] %s", i + 1, p->repair.label);
 	}
+	vec_free(&problems.all);
 }
 
 static void
@@ -494,7 +503,7 @@ rows_answer(struct linear *l, const char *text)
 	static const struct page orders_page = { orders_show, orders_answer };
 	struct dialogue *d = dialogue_of(l);
 	const struct status *s = d->c->status;
-	size_t trouble = *text == 'r' ? linear_number(text + 1, s->troubles.n) : 0;
+	size_t trouble = *text == 'r' ? linear_number(text + 1, s->troubles.n + s->shown.n) : 0;
 	struct offer repair;
 
 	if (rows_choose(d, text)) {
@@ -506,7 +515,7 @@ rows_answer(struct linear *l, const char *text)
 		page_show(l);
 	} else if (!strcmp(text, "y")) {
 		offer_take(d, &(struct offer){ .kind = OFFER_WHY }, 0);
-	} else if (trouble && cockpit_repair(d->c, &s->troubles.at[trouble - 1], &repair)) {
+	} else if (trouble && cockpit_problem_repair(d->c, trouble - 1, &repair)) {
 		offer_take(d, &repair, 0);
 	} else if (!strcmp(text, "+")) {
 		offer_take(d, &(struct offer){ .kind = OFFER_VM, .purpose = VM_NEW }, 0);

@@ -195,7 +195,6 @@ void cockpit_charts_add(struct str *out, const struct cockpit *c);
 void cockpit_events_add(struct str *out, const struct cockpit *c, const struct cockpit_row *r);
 enum role cockpit_verdict_role(enum status_verdict verdict);
 /* "WARNING: hv-1 is drained." */
-void cockpit_trouble_add(struct str *out, const struct status_trouble *t);
 void cockpit_verdict_add(struct str *out, const struct status *s);
 /* All that `bascule status` prints. */
 void cockpit_status_add(struct str *out, const struct status *s);
@@ -250,13 +249,11 @@ bool cockpit_repair(const struct cockpit *c, const struct status_trouble *t, str
 
 /* ---- problems.c ---- */
 
-enum { COCKPIT_NAMED = 3 };
-
 /* A trouble, and those that say the same of other VMs, nodes or LUNs. It borrows the status. */
 struct cockpit_problem {
 	const struct status_trouble *trouble;
 	size_t count;
-	const char *names[COCKPIT_NAMED]; /* of the first ones */
+	const char *names[STATUS_NAMED]; /* of the first ones */
 	bool has_repair;
 	struct offer repair; /* for all of them */
 };
@@ -265,11 +262,17 @@ struct cockpit_problems {
 	VEC(struct cockpit_problem) all;
 };
 
-/* The worst first; released scripts get one for each trouble. Replaces the list; the caller frees
+/* The cause first; released scripts get one for each trouble. Replaces the list; the caller frees
  * it with vec_free(). */
 void cockpit_problems(const struct cockpit *c, struct cockpit_problems *out);
 /* Its sentence, without its level. */
 void cockpit_problem_add(struct str *out, const struct cockpit *c, const struct cockpit_problem *p);
+/* The repair of the problem with this index. False if there is none. */
+bool cockpit_problem_repair(const struct cockpit *c, size_t i, struct offer *ret);
+/* That of the status; "" for a released script. */
+const char *cockpit_outlook(const struct cockpit *c);
+/* It belongs after this problem. */
+bool cockpit_has_outlook(const struct cockpit *c, const struct cockpit_problem *p);
 /* Both need a status. One sentence on the nodes' waiting updates, or nothing; and all notes. */
 void cockpit_updates_add(struct str *out, const struct cockpit *c);
 void cockpit_notes_add(struct str *out, const struct cockpit *c);

@@ -181,6 +181,17 @@ static const struct repair {
 };
 
 static bool
+is_starting(const struct status *s)
+{
+	const struct status_node *n;
+
+	vec_each(n, &s->nodes)
+		if (n->answers && !n->start)
+			return false;
+	return true;
+}
+
+static bool
 repair_fits(const struct cockpit *c, const struct repair *r, const struct status_trouble *t)
 {
 	const struct status_node *n = status_node(c->status, t->node);
@@ -194,7 +205,9 @@ repair_fits(const struct cockpit *c, const struct repair *r, const struct status
 		return false;
 	if (!r->action)
 		return true;
-	if (!action_find(r->action) || (*t->node && !(n && n->answers)))
+	if (!action_find(r->action) || (*t->node && !(n && n->answers && !n->start)))
+		return false;
+	if (t->kind == TROUBLE_NO_CLUSTER && is_starting(c->status))
 		return false;
 	/* Until a lost node is fenced, its VMs must stay down. */
 	return action_find(r->action)->object != OBJECT_VM ||

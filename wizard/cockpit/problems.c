@@ -11,15 +11,6 @@ enum { TEXT_MAX = 4096 };
 
 /* ---- problems ---- */
 
-/* The name of the VM, LUN or node that the trouble is about, or "". */
-static const char *
-subject_of(const struct status *s, const struct status_trouble *t)
-{
-	const struct status_vm *v = *t->object ? status_vm(s, t->object) : NULL;
-
-	return v ? v->name : *t->node ? t->node : t->object;
-}
-
 static bool
 is_name_part(char c)
 {
@@ -45,12 +36,29 @@ texts_match(const char *left, const char *a, const char *right, const char *b)
 	return true;
 }
 
+const char *
+cockpit_outlook(const struct cockpit *c)
+{
+	return c->status && script_has(c->host.script, TRAIT_PANELS) ? c->status->outlook : "";
+}
+
+/* In an outage, the cause need not be sought for each consequence, nor for the storage. */
+static bool
+repair_find(const struct cockpit *c, const struct status_trouble *t, struct offer *ret)
+{
+	if (!cockpit_repair(c, t, ret))
+		return false;
+	if (ret->kind != OFFER_WHY || !*cockpit_outlook(c))
+		return true;
+	return t == c->status->shown.at[0] && *t->id;
+}
+
 /* One digit must repair all that its line names. */
 static bool
 repair_merge(const struct cockpit *c, struct cockpit_problem *p, const struct status_trouble *t)
 {
 	struct offer own;
-	bool has_repair = cockpit_repair(c, t, &own);
+	bool has_repair = repair_find(c, t, &own);
 
 	if (!has_repair || !p->has_repair)
 		return has_repair == p->has_repair;
@@ -65,13 +73,18 @@ repair_merge(const struct cockpit *c, struct cockpit_problem *p, const struct st
 static bool
 problem_merge(const struct cockpit *c, struct cockpit_problem *p, const struct status_trouble *t)
 {
-	const char *first = subject_of(c->status, p->trouble), *name = subject_of(c->status, t);
+	const struct status *s = c->status;
+	const char *first = status_subject(s, p->trouble), *name = status_subject(s, t);
 
 	if (t->kind != p->trouble->kind || t->level != p->trouble->level || !*first || !*name ||
-	    !strcmp(first, name) || !texts_match(p->trouble->text, first, t->text, name) ||
-	    !repair_merge(c, p, t))
+	    !strcmp(first, name))
 		return false;
-	if (p->count < COCKPIT_NAMED)
+	if (!status_are_alike(s, p->trouble, t) &&
+	    !texts_match(p->trouble->text, first, t->text, name))
+		return false;
+	if (!repair_merge(c, p, t))
+		return false;
+	if (p->count < STATUS_NAMED)
 		p->names[p->count] = name;
 	p->count++;
 	return true;
@@ -80,13 +93,13 @@ problem_merge(const struct cockpit *c, struct cockpit_problem *p, const struct s
 void
 cockpit_problems(const struct cockpit *c, struct cockpit_problems *out)
 {
-	const struct status_trouble *t;
+	const struct status *s = c->status;
+	bool merges = script_has(c->host.script, TRAIT_PANELS);
 
 	out->all.n = 0;
-	if (!c->status)
-		return;
-	vec_each(t, &c->status->troubles) {
-		size_t i = script_has(c->host.script, TRAIT_PANELS) ? 0 : out->all.n;
+	for (size_t k = 0; s && k < (merges ? s->shown.n : s->troubles.n); k++) {
+		const struct status_trouble *t = merges ? s->shown.at[k] : &s->troubles.at[k];
+		size_t i = merges ? 0 : out->all.n;
 
 		while (i < out->all.n && !problem_merge(c, &out->all.at[i], t))
 			i++;
@@ -95,44 +108,47 @@ cockpit_problems(const struct cockpit *c, struct cockpit_problems *out)
 		struct cockpit_problem *p = vec_add(&out->all);
 
 		*p = (struct cockpit_problem){ .trouble = t, .count = 1,
-					       .names = { subject_of(c->status, t) } };
-		p->has_repair = cockpit_repair(c, t, &p->repair);
+					       .names = { status_subject(c->status, t) } };
+		p->has_repair = repair_find(c, t, &p->repair);
 	}
-}
-
-/* "web", "web and files", "web, files and db", or "web, files and 3 more". */
-static void
-names_add(struct str *out, const char *const *names, size_t n, bool either)
-{
-	size_t shown = n <= COCKPIT_NAMED ? n : COCKPIT_NAMED - 1;
-
-	for (size_t i = 0; i < shown; i++)
-		str_addf(out, !i ? "%s" : i + 1 < n ? ", %s" : either ? _(" or %s") : _(" and %s"),
-			 names[i]);
-	if (shown < n)
-		str_addf(out, P_(" and %zu more", " and %zu more", n - shown), n - shown);
 }
 
 void
 cockpit_problem_add(struct str *out, const struct cockpit *c, const struct cockpit_problem *p)
 {
 	const struct status_trouble *t = p->trouble;
-	const struct status_node *n = status_member(c->status, t->node);
-	bool forecast = t->kind == TROUBLE_NO_RESERVE && n && *n->if_lost_text &&
-			p->count <= COCKPIT_NAMED;
+	bool forecast = t->kind == TROUBLE_NO_RESERVE;
 	CLEAN_STR names = STR_INIT(TEXT_MAX);
 
-	names_add(&names, p->names, p->count, forecast);
-	if (p->count > 1 && t->kind == TROUBLE_VM_DOWN) {
-		str_addf(out, _("%s are down."), names.s);
-	} else if (p->count > 1 && forecast) {
-		str_addf(out, _("If %s failed now: %s."), names.s, n->if_lost_text);
-	} else {
-		/* The names come first, since the end of a long line is cut off. */
-		if (p->count > 1)
-			str_addf(out, _("For %s alike: "), names.s);
-		advice_add(out, t->text);
-	}
+	status_names_add(&names, p->names, p->count, STATUS_NAMED,
+			 forecast && p->count <= STATUS_NAMED);
+	if (p->count > 1 && (!forecast || p->count <= STATUS_NAMED) &&
+	    status_plural_add(out, c->status, t, names.s))
+		return;
+	/* The names come first, since the end of a long line is cut off. */
+	if (p->count > 1)
+		str_addf(out, _("For %s alike: "), names.s);
+	advice_add(out, t->text);
+}
+
+bool
+cockpit_problem_repair(const struct cockpit *c, size_t i, struct offer *ret)
+{
+	struct cockpit_problems problems = { 0 };
+
+	cockpit_problems(c, &problems);
+	bool found = i < problems.all.n && problems.all.at[i].has_repair;
+
+	if (found)
+		*ret = problems.all.at[i].repair;
+	vec_free(&problems.all);
+	return found;
+}
+
+bool
+cockpit_has_outlook(const struct cockpit *c, const struct cockpit_problem *p)
+{
+	return *cockpit_outlook(c) && p->trouble == c->status->shown.at[0];
 }
 
 /* ---- notes ---- */

@@ -29,13 +29,6 @@ cockpit_status_add(struct str *out, const struct status *s)
 }
 
 void
-cockpit_trouble_add(struct str *out, const struct status_trouble *t)
-{
-	status_level_add(out, t->level, "");
-	advice_add(out, t->text);
-}
-
-void
 cockpit_verdict_add(struct str *out, const struct status *s)
 {
 	status_level_add(out, s->verdict, "");
@@ -320,8 +313,13 @@ cluster_describe(struct str *out, const struct status *s)
 
 	status_summary_add(out, s);
 	line_end(out);
-	for (size_t i = 1; i < s->troubles.n; i++) {
-		cockpit_trouble_add(out, &s->troubles.at[i]);
+	for (size_t i = 1; i < s->shown.n; i++) {
+		CLEAN_STR line = STR_INIT(CELL_MAX);
+
+		status_line_add(&line, s, i);
+		if (line.len)
+			status_level_add(out, s->shown.at[i]->level, "");
+		advice_add(out, str_text(&line));
 		line_end(out);
 	}
 	status_fenced_add(out, s);

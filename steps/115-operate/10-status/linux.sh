@@ -293,15 +293,30 @@ status_sbd()
 	wait
 }
 
+# Says whether systemd is starting Pacemaker, and whether SBD lacks the majority of its devices.
+status_queued()
+{
+	systemctl list-jobs --no-legend pacemaker.service 2>/dev/null | grep -q ' start ' || return 0
+	status_wwids=''
+	if status_sbd | awk '{ n[$NF]++ } END { exit !NR || n["ok"] > n["lost"] }'; then
+		row starting sbd
+	else
+		row starting
+	fi
+}
+
 # Why the cluster has not started on this node since its boot.
 status_start()
 {
-	sbd_start_state || return 0
-	if [ "$sbd_start" = waiting ]; then
+	if ! sbd_start_state; then
+		[ "$status_bare" = yes ] || status_queued &
+	elif [ "$sbd_start" = waiting ]; then
 		first_line /run/bascule/connect/state
 		row local sbd-waits "$node_name" "$sbd_readable" "$sbd_needed" "${line:--}"
+		row starting sbd
 	else
 		row local sbd-fails "$node_name"
+		row starting
 	fi
 }
 

@@ -16,10 +16,17 @@ space_lun_files()
 	return 1
 }
 
+space_is_served()
+{
+	set -- "$(printf %s "${target_iqn:-}" | tr '[:upper:]' '[:lower:]')"
+	[ -d "/sys/kernel/config/target/iscsi/$1" ]
+}
+
 check()
 {
 	filter_tell
 	! space_read / || row space root / "$space_free_mib" "$space_size_mib"
+	space_is_served || row unserved "${target_name:-}"
 	space_lun_files && [ -d "$target_path" ] || return 0
 	space_read "$target_path" || return
 	space_holes=$(find -H "$target_path" -maxdepth 1 -type f -name '*.img' -printf '%s %b\n' |

@@ -53,7 +53,7 @@ troubles(const char *rows, const char *wanted)
 		fail_msg("%s\ngot:    %s\nwanted: %s", rows, got.s, wanted);
 }
 
-/* The text, with single spaces, has this part; or, after "!", does not have it. */
+/* The text or a trouble, with single spaces, has this part; or, after "!", does not have it. */
 static void
 says(const char *rows, const char *part)
 {
@@ -62,6 +62,8 @@ says(const char *rows, const char *part)
 	bool absent = *part == '!';
 
 	status_text_add(&text, s);
+	for (size_t i = 0; i < s->troubles.n; i++)
+		str_addf(&text, "%s\n", s->troubles.at[i].text);
 	status_free(s);
 	for (const char *c = text.s; *c; c++)
 		if (c[0] != ' ' || c[1] != ' ')
@@ -662,6 +664,55 @@ test_fit(void **state)
 
 #define CASE(name) cmocka_unit_test_setup_teardown(test_##name, model_open, model_close)
 
+#define HV1_UNCLEAN "* node hv-1 unclean; hv-1 unreached silent x; hv-2 sbd quorum ok;"
+#define NO_LUNS "* lun vm @ lost; * lun quorum @ lost;"
+#define NO_SERVER "srv-clust unreached silent x;"
+
+static void
+test_cause(void **state)
+{
+	struct target *t = &m.targets.at[0];
+
+	(void)state;
+	says(HV1_UNCLEAN, "yet. seven waits for that before it restarts. The cluster fences");
+	says(HV1_UNCLEAN "hv-2 drop sbd; hv-2 sbd quorum lost", "Fencing may be impossible");
+	says(HV1_UNCLEAN NO_LUNS NO_SERVER, "!continue");
+	says("* unreached silent x - no-route", "UNKNOWN: This admin host has no route");
+	says("* unreached silent x - no-route; hv-2 unreached silent x", "UNKNOWN: No hypervisor");
+	says("* unreached alive x slow", "are up, but give no status");
+	says(NO_LUNS "srv-clust unreached silent x slow", "!storage server, does not answer");
+	says(NO_LUNS "* paths vm 1 1", "!No node reaches");
+	says("hv-1 lun vm @ lost; hv-1 lun quorum @ lost;" NO_SERVER, "!the storage server");
+	says(NO_LUNS NO_SERVER, "seven and eight wait for the storage, and continue by themselves");
+	str_put(m.vms.at[0].bus, sizeof m.vms.at[0].bus, "sata");
+	says(NO_LUNS NO_SERVER, "seven needs the storage, and may have to be started");
+	m.cluster.adopted = true;
+	says(NO_LUNS, "!continue");
+	t->kind = TARGET_ATTACHED;
+	*t->node = '\0';
+	says(NO_LUNS, "CRITICAL: No node reaches the storage array nas.");
+}
+
+/* The quorum LUN is on a second server. */
+static void
+test_two_servers(void **state)
+{
+	struct target other = m.targets.at[0];
+	struct lun *l;
+
+	(void)state;
+	str_put(other.name, sizeof other.name, "other");
+	str_put(other.node, sizeof other.node, "srv-2");
+	vec_push(&m.targets, other);
+	vec_each(l, &m.luns)
+		if (l->use == LUN_QUORUM)
+			str_put(l->target, sizeof l->target, "other");
+	says("* lun vm @ lost;" NO_SERVER, "srv-clust, the storage server, does not answer");
+	says("* lun quorum @ lost;" NO_SERVER,
+	     "CRITICAL: No node reaches the target other on srv-2, the storage server. No VM is");
+	says(NO_LUNS NO_SERVER, "is back.\nCRITICAL: No node reaches the target other");
+}
+
 int
 main(void)
 {
@@ -677,7 +728,8 @@ main(void)
 		CASE(wrong_disk),      CASE(outdated_disk),
 		CASE(quiet_disks),     CASE(fit),
 		CASE(refused_start),   CASE(deleted_section),
-		CASE(unknown_files),
+		CASE(unknown_files),   CASE(cause),
+		CASE(two_servers),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
