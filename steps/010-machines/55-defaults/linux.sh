@@ -24,6 +24,7 @@ defaults_each()
 {
 	if [ -e /lib/systemd/system/$defaults_online ] && [ ! -L /etc/systemd/system/$defaults_online ]; then
 		"$1" $defaults_limit '[Service]
+ExecStartPre=-udevadm settle --timeout=25
 TimeoutStartSec=30' || return
 	fi
 	by_hand || "$1" $defaults_sleep '[Sleep]
