@@ -199,7 +199,8 @@ def choose_pair(random, state):
 
 def choose_suspension(random: Random, state: State) -> Step | None:
     """A command whose admin host sleeps during another VM's command, its repeat, or a shutdown."""
-    words = choose_command(random, state, random.choice([CONCURRENT, STEPWISE + ('snapshot',)]))
+    commands = random.choice([CONCURRENT, (*STEPWISE, 'snapshot', 'restart')])
+    words = choose_command(random, state, commands)
     rest = {vm: node for vm, node in state.vms.items() if vm not in vms_of(words)}
     others = []
     if len(rest.keys() - {MUTE_VM}) > 1:
