@@ -44,12 +44,9 @@ vm_moving()
 vm_has_snapshot() { [ -L "$1/moving" ] || [ -d "$1/snapshot" ]; }
 
 # snapshot_bytes FOLDER
-# Prints the size of the VM's overlays. Returns 1 if it has none, or if they cannot be read.
-snapshot_bytes()
-{
-	local sizes
-	sizes=$(stat --printf '%s + ' "$1"/snapshot/*.qcow2 2>/dev/null) && echo $((${sizes% + }))
-}
+# Prints the size of the VM's overlays, without what is allocated ahead. Returns 1 if it has
+# none, or if they cannot be read.
+snapshot_bytes() { [ -d "$1/snapshot" ] && folder_ask changed "$1"/snapshot/*.qcow2 2>/dev/null; }
 
 # file_is_absent PATH
 # True if the file is known not to exist, whereas `[ ! -e ]` is also true after an I/O error. It starts no process

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """bench.py [12] [13]: a guest's data path against the bare disk, on Debian's kernels (docs/dev/disks.md)."""
+import os
 import re
 import sys
 import tempfile
@@ -12,6 +13,7 @@ sys.path.insert(0, str(TOP / 'steps/node/python'))
 import overlay  # noqa: E402
 
 FILE_MIB = 16
+SNAPSHOT_MIB = 128  # the guest overwrites all of it, and so needs more than one window
 PATTERNS = {'1 at once': (4096, 1), '32 at once': (4096, 32), 'MiB/s': (1 << 20, 2)}
 NEIGHBOUR = 'neighbour, ms'
 COLUMNS = [f'{kind}, {pattern}' for kind in ('reads', 'writes') for pattern in PATTERNS] + [NEIGHBOUR]
@@ -21,9 +23,10 @@ def show(title, *cells):
     print(f'{title:46}', *(f'{cell:>10}' for cell in cells), flush=True)
 
 
-def make_disk(machine, name, mib, cache_mib):
+def make_disk(machine, name, mib, cache_mib, fua=0):
     """It takes 5 ms for each request or flush, and any number at once. Only Linux 6.12 can switch its FUA off."""
-    settings = f'size={mib} cache_size={cache_mib} memory_backed=1 irqmode=2 completion_nsec=5000000 fua=0 power=1'
+    settings = (f'size={mib} cache_size={cache_mib} memory_backed=1 irqmode=2 '
+                f'completion_nsec=5000000 fua={fua} power=1')
     machine.run(f'cd /sys/kernel/config/nullb && mkdir {name} && cd {name} && '
                 f'for one in {settings}; do [ ! -e ${{one%=*}} ] || echo ${{one#*=}} >${{one%=*}}; done')
     return f'/dev/{name}'
@@ -52,16 +55,18 @@ def vm_drivers(machine):
     def options():
         return '-f {} -t {} -i {}'.format(*map(driver.getAttribute, ('type', 'cache', 'io')))
 
-    raw, disk = options(), Path(machine.work, 'disk.img')
-    disk.write_bytes(bytes(FILE_MIB << 20))
+    raw, disk = options(), Path(machine.work, 'large.img')
+    disk.touch()
+    os.truncate(disk, SNAPSHOT_MIB << 20)
     overlay.create(machine.files / 'overlay', disk)
     overlay.put_on(domain, drive, source, disk)
     return raw, options()
 
 
-def qemu_writes(machine, title, options, file, count):
-    """The first 256 go to as many clusters of an overlay."""
-    text = machine.run(f'qemu-img bench -w --pattern=1 {options} -c {count} -d 32 -S 64k {file}')
+def qemu_writes(machine, title, options, file, count, beside=':'):
+    """Each goes to the next cluster. `beside` starts with QEMU, whose pid is $qemu."""
+    text = machine.run(f'qemu-img bench -w --pattern=1 {options} -c {count} -d 32 -S 64k {file} & '
+                       f'qemu=$!; {beside} & wait $qemu && wait $!')
     rate = round(count / float(re.search(r'completed in (\S+)', text)[1]))
     show(title, *[''] * 4, rate)
     return rate
@@ -73,22 +78,29 @@ def mount(machine, device):
 
 
 def snapshot_ratios(machine, options, raw_rate):
-    top, threads = '/mnt/snapshot/top', options.replace('native', 'threads')
-    renew = f'mkdir -p /mnt/snapshot && cp /run/test/overlay {top} && sync {top}'
+    """The window gets no head start: its program starts when the guest begins to write."""
+    top, threads = '/mnt/snapshot/large.img.qcow2', options.replace('native', 'threads')
+    reserve, keeper = (SNAPSHOT_MIB + 2) << 20, 'python3 -B /run/test/window.py /mnt'
+    machine.run(f'fallocate -l {SNAPSHOT_MIB}M /mnt/large.img && mkdir /mnt/snapshot && '
+                f'echo {reserve} {reserve} >/mnt/snapshot/reserve && '
+                f'{keeper} none && python3 -c "import ctypes"')
+    renew = f'cp /run/test/overlay {top} && sync -f {top}'
     machine.run(renew)
-    untuned = qemu_writes(machine, 'snapshot, first writes, untuned', threads, top, 64)
+    qemu_writes(machine, 'snapshot, first writes, untuned', threads, top, 64)
     qemu_writes(machine, 'snapshot, later writes, untuned', threads, top, 64)
     machine.run(renew)
-    first = qemu_writes(machine, 'snapshot, first writes', options, top, 256)
+    without = qemu_writes(machine, 'snapshot, first writes, without a window', options, top, 256)
+    machine.run(renew)
+    first = qemu_writes(machine, 'snapshot, first writes', options, top, SNAPSHOT_MIB * 16,
+                        f'{keeper} $qemu')
     later = qemu_writes(machine, 'snapshot, later writes', options, top, 960)
-    machine.run(f'{renew} && fallocate -l {FILE_MIB + 1}M {top} && sync {top}')
-    qemu_writes(machine, 'snapshot, first writes, if allocated ahead', options, top, 128)
+    machine.run(f'qemu-img check {top} && rm -r /mnt/snapshot /mnt/large.img')
     return [('snapshot, later writes / raw disk', later / raw_rate, 0.7),
-            ('snapshot, first writes / untuned', first / untuned, 10)]
+            ('snapshot, first writes / without a window', first / without, 20)]
 
 
 def array_ratios(machine, raw_options, overlay_options):
-    disk = make_disk(machine, 'array', 80, 0)
+    disk = make_disk(machine, 'array', 512, 0)
     bare = measure(machine, 'bare disk without a cache', disk, disk)
     mount(machine, disk)
     qemu_writes(machine, 'QEMU on GFS2, untuned', raw_options, '/mnt/disk.img', 320)
@@ -109,11 +121,32 @@ def measure_server(machine, title):
     return figures
 
 
+def format_disk(machine, disk, folder):
+    machine.run(f'mkfs.ext4 -q -F -b 4096 -N 64 -J size=4 -E nodiscard,lazy_itable_init=0 '
+                f'{disk} && mkdir -p {folder} && mount {disk} {folder}')
+
+
+def fua_ratio(machine):
+    """A second LUN, on a disk that makes a write durable without a flush."""
+    disk = make_disk(machine, 'fua', 2048, 64, fua=1)
+    bare = int(machine.run(f'load durable {disk} 4096 32 200'))
+    show('bare disk with FUA, durable writes', *[''] * 4, bare)
+    format_disk(machine, disk, '/run/fua')
+    machine.run('umount /mnt && lun_step apply 1 /run/fua vm 64 && '
+                'for host in /sys/class/scsi_host/*; do echo - - 1 >$host/scan; done && '
+                'until lun_device 1; do sleep 0.1; done')
+    mount(machine, machine.run('lun_device 1'))
+    machine.run('gfs2_tune /mnt')
+    rate = int(machine.run('load write /mnt/disk.img 4096 32 200'))
+    show('storage server and GFS2 on it', *[''] * 4, rate)
+    return rate / bare
+
+
 def server_ratios(machine):
     """A quorum LUN stays synchronous, as all LUNs of earlier releases are."""
     disk = make_disk(machine, 'server', 2048, 64)
     bare = measure(machine, 'bare disk with a cache, durable writes', disk, disk, 'durable')
-    machine.run(f'mkfs.ext4 -q -F -b 4096 -N 64 -J size=4 -E nodiscard,lazy_itable_init=0 {disk} && mount {disk} /srv')
+    format_disk(machine, disk, '/srv')
     machine.run('lun_step apply 0 /srv quorum 400 && target_open && log_in')
     mount(machine, machine.run('lun_device 0'))
     untuned = measure_server(machine, 'storage server and GFS2, untuned')
@@ -124,6 +157,11 @@ def server_ratios(machine):
     figures = machine.run('cat /mnt/.bascule-speed').split()[1:]
     show('  as validation reports it', *(f'{one} ms' if '.' in one else one for one in figures))
     return [('server, reads / bare disk', tuned['reads, 32 at once'] / bare['reads, 32 at once'], 0.9),
+            ('server, sequential reads / bare disk',
+             tuned['reads, MiB/s'] / bare['reads, MiB/s'], 0.9),
+            ('server, writes / bare disk',
+             tuned['writes, 32 at once'] / bare['writes, 32 at once'], 0.9),
+            ('server, writes / bare disk, with FUA', fua_ratio(machine), 0.9),
             ('server, writes / untuned', tuned['writes, 32 at once'] / untuned['writes, 32 at once'], 20),
             ("server, neighbour's wait, untuned / tuned", untuned[NEIGHBOUR] / tuned[NEIGHBOUR], 10)]
 
@@ -131,7 +169,7 @@ def server_ratios(machine):
 def bench(debian):
     with tempfile.TemporaryDirectory() as work, Machine(debian, work) as machine:
         drivers = vm_drivers(machine)
-        machine.boot('-icount', 'shift=0,sleep=off')
+        machine.boot('-m', '1024', '-icount', 'shift=0,sleep=off')
         # The clock races while the machine waits for its system disk.
         machine.run('cat /usr/bin/qemu-img /sbin/iscsistart /lib/*/libc.so.6 /usr/lib/*/libglib-2.0.so.0 >/dev/null')
         show(f'Debian {debian}, Linux {machine.run("uname -r")}', *(name.split(', ')[0] for name in COLUMNS))

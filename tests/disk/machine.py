@@ -44,7 +44,8 @@ class Machine:
         call(Path(os.environ.get('top_builddir', TOP), 'tests/steps/stepcompose'), steps,
              env=os.environ | {'BASCULE_DATADIR': str(TOP)})
         for file in (*steps.glob('target+*'), *steps.glob('cluster+speed.*'), HERE / 'guest.sh',
-                     TOP / 'steps/node/bin/lazytime.sh'):
+                     *(TOP / 'steps/node' / name
+                       for name in ('bin/lazytime.sh', 'python/folder.py', 'python/window.py'))):
             shutil.copy(file, self.files)
         call('cc', '-O', '-static', '-o', self.files / 'load', HERE / 'load.c')
         resource = self.step_output('cluster+storage', 'cluster_msgwait=30 storage_xml')

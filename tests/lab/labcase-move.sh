@@ -15,13 +15,18 @@ move_is_held() { on "$at" 'test -e /run/move-held' || ! kill -0 "$applying" 2>/d
 booted_again() { [ "$(nonce)" != "$first_nonce" ]; }
 spare_is_back() { on "$at" 'mountpoint -q /vm-spare' && whole; }
 
-# move_hold PATTERN [COMMAND WORD…]: starts that, or an apply, whose job waits before that call
-# (tests/support/holdmove.py)
-move_hold()
+# hold_set PATTERN: the next job waits before that call (tests/support/holdmove.py)
+hold_set()
 {
 	did 'the hold is set' on "$at" "cd /usr/lib/python3/dist-packages && echo '$1' >/run/hold-move &&
 		echo $(base64 -w0 "$top_srcdir/tests/support/holdmove.py") | base64 -d >holdmove.py &&
 		echo import holdmove >holdmove.pth && sync holdmove.py holdmove.pth"
+}
+
+# move_hold PATTERN [COMMAND WORD…]: starts that, or an apply, whose job waits before that call
+move_hold()
+{
+	hold_set "$1"
 	hold_command=${2:-apply}
 	shift $(($# < 2 ? 1 : 2))
 	"$BASCULE" "$hold_command" "$file" "$@" --yes --world=lab --secrets="$cases/secrets" \
@@ -38,8 +43,7 @@ move_hold()
 move_cut()
 {
 	lab power "$at" off
-	kill -KILL "$applying"
-	wait "$applying" 2>/dev/null
+	[ -z "$applying" ] || { kill -KILL "$applying"; wait "$applying" 2>/dev/null; }
 	wants "the guest boots on $peer" 900 booted_again
 	lab power "$at" on
 	wants "$at is back" 900 "${1:-spare_is_back}"

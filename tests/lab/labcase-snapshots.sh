@@ -44,7 +44,28 @@ snapshot_need()
 	before_case
 }
 
-# Both cuts come when the guest has written to the file that QEMU has just switched to.
+# The small reserve makes the window smaller than the disk. The guest writes into the first window,
+# another write uses it up, and the cut comes as the program goes on to allocate the second.
+snapshot_window_cut()
+{
+	hold_set 'ctypes.dlsym.*fallocate
+ctypes.dlsym.*fallocate'
+	did 'another snapshot is taken' cluster snapshot seven --reserve=10MiB --yes
+	wants 'it gets a window' 300 on "$at" \
+		'test $(stat -c %s /vm/seven/snapshot/disk.img.qcow2) -gt 1048576'
+	counts 'the guest writes'
+	on "$at" 'virsh qemu-monitor-command seven --hmp qemu-io -d virtio-disk0/virtio-backend \
+		\"aio_write -q 8M 2M\"'
+	wants 'the window is used up' 300 on "$at" 'test -e /run/move-held'
+	on "$at" 'rm /run/move-held'
+	applying=
+	move_cut whole
+	wants 'the other node keeps the window' 300 on "$at" \
+		'systemctl -q is-active bascule-window-seven'
+	did 'the snapshot is deleted' cluster snapshot seven --delete --yes
+}
+
+# The first two cuts come when the guest has written to the file that QEMU has just switched to.
 case_snapshot_power_cuts()
 {
 	snapshot_need
@@ -56,6 +77,7 @@ case_snapshot_power_cuts()
 	counts 'after the switch the guest writes'
 	move_cut whole
 	did 'the unfinished snapshot is deleted' cluster snapshot seven --delete --yes
+	snapshot_window_cut
 	guest_never_restarted
 }
 

@@ -39,19 +39,36 @@ def delete(run):
     run.expect(last_write(ASH / 'disk.img') >= run.guests.confirmed['ash'], 'the raw disk lacks a write')
 
 
+def expect_window(run, nodes=1):
+    """Only the guest's node keeps it."""
+    def keepers():
+        return sum('window.py' in on(node, 'systemctl show -p ExecStart bascule-window-ash')
+                   for node in run.state.nodes)
+
+    run.expect(until(lambda: keepers() == nodes, 60), f'{keepers()} nodes keep the window')
+    top = ASH / 'snapshot/disk.img.qcow2'
+    run.expect(not nodes or until(lambda: top.stat().st_size >> 23, 60),
+               'the overlay is not allocated ahead')
+
+
 @case
 def snapshot_round(run):
     Move(run)
     run.take('snapshot ash')
+    expect_window(run)
     before = last_write(ASH / 'disk.img')
     write(run)
     run.take('move ash')
+    expect_window(run)
     node = run.state.vms['ash']
     run.take(f'fail power {node}')
     run.take(f'repair power {node}')
     run.expect(last_write(ASH / 'disk.img') == before, 'the guest has written beneath its snapshot')
+    expect_window(run)
     run.take('snapshot ash --revert')
+    expect_window(run)
     run.take('snapshot ash --delete')
+    expect_window(run, nodes=0)
     run.take('restart ash')
 
 

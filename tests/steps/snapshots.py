@@ -1,5 +1,6 @@
 """The nodes' program on a stopped VM with two disks, UEFI variables and a TPM."""
 import contextlib
+import errno
 import itertools
 import os
 import re
@@ -16,10 +17,12 @@ ROOT = tempfile.TemporaryDirectory()
 os.environ['BASCULE_BACKUP_ROOT'] = ROOT.name
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / 'steps/node/python'))
 import clone  # noqa: E402
+import folder  # noqa: E402
 import jobs  # noqa: E402
 import node  # noqa: E402
 import overlay  # noqa: E402
 import snapshot  # noqa: E402
+import window  # noqa: E402
 
 FOLDER = Path(ROOT.name, 'vm/web')
 XML = FOLDER / 'web.xml'
@@ -94,6 +97,80 @@ class Speed(unittest.TestCase):
             snapshot.create(JOB, '0', '')
         self.assertEqual({f'65536 {call.kwargs["ns"][1]} {call.args[0].name}' for call in utime.mock_calls},
                          set((FOLDER / 'snapshot/ready').read_text().splitlines()[1:]))
+
+
+class Window(unittest.TestCase):
+    TOP = overlay.of(FOLDER / 'disk.img')
+
+    def setUp(self):
+        prepare(taken=False)
+        os.truncate(FOLDER / 'disk.img', 8 << 30)
+        snapshot.create(JOB, '0', '')
+        self.enterContext(mock.patch('window.TICK_SECONDS', 0))
+
+    def guest(self, *commands):
+        """It flushes when it ends."""
+        subprocess.run(['qemu-io', self.TOP, *(f'-c{command}' for command in commands)], check=True)
+
+    def settled(self):
+        """The size after a keeper has done all that it would, as after a migration or a boot."""
+        keeper = window.Window(self.TOP)
+        for _ in range(8):
+            keeper.tick()
+        return self.TOP.stat().st_size
+
+    def test_it_is_renewed_only_when_it_is_used_up(self):
+        size = self.settled()
+        self.assertEqual(round(size / node.MIB), 64)
+        self.assertGreaterEqual(self.TOP.stat().st_blocks * 512, size)
+        self.guest('write -q -P 3 0 2M')
+        self.assertEqual(self.settled(), size)
+        self.guest('write -q -P 4 2M 63M')
+        self.assertEqual(round(self.settled() / node.MIB), 129)
+        self.guest('read -q -P 3 0 2M', 'read -q -P 4 2M 63M')
+        subprocess.run(['qemu-img', 'check', '-q', self.TOP], check=True)
+
+    def test_it_is_no_change(self):
+        self.guest('write -q 0 1M', 'write -q 7G 4k')
+        before = self.TOP.stat().st_size
+        self.assertGreater(self.settled(), before)
+        self.assertEqual(folder.changed_bytes(self.TOP), before)
+        self.guest('write -q 1M 3M')
+        self.assertEqual(folder.changed_bytes(self.TOP), before + 3 * node.MIB)
+        os.truncate(self.TOP, self.TOP.stat().st_size + 100 * node.MIB)  # not flushed yet
+        self.assertEqual(folder.changed_bytes(self.TOP), self.TOP.stat().st_size - 64 * node.MIB)
+
+    def test_changes_beyond_the_first_block_of_counts(self):
+        subprocess.run(['qemu-img', 'create', '-qfqcow2', '-opreallocation=metadata',
+                        self.TOP, '3G'], check=True)
+        before = self.TOP.stat().st_size
+        self.assertGreater(self.settled(), before)
+        self.assertEqual(folder.changed_bytes(self.TOP), before)
+
+    def test_it_stays_within_the_reserve(self):
+        (FOLDER / 'snapshot/reserve').write_text(f'{40 << 20} {8 << 30}\n')
+        self.assertEqual(round(self.settled() / node.MIB), 2)
+        os.truncate(self.TOP, 39 << 20)
+        self.assertGreater(self.settled(), 39 << 20)
+        self.assertLessEqual(sum(top.stat().st_size for top in overlay.all_in(FOLDER)), 40 << 20)
+
+    def test_it_stays_within_the_disk(self):
+        self.TOP = overlay.of(FOLDER / 'disk.data.raw')
+        self.assertLess(self.settled(), 2 << 20)
+
+    def test_it_leaves_room_on_the_lun(self):
+        before = self.TOP.stat().st_size
+        with mock.patch('shutil.disk_usage', return_value=mock.Mock(free=100 << 20)):
+            self.assertEqual(self.settled(), before)
+
+    def test_it_ends(self):
+        window.keep(FOLDER, 'no process')
+        with mock.patch('window.extend', side_effect=OSError(errno.EOPNOTSUPP, '')):
+            window.keep(FOLDER, str(os.getpid()))
+        self.assertLess(self.TOP.stat().st_size, node.MIB)
+        with mock.patch('time.sleep', lambda _: snapshot.delete(JOB)):
+            window.keep(FOLDER, str(os.getpid()))
+        self.assertFalse((FOLDER / 'snapshot').exists())
 
 
 class Crashes(unittest.TestCase):

@@ -9,6 +9,8 @@ import re
 import sys
 import time
 
+HELD = r'\S*/python/(move|main)\.py run |-B \S*/python/window\.py '
+
 
 def hook(event, arguments):
     if patterns and patterns[0].search(f'{event} {arguments}'):
@@ -19,7 +21,7 @@ def hook(event, arguments):
                 time.sleep(0.2)
 
 
-if re.match(r'\S*/python/(move|main)\.py run ', ' '.join(sys.orig_argv[1:])) and os.path.exists('/run/hold-move'):
+if re.match(HELD, ' '.join(sys.orig_argv[1:])) and os.path.exists('/run/hold-move'):
     with open('/run/hold-move') as file:
         patterns = [re.compile(line) for line in file.read().splitlines()]
     sys.addaudithook(hook)

@@ -399,6 +399,7 @@ shut_down()
 save()
 {
 	disks=$(LC_ALL=C.UTF-8 hypervisor domblklist --details "$domain" | sed -n 's/^ *file  *disk  *[^ ]*  *//p')
+	[ ! -x "$hooks/15-snapshot" ] || timeout 25 "$hooks/15-snapshot" saving "$domain"
 	freeze
 	seconds=$(time_left $((60 + ${OCF_RESKEY_shutdown_timeout:-0})))
 	timeout "$seconds" virsh --quiet --connect "${OCF_RESKEY_hypervisor:-qemu:///system}" \

@@ -81,3 +81,10 @@ current/hooks/10-vlan.sh started
 for definition in /etc/bascule/vm/*.xml; do
 	[ ! -e "$definition" ] || timeout 20 current/bin/job.sh spare "$(basename "$definition" .xml)" || break
 done
+# Nor does anything allocate it ahead of its running guest.
+for status in /run/libvirt/qemu/*.xml; do
+	grep -qs '/snapshot/' "$status" || continue
+	domain=$(basename "$status" .xml)
+	folder=$(current/bin/job.sh folder "$domain") || continue
+	timeout 20 current/hooks/15-snapshot.sh started "$domain" "$folder" || :
+done

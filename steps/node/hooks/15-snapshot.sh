@@ -1,7 +1,32 @@
 #!/bin/sh
 # Written by bascule (service/agents).
 # A hook of ocf:bascule:vm. It stays if an older release installs its own agent, which would boot the outdated disks of
-# a VM that has a snapshot.
-[ "$1" = pre-start ] && [ -z "${BASCULE_BOOTS_OVERLAYS:-}" ] && [ -n "$3" ] && [ -d "$3/snapshot" ] || exit 0
-echo "ocf-exit-reason:$2 has a snapshot: run apply with a newer release of bascule" >&2
-exit 1
+# a VM that has a snapshot. While a guest writes to overlays, a unit allocates room ahead of it.
+# The event "saving" ends that unit early: saved memory is used only if the files stay as they are.
+event=$1 domain=$2 folder=$3
+unit=bascule-window-$domain
+qemu=/run/libvirt/qemu/$domain
+
+window_stop() { [ ! -e "/run/systemd/transient/$unit.service" ] || systemctl stop "$unit"; }
+
+# It does not read the LUN, which may be frozen. Without the unit, the guest is only slower.
+window_start()
+{
+	grep -qs "/snapshot/[^/]*\.qcow2['\"]" "$qemu.xml" && pid=$(cat "$qemu.pid") || return 0
+	window_stop
+	systemd-run --quiet --no-block --collect --unit="$unit" -p DefaultDependencies=no \
+		--description="Allocate the snapshot of $domain ahead of its guest" \
+		-p Restart=on-failure -p RestartSec=10 -p TimeoutStopSec=10 \
+		python3 -B /usr/local/lib/bascule/current/python/window.py "$folder" "$pid"
+}
+
+case $event in
+pre-start)
+	[ -z "${BASCULE_BOOTS_OVERLAYS:-}" ] || exit 0
+	[ -n "$folder" ] && [ -d "$folder/snapshot" ] || exit 0
+	echo "ocf-exit-reason:$domain has a snapshot: run apply with a newer release of bascule" >&2
+	exit 1
+	;;
+started) [ -z "$folder" ] || window_start ;;
+saving | stopped | migrated | absent) window_stop ;;
+esac

@@ -23,6 +23,10 @@ RECEIPT = '.receipt'  # the id of the command that has brought these disks (docs
 FETCHED_SECONDS = 6 * 60 * 60  # after that, the admin host has given the restore up
 CLAIM = '.claim.'  # on a LUN: "BYTES FOLDER", what the disks in that folder will take when a running job is done
 DO_NOT_CACHE = 3
+CLUSTER_BYTES = 64 << 10  # of an overlay
+WINDOW_BYTES = 64 << 20
+# QEMU adds whole clusters, so an overlay that ends this far into one has room left (window.py).
+WINDOW_END = 60 << 10
 
 
 class Use(Flag):
@@ -237,6 +241,44 @@ class Folder(NamedTuple):
         return None
 
 
+def has_window(overlay_bytes: int) -> bool:
+    return overlay_bytes % CLUSTER_BYTES == WINDOW_END
+
+
+def window_bytes(folder: Path) -> int:
+    """How far each overlay is allocated ahead, at most. Together they take no more than a tenth of
+    a lowered reserve, which another disk may need."""
+    reserve, largest = map(int, read(folder / SNAPSHOT / 'reserve').split() or ['0', '0'])
+    overlays = [top for top in entries(folder / SNAPSHOT) if top.suffix == '.qcow2']
+    share = reserve // 10 // max(len(overlays), 1)
+    return min(WINDOW_BYTES, share) if reserve < largest else WINDOW_BYTES
+
+
+def counted_bytes(top: Path) -> int:
+    """The end of the last cluster with a reference count. QEMU stores those at each flush."""
+    with top.open('rb', buffering=0) as file:
+        def part(offset: int, count: int) -> bytes:
+            file.seek(offset)
+            return file.read(count)
+
+        def last_used(table: bytes, width: int) -> int:
+            return max(len(table.rstrip(b'\0')) - 1, 0) // width
+
+        table_at, per_block = int.from_bytes(part(48, 8), 'big'), CLUSTER_BYTES // 2
+        table = part(table_at, (top.stat().st_size // CLUSTER_BYTES // per_block + 1) * 8)
+        block = last_used(table, 8)
+        counts = part(int.from_bytes(table[block * 8:block * 8 + 8], 'big'), CLUSTER_BYTES)
+    return (block * per_block + last_used(counts, 2) + 1) * CLUSTER_BYTES
+
+
+def changed_bytes(top: Path) -> int:
+    """The size of an overlay without its window. All before that is filled, flushed or not."""
+    size = top.stat().st_size
+    if not has_window(size):
+        return size
+    return min(size, max(counted_bytes(top), size - window_bytes(top.parent.parent)))
+
+
 def disk_sizes(folder: Path) -> Iterator[tuple[int, int]]:
     """The size of each disk, and how much of it is allocated. A job may delete it meanwhile."""
     for disk in folder.glob('disk.*'):
@@ -294,6 +336,8 @@ def main(words: list[str]) -> int:
             return DO_NOT_CACHE if folder.signs(State.FETCHED) else 0
         case ['reserved', lun, *saving]:
             print(reserved_bytes(Path(lun), dict(zip(saving[::2], map(int, saving[1::2])))))
+        case ['changed', *overlays]:
+            print(sum(changed_bytes(Path(top)) for top in overlays))
         case ['erasable', path]:
             guard = [link for link in [Path(path, MOVING)] if link.is_symlink()]
             print(*Folder(Path(path)).files(Use.ERASE), *guard, f'{path}.clone.part', sep='\0', end='')

@@ -20,6 +20,7 @@ from node import MIB, RUN, Failure, Job, attribute, remove, run, sync
 from overlay import PAUSED
 
 PART = 'snapshot.part'
+HOOK = node.ROOT / 'usr/local/lib/bascule/vm.d/15-snapshot'  # it starts window.py
 # Releases without snapshots leave a VM alone while it has the file `moving`, and show its two lines as folders.
 GUARD = 'its snapshot\na newer release of bascule\n'
 
@@ -150,6 +151,8 @@ def create(job: Job, reserve_bytes: str, label: str) -> list[object]:
         lines = f'{SNAPSHOT_FORMAT} {int(time.time())} {consistency} {label}', *map(fingerprint, disks)
         node.replace(job.folder / SNAPSHOT_READY, '\n'.join(lines) + '\n')
         sync(job.folder / SNAPSHOT)
+    if status is not None and HOOK.exists():
+        node.succeeds(HOOK, 'started', job.domain, job.folder)
     return []
 
 
