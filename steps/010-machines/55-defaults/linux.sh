@@ -1,6 +1,7 @@
 defaults_mark='# bascule (machines/defaults)'
 defaults_online=systemd-networkd-wait-online.service
 defaults_limit=/etc/systemd/system/$defaults_online.d/60-bascule.conf
+defaults_networks='/etc/systemd/network/*.network /run/systemd/network/*.network'
 defaults_dhclient=/etc/dhcp/dhclient-enter-hooks.d/zz-bascule
 defaults_dhcpcd=/etc/dhcpcd.enter-hook
 defaults_sssd=/etc/systemd/system/sssd.service.wants
@@ -23,9 +24,10 @@ defaults_has_sssd()
 defaults_each()
 {
 	if [ -e /lib/systemd/system/$defaults_online ] && [ ! -L /etc/systemd/system/$defaults_online ]; then
-		"$1" $defaults_limit '[Service]
+		"$1" $defaults_limit "[Service]
+ExecCondition=sh -c 'grep -LsxF RequiredForOnline=no $defaults_networks | grep -q .'
 ExecStartPre=-udevadm settle --timeout=25
-TimeoutStartSec=30' || return
+TimeoutStartSec=30" || return
 	fi
 	by_hand || "$1" $defaults_sleep '[Sleep]
 AllowSuspend=no
