@@ -108,12 +108,15 @@ check()
 }
 
 # Installs without starting anything: this file tells the packages' scripts so.
+# The time daemon that chrony replaces may stop. It would run on without its package, or end as a
+# failed unit.
 packages_quietly()
 {
 	packages_policy=
 	if [ ! -e /usr/sbin/policy-rc.d ]; then
 		packages_policy=/usr/sbin/policy-rc.d
-		printf '%s\n' '#!/bin/sh' 'exit 101' >$packages_policy
+		printf '%s\n' '#!/bin/sh' 'case $* in *systemd-time*stop* | *ntp*stop*) exit 0 ;; esac' \
+			'exit 101' >$packages_policy
 		chmod 755 $packages_policy
 		trap 'rm -f "$packages_policy"' EXIT
 		trap 'exit 143' INT TERM HUP
