@@ -39,9 +39,11 @@ mkdir -p "$cases" "$XDG_STATE_HOME" && chmod 700 "$cases" "$XDG_STATE_HOME" || e
 file=$cases/tutorial.ini
 export XDG_CACHE_HOME XDG_STATE_HOME
 counter=
-trap 'count_stop; "$BASCULE" lab down --now >/dev/null 2>&1; rm -rf "$tmp"' EXIT
+trap 'count_stop; lab down --now >/dev/null 2>&1; rm -rf "$tmp"' EXIT
 
-lab() { "$BASCULE" lab "$@"; }
+# A case with machines of its own sets $own_lab to the program that has their `lab` commands.
+own_lab=
+lab() { ${own_lab:-"$BASCULE" lab} "$@"; }
 on() { lab ssh "$@" 2>/dev/null </dev/null; }
 cluster()
 {
@@ -101,7 +103,8 @@ wants()
 count_start()
 {
 	count_stop
-	setsid sh -c 'while :; do "$@"; sleep 1; done' counter "$BASCULE" lab ssh "${1:-srv-clust}" \
+	setsid sh -c 'while :; do "$@"; sleep 1; done' counter ${own_lab:-"$BASCULE" lab} \
+		ssh "${1:-srv-clust}" \
 		'exec bash -c "while exec 3<>/dev/tcp/192.168.1.222/1717; do
 			while echo ? >&3 && read -r -t 30 line <&3; do echo \"\$line\"; sleep 1; done
 		done"' >>"$tmp/numbers" 2>/dev/null </dev/null 9>&- &
@@ -512,6 +515,7 @@ builds_its_own()
 {
 	case $1 in
 	attached | debian-upgrade | fast-timers | four-portals | installer | new | release | runbook | servers) ;;
+	stock) ;;
 	*) false ;;
 	esac
 }

@@ -16,6 +16,7 @@ SPECIAL = {
     'lab/tutorial': 'FRESH=1 RUNBOOK=1 tests/lab/flow.test tutorial',
     'lab/debian-12': 'FRESH=1 tests/lab/flow.test debian-12',
     'lab/proofs-later': 'PROOFS=later tests/lab/flow.test',
+    'lab/stock-12': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh stock',
     'lab/machines': 'tests/lab/lab.test lab',
     'lab/wizard': 'tests/lab/wizard-lab.test lab tutorial',
     'lab/teacher': 'tests/lab/exercise-lab.test lab',
