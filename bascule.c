@@ -65,6 +65,7 @@ static const struct services services = {
 	.exercise_read = exercise_read,
 	.world_open = world_open,
 	.world_close = world_close,
+	.world_follow = world_follow,
 	.connect = world_connect,
 	.ssh_version = bssh_version,
 	.windows_check = bssh_check_windows,

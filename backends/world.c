@@ -57,6 +57,13 @@ world_close(void)
 	world.record = NULL;
 }
 
+void
+world_follow(const struct model *m)
+{
+	if (world.machines)
+		sim_follow(world.machines, m);
+}
+
 enum {
 	JUMPS_MAX = 8,
 	CONNECT_MS = 20 * 1000,

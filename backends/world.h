@@ -9,6 +9,7 @@
 int world_open(struct loop *l, const struct model *m, const struct world_setup *setup, struct err *err);
 /* After the last transport was closed. */
 void world_close(void);
+void world_follow(const struct model *m);
 struct transport *world_connect(struct loop *l, const struct model *m, enum world w,
 				const struct node *node, const struct asker *asker, struct err *err);
 /* The steps of the data directory. */

@@ -122,9 +122,11 @@ exec_one_check(struct exec *e, const struct task *t)
 
 	if (task_floats(t))
 		here.node = e->on->node;
+	e->fault = faults_strike(&s->faults, t, e->on->name, VERB_CHECK);
+	if (fault_is(e, FAULT_PAUSE))
+		simjobs_suspend(s);
 	holds = drill ? sim_world_needs_hold(&s->world, &here) : sim_holds(s, &here);
 	code = holds && !simobstacle_evicts(s, t) ? 0 : 7;
-	e->fault = faults_strike(&s->faults, t, e->on->name, VERB_CHECK);
 	if (e->fault && e->fault->kind == FAULT_FAIL)
 		code = 1;
 	if (e->fault && e->fault->kind == FAULT_UNKNOWN)
@@ -148,6 +150,8 @@ exec_one_check(struct exec *e, const struct task *t)
 		code = simjobs_check(e, &here) ? 0 : 7;
 	if (code == 0 && t->step->sim_rows && word_in(t->step->sim_rows, "logs"))
 		simlog_rows(e);
+	if (code == 7 && task_gives(t, "cluster.member"))
+		holds &= !sim_world_has(&s->world, "outside", e->on->name);
 	if (drill)
 		simdrill_values(e, &here);
 	else if (code == 0 || code == 7)
@@ -249,7 +253,11 @@ exec_job_over(struct exec *e)
 		simupdate_failed(e, t);
 	sim_world_job_end(&s->world, e->job, code);
 	e->job->over_ms = loop_now_ms(s->loop);
+	bool pauses = fault_is(e, FAULT_PAUSE);
+
 	exec_job_reported(e);
+	if (pauses)
+		simjobs_suspend(s);
 }
 
 /* Whatever runs there ends with the machine. */
@@ -474,6 +482,10 @@ exec_arrive(void *ctx)
 	n->connected = true;
 	if (n->base.on_link)
 		n->base.on_link(n->base.link_ctx, LINK_UP, NULL);
+	if (simintent_refuses(e)) {
+		exec_end(e, 75, &(struct err){ 0 });
+		return;
+	}
 	exec_head(e);
 	simobstacle_keep_history(e);
 	simintent_keep(e);
@@ -569,6 +581,12 @@ sim_new(struct loop *l, const struct model *m, const char *state_path, const cha
 	if (sim_world_load(&s->world, err) || (faults_path && faults_read(&s->faults, faults_path, err)))
 		return sim_free(s);
 	return s;
+}
+
+void
+sim_follow(struct sim *s, const struct model *m)
+{
+	s->model = m;
 }
 
 int

@@ -17,6 +17,8 @@ struct sim;
 struct sim *sim_new(struct loop *l, const struct model *m, const char *state_path,
 		    const char *faults_path, struct err *err);
 struct sim *sim_free(struct sim *s); /* returns NULL; close the transports first */
+/* From now on, this is its cluster file. */
+void sim_follow(struct sim *s, const struct model *m);
 /* The task holds, and so do the facts it gives. */
 void sim_learn(struct sim *s, const struct task *t);
 /* More scripted faults, as the lines of such a file. */

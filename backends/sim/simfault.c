@@ -10,7 +10,7 @@ static const char *const fault_words[] = { "fail",  "unknown", "silent", "refuse
 					   "forge", "flood",   "foreign", "crash",
 					   "apart", "move",    "twice",	  "unready",
 					   "unfenced", "forget",  "gone", "says",
-					   "stops", "reboot", NULL };
+					   "stops", "reboot", "pause", "hold", NULL };
 
 enum { FAULTS_MAX = 64 * 1024 };
 

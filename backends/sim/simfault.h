@@ -27,6 +27,8 @@ enum fault_kind {
 	FAULT_SAYS,    /* the check says that it does not hold, with this message of its step */
 	FAULT_STOPS,   /* the job's write to the CIB would restart every VM that was not named */
 	FAULT_REBOOT,  /* the job asks for a restart of its machine */
+	FAULT_PAUSE,   /* the console is suspended before the check, until SIGCONT */
+	FAULT_HOLD,    /* likewise while it waits for a guest or a copy, whose job goes on */
 };
 
 struct fault {

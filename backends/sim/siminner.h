@@ -61,7 +61,7 @@ struct exec {
 	struct sim_job *job;
 	const struct fault *fault;
 	uint64_t timer;
-	bool verifying;
+	bool verifying, held;
 };
 
 /* One line of the node's output. */
@@ -113,6 +113,8 @@ void simjobs_status(struct exec *e);
 const char *simjobs_kind(const struct sim *s, const char *vm);
 /* A task of bascule-backup begins on the VM. */
 void simjobs_begin(struct sim *s, const char *vm, const char *task);
+/* Stops this process until SIGCONT, and then reads the world again. */
+void simjobs_suspend(struct sim *s);
 
 /* simobstacle.c */
 /* Prints the obstacles that this task's check reports. */

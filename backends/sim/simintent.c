@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 enum { LINE_BYTES = 8192 };
+enum { STATE = 2, OWNER = 8, COMMAND = 13, RUN }; /* fields of a record */
 
 #define ROW(e, fmt, ...) exec_say(e, "@%s row\t" fmt, (e)->req.nonce, __VA_ARGS__)
 
@@ -17,22 +18,57 @@ first_field(const char *line)
 
 /* ---- records ---- */
 
+/* What follows so many tabs; "" if there are fewer. */
+static const char *
+fields_from(const char *line, size_t n)
+{
+	for (; n && *line; n--)
+		line += strcspn(line, "\t") + !!strchr(line, '\t');
+	return line;
+}
+
+/* The argument of the next call of this function in the script. */
+static bool
+call_next(const char **at, const char *call, struct str *ret)
+{
+	if (!(*at = strstr(*at, call)))
+		return false;
+	str_clear(ret);
+	*at += strlen(call);
+	for (; !str_starts(*at, "'\n"); *at += **at == '\'' ? strlen("'\\''") : 1)
+		str_addc(ret, **at);
+	return true;
+}
+
+/* As intent_is_replaced. The stored record lacks its key. */
+static bool
+is_replaced(const char *stored, const char *run_since)
+{
+	size_t n = strcspn(run_since, " ");
+
+	return stored && run_since[n] && run_since[n + 1] != '-' &&
+	       strncmp(fields_from(stored, RUN - 1), run_since, n + 1) != 0 &&
+	       atoll(stored) > atoll(run_since + n);
+}
+
 static void
-record_keep(struct sim_node *n, const char *kind, const char *quoted)
+record_keep(struct sim_node *n, const char *kind, const char *line)
 {
 	struct sim_world *w = &n->sim->world;
-	CLEAN_STR line = STR_INIT(LINE_BYTES);
+	CLEANUP(freep) char *key = first_field(line), *pid = xasprintf("%d", (int)getpid());
+	const char *was = sim_world_get(w, kind, key), *rest = line + strlen(key) + 1;
 
-	for (; !str_starts(quoted, "'\n"); quoted += *quoted == '\'' ? strlen("'\\''") : 1)
-		str_addc(&line, *quoted);
-	CLEANUP(freep) char *key = first_field(line.s), *pid = xasprintf("%d", (int)getpid());
-	const char *was = sim_world_get(w, kind, key), *rest = line.s + strlen(key) + 1;
-
-	if (was && atoll(was) >= atoll(rest))
+	if ((was && atoll(was) > atoll(rest)) || is_replaced(was, fields_from(line, RUN)))
 		return;
-	str_put(n->intent_key, sizeof n->intent_key, key);
+	bool is_new = !was || atoll(was) < atoll(rest);
+
+	if (str_starts(fields_from(line, STATE), "open") || !strcmp(key, n->intent_key)) {
+		str_put(n->intent_key, sizeof n->intent_key, key);
+		sim_world_set(w, "attended", key, pid);
+	}
+	if (!is_new)
+		return;
 	sim_world_set(w, kind, key, rest);
-	sim_world_set(w, "attended", key, pid);
 	sim_world_put(w, "unbooted", key, true);
 	sim_world_save(w);
 }
@@ -55,23 +91,45 @@ records_settle(struct sim_world *w, const char *kind)
 	}
 }
 
+bool
+simintent_refuses(struct exec *e)
+{
+	CLEANUP(freep) char *kind = xasprintf("intent\t%s", e->on->name);
+	CLEAN_STR line = STR_INIT(LINE_BYTES);
+
+	for (const char *at = e->req.script; call_next(&at, "\nintent_require '", &line);) {
+		CLEANUP(freep) char *key = xstrndup(line.s, strcspn(line.s, " "));
+		const char *stored = sim_world_get(&e->on->sim->world, kind, key);
+
+		if (!is_replaced(stored, line.s + strlen(key) + 1))
+			continue;
+		CLEANUP(freep) char *owner = first_field(fields_from(stored, OWNER - 1));
+		CLEANUP(freep) char *command = first_field(fields_from(stored, COMMAND - 1));
+
+		exec_say(e, "@%s ended\t%s\t%s\t%s", e->req.nonce, key, owner, command);
+		return true;
+	}
+	return false;
+}
+
 void
 simintent_keep(struct exec *e)
 {
-	static const char call[] = "\nintent_keep '";
 	CLEANUP(freep) char *kind = xasprintf("intent\t%s", e->on->name);
-	const char *at = strstr(e->req.script, call);
+	CLEAN_STR line = STR_INIT(LINE_BYTES);
 
-	if (at)
-		record_keep(e->on, kind, at + strlen(call));
-	else if (!e->req.ntasks && strstr(e->req.script, "\nintents_settle\n"))
+	for (const char *at = e->req.script; call_next(&at, "\nintent_keep '", &line);)
+		record_keep(e->on, kind, line.s);
+	if (!e->req.ntasks && strstr(e->req.script, "\nintents_settle\n"))
 		records_settle(&e->on->sim->world, kind);
 }
 
 void
 simintent_disconnect(struct sim_node *n)
 {
-	if (*n->intent_key)
+	const char *pid = sim_world_get(&n->sim->world, "attended", n->intent_key);
+
+	if (pid && atoll(pid) == getpid())
 		sim_world_set(&n->sim->world, "attended", n->intent_key, NULL);
 }
 

@@ -4,6 +4,8 @@
 
 #include "backends/sim/siminner.h"
 
+/* True if the script's head ends it, because its record was replaced. */
+bool simintent_refuses(struct exec *e);
 /* Stores or closes records, as the script's head says. */
 void simintent_keep(struct exec *e);
 void simintent_disconnect(struct sim_node *n);

@@ -40,12 +40,30 @@ wait_write(struct exec *e, const char *vm, const char *kind)
 	sim_world_save(&e->on->sim->world);
 }
 
+void
+simjobs_suspend(struct sim *s)
+{
+	sim_world_save(&s->world);
+	raise(SIGSTOP);
+	sim_world_refresh(&s->world);
+}
+
 static enum sim_wait
 wait_advance(struct exec *e, const char *vm, const char *kind)
 {
 	struct sim *s = e->on->sim;
 	struct wait w;
 
+	if (e->fault && e->fault->kind == FAULT_HOLD) {
+		wait_write(e, vm, kind);
+		/* The command needs a moment to lend its lock to a job that has just yielded. */
+		if (e->job && !e->held) {
+			e->held = true;
+			return SIM_WAIT_LASTS;
+		}
+		e->fault = NULL;
+		simjobs_suspend(s);
+	}
 	sim_world_refresh(&s->world);
 	bool known = wait_read(s, vm, &w), cancelled = known && !strcmp(w.kind, "cancelled");
 
@@ -85,8 +103,9 @@ simjobs_begin(struct sim *s, const char *vm, const char *task)
 			   : !strcmp(task, "snapshot-delete")		? "merge"
 									: "restore";
 
-	sim_world_set(&s->world, JOB_KIND, vm,
-		      sim_world_has(&s->world, "stalls", vm) ? kind : NULL);
+	bool lasts = sim_world_has(&s->world, "stalls", vm) || s->faults.all.n;
+
+	sim_world_set(&s->world, JOB_KIND, vm, lasts ? kind : NULL);
 }
 
 /* A shutdown ends every guest. Only a plain stop then still marks its VM. */

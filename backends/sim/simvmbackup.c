@@ -9,6 +9,9 @@
 #include "backends/sim/simversions.h"
 #include "base/wall.h"
 
+/* Lines "TOKEN ROW" of a VM's earlier jobs, which a suspended command may still ask for. */
+#define EARLIER_RESULT "applied\tresult"
+
 enum { LINE_BYTES = 1024 };
 enum { VM, ID, SECONDS, CONSISTENCY, LABEL, STATE, ORIGIN, REPOSITORY, FIELDS };
 
@@ -278,6 +281,11 @@ simvmbackup_apply(struct exec *e, const struct task *t)
 		simintent_job_done(s, t->action->option, request.field[0],
 				   strcmp(request.field[0], "clone") ? folder : request.field[1]);
 	outcome_keep(s, request.field[0], vm, failure);
+	const char *last = sim_world_get(&s->world, "jobresult", vm);
+	CLEANUP(freep) char *earlier = last ? xstrdup(last) : NULL;
+
+	if (earlier)
+		sim_world_put(&s->world, EARLIER_RESULT, earlier, true);
 	sim_world_set(&s->world, "jobresult", vm, result.s);
 	exec_say(e, "@%s row\tstarted\t%s", e->req.nonce, t->action->option);
 }
@@ -340,11 +348,13 @@ simvmbackup_check(struct exec *e, const struct task *t)
 		contents_tell(e, t->action);
 	if (!t->action->option)
 		return strcmp(t->step->name, "snapshot") || simsnapshot_preview(e, t);
-	if (!result || !str_starts(result, t->action->option))
-		return false;
-	if (!strcmp(t->step->name, "follow"))
-		exec_say(e, "@%s row%s", e->req.nonce, result + strlen(t->action->option));
-	return true;
+	if (result && str_starts(result, t->action->option))
+		result += strlen(t->action->option) + 1;
+	else
+		result = sim_world_get(&e->on->sim->world, EARLIER_RESULT, t->action->option);
+	if (result && !strcmp(t->step->name, "follow"))
+		exec_say(e, "@%s row\t%s", e->req.nonce, result);
+	return result;
 }
 
 void

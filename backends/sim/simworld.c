@@ -499,6 +499,7 @@ world_write(struct sim_world *w)
 	w->fd = open(w->path, O_WRONLY | O_APPEND | O_CLOEXEC);
 	w->appending = w->fd >= 0;
 	fstat(w->fd, &w->seen);
+	w->seen.st_size = (off_t)text.len; /* a test may have appended a line already */
 	str_clear(&w->changes);
 }
 

@@ -88,6 +88,25 @@ rank_of(const struct vm_backup *b)
 	return 2 * (strcmp(b->state, "incomplete") != 0) + !*b->origin;
 }
 
+/* The repeat of a command means its first backup, and a new command the newest. */
+static int
+repeat_admit(struct operation *op, const struct vm_backup *recorded)
+{
+	const struct vm_backup *b;
+
+	vec_each(b, &op->backups) {
+		if (b->at_s <= recorded->at_s || rank_of(b) < rank_of(recorded))
+			continue;
+		err_set(&op->err, E_STEP, _("an unfinished command restores the backup %s, but %s "
+					    "has a newer one"), recorded->id, op->request.object);
+		err_hint(&op->err, _("Add --from=%s to finish that command, or --from=%s to "
+				     "restore the newer backup."), recorded->id, b->id);
+		op->backups.n = 0;
+		return E_STEP;
+	}
+	return 0;
+}
+
 int
 backup_choose(struct operation *op, const struct step_row *rows, size_t n)
 {
@@ -103,6 +122,8 @@ backup_choose(struct operation *op, const struct step_row *rows, size_t n)
 		if ((!*from || !strcmp(from, b->id) || !strcmp(from, b->label)) &&
 		    (!best || rank_of(b) > rank_of(best)))
 			best = b;
+	if (best && op->repeats_backup && repeat_admit(op, best))
+		return E_STEP;
 	if (best && strcmp(best->state, "incomplete") != 0) {
 		op->backups.at[0] = *best;
 		op->backups.n = 1;

@@ -113,10 +113,9 @@ file_load(struct operation *op, struct model *ret, struct err *err)
 	const struct workspace *ws = op->front.ws;
 	CLEAN_STR text = STR_INIT(FILE_MAX);
 
-	op->file_is_newer = ws->model.source && !file_read(ws->path, &text, NULL) &&
-			    (text.len != ws->model.source_len ||
-			     memcmp(str_text(&text), ws->model.source, text.len) != 0);
-	if (!op->file_is_newer) {
+	if (!ws->model.source || file_read(ws->path, &text, NULL) ||
+	    (text.len == ws->model.source_len &&
+	     !memcmp(str_text(&text), ws->model.source, text.len))) {
 		model_copy(ret, &ws->model);
 		return 0;
 	}
@@ -145,6 +144,16 @@ file_update(struct operation *op)
 				       "again before the next apply."), err.what);
 }
 
+int
+filechange_name_admit(struct operation *op, const struct model *file)
+{
+	if (!model_vm(file, op->added.name))
+		return 0;
+	return operation_refuse(op, _("Change the cluster file first."),
+				_("the cluster file has got another [vm %s] meanwhile"),
+				op->added.name);
+}
+
 /* The section of a new VM is written first, so `apply` can finish whatever is interrupted. */
 int
 filechange_add(struct operation *op)
@@ -158,41 +167,18 @@ filechange_add(struct operation *op)
 
 	if (code || op->file_changed)
 		return code;
-	if (model_vm(&file, op->added.name))
-		return operation_refuse(op, _("Change the cluster file first."),
-					_("the cluster file has got another [vm %s] meanwhile"),
-					op->added.name);
+	if (filechange_name_admit(op, &file))
+		return E_STEP;
 	vec_push(&file.vms, op->added);
 	code = ws->sv->inventory_write(&file, ws->path, &op->err);
 	op->file_changed = !code;
 	return code;
 }
 
-/* The open model with the VMs of the saved file, of which the nodes may know already. It shares
- * all else with that model. A new VM stays the last. */
-static const struct model *
-model_merge(struct operation *op, const struct model *file)
-{
-	struct model *m = arena_alloc(op->arena, sizeof *m);
-	const struct vm *vm;
-
-	*m = op->front.ws->model;
-	m->source = arena_printf(op->arena, "%.*s", (int)file->source_len, file->source);
-	m->source_len = strlen(m->source);
-	m->vms.at = arena_alloc(op->arena, (file->vms.n + 1) * sizeof *vm);
-	m->vms.n = 0;
-	vec_each(vm, &file->vms)
-		if (strcmp(vm->name, op->edited->name) != 0)
-			m->vms.at[m->vms.n++] = *vm;
-	m->vms.at[m->vms.n++] = *op->edited;
-	return m;
-}
-
-const struct model *
+void
 filechange_begin(struct operation *op, const struct operation_step *step)
 {
-	struct model *m = &op->front.ws->model;
-	CLEANUP(model_done) struct model file = { 0 };
+	struct model *m = front_model(&op->front);
 
 	op->edited = step->adds ? vec_add(&m->vms) : model_vm(m, op->request.object);
 	op->unedited = *op->edited;
@@ -200,10 +186,6 @@ filechange_begin(struct operation *op, const struct operation_step *step)
 		*op->edited = op->added;
 	else
 		step->edit(op->edited);
-	if (op->file_changed && !op->file_is_newer)
-		return NULL;
-	return !file_load(op, &file, &(struct err){ 0 }) && op->file_is_newer
-		       ? model_merge(op, &file) : NULL;
 }
 
 void
@@ -214,7 +196,7 @@ filechange_end(struct operation *op, bool write)
 	const struct vm applied = *op->edited;
 
 	if (!*op->unedited.name) {
-		op->front.ws->model.vms.n--;
+		front_model(&op->front)->vms.n--;
 	} else {
 		if (write)
 			file_update(op);

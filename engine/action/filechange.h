@@ -22,9 +22,10 @@ int filechange_refuse_node(const struct status_node *n, struct err *err);
 int filechange_admit(struct operation *op);
 /* Writes the section of op->added, before the step that adds it. A failure is in op->err. */
 int filechange_add(struct operation *op);
-/* Before and after the step's run. With `write`, a failure is added to op->undone. The first
- * returns a model for the step if the file has changed since it was opened, or else NULL. */
-const struct model *filechange_begin(struct operation *op, const struct operation_step *step);
+/* 0, or refuses if this file has a section with the name of op->added. */
+int filechange_name_admit(struct operation *op, const struct model *file);
+/* Before and after the step's run. With `write`, a failure is added to op->undone. */
+void filechange_begin(struct operation *op, const struct operation_step *step);
 void filechange_end(struct operation *op, bool write);
 /* 0, or E_STEP if the releases of the nodes forbid this edit. */
 int filechange_releases_admit(const struct status *s, const struct difference *d, struct err *err);

@@ -3,9 +3,11 @@
 
 #include <string.h>
 #include "base/nls.h"
+#include "base/wall.h"
 #include "engine/action/filechange.h"
 #include "engine/action/flowchange.h"
 #include "engine/action/flowintent.h"
+#include "engine/action/flowrest.h"
 #include "engine/action/flowrun.h"
 #include "engine/action/history.h"
 #include "engine/run/linkpool.h"
@@ -25,6 +27,7 @@ report_end(void *ctx)
 	struct operation *op = ctx;
 
 	op->run = steprun_free(op->run);
+	op->rest.look = steprun_free(op->rest.look);
 	op->front.pool = link_pool_free(op->front.pool);
 	op->downtimes = downtimes_free(op->downtimes);
 	if (op->front.ws->journal && op->command.len)
@@ -99,6 +102,14 @@ hold(struct operation *op)
 	flow_end(op, EXIT_DONE);
 }
 
+/* The loop's clock stands still while the admin host sleeps. */
+static bool
+is_stale(struct operation *op)
+{
+	return loop_now_ms(flow_loop(op)) - op->since_ms > STALE_MS ||
+	       wall_now() - op->previewed_s > STALE_MS / 1000 || flowrest_file_is_newer(op);
+}
+
 static void
 ask_next(struct operation *op)
 {
@@ -110,8 +121,8 @@ ask_next(struct operation *op)
 		str_addf(&op->approved, "+%s", str_text(&op->moves));
 		if (op->request.holds)
 			hold(op);
-		else if (loop_now_ms(flow_loop(op)) - op->since_ms > STALE_MS)
-			flow_look(op);
+		else if (is_stale(op))
+			flow_look_anew(op);
 		else
 			flow_act(op);
 		return;
@@ -142,6 +153,7 @@ whatif_known(struct operation *op)
 	history_predict(op->front.ws->home.folder, op->effects.at, op->effects.n);
 	flow_moves_write(op);
 	op->since_ms = loop_now_ms(flow_loop(op));
+	op->previewed_s = wall_now();
 	if (op->approved.len && !strcmp(op->approved.s + 1, str_text(&op->moves))) {
 		flow_act(op);
 		return;
@@ -265,6 +277,14 @@ survey_ended(void *ctx, int code)
 static bool
 names_wrong_vm(struct operation *op)
 {
+	struct action_request plain = op->request;
+
+	plain.abandons = false;
+	if (op->request.abandons && op->earlier)
+		return false;
+	if (op->request.abandons && !request_name_is_taken(op->status->model, &plain) &&
+	    request_validate(op->status->model, &plain, &op->err))
+		return true;
 	if (request_name_is_taken(op->status->model, &op->request) && !op->request.abandons)
 		return !op->has_section &&
 		       request_validate(op->status->model, &op->request, &op->err);
@@ -294,6 +314,8 @@ first_status_done(void *ctx, int code)
 		flow_end_as_run(op, code);
 	} else if (names_wrong_vm(op)) {
 		flow_end(op, EXIT_INPUT);
+	} else if (flowintent_require(op, op->status, &op->err)) {
+		flow_end(op, EXIT_TODO);
 	} else if (flowintent_must_wait(op) && op->waits++ < WAITS_MAX) {
 		op->dialogue.timer = loop_timer_add(flow_loop(op), WAIT_MS, look_again, op);
 	} else if (operation_propose(op) || filechange_admit(op)) {
@@ -314,7 +336,36 @@ flow_look(struct operation *op)
 {
 	op->err = (struct err){ 0 };
 	op->began_ms = loop_now_ms(flow_loop(op));
+	op->asked_s = wall_now();
 	flow_status_run(op, op->type->places_vms ? STATUS_FIT : STATUS_FULL, first_status_done);
+}
+
+static int
+request_admit(struct operation *op)
+{
+	const struct model *m = front_model(&op->front);
+
+	op->type = request_variant(&op->request);
+	if (op->type->absent && !model_vm(m, op->request.object))
+		op->type = op->type->absent;
+	if (request_name_is_taken(m, &op->request))
+		return 0;
+	return request_validate(m, &op->request, &op->err);
+}
+
+/* The user has agreed to a variant, and gets no other one in its place. */
+void
+flow_look_anew(struct operation *op)
+{
+	const char *object = op->request.object;
+	bool was_listed = model_vm(front_model(&op->front), object);
+
+	if (flowrest_file_read(op) || request_admit(op) ||
+	    (was_listed && op->type->object == OBJECT_VM && !op->request.abandons &&
+	     request_vm_check(front_model(&op->front), object, &op->err)))
+		flow_end(op, EXIT_TODO);
+	else
+		flow_look(op);
 }
 
 /* ---- public ---- */
@@ -329,6 +380,7 @@ operation_new(const struct action_request *request)
 	if (str_to_u64(request_get(request, "deadline"), &seconds))
 		op->deadline_ms = (int64_t)seconds * 1000;
 	op->arena = arena_new();
+	op->shutdown_serial = -1;
 	op->type = request_variant(request);
 	op->title = op->notes = op->rows = op->undone = op->done = op->command = STR_INIT(TEXT_MAX);
 	op->objects = op->vms = op->moves = op->approved = op->away = STR_INIT(TEXT_MAX);
@@ -344,16 +396,13 @@ operation_start(const struct action_front *front, const struct action_request *r
 
 	op->front = *front;
 	op->front.pool = link_pool_new();
-	op->front.intent = NULL;
+	op->front.intent = op->front.follows = NULL;
 	op->hooks = *hooks;
 	op->dialogue = (struct action_dialogue){
 		.front = &op->front, .owner = op, .answered = answered, .report_end = report_end,
 		.err = &op->err,
 	};
-	if (op->type->absent && !model_vm(&front->ws->model, request->object))
-		op->type = op->type->absent;
-	if (!request_name_is_taken(&front->ws->model, request) &&
-	    request_validate(&front->ws->model, request, &op->err))
+	if (request_admit(op))
 		flow_end(op, EXIT_INPUT);
 	else
 		flow_look(op);
@@ -382,6 +431,7 @@ operation_free(struct operation *op)
 	if (!op)
 		return NULL;
 	op->run = steprun_free(op->run);
+	op->rest.look = steprun_free(op->rest.look);
 	op->front.pool = link_pool_free(op->front.pool);
 	op->downtimes = downtimes_free(op->downtimes);
 	filechange_end(op, false);

@@ -99,12 +99,20 @@ struct operation {
 	char seconds[24];
 	int64_t began_ms, since_ms;
 	struct intent intent;
+	int64_t asked_s, previewed_s; /* the dates of the preview's status, and of its end */
+	int64_t shutdown_serial;      /* a higher one ends the action; -1 = not known yet */
+	bool repeats_backup;          /* the record has chosen the backup, and not the user */
+	struct {
+		struct steprun *look; /* beside a run that waits for its verdict */
+		struct err verdict;
+		bool judged, postponed;
+		int64_t judged_ms, troubled_ms; /* the second: since when; 0 = it is not */
+	} rest;
 	bool has_section; /* the earlier run has written that of its new VM */
 	unsigned waits;
 	bool stopping, leaving;
 	bool following, lock_lent;
 	bool repeats;       /* its step, once another command has left the leases */
-	bool file_is_newer; /* than the workspace's model, when it was last read */
 	unsigned polls;     /* of the lock */
 	int code;
 };
@@ -131,6 +139,8 @@ struct operation *operation_free(struct operation *op); /* at any time; returns 
 
 /* Both return 0, or refuse with an error in op->err. The second takes the rows of the what-if. */
 int operation_propose(struct operation *op);
+/* Likewise for steps and effects that it has already. */
+int operation_admit(struct operation *op);
 /* Likewise after a first step. The effects that have happened stay, for the result. */
 int operation_propose_rest(struct operation *op);
 int operation_revise(struct operation *op, const struct step_row *rows, size_t n);

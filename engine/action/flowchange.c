@@ -5,6 +5,7 @@
 #include "base/nls.h"
 #include "engine/action/filechange.h"
 #include "engine/action/flowintent.h"
+#include "engine/action/flowrest.h"
 #include "engine/action/flowrun.h"
 #include "engine/action/history.h"
 #include "engine/run/linkpool.h"
@@ -78,7 +79,9 @@ static void
 break_off(struct operation *op, int code)
 {
 	op->code = code;
-	if (op->front.intent && op->intent.open && op->acted)
+	if (op->err.code == E_ENDED)
+		op->code = code = op->acted ? EXIT_STOPPED : EXIT_TODO;
+	else if (op->front.intent && op->intent.open && op->acted)
 		operation_undone(op, _("The same command continues this, and --abandon gives it "
 				       "up."));
 	if (op->run->code == EXIT_UNTOLD || code == EXIT_UNTOLD)
@@ -93,7 +96,7 @@ break_off(struct operation *op, int code)
 static void
 lost_nodes_skip(struct operation *op)
 {
-	const struct model *m = &op->front.ws->model;
+	const struct model *m = front_model(&op->front);
 	const struct effect *e;
 	bool starts = false;
 
@@ -208,7 +211,59 @@ lock_await(struct operation *op)
 		op->dialogue.timer = loop_timer_add(flow_loop(op), POLL_MS, lock_regain, op);
 }
 
-/* Then goes on with the next step, or with the status if the operation was only held. */
+static void
+turn_await(struct operation *op, int64_t ms)
+{
+	if (!op->lock_lent && op->front.ws->lock >= 0) {
+		op->lock_lent = true;
+		workspace_unlock(op->front.ws);
+	}
+	op->dialogue.timer = loop_timer_add(flow_loop(op), ms, lock_regain, op);
+}
+
+static void
+rest_refuse(struct operation *op)
+{
+	const struct status_vm *v;
+
+	vec_each(v, &op->status->vms)
+		if (operation_affects(op, v) && op->status->viewer)
+			whereabouts_note(op, v);
+	if (op->err.code != E_ENDED && !op->front.intent)
+		operation_undone(op, _("Then run the command again, to finish it."));
+	break_off(op, EXIT_FAILED);
+}
+
+static void
+rest_status_done(void *ctx, int code)
+{
+	struct operation *op = ctx;
+
+	(void)code;
+	flow_status_take(op);
+	code = op->stopping ? 0 : flowrest_admit(op);
+	if (code == -EAGAIN)
+		turn_await(op, flowrest_pause_ms(op));
+	else if (code)
+		rest_refuse(op);
+	else
+		step_next(op);
+}
+
+/* An action on the cluster or a node does not lend its lease, except to follow a job. */
+static void
+rest_look(struct operation *op)
+{
+	if (op->step == op->steps.n || op->stopping ||
+	    (op->type->object != OBJECT_VM && !op->steps.at[op->step].follow))
+		step_next(op);
+	else if (flowrest_file_read(op))
+		rest_refuse(op);
+	else
+		flow_status_run(op, STATUS_BRIEF, rest_status_done);
+}
+
+/* Then admits the remaining steps, or to the preview if the operation was only held. */
 static void
 lock_regain(void *ctx)
 {
@@ -225,9 +280,9 @@ lock_regain(void *ctx)
 	if (code)
 		lock_await(op);
 	else if (op->command.len)
-		step_next(op);
+		rest_look(op);
 	else
-		flow_look(op);
+		flow_look_anew(op);
 }
 
 /* An action on a VM that has begun does not give up because another command has the leases. */
@@ -242,12 +297,14 @@ step_repeat_later(struct operation *op)
 	if (!op->repeats)
 		return false;
 	filechange_end(op, false);
-	if (!op->lock_lent && op->front.ws->lock >= 0) {
-		op->lock_lent = true;
-		workspace_unlock(op->front.ws);
-	}
-	op->dialogue.timer = loop_timer_add(flow_loop(op), LEASE_RETRY_MS, lock_regain, op);
+	turn_await(op, LEASE_RETRY_MS);
 	return true;
+}
+
+static bool
+step_was_refused(const struct operation *op)
+{
+	return op->run->err.code == E_BUSY || op->run->err.code == E_ENDED;
 }
 
 /* ---- a step that starts a job ---- */
@@ -256,7 +313,7 @@ static void
 job_ended(struct operation *op, int code)
 {
 	op->following = false;
-	if (code && (!op->steps.at[op->step].optional || op->stopping)) {
+	if (code && (!op->steps.at[op->step].optional || op->stopping || op->err.code == E_ENDED)) {
 		/* A first job that has reported its failure has cleaned up too. */
 		if (!op->step && !op->earlier && !op->intent.stopped && !op->run->code)
 			flow_close(op, code);
@@ -333,7 +390,7 @@ job_started(void *ctx, int code)
 
 	if (step_repeat_later(op))
 		return;
-	op->acted |= op->run->err.code != E_BUSY;
+	op->acted |= !step_was_refused(op);
 	if ((code && code != EXIT_STOPPED) || !op->run->rows.n) {
 		op->err = op->run->err;
 		job_ended(op, op->stopping ? EXIT_STOPPED : op->acted ? EXIT_FAILED : EXIT_TODO);
@@ -385,16 +442,17 @@ step_ended(void *ctx, int code)
 	op->step++;
 	filechange_end(op, !code);
 	operation_forced_read(op, op->run->rows.at, op->run->rows.n);
-	op->acted |= op->run->err.code != E_BUSY;
+	op->acted |= !step_was_refused(op) || op->file_changed;
 	lost_nodes_skip(op);
 	if (!code)
 		restarts_report(op);
-	if (code && (op->deadline_ms || (step->optional && op->acted)) && !op->stopping) {
+	if (code && (op->deadline_ms || (step->optional && op->acted)) && !op->stopping &&
+	    op->run->err.code != E_ENDED) {
 		operation_undone(op, _("The step %s has failed: %s."), step->id,
 				 op->run->err.code ? op->run->err.what : _("no answer in time"));
 		code = EXIT_DONE;
 	}
-	if (code && step->left)
+	if (code && step->left && op->run->err.code != E_ENDED)
 		operation_undone(op, "%s", step->left);
 	if (!code && step->added)
 		edits_settle_vm(op->front.ws, &op->added, absence_exists(&op->absence));
@@ -458,20 +516,22 @@ void
 flow_act(struct operation *op)
 {
 	const struct workspace *ws = op->front.ws;
+	const struct model *m = front_model(&op->front);
 	const struct downtimes_spec spec = {
-		.loop = ws->loop, .sv = ws->sv, .model = &ws->model, .world = ws->world,
+		.loop = ws->loop, .sv = ws->sv, .model = m, .world = ws->world,
 		.emulated = op->status->emulated,
 		.on_sample = op->hooks.on_sample, .ctx = op->hooks.ctx,
 	};
 	const struct effect *e;
 	const struct vm *vm;
 
-	vec_each(vm, &ws->model.vms)
+	vec_each(vm, &m->vms)
 		if (op->yes_is_enough && request_has_object(&op->request, vm->name))
 			vec_push(&op->dialogue.typed, xstrdup(vm->name));
 	if (op->yes_is_enough && op->type->takes_unlisted && *op->added.name)
 		vec_push(&op->dialogue.typed, xstrdup(op->added.name));
 	op->acted |= op->earlier && !op->steps.n;
+	flowintent_follow(op);
 	random_hex(op->id, JOURNAL_ID_BYTES);
 	request_text_add(&op->command, &op->request);
 	op->dialogue.all_named = op->type->typed && op->type->object == OBJECT_CLUSTER;

@@ -10,6 +10,8 @@
 
 /* Reads the cluster, and goes on to the preview. */
 void flow_look(struct operation *op);
+/* Likewise after a wait, with the cluster file as it is saved now. */
+void flow_look_anew(struct operation *op);
 void flow_end(struct operation *op, int code);
 /* Ends with the error of the last run. */
 void flow_end_as_run(struct operation *op, int code);

@@ -112,6 +112,7 @@ size_text(struct operation *op, uint64_t bytes)
 static void
 choices_take(struct operation *op, const struct intent *i)
 {
+	op->repeats_backup |= *i->backup && !*request_get(&op->request, "from");
 	default_set(op, "from", i->backup);
 	default_set(op, "lun", model_lun(op->status->model, i->lun) ? i->lun : "");
 	default_set(op, "memory", size_text(op, i->memory_bytes));
@@ -133,6 +134,18 @@ static const struct action_type action_removed = {
 	.propose = nothing_propose,
 };
 
+/* Nothing ends a shutdown with a deadline. Backups of different VMs run at once under one key. */
+static void
+horizons_set(struct operation *op)
+{
+	if (op->deadline_ms)
+		return;
+	if (op->shutdown_serial < 0)
+		op->shutdown_serial = intent_horizon(op->status, "shutdown", op->asked_s);
+	if (op->intent.key && strcmp(op->intent.key, "backup") != 0)
+		op->intent.since = intent_horizon(op->status, op->intent.key, op->asked_s);
+}
+
 void
 flowintent_find(struct operation *op)
 {
@@ -140,6 +153,7 @@ flowintent_find(struct operation *op)
 		op->intent = intent_new(op->arena, key_of(op), command_of(op, &op->request));
 	const struct intent *i = open_record(op);
 
+	horizons_set(op);
 	op->earlier = i && is_same_command(op, i) ? i : NULL;
 	op->has_section = false;
 	if (op->request.abandons)
@@ -190,12 +204,20 @@ operation_vm_stays_off(const struct operation *op)
 
 /* ---- the proposal ---- */
 
+static bool
+is_shutdown(const struct operation *op)
+{
+	return !strcmp(op->type->name, "shutdown") && !op->request.abandons;
+}
+
 /* `startup` ends an unfinished shutdown, however little is left for it to do. */
 static bool
 is_recorded(const struct operation *op)
 {
 	if (!op->intent.key || op->status->model->cluster.platform != PLATFORM_LINUX)
 		return false;
+	if (is_shutdown(op) && op->steps.n)
+		return true;
 	return op->steps.n > 1 || filechange_is_planned(op) || op->earlier ||
 	       (open_record(op) && !strcmp(op->intent.key, "cluster"));
 }
@@ -294,6 +316,57 @@ flowintent_propose(struct operation *op)
 	return 0;
 }
 
+/* ---- what ends the action ---- */
+
+int
+flowintent_require(const struct operation *op, const struct status *s, struct err *err)
+{
+	const struct intent *own = &op->intent;
+
+	if (op->shutdown_serial < 0 || op->type->only_reads)
+		return 0;
+	const struct intent *i = op->front.intent ? status_intent(s, own->key) : NULL;
+	bool is_rival = i && (own->since >= 0 || !strcmp(i->command, own->command));
+
+	if (is_rival && intent_require(s, own->key, own->run,
+				       own->since >= 0 ? own->since : own->serial, err))
+		return E_ENDED;
+	return intent_require(s, "shutdown", own->run, op->shutdown_serial, err);
+}
+
+static const char *
+lines_join(struct operation *op, const char *first, const char *second)
+{
+	return first && second ? arena_printf(op->arena, "%s\n%s", first, second)
+			       : first ? first : second;
+}
+
+void
+flowintent_follow(struct operation *op)
+{
+	const struct intent *own = &op->intent;
+
+	if (op->shutdown_serial < 0)
+		return;
+	const char *record = is_recorded(op) && own->since >= 0
+		? intent_requirement(op->arena, op->status, own->key, own->run, own->since) : NULL;
+
+	op->front.follows = lines_join(op, record, intent_requirement(
+		op->arena, op->status, "shutdown", own->run, op->shutdown_serial));
+}
+
+/* `startup` replaces the shutdown's own record, but not this one. */
+static const char *
+shutdown_line(struct operation *op)
+{
+	struct intent mark = op->intent;
+
+	mark.key = "shutdown";
+	mark.open = false;
+	mark.since = -1;
+	return is_shutdown(op) ? intent_line(op->arena, &mark, op->status) : NULL;
+}
+
 /* ---- the own record ---- */
 
 static void
@@ -349,14 +422,59 @@ flowintent_step(struct operation *op)
 	if (!strcmp(step->id, "operate/stop"))
 		op->intent.stopped = !operation_vm_stays_off(op);
 	job_record(op, step);
-	op->front.intent = intent_line(op->arena, &op->intent, op->status);
+	const char *own = intent_line(op->arena, &op->intent, op->status);
+
+	op->front.intent = lines_join(op, own, shutdown_line(op));
+}
+
+/* The owner has now decided whether the VM runs. If an unfinished command had only that left to do,
+ * it is finished. Otherwise its repeat must not start a VM that was stopped. */
+static const char *
+overruled_line(struct operation *op, const struct status_vm *v)
+{
+	const struct intent *i = status_intent(op->status, v->id);
+
+	if (!i || !i->open || i->attended || i->creates || !strcmp(i->step, "apply"))
+		return NULL;
+	struct intent amended = *i;
+
+	amended.open = !intent_has_replaced_disks(i);
+	amended.stopped = false;
+	amended.run = op->intent.run;
+	amended.since = i->serial;
+	if (amended.open && (strcmp(op->type->name, "stop") != 0 || !i->stopped || i->booted))
+		return NULL;
+	if (!amended.open) {
+		amended.owner = op->intent.owner;
+		amended.command = op->intent.command;
+	}
+	return intent_line(op->arena, &amended, op->status);
+}
+
+static bool
+overruled_close(struct operation *op)
+{
+	const struct status_vm *v;
+
+	if (op->code || op->request.abandons || !word_in("start stop", op->type->name))
+		return false;
+	op->intent.open = false;
+	vec_each(v, &op->status->vms)
+		if (operation_is_for(op, v))
+			op->front.intent = lines_join(op, op->front.intent, overruled_line(op, v));
+	return op->front.intent;
 }
 
 bool
 flowintent_close(struct operation *op)
 {
-	if (op->request.dry || !op->intent.open || (!op->front.intent && !is_recorded(op)))
+	if (op->request.dry || !op->intent.open)
 		return false;
+	if (!op->front.intent && !is_recorded(op))
+		return overruled_close(op);
+	/* A command that was refused its first step closes no record but its own. */
+	if (op->code && !op->acted)
+		op->intent.since = 0;
 	op->intent.open = false;
 	op->front.intent = intent_line(op->arena, &op->intent, op->status);
 	return true;

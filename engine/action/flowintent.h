@@ -11,6 +11,10 @@ void flowintent_find(struct operation *op);
 int flowintent_propose(struct operation *op);
 /* The same command was interrupted, and the cluster is still stopping or starting its VM. */
 bool flowintent_must_wait(const struct operation *op);
+/* 0, or E_ENDED if a shutdown or another command has ended the action, by this status. */
+int flowintent_require(const struct operation *op, const struct status *s, struct err *err);
+/* Has the nodes test the same before each job. */
+void flowintent_follow(struct operation *op);
 /* The following runs carry a record of the current step, if the action needs one. */
 void flowintent_step(struct operation *op);
 /* They carry a closed record instead. False if there is nothing to close. */

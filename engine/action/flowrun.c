@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include "engine/action/filechange.h"
+#include "engine/action/flowrest.h"
 
 enum {
 	STEP_MIN_MS = 30 * 1000, /* that a step or a status gets, even after the deadline */
@@ -104,13 +105,14 @@ flow_step_run(struct operation *op, enum run_mode mode, void (*done)(void *ctx, 
 			.whatif = mode == MODE_CHECK,
 		},
 		.mode = mode,
+		.readmit = op->type->several && op->type->whatif ? flowrest_turn_admit : NULL,
 		.done = done,
 		.ctx = op,
 	};
 	if (step->vm)
 		spec.args.vm = step->vm;
 	if (step->edit || step->adds)
-		spec.model = filechange_begin(op, step);
+		filechange_begin(op, step);
 	if (op->deadline_ms)
 		step_limit(op, &spec);
 	op->run = steprun_start(&front, &spec);

@@ -291,6 +291,20 @@ operation_propose(struct operation *op)
 }
 
 int
+operation_admit(struct operation *op)
+{
+	size_t n = op->effects.n;
+
+	if (object_admit(op))
+		return E_STEP;
+	cluster_reset(op);
+	op->effects.n = 0;
+	for (size_t i = 0; i < n; i++)
+		operation_effect_add(op, op->effects.at[i]);
+	return effects_admit(op);
+}
+
+int
 operation_propose_rest(struct operation *op)
 {
 	VEC(struct effect) earlier = { 0 };

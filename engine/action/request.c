@@ -215,6 +215,9 @@ request_validate(const struct model *m, const struct action_request *r, struct e
 	bool absent = r->type->absent && !*r->others && !model_vm(m, r->object);
 	char name[NAME_SIZE];
 
+	/* Giving up a command needs only its record, whatever the file has lost since. */
+	if (r->abandons && !request_missing(r))
+		return 0;
 	if (object != OBJECT_CLUSTER && !absent &&
 	    name_check(m, object == OBJECT_VM, r->object, err))
 		return E_INPUT;

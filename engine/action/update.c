@@ -299,6 +299,9 @@ ask_next(struct update *u)
 	if (!name && u->request.agreed) {
 		u->approved = true;
 		u->front.intent = intent_line(u->arena, &u->intent, u->status);
+		u->front.follows = intent_requirement(
+			u->arena, u->status, "shutdown", u->intent.run,
+			intent_horizon(u->status, "shutdown", u->status->at));
 		look(u);
 		return;
 	}

@@ -18,7 +18,7 @@ is_copy(const struct operation *op)
 static int
 section_read(struct operation *op, struct vm *vm)
 {
-	struct model *m = &op->front.ws->model;
+	struct model *m = front_model(&op->front);
 	const struct vm *original = model_vm(m, op->request.object);
 	const char *lun = request_get(&op->request, "lun");
 	const struct step_row *row;

@@ -13,6 +13,8 @@
 #include "engine/plan/initiators.h"
 #include "engine/run/run.h"
 
+enum { FILE_MAX = 4 << 20 };
+
 void
 workspace_init(struct workspace *w, const struct services *sv, struct loop *loop)
 {
@@ -30,6 +32,9 @@ workspace_done(struct workspace *w)
 	w->catalog = catalog_free(w->catalog);
 	edits_done(&w->edits);
 	model_done(&w->model);
+	for (size_t i = 0; i < w->newer.n; free(w->newer.at[i++]))
+		model_done(w->newer.at[i]);
+	vec_free(&w->newer);
 	w->loop = w->loop_owned ? loop_free(w->loop) : NULL;
 	free(w->path);
 	w->path = NULL;
@@ -46,20 +51,83 @@ workspace_read(struct workspace *w, const char *path, note_fn note, void *ctx)
 	return code;
 }
 
+static int
+world_overlay(const struct workspace *w, struct model *m, struct err *err)
+{
+	if (w->world == WORLD_REAL && w->path) {
+		CLEANUP(freep) char *pins = xasprintf("%s.pins", w->path);
+
+		initiators_recall(m, pins);
+	}
+	if (w->world != WORLD_LAB)
+		return 0;
+	CLEANUP(freep) char *folder = paths_lab(err);
+	CLEANUP(freep) char *path = folder ? xasprintf("%s/lab.ini", folder) : NULL;
+	return path ? w->sv->inventory_overlay(m, path, err) : err->code;
+}
+
 int
 workspace_world(struct workspace *w, enum world world, struct err *err)
 {
 	w->world = world;
-	if (world == WORLD_REAL && w->path) {
-		CLEANUP(freep) char *pins = xasprintf("%s.pins", w->path);
+	return world_overlay(w, &w->model, err);
+}
 
-		initiators_recall(&w->model, pins);
+static void
+error_keep(void *first, int line, const struct err *err)
+{
+	if (!((struct err *)first)->code)
+		err_set(first, E_STEP, _("line %d of the cluster file is now invalid: %s"), line,
+			err->what);
+}
+
+static bool
+has_source(const struct model *m, const struct str *text)
+{
+	return text->len == m->source_len && !memcmp(str_text(text), m->source, text->len);
+}
+
+static struct model *
+newer_read(struct workspace *w, struct err *err)
+{
+	struct model *m = xcalloc(1, sizeof *m);
+
+	model_init(m);
+	if (w->sv->inventory_read(m, w->path, error_keep, err) || world_overlay(w, m, err)) {
+		err_hint(err, _("Change the cluster file first."));
+	} else if (m->cluster.platform != w->model.cluster.platform ||
+		   strcmp(m->cluster.name, w->model.cluster.name) != 0) {
+		err_set(err, E_STEP, _("%s now describes another cluster"), w->path);
+		err_hint(err, _("Change the cluster file first."));
+	} else {
+		if (w->pins)
+			initiators_recall(m, w->pins);
+		vec_room(&m->vms);
+		vec_push(&w->newer, m);
+		return m;
 	}
-	if (world != WORLD_LAB)
-		return 0;
-	CLEANUP(freep) char *folder = paths_lab(err);
-	CLEANUP(freep) char *path = folder ? xasprintf("%s/lab.ini", folder) : NULL;
-	return path ? w->sv->inventory_overlay(&w->model, path, err) : err->code;
+	model_done(m);
+	free(m);
+	return NULL;
+}
+
+struct model *
+workspace_reread(struct workspace *w, struct err *err)
+{
+	struct model *m = w->newer.n ? w->newer.at[w->newer.n - 1] : NULL;
+	CLEAN_STR text = STR_INIT(FILE_MAX);
+
+	if (!w->path || !w->model.source)
+		return &w->model;
+	if (file_read(w->path, &text, err))
+		return NULL;
+	if (has_source(&w->model, &text))
+		m = &w->model;
+	else if (!m || !has_source(m, &text))
+		m = newer_read(w, err);
+	if (m && w->newer.n && w->sv->world_follow)
+		w->sv->world_follow(m);
+	return m;
 }
 
 int

@@ -18,6 +18,7 @@ struct workspace {
 	char *path;        /* of the cluster file */
 	enum world world;
 	struct model model;
+	VEC(struct model *) newer; /* from workspace_reread() */
 	struct catalog *catalog;
 	struct plan *plan;
 	char selection[256]; /* of the plan, as it is typed; "" = everything */
@@ -38,6 +39,9 @@ void workspace_done(struct workspace *w);
 int workspace_read(struct workspace *w, const char *path, note_fn note, void *ctx);
 /* The world, with the lab laid over the model when it is the lab's. */
 int workspace_world(struct workspace *w, enum world world, struct err *err);
+/* The cluster file as it is saved now: w->model, unless it has changed. It lives as long as the
+ * workspace. NULL if it cannot be read, or describes another cluster. */
+struct model *workspace_reread(struct workspace *w, struct err *err);
 /* The steps of the cluster's platform in the language of the program. 0 or E_INPUT, mistakes to note(). */
 int workspace_catalog(struct workspace *w, note_fn note, void *ctx);
 /* A plan of this selection, in this world, instead of the one that was; likewise. */

@@ -135,6 +135,18 @@ compose_job_name(const struct plan *p, const struct task *t, enum verb verb, cha
 }
 
 static void
+calls_by_line(const struct dialect *d, const char *function, const char *lines, struct str *out)
+{
+	CLEANUP(freep) char *copy = lines ? xstrdup(lines) : NULL;
+
+	for (char *rest = copy, *line; (line = strsep(&rest, "\n"));) {
+		str_addf(out, "%s ", function);
+		d->quote(out, line);
+		str_addc(out, '\n');
+	}
+}
+
+static void
 compose_head(const struct compose *c, const struct compose_head *h, struct str *out)
 {
 	static const char *const lease_words[] = {
@@ -154,16 +166,13 @@ compose_head(const struct compose *c, const struct compose_head *h, struct str *
 			str_addf(out, " %s", h->taken[i]);
 		str_addc(out, '\n');
 	}
+	calls_by_line(d, "intent_require", h->follows, out);
 	if (h->history) {
 		str_add(out, "history_keep ");
 		d->quote(out, h->history);
 		str_addc(out, '\n');
 	}
-	if (h->intent) {
-		str_add(out, "intent_keep ");
-		d->quote(out, h->intent);
-		str_addc(out, '\n');
-	}
+	calls_by_line(d, "intent_keep", h->intent, out);
 	if (h->settles_intents && c->plan->catalog->platform == PLATFORM_LINUX)
 		str_add(out, "intents_settle\n");
 	str_add(out, "bascule_boot\n");

@@ -46,7 +46,8 @@ struct compose_head {
 	size_t ntaken;
 	const char *reboot_from; /* restart the node if this is still its boot id; NULL = no */
 	const char *history; /* the applied cluster files, for the node to keep; may be NULL */
-	const char *intent;  /* likewise the record of an action (engine/status/intent.h) */
+	const char *intent;  /* likewise lines with records (engine/status/intent.h) */
+	const char *follows; /* lines; the script ends if one of these records has been replaced */
 	bool settles_intents; /* the whole file is applied, which ends the actions that edit it */
 	bool share_reads; /* the checks may share answers of Pacemaker (steps/lib/reads.sh) */
 	bool cancel_jobs; /* the running jobs of this cluster give up what they safely can */

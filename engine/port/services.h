@@ -61,6 +61,8 @@ struct services {
 	int (*world_open)(struct loop *l, const struct model *m, const struct world_setup *setup,
 			  struct err *err);
 	void (*world_close)(void); /* after run_free() */
+	/* Optional. Simulated machines get a newer cluster file, which must outlive them. */
+	void (*world_follow)(const struct model *m);
 	/* The way to one node in this world. node == NULL: this machine (local). NULL and err on failure. */
 	struct transport *(*connect)(struct loop *l, const struct model *m, enum world w,
 				     const struct node *node, const struct asker *asker,

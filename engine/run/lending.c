@@ -7,7 +7,7 @@
 #include "engine/run/progress.h"
 #include "engine/run/request.h"
 
-enum { RETRY_LEAST_MS = 1000, RETRY_SPREAD_MS = 1000 };
+enum { RETRY_LEAST_MS = 1000, RETRY_SPREAD_MS = 1000, UNDECIDED_MS = 250 };
 
 static bool
 all_jobs_yield(const struct run *r)
@@ -82,6 +82,8 @@ reclaim(struct run *r)
 
 	if (code == E_BUSY) {
 		retry_later(r);
+	} else if (code == -EAGAIN) {
+		r->lending.timer = loop_timer_add(r->loop, UNDECIDED_MS, retry_due, r);
 	} else if (code) {
 		run_fatal(r, &err);
 	} else {

@@ -46,6 +46,23 @@ refuse_halted(struct run *r, const struct obstacle *o, struct refusal *ret)
 	err_hint(&ret->err, _("Run 'bascule startup' first."));
 }
 
+/* A new VM gets the steps that it needs, but only `startup` and `apply` start a cluster service. */
+static void
+refuse_founding(const struct run *r, struct refusal *ret)
+{
+	struct task **t;
+
+	vec_each(t, &r->plan->tasks) {
+		if (!task_gives(*t, "cluster.member") || (*t)->part == PART_CONTEXT ||
+		    (*t)->state != TASK_TODO || node_is_member(r, (*t)->node))
+			continue;
+		err_set(&ret->err, E_STEP, _("%s is no longer in the running cluster"),
+			(*t)->node->name);
+		err_hint(&ret->err, _("Run 'bascule startup' first."));
+		return;
+	}
+}
+
 /* Refuses nothing if all hypervisors are there. */
 static void
 refuse_absence(const struct run *r, struct refusal *ret, const char *what)
@@ -389,6 +406,8 @@ refusal_find(struct run *r)
 		obstacles_judge(r, "halted", refuse_halted, &found);
 		obstacles_judge(r, "drained", refuse_drained, &found);
 	}
+	if (!found.err.code && r->opts.new_vm)
+		refuse_founding(r, &found);
 	obstacles_judge(r, "member", refuse_online_member, &found);
 	obstacles_judge(r, "used", refuse_used_lun, &found);
 	if (!found.err.code && !r->admitted)

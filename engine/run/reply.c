@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include "base/nls.h"
+#include "base/text.h"
 #include "engine/model/fence.h"
 #include "engine/run/admission.h"
 #include "engine/run/answer.h"
@@ -404,6 +405,32 @@ on_lost(struct request *req, const struct marker *m)
 	run_fatal(req->link->run, &e);
 }
 
+int
+run_ended_by(struct err *err, const char *key, const char *owner, const char *command)
+{
+	if (!strcmp(key, "shutdown")) {
+		err_set(err, E_ENDED, _("a shutdown from %s has ended this command"), owner);
+		err_hint(err, _("Once the cluster runs again, repeat the command."));
+		return E_ENDED;
+	}
+	err_set(err, E_ENDED, _("this command was finished, given up or replaced meanwhile, by "
+				"'bascule %s' on %s"), command, owner);
+	err_hint(err, _("'bascule status' names each unfinished command."));
+	return E_ENDED;
+}
+
+static void
+on_ended(struct request *req, const struct marker *m)
+{
+	CLEAN_STR owner = STR_INIT(HOST_SIZE), command = STR_INIT(PATH_SIZE);
+	struct err e = { 0 };
+
+	text_clean(&owner, marker_arg(m, 1), strlen(marker_arg(m, 1)), false);
+	text_clean(&command, marker_arg(m, 2), strlen(marker_arg(m, 2)), false);
+	run_ended_by(&e, marker_arg(m, 0), str_text(&owner), str_text(&command));
+	run_fatal(req->link->run, &e);
+}
+
 static const struct {
 	const char *kind;
 	void (*fn)(struct request *req, const struct marker *m);
@@ -421,6 +448,7 @@ static const struct {
 	{ "obstacle", admission_obstacle }, { "drained", admission_obstacle },
 	{ "halted", admission_obstacle },   { "upload", upload_marker },
 	{ "yields", on_yields },     { "cancelled", on_cancelled },
+	{ "ended", on_ended },
 };
 
 static const struct {
@@ -571,7 +599,9 @@ request_job_ended(struct request *req, const struct err *err)
 		p->job.bytes += req->job_from ? req->remote.reader.whole - req->job_from : 0;
 		return;
 	}
-	if (!e.code) {
+	if (!e.code && r->fatal.code == E_ENDED) {
+		e = r->fatal;
+	} else if (!e.code) {
 		err_set(&e, E_REMOTE, _("the job could not be started on the node"));
 		err_hint(&e, _("Check whether /run on the node is full or read-only."));
 	}

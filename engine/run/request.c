@@ -73,6 +73,7 @@ request_head_for(struct request *req, enum lease lease)
 	}
 	if (l->node && (l->node->roles & ROLE_HYPERVISOR)) {
 		head.intent = l->run->opts.intent;
+		head.follows = req->kind == REQUEST_JOB ? l->run->opts.follows : NULL;
 		head.settles_intents = l->run->applied_all;
 	}
 	if (l->run->cancelling)

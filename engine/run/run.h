@@ -19,6 +19,9 @@ enum {
 	EXIT_TODO = 7,   /* check found work to do */
 };
 
+/* Another command has ended this one (docs/dev/intents.md). */
+enum { E_ENDED = -EIDRM };
+
 enum run_mode { MODE_CHECK, MODE_APPLY, MODE_UNDO };
 
 /* As run_stop(), run_abort() and run_cancel(). */
@@ -36,7 +39,7 @@ struct run_opts {
 	bool seize_lease; /* even from another admin host, whose run then stops */
 	bool shares_lease; /* it acts only on VMs, so a run that has lent its lease may go on */
 	/* Gives up the admin host's lock while the run only waits for jobs that yield, or takes it
-	 * back. NULL = the run keeps that lock and its leases. */
+	 * back: E_BUSY and -EAGAIN mean later. NULL = the run keeps that lock and its leases. */
 	int (*lend_lock)(void *ctx, bool lend, struct err *err);
 	void *lock_ctx;
 	/* The file that this one was edited from, if it may return to earlier settings; or NULL. */
@@ -44,7 +47,8 @@ struct run_opts {
 	const struct model *last_applied; /* by this admin host; or NULL */
 	const char *new_vm; /* added or restored, so its section is no sign of age; or NULL */
 	const char *replaced; /* the node of apply --replace, which is confirmed; may be NULL */
-	const char *intent;   /* a record that each script brings to its hypervisor; may be NULL */
+	const char *intent;   /* lines: records that each script brings along; may be NULL */
+	const char *follows;  /* lines for intent_require, before each job; may be NULL */
 	bool proofs_later;
 	bool spares_lost; /* once the other nodes are done, a lost one is soon given up */
 	/* A secret that is known without asking anybody; NULL = it is not. May be NULL. */
@@ -96,6 +100,8 @@ enum world run_world(const struct run *r);
 int run_code(const struct run *r);
 /* True if that node has answered from two boots. */
 bool run_saw_restart(const struct run *r, const char *node);
+/* Sets the error for the record with this key, of that admin host and command. Returns E_ENDED. */
+int run_ended_by(struct err *err, const char *key, const char *owner, const char *command);
 /* 16 hex digits, new for each run. */
 const char *run_id(const struct run *r);
 

@@ -1,6 +1,7 @@
 /* Writes and reads the records of actions, and reports those that are unfinished. */
 #include "engine/status/intent.h"
 
+#include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 #include "base/nls.h"
@@ -8,7 +9,9 @@
 #include "engine/status/job.h"
 #include "engine/status/reading.h"
 
-enum { KEY, SERIAL, STATE, STEP, ID, TOKEN, JOB, FLAGS, OWNER, BACKUP, LUN, MEMORY, DISK, COMMAND };
+enum { KEY, SERIAL, STATE, STEP, ID, TOKEN, JOB, FLAGS, OWNER, BACKUP, LUN, MEMORY, DISK, COMMAND,
+       RUN };
+enum { REPEAT_S = 15 * 60 }; /* in which a repeat finishes a command that has done all its work */
 
 static struct intent *
 intent_find(const struct status *s, const char *key)
@@ -26,6 +29,50 @@ status_intent(const struct status *s, const char *key)
 	return intent_find(s, key);
 }
 
+bool
+intent_has_replaced_disks(const struct intent *i)
+{
+	CLEANUP(freep) char *task = xstrndup(i->job, strcspn(i->job, " "));
+
+	return i->job_done && word_in("commit overwrite snapshot-revert", task);
+}
+
+/* ---- whose record it is ---- */
+
+/* A node that has not answered may have a higher serial, but none from the future. */
+int64_t
+intent_horizon(const struct status *s, const char *key, int64_t asked_s)
+{
+	const struct intent *i = status_intent(s, key);
+	int64_t serial = i ? i->serial : 0;
+	const struct status_node *n;
+
+	vec_each(n, &s->nodes)
+		if (!n->answers && serial < asked_s * 1000)
+			return asked_s * 1000 - 1;
+	return serial;
+}
+
+int
+intent_require(const struct status *s, const char *key, const char *run, int64_t since,
+	       struct err *err)
+{
+	const struct intent *i = status_intent(s, key);
+
+	if (!i || i->serial <= since || !strcmp(i->run, run))
+		return 0;
+	return run_ended_by(err, key, i->owner, i->command);
+}
+
+const char *
+intent_requirement(struct arena *arena, const struct status *s, const char *key, const char *run,
+		   int64_t since)
+{
+	if (s->model->cluster.platform != PLATFORM_LINUX)
+		return NULL;
+	return arena_printf(arena, "%s %s %lld", key, run, (long long)since);
+}
+
 /* ---- writing ---- */
 
 struct intent
@@ -38,8 +85,9 @@ intent_new(struct arena *arena, const char *key, const char *command)
 		*host = '\0';
 	return (struct intent){
 		.key = key, .open = true, .command = command, .owner = arena_strdup(arena, host),
-		.id = arena_strdup(arena, id), .step = "", .job = "", .token = "", .backup = "",
-		.lun = "", .job_node = "", .leftovers = "",
+		.id = arena_strdup(arena, id), .run = arena_strdup(arena, id), .since = -1,
+		.step = "", .job = "", .token = "", .backup = "", .lun = "", .job_node = "",
+		.leftovers = "",
 	};
 }
 
@@ -60,14 +108,16 @@ intent_line(struct arena *arena, struct intent *i, const struct status *s)
 	if (last && last->serial > i->serial)
 		i->serial = last->serial;
 	i->serial = wall_now() * 1000 > i->serial ? wall_now() * 1000 : i->serial + 1;
-	return arena_printf(arena,
-			    "%s\t%lld\t%s\t%s\t%s\t%s\t%s\t%s %s %s\t%s\t%s\t%s\t%llu\t%llu\t%s",
+	const char *since = i->since < 0 ? "-" : arena_printf(arena, "%lld", (long long)i->since);
+
+	return arena_printf(arena, "%s\t%lld\t%s\t%s\t%s\t%s\t%s\t%s %s %s\t%s\t%s\t%s\t%llu\t%llu"
+				   "\t%s\t%s %s",
 			    i->key, (long long)i->serial, i->open ? "open" : "closed",
 			    or_dash(i->step), i->id, or_dash(i->token), or_dash(i->job),
 			    i->job_done ? "done" : "-", i->stopped ? "stopped" : "-",
 			    i->creates ? "creates" : "-", or_dash(i->owner), or_dash(i->backup),
 			    or_dash(i->lun), (unsigned long long)i->memory_bytes >> 20,
-			    (unsigned long long)i->disk_bytes >> 20, i->command);
+			    (unsigned long long)i->disk_bytes >> 20, i->command, i->run, since);
 }
 
 /* ---- reading ---- */
@@ -100,6 +150,8 @@ record_read(const struct reading *r, const struct step_row *row)
 		.key = row_text(r, row, KEY), .serial = serial, .open = row_is(row, STATE, "open"),
 		.command = row_text(r, row, COMMAND), .owner = row_text(r, row, OWNER),
 		.id = row_text(r, row, ID), .step = row_text(r, row, STEP),
+		.run = arena_printf(r->s->arena, "%.*s", (int)strcspn(row->field[RUN], " "),
+				    row->field[RUN]),
 		.job = row_text(r, row, JOB), .token = row_text(r, row, TOKEN),
 		.job_done = word_in(row->field[FLAGS], "done"),
 		.stopped = word_in(row->field[FLAGS], "stopped"),
@@ -177,6 +229,27 @@ update_report(struct status *s, const struct intent *i)
 				   update_text(s, i, drained->node));
 }
 
+/* The guest runs from its new disks. If the command has started it, a repeat is expected soon. */
+static bool
+is_finished(const struct status *s, const struct intent *i)
+{
+	const struct status_vm *v = status_vm(s, i->key);
+
+	return !i->attended && intent_has_replaced_disks(i) &&
+	       (i->booted || (v && v->state == GUEST_RUNNING)) &&
+	       (!strcmp(i->step, i->job) || s->at - i->serial / 1000 > REPEAT_S);
+}
+
+/* These commands cannot be repeated without the VM that follows the word FILE. */
+static bool
+has_lost_vm(const struct status *s, const struct intent *i)
+{
+	char verb[NAME_SIZE], vm[NAME_SIZE];
+
+	return sscanf(i->command, "%63s FILE %63s", verb, vm) == 2 && !model_vm(s->model, vm) &&
+	       word_in("clone snapshot eject", verb) && !(i->creates && status_vm(s, i->key));
+}
+
 static void
 unfinished_report(struct status *s, const struct intent *i)
 {
@@ -188,6 +261,9 @@ unfinished_report(struct status *s, const struct intent *i)
 	    (!status_vm_is_observed(s, NULL) || !status_files_are_read(s)))
 		str_addf(&text, _("'bascule %s' is unfinished. How far it has come is unknown "
 				  "until all nodes answer and can read their LUNs."), i->command);
+	else if (has_lost_vm(s, i))
+		str_addf(&text, _("'bascule %s' is unfinished, and the cluster file no longer has "
+				  "its VM. Run it with --abandon to give it up."), i->command);
 	else
 		str_addf(&text, _("'bascule %s' is unfinished. Run it again to finish it, or with "
 				  "--abandon to give it up."), i->command);
@@ -213,7 +289,9 @@ status_intents_judge(const struct reading *r)
 		if (!i->open)
 			continue;
 		signs_read(r, i);
-		if (!strcmp(i->key, "update"))
+		if (is_finished(r->s, i))
+			i->open = false;
+		else if (!strcmp(i->key, "update"))
 			update_report(r->s, i);
 		else if (!i->attended)
 			unfinished_report(r->s, i);

@@ -8,12 +8,14 @@ enum { INTENT_ID_BYTES = 6 };
 
 /* No text is NULL. Those from a status live as long as it does. */
 struct intent {
-	const char *key; /* a VM's id, "cluster", "repository", "backup" or "update" */
+	const char *key; /* a VM's id, "cluster", "repository", "backup", "update" or "shutdown" */
 	int64_t serial;  /* of one key, the highest counts. Roughly milliseconds since 1970 */
 	bool open;
 	const char *command; /* "snapshot FILE web --revert" */
 	const char *owner;   /* the admin host's name */
 	const char *id;      /* stays the same when the command is repeated */
+	const char *run;     /* is new for each repeat; "" in the record of an older release */
+	int64_t since;       /* no other run may have written a higher serial; -1 = any may */
 	const char *step;    /* the last one that was begun */
 	const char *job, *token; /* the last job on the disks: "commit web", and its request */
 	bool job_done;
@@ -35,6 +37,16 @@ struct intent {
 
 /* The newest record with this key, open or not; NULL if there is none. */
 const struct intent *status_intent(const struct status *s, const char *key);
+/* The serial above which a record is newer than this status, which was asked for at asked_s. */
+int64_t intent_horizon(const struct status *s, const char *key, int64_t asked_s);
+/* 0, or E_ENDED if another run has written this key's record after that serial. */
+int intent_require(const struct status *s, const char *key, const char *run, int64_t since,
+		   struct err *err);
+/* The same for the nodes, as a line of action_front.follows. NULL on Hyper-V. */
+const char *intent_requirement(struct arena *arena, const struct status *s, const char *key,
+			       const char *run, int64_t since);
+/* True if its job has replaced the disks of a VM, so that at most the start is left. */
+bool intent_has_replaced_disks(const struct intent *i);
 /* An open record with a new id. Borrows the key and the command. */
 struct intent intent_new(struct arena *arena, const char *key, const char *command);
 /* Raises its serial above all that the status has, and returns its line for action_front.intent.

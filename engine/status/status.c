@@ -297,11 +297,11 @@ status_from_run(const struct steprun *a)
 struct status *
 status_of(const struct steprun *a)
 {
-	const struct workspace *ws = a->front.ws;
-	struct status *s = a->code == EXIT_INPUT ? status_from_error(&ws->model, a->err.what)
+	const struct model *m = front_model(&a->front);
+	struct status *s = a->code == EXIT_INPUT ? status_from_error(m, a->err.what)
 						 : status_from_run(a);
 
-	s->world = ws->world;
+	s->world = a->front.ws->world;
 	return s;
 }
 

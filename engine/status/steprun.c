@@ -248,6 +248,8 @@ lock_lend(void *ctx, bool lend, struct err *err)
 	struct steprun *a = ctx;
 	int code = workspace_lend_lock(a->front.ws, lend, err);
 
+	if (!lend && !code && a->spec.readmit && (code = a->spec.readmit(a->spec.ctx, err)))
+		workspace_unlock(a->front.ws);
 	a->lock_lent = lend || code;
 	a->has_lent = true;
 	return code;
@@ -275,6 +277,7 @@ run_begin(struct steprun *a)
 		.given_ctx = a->front.given_ctx,
 		.pool = a->front.pool,
 		.intent = a->front.intent,
+		.follows = a->front.follows,
 	};
 
 	a->run = run_new(ws->loop, a->plan, ws->sv, &a->asker, &opts, &sink, 1);
@@ -287,6 +290,7 @@ struct steprun *
 steprun_start(const struct action_front *front, const struct steprun_spec *spec)
 {
 	struct workspace *ws = front->ws;
+	const struct model *m = front_model(front);
 	struct steprun *a = xcalloc(1, sizeof *a);
 	const char *const steps[] = { spec->step, spec->also[0], spec->also[1], NULL };
 	const struct selection sel = {
@@ -305,11 +309,10 @@ steprun_start(const struct action_front *front, const struct steprun_spec *spec)
 	a->arena = arena_new();
 	a->asker = (struct asker){ on_question, a, front->asker.again };
 	a->recorder = (struct recorder){ ws, &a->run, on_journal_error, a, false, false };
-	a->connected = xcalloc(ws->model.nodes.n + 1, sizeof *a->connected);
-	a->lost = xcalloc(ws->model.nodes.n + 1, sizeof *a->lost);
-	a->heard_ms = xcalloc(ws->model.nodes.n + 1, sizeof *a->heard_ms);
-	a->plan = plan_build(spec->model ? spec->model : &ws->model, ws->catalog, &sel,
-			     on_plan_error, a);
+	a->connected = xcalloc(m->nodes.n + 1, sizeof *a->connected);
+	a->lost = xcalloc(m->nodes.n + 1, sizeof *a->lost);
+	a->heard_ms = xcalloc(m->nodes.n + 1, sizeof *a->heard_ms);
+	a->plan = plan_build(m, ws->catalog, &sel, on_plan_error, a);
 	if (a->plan && a->plan->tasks.n) {
 		if (spec->mode != MODE_CHECK) {
 			workspace_select(ws, &sel);

@@ -24,8 +24,11 @@ struct action_front {
 	bool (*confirmed)(void *ctx, const char *name);
 	void *given_ctx;
 	struct link_pool *pool;
-	const char *intent;
+	const char *intent, *follows;
+	struct model *model; /* a newer cluster file than the workspace's; may be NULL */
 };
+
+#define front_model(front) ((front)->model ? (front)->model : &(front)->ws->model)
 
 struct steprun;
 
@@ -34,7 +37,6 @@ struct steprun_spec {
 	const char *also[2]; /* steps that run beside it, up to the first NULL */
 	struct action_args args;
 	bool ordinary;           /* the steps of `apply` for args.vm run instead */
-	const struct model *model; /* the workspace's with other VMs; may be NULL */
 	const struct absence *absence; /* for those; may be NULL */
 	const char *const *only; /* of those, as in struct selection */
 	enum run_mode mode; /* anything but a check takes the lease and is kept in the journal */
@@ -49,6 +51,9 @@ struct steprun_spec {
 	int64_t login_ms;
 	/* Optional. A node for which this is true counts as one without a connection. */
 	bool (*given_up)(const struct steprun *a, const struct node *node);
+	/* Optional. Before a run that has lent its lock makes another change: 0, -EAGAIN while
+	 * that is undecided, or the error that ends the run. */
+	int (*readmit)(void *ctx, struct err *err);
 	/* Once, from the loop, with the run's exit code. The steprun may be freed there. */
 	void (*done)(void *ctx, int code);
 	void *ctx;

@@ -30,12 +30,33 @@ intent_attend()
 	[ "$pid" -le 1 ] || echo "$pid ${now%.*}" >"$intent_sessions/$1"
 }
 
+# intent_is_replaced KEY 'RUN SINCE'
+# True if another run has written the record after the serial SINCE. Sets $intent_owner and $intent_command.
+intent_is_replaced()
+{
+	local serial writer
+	[ -s "$intent_folder/$1" ] || return
+	IFS=$bascule_tab read -r _ serial _ _ _ _ _ _ intent_owner _ _ _ _ intent_command writer _ \
+		<"$intent_folder/$1"
+	[ "${writer% *}" != "${2% *}" ] && [ "$serial" -gt "${2#* }" ] 2>/dev/null
+}
+
+# intent_require 'KEY RUN SINCE'
+# Before a job: ends the script of a command that was finished, given up or taken over, or is older than a shutdown.
+intent_require()
+{
+	intent_is_replaced "${1%% *}" "${1#* }" || return 0
+	bascule_mark ended "${1%% *}" "$intent_owner" "$intent_command"
+	exit 75
+}
+
 # intent_keep LINE
-# Stores the record, unless the node has a newer one. A failure stops no action.
+# Stores the record, unless the node has a newer one, or one that has replaced it. A failure stops no action.
 intent_keep()
 {
 	local key="${1%%"$bascule_tab"*}" serial="${1#*"$bascule_tab"}" stored=0
 	serial=${serial%%"$bascule_tab"*}
+	! intent_is_replaced "$key" "${1##*"$bascule_tab"}" || return 0
 	[ -d "$intent_folder" ] || mkdir -p "$intent_folder"
 	[ -d "$intent_sessions" ] || (umask 077 && mkdir -p "$intent_sessions")
 	[ ! -s "$intent_folder/$key" ] || read -r _ stored _ <"$intent_folder/$key"

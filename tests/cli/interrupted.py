@@ -115,8 +115,18 @@ def is_unfinished():
     return '"id":"unfinished"' in bascule('status').stdout
 
 
-def kill_points(output):
-    """A step's job begins after the step before it, and the second status comes after the last."""
+def last_status(case):
+    """An action on VMs reads the status before each of its steps."""
+    def is_killed(nth):
+        copy(TMP / 'prepared', HOME)
+        (TMP / 'faults').write_text(f'crash operate/status(hv-1) check {nth}\n')
+        return bascule(case.command, f'--faults={TMP}/faults').returncode == -9
+
+    return next(nth for nth in itertools.count(2) if not (case.recorded and is_killed(nth + 1)))
+
+
+def kill_points(case, output):
+    """A step's job begins after the step before it, and the last status comes after all."""
     events = [json.loads(line) for line in output.splitlines() if line.startswith('{')]
     steps = [event['task'].split('(')[0] for event in events
              if event['event'] == 'task' and event['state'] == 'changed']
@@ -131,7 +141,7 @@ def kill_points(output):
         if re.match('operate/|backup/', step) or not applied and step == unchanged[-1]:
             yield f'{step} check 1'
     if steps or unchanged:
-        yield 'operate/status(hv-1) check 2'
+        yield f'operate/status(hv-1) check {last_status(case)}'
 
 
 def repeat(case, point, second, expected):
@@ -159,7 +169,8 @@ def failures_of(case):
         else:
             succeed(item)
     copy(HOME, TMP / 'prepared')
-    points, expected = list(kill_points(succeed(case.command))), outcome()
+    output, expected = succeed(case.command), outcome()
+    points = list(kill_points(case, output))
     print(f'{case.command}: {len(points)} kills', flush=True)
     assert points or '--list' in case.command, 'it has no step'
     hosts = False, True
