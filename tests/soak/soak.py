@@ -30,6 +30,7 @@ import restores  # noqa: F401 (it adds its cases)
 import slow  # noqa: F401 (it adds its cases)
 import snapshots  # noqa: F401 (it adds its cases)
 import upkeep  # noqa: F401 (it adds its cases)
+import waits  # noqa: F401 (it adds its cases)
 from cases import CASES, QUICK
 from machines import NODES
 from runner import Runner, Violation, say
