@@ -68,16 +68,19 @@ class Machine:
         next(line for line in self.qemu.stdout if 'VM status' in line)
         self.run('')
 
-    def start(self, *options):
+    def system_options(self):
         if not (self.work / 'initrd.img').exists():
             call('sh', '-c', 'find . | ./busybox cpio -o -H newc >../initrd.img 2>/dev/null', cwd=self.work / 'initrd')
+        return ['-m', '512', '-kernel', self.image / 'kernel', '-append', KERNEL_LINE]
+
+    def start(self, *options):
         ours, theirs = socket.socketpair()
         ours.settimeout(900)
         with ours, theirs:
             self.port = ours.makefile('rwb')
             self.qemu = subprocess.Popen(
-                ['qemu-system-x86_64', '-nodefaults', '-display', 'none', '-no-reboot', '-m', '512',
-                 '-kernel', self.image / 'kernel', '-initrd', 'initrd.img', '-append', KERNEL_LINE,
+                ['qemu-system-x86_64', '-nodefaults', '-display', 'none', '-no-reboot',
+                 *self.system_options(), '-initrd', 'initrd.img',
                  '-serial', 'file:console', '-chardev', f'socket,id=port,fd={theirs.fileno()}',
                  '-serial', 'chardev:port', '-drive', 'file=system,format=qcow2,if=virtio', *options],
                 cwd=self.work, pass_fds=[theirs.fileno()], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)

@@ -30,6 +30,7 @@ SPECIAL = {
     'host/single-files': 'GUESTFS=1 tests/steps/repository-long.test files',
     'host/power-cuts': 'make -s check-power-cuts',
     'host/power-cuts-12': 'make -s check-power-cuts DEBIAN=12',
+    'host/late-storage': 'make -s check-late-storage',
     'host/pacemaker3': 'tests/steps/pacemaker3.sh',
     'host/why13': 'tests/steps/why-debian13.sh',
     'host/tpm': 'test -n "$SWTPM" || { echo SWTPM is not set; exit 77; }; tests/steps/tpm.sh',
