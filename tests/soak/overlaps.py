@@ -113,20 +113,21 @@ def boot_during_migration(run):
 
 @case
 def ups_during_restore(run):
-    """The restore waits for elm, and has not touched its disks. A plain stop waits for oak."""
+    """The restore waits for elm, and has not touched its disks. That of oak was killed."""
     backups.use_on_demand(run)
-    run.take('backup --vm=elm')
+    for vm in 'elm', 'oak':
+        command(run, f'backup --vm={vm}')
+    killed = Command(['restore', 'oak'])
+    run.expect(until(lambda: 'oak' not in observe.qemus(), 180), 'oak does not stop')
+    killed.finish(0)
+    until(lambda: not observe.is_busy(), 180)
     restore = waiting(run, 'restore elm')
-    set_buttons(False, 'oak')
-    stop = Command(['stop', 'oak'])
-    run.expect(until(lambda: observe.is_awaited('oak', run.state.vms['oak']), 120),
-               'oak is not stopping')
     shutdown = Command('second shutdown --deadline=90 --autostart'.split())
-    run.expect(until(lambda: 'ash' not in observe.qemus(), 90), 'the shutdown does not begin')
-    set_buttons(True)
+    run.expect(until(shutdown.has_begun, 90), 'the shutdown does not begin')
+    until(lambda: 'ash' not in observe.qemus(), 30)
+    set_buttons(True, 'elm')
     ends(run, shutdown, 0)
     ends(run, restore, 3, 7)
-    stop.finish(180)
     for powered in False, True:
         for node in run.state.nodes:
             set_power(node, powered)
@@ -135,8 +136,11 @@ def ups_during_restore(run):
                'a VM does not return')
     run.state = run.look()
     named = re.findall(r'(\w+) (?:stays|will stay) off', shutdown.text)
-    run.expect(named == sorted(run.state.stopped), f'the shutdown has named {named}')
-    run.take('restore elm')
+    run.expect(named == ['oak'] == [*run.state.stopped], f'the shutdown has named {named}')
+    for vm in 'oak', 'elm':
+        run.guests.confirmed.pop(vm)
+        command(run, f'restore {vm}')
+    run.state = run.look()
 
 
 @case
