@@ -9,7 +9,7 @@
 #include "engine/model/field.h"
 
 enum { TEXT_MAX = 4096, DISK_BYTES = 16 << 20, USUAL_RATE = 110 << 20, HOUR = 3600 };
-enum { DAY = 24 * HOUR, WEEK = 7 };
+enum { DAY = 24 * HOUR, WEEK = 7, USUAL_CHANGE_PERCENT = 7 };
 
 #define ROW(e, fmt, ...) exec_say(e, "@%s row\t" fmt, (e)->req.nonce, __VA_ARGS__)
 
@@ -155,31 +155,44 @@ simrestore_missed(const struct vm *vm, long long last_s)
 	return 0;
 }
 
+/* What a backup reads: everything, or else the changes and the pieces that are due again. */
+static uint64_t
+night_bytes(const struct model *m, const struct vm *vm, bool is_full)
+{
+	uint64_t all = simrestore_bytes(vm), days = 0;
+	uint64_t daily = all / 100 * USUAL_CHANGE_PERCENT + all / m->backup.check_days;
+
+	for (size_t day = 0; day < WEEK; day++)
+		days += is_backup_day(vm, day);
+	return is_full || !days || daily * WEEK / days > all ? all : daily * WEEK / days;
+}
+
 /* As if the VMs were spread evenly. 0 if none is due. */
 static unsigned long long
-night_minutes(const struct model *m, size_t day)
+night_minutes(const struct model *m, size_t day, bool is_full)
 {
 	uint64_t rate = m->backup.rate_limit * model_count_role(m, ROLE_HYPERVISOR), bytes = 0;
 	const struct vm *vm;
 
 	vec_each(vm, &m->vms)
-		bytes += backup_covers(m, vm) && is_backup_day(vm, day) ? simrestore_bytes(vm) : 0;
+		if (backup_covers(m, vm) && is_backup_day(vm, day))
+			bytes += night_bytes(m, vm, is_full);
 	return bytes ? bytes / (rate && rate < USUAL_RATE ? rate : USUAL_RATE) / 60 + 1 : 0;
 }
 
 /* "03:20+1 (sat sun)", unless an earlier day has the same end. */
 static void
-night_end_add(struct str *out, const struct model *m, size_t day)
+night_end_add(struct str *out, const struct model *m, size_t day, bool is_full)
 {
 	CLEAN_STR days = STR_INIT(TEXT_MAX);
 	char *colon;
-	unsigned long long minutes = night_minutes(m, day);
+	unsigned long long minutes = night_minutes(m, day, is_full);
 	unsigned long long end = 60 * strtoull(m->backup.at, &colon, 10);
 	size_t n = 0;
 
 	end = 60 * (end + strtoull(colon + 1, NULL, 10) + minutes);
 	for (size_t other = 0; other < WEEK; other++) {
-		if (night_minutes(m, other) != minutes)
+		if (night_minutes(m, other, is_full) != minutes)
 			continue;
 		if (other < day || !minutes)
 			return;
@@ -195,16 +208,21 @@ night_end_add(struct str *out, const struct model *m, size_t day)
 static void
 nights_say(struct exec *e, const struct model *m)
 {
-	CLEAN_STR ends = STR_INIT(TEXT_MAX);
+	CLEAN_STR ends = STR_INIT(TEXT_MAX), full_ends = STR_INIT(TEXT_MAX);
+	bool is_full = !m->backup.incremental;
 	unsigned long long longest = 0;
 
 	for (size_t day = 0; day < WEEK; day++) {
-		night_end_add(&ends, m, day);
-		if (night_minutes(m, day) > longest)
-			longest = night_minutes(m, day);
+		night_end_add(&ends, m, day, is_full);
+		night_end_add(&full_ends, m, day, true);
+		if (night_minutes(m, day, is_full) > longest)
+			longest = night_minutes(m, day, is_full);
 	}
-	if (ends.len)
+	if (ends.len && is_full)
 		exec_say(e, "@%s hint\tnight\t%s\t%s", e->req.nonce, m->backup.at, ends.s);
+	if (ends.len && !is_full)
+		exec_say(e, "@%s hint\tnights\t%s\t%s\t%s", e->req.nonce, m->backup.at, ends.s,
+			 full_ends.s);
 	if (longest * 60 > DAY)
 		exec_say(e, "@%s warn\tlong-night\t%llu", e->req.nonce, (longest + 59) / 60);
 }

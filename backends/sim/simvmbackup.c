@@ -12,7 +12,7 @@
 /* Lines "TOKEN ROW" of a VM's earlier jobs, which a suspended command may still ask for. */
 #define EARLIER_RESULT "applied\tresult"
 
-enum { LINE_BYTES = 1024 };
+enum { LINE_BYTES = 1024, PIECE_BYTES = 4 << 20 };
 enum { VM, ID, SECONDS, CONSISTENCY, LABEL, STATE, ORIGIN, REPOSITORY, FIELDS };
 
 struct line {
@@ -163,6 +163,63 @@ backup_take(struct str *result, struct sim *s, const struct vm *vm, const char *
 	str_addf(result, "\t%llu", newest ? 0 : (unsigned long long)simrestore_bytes(vm));
 }
 
+static bool
+is_incremental(const struct exec *e)
+{
+	CLEANUP(freep) char *key = xasprintf("cluster/backup(%s)", e->on->name);
+	const char *applied = simvalues_applied(e->on->sim, key, "backup.incremental");
+
+	return applied && !strcmp(applied, "yes");
+}
+
+/* Why an incremental backup reads everything, or "-". The line "tracked VM BYTES PLACE" stands for
+ * QEMU's bitmap, which sim_world_own() ends. */
+static const char *
+tracking_renew(struct sim *s, const struct vm *vm)
+{
+	const char *old = sim_world_get(&s->world, "tracked", vm->name), *reason = "-";
+	const char *snapshot = sim_world_get(&s->world, "snapshot", vm->name);
+	const char *check = sim_world_get(&s->world, "outcome", "check");
+	CLEANUP(freep) char *place = xasprintf("\t%s\t%lld", simdisks_lun(s, vm),
+					       snapshot ? atoll(snapshot) : 0);
+	CLEANUP(freep) char *now = xasprintf("%llu%s", (unsigned long long)simrestore_bytes(vm),
+					     place);
+
+	if (sim_world_has(&s->world, "stopped", vm->name))
+		reason = "the VM is not running";
+	else if (!old)
+		reason = "this node has not recorded its changes yet";
+	else if (!str_ends(old, place))
+		reason = "a migration, restart, snapshot or move has ended the record of its "
+			 "changes";
+	else if (strcmp(old, now) != 0)
+		reason = "its size has changed";
+	else if (check && strstr(check, "\tdamaged\t"))
+		reason = "the repository is damaged";
+	else if (s->model->backup.check_days == 1)
+		reason = "every piece has changed, or was due to be read again";
+	sim_world_set(&s->world, "tracked", vm->name, now);
+	return reason;
+}
+
+/* Keeps the row "read" of the VM's job. Its disks count as one, and the guest writes nothing. */
+static void
+reading_keep(struct exec *e, const struct vm *vm, bool is_backup)
+{
+	struct sim *s = e->on->sim;
+	CLEANUP(freep) char *text = NULL;
+
+	if (is_backup && is_incremental(e)) {
+		const char *reason = tracking_renew(s, vm);
+		uint64_t bytes = simrestore_bytes(vm), count = (bytes - 1) / PIECE_BYTES + 1;
+
+		if (!strcmp(reason, "-"))
+			bytes = ((count - 1) / s->model->backup.check_days + 1) * PIECE_BYTES;
+		text = xasprintf("disk.img\t%llu\t%s", (unsigned long long)bytes, reason);
+	}
+	sim_world_set(&s->world, "jobread", vm->name, text);
+}
+
 static void
 drill_pass(struct str *result, struct sim *s, const char *vm, const char *id)
 {
@@ -280,6 +337,9 @@ simvmbackup_apply(struct exec *e, const struct task *t)
 	if (!failure)
 		simintent_job_done(s, t->action->option, request.field[0],
 				   strcmp(request.field[0], "clone") ? folder : request.field[1]);
+	if (model_vm(s->model, vm))
+		reading_keep(e, model_vm(s->model, vm),
+			     !failure && !strcmp(request.field[0], "backup"));
 	outcome_keep(s, request.field[0], vm, failure);
 	const char *last = sim_world_get(&s->world, "jobresult", vm);
 	CLEANUP(freep) char *earlier = last ? xstrdup(last) : NULL;
@@ -352,9 +412,14 @@ simvmbackup_check(struct exec *e, const struct task *t)
 		result += strlen(t->action->option) + 1;
 	else
 		result = sim_world_get(&e->on->sim->world, EARLIER_RESULT, t->action->option);
-	if (result && !strcmp(t->step->name, "follow"))
-		exec_say(e, "@%s row\t%s", e->req.nonce, result);
-	return result;
+	if (!result || strcmp(t->step->name, "follow") != 0)
+		return result;
+	const char *reading = sim_world_get(&e->on->sim->world, "jobread", object_of(t));
+
+	exec_say(e, "@%s row\t%s", e->req.nonce, result);
+	if (reading)
+		exec_say(e, "@%s row\tread\t%s", e->req.nonce, reading);
+	return true;
 }
 
 void

@@ -201,6 +201,8 @@ sim_world_own(struct sim_world *w, const char *object, const char *node)
 
 	world_set(w, "owner", object, node);
 	world_set(w, "since", object, now);
+	if (world_rest(w, "tracked", object))
+		world_set(w, "tracked", object, "ended");
 	world_sync(w);
 }
 
@@ -363,6 +365,7 @@ world_load_line(struct sim_world *w, char *line)
 					     "alone\t", "poweroff\t", "home\t", "prepared\t",
 					     "cd\t", "iso\t", "vmbackup\t", "drilled\t",
 					     "jobfails\t", "jobresult\t", "vmsection\t",
+					     "jobread\t", "tracked\t",
 					     "replaced\t", "outcome\t", "repository\t",
 					     "intent\t", "attended\t", "unbooted\t",
 					     "copy\t", "receipt\t",

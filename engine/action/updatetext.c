@@ -2,6 +2,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/action/update.h"
+#include "engine/model/backup.h"
 #include "engine/plan/label.h"
 #include "engine/status/job.h"
 
@@ -90,6 +91,21 @@ move_add(struct str *out, const struct update *u, const struct effect *e)
 	str_addc(out, '\n');
 }
 
+/* QEMU's record of the changed blocks ends with a migration or a restart. */
+static bool
+causes_full_backups(const struct update *u)
+{
+	const struct model *m = u->status->model;
+	const struct update_node *n;
+	const struct effect *e;
+
+	vec_each(n, &u->nodes)
+		vec_each(e, &n->moves)
+			if (m->backup.incremental && update_is_due(n) && backup_covers(m, e->vm))
+				return true;
+	return false;
+}
+
 void
 update_plan_add(struct str *out, const struct update *u)
 {
@@ -124,6 +140,8 @@ update_plan_add(struct str *out, const struct update *u)
 			str_addf(out, _("%s serves the LUNs: the disks of all VMs PAUSE while it "
 					"restarts.\n"), n->node->name);
 	}
+	if (causes_full_backups(u))
+		str_add(out, _("The next backup of each of these VMs reads its disks in full.\n"));
 }
 
 /* ---- after ---- */

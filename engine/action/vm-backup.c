@@ -4,7 +4,8 @@
 #include "engine/action/flow.h"
 #include "engine/model/backup.h"
 
-enum { TEXT_MAX = 256 };
+enum { TEXT_MAX = 256, REASON_MAX = 1024 };
+enum { READ_DISK, READ_BYTES, READ_REASON };
 
 /* A label travels as a field of a row, where "-" means none. */
 static int
@@ -15,6 +16,35 @@ label_validate(const struct model *m, const struct action_request *r, struct err
 	if (strcmp(request_get(r, "label"), "-") != 0)
 		return 0;
 	return err_set(err, E_INPUT, _("'-' cannot be a label"));
+}
+
+/* Only an incremental backup has a row "read" for each disk. Any other has read everything. */
+static uint64_t
+bytes_read(const struct vm_backup *b, const struct step_row *rows, size_t n)
+{
+	uint64_t bytes = 0;
+	bool any = false;
+
+	for (const struct step_row *row = rows; row < rows + n; row++) {
+		if (strcmp(row->kind, "read") != 0)
+			continue;
+		bytes += backup_number(row->field[READ_BYTES]);
+		any = true;
+	}
+	return any ? bytes : b->bytes;
+}
+
+static void
+full_reads_explain(struct operation *op, const struct vm_backup *b, const struct step_row *rows,
+		   size_t n)
+{
+	CLEAN_STR reason = STR_INIT(REASON_MAX);
+
+	for (const struct step_row *row = rows; row < rows + n; row++)
+		if (!strcmp(row->kind, "read") && strcmp(row->field[READ_REASON], "-") != 0)
+			operation_done(op, _("%s of %s was read in full: %s."),
+				       row->field[READ_DISK], b->vm,
+				       status_backup_cause(&reason, row->field[READ_REASON]));
 }
 
 static int
@@ -28,10 +58,11 @@ taken(struct operation *op, const struct step_row *rows, size_t n)
 	backups_read(op, row, 1);
 	const struct vm_backup *b = &op->backups.at[op->backups.n - 1];
 
-	status_amount_add(&size, b->bytes);
+	status_amount_add(&size, bytes_read(b, rows, n));
 	status_amount_add(&added, backup_number(row->field[7]));
 	operation_done(op, _("%s is backed up as %s (%s): %s read, %s new."), b->vm, b->id,
 		       backup_consistency_word(b), size.s, added.s);
+	full_reads_explain(op, b, rows, n);
 	return 0;
 }
 

@@ -218,7 +218,7 @@ static bool
 has_only_defaults(const struct backup_policy *b)
 {
 	return !*b->repository && !*b->keep && !*b->host_key && !b->rate_limit && !b->drill_days &&
-	       !b->single_files && !b->read_only &&
+	       !b->incremental && !b->single_files && !b->read_only &&
 	       !strcmp(b->at, field_in(SECTION_BACKUP, "at")->fallback);
 }
 

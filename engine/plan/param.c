@@ -321,6 +321,7 @@ derive_extras(const struct scope *sc, struct str *out)
 
 	str_add(out, domain_mode(sc->m) == DOMAIN_EXISTING ? "member " : "");
 	str_add(out, *sc->m->backup.repository ? "backup " : "");
+	str_add(out, sc->m->backup.incremental ? "incremental " : "");
 	str_add(out, sc->m->backup.single_files ? "single-files " : "");
 	vec_each(t, &sc->m->targets)
 		str_add(out, target_is_multipath(sc->m, t) ? "multipath " : "");
@@ -376,7 +377,7 @@ const struct param param_derived[] = {
 	  .help = "yes if a fence device switches this node, else no." },
 	{ "cluster.extras", SECTION_CLUSTER, derive_extras,
 	  .help = "Words for what needs more packages: member, multipath, uefi, tpm, "
-		  "cloud-init, backup, single-files, fence agents." },
+		  "cloud-init, backup, incremental, single-files, fence agents." },
 	{ "cluster.fenced", SECTION_CLUSTER, derive_fenced,
 	  .help = "yes if the cluster file has a fence device, else no." },
 	{ "cluster.fallback", SECTION_CLUSTER, derive_fallback,

@@ -41,6 +41,17 @@ static const char *const causes[] = {
 	N_("a copy of the VM cannot be isolated, because its definition has %s"),
 	N_("the guest has powered off or crashed"),
 	N_("the guest did not answer within %s s"),
+	N_("the piece %s of %s is missing or has a wrong size"),
+	/* Why a whole disk was read. */
+	N_("the VM is not running"),
+	N_("this node has not recorded its changes yet"),
+	N_("a migration, restart, snapshot or move has ended the record of its changes"),
+	N_("its size has changed"),
+	N_("the record of its changes could not be read: %s"),
+	N_("the repository is damaged"),
+	N_("FUSE does not work on this node: %s"),
+	N_("the repository lacks the previous backup"),
+	N_("every piece has changed, or was due to be read again"),
 };
 
 /* Adds the translation with the values that the text has in place of each %s of the pattern. */

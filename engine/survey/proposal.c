@@ -327,6 +327,18 @@ proposal_check_hosts(const struct findings *f, struct err *err)
 	return storage_check(f, err);
 }
 
+/* Only the user knows a repository, and the section is not valid without one. */
+static void
+backup_propose(struct proposal *p)
+{
+	proposal_line(p, "%s", "");
+	text_wrap(_("For nightly backups, remove the # from these three lines, and name your "
+		    "repository."), COMMENT_COLUMNS, comment_add, p);
+	comment_add(p, "[backup]");
+	comment_add(p, "repository = sftp:backup@nas2:/vms");
+	comment_add(p, "incremental = yes");
+}
+
 int
 proposal_make(struct proposal *p, const struct findings *f, struct err *err)
 {
@@ -349,7 +361,10 @@ proposal_make(struct proposal *p, const struct findings *f, struct err *err)
 	proposal_networks(p, l);
 	proposal_nodes(p, l, dc);
 	proposal_fences(p, l);
-	return proposal_storage(p, l, prefix, err);
+	int code = proposal_storage(p, l, prefix, err);
+	if (!code && f->platform == PLATFORM_LINUX)
+		backup_propose(p);
+	return code;
 }
 
 /* ---- for a person ---- */

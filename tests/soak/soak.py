@@ -15,6 +15,7 @@ import backups
 import away  # noqa: F401 (it adds its cases)
 import bed
 import byhand  # noqa: F401 (it adds its cases)
+import changes  # noqa: F401 (it adds its cases)
 import differences  # noqa: F401 (it adds its cases)
 import everyday  # noqa: F401 (it adds its cases)
 import generator
@@ -36,6 +37,7 @@ from machines import NODES
 from runner import Runner, Violation, say
 
 SKIPPED = 77
+ON_ANY_NODES = 'incremental', 'incremental-refused'
 
 
 def parse_options():
@@ -60,7 +62,8 @@ def take_steps(run, options):
         run.take(step)
     for name in [name for given in options.case for name in (QUICK if given == 'quick' else [given])]:
         say(f'case {name}')
-        run.expect(run.state.nodes == NODES[:3], 'a fixed case needs the nodes hv-1 to hv-3')
+        run.expect(run.state.nodes == NODES[:3] or name in ON_ANY_NODES,
+                   'this case needs the nodes hv-1 to hv-3')
         run.heal()
         CASES[name](run)
         run.heal()

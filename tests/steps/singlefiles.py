@@ -84,4 +84,15 @@ class Files(unittest.TestCase):
         self.assertEqual([*ROOT.glob('out/*.part'), *ROOT.glob('repository/locks/*')], [])
 
 
+class Pieces(Files):
+    """The same from an incremental backup."""
+
+    @classmethod
+    def setUpClass(cls):
+        put(node.SETTINGS / 'settings',
+            node.read(node.SETTINGS / 'settings') + 'incremental = yes\n')
+        super().setUpClass()
+        assert repository.find('web', cls.backup_id).in_pieces == set(DISKS)
+
+
 unittest.main()

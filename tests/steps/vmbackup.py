@@ -233,7 +233,7 @@ class Manifest(unittest.TestCase):
         self.assertIn(f'{FOLDER}/disk.img', node.read(FOLDER / 'restore.part/web.xml'))
 
     def test_refused(self):
-        for old, new in ('"version": 1', '"version": 2'), ('"disk.img"', '"../disk.img"'):
+        for old, new in ('"version": 1', '"version": 3'), ('"disk.img"', '"../disk.img"'):
             self.assertRaises(Failure, repository.parse_manifest, SAMPLE.replace(old, new))
 
 
@@ -261,7 +261,8 @@ class Restic(unittest.TestCase):
                          [data, b'variables', b'later'])
 
         manual = (TOP / 'docs/restore.md').read_text().partition('# With restic alone')[2]
-        manual = re.findall(r'^    (restic .*)', manual, re.MULTILINE)
+        manual = [line for line in re.findall(r'^    (\S.*)', manual, re.MULTILINE)
+                  if '| tar' not in line]
         subprocess.run(['sh', '-ec', '\n'.join(manual)], cwd=ROOT, check=True, env={
             **os.environ, 'RESTIC_REPOSITORY': 'repository', 'RESTIC_PASSWORD_FILE': node.SETTINGS / 'password'})
         self.assertEqual((ROOT / 'web/disk.img').read_bytes(), data)

@@ -152,6 +152,8 @@ static const struct frozen_list lists_2[] = {
 static const struct frozen_list lists_3[] = {
 	{ "welcome", "new demo lab open example adopt exercises" },
 	{ "demo", "failover run break watch-build build platform" },
+	{ "[backup]",
+	  "repository at keep host_key rate_limit check_days drill_days single_files read_only" },
 	{ NULL, NULL },
 };
 

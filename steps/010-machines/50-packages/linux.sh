@@ -47,6 +47,7 @@ packages_extras()
 		zstd) text_lines zstd ;;
 		member) text_lines "$packages_member" ;;
 		backup) text_lines restic libnbd-bin ;;
+		incremental) text_lines fuse3 python3-pyfuse3 python3-libnbd ;;
 		single-files) text_lines python3-guestfs libguestfs-xfs fuse3 ;;
 		*) packages_fence "$packages_extra" ;;
 		esac

@@ -1,6 +1,7 @@
 backup_settings=/etc/bascule/backup
 backup_program=/usr/local/sbin/bascule-backup
 backup_unit=/etc/systemd/system/bascule-backup
+backup_pieces_level=4
 
 backup_settings_text()
 {
@@ -9,6 +10,7 @@ backup_settings_text()
 		rate_limit "$backup_rate_limit" check_days "$backup_check_days" \
 		"drill_days" "$backup_drill_days" read_only "$backup_read_only" |
 		sed '/ = $/d'
+	[ "$backup_incremental" != yes ] || echo 'incremental = yes'
 }
 
 # If restic is killed for lack of memory, the program goes on to clean up and to report it.
@@ -74,6 +76,53 @@ backup_leftover()
 	return 1
 }
 
+backup_becomes_incremental()
+{
+	[ "$backup_incremental" = yes ] && ! file_has $backup_settings/settings 'incremental = yes'
+}
+
+# An older program could not restore a backup in pieces. The CIB has an absent node's level.
+backup_away_suffice()
+{
+	local peer node_xml text line
+	for peer in ${task_away:-}; do
+		cib_node_value "$peer" "$program_attribute" &&
+			[ "$text" -ge $backup_pieces_level ] 2>/dev/null ||
+			fail old-program "$peer" || return
+	done
+}
+
+# Every node asks all others, so that none begins with pieces unless all can.
+backup_peers_suffice()
+{
+	local peer said
+	cluster_nodes
+	for peer in $nodes_in; do
+		! word_in "$peer" "${task_away:-}" || continue
+		node_ask "$peer" "$program_probe [ \$level -ge $backup_pieces_level ] || exit 3
+			bascule-backup try-view 2>&1"
+		case $? in
+		0) ;;
+		1) fail no-fuse "$peer" "${said#*"$bascule_tab"}" || return ;;
+		3) fail old-program "$peer" || return ;;
+		*) fail not-asked "$peer" "$node_name" || return ;;
+		esac
+	done
+}
+
+# The first backups in pieces store most of the data again.
+backup_warn_of_room()
+{
+	local said
+	[ -s $backup_settings/password ] &&
+		file_has $backup_settings/settings "repository = $backup_repository" || return 0
+	if ! said=$(timeout 60 bascule-backup lacking-room 2>/dev/null); then
+		warn room-unknown
+	elif [ -n "$said" ]; then
+		warn no-room "${said%"$bascule_tab"*}" "${said#*"$bascule_tab"}"
+	fi
+}
+
 backup_compare() { cmp -s - "$1" || todo differs "$1" "$node_name"; }
 
 backup_show() { show_file "$1"; }
@@ -87,6 +136,10 @@ backup_put()
 check()
 {
 	[ -n "$backup_repository" ] || ! by_hand || return 0
+	if [ "$task_undo" != yes ] && backup_becomes_incremental; then
+		backup_away_suffice || return
+		backup_warn_of_room
+	fi
 	[ -d $backup_settings/vms ] || todo differs $backup_settings/vms "$node_name" || return
 	[ "$task_undo" != yes ] || return 0
 	backup_each backup_compare || return
@@ -103,6 +156,7 @@ files() { backup_each backup_show; }
 
 apply()
 {
+	! backup_becomes_incremental || backup_peers_suffice || return
 	run mkdir -p $backup_settings/vms && backup_each backup_put || return
 	[ -n "$backup_repository" ] || return 0
 	while backup_leftover; do

@@ -58,12 +58,13 @@ repository_shared()
 
 repository_advise()
 {
-	local advice first second
+	local advice first second third
 	repository_ask advice || return 0
-	while IFS=$bascule_tab read -r advice first second; do
+	while IFS=$bascule_tab read -r advice first second third; do
 		case $advice in
 		no-second-copy) warn no-second-copy "$first" "$second" ;;
 		night) hint night "$first" "$second" ;;
+		nights) hint nights "$first" "$second" "$third" ;;
 		long-night) warn long-night "$first" ;;
 		esac
 	done <<-EOF

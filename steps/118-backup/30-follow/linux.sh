@@ -14,4 +14,7 @@ check()
 	until_clock 60 follow_ended || todo running || return
 	first_line "$follow_folder/result" || fail lost "$node_name" || return
 	backup_row "$line"
+	[ ! -e "$follow_folder/read" ] || while IFS= read -r line; do
+		backup_row "$line"
+	done <"$follow_folder/read"
 }

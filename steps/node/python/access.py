@@ -88,18 +88,23 @@ def require_known(locking: bool = False) -> None:
 
 
 def free_percent() -> int | None:
-    """Not every SFTP server tells."""
+    found = free_space()
+    return found[1] if found else None
+
+
+def free_space() -> tuple[int, int] | None:
+    """In bytes and in percent. Not every SFTP server tells."""
     location, login = setting('repository'), server()
     if not login:
         usage = shutil.disk_usage(location)
-        return 100 * usage.free // (usage.used + usage.free) if usage.total else None
+        return (usage.free, 100 * usage.free // (usage.used + usage.free)) if usage.total else None
     user, host, port = login
     folder = unquote(urlsplit(location).path[1:]) if location.startswith('sftp://') else location.split(':', 2)[2]
     with contextlib.suppress(subprocess.TimeoutExpired):
         said = subprocess.run(['sftp', '-b', '-', *ssh_options().split(), '-P', port, f'{user}@[{host}]'],
                               input=f'df "{folder}"\n', capture_output=True, errors='replace', timeout=60).stdout
-        if used := re.search(r' (\d+)%$', said):
-            return 100 - int(used[1])
+        if found := re.search(r' (\d+) +\d+ +(\d+)%$', said):
+            return int(found[1]) * 1024, 100 - int(found[2])
     return None
 
 

@@ -1,19 +1,24 @@
 """What `bascule check` says about the backups: the room for a restore, and when each night's backups end."""
 import collections
 import contextlib
+import json
 import time
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from xml.etree import ElementTree
 
+import access
+import incremental
 import node
+import repository
 import schedule
 import take
 from node import DAY, MIB, Failure, Record
 
 Rows = Iterator[tuple[object, ...]]
 USUAL_RATE = 110 * MIB  # of one link with 1 Gbit/s
+USUAL_CHANGE = 0.07  # the part of a disk that changes in a day
 
 
 @dataclass
@@ -24,6 +29,17 @@ class Load:
     owner: str
     size_bytes: int
     measured_seconds: int
+    changes_seconds: int = 0
+    is_running: bool = True
+
+    def of_changes(self) -> 'Load':
+        """If it reads only the changed pieces, and those that are due again."""
+        part = USUAL_CHANGE + 1 / int(node.setting('check_days') or 30)
+        part *= len(schedule.WEEKDAYS) / len(schedule.days_of(self.domain))
+        if not self.is_running or part >= 1:
+            return self
+        return replace(self, size_bytes=int(self.size_bytes * part),
+                       measured_seconds=self.changes_seconds)
 
 
 def backed_up_bytes(domain: str, folder: Path) -> int:
@@ -37,8 +53,11 @@ def backed_up_bytes(domain: str, folder: Path) -> int:
 def all_loads() -> Iterator[Load]:
     cluster = ElementTree.fromstring(node.run('crm_mon', '-1', '--output-as=xml'))
     for domain, folder in schedule.covered().items():
-        owner = node.attribute(cluster, f'resources//resource[@id="vm-{domain}"]/node', 'name') or node.setting('node')
-        yield Load(domain, folder.parent, owner, backed_up_bytes(domain, folder), Record.load(folder).seconds)
+        owner = node.attribute(cluster, f'resources//resource[@id="vm-{domain}"]/node', 'name')
+        last = Record.load(folder)
+        yield Load(domain, folder.parent, owner or node.setting('node'),
+                   backed_up_bytes(domain, folder),
+                   last.seconds, last.changes_seconds, bool(owner))
 
 
 def night_seconds(loads: list[Load]) -> int:
@@ -58,16 +77,25 @@ def end_of(seconds: int) -> str:
     return time.strftime('%H:%M', time.gmtime(end)) + (f'+{end // DAY}' if end >= DAY else '')
 
 
-def nights(loads: list[Load]) -> Rows:
+def forecast(loads: list[Load]) -> tuple[str, int]:
+    """When the backups end on each day, and the seconds of the longest night."""
     days_by_end: dict[str, list[str]] = {}
     longest = 0
     for day in schedule.WEEKDAYS:
         if due := [load for load in loads if day in schedule.days_of(load.domain)]:
             days_by_end.setdefault(end_of(night_seconds(due)), []).append(day)
             longest = max(longest, night_seconds(due))
-    if days_by_end:
-        yield 'night', node.setting('at'), ', '.join(end if days == schedule.WEEKDAYS else f'{end} ({" ".join(days)})'
-                                                     for end, days in days_by_end.items())
+    return ', '.join(end if days == schedule.WEEKDAYS else f'{end} ({" ".join(days)})'
+                     for end, days in days_by_end.items()), longest
+
+
+def nights(loads: list[Load]) -> Rows:
+    ordinary = [load.of_changes() for load in loads] if incremental.is_on() else loads
+    ends, longest = forecast(ordinary)
+    if ends and incremental.is_on():
+        yield 'nights', node.setting('at'), ends, forecast(loads)[0]
+    elif ends:
+        yield 'night', node.setting('at'), ends
     if longest > DAY:
         yield 'long-night', -(-longest // 3600)
 
@@ -82,3 +110,20 @@ def advice() -> Rows:
         if large := [load.domain for load in loads if load.lun == lun and load.size_bytes > spare]:
             yield 'no-second-copy', lun, ', '.join(large)
     yield from nights(loads)
+
+
+def lacking_room() -> Rows:
+    """The repository's free and needed MiB, if it cannot take each VM's data again, as the first
+    pieces may. One node answers for all."""
+    if not schedule.is_elected():
+        return
+    newest = {backup.domain: backup for backup in reversed(repository.backups()) if backup.own}
+    snapshots = [snapshot for domain, backup in newest.items() if domain in node.domains()
+                 for file, snapshot in backup.disks.items() if file not in backup.in_pieces]
+    if not snapshots:
+        return
+    if not (free := access.free_space()):
+        raise Failure('the backup server does not report its free space', 'repository')
+    stats = repository.restic('--no-lock', 'stats', '--json', '--mode=raw-data', *snapshots)
+    if (stored_bytes := json.loads(stats)['total_size']) > free[0]:
+        yield free[0] // MIB, -(-stored_bytes // MIB)

@@ -1,4 +1,5 @@
 """Checks the repository, and compares the VMs' records with it."""
+import contextlib
 import re
 import subprocess
 import time
@@ -14,10 +15,22 @@ DAMAGE = re.compile(r'repository contains errors|LoadIndex returned errors')
 FREE_MIN_PERCENT = 5
 
 
+def backups_with(trees: set[str]) -> list[repository.Backup]:
+    """The pieces of a disk are in trees below that of its snapshot."""
+    backups, snapshots = repository.inventory(), set()
+    if any(backup.in_pieces for backup in backups):
+        with contextlib.suppress(Failure):
+            found = repository.restic('--no-lock', 'find', '--tree', *sorted(trees))
+            snapshots = set(re.findall(r'snapshot ([0-9a-f]{8})', found))
+    return [backup for backup in backups
+            if trees & {*backup.trees}
+            or snapshots & {snapshot[:8] for snapshot in backup.snapshots}]
+
+
 def describe_damage(output: str) -> str:
     """restic names the trees that lack data, but not those that use a damaged file."""
     trees = set(re.findall(r'error for tree ([0-9a-f]{8})', output))
-    if trees and (hit := [f'{each.domain} {each.id}' for each in repository.inventory() if trees & {*each.trees}]):
+    if trees and (hit := [f'{each.domain} {each.id}' for each in backups_with(trees)]):
         return f'these backups lack data: {", ".join(hit)}'
     errors = [line for line in output.splitlines() if re.search('error|not match|not exist', line)]
     return errors[0]

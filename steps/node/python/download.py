@@ -12,6 +12,7 @@ from typing import BinaryIO
 
 import access
 import node
+import pieces
 import repository
 from folder import UNFINISHED
 from node import MIB, RUN, Failure, Job, sync
@@ -30,7 +31,9 @@ class Reader:
     def __init__(self, backup: Backup, disk: Manifest, locking: bool) -> None:
         self.disk = disk
         self.errors = tempfile.TemporaryFile(dir=RUN)
-        dump = repository.command(f'--no-lock={not locking}', 'dump', backup.disks[disk['file']], '/' + disk['file'])
+        path = '/' + disk['file'] + (pieces.SUFFIX if 'piece_bytes' in disk else '')
+        snapshot = backup.disks[disk['file']]
+        dump = repository.command(f'--no-lock={not locking}', 'dump', snapshot, path)
         self.process = subprocess.Popen(dump, stdout=subprocess.PIPE, stderr=self.errors)
         assert self.process.stdout
         self.pipe = self.process.stdout
@@ -54,9 +57,15 @@ class Reader:
             error.kind = 'damaged'
         return error
 
+    def stream(self) -> Iterator[bytes]:
+        if 'piece_bytes' in self.disk:
+            return pieces.blocks(self.pipe, self.disk['file'], self.disk['bytes'])
+        return iter(lambda: self.pipe.read(MIB), b'')
+
     def blocks(self, job: Job) -> Iterator[bytes]:
         count = 0
-        while count <= self.disk['bytes'] and (block := self.pipe.read(MIB)):
+        stream = self.stream()
+        while count <= self.disk['bytes'] and (block := next(stream, b'')):
             yield block
             count += len(block)
             job.done_bytes += len(block)

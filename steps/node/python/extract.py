@@ -16,6 +16,7 @@ from typing import Any
 
 import download
 import node
+import pieces
 import repository
 import restore
 from node import RUN, Failure, Job
@@ -48,12 +49,31 @@ def mounted_repository(backup: Backup, locking: bool) -> Iterator[list[Path]]:
             point.rmdir()
 
 
+def join_pieces(stack: contextlib.ExitStack, backup: Backup, disks: list[Path]) -> list[Path]:
+    """Replaces each disk that is in pieces by a view of it. Returns no disks if that fails."""
+    if not disks or not backup.in_pieces:
+        return disks
+    text = repository.restic('--no-lock', 'dump', backup.manifest, '/manifest.json')
+    manifest = repository.parse_manifest(text)
+    sizes, joined = {disk['file']: disk['bytes'] for disk in manifest['disks']}, {}
+    for disk in (disk for disk in disks if disk.name in backup.in_pieces):
+        point = Path(tempfile.mkdtemp(dir=RUN))
+        stack.callback(point.rmdir)
+        try:
+            stack.enter_context(pieces.View(point, 'join', disk.name, sizes[disk.name],
+                                            f'{disk}{pieces.SUFFIX}'))
+        except pieces.NoView:
+            return []
+        joined[disk] = point / disk.name
+    return [joined.get(disk, disk) for disk in disks]
+
+
 @contextlib.contextmanager
 def disks_of(job: Job, backup: Backup, part: Path) -> Iterator[list[Path]]:
     """Without FUSE, the whole disks have to be fetched."""
     for locking in not node.is_read_only(), False:
-        with mounted_repository(backup, locking) as disks:
-            if disks:
+        with mounted_repository(backup, locking) as stored, contextlib.ExitStack() as views:
+            if disks := join_pieces(views, backup, stored):
                 yield disks
                 return
     download.sparse_copy(job, backup, part / 'disks')

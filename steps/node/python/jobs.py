@@ -16,6 +16,7 @@ import extract
 import node
 import outcome
 import overlay
+import pieces
 import repository
 import restore
 import schedule
@@ -74,6 +75,7 @@ def attempt(task: Work, *arguments: object) -> str:
 
 def clean(job: Job) -> None:
     """Also removes what a job has left whose node died."""
+    pieces.unmount(pieces.point_of(job.domain))
     if not take.release(job.domain, 5):
         node.succeeds('systemd-run', '--collect', f'--unit=bascule-release-{job.domain}', PROGRAM, 'release',
                       job.domain)

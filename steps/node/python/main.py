@@ -21,6 +21,7 @@ import expiry
 import jobs
 import node
 import overlay
+import pieces
 import preview
 import repository
 import restore
@@ -73,6 +74,10 @@ def main(words: list[str]) -> int | str | None:
             access.password_retire()
         case ['advice']:
             print_rows(advice.advice())
+        case ['try-view']:
+            pieces.try_view()
+        case ['lacking-room']:
+            print_rows(advice.lacking_room())
         case ['publish']:
             expiry.publish()
         case ['published']:

@@ -287,12 +287,17 @@ class Record:
     backup_time: int = 0
     drill_time: int = 0
     error: str = ''
-    seconds: int = 0  # that the last backup took
+    seconds: int = 0  # of the last backup that has read everything
+    changes_seconds: int = 0  # of the last one that has read only changes
 
     @classmethod
     def load(cls, folder: Path) -> 'Record':
-        found = re.match(r'(\d+) (\d+) (.*)\n?(\d*)', read(folder / 'backup.last'))
-        return cls(int(found[1]), int(found[2]), found[3], int(found[4] or 0)) if found else cls()
+        found = re.match(r'(\d+) (\d+) (.*)\n?(\d*) ?(\d*)', read(folder / 'backup.last'))
+        if not found:
+            return cls()
+        return cls(int(found[1]), int(found[2]), found[3], int(found[4] or 0), int(found[5] or 0))
 
     def save(self, folder: Path) -> None:
-        replace(folder / 'backup.last', f'{self.backup_time} {self.drill_time} {self.error}\n{self.seconds}\n')
+        times = f'{self.seconds} {self.changes_seconds}' if self.changes_seconds else self.seconds
+        replace(folder / 'backup.last',
+                f'{self.backup_time} {self.drill_time} {self.error}\n{times}\n')

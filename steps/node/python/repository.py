@@ -14,9 +14,12 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote, unquote, urlsplit
 
+import pieces
 from node import ROOT, SETTINGS, Failure, luns, read, replace, setting
 
-MANIFEST_VERSION = 1
+MANIFEST_VERSIONS = 1, 2
+POLL_SECONDS = 0.25
+STALL_SECONDS = 600
 ID_FORMAT = '%Y%m%d-%H%M%S'
 CACHE = ROOT / 'var/cache/bascule-backup'
 ORIGIN, SHARED_ORIGIN = SETTINGS / 'origin', '.backup/.origin'  # the second is on every LUN
@@ -81,6 +84,14 @@ def restic(*words: str, password: str = 'password', folder: Path | None = None, 
     return done.stdout
 
 
+def summary_of(output: str, file: str, size_bytes: int) -> Manifest:
+    """Of `restic backup`, which has to have stored the whole disk."""
+    summary = dict(json.loads(output.splitlines()[-1]))
+    if summary['total_bytes_processed'] != size_bytes:
+        raise Failure(f'restic has stored only a part of {file}', 'repository')
+    return summary
+
+
 def interrupt(process: subprocess.Popen[bytes]) -> None:
     """Older versions of restic remove their lock only after this signal."""
     process.send_signal(signal.SIGINT)
@@ -118,6 +129,7 @@ class Backup:
     disks: dict[str, str] = field(default_factory=dict)  # each file's snapshot. A copy has other ids than the manifest
     trees: list[str] = field(default_factory=list)
     state: str = 'sound'  # or incomplete, or unknown
+    in_pieces: set[str] = field(default_factory=set)  # those of the disks
 
     @property
     def time(self) -> int:
@@ -189,7 +201,11 @@ def inventory(domain: str = '') -> list[Backup]:
         if part == 'manifest':
             backup.manifest, backup.tags = snapshot['id'], tags
         elif part == 'disk' and 'repaired' not in tags:  # `restic repair snapshots` cuts lost data out of a file
-            backup.disks[Path(snapshot['paths'][0]).name] = snapshot['id']
+            path = Path(snapshot['paths'][0])
+            if path.suffix == pieces.SUFFIX and path.parent != Path('/'):
+                path = path.with_suffix('')
+                backup.in_pieces.add(path.name)
+            backup.disks[path.name] = snapshot['id']
     for backup in found.values():
         backup.own = is_own(backup) or backup.id <= taken_over
     ordered = sorted(found.values(), key=lambda backup: (backup.id, backup.own), reverse=True)
@@ -217,12 +233,18 @@ def take_over() -> None:
            text='This cluster also expires the backups from before this date.\n')
 
 
+def version_for(disks: list[Manifest]) -> int:
+    """Earlier releases can restore every backup that has no pieces."""
+    return 2 if any('piece_bytes' in disk for disk in disks) else 1
+
+
 def parse_manifest(text: str) -> Manifest:
     manifest: Manifest = json.loads(text)
-    if manifest['version'] != MANIFEST_VERSION:
+    if manifest['version'] not in MANIFEST_VERSIONS:
         raise Failure(f'the manifest has version {manifest["version"]}, which needs a newer bascule')
     for disk in *manifest['disks'], *manifest.setdefault('omitted', []):
-        if not re.fullmatch(r'[^/.][^/]*', disk['file']):
+        is_known = disk.get('piece_bytes') in (None, pieces.PIECE_BYTES)
+        if not is_known or not re.fullmatch(r'[^/.][^/]*', disk['file']):
             raise Failure(f'the manifest has an invalid disk: {disk["file"]}')
     return manifest
 

@@ -16,18 +16,19 @@ from xml.etree import ElementTree
 from xml.etree.ElementTree import Element, SubElement
 
 import access
+import incremental
 import node
 import outcome
 import overlay
 import repository
 from folder import SNAPSHOT, Folder, Use
 from node import MIB, RUN, Failure, Job, Record, attribute, run, succeeds
-from repository import Backup
+from pieces import NoView
+from repository import POLL_SECONDS, STALL_SECONDS, Backup
+from stamps import Tracker
 
 SCRATCH = 'backup.scratch'
-POLL_SECONDS = 0.25
 MARGIN_BYTES = 256 * MIB  # more than a guest overwrites between two polls
-STALL_SECONDS = 600
 FREEZE_SECONDS = 120  # Windows gives its VSS writers 60
 THAW_SECONDS = 120
 SMALL_BYTES = 256 * MIB
@@ -224,10 +225,6 @@ def await_end(process: subprocess.Popen[bytes], watch: Callable[[], None]) -> in
     raise Failure(f'no data could be stored for {STALL_SECONDS} s', 'repository')
 
 
-def summary_of(output: str) -> repository.Manifest:
-    return dict(json.loads(output.splitlines()[-1]))
-
-
 def store_disk(job: Job, backup: Backup, disk: Disk, watch: Callable[[], None]) -> repository.Manifest:
     """restic takes the end of its input for success. So it only gets that end after the whole disk."""
     store = repository.command(*backup.store_options('disk'), '--stdin', '--stdin-filename', disk.file)
@@ -252,10 +249,19 @@ def store_disk(job: Job, backup: Backup, disk: Disk, watch: Callable[[], None]) 
             errors.seek(0)
             raise repository.failure(errors.read())
         output.seek(0)
-        summary = summary_of(output.read())
-    if summary['total_bytes_processed'] != disk.size_bytes:
-        raise Failure(f'restic has stored only a part of {disk.file}', 'repository')
-    return summary
+        return repository.summary_of(output.read(), disk.file, disk.size_bytes)
+
+
+def store_changes(job: Job, backup: Backup, disk: Disk, tracker: Tracker,
+                  watch: Callable[[], None]) -> repository.Manifest:
+    """A node that has lost FUSE still takes its backups."""
+    source = Path(disk.source)
+    name = overlay.image_name(source) if source.with_name(SNAPSHOT).exists() else disk.source
+    try:
+        return incremental.store(job, backup, tracker, name, watch)
+    except NoView as error:
+        incremental.report(job, disk.file, disk.size_bytes, incremental.NO_VIEW.format(error))
+        return store_disk(job, backup, disk, watch)
 
 
 def prepare_scratch(job: Job, status: Element | None) -> Callable[[], None]:
@@ -276,6 +282,35 @@ def prepare_scratch(job: Job, status: Element | None) -> Callable[[], None]:
     return watch
 
 
+def track(job: Job, status: Element | None, disks: list[Disk]) -> list[Tracker]:
+    trackers = [Tracker(job.domain, disk.file, disk.target) for disk in disks]
+    for tracker in trackers:
+        if status is not None:
+            tracker.start(status)
+    return trackers
+
+
+def choose_instant(job: Job, status: Element | None, disks: list[Disk],
+                   trackers: list[Tracker]) -> str:
+    """Returns the backup's consistency."""
+    if status is not None:
+        consistency = begin(job, status, disks)
+        for disk in disks:
+            disk.size_bytes = int(run('nbdinfo', '--size', disk.source))
+    else:  # A saved guest has not unmounted its file systems.
+        consistency = 'crash' if (job.folder / f'{job.domain}.state').exists() else 'stopped'
+    for disk, tracker in zip(disks, trackers):
+        tracker.renew(disk.source, disk.size_bytes)
+    return consistency
+
+
+def record(job: Job, backup: Backup, summaries: list[repository.Manifest]) -> None:
+    last, seconds = Record.load(job.folder), int(time.time()) - backup.time
+    is_partial = any(summary.get('skipped') for summary in summaries)
+    times = (last.seconds, max(seconds, 1)) if is_partial else (seconds, last.changes_seconds)
+    Record(backup.time, last.drill_time, '', *times).save(job.folder)
+
+
 def take(job: Job, label: str) -> list[object]:
     """Returns the backup's row, and how many bytes were new."""
     if node.is_read_only():
@@ -287,27 +322,29 @@ def take(job: Job, label: str) -> list[object]:
     attached = disks_of(definition, job.folder)
     disks = [disk for disk in attached if not is_excluded(job.domain, disk)]
     watch = prepare_scratch(job, status)
+    trackers = track(job, status, disks) if incremental.is_on() else []
     backup = Backup(job.domain, repository.new_id())
-    if status is not None:
-        consistency = begin(job, status, disks)
-        for disk in disks:
-            disk.size_bytes = int(run('nbdinfo', '--size', disk.source))
-    else:  # A saved guest has not unmounted its file systems.
-        consistency = 'crash' if (job.folder / f'{job.domain}.state').exists() else 'stopped'
+    consistency = choose_instant(job, status, disks, trackers)
     series = series_of(job.folder, backup)
     files = job.folder / SCRATCH / f'files-{backup.origin}'  # a group of its own for `restic forget`
     copy_small_files(job, attached, files)
     job.total_bytes = sum(disk.size_bytes for disk in disks)
-    summaries = [store_disk(job, backup, disk, watch) for disk in disks]
+    if trackers:
+        summaries = [store_changes(job, backup, disk, tracker, watch)
+                     for disk, tracker in zip(disks, trackers)]
+    else:
+        summaries = [store_disk(job, backup, disk, watch) for disk in disks]
     release(job.domain, 15)
     job.require_valid()
 
     section = node.section(job.domain)
+    stored = [{'file': disk.file, 'bytes': disk.size_bytes, 'snapshot': summary['snapshot_id'],
+               **summary.get('layout', {})} for disk, summary in zip(disks, summaries)]
     manifest = {
-        'version': repository.MANIFEST_VERSION, 'id': backup.id, 'vm': job.domain, 'label': label,
+        'version': repository.version_for(stored),
+        'id': backup.id, 'vm': job.domain, 'label': label,
         'consistency': consistency, 'folder': str(job.folder), 'section': section,
-        'disks': [{'file': disk.file, 'bytes': disk.size_bytes, 'snapshot': summary['snapshot_id']}
-                  for disk, summary in zip(disks, summaries)],
+        'disks': stored,
         'omitted': [{'file': disk.file, 'bytes': disk.size_bytes} for disk in attached if disk not in disks],
     }
     (files / 'manifest.json').write_text(json.dumps(manifest, indent=2) + '\n')
@@ -315,5 +352,5 @@ def take(job: Job, label: str) -> list[object]:
                    'memory': str(node.size_bytes(section['memory'])), 'series': series, 'disks': str(len(disks)),
                    'name': section.get('name', '')}
     repository.restic(*backup.store_options('manifest', **backup.tags), '.', folder=files)
-    Record(backup.time, Record.load(job.folder).drill_time, '', int(time.time()) - backup.time).save(job.folder)
+    record(job, backup, summaries)
     return [*backup.fields(), sum(summary['data_added'] for summary in summaries)]
