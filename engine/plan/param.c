@@ -358,6 +358,42 @@ derive_plain_endings(const struct scope *sc, struct str *out)
 	str_add(out, FENCE_PLAIN_ENDINGS);
 }
 
+/* A router that is a VM or a node would still answer a node that has lost the LAN. */
+static bool
+is_own_address(const struct model *m, const char *address)
+{
+	const struct node *n;
+	const struct vm *vm;
+
+	vec_each(vm, &m->vms)
+		if (!strcmp(vm->address, address))
+			return true;
+	vec_each(n, &m->nodes)
+		for (const struct nic *nic = n->nics; nic < n->nics + n->nnics; nic++)
+			if (str_starts(nic->address, address) &&
+			    nic->address[strlen(address)] == '/')
+				return true;
+	return false;
+}
+
+static void
+derive_gateway(const struct scope *sc, struct str *out)
+{
+	const struct node *n;
+
+	vec_each(n, &sc->m->nodes) {
+		if ((n->roles & ROLE_HYPERVISOR) || n->state != PRESENT)
+			continue;
+		for (const struct nic *nic = n->nics; nic < n->nics + n->nnics; nic++) {
+			const struct network *net = model_network(sc->m, nic->network);
+
+			if (!out->len && net && net->use == NET_ENTERPRISE && *nic->address &&
+			    !is_own_address(sc->m, net->gateway))
+				str_add(out, net->gateway);
+		}
+	}
+}
+
 /* ---- the parameters ------------------------------------------------------------------- */
 
 const struct param param_derived[] = {
@@ -382,6 +418,9 @@ const struct param param_derived[] = {
 	  .help = "yes if the cluster file has a fence device, else no." },
 	{ "cluster.fallback", SECTION_CLUSTER, derive_fallback,
 	  .help = "The heartbeat network's subnet if it has a fallback tunnel, else empty." },
+	{ "cluster.gateway", SECTION_CLUSTER, derive_gateway,
+	  .help = "The gateway of the LAN of the machines that are no hypervisors, unless it is "
+		  "a node or a VM." },
 	{ "fence.secret_words", SECTION_CLUSTER, derive_secret_words,
 	  .help = "A regular expression for the words that mark a parameter as a secret." },
 	{ "fence.plain_endings", SECTION_CLUSTER, derive_plain_endings,

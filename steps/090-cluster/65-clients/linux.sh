@@ -21,6 +21,11 @@ clients_find()
 	# Without the storage machine nothing is gained by a move, so another one is asked if there is any.
 	clients_ask storage
 	[ -n "$hosts" ] || clients_ask hypervisor
+	# The gateway tells a dead machine from a lost LAN. It may ignore pings, so is never alone.
+	case $hosts,${cluster_gateway:-} in
+	,* | *,) ;;
+	*:*,*:* | *.*,*.*) hosts="$hosts $cluster_gateway" ;;
+	esac
 }
 
 clients_ask()
