@@ -298,10 +298,29 @@ static void
 order_log(struct exec *e, const char *object)
 {
 	struct sim *s = e->on->sim;
-	CLEANUP(freep) char *order = xasprintf("%s %.*s", e->req.tasks[0]->step->name,
-					       (int)strcspn(object, "\n"), object);
+	CLEANUP(freep) char *name = xstrndup(object, strcspn(object, "\n"));
+	CLEAN_STR order = STR_INIT(2 * PATH_SIZE);
+	char id[PATH_SIZE];
 
-	sim_event(s, loop_now_ms(s->loop), e->on->name, "order", order);
+	simcluster_vm_id(s, name, id);
+	str_addf(&order, "%s %s", e->req.tasks[0]->step->name, name);
+	simintent_verb_add(&order, e, strcmp(e->req.tasks[0]->step->name, "join") ? id : "cluster");
+	sim_event(s, loop_now_ms(s->loop), e->on->name, "order", order.s);
+}
+
+void
+simaction_role_log(struct exec *e, const struct vm *vm, const char *action)
+{
+	struct sim *s = e->on->sim;
+	CLEAN_STR verb = STR_INIT(PATH_SIZE);
+	char id[PATH_SIZE];
+
+	sim_vm_id(s, vm, id);
+	simintent_verb_add(&verb, e, id);
+	CLEANUP(freep) char *order = xasprintf("%s %s%s", action, vm->name, str_text(&verb));
+
+	if (verb.len)
+		sim_event(s, loop_now_ms(s->loop), e->on->name, "order", order);
 }
 
 void

@@ -174,6 +174,8 @@ bool simaction_silences(const struct sim *s, const struct vm *vm);
 /* What scripts call the VM. */
 void sim_vm_id(const struct sim *s, const struct vm *vm, char out[PATH_SIZE]);
 /* Adds an event line. at_ms is the loop's clock. */
+/* Logs that the apply of an action, such as `add`, has started or stopped the VM. */
+void simaction_role_log(struct exec *e, const struct vm *vm, const char *action);
 void sim_event(struct sim *s, int64_t at_ms, const char *node, const char *kind, const char *text);
 
 /* simupdate.c: the steps with "[sim] rows = update" */

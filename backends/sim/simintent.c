@@ -139,6 +139,17 @@ simintent_boot(struct sim *s, const char *id)
 	sim_world_put(&s->world, "unbooted", id, false);
 }
 
+void
+simintent_verb_add(struct str *out, const struct exec *e, const char *id)
+{
+	CLEANUP(freep) char *kind = xasprintf("intent\t%s", e->on->name);
+	const char *line = sim_world_get(&e->on->sim->world, kind, id);
+	const char *command = line ? strrchr(line, '\t') : NULL;
+
+	if (command && !strcmp(e->on->intent_key, id) && strstr(line, "\topen\t"))
+		str_addf(out, " %.*s", (int)strcspn(command + 1, " "), command + 1);
+}
+
 static void
 record_tell(struct exec *e, const char *line)
 {

@@ -10,6 +10,8 @@ bool simintent_refuses(struct exec *e);
 void simintent_keep(struct exec *e);
 void simintent_disconnect(struct sim_node *n);
 void simintent_boot(struct sim *s, const char *id);
+/* Adds " VERB" if this connection has brought an open record for that VM. */
+void simintent_verb_add(struct str *out, const struct exec *e, const char *id);
 void simintent_status(struct exec *e);
 
 /* The caller frees it. */

@@ -105,8 +105,12 @@ simlog_action_done(struct exec *e)
 	CLEANUP(freep) char *table = xstrdup(a && a->moves ? a->moves : "");
 	int64_t now = loop_now_ms(s->loop);
 	const char *word[WORDS]; /* VM, how, from, to */
+	const struct step *step = e->req.tasks[0]->step;
 	char text[LINE_BYTES];
 
+	/* Each step of an action gets the whole table. */
+	if (!strcmp(step->chapter->id, "backup"))
+		return;
 	for (char *rest = table, *line; (line = strsep(&rest, "\n")) && *line;) {
 		words_split(line, "\t", word);
 		bool live = !strcmp(word[1], "live");
@@ -114,10 +118,10 @@ simlog_action_done(struct exec *e)
 		if (live && sim_world_has(&s->world, "dies", word[3]))
 			continue;
 		(void)snprintf(text, sizeof text, "stopped %s", word[0]);
-		if (!live && strcmp(word[2], "-") != 0)
+		if (!live && strcmp(word[2], "-") != 0 && strcmp(step->name, "start") != 0)
 			sim_event(s, now, word[2], "vm", text);
 		(void)snprintf(text, sizeof text, "%s %s", live ? "migrated" : "started", word[0]);
-		if (strcmp(word[3], "-") != 0)
+		if (strcmp(word[3], "-") != 0 && strcmp(step->name, "stop") != 0)
 			sim_event(s, now, word[3], "vm", text);
 	}
 }
@@ -199,6 +203,18 @@ deed_read(struct reading *r, long long at, const char *victim, const char *const
 	str_put(r->dest, sizeof r->dest, word[4]);
 }
 
+/* word: STEP VM COMMAND */
+static void
+vm_order_write(struct reading *r, long long at, const char *const *word)
+{
+	bool is_part = *word[2] && strcmp(word[2], "-") != 0;
+	CLEANUP(freep) char *detail =
+		xasprintf("%s%s%s", strcmp(word[0], "reboot") ? word[0] : "restart",
+			  is_part ? ":" : "", is_part ? word[2] : "");
+
+	log_write(r, at, (const char *const[]){ "order", "vm", word[1], detail });
+}
+
 static void
 event_write(struct reading *r, const char *line)
 {
@@ -216,10 +232,14 @@ event_write(struct reading *r, const char *line)
 		ROW(r->e, "drill\t%lld\t%lld\t%s", r->deed_ms, at, r->story->drill);
 	}
 	phase_write(r, word[2], at);
+	if (here && order && !strcmp(word[3], "join") && !strcmp(word[5], "startup"))
+		log_write(r, at, (const char *const[]){ "order", "cluster", "-", "startup" });
 	if (here && order && !strcmp(word[3], "join"))
 		log_write(r, at, (const char *const[]){ "member", "joined", word[4], "-" });
-	else if (here && order && word_in("move start stop restart", word[3]))
-		log_write(r, at, (const char *const[]){ "order", "vm", word[4], word[3] });
+	else if (here && order && word_in("move start stop reboot cancel", word[3]))
+		vm_order_write(r, at, word + 3);
+	else if (here && order && !strcmp(word[3], "alone"))
+		log_write(r, at, (const char *const[]){ "order", "cluster", "-", "alone" });
 	else if (here && order && word_in("halt release", word[3]))
 		log_write(r, at, (const char *const[]){ "order", "cluster", "-",
 			  strcmp(word[3], "halt") ? "startup" : "shutdown" });

@@ -166,6 +166,8 @@ sim_job_finish(struct exec *e)
 		return 1;
 	if (t->vm)
 		simdisks_finish(e, t);
+	if (starts)
+		simaction_role_log(e, t->vm, e->job->undo ? "stop" : "start");
 	if (e->job->undo) {
 		if (starts)
 			simcluster_vm_end(s, t->vm->name);

@@ -31,6 +31,12 @@ incident_clue(const struct incident *in, enum sign sign, const struct node *abou
 	return NULL;
 }
 
+bool
+clue_forces_quorum(const struct clue *c)
+{
+	return c->sign == SIGN_CLUSTER_ORDER && !strcmp(c->detail, "alone");
+}
+
 /* The same, unless it came only after the victim was lost. */
 static const struct clue *
 early(const struct judging *j, enum sign sign, const struct node *about)
@@ -139,6 +145,8 @@ order_explains(const struct judging *j, const struct clue *c)
 {
 	if (c->sign == SIGN_FENCE_RECEIVED)
 		return c->about == j->victim && c->at + SLACK_MS < j->fault->at;
+	if (clue_forces_quorum(c))
+		return c < j->fault && j->fault->sign == SIGN_FENCE_REASON;
 	if (c->sign < SIGN_REBOOT || c->sign > SIGN_FENCE_ORDER || c > j->fault || *j->fault->vm)
 		return false;
 	return c->about == (j->victim ? j->victim : j->fault->about) ||

@@ -165,6 +165,8 @@ continues(const struct grouping *g, const struct clue *c)
 		return false;
 	if (is_open(g, in, c->at - QUIET_MS) || c->sign == SIGN_VM_STARTED)
 		return true;
+	if (c->sign == SIGN_FENCE_REASON && clue_forces_quorum(in->clues.at[0]))
+		return true;
 	/* A guest's dump is over for the cluster, and explains nothing else. */
 	if (last->sign == SIGN_VM_DUMPED && strcmp(last->vm, c->vm) != 0)
 		return false;
@@ -181,8 +183,11 @@ continues(const struct grouping *g, const struct clue *c)
 						       incident_clue(in, SIGN_RESUME, NULL));
 	if (role == SIGN_IS_MOVE)
 		return has_role(in, SIGN_IS_ORDER) || c->at - in->ended < SERIES_MS;
-	if (role == SIGN_IS_ORDER && incident_clue(in, SIGN_CLUSTER_ORDER, NULL))
-		return c->sign == SIGN_LEAVE;
+	const struct clue *order = incident_clue(in, SIGN_CLUSTER_ORDER, NULL);
+
+	if (role == SIGN_IS_ORDER && order)
+		return c->sign == SIGN_LEAVE ||
+		       (c->sign == order->sign && !strcmp(c->detail, order->detail));
 	/* The migration that a drain or a resume has caused may fail on any node. */
 	if (*c->vm)
 		return has_role(in, SIGN_IS_ORDER) && !is_guest_failure(c);
@@ -196,7 +201,8 @@ awaits_vm(const struct incident *in, const struct clue *c)
 	const struct clue *order = in->clues.at[0], *last = in->clues.at[in->clues.n - 1];
 	bool starts = c->sign == SIGN_VM_STARTED;
 
-	if (order->sign != SIGN_VM_ORDER || strcmp(order->vm, c->vm) || is_guest_failure(c))
+	if (order->sign != SIGN_VM_ORDER || strcmp(order->vm, c->vm) || is_guest_failure(c) ||
+	    !strcmp(order->detail, "cancel"))
 		return false;
 	if (c->sign == SIGN_VM_FORCED)
 		return word_in("stop restart", order->detail) && last->sign != SIGN_VM_STARTED;

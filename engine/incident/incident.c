@@ -186,6 +186,13 @@ resource_read(struct why *w, struct clue *c, const char *id)
 		c->vm = vm;
 		return true;
 	}
+	/* A VM that was removed has left the cluster file. */
+	if (c->sign == SIGN_VM_ORDER) {
+		bool prefixed = str_starts(id, "vm-") && !w->model->cluster.adopted;
+
+		c->vm = arena_strdup(w->arena, prefixed ? id + strlen("vm-") : id);
+		return true;
+	}
 	c->resource = arena_strdup(w->arena, id);
 	if (sign_names[c->sign].role == SIGN_IS_FAULT)
 		c->sign = SIGN_RESOURCE_FAILED;
@@ -220,6 +227,11 @@ clue_read(struct why *w, const struct step_row *row, int64_t offset)
 	if (c.timed_out)
 		detail += strlen("timeout:");
 	c.detail = arena_strdup(w->arena, strcmp(detail, "-") ? detail : "");
+	c.command = c.detail;
+	if (c.sign == SIGN_VM_ORDER && strchr(detail, ':')) {
+		c.command = strchr(c.detail, ':') + 1;
+		c.detail = arena_printf(w->arena, "%.*s", (int)strcspn(detail, ":"), detail);
+	}
 	c.line = arena_strdup(w->arena, row->field[5]);
 	if (c.sign == SIGN_WARNING)
 		vec_push(&w->warnings, c);

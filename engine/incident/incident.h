@@ -48,6 +48,7 @@ struct clue {
 	const struct node *node;  /* whose log has it */
 	const struct node *about; /* the node that it concerns; by default that same one */
 	const char *vm, *detail, *line;
+	const char *command;      /* SIGN_VM_ORDER: the command that has given the order `detail` */
 	const char *resource;     /* a resource or role that is no VM of the cluster file */
 	bool timed_out;           /* of a failed operation, whose name is the detail */
 	int64_t log_ended;        /* SIGN_CRASHED: the last line before the boot; 0 = unknown */
@@ -156,6 +157,8 @@ void incident_judge(const struct why *w, struct incident *in);
 /* The first clue with this sign about that node (NULL = any), or NULL. */
 const struct clue *incident_clue(const struct incident *in, enum sign sign,
 				 const struct node *about);
+/* It is the order `resume --alone`, after which the node fences the others. */
+bool clue_forces_quorum(const struct clue *c);
 
 /* incidentfacts.c: sets the VMs, the evidence and the warnings. `victim` is the node that dropped
  * out, or NULL. */

@@ -98,10 +98,14 @@ order_tell(struct telling *t, const struct clue *c)
 		tell(t, _("At %s, %s was drained."), at.text, node);
 	else if (c->sign == SIGN_RESUME)
 		tell(t, _("At %s, %s was resumed."), at.text, node);
+	else if (c->sign == SIGN_VM_ORDER && !strcmp(c->command, "undo"))
+		tell(t, _("At %s, bascule began to take %s out of the cluster."), at.text, c->vm);
 	else if (c->sign == SIGN_VM_ORDER)
-		tell(t, _("At %s, 'bascule %s' was run for %s."), at.text, c->detail, c->vm);
+		tell(t, _("At %s, 'bascule %s' was run for %s."), at.text,
+		     strcmp(c->detail, "cancel") ? c->command : c->detail, c->vm);
 	else if (c->sign == SIGN_CLUSTER_ORDER)
-		tell(t, _("At %s, 'bascule %s' was run."), at.text, c->detail);
+		tell(t, _("At %s, 'bascule %s' was run."), at.text,
+		     strcmp(c->detail, "alone") ? c->detail : "resume --alone");
 	else
 		tell(t, _("At %s, the fencing of %s was requested."), at.text, node);
 }

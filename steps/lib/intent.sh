@@ -93,15 +93,22 @@ intent_settle()
 # After an apply of the whole file: closes the records that had only an apply left.
 intents_settle() { intents_each intent_settle || :; }
 
+# intent_is_attended KEY
+# A command sends no script for up to two minutes, while a guest boots.
+intent_is_attended()
+{
+	first_line "$intent_sessions/$1" && [ -e "/proc/${line% *}" ] || return
+	now_hundredths
+	[ $((hundredths / 100 - ${line#* })) -le 150 ]
+}
+
 # intent_tell LINE
-# Prints the status rows of one record. A command sends no script for up to two minutes, while a guest boots.
+# Prints the status rows of one record.
 intent_tell()
 {
 	printf '@%s row\tintent\t%s\n' "$bascule_nonce" "$1"
 	[ "$state" = open ] || return 0
-	now_hundredths
-	! first_line "$intent_sessions/$key" || [ ! -e "/proc/${line% *}" ] ||
-		[ $((hundredths / 100 - ${line#* })) -gt 150 ] || row intent-sign "$key" "$serial" attended
+	! intent_is_attended "$key" || row intent-sign "$key" "$serial" attended
 	[ ! -e "$intent_folder/$key.booted" ] || row intent-sign "$key" "$serial" booted
 	[ -d "/run/bascule-backup/$token" ] || return 0
 	if [ ! -e "/run/bascule-backup/$token/result" ] && systemctl --quiet is-active "bascule-backup-$token"; then

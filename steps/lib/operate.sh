@@ -5,9 +5,19 @@
 # Reports one row of an action's result (docs/dev/actions.md).
 row() { bascule_mark row "$@"; }
 
-# order_log ACTION OBJECT
-# Logs an administrator's order for `bascule why`. Call it before the first change.
-order_log() { logger -t bascule "$1 $2" 2>/dev/null; }
+# order_log ACTION OBJECT [COMMAND]
+# Logs an administrator's order for `bascule why`. Call it before the first change. COMMAND is the
+# command that the action is a part of, unless a running one has a record for that VM.
+order_log()
+{
+	local line command="${3:-}"
+	if intent_is_attended "$2" && first_line "$intent_folder/$2"; then
+		case $line in
+		*"${bascule_tab}open$bascule_tab"*) command=$(printf %s "$line" | cut -f 14) ;;
+		esac
+	fi
+	logger -t bascule "$1 $2${command:+ ${command%% *}}" 2>/dev/null
+}
 
 # job_order ACTION [OBJECT]
 # Says what this job is at work on, until it ends (docs/dev/jobs.md). OBJECT defaults to $action_resource.

@@ -266,6 +266,7 @@ undo()
 	cluster_look || return 0
 	role_names
 	role_get || return 0
+	! role_started || order_log stop "$role" undo
 	cib_write crm_resource --resource "$role" --meta --set-parameter target-role --parameter-value Stopped || return
 	until_moved role_stopped || fail does-not-stop "$vm_name" || return
 	wishes_drop "[@rsc='$role' or @with-rsc='$role']" || return

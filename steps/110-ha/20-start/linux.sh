@@ -150,7 +150,7 @@ apply()
 	start_names
 	start_room || fail no-room "$vm_name" || return
 	! start_paused || fail paused "$vm_name" "$start_node" "${role#vm-}" || return
-	order_log start "$role"
+	order_log start "$role" apply
 	vm_cleanup "$role" || return
 	cib_write crm_resource --resource "$role" --meta --set-parameter target-role --parameter-value Started || return
 	until_moved start_decided
@@ -169,6 +169,7 @@ undo()
 {
 	cluster_look || return 0
 	start_names
+	! start_where || order_log stop "$role" undo
 	! cib_find "//primitive[@id='$role']//nvpair[@name='$stopped_attribute']" ||
 		cib_write crm_resource --resource "$role" --meta --delete-parameter "$stopped_attribute" || return
 	cib_write crm_resource --resource "$role" --meta --set-parameter target-role --parameter-value Stopped || return

@@ -35,7 +35,7 @@ moved_round_trip()
 		! vm_fact_of "/run/libvirt/qemu/$domain.xml" blocker unreadable &&
 		pins_during moved_destination || fail no-migration "$vm_name" "$moving_from" || return
 	printf '%s\n' "$moved_xml" >"$moved_file" || return
-	order_log move "$role"
+	order_log move "$role" apply
 	move_vm "$role" "$moved_node" && move_vm "$role" "$node_name" || return
 	moved_definition dumpxml "$domain" --migratable
 	[ $? -eq 7 ] || fail no-migration "$vm_name" "$moving_from"

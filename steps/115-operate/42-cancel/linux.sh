@@ -15,6 +15,7 @@ check() { cancel_is_done || todo running "$action_vm" "$node_name"; }
 apply()
 {
 	! cancel_is_done || return 0
+	order_log cancel "$cancel_id"
 	for cancel_job in $cancel_jobs; do
 		echo >"$cancel_job/cancel"
 	done

@@ -6,6 +6,7 @@ check() { alone_quorate || todo not-quorate "$node_name"; }
 # again when the other nodes join.
 apply()
 {
+	order_log alone -
 	cluster_start || return
 	until_settled 120 corosync-cmapctl -g totem.cluster_name >/dev/null || fail no-cluster "$node_name" || return
 	quorum_alone || return

@@ -13,6 +13,8 @@ join_has_storage() { ! join_waits_for_storage || job_is_cancelled; }
 apply()
 {
 	systemctl stop bascule-poweroff.timer 2>/dev/null
+	# An update joins too, but keeps another record.
+	! intent_is_attended cluster || order_log startup -
 	cluster_start || fail no-cluster "$node_name" || return
 	until_settled 300 join_is_over || {
 		until_settled 84000 join_has_storage
