@@ -70,6 +70,16 @@ clients_heard()
 	[ -n "$(fping -a -r 2 -t 500 $by $hosts 2>/dev/null)" ]
 }
 
+# A new list restarts the pings, and VMs then migrate to the first node that has an answer again.
+# So while VMs run, the gateway alone is no reason for that.
+clients_keep()
+{
+	[ -n "${cluster_gateway:-}" ] || return 0
+	case " $started" in *' vm-'*) ;; *) return 0 ;; esac
+	set -- "${hosts% "$cluster_gateway"}"
+	[ "$told_hosts" != "$1" ] && [ "${told_hosts% *}" != "$1" ] || hosts=$told_hosts
+}
+
 check()
 {
 	cluster_need || return
@@ -79,6 +89,7 @@ check()
 		return
 	fi
 	clients_told || todo no-resource || return
+	clients_keep
 	[ "$told_hosts,$told_by" = "$hosts,$by" ] || todo differs "$told_hosts $told_by" "$hosts $by" || return
 	[ "$told_calm" = $clients_calm ] || todo hasty "$told_calm" $clients_calm || return
 	clients_heard || warn lost "$node_name"

@@ -896,6 +896,17 @@ status_is_test()
 	[ -n "$(find "$proof" -newermt "$1 180 seconds ago" 2>/dev/null)" ]
 }
 
+# True if this node's pings get no answer, but the gateway answers: the pinged machines are off.
+status_lan_works()
+{
+	[ -n "${cluster_gateway:-}" ] || return
+	case $status_records in
+	*"${bascule_tab}clients$bascule_tab$node_name$bascule_newline"*)
+		fping -q -r 1 -t 300 "$cluster_gateway" 2>/dev/null ;;
+	*) return 1 ;;
+	esac
+}
+
 # Prints these records of status_view as rows, and notes or starts what they ask for.
 status_follow()
 {
@@ -916,6 +927,7 @@ status_follow()
 		.fenced*) status_is_test "$status_rest" || row fenced "$node_name" "$status_rest" ;;
 		.frozen) { tunnel_carries || status_link_is_back; } </dev/null || row local frozen & ;;
 		.blocked*) status_blocked "$status_rest" ;;
+		trouble?clients*) status_lan_works || status_print "$line" ;;
 		.spare) status_spare=yes ;;
 		.members*) members=$status_rest ;;
 		.preferred*) status_preferred=$status_rest ;;
