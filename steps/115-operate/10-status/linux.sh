@@ -296,7 +296,8 @@ status_sbd()
 # Says whether systemd is starting Pacemaker, and whether SBD lacks the majority of its devices.
 status_queued()
 {
-	systemctl list-jobs --no-legend pacemaker.service 2>/dev/null | grep -q ' start ' || return 0
+	systemctl list-jobs --no-legend pacemaker.service 2>/dev/null | grep -q ' start ' ||
+		return 0
 	status_wwids=''
 	if status_sbd | awk '{ n[$NF]++ } END { exit !NR || n["ok"] > n["lost"] }'; then
 		row starting sbd
