@@ -177,6 +177,8 @@ simintent_status(struct exec *e)
 	for (size_t at = 0; (line = sim_world_next(w, "jobresult", &at));)
 		if (strstr(line, "\tok\t"))
 			ROW(e, "intent-job%s", strchr(line, '\t'));
+	if (sim_world_has(w, "outside", e->on->name))
+		return; /* it has no LUN mounted */
 	for (size_t at = 0; (line = sim_world_next(w, "receipt", &at));)
 		ROW(e, "receipt%s", line + strcspn(line, "\t"));
 	for (size_t at = 0; (line = sim_world_next(w, "copy", &at));)
