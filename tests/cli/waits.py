@@ -112,13 +112,13 @@ def do(deed):
 
 
 def outcome():
-    """Without the VMs' nodes, which the cluster chooses, and without dates."""
+    """Without dates and the VMs' nodes. A restore that is committed twice shows in the line `replaced`."""
     found = collections.Counter(line for line in FILE.read_text().splitlines() if line)
     for line in world_lines():
         if line[0] in ('stopped', 'standby', 'halted', 'outside', 'down', 'repository', 'snapshot', 'vmbackup',
                        'replaced', 'drilled') or line[0] == 'done' and re.match(r'ha/role|vm/define', line[1]):
             found[' '.join(line[:2])] += 1
-        elif line[0] == 'applied' and line[2:3] in (['backup.keep'], ['vm.priority']):
+        if line[0] == 'replaced' or line[0] == 'applied' and line[2:3] in (['backup.keep'], ['vm.priority']):
             found[' '.join(line)] += 1
     return found
 
@@ -223,6 +223,8 @@ def judge(waiter, wait, other):
     end = outcome()
     try:
         assert all(result.code in (0, 1, 2, 3, 4, 7) for result in results), 'the other command has crashed'
+        if '{same}' in other and not results[0].code and waiter.command != 'restore web seven':
+            assert end == before, 'it has gone on although it was finished or given up'
         if own.code and refusal_judge(waiter, deeds, own, before, end):
             return
         # A refused command has no place in the order. A repeat that has finished the waiter has the same place.
