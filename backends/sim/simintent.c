@@ -144,10 +144,13 @@ simintent_verb_add(struct str *out, const struct exec *e, const char *id)
 {
 	CLEANUP(freep) char *kind = xasprintf("intent\t%s", e->on->name);
 	const char *line = sim_world_get(&e->on->sim->world, kind, id);
-	const char *command = line ? strrchr(line, '\t') : NULL;
+	const char *command = line;
 
+	/* The line lacks the key. This finds the tab before the command. */
+	for (int i = 0; command && i < 12; i++)
+		command = strchr(command + 1, '\t');
 	if (command && !strcmp(e->on->intent_key, id) && strstr(line, "\topen\t"))
-		str_addf(out, " %.*s", (int)strcspn(command + 1, " "), command + 1);
+		str_addf(out, " %.*s", (int)strcspn(command + 1, " \t"), command + 1);
 }
 
 static void
