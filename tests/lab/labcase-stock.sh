@@ -157,7 +157,8 @@ stock_outage()
 	wants 'the nodes have waited for their storage' $((${AWAY:-360} + 300)) is_late
 	cluster status >"$tmp/out" 2>&1
 	sed 's/^/# /' "$tmp/out"
-	is 'status begins with the cause' "$(head -n 1 "$tmp/out" | grep -c srv-clust)" 1
+	grep -m 1 '^[A-Z]*:' "$tmp/out" >"$tmp/first"
+	says 'status begins with the cause' 'srv-clust, the storage server, does not' "$tmp/first"
 	lab power srv-clust on
 	tell 'the storage server is on'
 	wants 'the cluster comes back by itself' 900 whole
