@@ -280,7 +280,7 @@ class Changes(Case):
         self.take()
         self.assertEqual(self.read, [(ONE_AGAIN, '-'), (10 * PIECE_BYTES, '-')])
         restored(self.id)
-        node.run('cmp', ROOT / 'copy/disk.data.raw', FOLDER / 'disk.data.raw')
+        node.run('cmp', ROOT / 'copy/disk.data.raw', FOLDER / 'disk.data.raw', seconds=3600)
 
 
 class Failures(Case):
