@@ -13,6 +13,8 @@ from machines import LIVE
 
 FILE = LIVE / 'first/bed.ini'
 SECRETS = LIVE / 'secrets'
+# Exists once the edit of a half-done apply has been taken back, so that the file may be an old one.
+REVERTED = LIVE / 'reverted'
 
 
 class Command:
@@ -40,6 +42,8 @@ class Command:
 
     def prepare(self, arguments):
         """Returns the command's arguments. The only name that is confirmed is that of what it may erase."""
+        if self.verb in ('add', 'clone', 'remove') and REVERTED.exists():
+            arguments = [*arguments, '--confirm=bed']
         match self.verb:
             case 'status' | 'why' | 'check' | 'console':
                 return arguments
@@ -87,7 +91,10 @@ class Command:
             shutil.copy(LIVE / 'second/bed.ini', FILE)
         if self.verb == 'apply' and self.code == 0:
             forget_removed()
+            REVERTED.unlink(missing_ok=True)
         elif self.verb == 'apply':
+            if self.events('intent') and FILE.read_text() != self.old_file:
+                REVERTED.touch()
             FILE.write_text(self.old_file)
         return self
 
