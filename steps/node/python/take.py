@@ -249,7 +249,8 @@ def store_disk(job: Job, backup: Backup, disk: Disk, watch: Callable[[], None]) 
             errors.seek(0)
             raise repository.failure(errors.read())
         output.seek(0)
-        return repository.summary_of(output.read(), disk.file, disk.size_bytes)
+        summary = repository.summary_of(output.read(), disk.file, disk.size_bytes)
+    return summary
 
 
 def store_changes(job: Job, backup: Backup, disk: Disk, tracker: Tracker,

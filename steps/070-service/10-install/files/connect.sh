@@ -57,6 +57,7 @@ disk_is_ready()
 		attempt multipathd systemctl start multipathd
 	else
 		for link in /dev/disk/by-id/scsi-* /dev/disk/by-id/wwn-*; do
+			# shellcheck disable=SC3013 # dash has -ef
 			[ ! "$link" -ef "/dev/$1" ] || return 0
 		done
 	fi
