@@ -114,7 +114,10 @@ def do(deed):
 def outcome():
     """Without dates and the VMs' nodes. A restore that is committed twice shows in the line `replaced`."""
     found = collections.Counter(line for line in FILE.read_text().splitlines() if line)
-    for line in world_lines():
+    lines = world_lines()
+    for line in lines:
+        if line[0] == 'stopped' and not any(re.match(rf'done ha/role\({line[1]}\)', ' '.join(one)) for one in lines):
+            continue  # the mark of a removed VM means nothing
         if line[0] in ('stopped', 'standby', 'halted', 'outside', 'down', 'repository', 'snapshot', 'vmbackup',
                        'replaced', 'drilled') or line[0] == 'done' and re.match(r'ha/role|vm/define', line[1]):
             found[' '.join(line[:2])] += 1
@@ -200,7 +203,21 @@ def is_unfinished(waiter):
     return re.search(rf"'bascule {waiter.command.split()[0]} [^']*' is unfinished", do('status').text)
 
 
-def refusal_judge(waiter, deeds, own, before, end):
+def needs_new_consent(deeds, own):
+    """A new command could go on, but would first ask to add the VM again, or to stop its new guest."""
+    return ('edit leaving' in deeds and 'the cluster file has no VM' in own.text
+            or 'start web' in deeds and 'web has been started meanwhile' in own.text)
+
+
+def has_changed_nothing(wait, before, end):
+    """A stop that was under way at the wait may have ended."""
+    added = list((end - before).elements())
+    if wait.startswith('hold operate/stop') and len(added) == 1 and added[0].startswith('stopped '):
+        return not before - end
+    return end == before
+
+
+def refusal_judge(waiter, wait, deeds, own, before, end):
     """Returns true if it is justified without a look at the orders."""
     is_ended = own.code == 3 or re.search('has ended this command|was cancelled', own.text)
     assert own.code in (1, 3, 4, 7), 'it has crashed'
@@ -208,13 +225,22 @@ def refusal_judge(waiter, deeds, own, before, end):
     if is_ended:
         assert re.search(r'shutdown|cancel|--force|--abandon|restore|--revert|remove|clone|backup', ' '.join(deeds)), \
             'nothing should have ended it'
-    is_justified = is_ended or own.code == 4 or do(f'{waiter.command} --dry-run').code
+    is_justified = (is_ended or own.code == 4 or needs_new_consent(deeds, own)
+                    or do(f'{waiter.command} --dry-run').code)
     if 'edit broken' not in deeds and is_unfinished(waiter):
         for vm in ('web', 'seven') if waiter.command == 'restore web seven' else ():
             do(f'restore {vm} --abandon')
         given_up = do(f'{waiter.command} --abandon')
         assert not is_unfinished(waiter), f'it cannot be given up: {given_up.text[-500:]}'
-    return is_justified and end == before
+    return is_justified and (end == before if is_ended else has_changed_nothing(wait, before, end))
+
+
+def has_only_gone_on_with_seven(waiter, wait, deeds, end):
+    """A command that has failed for its first VM still does what a new one could do for the second."""
+    if waiter.command != 'restore web seven':
+        return False
+    _, results, expected = after(waiter.platform, (*waiter.before, *deeds, 'restore seven'))
+    return not results[-1].code and has_changed_nothing(wait, expected, end)
 
 
 def judge(waiter, wait, other):
@@ -225,7 +251,7 @@ def judge(waiter, wait, other):
         assert all(result.code in (0, 1, 2, 3, 4, 7) for result in results), 'the other command has crashed'
         if '{same}' in other and not results[0].code and waiter.command != 'restore web seven':
             assert end == before, 'it has gone on although it was finished or given up'
-        if own.code and refusal_judge(waiter, deeds, own, before, end):
+        if own.code and refusal_judge(waiter, wait, deeds, own, before, end):
             return
         # A refused command has no place in the order. A repeat that has finished the waiter has the same place.
         done = tuple(deed for deed, result in zip(deeds, results) if result.code not in (2, 7))
@@ -233,8 +259,9 @@ def judge(waiter, wait, other):
         for code, expected in orders(waiter, done):
             if expected == end and not code:
                 return
-            if own.code and code and not ends and end == before:  # it would be refused after the deeds
-                return
+            if own.code and code and not ends:  # it would be refused after the deeds
+                if end == before or has_only_gone_on_with_seven(waiter, wait, done, end):
+                    return
             ends.append((code, dict(expected - end), dict(end - expected)))
         assert False, f'no order ends so. Their exit codes, what they have and what they lack: {ends}'
     except AssertionError as error:
