@@ -99,32 +99,48 @@ packages_awake()
 	[ -n "$awake" ]
 }
 
+# This file tells the packages' scripts to start nothing. The time daemon that chrony replaces may stop: it would run
+# on without its package, or end as a failed unit.
+packages_policy=/usr/sbin/policy-rc.d
+packages_rule='case $* in *systemd-time*stop* | *ntp*stop*) exit 0 ;; esac'
+
+# Ours is left if a reset has cut off an installation.
+packages_has_policy() { [ -e $packages_policy ] && grep -qxF "$packages_rule" $packages_policy; }
+
 check()
 {
 	still_ours installed || return
 	packages_wanted
 	packages_missing
 	[ -z "$missing" ] || todo missing "$missing" || return
+	! packages_has_policy || todo interrupted || return
 	! packages_awake || todo awake "$awake"
 }
 
-# Installs without starting anything: this file tells the packages' scripts so.
-# The time daemon that chrony replaces may stop. It would run on without its package, or end as a
-# failed unit.
+# apt refuses all work after an interrupted installation. What this cannot repair, apt reports later.
+packages_resume()
+{
+	set -- /var/lib/dpkg/updates/[0-9]*
+	[ -e "$1" ] || dpkg --audit 2>/dev/null | grep -q . || return 0
+	run env DEBIAN_FRONTEND=noninteractive dpkg --force-confdef --force-confold --configure --pending 2>&1
+	packages_get --fix-broken --no-remove --no-install-recommends install
+}
+
+packages_policy_drop() { ! packages_has_policy || rm -f $packages_policy; }
+
+# apt-get without starting anything. A policy of the owner's stays as it is.
 packages_quietly()
 {
-	packages_policy=
-	if [ ! -e /usr/sbin/policy-rc.d ]; then
-		packages_policy=/usr/sbin/policy-rc.d
-		printf '%s\n' '#!/bin/sh' 'case $* in *systemd-time*stop* | *ntp*stop*) exit 0 ;; esac' \
-			'exit 101' >$packages_policy
+	trap packages_policy_drop EXIT
+	trap 'exit 143' INT TERM HUP
+	if [ ! -s $packages_policy ]; then
+		printf '%s\n' '#!/bin/sh' "$packages_rule" 'exit 101' >$packages_policy
 		chmod 755 $packages_policy
-		trap 'rm -f "$packages_policy"' EXIT
-		trap 'exit 143' INT TERM HUP
 	fi
+	packages_resume
 	packages_get "$@"
 	packages_code=$?
-	[ -z "$packages_policy" ] || rm -f "$packages_policy"
+	packages_policy_drop
 	return $packages_code
 }
 
@@ -197,6 +213,8 @@ apply()
 		was installed "$missing"
 		# shellcheck disable=SC2086,SC2090 # a list of words
 		packages_quietly install --no-install-recommends $missing || fail refused "$missing" || return
+	elif packages_has_policy; then
+		packages_quietly check || fail refused "$wanted" || return
 	fi
 	packages_awake || return 0
 	# shellcheck disable=SC2086 # a list of words
