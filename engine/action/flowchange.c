@@ -212,12 +212,16 @@ lock_await(struct operation *op)
 }
 
 static void
+lock_lend(struct operation *op)
+{
+	op->lock_lent |= op->front.ws->lock >= 0;
+	workspace_unlock(op->front.ws);
+}
+
+static void
 turn_await(struct operation *op, int64_t ms)
 {
-	if (!op->lock_lent && op->front.ws->lock >= 0) {
-		op->lock_lent = true;
-		workspace_unlock(op->front.ws);
-	}
+	lock_lend(op);
 	op->dialogue.timer = loop_timer_add(flow_loop(op), ms, lock_regain, op);
 }
 
@@ -235,6 +239,40 @@ rest_refuse(struct operation *op)
 }
 
 static void
+restart_answered(void *ctx, int code)
+{
+	struct operation *op = ctx;
+
+	if (code && !op->stopping) {
+		operation_refuse(op, _("It may have newer data now."),
+				 _("%s has been started meanwhile"), op->request.object);
+		rest_refuse(op);
+		return;
+	}
+	if (!code)
+		operation_done(op, _("%s was started meanwhile, and had to be stopped again."),
+			       op->request.object);
+	lock_regain(op);
+}
+
+/* Nobody may be there to answer, so other commands get the lock. */
+static void
+restart_ask(struct operation *op)
+{
+	const char *name = op->request.object;
+	CLEAN_STR text = STR_INIT(op->notes.max);
+
+	str_addf(&text, _("%s has been started meanwhile, and may have newer data."), name);
+	str_addc(&text, '\n');
+	effects_preview_add(&text, op->effects.at, op->effects.n, op->status);
+	lock_lend(op);
+	op->dialogue.answered = restart_answered;
+	dialogue_ask(&op->dialogue, "started-meanwhile",
+		     op->yes_is_enough && !op->request.asks_names ? NULL : name,
+		     str_text(&op->title), str_text(&text));
+}
+
+static void
 rest_status_done(void *ctx, int code)
 {
 	struct operation *op = ctx;
@@ -244,6 +282,8 @@ rest_status_done(void *ctx, int code)
 	code = op->stopping ? 0 : flowrest_admit(op);
 	if (code == -EAGAIN)
 		turn_await(op, flowrest_pause_ms(op));
+	else if (code == -EPERM)
+		restart_ask(op);
 	else if (code)
 		rest_refuse(op);
 	else
@@ -377,8 +417,7 @@ static void
 job_follow(struct operation *op, const char *node)
 {
 	str_put(op->job_node, sizeof op->job_node, node);
-	op->lock_lent |= op->front.ws->lock >= 0;
-	workspace_unlock(op->front.ws);
+	lock_lend(op);
 	op->following = op->acted = true;
 	job_checked(op, EXIT_TODO);
 }

@@ -159,15 +159,34 @@ vm_admit(const struct operation *op, struct operation *rest)
 	    (has_job_left(op) && request_validate(m, &op->request, &rest->err)))
 		return E_STEP;
 	const struct status_vm *v = operation_vm(rest);
-	bool stops = has_step(op, false, "operate/stop");
 
 	if (!status_is_active(v) || !has_job_left(op))
 		return 0;
-	if (!stops || !operation_affects(op, v))
+	if (!has_step(op, false, "operate/stop") && !has_step(op, true, "operate/stop"))
 		return operation_refuse(rest, _("It may have newer data now."),
 					_("%s has been started meanwhile"), v->name);
 	vec_push(&rest->effects, effect_of(v, EFFECT_RESTART, v->node));
 	return 0;
+}
+
+/* A guest that was started meanwhile needs a stop that the user has yet to agree to. */
+static bool
+restart_add(struct operation *op, const struct status_vm *v)
+{
+	if (!status_is_active(v) || !has_job_left(op) ||
+	    (has_step(op, false, "operate/stop") && operation_affects(op, v)))
+		return false;
+	while (!has_step(op, false, "operate/stop"))
+		op->step--;
+	op->repeats = false;
+	for (size_t i = op->step; i < op->steps.n; i++)
+		if (!strcmp(op->steps.at[i].id, "operate/stop"))
+			op->steps.at[i].text = "boot";
+	if (!has_step(op, false, "operate/start"))
+		operation_step_add(op, "operate/start")->option = "boot";
+	op->effects.n = 0;
+	operation_effect_add(op, effect_of(v, EFFECT_RESTART, v->node));
+	return true;
 }
 
 /* ---- a section that the action adds ---- */
@@ -266,6 +285,8 @@ flowrest_admit(struct operation *op)
 		return E_STEP;
 	}
 	op->rest.troubled_ms = 0;
+	if (of_object && restart_add(op, operation_vm(op)))
+		return -EPERM;
 	if (of_object)
 		effects_update(op, operation_vm(op));
 	else if (optional)
