@@ -341,10 +341,32 @@ step_repeat_later(struct operation *op)
 	return true;
 }
 
+static struct run_stats
+step_stats(const struct operation *op)
+{
+	struct run_stats stats = { 0 };
+
+	if (op->run->run)
+		run_stats(op->run->run, &stats);
+	return stats;
+}
+
 static bool
 step_was_refused(const struct operation *op)
 {
-	return op->run->err.code == E_BUSY || op->run->err.code == E_ENDED;
+	return (op->run->err.code == E_BUSY || op->run->err.code == E_ENDED) &&
+	       !step_stats(op).changed;
+}
+
+/* The lease was lost when the last step had done all of its work. */
+static bool
+step_outlived_lease(const struct operation *op)
+{
+	struct run_stats stats = step_stats(op);
+
+	return op->run->err.code == E_BUSY && !op->run->spec.ordinary &&
+	       op->step + 1 == op->steps.n && stats.changed &&
+	       stats.changed + stats.ok == op->run->plan->tasks.n;
 }
 
 /* ---- a step that starts a job ---- */
@@ -476,6 +498,10 @@ step_ended(void *ctx, int code)
 	struct operation *op = ctx;
 	const struct operation_step *step = &op->steps.at[op->step];
 
+	if (step_outlived_lease(op)) {
+		op->run->err = (struct err){ 0 };
+		code = EXIT_DONE;
+	}
 	if (step_repeat_later(op))
 		return;
 	op->step++;
@@ -497,7 +523,7 @@ step_ended(void *ctx, int code)
 		edits_settle_vm(op->front.ws, &op->added, absence_exists(&op->absence));
 	if (code)
 		op->err = op->run->err;
-	if (code && op->err.code == E_BUSY)
+	if (code && op->err.code == E_BUSY && step_was_refused(op))
 		break_off(op, EXIT_TODO);
 	else if (code)
 		break_off(op, code == EXIT_TODO ? EXIT_FAILED : code);

@@ -3,11 +3,14 @@
 
 #include <string.h>
 #include "base/nls.h"
+#include "base/wall.h"
+#include "engine/run/life.h"
 #include "engine/run/link.h"
 #include "engine/run/progress.h"
 #include "engine/run/request.h"
 
 enum { RETRY_LEAST_MS = 1000, RETRY_SPREAD_MS = 1000, UNDECIDED_MS = 250 };
+enum { ASLEEP_S = LEASE_S / 2 }; /* between two renewals, after which a lease may have expired */
 
 static bool
 all_jobs_yield(const struct run *r)
@@ -48,6 +51,29 @@ lend(struct run *r)
 	r->opts.lend_lock(r->opts.lock_ctx, true, NULL);
 	r->lending.state = LENDING_LENT;
 	leases_send(r, LEASE_LEND);
+}
+
+static bool
+has_begun(const struct run *r)
+{
+	struct task **t;
+
+	vec_each(t, &r->plan->tasks)
+		if ((*t)->state == TASK_CHANGED || stage_is_change(run_progress(r, *t)->stage))
+			return true;
+	return false;
+}
+
+/* The loop's clock stands still while a laptop sleeps, so the date is used. */
+void
+lending_after_sleep(struct run *r)
+{
+	bool has_slept = r->awake_s && wall_now() - r->awake_s > ASLEEP_S;
+
+	r->awake_s = wall_now();
+	if (has_slept && r->opts.lease && r->opts.shares_lease && r->opts.lend_lock &&
+	    r->lending.state == LENDING_NONE && !r->closing && has_begun(r))
+		lend(r);
 }
 
 static void

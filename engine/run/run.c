@@ -287,6 +287,7 @@ run_advance(void *ctx)
 	if (r->ended)
 		return;
 	if (!r->closing) {
+		lending_after_sleep(r);
 		schedule(r);
 		lending_advance(r);
 		if (run_is_idle(r) && !r->schedule_due) {
@@ -321,6 +322,7 @@ run_renew_leases(void *ctx)
 	struct run *r = ctx;
 	struct link **l;
 
+	lending_after_sleep(r);
 	/* whatever is sent renews it on the way */
 	vec_each(l, &r->links)
 		if ((*l)->leased && link_is_ready(*l) && !r->closing && !run_is_renewing(r, *l) &&

@@ -416,6 +416,7 @@ struct run {
 	VEC(struct upload *) uploads;     /* likewise */
 	uint64_t lease_timer;
 	struct lending lending;
+	int64_t awake_s; /* the date at which the run last had a turn */
 	struct err fatal; /* what ended the whole run */
 };
 

@@ -151,6 +151,10 @@ def suspended_admin_host(run):
     for other in 'restart oak', 'shutdown --deadline=240', 'restore elm':
         outcome = run.take(f'restore elm + suspend 1 second {other}')
         run.expect(outcome.at_wake is not None, 'the restore has ended before its suspension')
+    # These lose their leases in the middle of a step.
+    run.take('restart ash elm + suspend 0 second restart oak')
+    run.take('drain hv-3 + suspend 0 second restart oak')
+    run.take('resume hv-3')
 
 
 @case

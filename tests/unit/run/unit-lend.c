@@ -1,5 +1,6 @@
 /* A run lends its lock and its lease during a long copy. The scripts run in a local shell. */
 #include "tests/support/unit.h"
+#include "base/wall.h"
 #include "tests/support/tinyrun.h"
 
 static int lock_refusals;
@@ -20,21 +21,10 @@ connect_local(struct loop *l, const struct model *m, enum world w, const struct 
 	return world_connect(l, m, w, NULL, asker, err);
 }
 
-/* The copy lasts until the lease has expired. `meanwhile` is shell text that runs then. */
 static int
-copy_then_next(const char *meanwhile)
+copy_run(const char *copy, const struct run_opts *opts, void (*hears)(void *, const struct event *))
 {
-	CLEANUP(freep) char *copy = xasprintf(
-		"check() { [ -e \"$bascule_home/copied\" ] || return 7; }\n"
-		"expired() { read -r _ end <lease && [ $end -le $(cut -d. -f1 /proc/uptime) ]; }\n"
-		"apply() {\n"
-		"cd \"$bascule_home\" && ! expired && bascule_mark yields yes &&\n"
-		"until_true 30 expired && : >copied && %s\n"
-		"}\n", meanwhile);
-	const struct run_opts opts = {
-		.mode = MODE_APPLY, .world = WORLD_REAL, .lease = true, .lend_lock = lend_lock,
-	};
-	const struct sink sink = { on_event, NULL };
+	const struct sink sink = { hears, NULL };
 	int code = -1;
 
 	setenv("bascule_home", tiny_dir, 1);
@@ -49,13 +39,60 @@ copy_then_next(const char *meanwhile)
 	services.connect = connect_local;
 	heard[0] = '\0';
 	loop = loop_new();
-	running = run_new(loop, plan, &services, &person, &opts, &sink, 1);
+	running = run_new(loop, plan, &services, &person, opts, &sink, 1);
 	run_start(running, on_done, &code);
 	loop_run(loop);
 	run_free(running);
 	loop = loop_free(loop);
 	says("lent\n");
 	return code;
+}
+
+/* The copy lasts until the lease has expired. `meanwhile` is shell text that runs then. */
+static int
+copy_then_next(const char *meanwhile)
+{
+	CLEANUP(freep) char *copy = xasprintf(
+		"check() { [ -e \"$bascule_home/copied\" ] || return 7; }\n"
+		"expired() { read -r _ end <lease && [ $end -le $(cut -d. -f1 /proc/uptime) ]; }\n"
+		"apply() {\n"
+		"cd \"$bascule_home\" && ! expired && bascule_mark yields yes &&\n"
+		"until_true 30 expired && : >copied && %s\n"
+		"}\n", meanwhile);
+	const struct run_opts opts = {
+		.mode = MODE_APPLY, .world = WORLD_REAL, .lease = true, .lend_lock = lend_lock,
+	};
+
+	return copy_run(copy, &opts, on_event);
+}
+
+/* The date jumps during a job that does not yield, and another host comes and goes. */
+static void
+sleep_through(void *ctx, const struct event *e)
+{
+	if (e->type == EV_OUTPUT && strstr(e->text, "asleep"))
+		wall_follow(loop, wall_now() + 3600);
+	on_event(ctx, e);
+}
+
+static void
+test_the_admin_host_sleeps(void **state)
+{
+	const struct run_opts opts = {
+		.mode = MODE_APPLY, .world = WORLD_REAL, .lease = true, .shares_lease = true,
+		.lend_lock = lend_lock,
+	};
+
+	(void)state;
+	int code = copy_run("check() { [ -e \"$bascule_home/copied\" ] || return 7; }\n"
+			    "apply() {\n"
+			    "cd \"$bascule_home\" && cut -d' ' -f1 lease >lease.lost &&\n"
+			    "rm lease && : >copied && echo asleep\n"
+			    "}\n", &opts, sleep_through);
+
+	wall_follow(NULL, 0);
+	assert_int_equal(code, EXIT_DONE);
+	says("went on");
 }
 
 static void
@@ -103,6 +140,7 @@ main(void)
 		TINY_RUN_TEST(test_another_host_takes_the_lease),
 		TINY_RUN_TEST(test_another_host_shares_the_lease),
 		TINY_RUN_TEST(test_another_process_takes_the_lock),
+		TINY_RUN_TEST(test_the_admin_host_sleeps),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
