@@ -93,6 +93,13 @@ exec_owner(struct exec *e, const struct task *t)
 	return now->name;
 }
 
+static bool
+is_stopped_on_linux(const struct sim *s, const struct task *t)
+{
+	return s->model->cluster.platform == PLATFORM_LINUX && t->vm &&
+	       sim_world_has(&s->world, "stopped", t->vm->name);
+}
+
 void
 sim_claims(struct exec *e, const struct task *here)
 {
@@ -108,7 +115,8 @@ sim_claims(struct exec *e, const struct task *here)
 		return;
 	const struct node *owner = model_node(e->on->sim->model, exec_owner(e, here));
 	/* A leaving node is not asked, so any other answers for what it still holds. */
-	const char *other = owner && owner->state != PRESENT ? "free" : "no";
+	bool is_free = owner && owner->state != PRESENT;
+	const char *other = is_free || is_stopped_on_linux(e->on->sim, here) ? "free" : "no";
 
 	exec_say(e, "@%s owner\t%s", e->req.nonce,
 		 (owner && !strcmp(owner->name, e->on->name)) || twice ? "yes" : other);
