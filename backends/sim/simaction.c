@@ -268,6 +268,14 @@ homes_forget(struct sim *s, const struct sim_cluster *c)
 
 /* ---- verbs ---- */
 
+/* Only Hyper-V marks a VM that is stopped for a revert. */
+static bool
+marks_boot(const struct sim *s, const struct task *t)
+{
+	return s->model->cluster.platform == PLATFORM_HYPERV && args_of(t)->text &&
+	       !strcmp(args_of(t)->text, "boot");
+}
+
 bool
 simaction_check(struct exec *e, const struct task *t)
 {
@@ -290,6 +298,8 @@ simaction_check(struct exec *e, const struct task *t)
 		simbackup_rows(e);
 	if (t->step->sim_rows)
 		simstatus_rows(e, t);
+	if (!strcmp(t->step->id, "operate/stop") && t->vm && !marks_boot(e->on->sim, t))
+		pending |= sim_world_has(&e->on->sim->world, "bootdue", t->vm->name);
 	return sets_each(e, t, false) && !pending;
 }
 
@@ -341,6 +351,8 @@ simaction_apply(struct exec *e)
 	if (simupdate_has(t))
 		simupdate_apply(e, t);
 	sets_each(e, t, true);
+	if (word_in("operate/stop operate/start", t->step->id) && t->vm)
+		sim_world_put(&s->world, "bootdue", t->vm->name, marks_boot(s, t));
 	for (char *rest = table; move_next(s, &c, &rest, &m);) {
 		bool forced = a->option && !strcmp(a->option, "force") && *m.vm;
 

@@ -55,6 +55,8 @@ vm_rows(struct exec *e, const struct sim_cluster *c, const struct failover_vm *v
 		    paused ? paused : "-");
 	if (v->vm && simdisks_has_saved_memory(s, v->vm))
 		ROW(e, "saved\t%s", id);
+	if (!runs && sim_world_has(&s->world, "bootdue", v->name))
+		ROW(e, "boot-due\t%s", id);
 	if (!runs || !strcmp(node, e->on->name))
 		simversions_status(e, v->name);
 	job_row(e, v->name);

@@ -368,7 +368,7 @@ world_load_line(struct sim_world *w, char *line)
 					     "jobread\t", "tracked\t",
 					     "replaced\t", "outcome\t", "repository\t",
 					     "intent\t", "attended\t", "unbooted\t",
-					     "copy\t", "receipt\t",
+					     "copy\t", "receipt\t", "bootdue\t",
 					     "snapshot\t", "program\t", "stalls\t", "waits\t",
 					     "version\t", "memory\t", "event\t",
 					     "mark\t", "row\t", "applied\t", "booted\t",

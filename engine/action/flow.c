@@ -98,6 +98,7 @@ static void
 hold(struct operation *op)
 {
 	request_set(&op->request, "from", backup_chosen(op)->id);
+	op->held_serial = op->intent.since;
 	op->lock_lent = op->front.ws->lock >= 0;
 	flow_end(op, EXIT_DONE);
 }
@@ -380,7 +381,7 @@ operation_new(const struct action_request *request)
 	if (str_to_u64(request_get(request, "deadline"), &seconds))
 		op->deadline_ms = (int64_t)seconds * 1000;
 	op->arena = arena_new();
-	op->shutdown_serial = -1;
+	op->shutdown_serial = op->held_serial = -1;
 	op->type = request_variant(request);
 	op->title = op->notes = op->rows = op->undone = op->done = op->command = STR_INIT(TEXT_MAX);
 	op->objects = op->vms = op->moves = op->approved = op->away = STR_INIT(TEXT_MAX);

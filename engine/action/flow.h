@@ -101,6 +101,7 @@ struct operation {
 	struct intent intent;
 	int64_t asked_s, previewed_s; /* the dates of the preview's status, and of its end */
 	int64_t shutdown_serial;      /* a higher one ends the action; -1 = not known yet */
+	int64_t held_serial;          /* of its key when it was held; -1 = it was not */
 	bool repeats_backup;          /* the record has chosen the backup, and not the user */
 	struct {
 		struct steprun *look; /* beside a run that waits for its verdict */

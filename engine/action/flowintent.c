@@ -198,8 +198,9 @@ bool
 operation_vm_stays_off(const struct operation *op)
 {
 	const struct intent *i = open_record(op);
+	const struct status_vm *v = operation_vm(op);
 
-	return operation_vm(op)->state == GUEST_STOPPED && !(i && i->stopped && !i->booted);
+	return v->state == GUEST_STOPPED && !v->boot_due && !(i && i->stopped && !i->booted);
 }
 
 /* ---- the proposal ---- */
@@ -325,11 +326,15 @@ flowintent_require(const struct operation *op, const struct status *s, struct er
 
 	if (op->shutdown_serial < 0 || op->type->only_reads)
 		return 0;
-	const struct intent *i = op->front.intent ? status_intent(s, own->key) : NULL;
-	bool is_rival = i && (own->since >= 0 || !strcmp(i->command, own->command));
+	const struct intent *i = own->key ? status_intent(s, own->key) : NULL;
+	bool is_repeat = i && !strcmp(i->command, own->command);
+	int64_t since = -1;
 
-	if (is_rival && intent_require(s, own->key, own->run,
-				       own->since >= 0 ? own->since : own->serial, err))
+	if (op->front.intent && own->since >= 0)
+		since = own->since;
+	else if (is_repeat)
+		since = op->front.intent ? own->serial : op->held_serial;
+	if (since >= 0 && intent_require(s, own->key, own->run, since, err))
 		return E_ENDED;
 	return intent_require(s, "shutdown", own->run, op->shutdown_serial, err);
 }
@@ -353,6 +358,21 @@ flowintent_follow(struct operation *op)
 
 	op->front.follows = lines_join(op, record, intent_requirement(
 		op->arena, op->status, "shutdown", own->run, op->shutdown_serial));
+}
+
+/* Such a record differs from the action's own only in that the VM is to stay off. */
+void
+flowintent_overruling_take(struct operation *op)
+{
+	const struct intent *i = op->front.intent ? open_record(op) : NULL;
+	struct intent *own = &op->intent;
+
+	if (!i || i->attended || i->stopped || !own->stopped || i->serial <= own->serial ||
+	    strcmp(i->id, own->id) || strcmp(i->step, own->step) || strcmp(i->token, own->token))
+		return;
+	own->stopped = false;
+	own->since = i->serial;
+	flowintent_follow(op);
 }
 
 /* `startup` replaces the shutdown's own record, but not this one. */
@@ -442,7 +462,7 @@ overruled_line(struct operation *op, const struct status_vm *v)
 	amended.stopped = false;
 	amended.run = op->intent.run;
 	amended.since = i->serial;
-	if (amended.open && (strcmp(op->type->name, "stop") != 0 || !i->stopped || i->booted))
+	if (amended.open && (strcmp(op->type->name, "stop") != 0 || !i->stopped))
 		return NULL;
 	if (!amended.open) {
 		amended.owner = op->intent.owner;

@@ -13,6 +13,8 @@ int flowintent_propose(struct operation *op);
 bool flowintent_must_wait(const struct operation *op);
 /* 0, or E_ENDED if a shutdown or another command has ended the action, by this status. */
 int flowintent_require(const struct operation *op, const struct status *s, struct err *err);
+/* Goes on with the record that a `stop` has written while the action was unattended. */
+void flowintent_overruling_take(struct operation *op);
 /* Has the nodes test the same before each job. */
 void flowintent_follow(struct operation *op);
 /* The following runs carry a record of the current step, if the action needs one. */

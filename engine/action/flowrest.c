@@ -113,7 +113,7 @@ flowrest_pause_ms(const struct operation *op)
 
 /* ---- a VM that exists ---- */
 
-/* Once the action has stopped the VM, only a boot shows that its owner has been there since. */
+/* Once the action has stopped the VM, its record or the VM's mark shows who wants it off. */
 static bool
 is_stopped_by_owner(const struct operation *op, const struct status_vm *v)
 {
@@ -122,13 +122,16 @@ is_stopped_by_owner(const struct operation *op, const struct status_vm *v)
 
 	if (v->state != GUEST_STOPPED)
 		return false;
-	return booted || (has_step(op, false, "operate/stop") && !op->intent.stopped);
+	if (op->status->model->cluster.platform == PLATFORM_HYPERV)
+		return !v->boot_due;
+	return booted || !op->intent.stopped;
 }
 
 static void
 effects_update(struct operation *op, const struct status_vm *v)
 {
-	bool stays_off = has_step(op, false, "operate/start") && is_stopped_by_owner(op, v);
+	const char *last = op->steps.at[op->steps.n - 1].option;
+	bool stays_off = last && !strcmp(last, "boot") && is_stopped_by_owner(op, v);
 	struct effect *e;
 
 	vec_each(e, &op->effects) {
@@ -275,6 +278,7 @@ flowrest_admit(struct operation *op)
 	CLEANUP(rest_free) struct operation *rest = rest_new(op, &bare, op->status);
 	bool of_object = !step->vm, optional = step->optional;
 
+	flowintent_overruling_take(op);
 	if (flowintent_require(op, op->status, &op->err))
 		return E_ENDED;
 	if (rest_admit(op, rest, of_object)) {

@@ -103,6 +103,9 @@ details_read(const struct reading *r)
 	rows_each(row, r, "saved")
 		if ((v = status_vm(s, row->field[0])))
 			v->saved = true;
+	rows_each(row, r, "boot-due")
+		if ((v = status_vm(s, row->field[0])))
+			v->boot_due = true;
 	rows_each(row, r, "needs")
 		if ((v = status_vm(s, row->field[0])))
 			vec_push(&v->luns, row_text(r, row, 1));

@@ -110,13 +110,14 @@ intent_line(struct arena *arena, struct intent *i, const struct status *s)
 	i->serial = wall_now() * 1000 > i->serial ? wall_now() * 1000 : i->serial + 1;
 	const char *since = i->since < 0 ? "-" : arena_printf(arena, "%lld", (long long)i->since);
 
-	return arena_printf(arena, "%s\t%lld\t%s\t%s\t%s\t%s\t%s\t%s %s %s\t%s\t%s\t%s\t%llu\t%llu"
-				   "\t%s\t%s %s",
+	return arena_printf(arena, "%s\t%lld\t%s\t%s\t%s\t%s\t%s\t%s %s %s%s\t%s\t%s\t%s\t%llu"
+				   "\t%llu\t%s\t%s %s",
 			    i->key, (long long)i->serial, i->open ? "open" : "closed",
 			    or_dash(i->step), i->id, or_dash(i->token), or_dash(i->job),
 			    i->job_done ? "done" : "-", i->stopped ? "stopped" : "-",
-			    i->creates ? "creates" : "-", or_dash(i->owner), or_dash(i->backup),
-			    or_dash(i->lun), (unsigned long long)i->memory_bytes >> 20,
+			    i->creates ? "creates" : "-", i->booted ? " booted" : "",
+			    or_dash(i->owner), or_dash(i->backup), or_dash(i->lun),
+			    (unsigned long long)i->memory_bytes >> 20,
 			    (unsigned long long)i->disk_bytes >> 20, i->command, i->run, since);
 }
 
@@ -156,6 +157,7 @@ record_read(const struct reading *r, const struct step_row *row)
 		.job_done = word_in(row->field[FLAGS], "done"),
 		.stopped = word_in(row->field[FLAGS], "stopped"),
 		.creates = word_in(row->field[FLAGS], "creates"),
+		.booted = word_in(row->field[FLAGS], "booted"),
 		.backup = row_text(r, row, BACKUP), .lun = row_text(r, row, LUN),
 		.memory_bytes = row_bytes(row, MEMORY), .disk_bytes = row_bytes(row, DISK),
 		.job_node = "", .leftovers = "", .next = i->next,

@@ -179,6 +179,7 @@ struct status_vm {
 	bool awaited;       /* it is stopping, and the cluster has no operation for that yet */
 	bool held;          /* backup software has a recent checkpoint of it */
 	bool saved;         /* it is off, and would continue from its saved memory */
+	bool boot_due;      /* Hyper-V: a revert has stopped it, and has yet to start it */
 	const char *node;   /* "" = none; several, with commas, if it runs twice */
 	const char *home;   /* the drained node that it has left */
 	const char *failed_nodes; /* those that it ran on when they failed, with blanks; or NULL */

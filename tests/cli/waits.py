@@ -19,7 +19,7 @@ import signal
 import subprocess
 import sys
 from pathlib import Path
-from typing import NamedTuple
+from typing import Callable, NamedTuple
 
 TOP = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(TOP / 'tests/support'))
@@ -192,21 +192,35 @@ def meanwhile(waiter, wait, deeds):
         held.wait()
 
 
-def orders(waiter, deeds):
-    """For each place of the waiter among the deeds: its exit code and the outcome."""
-    for place in range(len(deeds), -1, -1):
-        _, results, end = after(waiter.platform, (*waiter.before, *deeds[:place], waiter.command, *deeds[place:]))
-        yield results[len(waiter.before) + place].code, end
+class Part(NamedTuple):
+    """A restore of two VMs is one command for each, and each is judged by its own lines of the outcome."""
+    waiter: Waiter
+    owns: Callable = lambda line: True
+
+    def of(self, lines):
+        return collections.Counter({line: count for line, count in lines.items() if self.owns(line)})
+
+    def order(self, first, then):
+        """Its exit code and its outcome, between these deeds."""
+        _, results, end = after(self.waiter.platform, (*self.waiter.before, *first, self.waiter.command, *then))
+        return results[len(self.waiter.before) + len(first)].code, self.of(end)
+
+
+def parts_of(waiter):
+    if waiter.command != 'restore web seven':
+        return [Part(waiter)]
+    return [Part(waiter._replace(command='restore web'), lambda line: 'seven' not in line),
+            Part(waiter._replace(command='restore seven'), lambda line: 'seven' in line)]
 
 
 def is_unfinished(waiter):
     return re.search(rf"'bascule {waiter.command.split()[0]} [^']*' is unfinished", do('status').text)
 
 
-def needs_new_consent(deeds, own):
-    """A new command could go on, but would first ask to add the VM again, or to stop its new guest."""
-    return ('edit leaving' in deeds and 'the cluster file has no VM' in own.text
-            or 'start web' in deeds and 'web has been started meanwhile' in own.text)
+def has_lost_its_vm(part, deeds, own):
+    """A new restore would add the removed VM again, which is another action than the one that was confirmed."""
+    vm = 'web' if 'edit leaving' in deeds else 'seven'
+    return vm in part.waiter.command.split() and f"the cluster file has no VM '{vm}'" in own.text
 
 
 def has_changed_nothing(wait, before, end):
@@ -217,53 +231,61 @@ def has_changed_nothing(wait, before, end):
     return end == before
 
 
-def refusal_judge(waiter, wait, deeds, own, before, end):
-    """Returns true if it is justified without a look at the orders."""
-    is_ended = own.code == 3 or re.search('has ended this command|was cancelled', own.text)
-    assert own.code in (1, 3, 4, 7), 'it has crashed'
-    assert is_ended or re.search(r'"hint":"[^"]', own.text), 'it does not say how to go on'
-    if is_ended:
-        assert re.search(r'shutdown|cancel|--force|--abandon|restore|--revert|remove|clone|backup', ' '.join(deeds)), \
-            'nothing should have ended it'
-    is_justified = (is_ended or own.code == 4 or needs_new_consent(deeds, own)
-                    or do(f'{waiter.command} --dry-run').code)
-    if 'edit broken' not in deeds and is_unfinished(waiter):
-        for vm in ('web', 'seven') if waiter.command == 'restore web seven' else ():
-            do(f'restore {vm} --abandon')
-        given_up = do(f'{waiter.command} --abandon')
-        assert not is_unfinished(waiter), f'it cannot be given up: {given_up.text[-500:]}'
-    return is_justified and (end == before if is_ended else has_changed_nothing(wait, before, end))
+def is_ended(own):
+    return own.code == 3 or re.search('has ended this command|was cancelled', own.text)
 
 
-def has_only_gone_on_with_seven(waiter, wait, deeds, end):
-    """A command that has failed for its first VM still does what a new one could do for the second."""
-    if waiter.command != 'restore web seven':
+def is_refused(part, deeds, own):
+    """True if the part need not have gone on. It looks at the cluster as the waiter has left it."""
+    if is_ended(own):
+        return re.search(r'shutdown|cancel|--force|--abandon|restore|--revert|remove|clone|backup', ' '.join(deeds))
+    return own.code == 4 or has_lost_its_vm(part, deeds, own) or do(f'{part.waiter.command} --dry-run').code
+
+
+def gives_up(waiter, parts):
+    if is_unfinished(waiter):
+        texts = [do(f'{part.waiter.command} --abandon').text[-500:] for part in parts]
+        assert not is_unfinished(waiter), f'it cannot be given up: {texts}'
+
+
+def judge_part(part, wait, done, own, before, end, refused):
+    """Returns true if the part has done its work, and false for a clean refusal."""
+    if refused and (end == before if is_ended(own) else has_changed_nothing(wait, before, end)):
         return False
-    _, results, expected = after(waiter.platform, (*waiter.before, *deeds, 'restore seven'))
-    return not results[-1].code and has_changed_nothing(wait, expected, end)
+    if done == (part.waiter.command,) and (0, end) == part.order((), ()):
+        return True  # a repeat that has finished the waiter has the same place
+    ends = []
+    for place in range(len(done), -1, -1):
+        code, expected = part.order(done[:place], done[place:])
+        if expected == end and not code:
+            return True
+        if own.code and code and not ends and end == before:  # it would be refused after the deeds
+            return False
+        ends.append((code, dict(expected - end), dict(end - expected)))
+    assert False, f'no order ends so. Their exit codes, what they have and what they lack: {ends}'
 
 
 def judge(waiter, wait, other):
     deeds = tuple(other.format(same=waiter.command).split('; '))
     results, own, before = meanwhile(waiter, wait, deeds)
-    end = outcome()
+    end, parts = outcome(), parts_of(waiter)
     try:
         assert all(result.code in (0, 1, 2, 3, 4, 7) for result in results), 'the other command has crashed'
-        if '{same}' in other and not results[0].code and waiter.command != 'restore web seven':
-            assert end == before, 'it has gone on although it was finished or given up'
-        if own.code and refusal_judge(waiter, wait, deeds, own, before, end):
-            return
-        # A refused command has no place in the order. A repeat that has finished the waiter has the same place.
+        assert own.code in (0, 1, 3, 4, 7), 'it has crashed'
+        assert not own.code or is_ended(own) or re.search(r'"hint":"[^"]', own.text), 'it does not say how to go on'
+        if '{same}' in other and not results[0].code:
+            # A VM that still awaits its turn has no record to give up.
+            part = parts[0] if '--abandon' in other else Part(waiter)
+            assert part.of(end) == part.of(before), 'it has gone on although it was finished or given up'
+        refused = [own.code and is_refused(part, deeds, own) for part in parts]
+        if own.code and 'edit broken' not in deeds:
+            gives_up(waiter, parts)
+        # A refused command has no place in the order.
         done = tuple(deed for deed, result in zip(deeds, results) if result.code not in (2, 7))
-        ends = []
-        for code, expected in orders(waiter, done):
-            if expected == end and not code:
-                return
-            if own.code and code and not ends:  # it would be refused after the deeds
-                if end == before or has_only_gone_on_with_seven(waiter, wait, done, end):
-                    return
-            ends.append((code, dict(expected - end), dict(end - expected)))
-        assert False, f'no order ends so. Their exit codes, what they have and what they lack: {ends}'
+        worked = [judge_part(part, wait, done, own, part.of(before), part.of(end), is_so)
+                  for part, is_so in zip(parts, refused)]
+        # Once the disks are replaced, a start or a stop does all that is left, and ends the waiter.
+        assert own.code in (0, 3) or not all(worked), 'it has failed although its work is done'
     except AssertionError as error:
         codes = [result.code for result in results]
         lines = [line for line in own.text.splitlines() if '"error"' in line]

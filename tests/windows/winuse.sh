@@ -94,6 +94,24 @@ use_backup()
 	is "the UPS shuts a locked VM down" "$code $(vm_states) $(grep -c 'turned off' "$tmp/out")" '0 seven:Off 0'
 }
 
+# As a revert leaves its VM if the admin host is lost before the start.
+use_revert_cut()
+{
+	act stop eight
+	on hv-1 'Get-Cluster | Set-ClusterParameter bascule-stopped-eight "2026-03-01 03:12|boot"'
+}
+
+use_revert_overruled()
+{
+	use_revert_cut
+	act stop eight
+	act snapshot eight --revert --confirm=eight
+	good "a stop overrules the start of an interrupted revert" 'It stays off'
+	use_revert_cut
+	act snapshot eight --revert --confirm=eight
+	is "without one, the repeat starts the VM" "$code $(vm_states)" '0 eight:Running seven:Running'
+}
+
 use_snapshot()
 {
 	control guest eight hung
@@ -110,6 +128,7 @@ use_snapshot()
 	act snapshot eight --revert --confirm=eight
 	is "it reverts, and runs" "$code $(($(cat "$world/numbers.eight") < 9000)) $(vm_states)" \
 		'0 1 eight:Running seven:Running'
+	use_revert_overruled
 	act clone eight twin
 	good "a clone" 'twin is a clone of eight'
 	is "is disconnected, and has no checkpoint" \

@@ -476,6 +476,9 @@ function status_offline($name, $halted) {
 	if ($stopped.Count -gt 0) {
 		row 'note' $name 'stopped-at' $stopped[0]
 	}
+	if ($stopped -contains 'boot') {
+		row 'boot-due' $name
+	}
 }
 
 # The cluster's own rules that keep a VM off this node, or from restarting at all.

@@ -1,6 +1,8 @@
+# The mark of a revert has the item "boot". The owner's stop takes that away, so that the VM stays off.
 function Check {
 	role_owner_tell $action_resource
-	if (-not (stopped_on_purpose (vm_role $action_resource))) {
+	if (-not (stopped_on_purpose (vm_role $action_resource)) -or
+		(($action_text -ne 'boot') -and (@(order_get ('stopped-' + $action_resource)) -contains 'boot'))) {
 		if (($action_option -eq 'force') -and (role_is_active (vm_role $action_resource))) {
 			$null = action_guest
 		}
@@ -17,7 +19,8 @@ function Apply {
 	$null = until_true 15 { -not (stop_older) }
 	job_order 'stop' $action_resource
 	order_drop ('stopped-' + $action_resource)
-	order_add ('stopped-' + $action_resource) @([DateTime]::Now.ToString('s').Substring(0, 16).Replace('T', ' '))
+	$date = [DateTime]::Now.ToString('s').Substring(0, 16).Replace('T', ' ')
+	order_add ('stopped-' + $action_resource) (@($date) + @(@($action_text) -eq 'boot'))
 	storage_move_cancel (vm_role $action_resource)
 	if ($action_option -ne 'force') {
 		bascule_mark 'yields' @('yes')
