@@ -124,8 +124,13 @@ unreached_text(const struct reading *r, const struct target *t)
 static const char *
 awaited_text(const struct reading *r, const struct target *t)
 {
+	const struct lun *devices[MAILBOXES_MAX];
+
 	if (target_is_stopped(r, t))
 		return unreached_text(r, t);
+	if (model_mailboxes(r->s->model, devices) > 1)
+		return arena_printf(r->s->arena, _("No node can read enough of the SBD devices on "
+						   "%s."), *t->node ? t->node : t->name);
 	if (*t->node)
 		return arena_printf(r->s->arena, _("No node can read the SBD device on %s, the "
 						   "storage server."), t->node);
@@ -267,7 +272,7 @@ status_cause_find(const struct reading *r)
 	vec_each(target, &s->model->targets)
 		if (s->verdict == STATUS_CRITICAL && target->state == PRESENT)
 			target_show(r, target);
-	bool storage = !t && s->shown.n;
+	bool storage = t ? t->kind == TROUBLE_HALTED && s->shown.n > 1 : s->shown.n > 0;
 
 	if ((t = waiting_node(s)))
 		show(s, t);

@@ -108,6 +108,24 @@ node_is_alive(const struct status_node *n)
 	return n->reach != REACH_SILENT || n->slow;
 }
 
+static bool
+reads_sbd(const struct status_node *n)
+{
+	const struct status_disk *d;
+	size_t read = 0;
+
+	vec_each(d, &n->sbd)
+		read += d->reached == KNOWN_YES;
+	return status_is_member(n) && 2 * read > n->sbd.n;
+}
+
+/* With two votes, SBD lets a node do without its devices only while it sees the other node. */
+static bool
+resets_alone(const struct status *s, const struct status_node *n)
+{
+	return is_linux(s) && n && n->sbd.n && !reads_sbd(n) && s->expected == 2 && s->votes == 1;
+}
+
 /* Returns false if there is no such node. */
 static bool
 apart_tell(struct status *s)
@@ -143,7 +161,7 @@ outlasts_storage(const struct status *s, const struct status_vm *v)
 
 	return needs_lost_lun(s, v) && v->state == GUEST_RUNNING && n && n->answers &&
 	       is_linux(s) && !s->model->cluster.adopted && s->quorate &&
-	       !status_has(s, TROUBLE_NODE_UNCLEAN) && v->vm &&
+	       !status_has(s, TROUBLE_NODE_UNCLEAN) && !resets_alone(s, n) && v->vm &&
 	       (!*v->vm->bus || !strcmp(v->vm->bus, "virtio"));
 }
 
@@ -175,6 +193,15 @@ cold_storage_tell(struct status *s)
 }
 
 static void
+unsure_tell(struct status *s, struct names vms)
+{
+	if (vms.n)
+		say(s, P_("%s needs the storage, and may have to be started when it is back.",
+			  "%s need the storage, and may have to be started when it is back.",
+			  vms.n), vms.text);
+}
+
+static void
 storage_tell(struct status *s)
 {
 	struct names sure = vms_that(s, outlasts_storage), unsure = vms_that(s, may_need_start);
@@ -183,14 +210,13 @@ storage_tell(struct status *s)
 		cold_storage_tell(s);
 		return;
 	}
+	if (resets_alone(s, status_node(s, s->viewer->name)))
+		say(s, _("%s is the only member, so SBD is about to reset it."), s->viewer->name);
 	if (sure.n)
 		say(s, P_("%s waits for the storage, and continues by itself when it is back.",
 			  "%s wait for the storage, and continue by themselves when it is back.",
 			  sure.n), sure.text);
-	if (unsure.n)
-		say(s, P_("%s needs the storage, and may have to be started when it is back.",
-			  "%s need the storage, and may have to be started when it is back.",
-			  unsure.n), unsure.text);
+	unsure_tell(s, unsure);
 	if (!sure.n && !unsure.n && s->luns.n && !status_trouble(s, "storage-unknown"))
 		say(s, _("No VM is known to wait for it."));
 }
@@ -272,17 +298,6 @@ awaits_fencing(const struct status *s, const struct status_vm *v)
 
 	return v->control == CONTROL_MANAGED &&
 	       (v->state == GUEST_DOWN || (n && n->state == MEMBER_UNCLEAN));
-}
-
-static bool
-reads_sbd(const struct status_node *n)
-{
-	const struct status_disk *d;
-	size_t read = 0;
-
-	vec_each(d, &n->sbd)
-		read += d->reached == KNOWN_YES;
-	return status_is_member(n) && 2 * read > n->sbd.n;
 }
 
 static void
@@ -387,6 +402,8 @@ status_outlook_set(const struct reading *r, bool storage)
 		silence_tell(r);
 	else if (!s->viewer)
 		return;
+	else if (storage && t->kind == TROUBLE_HALTED)
+		say(s, _("Bring the storage back first."));
 	else if (storage)
 		storage_tell(s);
 	else if (t->kind == TROUBLE_NO_CLUSTER)
@@ -397,6 +414,8 @@ status_outlook_set(const struct reading *r, bool storage)
 		unclean_tell(s);
 	else if (t->kind == TROUBLE_NODE_OFFLINE)
 		offline_tell(s);
+	else if (t->kind == TROUBLE_LUN)
+		unsure_tell(s, vms_that(s, needs_lost_lun));
 	else if (t->kind == TROUBLE_FROZEN)
 		say(s, _("The VMs continue by themselves when the link is back."));
 	else
