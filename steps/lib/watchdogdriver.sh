@@ -100,8 +100,7 @@ watchdog_pin()
 watchdog_exclude()
 {
 	local module name
-	watchdog_describe "$1" && ! watchdog_is_software "$watchdog" &&
-		! watchdog_is_excluded "$watchdog" || return 0
+	watchdog_describe "$1" && ! watchdog_is_software "$watchdog" || return 0
 	if ! watchdog_module; then
 		name=$(readlink -f "$1")
 		[ "${name##*/}" != watchdog ] || name=watchdog0
@@ -111,8 +110,9 @@ watchdog_exclude()
 	fi
 	{
 		[ ! -e $watchdog_excluded ] || cat $watchdog_excluded
-		echo "# $watchdog"
-		[ -z "$module" ] || echo "blacklist $module"
+		watchdog_is_excluded "$watchdog" || echo "# $watchdog"
+		[ -z "$module" ] || grep -qsxF "blacklist $module" $watchdog_excluded ||
+			echo "blacklist $module"
 	} | put_file $watchdog_excluded 644
 	[ $? -ne 2 ] || return 1
 	[ -z "$module" ] || run modprobe -r "$module" || :
