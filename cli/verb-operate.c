@@ -38,7 +38,8 @@ failure_print(const struct operating *x)
 	struct err err = x->op->err;
 
 	if (x->s->o->json && undone->len) {
-		err_hint(&err, "%.*s", (int)undone->len - 1, undone->s);
+		err_hint(&err, "%s%s%.*s", x->op->err.hint, *x->op->err.hint ? " " : "",
+			 (int)undone->len - 1, undone->s);
 		for (char *end = err.hint; (end = strchr(end, '\n'));)
 			*end = ' ';
 	}
@@ -128,6 +129,8 @@ held_run(struct operating *x)
 	}
 	if (code)
 		fprintf(stderr, _("Not completed for:%s\n"), left.s);
+	if (code && x->acted)
+		fputs(_("When you repeat the command, name only those VMs.\n"), stderr);
 	x->code = code == EXIT_TODO && x->acted ? EXIT_FAILED : code;
 }
 

@@ -231,7 +231,8 @@ rest_refuse(struct operation *op)
 	const struct status_vm *v;
 
 	vec_each(v, &op->status->vms)
-		if (operation_affects(op, v) && op->status->viewer)
+		if (operation_affects(op, v) && op->status->viewer &&
+		    !status_has(op->status, TROUBLE_HALTED))
 			whereabouts_note(op, v);
 	if (op->err.code != E_ENDED && !op->front.intent)
 		operation_undone(op, _("Then run the command again, to finish it."));
@@ -250,7 +251,7 @@ restart_answered(void *ctx, int code)
 		return;
 	}
 	if (!code)
-		operation_done(op, _("%s was started meanwhile, and had to be stopped again."),
+		operation_done(op, _("%s had been started meanwhile, and may have had newer data."),
 			       op->request.object);
 	lock_regain(op);
 }

@@ -464,6 +464,8 @@ overruled_line(struct operation *op, const struct status_vm *v)
 	amended.since = i->serial;
 	if (amended.open && (strcmp(op->type->name, "stop") != 0 || !i->stopped))
 		return NULL;
+	operation_done(op, amended.open ? _("The unfinished 'bascule %s' will leave the VM off.")
+					: _("This finishes 'bascule %s'."), i->command);
 	if (!amended.open) {
 		amended.owner = op->intent.owner;
 		amended.command = op->intent.command;

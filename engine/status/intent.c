@@ -243,8 +243,8 @@ is_finished(const struct status *s, const struct intent *i)
 }
 
 /* These commands cannot be repeated without the VM that follows the word FILE. */
-static bool
-has_lost_vm(const struct status *s, const struct intent *i)
+bool
+intent_has_lost_vm(const struct status *s, const struct intent *i)
 {
 	char verb[NAME_SIZE], vm[NAME_SIZE];
 
@@ -263,7 +263,7 @@ unfinished_report(struct status *s, const struct intent *i)
 	    (!status_vm_is_observed(s, NULL) || !status_files_are_read(s)))
 		str_addf(&text, _("'bascule %s' is unfinished. How far it has come is unknown "
 				  "until all nodes answer and can read their LUNs."), i->command);
-	else if (has_lost_vm(s, i))
+	else if (intent_has_lost_vm(s, i))
 		str_addf(&text, _("'bascule %s' is unfinished, and the cluster file no longer has "
 				  "its VM. Run it with --abandon to give it up."), i->command);
 	else

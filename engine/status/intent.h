@@ -47,6 +47,8 @@ const char *intent_requirement(struct arena *arena, const struct status *s, cons
 			       const char *run, int64_t since);
 /* True if its job has replaced the disks of a VM, so that at most the start is left. */
 bool intent_has_replaced_disks(const struct intent *i);
+/* True if the command can only be given up. */
+bool intent_has_lost_vm(const struct status *s, const struct intent *i);
 /* An open record with a new id. Borrows the key and the command. */
 struct intent intent_new(struct arena *arena, const char *key, const char *command);
 /* Raises its serial above all that the status has, and returns its line for action_front.intent.

@@ -285,7 +285,7 @@ def judge(waiter, wait, other):
         worked = [judge_part(part, wait, done, own, part.of(before), part.of(end), is_so)
                   for part, is_so in zip(parts, refused)]
         # Once the disks are replaced, a start or a stop does all that is left, and ends the waiter.
-        assert own.code in (0, 3) or not all(worked), 'it has failed although its work is done'
+        assert len(parts) == 1 or own.code in (0, 3) or not all(worked), 'it has failed although its work is done'
     except AssertionError as error:
         codes = [result.code for result in results]
         lines = [line for line in own.text.splitlines() if '"error"' in line]

@@ -221,7 +221,8 @@ quoted_command(const struct status *s, const struct status_trouble *t)
 	const char *command = "";
 
 	for (const struct intent *i = s->intents; i; i = i->next)
-		if (i->open && strstr(t->text, i->command) && strlen(i->command) > strlen(command))
+		if (i->open && !intent_has_lost_vm(s, i) && strstr(t->text, i->command) &&
+		    strlen(i->command) > strlen(command))
 			command = i->command;
 	return command;
 }
