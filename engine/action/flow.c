@@ -30,7 +30,7 @@ report_end(void *ctx)
 	op->rest.look = steprun_free(op->rest.look);
 	op->front.pool = link_pool_free(op->front.pool);
 	op->downtimes = downtimes_free(op->downtimes);
-	if (op->front.ws->journal && op->command.len)
+	if (op->front.ws->journal && *op->id)
 		journal_action_end(op->front.ws->journal, op->id, op->code);
 	op->hooks.done(op->hooks.ctx, op->code);
 }
@@ -104,8 +104,8 @@ hold(struct operation *op)
 }
 
 /* The loop's clock stands still while the admin host sleeps. */
-static bool
-is_stale(struct operation *op)
+bool
+flow_is_stale(struct operation *op)
 {
 	return loop_now_ms(flow_loop(op)) - op->since_ms > STALE_MS ||
 	       wall_now() - op->previewed_s > STALE_MS / 1000 || flowrest_file_is_newer(op);
@@ -122,7 +122,7 @@ ask_next(struct operation *op)
 		str_addf(&op->approved, "+%s", str_text(&op->moves));
 		if (op->request.holds)
 			hold(op);
-		else if (is_stale(op))
+		else if (flow_is_stale(op))
 			flow_look_anew(op);
 		else
 			flow_act(op);

@@ -5,22 +5,18 @@
 #include "base/nls.h"
 #include "engine/action/filechange.h"
 #include "engine/action/flowintent.h"
-#include "engine/action/flowrest.h"
 #include "engine/action/flowrun.h"
+#include "engine/action/flowwait.h"
 #include "engine/action/history.h"
-#include "engine/run/linkpool.h"
 
 enum {
 	POLL_MS = 250,
-	LEASE_RETRY_MS = 5000,
-	HEARTBEAT_MS = 60 * 1000,
 	FIRST_ANSWER_MS = 6000,  /* for the probes before the change */
 	AFTER_MOVE_MS = 20 * 1000,
 	AFTER_BOOT_MS = 120 * 1000,
 	STEADY = 3, /* answers in a row */
 };
 
-static void step_next(struct operation *op);
 static void step_ended(void *ctx, int code);
 
 /* ---- early ends ---- */
@@ -45,8 +41,8 @@ flow_close(struct operation *op, int code)
 		flow_end(op, code);
 }
 
-static void
-whereabouts_note(struct operation *op, const struct status_vm *v)
+void
+flow_whereabouts_note(struct operation *op, const struct status_vm *v)
 {
 	const struct status_node *n = status_node(op->status, v->node);
 
@@ -70,13 +66,13 @@ whereabouts_known(void *ctx, int code)
 	flow_status_take(op);
 	vec_each(v, &op->status->vms)
 		if (operation_affects(op, v) || operation_is_for(op, v))
-			whereabouts_note(op, v);
+			flow_whereabouts_note(op, v);
 	flow_end(op, op->code);
 }
 
-/* A step has not succeeded. If its node was lost, the others are asked where the guests are. */
-static void
-break_off(struct operation *op, int code)
+/* If the step's node was lost, the others are asked where the guests are. */
+void
+flow_break_off(struct operation *op, int code)
 {
 	op->code = code;
 	if (op->err.code == E_ENDED)
@@ -175,199 +171,13 @@ settle(void *ctx)
 	op->downtimes = downtimes_free(op->downtimes);
 	history_record(op->front.ws->home.folder, op->effects.at, op->effects.n);
 	if (op->stopping && op->step < op->steps.n) {
-		break_off(op, EXIT_STOPPED);
+		flow_break_off(op, EXIT_STOPPED);
 	} else if (op->stopping) {
 		flow_close(op, EXIT_DONE);
 	} else {
 		flowintent_close(op);
 		flow_status_run(op, STATUS_BRIEF, last_status_done);
 	}
-}
-
-/* ---- waiting for other commands ---- */
-
-static void lock_regain(void *ctx);
-
-bool
-operation_has_lock(const struct operation *op)
-{
-	return !op->lock_lent && !(op->run && op->run->lock_lent);
-}
-
-static void
-heartbeat_sent(void *op, int code)
-{
-	(void)code;
-	lock_regain(op);
-}
-
-/* A status tells the nodes that the action's intent is still attended. */
-static void
-lock_await(struct operation *op)
-{
-	if (op->front.intent && ++op->polls % (HEARTBEAT_MS / POLL_MS) == 0)
-		flow_status_run(op, STATUS_BRIEF, heartbeat_sent);
-	else
-		op->dialogue.timer = loop_timer_add(flow_loop(op), POLL_MS, lock_regain, op);
-}
-
-static void
-lock_lend(struct operation *op)
-{
-	op->lock_lent |= op->front.ws->lock >= 0;
-	workspace_unlock(op->front.ws);
-}
-
-static void
-turn_await(struct operation *op, int64_t ms)
-{
-	lock_lend(op);
-	op->dialogue.timer = loop_timer_add(flow_loop(op), ms, lock_regain, op);
-}
-
-static void
-rest_refuse(struct operation *op)
-{
-	const struct status_vm *v;
-
-	vec_each(v, &op->status->vms)
-		if (operation_affects(op, v) && op->status->viewer &&
-		    !status_has(op->status, TROUBLE_HALTED))
-			whereabouts_note(op, v);
-	if (op->err.code != E_ENDED && !op->front.intent)
-		operation_undone(op, _("Then run the command again, to finish it."));
-	break_off(op, EXIT_FAILED);
-}
-
-static void
-restart_answered(void *ctx, int code)
-{
-	struct operation *op = ctx;
-
-	if (code && !op->stopping) {
-		operation_refuse(op, _("It may have newer data now."),
-				 _("%s has been started meanwhile"), op->request.object);
-		rest_refuse(op);
-		return;
-	}
-	if (!code)
-		operation_done(op, _("%s had been started meanwhile, and may have had newer data."),
-			       op->request.object);
-	lock_regain(op);
-}
-
-/* Nobody may be there to answer, so other commands get the lock. */
-static void
-restart_ask(struct operation *op)
-{
-	const char *name = op->request.object;
-	CLEAN_STR text = STR_INIT(op->notes.max);
-
-	str_addf(&text, _("%s has been started meanwhile, and may have newer data."), name);
-	str_addc(&text, '\n');
-	effects_preview_add(&text, op->effects.at, op->effects.n, op->status);
-	lock_lend(op);
-	op->dialogue.answered = restart_answered;
-	dialogue_ask(&op->dialogue, "started-meanwhile",
-		     op->yes_is_enough && !op->request.asks_names ? NULL : name,
-		     str_text(&op->title), str_text(&text));
-}
-
-static void
-rest_status_done(void *ctx, int code)
-{
-	struct operation *op = ctx;
-
-	(void)code;
-	flow_status_take(op);
-	code = op->stopping ? 0 : flowrest_admit(op);
-	if (code == -EAGAIN)
-		turn_await(op, flowrest_pause_ms(op));
-	else if (code == -EPERM)
-		restart_ask(op);
-	else if (code)
-		rest_refuse(op);
-	else
-		step_next(op);
-}
-
-/* An action on the cluster or a node does not lend its lease, except to follow a job. */
-static void
-rest_look(struct operation *op)
-{
-	if (op->step == op->steps.n || op->stopping ||
-	    (op->type->object != OBJECT_VM && !op->steps.at[op->step].follow))
-		step_next(op);
-	else if (flowrest_file_read(op))
-		rest_refuse(op);
-	else
-		flow_status_run(op, STATUS_BRIEF, rest_status_done);
-}
-
-/* Then admits the remaining steps, or to the preview if the operation was only held. */
-static void
-lock_regain(void *ctx)
-{
-	struct operation *op = ctx;
-	bool needed = op->lock_lent && op->step < op->steps.n && !op->stopping;
-	int code = needed ? workspace_lend_lock(op->front.ws, false, &op->err) : 0;
-
-	if (code && code != E_BUSY) {
-		flow_end(op, EXIT_FAILED);
-		return;
-	}
-	op->err = (struct err){ 0 };
-	op->lock_lent &= code || !needed;
-	if (code)
-		lock_await(op);
-	else if (op->command.len)
-		rest_look(op);
-	else
-		flow_look_anew(op);
-}
-
-/* An action on a VM that has begun does not give up because another command has the leases. */
-static bool
-step_repeat_later(struct operation *op)
-{
-	op->lock_lent |= op->run->lock_lent;
-	op->acted |= op->run->has_lent;
-	op->repeats = op->run->err.code == E_BUSY && op->acted && !op->stopping &&
-		      (op->run->spec.ordinary || !op->run->has_lent) &&
-		      (op->type->object == OBJECT_VM || op->steps.at[op->step].follow);
-	if (!op->repeats)
-		return false;
-	filechange_end(op, false);
-	turn_await(op, LEASE_RETRY_MS);
-	return true;
-}
-
-static struct run_stats
-step_stats(const struct operation *op)
-{
-	struct run_stats stats = { 0 };
-
-	if (op->run->run)
-		run_stats(op->run->run, &stats);
-	return stats;
-}
-
-static bool
-step_was_refused(const struct operation *op)
-{
-	return (op->run->err.code == E_BUSY || op->run->err.code == E_ENDED) &&
-	       !step_stats(op).changed;
-}
-
-/* The lease was lost when the last step had done all of its work. */
-static bool
-step_outlived_lease(const struct operation *op)
-{
-	struct run_stats stats = step_stats(op);
-
-	return op->run->err.code == E_BUSY && !op->run->spec.ordinary &&
-	       op->step + 1 == op->steps.n && stats.changed &&
-	       stats.changed + stats.ok == op->run->plan->tasks.n;
 }
 
 /* ---- a step that starts a job ---- */
@@ -381,14 +191,14 @@ job_ended(struct operation *op, int code)
 		if (!op->step && !op->earlier && !op->intent.stopped && !op->run->code)
 			flow_close(op, code);
 		else
-			break_off(op, code);
+			flow_break_off(op, code);
 		return;
 	}
 	if (code)
 		operation_undone(op, _("%s: %s. %s"), operation_step_vm(op), op->err.what,
 				 op->err.hint);
 	op->step++;
-	lock_regain(op);
+	flowwait_end(op);
 }
 
 /* A first job that finds its VM busy has not begun, so the whole action is refused. */
@@ -440,7 +250,7 @@ static void
 job_follow(struct operation *op, const char *node)
 {
 	str_put(op->job_node, sizeof op->job_node, node);
-	lock_lend(op);
+	flowwait_begin(op);
 	op->following = op->acted = true;
 	job_checked(op, EXIT_TODO);
 }
@@ -450,9 +260,9 @@ job_started(void *ctx, int code)
 {
 	struct operation *op = ctx;
 
-	if (step_repeat_later(op))
+	if (flowwait_repeats_step(op))
 		return;
-	op->acted |= !step_was_refused(op);
+	op->acted |= !flowwait_was_refused(op);
 	if ((code && code != EXIT_STOPPED) || !op->run->rows.n) {
 		op->err = op->run->err;
 		job_ended(op, op->stopping ? EXIT_STOPPED : op->acted ? EXIT_FAILED : EXIT_TODO);
@@ -475,7 +285,7 @@ second_status_done(void *ctx, int code)
 	if (operation_propose_rest(op))
 		flow_end(op, EXIT_UNTOLD);
 	else
-		step_next(op);
+		flow_step_next(op);
 }
 
 /* A job that was lost with its node runs again, and cannot see a failover that came in between. */
@@ -499,16 +309,16 @@ step_ended(void *ctx, int code)
 	struct operation *op = ctx;
 	const struct operation_step *step = &op->steps.at[op->step];
 
-	if (step_outlived_lease(op)) {
+	if (flowwait_outlived_lease(op)) {
 		op->run->err = (struct err){ 0 };
 		code = EXIT_DONE;
 	}
-	if (step_repeat_later(op))
+	if (flowwait_repeats_step(op))
 		return;
 	op->step++;
 	filechange_end(op, !code);
 	operation_forced_read(op, op->run->rows.at, op->run->rows.n);
-	op->acted |= !step_was_refused(op) || op->file_changed;
+	op->acted |= !flowwait_was_refused(op) || op->file_changed;
 	lost_nodes_skip(op);
 	if (!code)
 		restarts_report(op);
@@ -524,20 +334,20 @@ step_ended(void *ctx, int code)
 		edits_settle_vm(op->front.ws, &op->added, absence_exists(&op->absence));
 	if (code)
 		op->err = op->run->err;
-	if (code && op->err.code == E_BUSY && step_was_refused(op))
-		break_off(op, EXIT_TODO);
+	if (code && op->err.code == E_BUSY && flowwait_was_refused(op))
+		flow_break_off(op, EXIT_TODO);
 	else if (code)
-		break_off(op, code == EXIT_TODO ? EXIT_FAILED : code);
+		flow_break_off(op, code == EXIT_TODO ? EXIT_FAILED : code);
 	else if (step->finally)
 		finish(op);
 	else if (op->deadline_ms && op->step == 1 && status_is_partial(op->status))
 		flow_status_run(op, STATUS_BRIEF, second_status_done);
 	else
-		lock_regain(op);
+		flowwait_end(op);
 }
 
-static void
-step_next(struct operation *op)
+void
+flow_step_next(struct operation *op)
 {
 	if (op->step < op->steps.n && !op->steps.at[op->step].finally && !op->stopping) {
 		if (op->steps.at[op->step].adds && filechange_add(op)) {
@@ -575,7 +385,7 @@ probes_await(void *ctx)
 		}
 		e->measured_ms = ready ? 0 : -1;
 	}
-	step_next(op);
+	flow_step_next(op);
 }
 
 void
@@ -598,7 +408,8 @@ flow_act(struct operation *op)
 		vec_push(&op->dialogue.typed, xstrdup(op->added.name));
 	op->acted |= op->earlier && !op->steps.n;
 	flowintent_follow(op);
-	random_hex(op->id, JOURNAL_ID_BYTES);
+	if (!*op->id)
+		random_hex(op->id, JOURNAL_ID_BYTES);
 	request_text_add(&op->command, &op->request);
 	op->dialogue.all_named = op->type->typed && op->type->object == OBJECT_CLUSTER;
 	op->downtimes = downtimes_new(&spec);
@@ -607,13 +418,4 @@ flow_act(struct operation *op)
 			downtimes_add(op->downtimes, e->vm);
 	op->since_ms = loop_now_ms(ws->loop);
 	probes_await(op);
-}
-
-void
-operation_resume(struct operation *op)
-{
-	op->request.holds = op->dialogue.ended = false;
-	op->front.pool = link_pool_new();
-	op->lock_lent &= op->front.ws->lock < 0;
-	lock_regain(op);
 }

@@ -151,10 +151,14 @@ def suspended_admin_host(run):
     for other in 'restart oak', 'shutdown --deadline=240', 'restore elm':
         outcome = run.take(f'restore elm + suspend 1 second {other}')
         run.expect(outcome.at_wake is not None, 'the restore has ended before its suspension')
-    # These lose their leases in the middle of a step.
+
+
+@case
+def suspended_past_the_lease(run):
+    """Before the first job has started, and while it runs."""
     run.take('restart ash elm + suspend 0 second restart oak')
-    run.take('drain hv-3 + suspend 0 second restart oak')
-    run.take('resume hv-3')
+    run.take('restart ash elm + suspend 0.1 second restart oak')
+    run.take('move ash + suspend 0.5 second restart oak')
 
 
 @case
