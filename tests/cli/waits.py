@@ -223,6 +223,11 @@ def has_lost_its_vm(part, deeds, own):
     return vm in part.waiter.command.split() and f"the cluster file has no VM '{vm}'" in own.text
 
 
+def cannot_see_its_guest(other, own):
+    """Exit code 0 would claim that the guest runs."""
+    return other.endswith('\tsilent') and 'should be running now, but its state is: unknown' in own.text
+
+
 def has_changed_nothing(wait, before, end):
     """A stop that was under way at the wait may have ended."""
     added = list((end - before).elements())
@@ -285,7 +290,8 @@ def judge(waiter, wait, other):
         worked = [judge_part(part, wait, done, own, part.of(before), part.of(end), is_so)
                   for part, is_so in zip(parts, refused)]
         # Once the disks are replaced, a start or a stop does all that is left, and ends the waiter.
-        assert len(parts) == 1 or own.code in (0, 3) or not all(worked), 'it has failed although its work is done'
+        is_excused = own.code in (0, 3) or cannot_see_its_guest(other, own)
+        assert len(parts) == 1 or is_excused or not all(worked), 'it has failed although its work is done'
     except AssertionError as error:
         codes = [result.code for result in results]
         lines = [line for line in own.text.splitlines() if '"error"' in line]
