@@ -26,7 +26,7 @@ defaults_each()
 	if [ -e /lib/systemd/system/$defaults_online ] && [ ! -L /etc/systemd/system/$defaults_online ]; then
 		"$1" $defaults_limit "[Service]
 ExecCondition=sh -c 'grep -LsxF RequiredForOnline=no $defaults_networks | grep -q .'
-ExecStartPre=-udevadm settle --timeout=25
+ExecStartPre=-timeout 25 udevadm settle
 TimeoutStartSec=30" || return
 	fi
 	by_hand || "$1" $defaults_sleep '[Sleep]
