@@ -11,6 +11,7 @@ ANSWERS = 'yes', 'partly', 'fails', *DENIALS
 # For each row, by the beginning of its feature: the cases that prove it in the lab, on the bed and on the model.
 EVIDENCE = {
     'build a cluster': ('flow', 'upgrade', 'tutorial_*'),
+    'build on Debian as': ('stock stock-12', '', ''),
     'create a domain': ('tutorial existing-domain', 'controllers', 'oldest existing'),
     'drills': ('flow debian-12 power-hand live panic partition partition-heartbeat split', 'drills', 'drills'),
     '`status`': ('operate-drain operate-shutdown storage-away heartbeat',
@@ -43,6 +44,7 @@ EVIDENCE = {
     'grow a disk': ('move-grow', 'move-and-grow', 'life'),
     'replace the NAS': ('replace-nas', '', 'nas'),
     'VM backups': ('vm-backup restore', 'backup-folder backup-drill', ''),
+    'incremental backups': ('incremental incremental-12', 'incremental', ''),
     'check and repair the repository': ('vm-rebuild', 'repository-repair disaster', ''),
     'snapshots': ('snapshot*', 'snapshot-round clone', 'use'),
     "the cockpit's VM panels": ('', '', ''),
