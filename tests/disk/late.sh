@@ -157,7 +157,7 @@ write_while_sick()
 }
 
 units() { systemctl is-active "$@" | xargs; }
-waits() { step operate/status status_start | cut -f 3,5,6 | xargs; }
+waits() { step operate/status status_start | grep '	local	' | cut -f 3,5,6 | xargs; }
 watchers() { pgrep -cf '^sbd: watcher: /dev.* slot' || :; }
 sessions() { cat /sys/class/iscsi_session/*/targetname | grep -c ":$1\$" || :; }
 mounted() { findmnt -no FSTYPE /vm || :; }
