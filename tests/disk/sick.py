@@ -8,6 +8,17 @@ COMMAND, RESPONSE, WRITES, CHECK_CONDITION = 0x01, 0x21, 0x20, 2
 SENSE = bytes([0, 18, 0x70, 0, 0x0b, 0, 0, 0, 0, 10]) + bytes(10)
 
 
+def count_if_sick():
+    """Never creates the file, which the test may remove at any moment."""
+    try:
+        count = os.open('/run/sick', os.O_WRONLY | os.O_APPEND)
+    except FileNotFoundError:
+        return False
+    os.write(count, b'.')
+    os.close(count)
+    return True
+
+
 def relay(source, sink, writes):
     with source.makefile('rb') as stream:
         while len(header := bytearray(stream.read(48))) == 48:
@@ -16,10 +27,8 @@ def relay(source, sink, writes):
             kind, tag = header[0] & 0x3f, bytes(header[16:20])
             if kind == COMMAND:
                 writes[tag] = header[1] & WRITES
-            elif kind == RESPONSE and writes[tag] and os.path.exists('/run/sick'):
+            elif kind == RESPONSE and writes[tag] and count_if_sick():
                 header[3], header[5:8], data = CHECK_CONDITION, len(SENSE).to_bytes(3, 'big'), SENSE
-                with open('/run/sick', 'a') as count:
-                    count.write('.')
             sink.sendall(header + data)
 
 
