@@ -177,6 +177,7 @@ packages_bringing()
 	packages_opened=$(mktemp -d) || return
 	package=$(
 		cd "$packages_opened" || exit
+		# shellcheck disable=SC2030 # only for this call
 		wanted=$(apt-cache pkgnames fence-agents)
 		packages_missing
 		# shellcheck disable=SC2086,SC2090 # a list of words
@@ -214,6 +215,7 @@ apply()
 		# shellcheck disable=SC2086,SC2090 # a list of words
 		packages_quietly install --no-install-recommends $missing || fail refused "$missing" || return
 	elif packages_has_policy; then
+		# shellcheck disable=SC2031 # from packages_wanted
 		packages_quietly check || fail refused "$wanted" || return
 	fi
 	packages_awake || return 0
