@@ -88,6 +88,7 @@ incremental_prepare()
 	! on hv-1 'apt-cache show python3-guestfs' | grep -q . ||
 		echo 'single_files = yes' >>"$file"
 	did 'apply installs FUSE, and switches incremental backups on' cluster apply --yes
+	did 'a node gets mke2fs' on hv-1 'DEBIAN_FRONTEND=noninteractive apt-get -qq -y install e2fsprogs 2>&1'
 	did 'the guest is stopped' cluster stop seven --force --confirm=seven
 	did 'its second disk gets a file' on hv-1 'cd /vm/seven &&
 		mkdir -p /tmp/files && echo in-pieces >/tmp/files/note &&
