@@ -75,6 +75,14 @@ missing_count(const struct status *s)
 	return n;
 }
 
+static bool
+lacks_disks(struct operation *op)
+{
+	const struct step_row *folder = backup_found(op, "folder");
+
+	return folder && !strcmp(folder->field[1], "free");
+}
+
 /* Placement rules name other VMs, so they are set with the last one. */
 static int
 start_propose(struct operation *op)
@@ -83,7 +91,6 @@ start_propose(struct operation *op)
 					   "ha/section", NULL };
 	static const char *const all[] = { "machines/identity", "vm", "ha", NULL };
 	const struct status_node *unknown = status_absence(op->status, &op->absence);
-	const struct step_row *folder = backup_found(op, "folder");
 	struct operation_step *step = operation_step_add(op, "apply");
 	const struct status_vm *v = operation_vm(op);
 	CLEAN_STR warnings = STR_INIT(op->notes.max);
@@ -99,7 +106,7 @@ start_propose(struct operation *op)
 		operation_note(op, _("%s is then added to the cluster, and started."), v->name);
 	str_add(&op->notes, str_text(&warnings));
 	/* Without disks, nothing is lost. The cockpit keeps its question for key scripts. */
-	op->yes_is_enough = folder && !strcmp(folder->field[1], "free") && !op->request.asks_backup;
+	op->yes_is_enough = lacks_disks(op) && !op->request.asks_backup;
 	str_add(&op->rows, op->yes_is_enough ? "backup:no-disks\t-\t-\t-\n" : "");
 	return status_releases_admit(op->status, &op->err);
 }
@@ -144,8 +151,10 @@ restore_propose(struct operation *op)
 		return operation_refuse(op, _("Wait until the LUN is back, or repair the storage "
 					      "first."),
 					_("the LUN %s is not mounted"), v->vm->lun);
-	operation_note(op, _("The disks of %s will be replaced by the backup %s."), v->name,
-		       backup_describe(op, b));
+	operation_note(op,
+		       lacks_disks(op) ? _("The disks of %s will be restored from the backup %s.")
+				       : _("The disks of %s will be replaced by the backup %s."),
+		       v->name, backup_describe(op, b));
 	if (losses_note_restore(op, v))
 		causes_add(&causes, &op->err);
 	if (room && (operation_keeps(op, NULL) ? operation_keeps(op, "verify overwrite")
