@@ -275,7 +275,7 @@ change_add(struct walk *w, const struct change *c)
 	if (c->f) {
 		setting_add(w->out, c);
 		str_add(w->out, remark_of(c, w->new->cluster.platform));
-	} else if (!c->new_object && c->section == SECTION_VM) {
+	} else if (!c->new_object && c->section == SECTION_VM && !w->reverted) {
 		str_add(w->out, _("no longer in the file, but it stays in the cluster until "
 				  "'bascule remove'"));
 	} else if (!c->new_object) {
