@@ -121,7 +121,7 @@ static const struct list_column columns[] = {
 	{ .min = 24, .shrink = 1 },
 	{ .min = 9, .shrink = 3 },
 	{ .min = 7, .shrink = 4 },
-	{ .min = 5, .shrink = 5 },
+	{ .min = 6, .shrink = 5 },
 	{ .min = 10, .shrink = 2 },
 };
 
