@@ -63,7 +63,23 @@ set_word(const struct exec *e, const struct task *t, const char *word)
 	return text ? text : "-";
 }
 
-/* "[no] KIND NAME [VALUE]". True if the world was so already. */
+/* True if the world was so already. */
+static bool
+line_set(struct sim_world *w, const char *kind, const char *name, const char *value, bool there,
+	 bool change)
+{
+	const char *was = sim_world_get(w, kind, name);
+	bool so = value ? (was && !strcmp(was, value)) == there
+			: sim_world_has(w, kind, name) == there;
+
+	if (change && !so && value)
+		sim_world_set(w, kind, name, there ? value : NULL);
+	else if (change && !so)
+		sim_world_put(w, kind, name, there);
+	return so;
+}
+
+/* "[no] KIND NAME [VALUE]", where the NAME * is every machine. True if the world was so already. */
 static bool
 set_one(struct exec *e, const struct task *t, char *item, bool change)
 {
@@ -76,16 +92,14 @@ set_one(struct exec *e, const struct task *t, char *item, bool change)
 
 	if (!kind || !name)
 		return true;
-	name = set_word(e, t, name);
 	value = value ? set_word(e, t, value) : NULL;
-	const char *was = sim_world_get(w, kind, name);
-	bool so = value ? (was && !strcmp(was, value)) == there
-			: sim_world_has(w, kind, name) == there;
+	if (strcmp(name, "*") != 0)
+		return line_set(w, kind, set_word(e, t, name), value, there, change);
+	const struct node *n;
+	bool so = true;
 
-	if (change && !so && value)
-		sim_world_set(w, kind, name, there ? value : NULL);
-	else if (change && !so)
-		sim_world_put(w, kind, name, there);
+	vec_each(n, &e->on->sim->model->nodes)
+		so &= line_set(w, kind, n->name, value, there, change);
 	return so;
 }
 
