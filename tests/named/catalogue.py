@@ -22,6 +22,7 @@ SPECIAL = {
     'lab/teacher': 'tests/lab/exercise-lab.test lab',
     'lab/debian-guest': 'BASCULE_LAB_KVM=off sh tests/lab/labcase.sh debian-guest',
     'lab/upgrade': 'EARLIER=$(tests/support/release.sh 36ce550) BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh upgrade',
+    'lab/installer': '. /etc/os-release; BASCULE_LAB_DEBIAN=$VERSION_ID sh tests/lab/labcase.sh installer',
     'lab/lazytime': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh four-portals lazytime',
     'lab/incremental-12': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh incremental',
     'model/upgrade': 'EARLIER=$(tests/support/release.sh) tests/windows/winmodel.test upgrade',
