@@ -58,6 +58,16 @@ tell() { echo "# $(($(now) - began)) s: $*"; }
 # Ends a case that has failed. With HOLD=1, it returns for another try when it gets SIGCONT.
 held()
 {
+	# A machine that has reset explains more than the command that lost it.
+	for held_log in "$XDG_STATE_HOME"/bascule/lab/*/console.log; do
+		[ -f "$held_log" ] || continue
+		held_on=$(basename "${held_log%/*}")
+		{
+			tail -n 30 "$held_log"
+			echo "up for $(on "$held_on" 'cut -d. -f1 /proc/uptime') s"
+			on "$held_on" 'journalctl -q -b -p warning | grep -v pam_env | tail -n 20'
+		} | sed "s/^/# $held_on: /"
+	done
 	[ "${HOLD:-}" = 1 ] || finish
 	echo "# held, with XDG_STATE_HOME=$XDG_STATE_HOME and $file; kill -CONT $$ tries again"
 	kill -STOP $$
