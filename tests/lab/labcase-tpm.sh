@@ -14,7 +14,8 @@ tpm_kept()
 		'systemctl -q is-active bascule-tpm-eight && cmp /run/bascule-tpm/eight/state /vm/eight/disk.tpmstate'
 }
 
-# The demo guest has no driver for a TPM. tests/soak/imports.py has a guest that uses one.
+# The demo guest has no driver for a TPM, and beside one it does not start ACPI, so it has no power
+# button. tests/soak/imports.py has a guest that uses a TPM.
 case_tpm()
 {
 	guest_add '[vm eight]' 'memory = 64 MiB' 'address = 192.168.1.225' 'tpm = yes' 'offline_action = save'
@@ -26,7 +27,8 @@ case_tpm()
 	is 'its node keeps no TPM state' "$(on "$tpm_node" 'find /var/lib/libvirt/swtpm -type f')" ''
 	did 'it is restored' cluster start eight --yes
 	tpm_kept save
-	did 'it boots again' cluster restart eight --yes --confirm=eight
+	did 'it is powered off' cluster stop eight --force --confirm=eight
+	did 'it boots again' cluster start eight --yes
 	tpm_kept boot
 	did 'it is removed' cluster remove eight --disks --yes --confirm=eight
 	counts 'the first demo guest goes on'
