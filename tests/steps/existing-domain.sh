@@ -110,7 +110,7 @@ call domain+member undo && ends 'undo' 0
 is 'has deleted the own account' "$(attribute 'KVM-A$' dn)$warned" ''
 
 call domain+member apply && ends 'the node joins again' 0
-rm -r /etc/krb5.keytab /var/lib/bascule
+rm /etc/krb5.keytab /etc/sssd/sssd.conf && mv /var/lib/bascule /var/lib/first-installation
 call domain+member apply && ends 'a reinstalled node does not know its account' '1 taken'
 call operate+inherit apply && call domain+member apply && ends 'unless it replaces the old one' 0
 samba-tool computer delete KVM-A >/dev/null && samba-tool computer add KVM-A --computerou="$ou" >/dev/null
@@ -126,6 +126,7 @@ is 'its only controller is a VM, and the only DNS server' "$warned" 'all-vms nee
 production cluster_ntp=dc1.corp.test "fence_params='bmc	ip	bmc.CORP.test'"
 is 'time and fencing depend on it' "$warned" 'needs-time needs-fence'
 
+rm -rf /var/lib/bascule && mv /var/lib/first-installation /var/lib/bascule
 call domain+find undo
 is 'the old DNS server is restored' "$(cat /etc/resolv.conf)" 'nameserver 127.0.0.9'
 umount /etc /lib/systemd/system -l
