@@ -22,9 +22,8 @@ fencing_names()
 	! fencing_arbitrated || fencing_key=bascule-favoured
 }
 
-# True if a quorum device decides between two nodes. The side without quorum cannot fence, so no delay is needed.
-# bascule-favoured then holds what the delay would be, and tells the device which node to prefer (cluster/vote).
-fencing_arbitrated()
+# True if the cluster file gives two nodes a quorum device.
+fencing_wants_vote()
 {
 	local vote_node vote_state
 	[ "$nodes_n" -eq 2 ] && [ -n "${quorum_vote:-}" ] || return 1
@@ -33,6 +32,13 @@ fencing_arbitrated()
 	done <<-EOF
 	$nodes
 	EOF
+}
+
+# True if a quorum device decides between two nodes. The side without quorum cannot fence, so no delay is needed.
+# bascule-favoured then holds what the delay would be, and tells the device which node to prefer (cluster/vote).
+fencing_arbitrated()
+{
+	fencing_wants_vote || return
 	case $(corosync-cmapctl -g runtime.votequorum.two_node 2>/dev/null) in
 	*'= 0') ;;
 	*) return 1 ;;
@@ -221,6 +227,9 @@ check()
 	cib_value "$fencing_cib" $fencing_key
 	fencing_fits "$text" || todo setting $fencing_key "$text" "$delay" || return
 	! fencing_has_surplus || todo setting $fencing_surplus "$text" '' || return
+	# The delay has to go as soon as cluster/create has added the quorum device.
+	[ "$task_undo" = yes ] || by_hand || ! fencing_wants_vote || vote_told ||
+		todo setting bascule-favoured '' "$delay" || return
 	cib_element "$fencing_cib" alert bascule || todo setting alert '' /usr/local/sbin/bascule-alert || return
 	! cib_element "$fencing_cib" op fencing-monitor || todo reads || return
 	fencing_listed
