@@ -100,11 +100,13 @@ votes()
 case_quorum_device()
 {
 	sed -i 's/^\[quorum\]$/&\nvote = srv-clust/' "$file"
-	did 'a quorum device is added to the running cluster' cluster apply --yes
+	applies_as_forecast 'a quorum device is added to the running cluster'
+	did 'that leaves nothing to do' cluster check
 	votes 'there are three votes' 3 Qdevice
 	on srv-clust 'systemctl stop corosync-qnetd'
 	run cluster check
 	is 'a check reports that it is gone' "$code" 7
+	said 'with the cause' 'corosync-qnetd does not respond'
 	votes 'three votes are still expected' 3 Qdevice
 	sed -i '/^vote = /d' "$file"
 	did 'it is removed' cluster apply --yes --confirm=cluster-1

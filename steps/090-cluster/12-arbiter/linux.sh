@@ -24,7 +24,9 @@ check()
 	[ -n "$cert" ] || todo no-authority "$node_name" || return
 	arbiter_ready || todo open || return
 	[ -L $arbiter_link ] || todo not-at-boot || return
-	arbiter_answers || todo silent "$node_name"
+	arbiter_answers || todo silent "$node_name" || return
+	# Before this, a closed port says nothing about a firewall.
+	value vote.tcp_port 5403
 }
 
 # The package makes the certificates when it is installed; where they are lost they are made anew. The

@@ -3,7 +3,7 @@ check()
 {
 	node_link "$quorum_vote" enterprise || node_link "$quorum_vote" heartbeat ||
 		node_link "$quorum_vote" storage || return 0
-	ports_closed 10 "$link" tcp/5403 || return 0
+	ports_closed 10 "$link" "tcp/$vote_tcp_port" || return 0
 	ports_rule "$closed"
 	fail closed "$node_name" "$quorum_vote" "$closed" "$rule"
 }
