@@ -1,5 +1,5 @@
 # A case of labcase.sh: the everyday actions while the guest's node has lost one network. It needs two storage
-# paths: CASE='servers cut-paths'.
+# paths: CASE='two-paths cut-paths', or after `servers`.
 # shellcheck shell=sh disable=SC2034,SC2154,SC2317
 
 # works_or_is_refused ACTION OBJECT: true if it worked

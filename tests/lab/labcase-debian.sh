@@ -1,8 +1,6 @@
 # A lab case (see labcase.sh): docs/update.md, from Debian 12 to 13 under a guest that writes.
 # shellcheck shell=sh disable=SC2016,SC2034,SC2154,SC2317
 
-debian_file() { (DOMAIN=none && lab_tutorial); }
-
 debian_is_off() { lab status | grep -q "^$1 .* off"; }
 
 # Prints the major release of each hypervisor.
@@ -61,11 +59,8 @@ debian_cut_new_node()
 
 case_debian_upgrade()
 {
+	did 'the hypervisors have Debian 12 (BASCULE_LAB_DEBIAN=12)' test "$(debian_releases)" = '12 12'
 	did 'there is an image of Debian 13' env BASCULE_LAB_DEBIAN=13 "$BASCULE" lab build
-	export BASCULE_LAB_DEBIAN=12
-	did 'and one of Debian 12' lab build
-	own_cluster debian-12 debian_file --proofs=later
-	is 'the hypervisors have Debian 12' "$(debian_releases)" '12 12'
 	debian_reinstall "$peer"
 	run cluster status
 	is 'status warns' "$code" 7

@@ -126,6 +126,8 @@ cables_pull()
 case_two_paths()
 {
 	sed '/^\[fence /,/^$/d' "$top_srcdir/etc/servers.ini" >"$file"
+	[ "${DOMAIN:-}" != none ] ||
+		sed -i -e '/^\[domain\]/,/^$/c [domain]\nmode = none\n' -e 's/^roles = dc /roles = /' "$file"
 	cluster apply --yes --only=machines/bonds >"$tmp/out" 2>&1
 	said 'a card in use goes into no bond' 'eth3 is in use'
 	for node in $peer $at; do on $node 'systemctl stop pacemaker corosync'; done

@@ -39,6 +39,7 @@ mkdir -p "$cases" "$XDG_STATE_HOME" && chmod 700 "$cases" "$XDG_STATE_HOME" || e
 file=$cases/tutorial.ini
 export XDG_CACHE_HOME XDG_STATE_HOME
 counter=
+: >"$tmp/numbers"
 trap 'count_stop; lab down --now >/dev/null 2>&1; rm -rf "$tmp"' EXIT
 
 # A case with machines of its own sets $own_lab to the program that has their `lab` commands.
@@ -524,8 +525,7 @@ done
 builds_its_own()
 {
 	case $1 in
-	attached | debian-upgrade | fast-timers | four-portals | installer | new | release | runbook | servers) ;;
-	stock) ;;
+	attached | fast-timers | four-portals | installer | new | release | runbook | servers | stock) ;;
 	*) false ;;
 	esac
 }
@@ -543,7 +543,7 @@ from_bare()
 	did 'they come up' lab up
 }
 
-# own_cluster NAME COMMAND [OPTION]: the cluster of the file that COMMAND prints. It is built from bare machines once,
+# own_cluster NAME COMMAND: the cluster of the file that COMMAND prints. It is built from bare machines once,
 # and then resumed from a checkpoint. Other cases can follow on it. $own_builder replaces the function `cluster`.
 own_cluster()
 {
@@ -553,7 +553,7 @@ own_cluster()
 	from_bare $own_start
 	"$2" >"$file"
 	if [ -z "$own_start" ]; then
-		did 'apply builds the cluster' ${own_builder:-cluster} apply --yes ${3:+"$3"}
+		did 'apply builds the cluster' ${own_builder:-cluster} apply --yes
 		did 'it is saved as a checkpoint' lab keep "$1"
 	fi
 	wants 'the cluster is whole' 900 whole

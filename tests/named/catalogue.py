@@ -7,7 +7,7 @@ from pathlib import Path
 TOP = Path(__file__).resolve().parents[2]
 
 # The lab cases that continue on what another case has made.
-LAB_AFTER = {'remove': 'add-vm', 'cut-paths': 'servers',
+LAB_AFTER = {'remove': 'add-vm', 'cut-paths': 'two-paths',
              'restore': 'vm-backup', 'vm-rebuild': 'vm-backup restore', 'lazytime': 'four-portals',
              'servers-failures': 'servers', 'power-hand': 'servers'}
 # The cases that are no function of a case file, or that need settings.
@@ -22,6 +22,7 @@ SPECIAL = {
     'lab/teacher': 'tests/lab/exercise-lab.test lab',
     'lab/debian-guest': 'BASCULE_LAB_KVM=off sh tests/lab/labcase.sh debian-guest',
     'lab/upgrade': 'EARLIER=$(tests/support/release.sh 36ce550) BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh upgrade',
+    'lab/debian-upgrade': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh debian-upgrade',
     'lab/installer': '. /etc/os-release; BASCULE_LAB_DEBIAN=$VERSION_ID sh tests/lab/labcase.sh installer',
     'lab/lazytime': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh four-portals lazytime',
     'lab/incremental-12': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh incremental',
