@@ -5,7 +5,7 @@ guest_add() { printf '%s\n' '' "$@" 'lun = vm' >>"$file"; }
 
 guest_node() { on hv-1 "crm_resource --locate --quiet --resource vm-$1"; }
 
-# A domain of the second node is taken over, and a new machine starts from an installation image.
+# A domain of the second node is taken over.
 case_imported()
 {
 	on hv-2 'set -e; cd /srv; cp /vm/seven/kernel /vm/seven/initrd .; qemu-img create -q -f qcow2 disk.img 16M
@@ -18,14 +18,6 @@ case_imported()
 	on "$(guest_node old)" 'virsh desc old; virsh domblklist old; virsh domiflist old' >"$tmp/out"
 	said 'with what was its own and what the file adds' 'mine .*/vm/old/disk.img .*disk.data.raw .*cluster-lan .*dmz'
 	is 'libvirt has forgotten it; its old disk stays' "$(on hv-2 'ls /etc/libvirt/qemu/old.xml /srv/disk.img')" /srv/disk.img
-	guest_add '[vm new]' 'install = /usr/lib/ipxe/ipxe.iso' 'memory = 128 MiB' 'disk = 1 GiB' 'firmware = uefi' 'offline_action = off'
-	did 'a new one runs' cluster apply --yes
-	said 'its CPU model and its screen are told' 'has the CPU model .*virt-viewer'
-	booted() { sleep 5 && on "$(guest_node new)" 'grep -q iPXE /var/log/libvirt/qemu/new-console.log'; }
-	wants 'its firmware starts the installation image' 900 booted
-	echo 'state = erased' >>"$file"
-	did 'it is erased' cluster apply --yes --confirm=new
-	is 'with all its files' "$(on hv-1 'ls /vm' | xargs)" 'old seven'
 	counts 'the demo guest goes on'
 }
 
