@@ -344,7 +344,7 @@ crm_before()
 {
 	local node starts=
 	for node in $nodes; do
-		on "$node" sh -s "$token" "$watchdog" <"$top/tests/lab/crm-debian.sh" >"$work/log.before.$node" 2>&1 &
+		on "$node" sh -s "$token" "$watchdog" <"$top/tests/bench/crm-debian.sh" >"$work/log.before.$node" 2>&1 &
 		starts="$starts $!"
 	done
 	# shellcheck disable=SC2086 # a list of numbers

@@ -1,4 +1,4 @@
-# Cases of labcase.sh: pcs or crm makes a cluster of its own around the guest's disk, and it is adopted.
+# A case of labcase.sh: pcs makes a cluster of its own around the guest's disk, and it is adopted.
 # shellcheck shell=sh disable=SC2016,SC2086,SC2154,SC2317
 
 # PACKAGE…: all that bascule made of a cluster goes; addresses, LUNs and the guest's files stay.
@@ -45,7 +45,7 @@ adopted()
 	cluster apply --yes >"$tmp/out" 2>&1
 	is 'to mend all at once is refused' $? 2
 	is 'nothing has changed' "$(configuration)" "$was"
-	for step in ha/found cluster/settings service/habits; do
+	for step in ha/found cluster/settings service/habits service/lock-fencing; do
 		did "$step is mended when it is named" cluster apply --yes --only=$step
 	done
 	wants 'the guest answers steadily' 600 steady
@@ -78,45 +78,19 @@ case_adopt_pcs()
 	$both_online
 	pcs property set stonith-timeout=90s $unthrottled
 	pcs stonith create poison fence_sbd devices=$mailbox power_timeout=40 $patient
-	pcs resource create locks ocf:pacemaker:controld $patient clone interleave=true
-	pcs resource create shared Filesystem device=$disk directory=/vm fstype=gfs2 $patient clone interleave=true --disabled
+	pcs resource create locks ocf:pacemaker:controld $patient --disabled
+	pcs resource create volume Filesystem device=$disk directory=/vm fstype=gfs2 $patient --disabled
+	pcs resource group add shared locks volume
+	pcs resource clone shared interleave=true
+	pcs resource create admin IPaddr2 ip=192.168.1.109 $patient
 	pcs resource create Guest7 VirtualDomain $guest_params $patient $guest_moves --disabled
 	pcs resource create reports ocf:pacemaker:Dummy $patient
-	pcs constraint order locks-clone then shared-clone
 	pcs constraint order shared-clone then Guest7
 	pcs constraint colocation add Guest7 with shared-clone
 	pcs constraint location reports prefers hv-2
-	pcs resource enable shared-clone Guest7
+	pcs resource enable locks volume Guest7
 	END
 	adopted
 	wants 'both nodes are online again' 900 on hv-1 "crm_mon -1 | grep -q 'Online.*hv-1 hv-2'"
 	operate_adopted
-}
-
-# Debian's crm gives up in the middle of a join: what that would copy and start is done by hand.
-case_adopt_crm()
-{
-	others_install crmsh csync2
-	for node in hv-1 hv-2; do lab ssh $node 'sh -s 10000 15' <"$top_srcdir/tests/lab/crm-debian.sh" >/dev/null 2>&1; done
-	did 'crm makes a cluster' on hv-1 "crm cluster init -y -n cluster-1 -i eth3 -w /dev/watchdog -s $mailbox -A 192.168.1.109 2>&1"
-	did 'the second node is added' typed hv-1 <<-END
-	crm_attribute --name stonith-enabled --update false
-	crm corosync add-node 10.10.10.102 hv-2
-	sed -i 's/expected_votes: 1/expected_votes: 2/' /etc/corosync/corosync.conf
-	corosync-cfgtool -R
-	tar -C /etc -c corosync default/sbd | ssh hv-2 'tar -C /etc -x; $at_boot && systemctl start pacemaker'
-	$both_online
-	END
-	did 'it gets its resources' lab ssh hv-1 'crm -F configure' <<-END
-	property stonith-enabled=true $unthrottled
-	primitive p_dlm ocf:pacemaker:controld $patient
-	primitive p_fs Filesystem params device=$disk directory=/vm fstype=gfs2 $patient
-	group g_storage p_dlm p_fs
-	clone cl_storage g_storage meta interleave=true
-	primitive p_seven VirtualDomain params $guest_params meta allow-migrate=true $patient $guest_moves
-	order o_seven Mandatory: cl_storage p_seven
-	colocation c_seven inf: p_seven cl_storage
-	commit
-	END
-	adopted
 }
