@@ -20,29 +20,3 @@ case_imported()
 	is 'libvirt has forgotten it; its old disk stays' "$(on hv-2 'ls /etc/libvirt/qemu/old.xml /srv/disk.img')" /srv/disk.img
 	counts 'the demo guest goes on'
 }
-
-# A Debian of its own, from a VHDX and a VMDK, with a guest agent.
-case_debian_guest()
-{
-	[ -s "$cases/debian/root.vmdk" ] || did 'its images are made' sh "$top_srcdir/tests/lab/debian-guest.sh" "$cases/debian" 192.168.1.224/24
-	tar -C "$cases/debian" -cS . | lab ssh hv-2 'tar -C /srv -x --no-overwrite-dir'
-	count_stop
-	guest_add '[vm debian]' 'image = /srv/boot.vhdx' 'disk.root = /srv/root.vmdk' 'memory = 192 MiB' 'processors = 2' \
-		'address = 192.168.1.224' 'offline_action = save'
-	did 'it is converted, and answers' cluster apply --yes
-	thawed() { on "$(guest_node debian)" "virsh qemu-agent-command debian '{\"execute\":\"guest-fsfreeze-status\"}'" | grep -q thawed; }
-	wants 'so does its agent' 300 thawed
-	for way in live quick; do
-		from=$(guest_node debian)
-		cluster drill $way --vm=debian --yes >"$tmp/out" 2>&1
-		grep -i 'downtime was\|downtime of' "$tmp/out" | sed "s/^/# $way: /"
-		is "$way: it has moved" "$(guest_node debian)" "$(other "$from")"
-		wants "$way: it goes on" 300 thawed
-	done
-	is 'its file systems were frozen for the save' "$(on "$from" 'journalctl -t bascule-vm -o cat')" 'debian: its file systems are frozen'
-	from=$(other "$from")
-	on "$from" 'crm_resource --resource vm-debian --meta --set-parameter is-managed --parameter-value false; virsh shutdown debian'
-	wants 'it has no power button, and shuts down by its agent' 300 on "$from" 'grep -q "shut down in order" /var/log/libvirt/qemu/debian-console.log'
-	count_start
-	counts 'the demo guest goes on'
-}

@@ -20,7 +20,6 @@ SPECIAL = {
     'lab/machines': 'tests/lab/lab.test lab',
     'lab/wizard': 'tests/lab/wizard-lab.test lab tutorial',
     'lab/teacher': 'tests/lab/exercise-lab.test lab',
-    'lab/debian-guest': 'BASCULE_LAB_KVM=off sh tests/lab/labcase.sh debian-guest',
     'lab/upgrade': 'EARLIER=$(tests/support/release.sh 36ce550) BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh upgrade',
     'lab/debian-upgrade': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh debian-upgrade',
     'lab/installer': '. /etc/os-release; BASCULE_LAB_DEBIAN=$VERSION_ID sh tests/lab/labcase.sh installer',

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Builds the sources for the cases of imports.py from Debian 13's packages, unless the cache has them, and prints
 their folder. Needs root, a Debian mirror, syslinux, mtools and xorriso.
-Only the cloud image has virtio drivers."""
+Only the cloud image and the guest with an agent have virtio drivers."""
 import fcntl
 import hashlib
 import lzma
@@ -18,7 +18,7 @@ sys.path.append(str(HERE.parent / 'support'))
 import exports  # noqa: E402
 
 ADDRESSES = {'seven': '192.0.2.231', 'app': '192.0.2.232', 'eleven': '192.0.2.233', 'cloud': '192.0.2.234',
-             'wall': '192.0.2.235'}
+             'wall': '192.0.2.235', 'agent': '192.0.2.236'}
 BOOT = CACHE / 'soak/import-boot-2'
 CLOUD = CACHE / 'soak/import-cloud-2'
 OPTIONS = 'console=ttyS0 quiet no_timer_check nosoftlockup cryptomgr.notests mitigations=off'
@@ -100,10 +100,12 @@ def build(folder):
         echo 'default linux initrd=initrd.gz {OPTIONS.partition(" ")[2]} vga=normal fb=false nomodeset' >isolinux.cfg
         xorriso -as mkisofs -quiet -o ../debian.iso -b isolinux.bin -no-emul-boot -boot-info-table .
         cd .. && rm -r cd''', folder)
+    shell(f"unshare --mount '{HERE}/agentguest.sh' . {ADDRESSES['agent']}/24", folder)
 
 
 def sources():
-    recipe = b''.join(Path(file).read_bytes() for file in (__file__, exports.__file__, HERE / 'importguest.sh'))
+    files = __file__, exports.__file__, HERE / 'importguest.sh', HERE / 'agentguest.sh'
+    recipe = b''.join(Path(file).read_bytes() for file in files)
     folder = CACHE / f'soak/import-{hashlib.sha256(recipe).hexdigest()[:16]}'
     folder.parent.mkdir(parents=True, exist_ok=True)
     with open(folder.with_name('import-lock'), 'w') as lock:

@@ -116,6 +116,29 @@ def vmware():
     bascule('stop wall')
 
 
+def agent():
+    def is_thawed():
+        question = '{"execute": "guest-fsfreeze-status"}'
+        return until(lambda: 'thawed' in on(host('agent'), f"virsh qemu-agent-command agent '{question}'"), 300, 2)
+
+    shutil.copy(Path(os.environ['IMPORT_SOURCES'], 'root.vmdk'), LIVE / 'packages')
+    add('agent', 'image', 'boot.vhdx', offline_action='save', **{'disk.root': f'{SOURCES}/root.vmdk'})
+    expect('its agent answers', is_thawed())
+    for command in 'move agent', 'snapshot agent', 'snapshot agent --delete':
+        bascule(command)
+        expect('its file systems are not frozen', is_thawed())
+    node = host('agent')
+    bascule('stop agent')
+    expect('they are frozen for a save', 'its file systems are frozen' in on(node, 'journalctl -t bascule-vm'))
+    bascule('start agent')
+    expect('and thawed afterwards', is_thawed())
+    node = host('agent')
+    bascule('restart agent')
+    expect('the agent has shut it down',
+           'shut down in order' in on(node, 'cat /var/log/libvirt/qemu/agent-console.log'))
+    bascule('stop agent --force')
+
+
 def shows(text):
     """Reads the text mode's memory, which says nothing of the forwarding."""
     def screen():
@@ -193,7 +216,7 @@ def tpm():
 
 
 CASES = {'no-virtio': no_virtio, 'ova': ova, 'cloud': cloud, 'login': login, 'vmware': vmware,
-         'installer': installer, 'tpm': tpm}
+         'agent': agent, 'installer': installer, 'tpm': tpm}
 
 
 def main(running, names):

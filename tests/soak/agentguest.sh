@@ -1,7 +1,7 @@
 #!/bin/sh
-# debian-guest.sh FOLDER ADDRESS/PREFIX: a small Debian 12 with its own kernel and QEMU's guest agent, as another
-# hypervisor would export it: boot.vhdx and root.vmdk. Emulated twice over, systemd would take most of an hour to
-# start; so it has SysV init. Needs root, mmdebstrap, syslinux and mtools.
+# agentguest.sh FOLDER ADDRESS/PREFIX: a small Debian 12 with QEMU's guest agent, on two disks:
+# boot.vhdx and root.vmdk. It has SysV init, which starts quickly and ignores the power button.
+# Needs root, mmdebstrap, syslinux and mtools.
 set -eu
 work=$(mktemp -d)
 trap 'rm -rf --one-file-system "$work"' EXIT
@@ -11,7 +11,8 @@ mmdebstrap --quiet --variant=essential --dpkgopt=force-unsafe-io --dpkgopt='path
 	--dpkgopt='path-exclude=/usr/share/locale/*' --dpkgopt='path-exclude=/usr/share/man/*' \
 	--include=tiny-initramfs,linux-image-cloud-amd64,sysvinit-core,qemu-guest-agent,iproute2,mount bookworm "$root"
 version=$(ls "$root/lib/modules")
-chroot "$root" mktirfs -m no -M no --include-modules=virtio_pci,virtio_blk,virtio_net,virtio_console -o /boot/initrd "$version"
+chroot "$root" mktirfs -m no -M no --include-modules=virtio_pci,virtio_blk,virtio_net,virtio_console \
+	-o /boot/initrd "$version"
 cat >"$root/etc/inittab" <<END
 id:2:initdefault:
 fs::sysinit:/bin/sh -c "mount -t sysfs sys /sys; mount -t tmpfs run /run; kill -USR1 1"
@@ -19,9 +20,8 @@ ip::sysinit:/bin/sh -c "ip address add $2 dev eth0; ip link set eth0 up"
 ga:2:respawn:/bin/sh -c "exec qemu-ga -p /dev/vport*p1"
 l0:0:wait:/bin/sh -c "mount -o remount,ro /; echo shut down in order; poweroff -f -d"
 END
-printf '%s\n' 'default debian' 'label debian' 'kernel vmlinuz' \
-	'append initrd=initrd root=/dev/vdb rw console=ttyS0 quiet nokaslr norandmaps mitigations=off no_timer_check nosoftlockup cryptomgr.notests tsc=reliable lpj=1000000 maxcpus=1' \
-	>"$work/syslinux.cfg"
+options='console=ttyS0 quiet no_timer_check nosoftlockup cryptomgr.notests mitigations=off'
+echo "default vmlinuz initrd=initrd root=/dev/vdb rw $options" >"$work/syslinux.cfg"
 mkfs.fat -C "$work/boot" 32768 >/dev/null
 syslinux "$work/boot"
 mcopy -i "$work/boot" "$root/boot/vmlinuz-$version" ::vmlinuz
