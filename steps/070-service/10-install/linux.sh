@@ -155,7 +155,7 @@ check()
 	[ -e /usr/lib/stonith/plugins/external/sbd ] || todo no-package cluster-glue || return
 	[ -e /usr/lib/ocf/resource.d/heartbeat/VirtualDomain ] || todo no-package resource-agents || return
 	# It is held too, once it is there.
-	[ "$node_vote" != has ] || have corosync-qdevice || todo no-package corosync-qdevice || return
+	[ "${node_vote:-}" != has ] || have corosync-qdevice || todo no-package corosync-qdevice || return
 	for install_unit in $install_units; do
 		install_file "$install_unit"
 		file_matches "$file" install_text "$install_unit" || todo order "$install_unit" || return
