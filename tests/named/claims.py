@@ -26,7 +26,7 @@ EVIDENCE = {
     'change VMs and grow': ('grow-away', 'away-*', 'away'),
     'upgrade a cluster': ('release', 'upgrade', 'upgrade'),
     "upgrade the nodes' system": ('debian-upgrade', 'mixed', 'use'),
-    'bonds': ('servers-failures', '', 'site'),
+    'bonds': ('servers-failures two-paths cut-paths', '', 'site'),
     'four portals': ('four-portals', '', 'arrays'),
     'an attached LUN': ('attached', '', 'arrays'),
     'a migration network': ('storage-migration', 'migration-network', 'site'),
