@@ -241,7 +241,7 @@ judge_cluster(struct judgement *j)
 	if (back)
 		judgement_add(j, MARK_PASS, "redundant", _("redundancy was restored after %s"),
 			 seconds_text(&after, back->at_ms - d->fault_ms));
-	else
+	else if (d->fault_code <= 0) /* after a failed action, the drill may not have waited */
 		judgement_add(j, MARK_FAIL, "redundant",
 			      _("redundancy was not restored within %d s"), drill_limit_s(d));
 }

@@ -266,7 +266,7 @@ drill_lines_event(void *drill_lines, const struct drill_event *e)
 	case DRILL_EV_PROGRESS: progress_emit(n, &v, e->at_ms); break;
 	case DRILL_EV_OUTPUT: output_emit(n, e); break;
 	case DRILL_EV_REASON:
-		if (v.stage == DRILL_CHECKING || n->reasons)
+		if (v.stage == DRILL_CHECKING || v.stage == DRILL_DOING || n->reasons)
 			message_emit(n, e, TONE_TEXT, "");
 		break;
 	case DRILL_EV_WARN: message_emit(n, e, TONE_WARN, _("warning: ")); break;
