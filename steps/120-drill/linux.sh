@@ -635,15 +635,16 @@ audit_fails()
 	reason "$@"
 }
 
-# The fencing device follows a virtual machine that has moved, and is away for some seconds then.
-audit_device()
+# The fencing device follows a virtual machine that has moved, and is away for some seconds then. After a failed
+# action, a node that has just left its standby has yet to mount its LUN.
+audit_settled()
 {
-	cluster_look && { drill_nodes_whole || [ "$why_id" != no-device ]; }
+	cluster_look && { drill_nodes_whole || ! word_in "$why_id" 'no-device not-mounted'; }
 }
 
 audit_nodes()
 {
-	until_settled 30 audit_device
+	until_settled 60 audit_settled
 	if drill_nodes_whole; then
 		passed nodes-back
 	elif [ "$why_id" = not-clean ]; then
