@@ -27,13 +27,19 @@ def stack(links: Links, name: str) -> None:
         say("node", "", **{"link." + name: " ".join([kind] + bridge_ports(links, name))})
 
 
+def borrowed(links: Links, address: Any) -> bool:
+    """A tunnel may repeat the address of an interface without its subnet, as the heartbeat's fallback tunnel does."""
+    return any(other["local"] == address["local"] and other["prefixlen"] < address["prefixlen"]
+               for link in links.values() for other in link.get("addr_info", []) if "local" in other)
+
+
 def interfaces(links: Links, uses: Uses, floating: List[str], own: Optional[Address],
                switch: str) -> List[Dict[str, str]]:
     """The first of `uses` that has an address in a subnet says what the subnet is for."""
     found = []
     for name, link in links.items():
         faces = [ipaddress.ip_interface("%s/%s" % (a["local"], a["prefixlen"])) for a in link.get("addr_info", [])
-                 if a.get("scope") == "global" and a["local"] not in floating]
+                 if a.get("scope") == "global" and a["local"] not in floating and not borrowed(links, a)]
         ports = bridge_ports(links, name) if name == switch else []
         for face in faces[:1]:
             use = next((word for word, addresses in uses if any(a and a in face.network for a in addresses)), "")
