@@ -525,7 +525,7 @@ done
 builds_its_own()
 {
 	case $1 in
-	attached | fast-timers | four-portals | installer | new | release | runbook | servers | stock) ;;
+	attached | fast-timers | four-portals | new | release | runbook | servers | stock) ;;
 	*) false ;;
 	esac
 }

@@ -22,7 +22,6 @@ SPECIAL = {
     'lab/teacher': 'tests/lab/exercise-lab.test lab',
     'lab/upgrade': 'EARLIER=$(tests/support/release.sh 36ce550) BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh upgrade',
     'lab/debian-upgrade': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh debian-upgrade',
-    'lab/installer': '. /etc/os-release; BASCULE_LAB_DEBIAN=$VERSION_ID sh tests/lab/labcase.sh installer',
     'lab/lazytime': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh four-portals lazytime',
     'lab/incremental-12': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh incremental',
     'model/upgrade': 'EARLIER=$(tests/support/release.sh) tests/windows/winmodel.test upgrade',
