@@ -32,8 +32,11 @@ build()
 {
 	[ "$(id -u)" = 0 ] || exit 10
 	dotnet --list-sdks 2>/dev/null | grep -q '^[1-9][0-9]\.' || exit 11
-	need cc fping ip unshare nsenter sshd openssl ssh-keygen
+	need cc flock fping ip unshare nsenter sshd openssl ssh-keygen
 	unshare --mount --net true 2>/dev/null || exit 12
+	mkdir -p "$(dirname "$folder")"
+	exec 8>"$folder.lock"
+	flock 8
 	sum=$(cat "$here"/*.cs "$here"/*.c "$here"/*.csproj | cksum)
 	[ "$(cat "$folder/sum" 2>/dev/null)" != "$sum" ] || return 0
 	rm -rf "$folder"
