@@ -24,7 +24,7 @@ EVIDENCE = {
     'add or remove LUNs': ('grow remove quorum-move quorum-device', 'week', 'changes witness'),
     'add, remove or replace a node': ('add-node operate-replace', 'swap-node mixed', 'changes update'),
     'change VMs and grow': ('grow-away', 'away-*', 'away'),
-    'upgrade a cluster': ('release', 'upgrade', 'upgrade'),
+    'upgrade a cluster': ('release upgrade', 'upgrade', 'upgrade'),
     "upgrade the nodes' system": ('debian-upgrade', 'mixed', 'use'),
     'bonds': ('servers-failures two-paths cut-paths', '', 'site'),
     'four portals': ('four-portals', '', 'arrays'),
