@@ -325,7 +325,7 @@ function bascule_jobs {
 function bascule_take {
 	foreach ($name in $args) {
 		$dir = bascule_file (bascule_jobs) $name
-		if ([IO.File]::Exists((bascule_file $dir 'code'))) {
+		if ([IO.Directory]::Exists($dir) -and ((bascule_state $dir) -ne 'running')) {
 			bascule_forget $dir
 		}
 	}
@@ -630,6 +630,9 @@ function bascule_begun($name, $dir) {
 		}
 		if ((($refusal -ne '') -or -not (bascule_alive $dir)) -and (bascule_claim $dir)) {
 			[IO.File]::Delete((bascule_file $dir 'secrets'))
+			if ($refusal -eq '') {
+				$refusal = 'the job did not start within a minute, and has changed nothing'
+			}
 			bascule_say $refusal
 		}
 		[Threading.Thread]::Sleep(50)
