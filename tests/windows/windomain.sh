@@ -13,7 +13,7 @@ existing_lockout()
 {
 	control policy closed
 	(patience_s=300 && eventually grep -q 'has closed SSH' "$world/log" && control later 900) &
-	console apply --only=domain
+	console apply --only=domain -v
 	wait $!
 	stops "a join that closes SSH is rolled back" 'has left cluster.lan again.*rolled back automatically'
 	stops "and is not tried on the other node" 'not tried: hv-. stopped answering'
