@@ -32,9 +32,12 @@ function bascule_read($folder, $name) {
 
 # --- the boot ------------------------------------------------------------------------------
 
+# A lock that stays busy is an error: another name would mean a new boot, and remove the running jobs.
 function bascule_boot_name {
 	try {
 		return (boot_name)
+	} catch [IO.IOException] {
+		throw
 	} catch {
 		return (boot_time)
 	}
