@@ -603,7 +603,8 @@ request_job_ended(struct request *req, const struct err *err)
 		e = r->fatal;
 	} else if (!e.code) {
 		err_set(&e, E_REMOTE, _("the job could not be started on the node"));
-		err_hint(&e, _("Check whether /run on the node is full or read-only."));
+		err_hint(&e, _("Check whether the node's /run (Windows: system drive) is full or "
+			       "read-only."));
 	}
 	task_fail(r, task, TASK_FAILED, &e);
 }
