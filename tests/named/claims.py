@@ -10,7 +10,7 @@ ANSWERS = 'yes', 'partly', 'fails', *DENIALS
 
 # For each row, by the beginning of its feature: the cases that prove it in the lab, on the bed and on the model.
 EVIDENCE = {
-    'build a cluster': ('flow', 'upgrade', 'tutorial_*'),
+    'build a cluster': ('flow wizard', 'upgrade', 'tutorial_*'),
     'build on Debian as': ('stock stock-12', '', ''),
     'create a domain': ('tutorial existing-domain', 'controllers', 'oldest existing'),
     'drills': ('flow debian-12 power-hand live panic partition partition-heartbeat split', 'drills', 'drills'),
