@@ -370,14 +370,18 @@ test_keys(void **state)
 	assert_true(ttyrun_is_restored(r));
 }
 
-/* Tab, then Right shows the state of the chapter's tasks on each machine. */
+/* Tab, then Right shows the state of the chapter's tasks on each machine. The focus starts on a machine that has
+ * failed, if one has by then; from any column, the other keys lead to the last. */
 static void
-machines_show(struct ttyrun *r)
+last_machine_show(struct ttyrun *r)
 {
 	assert_true(ttyrun_wait(r, "Checking the machines", LIMIT_MS));
 	ttyrun_type(r, "\t\033OC");
 	assert_true(ttyrun_wait(r, "Step of A", LIMIT_MS));
 	assert_true(ttyrun_wait(r, "to do", LIMIT_MS));
+	for (int i = 1; i < NODES; i++)
+		ttyrun_type(r, "\033OC");
+	assert_true(ttyrun_wait(r, "n15 10", LIMIT_MS));
 }
 
 /* The thirteen others tell what they have to tell, whatever the three do. */
@@ -387,10 +391,7 @@ test_others_go_on(void **state)
 	struct ttyrun *r = wizard_start();
 
 	(void)state;
-	machines_show(r);
-	for (int i = 1; i < NODES; i++)
-		ttyrun_type(r, "\033OC");
-	assert_true(ttyrun_wait(r, "n15 10", LIMIT_MS));
+	last_machine_show(r);
 	assert_non_null(strstr(pane_row_text(r->pane, 2), "n15"));
 	/* the look still goes on; after some seconds it names who keeps it waiting */
 	assert_true(ttyrun_shows(r, "Checking the machines") || ttyrun_shows(r, "Still no answer from"));
@@ -410,7 +411,7 @@ test_console(void **state)
 	struct ttyrun *r = wizard_start();
 
 	(void)state;
-	machines_show(r);
+	last_machine_show(r);
 	ttyrun_type(r, "t");
 	assert_true(ttyrun_wait(r, "Ctrl-] closes the shell", LIMIT_MS));
 	assert_true(ttyrun_shows(r, "Step of A"));
