@@ -84,6 +84,15 @@ commands_listed() { "$BASCULE" --help | awk '/^  [a-z]+  / { print $1 }'; }
 # says NAME TEXT FILE: passes if the file contains the text
 says() { if grep -qF -- "$2" "$3"; then ok "$1"; else not_ok "$1" "$3"; fi; }
 
+# lacks NAME PATTERN [FILE]: passes if the file, or $tmp/out, has text, and no line of it matches
+lacks()
+{
+	set -- "$1" "$2" "${3:-$tmp/out}"
+	[ -s "$3" ] || { is "$1" 'no output' 'some output'; return; }
+	grep -Eq -- "$2" "$3"
+	if [ $? = 1 ]; then ok "$1"; else not_ok "$1" "$3"; fi
+}
+
 # none NAME FILE: passes if the file of findings is empty
 none() { if [ -s "$2" ]; then not_ok "$1" "$2"; else ok "$1"; fi; }
 
