@@ -370,8 +370,8 @@ test_keys(void **state)
 	assert_true(ttyrun_is_restored(r));
 }
 
-/* Tab, then Right shows the state of the chapter's tasks on each machine. The focus starts on a machine that has
- * failed, if one has by then; from any column, the other keys lead to the last. */
+/* Tab, then Right shows the state of the chapter's tasks on each machine. The focus starts on a
+ * machine that has failed, if one has by then; from any column, the other keys lead to the last. */
 static void
 last_machine_show(struct ttyrun *r)
 {
