@@ -1,4 +1,4 @@
-# One Makefile for the whole tree. Each folder lists its own files in its Makemodule.am, sorted by
+# One Makefile for the whole tree. Each file is listed in the nearest Makemodule.am, sorted by
 # name, with paths from the top.
 
 # config.h comes first in every unit, so that no file can forget it.
