@@ -4,6 +4,7 @@ import io
 import os
 import re
 import shutil
+import signal
 import subprocess
 import sys
 import unittest
@@ -14,6 +15,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / 'support'))
 from backupnode import FOLDER, ROOT, TOP, definition, put, stand_in  # noqa: E402
 import folder  # noqa: E402
 import jobs  # noqa: E402
+import main  # noqa: E402
 import node  # noqa: E402
 
 PROGRAM, RUNNING_JOB = TOP / 'steps/node', ROOT / 'run/bascule-job/web'
@@ -162,6 +164,29 @@ class Table(unittest.TestCase):
                 prepare(state)
                 jobs.run_in_vm_job(node.Job('web', FOLDER, 'token'), task)
                 self.assertEqual(RUNNING_JOB.exists(), task in refused(state), (state, task))
+
+    def stopped(self, script):
+        """Runs a clone whose unit systemd stops. The script stands in for bascule-job."""
+        self.addCleanup(signal.signal, signal.SIGTERM, signal.signal(signal.SIGTERM, main.cancel))
+        self.addCleanup(stand_in, 'bascule-job', '')
+        self.addCleanup(node.remove, node.RUN / 'token/cancelled')
+        stand_in('bascule-job', script)
+        prepare('plain')
+        job = node.Job('web', FOLDER, 'token')
+        self.assertRegex(jobs.run_in_vm_job(job, 'clone'), '^cancelled')
+        return job
+
+    def test_stop_that_also_ends_the_cancel(self):
+        self.stopped(f"""case $1 in
+            run) mkdir -p {RUNNING_JOB} && kill $PPID ;;
+            cancel) if mkdir {RUNNING_JOB}/signalled 2>/dev/null; then kill $$; else rm -r {RUNNING_JOB}; fi ;;
+            esac""")
+        self.assertFalse(RUNNING_JOB.exists())
+
+    def test_stop_before_the_job_has_begun(self):
+        job = self.stopped('[ $1 != run ] || kill $PPID')
+        with mock.patch.dict(jobs.VM_TASKS, clone=mock.Mock()):
+            self.assertRaisesRegex(node.Failure, 'cancelled', jobs.work, job, 'clone', [])
 
     def test_erasing(self):
         for state in TABLE.keys() - {'moving'}:

@@ -1,6 +1,7 @@
 """Runs a task, for the admin host or for the timer, and records how it has ended."""
 import contextlib
 import re
+import signal
 import subprocess
 import time
 from collections.abc import Callable
@@ -101,6 +102,8 @@ def needed_bytes(domain: str, folder: Path, task: str) -> int:
 
 
 def work(job: Job, task: str, arguments: list[str]) -> list[object] | None:
+    if (RUN / job.token / 'cancelled').exists():
+        raise CANCELLED  # while this job's unit was starting
     node.admit(job.domain, job.folder, Task.named(task))
     if task in ('fetch', 'verify') and restore.renew(job, task, *arguments):
         return []
@@ -114,16 +117,23 @@ def work(job: Job, task: str, arguments: list[str]) -> list[object] | None:
 
 # ---- around it ----
 
+def cancel_job(domain: str) -> None:
+    """When systemd stops a unit, its signal also reaches a process that starts in the same moment."""
+    while subprocess.call(['bascule-job', 'cancel', domain], stdin=subprocess.DEVNULL) == -signal.SIGTERM:
+        time.sleep(0.1)
+
+
 def run_in_vm_job(job: Job, task: str, *arguments: str) -> str:
     """The table says which task does not wait for hours behind a backup or a drill."""
     folder = Folder(job.folder, node.live_status(job.domain) is not None, node.ROOT / 'run/bascule-job' / job.domain)
-    if folder.job_state() and not folder.refusal(Task.named(task)):
-        node.succeeds('bascule-job', 'cancel', job.domain)
     try:
+        if folder.job_state() and not folder.refusal(Task.named(task)):
+            cancel_job(job.domain)
         code = subprocess.call(['bascule-job', 'run', job.domain, KINDS.get(task, 'restore'),
                                 PROGRAM, str(job.folder), job.token, task, *arguments], stdin=subprocess.DEVNULL)
     except Failure:  # this unit is being stopped
-        node.succeeds('bascule-job', 'cancel', job.domain)
+        (RUN / job.token / 'cancelled').touch()
+        cancel_job(job.domain)
         code = 1
     refusal = JOB_CODES.get(code, CANCELLED)
     if code and refusal is CANCELLED:
