@@ -36,10 +36,10 @@ def two_states(run):
     command(run, APPLY)
     command(run, 'move ash')
     pending(run, restart_needed='disk.late.raw memory')
-    previews(run, 'remove ash --disks', 'will NOT bring back these disks: disk.late.raw.')
-    command(run, 'restore ash', 7, 'the backup lacks disk.late.raw')
+    previews(run, 'remove ash --disks', 'will NOT bring back these disks: disk.late.')
+    command(run, 'restore ash', 7, 'the backup lacks disk.late,')
     edit({'backup_exclude': 'late'})
-    previews(run, 'restore ash', 'disk.late.raw is not in the backup', 'memory: 64 MiB in the backup, 80 MiB now')
+    previews(run, 'restore ash', 'disk.late is not in the backup', 'memory: 64 MiB in the backup, 80 MiB now')
     edit({}, 'backup_exclude')
 
 
