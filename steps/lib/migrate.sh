@@ -341,12 +341,14 @@ migrate_paths()
 
 # migrate_prepare MOVES
 # Part of migrate_vms. An old failure would be taken for that of this move, and may keep the VM off the node.
+# Sets $migrate_cleaned if it has erased one.
 migrate_prepare()
 {
 	local prepare_vm
 	cluster_look || fail no-cluster "$node_name" || return
 	for prepare_vm in $(printf '%s\n' "$1" | cut -d ' ' -f 1); do
 		resource_failed "$prepare_vm" || continue
+		migrate_cleaned=yes
 		cib_write crm_resource --cleanup --resource "$prepare_vm" 2>&1 &&
 			until_settled 60 move_ready "$prepare_vm" || return
 	done
@@ -392,13 +394,14 @@ migrate_sources()
 # stages. Call it under pins_during. Returns 1 with a reason on failure. Reads $vms.
 migrate_vms()
 {
-	local migrate_vm migrate_moves="$1"
+	local migrate_vm migrate_cleaned='' migrate_moves="$1"
 	shift
 	# An action has just tried the paths for its preview.
 	{ [ -n "${action_moves:-}" ] || migrate_paths "$migrate_moves"; } && migrate_prepare "$migrate_moves" ||
 		return 1
-	# A job that was lost with its node runs again, after the failover.
-	if [ "$(handover_stayed "$migrate_moves")" != "$migrate_moves" ]; then
+	# A job that was lost with its node runs again, after the failover. If that has ended on the
+	# source, its only trace is the start that failed on the destination.
+	if [ -n "$migrate_cleaned" ] || [ "$(handover_stayed "$migrate_moves")" != "$migrate_moves" ]; then
 		vms_settle && migrate_moves=$(migrate_sources "$migrate_moves") &&
 			migrate_paths "$(handover_stayed "$migrate_moves")" || return 1
 	fi
