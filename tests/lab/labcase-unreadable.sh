@@ -20,7 +20,7 @@ case_unreadable()
 		tr -s ' \n' ' ' <"$tmp/out" >>"$tmp/outage"
 	done
 	sed 's/^/# /' "$tmp/out"
-	said 'status reports the LUN' 'The LUN vm is not available'
+	said 'status reports both LUNs' 'The LUNs vm and quorum are not available'
 	said 'and that the files are unknown' 'Files in /vm could not be read'
 	grep -Eo 'virsh|qemu-img|--delete|--revert|outdated|unfinished|lacks|restart needed' "$tmp/outage" >"$tmp/drawn"
 	none 'no status has drawn a conclusion from them' "$tmp/drawn"
