@@ -35,7 +35,7 @@ winlab_refused(int code, const char *output, struct err *err)
 	} reasons[] = {
 		{ NOT_ROOT, N_("the Hyper-V lab requires root"),
 		  N_("Use sudo: it runs one sshd per machine in a network namespace.") },
-		{ NO_SDK, N_(".NET SDK 10 or later is not installed"),
+		{ NO_SDK, N_(".NET SDK 11 or later is not installed"),
 		  N_("It is needed to build the model of Windows. Install it, or use --world=simulated.") },
 		{ NO_NAMESPACE, N_("cannot create a network namespace"),
 		  N_("In a container, check its privileges, or use --world=simulated.") },

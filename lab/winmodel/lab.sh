@@ -31,7 +31,7 @@ running()
 build()
 {
 	[ "$(id -u)" = 0 ] || exit 10
-	dotnet --list-sdks 2>/dev/null | grep -q '^[1-9][0-9]\.' || exit 11
+	dotnet --list-sdks 2>/dev/null | grep -Eq '^(1[1-9]|[2-9][0-9])\.' || exit 11
 	need cc flock fping ip unshare nsenter sshd openssl ssh-keygen
 	unshare --mount --net true 2>/dev/null || exit 12
 	mkdir -p "$(dirname "$folder")"

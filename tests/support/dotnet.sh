@@ -2,10 +2,7 @@
 # shellcheck shell=sh disable=SC2154
 
 command -v dotnet >/dev/null || skip_all "there is no .NET SDK"
-case $(dotnet --list-sdks 2>/dev/null) in
-1[0-9].*) ;;
-*) skip_all "no .NET SDK 10 or later" ;;
-esac
+dotnet --list-sdks 2>/dev/null | grep -Eq '^(1[1-9]|[2-9][0-9])\.' || skip_all "no .NET SDK 11 or later"
 
 # The packages outlive a run, so that a second one works without a network.
 : "${NUGET_PACKAGES:=$real_home/.nuget/packages}"
