@@ -3,6 +3,9 @@
 #include "base/nls.h"
 #include "engine/status/reading.h"
 
+/* The row "applied": the node's newest applied file, and who was away at that time. */
+enum { APPLIED_SERIAL, APPLIED_AWAY };
+
 static bool
 runs_vms(const struct status *s, const struct status_node *n)
 {
@@ -38,7 +41,6 @@ status_absence(const struct status *s, struct absence *ret)
 	return NULL;
 }
 
-/* "applied SERIAL NODES": the node's newest applied file, and who was away at that time. */
 void
 status_absence_judge(const struct reading *r)
 {
@@ -46,8 +48,8 @@ status_absence_judge(const struct reading *r)
 
 	rows_each(row, r, "applied")
 		rows_each(own, r, "applied")
-			if (word_in(row->field[1], own->node->name) &&
-			    row_number(own, 0) < row_number(row, 0))
+			if (word_in(row->field[APPLIED_AWAY], own->node->name) &&
+			    row_number(own, APPLIED_SERIAL) < row_number(row, APPLIED_SERIAL))
 				status_trouble_add(r->s, TROUBLE_BEHIND, own->node->name, "",
 						   _("%s was away during a change, and may lack "
 						     "host names, packages, backup settings or "

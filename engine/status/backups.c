@@ -9,6 +9,12 @@
 enum { MISSED_WARNING = 2, MINUTE = 60, HOUR = 60 * MINUTE, DAY = 24 * HOUR, TEXT_MAX = 64 };
 enum { CHECK_OVERDUE_S = 3 * DAY, CAUSE_MAX = 1024 };
 
+/* The fields of the rows. */
+enum { BACKUP_ROW_VM, BACKUP_ROW_LAST, BACKUP_ROW_DRILL, BACKUP_ROW_MISSED, BACKUP_ROW_ERROR };
+enum { OUTCOME_NAME, OUTCOME_ENDED, OUTCOME_STATE, OUTCOME_PASSED, OUTCOME_TEXT };
+enum { REPLACED_VM, REPLACED_BYTES };
+enum { UNFINISHED_VM, UNFINISHED_BACKUP };
+
 static int64_t
 row_time(const struct step_row *row, size_t i)
 {
@@ -22,18 +28,16 @@ static void
 backup_read(const struct reading *r, const struct step_row *row, struct status_backup *b)
 {
 	b->installed = true;
-	if (row->n < 4 || row_time(row, 1) < b->last_s ||
-	    (row_time(row, 1) == b->last_s && row_number(row, 3) < b->missed))
+	if (row->n <= BACKUP_ROW_MISSED || row_time(row, BACKUP_ROW_LAST) < b->last_s ||
+	    (row_time(row, BACKUP_ROW_LAST) == b->last_s &&
+	     row_number(row, BACKUP_ROW_MISSED) < b->missed))
 		return;
 	b->reported = true;
-	b->last_s = row_time(row, 1);
-	b->drill_s = row_time(row, 2);
-	b->missed = row_number(row, 3);
-	b->error = row_text(r, row, 4);
+	b->last_s = row_time(row, BACKUP_ROW_LAST);
+	b->drill_s = row_time(row, BACKUP_ROW_DRILL);
+	b->missed = row_number(row, BACKUP_ROW_MISSED);
+	b->error = row_text(r, row, BACKUP_ROW_ERROR);
 }
-
-/* The fields of a row "outcome". */
-enum { OUTCOME_NAME, OUTCOME_ENDED, OUTCOME_STATE, OUTCOME_PASSED, OUTCOME_TEXT };
 
 static void
 repository_judge(struct status *s, const struct step_row *row, const char *cause)
@@ -144,12 +148,12 @@ restores_judge(const struct reading *r)
 	struct status_vm *v;
 
 	rows_each(row, r, "replaced")
-		if ((v = status_vm(r->s, row->field[0])))
-			str_to_u64(row->field[1], &v->backup.replaced_bytes);
+		if ((v = status_vm(r->s, row->field[REPLACED_VM])))
+			str_to_u64(row->field[REPLACED_BYTES], &v->backup.replaced_bytes);
 	rows_each(row, r, "unfinished")
-		if ((v = status_vm(r->s, row->field[0])) &&
+		if ((v = status_vm(r->s, row->field[UNFINISHED_VM])) &&
 		    (!v->backup.unfinished || !*v->backup.unfinished))
-			v->backup.unfinished = row_text(r, row, 1);
+			v->backup.unfinished = row_text(r, row, UNFINISHED_BACKUP);
 	vec_each(v, &r->s->vms)
 		if (v->backup.unfinished && !v->job.kind)
 			unfinished_report(r->s, v);
@@ -185,7 +189,7 @@ status_backups_judge(const struct reading *r)
 	vec_each(v, &s->vms)
 		v->backup.error = "";
 	rows_each(row, r, "backup")
-		if ((v = status_vm(s, row->field[0])))
+		if ((v = status_vm(s, row->field[BACKUP_ROW_VM])))
 			backup_read(r, row, &v->backup);
 	restores_judge(r);
 	if (!*s->model->backup.repository && row_next(r, "backup", NULL, false))

@@ -3,6 +3,8 @@
 #include "base/nls.h"
 #include "engine/status/reading.h"
 
+enum { UNSERVED_TARGET };
+
 /* ---- the storage ---- */
 
 /* What the nodes say of the LUNs of a target, or of a storage server. */
@@ -65,7 +67,8 @@ server_is_down(const struct reading *r, const struct target *t)
 	const struct step_row *row = server_row(r, t, "unreached");
 	struct reach reach = reach_of(r->s, t, true);
 
-	return row && row_is(row, 0, "silent") && !row_is(row, 2, "slow") && !reach.reached &&
+	return row && row_is(row, UNREACHED_REACH, "silent") &&
+	       !row_is(row, UNREACHED_SLOW, "slow") && !reach.reached &&
 	       !(row->node->roles & ROLE_HYPERVISOR) &&
 	       (reach.lost || !r->s->quorate || status_trouble(r->s, "storage-unknown"));
 }
@@ -96,7 +99,7 @@ target_is_stopped(const struct reading *r, const struct target *t)
 	const struct step_row *row;
 
 	rows_each(row, r, "unserved")
-		if (row_is(row, 0, t->name))
+		if (row_is(row, UNSERVED_TARGET, t->name))
 			return true;
 	return false;
 }
@@ -202,7 +205,8 @@ has_no_route(const struct reading *r)
 	size_t count = 0;
 
 	rows_each(row, r, "unreached")
-		count += row_is(row, 3, "no-route") && status_node(r->s, row->node->name);
+		count += row_is(row, UNREACHED_NO_ROUTE, "no-route") &&
+			 status_node(r->s, row->node->name);
 	return count && count >= r->s->nodes.n && !r->s->viewer;
 }
 

@@ -4,6 +4,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/model/field.h"
+#include "engine/status/row-fields.h"
 
 enum { SETTINGS_MAX = 256, TEXT_MAX = 16 * 1024, MIB = 1 << 20 };
 
@@ -46,7 +47,8 @@ comparison_row_version(const struct step_row *row)
 	};
 
 	for (enum vm_version version = 0; version < VERSION__COUNT; version++)
-		if (!strcmp(row->kind, "settings") && !strcmp(row->field[1], ids[version]))
+		if (!strcmp(row->kind, "settings") &&
+		    !strcmp(row->field[SETTINGS_VERSION], ids[version]))
 			return version;
 	return VERSION_FILE;
 }
@@ -56,7 +58,7 @@ comparison_read(struct comparison *c, const struct step_row *row)
 {
 	enum vm_version version = comparison_row_version(row);
 
-	for (size_t i = 2; version != VERSION_FILE && i < row->n; i++) {
+	for (size_t i = SETTINGS_PAIRS; version != VERSION_FILE && i < row->n; i++) {
 		CLEANUP(freep) char *pair = xstrdup(row->field[i]);
 		char *value = pair;
 		const char *key = strsep(&value, "=");

@@ -6,8 +6,10 @@
 #include "engine/status/reading.h"
 
 enum { COMMAND_MAX = 2048 };
-/* The fields of the rows boots, writes and backing, and those of overlay. */
-enum { DRIVE_VM, DRIVE_TARGET, DRIVE_PATH, DRIVE_SERIAL };
+
+/* The fields of the rows. */
+enum { FILE_ROW_PATH, FILE_ROW_REAL };
+enum { SNAPSHOT_ROW_VM, SNAPSHOT_ROW_NAME, SNAPSHOT_ROW_PATH };
 enum { OVERLAY_DISK, OVERLAY_FILE, OVERLAY_AGE_MS, OVERLAY_STATE, OVERLAY_BETWEEN };
 
 /* The drive's path without symbolic links, or NULL if its node has not said. */
@@ -17,8 +19,9 @@ real_path(const struct reading *r, const struct step_row *drive)
 	const struct step_row *row;
 
 	rows_each(row, r, "file")
-		if (row->node == drive->node && row_is(row, 0, drive->field[DRIVE_PATH]))
-			return row->field[1];
+		if (row->node == drive->node &&
+		    row_is(row, FILE_ROW_PATH, drive->field[DRIVE_PATH]))
+			return row->field[FILE_ROW_REAL];
 	return NULL;
 }
 
@@ -104,11 +107,12 @@ blockcommit_text(const struct reading *r, const struct status_vm *v, const struc
 	shell_word_add(&command, base->field[DRIVE_PATH]);
 	str_add(&command, " --active --pivot --delete");
 	rows_each(row, r, "snapshot") {
-		if (!row_is(row, 0, v->id) || !is_above(r, base, top, row->field[2]))
+		if (!row_is(row, SNAPSHOT_ROW_VM, v->id) ||
+		    !is_above(r, base, top, row->field[SNAPSHOT_ROW_PATH]))
 			continue;
 		str_add(&command, " && virsh snapshot-delete");
 		shell_word_add(&command, domain);
-		shell_word_add(&command, row->field[1]);
+		shell_word_add(&command, row->field[SNAPSHOT_ROW_NAME]);
 		str_add(&command, " --metadata");
 	}
 	return arena_printf(r->s->arena, _("Merge them on %s: %s"), top->node->name,

@@ -3,7 +3,13 @@
 #include "base/nls.h"
 #include "engine/status/reading.h"
 
+/* The fields of the rows. */
 enum { UNCHECKED_WHAT, UNCHECKED_FOLDER };
+enum { LACKS_VM, LACKS_WHAT }; /* also of "wants", and of "unreadable" with its reason */
+enum { HAS_WHAT };
+enum { TIED_VM, TIED_WHAT };
+enum { ATTACHED_VM, ATTACHED_KIND, ATTACHED_WHAT };
+enum { EMULATED_VM };
 
 static bool
 node_has(const struct reading *r, const struct status_node *n, const char *what)
@@ -11,7 +17,7 @@ node_has(const struct reading *r, const struct status_node *n, const char *what)
 	const struct step_row *row;
 
 	rows_each(row, r, "has")
-		if (row->node == n->node && row_is(row, 0, what))
+		if (row->node == n->node && row_is(row, HAS_WHAT, what))
 			return true;
 	return false;
 }
@@ -19,7 +25,8 @@ node_has(const struct reading *r, const struct status_node *n, const char *what)
 static void
 lack_add(const struct reading *r, const struct step_row *row, const struct node *node)
 {
-	const struct status_lack lack = { row_text(r, row, 0), node->name, row_text(r, row, 1),
+	const struct status_lack lack = { row_text(r, row, LACKS_VM), node->name,
+					  row_text(r, row, LACKS_WHAT),
 					  .unknown = !strcmp(row->kind, "unreadable") };
 
 	vec_push(&r->s->lacks, lack);
@@ -80,7 +87,8 @@ lacks_read(const struct reading *r)
 		lack_add(r, row, row->node);
 	rows_each(row, r, "wants")
 		vec_each(n, &r->s->nodes)
-			if (n->hypervisor == HYPERVISOR_OK && !node_has(r, n, row->field[1]))
+			if (n->hypervisor == HYPERVISOR_OK &&
+			    !node_has(r, n, row->field[LACKS_WHAT]))
 				lack_add(r, row, n->node);
 	rows_each(row, r, "unreadable")
 		lack_add(r, row, row->node);
@@ -132,10 +140,10 @@ lack_note(struct status *s, const struct status_lack *lack)
 static void
 attached_note(const struct reading *r, struct status_vm *v, const struct step_row *row)
 {
-	const char *what = row->field[2];
+	const char *what = row->field[ATTACHED_WHAT];
 	const struct status_node *n;
 
-	if (!row_is(row, 1, "nic")) {
+	if (!row_is(row, ATTACHED_KIND, "nic")) {
 		status_note_add(r->s, v, _("migrates only to a node that has %s"), what);
 		return;
 	}
@@ -157,16 +165,18 @@ status_fit_read(const struct reading *r)
 	vec_each(lack, &s->lacks)
 		lack_note(s, lack);
 	rows_each(row, r, "tied") {
-		if (!(v = status_vm(s, row->field[0])) || v->tied)
+		if (!(v = status_vm(s, row->field[TIED_VM])) || v->tied)
 			continue;
-		v->tied = row_text(r, row, 1);
+		v->tied = row_text(r, row, TIED_WHAT);
 		if (*v->tied)
 			status_note_add(s, v, _("cannot migrate live: %s"), v->tied);
 	}
 	rows_each(row, r, "attached")
-		if ((v = status_vm(s, row->field[0])) && !strcmp(v->node, row->node->name))
+		if ((v = status_vm(s, row->field[ATTACHED_VM])) &&
+		    !strcmp(v->node, row->node->name))
 			attached_note(r, v, row);
 	rows_each(row, r, "emulated")
-		if ((v = status_vm(s, row->field[0])) && !strcmp(v->node, row->node->name))
+		if ((v = status_vm(s, row->field[EMULATED_VM])) &&
+		    !strcmp(v->node, row->node->name))
 			status_note_add(s, v, _("emulated, although %s has KVM"), v->node);
 }

@@ -4,6 +4,23 @@
 #include "engine/status/job.h"
 #include "engine/status/reading.h"
 
+/* The fields of the rows. */
+enum { VM_ROW_ID, VM_ROW_STATE, VM_ROW_NODE, VM_ROW_MIB };
+enum { NOTE_ROW_VM, NOTE_ROW_MESSAGE };
+enum { DOMAIN_VM, DOMAIN_NAME };
+enum { HAD_NODE, HAD_GUEST };
+enum { NEEDS_VM, NEEDS_LUN };
+enum { HELD_VM };
+enum { SAVED_VM };
+enum { BOOT_DUE_VM };
+enum { RECOVERS_VM };
+enum { ORDER_ACTION, ORDER_OBJECT, ORDER_SECONDS, ORDER_JOB };
+enum { USAGE_GUEST, USAGE_UPTIME_MS, USAGE_VCPUS, USAGE_CPU_MS, USAGE_PERCENT };
+/* guest_is() reads these rows and "stopping", which all begin with the name of a guest. */
+enum { GUEST_ROW_NAME, GUEST_ROW_STATE, GUEST_ROW_MIB, GUEST_ROW_SHARED, GUEST_ROW_REASON };
+enum { JOB_ROW_GUEST = GUEST_ROW_NAME, JOB_ROW_KIND, JOB_ROW_PERCENT, JOB_ROW_SCHEDULED };
+enum { USES_GUEST = GUEST_ROW_NAME, USES_LUN };
+
 static struct status_vm *
 vm_add(struct status *s, const struct vm *vm, const char *id)
 {
@@ -41,7 +58,7 @@ unlisted_name(const struct reading *r, const char *id)
 	if (m->cluster.adopted || !str_starts(id, "vm-"))
 		return id;
 	rows_each(row, r, "settings")
-		for (size_t i = 2; row_is(row, 0, id) && i < row->n; i++)
+		for (size_t i = SETTINGS_PAIRS; row_is(row, SETTINGS_VM, id) && i < row->n; i++)
 			if (str_starts(row->field[i], "name=") &&
 			    name_fits(m, row->field[i] + strlen("name="), id))
 				return arena_strdup(r->s->arena, row->field[i] + strlen("name="));
@@ -51,7 +68,7 @@ unlisted_name(const struct reading *r, const char *id)
 static void
 resource_read(const struct reading *r, const struct step_row *row)
 {
-	const char *id = row->field[0];
+	const char *id = row->field[VM_ROW_ID];
 	struct status_vm *v = status_vm(r->s, id);
 
 	if (!v)
@@ -59,22 +76,23 @@ resource_read(const struct reading *r, const struct step_row *row)
 	if (!v->vm)
 		v->name = unlisted_name(r, v->id);
 	v->control = CONTROL_MANAGED;
-	v->state = (enum guest_state)row_choice(row, 1, guest_state_ids);
-	v->node = row_text(r, row, 2);
-	if (row_bytes(row, 3))
-		v->memory = row_bytes(row, 3);
+	v->state = (enum guest_state)row_choice(row, VM_ROW_STATE, guest_state_ids);
+	v->node = row_text(r, row, VM_ROW_NODE);
+	if (row_bytes(row, VM_ROW_MIB))
+		v->memory = row_bytes(row, VM_ROW_MIB);
 }
 
 static void
 failure_read(struct status *s, const struct step_row *row)
 {
-	const struct node *n = model_node(s->model, row->field[0]);
+	const struct node *n = model_node(s->model, row->field[HAD_NODE]);
 	struct status_vm *v;
 
 	vec_each(v, &s->vms) {
 		const char *known = v->failed_nodes ? v->failed_nodes : "";
 
-		if (n && row_is(row, 1, *v->domain ? v->domain : v->id) && !word_in(known, n->name))
+		if (n && row_is(row, HAD_GUEST, *v->domain ? v->domain : v->id) &&
+		    !word_in(known, n->name))
 			v->failed_nodes = arena_printf(s->arena, "%s %s", n->name, known);
 	}
 }
@@ -87,28 +105,28 @@ details_read(const struct reading *r)
 	struct status_vm *v;
 
 	view_each(row, r, "note")
-		if ((v = status_vm(s, row->field[0])))
-			status_note_add(s, v, "%s", row_message(r, row, 1));
+		if ((v = status_vm(s, row->field[NOTE_ROW_VM])))
+			status_note_add(s, v, "%s", row_message(r, row, NOTE_ROW_MESSAGE));
 	view_each(row, r, "left")
-		if ((v = status_vm(s, row->field[1])))
-			v->home = row_text(r, row, 0);
+		if ((v = status_vm(s, row->field[LEFT_VM])))
+			v->home = row_text(r, row, LEFT_NODE);
 	rows_each(row, r, "domain")
-		if ((v = status_vm(s, row->field[0])))
-			v->domain = row_text(r, row, 1);
+		if ((v = status_vm(s, row->field[DOMAIN_VM])))
+			v->domain = row_text(r, row, DOMAIN_NAME);
 	rows_each(row, r, "had")
 		failure_read(s, row);
 	rows_each(row, r, "held")
-		if ((v = status_vm(s, row->field[0])))
+		if ((v = status_vm(s, row->field[HELD_VM])))
 			v->held = true;
 	rows_each(row, r, "saved")
-		if ((v = status_vm(s, row->field[0])))
+		if ((v = status_vm(s, row->field[SAVED_VM])))
 			v->saved = true;
 	rows_each(row, r, "boot-due")
-		if ((v = status_vm(s, row->field[0])))
+		if ((v = status_vm(s, row->field[BOOT_DUE_VM])))
 			v->boot_due = true;
 	rows_each(row, r, "needs")
-		if ((v = status_vm(s, row->field[0])))
-			vec_push(&v->luns, row_text(r, row, 1));
+		if ((v = status_vm(s, row->field[NEEDS_VM])))
+			vec_push(&v->luns, row_text(r, row, NEEDS_LUN));
 }
 
 /* ---- the hypervisors' view ---- */
@@ -116,9 +134,9 @@ details_read(const struct reading *r)
 static enum guest_state
 guest_state(const struct step_row *guest)
 {
-	if (row_is(guest, 1, "") || row_is(guest, 1, "-"))
+	if (row_is(guest, GUEST_ROW_STATE, "") || row_is(guest, GUEST_ROW_STATE, "-"))
 		return GUEST_RUNNING;
-	return (enum guest_state)row_choice(guest, 1, guest_state_ids);
+	return (enum guest_state)row_choice(guest, GUEST_ROW_STATE, guest_state_ids);
 }
 
 static bool
@@ -133,7 +151,7 @@ has_domain(const struct status_vm *v, const char *name)
 static bool
 guest_is(const struct step_row *guest, const struct status_vm *v)
 {
-	return has_domain(v, guest->field[0]);
+	return has_domain(v, guest->field[GUEST_ROW_NAME]);
 }
 
 struct status_vm *
@@ -154,8 +172,8 @@ guest_state_take(const struct reading *r, struct status_vm *v, const struct step
 
 	v->state = guest_state(guest);
 	v->node = guest->node->name;
-	v->on_shared = (enum known)row_choice(guest, 3, answers);
-	v->reason = v->state == GUEST_PAUSED ? row_text(r, guest, 4) : "";
+	v->on_shared = (enum known)row_choice(guest, GUEST_ROW_SHARED, answers);
+	v->reason = v->state == GUEST_PAUSED ? row_text(r, guest, GUEST_ROW_REASON) : "";
 }
 
 /* The nodes do not answer at the same instant. If members disagree about a VM, it has changed in
@@ -172,10 +190,10 @@ other_view(const struct reading *r, const struct status_vm *v)
 		if (!n->quorate || !status_is_member(n))
 			continue;
 		rows_each(row, r, "vm")
-			if (row->node == n->node && row_is(row, 0, v->id))
+			if (row->node == n->node && row_is(row, VM_ROW_ID, v->id))
 				last = row;
-		if (last && (!row_is(last, 1, guest_state_ids[v->state]) ||
-			     (*v->node && !row_is(last, 2, v->node))))
+		if (last && (!row_is(last, VM_ROW_STATE, guest_state_ids[v->state]) ||
+			     (*v->node && !row_is(last, VM_ROW_NODE, v->node))))
 			return last;
 	}
 	return NULL;
@@ -210,8 +228,9 @@ no_copy_judge(const struct reading *r, struct status_vm *v)
 		const struct step_row *other = other_view(r, v);
 
 		if (other) {
-			v->state = (enum guest_state)row_choice(other, 1, guest_state_ids);
-			v->node = row_text(r, other, 2);
+			v->state =
+				(enum guest_state)row_choice(other, VM_ROW_STATE, guest_state_ids);
+			v->node = row_text(r, other, VM_ROW_NODE);
 		} else {
 			v->state = GUEST_FAILED;
 			status_note_add(r->s, v, _("no process on %s"), v->node);
@@ -252,8 +271,8 @@ copies_judge(const struct reading *r, struct status_vm *v)
 		}
 		guest = row;
 		migrates |= guest_state(row) == GUEST_MIGRATING;
-		if (row_bytes(row, 2))
-			v->memory = row_bytes(row, 2);
+		if (row_bytes(row, GUEST_ROW_MIB))
+			v->memory = row_bytes(row, GUEST_ROW_MIB);
 	}
 	if (!guest) {
 		no_copy_judge(r, v);
@@ -274,7 +293,8 @@ static bool
 guest_waits(const struct step_row *guest)
 {
 	return guest_state(guest) == GUEST_STARTING ||
-	       (guest_state(guest) == GUEST_MIGRATING && row_is(guest, 4, "migration"));
+	       (guest_state(guest) == GUEST_MIGRATING &&
+		row_is(guest, GUEST_ROW_REASON, "migration"));
 }
 
 static bool
@@ -294,7 +314,7 @@ stall_judge(const struct reading *r, struct status_vm *v)
 	const struct step_row *row;
 
 	view_each(row, r, "recovers")
-		wanted |= v->state == GUEST_STOPPING && row_is(row, 0, v->id);
+		wanted |= v->state == GUEST_STOPPING && row_is(row, RECOVERS_VM, v->id);
 	if (!wanted || r->s->model->cluster.platform != PLATFORM_LINUX ||
 	    may_have_alias(r->s, v) || !status_vm_is_observed(r->s, NULL))
 		return;
@@ -317,15 +337,16 @@ stall_judge(const struct reading *r, struct status_vm *v)
 static void
 outsider_read(const struct reading *r, const struct step_row *guest, size_t known)
 {
-	CLEANUP(freep) char *id = xasprintf("%s@%s", guest->field[0], guest->node->name);
+	CLEANUP(freep) char *id =
+		xasprintf("%s@%s", guest->field[GUEST_ROW_NAME], guest->node->name);
 
 	for (size_t i = 0; i < known; i++)
 		if (guest_is(guest, &r->s->vms.at[i]))
 			return;
 	struct status_vm *v = vm_add(r->s, NULL, id);
 
-	v->name = v->domain = row_text(r, guest, 0);
-	v->memory = row_bytes(guest, 2);
+	v->name = v->domain = row_text(r, guest, GUEST_ROW_NAME);
+	v->memory = row_bytes(guest, GUEST_ROW_MIB);
 	guest_state_take(r, v, guest);
 }
 
@@ -336,12 +357,12 @@ usage_read(const struct reading *r)
 	struct status_vm *v;
 
 	rows_each(row, r, "usage")
-		if ((v = row_guest(r, row, 0)))
+		if ((v = row_guest(r, row, USAGE_GUEST)))
 			v->usage = (struct status_usage){
-				.uptime_ms = row_count(row, 1),
-				.processors = row_count(row, 2),
-				.cpu_ms = row_count(row, 3),
-				.percent = row_count(row, 4),
+				.uptime_ms = row_count(row, USAGE_UPTIME_MS),
+				.processors = row_count(row, USAGE_VCPUS),
+				.cpu_ms = row_count(row, USAGE_CPU_MS),
+				.percent = row_count(row, USAGE_PERCENT),
 			};
 }
 
@@ -349,12 +370,12 @@ static void
 job_read(const struct reading *r, struct status_vm *v, const struct step_row *row)
 {
 	CLEAN_STR text = STR_INIT(PATH_SIZE);
-	int64_t percent = row_count(row, 2);
+	int64_t percent = row_count(row, JOB_ROW_PERCENT);
 
-	v->job.kind = row_text(r, row, 1);
+	v->job.kind = row_text(r, row, JOB_ROW_KIND);
 	v->job.node = row->node->name;
 	v->job.percent = percent <= 100 ? (int)percent : -1;
-	v->job.scheduled = row_is(row, 3, "scheduled");
+	v->job.scheduled = row_is(row, JOB_ROW_SCHEDULED, "scheduled");
 	status_job_add(&text, v);
 	status_note_add(r->s, v, "%s", str_text(&text));
 }
@@ -370,7 +391,7 @@ vm_complete(const struct reading *r, struct status_vm *v)
 			job_read(r, v, row);
 	rows_each(row, r, "uses")
 		if (guest_is(row, v) && !strcmp(row->node->name, v->node))
-			vec_push(&v->luns, row_text(r, row, 1));
+			vec_push(&v->luns, row_text(r, row, USES_LUN));
 	if (!v->luns.n && v->vm && *v->vm->lun)
 		vec_push(&v->luns, v->vm->lun);
 	if (!status_is_active(v))
@@ -387,8 +408,10 @@ orders_read(const struct reading *r)
 
 	rows_each(row, r, "order")
 		*vec_add(&r->s->orders) = (struct status_order){
-			.action = row_text(r, row, 0), .object = row_text(r, row, 1),
-			.seconds = row_count(row, 2), .job = row_text(r, row, 3),
+			.action = row_text(r, row, ORDER_ACTION),
+			.object = row_text(r, row, ORDER_OBJECT),
+			.seconds = row_count(row, ORDER_SECONDS),
+			.job = row_text(r, row, ORDER_JOB),
 			.node = row->node->name,
 		};
 }

@@ -13,6 +13,12 @@ enum { KEY, SERIAL, STATE, STEP, ID, TOKEN, JOB, FLAGS, OWNER, BACKUP, LUN, MEMO
        RUN };
 enum { REPEAT_S = 15 * 60 }; /* in which a repeat finishes a command that has done all its work */
 
+/* The fields of the other rows. */
+enum { INTENT_SIGN_KEY, INTENT_SIGN_SERIAL, INTENT_SIGN_WHAT };
+enum { INTENT_JOB_TOKEN, INTENT_JOB_STATE };
+enum { RECEIPT_ID };
+enum { LEFTOVER_VM, LEFTOVER_PATH, LEFTOVER_ID };
+
 static struct intent *
 intent_find(const struct status *s, const char *key)
 {
@@ -171,30 +177,31 @@ signs_read(const struct reading *r, struct intent *i)
 	const struct step_row *row;
 
 	rows_each(row, r, "intent-sign") {
-		if (!row_is(row, 0, i->key) || row_count(row, 1) != i->serial)
+		if (!row_is(row, INTENT_SIGN_KEY, i->key) ||
+		    row_count(row, INTENT_SIGN_SERIAL) != i->serial)
 			continue;
-		i->attended |= row_is(row, 2, "attended");
-		i->booted |= row_is(row, 2, "booted");
+		i->attended |= row_is(row, INTENT_SIGN_WHAT, "attended");
+		i->booted |= row_is(row, INTENT_SIGN_WHAT, "booted");
 	}
 	rows_each(row, r, "intent-job") {
-		if (!row_is(row, 0, i->token))
+		if (!row_is(row, INTENT_JOB_TOKEN, i->token))
 			continue;
 		i->job_node = row->node->name;
-		i->job_done |= row_is(row, 1, "ok");
+		i->job_done |= row_is(row, INTENT_JOB_STATE, "ok");
 	}
 	rows_each(row, r, "receipt")
-		i->job_done |= row_is(row, 0, i->id);
+		i->job_done |= row_is(row, RECEIPT_ID, i->id);
 }
 
-/* "leftover VM PATH ID". One without a record is from an older release, or was given up. */
+/* A leftover without a record is from an older release, or was given up. */
 static void
 leftover_read(const struct reading *r, const struct step_row *row)
 {
-	const struct status_vm *v = status_vm(r->s, row->field[0]);
-	const char *path = row->field[1];
+	const struct status_vm *v = status_vm(r->s, row->field[LEFTOVER_VM]);
+	const char *path = row->field[LEFTOVER_PATH];
 
 	for (struct intent *i = r->s->intents; i; i = i->next) {
-		if (!i->open || !row_is(row, 2, i->id))
+		if (!i->open || !row_is(row, LEFTOVER_ID, i->id))
 			continue;
 		if (!strstr(i->leftovers, path))
 			i->leftovers = status_join(r->s, i->leftovers, ", ", path);

@@ -7,6 +7,9 @@
 enum { INTERVAL_MIN_MS = 500, KIB = 1024, MIB = KIB * KIB, BUSY_BYTES_PER_S = 64 * KIB };
 enum { MACHINES = 1 << LOAD_VM | 1 << LOAD_NODE, LUNS = 1 << LOAD_LUN };
 
+/* The fields of the row "measures". */
+enum { MEASURES_OWNER, MEASURES_NAME, MEASURES_CLOCK_MS, MEASURES_PAIRS };
+
 #define VALUE_MAX ((int64_t)1 << 56) /* leaves room for sums over all nodes */
 
 const char *const load_owner_ids[] = { "vm", "node", "lun", NULL };
@@ -83,8 +86,8 @@ figure_set(struct load *l, enum figure f, double value)
 static void
 measures_read(struct load *l, const struct step_row *row)
 {
-	l->clock_ms = row_count(row, 2);
-	for (size_t i = 3; i < row->n; i++)
+	l->clock_ms = row_count(row, MEASURES_CLOCK_MS);
+	for (size_t i = MEASURES_PAIRS; i < row->n; i++)
 		for (enum measure m = 0; m < LOAD_MEASURES; m++) {
 			size_t length = strlen(measure_types[m].id);
 			const char *pair = row->field[i];
@@ -119,11 +122,13 @@ status_load_read(const struct reading *r)
 	rows_each(row, r, "measures") {
 		if (!(n = status_node(r->s, row->node->name)))
 			continue;
-		if (row_is(row, 0, "node"))
+		if (row_is(row, MEASURES_OWNER, "node"))
 			measures_read(&n->load, row);
-		else if (row_is(row, 0, "lun") && (d = status_node_lun(n, row->field[1])))
+		else if (row_is(row, MEASURES_OWNER, "lun") &&
+			 (d = status_node_lun(n, row->field[MEASURES_NAME])))
 			measures_read(&d->load, row);
-		else if (row_is(row, 0, "vm") && (v = row_guest(r, row, 1)))
+		else if (row_is(row, MEASURES_OWNER, "vm") &&
+			 (v = row_guest(r, row, MEASURES_NAME)))
 			measures_read(&v->load, row);
 	}
 	vec_each(n, &r->s->nodes)

@@ -7,6 +7,10 @@
 
 enum { TEXT_MAX = 2048, NAMED_MAX = 3, MINUTE_MS = 60 * 1000 };
 
+/* The fields of the rows. */
+enum { LOSS_ROW_NODE, LOSS_ROW_ANSWER };
+enum { STRANDED_NODE, STRANDED_VM };
+
 /* ---- the input of engine/failover ---- */
 
 /* The SBD devices or the witness that this node uses. The file may name others already. */
@@ -165,8 +169,8 @@ scheduler_answer(const struct reading *r, const char *node)
 	const struct step_row *row;
 
 	rows_each(row, r, "loss")
-		if (row_is(row, 0, node))
-			return (enum answer)row_choice(row, 1, words);
+		if (row_is(row, LOSS_ROW_NODE, node))
+			return (enum answer)row_choice(row, LOSS_ROW_ANSWER, words);
 	return row_next(r, "loss", NULL, false) ? ANSWER_UNKNOWN : ANSWER_NOT_ASKED;
 }
 
@@ -176,7 +180,7 @@ is_reported_stranded(const struct reading *r, const char *node, const struct sta
 	const struct step_row *row;
 
 	rows_each(row, r, "stranded")
-		if (row_is(row, 0, node) && row_is(row, 1, v->id))
+		if (row_is(row, STRANDED_NODE, node) && row_is(row, STRANDED_VM, v->id))
 			return true;
 	return false;
 }

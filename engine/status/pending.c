@@ -20,7 +20,7 @@ versions_read(const struct reading *r, const struct status_vm *v, struct compari
 	const struct step_row *row;
 
 	rows_each(row, r, "settings") {
-		if (!row_is(row, 0, v->id))
+		if (!row_is(row, SETTINGS_VM, v->id))
 			continue;
 		enum vm_version version = comparison_row_version(row);
 		int rank = !strcmp(row->node->name, v->node) ? 3 : 1 + (row->node == r->s->viewer);

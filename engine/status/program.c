@@ -6,6 +6,10 @@
 #include "engine/status/reading.h"
 
 enum { LEVEL_MAX = 1 << 20 };
+
+/* The fields of the rows. */
+enum { PROGRAM_ROW_LEVEL };
+enum { RECORDED_NODE, RECORDED_LEVEL };
 enum { REFUSES_VM, REFUSES_TASKS, REFUSES_MESSAGE, REFUSES_FILE };
 
 struct status_refusal {
@@ -45,10 +49,10 @@ level_of(const struct reading *r, const struct status_node *n)
 
 	rows_each(row, r, "program")
 		if (row->node == n->node)
-			return (int)(row_number(row, 0) % LEVEL_MAX);
+			return (int)(row_number(row, PROGRAM_ROW_LEVEL) % LEVEL_MAX);
 	view_each(row, r, "recorded")
-		if (row_is(row, 0, n->node->name))
-			return (int)(row_number(row, 1) % LEVEL_MAX);
+		if (row_is(row, RECORDED_NODE, n->node->name))
+			return (int)(row_number(row, RECORDED_LEVEL) % LEVEL_MAX);
 	return -1;
 }
 
@@ -58,7 +62,7 @@ has_snapshot(const struct reading *r, const struct status_vm *v)
 	const struct step_row *row;
 
 	rows_each(row, r, "checkpoint")
-		if (row_is(row, 0, v->id))
+		if (row_is(row, CHECKPOINT_VM, v->id))
 			return true;
 	return false;
 }

@@ -2,6 +2,7 @@
 #ifndef ENGINE_STATUS_READING_H
 #define ENGINE_STATUS_READING_H
 
+#include "engine/status/row-fields.h"
 #include "engine/status/status.h"
 
 struct reading {

@@ -2,7 +2,10 @@
 #include "base/nls.h"
 #include "engine/status/reading.h"
 
-enum { ROW_NUMBER, ROW_SYSTEM, ROW_OLDEST_VM, ROW_NEWEST_VM };
+/* The fields of the rows. */
+enum { RELEASE_NUMBER, RELEASE_SYSTEM, RELEASE_OLDEST_VM, RELEASE_NEWEST_VM };
+enum { VERSION_ROW_VM, VERSION_ROW_NUMBER };
+enum { LEVEL_NUMBER };
 
 /* Hyper-V runs only a range of VM configuration versions. */
 static void
@@ -12,14 +15,14 @@ versions_read(const struct reading *r, const struct step_row *release)
 	const struct step_row *row;
 
 	rows_each(row, r, "version") {
-		unsigned version = row_number(row, 1);
+		unsigned version = row_number(row, VERSION_ROW_NUMBER);
 
 		if ((status_is_older(r->s, node, row->node->name) &&
-		     version > row_number(release, ROW_NEWEST_VM)) ||
+		     version > row_number(release, RELEASE_NEWEST_VM)) ||
 		    (status_is_older(r->s, row->node->name, node) && version &&
-		     version < row_number(release, ROW_OLDEST_VM)))
+		     version < row_number(release, RELEASE_OLDEST_VM)))
 			*vec_add(&r->s->lacks) = (struct status_lack){
-				.id = row_text(r, row, 0), .node = node,
+				.id = row_text(r, row, VERSION_ROW_VM), .node = node,
 				.what = arena_printf(r->s->arena, _("VM version %u"), version),
 			};
 	}
@@ -33,13 +36,13 @@ status_releases_read(const struct reading *r)
 
 	rows_each(row, r, "release")
 		if ((n = status_node(r->s, row->node->name))) {
-			n->release = row_number(row, ROW_NUMBER);
-			n->system = row_text(r, row, ROW_SYSTEM);
+			n->release = row_number(row, RELEASE_NUMBER);
+			n->system = row_text(r, row, RELEASE_SYSTEM);
 		}
 	rows_each(row, r, "release")
 		versions_read(r, row);
 	view_each(row, r, "level")
-		r->s->level = row_number(row, 0);
+		r->s->level = row_number(row, LEVEL_NUMBER);
 }
 
 bool

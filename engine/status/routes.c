@@ -6,6 +6,8 @@
 
 enum { BYTES_PER_MS_PER_MBIT = 125, MIGRATIONS_AT_ONCE = 2 };
 
+enum { ROUTE_PEER, ROUTE_NETWORK, ROUTE_MBIT, ROUTE_SHARED_MBIT };
+
 void
 status_routes_read(const struct reading *r)
 {
@@ -14,10 +16,10 @@ status_routes_read(const struct reading *r)
 	rows_each(row, r, "route")
 		*vec_add(&r->s->routes) = (struct status_route){
 			.from = row->node->name,
-			.to = row_text(r, row, 0),
-			.network = row_text(r, row, 1),
-			.mbit = row_number(row, 2),
-			.shared_mbit = row_number(row, 3),
+			.to = row_text(r, row, ROUTE_PEER),
+			.network = row_text(r, row, ROUTE_NETWORK),
+			.mbit = row_number(row, ROUTE_MBIT),
+			.shared_mbit = row_number(row, ROUTE_SHARED_MBIT),
 		};
 }
 

@@ -5,6 +5,16 @@
 
 enum { TEXT_MAX = 1024 };
 
+/* The fields of the rows. */
+enum { CLUSTER_STATE, CLUSTER_VOTES, CLUSTER_NEEDED, CLUSTER_EXPECTED };
+enum { HOST_MIB, HOST_LINKS_UP, HOST_LINKS, HOST_SPEED };
+enum { LOAD_ROW_HUNDREDTHS, LOAD_ROW_PROCESSORS, LOAD_ROW_UPTIME_S };
+enum { HYPERVISOR_ROW_STATE };
+enum { STARTING_WAITS_FOR };
+enum { FENCING_STATE };
+enum { ADDRESS_NODE, ADDRESS_IP };
+enum { FENCED_NODE, FENCED_WHEN };
+
 const struct step_row *
 row_next(const struct reading *r, const char *kind, const struct step_row *after, bool viewer_only)
 {
@@ -92,22 +102,24 @@ static void
 own_row_read(const struct reading *r, struct status_node *n, const struct step_row *row)
 {
 	if (!strcmp(row->kind, "host")) {
-		n->memory = row_bytes(row, 0);
-		n->links_up = row_number(row, 1);
-		n->links = row_number(row, 2);
-		r->s->emulated |= row_is(row, 3, "emulated");
-	} else if (!strcmp(row->kind, "load") && row_count(row, 0) >= 0) {
-		n->load_average = row_number(row, 0);
-		n->processors = row_number(row, 1);
-		n->uptime_s = row_count(row, 2);
+		n->memory = row_bytes(row, HOST_MIB);
+		n->links_up = row_number(row, HOST_LINKS_UP);
+		n->links = row_number(row, HOST_LINKS);
+		r->s->emulated |= row_is(row, HOST_SPEED, "emulated");
+	} else if (!strcmp(row->kind, "load") && row_count(row, LOAD_ROW_HUNDREDTHS) >= 0) {
+		n->load_average = row_number(row, LOAD_ROW_HUNDREDTHS);
+		n->processors = row_number(row, LOAD_ROW_PROCESSORS);
+		n->uptime_s = row_count(row, LOAD_ROW_UPTIME_S);
 	} else if (!strcmp(row->kind, "hypervisor")) {
-		n->hypervisor = (enum hypervisor_state)row_choice(row, 0, hypervisor_state_ids);
+		n->hypervisor = (enum hypervisor_state)row_choice(row, HYPERVISOR_ROW_STATE,
+								  hypervisor_state_ids);
 	} else if (!strcmp(row->kind, "starting")) {
-		n->start = row_is(row, 0, "sbd") ? START_AWAITS_SBD : START_UNDER_WAY;
+		n->start =
+			row_is(row, STARTING_WAITS_FOR, "sbd") ? START_AWAITS_SBD : START_UNDER_WAY;
 	} else if (!strcmp(row->kind, "unreached")) {
-		n->reach = row_is(row, 0, "alive") ? REACH_ALIVE : REACH_SILENT;
-		n->error = row_text(r, row, 1);
-		n->slow = row_is(row, 2, "slow");
+		n->reach = row_is(row, UNREACHED_REACH, "alive") ? REACH_ALIVE : REACH_SILENT;
+		n->error = row_text(r, row, UNREACHED_WHY);
+		n->slow = row_is(row, UNREACHED_SLOW, "slow");
 	}
 }
 
@@ -136,7 +148,7 @@ viewer_choose(const struct reading *r)
 
 	rows_each(row, r, "cluster") {
 		struct status_node *n = status_node(s, row->node->name);
-		int rank = row_choice(row, 0, ranks);
+		int rank = row_choice(row, CLUSTER_STATE, ranks);
 
 		if (!n || rank == NONE)
 			continue;
@@ -154,9 +166,9 @@ viewer_choose(const struct reading *r)
 		best = rank;
 		s->viewer = row->node;
 		s->quorate = n->quorate;
-		s->votes = row_number(row, 1);
-		s->needed = row_number(row, 2);
-		s->expected = row_number(row, 3);
+		s->votes = row_number(row, CLUSTER_VOTES);
+		s->needed = row_number(row, CLUSTER_NEEDED);
+		s->expected = row_number(row, CLUSTER_EXPECTED);
 	}
 	if (best == UNKNOWN)
 		s->viewer = NULL;
@@ -165,20 +177,20 @@ viewer_choose(const struct reading *r)
 static void
 member_read(struct status *s, const struct step_row *row)
 {
-	struct status_node *n = status_member(s, row->field[0]);
+	struct status_node *n = status_member(s, row->field[NODE_ROW_NAME]);
 
 	if (!n && s->unlisted.n == NODES_MAX)
 		return;
 	if (!n) {
 		struct node *named = arena_alloc(s->arena, sizeof *named);
 
-		str_put(named->name, sizeof named->name, row->field[0]);
+		str_put(named->name, sizeof named->name, row->field[NODE_ROW_NAME]);
 		n = vec_add(&s->unlisted);
 		*n = (struct status_node){ .node = named, .if_lost_text = "",
 					   .error = _("not in the cluster file") };
 	}
 	n->joined = true;
-	n->state = (enum member_state)row_choice(row, 1, member_state_ids);
+	n->state = (enum member_state)row_choice(row, NODE_ROW_STATE, member_state_ids);
 	n->drained = n->state == MEMBER_DRAINED;
 }
 
@@ -198,7 +210,7 @@ members_read(const struct reading *r)
 	view_each(row, r, "node")
 		member_read(s, row);
 	view_each(row, r, "left")
-		if ((n = status_member(s, row->field[0])))
+		if ((n = status_member(s, row->field[LEFT_NODE])))
 			n->drained = true;
 	for (size_t i = s->nodes.n; i-- > 0;)
 		if (has_left(s, &s->nodes.at[i]))
@@ -220,22 +232,22 @@ cluster_read(const struct reading *r)
 	const struct step_row *row;
 
 	view_each(row, r, "fencing") {
-		s->fencing = row_is(row, 0, "ready");
-		s->fencing_disabled = row_is(row, 0, "disabled");
+		s->fencing = row_is(row, FENCING_STATE, "ready");
+		s->fencing_disabled = row_is(row, FENCING_STATE, "disabled");
 	}
 	view_each(row, r, "address") {
-		const struct status_node *n = status_member(s, row->field[0]);
+		const struct status_node *n = status_member(s, row->field[ADDRESS_NODE]);
 
 		/* Until such a node is fenced, the cluster still lists what it last had. */
 		if (n && n->state == MEMBER_UNCLEAN)
 			continue;
-		s->address_on = row_text(r, row, 0);
-		s->address = row_text(r, row, 1);
+		s->address_on = row_text(r, row, ADDRESS_NODE);
+		s->address = row_text(r, row, ADDRESS_IP);
 	}
 	rows_each(row, r, "fenced")
-		if (strcmp(row->field[1], s->fenced_at) > 0) {
-			s->fenced_node = row_text(r, row, 0);
-			s->fenced_at = row_text(r, row, 1);
+		if (strcmp(row->field[FENCED_WHEN], s->fenced_at) > 0) {
+			s->fenced_node = row_text(r, row, FENCED_NODE);
+			s->fenced_at = row_text(r, row, FENCED_WHEN);
 		}
 }
 

@@ -5,24 +5,23 @@
 #include "engine/status/reading.h"
 
 enum { TEXT_MAX = 1024, FORGOTTEN_S = 3 * 24 * 60 * 60, RESERVE_PERCENT = 80, SETTLED_S = 30 };
-enum { ROW_VM, ROW_STATE, ROW_TAKEN, ROW_BYTES, ROW_RESERVE, ROW_LARGEST, ROW_KIND, ROW_LABEL };
 
 static void
 snapshot_read(const struct reading *r, const struct step_row *row)
 {
-	struct status_vm *v = status_vm(r->s, row->field[ROW_VM]);
+	struct status_vm *v = status_vm(r->s, row->field[CHECKPOINT_VM]);
 
 	if (!v || (v->snapshot.exists && v->snapshot.bytes >= 0))
 		return;
 	v->snapshot = (struct status_snapshot){
 		.exists = true,
-		.ready = row_is(row, ROW_STATE, "ready"),
-		.taken_s = row_count(row, ROW_TAKEN),
-		.bytes = row_count(row, ROW_BYTES),
-		.reserve_bytes = row_count(row, ROW_RESERVE),
-		.largest_bytes = row_count(row, ROW_LARGEST),
-		.consistency = row_text(r, row, ROW_KIND),
-		.label = row_text(r, row, ROW_LABEL),
+		.ready = row_is(row, CHECKPOINT_STATE, "ready"),
+		.taken_s = row_count(row, CHECKPOINT_TIME),
+		.bytes = row_count(row, CHECKPOINT_BYTES),
+		.reserve_bytes = row_count(row, CHECKPOINT_RESERVE),
+		.largest_bytes = row_count(row, CHECKPOINT_LARGEST),
+		.consistency = row_text(r, row, CHECKPOINT_CONSISTENCY),
+		.label = row_text(r, row, CHECKPOINT_LABEL),
 	};
 }
 
@@ -63,12 +62,14 @@ bypass_judge(const struct reading *r, const struct status_vm *v)
 	const struct step_row *row;
 
 	rows_each(row, r, "writes")
-		if (row_is(row, 0, v->id) && r->s->at > v->snapshot.taken_s + SETTLED_S &&
-		    (str_ends(row->field[2], ".img") || str_ends(row->field[2], ".raw")))
+		if (row_is(row, DRIVE_VM, v->id) && r->s->at > v->snapshot.taken_s + SETTLED_S &&
+		    (str_ends(row->field[DRIVE_PATH], ".img") ||
+		     str_ends(row->field[DRIVE_PATH], ".raw")))
 			status_trouble_add(r->s, TROUBLE_SNAPSHOT, "", v->id,
 					   _("%s writes to %s, past its snapshot, and may not start "
 					     "after a failover. See docs/snapshots.md."),
-					   v->name, row->field[2])->level = STATUS_CRITICAL;
+					   v->name, row->field[DRIVE_PATH])
+				->level = STATUS_CRITICAL;
 }
 
 static void

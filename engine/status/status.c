@@ -18,9 +18,9 @@ node_is_lost(const struct steprun *a, const struct node *node)
 	const struct step_row *row;
 
 	vec_each(row, &a->rows)
-		if (!strcmp(row->kind, "node") && !strcmp(row->field[0], node->name) &&
-		    (!strcmp(row->field[1], "unclean") ||
-		     (!strcmp(row->field[1], "offline") && !logged_in)))
+		if (!strcmp(row->kind, "node") && !strcmp(row->field[NODE_ROW_NAME], node->name) &&
+		    (!strcmp(row->field[NODE_ROW_STATE], "unclean") ||
+		     (!strcmp(row->field[NODE_ROW_STATE], "offline") && !logged_in)))
 			return true;
 	return false;
 }
@@ -254,15 +254,18 @@ unreached_row(const struct steprun *a, const struct task *t, struct arena *arena
 	bool alive = a->connected[t->node - a->plan->model->nodes.at] || t->err.code == E_AUTH ||
 		     t->err.code == E_HOSTKEY;
 	bool slow = !t->err.code && steprun_is_slow(a, t->node);
-	struct step_row row = { .node = t->node, .kind = arena_strdup(arena, "unreached"), .n = 4 };
+	struct step_row row = { .node = t->node, .kind = arena_strdup(arena, "unreached"),
+				.n = UNREACHED_FIELDS };
 
 	/* Updates that are unknown are only a note. */
 	if (!strcmp(t->step->id, "operate/upkeep"))
 		row.kind = arena_strdup(arena, "no-updates-list");
-	row.field[0] = arena_strdup(arena, alive ? "alive" : "silent");
-	row.field[1] = arena_strdup(arena, t->err.code ? t->err.what : _("no answer in time"));
-	row.field[2] = arena_strdup(arena, slow ? "slow" : "");
-	row.field[3] = arena_strdup(arena, t->err.code == -ENETUNREACH ? "no-route" : "");
+	row.field[UNREACHED_REACH] = arena_strdup(arena, alive ? "alive" : "silent");
+	row.field[UNREACHED_WHY] =
+		arena_strdup(arena, t->err.code ? t->err.what : _("no answer in time"));
+	row.field[UNREACHED_SLOW] = arena_strdup(arena, slow ? "slow" : "");
+	row.field[UNREACHED_NO_ROUTE] =
+		arena_strdup(arena, t->err.code == -ENETUNREACH ? "no-route" : "");
 	return row;
 }
 

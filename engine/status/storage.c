@@ -8,6 +8,13 @@
  * low below that share, because GFS2 then slows down. */
 enum { LOW_PERCENT = 10, LOW_GIB = 50, GONE_PERCENT = 2, GONE_GIB = 2 };
 
+/* The fields of the rows. */
+enum { LUN_ROW_NAME, LUN_ROW_NODE, LUN_ROW_STATE };
+enum { PATHS_LUN, PATHS_UP, PATHS_ALL, PATHS_LOST };
+enum { DEVICE_NAME, DEVICE_STATE }; /* of "sbd" and "witness" */
+enum { SPACE_ROW_KIND, SPACE_ROW_NAME, SPACE_ROW_FREE, SPACE_ROW_SIZE, SPACE_ROW_PROMISED };
+enum { BUSY_WITH };
+
 static struct status_disk *
 node_lun(struct status_node *n, const char *name)
 {
@@ -26,7 +33,7 @@ job_runs(const struct reading *r)
 	const struct step_row *row;
 
 	rows_each(row, r, "busy")
-		if (row_is(row, 0, "job"))
+		if (row_is(row, BUSY_WITH, "job"))
 			return true;
 	return false;
 }
@@ -35,17 +42,17 @@ job_runs(const struct reading *r)
 static void
 lun_read(const struct reading *r, const struct step_row *row)
 {
-	struct status_node *n = status_member(r->s, row->field[1]);
+	struct status_node *n = status_member(r->s, row->field[LUN_ROW_NODE]);
 
 	if (!n || n->state == MEMBER_UNCLEAN || (row->node != r->s->viewer && row->node != n->node))
 		return;
 	/* A job such as `resume` waits for the mount, and fails if it does not come. */
-	if (row_is(row, 2, "unmounted") && job_runs(r))
+	if (row_is(row, LUN_ROW_STATE, "unmounted") && job_runs(r))
 		return;
-	struct status_disk *d = node_lun(n, row_text(r, row, 0));
+	struct status_disk *d = node_lun(n, row_text(r, row, LUN_ROW_NAME));
 
-	d->redirected |= row_is(row, 2, "redirected");
-	if (!row_is(row, 2, "ok") && !row_is(row, 2, "redirected"))
+	d->redirected |= row_is(row, LUN_ROW_STATE, "redirected");
+	if (!row_is(row, LUN_ROW_STATE, "ok") && !row_is(row, LUN_ROW_STATE, "redirected"))
 		d->reached = KNOWN_NO;
 	else if (d->reached == KNOWN_UNKNOWN)
 		d->reached = KNOWN_YES;
@@ -60,26 +67,26 @@ disk_compare(const void *a, const void *b)
 static void
 device_read(const struct reading *r, struct status_node *n, const struct step_row *row)
 {
-	enum known reached = row_is(row, 1, "ok") ? KNOWN_YES : KNOWN_NO;
+	enum known reached = row_is(row, DEVICE_STATE, "ok") ? KNOWN_YES : KNOWN_NO;
 	struct status_disk *d;
 
 	if (!strcmp(row->kind, "paths")) {
-		d = node_lun(n, row_text(r, row, 0));
-		d->paths_up = row_number(row, 1);
-		d->paths = row_number(row, 2);
-		d->paths_lost = row_text(r, row, 3);
+		d = node_lun(n, row_text(r, row, PATHS_LUN));
+		d->paths_up = row_number(row, PATHS_UP);
+		d->paths = row_number(row, PATHS_ALL);
+		d->paths_lost = row_text(r, row, PATHS_LOST);
 	} else if (!strcmp(row->kind, "sbd")) {
 		d = vec_add(&n->sbd);
-		d->name = row_text(r, row, 0);
+		d->name = row_text(r, row, DEVICE_NAME);
 		d->reached = status_reaches_lun(n, d->name) == KNOWN_NO ? KNOWN_NO : reached;
 		qsort(n->sbd.at, n->sbd.n, sizeof *d, disk_compare);
 	} else if (!strcmp(row->kind, "witness")) {
 		n->witness = reached;
-		n->witness_name = row_text(r, row, 0);
+		n->witness_name = row_text(r, row, DEVICE_NAME);
 		if (reached == KNOWN_NO && !status_has(r->s, TROUBLE_WITNESS_DOWN))
 			status_trouble_add(r->s, TROUBLE_WITNESS_DOWN, "", "",
 					   _("The witness %s is not online. Check its disk or file share."),
-					   row->field[0]);
+					   row->field[DEVICE_NAME]);
 	}
 }
 
@@ -203,10 +210,11 @@ is_only_in_file(const struct reading *r, const struct lun *l)
 	bool asked = false;
 
 	rows_each(row, r, "local")
-		if (row_is(row, 0, "storage-unknown"))
+		if (row_is(row, MESSAGE_ROW_ID, "storage-unknown"))
 			return false;
 	rows_each(row, r, "remark")
-		if (row_is(row, 0, "paths-unknown") && row_is(row, 1, l->name))
+		if (row_is(row, MESSAGE_ROW_ID, "paths-unknown") &&
+		    row_is(row, MESSAGE_ROW_SUBJECT, l->name))
 			return false;
 	vec_each(n, &r->s->members) {
 		const char *quorum = quorum_luns(r->s, *n);
@@ -261,11 +269,11 @@ static void
 space_read(const struct reading *r, const struct step_row *row)
 {
 	struct status_space *known, space = {
-		.kind = (enum space_kind)row_choice(row, 0, space_kind_ids),
-		.name = row_text(r, row, 1),
-		.free = row_bytes(row, 2),
-		.size = row_bytes(row, 3),
-		.promised = row_bytes(row, 4),
+		.kind = (enum space_kind)row_choice(row, SPACE_ROW_KIND, space_kind_ids),
+		.name = row_text(r, row, SPACE_ROW_NAME),
+		.free = row_bytes(row, SPACE_ROW_FREE),
+		.size = row_bytes(row, SPACE_ROW_SIZE),
+		.promised = row_bytes(row, SPACE_ROW_PROMISED),
 	};
 
 	if (!space.size)
@@ -326,7 +334,7 @@ spaces_judge(const struct reading *r)
 		if (!(row->node->roles & ROLE_HYPERVISOR) && r->s->quorate)
 			status_trouble_add(r->s, TROUBLE_SPACE, row->node->name, "",
 					   _("The free space on %s could not be checked: %s."),
-					   row->node->name, row->field[1]);
+					   row->node->name, row->field[UNREACHED_WHY]);
 }
 
 void

@@ -6,6 +6,13 @@
 
 enum { TEXT_MAX = 2048 };
 
+/* The fields of the troubles that have more than a subject. */
+enum { CONSTRAINT_ID = MESSAGE_ROW_SUBJECT, CONSTRAINT_VM, CONSTRAINT_ROLE };
+enum {
+	FAILED_ACTION_KEY = MESSAGE_ROW_SUBJECT, FAILED_ACTION_NODE, FAILED_ACTION_RESULT,
+	FAILED_ACTION_RESOURCE,
+};
+
 static const struct {
 	const char *id;
 	enum status_verdict level;
@@ -29,11 +36,12 @@ static const struct {
 	[TROUBLE_NODE_DRAINED] = { "node-drained", .level = STATUS_WARNING },
 	[TROUBLE_NODE_STATE] = { "node-state", .level = STATUS_WARNING },
 	[TROUBLE_UNLISTED] = { "unlisted", .level = STATUS_WARNING },
-	[TROUBLE_QUARANTINED] = { "quarantined", .level = STATUS_WARNING, .node_at = 1 },
+	[TROUBLE_QUARANTINED] = { "quarantined", .level = STATUS_WARNING,
+				  .node_at = MESSAGE_ROW_SUBJECT },
 	[TROUBLE_UPDATE] = { "update", .level = STATUS_WARNING },
 	[TROUBLE_HYPERVISOR] = { "hypervisor", .level = STATUS_WARNING },
 	[TROUBLE_LINK] = { "link", .level = STATUS_WARNING },
-	[TROUBLE_CLIENTS] = { "clients", .level = STATUS_WARNING, .node_at = 1 },
+	[TROUBLE_CLIENTS] = { "clients", .level = STATUS_WARNING, .node_at = MESSAGE_ROW_SUBJECT },
 	[TROUBLE_OVERCOMMIT] = { "overcommit", .level = STATUS_WARNING },
 	[TROUBLE_NO_RESERVE] = { "no-reserve", .level = STATUS_WARNING },
 	[TROUBLE_BEHIND] = { "behind", .level = STATUS_WARNING },
@@ -47,7 +55,8 @@ static const struct {
 	[TROUBLE_PATH] = { "path", .level = STATUS_WARNING },
 	[TROUBLE_SBD] = { "sbd", .level = STATUS_WARNING },
 	[TROUBLE_SPACE] = { "space", .level = STATUS_WARNING },
-	[TROUBLE_SLOW_LUN] = { "slow-lun", .level = STATUS_WARNING, .object_at = 1 },
+	[TROUBLE_SLOW_LUN] = { "slow-lun", .level = STATUS_WARNING,
+			       .object_at = MESSAGE_ROW_SUBJECT },
 	[TROUBLE_GUEST_SILENT] = { "guest-silent", .level = STATUS_WARNING },
 	[TROUBLE_VM_TWICE] = { "vm-twice", .level = STATUS_CRITICAL },
 	[TROUBLE_VM_FAILED] = { "vm-failed", .level = STATUS_CRITICAL },
@@ -56,22 +65,28 @@ static const struct {
 	[TROUBLE_VM_ASLEEP] = { "vm-asleep", .level = STATUS_WARNING },
 	[TROUBLE_VM_UNKNOWN] = { "vm-unknown", .level = STATUS_CRITICAL },
 	[TROUBLE_VM_MISSING] = { "vm-missing", .level = STATUS_WARNING },
-	[TROUBLE_UNMANAGED] = { "unmanaged", .level = STATUS_WARNING, .object_at = 1 },
+	[TROUBLE_UNMANAGED] = { "unmanaged", .level = STATUS_WARNING,
+				.object_at = MESSAGE_ROW_SUBJECT },
 	[TROUBLE_UNMANAGED_GUEST] = { "unmanaged-guest", .level = STATUS_WARNING },
-	[TROUBLE_CONSTRAINT] = { "constraint", .level = STATUS_WARNING, .object_at = 2 },
-	[TROUBLE_FAILED_ACTION] = { "failed-action", .level = STATUS_WARNING, .node_at = 2,
-				    .object_at = 4 },
+	[TROUBLE_CONSTRAINT] = { "constraint", .level = STATUS_WARNING,
+				 .object_at = CONSTRAINT_VM },
+	[TROUBLE_FAILED_ACTION] = { "failed-action", .level = STATUS_WARNING,
+				    .node_at = FAILED_ACTION_NODE,
+				    .object_at = FAILED_ACTION_RESOURCE },
 	[TROUBLE_BACKUP] = { "backup", .level = STATUS_WARNING },
 	[TROUBLE_WRONG_DISK] = { "wrong-disk", .level = STATUS_CRITICAL },
 	[TROUBLE_OUTDATED_DISK] = { "outdated-disk", .level = STATUS_CRITICAL },
-	[TROUBLE_VM_BLOCKED] = { "vm-blocked", .level = STATUS_CRITICAL, .object_at = 1 },
+	[TROUBLE_VM_BLOCKED] = { "vm-blocked", .level = STATUS_CRITICAL,
+				 .object_at = MESSAGE_ROW_SUBJECT },
 	[TROUBLE_RESTORE] = { "restore", .level = STATUS_WARNING },
 	[TROUBLE_REPOSITORY] = { "repository", .level = STATUS_WARNING },
-	[TROUBLE_SNAPSHOT] = { "snapshot", .level = STATUS_WARNING, .object_at = 1 },
-	[TROUBLE_REPLICA] = { "replica", .level = STATUS_WARNING, .object_at = 1 },
+	[TROUBLE_SNAPSHOT] = { "snapshot", .level = STATUS_WARNING,
+			       .object_at = MESSAGE_ROW_SUBJECT },
+	[TROUBLE_REPLICA] = { "replica", .level = STATUS_WARNING,
+			      .object_at = MESSAGE_ROW_SUBJECT },
 	[TROUBLE_NO_START] = { "no-start", .level = STATUS_CRITICAL },
 	[TROUBLE_POOL] = { "pool", .level = STATUS_WARNING },
-	[TROUBLE_OTHER] = { "other", .level = STATUS_WARNING, .object_at = 1 },
+	[TROUBLE_OTHER] = { "other", .level = STATUS_WARNING, .object_at = MESSAGE_ROW_SUBJECT },
 };
 
 const char *
@@ -118,11 +133,11 @@ static enum trouble_kind
 kind_of(const struct step_row *row)
 {
 	for (enum trouble_kind kind = 0; kind < TROUBLE_OTHER; kind++)
-		if (row_is(row, 0, kinds[kind].id))
+		if (row_is(row, MESSAGE_ROW_ID, kinds[kind].id))
 			return kind;
-	if (word_in("guests-dropped no-filter migration-network", row->field[0]))
+	if (word_in("guests-dropped no-filter migration-network", row->field[MESSAGE_ROW_ID]))
 		return TROUBLE_NETWORK;
-	return row_is(row, 0, "team") ? TROUBLE_LINK : TROUBLE_OTHER;
+	return row_is(row, MESSAGE_ROW_ID, "team") ? TROUBLE_LINK : TROUBLE_OTHER;
 }
 
 /* Removing the constraint of a move that is still going on would restart the VM. Only those of
@@ -132,7 +147,7 @@ constraint_is_in_use(const struct reading *r, const struct step_row *row, const 
 {
 	if (v && status_is_moving(v))
 		return true;
-	return (!v || !*row_text(r, row, 3)) && row_next(r, "busy", NULL, false);
+	return (!v || !*row_text(r, row, CONSTRAINT_ROLE)) && row_next(r, "busy", NULL, false);
 }
 
 static void
@@ -152,8 +167,8 @@ trouble_read(const struct reading *r, const struct step_row *row, const char *no
 		node = v->node;
 	else if (kind == TROUBLE_FROZEN)
 		node = "";
-	status_trouble_add(r->s, kind, node, object, "%s", row_message(r, row, 0))->id =
-		row_text(r, row, 0);
+	status_trouble_add(r->s, kind, node, object, "%s", row_message(r, row, MESSAGE_ROW_ID))
+		->id = row_text(r, row, MESSAGE_ROW_ID);
 }
 
 /* Several nodes may say the same. */
@@ -176,5 +191,5 @@ status_troubles_read(const struct reading *r)
 	rows_each(row, r, "local")
 		trouble_read(r, row, row->node->name);
 	rows_each(row, r, "remark")
-		status_remark(r->s, row_message(r, row, 0));
+		status_remark(r->s, row_message(r, row, MESSAGE_ROW_ID));
 }

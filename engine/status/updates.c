@@ -42,7 +42,7 @@ is_unreached(const struct reading *r, const struct node *node)
 	const struct step_row *row;
 
 	rows_each(row, r, "unreached")
-		if (row->node == node && row_is(row, 0, "silent"))
+		if (row->node == node && row_is(row, UNREACHED_REACH, "silent"))
 			return true;
 	return false;
 }
