@@ -16,6 +16,8 @@
 
 enum { FILE_MAX = 16 * 1024 * 1024, FILE_NAME_MAX = 200 };
 
+enum { FILE_ROW_NAME, FILE_ROW_BASE64 };
+
 struct backup {
 	struct session *s;
 	struct steprun *run;
@@ -128,7 +130,7 @@ static bool
 row_is(const struct step_row *row, const struct node *n, const char *kind, const char *name)
 {
 	return row->node == n && !strcmp(row->kind, kind) &&
-	       (!name || !strcmp(row->field[0], name));
+	       (!name || !strcmp(row->field[FILE_ROW_NAME], name));
 }
 
 static bool
@@ -139,7 +141,7 @@ has_row(const struct backup *b, const struct node *n, const char *kind, const ch
 	vec_each(row, &b->run->rows) {
 		if (!row_is(row, n, kind, NULL))
 			continue;
-		CLEANUP(freep) char *name = file_name(row->field[0]);
+		CLEANUP(freep) char *name = file_name(row->field[FILE_ROW_NAME]);
 
 		if (!file || !strcmp(name, file))
 			return true;
@@ -155,17 +157,19 @@ files_put(struct backup *b, const struct node *n)
 	const char *last = "";
 
 	vec_each(row, &b->run->rows) {
-		if (!row_is(row, n, "file", NULL) || !strcmp(row->field[0], last) || b->err.code)
+		if (!row_is(row, n, "file", NULL) || !strcmp(row->field[FILE_ROW_NAME], last) ||
+		    b->err.code)
 			continue;
-		CLEANUP(freep) char *file = file_name(row->field[0]);
+		CLEANUP(freep) char *file = file_name(row->field[FILE_ROW_NAME]);
 		CLEANUP(freep) char *name = xasprintf("nodes/%s/%s", n->name, file);
 		CLEAN_STR text = STR_INIT(FILE_MAX);
 		bool valid = true;
 
-		last = row->field[0];
+		last = row->field[FILE_ROW_NAME];
 		for (const struct step_row *part = row; part < end; part++)
 			if (row_is(part, n, "file", last) &&
-			    str_unbase64(&text, part->field[1], strlen(part->field[1])))
+			    str_unbase64(&text, part->field[FILE_ROW_BASE64],
+					 strlen(part->field[FILE_ROW_BASE64])))
 				valid = false;
 		if (valid)
 			file_put(b, name, &text);

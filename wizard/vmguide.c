@@ -10,6 +10,8 @@
 
 enum { TEXT_MAX = 4096, SOURCES_MAX = 200, SILENT_MS = 5000, SEARCH_MS = 30 * 1000 };
 
+enum { SOURCE_ROW_KIND, SOURCE_ROW_PATH, SOURCE_ROW_MIB };
+
 /* A small form: the name of its frozen list, and its keys today. */
 struct vm_panel {
 	const char *name, *keys;
@@ -84,13 +86,14 @@ source_read(struct vm_guide *g, size_t kind, const struct step_row *row)
 	const struct vm_source *known;
 	uint64_t mib = 0;
 
-	if (strcmp(row->kind, "source") || strcmp(row->field[0], one.key) ||
-	    g->sources.n == SOURCES_MAX || !str_put(one.path, sizeof one.path, row->field[1]))
+	if (strcmp(row->kind, "source") || strcmp(row->field[SOURCE_ROW_KIND], one.key) ||
+	    g->sources.n == SOURCES_MAX ||
+	    !str_put(one.path, sizeof one.path, row->field[SOURCE_ROW_PATH]))
 		return;
 	vec_each(known, &g->sources)
 		if (!strcmp(known->path, one.path))
 			return;
-	if (str_to_u64(row->field[2], &mib) && mib)
+	if (str_to_u64(row->field[SOURCE_ROW_MIB], &mib) && mib)
 		status_amount_add(&size, mib << 20);
 	snprintf(one.label, sizeof one.label, _("%s: %s (%s)"), _(kinds[kind].found), one.path,
 		 size.len ? size.s : row->node->name);

@@ -5,10 +5,15 @@
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
+#include "engine/action/backup-rows.h"
 #include "engine/action/flow.h"
 #include "engine/status/job.h"
 
 enum { TEXT_MAX = 1024, TOKEN_BYTES = 8 };
+
+/* The fields of the rows. */
+enum { EMPTY_FILE };
+enum { FAILURE_TEXT }; /* of a failed job, whose row has the kind of the failure */
 
 int
 backup_validate(const struct model *m, const struct action_request *r, struct err *err)
@@ -60,22 +65,26 @@ backups_read(struct operation *op, const struct step_row *rows, size_t n)
 		if (strcmp(row->kind, "ok") != 0)
 			continue;
 		struct vm_backup b = {
-			.at_s = (int64_t)backup_number(row->field[1]),
-			.drilled = !strcmp(row->field[2], "yes"),
-			.bytes = backup_number(row->field[4]),
-			.memory_bytes = backup_number(row->field[5]),
+			.at_s = (int64_t)backup_number(row->field[BACKUP_TIME]),
+			.drilled = !strcmp(row->field[BACKUP_DRILLED], "yes"),
+			.bytes = backup_number(row->field[BACKUP_BYTES]),
+			.memory_bytes = backup_number(row->field[BACKUP_MEMORY]),
 		};
 		const char *vm = op->acted ? operation_step_vm(op) : op->request.object;
-		bool judged = *row->field[8]; /* not a new backup, nor an older node's list */
+		/* A new backup has none, nor has the list of an older node. */
+		bool has_origin = *row->field[BACKUP_ORIGIN];
 
-		str_put(b.vm, sizeof b.vm, *vm ? vm : row->field[9]);
+		str_put(b.vm, sizeof b.vm, *vm ? vm : row->field[BACKUP_VM]);
 		str_put(b.state, sizeof b.state,
-			judged ? row->field[7] : *row->field[7] ? "sound" : "unknown");
-		if (strcmp(row->field[8], "own") != 0)
-			str_put(b.origin, sizeof b.origin, row->field[8]);
-		str_put(b.id, sizeof b.id, row->field[0]);
-		str_put(b.consistency, sizeof b.consistency, row->field[3]);
-		str_put(b.label, sizeof b.label, strcmp(row->field[6], "-") ? row->field[6] : "");
+			has_origin		    ? row->field[BACKUP_STATE]
+			: *row->field[BACKUP_STATE] ? "sound"
+						    : "unknown");
+		if (strcmp(row->field[BACKUP_ORIGIN], "own") != 0)
+			str_put(b.origin, sizeof b.origin, row->field[BACKUP_ORIGIN]);
+		str_put(b.id, sizeof b.id, row->field[BACKUP_ID]);
+		str_put(b.consistency, sizeof b.consistency, row->field[BACKUP_CONSISTENCY]);
+		str_put(b.label, sizeof b.label,
+			strcmp(row->field[BACKUP_LABEL], "-") ? row->field[BACKUP_LABEL] : "");
 		vec_push(&op->backups, b);
 	}
 	return 0;
@@ -186,7 +195,7 @@ backup_notes_add(struct operation *op)
 	vec_each(row, &op->found)
 		if (!strcmp(row->kind, "empty"))
 			operation_note(op, _("%s was left out of the backup, and is created "
-					     "empty."), row->field[0]);
+					     "empty."), row->field[EMPTY_FILE]);
 	vec_each(t, &op->status->troubles)
 		if (t->kind == TROUBLE_REPOSITORY && !strcmp(t->object, "damage"))
 			operation_note(op, "%s", t->text);
@@ -405,7 +414,7 @@ backup_job_result(struct operation *op, const struct step_row *rows, size_t n)
 		return rows;
 	err_set(&op->err, E_STEP, _("the job for %s failed on %s: %s"),
 		*operation_step_vm(op) ? operation_step_vm(op) : op->status->model->cluster.name,
-		op->job_node, n ? status_backup_cause(&cause, rows->field[0]) : "?");
+		op->job_node, n ? status_backup_cause(&cause, rows->field[FAILURE_TEXT]) : "?");
 	err_hint(&op->err, _("See journalctl -t bascule-backup on that node."));
 	for (size_t i = 0; n && i < sizeof ways_out / sizeof *ways_out; i++)
 		if (!strcmp(rows->kind, ways_out[i].kind))

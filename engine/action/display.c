@@ -12,6 +12,11 @@
 enum { TEXT_MAX = 4096, PICTURE_MAX = 64 << 20, SILENT_MS = 5000, LOGIN_MS = 20000 };
 enum { LIMIT_MS = 90 * 1000 };
 
+/* The fields of the rows. */
+enum { DISPLAY_ROW_PROTOCOL, DISPLAY_ROW_ADDRESS };
+enum { ERROR_ROW_TEXT };
+enum { PICTURE_HEX };
+
 struct display {
 	struct display_spec spec;
 	char resource[PATH_SIZE];
@@ -60,7 +65,7 @@ answer_find(const struct display *d, const char *kind, struct err *err)
 	vec_each(row, &d->run->rows) {
 		if (!strcmp(row->kind, kind))
 			return row;
-		why = strcmp(row->kind, "error") ? why : row->field[0];
+		why = strcmp(row->kind, "error") ? why : row->field[ERROR_ROW_TEXT];
 	}
 	err_set(err, E_STEP, _("cannot reach the screen of %s: %s"), d->spec.vm->name, why);
 	err_hint(err, vm_is_demo(d->spec.vm) && !*d->spec.vm->resource
@@ -88,7 +93,7 @@ connection_carry(struct display *d, const struct step_row *row, struct err *err)
 {
 	const struct workspace *ws = d->spec.front.ws;
 	struct transport **link = &d->links[row->node - ws->model.nodes.at];
-	char *colon = strrchr(row->field[1], ':');
+	char *colon = strrchr(row->field[DISPLAY_ROW_ADDRESS], ':');
 	uint64_t port = 0;
 
 	if (colon && str_to_u64(colon + 1, &port))
@@ -97,7 +102,8 @@ connection_carry(struct display *d, const struct step_row *row, struct err *err)
 		*link = ws->sv->connect(ws->loop, &ws->model, ws->world, row->node,
 					&d->spec.front.asker, err);
 	if (*link && (*link)->ops->carry)
-		(*link)->ops->carry(*link, row->field[1], (uint16_t)port, d->waiting, on_opened, d);
+		(*link)->ops->carry(*link, row->field[DISPLAY_ROW_ADDRESS], (uint16_t)port,
+				    d->waiting, on_opened, d);
 	else if (*link)
 		err_set(err, -ENOTSUP, _("%s is not reached through SSH"), row->node->name);
 }
@@ -179,7 +185,8 @@ forward_begin(struct display *d, const struct step_row *row, struct str *text, s
 	}
 	d->spec.port = port;
 	CLEANUP(freep) char *url =
-		xasprintf("%s://127.0.0.1:%d", strcmp(row->field[0], "spice") ? "vnc" : "spice",
+		xasprintf("%s://127.0.0.1:%d",
+			  strcmp(row->field[DISPLAY_ROW_PROTOCOL], "spice") ? "vnc" : "spice",
 			  port);
 
 	str_addf(text, _("The screen of %s is at %s, for your account only. After a migration, "
@@ -205,7 +212,8 @@ picture_save(const struct display *d, const struct node *node, struct err *err)
 	const struct step_row *row;
 
 	vec_each(row, &d->run->rows)
-		for (const char *at = row->field[0]; row->node == node && at[0] && at[1]; at += 2)
+		for (const char *at = row->field[PICTURE_HEX]; row->node == node && at[0] && at[1];
+		     at += 2)
 			str_addc(&png, (char)strtoul((char[]){ at[0], at[1], 0 }, NULL, 16));
 	return file_write(d->spec.file, str_text(&png), png.len, 0600, err);
 }

@@ -11,6 +11,8 @@ enum { LIVE_MS = 1300 /* QEMU's default pause, and a second for the switches to 
 enum { COPY_NOTED_MS = 10000 };
 enum { MIGRATIONS_LISTED = 5, NAMES_MAX = 64 * 1024 };
 
+enum { WHATIF_VM, WHATIF_HOW, WHATIF_FROM, WHATIF_TO, WHATIF_MS };
+
 #define OUTSIDE_PREFIX "guest:"
 
 const char *const effect_how_ids[] = { "live", "restart", "stop", "start", NULL };
@@ -39,20 +41,20 @@ node_field(const struct step_row *row, size_t i)
 bool
 effect_read(struct effect *ret, const struct status *s, const struct step_row *row)
 {
-	const char *id = row->field[0];
+	const char *id = row->field[WHATIF_VM];
 	const struct status_vm *known = status_vm(s, id);
 	struct status_vm v = known ? *known : (struct status_vm){ .id = id, .name = id };
 	enum effect_how how = EFFECT_LIVE;
 	uint64_t ms;
 
-	while (effect_how_ids[how] && strcmp(row->field[1], effect_how_ids[how]) != 0)
+	while (effect_how_ids[how] && strcmp(row->field[WHATIF_HOW], effect_how_ids[how]) != 0)
 		how++;
 	if (strcmp(row->kind, "whatif") || !effect_how_ids[how] || str_starts(id, OUTSIDE_PREFIX))
 		return false;
 	v.control = CONTROL_MANAGED;
-	v.node = node_field(row, 2);
-	*ret = effect_of(&v, how, node_field(row, 3));
-	if (str_to_u64(row->field[4], &ms) && ms < INT32_MAX)
+	v.node = node_field(row, WHATIF_FROM);
+	*ret = effect_of(&v, how, node_field(row, WHATIF_TO));
+	if (str_to_u64(row->field[WHATIF_MS], &ms) && ms < INT32_MAX)
 		ret->predicted_ms = (int64_t)ms;
 	return true;
 }

@@ -10,6 +10,8 @@
 #include "engine/model/causes.h"
 #include "engine/status/job.h"
 
+enum { FORCED_VM };
+
 int
 operation_refuse(struct operation *op, const char *hint, const char *fmt, ...)
 {
@@ -397,7 +399,7 @@ operation_forced_read(struct operation *op, const struct step_row *rows, size_t 
 {
 	for (size_t i = 0; i < n; i++)
 		if (!strcmp(rows[i].kind, "forced"))
-			forced_note(op, rows[i].field[0]);
+			forced_note(op, rows[i].field[FORCED_VM]);
 }
 
 void

@@ -4,6 +4,10 @@
 #include "engine/action/conflicts.h"
 #include "engine/action/update.h"
 
+/* The fields of the rows. */
+enum { UPDATE_ROW_STATE };
+enum { PACKAGE_ROW_NAME, PACKAGE_ROW_OLD, PACKAGE_ROW_NEW };
+
 static bool
 is_hypervisor(const struct node *n)
 {
@@ -69,16 +73,19 @@ update_read(struct update *u, const struct steprun *run)
 	vec_each(row, &run->rows) {
 		n = &u->nodes.at[row->node - u->front.ws->model.nodes.at];
 		for (int i = 0; states[i]; i++)
-			if (!strcmp(row->kind, "update") && !strcmp(row->field[0], states[i]))
+			if (!strcmp(row->kind, "update") &&
+			    !strcmp(row->field[UPDATE_ROW_STATE], states[i]))
 				n->state = (enum update_state)i;
 		n->cau |= !strcmp(row->kind, "cau");
 		n->serves_storage |= !strcmp(row->kind, "serves-storage");
 		if (strcmp(row->kind, "package") != 0)
 			continue;
 		const struct update_package p = {
-			arena_strdup(u->arena, row->field[0]),
-			arena_strdup(u->arena, strcmp(row->field[1], "-") ? row->field[1] : ""),
-			arena_strdup(u->arena, row->field[2]),
+			arena_strdup(u->arena, row->field[PACKAGE_ROW_NAME]),
+			arena_strdup(u->arena, strcmp(row->field[PACKAGE_ROW_OLD], "-")
+						       ? row->field[PACKAGE_ROW_OLD]
+						       : ""),
+			arena_strdup(u->arena, row->field[PACKAGE_ROW_NEW]),
 		};
 		vec_push(&n->packages, p);
 	}

@@ -1,6 +1,7 @@
 /* backup --vm=VM and backup --all-vms: backups now, one VM after the other. */
 #include <string.h>
 #include "base/nls.h"
+#include "engine/action/backup-rows.h"
 #include "engine/action/flow.h"
 #include "engine/model/backup.h"
 
@@ -59,7 +60,7 @@ taken(struct operation *op, const struct step_row *rows, size_t n)
 	const struct vm_backup *b = &op->backups.at[op->backups.n - 1];
 
 	status_amount_add(&size, bytes_read(b, rows, n));
-	status_amount_add(&added, backup_number(row->field[7]));
+	status_amount_add(&added, backup_number(row->field[BACKUP_ADDED_BYTES]));
 	operation_done(op, _("%s is backed up as %s (%s): %s read, %s new."), b->vm, b->id,
 		       backup_consistency_word(b), size.s, added.s);
 	full_reads_explain(op, b, rows, n);

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
+#include "engine/action/backup-rows.h"
 #include "engine/action/filechange.h"
 #include "engine/action/newvm.h"
 #include "engine/action/snapshot.h"
@@ -47,7 +48,7 @@ clone_propose(struct operation *op)
 	str_put(vm->lun, sizeof vm->lun, lun_of(op->status->model, &op->request));
 	str_addf(&op->title, _("Clone %s as %s?"), v->name, vm->name);
 	if (snapshot_job_add(op, arena_printf(op->arena, "clone\t%s\t%s\t%s",
-					      folder ? folder->field[0] : vm->name,
+					      folder ? folder->field[FOLDER_PATH] : vm->name,
 					      has_user_data(vm) ? "yes" : "no", vm->lun)))
 		return E_STEP;
 	if (operation_keeps(op, NULL))
@@ -63,7 +64,7 @@ clone_propose(struct operation *op)
 	operation_note(op, _("It gets its own UUID and MAC addresses, and its network is "
 			     "disconnected. %s is not changed."), v->name);
 	newvm_make_copy(vm);
-	sources_set(op, vm, folder->field[0]);
+	sources_set(op, vm, folder->field[FOLDER_PATH]);
 	return newvm_admit(op);
 }
 

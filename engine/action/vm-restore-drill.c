@@ -8,6 +8,9 @@
 
 enum { TEXT_MAX = 256 };
 
+/* The row "ok" of a drill: how the guest has answered, and when. */
+enum { PASSED_ANSWER, PASSED_RESTORE_MS, PASSED_BOOT_MS };
+
 #define TIMEOUT_SECONDS "600"
 
 /* True if the host has this much memory beyond its VMs and the reserve for a failover. */
@@ -61,15 +64,15 @@ passed(struct operation *op, const struct step_row *rows, size_t n)
 	if (!row)
 		return E_STEP;
 	b->drilled = true;
-	b->restore_ms = (int64_t)backup_number(row->field[1]);
-	b->boot_ms = (int64_t)backup_number(row->field[2]);
+	b->restore_ms = (int64_t)backup_number(row->field[PASSED_RESTORE_MS]);
+	b->boot_ms = (int64_t)backup_number(row->field[PASSED_BOOT_MS]);
 	duration_add(&restore, b->restore_ms);
 	duration_add(&boot, b->boot_ms);
 	operation_done(op, _("Passed: %s boots from the backup %s."), b->vm,
 		       backup_describe(op, b));
 	operation_done(op,
 		       _("The restore took %s, and the guest answered (%s) %s after its start."),
-		       restore.s, row->field[0], boot.s);
+		       restore.s, row->field[PASSED_ANSWER], boot.s);
 	return 0;
 }
 

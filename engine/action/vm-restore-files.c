@@ -2,6 +2,8 @@
 #include "base/nls.h"
 #include "engine/action/flow.h"
 
+enum { EXTRACTED_FILE }; /* the row "ok" of the job */
+
 /* ---- --list ---- */
 
 static int
@@ -90,9 +92,9 @@ extracted(struct operation *op, const struct step_row *rows, size_t n)
 
 	if (!row)
 		return E_STEP;
-	operation_done(op, _("Restored as %s on %s. Only root can read it."), row->field[0],
-		       op->job_node);
-	str_put(op->backups.at->file, sizeof op->backups.at->file, row->field[0]);
+	operation_done(op, _("Restored as %s on %s. Only root can read it."),
+		       row->field[EXTRACTED_FILE], op->job_node);
+	str_put(op->backups.at->file, sizeof op->backups.at->file, row->field[EXTRACTED_FILE]);
 	str_put(op->backups.at->node, sizeof op->backups.at->node, op->job_node);
 	return 0;
 }

@@ -1,11 +1,14 @@
 /* restore of a VM that was removed, and restore --as: a new folder, and the backup's section. */
 #include "base/nls.h"
+#include "engine/action/backup-rows.h"
 #include "engine/action/filechange.h"
 #include "engine/action/newvm.h"
 #include "engine/model/causes.h"
 #include "engine/model/vmsection.h"
 
 enum { TEXT_MAX = 64 };
+
+enum { SECTION_ROW_KEY, SECTION_ROW_TEXT };
 
 static bool
 is_copy(const struct operation *op)
@@ -26,11 +29,13 @@ section_read(struct operation *op, struct vm *vm)
 
 	section_defaults(m, SECTION_VM, vm);
 	vec_each(row, &op->found)
-		if (!strcmp(row->kind, "section") && strcmp(row->field[0], "name") != 0 &&
-		    vmsection_set(m, vm, row->field[0], row->field[1], &err))
+		if (!strcmp(row->kind, "section") &&
+		    strcmp(row->field[SECTION_ROW_KEY], "name") != 0 &&
+		    vmsection_set(m, vm, row->field[SECTION_ROW_KEY], row->field[SECTION_ROW_TEXT],
+				  &err))
 			return operation_refuse(op, _("--to=DIR writes out its files."),
 						_("the backup's section cannot be read (%s): %s"),
-						row->field[0], err.what);
+						row->field[SECTION_ROW_KEY], err.what);
 	if (*lun || original)
 		str_put(vm->lun, sizeof vm->lun, *lun ? lun : original->lun);
 	if (!model_node(m, vm->prefer))
@@ -50,24 +55,24 @@ folder_admit(struct operation *op, const struct step_row *folder)
 	CLEAN_STR size = STR_INIT(TEXT_MAX);
 	struct err causes = { 0 };
 
-	if (!folder || !room || *folder->field[0] != '/')
+	if (!folder || !room || *folder->field[FOLDER_PATH] != '/')
 		return operation_refuse(op, _("Name another LUN with --lun."),
 					_("the LUN %s is not mounted"), op->added.lun);
 	if (operation_keeps(op, NULL))
 		return 0;
-	status_amount_add(&size, backup_number(room->field[0]));
-	if (backup_number(room->field[0])) {
+	status_amount_add(&size, backup_number(room->field[ROOM_LACKS_FOR_COPY]));
+	if (backup_number(room->field[ROOM_LACKS_FOR_COPY])) {
 		operation_refuse(op, _("Name another LUN with --lun."),
 				 _("the LUN %s needs %s more free space"), op->added.lun, size.s);
 		causes = op->err;
 	}
-	if (!strcmp(folder->field[1], "used") && is_copy(op)) {
+	if (!strcmp(folder->field[FOLDER_STATE], "used") && is_copy(op)) {
 		operation_refuse(op, _("Choose another name."),
-				 _("%s has the disks of another VM"), folder->field[0]);
+				 _("%s has the disks of another VM"), folder->field[FOLDER_PATH]);
 		causes_add(&causes, &op->err);
-	} else if (!strcmp(folder->field[1], "used")) {
+	} else if (!strcmp(folder->field[FOLDER_STATE], "used")) {
 		operation_note(op, _("%s still has disks, which may be newer. They are put aside."),
-			       folder->field[0]);
+			       folder->field[FOLDER_PATH]);
 	}
 	return operation_refuse_all(op, &causes);
 }
@@ -87,8 +92,9 @@ new_propose(struct operation *op)
 	action_vm_id(op->status->model, vm, original);
 	str_put(vm->name, sizeof vm->name, name);
 	str_addf(&op->title, _("Restore %s?"), name);
-	backup_launch_add(op, "%s\tcreate\t%s\t%s", folder ? folder->field[0] : "-", b->id,
-			  original + strlen("vm-"))->vm = vm->name;
+	backup_launch_add(op, "%s\tcreate\t%s\t%s", folder ? folder->field[FOLDER_PATH] : "-",
+			  b->id, original + strlen("vm-"))
+		->vm = vm->name;
 	newvm_step_add(op);
 	if (!op->found.at)
 		return 0;
@@ -105,7 +111,7 @@ new_propose(struct operation *op)
 	if (!folder)
 		return E_STEP;
 	/* A backup must never make the admin host send one of its files. */
-	newvm_sources_move(vm, folder->field[0], is_copy(op));
+	newvm_sources_move(vm, folder->field[FOLDER_PATH], is_copy(op));
 	if (newvm_admit(op))
 		causes_add(&causes, &op->err);
 	return operation_refuse_all(op, &causes);

@@ -1,5 +1,6 @@
 /* restore --put-back and --delete-replaced: the disks that a restore has put aside. */
 #include "base/nls.h"
+#include "engine/action/backup-rows.h"
 #include "engine/action/snapshot.h"
 
 enum { TEXT_MAX = 64 };
@@ -21,7 +22,7 @@ put_back(struct operation *op, const struct step_row *rows, size_t n)
 	if (!backup_job_result(op, rows, n))
 		return E_STEP;
 	operation_done(op, _("%s has its earlier disks again."), op->request.object);
-	if (!strcmp(rows->field[1], "restored"))
+	if (!strcmp(rows->field[COMMITTED_DEFINITION], "restored"))
 		operation_done(op, _("For its earlier UUID and MAC addresses, run 'bascule apply' "
 				     "and 'bascule restart FILE %s'."), op->request.object);
 	return 0;

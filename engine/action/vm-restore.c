@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
+#include "engine/action/backup-rows.h"
 #include "engine/action/filechange.h"
 #include "engine/action/losses.h"
 #include "engine/action/newvm.h"
@@ -29,7 +30,7 @@ committed(struct operation *op, const struct step_row *rows, size_t n)
 	if (!*op->also_typed && !v->backup.unfinished)
 		operation_done(op, _("'bascule restore FILE %s --put-back' returns to the replaced "
 				     "disks, and --delete-replaced deletes them."), v->name);
-	if (!strcmp(row->field[1], "restored"))
+	if (!strcmp(row->field[COMMITTED_DEFINITION], "restored"))
 		operation_done(op, _("For its earlier UUID and MAC addresses, run 'bascule apply' "
 				     "and 'bascule restart FILE %s'."), v->name);
 	return 0;
@@ -40,10 +41,11 @@ static int
 overwrite_propose(struct operation *op, const struct step_row *room)
 {
 	const struct status_vm *v = operation_vm(op);
-	uint64_t missing = backup_number(room->field[1]);
+	uint64_t missing = backup_number(room->field[ROOM_LACKS_AFTER_DELETING]);
 	CLEAN_STR size = STR_INIT(TEXT_MAX);
 
-	status_amount_add(&size, missing ? missing : backup_number(room->field[0]));
+	status_amount_add(&size,
+			  missing ? missing : backup_number(room->field[ROOM_LACKS_FOR_COPY]));
 	if (missing && !operation_keeps(op, NULL))
 		return operation_refuse(op, _("Free some space there or enlarge the LUN, then try "
 					      "again."),
@@ -80,7 +82,7 @@ lacks_disks(struct operation *op)
 {
 	const struct step_row *folder = backup_found(op, "folder");
 
-	return folder && !strcmp(folder->field[1], "free");
+	return folder && !strcmp(folder->field[FOLDER_STATE], "free");
 }
 
 /* Placement rules name other VMs, so they are set with the last one. */
@@ -157,8 +159,9 @@ restore_propose(struct operation *op)
 		       v->name, backup_describe(op, b));
 	if (losses_note_restore(op, v))
 		causes_add(&causes, &op->err);
-	if (room && (operation_keeps(op, NULL) ? operation_keeps(op, "verify overwrite")
-					       : backup_number(room->field[0]) > 0)) {
+	if (room &&
+	    (operation_keeps(op, NULL) ? operation_keeps(op, "verify overwrite")
+				       : backup_number(room->field[ROOM_LACKS_FOR_COPY]) > 0)) {
 		if (overwrite_propose(op, room))
 			causes_add(&causes, &op->err);
 	} else {

@@ -12,6 +12,8 @@
 
 enum { TEXT_MAX = 1024, LABEL_MAX = 80, RESERVE_MIN = 1 << 20 };
 
+enum { NEEDS_BYTES }; /* the row "needs" of backup/snapshot */
+
 int
 snapshot_job_add(struct operation *op, const char *task)
 {
@@ -217,7 +219,7 @@ take_propose(struct operation *op)
 	operation_note(op, _("%s gets a snapshot of its disks, without its memory. It is no "
 			     "backup: it is lost with the LUN."), name);
 	if (needs)
-		reserve_note(op, reserve, backup_number(needs->field[0]));
+		reserve_note(op, reserve, backup_number(needs->field[NEEDS_BYTES]));
 	return snapshot_job_add(op, arena_printf(op->arena, "snapshot\t%llu\t%s",
 						 (unsigned long long)reserve,
 						 request_get(&op->request, "label")));

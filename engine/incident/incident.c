@@ -18,6 +18,13 @@ enum {
 	SINCE_MAX_S = 3650 * DAY_S,
 };
 
+/* The fields of the rows. */
+enum {
+	LOG_ROW_TIME, LOG_ROW_KIND, LOG_ROW_WHAT, LOG_ROW_SUBJECT, LOG_ROW_DETAIL, LOG_ROW_LINE,
+	LOG_ROW_NODE,
+};
+enum { COVERS_FROM, COVERS_STORAGE, COVERS_DROPPED };
+
 #define TIME_MAX_MS ((uint64_t)1 << 43) /* in the year 2248 */
 
 const struct sign_name sign_names[SIGN_COUNT] = {
@@ -207,16 +214,19 @@ resource_read(struct why *w, struct clue *c, const char *id)
 static void
 clue_read(struct why *w, const struct step_row *row, int64_t offset)
 {
-	const char *about = row->field[3], *detail = row->field[4];
-	struct clue c = { .at = time_parse(row->field[0]) - offset, .node = row->node, .vm = "",
-			  .sign = sign_find(row->field[1], row->field[2]), .resource = "" };
+	const char *about = row->field[LOG_ROW_SUBJECT], *detail = row->field[LOG_ROW_DETAIL];
+	struct clue c = { .at = time_parse(row->field[LOG_ROW_TIME]) - offset,
+			  .node = row->node,
+			  .vm = "",
+			  .sign = sign_find(row->field[LOG_ROW_KIND], row->field[LOG_ROW_WHAT]),
+			  .resource = "" };
 
-	if (!time_parse(row->field[0]) || c.sign == SIGN_COUNT || c.at < w->since)
+	if (!time_parse(row->field[LOG_ROW_TIME]) || c.sign == SIGN_COUNT || c.at < w->since)
 		return;
-	if (!strcmp(row->field[1], "vm") || c.sign == SIGN_VM_ORDER) {
-		if (!resource_read(w, &c, row->field[3]))
+	if (!strcmp(row->field[LOG_ROW_KIND], "vm") || c.sign == SIGN_VM_ORDER) {
+		if (!resource_read(w, &c, row->field[LOG_ROW_SUBJECT]))
 			return;
-		about = *row->field[6] ? row->field[6] : "-";
+		about = *row->field[LOG_ROW_NODE] ? row->field[LOG_ROW_NODE] : "-";
 	}
 	c.about = strcmp(about, "-") ? node_find(w->model, about) : row->node;
 	if (!c.about)
@@ -232,7 +242,7 @@ clue_read(struct why *w, const struct step_row *row, int64_t offset)
 		c.command = strchr(c.detail, ':') + 1;
 		c.detail = arena_printf(w->arena, "%.*s", (int)strcspn(detail, ":"), detail);
 	}
-	c.line = arena_strdup(w->arena, row->field[5]);
+	c.line = arena_strdup(w->arena, row->field[LOG_ROW_LINE]);
 	if (c.sign == SIGN_WARNING)
 		vec_push(&w->warnings, c);
 	else
@@ -346,9 +356,9 @@ rows_read(struct why *w)
 		if (!s || strcmp(row->kind, "covers") != 0)
 			continue;
 		s->answered = true;
-		s->from = time_parse(row->field[0]) - s->offset_ms;
-		s->is_volatile = !strcmp(row->field[1], "volatile");
-		(void)str_to_u64(row->field[2], &s->dropped);
+		s->from = time_parse(row->field[COVERS_FROM]) - s->offset_ms;
+		s->is_volatile = !strcmp(row->field[COVERS_STORAGE], "volatile");
+		(void)str_to_u64(row->field[COVERS_DROPPED], &s->dropped);
 	}
 	vec_each(t, &w->run->plan->tasks) {
 		struct log_source *s = source_of(w, (*t)->node);

@@ -3,6 +3,9 @@
 
 #include "engine/journal/journaldrill.h"
 
+/* The row "drill", which only the simulation prints. */
+enum { DRILL_ROW_BEGAN_MS, DRILL_ROW_ENDED_MS, DRILL_ROW_NAME };
+
 /* A drill's record has its start, and times that count from the fault, which comes later. */
 enum { DRILL_ENTRY_MS = 30 * 1000 };
 
@@ -46,9 +49,11 @@ simulated_drills_take(struct why *w)
 	w->own_runs.n = 0;
 	vec_each(row, &w->run->rows)
 		if (!strcmp(row->kind, "drill"))
-			vec_push(&w->own_runs, ((struct own_run){
-				atoll(row->field[0]), atoll(row->field[1]), true,
-				arena_strdup(w->arena, row->field[2]) }));
+			vec_push(&w->own_runs,
+				 ((struct own_run){
+					 atoll(row->field[DRILL_ROW_BEGAN_MS]),
+					 atoll(row->field[DRILL_ROW_ENDED_MS]), true,
+					 arena_strdup(w->arena, row->field[DRILL_ROW_NAME]) }));
 }
 
 void

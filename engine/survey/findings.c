@@ -14,6 +14,19 @@
 
 enum { FIELDS_MAX = 8, SEEN_MAX = 8192, LINKS_MAX = 65536, COMPUTER_NAME_MAX = 15 };
 
+/* The fields of the rows, after their kind. */
+enum { ROW_KIND, ROW_FIRST };
+enum { HOST_KEY = ROW_FIRST, HOST_VALUE };
+enum { ROUTE_SUBNET = ROW_FIRST, ROUTE_GATEWAY };
+enum { DISK_WWID = ROW_FIRST, DISK_BYTES, DISK_CONTENT };
+enum { SEEN_ADDRESS = ROW_FIRST };
+/* These rows begin with an interface. A row "address" has the first three fields of "nic". */
+enum { NIC_NAME = ROW_FIRST, NIC_ADDRESS, NIC_ORIGIN, NIC_KEEPER, NIC_BRIDGE, NIC_MEMBERS };
+enum { LOWER_NIC = NIC_NAME, LOWER_PORTS };
+enum { LINK_ROW_NIC = NIC_NAME, LINK_ROW_CARRIER, LINK_ROW_MBPS };
+enum { BEACON_NIC = NIC_NAME, BEACON_ADDRESS };
+enum { HEARS_NIC = NIC_NAME, HEARS_ADDRESS };
+
 uint32_t
 ipv4_parse(const char *text, int *ret_prefix)
 {
@@ -150,18 +163,18 @@ nic_find(struct found_host *h, const char *name)
 static void
 nic_row(struct found_host *h, const char *const *field)
 {
-	struct found_nic nic = { .dhcp = !strcmp(field[3], "dhcp") };
+	struct found_nic nic = { .dhcp = !strcmp(field[NIC_ORIGIN], "dhcp") };
 	struct node trial = { 0 };
 	struct err err = { 0 };
 
-	found_text_put(nic.name, sizeof nic.name, field[1]);
-	if (h->nnics == FOUND_NICS_MAX || strcmp(nic.name, field[1]) != 0 ||
+	found_text_put(nic.name, sizeof nic.name, field[NIC_NAME]);
+	if (h->nnics == FOUND_NICS_MAX || strcmp(nic.name, field[NIC_NAME]) != 0 ||
 	    nic_find(h, nic.name) || field_set_nic(&trial, nic.name, "x", &err))
 		return;
-	found_text_put(nic.keeper, sizeof nic.keeper, field[4]);
-	if (setting_takes("hypervisor.switch", field[5]))
-		found_text_put(nic.bridge, sizeof nic.bridge, field[5]);
-	found_text_put(nic.members, sizeof nic.members, field[6]);
+	found_text_put(nic.keeper, sizeof nic.keeper, field[NIC_KEEPER]);
+	if (setting_takes("hypervisor.switch", field[NIC_BRIDGE]))
+		found_text_put(nic.bridge, sizeof nic.bridge, field[NIC_BRIDGE]);
+	found_text_put(nic.members, sizeof nic.members, field[NIC_MEMBERS]);
 	h->nics[h->nnics++] = nic;
 }
 
@@ -195,17 +208,17 @@ address_use(struct found_nic *nic, const struct found_address *a)
 static void
 address_row(struct findings *f, struct found_host *h, const char *const *field)
 {
-	struct found_address a = { .dhcp = !strcmp(field[3], "dhcp") };
-	struct found_nic *nic = nic_find(h, field[1]);
+	struct found_address a = { .dhcp = !strcmp(field[NIC_ORIGIN], "dhcp") };
+	struct found_nic *nic = nic_find(h, field[NIC_NAME]);
 	struct addr own, entry;
 
-	seen_add(f, field[2]);
-	subnet_add(f, field[2]);
-	if (!nic || !addr_parse(field[2], &own))
+	seen_add(f, field[NIC_ADDRESS]);
+	subnet_add(f, field[NIC_ADDRESS]);
+	if (!nic || !addr_parse(field[NIC_ADDRESS], &own))
 		return;
 	if (addr_parse(*h->entry ? h->entry : h->ssh.host, &entry) && addr_equal(&own, &entry))
 		nic->is_entry = true;
-	a.address = ipv4_parse(field[2], &a.prefix);
+	a.address = ipv4_parse(field[NIC_ADDRESS], &a.prefix);
 	if (!a.address || a.prefix <= 0 || nic->nall == FOUND_ADDRESSES_MAX)
 		return;
 	for (size_t i = 0; i < nic->nall; i++)
@@ -243,34 +256,34 @@ findings_row(struct findings *f, size_t host, char *row)
 
 	for (size_t i = 0; i < FIELDS_MAX; i++)
 		field[i] = row ? strsep(&row, "\t") : "";
-	struct found_nic *nic = nic_find(h, field[1]);
-	if (!strcmp(field[0], "host")) {
-		host_row(h, field[1], field[2]);
-	} else if (!strcmp(field[0], "nic")) {
+	struct found_nic *nic = nic_find(h, field[NIC_NAME]);
+	if (!strcmp(field[ROW_KIND], "host")) {
+		host_row(h, field[HOST_KEY], field[HOST_VALUE]);
+	} else if (!strcmp(field[ROW_KIND], "nic")) {
 		nic_row(h, field);
 		address_row(f, h, field);
-	} else if (!strcmp(field[0], "address")) {
+	} else if (!strcmp(field[ROW_KIND], "address")) {
 		address_row(f, h, field);
-	} else if (!strcmp(field[0], "route")) {
-		subnet_add(f, field[1]);
-		seen_add(f, field[2]);
-	} else if (!strcmp(field[0], "disk")) {
-		findings_disk(f, host, field[1], field[2], field[3]);
-	} else if (!strcmp(field[0], "seen")) {
-		seen_add(f, field[1]);
-	} else if (nic && !strcmp(field[0], "lower")) {
-		found_text_put(nic->ports, sizeof nic->ports, field[2]);
-	} else if (nic && !strcmp(field[0], "link")) {
-		nic->carrier = !strcmp(field[2], "up")	   ? CARRIER_UP
-			       : !strcmp(field[2], "none") ? CARRIER_NONE
-							   : CARRIER_UNKNOWN;
-		if (!str_to_u64(field[3], &nic->mbps))
+	} else if (!strcmp(field[ROW_KIND], "route")) {
+		subnet_add(f, field[ROUTE_SUBNET]);
+		seen_add(f, field[ROUTE_GATEWAY]);
+	} else if (!strcmp(field[ROW_KIND], "disk")) {
+		findings_disk(f, host, field[DISK_WWID], field[DISK_BYTES], field[DISK_CONTENT]);
+	} else if (!strcmp(field[ROW_KIND], "seen")) {
+		seen_add(f, field[SEEN_ADDRESS]);
+	} else if (nic && !strcmp(field[ROW_KIND], "lower")) {
+		found_text_put(nic->ports, sizeof nic->ports, field[LOWER_PORTS]);
+	} else if (nic && !strcmp(field[ROW_KIND], "link")) {
+		nic->carrier = !strcmp(field[LINK_ROW_CARRIER], "up")	  ? CARRIER_UP
+			       : !strcmp(field[LINK_ROW_CARRIER], "none") ? CARRIER_NONE
+									  : CARRIER_UNKNOWN;
+		if (!str_to_u64(field[LINK_ROW_MBPS], &nic->mbps))
 			nic->mbps = 0;
-	} else if (nic && !strcmp(field[0], "beacon")) {
-		if (addr_parse(field[2], &a) && addr_is_link_local(&a) && a.prefix < 0)
-			str_put(nic->beacon, sizeof nic->beacon, field[2]);
-	} else if (nic && !strcmp(field[0], "hears")) {
-		hears_row(f, host, nic, field[2]);
+	} else if (nic && !strcmp(field[ROW_KIND], "beacon")) {
+		if (addr_parse(field[BEACON_ADDRESS], &a) && addr_is_link_local(&a) && a.prefix < 0)
+			str_put(nic->beacon, sizeof nic->beacon, field[BEACON_ADDRESS]);
+	} else if (nic && !strcmp(field[ROW_KIND], "hears")) {
+		hears_row(f, host, nic, field[HEARS_ADDRESS]);
 	}
 }
 
