@@ -14,6 +14,7 @@
 #include <unistd.h>
 #include "backends/watch/pingpriv.h"
 #include "base/nls.h"
+#include "engine/plan/marker-args.h"
 #include "engine/plan/marker.h"
 
 enum { PAYLOAD = 16, SSH_PORT = 22, RTT_PENDING = -2, DATAGRAM_MAX = 256, WRAP = 65536 };
@@ -310,10 +311,11 @@ on_node_line(void *ctx, const struct marker *m)
 	struct probe *pr;
 
 	if (p->held && !strcmp(m->kind, "held") && m->nargs)
-		held_event(p->held, m->args[0]);
-	if (p->stopped || strcmp(m->kind, "ping") != 0 || m->nargs < 2 || !ping_line(m->args[1], &seq, &rtt))
+		held_event(p->held, m->args[ARG_HELD_EVENT]);
+	if (p->stopped || strcmp(m->kind, "ping") != 0 || m->nargs <= ARG_PING_LINE ||
+	    !ping_line(m->args[ARG_PING_LINE], &seq, &rtt))
 		return;
-	at_ms = node_time(p, (int64_t)(strtod(m->args[0], NULL) * 1000));
+	at_ms = node_time(p, (int64_t)(strtod(m->args[ARG_PING_UPTIME_S], NULL) * 1000));
 	seq = seq_unwrap(p, seq);
 	if (!p->next)
 		p->next = seq;

@@ -4,6 +4,7 @@
 #include <time.h>
 #include "base/nls.h"
 #include "engine/drill/drillpriv.h"
+#include "engine/plan/marker-args.h"
 
 /* ---- links ---- */
 
@@ -66,13 +67,14 @@ on_phase(struct drill_request *req, const struct marker *m)
 	int64_t now = loop_now_ms(d->loop);
 	uint64_t age = 0;
 
-	if (!m->nargs || !*m->args[0])
+	if (!m->nargs || !*m->args[ARG_PHASE_NAME])
 		return;
-	if (!str_to_u64(marker_arg(m, 2), &age) || age > 3600 * 1000)
+	if (!str_to_u64(marker_arg(m, ARG_PHASE_AGE_MS), &age) || age > 3600 * 1000)
 		age = 0;
 	if (now - (int64_t)age < d->fault_ms)
 		age = (uint64_t)(now - d->fault_ms);
-	drill_phase_add(d, m->args[0], marker_arg(m, 1), now - (int64_t)age);
+	drill_phase_add(d, m->args[ARG_PHASE_NAME], marker_arg(m, ARG_PHASE_NODE),
+			now - (int64_t)age);
 }
 
 static void
@@ -81,8 +83,8 @@ on_progress(struct drill_request *req, const struct marker *m)
 	struct drill *d = req->drill;
 	uint64_t done, total;
 
-	if (!str_to_u64(marker_arg(m, 0), &done) || !str_to_u64(marker_arg(m, 1), &total) || !total ||
-	    total > 1000000000)
+	if (!str_to_u64(marker_arg(m, ARG_PROGRESS_DONE), &done) ||
+	    !str_to_u64(marker_arg(m, ARG_PROGRESS_TOTAL), &total) || !total || total > 1000000000)
 		return;
 	d->progress_done = (int)(done > total ? total : done);
 	d->progress_total = (int)total;
@@ -98,10 +100,11 @@ request_sentence(struct drill_request *req, const struct marker *m, enum drill_e
 
 	if (!m->nargs)
 		return;
-	remote_sentence(d->task->step, m->args[0],
-			(const char *const *)m->args + 1, m->nargs - 1, &text);
+	remote_sentence(d->task->step, m->args[ARG_MESSAGE_ID],
+			(const char *const *)m->args + ARG_MESSAGE_ARGS,
+			m->nargs - ARG_MESSAGE_ARGS, &text);
 	if (req->verb == VERB_AUDIT && type == DRILL_EV_REASON)
-		drill_condition(d, MARK_FAIL, m->args[0], str_text(&text));
+		drill_condition(d, MARK_FAIL, m->args[ARG_MESSAGE_ID], str_text(&text));
 	drill_emit(d, &(struct drill_event){ .type = type, .node = request_node(req),
 					     .text = str_text(&text), .len = text.len });
 }
@@ -134,16 +137,17 @@ on_passed(struct drill_request *req, const struct marker *m)
 
 	if (!m->nargs || req->verb != VERB_AUDIT)
 		return;
-	remote_sentence(req->drill->task->step, m->args[0],
-			(const char *const *)m->args + 1, m->nargs - 1, &text);
-	drill_condition(req->drill, MARK_PASS, m->args[0], str_text(&text));
+	remote_sentence(req->drill->task->step, m->args[ARG_MESSAGE_ID],
+			(const char *const *)m->args + ARG_MESSAGE_ARGS,
+			m->nargs - ARG_MESSAGE_ARGS, &text);
+	drill_condition(req->drill, MARK_PASS, m->args[ARG_MESSAGE_ID], str_text(&text));
 }
 
 static void
 on_value(struct drill_request *req, const struct marker *m)
 {
-	if (m->nargs > 1)
-		drill_value_put(req->drill, m->args[0], m->args[1]);
+	if (m->nargs > ARG_VALUE_TEXT)
+		drill_value_put(req->drill, m->args[ARG_VALUE_NAME], m->args[ARG_VALUE_TEXT]);
 }
 
 /* As in other checks that are asked of many nodes: who says "no" is no place to begin a drill. */
@@ -152,7 +156,7 @@ on_member(struct drill_request *req, const struct marker *m)
 {
 	struct err err = { 0 };
 
-	if (req->verb != VERB_CHECK || !strcmp(marker_arg(m, 0), "quorate"))
+	if (req->verb != VERB_CHECK || !strcmp(marker_arg(m, ARG_CLAIM_ANSWER), "quorate"))
 		return;
 	req->drill->entry = CHECK_TODO;
 	if (req->drill->node_open)
@@ -166,7 +170,7 @@ on_member(struct drill_request *req, const struct marker *m)
 static void
 on_owner(struct drill_request *req, const struct marker *m)
 {
-	if (req->verb == VERB_CHECK && !strcmp(marker_arg(m, 0), "yes"))
+	if (req->verb == VERB_CHECK && !strcmp(marker_arg(m, ARG_CLAIM_ANSWER), "yes"))
 		drill_value_put(req->drill, "drill.owner", request_node(req));
 }
 
@@ -184,14 +188,14 @@ on_end(struct drill_request *req, const struct marker *m)
 {
 	uint64_t code;
 
-	req->code = str_to_u64(marker_arg(m, 1), &code) && code < 256 ? (int)code : -1;
+	req->code = str_to_u64(marker_arg(m, ARG_END_CODE), &code) && code < 256 ? (int)code : -1;
 }
 
 static void
 on_job(struct drill_request *req, const struct marker *m)
 {
 	str_put(req->remote.reader.nonces[1], sizeof req->remote.reader.nonces[1],
-		marker_arg(m, 2));
+		marker_arg(m, ARG_JOB_NONCE));
 }
 
 static void
@@ -199,8 +203,9 @@ on_jobend(struct drill_request *req, const struct marker *m)
 {
 	uint64_t code;
 
-	req->code = str_to_u64(marker_arg(m, 1), &code) && code < 256 ? (int)code : -1;
-	vec_push(&req->link->ended, xstrdup(marker_arg(m, 0)));
+	req->code =
+		str_to_u64(marker_arg(m, ARG_JOBEND_CODE), &code) && code < 256 ? (int)code : -1;
+	vec_push(&req->link->ended, xstrdup(marker_arg(m, ARG_JOBEND_NAME)));
 }
 
 static void

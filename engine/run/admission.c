@@ -6,6 +6,7 @@
 #include <time.h>
 #include "base/nls.h"
 #include "base/text.h"
+#include "engine/plan/marker-args.h"
 #include "engine/run/confirm.h"
 #include "engine/run/hold.h"
 #include "engine/run/link.h"
@@ -27,15 +28,16 @@ void
 admission_obstacle(struct request *req, const struct marker *m)
 {
 	struct run *r = req->link->run;
-	size_t first = !strcmp(m->kind, "obstacle");
+	/* The markers "drained" and "halted" are their own kind, so they lack that argument. */
+	size_t omitted = strcmp(m->kind, "obstacle") != 0;
 
 	if (!req->link->node || r->obstacles.n >= OBSTACLES_MAX)
 		return;
 	struct obstacle o = {
 		.node = req->link->node,
-		.kind = field_clean(first ? marker_arg(m, 0) : m->kind),
-		.name = field_clean(marker_arg(m, first)),
-		.detail = field_clean(marker_arg(m, first + 1)),
+		.kind = field_clean(omitted ? m->kind : marker_arg(m, ARG_OBSTACLE_KIND)),
+		.name = field_clean(marker_arg(m, ARG_OBSTACLE_NAME - omitted)),
+		.detail = field_clean(marker_arg(m, ARG_OBSTACLE_DETAIL - omitted)),
 	};
 	vec_push(&r->obstacles, o);
 	r->judged = false;
@@ -45,15 +47,17 @@ void
 admission_applied(struct request *req, const struct marker *m)
 {
 	struct link *l = req->link, **other;
-	uint64_t serial = l->run->admitted ? 0 : history_read(&l->run->history, marker_arg(m, 0));
+	uint64_t serial =
+		l->run->admitted ? 0
+				 : history_read(&l->run->history, marker_arg(m, ARG_APPLIED_ENTRY));
 
 	if (serial > l->history_serial)
 		l->history_serial = serial;
-	if (!str_starts(marker_arg(m, 0), "away "))
+	if (!str_starts(marker_arg(m, ARG_APPLIED_ENTRY), "away "))
 		return;
 	vec_each(other, &l->run->links)
-		if ((*other)->node &&
-		    !strcmp((*other)->node->name, marker_arg(m, 0) + strlen("away ")))
+		if ((*other)->node && !strcmp((*other)->node->name,
+					      marker_arg(m, ARG_APPLIED_ENTRY) + strlen("away ")))
 			(*other)->was_away = true;
 }
 

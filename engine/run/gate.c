@@ -7,6 +7,7 @@
 #include "base/nls.h"
 #include "engine/model/names.h"
 #include "engine/plan/label.h"
+#include "engine/plan/marker-args.h"
 #include "engine/run/confirm.h"
 #include "engine/run/life.h"
 #include "engine/run/progress.h"
@@ -47,14 +48,14 @@ gate_refused(struct run *r, struct task *t, const struct marker *m)
 	struct progress *p = run_progress(r, t);
 	struct vm_stop stop = { 0 }, *known;
 
-	if (!resource_is_valid(marker_arg(m, 0)) || p->stops.n >= STOPS_MAX ||
-	    !str_put(stop.resource, sizeof stop.resource, marker_arg(m, 0)))
+	if (!resource_is_valid(marker_arg(m, ARG_STOPS_VM)) || p->stops.n >= STOPS_MAX ||
+	    !str_put(stop.resource, sizeof stop.resource, marker_arg(m, ARG_STOPS_VM)))
 		return;
 	vec_each(known, &p->stops)
 		if (!strcmp(known->resource, stop.resource))
 			return;
-	str_put(stop.how, sizeof stop.how, marker_arg(m, 1));
-	str_put(stop.node, sizeof stop.node, marker_arg(m, 2));
+	str_put(stop.how, sizeof stop.how, marker_arg(m, ARG_STOPS_HOW));
+	str_put(stop.node, sizeof stop.node, marker_arg(m, ARG_STOPS_NODE));
 	vec_push(&p->stops, stop);
 	p->job.refused = true;
 }

@@ -1,6 +1,7 @@
 /* Runs the steps that the program carries out itself. */
 #include <stdlib.h>
 #include <string.h>
+#include "engine/plan/marker-args.h"
 #include "engine/run/answer.h"
 #include "engine/run/life.h"
 #include "engine/run/link.h"
@@ -21,14 +22,14 @@ native_tell(void *ctx, const char *kind, const char *const *args, size_t nargs)
 {
 	struct native_run *n = ctx;
 
-	if (!strcmp(kind, "value") && nargs == 2)
-		run_value(n->run, n->task, args[0], args[1]);
+	if (!strcmp(kind, "value") && nargs == ARG_VALUE_TEXT + 1)
+		run_value(n->run, n->task, args[ARG_VALUE_NAME], args[ARG_VALUE_TEXT]);
 	else if (nargs)
 		run_reason(n->run, n->task,
 			   !strcmp(kind, "warn")   ? EV_WARN
 			   : !strcmp(kind, "hint") ? EV_HINT
 						   : EV_REASON,
-			   args[0], args + 1, nargs - 1);
+			   args[ARG_MESSAGE_ID], args + ARG_MESSAGE_ARGS, nargs - ARG_MESSAGE_ARGS);
 }
 
 static void

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include "base/nls.h"
+#include "engine/plan/marker-args.h"
 #include "engine/run/answer.h"
 #include "engine/run/life.h"
 #include "engine/run/link.h"
@@ -58,13 +59,15 @@ answer_replay(struct run *r, struct task *t, const struct answer *a)
 		const char *const *args = (const char *const *)s->args;
 
 		if (s->type == EV_OUTPUT)
-			run_output(r, t, a->node, 1, args[0], strlen(args[0]));
+			run_output(r, t, a->node, 1, *args, strlen(*args));
 		else if (s->type == EV_ROW)
 			run_row(r, t, a->node, args, s->nargs);
 		else if (s->type != EV_VALUE)
-			run_reason(r, t, s->type, args[0], args + 1, s->nargs - 1);
+			run_reason(r, t, s->type, args[ARG_MESSAGE_ID], args + ARG_MESSAGE_ARGS,
+				   s->nargs - ARG_MESSAGE_ARGS);
 		else
-			run_value(r, t, args[0], s->nargs > 1 ? args[1] : "");
+			run_value(r, t, args[ARG_VALUE_NAME],
+				  s->nargs > ARG_VALUE_TEXT ? args[ARG_VALUE_TEXT] : "");
 	}
 }
 
@@ -76,8 +79,9 @@ answer_replay_reason(struct run *r, struct task *t, const struct answer *a)
 
 	vec_each(s, &a->buffered)
 		if (s->type == EV_REASON)
-			run_reason(r, t, s->type, s->args[0], (const char *const *)s->args + 1,
-				   s->nargs - 1);
+			run_reason(r, t, s->type, s->args[ARG_MESSAGE_ID],
+				   (const char *const *)s->args + ARG_MESSAGE_ARGS,
+				   s->nargs - ARG_MESSAGE_ARGS);
 }
 
 int

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include "base/nls.h"
+#include "engine/plan/marker-args.h"
 #include "engine/run/progress.h"
 
 enum { REASON_MAX = 1024 };
@@ -104,10 +105,11 @@ run_row(struct run *r, struct task *t, const struct node *node, const char *cons
 {
 	CLEAN_STR text = STR_INIT(MARKER_LINE_MAX);
 
-	for (size_t i = 1; i < nargs; i++)
-		str_addf(&text, "%s%s", i > 1 ? "\t" : "", args[i]);
-	run_emit(r, &(struct event){ .type = EV_ROW, .task = t, .node = node, .name = args[0],
-				     .text = str_text(&text), .len = text.len });
+	for (size_t i = ARG_ROW_FIELDS; i < nargs; i++)
+		str_addf(&text, "%s%s", i > ARG_ROW_FIELDS ? "\t" : "", args[i]);
+	run_emit(r, &(struct event){ .type = EV_ROW, .task = t, .node = node,
+				     .name = args[ARG_ROW_KIND], .text = str_text(&text),
+				     .len = text.len });
 }
 
 void

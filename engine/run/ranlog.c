@@ -3,6 +3,7 @@
 
 #include <string.h>
 #include "base/redact.h"
+#include "engine/plan/marker-args.h"
 #include "engine/run/progress.h"
 
 void
@@ -10,7 +11,7 @@ ranlog_marker(struct request *req, const struct marker *m)
 {
 	CLEAN_STR name = STR_INIT(MARKER_LINE_MAX), text = STR_INIT(MARKER_LINE_MAX);
 	CLEANUP(str_wipe) struct str body = STR_INIT(MARKER_LINE_MAX);
-	const char *head = marker_arg(m, 0), *coded = marker_arg(m, 1);
+	const char *head = marker_arg(m, ARG_RAN_HEAD), *coded = marker_arg(m, ARG_RAN_BASE64);
 
 	if (!req->current || !*head || str_unbase64(&body, coded, strlen(coded)))
 		return;

@@ -5,6 +5,7 @@
 #include "base/nls.h"
 #include "base/text.h"
 #include "engine/model/fence.h"
+#include "engine/plan/marker-args.h"
 #include "engine/run/admission.h"
 #include "engine/run/answer.h"
 #include "engine/run/gate.h"
@@ -50,7 +51,7 @@ request_buffer(struct request *req)
 static void
 on_begin(struct request *req, const struct marker *m)
 {
-	size_t i = request_position(req, marker_arg(m, 0));
+	size_t i = request_position(req, marker_arg(m, ARG_BEGIN_TASK));
 
 	remote_flush(&req->remote);
 	req->current = NULL;
@@ -104,8 +105,8 @@ verify_answered(struct request *req, struct task *task, const char *code)
 static void
 on_end(struct request *req, const struct marker *m)
 {
-	size_t i = request_position(req, marker_arg(m, 0));
-	const char *code = marker_arg(m, 1);
+	size_t i = request_position(req, marker_arg(m, ARG_END_TASK));
+	const char *code = marker_arg(m, ARG_END_CODE);
 	struct answer *a;
 
 	remote_flush(&req->remote);
@@ -130,7 +131,8 @@ static void
 on_value(struct request *req, const struct marker *m)
 {
 	if (req->current)
-		run_value(req->link->run, req->current, marker_arg(m, 0), marker_arg(m, 1));
+		run_value(req->link->run, req->current, marker_arg(m, ARG_VALUE_NAME),
+			  marker_arg(m, ARG_VALUE_TEXT));
 }
 
 static void
@@ -150,9 +152,9 @@ on_agent(struct request *req, const struct marker *m)
 	struct err err = { 0 };
 
 	vec_each(f, &model->fences) {
-		if (strcmp(f->agent, marker_arg(m, 0)) != 0)
+		if (strcmp(f->agent, marker_arg(m, ARG_AGENT_NAME)) != 0)
 			continue;
-		if (agent_keep(f->agent, marker_arg(m, 1), &err))
+		if (agent_keep(f->agent, marker_arg(m, ARG_AGENT_METADATA), &err))
 			run_error(r, NULL, &err);
 		fences_check(model, &(struct notes){ .fn = fence_mistake, .ctx = r, .path = model->path });
 		return;
@@ -164,7 +166,7 @@ on_claim(struct request *req, const struct marker *m)
 {
 	if (req->current)
 		answer_claim(req->buffer ? req->buffer : &req->own_answer, m->kind,
-			     marker_arg(m, 0));
+			     marker_arg(m, ARG_CLAIM_ANSWER));
 }
 
 static void
@@ -172,18 +174,19 @@ on_progress(struct request *req, const struct marker *m)
 {
 	uint64_t done, total;
 
-	if (req->current && str_to_u64(marker_arg(m, 0), &done) &&
-	    str_to_u64(marker_arg(m, 1), &total))
+	if (req->current && str_to_u64(marker_arg(m, ARG_PROGRESS_DONE), &done) &&
+	    str_to_u64(marker_arg(m, ARG_PROGRESS_TOTAL), &total))
 		run_report_progress(req->link->run, req->current, done, total,
-				    !strcmp(marker_arg(m, 2), "bytes"));
+				    !strcmp(marker_arg(m, ARG_PROGRESS_UNIT), "bytes"));
 }
 
 static void
 request_reason(struct request *req, const struct marker *m, enum event_type type)
 {
 	if (req->current && m->nargs)
-		run_reason(req->link->run, req->current, type, m->args[0],
-			   (const char *const *)m->args + 1, m->nargs - 1);
+		run_reason(req->link->run, req->current, type, m->args[ARG_MESSAGE_ID],
+			   (const char *const *)m->args + ARG_MESSAGE_ARGS,
+			   m->nargs - ARG_MESSAGE_ARGS);
 }
 
 static void
@@ -275,7 +278,7 @@ on_untried(struct request *req, const struct marker *m)
 		return;
 	struct job *job = &run_progress(req->link->run, req->tasks.at[0])->job;
 
-	str_put(job->untried, sizeof job->untried, marker_arg(m, 0));
+	str_put(job->untried, sizeof job->untried, marker_arg(m, ARG_UNTRIED_PROGRAM));
 }
 
 static void
@@ -285,7 +288,8 @@ on_yields(struct request *req, const struct marker *m)
 
 	if (!request_is_job(req))
 		return;
-	run_progress(r, req->tasks.at[0])->job.yields = !strcmp(marker_arg(m, 0), "yes");
+	run_progress(r, req->tasks.at[0])->job.yields =
+		!strcmp(marker_arg(m, ARG_YIELDS_ANSWER), "yes");
 	schedule_later(r);
 }
 
@@ -300,7 +304,7 @@ on_cancelled(struct request *req, const struct marker *m)
 static void
 on_boot(struct request *req, const struct marker *m)
 {
-	link_set_boot(req->link, marker_arg(m, 0));
+	link_set_boot(req->link, marker_arg(m, ARG_BOOT_ID));
 }
 
 static void
@@ -310,8 +314,8 @@ on_job(struct request *req, const struct marker *m)
 
 	req->job_from = req->remote.reader.whole;
 	str_put(req->remote.reader.nonces[1], sizeof req->remote.reader.nonces[1],
-		marker_arg(m, 2));
-	if (req->current && str_to_u64(marker_arg(m, 1), &attempt) && attempt < 1000)
+		marker_arg(m, ARG_JOB_NONCE));
+	if (req->current && str_to_u64(marker_arg(m, ARG_JOB_ATTEMPT), &attempt) && attempt < 1000)
 		run_progress(req->link->run, req->current)->job.attempt = (unsigned)attempt;
 }
 
@@ -320,8 +324,9 @@ on_jobend(struct request *req, const struct marker *m)
 {
 	uint64_t code;
 
-	req->job_code = str_to_u64(marker_arg(m, 1), &code) && code < 256 ? (int)code : JOB_DIED;
-	vec_push(&req->link->ended, xstrdup(marker_arg(m, 0)));
+	req->job_code = str_to_u64(marker_arg(m, ARG_JOBEND_CODE), &code) && code < 256 ? (int)code
+											: JOB_DIED;
+	vec_push(&req->link->ended, xstrdup(marker_arg(m, ARG_JOBEND_NAME)));
 	task_applied(req->link->run, req->tasks.at[0], req->job_code);
 }
 
@@ -359,13 +364,13 @@ request_job_owner(const struct request *req, const char *name)
 static void
 on_left(struct request *req, const struct marker *m)
 {
-	const char *name = marker_arg(m, 0);
+	const char *name = marker_arg(m, ARG_LEFT_JOB);
 	struct task *task = request_job_owner(req, name);
 	struct progress *p = task ? run_progress(req->link->run, task) : NULL;
 
 	if (p && p->job.attempt)
 		return;
-	if (strcmp(marker_arg(m, 1), "running") != 0) {
+	if (strcmp(marker_arg(m, ARG_LEFT_STATE), "running") != 0) {
 		vec_push(&req->link->ended, xstrdup(name));
 	} else if (p && task_turn(req->link->run, task, TURN_FOUND)) {
 		p->job.inherited = req->link->run->job_found = true;
@@ -385,10 +390,11 @@ on_busy(struct request *req, const struct marker *m)
 		return;
 	}
 	err_set(&e, E_BUSY, _("%s: another bascule session is changing this cluster: %s"),
-		req->link->node ? req->link->node->name : _("admin host"), marker_arg(m, 0));
+		req->link->node ? req->link->node->name : _("admin host"),
+		marker_arg(m, ARG_LEASE_HOLDER));
 	err_hint(&e, _("Wait for it to finish, or quit it with Ctrl-C twice. Once it has ended, "
 		       "its lease expires within %s s."),
-		 marker_arg(m, 1));
+		 marker_arg(m, ARG_LEASE_SECONDS));
 	run_fatal(req->link->run, &e);
 }
 
@@ -399,7 +405,7 @@ on_lost(struct request *req, const struct marker *m)
 
 	err_set(&e, E_BUSY, _("%s: this bascule session lost its lease (now held by: %s)"),
 		req->link->node ? req->link->node->name : _("admin host"),
-		*marker_arg(m, 0) ? marker_arg(m, 0) : "-");
+		*marker_arg(m, ARG_LEASE_HOLDER) ? marker_arg(m, ARG_LEASE_HOLDER) : "-");
 	err_hint(&e, _("Make sure that no other bascule session is working on the cluster, then "
 		       "run again."));
 	run_fatal(req->link->run, &e);
@@ -425,9 +431,11 @@ on_ended(struct request *req, const struct marker *m)
 	CLEAN_STR owner = STR_INIT(HOST_SIZE), command = STR_INIT(PATH_SIZE);
 	struct err e = { 0 };
 
-	text_clean(&owner, marker_arg(m, 1), strlen(marker_arg(m, 1)), false);
-	text_clean(&command, marker_arg(m, 2), strlen(marker_arg(m, 2)), false);
-	run_ended_by(&e, marker_arg(m, 0), str_text(&owner), str_text(&command));
+	text_clean(&owner, marker_arg(m, ARG_ENDED_OWNER), strlen(marker_arg(m, ARG_ENDED_OWNER)),
+		   false);
+	text_clean(&command, marker_arg(m, ARG_ENDED_COMMAND),
+		   strlen(marker_arg(m, ARG_ENDED_COMMAND)), false);
+	run_ended_by(&e, marker_arg(m, ARG_ENDED_KEY), str_text(&owner), str_text(&command));
 	run_fatal(req->link->run, &e);
 }
 

@@ -9,6 +9,7 @@
 #include "engine/model/upload.h"
 #include "engine/plan/composeparam.h"
 #include "engine/plan/library.h"
+#include "engine/plan/marker-args.h"
 #include "engine/run/life.h"
 #include "engine/run/link.h"
 #include "engine/run/progress.h"
@@ -73,7 +74,8 @@ upload_marker(struct request *req, const struct marker *m)
 		CLEAN_STR path = STR_INIT(PARAM_MAX);
 
 		upload_path_add(&path, r->plan->model, t->vm, source);
-		if (upload_is_named(source) && !strcmp(str_text(&path), marker_arg(m, 0)))
+		if (upload_is_named(source) &&
+		    !strcmp(str_text(&path), marker_arg(m, ARG_UPLOAD_PATH)))
 			wish_add(run_progress(r, t), req->link->node, source);
 	}
 }

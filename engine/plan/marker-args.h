@@ -1,0 +1,30 @@
+/* The arguments of each kind of marker, for marker_arg(). */
+#ifndef ENGINE_MARKER_ARGS_H
+#define ENGINE_MARKER_ARGS_H
+
+enum { ARG_BEGIN_TASK };
+enum { ARG_END_TASK, ARG_END_CODE };
+enum { ARG_MESSAGE_ID, ARG_MESSAGE_ARGS }; /* reason, warn, hint, passed */
+enum { ARG_VALUE_NAME, ARG_VALUE_TEXT };
+enum { ARG_ROW_KIND, ARG_ROW_FIELDS };
+enum { ARG_PROGRESS_DONE, ARG_PROGRESS_TOTAL, ARG_PROGRESS_UNIT };
+enum { ARG_CLAIM_ANSWER }; /* member, owner */
+enum { ARG_AGENT_NAME, ARG_AGENT_METADATA };
+enum { ARG_BOOT_ID };
+enum { ARG_JOB_NAME, ARG_JOB_ATTEMPT, ARG_JOB_NONCE };
+enum { ARG_JOBEND_NAME, ARG_JOBEND_CODE };
+enum { ARG_LEFT_JOB, ARG_LEFT_STATE };
+enum { ARG_YIELDS_ANSWER };
+enum { ARG_LEASE_HOLDER, ARG_LEASE_SECONDS }; /* busy, and without the seconds lost */
+enum { ARG_ENDED_KEY, ARG_ENDED_OWNER, ARG_ENDED_COMMAND };
+enum { ARG_APPLIED_ENTRY };
+enum { ARG_OBSTACLE_KIND, ARG_OBSTACLE_NAME, ARG_OBSTACLE_DETAIL };
+enum { ARG_STOPS_VM, ARG_STOPS_HOW, ARG_STOPS_NODE };
+enum { ARG_UNTRIED_PROGRAM };
+enum { ARG_RAN_HEAD, ARG_RAN_BASE64 }; /* ran, diff */
+enum { ARG_UPLOAD_PATH };
+enum { ARG_PHASE_NAME, ARG_PHASE_NODE, ARG_PHASE_AGE_MS };
+enum { ARG_PING_UPTIME_S, ARG_PING_LINE };
+enum { ARG_HELD_EVENT };
+
+#endif
