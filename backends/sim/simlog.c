@@ -8,6 +8,16 @@
 
 enum { LINE_BYTES = 1024, BOOT_MS = 15 * 1000, WORDS = 8 };
 
+/* The words of a line of action.moves, of what is logged, and of an entry in a story. */
+enum { MOVE_VM, MOVE_HOW, MOVE_FROM, MOVE_TO };
+enum { LOGGED_KIND, LOGGED_WHAT, LOGGED_SUBJECT, LOGGED_DETAIL };
+enum { ENTRY_PHASE, ENTRY_WRITER, ENTRY_KIND, ENTRY_WHAT, ENTRY_SUBJECT, ENTRY_DETAIL };
+/* The words of a line "event". From EVENT_WHAT on, they are also those of a deed or an order. */
+enum { EVENT_TIME_MS, EVENT_NODE, EVENT_KIND, EVENT_WHAT, EVENT_OBJECT, EVENT_COMMAND };
+enum { DEED_DRILL, DEED_VARIANT, DEED_VM, DEED_OWNER, DEED_DEST };
+enum { ORDER_STEP, ORDER_VM, ORDER_COMMAND };
+enum { MARK_LOG_NODE };
+
 #define ROW(e, format, ...) exec_say(e, "@%s row\t" format, (e)->req.nonce, __VA_ARGS__)
 
 /* A story has entries "PHASE WRITER KIND WHAT [SUBJECT [DETAIL]]". The phase "deed" is the start of
@@ -104,7 +114,7 @@ simlog_action_done(struct exec *e)
 	const struct action_args *a = e->req.tasks[0]->action;
 	CLEANUP(freep) char *table = xstrdup(a && a->moves ? a->moves : "");
 	int64_t now = loop_now_ms(s->loop);
-	const char *word[WORDS]; /* VM, how, from, to */
+	const char *word[WORDS];
 	const struct step *step = e->req.tasks[0]->step;
 	char text[LINE_BYTES];
 
@@ -113,38 +123,40 @@ simlog_action_done(struct exec *e)
 		return;
 	for (char *rest = table, *line; (line = strsep(&rest, "\n")) && *line;) {
 		words_split(line, "\t", word);
-		bool live = !strcmp(word[1], "live");
+		bool live = !strcmp(word[MOVE_HOW], "live");
 
-		if (live && sim_world_has(&s->world, "dies", word[3]))
+		if (live && sim_world_has(&s->world, "dies", word[MOVE_TO]))
 			continue;
-		(void)snprintf(text, sizeof text, "stopped %s", word[0]);
-		if (!live && strcmp(word[2], "-") != 0 && strcmp(step->name, "start") != 0)
-			sim_event(s, now, word[2], "vm", text);
-		(void)snprintf(text, sizeof text, "%s %s", live ? "migrated" : "started", word[0]);
-		if (strcmp(word[3], "-") != 0 && strcmp(step->name, "stop") != 0)
-			sim_event(s, now, word[3], "vm", text);
+		(void)snprintf(text, sizeof text, "stopped %s", word[MOVE_VM]);
+		if (!live && strcmp(word[MOVE_FROM], "-") != 0 && strcmp(step->name, "start") != 0)
+			sim_event(s, now, word[MOVE_FROM], "vm", text);
+		(void)snprintf(text, sizeof text, "%s %s", live ? "migrated" : "started",
+			       word[MOVE_VM]);
+		if (strcmp(word[MOVE_TO], "-") != 0 && strcmp(step->name, "stop") != 0)
+			sim_event(s, now, word[MOVE_TO], "vm", text);
 	}
 }
 
-/* word: KIND WHAT SUBJECT DETAIL */
 static void
 log_write(const struct reading *r, long long at, const char *const *word)
 {
 	const struct sim *s = r->e->on->sim;
-	const struct vm *vm = strcmp(word[0], "vm") ? NULL : model_vm(s->model, word[2]);
+	const struct vm *vm =
+		strcmp(word[LOGGED_KIND], "vm") ? NULL : model_vm(s->model, word[LOGGED_SUBJECT]);
 	char subject[PATH_SIZE], detail[PATH_SIZE];
 
 	if (at < r->from_ms ||
-	    (s->model->cluster.platform == PLATFORM_HYPERV && !strcmp(word[0], "fence")))
+	    (s->model->cluster.platform == PLATFORM_HYPERV && !strcmp(word[LOGGED_KIND], "fence")))
 		return;
-	str_put(subject, sizeof subject, word[2]);
-	str_put(detail, sizeof detail, word[3]);
+	str_put(subject, sizeof subject, word[LOGGED_SUBJECT]);
+	str_put(detail, sizeof detail, word[LOGGED_DETAIL]);
 	if (vm)
 		sim_vm_id(s, vm, subject);
-	if (!strcmp(word[1], "crashed"))
+	if (!strcmp(word[LOGGED_WHAT], "crashed"))
 		(void)snprintf(detail, sizeof detail, "%lld", r->deed_ms + r->skew_ms);
-	ROW(r->e, "log\t%lld\t%s\t%s\t%s\t%s\tsimulated: %s %s %s", at + r->skew_ms, word[0],
-	    word[1], subject, detail, word[0], word[1], word[2]);
+	ROW(r->e, "log\t%lld\t%s\t%s\t%s\t%s\tsimulated: %s %s %s", at + r->skew_ms,
+	    word[LOGGED_KIND], word[LOGGED_WHAT], subject, detail, word[LOGGED_KIND],
+	    word[LOGGED_WHAT], word[LOGGED_SUBJECT]);
 }
 
 /* The name that a letter stands for. For P and H it is this machine, if that qualifies. */
@@ -176,15 +188,15 @@ phase_write(const struct reading *r, const char *phase, long long at)
 
 	for (char *rest = entries, *entry; (entry = strsep(&rest, ";")) && *entry;) {
 		words_split(entry, " ", word);
-		if (strcmp(word[0], phase) || strcmp(role_name(r, word[1]), r->e->on->name))
+		if (strcmp(word[ENTRY_PHASE], phase) ||
+		    strcmp(role_name(r, word[ENTRY_WRITER]), r->e->on->name))
 			continue;
-		word[4] = role_name(r, word[4]);
-		word[5] = role_name(r, word[5]);
-		log_write(r, at, word + 2);
+		word[ENTRY_SUBJECT] = role_name(r, word[ENTRY_SUBJECT]);
+		word[ENTRY_DETAIL] = role_name(r, word[ENTRY_DETAIL]);
+		log_write(r, at, word + ENTRY_KIND);
 	}
 }
 
-/* word: DRILL VARIANT VM OWNER DEST */
 static void
 deed_read(struct reading *r, long long at, const char *victim, const char *const *word)
 {
@@ -192,27 +204,26 @@ deed_read(struct reading *r, long long at, const char *victim, const char *const
 
 	r->story = NULL;
 	for (size_t i = 0; !r->story && i < sizeof stories / sizeof *stories; i++)
-		if (!strcmp(stories[i].drill, word[0]) &&
-		    (!stories[i].variant || !strcmp(stories[i].variant, word[1]) ||
+		if (!strcmp(stories[i].drill, word[DEED_DRILL]) &&
+		    (!stories[i].variant || !strcmp(stories[i].variant, word[DEED_VARIANT]) ||
 		     (hyperv && !strcmp(stories[i].variant, "@hyperv"))))
 			r->story = &stories[i];
 	r->deed_ms = at;
 	str_put(r->victim, sizeof r->victim, victim);
-	str_put(r->vm, sizeof r->vm, word[2]);
-	str_put(r->owner, sizeof r->owner, word[3]);
-	str_put(r->dest, sizeof r->dest, word[4]);
+	str_put(r->vm, sizeof r->vm, word[DEED_VM]);
+	str_put(r->owner, sizeof r->owner, word[DEED_OWNER]);
+	str_put(r->dest, sizeof r->dest, word[DEED_DEST]);
 }
 
-/* word: STEP VM COMMAND */
 static void
 vm_order_write(struct reading *r, long long at, const char *const *word)
 {
-	bool is_part = *word[2] && strcmp(word[2], "-") != 0;
-	CLEANUP(freep) char *detail =
-		xasprintf("%s%s%s", strcmp(word[0], "reboot") ? word[0] : "restart",
-			  is_part ? ":" : "", is_part ? word[2] : "");
+	bool is_part = *word[ORDER_COMMAND] && strcmp(word[ORDER_COMMAND], "-") != 0;
+	CLEANUP(freep) char *detail = xasprintf(
+		"%s%s%s", strcmp(word[ORDER_STEP], "reboot") ? word[ORDER_STEP] : "restart",
+		is_part ? ":" : "", is_part ? word[ORDER_COMMAND] : "");
 
-	log_write(r, at, (const char *const[]){ "order", "vm", word[1], detail });
+	log_write(r, at, (const char *const[]){ "order", "vm", word[ORDER_VM], detail });
 }
 
 static void
@@ -222,30 +233,33 @@ event_write(struct reading *r, const char *line)
 	const char *word[WORDS];
 
 	words_split(copy, "\t ", word);
-	long long at = atoll(word[0]);
-	bool here = !strcmp(word[1], r->e->on->name), order = !strcmp(word[2], "order");
+	long long at = atoll(word[EVENT_TIME_MS]);
+	bool here = !strcmp(word[EVENT_NODE], r->e->on->name);
+	bool order = !strcmp(word[EVENT_KIND], "order");
 
-	if (!strcmp(word[2], "deed"))
-		deed_read(r, at, word[1], word + 3);
-	if (!strcmp(word[2], "redundant") && r->story) {
+	if (!strcmp(word[EVENT_KIND], "deed"))
+		deed_read(r, at, word[EVENT_NODE], word + EVENT_WHAT);
+	if (!strcmp(word[EVENT_KIND], "redundant") && r->story) {
 		phase_write(r, "boot", at - BOOT_MS);
 		ROW(r->e, "drill\t%lld\t%lld\t%s", r->deed_ms, at, r->story->drill);
 	}
-	phase_write(r, word[2], at);
-	if (here && order && !strcmp(word[3], "join") && !strcmp(word[5], "startup"))
+	phase_write(r, word[EVENT_KIND], at);
+	if (here && order && !strcmp(word[EVENT_WHAT], "join") &&
+	    !strcmp(word[EVENT_COMMAND], "startup"))
 		log_write(r, at, (const char *const[]){ "order", "cluster", "-", "startup" });
-	if (here && order && !strcmp(word[3], "join"))
-		log_write(r, at, (const char *const[]){ "member", "joined", word[4], "-" });
-	else if (here && order && word_in("move start stop reboot cancel", word[3]))
-		vm_order_write(r, at, word + 3);
-	else if (here && order && !strcmp(word[3], "alone"))
+	if (here && order && !strcmp(word[EVENT_WHAT], "join"))
+		log_write(r, at,
+			  (const char *const[]){ "member", "joined", word[EVENT_OBJECT], "-" });
+	else if (here && order && word_in("move start stop reboot cancel", word[EVENT_WHAT]))
+		vm_order_write(r, at, word + EVENT_WHAT);
+	else if (here && order && !strcmp(word[EVENT_WHAT], "alone"))
 		log_write(r, at, (const char *const[]){ "order", "cluster", "-", "alone" });
-	else if (here && order && word_in("halt release", word[3]))
+	else if (here && order && word_in("halt release", word[EVENT_WHAT]))
 		log_write(r, at, (const char *const[]){ "order", "cluster", "-",
-			  strcmp(word[3], "halt") ? "startup" : "shutdown" });
-	else if (here && (order ? word_in("drain resume leave poweroff", word[3])
-				: !strcmp(word[2], "vm")))
-		log_write(r, at, word + 2);
+			  strcmp(word[EVENT_WHAT], "halt") ? "startup" : "shutdown" });
+	else if (here && (order ? word_in("drain resume leave poweroff", word[EVENT_WHAT])
+				: !strcmp(word[EVENT_KIND], "vm")))
+		log_write(r, at, word + EVENT_KIND);
 }
 
 void
@@ -267,7 +281,7 @@ simlog_rows(struct exec *e)
 		CLEANUP(freep) char *copy = xstrdup(line);
 
 		words_split(copy, "\t", word);
-		if (!strcmp(word[0], e->on->name))
+		if (!strcmp(word[MARK_LOG_NODE], e->on->name))
 			ROW(e, "log%s", line + strcspn(line, "\t"));
 	}
 	ROW(e, "covers\t%lld\t-\t%s", from ? r.from_ms + r.skew_ms : 0, dropped ? dropped : "0");

@@ -9,6 +9,10 @@
 #include "backends/sim/simversions.h"
 #include "base/wall.h"
 
+/* A job's request is a task and its arguments. A line "outcome" is split in the same way. */
+enum { REQUEST_TASK, REQUEST_FIRST, REQUEST_SECOND, REQUEST_THIRD };
+enum { OUTCOME_NAME };
+
 /* Lines "TOKEN ROW" of a VM's earlier jobs, which a suspended command may still ask for. */
 #define EARLIER_RESULT "applied\tresult"
 
@@ -254,9 +258,9 @@ outcomes_dismiss(struct sim_world *w)
 
 	for (const char *text; (text = sim_world_next(w, "outcome", &at));) {
 		line_split(text, &outcome);
-		if (!strchr(outcome.field[0], '.'))
+		if (!strchr(outcome.field[OUTCOME_NAME], '.'))
 			continue;
-		sim_world_set(w, "outcome", outcome.field[0], NULL);
+		sim_world_set(w, "outcome", outcome.field[OUTCOME_NAME], NULL);
 		at = 0;
 	}
 }
@@ -264,8 +268,9 @@ outcomes_dismiss(struct sim_world *w)
 static void
 task_do(struct str *result, struct sim *s, const char *name, const struct line *request)
 {
-	const char *task = request->field[0], *first = request->field[1], *to = request->field[3];
-	const char *file = strrchr(request->field[2], '/');
+	const char *task = request->field[REQUEST_TASK], *first = request->field[REQUEST_FIRST];
+	const char *to = request->field[REQUEST_THIRD];
+	const char *file = strrchr(request->field[REQUEST_SECOND], '/');
 	const struct vm *vm = model_vm(s->model, name);
 	uint64_t bytes = simrestore_replaced_bytes(s, name) + (vm ? simrestore_bytes(vm) : 0);
 	CLEANUP(freep) char *replaced = xasprintf("%llu", (unsigned long long)bytes);
@@ -294,7 +299,7 @@ task_do(struct str *result, struct sim *s, const char *name, const struct line *
 	else if (!strcmp(task, "dismiss"))
 		outcomes_dismiss(&s->world);
 	else
-		simsnapshot_do(s, name, task, first, request->field[2]);
+		simsnapshot_do(s, name, task, first, request->field[REQUEST_SECOND]);
 	if (word_in("commit overwrite create", task))
 		sim_world_put(&s->world, "fact", disk, true);
 	if (!word_in("commit overwrite", task))
@@ -326,21 +331,24 @@ simvmbackup_apply(struct exec *e, const struct task *t)
 	}
 	line_split(strcmp(t->step->name, "launch") ? text : strchr(text, '\t') + 1, &request);
 	if (!failure)
-		failure = simfolder_job_failure(s, model_vm(s->model, vm), request.field[0]);
+		failure = simfolder_job_failure(s, model_vm(s->model, vm),
+						request.field[REQUEST_TASK]);
 	if (!failure)
-		simjobs_begin(s, vm, request.field[0]);
+		simjobs_begin(s, vm, request.field[REQUEST_TASK]);
 	str_addf(&result, "%s\t", t->action->option);
 	if (failure)
 		str_add(&result, failure);
 	else
 		task_do(&result, s, vm, &request);
 	if (!failure)
-		simintent_job_done(s, t->action->option, request.field[0],
-				   strcmp(request.field[0], "clone") ? folder : request.field[1]);
+		simintent_job_done(s, t->action->option, request.field[REQUEST_TASK],
+				   strcmp(request.field[REQUEST_TASK], "clone")
+					   ? folder
+					   : request.field[REQUEST_FIRST]);
 	if (model_vm(s->model, vm))
 		reading_keep(e, model_vm(s->model, vm),
-			     !failure && !strcmp(request.field[0], "backup"));
-	outcome_keep(s, request.field[0], vm, failure);
+			     !failure && !strcmp(request.field[REQUEST_TASK], "backup"));
+	outcome_keep(s, request.field[REQUEST_TASK], vm, failure);
 	const char *last = sim_world_get(&s->world, "jobresult", vm);
 	CLEANUP(freep) char *earlier = last ? xstrdup(last) : NULL;
 

@@ -23,7 +23,7 @@ looks_json(const struct classwork *w)
 	uint64_t n;
 	vec_each(e, &w->who->book.events)
 		if (!w->exam && !strcmp(e->exercise, w->id) && !strcmp(e->what, "look") &&
-		    str_to_u64(e->args[0], &n) && exercise_look(w->ex, n))
+		    str_to_u64(e->args[LOGGED_NUMBER], &n) && exercise_look(w->ex, n))
 			json_array_append_new(looks, json_integer((json_int_t)n + 1));
 	return looks;
 }
@@ -36,9 +36,9 @@ wrong_json(const struct classwork *w)
 	json_t *all = json_array();
 	for (size_t at = 0; (e = wrong_answer_next(&w->who->book, exam, w->id, &at));) {
 		json_t *one = json_object();
-		jsonl_text(one, "question", e->args[0]);
-		jsonl_text(one, "answer", e->args[1]);
-		jsonl_text(one, "mark", e->args[2]);
+		jsonl_text(one, "question", e->args[LOGGED_QUESTION]);
+		jsonl_text(one, "answer", e->args[LOGGED_ANSWER]);
+		jsonl_text(one, "mark", e->args[LOGGED_MARK]);
 		json_array_append_new(all, one);
 	}
 	return all;

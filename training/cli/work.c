@@ -339,9 +339,9 @@ exam_tell(struct tutor *tutor, bool json)
 	tenths_add(&points, score);
 	printf(_("The exam is over. Score: %s out of 20.\n"), str_text(&points));
 	for (size_t at = 0; (e = wrong_answer_next(&tutor->book, &tutor->exam, NULL, &at));)
-		printf(strcmp(e->args[2], "near") ? _("Wrong: %s, question '%s'\n")
+		printf(strcmp(e->args[LOGGED_MARK], "near") ? _("Wrong: %s, question '%s'\n")
 						  : _("Close: %s, question '%s'\n"),
-		       e->exercise, e->args[0]);
+		       e->exercise, e->args[LOGGED_QUESTION]);
 	return EXIT_DONE;
 }
 

@@ -125,17 +125,17 @@ mistakes_count(struct classroom *c, const struct exercise *ex, const struct logb
 	struct classmistake *m;
 	const struct exercise_wrong *w;
 	vec_each(e, &b->events) {
-		if (strcmp(e->exercise, ex->id) != 0 || !*e->args[3])
+		if (strcmp(e->exercise, ex->id) != 0 || !*e->args[LOGGED_MISTAKE])
 			continue;
 		vec_each(m, &c->mistakes)
-			if (m->ex == ex && !strcmp(m->wrong->id, e->args[3]))
+			if (m->ex == ex && !strcmp(m->wrong->id, e->args[LOGGED_MISTAKE]))
 				break;
 		if (c->mistakes.n && m < c->mistakes.at + c->mistakes.n) {
 			m->times++;
 			continue;
 		}
 		vec_each(w, &ex->wrongs)
-			if (!strcmp(w->id, e->args[3]))
+			if (!strcmp(w->id, e->args[LOGGED_MISTAKE]))
 				vec_push(&c->mistakes, ((struct classmistake){ ex, w, 1 }));
 	}
 }
@@ -278,10 +278,11 @@ classwork_wrong(const struct classwork *w, struct str *out)
 	const struct exam *exam = w->exam ? &w->exam->exam : NULL;
 	const struct logbook_event *e;
 	for (size_t at = 0, n = 0; (e = wrong_answer_next(&w->who->book, exam, w->id, &at)); n++) {
-		str_addf(out, "%s%s=%s%s", n ? ", " : "", e->args[0], e->args[1],
-			 strcmp(e->args[2], "near") ? "" : _(" (close)"));
-		if (str_starts(e->args[3], EXAM_CAUSE))
-			str_addf(out, " [cause %s]", e->args[3] + strlen(EXAM_CAUSE));
+		str_addf(out, "%s%s=%s%s", n ? ", " : "", e->args[LOGGED_QUESTION],
+			 e->args[LOGGED_ANSWER],
+			 strcmp(e->args[LOGGED_MARK], "near") ? "" : _(" (close)"));
+		if (str_starts(e->args[LOGGED_MISTAKE], EXAM_CAUSE))
+			str_addf(out, " [cause %s]", e->args[LOGGED_MISTAKE] + strlen(EXAM_CAUSE));
 	}
 }
 

@@ -14,8 +14,11 @@ predicted_ms(const struct trainee *t, const struct exercise *ex, const struct ex
 	const struct logbook_event *e;
 	uint64_t seconds;
 	vec_each(e, &t->book.events)
-		if (!strcmp(e->exercise, ex->id) && !strcmp(e->what, "answer") && !strcmp(e->args[0], a->id))
-			return str_to_u64(e->args[1], &seconds) && seconds < INT32_MAX ? (int64_t)seconds * 1000 : -1;
+		if (!strcmp(e->exercise, ex->id) && !strcmp(e->what, "answer") &&
+		    !strcmp(e->args[LOGGED_QUESTION], a->id))
+			return str_to_u64(e->args[LOGGED_ANSWER], &seconds) && seconds < INT32_MAX
+				       ? (int64_t)seconds * 1000
+				       : -1;
 	return -1;
 }
 

@@ -15,7 +15,7 @@ number_of(const char *text)
 static bool
 starts_exam(const struct logbook_event *e)
 {
-	return !strcmp(e->what, "exam") && number_of(e->args[1]);
+	return !strcmp(e->what, "exam") && number_of(e->args[LOGGED_EXAM_MINUTES]);
 }
 
 bool
@@ -28,14 +28,14 @@ exam_next(const struct logbook *b, struct exam *e)
 		return false;
 	const struct logbook_event *start = &b->events.at[i];
 	*e = (struct exam){ .began = start->at,
-			    .seed = number_of(start->args[0]),
-			    .minutes = (int)number_of(start->args[1]),
-			    .ids = start->args[2],
-			    .questions = number_of(start->args[3]),
+			    .seed = number_of(start->args[LOGGED_EXAM_SEED]),
+			    .minutes = (int)number_of(start->args[LOGGED_EXAM_MINUTES]),
+			    .ids = start->args[LOGGED_EXAM_IDS],
+			    .questions = number_of(start->args[LOGGED_EXAM_QUESTIONS]),
 			    .first = i };
 	for (i++; i < b->events.n && !starts_exam(&b->events.at[i]); i++)
 		if (!strcmp(b->events.at[i].what, "extend"))
-			e->minutes = (int)number_of(b->events.at[i].args[0]);
+			e->minutes = (int)number_of(b->events.at[i].args[LOGGED_EXTEND_MINUTES]);
 	e->end = i;
 	return true;
 }
@@ -119,7 +119,9 @@ exam_points(const struct logbook *b, const struct exam *e, const struct course *
 	for (size_t i = e->first; i < e->end; i++) {
 		const struct logbook_event *a = &b->events.at[i];
 		if (!strcmp(a->what, "paper") && exam_has(e, a->exercise))
-			halves += !strcmp(a->args[2], "right") ? 2 : !strcmp(a->args[2], "near");
+			halves += !strcmp(a->args[LOGGED_MARK], "right")
+					  ? 2
+					  : !strcmp(a->args[LOGGED_MARK], "near");
 	}
 	int64_t points = questions ? halves * 10000 / questions : 0;
 	return points < 20000 ? points : 20000;
@@ -133,7 +135,7 @@ wrong_answer_next(const struct logbook *b, const struct exam *exam, const char *
 	while (*at < (exam ? exam->end : b->events.n)) {
 		const struct logbook_event *e = &b->events.at[(*at)++];
 		if (!strcmp(e->what, exam ? "paper" : "answer") &&
-		    (!id || !strcmp(e->exercise, id)) && strcmp(e->args[2], "right") != 0)
+		    (!id || !strcmp(e->exercise, id)) && strcmp(e->args[LOGGED_MARK], "right") != 0)
 			return e;
 	}
 	return NULL;

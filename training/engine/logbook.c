@@ -156,16 +156,17 @@ logbook_unescape(const char *word, struct str *out)
 static void
 answer_take(const struct exercise *ex, const struct logbook_event *e, struct progress *p)
 {
-	const struct exercise_ask *a = exercise_ask(ex, e->args[0]);
+	const struct exercise_ask *a = exercise_ask(ex, e->args[LOGGED_QUESTION]);
 	p->tries++;
 	if (!a)
 		return; /* the exercise has changed since */
 	unsigned bit = 1u << (a - ex->asks.at);
-	if (ex->kind == EXERCISE_PREDICT && !(p->answered & bit) && strcmp(e->args[2], "right"))
+	if (ex->kind == EXERCISE_PREDICT && !(p->answered & bit) &&
+	    strcmp(e->args[LOGGED_MARK], "right"))
 		p->missed |= bit;
 	p->answered |= bit;
-	p->given[a - ex->asks.at] = e->args[1];
-	p->marks[a - ex->asks.at] = e->args[2];
+	p->given[a - ex->asks.at] = e->args[LOGGED_ANSWER];
+	p->marks[a - ex->asks.at] = e->args[LOGGED_MARK];
 }
 
 static void
@@ -187,7 +188,7 @@ static void
 event_take(const struct exercise *ex, const struct logbook_event *e, bool exam, struct progress *p)
 {
 	uint64_t n = 0;
-	str_to_u64(e->args[0], &n);
+	str_to_u64(e->args[LOGGED_NUMBER], &n);
 	if (!strcmp(e->what, "reset"))
 		reset_take(ex, p);
 	else if (!strcmp(e->what, exam ? "paper" : "answer"))
@@ -197,7 +198,7 @@ event_take(const struct exercise *ex, const struct logbook_event *e, bool exam, 
 	else if (!strcmp(e->what, "look") && n < 64)
 		p->looks |= UINT64_C(1) << n;
 	else if (!strcmp(e->what, "check") || !strcmp(e->what, "machines"))
-		p->mended = !strcmp(e->args[2], "right");
+		p->mended = !strcmp(e->args[LOGGED_MARK], "right");
 	else if (!strcmp(e->what, "solved"))
 		p->solved = p->solved ? p->solved : e->at;
 	else if (!strcmp(e->what, "shown"))

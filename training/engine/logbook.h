@@ -16,6 +16,13 @@
 
 enum { LOGBOOK_MAX = 2 * 1024 * 1024, LOGBOOK_ARGS = 4 };
 
+/* The arguments of the events. Those of "answer" also serve "paper" and "check". */
+enum { LOGGED_QUESTION, LOGGED_ANSWER, LOGGED_MARK, LOGGED_MISTAKE };
+enum { LOGGED_EXAM_SEED, LOGGED_EXAM_MINUTES, LOGGED_EXAM_IDS, LOGGED_EXAM_QUESTIONS };
+enum { LOGGED_NUMBER }; /* of "look" and "hint" */
+enum { LOGGED_DO_COMMAND };
+enum { LOGGED_EXTEND_MINUTES };
+
 struct logbook_event {
 	int64_t at;
 	const char *exercise, *what;

@@ -149,7 +149,7 @@ work_restore(struct tutor *t, struct err *err)
 		CLEAN_STR command = STR_INIT(1024);
 		if (strcmp(e->exercise, t->ex->id) != 0 || strcmp(e->what, "do") != 0)
 			continue;
-		logbook_unescape(e->args[0], &command);
+		logbook_unescape(e->args[LOGGED_DO_COMMAND], &command);
 		work_redo(t->stage, str_text(&command), &(struct err){ 0 });
 	}
 	while (work_settle(t->stage, err) && t->stage->work->actions.n > t->ex->given.n) {
