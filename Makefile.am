@@ -8,7 +8,7 @@ AM_CPPFLAGS = -include $(top_builddir)/config.h -I$(top_srcdir) \
 	-DLOCALEDIR='"$(localedir)"'
 AM_CFLAGS = $(STD_CFLAGS) $(WARN_CFLAGS) $(HARDEN_CFLAGS) -pthread $(NCURSES_CFLAGS) \
 	$(LIBSSH_CFLAGS) $(LIBISCSI_CFLAGS) $(LIBVIRT_CFLAGS) $(INIH_CFLAGS) \
-	$(SQLITE_CFLAGS) $(JANSSON_CFLAGS) $(BLKID_CFLAGS) $(ZLIB_CFLAGS)
+	$(SQLITE_CFLAGS) $(JANSSON_CFLAGS) $(BLKID_CFLAGS) $(ZLIB_CFLAGS) $(NETTLE_CFLAGS) $(UTF8PROC_CFLAGS)
 ARFLAGS = cr
 AM_LDFLAGS = $(HARDEN_LDFLAGS) -pthread
 
@@ -25,6 +25,10 @@ front_libs = libscreens.a libscreens-linear.a libwizard.a libwizard-cockpit.a \
 training_libs = libtraining-screens.a libtraining-linear.a libtraining-shared.a \
 	libtraining-cli.a libtraining-file.a libtraining-engine.a
 noinst_LIBRARIES = $(training_libs) $(front_libs) $(backends_libs) libtui.a $(engine_libs) libbase.a
+# The libraries that the rooms call. A program needs base_needs for libbase.a alone.
+base_needs = $(JANSSON_LIBS) $(NETTLE_LIBS) $(UTF8PROC_LIBS)
+backends_needs = $(LIBSSH_LIBS) $(LIBISCSI_LIBS) $(INIH_LIBS) $(BLKID_LIBS) $(ZLIB_LIBS)
+outside_libs = $(NCURSES_LIBS) $(backends_needs) $(SQLITE_LIBS) $(base_needs)
 
 TRANSLATED = bascule.c
 pkglibexec_PROGRAMS =
@@ -64,10 +68,7 @@ include $(srcdir)/training/screens/Makemodule.am
 include $(srcdir)/training/shared/Makemodule.am
 
 bin_PROGRAMS = bascule
-# libssh, libiscsi and SQLite are not here: they are loaded when they are needed. A function that the linker misses
-# belongs in the list of backends/ssh/libssh.h, backends/iscsi/libiscsi.h or engine/journal/libsqlite.h.
-bascule_LDADD = $(training_libs) $(front_libs) $(backends_libs) libtui.a $(engine_libs) libbase.a \
-	$(NCURSES_LIBS) $(INIH_LIBS) $(JANSSON_LIBS) $(BLKID_LIBS) $(ZLIB_LIBS)
+bascule_LDADD = $(training_libs) $(front_libs) $(backends_libs) libtui.a $(engine_libs) libbase.a $(outside_libs)
 
 # The commit, for `--version`: of a clone, or of a tree that was packed between two releases.
 bascule.$(OBJEXT): revision.h

@@ -72,23 +72,8 @@ PKG_CHECK_MODULES([SQLITE], [sqlite3 >= 3.34])
 PKG_CHECK_MODULES([JANSSON], [jansson >= 2.13])
 PKG_CHECK_MODULES([BLKID], [blkid])
 PKG_CHECK_MODULES([ZLIB], [zlib])
-# Loaded when they are needed, by the name that a program linked with them would ask for.
-AC_SEARCH_LIBS([dlopen], [dl])
-AC_CHECK_TOOL([OBJDUMP], [objdump], [false])
-AC_DEFUN([BASCULE_SONAME], [
-	AC_MSG_CHECKING([which $2 to load])
-	saved_LIBS=$LIBS
-	LIBS="-Wl,--no-as-needed $3"
-	AC_LINK_IFELSE([AC_LANG_PROGRAM([], [])],
-		[soname=`$OBJDUMP -p conftest$ac_exeext | sed -n 's/^ *NEEDED *\($2\.so.*\)$/\1/p'`], [soname=])
-	LIBS=$saved_LIBS
-	test -n "$soname" || soname=$2.so
-	AC_MSG_RESULT([$soname])
-	AC_DEFINE_UNQUOTED([$1], ["$soname"], [The name of $2 for dlopen()])
-])
-BASCULE_SONAME([LIBSSH_SONAME], [libssh], [$LIBSSH_LIBS])
-BASCULE_SONAME([LIBISCSI_SONAME], [libiscsi], [$LIBISCSI_LIBS])
-BASCULE_SONAME([LIBSQLITE_SONAME], [libsqlite3], [$SQLITE_LIBS])
+PKG_CHECK_MODULES([UTF8PROC], [libutf8proc])
+PKG_CHECK_MODULES([NETTLE], [nettle >= 3.4])
 
 # Tests only.
 PKG_CHECK_MODULES([CMOCKA], [cmocka], [have_cmocka=yes], [have_cmocka=no])

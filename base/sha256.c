@@ -1,98 +1,30 @@
-/* SHA-256, the algorithm as FIPS 180-4 §6.2 writes it down. */
+/* SHA-256 digests as text. */
 #include "base/sha256.h"
 
-#include <string.h>
-
-static const uint32_t k[64] = {
-	0x428a2f98, 0x71374491, 0xb5c0fbcf, 0xe9b5dba5, 0x3956c25b, 0x59f111f1, 0x923f82a4, 0xab1c5ed5,
-	0xd807aa98, 0x12835b01, 0x243185be, 0x550c7dc3, 0x72be5d74, 0x80deb1fe, 0x9bdc06a7, 0xc19bf174,
-	0xe49b69c1, 0xefbe4786, 0x0fc19dc6, 0x240ca1cc, 0x2de92c6f, 0x4a7484aa, 0x5cb0a9dc, 0x76f988da,
-	0x983e5152, 0xa831c66d, 0xb00327c8, 0xbf597fc7, 0xc6e00bf3, 0xd5a79147, 0x06ca6351, 0x14292967,
-	0x27b70a85, 0x2e1b2138, 0x4d2c6dfc, 0x53380d13, 0x650a7354, 0x766a0abb, 0x81c2c92e, 0x92722c85,
-	0xa2bfe8a1, 0xa81a664b, 0xc24b8b70, 0xc76c51a3, 0xd192e819, 0xd6990624, 0xf40e3585, 0x106aa070,
-	0x19a4c116, 0x1e376c08, 0x2748774c, 0x34b0bcb5, 0x391c0cb3, 0x4ed8aa4a, 0x5b9cca4f, 0x682e6ff3,
-	0x748f82ee, 0x78a5636f, 0x84c87814, 0x8cc70208, 0x90befffa, 0xa4506ceb, 0xbef9a3f7, 0xc67178f2,
-};
-
-static uint32_t
-rotated(uint32_t x, unsigned n)
-{
-	return x >> n | x << (32 - n);
-}
-
-static void
-schedule_fill(uint32_t w[64], const unsigned char *block)
-{
-	for (int i = 0; i < 16; i++)
-		w[i] = (uint32_t)block[4 * i] << 24 | (uint32_t)block[4 * i + 1] << 16 |
-		       (uint32_t)block[4 * i + 2] << 8 | block[4 * i + 3];
-	for (int i = 16; i < 64; i++) {
-		uint32_t a = rotated(w[i - 15], 7) ^ rotated(w[i - 15], 18) ^ w[i - 15] >> 3;
-		uint32_t b = rotated(w[i - 2], 17) ^ rotated(w[i - 2], 19) ^ w[i - 2] >> 10;
-		w[i] = w[i - 16] + a + w[i - 7] + b;
-	}
-}
-
-static void
-block_add(uint32_t state[8], const unsigned char *block)
-{
-	uint32_t w[64], v[8];
-	schedule_fill(w, block);
-	memcpy(v, state, sizeof v);
-	for (int i = 0; i < 64; i++) {
-		uint32_t s1 = rotated(v[4], 6) ^ rotated(v[4], 11) ^ rotated(v[4], 25);
-		uint32_t ch = (v[4] & v[5]) ^ (~v[4] & v[6]);
-		uint32_t t1 = v[7] + s1 + ch + k[i] + w[i];
-		uint32_t s0 = rotated(v[0], 2) ^ rotated(v[0], 13) ^ rotated(v[0], 22);
-		uint32_t t2 = s0 + ((v[0] & v[1]) ^ (v[0] & v[2]) ^ (v[1] & v[2]));
-		memmove(v + 1, v, 7 * sizeof *v);
-		v[4] += t1;
-		v[0] = t1 + t2;
-	}
-	for (int i = 0; i < 8; i++)
-		state[i] += v[i];
-}
+#include <nettle/base16.h>
+#include <nettle/version.h>
 
 void
-sha256_init(struct sha256 *s)
+sha256_hex(const struct sha256_ctx *sum, char out[SHA256_HEX])
 {
-	static const uint32_t begin[8] = { 0x6a09e667, 0xbb67ae85, 0x3c6ef372, 0xa54ff53a,
-					   0x510e527f, 0x9b05688c, 0x1f83d9ab, 0x5be0cd19 };
-	memset(s, 0, sizeof *s);
-	memcpy(s->state, begin, sizeof begin);
-}
+	struct sha256_ctx end = *sum;
+	uint8_t digest[SHA256_DIGEST_SIZE];
 
-void
-sha256_add(struct sha256 *s, const void *bytes, size_t n)
-{
-	const unsigned char *at = bytes;
-	while (n) {
-		size_t used = s->total % 64, room = 64 - used, take = n < room ? n : room;
-		memcpy(s->block + used, at, take);
-		s->total += take;
-		at += take;
-		n -= take;
-		if (take == room)
-			block_add(s->state, s->block);
-	}
-}
-
-void
-sha256_hex(const struct sha256 *s, char out[SHA256_HEX])
-{
-	static const char digits[] = "0123456789abcdef";
-	struct sha256 end = *s;
-	unsigned char length[8];
-	for (int i = 0; i < 8; i++)
-		length[i] = (unsigned char)(s->total * 8 >> (56 - 8 * i));
-	sha256_add(&end, "\x80", 1);
-	while (end.total % 64 != 56)
-		sha256_add(&end, "", 1);
-	sha256_add(&end, length, sizeof length);
-	for (int i = 0; i < SHA256_BYTES; i++) {
-		unsigned byte = end.state[i / 4] >> (24 - i % 4 * 8) & 0xff;
-		out[2 * i] = digits[byte >> 4];
-		out[2 * i + 1] = digits[byte & 15];
-	}
+#if NETTLE_VERSION_MAJOR >= 4
+	sha256_digest(&end, digest);
+#else
+	sha256_digest(&end, sizeof digest, digest);
+#endif
+	base16_encode_update(out, sizeof digest, digest);
 	out[SHA256_HEX - 1] = '\0';
+}
+
+void
+sha256_hex_of(const void *bytes, size_t n, char out[SHA256_HEX])
+{
+	struct sha256_ctx sum;
+
+	sha256_init(&sum);
+	sha256_update(&sum, n, bytes);
+	sha256_hex(&sum, out);
 }

@@ -2,6 +2,7 @@
 #include "base/str.h"
 
 #include <errno.h>
+#include <nettle/base64.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -185,64 +186,34 @@ str_quote_ps(struct str *out, const char *text)
 	str_addc(out, '\'');
 }
 
-static const char base64_digits[] =
-	"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-
 void
 str_base64(struct str *out, const void *bytes, size_t n)
 {
-	const unsigned char *b = bytes;
+	size_t length = BASE64_ENCODE_RAW_LENGTH(n);
+	char *coded = xcalloc(1, length + 1);
 
-	for (size_t i = 0; i < n; i += 3) {
-		unsigned v = b[i] << 16 | (i + 1 < n ? b[i + 1] : 0) << 8 |
-			     (i + 2 < n ? b[i + 2] : 0);
-		char quad[4] = {
-			base64_digits[v >> 18],
-			base64_digits[v >> 12 & 63],
-			i + 1 < n ? base64_digits[v >> 6 & 63] : '=',
-			i + 2 < n ? base64_digits[v & 63] : '=',
-		};
-
-		str_addn(out, quad, sizeof quad);
-	}
+	base64_encode_raw(coded, n, bytes);
+	str_addn(out, coded, length);
+	explicit_bzero(coded, length); /* secrets pass through here */
+	free(coded);
 }
 
 int
 str_unbase64(struct str *out, const char *text, size_t n)
 {
-	size_t start = out->len, digits = 0, pads = 0;
-	unsigned v = 0;
+	size_t room = BASE64_DECODE_LENGTH(n) + 1, length = room;
+	uint8_t *bytes = xcalloc(1, room);
+	struct base64_decode_ctx state;
 
-	for (size_t i = 0; i < n; i++) {
-		const char *digit;
+	base64_decode_init(&state);
+	bool valid = base64_decode_update(&state, &length, bytes, n, text) &&
+		     base64_decode_final(&state);
 
-		if (text[i] && strchr(" \t\r\n", text[i]))
-			continue;
-		digit = text[i] ? strchr(base64_digits, text[i]) : NULL;
-		if (text[i] == '=') {
-			pads++;
-			continue;
-		}
-		if (!digit || pads)
-			goto bad;
-		v = (v << 6 | (unsigned)(digit - base64_digits)) & 0xffffff;
-		if (++digits % 4 == 0)
-			str_addn(out, (unsigned char[]){ v >> 16, v >> 8 & 255, v & 255 }, 3);
-	}
-	if (pads > 2 || (digits + pads) % 4 || digits % 4 == 1)
-		goto bad;
-	if (digits % 4 == 2 && (v & 15) == 0)
-		str_addc(out, (char)(v >> 4));
-	else if (digits % 4 == 3 && (v & 3) == 0)
-		str_addn(out, (unsigned char[]){ v >> 10 & 255, v >> 2 & 255 }, 2);
-	else if (digits % 4)
-		goto bad;
-	return 0;
-bad:
-	if (out->s)
-		out->s[start] = '\0';
-	out->len = start;
-	return -EINVAL;
+	if (valid)
+		str_addn(out, bytes, length);
+	explicit_bzero(bytes, room);
+	free(bytes);
+	return valid ? 0 : -EINVAL;
 }
 
 static void
@@ -297,6 +268,27 @@ hash64(const void *bytes, size_t n)
 	for (size_t i = 0; i < n; i++)
 		h = (h ^ b[i]) * 0x100000001b3u;
 	return h;
+}
+
+static uint32_t
+crc_add(uint32_t crc, unsigned char byte)
+{
+	crc ^= (uint32_t)byte << 24;
+	for (int bit = 0; bit < 8; bit++)
+		crc = crc << 1 ^ (crc >> 31 ? 0x04c11db7 : 0);
+	return crc;
+}
+
+uint32_t
+posix_cksum(const char *text)
+{
+	uint32_t crc = 0;
+
+	for (const char *s = text; *s; s++)
+		crc = crc_add(crc, (unsigned char)*s);
+	for (size_t n = strlen(text); n; n >>= 8)
+		crc = crc_add(crc, (unsigned char)n);
+	return ~crc;
 }
 
 bool

@@ -48,6 +48,8 @@ void str_hex(struct str *out, const void *bytes, size_t n);
 void random_hex(char *out, size_t n);
 /* FNV-1a, 64 bits: names of files and jobs, never security. */
 uint64_t hash64(const void *bytes, size_t n);
+/* What cksum(1) prints. Stored names depend on this CRC, which zlib lacks. */
+uint32_t posix_cksum(const char *text);
 
 bool str_starts(const char *s, const char *prefix);
 bool str_ends(const char *s, const char *suffix);

@@ -130,12 +130,8 @@ check_libssh(struct doctor *d)
 	CLEAN_STR package = STR_INIT(256);
 	static const char *const query[] = { "dpkg-query", "-W", "-f", "${Version}", "libssh-4",
 					     NULL };
-	const char *version = d->sv->ssh_version ? d->sv->ssh_version() : NULL;
-	bool packaged = command_line(query, &package);
-	if (!version)
-		doctor_row(d, "libssh", FAIL, _("Install the package that provides it."), "%s",
-			   _("cannot be loaded"));
-	else if (packaged)
+	const char *version = d->sv->ssh_version();
+	if (command_line(query, &package))
 		doctor_row(d, "libssh", libssh_is_recent(version) ? PASS : WARN,
 			   _("Versions before 0.10.6 have known vulnerabilities: install updates."),
 			   _("%s, package %s"), version, str_text(&package));

@@ -2,10 +2,11 @@
  * hang for minutes where a firewall drops packets. */
 #include "backends/iscsi/iscsi.h"
 
+#include <iscsi/iscsi.h>
+#include <iscsi/scsi-lowlevel.h>
 #include <stdlib.h>
 #include <string.h>
 #include "backends/iscsi/iscsierror.h"
-#include "backends/iscsi/libiscsi.h"
 #include "backends/iscsi/redirect.h"
 #include "backends/iscsi/scsi.h"
 #include "base/alloc.h"
@@ -50,8 +51,8 @@ struct biscsi {
 	bool ready;   /* logged in, and said so */
 	bool lost;    /* no further word will come */
 	bool closing; /* nobody wants to hear of it */
-	bool serving; /* inside libiscsi.service() */
-	bool dropping; /* inside libiscsi.destroy_context() */
+	bool serving; /* inside iscsi_service() */
+	bool dropping; /* inside iscsi_destroy_context() */
 	struct command *commands;
 	struct err why; /* it was lost */
 	biscsi_fn fn;   /* of what is going on: login or discovery; NULL = nothing */
@@ -67,7 +68,7 @@ static void command_send(void *ctx);
 static void
 library_error(struct biscsi *s, struct err *err)
 {
-	biscsi_session_error(s->iscsi ? libiscsi.get_error(s->iscsi) : "", s->ready, err);
+	biscsi_session_error(s->iscsi ? iscsi_get_error(s->iscsi) : "", s->ready, err);
 }
 
 static void
@@ -120,7 +121,7 @@ context_drop(struct biscsi *s)
 	s->tick = 0;
 	s->dropping = true;
 	if (s->iscsi)
-		libiscsi.destroy_context(s->iscsi);
+		iscsi_destroy_context(s->iscsi);
 	s->dropping = false;
 	s->iscsi = NULL;
 }
@@ -195,7 +196,7 @@ biscsi_close(struct biscsi *s)
 	if (!s || s->closing)
 		return NULL;
 	s->closing = true;
-	if (s->ready && !s->lost && libiscsi.logout_async(s->iscsi, on_logged_out, s) == 0) {
+	if (s->ready && !s->lost && iscsi_logout_async(s->iscsi, on_logged_out, s) == 0) {
 		s->logout_timer = loop_timer_add(s->loop, LOGOUT_MS, on_logout_late, s);
 		session_watch(s);
 	} else {
@@ -227,7 +228,7 @@ session_serve(struct biscsi *s, int revents)
 		loop_fd_del(s->loop, s->fd);
 	s->fd = -1;
 	s->serving = true;
-	result = libiscsi.service(s->iscsi, revents);
+	result = iscsi_service(s->iscsi, revents);
 	s->serving = false;
 	if (result < 0 && !s->lost && !s->moving) {
 		library_error(s, &err);
@@ -246,7 +247,7 @@ on_ready_fd(void *ctx, int fd, short revents)
 static void
 session_watch(struct biscsi *s)
 {
-	int fd = s->lost || s->moving ? -1 : libiscsi.get_fd(s->iscsi);
+	int fd = s->lost || s->moving ? -1 : iscsi_get_fd(s->iscsi);
 
 	if (s->serving)
 		return; /* done once the library is left again */
@@ -254,7 +255,7 @@ session_watch(struct biscsi *s)
 		loop_fd_del(s->loop, s->fd);
 	s->fd = fd;
 	if (fd >= 0)
-		loop_fd_set(s->loop, fd, (short)libiscsi.which_events(s->iscsi), on_ready_fd, s);
+		loop_fd_set(s->loop, fd, (short)iscsi_which_events(s->iscsi), on_ready_fd, s);
 }
 
 static void
@@ -310,12 +311,12 @@ session_move(void *ctx)
 static bool
 login_is_redirected(struct biscsi *s, int status)
 {
-	const char *address = libiscsi.get_target_address(s->iscsi);
+	const char *address = iscsi_get_target_address(s->iscsi);
 	CLEAN_STR clean = STR_INIT(sizeof s->moved_to - 1);
 	struct err err = { 0 };
 
 	if (status != SCSI_STATUS_REDIRECT &&
-	    biscsi_login_status(libiscsi.get_error(s->iscsi)) != MOVED_FOR_GOOD)
+	    biscsi_login_status(iscsi_get_error(s->iscsi)) != MOVED_FOR_GOOD)
 		return false;
 	if (!address || !*address)
 		return false;
@@ -362,7 +363,7 @@ on_connected(struct iscsi_context *iscsi, int status, void *data, void *ctx)
 	(void)data;
 	if (s->closing || s->ready || s->dropping || s->moving)
 		return;
-	if (status == SCSI_STATUS_GOOD && libiscsi.login_async(iscsi, on_logged_in, s) == 0)
+	if (status == SCSI_STATUS_GOOD && iscsi_login_async(iscsi, on_logged_in, s) == 0)
 		return;
 	login_error(s, status, &err);
 	session_lose(s, &err);
@@ -373,14 +374,14 @@ session_configure(struct biscsi *s, const struct biscsi_spec *spec)
 {
 	struct iscsi_context *i = s->iscsi;
 
-	libiscsi.set_noautoreconnect(i, 1);
-	libiscsi.set_timeout(i, spec->command_s);
-	libiscsi.set_tcp_user_timeout(i, spec->command_s * 1000);
-	if (spec->user && libiscsi.set_initiator_username_pwd(i, spec->user, spec->secret) < 0)
+	iscsi_set_noautoreconnect(i, 1);
+	iscsi_set_timeout(i, spec->command_s);
+	iscsi_set_tcp_user_timeout(i, spec->command_s * 1000);
+	if (spec->user && iscsi_set_initiator_username_pwd(i, spec->user, spec->secret) < 0)
 		return false;
-	if (spec->target && libiscsi.set_targetname(i, spec->target) < 0)
+	if (spec->target && iscsi_set_targetname(i, spec->target) < 0)
 		return false;
-	return libiscsi.set_session_type(i, spec->target ? ISCSI_SESSION_NORMAL
+	return iscsi_set_session_type(i, spec->target ? ISCSI_SESSION_NORMAL
 						      : ISCSI_SESSION_DISCOVERY) == 0;
 }
 
@@ -394,20 +395,16 @@ on_open_failed(void *ctx)
 		session_tell(s, &s->why);
 		return;
 	}
-	if (s->why.code)
-		err = s->why;
-	else
-		library_error(s, &err);
+	library_error(s, &err);
 	session_lose(s, &err);
 }
 
 static void
 session_connect(struct biscsi *s, const char *portal)
 {
-	if (!libiscsi_load(&s->why))
-		s->iscsi = libiscsi.create_context(s->spec.initiator);
+	s->iscsi = iscsi_create_context(s->spec.initiator);
 	if (!s->iscsi || !session_configure(s, &s->spec) ||
-	    libiscsi.connect_async(s->iscsi, portal, on_connected, s) < 0) {
+	    iscsi_connect_async(s->iscsi, portal, on_connected, s) < 0) {
 		loop_defer(s->loop, on_open_failed, s);
 		return;
 	}
@@ -461,7 +458,7 @@ biscsi_discover(struct biscsi *s, biscsi_target_fn each, biscsi_fn done, void *c
 	s->ctx = ctx;
 	s->each = each;
 	s->each_ctx = ctx;
-	if (s->lost || libiscsi.discovery_async(s->iscsi, on_discovered, s) < 0)
+	if (s->lost || iscsi_discovery_async(s->iscsi, on_discovered, s) < 0)
 		loop_defer(s->loop, on_open_failed, s);
 	else
 		session_watch(s);
@@ -523,7 +520,7 @@ on_command(struct iscsi_context *iscsi, int status, void *data, void *ctx)
 	}
 	(void)iscsi;
 	if (task)
-		libiscsi.free_scsi_task(task);
+		scsi_free_scsi_task(task);
 }
 
 static void
@@ -537,13 +534,13 @@ command_send(void *ctx)
 
 	c->timer = 0;
 	if (!s->lost)
-		task = libiscsi.create_task(scsi_cdb_size(c->cdb), c->cdb, direction,
+		task = scsi_create_task(scsi_cdb_size(c->cdb), c->cdb, direction,
 					    (int)(out ? out->size : c->room));
 	if (task && c->into)
-		libiscsi.task_add_data_in_buffer(task, (int)c->room, c->into);
-	if (!task || libiscsi.scsi_command_async(s->iscsi, (int)c->lun, task, on_command, out, c) < 0) {
+		scsi_task_add_data_in_buffer(task, (int)c->room, c->into);
+	if (!task || iscsi_scsi_command_async(s->iscsi, (int)c->lun, task, on_command, out, c) < 0) {
 		if (task)
-			libiscsi.free_scsi_task(task);
+			scsi_free_scsi_task(task);
 		if (!s->lost)
 			library_error(s, &s->why);
 		loop_defer(s->loop, command_lost, c);

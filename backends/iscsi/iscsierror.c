@@ -1,8 +1,9 @@
 /* What libiscsi and a target report, as errors for a person. */
 #include "backends/iscsi/iscsierror.h"
 
+#include <iscsi/iscsi.h>
+#include <iscsi/scsi-lowlevel.h>
 #include <string.h>
-#include "backends/iscsi/libiscsi.h"
 #include "base/nls.h"
 #include "base/str.h"
 #include "base/text.h"
@@ -73,7 +74,7 @@ biscsi_session_error(const char *text, bool logged_in, struct err *err)
 void
 biscsi_sense_error(struct biscsi_answer *a)
 {
-	const char *key = libiscsi.sense_key_str(a->sense), *asc = libiscsi.sense_ascq_str(a->asc);
+	const char *key = scsi_sense_key_str(a->sense), *asc = scsi_sense_ascq_str(a->asc);
 
 	err_set(&a->err, E_REMOTE, _("the LUN answered %s (%04x: %s)"), key ? key : "?",
 		(unsigned)a->asc, asc ? asc : "?");

@@ -263,20 +263,20 @@ host_key_get(ssh_session session, struct host_key *h)
 	unsigned char *hash = NULL;
 	size_t n = 0;
 	ssh_key key = NULL;
-	int rc = libssh.get_server_publickey(session, &key);
+	int rc = ssh_get_server_publickey(session, &key);
 
 	if (rc == SSH_OK)
-		rc = libssh.pki_export_pubkey_base64(key, &h->blob);
+		rc = ssh_pki_export_pubkey_base64(key, &h->blob);
 	if (rc == SSH_OK)
-		rc = libssh.get_publickey_hash(key, SSH_PUBLICKEY_HASH_SHA256, &hash, &n);
+		rc = ssh_get_publickey_hash(key, SSH_PUBLICKEY_HASH_SHA256, &hash, &n);
 	if (rc == SSH_OK) {
-		h->type = libssh.key_type(key) == SSH_KEYTYPE_ECDSA
-				  ? libssh.pki_key_ecdsa_name(key)
-				  : libssh.key_type_to_char(libssh.key_type(key));
-		h->fingerprint = libssh.get_fingerprint_hash(SSH_PUBLICKEY_HASH_SHA256, hash, n);
+		h->type = ssh_key_type(key) == SSH_KEYTYPE_ECDSA
+				  ? ssh_pki_key_ecdsa_name(key)
+				  : ssh_key_type_to_char(ssh_key_type(key));
+		h->fingerprint = ssh_get_fingerprint_hash(SSH_PUBLICKEY_HASH_SHA256, hash, n);
 	}
-	libssh.clean_pubkey_hash(&hash);
-	libssh.key_free(key);
+	ssh_clean_pubkey_hash(&hash);
+	ssh_key_free(key);
 	return rc == SSH_OK && h->fingerprint ? 0 : -1;
 }
 
@@ -452,8 +452,8 @@ hostkey_check(struct attempt *a, const struct login *l, struct known_keys *k,
 	if (rc == 0)
 		rc = judge(a, l, k, &h, err);
 	if (rc == 0)
-		rc = check_address(l, &h, libssh.get_fd(session), err);
-	libssh.string_free_char(h.blob);
-	libssh.string_free_char(h.fingerprint);
+		rc = check_address(l, &h, ssh_get_fd(session), err);
+	ssh_string_free_char(h.blob);
+	ssh_string_free_char(h.fingerprint);
 	return rc;
 }

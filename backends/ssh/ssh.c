@@ -116,14 +116,14 @@ drain(struct bssh *s, struct err *err)
 	int i;
 
 	for (i = 0; i < READS_MAX; i++) {
-		int rc = libssh.event_dopoll(s->event, 0);
+		int rc = ssh_event_dopoll(s->event, 0);
 
-		if (rc == SSH_ERROR || !libssh.is_connected(s->session) ||
-		    libssh.get_status(s->session) & (SSH_CLOSED | SSH_CLOSED_ERROR)) {
+		if (rc == SSH_ERROR || !ssh_is_connected(s->session) ||
+		    ssh_get_status(s->session) & (SSH_CLOSED | SSH_CLOSED_ERROR)) {
 			if (jump_is_lost(s, err))
 				return true;
 			err_set(err, E_LOST, _("the connection to '%s' was lost: %s"),
-				s->login.name, libssh.get_error(s->session));
+				s->login.name, ssh_get_error(s->session));
 			err_hint(err, _("Check the node and the network, then try again."));
 			return true;
 		}
@@ -141,7 +141,7 @@ step_all(struct bssh *s)
 	for (i = 0; i < s->chans.n && s->session && !s->closed; i++)
 		if (!s->chans.at[i]->dead)
 			s->chans.at[i]->ops->step(s->chans.at[i]);
-	if (!s->session || s->closed || !libssh.is_connected(s->session))
+	if (!s->session || s->closed || !ssh_is_connected(s->session))
 		return;
 	chan_close_orphans(s);
 }
@@ -199,7 +199,7 @@ session_pump(struct bssh *s)
 		session_wake(s);
 	if (s->session)
 		loop_fd_set(s->loop, s->fd,
-			    POLLIN | (libssh.get_status(s->session) & SSH_WRITE_PENDING ? POLLOUT : 0),
+			    POLLIN | (ssh_get_status(s->session) & SSH_WRITE_PENDING ? POLLOUT : 0),
 			    on_ready, s);
 	session_leave(s);
 }
@@ -245,8 +245,8 @@ void
 session_ask(struct bssh *s)
 {
 	/* the first call may only take the answer to the request before it */
-	libssh.send_keepalive(s->session);
-	libssh.send_keepalive(s->session);
+	ssh_send_keepalive(s->session);
+	ssh_send_keepalive(s->session);
 	note_life(s);
 }
 
@@ -288,7 +288,7 @@ void
 session_up(struct bssh *s, ssh_session session)
 {
 	s->session = session;
-	s->fd = libssh.get_fd(session);
+	s->fd = ssh_get_fd(session);
 	s->active = 0;
 	s->login_is_sh = s->login_is_quiet = s->login_works = s->needs_fallback = false;
 	s->active_max = BSSH_ACTIVE_MAX;
@@ -298,10 +298,10 @@ session_up(struct bssh *s, ssh_session session)
 	s->heard_ms = loop_now_ms(s->loop);
 	free(s->lost_with);
 	s->lost_with = NULL;
-	libssh.set_blocking(session, 0);
-	libssh.set_counters(session, &s->counter, NULL);
-	s->event = libssh.event_new();
-	libssh.event_add_session(s->event, session);
+	ssh_set_blocking(session, 0);
+	ssh_set_counters(session, &s->counter, NULL);
+	s->event = ssh_event_new();
+	ssh_event_add_session(s->event, session);
 	tick_start(s, BSSH_TICK_MS);
 	session_enter(s);
 	session_link(s, LINK_UP, NULL);
@@ -323,8 +323,8 @@ session_unplug(struct bssh *s)
 		chan_release(s->chans.at[i]);
 	if (s->session) {
 		loop_fd_del(s->loop, s->fd);
-		libssh.event_remove_session(s->event, s->session);
-		libssh.event_free(s->event);
+		ssh_event_remove_session(s->event, s->session);
+		ssh_event_free(s->event);
 		auth_end(s->session);
 	}
 	s->session = NULL;
@@ -437,9 +437,7 @@ bssh_version(void)
 {
 	static char number[32];
 
-	if (libssh_load(NULL))
-		return NULL;
-	str_put(number, sizeof number, libssh.version(0)); /* "0.10.6/openssl/zlib" */
+	str_put(number, sizeof number, ssh_version(0)); /* "0.10.6/openssl/zlib" */
 	number[strcspn(number, "/")] = '\0';
 	return number;
 }

@@ -35,7 +35,7 @@ struct bssh_params {
 struct transport *bssh_new(struct loop *l, const struct bssh_params *params,
 			   const struct asker *asker);
 
-/* "0.10.6": the version of the library, which is loaded; NULL when it is not there. */
+/* "0.10.6": the version of libssh. */
 const char *bssh_version(void);
 
 /* The service windows_check of engine/port/services.h. */

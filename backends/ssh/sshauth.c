@@ -32,7 +32,7 @@ struct auth {
 static bool
 auth_is_cancelled(const struct auth *u)
 {
-	return !libssh.is_connected(u->session) || attempt_is_cancelled(u->a);
+	return !ssh_is_connected(u->session) || attempt_is_cancelled(u->a);
 }
 
 /* ---- keys ------------------------------------------------------------------------------ */
@@ -59,7 +59,7 @@ key_load(const char *file, struct passphrase *p)
 {
 	ssh_key key = NULL;
 
-	if (libssh.pki_import_privkey_file(file, NULL, give_passphrase, p, &key) != SSH_OK)
+	if (ssh_pki_import_privkey_file(file, NULL, give_passphrase, p, &key) != SSH_OK)
 		return NULL;
 	return key;
 }
@@ -92,7 +92,7 @@ key_sign(struct auth *u, ssh_key key)
 {
 	if (u->tried++ >= KEYS_MAX)
 		return SSH_AUTH_DENIED;
-	return libssh.userauth_publickey(u->session, NULL, key);
+	return ssh_userauth_publickey(u->session, NULL, key);
 }
 
 static int
@@ -103,11 +103,11 @@ cert_try(struct auth *u, const char *file, ssh_key key)
 
 	certs_load(&certs, u->login, file, key);
 	for (size_t i = 0; i < certs.all.n && rc == SSH_AUTH_DENIED; i++) {
-		ssh_key both = libssh.key_dup(key);
+		ssh_key both = ssh_key_dup(key);
 
-		if (both && libssh.pki_copy_cert_to_privkey(certs.all.at[i].key, both) == SSH_OK)
+		if (both && ssh_pki_copy_cert_to_privkey(certs.all.at[i].key, both) == SSH_OK)
 			rc = key_sign(u, both);
-		libssh.key_free(both);
+		ssh_key_free(both);
 	}
 	return rc;
 }
@@ -115,7 +115,7 @@ cert_try(struct auth *u, const char *file, ssh_key key)
 static bool
 node_accepts(struct auth *u, ssh_key key)
 {
-	return libssh.userauth_try_publickey(u->session, NULL, key) == SSH_AUTH_SUCCESS;
+	return ssh_userauth_try_publickey(u->session, NULL, key) == SSH_AUTH_SUCCESS;
 }
 
 /* Nobody is asked for the passphrase of a key that the node does not want. */
@@ -129,7 +129,7 @@ key_is_wanted(struct auth *u, const char *file)
 	certs_load(&certs, u->login, file, pub);
 	for (size_t i = 0; i < certs.all.n && !wanted; i++)
 		wanted = node_accepts(u, certs.all.at[i].key);
-	libssh.key_free(pub);
+	ssh_key_free(pub);
 	return wanted;
 }
 
@@ -163,7 +163,7 @@ key_try(struct auth *u, const char *file, bool ask)
 	rc = cert_try(u, file, key);
 	if (rc == SSH_AUTH_DENIED && !auth_is_cancelled(u))
 		rc = key_sign(u, key);
-	libssh.key_free(key);
+	ssh_key_free(key);
 	return rc;
 }
 
@@ -211,9 +211,9 @@ agent_try(struct auth *u)
 	want.named = str_text(&named);
 	want.most = KEYS_MAX > u->tried ? KEYS_MAX - u->tried : 0;
 	fd = auth_is_cancelled(u) || !want.most ? -1 : agent_open(&want, &u->left);
-	if (fd < 0 || libssh.set_agent_socket(u->session, fd) < 0)
+	if (fd < 0 || ssh_set_agent_socket(u->session, fd) < 0)
 		return SSH_AUTH_DENIED;
-	return libssh.userauth_agent(u->session, NULL);
+	return ssh_userauth_agent(u->session, NULL);
 }
 
 /* What needs no user first. */
@@ -267,7 +267,7 @@ password_try(struct auth *u)
 	for (i = 0; i < BSSH_TRIES_MAX && rc == SSH_AUTH_DENIED && !auth_is_cancelled(u); i++) {
 		if (!password_is_new(u, &password, ask_password(u, NULL, i > 0)))
 			break;
-		rc = libssh.userauth_password(u->session, NULL, password);
+		rc = ssh_userauth_password(u->session, NULL, password);
 		u->wrong = rc == SSH_AUTH_DENIED;
 	}
 	if (rc == SSH_AUTH_SUCCESS || rc == SSH_AUTH_PARTIAL) {
@@ -293,18 +293,18 @@ ask_prompt(struct auth *u, const char *prompt, bool echo)
 static bool
 prompts_answer(struct auth *u, int round, char **last, bool again)
 {
-	int n = libssh.userauth_kbdint_getnprompts(u->session), i;
+	int n = ssh_userauth_kbdint_getnprompts(u->session), i;
 
 	for (i = 0; i < n; i++) {
 		char echo = 0;
-		const char *prompt = libssh.userauth_kbdint_getprompt(u->session, (unsigned)i, &echo);
+		const char *prompt = ssh_userauth_kbdint_getprompt(u->session, (unsigned)i, &echo);
 		bool password = round == 0 && i == 0 && !echo;
 		char *answer = password ? ask_password(u, prompt, again)
 					: ask_prompt(u, prompt, echo);
 		bool given = answer;
 
 		if (given)
-			libssh.userauth_kbdint_setanswer(u->session, (unsigned)i, answer);
+			ssh_userauth_kbdint_setanswer(u->session, (unsigned)i, answer);
 		if (password)
 			given = password_is_new(u, last, answer);
 		else
@@ -318,7 +318,7 @@ prompts_answer(struct auth *u, int round, char **last, bool again)
 static int
 dialogue_once(struct auth *u, char **last, bool again)
 {
-	int rc = libssh.userauth_kbdint(u->session, NULL, NULL), round;
+	int rc = ssh_userauth_kbdint(u->session, NULL, NULL), round;
 
 	for (round = 0; rc == SSH_AUTH_INFO && round < 16 && !auth_is_cancelled(u); round++) {
 		if (!prompts_answer(u, round, last, again)) {
@@ -326,7 +326,7 @@ dialogue_once(struct auth *u, char **last, bool again)
 			u->declined = !again;
 			return SSH_AUTH_ERROR;
 		}
-		rc = libssh.userauth_kbdint(u->session, NULL, NULL);
+		rc = ssh_userauth_kbdint(u->session, NULL, NULL);
 	}
 	return rc;
 }
@@ -383,10 +383,10 @@ auth_fail(struct auth *u, int rc)
 	const struct login *l = u->login;
 	int code;
 
-	if (!libssh.is_connected(u->session)) {
+	if (!ssh_is_connected(u->session)) {
 		code = err_set(u->err, -ECONNRESET,
 			       _("'%s' closed the connection during login: %s"),
-			       l->name, libssh.get_error(u->session));
+			       l->name, ssh_get_error(u->session));
 		if (!keys_hint(u))
 			err_hint(u->err, _("Check its sshd log; it may limit logins "
 					   "(MaxStartups, MaxAuthTries). If you have many "
@@ -439,12 +439,12 @@ methods_try(struct auth *u)
 static int
 log_in(struct auth *u)
 {
-	int rc = libssh.userauth_none(u->session, NULL), parts;
+	int rc = ssh_userauth_none(u->session, NULL), parts;
 
 	for (parts = 0; parts < 4 && rc != SSH_AUTH_SUCCESS && !auth_is_cancelled(u); parts++) {
 		if (parts && rc != SSH_AUTH_PARTIAL)
 			break;
-		u->methods = libssh.userauth_list(u->session, NULL);
+		u->methods = ssh_userauth_list(u->session, NULL);
 		rc = methods_try(u);
 	}
 	return rc == SSH_AUTH_SUCCESS ? 0 : auth_fail(u, rc);
@@ -458,18 +458,18 @@ set_options(ssh_session session, const struct login *l, int fd, const char *algo
 	const long timeout_s = (l->login_ms + 999) / 1000;
 	const int no = 0;
 
-	libssh.options_set(session, SSH_OPTIONS_PROCESS_CONFIG, &no);
-	libssh.options_set(session, SSH_OPTIONS_HOST, l->host);
-	libssh.options_set(session, SSH_OPTIONS_PORT, &l->port);
-	libssh.options_set(session, SSH_OPTIONS_USER, l->user);
-	libssh.options_set(session, SSH_OPTIONS_FD, &fd);
-	libssh.options_set(session, SSH_OPTIONS_TIMEOUT, &timeout_s);
-	libssh.options_set(session, SSH_OPTIONS_KNOWNHOSTS, "/dev/null");
-	libssh.options_set(session, SSH_OPTIONS_GLOBAL_KNOWNHOSTS, "/dev/null");
-	libssh.options_set(session, SSH_OPTIONS_HOSTKEYS, algorithms);
-	libssh.options_set(session, SSH_OPTIONS_REKEY_DATA, &l->rekey_bytes);
+	ssh_options_set(session, SSH_OPTIONS_PROCESS_CONFIG, &no);
+	ssh_options_set(session, SSH_OPTIONS_HOST, l->host);
+	ssh_options_set(session, SSH_OPTIONS_PORT, &l->port);
+	ssh_options_set(session, SSH_OPTIONS_USER, l->user);
+	ssh_options_set(session, SSH_OPTIONS_FD, &fd);
+	ssh_options_set(session, SSH_OPTIONS_TIMEOUT, &timeout_s);
+	ssh_options_set(session, SSH_OPTIONS_KNOWNHOSTS, "/dev/null");
+	ssh_options_set(session, SSH_OPTIONS_GLOBAL_KNOWNHOSTS, "/dev/null");
+	ssh_options_set(session, SSH_OPTIONS_HOSTKEYS, algorithms);
+	ssh_options_set(session, SSH_OPTIONS_REKEY_DATA, &l->rekey_bytes);
 	if (l->rsa_bits)
-		libssh.options_set(session, SSH_OPTIONS_RSA_MIN_SIZE, &l->rsa_bits);
+		ssh_options_set(session, SSH_OPTIONS_RSA_MIN_SIZE, &l->rsa_bits);
 }
 
 /* OpenSSH 9.8 and later say this, and hang up, where logins from the same address have failed before. */
@@ -494,18 +494,18 @@ handshake(ssh_session session, const struct login *l, struct err *err)
 {
 	int code;
 
-	if (libssh.connect(session) == SSH_OK)
+	if (ssh_connect(session) == SSH_OK)
 		return 0;
-	if (strstr(libssh.get_error(session), "host key algo") || strstr(libssh.get_error(session), "RSA_MIN_SIZE")) {
+	if (strstr(ssh_get_error(session), "host key algo") || strstr(ssh_get_error(session), "RSA_MIN_SIZE")) {
 		err_set(err, E_HOSTKEY, _("'%s' has no host key of an allowed type: %s"), l->name,
-			libssh.get_error(session));
+			ssh_get_error(session));
 		err_hint(err, _("See HostKeyAlgorithms and RequiredRSASize in ~/.ssh/config."));
 		return E_HOSTKEY;
 	}
-	if (strstr(libssh.get_error(session), "Timeout connecting"))
+	if (strstr(ssh_get_error(session), "Timeout connecting"))
 		return login_stalled(l, err);
 	code = err_set(err, -EPROTO, _("'%s' (%s port %d) does not answer as an SSH server: %s"),
-		       l->name, l->host, l->port, libssh.get_error(session));
+		       l->name, l->host, l->port, ssh_get_error(session));
 	err_hint(err, _("Check the port number and the node's sshd log."));
 	return code;
 }
@@ -544,7 +544,7 @@ auth_run(struct attempt *a, const struct login *l, int take_fd, char **ret_passw
 		known_keys_done(&known);
 		return NULL;
 	}
-	session = libssh.new();
+	session = ssh_new();
 	set_options(session, l, take_fd, str_text(&algorithms));
 	rc = auth_session(a, l, session, &known, ret_password, err);
 	known_keys_done(&known);
@@ -560,7 +560,7 @@ auth_end(ssh_session session)
 	int none = -1;
 
 	/* since 0.11 the library leaves a socket open that it was given: now it has none of ours */
-	libssh.options_set(session, SSH_OPTIONS_FD, &none);
-	libssh.silent_disconnect(session);
-	libssh.free(session);
+	ssh_options_set(session, SSH_OPTIONS_FD, &none);
+	ssh_silent_disconnect(session);
+	ssh_free(session);
 }

@@ -74,7 +74,7 @@ chan_init(struct chan *c, struct bssh *s, const struct chan_ops *ops)
 bool
 chan_create(struct chan *c)
 {
-	c->ch = libssh.channel_new(c->s->session);
+	c->ch = ssh_channel_new(c->s->session);
 	if (!c->ch)
 		return false;
 	memset(&c->cb, 0, sizeof c->cb);
@@ -85,9 +85,9 @@ chan_create(struct chan *c)
 	c->cb.channel_close_function = on_close;
 	c->cb.channel_exit_status_function = on_exit_status;
 	c->cb.channel_exit_signal_function = on_exit_signal;
-	if (libssh.set_channel_callbacks(c->ch, &c->cb) == SSH_OK)
+	if (ssh_set_channel_callbacks(c->ch, &c->cb) == SSH_OK)
 		return true;
-	libssh.channel_free(c->ch);
+	ssh_channel_free(c->ch);
 	c->ch = NULL;
 	return false;
 }
@@ -100,7 +100,7 @@ chan_pull(struct chan *c, int stream)
 	char data[16 << 10];
 
 	while (c->held[stream] && in->max - in->len >= sizeof data) {
-		int n = libssh.channel_read_nonblocking(c->ch, data, sizeof data, stream);
+		int n = ssh_channel_read_nonblocking(c->ch, data, sizeof data, stream);
 
 		if (n <= 0)
 			c->held[stream] = false;
@@ -115,7 +115,7 @@ chan_count(struct bssh *s)
 	size_t n = 0, i;
 
 	for (i = 0; i < s->chans.n; i++)
-		n += s->chans.at[i]->active && s->chans.at[i]->ch && libssh.channel_is_open(s->chans.at[i]->ch);
+		n += s->chans.at[i]->active && s->chans.at[i]->ch && ssh_channel_is_open(s->chans.at[i]->ch);
 	if (n > s->room)
 		s->room = n;
 }
@@ -130,13 +130,13 @@ chan_take(struct chan *c, int stream, size_t n)
 int
 chan_write(struct chan *c, const char *data, size_t n)
 {
-	if (!libssh.channel_is_open(c->ch))
+	if (!ssh_channel_is_open(c->ch))
 		return -1;
-	if (libssh.get_status(c->s->session) & SSH_WRITE_PENDING)
+	if (ssh_get_status(c->s->session) & SSH_WRITE_PENDING)
 		return 0;
 	if (n > BSSH_PIECE_MAX)
 		n = BSSH_PIECE_MAX;
-	return libssh.channel_write(c->ch, data, (uint32_t)n);
+	return ssh_channel_write(c->ch, data, (uint32_t)n);
 }
 
 /* A channel that libssh has forgotten when the node says yes to it would take a place there for ever.
@@ -149,11 +149,11 @@ chan_release(struct chan *c)
 	if (!ch)
 		return;
 	c->ch = NULL;
-	libssh.remove_channel_callbacks(ch, &c->cb);
-	if (libssh.channel_open_session(ch) == SSH_AGAIN)
+	ssh_remove_channel_callbacks(ch, &c->cb);
+	if (ssh_channel_open_session(ch) == SSH_AGAIN)
 		vec_push(&c->s->orphans, ch);
 	else
-		libssh.channel_free(ch); /* libssh keeps it until the node has closed it as well */
+		ssh_channel_free(ch); /* libssh keeps it until the node has closed it as well */
 }
 
 void
@@ -162,9 +162,9 @@ chan_close_orphans(struct bssh *s)
 	size_t i;
 
 	for (i = s->orphans.n; i > 0; i--) {
-		if (libssh.channel_open_session(s->orphans.at[i - 1]) == SSH_AGAIN)
+		if (ssh_channel_open_session(s->orphans.at[i - 1]) == SSH_AGAIN)
 			continue;
-		libssh.channel_free(s->orphans.at[i - 1]);
+		ssh_channel_free(s->orphans.at[i - 1]);
 		vec_remove(&s->orphans, i - 1);
 	}
 }

@@ -621,8 +621,6 @@ connect_start(struct bssh *s)
 	session_link(s, LINK_CONNECTING, NULL);
 	if (s->closed)
 		return;
-	if (libssh_load(&err))
-		return attempt_fail(attempt_new(s), &err);
 	if (!s->login.config)
 		return connect_go(s);
 	a = attempt_new(s);

@@ -133,7 +133,7 @@ exec_refused(struct exec *e)
 {
 	struct bssh *s = e->c.s;
 
-	if (!libssh.is_connected(s->session))
+	if (!ssh_is_connected(s->session))
 		return; /* the pump tells */
 	if (s->active > 1 || (s->room && ++e->refusals <= BSSH_REFUSALS_MAX))
 		return exec_requeue(e);
@@ -172,7 +172,7 @@ exec_request(struct exec *e)
 		wire_command_direct(&command, e->nonce);
 	else
 		wire_command(&command, exec_login(e)->shell, e->nonce);
-	return libssh.channel_request_exec(e->c.ch, str_text(&command));
+	return ssh_channel_request_exec(e->c.ch, str_text(&command));
 }
 
 static void
@@ -193,7 +193,7 @@ exec_write(struct exec *e)
 	exec_set_unread(e, e->fallback);
 	/* To PowerShell's usual reader, EOF means that we have left. */
 	if (exec_is_powershell(e) ? e->fallback : !e->req.fed)
-		libssh.channel_send_eof(e->c.ch);
+		ssh_channel_send_eof(e->c.ch);
 }
 
 /* A shell that has shown that nothing comes before our command need not say "ready" first. Secrets
@@ -229,7 +229,7 @@ exec_advance(struct exec *e)
 	if (e->state == EXEC_QUEUED)
 		exec_open(e);
 	if (e->state == EXEC_OPENING) {
-		rc = libssh.channel_open_session(e->c.ch);
+		rc = ssh_channel_open_session(e->c.ch);
 		if (rc == SSH_ERROR)
 			return exec_refused(e);
 		if (rc == SSH_OK) {
@@ -239,7 +239,7 @@ exec_advance(struct exec *e)
 	}
 	if (e->state == EXEC_REQUESTING) {
 		rc = exec_request_hurried(e);
-		if (rc == SSH_ERROR && libssh.is_connected(e->c.s->session))
+		if (rc == SSH_ERROR && ssh_is_connected(e->c.s->session))
 			return exec_fail(e, E_REMOTE, _("the node refuses to run commands"),
 					 _("Check ForceCommand and the account's permissions on the node."));
 		if (rc == SSH_OK) {
@@ -282,8 +282,8 @@ exec_sudo(struct exec *e)
 		e->password_sent = true;
 		exec_await_shell(e, true);
 		str_clear(&e->stderr_before);
-		libssh.channel_write(e->c.ch, password, (uint32_t)strlen(password));
-		libssh.channel_write(e->c.ch, "\n", 1);
+		ssh_channel_write(e->c.ch, password, (uint32_t)strlen(password));
+		ssh_channel_write(e->c.ch, "\n", 1);
 		break;
 	}
 }

@@ -79,7 +79,7 @@ pipe_refused(struct pipe *p)
 {
 	struct err err = { 0 };
 
-	if (!libssh.is_connected(p->c.s->session))
+	if (!ssh_is_connected(p->c.s->session))
 		return;
 	err_set(&err, E_REMOTE, _("'%s' cannot reach %s port %d"), p->c.s->login.name, p->host,
 		p->port);
@@ -117,10 +117,10 @@ pipe_confirm(struct pipe *p)
 static int
 command_start(struct pipe *p)
 {
-	int rc = p->has_session ? SSH_OK : libssh.channel_open_session(p->c.ch);
+	int rc = p->has_session ? SSH_OK : ssh_channel_open_session(p->c.ch);
 
 	p->has_session = rc == SSH_OK;
-	return p->has_session ? libssh.channel_request_exec(p->c.ch, p->host) : rc;
+	return p->has_session ? ssh_channel_request_exec(p->c.ch, p->host) : rc;
 }
 
 static void
@@ -133,7 +133,7 @@ pipe_connect(struct pipe *p)
 	if (p->port == FORWARD_COMMAND)
 		rc = command_start(p);
 	else
-		rc = libssh.channel_open_forward(p->c.ch, p->host, p->port, "127.0.0.1", 0);
+		rc = ssh_channel_open_forward(p->c.ch, p->host, p->port, "127.0.0.1", 0);
 	if (rc == SSH_ERROR)
 		return pipe_refused(p);
 	p->open = rc == SSH_OK;
@@ -148,7 +148,7 @@ pipe_up(struct pipe *p)
 		str_drop(&p->up, (size_t)n);
 	if (p->fd_ended && !p->up.len && !p->eof_sent) {
 		p->eof_sent = true;
-		libssh.channel_send_eof(p->c.ch);
+		ssh_channel_send_eof(p->c.ch);
 	}
 }
 

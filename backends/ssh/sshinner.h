@@ -4,9 +4,11 @@
 #ifndef BACKENDS_SSHINNER_H
 #define BACKENDS_SSHINNER_H
 
+#include <libssh/callbacks.h>
+#include <libssh/libssh.h>
+#include <libssh/server.h> /* ssh_send_keepalive() */
 #include <netdb.h>
 #include "backends/ssh/ssh.h"
-#include "backends/ssh/libssh.h"
 #include "base/vec.h"
 
 enum {

@@ -15,8 +15,8 @@ public_load(const char *file, const char *suffix, bool cert)
 
 	if (access(path, R_OK) < 0)
 		return NULL;
-	rc = cert ? libssh.pki_import_cert_file(path, &key)
-		  : libssh.pki_import_pubkey_file(path, &key);
+	rc = cert ? ssh_pki_import_cert_file(path, &key)
+		  : ssh_pki_import_pubkey_file(path, &key);
 	return rc == SSH_OK ? key : NULL;
 }
 
@@ -25,9 +25,9 @@ base64_add(struct str *out, ssh_key key)
 {
 	char *text = NULL;
 
-	if (key && libssh.pki_export_pubkey_base64(key, &text) == SSH_OK)
+	if (key && ssh_pki_export_pubkey_base64(key, &text) == SSH_OK)
 		str_addf(out, "%s\n", text);
-	libssh.string_free_char(text);
+	ssh_string_free_char(text);
 }
 
 void
@@ -39,7 +39,7 @@ public_add(struct str *out, const char *file)
 		ssh_key key = public_load(file, suffixes[i], i == 0);
 
 		base64_add(out, key);
-		libssh.key_free(key);
+		ssh_key_free(key);
 	}
 }
 
@@ -85,7 +85,7 @@ cert_add(struct certs *list, const char *file, const char *suffix, const struct 
 		vec_push(&list->all, cert);
 		return;
 	}
-	libssh.key_free(cert.key);
+	ssh_key_free(cert.key);
 	str_done(&cert.bytes);
 }
 
@@ -110,7 +110,7 @@ certs_done(struct certs *list)
 	struct cert *cert;
 
 	vec_each(cert, &list->all) {
-		libssh.key_free(cert->key);
+		ssh_key_free(cert->key);
 		str_done(&cert->bytes);
 	}
 	vec_free(&list->all);

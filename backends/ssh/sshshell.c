@@ -41,7 +41,7 @@ fail(struct shell *sh)
 {
 	struct err err = { 0 };
 
-	if (!libssh.is_connected(sh->c.s->session))
+	if (!ssh_is_connected(sh->c.s->session))
 		return; /* the pump tells */
 	err_set(&err, E_REMOTE, _("'%s' refused to allocate a terminal"), sh->c.s->login.name);
 	err_hint(&err, _("Check PermitTTY and the account's login shell on the node."));
@@ -63,7 +63,7 @@ refused(struct shell *sh)
 {
 	struct bssh *s = sh->c.s;
 
-	if (sh->state != OPENING || !libssh.is_connected(s->session) || !s->room ||
+	if (sh->state != OPENING || !ssh_is_connected(s->session) || !s->room ||
 	    ++sh->refusals > BSSH_REFUSALS_MAX)
 		return fail(sh);
 	chan_release(&sh->c);
@@ -79,6 +79,21 @@ terminal_kind(void)
 	return kind && *kind ? kind : "xterm-256color";
 }
 
+/* Since libssh 0.11, ssh_channel_request_pty_size() sends the modes of our own terminal, which is
+ * raw while it is lent: the shell would neither echo nor see the end of a line. */
+static int
+terminal_request(struct shell *sh)
+{
+#if LIBSSH_VERSION_INT >= SSH_VERSION_INT(0, 11, 0)
+	static const unsigned char none[] = { 0 };
+
+	return ssh_channel_request_pty_size_modes(sh->c.ch, terminal_kind(), sh->columns, sh->rows,
+						  none, sizeof none);
+#else
+	return ssh_channel_request_pty_size(sh->c.ch, terminal_kind(), sh->columns, sh->rows);
+#endif
+}
+
 /* SSH_AGAIN leaves the state as it is. */
 static void
 advance(struct shell *sh)
@@ -89,17 +104,17 @@ advance(struct shell *sh)
 		return;
 	if (!sh->c.ch && !chan_create(&sh->c))
 		return fail(sh);
-	if (sh->state == OPENING && (rc = libssh.channel_open_session(sh->c.ch)) == SSH_OK)
+	if (sh->state == OPENING && (rc = ssh_channel_open_session(sh->c.ch)) == SSH_OK)
 		sh->state = PTY;
 	if (sh->state == PTY)
-		rc = libssh_terminal(sh->c.ch, terminal_kind(), sh->columns, sh->rows);
+		rc = terminal_request(sh);
 	if (sh->state == PTY && rc == SSH_OK) {
 		sh->state = STARTING;
 		sh->resized = false;
 	}
 	if (sh->state == STARTING)
-		rc = sh->command ? libssh.channel_request_exec(sh->c.ch, sh->command)
-				 : libssh.channel_request_shell(sh->c.ch);
+		rc = sh->command ? ssh_channel_request_exec(sh->c.ch, sh->command)
+				 : ssh_channel_request_shell(sh->c.ch);
 	if (sh->state == STARTING && rc == SSH_OK)
 		sh->state = RUNNING;
 	if (rc == SSH_ERROR)
@@ -140,7 +155,7 @@ step(struct chan *c)
 	if (sh->state != RUNNING)
 		return;
 	if (sh->resized)
-		libssh.channel_change_pty_size(c->ch, sh->columns, sh->rows);
+		ssh_channel_change_pty_size(c->ch, sh->columns, sh->rows);
 	sh->resized = false;
 	if (sh->input.len && (n = chan_write(c, sh->input.s, sh->input.len)) > 0)
 		str_drop(&sh->input, (size_t)n);

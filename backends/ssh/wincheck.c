@@ -137,8 +137,8 @@ static const char facts_script[] =
 static void
 sshd_emit(struct check *c)
 {
-	const char *banner = libssh.get_serverbanner(c->p.s->session);
-	const char *exchange = libssh.get_kex_algo(c->p.s->session);
+	const char *banner = ssh_get_serverbanner(c->p.s->session);
+	const char *exchange = ssh_get_kex_algo(c->p.s->session);
 	unsigned major = 0, minor = 0;
 	bool known = banner &&
 		     sscanf(banner, "SSH-2.0-OpenSSH%*[A-Za-z_]%3u.%3u", &major, &minor) == 2;
@@ -204,13 +204,10 @@ static char *
 sample_new(size_t n, struct str *hash)
 {
 	char *text = xcalloc(1, n + 1), hex[SHA256_HEX];
-	struct sha256 sum;
 
 	for (size_t at = 0; at < n; at += 64)
 		random_hex(text + at, 32);
-	sha256_init(&sum);
-	sha256_add(&sum, text, n);
-	sha256_hex(&sum, hex);
+	sha256_hex_of(text, n, hex);
 	for (size_t i = 0; hex[i]; i += 2)
 		str_addf(hash, "%s%c%c", i ? "-" : "", toupper(hex[i]), toupper(hex[i + 1]));
 	return text;

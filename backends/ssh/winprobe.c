@@ -72,11 +72,11 @@ raw_advance(struct raw_command *r)
 
 	if (!r->c.ch && !chan_create(&r->c))
 		return SSH_ERROR;
-	if (!r->opened && (rc = libssh.channel_open_session(r->c.ch)) != SSH_OK)
+	if (!r->opened && (rc = ssh_channel_open_session(r->c.ch)) != SSH_OK)
 		return rc;
 	r->opened = true;
-	rc = r->line.len ? libssh.channel_request_exec(r->c.ch, r->line.s)
-			 : libssh.channel_request_subsystem(r->c.ch, "sftp");
+	rc = r->line.len ? ssh_channel_request_exec(r->c.ch, r->line.s)
+			 : ssh_channel_request_subsystem(r->c.ch, "sftp");
 	r->started = rc == SSH_OK;
 	return rc;
 }
@@ -90,7 +90,7 @@ raw_write(struct raw_command *r)
 		str_drop(&r->input, (size_t)n);
 	if (r->ends_input && !r->input.len) {
 		r->ends_input = false;
-		libssh.channel_send_eof(r->c.ch);
+		ssh_channel_send_eof(r->c.ch);
 	}
 }
 

@@ -88,7 +88,7 @@ journal_fail(struct journal *j)
 	struct journal_cause cause = journal_cause(j->db);
 	err_set(&j->err, cause.code, _("cannot write the journal '%s': %s"), j->path, cause.text);
 	err_hint(&j->err, "%s", cause.hint);
-	libsqlite.exec(j->db, "ROLLBACK", NULL, NULL, NULL);
+	sqlite3_exec(j->db, "ROLLBACK", NULL, NULL, NULL);
 	j->open = false;
 }
 
@@ -97,7 +97,7 @@ journal_exec(struct journal *j, const char *sql)
 {
 	if (j->err.code)
 		return false;
-	if (libsqlite.exec(j->db, sql, NULL, NULL, NULL) == SQLITE_OK)
+	if (sqlite3_exec(j->db, sql, NULL, NULL, NULL) == SQLITE_OK)
 		return true;
 	journal_fail(j);
 	return false;
@@ -107,7 +107,7 @@ sqlite3_stmt *
 journal_stmt(struct journal *j, enum stmt which)
 {
 	if (!j->stmt[which] &&
-	    libsqlite.prepare_v3(j->db, statements[which], -1, SQLITE_PREPARE_PERSISTENT,
+	    sqlite3_prepare_v3(j->db, statements[which], -1, SQLITE_PREPARE_PERSISTENT,
 			       &j->stmt[which], NULL) != SQLITE_OK)
 		return NULL;
 	return j->stmt[which];
@@ -118,12 +118,12 @@ journal_bind(sqlite3_stmt *st, const char *types, va_list ap)
 {
 	for (int i = 1; *types; types++, i++) {
 		if (*types == 'i') {
-			libsqlite.bind_int64(st, i, va_arg(ap, int64_t));
+			sqlite3_bind_int64(st, i, va_arg(ap, int64_t));
 		} else if (*types == 't') {
-			libsqlite.bind_text(st, i, va_arg(ap, const char *), -1, SQLITE_TRANSIENT);
+			sqlite3_bind_text(st, i, va_arg(ap, const char *), -1, SQLITE_TRANSIENT);
 		} else {
 			const void *bytes = va_arg(ap, const void *);
-			libsqlite.bind_blob64(st, i, bytes, va_arg(ap, size_t), SQLITE_TRANSIENT);
+			sqlite3_bind_blob64(st, i, bytes, va_arg(ap, size_t), SQLITE_TRANSIENT);
 		}
 	}
 }
@@ -142,10 +142,10 @@ journal_put(struct journal *j, enum stmt which, const char *types, ...)
 	va_start(ap, types);
 	journal_bind(st, types, ap);
 	va_end(ap);
-	if (libsqlite.step(st) != SQLITE_DONE)
+	if (sqlite3_step(st) != SQLITE_DONE)
 		journal_fail(j);
-	libsqlite.reset(st);
-	libsqlite.clear_bindings(st);
+	sqlite3_reset(st);
+	sqlite3_clear_bindings(st);
 }
 
 /* No secret reaches the file: every text goes through here. NULL stays NULL. */
@@ -178,11 +178,11 @@ tail_trim(struct journal *j, struct entry *en, size_t room)
 			journal_fail(j);
 			return;
 		}
-		libsqlite.bind_int64(st, 1, en->id);
-		int rc = libsqlite.step(st);
-		int64_t id = rc == SQLITE_ROW ? libsqlite.column_int64(st, 0) : 0;
-		uint64_t size = rc == SQLITE_ROW ? (uint64_t)libsqlite.column_int64(st, 1) : en->tail;
-		libsqlite.reset(st);
+		sqlite3_bind_int64(st, 1, en->id);
+		int rc = sqlite3_step(st);
+		int64_t id = rc == SQLITE_ROW ? sqlite3_column_int64(st, 0) : 0;
+		uint64_t size = rc == SQLITE_ROW ? (uint64_t)sqlite3_column_int64(st, 1) : en->tail;
+		sqlite3_reset(st);
 		journal_put(j, STMT_DROP, "i", id);
 		en->tail -= size;
 	}
@@ -301,7 +301,7 @@ run_begin(struct journal *j, const struct event *e)
 	journal_begin(j);
 	journal_put(j, STMT_RUN_NEW, "tttit", run_id(e->run), mode_ids[run_mode(e->run)],
 		    world_id(run_world(e->run)), wall_now(), j->selection);
-	j->run = libsqlite.last_insert_rowid(j->db);
+	j->run = sqlite3_last_insert_rowid(j->db);
 	j->began_ms = e->at_ms;
 	journal_commit(j);
 	journal_prune(j, run_mode(e->run) == MODE_CHECK);
@@ -359,7 +359,7 @@ journal_entry(struct journal *j, const struct task *t)
 		journal_begin(j);
 		journal_put(j, STMT_TASK_NEW, "ittt", j->run, t->key, t->node ? t->node->name : "",
 			    task_state_ids[t->state]);
-		en->id = libsqlite.last_insert_rowid(j->db);
+		en->id = sqlite3_last_insert_rowid(j->db);
 	}
 	return en;
 }
@@ -370,7 +370,7 @@ output_add(struct journal *j, struct entry *en, const struct event *e)
 	CLEAN_STR text = STR_INIT(e->len + 1); /* redaction never makes it longer */
 	redact_add(&text, e->text, e->len);
 	en->received += e->len;
-	sha256_add(&en->hash, str_text(&text), text.len);
+	sha256_update(&en->hash, text.len, (const uint8_t *)str_text(&text));
 	journal_begin(j);
 	if (en->stream != e->stream)
 		entry_flush(j, en);
@@ -516,8 +516,8 @@ journal_close(struct journal *j)
 	vec_free(&j->entries);
 	vec_free(&j->unflushed);
 	for (int i = 0; i < STMT__COUNT; i++)
-		libsqlite.finalize(j->stmt[i]);
-	libsqlite.close(j->db);
+		sqlite3_finalize(j->stmt[i]);
+	sqlite3_close(j->db);
 	loop_forget(j->loop, j);
 	free(j->path);
 	free(j);

@@ -86,7 +86,7 @@ stmt_for(struct drill_journal *dj, const char *sql)
 
 	if (!db)
 		return NULL;
-	if (libsqlite.prepare_v2(db, sql, -1, &st, NULL) == SQLITE_OK)
+	if (sqlite3_prepare_v2(db, sql, -1, &st, NULL) == SQLITE_OK)
 		return st;
 	dj->broken = true;
 	journal_broke(dj->journal);
@@ -96,11 +96,11 @@ stmt_for(struct drill_journal *dj, const char *sql)
 static void
 stmt_run(struct drill_journal *dj, sqlite3_stmt *st)
 {
-	if (st && libsqlite.step(st) != SQLITE_DONE) {
+	if (st && sqlite3_step(st) != SQLITE_DONE) {
 		dj->broken = true;
 		journal_broke(dj->journal);
 	}
-	libsqlite.finalize(st);
+	sqlite3_finalize(st);
 }
 
 /* No secret reaches the file. NULL stays NULL. */
@@ -111,7 +111,7 @@ bind_text(sqlite3_stmt *st, int at, const char *text)
 
 	if (text)
 		redact_add(&clean, text, strlen(text));
-	libsqlite.bind_text(st, at, text ? str_text(&clean) : NULL, -1, SQLITE_TRANSIENT);
+	sqlite3_bind_text(st, at, text ? str_text(&clean) : NULL, -1, SQLITE_TRANSIENT);
 }
 
 static sqlite3_stmt *
@@ -119,7 +119,7 @@ row_stmt(struct drill_journal *dj)
 {
 	sqlite3 *db = journal_writing(dj->journal);
 
-	if (db && libsqlite.exec(db, tables, NULL, NULL, NULL) != SQLITE_OK) {
+	if (db && sqlite3_exec(db, tables, NULL, NULL, NULL) != SQLITE_OK) {
 		dj->broken = true;
 		journal_broke(dj->journal);
 	}
@@ -140,9 +140,9 @@ row_begin(struct drill_journal *dj, const struct drill *d, const struct drill_vi
 	bind_text(st, 5, v->args->node);
 	bind_text(st, 6, v->args->to);
 	bind_text(st, 7, world_id(v->world));
-	libsqlite.bind_int64(st, 8, wall_now());
+	sqlite3_bind_int64(st, 8, wall_now());
 	stmt_run(dj, st);
-	dj->row = libsqlite.last_insert_rowid(dj->journal->db);
+	dj->row = sqlite3_last_insert_rowid(dj->journal->db);
 }
 
 static int64_t
@@ -171,15 +171,15 @@ row_finish(struct drill_journal *dj, const struct drill_view *v)
 	if (!st)
 		return;
 	bind_text(st, 1, drill_verdict_ids[v->verdict]);
-	libsqlite.bind_int64(st, 2, v->deed_ms ? v->outage_ms : -1);
-	libsqlite.bind_int64(st, 3, v->predicted.outage_ms);
-	libsqlite.bind_int64(st, 4, phase_after_deed(v, PHASE_REDUNDANT));
+	sqlite3_bind_int64(st, 2, v->deed_ms ? v->outage_ms : -1);
+	sqlite3_bind_int64(st, 3, v->predicted.outage_ms);
+	sqlite3_bind_int64(st, 4, phase_after_deed(v, PHASE_REDUNDANT));
 	for (int i = PHASE_DETECT; i <= PHASE_SETTLED; i++)
-		libsqlite.bind_int64(st, 5 + i, phase_took(v, (enum drill_phase_id)i));
-	libsqlite.bind_int64(st, 10, (int64_t)v->after->sent);
-	libsqlite.bind_int64(st, 11, (int64_t)v->after->lost);
+		sqlite3_bind_int64(st, 5 + i, phase_took(v, (enum drill_phase_id)i));
+	sqlite3_bind_int64(st, 10, (int64_t)v->after->sent);
+	sqlite3_bind_int64(st, 11, (int64_t)v->after->lost);
 	bind_text(st, 12, v->args->node);
-	libsqlite.bind_int64(st, 13, dj->row);
+	sqlite3_bind_int64(st, 13, dj->row);
 	stmt_run(dj, st);
 }
 
@@ -215,9 +215,9 @@ samples_write(struct drill_journal *dj, const struct drill_view *v, size_t upto)
 			put32(data + i * 8, s->sent_ms - v->deed_ms);
 			put32(data + i * 8 + 4, s->rtt_us);
 		}
-		libsqlite.bind_int64(st, 1, dj->row);
-		libsqlite.bind_int64(st, 2, (int64_t)v->samples[dj->kept].seq);
-		libsqlite.bind_blob(st, 3, data, (int)(n * 8), SQLITE_TRANSIENT);
+		sqlite3_bind_int64(st, 1, dj->row);
+		sqlite3_bind_int64(st, 2, (int64_t)v->samples[dj->kept].seq);
+		sqlite3_bind_blob(st, 3, data, (int)(n * 8), SQLITE_TRANSIENT);
 		stmt_run(dj, st);
 		dj->kept += n;
 	}
@@ -231,8 +231,8 @@ event_write(struct drill_journal *dj, const struct drill_event *e, const char *t
 
 	if (!st)
 		return;
-	libsqlite.bind_int64(st, 1, dj->row);
-	libsqlite.bind_int64(st, 2, e->phase ? e->phase->at_ms : e->at_ms);
+	sqlite3_bind_int64(st, 1, dj->row);
+	sqlite3_bind_int64(st, 2, e->phase ? e->phase->at_ms : e->at_ms);
 	bind_text(st, 3, type);
 	bind_text(st, 4, e->node);
 	bind_text(st, 5, name);
@@ -263,12 +263,12 @@ journal_restore_drill(struct journal *j, const struct restore_record *r)
 	bind_text(st, 5, r->node);
 	bind_text(st, 6, "");
 	bind_text(st, 7, world_id(r->world));
-	libsqlite.bind_int64(st, 8, r->began);
+	sqlite3_bind_int64(st, 8, r->began);
 	bind_text(st, 9, drill_verdict_ids[r->verdict]);
 	stmt_run(&dj, st);
 	if (r->verdict != DRILL_PASSED)
 		return;
-	dj.row = libsqlite.last_insert_rowid(j->db);
+	dj.row = sqlite3_last_insert_rowid(j->db);
 	event_write(&dj, &e, "stage", drill_stage_ids[DRILL_DOING], NULL);
 	e.at_ms += r->restore_ms;
 	event_write(&dj, &e, "phase", drill_phase_ids[PHASE_START], NULL);
@@ -347,7 +347,7 @@ read_refused(sqlite3 *db, struct err *err)
 static void
 column_copy(sqlite3_stmt *st, int column, char *dst, size_t size)
 {
-	const char *text = (const char *)libsqlite.column_text(st, column);
+	const char *text = (const char *)sqlite3_column_text(st, column);
 
 	str_put(dst, size, text ? text : "");
 }
@@ -356,13 +356,13 @@ static void
 record_read(sqlite3_stmt *st, struct drill_record *r)
 {
 	*r = (struct drill_record){
-		.id = libsqlite.column_int64(st, 0),
-		.began = libsqlite.column_int64(st, 8),
-		.outage_ms = libsqlite.column_int64(st, 9),
-		.predicted_ms = libsqlite.column_int64(st, 10),
-		.redundant_ms = libsqlite.column_int64(st, 11),
-		.sent = (uint64_t)libsqlite.column_int64(st, 17),
-		.lost = (uint64_t)libsqlite.column_int64(st, 18),
+		.id = sqlite3_column_int64(st, 0),
+		.began = sqlite3_column_int64(st, 8),
+		.outage_ms = sqlite3_column_int64(st, 9),
+		.predicted_ms = sqlite3_column_int64(st, 10),
+		.redundant_ms = sqlite3_column_int64(st, 11),
+		.sent = (uint64_t)sqlite3_column_int64(st, 17),
+		.lost = (uint64_t)sqlite3_column_int64(st, 18),
 	};
 	column_copy(st, 1, r->drill_id, sizeof r->drill_id);
 	column_copy(st, 2, r->step, sizeof r->step);
@@ -372,7 +372,7 @@ record_read(sqlite3_stmt *st, struct drill_record *r)
 	column_copy(st, 6, r->to, sizeof r->to);
 	column_copy(st, 7, r->verdict, sizeof r->verdict);
 	for (int i = PHASE_DETECT; i <= PHASE_SETTLED; i++)
-		r->phase_ms[i] = libsqlite.column_int64(st, 12 + i);
+		r->phase_ms[i] = sqlite3_column_int64(st, 12 + i);
 	r->phase_ms[PHASE_REDUNDANT] = r->redundant_ms;
 }
 
@@ -381,11 +381,11 @@ static bool
 drills_there(sqlite3 *db)
 {
 	sqlite3_stmt *st = NULL;
-	bool there = libsqlite.prepare_v2(db, "SELECT 1 FROM sqlite_master WHERE name='drills'", -1,
+	bool there = sqlite3_prepare_v2(db, "SELECT 1 FROM sqlite_master WHERE name='drills'", -1,
 					&st, NULL) == SQLITE_OK &&
-		     libsqlite.step(st) == SQLITE_ROW;
+		     sqlite3_step(st) == SQLITE_ROW;
 
-	libsqlite.finalize(st);
+	sqlite3_finalize(st);
 	return there;
 }
 
@@ -400,17 +400,17 @@ drills_walk(struct journal *j, const char *step, const char *variant, int64_t af
 
 	if (!drills_there(db))
 		return 0;
-	if (libsqlite.prepare_v2(db, rows_read, -1, &st, NULL) != SQLITE_OK)
+	if (sqlite3_prepare_v2(db, rows_read, -1, &st, NULL) != SQLITE_OK)
 		return read_refused(db, err);
-	libsqlite.bind_text(st, 1, step ? step : "", -1, SQLITE_TRANSIENT);
-	libsqlite.bind_text(st, 2, variant, -1, SQLITE_TRANSIENT);
-	libsqlite.bind_int64(st, 3, after);
-	while ((rc = libsqlite.step(st)) == SQLITE_ROW) {
+	sqlite3_bind_text(st, 1, step ? step : "", -1, SQLITE_TRANSIENT);
+	sqlite3_bind_text(st, 2, variant, -1, SQLITE_TRANSIENT);
+	sqlite3_bind_int64(st, 3, after);
+	while ((rc = sqlite3_step(st)) == SQLITE_ROW) {
 		record_read(st, &r);
 		if (fn(ctx, &r))
 			break;
 	}
-	libsqlite.finalize(st);
+	sqlite3_finalize(st);
 	return rc == SQLITE_ROW || rc == SQLITE_DONE ? 0 : read_refused(db, err);
 }
 
@@ -467,13 +467,13 @@ journal_drill_samples(struct journal *j, int64_t id,
 
 	if (!drills_there(db))
 		return 0;
-	if (libsqlite.prepare_v2(db, samples_read, -1, &st, NULL) != SQLITE_OK)
+	if (sqlite3_prepare_v2(db, samples_read, -1, &st, NULL) != SQLITE_OK)
 		return read_refused(db, err);
-	libsqlite.bind_int64(st, 1, id);
-	while (!end && (rc = libsqlite.step(st)) == SQLITE_ROW) {
-		uint64_t seq = (uint64_t)libsqlite.column_int64(st, 0);
-		const unsigned char *data = libsqlite.column_blob(st, 1);
-		int n = libsqlite.column_bytes(st, 1) / 8;
+	sqlite3_bind_int64(st, 1, id);
+	while (!end && (rc = sqlite3_step(st)) == SQLITE_ROW) {
+		uint64_t seq = (uint64_t)sqlite3_column_int64(st, 0);
+		const unsigned char *data = sqlite3_column_blob(st, 1);
+		int n = sqlite3_column_bytes(st, 1) / 8;
 
 		for (int i = 0; i < n && !end; i++) {
 			struct ping_sample s = { seq + (uint64_t)i, get32(data + i * 8),
@@ -482,7 +482,7 @@ journal_drill_samples(struct journal *j, int64_t id,
 			end = fn(ctx, &s) != 0;
 		}
 	}
-	libsqlite.finalize(st);
+	sqlite3_finalize(st);
 	return rc == SQLITE_ROW || rc == SQLITE_DONE ? 0 : read_refused(db, err);
 }
 
@@ -497,15 +497,15 @@ journal_drill_phases(struct journal *j, int64_t id,
 
 	if (!drills_there(db))
 		return 0;
-	if (libsqlite.prepare_v2(db, phases_read, -1, &st, NULL) != SQLITE_OK)
+	if (sqlite3_prepare_v2(db, phases_read, -1, &st, NULL) != SQLITE_OK)
 		return read_refused(db, err);
-	libsqlite.bind_int64(st, 1, id);
-	while ((rc = libsqlite.step(st)) == SQLITE_ROW) {
-		const char *name = (const char *)libsqlite.column_text(st, 0);
-		const char *node = (const char *)libsqlite.column_text(st, 1);
+	sqlite3_bind_int64(st, 1, id);
+	while ((rc = sqlite3_step(st)) == SQLITE_ROW) {
+		const char *name = (const char *)sqlite3_column_text(st, 0);
+		const char *node = (const char *)sqlite3_column_text(st, 1);
 
-		fn(ctx, name ? name : "", node ? node : "", libsqlite.column_int64(st, 2));
+		fn(ctx, name ? name : "", node ? node : "", sqlite3_column_int64(st, 2));
 	}
-	libsqlite.finalize(st);
+	sqlite3_finalize(st);
 	return rc == SQLITE_DONE ? 0 : read_refused(db, err);
 }

@@ -22,9 +22,9 @@ journal_file_hint(int errnum)
 struct journal_cause
 journal_cause(sqlite3 *db)
 {
-	int rc = libsqlite.errcode(db) & 0xff;
-	int errnum = rc == SQLITE_IOERR || rc == SQLITE_CANTOPEN ? libsqlite.system_errno(db) : 0;
-	struct journal_cause c = { -EIO, libsqlite.errmsg(db), journal_file_hint(errnum) };
+	int rc = sqlite3_errcode(db) & 0xff;
+	int errnum = rc == SQLITE_IOERR || rc == SQLITE_CANTOPEN ? sqlite3_system_errno(db) : 0;
+	struct journal_cause c = { -EIO, sqlite3_errmsg(db), journal_file_hint(errnum) };
 
 	/* SQLite calls a full disk an I/O error when it cannot extend its index file. */
 	if (errnum)

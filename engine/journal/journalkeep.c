@@ -9,12 +9,12 @@ int
 journal_pragma(sqlite3 *db, const char *sql, int64_t *ret)
 {
 	sqlite3_stmt *st = NULL;
-	int rc = libsqlite.prepare_v2(db, sql, -1, &st, NULL);
+	int rc = sqlite3_prepare_v2(db, sql, -1, &st, NULL);
 	if (rc == SQLITE_OK) {
-		rc = libsqlite.step(st);
-		*ret = rc == SQLITE_ROW ? libsqlite.column_int64(st, 0) : 0;
+		rc = sqlite3_step(st);
+		*ret = rc == SQLITE_ROW ? sqlite3_column_int64(st, 0) : 0;
 	}
-	libsqlite.finalize(st);
+	sqlite3_finalize(st);
 	return rc == SQLITE_ROW || rc == SQLITE_DONE ? 0 : rc;
 }
 
@@ -30,12 +30,12 @@ journal_int(struct journal *j, const char *sql)
 static void
 run_drop(struct journal *j, int64_t run)
 {
-	char *sql = libsqlite.mprintf("BEGIN;"
+	char *sql = sqlite3_mprintf("BEGIN;"
 		"DELETE FROM pieces WHERE task IN (SELECT id FROM tasks WHERE run=%lld);"
 		"DELETE FROM events WHERE run=%lld; DELETE FROM tasks WHERE run=%lld;"
 		"DELETE FROM runs WHERE id=%lld; COMMIT;", run, run, run, run);
 	journal_exec(j, sql ? sql : "");
-	libsqlite.free(sql);
+	sqlite3_free(sql);
 }
 
 /* Conditions on a run `r`. */

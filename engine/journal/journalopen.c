@@ -53,7 +53,7 @@ static int
 journal_prepare(struct journal *j, struct err *err)
 {
 	int64_t version = 0, tables = 0, application = 0;
-	libsqlite.busy_timeout(j->db, BUSY_MS);
+	sqlite3_busy_timeout(j->db, BUSY_MS);
 	if (journal_pragma(j->db, "PRAGMA user_version", &version) ||
 	    journal_pragma(j->db, "PRAGMA application_id", &application) ||
 	    journal_pragma(j->db, "SELECT count(*) FROM sqlite_master", &tables))
@@ -78,9 +78,9 @@ journal_prepare(struct journal *j, struct err *err)
 		str_addf(&sql, "PRAGMA application_id=%d; PRAGMA user_version=%d; COMMIT;",
 			 APPLICATION, FORMAT);
 	}
-	if (libsqlite.exec(j->db, "PRAGMA auto_vacuum=INCREMENTAL; PRAGMA journal_mode=WAL;"
+	if (sqlite3_exec(j->db, "PRAGMA auto_vacuum=INCREMENTAL; PRAGMA journal_mode=WAL;"
 			 "PRAGMA synchronous=NORMAL;", NULL, NULL, NULL) != SQLITE_OK ||
-	    libsqlite.exec(j->db, str_text(&sql), NULL, NULL, NULL) != SQLITE_OK)
+	    sqlite3_exec(j->db, str_text(&sql), NULL, NULL, NULL) != SQLITE_OK)
 		return open_refused(j, err);
 	return 0;
 }
@@ -110,12 +110,12 @@ file_make(const char *path, struct err *err)
 struct journal *
 journal_open(struct loop *l, const char *path, struct err *err)
 {
-	if (libsqlite_load(err) || file_make(path, err) < 0)
+	if (file_make(path, err) < 0)
 		return NULL;
 	struct journal *j = xcalloc(1, sizeof *j);
 	j->loop = l;
 	j->path = xstrdup(path);
-	int rc = libsqlite.open_v2(path, &j->db, SQLITE_OPEN_READWRITE, NULL);
+	int rc = sqlite3_open_v2(path, &j->db, SQLITE_OPEN_READWRITE, NULL);
 	if (rc == SQLITE_OK && !journal_prepare(j, err))
 		return j;
 	if (rc != SQLITE_OK)
@@ -130,8 +130,6 @@ journal_open_read_only(struct loop *l, const char *path, struct err *err)
 	CLEANUP(freep) char *wal = xasprintf("%s-wal", path);
 	CLEAN_STR uri = STR_INIT(3 * strlen(path) + 32);
 	int64_t version = 0;
-	if (libsqlite_load(err))
-		return NULL;
 	str_add(&uri, "file:");
 	for (const char *c = path; *c; c++)
 		str_addf(&uri, "%%%02x", (unsigned char)*c);
@@ -140,7 +138,7 @@ journal_open_read_only(struct loop *l, const char *path, struct err *err)
 	j->loop = l;
 	j->path = xstrdup(path);
 	int flags = SQLITE_OPEN_READONLY | SQLITE_OPEN_URI;
-	if (libsqlite.open_v2(str_text(&uri), &j->db, flags, NULL) ||
+	if (sqlite3_open_v2(str_text(&uri), &j->db, flags, NULL) ||
 	    journal_pragma(j->db, "PRAGMA user_version", &version)) {
 		open_refused(j, err);
 	} else if (version != FORMAT) {
@@ -162,9 +160,9 @@ journal_copy(struct loop *l, const char *from, const char *to, struct err *err)
 	struct journal *j = file_make(part, err) ? NULL : journal_open(l, from, err);
 	if (!j)
 		return err->code;
-	char *sql = libsqlite.mprintf("VACUUM INTO %Q", part);
-	int code = !sql || libsqlite.exec(j->db, sql, NULL, NULL, NULL) ? open_refused(j, err) : 0;
-	libsqlite.free(sql);
+	char *sql = sqlite3_mprintf("VACUUM INTO %Q", part);
+	int code = !sql || sqlite3_exec(j->db, sql, NULL, NULL, NULL) ? open_refused(j, err) : 0;
+	sqlite3_free(sql);
 	journal_close(j);
 	if (!code && rename(part, to))
 		code = err_sys(err, errno, _("cannot open the journal '%s'"), to);

@@ -3,13 +3,13 @@
 #ifndef ENGINE_JOURNALPRIV_H
 #define ENGINE_JOURNALPRIV_H
 
+#include <sqlite3.h>
 #include <stdarg.h>
 #include <stdbool.h>
 #include "base/sha256.h"
 #include "base/str.h"
 #include "base/vec.h"
 #include "engine/journal/journal.h"
-#include "engine/journal/libsqlite.h"
 
 enum stmt {
 	STMT_RUN_NEW, STMT_RUN_END, STMT_TASK_NEW, STMT_TASK_NODE, STMT_TASK_STATE,
@@ -27,7 +27,7 @@ struct entry {
 	uint64_t tail;     /* bytes stored in tail pieces */
 	int stream;        /* of what waits in `piece` */
 	struct str piece;
-	struct sha256 hash; /* of the redacted text */
+	struct sha256_ctx hash; /* of the redacted text */
 };
 
 /* A run that is not over, while another one of this process is being written. */

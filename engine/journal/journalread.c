@@ -8,7 +8,7 @@
 static void
 column_copy(sqlite3_stmt *st, int column, char *dst, size_t size)
 {
-	const char *text = (const char *)libsqlite.column_text(st, column);
+	const char *text = (const char *)sqlite3_column_text(st, column);
 	str_put(dst, size, text ? text : "");
 }
 
@@ -27,10 +27,10 @@ journal_walk(struct journal *j, sqlite3_stmt *st, int (*row)(void *ctx, sqlite3_
 	     void *ctx, struct err *err)
 {
 	int rc = SQLITE_DONE;
-	while ((rc = libsqlite.step(st)) == SQLITE_ROW && !row(ctx, st))
+	while ((rc = sqlite3_step(st)) == SQLITE_ROW && !row(ctx, st))
 		;
 	int code = rc == SQLITE_ROW || rc == SQLITE_DONE ? 0 : read_refused(j, err);
-	libsqlite.reset(st);
+	sqlite3_reset(st);
 	return code;
 }
 
@@ -63,7 +63,7 @@ struct reader {
 static const char *
 column_text(sqlite3_stmt *st, int column)
 {
-	const char *text = (const char *)libsqlite.column_text(st, column);
+	const char *text = (const char *)sqlite3_column_text(st, column);
 	return text ? text : "";
 }
 
@@ -72,18 +72,18 @@ run_row(void *reader, sqlite3_stmt *st)
 {
 	const struct reader *rd = reader;
 	struct journal_run r = {
-		.id = libsqlite.column_int64(st, 0),
-		.began = libsqlite.column_int64(st, 3),
-		.ended = libsqlite.column_int64(st, 4),
-		.code = libsqlite.column_int(st, 5),
-		.wall_ms = libsqlite.column_int64(st, 6),
-		.tasks = (size_t)libsqlite.column_int64(st, 9),
-		.ok = (size_t)libsqlite.column_int64(st, 10),
-		.changed = (size_t)libsqlite.column_int64(st, 11),
-		.failed = (size_t)libsqlite.column_int64(st, 12),
-		.unknown = (size_t)libsqlite.column_int64(st, 13),
-		.todo = (size_t)libsqlite.column_int64(st, 14),
-		.action_code = libsqlite.column_int(st, 17),
+		.id = sqlite3_column_int64(st, 0),
+		.began = sqlite3_column_int64(st, 3),
+		.ended = sqlite3_column_int64(st, 4),
+		.code = sqlite3_column_int(st, 5),
+		.wall_ms = sqlite3_column_int64(st, 6),
+		.tasks = (size_t)sqlite3_column_int64(st, 9),
+		.ok = (size_t)sqlite3_column_int64(st, 10),
+		.changed = (size_t)sqlite3_column_int64(st, 11),
+		.failed = (size_t)sqlite3_column_int64(st, 12),
+		.unknown = (size_t)sqlite3_column_int64(st, 13),
+		.todo = (size_t)sqlite3_column_int64(st, 14),
+		.action_code = sqlite3_column_int(st, 17),
 	};
 	column_copy(st, 1, r.run_id, sizeof r.run_id);
 	column_copy(st, 2, r.mode, sizeof r.mode);
@@ -140,10 +140,10 @@ task_row(void *reader, sqlite3_stmt *st)
 {
 	const struct reader *rd = reader;
 	struct journal_task t = {
-		.spent_ms = libsqlite.column_int64(st, 3),
-		.output_bytes = libsqlite.column_int64(st, 5),
-		.at_ms = libsqlite.column_int64(st, 6),
-		.run = libsqlite.column_int64(st, 9),
+		.spent_ms = sqlite3_column_int64(st, 3),
+		.output_bytes = sqlite3_column_int64(st, 5),
+		.at_ms = sqlite3_column_int64(st, 6),
+		.run = sqlite3_column_int64(st, 9),
 	};
 	column_copy(st, 0, t.key, sizeof t.key);
 	column_copy(st, 1, t.node, sizeof t.node);
@@ -179,13 +179,13 @@ event_row(void *reader, sqlite3_stmt *st)
 {
 	const struct reader *rd = reader;
 	struct journal_event_row e = {
-		.at_ms = libsqlite.column_int64(st, 0),
+		.at_ms = sqlite3_column_int64(st, 0),
 		.type = column_text(st, 1),
 		.task = column_text(st, 2),
 		.node = column_text(st, 3),
 		.name = column_text(st, 4),
 		.text = column_text(st, 5),
-		.code = libsqlite.column_int(st, 6),
+		.code = sqlite3_column_int(st, 6),
 	};
 	return rd->event(rd->ctx, &e);
 }
@@ -216,8 +216,8 @@ pair_row(void *reader, sqlite3_stmt *st)
 		.key = column_text(st, 0),
 		.state_a = column_text(st, 1),
 		.state_b = column_text(st, 2),
-		.spent_a_ms = libsqlite.column_int64(st, 3),
-		.spent_b_ms = libsqlite.column_int64(st, 4),
+		.spent_a_ms = sqlite3_column_int64(st, 3),
+		.spent_b_ms = sqlite3_column_int64(st, 4),
 		.output_differs = strcmp(column_text(st, 5), column_text(st, 6)) != 0,
 	};
 	return rd->pair(rd->ctx, &p);
@@ -236,11 +236,11 @@ static int
 output_row(void *reader, sqlite3_stmt *st)
 {
 	struct reader *rd = reader;
-	uint64_t start = (uint64_t)libsqlite.column_int64(st, 1);
+	uint64_t start = (uint64_t)sqlite3_column_int64(st, 1);
 	uint64_t gap = start - rd->next;
-	size_t n = (size_t)libsqlite.column_bytes(st, 2);
+	size_t n = (size_t)sqlite3_column_bytes(st, 2);
 	rd->next = start + n;
-	return rd->output(rd->ctx, libsqlite.column_int(st, 0), libsqlite.column_blob(st, 2), n, gap);
+	return rd->output(rd->ctx, sqlite3_column_int(st, 0), sqlite3_column_blob(st, 2), n, gap);
 }
 
 int

@@ -136,28 +136,6 @@ names_warn(const struct model *m, struct notes *notes)
 
 /* ---- Linux ---- */
 
-static uint32_t
-crc_add(uint32_t crc, unsigned char byte)
-{
-	crc ^= (uint32_t)byte << 24;
-	for (int bit = 0; bit < 8; bit++)
-		crc = crc << 1 ^ (crc >> 31 ? 0x04c11db7 : 0);
-	return crc;
-}
-
-/* What cksum(1) prints. */
-static uint32_t
-posix_cksum(const char *text)
-{
-	uint32_t crc = 0;
-
-	for (const char *s = text; *s; s++)
-		crc = crc_add(crc, (unsigned char)*s);
-	for (size_t n = strlen(text); n; n >>= 8)
-		crc = crc_add(crc, (unsigned char)n);
-	return ~crc;
-}
-
 /* The rule is that of plain_name in the steps' library. */
 void
 names_vm_resource(const struct vm *vm, char out[PATH_SIZE])

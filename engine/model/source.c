@@ -134,7 +134,6 @@ source_seed_sum_add(struct str *out, const struct model *m, const struct vm *vm)
 	const char *source = *vm->cloud_init ? vm->cloud_init : vm->ssh_key;
 	struct str data = STR_INIT(USER_DATA_MAX);
 	char hex[SHA256_HEX];
-	struct sha256 sum;
 	struct stat st;
 
 	if (!upload_is_named(source))
@@ -142,9 +141,7 @@ source_seed_sum_add(struct str *out, const struct model *m, const struct vm *vm)
 	CLEANUP(freep) char *path = upload_local_path(source, m->path);
 
 	if (!stat(path, &st) && S_ISREG(st.st_mode) && !file_read(path, &data, NULL)) {
-		sha256_init(&sum);
-		sha256_add(&sum, str_text(&data), data.len);
-		sha256_hex(&sum, hex);
+		sha256_hex_of(str_text(&data), data.len, hex);
 		str_addn(out, hex, 4);
 	}
 	str_wipe(&data);

@@ -118,33 +118,18 @@ filter_hostname(const char *s, const char *arg, struct str *out)
 	str_add(out, s);
 }
 
-static uint32_t
-crc_add(uint32_t crc, unsigned char byte)
-{
-	crc ^= (uint32_t)byte << 24;
-	for (int i = 0; i < 8; i++)
-		crc = crc >> 31 ? crc << 1 ^ 0x04c11db7 : crc << 1;
-	return crc;
-}
-
 /* The same as plain_name of steps/lib/engine.sh, which uses cksum(1). */
 static void
 filter_id(const char *s, const char *arg, struct str *out)
 {
 	size_t n = strlen(s), plain = 0;
-	uint32_t crc = 0;
 
 	while (isalnum((unsigned char)s[plain]) || s[plain] == '-' || s[plain] == '_')
 		plain++;
-	if (n && *s != '-' && plain == n && n <= strtoul(arg, NULL, 10)) {
+	if (n && *s != '-' && plain == n && n <= strtoul(arg, NULL, 10))
 		str_add(out, s);
-		return;
-	}
-	for (size_t i = 0; i < n; i++)
-		crc = crc_add(crc, (unsigned char)s[i]);
-	for (; n; n >>= 8)
-		crc = crc_add(crc, (unsigned char)n);
-	str_addf(out, "x%u", ~crc);
+	else
+		str_addf(out, "x%u", posix_cksum(s));
 }
 
 /* The name of an address's PTR record; with arg "zone", that of its /24 or /64 zone. */

@@ -67,7 +67,7 @@ struct services {
 	struct transport *(*connect)(struct loop *l, const struct model *m, enum world w,
 				     const struct node *node, const struct asker *asker,
 				     struct err *err);
-	/* "0.10.6": of the library that is loaded. NULL = not built in. */
+	/* "0.10.6": the version of libssh. */
 	const char *(*ssh_version)(void);
 	/* Tests the SSH connection to a Windows machine, and runs the loop until that is done.
 	 * Returns 0, or a code and err if the login fails. */

@@ -50,14 +50,11 @@ script_hash(struct report *r, const struct task *t)
 	CLEAN_STR text = STR_INIT(SCRIPT_MAX);
 	struct task offline = *t;
 	struct err err = { 0 };
-	struct sha256 hash;
 	char hex[SHA256_HEX];
 	offline.node = claim_node(t);
 	if (!t->step->script || explain_script(r->plan, NULL, &offline, VERB_CHECK, &text, &err))
 		return "";
-	sha256_init(&hash);
-	sha256_add(&hash, str_text(&text), text.len);
-	sha256_hex(&hash, hex);
+	sha256_hex_of(str_text(&text), text.len, hex);
 	return arena_strdup(r->arena, hex);
 }
 

@@ -89,7 +89,6 @@ static void
 piece_send(struct sending *s)
 {
 	size_t left = s->data.len - s->sent, n = left < PIECE_BYTES ? left : PIECE_BYTES;
-	struct sha256 sum;
 	char hex[SHA256_HEX];
 
 	str_clear(&s->script);
@@ -99,9 +98,7 @@ piece_send(struct sending *s)
 	str_add(&s->script, "\n-\n");
 	s->sent += n;
 	if (n == left) {
-		sha256_init(&sum);
-		sha256_add(&sum, s->data.s, s->data.len);
-		sha256_hex(&sum, hex);
+		sha256_hex_of(s->data.s, s->data.len, hex);
 		str_addf(&s->script, "echo \"%s  $file.part\" | sha256sum -c --status\n", hex);
 		str_add(&s->script, "sync $file.part\nmv $file.part $file\n");
 	}

@@ -266,13 +266,10 @@ upload_go(void *ctx)
 static int
 piece_read(struct upload *u, struct err *err)
 {
-	struct sha256 sum;
 
 	if (upload_file_read(&u->files.all.at[u->file], u->offset, u->piece, u->length, err))
 		return err->code;
-	sha256_init(&sum);
-	sha256_add(&sum, u->piece, u->length);
-	sha256_hex(&sum, u->sum);
+	sha256_hex_of(u->piece, u->length, u->sum);
 	u->zeros = !u->length || (!*u->piece && !memcmp(u->piece, u->piece + 1, u->length - 1));
 	return 0;
 }

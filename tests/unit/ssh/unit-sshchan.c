@@ -14,31 +14,33 @@
 static struct bssh *late_node;
 static pid_t late_sshd;
 
-static struct libssh real;
+__typeof__(ssh_channel_request_exec) __real_ssh_channel_request_exec;
+__typeof__(ssh_channel_request_exec) __wrap_ssh_channel_request_exec;
+__typeof__(ssh_channel_write) __real_ssh_channel_write, __wrap_ssh_channel_write;
 
-static int
-late_request_exec(ssh_channel ch, const char *command)
+int
+__wrap_ssh_channel_request_exec(ssh_channel ch, const char *command)
 {
 	int rc;
 
 	if (late_node)
 		kill(late_sshd, SIGSTOP);
-	rc = real.channel_request_exec(ch, command);
+	rc = __real_ssh_channel_request_exec(ch, command);
 	if (late_node)
 		kill(late_sshd, SIGCONT);
 	return rc;
 }
 
-static int
-late_write(ssh_channel ch, const void *data, uint32_t n)
+int
+__wrap_ssh_channel_write(ssh_channel ch, const void *data, uint32_t n)
 {
 	int written;
 
 	while (late_node && !ssh_channel_window_size(ch))
-		libssh.event_dopoll(late_node->event, 20);
-	written = real.channel_write(ch, data, n);
+		ssh_event_dopoll(late_node->event, 20);
+	written = __real_ssh_channel_write(ch, data, n);
 	while (late_node && !ssh_channel_is_closed(ch))
-		libssh.event_dopoll(late_node->event, 20);
+		ssh_event_dopoll(late_node->event, 20);
 	return written;
 }
 
@@ -54,13 +56,9 @@ a_command_may_end_while_it_is_sent(void **state)
 	late_sshd = (pid_t)strtol(str_text(&r.out), NULL, 10);
 	assert_true(late_sshd > 1);
 	replies_free(&r);
-	real = libssh;
-	libssh.channel_request_exec = late_request_exec;
-	libssh.channel_write = late_write;
 	late_node = (struct bssh *)t;
 	run(t, &r, "echo out; exit 3");
 	late_node = NULL;
-	libssh = real;
 	assert_string_equal(r.err.what, "");
 	assert_int_equal(r.status, 3);
 	assert_string_equal(str_text(&r.out), "out\n");
