@@ -1,28 +1,15 @@
-/* Letters with an accent have two spellings in Unicode: as one character, and as a letter followed by its
- * mark, which is how some systems save file names and texts. A person sees no difference. */
+/* Letters with an accent have two spellings in Unicode: as one character, and as a letter followed
+ * by its mark, which is how some systems save file names and texts. A person sees no difference. */
 #include "base/text.h"
 
 #include <string.h>
+#include <utf8proc.h>
 
-/* Letter and what it is with the mark, in turns. */
-static const struct {
-	unsigned mark;
-	const char *pairs;
-} compositions[] = {
-	{ 0x300, "AÀEÈIÌOÒUÙaàeèiìoòuùNǸnǹ" },
-	{ 0x301, "AÁEÉIÍOÓUÚYÝaáeéiíoóuúyýCĆcćLĹlĺNŃnńRŔrŕSŚsśZŹzź" },
-	{ 0x302, "AÂEÊIÎOÔUÛaâeêiîoôuûCĈcĉGĜgĝHĤhĥJĴjĵSŜsŝWŴwŵYŶyŷ" },
-	{ 0x303, "AÃNÑOÕaãnñoõIĨiĩUŨuũ" },
-	{ 0x304, "AĀaāEĒeēIĪiīOŌoōUŪuū" },
-	{ 0x306, "AĂaăGĞgğUŬuŭ" },
-	{ 0x307, "CĊcċEĖeėGĠgġIİZŻzż" },
-	{ 0x308, "AÄEËIÏOÖUÜaäeëiïoöuüyÿYŸ" },
-	{ 0x30a, "AÅaåUŮuů" },
-	{ 0x30b, "OŐoőUŰuű" },
-	{ 0x30c, "CČcčDĎdďEĚeěNŇnňRŘrřSŠsšTŤtťZŽzž" },
-	{ 0x327, "CÇcçSŞsşTŢtţ" },
-	{ 0x328, "AĄaąEĘeęIĮiįUŲuų" },
-};
+/* The list must not grow: a VM or LUN in an existing cluster file would get another name. */
+static const char joined[] =
+	"ÀÁÂÃÄÅÇÈÉÊËÌÍÎÏÑÒÓÔÕÖÙÚÛÜÝàáâãäåçèéêëìíîïñòóôõöùúûüýÿĀāĂ"
+	"ăĄąĆćĈĉĊċČčĎďĒēĖėĘęĚěĜĝĞğĠġĤĥĨĩĪīĮįİĴĵĹĺŃńŇňŌōŐőŔŕŘřŚśŜŝ"
+	"ŞşŠšŢţŤťŨũŪūŬŭŮůŰűŲųŴŵŶŷŸŹźŻżŽžǸǹ";
 
 static bool
 is_hard_blank(unsigned c)
@@ -30,41 +17,30 @@ is_hard_blank(unsigned c)
 	return c == 0xa0 || c == 0x2007 || c == 0x202f;
 }
 
-/* The bytes of letter and mark as one character; 0 = there is none. */
-static size_t
-composed(char letter, unsigned mark, const char **ret)
+/* Writes letter and mark as one character. False if there is none in the list. */
+static bool
+compose(unsigned char letter, unsigned mark, char out[5])
 {
-	for (size_t i = 0; i < sizeof compositions / sizeof *compositions; i++) {
-		const char *s = compositions[i].pairs;
-		unsigned c;
+	utf8proc_int32_t pair[2] = { letter, (utf8proc_int32_t)mark };
 
-		while (compositions[i].mark == mark && *s) {
-			size_t n = text_decode(s + 1, strlen(s + 1), &c);
-
-			if (*s == letter) {
-				*ret = s + 1;
-				return n;
-			}
-			s += 1 + n;
-		}
-	}
-	return 0;
+	if (letter >= 0x80 || utf8proc_normalize_utf32(pair, 2, UTF8PROC_COMPOSE) != 1)
+		return false;
+	out[utf8proc_encode_char(*pair, (uint8_t *)out)] = '\0';
+	return strstr(joined, out);
 }
 
 void
 text_compose(struct str *out, const char *in, size_t n)
 {
 	for (size_t i = 0, len; i < n; i += len) {
-		const char *whole;
-		size_t bytes;
+		char whole[5];
 		unsigned c;
 
 		len = text_decode(in + i, n - i, &c);
-		bytes = c >= 0x300 && len && out->len ? composed(out->s[out->len - 1], c, &whole) : 0;
-		if (bytes) {
+		if (len > 1 && out->len && compose((unsigned char)out->s[out->len - 1], c, whole)) {
 			out->s[--out->len] = '\0';
-			str_addn(out, whole, bytes);
-		} else if (len && is_hard_blank(c)) {
+			str_add(out, whole);
+		} else if (is_hard_blank(c)) {
 			str_addc(out, ' ');
 		} else {
 			len = len ? len : 1;

@@ -242,22 +242,12 @@ int
 file_read_text(const char *path, struct str *out, struct err *err)
 {
 	int code = file_read(path, out, err);
-	size_t n = 0;
+	int line = code ? 0 : text_from_bytes(out, err);
 
-	if (!code)
-		code = text_refuse_utf16(str_text(out), out->len, err);
-	if (code == E_INPUT)
-		err_prefix(err, "%s", path);
-	if (code || !out->len)
+	if (!line)
 		return code;
-	if (str_starts(out->s, "\xef\xbb\xbf"))
-		str_drop(out, 3);
-	for (size_t i = 0; i < out->len; i++)
-		if (out->s[i] != '\r' || (i + 1 < out->len && out->s[i + 1] != '\n'))
-			out->s[n++] = out->s[i];
-	out->s[n] = '\0';
-	out->len = n;
-	return 0;
+	err_prefix(err, "%s:%d", path, line);
+	return E_INPUT;
 }
 
 static int

@@ -34,8 +34,8 @@ char *paths_runtime(const char *name, struct err *err);
 /* Whole file into out (up to its ceiling): 0, or -errno and err; -EFBIG when cut. Directories
  * and devices are refused. */
 int file_read(const char *path, struct str *out, struct err *err);
-/* The same for lines of text that people write: without the mark some editors put in front, each line
- * ending with '\n' alone. E_INPUT for UTF-16. */
+/* The same for lines of text that people write, through text_from_bytes(). E_INPUT, with file and
+ * line, if they are not UTF-8. */
 int file_read_text(const char *path, struct str *out, struct err *err);
 /* Replaces the file in one rename, after fsync of file and folder. mode: of a new file; one that is
  * there keeps its own, and its owner where we may give it back. */

@@ -1,94 +1,53 @@
-/* UTF-8 for a terminal. Decoding and widths are our own and do not depend on the locale
+/* UTF-8 for a terminal. Decoding and widths are utf8proc's and do not depend on the locale
  * the program runs in, so that what is harmless on one terminal is harmless on all. */
 #include "base/text.h"
 
 #include <langinfo.h>
-#include <locale.h>
 #include <stdio.h>
 #include <string.h>
-#include <wchar.h>
-#include <wctype.h>
+#include <utf8proc.h>
 
 #include "base/alloc.h"
 #include "base/nls.h"
 
-enum { TAB_COLUMNS = 8, MARKS_MAX = 2 };
-
-int
-text_refuse_utf16(const char *s, size_t n, struct err *err)
-{
-	bool marked = n >= 2 && (!memcmp(s, "\xff\xfe", 2) || !memcmp(s, "\xfe\xff", 2));
-	bool halves = n >= 4 && !s[0] != !s[1] && !s[0] == !s[2] && !s[1] == !s[3];
-
-	if (!marked && !halves)
-		return 0;
-	err_set(err, E_INPUT, _("the text is in UTF-16, as some programs on Windows save it"));
-	err_hint(err, _("Save it as UTF-8, or convert it: iconv -f UTF-16 -t UTF-8 OLD > NEW"));
-	return E_INPUT;
-}
+enum { TAB_COLUMNS = 8, MARKS_MAX = 2, BYTE_ORDER_MARK = 0xfeff };
 
 size_t
 text_decode(const char *s, size_t n, unsigned *ret_char)
 {
-	const unsigned char *b = (const unsigned char *)s;
-	size_t len;
+	utf8proc_int32_t c;
+	utf8proc_ssize_t len = utf8proc_iterate((const uint8_t *)s, n < 4 ? (ssize_t)n : 4, &c);
+
+	*ret_char = len > 0 ? (unsigned)c : 0xfffd;
+	return len > 0 ? (size_t)len : 0;
+}
+
+int
+text_from_bytes(struct str *text, struct err *err)
+{
+	size_t kept = 0, len;
+	int line = 1;
 	unsigned c;
 
-	*ret_char = 0xfffd;
-	if (!n)
+	if (!text->len)
 		return 0;
-	if (b[0] < 0x80) {
-		*ret_char = b[0];
-		return 1;
+	for (size_t i = 0; i < text->len; i += len) {
+		len = text_decode(text->s + i, text->len - i, &c);
+		if (!len || !c) {
+			err_set(err, E_INPUT, _("this line is not UTF-8"));
+			err_hint(err, _("Save the file as UTF-8."));
+			return line;
+		}
+		if ((c == BYTE_ORDER_MARK && !i) ||
+		    (c == '\r' && (i + 1 == text->len || text->s[i + 1] == '\n')))
+			continue;
+		line += c == '\n';
+		memmove(text->s + kept, text->s + i, len);
+		kept += len;
 	}
-	len = b[0] < 0xc2 ? 0 : b[0] < 0xe0 ? 2 : b[0] < 0xf0 ? 3 : b[0] < 0xf5 ? 4 : 0;
-	if (!len || len > n)
-		return 0;
-	c = b[0] & (0x7fu >> len);
-	for (size_t i = 1; i < len; i++) {
-		if ((b[i] & 0xc0) != 0x80)
-			return 0;
-		c = c << 6 | (b[i] & 0x3f);
-	}
-	if ((len == 3 && c < 0x800) || (len == 4 && c < 0x10000) || c > 0x10ffff ||
-	    (c >= 0xd800 && c <= 0xdfff))
-		return 0;
-	*ret_char = c;
-	return len;
-}
-
-/* Characters that reorder, hide or join what stands beside them, or that nobody has
- * agreed on (Unicode 15: bidi controls, default ignorables, private use, nonchars). */
-static const struct {
-	unsigned first, last;
-} hidden[] = {
-	{ 0x00ad, 0x00ad }, { 0x034f, 0x034f },   { 0x061c, 0x061c },   { 0x115f, 0x1160 },
-	{ 0x17b4, 0x17b5 }, { 0x180b, 0x180f },   { 0x200b, 0x200f },   { 0x2028, 0x202e },
-	{ 0x2060, 0x206f }, { 0x3164, 0x3164 },   { 0xe000, 0xf8ff },   { 0xfdd0, 0xfdef },
-	{ 0xfe00, 0xfe0f }, { 0xfeff, 0xfeff },   { 0xffa0, 0xffa0 },   { 0xfff0, 0xfffc },
-	{ 0x1bca0, 0x1bca3 }, { 0x1d173, 0x1d17a }, { 0xe0000, 0xe0fff }, { 0xf0000, 0x10ffff },
-};
-
-static bool
-char_is_hidden(unsigned c)
-{
-	if ((c & 0xfffe) == 0xfffe)
-		return true;
-	for (size_t i = 0; i < sizeof hidden / sizeof *hidden; i++)
-		if (c >= hidden[i].first && c <= hidden[i].last)
-			return true;
-	return false;
-}
-
-/* Widths and cases are those of Unicode, whatever locale the program runs in. */
-static locale_t
-text_locale(void)
-{
-	static locale_t utf8;
-
-	if (!utf8)
-		utf8 = newlocale(LC_CTYPE_MASK, "C.UTF-8", (locale_t)0);
-	return utf8;
+	text->s[kept] = '\0';
+	text->len = kept;
+	return 0;
 }
 
 static bool spelled_out;
@@ -99,29 +58,29 @@ text_spell_out(bool on)
 	spelled_out = on;
 }
 
-/* Columns of a character: 0 for a combining mark, -1 for what has no shape. */
-static int
-char_width(unsigned c)
-{
-	locale_t before;
-	int width;
-
-	if (spelled_out && (c == 0x152 || c == 0x153 || c == 0xc6 || c == 0xe6))
-		return 2;
-	if (c >= 0x20 && c < 0x7f)
-		return 1;
-	if (!text_locale())
-		return 1;
-	before = uselocale(text_locale());
-	width = wcwidth((wchar_t)c);
-	uselocale(before);
-	return width;
-}
-
 int
 text_columns(unsigned c)
 {
-	return c < 0x20 || (c >= 0x7f && c < 0xa0) || char_is_hidden(c) ? -1 : char_width(c);
+	if (c >= 0x20 && c < 0x7f)
+		return 1;
+	if (spelled_out && (c == 0x152 || c == 0x153 || c == 0xc6 || c == 0xe6))
+		return 2;
+	const utf8proc_property_t *p = utf8proc_get_property((utf8proc_int32_t)c);
+
+	switch (p->category) {
+	case UTF8PROC_CATEGORY_CC: /* control */
+	case UTF8PROC_CATEGORY_CF: /* format */
+	case UTF8PROC_CATEGORY_CN: /* unassigned */
+	case UTF8PROC_CATEGORY_CO: /* private use */
+	case UTF8PROC_CATEGORY_CS: /* surrogate */
+	case UTF8PROC_CATEGORY_ZL: /* line separator */
+	case UTF8PROC_CATEGORY_ZP: /* paragraph separator */
+		return -1;
+	case UTF8PROC_CATEGORY_MC: /* a spacing mark: ncurses gives it a cell */
+		return 1;
+	default:
+		return p->ignorable ? -1 : (int)p->charwidth;
+	}
 }
 
 struct cleaner {
@@ -164,14 +123,14 @@ clean_control(struct cleaner *k, unsigned c)
 static void
 clean_char(struct cleaner *k, unsigned c, const char *bytes, size_t len)
 {
-	int width = char_width(c);
+	int width = text_columns(c);
 	char text[16];
 
-	if (width == 0 && !char_is_hidden(c) && k->marks >= 0) {
+	if (width == 0 && k->marks >= 0) {
 		if (k->marks < MARKS_MAX)
 			str_addn(k->out, bytes, len);
 		k->marks++;
-	} else if (width <= 0 || char_is_hidden(c)) {
+	} else if (width <= 0) {
 		(void)snprintf(text, sizeof text, "<U+%04X>", c);
 		clean_shown(k, text);
 	} else {
@@ -228,7 +187,7 @@ text_next(const char *s, int *ret_width)
 {
 	unsigned c;
 	size_t len = text_decode(s, strnlen(s, 4), &c);
-	int width = char_width(c);
+	int width = text_columns(c);
 
 	*ret_width = width < 0 ? 1 : width;
 	return len ? len : 1;
@@ -278,50 +237,48 @@ text_back(const char *s, size_t at)
 	return from;
 }
 
-static unsigned
-char_fold(unsigned c)
-{
-	if (c < 0x80)
-		return c >= 'A' && c <= 'Z' ? c + 32 : c;
-	return text_locale() ? (unsigned)towlower_l((wint_t)c, text_locale()) : c;
-}
-
-/* How a small letter is written without its accent; "" = it has none. */
-static const char *
-char_plain(unsigned c)
-{
-	static const char *const latin1[] = {
-		"a", "a", "a", "a", "a", "a", "ae", "c", "e", "e", "e", "e", "i", "i", "i", "i",
-		"",  "n", "o", "o", "o", "o", "o",  "",  "o", "u", "u", "u", "u", "y", "",  "y",
-	};
-
-	return c == 0x153 ? "oe" : c == 0xdf ? "ss" : c >= 0xe0 && c <= 0xff ? latin1[c - 0xe0] : "";
-}
-
 /* A text letter by letter as it is typed on any keyboard: case and accents are gone. */
 struct plain {
 	const char *s;
-	const char *rest; /* of a letter that is written with two */
+	utf8proc_int32_t letters[4]; /* of the character before s: "ß" has two */
+	utf8proc_ssize_t n, at;
 };
+
+static void
+plain_fold(struct plain *p, unsigned c)
+{
+	int unused = 0;
+
+	p->at = 0;
+	p->n = utf8proc_decompose_char((utf8proc_int32_t)c, p->letters, 4, UTF8PROC_CASEFOLD |
+				       UTF8PROC_DECOMPOSE | UTF8PROC_STRIPMARK, &unused);
+	if (p->n > 4)
+		p->n = 4;
+	if (p->n != 1)
+		return;
+	/* Unicode has no decomposition of œ, æ and ø. */
+	if (*p->letters == 0x153 || *p->letters == 0xe6) {
+		*p->letters = *p->letters == 0xe6 ? 'a' : 'o';
+		p->letters[p->n++] = 'e';
+	} else if (*p->letters == 0xf8) {
+		*p->letters = 'o';
+	}
+}
 
 /* 0 at the end. */
 static unsigned
 plain_next(struct plain *p)
 {
-	unsigned c = 0;
-	size_t n;
+	while (p->at >= p->n) {
+		unsigned c;
+		size_t len = text_decode(p->s, strnlen(p->s, 4), &c);
 
-	if (p->rest && *p->rest)
-		return (unsigned char)*p->rest++;
-	do {
 		if (!*p->s)
 			return 0;
-		n = text_decode(p->s, strnlen(p->s, 4), &c);
-		p->s += n ? n : 1;
-	} while (c >= 0x300 && c < 0x370); /* an accent of its own */
-	c = char_fold(c);
-	p->rest = char_plain(c);
-	return *p->rest ? (unsigned char)*p->rest++ : c;
+		p->s += len ? len : 1;
+		plain_fold(p, c);
+	}
+	return (unsigned)p->letters[p->at++];
 }
 
 /* Bytes of s that read like `what`; 0 when it does not start so. */

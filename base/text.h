@@ -22,9 +22,9 @@ size_t text_decode(const char *s, size_t n, unsigned *ret_char);
 /* Appends `in` with hard blanks as blanks, and each letter and its accent as one character where there is
  * one. Lines stay lines; what is not UTF-8 stays as it is. */
 void text_compose(struct str *out, const char *in, size_t n);
-/* UTF-16 has a NUL in every second byte of plain text, or begins with its mark. 0, or E_INPUT and how the
- * file is saved as UTF-8. */
-int text_refuse_utf16(const char *s, size_t n, struct err *err);
+/* Turns the bytes of a file into text, in place: without a byte order mark, and with LF for CRLF.
+ * Returns 0, or the number of the first line that is not UTF-8 or has a NUL, and E_INPUT in err. */
+int text_from_bytes(struct str *text, struct err *err);
 
 /* Columns of a character: 0 for a combining mark, -1 for what is not shown as itself
  * (controls, and what hides, joins or reorders). */

@@ -208,16 +208,12 @@ text_read(struct secrets *s, const char *spec, int fd, struct err *err)
 			return err_set(err, E_INPUT, _("'%s' is longer than %d KiB"), spec,
 				       FILE_MAX >> 10);
 	}
-	s->text[n] = '\0';
-	if (text_refuse_utf16(s->text, n, err)) {
-		err_prefix(err, "%s", spec);
-		return E_INPUT;
-	}
-	if (strlen(s->text) != n)
-		return err_set(err, E_INPUT, _("'%s' is not a text file"), spec);
-	if (str_starts(s->text, "\xef\xbb\xbf"))
-		memset(s->text, ' ', 3);
-	return 0;
+	struct str text = { .s = s->text, .len = n };
+	int line = text_from_bytes(&text, err);
+
+	if (line)
+		err_prefix(err, "%s:%d", spec, line);
+	return line ? E_INPUT : 0;
 }
 
 static int

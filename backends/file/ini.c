@@ -5,7 +5,7 @@
  * - Section headers. inih cuts them at 49 bytes or at the first ']', ignores text after them and
  *   does not report a section without keys.
  * - Every error with its line and cause. inih returns only the number of the first bad line.
- * - Checks of the encoding (and so the byte order mark), of duplicates and of limits.
+ * - Checks for control characters, duplicates and limits.
  * - A ':' belongs to the key, as in nic.eth0:1. inih always splits there.
  * - Indented lines continue a value, even with '#' or ';'. An empty line or a comment ends it. */
 #include "backends/file/ini.h"
@@ -78,11 +78,6 @@ line_check_bytes(struct scan *s, const char *text, size_t n)
 
 	for (size_t i = 0; i < n; i += len) {
 		len = text_decode(text + i, n - i, &c);
-		if (!len) {
-			notes_add(&s->notes, s->line, _("Save the file as UTF-8."),
-				  _("this line is not UTF-8"));
-			return false;
-		}
 		if ((c < ' ' && c != '\t') || (c >= 0x7f && c < 0xa0)) {
 			notes_add(&s->notes, s->line,
 				  c == '\r' ? _("Save it with LF or CRLF line endings.")
@@ -344,8 +339,6 @@ scan_line(char *buf, int size, void *stream)
 
 	if (text == s->end)
 		return NULL;
-	if (newline && n && text[n - 1] == '\r')
-		n--;
 	s->at = newline ? newline + 1 : s->end;
 	s->line++;
 	buf[0] = '\0';
@@ -353,15 +346,42 @@ scan_line(char *buf, int size, void *stream)
 	return buf;
 }
 
-int
-ini_refuse(const char *text, size_t n, struct err *err)
+/* Returns false, with one note, if no line of the file can be read. */
+static bool
+text_take(struct str *text, const char *bytes, size_t n, struct notes *notes)
 {
+	struct err err = { 0 };
+	int line;
+
 	if (n > INI_FILE_MAX) {
-		err_set(err, E_INPUT, _("the text is larger than %d bytes"), INI_FILE_MAX);
-		err_hint(err, _("Remove unused keys."));
-		return E_INPUT;
+		notes_add(notes, 0, _("Remove unused keys."), _("the text is larger than %d bytes"),
+			  INI_FILE_MAX);
+		return false;
 	}
-	return text_refuse_utf16(text, n, err);
+	str_addn(text, bytes, n);
+	line = text_from_bytes(text, &err);
+	if (line)
+		notes_add(notes, line, err.hint, "%s", err.what);
+	return !line;
+}
+
+int
+ini_refuse(const char *bytes, size_t n, struct notes *notes)
+{
+	CLEAN_STR text = STR_INIT(INI_FILE_MAX);
+
+	return text_take(&text, bytes, n, notes) ? 0 : E_INPUT;
+}
+
+int
+ini_refuse_file(const char *path, const struct str *bytes, struct err *err)
+{
+	struct err why = { 0 };
+	struct notes notes = { .fn = note_keep_first, .ctx = &why, .path = path };
+
+	if (ini_refuse(str_text(bytes), bytes->len, &notes) && err)
+		*err = why;
+	return why.code;
 }
 
 bool
@@ -380,10 +400,8 @@ int
 ini_scan_folded(const char *text, size_t n, const struct ini_sink *sink, ini_fold_fn fold,
 		note_fn note, void *ctx)
 {
-	static const char bom[] = "\xef\xbb\xbf";
+	CLEAN_STR clean = STR_INIT(INI_FILE_MAX);
 	struct scan s = {
-		.at = text,
-		.end = text + n,
 		.sink = sink,
 		.fold = fold,
 		.notes = { .fn = note, .ctx = ctx },
@@ -391,15 +409,12 @@ ini_scan_folded(const char *text, size_t n, const struct ini_sink *sink, ini_fol
 		.name = STR_INIT(INI_VALUE_MAX),
 		.value = STR_INIT(INI_VALUE_MAX),
 	};
-	struct err err = { 0 };
 	int refused;
 
-	if (ini_refuse(text, n, &err)) {
-		note(ctx, 0, &err);
+	if (!text_take(&clean, text, n, &s.notes))
 		return 1;
-	}
-	if (n >= 3 && memcmp(text, bom, 3) == 0)
-		s.at += 3;
+	s.at = str_text(&clean);
+	s.end = s.at + clean.len;
 	refused = ini_parse_stream(scan_line, &s, scan_entry, &s);
 	scan_flush(&s);
 	if (refused || s.at != s.end)

@@ -40,9 +40,10 @@ struct ini_sink {
  * sink may call as well. Returns the number of mistakes noted here; a file that cannot be read is
  * one, told with line 0. */
 int ini_read(const char *path, const struct ini_sink *sink, note_fn note, void *ctx);
-/* What no line of can be read: text in another encoding, or too much of it. 0, or E_INPUT with the way
- * out. */
-int ini_refuse(const char *text, size_t n, struct err *err);
+/* 0, or E_INPUT and one note if the bytes are not UTF-8 or too many. */
+int ini_refuse(const char *bytes, size_t n, struct notes *notes);
+/* The same with the file and the line in err. */
+int ini_refuse_file(const char *path, const struct str *bytes, struct err *err);
 /* The error is about a section or key that is there twice, and not about an unreadable line. */
 bool ini_is_duplicate(const struct err *err);
 /* The same as ini_read() for text in memory. */

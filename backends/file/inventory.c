@@ -527,11 +527,8 @@ inventory_scan(struct model *m, const char *text, size_t n, note_fn note, void *
 	struct err err = { 0 };
 
 	/* One cause, one mistake: nothing follows from what is not there. */
-	if (ini_refuse(text, n, &err)) {
-		if (note)
-			note(ctx, 0, &err);
+	if (ini_refuse(text, n, &(struct notes){ .fn = note, .ctx = ctx }))
 		return E_INPUT;
-	}
 	if (spelling_refuse_line_ends(text, n, &err)) {
 		reading_note(&r, 1, &err);
 		return reading_finish(&r, note, ctx);

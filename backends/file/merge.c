@@ -107,7 +107,7 @@ inventory_merge(struct model *m, const char *path, note_fn note, void *ctx, stru
 	int code = file_read(path, &text, err);
 
 	if (!code)
-		code = ini_refuse(str_text(&text), text.len, err);
+		code = ini_refuse_file(path, &text, err);
 	if (code)
 		return code;
 	model_init(&g.base);

@@ -514,10 +514,7 @@ old_text(const struct model *m, const char *path, struct str *old, struct err *e
 			return -ESTALE;
 		}
 	}
-	code = ini_refuse(str_text(old), old->len, err);
-	if (code)
-		err_prefix(err, "%s", path);
-	return code;
+	return ini_refuse_file(path, old, err);
 }
 
 static int

@@ -39,6 +39,58 @@ test_decode(void **state)
 }
 
 static void
+test_from_bytes(void **state)
+{
+	static const struct {
+		const char *bytes;
+		size_t n;
+		int line;
+		const char *text;
+	} cases[] = {
+		{ "", 0, 0, "" },
+		{ "\ufeff", 3, 0, "" },
+		{ "\ufeffa\r\né\rb\r", 11, 0, "a\né\rb" },
+		{ "a\ufeff", 4, 0, "a\ufeff" },
+		{ "a\r\n\n\xe9t\xe9", 7, 3, NULL }, /* Windows-1252 */
+		{ "a\n\xc3", 3, 2, NULL },
+		{ "\xff\xfe" "a\0", 4, 1, NULL }, /* UTF-16, with its mark and without */
+		{ "a\0\n\0", 4, 1, NULL },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		CLEAN_STR text = STR_INIT(100);
+		struct err err = { 0 };
+
+		str_addn(&text, cases[i].bytes, cases[i].n);
+		assert_int_equal(text_from_bytes(&text, &err), cases[i].line);
+		assert_int_equal(err.code, cases[i].line ? E_INPUT : 0);
+		if (cases[i].text)
+			assert_string_equal(str_text(&text), cases[i].text);
+	}
+}
+
+/* Names in existing cluster files depend on what is joined, and on what is not. */
+static void
+test_compose(void **state)
+{
+	static const char *const pairs[][2] = {
+		{ "e\u0301te\u0301\u00a0Z\u030cn\u0300", "été Žǹ" },
+		{ "\u0301a\xff\u0301", "\u0301a\xff\u0301" },
+		{ "Vie\u0323\u0302t k\u0327", "Vie\u0323\u0302t k\u0327" },
+		{ "\u304b\u3099 \u2126", "\u304b\u3099 \u2126" },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
+		CLEAN_STR out = STR_INIT(100);
+
+		text_compose(&out, pairs[i][0], strlen(pairs[i][0]));
+		assert_string_equal(str_text(&out), pairs[i][1]);
+	}
+}
+
+static void
 test_clean(void **state)
 {
 	static const char *const pairs[][2] = {
@@ -309,6 +361,7 @@ test_steps(void **state)
 	assert_int_equal(text_back(s, 0), 0);
 	assert_int_equal(text_columns('a'), 1);
 	assert_int_equal(text_columns(0x301), 0);
+	assert_int_equal(text_columns(0x93e), 1);
 	assert_int_equal(text_columns(0x6f22), 2);
 	assert_int_equal(text_columns('\t'), -1);
 	assert_int_equal(text_columns(0x9b), -1);
@@ -341,6 +394,7 @@ test_find(void **state)
 	check_find("\xc3\x89" "CHEC", "echec", 0, 6);
 	check_find("e\xcc\x81tat", "etat", 0, 6);
 	check_find("coeur", "c\xc5\x93ur", 0, 5);
+	check_find("Straße ČESKÁ Ærø", "strasse ceska aero", 0, 21);
 	check_find("noud", "noeud", -1, 0);
 }
 
@@ -349,6 +403,8 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_decode),
+		cmocka_unit_test(test_from_bytes),
+		cmocka_unit_test(test_compose),
 		cmocka_unit_test(test_clean),
 		cmocka_unit_test(test_clean_keeps_newlines_when_told),
 		cmocka_unit_test(test_clean_every_character),

@@ -113,7 +113,7 @@ test_refused(void **state)
 		{ " = hunter2hunter2\n", 18, ":1: " },
 		{ "hunter2hunter2 =\n", 17, ":1: " },
 		{ "a = hunter2hunter2\na = hunter2hunter2\n", 38, ":2: " },
-		{ "a = hunter2\0hunter2\n", 20, "text file" },
+		{ "a = hunter2\0hunter2\n", 20, ":1: this line is not UTF-8" },
 	};
 	struct err err;
 

@@ -246,7 +246,14 @@ test_no_line_is_lost(void **state)
 		CLEAN_STR text = STR_INIT(FILE_BYTES);
 
 		make_file(&text);
-		check_file(path, &text, i % 4, &refused);
+		if (ini_refuse(str_text(&text), text.len, &(struct notes){ 0 })) {
+			size_t not_utf8 = 0;
+
+			check_file(path, &text, i % 4, &not_utf8);
+			assert_int_equal(not_utf8, 1);
+		} else {
+			check_file(path, &text, i % 4, &refused);
+		}
 	}
 	/* refusing everything would lose nothing either */
 	print_message("# %zu of %d refused\n", refused, ROUNDS);
@@ -277,8 +284,7 @@ test_utf16_is_refused(void **state)
 		}
 		check_file(path, &text, true, &refused);
 		assert_int_equal(refused, 1);
-		assert_string_equal(str_text(&said),
-				    "0: the text is in UTF-16, as some programs on Windows save it\n");
+		assert_string_equal(str_text(&said), "1: this line is not UTF-8\n");
 	}
 	assert_int_equal(unlink(path), 0);
 }
