@@ -3,7 +3,7 @@
 # Builds a release (default: the last one) from the git history, and prints its folder. It is not optimised unless
 # EARLIER_CFLAGS says so. The build stays in the cache. Exits with 77 if this tree has no such commit.
 set -eu
-commit=${1:-db94560}
+commit=${1:-7917597}
 top=$(cd "$(dirname "$0")/../.." && pwd)
 folder=${XDG_CACHE_HOME:-$HOME/.cache}/bascule/releases/$commit
 flags=${EARLIER_CFLAGS:--O0}
