@@ -79,7 +79,7 @@ simsnapshot_do(struct sim *s, const char *vm, const char *task, const char *rese
 	}
 }
 
-/* A line "program NODE LEVEL" gives a node an older program. */
+/* A line "program NODE LEVEL" sets the level that the CIB has for a node. */
 static void
 levels_say(struct exec *e)
 {

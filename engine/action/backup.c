@@ -71,14 +71,11 @@ backups_read(struct operation *op, const struct step_row *rows, size_t n)
 			.memory_bytes = backup_number(row->field[BACKUP_MEMORY]),
 		};
 		const char *vm = op->acted ? operation_step_vm(op) : op->request.object;
-		/* A new backup has none, nor has the list of an older node. */
+		/* A backup that was just taken has none, and no verdict. */
 		bool has_origin = *row->field[BACKUP_ORIGIN];
 
 		str_put(b.vm, sizeof b.vm, *vm ? vm : row->field[BACKUP_VM]);
-		str_put(b.state, sizeof b.state,
-			has_origin		    ? row->field[BACKUP_STATE]
-			: *row->field[BACKUP_STATE] ? "sound"
-						    : "unknown");
+		str_put(b.state, sizeof b.state, has_origin ? row->field[BACKUP_STATE] : "sound");
 		if (strcmp(row->field[BACKUP_ORIGIN], "own") != 0)
 			str_put(b.origin, sizeof b.origin, row->field[BACKUP_ORIGIN]);
 		str_put(b.id, sizeof b.id, row->field[BACKUP_ID]);

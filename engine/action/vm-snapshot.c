@@ -23,8 +23,7 @@ snapshot_job_add(struct operation *op, const char *task)
 	op->survey.text = task;
 	if (!v->job.kind || operation_keeps(op, NULL))
 		return 0;
-	if (!v->job.scheduled || str_starts(task, "clone") ||
-	    status_program_lacks(status_node(op->status, v->job.node), PROGRAM_CANCELS_SCHEDULED))
+	if (!v->job.scheduled || str_starts(task, "clone"))
 		return operation_refuse_job(op, v);
 	/* The preview names the job of a VM that is restarted anyway. */
 	if (strcmp(task, "snapshot-revert") != 0 || v->state == GUEST_STOPPED)
@@ -195,7 +194,7 @@ reserve_note(struct operation *op, uint64_t reserve, uint64_t largest)
 static int
 programs_require(struct operation *op)
 {
-	const struct status_node *n = status_program_below(op->status, PROGRAM_SNAPSHOTS);
+	const struct status_node *n = status_program_missing(op->status);
 
 	if (!n)
 		return 0;

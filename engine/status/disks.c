@@ -251,8 +251,7 @@ unmerged_report(const struct reading *r, const struct status_vm *v, const struct
 
 	if (v->state != GUEST_STOPPED)
 		remedy = _("If it is not running, keep it off with 'bascule stop --force'.");
-	else if (!row_is(overlay, OVERLAY_STATE, "intact") ||
-		 status_program_below(r->s, PROGRAM_BOOT_RECORDS))
+	else if (!row_is(overlay, OVERLAY_STATE, "intact") || status_program_missing(r->s))
 		remedy = _("No record says whether it has booted from that disk since, in which "
 			   "case a merge would damage it. See docs/repair.md.");
 	else if (!status_vm_is_observed(r->s, v))

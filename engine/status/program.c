@@ -17,17 +17,11 @@ struct status_refusal {
 	const struct status_refusal *next;
 };
 
-bool
-status_program_lacks(const struct status_node *n, enum program_level level)
-{
-	return n && n->program_level >= 0 && n->program_level < (int)level;
-}
-
 const struct status_node *
-status_program_below(const struct status *s, enum program_level level)
+status_program_missing(const struct status *s)
 {
 	for (size_t i = 0; i < s->members.n; i++)
-		if (s->members.at[i]->joined && status_program_lacks(s->members.at[i], level))
+		if (s->members.at[i]->joined && s->members.at[i]->program_level == 0)
 			return s->members.at[i];
 	return NULL;
 }
@@ -56,17 +50,6 @@ level_of(const struct reading *r, const struct status_node *n)
 	return -1;
 }
 
-static bool
-has_snapshot(const struct reading *r, const struct status_vm *v)
-{
-	const struct step_row *row;
-
-	rows_each(row, r, "checkpoint")
-		if (row_is(row, CHECKPOINT_VM, v->id))
-			return true;
-	return false;
-}
-
 static void
 refusal_read(const struct reading *r, struct status_vm *v, const struct step_row *row)
 {
@@ -90,15 +73,8 @@ status_programs_read(const struct reading *r)
 	struct status_node **n;
 	struct status_vm *v;
 
-	vec_each(n, &r->s->members) {
+	vec_each(n, &r->s->members)
 		(*n)->program_level = level_of(r, *n);
-		vec_each(v, &r->s->vms)
-			if (status_program_lacks(*n, PROGRAM_SNAPSHOTS) && has_snapshot(r, v))
-				*vec_add(&r->s->lacks) = (struct status_lack){
-					.id = v->id, .node = (*n)->node->name,
-					.what = _("the node program of 'bascule apply'"),
-				};
-	}
 	/* These jobs change the files while the nodes look at them. */
 	rows_each(row, r, "refuses")
 		if ((v = status_vm(r->s, row->field[REFUSES_VM])) &&

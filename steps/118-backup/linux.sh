@@ -2,19 +2,13 @@
 backup_requests=/run/bascule-backup
 backup_settings=/etc/bascule/backup
 
-# Returns 1 with a reason unless this node would use the repository of the cluster file.
+# Returns 1 with a reason unless this node has the program, and would use the repository of the cluster file.
 backup_need()
 {
-	[ -s $backup_settings/password ] && file_has $backup_settings/settings "repository = $backup_repository" ||
-		fail not-installed "$node_name"
-}
-
-# Like backup_need. A program without a level can only take, test and export backups.
-backup_need_current()
-{
 	program_level
-	[ "$level" -ge 1 ] || fail not-installed "$node_name" || return
-	backup_need
+	[ "$level" -gt 0 ] && [ -s $backup_settings/password ] &&
+		file_has $backup_settings/settings "repository = $backup_repository" ||
+		fail not-installed "$node_name"
 }
 
 # For `on = any`. A drained node is a member, but has no LUNs.
@@ -22,7 +16,7 @@ backup_need_luns()
 {
 	cluster_need || return
 	! drained_here || { member no && todo not-quorate "$node_name"; } || return
-	backup_need_current
+	backup_need
 }
 
 # backup_ask ARG…

@@ -6,8 +6,7 @@
 program_attribute=bascule-level
 
 # $program_probe
-# Commands that set $level to the level of the node that runs them. The last release without a number is known by its
-# checksums: level 1 is its bascule-backup, and level 2 its agent too. They fork only on such a node.
+# Commands that set $level to the level of the node that runs them: 0 unless its program is whole. They do not fork.
 # shellcheck disable=SC2016 # for eval, or for another node
 program_probe='
 	probe_home=/usr/local/lib/bascule/current
@@ -22,28 +21,25 @@ program_probe='
 			[ "$probe_path" -ef "$probe_home/$probe_file" ] || return
 		done <$probe_home/LINKS
 	}
-	probe_has() {
-		if [ "$1" -ef "$probe_home/$2" ]; then probe_files; else [ -x "$1" ] && [ "$(cksum <"$1")" = "$3" ]; fi
-	}
-	if probe_files && probe_links; then
-		read -r level <$probe_home/LEVEL
-	elif ! probe_has /usr/local/sbin/bascule-backup python/main.py "1541705510 4301"; then
-		level=0
-	elif ! probe_has /usr/lib/ocf/resource.d/bascule/vm agents/vm.sh "4022820737 12715"; then
-		level=1
-	else
-		level=2
-	fi
+	probe_files && probe_links && read -r level <$probe_home/LEVEL || level=0
 	'
 
 # program_level
 # Sets $level to the level of this node.
 program_level() { eval "$program_probe"; }
 
-# program_suffices NODE LEVEL
-# True if that node answers, and has at least this level. docs/dev/node.md lists what each level brings.
-program_suffices()
+# program_is_on NODE
+# True if that node answers, and has a whole program.
+program_is_on()
 {
 	local said
-	node_ask "$1" "$program_probe [ \$level -ge $2 ]"
+	node_ask "$1" "$program_probe [ \$level -gt 0 ]"
+}
+
+# program_recorded NODE LEVEL
+# True if the CIB has at least this level for that node, which may be away.
+program_recorded()
+{
+	local node_xml text line
+	cib_node_value "$1" $program_attribute && [ "$text" -ge "$2" ] 2>/dev/null
 }

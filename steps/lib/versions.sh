@@ -44,36 +44,15 @@ version_snapshot()
 	sed '1d; s/^[^ ]* [^ ]* //' "$2/snapshot/ready" | version_disk_rows "$1" snapshot
 }
 
-# version_backup_earlier DOMAIN FOLDER
-# Below level 3, `bascule-backup preview` names only the differences. Prints the versions that follow from $said.
-version_backup_earlier()
-{
-	local kind key old new version_disks
-	version_hardware "$1" defined "$2/$1.xml" >/dev/null
-	printf %s "$version_disks" | version_disk_rows "$1" defined
-	printf %s "$version_disks" | grep -vxF -e "$(printf '%s\n' "$said" | sed -n "s/^later$bascule_tab//p")" |
-		version_disk_rows "$1" backup
-	while IFS=$bascule_tab read -r kind key old new; do
-		case $kind in
-		detached) row settings "vm-$1" backup "disk:$key=" ;;
-		identity) row settings "vm-$1" backup uuid=earlier ;;
-		hardware) row settings "vm-$1" backup "$key=$old" && row settings "vm-$1" defined "$key=$new" ;;
-		esac
-	done <<-EOF
-	$said
-	EOF
-}
-
 # version_backup DOMAIN
 # Prints the answer of `bascule-backup preview` in $said as rows. The backup's definition may contain a password, so
 # only its facts leave the node.
 version_backup()
 {
-	local kind rest home='' is_current=no
+	local kind rest home=''
 	while IFS=$bascule_tab read -r kind rest; do
 		case $kind in
 		definition)
-			is_current=yes
 			printf %s "$rest" | base64 -d | version_hardware "$1" backup -
 			version_defined "$1" "$home"
 			;;
@@ -83,5 +62,4 @@ version_backup()
 	done <<-EOF
 	$said
 	EOF
-	[ $is_current = yes ] || version_backup_earlier "$1" "$home"
 }

@@ -160,18 +160,13 @@ vm_lacks_among()
 	[ -n "$lacks" ]
 }
 
-# $catch_up_attribute
-# The attribute of a node whose agents fetch changed definitions. cluster/capacity sets it.
-catch_up_attribute=bascule-catches-up
-
 # vm_away_catch_up NAME
 # Returns 1 with a reason unless each node in $task_away would fetch the VM's new definition before it starts it.
 vm_away_catch_up()
 {
-	local away_node node_xml text line
+	local away_node line
 	for away_node in ${task_away:-}; do
-		cib_node "$away_node" && cib_value "$node_xml" $catch_up_attribute &&
-			! cib_find "//primitive[@id='vm-$1'][@type='VirtualDomain']" ||
+		program_recorded "$away_node" 1 && ! cib_find "//primitive[@id='vm-$1'][@type='VirtualDomain']" ||
 			fail no-catch-up "$away_node" "$1" || return
 	done
 }

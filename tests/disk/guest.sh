@@ -63,7 +63,7 @@ gfs2_make() { mkfs.gfs2 -q -O -K -p lock_nolock -J 8 "$1"; }
 gfs2_mount() { mkdir -p "$2" && mount -t gfs2 -o "$(cat /run/test/mount-options)" "$1" "$2"; }
 
 # FOLDER. No node has an older program.
-gfs2_tune() { sh -c 'cibadmin() { return 105; }; . /run/test/lazytime.sh' lazytime set "$1"; }
+gfs2_tune() { sh /run/test/lazytime.sh set "$1"; }
 
 echo '@end 0'
 while read -r command; do

@@ -46,7 +46,7 @@ files()
 	done
 }
 
-# A release without levels overwrites the links, and leaves the folder. A newer folder then only gets its links back.
+# A newer folder that has lost a link only gets that back.
 apply()
 {
 	agents_levels

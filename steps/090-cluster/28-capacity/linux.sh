@@ -83,14 +83,6 @@ capacity_pairs()
 	done
 }
 
-# Admin hosts of earlier releases read the second attribute.
-capacity_program_xml()
-{
-	program_level
-	capacity_attribute $program_attribute "$level"
-	[ "$level" -lt 2 ] || capacity_attribute $catch_up_attribute yes
-}
-
 # The figures go when the node leaves the cluster. Deleting them earlier would stop its VMs.
 check()
 {
@@ -132,7 +124,8 @@ capacity_xml()
 	printf '<instance_attributes id="nodes-%s">' "$capacity_id"
 	[ -z "$mbit" ] || capacity_attribute $link_attribute "$mbit"
 	[ -z "$capacity_paths" ] || capacity_attribute $capacity_networks "$capacity_paths"
-	capacity_program_xml
+	program_level
+	capacity_attribute $program_attribute "$level"
 	printf '</instance_attributes></node></nodes>'
 }
 

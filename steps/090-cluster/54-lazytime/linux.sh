@@ -6,20 +6,14 @@ check()
 	! by_hand && debian_is 12 || return 0
 	[ -x $lazytime_program ] || todo eager "$lun_name" "$node_name" || return
 	lun_point
-	$lazytime_program check "$point"
-	case $? in
-	0) ;;
-	3) warn older-node "$lun_name" "$node_name" ;;
-	7) todo eager "$lun_name" "$node_name" ;;
-	*) fail no-cluster "$node_name" ;;
-	esac
+	$lazytime_program check "$point" || todo eager "$lun_name" "$node_name"
 }
 
 apply()
 {
 	lun_point
-	run /usr/local/lib/bascule/current/bin/lazytime.sh set "$point" 2>&1
-	word_in $? '0 3' || fail not-remounted "$lun_name" "$node_name"
+	run /usr/local/lib/bascule/current/bin/lazytime.sh set "$point" 2>&1 ||
+		fail not-remounted "$lun_name" "$node_name"
 }
 
 # The option ends with the mount.

@@ -84,11 +84,9 @@ backup_becomes_incremental()
 # An older program could not restore a backup in pieces. The CIB has an absent node's level.
 backup_away_suffice()
 {
-	local peer node_xml text line
+	local peer
 	for peer in ${task_away:-}; do
-		cib_node_value "$peer" "$program_attribute" &&
-			[ "$text" -ge $backup_pieces_level ] 2>/dev/null ||
-			fail old-program "$peer" || return
+		program_recorded "$peer" $backup_pieces_level || fail old-program "$peer" || return
 	done
 }
 

@@ -852,7 +852,7 @@ status_view()
 		-v memory=$((memory_kib / 1024)) -v speed=$status_speed -v protocol="$line" \
 		-v own_address="${cluster_address:-}" -v stopped="$stopped_attribute" -v drained="$drained_attribute" \
 		-v clients="$clients_attribute" -v memory_name="$memory_attribute" \
-		-v level_name="$program_attribute" -v catches_up="$catch_up_attribute" \
+		-v level_name="$program_attribute" \
 		-v state_folder=$status_folder -v depth="$action_option" \
 		"$status_program" $status_cib $status_conf /proc/self/mountinfo - <<-EOF
 	$status_running

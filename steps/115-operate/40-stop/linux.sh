@@ -152,7 +152,7 @@ stop_may_wait_outside()
 	resource_where "$action_resource" && [ "$where" = "${where% *}" ] && ! resource_busy "$action_resource" &&
 		cib_resolve "$action_resource" && stop_is_shutdown && cib_setting "$action_resource" agent provider &&
 		[ "$text" = bascule ] && ! cib_find "//rsc_order[@first='$action_resource']" &&
-		program_suffices "$where" 2
+		program_is_on "$where"
 }
 
 # A failover would have to wait for a stop operation, so that one only begins once the guest is off.

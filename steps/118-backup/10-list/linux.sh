@@ -2,7 +2,6 @@ check()
 {
 	cluster_need && backup_need || return
 	plain_name "$action_vm" 40
-	[ -n "$action_vm" ] || backup_need_current || return
 	backup_ask list ${action_vm:+"$name"} || return
 	while IFS= read -r line; do
 		[ -z "$line" ] || backup_row "ok$bascule_tab$line"

@@ -16,6 +16,5 @@ apply()
 	lun_point
 	vm_mounted || return 1
 	plain_name "$vm_name" 40
-	word_in "${action_text%%"$bascule_tab"*}" 'backup drill export' || backup_need_current || return
 	backup_start "$name" "$point/$name" "$action_text"
 }

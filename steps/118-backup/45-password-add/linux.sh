@@ -1,3 +1,3 @@
-check() { backup_need_current && backup_is_started; }
+check() { backup_need && backup_is_started; }
 
 apply() { backup_with_password backup.new_password password switch; }

@@ -9,7 +9,7 @@ vm_mounted() { mountpoint -q "$point" || todo not-mounted "$point" "$lun_name"; 
 snapshot_is_known()
 {
 	program_level
-	[ "$level" -ge 2 ] || todo old-node "$node_name"
+	[ "$level" -gt 0 ] || todo old-node "$node_name"
 }
 
 # RESERVE

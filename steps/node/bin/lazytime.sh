@@ -5,17 +5,9 @@
 #
 #	lazytime.sh check FOLDER   ends with 7 if there is work to do
 #	lazytime.sh set FOLDER
-#
-# Both end with 3 while a node has an older program, whose guards trust modification times (docs/dev/disks.md).
 read -r kernel </proc/sys/kernel/osrelease || exit 1
 case $kernel in 6.[0-5].*) ;; *) exit 0 ;; esac
 options=$(findmnt -n -t gfs2 -o OPTIONS -M "$2") || exit 0
 case ,$options, in *,lazytime,*) exit 0 ;; esac
-
-cibadmin --query --xpath "//nodes/node[not(.//nvpair[@name='bascule-level'][@value>=3])]" >/dev/null 2>&1
-case $?,$1 in
-0,*) exit 3 ;;
-105,check) exit 7 ;;
-105,set) mount -o remount,lazytime "$2" || exit 1 ;;
-*) exit 1 ;;
-esac
+[ "$1" = set ] || exit 7
+mount -o remount,lazytime "$2"

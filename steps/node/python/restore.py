@@ -273,4 +273,4 @@ def commit(job: Job, backup_id: str) -> list[object]:
     swap(job.domain, job.folder)
     if backup_id != REPLACED and not Record.load(job.folder).backup_time:
         Record(Backup(job.domain, backup_id).time).save(job.folder)
-    return [job.folder, fate, '']  # an older admin host reads the third field as the disks that were blanked
+    return [job.folder, fate]

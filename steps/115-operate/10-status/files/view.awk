@@ -272,10 +272,7 @@ END {
 	print ".cluster", (!answered ? missing : quorate ? "quorate" : "inquorate"), votes + 0, needed + 0, expected + 0
 }
 
-# The last release without levels has set only the older attribute.
 END {
-	for (owner in cib_nodes) {
-		value = setting[owner, level_name]
-		print "recorded", owner, (value != "" ? value : setting[owner, catches_up] == "yes" ? 2 : 0)
-	}
+	for (owner in cib_nodes)
+		print "recorded", owner, setting[owner, level_name] + 0
 }
