@@ -40,7 +40,7 @@ vm_moving()
 }
 
 # vm_has_snapshot FOLDER
-# True also for an unfinished one. Its link keeps older releases away (docs/dev/snapshots.md).
+# True also for an unfinished one. Some snapshots have the link "moving" (docs/dev/snapshots.md).
 vm_has_snapshot() { [ -L "$1/moving" ] || [ -d "$1/snapshot" ]; }
 
 # snapshot_bytes FOLDER

@@ -239,7 +239,6 @@ class Guards(unittest.TestCase):
         prepare()
         self.refuses('already')
         self.assertRaisesRegex(node.Failure, 'has a snapshot', jobs.work, JOB, 'fetch', ['id'])
-        self.assertEqual(len((FOLDER / 'moving').read_text().splitlines()), 2)
         self.assertGreater(node.reserved_bytes(FOLDER.parent), 1 << 20)
 
     def test_missing_overlay(self):

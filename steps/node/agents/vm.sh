@@ -441,7 +441,6 @@ job_revoke()
 # A VM with a snapshot boots from its overlays. The two folders are tested in the order in which they come to exist.
 overlays_use()
 {
-	export BASCULE_BOOTS_OVERLAYS=yes
 	[ -n "$home" ] && { [ -d "$home/snapshot.part" ] || [ -d "$home/snapshot" ]; } || return 0
 	if ! error=$(/usr/local/sbin/bascule-backup boot "$domain" "$home" "$config" 2>&1); then
 		error=${error##*"$newline"}

@@ -1,7 +1,6 @@
 #!/bin/sh
 # Written by bascule (service/agents).
-# A hook of ocf:bascule:vm. It stays if an older release installs its own agent, which would boot the outdated disks of
-# a VM that has a snapshot. While a guest writes to overlays, a unit allocates room ahead of it.
+# A hook of ocf:bascule:vm. While a guest writes to overlays, a unit allocates room ahead of it.
 # The event "saving" ends that unit early: saved memory is used only if the files stay as they are.
 event=$1 domain=$2 folder=$3
 unit=bascule-window-$domain
@@ -21,12 +20,6 @@ window_start()
 }
 
 case $event in
-pre-start)
-	[ -z "${BASCULE_BOOTS_OVERLAYS:-}" ] || exit 0
-	[ -n "$folder" ] && [ -d "$folder/snapshot" ] || exit 0
-	echo "ocf-exit-reason:$domain has a snapshot: run apply with a newer release of bascule" >&2
-	exit 1
-	;;
 started) [ -z "$folder" ] || window_start ;;
 saving | stopped | migrated | absent) window_stop ;;
 esac

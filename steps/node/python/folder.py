@@ -12,7 +12,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import NamedTuple
 
-MOVING = 'moving'  # a file during a move; a link beside a snapshot, which keeps older releases away
+MOVING = 'moving'  # a file during a move; a link beside a snapshot of 0.3.0 or earlier
 BOOTED = '.booted'
 SNAPSHOT, SNAPSHOT_READY, SNAPSHOT_REVERT = 'snapshot', 'snapshot/ready', 'snapshot/revert'
 SNAPSHOT_FORMAT = '1'

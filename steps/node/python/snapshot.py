@@ -21,8 +21,6 @@ from overlay import PAUSED
 
 PART = 'snapshot.part'
 HOOK = node.ROOT / 'usr/local/lib/bascule/vm.d/15-snapshot'  # it starts window.py
-# Releases without snapshots leave a VM alone while it has the file `moving`, and show its two lines as folders.
-GUARD = 'its snapshot\na newer release of bascule\n'
 
 
 def definitions(domain: str, folder: Path) -> list[Element]:
@@ -135,11 +133,8 @@ def create(job: Job, reserve_bytes: str, label: str) -> list[object]:
         overlay.create(part / overlay.of(disk).name, disk)
     (part / 'reserve').write_text(f'{min(int(reserve_bytes) or largest, largest)} {largest}\n')
     (part / 'definition.xml').write_bytes(ElementTree.tostring(definitions(job.domain, job.folder)[0]))
-    (part / 'guard').write_text(GUARD)
     (part / 'token').write_text(job.token)
     with exclusive(job) as status:
-        remove(job.folder / MOVING)
-        (job.folder / MOVING).symlink_to(f'{SNAPSHOT}/guard')
         sync(*part.iterdir(), part, job.folder)
         part.rename(job.folder / SNAPSHOT)
         sync(job.folder)
