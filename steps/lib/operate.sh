@@ -99,10 +99,6 @@ resource_where()
 	[ -n "$where" ]
 }
 
-# resource_on RESOURCE NODE
-# True if the resource runs on that node alone. Calls cluster_look.
-resource_on() { cluster_look && resource_where "$1" && [ "$where" = "$2" ] && ! resource_busy "$1"; }
-
 # resource_busy RESOURCE
 # True if it is starting, stopping or migrating. Reads $cluster_xml.
 resource_busy()
@@ -154,10 +150,6 @@ pin_drop()
 	cibadmin --query --xpath "//rsc_location[@id='$1']" >/dev/null 2>&1 || return 0
 	cib_write cibadmin --delete --scope constraints --xml-text "<rsc_location id=\"$1\"/>"
 }
-
-# standby_set NODE
-# Puts the node in a standby that outlasts a reboot. Returns non-zero on failure.
-standby_set() { cib_write crm_attribute --type nodes --node "$1" --name standby --update on; }
 
 # standby_end NODE
 # Ends that standby. Returns non-zero on failure.
@@ -389,24 +381,3 @@ move_ready() { cluster_look && ! resource_failed "$1" && resource_where "$1"; }
 # move_pinned ID NODE
 # True if that constraint exists and names the node.
 move_pinned() { cibadmin --query --xpath "//rsc_location[@id='$1' and @node='$2']" >/dev/null 2>&1; }
-
-# move_over ID RESOURCE NODE
-# True once the VM has arrived, or the constraint is no longer that of this move.
-move_over() { ! move_pinned "$1" "$3" || moved_to "$2" "$3"; }
-
-# move_guard ID RESOURCE NODE
-# Starts a process that removes the constraint after the move if this script is killed without a chance to do so.
-# It waits on a pipe, descriptor 7 of the script: a line dismisses it. Returns non-zero on failure.
-move_guard()
-{
-	local move_dir
-	move_dir=$(mktemp -d) && mkfifo "$move_dir/pipe" || return
-	(
-		trap - EXIT
-		! read -r _ <"$move_dir/pipe" || exit 0
-		until_moved move_over "$@"
-		! move_pinned "$1" "$3" || pin_drop "$1"
-	) </dev/null >/dev/null 2>&1 &
-	exec 7>"$move_dir/pipe"
-	rm -r "$move_dir"
-}

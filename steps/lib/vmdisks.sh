@@ -152,20 +152,9 @@ vm_room()
 # Returns 1 with a reason if the resource of $domain has an agent that would not cancel a job.
 vm_job_allowed() { ! cib_find "//primitive[@id='vm-$domain'][@type='VirtualDomain']" || fail job-agent "$vm_name"; }
 
-# vm_job KIND ARG…
-# Installs the program on stdin, and runs it as the job of $domain. Its lines "progress DONE TOTAL"
-# count bytes. Returns 1 with a reason on failure.
-vm_job()
-{
-	local kind="$1" program="/usr/local/lib/bascule/jobs/$1"
-	put_file "$program" 755
-	[ $? -ne 2 ] || return 1
-	shift
-	vm_job_run "$kind" "$program" "$@"
-}
-
 # vm_job_run KIND PROGRAM ARG…
-# Like vm_job, for a program that the node has.
+# Runs the program as the job of $domain. Its lines "progress DONE TOTAL" count bytes. Returns 1 with a reason on
+# failure.
 vm_job_run()
 {
 	bascule_mark yields yes
@@ -177,7 +166,7 @@ vm_job_run()
 }
 
 # vm_job_follow
-# Part of vm_job. The program's last line says why it has failed.
+# Part of vm_job_run. The program's last line says why it has failed.
 vm_job_follow()
 {
 	local word rest last=-

@@ -14,7 +14,7 @@ xml_attribute()
 }
 
 # xml_get NAME
-# The older form of xml_attribute: reads the element from $line and sets $text.
+# xml_attribute for a loop over lines: reads the element from $line, and sets $text.
 xml_get() { xml_attribute "$line" "$1" && text=$REPLY; }
 
 # xml_text TEXT
