@@ -1,5 +1,5 @@
 /* Where the records of one cluster end and those of its successor begin. The table is created at
- * its first use, so that releases that do not know it can still read the journal. */
+ * its first use, like those of the drills. */
 #include "engine/journal/journalpriv.h"
 
 #include "base/alloc.h"

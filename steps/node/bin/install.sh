@@ -59,8 +59,7 @@ versions_prune()
 		*) rm -rf "${one%/*}" ;;
 		esac
 	done
-	find backup -mindepth 1 ! -type l -delete
-	rm -f jobs/move jobs/grow
+	rm -rf backup jobs # the program of releases without a level
 }
 
 version=$(basename "$(readlink -f "${0%/*}/..")")

@@ -26,8 +26,7 @@ def is_on() -> bool:
 
 
 def report(job: Job, file: str, read_bytes: int, reason: str) -> None:
-    """For the journal and the admin host. Those of earlier releases would misread more fields in
-    the job's result."""
+    """For the journal and the admin host."""
     reason = ' '.join(reason.split())
     print(f'{job.domain}: {read_bytes // MIB} MiB of {file} read{reason and f", because {reason}"}',
           flush=True)
