@@ -29,6 +29,8 @@ static const struct synonym {
 	{ "snapshot-delete delsnapshot", "snapshot", " VM --delete" },
 	{ "backup-begin vzdump", "backup", " VM" },
 	{ "qmrestore", "restore", " VM" },
+	{ "undo", "teardown", "" },
+	{ "undo", "revert", "" },
 	{ "log logs event", "history", "" },
 	{ "set edit setmem setmaxmem setvcpus resize blockresize blkdeviotune move-disk move_disk "
 	  "attach-disk attach-interface", "apply", "" },
@@ -99,7 +101,7 @@ static const struct counterpart {
 	{ "resume startup", NAMES_VM, "start" },
 	{ "drain", NAMES_VM, "move" },
 	{ "revert", NAMES_VM, "snapshot --revert" },
-	{ "teardown undo", NAMES_VM, "remove" },
+	{ "teardown", NAMES_VM, "remove" },
 	{ "stop shutdown", NAMES_NODE, "drain" },
 	{ "restart", NAMES_NODE, "reboot" },
 	{ "start startup", NAMES_NODE, "resume" },

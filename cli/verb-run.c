@@ -116,13 +116,3 @@ const struct verb_entry verb_teardown = {
 	.opens = OPEN_UNDO_PLAN,
 	.run = undo_run,
 };
-
-const struct verb_entry verb_undo = {
-	.name = "undo",
-	.args = N_("FILE [OPTIONS]"),
-	.help = N_("another name for teardown"),
-	.max_args = 1,
-	.options = undo_options,
-	.opens = OPEN_UNDO_PLAN,
-	.run = undo_run,
-};

@@ -20,7 +20,6 @@
 	X(apply, BUILD, "my.ini --dry-run") \
 	X(revert, BUILD, "my.ini --dry-run") \
 	X(teardown, BUILD, "my.ini --only=ha --dry-run") \
-	X(undo, UNLISTED, "my.ini --only=ha --dry-run") \
 	X(backup, BACKUPS, "my.ini --to=backup") \
 	X(use, CLUSTER, "my.ini --world=simulated") \
 	X(status, CLUSTER, "my.ini") \

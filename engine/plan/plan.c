@@ -51,7 +51,7 @@ object_is_leaving(const struct object *o)
 	       (o->target && o->target->state != PRESENT);
 }
 
-/* Data of what leaves stay where they are, unless it is to be erased or `undo` itself was asked for. */
+/* Data of what leaves stay where they are, unless it is to be erased or `teardown` itself was asked for. */
 static bool
 data_stay(const struct builder *b, const struct step *s, const struct object *o)
 {

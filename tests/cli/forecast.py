@@ -99,7 +99,7 @@ class Cluster:
 
     def undo(self) -> Optional[Edit]:
         chapter = self.random.choice(['ha', 'luns'])
-        return Edit('undo ' + chapter, None, ('undo', '--only=' + chapter))
+        return Edit('undo ' + chapter, None, ('teardown', '--only=' + chapter))
 
     def edits(self) -> list[Callable[[], Optional[Edit]]]:
         kinds = [self.add_lun, self.move_quorum, self.add_vm, self.remove_vm, self.remove_lun,
@@ -154,7 +154,7 @@ def main() -> None:
         left -= 1
         cluster.save()
         code = compare(edit, table)
-        if edit.command[0] == 'undo' and not code:
+        if edit.command[0] == 'teardown' and not code:
             compare(Edit('apply after the undo', None), table)
         elif edit.what == 'remove a node':
             leaving = next(s for s in cluster.ini.sections() if s[:5] == 'node ' and 'state' in cluster.ini[s])

@@ -116,7 +116,7 @@ case_quorum_device()
 
 case_undo()
 {
-	did 'the last chapter is undone' cluster undo --only=ha --yes
+	did 'the last chapter is undone' cluster teardown --only=ha --yes
 	is 'no node runs the VM' "$(runs_on)" ''
 	did 'it is applied again' cluster apply --yes
 	counts 'the guest writes again'

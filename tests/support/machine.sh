@@ -94,7 +94,7 @@ verb()
 	[ -e "$sent.$sent_part.moved" ] || below_root <"$sent.$sent_part" >"$sent.$sent_part.moved"
 	{
 		printf '%s\n' 'bascule_nonce=N' "bascule_task='$step'" "task_undo=''" 'cluster_name=cluster-1'
-		# As in `bascule undo` and `bascule drill`.
+		# As in `bascule teardown` and `bascule drill`.
 		case $verb:$step in undo:* | *:drill/*) echo "bascule_may_stop='*'" ;; esac
 		for parameter; do
 			parameter_text=${parameter#*=}

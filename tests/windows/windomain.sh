@@ -57,7 +57,7 @@ case_existing()
 	control on hv-2
 	console apply --replace=hv-2 --confirm=hv-2
 	good "a dead node is replaced, with its account"
-	console undo --confirm=vm --confirm=quorum --confirm=seven --confirm=srv-clust --confirm=cluster-1 \
+	console teardown --confirm=vm --confirm=quorum --confirm=seven --confirm=srv-clust --confirm=cluster-1 \
 		--only=domain,hypervisors,target,initiator,luns,service,validation,cluster,vm,ha
 	good "undo" 'account hv-1 is still in the domain'
 	is "$setting: deletes no account" "$(account hv-1 | wc -w) $(account cluster-1 | wc -w)" '3 2'

@@ -40,7 +40,7 @@ console()
 {
 	verb=$1
 	shift
-	case $verb in apply | undo | drill) set -- "$@" --yes --secrets="$tmp/secrets" ;; esac
+	case $verb in apply | teardown | drill) set -- "$@" --yes --secrets="$tmp/secrets" ;; esac
 	run "$BASCULE" "$verb" "$file" --world=lab "$@"
 	cat "$tmp/err" >>"$tmp/out"
 }

@@ -61,7 +61,7 @@ case_csv()
 	stops "a file without the key does not take the volume back" 'Set csv = yes'
 
 	from shared
-	console undo --confirm=vm --confirm=seven --confirm=eight --confirm=srv-clust --confirm=cluster-1
+	console teardown --confirm=vm --confirm=seven --confirm=eight --confirm=srv-clust --confirm=cluster-1
 	good "all is taken back"
 }
 

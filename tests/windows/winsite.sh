@@ -103,7 +103,7 @@ site_image()
 
 site_undo()
 {
-	console undo --confirm=vm --confirm=seven --confirm=eight --confirm=srv-clust --confirm=cluster-1
+	console teardown --confirm=vm --confirm=seven --confirm=eight --confirm=srv-clust --confirm=cluster-1
 	good "all is taken back"
 	is "the address is on its NIC again" "$(managed_on)" Ethernet
 }
@@ -190,7 +190,7 @@ owned_switch()
 		New-VMSwitch cluster-lan -NetAdapterName "Ethernet 2" -AllowManagementOS $false'
 	switch_apply
 	good "the owner's switch is used as it is" 'Nothing was changed'
-	console undo --only=hypervisors/switch --nodes=hv-1
+	console teardown --only=hypervisors/switch --nodes=hv-1
 	is "undo leaves it, and no address has moved" "$(asked hv-1 '(Get-VMSwitch).Name') $(managed_on)" \
 		'cluster-lan Ethernet'
 	owned_file "nic.Ethernet = $owned_lan" 'nic.Ethernet 2 = enterprise 192.168.1.103/24 switch'
