@@ -12,7 +12,7 @@ json_t *json_text(const char *s, size_t n);
 void json_put_text(json_t *o, const char *key, const char *text, size_t n);
 /* What every line and document for other programs ends with: the version of what is documented in
  * docs/json.md, and the date. It rises when a member changes its meaning or goes, not when one is added. */
-enum { JSON_SCHEMA = 1 };
+enum { JSON_SCHEMA = 2 };
 void json_stamp(json_t *o);
 /* Appends compact JSON and '\n'. Takes the reference. */
 void json_line(struct str *out, json_t *take_value);

@@ -43,14 +43,6 @@ json_stage(json_t *o, const struct drill *d, const struct drill_view *v)
 		member_int(o, "predicted_ms", v->predicted.outage_ms);
 }
 
-/* "err" is what the first release called it. */
-static void
-json_err(json_t *o, const struct err *err)
-{
-	json_object_set_new(o, "error", jsonl_err(err));
-	json_object_set_new(o, "err", jsonl_err(err));
-}
-
 static void
 json_end(json_t *o, const struct drill *d, const struct drill_view *v)
 {
@@ -64,7 +56,7 @@ json_end(json_t *o, const struct drill *d, const struct drill_view *v)
 	}
 	json_object_set_new(o, "at_risk", json_boolean(drill_at_risk(d)));
 	if (v->err->code)
-		json_err(o, v->err);
+		json_object_set_new(o, "error", jsonl_err(v->err));
 }
 
 static void
@@ -109,7 +101,6 @@ drilljson_event(void *file, const struct drill_event *e)
 	drill_view(e->drill, &v);
 	str_addf(&event, "drill-%s", event_ids[e->type]);
 	jsonl_text(o, "event", str_text(&event));
-	jsonl_text(o, "type", event_ids[e->type]);
 	member_int(o, "at_ms", e->at_ms);
 	jsonl_text(o, "node", e->node);
 	json_details(o, e, &v);
@@ -120,7 +111,7 @@ drilljson_event(void *file, const struct drill_event *e)
 		jsonl_text(o, "text", str_text(&text));
 	}
 	if (e->type == DRILL_EV_ERROR)
-		json_err(o, e->err);
+		json_object_set_new(o, "error", jsonl_err(e->err));
 	if (e->type == DRILL_EV_STAGE)
 		json_stage(o, e->drill, &v);
 	if (e->type == DRILL_EV_END)
