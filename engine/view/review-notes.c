@@ -1,7 +1,6 @@
 /* The review of a plan: counts, expected time and warnings. */
 #include "engine/view/review-notes.h"
 
-#include <unistd.h>
 #include "base/nls.h"
 #include "engine/failover/parts.h"
 #include "engine/model/backup.h"
@@ -11,7 +10,7 @@
 #include "engine/view/explain.h"
 #include "engine/view/view.h"
 
-enum { NOTE_BYTES = 4096, VMS_NAMED = 6 };
+enum { NOTE_BYTES = 4096 };
 
 /* ---- counts and time ---- */
 
@@ -199,40 +198,6 @@ lun_lost_add(struct str *out, const struct plan *p)
 			"that LUN."), str_text(&takes));
 }
 
-static bool
-is_unset(const struct model *m, enum section section, const char *name, const char *key)
-{
-	return model_line(m, section, name, key) == model_line(m, section, name, "");
-}
-
-static void
-offline_action_add(struct str *out, const struct model *m)
-{
-	CLEAN_STR vms = STR_INIT(1024);
-	const struct vm *vm;
-	size_t n = 0;
-
-	vec_each(vm, &m->vms)
-		if (is_unset(m, SECTION_VM, vm->name, "offline_action") && n++ < VMS_NAMED)
-			str_addf(&vms, "%s%s", vms.len ? ", " : "", vm->name);
-	if (n > VMS_NAMED)
-		str_addf(&vms, " (+%zu)", n - VMS_NAMED);
-	if (n)
-		str_addf(out, _("%s: without 'offline_action' a VM that has to stop is shut down. "
-				"Version 0.1 saved its memory; offline_action = save keeps that."),
-			 str_text(&vms));
-}
-
-static void
-logins_add(struct str *out, const struct model *m)
-{
-	if (m->cluster.platform == PLATFORM_LINUX && m->domain.name[0] &&
-	    is_unset(m, SECTION_DOMAIN, "", "logins"))
-		str_addf(out, _("Without 'logins' in [domain] only the group %s may log in to "
-				"hypervisors. Version 0.1 let every account in."),
-			 m->domain.logins);
-}
-
 static void
 repository_add(struct str *out, const struct plan *p)
 {
@@ -258,23 +223,11 @@ failover_add(struct str *out, const struct model *m)
 		str_addf(out, " %s", _("apply builds no new cluster from this file."));
 }
 
-/* True if the cluster may have been built with older defaults: pins lie beside its file. */
-static bool
-was_applied_before(const struct workspace *ws)
-{
-	CLEANUP(freep) char *pins = xasprintf("%s.pins", ws->path);
-
-	return !ws->model.cluster.adopted && !access(pins, F_OK);
-}
-
 void
 review_notes(const struct workspace *ws, const struct plan *p, bool whole,
 	     void (*note)(void *ctx, bool warning, const char *text), void *ctx)
 {
-	enum {
-		UNSCRIPTED, LUN_LOST, REPOSITORY, OFFLINE_ACTION, LOGINS, DEMO_GUEST,
-		FAILOVER, COUNT
-	};
+	enum { UNSCRIPTED, LUN_LOST, REPOSITORY, DEMO_GUEST, FAILOVER, COUNT };
 	struct str texts[COUNT];
 
 	for (int i = 0; i < COUNT; i++)
@@ -284,13 +237,9 @@ review_notes(const struct workspace *ws, const struct plan *p, bool whole,
 	repository_add(&texts[REPOSITORY], p);
 	demoguest_note_add(&texts[DEMO_GUEST], &ws->model, ws->world);
 	failover_add(&texts[FAILOVER], &ws->model);
-	if (was_applied_before(ws)) {
-		offline_action_add(&texts[OFFLINE_ACTION], &ws->model);
-		logins_add(&texts[LOGINS], &ws->model);
-	}
 	for (int i = 0; i < COUNT; i++) {
 		if (texts[i].len)
-			note(ctx, i >= OFFLINE_ACTION, str_text(&texts[i]));
+			note(ctx, i >= DEMO_GUEST, str_text(&texts[i]));
 		str_done(&texts[i]);
 	}
 }
