@@ -402,13 +402,13 @@ catalog_drop_foreign(struct reader *r)
 	r->catalog->steps.n = kept;
 }
 
-/* Calls one() for each numbered folder of dir and, if there is one, of `also`. */
+/* Calls one() for each numbered folder of dir. */
 static void
-catalog_each_dir(struct reader *r, const char *dir, const char *also,
+catalog_each_dir(struct reader *r, const char *dir,
 		 void (*one)(struct reader *r, const char *dir, const char *name))
 {
 	struct err err = { 0 };
-	char **paths = numbered_list(dir, also, &err);
+	char **paths = numbered_list(dir, &err);
 
 	if (!paths) {
 		r->notes.n++;
@@ -426,8 +426,6 @@ catalog_chapter_dir(struct reader *r, const char *dir, const char *name)
 	struct arena *a = reader_arena(r);
 	struct chapter *c = arena_alloc(a, sizeof *c);
 	const char *folder = strrchr(dir, '/') + 1;
-	/* A site's own steps may still lie in 10-machines, as 010-machines was called. */
-	CLEANUP(freep) char *former = xasprintf("%s/%s", r->steps, folder + strspn(folder, "0"));
 
 	c->id = arena_strdup(a, name);
 	c->number = (int)strtol(folder, NULL, 10) / 10;
@@ -444,7 +442,7 @@ catalog_chapter_dir(struct reader *r, const char *dir, const char *name)
 	if (!c->now)
 		c->now = arena_strdup(r->catalog->arena, "");
 	vec_push(&r->catalog->chapters, c);
-	catalog_each_dir(r, dir, former, catalog_step_dir);
+	catalog_each_dir(r, dir, catalog_step_dir);
 	/* A chapter of actions is no part of building a cluster. */
 	size_t n = r->catalog->steps.n;
 	const struct step *last = n ? r->catalog->steps.at[n - 1] : NULL;
@@ -527,7 +525,7 @@ catalog_read_dir(const char *dir, enum platform platform, const char *lang, note
 	c->arena = arena_new();
 	c->platform = platform;
 	catalog_library(&r, dir);
-	catalog_each_dir(&r, dir, NULL, catalog_chapter_dir);
+	catalog_each_dir(&r, dir, catalog_chapter_dir);
 	catalog_drop_foreign(&r);
 	step_done(&r.shared);
 	step_done(&r.library);

@@ -4,12 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 #include "base/alloc.h"
+#include "base/nls.h"
 #include "base/paths.h"
 #include "base/vec.h"
-
-struct paths {
-	VEC(char *) all;
-};
 
 const char *
 numbered_name(const char *name)
@@ -29,36 +26,39 @@ unpadded_compare(const void *a, const void *b)
 	return m != n ? (m > n) - (m < n) : strverscmp(numbered_name(x), numbered_name(y));
 }
 
-static void
-paths_add(struct paths *paths, const char *dir, char **names)
+static int
+twins_refuse(char **paths, size_t n, struct err *err)
 {
-	for (char **name = names; name && *name; name++) {
-		char *path = xasprintf("%s/%s", dir, *name);
-		bool skip = !numbered_name(*name);
+	for (size_t i = 1; i < n; i++) {
+		bool is_padded = strlen(paths[i]) > strlen(paths[i - 1]);
 
-		for (size_t i = 0; i < paths->all.n && !skip; i++)
-			skip = !unpadded_compare(&paths->all.at[i], &path);
-		if (skip)
-			free(path);
-		else
-			vec_push(&paths->all, path);
+		if (unpadded_compare(&paths[i - 1], &paths[i]))
+			continue;
+		err_set(err, E_INPUT, _("the folder '%s' repeats '%s'"), paths[i - is_padded],
+			paths[i - !is_padded]);
+		err_hint(err, _("Move its steps into that folder, and delete it."));
+		return E_INPUT;
 	}
-	dir_list_free(names);
+	return 0;
 }
 
 char **
-numbered_list(const char *dir, const char *also, struct err *err)
+numbered_list(const char *dir, struct err *err)
 {
-	struct paths paths = { 0 };
+	VEC(char *) paths = { 0 };
 	char **names = dir_list(dir, err);
 
 	if (!names)
 		return NULL;
-	paths_add(&paths, dir, names);
-	if (also && strcmp(also, dir) != 0)
-		paths_add(&paths, also, dir_list(also, NULL));
-	if (paths.all.n)
-		qsort(paths.all.at, paths.all.n, sizeof *paths.all.at, unpadded_compare);
-	vec_push(&paths.all, NULL);
-	return paths.all.at;
+	for (char **name = names; *name; name++)
+		if (numbered_name(*name))
+			vec_push(&paths, xasprintf("%s/%s", dir, *name));
+	dir_list_free(names);
+	if (paths.n)
+		qsort(paths.at, paths.n, sizeof *paths.at, unpadded_compare);
+	vec_push(&paths, NULL);
+	if (!twins_refuse(paths.at, paths.n - 1, err))
+		return paths.at;
+	dir_list_free(paths.at);
+	return NULL;
 }

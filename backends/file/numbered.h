@@ -6,9 +6,9 @@
 
 /* "40-format" gives "format". Returns NULL for a name of another shape. */
 const char *numbered_name(const char *name);
-/* The paths of the numbered entries of dir, and of `also` if that exists, in the order of their
- * numbers. Of names that differ only in leading zeros, the first one found counts, which is the
- * padded one. Free the list with dir_list_free(). Returns NULL if dir cannot be read. */
-char **numbered_list(const char *dir, const char *also, struct err *err);
+/* The paths of the numbered entries of dir, in the order of their numbers. Free the list with
+ * dir_list_free(). Returns NULL if dir cannot be read, or if two names differ only in leading
+ * zeros. */
+char **numbered_list(const char *dir, struct err *err);
 
 #endif
