@@ -265,25 +265,6 @@ plugs_check(const struct model *m, const struct fence *f, struct notes *notes)
 	}
 }
 
-/* A section that was copied and not changed would switch off the node that has taken over. */
-static void
-twins_check(const struct model *m, const struct fence *f, const struct fence *other, struct notes *notes)
-{
-	char plug[PATH_SIZE], other_plug[PATH_SIZE];
-	const struct node *a, *b;
-
-	if (strcmp(f->agent, other->agent) != 0 || !field_equal(field_in(SECTION_FENCE, "parameters"), f, other))
-		return;
-	vec_each(a, &m->nodes)
-		vec_each(b, &m->nodes)
-			if ((f == other ? a > b : a != b) && fence_plug(f, a, plug) &&
-			    fence_plug(other, b, other_plug) && !strcmp(plug, other_plug))
-				notes_add(notes, fence_line(m, f, "plug"),
-					  _("Give each node its own address or plug."),
-					  _("fencing '%s' would also power off '%s'"),
-					  a->name, b->name);
-}
-
 /* The devices of an adopted cluster are described, not set up: they are as they are. */
 void
 fences_check(const struct model *m, struct notes *notes)
@@ -295,12 +276,10 @@ fences_check(const struct model *m, struct notes *notes)
 			continue;
 		plugs_check(m, f, notes);
 		params_check(m, f, notes);
-		for (const struct fence *other = m->fences.at; other <= f; other++)
-			twins_check(m, f, other, notes);
 	}
 }
 
-/* ---- warnings: earlier versions applied such files ---- */
+/* ---- warnings ---- */
 
 static const char *
 param_text(const struct fence *f, const char *name, const char *fallback)
@@ -352,8 +331,8 @@ outlets_overlap(const char *a, const char *b)
 }
 
 static void
-shared_outlets_warn(const struct model *m, const struct fence *f, const struct fence *other,
-		    struct notes *notes)
+outlets_compare(const struct model *m, const struct fence *f, const struct fence *other,
+		struct notes *notes)
 {
 	char plug[PATH_SIZE], other_plug[PATH_SIZE];
 	const struct node *a, *b;
@@ -369,6 +348,17 @@ shared_outlets_warn(const struct model *m, const struct fence *f, const struct f
 					  _("fencing '%s' would also power off '%s'"), a->name,
 					  b->name);
 	}
+}
+
+void
+fences_check_outlets(const struct model *m, struct notes *notes)
+{
+	const struct fence *f;
+
+	vec_each(f, &m->fences)
+		for (const struct fence *other = m->fences.at; other <= f; other++)
+			if (!m->cluster.adopted && same_device(f, other))
+				outlets_compare(m, f, other, notes);
 }
 
 static void
@@ -427,8 +417,6 @@ fences_warn(const struct model *m, struct notes *notes)
 			continue;
 		copy_warn(m, f, notes);
 		unchecked_warn(m, f, notes);
-		for (const struct fence *other = m->fences.at; other <= f; other++)
-			if (same_device(f, other))
-				shared_outlets_warn(m, f, other, notes);
 	}
+	fences_check_outlets(m, notes);
 }

@@ -34,6 +34,9 @@ int fence_check_item(const char *name, const char *text, struct err *err);
 int fence_check_param(const struct fence *f, const struct agent *a, const char *name, const char *text,
 		      struct err *err);
 void fences_check(const struct model *m, struct notes *notes);
+/* Reports nodes that one outlet or BMC would switch together. Such a file opens with a warning,
+ * so that its cluster can be operated, and apply refuses it. */
+void fences_check_outlets(const struct model *m, struct notes *notes);
 void fences_warn(const struct model *m, struct notes *notes);
 
 #endif

@@ -7,6 +7,7 @@
 #include "base/nls.h"
 #include "engine/failover/parts.h"
 #include "engine/model/causes.h"
+#include "engine/model/fence.h"
 #include "engine/model/names.h"
 #include "engine/run/confirm.h"
 #include "engine/run/consent.h"
@@ -163,6 +164,23 @@ refuse_first_build(struct run *r, struct refusal *ret)
 	err_set(&ret->err, E_STEP, _("this cluster would fail its validation: %s"), str_text(&why));
 	err_hint(&ret->err, _("Change the cluster file or add hardware, so that the cluster "
 			      "survives this failure. Then run again."));
+}
+
+/* Fencing a failed node would also switch off the node that has taken over. */
+static void
+refuse_shared_outlets(struct run *r, struct refusal *ret)
+{
+	const struct model *m = r->plan->model;
+	struct notes notes = { .fn = note_keep_first, .ctx = &ret->err, .path = m->path };
+	struct task **t;
+
+	vec_each(t, &r->plan->tasks)
+		if (!(*t)->undo && (*t)->part != PART_CONTEXT &&
+		    (task_gives(*t, "fence.reached") || task_gives(*t, "power.proven") ||
+		     task_gives(*t, "cluster.power"))) {
+			fences_check_outlets(m, &notes);
+			return;
+		}
 }
 
 /* ---- nodes that leave ---- */
@@ -406,6 +424,8 @@ refusal_find(struct run *r)
 		obstacles_judge(r, "halted", refuse_halted, &found);
 		obstacles_judge(r, "drained", refuse_drained, &found);
 	}
+	if (!found.err.code && !r->admitted)
+		refuse_shared_outlets(r, &found);
 	if (!found.err.code && r->opts.new_vm)
 		refuse_founding(r, &found);
 	obstacles_judge(r, "member", refuse_online_member, &found);
