@@ -366,18 +366,6 @@ moved_live()
 # True if the VM runs and is at rest, or if the cluster has given up on it. Reads what cluster_look sets.
 moved_settled() { ! resource_busy "$1" && { resource_where "$1" || resource_failed "$1"; }; }
 
-# moved_to RESOURCE NODE
-# True once the VM is on that node, or its migration has failed. Calls cluster_look.
-moved_to()
-{
-	cluster_look && moved_settled "$1" || return
-	[ "$where" = "$2" ] || resource_failed "$1"
-}
-
 # move_ready RESOURCE
 # True once a cleanup has taken effect and the VM is known to run again. Calls cluster_look.
 move_ready() { cluster_look && ! resource_failed "$1" && resource_where "$1"; }
-
-# move_pinned ID NODE
-# True if that constraint exists and names the node.
-move_pinned() { cibadmin --query --xpath "//rsc_location[@id='$1' and @node='$2']" >/dev/null 2>&1; }
