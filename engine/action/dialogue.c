@@ -14,6 +14,13 @@ dialogue_was_typed(const struct action_dialogue *d, const char *name)
 }
 
 void
+dialogue_name_extend(struct action_dialogue *d, const char *name, const char *id)
+{
+	if (dialogue_was_typed(d, name))
+		vec_push(&d->typed, xstrdup(id));
+}
+
+void
 dialogue_forget_names(struct action_dialogue *d)
 {
 	for (size_t i = 0; i < d->typed.n; i++)
@@ -82,6 +89,14 @@ struct dialogue_question {
 	ask_answer_fn chosen;
 };
 
+static bool
+id_is_given(const struct action_dialogue *d, const char *name)
+{
+	CLEANUP(freep) char *id = xasprintf("vm-%s", name);
+
+	return d->front->confirmed && d->front->confirmed(d->front->given_ctx, id);
+}
+
 static void
 on_answer(void *ctx, const char *answer)
 {
@@ -98,6 +113,10 @@ on_answer(void *ctx, const char *answer)
 	} else if (answer) {
 		vec_push(&d->typed, xstrdup(q->name));
 		d->answered(d->owner, EXIT_DONE);
+	} else if (id_is_given(d, q->name)) {
+		err_set(d->err, E_INPUT, _("--confirm takes the name of the VM, %s, and not its id"),
+			q->name);
+		d->answered(d->owner, EXIT_INPUT);
 	} else {
 		err_set(d->err, E_CANCELLED, _("not confirmed: the name %s was not given"),
 			q->name);

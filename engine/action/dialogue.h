@@ -9,7 +9,8 @@ struct action_dialogue {
 	/* Set by the owner, who is the ctx of both callbacks. */
 	const struct action_front *front;
 	void *owner;
-	/* 0 for a yes or the right name, EXIT_STOPPED for a no, EXIT_TODO for a missing name. */
+	/* 0 for a yes or the right name, EXIT_STOPPED for a no, EXIT_TODO for a missing name,
+	 * EXIT_INPUT for an id in its place. */
 	void (*answered)(void *owner, int code);
 	void (*report_end)(void *owner);
 	struct err *err; /* gets the missing name */
@@ -32,6 +33,8 @@ void dialogue_ask(struct action_dialogue *d, const char *id, const char *name, c
 void dialogue_choose(struct action_dialogue *d, const char *title, const char *const *choices,
 		     ask_answer_fn chosen);
 bool dialogue_was_typed(const struct action_dialogue *d, const char *name);
+/* If the name was typed, the id counts too. The gate asks for the id of a VM without a section. */
+void dialogue_name_extend(struct action_dialogue *d, const char *name, const char *id);
 void dialogue_forget_names(struct action_dialogue *d);
 /* Cancels the timer and defers report_end. False if it had ended already. */
 bool dialogue_end(struct action_dialogue *d);

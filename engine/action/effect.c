@@ -65,12 +65,6 @@ effect_needs_name(const struct effect *e)
 	return e->how == EFFECT_RESTART || e->how == EFFECT_STOP || e->to_older;
 }
 
-const char *
-effect_typed_name(const struct effect *e)
-{
-	return e->vm || strchr(e->id, '@') ? e->name : e->id;
-}
-
 /* The step has checked its own work on the node. This is a second opinion, where there is one. */
 bool
 effect_has_failed(const struct effect *e, const struct status *after)

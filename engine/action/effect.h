@@ -29,8 +29,6 @@ bool effect_read(struct effect *ret, const struct status *s, const struct step_r
 /* True if scripts call its guest by this id. */
 bool effect_has_id(const struct effect *e, const struct status *s, const char *id);
 bool effect_needs_name(const struct effect *e);
-/* What the user types then. As for the gate, that is the id of a VM that the cluster file lacks. */
-const char *effect_typed_name(const struct effect *e);
 /* True if the status after the change shows that the effect has not taken place. */
 bool effect_has_failed(const struct effect *e, const struct status *after);
 

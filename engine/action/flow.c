@@ -73,8 +73,8 @@ name_due(const struct operation *op)
 	if (op->type->typed)
 		return is_settled(op, name) ? NULL : name;
 	vec_each(e, &op->effects)
-		if (effect_needs_name(e) && !is_settled(op, effect_typed_name(e)))
-			return effect_typed_name(e);
+		if (effect_needs_name(e) && !is_settled(op, e->name))
+			return e->name;
 	return NULL;
 }
 
@@ -116,8 +116,12 @@ ask_next(struct operation *op)
 {
 	CLEAN_STR text = STR_INIT(TEXT_MAX);
 	const char *name = name_due(op);
+	const struct effect *e;
 
 	if (!name && op->request.agreed) {
+		vec_each(e, &op->effects)
+			if (!e->vm)
+				dialogue_name_extend(&op->dialogue, e->name, e->id);
 		str_clear(&op->approved);
 		str_addf(&op->approved, "+%s", str_text(&op->moves));
 		if (op->request.holds)

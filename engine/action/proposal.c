@@ -469,7 +469,7 @@ operation_names_hint(struct operation *op)
 	vec_each(e, &op->effects) {
 		if (!effect_needs_name(e))
 			continue;
-		CLEANUP(freep) char *option = xasprintf("--confirm=%s", effect_typed_name(e));
+		CLEANUP(freep) char *option = xasprintf("--confirm=%s", e->name);
 
 		shell_word_add(&options, option);
 		n++;

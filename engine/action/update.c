@@ -268,9 +268,8 @@ name_due(const struct update *u)
 		    !dialogue_was_typed(&u->dialogue, n->node->name))
 			return n->node->name;
 		vec_each(e, &n->moves)
-			if (effect_needs_name(e) &&
-			    !dialogue_was_typed(&u->dialogue, effect_typed_name(e)))
-				return effect_typed_name(e);
+			if (effect_needs_name(e) && !dialogue_was_typed(&u->dialogue, e->name))
+				return e->name;
 	}
 	return NULL;
 }
@@ -295,8 +294,14 @@ ask_next(struct update *u)
 {
 	CLEAN_STR title = STR_INIT(4096), text = STR_INIT(TEXT_MAX);
 	const char *name = name_due(u);
+	const struct update_node *n;
+	const struct effect *e;
 
 	if (!name && u->request.agreed) {
+		vec_each(n, &u->nodes)
+			vec_each(e, &n->moves)
+				if (!e->vm)
+					dialogue_name_extend(&u->dialogue, e->name, e->id);
 		u->approved = true;
 		u->front.intent = intent_line(u->arena, &u->intent, u->status);
 		u->front.follows = intent_requirement(
