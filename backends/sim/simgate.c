@@ -1,6 +1,7 @@
 /* The simulated cluster: changes that would stop a VM, and jobs that ask for a restart. */
 #include <stdlib.h>
 #include <string.h>
+#include "backends/sim/simcluster.h"
 #include "backends/sim/siminner.h"
 #include "engine/model/names.h"
 
@@ -27,11 +28,12 @@ simgate_refuses(struct exec *e)
 	const struct sim *s = e->on->sim;
 	char resource[PATH_SIZE], owner[NAME_SIZE];
 	const struct vm *vm;
+	struct vm unlisted;
 	bool refused = false;
 
 	if (s->model->cluster.platform != PLATFORM_LINUX)
 		return false;
-	vec_each(vm, &s->model->vms) {
+	for (size_t i = 0, at = 0; (vm = simcluster_vm_next(s, &i, &at, &unlisted));) {
 		names_vm_resource(vm, resource);
 		if (job_may_stop(e, resource))
 			continue;
