@@ -17,6 +17,8 @@ catch_up=/usr/local/sbin/bascule-catch-up
 migration_path=/usr/local/lib/bascule/current/bin/migration-path.sh
 hooks=/usr/local/lib/bascule/vm.d
 emulator=/run/resource-agents/VirtualDomain-$domain-emu.state
+# The definition for this boot, if it differs from the stored one.
+boot_config=/run/bascule-backup/$domain.xml
 # The definition for the next migration, after a move to another LUN (ha/moved).
 moved=/run/bascule-job/$domain.xml
 # The uptime until which `bascule stop` or `restart` answers for the guest, while it waits for its shutdown.
@@ -447,7 +449,18 @@ overlays_use()
 		echo "ocf-exit-reason:${error#other?}" >&2
 		return 1
 	fi
-	export OCF_RESKEY_config="/run/bascule-backup/$domain.xml"
+	export OCF_RESKEY_config="$boot_config"
+}
+
+# A backup would crash a QEMU before 9.0 whose disk has an I/O thread. If the VM keeps one, it gets no live backup.
+threads_drop()
+{
+	grep -qs 'iothread=' "$OCF_RESKEY_config" && qemu-system-x86_64 --version | grep -q 'version [0-8]\.' || return 0
+	if python3 -IS /usr/local/lib/bascule/current/python/iothreads.py "$OCF_RESKEY_config" "$boot_config"; then
+		export OCF_RESKEY_config="$boot_config"
+	else
+		say 'its I/O thread could not be removed'
+	fi
 }
 
 # `status` compares the copy with the original. Saved memory continues with the hardware that it had.
@@ -505,6 +518,7 @@ start)
 	wake
 	if ! runs_before_start; then
 		definition_renew && job_revoke && overlays_use && hooks_run pre-start || exit 1
+		threads_drop
 		hardware_keep
 		[ ! -d "${start_mark%/*}" ] || touch "$start_mark" || exit 1
 		[ -z "$folder" ] || [ ! -e "$state" ] || go_on || exit 1
