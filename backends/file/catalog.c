@@ -501,8 +501,10 @@ catalog_library(struct reader *r, const char *steps)
 		str_addf(&joined, "%s\n", text ? text : "");
 	}
 	dir_list_free(names);
-	if (c->platform == PLATFORM_LINUX && joined.len && !access(python, F_OK))
+	if (c->platform == PLATFORM_LINUX && joined.len && !access(python, F_OK)) {
 		library_program_add(r, python, "folder.py", &joined);
+		library_program_add(r, python, "fua.py", &joined);
+	}
 	r->notes.path = steps;
 	c->lib = arena_strdup(c->arena, str_text(&joined));
 	c->lookups = catalog_commands(r, dir, NULL);

@@ -280,7 +280,7 @@ const struct field fields[] = {
 	  N_("One more portal. It has the same effect as a further address in portal."),
 	  FIELD_ADDR, MEMBER(target, portal2) },
 	{ SECTION_TARGET, "cache", N_("Write cache"),
-	  N_("For a NAS. safe: you have checked that a power loss cannot lose confirmed writes."),
+	  N_("For a NAS. safe: its cache survives a crash and a power cut, so VMs need no FUA."),
 	  FIELD_TEXT, MEMBER(target, cache), .fallback = "unknown", .choices = caches },
 	{ SECTION_TARGET, "make", N_("NAS make"),
 	  N_("For a NAS: synology, qnap, truenas or other. The setup sheet uses that make's terms."),

@@ -302,6 +302,19 @@ list_attached(const struct scope *sc, struct str *out)
 }
 
 static void
+list_caches(const struct scope *sc, struct str *out)
+{
+	const struct lun *l;
+
+	vec_each(l, &sc->m->luns) {
+		const struct target *t = model_target(sc->m, l->target);
+
+		if (t && (t->kind == TARGET_NAS || t->kind == TARGET_ATTACHED))
+			row(out, l->name, t->cache);
+	}
+}
+
+static void
 list_images(const struct scope *sc, struct str *out)
 {
 	const struct vm *vm;
@@ -479,6 +492,9 @@ const struct param param_tables[] = {
 	{ "luns.attached", SECTION_CLUSTER, list_attached,
 	  "The LUNs of attached targets.",
 	  "name wwid" },
+	{ "luns.caches", SECTION_CLUSTER, list_caches,
+	  "The LUNs of a NAS or an array, with the key cache of their target.",
+	  "name cache" },
 	{ "node.paths", SECTION_NODE, list_paths,
 	  "This node's iSCSI paths. A routed one has no NIC. The source is the NIC's address if "
 	  "the session must be bound to it.",

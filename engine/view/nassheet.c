@@ -44,11 +44,11 @@ static const struct {
 	  N_("One zvol and one extent for each LUN. Set the LUN ID yourself.") },
 	{ NAS_THICK, "qnap", N_("Choose instant allocation.") },
 	{ NAS_THICK, "truenas", N_("Leave Sparse off on the zvols.") },
-	{ NAS_CACHE, "synology", N_("Turn on FUA and Sync Cache on each LUN, and use a UPS.") },
+	{ NAS_CACHE, "synology", N_("Turn on FUA and Sync Cache on each LUN.") },
 	{ NAS_CACHE, "qnap",
-	  N_("Turn on FUA and \"Report volatile write cache\" on each LUN, and use a UPS.") },
-	{ NAS_CACHE, "truenas", N_("Set sync=always on each zvol.") },
-	{ NAS_CACHE, NULL, N_("Use write-through or a battery-backed cache.") },
+	  N_("Turn on FUA and \"Report volatile write cache\" on each LUN.") },
+	{ NAS_CACHE, "truenas", N_("Set sync=always on each zvol, then write cache = safe.") },
+	{ NAS_CACHE, NULL, N_("Turn on FUA. With a battery-backed cache, write cache = safe.") },
 };
 
 static const char *
@@ -137,9 +137,8 @@ lun_items_add(struct nas_sheet *s)
 		item_add(s, NAS_RESERVATIONS, NAS_OPEN,
 			 xstrdup(_("SCSI-3 persistent reservations")));
 
-	struct nas_item *cache = item_add(
-		s, NAS_CACHE, NAS_MANUAL,
-		xstrdup(_("A power loss cannot lose confirmed writes (then set cache = safe)")));
+	struct nas_item *cache = item_add(s, NAS_CACHE, NAS_MANUAL,
+					  xstrdup(_("A power loss cannot lose confirmed writes")));
 	if (!strcmp(s->target->cache, "safe"))
 		cache->found = xstrdup(_("you have confirmed this with cache = safe"));
 }

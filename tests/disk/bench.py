@@ -166,6 +166,22 @@ def server_ratios(machine):
             ("server, neighbour's wait, untuned / tuned", untuned[NEIGHBOUR] / tuned[NEIGHBOUR], 10)]
 
 
+def nas_ratios(machine):
+    """A NAS that answers from its memory, unless a write has FUA. Its disk is that of the storage server."""
+    format_disk(machine, make_disk(machine, 'nas', 2048, 64), '/srv')
+    machine.run('dd if=/dev/zero of=/srv/lun0.img bs=1M count=64 conv=fsync status=none && nas_start 0 && log_in')
+    mount(machine, machine.run('lun_device 0'))
+    rates = []
+    for title, command in ('NAS with a write cache, cache = safe', 'gfs2_tune /mnt'), (
+            'NAS with a write cache, with FUA', 'python3 -IS /run/test/fua.py set /mnt/disk.img && sync'):
+        machine.run(command)
+        rates.append([int(machine.run(f'load write /mnt/disk.img {size} {depth} 100'))
+                      for size, depth in PATTERNS.values()])
+        show(title, *[''] * 3, *rates[-1])
+    return [(f'NAS, writes with FUA / without, {pattern}', durable / cached, None)
+            for pattern, cached, durable in zip(PATTERNS, *rates)]
+
+
 def bench(debian):
     with tempfile.TemporaryDirectory() as work, Machine(debian, work) as machine:
         drivers = vm_drivers(machine)
@@ -175,9 +191,12 @@ def bench(debian):
         show(f'Debian {debian}, Linux {machine.run("uname -r")}', *(name.split(', ')[0] for name in COLUMNS))
         show('requests of 4 KiB a second, on a modelled disk', *(name.split(', ')[1] for name in COLUMNS))
         ratios = array_ratios(machine, *drivers) + server_ratios(machine)
+    with tempfile.TemporaryDirectory() as work, Machine(debian, work) as machine:
+        machine.boot('-m', '1024', '-icount', 'shift=0,sleep=off')
+        ratios += nas_ratios(machine)
     show('', 'ratio', 'target')
     for title, ratio, target in ratios:
-        show(title, f'{ratio:.2f}', target, 'met' if ratio >= target else 'missed')
+        show(title, f'{ratio:.2f}', *((target, 'met' if ratio >= target else 'missed') if target else ()))
 
 
 if __name__ == '__main__':

@@ -5,7 +5,8 @@ set -eu
 . "$(dirname "$0")/../support/debian13.sh"
 PATH=$PATH:/usr/sbin:/sbin
 packages=linux-image-amd64,tiny-initramfs,busybox-static,dash,coreutils,grep,sed,diffutils,mount,util-linux,e2fsprogs
-debian13_extract "$2/root" $packages,xfsprogs,gfs2-utils,open-iscsi,targetcli-fb,qemu-utils "$1"
+packages=$packages,xfsprogs,gfs2-utils,open-iscsi,targetcli-fb,qemu-utils,qemu-system-x86
+debian13_extract "$2/root" $packages "$1"
 cd "$2"
 for folder in bin sbin lib lib64; do
 	[ -e root/$folder ] || ln -s usr/$folder root/$folder
@@ -41,5 +42,5 @@ tail -c +$((($(header 497 1) + 1) * 512 + $(header 584 4) + 1)) "root/boot/vmlin
 	head -c $(($(header 588 4) - 4)) | zstd -dcq >kernel
 chroot root /usr/bin/env -i /usr/bin/python3 -W ignore \
 	-c 'import json, socket, subprocess, rtslib_fb, targetcli.ui_root'
-mke2fs -q -F -t ext4 -d root system.new 1G >/dev/null
+mke2fs -q -F -t ext4 -d root system.new 2G >/dev/null
 mv system.new system.img

@@ -65,6 +65,27 @@ gfs2_mount() { mkdir -p "$2" && mount -t gfs2 -o "$(cat /run/test/mount-options)
 # FOLDER. No node has an older program.
 gfs2_tune() { sh /run/test/lazytime.sh set "$1"; }
 
+# NUMBER…: serves each LUN from the page cache, as a NAS does. Only FUA or a flush makes a write durable.
+nas_start()
+{
+	for number; do
+		echo "/backstores/fileio create lun$number /srv/lun$number.img write_back=true"
+		[ "$number" != "$1" ] ||
+			printf '%s\n' "/iscsi create $iqn:target" "/iscsi/$iqn:target/tpg1/acls create $iqn:node"
+		echo "/iscsi/$iqn:target/tpg1/luns create /backstores/fileio/lun$number $number"
+	done | targetcli >/dev/null
+}
+
+# FILE FORMAT CACHE IO FIRST: a VM that prints the number of each batch that it has written and flushed
+guest_start()
+{
+	qemu-system-x86_64 -nodefaults -display none -no-reboot -m 32 -serial stdio -icount shift=7,sleep=on \
+		-kernel /run/test/guest-kernel -initrd /run/test/guest-initrd \
+		-append "quiet console=ttyS0 tsc=reliable lpj=1000000 no_timer_check noapic pci=nomsi acpi=noirq \
+			panic=-1 rdinit=/load -- guest /dev/vda $5" \
+		-drive "file=$1,format=$2,cache=$3,aio=$4,if=virtio"
+}
+
 echo '@end 0'
 while read -r command; do
 	(eval "$command") </dev/null

@@ -4,6 +4,7 @@
  *	load neighbour FILE                           prints the longest write in ms
  *	load stamp FILE FIRST                         prints each confirmed batch's number
  *	load lost FILE FIRST LAST                     prints how many of those writes are lost
+ *	load guest FILE FIRST                         like stamp, as the first program of a VM
  *
  * neighbour and stamp run until /run/stop exists.
  */
@@ -14,6 +15,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mount.h>
 #include <sys/syscall.h>
 #include <time.h>
 #include <unistd.h>
@@ -35,6 +37,12 @@ now_ms(void)
 }
 
 /* Small requests are scattered, and visit every block in turn. Large ones are sequential. */
+static long
+request_offset(long number, long bytes)
+{
+	return number * (bytes == BLOCK ? 1237 : 1) % (file_bytes / bytes) * bytes;
+}
+
 static void
 request_send(int command, long number, long bytes)
 {
@@ -44,7 +52,7 @@ request_send(int command, long number, long bytes)
 		.aio_buf = (unsigned long)buffer,
 		.aio_nbytes = bytes,
 		.aio_data = bytes,
-		.aio_offset = number * (bytes == BLOCK ? 1237 : 1) % (file_bytes / bytes) * bytes,
+		.aio_offset = request_offset(number, bytes),
 	};
 
 	if (syscall(SYS_io_submit, context, 1, (struct iocb *[]){ &request }) != 1)
@@ -112,6 +120,25 @@ stamps_write(long batch)
 	}
 }
 
+/* The demo guest's kernel has no asynchronous I/O. */
+static _Noreturn void
+guest_run(const char *disk, long batch)
+{
+	if (mount("dev", "/dev", "devtmpfs", 0, "") || (file = open(disk, O_RDWR | O_DIRECT)) < 0)
+		err(1, "%s", disk);
+	file_bytes = lseek(file, 0, SEEK_END);
+	for (;; batch++) {
+		for (int i = 0; i < WORDS; i++)
+			buffer[i] = batch;
+		for (long n = batch * BATCH; n < (batch + 1) * BATCH; n++)
+			if (pwrite(file, buffer, BLOCK, request_offset(n, BLOCK)) != BLOCK)
+				err(1, "pwrite");
+		if (fdatasync(file))
+			err(1, "fdatasync");
+		dprintf(STDOUT_FILENO, "%ld\n", batch);
+	}
+}
+
 /* A later batch may have overwritten a block. */
 static void
 lost_print(long first, long last)
@@ -135,6 +162,8 @@ main(int argc, char **argv)
 		errx(2, "usage: load MODE FILE [NUMBER...]");
 	for (int i = 3; i < argc; i++)
 		n[i - 3] = strtol(argv[i], NULL, 10);
+	if (!strcmp(argv[1], "guest"))
+		guest_run(argv[2], n[0]);
 	file = open(argv[2], O_RDWR | O_DIRECT | (strcmp(argv[1], "durable") ? 0 : O_DSYNC));
 	if (file < 0 || syscall(SYS_io_setup, BATCH, &context))
 		err(1, "%s", argv[2]);

@@ -1,4 +1,5 @@
 """One emulated machine with Debian's kernel, GFS2, LIO and open-iscsi, and without a NIC (docs/dev/disks.md)."""
+import hashlib
 import os
 import re
 import shutil
@@ -21,7 +22,8 @@ class Machine:
     """Its system disk lasts as long as the folder `work`."""
 
     def __init__(self, debian, work):
-        self.image, self.work, self.qemu = CACHE / SUITES[debian], Path(work), None
+        recipe = hashlib.sha256((HERE / 'build.sh').read_bytes()).hexdigest()[:8]
+        self.image, self.work, self.qemu = CACHE / f'{SUITES[debian]}-{recipe}', Path(work), None
         self.files = self.work / 'initrd/test'  # /run/test in the machine
         if not (self.image / 'system.img').exists():
             call(HERE / 'build.sh', SUITES[debian], self.image)
@@ -45,7 +47,7 @@ class Machine:
              env=os.environ | {'BASCULE_DATADIR': str(TOP)})
         for file in (*steps.glob('target+*'), *steps.glob('cluster+speed.*'), HERE / 'guest.sh',
                      *(TOP / 'steps/node' / name
-                       for name in ('bin/lazytime.sh', 'python/folder.py', 'python/window.py'))):
+                       for name in ('bin/lazytime.sh', 'python/folder.py', 'python/fua.py', 'python/window.py'))):
             shutil.copy(file, self.files)
         call('cc', '-O', '-static', '-o', self.files / 'load', HERE / 'load.c')
         resource = self.step_output('cluster+storage', 'cluster_msgwait=30 storage_xml')

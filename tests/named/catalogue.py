@@ -34,6 +34,8 @@ SPECIAL = {
     'host/incremental': 'tests/steps/incremental-long.test',
     'host/power-cuts': 'make -s check-power-cuts',
     'host/power-cuts-12': 'make -s check-power-cuts DEBIAN=12',
+    'host/nas-cuts': 'make -s check-nas-cuts',
+    'host/nas-cuts-12': 'make -s check-nas-cuts DEBIAN=12',
     'host/late-storage': 'make -s check-late-storage',
     'host/pacemaker3': 'tests/steps/pacemaker3.sh',
     'host/why13': 'tests/steps/why-debian13.sh',

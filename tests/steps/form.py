@@ -89,8 +89,8 @@ def said(sh: str, powershell: str) -> set[str]:
     ids = find(r"\b(?:todo|fail|fail_later|job_give_up|audit_fails|warn|hint|reason|passed) "
                r"([a-z][a-z-]*)(?= |$|\))", sh)
     ids += find(r"\b(?:todo|fail|warn|hint|reason|passed|because) '([a-z][a-z-]*)'", powershell)
-    ids += find(r"\brow[ (]['\"]?(?:trouble|local|remark|note['\"]?,? \S+)['\"]?,? ['\"]?([a-z][a-z-]*)",
-                sh + powershell)
+    ids += find(r"\b(?:row|status_record)[ (]['\"]?(?:trouble|local|remark|note['\"]?,? \S+)['\"]?,? "
+                r"['\"]?([a-z][a-z-]*)", sh + powershell)
     phases = find(r"\b(?:phase|once) ([a-z]+)", sh) + find(r"\bonce '([a-z]+)'", powershell)
     return set(ids) | {"phase-" + phase for phase in phases if phase not in KNOWN_PHASES}
 

@@ -2,11 +2,14 @@ latency_good=50   # ms for one read
 latency_box=1000  # the fencing service looks into its mailbox that often
 latency_reads=32
 
-# GFS2 passes no flush of a guest on: a LUN that answers from a volatile cache loses what was flushed.
-# What a NAS reports about its cache proves nothing either way, so its owner has to confirm it.
+# GFS2 passes no flush of a guest on, so bascule's VMs write with FUA. Without FUA, what a NAS reports about its cache
+# proves nothing either way, and its owner has to confirm it.
 latency_cache()
 {
 	[ "$lun_use" != quorum ] || return 0
+	if [ "${cluster_adopted:-}" != yes ] && first_line "/sys/block/$disk/queue/fua" && [ "$line" = 1 ]; then
+		return 0
+	fi
 	if word_in "${target_kind:-}" 'nas attached'; then
 		[ "$target_cache" = safe ] || warn nas-cache "$lun_name" "$target_name"
 	elif first_line "/sys/block/$disk/queue/write_cache" && [ "$line" = 'write back' ]; then

@@ -319,6 +319,7 @@ disk_is_new()
 		[ ! -e "$other/disk.img" ] || [ "$other/disk.img" = "$vm_image" ] ||
 			fail other-lun "$vm_name" "$other" "$lun_name" || return
 	done
+	by_hand || fua_admit "$vm_name"
 }
 
 # disk_sources FUNCTION: calls it with each source in the cluster file, and the file that is made of it.

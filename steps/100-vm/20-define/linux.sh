@@ -491,11 +491,54 @@ define_cold() { tr -d ' \t\n' <"$1" | sed -E 's#<(total|size)_iops_sec>[^>]*>|</
 
 define_needs_start() { [ ! -s "$file" ] || [ "$(define_cold "$file")" != "$(define_cold "$file.new")" ]; }
 
+# check|set: has fua.py judge or settle the files that the VM writes to, or will after a merge.
+define_fua_files()
+{
+	local - facts IFS="$bascule_newline"
+	set -f
+	vm_facts "$file" "/run/libvirt/qemu/$define_dom.xml"
+	# shellcheck disable=SC2046 # one argument for each line
+	fua_ask "$1" $(printf '%s\n' "$facts" |
+		awk -F '\t' '$1 == "drive" && $4 == "file" && $6 == "writable" { print $5 }')
+}
+
+# The nodes learn of cache = safe from a mark on the LUN. A VM that is off gets its attributes when it starts.
+define_fua_check()
+{
+	local is_safe=no is_marked=no code=0
+	! by_hand && fua_is_offered "$point" || return 0
+	! lun_cache_is "$lun_name" safe || is_safe=yes
+	[ ! -e "$point/.cache-safe" ] || is_marked=yes
+	if [ $is_safe != $is_marked ]; then
+		code=7
+	elif vm_runs "$define_dom"; then
+		define_fua_files check || code=$?
+	fi
+	case $code,$is_safe in
+	0,*) ;;
+	7,yes) todo cache-safe "$vm_name" "$lun_name" ;;
+	7,no) todo lacks-fua "$vm_name" "$lun_name" ;;
+	*) fail no-attribute "$vm_name" "$node_name" ;;
+	esac
+}
+
+define_fua_set()
+{
+	fua_is_offered "$point" || return 0
+	if lun_cache_is "$lun_name" safe; then touch "$point/.cache-safe"; else rm -f "$point/.cache-safe"; fi &&
+		define_fua_files set || fail no-attribute "$vm_name" "$node_name"
+}
+
 # On GFS2, threads write one request at a time. They come from an edited definition, or from a boot on a snapshot.
+# On Debian 12, the agent chooses them at each boot for a disk that has to allocate (iothreads.py).
 define_advise_io()
 {
 	local live="/run/libvirt/qemu/$define_dom.xml"
 	! by_hand && [ ! -e "$folder/disk.img.sparse" ] || return 0
+	set -- "$folder"/*.sparse
+	if debian_is 12 && { [ -e "$1" ] || vm_has_snapshot "$folder"; }; then
+		return 0
+	fi
 	if [ "$define_is_edited" = yes ] && vm_fact_of "$file" threaded; then
 		warn threads "$vm_name" "$REPLY" "$file"
 	elif grep -qs "io='threads'" "$live" && vm_runs "$define_dom" && vm_fact_of "$live" threaded; then
@@ -550,6 +593,7 @@ check()
 	define_advise
 	define_advise_io
 	! define_limit_differs || todo limit "$vm_name" || return
+	define_fua_check || return
 	! define_autostart || todo autostart "$vm_name" "$node_name"
 }
 
@@ -584,6 +628,7 @@ apply()
 	! define_prepares || truncate -s 1M "$folder/disk.virtio" || return
 	! vm_runs "$define_dom" || ! define_needs_start || warn next-start "$vm_name"
 	define_record && sync "$file.new" && mv "$file.new" "$file" && define_limit_live || return
+	define_fua_set || return
 	define_model
 	[ "$vm_origin" != domain ] || ! vm_fact_of "$file" cpu-model || [ "$REPLY" = "${model%% *}" ] || model=$REPLY
 	# shellcheck disable=SC2086 # with its features

@@ -565,6 +565,55 @@ status_images_look()
 	! facts_cached "sizes-$cache" "$status_key" "$REPLY" $status_drives || printf '%s\n' "$facts"
 }
 
+# Sets $status_cached to the name of the LUN at $status_point if it is on a NAS or an array, or else to "".
+status_cached_lun()
+{
+	local name point
+	while IFS=$bascule_tab read -r status_cached _ && [ -n "$status_cached" ]; do
+		plain_name "$status_cached" 30
+		! point_mounted || [ "$point" != "$status_point" ] || return 0
+	done <<-EOF
+	${luns_caches:-}
+	EOF
+	status_cached=
+}
+
+# status_fua_lacking NAME
+# Sets $facts to the files of $status_drives that lack the attribute for FUA. NAME is for the cache.
+status_fua_lacking()
+{
+	local - IFS="$bascule_newline"
+	set -f
+	# shellcheck disable=SC2046 # one argument for each line
+	facts_cached "fua-$1" $((hundredths / 30000)) "$fua_py" lacking $(printf %s "$status_drives" | cut -f 4)
+}
+
+# status_fua NAME
+# Names the guests of this node whose flushed writes a crash of the storage could lose. Reads $status_drives.
+status_fua()
+{
+	local vm path guests='' facts=all
+	status_cached_lun
+	if ! lun_loses_flushes "$status_cached" "$status_point"; then
+		! lun_cache_is "$status_cached" safe && fua_is_offered "$status_point" || return 0
+		status_fua_lacking "$1" || { status_unread && return; }
+	fi
+	while IFS=$bascule_tab read -r vm _ _ path; do
+		[ -e "/run/libvirt/qemu/${vm#vm-}.pid" ] && [ "${guests##*, }" != "${vm#vm-}" ] || continue
+		case $bascule_newline$facts$bascule_newline in
+		?all? | *"$bascule_newline$path$bascule_newline"*) guests=$guests${guests:+, }${vm#vm-} ;;
+		esac
+	done <<-EOF
+	$status_drives
+	EOF
+	[ -n "$guests" ] || return 0
+	if [ "$facts" = all ]; then
+		status_record remark no-fua-lun "$guests" "$status_cached"
+	else
+		status_record remark lacks-fua "$guests" "${status_cached:-$status_point}"
+	fi
+}
+
 # status_disks NAME
 # Looks at the VMs' files in $status_point. Its last record shows that it has not been cut short.
 status_disks()
@@ -574,6 +623,7 @@ status_disks()
 	if [ -z "$resources" ] && [ "$status_point" != - ]; then
 		leftovers_list "$status_point"
 		status_folders
+		[ -n "$action_option" ] || [ -z "$status_drives" ] || status_fua "$1"
 	fi
 	[ -z "$status_images" ] || status_images_look "$1"
 	status_record .end

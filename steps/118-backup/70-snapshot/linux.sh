@@ -29,6 +29,7 @@ snapshot_clone_fits()
 	row folder "$folder"
 	[ "$snapshot_task" != cloned ] || return 0
 	[ ! -e "$folder" ] || todo folder-used "$folder" || return
+	fua_admit "$1" || return 7
 	# The job first deletes what a power cut has left.
 	snapshot_left=$(du -s -B 1 "$point/$3.clone.part" 2>/dev/null | cut -f 1)
 	vm_room $((snapshot_needs - ${snapshot_left:-0})) || return 7

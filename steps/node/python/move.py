@@ -14,6 +14,7 @@ from hashlib import sha256
 from pathlib import Path
 
 import blockjob
+import fua
 import node
 from blockjob import CHUNK_BYTES, Drives
 from folder import MOVING, Folder, Task, Use, disk_sizes
@@ -76,6 +77,7 @@ def settle(now: Drives) -> None:
 
 def mirror(job: Job, name: str, target: str) -> None:
     create(name)
+    fua.settle(new / name)
     blockjob.virsh("blockcopy", domain, target, new / name, "--format=raw", "--reuse-external", "--transient-job")
     blockjob.wait(job, old / name)
     allocate(name)

@@ -5,6 +5,7 @@ from pathlib import Path
 from xml.dom import minidom
 
 import definition
+import fua
 import node
 from folder import SNAPSHOT, SNAPSHOT_REVERT, Folder, Task, overlay_of
 from node import Failure, remove, run, sync
@@ -34,6 +35,7 @@ def create(path: Path, disk: Path) -> None:
     remove(path)
     run('qemu-img', 'create', '-u', '-f', 'qcow2', '-F', 'raw', '-b', f'../{disk.name}', path,
         str(disk.stat().st_size))
+    fua.settle(path)
     sync(path)
 
 
