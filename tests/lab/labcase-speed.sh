@@ -4,13 +4,17 @@
 # NODE
 is_lazy() { on "$1" 'findmnt -n -o OPTIONS /vm' | grep -qw lazytime; }
 
-# After a failover with a snapshot: the guest has an I/O thread, with which it migrates and merges.
+# After a failover with a snapshot: the guest migrates and merges with the I/O that its boot has chosen.
 overlay_goes_on()
 {
 	wants 'the cluster is whole again' 900 whole
 	before_case
 	on "$at" 'virsh dumpxml seven' >"$tmp/out"
-	said 'its overlay has native I/O and an I/O thread' "type='qcow2'[^>]* io='native'[^>]* iothread='1'"
+	if [ "${BASCULE_LAB_DEBIAN:-13}" = 12 ]; then
+		said 'its overlay has no I/O thread, and so no native I/O' "type='qcow2' cache='none' io='threads'/>"
+	else
+		said 'its overlay has native I/O and an I/O thread' "type='qcow2'[^>]* io='native'[^>]* iothread='1'"
+	fi
 	did 'it migrates with its snapshot' cluster move seven --yes
 	counts 'the guest writes there'
 	did 'the snapshot is deleted' cluster snapshot seven --delete --yes

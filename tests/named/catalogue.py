@@ -17,6 +17,7 @@ SPECIAL = {
     'lab/debian-12': 'FRESH=1 tests/lab/flow.test debian-12',
     'lab/proofs-later': 'PROOFS=later tests/lab/flow.test',
     'lab/stock-12': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh stock',
+    'lab/write-cache-12': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh write-cache',
     'lab/machines': 'tests/lab/lab.test lab',
     'lab/wizard': 'tests/lab/wizard-lab.test lab tutorial',
     'lab/teacher': 'tests/lab/exercise-lab.test lab',
