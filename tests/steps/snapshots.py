@@ -274,7 +274,7 @@ class AppArmor(unittest.TestCase):
             return GENID + '\n'
 
         for merged in 1, 2:
-            with mock.patch('snapshot.run', virsh), mock.patch('blockjob.run', virsh), self.assertRaises(Crash):
+            with mock.patch('snapshot.run', virsh), mock.patch('blockjob.start', virsh), self.assertRaises(Crash):
                 snapshot.merge_live(JOB, overlay.of(disks[merged - 1]), 'vda')
             self.assertEqual(re.findall('deny "(.*)"', rules.read_text()), [*map(str, disks[merged:])])
             self.assertEqual(rules.read_text().count(' rk,'), 3)

@@ -11,6 +11,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 from xml.etree.ElementTree import Element
 
+import qemu
 from node import DAY, MIB, Failure, Job, attribute, remove, run, succeeds, sync
 
 Drives = dict[Path, Element]  # by the file that is on top
@@ -47,14 +48,40 @@ def resume(domain: str, mark: Path) -> None:
         remove(mark)
 
 
+def progress(domain: str, top: Path) -> tuple[int, int] | None:
+    """The bytes that are copied, and their total. None once the other file has all data."""
+    drive = drives(domain)[top]
+    if attribute(drive, 'mirror', 'ready') == 'yes':
+        return None
+    if drive.find('mirror') is None:
+        raise Failure(f'QEMU has given up copying {top}')
+    counts = re.search(r'cur=(\d+)\s+end=(\d+)', virsh('blockjob', domain, target_of(drive), '--raw'))
+    return (int(counts[1]), int(counts[2])) if counts else (0, 0)
+
+
+def start(domain: str, top: Path, mark: Path, *command: str | Path) -> None:
+    """Starts a mirror job with this command of virsh.
+
+    Some versions of QEMU miss writes until they have listed the source's allocated parts, so the guest is paused until
+    the job has a total. libvirt reports 1 before that. All of a raw file counts as allocated, and is copied afterwards.
+    """
+    is_raw = attribute(drives(domain)[top], 'driver', 'type') == 'raw'
+    if is_raw or not qemu.has_mirror_start_fault(qemu.running_version(domain)):
+        virsh(*command)
+        return
+    pause(domain, mark)
+    virsh(*command)
+    while (counts := progress(domain, top)) and counts[1] <= 1:
+        time.sleep(0.05)
+    resume(domain, mark)
+
+
 def wait(job: Job, top: Path) -> None:
     """Until the other file has all data of this one."""
     before, size, began = job.done_bytes, top.stat().st_size, time.monotonic()
-    while attribute(drive := drives(job.domain)[top], 'mirror', 'ready') != 'yes':
-        if drive.find('mirror') is None:
-            raise Failure(f'QEMU has given up copying {top}')
-        if counts := re.search(r'cur=(\d+)\s+end=(\d+)', virsh('blockjob', job.domain, target_of(drive), '--raw')):
-            job.done_bytes = min(job.total_bytes, before + size * int(counts[1]) // max(int(counts[2]), 1))
+    while counts := progress(job.domain, top):
+        if counts[1]:
+            job.done_bytes = min(job.total_bytes, before + size * counts[0] // counts[1])
             job.report_progress()
         time.sleep(min(1, 0.1 + (time.monotonic() - began) / 20))
     job.done_bytes = min(job.total_bytes, before + size)

@@ -78,7 +78,8 @@ def settle(now: Drives) -> None:
 def mirror(job: Job, name: str, target: str) -> None:
     create(name)
     fua.settle(new / name)
-    blockjob.virsh("blockcopy", domain, target, new / name, "--format=raw", "--reuse-external", "--transient-job")
+    blockjob.start(domain, old / name, paused,
+                   "blockcopy", domain, target, new / name, "--format=raw", "--reuse-external", "--transient-job")
     blockjob.wait(job, old / name)
     allocate(name)
     sync(new / name, new)

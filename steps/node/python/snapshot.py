@@ -184,7 +184,7 @@ def drop_deny_rule(domain: str, disk: Path) -> None:
 
 def merge_live(job: Job, top: Path, target: str) -> None:
     drop_deny_rule(job.domain, overlay.disk_under(top))
-    blockjob.virsh('blockcommit', job.domain, target, '--active', '--shallow')
+    blockjob.start(job.domain, top, job.folder / PAUSED, 'blockcommit', job.domain, target, '--active', '--shallow')
     blockjob.wait(job, top)
     sync(overlay.disk_under(top))
     settle(job, blockjob.pivot(job.domain, target, job.folder / PAUSED))
