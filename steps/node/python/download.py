@@ -32,8 +32,8 @@ class Reader:
         self.disk = disk
         self.errors = tempfile.TemporaryFile(dir=RUN)
         path = '/' + disk['file'] + (pieces.SUFFIX if 'piece_bytes' in disk else '')
-        snapshot = backup.disks[disk['file']]
-        dump = repository.command(f'--no-lock={not locking}', 'dump', snapshot, path)
+        self.snapshot = backup.disks[disk['file']]
+        dump = repository.command(f'--no-lock={not locking}', 'dump', self.snapshot, path)
         self.process = subprocess.Popen(dump, stdout=subprocess.PIPE, stderr=self.errors)
         assert self.process.stdout
         self.pipe = self.process.stdout
@@ -57,6 +57,11 @@ class Reader:
             error.kind = 'damaged'
         return error
 
+    def lacks_tree(self) -> bool:
+        """Before 0.19, `restic dump` ends an archive silently at a folder that it cannot load."""
+        listing = repository.command('--no-lock', 'ls', self.snapshot)
+        return subprocess.call(listing, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=self.errors) != 0
+
     def stream(self) -> Iterator[bytes]:
         if 'piece_bytes' in self.disk:
             return pieces.blocks(self.pipe, self.disk['file'], self.disk['bytes'])
@@ -71,6 +76,8 @@ class Reader:
             job.done_bytes += len(block)
             job.report_progress()
         if count <= self.disk['bytes'] and self.process.wait():
+            raise self.failure()
+        if count < self.disk['bytes'] and self.lacks_tree():
             raise self.failure()
         if count != self.disk['bytes']:
             raise Failure(f'{self.disk["file"]} has {count} bytes instead of {self.disk["bytes"]}', 'repository')
