@@ -51,6 +51,7 @@ static const char *const causes[] = {
 	N_("the repository is damaged"),
 	N_("FUSE does not work on this node: %s"),
 	N_("the repository lacks the previous backup"),
+	N_("the previous attempt did not finish"),
 	N_("every piece has changed, or was due to be read again"),
 };
 

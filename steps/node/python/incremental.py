@@ -9,7 +9,7 @@ import node
 import outcome
 import pieces
 import repository
-from node import MIB, RUN, Failure, Job
+from node import MIB, RUN, Failure, Job, Record
 from pieces import PIECE_BYTES, View
 from repository import POLL_SECONDS, STALL_SECONDS, Backup, Manifest
 from stamps import Tracker
@@ -18,6 +18,7 @@ from stamps import Tracker
 DAMAGED = 'the repository is damaged'
 NO_VIEW = 'FUSE does not work on this node: {}'
 NO_PARENT = 'the repository lacks the previous backup'
+RETRY = 'the previous attempt did not finish'
 ALL_DUE = 'every piece has changed, or was due to be read again'
 
 
@@ -82,7 +83,8 @@ def store(job: Job, backup: Backup, tracker: Tracker, source: str,
         output.seek(0)
         summary = repository.summary_of(output.read(), tracker.file, tracker.size_bytes)
     skipped = view.read_bytes < tracker.size_bytes
-    usual = ALL_DUE if tracker.renewed == pieces.count_of(tracker.size_bytes) else NO_PARENT
+    unexpected = RETRY if Record.load(job.folder).error else NO_PARENT
+    usual = ALL_DUE if tracker.renewed == pieces.count_of(tracker.size_bytes) else unexpected
     reason = tracker.reason or (DAMAGED if is_damaged else usual)
     report(job, tracker.file, view.read_bytes, '' if skipped else reason)
     return summary | {'layout': {'piece_bytes': PIECE_BYTES}, 'skipped': skipped}

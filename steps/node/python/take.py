@@ -20,6 +20,8 @@ import incremental
 import node
 import outcome
 import overlay
+import pieces
+import qemu
 import repository
 from folder import SNAPSHOT, Folder, Use
 from node import MIB, RUN, Failure, Job, Record, attribute, run, succeeds
@@ -261,8 +263,13 @@ def store_changes(job: Job, backup: Backup, disk: Disk, tracker: Tracker,
     try:
         return incremental.store(job, backup, tracker, name, watch)
     except NoView as error:
+        cause = error
+    try:
+        pieces.try_view()
+    except NoView as error:
         incremental.report(job, disk.file, disk.size_bytes, incremental.NO_VIEW.format(error))
         return store_disk(job, backup, disk, watch)
+    raise Failure(f'{disk.file} could not be read. {cause}')
 
 
 def prepare_scratch(job: Job, status: Element | None) -> Callable[[], None]:
