@@ -4,6 +4,7 @@
 #include "engine/action/backup-rows.h"
 #include "engine/action/flow.h"
 #include "engine/model/backup.h"
+#include "engine/status/program.h"
 
 enum { TEXT_MAX = 256, REASON_MAX = 1024 };
 enum { READ_DISK, READ_BYTES, READ_REASON };
@@ -67,10 +68,17 @@ taken(struct operation *op, const struct step_row *rows, size_t n)
 	return 0;
 }
 
+static bool
+is_chosen(const struct operation *op, const struct status_vm *v)
+{
+	return op->type == &action_backup_all ? backup_covers(op->status->model, v->vm)
+					      : operation_is_for(op, v);
+}
+
 static int
 backup_propose(struct operation *op)
 {
-	const char *label = request_get(&op->request, "label");
+	const char *label = request_get(&op->request, "label"), *refusal = NULL;
 	const struct model *m = op->status->model;
 	bool all = op->type == &action_backup_all, installed = false;
 	const struct status_vm *v;
@@ -79,8 +87,13 @@ backup_propose(struct operation *op)
 		if (all && !v->vm && v->backup.installed && backup_covers(m, v->applied))
 			operation_note(op, _("%s has no section, so only the schedule backs it "
 					     "up."), v->applied->name);
-		if (all ? !backup_covers(m, v->vm) : !operation_is_for(op, v))
+		if (!is_chosen(op, v))
 			continue;
+		if (status_refusal(v, "backup")) {
+			refusal = status_refusal(v, "backup");
+			operation_note(op, _("%s will NOT be backed up: %s."), v->name, refusal);
+			continue;
+		}
 		struct operation_step *step = backup_job_add(op, "backup", label, NULL);
 
 		step->vm = v->vm->name;
@@ -89,6 +102,8 @@ backup_propose(struct operation *op)
 		installed |= v->backup.installed;
 		operation_note(op, _("%s will be backed up, without downtime."), v->name);
 	}
+	if (!op->steps.n && refusal)
+		return operation_refuse(op, "", "%s", refusal);
 	if (!op->steps.n)
 		return operation_refuse(op, _("Name one with --vm=VM."),
 					_("no VM of the cluster file has scheduled backups"));
@@ -104,6 +119,32 @@ backup_propose(struct operation *op)
 	else
 		str_addf(&op->title, _("Back up %s?"), str_text(&op->objects));
 	return 0;
+}
+
+static bool
+has_step(const struct operation *op, const struct status_vm *v)
+{
+	const struct operation_step *step;
+
+	vec_each(step, &op->steps)
+		if (step->vm && !strcmp(step->vm, v->vm->name))
+			return true;
+	return false;
+}
+
+/* A VM that was left out makes the command fail, after the others are backed up. */
+static void
+backup_verify(struct operation *op)
+{
+	const struct status_vm *v;
+
+	vec_each(v, &op->status->vms) {
+		const char *refusal = status_refusal(v, "backup");
+
+		if (is_chosen(op, v) && !has_step(op, v))
+			operation_undone(op, _("%s was not backed up: %s."), v->name,
+					 refusal ? refusal : _("repeat the command"));
+	}
 }
 
 static void
@@ -123,6 +164,7 @@ const struct action_type action_backup = {
 	.tolerates = TOLERANCE_BACKUP(0),
 	.validate = label_validate,
 	.propose = backup_propose,
+	.verify = backup_verify,
 	.offer = backup_offer,
 };
 
@@ -135,4 +177,5 @@ const struct action_type action_backup_all = {
 	.tolerates = TOLERANCE_BACKUP(0),
 	.validate = label_validate,
 	.propose = backup_propose,
+	.verify = backup_verify,
 };

@@ -42,6 +42,9 @@ static const char *const causes[] = {
 	N_("the guest has powered off or crashed"),
 	N_("the guest did not answer within %s s"),
 	N_("the piece %s of %s is missing or has a wrong size"),
+	N_("reading the disks of %s would crash its QEMU: run bascule restart FILE %s first"),
+	N_("cannot read the version of QEMU"),
+	N_("the VM has stopped or crashed during the copy"),
 	/* Why a whole disk was read. */
 	N_("the VM is not running"),
 	N_("this node has not recorded its changes yet"),

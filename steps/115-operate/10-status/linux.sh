@@ -783,6 +783,25 @@ status_restores_read()
 	[ $bytes = 0 ] || status_record replaced "$1" $bytes
 }
 
+# Reports the guests that a backup or clone would crash, by the rule of take.require_readable(). An older node program
+# lacks that rule, so it is not asked. Most guests share one program, which is read once.
+status_threads()
+{
+	local file program='' major=''
+	set -- /run/libvirt/qemu/*.xml
+	[ -e "$1" ] || return 0
+	grep -l "<driver [^>]*iothread=" "$@" 2>/dev/null | while IFS= read -r file; do
+		first_line "${file%.xml}.pid" && [ -e "/proc/$line" ] || continue
+		# shellcheck disable=SC3013 # dash has it
+		if ! [ "/proc/$line/exe" -ef "$program" ]; then
+			program=/proc/$line/exe
+			major=$(LC_ALL=C grep -aosm 1 'QEMU emulator version [0-9][0-9]*' "$program")
+		fi
+		file=${file##*/}
+		[ "${major##* }" -ge 9 ] 2>/dev/null || row refuses "vm-${file%.xml}" 'backup clone' must-restart -
+	done
+}
+
 status_backups()
 {
 	set -- /etc/bascule/backup/vms/*
@@ -1013,6 +1032,7 @@ check()
 	status_latency
 	status_applied
 	status_backups
+	status_threads
 	if [ $status_bare = no ] && cluster_up; then
 		status_runs=1
 		status_luns

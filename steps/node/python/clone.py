@@ -1,5 +1,6 @@
 """Copies a running or stopped VM into the folder of a new one."""
 from pathlib import Path
+from xml.etree.ElementTree import Element
 
 import blockjob
 import definition
@@ -8,7 +9,7 @@ import overlay
 import snapshot
 import take
 from folder import RECEIPT
-from node import Job, remove, sync
+from node import Failure, Job, remove, sync
 
 
 def part_of(job: Job, destination: str) -> Path:
@@ -17,6 +18,7 @@ def part_of(job: Job, destination: str) -> Path:
 
 def disks_of(domain: str, folder: Path) -> list[take.Disk]:
     """Fails if the VM cannot be cloned."""
+    take.require_readable(domain, node.live_status(domain))
     stored = snapshot.definitions(domain, folder)[-1]
     definition.require_copyable(stored)
     return take.disks_of(stored, folder)
@@ -26,6 +28,13 @@ def unpack_seed(folder: Path) -> None:
     """vm/disk makes a new seed from these user data, with the clone's own instance id, host name and network."""
     (folder / 'user-data').write_text(node.run('isoinfo', '-R', '-i', folder / 'disk.seed', '-x', '/user-data'))
     remove(folder / 'disk.seed')
+
+
+def require_survived(domain: str, status: Element) -> None:
+    """The process of a QEMU that aborts can stay for a while, so it has to answer too."""
+    answers = node.succeeds('virsh', 'domblkstat', domain, seconds=node.DAY)
+    if not answers or (now := node.live_status(domain)) is None or now.get('pid') != status.get('pid'):
+        raise Failure('the VM has stopped or crashed during the copy')
 
 
 def clone(job: Job, destination: str, seeded: str) -> list[object]:
@@ -53,6 +62,8 @@ def copy(job: Job, disks: list[take.Disk], destination: str, seeded: str) -> lis
         node.qemu_img(job, disk.size_bytes, 'convert', '-t', 'none', '-O', 'raw', *source, part / disk.file,
                       watch=watch)
     take.release(job.domain, 15)
+    if status is not None:
+        require_survived(job.domain, status)
     job.require_valid()
 
     for disk in disks:

@@ -34,6 +34,7 @@ MARGIN_BYTES = 256 * MIB  # more than a guest overwrites between two polls
 FREEZE_SECONDS = 120  # Windows gives its VSS writers 60
 THAW_SECONDS = 120
 SMALL_BYTES = 256 * MIB
+MUST_RESTART = 'reading the disks of {0} would crash its QEMU: run bascule restart FILE {0} first'
 
 
 @dataclass
@@ -87,6 +88,14 @@ def series_of(folder: Path, backup: Backup) -> str:
 
 
 # ---- the guest ----
+
+def require_readable(domain: str, status: Element | None) -> None:
+    """Fails if serving the disks of this running guest could crash its QEMU. The thread may be a SCSI controller's."""
+    if status is None or status.find('domain/devices/*/driver[@iothread]') is None:
+        return
+    if qemu.has_nbd_thread_fault(qemu.running_version(domain)):
+        raise Failure(MUST_RESTART.format(node.section(domain).get('name', domain)), 'input')
+
 
 def mark(domain: str, what: str) -> Path:
     """It is set before the request, since libvirt carries out a request whose sender has died."""
@@ -325,6 +334,7 @@ def take(job: Job, label: str) -> list[object]:
         raise Failure('the repository is read-only for this cluster', 'input')
     access.require_known(locking=True)
     status = node.live_status(job.domain)
+    require_readable(job.domain, status)
     definition = ElementTree.parse(job.folder / f'{job.domain}.xml').getroot() if status is None \
         else status.findall('domain')[0]
     attached = disks_of(definition, job.folder)
