@@ -193,6 +193,9 @@ void simbackup_rows(struct exec *e);
 bool simvmbackup_check(struct exec *e, const struct task *t);
 void simvmbackup_apply(struct exec *e, const struct task *t);
 bool simvmbackup_is_installed(const struct exec *e);
+/* A repository without backups gets incremental ones, unless the cluster file says otherwise. */
+void simvmbackup_open(struct exec *e);
+bool simvmbackup_is_incremental(const struct exec *e);
 /* For a VM without a disk: whose backups it has. */
 void simvmbackup_obstacle(struct exec *e, const char *vm);
 /* The cluster is gone. To the next one, its backups are those of another cluster. */

@@ -209,7 +209,7 @@ static void
 nights_say(struct exec *e, const struct model *m)
 {
 	CLEAN_STR ends = STR_INIT(TEXT_MAX), full_ends = STR_INIT(TEXT_MAX);
-	bool is_full = !m->backup.incremental;
+	bool is_full = !simvmbackup_is_incremental(e);
 	unsigned long long longest = 0;
 
 	for (size_t day = 0; day < WEEK; day++) {

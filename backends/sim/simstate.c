@@ -177,6 +177,8 @@ sim_job_finish(struct exec *e)
 		}
 		return 0;
 	}
+	if (task_gives(t, "backup.ready"))
+		simvmbackup_open(e);
 	if (task_gives(t, "lun.formatted") && faults_fill_lun(&s->faults, t->lun))
 		erasure_report(e, t);
 	if (starts && !simcluster_start(s, t->vm, false)) {

@@ -167,13 +167,25 @@ backup_take(struct str *result, struct sim *s, const struct vm *vm, const char *
 	str_addf(result, "\t%llu", newest ? 0 : (unsigned long long)simrestore_bytes(vm));
 }
 
-static bool
-is_incremental(const struct exec *e)
+void
+simvmbackup_open(struct exec *e)
 {
-	CLEANUP(freep) char *key = xasprintf("cluster/backup(%s)", e->on->name);
-	const char *applied = simvalues_applied(e->on->sim, key, "backup.incremental");
+	struct sim *s = e->on->sim;
 
-	return applied && !strcmp(applied, "yes");
+	if (!simvmbackup_is_installed(e) && !newest_time(s, ""))
+		sim_world_put(&s->world, "inpieces", s->model->backup.repository, true);
+}
+
+bool
+simvmbackup_is_incremental(const struct exec *e)
+{
+	const struct sim *s = e->on->sim;
+	CLEANUP(freep) char *key = xasprintf("cluster/backup(%s)", e->on->name);
+	const char *applied = simvalues_applied(s, key, "backup.incremental");
+
+	if (applied && word_in("yes no", applied))
+		return !strcmp(applied, "yes");
+	return sim_world_has(&s->world, "inpieces", s->model->backup.repository);
 }
 
 /* Why an incremental backup reads everything, or "-". The line "tracked VM BYTES PLACE" stands for
@@ -213,7 +225,7 @@ reading_keep(struct exec *e, const struct vm *vm, bool is_backup)
 	struct sim *s = e->on->sim;
 	CLEANUP(freep) char *text = NULL;
 
-	if (is_backup && is_incremental(e)) {
+	if (is_backup && simvmbackup_is_incremental(e)) {
 		const char *reason = tracking_renew(s, vm);
 		uint64_t bytes = simrestore_bytes(vm), count = (bytes - 1) / PIECE_BYTES + 1;
 

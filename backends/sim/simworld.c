@@ -365,7 +365,7 @@ world_load_line(struct sim_world *w, char *line)
 					     "alone\t", "poweroff\t", "home\t", "prepared\t",
 					     "cd\t", "iso\t", "vmbackup\t", "drilled\t",
 					     "jobfails\t", "jobresult\t", "vmsection\t",
-					     "jobread\t", "tracked\t",
+					     "jobread\t", "tracked\t", "inpieces\t",
 					     "replaced\t", "outcome\t", "repository\t",
 					     "intent\t", "attended\t", "unbooted\t",
 					     "copy\t", "receipt\t", "bootdue\t",

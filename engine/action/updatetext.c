@@ -101,7 +101,8 @@ causes_full_backups(const struct update *u)
 
 	vec_each(n, &u->nodes)
 		vec_each(e, &n->moves)
-			if (m->backup.incremental && update_is_due(n) && backup_covers(m, e->vm))
+			if (backup_may_be_incremental(m) && update_is_due(n) &&
+			    backup_covers(m, e->vm))
 				return true;
 	return false;
 }

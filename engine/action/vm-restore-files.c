@@ -1,6 +1,7 @@
 /* The variants of restore that leave the VM alone: --list, --to and --file. */
 #include "base/nls.h"
 #include "engine/action/flow.h"
+#include "engine/model/backup.h"
 
 enum { EXTRACTED_FILE }; /* the row "ok" of the job */
 
@@ -105,8 +106,8 @@ file_propose(struct operation *op)
 	const char *path = request_get(&op->request, "file");
 	const struct vm_backup *b = backup_chosen(op);
 
-	if (!op->status->model->backup.single_files)
-		return operation_refuse(op, _("Add single_files = yes to [backup], and run "
+	if (!backup_has_single_files(op->status->model))
+		return operation_refuse(op, _("Set single_files = yes in [backup], and run "
 					      "'bascule apply'. It also reads earlier backups."),
 					_("restoring single files needs libguestfs on the nodes"));
 	str_addf(&op->title, _("Restore a file of %s?"), op->request.object);

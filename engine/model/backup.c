@@ -218,7 +218,7 @@ static bool
 has_only_defaults(const struct backup_policy *b)
 {
 	return !*b->repository && !*b->keep && !*b->host_key && !b->rate_limit && !b->drill_days &&
-	       !b->incremental && !b->single_files && !b->read_only &&
+	       strcmp(b->incremental, "yes") && strcmp(b->single_files, "yes") && !b->read_only &&
 	       !strcmp(b->at, field_in(SECTION_BACKUP, "at")->fallback);
 }
 
@@ -304,4 +304,27 @@ backup_covers(const struct model *m, const struct vm *vm)
 {
 	return *m->backup.repository && !m->backup.read_only && vm && vm->backup &&
 	       vm->state == PRESENT;
+}
+
+bool
+backup_may_be_incremental(const struct model *m)
+{
+	return *m->backup.repository && strcmp(m->backup.incremental, "no") != 0;
+}
+
+bool
+backup_has_single_files(const struct model *m)
+{
+	return *m->backup.repository && strcmp(m->backup.single_files, "no") != 0;
+}
+
+bool
+backup_covers_all(const struct model *m)
+{
+	const struct vm *vm;
+
+	vec_each(vm, &m->vms)
+		if (vm->state == PRESENT && !backup_covers(m, vm))
+			return false;
+	return *m->backup.repository;
 }

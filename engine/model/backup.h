@@ -24,5 +24,10 @@ void backup_warn(const struct model *m, struct notes *notes);
 
 /* The cluster file asks for scheduled backups of this VM, which may be NULL. */
 bool backup_covers(const struct model *m, const struct vm *vm);
+/* Whether there is a repository, and the schedule includes every VM of the file. */
+bool backup_covers_all(const struct model *m);
+/* Without the key, only the nodes know whether their backups are incremental. */
+bool backup_may_be_incremental(const struct model *m);
+bool backup_has_single_files(const struct model *m);
 
 #endif

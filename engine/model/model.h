@@ -231,7 +231,9 @@ struct backup_policy {
 	char host_key[NAME_SIZE];   /* the SFTP server's fingerprint, or "" */
 	uint64_t rate_limit;        /* bytes a second on each node; 0 = none */
 	uint32_t check_days, drill_days;
-	bool incremental, single_files, read_only;
+	char incremental[4];        /* yes, no, or "" = the nodes follow the repository */
+	char single_files[4];       /* yes, no, or "" = yes */
+	bool read_only;
 };
 
 /* Where the cluster file says something: for mistakes that only the whole shows. */

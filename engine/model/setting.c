@@ -173,10 +173,10 @@ put_text(const struct field *f, void *at, const char *text, struct err *err)
 {
 	int choice = f->choices ? choice_index(f->choices, text, strlen(text)) : -1;
 
-	if (strlen(text) >= f->size)
-		return setting_too_long(err, text, f->size - 1);
 	if (f->choices && choice < 0)
 		return choice_reject(f, text, strlen(text), err);
+	if (strlen(text) >= f->size)
+		return setting_too_long(err, text, f->size - 1);
 	str_put(at, f->size, f->choices ? f->choices[choice] : text);
 	return 0;
 }

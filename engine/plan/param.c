@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/nls.h"
+#include "engine/model/backup.h"
 #include "engine/model/domain.h"
 #include "engine/model/fence.h"
 #include "engine/model/field.h"
@@ -321,8 +322,8 @@ derive_extras(const struct scope *sc, struct str *out)
 
 	str_add(out, domain_mode(sc->m) == DOMAIN_EXISTING ? "member " : "");
 	str_add(out, *sc->m->backup.repository ? "backup " : "");
-	str_add(out, sc->m->backup.incremental ? "incremental " : "");
-	str_add(out, sc->m->backup.single_files ? "single-files " : "");
+	str_add(out, backup_may_be_incremental(sc->m) ? "incremental " : "");
+	str_add(out, backup_has_single_files(sc->m) ? "single-files " : "");
 	vec_each(t, &sc->m->targets)
 		str_add(out, target_is_multipath(sc->m, t) ? "multipath " : "");
 	vec_each(vm, &sc->m->vms)

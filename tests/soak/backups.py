@@ -43,7 +43,7 @@ def ended(run, started, code, saying=''):
 
 def apply(run, code=0, saying='', **settings):
     with clusterfile.edit(FILE) as sections:
-        sections['backup'] = settings
+        sections['backup'] = {'incremental': 'no', 'single_files': 'no', **settings}  # the bed has no FUSE
     return command(run, 'apply --only=cluster/backup,cluster/repository', code, saying)
 
 

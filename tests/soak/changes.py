@@ -146,6 +146,6 @@ def incremental_refused(run):
     backups.use_on_demand(run)
     backups.apply(run, 1, 'need FUSE', repository=backups.FOLDER, incremental='yes')
     for node in run.state.nodes:
-        run.expect('incremental' not in on(node, 'cat /etc/bascule/backup/settings'),
+        run.expect('incremental = yes' not in on(node, 'cat /etc/bascule/backup/settings'),
                    f'{node} has the setting')
     backups.apply(run, repository=backups.FOLDER)

@@ -8,9 +8,8 @@ backup_settings_text()
 	printf '%s = %s\n' cluster "$cluster_name" node "$node_name" vm_folder "$hypervisor_path" \
 		repository "$backup_repository" at "$backup_at" keep "$backup_keep" host_key "$backup_host_key" \
 		rate_limit "$backup_rate_limit" check_days "$backup_check_days" \
-		"drill_days" "$backup_drill_days" read_only "$backup_read_only" |
+		"drill_days" "$backup_drill_days" read_only "$backup_read_only" incremental "$backup_incremental" |
 		sed '/ = $/d'
-	[ "$backup_incremental" != yes ] || echo 'incremental = yes'
 }
 
 # If restic is killed for lack of memory, the program goes on to clean up and to report it.

@@ -8,9 +8,10 @@ from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
 from node import ROOT, SETTINGS, Failure, read, replace, run, setting, sync
-from repository import restic, server, ssh_options
+from repository import backups, restic, server, ssh_options
 
 PIN = SETTINGS / 'pinned'  # "ID LOCATION"
+IN_PIECES = SETTINGS / 'in-pieces'  # exists if that repository's backups are incremental by default
 UNKNOWN_ID = '-'
 
 
@@ -62,6 +63,17 @@ def pinned_id() -> str:
 
 def pin(found_id: str) -> None:
     replace(PIN, f'{found_id} {setting("repository")}\n')
+
+
+def accept(found_id: str) -> None:
+    """Pins the repository that `apply` has opened. One that is new to this node keeps the kind of its newest backup,
+    because a change stores most data again. Without any, it gets incremental backups."""
+    if found_id != pinned_id():
+        if all(backup.in_pieces for backup in backups()[:1]):
+            replace(IN_PIECES, '')
+        else:
+            IN_PIECES.unlink(missing_ok=True)
+    pin(found_id)
 
 
 def recognise(password: str, locking: bool = False) -> str:

@@ -5,6 +5,7 @@ import tempfile
 import time
 from collections.abc import Callable
 
+import access
 import node
 import outcome
 import pieces
@@ -23,7 +24,8 @@ ALL_DUE = 'every piece has changed, or was due to be read again'
 
 
 def is_on() -> bool:
-    return node.setting('incremental') == 'yes'
+    choice = node.setting('incremental')
+    return choice == 'yes' if choice else access.IN_PIECES.exists()
 
 
 def report(job: Job, file: str, read_bytes: int, reason: str) -> None:

@@ -66,7 +66,7 @@ def main(words: list[str]) -> int | str | None:
         case ['pin']:
             access.require_known()
         case ['pin', found_id]:
-            access.pin(found_id)
+            access.accept(found_id)
             check.align_records()
         case ['password', 'switch']:
             access.password_switch()
