@@ -7,6 +7,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/failover/parts.h"
+#include "engine/model/backup.h"
 #include "engine/model/timers.h"
 #include "engine/port/services.h"
 
@@ -104,6 +105,10 @@ check_single(const struct native_call *call, const struct failover *f,
 	const char *warning = warning_of(f, p->loss, v);
 	CLEAN_STR name = STR_INIT(256);
 
+	if (v == FAILOVER_NO_STORAGE && backup_covers_all(call->model))
+		warning = "only-backups";
+	else if (v == FAILOVER_NO_STORAGE && *call->model->backup.repository)
+		warning = "some-backups";
 	part_call(p, &name);
 	const char *args[] = { warning ? warning : failover_verdict_ids[v], str_text(&name) };
 

@@ -179,6 +179,21 @@ unlisted_judge(struct status *s, const struct status_vm *v)
 				   v->name);
 }
 
+/* The demo guest has nothing to lose. */
+static void
+absence_remark(struct status *s)
+{
+	const struct model *m = s->model;
+	const struct status_vm *v;
+
+	if (*m->backup.repository || m->cluster.platform != PLATFORM_LINUX || m->cluster.adopted)
+		return;
+	vec_each(v, &s->vms)
+		if (v->vm && v->vm->state == PRESENT && v->vm->backup && !vm_is_demo(v->vm))
+			status_remark(s, _("No VM is backed up. Add [backup] as docs/backup.md "
+					   "shows, or set backup = no for each VM."));
+}
+
 void
 status_backups_judge(const struct reading *r)
 {
@@ -197,6 +212,8 @@ status_backups_judge(const struct reading *r)
 				   _("The nodes still take and delete backups, but the cluster file "
 				     "has no [backup]. Put it back; to end them, then run 'bascule "
 				     "teardown FILE --only=cluster/repository,cluster/backup'."));
+	else
+		absence_remark(s);
 	vec_each(v, &s->vms) {
 		if (!v->vm && v->control != CONTROL_OUTSIDE)
 			unlisted_judge(s, v);
