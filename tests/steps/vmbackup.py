@@ -1,8 +1,10 @@
 """Tests of steps/node/python."""
+import contextlib
 import itertools
 import os
 import random
 import re
+import shlex
 import subprocess
 import time
 import unittest
@@ -15,7 +17,9 @@ from backupnode import FOLDER, ROOT, TOP, definition, put, stand_in
 
 import drill
 import expiry
+import jobs
 import node
+import qemu
 import repository
 import restore
 import schedule
@@ -188,6 +192,29 @@ class Guest(unittest.TestCase):
             self.assertRaisesRegex(Failure, 'not a raw file', take.disks_of, domain, FOLDER)
 
 
+class Versions(unittest.TestCase):
+    def test_mirror_start(self):
+        faulty = (8, 2, 0), (9, 2, 4), (10, 0, 0), (10, 0, 8), (10, 1, 4), (10, 2, 1)
+        sound = (7, 2, 22), (8, 1, 5), (10, 0, 9), (10, 0, 17), (10, 1, 5), (10, 2, 2), (11, 0, 0)
+        self.assertEqual(tuple(filter(qemu.has_mirror_start_fault, faulty + sound)), faulty)
+
+    def test_timer_goes_on_after_a_refusal(self):
+        def run_job(job, *_):
+            status = ElementTree.fromstring(f'<s>{definition(devices=devices[job.domain])}</s>')
+            return jobs.attempt(take.require_readable, job.domain, status)
+
+        devices = {'web': '<controller type="scsi"><driver iothread="1"/></controller>', 'db': ''}
+        due = {domain: put(f'vm/{domain}/backup.last', '').parent for domain in devices}
+        with mock.patch.multiple('schedule', due=lambda _: due, drills_due=lambda _: {}, last_slot=lambda *_: 1,
+                                 is_elected=lambda: False), \
+                mock.patch.multiple('node', live_status=lambda _: True, run=lambda *words: str(due[words[-1]])), \
+                mock.patch('qemu.running_version', return_value=(7, 2, 22)), \
+                mock.patch('jobs.run_in_vm_job', side_effect=run_job) as ran:
+            self.assertFalse(jobs.run_schedule())
+        self.assertEqual((ran.call_count, node.Record.load(due['db']).error), (2, ''))
+        self.assertIn('bascule restart FILE web', node.Record.load(FOLDER).error)
+
+
 class Isolation(unittest.TestCase):
     def isolated(self, *files, **parts):
         domain = ElementTree.fromstring(definition(*files, **parts))
@@ -266,6 +293,31 @@ class Restic(unittest.TestCase):
         subprocess.run(['sh', '-ec', '\n'.join(manual)], cwd=ROOT, check=True, env={
             **os.environ, 'RESTIC_REPOSITORY': 'repository', 'RESTIC_PASSWORD_FILE': node.SETTINGS / 'password'})
         self.assertEqual((ROOT / 'web/disk.img').read_bytes(), data)
+
+    def test_off_site_expiry(self):
+        """The last backup was cancelled after its first disk. The oldest one that stays is at the limit."""
+        def store_first(job, backup, disk, watch):
+            if (backup.id, disk.file) == ('20261231-020000', 'disk.data.raw'):
+                raise Failure('cancelled')
+            return store(job, backup, disk, watch)
+
+        node.remove(ROOT / 'vm')
+        put(FOLDER / 'web.xml', definition('disk.img', 'disk.data.raw'))
+        for name in 'disk.img', 'disk.data.raw':
+            put(FOLDER / name, 'x' * 512)
+        self.addCleanup(put, node.SETTINGS / 'settings', node.read(node.SETTINGS / 'settings'))
+        put(node.SETTINGS / 'settings', f'cluster = one\nrepository = {ROOT}/offsite\n')
+        repository.restic('init')
+        store = take.store_disk
+        for when in '20251230-120000', '20251231-120000', '20261230-020000', '20261231-020000':
+            with mock.patch('repository.new_id', return_value=when), mock.patch('take.store_disk', store_first), \
+                    mock.patch('access.require_known'), contextlib.suppress(Failure):
+                take.take(job(), '')
+            node.remove(FOLDER / take.SCRATCH)
+        [line] = re.findall(r'^    restic -r /srv/offsite (forget.*)', (TOP / 'docs/backup.md').read_text(), re.M)
+        repository.restic(*shlex.split(line))
+        self.assertEqual([(backup.id[:8], backup.state) for backup in repository.inventory()],
+                         [('20261231', 'incomplete'), ('20261230', 'sound'), ('20251231', 'sound')])
 
 
 unittest.main()
