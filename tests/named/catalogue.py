@@ -25,6 +25,8 @@ SPECIAL = {
     'lab/debian-upgrade': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh debian-upgrade',
     'lab/lazytime': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh four-portals lazytime',
     'lab/incremental-12': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh incremental',
+    'lab/read-vm-12': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh read-vm',
+    'lab/first-backups': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh first-backups',
     'model/upgrade': 'EARLIER=$(tests/support/release.sh) tests/windows/winmodel.test upgrade',
     'bed/upgrade': 'tests/soak/soak.py --case=upgrade',
     'bed/incremental': 'tests/soak/soak.py --nodes=2 --case=incremental',
