@@ -3,12 +3,10 @@
 #include "backends/iscsi/iscsi.h"
 
 #include <iscsi/iscsi.h>
-#include <iscsi/scsi-lowlevel.h>
 #include <stdlib.h>
 #include <string.h>
 #include "backends/iscsi/iscsierror.h"
 #include "backends/iscsi/redirect.h"
-#include "backends/iscsi/scsi.h"
 #include "base/alloc.h"
 #include "base/nls.h"
 #include "base/str.h"
@@ -27,15 +25,12 @@ struct command {
 	struct command *next, **link; /* in session->commands */
 	struct biscsi *session;
 	unsigned lun;
-	unsigned char cdb[SCSI_CDB];
+	struct scsi_task *original; /* never sent: each try uses up a copy */
 	void *into;
-	size_t room;
 	int tries;
 	uint64_t timer; /* waits to be sent again */
 	biscsi_answer_fn fn;
 	void *ctx;
-	struct iscsi_data out; /* what it sends: bytes */
-	unsigned char bytes[];
 };
 
 struct biscsi {
@@ -94,6 +89,7 @@ command_answer(struct command *c, const struct biscsi_answer *a)
 	*c->link = c->next;
 	if (c->next)
 		c->next->link = c->link;
+	scsi_free_scsi_task(c->original);
 	free(c);
 	if (fn)
 		fn(ctx, a);
@@ -467,13 +463,15 @@ biscsi_discover(struct biscsi *s, biscsi_target_fn each, biscsi_fn done, void *c
 /* --- commands --- */
 
 static void
-answer_read(struct biscsi_answer *a, const struct command *c, const struct scsi_task *task)
+answer_read(struct biscsi_answer *a, const struct command *c, struct scsi_task *task)
 {
+	size_t room = (size_t)task->expxferlen;
 	size_t missing = task->residual_status == SCSI_RESIDUAL_UNDERFLOW ? task->residual : 0;
 
 	a->ok = true;
+	a->task = task;
 	a->data = c->into ? NULL : task->datain.data;
-	a->n = c->into ? (missing < c->room ? c->room - missing : 0)
+	a->n = c->into ? (missing < room ? room - missing : 0)
 		       : (task->datain.size > 0 ? (size_t)task->datain.size : 0);
 }
 
@@ -528,17 +526,16 @@ command_send(void *ctx)
 {
 	struct command *c = ctx;
 	struct biscsi *s = c->session;
-	struct scsi_task *task = NULL;
-	struct iscsi_data *out = c->out.size ? &c->out : NULL;
-	int direction = out ? SCSI_XFER_WRITE : c->room ? SCSI_XFER_READ : SCSI_XFER_NONE;
+	struct scsi_task *task = NULL, *o = c->original;
 
 	c->timer = 0;
-	if (!s->lost)
-		task = scsi_create_task(scsi_cdb_size(c->cdb), c->cdb, direction,
-					    (int)(out ? out->size : c->room));
+	if (o && !s->lost)
+		task = scsi_create_task(o->cdb_size, o->cdb, o->xfer_dir, o->expxferlen);
 	if (task && c->into)
-		scsi_task_add_data_in_buffer(task, (int)c->room, c->into);
-	if (!task || iscsi_scsi_command_async(s->iscsi, (int)c->lun, task, on_command, out, c) < 0) {
+		scsi_task_add_data_in_buffer(task, o->expxferlen, c->into);
+	if (task && o->xfer_dir == SCSI_XFER_WRITE)
+		scsi_task_set_iov_out(task, o->iovector_out.iov, o->iovector_out.niov);
+	if (!task || iscsi_scsi_command_async(s->iscsi, (int)c->lun, task, on_command, NULL, c) < 0) {
 		if (task)
 			scsi_free_scsi_task(task);
 		if (!s->lost)
@@ -549,43 +546,16 @@ command_send(void *ctx)
 	session_watch(s);
 }
 
-static struct command *
-command_new(struct biscsi *s, unsigned lun, const unsigned char cdb[16], size_t sends,
-	    biscsi_answer_fn fn, void *ctx)
+void
+biscsi_command(struct biscsi *s, unsigned lun, struct scsi_task *take_task, void *into,
+	       biscsi_answer_fn fn, void *ctx)
 {
-	struct command *c = xcalloc(1, sizeof *c + sends);
+	struct command *c = xcalloc(1, sizeof *c);
 
-	c->session = s;
-	c->lun = lun;
-	c->out = (struct iscsi_data){ .size = sends, .data = c->bytes };
-	c->fn = fn;
-	c->ctx = ctx;
-	memcpy(c->cdb, cdb, SCSI_CDB);
-	c->next = s->commands;
-	c->link = &s->commands;
+	*c = (struct command){ .next = s->commands, .link = &s->commands, .session = s, .lun = lun,
+			       .original = take_task, .into = into, .fn = fn, .ctx = ctx };
 	if (c->next)
 		c->next->link = &c->next;
 	s->commands = c;
-	return c;
-}
-
-void
-biscsi_command(struct biscsi *s, unsigned lun, const unsigned char cdb[16], void *into, size_t room,
-	       biscsi_answer_fn fn, void *ctx)
-{
-	struct command *c = command_new(s, lun, cdb, 0, fn, ctx);
-
-	c->into = into;
-	c->room = room;
-	command_send(c);
-}
-
-void
-biscsi_write(struct biscsi *s, unsigned lun, const unsigned char cdb[16], const void *data, size_t n,
-	     biscsi_answer_fn fn, void *ctx)
-{
-	struct command *c = command_new(s, lun, cdb, n, fn, ctx);
-
-	memcpy(c->bytes, data, n);
 	command_send(c);
 }

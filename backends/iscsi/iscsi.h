@@ -4,6 +4,8 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
+#include <iscsi/scsi-lowlevel.h>
 #include "backends/iscsi/redirect.h"
 #include "base/err.h"
 #include "base/loop.h"
@@ -34,6 +36,7 @@ struct biscsi_answer {
 	int asc;          /* additional code and qualifier, 0xCCQQ */
 	const unsigned char *data; /* borrowed; NULL when `into` was given */
 	size_t n;         /* bytes that really came */
+	struct scsi_task *task; /* borrowed, to be unmarshalled; only if ok */
 	struct err err;   /* what to tell a user, set whenever !ok */
 };
 typedef void (*biscsi_answer_fn)(void *ctx, const struct biscsi_answer *a);
@@ -44,13 +47,11 @@ struct biscsi *biscsi_open(struct loop *l, const struct biscsi_spec *spec, biscs
 			   void *ctx);
 /* SendTargets=All, in a discovery session. */
 void biscsi_discover(struct biscsi *s, biscsi_target_fn each, biscsi_fn done, void *ctx);
-/* Reads up to `room` bytes, into `into` unless that is NULL. UNIT ATTENTION is tried again up to
- * three times, a busy target too. fn is never called before this returned, and always once. */
-void biscsi_command(struct biscsi *s, unsigned lun, const unsigned char cdb[16], void *into,
-		    size_t room, biscsi_answer_fn fn, void *ctx);
-/* The same for a command that sends n bytes, which are copied. */
-void biscsi_write(struct biscsi *s, unsigned lun, const unsigned char cdb[16], const void *data,
-		  size_t n, biscsi_answer_fn fn, void *ctx);
+/* Sends a command from one of libiscsi's scsi_cdb_*() functions, and reads into `into` unless that
+ * is NULL. UNIT ATTENTION is tried again up to three times, a busy target too. fn is never called
+ * before this returned, and always once. */
+void biscsi_command(struct biscsi *s, unsigned lun, struct scsi_task *take_task, void *into,
+		    biscsi_answer_fn fn, void *ctx);
 /* Logs out in the background and forgets. No command may be in flight. Returns NULL. */
 struct biscsi *biscsi_close(struct biscsi *s);
 /* Ends it at once: nothing is called back, and no buffer is written to any more. Not to be

@@ -59,9 +59,8 @@ struct lunscan {
 
 struct query {
 	enum round round;
-	void (*make)(unsigned char cdb[SCSI_CDB], unsigned argument);
-	unsigned argument;
-	uint16_t room;
+	enum scsi_opcode opcode;
+	int argument; /* a VPD page, -1 for none, or a service action */
 	bool (*wanted)(const struct lunscan *scan); /* NULL = always */
 	void (*take)(struct lunscan *scan, const struct biscsi_answer *a);
 };
@@ -88,37 +87,21 @@ scan_trouble(struct lunscan *scan, const struct err *err)
 
 /* --- queries --- */
 
-static void
-make_inquiry(unsigned char cdb[SCSI_CDB], unsigned argument)
+static struct scsi_task *
+query_task(const struct query *q)
 {
-	(void)argument;
-	scsi_inquiry_cdb(cdb, -1, 255);
-}
-
-static void
-make_ready(unsigned char cdb[SCSI_CDB], unsigned argument)
-{
-	(void)argument;
-	memset(cdb, 0, SCSI_CDB); /* TEST UNIT READY is all zero */
-}
-
-static void
-make_page(unsigned char cdb[SCSI_CDB], unsigned page)
-{
-	scsi_inquiry_cdb(cdb, (int)page, page ? ANSWER : 255);
-}
-
-static void
-make_capacity(unsigned char cdb[SCSI_CDB], unsigned argument)
-{
-	(void)argument;
-	scsi_capacity_cdb(cdb, 32);
-}
-
-static void
-make_pr(unsigned char cdb[SCSI_CDB], unsigned action)
-{
-	scsi_pr_in_cdb(cdb, action, ANSWER);
+	switch (q->opcode) {
+	case SCSI_OPCODE_INQUIRY:
+		if (q->argument < 0)
+			return scsi_cdb_inquiry(0, 0, 255);
+		return scsi_cdb_inquiry(1, q->argument, q->argument ? ANSWER : 255);
+	case SCSI_OPCODE_SERVICE_ACTION_IN:
+		return scsi_cdb_serviceactionin16(q->argument, 32);
+	case SCSI_OPCODE_PERSISTENT_RESERVE_IN:
+		return scsi_cdb_persistent_reserve_in(q->argument, ANSWER);
+	default:
+		return scsi_cdb_testunitready();
+	}
 }
 
 static void
@@ -126,7 +109,7 @@ take_inquiry(struct lunscan *scan, const struct biscsi_answer *a)
 {
 	if (!a->ok)
 		scan_trouble(scan, &a->err);
-	else if (scsi_inquiry_parse(&scan->lun, a->data, a->n, &scan->is_disk))
+	else if (scsi_inquiry_parse(&scan->lun, a->task, &scan->is_disk))
 		scan->is_other = !scan->is_disk;
 }
 
@@ -195,7 +178,7 @@ take_capacity10(void *ctx, const struct biscsi_answer *a)
 {
 	struct lunscan *scan = ctx;
 
-	if (!a->ok || !scsi_capacity10_parse(&scan->lun, a->data, a->n))
+	if (!a->ok || !scsi_capacity10_parse(&scan->lun, a->task))
 		capacity_trouble(scan, a);
 	scan->in_flight--;
 	round_next(scan);
@@ -204,12 +187,11 @@ take_capacity10(void *ctx, const struct biscsi_answer *a)
 static void
 take_capacity(struct lunscan *scan, const struct biscsi_answer *a)
 {
-	static const unsigned char old[SCSI_CDB] = { 0x25 }; /* READ CAPACITY (10) */
-
 	if (a->sense == SENSE_ILLEGAL_REQUEST) {
 		scan->in_flight++;
-		biscsi_command(scan->session, scan->lun.number, old, NULL, 8, take_capacity10, scan);
-	} else if (!a->ok || !scsi_capacity16_parse(&scan->lun, a->data, a->n)) {
+		biscsi_command(scan->session, scan->lun.number, scsi_cdb_readcapacity10(0, 0), NULL,
+			       take_capacity10, scan);
+	} else if (!a->ok || !scsi_capacity16_parse(&scan->lun, a->task)) {
 		capacity_trouble(scan, a);
 	}
 }
@@ -227,7 +209,7 @@ pr_count_answer(struct lunscan *scan, const struct biscsi_answer *a, bool parsed
 static void
 take_pr_keys(struct lunscan *scan, const struct biscsi_answer *a)
 {
-	pr_count_answer(scan, a, a->ok && scsi_pr_keys_parse(&scan->lun.pr, a->data, a->n));
+	pr_count_answer(scan, a, a->ok && scsi_pr_keys_parse(&scan->lun.pr, a->task));
 }
 
 static void
@@ -235,26 +217,26 @@ take_pr_holder(struct lunscan *scan, const struct biscsi_answer *a)
 {
 	/* an old RESERVE(6) by another initiator answers with a conflict */
 	scan->lun.pr.reserved |= a->conflict;
-	pr_count_answer(scan, a, a->ok && scsi_pr_holder_parse(&scan->lun.pr, a->data, a->n));
+	pr_count_answer(scan, a, a->ok && scsi_pr_holder_parse(&scan->lun.pr, a->task));
 }
 
 static void
 take_pr_types(struct lunscan *scan, const struct biscsi_answer *a)
 {
 	if (a->ok)
-		scsi_pr_types_parse(&scan->lun.pr, a->data, a->n);
+		scsi_pr_types_parse(&scan->lun.pr, a->task);
 }
 
 static const struct query queries[QUERIES] = {
-	{ ROUND_DISK, make_inquiry, 0, 255, NULL, take_inquiry },
-	{ ROUND_DISK, make_ready, 0, 0, NULL, take_ready },
-	{ ROUND_DISK, make_page, 0x00, 255, NULL, take_pages },
-	{ ROUND_IDENTITY, make_page, 0x80, ANSWER, wants_serial, take_serial },
-	{ ROUND_IDENTITY, make_page, 0x83, ANSWER, wants_names, take_names },
-	{ ROUND_IDENTITY, make_capacity, 0, 32, NULL, take_capacity },
-	{ ROUND_IDENTITY, make_pr, 0, ANSWER, NULL, take_pr_keys },
-	{ ROUND_IDENTITY, make_pr, 1, ANSWER, NULL, take_pr_holder },
-	{ ROUND_IDENTITY, make_pr, 2, ANSWER, NULL, take_pr_types },
+	{ ROUND_DISK, SCSI_OPCODE_INQUIRY, -1, NULL, take_inquiry },
+	{ ROUND_DISK, SCSI_OPCODE_TESTUNITREADY, 0, NULL, take_ready },
+	{ ROUND_DISK, SCSI_OPCODE_INQUIRY, 0x00, NULL, take_pages },
+	{ ROUND_IDENTITY, SCSI_OPCODE_INQUIRY, 0x80, wants_serial, take_serial },
+	{ ROUND_IDENTITY, SCSI_OPCODE_INQUIRY, 0x83, wants_names, take_names },
+	{ ROUND_IDENTITY, SCSI_OPCODE_SERVICE_ACTION_IN, SCSI_READCAPACITY16, NULL, take_capacity },
+	{ ROUND_IDENTITY, SCSI_OPCODE_PERSISTENT_RESERVE_IN, 0, NULL, take_pr_keys },
+	{ ROUND_IDENTITY, SCSI_OPCODE_PERSISTENT_RESERVE_IN, 1, NULL, take_pr_holder },
+	{ ROUND_IDENTITY, SCSI_OPCODE_PERSISTENT_RESERVE_IN, 2, NULL, take_pr_types },
 };
 
 static void
@@ -271,7 +253,6 @@ on_answer(void *ctx, const struct biscsi_answer *a)
 static void
 round_ask(struct lunscan *scan)
 {
-	unsigned char cdb[SCSI_CDB];
 	struct asking *asking;
 
 	for (const struct query *q = queries; q < queries + QUERIES; q++) {
@@ -279,9 +260,8 @@ round_ask(struct lunscan *scan)
 			continue;
 		asking = &scan->askings[q - queries];
 		*asking = (struct asking){ scan, q };
-		q->make(cdb, q->argument);
 		scan->in_flight++;
-		biscsi_command(scan->session, scan->lun.number, cdb, NULL, q->room, on_answer, asking);
+		biscsi_command(scan->session, scan->lun.number, query_task(q), NULL, on_answer, asking);
 	}
 }
 
@@ -412,15 +392,14 @@ on_read(void *ctx, const struct biscsi_answer *a)
 static void
 data_read(struct lunscan *scan)
 {
-	unsigned char cdb[SCSI_CDB];
 	struct piece *p;
 
 	while (scan->nslots && scan->next_piece < scan->pieces.n) {
 		p = &scan->pieces.at[scan->next_piece++];
 		p->into = scan->slots[--scan->nslots];
-		scsi_read_cdb(cdb, p->at / scan->lun.block_size, p->n / scan->lun.block_size);
 		scan->in_flight++;
-		biscsi_command(scan->session, scan->lun.number, cdb, p->into, p->n, on_read, p);
+		biscsi_command(scan->session, scan->lun.number, scsi_read_task(&scan->lun, p->at, p->n),
+			       p->into, on_read, p);
 	}
 }
 

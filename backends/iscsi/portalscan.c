@@ -266,11 +266,10 @@ on_login(void *ctx, const struct err *err)
 	struct visit *v = ctx;
 	struct probe *p = v->probe;
 	struct probe_target *t = &p->result->targets.at[v->target];
-	unsigned char cdb[SCSI_CDB];
 
 	if (!err->code) {
-		scsi_luns_cdb(cdb, 16 + 8 * 2 * LUNS_MAX);
-		biscsi_command(v->session, 0, cdb, NULL, 16 + 8 * 2 * LUNS_MAX, on_luns, v);
+		biscsi_command(v->session, 0, scsi_reportluns_cdb(0, 16 + 8 * 2 * LUNS_MAX), NULL,
+			       on_luns, v);
 		return;
 	}
 	t->err = *err;

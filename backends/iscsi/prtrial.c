@@ -85,7 +85,7 @@ stage_passed(const struct stage *m, const struct biscsi_answer *a)
 
 	if (m->action != HOLDS)
 		return m->conflict ? a->conflict : a->ok;
-	return a->ok && scsi_pr_holder_parse(&pr, a->data, a->n) && pr.holder == keys[m->session];
+	return a->ok && scsi_pr_holder_parse(&pr, a->task) && pr.holder == keys[m->session];
 }
 
 static void
@@ -111,16 +111,16 @@ static void
 stage_next(struct prtrial *t)
 {
 	const struct stage *m = &stages[t->stage];
-	unsigned char cdb[SCSI_CDB], list[SCSI_PR_LIST];
+	struct scsi_persistent_reserve_out_basic list = {
+		.reservation_key = keys[m->session],
+		.service_action_reservation_key = keys[m->session ^ (m->action == PREEMPT)],
+	};
+	struct scsi_task *task = m->action == HOLDS
+		? scsi_cdb_persistent_reserve_in(SCSI_PERSISTENT_RESERVE_READ_RESERVATION, ANSWER)
+		: scsi_cdb_persistent_reserve_out((int)m->action, SCSI_PERSISTENT_RESERVE_SCOPE_LU,
+			SCSI_PERSISTENT_RESERVE_TYPE_WRITE_EXCLUSIVE_REGISTRANTS_ONLY, &list);
 
-	if (m->action == HOLDS) {
-		scsi_pr_in_cdb(cdb, 1, ANSWER);
-		biscsi_command(t->sessions[m->session], t->lun->number, cdb, NULL, ANSWER, on_stage, t);
-		return;
-	}
-	scsi_pr_out_cdb(cdb, list, m->action, keys[m->session],
-			keys[m->action == PREEMPT ? !m->session : m->session]);
-	biscsi_write(t->sessions[m->session], t->lun->number, cdb, list, sizeof list, on_stage, t);
+	biscsi_command(t->sessions[m->session], t->lun->number, task, NULL, on_stage, t);
 }
 
 static void
@@ -151,10 +151,8 @@ on_chunk(void *ctx, const struct biscsi_answer *a)
 static void
 blank_next(struct prtrial *t)
 {
-	unsigned char cdb[SCSI_CDB];
-
-	scsi_read_cdb(cdb, t->blank / t->lun->block_size, CHUNK / t->lun->block_size);
-	biscsi_command(t->sessions[0], t->lun->number, cdb, NULL, CHUNK, on_chunk, t);
+	biscsi_command(t->sessions[0], t->lun->number, scsi_read_task(t->lun, t->blank, CHUNK),
+		       NULL, on_chunk, t);
 }
 
 static bool

@@ -1,4 +1,4 @@
-/* SCSI commands and answers of a probe (SPC-4, SBC-3), without any transport. */
+/* The SCSI answers of a probe (SPC-4, SBC-3), without any transport. */
 #include "backends/iscsi/scsi.h"
 
 #include <ctype.h>
@@ -6,106 +6,24 @@
 #include "base/str.h"
 #include "base/text.h"
 
-static uint16_t
-be16(const unsigned char *p)
+/* NULL if fewer bytes came. The result belongs to the task. */
+static const void *
+unmarshal(struct scsi_task *task, int least_bytes)
 {
-	return (uint16_t)(p[0] << 8 | p[1]);
+	return task->datain.size < least_bytes ? NULL : scsi_datain_unmarshall(task);
 }
 
-static uint32_t
-be32(const unsigned char *p)
+struct scsi_task *
+scsi_read_task(const struct probe_lun *lun, uint64_t at, uint32_t n)
 {
-	return (uint32_t)be16(p) << 16 | be16(p + 2);
-}
-
-static uint64_t
-be64(const unsigned char *p)
-{
-	return (uint64_t)be32(p) << 32 | be32(p + 4);
-}
-
-static void
-put_be(unsigned char *p, uint64_t value, size_t bytes)
-{
-	while (bytes--) {
-		p[bytes] = (unsigned char)value;
-		value >>= 8;
-	}
-}
-
-void
-scsi_inquiry_cdb(unsigned char cdb[SCSI_CDB], int page, uint16_t alloc)
-{
-	memset(cdb, 0, SCSI_CDB);
-	cdb[0] = 0x12;
-	if (page >= 0) {
-		cdb[1] = 1;
-		cdb[2] = (unsigned char)page;
-	}
-	put_be(cdb + 3, alloc, 2);
-}
-
-void
-scsi_capacity_cdb(unsigned char cdb[SCSI_CDB], uint32_t alloc)
-{
-	memset(cdb, 0, SCSI_CDB);
-	cdb[0] = 0x9e;
-	cdb[1] = 0x10;
-	put_be(cdb + 10, alloc, 4);
-}
-
-void
-scsi_pr_in_cdb(unsigned char cdb[SCSI_CDB], unsigned action, uint16_t alloc)
-{
-	memset(cdb, 0, SCSI_CDB);
-	cdb[0] = 0x5e;
-	cdb[1] = (unsigned char)action;
-	put_be(cdb + 7, alloc, 2);
-}
-
-void
-scsi_pr_out_cdb(unsigned char cdb[SCSI_CDB], unsigned char list[SCSI_PR_LIST], unsigned action,
-		uint64_t key, uint64_t action_key)
-{
-	memset(cdb, 0, SCSI_CDB);
-	cdb[0] = 0x5f;
-	cdb[1] = (unsigned char)action;
-	cdb[2] = 5;
-	put_be(cdb + 5, SCSI_PR_LIST, 4);
-	memset(list, 0, SCSI_PR_LIST);
-	put_be(list, key, 8);
-	put_be(list + 8, action_key, 8);
-}
-
-void
-scsi_luns_cdb(unsigned char cdb[SCSI_CDB], uint32_t alloc)
-{
-	memset(cdb, 0, SCSI_CDB);
-	cdb[0] = 0xa0;
-	put_be(cdb + 6, alloc, 4);
-}
-
-void
-scsi_read_cdb(unsigned char cdb[SCSI_CDB], uint64_t block, uint32_t blocks)
-{
-	memset(cdb, 0, SCSI_CDB);
-	cdb[0] = 0x88;
-	put_be(cdb + 2, block, 8);
-	put_be(cdb + 10, blocks, 4);
-}
-
-int
-scsi_cdb_size(const unsigned char cdb[SCSI_CDB])
-{
-	static const unsigned char sizes[8] = { 6, 10, 10, 16, 16, 12, 16, 16 };
-
-	return sizes[cdb[0] >> 5];
+	return scsi_cdb_read16(at / lun->block_size, n, (int)lun->block_size, 0, 0, 0, 0, 0);
 }
 
 /* Fixed fields are padded with blanks or NULs; what they hold goes to a terminal some day. */
 static void
-put_clean(char *out, size_t size, const unsigned char *p, size_t n)
+put_clean(char *out, size_t size, const void *bytes, size_t n)
 {
+	const char *p = bytes;
 	CLEAN_STR text = STR_INIT(4096);
 
 	while (n && (p[n - 1] == ' ' || p[n - 1] == '\0'))
@@ -114,19 +32,22 @@ put_clean(char *out, size_t size, const unsigned char *p, size_t n)
 		p++;
 		n--;
 	}
-	text_clean(&text, (const char *)p, n, false);
+	text_clean(&text, p, n, false);
 	str_put(out, size, str_text(&text));
 }
 
 bool
-scsi_inquiry_parse(struct probe_lun *lun, const unsigned char *p, size_t n, bool *ret_is_disk)
+scsi_inquiry_parse(struct probe_lun *lun, struct scsi_task *task, bool *ret_is_disk)
 {
-	if (n < 36)
+	const struct scsi_inquiry_standard *r = unmarshal(task, 36);
+
+	if (!r)
 		return false;
-	*ret_is_disk = p[0] == 0; /* qualifier "connected", type "direct access" */
-	put_clean(lun->vendor, sizeof lun->vendor, p + 8, 8);
-	put_clean(lun->product, sizeof lun->product, p + 16, 16);
-	put_clean(lun->revision, sizeof lun->revision, p + 32, 4);
+	*ret_is_disk = r->qualifier == SCSI_INQUIRY_PERIPHERAL_QUALIFIER_CONNECTED &&
+		       r->device_type == SCSI_INQUIRY_PERIPHERAL_DEVICE_TYPE_DIRECT_ACCESS;
+	put_clean(lun->vendor, sizeof lun->vendor, r->vendor_identification, 8);
+	put_clean(lun->product, sizeof lun->product, r->product_identification, 16);
+	put_clean(lun->revision, sizeof lun->revision, r->product_revision_level, 4);
 	return true;
 }
 
@@ -136,7 +57,7 @@ vpd_payload(const unsigned char *p, size_t n, unsigned page, size_t *ret_n)
 {
 	if (n < 4 || p[1] != page)
 		return NULL;
-	*ret_n = be16(p + 2);
+	*ret_n = scsi_get_uint16(p + 2);
 	if (*ret_n > n - 4)
 		*ret_n = n - 4;
 	return p + 4;
@@ -243,60 +164,64 @@ capacity_set(struct probe_lun *lun, uint64_t last_block, uint32_t block_size)
 }
 
 bool
-scsi_capacity16_parse(struct probe_lun *lun, const unsigned char *p, size_t n)
+scsi_capacity16_parse(struct probe_lun *lun, struct scsi_task *task)
 {
-	if (n < 16 || !capacity_set(lun, be64(p), be32(p + 8)))
+	const struct scsi_readcapacity16 *r = unmarshal(task, 16);
+
+	if (!r || !capacity_set(lun, r->returned_lba, r->block_length))
 		return false;
-	lun->physical_size <<= p[13] & 0x0f;
-	lun->thin = p[14] & 0x80;
+	lun->physical_size <<= r->lbppbe;
+	lun->thin = r->lbpme;
 	return true;
 }
 
 bool
-scsi_capacity10_parse(struct probe_lun *lun, const unsigned char *p, size_t n)
+scsi_capacity10_parse(struct probe_lun *lun, struct scsi_task *task)
 {
-	return n >= 8 && be32(p) != UINT32_MAX && capacity_set(lun, be32(p), be32(p + 4));
+	const struct scsi_readcapacity10 *r = unmarshal(task, 8);
+
+	return r && r->lba != UINT32_MAX && capacity_set(lun, r->lba, r->block_size);
 }
 
 bool
-scsi_pr_keys_parse(struct probe_pr *pr, const unsigned char *p, size_t n)
+scsi_pr_keys_parse(struct probe_pr *pr, struct scsi_task *task)
 {
-	size_t came;
+	const struct scsi_persistent_reserve_in_read_keys *r = unmarshal(task, 8);
 
-	if (n < 8)
+	if (!r)
 		return false;
-	pr->generation = be32(p);
-	pr->total = be32(p + 4) / 8;
-	came = (n - 8) / 8;
-	pr->nkeys = 0;
-	for (size_t i = 0; i < pr->total && i < came && i < PROBE_KEYS; i++)
-		pr->keys[pr->nkeys++] = be64(p + 8 + 8 * i);
+	pr->generation = r->prgeneration;
+	pr->total = r->additional_length / 8;
+	pr->nkeys = r->num_keys < PROBE_KEYS ? (size_t)r->num_keys : PROBE_KEYS;
+	memcpy(pr->keys, r->keys, pr->nkeys * sizeof *pr->keys);
 	pr->supported = true;
 	return true;
 }
 
 bool
-scsi_pr_holder_parse(struct probe_pr *pr, const unsigned char *p, size_t n)
+scsi_pr_holder_parse(struct probe_pr *pr, struct scsi_task *task)
 {
-	if (n < 8)
+	const struct scsi_persistent_reserve_in_read_reservation *r = unmarshal(task, 8);
+
+	if (!r)
 		return false;
-	pr->reserved = be32(p + 4) > 0;
+	pr->reserved = r->reserved;
 	pr->supported = true;
-	if (pr->reserved && n >= 24) {
-		pr->holder = be64(p + 8);
-		pr->type = p[21] & 0x0f;
-	}
+	pr->holder = r->reservation_key;
+	pr->type = r->pr_type;
 	return true;
 }
 
 bool
-scsi_pr_types_parse(struct probe_pr *pr, const unsigned char *p, size_t n)
+scsi_pr_types_parse(struct probe_pr *pr, struct scsi_task *task)
 {
-	if (n < 8)
+	const struct scsi_persistent_reserve_in_report_capabilities *r = unmarshal(task, 8);
+
+	if (!r)
 		return false;
 	pr->reported = true;
-	pr->persists = p[2] & 0x01;
-	pr->types = (p[3] & 0x80) ? be16(p + 4) : 0;
+	pr->persists = r->ptpl_c;
+	pr->types = r->tmv ? r->persistent_reservation_type_mask : 0;
 	return true;
 }
 
@@ -309,10 +234,10 @@ lun_number(const unsigned char *p, unsigned *ret_number)
 	if (method == 0 && p[0] == 0)
 		*ret_number = p[1];
 	else if (method == 1)
-		*ret_number = be16(p) & 0x3fff;
+		*ret_number = scsi_get_uint16(p) & 0x3fff;
 	else
 		return false;
-	return be16(p + 2) == 0 && be32(p + 4) == 0;
+	return scsi_get_uint16(p + 2) == 0 && scsi_get_uint32(p + 4) == 0;
 }
 
 size_t
@@ -323,7 +248,7 @@ scsi_luns_parse(const unsigned char *p, size_t n, unsigned *numbers, size_t max)
 
 	if (n < 8)
 		return 0;
-	len = be32(p);
+	len = scsi_get_uint32(p);
 	if (len > n - 8)
 		len = n - 8;
 	for (size_t at = 8; at + 8 <= 8 + len; at += 8) {

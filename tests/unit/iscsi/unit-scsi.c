@@ -19,6 +19,24 @@ heap_copy(const unsigned char *p, size_t n)
 	return copy;
 }
 
+static struct scsi_task *answered;
+
+/* The command with this answer, until the next call. */
+static struct scsi_task *
+answer(struct scsi_task *task, const unsigned char *p, size_t n)
+{
+	scsi_free_scsi_task(answered);
+	task->datain = (struct scsi_data){ .size = (int)n, .data = heap_copy(p, n) };
+	return answered = task;
+}
+
+#define INQUIRY(...) answer(scsi_cdb_inquiry(0, 0, 255), __VA_ARGS__)
+#define CAPACITY16(...) answer(scsi_cdb_readcapacity16(), __VA_ARGS__)
+#define CAPACITY10(...) answer(scsi_cdb_readcapacity10(0, 0), __VA_ARGS__)
+#define PR_KEYS(...) answer(scsi_cdb_persistent_reserve_in(0, 4096), __VA_ARGS__)
+#define PR_HOLDER(...) answer(scsi_cdb_persistent_reserve_in(1, 4096), __VA_ARGS__)
+#define PR_TYPES(...) answer(scsi_cdb_persistent_reserve_in(2, 4096), __VA_ARGS__)
+
 static const unsigned char naa6[] = "\x00\x83\x00\x2e"
 				    "\x02\x01\x00\x0cIET 00010001"          /* T10, ASCII */
 				    "\x01\x14\x00\x04\x00\x00\x00\x01"      /* a port's name */
@@ -82,16 +100,16 @@ test_inquiry(void **state)
 	bool is_disk = false;
 
 	(void)state;
-	assert_true(scsi_inquiry_parse(&lun, disk, 36, &is_disk));
+	assert_true(scsi_inquiry_parse(&lun, INQUIRY(disk, 36), &is_disk));
 	assert_true(is_disk);
 	assert_string_equal(lun.vendor, "LIO-ORG");
 	assert_null(strchr(lun.product, 033));
-	assert_true(scsi_inquiry_parse(&lun, other, 36, &is_disk));
+	assert_true(scsi_inquiry_parse(&lun, INQUIRY(other, 36), &is_disk));
 	assert_false(is_disk);
 	other[0] = 0x7f; /* no such LUN */
-	assert_true(scsi_inquiry_parse(&lun, other, 36, &is_disk));
+	assert_true(scsi_inquiry_parse(&lun, INQUIRY(other, 36), &is_disk));
 	assert_false(is_disk);
-	assert_false(scsi_inquiry_parse(&lun, other, 35, &is_disk));
+	assert_false(scsi_inquiry_parse(&lun, INQUIRY(other, 35), &is_disk));
 }
 
 static void
@@ -115,7 +133,8 @@ test_capacity(void **state)
 	struct probe_lun lun = { .number = 1 };
 
 	(void)state;
-	assert_true(scsi_capacity16_parse(&lun, BYTES("\0\0\0\0\0\0\x1f\xff\0\0\2\0\0\3\x80\0")));
+	assert_true(scsi_capacity16_parse(
+		&lun, CAPACITY16(BYTES("\0\0\0\0\0\0\x1f\xff\0\0\2\0\0\3\x80\0"))));
 	assert_int_equal(lun.size_bytes, 4 << 20);
 	assert_int_equal(lun.block_size, 512);
 	assert_int_equal(lun.physical_size, 4096);
@@ -123,13 +142,15 @@ test_capacity(void **state)
 	memset(&lun, 0, sizeof lun);
 	/* 2^64 blocks, blocks of no size, blocks of 4 GiB */
 	assert_false(scsi_capacity16_parse(
-		&lun, BYTES("\xff\xff\xff\xff\xff\xff\xff\xff\0\0\2\0\0\0\0\0")));
-	assert_false(scsi_capacity16_parse(&lun, BYTES("\0\0\0\0\0\0\0\1\0\0\0\0\0\0\0\0")));
-	assert_false(scsi_capacity16_parse(&lun, BYTES("\0\0\0\0\0\0\0\1\xff\0\0\0\0\0\0\0")));
+		&lun, CAPACITY16(BYTES("\xff\xff\xff\xff\xff\xff\xff\xff\0\0\2\0\0\0\0\0"))));
+	assert_false(scsi_capacity16_parse(
+		&lun, CAPACITY16(BYTES("\0\0\0\0\0\0\0\1\0\0\0\0\0\0\0\0"))));
+	assert_false(scsi_capacity16_parse(
+		&lun, CAPACITY16(BYTES("\0\0\0\0\0\0\0\1\xff\0\0\0\0\0\0\0"))));
 	assert_int_equal(lun.size_bytes, 0);
-	assert_true(scsi_capacity10_parse(&lun, BYTES("\0\0\0\7\0\0\2\0")));
+	assert_true(scsi_capacity10_parse(&lun, CAPACITY10(BYTES("\0\0\0\7\0\0\2\0"))));
 	assert_int_equal(lun.size_bytes, 4096);
-	assert_false(scsi_capacity10_parse(&lun, BYTES("\xff\xff\xff\xff\0\0\2\0")));
+	assert_false(scsi_capacity10_parse(&lun, CAPACITY10(BYTES("\xff\xff\xff\xff\0\0\2\0"))));
 }
 
 static void
@@ -139,24 +160,25 @@ test_reservations(void **state)
 
 	(void)state;
 	assert_true(scsi_pr_keys_parse(
-		&pr, BYTES("\0\0\0\7\0\0\0\x10\0\0\0\0\0\0\xab\xcd\0\0\0\0\0\0\0\1")));
+		&pr, PR_KEYS(BYTES("\0\0\0\7\0\0\0\x10\0\0\0\0\0\0\xab\xcd\0\0\0\0\0\0\0\1"))));
 	assert_int_equal(pr.total, 2);
 	assert_int_equal(pr.nkeys, 2);
 	assert_int_equal(pr.keys[0], 0xabcd);
 	assert_int_equal(pr.generation, 7);
 	/* three are told, one came: still three */
-	assert_true(scsi_pr_keys_parse(&pr, BYTES("\0\0\0\7\0\0\0\x18\0\0\0\0\0\0\xab\xcd")));
+	assert_true(scsi_pr_keys_parse(
+		&pr, PR_KEYS(BYTES("\0\0\0\7\0\0\0\x18\0\0\0\0\0\0\xab\xcd"))));
 	assert_int_equal(pr.total, 3);
 	assert_int_equal(pr.nkeys, 1);
-	assert_true(scsi_pr_holder_parse(&pr, BYTES("\0\0\0\7\0\0\0\x10\0\0\0\0\0\0\xab\xcd\0\0\0\0\0"
-						    "\5\0\0")));
+	assert_true(scsi_pr_holder_parse(
+		&pr, PR_HOLDER(BYTES("\0\0\0\7\0\0\0\x10\0\0\0\0\0\0\xab\xcd\0\0\0\0\0\5\0\0"))));
 	assert_true(pr.reserved);
 	assert_int_equal(pr.type, 5);
 	assert_int_equal(pr.holder, 0xabcd);
-	assert_true(scsi_pr_types_parse(&pr, BYTES("\0\x08\1\x80\xea\1\0\0")));
+	assert_true(scsi_pr_types_parse(&pr, PR_TYPES(BYTES("\0\x08\1\x80\xea\1\0\0"))));
 	assert_true(pr.reported && pr.persists);
 	assert_int_equal(pr.types, 0xea01);
-	assert_false(scsi_pr_keys_parse(&pr, BYTES("\0\0\0\7")));
+	assert_false(scsi_pr_keys_parse(&pr, PR_KEYS(BYTES("\0\0\0\7"))));
 }
 
 static void
@@ -186,17 +208,17 @@ parse_all(const unsigned char *p, size_t n)
 	unsigned numbers[4];
 	bool is_disk;
 
-	scsi_inquiry_parse(&lun, p, n, &is_disk);
+	scsi_inquiry_parse(&lun, INQUIRY(p, n), &is_disk);
 	for (size_t i = 0; i < 3; i++)
 		scsi_pages_has(p, n, pages[i]);
 	scsi_serial_parse(&lun, p, n);
 	scsi_names_parse(&lun, p, n);
 	scsi_identity(&lun);
-	scsi_capacity16_parse(&lun, p, n);
-	scsi_capacity10_parse(&lun, p, n);
-	scsi_pr_keys_parse(&lun.pr, p, n);
-	scsi_pr_holder_parse(&lun.pr, p, n);
-	scsi_pr_types_parse(&lun.pr, p, n);
+	scsi_capacity16_parse(&lun, CAPACITY16(p, n));
+	scsi_capacity10_parse(&lun, CAPACITY10(p, n));
+	scsi_pr_keys_parse(&lun.pr, PR_KEYS(p, n));
+	scsi_pr_holder_parse(&lun.pr, PR_HOLDER(p, n));
+	scsi_pr_types_parse(&lun.pr, PR_TYPES(p, n));
 	scsi_luns_parse(p, n, numbers, 4);
 	for (const char *c = lun.scsi_id; *c; c++)
 		assert_true((unsigned char)*c > ' ' && *c != 0x7f);
