@@ -1,12 +1,15 @@
 /* Reading the command line of a verb by one table, with a suggestion for what is misspelt. */
 #include "cli/options.h"
 
+#include <getopt.h>
 #include <string.h>
 #include "base/nls.h"
 #include "base/str.h"
 #include "base/text.h"
 #include "cli/current.h"
 #include "cli/verb.h"
+
+enum { OPTIONS_MAX = 64 }; /* of one command */
 
 const struct option_row options_none[] = { { 0 } };
 const char *const option_worlds[] = { "real", "lab", "simulated", NULL };
@@ -26,9 +29,9 @@ static void
 option_unknown(const struct verb_entry *v, const char *typed, size_t n)
 {
 	const char *verb = v->name;
-	const char *names[64] = { 0 };
+	const char *names[OPTIONS_MAX] = { 0 };
 	size_t count = 0;
-	for (const struct option_row *r = v->options; r->name && count < 64; r++)
+	for (const struct option_row *r = v->options; r->name && count < OPTIONS_MAX; r++)
 		names[count++] = r->name;
 	CLEANUP(freep) char *name = xstrndup(typed, n);
 	const char *near = word_nearest(name, names, count);
@@ -118,25 +121,23 @@ option_store(struct options *o, const struct option_row *r, const char *text)
 	return false;
 }
 
-/* argv[*i] is "--name", "--name=text" or "--name text". */
+/* getopt_long() has read `arg`, and perhaps the next word as its value. It would also accept an
+ * abbreviation, whose meaning a new option could change. */
 static bool
-option_long(struct options *o, const struct verb_entry *v, int argc, char **argv, int *i)
+option_long(struct options *o, const struct verb_entry *v, const char *arg, int found)
 {
-	const char *name = argv[*i] + 2, *text = strchr(name, '=');
-	size_t n = text ? (size_t)(text++ - name) : strlen(name);
-	const struct option_row *r = option_find(v, name, n);
+	size_t n = strcspn(arg + 2, "=");
+	const struct option_row *r = option_find(v, arg + 2, n);
+	const char *text = found == ':' ? NULL : optarg;
 	if (!r) {
-		option_unknown(v, name, n);
+		option_unknown(v, arg + 2, n);
 		return false;
 	}
-	if (text && !r->arg) {
+	if (found == '?') {
 		input_refused(_("bascule: '--%s' takes no value\n"), r->name);
 		return false;
 	}
-	if (!text && r->arg && ++*i < argc) {
-		text = argv[*i];
-		o->file_swallowed |= str_ends(text, ".ini");
-	}
+	o->file_swallowed |= text && !arg[2 + n] && str_ends(text, ".ini");
 	/* An unset variable in a script: it must not widen what is done to everything. */
 	if (r->arg && (!text || !text[strspn(text, r->type == OPTION_LIST ? ", " : " ")])) {
 		input_refused(_("bascule: '--%s' needs a value: --%s=%s\n"), r->name, r->name,
@@ -146,28 +147,20 @@ option_long(struct options *o, const struct verb_entry *v, int argc, char **argv
 	return option_store(o, r, text ? text : "");
 }
 
-/* "-v", "-vy": flags only. */
+/* One letter of "-v" or "-vy": flags only. */
 static bool
-option_short(struct options *o, const struct verb_entry *v, const char *letters)
+option_short(struct options *o, const struct verb_entry *v, const char *arg, int found)
 {
-	for (; *letters; letters++) {
-		const struct option_row *r = v->options;
-		while (r->name && r->letter != *letters)
-			r++;
-		if (!r->name && v == &verb_wizard) {
-			input_refused(_("bascule: there is no option '%s%s' without a command; see 'bascule --help'\n"),
-				      "-",
-				      letters);
-			return false;
-		}
-		if (!r->name) {
-			input_refused(_("bascule: '%s' has no option '-%c'; see 'bascule %s --help'\n"),
-				v->name, *letters, v->name);
-			return false;
-		}
-		option_store(o, r, "");
-	}
-	return true;
+	for (const struct option_row *r = v->options; r->name; r++)
+		if (r->letter == found)
+			return option_store(o, r, "");
+	if (v == &verb_wizard)
+		input_refused(_("bascule: there is no option '%s%s' without a command; see 'bascule --help'\n"),
+			      "-", arg + 1);
+	else
+		input_refused(_("bascule: '%s' has no option '-%c'; see 'bascule %s --help'\n"),
+			      v->name, optopt, v->name);
+	return false;
 }
 
 /* A word that nobody reads may be the one that was meant to narrow down what happens. */
@@ -206,21 +199,23 @@ options_agree(const struct options *o, const struct verb_entry *v)
 static bool
 arguments_read(struct options *o, const struct verb_entry *v, int argc, char **argv)
 {
-	bool options = true;
-	for (int i = 1; i < argc; i++) {
-		const char *arg = argv[i];
-		bool good = true;
-		if (!options || arg[0] != '-' || !arg[1])
-			vec_push(&o->words, arg);
-		else if (!strcmp(arg, "--"))
-			options = false;
-		else if (arg[1] == '-')
-			good = option_long(o, v, argc, argv, &i);
-		else
-			good = option_short(o, v, arg + 1);
-		if (!good)
+	struct option table[OPTIONS_MAX + 1] = { 0 }, *next = table;
+	char letters[OPTIONS_MAX + 3] = "-:"; /* words come in their order; no messages */
+	for (const struct option_row *r = v->options; r->name && next < table + OPTIONS_MAX; r++) {
+		next->name = r->name;
+		next++->has_arg = r->arg ? required_argument : no_argument;
+		letters[strlen(letters)] = r->letter;
+	}
+	optind = 0;
+	for (int at = 1, found; (found = getopt_long(argc, argv, letters, table, NULL)) != -1;
+	     at = optind) {
+		if (found == 1)
+			vec_push(&o->words, optarg);
+		else if (!(argv[at][1] == '-' ? option_long : option_short)(o, v, argv[at], found))
 			return false;
 	}
+	while (optind < argc)
+		vec_push(&o->words, argv[optind++]);
 	struct words *lists[] = { &o->only, &o->nodes, &o->confirm };
 	for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
 		if (lists[i]->n) {
