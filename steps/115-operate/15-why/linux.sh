@@ -47,20 +47,13 @@ function between(before, after, rest) {
 	return match(rest, after) ? substr(rest, 1, RSTART - 1) : rest
 }
 function named(node) { return node in names ? names[node] : node }
-# "2026-03-01 03:12:07" in UTC as seconds since 1970.
-function epoch(stamp, part, year, month, days) {
-	split(stamp, part, /[-: ]/)
-	year = part[1] - (part[2] + 0 < 3)
-	month = (part[2] + 9) % 12
-	days = 365 * year + int(year / 4) - int(year / 100) + int(year / 400) + int((153 * month + 2) / 5) + part[3]
-	return (days - 719469) * 86400 + part[4] * 3600 + part[5] * 60 + part[6]
-}
 function stamp_take(stamp) {
 	if (!match($0, /[0-9]+-[0-9]+-[0-9]+ [0-9]+:[0-9]+:[0-9]+/))
 		return 0
 	stamp = substr($0, RSTART, RLENGTH)
 	$0 = substr($0, RSTART + RLENGTH)
-	return epoch(stamp)
+	gsub(/[-:]/, " ", stamp)
+	return mktime(stamp)
 }
 function boot_of(seconds, boot) {
 	for (boot = boots; boot > 1 && seconds + 0 < first[boot]; boot--)
@@ -352,7 +345,7 @@ check()
 	done
 	[ -r $why_conf ] || why_conf=/dev/null
 	export resources
-	why_journal | LC_ALL=C awk -v nonce="$bascule_nonce" -v conf="$why_conf" -v since="$why_since" -v limit=3000 \
-		-v until="$why_until" -v storage=$why_storage -v self="$node_name" "$why_program" "$why_conf" - ||
-		fail unreadable "$node_name"
+	why_journal | LC_ALL=C TZ=UTC0 awk -v nonce="$bascule_nonce" -v conf="$why_conf" -v since="$why_since" \
+		-v limit=3000 -v until="$why_until" -v storage=$why_storage -v self="$node_name" "$why_program" \
+		"$why_conf" - || fail unreadable "$node_name"
 }
