@@ -1,7 +1,6 @@
 #!/bin/sh
 # First frame, time until nothing moves, bytes for an arrow key and resident memory of the wizard and of
-# full-screen programs of the field, all through the same pty. Aims: 0.6 times the first frame of cfdisk, 120
-# bytes, 8 MiB.
+# full-screen programs of the field, all through the same pty.
 . "${top_srcdir:=$(cd "$(dirname "$0")/../.." && pwd)}/tests/support/lib.sh"
 export LC_ALL=C.UTF-8 TERM=xterm-256color
 unset NO_COLOR LANGUAGE ACCESSIBLE
