@@ -17,8 +17,6 @@
 
 enum { FILE_MAX = 64 << 10 };
 
-#define NO_BREAK_SPACE "\u00a0"
-
 struct secret {
 	const char *name, *value; /* in the text */
 };
@@ -88,24 +86,54 @@ trim(char *s)
 	return s;
 }
 
-/* A value between double quotes keeps the blanks at its ends. */
-static char *
-unquote(char *s)
-{
-	size_t n = strlen(s);
-
-	if (n < 2 || s[0] != '"' || s[n - 1] != '"')
-		return s;
-	s[n - 1] = '\0';
-	return s + 1;
-}
-
 static int
-line_error(struct err *err, const char *spec, int line, const char *what)
+line_error(struct err *err, const char *spec, int line, const char *what, const char *hint)
 {
 	err_set(err, E_INPUT, "%s:%d: %s", spec, line, what);
-	err_hint(err, _("Write one NAME = VALUE per line."));
+	err_hint(err, "%s", hint ? hint : _("Write one NAME = VALUE per line."));
 	return E_INPUT;
+}
+
+/* The text is valid UTF-8. */
+static bool
+text_has(const char *s, bool (*is_such)(unsigned c))
+{
+	unsigned c;
+
+	for (size_t n; (n = text_decode(s, strnlen(s, 4), &c)); s += n)
+		if (is_such(c))
+			return true;
+	return false;
+}
+
+static bool
+is_line_end(unsigned c)
+{
+	return c == '\r' || c == 0x85 || c == 0x2028 || c == 0x2029;
+}
+
+static bool
+is_invisible(unsigned c)
+{
+	return c != '\t' && text_columns(c) < 0;
+}
+
+static bool
+is_typographic_quote(unsigned c)
+{
+	return (c >= 0x2018 && c <= 0x201f) || c == 0xab || c == 0xbb || c == 0x2039 || c == 0x203a;
+}
+
+static bool
+is_special_space(unsigned c)
+{
+	return c == 0xa0 || (c >= 0x2000 && c <= 0x200a) || c == 0x202f || c == 0x3000;
+}
+
+static bool
+is_separate_accent(unsigned c)
+{
+	return c >= 0x300 && c < 0x370;
 }
 
 /* Steps may ask for secrets of any name, so only a near miss of a built-in one is reported. */
@@ -117,8 +145,6 @@ name_warning(const char *name)
 
 	if (str_starts(name, "export "))
 		return _("unknown secret name: remove 'export'");
-	if (strstr(name, NO_BREAK_SPACE))
-		return _("unknown secret name: it contains a no-break space");
 	for (size_t i = 0; i < sizeof starts / sizeof *starts; i++)
 		if (!strncasecmp(name, starts[i], strlen(starts[i])) &&
 		    !str_starts(name, starts[i]))
@@ -126,28 +152,24 @@ name_warning(const char *name)
 	return NULL;
 }
 
-/* The value is taken as it is all the same: it may be the password of a running cluster. */
+/* Why a value without double quotes may not be what its writer meant, or NULL. A new domain or
+ * repository would get a password that nobody knows. */
 static const char *
-value_warning(const char *value)
+value_doubt(const char *value)
 {
 	size_t n = strlen(value);
 
-	if (n > 1 && value[0] == '"' && value[n - 1] == '"')
-		return NULL;
 	if (strstr(value, " #") || strstr(value, "\t#") || strstr(value, " ; "))
-		return _("what looks like a comment is part of the secret");
+		return _("the secret is followed by what looks like a comment");
 	if (n > 1 && value[0] == '\'' && value[n - 1] == '\'')
-		return _("the single quotes are part of the secret");
-	if (str_starts(value, NO_BREAK_SPACE) || str_ends(value, NO_BREAK_SPACE))
-		return _("a no-break space is part of the secret");
+		return _("the secret is between single quotes");
+	if (text_has(value, is_typographic_quote))
+		return _("the secret contains a typographic quote");
+	if (text_has(value, is_special_space))
+		return _("the secret contains a no-break space or another special space");
+	if (text_has(value, is_separate_accent))
+		return _("the secret contains an accent that is stored apart from its letter");
 	return NULL;
-}
-
-static void
-line_warn(struct str *warning, const char *spec, int line, const char *what)
-{
-	if (warning && what)
-		str_addf(warning, "%s%s:%d: %s", warning->len ? "; " : "", spec, line, what);
 }
 
 static int
@@ -155,24 +177,43 @@ line_take(struct secrets *s, const char *spec, int line, char *text, struct str 
 	  struct err *err)
 {
 	char *equals = strchr(text, '='), *name, *value;
+	const char *doubt;
+	size_t n;
 
 	text = trim(text);
+	if (text_has(text, is_line_end))
+		return line_error(err, spec, line, _("this line does not end with LF or CRLF"),
+				  _("Save it with LF or CRLF line endings."));
 	if (!*text || *text == '#' || *text == ';')
 		return 0;
+	if (text_has(text, is_invisible))
+		return line_error(err, spec, line, _("this line contains an invisible character"),
+				  _("Type the line again instead of pasting it."));
 	if (!equals)
-		return line_error(err, spec, line, _("missing '='"));
+		return line_error(err, spec, line, _("missing '='"), NULL);
 	*equals = '\0';
 	name = trim(text);
 	value = trim(equals + 1);
-	line_warn(warning, spec, line, name_warning(name));
-	line_warn(warning, spec, line, value_warning(value));
-	value = unquote(value);
+	n = strlen(value);
+	if (text_has(name, is_special_space))
+		return line_error(err, spec, line,
+				  _("the name contains a no-break space or another special space"),
+				  _("Type the line again instead of pasting it."));
+	if (n > 1 && value[0] == '"' && value[n - 1] == '"') {
+		value[n - 1] = '\0';
+		value++;
+	} else if ((doubt = value_doubt(value))) {
+		return line_error(err, spec, line, doubt,
+				  _("Correct it, or put the secret between straight double quotes if it is meant that way."));
+	}
 	if (!*name)
-		return line_error(err, spec, line, _("missing name before '='"));
+		return line_error(err, spec, line, _("missing name before '='"), NULL);
 	if (!*value)
-		return line_error(err, spec, line, _("missing value after '='"));
+		return line_error(err, spec, line, _("missing value after '='"), NULL);
 	if (secrets_get(s, name))
-		return line_error(err, spec, line, _("duplicate name"));
+		return line_error(err, spec, line, _("duplicate name"), NULL);
+	if (warning && (doubt = name_warning(name)))
+		str_addf(warning, "%s%s:%d: %s", warning->len ? "; " : "", spec, line, doubt);
 	vec_push(&s->list, ((struct secret){ name, value }));
 	redact_register(value);
 	return 0;

@@ -8,7 +8,7 @@ struct str;
 struct secrets;
 
 /* Reads them all; each is told to the log as a secret. FILE may be a pipe. `warning` gets one line
- * about a file that others may read and about lines that were probably meant otherwise.
+ * about a file that others may read and about names that are probably misspelt.
  * NULL and err (E_INPUT with the line, or -errno). */
 struct secrets *secrets_load(const char *spec, struct str *warning, struct err *err);
 /* NULL when it is not there. Borrowed, zeroed by secrets_free(). */

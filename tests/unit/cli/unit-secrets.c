@@ -72,13 +72,13 @@ test_doubtful_lines(void **state)
 	static const struct {
 		const char *line, *value, *told;
 	} cases[] = {
-		{ "chap.u = s3cret  # old", "s3cret  # old", ":2: what looks like a comment" },
-		{ "chap.u = 's3cret'", "'s3cret'", ":2: the single quotes" },
-		{ "chap.u =\u00a0s3cret", "\u00a0s3cret", ":2: a no-break space is part" },
+		{ "chap.u = \"'s3cret'\"", "'s3cret'", NULL },
+		{ "chap.u = \"l\u2019s3cret\u00a0e\u0301\"", "l\u2019s3cret\u00a0e\u0301", NULL },
+		{ "chap.u = été l'#s3cret 日本\r", "été l'#s3cret 日本", NULL },
+		{ "# \u201cpasted\u201d\u200b\nchap.u = s3cret", "s3cret", NULL },
 		{ "chap.u = \"s3cret # 1\"", "s3cret # 1", NULL },
 		{ "export chap.u=s3cret", NULL, ":2: unknown secret name: remove" },
 		{ "CHAP.U = s3cret", NULL, ":2: unknown secret name: check" },
-		{ "chap.u\u00a0= s3cret", NULL, ":2: unknown secret name: it contains" },
 	};
 
 	(void)state;
@@ -123,6 +123,47 @@ test_refused(void **state)
 		assert_int_equal(err.code, E_INPUT);
 		assert_non_null(strstr(err.what, cases[i].told));
 		assert_null(strstr(err.what, "hunter2"));
+	}
+}
+
+static void
+test_misleading_lines_are_refused(void **state)
+{
+	static const char *const cases[][2] = {
+		{ "a = hunter2\rb = hunter3\r", "does not end with LF" },
+		{ "# old\ra = hunter2", "does not end with LF" },
+		{ "# old\u2028a = hunter2", "does not end with LF" },
+		{ "a = hunter2\xc2\x85" "b = hunter3", "does not end with LF" },
+		{ "a = hunter2 \xe9t\xe9", "not UTF-8" },
+		{ "a = hunter2\u200b", "invisible" },
+		{ "a = \"hunter\u00ad2\"", "invisible" },
+		{ "\ufeffa = hunter2", "invisible" },
+		{ "a = hunter2\x1a", "invisible" },
+		{ "a = \u201chunter2\u201d", "typographic" },
+		{ "a = \"hunter2\u201d", "typographic" },
+		{ "a = \u00ab hunter2 \u00bb", "typographic" },
+		{ "a = l\u2019hunter2", "typographic" },
+		{ "a = 'hunter2'", "single quotes" },
+		{ "a = hunter2  # old", "comment" },
+		{ "a = \"hunter2\" ; old", "comment" },
+		{ "a =\u00a0hunter2", "secret contains a no-break" },
+		{ "a = hunter2\u202f!", "secret contains a no-break" },
+		{ "a\u00a0= hunter2", "name contains a no-break" },
+		{ "a = hunter2e\u0301", "accent" },
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		CLEAN_STR text = STR_INIT(1000);
+		struct err err;
+
+		str_addf(&text, "\ufefffirst = x1234\r\n%s\n", cases[i][0]);
+		assert_null(load(text.s, text.len, 0600, NULL, &err));
+		assert_int_equal(err.code, E_INPUT);
+		assert_non_null(strstr(err.what, ":2: "));
+		assert_non_null(strstr(err.what, cases[i][1]));
+		assert_null(strstr(err.what, "hunter"));
+		assert_null(strstr(err.hint, "hunter"));
 	}
 }
 
@@ -172,6 +213,7 @@ main(void)
 		cmocka_unit_test(test_taken),   cmocka_unit_test(test_mode_is_told),
 		cmocka_unit_test(test_refused), cmocka_unit_test(test_too_long),
 		cmocka_unit_test(test_other_sources), cmocka_unit_test(test_doubtful_lines),
+		cmocka_unit_test(test_misleading_lines_are_refused),
 	};
 	int fd = mkstemp(path), failed;
 
