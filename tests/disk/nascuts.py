@@ -95,6 +95,7 @@ def judge_trace(machine, first):
 
 
 def cut(machine, number):
+    """Returns what the control has lost. A commit of the journal just before the cut may save all its writes."""
     first = number * 1000000
     make_disks(machine)
     start_guests(machine, first)
@@ -112,8 +113,13 @@ def cut(machine, number):
     for lun, disk in enumerate(DISKS):
         machine.run(f'qemu-img convert -f {disk.format} -O raw {file_of(lun)} /srv/flat')
         lost = int(machine.run(f'load lost /srv/flat {first} {confirmed[lun]}'))
-        expect(f'cut {number}, {disk.title}: {lost} of {(confirmed[lun] - first + 1) * 32} flushed writes lost',
-               bool(lost) == disk.is_control)
+        text = f'cut {number}, {disk.title}: {lost} of {(confirmed[lun] - first + 1) * 32} flushed writes lost'
+        if disk.is_control:
+            print('#', text, flush=True)
+            control_lost = lost
+        else:
+            expect(text, not lost)
+    return control_lost
 
 
 def main(debian='13', cuts='3'):
@@ -122,8 +128,8 @@ def main(debian='13', cuts='3'):
         boot(machine)
         print('#', machine.run('uname -r && qemu-system-x86_64 --version | head -n 1').replace('\n', ', '), flush=True)
         build(machine)
-        for number in range(1, int(cuts) + 1):
-            cut(machine, number)
+        lost = sum(cut(machine, number) for number in range(1, int(cuts) + 1))
+        expect(f'the control has lost {lost}', lost)
     print(f'1..{len(results)}')
     return not all(results)
 
