@@ -65,6 +65,7 @@ err_set(struct err *e, int code, const char *fmt, ...)
 		text[0] = '\0';
 	va_end(ap);
 	e->code = code;
+	e->flaw = FLAW_OTHER;
 	e->hint[0] = '\0';
 	str_put(e->what, sizeof e->what, text);
 	return code;
@@ -98,6 +99,27 @@ err_hint(struct err *e, const char *fmt, ...)
 		text[0] = '\0';
 	va_end(ap);
 	str_put(e->hint, sizeof e->hint, text);
+	if (e->flaw == FLAW_MISSPELT) /* the suggestion is no longer shown */
+		e->flaw = FLAW_OTHER;
+}
+
+void
+err_suggest(struct err *e, const char *typed, const char *meant)
+{
+	err_hint(e, _("Did you mean '%s'?"), meant);
+	if (e && str_put(e->word, sizeof e->word, typed) &&
+	    str_put(e->meant, sizeof e->meant, meant))
+		e->flaw = FLAW_MISSPELT;
+}
+
+int
+err_missing_key(struct err *e, const char *key, const char *hint)
+{
+	err_set(e, E_INPUT, _("'%s' is missing in this section"), key);
+	err_hint(e, "%s", hint ? hint : "");
+	if (e && str_put(e->word, sizeof e->word, key))
+		e->flaw = FLAW_MISSING_KEY;
+	return E_INPUT;
 }
 
 void
@@ -118,4 +140,16 @@ err_prefix(struct err *e, const char *fmt, ...)
 	used = strlen(text);
 	str_put(text + used, sizeof text - used, e->what);
 	str_put(e->what, sizeof e->what, text);
+}
+
+/* French has a space before the colon, which may be a no-break space. */
+const char *
+err_unprefixed(const char *what, const char *prefix)
+{
+	if (!str_starts(what, prefix))
+		return what;
+	const char *rest = what + strlen(prefix);
+
+	rest += strspn(rest, " \u00a0");
+	return str_starts(rest, ": ") ? rest + strlen(": ") : what;
 }

@@ -17,10 +17,21 @@ enum {
 	E_BUSY = -1009,      /* another console holds the lock */
 };
 
+/* What a program may need to know of an error. Its texts are translated, so none reads those. */
+enum err_flaw {
+	FLAW_OTHER,
+	FLAW_DUPLICATE,   /* a section or key is there twice */
+	FLAW_MISSING_KEY, /* `word` is the key */
+	FLAW_MISSPELT,    /* `word` was typed, and `meant` is near it */
+	FLAW_MANY,        /* it has more causes than `what` has room for */
+};
+
 struct err {
 	int code;       /* 0 = no error; else one of the above or -errno */
 	char what[320]; /* "cannot open 'x': no such file": no capital, no full stop */
 	char hint[256]; /* the next action, a sentence; may be empty */
+	enum err_flaw flaw;
+	char word[80], meant[80];
 };
 
 /* All take e == NULL. err_set replaces what was there and returns code, so that
@@ -30,5 +41,12 @@ int err_sys(struct err *e, int errnum, const char *fmt, ...)
 	__attribute__((format(printf, 3, 4))); /* appends ": strerror" ; returns -errnum */
 void err_hint(struct err *e, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 void err_prefix(struct err *e, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+
+/* The text without "PREFIX: ", in any language; the whole text if it does not begin so. */
+const char *err_unprefixed(const char *what, const char *prefix);
+/* After err_set(): the hint "Did you mean…?", and FLAW_MISSPELT. */
+void err_suggest(struct err *e, const char *typed, const char *meant);
+/* E_INPUT with FLAW_MISSING_KEY. */
+int err_missing_key(struct err *e, const char *key, const char *hint);
 
 #endif

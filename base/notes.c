@@ -14,8 +14,17 @@ notes_add(struct notes *notes, int line, const char *hint, const char *fmt, ...)
 	if (vsnprintf(text, sizeof text, fmt, ap) < 0)
 		text[0] = '\0';
 	va_end(ap);
-	err_set(&err, notes->code ? notes->code : E_INPUT, "%s", text);
+	err_set(&err, E_INPUT, "%s", text);
 	err_hint(&err, "%s", hint ? hint : "");
+	notes_put(notes, line, &err);
+}
+
+void
+notes_put(struct notes *notes, int line, const struct err *mistake)
+{
+	struct err err = *mistake;
+
+	err.code = notes->code ? notes->code : E_INPUT;
 	if (notes->path && line)
 		err_prefix(&err, "%s:%d", notes->path, line);
 	else if (notes->path)

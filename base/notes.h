@@ -21,6 +21,8 @@ struct notes {
 /* hint: what to write instead; may be NULL. */
 void notes_add(struct notes *notes, int line, const char *hint, const char *fmt, ...)
 	__attribute__((format(printf, 4, 5)));
+/* Likewise for an error that is filled in already. It keeps its flaw. */
+void notes_put(struct notes *notes, int line, const struct err *mistake);
 /* A note_fn that keeps the first error in a struct err. */
 void note_keep_first(void *err, int line, const struct err *why);
 

@@ -103,6 +103,14 @@ seen_before(struct seen_list *list, const char *text, int line)
 	return 0;
 }
 
+static void
+duplicate_note(struct scan *s, struct err *err)
+{
+	err_hint(err, _("Keep one of the two."));
+	err->flaw = FLAW_DUPLICATE;
+	notes_put(&s->notes, s->first, err);
+}
+
 static bool
 section_is_new(struct scan *s)
 {
@@ -118,11 +126,14 @@ section_is_new(struct scan *s)
 		return false;
 	str_addf(&id, "%s %s", s->section, str_text(&s->name));
 	before = seen_before(&s->sections, str_text(&id), s->first);
-	if (before)
-		notes_add(&s->notes, s->first, _("Keep one of the two."),
-			  _("section [%s] is already defined on line %d"),
-			  str_text(&s->name)[0] ? str_text(&id) : s->section, before);
-	return !before;
+	if (!before)
+		return true;
+	struct err err = { 0 };
+
+	err_set(&err, E_INPUT, _("section [%s] is already defined on line %d"),
+		str_text(&s->name)[0] ? str_text(&id) : s->section, before);
+	duplicate_note(s, &err);
+	return false;
 }
 
 static bool
@@ -139,10 +150,13 @@ key_is_new(struct scan *s)
 		return false;
 	}
 	before = seen_before(&s->keys, s->key, s->first);
-	if (before)
-		notes_add(&s->notes, s->first, _("Keep one of the two."),
-			  _("'%s' is already set on line %d"), s->key, before);
-	return !before;
+	if (!before)
+		return true;
+	struct err err = { 0 };
+
+	err_set(&err, E_INPUT, _("'%s' is already set on line %d"), s->key, before);
+	duplicate_note(s, &err);
+	return false;
 }
 
 static void
@@ -382,12 +396,6 @@ ini_refuse_file(const char *path, const struct str *bytes, struct err *err)
 	if (ini_refuse(str_text(bytes), bytes->len, &notes) && err)
 		*err = why;
 	return why.code;
-}
-
-bool
-ini_is_duplicate(const struct err *err)
-{
-	return !strcmp(err->hint, _("Keep one of the two."));
 }
 
 int

@@ -44,8 +44,6 @@ int ini_read(const char *path, const struct ini_sink *sink, note_fn note, void *
 int ini_refuse(const char *bytes, size_t n, struct notes *notes);
 /* The same with the file and the line in err. */
 int ini_refuse_file(const char *path, const struct str *bytes, struct err *err);
-/* The error is about a section or key that is there twice, and not about an unreadable line. */
-bool ini_is_duplicate(const struct err *err);
 /* The same as ini_read() for text in memory. */
 int ini_scan(const char *text, size_t n, const struct ini_sink *sink, note_fn note, void *ctx);
 /* Corrects the case of a key in place, or of the section's first word if key is NULL. */

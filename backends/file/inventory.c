@@ -52,7 +52,7 @@ unreadable_note(void *ctx, int line, const struct err *err)
 	struct reading *r = ctx;
 	struct inventory_mistake *one;
 
-	if (ini_is_duplicate(err)) {
+	if (err->flaw == FLAW_DUPLICATE) {
 		reading_note(r, line, err);
 		return;
 	}
@@ -119,8 +119,7 @@ reading_close(struct reading *r)
 		if (f->section != r->section || f->title || reading_mentioned(r, f->key) ||
 		    !field_is_required(f, r->m, reading_object(r)))
 			continue;
-		err_set(&err, E_INPUT, _("'%s' is missing in this section"), f->key);
-		err_hint(&err, "%s", _(f->help));
+		err_missing_key(&err, f->key, _(f->help));
 		reading_note(r, r->line, &err);
 	}
 	r->line = 0;
@@ -157,7 +156,7 @@ section_reject(struct err *err, const char *word)
 	near = ini_suggest(word, words);
 	err_set(err, E_INPUT, _("unknown section '%s'"), word);
 	if (near)
-		err_hint(err, _("Did you mean '%s'?"), near);
+		err_suggest(err, word, near);
 	else
 		err_hint(
 			err,
@@ -223,7 +222,7 @@ key_reject(enum section s, const char *key, struct err *err)
 	if (near && field_in(s, near)->prefix)
 		err_hint(err, _("Did you mean '%sNAME'?"), field_in(s, near)->prefix);
 	else if (near)
-		err_hint(err, _("Did you mean '%s'?"), near);
+		err_suggest(err, key, near);
 	else
 		err_hint(err, _("The manual page lists the settings: man bascule-cluster-file."));
 	return E_INPUT;

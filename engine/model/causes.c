@@ -25,14 +25,16 @@ causes_add(struct err *all, const struct err *one)
 {
 	const char *separator = _("; "), *rest = _("and more");
 
-	if (!all->code)
+	if (!all->code) {
 		*all = *one;
-	else if (!one->code || str_ends(all->what, rest))
+	} else if (!one->code || all->flaw == FLAW_MANY) {
 		return all->code;
-	else if (text_append(all->what, sizeof all->what, strlen(separator) + strlen(rest),
-			     separator, one->what))
+	} else if (text_append(all->what, sizeof all->what, strlen(separator) + strlen(rest),
+			       separator, one->what)) {
 		text_append(all->hint, sizeof all->hint, 0, " ", one->hint);
-	else
+	} else {
 		text_append(all->what, sizeof all->what, 0, separator, rest);
+		all->flaw = FLAW_MANY;
+	}
 	return all->code;
 }

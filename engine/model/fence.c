@@ -152,7 +152,7 @@ unknown_reject(const struct fence *f, const struct agent *a, const char *name, s
 	err_hint(err, _("'bascule explain %s' lists them."), f->agent);
 	vec_each(p, &a->params)
 		if (fence_param_is_offered(p) && str_distance(name, p->name, 2) <= 2)
-			err_hint(err, _("Did you mean '%s'?"), p->name);
+			err_suggest(err, name, p->name);
 	return E_INPUT;
 }
 
@@ -222,11 +222,16 @@ params_check(const struct model *m, const struct fence *f, struct notes *notes)
 		struct err err = { 0 };
 
 		if (fence_check_param(f, a, one->name, one->text, &err))
-			notes_add(notes, fence_line(m, f, one->name), err.hint, "%s", err.what);
+			notes_put(notes, fence_line(m, f, one->name), &err);
 	}
-	vec_each(p, &a->params)
-		if (param_is_missing(f, p))
-			notes_add(notes, fence_line(m, f, ""), p->help, _("'%s' is missing in this section"), p->name);
+	vec_each(p, &a->params) {
+		struct err err = { 0 };
+
+		if (!param_is_missing(f, p))
+			continue;
+		err_missing_key(&err, p->name, p->help);
+		notes_put(notes, fence_line(m, f, ""), &err);
+	}
 	agent_free(a);
 }
 

@@ -173,7 +173,7 @@ vm_lacks(struct sense *s, const struct vm *vm, const char *key)
 {
 	struct err err = { 0 };
 
-	setting_reject(&err, _(field_in(SECTION_VM, key)->help), _("'%s' is missing in this section"), key);
+	err_missing_key(&err, key, _(field_in(SECTION_VM, key)->help));
 	sense_note(s, vm->line, &err);
 }
 

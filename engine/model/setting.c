@@ -118,7 +118,7 @@ choice_reject(const struct field *f, const char *word, size_t n, struct err *err
 	}
 	err_set(err, E_INPUT, _("'%s' is not one of %s"), str_text(&given), str_text(&all));
 	if (near)
-		err_hint(err, _("Did you mean '%s'?"), near);
+		err_suggest(err, str_text(&given), near);
 	else
 		err_hint(err, _("Write one of: %s."), str_text(&all));
 	return E_INPUT;

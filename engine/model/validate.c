@@ -47,7 +47,7 @@ is_hyperv(const struct validation *v)
 static void
 unknown_name(struct validation *v, int line, enum section s, const char *name)
 {
-	char hint[160];
+	struct err err = { 0 };
 	const char *near = NULL;
 	unsigned best = 3;
 
@@ -60,13 +60,13 @@ unknown_name(struct validation *v, int line, enum section s, const char *name)
 			near = title;
 		}
 	}
+	err_set(&err, E_INPUT, _("there is no %s '%s' in this file"), section_names[s], name);
 	if (near)
-		snprintf(hint, sizeof hint, _("Did you mean '%s'?"), near);
+		err_suggest(&err, name, near);
 	else
-		snprintf(hint, sizeof hint, _("Add a section [%s %s] or correct the name."),
-			 section_names[s], name);
-	notes_add(&v->notes, line, hint, _("there is no %s '%s' in this file"), section_names[s],
-		  name);
+		err_hint(&err, _("Add a section [%s %s] or correct the name."), section_names[s],
+			 name);
+	notes_put(&v->notes, line, &err);
 }
 
 /* Every setting that names another object, straight from the field table. */

@@ -132,12 +132,7 @@ status_vm_memory_add(struct str *out, const struct status_vm *v)
 const char *
 status_node_error(const struct status_node *n)
 {
-	size_t length = strlen(n->node->name);
-	const char *colon = strstr(n->error, ": ");
-
-	if (!str_starts(n->error, n->node->name) || !colon || colon > n->error + length + 2)
-		return n->error;
-	return colon + 2;
+	return err_unprefixed(n->error, n->node->name);
 }
 
 void

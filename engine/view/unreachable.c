@@ -79,10 +79,7 @@ lab_is_off(const struct run *r)
 static void
 node_add(struct str *out, const struct node *node, size_t held, const char *why)
 {
-	size_t name = strlen(node->name);
-
-	if (str_starts(why, node->name) && str_starts(why + name, _(": ")))
-		why += name + strlen(_(": "));
+	why = err_unprefixed(why, node->name);
 	str_addf(out, P_("%s is unreachable and blocks %zu task: ",
 			 "%s is unreachable and blocks %zu tasks: ", held),
 		 node->name, held);

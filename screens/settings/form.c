@@ -112,13 +112,10 @@ form_drop(struct settings *s)
 static const char *
 missing_key(const struct part *part, const struct mistake *m)
 {
-	for (const struct field *f = fields; f < fields + nfields; f++) {
-		CLEANUP(freep) char *text = xasprintf(_("'%s' is missing in this section"), f->key);
+	const struct field *f =
+		m->err.flaw == FLAW_MISSING_KEY ? field_in(part->section, m->err.word) : NULL;
 
-		if (f->section == part->section && !strcmp(text, m->err.what))
-			return f->key;
-	}
-	return NULL;
+	return f ? f->key : NULL;
 }
 
 const char *

@@ -3,11 +3,12 @@
 #include "screens/settings/priv.h"
 
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 #include "base/nls.h"
 #include "base/paths.h"
 
-enum { FILE_MAX = 4 << 20, WORD_MAX = 256 };
+enum { FILE_MAX = 4 << 20 };
 
 /* The section in which that line stands. */
 static long
@@ -58,69 +59,48 @@ settings_next_mistake(struct settings *s)
 		settings_show_mistake(s, s->at + 1);
 }
 
-/* "Did you mean 'platform'?": platform. */
-static bool
-word_meant(const struct settings *s, struct str *out)
-{
-	const char *form = _("Did you mean '%s'?"), *slot = strstr(form, "%s");
-	const char *hint = s->at < s->mistakes.n ? s->mistakes.at[s->at].err.hint : "";
-	size_t before = slot ? (size_t)(slot - form) : 0, after = slot ? strlen(slot + 2) : 0, n = strlen(hint);
-	if (!slot || n <= before + after || strncmp(hint, form, before) != 0 || strcmp(hint + n - after, slot + 2) != 0)
-		return false;
-	str_addn(out, hint + before, n - before - after);
-	return true;
-}
-
 bool
 settings_knows_word(const struct settings *s)
 {
-	CLEAN_STR word = STR_INIT(WORD_MAX);
-	return word_meant(s, &word);
+	return s->at < s->mistakes.n && s->mistakes.at[s->at].err.flaw == FLAW_MISSPELT;
 }
 
-/* The words of the line that the mistake quotes. They are looked for from its end: a value may read
- * like its key. */
+/* The word is looked for from the end of the line, because a value may read like its key. Keys are
+ * reported in lower case. */
 static const char *
-word_wrong(const char *line, size_t n, const char *what, size_t *ret_bytes)
+word_find(const char *line, const char *word)
 {
 	static const char between[] = " \t=,[]\r\n";
-	for (size_t at = n; at-- > 0;) {
-		if (at && !strchr(between, line[at - 1]))
-			continue;
-		for (*ret_bytes = 1; at + *ret_bytes <= n && *ret_bytes < WORD_MAX; ++*ret_bytes) {
-			if (!strchr(between, line[at + *ret_bytes]))
-				continue;
-			/* TRANSLATORS: with the quotation marks of all other messages */
-			CLEANUP(freep) char *quoted = xasprintf(_("'%.*s'"), (int)*ret_bytes, line + at);
-			if (strstr(what, quoted))
-				return line + at;
-		}
-	}
+	size_t bytes = strlen(word);
+
+	for (size_t at = strcspn(line, "\n"); bytes && at-- > 0;)
+		if ((!at || strchr(between, line[at - 1])) &&
+		    !strncasecmp(line + at, word, bytes) && strchr(between, line[at + bytes]))
+			return line + at;
 	return NULL;
 }
 
 /* In the file itself, where all else stays as it is. */
 static int
-word_replace(const struct settings *s, const struct mistake *m, const char *meant, struct err *err)
+word_replace(const struct settings *s, const struct mistake *m, struct err *err)
 {
 	CLEAN_STR text = STR_INIT(FILE_MAX), mended = STR_INIT(FILE_MAX);
 	struct stat st;
-	size_t bytes = 0;
 	int code = file_read(s->path, &text, err);
 	if (code || stat(s->path, &st))
 		return code ? code : err_sys(err, ENOENT, _("cannot open '%s'"), s->path);
 	const char *line = str_text(&text);
 	for (int i = 1; i < m->line && line; i++)
 		line = strchr(line, '\n') ? strchr(line, '\n') + 1 : NULL;
-	const char *wrong = line ? word_wrong(line, strcspn(line, "\n"), m->err.what, &bytes) : NULL;
+	const char *wrong = line ? word_find(line, m->err.word) : NULL;
 	if (!wrong) {
 		err_set(err, E_INPUT, _("line %d has changed in the meantime"), m->line);
 		err_hint(err, _("Open the file again."));
 		return E_INPUT;
 	}
 	str_addn(&mended, text.s, (size_t)(wrong - text.s));
-	str_add(&mended, meant);
-	str_add(&mended, wrong + bytes);
+	str_add(&mended, m->err.meant);
+	str_add(&mended, wrong + strlen(m->err.word));
 	return file_write(s->path, str_text(&mended), mended.len, st.st_mode & 0777, err);
 }
 
@@ -131,7 +111,9 @@ edits_write(struct settings *s, struct mistake *m)
 	if (!settings_write(s))
 		return false;
 	for (size_t i = 0; i < s->mistakes.n; i++)
-		if (!strcmp(s->mistakes.at[i].err.what, m->err.what)) {
+		if (s->mistakes.at[i].err.flaw == FLAW_MISSPELT &&
+		    !strcmp(s->mistakes.at[i].err.word, m->err.word) &&
+		    !strcmp(s->mistakes.at[i].err.meant, m->err.meant)) {
 			s->at = i;
 			*m = s->mistakes.at[i];
 			return true;
@@ -142,18 +124,17 @@ edits_write(struct settings *s, struct mistake *m)
 void
 settings_mend(struct settings *s)
 {
-	CLEAN_STR word = STR_INIT(WORD_MAX);
 	struct err err = { 0 };
-	if (!word_meant(s, &word))
+	if (!settings_knows_word(s))
 		return;
 	struct mistake m = s->mistakes.at[s->at];
 	if ((s->has_form && !form_commit_all(&s->form)) || (s->edited && !edits_write(s, &m)))
 		return;
-	if (word_replace(s, &m, str_text(&word), &err)) {
+	if (word_replace(s, &m, &err)) {
 		wizard_error(s->w, &err);
 		return;
 	}
 	settings_read(s);
 	settings_show_mistake(s, s->at);
-	app_say(s->w->app, ROLE_OK, _("Line %d now reads '%s'."), m.line, str_text(&word));
+	app_say(s->w->app, ROLE_OK, _("Line %d now reads '%s'."), m.line, m.err.meant);
 }
