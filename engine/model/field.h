@@ -118,6 +118,16 @@ void section_defaults(const struct model *m, enum section s, void *object);
 /* The line of the cluster file where this was said, else of its section; 0 = nowhere. */
 int model_line(const struct model *m, enum section s, const char *name, const char *key);
 
+struct citation {
+	char text[32];
+};
+
+/* " (line 12)", for an error that names a second place in the file. "" if the line is 0. */
+struct citation model_cite_line(const struct model *m, int line);
+/* Likewise for the line that model_line() finds. */
+struct citation model_cite(const struct model *m, enum section s, const char *name,
+			   const char *key);
+
 /* What the cluster file says there and was refused; NULL = nothing. The NICs: by "nic.NAME". */
 const char *model_refused(const struct model *m, enum section s, const char *name, const char *key);
 /* Like field_get(), but what was refused is told as it stands in the file: to be mended. */

@@ -261,6 +261,7 @@ struct remark {
 
 struct model {
 	char path[PATH_SIZE * 4]; /* of the cluster file */
+	bool hides_lines; /* the user has no file, so no error cites a line of it */
 	bool overlaid; /* ssh settings are the lab's: they are never written back */
 	struct cluster cluster;
 	struct domain domain;

@@ -76,8 +76,8 @@ lun_file_check(const struct model *m, const struct lun *l, struct notes *notes)
 			continue;
 		notes_add(notes, l->line,
 			  _("Rename the newer LUN, using letters without accents and digits."),
-			  _("LUNs '%s' and '%s' (line %d) would share the file %s.vhdx"), l->name,
-			  other->name, other->line, file);
+			  _("LUNs '%s' and '%s'%s would share the file %s.vhdx"), l->name,
+			  other->name, model_cite_line(m, other->line).text, file);
 		return;
 	}
 }

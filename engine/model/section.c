@@ -2,7 +2,9 @@
 #include "engine/model/target.h"
 #include "engine/model/field.h"
 
+#include <stdio.h>
 #include <string.h>
+#include "base/nls.h"
 
 const struct field *
 field_in(enum section s, const char *key)
@@ -204,4 +206,20 @@ field_show(const struct field *f, const struct model *m, const void *object, str
 	}
 	if (!whole)
 		field_get(f, object, out);
+}
+
+struct citation
+model_cite_line(const struct model *m, int line)
+{
+	struct citation c = { "" };
+
+	if (line && !m->hides_lines)
+		snprintf(c.text, sizeof c.text, _(" (line %d)"), line);
+	return c;
+}
+
+struct citation
+model_cite(const struct model *m, enum section s, const char *name, const char *key)
+{
+	return model_cite_line(m, model_line(m, s, name, key));
 }

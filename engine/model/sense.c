@@ -161,8 +161,8 @@ check_own_lun(struct sense *s, const struct vm *vm)
 			continue;
 		setting_reject(&err,
 			       _("Set csv = yes for a new LUN, or give each VM a LUN of its own."),
-			       _("VMs '%s' and '%s' (line %d) are both on LUN '%s'"), vm->name,
-			       other->name, other->line, vm->lun);
+			       _("VMs '%s' and '%s'%s are both on LUN '%s'"), vm->name,
+			       other->name, model_cite_line(s->m, other->line).text, vm->lun);
 		sense_note(s, model_line(s->m, SECTION_VM, vm->name, "lun"), &err);
 		return;
 	}

@@ -134,8 +134,8 @@ iqns_check(const struct model *m, const struct target *t, struct notes *notes)
 	for (const struct target *other = m->targets.at; other < t; other++)
 		if (targets_share_iqn(t, other))
 			notes_add(notes, line, _("Give each target its own IQN."),
-				  _("target '%s' has the same IQN as '%s' (line %d)"), t->name,
-				  other->name, line_of(m, other, "iqn"));
+				  _("target '%s' has the same IQN as '%s'%s"), t->name,
+				  other->name, model_cite_line(m, line_of(m, other, "iqn")).text);
 	if (t->kind != TARGET_NAS && strpbrk(t->iqn, "ABCDEFGHIJKLMNOPQRSTUVWXYZ"))
 		notes_add(notes, line,
 			  _("Write it in lower case, such as iqn.2026-11.lan.cluster:nas."),
@@ -174,8 +174,9 @@ wwid_check(const struct model *m, const struct lun *l, struct notes *notes)
 	for (const struct lun *other = m->luns.at; *l->wwid && other < l; other++)
 		if (!strcmp(l->wwid, other->wwid))
 			notes_add(notes, line, _("Give each LUN its own WWID."),
-				  _("LUN '%s' has the same WWID as '%s' (line %d)"), l->name,
-				  other->name, model_line(m, SECTION_LUN, other->name, "wwid"));
+				  _("LUN '%s' has the same WWID as '%s'%s"), l->name,
+				  other->name,
+				  model_cite(m, SECTION_LUN, other->name, "wwid").text);
 }
 
 void

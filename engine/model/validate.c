@@ -102,9 +102,9 @@ check_same_names(struct validation *v, enum section s)
 				continue;
 			notes_add(&v->notes, model_line(v->m, s, name, ""),
 				  _("Rename one of them. Names are not case-sensitive."),
-				  _("%s '%s' has the same name as '%s' (line %d)"),
+				  _("%s '%s' has the same name as '%s'%s"),
 				  section_names[s],
-				  name, other, model_line(v->m, s, other, ""));
+				  name, other, model_cite(v->m, s, other, "").text);
 			break;
 		}
 	}
@@ -144,8 +144,8 @@ own_address(struct validation *v, const char *text, int line, const char *fmt, .
 		if (!addr_equal(&other->addr, &mine.addr))
 			continue;
 		notes_add(&v->notes, line, _("Give one of them another address."),
-			  _("%s has the same address as %s (line %d)"), mine.owner, other->owner,
-			  other->line);
+			  _("%s has the same address as %s%s"), mine.owner, other->owner,
+			  model_cite_line(v->m, other->line).text);
 		return;
 	}
 	vec_push(&v->owned, mine);
@@ -166,9 +166,10 @@ check_networks(struct validation *v)
 				notes_add(&v->notes,
 					  model_line(v->m, SECTION_NETWORK, net->name, "subnet"),
 					  _("Give each network its own subnet."),
-					  _("network '%s' overlaps with '%s' (line %d)"), net->name,
+					  _("network '%s' overlaps with '%s'%s"), net->name,
 					  other->name,
-					  model_line(v->m, SECTION_NETWORK, other->name, "subnet"));
+					  model_cite(v->m, SECTION_NETWORK, other->name,
+						     "subnet").text);
 		/* a router of IPv6 usually has but its link-local address there */
 		if (net->gateway[0] && addr_parse(net->gateway, &b) && !addr_within(&a, &b) &&
 		    (a.family != b.family || !addr_is_link_local(&b)))
@@ -327,9 +328,9 @@ check_nodes(struct validation *v)
 			if (strcmp(iqn, other_iqn) == 0 && strcasecmp(n->name, other->name) != 0)
 				notes_add(&v->notes, model_line(v->m, SECTION_NODE, n->name, "iqn"),
 					  _("Give each initiator its own IQN."),
-					  _("'%s' has the same IQN as '%s' (line %d)"), n->name,
+					  _("'%s' has the same IQN as '%s'%s"), n->name,
 					  other->name,
-					  model_line(v->m, SECTION_NODE, other->name, "iqn"));
+					  model_cite(v->m, SECTION_NODE, other->name, "iqn").text);
 		}
 	}
 	if (v->m->nodes.n > NODES_MAX)
@@ -387,18 +388,20 @@ check_lun_pair(struct validation *v, const struct lun *l, const struct lun *othe
 	if (number)
 		notes_add(&v->notes, model_line(v->m, SECTION_LUN, l->name, "number"),
 			  _("Give each LUN of a target its own number."),
-			  _("LUN '%s' has the same number as '%s' (line %d)"), l->name, other->name,
-			  model_line(v->m, SECTION_LUN, other->name, "number"));
+			  _("LUN '%s' has the same number as '%s'%s"), l->name, other->name,
+			  model_cite(v->m, SECTION_LUN, other->name, "number").text);
 	if (letter)
 		notes_add(&v->notes, model_line(v->m, SECTION_LUN, l->name, "letter"),
 			  _("Give each LUN its own drive letter."),
-			  _("LUN '%s' has the same drive letter as '%s' (line %d)"), l->name,
-			  other->name, model_line(v->m, SECTION_LUN, other->name, "letter"));
+			  _("LUN '%s' has the same drive letter as '%s'%s"), l->name,
+			  other->name,
+			  model_cite(v->m, SECTION_LUN, other->name, "letter").text);
 	if (serial)
 		notes_add(&v->notes, model_line(v->m, SECTION_LUN, l->name, "serial"),
 			  _("Serial numbers must be unique. Remove the line to have one generated."),
-			  _("LUN '%s' has the same serial number as '%s' (line %d)"), l->name,
-			  other->name, model_line(v->m, SECTION_LUN, other->name, "serial"));
+			  _("LUN '%s' has the same serial number as '%s'%s"), l->name,
+			  other->name,
+			  model_cite(v->m, SECTION_LUN, other->name, "serial").text);
 	return number || letter || serial;
 }
 

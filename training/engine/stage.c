@@ -242,15 +242,13 @@ invalid_keep(void *stage, int line, const struct err *why)
 	s->invalid = *why;
 	if (text && *s->ws.model.path && str_starts(why->what, s->ws.model.path))
 		str_put(s->invalid.what, sizeof s->invalid.what, text + 2);
-	char *other_line = strrchr(s->invalid.what, '(');
-	if (other_line && other_line > s->invalid.what && str_starts(other_line, _("(line ")))
-		other_line[-1] = '\0';
 }
 
 bool
 stage_validate(struct stage *s)
 {
 	s->invalid = (struct err){ 0 };
+	s->ws.model.hides_lines = true;
 	return !model_validate(&s->ws.model, invalid_keep, s);
 }
 
