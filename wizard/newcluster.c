@@ -27,9 +27,9 @@ give_up(void *newcluster)
 
 /* Giving up frees the flow, so it waits until the question has been closed. */
 static void
-go_on(struct newcluster *n, const char *answer, loop_fn next)
+go_on(struct newcluster *n, bool answered, loop_fn next)
 {
-	if (answer)
+	if (answered)
 		next(n);
 	else
 		loop_defer(n->w->loop, give_up, n);
@@ -197,13 +197,12 @@ hosts_ask(void *newcluster)
 static const char *const platform_titles[] = { "Linux (KVM)", "Windows Server (Hyper-V)", NULL };
 
 static void
-platform_given(void *newcluster, const char *answer)
+platform_given(void *newcluster, int index)
 {
 	struct newcluster *n = newcluster;
 
-	n->platform = answer && !strcmp(answer, platform_titles[PLATFORM_HYPERV]) ? PLATFORM_HYPERV
-										  : PLATFORM_LINUX;
-	go_on(n, answer, hosts_ask);
+	n->platform = index == PLATFORM_HYPERV ? PLATFORM_HYPERV : PLATFORM_LINUX;
+	go_on(n, index >= 0, hosts_ask);
 }
 
 static void
@@ -211,9 +210,10 @@ platform_ask(void *newcluster)
 {
 	struct newcluster *n = newcluster;
 
-	ask_put(&n->w->asker, &(struct ask){ .type = ASK_CHOICE, .id = "new:platform",
-					     .title = _("Platform"), .choices = platform_titles,
-					     .fallback = platform_titles[0] }, platform_given, n);
+	ask_choose(&n->w->asker,
+		   &(struct ask){ .type = ASK_CHOICE, .id = "new:platform", .title = _("Platform"),
+				  .choices = platform_titles, .fallback = platform_titles[0] },
+		   platform_given, n);
 }
 
 /* The harmless one comes first, as wherever the wizard asks for a world. */
@@ -227,14 +227,13 @@ static const struct {
 };
 
 static void
-world_given(void *newcluster, const char *answer)
+world_given(void *newcluster, int index)
 {
 	struct newcluster *n = newcluster;
 
-	for (size_t i = 0; answer && i < sizeof worlds / sizeof *worlds; i++)
-		if (!strcmp(answer, _(worlds[i].title)))
-			n->world = worlds[i].world;
-	go_on(n, answer, platform_ask);
+	if (index >= 0)
+		n->world = worlds[index].world;
+	go_on(n, index >= 0, platform_ask);
 }
 
 struct newcluster *
@@ -251,9 +250,9 @@ newcluster_start(struct wizard *w, const struct newcluster_front *front)
 		platform_ask(n);
 		return n;
 	}
-	ask_put(&w->asker, &(struct ask){ .type = ASK_CHOICE, .id = "new:world",
-					  .title = _("Which machines?"), .choices = titles,
-					  .fallback = titles[0] }, world_given, n);
+	ask_choose(&w->asker, &(struct ask){ .type = ASK_CHOICE, .id = "new:world",
+					     .title = _("Which machines?"), .choices = titles,
+					     .fallback = titles[0] }, world_given, n);
 	return n;
 }
 

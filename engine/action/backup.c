@@ -261,24 +261,27 @@ backup_is_of_removed(const struct operation *op, const struct vm_backup *b)
 }
 
 bool
-backup_ask(struct operation *op, ask_answer_fn chosen)
+backup_ask(struct operation *op, ask_chosen_fn chosen)
 {
 	if (!op->request.asks_backup || *request_get(&op->request, "from"))
 		return false;
 	op->backups.n = 0;
 	backups_read(op, op->run->rows.at, op->run->rows.n);
 	CLEANUP(freep) const char **lines = xcalloc(op->backups.n + 1, sizeof *lines);
+	CLEANUP(freep) struct vm_backup *offered = xcalloc(op->backups.n + 1, sizeof *offered);
 	bool has_vm = *op->request.object;
 	const struct vm_backup *b;
 	size_t n = 0;
 
 	vec_each(b, &op->backups)
-		if (has_vm)
-			lines[n++] = backup_line(op, b);
-		else if (backup_is_newest(op, b) && backup_is_of_removed(op, b))
-			lines[n++] = arena_strdup(op->arena, b->vm);
+		if (has_vm || (backup_is_newest(op, b) && backup_is_of_removed(op, b))) {
+			offered[n] = *b;
+			lines[n++] = has_vm ? backup_line(op, b) : arena_strdup(op->arena, b->vm);
+		}
 	if (n <= has_vm)
 		return false;
+	memcpy(op->backups.at, offered, n * sizeof *offered);
+	op->backups.n = n;
 	dialogue_choose(&op->dialogue, has_vm ? _("Which backup?") : _("Which VM?"), lines, chosen);
 	return true;
 }

@@ -63,8 +63,8 @@ bool backup_is_newest(const struct operation *op, const struct vm_backup *b);
 /* Neither the cluster nor its file has its VM. */
 bool backup_is_of_removed(const struct operation *op, const struct vm_backup *b);
 /* True if it has asked which backup of the survey to take or, for a request without a VM, which
- * removed VM. chosen() gets its line, or NULL. */
-bool backup_ask(struct operation *op, ask_answer_fn chosen);
+ * removed VM. chosen() gets its index in op->backups, or -1. */
+bool backup_ask(struct operation *op, ask_chosen_fn chosen);
 const char *backup_consistency_word(const struct vm_backup *b);
 uint64_t backup_number(const char *text); /* 0 if it is none */
 

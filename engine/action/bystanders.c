@@ -136,24 +136,29 @@ move_start(struct bystanders *b)
 	b->move = operation_start(&b->spec.front, &b->movable, &hooks);
 }
 
+enum { CHOICE_MOVE, CHOICE_LEAVE };
+
 static void
-offer_answered(void *ctx, const char *choice)
+offer_answered(void *ctx, int choice)
 {
 	struct bystanders *b = ctx;
 
-	if (choice && !b->stopping && !strcmp(choice, _("Move the other VMs away first")))
+	if (choice == CHOICE_MOVE && !b->stopping)
 		move_start(b);
 	else
-		end(b, choice ? EXIT_DONE : EXIT_STOPPED);
+		end(b, choice < 0 ? EXIT_STOPPED : EXIT_DONE);
 }
 
 static void
 before_read(void *ctx, int code)
 {
 	struct bystanders *b = ctx;
-	const char *const choices[] = { _("Move the other VMs away first"),
-					fate_is(b, "stop") ? _("Let them stop too")
-							   : _("Let them crash too"), NULL };
+	const char *const choices[] = {
+		[CHOICE_MOVE] = _("Move the other VMs away first"),
+		[CHOICE_LEAVE] = fate_is(b, "stop") ? _("Let them stop too")
+						    : _("Let them crash too"),
+		NULL,
+	};
 	struct status *s = status_of(b->run);
 	const struct status_vm *v;
 	struct err err = { 0 };

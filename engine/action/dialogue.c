@@ -86,7 +86,7 @@ dialogue_front(struct action_dialogue *d, bool changes)
 struct dialogue_question {
 	struct action_dialogue *dialogue;
 	char name[PATH_SIZE];
-	ask_answer_fn chosen;
+	ask_chosen_fn chosen;
 };
 
 static bool
@@ -106,9 +106,7 @@ on_answer(void *ctx, const char *answer)
 	if (!d)
 		return;
 	d->question = NULL;
-	if (q->chosen) {
-		q->chosen(d->owner, answer);
-	} else if (!*q->name) {
+	if (!*q->name) {
 		d->answered(d->owner, answer ? EXIT_DONE : EXIT_STOPPED);
 	} else if (answer) {
 		vec_push(&d->typed, xstrdup(q->name));
@@ -140,9 +138,21 @@ dialogue_ask(struct action_dialogue *d, const char *id, const char *name, const 
 	ask_put(&d->front->asker, &question, on_answer, d->question);
 }
 
+static void
+on_chosen(void *ctx, int index)
+{
+	CLEANUP(freep) struct dialogue_question *q = ctx;
+	struct action_dialogue *d = q->dialogue;
+
+	if (!d)
+		return;
+	d->question = NULL;
+	q->chosen(d->owner, index);
+}
+
 void
 dialogue_choose(struct action_dialogue *d, const char *title, const char *const *choices,
-		ask_answer_fn chosen)
+		ask_chosen_fn chosen)
 {
 	const struct ask question = {
 		.type = ASK_CHOICE, .id = "choice", .title = title, .choices = choices,
@@ -150,7 +160,7 @@ dialogue_choose(struct action_dialogue *d, const char *title, const char *const 
 
 	d->question = xcalloc(1, sizeof *d->question);
 	*d->question = (struct dialogue_question){ .dialogue = d, .chosen = chosen };
-	ask_put(&d->front->asker, &question, on_answer, d->question);
+	ask_choose(&d->front->asker, &question, on_chosen, d->question);
 }
 
 bool

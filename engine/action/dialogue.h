@@ -29,9 +29,9 @@ struct action_front dialogue_front(struct action_dialogue *d, bool changes);
 /* Asks for the name, or for a yes if it is NULL. */
 void dialogue_ask(struct action_dialogue *d, const char *id, const char *name, const char *title,
 		  const char *text);
-/* Asks for one of the choices, which end with NULL. chosen() gets NULL for none. */
+/* Asks for one of the choices, which end with NULL. chosen() gets its index, or -1 for none. */
 void dialogue_choose(struct action_dialogue *d, const char *title, const char *const *choices,
-		     ask_answer_fn chosen);
+		     ask_chosen_fn chosen);
 bool dialogue_was_typed(const struct action_dialogue *d, const char *name);
 /* If the name was typed, the id counts too. The gate asks for the id of a VM without a section. */
 void dialogue_name_extend(struct action_dialogue *d, const char *name, const char *id);

@@ -204,16 +204,16 @@ whatif_ended(void *ctx, int code)
 
 /* The cluster may have changed during the question, so it is read again. */
 static void
-backup_picked(void *ctx, const char *line)
+backup_picked(void *ctx, int index)
 {
 	struct operation *op = ctx;
-	CLEANUP(freep) char *id = line ? xstrndup(line, strcspn(line, " ")) : NULL;
+	const struct vm_backup b = index < 0 ? (struct vm_backup){ 0 } : op->backups.at[index];
 
 	op->backups.n = 0;
 	op->intent.command = NULL; /* the choice is a part of it */
-	if (id && !op->stopping &&
-	    (*op->request.object ? request_set(&op->request, "from", id)
-				 : request_add_object(&op->request, line)))
+	if (index >= 0 && !op->stopping &&
+	    (*op->request.object ? request_set(&op->request, "from", b.id)
+				 : request_add_object(&op->request, b.vm)))
 		flow_look(op);
 	else
 		flow_end(op, EXIT_STOPPED);

@@ -51,6 +51,11 @@ ask_put(const struct asker *a, const struct ask *question, ask_answer_fn answer,
 	a->fn(a->front, question, answer, ctx);
 }
 
+/* The index of the choice, or -1 if the user has declined or there is nobody to ask. */
+typedef void (*ask_chosen_fn)(void *ctx, int index);
+/* ask_put() for an ASK_CHOICE. */
+void ask_choose(const struct asker *a, const struct ask *question, ask_chosen_fn chosen, void *ctx);
+
 /* An ask_fn for the demo and the exercises: it agrees to everything, and types every name. */
 void ask_yes(void *front, const struct ask *question, ask_answer_fn answer, void *ctx);
 
