@@ -269,7 +269,8 @@ status_json_print(const struct status *s, const char *name)
 	if (s->notes.n)
 		json_object_set_new(o, "notes", json_array());
 	for (size_t i = 0; i < s->notes.n; i++)
-		json_array_append_new(json_object_get(o, "notes"), json_string(s->notes.at[i]));
+		json_array_append_new(json_object_get(o, "notes"),
+				      json_string(s->notes.at[i].text));
 	lists_put(o, s, name);
 	jsonl_write(stdout, o);
 }

@@ -301,8 +301,10 @@ object_shorten(struct str *title)
 static const char *
 time_fit(struct str *time, int columns)
 {
-	if (text_width(str_text(time)) > columns && str_ends(time->s, " min"))
-		time->s[time->len -= strlen(" min")] = '\0';
+	const char *unit = strrchr(str_text(time), ' ');
+
+	if (unit && text_width(time->s) > columns)
+		time->s[time->len -= strlen(unit)] = '\0';
 	return str_text(time);
 }
 

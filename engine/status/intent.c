@@ -231,11 +231,13 @@ update_report(struct status *s, const struct intent *i)
 	struct status_trouble *t;
 
 	vec_each(t, &s->troubles)
-		if (!strcmp(t->id, id))
+		if (!strcmp(t->id, id)) {
 			t->text = update_text(s, i, t->node);
+			t->command = i->command;
+		}
 	if (drained && !status_trouble(s, id))
 		status_trouble_add(s, TROUBLE_UPDATE, drained->node, "", "%s",
-				   update_text(s, i, drained->node));
+				   update_text(s, i, drained->node))->command = i->command;
 }
 
 /* The guest runs from its new disks. If the command has started it, a repeat is expected soon. */
@@ -280,7 +282,11 @@ unfinished_report(struct status *s, const struct intent *i)
 		str_addf(&text, _(" Its job still runs on %s."), i->job_node);
 	else if (*i->leftovers)
 		str_addf(&text, _(" It has left %s."), i->leftovers);
-	status_trouble_add(s, TROUBLE_UPDATE, "", v ? v->id : "", "%s", text.s)->id = "unfinished";
+	struct status_trouble *t =
+		status_trouble_add(s, TROUBLE_UPDATE, "", v ? v->id : "", "%s", text.s);
+
+	t->id = "unfinished";
+	t->command = intent_has_lost_vm(s, i) ? NULL : i->command;
 	if (v)
 		status_note_add(s, v, _("unfinished command"));
 }

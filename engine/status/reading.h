@@ -71,8 +71,9 @@ void status_outlook_set(const struct reading *r, bool storage);
 struct status_trouble *status_trouble_add(struct status *s, enum trouble_kind kind,
 					  const char *node, const char *object, const char *fmt,
 					  ...) __attribute__((format(printf, 5, 6)));
-/* Adds a sentence to the notes of the whole status, and borrows it. */
-void status_remark(struct status *s, const char *text);
+/* Adds a sentence to the notes of the whole status, and borrows it. The result is valid until the
+ * next call. */
+struct status_note *status_remark(struct status *s, const char *text);
 /* Appends to the note beside a VM. */
 void status_note_add(struct status *s, struct status_vm *v, const char *fmt, ...)
 	__attribute__((format(printf, 3, 4)));

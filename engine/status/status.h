@@ -226,9 +226,17 @@ struct status_trouble {
 	enum status_verdict level;
 	enum trouble_kind kind;
 	const char *id, *text;
+	const char *command; /* the unfinished one that the text names; may be NULL */
 	const char *remedy; /* the end of the text, which says what to do; may be NULL */
 	const char *node;   /* "" = the whole cluster, or no node */
 	const char *object; /* the id of a VM, the name of a LUN or device, or "" */
+};
+
+struct status_note {
+	const char *text;
+	/* Of a note on updates, else NULL: the text without its command, and the machine. */
+	const char *waiting;
+	const struct node *node;
 };
 
 struct status_lack {
@@ -272,7 +280,7 @@ struct status {
 	VEC(struct status_route) routes;
 	struct intent *intents;  /* a list (intent.h) */
 	VEC(struct status_order) orders;
-	VEC(const char *) notes; /* sentences that change no verdict */
+	VEC(struct status_note) notes; /* sentences that change no verdict */
 	struct arena *arena;
 };
 

@@ -266,7 +266,7 @@ void
 status_notes_add(struct str *out, const struct status *s)
 {
 	for (size_t i = 0; i < s->notes.n; i++)
-		str_addf(out, _("Note: %s\n"), s->notes.at[i]);
+		str_addf(out, _("Note: %s\n"), s->notes.at[i].text);
 }
 
 void

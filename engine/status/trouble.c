@@ -172,13 +172,14 @@ trouble_read(const struct reading *r, const struct step_row *row, const char *no
 }
 
 /* Several nodes may say the same. */
-void
+struct status_note *
 status_remark(struct status *s, const char *text)
 {
 	for (size_t i = 0; i < s->notes.n; i++)
-		if (!strcmp(s->notes.at[i], text))
-			return;
-	vec_push(&s->notes, text);
+		if (!strcmp(s->notes.at[i].text, text))
+			return &s->notes.at[i];
+	vec_push(&s->notes, ((struct status_note){ .text = text }));
+	return &s->notes.at[s->notes.n - 1];
 }
 
 void

@@ -11,13 +11,18 @@ report(struct status *s, const struct node *node, int64_t since_s, const char *w
 	const char *only = node->roles & ROLE_HYPERVISOR
 				   ? "" : arena_printf(s->arena, " --nodes=%s", node->name);
 
-	if (s->at - since_s < OVERDUE_S)
-		status_remark(s, arena_printf(s->arena, _("%s. Run 'bascule update FILE%s'."), what,
-					      only));
-	else
+	if (s->at - since_s < OVERDUE_S) {
+		const char *text =
+			arena_printf(s->arena, _("%s. Run 'bascule update FILE%s'."), what, only);
+		struct status_note *note = status_remark(s, text);
+
+		note->waiting = what;
+		note->node = node;
+	} else {
 		status_trouble_add(s, TROUBLE_UNPATCHED, node->name, "",
 				   _("%s, after more than 30 days. Run 'bascule update FILE%s'."),
 				   what, only);
+	}
 }
 
 static void

@@ -114,7 +114,8 @@ panel_add(struct panel_maker *k, const char *label, const char *wanted, const ch
 	  enum view_word word)
 {
 	vec_push(&k->panel->rows,
-		 ((struct panel_row){ xstrdup(label), xstrdup(wanted), xstrdup(found), word }));
+		 ((struct panel_row){ .label = xstrdup(label), .wanted = xstrdup(wanted),
+				      .found = xstrdup(found), .word = word }));
 }
 
 void
@@ -159,8 +160,10 @@ panel_fill(struct panel *p, const struct view *v, const struct status *status,
 
 		if (!made->fill || (chapter && chapter != c->chapter))
 			continue;
-		if (!chapter)
+		if (!chapter) {
 			panel_heading(&k, c->chapter->title);
+			p->rows.at[p->rows.n - 1].chapter = c->chapter;
+		}
 		made->fill(&k);
 		if (!chapter && !p->rows.at[p->rows.n - 1].wanted)
 			free(p->rows.at[--p->rows.n].label);

@@ -12,6 +12,7 @@ struct panel_row {
 	char *label;
 	char *wanted, *found; /* both NULL in a heading */
 	enum view_word word;
+	const struct chapter *chapter; /* of a chapter's heading; else NULL */
 };
 
 struct panel {

@@ -148,15 +148,16 @@ static bool
 change_add(struct str *out, const struct task *t)
 {
 	CLEAN_STR name = STR_INIT(512);
+	bool of_node = t->node && (t->node->state != PRESENT || task_gives(t, "cluster.member"));
 
-	if (t->node && (t->node->state != PRESENT || task_gives(t, "cluster.member")))
+	if (of_node)
 		str_addf(&name, _("node %s"), t->node->name);
 	else if (t->vm || t->lun)
 		task_object(t, &name);
 	else
 		str_add(&name, t->step->title);
 	str_addf(out, t->undo ? _("%s (removal)") : "%s", str_text(&name));
-	return strcmp(str_text(&name), t->step->title) != 0;
+	return of_node || t->vm || t->lun;
 }
 
 /* The last objects come first, as the purpose of the work. Steps follow in their own order. */

@@ -238,8 +238,7 @@ screen_panels(struct wizard *w, const struct chapter *chapter)
 	*s = (struct panels){ .screen.ops = &ops, .w = w };
 	panel_fill(&s->panel, w->view, NULL, NULL);
 	for (size_t i = 0; i < s->panel.rows.n; i++)
-		if (!s->panel.rows.at[i].wanted &&
-		    !strcmp(s->panel.rows.at[i].label, chapter->title))
+		if (s->panel.rows.at[i].chapter == chapter)
 			s->top = i;
 	app_push(w->app, &s->screen);
 }

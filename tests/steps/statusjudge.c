@@ -68,7 +68,7 @@ findings_print(const struct status *s)
 	vec_each(v, &s->vms)
 		vm_print(v);
 	for (size_t i = 0; i < s->notes.n; i++)
-		printf("-\tremark\t%s\n", s->notes.at[i]);
+		printf("-\tremark\t%s\n", s->notes.at[i].text);
 	printf("-\tfiles-read\t%s\n", status_files_are_read(s) ? "yes" : "no");
 }
 

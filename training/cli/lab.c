@@ -6,9 +6,10 @@
 #include "cli/verb.h"
 
 static void
-progress_print(void *ctx, const char *text)
+progress_print(void *ctx, const char *text, bool stopped)
 {
 	(void)ctx;
+	(void)stopped;
 	fprintf(stderr, "%s\n", text);
 }
 

@@ -70,7 +70,7 @@ void
 practice_say(const struct practice *p, const char *text)
 {
 	if (p->waiting.say)
-		p->waiting.say(p->waiting.ctx, text);
+		p->waiting.say(p->waiting.ctx, text, p->stopped);
 }
 
 /* ---- the lab ---- */

@@ -9,7 +9,8 @@
 
 /* Who waits for the machines. */
 struct waiting {
-	void (*say)(void *ctx, const char *text); /* a clean line of progress; may be NULL */
+	/* A clean line of progress; may be NULL. With `stopped`, Ctrl-C has been pressed. */
+	void (*say)(void *ctx, const char *text, bool stopped);
 	void *ctx;
 	bool raw;     /* Ctrl-C comes as a byte on stdin, not as a signal */
 	bool verbose; /* what the lab does and what is typed is said too: that gives faults away */

@@ -304,12 +304,12 @@ script_play(struct exercise_session *t, struct shot *script)
 }
 
 static void
-progress_show(void *ctx, const char *text)
+progress_show(void *ctx, const char *text, bool stopped)
 {
 	const struct exercise_session *t = ctx;
 	if (!t->app)
 		return;
-	app_say(t->app, ROLE_HINT, strcmp(text, _("Stopping…")) ? _("%s  Ctrl-C stops.") : "%s", text);
+	app_say(t->app, ROLE_HINT, stopped ? "%s" : _("%s  Ctrl-C stops."), text);
 	app_show(t->app);
 }
 

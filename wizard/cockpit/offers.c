@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
-#include "engine/status/intent.h"
 
 static struct offer *__attribute__((format(printf, 3, 4)))
 offer_add(struct offers *out, enum offer_kind kind, const char *fmt, ...)
@@ -118,7 +117,7 @@ offer_merge(struct offers *out, const struct offer *one)
 	struct offer *o;
 
 	vec_each(o, &out->all)
-		if (!strcmp(o->label, one->label) &&
+		if (!strcmp(o->id, one->id) &&
 		    request_add_object(&o->request, one->request.object)) {
 			o->count++;
 			return;
@@ -214,19 +213,6 @@ repair_fits(const struct cockpit *c, const struct repair *r, const struct status
 	       (v && v->vm && c->status->quorate && !status_has(c->status, TROUBLE_NODE_UNCLEAN));
 }
 
-/* The unfinished command that the trouble quotes, or "". One may be the beginning of another. */
-static const char *
-quoted_command(const struct status *s, const struct status_trouble *t)
-{
-	const char *command = "";
-
-	for (const struct intent *i = s->intents; i; i = i->next)
-		if (i->open && !intent_has_lost_vm(s, i) && strstr(t->text, i->command) &&
-		    strlen(i->command) > strlen(command))
-			command = i->command;
-	return command;
-}
-
 /* False unless the request is exactly that command. request_parse() reads no quotes or lists. */
 static bool
 repeat_offer(const char *command, struct offer *ret)
@@ -255,7 +241,7 @@ bool
 cockpit_repair(const struct cockpit *c, const struct status_trouble *t, struct offer *ret)
 {
 	const struct status_vm *v = status_vm(c->status, t->object);
-	const char *command = t->kind == TROUBLE_UPDATE ? quoted_command(c->status, t) : "";
+	const char *command = t->command ? t->command : "";
 
 	if (!strcmp(t->id, "unfinished") || str_starts(command, "reboot FILE "))
 		return repeat_offer(command, ret);

@@ -174,15 +174,6 @@ cockpit_updates_add(struct str *out, const struct cockpit *c)
 		str_addf(out, " %s", _("Press I to update."));
 }
 
-/* The length of the sentences before the one that has the command. */
-static int
-length_before(const char *note, const char *command)
-{
-	while (command > note && !str_starts(command, ". "))
-		command--;
-	return (int)(command - note);
-}
-
 void
 cockpit_notes_add(struct str *out, const struct cockpit *c)
 {
@@ -192,14 +183,12 @@ cockpit_notes_add(struct str *out, const struct cockpit *c)
 	if (updates.len)
 		str_addf(out, "%s\n", updates.s);
 	for (size_t i = 0; i < c->status->notes.n; i++) {
-		const char *note = c->status->notes.at[i];
-		const char *command = strstr(note, "bascule update ");
+		const struct status_note *note = &c->status->notes.at[i];
 
-		if (command && strstr(command, "--nodes=")) {
-			str_addf(out, _("%.*s. F4 shows the command.\n"),
-				 length_before(note, command), note);
-		} else if (!command || !updates.len) {
-			advice_add(out, note);
+		if (note->waiting && !(note->node->roles & ROLE_HYPERVISOR)) {
+			str_addf(out, _("%s. F4 shows the command.\n"), note->waiting);
+		} else if (!note->waiting || !updates.len) {
+			advice_add(out, note->text);
 			str_addc(out, '\n');
 		}
 	}

@@ -73,7 +73,7 @@ updates_give(int waiting, int reboot, int looked, enum status_verdict verdict, s
 	assert_int_equal(op->status->verdict, verdict);
 	/* The rows lack the example's third LUN. */
 	assert_int_equal(op->status->notes.n, notes + 1);
-	assert_non_null(strstr(op->status->notes.at[0], "is not applied"));
+	assert_non_null(strstr(op->status->notes.at[0].text, "is not applied"));
 }
 
 static void
