@@ -174,7 +174,8 @@ struct tolerance
 update_tolerance(bool out)
 {
 	struct tolerance t = {
-		.anywhere = TROUBLE(SPACE) | TROUBLE(OVERCOMMIT) | TROUBLE(VM_MISSING),
+		.anywhere = TROUBLE(SPACE) | TROUBLE(LUN_FILE) | TROUBLE(OVERCOMMIT) |
+			    TROUBLE(VM_MISSING),
 	};
 
 	if (out) {

@@ -147,7 +147,7 @@ lun_file_trouble(const struct status *s, const char *server)
 	const struct status_trouble *t;
 
 	vec_each(t, &s->troubles)
-		if (t->kind == TROUBLE_LUN && !strcmp(t->id, "lun-file") &&
+		if (t->kind == TROUBLE_LUN && !strcmp(t->id, trouble_id(TROUBLE_LUN_FILE)) &&
 		    !strcmp(t->node, server))
 			return t;
 	return NULL;
@@ -243,7 +243,7 @@ is_restated(const struct status *s, const struct status_trouble *t)
 {
 	if (!strcmp(t->id, "sbd-waits"))
 		return s->shown.n && !*s->shown.at[0]->id && !s->quorate;
-	if (t->kind != TROUBLE_SPACE || *t->object)
+	if ((t->kind != TROUBLE_SPACE && t->kind != TROUBLE_LUN_FILE) || *t->object)
 		return false;
 	for (size_t i = 0; i < s->shown.n; i++)
 		if (!*s->shown.at[i]->id && !strcmp(s->shown.at[i]->node, t->node))

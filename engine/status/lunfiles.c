@@ -51,7 +51,8 @@ consequence(const struct reading *r, const struct step_row *row)
 	return "";
 }
 
-/* A file that the target still has open stops no VM, and restricts actions like low space. */
+/* A file that the target still has open stops no VM. Otherwise the LUN is lost, and restricts
+ * actions like any lost LUN. */
 void
 status_lun_files_judge(const struct reading *r)
 {
@@ -62,12 +63,13 @@ status_lun_files_judge(const struct reading *r)
 			    row_is(row, FIELD_SERVICE, "failed");
 		const char *then = consequence(r, row);
 		struct status_trouble *t =
-			status_trouble_add(r->s, down ? TROUBLE_LUN : TROUBLE_SPACE,
+			status_trouble_add(r->s, down ? TROUBLE_LUN : TROUBLE_LUN_FILE,
 					   row->node->name, row_text(r, row, FIELD_LUN), "%s%s%s",
 					   cause(r, row), *then ? " " : "", then);
 
-		t->id = "lun-file";
-		if (down)
+		if (down) {
+			t->id = trouble_id(TROUBLE_LUN_FILE);
 			t->level = STATUS_CRITICAL;
+		}
 	}
 }

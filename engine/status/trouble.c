@@ -55,6 +55,7 @@ static const struct {
 	[TROUBLE_PATH] = { "path", .level = STATUS_WARNING },
 	[TROUBLE_SBD] = { "sbd", .level = STATUS_WARNING },
 	[TROUBLE_SPACE] = { "space", .level = STATUS_WARNING },
+	[TROUBLE_LUN_FILE] = { "lun-file", .level = STATUS_WARNING },
 	[TROUBLE_SLOW_LUN] = { "slow-lun", .level = STATUS_WARNING,
 			       .object_at = MESSAGE_ROW_SUBJECT },
 	[TROUBLE_GUEST_SILENT] = { "guest-silent", .level = STATUS_WARNING },

@@ -78,6 +78,7 @@ static const char *const expected[TROUBLE__COUNT] = {
 	[TROUBLE_PATH]             = ". . . . . . . . . . . . . . . . . . . . . w",
 	[TROUBLE_SBD]              = ". . . . . . . . . . . . . . . . . . . . . w",
 	[TROUBLE_SPACE]            = ". . . . . . . . . . . . . . . . . . . . . .",
+	[TROUBLE_LUN_FILE]         = ". . . . . . . . . . . . . . . . . . . . . .",
 	[TROUBLE_SLOW_LUN]         = ". . . . . . . . . . . . . . . . . . . . . w",
 	[TROUBLE_VM_BLOCKED]       = "X X X X X X X . X X X X X X X X X . X X . X",
 	[TROUBLE_VM_TWICE]         = "X X s X X . X . X X s s s X X X X . s X . X",
