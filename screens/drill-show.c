@@ -15,7 +15,8 @@ enum {
 	STATE_COLUMNS = 16,
 	SPACED_FROM = 18, /* rows within the frame, from which blank rows part the sections */
 	EVENTS_FROM = 18, /* rows of the chart, from which it lists its events */
-	AROUND_MS = 12000, SCALE_STEP_MS = 100,
+	AROUND_MS = 12000, /* on the chart, before and after the downtime together */
+	SCALE_STEP_MS = 100, /* the time of one column is a multiple of this */
 };
 
 /* ---- buttons ---- */
@@ -171,7 +172,8 @@ corner_paint(const struct failover_show *f, const struct drill_view *v, const st
 	}
 }
 
-/* All that is predicted fills the width, so that the chart never scrolls. */
+/* The scale is chosen so that the predicted downtime and its margin fit the width of the chart,
+ * which then does not scroll during the drill. */
 static void
 chart_paint(struct strip *chart, const struct drill_view *v, const struct area *a)
 {

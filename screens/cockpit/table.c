@@ -108,11 +108,12 @@ cockpit_tables_measure(struct cockpitscreen *s, int w)
 	return rows + is_filtered(s) + 2 * lacks_vms(s);
 }
 
-/* Takes rows from the table that most exceeds its share. */
+/* Takes one row at a time from the table that most exceeds its share. The rows after each table's
+ * first are shared in inverse proportion to their cost: 24 VMs to 16 nodes to 3 LUNs. */
 static void
 heights_reduce(struct cockpitscreen *s, int excess)
 {
-	enum { NODES_KEPT = 4 };
+	enum { NODES_KEPT = 4 }; /* for as long as more VMs than that are shown */
 	static const int cost[COCKPIT_KINDS] = {
 		[COCKPIT_NODE] = 3, [COCKPIT_VM] = 2, [COCKPIT_LUN] = 16,
 	};
