@@ -97,6 +97,17 @@ test_err(void **state)
 	assert_int_equal(err_set(&e, E_STEP, "from itself: %s", e.what), E_STEP);
 	assert_string_equal(e.what, "from itself: line 3: cannot open 'x': no such file or folder");
 	assert_string_equal(e.hint, "");
+	err_suggest(&e, "siez", "size");
+	assert_int_equal(e.flaw, FLAW_MISSPELT);
+	err_hint(&e, "another hint");
+	assert_int_equal(e.flaw, FLAW_OTHER);
+	err_missing_key(&e, "size", NULL);
+	assert_string_equal(e.word, "size");
+	err_set(&e, E_STEP, "another error");
+	assert_int_equal(e.flaw, FLAW_OTHER);
+	assert_string_equal(err_unprefixed("hv: down", "hv"), "down");
+	assert_string_equal(err_unprefixed("hv\u00a0: down", "hv"), "down");
+	assert_string_equal(err_unprefixed("hv2: down", "hv"), "hv2: down");
 }
 
 static void

@@ -57,6 +57,20 @@ test_good(void **state)
 }
 
 static void
+test_cited_line(void **state)
+{
+	struct model m;
+
+	(void)state;
+	assert_int_equal(scan(&m, good), 0);
+	assert_string_equal(model_cite(&m, SECTION_LUN, "vm", "size").text, " (line 33)");
+	assert_string_equal(model_cite(&m, SECTION_LUN, "unsaved", "size").text, "");
+	m.hides_lines = true;
+	assert_string_equal(model_cite(&m, SECTION_LUN, "vm", "size").text, "");
+	model_done(&m);
+}
+
+static void
 test_words(void **state)
 {
 	(void)state;
@@ -550,6 +564,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_good),
+		cmocka_unit_test(test_cited_line),
 		cmocka_unit_test(test_words),
 		cmocka_unit_test(test_hints),
 		cmocka_unit_test(test_references),
