@@ -14,11 +14,14 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-from livenode import boot, guest_io, power_off, virsh
+from livenode import boot, guest_io, power_off, qemu_pid, virsh
 from backupnode import FOLDER, ROOT, TOP, put, stand_in
 
+import access
 import advice
+import blockjob
 import check
+import clone
 import download
 import extract
 import incremental
@@ -27,8 +30,10 @@ import node
 import outcome
 import overlay
 import pieces
+import qemu
 import repository
 import schedule
+import snapshot
 import stamps
 import take
 from node import MIB, Failure, Record
@@ -71,6 +76,10 @@ def restored(backup_id, file='disk.img'):
 
 def ids():
     return [backup.id for backup in repository.backups()]
+
+
+def state():
+    return qemu_pid(), virsh('domstate', 'web').strip()
 
 
 def bitmaps():
@@ -139,8 +148,80 @@ class Case(unittest.TestCase):
             self.assertEqual(self.read[0], (count * PIECE_BYTES + ONE_AGAIN, '-'))
 
 
+class Source(Case):
+    """The VM that is read."""
+    TWIN = FOLDER.with_name('twin')
+
+    def clone(self):
+        try:
+            jobs.work(job(), 'clone', [str(self.TWIN), 'no'])
+        finally:
+            jobs.clean(job())
+
+    def survives_reading(self):
+        before = state()
+        self.reads(stamps.NO_TABLE)
+        write(5)
+        self.reads(1)
+        configure(incremental='no')
+        self.assertTrue(restored(self.take()) == current())
+        self.clone()
+        self.assertTrue((self.TWIN / 'disk.img').read_bytes() == current())
+        self.assertEqual((state(), before[1]), (before, 'running'))
+
+    def test_survives(self):
+        self.survives_reading()
+
+    def test_with_a_thread(self):
+        power_off()
+        boot(keeps_thread=True)
+        self.assertEqual(qemu.running_version('web'), qemu.installed_version())
+        if not qemu.has_nbd_thread_fault(qemu.installed_version()):
+            return self.survives_reading()
+        before = state(), sorted(FOLDER.iterdir())
+        for task in self.take, self.clone, lambda: jobs.needed_bytes('web', FOLDER, 'clone'):
+            with mock.patch('qemu.installed_version', return_value=(10, 0, 9)):
+                self.assertRaisesRegex(Failure, 'run bascule restart FILE web', task)
+        with mock.patch('pathlib.Path.read_bytes', side_effect=PermissionError):
+            self.assertRaisesRegex(Failure, 'version of QEMU', self.clone)
+        self.assertEqual(((state(), sorted(FOLDER.iterdir())), ids()), (before, []))
+        power_off()
+        self.reads(stamps.STOPPED)
+
+    def test_control_without_the_refusal(self):
+        """The guest of these tests does show the fault, and its clone then fails."""
+        if not (7, 2, 14) <= qemu.installed_version() < (7, 3, 0):
+            self.skipTest('this QEMU is not known to abort')
+        power_off()
+        boot(keeps_thread=True)
+        with mock.patch('take.require_readable'):
+            self.assertRaisesRegex(Failure, 'stopped or crashed', self.clone)
+        self.assertIn('nbd_blockdev_client_closed', node.read(Path('/var/log/libvirt/qemu/web.log')))
+        self.assertFalse(self.TWIN.exists())
+
+    def test_merge_starts_under_a_pause(self):
+        """The guest goes on only once the job has a total, and only a faulty QEMU pauses it."""
+        def late_total(domain, top):
+            seen.append(state()[1])
+            return (0, 1) if len(seen) < 3 else progress(domain, top)
+
+        progress = blockjob.progress
+        for version, wanted in ((10, 0, 8), 'paused'), ((10, 0, 9), 'running'):
+            seen = []
+            snapshot.create(job(), '0', '')
+            write(3, 9)
+            expected = current()
+            with mock.patch('qemu.running_version', return_value=version), \
+                    mock.patch('blockjob.progress', late_total):
+                snapshot.delete(job())
+            self.assertEqual((seen[:3], seen[-1], state()[1]), ([wanted] * 3, 'running', 'running'))
+            self.assertTrue(DISK.read_bytes() == expected)
+
+
 class Changes(Case):
     def test_writes_zeros_and_trims(self):
+        power_off()
+        boot(edit=lambda text: text.replace('<driver ', '<driver discard="unmap" '))
         self.reads(stamps.NO_TABLE)
         guest_io(f'write -P 7 {9 * PIECE_BYTES - 512} 1k', f'write -z {11 * PIECE_BYTES} 64k',
                  f'discard {13 * PIECE_BYTES} 1M')
@@ -274,9 +355,9 @@ class Changes(Case):
         power_off()
         with put(FOLDER / 'disk.data.raw', '').open('wb') as disk:
             disk.truncate((pieces.PER_FOLDER + 1) * PIECE_BYTES)
-        boot()
+        boot('sata')
         self.take()
-        guest_io(f'write -P 7 {pieces.PER_FOLDER * PIECE_BYTES} 512', device='sata0-0-0')
+        guest_io(f'write -P 7 {pieces.PER_FOLDER * PIECE_BYTES} 512', device='sata0-0-1')
         self.take()
         self.assertEqual(self.read, [(ONE_AGAIN, '-'), (10 * PIECE_BYTES, '-')])
         restored(self.id)
@@ -330,6 +411,35 @@ class Failures(Case):
             self.assertRaisesRegex(Failure, 'no bindings', pieces.try_view)
             self.reads('FUSE does not work on this node: ImportError: no bindings')
         self.assertEqual(json.loads(node.read(ROOT / 'copy/manifest.json'))['version'], 1)
+
+    def test_unreachable_disk_is_not_blamed_on_fuse(self):
+        def renew_and_abort(*arguments):
+            renew(*arguments)
+            virsh('domjobabort', 'web')
+
+        renew = stamps.Tracker.renew
+        with mock.patch('stamps.Tracker.renew', renew_and_abort):
+            kind, _, text = jobs.attempt(self.take).partition('\t')
+        self.assertRegex(text, '^disk.img could not be read. .*nbd_connect_uri')
+        self.assertEqual(node.read(node.RUN / 'token/read'), '')
+        jobs.record(job(), 'backup', kind, text)
+        self.reads(incremental.RETRY)
+
+    def test_damaged_tree(self):
+        backup = repository.find('web', self.take())
+        tree = backup.disks['disk.img']
+        tree = json.loads(repository.restic('cat', 'snapshot', tree))['tree']
+        for _ in 'disk.img.pieces', '00000':
+            tree = json.loads(repository.restic('cat', 'blob', tree))['nodes'][0]['subtree']
+        for index in repository.restic('list', 'index').split():
+            for pack in json.loads(repository.restic('cat', 'index', index))['packs']:
+                for blob in (blob for blob in pack['blobs'] if blob['id'] == tree):
+                    with (REPOSITORY / 'data' / pack['id'][:2] / pack['id']).open('r+b') as file:
+                        os.pwrite(file.fileno(), b'damage', blob['offset'] + 20)
+        node.remove(repository.CACHE)
+        with self.assertRaises(Failure) as caught:
+            restored(self.id)
+        self.assertEqual(caught.exception.kind, 'damaged', caught.exception)
 
     def test_parent_forgotten(self):
         first = self.take()
@@ -390,6 +500,25 @@ class Repository(Case):
         self.assertEqual([backup.state for backup in repository.inventory()],
                          ['sound', 'incomplete'])
         self.assertTrue(restored(in_pieces[0]) == in_pieces[1])
+
+    def test_default_follows_the_repository(self):
+        def opened_anew():
+            access.PIN.unlink(missing_ok=True)
+            configure(incremental='')
+            access.accept(access.identify('password'))
+            return incremental.is_on()
+
+        self.addCleanup(access.IN_PIECES.unlink, missing_ok=True)
+        configure(incremental='')
+        access.require_known()  # as on a node of an earlier release
+        access.accept(access.pinned_id())
+        self.assertFalse(incremental.is_on())
+        self.assertTrue(opened_anew())
+        self.reads(stamps.NO_TABLE)
+        self.assertTrue(opened_anew())
+        configure(incremental='no')
+        self.take()
+        self.assertFalse(opened_anew())
 
     def test_keep_counts_both_kinds(self):
         whole, in_pieces = self.both_kinds()

@@ -1,4 +1,4 @@
-"""Gives the node of backupnode.py a libvirtd of its own, and a paused guest that is written to
+"""Gives the node of backupnode.py a libvirtd of its own, and a running guest that is written to
 through its monitor.
 
 Importing it runs the program again in new namespaces, where it has no network, and its mounts and
@@ -7,6 +7,7 @@ there is a reason.
 """
 import importlib.util
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -49,9 +50,11 @@ if child := os.fork():  # libvirt waits until the first process has reaped a QEM
         pass
     sys.exit(os.waitstatus_to_exitcode(ended[1]))
 
-from backupnode import FOLDER, ROOT, definition, put  # noqa: E402
+from backupnode import FOLDER, ROOT, TOP, put  # noqa: E402
 
+import iothreads  # noqa: E402
 import node  # noqa: E402
+import qemu  # noqa: E402
 
 
 def start_libvirtd():
@@ -70,6 +73,7 @@ def start_libvirtd():
         with open(f'/etc/{file}', 'a') as accounts:
             accounts.write(f'libvirt-qemu:x:{entry}\n')
     (ROOT / 'run/libvirt').symlink_to('/run/libvirt')
+    Path('/var/log/libvirt/qemu').mkdir(parents=True)
     node.prepare_process()
     daemon = subprocess.Popen(['libvirtd'], stderr=(ROOT / 'libvirtd.log').open('w'))
     while not node.succeeds('virsh', 'version'):
@@ -82,16 +86,30 @@ def virsh(*words):
     return node.run('virsh', *words, seconds=600)
 
 
-def boot():
-    """disk.img is a virtio disk with an I/O thread. disk.data.raw, if it exists, is on SATA."""
-    drives = ('disk.img', 'vda', 'virtio', 'iothread="1"'), ('disk.data.raw', 'sda', 'sata', '')
-    disks = ''.join(f'<disk type="file"><driver name="qemu" type="raw" discard="unmap" {more}/>'
-                    f'<source file="{FOLDER / file}"/><target dev="{target}" bus="{bus}"/></disk>'
-                    for file, target, bus, more in drives if (FOLDER / file).exists())
-    text = definition(devices=disks, more='<memory unit="MiB">32</memory><iothreads>1</iothreads>'
-                                          '<os><type arch="x86_64" machine="q35">hvm</type></os>')
-    text = text.replace('<domain>', '<domain type="qemu">').replace('<uuid>1</uuid>', '')
-    virsh('create', '--paused', put(FOLDER / 'web.xml', text))
+def as_added(bus):
+    """What vm/define writes for a VM of `bascule add --image`, without KVM and without a NIC."""
+    library = node.run('sh', TOP / 'tests/support/library.sh', 'sh')
+    step = (TOP / 'steps/100-vm/20-define/linux.sh').read_text()
+    data = 'data' if (FOLDER / 'disk.data.raw').exists() else ''
+    return node.run('sh', put('define.sh', f'''{library}\n{step}
+        import_choose() {{ :; }}; import_rows() {{ :; }}; cpu_common_model() {{ :; }}
+        define_has_kvm() {{ false; }}; define_cards() {{ :; }}
+        vm_name=web vm_origin=image vm_image=web.img vm_memory={32 << 20} vm_cpu= vm_disks={data} lun_wwid=1
+        define_dom=web folder='{FOLDER}' file=/nonexistent define_older=no
+        import_hardware && hw_bus={bus} && hardware_identity $file && define_text'''))
+
+
+def boot(bus='virtio', keeps_thread=False, edit=str):
+    """Starts the guest as the agent does, and waits until its firmware has read the disk. Only then
+    does an I/O thread serve it. With keeps_thread, the VM starts as under release 0.3.0."""
+    file = put(FOLDER / 'web.xml', edit(as_added(bus)))
+    if not keeps_thread and qemu.has_nbd_thread_fault(qemu.installed_version()):
+        iothreads.main(str(file), str(file := ROOT / 'boot.xml'))
+    virsh('create', file)
+    deadline = time.monotonic() + 300
+    while re.search(r'rd_req 0$', virsh('domblkstat', 'web'), re.MULTILINE):
+        assert time.monotonic() < deadline, 'the firmware does not read the disk'
+        time.sleep(0.1)
 
 
 def power_off():
