@@ -798,7 +798,9 @@ status_threads()
 			major=$(LC_ALL=C grep -aosm 1 'QEMU emulator version [0-9][0-9]*' "$program")
 		fi
 		file=${file##*/}
-		[ "${major##* }" -ge 9 ] 2>/dev/null || row refuses "vm-${file%.xml}" 'backup clone' must-restart -
+		! [ "${major##* }" -ge 9 ] 2>/dev/null || continue
+		row refuses "vm-${file%.xml}" 'backup clone' must-restart -
+		[ "$cluster_adopted" = yes ] || row remark awaits-restart "${file%.xml}"
 	done
 }
 
