@@ -72,13 +72,14 @@ tunnel_lacks(const struct sim *s, const struct task *t)
 	return !sim_world_has(&s->world, "fact", fact);
 }
 
-/* Nothing has to be done for a read-only step: it holds as soon as what it looks at is there. */
+/* Nothing has to be done for a read-only step: it holds as soon as what it looks at is there.
+ * Nor for machines/upgrade, since simulated machines are converted when they are loaded. */
 bool
 sim_holds(struct sim *s, const struct task *t)
 {
 	char **fact;
 
-	if (t->step->risk != RISK_READ_ONLY && !simdisks_has(t))
+	if (t->step->risk != RISK_READ_ONLY && !simdisks_has(t) && !task_gives(t, "upgraded"))
 		return task_done(s, t);
 	if (tunnel_lacks(s, t) ||
 	    !(simdisks_has(t) ? simdisks_mounted(s, t) : sim_world_needs_hold(&s->world, t)))

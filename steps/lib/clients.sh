@@ -17,7 +17,3 @@ clients_rule()
 	</rule></rsc_location>
 	EOF
 }
-
-# $clients_old_path
-# The XPath of the expressions with which earlier releases gave that bonus to a node without an answer.
-clients_old_path="//expression[@attribute='bascule-clients' and @operation='not_defined' and contains(@id,'-untold')]"

@@ -51,7 +51,6 @@ function ssh_sockets($state) {
 
 # ssh_rules
 # Returns the enabled firewall rules that let SSH in. They are found by port, since their names vary.
-# The rule that earlier versions made for the admin host is left out.
 function ssh_rules {
 	$ports = @(ssh_sockets 'Listen' | ForEach-Object -Process { [string]$_.LocalPort })
 	foreach ($filter in @(found { Get-NetFirewallPortFilter -Protocol TCP })) {
@@ -59,7 +58,7 @@ function ssh_rules {
 			$rules = @(found { Get-NetFirewallRule -AssociatedNetFirewallPortFilter $filter })
 			$rules | Where-Object -FilterScript {
 				([string]$_.Enabled -eq 'True') -and ([string]$_.Direction -eq 'Inbound') -and
-				([string]$_.Action -eq 'Allow') -and ($_.Name -ne 'bascule-ssh')
+				([string]$_.Action -eq 'Allow')
 			}
 		}
 	}

@@ -28,26 +28,16 @@ switch_netdev_text()
 		'Kind=bridge' "MACAddress=$line" '[Bridge]' 'STP=no' 'ForwardDelaySec=0' 'MulticastSnooping=no'
 }
 
-# Up to 0.2.4, this was the whole file.
-switch_plain_text()
-{
-	text_lines '# Written by bascule (hypervisors/switch).' '[Match]' "Name=$hypervisor_switch" '[Network]' \
-		'DHCP=no' ${address:+"Address=$address"} ${gateway:+"Gateway=$gateway"}
-	[ "$use" = enterprise ] || text_lines 'IPv6AcceptRA=no'
-}
-
 # A bridge without an address would wait for a router advertisement, and the boot with it. It would
 # also give the node an address in the guests' network.
 switch_network_text()
 {
-	switch_plain_text
+	text_lines '# Written by bascule (hypervisors/switch).' '[Match]' "Name=$hypervisor_switch" '[Network]' \
+		'DHCP=no' ${address:+"Address=$address"} ${gateway:+"Gateway=$gateway"}
+	[ "$use" = enterprise ] && [ -n "$address" ] || text_lines 'IPv6AcceptRA=no'
 	[ -z "$address" ] || return 0
-	[ "$use" != enterprise ] || text_lines 'IPv6AcceptRA=no'
 	text_lines 'LinkLocalAddressing=no' '[Link]' 'RequiredForOnline=no'
 }
-
-# True if an earlier release has written the file of a bridge without an address.
-switch_listens() { [ -z "$address" ] && file_matches "$switch_network" switch_plain_text; }
 
 switch_port_text()
 {
@@ -84,7 +74,7 @@ switch_lasting()
 		return
 	fi
 	file_matches "$switch_netdev" switch_netdev_text &&
-		{ file_matches "$switch_network" switch_network_text || switch_listens; } &&
+		{ [ "$task_undo" = yes ] || file_matches "$switch_network" switch_network_text; } &&
 		file_matches "$switch_port" switch_port_text &&
 		file_matches "$switch_sysctl" switch_sysctl_text
 }
@@ -112,10 +102,6 @@ check()
 		# The dry run shows what apply would refuse.
 		by_hand || switch_may
 		return 7
-	fi
-	if [ "$task_undo" != yes ] && ! by_hand && switch_listens; then
-		todo listens "$hypervisor_switch"
-		return
 	fi
 	network_check || return
 	first_line "$switch_net/mtu"

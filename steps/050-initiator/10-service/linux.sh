@@ -1,6 +1,5 @@
 service_file=/etc/iscsi/initiatorname.iscsi
 service_rule=/etc/udev/rules.d/99-bascule-iscsi.rules
-service_old_rule=/etc/udev/rules.d/60-bascule-iscsi.rules
 service_wants=/etc/systemd/system/sysinit.target.wants
 
 # A session that was opened under another name: $service_alias.
@@ -83,9 +82,8 @@ check()
 	service_named || todo name "$node_iqn" || return
 	service_lasting || todo not-at-boot || return
 	service_runs || todo stopped || return
-	service_each_disk service_path_yields && [ ! -e $service_old_rule ] ||
-		[ "$task_undo" = yes ] || todo sick-path "$node_name" || return
-	[ -e $service_old_rule ] || service_patient || todo impatient "$node_name"
+	service_each_disk service_path_yields || [ "$task_undo" = yes ] || todo sick-path "$node_name" || return
+	[ "$task_undo" = yes ] || service_patient || todo impatient "$node_name"
 }
 
 files()
@@ -105,10 +103,9 @@ apply()
 	service_enable || return
 	service_runs || run systemctl restart iscsid || return
 	until_true 10 service_runs || fail stopped || return
-	if ! service_patient || [ -e $service_old_rule ]; then
+	if ! service_patient; then
 		service_rule_text | put_file $service_rule 644
 		[ $? -ne 2 ] || return 1
-		[ ! -e $service_old_rule ] || run rm -f $service_old_rule || return
 		run udevadm control --reload || return
 	fi
 	service_each_disk service_put_tries
@@ -120,7 +117,7 @@ undo()
 		[ ! -d "$service_session" ] || fail sessions "$node_name" || return
 	done
 	run systemctl disable --now open-iscsi iscsid 2>&1
-	run rm -f $service_rule $service_old_rule
+	run rm -f $service_rule
 	if was_get initiatorname >/dev/null; then
 		was_get initiatorname | put_file $service_file 600
 		[ $? -ne 2 ] || return 1

@@ -212,7 +212,7 @@ apply()
 	[ -n "$install_changed" ] || return 0
 	run systemctl daemon-reload
 	run systemctl start virt-guest-shutdown.target || :
-	# A node that has booted with an earlier release may still lack a path, or wait for one.
+	# A node that has booted without the connector may still lack a path, or wait for one.
 	[ -n "$install_is_new" ] || return 0
 	[ -L /etc/systemd/system/corosync.service.requires/sbd.service ] || return 0
 	run systemctl start --no-block bascule-connect

@@ -25,8 +25,7 @@ function Check {
 		warn 'accepted' $proof[2]
 		return
 	}
-	# Earlier versions recorded Test-Cluster's own word.
-	if (@('passed', 'ClusterApproved') -notcontains $proof[1]) {
+	if ($proof[1] -ne 'passed') {
 		warn 'warnings' $proof[2]
 	}
 }

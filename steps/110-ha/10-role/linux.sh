@@ -132,8 +132,6 @@ role_differs()
 	[ -z "$role_snapshot" ] && cib_value "$role_cib" snapshot
 }
 
-role_old_rule() { cib_find "$clients_old_path"; }
-
 check()
 {
 	cluster_need || return
@@ -148,7 +146,6 @@ check()
 	$(role_meta)
 	EOF
 	! cib_value "$role_cib" is-managed || todo differs "$vm_name" is-managed "$text" '' || return
-	! role_old_rule || todo old-rule || return
 	role_timeout start $role_start && role_timeout stop $role_stop || return
 	role_timeout migrate_to $role_migrate || return
 	role_want=$(role_late)
@@ -248,7 +245,6 @@ apply()
 	cluster_look
 	role_get
 	role_settings
-	! role_old_rule || cib_write cibadmin --delete-all --force --xpath "$clients_old_path" || return
 	if [ -z "$role_cib" ]; then
 		role_rest="<nvpair id=\"$role-target-role\" name=\"target-role\" value=\"Stopped\"/>"
 		role_merge

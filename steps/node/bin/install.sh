@@ -74,13 +74,13 @@ done <current/LINKS
 sed 's#.* ##; s#/[^/]*$##' current/LINKS | xargs sync
 libvirt_hook_install
 versions_prune
-# An earlier release has not joined the running trunks to the VLANs.
+# Guests that have started under another program get what its hooks would have done. First, the VLANs of their trunks.
 current/hooks/10-vlan.sh started
-# A snapshot of an earlier release may fill its LUN before any job has set room aside.
+# A snapshot may fill its LUN before any job has set room aside.
 for definition in /etc/bascule/vm/*.xml; do
 	[ ! -e "$definition" ] || timeout 20 current/bin/job.sh spare "$(basename "$definition" .xml)" || break
 done
-# Nor does anything allocate it ahead of its running guest.
+# A running guest with a snapshot needs its window.
 for status in /run/libvirt/qemu/*.xml; do
 	grep -qs '/snapshot/' "$status" || continue
 	domain=$(basename "$status" .xml)

@@ -10,7 +10,7 @@ from urllib.parse import unquote, urlsplit
 from node import ROOT, SETTINGS, Failure, read, replace, run, setting, sync
 from repository import backups, restic, server, ssh_options
 
-PIN = SETTINGS / 'pinned'  # "ID LOCATION"
+PIN = SETTINGS / 'pinned'  # "ID LOCATION"; machines/upgrade may have written UNKNOWN_ID
 IN_PIECES = SETTINGS / 'in-pieces'  # exists if that repository's backups are incremental by default
 UNKNOWN_ID = '-'
 
@@ -54,10 +54,8 @@ def identify(password: str, locking: bool = False) -> str:
 # ---- its identity ----
 
 def pinned_id() -> str:
-    """Empty if this node has never opened the location. Earlier releases noted that they had, but not the id."""
+    """Empty if this node has never opened the location."""
     known_id, _, location = read(PIN).rstrip('\n').partition(' ')
-    if not known_id:
-        known_id, location = UNKNOWN_ID, read(SETTINGS / 'verified').rstrip('\n').rpartition(' ')[0]
     return known_id if location == setting('repository') else ''
 
 
