@@ -7,6 +7,7 @@
 #include "base/paths.h"
 #include "base/proc.h"
 #include "cli/statusout.h"
+#include "engine/journal/home.h"
 
 enum { TEXT_MAX = 4 * 1024 * 1024, LIST_MAX = 12 * 1024, RECORD_BYTES = 32 * 1024 };
 enum { COMMAND_LIMIT_MS = 120 * 1000 };
@@ -53,31 +54,6 @@ record_done(struct record *r)
 {
 	str_done(&r->text);
 	vec_free(&r->troubles);
-}
-
-/* The record goes by the path of the cluster file, since that file may be unreadable. */
-static char *
-record_path(const char *file, enum world world, struct err *err)
-{
-	CLEANUP(freep) char *folder = paths_state("notified", err), *here = getcwd(NULL, 0);
-	CLEANUP(freep) char *whole = *file == '/' || !here ? xstrdup(file)
-							   : xasprintf("%s/%s", here, file);
-
-	if (!folder)
-		return NULL;
-	return xasprintf("%s/%s-%016llx", folder, world_id(world),
-			 (unsigned long long)hash64(whole, strlen(whole)));
-}
-
-/* Earlier versions kept the first two lines in the cluster's state folder. */
-static void
-record_read(struct record *r, const char *path, const char *folder)
-{
-	if ((!path || file_read(path, &r->text, NULL)) && folder) {
-		CLEANUP(freep) char *older = xasprintf("%s/notified", folder);
-
-		file_read(older, &r->text, NULL);
-	}
 }
 
 static void
@@ -220,15 +196,16 @@ command_run(struct str *script, const char *command, const struct status *s, str
 }
 
 int
-status_notify(const char *command, const char *file, const char *folder, const struct status *s,
-	      struct err *err)
+status_notify(const char *command, const char *file, const struct status *s, struct err *err)
 {
 	CLEANUP(record_done) struct record old = { .text = STR_INIT(TEXT_MAX) };
 	CLEANUP(record_done) struct record now = { .text = STR_INIT(TEXT_MAX) };
-	CLEANUP(freep) char *path = record_path(file, s->world, err), *before = NULL, *after = NULL;
+	CLEANUP(freep) char *path = home_notified_path(file, s->world, err);
+	CLEANUP(freep) char *before = NULL, *after = NULL;
 	CLEAN_STR script = STR_INIT(TEXT_MAX);
 
-	record_read(&old, path, folder);
+	if (path)
+		file_read(path, &old.text, NULL);
 	before = xstrdup(str_text(&old.text));
 	record_parse(&old);
 	record_add(&now.text, s, &old);

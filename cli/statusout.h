@@ -14,8 +14,7 @@ int status_save(const char *path, const struct status *s, struct err *err);
 int status_prometheus_write(const char *path, const struct status *s, struct err *err);
 /* Runs the shell command if the verdict has changed, a trouble has begun or ended, or a node has
  * failed since the last call for this cluster file. If the command fails, the next call runs it
- * again. folder is the cluster's state folder, or NULL. 0, or negative and err. */
-int status_notify(const char *command, const char *file, const char *folder,
-		  const struct status *s, struct err *err);
+ * again. 0, or negative and err. */
+int status_notify(const char *command, const char *file, const struct status *s, struct err *err);
 
 #endif

@@ -42,13 +42,13 @@ text_print(const struct watching *w, const struct status *st)
 }
 
 static void
-monitors_feed(const struct options *o, const char *folder, const struct status *st, struct err *err)
+monitors_feed(const struct options *o, const struct status *st, struct err *err)
 {
 	if (o->prometheus && status_prometheus_write(o->prometheus, st, err))
 		err_print(err);
 	if (o->save && status_save(o->save, st, err))
 		err_print(err);
-	if (o->notify && status_notify(o->notify, o->words.at[0], folder, st, err))
+	if (o->notify && status_notify(o->notify, o->words.at[0], st, err))
 		err_print(err);
 }
 
@@ -118,7 +118,7 @@ status_report(struct watching *w, const struct status *st)
 		return EXIT_INPUT;
 	if (!w->name)
 		(o->load ? status_load_add : status_text_add)(&w->shown, st);
-	monitors_feed(o, w->s->ws.home.folder, st, &err);
+	monitors_feed(o, st, &err);
 	if (err.code && !code)
 		return o->nagios ? monitor_nagios_error(err.what) : EXIT_FAILED;
 	if ((before && !strcmp(before, str_text(&w->shown))) || metrics_are_printed(o))
@@ -202,7 +202,7 @@ unknown_report(const struct options *o, int code)
 
 	st->world = (enum world)o->world;
 	st->code = code;
-	monitors_feed(o, NULL, st, &(struct err){ 0 });
+	monitors_feed(o, st, &(struct err){ 0 });
 	if (o->json && !o->nagios)
 		status_json_print(st, NULL);
 	else if (o->understood && !o->nagios && !metrics_are_printed(o))

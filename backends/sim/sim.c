@@ -11,6 +11,7 @@
 #include "backends/sim/simintent.h"
 #include "backends/sim/simguest.h"
 #include "backends/sim/simlog.h"
+#include "backends/sim/simversions.h"
 #include "base/nls.h"
 
 enum {
@@ -580,6 +581,7 @@ sim_new(struct loop *l, const struct model *m, const char *state_path, const cha
 	s->world.path = s->state_path;
 	if (sim_world_load(&s->world, err) || (faults_path && faults_read(&s->faults, faults_path, err)))
 		return sim_free(s);
+	simversions_upgrade(s);
 	return s;
 }
 

@@ -143,20 +143,33 @@ folder_add(struct str *out, const struct sim *s, const char *vm)
 	}
 }
 
-/* The world of an earlier release has only the values of the task. */
+void
+simversions_upgrade(struct sim *s)
+{
+	const struct vm *vm;
+
+	vec_each(vm, &s->model->vms) {
+		CLEANUP(freep) char *task = xasprintf("vm/define(%s)", vm->name);
+		CLEANUP(freep) char *fact = xasprintf("vm.defined(%s)", vm->name);
+		const char *memory = simvalues_applied(s, task, "vm.memory");
+		CLEAN_STR list = STR_INIT(TEXT_MAX);
+
+		if (!memory || !sim_world_has(&s->world, "fact", fact) ||
+		    *version_get(s, vm->name, "defined"))
+			continue;
+		pair_add(&list, "memory", memory);
+		folder_add(&list, s, vm->name);
+		version_set(s, vm->name, "defined", &list);
+	}
+}
+
 static void
 defined_add(struct str *out, const struct sim *s, const char *vm)
 {
-	CLEANUP(freep) char *task = xasprintf("vm/define(%s)", vm);
 	CLEANUP(freep) char *fact = xasprintf("vm.defined(%s)", vm);
 
-	if (!sim_world_has(&s->world, "fact", fact))
-		return;
-	str_add(out, version_get(s, vm, "defined"));
-	if (out->len || !simvalues_applied(s, task, "vm.memory"))
-		return;
-	pair_add(out, "memory", simvalues_applied(s, task, "vm.memory"));
-	folder_add(out, s, vm);
+	if (sim_world_has(&s->world, "fact", fact))
+		str_add(out, version_get(s, vm, "defined"));
 }
 
 static void

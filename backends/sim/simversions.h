@@ -23,5 +23,7 @@ void simversions_folder(struct exec *e, const char *vm);
 /* True if the running guest has "yes" for this key. */
 bool simversions_runs_with(const struct sim *s, const char *vm, const char *key);
 bool simversions_is_unplugged(const struct sim *s, const char *vm);
+/* Gives the VMs of a world from before 0.2.4 a definition, from the values of their task. */
+void simversions_upgrade(struct sim *s);
 
 #endif

@@ -55,7 +55,7 @@ edits_done(struct edits *e)
 	*e = (struct edits){ .text = STR_INIT(TEXT_MAX) };
 }
 
-/* Earlier releases kept only the copy that belongs to the file's path. */
+/* Until an apply has covered the whole file, there is only the copy that belongs to its path. */
 static bool
 baseline_read(const struct workspace *ws, const struct model *now, struct model *ret)
 {

@@ -11,7 +11,7 @@
 #include "base/paths.h"
 #include "base/str.h"
 #include "base/vec.h"
-#include "engine/journal/recent.h"
+#include "engine/journal/homeupgrade.h"
 
 enum { RECORD_BYTES = 64 * 1024, FILES_MAX = 9, PINS_BYTES = 1 << 20 };
 
@@ -24,9 +24,8 @@ struct known_file {
 struct record {
 	char *folder; /* …/clusters/TITLE-HASH/WORLD */
 	char title[HOST_SIZE], address[ADDR_SIZE];
-	char platform[16]; /* empty in the records of releases up to 05ae0c6 */
+	char platform[16]; /* empty = unknown */
 	VEC(struct known_file) files; /* newest first */
-	bool there;   /* else an earlier version's folder, of which only the name is known */
 	bool example; /* the program's own: everybody begins there */
 	long long used; /* when its journal was written, ns; 0 = there is none */
 };
@@ -59,8 +58,8 @@ title_of(const struct model *m, char title[HOST_SIZE])
 			*c = '_';
 }
 
-static char *
-folder_name(const char *title, const char *real)
+char *
+home_folder_name(const char *title, const char *real)
 {
 	return xasprintf("%s-%08x", title, (unsigned)hash64(real, strlen(real)));
 }
@@ -99,7 +98,7 @@ record_read(struct record *r)
 	CLEANUP(freep) char *journal = xasprintf("%s/journal.db", r->folder);
 	CLEAN_STR text = STR_INIT(RECORD_BYTES);
 	r->used = written_at(journal);
-	r->there = !file_read(path, &text, NULL);
+	file_read(path, &text, NULL);
 	for (char *rest = text.len ? text.s : NULL, *line; rest && (line = strsep(&rest, "\n"));)
 		record_line(r, line);
 }
@@ -128,7 +127,7 @@ records_read(struct records *all, const char *clusters, enum world world)
 	for (size_t i = 0; names && names[i]; i++) {
 		struct record r = { .folder = xasprintf("%s/%s/%s", clusters, names[i], world_id(world)) };
 		record_read(&r);
-		if (r.there || r.used)
+		if (r.used)
 			vec_push(&all->list, r);
 		else
 			record_done(&r);
@@ -168,7 +167,7 @@ has_other_platform(const struct record *r, const struct model *m)
 static char *
 simulated_name(const struct model *m, const char *title, const char *real)
 {
-	CLEANUP(freep) char *state = paths_state_name(), *first = folder_name(title, real);
+	CLEANUP(freep) char *state = paths_state_name(), *first = home_folder_name(title, real);
 	CLEANUP(record_done) struct record r = {
 		.folder = xasprintf("%s/clusters/%s/simulated", state ? state : "", first),
 	};
@@ -195,24 +194,7 @@ same_cluster(const struct search *s, const struct record *r)
 	return !strcmp(r->title, s->title) && !strcmp(r->address, s->m->cluster.address);
 }
 
-/* An earlier version's folder whose file is known, and still there, is that file's. */
-static bool
-is_anothers(const struct search *s, const struct record *r)
-{
-	CLEANUP(freep) char *parent = xstrndup(r->folder, (size_t)(strrchr(r->folder, '/') - r->folder));
-	const char *name = strrchr(parent, '/') + 1;
-	struct recents recents;
-	bool taken = false;
-	recents_read(&recents); /* leaves out files that are gone */
-	for (size_t i = 0; i < recents.list.n && !taken; i++) {
-		CLEANUP(freep) char *its = folder_name(s->title, recents.list.at[i].path);
-		taken = !strcmp(its, name);
-	}
-	recents_done(&recents);
-	return taken;
-}
-
-/* Released versions gave all files of one name and address the same simulated history. */
+/* True if the file was opened with this history, under its present name or before a move. */
 static bool
 had_machines(const struct search *s, const struct record *r)
 {
@@ -228,43 +210,35 @@ static int
 record_rank(const struct search *s, const struct record *r)
 {
 	bool own = !strcmp(r->folder, s->own);
-	const char *name = strstr(r->folder, "/clusters/") + strlen("/clusters/");
-	size_t title = strlen(s->title);
-	if (!r->used)
-		return 0;
-	if (own && (!r->there || same_cluster(s, r)))
+
+	if (own && same_cluster(s, r))
 		return 5;
 	if (s->example || r->example)
 		return own;
 	if (s->world == WORLD_SIMULATED)
 		return own ? 5 : 2 * (had_machines(s, r) && !has_other_platform(r, s->m));
-	if (r->there && same_cluster(s, r))
+	if (same_cluster(s, r))
 		return record_file(r, s->real) ? 4 : 3;
 	/* renamed, or its address was changed: one of both still holds */
-	if (r->there && record_file(r, s->real) &&
+	if (record_file(r, s->real) &&
 	    (!strcmp(r->title, s->title) || !strcmp(r->address, s->m->cluster.address)))
 		return 2;
-	if (own)
-		return 2;
-	return !r->there && !strncmp(name, s->title, title) &&
-	       name[title] == '-' && strcspn(name + title + 1, "/") == 8 && !is_anothers(s, r);
+	return own ? 2 : 0;
 }
 
-/* Of several that only their name speaks for, none is taken. */
 static const struct record *
 record_choose(const struct search *s)
 {
 	const struct record *r, *best = NULL;
-	int rank = 0, guesses = 0;
+	int rank = 0;
 	vec_each(r, &s->all->list) {
 		int its = record_rank(s, r);
-		guesses += its == 1;
 		if (its > rank || (its && its == rank && r->used > best->used)) {
 			best = r;
 			rank = its;
 		}
 	}
-	return rank == 1 && guesses > 1 ? NULL : best;
+	return best;
 }
 
 static char *
@@ -287,7 +261,7 @@ home_find(struct home *h, const struct model *m, const char *path, enum world wo
 	*h = (struct home){ 0 };
 	title_of(m, s.title);
 	CLEANUP(freep) char *name = world == WORLD_SIMULATED ? simulated_name(m, s.title, real)
-							     : folder_name(s.title, real);
+							     : home_folder_name(s.title, real);
 	CLEANUP(freep) char *below = xasprintf("clusters/%s/%s", name, world_id(world));
 	CLEANUP(freep) char *clusters = paths_state("clusters", err);
 	h->machines = clusters ? paths_state(below, err) : NULL;
@@ -297,6 +271,7 @@ home_find(struct home *h, const struct model *m, const char *path, enum world wo
 	s.real = real;
 	s.own = h->machines;
 	s.example = world == WORLD_SIMULATED && is_example(real);
+	home_upgrade_record(h->machines, s.title, m, world);
 	records_read(&all, clusters, world);
 	const struct record *r = record_choose(&s);
 	if (r && world == WORLD_SIMULATED && strcmp(r->folder, h->machines) != 0) {
@@ -308,7 +283,21 @@ home_find(struct home *h, const struct model *m, const char *path, enum world wo
 	if (r && !h->known)
 		h->before = xstrdup(r->files.n ? r->files.at[0].path : "");
 	records_done(&all);
+	home_upgrade_notified(h->folder, path, world);
 	return 0;
+}
+
+char *
+home_notified_path(const char *file, enum world world, struct err *err)
+{
+	CLEANUP(freep) char *folder = paths_state("notified", err), *here = getcwd(NULL, 0);
+	CLEANUP(freep) char *whole = *file == '/' || !here ? xstrdup(file)
+							   : xasprintf("%s/%s", here, file);
+
+	if (!folder)
+		return NULL;
+	return xasprintf("%s/%s-%016llx", folder, world_id(world),
+			 (unsigned long long)hash64(whole, strlen(whole)));
 }
 
 /* ---- what comes along ---- */

@@ -16,8 +16,8 @@ struct home {
 	bool known;     /* this file was there before */
 };
 
-/* Looks for the history of the cluster in this file: folders are made, files are not yet. NULL in
- * folder and err when there is no place for them. */
+/* Looks for the history of the cluster in this file: folders are made, and old forms are
+ * converted. NULL in folder and err when there is no place for them. */
 int home_find(struct home *h, const struct model *m, const char *path, enum world world,
 	      struct err *err);
 /* Under the lock: this file is one of the cluster's now, and what was kept under its old name comes
@@ -26,5 +26,11 @@ void home_take(struct home *h, const struct model *m, const char *path, enum wor
 /* Keeps a copy of pins that lie beside the cluster file: a file that is copied may leave them behind. */
 void home_keep_pins(const struct home *h);
 void home_done(struct home *h);
+
+/* "TITLE-HASH", for the real path of a cluster file. The caller frees it. */
+char *home_folder_name(const char *title, const char *real);
+/* The record of status --notify. It goes by the path of the cluster file, since that file may be
+ * unreadable. The caller frees it. NULL and err if its folder cannot be made. */
+char *home_notified_path(const char *file, enum world world, struct err *err);
 
 #endif

@@ -11,7 +11,7 @@ convert_udev_rule()
 	if [ -e $rule ]; then run rm -f "$where"; else run mv "$where" $rule; fi && run udevadm control --reload
 }
 
-# Up to 0.2.1, the rule for the loss of the LAN also preferred a node that had not tested the LAN yet.
+# In 0.2.0 and 0.2.1, the rule for the loss of the LAN also preferred a node that had not tested the LAN yet.
 # A change without quorum could be lost, so it waits for an apply that finds the cluster running.
 upgrade_untold="//expression[@attribute='bascule-clients' and @operation='not_defined' and contains(@id,'-untold')]"
 

@@ -176,6 +176,35 @@ test_earlier_versions_journal(void **ignored)
 	home_done(&h);
 }
 
+/* A folder of 0.1.0 has no record, and its name comes from the file's former path. */
+static void
+test_earlier_versions_moved_file(void **ignored)
+{
+	CLEANUP(freep) char *first = cluster_file("old/a.ini", "192.168.1.80");
+	CLEANUP(freep) char *second = cluster_file("old/b.ini", "192.168.1.81");
+	CLEANUP(freep) char *moved = at("old/moved.ini"), *from = kept("journal.db");
+	CLEANUP(freep) char *folder = old_folder(first, "lab"), *other = old_folder(second, "lab");
+	CLEANUP(freep) char *journal = xasprintf("%s/journal.db", folder);
+	CLEANUP(freep) char *other_journal = xasprintf("%s/journal.db", other);
+	struct home h;
+
+	(void)ignored;
+	copy(from, journal);
+	copy(from, other_journal);
+	assert_int_equal(rename(first, moved), 0);
+	/* Of two, none is taken. */
+	enter(&h, moved, WORLD_LAB);
+	assert_string_equal(h.folder, h.machines);
+	home_done(&h);
+	/* The other file claims its own. */
+	enter(&h, second, WORLD_LAB);
+	assert_string_equal(h.folder, other);
+	home_done(&h);
+	enter(&h, moved, WORLD_LAB);
+	assert_string_equal(h.folder, folder);
+	home_done(&h);
+}
+
 /* ---- by what the cluster is ---- */
 
 static void
@@ -306,6 +335,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_earlier_versions_journal),
+		cmocka_unit_test(test_earlier_versions_moved_file),
 		cmocka_unit_test(test_found_again),
 		cmocka_unit_test(test_others_stay_apart),
 		cmocka_unit_test(test_simulated_machines),
