@@ -32,6 +32,7 @@ struct reading {
 	bool unquote;    /* values are read without the quotes around them */
 	int quoted;      /* the first line that has such quotes; 0 = none */
 	bool unreadable; /* a line could not be read */
+	char portal2[INI_VALUE_MAX]; /* of the open section */
 };
 
 static void
@@ -107,12 +108,32 @@ reading_mentioned(const struct reading *r, const char *key)
 	return false;
 }
 
+/* portal2 is one more address in portal, wherever in the section it stands. */
+static void
+portal2_fold(struct reading *r)
+{
+	const struct field *f = field_in(SECTION_TARGET, "portal");
+	CLEAN_STR list = STR_INIT(2 * INI_VALUE_MAX);
+	struct target *t = reading_object(r);
+	struct err err = { 0 };
+
+	field_get(f, t, &list);
+	str_addf(&list, "%s%s", list.len ? " " : "", r->portal2);
+	*r->portal2 = '\0';
+	if (!field_set(f, r->m, t, str_text(&list), &err))
+		return;
+	err_prefix(&err, "%s", "portal2");
+	reading_note(r, model_line(r->m, SECTION_TARGET, t->name, "portal2"), &err);
+}
+
 /* The section at hand is complete: what it lacks. */
 static void
 reading_close(struct reading *r)
 {
 	struct err err = { 0 };
 
+	if (*r->portal2)
+		portal2_fold(r);
 	for (size_t i = 0; r->line && !r->unreadable && i < nfields; i++) {
 		const struct field *f = &fields[i];
 
@@ -293,7 +314,14 @@ reading_entry(struct reading *r, const struct ini_entry *e)
 
 	if (field_in(r->section, e->key))
 		reading_mention(r, e->key, e->line);
-	if (entry_apply(r->m, r->section, reading_object(r), e, &err)) {
+	if (r->section == SECTION_TARGET && !strcmp(e->key, "portal2")) {
+		CLEAN_STR value = STR_INIT(INI_VALUE_MAX);
+
+		entry_join(e, &value);
+		str_put(r->portal2, sizeof r->portal2, str_text(&value));
+		if (*r->portal2)
+			reading_mention(r, e->key, e->line);
+	} else if (entry_apply(r->m, r->section, reading_object(r), e, &err)) {
 		reading_note(r, e->line, &err);
 		if (field_in(r->section, e->key))
 			reading_refuse(r, e);

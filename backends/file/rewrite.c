@@ -215,6 +215,9 @@ setting_put(struct rewrite *w, enum section s, const char *name, const char *key
 	const struct written *header = written_find(w, s, name, "");
 	char *line;
 
+	/* The new list has the address that the reader has folded into it. */
+	if (s == SECTION_TARGET && !strcmp(key, "portal"))
+		setting_put(w, s, name, "portal2", "", true);
 	if (one && unsaid)
 		rows_drop(w, one->line, one->last);
 	else if (one)

@@ -22,6 +22,8 @@ key_fold(enum section s, char *key)
 		    !strncasecmp(key, known, strlen(known) + !f->prefix))
 			memcpy(key, known, strlen(known));
 	}
+	if (s == SECTION_TARGET && !strcasecmp(key, "portal2"))
+		memcpy(key, "portal2", strlen(key));
 }
 
 static void

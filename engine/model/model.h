@@ -132,7 +132,6 @@ struct target {
 	union {
 		char portals[PORTALS_MAX][ADDR_SIZE], portal[ADDR_SIZE]; /* without the port */
 	};
-	char portal2[ADDR_SIZE]; /* one more, or "" */
 	uint16_t port;          /* 3260 */
 	char path[PATH_SIZE];   /* folder of the backing stores */
 	char chap_user[NAME_SIZE]; /* "" = no CHAP; the secret is asked as chap.<name> */

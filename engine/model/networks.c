@@ -228,8 +228,7 @@ migration_warn(const struct model *m, struct notes *notes)
 }
 
 static bool
-portal_warn(const struct model *m, const struct target *t, const char *key, const char *portal,
-	    struct notes *notes)
+portal_warn(const struct model *m, const struct target *t, const char *portal, struct notes *notes)
 {
 	const struct network *net;
 	struct addr a, subnet;
@@ -237,7 +236,7 @@ portal_warn(const struct model *m, const struct target *t, const char *key, cons
 	vec_each(net, &m->networks)
 		if (net->use == NET_ENTERPRISE && addr_parse(portal, &a) &&
 		    addr_parse(net->subnet, &subnet) && addr_within(&subnet, &a)) {
-			notes_add(notes, model_line(m, SECTION_TARGET, t->name, key),
+			notes_add(notes, model_line(m, SECTION_TARGET, t->name, "portal"),
 				  _("Set chap_user, or move the portal to a storage network."),
 				  _("portal %s is on the LAN without CHAP: a client that uses a node's IQN can write to every LUN"),
 				  portal);
@@ -282,7 +281,7 @@ networks_warn(const struct model *m, struct notes *notes)
 		bool on_lan = false;
 
 		for (size_t i = 0; i < all.n; i++)
-			on_lan |= portal_warn(m, t, all.at[i].key, all.at[i].address, notes);
+			on_lan |= portal_warn(m, t, all.at[i].address, notes);
 		if (!on_lan && !*t->node && !m->cluster.adopted)
 			notes_add(notes, model_line(m, SECTION_TARGET, t->name, ""),
 				  _("Turn CHAP on there, and set chap_user."),

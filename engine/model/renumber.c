@@ -56,11 +56,9 @@ slots_find(struct renumbering *r)
 				slot_add(r, n->nics[i].address);
 		slot_add_loose(r, n->ssh.host, NET_ENTERPRISE);
 	}
-	vec_each(t, &r->m->targets) {
+	vec_each(t, &r->m->targets)
 		for (size_t i = 0; i < PORTALS_MAX; i++)
 			slot_add_loose(r, t->portals[i], NET_STORAGE);
-		slot_add_loose(r, t->portal2, NET_STORAGE);
-	}
 	slot_add_loose(r, r->m->cluster.address, NET_ENTERPRISE);
 	vec_each(vm, &r->m->vms)
 		slot_add_loose(r, vm->address, NET_ENTERPRISE);

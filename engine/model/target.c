@@ -7,23 +7,14 @@
 
 #include "engine/model/address.h"
 
-static void
-portal_add(struct portals *all, const struct target *t, const char *address, const char *key)
-{
-	const char *iqn = all->n < PORTALS_MAX && *t->iqns[all->n] ? t->iqns[all->n] : t->iqn;
-
-	if (*address)
-		all->at[all->n++] = (struct portal){ address, iqn, key };
-}
-
 struct portals
 target_portals(const struct target *t)
 {
 	struct portals all = { 0 };
 
-	for (size_t i = 0; i < PORTALS_MAX; i++)
-		portal_add(&all, t, t->portals[i], "portal");
-	portal_add(&all, t, t->portal2, "portal2");
+	for (; all.n < PORTALS_MAX && *t->portals[all.n]; all.n++)
+		all.at[all.n] = (struct portal){ t->portals[all.n],
+						 *t->iqns[all.n] ? t->iqns[all.n] : t->iqn };
 	return all;
 }
 

@@ -8,12 +8,11 @@
 /* The texts are borrowed from the model. */
 struct portal {
 	const char *address, *iqn;
-	const char *key; /* the setting that names it */
 };
 
 struct portals {
 	size_t n;
-	struct portal at[PORTALS_MAX + 1]; /* an invalid file may add portal2 to a full list */
+	struct portal at[PORTALS_MAX];
 };
 
 struct node_path {
@@ -24,10 +23,9 @@ struct node_path {
 
 struct node_paths {
 	size_t n;
-	struct node_path at[(PORTALS_MAX + 1) * NICS_MAX];
+	struct node_path at[PORTALS_MAX * NICS_MAX];
 };
 
-/* Those of `portal`, then `portal2`. */
 struct portals target_portals(const struct target *t);
 /* The IQN behind this address, or NULL if it is no portal of the target. */
 const char *target_iqn_at(const struct target *t, const char *address);
@@ -48,7 +46,7 @@ bool wwid_parse(const char *text, char ret[WWID_SIZE]);
 
 /* targetcheck.c */
 /* The settings of a target that an attached one cannot have. */
-#define TARGET_ISCSI_KEYS "node iqn portal portal2 chap_user probe_via console_iqn"
+#define TARGET_ISCSI_KEYS "node iqn portal chap_user probe_via console_iqn"
 /* Refuses a known kind of storage that bascule lacks or calls otherwise, and says what to do. */
 int target_check_kind(const struct model *m, const void *object, const char *text, struct err *err);
 /* Errors in the portals, IQNs and WWIDs. */

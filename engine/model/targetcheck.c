@@ -94,19 +94,16 @@ portals_check(const struct model *m, const struct target *t, struct notes *notes
 	const struct node *server = model_node(m, t->node);
 	struct portals all = target_portals(t);
 
-	if (all.n > PORTALS_MAX)
-		notes_add(notes, line_of(m, t, "portal2"), _("Remove the line."),
-			  _("target '%s' has more than %d portals"), t->name, PORTALS_MAX);
 	for (const struct portal *p = all.at; p < all.at + all.n; p++) {
 		const struct portal *first = all.at;
 
 		while (first < p && !same_address(first->address, p->address))
 			first++;
 		if (first < p)
-			notes_add(notes, line_of(m, t, p->key), _("Name each portal once."),
+			notes_add(notes, line_of(m, t, "portal"), _("Name each portal once."),
 				  _("portal %s is named twice"), p->address);
 		else if (server && !node_has_address(server, p->address))
-			notes_add(notes, line_of(m, t, p->key),
+			notes_add(notes, line_of(m, t, "portal"),
 				  _("Use the machine's address in the storage network."),
 				  _("portal %s is not an address of machine '%s'"), p->address,
 				  server->name);
@@ -241,7 +238,7 @@ portal_warn(const struct model *m, const struct target *t, const struct portal *
 			str_addf(&names, "%s%s", names.len ? ", " : "", n->name);
 	}
 	if (names.len)
-		notes_add(notes, line_of(m, t, p->key),
+		notes_add(notes, line_of(m, t, "portal"),
 			  _("Correct the address or add a NIC in its subnet, unless it is routed."),
 			  _("portal %s is in no network of %s"), p->address, str_text(&names));
 }
@@ -254,7 +251,7 @@ own_address_warn(const struct model *m, const struct target *t, const struct por
 
 	vec_each(n, &m->nodes)
 		if (!*t->node && is_member(n) && node_has_address(n, p->address))
-			notes_add(notes, line_of(m, t, p->key), _("Use the storage's address."),
+			notes_add(notes, line_of(m, t, "portal"), _("Use the storage's address."),
 				  _("portal %s is an address of hypervisor '%s'"), p->address,
 				  n->name);
 }
@@ -264,7 +261,7 @@ broadcast_warn(const struct model *m, const struct target *t, const struct porta
 	       struct notes *notes)
 {
 	if (networks_reserve(m, p->address))
-		notes_add(notes, line_of(m, t, p->key), _("Use the storage's address."),
+		notes_add(notes, line_of(m, t, "portal"), _("Use the storage's address."),
 			  _("%s is the network or broadcast address"), p->address);
 }
 

@@ -25,8 +25,21 @@ pair_hash(const char *name, const char *text)
 	return (uint32_t)(hash ^ hash >> 32);
 }
 
+/* The nodes keep digests of files that had their last portal in the key portal2. */
 static uint32_t
-settings_hash(enum section s, const void *object, const void *defaults)
+portals_hash(const struct model *m, const struct target *t, char *list)
+{
+	char *last = strrchr(list, ' ');
+
+	if (!last || model_line(m, SECTION_TARGET, t->name, "portal2") ==
+			     model_line(m, SECTION_TARGET, t->name, ""))
+		return pair_hash("portal", list);
+	*last++ = '\0';
+	return pair_hash("portal", list) + pair_hash("portal2", last);
+}
+
+static uint32_t
+settings_hash(const struct model *m, enum section s, const void *object, const void *defaults)
 {
 	uint32_t sum = 0;
 
@@ -36,7 +49,8 @@ settings_hash(enum section s, const void *object, const void *defaults)
 		if (f->section != s || field_is_local(f) || field_equal(f, object, defaults))
 			continue;
 		field_get(f, object, &text);
-		sum += pair_hash(f->key, str_text(&text));
+		sum += field_among(f, "target.portal") ? portals_hash(m, object, text.s)
+						       : pair_hash(f->key, str_text(&text));
 	}
 	return sum;
 }
@@ -62,7 +76,7 @@ digest_add(struct str *staying, struct str *leaving, const struct model *m)
 
 			str_addf(stays ? staying : leaving, "%08" PRIx32 "%08" PRIx32,
 				 pair_hash(section_names[s], section_title(s, object)),
-				 settings_hash(s, object, defaults));
+				 settings_hash(m, s, object, defaults));
 		}
 	}
 	model_done(&empty);

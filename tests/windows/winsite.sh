@@ -119,7 +119,7 @@ case_second_path()
 {
 	start whole --verbose
 	boot=$(guest_boot)
-	sed -i 's/^portal = .*/&\nportal2 = 192.168.1.100/' "$file"
+	sed -i 's/^portal = .*/& 192.168.1.100/' "$file"
 	console apply --only=machines/packages,target/access,initiator/service,initiator/connect
 	good "a running cluster gets MPIO"
 	is "with two sessions, and its VM runs on" "$(asked hv-1 '@(Get-IscsiSession).Count') $(guest_boot)" "2 $boot"
