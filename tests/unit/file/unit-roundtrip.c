@@ -180,12 +180,40 @@ test_damaged_file_is_not_kept_as_applied(void **state)
 	assert_int_equal(unlink(path), 0);
 }
 
+static void
+test_portal2_is_folded(void **state)
+{
+	CLEANUP(freep) char *text = xasprintf("%s[target two]\nkind = nas\nPortal2 = 192.0.2.2\n"
+					      "iqn = iqn.2026-01.org.example:two\n"
+					      "portal = 192.0.2.1\n", good);
+	CLEANUP(freep) char *path = file_with("portals.ini", text);
+	CLEANUP(model_done) struct model m = { 0 };
+	CLEAN_STR saved = STR_INIT(TEXT_MAX);
+	struct err err = { 0 };
+
+	(void)state;
+	model_init(&m);
+	inventory_read(&m, path, note_keep_first, &err);
+	struct target *t = model_target(&m, "two");
+
+	assert_string_equal(t->portals[1], "192.0.2.2");
+	assert_int_equal(inventory_write_draft(&m, path, &err), 0);
+	assert_string_equal(m.source, text);
+	str_put(t->portals[0], sizeof t->portals[0], "192.0.2.7");
+	assert_int_equal(inventory_write_draft(&m, path, &err), 0);
+	assert_int_equal(file_read(path, &saved, NULL), 0);
+	assert_non_null(strstr(saved.s, "portal = 192.0.2.7 192.0.2.2\n"));
+	assert_null(strstr(saved.s, "ortal2"));
+	assert_int_equal(unlink(path), 0);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_each_key),
 		cmocka_unit_test(test_combinations),
+		cmocka_unit_test(test_portal2_is_folded),
 		cmocka_unit_test(test_damaged_file_is_not_kept_as_applied),
 	};
 
