@@ -107,7 +107,8 @@ hold_silent_node(const struct run *r, unsigned roles)
 	return NULL;
 }
 
-/* A stopped cluster still has its list of applied files, and its corosync.conf or its database. */
+/* A stopped cluster still has its list of applied files, and its corosync.conf or its database.
+ * The replacement of a node has seen the cluster's status before this run. */
 static bool
 cluster_is_found(const struct run *r)
 {
@@ -118,7 +119,7 @@ cluster_is_found(const struct run *r)
 		if (!strcmp(o->kind, "stopped"))
 			return true;
 	if (r->plan->model->cluster.adopted || absence_exists(&r->plan->absence) ||
-	    r->history.entries.n)
+	    r->history.entries.n || r->opts.replaced)
 		return true;
 	vec_each(n, &r->plan->model->nodes) {
 		CLEANUP(freep) char *key = xasprintf("node.ids(%s)", n->name);
