@@ -101,13 +101,22 @@ def world_lines():
     return [line.split('\t') for line in lines if not line.endswith('\t')]
 
 
+def has_crashed(result):
+    """Lack of memory and a sanitizer end the program with 1 too, but without a closing event."""
+    last = ''.join(re.findall(r'^{.*?"event":"([a-z-]+)"', result.text, re.M)[-1:])
+    is_closed = last in ('error', 'status') or last.endswith('-end')
+    return result.code not in (0, 1, 2, 3, 4, 7) or result.code and not is_closed
+
+
 def do(deed):
     if '\t' in deed:
         world_add(deed)
     elif deed.startswith('edit '):
         FILE.write_text(EDITS[deed.split()[1]](FILE.read_text()))
     else:
-        return Result(begin(deed).wait(300), (TMP / 'output').read_text())
+        result = Result(begin(deed).wait(300), (TMP / 'output').read_text())
+        assert not has_crashed(result), f"'{deed}' has crashed with {result.code}: {result.text[-500:]}"
+        return result
     return Result(0)
 
 
@@ -244,7 +253,9 @@ def is_refused(part, deeds, own):
     """True if the part need not have gone on. It looks at the cluster as the waiter has left it."""
     if is_ended(own):
         return re.search(r'shutdown|cancel|--force|--abandon|restore|--revert|remove|clone|backup', ' '.join(deeds))
-    return own.code == 4 or has_lost_its_vm(part, deeds, own) or do(f'{part.waiter.command} --dry-run').code
+    if own.code == 4 and any(re.match(r'(down|unreachable|lost|hypervisor)\t|shutdown', deed) for deed in deeds):
+        return True  # only these deeds leave it a machine that does not answer
+    return has_lost_its_vm(part, deeds, own) or do(f'{part.waiter.command} --dry-run').code
 
 
 def gives_up(waiter, parts):
@@ -275,8 +286,7 @@ def judge(waiter, wait, other):
     results, own, before = meanwhile(waiter, wait, deeds)
     end, parts = outcome(), parts_of(waiter)
     try:
-        assert all(result.code in (0, 1, 2, 3, 4, 7) for result in results), 'the other command has crashed'
-        assert own.code in (0, 1, 3, 4, 7), 'it has crashed'
+        assert own.code != 2 and not has_crashed(own), 'it has crashed'
         assert not own.code or is_ended(own) or re.search(r'"hint":"[^"]', own.text), 'it does not say how to go on'
         if '{same}' in other and not results[0].code:
             # A VM that still awaits its turn has no record to give up.
@@ -310,7 +320,7 @@ def main():
              for waiter in waiters for wait in waits_of(waiter) for other in OTHERS
              if waiter.platform == 'linux' or not re.search('backup|restore|repository|keep|cancel|abandon', other)]
     pairs = [pair for pair in pairs if re.search(pattern.replace('$ / ', ' / '), pair[0])]
-    chosen = sorted(random.Random(os.environ.get('SEED', '1')).sample(pairs, min(count, len(pairs)))) or pairs
+    chosen = sorted(random.Random(os.environ['SEED']).sample(pairs, min(count, len(pairs)))) or pairs
     failures = 0
     for name, *pair in chosen:
         try:
