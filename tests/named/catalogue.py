@@ -32,6 +32,9 @@ SPECIAL = {
     'bed/incremental': 'tests/soak/soak.py --nodes=2 --case=incremental',
     'bed/incremental-refused': 'tests/soak/soak.py --nodes=2 --case=incremental-refused',
     'bed/controllers': 'tests/soak/domain.py',
+    'host/dist': 'tests/release/dist.test',
+    'host/install': 'tests/release/install.test',
+    'host/sweeps': 'make -s check-sweeps',
     'host/existing-domain': 'tests/steps/existing-domain.sh',
     'host/single-files': 'GUESTFS=1 tests/steps/repository-long.test files',
     'host/incremental': 'tests/steps/incremental-long.test',
@@ -44,6 +47,9 @@ SPECIAL = {
     'host/why13': 'tests/steps/why-debian13.sh',
     'host/tpm': 'test -n "$SWTPM" || { echo SWTPM is not set; exit 77; }; tests/steps/tpm.sh',
 }
+# What CI leaves out for its time, and a release needs.
+RELEASE = ('lab/flow', 'bed/upgrade', 'host/dist', 'host/install', 'host/incremental', 'host/sweeps',
+           'model/exercises', 'model/restart')
 
 
 def included(name):

@@ -46,6 +46,11 @@ def due(rows, patterns, commit):
     return sorted(sorted(name for name in chosen if rows[name].commit != commit or name in patterns), key=urgency)
 
 
+def unproven(names, rows, commit):
+    """Those that have not passed on this commit. Uncommitted changes prove nothing."""
+    return [name for name in names if commit.endswith('+') or rows[name][:2] != ('passed', commit)]
+
+
 def start_case(command, log, scratch):
     environment = {'BASCULE_TEST_CACHE': scratch, **os.environ, 'BASCULE_TEST_LAB': '1'}
     log.parent.mkdir(parents=True, exist_ok=True)
@@ -105,19 +110,24 @@ def main():
     parser.add_argument('minutes', type=int, help='0 only adds and removes rows of the table')
     parser.add_argument('case', nargs='*', default=['*'], help="such as bed/drain or 'model/*'")
     parser.add_argument('--jobs', type=int, default=1, help='how many cases of the bed and the model run at once')
+    parser.add_argument('--release', action='store_true', help='the cases that a release needs, and has not passed')
     options = parser.parse_args()
-    commands = catalogue.commands()
+    commands, commit = catalogue.commands(), tested_commit()
+    if options.release:
+        options.case = unproven(catalogue.RELEASE, results.update(commands, {}), commit)
     for pattern in options.case:
         if not fnmatch.filter(commands, pattern):
             parser.error(f"no case matches '{pattern}'; tests/named/results.tsv lists them")
     for number in signal.SIGINT, signal.SIGTERM:
         signal.signal(number, lambda *_: sys.exit('interrupted; the same command continues'))
-    outcomes = run_due(commands, options.case, options.minutes * 60, tested_commit(), jobs=options.jobs)
+    outcomes = run_due(commands, options.case, options.minutes * 60, commit, jobs=options.jobs)
     for sentence in claims.contradictions(claims.PAGE.read_text(), claims.EVIDENCE, results.read()):
         print(f'docs/limits.md: {sentence}')
     if outcomes['waiting']:
         print(f'Still due, but not expected to end within {options.minutes} min: {len(outcomes["waiting"])}')
     print(', '.join(f'{len(outcomes[word])} {word}' for word in ('passed', 'failed', 'skipped')))
+    if options.release and (missing := unproven(catalogue.RELEASE, results.read(), commit)):
+        return f'No release: these have not passed on {commit}: {" ".join(missing)}'
     return bool(outcomes['failed'])
 
 

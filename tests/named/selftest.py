@@ -27,6 +27,12 @@ class Runner(unittest.TestCase):
         self.assertEqual(overdue.due(rows, ['*'], 'now'), ['lab/d', 'bed/c', 'bed/b', 'bed/a'])
         self.assertEqual(overdue.due(rows, ['lab/*', 'bed/e'], 'now'), ['lab/d', 'bed/e'])
 
+    def test_a_release_needs_a_pass_on_its_commit(self):
+        rows = {'a': Row('passed', 'now'), 'b': Row('passed', 'old'), 'c': Row('failed', 'now'), 'd': Row(),
+                'e': Row('passed', 'now+')}
+        self.assertEqual(overdue.unproven(rows, rows, 'now'), list('bcde'))
+        self.assertEqual(overdue.unproven(rows, rows, 'now+'), list('abcde'))
+
     def test_a_skip_is_no_result(self):
         self.run_due({'bed/a': 'true', 'bed/b': 'echo cause; false', 'bed/c': 'exit 77'})
         self.assertEqual([row[:2] for row in results.read(self.file).values()],
@@ -78,6 +84,7 @@ class Claims(unittest.TestCase):
 class Table(unittest.TestCase):
     def test_one_row_for_each_case(self):
         self.assertEqual(set(results.read()), set(catalogue.commands()), 'run "make check-overdue MINUTES=0"')
+        self.assertLessEqual(set(catalogue.RELEASE), set(catalogue.commands()))
 
     def test_manual(self):
         page = claims.PAGE.read_text()
