@@ -20,8 +20,8 @@ plain_image()
 # plain_word 0|1 [DISK]: the boots or the seconds
 plain_word()
 {
-	on "$plain_at" "dd if=${2:-/vm/plain/disk.img} bs=4096 count=1 iflag=direct | od -An -tu2 -j $((512 + 2 * $1)) -N 2" |
-		tr -d ' '
+	on "$plain_at" "dd if=${2:-/vm/plain/disk.img} bs=4096 count=1 iflag=direct |
+		od -An -tu2 -j $((512 + 2 * $1)) -N 2" | tr -d ' '
 }
 
 plain_has_passed() { [ "$(plain_word 1)" -gt "$1" ] 2>/dev/null; }
@@ -70,7 +70,8 @@ plain_is_copy()
 {
 	did "$1 has the data" on "$plain_at" "cmp -i 4096 $1 /vm/plain/disk.img"
 	plain_held=$(plain_word 1 "$1")
-	is "and the second $plain_held, after $plain_before" "$((plain_before > 0 && ${plain_held:-0} >= plain_before))" 1
+	is "and the second $plain_held, after $plain_before" \
+		"$((plain_before > 0 && ${plain_held:-0} >= plain_before))" 1
 }
 
 plain_restore()

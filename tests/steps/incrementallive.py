@@ -21,7 +21,6 @@ import access
 import advice
 import blockjob
 import check
-import clone
 import download
 import extract
 import incremental
