@@ -250,6 +250,20 @@ session_ask(struct bssh *s)
 	note_life(s);
 }
 
+int64_t
+session_prompted_ms(const struct bssh *s)
+{
+	int64_t last_ms = 0;
+
+	for (; s; s = s->via) {
+		if (connect_is_asking(s) || sudo_is_asking(s))
+			return loop_now_ms(s->loop);
+		if (s->answered_ms > last_ms)
+			last_ms = s->answered_ms;
+	}
+	return last_ms;
+}
+
 static void on_tick(void *ctx);
 
 static void

@@ -33,6 +33,8 @@ struct attempt {
 	struct dial *dial;      /* … while it connects */
 	uint64_t timer;
 	bool domain_tried;      /* the secret domain.admin was asked for as the password */
+	bool asking;            /* its question is with the front end */
+	bool expired;           /* the server had hung up when the answer came */
 
 	/* whose turn it is */
 	struct login *login;
@@ -166,6 +168,21 @@ question_answer(struct attempt *a, const char *answer)
 
 static void watchdog_start(struct attempt *a);
 
+/* sshd ends a login after its LoginGraceTime, two minutes by default. */
+static bool
+server_has_hung_up(const struct attempt *a)
+{
+	struct pollfd p = { .fd = a->guard_fd, .events = POLLRDHUP };
+
+	return poll(&p, 1, 0) > 0;
+}
+
+bool
+connect_is_asking(const struct bssh *s)
+{
+	return s->attempt && s->attempt->asking;
+}
+
 static void
 on_answer(void *ctx, const char *answer)
 {
@@ -173,6 +190,9 @@ on_answer(void *ctx, const char *answer)
 	struct question *q = a->question;
 
 	if (a->s && q) {
+		a->asking = false;
+		a->expired = answer && server_has_hung_up(a);
+		a->s->answered_ms = loop_now_ms(a->loop);
 		if (answer && q->type == ASK_SECRET)
 			answer_keep(q->id, answer);
 		question_answer(a, answer);
@@ -240,6 +260,7 @@ on_question(void *ctx)
 	}
 	loop_timer_del(a->loop, a->timer);
 	a->timer = 0;
+	a->asking = true;
 	if (stranger)
 		return strangers_ask(a, &ask);
 	attempt_ref(a);
@@ -386,6 +407,21 @@ penalty_wait(struct attempt *a)
 	return true;
 }
 
+static void connect_go(struct bssh *s);
+
+/* The new login needs no question again: the host key is stored, and secrets are kept. */
+static void
+login_repeat(struct attempt *a)
+{
+	struct bssh *s = a->s;
+
+	s->relogins++;
+	attempt_forget(a);
+	jump_release(s);
+	proxy_end(s);
+	connect_go(s);
+}
+
 static void
 auth_over(void *ctx)
 {
@@ -396,6 +432,8 @@ auth_over(void *ctx)
 	thread_over(a);
 	if (!session && penalty_wait(a))
 		return;
+	if (!session && a->expired && a->err.code != E_HOSTKEY && s->relogins < BSSH_RELOGINS_MAX)
+		return login_repeat(a);
 	if (!session) {
 		if (jump_is_lost(s, &a->err))
 			a->err.code = -EHOSTUNREACH;
@@ -618,6 +656,7 @@ connect_start(struct bssh *s)
 	struct err err = { 0 };
 	int code;
 
+	s->relogins = 0;
 	session_link(s, LINK_CONNECTING, NULL);
 	if (s->closed)
 		return;

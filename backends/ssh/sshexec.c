@@ -88,6 +88,21 @@ exec_release(struct exec *e)
 	session_wake(e->c.s);
 }
 
+/* After an end before "ready": forgets that shell, and asks for another. */
+static void
+exec_restart(struct exec *e)
+{
+	wire_gate_done(&e->gate);
+	wire_gate_init(&e->gate, e->nonce);
+	str_clear(&e->stderr_before);
+	e->errors = (struct clixml){ 0 };
+	loop_timer_del(e->c.s->loop, e->grace);
+	e->grace = e->life_asked = 0;
+	e->grace_over = e->c.eof = e->c.closed = e->c.exited = false;
+	e->c.signal[0] = '\0';
+	exec_release(e);
+}
+
 static void
 exec_not_ready(struct exec *e, bool late)
 {
@@ -95,8 +110,9 @@ exec_not_ready(struct exec *e, bool late)
 	struct err err = { 0 };
 
 	exec_output_add(&e->stderr_before, e, 2);
-	if (!late && exec_fall_back(e, &st))
-		return exec_release(e);
+	/* sudo stops waiting for its password after passwd_timeout. */
+	if (!late && (sudo_is_asking(e->c.s) || exec_fall_back(e, &st)))
+		return exec_restart(e);
 	if (late)
 		startup_late(exec_login(e), &st, loop_now_ms(e->c.s->loop) - e->asked_ms, &err);
 	else
@@ -146,7 +162,7 @@ exec_open(struct exec *e)
 {
 	struct bssh *s = e->c.s;
 
-	if (e->pause || s->active >= s->active_max)
+	if (e->pause || s->active >= s->active_max || sudo_is_asking(s))
 		return;
 	/* who logs in may be said by ~/.ssh/config, and so is known only now */
 	e->sudo = s->login.sudo && s->login.shell == WIRE_SH && strcmp(s->login.user, "root") != 0;
@@ -539,11 +555,18 @@ exec_free(struct chan *c)
 	free(e);
 }
 
+/* The limit begins again after each question of the login or of sudo. */
 static void
 on_deadline(void *ctx)
 {
 	struct exec *e = ctx;
+	struct bssh *s = e->c.s;
+	int64_t left_ms = session_prompted_ms(s) + e->req.deadline_ms - loop_now_ms(s->loop);
 
+	if (left_ms > 0) {
+		e->deadline = loop_timer_add(s->loop, left_ms, on_deadline, e);
+		return;
+	}
 	e->deadline = 0;
 	e->late = true;
 	chan_step(&e->c);

@@ -21,6 +21,7 @@ enum {
 	BSSH_PENALTY_MS = 5000,       /* between calls of a node that refuses everybody from here for a while */
 	BSSH_PENALTY_MAX = 12,        /* such calls */
 	BSSH_TRIES_MAX = 3,           /* wrong passwords */
+	BSSH_RELOGINS_MAX = 5,        /* after sshd has hung up during a question */
 	BSSH_REFUSALS_MAX = 10,       /* of a channel, by a node that gave us one before */
 	BSSH_PAUSE_MS = 50,           /* before asking again, once more for each refusal */
 };
@@ -143,6 +144,8 @@ struct bssh {
 	VEC(struct listener *) listeners;
 	struct sudo_ask *sudo_ask;
 	char *password; /* what the user logged in with, or gave to sudo */
+	int64_t answered_ms; /* when its last question was answered; 0 = it has asked none */
+	unsigned relogins;   /* since the connection was first tried */
 
 	bool due, closed;
 	unsigned busy; /* depth of calls that still need this struct */
@@ -158,6 +161,9 @@ void session_pump(struct bssh *s);
 void session_when_up(struct bssh *s, void (*fn)(void *ctx, const struct err *err), void *ctx);
 /* Asks the node for a sign of life. */
 void session_ask(struct bssh *s);
+/* The last time at which this session or one of its jump hosts has waited for a person: now, if a
+ * question is open or queued; 0 = never. */
+int64_t session_prompted_ms(const struct bssh *s);
 void session_link(struct bssh *s, enum link_state link, const struct err *err);
 void session_notice(struct bssh *s, enum link_notice notice, const char *text);
 void session_up(struct bssh *s, ssh_session session);
@@ -189,6 +195,7 @@ void connect_start(struct bssh *s);
 /* Shuts down and forgets; nobody waits for the thread. */
 void connect_cancel(struct bssh *s);
 void connect_with_fd(struct bssh *s, int take_fd);
+bool connect_is_asking(const struct bssh *s);
 
 /* sshproxy.c: starts the login's ProxyCommand. Returns our end of its socket, or a code and err. */
 int proxy_start(struct bssh *s, struct err *err);
@@ -241,6 +248,7 @@ void shell_close(struct shell *sh);
 /* sudo.c: the password for sudo; asked once however many execs want it. */
 enum sudo_answer { SUDO_WAIT, SUDO_HAVE, SUDO_DECLINED };
 enum sudo_answer sudo_password(struct bssh *s, const char **ret_password);
+bool sudo_is_asking(const struct bssh *s);
 void sudo_password_wrong(struct bssh *s);
 void sudo_forget(struct bssh *s);
 

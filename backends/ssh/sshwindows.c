@@ -47,14 +47,6 @@ exec_fall_back(struct exec *e, const struct startup *st)
 		return false;
 	startup_fallback_add(&e->warning, st);
 	e->fallback = true;
-	wire_gate_done(&e->gate);
-	wire_gate_init(&e->gate, e->nonce);
-	str_clear(&e->stderr_before);
-	e->errors = (struct clixml){ 0 };
-	loop_timer_del(e->c.s->loop, e->grace);
-	e->grace = e->life_asked = 0;
-	e->grace_over = e->c.eof = e->c.closed = e->c.exited = false;
-	e->c.signal[0] = '\0';
 	return true;
 }
 

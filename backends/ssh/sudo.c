@@ -29,6 +29,7 @@ on_answer(void *ctx, const char *answer)
 		return ask_free(q);
 	q->answered = true;
 	q->declined = !answer;
+	q->s->answered_ms = loop_now_ms(q->s->loop);
 	if (answer) {
 		answer_keep(q->id, answer);
 		q->s->password = secret_free(q->s->password);
@@ -69,6 +70,12 @@ sudo_password(struct bssh *s, const char **ret_password)
 		return SUDO_WAIT;
 	*ret_password = s->password;
 	return s->sudo_ask->declined ? SUDO_DECLINED : SUDO_HAVE;
+}
+
+bool
+sudo_is_asking(const struct bssh *s)
+{
+	return s->sudo_ask && !s->sudo_ask->answered;
 }
 
 void

@@ -179,6 +179,8 @@ winprobe_wait(struct winprobe *p, const char *text, int64_t limit_ms)
 	int64_t until_ms = loop_now_ms(l) + limit_ms;
 
 	while (!text || !memmem(str_text(&p->out), p->out.len, text, strlen(text))) {
+		if (until_ms < session_prompted_ms(p->s) + limit_ms)
+			until_ms = session_prompted_ms(p->s) + limit_ms;
 		if (!p->running || loop_now_ms(l) >= until_ms)
 			return !text && !p->running;
 		loop_turn(l, TURN_MS);

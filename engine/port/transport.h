@@ -58,7 +58,7 @@ struct exec_req {
 	const char *input;
 	size_t input_len;
 	bool fed;            /* its standard input stays open for feed() */
-	int64_t deadline_ms; /* from now; 0 = none. Passing it ends in E_TIMEOUT */
+	int64_t deadline_ms; /* from now, or the login's last prompt; 0 = none. Then E_TIMEOUT */
 
 	bool endless; /* on_out gets all output: who asks drops what is beyond EXEC_OUTPUT_MAX */
 	/* stream 1 or 2, bytes as they came, unclean. Never after on_done. */
