@@ -94,7 +94,7 @@ actionloop_run(struct actionloop *l)
 	loop_signal(loop, SIGTERM, terminated, l);
 	loop_signal(loop, SIGHUP, hung_up, l);
 	loop_run(loop);
-	answers_cancel(l->front.given_ctx);
+	answers_finish(l->front.given_ctx);
 }
 
 void

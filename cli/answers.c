@@ -3,11 +3,10 @@
 #include "cli/answers.h"
 
 #include <errno.h>
-#include <signal.h>
 #include <stdio.h>
 #include <string.h>
-#include <termios.h>
 #include <unistd.h>
+#include "base/echo.h"
 #include "base/nls.h"
 #include "base/str.h"
 #include "base/text.h"
@@ -31,48 +30,6 @@ struct answers {
 	bool shown;
 	struct str typed;
 };
-
-/* ---- the terminal's echo ---- */
-
-static struct termios saved;
-static volatile sig_atomic_t hidden;
-
-static void
-echo_show(void)
-{
-	if (hidden)
-		tcsetattr(STDIN_FILENO, TCSANOW, &saved);
-	hidden = 0;
-}
-
-/* For the signals the loop does not catch. */
-static void
-echo_signal(int signo)
-{
-	echo_show();
-	signal(signo, SIG_DFL);
-	raise(signo);
-}
-
-static void
-echo_hide(void)
-{
-	static bool prepared;
-	if (hidden || tcgetattr(STDIN_FILENO, &saved))
-		return;
-	if (!prepared) {
-		static const int fatal[] = { SIGQUIT, SIGABRT, SIGSEGV, SIGBUS, SIGILL, SIGFPE };
-		for (size_t i = 0; i < sizeof fatal / sizeof *fatal; i++)
-			signal(fatal[i], echo_signal);
-		atexit(echo_show);
-		alloc_on_fail(echo_show);
-		prepared = true;
-	}
-	struct termios quiet = saved;
-	quiet.c_lflag &= ~(tcflag_t)(ECHO | ECHOE | ECHOK | ECHONL);
-	hidden = 1;
-	tcsetattr(STDIN_FILENO, TCSAFLUSH, &quiet);
-}
 
 /* ---- what the command line has answered already ---- */
 
@@ -285,7 +242,7 @@ static void
 question_answer(struct answers *a, const char *text)
 {
 	struct question q = a->queue.at[0];
-	if (hidden) {
+	if (echo_is_hidden()) {
 		echo_show();
 		fputc('\n', stderr);
 	}
@@ -437,6 +394,7 @@ void
 answers_cancel(struct answers *a)
 {
 	echo_show();
+	str_wipe(&a->typed);
 	while (a->queue.n) {
 		struct question q = a->queue.at[0];
 		vec_remove(&a->queue, 0);
@@ -445,6 +403,19 @@ answers_cancel(struct answers *a)
 		question_done(&q);
 	}
 	queue_next(a);
+}
+
+/* The rest of a password would go to the shell, which shows it, runs it and keeps it. */
+void
+answers_finish(struct answers *a)
+{
+	if (echo_is_hidden()) {
+		fprintf(stderr, "\n%s ", _("This password is no longer needed. Press Enter."));
+		fflush(stderr);
+		echo_skip_line();
+		fputc('\n', stderr);
+	}
+	answers_cancel(a);
 }
 
 struct answers *
@@ -464,7 +435,7 @@ answers_free(struct answers *a)
 {
 	if (!a)
 		return NULL;
-	answers_cancel(a);
+	answers_finish(a);
 	loop_forget(a->loop, a);
 	vec_free(&a->queue);
 	for (size_t i = 0; i < a->confirmed.n; i++)

@@ -24,7 +24,7 @@ struct answers_spec {
 };
 
 struct answers *answers_new(struct loop *l, const struct answers_spec *spec);
-struct answers *answers_free(struct answers *a); /* returns NULL; the tty is as it was */
+struct answers *answers_free(struct answers *a); /* calls answers_finish(); returns NULL */
 /* For struct asker. */
 void answers_ask(void *answers, const struct ask *question, ask_answer_fn answer, void *ctx);
 /* A secret that the command line knows, by name; NULL = a person would have to be asked. */
@@ -32,5 +32,7 @@ const char *answers_secret(void *answers, const char *name);
 bool answers_confirmed(void *answers, const char *name);
 /* Every open question is answered with NULL: the run is being stopped. */
 void answers_cancel(struct answers *a);
+/* The same at a command's own end. It first waits for Enter if a password prompt is open. */
+void answers_finish(struct answers *a);
 
 #endif

@@ -239,7 +239,10 @@ machines_ask(struct adopting *a, struct err *err)
 	}
 	if (a->open)
 		loop_run(ws->loop);
-	answers_cancel(asker.front);
+	if (a->code == EXIT_STOPPED)
+		answers_cancel(asker.front);
+	else
+		answers_finish(asker.front);
 	for (size_t i = 0; i < ws->model.nodes.n; i++) {
 		if (inquiries[i].transport)
 			inquiries[i].transport->ops->close(inquiries[i].transport);

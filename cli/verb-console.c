@@ -58,7 +58,10 @@ finish(struct console *c, int code, const struct err *err)
 static void
 interrupted(void *ctx)
 {
-	finish(ctx, EXIT_STOPPED, NULL);
+	struct console *c = ctx;
+
+	answers_cancel(c->front.given_ctx);
+	finish(c, EXIT_STOPPED, NULL);
 }
 
 /* After the end of a pipe, the guest's output still comes. */
@@ -283,7 +286,7 @@ console_run(struct session *s, const struct options *o)
 		else
 			vm_find(&c);
 		loop_run(s->ws.loop);
-		answers_cancel(c.front.given_ctx);
+		answers_finish(c.front.given_ctx);
 	}
 	keyboard_release(&c);
 	loop_timer_del(s->ws.loop, c.timer);

@@ -180,7 +180,7 @@ survey_run(struct newcomer *n, const struct options *o)
 	loop_signal(loop, SIGINT, stop_asked, n);
 	loop_signal(loop, SIGTERM, stop_asked, n);
 	loop_run(loop);
-	answers_cancel(n->answers);
+	answers_finish(n->answers);
 	int code = err_exit(&n->err);
 	/* Whatever else ends a survey is a machine or a portal that gave no answer. */
 	if (code == EXIT_FAILED)

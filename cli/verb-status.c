@@ -188,6 +188,7 @@ interrupted(void *ctx)
 {
 	struct watching *w = ctx;
 
+	answers_cancel(w->front.given_ctx);
 	loop_stop(w->s->ws.loop);
 }
 
@@ -247,7 +248,7 @@ status_run(struct session *s, const struct options *o)
 		ask(&w);
 		loop_run(s->ws.loop);
 		loop_timer_del(s->ws.loop, w.timer);
-		answers_cancel(w.front.given_ctx);
+		answers_finish(w.front.given_ctx);
 	}
 	steprun_free(w.run);
 	status_free(w.last);

@@ -139,7 +139,10 @@ answered(void *ctx, struct why *w)
 static void
 interrupted(void *ctx)
 {
-	loop_stop(ctx);
+	struct action_front *front = ctx;
+
+	answers_cancel(front->given_ctx);
+	loop_stop(front->ws->loop);
 }
 
 static bool
@@ -187,10 +190,10 @@ why_run(struct session *s, const struct options *o)
 	if (!code) {
 		struct why *w = why_ask_until(&front, seconds, until, about, answered, &a);
 
-		loop_signal(s->ws.loop, SIGINT, interrupted, s->ws.loop);
-		loop_signal(s->ws.loop, SIGTERM, interrupted, s->ws.loop);
+		loop_signal(s->ws.loop, SIGINT, interrupted, &front);
+		loop_signal(s->ws.loop, SIGTERM, interrupted, &front);
 		loop_run(s->ws.loop);
-		answers_cancel(front.given_ctx);
+		answers_finish(front.given_ctx);
 		why_free(w);
 	}
 	actionfront_close(&front);

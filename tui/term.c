@@ -65,6 +65,7 @@ on_fatal(int signo)
 			/* the terminal is gone, or takes nothing; we do not wait for it */
 		}
 		tcsetattr(FD_IN, TCSANOW, &term.saved);
+		tcflush(FD_IN, TCIFLUSH); /* it may be a password */
 	}
 	signal(signo, SIG_DFL);
 	raise(signo);

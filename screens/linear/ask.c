@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 #include <unistd.h>
-#include <unistd.h>
+#include "base/echo.h"
 #include "base/nls.h"
 #include "wizard/asktext.h"
 
@@ -17,16 +17,13 @@ struct query {
 	void *ctx;
 };
 
-void
-linear_echo(struct linear *l, bool shown)
+static void
+prompt_echo(bool shown)
 {
-	if (!shown && !l->hidden && !tcgetattr(STDIN_FILENO, &l->saved)) {
-		struct termios quiet = l->saved;
-		quiet.c_lflag &= ~(tcflag_t)(ECHO | ECHOE | ECHOK | ECHONL);
-		l->hidden = !tcsetattr(STDIN_FILENO, TCSAFLUSH, &quiet);
-	} else if (shown && l->hidden) {
-		tcsetattr(STDIN_FILENO, TCSANOW, &l->saved);
-		l->hidden = false;
+	if (!shown) {
+		echo_hide();
+	} else if (echo_is_hidden()) {
+		echo_show();
 		printf("\n");
 	}
 }
@@ -41,6 +38,7 @@ question_show(struct linear *l)
 	}
 	const struct query *a = l->questions.at[0];
 	l->asking = true;
+	prompt_echo(a->ask.type != ASK_SECRET);
 	linear_say(a->ask.title);
 	if (a->ask.text)
 		linear_say(a->ask.text);
@@ -55,7 +53,6 @@ question_show(struct linear *l)
 	else
 		linear_prompt(":");
 	fflush(stdout);
-	linear_echo(l, a->ask.type != ASK_SECRET);
 }
 
 static char *
@@ -105,7 +102,7 @@ question_end(struct linear *l, const char *text)
 {
 	struct query *a = l->questions.at[0];
 	vec_remove(&l->questions, 0);
-	linear_echo(l, true);
+	prompt_echo(true);
 	a->answer(a->ctx, text);
 	for (size_t i = 0; i < sizeof a->texts / sizeof *a->texts; i++)
 		free(a->texts[i]);

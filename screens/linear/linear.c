@@ -360,7 +360,6 @@ linear_main(const struct wizard_setup *setup)
 	linear_begin(&l);
 	if (!l.ended)
 		loop_run(l.w.loop);
-	linear_echo(&l, true);
 	linear_unask(&l.w);
 	l.look = l.look ? lunlook_free(l.look) : NULL;
 	l.newcluster = newcluster_free(l.newcluster);

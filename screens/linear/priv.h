@@ -2,7 +2,6 @@
 #ifndef SCREENS_LINEAR_PRIV_H
 #define SCREENS_LINEAR_PRIV_H
 
-#include <termios.h>
 #include "base/str.h"
 #include "engine/journal/recent.h"
 #include "engine/model/fencepreset.h"
@@ -60,9 +59,8 @@ struct linear {
 	bool proposed;                 /* it has shown its proposal */
 	/* The engine's question: it comes before any page's. */
 	VEC(struct query *) questions;
-	bool asking, hidden;
+	bool asking;
 	bool answering; /* a question that an answer raises is shown after that answer */
-	struct termios saved;
 	char *path;
 	struct linear_file file;
 	bool person; /* types, and no file stands there instead */
@@ -95,7 +93,6 @@ void linear_ask(void *linear, const struct ask *q, ask_answer_fn answer, void *c
 void linear_unask(struct wizard *w);                     /* all of them, with NULL */
 void linear_answer(struct linear *l, const char *text); /* to the one that is open */
 bool linear_means_yes(const char *text);
-void linear_echo(struct linear *l, bool shown);         /* of what is typed */
 
 /* ---- linear-run.c ---- */
 

@@ -2,6 +2,7 @@
 #include "tests/support/unit.h"
 
 #include <fcntl.h>
+#include <pthread.h>
 #include <pty.h>
 #include <stdio.h>
 #include <string.h>
@@ -257,14 +258,83 @@ test_password(void **state)
 	char seen[256] = "";
 	fcntl(master, F_SETFL, O_NONBLOCK);
 	assert_true(read(master, seen, sizeof seen - 1) <= 0 || !strstr(seen, "Passw0rd"));
-	/* and when we leave with the question open */
+	end(a);
+}
+
+static struct answers *
+password_begin(const char *typed)
+{
+	char none[] = "";
+	struct answers *a = begin(true, none);
+
 	kind = WAITING;
 	answers_ask(a, &admin, answered, NULL);
 	loop_turn(loop, 0);
 	assert_false(echoes());
+	type(typed);
+	return a;
+}
+
+static void
+assert_shell_reads(const char *line)
+{
+	char seen[256] = "";
+
+	type(line);
+	assert_true(read(STDIN_FILENO, seen, sizeof seen - 1) > 0);
+	assert_string_equal(seen, line);
+}
+
+static bool typed_hidden;
+
+static void *
+typist(void *unused)
+{
+	char seen[4096] = "";
+	size_t n = 0;
+
+	while (!strstr(seen, "Press Enter") && n < sizeof seen - 1)
+		if (poll(&(struct pollfd){ .fd = master, .events = POLLIN }, 1, 20000) != 1 ||
+		    read(master, seen + n++, 1) != 1)
+			break;
+	typed_hidden = strstr(seen, "Press Enter") && !echoes();
+	type("w0rd\n");
+	return unused;
+}
+
+static void
+test_end_waits_for_password(void **state)
+{
+	(void)state;
+	int errors = dup(STDERR_FILENO);
+	pthread_t person;
+
+	dup2(STDIN_FILENO, STDERR_FILENO);
+	struct answers *a = password_begin("Pass");
+	assert_int_equal(pthread_create(&person, NULL, typist, NULL), 0);
+	end(a);
+	pthread_join(person, NULL);
+	dup2(errors, STDERR_FILENO);
+	close(errors);
+	assert_true(typed_hidden);
+	assert_int_equal(kind, NO_ANSWER);
+	assert_true(echoes());
+	assert_shell_reads("ls\n");
+}
+
+static void
+test_stop_discards_password(void **state)
+{
+	(void)state;
+	struct answers *a = password_begin("first\nPass");
+	struct pollfd input = { .fd = STDIN_FILENO, .events = POLLIN };
+
+	assert_int_equal(poll(&input, 1, 20000), 1);
+	answers_cancel(a);
 	end(a);
 	assert_int_equal(kind, NO_ANSWER);
 	assert_true(echoes());
+	assert_shell_reads("ls\n");
 }
 
 /* One question at a time, in their order; a stop answers the rest. */
@@ -302,6 +372,8 @@ main(void)
 		cmocka_unit_test(test_hostkey),
 		cmocka_unit_test_setup_teardown(test_person, terminal_open, terminal_close),
 		cmocka_unit_test_setup_teardown(test_password, terminal_open, terminal_close),
+		cmocka_unit_test_setup_teardown(test_end_waits_for_password, terminal_open, terminal_close),
+		cmocka_unit_test_setup_teardown(test_stop_discards_password, terminal_open, terminal_close),
 		cmocka_unit_test_setup_teardown(test_queue, terminal_open, terminal_close),
 	};
 	return cmocka_run_group_tests(list, NULL, NULL);
