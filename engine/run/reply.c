@@ -18,6 +18,8 @@
 #include "engine/run/reply.h"
 #include "engine/run/uploadrun.h"
 
+enum { LOGIN_USUAL_MS = 5000 };
+
 /* ---- what comes back ---- */
 
 /* The position of the task that is asked now: answers come in the order of the questions. */
@@ -48,6 +50,20 @@ request_buffer(struct request *req)
 		req->buffer = &req->own_answer;
 }
 
+/* A person may take minutes at the login's prompts. The node's clock would seem that far ahead. */
+static bool
+request_is_stale(const struct request *req, const struct task *task)
+{
+	const struct use *u;
+
+	if (req->kind != REQUEST_CHECK || !req->held_up)
+		return false;
+	vec_each(u, &task->step->uses)
+		if (!strcmp(u->id, "task.now"))
+			return true;
+	return false;
+}
+
 static void
 on_begin(struct request *req, const struct marker *m)
 {
@@ -55,7 +71,10 @@ on_begin(struct request *req, const struct marker *m)
 
 	remote_flush(&req->remote);
 	req->current = NULL;
-	if (i == SIZE_MAX)
+	if (req->login_ms)
+		req->held_up = loop_now_ms(req->link->run->loop) - req->login_ms > LOGIN_USUAL_MS;
+	req->login_ms = 0;
+	if (i == SIZE_MAX || request_is_stale(req, req->tasks.at[i]))
 		return;
 	req->current = req->tasks.at[i];
 	request_buffer(req);
@@ -116,6 +135,11 @@ on_end(struct request *req, const struct marker *m)
 	req->begun = i + 1;
 	req->answered++;
 	req->buffer = NULL;
+	if (request_is_stale(req, req->tasks.at[i])) {
+		task_turn(req->link->run, req->tasks.at[i], TURN_CUT);
+		schedule_later(req->link->run);
+		return;
+	}
 	a = place_answer(req->link->run, req->tasks.at[i], req->link->node);
 	if (req->kind == REQUEST_CONFIRM)
 		task_confirmed(req->link->run, req->tasks.at[i], code);

@@ -27,6 +27,7 @@ request_new(struct link *l, enum request_kind kind, enum verb verb)
 	req->job_code = JOB_NONE;
 	req->cancelled = STR_INIT(SCRIPT_MAX);
 	l->run->compose.now_s = time(NULL);
+	req->login_ms = l->contact == CONTACT_NEW ? loop_now_ms(l->run->loop) : 0;
 	remote_init(&req->remote, &l->ended, request_marker, request_printed, req);
 	req->next = l->run->requests;
 	l->run->requests = req;

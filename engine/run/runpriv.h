@@ -155,6 +155,8 @@ struct request {
 	struct answer *buffer; /* what is told of it is kept there; NULL = told at once */
 	struct answer own_answer;  /* of a check of a task that floats, when it is not polled */
 	size_t answered;
+	int64_t login_ms;     /* when it was sent, if it is still waiting for the login; else 0 */
+	bool held_up;         /* the login has taken so long that its task.now is out of date */
 	int job_code;         /* of the job, or enum job_end */
 	uint64_t job_from;    /* in all that came: where the job's output begins */
 	struct remote remote;

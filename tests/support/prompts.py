@@ -1,8 +1,12 @@
-"""prompts.py TEXT=ANSWER,... PROGRAM ARG...: runs it on a terminal, and answers the prompt after each text."""
+"""prompts.py TEXT=ANSWER,... PROGRAM ARG...: runs it on a terminal, and answers the prompt after each text.
+
+Each answer takes $THINKING_SECONDS.
+"""
 import contextlib
 import os
 import pty
 import sys
+import time
 
 
 def more():
@@ -18,6 +22,7 @@ for awaited, answer in (pair.split('=') for pair in sys.argv[1].split(',')):
     seen = ''
     while awaited not in seen or not seen.endswith(' '):
         seen += more()
+    time.sleep(int(os.environ.get('THINKING_SECONDS', 0)))
     os.write(terminal, f'{answer}\n'.encode())
 with contextlib.suppress(OSError):
     while more():
