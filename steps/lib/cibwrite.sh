@@ -78,7 +78,7 @@ gate_try()
 	# Maintenance mode, an unmanaged resource or a lost quorum only postpones the effect. A script that has
 	# unmanaged a resource itself is judged when it manages it again.
 	case " $* " in
-	*' is-managed --parameter-value false '*) gate_note_unmanaged "$@" ;;
+	*' is-managed --parameter-value '[Ff]*) gate_note_unmanaged "$@" ;;
 	esac
 	if [ -z "$gate_found" ] && gate_resume before; then
 		gate_resume after

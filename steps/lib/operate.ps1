@@ -1,6 +1,7 @@
 # The marks that record an administrator's orders. They are private properties of the cluster, so every node sees them:
 # stopped-VM (a date), drained-NODE (the VMs that have left it) and halted (the VMs that a shutdown has stopped).
 # halting-NODE says that this node stops its own VMs in a shutdown, and moving-VM that its storage is being moved.
+# unstarted-VM says that the role waits for ha/start, which starts no other offline role.
 # tpm-VM lists the thumbprints of the certificates that open its TPM.
 # section-VM is its applied section, and snapshot-VM the one that it had at its snapshot.
 

@@ -182,6 +182,11 @@ drained_attribute=bascule-drained
 # The meta attribute that `bascule stop` sets on a VM: the date of the order.
 stopped_attribute=bascule-stopped
 
+# $unstarted_role
+# The target-role of a VM that waits for ha/start. Pacemaker ignores the case of a value. So capitals mark this one as
+# bascule's own, and any order of an administrator replaces the mark in the same write.
+unstarted_role=STOPPED
+
 # $autostart_attribute
 # The node attribute that marks the standby of a shutdown with autostart. The cluster forgets both when the node leaves.
 autostart_attribute=bascule-autostart

@@ -147,7 +147,8 @@ def snapshot(cib):
     return Snapshot(
         nodes=nodes_of(cib),
         vms=vms,
-        stopped={vm for vm, resource in resources.items() if has(resource, 'target-role', 'Stopped')},
+        stopped={vm for vm, resource in resources.items()
+                 if any(has(resource, 'target-role', value) for value in ('Stopped', 'STOPPED'))},
         drained={node.get('uname') for node in cib.iterfind('.//nodes/node') if has(node, 'standby', 'on')},
         halted=is_halted(cib),
         qemus=running,

@@ -61,7 +61,11 @@ function role_add {
 			fail 'disk-taken' $vm_name $disk.Group
 		}
 	}
-	$id = (Get-VM -Name $vm_name).Id
+	$vm = Get-VM -Name $vm_name
+	$id = $vm.Id
+	if ([string]$vm.State -ne 'Running') {
+		order_add ('unstarted-' + $vm_name) @()
+	}
 	try {
 		$null = Add-ClusterVirtualMachineRole -VMId $id
 	} catch {
@@ -89,7 +93,7 @@ function Undo {
 			role_shut_down $group[0]
 		}
 		Remove-ClusterGroup -Name $vm_name -RemoveResources -Force
-		foreach ($mark in 'prefer-', 'stopped-', 'moving-') {
+		foreach ($mark in 'prefer-', 'stopped-', 'unstarted-', 'moving-') {
 			order_drop ($mark + $vm_name)
 		}
 	}

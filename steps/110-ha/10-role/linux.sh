@@ -1,3 +1,6 @@
+# The value of is-managed during role_quietly. As in $unstarted_role, capitals mark it as bascule's own.
+role_unmanaged=FALSE
+
 role_names()
 {
 	lun_point
@@ -132,6 +135,8 @@ role_differs()
 	[ -z "$role_snapshot" ] && cib_value "$role_cib" snapshot
 }
 
+role_left_unmanaged() { cib_value "$role_cib" is-managed && [ "$text" = $role_unmanaged ]; }
+
 check()
 {
 	cluster_need || return
@@ -145,7 +150,7 @@ check()
 	done <<-EOF
 	$(role_meta)
 	EOF
-	! cib_value "$role_cib" is-managed || todo differs "$vm_name" is-managed "$text" '' || return
+	! role_left_unmanaged || todo differs "$vm_name" is-managed "$text" '' || return
 	role_timeout start $role_start && role_timeout stop $role_stop || return
 	role_timeout migrate_to $role_migrate || return
 	role_want=$(role_late)
@@ -221,14 +226,26 @@ role_merge()
 
 role_runs() { cluster_look && role_started; }
 
-role_managed() { cib_write crm_resource --resource "$role" --meta --delete-parameter is-managed; }
+# Restores the administrator's is-managed, $role_was_managed.
+role_managed()
+{
+	set -- --delete-parameter is-managed
+	[ -z "${role_was_managed:-}" ] || set -- --set-parameter is-managed --parameter-value "$role_was_managed"
+	cib_write crm_resource --resource "$role" --meta "$@"
+}
 
 # The cluster stops a machine and starts it anew when its agent is told something else. So it looks on without
 # acting meanwhile, forgets what it knew, and asks the agents again what runs: their answer to the new words is
 # what it compares with from then on. Whatever happens, it looks after the machine again in the end.
 role_quietly()
 {
-	cib_write crm_resource --resource "$role" --meta --set-parameter is-managed --parameter-value false || return
+	role_left_unmanaged || role_was_managed=$text
+	case ${role_was_managed:-true} in
+	[Tt][Rr][Uu][Ee] | [Yy]* | [Oo][Nn] | 1) ;;
+	*) fail unmanaged "$vm_name" "$role" || return ;;
+	esac
+	cib_write crm_resource --resource "$role" --meta --set-parameter is-managed \
+		--parameter-value $role_unmanaged || return
 	trap role_managed EXIT
 	trap 'exit 143' INT TERM HUP
 	role_merge && cib_write crm_resource --refresh --resource "$role" 2>&1 && until_settled 90 role_runs
@@ -246,12 +263,12 @@ apply()
 	role_get
 	role_settings
 	if [ -z "$role_cib" ]; then
-		role_rest="<nvpair id=\"$role-target-role\" name=\"target-role\" value=\"Stopped\"/>"
+		role_rest="<nvpair id=\"$role-target-role\" name=\"target-role\" value=\"$unstarted_role\"/>"
 		role_merge
 	elif role_differs && role_started; then
 		role_quietly
 	else
-		role_merge && { ! cib_value "$role_cib" is-managed || role_managed; }
+		role_merge && { ! role_left_unmanaged || role_managed; }
 	fi
 }
 
@@ -263,7 +280,8 @@ undo()
 	role_names
 	role_get || return 0
 	! role_started || order_log stop "$role" undo
-	cib_write crm_resource --resource "$role" --meta --set-parameter target-role --parameter-value Stopped || return
+	cib_write crm_resource --resource "$role" --meta --set-parameter target-role \
+		--parameter-value "$unstarted_role" || return
 	until_moved role_stopped || fail does-not-stop "$vm_name" || return
 	wishes_drop "[@rsc='$role' or @with-rsc='$role']" || return
 	cib_drop "//rsc_order[@then='$role']" "//rsc_colocation[@rsc='$role']" "//rsc_location[@rsc='$role']" "//primitive[@id='$role']"

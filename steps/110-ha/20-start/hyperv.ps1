@@ -20,6 +20,12 @@ function start_boot {
 	}
 }
 
+# A role that has run is offline by somebody's order, in the cluster or in its guest.
+function start_is_held($role) {
+	return (role_is_off $role) -and -not (order_is ('unstarted-' + $vm_name)) -and -not (by_hand) -and
+		($task_undo -ne 'yes')
+}
+
 function Check {
 	cluster_member
 	$group = @(named $vm_name @(Get-ClusterGroup))
@@ -27,6 +33,10 @@ function Check {
 		if ($vm_state -eq 'present') {
 			warn 'stopped-on-purpose' $vm_name
 		}
+		return
+	}
+	if (($group.Count -gt 0) -and (start_is_held $group[0])) {
+		warn 'left-off' $vm_name
 		return
 	}
 	if (($group.Count -eq 0) -or (@('Offline', 'PartialOnline', 'Pending') -contains [string]$group[0].State)) {
@@ -50,12 +60,18 @@ function Check {
 }
 
 function Apply {
+	$null = until_true 300 { [string](Get-ClusterGroup -Name $vm_name).State -ne 'Pending' }
+	if (start_is_held (Get-ClusterGroup -Name $vm_name)) {
+		return
+	}
 	$null = Start-ClusterGroup -Name $vm_name
+	order_drop ('unstarted-' + $vm_name)
 	$null = until_true 300 { (start_installs) -or (start_answers) }
 }
 
 function Undo {
 	foreach ($role in @(named $vm_name @(Get-ClusterGroup))) {
+		order_add ('unstarted-' + $vm_name) @()
 		role_shut_down $role
 	}
 }

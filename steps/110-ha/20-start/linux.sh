@@ -105,17 +105,52 @@ start_failures()
 	EOF
 }
 
+# Sets $line to the VM's element in $cluster_xml, which has the effective values of its meta attributes.
+start_element() { cib_element "$cluster_xml" resource "$role"; }
+
+start_is_ordered_off()
+{
+	start_element && xml_get "target_role" || return
+	case $text in
+	"$unstarted_role") return 1 ;;
+	[Ss][Tt][Oo][Pp][Pp][Ee][Dd]) ;;
+	*) return 1 ;;
+	esac
+}
+
+# A failure can unmanage a resource too, and ha/role ends an is-managed of its own.
+start_is_unmanaged()
+{
+	start_element && xml_get managed && [ "$text" = false ] &&
+		cib_find "//primitive[@id='$role']/meta_attributes/nvpair[@name='maintenance' or\
+ (@name='is-managed' and @value!='FALSE')]"
+}
+
+start_is_wanted() { [ "${vm_state:-present}" = present ] && [ "${task_undo:-}" != yes ]; }
+
+# True, with a warning, if an administrator has told Pacemaker to keep the VM off or to leave it alone.
+start_is_held()
+{
+	! by_hand && start_is_wanted || return
+	if start_is_unmanaged; then
+		warn unmanaged "$vm_name"
+	else
+		start_is_ordered_off && warn stopped-on-purpose "$vm_name"
+	fi
+}
+
 check()
 {
 	cluster_need || return
 	start_names
 	start_failures
 	if ! start_where; then
-		! by_hand && stopped_on_purpose "$role" || todo stopped "$vm_name" || return
-		[ "${vm_state:-present}" != present ] || warn stopped-on-purpose "$vm_name"
-		return 0
+		if start_is_wanted; then start_is_held; else ! by_hand && stopped_on_purpose "$role"; fi ||
+			todo stopped "$vm_name"
+		return
 	fi
 	value vm.node "$start_node"
+	! start_is_held || return 0
 	! start_installs || warn installs "$vm_name"
 	! start_by_port || start_ping || todo port-closed "$vm_name" "$vm_address" "$vm_watch_port" || return
 	start_by_port || start_ping || todo silent "$vm_name" "$vm_address" || return
@@ -148,6 +183,7 @@ start_paused()
 apply()
 {
 	start_names
+	cluster_look && start_is_held && return
 	start_room || fail no-room "$vm_name" || return
 	! start_paused || fail paused "$vm_name" "$start_node" "${role#vm-}" || return
 	order_log start "$role" apply
@@ -172,6 +208,7 @@ undo()
 	! start_where || order_log stop "$role" undo
 	! cib_find "//primitive[@id='$role']//nvpair[@name='$stopped_attribute']" ||
 		cib_write crm_resource --resource "$role" --meta --delete-parameter "$stopped_attribute" || return
-	cib_write crm_resource --resource "$role" --meta --set-parameter target-role --parameter-value Stopped || return
+	cib_write crm_resource --resource "$role" --meta --set-parameter target-role \
+		--parameter-value "$unstarted_role" || return
 	until_moved start_stopped || fail does-not-stop "$vm_name"
 }

@@ -17,5 +17,6 @@ function Apply {
 		}
 	}
 	order_drop ('stopped-' + $action_resource)
+	order_drop ('unstarted-' + $action_resource)
 	role_start $action_resource
 }
