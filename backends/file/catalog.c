@@ -504,6 +504,7 @@ catalog_library(struct reader *r, const char *steps)
 	if (c->platform == PLATFORM_LINUX && joined.len && !access(python, F_OK)) {
 		library_program_add(r, python, "folder.py", &joined);
 		library_program_add(r, python, "fua.py", &joined);
+		library_program_add(r, python, "outdated.py", &joined);
 	}
 	r->notes.path = steps;
 	c->lib = arena_strdup(c->arena, str_text(&joined));

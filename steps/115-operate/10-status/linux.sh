@@ -555,9 +555,9 @@ status_images_look()
 		status_file=${status_file#* }
 		set -- "$@" "${status_file%/*}/"
 	done
-	step_text overlays.py
 	status_key=$(stat -c '%d %i %.9Y' -- "$@" 2>&1)
-	facts_cached "overlays-$cache" "$status_key" "$REPLY" "$status_point" $status_images || facts=$(status_unread)
+	facts_cached "overlays-$cache" "$status_key" "$outdated_py" "$status_point" $status_images ||
+		facts=$(status_unread)
 	[ -z "$facts" ] || printf '%s\n' "$facts"
 	[ -z "$action_option" ] && [ -n "$status_drives" ] || return 0
 	step_text sizes.py

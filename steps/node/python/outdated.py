@@ -1,4 +1,4 @@
-"""overlays.py POINT "KIND PATH"…: finds the qcow2 overlays on VMs' disks, also after their guest has gone.
+"""outdated.py POINT "KIND PATH"…: finds the qcow2 overlays on VMs' disks, also after their guest has gone.
 
 KIND is `disk` for a writable drive of a definition, `open` for one of a running guest, `other` for any other drive of
 a definition, and `snapshot` for a file in a snapshot record. Prints the records `file` and `overlay`. If a read fails,
@@ -72,15 +72,19 @@ def names_in(folder: str) -> list[str]:
         return []
 
 
-def disk_state(disk: str, overlay_written: float) -> str:
-    """A guest may leave the disk's time alone. So only an older record of record-boot.sh shows that it is intact."""
+def booted_since(disk: str, moment: float) -> bool | None:
+    """Whether record-boot.sh has seen a guest on the disk since then. None if it has no record."""
     folder, name = os.path.split(disk)
-    booted = os.path.join(folder.removesuffix("/snapshot") if name.endswith(".qcow2") else folder, ".booted", name)
+    folder = folder.removesuffix("/snapshot") if name.endswith(".qcow2") else folder
+    booted = status_of(os.path.join(folder, ".booted", name))
+    return booted.st_mtime > moment if booted else None
+
+
+def disk_state(disk: str, overlay_written: float) -> str:
+    """A guest may leave the disk's time alone. So only an older record of its boots shows that it is intact."""
     if not is_file(disk) or os.path.getmtime(disk) > overlay_written:
         return "changed"
-    if not status_of(booted):
-        return "unknown"
-    return "changed" if os.path.getmtime(booted) > overlay_written else "intact"
+    return {None: "unknown", True: "changed", False: "intact"}[booted_since(disk, overlay_written)]
 
 
 def record(*fields: object) -> None:
@@ -144,4 +148,5 @@ def main(point: str, *arguments: str) -> int:
     return DO_NOT_CACHE if failed or changing else 0
 
 
-sys.exit(main(*sys.argv[1:]))
+if __name__ == "__main__":
+    sys.exit(main(*sys.argv[1:]))
