@@ -87,21 +87,11 @@ FORCE:
 DATA_DIRS = steps exercises lab etc
 
 install-data-hook:
-	for dir in $(DATA_DIRS); do \
-		to="$(DESTDIR)$(pkgdatadir)"; rm -rf "$$to/$$dir"; \
-		test -d "$(srcdir)/$$dir" || continue; \
-		(cd "$(srcdir)" && find $$dir -type f ! -name '*~' ! -name '.*' \
-			! -path 'lab/winmodel/*' ! -path 'etc/systemd/*') | \
-		while read -r file; do \
-			mode=644; test ! -x "$(srcdir)/$$file" || mode=755; \
-			$(MKDIR_P) "$$to/`dirname "$$file"`" && \
-			$(INSTALL) -m $$mode "$(srcdir)/$$file" "$$to/$$file" || exit 1; \
-		done || exit 1; \
-	done
+	INSTALL="$(INSTALL)" $(SHELL) "$(srcdir)/packaging/data.sh" install "$(srcdir)" \
+		"$(DESTDIR)$(pkgdatadir)" $(DATA_DIRS)
 
 uninstall-hook:
-	cd "$(DESTDIR)$(pkgdatadir)" && rm -rf $(DATA_DIRS)
-	-rmdir "$(DESTDIR)$(pkgdatadir)"
+	$(SHELL) "$(srcdir)/packaging/data.sh" uninstall "$(srcdir)" "$(DESTDIR)$(pkgdatadir)" $(DATA_DIRS)
 
 # Not by EXTRA_DIST, which would take the links of a build tree for the folders.
 dist-hook: revision.h
@@ -126,7 +116,7 @@ distclean-local:
 # ---- what else a release holds -------------------------------------------------------
 
 EXTRA_DIST = .ci/run .clang-format .editorconfig CONTRIBUTING.md HACKING.md LICENSE NEWS.md \
-	README README.md SECURITY.md bootstrap
+	README README.md SECURITY.md bootstrap packaging/data.sh packaging/unlisted-files.txt
 CLEANFILES = revision.h
 
 include $(srcdir)/etc/systemd/Makemodule.am
