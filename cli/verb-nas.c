@@ -18,6 +18,7 @@ struct nas {
 	struct transport *via; /* to the node of probe_via */
 	int via_port;
 	char *secret;
+	bool needs_chap; /* the target has refused a login without it */
 	/* Of the operation that the loop is waiting for. */
 	bool over;
 	struct probe_result *result;
@@ -117,16 +118,20 @@ nas_via(void *ctx)
 	return ((struct nas *)ctx)->via;
 }
 
-/* Leaves the answer in n->result and n->err. Without `login` it is only a discovery. */
+enum portal_question { DISCOVERY, LOGIN, LOGIN_WITHOUT_CHAP };
+
+/* Leaves the answer in n->result and n->err. */
 static void
-portal_ask(struct nas *n, const char *initiator, bool login)
+portal_ask(struct nas *n, const char *initiator, enum portal_question question)
 {
+	const char *secret = question == LOGIN_WITHOUT_CHAP ? NULL : n->secret;
+	const bool login = question != DISCOVERY;
 	const struct target *t = n->target;
 	const struct probe_request req = {
 		.host = t->portal, .port = t->port,
 		.via_host = n->via_port ? "127.0.0.1" : NULL, .via_port = n->via_port,
 		.via = nas_via, .initiator = initiator, .target = login ? t->iqn : NULL,
-		.chap_user = n->secret ? t->chap_user : NULL, .chap_secret = n->secret,
+		.chap_user = secret ? t->chap_user : NULL, .chap_secret = secret,
 		.names_only = !login, .identity_only = true, .on_done = on_probed, .ctx = n,
 	};
 
@@ -159,19 +164,24 @@ sheet_probe(struct nas *n, struct nas_sheet *sheet)
 	struct nas_item *item;
 
 	model_console_iqn(n->target, iqn);
-	portal_ask(n, iqn, false);
+	portal_ask(n, iqn, DISCOVERY);
 	/* A portal may protect its discovery with another login than its targets. */
 	if (!simulated && (target_is_listed(n) || n->err.code == E_AUTH))
-		portal_ask(n, iqn, true);
+		portal_ask(n, iqn, LOGIN);
 	nas_sheet_probed(sheet, n->result, &n->err);
 	if (!n->result->listed && !n->result->targets.n)
 		return;
+	/* A target without CHAP ignores a secret. A NAS may block whoever is refused too often. */
+	if (!simulated && n->secret && !n->needs_chap && target_is_listed(n)) {
+		portal_ask(n, iqn, LOGIN_WITHOUT_CHAP);
+		n->needs_chap = nas_sheet_probed_anonymously(sheet, n->result);
+	}
 	vec_each(item, &sheet->items) {
 		if (!item->node)
 			continue;
 		model_node_iqn(sheet->model, item->node, iqn);
 		if (!simulated)
-			portal_ask(n, iqn, false);
+			portal_ask(n, iqn, DISCOVERY);
 		nas_sheet_offered(sheet, item, n->result);
 	}
 }

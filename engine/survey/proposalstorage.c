@@ -31,6 +31,14 @@ lun_propose(struct proposal *p, const struct layout *l, const char *use, unsigne
 	volume_propose(p, l, use);
 }
 
+static void
+chap_propose(struct proposal *p)
+{
+	proposal_guess(p, "target.chap_user", p->name, "%s",
+		       _("CHAP protects the LUNs with a password, for which apply will ask."));
+	proposal_line(p, "chap_user = %s", p->name);
+}
+
 /* ---- a storage machine ---- */
 
 static void
@@ -45,9 +53,7 @@ machine_propose(struct proposal *p, const struct layout *l, const char *iqn_pref
 	ipv4_print(l->nets[use].seats[l->storage].address, -1, portal);
 	proposal_line(p, "\n[target nas]\nnode = %s\niqn = %s:nas", host->name, iqn_prefix);
 	proposal_line(p, "portal = %s\nprobe_via = %s", portal, host->name);
-	proposal_guess(p, "target.chap_user", p->name, "%s",
-		       _("CHAP protects the LUNs with a password, for which apply will ask."));
-	proposal_line(p, "chap_user = %s", p->name);
+	chap_propose(p);
 	if (host->disk_free && !half)
 		proposal_warn(p, "disk", _("%s has less than 2 GiB of free disk space."),
 			      host->name);
@@ -168,10 +174,15 @@ nas_propose(struct proposal *p, const struct layout *l, struct err *err)
 	if (!f->portal_direct)
 		proposal_line(p, "probe_via = %s", f->hosts.at[0].name);
 	proposal_line(p, "console_iqn = %s", console);
+	chap_propose(p);
 	if (best.target->needs_chap)
 		proposal_warn(p, "chap", "%s",
-			      _("The target requires CHAP, so its LUNs could not be read. Set "
+			      _("The target requires CHAP, so its LUNs could not be read. Correct "
 				"chap_user, and check the LUNs."));
+	else
+		proposal_warn(p, "chap-off",
+			      _("Turn CHAP on for this target on the NAS, with the user %s. "
+				"'bascule nas FILE --probe' checks it."), p->name);
 	vec_each(lun, &best.target->luns) {
 		if (lun->number >= next && lun->number < LUN_NUMBER_MAX - 1)
 			next = lun->number + 1;

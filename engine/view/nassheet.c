@@ -95,7 +95,9 @@ target_items_add(struct nas_sheet *s)
 			 xasprintf(_("One-way CHAP: user %s, a secret of 12 to 16 characters"),
 				   t->chap_user));
 	else
-		item_add(s, NAS_CHAP, NAS_OPEN, xstrdup(_("No CHAP")))->how = NULL;
+		item_add(s, NAS_CHAP, NAS_OPEN, xstrdup(_("No CHAP")))->how =
+			_("Safer: turn CHAP on, and set chap_user. Without it, any client that "
+			  "claims a node's IQN can write to the LUNs.");
 	item_add(s, NAS_DIGEST, NAS_MANUAL, xstrdup(_("No data digest")));
 }
 

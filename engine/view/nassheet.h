@@ -44,6 +44,9 @@ void nas_sheet_done(struct nas_sheet *s);
 /* Ticks off what the admin host found. The probe must have asked for all targets of the portal, or
  * for this one. */
 void nas_sheet_probed(struct nas_sheet *s, const struct probe_result *r, const struct err *err);
+/* Takes the tick off CHAP if this probe, which had no secret, has logged in. True if the target has
+ * asked it for one. */
+bool nas_sheet_probed_anonymously(struct nas_sheet *s, const struct probe_result *r);
 /* Ticks off a NAS_NODE item from a discovery under that node's IQN. */
 void nas_sheet_offered(const struct nas_sheet *s, struct nas_item *item,
 		       const struct probe_result *r);

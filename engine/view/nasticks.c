@@ -136,6 +136,18 @@ nas_sheet_probed(struct nas_sheet *s, const struct probe_result *r, const struct
 	}
 }
 
+bool
+nas_sheet_probed_anonymously(struct nas_sheet *s, const struct probe_result *r)
+{
+	const struct probe_target *t = target_find(r, s->target->iqn);
+	struct nas_item *item;
+
+	vec_each(item, &s->items)
+		if (item->kind == NAS_CHAP && t && !t->err.code)
+			item_set(item, NAS_WRONG, _("the target also accepts a login without CHAP"));
+	return t && t->auth_needed;
+}
+
 void
 nas_sheet_offered(const struct nas_sheet *s, struct nas_item *item, const struct probe_result *r)
 {
