@@ -292,18 +292,55 @@ luns_disks()
 	lsblk -nslo NAME,TYPE "$(findmnt -nvo SOURCE -T "$1")" 2>/dev/null | grep ' disk$' | sort -u
 }
 
-# If a disk of fstab without nofail is 90 s late, the boot ends in the emergency shell, without SSH.
-luns_check_fstab()
+# If a disk of fstab without nofail is 90 s late, the boot ends in the emergency shell, without SSH. Sets $luns_late to
+# the mount points of the LUNs' folder for which that holds, except those that the system itself needs.
+luns_fstab_read()
 {
 	local source point options
+	luns_late=
 	[ -r /etc/fstab ] || return 0
-	while read -r source point _ options _; do
+	while read -r source point _ options _ || [ -n "$source" ]; do
 		case $source in '#'*) continue ;; esac
+		point=${point%/}
 		case $target_path/ in "${point:-none}"/*) ;; *) continue ;; esac
+		case ${point#/} in etc | usr | var | var/lib) continue ;; esac
 		case ,$options, in *,nofail,* | *,noauto,* | *,_netdev,*) continue ;; esac
-		[ "$(luns_disks "$point")" = "$(luns_disks /)" ] ||
-			warn needs-nofail "$target_name" "$point"
+		[ "$(luns_disks "$point")" = "$(luns_disks /)" ] || luns_late="${luns_late:+$luns_late }$point"
 	done </etc/fstab
+}
+
+luns_check_fstab()
+{
+	[ "$task_undo" != yes ] && ! by_hand || return 0
+	luns_fstab_read
+	[ -z "$luns_late" ] || todo needs-nofail "$target_name" "$luns_late"
+}
+
+# Prints fstab with nofail for $luns_late. That option alone would also let other services start before the mount.
+luns_fstab_text()
+{
+	awk -v late=" $luns_late " -v added=nofail,x-systemd.before=local-fs.target '
+		{ point = $2; sub(/\/$/, "", point) }
+		$1 ~ /^#/ || NF < 3 || !index(late, " " point " ") || $4 ~ /(^|,)(nofail|noauto|_netdev)(,|$)/ {
+			print
+			next
+		}
+		NF == 3 { print $0, added; next }
+		{
+			match($0, /^[ \t]*[^ \t]+[ \t]+[^ \t]+[ \t]+[^ \t]+[ \t]+[^ \t]+/)
+			print substr($0, 1, RLENGTH) "," added substr($0, RLENGTH + 1)
+		}' /etc/fstab
+}
+
+# Call it once the guard has the LUN's record: the target then waits for a late disk. The option stays after an undo.
+luns_fstab_write()
+{
+	local file text
+	luns_fstab_read
+	[ -n "$luns_late" ] || return 0
+	file=$(readlink -f /etc/fstab) && text=$(luns_fstab_text) && [ -n "$text" ] || return 1
+	printf '%s\n' "$text" | put_file "$file" "$(stat -c %a "$file")"
+	[ $? -ne 2 ] && sync "$file" "${file%/*}" && run systemctl daemon-reload
 }
 
 check()
@@ -324,14 +361,13 @@ check()
 		todo not-at-boot || return
 	[ "$task_undo" = yes ] || ! luns_small || todo smaller "$lun_name" "$luns_size" "$lun_size" || return
 	luns_allocated || return
-	luns_check_fstab
 	if ! luns_volatile; then
 		luns_parallel
 	elif luns_busy; then
 		warn volatile-busy "$lun_name" "$busy"
 	else
 		todo volatile "$lun_name"
-	fi && luns_guarded
+	fi && luns_guarded && luns_check_fstab
 }
 
 # The whole change as targetcli's own commands, only those that are still needed.
@@ -416,7 +452,7 @@ apply()
 		luns_grow || fail not-grown "$lun_name" "$lun_size" || return
 		luns_record || return
 	fi
-	luns_allocate && luns_accelerate
+	luns_allocate && luns_accelerate && luns_fstab_write
 }
 
 # The store's file stays: taking a LUN away never deletes data.
