@@ -1,5 +1,6 @@
 identity_begin='# bascule: members of the cluster'
 identity_end='# bascule: end'
+identity_template=/etc/cloud/templates/hosts.debian.tmpl
 
 # NAME ADDRESS: one line for /etc/hosts; what cannot be a host name has none.
 identity_line()
@@ -70,15 +71,28 @@ identity_unloop()
 		}'
 }
 
-# cloud-init may write /etc/hosts anew at each boot, and the members would be gone: where it is told to, $told.
+# PATTERN. True if cloud-init's manage_etc_hosts has such a value. Sets $told to the file that says so.
 identity_managed()
 {
 	[ -d /etc/cloud ] && [ ! -e /etc/cloud/cloud-init.disabled ] || return
 	for told in /var/lib/cloud/instance/user-data.txt /var/lib/cloud/instance/cloud-config.txt /etc/cloud/cloud.cfg.d/*.cfg \
 		/etc/cloud/cloud.cfg; do
-		grep -Eiqs "^[[:space:]]*manage_etc_hosts:[[:space:]]*['\"]?(true|template|localhost)" "$told" && return 0
+		grep -Eiqs "^[[:space:]]*manage_etc_hosts:[[:space:]]*['\"]?($1)" "$told" && return 0
 	done
 	return 1
+}
+
+# True if cloud-init writes /etc/hosts from its template at each boot. The user data may order that, and no setting on
+# the machine overrides them. So the template gets the block too.
+identity_is_templated() { identity_managed 'true|template' && [ -s $identity_template ]; }
+
+# Its first line names its syntax.
+identity_template_text()
+{
+	sed -n '1{/^## *template:/p;}' $identity_template
+	identity_block
+	sed -e '1{/^## *template:/d;}' -e "/^$identity_begin\$/,/^$identity_end\$/d" \
+		-e '/^127\.0\.1\.1[[:space:]].*\(fqdn\|hostname\)/d' $identity_template
 }
 
 # What hostnamectl does, without the services it starts for it: those take a minute on a busy machine.
@@ -104,13 +118,17 @@ check()
 	text_of identity_block
 	[ "$identity_now" = "$REPLY" ] || todo hosts || return
 	! identity_loop || todo loop "$node_name" || return
-	! identity_managed || warn managed "$told"
+	! identity_managed localhost || warn managed "$told"
+	identity_is_templated || return 0
+	file_block $identity_template "$identity_begin" "$identity_end"
+	[ "$REPLY" = "$identity_now" ] || todo template "$identity_template"
 }
 
 files()
 {
 	{ identity_block && identity_rest | identity_unloop; } | show_file /etc/hosts
 	printf '%s\n' "$node_name" | show_file /etc/hostname
+	! identity_is_templated || identity_template_text | show_file $identity_template
 }
 
 apply()
@@ -123,6 +141,11 @@ apply()
 		identity_rest | identity_unloop
 	} | put_file /etc/hosts 644
 	[ $? -ne 2 ] || fail hosts-write || return
+	if identity_is_templated; then
+		was template <$identity_template || return
+		identity_template_text | put_file $identity_template 644
+		[ $? -ne 2 ] || return 1
+	fi
 	identity_rename "$node_name" || fail name-refused "$node_name"
 }
 
@@ -133,6 +156,10 @@ undo()
 	fi
 	if was_get hosts >/dev/null; then
 		was_get hosts | put_file /etc/hosts 644
+		[ $? -ne 2 ] || return 1
+	fi
+	if was_get template >/dev/null; then
+		was_get template | put_file $identity_template 644
 		[ $? -ne 2 ] || return 1
 	fi
 	was_drop
