@@ -39,6 +39,16 @@ operate_vm()
 	cluster_is "and leaves it off" "Up Up Offline hv-2"
 	act start seven
 	good "start"
+	on hv-1 'Stop-ClusterGroup seven'
+	console apply --only=ha/start
+	good "apply remarks on a role that was stopped natively" 'taken offline outside bascule'
+	cluster_is "and leaves that off too" "Up Up Offline hv-2"
+	act start seven
+	good "start ends that"
+	on hv-1 'Set-Date -Adjust ([TimeSpan]::FromSeconds(120))'
+	console apply --only=machines/time
+	good "a member's clock is neither set nor blamed" 'either may be wrong'
+	on hv-1 'Set-Date -Adjust ([TimeSpan]::FromSeconds(-120))'
 	act move seven --to=hv-1
 	cluster_is "the VM runs again" "Up Up Online hv-1"
 }
