@@ -144,7 +144,8 @@ nas_sheet_probed_anonymously(struct nas_sheet *s, const struct probe_result *r)
 
 	vec_each(item, &s->items)
 		if (item->kind == NAS_CHAP && t && !t->err.code)
-			item_set(item, NAS_WRONG, _("the target also accepts a login without CHAP"));
+			item_set(item, NAS_WRONG,
+				 _("the target also accepts a login without CHAP"));
 	return t && t->auth_needed;
 }
 

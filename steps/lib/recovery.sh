@@ -38,7 +38,8 @@ recovery_simulate()
 	local simulate_answer
 	simulate_answer=$(cibadmin --query | scheduler_pipe --node-fail "$1" --quorum "$2") || return
 	simulate_answer=$(printf '%s\n' "$cluster_xml" "$simulate_answer" | awk -v lost="$1" "$xml_awk"'
-		$1 == "<resource" && is_vm(get("resource_agent")) && / active="true"/ && !/ target_role="([Ss]topped|STOPPED)"/ {
+		$1 == "<resource" && is_vm(get("resource_agent")) && / active="true"/ &&
+			tolower($0) !~ / target_role="stopped"/ {
 			vm[++vms] = get("id")
 			sub(/:[0-9]+$/, "", vm[vms])
 		}

@@ -372,8 +372,10 @@ main(void)
 		cmocka_unit_test(test_hostkey),
 		cmocka_unit_test_setup_teardown(test_person, terminal_open, terminal_close),
 		cmocka_unit_test_setup_teardown(test_password, terminal_open, terminal_close),
-		cmocka_unit_test_setup_teardown(test_end_waits_for_password, terminal_open, terminal_close),
-		cmocka_unit_test_setup_teardown(test_stop_discards_password, terminal_open, terminal_close),
+		cmocka_unit_test_setup_teardown(test_end_waits_for_password, terminal_open,
+						terminal_close),
+		cmocka_unit_test_setup_teardown(test_stop_discards_password, terminal_open,
+						terminal_close),
 		cmocka_unit_test_setup_teardown(test_queue, terminal_open, terminal_close),
 	};
 	return cmocka_run_group_tests(list, NULL, NULL);
