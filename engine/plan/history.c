@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include "engine/model/difference.h"
+#include "engine/model/fieldguide.h"
 
 enum {
 	ENTRIES_MAX = 16,
