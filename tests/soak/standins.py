@@ -69,15 +69,11 @@ def copy_steps(source, steps):
     scripts = list(steps.rglob('*.sh'))
     for name, body in FUNCTIONS.items():
         replace_function(scripts, name, body)
-    try:
-        replace_function(scripts, 'mbit_lower', LINK_SPEED.format('mbit'))
-    except LookupError:  # its name in earlier releases
-        replace_function(scripts, 'capacity_interface', LINK_SPEED.format('capacity_speed'))
+    replace_function(scripts, 'mbit_lower', LINK_SPEED.format('mbit'))
     folders = {re.sub(r'\d+-', '', str(folder.relative_to(steps))): folder for folder in steps.glob('**')}
     for step, values in STEPS.items():
         replace_step(folders[step], values)
-    if 'cluster/speed' in folders:  # an earlier release has no such step
-        replace_function(scripts, 'speed_measure', 'echo 1.00 1000 100 1.00 1000 100')
+    replace_function(scripts, 'speed_measure', 'echo 1.00 1000 100 1.00 1000 100')
     # A drill's audit asks for the type of the shared file system.
     append_function(folders['drill'] / 'linux.sh', 'timeout',
                     'case $* in *stat*%T*) echo gfs2 ;; *) command timeout "$@" ;; esac')
