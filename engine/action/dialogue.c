@@ -112,8 +112,8 @@ on_answer(void *ctx, const char *answer)
 		vec_push(&d->typed, xstrdup(q->name));
 		d->answered(d->owner, EXIT_DONE);
 	} else if (id_is_given(d, q->name)) {
-		err_set(d->err, E_INPUT, _("--confirm takes the name of the VM, %s, and not its id"),
-			q->name);
+		err_set(d->err, E_INPUT,
+			_("--confirm takes the name of the VM, %s, and not its id"), q->name);
 		d->answered(d->owner, EXIT_INPUT);
 	} else {
 		err_set(d->err, E_CANCELLED, _("not confirmed: the name %s was not given"),

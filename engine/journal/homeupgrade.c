@@ -47,7 +47,8 @@ orphan_find(const char *title, const char *identity, enum world world)
 	size_t orphans = 0;
 
 	for (char **name = names; name && *name; name++) {
-		CLEANUP(freep) char *folder = xasprintf("%s/%s/%s", clusters, *name, world_id(world));
+		CLEANUP(freep) char *folder =
+			xasprintf("%s/%s/%s", clusters, *name, world_id(world));
 		CLEANUP(freep) char *record = xasprintf("%s/cluster", folder);
 		CLEAN_STR text = STR_INIT(RECORD_BYTES);
 
@@ -55,7 +56,8 @@ orphan_find(const char *title, const char *identity, enum world world)
 			continue;
 		if (!file_read(record, &text, NULL))
 			is_recorded |= str_starts(str_text(&text), identity);
-		else if (str_starts(*name, prefix) && strlen(*name + strlen(prefix)) == HASH_DIGITS &&
+		else if (str_starts(*name, prefix) &&
+			 strlen(*name + strlen(prefix)) == HASH_DIGITS &&
 			 !name_is_taken(*name, title) && !orphans++)
 			found = xstrdup(folder);
 	}

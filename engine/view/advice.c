@@ -32,8 +32,8 @@ is_completed(const char *command, bool has_placeholder)
 		return has_placeholder || action->object == OBJECT_CLUSTER;
 	if (word_in("backup console reboot script", command))
 		return has_placeholder;
-	return word_in("apply check doctor drill history nas plan report status teardown update why",
-		       command);
+	return word_in("apply check doctor drill history nas plan report status teardown "
+		       "update why", command);
 }
 
 /* The length of " FILE" at the start of the text, or 0. A step may have no translation. */

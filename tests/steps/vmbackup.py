@@ -283,7 +283,7 @@ class Restic(unittest.TestCase):
             put(FOLDER / name, 'later')
         with mock.patch('repository.inventory', return_value=[backup]):
             restore.fetch(job(), backup.id)
-        self.assertEqual(restore.commit(job(), backup.id), [FOLDER, 'kept', ''])
+        self.assertEqual(restore.commit(job(), backup.id), [FOLDER, 'kept'])
         self.assertEqual([(FOLDER / name).read_bytes() for name in ('disk.img', 'disk.nvram', 'disk.later.raw')],
                          [data, b'variables', b'later'])
 
