@@ -51,7 +51,7 @@ time_is_shared()
 # True if the clock is off, and nothing speaks for it against the admin host's. Warns of an offset that stays.
 time_is_wrong()
 {
-	[ ${offset#-} -gt $time_limit ] || return
+	[ "${offset#-}" -gt $time_limit ] || return
 	! by_hand || return 0
 	if time_is_synchronized; then
 		warn admin-clock "$node_name" "$offset"

@@ -28,8 +28,8 @@ def refusal(definition: Path) -> str:
         with suppress(OSError, ElementTree.ParseError):
             known.update(drives(other))
     folders = {os.path.dirname(file) for pair in disks.items() for file in pair}
-    files = {'disk': set(disks.values()), 'snapshot': set(),
-             'other': {outdated.real_path(path) for path in known if os.path.dirname(path) in folders}}
+    others = {outdated.real_path(path) for path in known if os.path.dirname(path) in folders}
+    files: dict[str, set[str]] = {'disk': set(disks.values()), 'other': others, 'snapshot': set()}
     for disk in sorted(files['disk']):
         for _, _, overlay, *_ in outdated.overlays_on(disk, folders, files):
             if not outdated.booted_since(disk, os.path.getmtime(str(overlay))):
