@@ -42,7 +42,7 @@ operate_vm()
 	on hv-1 'Stop-ClusterGroup seven'
 	console apply --only=ha/start
 	good "apply remarks on a role that was stopped natively" 'taken offline outside bascule'
-	cluster_is "and leaves that off too" "Up Up Offline hv-2"
+	cluster_is "and leaves that off too" "Up Up Offline hv-1"
 	act start seven
 	good "start ends that"
 	on hv-1 'Set-Date -Adjust ([TimeSpan]::FromSeconds(120))'
