@@ -166,20 +166,26 @@ def server_ratios(machine):
             ("server, neighbour's wait, untuned / tuned", untuned[NEIGHBOUR] / tuned[NEIGHBOUR], 10)]
 
 
-def nas_ratios(machine):
-    """A NAS that answers from its memory, unless a write has FUA. Its disk is that of the storage server."""
-    format_disk(machine, make_disk(machine, 'nas', 2048, 64), '/srv')
-    machine.run('dd if=/dev/zero of=/srv/lun0.img bs=1M count=64 conv=fsync status=none && nas_start 0 && log_in')
-    mount(machine, machine.run('lun_device 0'))
+def fua_cost(machine, storage, device):
+    mount(machine, device)
     rates = []
-    for title, command in ('NAS with a write cache, cache = safe', 'gfs2_tune /mnt'), (
-            'NAS with a write cache, with FUA', 'python3 -IS /run/test/fua.py set /mnt/disk.img && sync'):
-        machine.run(command)
+    for title, command in ('cache = safe', 'gfs2_tune /mnt'), ('FUA', 'python3 -IS /run/test/fua.py set /mnt/disk.img'):
+        machine.run(f'{command} && sync')
         rates.append([int(machine.run(f'load write /mnt/disk.img {size} {depth} 100'))
                       for size, depth in PATTERNS.values()])
-        show(title, *[''] * 3, *rates[-1])
-    return [(f'NAS, writes with FUA / without, {pattern}', durable / cached, None)
+        show(f'{storage} with a write cache, {title}', *[''] * 3, *rates[-1])
+    machine.run('lsattr /mnt/disk.img | grep -q S && umount /mnt')
+    return [(f'{storage}, FUA / cache = safe, {pattern}', durable / cached, None)
             for pattern, cached, durable in zip(PATTERNS, *rates)]
+
+
+def cache_ratios(machine):
+    """The array takes as long with FUA as without, and so shows the node's own cost. The NAS answers from its memory,
+    and syncs one write with FUA at a time."""
+    ratios = fua_cost(machine, 'array', make_disk(machine, 'array', 512, 64, fua=1))
+    format_disk(machine, make_disk(machine, 'nas', 2048, 64), '/srv')
+    machine.run('dd if=/dev/zero of=/srv/lun0.img bs=1M count=64 conv=fsync status=none && nas_start 0 && log_in')
+    return ratios + fua_cost(machine, 'NAS', machine.run('lun_device 0'))
 
 
 def bench(debian):
@@ -193,7 +199,7 @@ def bench(debian):
         ratios = array_ratios(machine, *drivers) + server_ratios(machine)
     with tempfile.TemporaryDirectory() as work, Machine(debian, work) as machine:
         machine.boot('-m', '1024', '-icount', 'shift=0,sleep=off')
-        ratios += nas_ratios(machine)
+        ratios += cache_ratios(machine)
     show('', 'ratio', 'target')
     for title, ratio, target in ratios:
         show(title, f'{ratio:.2f}', *((target, 'met' if ratio >= target else 'missed') if target else ()))
