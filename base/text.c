@@ -22,22 +22,24 @@ text_decode(const char *s, size_t n, unsigned *ret_char)
 	return len > 0 ? (size_t)len : 0;
 }
 
+/* Invalid bytes are kept and the rest is still converted, for files that bascule wrote itself. */
 int
 text_from_bytes(struct str *text, struct err *err)
 {
 	size_t kept = 0, len;
-	int line = 1;
+	int line = 1, bad_line = 0;
 	unsigned c;
 
 	if (!text->len)
 		return 0;
 	for (size_t i = 0; i < text->len; i += len) {
 		len = text_decode(text->s + i, text->len - i, &c);
-		if (!len || !c) {
+		if ((!len || !c) && !bad_line) {
 			err_set(err, E_INPUT, _("this line is not UTF-8"));
 			err_hint(err, _("Save the file as UTF-8."));
-			return line;
+			bad_line = line;
 		}
+		len = len ? len : 1;
 		if ((c == BYTE_ORDER_MARK && !i) ||
 		    (c == '\r' && (i + 1 == text->len || text->s[i + 1] == '\n')))
 			continue;
@@ -47,7 +49,7 @@ text_from_bytes(struct str *text, struct err *err)
 	}
 	text->s[kept] = '\0';
 	text->len = kept;
-	return 0;
+	return bad_line;
 }
 
 static bool spelled_out;

@@ -185,6 +185,9 @@ values_load_pins(struct values *v, const char *path, struct err *err)
 	code = file_read_text(path, &text, err);
 	if (code == -ENOENT)
 		return err ? (err->code = 0) : 0;
+	/* A value is stored as its node has sent it, UTF-8 or not, but never has a NUL. */
+	if (code == E_INPUT && strlen(str_text(&text)) == text.len)
+		code = err ? (err->code = 0) : 0;
 	if (code)
 		return code;
 	rest = text.len ? text.s : NULL;
