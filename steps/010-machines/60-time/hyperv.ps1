@@ -17,7 +17,7 @@ function time_is_synchronized {
 	if ([string](time_service).Status -ne 'Running') {
 		return $false
 	}
-	$status = @(& w32tm.exe /query /status) -join ' '
+	$status = @(run_program { & w32tm.exe /query /status }) -join ' '
 	return ($status -match '^[^:]*:\s*[0-2].*?\b0x([0-9A-F]{8})\b') -and
 		(@('00000000', '4C4F434C') -notcontains $Matches[1])
 }
