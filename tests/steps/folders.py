@@ -69,6 +69,9 @@ def install():
     for file, link in map(str.split, (PROGRAM / 'LINKS').read_text().splitlines()):
         text = f'#!/bin/sh\nexec {sys.executable} -B {PROGRAM / file} "$@"\n'
         put(link[1:], text if file.endswith('.py') else below_root((PROGRAM / file).read_text())).chmod(0o755)
+    current = ROOT / 'usr/local/lib/bascule/current'
+    node.remove(current)
+    current.symlink_to(PROGRAM)
     put('resource.d/heartbeat/VirtualDomain', '#!/bin/sh\n').chmod(0o755)
     for program in 'virsh', 'logger', 'crm_mon', 'systemctl':
         stand_in(program, '')
