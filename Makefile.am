@@ -20,8 +20,7 @@ engine_libs = libengine-report.a libengine-view.a libengine-action.a \
 	libengine-survey.a libengine-plan.a libengine-port.a libengine-model.a
 backends_libs = libbackends.a libbackends-sim.a libbackends-lab.a libbackends-ssh.a \
 	libbackends-iscsi.a libbackends-file.a libbackends-watch.a
-front_libs = libscreens.a libscreens-linear.a libwizard.a libwizard-cockpit.a \
-	libwizard-keyscript.a libcli.a
+front_libs = libscreens.a libscreens-linear.a libwizard.a libwizard-cockpit.a libcli.a
 training_libs = libtraining-screens.a libtraining-linear.a libtraining-shared.a \
 	libtraining-cli.a libtraining-file.a libtraining-engine.a
 noinst_LIBRARIES = $(training_libs) $(front_libs) $(backends_libs) libtui.a $(engine_libs) libbase.a
@@ -57,7 +56,6 @@ include $(srcdir)/tui/Makemodule.am
 include $(srcdir)/cli/Makemodule.am
 include $(srcdir)/wizard/Makemodule.am
 include $(srcdir)/wizard/cockpit/Makemodule.am
-include $(srcdir)/wizard/keyscript/Makemodule.am
 include $(srcdir)/screens/Makemodule.am
 include $(srcdir)/screens/linear/Makemodule.am
 include $(srcdir)/training/cli/Makemodule.am

@@ -158,7 +158,7 @@ dryrun_offline_print(const struct session *s)
 	out.line(out.ctx, "");
 	review_summary_make(&summary, f, REVIEW_OFFLINE, "");
 	review_summary_lines(&summary, out.columns, out.line, out.ctx);
-	review_entries_make(&entries, f, ENTRIES_MERGED | ENTRIES_OFFLINE);
+	review_entries_make(&entries, f, ENTRIES_OFFLINE);
 	vec_each(e, &entries.list) {
 		if (chapter != e->tasks.at[0]->step->chapter)
 			chapter_print(f, &entries, chapter = e->tasks.at[0]->step->chapter, &out);

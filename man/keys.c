@@ -39,6 +39,7 @@ static const struct action_info cockpit_keys[] = {
 	{ .keys = "Q", .text = "Move the quorum" },
 	{ .keys = "A", .text = "Apply the cluster file" },
 	{ .keys = "u", .text = "Revert the last edit of the cluster file" },
+	{ .keys = "I", .text = "Install updates" },
 	{ 0 },
 };
 
@@ -48,7 +49,6 @@ static const struct action_info menu_keys[] = {
 	{ .keys = "r", .text = "Restart the VM or the node" },
 	{ .keys = "M", .text = "Move the VM" },
 	{ .keys = "D", .text = "Drain the node" },
-	{ .keys = "I", .text = "Install updates" },
 	{ .keys = "E", .text = "Enlarge a disk" },
 	{ .keys = "i", .text = "Insert an ISO image" },
 	{ .keys = "O", .text = "Eject the ISO image" },

@@ -439,7 +439,7 @@ screen_drills(struct wizard *w, const char *vm)
 	}
 	if (app_top(w->app) && app_top(w->app)->ops == &pick_ops)
 		return;
-	if (!w->ws.model.vms.n && w->cockpit_is_home) {
+	if (!w->ws.model.vms.n) {
 		wizard_message(w, _("A drill measures the downtime of a VM"),
 			       _("No VM yet. Once the cluster is built, F9 and + create one."));
 		return;

@@ -58,7 +58,7 @@ screen_cluster(struct wizard *w, const char *path, enum world world)
 			screen_cockpit(w);
 		else
 			wizard_check(w);
-		w->doubts_cluster = !w->running && script_has(w->script, TRAIT_LEAVES_BARE);
+		w->doubts_cluster = !w->running;
 		w->seeks_cockpit = !again && w->running;
 		return;
 	}
@@ -258,7 +258,6 @@ screen_file_new(struct wizard *w)
 		.go = _("Next"),
 		.choices = titles,
 		.ids = ids,
-		.order = frozen_list(w->script, "examples"),
 		.nchoices = n,
 		.done = example_chosen,
 		.ctx = w,

@@ -5,6 +5,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "base/paths.h"
+#include "base/scriptversion.h"
 #include "engine/port/lab.h"
 #include "engine/view/wording.h"
 #include "tui/dialog.h"
@@ -494,6 +495,7 @@ mistake_leave(void *ctx, int line, const struct err *err)
 void
 screen_lab(struct wizard *w)
 {
+	script_version_require();
 	struct err err = { 0 };
 	struct labscreen *s = xcalloc(1, sizeof *s);
 	CLEANUP(freep) char *tutorial = paths_data("etc/tutorial.ini");

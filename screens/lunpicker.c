@@ -207,7 +207,8 @@ static const struct screen_ops luns_ops = {
 };
 
 void
-screen_luns(struct wizard *w, void (*chosen)(void *ctx, const char *lun), void *ctx)
+screen_luns(struct wizard *w, const char *current, void (*chosen)(void *ctx, const char *lun),
+	    void *ctx)
 {
 	static struct list_column columns[7];
 	const struct list_column made[7] = {
@@ -231,5 +232,9 @@ screen_luns(struct wizard *w, void (*chosen)(void *ctx, const char *lun), void *
 	memcpy(columns, made, sizeof made);
 	list_init(&s->list, &row_ops, s, columns, sizeof columns / sizeof *columns);
 	s->list.empty = _("The cluster file defines no LUN.");
+	for (size_t i = 0; i < s->rows->rows.n; i++)
+		if (s->rows->rows.at[i].lun &&
+		    !strcmp(s->rows->rows.at[i].lun->lun->name, current))
+			list_set_focus(&s->list, i);
 	app_push(w->app, &s->screen);
 }

@@ -143,13 +143,13 @@ run_last_chapter(const struct wizard *w)
 	return last;
 }
 
-/* The first task that is not done, from this chapter on. */
+/* The first task that is not done. */
 static const struct task *
-task_next(const struct wizard *w, int chapter)
+task_next(const struct wizard *w)
 {
 	struct task *const *t;
 	vec_each(t, &w->ws.plan->tasks)
-		if ((*t)->step->chapter->number >= chapter && view_task_word(*t) != VIEW_OK &&
+		if (view_task_word(*t) != VIEW_OK &&
 		    ((*t)->state != TASK_SKIPPED ||
 		     (*t)->step->chapter->number >= run_last_chapter(w)))
 			return *t;
@@ -161,8 +161,7 @@ static const struct task *
 task_left(const struct wizard *w, int code)
 {
 	struct task *const *t;
-	int from = script_has(w->script, TRAIT_CHAPTER_ORDER) ? 0 : run_last_chapter(w);
-	const struct task *next = code == EXIT_DONE ? task_next(w, from) : NULL;
+	const struct task *next = code == EXIT_DONE ? task_next(w) : NULL;
 	if (code == EXIT_STOPPED)
 		vec_each(t, &w->run_plan->tasks)
 			if ((*t)->part != PART_CONTEXT && (*t)->state == TASK_STOPPED)
@@ -304,10 +303,6 @@ run_over(struct wizard *w, int code)
 		screen_cockpit(w);
 	} else if (w->mode == MODE_CHECK) {
 		chapters_looked(w);
-		if (!script_has(w->script, TRAIT_PANELS))
-			app_say(w->app, code == 0 ? ROLE_OK : ROLE_HINT,
-				st.todo ? _("Tasks: %s. F12 shows the changes.") : "%s",
-				str_text(&counts));
 	} else if (w->mode == MODE_APPLY && chapters_applied(w, code)) {
 		app_say(w->app, code ? ROLE_WARN : ROLE_OK, "%s",
 			app_top(w->app) == w->chapters ? "" : str_text(&counts));
@@ -438,7 +433,7 @@ working_hint(const struct wizard *w)
 	if (wizard_checking(w))
 		return _("Checking the machines; nothing is changed.");
 	/* An edit, such as more storage, runs steps of other chapters than the one that is shown. */
-	if (!number || (w->change && script_has(w->script, TRAIT_PANELS)))
+	if (!number || w->change)
 		return _("Working. Ctrl-C stops after the running tasks.");
 	snprintf(text, sizeof text,
 		 _("Working on chapter %d. Ctrl-C stops after the running tasks."), number);
@@ -588,9 +583,7 @@ wizard_begin(void *ctx)
 		return;
 	}
 	screen_welcome(w);
-	if (setup->simulate)
-		screen_demo(w);
-	else if (setup->file)
+	if (setup->file && !setup->simulate)
 		screen_cluster(w, setup->file, setup->world);
 }
 
@@ -628,10 +621,6 @@ wizard_main(const struct wizard_setup *setup)
 	}
 	if (script)
 		shot_size(script, &app.term);
-	w.cockpit_is_home = !script || shot_starts_in_cockpit(script);
-	w.script = script ? script_version_of(shot_version(script)) : SCRIPT_CURRENT;
-	app.actions = frozen_list(w.script, "keys");
-	app.next_confirms = script_has(w.script, TRAIT_PANELS);
 	if (setup->sequel) /* after the exercises, the first screen has the same platform */
 		w.demo_platform = setup->sequel->platform;
 	w.front = &front;

@@ -192,10 +192,8 @@ scope_add(struct str *out, const struct review *s)
 		str_add(out, _("Tasks to undo"));
 	else if (c && c->number == 1)
 		str_addf(out, _("Planned changes: chapter %d"), c->number);
-	else if (c && s->sel.with_earlier)
-		str_addf(out, _("Planned changes: chapters 1 to %d"), c->number);
 	else if (c)
-		str_addf(out, _("Planned changes: chapter %d and its prerequisites"), c->number);
+		str_addf(out, _("Planned changes: chapters 1 to %d"), c->number);
 	else if (s->sel.vm)
 		str_addf(out, _("Planned changes: VM %s"), s->sel.vm);
 	else if (!s->sel.only && !s->brief)

@@ -32,7 +32,6 @@ struct review {
 	struct review_summary summary;
 	VEC(struct review_note) notes;
 	bool offline; /* the dry run: no machine was asked, and nothing can be applied */
-	bool merged;  /* one row for a step; false for key scripts that count one for each task */
 	bool brief;   /* the routine tasks of an edit are left out */
 	bool all;     /* unchanged tasks and tests are listed too */
 	bool folds;   /* the list is long, so that only one chapter shows its steps */

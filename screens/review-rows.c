@@ -25,8 +25,6 @@ row_id(void *ctx, size_t row)
 	const struct review *s = ctx;
 	const struct review_row *r = &s->rows.at[row];
 
-	if (!s->merged)
-		return row;
 	return r->step ? r->entry->tasks.at[0]->index : UINT64_MAX - (uint64_t)r->chapter->number;
 }
 
@@ -36,10 +34,7 @@ row_name(void *ctx, size_t row, struct str *out)
 	const struct review *s = ctx;
 	const struct review_row *r = &s->rows.at[row];
 
-	if (!s->merged)
-		task_places(r->entry->tasks.at[0], out);
-	else
-		str_add(out, r->step ? r->entry->tasks.at[0]->step->id : r->chapter->id);
+	str_add(out, r->step ? r->entry->tasks.at[0]->step->id : r->chapter->id);
 }
 
 /* The filter also finds a machine whose name the column has no room for. */
@@ -99,8 +94,8 @@ rows_make(struct review *s)
 void
 review_rows_fill(struct review *s)
 {
-	unsigned flags = (s->merged ? ENTRIES_MERGED : 0) | (s->brief ? ENTRIES_BRIEF : 0) |
-			 (s->all ? ENTRIES_ALL : 0) | (s->offline ? ENTRIES_OFFLINE : 0);
+	unsigned flags = (s->brief ? ENTRIES_BRIEF : 0) | (s->all ? ENTRIES_ALL : 0) |
+			 (s->offline ? ENTRIES_OFFLINE : 0);
 	const struct chapter *last = NULL;
 	const struct review_entry *e;
 
@@ -112,7 +107,7 @@ review_rows_fill(struct review *s)
 					     vec_add(&s->chapters.list));
 		last = entry_chapter(e);
 	}
-	s->folds = s->merged && s->chapters.list.n > 1 &&
+	s->folds = s->chapters.list.n > 1 &&
 		   s->chapters.list.n + s->entries.list.n > UNFOLDED_MOST;
 	s->task = 0;
 	rows_make(s);

@@ -138,7 +138,7 @@ review_accept(struct review *s)
 	const char *name = forecast_teardown_name(s->forecast);
 	CLEAN_STR risks = STR_INIT(16 * 1024);
 
-	if (!name || s->mode != MODE_UNDO || !script_has(s->w->script, TRAIT_TEARDOWN_NAME)) {
+	if (!name || s->mode != MODE_UNDO) {
 		review_go(s);
 		return;
 	}
@@ -185,7 +185,7 @@ tree_key(struct review *s, enum action action)
 	const struct review_row *r = review_row_selected(s);
 	bool turns = s->folds && !s->filtered;
 
-	if (!r || !s->merged || list_editing(&s->list))
+	if (!r || list_editing(&s->list))
 		return false;
 	if (action == ACTION_RIGHT && !r->step)
 		review_step_next(s);
@@ -348,7 +348,7 @@ review_fill(struct review *s)
 {
 	s->forecast = forecast_of_known(s->plan, s->w->ws.plan);
 	s->forecast->view = s->w->view;
-	if (s->w->change && script_has(s->w->script, TRAIT_EDIT_PREVIEW))
+	if (s->w->change)
 		forecast_about(s->forecast, &s->w->ws.edits);
 	for (size_t i = 0; i < s->plan->tasks.n; i++)
 		s->brief |= forecast_is_routine(s->forecast, s->plan->tasks.at[i]);
@@ -372,7 +372,7 @@ focus_first(const struct review *s)
 {
 	if (s->offline)
 		return ON_LIST;
-	if (s->merged && s->w->ws.world == WORLD_SIMULATED && s->mode != MODE_UNDO)
+	if (s->w->ws.world == WORLD_SIMULATED && s->mode != MODE_UNDO)
 		return ON_GO;
 	return ON_BACK;
 }
@@ -388,7 +388,6 @@ review_open(struct wizard *w, enum run_mode mode, const struct selection *sel,
 	s->mode = mode;
 	s->plan = take_plan;
 	s->offline = w->offline;
-	s->merged = s->offline || script_has(w->script, TRAIT_PANELS);
 	selection_keep(s, sel);
 	review_fill(s);
 	s->focus = focus_first(s);

@@ -33,8 +33,7 @@ static int
 run_take(void *ctx, const struct journal_run *r)
 {
 	struct runscreen *s = ctx;
-	if (r->id == s->run.id || (*r->action && !strcmp(r->action_id, s->run.action_id) &&
-				   script_has(s->w->script, TRAIT_ONE_HISTORY)))
+	if (r->id == s->run.id || (*r->action && !strcmp(r->action_id, s->run.action_id)))
 		vec_push(&s->runs, r->id);
 	return 0;
 }

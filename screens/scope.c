@@ -65,9 +65,7 @@ scope_ask(struct scope *s)
 	const char *const scopes[] = {
 		_("Only the selected step, on all its machines"),
 		_("This chapter"),
-		script_has(s->w->script, TRAIT_CHAPTER_ORDER)
-			? _("All chapters up to this one")
-			: _("This chapter and its prerequisites"),
+		_("All chapters up to this one"),
 		_("All chapters"),
 		_("Start over: reset the simulated machines"),
 	};
@@ -81,7 +79,6 @@ scope_ask(struct scope *s)
 		.go = _("Show"),
 		.choices = scopes,
 		.ids = ids,
-		.order = frozen_list(s->w->script, "scope"),
 		.nchoices = s->w->ws.world == WORLD_SIMULATED ? n : n - 1,
 		.choice = SCOPE_THROUGH + 1,
 		.done = scope_chosen,

@@ -17,8 +17,6 @@ int wizard_main(const struct wizard_setup *setup);
 void wizard_message(struct wizard *w, const char *title, const char *text);
 
 void screen_welcome(struct wizard *w);
-/* For key scripts before version 4: the demo's menu, or without `start cockpit` the example. */
-void screen_demo(struct wizard *w);
 /* Opens the cluster file and shows its chapters; with mistakes in it, these. */
 void screen_cluster(struct wizard *w, const char *path, enum world world);
 /* The open cluster once more, in the cockpit, after its file has changed. */
@@ -78,7 +76,8 @@ void screen_map(struct wizard *w);
 void screen_lab(struct wizard *w);
 /* The LUNs, and which of them may be touched; chosen gets the name of the one that is taken, and
  * NULL: nothing is to be chosen. */
-void screen_luns(struct wizard *w, void (*chosen)(void *ctx, const char *lun), void *ctx);
+void screen_luns(struct wizard *w, const char *current, void (*chosen)(void *ctx, const char *lun),
+		 void *ctx);
 /* The drills to choose from, or the one under way; vm: the one to be measured, NULL = it is asked. */
 void screen_drills(struct wizard *w, const char *vm);
 void screen_drill_why(struct wizard *w, const struct step *drill);

@@ -45,7 +45,6 @@ wizard_script(struct wizard *w)
 		.conditions = conditions,
 		.holds = holds,
 		.ctx = w,
-		.printed = &w->shots,
 		.out = stdout,
 	};
 	struct shot *s = shot_read(w->setup.shot, &setup, &err);

@@ -36,8 +36,7 @@ screen_vm_form(struct wizard *w)
 
 	*ctx = w;
 	vec_each(f, &g->fields) {
-		const char *const *choices =
-			strcmp((*f)->key, "lun") ? frozen_choices(w->script, *f) : g->luns.at;
+		const char *const *choices = strcmp((*f)->key, "lun") ? (*f)->choices : g->luns.at;
 
 		vec_push(&rows, ((struct form_field){
 			.id = (*f)->key, .label = (*f)->title ? _("Name") : _((*f)->label),

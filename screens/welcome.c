@@ -1,5 +1,4 @@
-/* The first screen: the three uses, the demo's scenes, the user's machines and the recent files.
- * Key scripts before version 4 get its entries as two menus, in their frozen orders. */
+/* The first screen: the three uses, the demo's scenes, the user's machines and the recent files. */
 #include "screens/screens.h"
 
 #include <string.h>
@@ -13,9 +12,8 @@
 #include "wizard/demo.h"
 
 enum { BOX_COLUMNS = 88, FRAME_ROWS = 2, RECENTS_WANTED = 3 };
-enum { SCRIPT_CHOICES = 5 }; /* without `start cockpit`, scripts count to the recent files */
 
-enum group { GROUP_USES, GROUP_SCENES, GROUP_OWN, GROUP_RECENT, GROUP_FROZEN };
+enum group { GROUP_USES, GROUP_SCENES, GROUP_OWN, GROUP_RECENT };
 
 struct choice {
 	const char *id;
@@ -41,12 +39,6 @@ struct welcome {
 };
 
 static bool
-has_one_screen(const struct wizard *w)
-{
-	return script_has(w->script, TRAIT_PANELS);
-}
-
-static bool
 is_busy(struct wizard *w)
 {
 	if (w->running)
@@ -57,41 +49,13 @@ is_busy(struct wizard *w)
 /* ---- uses that are commands of their own ---- */
 
 static void
-platform_ask(struct wizard *w, const char *title, dialog_fn done)
-{
-	static const char *const platforms[] = { "Linux (KVM, Pacemaker)", "Hyper-V" };
-	if (is_busy(w))
-		return;
-	dialog_open(w->app, &(struct dialog_spec){
-		.kind = DIALOG_CHOICE, .title = title, .text = _("Which platform?"),
-		.ids = field_find("cluster.platform")->choices,
-		.choices = platforms, .nchoices = PLATFORM__COUNT, .done = done, .ctx = w,
-		.choice = has_one_screen(w) ? w->demo_platform : PLATFORM_LINUX,
-	});
-}
-
-static void
-course_begin(struct wizard *w, enum platform platform)
-{
-	w->setup.sequel->command = SEQUEL_EXERCISE;
-	w->setup.sequel->platform = platform;
-	app_stop(w->app);
-}
-
-static void
-course_chosen(void *wizard, const struct dialog_answer *answer)
-{
-	if (answer->yes)
-		course_begin(wizard, (enum platform)answer->choice);
-}
-
-static void
 exercises_open(struct wizard *w)
 {
-	if (!has_one_screen(w))
-		platform_ask(w, _("Guided exercises"), course_chosen);
-	else if (!is_busy(w))
-		course_begin(w, w->demo_platform);
+	if (is_busy(w))
+		return;
+	w->setup.sequel->command = SEQUEL_EXERCISE;
+	w->setup.sequel->platform = w->demo_platform;
+	app_stop(w->app);
 }
 
 static void
@@ -125,7 +89,15 @@ nodes_ask(void *wizard, const struct dialog_answer *answer)
 static void
 adopt_open(struct wizard *w)
 {
-	platform_ask(w, _("Adopt an existing cluster"), nodes_ask);
+	static const char *const platforms[] = { "Linux (KVM, Pacemaker)", "Hyper-V" };
+	if (is_busy(w))
+		return;
+	dialog_open(w->app, &(struct dialog_spec){
+		.kind = DIALOG_CHOICE, .title = _("Adopt an existing cluster"),
+		.text = _("Which platform?"), .ids = field_find("cluster.platform")->choices,
+		.choices = platforms, .nchoices = PLATFORM__COUNT, .done = nodes_ask, .ctx = w,
+		.choice = w->demo_platform,
+	});
 }
 
 /* ---- the example, on simulated machines ---- */
@@ -150,13 +122,9 @@ scene_show(struct wizard *w, enum demo_scene scene)
 	screen_chapters(w);
 	if (scene == DEMO_BUILD)
 		wizard_check(w);
-	else if (scene != DEMO_WATCH_BUILD)
+	else
 		screen_cockpit(w);
-	if (!demo_play(w, scene))
-		return;
-	if (scene != DEMO_FAILOVER)
-		chapters_follow(w, true);
-	else if (!script_has(w->script, TRAIT_DEMO_SITE) || has_one_screen(w))
+	if (demo_play(w, scene))
 		screen_drill(w);
 }
 
@@ -164,12 +132,6 @@ static void
 build_open(struct wizard *w)
 {
 	scene_show(w, DEMO_BUILD);
-}
-
-static void
-build_watch(struct wizard *w)
-{
-	scene_show(w, DEMO_WATCH_BUILD);
 }
 
 static void
@@ -238,10 +200,6 @@ static const struct choice choices[] = {
 	  adopt_open },
 	{ "lab", GROUP_OWN, N_("Lab: real VMs in QEMU"), N_("Three Debian VMs on this computer"),
 	  N_("Build a real cluster from three fresh Debian VMs on this computer."), screen_lab },
-	{ "demo", GROUP_FROZEN, N_("Explore a simulated cluster"), NULL,
-	  N_("Try bascule right away, without touching any machine."), screen_demo },
-	{ "watch-build", GROUP_FROZEN, N_("Watch the build"), NULL, NULL, build_watch },
-	{ "build", GROUP_FROZEN, N_("Build it step by step"), NULL, NULL, build_open },
 };
 enum { NCHOICES = sizeof choices / sizeof *choices };
 
@@ -277,7 +235,7 @@ groups_add(struct welcome *s, bool blanks)
 {
 	enum group last = s->demo ? GROUP_SCENES : GROUP_OWN;
 
-	for (const struct choice *c = choices; c->group <= last; c++) {
+	for (const struct choice *c = choices; c < choices + NCHOICES && c->group <= last; c++) {
 		if (c == choices || c->group != c[-1].group)
 			heading_add(s, c->group, blanks);
 		blank_add(s, blanks && is_platform(c));
@@ -286,26 +244,12 @@ groups_add(struct welcome *s, bool blanks)
 }
 
 static void
-frozen_add(struct welcome *s)
-{
-	const char *const *ids = frozen_list(s->w->script, s->demo ? "demo" : "welcome");
-
-	for (size_t n = 0; ids[n] && (s->w->cockpit_is_home || n < SCRIPT_CHOICES); n++)
-		for (size_t i = 0; i < NCHOICES; i++)
-			if (!strcmp(choices[i].id, ids[n]))
-				vec_push(&s->rows, ((struct row){ .choice = &choices[i] }));
-}
-
-static void
 rows_make(struct welcome *s, bool blanks)
 {
 	const struct recent *r;
 
 	s->rows.n = 0;
-	if (has_one_screen(s->w))
-		groups_add(s, blanks);
-	else
-		frozen_add(s);
+	groups_add(s, blanks);
 	if (s->recents.list.n)
 		heading_add(s, GROUP_RECENT, blanks);
 	vec_each(r, &s->recents.list)
@@ -354,13 +298,11 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 		*role = ROLE_DIM;
 	} else if (r->recent) {
 		paint_shorten(out, r->recent->path, s->screen.area.w * 5 / 9, CLIP_START);
-	} else if (is_platform(r->choice) && !has_one_screen(s->w)) {
-		str_addf(out, " %s", column ? "" : demo_platform_title(s->w->demo_platform));
 	} else if (is_platform(r->choice) && column) {
 		str_addf(out, "(%c) Linux  (%c) %s", hyperv ? ' ' : '*', hyperv ? '*' : ' ',
 			 _("Hyper-V, as in the tutorial"));
 	} else if (r->choice && column) {
-		str_add(out, r->choice->gist && has_one_screen(s->w) ? _(r->choice->gist) : "");
+		str_add(out, _(r->choice->gist));
 		*role = r->choice->group == GROUP_USES ? ROLE_TEXT : ROLE_DIM;
 	} else if (r->choice) {
 		str_addf(out, " %s", _(r->choice->title));
@@ -403,14 +345,6 @@ welcome_hint(struct screen *screen)
 			   "touched.");
 }
 
-static const char *
-box_title(const struct welcome *s)
-{
-	if (has_one_screen(s->w))
-		return _("Build a failover cluster over SSH, from the domain to the quorum move");
-	return s->demo ? _("Demo, on simulated machines") : _("Welcome");
-}
-
 /* Box on box would be hard to read: a dialog stands alone. */
 static void
 welcome_paint(struct screen *screen, const struct area *a)
@@ -423,7 +357,9 @@ welcome_paint(struct screen *screen, const struct area *a)
 	if ((int)s->rows.n + FRAME_ROWS > a->h)
 		rows_make(s, false);
 	struct area box = area_center(a, (int)s->rows.n + FRAME_ROWS, BOX_COLUMNS);
-	struct area in = paint_box(&box, ROLE_BORDER, box_title(s)), rows = area_cols(&in, 1, -1);
+	struct area in = paint_box(&box, ROLE_BORDER, _("Build a failover cluster over SSH, from "
+							"the domain to the quorum move"));
+	struct area rows = area_cols(&in, 1, -1);
 
 	list_paint(&s->list, &rows, true);
 	for (size_t at = s->list.top; at < s->list.shown.n; at++) {
@@ -441,7 +377,7 @@ welcome_key(struct screen *screen, const struct key *k)
 	struct welcome *s = (struct welcome *)screen;
 	bool sideways = k->action == ACTION_LEFT || k->action == ACTION_RIGHT;
 
-	if (sideways && has_one_screen(s->w) && !list_editing(&s->list)) {
+	if (sideways && !list_editing(&s->list)) {
 		demo_platform_switch(s->w);
 		return true;
 	}
@@ -467,14 +403,10 @@ welcome_actions(struct screen *screen, struct action_set *set)
 
 	action_add_as(set, ACTION_ENTER, _("Open"));
 	action_add(set, ACTION_GUIDE);
-	if (has_one_screen(s->w)) {
-		action_lead(set, ACTION_ENTER, _("Open"));
-		action_lead(set, ACTION_RIGHT, _("Platform"));
-	}
+	action_lead(set, ACTION_ENTER, _("Open"));
+	action_lead(set, ACTION_RIGHT, _("Platform"));
 	if (!s->demo)
 		action_add(set, ACTION_FIND);
-	if (app_depth(screen->app) > 1)
-		action_add(set, ACTION_BACK);
 }
 
 /* A cluster file may have been opened meanwhile, and the sandbox leaves its badge in the title. */
@@ -507,8 +439,8 @@ welcome_editing(struct screen *screen)
 	return list_editing(&((struct welcome *)screen)->list);
 }
 
-static void
-welcome_open(struct wizard *w, bool demo)
+void
+screen_welcome(struct wizard *w)
 {
 	static const struct screen_ops ops = {
 		.hint = welcome_hint, .paint = welcome_paint, .key = welcome_key,
@@ -525,26 +457,8 @@ welcome_open(struct wizard *w, bool demo)
 	};
 	struct welcome *s = xcalloc(1, sizeof *s);
 
-	*s = (struct welcome){ .screen.ops = &ops, .w = w, .demo = demo };
+	*s = (struct welcome){ .screen.ops = &ops, .w = w, .demo = w->setup.simulate };
 	list_init(&s->list, &rows, s, columns, sizeof columns / sizeof *columns);
 	app_push(w->app, &s->screen);
-	/* Older key scripts count their rows from the simulated cluster. */
-	list_set_focus(&s->list, has_one_screen(w) || demo ? 0 : 1);
-}
-
-void
-screen_welcome(struct wizard *w)
-{
-	welcome_open(w, has_one_screen(w) && w->setup.simulate);
-}
-
-void
-screen_demo(struct wizard *w)
-{
-	CLEANUP(freep) char *tutorial = paths_data("etc/tutorial.ini");
-
-	if (!w->cockpit_is_home)
-		screen_cluster(w, tutorial, WORLD_SIMULATED);
-	else if (!has_one_screen(w))
-		welcome_open(w, true);
+	list_set_focus(&s->list, 0);
 }

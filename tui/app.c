@@ -206,16 +206,6 @@ default_action(struct app *app, const struct key *k)
 	}
 }
 
-static bool
-is_bound(const struct app *app, enum action a)
-{
-	const char *const *name = app->setup.actions;
-
-	while (name && *name && strcmp(*name, actions[a].name) != 0)
-		name++;
-	return !name || *name;
-}
-
 static void
 key_event(struct app *app, uint32_t code, bool pasted)
 {
@@ -228,7 +218,7 @@ key_event(struct app *app, uint32_t code, bool pasted)
 
 	app->notice[0] = '\0';
 	app->dirty = app->urgent = true;
-	if ((grabs && k.action != ACTION_RELEASE) || !is_bound(app, k.action))
+	if (grabs && k.action != ACTION_RELEASE)
 		k.action = ACTION_NONE;
 	if (s && s->ops->key && s->ops->key(s, &k))
 		return;
@@ -507,12 +497,6 @@ struct chrome *
 app_chrome(struct app *app)
 {
 	return &app->setup.chrome;
-}
-
-bool
-app_next_confirms(const struct app *app)
-{
-	return app->setup.next_confirms;
 }
 
 struct loop *

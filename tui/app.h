@@ -59,9 +59,6 @@ struct app_setup {
 	/* An action that no screen took; false = not mine either. */
 	bool (*action)(void *ctx, const struct key *k);
 	void *ctx;
-	/* The names of the actions that have keys, up to NULL; NULL = all. */
-	const char *const *actions;
-	bool next_confirms; /* F12 presses the button of a dialog that risks nothing */
 	bool short_help; /* the help leaves out the keys of other screens */
 };
 
@@ -91,7 +88,6 @@ void app_lent_put(struct app *app, const char *bytes, size_t n);
 void app_unlend(struct app *app); /* harmless when it is not lent */
 
 struct chrome *app_chrome(struct app *app); /* to be changed, then app_refresh() */
-bool app_next_confirms(const struct app *app);
 struct loop *app_loop(const struct app *app);
 
 /* As if the key had been pressed. */

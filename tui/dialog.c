@@ -156,13 +156,6 @@ lead_on(struct dialog *d, const struct key *k)
 	return true;
 }
 
-/* Where something is at risk, F12 only goes to the button. */
-static bool
-next_confirms(const struct dialog *d)
-{
-	return app_next_confirms(d->screen.app) && !d->risky;
-}
-
 static bool
 dialog_key(struct screen *s, const struct key *k)
 {
@@ -201,7 +194,7 @@ dialog_key(struct screen *s, const struct key *k)
 		return d->pick != NULL;
 	case ACTION_NEXT:
 		d->part = PART_GO;
-		if (next_confirms(d))
+		if (!d->risky)
 			go(d);
 		return true;
 	case ACTION_UP:
@@ -231,7 +224,7 @@ dialog_actions(struct screen *s, struct action_set *set)
 	struct dialog *d = (struct dialog *)s;
 
 	action_add(set, ACTION_ENTER);
-	if (dialog_has_back(d) && next_confirms(d))
+	if (dialog_has_back(d) && !d->risky)
 		action_add_as(set, ACTION_NEXT, d->go);
 	else if (dialog_has_back(d) && d->part != PART_GO)
 		action_add_as(set, ACTION_NEXT, d->to_go);
@@ -338,7 +331,6 @@ take_choices(struct dialog *d, const struct dialog_spec *spec)
 		d->ids[i] = xstrdup((spec->ids ? spec->ids : spec->choices)[i]);
 	}
 	list_init(&d->list, &choice_ops, d, &choice_column, 1);
-	d->list.order = spec->order;
 	list_set_focus(&d->list, spec->choice);
 }
 

@@ -42,7 +42,6 @@ struct dialog_spec {
 	const char *label; /* DIALOG_INPUT, DIALOG_SECRET: of the field; may be NULL */
 	const char *const *choices;
 	const char *const *ids;   /* what key scripts call the choices; NULL = by their texts */
-	const char *const *order; /* see struct list; borrowed */
 	const char *keys; /* a menu: the letter that takes each choice, or a blank; may be NULL */
 	size_t nchoices, choice; /* the one the focus starts on */
 	const char *initial; /* DIALOG_INPUT */

@@ -67,25 +67,6 @@ list_name_add(struct str *out, const struct list *l, size_t row)
 		l->ops->cell(l->ctx, row, 0, out, &role);
 }
 
-/* Returns the number of rows that l->order covers. */
-static size_t
-collect_ordered(struct list *l, size_t count, bool all)
-{
-	size_t n = 0;
-
-	while (n < count && !list_is_heading(l, n))
-		n++;
-	for (const char *const *wanted = l->order; *wanted; wanted++)
-		for (size_t row = 0; row < n; row++) {
-			CLEAN_STR name = STR_INIT(CELL_BYTES);
-
-			list_name_add(&name, l, row);
-			if (!strcmp(str_text(&name), *wanted) && (all || row_matches(l, row)))
-				vec_push(&l->shown, row);
-		}
-	return n;
-}
-
 /* A heading is shown when a row below it is. */
 static void
 collect(struct list *l)
@@ -95,7 +76,7 @@ collect(struct list *l)
 	bool all = !*editor_text(&l->filter);
 
 	l->shown.n = 0;
-	for (size_t row = l->order ? collect_ordered(l, n, all) : 0; row < n; row++) {
+	for (size_t row = 0; row < n; row++) {
 		if (list_is_heading(l, row)) {
 			heading = (long)row;
 			if (all)

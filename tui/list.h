@@ -42,9 +42,6 @@ struct list {
 	const struct list_column *columns;
 	int ncolumns;
 	const char *empty; /* translated sentence for a list without rows; NULL = none */
-	/* Above the first heading, only the rows with these names are shown, in this order.
-	 * It ends with NULL; NULL = all rows. */
-	const char *const *order;
 	/* from here on its own */
 	VEC(size_t) shown; /* rows the filter lets through */
 	VEC(uint64_t) marks;

@@ -10,6 +10,7 @@
 #include "base/alloc.h"
 #include "base/nls.h"
 #include "base/paths.h"
+#include "base/scriptversion.h"
 #include "base/str.h"
 #include "base/text.h"
 #include "base/vec.h"
@@ -17,7 +18,7 @@
 #include "tui/svg.h"
 
 enum { SCRIPT_MAX = 1 << 20, SIZE_LEAST = 1, SIZE_MOST = 500, WAIT_MS = 60000, TURN_MS = 200 };
-enum { FRAME_MOST_MS = 60000, VERSION_NEWEST = 4 };
+enum { FRAME_MOST_MS = 60000 };
 
 enum verb {
 	DO_KEY, DO_TYPE, DO_PASTE, DO_SIZE, DO_WAIT, DO_SHOT, DO_ROLES, DO_SVG, DO_FRAME,
@@ -51,8 +52,6 @@ struct shot {
 	VEC(struct command) commands;
 	struct svg_animation animation;
 	int rows, columns;
-	int version;
-	bool cockpit;
 };
 
 /* ---- reading ----------------------------------------------------------------------- */
@@ -194,21 +193,21 @@ shot_parse(const char *name, const char *text, const struct shot_setup *setup, s
 
 	s->name = xstrdup(name);
 	s->setup = *setup;
-	s->version = 1;
+	script_version_set(false);
 	while (*text && rc == 0) {
 		size_t n = strcspn(text, "\n");
 		CLEANUP(freep) char *one = xstrndup(text, n);
+		int version = script_version_parse(one, e);
 
 		line++;
-		if (!strcmp(one, "start cockpit"))
-			s->cockpit = true;
-		else if (shot_version_parse(one))
-			s->version = shot_version_parse(one);
-		else if (str_starts(one, "version "))
-			rc = err_set(e, E_INPUT, _("%s:%d: the version must be from 1 to %d"), name,
-				     line, VERSION_NEWEST);
-		else if (*one && *one != '#')
+		if (version < 0) {
+			err_prefix(e, "%s:%d", name, line);
+			rc = version;
+		} else if (version && !s->commands.n) {
+			script_version_set(true);
+		} else if (!version && *one && *one != '#') {
 			rc = add_command(s, one, line, e);
+		}
 		text += n + (text[n] == '\n');
 	}
 	find_size(s);
@@ -241,28 +240,6 @@ shot_free(struct shot *s)
 	free(s->name);
 	free(s);
 	return NULL;
-}
-
-bool
-shot_starts_in_cockpit(const struct shot *s)
-{
-	return s->cockpit || s->version > 1;
-}
-
-int
-shot_version_parse(const char *line)
-{
-	uint64_t n;
-
-	if (!str_starts(line, "version ") || !str_to_u64(strchr(line, ' ') + 1, &n))
-		return 0;
-	return n <= VERSION_NEWEST ? (int)n : 0;
-}
-
-int
-shot_version(const struct shot *s)
-{
-	return s->version;
 }
 
 void
@@ -311,8 +288,6 @@ print_screen(const struct shot *s, const struct command *c)
 		fputs("-- cursor hidden\n", s->setup.out);
 	if (c->verb == DO_ROLES)
 		print_roles(s);
-	if (s->setup.printed)
-		++*s->setup.printed;
 }
 
 static int

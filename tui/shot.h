@@ -7,9 +7,8 @@
  *   choose ID         the same, then Enter
  *   field ID [= TEXT] moves the focus to that field of a form, and stores the value
  *   ids               prints the ids on the screen
- *   version N         which menus and forms the script was written for; 1 without this line
+ *   version N         the screens that the script was written for: base/scriptversion.h
  *   size 132x43       columns and rows; before the first key it is the size to begin with
- *   start cockpit     a built cluster opens in the cockpit, as it does on a terminal
  *   wait text TEXT    until the screen shows TEXT
  *   wait gone TEXT    until it does not
  *   wait N s          so many seconds of the loop's clock
@@ -33,7 +32,6 @@ struct shot_setup {
 	const char *const *conditions; /* names that 'wait' knows, up to NULL; may be NULL */
 	bool (*holds)(void *ctx, const char *condition);
 	void *ctx;
-	size_t *printed; /* counts the screens that are printed; may be NULL */
 	FILE *out;
 	int wait_ms; /* of real time that a wait lasts at most; 0 = 60000 */
 };
@@ -45,9 +43,6 @@ struct shot *shot_parse(const char *name, const char *text, const struct shot_se
 			struct err *e);
 struct shot *shot_free(struct shot *s); /* returns NULL */
 
-int shot_version(const struct shot *s);
-int shot_version_parse(const char *line); /* N for "version N" if it is known, or else 0 */
-bool shot_starts_in_cockpit(const struct shot *s);
 /* The memory that app_new() shall take for its terminal. */
 void shot_size(const struct shot *s, struct term_setup *ret_setup);
 /* Runs the script on an app with that terminal, and the app's loop with it. E_TIMEOUT: a wait

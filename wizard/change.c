@@ -435,8 +435,7 @@ edits_take(struct change *c)
 
 	edits_read(ws);
 	ws->edits.may_return |= c->reverts;
-	if (d->any && strcmp(d->only_vm, c->vm) != 0 &&
-	    script_has(c->w->script, TRAIT_TRACKS_EDITS))
+	if (d->any && strcmp(d->only_vm, c->vm) != 0)
 		c->sel.vm = NULL;
 	if (!c->sel.vm && !edits_allow_absence(ws))
 		c->sel.absence = (struct absence){ "", "" };

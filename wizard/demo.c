@@ -74,14 +74,11 @@ demo_lab_file(struct err *err)
 	return NULL;
 }
 
-/* Older key scripts build a Hyper-V cluster with a file share witness. */
 static const char *
-example_of(const struct wizard *w, enum platform platform, bool built)
+example_of(enum platform platform, bool built)
 {
-	if (built && script_has(w->script, TRAIT_DEMO_SITE))
+	if (built)
 		return platform == PLATFORM_LINUX ? "etc/demo/linux.ini" : "etc/demo/hyperv.ini";
-	if (platform == PLATFORM_HYPERV && !script_has(w->script, TRAIT_PANELS))
-		return "etc/hyperv-csv.ini";
 	return demo_tutorial(platform);
 }
 
@@ -185,7 +182,7 @@ demo_prepare(struct wizard *w, enum demo_scene scene, enum platform platform)
 	CLEANUP(freep) char *folder = paths_state("demo", &err);
 	char *path = folder ? xasprintf("%s/%s.ini", folder, platform_id(platform)) : NULL;
 	bool built = scene < DEMO_WATCH_BUILD;
-	const char *example = example_of(w, platform, built);
+	const char *example = example_of(platform, built);
 
 	wizard_close(w);
 	if (path && !example_copy_as(w->setup.sv, platform, example, path, &err))
@@ -209,8 +206,7 @@ demo_play(struct wizard *w, enum demo_scene scene)
 		w->unattended = activity_begin(w, power, &(struct drill_args){ 0 });
 	else if (w->view && scene == DEMO_WATCH_BUILD)
 		w->unattended = wizard_run(w, MODE_APPLY, &(struct selection){ 0 }, NULL);
-	if (w->unattended && scene == DEMO_FAILOVER && w->app &&
-	    script_has(w->script, TRAIT_PANELS))
+	if (w->unattended && scene == DEMO_FAILOVER && w->app)
 		w->activity->show = failover_show_new(w->activity);
 	return w->unattended;
 }

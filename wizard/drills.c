@@ -60,8 +60,7 @@ drill_offers_fill(struct wizard *w, struct drill_offers *ret)
 		if (!(*s)->variants.n)
 			vec_push(&ret->at, drill_offer_read(w->ws.journal, *s, ""));
 	}
-	if (script_has(w->script, TRAIT_PANELS))
-		tutorial_first(w, ret);
+	tutorial_first(w, ret);
 }
 
 void
@@ -385,7 +384,7 @@ others_find(struct activity *x)
 	x->returns = STR_INIT(TEXT_BYTES);
 	x->others = bystanders_find(&(struct bystanders_spec){
 		.front = { .ws = &x->w->ws, .asker = x->w->asker }, .drill = x->drill,
-		.person = script_has(x->w->script, TRAIT_DRILL_NAME) && !x->w->unattended,
+		.person = !x->w->unattended,
 		.say = others_say, .done = others_done, .ctx = x,
 	});
 }

@@ -14,8 +14,7 @@ struct drill_offers {
 	size_t tutorial; /* so many of them, the first ones, are the tutorial's */
 };
 
-/* The tutorial's three migrations and three failures come first, each in one variant. Released
- * scripts get the order of the catalogue, and `tutorial` is 0. */
+/* The tutorial's three migrations and three failures come first, each in one variant. */
 void drill_offers_fill(struct wizard *w, struct drill_offers *ret);
 void drill_offers_done(struct drill_offers *o);
 /* Does it happen to a node that has to be chosen? */

@@ -129,7 +129,7 @@ texts_propose(struct lun_guide *g, const struct lun_offer *offer)
 
 		if (g->fields[i]->unless_attached && lun_is_attached(&m, made))
 			g->fields[i] = field_in(SECTION_LUN, "wwid");
-		if (g->fields[i]->type == FIELD_SIZE && script_has(g->w->script, TRAIT_PANELS))
+		if (g->fields[i]->type == FIELD_SIZE)
 			typed_size_add(&text, made->size);
 		else if (g->fields[i]->section == SECTION_LUN)
 			field_get(g->fields[i], made, &text);
@@ -245,12 +245,10 @@ lun_guide_found(struct lun_guide *g, const struct lun_rows *rows)
 		*o = (struct lun_offer){ "share", .share = true };
 		str_put(o->label, sizeof o->label, _("a file share, in place of a LUN"));
 	}
-	if (script_has(g->w->script, TRAIT_PANELS)) {
-		struct lun_offer *o = &g->offers[g->noffers++];
+	struct lun_offer *last = &g->offers[g->noffers++];
 
-		*o = (struct lun_offer){ "new-target", .new_target = true };
-		str_put(o->label, sizeof o->label, _("a LUN on a new target"));
-	}
+	*last = (struct lun_offer){ "new-target", .new_target = true };
+	str_put(last->label, sizeof last->label, _("a LUN on a new target"));
 	for (g->chosen = g->noffers - 1; g->chosen; g->chosen--)
 		if (!strcmp(g->offers[g->chosen].id, chosen.id))
 			return;

@@ -3,6 +3,7 @@
 #include "wizard/newcluster.h"
 
 #include "base/nls.h"
+#include "base/scriptversion.h"
 
 enum { TEXT_MAX = 8192 };
 
@@ -210,6 +211,8 @@ platform_ask(void *newcluster)
 {
 	struct newcluster *n = newcluster;
 
+	if (n->world != WORLD_SIMULATED)
+		script_version_require();
 	ask_choose(&n->w->asker,
 		   &(struct ask){ .type = ASK_CHOICE, .id = "new:platform", .title = _("Platform"),
 				  .choices = platform_titles, .fallback = platform_titles[0] },

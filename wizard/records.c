@@ -28,8 +28,7 @@ record_mode(const char *id)
 void
 record_history(struct wizard *w, struct past *ret)
 {
-	bool frozen = !script_has(w->script, TRAIT_ONE_HISTORY);
-	const struct past_filter filter = { .raw = frozen, .runs_only = frozen };
+	const struct past_filter filter = { 0 };
 	struct err err = { 0 };
 	if (past_read(ret, &w->ws, &filter, &err))
 		wizard_error(w, &err);

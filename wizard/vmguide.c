@@ -12,24 +12,16 @@ enum { TEXT_MAX = 4096, SOURCES_MAX = 200, SILENT_MS = 5000, SEARCH_MS = 30 * 10
 
 enum { SOURCE_ROW_KIND, SOURCE_ROW_PATH, SOURCE_ROW_MIB };
 
-/* A small form: the name of its frozen list, and its keys today. */
-struct vm_panel {
-	const char *name, *keys;
-};
-
 #define NEW_KEYS "memory processors disk lun cards vlan address os firmware secure_boot tpm"
 #define CLOUD_KEYS "user ssh_key " NEW_KEYS " cloud_init"
 
-static const struct vm_panel panels[] = {
-	[VM_NEW] = { "new VM", NEW_KEYS },
-	[VM_EDIT] = { "edit VM", "memory processors address watch_port cards vlan priority prefer "
-				 "offline_action disks connected disk_limit panic_device" },
-	[VM_GROW] = { "grow VM", "disk disks" },
-	[VM_MOVE] = { "move VM", "lun" },
+static const char *const form_keys[] = {
+	[VM_NEW] = NEW_KEYS,
+	[VM_EDIT] = "memory processors address watch_port cards vlan priority prefer "
+		    "offline_action disks connected disk_limit panic_device",
+	[VM_GROW] = "disk disks",
+	[VM_MOVE] = "lun",
 };
-static const struct vm_panel image_panel = { "new VM from image", CLOUD_KEYS };
-static const struct vm_panel export_panel = { "new VM from export", CLOUD_KEYS };
-static const struct vm_panel demo_panel = { "new demo VM", "memory lun address" };
 
 void
 vm_guide_title_add(struct str *out, const struct vm_guide *g)
@@ -49,22 +41,11 @@ fields_add(struct vm_guide *g, const char *keys)
 	CLEANUP(freep) char *copy = xstrdup(keys);
 
 	for (char *rest = copy, *key; (key = strsep(&rest, " "));) {
-		const struct field *f = frozen_field(&g->model, SECTION_VM, key);
+		const struct field *f = field_in(SECTION_VM, key);
 
 		if (f && (!f->when || f->when(&g->model, g->vm)))
 			vec_push(&g->fields, f);
 	}
-}
-
-static void
-panel_add(struct vm_guide *g, const struct vm_panel *panel)
-{
-	const char *const *frozen = frozen_list(g->w->script, panel->name);
-
-	if (!frozen)
-		fields_add(g, panel->keys);
-	for (; frozen && *frozen; frozen++)
-		fields_add(g, *frozen);
 }
 
 /* ---- sources ---- */
@@ -169,12 +150,11 @@ vm_guide_choose(struct vm_guide *g, size_t source)
 
 	fields_add(g, "name");
 	if (!*from->key && g->model.cluster.platform == PLATFORM_LINUX) {
-		panel_add(g, &demo_panel);
+		fields_add(g, "memory lun address");
 		return;
 	}
 	fields_add(g, from->key);
-	panel_add(g, !strcmp(from->key, "image")    ? &image_panel
-		     : !strcmp(from->key, "export") ? &export_panel : &panels[VM_NEW]);
+	fields_add(g, word_in("image export", from->key) ? CLOUD_KEYS : NEW_KEYS);
 	if (*from->path)
 		field_set(field_in(SECTION_VM, from->key), &g->model, g->vm, from->path, NULL);
 	g->vm->address[0] = '\0';
@@ -262,9 +242,9 @@ guide_fill(struct vm_guide *g, const struct status *s, const char *name, struct 
 	g->before = *g->vm;
 	if (g->purpose == VM_EDIT && vm_is_missing(s, name)) {
 		fields_add(g, vm_origin(g->vm));
-		panel_add(g, &panels[VM_NEW]);
+		fields_add(g, NEW_KEYS);
 	} else if (g->purpose != VM_NEW) {
-		panel_add(g, &panels[g->purpose]);
+		fields_add(g, form_keys[g->purpose]);
 	}
 	return lun_propose(g, s, err);
 }

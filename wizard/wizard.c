@@ -4,6 +4,7 @@
 #include <string.h>
 #include "base/alloc.h"
 #include "base/nls.h"
+#include "base/scriptversion.h"
 #include "base/str.h"
 #include "engine/run/linkpool.h"
 #include "engine/run/lookback.h"
@@ -102,8 +103,8 @@ wizard_asks_more(const struct wizard *w, const struct ask *question)
 bool
 wizard_asks_once(const struct wizard *w, const struct ask *question)
 {
-	return script_has(w->script, TRAIT_PANELS) && w->ws.world == WORLD_SIMULATED &&
-	       w->running && w->mode == MODE_APPLY && task_of_kind(w, question);
+	return w->ws.world == WORLD_SIMULATED && w->running && w->mode == MODE_APPLY &&
+	       task_of_kind(w, question);
 }
 
 bool
@@ -198,6 +199,8 @@ wizard_open(struct wizard *w, const char *path, enum world world, note_fn note, 
 {
 	struct selection all = { .drills = false };
 	wizard_close(w);
+	if (world != WORLD_SIMULATED)
+		script_version_require();
 	passwords_open(&w->passwords, path, world);
 	advice_set_cluster(path, world, false);
 	int code = workspace_read(&w->ws, path, note, ctx);
@@ -413,8 +416,7 @@ static void
 run_over(void *ctx, int code)
 {
 	struct wizard *w = ctx;
-	if (script_has(w->script, TRAIT_PANELS))
-		passwords_take(&w->passwords, w->run);
+	passwords_take(&w->passwords, w->run);
 	w->running = w->stopping = w->unattended = false;
 	if (w->mode != MODE_CHECK) {
 		w->code = recorder_code(&w->recorder, code);
@@ -460,7 +462,7 @@ wizard_selection(const struct wizard *w, enum view_scope scope, const struct cha
 {
 	const struct plan *p = w->ws.plan;
 	view_selection(scope, chapter, only, ret);
-	ret->with_earlier = ret->through && script_has(w->script, TRAIT_CHAPTER_ORDER);
+	ret->with_earlier = ret->through != NULL;
 	if (ret->with_earlier && p->tasks.n &&
 	    p->tasks.at[p->tasks.n - 1]->step->chapter->number <= chapter->number)
 		*ret = (struct selection){ 0 };
@@ -547,8 +549,7 @@ wizard_run(struct wizard *w, enum run_mode mode, const struct selection *sel,
 		.lock_ctx = &w->ws,
 		.take_processors = known,
 		.pool = w->pool,
-		.edited_from = script_has(w->script, TRAIT_TRACKS_EDITS)
-				       ? edits_origin(&w->ws.edits) : NULL,
+		.edited_from = edits_origin(&w->ws.edits),
 		.last_applied = w->ws.edits.known ? &w->ws.edits.from : NULL,
 		.diffs = mode == MODE_CHECK,
 		.announced = task_is_listed,

@@ -12,7 +12,6 @@
 #include "engine/view/viewmap.h"
 #include "tui/app.h"
 #include "tui/pager.h"
-#include "wizard/keyscript/frozen.h"
 #include "wizard/passwords.h"
 
 struct asked; /* dialogs.c */
@@ -76,8 +75,6 @@ struct wizard {
 	struct cockpit *cockpit; /* likewise */
 	struct change *change;     /* NULL = none is in progress */
 	struct vm_guide *vm_guide; /* the last panel of a VM, or NULL */
-	bool cockpit_is_home;      /* false for scripts, which expect the chapters */
-	enum script_version script;
 	bool seeks_cockpit;        /* the first check may still find the cluster built */
 	bool doubts_cluster;       /* only the journal says so far that the cluster is built */
 	bool offline;              /* the file is open for its dry run, without any machine */
@@ -107,7 +104,6 @@ struct wizard {
 	bool anew;           /* the simulated machines begin bare */
 	bool unattended;     /* the demo answers the questions of this run or drill */
 	enum platform demo_platform;
-	size_t shots;        /* how many screens the key script has printed */
 	int code;            /* the program's exit code */
 };
 
@@ -147,7 +143,7 @@ bool wizard_run(struct wizard *w, enum run_mode mode, const struct selection *se
 		const struct forecast *reviewed);
 /* True if the preview of this run has listed the task as a change. */
 bool wizard_has_listed(const struct wizard *w, const struct task *t);
-/* Like view_selection(), but SCOPE_THROUGH takes all earlier chapters where the script may. */
+/* Like view_selection(), but SCOPE_THROUGH takes all earlier chapters. */
 void wizard_selection(const struct wizard *w, enum view_scope scope, const struct chapter *chapter,
 		      const char *only[2], struct selection *ret);
 /* A plan of the selection for a preview: the caller frees it. NULL after it was told. */

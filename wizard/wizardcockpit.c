@@ -172,7 +172,7 @@ idle(void *ctx)
 bool
 wizard_change_only_waits(const struct wizard *w)
 {
-	return w->change && w->running && w->cockpit->host.overlaps && run_is_lent(w->run);
+	return w->change && w->running && run_is_lent(w->run);
 }
 
 static int
@@ -228,8 +228,7 @@ wizard_cockpit_new(struct wizard *w)
 		.asker = w->asker,
 		.speed = w->setup.speed,
 		.edits = !w->setup.cockpit && !w->ws.model.cluster.adopted,
-		.overlaps = script_has(w->script, TRAIT_JOBS),
-		.script = w->script,
+		.overlaps = true,
 		.busy = busy,
 		.idle = w->setup.cockpit ? idle : NULL,
 		.acting = acting,
@@ -289,7 +288,7 @@ wizard_opens_in_cockpit(const struct wizard *w)
 {
 	struct evidence e = { w->ws.plan, w->ws.model.cluster.adopted };
 
-	if (!w->cockpit_is_home || w->anew)
+	if (w->anew)
 		return false;
 	if (w->ws.journal)
 		journal_latest(w->ws.journal, 0, task_weigh, &e, NULL);

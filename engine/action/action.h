@@ -41,7 +41,7 @@ struct action_request {
 	bool dry;                                   /* end after the preview */
 	bool asks_backup; /* without --from, the user chooses among several backups */
 	const char *asks; /* an option that a cockpit has to ask for; may be NULL */
-	bool asks_names;  /* even where a yes is enough: --confirm, key scripts of version 1 */
+	bool asks_names;  /* even where a yes is enough: --confirm */
 	bool abandons; /* give up the same request, which is unfinished */
 	bool holds;  /* end after the question, until operation_resume() */
 	bool agreed; /* the caller has asked already; names are still asked for */

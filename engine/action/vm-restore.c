@@ -107,8 +107,8 @@ start_propose(struct operation *op)
 	if (status_is_active(v) || newvm_memory_warn(&warnings, op->status, v->vm))
 		operation_note(op, _("%s is then added to the cluster, and started."), v->name);
 	str_add(&op->notes, str_text(&warnings));
-	/* Without disks, nothing is lost. The cockpit keeps its question for key scripts. */
-	op->yes_is_enough = lacks_disks(op) && !op->request.asks_backup;
+	/* Without disks, nothing is lost. */
+	op->yes_is_enough = lacks_disks(op);
 	str_add(&op->rows, op->yes_is_enough ? "backup:no-disks\t-\t-\t-\n" : "");
 	return status_releases_admit(op->status, &op->err);
 }

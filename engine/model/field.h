@@ -34,7 +34,7 @@ enum field_type {
 enum section {
 	SECTION_CLUSTER, SECTION_DOMAIN, SECTION_HYPERVISOR, SECTION_QUORUM, /* once */
 	SECTION_NETWORK, SECTION_NODE, SECTION_TARGET, SECTION_LUN, SECTION_VM, SECTION_FENCE, /* per name */
-	SECTION_BACKUP, /* once; it comes last because key scripts count the sections */
+	SECTION_BACKUP, /* once. Stored digests list the sections in this order. */
 	SECTION__COUNT
 };
 
@@ -111,6 +111,8 @@ bool section_is_named(enum section s);
 size_t section_count(const struct model *m, enum section s);
 void *section_at(const struct model *m, enum section s, size_t i);
 const char *section_title(enum section s, const void *object);
+/* What scripts call a section: "cluster", "vm web". */
+void section_id_add(struct str *out, enum section s, const char *name);
 /* Appends an object that has its name and the defaults. Borrowed until the next one. */
 void *section_add(struct model *m, enum section s, const char *name);
 /* Gives every setting of an object its default. */

@@ -223,3 +223,11 @@ model_cite(const struct model *m, enum section s, const char *name, const char *
 {
 	return model_cite_line(m, model_line(m, s, name, key));
 }
+
+void
+section_id_add(struct str *out, enum section s, const char *name)
+{
+	str_add(out, section_names[s]);
+	if (section_is_named(s))
+		str_addf(out, " %s", name);
+}

@@ -11,7 +11,7 @@ static const struct chapter_panel {
 	enum section section;
 	void (*fill)(struct panel_maker *k);
 } chapter_panels[] = {
-	{ "machines", SECTION_CLUSTER, panel_machines }, /* key scripts count from the first row */
+	{ "machines", SECTION_CLUSTER, panel_machines },
 	{ "domain", SECTION_DOMAIN, panel_domain },
 	{ "hypervisors", SECTION_HYPERVISOR, NULL },
 	{ "target", SECTION_TARGET, panel_target },
@@ -43,6 +43,10 @@ panel_section(const struct chapter *chapter, const struct task *t, const char **
 		return section;
 	if (task_gives(t, "quorum.joined") || task_gives(t, "quorum.ready"))
 		return SECTION_QUORUM;
+	if (!strcmp(chapter->id, "machines") && t->node) {
+		*ret_name = t->node->name;
+		return SECTION_NODE;
+	}
 	if (section == SECTION_LUN && t->lun)
 		*ret_name = t->lun->name;
 	else if (section == SECTION_TARGET && t->lun)

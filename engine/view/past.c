@@ -320,7 +320,7 @@ past_read(struct past *p, const struct workspace *ws, const struct past_filter *
 		return code;
 	p->arena = arena_new();
 	code = journal_runs(x.journal, run_take, &x, err);
-	if (!code && !filter->runs_only)
+	if (!code)
 		code = journal_drills_ever(x.journal, drill_take, &x, err);
 	if (!code)
 		entries_list(&x);

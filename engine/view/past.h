@@ -24,7 +24,6 @@ struct past_filter {
 	const char *vm; /* only what was done to this VM, in today's cluster; or NULL */
 	size_t last;    /* at most so many entries; 0 = all */
 	bool raw;       /* an entry for each record: the runs of an action are not merged */
-	bool runs_only;
 };
 
 struct past {

@@ -97,15 +97,14 @@ entry_time(struct review_entry *e, const struct plan *p)
 
 /* Distributes the tasks of one step over new entries. */
 static void
-step_split(struct review_entries *out, const struct forecast *f, const struct review_entry *step,
-	   unsigned flags)
+step_split(struct review_entries *out, const struct forecast *f, const struct review_entry *step)
 {
 	bool apart = objects_count(step) <= OBJECTS_APART;
 	size_t from = out->list.n;
 	const struct task **t;
 
 	vec_each(t, &step->tasks) {
-		size_t i = flags & ENTRIES_MERGED ? from : out->list.n;
+		size_t i = from;
 
 		for (; i < out->list.n; i++) {
 			const struct task *first = out->list.at[i].tasks.at[0];
@@ -132,7 +131,7 @@ review_entries_make(struct review_entries *out, const struct forecast *f, unsign
 			vec_push(&step.tasks, p->tasks.at[i]);
 		if (i + 1 < p->tasks.n && p->tasks.at[i + 1]->step == p->tasks.at[i]->step)
 			continue;
-		step_split(out, f, &step, flags);
+		step_split(out, f, &step);
 		step.tasks.n = 0;
 	}
 	vec_free(&step.tasks);

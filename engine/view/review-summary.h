@@ -56,10 +56,9 @@ struct review_entries {
 };
 
 enum {
-	ENTRIES_MERGED = 1 << 0,  /* one entry for a step, and not one for each task */
-	ENTRIES_BRIEF = 1 << 1,   /* without the routine tasks of an edit */
-	ENTRIES_ALL = 1 << 2,     /* also tests, and tasks that are OK */
-	ENTRIES_OFFLINE = 1 << 3, /* a chapter without a change lists its tests */
+	ENTRIES_BRIEF = 1 << 0,   /* without the routine tasks of an edit */
+	ENTRIES_ALL = 1 << 1,     /* also tests, and tasks that are OK */
+	ENTRIES_OFFLINE = 1 << 2, /* a chapter without a change lists its tests */
 };
 
 /* For an offline preview: the tasks that have no command to run on new machines become OK. */

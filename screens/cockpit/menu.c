@@ -46,7 +46,7 @@ console_open(struct cockpitscreen *s, const struct cockpit_row *r)
 	if (!r || !r->node || (r->kind == COCKPIT_VM && !r->vm)) {
 		cockpit_say(s, _("Select a node, or a running VM."));
 	} else if (r->vm && (s->c->host.ws->model.cluster.platform == PLATFORM_HYPERV ||
-			     (s->c->host.ws->world == WORLD_SIMULATED && !s->scripted))) {
+			     s->c->host.ws->world == WORLD_SIMULATED)) {
 		vmconsole_screen_add(&command, s->c->host.ws, r->node, r->vm);
 		cockpit_text_show(s, r->name, &command);
 	} else if (s->c->host.ws->world == WORLD_SIMULATED) {
@@ -231,7 +231,6 @@ static void
 offers_show(struct cockpitscreen *s, const struct cockpit_row *r)
 {
 	const char *title = offers_find(s, r);
-	bool plain = !s->offers.grouped;
 	struct arena *arena = arena_new();
 	VEC(const char *) labels = { 0 }, ids = { 0 };
 	CLEAN_STR keys = STR_INIT(1024);
@@ -240,7 +239,7 @@ offers_show(struct cockpitscreen *s, const struct cockpit_row *r)
 	s->outcome_shown = false;
 	s->offered = r->id;
 	vec_each(o, &s->offers.all) {
-		vec_push(&labels, plain ? o->label : menu_line(arena, &s->offers, o));
+		vec_push(&labels, menu_line(arena, &s->offers, o));
 		vec_push(&ids, o->id);
 		str_addf(&keys, "%c", o->key ? o->key : ' ');
 	}
@@ -248,11 +247,9 @@ offers_show(struct cockpitscreen *s, const struct cockpit_row *r)
 		dialog_open(s->screen.app, &(struct dialog_spec){
 			.kind = DIALOG_CHOICE,
 			.title = title,
-			.text = plain ? _("Choose an action. Its effects are shown before anything "
-					  "changes.") : NULL,
 			.choices = labels.at,
 			.ids = ids.at,
-			.keys = plain ? NULL : keys.s,
+			.keys = keys.s,
 			.nchoices = labels.n,
 			.done = offer_chosen,
 			.ctx = s,
@@ -284,7 +281,7 @@ orders_show(struct cockpitscreen *s)
 		labels[i] = _(cockpit_order_words[i]);
 	dialog_open(s->screen.app, &(struct dialog_spec){
 		.kind = DIALOG_CHOICE, .title = _("Sort the VMs"), .choices = labels,
-		.ids = ids, .order = frozen_list(s->c->host.script, "sort"),
+		.ids = ids,
 		.nchoices = COCKPIT_ORDERS, .choice = s->c->order, .done = order_chosen, .ctx = s,
 	});
 }
@@ -302,7 +299,7 @@ shortcut_find(const struct cockpitscreen *s, const struct key *k, const struct c
 		return cockpit_problem_repair(s->c, k->code - '1', ret);
 	case ACTION_UPDATE:
 		ret->kind = OFFER_UPDATE;
-		return script_has(s->c->host.script, TRAIT_PANELS);
+		return true;
 	case ACTION_EDIT:
 		ret->kind = r->vm ? OFFER_VM : OFFER_SETTINGS;
 		ret->purpose = VM_EDIT;

@@ -318,7 +318,7 @@ count_add(struct str *out, const struct cockpitscreen *s)
 	const struct table *t = &s->tables[COCKPIT_VM];
 	int nodes = s->tables[COCKPIT_NODE].count - s->tables[COCKPIT_NODE].height;
 	int luns = s->tables[COCKPIT_LUN].count - s->tables[COCKPIT_LUN].height;
-	bool sorted = s->c->order > ORDER_TROUBLE || (s->c->order == ORDER_FILE && !s->scripted);
+	bool sorted = s->c->order != ORDER_TROUBLE;
 
 	if (t->height < t->count || sorted || s->indent)
 		str_addf(out, _("VMs %d-%d of %d, %s"), t->top + !!t->count, t->top + t->height,
@@ -371,8 +371,6 @@ pane_rows(const struct cockpitscreen *s, int h, int spare, int wanted)
 {
 	int least = h >= TALL_FROM ? PANE_ROWS_TALL : PANE_ROWS;
 
-	if (s->outcome_shown && spare < h / 3 && !script_has(s->c->host.script, TRAIT_SHORT_RESULT))
-		spare = h / 3;
 	if ((s->outcome_shown || shows_drill(s)) && spare < least && h < TALL_FROM)
 		return spare > 1 ? spare : 1;
 	if (spare < least)

@@ -163,8 +163,6 @@ cockpit_key(struct screen *screen, const struct key *k)
 	s->outcome_shown &= !moved;
 	if (moved)
 		return true;
-	if (!frozen_includes(s->c->host.script, "cockpit keys", actions[k->action].name))
-		return false;
 	switch (k->action) {
 	case ACTION_STOP:
 		if (cockpit_acts(s->c))
@@ -215,8 +213,7 @@ cockpit_actions(struct screen *screen, struct action_set *set)
 	if (r && r->vm)
 		help_add(set, ACTION_DISPLAY, _("Screen"));
 	action_add(set, ACTION_MARK);
-	if (script_has(s->c->host.script, TRAIT_PANELS))
-		help_add(set, ACTION_UPDATE, _("Update the nodes, one by one"));
+	help_add(set, ACTION_UPDATE, _("Update the nodes, one by one"));
 	action_add_as(set, ACTION_NODE, _("Repair the problem with that number"));
 	if (s->c->host.edits) {
 		action_add_as(set, ACTION_ZOOM_IN, _("New VM"));
@@ -380,8 +377,7 @@ cockpit_open(struct app *app, struct cockpit *c, struct wizard *w)
 	s->w = w;
 	s->problems_shown = 3; /* as on the usual screen */
 	s->events = STR_INIT(COCKPIT_TEXT_MAX);
-	s->scripted = w ? !w->cockpit_is_home : !script_has(c->host.script, TRAIT_EXERCISE_COCKPIT);
-	if (!s->scripted && c->order == ORDER_FILE)
+	if (c->order == ORDER_FILE)
 		cockpit_sort(c, ORDER_TROUBLE);
 	cockpit_list_init(s);
 	app_push(app, &s->screen);

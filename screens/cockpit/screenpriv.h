@@ -28,7 +28,6 @@ struct cockpitscreen {
 	int used_width, total_width; /* of the two numbers in COLUMN_SIZE */
 	size_t problems_shown;       /* at most, in the last frame */
 	int indent;    /* columns for the marks */
-	bool scripted; /* rows and filter are those that older key scripts expect */
 	struct offers offers; /* of the open menu */
 	uint64_t offered;     /* the id of its row */
 	struct offer taken;   /* while its missing value is typed */

@@ -35,7 +35,7 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 
 	if (column == COLUMN_USED || (column >= COLUMN_DISK && column <= COLUMN_BUSIEST))
 		return;
-	if (column != COLUMN_LUN && (s->scripted || column != COLUMN_NOTE || r->kind == COCKPIT_VM))
+	if (column != COLUMN_LUN && (column != COLUMN_NOTE || r->kind == COCKPIT_VM))
 		*role = cockpit_text_add(out, s, r, (enum cockpit_column)column);
 }
 

@@ -212,12 +212,8 @@ chapter_show(struct linear *l)
 	for (size_t i = 0; i < c->n; i++)
 		row_say(l->w.view, &l->w.view->rows.at[c->first + i], i + 1);
 	linear_panel_say(l, c->chapter);
-	if (script_has(l->w.script, TRAIT_CHAPTER_ORDER))
-		linear_say(_("A number explains that step; a applies all chapters up to this one, "
-			     "l checks the machines, < goes back."));
-	else
-		linear_say(_("A number explains that step; a applies this chapter and its "
-			     "prerequisites, l checks the machines, < goes back."));
+	linear_say(_("A number explains that step; a applies all chapters up to this one, "
+		     "l checks the machines, < goes back."));
 	linear_say(_("u undoes this chapter; r retries the failed tasks."));
 	linear_say(_("e edits this chapter's settings."));
 	linear_prompt("[<]:");
@@ -360,7 +356,8 @@ linear_open(struct linear *l, const char *path, enum world world)
 	}
 	recents_add(path, world);
 	l->stack[l->depth++] = linear_chapters;
-	if (!again && wizard_opens_in_cockpit(&l->w))
+	/* Piped answers cannot look at the page, so they always begin at the chapters. */
+	if (!again && l->person && wizard_opens_in_cockpit(&l->w))
 		linear_cockpit(l);
 	else
 		wizard_check(&l->w);

@@ -8,10 +8,10 @@
 #include <string.h>
 #include <unistd.h>
 #include "base/nls.h"
+#include "base/scriptversion.h"
 #include "base/text.h"
 #include "engine/view/advice.h"
 #include "screens/linear/cockpit.h"
-#include "tui/shot.h"
 #include "wizard/change.h"
 #include "wizard/cockpit/cockpit.h"
 #include "wizard/newcluster.h"
@@ -252,21 +252,6 @@ takes_lines(const struct linear *l)
 	return l->questions.n || (!l->waiting && (l->w.running ? l->person : !l->w.change));
 }
 
-/* The first line of a pipe may name a version, as in a key script. */
-static bool
-version_take(struct linear *l, const char *line)
-{
-	int number = l->person || l->answered ? 0 : shot_version_parse(line);
-
-	l->answered = true;
-	if (!number)
-		return false;
-	l->w.script = script_version_of(number);
-	if (l->w.cockpit)
-		l->w.cockpit->host.script = l->w.script;
-	return true;
-}
-
 static void
 lines_take(void *ctx)
 {
@@ -276,7 +261,12 @@ lines_take(void *ctx)
 		/* what a person types ends the line by itself */
 		if (!l->person)
 			printf("\n");
-		if (!version_take(l, str_text(&line)))
+		bool is_version = script_version_take(str_text(&line));
+
+		/* The file of the command line is opened and checked before any line is read. */
+		if (l->w.view && l->w.ws.world != WORLD_SIMULATED)
+			script_version_require();
+		if (!is_version)
 			line_take(l, line.s ? line.s : (char[]){ "" });
 		if (line.s)
 			explicit_bzero(line.s, line.len);
@@ -336,7 +326,7 @@ linear_begin(struct linear *l)
 	if (!setup->cockpit)
 		l->stack[l->depth++] = linear_welcome;
 	if (setup->simulate)
-		linear_demo(l);
+		page_push(l, &linear_demo);
 	else if (setup->file)
 		linear_open(l, setup->file, setup->world);
 	else
@@ -350,8 +340,6 @@ linear_main(const struct wizard_setup *setup)
 			    .typed = STR_INIT(LINE_MAX_BYTES), .person = isatty(STDIN_FILENO) };
 	l.w.asker = (struct asker){ linear_ask, &l,
 				    N_("This task was not run. Type a to be asked again.") };
-	l.w.cockpit_is_home = l.person;
-	l.w.script = l.person ? SCRIPT_CURRENT : SCRIPT_1_EXTENDED;
 	workspace_init(&l.w.ws, setup->sv, l.w.loop);
 	loop_signal(l.w.loop, SIGINT, interrupted, &l);
 	loop_signal(l.w.loop, SIGTERM, interrupted, &l);

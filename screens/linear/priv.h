@@ -36,7 +36,6 @@ struct linear_file {
 
 struct linear {
 	struct wizard w; /* first: the front's functions get it */
-	bool answered;   /* a line has been read */
 	struct page stack[DEPTH_MAX];
 	size_t depth;
 	struct str typed;
@@ -127,8 +126,7 @@ void linear_file_close(struct linear *l);
 bool linear_file_keeps(struct linear *l, const char *text);
 void linear_mistake(void *linear, int line, const struct err *err); /* sets file.wrong */
 void linear_open(struct linear *l, const char *path, enum world world);
-/* The menu of the demo. Piped input gets the example itself. */
-void linear_demo(struct linear *l);
+extern const struct page linear_demo;
 void linear_new_cluster(struct linear *l);
 /* Leaves the pages above the cockpit's. False if that is not open. */
 bool linear_cockpit_return(struct linear *l);

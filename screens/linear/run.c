@@ -117,7 +117,7 @@ linear_review(struct linear *l, const struct selection *sel)
 		review_answered(l, "yes");
 		return;
 	}
-	if (l->w.change && script_has(l->w.script, TRAIT_EDIT_PREVIEW))
+	if (l->w.change)
 		forecast_about(l->forecast, &l->w.ws.edits);
 	if (!l->forecast->edit.any)
 		linear_say(sel->undo ? _("These tasks would be undone:")
@@ -130,8 +130,7 @@ linear_review(struct linear *l, const struct selection *sel)
 		edits_read(&l->w.ws);
 		forecast_memory_notes(p, l->w.run, &l->w.ws.edits, note_say, NULL);
 	}
-	bool by_name = sel->undo && script_has(l->w.script, TRAIT_TEARDOWN_NAME);
-	const char *name = by_name ? forecast_teardown_name(l->forecast) : NULL;
+	const char *name = sel->undo ? forecast_teardown_name(l->forecast) : NULL;
 	const struct ask q = {
 		.type = name ? ASK_NAME : ASK_CONFIRM,
 		.expect = name,

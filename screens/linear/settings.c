@@ -133,11 +133,9 @@ value_answer(struct linear *l, const char *text)
 static const struct field *
 field_at(struct linear *l, size_t n)
 {
-	const struct field *f;
-
-	for (size_t i = 0; (f = frozen_field_at(l->w.script, &l->file.model, l->file.section, i));
-	     i++)
-		if (!f->title && (!f->when || f->when(&l->file.model, object(l))) && !--n)
+	for (const struct field *f = fields; f < fields + nfields; f++)
+		if (f->section == l->file.section && !f->title &&
+		    (!f->when || f->when(&l->file.model, object(l))) && !--n)
 			return f;
 	return NULL;
 }

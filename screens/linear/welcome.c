@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include "base/nls.h"
 #include "base/paths.h"
+#include "base/scriptversion.h"
 #include "engine/view/wording.h"
 #include "screens/linear/cockpit.h"
 #include "wizard/demo.h"
@@ -68,6 +69,8 @@ path_answer(struct linear *l, const char *text)
 static void
 sequel_begin(struct linear *l, enum sequel_command command, enum platform platform)
 {
+	if (command == SEQUEL_ADOPT && l->w.setup.world != WORLD_SIMULATED)
+		script_version_require();
 	l->w.setup.sequel->command = command;
 	l->w.setup.sequel->platform = platform;
 	linear_end(l);
@@ -165,16 +168,7 @@ demo_answer(struct linear *l, const char *text)
 	}
 }
 
-void
-linear_demo(struct linear *l)
-{
-	static const struct page page = { demo_show, demo_answer };
-	CLEANUP(freep) char *tutorial = paths_data("etc/tutorial.ini");
-	if (l->person)
-		page_push(l, &page);
-	else
-		linear_open(l, tutorial, WORLD_SIMULATED);
-}
+const struct page linear_demo = { demo_show, demo_answer };
 
 /* ---- Welcome ---- */
 
@@ -208,19 +202,15 @@ welcome_show(struct linear *l)
 	recents_done(&l->recents);
 	recents_read(&l->recents);
 	linear_say(_("Welcome"));
-	if (l->person) {
-		printf("  w  %s\n", _("Wizard"));
-		printf("  e  %s\n", _("Guided exercises"));
-		printf("  d  %s\n", _("Dry run"));
-	}
+	printf("  w  %s\n", _("Wizard"));
+	printf("  e  %s\n", _("Guided exercises"));
+	printf("  d  %s\n", _("Dry run"));
 	printf("  n  %s\n", _("New cluster from my machines"));
 	printf("  1  %s\n", _("Explore a simulated cluster"));
 	printf("  2  %s\n", _("Lab: real VMs in QEMU"));
 	printf("  3  %s\n", _("Open a cluster file"));
 	printf("  4  %s\n", _("New cluster file"));
 	printf("  a  %s\n", _("Adopt an existing cluster"));
-	if (!l->person)
-		printf("  e  %s\n", _("Guided exercises"));
 	for (size_t i = 0; i < l->recents.list.n; i++)
 		printf("  %zu  %s (%s)\n", i + CHOICES + 1, l->recents.list.at[i].path,
 		       world_sentence(l->recents.list.at[i].world));
@@ -239,16 +229,16 @@ welcome_answer(struct linear *l, const char *text)
 	size_t n = linear_number(*text ? text : "1", l->recents.list.n + CHOICES);
 	if (!strcmp(text, "n"))
 		linear_new_cluster(l);
-	else if (!strcmp(text, "w") && script_has(l->w.script, TRAIT_PANELS))
+	else if (!strcmp(text, "w"))
 		page_push(l, &wizard_page);
-	else if (!strcmp(text, "d") && script_has(l->w.script, TRAIT_PANELS))
+	else if (!strcmp(text, "d"))
 		page_push(l, &dry_run_page);
 	else if (!strcmp(text, "a"))
 		page_push(l, &nodes_page);
 	else if (!strcmp(text, "e"))
 		page_push(l, &platform_page);
 	else if (n == 1)
-		linear_demo(l);
+		page_push(l, &linear_demo);
 	else if (n == 2)
 		linear_open(l, tutorial, WORLD_LAB);
 	else if (n == 3)

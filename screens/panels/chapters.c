@@ -70,7 +70,6 @@ chapters_matrix_go(struct chapters *s, size_t chapter)
 	s->chapter = chapter;
 	columns_find(s);
 	grid_set_focus(&s->grid, 0, 0);
-	list_set_focus(&s->list, chapter);
 }
 
 /* "Add storage" and "Quorum move" stay behind the matrix, whichever chapter that shows. */
@@ -79,7 +78,7 @@ chapters_go(struct chapters *s, size_t chapter)
 {
 	if (chapter >= s->w->view->chapters.n)
 		return;
-	if (s->has_panels && chapter != s->chapter && !(panel_extra(s) && !s->in_list))
+	if (chapter != s->chapter && !(panel_extra(s) && !s->in_list))
 		panel_go(s, chapter);
 	else
 		chapters_matrix_go(s, chapter);
@@ -115,33 +114,14 @@ follow(struct chapters *s)
 {
 	const struct task *now = chapters_focused(s);
 	struct task *const *t;
-	bool in_list = s->in_list, following = s->following;
-	if (s->has_panels)
-		panel_follow(s);
-	if ((s->has_panels && s->in_list) || !s->following || !s->w->running ||
-	    (now && task_changes(now)))
+	panel_follow(s);
+	if (s->in_list || !s->following || !s->w->running || (now && task_changes(now)))
 		return;
 	vec_each(t, &s->w->ws.plan->tasks)
 		if (task_changes(*t)) {
 			chapters_go_task(s, *t);
-			s->in_list = in_list && s->wide;
-			s->following = following;
 			return;
 		}
-}
-
-/* The index of the first chapter that is not OK, or the number of chapters. */
-static size_t
-first_unfinished(const struct view *v)
-{
-	size_t i = 0;
-	for (; i < v->chapters.n; i++) {
-		struct view_counts n;
-		view_count(v, v->chapters.at[i].chapter, &n);
-		if (n.ok < n.total)
-			break;
-	}
-	return i;
 }
 
 /* F12 has work in an earlier chapter. An adopted cluster is changed one step at a time. */
@@ -149,7 +129,7 @@ static bool
 is_ahead(const struct chapters *s)
 {
 	struct task *const *t;
-	if (!script_has(s->w->script, TRAIT_CHAPTER_ORDER) || s->w->ws.model.cluster.adopted)
+	if (s->w->ws.model.cluster.adopted)
 		return false;
 	vec_each(t, &s->w->ws.plan->tasks)
 		if ((*t)->step->chapter->number < chapters_chapter(s)->chapter->number &&
@@ -160,21 +140,14 @@ is_ahead(const struct chapters *s)
 
 /* ---- title and hint ---- */
 
-static bool
-shows_panel(const struct chapters *s)
-{
-	return s->has_panels && s->in_list;
-}
-
 static const char *
 chapters_title(struct screen *screen)
 {
 	static char title[64];
 	struct chapters *s = (struct chapters *)screen;
 	CLEAN_STR text = STR_INIT(sizeof title);
-	size_t pages = s->has_panels ? panel_pages(s) : s->w->view->chapters.n;
-	str_addf(&text, _("chapter %d/%d"), panel_number(s, shows_panel(s) ? s->page : s->chapter),
-		 panel_number(s, pages - 1));
+	str_addf(&text, _("chapter %d/%d"), panel_number(s, s->in_list ? s->page : s->chapter),
+		 panel_number(s, panel_pages(s) - 1));
 	str_put(title, sizeof title, str_text(&text));
 	return title;
 }
@@ -184,36 +157,11 @@ static const char *
 chapters_hint(struct screen *screen)
 {
 	struct chapters *s = (struct chapters *)screen;
-	struct view_counts n;
-	if (shows_panel(s))
+	if (s->in_list)
 		return panel_hint(s);
 	if (s->w->running)
 		return working_hint(s->w);
-	if (s->has_panels)
-		return _("Enter explains the task. Esc goes back to the panel.");
-	view_count(s->w->view, chapters_chapter(s)->chapter, &n);
-	if (chapters_at_drills(s))
-		return _("Drills move a VM or cause a failure, and measure the downtime.");
-	if (n.word <= VIEW_OK && is_ahead(s))
-		return _("An earlier chapter is unfinished. F12 shows the changes.");
-	if (!chapters_chapter(s)->n)
-		return _("F12 continues with the next chapter, e edits the settings.");
-	if (n.word == VIEW_FAILED)
-		return _("A task failed; the cause is shown below. r retries, F4 explains the step.");
-	if (n.word == VIEW_UNKNOWN)
-		return _("Some tasks could not be checked; F5 checks again.");
-	if (n.word == VIEW_DECLINED)
-		return _("A declined task was not run. To retry it, select it and press r.");
-	if (n.todo || n.rest)
-		return _("A task is one step on one machine. F12 lists the changes before making "
-			 "any.");
-	if (n.word == VIEW_OK && !strcmp(chapters_chapter(s)->chapter->id, "luns"))
-		return _("This chapter is OK. a adds storage, p lists the LUNs, e edits them.");
-	if (n.word == VIEW_OK && !strcmp(chapters_chapter(s)->chapter->id, "cluster"))
-		return _("This chapter is OK. Q moves the quorum, e edits the settings.");
-	if (n.word == VIEW_OK)
-		return _("This chapter is OK. F12 continues with the next one.");
-	return _("F5 checks the machines without changing anything.");
+	return _("Enter explains the task. Esc goes back to the panel.");
 }
 
 /* ---- what can be done ---- */
@@ -333,24 +281,6 @@ find_ask(struct chapters *s)
 }
 
 static bool
-list_side_key(struct chapters *s, const struct key *k)
-{
-	if (list_key(&s->list, k)) {
-		long row = list_focus(&s->list);
-		if (row >= 0 && (size_t)row != s->chapter)
-			chapters_go(s, (size_t)row);
-		return true;
-	}
-	if (k->action != ACTION_ENTER && k->action != ACTION_TAB && k->action != ACTION_RIGHT)
-		return false;
-	if (chapters_chapter(s)->n)
-		s->in_list = false;
-	else if (k->action == ACTION_ENTER && chapters_at_drills(s))
-		screen_drills(s->w, NULL);
-	return true;
-}
-
-static bool
 grid_side_key(struct chapters *s, const struct key *k)
 {
 	const struct task *t = chapters_focused(s);
@@ -388,13 +318,13 @@ chapters_key(struct screen *screen, const struct key *k)
 {
 	struct chapters *s = (struct chapters *)screen;
 	s->w->seeks_cockpit = false;
-	if (shows_panel(s) && panel_key(s, k))
+	if (s->in_list && panel_key(s, k))
 		return true;
 	if (k->action == ACTION_FIND) {
 		find_ask(s);
 		return true;
 	}
-	if (s->in_list ? !s->has_panels && list_side_key(s, k) : grid_side_key(s, k)) {
+	if (!s->in_list && grid_side_key(s, k)) {
 		s->following = false;
 		return true;
 	}
@@ -406,7 +336,7 @@ chapters_key(struct screen *screen, const struct key *k)
 		return true;
 	case ACTION_CANCEL: cancel(s); return true;
 	case ACTION_BACK:
-		if (!s->has_panels || s->in_list)
+		if (s->in_list)
 			return false;
 		s->in_list = true;
 		return true;
@@ -417,7 +347,7 @@ chapters_key(struct screen *screen, const struct key *k)
 	case ACTION_RETRY: retry(s); return true;
 	case ACTION_SKIP: wizard_skip(s->w, t); return true;
 	case ACTION_UNDO: scope_review_step(scope_now(s), MODE_UNDO); return true;
-	case ACTION_LUNS: screen_luns(s->w, NULL, NULL); return true;
+	case ACTION_LUNS: screen_luns(s->w, "", NULL, NULL); return true;
 	case ACTION_CONSOLE: screen_console(s->w, node_focused(s), t); return true;
 	case ACTION_EDIT: settings_open(s); return true;
 	case ACTION_VALUES: screen_panels(s->w, chapters_chapter(s)->chapter); return true;
@@ -477,7 +407,7 @@ chapters_actions(struct screen *screen, struct action_set *set)
 {
 	struct chapters *s = (struct chapters *)screen;
 	actions_add(s, set);
-	if (shows_panel(s))
+	if (s->in_list)
 		panel_actions(s, set);
 }
 
@@ -485,8 +415,7 @@ static bool
 chapters_editing(struct screen *screen)
 {
 	struct chapters *s = (struct chapters *)screen;
-	return shows_panel(s) ? s->focus == ON_FORM && form_editing(&s->form)
-			      : list_editing(&s->list);
+	return s->in_list && s->focus == ON_FORM && form_editing(&s->form);
 }
 
 static void
@@ -494,17 +423,15 @@ chapters_close(struct screen *screen)
 {
 	struct chapters *s = (struct chapters *)screen;
 	struct wizard *w = s->w;
-	if (s->has_panels)
-		panel_free(s);
+	panel_free(s);
 	if (w->chapters == screen) { /* a screen is freed later, when its successor may be open */
 		w->chapters = NULL;
-		if (s->has_panels && app_depth(w->app) == 1)
+		if (app_depth(w->app) == 1)
 			wizard_leave(w);
 	}
 	loop_timer_del(s->w->loop, s->tick);
 	loop_timer_del(s->w->loop, s->renewal);
 	loop_forget(s->w->loop, s);
-	list_done(&s->list);
 	panel_done(&s->panel);
 	vec_free(&s->columns);
 	free(s->find);
@@ -553,9 +480,8 @@ screen_chapters(struct wizard *w)
 	s->w = w;
 	chapters_widgets(s);
 	s->in_list = s->following = true;
-	chapters_go(s, 0);
-	if (script_has(w->script, TRAIT_PANELS))
-		panel_init(s);
+	chapters_matrix_go(s, 0);
+	panel_init(s);
 	w->chapters = &s->screen;
 	app_push(w->app, &s->screen);
 }
@@ -577,8 +503,7 @@ chapters_show(struct wizard *w, const struct task *t)
 	if (!s)
 		return;
 	chapters_go_task(s, t);
-	/* A small terminal shows the next chapter's panel only while the list has the focus. */
-	if (run_code(w->run) == EXIT_DONE && script_has(w->script, TRAIT_CHAPTER_ORDER))
+	if (run_code(w->run) == EXIT_DONE)
 		s->in_list = true;
 }
 
@@ -588,16 +513,12 @@ review_all(void *chapters)
 	scope_review(scope_now(chapters), SCOPE_ALL);
 }
 
-/* The first chapter with work is where one begins, whatever later ones have to say. */
 void
 chapters_looked(struct wizard *w)
 {
 	struct chapters *s = (struct chapters *)w->chapters;
-	size_t i = first_unfinished(w->view);
-	if (s && s->has_panels)
+	if (s)
 		panel_looked(s);
-	else if (s && s->following && i < w->view->chapters.n)
-		chapters_go(s, i);
 	if (!s || !s->review_next)
 		return;
 	s->review_next = false;

@@ -1,6 +1,5 @@
 /* What the parts of the chapters' screen share. It shows a chapter's panel beside the rail
- * (panel-*.c), or the matrix of its tasks (chapters.c, chapterspaint.c). Key scripts before
- * version 4 have only the matrix, beside a list of the chapters. */
+ * (panel-*.c), or the matrix of its tasks (chapters.c, chapterspaint.c). */
 #ifndef SCREENS_PANELS_CHAPTERSPRIV_H
 #define SCREENS_PANELS_CHAPTERSPRIV_H
 
@@ -53,24 +52,18 @@ struct prospect {
 struct chapters {
 	struct screen screen;
 	struct wizard *w;
-	struct list list;
 	struct grid grid;
-	struct grid overview; /* its steps with one state for all machines, where it has no room */
 	struct panel panel;   /* of this chapter */
 	bool review_next;     /* when the check has ended */
 	size_t chapter;
 	VEC(size_t) columns; /* machines that have a task in this chapter */
-	bool in_list;        /* the focus is not in the matrix */
-	bool wide;
+	bool in_list;        /* the panel is shown, and not the matrix */
 	bool following; /* the focus goes where the run is, until a key moves it */
-	bool words; /* in the list of chapters, not their signs */
-	bool numbers; /* there, without titles */
 	enum view_word word_shown; /* of the run's end, told once */
 	uint64_t tick, renewal; /* timers: of the running seconds, of the verdict */
 	char *find; /* what was looked for last */
 	struct scope scope; /* what was asked about last */
 
-	bool has_panels;
 	size_t page; /* a chapter's index; the extras follow the last one */
 	enum panel_focus focus;
 	struct list rail;
@@ -102,7 +95,7 @@ void chapters_matrix_go(struct chapters *s, size_t chapter); /* it leaves the pa
 void chapters_go_task(struct chapters *s, const struct task *t);
 
 /* chapterspaint.c */
-void chapters_widgets(struct chapters *s); /* sets up the list and the matrix */
+void chapters_widgets(struct chapters *s); /* sets up the matrix */
 void chapters_paint(struct screen *screen, const struct area *a);
 const char *chapters_mark(enum view_word word);
 const char *chapters_empty_text(const struct chapters *s); /* for a chapter without tasks */

@@ -91,7 +91,7 @@ form_open(struct guide_screen *s)
 					       FORM_CHARS(g->texts[i]) };
 	form_dialog_open(g->w->app, &(struct form_dialog_spec){
 		.title = lun_guide_title(g), .fields = rows, .nfields = g->nfields,
-		.proposes = script_has(g->w->script, TRAIT_PANELS),
+		.proposes = true,
 		.accept = form_accept, .take_ctx = ctx,
 	});
 }

@@ -304,7 +304,7 @@ panels_of(const struct wizard *w)
 {
 	struct chapters *s = (struct chapters *)w->chapters;
 
-	return s && s->has_panels && app_has(w->app, w->chapters) ? s : NULL;
+	return s && app_has(w->app, w->chapters) ? s : NULL;
 }
 
 static void
@@ -547,8 +547,8 @@ panel_may_leave(struct screen *screen, bool quit)
 	struct chapters *s = (struct chapters *)screen;
 	struct err err = { 0 };
 
-	if (!s->has_panels || (!quit && s->change))
-		return !s->change;
+	if (!quit && s->change)
+		return false;
 	form_commit_all(&s->form);
 	if (!s->settings.draft || !chapter_settings_save(&s->settings, &err))
 		return true;
@@ -559,7 +559,6 @@ panel_may_leave(struct screen *screen, bool quit)
 void
 panel_init(struct chapters *s)
 {
-	s->has_panels = true;
 	s->focus = ON_NEXT;
 	s->outcome.text = s->prospect.text = s->prospect.erases = STR_INIT(PANEL_TEXT_BYTES);
 	panel_rail_init(s);

@@ -250,6 +250,10 @@ facts_paint(const struct view *v, const struct facts *f, const struct area *a)
 	int cell = (a->w + 1 - label) / larger(used, 1);
 	bool merged = cell <= CELL_LEAST;
 
+	/* The admin host's heading is no name, and cannot be recognised if it is cut. */
+	for (size_t c = 0; c < v->columns.n; c++)
+		if (column_is_used(f, c) && !v->columns.at[c].node)
+			merged |= cell <= text_width(machine_name(v, c));
 	cell = cell > CELL_MOST ? CELL_MOST : cell;
 	section_paint(a, _("Now"));
 	for (size_t c = 0, n = 0; c < v->columns.n && !merged; c++) {

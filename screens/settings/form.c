@@ -145,9 +145,7 @@ form_mistakes(struct settings *s)
 		const char *id = f ? f->key : key;
 		if (!id || !form_set_mistake(&s->form, id, m->err.what, m->err.hint))
 			continue;
-		/* Older key scripts count the fields from the first one in that case. */
-		if (s->w->cockpit_is_home || !missing_key(settings_part(s), m))
-			form_focus_on(&s->form, id);
+		form_focus_on(&s->form, id);
 		if (f && f->prefix && str_starts(key, f->prefix))
 			form_mistake_at(&s->form, id, key + strlen(f->prefix));
 	}
@@ -159,7 +157,6 @@ form_clicked(void *ctx)
 	struct settings *s = ctx;
 
 	s->in_form = true;
-	s->moved_by_e = false;
 }
 
 void
@@ -170,18 +167,17 @@ settings_form(struct settings *s, long row)
 		return;
 	enum section section = s->parts.at[row].section;
 	s->shown = row;
-	for (const struct field *f;
-	     (f = frozen_field_at(s->w->script, &s->model, section, s->places.n));)
-		vec_push(&s->places, ((struct place){ s, f }));
+	for (const struct field *f = fields; f < fields + nfields; f++)
+		if (f->section == section)
+			vec_push(&s->places, ((struct place){ s, f }));
 	for (size_t i = 0; i < s->places.n; i++) {
 		const struct field *f = s->places.at[i].field;
-		const char *const *choices = frozen_choices(s->w->script, f);
 		if (settings_agent(s, &s->places.at[i]))
 			continue;
 		vec_push(&s->fields, ((struct form_field){
 			.id = f->key, .label = _(f->label), .help = _(f->help),
-			.type = form_type_of(f), .choices = choices,
-			.choice_labels = word_labels(choices),
+			.type = form_type_of(f), .choices = f->choices,
+			.choice_labels = word_labels(f->choices),
 			.required = field_is_required(f, &s->model, NULL) && !f->unless_attached,
 			.get = setting_get, .set = setting_set, .when = setting_when,
 			.object = &s->places.at[i], .unused = setting_unused,

@@ -61,7 +61,6 @@ value_taken(void *ctx, const char *value)
 	l->size = found_lun_of(s->found, &s->model, l)->size;
 }
 
-/* A list of names begins at its top, because key scripts count its rows from there. */
 static void
 values_offer(void *settings)
 {
@@ -69,13 +68,10 @@ values_offer(void *settings)
 	const struct field *f = settings_focused(s);
 	CLEAN_STR current = STR_INIT(PATH_SIZE);
 	struct offers offers = { 0 };
-	struct field shown = *f;
 
-	shown.choices = frozen_choices(s->w->script, f);
-	field_offers(&shown, &s->model, &offers);
+	field_offers(f, &s->model, &offers);
 	found_offers(s->found, f, &s->model, settings_object(s), &offers);
-	if (!f->refers)
-		field_get(f, settings_object(s), &current);
+	field_get(f, settings_object(s), &current);
 	settings_offer(s, _(f->label), &offers, str_text(&current), value_taken, s);
 }
 
@@ -216,7 +212,10 @@ settings_pick(struct settings *s)
 		if (form_commit_all(&s->form))
 			settings_bmc(s, settings_object(s));
 	} else if (f->refers && f->to == SECTION_LUN && luns_are_known(s)) {
-		screen_luns(s->w, value_taken, s);
+		CLEAN_STR current = STR_INIT(PATH_SIZE);
+
+		field_get(f, settings_object(s), &current);
+		screen_luns(s->w, str_text(&current), value_taken, s);
 	} else if (is_of_portal(f)) {
 		portal_offer(s, f);
 	} else {

@@ -35,8 +35,6 @@ struct settings {
 	bool surveyed;          /* the targets of `found` are that survey's */
 	bool may_connect;       /* the user has agreed to connections to this file's addresses */
 	struct example_copy *copy; /* the file has just been made from an example; else NULL */
-	bool moved_by_e;           /* `e` has selected the section, and no key has come since */
-	size_t shots;              /* of the key script, at that time */
 	VEC(struct part) parts;
 	VEC(struct mistake) mistakes;
 	struct list list;

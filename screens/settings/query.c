@@ -2,6 +2,7 @@
 #include "screens/settings/priv.h"
 
 #include "base/nls.h"
+#include "base/scriptversion.h"
 #include "engine/survey/discovery.h"
 #include "tui/dialog.h"
 
@@ -140,6 +141,8 @@ query_start(struct query *q)
 	};
 	struct err err = { 0 };
 
+	if (request.world != WORLD_SIMULATED)
+		script_version_require();
 	if (w->view && w->ws.world != request.world) /* another cluster, left open */
 		wizard_close(w);
 	q->what.world_open = w->view != NULL;

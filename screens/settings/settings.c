@@ -16,15 +16,10 @@ enum { SHEET_COLUMNS = 76, SHEET_BYTES = 1 << 20 };
 void
 settings_parts(struct settings *s)
 {
-	/* Older key scripts reach the last VM with End. */
-	bool backup = s->w->cockpit_is_home || model_line(&s->model, SECTION_BACKUP, "", "");
-
 	s->parts.n = 0;
 	for (enum section x = 0; x < SECTION__COUNT; x++)
 		for (size_t i = 0; i < section_count(&s->model, x); i++)
-			if ((x != SECTION_BACKUP || backup) &&
-			    frozen_includes(s->w->script, "sections", section_names[x]))
-				vec_push(&s->parts, ((struct part){ x, i }));
+			vec_push(&s->parts, ((struct part){ x, i }));
 }
 
 /* The file's own names of them stand where a line or a new section is told. */
@@ -80,7 +75,6 @@ part_clicked(void *ctx)
 {
 	struct settings *s = ctx;
 	long row = list_focus(&s->list);
-	s->moved_by_e = false;
 	s->in_form = s->has_form && !form_commit_all(&s->form);
 	if (s->in_form)
 		list_set_focus(&s->list, (size_t)s->shown);
@@ -321,24 +315,10 @@ list_side_key(struct settings *s, const struct key *k)
 	return true;
 }
 
-/* `e` used to select the first section, and key scripts count their rows from there. Only a script
- * that takes a shot and then does not move the focus gets the chapter's section. */
-static void
-script_start(struct settings *s, const struct key *k)
-{
-	bool counts = k->action == ACTION_UP || k->action == ACTION_DOWN ||
-		      k->action == ACTION_PAGE_UP || k->action == ACTION_PAGE_DOWN;
-
-	if (s->moved_by_e && (counts || s->shots == s->w->shots))
-		settings_select(s, SECTION_CLUSTER, 0);
-	s->moved_by_e = false;
-}
-
 static bool
 settings_key(struct screen *screen, const struct key *k)
 {
 	struct settings *s = (struct settings *)screen;
-	script_start(s, k);
 	if (k->action == ACTION_LUNS && settings_can_pick(s)) {
 		settings_pick(s);
 		return true;
@@ -493,9 +473,6 @@ screen_settings_at(struct wizard *w, enum section section, const char *name)
 	for (size_t i = 0; name && i < section_count(&s->model, section); i++)
 		if (!strcmp(section_title(section, section_at(&s->model, section, i)), name))
 			index = i;
-	if (s->mistakes.n)
-		return;
-	settings_select(s, section, index);
-	s->moved_by_e = !script_has(w->script, TRAIT_EDIT_IN_PLACE);
-	s->shots = w->shots;
+	if (!s->mistakes.n)
+		settings_select(s, section, index);
 }

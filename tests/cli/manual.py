@@ -58,7 +58,7 @@ class Program:
 
     def glossary(self) -> list[str]:
         """The end of the wizard's help screen, as a table."""
-        Path("keys").write_text("size 500x300\nwait idle\nkey h\nshot\n", encoding="utf-8")
+        Path("keys").write_text("size 500x300\nchoose wizard\nwait idle\nkey h\nshot\n", encoding="utf-8")
         rows = [row.strip("│ ") for row in self.call(["--demo", "--shot=keys"]).splitlines() if row.startswith("│")]
         title = {"en": "Glossary", "fr": "Glossaire"}[self.language]
         texts = [row for row in rows[rows.index(title) + 1:-1] if row]

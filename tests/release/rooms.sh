@@ -15,7 +15,7 @@ up_to()
 	done
 }
 
-wizard='tui wizard/keyscript wizard/cockpit wizard'
+wizard='tui wizard/cockpit wizard'
 rooms="
 base
 engine/model     base
@@ -40,9 +40,8 @@ backends/watch   $(up_to plan)
 backends         $(up_to drill) $(printf 'backends/%s ' file iscsi lab sim ssh watch)
 cli              $(up_to report)
 tui              base
-wizard/keyscript $(up_to report) tui
-wizard/cockpit   $(up_to report) tui wizard/keyscript
-wizard           $(up_to report) tui wizard/keyscript wizard/cockpit
+wizard/cockpit   $(up_to report) tui
+wizard           $(up_to report) tui wizard/cockpit
 screens/linear   $(up_to report) $wizard
 screens          $(up_to report) $wizard
 training/engine  $(up_to report)

@@ -160,7 +160,9 @@ class Cockpit(subprocess.Popen):
         super().__init__([BASCULE, FILE, '--linear'], bufsize=0, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                          stderr=subprocess.STDOUT)
         self.read()
-        self.answer('s')
+        header = (Path(__file__).resolve().parents[2] / 'base/scriptversion.h').read_text()
+        version = re.search(r'SCRIPT_VERSION = (\d+)', header)[1]
+        self.answer(f'version {version}\ns')  # no prompt follows the version line
 
     def read(self):
         self.text = ''

@@ -25,6 +25,9 @@ if [ -x /usr/bin/python3 ] && [ "$(head -c 2 "$(command -v python3)")" = '#!' ];
 	PATH=$tmp/.python:$PATH
 fi
 
+# version_line: what a key script or piped answers for lab or real machines must begin with
+version_line() { sed -n 's/.*SCRIPT_VERSION = \([0-9]*\).*/version \1/p' "$top_srcdir/base/scriptversion.h"; }
+
 unset BASCULE_USE BASCULE_TEST_BEGAN BASCULE_TEST_HINT
 test_count=0
 test_failed=0

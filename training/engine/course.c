@@ -68,23 +68,22 @@ course_sort(struct course *c, bool by_subject)
 	c->by_subject = by_subject;
 	if (c->all.n)
 		qsort(c->all.at, c->all.n, sizeof *c->all.at,
-		      !by_subject       ? position_compare
-		      : c->panels_apart ? subject_compare : part_compare);
+		      by_subject ? part_compare : position_compare);
 }
 
 const char *
-course_part(const struct course *c, const struct exercise *ex)
+course_part(const struct exercise *ex)
 {
-	return is_panel(ex) && !c->panels_apart ? _("Build a cluster in the wizard's panels")
-						: exercise_subject_title(ex);
+	return is_panel(ex) ? _("Build a cluster in the wizard's panels")
+			    : exercise_subject_title(ex);
 }
 
 const char *
 course_heading(const struct course *c, const struct exercise *before, const struct exercise *ex)
 {
-	if (!c->by_subject || (before && !strcmp(course_part(c, before), course_part(c, ex))))
+	if (!c->by_subject || (before && !strcmp(course_part(before), course_part(ex))))
 		return NULL;
-	return course_part(c, ex);
+	return course_part(ex);
 }
 
 static bool

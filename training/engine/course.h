@@ -11,7 +11,6 @@ struct course {
 	bool simulated;             /* and without machines */
 	size_t mistakes;	    /* folders that could not be read; they are left out */
 	bool by_subject;
-	bool panels_apart; /* the panels stay in their subjects, as released scripts expect */
 };
 
 /* from: a folder with more of them; NULL = none. Mistakes go to note(). */
@@ -29,7 +28,7 @@ struct exercise *course_find(const struct course *c, const char *name);
 /* Orders the exercises in parts, as they are best done, or else as they were read. */
 void course_sort(struct course *c, bool by_subject);
 /* The title of its part. */
-const char *course_part(const struct course *c, const struct exercise *ex);
+const char *course_part(const struct exercise *ex);
 /* What a list puts between these two exercises; NULL = nothing. before is NULL at the top. */
 const char *course_heading(const struct course *c, const struct exercise *before,
 			   const struct exercise *ex);

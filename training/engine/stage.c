@@ -5,6 +5,7 @@
 #include <unistd.h>
 #include "base/nls.h"
 #include "base/paths.h"
+#include "base/scriptversion.h"
 #include "base/text.h"
 #include "training/engine/candidates.h"
 #include "training/engine/stagepriv.h"
@@ -199,6 +200,8 @@ struct stage *
 stage_new(const struct services *sv, const struct exercise *ex, const struct deal *deal,
 	  note_fn note, void *ctx)
 {
+	if (deal->place != PLACE_SIMULATED)
+		script_version_require();
 	struct stage *s = xcalloc(1, sizeof *s);
 	s->ex = ex;
 	s->deal = *deal;

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 #include "base/nls.h"
+#include "base/scriptversion.h"
 #include "base/text.h"
 #include "training/engine/work.h"
 #include "engine/run/run.h"
@@ -49,7 +50,7 @@ prompt_read(const char *prompt, char **line, size_t *size)
 		(*line)[--n] = '\0';
 	if (!isatty(STDIN_FILENO))
 		printf("\n");
-	return true;
+	return !script_version_take(*line) || prompt_read(prompt, line, size);
 }
 
 /* ---- the sandbox ---- */
@@ -321,7 +322,7 @@ list_say(const struct exercise_session *t)
 		if (!exercise_is_open(t, *ex))
 			continue;
 		if (course_heading(&t->course, before, *ex))
-			printf("%s\n", course_part(&t->course, *ex));
+			printf("%s\n", course_part(*ex));
 		before = *ex;
 		progress_read(&t->tutor.book, *ex, tutor_examines(&t->tutor), &p);
 		progress_words(&p, &words);

@@ -44,9 +44,6 @@ rows_fill(struct catalogue *s)
 		const struct exercise *before = s->rows.n ? s->rows.at[s->rows.n - 1] : NULL;
 		if (!exercise_is_open(s->t, *ex))
 			continue;
-		if (!strcmp((*ex)->id, "snapshot") &&
-		    !script_has(s->t->script, TRAIT_SNAPSHOT_EXERCISE))
-			continue;
 		if (course_heading(&s->t->course, before, *ex))
 			vec_push(&s->rows, NULL);
 		vec_push(&s->rows, *ex);
@@ -72,7 +69,7 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 	const struct exercise *ex = s->rows.at[row];
 	struct progress p;
 	if (!ex) {
-		str_add(out, column ? "" : course_part(&s->t->course, s->rows.at[row + 1]));
+		str_add(out, column ? "" : course_part(s->rows.at[row + 1]));
 		return;
 	}
 	progress_read(&s->t->tutor.book, ex, tutor_examines(&s->t->tutor), &p);
@@ -322,8 +319,6 @@ course_run(struct exercise_session *t, const struct exercise_setup *setup, struc
 		.term = setup->term,
 		.chrome = { .program = "bascule", .badges = { _("SIMULATED") } },
 		.action = exercise_action,
-		.actions = frozen_list(t->script, "keys"),
-		.next_confirms = script_has(t->script, TRAIT_PANELS),
 		.short_help = true,
 		.ctx = t,
 	};
@@ -356,7 +351,6 @@ exercise_main(const struct exercise_setup *setup, bool *went_back)
 	struct shot *s = setup->shot ? shot_read(setup->shot, &script, &err) : NULL;
 	int code = EXIT_INPUT;
 	if (s) {
-		t.script = script_version_in_exercises(script_version_of(shot_version(s)));
 		loop_clock_virtual(t.loop, 0);
 		wall_follow(t.loop, FIRST_DAY_S);
 	}

@@ -92,7 +92,7 @@ exercise_cockpit_new(struct exercise_session *t, struct err *err)
 	/* The cockpit shows commands, and those must not name a file that describes machines. */
 	s->ws.path = xstrdup("my-cluster.ini");
 	x->cockpit = cockpit_new(&(struct cockpit_host){
-		.ws = &s->ws, .speed = SPEED, .script = t->script, .acted = acted, .ctx = x,
+		.ws = &s->ws, .speed = SPEED, .acted = acted, .ctx = x,
 	});
 	x->timer = loop_timer_add(t->loop, 0, tick, x);
 	return x;

@@ -1,7 +1,6 @@
 #include "training/shared/session.h"
 
 #include <stdio.h>
-#include <unistd.h>
 #include "base/nls.h"
 #include "base/text.h"
 #include "engine/run/run.h"
@@ -28,9 +27,7 @@ exercise_session_begin(struct exercise_session *t, const struct exercise_setup *
 	course_read(&t->course, setup->sv, setup->from, note_print, NULL);
 	t->course.hyperv = setup->venue.machines == PLACE_MODEL;
 	t->course.simulated = setup->venue.world == WORLD_SIMULATED;
-	/* Released scripts rely on the order by number. */
-	t->course.panels_apart = !script_has(t->script, TRAIT_PANELS);
-	course_sort(&t->course, setup->shot ? !t->course.panels_apart : isatty(STDIN_FILENO));
+	course_sort(&t->course, true);
 	if (tutor_init(&t->tutor, setup->sv, &t->course, &setup->venue, &err)) {
 		exercise_error_print(&err);
 		return EXIT_FAILED;

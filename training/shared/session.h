@@ -7,7 +7,6 @@
 #include "training/engine/sandbox.h"
 #include "training/engine/sheet.h"
 #include "tui/app.h"
-#include "wizard/keyscript/frozen.h"
 
 struct exercise_setup {
 	const struct services *sv;
@@ -25,7 +24,6 @@ struct exercise_session {
 	struct course course;
 	struct tutor tutor;
 	bool exam_only;
-	enum script_version script;
 };
 
 /* Prints the error and its hint on stderr. */

@@ -196,7 +196,6 @@ action_prepare(struct cockpit *c, struct action_front *ret, struct err *err)
 int
 cockpit_act(struct cockpit *c, const struct action_request *request, struct err *err)
 {
-	struct action_request own = *request;
 	struct action_front front;
 
 	if (action_prepare(c, &front, err))
@@ -211,8 +210,7 @@ cockpit_act(struct cockpit *c, const struct action_request *request, struct err 
 	request_text_add(&job->command, request);
 	vec_push(&c->jobs, job);
 	front.sink = (struct sink){ job_event, job };
-	own.asks_names = !script_has(c->host.script, TRAIT_YES_FOR_VMS);
-	c->op = job->op = operation_start(&front, &own, &hooks);
+	c->op = job->op = operation_start(&front, request, &hooks);
 	return 0;
 }
 

@@ -10,7 +10,6 @@
 #include "engine/view/lines.h"
 #include "engine/view/view.h"
 #include "tui/app.h"
-#include "wizard/keyscript/frozen.h"
 #include "wizard/cockpit/trend.h"
 
 enum { COCKPIT_SAMPLES = 24, COCKPIT_TEXT_MAX = 256 * 1024 };
@@ -22,7 +21,6 @@ struct cockpit_host {
 	unsigned speed;     /* of a simulated clock, so that looks keep their real pace */
 	bool edits;         /* the owner can change the cluster file, and apply it */
 	bool overlaps;      /* its lock lets an action begin while others wait */
-	enum script_version script;
 	bool (*busy)(void *ctx); /* the owner runs something: no probes and no action now */
 	/* Called before a look while nothing else uses the world, which may be opened anew. */
 	void (*idle)(void *ctx);
@@ -236,7 +234,6 @@ struct offer {
 
 struct offers {
 	VEC(struct offer) all;
-	bool grouped; /* it has groups and letter keys */
 };
 
 /* What can be done with the row now. Replaces the list; the caller frees it with vec_free(). */
@@ -262,14 +259,14 @@ struct cockpit_problems {
 	VEC(struct cockpit_problem) all;
 };
 
-/* The cause first; released scripts get one for each trouble. Replaces the list; the caller frees
+/* The cause first. Replaces the list; the caller frees
  * it with vec_free(). */
 void cockpit_problems(const struct cockpit *c, struct cockpit_problems *out);
 /* Its sentence, without its level. */
 void cockpit_problem_add(struct str *out, const struct cockpit *c, const struct cockpit_problem *p);
 /* The repair of the problem with this index. False if there is none. */
 bool cockpit_problem_repair(const struct cockpit *c, size_t i, struct offer *ret);
-/* That of the status; "" for a released script. */
+/* That of the status; "" while there is none. */
 const char *cockpit_outlook(const struct cockpit *c);
 /* It belongs after this problem. */
 bool cockpit_has_outlook(const struct cockpit *c, const struct cockpit_problem *p);
@@ -287,6 +284,6 @@ void cockpit_displays_free(struct cockpit *c);
 /* ---- cockpitgroups.c ---- */
 
 /* Sorts a menu, gives the entries their ids and keys, and drops those that the version lacks. */
-void cockpit_offers_arrange(struct offers *menu, enum script_version version);
+void cockpit_offers_arrange(struct offers *menu);
 
 #endif

@@ -28,8 +28,7 @@ bool
 cockpit_forwards(const struct cockpit *c)
 {
 	return c->host.ws->model.cluster.platform == PLATFORM_LINUX &&
-	       c->host.ws->world != WORLD_SIMULATED && c->host.asker.fn &&
-	       script_has(c->host.script, TRAIT_FORWARDS_SCREEN);
+	       c->host.ws->world != WORLD_SIMULATED && c->host.asker.fn;
 }
 
 void

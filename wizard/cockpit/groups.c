@@ -6,7 +6,7 @@
 /* "#GROUP" starts a group, and "ID,ID:KEY" is a place in it. "*" takes the entries that have no
  * place. A key has one meaning in all menus, on the cockpit's screen and in every language.
  * man/keys.c lists the meanings. Rare actions have no key. */
-static const char *const current_places[] = {
+static const char *const places[] = {
 	"#view", "details:x", "console:t", "screen:T",
 	"#operation", "start:S", "restart:r", "stop:H", "move,move/to:M", "drain:D", "resume:S",
 	"resume/failback:S", "resume/stay", "update:I", "reboot:r", "startup:S",
@@ -86,19 +86,18 @@ place_takes(const char *place, const char *id)
 	return strstr(ids, one) != NULL;
 }
 
-/* NULL if the menu leaves the entry out. */
 static const char *
-place_find(const char *const *places, const char *id)
+place_find(const char *id)
 {
 	for (const char *const *p = places; *p; p++)
 		if (place_takes(*p, id))
 			return *p;
-	return strcmp(id, "*") ? place_find(places, "*") : NULL;
+	return place_find("*");
 }
 
 /* The move to the only possible node stands where the move to the best one would. */
 static const char **
-places_assign(struct offers *menu, const char *const *places)
+places_assign(struct offers *menu)
 {
 	const char **assigned = xcalloc(menu->all.n + 1, sizeof *assigned);
 	size_t moves = 0;
@@ -109,18 +108,16 @@ places_assign(struct offers *menu, const char *const *places)
 		id_set(o);
 		bool first_move = place_takes("move,move/to", o->id) && !moves++;
 
-		assigned[i] = place_find(places, first_move ? "move" : o->id);
+		assigned[i] = place_find(first_move ? "move" : o->id);
 	}
 	return assigned;
 }
 
 void
-cockpit_offers_arrange(struct offers *menu, enum script_version version)
+cockpit_offers_arrange(struct offers *menu)
 {
-	const char *const *frozen = frozen_list(version, "cockpit menu");
-	const char *const *places = frozen ? frozen : current_places;
-	const char **assigned = places_assign(menu, places);
-	struct offers sorted = { .grouped = **places == '#' };
+	const char **assigned = places_assign(menu);
+	struct offers sorted = { 0 };
 	const char *group = NULL;
 	bool taken[128] = { 0 };
 

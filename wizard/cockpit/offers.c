@@ -106,7 +106,7 @@ cockpit_offers(const struct cockpit *c, const struct cockpit_row *r, struct offe
 					      _("Drain, reboot and resume it"))->request, r->name);
 	if (c->host.edits && r->kind == COCKPIT_CLUSTER)
 		offer_add(out, OFFER_REVERT, "%s", _("Revert the last edit"));
-	cockpit_offers_arrange(out, c->host.script);
+	cockpit_offers_arrange(out);
 }
 
 /* ---- several VMs ---- */
@@ -136,8 +136,7 @@ cockpit_offers_several(const struct cockpit *c, const size_t *rows, size_t n, st
 	for (size_t i = 0; i < n; i++) {
 		cockpit_offers(c, &c->rows.at[rows[i]], &own);
 		vec_each(o, &own.all)
-			if (o->kind == OFFER_OPERATION && o->request.type->several &&
-			    frozen_includes(c->host.script, "marked VMs", o->request.type->name))
+			if (o->kind == OFFER_OPERATION && o->request.type->several)
 				offer_merge(out, o);
 	}
 	vec_each(o, &out->all) {
@@ -147,9 +146,7 @@ cockpit_offers_several(const struct cockpit *c, const size_t *rows, size_t n, st
 			 n);
 	}
 	vec_free(&own.all);
-	out->grouped = own.grouped;
-	if (out->grouped)
-		cockpit_offers_arrange(out, c->host.script);
+	cockpit_offers_arrange(out);
 }
 
 /* ---- repairs ---- */

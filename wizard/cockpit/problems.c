@@ -39,7 +39,7 @@ texts_match(const char *left, const char *a, const char *right, const char *b)
 const char *
 cockpit_outlook(const struct cockpit *c)
 {
-	return c->status && script_has(c->host.script, TRAIT_PANELS) ? c->status->outlook : "";
+	return c->status ? c->status->outlook : "";
 }
 
 /* In an outage, the cause need not be sought for each consequence, nor for the storage. */
@@ -94,12 +94,11 @@ void
 cockpit_problems(const struct cockpit *c, struct cockpit_problems *out)
 {
 	const struct status *s = c->status;
-	bool merges = script_has(c->host.script, TRAIT_PANELS);
 
 	out->all.n = 0;
-	for (size_t k = 0; s && k < (merges ? s->shown.n : s->troubles.n); k++) {
-		const struct status_trouble *t = merges ? s->shown.at[k] : &s->troubles.at[k];
-		size_t i = merges ? 0 : out->all.n;
+	for (size_t k = 0; s && k < s->shown.n; k++) {
+		const struct status_trouble *t = s->shown.at[k];
+		size_t i = 0;
 
 		while (i < out->all.n && !problem_merge(c, &out->all.at[i], t))
 			i++;
@@ -170,7 +169,7 @@ cockpit_updates_add(struct str *out, const struct cockpit *c)
 	else if (unbooted)
 		str_addf(out, P_("%zu node is waiting for a reboot.",
 				 "%zu nodes are waiting for a reboot.", unbooted), unbooted);
-	if ((unpatched || unbooted) && script_has(c->host.script, TRAIT_PANELS))
+	if (unpatched || unbooted)
 		str_addf(out, " %s", _("Press I to update."));
 }
 

@@ -8,6 +8,7 @@
 #include "backends/file/inventory.h"
 #include "backends/world.h"
 #include "base/paths.h"
+#include "base/scriptversion.h"
 #include "base/proc.h"
 #include "base/redact.h"
 #include "engine/run/native.h"
@@ -110,7 +111,7 @@ play(enum world world, const char *keys)
 {
 	CLEANUP(freep) char *file = xasprintf("%s/mine.ini", home);
 	CLEANUP(freep) char *script = xasprintf("%s/keys", home);
-	CLEANUP(freep) char *text = xasprintf("version 4\nwait idle\n%s", keys);
+	CLEANUP(freep) char *text = xasprintf("version %d\nwait idle\n%s", SCRIPT_VERSION, keys);
 	struct sequel sequel = { 0 };
 	const struct wizard_setup setup = {
 		.sv = &services, .sequel = &sequel, .file = file, .world = world, .shot = script,
