@@ -126,7 +126,7 @@ exec_one_check(struct exec *e, const struct task *t)
 	e->fault = faults_strike(&s->faults, t, e->on->name, VERB_CHECK);
 	if (fault_is(e, FAULT_PAUSE))
 		simjobs_suspend(s);
-	holds = drill ? sim_world_needs_hold(&s->world, &here) : sim_holds(s, &here);
+	holds = drill ? sim_world_needs_hold(&s->world, &here) : sim_holds(e, &here);
 	code = holds && !simobstacle_evicts(s, t) ? 0 : 7;
 	if (e->fault && e->fault->kind == FAULT_FAIL)
 		code = 1;
@@ -161,6 +161,8 @@ exec_one_check(struct exec *e, const struct task *t)
 		exec_say(e, "@%s reason\tconfiguration", e->req.nonce);
 	else if (code == 7)
 		exec_reason(e, &here);
+	if (code == 7 && sim_lacks_lun(e, &here))
+		code = 5;
 	if (code == 0)
 		code = sim_recheck(e, &here);
 	if (code == 7 && !t->undo)
@@ -200,10 +202,11 @@ exec_job_reported(struct exec *e)
 }
 
 static bool
-start_fails(const struct exec *e, const struct task *t)
+vm_stays_down(const struct exec *e, const struct task *t)
 {
 	return t->vm && !t->undo && task_gives(t, "ha.started") &&
-	       (fault_is(e, FAULT_FAIL) || !simcluster_start(e->on->sim, t->vm, true));
+	       (fault_is(e, FAULT_FAIL) || t->vm->stays_off ||
+		!simcluster_start(e->on->sim, t->vm, true));
 }
 
 /* What the step prints, a part at each tick. */
@@ -221,7 +224,7 @@ exec_job_lines(struct exec *e, const struct task *t, size_t tick)
 		CLEAN_STR out = STR_INIT(4096);
 
 		sim_expand(e, t, line, n, &out);
-		if (i >= from && i < (tick + 1) * count / TICKS && !start_fails(e, t))
+		if (i >= from && i < (tick + 1) * count / TICKS && !vm_stays_down(e, t))
 			exec_say(e, "%s", str_text(&out));
 		line += n + (line[n] == '\n');
 	}

@@ -73,11 +73,15 @@ const char *sim_object_name(const struct task *t);
 void sim_claims(struct exec *e, const struct task *here);
 
 /* Does the task hold? */
-bool sim_holds(struct sim *s, const struct task *t);
+bool sim_holds(struct exec *e, const struct task *t);
+/* True if it is a check of a VM that no file has yet. It must leave no trace in the world. */
+bool sim_is_preview(const struct exec *e, const struct task *t);
 /* Its apply begins, for what the cluster file says now. */
 void sim_begun(struct sim *s, const struct task *t);
 /* What the check of a task that is done finds: its return code, after the reason is printed. */
 int sim_recheck(struct exec *e, const struct task *t);
+/* Gives the reason if the task creates or starts a VM whose LUN no node reaches. */
+bool sim_lacks_lun(struct exec *e, const struct task *t);
 /* The job takes effect. Returns its code. */
 int sim_job_finish(struct exec *e);
 
@@ -127,6 +131,7 @@ bool simobstacle_evicts(const struct sim *s, const struct task *t);
 /* Gives the reason if the step lists "guests" in `hands`, and a VM runs on this node. */
 bool simobstacle_guest_refuses(struct exec *e, const struct task *t);
 void simobstacle_begun(struct sim *s, const struct task *t);
+void simobstacle_undone(struct sim *s, const struct task *t);
 
 /* simdisks.c */
 /* True for the tasks that move or grow a VM's disks. They are checked once its LUN is mounted. */

@@ -88,7 +88,8 @@ exec_owner(struct exec *e, const struct task *t)
 		now = sim_next_owner(s, t, owner);
 		if (!now)
 			return "";
-		sim_world_own(&s->world, object, now->name);
+		if (!sim_is_preview(e, t))
+			sim_world_own(&s->world, object, now->name);
 	}
 	return now->name;
 }

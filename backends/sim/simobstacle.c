@@ -1,8 +1,12 @@
-/* The simulated counterpart of steps/lib/obstacles.*. It keeps two kinds of "setting" lines in the
- * world: "lun(VM) LUN" and "applied(N) ENTRY". */
+/* The simulated counterpart of steps/lib/obstacles.*. It keeps these "setting" lines in the world:
+ * "lun(VM) LUN", "source(VM) LINE", "slot(TARGET:NUMBER) LUN" and "applied(N) ENTRY". */
 #include <string.h>
 #include "backends/sim/simcluster.h"
+#include "backends/sim/simintent.h"
 #include "engine/model/upload.h"
+#include "engine/plan/param.h"
+
+enum { EXPORT_MIB = 2048 };
 
 static bool
 has_fact(const struct sim *s, const char *fact, const char *object)
@@ -57,6 +61,18 @@ luns_tell(struct exec *e)
 	}
 }
 
+/* Without a LUN, it is on the first one for VMs. */
+static void
+holder_tell(struct exec *e, const char *name, const char *lun)
+{
+	const struct lun *l;
+
+	vec_each(l, &e->on->sim->model->luns)
+		lun = !lun && l->use == LUN_VM ? l->name : lun;
+	if (lun)
+		exec_say(e, "@%s obstacle\tholder\t%s\t%s", e->req.nonce, name, lun);
+}
+
 static void
 unlisted_vms_tell(struct exec *e)
 {
@@ -72,10 +88,80 @@ unlisted_vms_tell(struct exec *e)
 		CLEANUP(freep) char *key = xasprintf("vm/define(%s)", name);
 		const char *address = simvalues_applied(s, key, "vm.address");
 
-		if (!model_vm(s->model, name))
-			exec_say(e, "@%s obstacle\tvm\t%s\t%s", e->req.nonce, name,
-				 address ? address : "");
+		CLEANUP(freep) char *lun_key = xasprintf("lun(%s)", name);
+		const char *lun = sim_world_setting(&s->world, lun_key);
+
+		if (model_vm(s->model, name))
+			continue;
+		exec_say(e, "@%s obstacle\tvm\t%s\t%s", e->req.nonce, name, address ? address : "");
+		holder_tell(e, name, lun);
 	}
+}
+
+static void
+source_record(struct sim *s, const struct task *t)
+{
+	CLEANUP(freep) char *key = xasprintf("source(%s)", t->vm->name);
+	CLEAN_STR source = STR_INIT(2 * PATH_SIZE);
+
+	param_text(s->model, t->node, t->lun, t->target, t->vm, "vm.source", &source, NULL);
+	sim_world_set(&s->world, "setting", key, source.len ? source.s : NULL);
+}
+
+static void
+folder_tell(struct exec *e, const struct task *t)
+{
+	const struct sim *s = e->on->sim;
+	const char *vm = t->vm->name;
+	CLEANUP(freep) char *key = xasprintf("source(%s)", vm);
+	CLEANUP(freep) char *folder = simintent_folder(s, vm);
+	CLEAN_STR source = STR_INIT(2 * PATH_SIZE);
+	const char *was = sim_world_setting(&s->world, key);
+	bool is_copy = sim_world_get(&s->world, "copy", folder);
+
+	if (has_fact(s, "ha.role", vm) || !(is_copy || has_fact(s, "vm.disk", vm)))
+		return;
+	param_text(s->model, t->node, t->lun, t->target, t->vm, "vm.source", &source, NULL);
+	bool is_own = !source.len || is_copy || (was && !strcmp(was, source.s));
+
+	exec_say(e, "@%s obstacle\t%s\t%s\t%s", e->req.nonce, is_own ? "disks" : "other-disks", vm,
+		 folder);
+}
+
+static void
+export_tell(struct exec *e, const struct vm *vm)
+{
+	const char *mib = sim_world_get(&e->on->sim->world, "export", vm->export);
+
+	if (*vm->export && !upload_is_named(vm->export) &&
+	    !has_fact(e->on->sim, "vm.disk", vm->name))
+		exec_say(e, "@%s value\tvm.export_memory\t%llu", e->req.nonce,
+			 (mib ? strtoull(mib, NULL, 10) : EXPORT_MIB) << 20);
+}
+
+static char *
+slot_key(const struct lun *l)
+{
+	return xasprintf("slot(%s:%u)", l->target, l->number);
+}
+
+/* A LUN whose section was only deleted is still served under its number. */
+static void
+slot_tell(struct exec *e, const struct task *t)
+{
+	const struct sim *s = e->on->sim;
+	CLEANUP(freep) char *key = slot_key(t->lun);
+	const char *earlier = sim_world_setting(&s->world, key);
+	CLEAN_STR wwid = STR_INIT(WWID_SIZE);
+	struct task other = *t;
+	struct lun lun = *t->lun;
+
+	if (!earlier || model_lun(s->model, earlier))
+		return;
+	str_put(lun.name, sizeof lun.name, earlier);
+	other.lun = &lun;
+	sim_expand(e, &other, "6001405{hash}", strlen("6001405{hash}"), &wwid);
+	exec_say(e, "@%s value\tlun.wwid\t%s", e->req.nonce, wwid.s);
 }
 
 static void
@@ -109,8 +195,12 @@ guests_tell(struct exec *e)
 		char *rest = copy;
 		const char *name = strsep(&rest, "\t"), *node = strsep(&rest, "\t");
 
-		if (node && !strcmp(node, e->on->name) && !has_fact(e->on->sim, "ha.role", name))
-			exec_say(e, "@%s obstacle\tguest\t%s", e->req.nonce, name);
+		if (!node || strcmp(node, e->on->name) != 0 ||
+		    has_fact(e->on->sim, "ha.role", name))
+			continue;
+		exec_say(e, "@%s obstacle\tguest\t%s", e->req.nonce, name);
+		if (!rest || !str_ends(rest, "\tno"))
+			holder_tell(e, name, NULL);
 	}
 }
 
@@ -173,6 +263,12 @@ simobstacle_tell(struct exec *e, const struct task *t)
 
 	if (t->vm)
 		uploads_ask(e, t);
+	if (t->vm && !t->undo && !t->by_hand && task_gives(t, "vm.disk")) {
+		folder_tell(e, t);
+		export_tell(e, t->vm);
+	}
+	if (!t->undo && (task_gives(t, "target.lun") || task_gives(t, "lun.connected")))
+		slot_tell(e, t);
 	if (!t->undo && task_gives(t, "lun.connected") && !s->model->cluster.adopted)
 		outside_use_tell(e, t);
 	if (t->vm && !t->undo && task_gives(t, "vm.disk") && !has_fact(s, "vm.disk", t->vm->name) &&
@@ -256,6 +352,15 @@ simobstacle_begun(struct sim *s, const struct task *t)
 		CLEANUP(freep) char *key = xasprintf("lun(%s)", t->vm->name);
 
 		sim_world_set(&s->world, "setting", key, t->vm->lun);
+		if (!has_fact(s, "vm.disk", t->vm->name))
+			source_record(s, t);
+	}
+	if (t->vm && task_gives(t, "vm.defined") && !strcmp(t->vm->install, "done"))
+		source_record(s, t);
+	if (task_gives(t, "lun.connected") && !*t->lun->wwid) {
+		CLEANUP(freep) char *key = slot_key(t->lun);
+
+		sim_world_set(&s->world, "setting", key, t->lun->name);
 	}
 	for (size_t at = 0; task_gives(t, "cluster.member") && unlisted_next(s, &at, name);) {
 		CLEANUP(freep) char *fact = xasprintf("cluster.member(%s)", name);
@@ -267,5 +372,15 @@ simobstacle_begun(struct sim *s, const struct task *t)
 		sim_world_put(&s->world, "done", key, false);
 		sim_world_put(&s->world, "standby", name, false);
 		at = 0;
+	}
+}
+
+void
+simobstacle_undone(struct sim *s, const struct task *t)
+{
+	if (task_gives(t, "lun.connected") && (!t->node || t->node->state == PRESENT)) {
+		CLEANUP(freep) char *key = slot_key(t->lun);
+
+		sim_world_set(&s->world, "setting", key, NULL);
 	}
 }

@@ -72,11 +72,18 @@ tunnel_lacks(const struct sim *s, const struct task *t)
 	return !sim_world_has(&s->world, "fact", fact);
 }
 
+bool
+sim_is_preview(const struct exec *e, const struct task *t)
+{
+	return !e->req.applying && t->vm && !t->vm->line;
+}
+
 /* Nothing has to be done for a read-only step: it holds as soon as what it looks at is there.
  * Nor for machines/upgrade, since simulated machines are converted when they are loaded. */
 bool
-sim_holds(struct sim *s, const struct task *t)
+sim_holds(struct exec *e, const struct task *t)
 {
+	struct sim *s = e->on->sim;
 	char **fact;
 
 	if (t->step->risk != RISK_READ_ONLY && !simdisks_has(t) && !task_gives(t, "upgraded"))
@@ -84,6 +91,8 @@ sim_holds(struct sim *s, const struct task *t)
 	if (tunnel_lacks(s, t) ||
 	    !(simdisks_has(t) ? simdisks_mounted(s, t) : sim_world_needs_hold(&s->world, t)))
 		return false;
+	if (sim_is_preview(e, t))
+		return true;
 	vec_each(fact, &t->gives)
 		sim_world_put(&s->world, "fact", *fact, true);
 	return true;
@@ -123,6 +132,17 @@ edit_is_admitted(struct exec *e, const struct task *t)
 		return true;
 	exec_say(e, "@%s reason\thas-snapshot\t%s", e->req.nonce, t->vm->name);
 	return false;
+}
+
+bool
+sim_lacks_lun(struct exec *e, const struct task *t)
+{
+	if (!t->vm || !t->lun || t->undo ||
+	    !(task_gives(t, "vm.disk") || task_gives(t, "ha.started")) ||
+	    !simcluster_lun_is_lost(e->on->sim, t->lun))
+		return false;
+	exec_say(e, "@%s reason\tsim-lun-lost\t%s\t%s", e->req.nonce, t->lun->name, t->vm->name);
+	return true;
 }
 
 int
@@ -167,9 +187,14 @@ sim_job_finish(struct exec *e)
 		return 1;
 	if (t->vm)
 		simdisks_finish(e, t);
+	if (starts && t->vm->stays_off && !e->job->undo) {
+		sim_world_put(&s->world, "stopped", t->vm->name, true);
+		return 0;
+	}
 	if (starts)
 		simaction_role_log(e, t->vm, e->job->undo ? "stop" : "start");
 	if (e->job->undo) {
+		simobstacle_undone(s, t);
 		if (starts)
 			simcluster_vm_end(s, t->vm->name);
 		if (task_gives(t, "cluster.member") && member_count(s) == 1) {

@@ -377,7 +377,7 @@ world_load_line(struct sim_world *w, char *line)
 					     "unplugged\t", "cut\t", "hypervisor\t", "free\t",
 					     "reports\t", "diskless\t", "slow\t", "dies\t",
 					     "crashed\t", "lunfile\t", "booting\t", "unserved\t",
-					     NULL };
+					     "export\t", NULL };
 	bool there = *line != '-';
 
 	if (str_starts(line, "-job\t")) {

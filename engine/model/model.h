@@ -187,6 +187,7 @@ struct vm {
 	char disk_limit[24];            /* a size, for each disk and second; "" = none */
 	char offline_action[16]; /* save, shutdown, forced, off */
 	char shutdown_timeout[8]; /* seconds; "" = the default (stops.h) */
+	bool stays_off; /* not a key: the action that creates the VM marks it as stopped */
 	enum presence state;
 	int line;
 };
@@ -307,6 +308,8 @@ size_t model_mailboxes(const struct model *m, const struct lun *ret[MAILBOXES_MA
  * guest that counts. */
 const char *vm_origin(const struct vm *vm);
 bool vm_is_demo(const struct vm *vm);
+/* True if it is no demo guest, and its section in the file has no key memory. */
+bool vm_lacks_memory(const struct model *m, const struct vm *vm);
 /* It leaves by itself or with its target. */
 bool model_lun_leaves(const struct model *m, const struct lun *l);
 

@@ -91,12 +91,19 @@ initiator_warn(const struct model *m, const struct node *n, struct notes *notes)
 	}
 }
 
-/* Not an error, since released versions left out the line when they wrote 64 MiB. */
+bool
+vm_lacks_memory(const struct model *m, const struct vm *vm)
+{
+	return !vm_is_demo(vm) && !*vm->resource && vm->line &&
+	       model_line(m, SECTION_VM, vm->name, "memory") == vm->line;
+}
+
+/* Not an error, since released versions left out the line when they wrote 64 MiB. An apply refuses
+ * to create such a VM. */
 static void
 memory_warn(const struct model *m, const struct vm *vm, struct notes *notes)
 {
-	if (!vm_is_demo(vm) && !*vm->resource && vm->line &&
-	    model_line(m, SECTION_VM, vm->name, "memory") == vm->line)
+	if (vm_lacks_memory(m, vm))
 		notes_add(notes, vm->line, _("Set its memory, such as memory = 2 GiB."),
 			  _("VM '%s' gets only 64 MiB of memory, too little for most systems"),
 			  vm->name);

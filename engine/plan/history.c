@@ -206,6 +206,15 @@ history_older(const struct history *h, const struct model *m, const char *node, 
 }
 
 bool
+history_has_vm(const struct history *h, const char *name)
+{
+	CLEANUP(freep) char *hash =
+		xasprintf("%08" PRIx32, pair_hash(section_names[SECTION_VM], name));
+
+	return h->entries.n && digest_has(h->entries.at->digest, hash, HASH_DIGITS);
+}
+
+bool
 history_is_newest(const struct history *h, const struct model *m)
 {
 	CLEAN_STR digest = STR_INIT(TEXT_MAX), leaving = STR_INIT(TEXT_MAX);

@@ -27,6 +27,8 @@ void history_add(struct str *out, const struct history *h);
  * of it. NULL if there is none. The named node and VM make no difference; each may be NULL. */
 const struct history_entry *history_older(const struct history *h, const struct model *m,
 					  const char *node, const char *vm);
+/* True if the newest entry has a section for this VM. */
+bool history_has_vm(const struct history *h, const char *name);
 /* True if the newest entry is this file. */
 bool history_is_newest(const struct history *h, const struct model *m);
 /* "[vm web], [lun data]": the sections that the newest entry lacks or has otherwise. With

@@ -245,6 +245,22 @@ derive_origin(const struct scope *sc, struct str *out)
 }
 
 static void
+derive_source(const struct scope *sc, struct str *out)
+{
+	const struct vm *vm = sc->vm;
+
+	if (!vm_is_demo(vm) && strcmp(vm->install, "done") != 0)
+		str_addf(out, "%s = %s%s%s%s", vm_origin(vm), vm->image, vm->export, vm->install,
+			 vm->domain);
+}
+
+static void
+derive_stays_off(const struct scope *sc, struct str *out)
+{
+	str_add(out, sc->vm->stays_off ? "yes" : "");
+}
+
+static void
 derive_shutdown_seconds(const struct scope *sc, struct str *out)
 {
 	str_addf(out, "%u", vm_shutdown_seconds(sc->m, sc->vm));
@@ -400,6 +416,10 @@ derive_gateway(const struct scope *sc, struct str *out)
 const struct param param_derived[] = {
 	{ "vm.origin", SECTION_VM, derive_origin,
 	  .help = "Where the VM comes from, such as demo or image." },
+	{ "vm.source", SECTION_VM, derive_source,
+	  .help = "The line of the VM's section that names its source, or nothing." },
+	{ "vm.stays_off", SECTION_VM, derive_stays_off,
+	  .help = "yes for a new copy of a VM that is not to be started, else empty." },
 	{ "vm.shutdown_seconds", SECTION_VM, derive_shutdown_seconds,
 	  .help = "Its shutdown_timeout, or the default for its system." },
 	{ "vm.disk_iops", SECTION_VM, derive_disk_iops,

@@ -132,15 +132,13 @@ admission_is_granted(const struct run *r)
 {
 	bool action = r->plan->tasks.n && r->plan->tasks.at[0]->action;
 
-	if (r->opts.mode == MODE_CHECK || action || r->judged)
-		return true;
-	return r->opts.mode == MODE_UNDO && !confirm_fits_vm_and_lun(r);
+	return r->opts.mode == MODE_CHECK || action || r->judged;
 }
 
 static void
 undo_admit(struct run *r)
 {
-	struct refusal refusal = refusal_of_names(r);
+	struct refusal refusal = refusal_of_undo(r);
 
 	if (refusal.err.code)
 		run_fatal(r, &refusal.err);

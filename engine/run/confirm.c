@@ -56,12 +56,25 @@ word_is_given(const struct run *r, const char *word)
 	return r->opts.confirmed && r->opts.confirmed(r->opts.given_ctx, word);
 }
 
+/* The word of --confirm that stands for the object: KIND:NAME, or else its bare name. NULL if
+ * neither was given. The caller frees it. */
+static char *
+word_of(const struct run *r, struct object o)
+{
+	char *word = xasprintf("%s:%s", kind_ids[o.kind], o.name);
+
+	if (word_is_given(r, word))
+		return word;
+	free(word);
+	return word_is_given(r, o.name) ? xstrdup(o.name) : NULL;
+}
+
 bool
 confirm_is_exact(const struct run *r, struct object o)
 {
-	CLEANUP(freep) char *word = xasprintf("%s:%s", kind_ids[o.kind], o.name);
+	CLEANUP(freep) char *word = word_of(r, o);
 
-	return objects_have(&r->typed, o) || word_is_given(r, word);
+	return objects_have(&r->typed, o) || (word && strcmp(word, o.name) != 0);
 }
 
 bool
@@ -71,29 +84,46 @@ confirm_is_given(const struct run *r, struct object o)
 }
 
 static bool
-name_is_shared(const struct model *m, struct object o)
+model_has(const struct model *m, enum named_kind kind, const char *name)
 {
-	return (o.kind != NAMED_CLUSTER && !strcmp(m->cluster.name, o.name)) ||
-	       (o.kind != NAMED_NODE && model_node(m, o.name)) ||
-	       (o.kind != NAMED_LUN && model_lun(m, o.name)) ||
-	       (o.kind != NAMED_VM && model_vm(m, o.name));
+	return kind == NAMED_CLUSTER ? !strcmp(m->cluster.name, name)
+	       : kind == NAMED_NODE  ? model_node(m, name) != NULL
+	       : kind == NAMED_LUN   ? model_lun(m, name) != NULL
+				     : model_vm(m, name) != NULL;
+}
+
+/* A name may look like KIND:NAME itself. */
+static bool
+word_fits_other(const struct model *m, const char *word, struct object o)
+{
+	for (enum named_kind kind = NAMED_CLUSTER; kind <= NAMED_VM; kind++) {
+		CLEANUP(freep) char *prefix = xasprintf("%s:", kind_ids[kind]);
+		size_t skipped = str_starts(word, prefix) ? strlen(prefix) : 0;
+		const char *names[] = { word, word + skipped };
+
+		for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+			if (model_has(m, kind, names[i]) &&
+			    (kind != o.kind || strcmp(names[i], o.name) != 0))
+				return true;
+	}
+	return false;
 }
 
 bool
 confirm_is_certain(const struct run *r, struct object o)
 {
-	return (word_is_given(r, o.name) && !name_is_shared(r->plan->model, o)) ||
-	       confirm_is_exact(r, o);
+	CLEANUP(freep) char *word = word_of(r, o);
+
+	return objects_have(&r->typed, o) || (word && !word_fits_other(r->plan->model, word, o));
 }
 
 bool
 confirm_claim(struct run *r, struct object o)
 {
-	if (confirm_is_exact(r, o))
-		return true;
-	if (!word_is_given(r, o.name))
+	if (!confirm_is_given(r, o))
 		return false;
-	objects_add(&r->claims, o);
+	if (!objects_have(&r->typed, o))
+		objects_add(&r->claims, o);
 	return true;
 }
 
@@ -145,7 +175,8 @@ option_add(struct str *out, const struct object *o)
 }
 
 static void
-ambiguity_describe(const struct object *a, const struct object *b, struct err *err)
+ambiguity_describe(const char *word, const struct object *a, const struct object *b,
+		   struct err *err)
 {
 	CLEAN_STR for_a = STR_INIT(OPTION_MAX), for_b = STR_INIT(OPTION_MAX);
 
@@ -153,7 +184,7 @@ ambiguity_describe(const struct object *a, const struct object *b, struct err *e
 	option_add(&for_b, b);
 	err_set(err, E_CANCELLED,
 		_("the name %s in --confirm is ambiguous: this run affects %s and %s of that name"),
-		a->name, _(kind_phrases[a->kind]), _(kind_phrases[b->kind]));
+		word, _(kind_phrases[a->kind]), _(kind_phrases[b->kind]));
 	err_hint(err, _("Use %s for %s, and %s for %s."), str_text(&for_a),
 		 _(kind_phrases[a->kind]), str_text(&for_b), _(kind_phrases[b->kind]));
 }
@@ -163,24 +194,19 @@ confirm_is_ambiguous(const struct run *r, const char *name, struct err *err)
 {
 	const struct object *a, *b;
 
-	vec_each(a, &r->claims)
-		vec_each(b, &r->claims)
-			if (a->kind < b->kind && !strcmp(a->name, b->name) &&
-			    (!name || !strcmp(a->name, name))) {
-				ambiguity_describe(a, b, err);
-				return true;
-			}
-	return false;
-}
+	vec_each(a, &r->claims) {
+		CLEANUP(freep) char *word = word_of(r, *a);
 
-bool
-confirm_fits_vm_and_lun(const struct run *r)
-{
-	const struct lun *l;
+		vec_each(b, &r->claims) {
+			CLEANUP(freep) char *other = a == b ? NULL : word_of(r, *b);
 
-	vec_each(l, &r->plan->model->luns)
-		if (word_is_given(r, l->name) && model_vm(r->plan->model, l->name))
+			if (!other || a->kind > b->kind || strcmp(word, other) != 0 ||
+			    (name && strcmp(a->name, name) != 0 && strcmp(b->name, name) != 0))
+				continue;
+			ambiguity_describe(word, a, b, err);
 			return true;
+		}
+	}
 	return false;
 }
 

@@ -13,16 +13,15 @@ bool confirm_is_given(const struct run *r, struct object o);
 bool confirm_is_exact(const struct run *r, struct object o);
 /* True if it was given, and can mean no other object of the cluster file. */
 bool confirm_is_certain(const struct run *r, struct object o);
-/* As confirm_is_given(), where the name is needed: a bare one now stands for this object. */
+/* As confirm_is_given(), where the name is needed: its word now stands for this object. */
 bool confirm_claim(struct run *r, struct object o);
 /* Claims the names that the checks so far have shown to be needed for erasing. */
 void confirm_claim_erasures(struct run *r);
 /* Claims the name for a LUN that this run formats, even if that turns out to be empty. */
 void confirm_claim_format(struct run *r, const char *name);
-/* True, with an error, if two objects have claimed this bare name. NULL stands for any name. */
+/* True, with an error, if the object of this name and another one have claimed the same word of
+ * --confirm. NULL stands for any name. */
 bool confirm_is_ambiguous(const struct run *r, const char *name, struct err *err);
-/* True if a bare name was given that both a VM and a LUN have. */
-bool confirm_fits_vm_and_lun(const struct run *r);
 /* The user has typed the object's name. */
 void confirm_add_typed(struct run *r, struct object o);
 void confirms_done(struct run *r);

@@ -351,6 +351,8 @@ run_value(struct run *r, struct task *t, const char *name, const char *text)
 		r->identities.sightings[t->index] = SIGHTING_SAME;
 	if (changed || fresh)
 		value_spread(r, t, name, str_text(&key), changed);
+	if (of_disk && fresh)
+		r->judged = false; /* the disk may be pinned under another name */
 	if (!known && r->opts.pins_path && !r->opts.pins_read_only &&
 	    values_save_pins(r->values, r->opts.pins_path, &err))
 		run_error(r, NULL, &err);

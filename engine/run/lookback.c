@@ -2,6 +2,7 @@
 #include "engine/run/lookback.h"
 
 #include <string.h>
+#include <string.h>
 #include "engine/run/confirm.h"
 #include "engine/run/consent.h"
 #include "engine/run/erasure.h"
@@ -60,6 +61,17 @@ bool
 run_found_data(const struct run *r, const struct task *t)
 {
 	return erasure_finds_data(r, t);
+}
+
+const char *
+run_found_disks(const struct run *r, const char *vm)
+{
+	const struct obstacle *o;
+
+	vec_each(o, &r->obstacles)
+		if (word_in("disks other-disks", o->kind) && !strcmp(o->name, vm))
+			return o->detail;
+	return NULL;
 }
 
 void

@@ -18,6 +18,8 @@ void run_holds_find(struct run *r, const bool *fails, const struct task **ret);
 bool run_confirmed(const struct run *r, const struct task *t);
 /* True if a check has found something on the task's LUN. */
 bool run_found_data(const struct run *r, const struct task *t);
+/* The folder in which a check has found disks of this VM, which the cluster lacks; or NULL. */
+const char *run_found_disks(const struct run *r, const char *vm);
 /* If the task formats a LUN, makes its reason say what is on it, or that this is unknown. */
 void run_describe_erasure(struct run *r, struct task *t);
 /* After the check of an undo plan: reports the steps that depend on the selection. */

@@ -25,11 +25,11 @@ question_put_name(struct question *q, struct object o, const struct ask *ask,
 	struct run *r = q->run;
 	struct err err = { 0 };
 
-	if (confirm_is_exact(r, o)) {
-		answered(q, o.name);
-	} else if (confirm_claim(r, o) && confirm_is_ambiguous(r, o.name, &err)) {
+	if (confirm_claim(r, o) && confirm_is_ambiguous(r, o.name, &err)) {
 		task_fail(r, q->task, TASK_DECLINED, &err);
 		question_free(q);
+	} else if (confirm_is_exact(r, o)) {
+		answered(q, o.name);
 	} else {
 		ask_put(&r->asker, ask, answered, q);
 	}

@@ -15,6 +15,7 @@
 #include "engine/run/life.h"
 #include "engine/run/progress.h"
 #include "engine/run/question.h"
+#include "engine/run/refusal-luns.h"
 #include "engine/run/restart.h"
 
 enum { DATE_SIZE = 32 };
@@ -345,6 +346,57 @@ refuse_renamed_vm(struct run *r, const struct obstacle *o, struct refusal *ret)
 	}
 }
 
+/* The VM's folder has disks that were made from another source, or from an unknown one. */
+static void
+refuse_other_disks(struct run *r, const struct obstacle *o, struct refusal *ret)
+{
+	const struct vm *vm = model_vm(r->plan->model, o->name);
+
+	if (!vm || vm->state != PRESENT ||
+	    (r->opts.brings_disks && !strcmp(r->opts.new_vm, vm->name)) ||
+	    name_lifts(r, NAMED_VM, vm->name, ret))
+		return;
+	err_set(&ret->err, E_CANCELLED,
+		_("%s would start from the disks of an earlier VM in %s, and not from its %s"),
+		vm->name, o->detail, vm_origin(vm));
+	err_hint(&ret->err, _("Choose another name, or delete those disks with state = erased. To "
+			      "start from them, use --confirm=%s."), vm->name);
+}
+
+/* True if no apply has had this VM. The checks cannot tell that while the cluster is stopped. */
+static bool
+vm_was_never_applied(const struct run *r, const struct vm *vm)
+{
+	const struct model *last = r->opts.last_applied;
+	bool is_known = r->history.entries.n ||
+			(!r->holds.built && !hold_silent_node(r, ROLE_HYPERVISOR));
+	struct task **t;
+
+	vec_each(t, &r->plan->tasks)
+		is_known |= (*t)->lun && !strcmp((*t)->lun->name, vm->lun) &&
+			    task_gives(*t, "cluster.storage") && task_state_is_good((*t)->state);
+	return is_known && vm_is_new(r, vm) && !history_has_vm(&r->history, vm->name) &&
+	       !(last && model_vm(last, vm->name));
+}
+
+/* The default suits only the demo guest. A VM that exists keeps it. */
+static void
+refuse_default_memory(const struct run *r, struct refusal *ret)
+{
+	const struct vm *vm;
+
+	vec_each(vm, &r->plan->model->vms) {
+		struct err one = { 0 };
+
+		if (!vm_lacks_memory(r->plan->model, vm) || !vm_was_never_applied(r, vm))
+			continue;
+		err_set(&one, E_INPUT, _("line %d of the cluster file: the new VM %s needs the key "
+					 "memory"), vm->line, vm->name);
+		err_hint(&one, _("Set its memory, such as memory = 2 GiB."));
+		causes_add(&ret->err, &one);
+	}
+}
+
 static const char *
 entry_date(const struct history_entry *e, char out[DATE_SIZE])
 {
@@ -414,6 +466,17 @@ sets_only_mtus(const struct run *r)
 	return true;
 }
 
+/* A word of --confirm fits two objects that would be harmed. */
+static struct refusal
+refusal_of_names(struct run *r)
+{
+	struct refusal found = { 0 };
+
+	confirm_claim_erasures(r);
+	confirm_is_ambiguous(r, NULL, &found.err);
+	return found;
+}
+
 struct refusal
 refusal_find(struct run *r)
 {
@@ -433,6 +496,10 @@ refusal_find(struct run *r)
 	if (!found.err.code && !r->admitted)
 		refuse_first_build(r, &found);
 	obstacles_judge(r, "lun", refuse_other_lun, &found);
+	refuse_luns_in_use(r, &found.err);
+	refuse_renamed_luns(r, &found.err);
+	if (!found.err.code && !r->admitted)
+		refuse_default_memory(r, &found);
 	vec_each(t, &r->plan->tasks)
 		if (!found.err.code && !r->admitted && task_removes_member(r, *t))
 			refuse_leaving(r, *t, &found);
@@ -441,6 +508,7 @@ refusal_find(struct run *r)
 	obstacles_judge(r, "vm", refuse_renamed_vm, &found);
 	if (!found.err.code && !r->admitted)
 		refuse_older_file(r, &found);
+	obstacles_judge(r, "other-disks", refuse_other_disks, &found);
 	obstacles_judge(r, "member", refuse_eviction, &found);
 	obstacles_judge(r, "guest", refuse_guest, &found);
 	if (!found.err.code && found.joins_first)
@@ -449,13 +517,12 @@ refusal_find(struct run *r)
 }
 
 struct refusal
-refusal_of_names(struct run *r)
+refusal_of_undo(struct run *r)
 {
 	struct refusal found = { 0 };
 
-	confirm_claim_erasures(r);
-	confirm_is_ambiguous(r, NULL, &found.err);
-	return found;
+	refuse_luns_in_use(r, &found.err);
+	return found.err.code ? found : refusal_of_names(r);
 }
 
 /* The first step reports the applied files. A node that leaves is judged by later checks. */
@@ -465,7 +532,7 @@ refusal_is_certain(struct run *r)
 	struct refusal found = { 0 };
 	const struct node *n;
 
-	if (!hold_silent_node(r, ROLE_HYPERVISOR))
+	if (r->opts.mode == MODE_UNDO || !hold_silent_node(r, ROLE_HYPERVISOR))
 		return false;
 	vec_each(n, &r->plan->model->nodes)
 		if (n->state != PRESENT || hold_of_node(r, n) == NEEDS_OPEN)

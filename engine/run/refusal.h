@@ -16,8 +16,8 @@ struct refusal {
 
 /* The first refusal that follows from the checks so far. */
 struct refusal refusal_find(struct run *r);
-/* The only refusal of an undo too: a name of --confirm fits two objects that would be harmed. */
-struct refusal refusal_of_names(struct run *r);
+/* The same for an undo. No name lifts it. */
+struct refusal refusal_of_undo(struct run *r);
 /* True if an edit needs a node that does not answer. The other checks would wait for that node for
  * minutes, and cannot lift the refusal. */
 bool refusal_is_certain(struct run *r);

@@ -46,6 +46,7 @@ struct run_opts {
 	const struct model *edited_from;
 	const struct model *last_applied; /* by this admin host; or NULL */
 	const char *new_vm; /* added or restored, so its section is no sign of age; or NULL */
+	bool brings_disks;  /* a clone or a restore has just put that VM's disks into its folder */
 	const char *replaced; /* the node of apply --replace, which is confirmed; may be NULL */
 	const char *intent;   /* lines: records that each script brings along; may be NULL */
 	const char *follows;  /* lines for intent_require, before each job; may be NULL */

@@ -272,6 +272,7 @@ run_begin(struct steprun *a)
 		.lend_lock = a->spec.mode != MODE_CHECK && ws->lock >= 0 ? lock_lend : NULL,
 		.lock_ctx = a,
 		.new_vm = a->spec.new_vm,
+		.brings_disks = a->spec.brings_disks,
 		.secret = a->front.secret,
 		.confirmed = a->front.confirmed,
 		.given_ctx = a->front.given_ctx,

@@ -43,6 +43,7 @@ struct steprun_spec {
 	const char *action_id, *command; /* for journal_action(); both may be NULL */
 	bool seize_lease, spares_lost; /* as in struct run_opts */
 	const char *new_vm;            /* likewise */
+	bool brings_disks;             /* likewise */
 	bool with_needs;               /* as in struct selection */
 	/* A check is cut off after silent_ms if only nodes without a connection are left, and after
 	 * limit_ms in any case. The time of a question does not count. 0 = no limits. */

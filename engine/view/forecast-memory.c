@@ -85,8 +85,10 @@ forecast_memory_judge(struct forecast *f, const struct values *values)
 		starts[i] = forecast_lists(f, p->tasks.at[i]) &&
 			    task_gives(p->tasks.at[i], "ha.started");
 	starts_judge(&warnings, p, values, starts, no_room);
-	for (size_t i = 0; i < p->tasks.n; i++)
+	for (size_t i = 0; i < p->tasks.n; i++) {
 		f->tasks[i].no_room = no_room[i];
+		f->lacks_room |= no_room[i];
+	}
 	f->warnings = warnings.len ? xstrdup(warnings.s) : NULL;
 }
 

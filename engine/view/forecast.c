@@ -189,7 +189,7 @@ forecast_code(const struct forecast *f, const struct err *fatal)
 		return EXIT_INPUT;
 	if (fatal || f->refusal.err.code)
 		return refusal_code(fatal ? fatal : &f->refusal.err);
-	if (f->lacks_name || f->count[OUTLOOK_FAILS])
+	if (f->lacks_name || f->lacks_room || f->count[OUTLOOK_FAILS])
 		return EXIT_FAILED;
 	if (f->count[OUTLOOK_UNKNOWN])
 		return EXIT_UNTOLD;
@@ -246,7 +246,7 @@ forecast_of_check(struct run *check, enum run_mode mode)
 	if (mode == MODE_APPLY && !run_fatal_error(check))
 		f->refusal = refusal_find(check);
 	else if (mode == MODE_UNDO && !f->refused)
-		f->refusal = refusal_of_names(check);
+		f->refusal = refusal_of_undo(check);
 	while (outlooks_find(f, check, held_by, fails) && mode != MODE_CHECK)
 		run_holds_find(check, fails, held_by);
 	vec_each(i, &p->order) {
@@ -259,6 +259,7 @@ forecast_of_check(struct run *check, enum run_mode mode)
 			run_describe_erasure(check, t);
 		if (outlook_is_change(ft->outlook))
 			ft->name = name_to_type(ft, check, t);
+		ft->confirmed = task_risk(t) == RISK_DESTRUCTIVE && run_confirmed(check, t);
 		f->lacks_name |= ft->name && !t->step->optional;
 		f->count[ft->outlook] += run_counts_task(check, t);
 	}

@@ -27,6 +27,7 @@ struct forecast_task {
 	bool behind;     /* behind a change, however far down */
 	bool of_edit;    /* the edit of forecast_about() causes it */
 	bool no_room;    /* it starts a VM that fits on no node */
+	bool confirmed;  /* it erases, and --confirm has its name */
 	char *objection; /* why the cluster would not survive it; NULL = it would */
 	const char *name; /* that has to be typed, as --confirm does not give it; NULL = none */
 };
@@ -38,6 +39,7 @@ struct forecast {
 	bool refused; /* an undo on whose selection other steps depend */
 	struct refusal refusal; /* of an apply; its name is valid as long as the check */
 	bool lacks_name; /* a name has to be typed */
+	bool lacks_room; /* a task has `no_room` */
 	/* If the caller sets these two, forecast_lines() shows each change's commands and diffs. */
 	const struct view *view;
 	const struct values *values;
@@ -64,7 +66,7 @@ bool forecast_is_routine(const struct forecast *f, const struct task *t);
 /* The same for a task of another plan; fits run_opts.announced. */
 bool forecast_announced(void *forecast, const struct task *t);
 
-/* forecast-memory.c, a part of forecast_of_check(): sets `warnings` and each `no_room`. */
+/* forecast-memory.c, a part of forecast_of_check(): sets `warnings`, `lacks_room` and `no_room`. */
 void forecast_memory_judge(struct forecast *f, const struct values *values);
 
 /* ---- forecasttext.c: all translated ---- */

@@ -150,12 +150,13 @@ holds_foreign_data(const struct forecast *f, const struct task *t)
 	return !t->undo && reason && !strcmp(reason, "foreign");
 }
 
-/* Returns true if the check has found data on the LUN. */
+/* Returns true if the run would ask before it erases data that no check has found yet. */
 static bool
 lun_push(struct names *luns, const struct forecast *f, const struct task *t)
 {
 	CLEAN_STR name = STR_INIT(1024);
 	bool holds_data = holds_foreign_data(f, t);
+	bool unread = !t->undo && !holds_data, confirmed = f->tasks[t->index].confirmed;
 
 	task_object(t, &name);
 	if (t->lun->size) {
@@ -165,8 +166,10 @@ lun_push(struct names *luns, const struct forecast *f, const struct task *t)
 	}
 	if (holds_data)
 		str_add(&name, _(" with the FOREIGN DATA on it"));
+	else if (unread && confirmed)
+		str_add(&name, _(" with any data on it"));
 	names_push(luns, name.s);
-	return holds_data;
+	return unread && !confirmed;
 }
 
 static void
@@ -176,26 +179,41 @@ part_begin(struct str *out)
 }
 
 static void
+asking_add(struct str *out, const struct names *luns, bool all)
+{
+	CLEAN_STR names = STR_INIT(ROW_BYTES);
+
+	names_add(&names, luns);
+	if (all)
+		str_add(out, P_("; asks first if it holds data", "; asks first if one holds data",
+				luns->n));
+	else
+		str_addf(out, P_("; asks first if %s holds data",
+				 "; asks first if one of %s holds data", luns->n), names.s);
+}
+
+static void
 erases_add(struct str *out, const struct forecast *f, enum review_basis basis)
 {
 	CLEAN_NAMES(luns);
 	CLEAN_NAMES(vms);
 	CLEAN_NAMES(others);
-	bool formats = false, has_data = false;
+	CLEAN_NAMES(asking);
 	struct task *const *t;
 
 	vec_each(t, &f->plan->tasks) {
 		if (!forecast_lists(f, *t) || task_risk(*t) != RISK_DESTRUCTIVE)
 			continue;
-		formats |= !(*t)->undo;
-		if ((*t)->vm)
+		if ((*t)->vm) {
 			names_push(&vms, (*t)->vm->name);
-		else if ((*t)->lun)
-			has_data |= lun_push(&luns, f, *t);
-		else if (!strcmp((*t)->step->id, "domain/create"))
+		} else if ((*t)->lun) {
+			if (lun_push(&luns, f, *t))
+				names_push(&asking, (*t)->lun->name);
+		} else if (!strcmp((*t)->step->id, "domain/create")) {
 			names_push(&others, _("the domain and its accounts"));
-		else
+		} else {
 			names_push(&others, (*t)->step->title);
+		}
 	}
 	names_add(out, &luns);
 	if (vms.n) {
@@ -206,9 +224,8 @@ erases_add(struct str *out, const struct forecast *f, enum review_basis basis)
 	if (others.n)
 		part_begin(out);
 	names_add(out, &others);
-	if (formats && !has_data && basis != REVIEW_BY_HAND)
-		str_add(out, P_("; asks first if it holds data", "; asks first if one holds data",
-				luns.n));
+	if (asking.n && basis != REVIEW_BY_HAND)
+		asking_add(out, &asking, asking.n == luns.n + vms.n + others.n);
 }
 
 static size_t

@@ -36,6 +36,7 @@ public class ImportView(VirtualMachine v, string source, string disks, Machine m
 	internal VirtualMachine Planned => v;
 	internal string Source => source;
 	public string VhdDestinationPath => disks;
+	public object VM => Call.New("VirtualMachine", ("MemoryStartup", v.Memory));
 	public object[] Incompatibilities => v.Switches.Select((name, index) => (name, index))
 		.Where(x => x.name != "" && m.Switches.All(s => s.Name != x.name))
 		.Select(x => (object)Call.New("VMCompatibilityError", ("MessageId", 33012),

@@ -55,6 +55,9 @@ function vm_iso { (vm_folder) + '\' + [IO.Path]::GetFileName($vm_install) }
 # A finished import is recorded in this file: the VM's generation and node, then one disk per line.
 function vm_import_record { (vm_folder) + '\bascule-import.txt' }
 
+# Has the $vm_source that the disks were made from.
+function vm_source_record { (vm_folder) + '\bascule-source.txt' }
+
 function vm_import_text($vm) { (@([string]$vm.Generation + ' ' + $node_name) + @(vm_disks)) -join "`r`n" }
 
 # Fails if another VM on this node has the name.

@@ -11,6 +11,7 @@ function obstacles_tell {
 	obstacle_members_tell
 	obstacle_luns
 	obstacle_unlisted_vms
+	obstacle_holders
 }
 
 # obstacle_unlisted_vms
@@ -23,6 +24,48 @@ function obstacle_unlisted_vms {
 			$addresses = @(named $role.Name @(obstacle_vms) |
 				ForEach-Object -Process { guest_addresses $_ })
 			bascule_mark 'obstacle' (@('vm', $role.Name) + @(if ($addresses.Count -eq 1) { $addresses }))
+		}
+	}
+}
+
+# obstacle_holders
+# Reports the LUNs of this node's VMs that are not in $vms. Hyper-V may not list a stopped one. If its role has no disk
+# either, it may be on any Cluster Shared Volume.
+function obstacle_holders {
+	$known = @(rows $vms | ForEach-Object -Process { $_[0] })
+	$guests = @(obstacle_vms | Where-Object -FilterScript { $known -notcontains $_.Name })
+	foreach ($role in @(Get-ClusterGroup | Where-Object -FilterScript { $known -notcontains $_.Name })) {
+		if (([string]$role.GroupType -ne 'VirtualMachine') -or ($role.OwnerNode.Name -ne $node_name)) {
+			continue
+		}
+		$used = @(cluster_resources 'Physical Disk' | Where-Object -FilterScript { $_.Group -eq $role.Name })
+		if (($used.Count -eq 0) -and -not (named $role.Name $guests)) {
+			$used = @(Get-ClusterSharedVolume)
+		}
+		foreach ($disk in $used) {
+			bascule_mark 'obstacle' @('holder', $role.Name, [string]$disk.Name)
+		}
+	}
+	foreach ($guest in @($guests | Where-Object -FilterScript { $_.IsClustered -or (guest_is_active $_) })) {
+		foreach ($name in @(obstacle_guest_luns $guest)) {
+			bascule_mark 'obstacle' @('holder', [string]$guest.Name, $name)
+		}
+	}
+}
+
+# obstacle_guest_luns VM
+# Returns the names of the LUNs in $luns that have the VM's configuration or one of its disks.
+function obstacle_guest_luns($guest) {
+	$paths = @([string]$guest.Path) +
+		@(Get-VMHardDiskDrive -VMName $guest.Name | ForEach-Object -Process { [string]$_.Path })
+	foreach ($row in @(rows $luns)) {
+		$roots = @(named $row[0] @(Get-ClusterSharedVolume) |
+			ForEach-Object -Process { cluster_volume_path $_ })
+		if ($roots.Count -eq 0) {
+			$roots = @($row[5] + ':')
+		}
+		if (@($paths | Where-Object -FilterScript { path_is_below $_ $roots[0] }).Count -gt 0) {
+			$row[0]
 		}
 	}
 }

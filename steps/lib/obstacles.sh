@@ -9,6 +9,7 @@ obstacles_tell()
 	obstacle_members
 	obstacle_luns
 	obstacle_vms
+	obstacle_holders
 	obstacle_guests
 }
 
@@ -52,17 +53,62 @@ obstacle_luns()
 	EOF
 }
 
-# obstacle_vms
-# Reports each VM of the saved CIB that bascule has defined and that is not in $vms: its section may have been renamed.
-# Only the definition of a demo guest has its address.
-obstacle_vms()
+# obstacle_listed
+# Sets $listed to the names that the VMs of $vms have in libvirt.
+obstacle_listed()
 {
-	local vm name file listed=''
+	local vm name
+	listed=''
 	while IFS=$bascule_tab read -r vm _; do
 		[ -z "$vm" ] || { plain_name "$vm" 40 && listed="$listed $name"; }
 	done <<-EOF
 	$vms
 	EOF
+}
+
+# obstacle_holders
+# Reports the LUNs of each VM that is not in $vms: those of the saved CIB, and those on which it has a file open here.
+obstacle_holders()
+{
+	local - IFS="$bascule_newline" cib=/var/lib/pacemaker/cib/cib.xml listed orders folders one guest vm_guests
+	obstacle_listed
+	vm_processes
+	set -f
+	orders=$(sed -n 's/.* id="vm-\([^"]*\)-after-fs-\([^"]*\)".*/\1 \2/p' $cib 2>/dev/null)
+	for one in $orders; do
+		word_in "${one% *}" "$listed" || bascule_mark obstacle holder "${one% *}" "${one#* }"
+	done
+	for guest in $vm_guests; do
+		guest=${guest#guest=}
+		guest=${guest%%,*}
+		! word_in "$guest" "$listed" || continue
+		folders=$(sed -n 's/.* id="fs-\([^"]*\)-directory".* value="\([^"]*\)".*/\1 \2/p' $cib 2>/dev/null)
+		for one in $folders; do
+			! obstacle_has_open "$guest" "${one#* }" || bascule_mark obstacle holder "$guest" "${one%% *}"
+		done
+	done
+}
+
+# obstacle_has_open GUEST FOLDER
+# True if the guest's process has a file below that folder open. It only reads links, so lost storage cannot hang it.
+obstacle_has_open()
+{
+	local - process
+	set +f
+	# shellcheck disable=SC2013 # the paths have no blanks
+	for process in $(grep -lsaF -- "guest=$1," /proc/[0-9]*/cmdline); do
+		[ -z "$(find "${process%/*}/fd" -lname "$2/*" 2>/dev/null)" ] || return 0
+	done
+	return 1
+}
+
+# obstacle_vms
+# Reports each VM of the saved CIB that bascule has defined and that is not in $vms: its section may have been renamed.
+# Only the definition of a demo guest has its address.
+obstacle_vms()
+{
+	local name file listed
+	obstacle_listed
 	for file in /etc/bascule/vm/*.xml; do
 		name=${file##*/}
 		name=${name%.xml}

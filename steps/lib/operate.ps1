@@ -43,6 +43,14 @@ function order_drop($name) {
 # True if the role's VM is offline. Its configuration and its disk may be online.
 function role_is_off($role) { @('Offline', 'PartialOnline') -contains [string]$role.State }
 
+# stopped_mark VM ITEMS
+# Marks the VM as stopped on purpose, with the date and these items, so that an apply leaves it off.
+function stopped_mark($name, $items) {
+	order_drop ('stopped-' + $name)
+	$date = [DateTime]::Now.ToString('s').Substring(0, 16).Replace('T', ' ')
+	order_add ('stopped-' + $name) (@($date) + $items)
+}
+
 # stopped_on_purpose ROLE
 # True if this clustered role is offline because of `bascule stop`.
 function stopped_on_purpose($role) {

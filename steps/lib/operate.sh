@@ -256,6 +256,17 @@ cluster_start()
 	systemctl start --no-block "$@"
 }
 
+# stop_on_purpose RESOURCE
+# Has the cluster stop the VM, and marks it so that an apply leaves it off.
+stop_on_purpose()
+{
+	local date
+	date=$(date '+%F %H:%M')
+	cib_write crm_resource --resource "$1" --meta --set-parameter "$stopped_attribute" \
+		--parameter-value "${date:--}" &&
+		cib_write crm_resource --resource "$1" --meta --set-parameter target-role --parameter-value Stopped
+}
+
 # stopped_on_purpose RESOURCE
 # True if `bascule stop` has stopped the VM.
 stopped_on_purpose()

@@ -92,7 +92,8 @@ life_growth()
 	console apply --only=vm/grow
 	good "nor grows under a checkpoint" 'checkpoint.*Nothing was changed'
 	on hv-1 'New-VHD C:\old.vhdx 1GB -Fixed'
-	printf '%s\n' '[vm nine]' 'lun = pool2' 'image = C:\old.vhdx' 'firmware = bios' 'disk = 2 GiB' >>"$file"
+	printf '%s\n' '[vm nine]' 'lun = pool2' 'memory = 64 MiB' 'image = C:\old.vhdx' 'firmware = bios' \
+		'disk = 2 GiB' >>"$file"
 	console apply --only=vm,ha
 	is "an image grows before its first start" "$code $(sizes_of nine)" '0 2'
 	edit 'vm nine' disk '20 GiB'
@@ -213,7 +214,7 @@ life_media()
 	act eject eight
 	is "eject deletes the copy" "$code $(vm_fact eight 'v["Iso"]')$(files_of eight)" '0 eight-data.vhdx eight.vhdx'
 	printf 'vhdxfile\n1073741824\n\n' >"$tmp/nine.vhdx"
-	printf '[vm nine]\nlun = pool\nimage = admin:%s\n' "$tmp/nine.vhdx" >>"$file"
+	printf '[vm nine]\nlun = pool\nmemory = 64 MiB\nimage = admin:%s\n' "$tmp/nine.vhdx" >>"$file"
 	console apply --only=vm,ha
 	good "a VM from an image on the admin host"
 	is "no upload is left" "$(sizes_of nine) $(find "$world/disks" -path '*/upload/*')" '1 '

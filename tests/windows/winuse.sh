@@ -82,7 +82,8 @@ use_backup()
 	act snapshot eight --delete
 	is "and it is not ours to delete" "$code $(checkpoints)" '0 Recovery'
 	cp "$file" "$tmp/before.ini"
-	printf '%s\n' '[vm nine]' 'lun = vm' 'image = C:\ClusterStorage\Volume1\eight\eight.vhdx' >>"$file"
+	printf '%s\n' '[vm nine]' 'lun = vm' 'memory = 64 MiB' \
+		'image = C:\ClusterStorage\Volume1\eight\eight.vhdx' >>"$file"
 	console apply --only=vm/disk
 	stops "its parent is no image" 'parent of a checkpoint'
 	cp "$tmp/before.ini" "$file"

@@ -155,6 +155,11 @@ function move_rest($vm, $from) {
 		$null = put_file (vm_import_record) (vm_import_text $vm)
 		[IO.File]::Delete($record)
 	}
+	$record = $from + '\' + [IO.Path]::GetFileName((vm_source_record))
+	if ([IO.File]::Exists($record)) {
+		[IO.File]::WriteAllText((vm_source_record), [IO.File]::ReadAllText($record))
+		[IO.File]::Delete($record)
+	}
 }
 
 # A VM that has left the cluster is known only to its last node. Another node would give it a new disk.

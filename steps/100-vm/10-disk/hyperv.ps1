@@ -60,6 +60,45 @@ function disk_is_absent($source) {
 		-not ([IO.File]::Exists($source) -or [IO.Directory]::Exists($source))
 }
 
+# True if the section names no source, or the one that the folder was made from. A finished installation has no ISO
+# image.
+function disk_folder_is_own {
+	if ($vm_source -eq '') {
+		return $true
+	}
+	if ((vm_installs) -and (named $vm_name @(obstacle_vms)) -and -not [IO.File]::Exists((vm_iso))) {
+		return $false
+	}
+	return [IO.File]::Exists((vm_source_record)) -and ([IO.File]::ReadAllText((vm_source_record)) -eq $vm_source)
+}
+
+# Reports the disks of a VM that the cluster does not have, unless its section names them as its source.
+function disk_obstacle {
+	if (named $vm_name @(Get-ClusterGroup)) {
+		return
+	}
+	$files = @(disk_files | Where-Object -FilterScript { [IO.File]::Exists($_.Path) })
+	$others = @(@((vm_disk_path ($vm_name + '.vhdx')), (vm_disk_path ($vm_name + '.vhd')), (vm_import_record)) |
+		Where-Object -FilterScript { [IO.File]::Exists($_) })
+	if ((($files.Count + $others.Count) -gt 0) -and ($others -notcontains $vm_image)) {
+		bascule_mark 'obstacle' @(@('other-disks', 'disks')[[int](disk_folder_is_own)], $vm_name, (vm_folder))
+	}
+}
+
+# Compare-VM only plans an import. A login by key cannot look at a network share.
+function disk_export_tell {
+	if (-not (disk_import_due) -or ($vm_export -notmatch '^[A-Z]:') -or (upload_folder $vm_export)) {
+		return
+	}
+	$file = disk_export_file
+	try {
+		$bytes = [long](Compare-VM -Path $file -Copy -GenerateNewId).VM.MemoryStartup
+	} catch {
+		return # the import reports what is wrong
+	}
+	value 'vm.export_memory' ([string]$bytes)
+}
+
 function Check {
 	cluster_member
 	if (cluster_vm_leaves) {
@@ -77,8 +116,14 @@ function Check {
 		cluster_letter_must_be_free $lun_name $lun_fsuuid $lun_letter
 		todo 'other-letter' $lun_name $lun_letter $node_name
 	}
+	if ($task_undo -ne 'yes') {
+		disk_obstacle
+	}
 	if ($absent.Count -gt 0) {
 		fail 'no-source-file' $absent[0] $node_name $vm_name
+	}
+	if ($task_undo -ne 'yes') {
+		disk_export_tell
 	}
 	foreach ($source in $sources) {
 		$null = upload_ask $source
@@ -224,6 +269,9 @@ function Apply {
 	}
 	room_require (disk_bytes $sources) (vm_root) $lun_name
 	private_folder (vm_folder)
+	if (($vm_source -ne '') -and -not (named $vm_name @(Get-ClusterGroup))) {
+		[IO.File]::WriteAllText((vm_source_record), $vm_source)
+	}
 	if (disk_import_due) {
 		disk_import
 	}
@@ -245,6 +293,7 @@ function Undo {
 	}
 	$paths = @(disk_files | ForEach-Object -Process { $_.Path })
 	$paths += @($paths | ForEach-Object -Process { disk_children $_ })
+	$paths += vm_source_record
 	$paths += @(files_below (vm_folder) | Where-Object -FilterScript { iso_is_inserted $_ })
 	if ([IO.File]::Exists((vm_import_record))) {
 		[IO.Directory]::Delete((vm_folder) + '\Virtual Hard Disks', $true)

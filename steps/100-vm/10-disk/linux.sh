@@ -135,6 +135,8 @@ disk_export()
 	said=$(import_python "$(step_file export.py)" read "$vm_export") || import_refuse "$said" || return
 	import_choose "$said" || return
 	parts=$parts$(import_rows part)$bascule_newline
+	said=$(import_rows note | sed -n "s/^memory$bascule_tab//p")
+	[ -z "$said" ] || value vm.export_memory $((said << 20))
 }
 
 disk_parts()
@@ -322,6 +324,50 @@ disk_is_new()
 	by_hand || fua_admit "$vm_name"
 }
 
+disk_folder_is_used()
+{
+	local one
+	for one in "$image" "$folder"/disk.*.img "$folder"/disk.*.raw "$folder/disk.iso"; do
+		[ ! -s "$one" ] || return 0
+	done
+	return 1
+}
+
+# True if the section names no source, or the one that the folder was made from, as disk.source records. A finished
+# installation has no ISO image. A VM that still has applied.section was not removed, but has lost its cluster.
+disk_folder_is_own()
+{
+	if [ -z "${vm_source:-}" ] || [ -e "$folder/applied.section" ]; then
+		return 0
+	fi
+	if [ "$vm_origin" = install ] && [ -e "$folder/$disk_dom.xml" ] && [ ! -e "$folder/disk.iso" ]; then
+		return 1
+	fi
+	[ "$(cat "$folder/disk.source" 2>/dev/null)" = "$vm_source" ]
+}
+
+disk_source_record()
+{
+	[ -n "${vm_source:-}" ] && disk_is_missing || return 0
+	printf '%s\n' "$vm_source" >"$folder/disk.source" && sync "$folder/disk.source"
+}
+
+# Reports the disks of a VM that the cluster does not have, unless its section names them as its source.
+disk_obstacle()
+{
+	if by_hand || ! disk_folder_is_used || grep -qsF " id=\"vm-$disk_dom\"" /var/lib/pacemaker/cib/cib.xml; then
+		return 0
+	fi
+	case ${vm_image:-}${vm_export:-}${vm_domain:-} in
+	"$image" | "$folder" | "$taken") return 0 ;;
+	esac
+	if disk_folder_is_own; then
+		bascule_mark obstacle disks "$vm_name" "$folder"
+	else
+		bascule_mark obstacle other-disks "$vm_name" "$folder"
+	fi
+}
+
 # disk_sources FUNCTION: calls it with each source in the cluster file, and the file that is made of it.
 disk_sources()
 {
@@ -389,6 +435,7 @@ check()
 		return
 	fi
 	[ -e "$image" ] && [ ! -e "$folder/moving" ] || vm_arrived "$disk_dom" || return
+	disk_obstacle
 	[ -s "$image" ] || obstacle_backups "$disk_dom"
 	disk_is_new && disk_is_at_hand && disk_fits || return
 	[ "$disk_all" -eq 0 ] || [ ! -e "$image.part" ] || todo half "$vm_name" || return
@@ -559,6 +606,7 @@ disk_make_all()
 	disk_claimed=$disk_all
 	[ "$vm_origin" != export ] || ! disk_is_missing || import_verify || return
 	disk_each disk_sound && mkdir -p "$folder" || return 1
+	disk_source_record || return
 	if disk_needs_hardware; then
 		[ "$vm_origin" != export ] || : >"$disk_importing" || return
 		hardware_write "$folder/hardware" || return
@@ -593,6 +641,7 @@ undo()
 	[ ! -d "/run/bascule-job/$disk_dom" ] || bascule-job cancel "$disk_dom" || return
 	run rm -f "$image" "$folder"/disk.*.img "$folder"/disk.*.raw "$folder/disk.iso" "$folder/disk.nvram" \
 		"$folder/disk.kernel" "$folder/disk.initrd" "$taken" "$taken.new" "$folder/kernel" "$folder/initrd" "$folder/$disk_dom.xml.kept"
+	rm -f "$folder/disk.source"
 	folder_ask erasable "$folder" | xargs -0 rm -rf "$disk_importing" "$point/.unpack-$disk_dom"
 	rmdir "$folder" 2>/dev/null || :
 }

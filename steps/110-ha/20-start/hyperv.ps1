@@ -60,6 +60,10 @@ function Check {
 }
 
 function Apply {
+	if ($vm_stays_off -eq 'yes') {
+		stopped_mark $vm_name @()
+		return
+	}
 	$null = until_true 300 { [string](Get-ClusterGroup -Name $vm_name).State -ne 'Pending' }
 	if (start_is_held (Get-ClusterGroup -Name $vm_name)) {
 		return

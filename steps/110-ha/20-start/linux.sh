@@ -183,6 +183,10 @@ start_paused()
 apply()
 {
 	start_names
+	if [ "${vm_stays_off:-}" = yes ]; then
+		stop_on_purpose "$role"
+		return
+	fi
 	cluster_look && start_is_held && return
 	start_room || fail no-room "$vm_name" || return
 	! start_paused || fail paused "$vm_name" "$start_node" "${role#vm-}" || return

@@ -18,9 +18,7 @@ function Apply {
 	jobs_replace @(stop_older)
 	$null = until_true 15 { -not (stop_older) }
 	job_order 'stop' $action_resource
-	order_drop ('stopped-' + $action_resource)
-	$date = [DateTime]::Now.ToString('s').Substring(0, 16).Replace('T', ' ')
-	order_add ('stopped-' + $action_resource) (@($date) + @(@($action_text) -eq 'boot'))
+	stopped_mark $action_resource @(@($action_text) -eq 'boot')
 	storage_move_cancel (vm_role $action_resource)
 	if ($action_option -ne 'force') {
 		bascule_mark 'yields' @('yes')

@@ -102,11 +102,7 @@ stop_await_turn()
 stop_order()
 {
 	stop_is_still_wanted || return
-	stop_date=$(date '+%F %H:%M')
-	cib_write crm_resource --resource "$action_resource" --meta --set-parameter "$stopped_attribute" \
-		--parameter-value "${stop_date:--}" &&
-		cib_write crm_resource --resource "$action_resource" --meta --set-parameter target-role \
-			--parameter-value Stopped || return
+	stop_on_purpose "$action_resource" || return
 	# Only now, or the cluster would start the VM again.
 	# shellcheck disable=SC2016 # for the VM's node
 	stop_if_forced '! alive "$domain" || force_off "$domain"'
