@@ -88,6 +88,8 @@ struct action_type {
 	struct action_survey survey;
 	/* Sets the title, the steps and the effects from op->status. 0, or operation_refuse(). */
 	int (*propose)(struct operation *op);
+	/* Optional. Judges a check of vm/disk for op->added. Returns as propose(). */
+	int (*examine)(struct operation *op, const struct run *check);
 	/* The rest is optional. After the what-if; returns likewise. */
 	int (*judge)(struct operation *op);
 	/* After the last step, with a new op->status: calls operation_undone() for what is left. */

@@ -90,7 +90,15 @@ answered(void *ctx, int code)
 		return;
 	}
 	op->request.agreed = true;
-	ask_next(op);
+	if (!flowrest_file_has_changed(op)) {
+		ask_next(op);
+		return;
+	}
+	/* The answer was to the preview of another file. No moves are like this text. */
+	str_clear(&op->approved);
+	str_add(&op->approved, "+\n");
+	op->notes_newer_file = true;
+	flow_look_anew(op);
 }
 
 /* A backup that is taken meanwhile may be that of a broken guest, so the chosen one stays. */
@@ -153,6 +161,17 @@ wrong_name_note(struct operation *op)
 }
 
 static void
+dry_run_end(struct operation *op)
+{
+	if (op->unstartable) {
+		err_set(&op->err, E_STEP, _("%s would not start: no node has enough free memory"),
+			op->unstartable);
+		err_hint(&op->err, _("Give it less memory, or make room first."));
+	}
+	flow_end(op, op->unstartable ? EXIT_FAILED : EXIT_DONE);
+}
+
+static void
 whatif_known(struct operation *op)
 {
 	history_predict(op->front.ws->home.folder, op->effects.at, op->effects.n);
@@ -166,10 +185,12 @@ whatif_known(struct operation *op)
 	op->request.agreed &= !op->approved.len;
 	dialogue_forget_names(&op->dialogue);
 	wrong_name_note(op);
+	if (op->notes_newer_file)
+		operation_note(op, _("The cluster file has changed, and was read again."));
 	if (op->hooks.whatif)
 		op->hooks.whatif(op->hooks.ctx, op);
 	if (op->request.dry)
-		flow_end(op, EXIT_DONE);
+		dry_run_end(op);
 	else
 		ask_next(op);
 }
@@ -304,6 +325,33 @@ look_again(void *ctx)
 }
 
 static void
+proposal_check(struct operation *op)
+{
+	if (op->survey.step)
+		flow_check_run(op, op->survey.step, survey_ended);
+	else if (op->type->whatif)
+		flow_step_run(op, MODE_CHECK, whatif_ended);
+	else
+		whatif_known(op);
+}
+
+static void
+disk_examined(void *ctx, int code)
+{
+	struct operation *op = ctx;
+	bool broke_off = op->stopping || !op->run->run;
+	int refused = broke_off ? 0 : op->type->examine(op, op->run->run);
+
+	filechange_end(op, false);
+	if (broke_off)
+		flow_end_as_run(op, op->stopping ? EXIT_STOPPED : code);
+	else if (refused || operation_propose(op))
+		flow_end(op, op->err.code == E_INPUT ? EXIT_INPUT : EXIT_TODO);
+	else
+		proposal_check(op);
+}
+
+static void
 first_status_done(void *ctx, int code)
 {
 	struct operation *op = ctx;
@@ -327,12 +375,10 @@ first_status_done(void *ctx, int code)
 		flow_end(op, op->status->viewer ? EXIT_TODO : EXIT_UNTOLD);
 	} else if (op->needless || (op->type->only_reads && !op->survey.step)) {
 		flow_close(op, EXIT_DONE);
-	} else if (op->survey.step) {
-		flow_check_run(op, op->survey.step, survey_ended);
-	} else if (op->type->whatif) {
-		flow_step_run(op, MODE_CHECK, whatif_ended);
+	} else if (op->type->examine && !op->has_section) {
+		flow_disk_run(op, disk_examined);
 	} else {
-		whatif_known(op);
+		proposal_check(op);
 	}
 }
 
@@ -403,6 +449,7 @@ operation_start(const struct action_front *front, const struct action_request *r
 	op->front.pool = link_pool_new();
 	op->front.intent = op->front.follows = NULL;
 	op->hooks = *hooks;
+	op->notes_newer_file = operation_has_newer_file(op);
 	op->dialogue = (struct action_dialogue){
 		.front = &op->front, .owner = op, .answered = answered, .report_end = report_end,
 		.err = &op->err,
@@ -412,6 +459,12 @@ operation_start(const struct action_front *front, const struct action_request *r
 	else
 		flow_look(op);
 	return op;
+}
+
+bool
+operation_has_newer_file(const struct operation *op)
+{
+	return front_model(&op->front) != &op->front.ws->model;
 }
 
 void

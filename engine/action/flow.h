@@ -78,6 +78,8 @@ struct operation {
 	VEC(struct vm_backup) backups; /* that it has listed, chosen or taken */
 	char also_typed[PATH_SIZE];    /* a second name that has to be typed, or "" */
 	struct vm added;               /* the section of a VM that it creates */
+	uint64_t export_memory;        /* of that VM's export, in bytes; 0 = unknown */
+	const char *unstartable;       /* a VM that it would start, and that fits on no node */
 	struct action_survey survey;   /* the next one */
 	/* The rows of the last survey. `at` is NULL except in the propose() after it. */
 	struct {
@@ -109,6 +111,7 @@ struct operation {
 		bool judged, postponed;
 		int64_t judged_ms, troubled_ms; /* the second: since when; 0 = it is not */
 	} rest;
+	bool notes_newer_file; /* the preview says that the cluster file was read again */
 	bool has_section; /* the earlier run has written that of its new VM */
 	unsigned waits;
 	bool stopping, leaving;
@@ -135,6 +138,8 @@ bool operation_has_lock(const struct operation *op);
 /* The front end cancels its own open question. */
 void operation_stop(struct operation *op, enum stop_how how);
 struct operation *operation_free(struct operation *op); /* at any time; returns NULL */
+/* True if it acts on a newer cluster file than the workspace's model. */
+bool operation_has_newer_file(const struct operation *op);
 
 /* ---- proposal.c: decisions and their words, without I/O ---- */
 

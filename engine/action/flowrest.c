@@ -56,6 +56,15 @@ flowrest_file_read(struct operation *op)
 }
 
 bool
+flowrest_file_has_changed(struct operation *op)
+{
+	const struct model *now =
+		op->type->urgent ? NULL : workspace_reread(op->front.ws, &(struct err){ 0 });
+
+	return now && now != front_model(&op->front);
+}
+
+bool
 flowrest_file_is_newer(struct operation *op)
 {
 	return has_step(op, false, "apply") &&

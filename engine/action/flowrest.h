@@ -10,6 +10,8 @@
 int flowrest_file_read(struct operation *op);
 /* True if a step is left that applies the file, and that has changed. */
 bool flowrest_file_is_newer(struct operation *op);
+/* True if the cluster file is valid, and differs from the action's. False for a shutdown. */
+bool flowrest_file_has_changed(struct operation *op);
 /* Judges by op->status, and drops the steps that are no longer wanted. Returns 0, -EAGAIN if the
  * obstacle may pass by itself, -EPERM if it has added a restart that the user has to agree to, or
  * the error in op->err. */

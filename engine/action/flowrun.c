@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include "engine/action/filechange.h"
 #include "engine/action/flowrest.h"
 
@@ -90,6 +91,7 @@ flow_step_run(struct operation *op, enum run_mode mode, void (*done)(void *ctx, 
 		.absence = &op->absence,
 		.with_needs = is_new,
 		.new_vm = is_new ? op->added.name : step->restores ? object : NULL,
+		.brings_disks = step->restores || (is_new && strcmp(op->type->name, "add") != 0),
 		.spares_lost = step->optional && !step->follow,
 		.action_id = op->id,
 		.command = str_text(&op->command),
@@ -153,6 +155,24 @@ flow_obstacles_run(struct operation *op, void (*done)(void *ctx, int code))
 
 	front.sink.fn = NULL;
 	op->run = steprun_free(op->run);
+	op->run = steprun_start(&front, &spec);
+}
+
+void
+flow_disk_run(struct operation *op, void (*done)(void *ctx, int code))
+{
+	static const char *const disk[] = { "vm/disk", NULL };
+	struct action_front front = dialogue_front(&op->dialogue, false);
+	const struct steprun_spec spec = {
+		.step = *disk, .only = disk, .ordinary = true, .absence = &op->absence,
+		.args = { .vm = op->added.name },
+		.mode = MODE_CHECK, .silent_ms = UNREACHED_MS, .limit_ms = CHECK_MAX_MS,
+		.done = done, .ctx = op,
+	};
+
+	front.sink.fn = NULL;
+	op->run = steprun_free(op->run);
+	filechange_begin(op, &op->steps.at[op->steps.n - 1]);
 	op->run = steprun_start(&front, &spec);
 }
 

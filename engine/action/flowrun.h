@@ -15,5 +15,7 @@ void flow_status_run(struct operation *op, enum status_depth depth,
 void flow_status_take(struct operation *op);
 /* Has the nodes report what would refuse an apply, for refusal_find(). */
 void flow_obstacles_run(struct operation *op, void (*done)(void *ctx, int code));
+/* Checks vm/disk for op->added, which stays in the model until filechange_end(). */
+void flow_disk_run(struct operation *op, void (*done)(void *ctx, int code));
 
 #endif

@@ -10,6 +10,7 @@
 #include "engine/model/field.h"
 #include "engine/model/source.h"
 #include "engine/model/upload.h"
+#include "engine/plan/values.h"
 
 #define GIB (1ULL << 30)
 
@@ -71,6 +72,17 @@ newvm_size(struct vm *vm, const char *source, const struct newvm_room *room)
 		str_put(vm->processors, sizeof vm->processors, "2");
 	if (!word_in("image export", source))
 		vm->disk = size_fit(scale * 32 * GIB, room->lun_free);
+}
+
+uint64_t
+newvm_export_memory(const struct run *check, const char *vm)
+{
+	CLEANUP(freep) char *key = xasprintf("vm.export_memory(%s)", vm);
+	const char *text = values_get(run_values(check), key);
+	const struct field *f = field_in(SECTION_VM, "memory");
+	uint64_t bytes;
+
+	return text && str_to_u64(text, &bytes) && bytes >= f->min && bytes <= f->max ? bytes : 0;
 }
 
 void
@@ -147,6 +159,38 @@ newvm_memory_warn(struct str *out, const struct status *s, const struct vm *vm)
 	return true;
 }
 
+/* Decides whether op->added is started, and adds the warnings. A copy starts only if the reserve is
+ * known to remain, which it is not while a node is away. True if the VM will be running. */
+static bool
+start_judge(struct operation *op, struct str *warnings)
+{
+	struct vm *vm = &op->added;
+	bool fits = newvm_memory_warn(warnings, op->status, vm);
+	bool is_copy = strcmp(vm->name, op->request.object) != 0;
+	struct absence absence = { "", "" };
+
+	status_absence(op->status, &absence);
+	vm->stays_off = is_copy && (warnings->len || absence_exists(&absence));
+	if (vm->stays_off) {
+		str_clear(warnings);
+		str_addf(warnings, _("%s stays off, so that it takes none of the memory that a "
+				     "failover needs."), vm->name);
+		str_addc(warnings, '\n');
+	} else if (!fits) {
+		op->unstartable = vm->name;
+	}
+	return fits && !vm->stays_off;
+}
+
+void
+newvm_off_add(struct str *out, const struct vm *vm)
+{
+	if (!vm->stays_off)
+		return;
+	str_addc(out, '\n');
+	str_addf(out, _("%s stays off until 'bascule start FILE %s'."), vm->name, vm->name);
+}
+
 void
 newvm_running_add(struct str *out, const struct status *s, const char *name)
 {
@@ -212,7 +256,7 @@ newvm_admit(struct operation *op)
 					op->added.name);
 	if (newvm_section_admit(op))
 		return E_STEP;
-	if ((v && status_is_active(v)) || newvm_memory_warn(&warnings, op->status, &op->added))
+	if ((v && status_is_active(v)) || start_judge(op, &warnings))
 		operation_note(op, _("The cluster file gets this section, and the VM is started:"));
 	else
 		operation_note(op, _("The cluster file gets this section:"));
@@ -236,6 +280,7 @@ newvm_rest_propose(struct operation *op)
 {
 	const struct status_node *unknown = status_absence(op->status, &op->absence);
 	struct operation_step *step = operation_step_add(op, "apply");
+	CLEAN_STR warnings = STR_INIT(TEXT_MAX);
 	struct vm_backup chosen = { 0 };
 	char id[PATH_SIZE];
 
@@ -253,7 +298,8 @@ newvm_rest_propose(struct operation *op)
 	const struct status_vm *v = status_vm(op->status, id);
 
 	if (!v || !status_is_active(v))
-		newvm_memory_warn(&op->notes, op->status, &op->added);
+		start_judge(op, &warnings);
+	str_add(&op->notes, str_text(&warnings));
 	if (unknown)
 		return filechange_refuse_node(unknown, &op->err);
 	return filechange_pending_admit(op) ? E_STEP : status_releases_admit(op->status, &op->err);

@@ -17,6 +17,8 @@ struct newvm_room newvm_room(const struct model *m, const struct vm *vm, const s
 			     const char *except_lun);
 /* Proposes its memory, processors and disk. source: "install", "image", "export" or "". */
 void newvm_size(struct vm *vm, const char *source, const struct newvm_room *room);
+/* The bytes of memory that a check of vm/disk has read in the VM's export; 0 = unknown. */
+uint64_t newvm_export_memory(const struct run *check, const char *vm);
 /* Without what only the original may have, and with its network disconnected. */
 void newvm_make_copy(struct vm *vm);
 /* Points its sources to the files in its own folder: all, or only those on the admin host. */
@@ -25,6 +27,8 @@ void newvm_sources_move(struct vm *vm, const char *folder, bool all);
 bool newvm_memory_warn(struct str *out, const struct status *s, const struct vm *vm);
 /* A sentence for the result: the VM is running, and whether it would survive its node. */
 void newvm_running_add(struct str *out, const struct status *s, const char *name);
+/* A further line for the result, if the VM is a copy that was left off. */
+void newvm_off_add(struct str *out, const struct vm *vm);
 /* 0, or refuses if the cluster or its file cannot take op->added. Adds its section to the notes. */
 int newvm_admit(struct operation *op);
 /* 0, or refuses if the cluster file cannot take op->added. */

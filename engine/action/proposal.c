@@ -283,6 +283,7 @@ operation_propose(struct operation *op)
 {
 	op->effects.n = op->steps.n = 0;
 	*op->also_typed = '\0';
+	op->unstartable = NULL;
 	str_clear(&op->title);
 	str_clear(&op->notes);
 	str_clear(&op->rows);

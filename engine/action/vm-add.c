@@ -6,6 +6,7 @@
 #include "engine/model/field.h"
 #include "engine/model/source.h"
 #include "engine/model/typed.h"
+#include "engine/run/lookback.h"
 #include "engine/run/uploadfiles.h"
 
 static const char *
@@ -134,6 +135,8 @@ add_propose(struct operation *op)
 	options_read(m, &op->request, vm, &op->err); /* the proposed sizes depend on them */
 	if (*source_of(&op->request) || m->cluster.platform == PLATFORM_HYPERV)
 		newvm_size(vm, source_of(&op->request), &room);
+	if (op->export_memory)
+		vm->memory = op->export_memory;
 	if (options_read(m, &op->request, vm, &op->err))
 		return E_STEP;
 	if (!*vm->lun)
@@ -143,6 +146,30 @@ add_propose(struct operation *op)
 	backups_warn(op);
 	newvm_step_add(op);
 	return newvm_admit(op);
+}
+
+static int
+add_examine(struct operation *op, const struct run *check)
+{
+	const char *name = op->added.name, *folder = run_found_disks(check, name);
+	struct task **t;
+
+	if (folder)
+		return operation_refuse(op, _("Choose another name. To get that VM back, add its "
+					      "section again and apply. To delete its disks, apply "
+					      "that section with state = erased."),
+					_("%s has the disks of an earlier VM"), folder);
+	vec_each(t, &run_plan(check)->tasks)
+		if ((*t)->part == PART_WANTED && (*t)->refused)
+			return operation_refuse(op, _("Fix the cause, then run again."), "%s",
+						(*t)->reason);
+	op->export_memory = newvm_export_memory(check, name);
+	if (!*op->added.export || op->export_memory || *request_get(&op->request, "memory"))
+		return 0;
+	err_set(&op->err, E_INPUT, _("the memory of the VM in %s cannot be read before its import"),
+		op->added.export);
+	err_hint(&op->err, _("Give the amount with --memory."));
+	return E_INPUT;
 }
 
 static void
@@ -162,7 +189,7 @@ const struct action_type action_add_vm = {
 		KEY("image", N_("PATH"), N_("copy this disk image")),
 		KEY("install", N_("PATH"), N_("boot this ISO image with an empty disk")),
 		KEY("export", N_("PATH"), N_("import this exported VM")),
-		KEY("memory", N_("SIZE"), N_("its memory (2 GiB, if there is room)")),
+		KEY("memory", N_("SIZE"), N_("its memory (2 GiB, or as in the export)")),
 		KEY("processors", N_("N"), N_("its virtual processors (2)")),
 		KEY("disk", N_("SIZE"), N_("its disk (32 GiB, or as in the image)")),
 		KEY("lun", N_("LUN"), N_("its LUN (the one with the most free space)")),
@@ -181,5 +208,6 @@ const struct action_type action_add_vm = {
 	.absent = &action_add_vm,
 	.validate = add_validate,
 	.propose = add_propose,
+	.examine = add_examine,
 	.result_add = add_result_add,
 };

@@ -72,6 +72,7 @@ static void
 clone_result_add(struct str *out, const struct operation *op)
 {
 	str_addf(out, _("%s is a clone of %s."), op->added.name, op->request.object);
+	newvm_off_add(out, &op->added);
 	str_addf(out, "\n%s", has_user_data(&op->added)
 		 ? _("cloud-init gives it its own host name and DHCP. To connect it, set "
 		     "connected = yes, apply, and restart it.")

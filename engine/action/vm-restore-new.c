@@ -122,6 +122,7 @@ new_result_add(struct str *out, const struct operation *op)
 {
 	str_addf(out, _("%s is restored from the backup %s."), op->added.name,
 		 backup_chosen(op)->id);
+	newvm_off_add(out, &op->added);
 	if (is_copy(op))
 		str_addf(out, "\n%s", _("Its guest still has the original's IP address. Change "
 					"that on its console before you set connected = yes."));

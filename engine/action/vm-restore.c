@@ -106,6 +106,8 @@ start_propose(struct operation *op)
 				  op->request.object);
 	if (status_is_active(v) || newvm_memory_warn(&warnings, op->status, v->vm))
 		operation_note(op, _("%s is then added to the cluster, and started."), v->name);
+	else
+		op->unstartable = op->request.object;
 	str_add(&op->notes, str_text(&warnings));
 	/* Without disks, nothing is lost. */
 	op->yes_is_enough = lacks_disks(op);

@@ -117,6 +117,24 @@ parts()
 		"$($v.Generation) $($v.ProcessorCount) $boot $((Get-VMNetworkAdapter $n).SwitchName) $files"' | xargs
 }
 
+# With the export C:\i\original, of 1 GiB.
+kept_disks()
+{
+	act add erp --export='C:\i\original'
+	good "an import keeps its memory" 'memory = 1 GiB'
+	cp "$file" "$tmp/with"
+	sed -i '/^\[vm erp/,$d' "$file"
+	console teardown --dry-run
+	stops "a teardown under a VM that the file lacks" 'its file lacks: erp'
+	cp "$tmp/with" "$file"
+	act remove erp
+	act add erp --memory=256MiB
+	stops "a new VM in the folder of a removed one" 'erp has the disks of an earlier VM'
+	sed 's/^export = .*/image = C:\\i\\new.vhdx/' "$tmp/with" >"$file"
+	console apply --only=vm/disk
+	stops "a section with another source" 'erp would start from the disks of an earlier VM'
+}
+
 case_vms()
 {
 	shared_cluster
@@ -152,6 +170,9 @@ case_vms()
 	is "with its disks, and the export stays" \
 		"$(asked hv-2 '@(ls C:\ClusterStorage\Volume1\copy -Recurse).Count; Test-Path C:\i\original' |
 			xargs)" "0 True"
+
+	from sources
+	kept_disks
 
 	from sources
 	vm other 'image = C:\i\other.vhdx'
