@@ -315,6 +315,16 @@ review_answered(void *ctx, const char *answer)
 {
 	struct execution *x = ctx;
 	x->reviewing = false;
+	if (answer && workspace_is_outdated(&x->s->ws)) {
+		struct err err = { 0 };
+
+		err_set(&err, E_STEP, _("%s has changed since the preview, so nothing was done"),
+			x->s->ws.path);
+		err_hint(&err, _("Run the command again for a new preview."));
+		err_print(&err);
+		run_done(x, EXIT_TODO);
+		return;
+	}
 	if (answer) {
 		x->named = x->mode == MODE_UNDO && forecast_teardown_name(x->forecast);
 		run_start(x->run, run_done, x);

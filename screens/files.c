@@ -94,6 +94,14 @@ screen_reopen(struct wizard *w, const char *path)
 }
 
 void
+screen_reread(struct wizard *w, const char *title, const char *text)
+{
+	if (!file_is_valid(w, w->ws.path) || !chapters_reread(w))
+		screen_cluster(w, w->ws.path, w->ws.world);
+	w->front->message(w, title, text);
+}
+
+void
 screen_reset(struct wizard *w)
 {
 	CLEANUP(freep) char *path = xstrdup(w->ws.path);

@@ -381,6 +381,7 @@ static const struct front front = {
 	.drill_line = drill_line,
 	.drill_over = drill_over,
 	.unask = question_cancel,
+	.reread = screen_reread,
 	.reopen = screen_reopen,
 	.review = change_review,
 	.change_over = change_over,

@@ -9,6 +9,7 @@
 #include "engine/view/forecast-memory.h"
 #include "tui/dialog.h"
 #include "wizard/change.h"
+#include "wizard/reread.h"
 
 /* Returns a copy that lasts as long as the screen. */
 static const char *
@@ -405,7 +406,7 @@ screen_review(struct wizard *w, enum run_mode mode, const struct selection *sel)
 			_("A run is in progress. Wait for it to finish, or stop it with Ctrl-C."));
 		return;
 	}
-	struct plan *plan = wizard_plan(w, sel);
+	struct plan *plan = reread_is_due(w) ? NULL : wizard_plan(w, sel);
 	struct err err = { 0 };
 	if (plan && plan_may_change(plan, &err)) {
 		wizard_error(w, &err);

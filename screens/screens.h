@@ -21,6 +21,7 @@ void screen_welcome(struct wizard *w);
 void screen_cluster(struct wizard *w, const char *path, enum world world);
 /* The open cluster once more, in the cockpit, after its file has changed. */
 void screen_reopen(struct wizard *w, const char *path);
+void screen_reread(struct wizard *w, const char *title, const char *text);
 /* Asks for a path. */
 void screen_file_open(struct wizard *w);
 void screen_file_new(struct wizard *w);
@@ -61,6 +62,7 @@ void chapters_review_after_check(struct wizard *w);
 bool chapters_applied(struct wizard *w, int code);
 bool chapters_show_extra(struct wizard *w, enum lun_use use);
 bool chapters_change_reopen(struct wizard *w);
+bool chapters_reread(struct wizard *w);
 bool chapters_change_review(struct wizard *w, const struct selection *sel);
 bool chapters_change_over(struct wizard *w, int code);
 /* The focus on the last chapter, in the list. */

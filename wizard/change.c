@@ -11,6 +11,7 @@
 #include "engine/view/wording.h"
 #include "wizard/cockpit/cockpit.h"
 #include "wizard/examples.h"
+#include "wizard/reread.h"
 #include "wizard/vmguide.h"
 
 enum { FILE_MAX = 4 << 20, FAILURES_SHOWN = 3, CHECK_LASTS_MS = 30 * 1000 };
@@ -131,10 +132,17 @@ end_later(struct change *c, int code)
 static void
 end_unapplied(struct change *c, int code)
 {
-	c->reopens = file_restore(c);
+	bool restored = file_restore(c);
+
+	c->reopens = restored || c->outdated;
+	if (c->outdated) {
+		line_add(&c->outcome, _("The cluster file has changed, and was read again."));
+		str_clear(&c->before); /* a VM's panel has the old text, and is closed */
+		code = EXIT_TODO;
+	}
 	line_add(&c->outcome,
-		 c->reopens ? _("Nothing was changed, in the cluster or in its file.")
-			    : _("The cluster was not changed. Its file stays as it was saved."));
+		 restored ? _("Nothing was changed, in the cluster or in its file.")
+			  : _("The cluster was not changed. Its file stays as it was saved."));
 	end_later(c, code);
 }
 
@@ -337,13 +345,15 @@ check_ended(struct change *c, int code)
 		str_add(&c->summary, f->warnings);
 	c->lacks_memory |= f->warnings != NULL;
 	forecast_free(f);
+	if (c->w->vm_guide && code != EXIT_STOPPED && !c->outcome.len)
+		vm_guide_take_export(c->w->vm_guide, c->w->run, &c->outcome);
 	c->checked_ms = loop_now_ms(c->w->loop);
 	int verdict = c->outcome.len ? EXIT_TODO : EXIT_DONE;
 
 	if (c->w->ws.journal)
 		journal_action_end(c->w->ws.journal, c->preview_id,
 				   code == EXIT_STOPPED ? code : verdict);
-	if (code == EXIT_STOPPED || c->outcome.len) {
+	if (code == EXIT_STOPPED || c->outcome.len || reread_is_due(c->w)) {
 		end_unapplied(c, code == EXIT_STOPPED ? code : EXIT_TODO);
 	} else if (needs_more(c)) {
 		c->sel.vm = NULL;

@@ -20,6 +20,7 @@ struct change {
 	bool applies;             /* the review was accepted */
 	bool began;               /* a job was sent to a machine */
 	bool reverts;
+	bool outdated;            /* another program has edited the file meanwhile */
 	int64_t checked_ms;
 	bool reopens; /* at its end */
 	int code;

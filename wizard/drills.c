@@ -8,6 +8,7 @@
 #include "wizard/cockpit/priv.h"
 #include "wizard/failover-show.h"
 #include "wizard/pings.h"
+#include "wizard/reread.h"
 #include "wizard/wizardcockpit.h"
 
 enum { CHART_COLUMNS = 70, AROUND_MS = 30000, TEXT_BYTES = 8192 };
@@ -446,6 +447,8 @@ activity_begin(struct wizard *w, const struct step *s, const struct drill_args *
 			       _("A run is in progress. Wait for it to finish, or stop it with Ctrl-C."));
 		return false;
 	}
+	if (reread_is_due(w))
+		return false;
 	activity_drop(w);
 	struct activity *x = xcalloc(1, sizeof *x);
 	w->activity = x;

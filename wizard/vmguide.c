@@ -288,10 +288,12 @@ vm_guide_set(struct vm_guide *g, const struct field *f, const char *text, struct
 {
 	CLEAN_STR unused = STR_INIT(TEXT_MAX);
 	struct vm usual = *g->vm;
+	uint64_t memory = usual.memory;
 
 	newvm_size(&usual, "install", &g->room);
 	if (edit_set(&g->model, f, g->vm, text, &unused, err))
 		return E_INPUT;
+	g->has_own_memory |= g->vm->memory != memory;
 	/* The proposed sizes follow the system, until the user has chosen others. */
 	if (g->purpose == VM_NEW && word_in("install os", f->key) && *g->vm->install &&
 	    usual.memory == g->vm->memory && usual.disk == g->vm->disk &&
@@ -303,6 +305,21 @@ vm_guide_set(struct vm_guide *g, const struct field *f, const char *text, struct
 	err_set(err, E_INPUT, _("a disk cannot shrink"));
 	err_hint(err, _("Enter the new total size."));
 	return E_INPUT;
+}
+
+void
+vm_guide_take_export(struct vm_guide *g, const struct run *check, struct str *out)
+{
+	uint64_t bytes = newvm_export_memory(check, g->vm->name);
+
+	if (g->purpose != VM_NEW || !*g->vm->export || g->has_own_memory || bytes == g->vm->memory)
+		return;
+	g->has_own_memory = true;
+	g->vm->memory = bytes ? bytes : g->vm->memory;
+	str_addf(out, "%s\n", bytes ? _("The export has another amount of memory. The VM's form "
+					"now has that amount: check it, and create the VM again.")
+				    : _("The memory of the export cannot be read yet. Check the "
+					"amount in the VM's form, and create the VM again."));
 }
 
 /* A copy is written, so that the panel can be used again after the file was restored. */

@@ -27,6 +27,7 @@ struct vm_guide {
 	void (*found)(struct wizard *w, void *ctx);
 	void *ctx;
 	struct newvm_room room;
+	bool has_own_memory; /* the user has set it, or was asked to check it */
 };
 
 /* Replaces w->vm_guide. name: of the VM, unless it is new. 0, or why it cannot be changed now. */
@@ -42,5 +43,8 @@ void vm_guide_choose(struct vm_guide *g, size_t source);
 int vm_guide_set(struct vm_guide *g, const struct field *f, const char *text, struct err *err);
 /* Validates the whole file, and writes it. */
 int vm_guide_save(struct vm_guide *g, struct err *err);
+/* After the check of a new VM from an export, whose memory is still the proposed one: gives the VM
+ * the export's, and adds a sentence if the user has to look at the panel again. */
+void vm_guide_take_export(struct vm_guide *g, const struct run *check, struct str *out);
 
 #endif

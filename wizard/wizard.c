@@ -13,6 +13,7 @@
 #include "wizard/demo.h"
 #include "wizard/drills.h"
 #include "wizard/pings.h"
+#include "wizard/reread.h"
 #include "wizard/wizardcockpit.h"
 
 enum {
@@ -516,7 +517,7 @@ wizard_run(struct wizard *w, enum run_mode mode, const struct selection *sel,
 		return false;
 	if (wizard_checking(w) && mode != MODE_CHECK)
 		wizard_abort(w);
-	if (w->running || !w->view)
+	if (w->running || !w->view || reread_is_due(w))
 		return false;
 	struct err err = { 0 };
 	if (mode != MODE_CHECK && workspace_lock(&w->ws, &err)) {

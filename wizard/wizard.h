@@ -31,6 +31,8 @@ struct front {
 	void (*drill_line)(struct wizard *w, enum role role, const char *text); /* clean */
 	void (*drill_over)(struct wizard *w, int code);
 	void (*unask)(struct wizard *w);    /* open questions are answered with NULL */
+	/* Opens the cluster's file again, checks the machines, and shows this message. */
+	void (*reread)(struct wizard *w, const char *title, const char *text);
 	/* For change.c. After reopen() the cockpit is in front, or no cluster is open. */
 	void (*reopen)(struct wizard *w, const char *path);
 	void (*review)(struct wizard *w, const struct selection *sel);
@@ -90,6 +92,7 @@ struct wizard {
 	struct err run_error;  /* what ended the run, and is no task's own failure; code 0 = nothing did */
 	VEC(const char *) dependents; /* steps that stand on what was to be taken back, and these; borrowed */
 	bool running, stopping; /* a run or a drill */
+	bool rereads;       /* reread.c is about to open the cluster again */
 	bool leaving;       /* the program ends as soon as it has */
 	VEC(char *) agreed;  /* what has its yes in this run: keys of tasks, and ids of whole steps */
 	VEC(char *) listed;  /* keys of the changes that the review of this run showed */

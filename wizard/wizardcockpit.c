@@ -6,6 +6,7 @@
 #include "base/nls.h"
 #include "wizard/change.h"
 #include "wizard/pings.h"
+#include "wizard/reread.h"
 #include "wizard/vmguide.h"
 
 /* ---- the map ---- */
@@ -126,6 +127,7 @@ looked(void *ctx, const struct status *s)
 		map_set(w->map, &w->map->fencing, true, &w->map->changed_ms);
 	if (w->doubts_cluster)
 		loop_defer(w->loop, doubt_check, w);
+	w->cockpit->file_changed |= reread_suits_cockpit(w);
 	pings_look(w);
 	w->front->changed(w);
 }
@@ -203,7 +205,7 @@ acted(void *ctx, const struct operation *op, int code)
 
 	if (!op || operation_has_lock(op))
 		workspace_unlock(&w->ws);
-	if (!op || !op->file_changed)
+	if (!op || !(op->file_changed || operation_has_newer_file(op)))
 		return;
 	if (op != w->cockpit->op || w->change || cockpit_owes_steps(w->cockpit))
 		w->cockpit->file_changed = true;

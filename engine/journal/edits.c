@@ -80,9 +80,13 @@ edits_read(struct workspace *ws)
 	e->known = baseline_read(ws, &ws->model, &e->from) && model_read(ws, ws->path, &now);
 	if (e->known)
 		e->difference = difference_add(&e->text, &e->from, &now);
-	e->may_return = e->difference.any && !e->difference.weighty &&
+	/* Both lift the guard against old copies, so they must be true of the planned text. */
+	bool is_planned = e->known && now.source_len == ws->model.source_len &&
+			  !memcmp(now.source, ws->model.source, now.source_len);
+
+	e->may_return = is_planned && e->difference.any && !e->difference.weighty &&
 			is_same_file(ws, own, &e->from);
-	e->gives_up = e->known && !e->difference.any && model_read(ws, tried, &e->tried) &&
+	e->gives_up = is_planned && !e->difference.any && model_read(ws, tried, &e->tried) &&
 		      !difference_add(&ignored, &e->tried, &now).beyond_vms;
 	e->was_away = !access(away, F_OK);
 }

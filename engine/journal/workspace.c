@@ -87,6 +87,15 @@ has_source(const struct model *m, const struct str *text)
 	return text->len == m->source_len && !memcmp(str_text(text), m->source, text->len);
 }
 
+bool
+workspace_is_outdated(const struct workspace *w)
+{
+	CLEAN_STR text = STR_INIT(FILE_MAX);
+
+	return w->path && w->model.source &&
+	       (file_read(w->path, &text, NULL) || !has_source(&w->model, &text));
+}
+
 static struct model *
 newer_read(struct workspace *w, struct err *err)
 {

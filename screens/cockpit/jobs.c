@@ -4,6 +4,7 @@
 #include "base/nls.h"
 #include "tui/dialog.h"
 #include "wizard/change.h"
+#include "wizard/reread.h"
 
 static void
 cancel_answered(void *ctx, const struct dialog_answer *answer)
@@ -91,6 +92,12 @@ cockpit_reload_if_due(struct cockpitscreen *s)
 	if (!s->c || !s->c->file_changed || cockpit_is_busy(s) || cockpit_owes_steps(s->c) ||
 	    s->w->running || app_top(s->screen.app) != &s->screen)
 		return;
+	if (!s->c->jobs.n) {
+		s->c->file_changed = false;
+		if (reread_suits_cockpit(s->w))
+			reread_cockpit(s->w);
+		return;
+	}
 	str_clear(&s->c->outcome);
 	vec_each(job, &s->c->jobs) {
 		str_add(&s->c->outcome, str_text(&(*job)->outcome));

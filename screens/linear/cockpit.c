@@ -10,6 +10,7 @@
 #include "engine/view/advice.h"
 #include "engine/view/wording.h"
 #include "screens/linear/panels.h"
+#include "wizard/reread.h"
 
 enum { PROBES_MS = 1500 }; /* until each VM has had the time to answer */
 
@@ -74,6 +75,10 @@ looked(void *ctx)
 static void
 refresh(struct dialogue *d)
 {
+	if (reread_suits_cockpit(&d->l->w)) {
+		reread_cockpit(&d->l->w);
+		return;
+	}
 	d->l->waiting = true;
 	cockpit_watch(d->c, true);
 }

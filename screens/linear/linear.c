@@ -52,7 +52,7 @@ linear_prompt(const char *text)
 void
 page_show(struct linear *l)
 {
-	if (!l->w.running && !l->w.change && !l->waiting && !l->asking && l->depth)
+	if (!l->w.running && !l->w.change && !l->w.rereads && !l->waiting && !l->asking && l->depth)
 		l->stack[l->depth - 1].show(l);
 }
 
@@ -194,6 +194,20 @@ front_review(struct wizard *w, const struct selection *sel)
 		change_cancel(w);
 }
 
+static void
+front_reread(struct wizard *w, const char *title, const char *text)
+{
+	struct linear *l = (struct linear *)w;
+	CLEANUP(freep) char *path = xstrdup(w->ws.path);
+
+	front_message(w, title, text);
+	for (size_t i = 0; i < l->depth; i++)
+		if (l->stack[i].show == linear_chapters.show)
+			l->depth = i;
+	linear_open(l, path, w->ws.world);
+	linear_resume(l);
+}
+
 static const struct front front = {
 	.message = front_message,
 	.note = front_note,
@@ -205,6 +219,7 @@ static const struct front front = {
 	.drill_line = front_drill_line,
 	.drill_over = front_drill_over,
 	.unask = linear_unask,
+	.reread = front_reread,
 	.reopen = linear_reopen,
 	.review = front_review,
 	.change_over = linear_change_over,
@@ -249,7 +264,8 @@ line_next(struct linear *l, struct str *line)
 static bool
 takes_lines(const struct linear *l)
 {
-	return l->questions.n || (!l->waiting && (l->w.running ? l->person : !l->w.change));
+	return l->questions.n ||
+	       (!l->waiting && !l->w.rereads && (l->w.running ? l->person : !l->w.change));
 }
 
 static void
@@ -275,7 +291,7 @@ lines_take(void *ctx)
 	if (!l->over || l->ended)
 		return;
 	linear_unask(&l->w);
-	if (!l->w.running && !l->waiting && !l->w.change)
+	if (!l->w.running && !l->waiting && !l->w.change && !l->w.rereads)
 		linear_end(l);
 }
 

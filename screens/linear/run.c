@@ -7,6 +7,7 @@
 #include "engine/view/forecast-memory.h"
 #include "engine/view/wording.h"
 #include "wizard/change.h"
+#include "wizard/reread.h"
 
 /* ---- the review ---- */
 
@@ -92,7 +93,7 @@ selection_keep(struct linear *l, const struct selection *sel)
 void
 linear_review(struct linear *l, const struct selection *sel)
 {
-	struct plan *p = wizard_plan(&l->w, sel);
+	struct plan *p = reread_is_due(&l->w) ? NULL : wizard_plan(&l->w, sel);
 	struct err err = { 0 };
 
 	if (p && plan_may_change(p, &err)) {

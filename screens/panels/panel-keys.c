@@ -49,6 +49,16 @@ cluster_reopen(struct chapters *s)
 	return true;
 }
 
+static bool
+cluster_recheck(struct chapters *s)
+{
+	if (!cluster_reopen(s))
+		return false;
+	s->following = s->outcome.known = false;
+	wizard_check(s->w);
+	return true;
+}
+
 /* Writes edited settings, and checks the machines against them. */
 static bool
 settings_save(struct chapters *s)
@@ -63,11 +73,7 @@ settings_save(struct chapters *s)
 		wizard_error(s->w, &err);
 		return false;
 	}
-	if (!cluster_reopen(s))
-		return false;
-	s->following = s->outcome.known = false;
-	wizard_check(s->w);
-	return true;
+	return cluster_recheck(s);
 }
 
 /* Tasks that had to wait for an earlier chapter can be checked now. */
@@ -355,6 +361,18 @@ chapters_show_extra(struct wizard *w, enum lun_use use)
 	s->focus = ON_NEXT;
 	if (panel_middle(s) == PRESS_ANOTHER)
 		panel_press(s, PRESS_ANOTHER);
+	return true;
+}
+
+bool
+chapters_reread(struct wizard *w)
+{
+	struct chapters *s = panels_of(w);
+
+	if (!s)
+		return false;
+	s->queued = PRESS_NOTHING;
+	cluster_recheck(s);
 	return true;
 }
 

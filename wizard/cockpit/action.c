@@ -198,8 +198,15 @@ cockpit_act(struct cockpit *c, const struct action_request *request, struct err 
 {
 	struct action_front front;
 
+	/* A shutdown goes on with the file as it was opened, if that is broken now. */
+	struct model *now = workspace_reread(c->host.ws, err);
+
+	if (!now && !request->type->urgent)
+		return err->code;
+	*err = (struct err){ 0 };
 	if (action_prepare(c, &front, err))
 		return err->code;
+	front.model = now;
 	struct cockpit_job *job = xcalloc(1, sizeof *job);
 	const struct operation_hooks hooks = {
 		.whatif = action_whatif, .on_sample = job_sample, .done = action_ended, .ctx = job,
@@ -250,6 +257,11 @@ cockpit_update(struct cockpit *c, const char *node, struct err *err)
 	};
 	struct action_front front;
 
+	if (workspace_is_outdated(c->host.ws)) {
+		err_set(err, E_STEP, _("%s has changed since it was read"), c->host.ws->path);
+		err_hint(err, _("Try again once the cockpit has read it, at its next refresh."));
+		return E_STEP;
+	}
 	if (update_check(&c->host.ws->model, &request, err) || action_prepare(c, &front, err))
 		return err->code;
 	c->update = update_start(&front, &request, &hooks);
