@@ -2,7 +2,6 @@
 #include "engine/run/lookback.h"
 
 #include <string.h>
-#include <string.h>
 #include "engine/run/confirm.h"
 #include "engine/run/consent.h"
 #include "engine/run/erasure.h"
