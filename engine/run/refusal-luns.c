@@ -93,7 +93,8 @@ refuse_holders(const struct run *r, const struct lun *l, struct err *err)
 		return;
 	if (l)
 		err_set(&one, E_STEP,
-			_("the LUN %s is used by VMs that the cluster file lacks: %s"), l->name, names.s);
+			_("the LUN %s is used by VMs that the cluster file lacks: %s"),
+			l->name, names.s);
 	else
 		err_set(&one, E_STEP, _("the cluster has VMs that its file lacks: %s"), names.s);
 	err_hint(&one, _("Remove each with 'bascule remove', or write its section back with "
