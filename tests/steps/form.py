@@ -91,6 +91,7 @@ def said(sh: str, powershell: str) -> set[str]:
     ids += find(r"\b(?:todo|fail|warn|hint|reason|passed|because) '([a-z][a-z-]*)'", powershell)
     ids += find(r"\b(?:row|status_record)[ (]['\"]?(?:trouble|local|remark|note['\"]?,? \S+)['\"]?,? "
                 r"['\"]?([a-z][a-z-]*)", sh + powershell)
+    ids += find(r"\brow refuses \S+ '[a-z ]+' ([a-z][a-z-]*)", sh)
     phases = find(r"\b(?:phase|once) ([a-z]+)", sh) + find(r"\bonce '([a-z]+)'", powershell)
     return set(ids) | {"phase-" + phase for phase in phases if phase not in KNOWN_PHASES}
 
