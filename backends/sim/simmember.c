@@ -44,7 +44,8 @@ exec_is_quorate(const struct exec *e, const struct task *here)
 
 	if (here->step->kind == KIND_ACTION)
 		return simstatus_quorate(s, e->on->node);
-	return candidates_are_quorate(s, here) && sim_world_needs_hold(&s->world, here) &&
+	return candidates_are_quorate(s, here) &&
+	       (sim_is_preview(e, here) || sim_world_needs_hold(&s->world, here)) &&
 	       !(e->fault && e->fault->kind == FAULT_APART);
 }
 

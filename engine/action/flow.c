@@ -375,7 +375,7 @@ first_status_done(void *ctx, int code)
 		flow_end(op, op->status->viewer ? EXIT_TODO : EXIT_UNTOLD);
 	} else if (op->needless || (op->type->only_reads && !op->survey.step)) {
 		flow_close(op, EXIT_DONE);
-	} else if (op->type->examine && !op->has_section) {
+	} else if (op->type->examine && !op->has_section && !operation_was_at(op, "apply")) {
 		flow_disk_run(op, disk_examined);
 	} else {
 		proposal_check(op);

@@ -159,10 +159,12 @@ add_examine(struct operation *op, const struct run *check)
 					      "section again and apply. To delete its disks, apply "
 					      "that section with state = erased."),
 					_("%s has the disks of an earlier VM"), folder);
+	/* A folder that could not be read may have disks. */
 	vec_each(t, &run_plan(check)->tasks)
-		if ((*t)->part == PART_WANTED && (*t)->refused)
+		if (task_gives(*t, "vm.disk") && !strcmp((*t)->vm->name, name) &&
+		    ((*t)->refused || (*t)->state == TASK_UNKNOWN))
 			return operation_refuse(op, _("Fix the cause, then run again."), "%s",
-						(*t)->reason);
+						(*t)->reason ? (*t)->reason : (*t)->err.what);
 	op->export_memory = newvm_export_memory(check, name);
 	if (!*op->added.export || op->export_memory || *request_get(&op->request, "memory"))
 		return 0;
