@@ -20,6 +20,8 @@ UNLISTED = re.compile(r"(Get|Resolve|Where|ForEach|Select|Sort)-|Test-(?!Cluster
 # Functions whose commands bascule needs only for itself.
 OWN_FUNCTIONS = {"rollback_arm", "rollback_cancel", "cluster_storage_tests", "member_wait_for_policies",
                  "order_add", "order_drop", "storage_moves_end"}
+# The mark that ha/role leaves for ha/start. A person who types the runbook starts the role without it.
+OWN_MARK = "bascule-unstarted-"
 # They do not alter what a command does to the machine.
 IGNORED = {"confirm", "erroraction", "warningaction", "verbose", "reportname"}
 
@@ -95,7 +97,8 @@ def ran(plan: Path, log: Path) -> list[str]:
     texts = {task["task"]: "\n".join(c["text"] for c in task["commands"] if c["type"] != "note")
              for task in map(json.loads, plan.read_text().splitlines()) if "commands" in task}
     calls = [call for call in map(json.loads, log.read_text().splitlines())
-             if call["task"] in texts and not UNLISTED.match(call["cmdlet"])]
+             if call["task"] in texts and not UNLISTED.match(call["cmdlet"])
+             and not any(str(text).startswith(OWN_MARK) for text in call["parameters"].values())]
     print(f"{len(calls)} calls compared")
     return [f"{call['task']}: {call['cmdlet']} {call['parameters']}" for call in calls
             if not any(same(listed, {name.lower(): text for name, text in call["parameters"].items()})
