@@ -106,20 +106,14 @@ case_overlay()
 	counts 'and has all its writes'
 }
 
-status_names_overlay()
-{
-	run cluster status
-	grep -q 'booted from .* newer data in /vm[^ ]*/seven/disk.before' "$tmp/out"
-}
-
-# The guest loses its writes since the snapshot, so they are not counted. Give this case last.
+# It leaves a node off. Give this case last.
 case_overlay_failover()
 {
 	overlay_make
-	count_stop
-	: >"$tmp/numbers"
 	lab power "$at" off
-	count_start
+	wants "$peer refuses the outdated disk" 900 on "$peer" 'cibadmin --query | grep -q "disk.before has newer data"'
+	did 'no guest runs there' on "$peer" '! test -e /run/libvirt/qemu/seven.pid'
+	did 'the overlay is merged' on "$peer" \
+		'cd /vm/seven && qemu-img commit disk.before && rm disk.before && crm_resource --cleanup -r vm-seven'
 	counts "the guest boots on $peer"
-	wants 'status names the file with the newer data' 120 status_names_overlay
 }
