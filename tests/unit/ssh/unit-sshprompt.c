@@ -7,7 +7,8 @@
 
 #define PASSWORD "slow typist"
 
-enum { LIMIT_MS = 3000, TYPING_MS = 3500 };
+/* Newer versions of sshd add up to four seconds to LoginGraceTime, at random. */
+enum { LIMIT_MS = 6000, TYPING_MS = 8000 };
 
 static struct {
 	ask_answer_fn answer;
@@ -98,7 +99,7 @@ static void
 a_host_key_outlasts_the_grace_time(void **state)
 {
 	CLEANUP(freep) char *unknown = in_home("no-hosts-3");
-	struct sshd *hasty = sshd_start("LoginGraceTime 2\n");
+	struct sshd *hasty = sshd_start("LoginGraceTime 3\n");
 	struct bssh_params gate = sshd_params(server), p = sshd_params(hasty);
 
 	(void)state;
@@ -112,7 +113,7 @@ a_host_key_outlasts_the_grace_time(void **state)
 static void
 a_password_outlasts_the_grace_time(void **state)
 {
-	struct sshd *hasty = server_with_users("LoginGraceTime 2\nPasswordAuthentication yes\n");
+	struct sshd *hasty = server_with_users("LoginGraceTime 3\nPasswordAuthentication yes\n");
 	struct bssh_params p = sshd_params(hasty);
 
 	(void)state;
