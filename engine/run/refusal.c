@@ -346,14 +346,19 @@ refuse_renamed_vm(struct run *r, const struct obstacle *o, struct refusal *ret)
 	}
 }
 
+static bool
+run_brings_disks(const struct run *r, const struct vm *vm)
+{
+	return r->opts.brings_disks && !strcmp(r->opts.new_vm, vm->name);
+}
+
 /* The VM's folder has disks that were made from another source, or from an unknown one. */
 static void
 refuse_other_disks(struct run *r, const struct obstacle *o, struct refusal *ret)
 {
 	const struct vm *vm = model_vm(r->plan->model, o->name);
 
-	if (!vm || vm->state != PRESENT ||
-	    (r->opts.brings_disks && !strcmp(r->opts.new_vm, vm->name)) ||
+	if (!vm || vm->state != PRESENT || run_brings_disks(r, vm) ||
 	    name_lifts(r, NAMED_VM, vm->name, ret))
 		return;
 	err_set(&ret->err, E_CANCELLED,
@@ -379,7 +384,7 @@ vm_was_never_applied(const struct run *r, const struct vm *vm)
 	       !(last && model_vm(last, vm->name));
 }
 
-/* The default suits only the demo guest. A VM that exists keeps it. */
+/* The default suits only the demo guest. A VM that exists, or is restored, keeps it. */
 static void
 refuse_default_memory(const struct run *r, struct refusal *ret)
 {
@@ -388,7 +393,8 @@ refuse_default_memory(const struct run *r, struct refusal *ret)
 	vec_each(vm, &r->plan->model->vms) {
 		struct err one = { 0 };
 
-		if (!vm_lacks_memory(r->plan->model, vm) || !vm_was_never_applied(r, vm))
+		if (!vm_lacks_memory(r->plan->model, vm) || !vm_was_never_applied(r, vm) ||
+		    run_brings_disks(r, vm))
 			continue;
 		err_set(&one, E_INPUT, _("line %d of the cluster file: the new VM %s needs the key "
 					 "memory"), vm->line, vm->name);
