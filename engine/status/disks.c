@@ -279,7 +279,9 @@ overlay_judge(const struct reading *r, struct status_vm *v, const struct step_ro
 	if (booted && v->usage.uptime_ms < 0)
 		return;
 	if (booted && age_ms >= 0 && age_ms < v->usage.uptime_ms)
-		status_note_add(r->s, v, _("no longer uses the overlay %s: delete it"), file);
+		status_note_add(r->s, v,
+				_("no longer uses the overlay %s: delete it, or it cannot fail over"),
+				file);
 	else if (!booted && !row_is(overlay, OVERLAY_STATE, "changed"))
 		unmerged_report(r, v, overlay);
 	else
