@@ -48,21 +48,18 @@ def overlay_stopped(run):
 
 @case
 def overlay_failover(run):
-    """The writes since the snapshot are lost to the guest, and `status` says where they are."""
+    """The other node refuses the outdated disk. After a merge, the guest has every write."""
     node = run.state.vms['elm']
     run.take('fail overlay elm')
-    run.guests.outdated.add('elm')
     run.take(f'fail power {node}')
-    run.expect('/vm/elm/disk.overlay' in trouble(run, 'outdated-disk'), 'status does not name the overlay')
+    run.expect(not run.state.hosts('elm'), 'elm has booted from its outdated disk')
+    run.expect('/vm/elm/disk.overlay' in trouble(run, 'wrong-disk'), 'status does not name the overlay')
     run.take(f'repair power {node}')
-    run.take(f'move elm --to={node}')
-    trouble(run, 'outdated-disk')
-    on(node, 'rm /vm/elm/disk.overlay', check=True)
-    run.guests.outdated.clear()
+    run.take('stop elm --force')
+    follow_remedy(run)
     run.take('repair overlay elm')
-    # The node still has the record of that snapshot, which libvirt has forgotten.
-    run.take('move elm')
-    on(node, 'rm -r /var/lib/libvirt/qemu/snapshot/elm', check=True)
+    on(node, 'rm -rf /var/lib/libvirt/qemu/snapshot/elm && systemctl restart libvirtd', check=True)
+    run.take('start elm')
 
 
 @case

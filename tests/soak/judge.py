@@ -71,7 +71,9 @@ class Outcome:
 
 
 def should_run(state, vm):
-    return vm not in state.stopped and not state.halted and bool(state.in_service())
+    """No node boots a guest that has written to a foreign overlay."""
+    is_outdated = vm in state.failed('overlay') and not state.hosts(vm)
+    return vm not in state.stopped and not is_outdated and not state.halted and bool(state.in_service())
 
 
 def guests(outcome):

@@ -32,7 +32,6 @@ class Guests:
 
     def __init__(self, report):
         self.confirmed = {}
-        self.outdated = set()  # the guests that a case lets boot from an outdated disk
         self.report = report
 
     def ask(self, guest, timeout_s=2):
@@ -43,7 +42,7 @@ class Guests:
                 _, nonce, number = connection.recv(80).split()
         except (KeyError, OSError, ValueError):
             return None
-        if int(number) <= self.confirmed.get(guest, 0) and guest not in self.outdated:
+        if int(number) <= self.confirmed.get(guest, 0):
             self.report(f'{guest} lost confirmed writes: it counts {int(number)} after {self.confirmed[guest]}')
         self.confirmed[guest] = int(number)
         return int(nonce, 16) & 0xffff
