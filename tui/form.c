@@ -71,13 +71,19 @@ is_digit(void *ctx, unsigned c)
 	return c >= '0' && c <= '9';
 }
 
+static size_t
+limit_of(const struct form_field *ff)
+{
+	return ff->max_bytes ? ff->max_bytes : FORM_TEXT_MAX;
+}
+
 static void
 add_editor(struct form *f, size_t i)
 {
 	const struct form_field *ff = &f->fields[i];
 	struct editor *e = vec_add(&f->state[i].editors);
 
-	editor_init(e, ff->max_bytes ? ff->max_bytes : FORM_TEXT_MAX, ff->type == FORM_SECRET);
+	editor_init(e, limit_of(ff), ff->type == FORM_SECRET);
 	if (ff->type == FORM_NUMBER)
 		e->accept = is_digit;
 }
@@ -145,6 +151,9 @@ load_field(struct form *f, size_t i)
 		load_lines(f, i, text.s);
 		return;
 	}
+	/* A row may have become another field, with another limit. */
+	if (f->state[i].editors.n && f->state[i].editors.at[0].text.max != limit_of(ff))
+		drop_editors(&f->state[i], 0);
 	if (!f->state[i].editors.n)
 		add_editor(f, i);
 	take_text(&f->state[i].editors.at[0], str_text(&text));

@@ -407,6 +407,25 @@ test_any_keys(void **state)
 	}
 }
 
+static void
+test_changed_limit(void **state)
+{
+	static struct form_field row = {
+		.label = "LUN", .type = FORM_TEXT, .get = get, .set = set, .object = values[0],
+	};
+
+	(void)state;
+	form_done(&f);
+	*values[0] = '\0';
+	row.max_bytes = 12;
+	form_init(&f, &row, 1);
+	row.max_bytes = 0;
+	form_reload(&f);
+	type("iqn.2004-04.com.example:store");
+	form_commit_all(&f);
+	assert_string_equal(values[0], "iqn.2004-04.com.example:store");
+}
+
 #define CASE(fn) cmocka_unit_test_setup_teardown(fn, setup, teardown)
 
 int
@@ -415,7 +434,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		CASE(test_layout), CASE(test_text),    CASE(test_mistakes), CASE(test_choices),
 		CASE(test_list),   CASE(test_secret),  CASE(test_buttons),  CASE(test_sizes),
-		CASE(test_any_keys),
+		CASE(test_any_keys), CASE(test_changed_limit),
 	};
 
 	setlocale(LC_CTYPE, "C.UTF-8");
