@@ -90,6 +90,28 @@ weekdays_add(struct str *out, const char *text)
 	}
 }
 
+static bool
+takes_yes_or_no(const struct field *f)
+{
+	return f->type == FIELD_BOOL || (f->choices && !strcmp(f->choices[0], "yes"));
+}
+
+static const char *
+yes_or_no(const char *text)
+{
+	static const char *const pairs[][2] = {
+		{ "on", "off" }, { "true", "false" }, { "1", "0" }, { "oui", "non" }, { "y", "n" },
+	};
+
+	for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
+		if (!strcasecmp(text, pairs[i][0]))
+			return "yes";
+		if (!strcasecmp(text, pairs[i][1]))
+			return "no";
+	}
+	return text;
+}
+
 void
 notation_add(struct str *out, const struct field *f, const char *text, bool typed)
 {
@@ -99,6 +121,8 @@ notation_add(struct str *out, const struct field *f, const char *text, bool type
 		size_add(out, text, is_rate, typed);
 	else if (field_among(f, "vm.backup_days"))
 		weekdays_add(out, text);
+	else if (takes_yes_or_no(f))
+		str_add(out, yes_or_no(text));
 	else
 		str_add(out, text);
 }

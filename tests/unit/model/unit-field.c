@@ -114,7 +114,11 @@ test_numbers(void **state)
 	check_set("lun.number", "0", 0, "0");
 	check_set("lun.number", "256", E_INPUT, "256 is outside the range 0 … 255");
 	check_set("node.ssh.sudo", "yes", 0, "yes");
-	check_set("node.ssh.sudo", "true", E_INPUT, "'true' is not yes or no");
+	check_set("node.ssh.sudo", "true", 0, "yes");
+	check_set("node.ssh.sudo", "Non", 0, "no");
+	check_set("node.ssh.sudo", "maybe", E_INPUT, "'maybe' is not yes or no");
+	check_set("cluster.isolate", "on", 0, "yes");
+	check_set("cluster.isolate", "0", 0, "no");
 }
 
 static void
