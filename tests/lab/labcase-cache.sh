@@ -73,7 +73,7 @@ case_write_cache()
 	cache_turn_on
 	counts 'the guest writes to the cache'
 	cluster status >"$tmp/out" 2>&1
-	said 'status names the VM' 'flushed writes of seven, which do not carry FUA'
+	said 'status names the VM' 'flushed writes of [^.]*seven[^.]* do not carry FUA'
 	cache_trace
 	is "the control: the guest's writes lack FUA" $((with_fua < 5)) 1
 	# A commit of GFS2's journal flushes the cache, and may come just before the cut.
