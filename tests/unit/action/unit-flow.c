@@ -33,9 +33,9 @@ static const struct script scripts[] = {
 	{ "snapshot seven --revert", NO_START, .declines = true, .code = 7, .says = "LOSES" },
 	{ "snapshot seven", "hv-1 refuses vm-seven snapshot fetched /a", .code = 7, .says = "/a" },
 	{ "snapshot seven", NO_HV3 "* recorded hv-3 0", .code = 7, .says = "hv-3 is too old" },
-	{ "snapshot seven", NO_HV3 "* recorded hv-3 2", .declines = true, .code = 3 },
+	{ "snapshot seven", NO_HV3 "* recorded hv-3 3", .declines = true, .code = 3 },
 	{ "snapshot seven", SCHEDULED, .declines = true, .code = 3, .says = "CANCELLED*by itself" },
-	{ "snapshot seven", SCHEDULED "hv-1 program 2", .code = 7, .says = "backing up" },
+	{ "snapshot seven", SCHEDULED "hv-1 program 0", .code = 7, .says = "hv-1 is too old" },
 	{ "snapshot seven", "hv-1 job seven backup 5", .code = 7, .says = "backing up" },
 	/* beside the job of another command */
 	{ "start seven", STOPPING, .code = 7, .says = "at work on 'stop seven'*cancel" },

@@ -557,21 +557,18 @@ test_wrong_disk(void **state)
 	troubles(STOPPED "* overlay /vm/a /vm/b 0 intact", "7 !wrong-disk:vm-seven");
 	says(STOPPED "* overlay /vm/a /vm/b 0 intact /vm/c", "-b /vm/a /vm/b && rm /vm/b /vm/c");
 	says(STOPPED "* overlay /vm/a /vm/b 0 unknown", "in /vm/b. No record says");
-	says(STOPPED "* overlay /vm/a /vm/b 0 intact; hv-2 program 2", "in /vm/b. No record says");
+	says(STOPPED "* overlay /vm/a /vm/b 0 intact; hv-2 program 0", "in /vm/b. No record says");
 	says(STOPPED "* vm vm-seven down; * overlay /vm/a /vm/b 0 intact", "keep it off");
 	says(OTHER_FILE "hv-1 backing vm-seven vda /vm/c; hv-1 backing vm-seven vda /vm/a;"
 			"hv-1 snapshot vm-seven one /vm/c; hv-1 snapshot vm-seven kept /vm/a",
 	     "--delete && virsh snapshot-delete seven one --metadata\n");
 }
 
-#define OLD_PROGRAMS "hv-2 program 0; hv-3 program 1; * recorded hv-2 3;"
-
 static void
 test_refused_start(void **state)
 {
 	(void)state;
-	troubles(OLD_PROGRAMS, "0");
-	says(OLD_PROGRAMS "hv-1 checkpoint vm-seven ready", "seven (hv-2 lacks the node program");
+	troubles("hv-2 program 0; * recorded hv-2 3", "0");
 	troubles("hv-1 refuses vm-seven grow has-snapshot /a", "0");
 	troubles("hv-1 refuses vm-seven start changed-disk /a", "7 !no-start:vm-seven");
 	says("hv-1 refuses vm-seven start changed-disk /a", "could not take over seven");
