@@ -87,13 +87,18 @@ has_source(const struct model *m, const struct str *text)
 	return text->len == m->source_len && !memcmp(str_text(text), m->source, text->len);
 }
 
+static bool
+has_file(const struct workspace *w)
+{
+	return w->path && !w->path_is_label && w->model.source;
+}
+
 bool
 workspace_is_outdated(const struct workspace *w)
 {
 	CLEAN_STR text = STR_INIT(FILE_MAX);
 
-	return w->path && w->model.source &&
-	       (file_read(w->path, &text, NULL) || !has_source(&w->model, &text));
+	return has_file(w) && (file_read(w->path, &text, NULL) || !has_source(&w->model, &text));
 }
 
 static struct model *
@@ -126,7 +131,7 @@ workspace_reread(struct workspace *w, struct err *err)
 	struct model *m = w->newer.n ? w->newer.at[w->newer.n - 1] : NULL;
 	CLEAN_STR text = STR_INIT(FILE_MAX);
 
-	if (!w->path || !w->model.source)
+	if (!has_file(w))
 		return &w->model;
 	if (file_read(w->path, &text, err))
 		return NULL;

@@ -16,6 +16,7 @@ struct workspace {
 	struct loop *loop;
 	bool loop_owned;
 	char *path;        /* of the cluster file */
+	bool path_is_label; /* commands show it, but it names no file to read again */
 	enum world world;
 	struct model model;
 	VEC(struct model *) newer; /* from workspace_reread() */

@@ -91,6 +91,7 @@ exercise_cockpit_new(struct exercise_session *t, struct err *err)
 	*x = (struct exercise_cockpit){ .t = t, .command = STR_INIT(1024), .path = s->ws.path };
 	/* The cockpit shows commands, and those must not name a file that describes machines. */
 	s->ws.path = xstrdup("my-cluster.ini");
+	s->ws.path_is_label = true;
 	x->cockpit = cockpit_new(&(struct cockpit_host){
 		.ws = &s->ws, .speed = SPEED, .acted = acted, .ctx = x,
 	});
@@ -110,6 +111,7 @@ exercise_cockpit_free(struct exercise_cockpit *x)
 	work_live_end(s);
 	free(s->ws.path);
 	s->ws.path = x->path;
+	s->ws.path_is_label = false;
 	str_done(&x->command);
 	free(x);
 	return NULL;
