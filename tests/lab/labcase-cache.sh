@@ -65,6 +65,7 @@ cache_cut()
 	tell "the guest has confirmed $confirmed, and its disk has $found"
 	count_start "$peer"
 	counts 'the guest goes on'
+	wants 'both nodes read the LUN' 300 both_read_lun
 }
 
 # Give this case last: the LUN keeps its cache.

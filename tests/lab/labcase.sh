@@ -288,12 +288,13 @@ write_through()
 		"$(for node in hv-1 hv-2; do on $node 'cat /sys/block/sd*/queue/write_cache'; done | sort -u)" 'write through'
 }
 
+both_read_lun() { [ "$(on hv-1 'attrd_updater -n bascule-lun-vm -Q -A' | grep -c 'value="1"')" -eq 2 ]; }
+
 # Who is back later than the other must not be fenced for it: all agents have said that they read the LUN.
 storage_back()
 {
 	counts 'the guest goes on'
-	reached() { [ "$(on hv-1 'attrd_updater -n bascule-lun-vm -Q -A' | grep -c 'value="1"')" -eq 2 ]; }
-	wants 'both nodes read the LUN' 300 reached
+	wants 'both nodes read the LUN' 300 both_read_lun
 	unharmed
 	is 'it was not restarted' "$(nonce)" "$first_nonce"
 	is 'no command was given up' "$(for node in hv-1 hv-2; do on $node 'dmesg'; done | grep -c 'timing out command\|I/O error, dev sd')" 0
