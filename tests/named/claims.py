@@ -50,6 +50,7 @@ EVIDENCE = {
     "the cockpit's VM panels": ('', '', ''),
     'heartbeat fallback': ('heartbeat', 'heartbeat-down', ''),
     '[changes with `virsh`]': ('overlay overlay-failover', 'overlay overlay-failover', ''),
+    'a power cut of a target': ('write-cache write-cache-12', '', ''),
     'placement wishes': ('', '', 'update'),
     'exercises': ('exercise-*', '', 'course exercises'),
 }
