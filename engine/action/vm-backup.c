@@ -141,9 +141,8 @@ backup_verify(struct operation *op)
 	vec_each(v, &op->status->vms) {
 		const char *refusal = status_refusal(v, "backup");
 
-		if (is_chosen(op, v) && !has_step(op, v))
-			operation_undone(op, _("%s was not backed up: %s."), v->name,
-					 refusal ? refusal : _("repeat the command"));
+		if (refusal && is_chosen(op, v) && !has_step(op, v))
+			operation_undone(op, _("%s was not backed up: %s."), v->name, refusal);
 	}
 }
 
