@@ -183,8 +183,8 @@ test_earlier_versions_moved_file(void **ignored)
 	CLEANUP(freep) char *first = cluster_file("old/a.ini", "192.168.1.80");
 	CLEANUP(freep) char *second = cluster_file("old/b.ini", "192.168.1.81");
 	CLEANUP(freep) char *moved = at("old/moved.ini"), *from = kept("journal.db");
-	CLEANUP(freep) char *folder = old_folder(first, "lab"), *other = old_folder(second, "lab");
-	CLEANUP(freep) char *journal = xasprintf("%s/journal.db", folder);
+	CLEANUP(freep) char *old = old_folder(first, "lab"), *other = old_folder(second, "lab");
+	CLEANUP(freep) char *journal = xasprintf("%s/journal.db", old);
 	CLEANUP(freep) char *other_journal = xasprintf("%s/journal.db", other);
 	struct home h;
 
@@ -201,7 +201,7 @@ test_earlier_versions_moved_file(void **ignored)
 	assert_string_equal(h.folder, other);
 	home_done(&h);
 	enter(&h, moved, WORLD_LAB);
-	assert_string_equal(h.folder, folder);
+	assert_string_equal(h.folder, old);
 	home_done(&h);
 }
 
