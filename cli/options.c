@@ -137,6 +137,9 @@ option_long(struct options *o, const struct verb_entry *v, const char *arg, int 
 		input_refused(_("bascule: '--%s' takes no value\n"), r->name);
 		return false;
 	}
+	/* In "--confirm --world=simulated", the world must not be lost. */
+	if (text && !arg[2 + n] && str_starts(text, "--"))
+		text = NULL;
 	o->file_swallowed |= text && !arg[2 + n] && str_ends(text, ".ini");
 	/* An unset variable in a script: it must not widen what is done to everything. */
 	if (r->arg && (!text || !text[strspn(text, r->type == OPTION_LIST ? ", " : " ")])) {
@@ -159,7 +162,7 @@ option_short(struct options *o, const struct verb_entry *v, const char *arg, int
 			      "-", arg + 1);
 	else
 		input_refused(_("bascule: '%s' has no option '-%c'; see 'bascule %s --help'\n"),
-			      v->name, optopt, v->name);
+			      v->name, optopt > ' ' && optopt < 0x7f ? optopt : '?', v->name);
 	return false;
 }
 
