@@ -103,11 +103,46 @@ refuse_holders(const struct run *r, const struct lun *l, struct err *err)
 	causes_add(err, &one);
 }
 
+static bool
+run_asks_hypervisors(const struct run *r)
+{
+	struct task **t;
+
+	vec_each(t, &r->plan->tasks)
+		if (task_gives(*t, "reach") && (*t)->node->roles & ROLE_HYPERVISOR)
+			return true;
+	return false;
+}
+
+/* Only the hypervisors know what is on a LUN, and they have to let go of it first. */
+static void
+refuse_unasked_removal(const struct run *r, struct err *err)
+{
+	struct task **t;
+
+	if (run_asks_hypervisors(r))
+		return;
+	vec_each(t, &r->plan->tasks) {
+		const struct lun *l = (*t)->lun;
+		struct err one = { 0 };
+
+		if (!task_removes(*t) || !l || !model_lun_leaves(r->plan->model, l) ||
+		    (*t)->state != TASK_TODO)
+			continue;
+		err_set(&one, E_STEP,
+			_("this run would remove the LUN %s without asking the hypervisors"), l->name);
+		err_hint(&one, _("Apply without --only and --nodes."));
+		causes_add(err, &one);
+		return;
+	}
+}
+
 void
 refuse_luns_in_use(const struct run *r, struct err *err)
 {
 	const struct lun *l;
 
+	refuse_unasked_removal(r, err);
 	if (run_ends_cluster(r))
 		refuse_holders(r, NULL, err);
 	else
