@@ -17,8 +17,8 @@ enum { SOURCE_ROW_KIND, SOURCE_ROW_PATH, SOURCE_ROW_MIB };
 
 static const char *const form_keys[] = {
 	[VM_NEW] = NEW_KEYS,
-	[VM_EDIT] = "memory processors address watch_port cards vlan priority prefer "
-		    "offline_action disks connected disk_limit panic_device",
+	[VM_EDIT] = ("memory processors address watch_port cards vlan priority prefer "
+		     "offline_action disks connected disk_limit panic_device"),
 	[VM_GROW] = "disk disks",
 	[VM_MOVE] = "lun",
 };

@@ -228,8 +228,10 @@ static void
 backup_picked(void *ctx, int index)
 {
 	struct operation *op = ctx;
-	const struct vm_backup b = index < 0 ? (struct vm_backup){ 0 } : op->backups.at[index];
+	struct vm_backup b = { 0 };
 
+	if (index >= 0)
+		b = op->backups.at[index];
 	op->backups.n = 0;
 	op->intent.command = NULL; /* the choice is a part of it */
 	if (index >= 0 && !op->stopping &&

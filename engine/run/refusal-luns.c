@@ -130,7 +130,8 @@ refuse_unasked_removal(const struct run *r, struct err *err)
 		    (*t)->state != TASK_TODO)
 			continue;
 		err_set(&one, E_STEP,
-			_("this run would remove the LUN %s without asking the hypervisors"), l->name);
+			_("this run would remove the LUN %s without asking the hypervisors"),
+			l->name);
 		err_hint(&one, _("Apply without --only and --nodes."));
 		causes_add(err, &one);
 		return;
