@@ -70,6 +70,22 @@ running_add(const struct exec *e, struct str *out)
 		str_addc(out, '-');
 }
 
+static void
+stopped_add(const struct exec *e, struct str *out)
+{
+	const struct sim *s = e->on->sim;
+	const struct vm *vm;
+	const char *gap = "";
+
+	vec_each(vm, &s->model->vms) {
+		if (vm->state != PRESENT || !sim_world_has(&s->world, "stopped", vm->name))
+			continue;
+		str_addf(out, "%s%llu", gap, (unsigned long long)vm->memory);
+		gap = " ";
+	}
+	str_add(out, *gap ? "" : "-");
+}
+
 /* One {word} of a simulated text; false when it is none. */
 static bool
 sim_word(const struct exec *e, const struct task *t, const char *word, size_t n, struct str *out)
@@ -99,6 +115,8 @@ sim_word(const struct exec *e, const struct task *t, const char *word, size_t n,
 		str_addf(out, "%u", m->cluster.watchdog_s);
 	else if (n == 7 && !memcmp(word, "running", n))
 		running_add(e, out);
+	else if (n == 7 && !memcmp(word, "stopped", n))
+		stopped_add(e, out);
 	else if (n == 5 && !memcmp(word, "owner", n) && t->vm) {
 		simdrill_owner(e->on->sim, t->vm->name, owner);
 		str_add(out, owner);

@@ -27,6 +27,31 @@ vms_locate(struct failover *f, int host, const char *sizes)
 			}
 }
 
+/* A VM that is off on purpose takes no failover reserve. Every member reports the same sizes. */
+static void
+stopped_vms_drop(struct failover *f, const struct values *values)
+{
+	const char *sizes = "-";
+	uint64_t size;
+	char *end;
+
+	for (size_t i = 0; i < f->n && *sizes == '-'; i++) {
+		CLEANUP(freep) char *key = xasprintf("node.stopped(%s)", f->hosts[i].name);
+
+		if (values_get(values, key))
+			sizes = values_get(values, key);
+	}
+	for (; (size = strtoull(sizes, &end, 10)) != 0; sizes = end)
+		for (size_t i = f->vms.n; i-- > 0;) {
+			const struct failover_vm *v = &f->vms.at[i];
+
+			if (v->memory_bytes == size && v->host == FAILOVER_NOWHERE) {
+				vec_remove(&f->vms, i);
+				break;
+			}
+		}
+}
+
 void
 whatifcheck_memory(struct failover *f, const struct values *values)
 {
@@ -200,6 +225,7 @@ whatifcheck(const struct native_call *call)
 	*c = (struct checking){ .call = call };
 	failover_init(&f, call->model, false);
 	whatifcheck_memory(&f, call->values);
+	stopped_vms_drop(&f, call->values);
 	failover_parts_init(&parts, &f);
 	vec_each(p, &parts.all)
 		if (!check_single(call, &f, p))
