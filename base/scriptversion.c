@@ -3,8 +3,12 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 #include "base/nls.h"
+#include "base/str.h"
+
+#define BYTE_ORDER_MARK "\xef\xbb\xbf"
 
 enum { EXIT_REFUSED = 2 };
 
@@ -13,8 +17,9 @@ static enum { NO_SCRIPT, WITH_VERSION, WITHOUT_VERSION } state;
 static void
 upgrade_hint(struct err *err)
 {
-	err_hint(err, _("Adapt it to the current screens in the simulated world, then make "
-			"'version %d' its first line. See KEY SCRIPTS in bascule(8)."),
+	err_hint(err, _("F12 now builds all chapters, and a previewed run asks no more questions. "
+			"Adapt the script in the simulated world, then make 'version %d' its "
+			"first line. See KEY SCRIPTS in bascule(8)."),
 		 SCRIPT_VERSION);
 }
 
@@ -30,14 +35,19 @@ int
 script_version_parse(const char *line, struct err *err)
 {
 	char number[16], rest;
-	int fields = sscanf(line, " version %15[0-9] %c", number, &rest);
 
-	if (fields != 1)
+	if (str_starts(line, BYTE_ORDER_MARK))
+		line += strlen(BYTE_ORDER_MARK);
+	if (sscanf(line, " start %15s %c", number, &rest) == 1 && !strcmp(number, "cockpit"))
+		err_set(err, E_INPUT, _("'start cockpit' is a line of an earlier version of the "
+					"screens"));
+	else if (sscanf(line, " version %15[0-9] %c", number, &rest) != 1)
 		return 0;
-	if (strtol(number, NULL, 10) == SCRIPT_VERSION)
+	else if (strtol(number, NULL, 10) == SCRIPT_VERSION)
 		return 1;
-	err_set(err, E_INPUT, _("the script is for version %s of the screens; only version %d is "
-				"supported"), number, SCRIPT_VERSION);
+	else
+		err_set(err, E_INPUT, _("the script is for version %s of the screens; only version "
+					"%d is supported"), number, SCRIPT_VERSION);
 	upgrade_hint(err);
 	return E_INPUT;
 }

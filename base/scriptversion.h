@@ -9,9 +9,10 @@
 #include "base/err.h"
 
 /* Raise it when a key, an id or a question changes its meaning. */
-enum { SCRIPT_VERSION = 4 };
+enum { SCRIPT_VERSION = 5 };
 
-/* 1 for the current version line, 0 for a line that names no version, and E_INPUT for any other. */
+/* 1 for the current version line, 0 for a line that names no version, and E_INPUT for any other.
+ * `start cockpit` stood in its place in the earliest scripts. */
 int script_version_parse(const char *line, struct err *err);
 /* Records that a script is being played, and whether it began with the version line. */
 void script_version_set(bool given);
