@@ -14,7 +14,7 @@
 
 /* The panels that follow the chapters of the catalogue. */
 enum { EXTRA_STORAGE, EXTRA_QUORUM, EXTRA__COUNT };
-enum { PANEL_FIELDS = LUN_GUIDE_FIELDS + 1, PANEL_TEXT_BYTES = 4096 };
+enum { PANEL_FIELDS = 64, PANEL_TEXT_BYTES = 4096 };
 
 enum panel_focus { ON_RAIL, ON_FORM, ON_BACK, ON_MIDDLE, ON_NEXT };
 
@@ -23,6 +23,7 @@ enum press {
 	PRESS_NOTHING,
 	PRESS_PREVIEW, PRESS_TASKS, PRESS_DRILLS, PRESS_ANOTHER,
 	PRESS_APPLY, PRESS_RETRY, PRESS_CHECK, PRESS_NEXT, PRESS_COCKPIT,
+	PRESS_OWN_MIDDLE, PRESS_OWN_RIGHT, /* see page_type.button */
 	PRESS__COUNT
 };
 
@@ -70,6 +71,8 @@ struct chapters {
 	VEC(long) rail_rows; /* pages; -1 = a blank row */
 	struct chapter_settings settings;
 	struct extra extras[EXTRA__COUNT];
+	const struct page_type *opened; /* whose fields the form has */
+	void **page_states;
 	struct form form;
 	struct form_field fields[PANEL_FIELDS];
 	const char *offer_ids[LUN_GUIDE_OFFERS + 1], *offer_labels[LUN_GUIDE_OFFERS + 1];
@@ -117,7 +120,7 @@ bool panel_is_busy(const struct chapters *s); /* machines are being changed */
 const struct task *panel_trouble(const struct chapters *s);
 enum press panel_middle(struct chapters *s);
 enum press panel_right(struct chapters *s);
-const char *panel_press_label(enum press press);
+const char *panel_press_label(struct chapters *s, enum press press);
 /* What Apply takes on this page. only: see view_selection(). */
 void panel_selection(struct chapters *s, const char *only[2], struct selection *ret);
 const char *panel_hint(struct chapters *s);

@@ -1,5 +1,5 @@
 /* The form of a panel: a chapter's settings, or the LUN of "Add storage" and "Quorum move". */
-#include "screens/panels/chapterspriv.h"
+#include "screens/panels/page.h"
 
 #include <string.h>
 #include "base/nls.h"
@@ -27,15 +27,15 @@ setting_set(const struct form_field *f, const char *text, struct err *err)
 	return 0;
 }
 
-static size_t
-settings_add(struct chapters *s)
+size_t
+page_settings_add(struct chapters *s, size_t from)
 {
 	chapter_settings_init(&s->settings, s->w, chapters_chapter(s)->chapter);
 	for (size_t i = 0; i < s->settings.n; i++) {
 		const struct chapter_setting *one = &s->settings.at[i];
 		const struct field *f = one->field;
 
-		s->fields[i] = (struct form_field){
+		s->fields[from + i] = (struct form_field){
 			.id = one->id,
 			.label = one->label,
 			.help = _(f->help),
@@ -49,7 +49,7 @@ settings_add(struct chapters *s)
 				f->type == FIELD_SIZE || f->type == FIELD_U32 ? 12 : f->size - 1,
 		};
 	}
-	return s->settings.n;
+	return from + s->settings.n;
 }
 
 /* ---- the LUN of an extra ---- */
@@ -166,7 +166,7 @@ guide_add(struct chapters *s, struct extra *x)
 		.get = offer_get, .set = offer_set, .object = s,
 	};
 	texts_describe(s);
-	return PANEL_FIELDS;
+	return LUN_GUIDE_FIELDS + 1;
 }
 
 static void
@@ -210,6 +210,9 @@ panel_form_drop(struct chapters *s)
 	if (s->look)
 		s->look = lunlook_free(s->look);
 	form_done(&s->form);
+	if (s->opened && s->opened->close)
+		s->opened->close(s);
+	s->opened = NULL;
 	chapter_settings_done(&s->settings);
 }
 
@@ -219,7 +222,11 @@ panel_form_make(struct chapters *s)
 	struct extra *x = panel_extra(s);
 
 	panel_form_drop(s);
-	form_init(&s->form, s->fields, x ? guide_add(s, x) : settings_add(s));
+	s->opened = page_type(s, s->page);
+	form_init(&s->form, s->fields,
+		  s->opened->open ? s->opened->open(s)
+		  : x             ? guide_add(s, x)
+				  : page_settings_add(s, 0));
 	form_propose(&s->form, 0);
 	s->form.compact = true;
 	s->form.clicked = form_clicked;
@@ -230,7 +237,7 @@ bool
 panel_form_update(struct chapters *s)
 {
 	const struct extra *x = panel_extra(s);
-	bool locked = s->file_refusal.code || panel_is_busy(s), any = false;
+	bool held = s->file_refusal.code || panel_is_busy(s), locked = held, any = false;
 
 	if (x)
 		locked |= x->saved || !panel_has_cluster(s);
@@ -239,9 +246,16 @@ panel_form_update(struct chapters *s)
 	for (size_t i = 0; i < s->form.nfields; i++) {
 		struct form_field *f = &s->fields[i];
 
-		f->read_only = locked || (!x && !chapter_setting_is_open(&s->settings, f->data));
-		any |= !f->read_only;
+		if (f->get == setting_get)
+			f->read_only = locked || !chapter_setting_is_open(&s->settings, f->data);
+		else
+			f->read_only = x ? locked : held;
 	}
+	if (s->opened && s->opened->update)
+		s->opened->update(s, held);
+	for (size_t i = 0; i < s->form.nfields; i++)
+		any |= !s->fields[i].read_only && s->fields[i].type != FORM_HEADING &&
+		       (!s->fields[i].when || s->fields[i].when(&s->fields[i]));
 	if (!any && s->focus == ON_FORM)
 		s->focus = ON_NEXT;
 	return any;
@@ -260,6 +274,8 @@ panel_form_commit(struct chapters *s, bool whole)
 		form_focus_on(&s->form, s->fields[missing + 1].id);
 		good = false;
 	}
+	if (good && s->opened && s->opened->commit)
+		good = s->opened->commit(s, whole);
 	if (!good)
 		s->focus = ON_FORM;
 	return good;

@@ -1,6 +1,6 @@
 /* The keys and buttons of a panel, and what follows when a run ends. Only simulated machines are
  * changed at once: for all others, Apply opens the preview, whose focus is on Back. */
-#include "screens/panels/chapterspriv.h"
+#include "screens/panels/page.h"
 
 #include "base/nls.h"
 #include "engine/view/advice.h"
@@ -60,8 +60,8 @@ cluster_recheck(struct chapters *s)
 }
 
 /* Writes edited settings, and checks the machines against them. */
-static bool
-settings_save(struct chapters *s)
+bool
+panel_save(struct chapters *s)
 {
 	struct err err = { 0 };
 
@@ -103,7 +103,7 @@ panel_go(struct chapters *s, size_t page)
 
 	if (page == s->page || page >= panel_pages(s))
 		return true;
-	if (!left && !settings_save(s))
+	if (!left && !panel_save(s))
 		return false;
 	if (left && !s->change)
 		left->edited = false;
@@ -173,7 +173,7 @@ apply(struct chapters *s, enum press press)
 	const char *only[2];
 	struct selection sel;
 
-	if (!settings_save(s))
+	if (!panel_save(s))
 		return;
 	panel_selection(s, only, &sel);
 	if (wizard_checking(s->w))
@@ -211,7 +211,14 @@ tasks_open(struct chapters *s)
 void
 panel_press(struct chapters *s, enum press press)
 {
+	struct page_button own;
+
 	switch (press) {
+	case PRESS_OWN_MIDDLE:
+	case PRESS_OWN_RIGHT:
+		if (page_button(s, press == PRESS_OWN_RIGHT ? ON_NEXT : ON_MIDDLE, &own))
+			own.press(s);
+		break;
 	case PRESS_PREVIEW:
 	case PRESS_APPLY:
 	case PRESS_RETRY:
@@ -219,7 +226,7 @@ panel_press(struct chapters *s, enum press press)
 			apply(s, press);
 		break;
 	case PRESS_TASKS:
-		if (settings_save(s))
+		if (panel_save(s))
 			tasks_open(s);
 		break;
 	case PRESS_ANOTHER:
@@ -233,7 +240,7 @@ panel_press(struct chapters *s, enum press press)
 			check_if_stale(s);
 		break;
 	case PRESS_CHECK:
-		if (settings_save(s) && !s->w->running)
+		if (panel_save(s) && !s->w->running)
 			wizard_check(s->w);
 		break;
 	case PRESS_DRILLS: screen_drills(s->w, NULL); break;
@@ -539,7 +546,7 @@ common_key(struct chapters *s, const struct key *k)
 	case ACTION_APPLY: case ACTION_RECHECK: case ACTION_EDIT: case ACTION_COCKPIT:
 	case ACTION_DRILLS: case ACTION_UNDO: case ACTION_VALUES: case ACTION_FIND:
 	case ACTION_PROBLEMS:
-		return !settings_save(s) || (k->action == ACTION_RECHECK && wizard_checking(s->w));
+		return !panel_save(s) || (k->action == ACTION_RECHECK && wizard_checking(s->w));
 	default:
 		return false;
 	}
@@ -548,7 +555,11 @@ common_key(struct chapters *s, const struct key *k)
 bool
 panel_key(struct chapters *s, const struct key *k)
 {
+	const struct page_type *type = page_type(s, s->page);
+
 	panel_form_update(s);
+	if (type->key && type->key(s, k))
+		return true;
 	bool taken = s->focus == ON_FORM   ? form_side_key(s, k)
 		     : s->focus == ON_RAIL ? rail_side_key(s, k)
 					   : button_side_key(s, k);
@@ -587,6 +598,7 @@ void
 panel_free(struct chapters *s)
 {
 	panel_form_drop(s);
+	page_states_free(s);
 	list_done(&s->rail);
 	vec_free(&s->rail_rows);
 	str_done(&s->outcome.text);

@@ -1,6 +1,6 @@
 /* How a panel looks: the rail of chapters, and beside it purpose, settings, facts, summary and
  * buttons. The buttons and the summary keep their rows, and the facts take what is left. */
-#include "screens/panels/chapterspriv.h"
+#include "screens/panels/page.h"
 
 #include <string.h>
 #include "base/nls.h"
@@ -9,7 +9,6 @@
 #include "screens/panels/panelpane.h"
 #include "tui/glyph.h"
 #include "tui/select.h"
-#include "wizard/drills.h"
 #include "wizard/wizardcockpit.h"
 
 enum {
@@ -63,12 +62,8 @@ static void
 rail_name(void *ctx, size_t row, struct str *out)
 {
 	const struct chapters *s = ctx;
-	size_t page = (size_t)s->rail_rows.at[row], chapters = s->w->view->chapters.n;
 
-	if (page < chapters)
-		str_add(out, s->w->view->chapters.at[page].chapter->id);
-	else
-		str_add(out, page - chapters == EXTRA_QUORUM ? "quorum" : "add-storage");
+	str_add(out, page_id(s, (size_t)s->rail_rows.at[row]));
 }
 
 static void
@@ -203,13 +198,6 @@ heading_paint(const struct area *a, int x, int w, const char *text)
 	paint_text(a, 0, x, ROLE_TEXT, " ");
 }
 
-static void
-section_paint(const struct area *a, const char *title)
-{
-	paint_rule(a, 0, ROLE_BORDER, NULL);
-	heading_paint(a, 0, a->w, title);
-}
-
 /* With too many machines for a column each: the gravest state, and where it is. */
 static void
 merged_paint(const struct view *v, const struct fact_row *row, const struct area *a)
@@ -255,7 +243,7 @@ facts_paint(const struct view *v, const struct facts *f, const struct area *a)
 		if (column_is_used(f, c) && !v->columns.at[c].node)
 			merged |= cell <= text_width(machine_name(v, c));
 	cell = cell > CELL_MOST ? CELL_MOST : cell;
-	section_paint(a, _("Now"));
+	page_section_paint(a, _("Now"));
 	for (size_t c = 0, n = 0; c < v->columns.n && !merged; c++) {
 		int x = label + cell * (int)n;
 
@@ -281,29 +269,6 @@ facts_paint(const struct view *v, const struct facts *f, const struct area *a)
 			    P_("%zu more", "%zu more", f->rows.n - shown), f->rows.n - shown);
 }
 
-static void
-drills_paint(const struct drill_offers *all, const struct area *a)
-{
-	int label = 0;
-
-	section_paint(a, _("The tutorial's drills"));
-	for (size_t i = 0; i < all->tutorial; i++)
-		label = larger(label, text_width(all->at.at[i].step->title) + GAP);
-	for (size_t i = 0; i < all->tutorial; i++) {
-		const struct drill_offer *o = &all->at.at[i];
-		bool passed = o->had && !strcmp(o->last.verdict, "passed");
-		CLEAN_STR past = STR_INIT(PANEL_TEXT_BYTES);
-
-		drill_offer_past(o, &past);
-		paint_text(a, (int)i + 1, 0, ROLE_TEXT, o->step->title);
-		paint_clip(a, (int)i + 1, label, a->w - label,
-			   passed   ? ROLE_OK
-			   : o->had ? ROLE_WARN
-				    : ROLE_DIM,
-			   str_text(&past), CLIP_END);
-	}
-}
-
 /* A large screen adds the values that the checks have found, and the matrix of tasks. */
 static void
 details_paint(struct chapters *s, const struct area *a)
@@ -313,7 +278,7 @@ details_paint(struct chapters *s, const struct area *a)
 
 	panel_fill(&s->panel, s->w->view, wizard_verdict(s->w), chapters_chapter(s)->chapter);
 	if (s->panel.rows.n && (int)s->panel.rows.n + 2 + matrix <= a->h) {
-		section_paint(a, _("Values"));
+		page_section_paint(a, _("Values"));
 		vec_each(row, &s->panel.rows) {
 			if (!row->wanted)
 				continue;
@@ -327,7 +292,7 @@ details_paint(struct chapters *s, const struct area *a)
 
 	if (rest.h < MATRIX_ROWS_LEAST && rest.h < matrix)
 		return;
-	section_paint(&rest, _("Tasks"));
+	page_section_paint(&rest, _("Tasks"));
 	s->grid.plain = true;
 	grid_paint(&s->grid, &grid, false);
 	s->grid.plain = false;
@@ -392,8 +357,8 @@ buttons_paint(struct chapters *s, const struct area *row)
 {
 	enum press middle = panel_middle(s), right = panel_right(s);
 	CLEANUP(freep) char *back = xasprintf("[ < %s ]", _("Back"));
-	CLEANUP(freep) char *second = xasprintf("[ %s ]", panel_press_label(middle));
-	CLEANUP(freep) char *next = xasprintf("[ %s > ]", panel_press_label(right));
+	CLEANUP(freep) char *second = xasprintf("[ %s ]", panel_press_label(s, middle));
+	CLEANUP(freep) char *next = xasprintf("[ %s > ]", panel_press_label(s, right));
 	int x = button_paint(s, row, 0, ON_BACK, back, true);
 
 	button_paint(s, row, x, ON_MIDDLE, second, middle != PRESS_NOTHING);
@@ -406,8 +371,11 @@ buttons_paint(struct chapters *s, const struct area *row)
 static const char *
 purpose(struct chapters *s)
 {
+	const struct page_type *type = page_type(s, s->page);
 	const struct extra *x = panel_extra(s);
 
+	if (type->purpose)
+		return type->purpose(s);
 	if (!x)
 		return facts_purpose(&s->w->ws.model, chapters_chapter(s)->chapter);
 	return x == &s->extras[EXTRA_QUORUM]
@@ -439,18 +407,21 @@ body_paint(struct chapters *s, const struct area *a)
 {
 	const struct extra *x = panel_extra(s);
 	struct facts facts = { 0 };
-	struct drill_offers drills = { 0 };
+	const struct page_type *type = page_type(s, s->page);
 
-	if (x)
+	if (type->paint) {
+		type->paint(s, a);
+		return;
+	}
+	if (x && !type->table_rows)
 		facts_of_luns(&facts, s->w->view, x->guide.use,
 			      x->guide.offers[x->guide.chosen].share ? NULL
 								     : lun_guide_name(&x->guide));
-	else if (chapters_at_drills(s))
-		drill_offers_fill(s->w, &drills);
-	else
+	else if (!type->table_rows)
 		facts_of_chapter(&facts, s->w->view, wizard_verdict(s->w),
 				 chapters_chapter(s)->chapter);
-	int form = form_rows(&s->form, a->w), table = (int)(facts.rows.n + drills.tutorial);
+	int form = form_rows(&s->form, a->w);
+	int table = type->table_rows ? larger(type->table_rows(s, a->w) - 1, 0) : (int)facts.rows.n;
 	struct heights h = {
 		paint_wrap_rows(a->w, purpose(s)) + 1, form ? form + 1 : 0, table ? table + 2 : 0,
 	};
@@ -463,8 +434,8 @@ body_paint(struct chapters *s, const struct area *a)
 		paint_wrap(a, 0, ROLE_TEXT, purpose(s));
 	if (part.h > table + 1 || part.h > FACT_ROWS_LEAST + 1)
 		part = area_rows(&part, 0, part.h - (part.h != table + 1));
-	if (drills.tutorial && part.h > 1)
-		drills_paint(&drills, &part);
+	if (type->table_paint && table && part.h > 1)
+		type->table_paint(s, &part);
 	else if (part.h >= FACT_ROWS_LEAST || (table && part.h > table))
 		facts_paint(s->w->view, &facts, &part);
 	part = area_rows(&rest, h.facts, larger(rest.h - h.facts - 1, 0));
@@ -473,7 +444,6 @@ body_paint(struct chapters *s, const struct area *a)
 	part = area_rows(a, h.purpose, s->form.open ? -1 : h.form < form ? h.form : form);
 	form_paint(&s->form, &part, s->focus == ON_FORM);
 	facts_done(&facts);
-	drill_offers_done(&drills);
 }
 
 static void

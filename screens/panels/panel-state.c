@@ -1,5 +1,5 @@
 /* The state of each panel, what its buttons do in that state, and the hints that say so. */
-#include "screens/panels/chapterspriv.h"
+#include "screens/panels/page.h"
 
 #include "base/nls.h"
 #include "engine/view/panel-facts.h"
@@ -156,7 +156,10 @@ panel_right(struct chapters *s)
 {
 	const struct task *trouble = panel_trouble(s);
 	struct extra *x = panel_extra(s);
+	struct page_button own;
 
+	if (page_button(s, ON_NEXT, &own))
+		return PRESS_OWN_RIGHT;
 	if (panel_is_busy(s) && (has_work(s) || x || s->page == s->outcome.page))
 		return PRESS_APPLY;
 	if (trouble && task_gives(trouble, "reach"))
@@ -174,7 +177,10 @@ enum press
 panel_middle(struct chapters *s)
 {
 	struct extra *x = panel_extra(s);
+	struct page_button own;
 
+	if (page_button(s, ON_MIDDLE, &own))
+		return PRESS_OWN_MIDDLE;
 	if (panel_is_busy(s) || panel_trouble(s))
 		return PRESS_TASKS;
 	if (panel_right(s) == PRESS_APPLY)
@@ -187,7 +193,7 @@ panel_middle(struct chapters *s)
 }
 
 const char *
-panel_press_label(enum press press)
+panel_press_label(struct chapters *s, enum press press)
 {
 	static const char *const labels[PRESS__COUNT] = {
 		[PRESS_NOTHING] = N_("Preview"), [PRESS_PREVIEW] = N_("Preview"),
@@ -196,8 +202,12 @@ panel_press_label(enum press press)
 		[PRESS_RETRY] = N_("Retry"),     [PRESS_CHECK] = N_("Re-check"),
 		[PRESS_NEXT] = N_("Next"),       [PRESS_COCKPIT] = N_("Cockpit"),
 	};
+	struct page_button own;
 
-	return _(labels[press]);
+	if (press < PRESS_OWN_MIDDLE)
+		return _(labels[press]);
+	page_button(s, press == PRESS_OWN_RIGHT ? ON_NEXT : ON_MIDDLE, &own);
+	return own.label;
 }
 
 void
@@ -211,7 +221,12 @@ const char *
 panel_hint(struct chapters *s)
 {
 	bool settings = panel_form_update(s), simulated = s->w->ws.world == WORLD_SIMULATED;
+	const struct page_type *type = page_type(s, s->page);
+	const char *hint = type->hint ? type->hint(s) : NULL;
+	struct page_button own;
 
+	if (hint)
+		return hint;
 	if (s->focus == ON_FORM)
 		return form_help(&s->form);
 	if (s->w->running)
@@ -221,6 +236,8 @@ panel_hint(struct chapters *s)
 	if (s->focus == ON_BACK)
 		return s->page ? _("Enter shows the previous chapter. Nothing is undone.")
 			       : _("Enter goes back to the first screen.");
+	if (page_button(s, s->focus, &own))
+		return own.hint;
 	switch (s->focus == ON_NEXT ? panel_right(s) : panel_middle(s)) {
 	case PRESS_APPLY:
 		if (!simulated)
@@ -264,5 +281,5 @@ panel_actions(struct chapters *s, struct action_set *set)
 	else if (s->focus == ON_RAIL || s->focus == ON_BACK)
 		action_lead(set, ACTION_ENTER, s->focus == ON_RAIL ? _("Open") : _("Back"));
 	else if (press && !(press == PRESS_APPLY && panel_is_busy(s)))
-		action_lead(set, ACTION_ENTER, panel_press_label(press));
+		action_lead(set, ACTION_ENTER, panel_press_label(s, press));
 }

@@ -1,5 +1,5 @@
 /* The lines above a panel's buttons: what Apply will do, what it is doing, or how it has ended. */
-#include "screens/panels/chapterspriv.h"
+#include "screens/panels/page.h"
 
 #include <string.h>
 #include "base/nls.h"
@@ -11,18 +11,6 @@
 #include "wizard/wizardcockpit.h"
 
 enum { BAR_COLUMNS = 12, RUN_ROWS = 3, NAMED_MAX = 4 };
-
-struct writer {
-	const struct area *a;
-	int y;
-};
-
-static void
-say(struct writer *out, enum role role, const char *text)
-{
-	if (*text)
-		out->y += paint_wrap(out->a, out->y, role, text);
-}
 
 /* ---- before ---- */
 
@@ -136,24 +124,24 @@ prospect_make(struct chapters *s)
 }
 
 static void
-unfinished_say(struct writer *out, const struct chapters *s)
+unfinished_say(struct page_lines *out, const struct chapters *s)
 {
 	size_t first = panel_first_unfinished(s);
 	CLEANUP(freep) char *text = xasprintf(_("Apply begins with the unfinished chapter %d."),
 					      panel_number(s, first));
 
 	if (first < s->page && first < s->w->view->chapters.n)
-		say(out, ROLE_WARN, text);
+		page_say(out, ROLE_WARN, text);
 }
 
 static void
-extra_say(struct writer *out, const struct lun_guide *g)
+extra_say(struct page_lines *out, const struct lun_guide *g)
 {
 	const char *name = lun_guide_name(g);
 	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES);
 
 	if (g->offers[g->chosen].share) {
-		say(out, ROLE_TEXT, _("Apply makes the file share the witness."));
+		page_say(out, ROLE_TEXT, _("Apply makes the file share the witness."));
 		return;
 	}
 	str_addf(&text, g->use == LUN_QUORUM
@@ -162,10 +150,10 @@ extra_say(struct writer *out, const struct lun_guide *g)
 		 : _("Apply connects %s to every node, and adds it to the cluster."), name);
 	if (lun_guide_is_manual(g) && g->w->ws.world != WORLD_SIMULATED)
 		str_addf(&text, " %s", _("You create the LUN on the NAS."));
-	say(out, ROLE_TEXT, str_text(&text));
+	page_say(out, ROLE_TEXT, str_text(&text));
 	str_clear(&text);
 	str_addf(&text, _("ERASES LUN %s; asks if it holds data."), name);
-	say(out, ROLE_FAIL, str_text(&text));
+	page_say(out, ROLE_FAIL, str_text(&text));
 }
 
 /* ---- during ---- */
@@ -185,7 +173,7 @@ task_at_work(const struct wizard *w)
 }
 
 static void
-progress_say(struct writer *out, const struct wizard *w, const char *doing)
+progress_say(struct page_lines *out, const struct wizard *w, const char *doing)
 {
 	CLEAN_STR count = STR_INIT(64);
 	size_t done = 0, total = 0;
@@ -207,7 +195,7 @@ progress_say(struct writer *out, const struct wizard *w, const char *doing)
 }
 
 static void
-run_say(struct writer *out, const struct wizard *w)
+run_say(struct page_lines *out, const struct wizard *w)
 {
 	const struct task *t = w->running && w->mode != MODE_CHECK ? task_at_work(w) : NULL;
 	CLEAN_STR line = STR_INIT(PANEL_TEXT_BYTES), spent = STR_INIT(64);
@@ -240,25 +228,25 @@ run_say(struct writer *out, const struct wizard *w)
 /* ---- after ---- */
 
 static void
-trouble_say(struct writer *out, const struct view *v, const struct task *t)
+trouble_say(struct page_lines *out, const struct view *v, const struct task *t)
 {
 	enum role role = t->state == TASK_FAILED ? ROLE_FAIL : ROLE_WARN;
 	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES);
 
 	task_call(t, &text);
 	str_addf(&text, "%s%s", _(": "), _(view_words[view_task_word(t)]));
-	say(out, role, str_text(&text));
+	page_say(out, role, str_text(&text));
 	str_clear(&text);
 	advice_add(&text, view_reason(t));
-	say(out, ROLE_TEXT, str_text(&text));
+	page_say(out, ROLE_TEXT, str_text(&text));
 	str_clear(&text);
 	if (t->state != TASK_DECLINED)
 		advice_add(&text, view_hint(v, t));
-	say(out, ROLE_TEXT, str_text(&text));
+	page_say(out, ROLE_TEXT, str_text(&text));
 }
 
 static void
-warnings_say(struct writer *out, const struct chapters *s)
+warnings_say(struct page_lines *out, const struct chapters *s)
 {
 	const struct view *v = s->w->view;
 	struct task *const *t;
@@ -271,11 +259,11 @@ warnings_say(struct writer *out, const struct chapters *s)
 		P_("%zu warning: see [ Tasks ].", "%zu warnings: see [ Tasks ].", n), n);
 
 	if (n)
-		say(out, ROLE_WARN, text);
+		page_say(out, ROLE_WARN, text);
 }
 
 static void
-done_say(struct writer *out, struct chapters *s, bool ran)
+done_say(struct page_lines *out, struct chapters *s, bool ran)
 {
 	const struct extra *x = panel_extra(s);
 	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES), took = STR_INIT(64);
@@ -289,13 +277,13 @@ done_say(struct writer *out, struct chapters *s, bool ran)
 		str_addf(&text, x->guide.use == LUN_QUORUM ? _("The quorum is now on %s.")
 							   : _("Every node can now run VMs on %s."),
 			 lun_guide_name(&x->guide));
-	say(out, ROLE_OK, str_text(&text));
+	page_say(out, ROLE_OK, str_text(&text));
 	if (!x)
 		warnings_say(out, s);
 }
 
 static void
-idle_say(struct writer *out, struct chapters *s)
+idle_say(struct page_lines *out, struct chapters *s)
 {
 	const struct extra *x = panel_extra(s);
 	bool ran = s->outcome.known && s->outcome.page == s->page;
@@ -303,50 +291,51 @@ idle_say(struct writer *out, struct chapters *s)
 	enum press press = panel_right(s);
 
 	if (ran && s->outcome.text.len && (!trouble || x)) {
-		say(out, s->outcome.code == EXIT_STOPPED ? ROLE_TEXT : ROLE_FAIL,
+		page_say(out, s->outcome.code == EXIT_STOPPED ? ROLE_TEXT : ROLE_FAIL,
 		    str_text(&s->outcome.text));
 	} else if (trouble) {
 		trouble_say(out, s->w->view, trouble);
 	} else if (press == PRESS_CHECK) {
-		say(out, ROLE_TEXT, _("The machines have not been checked yet."));
+		page_say(out, ROLE_TEXT, _("The machines have not been checked yet."));
 	} else if (s->settings.draft) {
-		say(out, ROLE_TEXT, _("Apply saves these settings in the cluster file, and checks "
-				      "the machines against them first."));
+		page_say(out, ROLE_TEXT, _("Apply saves these settings in the cluster file, and "
+					   "checks the machines against them first."));
 	} else if (x && panel_has_cluster(s) && !x->saved && s->file_refusal.code) {
-		say(out, ROLE_WARN, s->file_refusal.what);
-		say(out, ROLE_TEXT, s->file_refusal.hint);
+		page_say(out, ROLE_WARN, s->file_refusal.what);
+		page_say(out, ROLE_TEXT, s->file_refusal.hint);
 	} else if (x && panel_has_cluster(s) && !x->saved) {
 		unfinished_say(out, s);
 		extra_say(out, &x->guide);
 	} else if (press == PRESS_APPLY) {
 		prospect_make(s);
 		if (ran && s->outcome.code == EXIT_STOPPED)
-			say(out, ROLE_WARN, _("Stopped. The finished tasks are kept."));
+			page_say(out, ROLE_WARN, _("Stopped. The finished tasks are kept."));
 		if (x && !x->saved)
-			say(out, ROLE_WARN, _("The cluster must be built first."));
+			page_say(out, ROLE_WARN, _("The cluster must be built first."));
 		else if (!x)
 			unfinished_say(out, s);
-		say(out, ROLE_TEXT, str_text(&s->prospect.text));
-		say(out, ROLE_FAIL, str_text(&s->prospect.erases));
+		page_say(out, ROLE_TEXT, str_text(&s->prospect.text));
+		page_say(out, ROLE_FAIL, str_text(&s->prospect.erases));
 	} else if (x || chapters_chapter(s)->n) {
 		done_say(out, s, ran);
 	} else if (chapters_at_drills(s)) {
-		say(out, ROLE_TEXT, _("Drills are optional. Apply never runs one."));
+		page_say(out, ROLE_TEXT, _("Drills are optional. Apply never runs one."));
 	} else {
-		say(out, ROLE_TEXT, chapters_empty_text(s));
+		page_say(out, ROLE_TEXT, chapters_empty_text(s));
 	}
 }
 
 int
 panel_summary_paint(struct chapters *s, const struct area *a)
 {
-	struct writer out = { a, 0 };
+	const struct page_type *type = page_type(s, s->page);
+	struct page_lines out = { a, 0 };
 
 	if (activity_runs(s->w))
-		say(&out, ROLE_BUSY, working_hint(s->w));
+		page_say(&out, ROLE_BUSY, working_hint(s->w));
 	else if (s->w->running || s->w->change)
 		run_say(&out, s->w);
-	else
+	else if (!type->say || !type->say(s, &out))
 		idle_say(&out, s);
 	return out.y;
 }
