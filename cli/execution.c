@@ -490,7 +490,7 @@ run_go(struct execution *x)
 		int speed = x->o->speed >= 0 ? x->o->speed : usual;
 		loop_clock_virtual(s->ws.loop, (unsigned)speed);
 	}
-	x->recorder = (struct recorder){ &s->ws, &x->run, journal_failed, x, false, false };
+	x->recorder = (struct recorder){ &s->ws, &x->run, journal_failed, x, .of_file = true };
 	x->out = x->o->quiet ? terminal_out_quiet() : terminal_out();
 	x->answers = answers_new(s->ws.loop, &spec);
 	x->asker = (struct asker){ .fn = question_ask, .front = x };

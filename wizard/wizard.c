@@ -566,7 +566,7 @@ wizard_run(struct wizard *w, enum run_mode mode, const struct selection *sel,
 	str_clear(&w->refusal);
 	w->run_error = (struct err){ 0 };
 	agreed_drop(w);
-	w->recorder = (struct recorder){ &w->ws, &w->run, journal_failed, w, false, false };
+	w->recorder = (struct recorder){ &w->ws, &w->run, journal_failed, w, .of_file = true };
 	workspace_select(&w->ws, sel);
 	w->lines = lines_new(w->loop, w->run_plan, mode, w->front->verbose, &out);
 	w->run = run_new(w->loop, w->run_plan, w->setup.sv, &w->asker, &opts, &sink, 1);

@@ -5,20 +5,13 @@
 #include <unistd.h>
 #include "base/nls.h"
 #include "base/paths.h"
+#include "base/wall.h"
 #include "engine/journal/applied.h"
+#include "engine/journal/baseline.h"
 #include "engine/journal/workspace.h"
 #include "engine/model/edit.h"
 
 enum { TEXT_MAX = 64 * 1024 };
-
-/* Each file has simulated machines of its own. */
-static char *
-kept_path(const struct workspace *ws, const char *name)
-{
-	bool own = ws->world == WORLD_SIMULATED;
-
-	return xasprintf("%s/%s", own ? ws->home.machines : ws->home.folder, name);
-}
 
 static void
 error_ignore(void *ctx, int line, const struct err *err)
@@ -57,9 +50,9 @@ edits_done(struct edits *e)
 
 /* Until an apply has covered the whole file, there is only the copy that belongs to its path. */
 static bool
-baseline_read(const struct workspace *ws, const struct model *now, struct model *ret)
+last_read(const struct workspace *ws, const struct model *now, struct model *ret)
 {
-	CLEANUP(freep) char *last = kept_path(ws, "applied.ini");
+	CLEANUP(freep) char *last = baseline_path(ws, "applied.ini");
 	CLEANUP(freep) char *own = applied_path(ws->path, ws->world);
 
 	return model_read(ws, last, ret) ||
@@ -70,14 +63,15 @@ baseline_read(const struct workspace *ws, const struct model *now, struct model 
 void
 edits_read(struct workspace *ws)
 {
-	CLEANUP(freep) char *own = applied_path(ws->path, ws->world), *away = kept_path(ws, "away");
+	CLEANUP(freep) char *own = applied_path(ws->path, ws->world);
+	CLEANUP(freep) char *away = baseline_path(ws, "away");
 	CLEANUP(freep) char *tried = applied_tried_path(ws->path, ws->world);
 	CLEANUP(model_done) struct model now = { 0 };
 	CLEAN_STR ignored = STR_INIT(TEXT_MAX);
 	struct edits *e = &ws->edits;
 
 	edits_done(e);
-	e->known = baseline_read(ws, &ws->model, &e->from) && model_read(ws, ws->path, &now);
+	e->known = last_read(ws, &ws->model, &e->from) && model_read(ws, ws->path, &now);
 	if (e->known)
 		e->difference = difference_add(&e->text, &e->from, &now);
 	/* Both lift the guard against old copies, so they must be true of the planned text. */
@@ -124,18 +118,18 @@ edits_allow_absence(const struct workspace *ws)
 	return e->difference.any ? !e->difference.beyond_vms : e->was_away || gives_up_move(e);
 }
 
-void
-edits_settle(const struct workspace *ws, const char *text, size_t length, bool away)
+static void
+last_write(const struct workspace *ws, const char *text, size_t length, bool away, int64_t date)
 {
-	CLEANUP(freep) char *last = kept_path(ws, "applied.ini"), *mark = kept_path(ws, "away");
-	CLEANUP(freep) char *previous = kept_path(ws, "previous.ini");
+	CLEANUP(freep) char *last = baseline_path(ws, "applied.ini");
+	CLEANUP(freep) char *mark = baseline_path(ws, "away");
+	CLEANUP(freep) char *previous = baseline_path(ws, "previous.ini");
 	CLEANUP(model_done) struct model before = { 0 }, saved = { 0 };
-	bool known = baseline_read(ws, &ws->model, &before);
+	bool known = last_read(ws, &ws->model, &before);
 
 	/* The file may have been edited during the run, and a shutdown relies on its copy. */
 	if ((!text && !model_read(ws, ws->path, &saved)) ||
-	    file_write(last, text ? text : saved.source, text ? length : saved.source_len, 0600,
-		       NULL))
+	    baseline_write(last, text ? text : saved.source, text ? length : saved.source_len, date))
 		return;
 	if (known && !is_same_file(ws, last, &before))
 		file_write(previous, before.source, before.source_len, 0600, NULL);
@@ -148,14 +142,23 @@ edits_settle(const struct workspace *ws, const char *text, size_t length, bool a
 }
 
 void
+edits_settle(const struct workspace *ws, const char *text, size_t length, bool away)
+{
+	CLEANUP(freep) char *unfinished = baseline_path(ws, "unfinished.ini");
+
+	last_write(ws, text, length, away, wall_now());
+	unlink(unfinished);
+}
+
+void
 edits_settle_vm(const struct workspace *ws, const struct vm *vm, bool away)
 {
-	CLEANUP(freep) char *part = kept_path(ws, "applied.part");
+	CLEANUP(freep) char *part = baseline_path(ws, "applied.part");
 	CLEANUP(model_done) struct model applied = { 0 }, saved = { 0 };
 	CLEAN_STR ignored = STR_INIT(TEXT_MAX);
 	struct err err = { 0 };
 
-	if (!baseline_read(ws, &ws->model, &applied) || !model_read(ws, ws->path, &saved)) {
+	if (!last_read(ws, &ws->model, &applied) || !model_read(ws, ws->path, &saved)) {
 		edits_settle(ws, NULL, 0, away);
 		return;
 	}
@@ -169,15 +172,16 @@ edits_settle_vm(const struct workspace *ws, const struct vm *vm, bool away)
 	if (!difference_add(&ignored, &applied, &saved).any)
 		edits_settle(ws, NULL, 0, away);
 	else if (!ws->sv->inventory_write(&applied, part, &err))
-		edits_settle(ws, applied.source, applied.source_len, away);
+		last_write(ws, applied.source, applied.source_len, away, wall_now());
 	unlink(part);
 }
 
 void
 edits_forget(const struct workspace *ws)
 {
-	char *paths[] = { kept_path(ws, "applied.ini"), kept_path(ws, "previous.ini"),
-			  applied_path(ws->path, ws->world), NULL };
+	char *paths[] = { baseline_path(ws, "applied.ini"), baseline_path(ws, "previous.ini"),
+			  baseline_path(ws, "unfinished.ini"), applied_path(ws->path, ws->world),
+			  NULL };
 
 	for (char **path = paths; *path; free(*path++))
 		unlink(*path);
@@ -188,8 +192,8 @@ edits_assume(const struct workspace *ws, const struct str *text)
 {
 	CLEANUP(model_done) struct model applied = { 0 };
 
-	if (!baseline_read(ws, &ws->model, &applied))
-		edits_settle(ws, str_text(text), text->len, false);
+	if (!last_read(ws, &ws->model, &applied))
+		last_write(ws, str_text(text), text->len, false, 0);
 }
 
 static void
@@ -204,7 +208,7 @@ int
 edits_revert(struct workspace *ws, struct model *open, struct model *file, struct str *left,
 	     struct err *err)
 {
-	CLEANUP(freep) char *path = kept_path(ws, "previous.ini");
+	CLEANUP(freep) char *path = baseline_path(ws, "previous.ini");
 	CLEANUP(model_done) struct model previous = { 0 };
 	CLEAN_STR again = STR_INIT(TEXT_MAX);
 	struct edits *e = &ws->edits;

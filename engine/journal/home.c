@@ -284,6 +284,7 @@ home_find(struct home *h, const struct model *m, const char *path, enum world wo
 		h->before = xstrdup(r->files.n ? r->files.at[0].path : "");
 	records_done(&all);
 	home_upgrade_notified(h->folder, path, world);
+	home_upgrade_baseline(h->folder, path, world);
 	return 0;
 }
 

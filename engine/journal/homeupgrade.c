@@ -2,13 +2,17 @@
 #include "engine/journal/homeupgrade.h"
 
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 #include "base/paths.h"
 #include "base/str.h"
+#include "engine/journal/applied.h"
+#include "engine/journal/baseline.h"
 #include "engine/journal/home.h"
+#include "engine/journal/journal.h"
 #include "engine/journal/recent.h"
 
-enum { RECORD_BYTES = 64 * 1024, HASH_DIGITS = 8 };
+enum { RECORD_BYTES = 64 * 1024, FILE_MAX = 4 << 20, HASH_DIGITS = 8 };
 
 static bool
 folder_has(const char *folder, const char *name)
@@ -96,4 +100,53 @@ home_upgrade_notified(const char *folder, const char *file, enum world world)
 
 	if (to && access(to, F_OK))
 		file_write(to, str_text(&text), text.len, 0600, NULL);
+}
+
+/* Stops at the newest run that has renewed the copy, or may have changed the machines. */
+static int
+last_change_take(void *last, const struct journal_run *r)
+{
+	if (!strcmp(r->mode, "check") || *r->action || (r->ended && r->code && !r->changed))
+		return 0;
+	*(struct journal_run *)last = *r;
+	return 1;
+}
+
+/* When that run has ended, if it was a completed apply that began no later than `written`. */
+static int64_t
+completion_find(const char *folder, int64_t written)
+{
+	CLEANUP(freep) char *path = xasprintf("%s/journal.db", folder);
+	struct loop *loop = loop_new();
+	struct err ignored = { 0 };
+	struct journal *j = journal_open_read_only(loop, path, &ignored);
+	struct journal_run last = { 0 };
+	bool found = j && !journal_runs(j, last_change_take, &last, &ignored) &&
+		     last.id > journal_era(j).run;
+	bool whole = !*last.selection || !strcmp(last.selection, "--proofs=later");
+
+	journal_close(j);
+	loop_free(loop);
+	if (!found || !whole || last.code || strcmp(last.mode, "apply") != 0)
+		return 0;
+	return last.began <= written ? last.ended : 0;
+}
+
+void
+home_upgrade_baseline(const char *folder, const char *file, enum world world)
+{
+	if (folder_has(folder, "applied.ini") || folder_has(folder, "unfinished.ini") ||
+	    !folder_has(folder, "journal.db"))
+		return;
+	CLEANUP(freep) char *from = applied_path(file, world);
+	CLEANUP(freep) char *to = xasprintf("%s/applied.ini", folder);
+	CLEAN_STR text = STR_INIT(FILE_MAX);
+	struct stat st;
+
+	if (!from || stat(from, &st) || file_read(from, &text, NULL))
+		return;
+	int64_t date = completion_find(folder, st.st_mtime);
+
+	if (date)
+		baseline_write(to, str_text(&text), text.len, date);
 }

@@ -11,5 +11,8 @@ void home_upgrade_record(const char *own, const char *title, const struct model 
 			 enum world world);
 /* Release 0.2.1 kept the record of status --notify in the cluster's folder. */
 void home_upgrade_notified(const char *folder, const char *file, enum world world);
+/* Releases before 0.2.3 kept only a copy that failed runs renew too. It becomes the baseline if the
+ * journal in `folder` proves that a completed apply has written it. */
+void home_upgrade_baseline(const char *folder, const char *file, enum world world);
 
 #endif

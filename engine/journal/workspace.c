@@ -9,6 +9,7 @@
 #include "base/paths.h"
 #include "base/str.h"
 #include "engine/journal/applied.h"
+#include "engine/journal/baseline.h"
 #include "engine/journal/journalpriv.h"
 #include "engine/plan/initiators.h"
 #include "engine/run/run.h"
@@ -286,13 +287,38 @@ recorder_stop(void *recorder)
 		run_stop(*r->run);
 }
 
+/* A repair with the file of the baseline does not leave it, and neither does a drill. */
+static bool
+leaves_baseline(const struct workspace *w, const struct event *e)
+{
+	if (!w->folder || !w->model.source || !e->task || e->task->step->kind == KIND_DRILL)
+		return false;
+	return run_mode(e->run) == MODE_UNDO || !w->edits.known || w->edits.difference.any;
+}
+
+static void
+baseline_follow(struct recorder *r, const struct event *e)
+{
+	if (e->type == EV_INTENT && !r->has_left && leaves_baseline(r->ws, e)) {
+		baseline_leave(r->ws);
+		r->has_left = true;
+	}
+	if (e->type == EV_RUN_END && !e->code && r->has_left && r->covers_edits &&
+	    run_mode(e->run) == MODE_UNDO)
+		edits_forget(r->ws);
+}
+
 void
 recorder_event(void *recorder, const struct event *e)
 {
 	struct recorder *r = recorder;
 	struct err err = { 0 };
-	if (e->type == EV_RUN_START)
+	if (e->type == EV_RUN_START) {
 		r->covers_edits = r->ws->covers_edits;
+		r->has_left = false;
+	}
+	if (e->run && r->of_file)
+		baseline_follow(r, e);
 	bool applies = e->run && r->covers_edits && run_mode(e->run) == MODE_APPLY;
 	if (applies && e->type == EV_RUN_END && !e->code && r->ws->folder && r->ws->model.source) {
 		edits_settle(r->ws, r->ws->model.source, r->ws->model.source_len,

@@ -73,8 +73,10 @@ struct recorder {
 	struct run **run; /* where the front end keeps the run; NULL there = none any more */
 	void (*report)(void *ctx, const struct err *err);
 	void *ctx;
+	bool of_file; /* it applies or tears down the cluster file, and is no part of an action */
 	bool failed; /* the journal has failed during this run */
 	bool covers_edits; /* as the workspace said when this run began */
+	bool has_left;     /* this run has left the baseline */
 };
 
 /* The sink. */

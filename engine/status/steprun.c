@@ -309,7 +309,7 @@ steprun_start(const struct action_front *front, const struct steprun_spec *spec)
 	a->spec.args.urgent = spec->seize_lease && spec->args.text;
 	a->arena = arena_new();
 	a->asker = (struct asker){ on_question, a, front->asker.again };
-	a->recorder = (struct recorder){ ws, &a->run, on_journal_error, a, false, false };
+	a->recorder = (struct recorder){ ws, &a->run, on_journal_error, a, .of_file = false };
 	a->connected = xcalloc(m->nodes.n + 1, sizeof *a->connected);
 	a->lost = xcalloc(m->nodes.n + 1, sizeof *a->lost);
 	a->heard_ms = xcalloc(m->nodes.n + 1, sizeof *a->heard_ms);
