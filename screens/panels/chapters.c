@@ -78,7 +78,7 @@ chapters_go(struct chapters *s, size_t chapter)
 {
 	if (chapter >= s->w->view->chapters.n)
 		return;
-	if (chapter != s->chapter && !(panel_extra(s) && !s->in_list))
+	if (chapter != s->chapter && !(panel_is_extra(s) && !s->in_list))
 		panel_go(s, chapter);
 	else
 		chapters_matrix_go(s, chapter);

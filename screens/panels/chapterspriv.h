@@ -10,7 +10,6 @@
 #include "tui/grid.h"
 #include "tui/list.h"
 #include "wizard/chapter-settings.h"
-#include "wizard/lunguide.h"
 
 /* The panels that follow the chapters of the catalogue. */
 enum { EXTRA_STORAGE, EXTRA_QUORUM, EXTRA__COUNT };
@@ -21,17 +20,10 @@ enum panel_focus { ON_RAIL, ON_FORM, ON_BACK, ON_MIDDLE, ON_NEXT };
 /* What a button does. */
 enum press {
 	PRESS_NOTHING,
-	PRESS_PREVIEW, PRESS_TASKS, PRESS_DRILLS, PRESS_ANOTHER,
+	PRESS_PREVIEW, PRESS_TASKS, PRESS_DRILLS,
 	PRESS_APPLY, PRESS_RETRY, PRESS_CHECK, PRESS_NEXT, PRESS_COCKPIT,
 	PRESS_OWN_MIDDLE, PRESS_OWN_RIGHT, /* see page_type.button */
 	PRESS__COUNT
-};
-
-/* "Add storage" or "Quorum move". */
-struct extra {
-	struct lun_guide guide;
-	bool edited; /* the guide has the user's values */
-	bool saved;  /* its change is in the cluster file */
 };
 
 /* How the last apply ended. */
@@ -70,13 +62,10 @@ struct chapters {
 	struct list rail;
 	VEC(long) rail_rows; /* pages; -1 = a blank row */
 	struct chapter_settings settings;
-	struct extra extras[EXTRA__COUNT];
 	const struct page_type *opened; /* whose fields the form has */
 	void **page_states;
 	struct form form;
 	struct form_field fields[PANEL_FIELDS];
-	const char *offer_ids[LUN_GUIDE_OFFERS + 1], *offer_labels[LUN_GUIDE_OFFERS + 1];
-	struct lunlook *look; /* for empty LUNs, while an extra's form has the focus */
 	struct err file_refusal; /* why the cluster file cannot be edited; code 0 = it can */
 	enum press queued; /* until the check has ended */
 	enum press change; /* the button that began w->change; PRESS_NOTHING = none of ours */
@@ -109,7 +98,7 @@ bool chapters_verdict_paint(struct chapters *s, const struct area *a);
 size_t panel_pages(const struct chapters *s);
 int panel_number(const struct chapters *s, size_t page);
 const char *panel_title(const struct chapters *s, size_t page);
-struct extra *panel_extra(struct chapters *s); /* NULL on a chapter */
+bool panel_is_extra(const struct chapters *s); /* the page is no chapter */
 enum view_word panel_word(const struct chapters *s, size_t page);
 /* The first chapter with work, or the number of chapters. */
 size_t panel_first_unfinished(const struct chapters *s);
@@ -133,7 +122,6 @@ void panel_form_drop(struct chapters *s);
 bool panel_form_update(struct chapters *s);
 /* Stores what was typed. False if a value is refused or missing; the focus is then on it. */
 bool panel_form_commit(struct chapters *s, bool whole);
-void panel_form_look(struct chapters *s, bool wanted);
 
 /* panel-keys.c */
 void panel_init(struct chapters *s);

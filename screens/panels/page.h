@@ -42,6 +42,12 @@ struct page_type {
 	bool (*button)(struct chapters *s, enum panel_focus which, struct page_button *ret);
 	const char *(*hint)(struct chapters *s);
 
+	/* The mark of an extra in the rail. Asked on any page. */
+	enum view_word (*word)(struct chapters *s);
+	void (*checked)(struct chapters *s); /* a check has ended on this page */
+	/* The change that this page has begun is over; s->outcome says how. */
+	void (*change_over)(struct chapters *s);
+
 	/* What the file lacks before a build can pass this panel, or NULL. Asked on any page. */
 	const char *(*lacks)(struct chapters *s);
 };
@@ -61,5 +67,8 @@ size_t page_settings_add(struct chapters *s, size_t from);
 /* panel-keys.c: writes s->settings.draft, opens the cluster again and checks it. False if a value
  * is refused, or the screen is gone. */
 bool panel_save(struct chapters *s);
+/* panel-paint.c: the table "Now". */
+struct facts;
+void page_facts_paint(const struct view *v, const struct facts *f, const struct area *a);
 
 #endif

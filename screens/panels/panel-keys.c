@@ -20,9 +20,6 @@ page_show(struct chapters *s, size_t page)
 	s->prospect.known = false;
 	s->file_refusal = (struct err){ 0 };
 	change_check_file(s->w, &s->file_refusal);
-	if (panel_extra(s) && !s->file_refusal.code)
-		lun_guide_refusal(s->w, page - last - 1 == EXTRA_QUORUM ? LUN_QUORUM : LUN_VM,
-				  &s->file_refusal);
 	chapters_matrix_go(s, page < last ? page : last);
 	panel_form_make(s);
 }
@@ -84,7 +81,7 @@ check_if_stale(struct chapters *s)
 	struct selection sel;
 	struct task *const *t;
 
-	if (!s->stale || s->w->running || s->w->change || panel_extra(s) ||
+	if (!s->stale || s->w->running || s->w->change || panel_is_extra(s) ||
 	    panel_first_unfinished(s) != s->page)
 		return;
 	vec_each(t, &s->w->ws.plan->tasks)
@@ -99,14 +96,10 @@ check_if_stale(struct chapters *s)
 bool
 panel_go(struct chapters *s, size_t page)
 {
-	struct extra *left = panel_extra(s);
-
 	if (page == s->page || page >= panel_pages(s))
 		return true;
-	if (!left && !panel_save(s))
+	if (!panel_is_extra(s) && !panel_save(s))
 		return false;
-	if (left && !s->change)
-		left->edited = false;
 	s->following = false;
 	s->queued = PRESS_NOTHING;
 	if (s->focus == ON_FORM)
@@ -147,29 +140,10 @@ runs_directly(const struct chapters *s, enum press press)
 	return press != PRESS_PREVIEW && s->w->ws.world == WORLD_SIMULATED;
 }
 
-static void
-extra_apply(struct chapters *s, struct extra *x, enum press press)
-{
-	struct err err = { 0 };
-
-	if (!panel_form_commit(s, true))
-		return;
-	panel_form_look(s, false);
-	if (change_prepare(s->w, &err) || lun_guide_try(&x->guide, &err)) {
-		wizard_error(s->w, &err);
-		return;
-	}
-	x->saved = x->edited = true;
-	s->change = press;
-	s->outcome.known = false;
-	s->outcome.page = s->page;
-}
-
 /* An adopted cluster is changed one step at a time, from the matrix. */
 static void
 apply(struct chapters *s, enum press press)
 {
-	struct extra *x = panel_extra(s);
 	const char *only[2];
 	struct selection sel;
 
@@ -180,8 +154,6 @@ apply(struct chapters *s, enum press press)
 		s->queued = press;
 	else if (s->w->ws.model.cluster.adopted)
 		panel_press(s, PRESS_TASKS);
-	else if (x && !x->saved && panel_has_cluster(s))
-		extra_apply(s, x, press);
 	else if (runs_directly(s, press))
 		run_directly(s, &sel);
 	else
@@ -194,7 +166,7 @@ tasks_open(struct chapters *s)
 	const struct task *t = panel_trouble(s);
 	struct task *const *warned;
 
-	if (!t && (panel_extra(s) || s->w->ws.model.cluster.adopted))
+	if (!t && (panel_is_extra(s) || s->w->ws.model.cluster.adopted))
 		t = view_trouble(s->w->view, NULL);
 	vec_each(warned, &s->w->ws.plan->tasks)
 		if (!t && (*warned)->step->chapter == chapters_chapter(s)->chapter &&
@@ -228,12 +200,6 @@ panel_press(struct chapters *s, enum press press)
 	case PRESS_TASKS:
 		if (panel_save(s))
 			tasks_open(s);
-		break;
-	case PRESS_ANOTHER:
-		*panel_extra(s) = (struct extra){ 0 };
-		s->outcome.known = false;
-		s->focus = ON_NEXT;
-		page_show(s, s->page);
 		break;
 	case PRESS_NEXT:
 		if (panel_go(s, s->page + 1))
@@ -276,7 +242,8 @@ queued_press(void *ctx)
 	enum press press = s->queued;
 
 	s->queued = PRESS_NOTHING;
-	if (app_top(s->w->app) == &s->screen && s->in_list && panel_right(s) == PRESS_APPLY)
+	if (app_top(s->w->app) == &s->screen && s->in_list &&
+	    (panel_right(s) == PRESS_APPLY || press >= PRESS_OWN_MIDDLE))
 		panel_press(s, press);
 }
 
@@ -295,15 +262,15 @@ void
 panel_looked(struct chapters *s)
 {
 	size_t first = panel_first_unfinished(s), last = s->w->view->chapters.n - 1;
-	struct extra *x = panel_extra(s);
 
 	early_checks_wait(s->w);
 	s->prospect.known = false;
-	if (s->following && s->in_list && !x && first != s->page && !s->settings.draft) {
+	if (s->following && s->in_list && !panel_is_extra(s) && first != s->page &&
+	    !s->settings.draft) {
 		s->queued = PRESS_NOTHING;
 		page_show(s, first < last ? first : last);
-	} else if (x && !x->edited && s->focus != ON_FORM) {
-		panel_form_make(s);
+	} else if (s->opened && s->opened->checked) {
+		s->opened->checked(s);
 	}
 	s->following = false;
 	if (run_code(s->w->run) == EXIT_STOPPED)
@@ -352,25 +319,6 @@ chapters_applied(struct wizard *w, int code)
 	return s->in_list;
 }
 
-/* The cockpit keeps its user, and has dialogs for these two. */
-bool
-chapters_show_extra(struct wizard *w, enum lun_use use)
-{
-	struct chapters *s = panels_of(w);
-
-	if (!s || screen_cockpit_is_open(w))
-		return false;
-	while (app_top(w->app) != &s->screen)
-		app_pop(w->app);
-	s->in_list = true;
-	if (!panel_go(s, w->view->chapters.n + (use == LUN_QUORUM ? EXTRA_QUORUM : EXTRA_STORAGE)))
-		return true;
-	s->focus = ON_NEXT;
-	if (panel_middle(s) == PRESS_ANOTHER)
-		panel_press(s, PRESS_ANOTHER);
-	return true;
-}
-
 bool
 chapters_reread(struct wizard *w)
 {
@@ -414,11 +362,14 @@ chapters_change_over(struct wizard *w, int code)
 	if (!s || !s->change)
 		return false;
 	s->change = PRESS_NOTHING;
-	s->extras[s->outcome.page - w->view->chapters.n].saved = w->checked;
 	bool told = w->checked && (!code || code == EXIT_STOPPED || panel_trouble(s));
 
 	outcome_keep(s, code, told ? "" : str_text(&w->cockpit->outcome));
 	str_clear(&w->cockpit->outcome);
+	if (page_type(s, s->outcome.page)->change_over)
+		page_type(s, s->outcome.page)->change_over(s);
+	if (w->change)
+		return true;
 	if (!w->checked)
 		wizard_check(w);
 	else if (code != EXIT_STOPPED)
@@ -534,7 +485,7 @@ common_key(struct chapters *s, const struct key *k)
 	case ACTION_NEXT:
 		if (!panel_form_commit(s, false))
 			return true;
-		if (!panel_extra(s) && !s->settings.draft)
+		if (!panel_is_extra(s) && !s->settings.draft)
 			return false;
 		panel_press(s, panel_right(s) == PRESS_APPLY || panel_right(s) == PRESS_RETRY
 				       ? PRESS_PREVIEW : panel_right(s));
@@ -566,7 +517,6 @@ panel_key(struct chapters *s, const struct key *k)
 
 	if (!app_has(s->w->app, &s->screen))
 		return true;
-	panel_form_look(s, taken && s->focus == ON_FORM);
 	return taken || common_key(s, k);
 }
 

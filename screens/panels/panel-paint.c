@@ -224,8 +224,8 @@ merged_paint(const struct view *v, const struct fact_row *row, const struct area
 }
 
 /* The columns follow from the labels and the machines, so that a run moves nothing. */
-static void
-facts_paint(const struct view *v, const struct facts *f, const struct area *a)
+void
+page_facts_paint(const struct view *v, const struct facts *f, const struct area *a)
 {
 	int used = 0, label = LABEL_LEAST;
 	size_t shown = (int)f->rows.n < a->h ? f->rows.n : (size_t)larger(a->h - 2, 0);
@@ -372,15 +372,10 @@ static const char *
 purpose(struct chapters *s)
 {
 	const struct page_type *type = page_type(s, s->page);
-	const struct extra *x = panel_extra(s);
 
 	if (type->purpose)
 		return type->purpose(s);
-	if (!x)
-		return facts_purpose(&s->w->ws.model, chapters_chapter(s)->chapter);
-	return x == &s->extras[EXTRA_QUORUM]
-		       ? _("Moves the quorum to another disk or another NAS.")
-		       : _("Gives the running cluster another LUN for VMs.");
+	return facts_purpose(&s->w->ws.model, chapters_chapter(s)->chapter);
 }
 
 /* Rows of the parts above the summary, each with the blank row after it. */
@@ -405,7 +400,6 @@ heights_fit(struct heights *h, int room)
 static void
 body_paint(struct chapters *s, const struct area *a)
 {
-	const struct extra *x = panel_extra(s);
 	struct facts facts = { 0 };
 	const struct page_type *type = page_type(s, s->page);
 
@@ -413,11 +407,7 @@ body_paint(struct chapters *s, const struct area *a)
 		type->paint(s, a);
 		return;
 	}
-	if (x && !type->table_rows)
-		facts_of_luns(&facts, s->w->view, x->guide.use,
-			      x->guide.offers[x->guide.chosen].share ? NULL
-								     : lun_guide_name(&x->guide));
-	else if (!type->table_rows)
+	if (!type->table_rows)
 		facts_of_chapter(&facts, s->w->view, wizard_verdict(s->w),
 				 chapters_chapter(s)->chapter);
 	int form = form_rows(&s->form, a->w);
@@ -437,9 +427,9 @@ body_paint(struct chapters *s, const struct area *a)
 	if (type->table_paint && table && part.h > 1)
 		type->table_paint(s, &part);
 	else if (part.h >= FACT_ROWS_LEAST || (table && part.h > table))
-		facts_paint(s->w->view, &facts, &part);
+		page_facts_paint(s->w->view, &facts, &part);
 	part = area_rows(&rest, h.facts, larger(rest.h - h.facts - 1, 0));
-	if (!x && chapters_chapter(s)->n && a->w >= DETAILS_FROM)
+	if (!panel_is_extra(s) && chapters_chapter(s)->n && a->w >= DETAILS_FROM)
 		details_paint(s, &part);
 	part = area_rows(a, h.purpose, s->form.open ? -1 : h.form < form ? h.form : form);
 	form_paint(&s->form, &part, s->focus == ON_FORM);
@@ -468,7 +458,7 @@ page_paint(struct chapters *s, const struct area *frame)
 		word = VIEW_TODO;
 	if (word != VIEW_NONE)
 		paint_label_right(frame, 0, view_word_role(word), _(view_words[word]));
-	else if (panel_extra(s) || chapters_at_drills(s))
+	else if (panel_is_extra(s) || chapters_at_drills(s))
 		paint_label_right(frame, 0, ROLE_DIM, _("optional"));
 	panel_summary_paint(s, &lines);
 	buttons_paint(s, &buttons);

@@ -37,10 +37,10 @@ panel_title(const struct chapters *s, size_t page)
 	return hyperv ? _("Add a disk") : _("Add storage");
 }
 
-struct extra *
-panel_extra(struct chapters *s)
+bool
+panel_is_extra(const struct chapters *s)
 {
-	return s->page < chapter_count(s) ? NULL : &s->extras[s->page - chapter_count(s)];
+	return s->page >= chapter_count(s);
 }
 
 /* A task that is being checked again keeps its word, so that no run makes the rail flicker. */
@@ -100,13 +100,7 @@ panel_word(const struct chapters *s, size_t page)
 {
 	if (page < chapter_count(s))
 		return chapter_word(s, page);
-	if (!s->extras[page - chapter_count(s)].saved)
-		return VIEW_NONE;
-	if (s->change && page == s->outcome.page)
-		return VIEW_RUNNING;
-	if (page != s->outcome.page || panel_has_cluster(s))
-		return VIEW_OK;
-	return s->outcome.code == EXIT_FAILED ? VIEW_FAILED : VIEW_TODO;
+	return page_type(s, page)->word((struct chapters *)s);
 }
 
 static bool
@@ -155,7 +149,7 @@ enum press
 panel_right(struct chapters *s)
 {
 	const struct task *trouble = panel_trouble(s);
-	struct extra *x = panel_extra(s);
+	bool x = panel_is_extra(s);
 	struct page_button own;
 
 	if (page_button(s, ON_NEXT, &own))
@@ -168,7 +162,7 @@ panel_right(struct chapters *s)
 		return PRESS_RETRY;
 	if (!x && chapter_word(s, s->page) == VIEW_UNASKED && !s->w->running)
 		return PRESS_CHECK;
-	if (has_work(s) || s->settings.draft || (x && !x->saved && !s->file_refusal.code))
+	if (has_work(s) || s->settings.draft)
 		return PRESS_APPLY;
 	return press_onward(s);
 }
@@ -176,7 +170,6 @@ panel_right(struct chapters *s)
 enum press
 panel_middle(struct chapters *s)
 {
-	struct extra *x = panel_extra(s);
 	struct page_button own;
 
 	if (page_button(s, ON_MIDDLE, &own))
@@ -185,8 +178,8 @@ panel_middle(struct chapters *s)
 		return PRESS_TASKS;
 	if (panel_right(s) == PRESS_APPLY)
 		return PRESS_PREVIEW;
-	if (x)
-		return x->saved ? PRESS_ANOTHER : PRESS_NOTHING;
+	if (panel_is_extra(s))
+		return PRESS_NOTHING;
 	if (chapters_at_drills(s))
 		return PRESS_DRILLS;
 	return chapters_chapter(s)->n ? PRESS_TASKS : PRESS_NOTHING;
@@ -198,7 +191,7 @@ panel_press_label(struct chapters *s, enum press press)
 	static const char *const labels[PRESS__COUNT] = {
 		[PRESS_NOTHING] = N_("Preview"), [PRESS_PREVIEW] = N_("Preview"),
 		[PRESS_TASKS] = N_("Tasks"),     [PRESS_DRILLS] = N_("Run one"),
-		[PRESS_ANOTHER] = N_("Again"),   [PRESS_APPLY] = N_("Apply"),
+		[PRESS_APPLY] = N_("Apply"),
 		[PRESS_RETRY] = N_("Retry"),     [PRESS_CHECK] = N_("Re-check"),
 		[PRESS_NEXT] = N_("Next"),       [PRESS_COCKPIT] = N_("Cockpit"),
 	};
@@ -213,7 +206,7 @@ panel_press_label(struct chapters *s, enum press press)
 void
 panel_selection(struct chapters *s, const char *only[2], struct selection *ret)
 {
-	wizard_selection(s->w, panel_extra(s) ? SCOPE_ALL : SCOPE_THROUGH,
+	wizard_selection(s->w, panel_is_extra(s) ? SCOPE_ALL : SCOPE_THROUGH,
 			 chapters_chapter(s)->chapter, only, ret);
 }
 
@@ -251,7 +244,6 @@ panel_hint(struct chapters *s)
 	case PRESS_TASKS: return _("Enter lists each task of this chapter, with its output.");
 	case PRESS_DRILLS:
 		return _("Drills move a VM or cause a failure, and measure the downtime.");
-	case PRESS_ANOTHER: return _("Enter proposes another LUN.");
 	case PRESS_RETRY: return _("Fix the cause, then press Enter. [ Tasks ] shows the output.");
 	case PRESS_CHECK: return _("Enter checks the machines again. e edits their settings.");
 	case PRESS_COCKPIT: return _("Enter opens the cockpit, where you run the cluster.");

@@ -134,28 +134,6 @@ unfinished_say(struct page_lines *out, const struct chapters *s)
 		page_say(out, ROLE_WARN, text);
 }
 
-static void
-extra_say(struct page_lines *out, const struct lun_guide *g)
-{
-	const char *name = lun_guide_name(g);
-	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES);
-
-	if (g->offers[g->chosen].share) {
-		page_say(out, ROLE_TEXT, _("Apply makes the file share the witness."));
-		return;
-	}
-	str_addf(&text, g->use == LUN_QUORUM
-		 ? _("Apply moves the quorum to %s. The VMs keep running, and the old LUN keeps "
-		     "its data.")
-		 : _("Apply connects %s to every node, and adds it to the cluster."), name);
-	if (lun_guide_is_manual(g) && g->w->ws.world != WORLD_SIMULATED)
-		str_addf(&text, " %s", _("You create the LUN on the NAS."));
-	page_say(out, ROLE_TEXT, str_text(&text));
-	str_clear(&text);
-	str_addf(&text, _("ERASES LUN %s; asks if it holds data."), name);
-	page_say(out, ROLE_FAIL, str_text(&text));
-}
-
 /* ---- during ---- */
 
 /* The task that has been at work for the longest, so that the line can be read. */
@@ -265,27 +243,20 @@ warnings_say(struct page_lines *out, const struct chapters *s)
 static void
 done_say(struct page_lines *out, struct chapters *s, bool ran)
 {
-	const struct extra *x = panel_extra(s);
 	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES), took = STR_INIT(64);
 
 	duration_add(&took, s->outcome.wall_ms);
 	if (ran && s->outcome.wall_ms)
 		str_addf(&text, _("Done in %s. "), str_text(&took));
-	if (!x)
-		str_add(&text, chapters_chapter(s)->chapter->now);
-	else
-		str_addf(&text, x->guide.use == LUN_QUORUM ? _("The quorum is now on %s.")
-							   : _("Every node can now run VMs on %s."),
-			 lun_guide_name(&x->guide));
+	str_add(&text, chapters_chapter(s)->chapter->now);
 	page_say(out, ROLE_OK, str_text(&text));
-	if (!x)
-		warnings_say(out, s);
+	warnings_say(out, s);
 }
 
 static void
 idle_say(struct page_lines *out, struct chapters *s)
 {
-	const struct extra *x = panel_extra(s);
+	bool x = panel_is_extra(s);
 	bool ran = s->outcome.known && s->outcome.page == s->page;
 	const struct task *trouble = panel_trouble(s);
 	enum press press = panel_right(s);
@@ -300,23 +271,17 @@ idle_say(struct page_lines *out, struct chapters *s)
 	} else if (s->settings.draft) {
 		page_say(out, ROLE_TEXT, _("Apply saves these settings in the cluster file, and "
 					   "checks the machines against them first."));
-	} else if (x && panel_has_cluster(s) && !x->saved && s->file_refusal.code) {
-		page_say(out, ROLE_WARN, s->file_refusal.what);
-		page_say(out, ROLE_TEXT, s->file_refusal.hint);
-	} else if (x && panel_has_cluster(s) && !x->saved) {
-		unfinished_say(out, s);
-		extra_say(out, &x->guide);
 	} else if (press == PRESS_APPLY) {
 		prospect_make(s);
 		if (ran && s->outcome.code == EXIT_STOPPED)
 			page_say(out, ROLE_WARN, _("Stopped. The finished tasks are kept."));
-		if (x && !x->saved)
+		if (x)
 			page_say(out, ROLE_WARN, _("The cluster must be built first."));
-		else if (!x)
+		else
 			unfinished_say(out, s);
 		page_say(out, ROLE_TEXT, str_text(&s->prospect.text));
 		page_say(out, ROLE_FAIL, str_text(&s->prospect.erases));
-	} else if (x || chapters_chapter(s)->n) {
+	} else if (chapters_chapter(s)->n) {
 		done_say(out, s, ran);
 	} else if (chapters_at_drills(s)) {
 		page_say(out, ROLE_TEXT, _("Drills are optional. Apply never runs one."));
