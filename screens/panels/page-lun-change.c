@@ -3,7 +3,6 @@
 
 #include <string.h>
 #include "base/nls.h"
-#include "engine/model/fieldguide.h"
 #include "engine/view/panel-facts.h"
 #include "screens/cockpit/screen.h"
 #include "wizard/change.h"
@@ -78,7 +77,7 @@ texts_describe(struct chapters *s)
 			.id = i < g->nfields ? f->key : NULL, .label = lun_guide_label(f),
 			.help = _(f->help), .type = FORM_TEXT, .get = text_get, .set = text_set,
 			.when = text_when, .object = s, .required = true,
-			.max_bytes = field_among(f, "lun.number lun.size lun.letter") ? 12 : 0,
+			.max_bytes = word_in("number size letter", f->key) ? 12 : 0,
 		};
 	}
 }
