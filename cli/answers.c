@@ -11,7 +11,7 @@
 #include "base/str.h"
 #include "base/text.h"
 #include "cli/terminal.h"
-#include "engine/model/model.h"
+#include "engine/model/notation.h"
 
 enum { ANSWER_MAX = 4096 };
 
@@ -253,13 +253,6 @@ question_answer(struct answers *a, const char *text)
 	queue_next(a);
 }
 
-static bool
-text_means_yes(const char *text)
-{
-	return !strcasecmp(text, "yes") || !strcasecmp(text, "y") ||
-	       !strcasecmp(text, _("yes")) || !strcasecmp(text, _("y"));
-}
-
 /* The line that was typed, as the question wants it; false = ask again. */
 static bool
 line_accept(const struct question *q, const char *line, const char **ret_answer)
@@ -267,7 +260,7 @@ line_accept(const struct question *q, const char *line, const char **ret_answer)
 	uint64_t number = 0;
 	*ret_answer = line;
 	if (grave(&q->ask)) {
-		*ret_answer = text_means_yes(line) ? "yes" : NULL;
+		*ret_answer = notation_agrees(line) ? "yes" : NULL;
 		return true;
 	}
 	if (q->ask.type == ASK_NAME) {

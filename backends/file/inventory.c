@@ -10,6 +10,7 @@
 #include "base/paths.h"
 #include "base/str.h"
 #include "base/vec.h"
+#include "engine/model/notation.h"
 #include "engine/model/target.h"
 #include "engine/model/warnings.h"
 
@@ -29,8 +30,6 @@ struct reading {
 	enum section section;
 	int line;        /* of its header; 0 = none is open */
 	size_t first;    /* of the section's mentions */
-	bool unquote;    /* values are read without the quotes around them */
-	int quoted;      /* the first line that has such quotes; 0 = none */
 	bool unreadable; /* a line could not be read */
 	char portal2[INI_VALUE_MAX]; /* of the open section */
 };
@@ -307,8 +306,9 @@ entry_apply(struct model *m, enum section s, void *object, const struct ini_entr
 }
 
 static void
-reading_entry(struct reading *r, const struct ini_entry *e)
+reading_key(void *ctx, const struct ini_entry *e)
 {
+	struct reading *r = ctx;
 	struct err err = { 0 };
 	int stray;
 
@@ -326,25 +326,11 @@ reading_entry(struct reading *r, const struct ini_entry *e)
 		if (field_in(r->section, e->key))
 			reading_refuse(r, e);
 	} else {
-		spelling_warn(r->m, field_in(r->section, e->key), e);
+		spelling_warn(r->m, field_in(r->section, e->key), reading_object(r), e);
 	}
 	stray = entry_stray(e, &err);
 	if (stray)
 		unreadable_note(r, stray, &err);
-}
-
-static void
-reading_key(void *ctx, const struct ini_entry *e)
-{
-	struct reading *r = ctx;
-	CLEANUP(freep) char *bare = spelling_unquote(e->value);
-	struct ini_entry entry = *e;
-
-	if (bare && !r->quoted)
-		r->quoted = e->line;
-	if (bare && r->unquote)
-		entry.value = bare;
-	reading_entry(r, &entry);
 }
 
 /* Defaults that depend on the platform, which may have been told last. */
@@ -444,6 +430,7 @@ reading_scan(struct reading *r, const char *text, size_t n)
 	cluster_scan(text, n, &sink, unreadable_note, r);
 	reading_close(r);
 	platform_defaults(r->m);
+	notation_references_unquote(r->m);
 	check_cluster_section(r);
 	r->first = r->mistakes.n;
 	/* With an unknown platform, the rules of the wrong one would be applied. */
@@ -466,11 +453,11 @@ mistakes_count(const struct reading *r)
 /* Reads another spelling of the file. If that has at least `fewer` errors less, `cause` replaces
  * all those that go away. */
 static void
-reading_blame(struct reading *r, const char *text, size_t n, bool unquote, size_t fewer,
+reading_blame(struct reading *r, const char *text, size_t n, size_t fewer,
 	      const struct inventory_mistake *cause)
 {
 	struct model m;
-	struct reading other = { .m = &m, .unquote = unquote };
+	struct reading other = { .m = &m };
 	const struct inventory_mistake *one;
 
 	model_init(&m);
@@ -496,12 +483,7 @@ reading_blame_spelling(struct reading *r, const char *text, size_t n)
 	err_hint(&cause.err, _("Remove the indentation, here and in the lines below: an indented "
 			       "line continues the value above it."));
 	if (cause.line)
-		reading_blame(r, str_text(&flush), flush.len, false, 2, &cause);
-	cause.line = r->quoted;
-	err_set(&cause.err, E_INPUT, _("values are written without quotes"));
-	err_hint(&cause.err, _("Remove the quotes, here and in the lines below."));
-	if (cause.line)
-		reading_blame(r, text, n, true, 1, &cause);
+		reading_blame(r, str_text(&flush), flush.len, 2, &cause);
 }
 
 static int

@@ -48,16 +48,6 @@ cluster_scan(const char *text, size_t n, const struct ini_sink *sink, note_fn no
 	return ini_scan_folded(str_text(&plain), plain.len, sink, case_fold, note, ctx);
 }
 
-char *
-spelling_unquote(const char *value)
-{
-	size_t n = strlen(value);
-
-	if (n < 2 || !strchr("\"'", *value) || strchr(value + 1, *value) != value + n - 1)
-		return NULL;
-	return xstrndup(value + 1, n - 2);
-}
-
 int
 spelling_refuse_line_ends(const char *text, size_t n, struct err *err)
 {
@@ -121,12 +111,22 @@ bare_size_warn(struct notes *notes, const struct ini_entry *e, const char *text)
 		  e->key, str_text(&size));
 }
 
+static bool
+keeps_quotes(const struct field *f, const void *object, const struct ini_entry *e)
+{
+	CLEAN_STR stored = STR_INIT(INI_VALUE_MAX);
+
+	field_get(f, object, &stored);
+	return strstr(str_text(&stored), e->value) != NULL;
+}
+
 void
-spelling_warn(struct model *m, const struct field *f, const struct ini_entry *e)
+spelling_warn(struct model *m, const struct field *f, const void *object,
+	      const struct ini_entry *e)
 {
 	struct notes notes = model_warnings(m);
 	CLEAN_STR value = STR_INIT(INI_VALUE_MAX);
-	CLEANUP(freep) char *bare = spelling_unquote(e->value);
+	CLEANUP(freep) char *bare = notation_unquote(e->value);
 	bool is_text = f->type == FIELD_TEXT || f->type == FIELD_NAME || f->type == FIELD_PATH;
 
 	entry_join(e, &value);
@@ -144,7 +144,7 @@ spelling_warn(struct model *m, const struct field *f, const struct ini_entry *e)
 		notes_add(&notes, e->line, _("Put comments on lines of their own."),
 			  _("%s: what looks like a comment is part of the value '%s'"), e->key,
 			  str_text(&value));
-	else if (bare && !f->refers)
+	else if (bare && !f->refers && keeps_quotes(f, object, e))
 		notes_add(&notes, e->line, _("Remove them: a value may contain spaces."),
 			  _("%s: the quotes are part of the value"), e->key);
 }

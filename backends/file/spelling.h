@@ -4,12 +4,11 @@
 
 #include "backends/file/inventory.h"
 
-/* The value without the quotes around it; NULL if it has none. The caller frees it. */
-char *spelling_unquote(const char *value);
 /* Replaces the error of a refused value if a comment follows that value. */
 void spelling_blame_comment(const char *value, struct err *err);
 /* Adds a warning to the model if an accepted value was probably meant otherwise. */
-void spelling_warn(struct model *m, const struct field *f, const struct ini_entry *e);
+void spelling_warn(struct model *m, const struct field *f, const void *object,
+		   const struct ini_entry *e);
 /* 0, or E_INPUT if all lines end with CR alone. */
 int spelling_refuse_line_ends(const char *text, size_t n, struct err *err);
 /* Copies the text without the indentation of its settings, headers and comments. Returns the first

@@ -177,6 +177,29 @@ simulated_name(const struct model *m, const char *title, const char *real)
 					 : xstrdup(first);
 }
 
+/* A new name for the cluster or its domain leaves the file its simulated machines. */
+static void
+machines_follow_rename(struct home *h, const struct records *all, const struct model *m,
+		       const char *real)
+{
+	const struct record *r, *found = NULL;
+
+	vec_each(r, &all->list) {
+		if (!strcmp(r->folder, h->machines))
+			return;
+		if (r->files.n && !strcmp(r->files.at[0].path, real) &&
+		    !strcmp(r->platform, platform_of(m)) &&
+		    !strcmp(r->address, m->cluster.address) && (!found || r->used > found->used))
+			found = r;
+	}
+	if (!found)
+		return;
+	free(h->machines);
+	free(h->pins);
+	h->machines = xstrdup(found->folder);
+	h->pins = xasprintf("%s/pins", h->machines);
+}
+
 /* ---- whose history ---- */
 
 struct search {
@@ -269,10 +292,12 @@ home_find(struct home *h, const struct model *m, const char *path, enum world wo
 	if (!h->pins)
 		return err->code;
 	s.real = real;
-	s.own = h->machines;
 	s.example = world == WORLD_SIMULATED && is_example(real);
 	home_upgrade_record(h->machines, s.title, m, world);
 	records_read(&all, clusters, world);
+	if (world == WORLD_SIMULATED && !s.example)
+		machines_follow_rename(h, &all, m, real);
+	s.own = h->machines;
 	const struct record *r = record_choose(&s);
 	if (r && world == WORLD_SIMULATED && strcmp(r->folder, h->machines) != 0) {
 		h->inherited = xstrdup(r->folder);
@@ -350,7 +375,9 @@ machines_bring(struct home *h, const struct record *r, const struct model *m, co
 		for (size_t k = 0; k < sizeof kept / sizeof *kept; k++) {
 			CLEANUP(freep) char *from = xasprintf("%s/%s/simulated/%s", clusters, name, kept[k]);
 			CLEANUP(freep) char *to = xasprintf("%s/%s", h->machines, kept[k]);
-			(void)rename(from, to);
+			CLEANUP(freep) char *renamed = xasprintf("%s/%s", r->folder, kept[k]);
+			if (rename(from, to))
+				(void)rename(renamed, to);
 		}
 	}
 }

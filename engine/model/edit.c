@@ -4,6 +4,7 @@
 #include <strings.h>
 
 #include "base/nls.h"
+#include "engine/model/notation.h"
 #include "engine/model/renumber.h"
 #include "engine/model/setting.h"
 #include "engine/model/target.h"
@@ -150,6 +151,7 @@ edit_set(struct model *m, const struct field *f, void *object, const char *text,
 	ou_complete(m, f, text, &whole);
 	if (typed_set(f, m, object, str_text(&whole), err))
 		return E_INPUT;
+	notation_references_unquote(m);
 	model_mended(m, f, section_title(f->section, object));
 	field_get(f, object, &after);
 	if (strcmp(str_text(&before), str_text(&after)) != 0)

@@ -99,7 +99,7 @@ bool field_equal(const struct field *f, const void *a, const void *b);
 /* The NIC of that name, NULL = there is none. */
 const struct nic *node_nic(const struct node *n, const char *nic_name);
 void field_get_nic(const struct nic *nic, struct str *out);
-/* "64 MiB", "4G" as bytes, and back in the largest unit that divides it. */
+/* "64 MiB", "4G", "4,5 Go" as bytes, and back in the largest unit that divides it. */
 bool size_parse(const char *text, uint64_t *ret_bytes);
 void size_print(uint64_t bytes, struct str *out);
 

@@ -101,7 +101,7 @@ check_letter(const struct model *m, const void *object, const char *text, struct
 	if (strlen(text) == 1 && text_is_made_of(text, "DEFGHIJKLMNOPQRSTUVWXYZ"))
 		return 0;
 	err_set(err, E_INPUT, _("'%.80s' is not a drive letter"), text);
-	err_hint(err, _("Use one capital letter from D to Z."));
+	err_hint(err, _("Use a letter from D to Z."));
 	return E_INPUT;
 }
 
@@ -142,11 +142,6 @@ check_sectors(const struct model *m, const void *object, const char *text, struc
 	(void)object;
 	if (!size_parse(text, &bytes) || bytes % 4096 == 0)
 		return 0;
-	if (bytes < 4096 && str_to_u64(text, &bytes)) {
-		err_set(err, E_INPUT, _("the size '%.80s' has no unit"), text);
-		err_hint(err, _("Did you mean '%.80s GiB'?"), text);
-		return E_INPUT;
-	}
 	err_set(err, E_INPUT, _("'%.80s' is not a multiple of 4096 bytes"), text);
 	err_hint(err, _("Write it in MiB or GiB."));
 	return E_INPUT;

@@ -92,8 +92,10 @@ field_item_set(const struct field *f, void *object, const char *name, const char
 	if (f->type == FIELD_NICS)
 		return field_set_nic(object, name, text, err);
 	trimmed_add(&given, text, strlen(text));
-	notation_add(&bare, f, str_text(&given), false);
-	if (item_check(f, name, str_text(&bare), err))
+	CLEANUP(freep) char *inner = *f->prefix ? notation_unquote(str_text(&given)) : NULL;
+
+	if (notation_add(&bare, f, inner ? inner : str_text(&given), err) ||
+	    item_check(f, name, str_text(&bare), err))
 		return E_INPUT;
 	i = items_index(all, name);
 	if (!bare.len) {

@@ -4,6 +4,7 @@
 #include "base/nls.h"
 #include "engine/model/address.h"
 #include "engine/model/field.h"
+#include "engine/model/notation.h"
 #include "engine/model/setting.h"
 
 static const char *const nic_roles[] = {
@@ -70,14 +71,17 @@ nic_word(struct nic *nic, int *stage, const char *word, struct err *err)
 static int
 nic_parse(struct nic *nic, const char *text, struct err *err)
 {
+	CLEANUP(freep) char *inner = notation_unquote(text);
 	int stage = 0;
 	size_t n;
 
-	for (; (n = word_next(&text)); text += n) {
+	for (text = inner ? inner : text; (n = word_next(&text)); text += n) {
 		CLEAN_STR word = STR_INIT(4096);
 
 		str_addn(&word, text, n);
-		if (nic_word(nic, &stage, str_text(&word), err))
+		CLEANUP(freep) char *bare = notation_unquote(str_text(&word));
+
+		if (nic_word(nic, &stage, bare ? bare : str_text(&word), err))
 			return E_INPUT;
 	}
 	if (stage == 0)

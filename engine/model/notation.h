@@ -5,11 +5,14 @@
 #include "base/str.h"
 #include "engine/model/field.h"
 
-/* Reads what size_parse() does, and also "100g" and "0.5 GiB". With `typed`, "8 GB" and "8 Go" mean
- * 8 GiB, as on the screens of a NAS. A file may not say that, since a disk vendor means less. */
-bool notation_size(const char *text, bool typed, uint64_t *ret_bytes);
-/* Appends this value of the field in its usual form, or else as it is. */
-void notation_add(struct str *out, const struct field *f, const char *text, bool typed);
+/* Appends this value of the field in its usual form, or else as it is. E_INPUT if it is ambiguous. */
+int notation_add(struct str *out, const struct field *f, const char *text, struct err *err);
+/* The text between a pair of quotes around it, which the caller frees; NULL if it has none. */
+char *notation_unquote(const char *text);
+/* Drops the quotes around the name of a LUN or the like, unless its section has them too. */
+void notation_references_unquote(struct model *m);
+/* Whether the answer to a question is yes, in English or in the user's language. */
+bool notation_agrees(const char *answer);
 /* The first character of a path that cannot be seen, or that looks like '-'; 0 if it has none. */
 unsigned notation_odd_character(const char *path);
 

@@ -97,6 +97,14 @@ choice_index(const char *const *choices, const char *word, size_t n)
 	return -1;
 }
 
+/* Short words are near to their opposites: "on" and "off", "unsafe" and "safe". */
+static bool
+is_misspelling(const char *given, const char *word, unsigned distance)
+{
+	return 2 * distance < strlen(given) && 2 * distance < strlen(word) &&
+	       str_starts(given, "un") == str_starts(word, "un");
+}
+
 /* The hint lists what there is, the nearest first when one is near. */
 static int
 choice_reject(const struct field *f, const char *word, size_t n, struct err *err)
@@ -110,7 +118,7 @@ choice_reject(const struct field *f, const char *word, size_t n, struct err *err
 	for (int i = 0; f->choices[i]; i++) {
 		unsigned d = str_distance(str_text(&given), f->choices[i], 2);
 
-		if (d < best) {
+		if (d < best && is_misspelling(str_text(&given), f->choices[i], d)) {
 			best = d;
 			near = f->choices[i];
 		}
@@ -122,37 +130,6 @@ choice_reject(const struct field *f, const char *word, size_t n, struct err *err
 	else
 		err_hint(err, _("Write one of: %s."), str_text(&all));
 	return E_INPUT;
-}
-
-bool
-size_parse(const char *text, uint64_t *ret_bytes)
-{
-	static const char units[] = "KMGTP";
-	size_t digits = strspn(text, "0123456789");
-	const char *unit = text + digits + strspn(text + digits, " ");
-	char number[24];
-	const char *at;
-	unsigned shift = 0;
-
-	if (digits >= sizeof number)
-		return false;
-	memcpy(number, text, digits);
-	number[digits] = '\0';
-	if (!str_to_u64(number, ret_bytes))
-		return false;
-	at = *unit ? strchr(units, *unit) : NULL;
-	if (at) {
-		shift = 10 * (unsigned)(at - units + 1);
-		unit++;
-		if (strcmp(unit, "iB") != 0 && strcmp(unit, "io") != 0 && *unit) /* Gio: French */
-			return false;
-	} else if (*unit && strcmp(unit, "B") != 0) {
-		return false;
-	}
-	if (shift && *ret_bytes > UINT64_MAX >> shift)
-		return false;
-	*ret_bytes <<= shift;
-	return true;
 }
 
 void
@@ -326,7 +303,7 @@ put_size(const struct field *f, void *at, const char *text, struct err *err)
 
 	if (!size_parse(text, &bytes))
 		return setting_reject(err,
-				      _("Write a number and a binary unit: 64 MiB, 1.5 GiB, 2 TiB."),
+				      _("Write a number and a unit: 64 MiB, 1.5 GiB, 2 TiB."),
 				      _("'%.80s' is not a size"), text);
 	if (bytes < f->min || (f->max && bytes > f->max)) {
 		CLEAN_STR range = STR_INIT(64);
@@ -487,12 +464,12 @@ put_list(const struct field *f, void *at, const char *text, struct err *err)
 
 	one.size = f->size / f->list;
 	for (size_t i = 0, n; (n = word_next(&text)) || !i; text += n, i++) {
-		CLEANUP(freep) char *word = xstrndup(text, n);
+		CLEANUP(freep) char *word = xstrndup(text, n), *bare = notation_unquote(word);
 
 		if (i == f->list)
 			return setting_reject(err, _("Shorten the list."),
 					      _("the list has more than %zu entries"), f->list);
-		if (setting_types[f->type].put(&one, all + i * one.size, word, err))
+		if (setting_types[f->type].put(&one, all + i * one.size, bare ? bare : word, err))
 			return E_INPUT;
 	}
 	memcpy(at, all, f->size);
@@ -551,10 +528,21 @@ field_put(const struct field *f, struct model *m, void *object, const char *text
 	return setting_types[f->type].put(f, (char *)object + f->offset, text, err);
 }
 
+static int
+field_read(const struct field *f, struct model *m, void *object, const char *text, struct err *err)
+{
+	CLEAN_STR usual = STR_INIT(SETTING_MAX);
+
+	if (notation_add(&usual, f, text, err))
+		return E_INPUT;
+	return field_put(f, m, object, str_text(&usual), err);
+}
+
+/* Quotes around a value are dropped, unless it is free text, of which they may be a part. */
 int
 field_set(const struct field *f, struct model *m, void *object, const char *text, struct err *err)
 {
-	CLEAN_STR bare = STR_INIT(SETTING_MAX), usual = STR_INIT(SETTING_MAX);
+	CLEAN_STR bare = STR_INIT(SETTING_MAX);
 	size_t n;
 
 	if (setting_check_text(text, f->prefix != NULL, err))
@@ -568,6 +556,9 @@ field_set(const struct field *f, struct model *m, void *object, const char *text
 	str_addn(&bare, text, n);
 	if (bare.cut)
 		return setting_too_long(err, text, SETTING_MAX);
-	notation_add(&usual, f, str_text(&bare), false);
-	return field_put(f, m, object, str_text(&usual), err);
+	CLEANUP(freep) char *inner = notation_unquote(str_text(&bare));
+
+	if (inner && f->type != FIELD_PATH && !field_read(f, m, object, bare.s, NULL))
+		return 0;
+	return field_read(f, m, object, inner ? inner : str_text(&bare), err);
 }

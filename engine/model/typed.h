@@ -1,5 +1,5 @@
-/* The one reader of values that a person types, into a form or after an option. It completes
- * short forms that the cluster file refuses. All functions return 0 or E_INPUT. */
+/* Values that a person types, into a form or after an option. No-break spaces and combining accents
+ * become what the reader of the file makes of them. All functions return 0 or E_INPUT. */
 #ifndef ENGINE_MODEL_TYPED_H
 #define ENGINE_MODEL_TYPED_H
 

@@ -121,15 +121,6 @@ linear_unask(struct wizard *w)
 	l->asking = false;
 }
 
-/* The word or its first letter, in the language or in English. */
-bool
-linear_means_yes(const char *text)
-{
-	const char *yes = _("yes");
-	return !strcasecmp(text, yes) || !strcasecmp(text, "yes") || !strcasecmp(text, "y") ||
-	       (!text[1] && *text == *yes);
-}
-
 void
 linear_answer(struct linear *l, const char *text)
 {
@@ -149,10 +140,10 @@ linear_answer(struct linear *l, const char *text)
 		if ((!strcasecmp(text, _("all")) || !strcasecmp(text, "all")) && wizard_asks_more(&l->w, &a->ask)) {
 			wizard_agree(&l->w, &a->ask, true);
 			text = "yes";
-		} else if (linear_means_yes(text)) {
+		} else if (notation_agrees(text)) {
 			wizard_agree(&l->w, &a->ask, false);
 		}
-		question_end(l, linear_means_yes(text) ? "yes" : NULL);
+		question_end(l, notation_agrees(text) ? "yes" : NULL);
 		break;
 	case ASK_NAME:
 		question_end(l, a->ask.expect && !strcmp(text, a->ask.expect) ? text : NULL);

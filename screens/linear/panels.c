@@ -44,7 +44,7 @@ save_answer(struct linear *l, const char *text)
 {
 	struct err err = { 0 };
 
-	if (!linear_means_yes(text)) {
+	if (!notation_agrees(text)) {
 		page_back(l);
 		return;
 	}

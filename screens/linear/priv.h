@@ -2,6 +2,7 @@
 #ifndef SCREENS_LINEAR_PRIV_H
 #define SCREENS_LINEAR_PRIV_H
 
+#include "engine/model/notation.h"
 #include "base/str.h"
 #include "engine/journal/recent.h"
 #include "engine/model/fencepreset.h"
@@ -91,7 +92,6 @@ void linear_refuse(struct linear *l);
 void linear_ask(void *linear, const struct ask *q, ask_answer_fn answer, void *ctx);
 void linear_unask(struct wizard *w);                     /* all of them, with NULL */
 void linear_answer(struct linear *l, const char *text); /* to the one that is open */
-bool linear_means_yes(const char *text);
 
 /* ---- linear-run.c ---- */
 

@@ -150,7 +150,7 @@ static void
 delete_answer(struct linear *l, const char *text)
 {
 	CLEAN_STR told = STR_INIT(LINE_MAX_BYTES);
-	if (*text && linear_means_yes(text)) {
+	if (*text && notation_agrees(text)) {
 		edit_remove(&l->file.model, l->file.section, l->file.index, &told);
 		linear_file_edited(l);
 	}

@@ -86,7 +86,7 @@ test_words(void **state)
 			     "9: unknown setting 'name' in section [network]\n");
 	check(17, "nic = x", "17: unknown setting 'nic' in section [node]\n"
 			     "29: portal 10.10.20.100 is not an address of machine 'srv'\n");
-	check(33, "size = 4 GB", "33: size: '4 GB' is not a size\n");
+	check(33, "size = 4 XB", "33: size: '4 XB' is not a size\n");
 	check(33, "size =", "33: size: a value is missing\n");
 	check(33, "", "30: 'size' is missing in this section\n");
 	check(15, "roles = dc\n storage", "");

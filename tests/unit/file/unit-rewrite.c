@@ -258,6 +258,7 @@ other_value(const struct field *f, const char *now)
 		const char *id, *one, *other;
 	} particular[] = {
 		{ "lun.letter", "X", "Y" },
+		{ "cluster.timezone", "UTC", "Asia/Tokyo" },
 		{ "domain.netbios", "ONE", "TWO" },
 		{ "domain.name", "one.lan", "two.lan" },
 		{ "domain.production", "one.org", "two.org" },

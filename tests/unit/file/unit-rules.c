@@ -197,8 +197,8 @@ test_spelling(void **state)
 	assert_string_equal(m.nodes.at[0].nics[0].name, "Ethernet");
 	model_done(&m);
 	refused(HYPERV, "letter = V", "letter = V\nLETTER = W", "LETTER", "already");
-	refused(HYPERV, "size = 40 GiB\nuse = vm", "size = \"40 GiB\"\nuse = 'vm'", "40 GiB",
-		"without quotes");
+	accepted(HYPERV, "size = 40 GiB\nuse = vm", "size = \"40 GB\"\nuse = 'vm'");
+	accepted(HYPERV, "lun = quorum", "lun = \"quorum\"");
 	warned(HYPERV, "netbios = CLUSTER", "logins = \"Cluster Admins\"", "logins", "quotes");
 	refused(HYPERV, "name = cluster-1", "name = cluster-1  # ours", "ours", "a comment");
 }

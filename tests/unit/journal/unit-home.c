@@ -302,6 +302,32 @@ test_simulated_machines(void **ignored)
 	home_done(&h);
 }
 
+static void
+test_simulated_rename(void **ignored)
+{
+	CLEANUP(freep) char *path = cluster_file("renamed/a.ini", "192.168.1.71");
+	struct home h, again;
+	struct model m;
+
+	(void)ignored;
+	enter(&h, path, WORLD_SIMULATED);
+	write_history(&h);
+	model_init(&m);
+	str_put(m.cluster.name, sizeof m.cluster.name, "atlas");
+	str_put(m.domain.name, sizeof m.domain.name, "acme.lan");
+	str_put(m.cluster.address, sizeof m.cluster.address, "192.168.1.71");
+	assert_int_equal(home_find(&again, &m, path, WORLD_SIMULATED, &(struct err){ 0 }), 0);
+	assert_string_equal(again.machines, h.machines);
+	assert_string_equal(again.pins, h.pins);
+	home_done(&again);
+	str_put(m.cluster.address, sizeof m.cluster.address, "192.168.1.72");
+	assert_int_equal(home_find(&again, &m, path, WORLD_SIMULATED, &(struct err){ 0 }), 0);
+	assert_string_not_equal(again.machines, h.machines);
+	home_done(&again);
+	home_done(&h);
+	model_done(&m);
+}
+
 static int
 state_make(void **ignored)
 {
@@ -339,6 +365,7 @@ main(void)
 		cmocka_unit_test(test_found_again),
 		cmocka_unit_test(test_others_stay_apart),
 		cmocka_unit_test(test_simulated_machines),
+		cmocka_unit_test(test_simulated_rename),
 	};
 
 	return cmocka_run_group_tests(tests, state_make, state_drop);

@@ -2,8 +2,11 @@
 #include "tests/support/unit.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
+#include "base/paths.h"
 #include "base/str.h"
 #include "engine/model/address.h"
 #include "engine/model/field.h"
@@ -72,7 +75,15 @@ test_sizes(void **state)
 	check_set("lun.size", "  2 TiB ", 0, "2 TiB");
 	check_set("lun.size", "1048576", 0, "1 MiB");
 	check_set("lun.size", "1536 KiB", 0, "1536 KiB");
-	check_set("lun.size", "4 GB", E_INPUT, "'4 GB' is not a size");
+	check_set("lun.size", "40 GB", 0, "40 GiB");
+	check_set("lun.size", "4,5 Go", 0, "4608 MiB");
+	check_set("lun.size", "\"2 TB\"", 0, "2 TiB");
+	check_set("vm.disk", "8192", E_INPUT, "the size '8192' has no unit");
+	check_set("vm.disk_limit", "50MB/s", 0, "50 MiB");
+	check_set("vm.disk_limit", "50Mb/s", E_INPUT,
+		  "'50Mb/s' counts bits, and the limit counts bytes");
+	check_set("backup.rate_limit", "100 Mbit/s", E_INPUT,
+		  "'100 Mbit/s' counts bits, and the limit counts bytes");
 	check_set("lun.size", "4 gib", 0, "4 GiB");
 	check_set("lun.size", "100g", 0, "100 GiB");
 	check_set("lun.size", "-4 GiB", E_INPUT, "'-4 GiB' is not a size");
@@ -80,7 +91,8 @@ test_sizes(void **state)
 	check_set("lun.size", "0,5Gio", 0, "512 MiB");
 	check_set("lun.size", "0.125 GiB", 0, "128 MiB");
 	check_set("lun.size", "1.3G", 0, "1331 MiB");
-	check_set("lun.size", "1,024 MiB", E_INPUT, "'1,024 MiB' is not a size");
+	check_set("lun.size", "1,024 MiB", E_INPUT,
+		  "in '1,024 MiB', the separator may mark thousands or decimals");
 	check_set("lun.size", "4. GiB", E_INPUT, "'4. GiB' is not a size");
 	check_set("lun.size", "4.5", E_INPUT, "'4.5' is not a size");
 	check_set("lun.size", "4 GiB/s", E_INPUT, "'4 GiB/s' is not a size");
@@ -97,6 +109,70 @@ test_sizes(void **state)
 	check_set("lun.size", "512 KiB", E_INPUT, "'512 KiB' is outside the range 1 MiB … 1 PiB");
 	check_set("lun.size", "2000000", E_INPUT, "'2000000' is not a multiple of 4096 bytes");
 	check_set("lun.size", "", E_INPUT, "a value is missing");
+}
+
+static void
+test_quotes(void **state)
+{
+	(void)state;
+	check_set("cluster.address", "\"192.0.2.9\"", 0, "192.0.2.9");
+	check_set("cluster.address", "« 192.0.2.8 »", 0, "192.0.2.8");
+	check_set("cluster.name", "'atlas'", 0, "atlas");
+	check_set("cluster.tunnel", "\"oui\"", 0, "yes");
+	check_set("target.portal", "\"192.0.2.1\", \"192.0.2.2\"", 0, "192.0.2.1 192.0.2.2");
+	check_set("hypervisor.path", "\"C:\\My VMs\"", 0, "C:\\My VMs");
+	check_set("node.nic", "eth0 = lan \"192.0.2.3/24\"", 0, "eth0 = lan 192.0.2.3/24\n");
+	check_set("lun.label", "\"old\"", 0, "\"old\"");
+}
+
+static void
+check_hint(const char *id, const char *text, const char *hint)
+{
+	const struct field *f = field_find(id);
+	struct err err = { 0 };
+
+	assert_int_equal(field_set(f, &model, object_of(f), text, &err), E_INPUT);
+	assert_string_equal(err.hint, hint);
+}
+
+static void
+test_no_opposite_is_suggested(void **state)
+{
+	(void)state;
+	check_hint("cluster.isolate", "ok", "Write one of: yes, no.");
+	check_hint("vm.secure_boot", "on", "Write one of: windows, linux, off.");
+	check_hint("domain.mode", "no", "Write one of: new, existing, none.");
+	check_hint("target.cache", "unsafe", "Write one of: unknown, safe.");
+	check_hint("target.cache", "known", "Write one of: unknown, safe.");
+	check_hint("domain.mode", "exsiting", "Did you mean 'existing'?");
+	check_set("vm.secure_boot", "false", 0, "off");
+}
+
+static void
+test_time_zones(void **state)
+{
+	static const char zones[] = "R E 1981 ma - Mar lastSu 1u 1 S\nZ Etc/GMT+1 -1 - -01\n"
+				    "Z Europe/Paris 0:9:21 - LMT 1891 Mar 16\nL Etc/UTC UTC\n";
+	char folder[] = "/tmp/bascule-zones.XXXXXX";
+	const char *const area = "Write an area and a city, such as Europe/Paris, or UTC.";
+
+	(void)state;
+	assert_non_null(mkdtemp(folder));
+	CLEANUP(freep) char *path = xasprintf("%s/tzdata.zi", folder);
+
+	setenv("TZDIR", folder, 1);
+	assert_int_equal(file_write(path, zones, strlen(zones), 0600, NULL), 0);
+	check_set("cluster.timezone", "Europe/Paris", 0, "Europe/Paris");
+	check_set("cluster.timezone", "UTC", 0, "UTC");
+	check_hint("cluster.timezone", "Europe/Pariss", "Did you mean 'Europe/Paris'?");
+	check_hint("cluster.timezone", "paris", "Did you mean 'Europe/Paris'?");
+	check_hint("cluster.timezone", "UTC+1", area);
+	check_hint("cluster.timezone", "GMT+1", area);
+	unlink(path);
+	check_set("cluster.timezone", "Asia/Tokyo", 0, "Asia/Tokyo");
+	check_hint("cluster.timezone", "Tokyo", area);
+	rmdir(folder);
+	unsetenv("TZDIR");
 }
 
 static void
@@ -167,7 +243,10 @@ test_names(void **state)
 		  E_INPUT,
 		  "'0123456789012345678901234567890123456789…' is 64 bytes long, the limit is 63");
 	check_set("lun.letter", "Q", 0, "Q");
-	check_set("lun.letter", "q", E_INPUT, "'q' is not a drive letter");
+	check_set("lun.letter", "e", 0, "E");
+	check_set("lun.letter", "F:", 0, "F");
+	check_set("lun.letter", "g:\\", 0, "G");
+	check_set("lun.letter", "E:\\vm", E_INPUT, "'E:\\vm' is not a drive letter");
 	check_set("lun.letter", "C", E_INPUT, "'C' is not a drive letter");
 	check_set("lun.serial", "a b", E_INPUT, "'a b' is not a serial number");
 	check_set("domain.netbios", "ABCDEFGHIJKLMNO", 0, "ABCDEFGHIJKLMNO");
@@ -464,6 +543,9 @@ int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
+		CASE(test_sizes),     CASE(test_quotes),   CASE(test_choices), CASE(test_names),
+		CASE(test_sizes),     CASE(test_no_opposite_is_suggested),   CASE(test_choices), CASE(test_names),
+		CASE(test_sizes),     CASE(test_time_zones),   CASE(test_choices), CASE(test_names),
 		CASE(test_sizes),     CASE(test_numbers),   CASE(test_choices), CASE(test_names),
 		CASE(test_addresses), CASE(test_nics),	    CASE(test_nic_lists), CASE(test_table),
 		CASE(test_addr),      CASE(test_derived),   CASE(test_params),  CASE(test_twin),

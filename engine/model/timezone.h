@@ -1,0 +1,11 @@
+/* The names of time zones, as the admin host's tz database has them. */
+#ifndef ENGINE_MODEL_TIMEZONE_H
+#define ENGINE_MODEL_TIMEZONE_H
+
+#include "base/err.h"
+#include "engine/model/model.h"
+
+/* The check of a setting. Without that database, only the form of the name is checked. */
+int timezone_check(const struct model *m, const void *object, const char *text, struct err *err);
+
+#endif
