@@ -70,6 +70,7 @@ dialog_answered(void *ctx, const struct dialog_answer *given)
 	else if (a->ask.type == ASK_TEXT || a->ask.type == ASK_SECRET)
 		text = given->text;
 	vec_remove(&w->asked, 0);
+	w->asked_ms += w->running ? loop_now_ms(w->loop) - w->asked_since_ms : 0;
 	if (given->yes && a->ask.type == ASK_CONFIRM)
 		wizard_agree(w, &a->ask, given->choice || wizard_asks_once(w, &a->ask));
 	a->answer(a->ctx, given->yes ? text : NULL);
@@ -137,7 +138,8 @@ question_show(struct wizard *w)
 		spec.go = _("Trust it");
 	else if (a->ask.type == ASK_CONFIRM)
 		spec.go = _("Proceed");
-	if (a->ask.type == ASK_CONFIRM || a->ask.type == ASK_NAME)
+	if ((a->ask.type == ASK_CONFIRM || a->ask.type == ASK_NAME) &&
+	    !str_starts(a->ask.id, "approve:"))
 		spec.back = _("Decline");
 	if (wizard_asks_once(w, &a->ask) && wizard_asks_more(w, &a->ask))
 		spec.go = _("Proceed on all nodes");
@@ -147,6 +149,7 @@ question_show(struct wizard *w)
 		spec.all = _("Run this step everywhere");
 	if (activity_runs(w) || wizard_asked_task(w, &a->ask))
 		spec.explain = question_explain;
+	w->asked_since_ms = loop_now_ms(w->loop);
 	a->dialog = dialog_new(&spec);
 	app_push(w->app, a->dialog);
 }

@@ -296,7 +296,7 @@ run_over(struct wizard *w, int code)
 	run_stats(w->run, &st);
 	run_counts_add(&counts, w->mode, &st);
 	str_add(&counts, _("; "));
-	duration_add(&counts, st.wall_ms);
+	duration_add(&counts, st.wall_ms - w->asked_ms);
 	if (w->refusal.len) {
 		undo_more(w);
 	} else if (seeks_cockpit && wizard_opens_in_cockpit(w)) {
@@ -369,6 +369,13 @@ change_over(struct wizard *w, const char *vm, int code)
 		screen_cockpit_result(w, vm, code);
 }
 
+static void
+bell(struct wizard *w)
+{
+	term_put("\a", 1);
+	app_refresh(w->app);
+}
+
 static const struct front front = {
 	.message = wizard_message,
 	.note = note,
@@ -378,6 +385,7 @@ static const struct front front = {
 	.lines = log_lines,
 	.verbose = true,
 	.run_over = run_over,
+	.bell = bell,
 	.drill_line = drill_line,
 	.drill_over = drill_over,
 	.unask = question_cancel,
@@ -596,7 +604,7 @@ wizard_end(struct wizard *w)
 		app_pop(w->app);
 	change_drop(w);
 	wizard_close(w);
-	passwords_wipe(&w->passwords);
+	wizard_forget(w);
 	w->app = app_free(w->app);
 	free(w->place);
 	vec_free(&w->asked);

@@ -7,7 +7,9 @@
 #include "base/nls.h"
 #include "engine/view/advice.h"
 #include "engine/view/forecast-memory.h"
+#include "screens/password-dialog.h"
 #include "tui/dialog.h"
+#include "wizard/approval.h"
 #include "wizard/change.h"
 #include "wizard/reread.h"
 
@@ -78,8 +80,10 @@ review_hint(struct screen *screen)
 	if (s->offline)
 		return _("No machine is contacted. Up and Down go to the steps.");
 	if (s->focus == ON_GO)
-		return _("Enter starts the run. You will be asked before any change not listed "
-			 "here.");
+		return s->mode == MODE_UNDO
+			       ? _("Enter starts the run. It asks only before it erases data.")
+			       : _("Enter starts the run. It asks nothing more, and makes only these "
+				   "changes.");
 	return _("Nothing has been changed yet. F12, then Enter starts. Down goes to the steps.");
 }
 
@@ -117,13 +121,28 @@ review_go_hit(void *review, int y, int x)
 }
 
 static void
+review_started(void *ctx, bool started)
+{
+	struct review *s = ctx;
+
+	if (!started)
+		return;
+	chapters_follow(s->w, true);
+	app_close(s->w->app, &s->screen);
+}
+
+static void
+review_approve(void *ctx)
+{
+	struct review *s = ctx;
+
+	approval_start(s->w, s->mode, &s->sel, s->forecast, review_started, s);
+}
+
+static void
 review_go(struct review *s)
 {
-	struct wizard *w = s->w;
-	if (!wizard_run(w, s->mode, &s->sel, s->forecast))
-		return;
-	chapters_follow(w, true);
-	app_close(w->app, &s->screen);
+	password_dialog_open(s->w, s->forecast, review_approve, s);
 }
 
 static void

@@ -372,7 +372,7 @@ paint_head(const struct grid *g, const struct layout *l, const struct area *a)
 	if (g->left)
 		paint_text(a, 0, l->first, ROLE_ACCENT, "<");
 	for (size_t c = g->left; c < columns && c < g->left + l->seen; c++) {
-		role = (long)c == g->column && !g->plain ? ROLE_ACCENT : ROLE_TITLE;
+		role = (long)c == g->column ? ROLE_ACCENT : ROLE_TITLE;
 		column_text(g, c, &text);
 		paint_clip(a, 0, column_x(g, l, c), column_width(l, c), role, str_text(&text), CLIP_MIDDLE);
 	}
@@ -387,7 +387,7 @@ paint_row(const struct grid *g, const struct layout *l, const struct area *a, in
 	CLEAN_STR text = STR_INIT(CELL_BYTES);
 	size_t columns = g->ops->columns(g->ctx);
 	enum role role, here = focused ? ROLE_FOCUS : ROLE_SELECTED;
-	bool selected = row == g->row && !g->plain, all = selected && g->column == GRID_ALL;
+	bool selected = row == g->row, all = selected && g->column == GRID_ALL;
 	int x;
 
 	row_text(g, row, &text, &role);

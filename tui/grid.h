@@ -28,7 +28,6 @@ struct grid {
 	const struct grid_ops *ops;
 	void *ctx;
 	const char *corner; /* translated title of the first column; NULL = none */
-	bool plain;         /* no cell is marked as selected */
 	/* from here on its own */
 	size_t row;
 	long column; /* GRID_ALL: the whole row has the focus */

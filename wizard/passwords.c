@@ -40,6 +40,19 @@ kept_add(struct passwords *p, const char *name, const char *value)
 	str_add(&k->value, value);
 }
 
+bool
+passwords_has(const struct passwords *p, const char *name)
+{
+	return kept_find(p, name) != NULL;
+}
+
+void
+passwords_set(struct passwords *p, const char *name, const char *value)
+{
+	kept_drop(p, kept_find(p, name));
+	kept_add(p, name, value);
+}
+
 void
 passwords_take(struct passwords *p, struct run *r)
 {

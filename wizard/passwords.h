@@ -18,6 +18,9 @@ struct passwords {
 
 /* This cluster is open now. The passwords of another one are wiped. */
 void passwords_open(struct passwords *p, const char *path, enum world world);
+bool passwords_has(const struct passwords *p, const char *name);
+/* Keeps a password that was typed before a run, in place of an earlier one. */
+void passwords_set(struct passwords *p, const char *name, const char *value);
 /* After a run has ended. */
 void passwords_take(struct passwords *p, struct run *r);
 /* Answers a question for a kept password; false for any other. Outside a check or an apply, only

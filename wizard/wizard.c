@@ -9,6 +9,7 @@
 #include "engine/run/linkpool.h"
 #include "engine/run/lookback.h"
 #include "engine/view/advice.h"
+#include "wizard/approval.h"
 #include "wizard/change.h"
 #include "wizard/demo.h"
 #include "wizard/drills.h"
@@ -112,6 +113,7 @@ bool
 wizard_answers(const struct wizard *w, const struct ask *question, ask_answer_fn answer, void *ctx)
 {
 	return demo_answers(w, question, answer, ctx) ||
+	       approval_answers(w, question, answer, ctx) ||
 	       passwords_answer(&w->passwords, w->running && !activity_runs(w), question, answer,
 				ctx);
 }
@@ -166,6 +168,13 @@ wizard_close(struct wizard *w)
 }
 
 void
+wizard_forget(struct wizard *w)
+{
+	passwords_wipe(&w->passwords);
+	w->approval = approval_free(w->approval);
+}
+
+void
 wizard_leave(struct wizard *w)
 {
 	if (wizard_checking(w))
@@ -173,7 +182,7 @@ wizard_leave(struct wizard *w)
 	if (w->running || w->change || cockpit_acts(w->cockpit) || cockpit_owes_steps(w->cockpit))
 		return;
 	wizard_close(w);
-	passwords_wipe(&w->passwords);
+	wizard_forget(w);
 }
 
 int
@@ -418,6 +427,8 @@ run_over(void *ctx, int code)
 {
 	struct wizard *w = ctx;
 	passwords_take(&w->passwords, w->run);
+	if (approval_run_over(w) && code != EXIT_STOPPED && w->front->bell)
+		w->front->bell(w);
 	w->running = w->stopping = w->unattended = false;
 	if (w->mode != MODE_CHECK) {
 		w->code = recorder_code(&w->recorder, code);
@@ -560,6 +571,7 @@ wizard_run(struct wizard *w, enum run_mode mode, const struct selection *sel,
 		listed_keep(w, reviewed);
 	const struct lines_out out = w->front->lines(w);
 	w->mode = mode;
+	w->asked_ms = 0;
 	w->checked |= !sel->vm;
 	w->doubts_cluster = false;
 	w->running = true;

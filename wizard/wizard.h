@@ -28,6 +28,7 @@ struct front {
 	struct lines_out (*lines)(struct wizard *w); /* where a run's lines go */
 	bool verbose;                       /* with the output of every task */
 	void (*run_over)(struct wizard *w, int code);
+	void (*bell)(struct wizard *w);     /* an unattended run has ended; may be NULL */
 	void (*drill_line)(struct wizard *w, enum role role, const char *text); /* clean */
 	void (*drill_over)(struct wizard *w, int code);
 	void (*unask)(struct wizard *w);    /* open questions are answered with NULL */
@@ -71,6 +72,7 @@ struct wizard {
 	struct app *app;
 	struct asker asker;
 	struct passwords passwords;
+	struct approval *approval; /* of the last preview; may be NULL */
 	struct workspace ws;
 	struct view *view;  /* of ws.plan; NULL = no cluster is open */
 	struct viewmap *map; /* likewise */
@@ -97,6 +99,7 @@ struct wizard {
 	VEC(char *) agreed;  /* what has its yes in this run: keys of tasks, and ids of whole steps */
 	VEC(char *) listed;  /* keys of the changes that the review of this run showed */
 	VEC(struct asked *) asked; /* the engine's open questions; [0] is on the screen */
+	int64_t asked_since_ms, asked_ms; /* how long this run has waited for answers */
 	struct recorder recorder; /* writes run to the journal */
 	struct lines *lines; /* writes what run tells into the log */
 	struct pager log;
@@ -115,7 +118,8 @@ bool wizard_agreed(const struct wizard *w, const struct ask *question);
 void wizard_agree(struct wizard *w, const struct ask *question, bool all);
 /* Is there another machine about which this step will ask? */
 bool wizard_asks_more(const struct wizard *w, const struct ask *question);
-/* Answers it with a password that is kept, or as the demo. False if a person has to answer. */
+/* Answers it from the preview, with a password that is kept, or as the demo. False if a person has
+ * to answer. */
 bool wizard_answers(const struct wizard *w, const struct ask *question, ask_answer_fn answer,
 		    void *ctx);
 /* One yes, which Enter gives, covers all machines: they are simulated, and nothing is erased. */
@@ -130,6 +134,7 @@ int wizard_open(struct wizard *w, const char *path, enum world world, note_fn no
 void wizard_close(struct wizard *w);
 /* The user has left the cluster: unless something runs, closes it and wipes its passwords. */
 void wizard_leave(struct wizard *w);
+void wizard_forget(struct wizard *w); /* the passwords and approvals */
 int wizard_world_enter(struct wizard *w, struct err *err); /* a part of wizard_open() */
 
 /* Frees the last run, and closes the connections that a change has kept. */

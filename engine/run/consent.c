@@ -33,11 +33,7 @@ question_refused(struct question *q)
 		task_fail(q->run, q->task, TASK_SKIPPED, &e);
 		return;
 	}
-	if (*objection && q->run->asker.again)
-		err_set(&e, E_CANCELLED, _("you declined: %s"), objection);
-	else if (q->run->asker.again)
-		err_set(&e, E_CANCELLED, _("you declined"));
-	else if (*objection)
+	if (*objection)
 		err_set(&e, E_CANCELLED, _("not confirmed: %s"), objection);
 	else
 		err_set(&e, E_CANCELLED, _("not confirmed"));
@@ -363,7 +359,10 @@ static void
 question_tell(const struct run *r, const struct task *t, const struct impact *impact,
 	      struct str *out)
 {
-	str_add(out, *impact->objection ? impact->objection : t->reason ? t->reason : "");
+	if (*impact->objection)
+		str_addf(out, _("Risk: %s."), impact->objection);
+	else if (t->reason && *t->reason)
+		str_addf(out, _("Found: %s."), t->reason);
 	if (run_progress(r, t)->restart == RESTART_DUE)
 		restart_tell(r, t, out);
 	else

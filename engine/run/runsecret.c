@@ -9,6 +9,7 @@
 #include "engine/run/progress.h"
 #include "engine/run/question.h"
 #include "engine/run/runsecret.h"
+#include "engine/run/secret-text.h"
 
 enum { TEXT_MAX = 4096 };
 
@@ -45,46 +46,30 @@ secret_is_refused(const struct run *r, const char *name)
 	return false;
 }
 
-/* The task that gives the fact sets the secret. All others only log in with it. */
-static const struct {
-	const char *secret, *fact;
-} setters[] = {
-	{ "domain.admin", "domain.created" },
-	{ "chap.", "target.access" },
-	{ "backup.password", "backup.ready" },
-};
-
+/* A check hands its secrets on to the apply after it. */
 static bool
-task_sets_secret(const struct run *r, const struct task *t, const char *secret)
+question_may_set(const struct question *q)
 {
-	CLEAN_STR name = STR_INIT(256);
-	bool sets = false;
-
-	for (size_t i = 0; i < sizeof setters / sizeof *setters; i++)
-		sets |= str_starts(secret, setters[i].secret) && task_gives(t, setters[i].fact);
-	for (size_t i = 0; sets && !t->undo && task_secret(r->plan->model, t, i, &name); i++)
-		if (!strcmp(str_text(&name), secret))
-			return true;
-	return false;
-}
-
-/* A typing error in it would go unnoticed. A check hands its secrets on to the apply after it. */
-static bool
-secret_may_be_new(const struct question *q)
-{
-	struct task **t;
-	bool is_new = false;
-
 	if (q->task->action)
 		return !strcmp(q->secret, "backup.new_password");
-	vec_each(t, &q->run->plan->tasks) {
-		if (!task_sets_secret(q->run, *t, q->secret))
-			continue;
-		if (task_state_is_good((*t)->state))
-			return false;
-		is_new |= (*t)->part != PART_CONTEXT;
+	return secret_may_be_new(q->run->plan, q->secret);
+}
+
+/* The wizard's user knows a password by its label, and a script's author by its key. */
+static void
+missing_describe(const struct run *r, const char *name, struct err *e)
+{
+	CLEAN_STR label = STR_INIT(TEXT_MAX);
+
+	if (r->asker.again) {
+		secret_label_add(&label, r->plan->model, name);
+		err_set(e, E_INPUT, _("a password is missing: %s"), str_text(&label));
+		err_hint(e, "%s", _(r->asker.again));
+		return;
 	}
-	return is_new;
+	err_set(e, E_INPUT, _("the secret '%s' was not provided"), name);
+	err_hint(e, _("Run again and type it. In a script, use --secrets=FILE with a line "
+		      "'%s = …'."), name);
 }
 
 static void secret_answered(void *ctx, const char *answer);
@@ -93,9 +78,10 @@ static void
 secret_put(struct question *q, const char *text)
 {
 	CLEANUP(freep) char *id = xasprintf("secret:%s", q->secret);
-	const char *title = strcmp(q->secret, "domain.admin") ? q->task->step->title
-							      : _("Domain password");
-	const struct ask ask = { .type = ASK_SECRET, .id = id, .title = title,
+	CLEAN_STR title = STR_INIT(TEXT_MAX);
+
+	secret_label_add(&title, q->run->plan->model, q->secret);
+	const struct ask ask = { .type = ASK_SECRET, .id = id, .title = str_text(&title),
 				 .text = text, .repeats = q->first_answer };
 
 	ask_put(&q->run->asker, &ask, secret_answered, q);
@@ -105,7 +91,7 @@ secret_put(struct question *q, const char *text)
 static bool
 secret_repeat(struct question *q, const char *answer)
 {
-	if (q->first_answer ? !strcmp(answer, q->first_answer) : !secret_may_be_new(q))
+	if (q->first_answer ? !strcmp(answer, q->first_answer) : !question_may_set(q))
 		return false;
 	if (q->first_answer) {
 		question_forget_answer(q);
@@ -137,56 +123,11 @@ secret_answered(void *ctx, const char *answer)
 		vec_push(&q->run->refused, xstrdup(q->secret));
 		question_return(q);
 	} else {
-		err_set(&e, E_INPUT, _("the secret '%s' was not provided"), q->secret);
-		if (q->run->asker.again)
-			err_hint(&e, "%s", _(q->run->asker.again));
-		else
-			err_hint(&e, _("Run again and type it. In a script, use --secrets=FILE "
-				       "with a line '%s = …'."),
-				 q->secret);
+		missing_describe(q->run, q->secret, &e);
 		task_fail(q->run, q->task,
 			  q->stage == STAGE_UNASKED ? TASK_UNKNOWN : TASK_DECLINED, &e);
 	}
 	question_free(q);
-}
-
-/* Whose password it is, and what becomes of it. */
-static void
-secret_tell(const struct run *r, const char *name, bool is_new, struct str *out)
-{
-	const struct domain *d = &r->plan->model->domain;
-
-	if (!strcmp(name, "domain.admin") && d->user[0])
-		str_addf(out,
-			 _("Password of %s, the account that joins the machines to the domain %s (%s)."),
-			 d->user, d->name, name);
-	else if (!strcmp(name, "domain.admin") && !is_new)
-		str_addf(out, _("Password of the Administrator of the domain %s (%s)."), d->name,
-			 name);
-	else if (!strcmp(name, "domain.admin"))
-		str_addf(out, _("Password of the domain Administrator (%s). Creating the domain "
-				"sets this password, and machines join the domain with it."),
-			 name);
-	else if (str_starts(name, "chap."))
-		str_addf(out, _("CHAP password that the nodes use to log in to the iSCSI target %s "
-				"(%s). For a new target, this sets the password."),
-			 name + 5, name);
-	else if (str_starts(name, "backup."))
-		str_addf(out, _("Password that encrypts the backups (%s). Keep a copy outside the "
-				"cluster: no backup can be read without it."),
-			 name);
-	else
-		str_addf(out, _("Password for '%s'."), name);
-	str_add(out, "\n\n");
-	if (str_starts(name, "fence."))
-		str_add(out, _("It is stored on the nodes for fencing, readable only by root, and "
-			       "is never logged."));
-	else if (str_starts(name, "backup."))
-		str_add(out, _("It is stored on the nodes, readable only by root."));
-	else
-		str_add(out, _("It is not written to any file or log."));
-	if (r->opts.world == WORLD_SIMULATED)
-		str_addf(out, " %s", _("SIMULATED: any password is accepted."));
 }
 
 static void
@@ -196,7 +137,11 @@ secret_ask(struct run *r, struct task *t, const char *name)
 	CLEAN_STR text = STR_INIT(TEXT_MAX);
 
 	q->secret = xstrdup(name);
-	secret_tell(r, name, secret_may_be_new(q), &text);
+	secret_help_add(&text, r->plan->model, name, question_may_set(q));
+	if (r->opts.world == WORLD_SIMULATED)
+		str_addf(&text, " %s", _("SIMULATED: any password is accepted."));
+	if (!r->asker.again)
+		str_addf(&text, _(" Its key in a secrets file is %s."), name);
 	secret_put(q, str_text(&text));
 }
 
@@ -264,8 +209,7 @@ secrets_decline(struct run *r)
 		if ((*t)->part == PART_CONTEXT || task_state_is_final((*t)->state) ||
 		    !secret_is_missing(r, *t, false, &name))
 			continue;
-		err_set(&e, E_INPUT, _("the secret '%s' was not provided"), str_text(&name));
-		err_hint(&e, "%s", _(r->asker.again));
+		missing_describe(r, str_text(&name), &e);
 		task_fail(r, *t, TASK_DECLINED, &e);
 	}
 }
@@ -290,6 +234,7 @@ secrets_refuse(struct run *r)
 		 str_text(&lines));
 	if (r->asker.again) {
 		secrets_decline(r);
+		missing_describe(r, r->refused.at[0], &e);
 		err_hint(&e, "%s", _("Nothing was changed."));
 	}
 	run_fatal(r, &e);

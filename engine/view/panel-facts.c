@@ -8,6 +8,7 @@
 #include "engine/view/lunseen.h"
 #include "engine/view/panelpriv.h"
 
+enum { UNFINISHED_BYTES = 1000 };
 enum { OBJECTS_MAX = 4 }; /* more LUNs, targets or VMs than this share one row */
 
 /* What a cell says when its task is OK, and when it is to do. */
@@ -25,6 +26,9 @@ static const struct pair present = { N_("present"), N_("absent") },
 			 shared = { N_("shared"), N_("not shared") },
 			 in_use = { N_("in use"), N_("not in use") },
 			 started = { N_("started"), N_("not started") },
+			 resolved = { N_("all found"), N_("untested") },
+			 open_ports = { N_("open"), N_("untested") },
+			 passed = { N_("passed"), N_("untested") },
 			 other = { N_("ok"), N_("to do") };
 
 static const struct fact_kind {
@@ -62,12 +66,13 @@ static const struct fact_kind {
 	{ "service", "service.watchdog", N_("Watchdog reset"), &tested, false },
 	{ "service", "service.agents", N_("Resource agents"), &installed, false },
 	{ "service", "update.watch", N_("Update check"), &set, false },
-	{ "validation", "names", N_("Host names"), &tested, false },
-	{ "validation", "paths ports", N_("Network paths"), &tested, false },
-	{ "validation", "lun.latency", N_("Disk latency"), &tested, false },
-	{ "validation", "memory", N_("Memory"), &tested, false },
-	{ "validation", "validation.windows", "Test-Cluster", &tested, false },
-	{ "validation", "failures", N_("Redundancy"), &tested, false },
+	{ "validation", "names", N_("Name resolution"), &resolved, false },
+	{ "validation", "paths", N_("Network paths"), &passed, false },
+	{ "validation", "ports", N_("Ports"), &open_ports, false },
+	{ "validation", "lun.latency", N_("Disk latency"), &passed, true },
+	{ "validation", "memory", N_("Memory"), &passed, false },
+	{ "validation", "validation.windows", "Test-Cluster", &passed, false },
+	{ "validation", "failures", N_("Redundancy"), &passed, false },
 	{ "cluster", "cluster.member", N_("Member"), &yes_no, false },
 	{ "cluster", "cluster.address", N_("Cluster address"), &set, false },
 	{ "cluster", "cluster.storage", N_("VM storage"), &shared, false },
@@ -174,6 +179,10 @@ cell_of(const struct panel_maker *k, const struct task *t, const struct pair *wo
 {
 	enum view_word word = facts_word(k->view->plan, t);
 
+	if (t->step->run == RUN_MANUAL && (word == VIEW_OK || t->state == TASK_SKIPPED))
+		return (struct fact_cell){ _("check yourself"), VIEW_UNASKED };
+	if (word == VIEW_OK && words == &passed && view_warns(k->view, t))
+		return (struct fact_cell){ _("warning"), VIEW_UNKNOWN };
 	if (word == VIEW_OK)
 		return (struct fact_cell){ _(words->yes), word };
 	if (word == VIEW_TODO && !may_exist(k, t))
@@ -212,6 +221,21 @@ watchdog_delay(const struct panel_maker *k, const struct task *test)
 	if (!str_to_u64(panel_value(k, test, "node.watchdog_ms", ""), &ms))
 		return _("delay unknown");
 	return panel_text(k, _("after %llu s"), (unsigned long long)((ms + 500) / 1000));
+}
+
+/* NULL if the check has measured nothing. */
+static const char *
+measurement(const struct panel_maker *k, const struct task *t)
+{
+	CLEAN_STR size = STR_INIT(64);
+	uint64_t n;
+
+	if (task_gives(t, "lun.latency") && str_to_u64(panel_value(k, t, "lun.read_ms", ""), &n))
+		return n ? panel_text(k, _("%llu ms"), (unsigned long long)n) : _("< 1 ms");
+	if (!task_gives(t, "memory") || !str_to_u64(panel_value(k, t, "node.memory", ""), &n))
+		return NULL;
+	status_amount_add(&size, n);
+	return panel_text(k, "%s", str_text(&size));
 }
 
 /* What the running cluster, or a value of the check, says better than "yes". */
@@ -291,6 +315,8 @@ row_take(struct filling *g, size_t row, const struct pair *words, bool alone)
 		cells[c] = cell_of(&g->maker, t, words);
 		if (cells[c].word == VIEW_OK && words != &other)
 			cell_refine(&g->maker, t, v->columns.at[c].node, alone, &cells[c]);
+		if (view_task_word(t) == VIEW_OK && (alone || !t->lun) && measurement(&g->maker, t))
+			cells[c].text = measurement(&g->maker, t);
 	}
 }
 
@@ -299,6 +325,8 @@ object_label(const struct panel_maker *k, const struct fact_kind *kind, const st
 {
 	CLEAN_STR size = STR_INIT(64);
 
+	if (task_gives(t, "lun.latency"))
+		return panel_text(k, _("Latency of %s"), t->lun->name);
 	if (t->vm || !t->lun)
 		return panel_text(k, "%s %s", _(kind->label), t->vm ? t->vm->name : "");
 	typed_size_add(&size, t->lun->size);
@@ -356,36 +384,53 @@ kind_add(struct filling *g, const struct fact_kind *kind)
 		shares_add(g, kind, n);
 }
 
-/* The other steps give a machine a column of its own only if they are in trouble there. */
+/* A step that no fact stands for gets a row under its own title, once for all its objects. */
 static void
-others_trim(struct facts *f, const struct view *v)
+steps_add(struct filling *g)
 {
-	struct fact_cell *cells = f->rows.at[f->rows.n - 1].cells;
-	bool any = false;
+	const struct view *v = g->maker.view;
+	const struct step *last = NULL;
 
-	for (size_t c = 0; c < v->columns.n; c++) {
-		bool used = cells[c].word >= VIEW_UNKNOWN;
-
-		for (size_t i = 0; i + 1 < f->rows.n; i++)
-			used |= f->rows.at[i].cells[c].word != VIEW_NONE;
-		if (!used)
-			cells[c] = (struct fact_cell){ 0 };
-		any |= cells[c].text != NULL;
+	for (size_t row = g->chapter->first; row < g->chapter->first + g->chapter->n; row++) {
+		if (g->taken[row])
+			continue;
+		if (v->rows.at[row].step != last)
+			row_add(g->facts, v, v->rows.at[row].step->title);
+		last = v->rows.at[row].step;
+		row_take(g, row, &other, false);
 	}
-	if (!any)
-		free(f->rows.at[--f->rows.n].cells);
 }
 
-void
-facts_of_chapter(struct facts *f, const struct view *v, const struct status *status,
-		 const struct chapter *chapter)
+/* Takes the rows from this one on out of the table, and names those that have work. */
+static void
+steps_fold(struct filling *g, size_t from)
+{
+	struct facts *f = g->facts;
+	CLEAN_STR names = STR_INIT(UNFINISHED_BYTES);
+
+	for (size_t i = from; i < f->rows.n; i++) {
+		bool has_work = false;
+
+		for (size_t c = 0; c < g->maker.view->columns.n; c++)
+			has_work |= f->rows.at[i].cells[c].word >= VIEW_STOPPED;
+		if (has_work)
+			str_addf(&names, "%s%s", names.len ? _("; ") : "", f->rows.at[i].label);
+		free(f->rows.at[i].cells);
+	}
+	f->rows.n = from;
+	if (names.len)
+		f->unfinished = panel_text(&g->maker, _("Not done yet: %s."), names.s);
+}
+
+static void
+facts_fill(struct facts *f, const struct view *v, const struct status *status,
+	   const struct chapter *chapter, bool all_steps)
 {
 	CLEANUP(freep) bool *taken = xcalloc(v->rows.n + 1, sizeof *taken);
 	struct filling g = {
 		.facts = f, .chapter = v->chapters.at, .taken = taken,
 		.maker = { NULL, v, v->plan->model, status, arena_new() },
 	};
-	size_t others = 0;
 
 	f->arena = g.maker.arena;
 	while (g.chapter->chapter != chapter)
@@ -393,15 +438,38 @@ facts_of_chapter(struct facts *f, const struct view *v, const struct status *sta
 	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
 		if (!strcmp(kinds[i].chapter, chapter->id))
 			kind_add(&g, &kinds[i]);
-	for (size_t row = g.chapter->first; row < g.chapter->first + g.chapter->n; row++) {
-		if (taken[row])
-			continue;
-		if (!others++)
-			row_add(f, v, _("Other steps"));
-		row_take(&g, row, &other, false);
-	}
-	if (others && f->rows.n > 1)
-		others_trim(f, v);
+	size_t main_rows = f->rows.n;
+
+	steps_add(&g);
+	if (!all_steps)
+		steps_fold(&g, main_rows);
+}
+
+void
+facts_of_chapter(struct facts *f, const struct view *v, const struct status *status,
+		 const struct chapter *chapter)
+{
+	facts_fill(f, v, status, chapter, false);
+}
+
+void
+facts_of_all_steps(struct facts *f, const struct view *v, const struct status *status,
+		   const struct chapter *chapter)
+{
+	facts_fill(f, v, status, chapter, true);
+}
+
+void
+facts_outdate(struct facts *f, const struct view *v)
+{
+	struct fact_row *row;
+
+	vec_each(row, &f->rows)
+		for (size_t c = 0; c < v->columns.n; c++)
+			if (row->cells[c].text)
+				row->cells[c] = (struct fact_cell){ _(view_words[VIEW_UNASKED]),
+								    VIEW_UNASKED };
+	f->unfinished = NULL;
 }
 
 /* ---- added storage, and the quorum move ---- */

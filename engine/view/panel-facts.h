@@ -19,6 +19,7 @@ struct fact_row {
 
 struct facts {
 	VEC(struct fact_row) rows;
+	const char *unfinished; /* names the steps with work that have no row; may be NULL */
 	struct arena *arena;
 };
 
@@ -27,11 +28,15 @@ enum view_word facts_word(const struct plan *p, const struct task *t);
 /* Why the chapter is there, in two lines of a panel; translated. */
 const char *facts_purpose(const struct model *m, const struct chapter *chapter);
 
-/* Both fill an empty table. status: of the running cluster; may be NULL. */
+/* These fill an empty table. status: of the running cluster; may be NULL. */
 void facts_of_chapter(struct facts *f, const struct view *v, const struct status *status,
 		      const struct chapter *chapter);
+/* The same, with a row for each step that no fact stands for. */
+void facts_of_all_steps(struct facts *f, const struct view *v, const struct status *status,
+			const struct chapter *chapter);
 /* How far each LUN for this use has come. planned: the name of one that is to be added, or NULL. */
 void facts_of_luns(struct facts *f, const struct view *v, enum lun_use use, const char *planned);
+void facts_outdate(struct facts *f, const struct view *v); /* the settings have been edited */
 void facts_done(struct facts *f);
 
 #endif

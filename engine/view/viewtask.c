@@ -88,6 +88,20 @@ value_keep(struct view *v, const struct event *e)
 	values_set(*values, name, text);
 }
 
+/* A warning stands until its task is checked again. */
+static void
+note_renew(struct view_note *note, bool is_checked)
+{
+	struct view_note kept = { 0 };
+
+	if (!is_checked) {
+		kept.warns = note->warns;
+		note->warns = (struct view_note){ 0 }.warns;
+	}
+	note_done(note);
+	*note = kept;
+}
+
 void
 view_event(void *view, const struct event *e)
 {
@@ -98,7 +112,8 @@ view_event(void *view, const struct event *e)
 	case EV_RUN_START:
 		v->run = e->run;
 		for (size_t i = 0; i < v->plan->tasks.n; i++)
-			note_done(&v->notes[i]);
+			note_renew(&v->notes[i], !e->run || plan_task(run_plan(e->run),
+								      v->plan->tasks.at[i]->key));
 		break;
 	case EV_LINK:
 		link_note(v, e);

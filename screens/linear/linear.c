@@ -208,6 +208,13 @@ front_reread(struct wizard *w, const char *title, const char *text)
 	linear_resume(l);
 }
 
+static void
+front_bell(struct wizard *w)
+{
+	if (((struct linear *)w)->person)
+		putchar('\a');
+}
+
 static const struct front front = {
 	.message = front_message,
 	.note = front_note,
@@ -216,6 +223,7 @@ static const struct front front = {
 	.event = front_event,
 	.lines = front_lines,
 	.run_over = front_run_over,
+	.bell = front_bell,
 	.drill_line = front_drill_line,
 	.drill_over = front_drill_over,
 	.unask = linear_unask,
@@ -369,7 +377,7 @@ linear_main(const struct wizard_setup *setup)
 	l.newcluster = newcluster_free(l.newcluster);
 	change_drop(&l.w);
 	wizard_close(&l.w);
-	passwords_wipe(&l.w.passwords);
+	wizard_forget(&l.w);
 	workspace_done(&l.w.ws);
 	loop_free(l.w.loop);
 	recents_done(&l.recents);

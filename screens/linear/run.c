@@ -6,13 +6,14 @@
 #include "base/nls.h"
 #include "engine/view/forecast-memory.h"
 #include "engine/view/wording.h"
+#include "wizard/approval.h"
 #include "wizard/change.h"
 #include "wizard/reread.h"
 
 /* ---- the review ---- */
 
 static void
-review_answered(void *ctx, const char *answer)
+review_over(void *ctx, bool started)
 {
 	struct linear *l = ctx;
 	struct forecast *f = l->forecast;
@@ -20,13 +21,23 @@ review_answered(void *ctx, const char *answer)
 
 	l->forecast = NULL;
 	l->reviewed_plan = NULL;
-	if (answer)
-		wizard_run(&l->w, l->reviewed.undo ? MODE_UNDO : MODE_APPLY, &l->reviewed, f);
-	else if (!l->w.change)
+	if (!started && !l->w.change && !l->w.rereads)
 		linear_say(_("Nothing was done."));
 	change_cancel(&l->w);
 	forecast_free(f);
 	plan_free(p);
+}
+
+static void
+review_answered(void *ctx, const char *answer)
+{
+	struct linear *l = ctx;
+
+	if (answer)
+		approval_start(&l->w, l->reviewed.undo ? MODE_UNDO : MODE_APPLY, &l->reviewed,
+			       l->forecast, review_over, l);
+	else
+		review_over(l, false);
 }
 
 static void

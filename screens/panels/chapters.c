@@ -124,20 +124,6 @@ follow(struct chapters *s)
 		}
 }
 
-/* F12 has work in an earlier chapter. An adopted cluster is changed one step at a time. */
-static bool
-is_ahead(const struct chapters *s)
-{
-	struct task *const *t;
-	if (s->w->ws.model.cluster.adopted)
-		return false;
-	vec_each(t, &s->w->ws.plan->tasks)
-		if ((*t)->step->chapter->number < chapters_chapter(s)->chapter->number &&
-		    view_task_word(*t) != VIEW_OK && (*t)->state != TASK_SKIPPED)
-			return true;
-	return false;
-}
-
 /* ---- title and hint ---- */
 
 static const char *
@@ -174,32 +160,28 @@ scope_now(struct chapters *s)
 	return &s->scope;
 }
 
+/* F12 builds the rest. On a finished cluster it goes on, and an adopted one is changed one step at
+ * a time. */
 static void
 next(struct chapters *s)
 {
 	const struct task *t = chapters_focused(s);
-	struct view_counts n;
-	if (chapters_at_drills(s)) {
-		screen_drills(s->w, NULL);
-		return;
-	}
-	if (!chapters_chapter(s)->n && !is_ahead(s)) {
-		chapters_go(s, s->chapter + 1);
-		return;
-	}
-	view_count(s->w->view, chapters_chapter(s)->chapter, &n);
-	if (s->w->running && !wizard_checking(s->w))
+
+	if (panel_is_busy(s))
 		app_say(s->w->app, ROLE_HINT, "%s",
 			_("A run is in progress. Wait for it to finish, or stop it with Ctrl-C."));
-	else if (s->w->ws.model.cluster.adopted && t && t->state == TASK_TODO)
+	else if (panel_can_build(s))
+		panel_press(s, PRESS_BUILD);
+	else if (s->settings.draft)
+		panel_save(s);
+	else if (chapters_at_drills(s))
+		screen_drills(s->w, NULL);
+	else if (t && t->state == TASK_TODO)
 		scope_review_step(scope_now(s), MODE_APPLY);
-	else if ((wizard_checking(s->w) && n.word != VIEW_OK) || n.todo || n.declined ||
-		 n.failed || n.rest || is_ahead(s))
+	else if (panel_word(s, s->chapter) > VIEW_OK)
 		scope_review(scope_now(s), SCOPE_THROUGH);
-	else if (n.word == VIEW_OK)
-		chapters_go(s, s->chapter + 1);
 	else
-		wizard_check(s->w);
+		chapters_go(s, s->chapter + 1);
 }
 
 static void
@@ -539,6 +521,8 @@ chapters_follow(struct wizard *w, bool begin)
 	struct chapters *s = (struct chapters *)w->chapters;
 	if (!s || (w->change && app_top(w->app) != w->chapters))
 		return;
+	if (begin)
+		panel_began(s);
 	s->following |= begin;
 	follow(s);
 }

@@ -21,7 +21,7 @@ enum panel_focus { ON_RAIL, ON_FORM, ON_BACK, ON_MIDDLE, ON_NEXT };
 enum press {
 	PRESS_NOTHING,
 	PRESS_PREVIEW, PRESS_TASKS, PRESS_DRILLS,
-	PRESS_APPLY, PRESS_RETRY, PRESS_CHECK, PRESS_NEXT, PRESS_COCKPIT,
+	PRESS_APPLY, PRESS_BUILD, PRESS_RETRY, PRESS_CHECK, PRESS_NEXT, PRESS_COCKPIT,
 	PRESS_OWN_MIDDLE, PRESS_OWN_RIGHT, /* see page_type.button */
 	PRESS__COUNT
 };
@@ -39,6 +39,7 @@ struct outcome {
 struct prospect {
 	bool known;
 	uint64_t changes;
+	enum press press; /* of the right button */
 	struct str text, erases;
 };
 
@@ -69,6 +70,7 @@ struct chapters {
 	struct err file_refusal; /* why the cluster file cannot be edited; code 0 = it can */
 	enum press queued; /* until the check has ended */
 	enum press change; /* the button that began w->change; PRESS_NOTHING = none of ours */
+	enum { RAN_NOTHING, RAN_PART, RAN_BUILD } ran; /* the last apply */
 	bool stale;        /* an apply has run since the last check */
 	struct outcome outcome;
 	struct prospect prospect;
@@ -104,12 +106,20 @@ enum view_word panel_word(const struct chapters *s, size_t page);
 size_t panel_first_unfinished(const struct chapters *s);
 /* The cluster and its VMs are complete, even if an earlier test was declined. */
 bool panel_has_cluster(const struct chapters *s);
+bool panel_has_work(const struct chapters *s); /* on this page */
+/* Build has work. An adopted cluster is changed one step at a time instead. */
+bool panel_can_build(const struct chapters *s);
+/* The first page up to `last` that lacks something for a run, and what; else NULL. */
+const char *panel_lacks(struct chapters *s, size_t last, size_t *ret_page);
+size_t panel_warnings(const struct chapters *s, size_t page);
 bool panel_is_busy(const struct chapters *s); /* machines are being changed */
 /* The task that holds this page up and needs a person, or NULL. */
 const struct task *panel_trouble(const struct chapters *s);
 enum press panel_middle(struct chapters *s);
 enum press panel_right(struct chapters *s);
 const char *panel_press_label(struct chapters *s, enum press press);
+/* Whether this press applies all chapters. */
+bool panel_press_builds(struct chapters *s, enum press press);
 /* What Apply takes on this page. only: see view_selection(). */
 void panel_selection(struct chapters *s, const char *only[2], struct selection *ret);
 const char *panel_hint(struct chapters *s);
@@ -132,12 +142,15 @@ void panel_press(struct chapters *s, enum press press);
 void panel_back(struct chapters *s);
 bool panel_key(struct chapters *s, const struct key *k);
 bool panel_may_leave(struct screen *screen, bool quit);
+void panel_began(struct chapters *s); /* an apply or an undo */
 void panel_follow(struct chapters *s);
 void panel_looked(struct chapters *s);
 
 /* panel-summary.c: what Apply will do, is doing or has done. Returns the rows that it takes; an
  * area without rows only measures. */
 int panel_summary_paint(struct chapters *s, const struct area *a);
+/* The chapter's warnings in at most `room` rows, likewise. */
+int panel_warnings_paint(struct chapters *s, const struct area *a, int room);
 
 /* panel-paint.c */
 void panel_rail_init(struct chapters *s);

@@ -36,6 +36,7 @@ struct page_type {
 	void (*table_paint)(struct chapters *s, const struct area *a);
 	/* Or all above the summary, the form included. */
 	void (*paint)(struct chapters *s, const struct area *a);
+	bool shows_warnings; /* in paint(); else the chapter's stand above the summary */
 
 	/* These return false or NULL for the usual one. No run is in progress in say(). */
 	bool (*say)(struct chapters *s, struct page_lines *out);
@@ -69,6 +70,7 @@ size_t page_settings_add(struct chapters *s, size_t from);
 bool panel_save(struct chapters *s);
 /* panel-paint.c: the table "Now". */
 struct facts;
+int page_facts_rows(const struct facts *f, int w); /* with the heading */
 void page_facts_paint(const struct view *v, const struct facts *f, const struct area *a);
 
 #endif

@@ -1,11 +1,14 @@
 /* The keys and buttons of a panel, and what follows when a run ends. Only simulated machines are
- * changed at once: for all others, Apply opens the preview, whose focus is on Back. */
+ * changed at once: for all others, Apply and Build open the preview, whose focus is on Back. */
 #include "screens/panels/page.h"
 
+#include <string.h>
 #include "base/nls.h"
 #include "engine/view/advice.h"
 #include "engine/view/panel-facts.h"
 #include "screens/cockpit/screen.h"
+#include "tui/dialog.h"
+#include "wizard/approval.h"
 #include "wizard/change.h"
 #include "wizard/wizardcockpit.h"
 
@@ -140,6 +143,20 @@ runs_directly(const struct chapters *s, enum press press)
 	return press != PRESS_PREVIEW && s->w->ws.world == WORLD_SIMULATED;
 }
 
+/* Goes to the first panel up to `last` whose settings are incomplete. */
+static bool
+must_wait(struct chapters *s, size_t last)
+{
+	size_t page;
+	const char *lacks = panel_lacks(s, last, &page);
+	CLEANUP(freep) char *text = lacks ? xstrdup(lacks) : NULL;
+
+	s->in_list |= text != NULL;
+	if (text && panel_go(s, page))
+		app_say(s->w->app, ROLE_WARN, "%s", text);
+	return text != NULL;
+}
+
 /* An adopted cluster is changed one step at a time, from the matrix. */
 static void
 apply(struct chapters *s, enum press press)
@@ -149,11 +166,17 @@ apply(struct chapters *s, enum press press)
 
 	if (!panel_save(s))
 		return;
+	bool builds = panel_press_builds(s, press);
+
+	if (must_wait(s, builds ? SIZE_MAX : s->page))
+		return;
 	panel_selection(s, only, &sel);
 	if (wizard_checking(s->w))
 		s->queued = press;
 	else if (s->w->ws.model.cluster.adopted)
 		panel_press(s, PRESS_TASKS);
+	else if (builds)
+		screen_review(s->w, MODE_APPLY, &(struct selection){ 0 });
 	else if (runs_directly(s, press))
 		run_directly(s, &sel);
 	else
@@ -193,6 +216,7 @@ panel_press(struct chapters *s, enum press press)
 		break;
 	case PRESS_PREVIEW:
 	case PRESS_APPLY:
+	case PRESS_BUILD:
 	case PRESS_RETRY:
 		if (!panel_is_busy(s))
 			apply(s, press);
@@ -217,7 +241,22 @@ panel_press(struct chapters *s, enum press press)
 
 /* ---- what the wizard reports ---- */
 
-/* A run of many chapters takes the panel along, once this one is done. */
+void
+panel_began(struct chapters *s)
+{
+	const struct wizard *w = s->w;
+	bool whole = approval_is_active(w) && w->mode == MODE_APPLY && !w->change &&
+		     w->run_plan->tasks.n == w->ws.plan->tasks.n;
+	struct task *const *t;
+
+	vec_each(t, &w->run_plan->tasks)
+		whole &= (*t)->part != PART_CONTEXT || (*t)->precaution;
+	s->ran = whole && !panel_is_extra(s) ? RAN_BUILD : RAN_PART;
+	if (s->ran == RAN_BUILD && s->focus == ON_FORM)
+		s->focus = ON_NEXT;
+}
+
+/* A run of many chapters takes the panel along, once this one is done. A build also goes back. */
 void
 panel_follow(struct chapters *s)
 {
@@ -225,7 +264,8 @@ panel_follow(struct chapters *s)
 		return;
 	size_t first = panel_first_unfinished(s);
 
-	if (s->following && first > s->page && first < s->w->view->chapters.n &&
+	if (s->following && (first > s->page || (first < s->page && s->ran == RAN_BUILD)) &&
+	    first < s->w->view->chapters.n &&
 	    panel_word(s, first) == VIEW_RUNNING && !s->w->asked.n &&
 	    (s->w->run_plan->tasks.at[s->w->run_plan->tasks.n - 1]->step->chapter->number >=
 	     panel_number(s, first)))
@@ -242,8 +282,11 @@ queued_press(void *ctx)
 	enum press press = s->queued;
 
 	s->queued = PRESS_NOTHING;
-	if (app_top(s->w->app) == &s->screen && s->in_list &&
-	    (panel_right(s) == PRESS_APPLY || press >= PRESS_OWN_MIDDLE))
+	if (app_top(s->w->app) != &s->screen || (press != PRESS_BUILD && !s->in_list))
+		return;
+	if (press == PRESS_BUILD ? panel_can_build(s)
+				 : press >= PRESS_OWN_MIDDLE || panel_right(s) == PRESS_APPLY ||
+					   panel_middle(s) == PRESS_PREVIEW)
 		panel_press(s, press);
 }
 
@@ -267,7 +310,7 @@ panel_looked(struct chapters *s)
 	s->prospect.known = false;
 	if (s->following && s->in_list && !panel_is_extra(s) && first != s->page &&
 	    !s->settings.draft) {
-		s->queued = PRESS_NOTHING;
+		s->queued = s->queued == PRESS_BUILD ? PRESS_BUILD : PRESS_NOTHING;
 		page_show(s, first < last ? first : last);
 	} else if (s->opened && s->opened->checked) {
 		s->opened->checked(s);
@@ -296,10 +339,27 @@ outcome_keep(struct chapters *s, int code, const char *text)
 		run_stats(s->w->run, &st);
 	s->outcome.known = true;
 	s->outcome.code = code;
-	s->outcome.wall_ms = st.wall_ms;
+	s->outcome.wall_ms = st.wall_ms - s->w->asked_ms;
 	s->prospect.known = s->following = false;
 	str_clear(&s->outcome.text);
 	advice_add(&s->outcome.text, text);
+}
+
+/* The panel of the task that has stopped the build, or else the last one that a build has. */
+static size_t
+build_end_page(const struct chapters *s)
+{
+	size_t first = panel_first_unfinished(s), page = first;
+
+	for (; page < s->w->view->chapters.n; page++)
+		if (panel_word(s, page) >= VIEW_DECLINED)
+			return page;
+	if (first < s->w->view->chapters.n)
+		return first;
+	for (page = 0; page < first; page++)
+		if (!strcmp(page_id(s, page), "ha"))
+			return page;
+	return s->page;
 }
 
 bool
@@ -312,6 +372,10 @@ chapters_applied(struct wizard *w, int code)
 		return false;
 	CLEANUP(freep) char *text = xasprintf("%s\n%s", err->what, err->hint);
 
+	if (s->ran == RAN_BUILD && s->following && s->in_list) {
+		page_show(s, build_end_page(s));
+		s->outcome.page = s->page;
+	}
 	s->stale = true;
 	outcome_keep(s, code, err->code && err->code != E_CANCELLED ? text : "");
 	if (s->in_list && s->focus != ON_RAIL)
@@ -485,7 +549,7 @@ common_key(struct chapters *s, const struct key *k)
 	case ACTION_NEXT:
 		if (!panel_form_commit(s, false))
 			return true;
-		if (!panel_is_extra(s) && !s->settings.draft)
+		if (!panel_is_extra(s) || !panel_has_cluster(s))
 			return false;
 		panel_press(s, panel_right(s) == PRESS_APPLY || panel_right(s) == PRESS_RETRY
 				       ? PRESS_PREVIEW : panel_right(s));
@@ -520,6 +584,26 @@ panel_key(struct chapters *s, const struct key *k)
 	return taken || common_key(s, k);
 }
 
+static void
+discard_and_quit(void *ctx, const struct dialog_answer *answer)
+{
+	struct chapters *s = ctx;
+
+	if (!answer->yes)
+		return;
+	panel_form_make(s);
+	app_quit(s->w->app);
+}
+
+static void
+discard_and_leave(void *ctx, const struct dialog_answer *answer)
+{
+	struct chapters *s = ctx;
+
+	if (answer->yes)
+		app_close(s->w->app, &s->screen);
+}
+
 bool
 panel_may_leave(struct screen *screen, bool quit)
 {
@@ -531,7 +615,13 @@ panel_may_leave(struct screen *screen, bool quit)
 	form_commit_all(&s->form);
 	if (!s->settings.draft || !chapter_settings_save(&s->settings, &err))
 		return true;
-	wizard_error(s->w, &err);
+	CLEANUP(freep) char *text = xasprintf("%s\n\n%s", err.what, err.hint);
+
+	dialog_open(s->w->app, &(struct dialog_spec){
+		.kind = DIALOG_CONFIRM, .title = _("Your settings are not saved"), .text = text,
+		.go = _("Discard them"), .back = _("Stay"),
+		.done = quit ? discard_and_quit : discard_and_leave, .ctx = s,
+	});
 	return false;
 }
 

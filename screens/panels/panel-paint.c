@@ -13,12 +13,10 @@
 
 enum {
 	RAIL_FROM = 76,   /* columns of the screen that hold the rail beside a panel */
-	DETAILS_FROM = 64, /* columns of a panel in which the matrix of tasks is not cut */
+	DETAILS_FROM = 64, /* columns of a panel in which the titles of steps are not cut */
 	RAIL_BESIDES = 9, /* columns of a row of the rail without its title */
 	GAP = 2,
-	CELL_LEAST = 9, CELL_MOST = 18, LABEL_LEAST = 12,
 	FACT_ROWS_LEAST = 3, /* the heading, a fact and "2 more" */
-	MATRIX_ROWS_LEAST = 6,
 };
 
 static int
@@ -54,8 +52,11 @@ rail_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 		str_addf(out, "%2d %s", panel_number(s, page), panel_title(s, page));
 		return;
 	}
-	str_addf(out, "%-2s", chapters_mark(panel_word(s, page)));
-	*role = panel_word(s, page) == VIEW_TODO ? ROLE_DIM : view_word_role(panel_word(s, page));
+	enum view_word word = panel_word(s, page);
+	bool warns = word <= VIEW_TODO && panel_warnings(s, page);
+
+	str_addf(out, "%s%s", chapters_mark(word), warns ? "*" : "");
+	*role = warns ? ROLE_WARN : word == VIEW_TODO ? ROLE_DIM : view_word_role(word);
 }
 
 static void
@@ -93,7 +94,7 @@ panel_rail_init(struct chapters *s)
 		.is_heading = rail_is_blank, .clicked = rail_clicked,
 	};
 	static const struct list_column columns[] = {
-		{ .min = 2, .clip = CLIP_END },
+		{ .min = 3, .clip = CLIP_END },
 		{ .min = 10, .clip = CLIP_END },
 	};
 
@@ -168,134 +169,6 @@ rail_paint(struct chapters *s, const struct area *frame)
 	list_paint(&s->rail, &rows, s->focus == ON_RAIL);
 	if (!shows_verdict(s))
 		total_paint(s, frame);
-}
-
-/* ---- the facts ---- */
-
-static const char *
-machine_name(const struct view *v, size_t column)
-{
-	return v->columns.at[column].node ? v->columns.at[column].node->name : _("admin host");
-}
-
-static bool
-column_is_used(const struct facts *f, size_t column)
-{
-	const struct fact_row *row;
-
-	vec_each(row, &f->rows)
-		if (row->cells[column].word != VIEW_NONE || row->cells[column].text)
-			return true;
-	return false;
-}
-
-static void
-heading_paint(const struct area *a, int x, int w, const char *text)
-{
-	if (x)
-		paint_text(a, 0, x - 1, ROLE_TEXT, " ");
-	x += paint_clip(a, 0, x, w, ROLE_TITLE, text, CLIP_MIDDLE);
-	paint_text(a, 0, x, ROLE_TEXT, " ");
-}
-
-/* With too many machines for a column each: the gravest state, and where it is. */
-static void
-merged_paint(const struct view *v, const struct fact_row *row, const struct area *a)
-{
-	const struct fact_cell *gravest = NULL;
-	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES), names = STR_INIT(PANEL_TEXT_BYTES);
-	size_t all = 0, same = 0;
-
-	for (size_t c = 0; c < v->columns.n; c++)
-		if (row->cells[c].text && (!gravest || row->cells[c].word > gravest->word))
-			gravest = &row->cells[c];
-	for (size_t c = 0; gravest && c < v->columns.n; c++) {
-		all += row->cells[c].text != NULL;
-		if (row->cells[c].text && !strcmp(row->cells[c].text, gravest->text))
-			str_addf(&names, "%s%s", same++ ? ", " : "", machine_name(v, c));
-	}
-	if (!gravest)
-		return;
-	if (same == all && all > 1)
-		str_addf(&text, _("%s on all %zu"), gravest->text, all);
-	else
-		str_addf(&text, _("%s on %s"), gravest->text, str_text(&names));
-	paint_clip(a, 0, 0, a->w, view_word_role(gravest->word), str_text(&text), CLIP_END);
-}
-
-/* The columns follow from the labels and the machines, so that a run moves nothing. */
-void
-page_facts_paint(const struct view *v, const struct facts *f, const struct area *a)
-{
-	int used = 0, label = LABEL_LEAST;
-	size_t shown = (int)f->rows.n < a->h ? f->rows.n : (size_t)larger(a->h - 2, 0);
-
-	for (size_t c = 0; c < v->columns.n; c++)
-		used += column_is_used(f, c);
-	for (size_t i = 0; i < f->rows.n; i++)
-		label = larger(label, text_width(f->rows.at[i].label));
-	label = (label > a->w / 2 ? a->w / 2 : label) + GAP;
-	int cell = (a->w + 1 - label) / larger(used, 1);
-	bool merged = cell <= CELL_LEAST;
-
-	/* The admin host's heading is no name, and cannot be recognised if it is cut. */
-	for (size_t c = 0; c < v->columns.n; c++)
-		if (column_is_used(f, c) && !v->columns.at[c].node)
-			merged |= cell <= text_width(machine_name(v, c));
-	cell = cell > CELL_MOST ? CELL_MOST : cell;
-	page_section_paint(a, _("Now"));
-	for (size_t c = 0, n = 0; c < v->columns.n && !merged; c++) {
-		int x = label + cell * (int)n;
-
-		if (!column_is_used(f, c))
-			continue;
-		n++;
-		heading_paint(a, x, cell - 1, machine_name(v, c));
-		for (size_t i = 0; i < shown; i++)
-			if (f->rows.at[i].cells[c].text)
-				paint_clip(a, (int)i + 1, x, cell - 1,
-					   view_word_role(f->rows.at[i].cells[c].word),
-					   f->rows.at[i].cells[c].text, CLIP_END);
-	}
-	for (size_t i = 0; i < shown; i++) {
-		struct area line = area_rows(a, (int)i + 1, 1), rest = area_cols(&line, label, -1);
-
-		paint_clip(&line, 0, 0, label - 1, ROLE_DIM, f->rows.at[i].label, CLIP_END);
-		if (merged)
-			merged_paint(v, &f->rows.at[i], &rest);
-	}
-	if (shown < f->rows.n)
-		paint_textf(a, (int)shown + 1, 0, ROLE_DIM,
-			    P_("%zu more", "%zu more", f->rows.n - shown), f->rows.n - shown);
-}
-
-/* A large screen adds the values that the checks have found, and the matrix of tasks. */
-static void
-details_paint(struct chapters *s, const struct area *a)
-{
-	int matrix = (int)chapters_chapter(s)->n + 2, y = 0, label = a->w / 3;
-	const struct panel_row *row;
-
-	panel_fill(&s->panel, s->w->view, wizard_verdict(s->w), chapters_chapter(s)->chapter);
-	if (s->panel.rows.n && (int)s->panel.rows.n + 2 + matrix <= a->h) {
-		page_section_paint(a, _("Values"));
-		vec_each(row, &s->panel.rows) {
-			if (!row->wanted)
-				continue;
-			paint_clip(a, ++y, 0, label - 1, ROLE_DIM, row->label, CLIP_END);
-			paint_clip(a, y, label, a->w - label, ROLE_TEXT,
-				   row->word == VIEW_OK ? row->found : row->wanted, CLIP_END);
-		}
-		y += 2;
-	}
-	struct area rest = area_rows(a, y, -1), grid = area_rows(&rest, 1, -1);
-
-	if (rest.h < MATRIX_ROWS_LEAST && rest.h < matrix)
-		return;
-	page_section_paint(&rest, _("Tasks"));
-	s->grid.plain = true;
-	grid_paint(&s->grid, &grid, false);
-	s->grid.plain = false;
 }
 
 /* ---- the buttons ---- */
@@ -397,6 +270,22 @@ heights_fit(struct heights *h, int room)
 		h->facts = room - h->purpose - h->form;
 }
 
+/* A large screen has a row for every step. */
+static void
+facts_choose(struct chapters *s, struct facts *f, int w, int h)
+{
+	const struct chapter *chapter = chapters_chapter(s)->chapter;
+
+	if (w >= DETAILS_FROM)
+		facts_of_all_steps(f, s->w->view, wizard_verdict(s->w), chapter);
+	if (w < DETAILS_FROM || page_facts_rows(f, w) >= h) {
+		facts_done(f);
+		facts_of_chapter(f, s->w->view, wizard_verdict(s->w), chapter);
+	}
+	if (s->settings.draft)
+		facts_outdate(f, s->w->view);
+}
+
 static void
 body_paint(struct chapters *s, const struct area *a)
 {
@@ -407,11 +296,12 @@ body_paint(struct chapters *s, const struct area *a)
 		type->paint(s, a);
 		return;
 	}
+	int form = form_rows(&s->form, a->w), above = paint_wrap_rows(a->w, purpose(s)) + form + 2;
+
 	if (!type->table_rows)
-		facts_of_chapter(&facts, s->w->view, wizard_verdict(s->w),
-				 chapters_chapter(s)->chapter);
-	int form = form_rows(&s->form, a->w);
-	int table = type->table_rows ? larger(type->table_rows(s, a->w) - 1, 0) : (int)facts.rows.n;
+		facts_choose(s, &facts, a->w, a->h - above);
+	int table = larger((type->table_rows ? type->table_rows(s, a->w)
+					     : page_facts_rows(&facts, a->w)) - 1, 0);
 	struct heights h = {
 		paint_wrap_rows(a->w, purpose(s)) + 1, form ? form + 1 : 0, table ? table + 2 : 0,
 	};
@@ -428,18 +318,49 @@ body_paint(struct chapters *s, const struct area *a)
 		type->table_paint(s, &part);
 	else if (part.h >= FACT_ROWS_LEAST || (table && part.h > table))
 		page_facts_paint(s->w->view, &facts, &part);
-	part = area_rows(&rest, h.facts, larger(rest.h - h.facts - 1, 0));
-	if (!panel_is_extra(s) && chapters_chapter(s)->n && a->w >= DETAILS_FROM)
-		details_paint(s, &part);
 	part = area_rows(a, h.purpose, s->form.open ? -1 : h.form < form ? h.form : form);
 	form_paint(&s->form, &part, s->focus == ON_FORM);
 	facts_done(&facts);
 }
 
+/* Warnings come before the chapter's facts, but leave the form and a page's own table their rows. */
+static int
+warnings_room(struct chapters *s, const struct area *body)
+{
+	const struct page_type *type = page_type(s, s->page);
+	int form = form_rows(&s->form, body->w), room = body->h - (form ? form + 1 : 0);
+
+	if (type->shows_warnings || panel_is_extra(s) || s->w->running || s->form.open)
+		return 0;
+	if (type->paint)
+		return body->h / 3;
+	if (type->table_rows)
+		room -= type->table_rows(s, body->w) + 1;
+	return larger(room, 2);
+}
+
+static void
+state_label_paint(struct chapters *s, const struct area *frame)
+{
+	enum view_word word = panel_word(s, s->page);
+	size_t n = panel_warnings(s, s->page);
+	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES);
+
+	word = word == VIEW_STOPPED ? VIEW_TODO : word;
+	if (word == VIEW_NONE && (panel_is_extra(s) || chapters_at_drills(s)))
+		paint_label_right(frame, 0, ROLE_DIM, _("optional"));
+	if (word == VIEW_NONE)
+		return;
+	str_add(&text, _(view_words[word]));
+	if (word == VIEW_OK && n)
+		str_addf(&text, P_(", %zu warning", ", %zu warnings", n), n);
+	paint_label_right(frame, 0, word == VIEW_OK && n ? ROLE_WARN : view_word_role(word),
+			  str_text(&text));
+}
+
 static void
 page_paint(struct chapters *s, const struct area *frame)
 {
-	enum view_word word = panel_word(s, s->page);
 	CLEANUP(freep)
 	char *title = xasprintf("%d %s %s", panel_number(s, s->page), glyph(GLYPH_DOT),
 				panel_title(s, s->page));
@@ -453,13 +374,14 @@ page_paint(struct chapters *s, const struct area *frame)
 	summary = summary > in.h - 2 ? in.h - 2 : summary;
 	struct area lines = area_rows(&in, in.h - 2 - summary, summary);
 	struct area body = area_rows(&in, 0, in.h - 2 - summary);
+	int room = warnings_room(s, &body), warnings = panel_warnings_paint(s, &none, room - 1);
+	struct area warned = area_rows(&body, body.h - warnings - 1, warnings);
 
-	if (word == VIEW_STOPPED)
-		word = VIEW_TODO;
-	if (word != VIEW_NONE)
-		paint_label_right(frame, 0, view_word_role(word), _(view_words[word]));
-	else if (panel_is_extra(s) || chapters_at_drills(s))
-		paint_label_right(frame, 0, ROLE_DIM, _("optional"));
+	if (warnings) {
+		panel_warnings_paint(s, &warned, room - 1);
+		body = area_rows(&body, 0, larger(body.h - warnings - 1, 0));
+	}
+	state_label_paint(s, frame);
 	panel_summary_paint(s, &lines);
 	buttons_paint(s, &buttons);
 	body_paint(s, &body);

@@ -1,8 +1,11 @@
 /* The state of each panel, what its buttons do in that state, and the hints that say so. */
 #include "screens/panels/page.h"
 
+#include <string.h>
 #include "base/nls.h"
 #include "engine/view/panel-facts.h"
+#include "engine/view/panel-result.h"
+#include "wizard/approval.h"
 #include "wizard/wizardcockpit.h"
 
 static size_t
@@ -95,16 +98,57 @@ panel_is_busy(const struct chapters *s)
 	return s->w->change || (s->w->running && !wizard_checking(s->w));
 }
 
+bool
+panel_can_build(const struct chapters *s)
+{
+	return !s->w->ws.model.cluster.adopted &&
+	       (s->settings.draft || panel_first_unfinished(s) < chapter_count(s));
+}
+
+const char *
+panel_lacks(struct chapters *s, size_t last, size_t *ret_page)
+{
+	for (size_t page = 0; page <= last && page < chapter_count(s); page++) {
+		const struct page_type *type = page_type(s, page);
+		const char *lacks = type->lacks ? type->lacks(s) : NULL;
+
+		*ret_page = page;
+		if (lacks)
+			return lacks;
+	}
+	return NULL;
+}
+
+size_t
+panel_warnings(const struct chapters *s, size_t page)
+{
+	struct facts_warnings all = { 0 };
+
+	if (page < chapter_count(s))
+		facts_warnings(&all, s->w->view, s->w->view->chapters.at[page].chapter);
+	size_t n = all.n;
+
+	vec_free(&all);
+	return n;
+}
+
 enum view_word
 panel_word(const struct chapters *s, size_t page)
 {
-	if (page < chapter_count(s))
-		return chapter_word(s, page);
-	return page_type(s, page)->word((struct chapters *)s);
+	if (page >= chapter_count(s))
+		return page_type(s, page)->word((struct chapters *)s);
+	enum view_word word = chapter_word(s, page);
+
+	if (word != VIEW_OK)
+		return word;
+	if (page == s->page && s->settings.draft)
+		return VIEW_UNASKED;
+	return facts_lacks_vm(&s->w->ws.model, s->w->view->chapters.at[page].chapter) ? VIEW_NONE
+										      : word;
 }
 
-static bool
-has_work(const struct chapters *s)
+bool
+panel_has_work(const struct chapters *s)
 {
 	return s->page < chapter_count(s) ? chapter_word(s, s->page) > VIEW_OK
 					  : !panel_has_cluster(s);
@@ -117,7 +161,7 @@ panel_trouble(const struct chapters *s)
 	const struct task *found[VIEW__WORDS] = { 0 };
 	struct task *const *t;
 
-	if (!has_work(s))
+	if (!panel_has_work(s))
 		return NULL;
 	vec_each(t, &s->w->ws.plan->tasks) {
 		enum view_word word = task_word(s->w, *t);
@@ -145,6 +189,14 @@ press_onward(const struct chapters *s)
 	return last && panel_has_cluster(s) ? PRESS_COCKPIT : PRESS_NEXT;
 }
 
+/* On lab and real machines the user first walks through the panels, and builds on the last one. */
+static bool
+is_walk(struct chapters *s)
+{
+	return s->w->ws.world != WORLD_SIMULATED && !panel_is_extra(s) &&
+	       !s->w->ws.model.cluster.adopted;
+}
+
 enum press
 panel_right(struct chapters *s)
 {
@@ -154,7 +206,7 @@ panel_right(struct chapters *s)
 
 	if (page_button(s, ON_NEXT, &own))
 		return PRESS_OWN_RIGHT;
-	if (panel_is_busy(s) && (has_work(s) || x || s->page == s->outcome.page))
+	if (panel_is_busy(s) && (panel_has_work(s) || x || s->page == s->outcome.page))
 		return PRESS_APPLY;
 	if (trouble && task_gives(trouble, "reach"))
 		return PRESS_CHECK;
@@ -162,7 +214,10 @@ panel_right(struct chapters *s)
 		return PRESS_RETRY;
 	if (!x && chapter_word(s, s->page) == VIEW_UNASKED && !s->w->running)
 		return PRESS_CHECK;
-	if (has_work(s) || s->settings.draft)
+	if (is_walk(s))
+		return !strcmp(page_id(s, s->page), "ha") && panel_can_build(s) ? PRESS_BUILD
+										: press_onward(s);
+	if (panel_has_work(s) || s->settings.draft)
 		return PRESS_APPLY;
 	return press_onward(s);
 }
@@ -176,7 +231,8 @@ panel_middle(struct chapters *s)
 		return PRESS_OWN_MIDDLE;
 	if (panel_is_busy(s) || panel_trouble(s))
 		return PRESS_TASKS;
-	if (panel_right(s) == PRESS_APPLY)
+	if (panel_right(s) == PRESS_APPLY ||
+	    (is_walk(s) && (panel_has_work(s) || s->settings.draft)))
 		return PRESS_PREVIEW;
 	if (panel_is_extra(s))
 		return PRESS_NOTHING;
@@ -194,13 +250,29 @@ panel_press_label(struct chapters *s, enum press press)
 		[PRESS_APPLY] = N_("Apply"),
 		[PRESS_RETRY] = N_("Retry"),     [PRESS_CHECK] = N_("Re-check"),
 		[PRESS_NEXT] = N_("Next"),       [PRESS_COCKPIT] = N_("Cockpit"),
+		[PRESS_BUILD] = N_("Build"),
 	};
 	struct page_button own;
 
+	if (press == PRESS_APPLY && panel_is_busy(s) && s->ran == RAN_BUILD)
+		press = PRESS_BUILD;
+	else if (press <= PRESS_PREVIEW && is_walk(s))
+		press = PRESS_APPLY;
 	if (press < PRESS_OWN_MIDDLE)
 		return _(labels[press]);
 	page_button(s, press == PRESS_OWN_RIGHT ? ON_NEXT : ON_MIDDLE, &own);
 	return own.label;
+}
+
+/* Retry goes on with the last run. Without one, it does what the machines' usual button does. */
+bool
+panel_press_builds(struct chapters *s, enum press press)
+{
+	size_t page;
+
+	if (press != PRESS_RETRY || panel_is_extra(s) || panel_lacks(s, SIZE_MAX, &page))
+		return press == PRESS_BUILD;
+	return s->ran == RAN_BUILD || (s->ran == RAN_NOTHING && is_walk(s));
 }
 
 void
@@ -240,14 +312,26 @@ panel_hint(struct chapters *s)
 		return settings ? _("Enter applies this chapter. Up edits the settings, Tab goes "
 				    "to the chapters.")
 				: _("Enter applies this chapter. Tab goes to the chapters.");
-	case PRESS_PREVIEW: return _("Enter lists the changes before any is made.");
+	case PRESS_BUILD:
+		return _("Enter lists all changes. After your approval, the build runs unattended.");
+	case PRESS_PREVIEW:
+		return is_walk(s) ? _("Enter lists the changes up to this chapter, before any is made.")
+				  : _("Enter lists the changes before any is made.");
 	case PRESS_TASKS: return _("Enter lists each task of this chapter, with its output.");
 	case PRESS_DRILLS:
 		return _("Drills move a VM or cause a failure, and measure the downtime.");
-	case PRESS_RETRY: return _("Fix the cause, then press Enter. [ Tasks ] shows the output.");
+	case PRESS_RETRY:
+		return approval_held(s->w, panel_trouble(s))
+			       ? _("Enter lists the remaining changes, with this one.")
+			       : _("Fix the cause, then press Enter. [ Tasks ] shows the output.");
 	case PRESS_CHECK: return _("Enter checks the machines again. e edits their settings.");
 	case PRESS_COCKPIT: return _("Enter opens the cockpit, where you run the cluster.");
-	case PRESS_NEXT: return _("Enter goes to the next chapter. e opens all settings.");
+	case PRESS_NEXT:
+		if (!is_walk(s) || !panel_can_build(s))
+			return _("Enter goes to the next chapter. e opens all settings.");
+		return settings ? _("Enter shows the next chapter, and changes nothing. Up edits "
+				    "this one.")
+				: _("Enter shows the next chapter, and changes nothing.");
 	default: return NULL;
 	}
 }
@@ -267,6 +351,11 @@ panel_actions(struct chapters *s, struct action_set *set)
 		set->help_only[shown[i]] = false;
 	set->help_only[ACTION_LOG] = !s->w->running;
 	set->help_only[ACTION_COCKPIT] = !wizard_verdict(s->w);
+	if (panel_can_build(s) && !panel_is_busy(s) && !(panel_is_extra(s) && panel_has_cluster(s))) {
+		action_add_as(set, ACTION_NEXT, _("Build the rest"));
+		set->help_only[ACTION_NEXT] = false;
+		set->help_only[ACTION_RECHECK] = true;
+	}
 	if (s->focus == ON_FORM)
 		action_lead(set, ACTION_ENTER, s->fields[s->form.focus].type == FORM_CHOICE
 						       ? _("Choose") : _("Next field"));

@@ -5,8 +5,10 @@
 #include "base/nls.h"
 #include "base/text.h"
 #include "engine/view/advice.h"
+#include "engine/view/panel-result.h"
 #include "engine/view/viewcommands.h"
 #include "tui/glyph.h"
+#include "wizard/approval.h"
 #include "wizard/drills.h"
 #include "wizard/wizardcockpit.h"
 
@@ -74,9 +76,13 @@ erasures_add(struct str *out, const struct forecast *f)
 	str_done(&objects.text);
 }
 
+/* With Next as the button, it is about this chapter alone. */
 static void
-work_add(struct str *out, const struct forecast *f, const struct plan *p)
+work_add(struct str *out, const struct forecast *f, const struct plan *p, enum press press)
 {
+	const char *who = press == PRESS_APPLY   ? _("Apply")
+			  : press == PRESS_BUILD ? _("Build")
+						 : _("This chapter");
 	size_t changes = forecast_listed(f), tests = f->count[OUTLOOK_TEST];
 	CLEAN_STR takes = STR_INIT(64);
 	struct review_totals totals;
@@ -84,12 +90,12 @@ work_add(struct str *out, const struct forecast *f, const struct plan *p)
 	review_count(p, &totals);
 	estimate_add(&takes, totals.about_ms);
 	if (changes > 1 && f->count[OUTLOOK_EXPECTED])
-		str_addf(out, _("Apply makes up to %zu changes"), changes);
+		str_addf(out, _("%s makes up to %zu changes"), who, changes);
 	else if (changes)
-		str_addf(out, P_("Apply makes %zu change", "Apply makes %zu changes", changes),
+		str_addf(out, P_("%s makes %zu change", "%s makes %zu changes", changes), who,
 			 changes);
 	else
-		str_addf(out, P_("Apply runs %zu test", "Apply runs %zu tests", tests), tests);
+		str_addf(out, P_("%s runs %zu test", "%s runs %zu tests", tests), who, tests);
 	if (!totals.about_ms)
 		str_addc(out, '.');
 	else
@@ -98,24 +104,29 @@ work_add(struct str *out, const struct forecast *f, const struct plan *p)
 }
 
 static void
-prospect_make(struct chapters *s)
+prospect_make(struct chapters *s, enum press press)
 {
 	struct prospect *p = &s->prospect;
 	const char *only[2];
 	struct selection sel;
 
-	if (p->known && (p->changes == s->w->view->changes || s->w->running))
+	if (p->known && p->press == press && (p->changes == s->w->view->changes || s->w->running))
 		return;
 	p->known = true;
+	p->press = press;
 	p->changes = s->w->view->changes;
 	str_clear(&p->text);
 	str_clear(&p->erases);
-	panel_selection(s, only, &sel);
+	if (press == PRESS_APPLY)
+		panel_selection(s, only, &sel);
+	else
+		wizard_selection(s->w, press == PRESS_BUILD ? SCOPE_ALL : SCOPE_CHAPTER,
+				 chapters_chapter(s)->chapter, only, &sel);
 	struct plan *plan = wizard_plan(s->w, &sel);
 	struct forecast *f = plan ? forecast_of_known(plan, s->w->ws.plan) : NULL;
 
 	if (f) {
-		work_add(&p->text, f, plan);
+		work_add(&p->text, f, plan, press);
 		restarts_add(&p->text, f);
 		erasures_add(&p->erases, f);
 	}
@@ -224,20 +235,46 @@ trouble_say(struct page_lines *out, const struct view *v, const struct task *t)
 }
 
 static void
-warnings_say(struct page_lines *out, const struct chapters *s)
+held_say(struct page_lines *out, const struct task *t, const char *why)
 {
-	const struct view *v = s->w->view;
-	struct task *const *t;
-	size_t n = 0;
+	CLEAN_STR call = STR_INIT(PANEL_TEXT_BYTES);
+	CLEANUP(freep) char *first = xstrndup(why, strcspn(why, "\n"));
 
-	vec_each(t, &v->plan->tasks)
-		if ((*t)->step->chapter == chapters_chapter(s)->chapter)
-			n += view_warns(v, *t);
-	CLEANUP(freep) char *text = xasprintf(
-		P_("%zu warning: see [ Tasks ].", "%zu warnings: see [ Tasks ].", n), n);
+	task_call(t, &call);
+	CLEANUP(freep) char *text = xasprintf(_("The run has stopped before: %s"), str_text(&call));
+
+	page_say(out, ROLE_WARN, text);
+	page_say(out, ROLE_TEXT, first);
+	page_say(out, ROLE_TEXT, _("Retry lists the remaining changes for your approval."));
+}
+
+int
+panel_warnings_paint(struct chapters *s, const struct area *a, int room)
+{
+	struct page_lines out = { a, 0 };
+	struct facts_warnings all = { 0 };
+	size_t shown = 0;
+
+	if (room > 0)
+		facts_warnings(&all, s->w->view, chapters_chapter(s)->chapter);
+	for (; shown < all.n; shown++) {
+		CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES);
+
+		str_add(&text, _("Warning: "));
+		advice_add(&text, all.at[shown].text);
+		if (out.y + paint_wrap_rows(a->w, text.s) + (shown + 1 < all.n) > room)
+			break;
+		page_say(&out, ROLE_WARN, text.s);
+	}
+	size_t n = all.n - shown;
+	CLEANUP(freep) char *rest = xasprintf(
+		shown ? P_("%zu more warning: see its task.", "%zu more warnings: see their tasks.", n)
+		      : P_("%zu warning: see its task.", "%zu warnings: see their tasks.", n), n);
 
 	if (n)
-		page_say(out, ROLE_WARN, text);
+		page_say(&out, ROLE_WARN, rest);
+	vec_free(&all);
+	return out.y;
 }
 
 static void
@@ -248,9 +285,8 @@ done_say(struct page_lines *out, struct chapters *s, bool ran)
 	duration_add(&took, s->outcome.wall_ms);
 	if (ran && s->outcome.wall_ms)
 		str_addf(&text, _("Done in %s. "), str_text(&took));
-	str_add(&text, chapters_chapter(s)->chapter->now);
-	page_say(out, ROLE_OK, str_text(&text));
-	warnings_say(out, s);
+	facts_result_add(&text, s->w->view, wizard_verdict(s->w), chapters_chapter(s)->chapter);
+	page_say(out, panel_word(s, s->page) == VIEW_OK ? ROLE_OK : ROLE_TEXT, str_text(&text));
 }
 
 static void
@@ -264,20 +300,25 @@ idle_say(struct page_lines *out, struct chapters *s)
 	if (ran && s->outcome.text.len && (!trouble || x)) {
 		page_say(out, s->outcome.code == EXIT_STOPPED ? ROLE_TEXT : ROLE_FAIL,
 		    str_text(&s->outcome.text));
+	} else if (trouble && approval_held(s->w, trouble)) {
+		held_say(out, trouble, approval_held(s->w, trouble));
 	} else if (trouble) {
 		trouble_say(out, s->w->view, trouble);
 	} else if (press == PRESS_CHECK) {
 		page_say(out, ROLE_TEXT, _("The machines have not been checked yet."));
+	} else if (s->settings.draft && press != PRESS_APPLY) {
+		page_say(out, ROLE_TEXT, _("These settings are saved in the cluster file when you "
+					   "go on."));
 	} else if (s->settings.draft) {
 		page_say(out, ROLE_TEXT, _("Apply saves these settings in the cluster file, and "
 					   "checks the machines against them first."));
-	} else if (press == PRESS_APPLY) {
-		prospect_make(s);
+	} else if (press == PRESS_BUILD || panel_has_work(s)) {
+		prospect_make(s, press);
 		if (ran && s->outcome.code == EXIT_STOPPED)
 			page_say(out, ROLE_WARN, _("Stopped. The finished tasks are kept."));
 		if (x)
 			page_say(out, ROLE_WARN, _("The cluster must be built first."));
-		else
+		else if (press == PRESS_APPLY)
 			unfinished_say(out, s);
 		page_say(out, ROLE_TEXT, str_text(&s->prospect.text));
 		page_say(out, ROLE_FAIL, str_text(&s->prospect.erases));
