@@ -145,11 +145,11 @@ dialog_paint(struct screen *screen, const struct area *a)
 {
 	struct password_dialog *d = (struct password_dialog *)screen;
 	struct area box = paint_box(a, ROLE_BORDER, _("Passwords")), in = area_cols(&box, 1, box.w - 2);
-	int rows = in.h > HELP_ROWS + 2 ? in.h - HELP_ROWS - 1 : in.h;
-	struct area fields = area_rows(&in, 0, rows);
+	int rows = in.h >= HELP_ROWS + 2 ? in.h - HELP_ROWS - 1 : in.h;
+	struct area above = area_rows(&in, 0, rows);
 
 	paint_wrap(&in, rows + 1, ROLE_TEXT, d->entries.at[d->form.focus].help);
-	form_paint(&d->form, &fields, true);
+	form_paint(&d->form, &above, true);
 }
 
 static void

@@ -1,5 +1,5 @@
 /* The screen of the chapters, from where everything is begun: its focus and its keys. */
-#include "screens/panels/chapterspriv.h"
+#include "screens/panels/page.h"
 
 #include <string.h>
 #include "base/nls.h"

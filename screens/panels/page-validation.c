@@ -1,6 +1,8 @@
 /* The panel of the validation: failures, then warnings in full, then measurements. */
 #include "screens/panels/page.h"
 
+#include <ctype.h>
+#include <string.h>
 #include "base/nls.h"
 #include "engine/view/advice.h"
 #include "engine/view/panel-facts.h"
@@ -48,19 +50,39 @@ findings_fill(struct findings *ret, const struct chapters *s)
 	vec_free(&warnings);
 }
 
+/* A step's message is a clause. Its first word may be a name, which keeps its spelling. */
+static void
+sentence_add(struct str *out, const struct model *m, const char *text)
+{
+	CLEANUP(freep) char *word = xstrndup(text, strcspn(text, " ,:'"));
+	size_t begin = out->len;
+
+	if (!*text)
+		return;
+	str_add(out, begin ? " " : "");
+	begin = out->len;
+	advice_add(out, text);
+	if (out->len == begin)
+		return;
+	if (!word[strspn(word, "abcdefghijklmnopqrstuvwxyz")] && !model_node(m, word) &&
+	    !model_lun(m, word) && !model_vm(m, word) && !model_target(m, word))
+		out->s[begin] = (char)toupper((unsigned char)out->s[begin]);
+	if (isalpha((unsigned char)out->s[out->len - 1]) || out->s[out->len - 1] == ']')
+		str_addc(out, '.');
+}
+
 static void
 finding_describe(const struct view *v, const struct finding *f, struct str *title, struct str *text)
 {
 	if (f->warning) {
 		str_addf(title, "%s%s", _("Warning: "), f->task->step->title);
-		advice_add(text, f->warning);
+		sentence_add(text, v->plan->model, f->warning);
 		return;
 	}
 	str_addf(title, "%s%s", _(view_words[view_task_word(f->task)]), _(": "));
 	task_call(f->task, title);
-	advice_add(text, view_reason(f->task));
-	str_add(text, text->len && *view_hint(v, f->task) ? "\n" : "");
-	advice_add(text, view_hint(v, f->task));
+	sentence_add(text, v->plan->model, view_reason(f->task));
+	sentence_add(text, v->plan->model, view_hint(v, f->task));
 }
 
 /* Returns the next free row. The last one stays free for the line that tells of more. */

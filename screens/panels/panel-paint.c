@@ -53,10 +53,9 @@ rail_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 		return;
 	}
 	enum view_word word = panel_word(s, page);
-	bool warns = word <= VIEW_TODO && panel_warnings(s, page);
 
-	str_addf(out, "%s%s", chapters_mark(word), warns ? "*" : "");
-	*role = warns ? ROLE_WARN : word == VIEW_TODO ? ROLE_DIM : view_word_role(word);
+	str_addf(out, "%-2s", chapters_mark(word));
+	*role = word == VIEW_TODO ? ROLE_DIM : view_word_role(word);
 }
 
 static void
@@ -94,7 +93,7 @@ panel_rail_init(struct chapters *s)
 		.is_heading = rail_is_blank, .clicked = rail_clicked,
 	};
 	static const struct list_column columns[] = {
-		{ .min = 3, .clip = CLIP_END },
+		{ .min = 2, .clip = CLIP_END },
 		{ .min = 10, .clip = CLIP_END },
 	};
 
@@ -167,6 +166,15 @@ rail_paint(struct chapters *s, const struct area *frame)
 	struct area in = paint_box(frame, ROLE_BORDER, _("Chapters")), rows = area_cols(&in, 1, -1);
 
 	list_paint(&s->rail, &rows, s->focus == ON_RAIL);
+	for (size_t row = s->rail.top; row < s->rail_rows.n; row++) {
+		long page = s->rail_rows.at[row];
+
+		if (page >= 0 && panel_warnings(s, (size_t)page))
+			paint_text(&rows, (int)(row - s->rail.top),
+				   text_width(chapters_mark(panel_word(s, (size_t)page))),
+				   s->focus == ON_RAIL && row == s->rail.focus ? ROLE_FOCUS : ROLE_WARN,
+				   "*");
+	}
 	if (!shows_verdict(s))
 		total_paint(s, frame);
 }
