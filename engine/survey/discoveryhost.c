@@ -49,9 +49,9 @@ discovery_host_add(struct discovery *d, const char *word, struct err *err)
 static int
 library_read(struct discovery *d, struct err *err)
 {
-	static const char *const files[PLATFORM__COUNT][4] = {
+	static const char *const files[PLATFORM__COUNT][5] = {
 		[PLATFORM_LINUX] = { "steps/lib/engine.sh", "steps/lib/network.sh",
-				     "steps/survey/survey.sh" },
+				     "steps/lib/ifupdown.sh", "steps/survey/survey.sh" },
 		[PLATFORM_HYPERV] = { "steps/lib/content.ps1", "steps/survey/survey.ps1" },
 	};
 

@@ -273,6 +273,8 @@ findings_row(struct findings *f, size_t host, char *row)
 		seen_add(f, field[SEEN_ADDRESS]);
 	} else if (nic && !strcmp(field[ROW_KIND], "lower")) {
 		found_text_put(nic->ports, sizeof nic->ports, field[LOWER_PORTS]);
+	} else if (nic && !strcmp(field[ROW_KIND], "yields")) {
+		nic->yields = true;
 	} else if (nic && !strcmp(field[ROW_KIND], "link")) {
 		nic->carrier = !strcmp(field[LINK_ROW_CARRIER], "up")	  ? CARRIER_UP
 			       : !strcmp(field[LINK_ROW_CARRIER], "none") ? CARRIER_NONE

@@ -5,6 +5,7 @@
  *   nic NAME ADDRESS dhcp|static KEEPER BRIDGE MEMBERS
  *   address NIC ADDRESS dhcp|static     each IPv4 and IPv6 address, also of unlisted interfaces
  *   lower NIC PORTS                     the hardware under a VLAN, a bond or a host adapter
+ *   yields NIC                          the virtual switch can take it over from its keeper
  *   route SUBNET GATEWAY
  *   link NIC up|none|unknown MBPS
  *   beacon NIC ADDRESS                  its link-local address during the cabling test
@@ -37,6 +38,7 @@ struct found_nic {
 	bool is_entry;                 /* SSH arrived at one of its addresses */
 	char ports[FOUND_TEXT_SIZE];   /* the hardware under it, or "" */
 	char keeper[FOUND_TEXT_SIZE];  /* the tool that configures it, or "" */
+	bool yields;                   /* to the virtual switch */
 	char bridge[NAME_SIZE];        /* of which it is a port, or "" */
 	char members[FOUND_TEXT_SIZE]; /* of a bond, or "" */
 	enum carrier carrier;

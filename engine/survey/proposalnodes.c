@@ -142,14 +142,18 @@ seat_propose(struct proposal *p, const struct layout *l, size_t h, const struct 
 
 	if (seat->address)
 		ipv4_print(seat->address, l->nets[use].prefix, address);
-	if (seat->kept && nic->dhcp)
+	if (seat->kept && nic->dhcp && needs_bridge && nic->yields)
+		proposal_warn(p, "dhcp", _("%s got %s by DHCP, and it will become static. Reserve "
+					   "or exclude it on the DHCP server."), node, address);
+	else if (seat->kept && nic->dhcp)
 		proposal_warn(p, "dhcp", _("%s got %s by DHCP. Reserve that address, or give %s a "
 					   "fixed one."), node, address, nic->name);
 	if (*nic->address && !seat->kept)
 		proposal_warn(p, "address",
 			      _("%s of %s has %s, which does not fit the network that it is "
 				"connected to."), nic->name, node, nic->address);
-	if (*nic->keeper && (needs_bridge || (seat->address && !seat->kept)))
+	if (*nic->keeper &&
+	    ((needs_bridge && !nic->yields) || (seat->address && !seat->kept)))
 		proposal_warn(p, "managed",
 			      _("%s of %s is managed by %s, so its address or bridge has to be set "
 				"up there. 'bascule check' says what is missing."),

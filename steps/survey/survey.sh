@@ -1,4 +1,4 @@
-# The survey of `bascule new` on Linux. It needs only sh and iproute2, and follows lib/files.sh and lib/network.sh.
+# The survey of `bascule new` on Linux. It needs only sh, awk and iproute2, and follows three files of lib/.
 # The console sets $survey_nonce and $survey_token, and calls one function. engine/survey/findings.h lists the rows.
 # shellcheck shell=dash disable=SC2154,SC2015
 
@@ -114,6 +114,7 @@ survey_nic()
 	[ "$link" = "$nic" ] || bridge=$link
 	nic_keeper "$nic" || :
 	survey_row nic "$nic" '' '' "$other" "$bridge" "$members"
+	! ifupdown_yields "$nic" || survey_row yields "$nic"
 	survey_addresses "$nic" dev "$link"
 	survey_row lower "$nic" "$(survey_ports "$nic")"
 	survey_link

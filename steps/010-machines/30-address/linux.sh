@@ -45,6 +45,16 @@ address_no_nic()
 	"$1" no-nic "$2" "$node_name"
 }
 
+# NIC ADDRESS: warns of an address from DHCP.
+address_leased()
+{
+	if [ "$1" = "${address_taken:-}" ]; then
+		warn becomes-static "$node_name" "$1" "$2"
+	else
+		warn leased "$node_name" "$link" "$2"
+	fi
+}
+
 # NIC USE ADDRESS GATEWAY: one row; ends with a reason unless it holds.
 address_holds()
 {
@@ -58,7 +68,7 @@ address_holds()
 		return
 	fi
 	case " $nic_flags " in
-	*' dynamic '*) warn leased "$node_name" "$link" "$3" ;;
+	*' dynamic '*) address_leased "$1" "$3" ;;
 	esac
 	[ "$link" = "$1" ] || return 0
 	if [ -e "$file" ]; then
@@ -94,8 +104,8 @@ address_ours()
 	return 7
 }
 
-# hypervisors/switch leaves an interface to the tool that manages it, so the bridge has to be made there. That is
-# reported now, before the packages and the domain.
+# Sets $address_taken to the interface that hypervisors/switch will take over from ifupdown. With any other manager,
+# the bridge has to be made there. That is reported now, before the packages and the domain.
 address_switch()
 {
 	case ,${node_roles:-}, in *,hypervisor,*) ;; *) return 0 ;; esac
@@ -104,6 +114,10 @@ address_switch()
 		[ ! -e "/sys/class/net/$hypervisor_switch/brif/$nic" ] || continue
 		nic_keeper "$nic" || continue
 		[ "$other" = ifupdown ] || fail make-bridge "$node_name" "$nic" "$other" "$hypervisor_switch" || return
+		if ifupdown_is_plain "$nic"; then
+			address_taken=$nic
+			continue
+		fi
 		case $address in
 		-) stanza='inet manual' ;;
 		*:*) stanza="inet6 static; address $address" ;;

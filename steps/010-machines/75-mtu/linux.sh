@@ -10,8 +10,10 @@ mtu_drop_ins()
 		[ ! -e "$file" ] || drop_ins=${drop_ins:-$file.d/mtu.conf}
 	done
 	while IFS=$bascule_tab read -r name _ _ _ role _; do
-		[ "$name,$role" != "$nic,switch" ] || nic_keeper "$nic" || nic_keeper "$hypervisor_switch" ||
+		[ "$name,$role" = "$nic,switch" ] && ! nic_keeper "$hypervisor_switch" || continue
+		if ! nic_keeper "$nic" || ifupdown_yields "$nic"; then
 			drop_ins="$drop_ins $mtu_folder/04-bascule-port.network.d/mtu.conf"
+		fi
 	done <<-EOF
 	$nics
 	EOF

@@ -79,10 +79,17 @@ switch_lasting()
 		file_matches "$switch_sysctl" switch_sysctl_text
 }
 
-# Fails if the interface or the bridge is not bascule's to change.
+# Fails if the interface or the bridge is not bascule's to change. Sets $switch_taken to the interface if it has to be
+# taken over from ifupdown.
 switch_may()
 {
-	! switch_other || fail other-manager "$nic" "$other" "$hypervisor_switch" || return
+	switch_taken=
+	if ! nic_keeper "$hypervisor_switch" && ifupdown_yields "$nic"; then
+		switch_taken=$nic
+	elif switch_other; then
+		fail other-manager "$nic" "$other" "$hypervisor_switch"
+		return
+	fi
 	[ ! -e "$switch_net" ] || [ -d "$switch_net/bridge" ] || fail taken "$hypervisor_switch" || return
 	if [ -e "/sys/class/net/$nic/master" ] && [ ! -e "$switch_net/brif/$nic" ]; then
 		fail bound "$nic" "$(basename "$(readlink "/sys/class/net/$nic/master")")" || return
@@ -100,7 +107,9 @@ check()
 	[ -e "/sys/class/net/$nic" ] || fail no-nic "$nic" || return
 	if ! switch_now || ! { switch_lasting || switch_other || todo not-lasting "$hypervisor_switch"; }; then
 		# The dry run shows what apply would refuse.
-		by_hand || switch_may
+		if ! by_hand && switch_may && [ -n "$switch_taken" ]; then
+			reason from-ifupdown "$nic" "$hypervisor_switch"
+		fi
 		return 7
 	fi
 	network_check || return
@@ -137,6 +146,28 @@ files()
 	switch_network_text | show_file "$switch_network"
 	switch_port_text | show_file "$switch_port"
 	switch_sysctl_text | show_file "$switch_sysctl"
+	ifupdown_yields "$nic" || return 0
+	for switch_file in $(ifupdown_files "$nic"); do
+		ifupdown_without "$nic" "$switch_file" | show_file "$switch_file"
+	done
+}
+
+# The address leaves the interface before networkd adds it to the bridge, so that the old routes hide no new one.
+switch_take()
+{
+	[ -n "$switch_taken" ] || return 0
+	sync "$switch_netdev" "$switch_network" "$switch_port" && was ipv6 "$(ifupdown_ipv6_text "$nic")" &&
+		ifupdown_edit ifupdown_without "$nic" && sh -c "$(ifupdown_stop_text "$nic")" 2>&1
+}
+
+# A DHCP server may offer another address by now. The bridge then has to stay.
+switch_give_back()
+{
+	network_settle
+	ifupdown_edit ifupdown_with "$nic" || return
+	sh -c "$(was_get ipv6; ifupdown_start_text "$nic")" 2>&1
+	[ -z "$address" ] || until_true 30 switch_address_on "$nic" ||
+		fail not-back "$node_name" "$nic" "$address"
 }
 
 apply()
@@ -156,11 +187,12 @@ apply()
 	switch_c=$(switch_port_text)
 	file_keep netdev "$switch_netdev" && file_keep network "$switch_network" &&
 		file_keep port "$switch_port" && file_keep sysctl "$switch_sysctl" || return
-	network_arm "$(text_lines "$switch_undo" "networkctl reconfigure $nic")" || return
+	network_arm "$(text_lines "$switch_undo" "networkctl reconfigure $nic")" "$switch_taken" || return
 	switch_write sysctl "$switch_sysctl" "$(switch_sysctl_text)" &&
 		switch_write netdev "$switch_netdev" "$switch_a" &&
 		switch_write network "$switch_network" "$switch_b" &&
-		switch_write port "$switch_port" "$switch_c" && networkd_reload || network_restore || return
+		switch_write port "$switch_port" "$switch_c" && switch_take && networkd_reload ||
+		network_restore || return
 	until_true 15 switch_now >/dev/null || { switch_now; network_restore; } || return
 	! have sysctl || run sysctl -q -p "$switch_sysctl" 2>&1 || network_restore
 }
@@ -179,8 +211,11 @@ undo()
 		*) fail in-use "$hypervisor_switch" "$switch_guest" || return ;;
 		esac
 	done
-	network_arm "networkctl reconfigure $nic" || return
+	switch_taken=
+	! ifupdown_was_taken "$nic" || switch_taken=$nic
+	network_arm "networkctl reconfigure $nic" "$switch_taken" || return
 	sh -c "$(switch_back_text)" 2>&1
+	[ -z "$switch_taken" ] || switch_give_back || network_restore || return
 	until_true 15 switch_gone || fail still-there "$hypervisor_switch" || network_restore || return
 	was_drop
 }

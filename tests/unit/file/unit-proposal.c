@@ -232,6 +232,23 @@ test_bonds_and_a_bridge(void **state)
 }
 
 static void
+test_the_installers_interface(void **state)
+{
+	(void)state;
+	two_and_a_nas(2);
+	for (size_t h = 0; h < 2; h++) {
+		f.hosts.at[h].nics[0].dhcp = true;
+		str_put(f.hosts.at[h].nics[0].keeper, FOUND_TEXT_SIZE, "ifupdown");
+	}
+	rows(0, "yields|eno1");
+	propose();
+	has("nic.eno1 = enterprise 192.0.2.11/24 switch\n");
+	assert_non_null(strstr(warning("dhcp"), "192.0.2.11/24 by DHCP, and it will become static"));
+	assert_non_null(strstr(warning("managed"), "eno1 of kvm-b is managed by ifupdown"));
+	assert_null(strstr(p.text.s, "eno1 of kvm-a is managed"));
+}
+
+static void
 test_no_storage_server(void **state)
 {
 	(void)state;
@@ -549,6 +566,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		CASE(one_interface), CASE(straight_cables), CASE(crossed_cables),
 		CASE(crossed_cables_with_addresses), CASE(bonds_and_a_bridge),
+		CASE(the_installers_interface),
 		CASE(no_storage_server), CASE(largest_disk_serves), CASE(separate_way_in),
 		CASE(used_luns_are_left_out), CASE(portal_without_target),
 		CASE(domain_bmc_and_initiators), CASE(hyperv), CASE(member_of_a_cluster),
