@@ -9,6 +9,7 @@
 #include "engine/view/wording.h"
 #include "wizard/change.h"
 #include "wizard/drills.h"
+#include "wizard/surveyed.h"
 #include "wizard/vmguide.h"
 #include "wizard/wizardcockpit.h"
 #include "screens/cockpit/screen.h"
@@ -605,6 +606,7 @@ wizard_end(struct wizard *w)
 	change_drop(w);
 	wizard_close(w);
 	wizard_forget(w);
+	surveyed_drop(w);
 	w->app = app_free(w->app);
 	free(w->place);
 	vec_free(&w->asked);

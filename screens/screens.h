@@ -25,8 +25,10 @@ void screen_reread(struct wizard *w, const char *title, const char *text);
 /* Asks for a path. */
 void screen_file_open(struct wizard *w);
 void screen_file_new(struct wizard *w);
-/* Asks for SSH addresses, surveys the machines and proposes a cluster file. */
+/* The form "Add machines". It writes a new cluster file, and opens its first panel. */
 void screen_new_cluster(struct wizard *w);
+/* The same form for the open cluster. It adds to the file, and opens the cluster again. */
+void screen_add_machines(struct wizard *w);
 /* The folder's files that end so, and its folders; chosen gets the path of the file that is taken. */
 void screen_files(struct wizard *w, const char *folder, const char *ending,
 		  void (*chosen)(void *ctx, const char *path), void *ctx);

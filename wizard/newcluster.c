@@ -1,278 +1,272 @@
-/* "New cluster": see newcluster.h. An answer opens the next question at once, so that keys typed
- * ahead reach it. */
+/* "Add machines": see newcluster.h. The stages of Connect stand from the last to the first. */
 #include "wizard/newcluster.h"
 
 #include "base/nls.h"
 #include "base/scriptversion.h"
+#include "wizard/newnodes.h"
+#include "wizard/surveyed.h"
 
-enum { TEXT_MAX = 8192 };
-
-struct newcluster {
-	struct wizard *w;
-	struct newcluster_front front;
-	enum world world;
-	enum platform platform;
-	char *hosts, *portal, *path; /* as they were typed last */
-	struct err err;              /* why a question is asked again */
-	struct discovery *discovery;
-	bool surveying;
+struct words {
+	char *text;
+	VEC(const char *) all;
 };
 
 static void
-give_up(void *newcluster)
+words_split(struct words *ret, const char *text)
+{
+	*ret = (struct words){ .text = xstrdup(text) };
+	for (char *rest = ret->text, *word; (word = strsep(&rest, " ,"));)
+		if (*word)
+			vec_push(&ret->all, word);
+}
+
+static void
+words_done(struct words *words)
+{
+	vec_free(&words->all);
+	free(words->text);
+}
+
+static void
+over_tell(void *newcluster)
 {
 	struct newcluster *n = newcluster;
 
-	n->front.done(n->front.ctx, NULL, n->world);
+	n->stage = NEW_IDLE;
+	n->front.over(n->front.ctx);
 }
 
-/* Giving up frees the flow, so it waits until the question has been closed. */
 static void
-go_on(struct newcluster *n, bool answered, loop_fn next)
+finish(struct newcluster *n, enum newcluster_blame blame)
 {
-	if (answered)
-		next(n);
-	else
-		loop_defer(n->w->loop, give_up, n);
+	n->blame = n->err.code ? blame : BLAME_NONE;
+	n->stage = NEW_IDLE;
+	loop_defer(n->w->loop, over_tell, n);
 }
 
 static void
-text_keep(char **kept, const char *answer)
-{
-	if (!answer)
-		return;
-	free(*kept);
-	*kept = xstrdup(answer + strspn(answer, " "));
-}
-
-/* The last error stands above the question's own text. */
-static void
-text_ask(struct newcluster *n, const char *title, const char *text, const char *fallback,
-	 ask_answer_fn answer)
-{
-	CLEAN_STR all = STR_INIT(TEXT_MAX);
-
-	if (n->err.code)
-		str_addf(&all, "%s. %s\n\n", n->err.what, n->err.hint);
-	str_add(&all, text);
-	n->err.code = 0;
-	ask_put(&n->w->asker, &(struct ask){ .type = ASK_TEXT, .id = "new:text", .title = title,
-					     .text = all.s, .fallback = fallback }, answer, n);
-}
-
-/* ---- the file ---- */
-
-static void
-proposal_offer(void *newcluster)
+progress_set(void *newcluster, const char *sentence)
 {
 	struct newcluster *n = newcluster;
 
-	n->front.proposed(n->front.ctx);
+	str_put(n->progress, sizeof n->progress, sentence);
+	n->front.changed(n->front.ctx);
 }
 
-static void
-file_make(void *newcluster)
+/* ---- the survey and the file ---- */
+
+static int
+path_check(const char *name, struct err *err)
 {
-	struct newcluster *n = newcluster;
+	CLEANUP(freep) char *path = xasprintf("%s.ini", name);
 
-	if (proposal_write(n->w->setup.sv, discovery_proposal(n->discovery), n->path, &n->err))
-		newcluster_save(n);
-	else
-		n->front.done(n->front.ctx, n->path, n->world);
-}
-
-static void
-path_given(void *newcluster, const char *answer)
-{
-	struct newcluster *n = newcluster;
-
-	text_keep(&n->path, answer);
-	loop_defer(n->w->loop, answer ? file_make : proposal_offer, n);
-}
-
-void
-newcluster_save(struct newcluster *n)
-{
-	CLEANUP(freep) char *usual = xasprintf("%s.ini", discovery_proposal(n->discovery)->name);
-	CLEANUP(freep) char *text =
-		xasprintf(_("Path of the new file (default: %s). Its settings open next."), usual);
-
-	text_ask(n, _("Save the cluster file"), text, usual, path_given);
-}
-
-/* ---- the survey ---- */
-
-static void hosts_ask(void *newcluster);
-
-static void
-survey_progress(void *newcluster, const char *sentence)
-{
-	struct newcluster *n = newcluster;
-
-	n->front.line(n->front.ctx, PROPOSAL_TEXT, sentence);
+	if (!proposal_path_check(path, err))
+		return 0;
+	err_hint(err, _("Choose another cluster name, or start bascule in another directory."));
+	return E_INPUT;
 }
 
 static void
 survey_done(void *newcluster, const struct err *err)
 {
 	struct newcluster *n = newcluster;
+	const struct proposal *p = discovery_proposal(n->discovery);
+	const struct services *sv = n->w->setup.sv;
 
-	n->surveying = false;
 	n->err = *err;
 	n->w->front->unask(n->w);
-	if (err->code) {
-		loop_defer(n->w->loop, err->code == E_CANCELLED ? give_up : hosts_ask, n);
-		return;
-	}
-	n->front.line(n->front.ctx, PROPOSAL_TEXT, "");
-	proposal_describe(discovery_proposal(n->discovery), discovery_findings(n->discovery),
-			  n->front.columns, n->front.line, n->front.ctx);
-	proposal_offer(n);
+	if (n->err.code)
+		return finish(n, BLAME_NONE);
+	if (!n->adds && path_check(p->name, &n->err))
+		return finish(n, BLAME_NAME);
+	free(n->path);
+	n->path = n->adds ? xstrdup(n->w->ws.path) : xasprintf("%s.ini", p->name);
+	if (n->adds ? !new_nodes_write(sv, n->discovery, n->path, &n->err)
+		    : !proposal_write(sv, p, n->path, &n->err))
+		surveyed_keep(n->w, n->path, n->discovery);
+	finish(n, BLAME_NONE);
 }
 
 static void
-survey_begin(void *newcluster)
+survey_begin(struct newcluster *n)
 {
-	struct newcluster *n = newcluster;
-	CLEANUP(freep) char *words = xstrdup(n->hosts);
-	VEC(const char *) hosts = { 0 };
+	CLEANUP(words_done) struct words words;
+	VEC(struct ssh_login) logins = { 0 };
+	enum cabling_test cabling = n->test_cabling ? CABLING_TEST : CABLING_SKIP;
 
-	for (char *rest = words, *word; (word = strsep(&rest, " ,"));)
-		if (*word)
-			vec_push(&hosts, word);
+	words_split(&words, n->addresses);
+	for (size_t i = 0; n->access && i < access_count(n->access); i++)
+		vec_push(&logins, access_at(n->access, i)->ssh);
+	n->stage = NEW_SURVEY;
 	discovery_free(n->discovery);
 	n->discovery = discovery_start(n->w->loop, n->w->setup.sv, &(struct discovery_request){
-		.platform = n->platform, .world = n->world, .hosts = hosts.at, .nhosts = hosts.n,
-		.portal = n->portal, .asker = &n->w->asker, .progress = survey_progress,
+		.platform = n->platform, .world = n->world, .hosts = words.all.at,
+		.nhosts = words.all.n, .logins = logins.at, .name = n->name,
+		.cluster = n->adds ? &n->w->ws.model : NULL,
+		.cabling = n->front.asks ? CABLING_ASK : cabling, .portal = n->portal,
+		.portal_may_fail = true, .asker = &n->w->asker, .progress = progress_set,
 		.done = survey_done, .ctx = n }, &n->err);
-	vec_free(&hosts);
-	n->surveying = n->discovery != NULL;
-	if (!n->surveying)
-		hosts_ask(n);
-	else if (n->world == WORLD_SIMULATED)
-		n->front.line(n->front.ctx, PROPOSAL_WARNING, world_sentence(n->world));
+	vec_free(&logins);
+	if (!n->discovery)
+		finish(n, BLAME_ADDRESSES);
 }
 
-/* ---- the questions, from the last to the first ---- */
+/* ---- the logins ---- */
 
 static void
-portal_given(void *newcluster, const char *answer)
+logins_over(struct newcluster *n)
 {
-	struct newcluster *n = newcluster;
-
-	text_keep(&n->portal, answer);
-	go_on(n, answer, survey_begin);
+	if (access_count_in(n->access, ACCESS_OK) == access_count(n->access))
+		return survey_begin(n);
+	err_set(&n->err, E_AUTH, _("a login has failed"));
+	finish(n, BLAME_HOSTS);
 }
 
 static void
-portal_ask(void *newcluster)
+logins_begin(struct newcluster *n)
 {
-	text_ask(newcluster, _("iSCSI portal"),
-		 _("The address of your NAS in the storage network, such as 172.20.7.20. Leave it "
-		   "empty if one of the machines is to serve the LUNs, or if they are attached "
-		   "by SAS or Fibre Channel."), "", portal_given);
-}
-
-static void
-hosts_given(void *newcluster, const char *answer)
-{
-	struct newcluster *n = newcluster;
-
-	text_keep(&n->hosts, answer);
-	go_on(n, answer, portal_ask);
-}
-
-static void
-hosts_ask(void *newcluster)
-{
-	struct newcluster *n = newcluster;
-
-	text_ask(n, _("SSH addresses"),
-		 n->world == WORLD_LAB
-			 ? _("The names of the lab's machines, such as: srv-clust hv-1 hv-2")
-			 : _("The address of each machine, separated by spaces, such as "
-			     "172.20.5.11 172.20.5.12. Write USER@HOST for another user."),
-		 n->hosts, hosts_given);
-}
-
-static const char *const platform_titles[] = { "Linux (KVM)", "Windows Server (Hyper-V)", NULL };
-
-static void
-platform_given(void *newcluster, int index)
-{
-	struct newcluster *n = newcluster;
-
-	n->platform = index == PLATFORM_HYPERV ? PLATFORM_HYPERV : PLATFORM_LINUX;
-	go_on(n, index >= 0, hosts_ask);
-}
-
-static void
-platform_ask(void *newcluster)
-{
-	struct newcluster *n = newcluster;
-
-	if (n->world != WORLD_SIMULATED)
-		script_version_require();
-	ask_choose(&n->w->asker,
-		   &(struct ask){ .type = ASK_CHOICE, .id = "new:platform", .title = _("Platform"),
-				  .choices = platform_titles, .fallback = platform_titles[0] },
-		   platform_given, n);
-}
-
-/* The harmless one comes first, as wherever the wizard asks for a world. */
-static const struct {
-	enum world world;
-	const char *title;
-} worlds[] = {
-	{ WORLD_SIMULATED, N_("A simulated site: no machine is touched") },
-	{ WORLD_REAL, N_("My real machines") },
-	{ WORLD_LAB, N_("The lab VMs") },
-};
-
-static void
-world_given(void *newcluster, int index)
-{
-	struct newcluster *n = newcluster;
-
-	if (index >= 0)
-		n->world = worlds[index].world;
-	go_on(n, index >= 0, platform_ask);
-}
-
-struct newcluster *
-newcluster_start(struct wizard *w, const struct newcluster_front *front)
-{
-	const char *const titles[] = { _(worlds[0].title), _(worlds[1].title), _(worlds[2].title),
-				       NULL };
-	struct newcluster *n = xcalloc(1, sizeof *n);
-
-	*n = (struct newcluster){ .w = w, .front = *front, .world = WORLD_SIMULATED };
-	wizard_close(w);
-	if (w->setup.world_given) {
-		n->world = w->setup.world;
-		platform_ask(n);
-		return n;
+	if (access_lacks_trust(n->access)) {
+		err_set(&n->err, E_HOSTKEY, _("the host keys are not trusted yet"));
+		err_hint(&n->err, _("Compare them with 'ssh-keygen -lf "
+				    "/etc/ssh/ssh_host_ed25519_key.pub' on each machine, then "
+				    "tick Trust with Space."));
+		return finish(n, BLAME_TRUST);
 	}
-	ask_choose(&w->asker, &(struct ask){ .type = ASK_CHOICE, .id = "new:world",
-					     .title = _("Which machines?"), .choices = titles,
-					     .fallback = titles[0] }, world_given, n);
-	return n;
+	n->stage = NEW_LOGINS;
+	if (access_connect(n->access, &n->login, &n->err))
+		return finish(n, BLAME_LOGIN);
+	progress_set(n, _("Logging in."));
+	if (!access_is_busy(n->access))
+		logins_over(n);
 }
 
-const struct findings *
-newcluster_findings(const struct newcluster *n)
+static void
+access_changed(void *newcluster)
 {
-	return discovery_findings(n->discovery);
+	struct newcluster *n = newcluster;
+
+	if (n->stage == NEW_KEYS && !access_is_busy(n->access))
+		logins_begin(n);
+	else if (n->stage == NEW_LOGINS && !access_is_busy(n->access))
+		logins_over(n);
+	n->front.changed(n->front.ctx);
+}
+
+/* ---- the values ---- */
+
+void
+newcluster_scan(struct newcluster *n)
+{
+	CLEANUP(words_done) struct words words;
+
+	words_split(&words, n->addresses);
+	n->err = (struct err){ 0 };
+	if (n->access)
+		access_hosts_set(n->access, words.all.at, words.all.n, &n->err);
+	n->blame = n->err.code ? BLAME_ADDRESSES : BLAME_NONE;
+}
+
+static int
+count_check(const struct newcluster *n, struct err *err)
+{
+	CLEANUP(words_done) struct words words;
+
+	words_split(&words, n->addresses);
+	if (!n->adds)
+		return proposal_check_count(words.all.n, err);
+	if (words.all.n)
+		return proposal_check_count(n->w->ws.model.nodes.n + words.all.n, err);
+	err_set(err, E_INPUT, _("no machine is named"));
+	err_hint(err, _("Give the SSH address of each, separated by spaces."));
+	return E_INPUT;
+}
+
+static enum newcluster_blame
+values_check(struct newcluster *n)
+{
+	CLEANUP(model_done) struct model m = { 0 };
+
+	model_init(&m);
+	m.cluster.platform = n->platform;
+	if (*n->name && (field_set(field_find("cluster.name"), &m, &m.cluster, n->name, &n->err) ||
+			 path_check(n->name, &n->err)))
+		return BLAME_NAME;
+	if (count_check(n, &n->err))
+		return BLAME_ADDRESSES;
+	if (discovery_portal_check(n->portal, &n->err))
+		return BLAME_PORTAL;
+	if (field_set(field_find("node.ssh.user"), &m, section_add(&m, SECTION_NODE, ""),
+		      n->login.user, &n->err))
+		return BLAME_LOGIN;
+	newcluster_scan(n);
+	return n->blame;
+}
+
+void
+newcluster_connect(struct newcluster *n)
+{
+	n->err = (struct err){ 0 };
+	loop_forget(n->w->loop, n);
+	enum newcluster_blame blame = values_check(n);
+
+	if (blame)
+		return finish(n, blame);
+	if (!n->access)
+		return survey_begin(n);
+	n->stage = NEW_KEYS;
+	if (access_is_busy(n->access))
+		progress_set(n, _("Reading the host keys."));
+	else
+		logins_begin(n);
 }
 
 bool
 newcluster_stop(struct newcluster *n)
 {
-	if (!n->surveying)
+	if (n->stage == NEW_IDLE)
 		return false;
-	discovery_stop(n->discovery);
+	if (n->stage == NEW_SURVEY) {
+		discovery_stop(n->discovery);
+	} else {
+		access_stop(n->access);
+		err_set(&n->err, E_CANCELLED, _("the login was stopped"));
+		finish(n, BLAME_NONE);
+	}
 	n->w->front->unask(n->w);
 	return true;
+}
+
+static struct newcluster *
+flow_new(struct wizard *w, enum platform platform, enum world world,
+	 const struct newcluster_front *front)
+{
+	struct newcluster *n = xcalloc(1, sizeof *n);
+
+	*n = (struct newcluster){ .w = w, .front = *front, .platform = platform, .world = world,
+				  .login.install_key = true, .test_cabling = true };
+	if (world != WORLD_SIMULATED)
+		script_version_require();
+	if (world == WORLD_REAL)
+		n->access = access_new(w->loop, w->setup.sv, &(struct access_setup){
+			platform, &w->asker, front->asks, access_changed, n });
+	return n;
+}
+
+struct newcluster *
+newcluster_new(struct wizard *w, enum platform platform, enum world world,
+	       const struct newcluster_front *front)
+{
+	wizard_close(w);
+	return flow_new(w, platform, world, front);
+}
+
+struct newcluster *
+newcluster_add(struct wizard *w, const struct newcluster_front *front)
+{
+	struct newcluster *n = flow_new(w, w->ws.model.cluster.platform, w->ws.world, front);
+
+	n->adds = true;
+	return n;
 }
 
 struct newcluster *
@@ -282,9 +276,9 @@ newcluster_free(struct newcluster *n)
 		return NULL;
 	loop_forget(n->w->loop, n);
 	discovery_free(n->discovery);
-	free(n->hosts);
-	free(n->portal);
+	access_free(n->access);
 	free(n->path);
+	explicit_bzero(&n->login, sizeof n->login);
 	free(n);
 	return NULL;
 }

@@ -379,7 +379,7 @@ none_offered(struct probe *p)
 		err_set(&err, E_REMOTE, _("the portal does not offer '%s'"), p->target);
 		err_hint(&err, _("Omit --target to list the targets available to this initiator."));
 	} else {
-		err_set(&err, E_REMOTE, _("the portal offers no target to '%s'"), p->initiator);
+		err_set(&err, -ENODEV, _("the portal offers no target to '%s'"), p->initiator);
 		err_hint(&err, _("Add this initiator to the target's access list (ACL)."));
 	}
 	probe_fail(p, &err);

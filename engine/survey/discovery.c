@@ -37,7 +37,7 @@ stage_portal(void *discovery)
 {
 	struct discovery *d = discovery;
 
-	if (d->err.code || !*d->findings.portal)
+	if (d->err.code || !*d->findings.portal || d->findings.members)
 		return stage_restore(d);
 	d->req.progress(d->req.ctx, _("Reading the LUNs of the portal."));
 	discovery_portal(d, stage_restore);
@@ -62,7 +62,7 @@ static void
 stage_reach(void *discovery)
 {
 	struct discovery *d = discovery;
-	bool wanted = !d->err.code && d->raised && *d->findings.portal;
+	bool wanted = !d->err.code && d->raised && *d->findings.portal && !d->findings.members;
 	CLEANUP(freep) struct layout *l = wanted ? layout_make(&d->findings, &d->err) : NULL;
 	const struct seat *seat = l ? &l->nets[NET_STORAGE].seats[0] : NULL;
 	CLEAN_STR call = STR_INIT(CALL_MAX);
@@ -85,7 +85,7 @@ static void
 stage_probe(void *discovery)
 {
 	struct discovery *d = discovery;
-	bool wanted = !d->err.code && d->probes++ < PROBES_MAX;
+	bool wanted = !d->err.code && !d->findings.members && d->probes++ < PROBES_MAX;
 	CLEANUP(freep) struct layout *l = wanted ? layout_make(&d->findings, &d->err) : NULL;
 	const struct layout_net *net = l ? &l->nets[NET_ENTERPRISE] : NULL;
 	CLEAN_STR call = STR_INIT(CALL_MAX);
@@ -171,8 +171,10 @@ stage_consent(void *discovery)
 	findings_share_disks(&d->findings);
 	if (d->err.code || proposal_check_hosts(&d->findings, &d->err))
 		return stage_end(d);
-	if (d->req.platform == PLATFORM_HYPERV)
+	if (d->req.platform == PLATFORM_HYPERV || d->req.cabling == CABLING_TEST)
 		return consent_given(d, "yes");
+	if (d->req.cabling == CABLING_SKIP)
+		return consent_given(d, NULL);
 	ask_put(d->req.asker, &(struct ask){
 		.type = ASK_CONFIRM, .class = ASK_REVERSIBLE, .id = "new:cabling",
 		.title = _("Test the cabling?"),
@@ -186,14 +188,15 @@ static void
 stage_facts(void *discovery)
 {
 	struct discovery *d = discovery;
-	const char *both = "survey_disks; survey_facts";
+	bool has_storage = *d->findings.portal || d->findings.members;
 
 	d->req.progress(d->req.ctx, _("Reading the machines."));
 	if (d->req.world == WORLD_SIMULATED)
 		d->sv->site_simulate(&d->findings, SITE_MACHINES);
 	else
 		for (size_t h = 0; h < d->findings.hosts.n; h++)
-			discovery_call(d, h, *d->findings.portal ? "survey_facts" : both);
+			discovery_call(d, h, has_storage ? "survey_facts"
+							 : "survey_disks; survey_facts");
 	discovery_then(d, stage_consent);
 }
 
@@ -214,6 +217,12 @@ portal_take(struct findings *f, const char *text, struct err *err)
 	return E_INPUT;
 }
 
+int
+discovery_portal_check(const char *text, struct err *err)
+{
+	return portal_take(&(struct findings){ 0 }, text, err);
+}
+
 struct discovery *
 discovery_start(struct loop *l, const struct services *sv, const struct discovery_request *req,
 		struct err *err)
@@ -224,11 +233,14 @@ discovery_start(struct loop *l, const struct services *sv, const struct discover
 				 .findings = { .platform = req->platform, .world = req->world } };
 	model_init(&d->model);
 	d->model.cluster.platform = req->platform;
+	str_put(d->findings.name, sizeof d->findings.name, req->name ? req->name : "");
+	if (req->cluster)
+		discovery_members_add(d, req->cluster);
 	if (portal_take(&d->findings, req->portal, err) ||
-	    proposal_check_count(req->nhosts, err))
+	    proposal_check_count(d->findings.members + req->nhosts, err))
 		return discovery_free(d);
 	for (size_t i = 0; i < req->nhosts; i++)
-		if (discovery_host_add(d, req->hosts[i], err))
+		if (discovery_host_add(d, req->hosts[i], req->logins ? &req->logins[i] : NULL, err))
 			return discovery_free(d);
 	if (req->world != WORLD_SIMULATED && discovery_connect(d, err))
 		return discovery_free(d);

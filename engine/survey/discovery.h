@@ -6,11 +6,20 @@
 #include "engine/port/services.h"
 #include "engine/survey/proposal.h"
 
+enum cabling_test { CABLING_ASK, CABLING_TEST, CABLING_SKIP };
+
 struct discovery_request {
 	enum platform platform;
 	enum world world;
 	const char *const *hosts; /* each [NAME=][USER@]HOST[:PORT] */
 	size_t nhosts;
+	const struct ssh_login *logins; /* one for each host, in place of its word's; or NULL */
+	const char *name;               /* of the cluster; NULL or "" = it is proposed */
+	/* The hosts are added to this cluster, whose world is open. Its nodes are surveyed too, and
+	 * the proposal has only networks, nodes and fence devices. NULL = a new cluster. */
+	const struct model *cluster;
+	enum cabling_test cabling;
+	bool portal_may_fail; /* a portal that cannot be read is only a warning */
 	const char *portal; /* ADDRESS[:PORT]; NULL or "" = none */
 	const struct asker *asker;
 	void (*progress)(void *ctx, const char *sentence);
@@ -25,6 +34,10 @@ struct discovery;
 /* Starts it; the texts are copied. NULL and err (E_INPUT) if the request is wrong. */
 struct discovery *discovery_start(struct loop *l, const struct services *sv,
 				  const struct discovery_request *req, struct err *err);
+/* Appends the node that [NAME=][USER@]HOST[:PORT] stands for. NULL and err (E_INPUT) if it is wrong. */
+struct node *discovery_word_parse(struct model *m, const char *word, struct err *err);
+/* E_INPUT unless the text is empty or ADDRESS[:PORT]. */
+int discovery_portal_check(const char *text, struct err *err);
 /* One question about a machine or a target of a cluster file. It changes nothing. */
 struct discovery_query {
 	const struct model *model;   /* it is copied, and may have errors */

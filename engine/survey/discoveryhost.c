@@ -14,36 +14,80 @@ node_set(struct model *m, struct node *n, const char *id, const char *text, stru
 	return text ? field_set(field_find(id), m, n, text, err) : 0;
 }
 
-/* In the lab a bare word is the name of a lab machine. A user other than root takes sudo. */
-int
-discovery_host_add(struct discovery *d, const char *word, struct err *err)
+/* A user other than root takes sudo. */
+struct node *
+discovery_word_parse(struct model *m, const char *word, struct err *err)
 {
 	CLEANUP(freep) char *copy = xstrdup(word);
 	char *host = copy, *name = strchr(host, '=') ? strsep(&host, "=") : NULL;
 	char *at = strrchr(host, '@'), *user = at ? host : NULL, *port;
-	struct node *n = section_add(&d->model, SECTION_NODE, "");
-	struct found_host *found = vec_add(&d->findings.hosts);
+	struct node *n = section_add(m, SECTION_NODE, "");
+	char place[NAME_SIZE];
 
 	if (at) {
 		*at = '\0';
 		host = at + 1;
 	}
+	str_put(place, sizeof place, host);
 	port = strchr(host, ':') == strrchr(host, ':') ? strchr(host, ':') : NULL;
 	if (port)
 		*port++ = '\0';
-	if (node_set(&d->model, n, "node.ssh.host", *host ? host : "?", err) ||
-	    node_set(&d->model, n, "node.ssh.port", port, err) ||
-	    node_set(&d->model, n, "node.ssh.user", user, err) ||
-	    node_set(&d->model, n, "node.name", name, err))
+	if (node_set(m, n, "node.ssh.host", *host ? host : "?", err) ||
+	    node_set(m, n, "node.ssh.port", port, err) ||
+	    node_set(m, n, "node.ssh.user", user, err) || node_set(m, n, "node.name", name, err))
+		return NULL;
+	n->ssh.sudo = user && strcmp(user, "root") != 0 && m->cluster.platform == PLATFORM_LINUX;
+	str_put(n->name, sizeof n->name, name ? name : place);
+	return n;
+}
+
+/* In the lab a bare word is the name of a lab machine. */
+int
+discovery_host_add(struct discovery *d, const char *word, const struct ssh_login *login,
+		   struct err *err)
+{
+	struct node *n = discovery_word_parse(&d->model, word, err);
+	struct found_host *found = vec_add(&d->findings.hosts);
+	bool named = strchr(word, '=');
+
+	if (!n)
 		return E_INPUT;
-	n->ssh.sudo = user && strcmp(user, "root") != 0 && d->req.platform == PLATFORM_LINUX;
-	str_put(n->name, sizeof n->name, name ? name : host);
-	if (name || d->req.world == WORLD_LAB)
+	if (login)
+		n->ssh = *login;
+	if (named || d->req.world == WORLD_LAB)
 		str_put(found->name, sizeof found->name, n->name);
-	if (!name && d->req.world == WORLD_LAB)
+	if (!named && d->req.world == WORLD_LAB)
 		*n->ssh.host = '\0';
 	found->ssh = n->ssh;
 	return 0;
+}
+
+void
+discovery_members_add(struct discovery *d, const struct model *cluster)
+{
+	struct findings *f = &d->findings;
+	const struct target *t;
+	const struct node *n;
+
+	f->server = -1;
+	vec_each(n, &cluster->nodes) {
+		if (n->state != PRESENT || !(n->roles & (ROLE_HYPERVISOR | ROLE_STORAGE)))
+			continue;
+		struct found_host *found = vec_add(&f->hosts);
+
+		vec_push(&d->model.nodes, *n);
+		str_put(found->name, sizeof found->name, n->name);
+		found->ssh = n->ssh;
+		if (!*n->ssh.host)
+			model_node_address(n, found->ssh.host);
+		if (!(n->roles & ROLE_HYPERVISOR) && f->server < 0)
+			f->server = (int)f->members;
+		f->members++;
+	}
+	vec_each(t, &cluster->targets)
+		if (f->server < 0 && !*f->portal && ipv4_parse(t->portal, NULL))
+			str_put(f->portal, sizeof f->portal, t->portal);
+	d->world_borrowed = true;
 }
 
 static int

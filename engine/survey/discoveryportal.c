@@ -45,7 +45,10 @@ probe_failed(struct discovery *d, const struct err *err)
 		probe_begin(d, 0);
 		return;
 	}
-	if (!d->err.code) {
+	d->findings.portal_unread = true;
+	if (!d->err.code && d->req.portal_may_fail) {
+		d->findings.portal_direct = false;
+	} else if (!d->err.code) {
 		err_set(&d->err, E_REMOTE, _("the portal cannot be read from %s or from here: %s"),
 			d->findings.hosts.at[0].name, err->what);
 		err_hint(&d->err, _("Check its address and cables, or give %s an address in its "
@@ -62,7 +65,7 @@ probe_done(void *discovery, struct probe_result *take_result, const struct err *
 	d->probe = NULL;
 	targets_take(&d->findings, take_result);
 	probe_result_free(take_result);
-	if (err->code && !d->findings.targets.n)
+	if (err->code && !d->findings.targets.n && (d->query || err->code != -ENODEV))
 		probe_failed(d, err);
 	else
 		discovery_then(d, d->next);

@@ -37,7 +37,10 @@ struct discovery {
 };
 
 /* discoveryhost.c */
-int discovery_host_add(struct discovery *d, const char *word, struct err *err);
+/* login may be NULL. */
+int discovery_host_add(struct discovery *d, const char *word, const struct ssh_login *login,
+		       struct err *err);
+void discovery_members_add(struct discovery *d, const struct model *cluster);
 /* Reads the scripts and opens the world. */
 int discovery_connect(struct discovery *d, struct err *err);
 /* Runs one function of the survey on a machine. Its rows go to the findings. */

@@ -91,6 +91,9 @@ struct found_target {
 struct findings {
 	enum platform platform;
 	enum world world;
+	char name[NAME_SIZE]; /* that the user has given to the cluster, or "" */
+	size_t members;       /* so many of the first hosts are in a cluster file already */
+	int server;           /* the member that serves the LUNs, or -1 */
 	VEC(struct found_host) hosts;
 	VEC(struct found_link) links;
 	VEC(uint32_t) seen;     /* IPv4 addresses that are in use */
@@ -98,6 +101,7 @@ struct findings {
 	char portal[ADDR_SIZE]; /* "" = none was given */
 	int port;
 	bool portal_direct; /* the admin host reached it, and the first machine did not */
+	bool portal_unread; /* nobody reached it */
 	VEC(struct found_target) targets;
 	VEC(struct found_disk) disks;
 };

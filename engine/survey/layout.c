@@ -549,8 +549,10 @@ serves_better(const struct found_host *a, const struct found_host *b)
 static int
 layout_fill(struct layout *l, struct err *err)
 {
-	bool needs_server = !*l->f->portal && !proposal_is_attached(l->f);
+	bool needs_server = !*l->f->portal && !proposal_is_attached(l->f) && !l->f->members;
 
+	if (l->f->members)
+		l->storage = l->f->server;
 	for (size_t h = 0; needs_server && h < l->f->hosts.n; h++)
 		if (!h || serves_better(&l->f->hosts.at[h], &l->f->hosts.at[l->storage]))
 			l->storage = (int)h;

@@ -71,6 +71,8 @@ cluster_name(const struct findings *f, char out[NAME_SIZE])
 	size_t stem = 0;
 	bool common = true;
 
+	if (*f->name)
+		return str_put(out, NAME_SIZE, f->name);
 	while (stem < STEM_MAX && isalpha((unsigned char)first[stem]))
 		stem++;
 	snprintf(out, NAME_SIZE, "%.*s-cluster", (int)stem, first);
@@ -112,7 +114,7 @@ proposal_iqn_prefix(const char *dns_domain, const char *name, char out[IQN_SIZE]
 	str_addf(&text, "%s.%s", domain, name);
 	str_put(out, IQN_SIZE, text.s);
 	for (; *out; out++)
-		*out = (char)tolower((unsigned char)*out);
+		*out = *out == '_' ? '-' : (char)tolower((unsigned char)*out);
 }
 
 static void
@@ -179,15 +181,22 @@ timers_propose(struct proposal *p, const struct layout *l)
 }
 
 static void
+platform_propose(struct proposal *p, const struct findings *f)
+{
+	proposal_line(p, "platform = %s", f->platform == PLATFORM_LINUX ? "linux" : "hyperv");
+}
+
+static void
 cluster_propose(struct proposal *p, const struct layout *l, const char *prefix)
 {
 	char address[ADDR_SIZE];
 	bool common = cluster_name(l->f, p->name);
 
 	proposal_line(p, "\n[cluster]");
-	proposal_guess(p, "cluster.name", p->name, "%s",
-		       common ? _("Made from the beginning of the machines' names.")
-			      : _("A default, since the machines' names have nothing in common."));
+	if (!*l->f->name)
+		proposal_guess(p, "cluster.name", p->name, "%s", common
+			       ? _("Made from the beginning of the machines' names.")
+			       : _("A default, since the machines' names have nothing in common."));
 	proposal_line(p, "name = %s", p->name);
 	ipv4_print(l->cluster_address, -1, address);
 	proposal_guess(p, "cluster.address", address, "%s",
@@ -196,7 +205,7 @@ cluster_propose(struct proposal *p, const struct layout *l, const char *prefix)
 		      _("Make sure that the cluster's address %s is free and outside the DHCP "
 			"range."), address);
 	proposal_line(p, "address = %s", address);
-	proposal_line(p, "platform = %s", l->f->platform == PLATFORM_LINUX ? "linux" : "hyperv");
+	platform_propose(p, l->f);
 	proposal_guess(p, "cluster.iqn_prefix", prefix, "%s",
 		       _("Made from the cluster's name. A node's IQN is this prefix, a colon and "
 			 "the node's name."));
@@ -280,7 +289,7 @@ proposal_check_count(size_t hosts, struct err *err)
 static int
 storage_check(const struct findings *f, struct err *err)
 {
-	if (f->hosts.n > 2 || *f->portal || proposal_is_attached(f))
+	if (f->hosts.n > 2 || f->members || *f->portal || proposal_is_attached(f))
 		return 0;
 	err_set(err, E_INPUT, _("two hypervisors need shared storage"));
 	err_hint(err, _("Give the iSCSI portal of a NAS (--portal), or a third machine to serve "
@@ -307,7 +316,7 @@ proposal_check_hosts(const struct findings *f, struct err *err)
 	const struct found_host *h;
 
 	vec_each(h, &f->hosts) {
-		if (*h->cluster) {
+		if (*h->cluster && h >= f->hosts.at + f->members) {
 			err_set(err, E_INPUT, _("%s is already a member of the cluster '%s'"),
 				h->name, h->cluster);
 			err_hint(err, f->platform == PLATFORM_LINUX
@@ -350,6 +359,14 @@ proposal_make(struct proposal *p, const struct findings *f, struct err *err)
 	CLEANUP(freep) struct layout *l = layout_make(f, err);
 	if (!l)
 		return E_INPUT;
+	if (f->members) {
+		proposal_line(p, "[cluster]");
+		platform_propose(p, f);
+		proposal_networks(p, l);
+		proposal_nodes(p, l, -1);
+		proposal_fences(p, l);
+		return 0;
+	}
 	text_wrap(_("Proposed by 'bascule new'. The comments give the reason for each guess. "
 		    "See bascule-cluster-file(5)."), COMMENT_COLUMNS, comment_add, p);
 	if (f->world == WORLD_SIMULATED)
@@ -361,10 +378,10 @@ proposal_make(struct proposal *p, const struct findings *f, struct err *err)
 	proposal_networks(p, l);
 	proposal_nodes(p, l, dc);
 	proposal_fences(p, l);
-	int code = proposal_storage(p, l, prefix, err);
-	if (!code && f->platform == PLATFORM_LINUX)
+	proposal_storage(p, l, prefix);
+	if (f->platform == PLATFORM_LINUX)
 		backup_propose(p);
-	return code;
+	return 0;
 }
 
 /* ---- for a person ---- */

@@ -207,6 +207,8 @@ login_propose(struct proposal *p, const struct layout *l, size_t h)
 		proposal_line(p, "ssh.port = %u", ssh->port);
 	if (*ssh->user)
 		proposal_line(p, "ssh.user = %s", ssh->user);
+	if (*ssh->key)
+		proposal_line(p, "ssh.key = %s", ssh->key);
 	if (ssh->sudo)
 		proposal_line(p, "ssh.sudo = yes");
 }

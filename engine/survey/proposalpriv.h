@@ -18,7 +18,6 @@ void proposal_nodes(struct proposal *p, const struct layout *l, int dc);
 void proposal_fences(struct proposal *p, const struct layout *l);
 
 /* proposalstorage.c */
-int proposal_storage(struct proposal *p, const struct layout *l, const char *iqn_prefix,
-		     struct err *err);
+void proposal_storage(struct proposal *p, const struct layout *l, const char *iqn_prefix);
 
 #endif

@@ -1,6 +1,8 @@
 /* The target, LUNs and quorum of a proposal. A LUN that is not proven empty is never proposed. */
 #include "engine/survey/proposalpriv.h"
 
+#include <stdio.h>
+
 #include "base/nls.h"
 #include "engine/model/field.h"
 
@@ -139,12 +141,28 @@ make_propose(struct proposal *p, const char *iqn)
 		proposal_line(p, "make = truenas");
 }
 
-static int
-nas_propose(struct proposal *p, const struct layout *l, struct err *err)
+static void
+missing_warn(struct proposal *p, const struct findings *f, const char *iqn, const char *console)
+{
+	proposal_guess(p, "target.nas", iqn, "%s",
+		       _("A suggestion, since no target was found. Use the name that the NAS gives."));
+	if (f->portal_unread)
+		proposal_warn(p, "no-target",
+			      _("The portal %s could not be read from %s or from here. Check its "
+				"address and cables."), f->portal, f->hosts.at[0].name);
+	else
+		proposal_warn(p, "no-target",
+			      _("The portal %s offers no target yet. Create one on the NAS, and allow "
+				"the initiator %s."), f->portal, console);
+}
+
+static void
+nas_propose(struct proposal *p, const struct layout *l, const char *iqn_prefix)
 {
 	const struct findings *f = l->f;
 	const struct found_target *t;
 	const struct found_lun *lun;
+	struct found_target missing = { 0 };
 	struct choice best = { 0 };
 	char console[IQN_SIZE];
 	unsigned next = 0;
@@ -156,17 +174,16 @@ nas_propose(struct proposal *p, const struct layout *l, struct err *err)
 		if (!best.target || choice_rank(&c) > choice_rank(&best))
 			best = c;
 	}
-	if (!best.target) {
-		err_set(err, E_INPUT, _("the portal %s offers no target"), f->portal);
-		err_hint(err, _("Create a target on the NAS, and allow the initiator %s."),
-			 console);
-		return E_INPUT;
-	}
 	proposal_line(p, "\n[target nas]\nkind = nas");
-	proposal_guess(p, "target.nas", best.target->iqn, "%s",
-		       f->targets.n == 1 ? _("The portal's only target.")
-					 : _("The portal's target with the most suitable "
-					     "empty LUNs."));
+	if (best.target) {
+		proposal_guess(p, "target.nas", best.target->iqn, "%s", f->targets.n == 1
+			       ? _("The portal's only target.")
+			       : _("The portal's target with the most suitable empty LUNs."));
+	} else {
+		snprintf(missing.iqn, sizeof missing.iqn, "%.200s:nas", iqn_prefix);
+		best.target = &missing;
+		missing_warn(p, f, missing.iqn, console);
+	}
 	proposal_line(p, "iqn = %s\nportal = %s", best.target->iqn, f->portal);
 	make_propose(p, best.target->iqn);
 	if (f->port != ISCSI_PORT)
@@ -192,7 +209,6 @@ nas_propose(struct proposal *p, const struct layout *l, struct err *err)
 	}
 	nas_lun_propose(p, l, "vm", best.vm, &next);
 	nas_lun_propose(p, l, "quorum", best.quorum, &next);
-	return 0;
 }
 
 /* ---- an attached array ---- */
@@ -231,16 +247,14 @@ attached_propose(struct proposal *p, const struct layout *l)
 	disk_propose(p, l, "quorum", c.quorum, _("The smallest empty disk that all machines see."));
 }
 
-int
-proposal_storage(struct proposal *p, const struct layout *l, const char *iqn_prefix,
-		 struct err *err)
+void
+proposal_storage(struct proposal *p, const struct layout *l, const char *iqn_prefix)
 {
 	if (l->storage >= 0)
 		machine_propose(p, l, iqn_prefix);
 	else if (proposal_is_attached(l->f))
 		attached_propose(p, l);
-	else if (nas_propose(p, l, err))
-		return E_INPUT;
+	else
+		nas_propose(p, l, iqn_prefix);
 	proposal_line(p, "\n[quorum]\nlun = quorum");
-	return 0;
 }

@@ -15,6 +15,7 @@
 #include "wizard/change.h"
 #include "wizard/cockpit/cockpit.h"
 #include "wizard/newcluster.h"
+#include "wizard/surveyed.h"
 
 /* ---- saying ---- */
 
@@ -378,6 +379,7 @@ linear_main(const struct wizard_setup *setup)
 	change_drop(&l.w);
 	wizard_close(&l.w);
 	wizard_forget(&l.w);
+	surveyed_drop(&l.w);
 	workspace_done(&l.w.ws);
 	loop_free(l.w.loop);
 	recents_done(&l.recents);

@@ -56,7 +56,7 @@ struct linear {
 	bool edits_open;        /* the settings are those of the open cluster */
 	bool review_next;       /* when the check under way has ended */
 	struct newcluster *newcluster; /* while "New cluster" goes on; else NULL */
-	bool proposed;                 /* it has shown its proposal */
+	enum world new_world;          /* that was chosen for it */
 	/* The engine's question: it comes before any page's. */
 	VEC(struct query *) questions;
 	bool asking;
