@@ -194,9 +194,12 @@ connect_over(void *add_machines)
 	}
 	CLEANUP(freep) char *path = xstrdup(n->path);
 	enum world world = n->world;
+	bool previews = n->adds && chapters_have_members(w);
 
 	app_close(w->app, &s->screen);
 	screen_cluster(w, path, world);
+	if (previews && wizard_checking(w))
+		chapters_review_after_check(w);
 }
 
 /* ---- keys ---- */

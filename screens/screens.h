@@ -38,10 +38,6 @@ void screen_world(struct wizard *w, const char *path);
 void screen_reset(struct wizard *w);
 /* The forms of a cluster file, with its mistakes. */
 void screen_settings(struct wizard *w, const char *path, enum world world);
-/* The same after a survey, whose interfaces, targets and LUNs are offered in lists. */
-struct findings;
-void screen_settings_found(struct wizard *w, const char *path, enum world world,
-			   struct findings *take_found);
 /* The same for a file that has just been made from an example. */
 struct example_copy;
 void screen_settings_copy(struct wizard *w, const char *path, struct example_copy *take_copy);
@@ -57,6 +53,8 @@ void chapters_follow(struct wizard *w, bool begin);
 /* After a look at the machines: to the first chapter with something to do, unless a key has moved the focus. */
 void chapters_looked(struct wizard *w);
 void chapters_check_if_due(struct wizard *w); /* if they are in front, and still unchecked */
+/* The checks have found a machine in the cluster, so that an edit leads to a preview. */
+bool chapters_have_members(const struct wizard *w);
 /* The review of all chapters opens when the check under way has ended. */
 void chapters_review_after_check(struct wizard *w);
 /* The panels show these by themselves. Each returns false if the caller has to: the end of an

@@ -58,8 +58,9 @@ go(struct dialog *d)
 		d->part = PART_FIELD;
 		return;
 	}
-	if (d->check && dialog_has_field(d) &&
-	    d->check(d->ctx, editor_text(&d->editor), &d->mistake)) {
+	if (editor_check_length(editor_text(&d->editor), d->max_bytes, &d->mistake) ||
+	    (d->check && dialog_has_field(d) &&
+	     d->check(d->ctx, editor_text(&d->editor), &d->mistake))) {
 		d->mistake.code = d->mistake.code ? d->mistake.code : E_INPUT;
 		d->part = PART_FIELD;
 		return;
@@ -376,8 +377,8 @@ dialog_new(const struct dialog_spec *spec)
 	d->risky = d->kind == DIALOG_NAME || d->part == PART_BACK;
 	if (spec->kind == DIALOG_CHOICE)
 		take_choices(d, spec);
-	editor_init(&d->editor, spec->max_bytes ? spec->max_bytes : TEXT_BYTES,
-		    spec->kind == DIALOG_SECRET);
+	d->max_bytes = spec->max_bytes ? spec->max_bytes : TEXT_BYTES;
+	editor_init(&d->editor, d->max_bytes + EDITOR_ROOM, spec->kind == DIALOG_SECRET);
 	if (spec->kind == DIALOG_INPUT && spec->initial)
 		editor_set(&d->editor, spec->initial);
 	return &d->screen;

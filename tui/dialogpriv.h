@@ -17,6 +17,7 @@ struct dialog {
 	char **choices, **ids, *keys;
 	size_t nchoices;
 	struct editor editor;
+	size_t max_bytes;
 	struct list list;
 	enum dialog_part part;
 	int top, text_rows, text_page; /* of the text */

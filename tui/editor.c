@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/nls.h"
 #include "base/text.h"
 #include "tui/glyph.h"
 
@@ -28,6 +29,17 @@ const char *
 editor_text(const struct editor *e)
 {
 	return str_text(&e->text);
+}
+
+/* The text is not repeated: it may be a password. */
+int
+editor_check_length(const char *text, size_t max_bytes, struct err *err)
+{
+	if (strlen(text) <= max_bytes)
+		return 0;
+	err_set(err, E_INPUT, _("the text is too long: the limit is %zu bytes"), max_bytes);
+	err_hint(err, _("Use a shorter text."));
+	return E_INPUT;
 }
 
 /* Takes out the bytes from..to and leaves nothing of them in memory. */

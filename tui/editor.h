@@ -6,9 +6,13 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include "base/err.h"
 #include "base/str.h"
 #include "tui/key.h"
 #include "tui/paint.h"
+
+/* Forms and dialogs take more than any limit of theirs, so that a long text is refused, not cut. */
+enum { EDITOR_TEXT_MAX = 4095, EDITOR_ROOM = EDITOR_TEXT_MAX + 4 };
 
 struct editor {
 	struct str text;  /* always clean UTF-8; never moved in memory: nothing stays behind */
@@ -35,5 +39,6 @@ bool editor_paste(struct editor *e, const char *bytes, size_t n);
 bool editor_key(struct editor *e, const struct key *k);
 /* Row 0 of the area, its whole width; the cursor when focused. */
 void editor_paint(struct editor *e, const struct area *a, enum role role, bool focused);
+int editor_check_length(const char *text, size_t max_bytes, struct err *err); /* 0 or E_INPUT */
 
 #endif

@@ -64,13 +64,6 @@ form_value(const struct form_field *ff, struct str *out)
 
 /* ---- editors ------------------------------------------------------------------------- */
 
-static bool
-is_digit(void *ctx, unsigned c)
-{
-	(void)ctx;
-	return c >= '0' && c <= '9';
-}
-
 static size_t
 limit_of(const struct form_field *ff)
 {
@@ -83,9 +76,7 @@ add_editor(struct form *f, size_t i)
 	const struct form_field *ff = &f->fields[i];
 	struct editor *e = vec_add(&f->state[i].editors);
 
-	editor_init(e, limit_of(ff), ff->type == FORM_SECRET);
-	if (ff->type == FORM_NUMBER)
-		e->accept = is_digit;
+	editor_init(e, EDITOR_ROOM, ff->type == FORM_SECRET);
 }
 
 static void
@@ -151,8 +142,8 @@ load_field(struct form *f, size_t i)
 		load_lines(f, i, text.s);
 		return;
 	}
-	/* A row may have become another field, with another limit. */
-	if (f->state[i].editors.n && f->state[i].editors.at[0].text.max != limit_of(ff))
+	/* A row may have become another field. */
+	if (f->state[i].editors.n && f->state[i].editors.at[0].secret != (ff->type == FORM_SECRET))
 		drop_editors(&f->state[i], 0);
 	if (!f->state[i].editors.n)
 		add_editor(f, i);
@@ -183,7 +174,7 @@ void
 form_propose(struct form *f, size_t from)
 {
 	for (size_t i = from; i < f->nfields; i++)
-		f->state[i].proposed = f->fields[i].type != FORM_LIST;
+		f->state[i].proposed = f->state[i].replaces = f->fields[i].type != FORM_LIST;
 }
 
 /* What stands in the editors, as set() wants it. */
@@ -208,6 +199,13 @@ ask(const struct form_field *ff, const char *text, struct err *e)
 {
 	if (ff->required && !*text) {
 		err_set(e, E_INPUT, "%s", _("a value is missing"));
+		return E_INPUT;
+	}
+	if (form_has_editor(ff) && ff->type != FORM_LIST && editor_check_length(text, limit_of(ff), e))
+		return E_INPUT;
+	if (ff->type == FORM_NUMBER && text[strspn(text, "0123456789")]) {
+		err_set(e, E_INPUT, _("'%.80s' is not a number"), text);
+		err_hint(e, _("Write digits only."));
 		return E_INPUT;
 	}
 	return ff->validate ? ff->validate(ff, text, e) : 0;
@@ -247,6 +245,7 @@ commit_field(struct form *f, size_t i)
 	if (!ok)
 		return false;
 	f->state[i].typed = false;
+	f->state[i].proposed = f->state[i].replaces;
 	if (f->fields[i].type == FORM_SECRET)
 		editor_set(&f->state[i].editors.at[0], "");
 	form_load(f);

@@ -32,7 +32,7 @@ struct form_field {
 	enum form_type type;
 	const char *const *choices;       /* words as they are stored, NULL-terminated */
 	const char *const *choice_labels; /* translated, as they are shown; NULL = the words */
-	size_t max_bytes;  /* of a text; 0 = 255 */
+	size_t max_bytes;  /* a longer text is refused; 0 = 4095 */
 	bool required;
 	bool read_only;
 	void (*get)(const struct form_field *f, struct str *out);
@@ -46,6 +46,11 @@ struct form_field {
 	const char *suffix; /* stands after the value: its unit, or the key that opens a list */
 	/* Why the field has no effect now; it is dimmed and says so. May be or return NULL. */
 	const char *(*unused)(const struct form_field *f);
+	const char *locked; /* why it is read-only: a sentence below a compact form. May be NULL. */
+	const char *empty;  /* what no value means, in a compact form; NULL = "optional" */
+	const char *enter;  /* what Enter does, where the owner takes that key; may be NULL */
+	int columns;        /* of a text; 0 = by max_bytes */
+	bool radio;         /* a few choices, side by side where they fit */
 };
 
 struct form_state; /* of one field */
@@ -77,8 +82,15 @@ void form_done(struct form *f); /* wipes secrets that were typed */
 bool form_key(struct form *f, const struct key *k);
 void form_paint(struct form *f, const struct area *a, bool focused);
 int form_rows(struct form *f, int w); /* that its fields and their errors take */
+/* For an owner that lays a compact form out by itself. The first paints one value with its brackets,
+ * or a button, and returns the columns. The others return their rows, and only measure in an area
+ * without any: the field's error, and why fields are locked. */
+int form_paint_value(struct form *f, size_t i, const struct area *row, bool focused);
+int form_paint_mistake(const struct form *f, size_t i, const struct area *a, int y);
+int form_paint_locks(const struct form *f, const struct area *a, int y);
 /* What to do about the error of the focused field, or else what that field is for. */
 const char *form_help(const struct form *f);
+const char *form_enter_label(const struct form *f); /* for the key bar */
 bool form_editing(const struct form *f); /* keys are text now */
 
 /* Whether the focused field has text that was neither stored nor refused yet. */
@@ -91,7 +103,7 @@ bool form_commit_all(struct form *f);
 bool form_set_mistake(struct form *f, const char *id, const char *what, const char *hint);
 /* In a list, the mistake is about the line "NAME = …" of that name: it is shown below it. */
 void form_mistake_at(struct form *f, const char *id, const char *name);
-/* The texts from this field on are proposals: typing into one replaces it. */
+/* From this field on, typing into a text replaces it, unless an editing key came first. */
 void form_propose(struct form *f, size_t from);
 bool form_focus_on(struct form *f, const char *id);
 void form_focus_end(struct form *f, bool last); /* when Tab comes in from another part */

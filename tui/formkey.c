@@ -158,6 +158,14 @@ choice_key(struct form *f, enum action a)
 		return step_choice(f, a == ACTION_LEFT ? -1 : 1);
 	if ((a != ACTION_ENTER && a != ACTION_MARK) || !form_choices(focused_field(f)))
 		return false;
+	if (focused_field(f)->radio) {
+		const struct form_field *ff = focused_field(f);
+
+		if (a == ACTION_ENTER)
+			return step_row(f, 1);
+		form_store(f, f->focus, ff->choices[(chosen(ff) + 1) % form_choices(ff)]);
+		return true;
+	}
 	f->pick = chosen(focused_field(f));
 	f->pick = f->pick < 0 ? 0 : f->pick;
 	f->open = true;

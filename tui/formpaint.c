@@ -31,6 +31,7 @@ struct layout {
 	VEC(struct spot) spots;
 	int label; /* columns of the labels */
 	int w, h;  /* h: rows in all */
+	int locks_y;
 };
 
 /* ---- places -------------------------------------------------------------------------- */
@@ -66,6 +67,16 @@ widest_choice(const struct form_field *ff)
 	return widest;
 }
 
+static int
+radio_columns(const struct form_field *ff)
+{
+	int w = -1;
+
+	for (int i = 0; i < form_choices(ff); i++)
+		w += SWITCH + text_width(form_choice_label(ff, i)) + 1;
+	return w;
+}
+
 /* What a field of one line needs for its text and the cursor behind it; else 0. */
 static int
 typed_columns(const struct form *f, size_t i)
@@ -82,6 +93,8 @@ value_columns(const struct form_field *ff, int text, int room)
 
 	if (ff->type == FORM_BOOL)
 		w = SWITCH - 1;
+	else if (ff->radio && radio_columns(ff) <= room)
+		w = radio_columns(ff);
 	else if (ff->type == FORM_CHOICE)
 		w = widest_choice(ff) + 2;
 	else if (ff->type == FORM_SET)
@@ -90,6 +103,8 @@ value_columns(const struct form_field *ff, int text, int room)
 		w = NUMBER_MAX;
 	else if (ff->type == FORM_BUTTON)
 		w = text_width(ff->label) + 4;
+	else if (ff->columns)
+		w = text > ff->columns ? text : ff->columns;
 	else if (ff->max_bytes && ff->max_bytes < FIELD_MAX)
 		w = (int)ff->max_bytes + 1 > FIELD_MIN ? (int)ff->max_bytes + 1 : FIELD_MIN;
 	return w > room ? room : w;
@@ -211,6 +226,8 @@ place(const struct form *f, struct layout *l, int w)
 			place_field(f, l, i);
 		}
 	}
+	l->locks_y = l->h;
+	l->h += form_paint_locks(f, &(struct area){ .w = w }, 0);
 }
 
 static const struct spot *
@@ -303,6 +320,28 @@ paint_choice(const struct form_field *ff, const struct area *a, enum role role)
 	paint_pad(a, 0, a->w - 2, 2, role, " v", CLIP_CUT);
 }
 
+static bool
+is_radio(const struct form_field *ff, int w)
+{
+	return ff->radio && radio_columns(ff) <= w;
+}
+
+static void
+paint_radio(const struct form_field *ff, const struct area *a, enum role role, bool here)
+{
+	CLEAN_STR value = STR_INIT(FORM_VALUE_MAX);
+
+	form_value(ff, &value);
+	for (int i = 0, x = 0; i < form_choices(ff); i++) {
+		bool on = !strcmp(ff->choices[i], str_text(&value));
+
+		if (here && (on || !i))
+			paint_cursor(a, 0, x + 1);
+		x += paint_textf(a, 0, x, on || !value.len ? role : ROLE_TEXT, "(%c) %s",
+				 on ? '*' : ' ', form_choice_label(ff, i)) + 1;
+	}
+}
+
 static void
 paint_switch(const struct area *a, enum role role, bool on, const char *label)
 {
@@ -343,7 +382,10 @@ paint_value(struct form *f, const struct spot *s, const struct area *a, bool her
 			     form_choice_label(ff, s->item));
 		break;
 	case FORM_CHOICE:
-		paint_choice(ff, a, role);
+		if (is_radio(ff, a->w))
+			paint_radio(ff, a, role, here);
+		else
+			paint_choice(ff, a, role);
 		break;
 	case FORM_BUTTON:
 		paint_button(a, ff->label, here ? ROLE_FOCUS : ROLE_BUTTON);
@@ -361,12 +403,17 @@ paint_bracketed(struct form *f, const struct spot *s, const struct area *row, bo
 	struct area value = area_cols(row, s->x, s->w);
 	CLEAN_STR text = STR_INIT(FORM_VALUE_MAX);
 
+	if (!ff->read_only && is_radio(ff, s->w)) {
+		paint_value(f, s, &value, here);
+		return;
+	}
 	if (!ff->read_only) {
 		paint_text(row, 0, s->x - 1, ROLE_DIM, "[");
 		paint_text(row, 0, s->x + s->w, ROLE_DIM, "]");
 		paint_value(f, s, &value, here);
 		if (!here && !ff->required && typed_columns(f, s->field) == 1)
-			paint_clip(&value, 0, 0, value.w, ROLE_DIM, _("optional"), CLIP_END);
+			paint_clip(&value, 0, 0, value.w, ROLE_DIM,
+				   ff->empty ? ff->empty : _("optional"), CLIP_END);
 		if (ff->suffix && !s->wrong_rows)
 			paint_text(row, 0, s->x + s->w + 2, ROLE_DIM, ff->suffix);
 		return;
@@ -378,7 +425,7 @@ paint_bracketed(struct form *f, const struct spot *s, const struct area *row, bo
 		if (!strcmp(ff->choices[i], str_text(&text)))
 			shown = form_choice_label(ff, i);
 	int used = paint_clip(row, 0, s->x, row->w - s->x, *shown ? ROLE_TEXT : ROLE_DIM,
-			      *shown ? shown : _("default"), CLIP_MIDDLE);
+			      *shown ? shown : ff->empty ? ff->empty : _("none"), CLIP_MIDDLE);
 
 	if (ff->suffix)
 		paint_text(row, 0, s->x + used + 1, ROLE_DIM, ff->suffix);
@@ -553,6 +600,7 @@ form_paint(struct form *f, const struct area *a, bool focused)
 	scroll(f, &l, rows.h);
 	vec_each(s, &l.spots)
 		paint_spot(f, &l, s, &in, focused);
+	form_paint_locks(f, &in, l.locks_y - f->top);
 	if (l.h > rows.h)
 		paint_scroll(&rows, ROLE_DIM, f->top, rows.h, l.h);
 	if (help)
@@ -560,4 +608,46 @@ form_paint(struct form *f, const struct area *a, bool focused)
 	if (f->open)
 		paint_open(f, &l, &in, focused);
 	vec_free(&l.spots);
+}
+
+/* ---- parts, for an owner's own layout ---- */
+
+static void
+value_hit(void *state, int y, int x)
+{
+	struct form *f = ((struct form_state *)state)->form;
+	size_t i = (size_t)((struct form_state *)state - f->state);
+
+	(void)y;
+	(void)x;
+	if (i == f->focus || form_commit(f)) {
+		f->focus = i;
+		f->item = 0;
+	}
+	if (f->clicked)
+		f->clicked(f->ctx);
+}
+
+int
+form_paint_value(struct form *f, size_t i, const struct area *row, bool focused)
+{
+	const struct form_field *ff = &f->fields[i];
+	int edge = ff->type != FORM_BUTTON;
+	struct spot s = { .field = i, .x = edge };
+
+	form_load(f);
+	select_offer_form(f);
+	s.w = value_columns(ff, typed_columns(f, i), row->w - 2 * edge);
+	struct area place = area_cols(row, 0, s.w + 2 * edge);
+
+	f->state[i].form = f;
+	if (!ff->read_only)
+		paint_target(&place, value_hit, &f->state[i]);
+	if (edge)
+		paint_bracketed(f, &s, row, focused && f->focus == i);
+	else if (ff->read_only)
+		paint_button(&place, ff->label, ROLE_DIM);
+	else
+		paint_value(f, &s, &place, focused && f->focus == i);
+	return place.w;
 }

@@ -4,13 +4,15 @@
 
 #include "tui/form.h"
 
-enum { FORM_TEXT_MAX = 255, FORM_VALUE_MAX = 8192 };
+enum { FORM_TEXT_MAX = EDITOR_TEXT_MAX, FORM_VALUE_MAX = 16384 };
 
 struct form_state {
 	VEC(struct editor) editors; /* one of a text, one a line of a list */
 	struct err mistake;         /* code 0 = none */
 	bool typed;                 /* differs from what is stored */
+	bool replaces;              /* every value that is stored is proposed again */
 	bool proposed;              /* the first character that is typed replaces the text */
+	struct form *form;          /* for a click on a value that was painted alone */
 	int wrong_line;             /* of a list, from 1: where its mistake is; 0 = at the end */
 };
 

@@ -3,12 +3,20 @@
 #ifndef ENGINE_EDIT_H
 #define ENGINE_EDIT_H
 
+#include "engine/model/domain.h"
 #include "engine/model/fieldguide.h"
 
 /* edit.c */
 /* Like field_set(). References follow a new name, and addresses a new subnet. */
 int edit_set(struct model *m, const struct field *f, void *object, const char *text,
 	     struct str *told, struct err *err);
+
+/* editdomain.c */
+/* Gives the domain this mode, and clears the settings of the other modes. For a new domain,
+ * `controller` names its first controller; "" keeps the present one, or chooses one. */
+void edit_domain_mode(struct model *m, enum domain_mode mode, const char *controller,
+		      struct str *told);
+const struct node *domain_controller(const struct model *m); /* the first one, or NULL */
 
 /* editnic.c */
 /* Replaces the node's NIC at this index, or appends one. The other NICs give up the marks that

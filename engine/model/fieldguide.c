@@ -25,6 +25,15 @@ field_unit(const struct field *f)
 	return field_among(f, "cluster.watchdog cluster.msgwait fence.delay") ? "s" : NULL;
 }
 
+bool
+field_is_foreign(const struct field *f, const struct model *m)
+{
+	if (m->cluster.platform == PLATFORM_LINUX)
+		return field_among(f, "lun.letter");
+	return field_among(f, "cluster.token cluster.watchdog cluster.msgwait cluster.timezone "
+			      "quorum.vote node.ssh.sudo");
+}
+
 const char *
 field_unused(const struct field *f, const struct model *m, const void *object)
 {
@@ -39,10 +48,8 @@ field_unused(const struct field *f, const struct model *m, const void *object)
 		return _("iSCSI only");
 	if (field_among(f, "lun.wwid") && !lun_is_attached(m, object))
 		return _("attached only");
-	if (hyperv && field_among(f, "cluster.token cluster.watchdog cluster.msgwait quorum.vote"))
-		return _("Linux only");
-	if (!hyperv && field_among(f, "lun.letter"))
-		return _("Hyper-V only");
+	if (field_is_foreign(f, m))
+		return hyperv ? _("Linux only") : _("Hyper-V only");
 	if (nas && field_among(f, "target.node target.path"))
 		return _("not for a NAS");
 	if (!nas && field_among(f, "target.cache target.make"))

@@ -8,6 +8,8 @@
 bool field_among(const struct field *f, const char *ids);
 /* "ms", "s", or NULL. */
 const char *field_unit(const struct field *f);
+/* The setting is for the other platform. */
+bool field_is_foreign(const struct field *f, const struct model *m);
 /* Why the setting has no effect here, such as "Linux only" (translated); NULL if it has one. */
 const char *field_unused(const struct field *f, const struct model *m, const void *object);
 /* A word of the cluster file with its meaning, translated. */

@@ -132,6 +132,11 @@ void panel_form_drop(struct chapters *s);
 bool panel_form_update(struct chapters *s);
 /* Stores what was typed. False if a value is refused or missing; the focus is then on it. */
 bool panel_form_commit(struct chapters *s, bool whole);
+/* Take the draft out while the file is read again, and lay it over the new one. It may be NULL. */
+struct model *panel_form_lift(struct chapters *s);
+void panel_form_resume(struct chapters *s, struct model *take_draft);
+/* Saves the draft. If it cannot, it asks whether to leave all the same, and returns false. */
+bool panel_form_may_leave(struct chapters *s, bool quit);
 
 /* panel-keys.c */
 void panel_init(struct chapters *s);

@@ -31,6 +31,9 @@ struct page_type {
 	bool (*key)(struct chapters *s, const struct key *k); /* is asked first */
 
 	const char *(*purpose)(struct chapters *s);
+	/* Its own layout of the form. */
+	int (*fields_rows)(struct chapters *s, int w);
+	void (*fields_paint)(struct chapters *s, const struct area *a);
 	/* The table below the form, in place of the chapter's facts. */
 	int (*table_rows)(struct chapters *s, int w);
 	void (*table_paint)(struct chapters *s, const struct area *a);
@@ -65,6 +68,10 @@ void page_section_paint(const struct area *a, const char *title); /* a rule with
 
 /* panel-form.c: puts the chapter's settings into s->fields from this index on; returns the end. */
 size_t page_settings_add(struct chapters *s, size_t from);
+/* page-warnings.c: what the survey and the file's reader have against this panel's values. */
+size_t page_warnings_add(const struct chapters *s, struct str *out); /* one a line; how many */
+struct form_field page_warnings_button(struct chapters *s); /* is there if there are any */
+bool page_warnings_say(struct chapters *s, struct page_lines *out); /* the first; returns false */
 /* panel-keys.c: writes s->settings.draft, opens the cluster again and checks it. False if a value
  * is refused, or the screen is gone. */
 bool panel_save(struct chapters *s);

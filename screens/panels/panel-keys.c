@@ -7,7 +7,6 @@
 #include "engine/view/advice.h"
 #include "engine/view/panel-facts.h"
 #include "screens/cockpit/screen.h"
-#include "tui/dialog.h"
 #include "wizard/approval.h"
 #include "wizard/change.h"
 #include "wizard/wizardcockpit.h"
@@ -391,7 +390,12 @@ chapters_reread(struct wizard *w)
 	if (!s)
 		return false;
 	s->queued = PRESS_NOTHING;
-	cluster_recheck(s);
+	struct model *draft = panel_form_lift(s);
+
+	if (cluster_recheck(s))
+		panel_form_resume(s, draft);
+	else
+		chapter_settings_discard(draft);
 	return true;
 }
 
@@ -584,45 +588,12 @@ panel_key(struct chapters *s, const struct key *k)
 	return taken || common_key(s, k);
 }
 
-static void
-discard_and_quit(void *ctx, const struct dialog_answer *answer)
-{
-	struct chapters *s = ctx;
-
-	if (!answer->yes)
-		return;
-	panel_form_make(s);
-	app_quit(s->w->app);
-}
-
-static void
-discard_and_leave(void *ctx, const struct dialog_answer *answer)
-{
-	struct chapters *s = ctx;
-
-	if (answer->yes)
-		app_close(s->w->app, &s->screen);
-}
-
 bool
 panel_may_leave(struct screen *screen, bool quit)
 {
 	struct chapters *s = (struct chapters *)screen;
-	struct err err = { 0 };
 
-	if (!quit && s->change)
-		return false;
-	form_commit_all(&s->form);
-	if (!s->settings.draft || !chapter_settings_save(&s->settings, &err))
-		return true;
-	CLEANUP(freep) char *text = xasprintf("%s\n\n%s", err.what, err.hint);
-
-	dialog_open(s->w->app, &(struct dialog_spec){
-		.kind = DIALOG_CONFIRM, .title = _("Your settings are not saved"), .text = text,
-		.go = _("Discard them"), .back = _("Stay"),
-		.done = quit ? discard_and_quit : discard_and_leave, .ctx = s,
-	});
-	return false;
+	return (quit || !s->change) && panel_form_may_leave(s, quit);
 }
 
 void

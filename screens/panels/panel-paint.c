@@ -304,7 +304,8 @@ body_paint(struct chapters *s, const struct area *a)
 		type->paint(s, a);
 		return;
 	}
-	int form = form_rows(&s->form, a->w), above = paint_wrap_rows(a->w, purpose(s)) + form + 2;
+	int form = type->fields_rows ? type->fields_rows(s, a->w) : form_rows(&s->form, a->w);
+	int above = paint_wrap_rows(a->w, purpose(s)) + form + 2;
 
 	if (!type->table_rows)
 		facts_choose(s, &facts, a->w, a->h - above);
@@ -327,7 +328,10 @@ body_paint(struct chapters *s, const struct area *a)
 	else if (part.h >= FACT_ROWS_LEAST || (table && part.h > table))
 		page_facts_paint(s->w->view, &facts, &part);
 	part = area_rows(a, h.purpose, s->form.open ? -1 : h.form < form ? h.form : form);
-	form_paint(&s->form, &part, s->focus == ON_FORM);
+	if (type->fields_paint)
+		type->fields_paint(s, &part);
+	else
+		form_paint(&s->form, &part, s->focus == ON_FORM);
 	facts_done(&facts);
 }
 

@@ -357,8 +357,7 @@ panel_actions(struct chapters *s, struct action_set *set)
 		set->help_only[ACTION_RECHECK] = true;
 	}
 	if (s->focus == ON_FORM)
-		action_lead(set, ACTION_ENTER, s->fields[s->form.focus].type == FORM_CHOICE
-						       ? _("Choose") : _("Next field"));
+		action_lead(set, ACTION_ENTER, form_enter_label(&s->form));
 	else if (s->focus == ON_RAIL || s->focus == ON_BACK)
 		action_lead(set, ACTION_ENTER, s->focus == ON_RAIL ? _("Open") : _("Back"));
 	else if (press && !(press == PRESS_APPLY && panel_is_busy(s)))

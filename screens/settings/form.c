@@ -54,6 +54,10 @@ static bool
 setting_when(const struct form_field *f)
 {
 	const struct place *p = f->object;
+	const char *name = section_title(p->field->section, object_of(f));
+
+	if (field_is_foreign(p->field, &p->s->model))
+		return model_refused(&p->s->model, p->field->section, name, p->field->key);
 	return !p->field->when || p->field->when(&p->s->model, object_of(f));
 }
 
@@ -186,6 +190,7 @@ settings_form(struct settings *s, long row)
 		}));
 	}
 	form_init(&s->form, s->fields.at, s->fields.n);
+	form_propose(&s->form, 0);
 	s->form.clicked = form_clicked;
 	s->form.ctx = s;
 	form_mistakes(s);

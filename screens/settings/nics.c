@@ -140,7 +140,8 @@ row_edit(struct nic_table *t, size_t index)
 
 	form_dialog_open(t->screen.app, &(struct form_dialog_spec){
 		.title = t->node->name, .fields = rows, .nfields = sizeof rows / sizeof *rows,
-		.listed = "name", .pick = name_pick, .accept = row_accept, .take_ctx = d,
+		.proposes = true, .listed = "name", .pick = name_pick, .accept = row_accept,
+		.take_ctx = d,
 	});
 }
 

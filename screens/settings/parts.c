@@ -39,8 +39,6 @@ name_given(void *ctx, const struct dialog_answer *answer)
 	edit_add(&s->model, s->adding, index_like(s), *answer->text ? answer->text : next);
 	settings_added(s, s->adding);
 	s->in_form = true;
-	if (s->adding != SECTION_NODE)
-		form_propose(&s->form, 1);
 }
 
 static int

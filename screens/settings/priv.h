@@ -54,6 +54,7 @@ struct settings {
 };
 
 /* settings.c */
+void settings_close(struct screen *screen);
 void settings_parts(struct settings *s);
 void settings_select(struct settings *s, enum section section, size_t index);
 void settings_mistake(void *settings, int line, const struct err *err);

@@ -6,6 +6,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/view/nassheet.h"
+#include "wizard/surveyed.h"
 
 enum { LIST_WIDTH = 24, MISTAKES_SHOWN = 6, WARNINGS_BYTES = 16384 };
 enum { FORM_ROWS = 22, GUIDE_ROWS = 8 }; /* on a tall screen; the guide has at least so many */
@@ -19,7 +20,9 @@ settings_parts(struct settings *s)
 	s->parts.n = 0;
 	for (enum section x = 0; x < SECTION__COUNT; x++)
 		for (size_t i = 0; i < section_count(&s->model, x); i++)
-			vec_push(&s->parts, ((struct part){ x, i }));
+			if (x != SECTION_BACKUP || s->model.cluster.platform == PLATFORM_LINUX ||
+			    model_line(&s->model, x, "", ""))
+				vec_push(&s->parts, ((struct part){ x, i }));
 }
 
 /* The file's own names of them stand where a line or a new section is told. */
@@ -394,7 +397,7 @@ settings_actions(struct screen *screen, struct action_set *set)
 	action_add_as(set, ACTION_NEXT, _("Save and open"));
 }
 
-static void
+void
 settings_close(struct screen *screen)
 {
 	struct settings *s = (struct settings *)screen;
@@ -453,13 +456,6 @@ screen_settings(struct wizard *w, const char *path, enum world world)
 }
 
 void
-screen_settings_found(struct wizard *w, const char *path, enum world world,
-		      struct findings *take_found)
-{
-	settings_open(w, path, world, take_found);
-}
-
-void
 screen_settings_copy(struct wizard *w, const char *path, struct example_copy *take_copy)
 {
 	settings_open(w, path, WORLD__COUNT, NULL)->copy = take_copy;
@@ -468,7 +464,9 @@ screen_settings_copy(struct wizard *w, const char *path, struct example_copy *ta
 void
 screen_settings_at(struct wizard *w, enum section section, const char *name)
 {
-	struct settings *s = settings_open(w, w->ws.path, w->ws.world, NULL);
+	const struct findings *found = surveyed_findings(w);
+	struct settings *s = settings_open(w, w->ws.path, w->ws.world,
+					   found ? findings_keep(found) : NULL);
 	size_t index = 0;
 	for (size_t i = 0; name && i < section_count(&s->model, section); i++)
 		if (!strcmp(section_title(section, section_at(&s->model, section, i)), name))
