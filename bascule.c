@@ -71,6 +71,7 @@ static const struct services services = {
 	.windows_check = bssh_check_windows,
 	.natives = natives,
 	.site_simulate = site_simulate,
+	.portal_simulate = world_portal,
 	.probe = &portalscan_ops,
 	.lab = &lab_qemu,
 	.ping = &world_ping,

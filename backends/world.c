@@ -64,6 +64,13 @@ world_follow(const struct model *m)
 		sim_follow(world.machines, m);
 }
 
+void
+world_portal(const struct model *m, const struct target *t, const struct node *node,
+	     struct probe_result *r, struct err *err)
+{
+	sim_portal(world.machines, m, t, node, r, err);
+}
+
 enum {
 	JUMPS_MAX = 8,
 	CONNECT_MS = 20 * 1000,

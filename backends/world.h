@@ -10,6 +10,8 @@ int world_open(struct loop *l, const struct model *m, const struct world_setup *
 /* After the last transport was closed. */
 void world_close(void);
 void world_follow(const struct model *m);
+void world_portal(const struct model *m, const struct target *t, const struct node *node,
+		  struct probe_result *r, struct err *err);
 struct transport *world_connect(struct loop *l, const struct model *m, enum world w,
 				const struct node *node, const struct asker *asker, struct err *err);
 /* The steps of the data directory. */

@@ -6,6 +6,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "base/wall.h"
+#include "screens/panels/nas-parts.h"
 #include "screens/password-dialog.h"
 #include "tui/shot.h"
 #include "wizard/change.h"
@@ -22,6 +23,8 @@ holds(void *ctx, const char *condition)
 	const struct wizard *w = ctx;
 	if (!strcmp(condition, "asking"))
 		return w->asked.n > 0 || password_dialog_is_open(w);
+	if (!strcmp(condition, "idle") && discover_is_open(w))
+		return false;
 	if (!strcmp(condition, "idle") && w->cockpit &&
 	    (cockpit_acts(w->cockpit) || w->cockpit->look || change_is_at_work(w)))
 		return false;

@@ -77,13 +77,19 @@ radio_columns(const struct form_field *ff)
 	return w;
 }
 
+static const char *
+text_of(const struct form *f, size_t i)
+{
+	return str_text(&f->state[i].editors.at[0].text);
+}
+
 /* What a field of one line needs for its text and the cursor behind it; else 0. */
 static int
 typed_columns(const struct form *f, size_t i)
 {
 	if (f->fields[i].type != FORM_TEXT || !f->state[i].editors.n)
 		return 0;
-	return text_width(str_text(&f->state[i].editors.at[0].text)) + 1;
+	return text_width(text_of(f, i)) + 1;
 }
 
 static int
@@ -173,6 +179,8 @@ place_field(const struct form *f, struct layout *l, size_t i)
 
 		*s = (struct spot){ .field = i, .item = item, .y = l->h++, .x = x, .label_y = -1 };
 		s->w = value_columns(ff, typed_columns(f, i), room - f->compact);
+		if (f->compact && typed_columns(f, i) > s->w && s->w > FIELD_MIN)
+			l->h += paint_wrap_rows(s->w, text_of(f, i)) - 1;
 		if (!item)
 			s->label_y = label_y;
 		if (item + 1 == (wrong && wrong <= items ? wrong : items))
@@ -433,6 +441,19 @@ paint_bracketed(struct form *f, const struct spot *s, const struct area *row, bo
 
 /* ---- the whole ----------------------------------------------------------------------- */
 
+/* A long text is shown whole, unless it is being edited. */
+static void
+paint_wrapped(const struct form *f, const struct spot *s, const struct area *a)
+{
+	struct area first = area_rows(a, s->y - f->top, 1), rest = area_cols(&first, s->x, s->w + 1);
+	struct area value = area_cols(a, s->x, s->w);
+
+	rest.w -= !f->fields[s->field].read_only;
+	paint_fill(&rest, ROLE_TEXT);
+	paint_wrap(&value, s->y - f->top,
+		   f->state[s->field].mistake.code ? ROLE_FIELD_BAD : ROLE_TEXT, text_of(f, s->field));
+}
+
 static void
 paint_spot(struct form *f, const struct layout *l, const struct spot *s, const struct area *a,
 	   bool focused)
@@ -460,6 +481,9 @@ paint_spot(struct form *f, const struct layout *l, const struct spot *s, const s
 		paint_text(a, s->y - f->top, s->x + s->w + 1, ROLE_DIM, suffix_of(ff));
 	if (!f->compact && s->y >= f->top && s->y < f->top + a->h)
 		paint_value(f, s, &value, here);
+	if (f->compact && !here && s->y >= f->top && typed_columns(f, s->field) > s->w &&
+	    s->w > FIELD_MIN)
+		paint_wrapped(f, s, a);
 	if (s->wrong_rows)
 		paint_wrap(&wrong, s->wrong_y - f->top, ROLE_FAIL, f->state[s->field].mistake.what);
 }

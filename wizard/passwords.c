@@ -40,6 +40,14 @@ kept_add(struct passwords *p, const char *name, const char *value)
 	str_add(&k->value, value);
 }
 
+const char *
+passwords_get(const struct passwords *p, const char *name)
+{
+	const struct kept_password *k = kept_find(p, name);
+
+	return k ? str_text(&k->value) : NULL;
+}
+
 bool
 passwords_has(const struct passwords *p, const char *name)
 {

@@ -18,6 +18,7 @@ struct passwords {
 
 /* This cluster is open now. The passwords of another one are wiped. */
 void passwords_open(struct passwords *p, const char *path, enum world world);
+const char *passwords_get(const struct passwords *p, const char *name); /* NULL = not kept */
 bool passwords_has(const struct passwords *p, const char *name);
 /* Keeps a password that was typed before a run, in place of an earlier one. */
 void passwords_set(struct passwords *p, const char *name, const char *value);

@@ -9,6 +9,7 @@
 #include "engine/port/ping.h"
 #include "engine/port/transport.h"
 
+struct probe_result;
 struct sim;
 
 /* state_path: the world is read from there and kept there, so that the next start finds it as it
@@ -25,6 +26,9 @@ void sim_learn(struct sim *s, const struct task *t);
 int sim_spoil(struct sim *s, const char *text, struct err *err);
 /* Probes towards a VM of this world. */
 struct ping *sim_ping_start(struct sim *s, const struct ping_spec *spec);
+/* What the target's portal offers to this node, or with NULL to the admin host. */
+void sim_portal(const struct sim *s, const struct model *m, const struct target *t,
+		const struct node *node, struct probe_result *r, struct err *err);
 /* node == NULL: the console itself. */
 struct transport *sim_connect(struct sim *s, const struct node *node);
 

@@ -15,6 +15,7 @@ struct catalog;
 struct exercise; /* training/engine/exercise.h */
 struct findings; /* engine/survey/findings.h */
 struct probe_ops; /* engine/port/probe.h */
+struct probe_result;
 struct lab_ops;   /* engine/port/lab.h */
 struct native;    /* engine/run/native.h */
 struct ping_ops;  /* engine/port/ping.h */
@@ -74,6 +75,9 @@ struct services {
 	int (*windows_check)(struct loop *l, const struct wincheck *check, struct err *err);
 	/* Answers the survey of `bascule new` in the simulated world. */
 	void (*site_simulate)(struct findings *f, enum site_part part);
+	/* What a portal of the open simulated world offers to a node, or to the admin host (NULL). */
+	void (*portal_simulate)(const struct model *m, const struct target *t,
+				const struct node *node, struct probe_result *r, struct err *err);
 	const struct probe_ops *probe;
 	const struct lab_ops *lab;
 	const struct ping_ops *ping; /* in every world */

@@ -111,6 +111,7 @@ void view_selection(enum view_scope scope, const struct chapter *chapter, const 
 
 /* What was said of a task, all cleaned and without secrets. "" = nothing. */
 const char *view_reason(const struct task *t); /* its error, else its last reason */
+const char *view_reason_id(const struct view *v, const struct task *t); /* of that message, or "" */
 const char *view_hint(const struct view *v, const struct task *t);
 /* The last value of this name ("lun.wwid") that it has reported, in any run; NULL = none. */
 const char *view_value(const struct view *v, const struct task *t, const char *name);

@@ -171,6 +171,12 @@ view_reason(const struct task *t)
 }
 
 const char *
+view_reason_id(const struct view *v, const struct task *t)
+{
+	return v->notes[t->index].reason_id;
+}
+
+const char *
 view_hint(const struct view *v, const struct task *t)
 {
 	const char *hint = v->notes[t->index].hint;

@@ -5,6 +5,8 @@
 
 #include "screens/panels/chapterspriv.h"
 
+struct facts;
+
 /* Lines of a summary. An area without rows only measures. */
 struct page_lines {
 	const struct area *a;
@@ -34,9 +36,10 @@ struct page_type {
 	/* Its own layout of the form. */
 	int (*fields_rows)(struct chapters *s, int w);
 	void (*fields_paint)(struct chapters *s, const struct area *a);
-	/* The table below the form, in place of the chapter's facts. */
+	/* The table below the form, in place of the chapter's facts; -1 rows = those facts. */
 	int (*table_rows)(struct chapters *s, int w);
 	void (*table_paint)(struct chapters *s, const struct area *a);
+	void (*facts)(struct chapters *s, struct facts *f); /* amends the chapter's */
 	/* Or all above the summary, the form included. */
 	void (*paint)(struct chapters *s, const struct area *a);
 	bool shows_warnings; /* in paint(); else the chapter's stand above the summary */
@@ -76,7 +79,6 @@ bool page_warnings_say(struct chapters *s, struct page_lines *out); /* the first
  * is refused, or the screen is gone. */
 bool panel_save(struct chapters *s);
 /* panel-paint.c: the table "Now". */
-struct facts;
 int page_facts_rows(const struct facts *f, int w); /* with the heading */
 void page_facts_paint(const struct view *v, const struct facts *f, const struct area *a);
 

@@ -307,12 +307,16 @@ body_paint(struct chapters *s, const struct area *a)
 	int form = type->fields_rows ? type->fields_rows(s, a->w) : form_rows(&s->form, a->w);
 	int above = paint_wrap_rows(a->w, purpose(s)) + form + 2;
 
-	if (!type->table_rows)
+	int own = type->table_rows ? type->table_rows(s, a->w) : -1;
+
+	if (own < 0)
 		facts_choose(s, &facts, a->w, a->h - above);
-	int table = larger((type->table_rows ? type->table_rows(s, a->w)
-					     : page_facts_rows(&facts, a->w)) - 1, 0);
+	if (type->facts)
+		type->facts(s, &facts);
+	int table = larger((own < 0 ? page_facts_rows(&facts, a->w) : own) - 1, 0);
 	struct heights h = {
-		paint_wrap_rows(a->w, purpose(s)) + 1, form ? form + 1 : 0, table ? table + 2 : 0,
+		*purpose(s) ? paint_wrap_rows(a->w, purpose(s)) + 1 : 0, form ? form + 1 : 0,
+		table ? table + 2 : 0,
 	};
 
 	heights_fit(&h, a->h);
@@ -323,7 +327,7 @@ body_paint(struct chapters *s, const struct area *a)
 		paint_wrap(a, 0, ROLE_TEXT, purpose(s));
 	if (part.h > table + 1 || part.h > FACT_ROWS_LEAST + 1)
 		part = area_rows(&part, 0, part.h - (part.h != table + 1));
-	if (type->table_paint && table && part.h > 1)
+	if (own >= 0 && table && part.h > 1)
 		type->table_paint(s, &part);
 	else if (part.h >= FACT_ROWS_LEAST || (table && part.h > table))
 		page_facts_paint(s->w->view, &facts, &part);

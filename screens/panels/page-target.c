@@ -1,0 +1,695 @@
+/* Panel 4: the iSCSI target. A NAS gets Discover, a use for each of its LUNs, and the list of what
+ * to allow on it. A storage server gets the sizes of the LUNs to create. */
+#include "screens/panels/nas-parts.h"
+
+#include <stdio.h>
+#include <string.h>
+#include "base/nls.h"
+#include "engine/model/edit.h"
+#include "engine/model/typed.h"
+#include "engine/view/panel-facts.h"
+#include "wizard/lun-pins.h"
+#include "wizard/nas-luns.h"
+
+enum { F_WHICH, F_PORTAL, F_IQN, F_USER, F_SECRET, F_LUNS };
+enum { ROWS_MAX = PANEL_FIELDS - F_LUNS, TARGETS_LISTED = 16, ROOMY_ROWS = 30, SIZE_COLUMNS = 13 };
+
+/* A LUN that Discover has found, a section of the cluster file, or both. */
+struct lun_line {
+	const struct probe_lun *found;
+	char section[NAME_SIZE];
+	char id[NAME_SIZE + 8], label[NAME_SIZE + 32], state[160];
+};
+
+struct target_page {
+	char target[NAME_SIZE]; /* that is shown */
+	char names[TARGETS_LISTED][NAME_SIZE];
+	const char *choices[TARGETS_LISTED + 1];
+	char ids[F_LUNS][NAME_SIZE + 16];
+	const char *use_labels[4];
+	struct nas_look *look;
+	struct lun_line lines[ROWS_MAX];
+	size_t nlines;
+	const struct probe_lun *named; /* it holds data, and its name was typed or is being asked */
+	enum lun_use named_use;
+};
+
+extern const struct page_type page_target;
+static const char *const uses[] = { "unused", "vm", "quorum", NULL };
+
+static void fields_describe(struct chapters *s);
+
+static struct target_page *
+page_of(struct chapters *s)
+{
+	return page_state(s, &page_target);
+}
+
+static const struct target *
+target_of(struct chapters *s)
+{
+	return model_target(draft_shown(s), page_of(s)->target);
+}
+
+static bool
+is_nas(struct chapters *s)
+{
+	return target_of(s) && target_of(s)->kind == TARGET_NAS;
+}
+
+/* What Discover has found for exactly the values shown, or NULL. */
+static const struct nas_look *
+look_of(struct chapters *s)
+{
+	const struct nas_look *k = page_of(s)->look;
+
+	return k && is_nas(s) && nas_look_is_of(k, draft_shown(s), target_of(s)) ? k : NULL;
+}
+
+static const struct probe_target *
+found_of(struct chapters *s)
+{
+	return look_of(s) ? nas_look_luns(look_of(s)) : NULL;
+}
+
+/* The checks have found that no node uses the target. One that was formatted has been in use. */
+static bool
+target_is_open(struct chapters *s)
+{
+	const struct wizard *w = s->w;
+	struct logins n = logins_count(w, page_of(s)->target, NULL, NULL);
+	struct task *const *t;
+
+	vec_each(t, &w->ws.plan->tasks)
+		if ((*t)->lun && !strcmp((*t)->lun->target, page_of(s)->target) &&
+		    w->known.at[(*t)->index] == TASK_OK &&
+		    (task_gives(*t, "lun.formatted") || (!is_nas(s) && task_gives(*t, "lun.probed"))))
+			return false;
+	return !n.done && !n.unasked && !w->ws.model.cluster.adopted;
+}
+
+/* ---- the LUNs ---- */
+
+static void
+line_add(struct chapters *s, const struct probe_lun *found, const struct lun *section)
+{
+	struct target_page *p = page_of(s);
+	CLEAN_STR state = STR_INIT(PANEL_TEXT_BYTES);
+
+	if (p->nlines == ROWS_MAX)
+		return;
+	struct lun_line *line = &p->lines[p->nlines++];
+
+	*line = (struct lun_line){ .found = found };
+	str_put(line->section, sizeof line->section, section ? section->name : "");
+	if (found)
+		snprintf(line->id, sizeof line->id, "lun %u", found->number);
+	else
+		snprintf(line->id, sizeof line->id, "%s %s", is_nas(s) ? "use" : "size",
+			 section->name);
+	if (is_nas(s))
+		snprintf(line->label, sizeof line->label, "LUN %u",
+			 found ? found->number : section->number);
+	else
+		snprintf(line->label, sizeof line->label, "%s (%s)", _("Size"), section->name);
+	if (found) {
+		nas_lun_describe(found, &state);
+	} else if (is_nas(s)) {
+		str_addc(&state, '(');
+		typed_size_add(&state, section->size);
+		if (found_of(s))
+			str_addf(&state, ", %s", _("NOT FOUND"));
+		str_addc(&state, ')');
+	}
+	str_put(line->state, sizeof line->state, str_text(&state));
+}
+
+/* The file's LUNs come first, so that a large NAS hides none of them. */
+static void
+lines_fill(struct chapters *s)
+{
+	struct target_page *p = page_of(s);
+	const struct probe_target *found = found_of(s);
+	const struct model *m = draft_shown(s);
+	const struct probe_lun *one;
+	const struct lun *l;
+	size_t spare = m->luns.n < ROWS_MAX ? ROWS_MAX - m->luns.n : 0;
+
+	p->nlines = 0;
+	if (found)
+		vec_each(one, &found->luns) {
+			l = nas_lun_section(m, p->target, one);
+			if (l || spare)
+				line_add(s, one, l);
+			spare -= !l && spare;
+		}
+	vec_each(l, &m->luns)
+		if (!strcmp(l->target, p->target) && !nas_lun_found(found, l))
+			line_add(s, NULL, l);
+}
+
+static const struct lun *
+section_of(const struct form_field *f)
+{
+	return model_lun(draft_shown(f->object), ((const struct lun_line *)f->data)->section);
+}
+
+static bool
+line_when(const struct form_field *f)
+{
+	struct target_page *p = page_of(f->object);
+
+	return (size_t)((const struct lun_line *)f->data - p->lines) < p->nlines;
+}
+
+static void
+size_get(const struct form_field *f, struct str *out)
+{
+	if (line_when(f) && section_of(f))
+		typed_size_add(out, section_of(f)->size);
+}
+
+static int
+size_set(const struct form_field *f, const char *text, struct err *err)
+{
+	return draft_set(f->object, "lun.size", ((const struct lun_line *)f->data)->section, text,
+			 err);
+}
+
+static void
+use_get(const struct form_field *f, struct str *out)
+{
+	if (section_of(f))
+		field_get(field_find("lun.use"), section_of(f), out);
+	else
+		str_add(out, uses[0]);
+}
+
+/* ret_name: the section that it gets. With that, nothing is changed. */
+static int
+lun_take(struct chapters *s, const struct probe_lun *l, enum lun_use use, char *ret_name,
+	 struct err *err)
+{
+	struct model *m = chapter_settings_copy(&s->settings, err);
+	const struct lun *section =
+		m ? nas_lun_take(m, page_of(s)->target, found_of(s), l, use, err) : NULL;
+
+	if (section && !ret_name)
+		return chapter_settings_offer(&s->settings, m, err);
+	if (section)
+		str_put(ret_name, NAME_SIZE, section->name);
+	if (m)
+		chapter_settings_discard(m);
+	return section ? 0 : E_INPUT;
+}
+
+static void
+name_answered(void *chapters, const struct dialog_answer *answer)
+{
+	struct target_page *p = page_of(chapters);
+	struct err err = { 0 };
+
+	if (!answer->yes)
+		p->named = NULL;
+	else if (lun_take(chapters, p->named, p->named_use, NULL, &err))
+		wizard_error(((struct chapters *)chapters)->w, &err);
+	lines_fill(chapters);
+}
+
+static int
+use_set(const struct form_field *f, const char *text, struct err *err)
+{
+	const struct probe_lun *l = ((const struct lun_line *)f->data)->found;
+	enum lun_use use = strcmp(text, "vm") ? LUN_QUORUM : LUN_VM;
+	struct chapters *s = f->object;
+	struct target_page *p = page_of(s);
+	char name[NAME_SIZE];
+	int code;
+
+	if (!strcmp(text, uses[0])) {
+		struct model *m = chapter_settings_copy(&s->settings, err);
+
+		if (!m)
+			return E_INPUT;
+		nas_lun_release(m, p->target, found_of(s), l);
+		code = chapter_settings_offer(&s->settings, m, err);
+	} else if (section_of(f) && section_of(f)->use == use) {
+		code = 0;
+	} else if (l->verdict == LUN_EMPTY || l == p->named) {
+		code = lun_take(s, l, use, NULL, err);
+	} else if (!(code = lun_take(s, l, use, name, err))) {
+		p->named = l;
+		p->named_use = use;
+		discover_data_ask(s, l, name, name_answered);
+	}
+	lines_fill(s);
+	return code;
+}
+
+static void
+lines_describe(struct chapters *s)
+{
+	struct target_page *p = page_of(s);
+	bool nas = is_nas(s);
+
+	p->use_labels[0] = _("unused");
+	p->use_labels[1] = _("VMs");
+	p->use_labels[2] = _("quorum");
+	lines_fill(s);
+	for (size_t i = 0; i < ROWS_MAX; i++)
+		s->fields[F_LUNS + i] = (struct form_field){
+			.id = p->lines[i].id, .label = p->lines[i].label, .when = line_when,
+			.help = nas ? _("Left and Right choose what the cluster keeps on this LUN.")
+				    : _(field_find("lun.size")->help),
+			.type = nas ? FORM_CHOICE : FORM_TEXT, .columns = SIZE_COLUMNS,
+			.choices = uses, .choice_labels = p->use_labels,
+			.get = nas ? use_get : size_get, .set = nas ? use_set : size_set,
+			.suffix = nas ? p->lines[i].state : NULL, .object = s, .data = &p->lines[i],
+		};
+}
+
+/* ---- the target's own fields ---- */
+
+static void
+value_get(const struct form_field *f, struct str *out)
+{
+	if (target_of(f->object))
+		field_get(field_find(f->data), target_of(f->object), out);
+}
+
+static int
+value_set(const struct form_field *f, const char *text, struct err *err)
+{
+	int code = draft_set(f->object, f->data, page_of(f->object)->target, text, err);
+
+	lines_fill(f->object);
+	return code;
+}
+
+static bool
+value_when(const struct form_field *f)
+{
+	return target_of(f->object) && target_of(f->object)->kind != TARGET_ATTACHED;
+}
+
+static void
+secret_get(const struct form_field *f, struct str *out)
+{
+	str_add(out, chap_secret(f->object, page_of(f->object)->target) ? "*" : "");
+}
+
+static int
+secret_set(const struct form_field *f, const char *text, struct err *err)
+{
+	struct target_page *p = page_of(f->object);
+
+	(void)err;
+	chap_secret_put(f->object, p->target, text);
+	p->look = nas_look_free(p->look);
+	lines_fill(f->object);
+	return 0;
+}
+
+/* A storage server's secret is a new one, for which the build asks twice. */
+static bool
+secret_when(const struct form_field *f)
+{
+	return is_nas(f->object) && *target_of(f->object)->chap_user;
+}
+
+static void
+which_get(const struct form_field *f, struct str *out)
+{
+	str_add(out, page_of(f->object)->target);
+}
+
+static int
+which_set(const struct form_field *f, const char *name, struct err *err)
+{
+	struct chapters *s = f->object;
+
+	(void)err;
+	str_put(page_of(s)->target, NAME_SIZE, name);
+	fields_describe(s);
+	form_reload(&s->form);
+	form_propose(&s->form, 0);
+	return 0;
+}
+
+static bool
+which_when(const struct form_field *f)
+{
+	return page_of(f->object)->choices[0] && page_of(f->object)->choices[1];
+}
+
+static void
+fields_describe(struct chapters *s)
+{
+	static const struct {
+		const char *id, *label;
+	} values[] = {
+		[F_PORTAL] = { "target.portal", N_("Portal") },
+		[F_IQN] = { "target.iqn", N_("Target IQN") },
+		[F_USER] = { "target.chap_user", N_("CHAP user") },
+	};
+	struct target_page *p = page_of(s);
+
+	for (size_t i = F_PORTAL; i <= F_USER; i++) {
+		const struct field *f = field_find(values[i].id);
+
+		snprintf(p->ids[i], sizeof p->ids[i], "%s %s", f->key, p->target);
+		s->fields[i] = (struct form_field){
+			.id = p->ids[i], .label = _(values[i].label), .help = _(f->help),
+			.type = FORM_TEXT, .empty = _("none"), .get = value_get,
+			.set = value_set, .when = value_when, .object = s, .data = values[i].id,
+		};
+	}
+	snprintf(p->ids[F_SECRET], sizeof p->ids[F_SECRET], "secret %s", p->target);
+	s->fields[F_SECRET] = chap_secret_field(s, p->ids[F_SECRET], secret_get, secret_set);
+	s->fields[F_SECRET].when = secret_when;
+	lines_describe(s);
+}
+
+static size_t
+target_open(struct chapters *s)
+{
+	struct target_page *p = page_of(s);
+	const struct model *m = &s->w->ws.model;
+	size_t n = m->targets.n < TARGETS_LISTED ? m->targets.n : TARGETS_LISTED;
+
+	chapter_settings_init(&s->settings, s->w, chapters_chapter(s)->chapter);
+	for (size_t i = 0; i < n; i++) {
+		str_put(p->names[i], NAME_SIZE, m->targets.at[i].name);
+		p->choices[i] = p->names[i];
+	}
+	p->choices[n] = NULL;
+	if (!target_of(s))
+		str_put(p->target, sizeof p->target, n ? p->names[0] : "");
+	s->fields[F_WHICH] = (struct form_field){
+		.id = "target", .label = _("Target"), .type = FORM_CHOICE, .choices = p->choices,
+		.help = _("Enter lists the choices; Left and Right step through them."),
+		.get = which_get, .set = which_set, .when = which_when, .object = s,
+	};
+	fields_describe(s);
+	return PANEL_FIELDS;
+}
+
+static void
+target_update(struct chapters *s, bool locked)
+{
+	struct target_page *p = page_of(s);
+	struct logins n = logins_count(s->w, p->target, NULL, NULL);
+	bool open = !locked && target_is_open(s);
+	bool complete = n.done == n.all || n.unasked || s->w->ws.model.cluster.adopted;
+
+	s->fields[F_WHICH].read_only = panel_is_busy(s);
+	s->fields[F_PORTAL].read_only = s->fields[F_IQN].read_only = !open;
+	if (!open && !locked && !s->w->running && n.all && !n.unasked)
+		s->fields[F_PORTAL].locked = _("In use. Chapters 13 and 14 add or move a LUN.");
+	else if (!open && !locked && !s->w->running && n.all)
+		s->fields[F_PORTAL].locked = _("Locked until every machine has answered.");
+	s->fields[F_USER].read_only = locked || complete;
+	s->fields[F_SECRET].read_only = panel_is_busy(s) || (n.done == n.all && !p->look);
+	for (size_t i = 0; i < p->nlines; i++)
+		s->fields[F_LUNS + i].read_only = !open || (is_nas(s) && !p->lines[i].found);
+}
+
+static bool
+lun_has_moved(const struct model *old, const struct model *now, const struct lun *l)
+{
+	const struct lun *same = model_lun(now, l->name);
+	const struct target *a = model_target(old, l->target);
+	const struct target *b = same ? model_target(now, same->target) : NULL;
+
+	return !b || same->number != l->number || strcmp(a->portal, b->portal) != 0 ||
+	       strcmp(a->iqn, b->iqn) != 0;
+}
+
+/* A check has pinned the disk that the admin host found under the earlier values. */
+static bool
+target_commit(struct chapters *s, bool whole)
+{
+	const struct workspace *ws = &s->w->ws;
+	const struct lun *l;
+	struct err err = { 0 };
+
+	(void)whole;
+	vec_each(l, &ws->model.luns)
+		if (s->settings.draft && lun_has_moved(&ws->model, s->settings.draft, l) &&
+		    !lun_pin_get(ws, "lun.fsuuid", l->name, NULL) &&
+		    lun_pins_drop(ws, l->name, &err)) {
+			wizard_error(s->w, &err);
+			return false;
+		}
+	return true;
+}
+
+/* ---- Discover ---- */
+
+static void discover_press(struct chapters *s);
+
+static void
+target_chosen(struct chapters *s, const char *iqn)
+{
+	struct err err = { 0 };
+
+	if (draft_set(s, "target.iqn", page_of(s)->target, iqn, &err)) {
+		wizard_error(s->w, &err);
+		return;
+	}
+	form_reload(&s->form);
+	discover_press(s);
+}
+
+static void
+found_adopt(struct chapters *s, const struct nas_look *k)
+{
+	struct err err = { 0 };
+	struct model *m = chapter_settings_copy(&s->settings, &err);
+	struct target *t = m ? model_target(m, k->target->name) : NULL;
+
+	if (!t) {
+		if (m)
+			chapter_settings_discard(m);
+		return;
+	}
+	bool rerouted = strcmp(t->probe_via, k->target->probe_via) != 0;
+
+	str_put(t->probe_via, sizeof t->probe_via, k->target->probe_via);
+	bool proposed = nas_look_luns(k) && nas_luns_propose(m, t->name, nas_look_luns(k));
+
+	if (!rerouted && !proposed)
+		chapter_settings_discard(m);
+	else if (chapter_settings_offer(&s->settings, m, &err))
+		wizard_error(s->w, &err);
+	else if (proposed)
+		app_say(s->w->app, ROLE_OK, "%s",
+			_("The file had none of these LUNs, so empty ones are proposed."));
+}
+
+static void
+found(struct chapters *s, struct nas_look *take_look)
+{
+	struct target_page *p = page_of(s);
+	bool open = !s->file_refusal.code && target_is_open(s);
+
+	nas_look_free(p->look);
+	p->look = take_look;
+	p->named = NULL;
+	if (open)
+		found_adopt(s, take_look);
+	lines_fill(s);
+	form_reload(&s->form);
+	s->focus = ON_NEXT;
+	if (open)
+		discover_target_ask(s, take_look, target_chosen);
+}
+
+/* The simulated portal knows only the saved file. */
+static void
+discover_press(struct chapters *s)
+{
+	if (s->w->ws.world == WORLD_SIMULATED ? panel_save(s) : panel_form_commit(s, false))
+		discover_open(s, draft_shown(s), page_of(s)->target, found);
+}
+
+static const struct lun *
+lun_missing(struct chapters *s)
+{
+	const struct lun *l;
+
+	vec_each(l, &draft_shown(s)->luns)
+		if (found_of(s) && l->state == PRESENT && !strcmp(l->target, page_of(s)->target) &&
+		    !nas_lun_found(found_of(s), l))
+			return l;
+	return NULL;
+}
+
+/* The storage network has no addresses before chapter 1. */
+static bool
+lacks_route(struct chapters *s)
+{
+	const struct nas_item *obstacle = look_of(s) ? nas_look_obstacle(look_of(s)) : NULL;
+
+	return obstacle && obstacle->kind == NAS_PORTAL && look_of(s)->err.code != E_AUTH &&
+	       !panel_first_unfinished(s);
+}
+
+static void
+machines_press(struct chapters *s)
+{
+	if (panel_go(s, 0))
+		panel_press(s, PRESS_APPLY);
+}
+
+static void
+apply_press(struct chapters *s)
+{
+	panel_press(s, PRESS_APPLY);
+}
+
+static bool
+wants_discover(struct chapters *s)
+{
+	if (look_of(s))
+		return nas_look_obstacle(look_of(s)) || lun_missing(s);
+	return panel_word(s, s->page) > VIEW_OK || s->settings.draft || target_is_open(s);
+}
+
+static bool
+target_button(struct chapters *s, enum panel_focus which, struct page_button *ret)
+{
+	const struct page_button discover = {
+		_("Discover"), _("Enter asks the NAS for its targets and LUNs. It only reads."),
+		discover_press,
+	};
+
+	if (!is_nas(s) || panel_is_busy(s) || s->w->offline)
+		return false;
+	if (which == ON_NEXT && lacks_route(s))
+		*ret = (struct page_button){
+			_("Apply"), _("Enter goes to chapter 1, and applies it."), machines_press };
+	else if (which == ON_NEXT ? wants_discover(s)
+				  : lacks_route(s) || !(wants_discover(s) || panel_has_work(s) ||
+							s->settings.draft))
+		*ret = discover;
+	else if (which == ON_MIDDLE && wants_discover(s))
+		*ret = (struct page_button){
+			_("Apply"), _("Enter applies the chapters up to this one, without Discover."),
+			apply_press };
+	return ret->press;
+}
+
+/* ---- what is shown ---- */
+
+static void
+data_say(struct chapters *s, struct page_lines *out)
+{
+	const struct target_page *p = page_of(s);
+
+	for (const struct lun_line *l = p->lines; l < p->lines + p->nlines; l++) {
+		if (!l->found || !*l->section || l->found->verdict == LUN_EMPTY ||
+		    !target_is_open(s))
+			continue;
+		CLEANUP(freep) char *text = xasprintf(
+			_("LUN %u is not empty. The build asks for its name, %s, and ERASES it."),
+			l->found->number, l->section);
+
+		page_say(out, ROLE_FAIL, text);
+	}
+}
+
+static bool
+target_say(struct chapters *s, struct page_lines *out)
+{
+	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES), size = STR_INIT(64);
+	const struct lun *missing = lun_missing(s);
+
+	if (!is_nas(s))
+		return false;
+	if (lacks_route(s)) {
+		str_addf(&text, _("No machine reaches %s yet. If that address is right, apply "
+				  "chapter 1, which gives the nodes their addresses."),
+			 target_of(s)->portal);
+		page_say(out, ROLE_WARN, str_text(&text));
+		return true;
+	}
+	if (discover_obstacle_say(look_of(s), out))
+		return true;
+	if (missing) {
+		typed_size_add(&size, missing->size);
+		str_addf(&text, _("The NAS has no LUN %u of %s. Create it there, or give its use to "
+				  "another LUN."), missing->number, str_text(&size));
+		page_say(out, ROLE_FAIL, str_text(&text));
+		return true;
+	}
+	data_say(s, out);
+	if (!wants_discover(s) || panel_trouble(s))
+		return false;
+	page_say(out, ROLE_TEXT, _("Discover checks these values on the NAS, and lists its LUNs."));
+	return true;
+}
+
+/* A small screen needs those rows for the list of IQNs. */
+static const char *
+target_purpose(struct chapters *s)
+{
+	if (!is_nas(s))
+		return facts_purpose(&s->w->ws.model, chapters_chapter(s)->chapter);
+	return paint_screen().h < ROOMY_ROWS
+		       ? "" : _("The NAS exports disks (LUNs) for the VMs and for the quorum.");
+}
+
+/* A survey that finds no target suggests this name for it. */
+static const char *
+target_lacks(struct chapters *s)
+{
+	const struct model *m = draft_shown(s);
+	const struct nas_look *k = page_of(s)->look;
+	CLEANUP(freep) char *suggested = xasprintf("%s:nas", m->cluster.iqn_prefix);
+	const struct target *t;
+
+	vec_each(t, &m->targets)
+		if (t->kind == TARGET_NAS && !strcmp(t->iqn, suggested) &&
+		    !console_has_logged_in(s->w, t->name) &&
+		    !logins_count(s->w, t->name, NULL, NULL).done &&
+		    !(k && nas_look_is_of(k, m, t) && nas_look_luns(k)))
+			return _("The target has not been found on the NAS yet. Create it there, and "
+				 "press Discover.");
+	return NULL;
+}
+
+static int
+table_rows(struct chapters *s, int w)
+{
+	const struct area none = { .w = w };
+
+	return is_nas(s) ? access_paint(s, draft_shown(s), target_of(s), look_of(s), &none) : -1;
+}
+
+static void
+table_paint(struct chapters *s, const struct area *a)
+{
+	access_paint(s, draft_shown(s), target_of(s), look_of(s), a);
+}
+
+static void
+target_forget(void *state)
+{
+	nas_look_free(((struct target_page *)state)->look);
+}
+
+const struct page_type page_target = {
+	.id = "target",
+	.size = sizeof(struct target_page),
+	.forget = target_forget,
+	.open = target_open,
+	.update = target_update,
+	.commit = target_commit,
+	.purpose = target_purpose,
+	.table_rows = table_rows,
+	.table_paint = table_paint,
+	.say = target_say,
+	.button = target_button,
+	.lacks = target_lacks,
+};
