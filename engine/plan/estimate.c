@@ -70,7 +70,9 @@ allocation_ms(const struct vm *vm)
 int64_t
 task_real_ms(const struct plan *p, const struct task *t)
 {
-	return t->step->takes_s * INT64_C(10) * (100 + p->slower_percent) +
+	int takes_s = t->takes_s ? t->takes_s : t->step->takes_s;
+
+	return takes_s * INT64_C(10) * (100 + p->slower_percent) +
 	       (t->step->allocates && t->vm && !t->undo ? allocation_ms(t->vm) : 0);
 }
 

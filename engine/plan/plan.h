@@ -63,6 +63,7 @@ struct task {
 	enum task_state state;
 	int64_t since_ms;   /* of the state, loop clock */
 	int64_t spent_ms;   /* of apply, once done */
+	int takes_s;        /* of apply, as its check expects; 0 = as the step says */
 	int progress_done, progress_total; /* 0,0 = none */
 	bool progress_in_mib;              /* it is that of a copy */
 	int64_t progress_left_ms;          /* of that copy; 0 = unknown */

@@ -205,6 +205,16 @@ on_progress(struct request *req, const struct marker *m)
 }
 
 static void
+on_takes(struct request *req, const struct marker *m)
+{
+	enum { DAY_S = 24 * 3600 };
+	uint64_t seconds;
+
+	if (req->current && str_to_u64(marker_arg(m, 0), &seconds) && seconds <= DAY_S)
+		req->current->takes_s = (int)seconds;
+}
+
+static void
 request_reason(struct request *req, const struct marker *m, enum event_type type)
 {
 	if (req->current && m->nargs)
@@ -480,7 +490,7 @@ static const struct {
 	{ "obstacle", admission_obstacle }, { "drained", admission_obstacle },
 	{ "halted", admission_obstacle },   { "upload", upload_marker },
 	{ "yields", on_yields },     { "cancelled", on_cancelled },
-	{ "ended", on_ended },
+	{ "ended", on_ended },	     { "takes", on_takes },
 };
 
 static const struct {

@@ -80,12 +80,59 @@ resolver_reload()
 	esac
 }
 
+# resolver_rivals FUNCTION
+# Calls it for each installed program that would rewrite resolv.conf, with a FILE of its settings, the LINES that stop
+# it, and the arguments of systemctl that put them into effect. machines/defaults deals with the DHCP clients.
+resolver_rivals()
+{
+	if have NetworkManager; then
+		"$1" /etc/NetworkManager/conf.d/zz-bascule.conf "[main]${bascule_newline}dns=none" \
+			reload NetworkManager || return
+	fi
+	if have rdnssd; then
+		"$1" /etc/systemd/system/rdnssd.service.d/60-bascule.conf \
+			"[Service]${bascule_newline}ExecCondition=false" stop rdnssd || return
+	fi
+	[ ! -e /etc/resolvconf.conf ] || "$1" /etc/resolvconf.conf 'resolvconf=NO # bascule'
+}
+
+# resolver_stop_rival FILE LINES [VERB UNIT]
+# Part of resolver_guard. Returns non-zero on failure.
+resolver_stop_rival()
+{
+	! file_has "$1" "${2##*"$bascule_newline"}" || return 0
+	{
+		[ ! -e "$1" ] || awk 1 "$1"
+		printf '%s\n' "$2"
+	} | put_file "$1" 644
+	[ $? -ne 2 ] || return 1
+	[ $# -lt 4 ] || ! systemctl -q is-active "$4" || run systemctl "$3" "$4"
+}
+
+# resolver_free_rival FILE LINES [VERB UNIT]
+# Undoes resolver_stop_rival. Only a file without a unit has lines of its owner. Returns non-zero on failure.
+resolver_free_rival()
+{
+	file_has "$1" "${2##*"$bascule_newline"}" || return 0
+	if [ $# -lt 4 ]; then
+		grep -vxF "$2" "$1" | put_file "$1" 644
+		[ $? -ne 2 ]
+		return
+	fi
+	rm -f "$1" || return
+	[ "$3" != reload ] || ! systemctl -q is-active "$4" || run systemctl reload "$4"
+}
+
+# resolver_guard
+# Keeps other programs from rewriting $resolver. Returns non-zero on failure.
+resolver_guard() { [ "$resolver" != /etc/resolv.conf ] || resolver_rivals resolver_stop_rival; }
+
 # resolver_put ADDRESS…
 # Saves the resolver's configuration, then replaces it. Sets $resolver. Returns non-zero on failure.
 resolver_put()
 {
 	resolver_file
-	file_keep resolver "$resolver" || return
+	file_keep resolver "$resolver" && resolver_guard || return
 	resolver_text "$@" | put_file "$resolver" 644
 	case $? in
 	0) resolver_reload ;;
@@ -99,7 +146,8 @@ resolver_put()
 resolver_back()
 {
 	resolver_file
-	file_back resolver "$resolver" 644 && resolver_reload
+	file_back resolver "$resolver" 644 && resolver_reload || return
+	file_has /etc/resolv.conf '# Written by bascule.' || resolver_rivals resolver_free_rival
 }
 
 # samba_tool ARG…

@@ -83,6 +83,10 @@ value() { bascule_mark value "$@"; }
 # Reports how far a long apply has come. With `bytes`, the user sees a bar, the size and the remaining time.
 progress() { bascule_mark progress "$@"; }
 
+# apply_takes SECONDS
+# For `check`: reports how long apply will probably take on this node. Estimates use it in place of the step's `takes`.
+apply_takes() { bascule_mark takes "$1"; }
+
 # reason ID ARG…
 # Reports the message that explains the verb's status.
 reason() { bascule_mark reason "$@"; }

@@ -33,7 +33,7 @@ network_boot_disarm='cd /etc/systemd/system && rm -rf /var/lib/bascule/network-r
 # Returns 1 with a reason on failure.
 network_arm()
 {
-	local saved pattern file other='' start='' at_boot=''
+	local saved pattern file other start='' at_boot=''
 	bascule_rollback
 	saved=$rollback_dir.network
 	pattern='/etc/systemd/network/0?-bascule-* /etc/sysctl.d/60-bascule-arp.conf'

@@ -107,14 +107,132 @@ packages_rule='case $* in *systemd-time*stop* | *ntp*stop*) exit 0 ;; esac'
 # Ours is left if a reset has cut off an installation.
 packages_has_policy() { [ -e $packages_policy ] && grep -qxF "$packages_rule" $packages_policy; }
 
+# The time for each package includes that of the many that it brings.
+packages_foresee()
+{
+	# shellcheck disable=SC2086,SC2090 # a list of words
+	set -- $missing
+	apply_takes $((20 + 12 * $#))
+	if apt_has_mirror; then
+		apt_probe
+	elif apt_has_disc; then
+		warn only-disc "$node_name"
+	else
+		warn no-source "$node_name"
+	fi
+}
+
 check()
 {
 	still_ours installed || return
 	packages_wanted
 	packages_missing
-	[ -z "$missing" ] || todo missing "$missing" || return
+	if [ -n "$missing" ]; then
+		[ "$task_undo" = yes ] || packages_foresee
+		todo missing "$missing"
+		return
+	fi
 	! packages_has_policy || todo interrupted || return
 	! packages_awake || todo awake "$awake"
+}
+
+apt_lock_seconds=600
+
+# apt_get ARG…
+# Runs apt-get with its progress as ours, and returns its status. apt itself waits only for dpkg's lock, so this tries
+# again while any lock is held. Sets $apt_said to apt's errors and warnings, and $apt_lock to the
+# error of a lock that was never released.
+apt_get()
+{
+	local apt_dir apt_code apt_end apt_log=run
+	apt_dir=$(mktemp -d) || return
+	# After an installation from a DVD, apt would ask for the disc even if a mirror has the packages.
+	if apt_has_disc; then
+		grep -v '^deb.*cdrom:' /etc/apt/sources.list >"$apt_dir/sources.list"
+		set -- -o Dir::Etc::SourceList="$apt_dir/sources.list" -o APT::Get::List-Cleanup=false "$@"
+	fi
+	now_hundredths
+	apt_end=$((hundredths + apt_lock_seconds * 100))
+	until apt_try "$@" || { now_hundredths && [ "$hundredths" -ge $apt_end ]; }; do
+		apt_log=
+		sleep 1
+	done
+	rm -rf "$apt_dir"
+	return "$apt_code"
+}
+
+# apt_try ARG…
+# Part of apt_get. Sets $apt_code. Returns 1 if a lock was held. The packages' scripts find the status descriptor
+# closed, so it is not stdout.
+apt_try()
+{
+	: >"$apt_dir/said"
+	{
+		$apt_log env DEBIAN_FRONTEND=noninteractive apt-get -y -q -o APT::Status-Fd=3 -o Acquire::Retries=3 \
+			-o DPkg::Lock::Timeout=120 -o Dpkg::Options::=--force-confdef \
+			-o Dpkg::Options::=--force-confold -o Dpkg::Use-Pty=0 "$@" 2>&1 3>&1
+		echo $? >"$apt_dir/code"
+	} | apt_relay
+	read -r apt_code <"$apt_dir/code" || apt_code=1
+	apt_said=$(cat "$apt_dir/said")
+	! apt_lock=$(apt_first '^E: Could not get lock')
+}
+
+# apt_relay
+# Part of apt_try. Passes on apt's output, but not the same complaint about a lock at each attempt.
+apt_relay()
+{
+	local line
+	while IFS= read -r line; do
+		case $line in [EW]:\ *) printf '%s\n' "$line" >>"$apt_dir/said" ;; esac
+		case $apt_log,$line in
+		*,dlstatus:* | *,pmstatus:*)
+			line=${line#*:*:}
+			progress "${line%%.*}" 100
+			;;
+		,[ENW]:*lock* | ,Reading\ * | ,Building\ *) ;;
+		*) printf '%s\n' "$line" ;;
+		esac
+	done
+}
+
+# apt_first PATTERN
+# Prints the first line of $apt_said that matches, without its "E: ". Returns 1 if there is none.
+apt_first() { printf '%s\n' "$apt_said" | grep -Em 1 "$1" | cut -c 4- | apt_hide_logins | grep .; }
+
+# apt_hide_logins
+# Copies stdin without the user and password of any URL.
+apt_hide_logins() { sed 's#://[^/ ]*@#://#g'; }
+
+# apt_mirrors
+# Prints a line "URL SUITE-URL" for each source that may have all of Debian: no disc, and no security archive.
+apt_mirrors()
+{
+	# shellcheck disable=SC2016 # apt's own variables
+	apt-get indextargets --no-release-info --format '$(REPO_URI) $(BASE_URI)' 'Created-By: Packages' 2>/dev/null |
+		awk '!/^cdrom:|[-\/.]security/ && !seen[$1]++'
+}
+
+apt_has_mirror() { apt_mirrors | grep -q .; }
+
+apt_has_disc() { grep -qs '^deb.*cdrom:' /etc/apt/sources.list; }
+
+# apt_probe
+# For `check`: warns of the first mirror that does not answer. It asks through apt, which knows the proxy. A mirror
+# that lacks the file has answered. Reads $node_name.
+apt_probe()
+{
+	local scratch url suite apt_said
+	scratch=$(mktemp -d) || return 0
+	apt_mirrors | head -n 4 | while read -r url suite; do
+		case $url in http* | mirror*) ;; *) continue ;; esac
+		apt_said=$(timeout 20 /usr/lib/apt/apt-helper -o Acquire::Retries=0 -o Acquire::http::Timeout=6 \
+			-o APT::Sandbox::User=root download-file "${suite}InRelease" "$scratch/file" 2>&1) && continue
+		case $apt_said in *' 404 '*) continue ;; esac
+		warn no-mirror "$node_name" "$(apt_first '^E: Failed to fetch' || echo "$url" | apt_hide_logins)"
+		break
+	done
+	rm -rf "$scratch"
 }
 
 # apt refuses all work after an interrupted installation. What this cannot repair, apt reports later.
@@ -123,7 +241,7 @@ packages_resume()
 	set -- /var/lib/dpkg/updates/[0-9]*
 	[ -e "$1" ] || dpkg --audit 2>/dev/null | grep -q . || return 0
 	run env DEBIAN_FRONTEND=noninteractive dpkg --force-confdef --force-confold --configure --pending 2>&1
-	packages_get --fix-broken --no-remove --no-install-recommends install
+	apt_get --fix-broken --no-remove --no-install-recommends install
 }
 
 packages_policy_drop() { ! packages_has_policy || rm -f $packages_policy; }
@@ -138,34 +256,37 @@ packages_quietly()
 		chmod 755 $packages_policy
 	fi
 	packages_resume
-	packages_get "$@"
+	apt_get "$@"
 	packages_code=$?
 	packages_policy_drop
 	return $packages_code
 }
 
-# apt-get with its progress as ours. The packages' scripts find the status descriptor closed, so it is not stdout.
-packages_get()
+# PACKAGES: fails with the cause of apt's failure. Reads what apt_get sets, and $packages_unfetched.
+packages_explain()
 {
-	{
-		run env DEBIAN_FRONTEND=noninteractive apt-get -y -q -o APT::Status-Fd=3 -o Acquire::Retries=3 \
-			-o DPkg::Lock::Timeout=120 -o Dpkg::Options::=--force-confdef \
-			-o Dpkg::Options::=--force-confold -o Dpkg::Use-Pty=0 "$@" 2>&1 3>&1
-		echo "packages_code:$?"
-	} | {
-		packages_code=1
-		while IFS= read -r packages_line; do
-			case $packages_line in
-			packages_code:*) packages_code=${packages_line#*:} ;;
-			dlstatus:* | pmstatus:*)
-				packages_line=${packages_line#*:*:}
-				progress "${packages_line%%.*}" 100
-				;;
-			*) printf '%s\n' "$packages_line" ;;
-			esac
-		done
-		return "$packages_code"
-	}
+	[ -z "$apt_lock" ] || fail locked "$node_name" "$apt_lock" || return
+	if packages_cause=$(apt_first '^E: Failed to fetch'); then
+		fail no-mirror "$node_name" "$packages_cause"
+		return
+	fi
+	if apt_first 'Unable to locate package|has no installation candidate' >/dev/null; then
+		if ! apt_has_mirror; then
+			! apt_has_disc || fail only-disc "$node_name" || return
+			fail no-source "$node_name"
+			return
+		fi
+		[ -z "${packages_unfetched:-}" ] || fail no-mirror "$node_name" "$packages_unfetched" || return
+	fi
+	packages_cause=$(apt_first '^E: ') || fail refused "$1" || return
+	fail apt-failed "$node_name" "$packages_cause"
+}
+
+packages_update()
+{
+	apt_get update
+	[ -z "$apt_lock" ] || fail locked "$node_name" "$apt_lock" || return
+	! packages_unfetched=$(apt_first '^E: |^W: Failed to fetch') || warn no-update "$packages_unfetched"
 }
 
 # AGENT: $package has it. Debian 12 has one for all agents, Debian 13 one for each family, most under the agent's name;
@@ -208,15 +329,15 @@ apply()
 	packages_wanted
 	packages_missing
 	if [ -n "$missing" ]; then
-		packages_get update || warn no-update
+		packages_update || return
 		packages_missing
 		packages_resolve || return
 		was installed "$missing"
 		# shellcheck disable=SC2086,SC2090 # a list of words
-		packages_quietly install --no-install-recommends $missing || fail refused "$missing" || return
+		packages_quietly install --no-install-recommends $missing || packages_explain "$missing" || return
 	elif packages_has_policy; then
 		# shellcheck disable=SC2031 # from packages_wanted
-		packages_quietly check || fail refused "$wanted" || return
+		packages_quietly check || packages_explain "$wanted" || return
 	fi
 	packages_awake || return 0
 	# shellcheck disable=SC2086 # a list of words
@@ -228,6 +349,6 @@ undo()
 {
 	packages_ours=$(was_get installed) || return 0
 	# shellcheck disable=SC2086 # a list of words
-	packages_quietly remove $packages_ours || fail refused "$packages_ours" || return
+	packages_quietly remove $packages_ours || packages_explain "$packages_ours" || return
 	was_drop
 }
