@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Builds the sources for the cases of imports.py from Debian 13's packages, unless the cache has them, and prints
 their folder. Needs root, a Debian mirror, syslinux, mtools and xorriso.
-Only the cloud image and the guest with an agent have virtio drivers."""
+Only the cloud image and the guest with an agent have virtio drivers.
+With a folder as its argument, it writes only the cloud image and the installer's ISO, into that folder."""
 import fcntl
 import hashlib
 import lzma
@@ -72,34 +73,40 @@ def boot_partition(drivers, option):
         return Path(work, 'fat').read_bytes()
 
 
-def build(folder):
-    def system(vm, drivers):
-        return boot_partition('sd_mod ' + drivers, f'address={ADDRESSES[vm]}')
-
+def cloud_and_installer(folder):
+    """Writes cloud.qcow2 and debian.iso."""
     debian(BOOT, 'extract', 'linux-image-amd64 busybox-static shim-signed grub-efi-amd64-signed syslinux-common '
                             'isolinux debian-installer-13-netboot-amd64')
     debian(CLOUD, 'minbase', 'systemd-sysv udev dbus cloud-init netplan.io iproute2 openssh-server sudo')
-    code, ntfs = (BOOT / 'usr/lib/syslinux/mbr/mbr.bin').read_bytes(), (7, exports.NTFS)
-    seven = exports.mbr_disk(code, (0x0e, system('seven', 'ata_piix e1000')), ntfs)
-    exports.write_image(folder / 'seven.vhd', seven, 'vpc', 'subformat=dynamic')
-    eleven = exports.mbr_disk(b'', (0xef, system('eleven', 'ahci e1000e')), ntfs)
-    exports.write_image(folder / 'eleven.vhdx', eleven, 'vhdx', 'subformat=dynamic')
-    exports.write_ova(folder, exports.mbr_disk(code, (0x0e, system('app', 'mptsas e1000'))), exports.BLANK)
+    code = (BOOT / 'usr/lib/syslinux/mbr/mbr.bin').read_bytes()
     shell(f"mke2fs -q -t ext4 -d '{CLOUD}' root 640M", folder)
     boot = boot_partition('virtio_blk virtio_net crc32c_generic ext4 isofs', 'system=/dev/vda2')
     cloud = exports.mbr_disk(code, (0x0e, boot), (0x83, (folder / 'root').read_bytes()))
     (folder / 'root').unlink()
     exports.write_image(folder / 'cloud.qcow2', cloud, 'qcow2', 'compat=1.1')
-    shell('gzip -1 -k cloud.qcow2', folder)
-    wall = exports.mbr_disk(code, (0x0e, system('wall', 'vmw_pvscsi vmxnet3')))
-    exports.write_image(folder / 'wall.vmdk', wall)
-    (folder / 'wall.vmx').write_text(VMX)
     shell(f'''mkdir cd && cd cd
         cp '{BOOT}'/usr/lib/debian-installer/images/13/amd64/text/debian-installer/amd64/[li]* .
         cp '{BOOT}/usr/lib/ISOLINUX/isolinux.bin' '{BOOT}/usr/lib/syslinux/modules/bios/ldlinux.c32' .
         echo 'default linux initrd=initrd.gz {OPTIONS.partition(" ")[2]} vga=normal fb=false nomodeset' >isolinux.cfg
         xorriso -as mkisofs -quiet -o ../debian.iso -b isolinux.bin -no-emul-boot -boot-info-table .
         cd .. && rm -r cd''', folder)
+
+
+def build(folder):
+    def system(vm, drivers):
+        return boot_partition('sd_mod ' + drivers, f'address={ADDRESSES[vm]}')
+
+    cloud_and_installer(folder)
+    code, ntfs = (BOOT / 'usr/lib/syslinux/mbr/mbr.bin').read_bytes(), (7, exports.NTFS)
+    seven = exports.mbr_disk(code, (0x0e, system('seven', 'ata_piix e1000')), ntfs)
+    exports.write_image(folder / 'seven.vhd', seven, 'vpc', 'subformat=dynamic')
+    eleven = exports.mbr_disk(b'', (0xef, system('eleven', 'ahci e1000e')), ntfs)
+    exports.write_image(folder / 'eleven.vhdx', eleven, 'vhdx', 'subformat=dynamic')
+    exports.write_ova(folder, exports.mbr_disk(code, (0x0e, system('app', 'mptsas e1000'))), exports.BLANK)
+    shell('gzip -1 -k cloud.qcow2', folder)
+    wall = exports.mbr_disk(code, (0x0e, system('wall', 'vmw_pvscsi vmxnet3')))
+    exports.write_image(folder / 'wall.vmdk', wall)
+    (folder / 'wall.vmx').write_text(VMX)
     shell(f"unshare --mount '{HERE}/agentguest.sh' . {ADDRESSES['agent']}/24", folder)
 
 
@@ -120,4 +127,7 @@ def sources():
 
 
 if __name__ == '__main__':
-    print(sources())
+    if sys.argv[1:]:
+        cloud_and_installer(Path(sys.argv[1]).resolve())
+    else:
+        print(sources())

@@ -2,8 +2,10 @@
 # The disk of the case `stock`: Debian with the installer's tasks "standard" and "SSH server", in
 # French, with GRUB, an initramfs and ifupdown. mmdebstrap makes it; the installer does not run.
 #
-#	tests/lab/stock/image.sh 12|13 FILE
+#	tests/lab/stock/image.sh 12|13 FILE [SCRIPT]
 #
+# With SCRIPT, which runs inside the system, the disk gets no boot loader: QEMU has to load
+# FILE.kernel and FILE.initrd.
 # Its kernel is that of the last point release, so that a security update is due. Needs root.
 set -eu
 umask 022
@@ -47,8 +49,27 @@ configure()
 	mkdir -p "$root/root/.ssh"
 }
 
-# GRUB installs itself in one boot, because it asks the kernel about the disk.
 make_disk()
+{
+	rm -f "$disk.new"
+	truncate -s 16G "$disk.new"
+	echo 'start=1MiB, type=linux, bootable' | sfdisk -q "$disk.new"
+	mke2fs -q -t ext4 -U "$uuid" -d "$root" \
+		-E offset=1048576,lazy_itable_init=0,lazy_journal_init=0 "$disk.new" 16383M
+}
+
+# make_bare_disk SCRIPT
+make_bare_disk()
+{
+	inside sh -e <"$1"
+	cp "$root/vmlinuz" "$disk.kernel"
+	cp "$root/initrd.img" "$disk.initrd"
+	echo "root=UUID=$uuid ro quiet $options" >"$disk.options"
+	make_disk
+}
+
+# GRUB installs itself in one boot, because it asks the kernel about the disk.
+make_grub_disk()
 {
 	cat >"$root/first-boot" <<-'EOF'
 	#!/bin/sh
@@ -60,22 +81,18 @@ make_disk()
 	reboot -ff
 	EOF
 	chmod 755 "$root/first-boot"
-	rm -f "$disk.new"
-	truncate -s 16G "$disk.new"
-	echo 'start=1MiB, type=linux, bootable' | sfdisk -q "$disk.new"
-	mke2fs -q -t ext4 -U "$uuid" -d "$root" \
-		-E offset=1048576,lazy_itable_init=0,lazy_journal_init=0 "$disk.new" 16383M
+	make_disk
 	timeout 1800 qemu-system-x86_64 -machine q35 -m 1024 -nodefaults -display none -no-reboot \
 		-serial "file:$disk.log" -device virtio-scsi-pci -device scsi-hd,drive=disk \
 		-drive "if=none,id=disk,file=$disk.new,format=raw,cache=unsafe" \
 		-kernel "$root/vmlinuz" -initrd "$root/initrd.img" \
 		-append "root=UUID=$uuid init=/first-boot quiet panic=1 $options"
 	grep -q 'GRUB is installed' "$disk.log" || { tail "$disk.log"; exit 1; }
-	mv "$disk.new" "$disk"
 }
 
 mkdir -p "${disk%/*}"
 install_packages
 configure
-make_disk
+if [ $# -gt 2 ]; then make_bare_disk "$3"; else make_grub_disk; fi
+mv "$disk.new" "$disk"
 rm -rf --one-file-system "$root"
