@@ -356,7 +356,7 @@ approval_held(const struct wizard *w, const struct task *t)
 	const struct approval *a = w->approval;
 	const struct named *n;
 
-	if (!a || t->state != TASK_DECLINED)
+	if (!a || !t || t->state != TASK_DECLINED)
 		return NULL;
 	vec_each(n, &a->names)
 		if (n->held && !n->typed && !strcmp(n->key, t->key))

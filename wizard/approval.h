@@ -16,7 +16,7 @@ bool approval_answers(const struct wizard *w, const struct ask *question, ask_an
 bool approval_is_active(const struct wizard *w);
 /* True if the run was one that the user may have walked away from. */
 bool approval_run_over(struct wizard *w);
-/* Why the last run has held this task back, as a sentence; NULL if it has not. */
+/* Why the last run has held this task back, as a sentence; NULL if it has not, or t is NULL. */
 const char *approval_held(const struct wizard *w, const struct task *t);
 struct approval *approval_free(struct approval *a); /* returns NULL */
 

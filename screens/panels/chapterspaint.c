@@ -27,7 +27,7 @@ enum {
 static const char *const word_marks[VIEW__WORDS] = {
 	[VIEW_NONE] = "",     [VIEW_OK] = "ok",    [VIEW_UNASKED] = "",	   [VIEW_TODO] = "-",
 	[VIEW_STOPPED] = "-", [VIEW_RUNNING] = ">", [VIEW_ASKING] = "?", [VIEW_UNKNOWN] = "?",
-	[VIEW_FAILED] = "!",  [VIEW_DECLINED] = "",
+	[VIEW_FAILED] = "!",  [VIEW_DECLINED] = "?",
 };
 
 const char *

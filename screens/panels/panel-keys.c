@@ -255,7 +255,32 @@ panel_began(struct chapters *s)
 		s->focus = ON_NEXT;
 }
 
-/* A run of many chapters takes the panel along, once this one is done. A build also goes back. */
+static bool
+is_changing(const struct chapters *s, size_t page)
+{
+	struct task *const *t;
+
+	vec_each(t, &s->w->run_plan->tasks)
+		if ((*t)->step->chapter->number == panel_number(s, page) &&
+		    (*t)->state >= TASK_APPLYING && (*t)->state <= TASK_VERIFYING)
+			return true;
+	return false;
+}
+
+/* Chapters overlap in a build. It leaves a panel only when nothing runs there any more. */
+static void
+build_follow(struct chapters *s)
+{
+	for (size_t page = 0; page < s->w->view->chapters.n; page++) {
+		if (!is_changing(s, page))
+			continue;
+		if (page != s->page && !is_changing(s, s->page))
+			page_show(s, page);
+		return;
+	}
+}
+
+/* A run of many chapters takes the panel along, once this one is done. */
 void
 panel_follow(struct chapters *s)
 {
@@ -263,8 +288,9 @@ panel_follow(struct chapters *s)
 		return;
 	size_t first = panel_first_unfinished(s);
 
-	if (s->following && (first > s->page || (first < s->page && s->ran == RAN_BUILD)) &&
-	    first < s->w->view->chapters.n &&
+	if (s->following && s->ran == RAN_BUILD)
+		build_follow(s);
+	else if (s->following && first > s->page && first < s->w->view->chapters.n &&
 	    panel_word(s, first) == VIEW_RUNNING && !s->w->asked.n &&
 	    (s->w->run_plan->tasks.at[s->w->run_plan->tasks.n - 1]->step->chapter->number >=
 	     panel_number(s, first)))

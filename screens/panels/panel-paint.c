@@ -9,6 +9,7 @@
 #include "screens/panels/panelpane.h"
 #include "tui/glyph.h"
 #include "tui/select.h"
+#include "wizard/approval.h"
 #include "wizard/wizardcockpit.h"
 
 enum {
@@ -344,7 +345,8 @@ static int
 warnings_room(struct chapters *s, const struct area *body)
 {
 	const struct page_type *type = page_type(s, s->page);
-	int form = form_rows(&s->form, body->w), room = body->h - (form ? form + 1 : 0);
+	int form = type->fields_rows ? type->fields_rows(s, body->w) : form_rows(&s->form, body->w);
+	int room = body->h - (form ? form + 1 : 0);
 
 	if (type->shows_warnings || panel_is_extra(s) || s->w->running || s->form.open)
 		return 0;
@@ -367,7 +369,9 @@ state_label_paint(struct chapters *s, const struct area *frame)
 		paint_label_right(frame, 0, ROLE_DIM, _("optional"));
 	if (word == VIEW_NONE)
 		return;
-	str_add(&text, _(view_words[word]));
+	bool held = word == VIEW_DECLINED && approval_held(s->w, panel_trouble(s));
+
+	str_add(&text, held ? _("stopped") : _(view_words[word]));
 	if (word == VIEW_OK && n)
 		str_addf(&text, P_(", %zu warning", ", %zu warnings", n), n);
 	paint_label_right(frame, 0, word == VIEW_OK && n ? ROLE_WARN : view_word_role(word),

@@ -126,11 +126,12 @@ enter_alone_changes_nothing(enum world world)
 {
 	CLEAN_STR keys = STR_INIT(1 << 16);
 
+	for (int chapter = 1; chapter < 11; chapter++)
+		str_addf(&keys, "wait text chapter %d/\nkey Enter\nwait idle\n", chapter);
 	for (int i = 0; i < 3; i++)
-		str_add(&keys, "key Enter\nwait text Planned changes\n"
+		str_add(&keys, "wait text [ Build > ]\nkey Enter\nwait text Planned changes: all\n"
 			       "key Enter\nwait gone Planned changes\nwait idle\n");
-	str_add(&keys, "key F5\nwait idle\nwait text -    1 Machines\n"
-		       "wait text Host name      not set    not set    not set\n");
+	str_add(&keys, "key F5\nwait idle\nwait text -    1 Machines\n");
 	play(world, str_text(&keys));
 }
 
@@ -149,14 +150,22 @@ enter_alone_changes_no_lab_machine(void **state)
 }
 
 static void
-real_machines_keep_their_questions(void **state)
+real_machines_are_built_after_one_preview(void **state)
 {
 	(void)state;
-	play(WORLD_SIMULATED, "select domain\nkey Enter Enter\nwait asking\ntype Secret-42\n"
-			      "key Enter\nwait idle\nwait text ok   2 Domain\n");
-	play(WORLD_REAL, "select hypervisors\nkey Enter Enter\nwait text Planned changes\n"
-			 "key F12 Enter\nwait asking\nwait text [ Run this step everywhere ]\n"
-			 "key Enter\nwait 1 s\nkey Enter\nwait idle\nwait text declined\n");
+	play(WORLD_REAL, "wait text F12 Build the rest\nkey F12\nwait text Planned changes: all\n"
+			 "key F12 Enter\nwait asking\ntype Secret-42\nkey Enter\nwait idle\n"
+			 "wait text chapter 11/\nwait text ok  11 High\nwait text [ Next > ]\n");
+}
+
+static void
+the_middle_button_applies_up_to_its_chapter(void **state)
+{
+	(void)state;
+	play(WORLD_REAL, "select hypervisors\nkey Enter\nwait text [ Apply ]\nkey Left Enter\n"
+			 "wait text chapters 1 to 3\nkey F12 Enter\nwait asking\ntype Secret-42\n"
+			 "key Enter\nwait idle\nwait text ok   3 Hypervisors\n"
+			 "wait text -    5 Initiator\n");
 }
 
 static void
@@ -195,8 +204,10 @@ main(void)
 						home_remove),
 		cmocka_unit_test_setup_teardown(enter_alone_changes_no_lab_machine, home_make,
 						home_remove),
-		cmocka_unit_test_setup_teardown(real_machines_keep_their_questions, home_make,
-						home_remove),
+		cmocka_unit_test_setup_teardown(real_machines_are_built_after_one_preview,
+						home_make, home_remove),
+		cmocka_unit_test_setup_teardown(the_middle_button_applies_up_to_its_chapter,
+						home_make, home_remove),
 		cmocka_unit_test_setup_teardown(the_password_is_wiped_at_the_end, home_make,
 						home_remove),
 		cmocka_unit_test_setup_teardown(the_lab_has_a_copy_that_keeps_its_edits, home_make,
