@@ -69,15 +69,17 @@ static void
 sources_show(struct wizard *w, void *waiting)
 {
 	VEC(const char *) labels = { 0 }, ids = { 0 };
+	CLEANUP(freep) char *intro = xasprintf("%s %s", _("Choose the source of the VM."),
+					       str_text(&w->vm_guide->sources.note));
 	const struct vm_source *one;
 
 	app_close(w->app, waiting);
-	vec_each(one, &w->vm_guide->sources) {
+	vec_each(one, &w->vm_guide->sources.all) {
 		vec_push(&labels, one->label);
-		vec_push(&ids, *one->path ? one->path : *one->key ? one->key : "none");
+		vec_push(&ids, vm_source_id(one));
 	}
 	dialog_open(w->app, &(struct dialog_spec){
-		.kind = DIALOG_CHOICE, .title = _("New VM"), .text = str_text(&w->vm_guide->intro),
+		.kind = DIALOG_CHOICE, .title = _("New VM"), .text = intro,
 		.go = _("Next"), .choices = labels.at, .ids = ids.at, .nchoices = labels.n,
 		.done = source_chosen, .ctx = w,
 	});
@@ -106,5 +108,5 @@ screen_vm_guide(struct wizard *w)
 	});
 
 	app_push(w->app, waiting);
-	vm_guide_search(w->vm_guide, sources_show, waiting);
+	vm_sources_search(&w->vm_guide->sources, sources_show, waiting);
 }

@@ -1,16 +1,13 @@
 /* The settings of "New VM", "Edit", "Grow" and "Move to another LUN", with their defaults. */
 #include "wizard/vmguide.h"
 
-#include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
 #include "engine/action/filechange.h"
 #include "engine/model/edit.h"
 #include "wizard/change.h"
 
-enum { TEXT_MAX = 4096, SOURCES_MAX = 200, SILENT_MS = 5000, SEARCH_MS = 30 * 1000 };
-
-enum { SOURCE_ROW_KIND, SOURCE_ROW_PATH, SOURCE_ROW_MIB };
+enum { TEXT_MAX = 4096 };
 
 #define NEW_KEYS "memory processors disk lun cards vlan address os firmware secure_boot tpm"
 #define CLOUD_KEYS "user ssh_key " NEW_KEYS " cloud_init"
@@ -48,105 +45,13 @@ fields_add(struct vm_guide *g, const char *keys)
 	}
 }
 
-/* ---- sources ---- */
-
-static const struct {
-	const char *key, *found, *typed;
-} kinds[] = {
-	{ "install", N_("ISO image"), N_("Another ISO image") },
-	{ "image", N_("Disk image"), N_("Another disk image") },
-	{ "export", N_("Exported VM"), N_("Another exported VM") },
-};
-
-/* A file on the shared storage is reported by every node. */
-static void
-source_read(struct vm_guide *g, size_t kind, const struct step_row *row)
-{
-	struct vm_source one = { .key = kinds[kind].key };
-	CLEAN_STR size = STR_INIT(64);
-	const struct vm_source *known;
-	uint64_t mib = 0;
-
-	if (strcmp(row->kind, "source") || strcmp(row->field[SOURCE_ROW_KIND], one.key) ||
-	    g->sources.n == SOURCES_MAX ||
-	    !str_put(one.path, sizeof one.path, row->field[SOURCE_ROW_PATH]))
-		return;
-	vec_each(known, &g->sources)
-		if (!strcmp(known->path, one.path))
-			return;
-	if (str_to_u64(row->field[SOURCE_ROW_MIB], &mib) && mib)
-		status_amount_add(&size, mib << 20);
-	snprintf(one.label, sizeof one.label, _("%s: %s (%s)"), _(kinds[kind].found), one.path,
-		 size.len ? size.s : row->node->name);
-	vec_push(&g->sources, one);
-}
-
-/* Installations, then images, then exports. */
-static int
-source_compare(const void *a, const void *b)
-{
-	const struct vm_source *x = a, *y = b;
-
-	return x->key != y->key ? strcmp(y->key, x->key) : strverscmp(x->path, y->path);
-}
-
-static void
-source_add(struct vm_guide *g, const char *key, const char *label)
-{
-	struct vm_source *one = vec_add(&g->sources);
-
-	one->key = key;
-	str_put(one->label, sizeof one->label, label);
-}
-
-static void
-search_ended(void *ctx, int code)
-{
-	struct vm_guide *g = ctx;
-	bool hyperv = g->model.cluster.platform == PLATFORM_HYPERV;
-	const struct step_row *row;
-
-	for (size_t kind = 0; kind < sizeof kinds / sizeof *kinds; kind++)
-		vec_each(row, &g->search->rows)
-			source_read(g, kind, row);
-	if (g->sources.n)
-		qsort(g->sources.at, g->sources.n, sizeof *g->sources.at, source_compare);
-	str_add(&g->intro, _("Choose the source of the VM."));
-	str_addc(&g->intro, ' ');
-	if (code)
-		str_addf(&g->intro, _("Not every node could be searched: %s."),
-			 g->search->err.code ? g->search->err.what : _("no answer in time"));
-	else if (!g->sources.n)
-		str_addf(&g->intro, _("No image was found. Those in %s on a node are listed here."),
-			 hyperv ? "C:\\images" : "/srv");
-	for (size_t kind = 0; kind < sizeof kinds / sizeof *kinds; kind++)
-		source_add(g, kinds[kind].key, _(kinds[kind].typed));
-	source_add(g, "", hyperv ? _("An empty disk") : _("The demo guest, for drills"));
-	g->search = steprun_free(g->search);
-	g->found(g->w, g->ctx);
-}
-
-void
-vm_guide_search(struct vm_guide *g, void (*found)(struct wizard *w, void *ctx), void *ctx)
-{
-	const struct action_front front = { .ws = &g->w->ws, .asker = g->w->asker };
-	const struct steprun_spec spec = {
-		.step = "operate/sources", .mode = MODE_CHECK, .silent_ms = SILENT_MS,
-		.limit_ms = SEARCH_MS, .done = search_ended, .ctx = g,
-	};
-
-	g->found = found;
-	g->ctx = ctx;
-	g->search = steprun_start(&front, &spec);
-}
-
 /* ---- defaults ---- */
 
 /* Only the demo guest takes its address from the file. Apply would wait in vain for any other. */
 void
 vm_guide_choose(struct vm_guide *g, size_t source)
 {
-	const struct vm_source *from = &g->sources.at[source];
+	const struct vm_source *from = &g->sources.all.at[source];
 
 	fields_add(g, "name");
 	if (!*from->key && g->model.cluster.platform == PLATFORM_LINUX) {
@@ -179,14 +84,8 @@ lun_propose(struct vm_guide *g, const struct status *s, struct err *err)
 		str_put(g->vm->lun, sizeof g->vm->lun, g->room.lun);
 		return 0;
 	}
-	err_set(err, E_INPUT, g->purpose == VM_MOVE ? _("no other LUN can take this VM")
-						    : _("no LUN can take another VM"));
-	if (g->model.cluster.platform == PLATFORM_HYPERV)
-		err_hint(err, _("A LUN with a drive letter holds one VM. Choose 'Add storage' in "
-				"the actions of the cluster, or add a LUN with csv = yes."));
-	else
-		err_hint(err, _("Choose 'Add storage' in the actions of the cluster first."));
-	return E_INPUT;
+	return newvm_lun_refuse(&g->model, g->purpose == VM_MOVE ? _("no other LUN can take this VM")
+								 : _("no LUN can take another VM"), err);
 }
 
 /* ---- opening ---- */
@@ -259,7 +158,7 @@ vm_guide_open(struct wizard *w, const struct status *s, enum vm_purpose purpose,
 	w->vm_guide = g;
 	g->w = w;
 	g->purpose = purpose;
-	g->intro = STR_INIT(TEXT_MAX);
+	vm_sources_init(&g->sources, w);
 	model_init(&g->model);
 	return guide_fill(g, s, name, err);
 }
@@ -271,12 +170,10 @@ vm_guide_close(struct wizard *w)
 
 	if (!g)
 		return;
-	steprun_free(g->search);
 	model_done(&g->model);
 	vec_free(&g->fields);
 	vec_free(&g->luns);
-	vec_free(&g->sources);
-	str_done(&g->intro);
+	vm_sources_done(&g->sources);
 	free(g);
 	w->vm_guide = NULL;
 }

@@ -4,13 +4,7 @@
 #define WIZARD_VMGUIDE_H
 
 #include "engine/action/newvm.h"
-#include "wizard/wizard.h"
-
-struct vm_source {
-	const char *key;      /* install, image or export; "" = no source */
-	char path[PATH_SIZE]; /* "" = it is typed */
-	char label[PATH_SIZE + 256];
-};
+#include "wizard/vmsources.h"
 
 struct vm_guide {
 	struct wizard *w;
@@ -19,13 +13,9 @@ struct vm_guide {
 	struct vm *vm, before;
 	VEC(const struct field *) fields; /* of the panel */
 	VEC(const char *) luns;           /* to choose from, and NULL */
-	VEC(struct vm_source) sources;
-	struct str intro; /* the text above the sources */
+	struct vm_sources sources;
 
 	/* Private. */
-	struct steprun *search;
-	void (*found)(struct wizard *w, void *ctx);
-	void *ctx;
 	struct newvm_room room;
 	bool has_own_memory; /* the user has set it, or was asked to check it */
 };
@@ -36,8 +26,7 @@ int vm_guide_open(struct wizard *w, const struct status *s, enum vm_purpose purp
 void vm_guide_close(struct wizard *w);
 void vm_guide_title_add(struct str *out, const struct vm_guide *g);
 
-/* A new VM begins with these two. found() is called once, from the loop. */
-void vm_guide_search(struct vm_guide *g, void (*found)(struct wizard *w, void *ctx), void *ctx);
+/* A new VM begins with this, after vm_sources_search(). */
 void vm_guide_choose(struct vm_guide *g, size_t source);
 
 int vm_guide_set(struct vm_guide *g, const struct field *f, const char *text, struct err *err);

@@ -11,6 +11,7 @@
 #include "engine/model/source.h"
 #include "engine/model/upload.h"
 #include "engine/plan/values.h"
+#include "engine/run/uploadfiles.h"
 
 #define GIB (1ULL << 30)
 
@@ -27,6 +28,48 @@ newvm_fits_lun(const struct model *m, const struct vm *vm, const struct lun *l)
 		    other->state == PRESENT && !strcmp(other->lun, l->name))
 			return false;
 	return l->use == LUN_VM && !model_lun_leaves(m, l);
+}
+
+int
+newvm_lun_refuse(const struct model *m, const char *what, struct err *err)
+{
+	err_set(err, E_INPUT, "%s", what);
+	if (m->cluster.platform == PLATFORM_HYPERV)
+		err_hint(err, _("A LUN with a drive letter holds one VM. Choose 'Add storage' in "
+				"the actions of the cluster, or add a LUN with csv = yes."));
+	else
+		err_hint(err, _("Choose 'Add storage' in the actions of the cluster first."));
+	return E_INPUT;
+}
+
+static void
+error_keep(void *kept, int line, const struct err *err)
+{
+	(void)line;
+	*(struct err *)kept = *err;
+}
+
+/* A cluster file only gets a warning, since its VM may exist already. */
+int
+newvm_sources_validate(const struct model *m, const struct vm *vm, const char *named_in,
+		       struct err *err)
+{
+	struct notes notes = { .fn = error_keep, .ctx = err };
+	const char *source;
+
+	source_warn(m, vm, &notes);
+	for (size_t i = 0; !notes.n && (source = upload_source(vm, i)); i++) {
+		if (!upload_is_named(source))
+			continue;
+		CLEANUP(freep) char *path = upload_local_path(source, named_in);
+		CLEANUP(upload_files_done) struct upload_files files = { 0 };
+		enum upload_kind kind = upload_kind(vm, source);
+
+		if (upload_files_list(&files, path, kind == UPLOAD_EXPORT, err) ||
+		    upload_files_judge(&files, kind, err))
+			return E_INPUT;
+	}
+	return notes.n ? E_INPUT : 0;
 }
 
 struct newvm_room

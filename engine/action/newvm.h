@@ -13,6 +13,11 @@ struct newvm_room {
 };
 
 bool newvm_fits_lun(const struct model *m, const struct vm *vm, const struct lun *l);
+int newvm_lun_refuse(const struct model *m, const char *what, struct err *err); /* if none fits */
+/* Refuses paths that no node will find, and missing or wrong files on the admin host. named_in: as
+ * for upload_local_path(). */
+int newvm_sources_validate(const struct model *m, const struct vm *vm, const char *named_in,
+			   struct err *err);
 struct newvm_room newvm_room(const struct model *m, const struct vm *vm, const struct status *s,
 			     const char *except_lun);
 /* Proposes its memory, processors and disk. source: "install", "image", "export" or "". */

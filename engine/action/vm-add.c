@@ -4,10 +4,9 @@
 #include "engine/action/newvm.h"
 #include "engine/action/unlisted.h"
 #include "engine/model/field.h"
-#include "engine/model/source.h"
 #include "engine/model/typed.h"
 #include "engine/run/lookback.h"
-#include "engine/run/uploadfiles.h"
+#include "engine/model/upload.h"
 
 static const char *
 source_of(const struct action_request *r)
@@ -48,35 +47,6 @@ options_read(const struct model *m, const struct action_request *r, struct vm *v
 	return field_set(field_in(SECTION_VM, "name"), &copy, vm, r->object, err);
 }
 
-static void
-error_keep(void *kept, int line, const struct err *err)
-{
-	(void)line;
-	*(struct err *)kept = *err;
-}
-
-/* A cluster file only gets a warning, since its VM may exist already. */
-static int
-sources_validate(const struct model *m, const struct vm *vm, struct err *err)
-{
-	struct notes notes = { .fn = error_keep, .ctx = err };
-	const char *source;
-
-	source_warn(m, vm, &notes);
-	for (size_t i = 0; !notes.n && (source = upload_source(vm, i)); i++) {
-		if (!upload_is_named(source))
-			continue;
-		CLEANUP(freep) char *path = upload_local_path(source, "");
-		CLEANUP(upload_files_done) struct upload_files files = { 0 };
-		enum upload_kind kind = upload_kind(vm, source);
-
-		if (upload_files_list(&files, path, kind == UPLOAD_EXPORT, err) ||
-		    upload_files_judge(&files, kind, err))
-			return E_INPUT;
-	}
-	return notes.n ? E_INPUT : 0;
-}
-
 static int
 existing_validate(const struct model *m, const struct action_request *r, struct err *err)
 {
@@ -108,7 +78,7 @@ add_validate(const struct model *m, const struct action_request *r, struct err *
 	}
 	if (filechange_validate(m, r, err) || options_read(m, r, &vm, err))
 		return E_INPUT;
-	return sources_validate(m, &vm, err);
+	return newvm_sources_validate(m, &vm, "", err);
 }
 
 static void

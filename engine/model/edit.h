@@ -45,6 +45,7 @@ void edit_next_name(const struct model *m, enum section s, long like, char ret[N
 int edit_name_check(const struct model *m, enum section s, const char *name, struct err *err);
 /* Appends an object with the next free values, and returns it. */
 void *edit_add(struct model *m, enum section s, long like, const char *name);
+void edit_vm_address_propose(const struct model *m, struct vm *vm);
 
 /* editremove.c */
 /* Removes an object of a named section with all that cannot exist without it, and clears the

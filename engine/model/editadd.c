@@ -183,11 +183,22 @@ lun_propose(const struct model *m, struct lun *l, long like)
 
 /* ---- VMs and fence devices ---- */
 
-static void
-vm_propose(const struct model *m, struct vm *vm, long like)
+void
+edit_vm_address_propose(const struct model *m, struct vm *vm)
 {
 	const struct network *lan = network_for(m, NET_ENTERPRISE, NULL);
 	const char *after = m->cluster.address;
+
+	for (const struct vm *other = m->vms.at; other < vm; other++)
+		if (*other->address)
+			after = other->address;
+	if (lan)
+		address_free(m, lan->subnet, after, false, vm->address);
+}
+
+static void
+vm_propose(const struct model *m, struct vm *vm, long like)
+{
 	const struct lun *l;
 
 	if (like >= 0)
@@ -195,11 +206,7 @@ vm_propose(const struct model *m, struct vm *vm, long like)
 	vec_each(l, &m->luns)
 		if (!*vm->lun && l->use == LUN_VM && !model_lun_leaves(m, l))
 			str_put(vm->lun, sizeof vm->lun, l->name);
-	for (const struct vm *other = m->vms.at; other < vm; other++)
-		if (*other->address)
-			after = other->address;
-	if (lan)
-		address_free(m, lan->subnet, after, false, vm->address);
+	edit_vm_address_propose(m, vm);
 }
 
 /* The second BMC is like the first one, but for its address and its node. */

@@ -177,6 +177,26 @@ offer_take(struct cockpitscreen *s, const struct offer *o, const struct cockpit_
 	}
 }
 
+void
+screen_cockpit_offer(struct wizard *w, const char *vm, const char *id)
+{
+	const struct cockpit_row *r = cockpit_row_find(w->cockpit, COCKPIT_VM, vm);
+	const struct offer *o;
+
+	screen_cockpit(w);
+	if (!r || !screen_cockpit_is_open(w))
+		return;
+	struct cockpitscreen *s = w->cockpit->front.ctx;
+
+	list_set_focus(&s->list, (size_t)(r - s->c->rows.at));
+	cockpit_offers(s->c, r, &s->offers);
+	vec_each(o, &s->offers.all)
+		if (!strcmp(o->id, id)) {
+			offer_take(s, o, r);
+			return;
+		}
+}
+
 /* ---- menus ---- */
 
 static void

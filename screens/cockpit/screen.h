@@ -12,6 +12,8 @@ void cockpit_open(struct app *app, struct cockpit *c, struct wizard *w);
 void screen_cockpit(struct wizard *w);
 /* Shows the cockpit with its outcome, and the focus on that VM if it has a row. */
 void screen_cockpit_result(struct wizard *w, const char *vm, int code);
+/* Opens the cockpit, and takes this entry of the VM's menu. */
+void screen_cockpit_offer(struct wizard *w, const char *vm, const char *id);
 /* vmguidedialog.c: the panel of w->vm_guide from its start, and only its form. */
 void screen_vm_guide(struct wizard *w);
 void screen_vm_form(struct wizard *w);

@@ -63,16 +63,18 @@ sources_show(struct linear *l)
 {
 	const struct vm_guide *g = l->w.vm_guide;
 
-	linear_say(str_text(&g->intro));
-	for (size_t i = 0; i < g->sources.n; i++)
-		printf("  %zu  %s\n", i + 1, g->sources.at[i].label);
+	linear_say(_("Choose the source of the VM."));
+	if (g->sources.all.note.len)
+		linear_say(g->sources.all.note.s);
+	for (size_t i = 0; i < g->sources.all.n; i++)
+		printf("  %zu  %s\n", i + 1, g->sources.all.at[i].label);
 	linear_prompt("[1]:");
 }
 
 static void
 sources_answer(struct linear *l, const char *text)
 {
-	size_t n = linear_number(*text ? text : "1", l->w.vm_guide->sources.n);
+	size_t n = linear_number(*text ? text : "1", l->w.vm_guide->sources.all.n);
 
 	if (!n) {
 		linear_refuse(l);
@@ -104,5 +106,5 @@ linear_vm_guide(struct linear *l)
 	}
 	linear_say(_("Looking for ISO and disk images on the nodes."));
 	l->waiting = true;
-	vm_guide_search(l->w.vm_guide, sources_found, l);
+	vm_sources_search(&l->w.vm_guide->sources, sources_found, l);
 }

@@ -1,55 +1,344 @@
-/* Panel 12: the tutorial's drills, and how each one has last ended. */
+/* Panel 12: a live migration under a ping, and how each of the tutorial's drills has last ended. */
 #include "screens/panels/page.h"
 
 #include <string.h>
 #include "base/nls.h"
 #include "base/text.h"
+#include "engine/view/wording.h"
 #include "wizard/drills.h"
+#include "wizard/vmdraft.h"
 
-enum { GAP = 2 };
+enum { GAP = 2, CHART_ROWS = 5 };
+
+struct drills_page {
+	struct vm_draft draft; /* of the VM that is measured */
+	struct drill_offers offers;
+	int64_t read_for; /* the end of the drill after which `offers` was read */
+};
+
+extern const struct page_type page_drills;
+
+static struct drills_page *
+page_of(struct chapters *s)
+{
+	return page_state(s, &page_drills);
+}
+
+/* The first one that can be pinged, or else the first one. */
+static const struct vm *
+vm_measured(const struct wizard *w)
+{
+	const struct vm *found = NULL;
+	const struct map_vm *v;
+
+	vec_each(v, &w->map->vms)
+		if (v->started == TELL_YES && (!found || (*v->vm->address && !*found->address)))
+			found = v->vm;
+	return found;
+}
+
+/* NULL unless the last drill of this wizard has begun to measure. */
+static struct activity *
+drill_shown(const struct chapters *s, struct drill_view *ret)
+{
+	struct activity *x = s->w->activity;
+
+	if (!x || !x->drill)
+		return NULL;
+	drill_view(x->drill, ret);
+	return activity_declined(x, ret) ? NULL : x;
+}
+
+/* ---- the address ---- */
+
+static void
+address_get(const struct form_field *f, struct str *out)
+{
+	vm_draft_get(&page_of(f->object)->draft, f->data, out);
+}
 
 static int
-table_rows(struct chapters *s, int w)
+address_set(const struct form_field *f, const char *text, struct err *err)
 {
-	struct drill_offers all = { 0 };
+	return vm_draft_set(&page_of(f->object)->draft, f->data, text, err);
+}
 
-	(void)w;
-	drill_offers_fill(s->w, &all);
-	int rows = all.tutorial ? (int)all.tutorial + 1 : 0;
+/* Without an address, or after a drill that got no reply from it. */
+static bool
+address_when(const struct form_field *f)
+{
+	struct chapters *s = f->object;
+	const struct vm *vm = vm_measured(s->w);
+	struct drill_view v;
+	const struct activity *x = drill_shown(s, &v);
 
-	drill_offers_done(&all);
-	return rows;
+	if (!vm || strcmp(vm->name, page_of(s)->draft.name) != 0)
+		return false;
+	return !*vm->address || (x && !x->runs && !v.deed_ms && v.nsamples && v.err->code);
+}
+
+static size_t
+page_open(struct chapters *s)
+{
+	struct drills_page *p = page_of(s);
+
+	chapter_settings_init(&s->settings, s->w, chapters_chapter(s)->chapter);
+	vm_draft_init(&p->draft, &s->settings, NULL);
+	p->read_for = -1;
+	s->fields[0] = (struct form_field){
+		.id = "address", .label = _("Address"), .type = FORM_TEXT, .required = true,
+		.help = _("The address at which the guest answers a ping."),
+		.get = address_get, .set = address_set, .when = address_when, .object = s,
+		.data = field_in(SECTION_VM, "address"),
+	};
+	return 1;
 }
 
 static void
-table_paint(struct chapters *s, const struct area *a)
+page_close(struct chapters *s)
 {
-	struct drill_offers all = { 0 };
+	vm_draft_done(&page_of(s)->draft);
+	drill_offers_done(&page_of(s)->offers);
+}
+
+static const struct drill_offers *
+offers_of(struct chapters *s)
+{
+	struct drills_page *p = page_of(s);
+	struct drill_view v = { 0 };
+	const struct activity *x = drill_shown(s, &v);
+	int64_t ended = x && !x->runs ? v.ended_ms : 0;
+
+	if (p->read_for != ended)
+		drill_offers_fill(s->w, &p->offers);
+	p->read_for = ended;
+	return &p->offers;
+}
+
+static void
+page_update(struct chapters *s, bool locked)
+{
+	struct vm_draft *d = &page_of(s)->draft;
+	const struct vm *vm = vm_measured(s->w);
+
+	s->fields[0].read_only = locked;
+	if (!vm || d->model || !strcmp(vm->name, d->name))
+		return;
+	vm_draft_show(d, vm->name);
+	form_reload(&s->form);
+}
+
+/* ---- the buttons ---- */
+
+static const struct drill_offer *
+offer_find(struct chapters *s, const char *id)
+{
+	const struct drill_offers *all = offers_of(s);
+
+	for (size_t i = 0; i < all->tutorial; i++)
+		if (!strcmp(all->at.at[i].step->id, id))
+			return &all->at.at[i];
+	return NULL;
+}
+
+static bool
+is_passed(const struct drill_offer *o)
+{
+	return o && o->had && !strcmp(o->last.verdict, drill_verdict_ids[DRILL_PASSED]);
+}
+
+static void
+drill_begin(struct chapters *s, const char *id)
+{
+	struct drill_args args = { 0 };
+
+	if (s->settings.draft) {
+		panel_save(s);
+		return;
+	}
+	const struct drill_offer *o = offer_find(s, id);
+
+	str_put(args.vm, sizeof args.vm, vm_measured(s->w)->name);
+	str_put(args.variant, sizeof args.variant, o->variant);
+	if (*vm_measured(s->w)->address)
+		activity_begin(s->w, o->step, &args);
+	else
+		s->focus = ON_FORM;
+}
+
+static void
+migrate_press(struct chapters *s)
+{
+	drill_begin(s, "drill/live");
+}
+
+static void
+power_press(struct chapters *s)
+{
+	drill_begin(s, "drill/power");
+}
+
+static void
+chart_press(struct chapters *s)
+{
+	screen_drill(s->w);
+}
+
+/* A drill that was declined, or has failed, does not hold up the way to the cockpit. */
+static bool
+is_next(struct chapters *s, const char *id)
+{
+	const struct drill_offer *o = offer_find(s, id);
+	const struct activity *x = s->w->activity;
+
+	return o && !o->had && !(x && x->task && x->task->step == o->step);
+}
+
+static bool
+page_buttons(struct chapters *s, enum panel_focus which, struct page_button *ret)
+{
+	if (activity_runs(s->w) && which != ON_BACK)
+		*ret = (struct page_button){
+			_("Details"), _("Enter shows the whole chart. Ctrl-C ends the drill."),
+			chart_press,
+		};
+	if (ret->press || which != ON_NEXT || panel_is_busy(s) || !panel_has_cluster(s) ||
+	    !vm_measured(s->w))
+		return ret->press;
+	if (s->settings.draft)
+		*ret = (struct page_button){
+			_("Save"), _("Enter saves the address in the cluster file."), migrate_press,
+		};
+	else if (is_next(s, "drill/live"))
+		*ret = (struct page_button){
+			_("Migrate"), _("Enter previews a live migration, measured with a ping."),
+			migrate_press,
+		};
+	else if (s->w->ws.world == WORLD_SIMULATED && is_next(s, "drill/power"))
+		*ret = (struct page_button){
+			_("Cut power"), _("Enter cuts the power of the simulated node that runs the VM."),
+			power_press,
+		};
+	return ret->press;
+}
+
+/* ---- the chart and the list ---- */
+
+static void
+list_paint_rows(const struct drill_offers *all, const struct area *a)
+{
 	int label = 0;
 
-	drill_offers_fill(s->w, &all);
 	page_section_paint(a, _("The tutorial's drills"));
-	for (size_t i = 0; i < all.tutorial; i++)
-		if (label < text_width(all.at.at[i].step->title) + GAP)
-			label = text_width(all.at.at[i].step->title) + GAP;
-	for (size_t i = 0; i < all.tutorial; i++) {
-		const struct drill_offer *o = &all.at.at[i];
-		bool passed = o->had && !strcmp(o->last.verdict, "passed");
+	for (size_t i = 0; i < all->tutorial; i++)
+		if (label < text_width(all->at.at[i].step->title) + GAP)
+			label = text_width(all->at.at[i].step->title) + GAP;
+	for (size_t i = 0; i < all->tutorial; i++) {
+		const struct drill_offer *o = &all->at.at[i];
 		CLEAN_STR past = STR_INIT(PANEL_TEXT_BYTES);
 
-		drill_offer_past(o, &past);
-		paint_text(a, (int)i + 1, 0, ROLE_TEXT, o->step->title);
-		paint_clip(a, (int)i + 1, label, a->w - label,
-			   passed   ? ROLE_OK
-			   : o->had ? ROLE_WARN
-				    : ROLE_DIM,
-			   str_text(&past), CLIP_END);
+		str_add(&past, o->had ? drill_verdict_word(o->last.verdict) : _("never run"));
+		if (o->had && o->last.outage_ms >= 0) {
+			str_add(&past, ", ");
+			duration_add(&past, o->last.outage_ms);
+		}
+		int x = a->w - text_width(past.s) < label ? a->w - text_width(past.s) : label;
+
+		paint_clip(a, (int)i + 1, 0, x - 1, ROLE_TEXT, o->step->title, CLIP_END);
+		paint_text(a, (int)i + 1, x,
+			   is_passed(o) ? ROLE_OK : o->had ? ROLE_WARN : ROLE_DIM, past.s);
 	}
-	drill_offers_done(&all);
+}
+
+/* Returns the rows that it has taken. */
+static int
+chart_paint(struct activity *x, const struct area *a)
+{
+	CLEANUP(freep) char *title = xasprintf(_("Replies from %s"), x->args.vm);
+	struct area chart = area_rows(a, 1, CHART_ROWS - 2);
+	bool bare = x->strip.bare;
+
+	page_section_paint(a, title);
+	x->strip.bare = true;
+	strip_paint(&x->strip, &chart, false);
+	x->strip.bare = bare;
+	return CHART_ROWS;
+}
+
+static void
+page_paint(struct chapters *s, const struct area *a)
+{
+	struct drill_view v;
+	struct activity *x = drill_shown(s, &v);
+	int form = form_rows(&s->form, a->w), y = 0;
+	struct area part;
+
+	if (x && x->strip.samples.n)
+		y = chart_paint(x, a);
+	else if (a->h >= form + (int)offers_of(s)->tutorial + CHART_ROWS)
+		y = paint_wrap(a, 0, ROLE_TEXT, panel_purpose(s)) + 1;
+	part = area_rows(a, y, form);
+	form_paint(&s->form, &part, s->focus == ON_FORM);
+	part = area_rows(a, y + form + (form > 0), -1);
+	list_paint_rows(offers_of(s), &part);
+}
+
+/* ---- the summary ---- */
+
+static void
+result_say(struct page_lines *out, const struct activity *x, const struct drill_view *v)
+{
+	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES), measured = STR_INIT(64),
+		  predicted = STR_INIT(64);
+	bool passed = v->verdict == DRILL_PASSED;
+
+	str_addf(&text, _("%s: %s"), v->task->step->title, activity_verdict(x, v));
+	str_add(&text, ". ");
+	duration_add(&measured, v->outage_ms);
+	duration_add(&predicted, v->predicted.outage_ms);
+	if (v->deed_ms && v->predicted.outage_ms >= 0)
+		str_addf(&text, _("Downtime %s, predicted %s."), measured.s, predicted.s);
+	page_say(out, passed ? ROLE_OK : ROLE_WARN, str_text(&text));
+	if (v->err->code)
+		page_say(out, ROLE_TEXT, v->err->what);
+	for (size_t i = 0; !passed && !v->err->code && i < v->nconditions; i++)
+		if (v->conditions[i].holds == TELL_NO)
+			page_say(out, ROLE_TEXT, v->conditions[i].text);
+}
+
+static bool
+page_summary(struct chapters *s, struct page_lines *out)
+{
+	const struct drill_offer *power = offer_find(s, "drill/power");
+	const struct vm *vm = panel_has_cluster(s) ? vm_measured(s->w) : NULL;
+	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES);
+	struct drill_view v;
+	const struct activity *x = drill_shown(s, &v);
+
+	if (x)
+		result_say(out, x, &v);
+	if (!vm) {
+		page_say(out, ROLE_TEXT, _("A drill needs a VM that the cluster runs."));
+		return true;
+	}
+	if (!*vm->address)
+		str_addf(&text, _("A drill pings the VM. Enter the address of %s."), vm->name);
+	else if (!is_passed(offer_find(s, "drill/live")) && !x)
+		str_addf(&text, _("Migrate moves %s to another node while it runs."), vm->name);
+	else if (power && !is_passed(power))
+		str_addf(&text, _("No failover has passed yet. Run \"%s\" before production."),
+			 power->step->title);
+	page_say(out, ROLE_TEXT, str_text(&text));
+	return true;
 }
 
 const struct page_type page_drills = {
 	.id = "drill",
-	.table_rows = table_rows,
-	.table_paint = table_paint,
+	.size = sizeof(struct drills_page),
+	.open = page_open,
+	.close = page_close,
+	.update = page_update,
+	.paint = page_paint,
+	.button = page_buttons,
+	.say = page_summary,
 };
