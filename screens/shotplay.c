@@ -26,7 +26,7 @@ holds(void *ctx, const char *condition)
 	if (!strcmp(condition, "idle") && discover_is_open(w))
 		return false;
 	if (!strcmp(condition, "idle") && w->cockpit &&
-	    (cockpit_acts(w->cockpit) || w->cockpit->look || change_is_at_work(w)))
+	    (cockpit_acts(w->cockpit) || w->cockpit->look || change_is_at_work(w) || w->searching))
 		return false;
 	return w->running == !strcmp(condition, "running");
 }

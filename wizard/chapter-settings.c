@@ -39,9 +39,6 @@ static const struct listed {
 	{ "cluster", "cluster.address", "cluster.member", NULL },
 	{ "cluster", "quorum.lun", NULL, NULL },
 	{ "cluster", "quorum.share", NULL, NULL },
-	{ "vm", "vm.memory", "vm.defined", NULL },
-	{ "vm", "vm.address", "vm.defined", NULL },
-	{ "vm", "vm.lun", "vm.disk", NULL },
 	{ "ha", "vm.priority", "ha.role", NULL },
 	{ "ha", "vm.prefer", "ha.role", NULL },
 };

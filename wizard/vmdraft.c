@@ -10,7 +10,6 @@
 #include "engine/model/upload.h"
 #include "engine/plan/values.h"
 #include "wizard/change.h"
-#include "wizard/wizardcockpit.h"
 
 enum { TEXT_MAX = 4096 };
 
@@ -74,9 +73,8 @@ vm_draft_is_open(const struct vm_draft *d, const struct field *f)
 /* ---- room ---- */
 
 static uint64_t
-node_memory(const struct wizard *w, const struct node *n)
+node_memory(const struct wizard *w, const struct status *s, const struct node *n)
 {
-	const struct status *s = wizard_verdict(w);
 	const struct status_node *found = s ? status_node(s, n->name) : NULL;
 	CLEANUP(freep) char *key = xasprintf("node.memory(%s)", n->name);
 	const char *text = w->run ? values_get(run_values(w->run), key) : NULL;
@@ -87,23 +85,24 @@ node_memory(const struct wizard *w, const struct node *n)
 	return text && str_to_u64(text, &bytes) ? bytes : 0;
 }
 
-static uint64_t
-surviving_memory(const struct wizard *w)
+void
+vm_draft_measure(struct vm_draft *d, const struct status *s)
 {
+	const struct wizard *w = d->settings->w;
 	uint64_t all = 0, largest = 0;
 	const struct node *n;
 
 	vec_each(n, &w->ws.model.nodes) {
 		if (!(n->roles & ROLE_HYPERVISOR) || n->state != PRESENT)
 			continue;
-		uint64_t bytes = node_memory(w, n);
+		uint64_t bytes = node_memory(w, s, n);
 
 		if (!bytes)
-			return 0;
+			return;
 		all += bytes;
 		largest = bytes > largest ? bytes : largest;
 	}
-	return all - largest;
+	d->node_memory = all - largest;
 }
 
 static uint64_t
@@ -124,7 +123,7 @@ vm_draft_room(const struct vm_draft *d)
 	const struct model *m = vm_draft_model(d);
 	const struct vm *vm = vm_draft_vm(d), *other;
 	const struct lun *lun = vm ? model_lun(m, vm->lun) : NULL;
-	struct vm_room room = { .node = surviving_memory(w), .lun = lun ? lun->size : 0 };
+	struct vm_room room = { .node = d->node_memory, .lun = lun ? lun->size : 0 };
 
 	vec_each(other, &m->vms) {
 		if (other->state != PRESENT)

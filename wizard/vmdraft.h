@@ -3,6 +3,7 @@
 #ifndef WIZARD_VMDRAFT_H
 #define WIZARD_VMDRAFT_H
 
+#include "engine/status/status.h"
 #include "wizard/chapter-settings.h"
 
 struct vm_draft {
@@ -14,6 +15,7 @@ struct vm_draft {
 
 	/* Private. */
 	struct vm left;    /* the values of the VM whose source was taken away */
+	uint64_t node_memory;
 	char typed[256];   /* the keys that the user has set, with blanks between */
 };
 
@@ -40,6 +42,8 @@ struct vm_room {
 	uint64_t upload;        /* from the admin host */
 };
 
+/* Reads the nodes' memory from the status, which may be NULL, or from the last check. */
+void vm_draft_measure(struct vm_draft *d, const struct status *s);
 struct vm_room vm_draft_room(const struct vm_draft *d);
 
 #endif

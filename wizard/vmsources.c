@@ -119,9 +119,18 @@ vm_sources_init(struct vm_sources *s, struct wizard *w)
 }
 
 void
+vm_sources_stop(struct wizard *w)
+{
+	if (w->searching)
+		w->searching->search = steprun_free(w->searching->search);
+	w->searching = NULL;
+}
+
+void
 vm_sources_done(struct vm_sources *s)
 {
-	s->search = steprun_free(s->search);
+	if (s->search)
+		vm_sources_stop(s->w);
 	vec_free(&s->all);
 	str_done(&s->note);
 }
@@ -149,7 +158,7 @@ search_ended(void *ctx, int code)
 	else if (!*s->all.at[0].path)
 		str_addf(&s->note, _("No image was found in %s on a node, or beside this file."),
 			 is_hyperv(s) ? "C:\\images" : "/srv");
-	s->search = steprun_free(s->search);
+	vm_sources_stop(s->w);
 	s->found(s->w, s->ctx);
 }
 
@@ -162,6 +171,8 @@ vm_sources_search(struct vm_sources *s, void (*found)(struct wizard *w, void *ct
 		.limit_ms = SEARCH_MS, .done = search_ended, .ctx = s,
 	};
 
+	vm_sources_stop(s->w);
+	s->w->searching = s;
 	s->found = found;
 	s->ctx = ctx;
 	s->search = steprun_start(&front, &spec);

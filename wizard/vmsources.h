@@ -26,6 +26,7 @@ void vm_sources_init(struct vm_sources *s, struct wizard *w);
 void vm_sources_done(struct vm_sources *s);
 /* Adds the nodes' files. found() is called once, from the loop. */
 void vm_sources_search(struct vm_sources *s, void (*found)(struct wizard *w, void *ctx), void *ctx);
+void vm_sources_stop(struct wizard *w); /* found() is then never called */
 /* For key scripts: its path, its key, or "none". */
 const char *vm_source_id(const struct vm_source *one);
 

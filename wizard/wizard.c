@@ -15,6 +15,7 @@
 #include "wizard/drills.h"
 #include "wizard/pings.h"
 #include "wizard/reread.h"
+#include "wizard/vmsources.h"
 #include "wizard/wizardcockpit.h"
 
 enum {
@@ -147,6 +148,7 @@ wizard_close(struct wizard *w)
 	w->cockpit = cockpit_free(w->cockpit);
 	w->checked = w->doubts_cluster = w->offline = false;
 	activity_drop(w);
+	vm_sources_stop(w);
 	wizard_disconnect(w);
 	pings_stop(w);
 	if (w->view)

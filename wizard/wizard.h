@@ -80,6 +80,7 @@ struct wizard {
 	struct change *change;     /* NULL = none is in progress */
 	struct vm_guide *vm_guide; /* the last panel of a VM, or NULL */
 	struct surveyed_cluster *surveyed; /* see surveyed.h; NULL = there was no survey */
+	struct vm_sources *searching; /* whose search is in progress, or NULL */
 	bool seeks_cockpit;        /* the first check may still find the cluster built */
 	bool doubts_cluster;       /* only the journal says so far that the cluster is built */
 	bool offline;              /* the file is open for its dry run, without any machine */

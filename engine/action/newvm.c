@@ -43,10 +43,14 @@ newvm_lun_refuse(const struct model *m, const char *what, struct err *err)
 }
 
 static void
-error_keep(void *kept, int line, const struct err *err)
+error_keep(void *ctx, int line, const struct err *err)
 {
+	struct err *all = ctx, one = *err;
+
 	(void)line;
-	*(struct err *)kept = *err;
+	if (!*one.hint)
+		err_hint(&one, _("Change the cluster file first."));
+	causes_add(all, &one);
 }
 
 /* A cluster file only gets a warning, since its VM may exist already. */
@@ -253,17 +257,6 @@ newvm_running_add(struct str *out, const struct status *s, const char *name)
 				"restart. See 'bascule status'."), name, v->node);
 	else
 		str_addf(out, _("%s has been started."), name);
-}
-
-static void
-error_keep(void *ctx, int line, const struct err *err)
-{
-	struct err *all = ctx, one = *err;
-
-	(void)line;
-	if (!*one.hint)
-		err_hint(&one, _("Change the cluster file first."));
-	causes_add(all, &one);
 }
 
 int

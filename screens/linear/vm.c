@@ -64,8 +64,8 @@ sources_show(struct linear *l)
 	const struct vm_guide *g = l->w.vm_guide;
 
 	linear_say(_("Choose the source of the VM."));
-	if (g->sources.all.note.len)
-		linear_say(g->sources.all.note.s);
+	if (g->sources.note.len)
+		linear_say(g->sources.note.s);
 	for (size_t i = 0; i < g->sources.all.n; i++)
 		printf("  %zu  %s\n", i + 1, g->sources.all.at[i].label);
 	linear_prompt("[1]:");

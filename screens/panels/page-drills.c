@@ -4,6 +4,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "base/text.h"
+#include "engine/view/panel-facts.h"
 #include "engine/view/wording.h"
 #include "wizard/drills.h"
 #include "wizard/vmdraft.h"
@@ -276,7 +277,8 @@ page_paint(struct chapters *s, const struct area *a)
 	if (x && x->strip.samples.n)
 		y = chart_paint(x, a);
 	else if (a->h >= form + (int)offers_of(s)->tutorial + CHART_ROWS)
-		y = paint_wrap(a, 0, ROLE_TEXT, panel_purpose(s)) + 1;
+		y = paint_wrap(a, 0, ROLE_TEXT,
+			       facts_purpose(&s->w->ws.model, chapters_chapter(s)->chapter)) + 1;
 	part = area_rows(a, y, form);
 	form_paint(&s->form, &part, s->focus == ON_FORM);
 	part = area_rows(a, y + form + (form > 0), -1);
@@ -302,7 +304,7 @@ result_say(struct page_lines *out, const struct activity *x, const struct drill_
 	if (v->err->code)
 		page_say(out, ROLE_TEXT, v->err->what);
 	for (size_t i = 0; !passed && !v->err->code && i < v->nconditions; i++)
-		if (v->conditions[i].holds == TELL_NO)
+		if (v->conditions[i].mark == MARK_FAIL)
 			page_say(out, ROLE_TEXT, v->conditions[i].text);
 }
 

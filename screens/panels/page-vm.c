@@ -5,11 +5,13 @@
 #include "base/nls.h"
 #include "base/text.h"
 #include "engine/action/newvm.h"
+#include "engine/view/panel-facts.h"
 #include "tui/gauge.h"
 #include "wizard/vmdraft.h"
 #include "wizard/vmsources.h"
+#include "wizard/wizardcockpit.h"
 
-enum { GAP = 2, BAR = 10, ROOM_ROWS = 3 };
+enum { BAR = 8, ROOM_ROWS = 3 };
 
 #define NEW_VM "+"
 #define NO_VM "no-vm"
@@ -266,10 +268,12 @@ key_when(const struct form_field *f)
 static const char *
 key_help(const struct field *f)
 {
-	if (field_among(f, "vm.address"))
+	if (!strcmp(f->key, "address"))
 		return _("The guest's address on the LAN. A cloud image with a user gets it.");
-	if (field_among(f, "vm.image vm.install vm.export"))
+	if (word_in("image install export", f->key))
 		return _("Its path on a node, or admin:PATH for a file on this computer.");
+	if (!strcmp(f->key, "user"))
+		return _("The account that cloud-init creates, with sudo. Empty: none.");
 	return _(f->help);
 }
 
@@ -341,12 +345,13 @@ page_update(struct chapters *s, bool locked)
 {
 	struct vm_page *p = page_of(s);
 
+	vm_draft_measure(&p->draft, wizard_verdict(s->w));
 	for (size_t i = ROW_KEYS; i < s->form.nfields; i++)
 		s->fields[i].read_only = locked || !vm_draft_is_open(&p->draft, s->fields[i].data);
 	s->fields[ROW_SOURCE].read_only = row_of(s, "name")->read_only;
 	s->fields[ROW_VM].read_only = panel_is_busy(s);
-	if (p->searched || s->w->running || s->fields[ROW_SOURCE].read_only ||
-	    (*p->draft.name && s->focus != ON_FORM))
+	if (p->searched || s->w->running || s->w->searching ||
+	    s->fields[ROW_SOURCE].read_only || (*p->draft.name && s->focus != ON_FORM))
 		return;
 	p->searched = true;
 	vm_sources_search(&p->sources, searched, s);
@@ -382,15 +387,26 @@ page_hint(struct chapters *s)
 
 /* ---- room ---- */
 
+/* The facts take the place of the room, once the VM has its own. */
+static bool
+facts_fill(struct chapters *s, struct facts *ret)
+{
+	*ret = (struct facts){ 0 };
+	if (!*page_of(s)->draft.saved_name || !row_of(s, "memory")->read_only)
+		return false;
+	facts_of_chapter(ret, s->w->view, wizard_verdict(s->w), chapters_chapter(s)->chapter);
+	return true;
+}
+
 static int
 table_rows(struct chapters *s, int w)
 {
-	const struct vm_draft *d = &page_of(s)->draft;
+	CLEANUP(facts_done) struct facts facts;
 
 	(void)w;
-	if (!*d->name)
-		return 0;
-	return row_of(s, "memory")->read_only ? -1 : ROOM_ROWS;
+	if (facts_fill(s, &facts))
+		return (int)facts.rows.n + 1;
+	return *page_of(s)->draft.name ? ROOM_ROWS : 0;
 }
 
 static void
@@ -403,6 +419,10 @@ share_paint(const struct area *a, int y, int x, const char *label, uint64_t used
 	paint_clip(a, y, 0, x - 1, ROLE_DIM, label, CLIP_END);
 	if (!total) {
 		paint_clip(a, y, x, a->w - x, ROLE_DIM, _("not checked"), CLIP_END);
+		return;
+	}
+	if (!used) {
+		paint_clip(a, y, x, a->w - x, ROLE_TEXT, str_text(&whole), CLIP_END);
 		return;
 	}
 	str_addf(&text, _("%s of %s"), str_text(&part), str_text(&whole));
@@ -418,9 +438,14 @@ table_paint(struct chapters *s, const struct area *a)
 	const struct vm_draft *d = &page_of(s)->draft;
 	const struct vm_room room = vm_draft_room(d);
 	CLEANUP(freep) char *lun = xasprintf(_("LUN %s"), vm_draft_vm(d)->lun);
-	const char *memory = _("Memory, one node down");
-	int x = text_width(memory) + GAP;
+	const char *memory = _("Failover memory");
+	int x = text_width(memory) + 1;
+	CLEANUP(facts_done) struct facts facts;
 
+	if (facts_fill(s, &facts)) {
+		page_facts_paint(s->w->view, &facts, a);
+		return;
+	}
 	page_section_paint(a, _("Room"));
 	share_paint(a, 1, x, lun, room.disks, room.lun);
 	share_paint(a, 2, x, memory, room.memory, room.node);
