@@ -8,6 +8,7 @@
 #include "engine/view/wording.h"
 #include "wizard/drills.h"
 #include "wizard/vmdraft.h"
+#include "wizard/wizardcockpit.h"
 
 enum { GAP = 2, CHART_ROWS = 5 };
 
@@ -15,6 +16,7 @@ struct drills_page {
 	struct vm_draft draft; /* of the VM that is measured */
 	struct drill_offers offers;
 	int64_t read_for; /* the end of the drill after which `offers` was read */
+	bool migrated, cut; /* its button was pressed since the panel was opened */
 };
 
 extern const struct page_type page_drills;
@@ -30,10 +32,13 @@ static const struct vm *
 vm_measured(const struct wizard *w)
 {
 	const struct vm *found = NULL;
-	const struct map_vm *v;
+	const struct status_vm *v;
 
-	vec_each(v, &w->map->vms)
-		if (v->started == TELL_YES && (!found || (*v->vm->address && !*found->address)))
+	if (!w->cockpit || !w->cockpit->status)
+		return NULL;
+	vec_each(v, &w->cockpit->status->vms)
+		if (v->vm && v->state == GUEST_RUNNING &&
+		    (!found || (*v->vm->address && !*found->address)))
 			found = v->vm;
 	return found;
 }
@@ -86,6 +91,7 @@ page_open(struct chapters *s)
 	chapter_settings_init(&s->settings, s->w, chapters_chapter(s)->chapter);
 	vm_draft_init(&p->draft, &s->settings, NULL);
 	p->read_for = -1;
+	p->migrated = p->cut = false;
 	s->fields[0] = (struct form_field){
 		.id = "address", .label = _("Address"), .type = FORM_TEXT, .required = true,
 		.help = _("The address at which the guest answers a ping."),
@@ -148,35 +154,38 @@ is_passed(const struct drill_offer *o)
 	return o && o->had && !strcmp(o->last.verdict, drill_verdict_ids[DRILL_PASSED]);
 }
 
-static void
+/* Only simulated machines need no further question. */
+static bool
 drill_begin(struct chapters *s, const char *id)
 {
-	struct drill_args args = { 0 };
-
-	if (s->settings.draft) {
-		panel_save(s);
-		return;
-	}
 	const struct drill_offer *o = offer_find(s, id);
+	struct drill_args args = { 0 };
 
 	str_put(args.vm, sizeof args.vm, vm_measured(s->w)->name);
 	str_put(args.variant, sizeof args.variant, o->variant);
-	if (*vm_measured(s->w)->address)
-		activity_begin(s->w, o->step, &args);
-	else
-		s->focus = ON_FORM;
+	s->w->unattended = s->w->ws.world == WORLD_SIMULATED;
+	bool begun = activity_begin(s->w, o->step, &args);
+
+	s->w->unattended &= begun;
+	return begun;
+}
+
+static void
+save_press(struct chapters *s)
+{
+	panel_save(s);
 }
 
 static void
 migrate_press(struct chapters *s)
 {
-	drill_begin(s, "drill/live");
+	page_of(s)->migrated = drill_begin(s, "drill/live");
 }
 
 static void
 power_press(struct chapters *s)
 {
-	drill_begin(s, "drill/power");
+	page_of(s)->cut = drill_begin(s, "drill/power");
 }
 
 static void
@@ -187,37 +196,34 @@ chart_press(struct chapters *s)
 
 /* A drill that was declined, or has failed, does not hold up the way to the cockpit. */
 static bool
-is_next(struct chapters *s, const char *id)
+is_next(struct chapters *s, const char *id, bool tried)
 {
 	const struct drill_offer *o = offer_find(s, id);
-	const struct activity *x = s->w->activity;
 
-	return o && !o->had && !(x && x->task && x->task->step == o->step);
+	return o && !tried && !is_passed(o) && *vm_measured(s->w)->address;
 }
 
 static bool
 page_buttons(struct chapters *s, enum panel_focus which, struct page_button *ret)
 {
-	if (activity_runs(s->w) && which != ON_BACK)
+	if (activity_runs(s->w) && which == ON_NEXT)
 		*ret = (struct page_button){
 			_("Details"), _("Enter shows the whole chart. Ctrl-C ends the drill."),
 			chart_press,
 		};
-	if (ret->press || which != ON_NEXT || panel_is_busy(s) || !panel_has_cluster(s) ||
-	    !vm_measured(s->w))
+	if (ret->press || which != ON_NEXT || panel_is_busy(s) || !vm_measured(s->w))
 		return ret->press;
 	if (s->settings.draft)
 		*ret = (struct page_button){
-			_("Save"), _("Enter saves the address in the cluster file."), migrate_press,
+			_("Save"), _("Enter saves the address in the cluster file."), save_press,
 		};
-	else if (is_next(s, "drill/live"))
+	else if (is_next(s, "drill/live", page_of(s)->migrated))
 		*ret = (struct page_button){
-			_("Migrate"), _("Enter previews a live migration, measured with a ping."),
-			migrate_press,
+			_("Migrate"), _("Enter measures a live migration with a ping."), migrate_press,
 		};
-	else if (s->w->ws.world == WORLD_SIMULATED && is_next(s, "drill/power"))
+	else if (s->w->ws.world == WORLD_SIMULATED && is_next(s, "drill/power", page_of(s)->cut))
 		*ret = (struct page_button){
-			_("Cut power"), _("Enter cuts the power of the simulated node that runs the VM."),
+			_("Cut power"), _("Enter cuts the power of the VM's simulated node."),
 			power_press,
 		};
 	return ret->press;
@@ -257,12 +263,24 @@ chart_paint(struct activity *x, const struct area *a)
 {
 	CLEANUP(freep) char *title = xasprintf(_("Replies from %s"), x->args.vm);
 	struct area chart = area_rows(a, 1, CHART_ROWS - 2);
-	bool bare = x->strip.bare;
+	struct strip view = x->strip;
+	int64_t end = 0;
+	const struct strip_sample *one;
 
+	/* The whole downtime fits, with some replies on both sides. */
+	vec_each(one, &view.samples)
+		end = one->rtt_us < 0 || !end ? one->at_ms : end;
+	int64_t span = (end - view.zero_ms) * 5 / 4;
+
+	if (view.zero_ms && span > (int64_t)view.per_column_ms * a->w)
+		view.per_column_ms = (int)(span / a->w) + 1;
+	view.left_ms = view.zero_ms - view.per_column_ms * (int64_t)(a->w / 10);
+	view.tied = view.zero_ms != 0;
+	view.bare = true;
+	view.fitting = false;
+	view.follow = !view.tied;
 	page_section_paint(a, title);
-	x->strip.bare = true;
-	strip_paint(&x->strip, &chart, false);
-	x->strip.bare = bare;
+	strip_paint(&view, &chart, false);
 	return CHART_ROWS;
 }
 
@@ -312,7 +330,7 @@ static bool
 page_summary(struct chapters *s, struct page_lines *out)
 {
 	const struct drill_offer *power = offer_find(s, "drill/power");
-	const struct vm *vm = panel_has_cluster(s) ? vm_measured(s->w) : NULL;
+	const struct vm *vm = vm_measured(s->w);
 	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES);
 	struct drill_view v;
 	const struct activity *x = drill_shown(s, &v);
@@ -324,9 +342,12 @@ page_summary(struct chapters *s, struct page_lines *out)
 		return true;
 	}
 	if (!*vm->address)
-		str_addf(&text, _("A drill pings the VM. Enter the address of %s."), vm->name);
-	else if (!is_passed(offer_find(s, "drill/live")) && !x)
+		str_addf(&text, _("A drill pings the VM. Up enters the address of %s."), vm->name);
+	else if (is_next(s, "drill/live", page_of(s)->migrated))
 		str_addf(&text, _("Migrate moves %s to another node while it runs."), vm->name);
+	else if (s->w->ws.world == WORLD_SIMULATED && is_next(s, "drill/power", page_of(s)->cut))
+		str_addf(&text, _("Cut power crashes the node of %s. The other nodes take over."),
+			 vm->name);
 	else if (power && !is_passed(power))
 		str_addf(&text, _("No failover has passed yet. Run \"%s\" before production."),
 			 power->step->title);

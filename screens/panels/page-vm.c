@@ -161,9 +161,7 @@ vm_set(const struct form_field *f, const char *id, struct err *err)
 static bool
 vm_when(const struct form_field *f)
 {
-	const struct vm_draft *d = &page_of(f->object)->draft;
-
-	return vm_draft_model(d)->vms.n > (*d->name && !*d->saved_name);
+	return vm_draft_model(&page_of(f->object)->draft)->vms.n;
 }
 
 /* NULL if the source is typed. */
@@ -437,7 +435,7 @@ table_paint(struct chapters *s, const struct area *a)
 {
 	const struct vm_draft *d = &page_of(s)->draft;
 	const struct vm_room room = vm_draft_room(d);
-	CLEANUP(freep) char *lun = xasprintf(_("LUN %s"), vm_draft_vm(d)->lun);
+	CLEANUP(freep) char *lun = xasprintf("%s %s", _("LUN"), vm_draft_vm(d)->lun);
 	const char *memory = _("Failover memory");
 	int x = text_width(memory) + 1;
 	CLEANUP(facts_done) struct facts facts;
