@@ -52,8 +52,7 @@ void
 vm_draft_done(struct vm_draft *d)
 {
 	if (d->model)
-		model_done(d->model);
-	free(d->model);
+		chapter_settings_discard(d->model);
 	d->model = NULL;
 }
 
@@ -137,22 +136,15 @@ vm_draft_room(const struct vm_draft *d)
 
 /* ---- edits ---- */
 
-/* The file is read anew, since the open model may have the lab's settings laid over it. */
 static int
 model_read(struct vm_draft *d, struct err *err)
 {
-	const struct wizard *w = d->settings->w;
-
-	if (d->model)
-		return 0;
-	d->model = xcalloc(1, sizeof *d->model);
-	model_init(d->model);
-	if (!w->setup.sv->inventory_read(d->model, w->ws.path, change_first_error, err) &&
-	    (!*d->name || model_vm(d->model, d->name)))
+	if (!d->model && !(d->model = chapter_settings_copy(d->settings, err)))
+		return E_INPUT;
+	if (!*d->name || model_vm(d->model, d->name))
 		return 0;
 	vm_draft_done(d);
-	return err->code ? E_INPUT
-			 : err_set(err, E_INPUT, _("'%s' is no longer in the cluster file"), d->name);
+	return err_set(err, E_INPUT, _("'%s' is no longer in the cluster file"), d->name);
 }
 
 static bool
@@ -187,9 +179,10 @@ draft_renew(struct vm_draft *d)
 {
 	if (vm_draft_mistake(d, &(struct err){ 0 }))
 		return;
-	chapter_settings_done(d->settings);
-	d->settings->draft = xcalloc(1, sizeof *d->settings->draft);
-	model_copy(d->settings->draft, d->model);
+	struct model *copy = xcalloc(1, sizeof *copy);
+
+	model_copy(copy, d->model);
+	chapter_settings_keep(d->settings, copy);
 }
 
 static struct vm *

@@ -110,8 +110,9 @@ vm_sources_init(struct vm_sources *s, struct wizard *w)
 	static const char *const folders[] = { "", "images/", "~/Downloads/" };
 
 	*s = (struct vm_sources){ .w = w, .note = STR_INIT(TEXT_MAX) };
-	for (size_t i = 0; w->ws.world != WORLD_SIMULATED && i < sizeof folders / sizeof *folders; i++)
-		folder_read(s, folders[i]);
+	for (size_t i = 0; i < sizeof folders / sizeof *folders; i++)
+		if (w->ws.world != WORLD_SIMULATED)
+			folder_read(s, folders[i]);
 	kinds_each(k)
 		typed_add(s, k->key, _(k->typed));
 	typed_add(s, "", is_hyperv(s) ? _("An empty disk") : _("The demo guest, for drills"));

@@ -300,7 +300,8 @@ page_open(struct chapters *s)
 
 		s->fields[n++] = (struct form_field){
 			.id = keys[i], .label = f->title ? _("Name") : _(f->label),
-			.help = key_help(f), .type = strcmp(keys[i], "lun") ? FORM_TEXT : FORM_CHOICE,
+			.help = key_help(f),
+			.type = strcmp(keys[i], "lun") ? FORM_TEXT : FORM_CHOICE,
 			.required = word_in("image install export name memory", keys[i]),
 			.max_bytes = PANEL_TEXT_BYTES, .object = s, .data = f,
 			.get = key_get, .set = key_set, .when = key_when,

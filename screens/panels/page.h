@@ -28,7 +28,7 @@ struct page_type {
 	void (*close)(struct chapters *s);
 	/* Sets read_only of its fields. locked: nothing can be edited now. */
 	void (*update)(struct chapters *s, bool locked);
-	/* After the form's texts are stored. whole: a run follows. False keeps the form in focus. */
+	/* After the form's texts are stored. whole: a run follows. False keeps the focus there. */
 	bool (*commit)(struct chapters *s, bool whole);
 	bool (*key)(struct chapters *s, const struct key *k); /* is asked first */
 
