@@ -5,12 +5,10 @@
 #include "base/nls.h"
 #include "base/paths.h"
 #include "base/text.h"
-#include "base/wall.h"
 #include "cli/session.h"
 #include "cli/terminal.h"
 #include "cli/verb.h"
 #include "training/engine/classroom.h"
-#include "engine/plan/label.h"
 
 enum { REPORT_MAX = 16 * 1024 * 1024, MISTAKES_SHOWN = 5 };
 
@@ -76,16 +74,8 @@ work_line(const struct classwork *w)
 	CLEAN_STR line = STR_INIT(1024);
 	CLEAN_STR wrong = STR_INIT(2048);
 	str_addf(&line, "%-12s %-11s ", w->who->name, w->id);
-	if (w->exam)
-		str_addf(&line, P_("exam, %u answer", "exam, %u answers", w->progress.tries),
-			 w->progress.tries);
-	else
-		progress_words(&w->progress, &line);
-	if (!w->exam && !w->progress.solved && !w->progress.shown) {
-		CLEAN_STR since = STR_INIT(64);
-		duration_add(&since, (wall_now() - w->progress.last) * 1000);
-		str_addf(&line, _("; last active %s ago"), str_text(&since));
-	}
+	str_addf(&line, P_("exam, %u answer", "exam, %u answers", w->progress.tries),
+		 w->progress.tries);
 	printf("%s\n", str_text(&line));
 	classwork_wrong(w, &wrong);
 	if (wrong.len)
@@ -118,14 +108,11 @@ line_put(void *ctx, const char *text)
 }
 
 static void
-class_print(const struct classroom *c)
+class_print(const struct classroom *c, const struct course *course)
 {
-	const struct classwork *w;
-	vec_each(w, &c->works)
-		if (!w->exam)
-			work_line(w);
-	if (!c->works.n)
-		printf("%s\n", _("No exercise has been started yet."));
+	CLEAN_STR tables = STR_INIT(REPORT_MAX);
+	classroom_tables(c, course, terminal_columns() - 1, &tables);
+	fputs(str_text(&tables), stdout);
 	for (size_t i = 0; i < c->exams.n; i++)
 		exam_print(c, i);
 	if (c->mistakes.n)
@@ -133,8 +120,7 @@ class_print(const struct classroom *c)
 	for (size_t i = 0; i < c->mistakes.n && i < MISTAKES_SHOWN; i++) {
 		const struct classmistake *m = &c->mistakes.at[i];
 		CLEAN_STR text = STR_INIT(4096);
-		str_addf(&text, _("%u times, %s: %s"), m->times, m->ex->id,
-			 said_text(&m->wrong->say));
+		classmistake_add(m, &text);
 		text_wrap(str_text(&text), terminal_columns() - 4, line_put, NULL);
 	}
 }
@@ -155,7 +141,7 @@ class_write(const struct teaching *t, const struct classroom *c, struct err *err
 		vec_each(w, &c->works)
 			work_json(w);
 	} else {
-		class_print(c);
+		class_print(c, &t->course);
 		classroom_wall(c, t->sv, &t->course, &text);
 		fputs(str_text(&text), stdout);
 	}

@@ -47,7 +47,7 @@ exercise_named(struct teaching *t, const char *word)
 	CLEANUP(freep) char *here = xasprintf("./%s", word);
 	if (is_folder(here))
 		near = here;
-	if (near)
+	if (near && word[strspn(word, "0123456789.")])
 		input_refused(_("bascule: there is no exercise '%s'; did you mean '%s'?\n"), word,
 			near);
 	else
@@ -105,6 +105,11 @@ static int
 act_run(struct teaching *t, size_t act)
 {
 	size_t given = t->o->words.n - 1;
+	if (!given && acts[act].run == exercise_report) {
+		input_refused(_("bascule: 'exercise report' needs the trainees' home folders, as in: "
+				"bascule exercise report /home/tp*\n"));
+		return EXIT_INPUT;
+	}
 	if (given < acts[act].least || given > acts[act].most) {
 		input_refused(
 			given < acts[act].least
@@ -125,8 +130,9 @@ act_run(struct teaching *t, size_t act)
 		return EXIT_INPUT;
 	}
 	course_read(&t->course, t->sv, t->o->from, exercise_mistake, NULL);
-	t->course.hyperv = t->o->platform == PLATFORM_HYPERV;
+	t->course.hyperv = t->o->platform == PLATFORM_HYPERV && acts[act].run != exercise_report;
 	t->course.simulated = t->o->world == WORLD_SIMULATED || acts[act].run == exercise_exam;
+	course_order(&t->course);
 	int code = acts[act].run(t);
 	course_done(&t->course);
 	return code;

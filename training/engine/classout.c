@@ -91,16 +91,6 @@ tag_add(struct str *out, const char *tag, const char *class, const char *text)
 	str_addf(out, "</%s>", tag);
 }
 
-static const struct classwork *
-work_of(const struct classroom *c, const struct trainee *t, const struct exercise *ex)
-{
-	const struct classwork *w;
-	vec_each(w, &c->works)
-		if (w->who == t && w->ex == ex && !w->exam)
-			return w;
-	return NULL;
-}
-
 static bool
 is_started(const struct classroom *c, const struct exercise *ex)
 {
@@ -168,11 +158,12 @@ table_add(const struct classroom *c, const struct course *course, struct str *ou
 		if (!is_started(c, *ex))
 			continue;
 		str_add(out, "<tr>");
-		CLEANUP(freep) char *title =
-			xasprintf((*ex)->hyperv ? "%s (Hyper-V)" : "%s", said_text(&(*ex)->title));
-		tag_add(out, "th", NULL, title);
+		CLEAN_STR title = STR_INIT(512);
+		exercise_name_add(*ex, &title);
+		str_add(&title, (*ex)->hyperv ? " (Hyper-V)" : "");
+		tag_add(out, "th", NULL, str_text(&title));
 		vec_each(t, &c->trainees) {
-			const struct classwork *w = work_of(c, *t, *ex);
+			const struct classwork *w = classroom_work(c, *t, *ex);
 			CLEAN_STR words = STR_INIT(256);
 			if (w)
 				progress_words(&w->progress, &words);
@@ -260,8 +251,7 @@ classroom_html(const struct classroom *c, const struct services *sv, const struc
 	}
 	vec_each(m, &c->mistakes) {
 		CLEAN_STR text = STR_INIT(4096);
-		str_addf(&text, _("%u times, %s: %s"), m->times, said_text(&m->ex->title),
-			 said_text(&m->wrong->say));
+		classmistake_add(m, &text);
 		tag_add(out, "li", NULL, str_text(&text));
 		str_addc(out, '\n');
 	}

@@ -124,11 +124,12 @@ mistakes_count(struct classroom *c, const struct exercise *ex, const struct logb
 	const struct logbook_event *e;
 	struct classmistake *m;
 	const struct exercise_wrong *w;
+	const struct exercise_trap *trap;
 	vec_each(e, &b->events) {
 		if (strcmp(e->exercise, ex->id) != 0 || !*e->args[LOGGED_MISTAKE])
 			continue;
 		vec_each(m, &c->mistakes)
-			if (m->ex == ex && !strcmp(m->wrong->id, e->args[LOGGED_MISTAKE]))
+			if (m->ex == ex && !strcmp(m->id, e->args[LOGGED_MISTAKE]))
 				break;
 		if (c->mistakes.n && m < c->mistakes.at + c->mistakes.n) {
 			m->times++;
@@ -136,7 +137,12 @@ mistakes_count(struct classroom *c, const struct exercise *ex, const struct logb
 		}
 		vec_each(w, &ex->wrongs)
 			if (!strcmp(w->id, e->args[LOGGED_MISTAKE]))
-				vec_push(&c->mistakes, ((struct classmistake){ ex, w, 1 }));
+				vec_push(&c->mistakes,
+					 ((struct classmistake){ ex, w->id, &w->say, 1 }));
+		vec_each(trap, &ex->traps)
+			if (!strcmp(trap->id, e->args[LOGGED_MISTAKE]))
+				vec_push(&c->mistakes,
+					 ((struct classmistake){ ex, trap->id, &trap->say, 1 }));
 	}
 }
 
@@ -144,7 +150,7 @@ static int
 more_often(const void *a, const void *b)
 {
 	const struct classmistake *x = a, *y = b;
-	return x->times == y->times  ? strcmp(x->wrong->id, y->wrong->id)
+	return x->times == y->times  ? strcmp(x->id, y->id)
 	       : x->times < y->times ? 1
 				     : -1;
 }
@@ -272,6 +278,16 @@ classroom_done(struct classroom *c)
 	vec_free(&c->mistakes);
 }
 
+const struct classwork *
+classroom_work(const struct classroom *c, const struct trainee *t, const struct exercise *ex)
+{
+	const struct classwork *w;
+	vec_each(w, &c->works)
+		if (w->who == t && w->ex == ex && !w->exam)
+			return w;
+	return NULL;
+}
+
 void
 classwork_wrong(const struct classwork *w, struct str *out)
 {
@@ -284,6 +300,17 @@ classwork_wrong(const struct classwork *w, struct str *out)
 		if (str_starts(e->args[LOGGED_MISTAKE], EXAM_CAUSE))
 			str_addf(out, " [cause %s]", e->args[LOGGED_MISTAKE] + strlen(EXAM_CAUSE));
 	}
+}
+
+void
+classmistake_add(const struct classmistake *m, struct str *out)
+{
+	CLEAN_STR name = STR_INIT(512);
+
+	exercise_name_add(m->ex, &name);
+	str_add(&name, m->ex->hyperv ? " (Hyper-V)" : "");
+	str_addf(out, P_("%u time, %s: %s", "%u times, %s: %s", m->times), m->times,
+		 str_text(&name), said_text(m->say));
 }
 
 int64_t

@@ -32,7 +32,8 @@ struct classwork {
 /* A mistake that the exercise knows, and how often the class has made it. */
 struct classmistake {
 	const struct exercise *ex;
-	const struct exercise_wrong *wrong;
+	const char *id; /* of its [wrong X] or [trap X] */
+	const struct said *say;
 	unsigned times;
 };
 
@@ -68,11 +69,19 @@ void classroom_walls(const struct classroom *c, const struct services *sv,
 /* Lines for a projector: the class's predictions in seconds, on a scale beside the measure. */
 void classroom_wall(const struct classroom *c, const struct services *sv, const struct course *course,
 		    struct str *out);
+/* classtable.c: a row for each trainee, the same for each part, and the wrong answers. */
+void classroom_tables(const struct classroom *c, const struct course *course, int columns,
+		      struct str *out);
+/* In training; NULL = it was not begun. */
+const struct classwork *classroom_work(const struct classroom *c, const struct trainee *t,
+				       const struct exercise *ex);
 /* A whole document that needs nothing else. */
 void classroom_html(const struct classroom *c, const struct services *sv,
 		    const struct course *course, struct str *out);
 /* The answers that were not right: "cause=cable, silence=60 (close)". */
 void classwork_wrong(const struct classwork *w, struct str *out);
+/* "2 times, 4.2 One node has no disks: …" */
+void classmistake_add(const struct classmistake *m, struct str *out);
 /* Minutes from the first to the last event, in thousandths. */
 int64_t classwork_minutes(const struct classwork *w);
 

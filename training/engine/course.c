@@ -7,8 +7,6 @@
 #include "base/paths.h"
 #include "base/str.h"
 
-enum { FIRST_SUBJECT = 1 };
-
 void
 course_add(struct course *c, struct exercise *ex)
 {
@@ -16,74 +14,6 @@ course_add(struct course *c, struct exercise *ex)
 	vec_push(&c->all, ex);
 	if (ex->twin)
 		course_add(c, ex->twin);
-}
-
-static int
-position_compare(const void *left, const void *right)
-{
-	const struct exercise *const *a = left, *const *b = right;
-
-	return (int)(*a)->position - (int)(*b)->position;
-}
-
-/* A part begins with building its subject. Exercises without a subject come last. */
-static int
-subject_compare(const void *left, const void *right)
-{
-	const struct exercise *const *a = left, *const *b = right;
-
-	if (!(*a)->subject != !(*b)->subject)
-		return (*a)->subject ? -1 : 1;
-	if ((*a)->subject != (*b)->subject)
-		return (*a)->subject - (*b)->subject;
-	if ((*a)->subject && !(*a)->panel != !(*b)->panel)
-		return (*a)->panel ? -1 : 1;
-	return position_compare(left, right);
-}
-
-static bool
-is_panel(const struct exercise *ex)
-{
-	return ex->subject && ex->panel;
-}
-
-/* The wizard's panels build a cluster from start to end, so they are one part, after the first. */
-static int
-part_compare(const void *left, const void *right)
-{
-	const struct exercise *const *a = left, *const *b = right;
-
-	if (is_panel(*a) && is_panel(*b))
-		return position_compare(left, right);
-	if (is_panel(*a))
-		return (*b)->subject == FIRST_SUBJECT ? 1 : -1;
-	if (is_panel(*b))
-		return (*a)->subject == FIRST_SUBJECT ? -1 : 1;
-	return subject_compare(left, right);
-}
-
-void
-course_sort(struct course *c, bool by_subject)
-{
-	c->by_subject = by_subject;
-	if (c->all.n)
-		qsort(c->all.at, c->all.n, sizeof *c->all.at,
-		      by_subject ? part_compare : position_compare);
-}
-
-const char *
-course_part(const struct exercise *ex)
-{
-	return is_panel(ex) ? _("Build a cluster in the wizard's panels")
-			    : exercise_subject_title(ex);
-}
-
-const char *
-course_heading(const struct course *c, const struct exercise *before, const struct exercise *ex)
-{
-	if (!c->by_subject || (before && !strcmp(course_part(before), course_part(ex))))
-		return NULL;
-	return course_part(ex);
 }
 
 static bool
@@ -107,6 +37,57 @@ course_lists(const struct course *c, const struct exercise *ex)
 		return uses_model(c, ex);
 	struct exercise *first = course_find(c, ex->folder_id);
 	return first == ex || course_variant(c, first) == ex;
+}
+
+/* Exercises without a subject are the last part. */
+static int
+part_of(const struct exercise *ex)
+{
+	int subjects = 0;
+
+	while (exercise_subject_ids[subjects])
+		subjects++;
+	return ex->subject ? ex->subject : subjects + 1;
+}
+
+/* On Hyper-V, what needs the model comes last, so that the other numbers do not depend on it. */
+static int
+order_compare(const void *left, const void *right, void *course)
+{
+	const struct exercise *a = *(struct exercise *const *)left;
+	const struct exercise *b = *(struct exercise *const *)right;
+	const struct course *c = course;
+
+	if (part_of(a) != part_of(b))
+		return part_of(a) - part_of(b);
+	if (c->hyperv && (a->hyperv || a->twin) != (b->hyperv || b->twin))
+		return a->hyperv || a->twin ? -1 : 1;
+	return (int)a->position - (int)b->position;
+}
+
+/* A course on Linux numbers the exercises of Hyper-V too, for the report of a mixed class. */
+void
+course_order(struct course *c)
+{
+	struct exercise **ex;
+	int part = 0, ranks[2] = { 0, 0 };
+
+	if (c->all.n)
+		qsort_r(c->all.at, c->all.n, sizeof *c->all.at, order_compare, c);
+	vec_each(ex, &c->all) {
+		if (c->hyperv && !course_lists(c, *ex))
+			continue;
+		if (part != part_of(*ex))
+			ranks[0] = ranks[1] = 0;
+		(*ex)->part = part = part_of(*ex);
+		(*ex)->rank = ++ranks[c->hyperv || (*ex)->hyperv];
+	}
+}
+
+void
+course_part_add(const struct exercise *ex, struct str *out)
+{
+	str_addf(out, _("Part %d: %s"), ex->part, exercise_subject_title(ex));
 }
 
 static void
@@ -152,14 +133,23 @@ course_done(struct course *c)
 	vec_free(&c->all);
 }
 
+static bool
+has_number(const struct course *c, const struct exercise *ex, const char *name)
+{
+	CLEAN_STR number = STR_INIT(32);
+
+	exercise_number_add(ex, &number);
+	return number.len && !strcmp(str_text(&number), name) && course_lists(c, ex);
+}
+
 struct exercise *
 course_find(const struct course *c, const char *name)
 {
 	struct exercise **ex, *first = NULL;
-	uint64_t number = 0;
-	bool numbered = str_to_u64(name, &number) && number > 0;
+	bool numbered = strchr(name, '.');
+
 	vec_each(ex, &c->all)
-		if ((!strcmp((*ex)->id, name) || (numbered && (*ex)->number == (int)number)) &&
+		if ((numbered ? has_number(c, *ex, name) : !strcmp((*ex)->id, name)) &&
 		    (!first || (*ex)->position < first->position))
 			first = *ex;
 	return first;

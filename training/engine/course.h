@@ -10,7 +10,6 @@ struct course {
 	bool hyperv;                /* the trainee takes it on Hyper-V */
 	bool simulated;             /* and without machines */
 	size_t mistakes;	    /* folders that could not be read; they are left out */
-	bool by_subject;
 };
 
 /* from: a folder with more of them; NULL = none. Mistakes go to note(). */
@@ -23,14 +22,11 @@ void course_add(struct course *c, struct exercise *ex);
 struct exercise *course_variant(const struct course *c, struct exercise *ex);
 /* Does it belong to the course on the trainee's platform? */
 bool course_lists(const struct course *c, const struct exercise *ex);
-/* By its id or its number, whatever the platform; NULL = there is none. */
+/* By its id, whatever the platform, or by its number in the list; NULL = there is none. */
 struct exercise *course_find(const struct course *c, const char *name);
-/* Orders the exercises in parts, as they are best done, or else as they were read. */
-void course_sort(struct course *c, bool by_subject);
-/* The title of its part. */
-const char *course_part(const struct exercise *ex);
-/* What a list puts between these two exercises; NULL = nothing. before is NULL at the top. */
-const char *course_heading(const struct course *c, const struct exercise *before,
-			   const struct exercise *ex);
+/* Orders the exercises in parts, and numbers them. Call it once the platform is set. */
+void course_order(struct course *c);
+/* "Part 2: First failures" */
+void course_part_add(const struct exercise *ex, struct str *out);
 
 #endif

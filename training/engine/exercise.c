@@ -11,19 +11,34 @@ const char *const exercise_place_ids[] = { "simulated", "lab", "model", NULL };
 const char *const exercise_platform_ids[] = { "linux", "linux", "hyperv" };
 
 const char *const exercise_subject_ids[] = {
-	"basics", "network", "storage", "quorum", "vms", "failures", "maintenance", NULL,
+	"tutorial", "basics", "network", "storage", "quorum", "vms", "failures", "maintenance",
+	NULL,
 };
 
 const char *
 exercise_subject_title(const struct exercise *ex)
 {
 	static const char *const titles[] = {
-		N_("Other exercises"), N_("First steps"), N_("Domain and network"),
-		N_("Shared storage"), N_("Cluster and quorum"), N_("VMs and migration"),
-		N_("Failures and fencing"), N_("Maintenance"),
+		N_("Other exercises"), N_("Build the tutorial's cluster"), N_("First failures"),
+		N_("Domain and network"), N_("Shared storage"), N_("Cluster and quorum"),
+		N_("VMs and migration"), N_("Failures and fencing"), N_("Maintenance"),
 	};
 
 	return _(titles[ex->subject]);
+}
+
+void
+exercise_number_add(const struct exercise *ex, struct str *out)
+{
+	if (ex->part)
+		str_addf(out, "%d.%d", ex->part, ex->rank);
+}
+
+void
+exercise_name_add(const struct exercise *ex, struct str *out)
+{
+	exercise_number_add(ex, out);
+	str_addf(out, "%s%s", ex->part ? " " : "", said_text(&ex->title));
 }
 
 const char *

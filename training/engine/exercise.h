@@ -6,6 +6,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 #include "base/alloc.h"
+#include "base/str.h"
 #include "base/vec.h"
 #include "training/engine/quantity.h"
 
@@ -13,6 +14,7 @@ enum exercise_kind { EXERCISE_DO, EXERCISE_PREDICT, EXERCISE_FIND, EXERCISE_DECI
 enum exercise_place { PLACE_SIMULATED, PLACE_LAB, PLACE_MODEL, PLACE__COUNT };
 /* What the trainee works with in a hands-on exercise on simulated machines. */
 enum exercise_tool { TOOL_NONE, TOOL_SETTINGS, TOOL_FAILURES, TOOL_ACTIONS, TOOL_PANEL };
+enum { SUBJECT_TUTORIAL = 1 };
 enum { HINTS_MAX = 3, PAGE_LINES = 8, PAGE_COLUMNS = 76, ASKS_MAX = 8, WHEN_MAX = 4 };
 
 /* A text as its author wrote it; NULL = not in that language. */
@@ -97,6 +99,7 @@ struct exercise_fault {
 
 /* A mistake that the settings of a panel can have, and what follows from it. */
 struct exercise_trap {
+	const char *id;
 	int line;
 	const char *when; /* conditions, as in build.h */
 	VEC(struct exercise_fault) says;
@@ -120,7 +123,7 @@ struct exercise_block {
 struct exercise {
 	struct arena *arena; /* owns every string */
 	const char *dir, *id;
-	int number; /* its place in the course; 0 = none */
+	int part, rank; /* its number, as in 2.5, from course_order(); 0 = none */
 	int subject; /* 1 + its index in exercise_subject_ids; 0 = none */
 	size_t position; /* in the course as it was read */
 	struct said title, lesson, hints[HINTS_MAX], page;
@@ -180,6 +183,10 @@ enum exercise_place exercise_recorded(const struct exercise *ex);
 /* The recorded commands there are to read, from 0; NULL behind the last one. */
 const struct exercise_typed *exercise_look(const struct exercise *ex, size_t i);
 
+/* "2.5"; nothing if it has no number. */
+void exercise_number_add(const struct exercise *ex, struct str *out);
+/* "2.5 Find the weak spot" */
+void exercise_name_add(const struct exercise *ex, struct str *out);
 /* The heading of its part in the list, translated. */
 const char *exercise_subject_title(const struct exercise *ex);
 

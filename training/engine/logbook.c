@@ -153,6 +153,16 @@ logbook_unescape(const char *word, struct str *out)
 
 /* ---- what follows from it ---- */
 
+/* Logbooks up to 0.3.0 have no "solved" after a prediction that was missed. */
+static bool
+is_predicted(const struct exercise *ex, const struct progress *p)
+{
+	for (size_t i = 0; i < ex->asks.n; i++)
+		if (!p->given[i])
+			return false;
+	return ex->kind == EXERCISE_PREDICT;
+}
+
 static void
 answer_take(const struct exercise *ex, const struct logbook_event *e, struct progress *p)
 {
@@ -167,6 +177,8 @@ answer_take(const struct exercise *ex, const struct logbook_event *e, struct pro
 	p->answered |= bit;
 	p->given[a - ex->asks.at] = e->args[LOGGED_ANSWER];
 	p->marks[a - ex->asks.at] = e->args[LOGGED_MARK];
+	if (!p->solved && !strcmp(e->what, "answer") && is_predicted(ex, p))
+		p->solved = e->at;
 }
 
 static void
@@ -203,7 +215,8 @@ event_take(const struct exercise *ex, const struct logbook_event *e, bool exam, 
 		p->solved = p->solved ? p->solved : e->at;
 	else if (!strcmp(e->what, "shown"))
 		p->shown |= !p->solved;
-	p->hints_seen = p->hints > p->hints_seen ? p->hints : p->hints_seen;
+	if (!p->ever_solved && p->hints > p->hints_seen)
+		p->hints_seen = p->hints;
 	p->solution_seen |= p->shown && !p->ever_solved;
 	p->ever_solved |= p->solved > 0;
 	p->checks += !strcmp(e->what, "check");
@@ -238,7 +251,7 @@ progress_state(const struct progress *p)
 	if (p->solution_seen)
 		return p->solved && !p->shown ? _("solved after the solution") : _("solution seen");
 	if (p->solved)
-		return p->missed ? _("prediction missed") : _("solved");
+		return p->missed ? _("done, prediction missed") : _("solved");
 	return _("in progress");
 }
 

@@ -59,8 +59,8 @@ struct progress {
 	const char *given[ASKS_MAX]; /* the last answers, by question; borrowed from the logbook */
 	const char *marks[ASKS_MAX]; /* "right" … */
 	/* A reset keeps these, as well as began, tries and checks. */
-	unsigned hints_seen;
-	bool solution_seen;	   /* before it was first solved */
+	unsigned hints_seen;	   /* before it was first solved */
+	bool solution_seen;	   /* likewise */
 	bool ever_solved;
 	unsigned answered, missed; /* bits, by question; missed: the first prediction was off */
 	unsigned round;		   /* how often a prediction was started over */
@@ -71,7 +71,7 @@ void progress_read(const struct logbook *b, const struct exercise *ex, bool exam
 
 /* Solved, without the solution or the measurement having been seen first. */
 bool progress_earned(const struct progress *p);
-/* "solved", "solution seen", "prediction missed" …, translated. */
+/* "solved", "solution seen", "in progress" …, translated. */
 const char *progress_state(const struct progress *p);
 /* "solved, 1 hint, 2 answers"; "" = not started. */
 void progress_words(const struct progress *p, struct str *out);

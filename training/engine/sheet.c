@@ -413,16 +413,27 @@ next_put(struct sheet *s, const struct tutor *t)
 	line_put(s, SHEET_NEXT, 0, str_text(&title), next->id);
 }
 
+static void
+remains_put(struct sheet *s, const struct tutor *t, int columns)
+{
+	CLEAN_STR text = STR_INIT(512);
+
+	tutor_remains(t, &text);
+	if (!text.len)
+		return;
+	line_put(s, SHEET_REMAINS, 0, "", "");
+	text_put(s, t, SHEET_REMAINS, "", str_text(&text), columns);
+}
+
 void
 sheet_fill(struct sheet *s, struct tutor *t, int columns, bool choices)
 {
-	bool judged = t->ex->kind == EXERCISE_PREDICT && tutor_judges(t);
 	bool over = tutor_solved(t) || t->progress.shown;
 	sheet_done(s);
 	if (t->course->hyperv && !t->ex->hyperv && !t->stage->deal.place)
 		text_put(s, t, SHEET_HINT, "", _("This exercise is about a Linux cluster."),
 			 columns);
-	text_put(s, t, SHEET_TEXT, "", said_text(&t->ex->page), columns);
+	text_put(s, t, SHEET_TASK, "", said_text(&t->ex->page), columns);
 	if (t->stage->deal.place) {
 		goals_put(s, t, columns);
 	} else if (t->ex->tool) {
@@ -435,9 +446,9 @@ sheet_fill(struct sheet *s, struct tutor *t, int columns, bool choices)
 	replays_put(s, t);
 	if (!t->paper)
 		hints_put(s, t, columns);
-	if (over)
+	remains_put(s, t, columns);
+	if (over) {
 		solution_put(s, t, columns);
-	if (over || judged) {
 		line_put(s, SHEET_HEAD, 0, _("Key points"), "");
 		text_put(s, t, SHEET_GOOD, "  ", said_text(&t->ex->lesson), columns);
 		terms_put(s, t, columns);
@@ -460,7 +471,7 @@ sheet_done(struct sheet *s)
 void
 sheet_title(const struct exercise *ex, struct str *out)
 {
-	if (ex->number)
-		str_addf(out, _("Exercise %d: "), ex->number);
+	if (ex->part)
+		str_addf(out, _("Exercise %d.%d: "), ex->part, ex->rank);
 	str_addf(out, ex->hyperv ? "%s (Hyper-V)" : "%s", said_text(&ex->title));
 }

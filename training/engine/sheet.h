@@ -20,6 +20,8 @@ enum sheet_kind {
 	SHEET_WORK,   /* the settings or the status in a hands-on exercise */
 	SHEET_TOOL,   /* offers its tool; value: the commands that it takes */
 	SHEET_REPLAY, /* the course of a drill, for front ends that cannot play it */
+	SHEET_TASK,   /* the instructions */
+	SHEET_REMAINS, /* from tutor_remains() */
 	SHEET_NEXT, /* offers tutor_next(); value: its id */
 };
 
@@ -42,7 +44,7 @@ void sheet_look(const struct stage *s, const struct exercise_typed *typed, bool 
 		struct str *command, struct str *output);
 /* What a check has found of a goal, as far as it may be shown. */
 const char *sheet_found(const struct tutor *t, const struct outcome *o);
-/* "6 · Only one sees the disks" */
+/* "Exercise 4.2: One node has no disks" */
 void sheet_title(const struct exercise *ex, struct str *out);
 
 #endif

@@ -219,18 +219,53 @@ tutor_judges(const struct tutor *t)
 }
 
 bool
+tutor_awaits(const struct tutor *t, size_t ask)
+{
+	const char *mark = t->progress.marks[ask];
+
+	/* A question that was added after the exercise was solved does not undo that. */
+	if (!mark)
+		return !t->progress.solved;
+	return !t->paper && t->ex->kind != EXERCISE_PREDICT && strcmp(mark, "right") != 0;
+}
+
+static size_t
+asks_awaited(const struct tutor *t)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < t->ex->asks.n; i++)
+		n += tutor_awaits(t, i);
+	return n;
+}
+
+bool
 tutor_solved(const struct tutor *t)
 {
-	bool all = t->ex->asks.n > 0;
 	if (t->stage->deal.place)
 		return t->progress.mended;
 	if (t->ex->tool)
 		return t->progress.solved > 0;
-	/* A question that was added after the exercise was solved does not undo that. */
-	for (size_t i = 0; i < t->ex->asks.n; i++)
-		all &= t->progress.marks[i] ? !strcmp(t->progress.marks[i], "right")
-					    : t->progress.solved > 0;
-	return all && !t->paper;
+	return t->ex->asks.n && !asks_awaited(t) && !t->paper;
+}
+
+void
+tutor_remains(const struct tutor *t, struct str *out)
+{
+	CLEAN_STR parts = STR_INIT(256);
+	size_t goals = 0, asks = t->stage->deal.place ? 0 : asks_awaited(t);
+
+	if (tutor_solved(t) || t->progress.shown)
+		return;
+	for (size_t i = 0; t->stage->outcomes && i < t->ex->goals.n; i++)
+		goals += t->stage->outcomes[i].state != OUTCOME_GREEN;
+	if (goals)
+		str_addf(&parts, P_("%zu goal", "%zu goals", goals), goals);
+	str_add(&parts, goals && asks ? ", " : "");
+	if (asks)
+		str_addf(&parts, P_("%zu question", "%zu questions", asks), asks);
+	if (parts.len)
+		str_addf(out, _("Still to do: %s."), str_text(&parts));
 }
 
 const struct exercise *
@@ -293,9 +328,10 @@ tutor_answer(struct tutor *t, const struct exercise_ask *a, const char *typed, s
 	CLEANUP(freep) char *cause = t->ex->cause ? xasprintf(EXAM_CAUSE "%s", t->ex->cause) : NULL;
 	const char *const args[] = { a->id, given[i], mark_ids[j.mark],
 				     j.known ? j.known->id : cause, NULL };
+	bool was_solved = t->progress.solved;
 	if (note_down(t, t->paper ? "paper" : "answer", args, err))
 		return err->code;
-	if (!tutor_solved(t) || t->progress.solved)
+	if (!tutor_solved(t) || was_solved)
 		return 0;
 	return note_down(t, "solved", NULL, err) ? err->code : simulated_check(t, err);
 }

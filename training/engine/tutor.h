@@ -49,7 +49,12 @@ int tutor_open(struct tutor *t, const struct exercise *ex, struct err *err);
 void tutor_close(struct tutor *t);
 /* May the answers given so far be judged? A prediction waits until all of them are made. */
 bool tutor_judges(const struct tutor *t);
+/* A prediction is solved once it is made, whether or not it was right. */
 bool tutor_solved(const struct tutor *t);
+/* Does this question still need an answer, or a better one? */
+bool tutor_awaits(const struct tutor *t, size_t ask);
+/* "Still to do: 1 goal, 2 questions."; nothing once it is solved, or its solution was shown. */
+void tutor_remains(const struct tutor *t, struct str *out);
 /* The exercise to offer after the open one: the next that is not done yet; NULL = none. */
 const struct exercise *tutor_next(const struct tutor *t);
 int tutor_answer(struct tutor *t, const struct exercise_ask *a, const char *typed, struct err *err);

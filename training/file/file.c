@@ -463,6 +463,7 @@ folder_section(void *ctx, const char *section, const char *written, int line)
 		f->wrong = &f->ex->wrongs.at[f->ex->wrongs.n - 1];
 	} else if (!strcmp(section, "trap")) {
 		f->trap = vec_add(&f->ex->traps);
+		f->trap->id = keep(f, name);
 		f->trap->line = line;
 	} else if (f->in_cause) {
 		vec_push(&f->causes, keep(f, name));
@@ -508,7 +509,7 @@ static const struct ini_sink folder_sink = { folder_section, folder_key };
 
 /* ---- the folder ---- */
 
-/* "…/060-acl" -> 6 and "acl"; a teacher's own folder has no number. */
+/* "…/060-acl" has the id "acl": the digits only order the folders. */
 static void
 folder_name(struct folder *f, const char *dir)
 {
@@ -520,7 +521,6 @@ folder_name(struct folder *f, const char *dir)
 	size_t digits = strspn(name, "0123456789");
 	bool numbered = digits && digits < 6 && name[digits] == '-';
 	f->ex->dir = keep(f, copy);
-	f->ex->number = numbered ? (int)strtol(name, NULL, 10) / 10 : 0;
 	f->ex->id = f->ex->folder_id = keep(f, numbered ? name + digits + 1 : name);
 	folder_file(f, "exercise.ini");
 	if (!exercise_name_is_good(f->ex->id))

@@ -164,8 +164,7 @@ ask_next(const struct tutor *t)
 		if (!t->progress.given[a - t->ex->asks.at])
 			return a;
 	vec_each(a, &t->ex->asks)
-		if (!t->paper && !t->progress.shown &&
-		    strcmp(t->progress.marks[a - t->ex->asks.at], "right") != 0)
+		if (!t->progress.shown && tutor_awaits(t, (size_t)(a - t->ex->asks.at)))
 			return a;
 	return NULL;
 }
@@ -308,7 +307,7 @@ exercise_do(struct exercise_session *t, char **line, size_t *size)
 static void
 list_say(const struct exercise_session *t)
 {
-	const struct exercise *before = NULL;
+	int part = 0;
 	struct exercise *const *ex;
 	CLEAN_STR exam = STR_INIT(256);
 	exercise_exam_add(t, &exam);
@@ -318,20 +317,23 @@ list_say(const struct exercise_session *t)
 		       _("sandbox: start here, and break a simulated cluster as you like"));
 	vec_each(ex, &t->course.all) {
 		struct progress p;
-		CLEAN_STR words = STR_INIT(256);
+		CLEAN_STR words = STR_INIT(256), heading = STR_INIT(512), name = STR_INIT(128);
 		if (!exercise_is_open(t, *ex))
 			continue;
-		if (course_heading(&t->course, before, *ex))
-			printf("%s\n", course_part(*ex));
-		before = *ex;
+		course_part_add(*ex, &heading);
+		if ((*ex)->part != part)
+			printf("%s\n", str_text(&heading));
+		part = (*ex)->part;
+		exercise_number_add(*ex, &name);
+		str_addf(&name, " %s", (*ex)->id);
 		progress_read(&t->tutor.book, *ex, tutor_examines(&t->tutor), &p);
 		progress_words(&p, &words);
-		printf(_("  %s: %s, %d minutes%s%s\n"), (*ex)->id, said_text(&(*ex)->title),
+		printf(_("  %s: %s, %d minutes%s%s\n"), str_text(&name), said_text(&(*ex)->title),
 		       (*ex)->minutes, words.len ? "; " : "", str_text(&words));
 	}
 }
 
-/* A number or a plain id means the variant that the list shows. */
+/* A plain id means the variant that the list shows. */
 static const struct exercise *
 exercise_typed_name(const struct exercise_session *t, const char *name)
 {

@@ -44,7 +44,7 @@ rows_fill(struct catalogue *s)
 		const struct exercise *before = s->rows.n ? s->rows.at[s->rows.n - 1] : NULL;
 		if (!exercise_is_open(s->t, *ex))
 			continue;
-		if (course_heading(&s->t->course, before, *ex))
+		if (!before || before->part != (*ex)->part)
 			vec_push(&s->rows, NULL);
 		vec_push(&s->rows, *ex);
 	}
@@ -69,21 +69,14 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 	const struct exercise *ex = s->rows.at[row];
 	struct progress p;
 	if (!ex) {
-		str_add(out, column ? "" : course_part(s->rows.at[row + 1]));
+		if (!column)
+			course_part_add(s->rows.at[row + 1], out);
 		return;
 	}
 	progress_read(&s->t->tutor.book, ex, tutor_examines(&s->t->tutor), &p);
-	/* A number is only a name. At the left, it would suggest another order. */
-	bool leads = !s->t->course.by_subject;
 	switch (column) {
 	case 0:
-		if (ex->number && leads)
-			str_addf(out, "%2d", ex->number);
-		break;
-	case 4:
-		if (ex->number && !leads)
-			str_addf(out, _("no. %d"), ex->number);
-		*role = ROLE_DIM;
+		exercise_number_add(ex, out);
 		break;
 	case 1:
 		str_add(out, said_text(&ex->title));
@@ -114,11 +107,10 @@ static const struct list_ops rows = {
 	.count = row_count, .cell = row_cell, .is_heading = row_is_heading, .name = row_name,
 };
 static const struct list_column columns[] = {
-	{ .min = 2 },
+	{ .min = 4 },
 	{ .min = 24, .shrink = 1 },
 	{ .min = 9, .shrink = 3 },
 	{ .min = 7, .shrink = 4 },
-	{ .min = 6, .shrink = 5 },
 	{ .min = 10, .shrink = 2 },
 };
 
@@ -134,34 +126,61 @@ catalogue_title(struct screen *screen)
 static const char *
 catalogue_hint(struct screen *screen)
 {
-	if (((struct catalogue *)screen)->t->course.by_subject)
-		return _("Do them from top to bottom. Tab sorts them by number.");
-	return _("The exercises never touch anybody else's machines.");
+	(void)screen;
+	return _("Do them from top to bottom. They never touch anybody else's machines.");
 }
 
 static void
 catalogue_paint(struct screen *screen, const struct area *a)
 {
 	struct catalogue *s = (struct catalogue *)screen;
-	struct area list = area_rows(a, exercise_has_sandbox(s->t), -1);
+	struct area in = paint_box(a, ROLE_BORDER, _("Exercises"));
+	struct area list = area_cols(&in, 1, in.w - 1);
+	CLEAN_STR total = STR_INIT(128);
+	size_t solved = 0, all = 0;
+
+	for (size_t i = 0; i < s->rows.n; i++) {
+		struct progress p;
+
+		if (!s->rows.at[i])
+			continue;
+		progress_read(&s->t->tutor.book, s->rows.at[i], false, &p);
+		solved += p.solved > 0;
+		all++;
+	}
+	str_addf(&total, _("%zu of %zu solved"), solved, all);
 	if (exercise_has_sandbox(s->t))
-		paint_clip(a, 0, 0, a->w, ROLE_ACCENT,
-			   _("Start here: the key 0 opens the sandbox, a cluster to break as you like."),
-			   CLIP_END);
+		paint_label_right(a, 0, ROLE_DIM, str_text(&total));
+	screen->framed = true;
 	list_paint(&s->list, &list, true);
+}
+
+static void
+exercise_open(struct exercise_session *t, const struct exercise *ex)
+{
+	struct err err = { 0 };
+	if (tutor_open(&t->tutor, ex, &err))
+		app_say(t->app, ROLE_FAIL, "%s", err.what);
+	else
+		screen_exercise(t);
+}
+
+void
+exercise_next_open(struct exercise_session *t)
+{
+	const struct exercise *next = tutor_next(&t->tutor);
+	while (app_depth(t->app) > 1)
+		app_pop(t->app); /* the list closes this exercise */
+	if (next)
+		exercise_open(t, next);
 }
 
 static void
 catalogue_open(struct catalogue *s)
 {
-	struct err err = { 0 };
 	long row = list_focus(&s->list);
-	if (row < 0 || !exercise_is_open(s->t, s->rows.at[row]))
-		return;
-	if (tutor_open(&s->t->tutor, s->rows.at[row], &err))
-		app_say(s->t->app, ROLE_FAIL, "%s", err.what);
-	else
-		screen_exercise(s->t);
+	if (row >= 0 && exercise_is_open(s->t, s->rows.at[row]))
+		exercise_open(s->t, s->rows.at[row]);
 }
 
 static bool
@@ -179,11 +198,6 @@ catalogue_key(struct screen *screen, const struct key *k)
 		screen_sandbox(s->t);
 		return true;
 	}
-	if (k->action == ACTION_TAB) {
-		course_sort(&s->t->course, !s->t->course.by_subject);
-		rows_fill(s);
-		return true;
-	}
 	if (k->action != ACTION_ENTER)
 		return false;
 	catalogue_open(s);
@@ -196,7 +210,6 @@ catalogue_actions(struct screen *screen, struct action_set *set)
 	if (exercise_has_sandbox(((struct catalogue *)screen)->t))
 		action_add_as(set, ACTION_NODE_ALL, _("Sandbox"));
 	action_add_as(set, ACTION_ENTER, _("Open"));
-	action_add_as(set, ACTION_TAB, _("Sort"));
 	action_add(set, ACTION_FIND);
 	if (((struct catalogue *)screen)->went_back)
 		action_add(set, ACTION_BACK);
@@ -212,9 +225,13 @@ static void
 catalogue_shown(struct screen *screen)
 {
 	struct catalogue *s = (struct catalogue *)screen;
+	const struct exercise *left = s->t->tutor.ex;
 	tutor_leave(&s->t->tutor);
 	exercise_badge(s->t);
 	rows_fill(s);
+	for (size_t i = 0; left && i < s->rows.n; i++)
+		if (s->rows.at[i] == left)
+			list_set_focus(&s->list, i);
 }
 
 static void
@@ -251,6 +268,26 @@ clock_ticks(void *ctx)
 		s->clock = loop_timer_add(s->t->loop, CLOCK_MS, clock_ticks, s);
 }
 
+/* On the exercise of the last visit, or on the next one if that is done. */
+static void
+focus_resume(struct catalogue *s)
+{
+	const struct logbook *b = &s->t->tutor.book;
+	const char *last = b->events.n ? b->events.at[b->events.n - 1].exercise : "";
+	bool found = false;
+
+	for (size_t i = 0; i < s->rows.n && !tutor_examines(&s->t->tutor); i++) {
+		struct progress p;
+
+		if (!s->rows.at[i] || !(found |= !strcmp(s->rows.at[i]->id, last)))
+			continue;
+		progress_read(b, s->rows.at[i], false, &p);
+		list_set_focus(&s->list, i);
+		if (!p.solved && !p.shown)
+			return;
+	}
+}
+
 static void
 catalogue_show(struct exercise_session *t, bool *went_back)
 {
@@ -262,6 +299,7 @@ catalogue_show(struct exercise_session *t, bool *went_back)
 	list_init(&s->list, &rows, s, columns, sizeof columns / sizeof *columns);
 	s->list.empty = _("There are no exercises here.");
 	app_push(t->app, &s->screen);
+	focus_resume(s);
 	if (tutor_examines(&t->tutor))
 		s->clock = loop_timer_add(t->loop, CLOCK_MS, clock_ticks, s);
 }

@@ -12,9 +12,9 @@ machines_changed(struct worksheet *s, const struct err *err)
 	CLEANUP(freep) char *text = xasprintf("%s\n\n%s", err->what, err->hint);
 	bool solved = tutor_solved(&s->t->tutor);
 	exercise_badge(s->t);
-	app_say(s->t->app, solved ? ROLE_OK : ROLE_HINT, "%s",
-		solved ? _("Solved. The key points are at the end.")
-		: s->screen.ops->hint(&s->screen));
+	if (solved)
+		s->focus = FOCUS_NEXT;
+	app_say(s->t->app, ROLE_HINT, "%s", s->screen.ops->hint(&s->screen));
 	s->news = SHEET_GOALS;
 	s->width = 0;
 	app_refresh(s->t->app);

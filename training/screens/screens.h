@@ -15,6 +15,12 @@ int exercise_main(const struct exercise_setup *setup, bool *went_back);
 void exercise_badge(struct exercise_session *t);
 /* The exercise that the tutor has open. */
 void screen_exercise(struct exercise_session *t);
+/* Closes the screens of the open exercise, and opens the next one; or else stays in the list. */
+void exercise_next_open(struct exercise_session *t);
+/* dialogs.c. answered() gets a text for tutor_answer(). Neither is called after Cancel. */
+void exercise_ask_open(struct exercise_session *t, size_t ask,
+		       void (*answered)(void *ctx, const char *typed), void *ctx);
+void exercise_solution_ask(struct exercise_session *t, loop_fn shown, void *ctx);
 /* The sandbox: that of the open exercise, or a free one if none is open. */
 void screen_sandbox(struct exercise_session *t);
 /* A free sandbox above the wizard's screens. */

@@ -27,7 +27,7 @@ exercise_session_begin(struct exercise_session *t, const struct exercise_setup *
 	course_read(&t->course, setup->sv, setup->from, note_print, NULL);
 	t->course.hyperv = setup->venue.machines == PLACE_MODEL;
 	t->course.simulated = setup->venue.world == WORLD_SIMULATED;
-	course_sort(&t->course, true);
+	course_order(&t->course);
 	if (tutor_init(&t->tutor, setup->sv, &t->course, &setup->venue, &err)) {
 		exercise_error_print(&err);
 		return EXIT_FAILED;

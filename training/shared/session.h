@@ -24,6 +24,12 @@ struct exercise_session {
 	struct course course;
 	struct tutor tutor;
 	bool exam_only;
+	struct { /* the dialog that is open */
+		const struct exercise_ask *ask;
+		void (*answered)(void *ctx, const char *typed);
+		loop_fn shown;
+		void *ctx;
+	} dialog;
 };
 
 /* Prints the error and its hint on stderr. */
