@@ -19,6 +19,7 @@ exercise_venue(const struct options *o)
 	return (struct venue){
 		.world = (enum world)o->world,
 		.machines = o->platform < 0 ? PLACE_SIMULATED : o->platform == PLATFORM_HYPERV ? PLACE_MODEL : PLACE_LAB,
+		.site = (unsigned)o->seed,
 		.waiting = { .say = progress_print, .verbose = o->verbose },
 	};
 }

@@ -31,7 +31,8 @@ exercises_choose(struct teaching *t, bool on_machines, struct chosen *c)
 		struct exercise *ex = named ? exercise_named(t, t->o->words.at[i + 1]) : t->course.all.at[i];
 		if (!named && v.machines && !c->deal.place && !course_lists(&t->course, ex))
 			continue;
-		if (ex && (!c->deal.place || ex->places & 1u << c->deal.place))
+		if (ex && (!c->deal.place || ex->places & 1u << c->deal.place ||
+			   (ex->subject == SUBJECT_TUTORIAL && !strcmp(t->o->words.at[0], "prepare"))))
 			vec_push(&c->all, ex);
 		else if (ex && named)
 			input_refused(_("bascule: '%s' has no 'place = %s'\n"), ex->id, exercise_place_ids[c->deal.place]);
@@ -87,7 +88,7 @@ proven_tell(const struct teaching *t, const struct exercise *ex, enum exercise_p
 		str_addf(&line, P_("ok, %u variant tested", "ok, %u variants tested", n), n);
 	else
 		str_add(&line, _("syntax ok; testing it requires --world=lab"));
-	if (n && !place && !ex->tool && ex->places & 1u << PLACE_SIMULATED)
+	if (n && !place && !ex->tool && !ex->panel && ex->places & 1u << PLACE_SIMULATED)
 		str_add(&line, varies ? _("; the answers for one seed fail for the next")
 				      : _("; an exam can be passed from memory"));
 	printf("%s\n", str_text(&line));

@@ -122,7 +122,9 @@ act_run(struct teaching *t, size_t act)
 	}
 	if (((t->o->html || t->o->csv) && acts[act].run != exercise_report) ||
 	    (t->o->verbose && acts[act].run != exercise_prove) ||
-	    ((t->o->seed || t->o->minutes) && acts[act].run != exercise_exam)) {
+	    (t->o->minutes && acts[act].run != exercise_exam) ||
+	    (t->o->seed && acts[act].run != exercise_exam && acts[act].run != exercise_work &&
+	     acts[act].run != exercise_list)) {
 		input_refused(
 			_("bascule: 'exercise %s' does not accept some of these options; "
 			  "nothing was done\n"),
@@ -164,7 +166,7 @@ static const struct option_row exercise_options[] = {
 	{ "from", 0, N_("FOLDER"), OPTION_TEXT, OPTION_AT(from),
 	  N_("directory with your own exercises"), NULL },
 	{ "seed", 0, "N", OPTION_NUMBER, OPTION_AT(seed),
-	  N_("exam: variant number (default: 0)"), NULL },
+	  N_("variant of part 1 or of an exam (default: 0)"), NULL },
 	{ "minutes", 0, "N", OPTION_NUMBER, OPTION_AT(minutes),
 	  N_("exam: duration in minutes (default: 60)"), NULL },
 	{ "csv", 0, NULL, OPTION_FLAG, OPTION_AT(csv),

@@ -36,6 +36,8 @@ arguments_of(const char *id, const struct options *o)
 		str_addf(&text, " --world=%s", option_worlds[o->world]);
 	if (o->platform >= 0)
 		str_addf(&text, " --platform=%s", option_platforms[o->platform]);
+	if (o->seed)
+		str_addf(&text, " --seed=%d", o->seed);
 	if (o->from) {
 		str_add(&text, " --from");
 		shell_word_add(&text, o->from);
@@ -291,9 +293,9 @@ exam_ids(struct teaching *t, struct str *ids)
 				      ex->id);
 			return EXIT_INPUT;
 		}
-		if (ex->tool) {
-			input_refused(_("bascule: '%s' has no questions "
-					"and cannot be part of an exam\n"), ex->id);
+		if (ex->tool || ex->panel) {
+			input_refused(_("bascule: '%s' is hands-on and cannot be part of an exam\n"),
+				      ex->id);
 			return EXIT_INPUT;
 		}
 		str_addf(ids, "%s%s", ids->len ? "," : "", ex->id);

@@ -57,14 +57,16 @@ conditions_hold(const struct model *m, const char *conditions, struct err *err)
 	return condition_holds(m, first, err) && others;
 }
 
-/* Adds the faults of all traps that the settings fall into. Returns the first of them, or NULL. */
-static const struct exercise_trap *
-traps_find(const struct stage *s, struct str *faults)
+const struct exercise_trap *
+build_traps(const struct stage *s, const struct model *m, struct str *faults)
 {
 	const struct exercise_trap *trap, *first = NULL;
 
 	vec_each(trap, &s->ex->traps) {
-		if (!conditions_hold(&s->ws.model, trap->when, &(struct err){ 0 }))
+		CLEAN_STR when = STR_INIT(4096);
+
+		stage_text(s, trap->when, &when);
+		if (!conditions_hold(m, str_text(&when), &(struct err){ 0 }))
 			continue;
 		first = first ? first : trap;
 		for (size_t i = 0; i < trap->says.n; i++) {
@@ -75,6 +77,13 @@ traps_find(const struct stage *s, struct str *faults)
 			str_addf(faults, "\nforeign %s", trap->foreign.text);
 	}
 	return first;
+}
+
+bool
+build_is_blank(const struct stage *s, size_t edit)
+{
+	return s->ex->blank && edit < 64 && word_in(s->ex->blank, s->ex->edits.at[edit]) &&
+	       !(s->work->build.filled >> edit & 1);
 }
 
 /* ---- one run ---- */
@@ -103,19 +112,15 @@ question_answer(void *attempt, const struct ask *question, ask_answer_fn answer,
 static const struct chapter *
 panel_chapter(const struct stage *s)
 {
-	struct chapter *const *c;
-
-	vec_each(c, &s->ws.catalog->chapters)
-		if (!strcmp((*c)->id, s->ex->panel))
-			return *c;
-	return NULL;
+	return catalog_chapter(s->ws.catalog, exercise_chapter(s->ex));
 }
 
 /* The steps that the exercise begins with have the trainee's values, except for the quorum. */
 static int
 machines_enter(struct stage *s, const char *faults, struct err *err)
 {
-	const struct selection steps = { .through = s->ex->start ? s->ex->panel : NULL };
+	const struct selection steps = { .through = s->ex->start ? s->ex->panel : NULL,
+					 .with_earlier = s->ex->start != NULL };
 	const struct quorum wanted = s->ws.model.quorum;
 
 	if (workspace_plan(&s->ws, &steps, note_keep_first, err))
@@ -161,7 +166,7 @@ panel_take(const struct attempt *a)
 	struct build *b = &s->work->build;
 	struct status *status = NULL;
 
-	if (!strcmp(s->ex->panel, "cluster") && (b->succeeded || !s->ex->start))
+	if (!strcmp(exercise_chapter(s->ex), "cluster") && (b->succeeded || !s->ex->start))
 		status = work_status(s);
 	panel_fill(&b->panel, a->view, status, panel_chapter(s));
 	if (status)
@@ -257,8 +262,18 @@ int
 build_apply(struct stage *s, const char *name, struct err *err)
 {
 	CLEAN_STR faults = STR_INIT(16 * 1024);
-	const struct exercise_trap *trap = traps_find(s, &faults);
+	const struct exercise_trap *trap = build_traps(s, &s->ws.model, &faults);
 
+	for (size_t i = 0; i < s->ex->edits.n; i++) {
+		CLEAN_STR id = STR_INIT(256);
+
+		if (!build_is_blank(s, i))
+			continue;
+		stage_text(s, s->ex->edits.at[i], &id);
+		err_set(err, E_INPUT, _("'%s' has no value yet"), str_text(&id));
+		err_hint(err, _("Give it one: set %s VALUE"), str_text(&id));
+		return E_INPUT;
+	}
 	if (!stage_validate(s)) {
 		*err = s->invalid;
 		s->invalid = (struct err){ 0 }; /* the goals are about the last run */
@@ -267,11 +282,45 @@ build_apply(struct stage *s, const char *name, struct err *err)
 	if (!machines_enter(s, str_text(&faults), err))
 		attempt_run(&(struct attempt){ .s = s, .name = name }, MODE_APPLY);
 	s->ws.sv->world_close();
+	s->work->build.trap = trap;
 	if (!err->code && trap) {
 		str_add(&s->work->result, "\n\n");
 		stage_text(s, said_text(&trap->say), &s->work->result);
 	}
 	return err->code;
+}
+
+static bool
+is_done(const struct task *t)
+{
+	return t->state == TASK_OK || t->state == TASK_CHANGED || t->state == TASK_SKIPPED;
+}
+
+void
+build_observe(struct stage *s, const struct plan *plan, const struct model *m, bool applied,
+	      struct str *erased)
+{
+	struct build *b = &s->work->build;
+	CLEAN_STR faults = STR_INIT(16 * 1024);
+	const struct exercise_trap *trap = build_traps(s, m, &faults);
+	struct task *const *t;
+
+	findings_take(s, plan);
+	model_done(&b->applied);
+	model_copy(&b->applied, m);
+	b->succeeded = true;
+	vec_each(t, &plan->tasks) {
+		CLEANUP(freep) char *foreign = xasprintf("foreign %s", (*t)->key);
+
+		if (!s->ex->start || (*t)->step->chapter->number <= panel_chapter(s)->number)
+			b->succeeded &= is_done(*t);
+		if (applied && (*t)->lun && (*t)->state == TASK_CHANGED &&
+		    strstr(str_text(&faults), foreign))
+			str_add(erased, (*t)->lun->name);
+	}
+	b->erased |= erased->len > 0;
+	if (applied || b->trap != trap)
+		b->trap = applied ? trap : NULL;
 }
 
 void

@@ -13,6 +13,8 @@ struct build {
 	struct quorum quorum; /* as the exercise began */
 	bool succeeded;       /* the last run was an apply, and no task is left */
 	bool erased;          /* an apply has destroyed data */
+	const struct exercise_trap *trap; /* the first that the last apply fell into; NULL = none */
+	uint64_t filled;      /* bits, by place in `edit`: the trainee has given a value */
 	char wants_name[NAME_SIZE]; /* the last apply stopped because this name was not typed */
 };
 
@@ -24,6 +26,16 @@ void build_done(struct build *b);
 /* name: typed to allow a destruction; "" = none. Invalid settings are an error. A task that fails
  * is not: s->work->result describes it. */
 int build_apply(struct stage *s, const char *name, struct err *err);
+/* Adds the faults of all traps that these settings fall into, as lines for the simulation. Returns
+ * the first of these traps, or NULL. */
+const struct exercise_trap *build_traps(const struct stage *s, const struct model *m,
+					struct str *faults);
+/* Takes the state of machines that the wizard has checked or, with `applied`, changed. erased gets
+ * the name of a LUN whose data that apply has destroyed. */
+void build_observe(struct stage *s, const struct plan *plan, const struct model *m, bool applied,
+		   struct str *erased);
+/* Does this setting of `edit` start empty, and still lack the trainee's value? */
+bool build_is_blank(const struct stage *s, size_t edit);
 /* Whether all conditions hold: "lun(data).number != 2 | 3, domain.servers lacks 10.0.0.1". One that
  * cannot be read is false, and sets err. */
 bool conditions_hold(const struct model *m, const char *conditions, struct err *err);

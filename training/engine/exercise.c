@@ -27,6 +27,26 @@ exercise_subject_title(const struct exercise *ex)
 	return _(titles[ex->subject]);
 }
 
+bool
+exercise_adds_lun(const struct exercise *ex)
+{
+	return ex->panel && word_in("add-storage quorum", ex->panel);
+}
+
+const char *
+exercise_chapter(const struct exercise *ex)
+{
+	if (!exercise_adds_lun(ex))
+		return ex->panel;
+	return strcmp(ex->panel, "quorum") ? "luns" : "cluster";
+}
+
+const char *
+exercise_lab_start(const struct exercise *ex)
+{
+	return ex->subject == SUBJECT_TUTORIAL ? "machines/reach" : ex->start;
+}
+
 void
 exercise_number_add(const struct exercise *ex, struct str *out)
 {

@@ -15,6 +15,7 @@ enum exercise_place { PLACE_SIMULATED, PLACE_LAB, PLACE_MODEL, PLACE__COUNT };
 /* What the trainee works with in a hands-on exercise on simulated machines. */
 enum exercise_tool { TOOL_NONE, TOOL_SETTINGS, TOOL_FAILURES, TOOL_ACTIONS, TOOL_PANEL };
 enum { SUBJECT_TUTORIAL = 1 };
+#define START_AT_PANEL "panel" /* as `start`: the chapters before the panel are applied */
 enum { HINTS_MAX = 3, PAGE_LINES = 8, PAGE_COLUMNS = 76, ASKS_MAX = 8, WHEN_MAX = 4 };
 
 /* A text as its author wrote it; NULL = not in that language. */
@@ -139,7 +140,8 @@ struct exercise {
 	enum exercise_tool tool;
 	VEC(const char *) edits;        /* the settings that may be changed */
 	VEC(const char *) given, solve; /* commands, as in work.h */
-	const char *panel;              /* of TOOL_PANEL: the id of its chapter */
+	const char *blank;              /* those of the edits that start empty; NULL = none */
+	const char *panel;              /* the wizard's panel in which it is done; NULL = none */
 	VEC(struct exercise_trap) traps;
 	int tool_line, solve_line;
 	VEC(struct exercise_set) sets;
@@ -183,6 +185,12 @@ enum exercise_place exercise_recorded(const struct exercise *ex);
 /* The recorded commands there are to read, from 0; NULL behind the last one. */
 const struct exercise_typed *exercise_look(const struct exercise *ex, size_t i);
 
+/* Is its panel "Add storage" or "Quorum move"? */
+bool exercise_adds_lun(const struct exercise *ex);
+/* The id of the chapter that its panel applies. */
+const char *exercise_chapter(const struct exercise *ex);
+/* The step with which its lab VMs begin; NULL = the whole cluster. */
+const char *exercise_lab_start(const struct exercise *ex);
 /* "2.5"; nothing if it has no number. */
 void exercise_number_add(const struct exercise *ex, struct str *out);
 /* "2.5 Find the weak spot" */

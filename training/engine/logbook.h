@@ -1,7 +1,7 @@
 /* What a trainee did, one event a line in a text file that only ever grows:
  *   SECONDS-SINCE-1970 <TAB> EXERCISE <TAB> WHAT [<TAB> ARGUMENT…]
  * begin · look N · hint N · answer QUESTION ANSWER right|near|wrong [MISTAKE] · solved · shown ·
- * reset · do COMMAND (work.h, escaped);
+ * reset · do COMMAND (work.h, escaped) [SITE [- TRAP]];
  * on lab VMs: machines PLACE · check - - right|wrong [MISTAKE]; in an exam:
  * exam SEED MINUTES ID,ID… [QUESTIONS] and extend MINUTES (both of the exercise "-") ·
  * paper QUESTION ANSWER right|near|wrong [MISTAKE] */
@@ -20,7 +20,7 @@ enum { LOGBOOK_MAX = 2 * 1024 * 1024, LOGBOOK_ARGS = 4 };
 enum { LOGGED_QUESTION, LOGGED_ANSWER, LOGGED_MARK, LOGGED_MISTAKE };
 enum { LOGGED_EXAM_SEED, LOGGED_EXAM_MINUTES, LOGGED_EXAM_IDS, LOGGED_EXAM_QUESTIONS };
 enum { LOGGED_NUMBER }; /* of "look" and "hint" */
-enum { LOGGED_DO_COMMAND };
+enum { LOGGED_DO_COMMAND, LOGGED_DO_SITE };
 enum { LOGGED_EXTEND_MINUTES };
 
 struct logbook_event {

@@ -12,6 +12,8 @@
 #include "training/engine/stagepriv.h"
 #include "training/engine/work.h"
 
+enum { PROVEN_SITE = 7 };
+
 struct proof {
 	const struct exercise *ex;
 	struct stage *stage;
@@ -298,7 +300,9 @@ static void
 trap_prove(struct proof *p, const struct exercise_trap *trap)
 {
 	struct err err = { 0 };
-	if (conditions_hold(&p->stage->ws.model, trap->when, &err))
+	CLEAN_STR when = STR_INIT(4096);
+	stage_text(p->stage, trap->when, &when);
+	if (conditions_hold(&p->stage->ws.model, str_text(&when), &err))
 		notes_add(&p->notes, trap->line, _("Correct its condition, or the solution."),
 			  _("the solution falls into this trap"));
 	if (err.code)
@@ -359,19 +363,21 @@ play_through(struct proof *p)
 		typed_prove(p, b);
 	if (!p->notes.n && p->ex->tool)
 		tool_prove(p);
-	if (p->notes.n || p->ex->tool)
+	if (p->notes.n)
 		return;
-	if (stage_check(p->stage, false, &err)) {
+	if (!p->ex->tool && stage_check(p->stage, false, &err)) {
 		wrong_err(p, 0, &err);
 		return;
 	}
-	if (!p->ex->cause)
+	if (!p->ex->cause && !p->ex->tool)
 		goals_prove(p, false);
 	vec_each(a, &p->ex->asks)
 		ask_prove(p, a);
 	vec_each(w, &p->ex->wrongs)
 		if (!p->ex->cause)
 			known_prove(p, w);
+	if (p->ex->tool)
+		return;
 	if (stage_check(p->stage, true, &err))
 		wrong_err(p, 0, &err);
 	else
@@ -459,9 +465,12 @@ prove_exercise(const struct services *sv, const struct exercise *ex, bool *ret_v
 	work_prove(&p);
 	/* An error shows in the first variant already, and is reported once. */
 	for (unsigned i = 0; i < variants && !p.notes.n; i++) {
-		const struct deal deal = { .swapped = i % 2, .value = i / 2 % values, .turn = i };
-		/* An exercise with a tool is in no exam: Hyper-V takes the place of the swap. */
-		if (deal.swapped && ex->tool && (ex->twin || ex->hyperv || ex->panel))
+		struct deal deal = { .swapped = i % 2, .value = i / 2 % values, .turn = i };
+		/* These are in no exam. The tutorial's have other names in place of the swap, and the
+		 * others have Hyper-V. */
+		if (ex->subject == SUBJECT_TUTORIAL)
+			deal = (struct deal){ .site = i * PROVEN_SITE };
+		else if (deal.swapped && ex->tool && (ex->twin || ex->hyperv || ex->panel))
 			continue;
 		p.ex = exercise_drawn(ex, i / 2 / values);
 		p.stage = stage_new(sv, p.ex, &deal, note, ctx);

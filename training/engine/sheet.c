@@ -442,7 +442,8 @@ sheet_fill(struct sheet *s, struct tutor *t, int columns, bool choices)
 		state_put(s, t, columns, over);
 		looks_put(s, t);
 	}
-	asks_put(s, t, columns, choices);
+	if (tutor_asks(t))
+		asks_put(s, t, columns, choices);
 	replays_put(s, t);
 	if (!t->paper)
 		hints_put(s, t, columns);

@@ -8,6 +8,7 @@
 #include "base/scriptversion.h"
 #include "base/text.h"
 #include "training/engine/candidates.h"
+#include "training/engine/site.h"
 #include "training/engine/stagepriv.h"
 #include "training/engine/work.h"
 
@@ -56,15 +57,19 @@ cluster_read(struct stage *s, note_fn note, void *ctx)
 	CLEAN_STR text = STR_INIT(128 * 1024);
 	CLEAN_STR more = STR_INIT(64 * 1024);
 	struct err err = { 0 };
-	if (!*s->ex->dir || access(own, F_OK))
+	CLEAN_STR dealt = STR_INIT(256 * 1024);
+	bool adds = *s->ex->dir && !access(own, F_OK);
+	if (!adds && !s->deal.site)
 		return workspace_read(&s->ws, example, note, ctx);
 	CLEANUP(freep) char *folder = paths_cache("exercises", &err);
 	CLEANUP(freep) char *both = xasprintf("%s/%s-%s.ini", folder ? folder : "", s->ex->id, platform);
-	if (folder && !file_read(example, &text, &err) && !file_read_text(own, &more, &err)) {
+	if (folder && !file_read(example, &text, &err) &&
+	    (!adds || !file_read_text(own, &more, &err))) {
 		for (size_t i = 0; i < text.len; i++)
 			a.lines_before += text.s[i] == '\n';
 		str_add(&text, str_text(&more));
-		if (!file_write(both, str_text(&text), text.len, 0600, &err))
+		site_text(s->deal.site, str_text(&text), &dealt);
+		if (!file_write(both, str_text(&dealt), dealt.len, 0600, &err))
 			return workspace_read(&s->ws, both, addition_mistake, &a);
 	}
 	note(ctx, 0, &err);
@@ -147,7 +152,8 @@ static bool
 names_known(const struct stage *s, note_fn note, void *ctx)
 {
 	const struct exercise_goal *g;
-	bool known = steps_known(s, s->ex->start, s->ex->start_line, note, ctx);
+	bool known = stage_starts_at_panel(s) ||
+		     steps_known(s, s->ex->start, s->ex->start_line, note, ctx);
 	known &= steps_known(s, s->ex->runbook, s->ex->runbook_line, note, ctx);
 	known &= steps_known(s, s->ex->hide, s->ex->hide_line, note, ctx);
 	vec_each(g, &s->ex->goals)
@@ -378,6 +384,11 @@ void
 stage_text(const struct stage *s, const char *text, struct str *out)
 {
 	char with[ADDR_SIZE];
+	CLEAN_STR named = STR_INIT(128 * 1024);
+	if (s->deal.site) {
+		site_text(s->deal.site, text, &named);
+		text = str_text(&named);
+	}
 	for (const char *c = text; *c;) {
 		const char *close = *c == '{' ? strchr(c, '}') : NULL;
 		size_t n = s->deal.swapped && *s->second ? other_node(s, text, c, with) : 0;

@@ -15,6 +15,7 @@ struct deal {
 	bool swapped;	/* the first two hypervisors, in all texts as well */
 	unsigned value; /* which one of each [set.FIELD], counted round */
 	unsigned turn;	/* by so many places the choices are moved on */
+	unsigned site;	/* other names and addresses, as in site.h */
 	enum exercise_place place;
 	struct waiting waiting; /* for practice machines */
 };
@@ -87,6 +88,8 @@ int stage_check(struct stage *s, bool mended, struct err *err);
  * NULL and err: there is no such drill. */
 const struct played *stage_play(struct stage *s, const char *drill, const char *fault,
 				struct err *err);
+/* Takes the downtime of a drill that was run elsewhere, as if stage_play() had measured it. */
+void stage_measured(struct stage *s, const char *drill, int64_t outage_ms);
 /* In ms or seconds as struct quantity says; what is a word goes to text. false and err: not to be
  * had. */
 bool stage_measure(struct stage *s, const struct quantity *q, int64_t *ret, struct str *text,
@@ -103,6 +106,8 @@ enum exercise_place stage_noted(struct str *id);
 bool stage_is_set(struct stage *s);
 /* Puts them into its start, whatever was on them, and checks its goals. */
 int stage_set(struct stage *s, struct err *err);
+/* The same without goals. */
+int stage_set_plain(struct stage *s, struct err *err);
 int stage_stop(struct stage *s, struct err *err);
 
 #endif

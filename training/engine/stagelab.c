@@ -131,3 +131,13 @@ stage_is_emulated(struct stage *s)
 	return s->deal.place == PLACE_LAB && !practice_order(p, LAB_STATUS, NULL, &(struct err){ 0 }) &&
 	       !strcmp(p->sv->lab->status(p->lab)->machines[0].accel, "tcg");
 }
+
+int
+stage_set_plain(struct stage *s, struct err *err)
+{
+	if (stage_rewind(s, err))
+		return err->code;
+	values_free(s->before);
+	s->before = values_new();
+	return note_write(s, err);
+}

@@ -281,3 +281,15 @@ stage_measure(struct stage *s, const struct quantity *q, int64_t *ret, struct st
 			q->name);
 	return !err->code;
 }
+
+void
+stage_measured(struct stage *s, const char *drill, int64_t outage_ms)
+{
+	struct played **known, *p = NULL;
+	vec_each(known, &s->played)
+		if (!strcmp((*known)->drill, drill) && !*(*known)->fault)
+			p = *known;
+	p = p ? p : played_add(s, drill, "");
+	p->outage_ms = outage_ms;
+	p->verdict = DRILL_PASSED;
+}

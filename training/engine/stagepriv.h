@@ -8,6 +8,7 @@
 
 /* A mistake in exercise.ini, told with file and line (0 = none). */
 void stage_note(const struct stage *s, int line, note_fn note, void *ctx, const struct err *why);
+bool stage_starts_at_panel(const struct stage *s);
 /* The error for an unknown step, with the candidates. */
 void stage_no_step(const struct stage *s, const char *id, struct err *err);
 /* Finds the practice machines where they are now, and plans these steps for them. */
@@ -26,6 +27,8 @@ void stage_replan(struct stage *s);
 bool stage_validate(struct stage *s);
 /* For a run of s->ws.plan, whose results replace the findings. */
 struct sink findings_sink(struct stage *s);
+/* Replaces the findings with the states of the tasks of any plan. */
+void findings_take(struct stage *s, const struct plan *plan);
 void findings_drop(struct stage *s);
 /* Runs a drill on machines that are open already, and keeps no measurement. */
 int stage_play_here(struct stage *s, const char *drill, struct err *err);

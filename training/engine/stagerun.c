@@ -7,11 +7,20 @@
 #include "engine/plan/label.h"
 
 bool
+stage_starts_at_panel(const struct stage *s)
+{
+	return s->ex->start && !strcmp(s->ex->start, START_AT_PANEL);
+}
+
+bool
 stage_begins_with(const struct stage *s, const struct step *step)
 {
 	struct step *const *at;
 	if (!s->ex->start)
 		return true;
+	if (stage_starts_at_panel(s))
+		return step->chapter->number <
+		       catalog_chapter(s->ws.catalog, exercise_chapter(s->ex))->number;
 	vec_each(at, &s->ws.catalog->steps) {
 		if (*at == step)
 			return true;
@@ -139,6 +148,18 @@ finding_event(void *ctx, const struct event *e)
 		str_put(s->findings.at[e->task->index].message, sizeof s->findings.at->message, e->name);
 	for (size_t i = 0; e->type == EV_RUN_END && i < s->findings.n; i++)
 		finding_fill(&s->findings.at[i], s->ws.plan->tasks.at[i]);
+}
+
+void
+findings_take(struct stage *s, const struct plan *plan)
+{
+	struct task *const *t;
+	findings_drop(s);
+	vec_each(t, &plan->tasks) {
+		struct finding f = { .step = catalog_step(s->ws.catalog, (*t)->step->id) };
+		finding_fill(&f, *t);
+		vec_push(&s->findings, f);
+	}
 }
 
 struct sink

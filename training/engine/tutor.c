@@ -147,7 +147,8 @@ work_restore(struct tutor *t, struct err *err)
 	for (size_t i = first; i < t->book.events.n; i++) {
 		const struct logbook_event *e = &t->book.events.at[i];
 		CLEAN_STR command = STR_INIT(1024);
-		if (strcmp(e->exercise, t->ex->id) != 0 || strcmp(e->what, "do") != 0)
+		if (strcmp(e->exercise, t->ex->id) != 0 || strcmp(e->what, "do") != 0 ||
+		    strtoul(e->args[LOGGED_DO_SITE], NULL, 10) != t->stage->deal.site)
 			continue;
 		logbook_unescape(e->args[LOGGED_DO_COMMAND], &command);
 		work_redo(t->stage, str_text(&command), &(struct err){ 0 });
@@ -166,7 +167,9 @@ static int
 simulated_check(struct tutor *t, struct err *err)
 {
 	bool fixed = t->ex->kind != EXERCISE_DECIDE && (tutor_solved(t) || t->progress.shown);
-	return t->stage->deal.place || t->stage->work ? 0 : stage_check(t->stage, fixed, err);
+	if (t->stage->deal.place || t->stage->work || t->hosted)
+		return 0;
+	return stage_check(t->stage, fixed, err);
 }
 
 int
@@ -180,10 +183,12 @@ tutor_open(struct tutor *t, const struct exercise *ex, struct err *err)
 		return E_INPUT;
 	}
 	progress_read(&t->book, ex, t->paper, &t->progress);
-	const struct deal deal = t->paper ? exam_deal(t, ex)
-					  : (struct deal){ .value = t->progress.round,
-							   .place = place_of(t, ex),
-							   .waiting = t->venue.waiting };
+	struct deal deal = t->paper ? exam_deal(t, ex)
+				    : (struct deal){ .value = t->progress.round,
+						     .place = place_of(t, ex),
+						     .waiting = t->venue.waiting };
+	if (ex->subject == SUBJECT_TUTORIAL && t->venue.world != WORLD_LAB)
+		deal.site = t->venue.site;
 	if (t->paper)
 		ex = exercise_drawn(ex, deal.value);
 	if (!(ex->places & 1u << deal.place)) {
@@ -206,7 +211,13 @@ tutor_close(struct tutor *t)
 {
 	t->stage = t->stage ? stage_free(t->stage) : NULL;
 	t->ex = NULL;
-	t->set = false;
+	t->set = t->hosted = false;
+}
+
+bool
+tutor_builds_in_lab(const struct tutor *t)
+{
+	return t->venue.world == WORLD_LAB && t->ex->subject == SUBJECT_TUTORIAL;
 }
 
 bool
@@ -216,6 +227,12 @@ tutor_judges(const struct tutor *t)
 	for (size_t i = 0; i < t->ex->asks.n; i++)
 		all &= t->progress.given[i] != NULL;
 	return !t->paper && (all || t->ex->kind != EXERCISE_PREDICT);
+}
+
+bool
+tutor_asks(const struct tutor *t)
+{
+	return !t->ex->tool || t->progress.solved || goals_are_green(t->stage);
 }
 
 bool
@@ -298,6 +315,14 @@ still_open(struct tutor *t, struct err *err)
 	return E_INPUT;
 }
 
+static int
+work_solved_note(struct tutor *t, struct err *err)
+{
+	if (t->progress.solved || !goals_are_green(t->stage) || asks_awaited(t))
+		return 0;
+	return note_down(t, "solved", NULL, err);
+}
+
 static const char *const mark_ids[] = { "", "right", "near", "wrong" };
 
 int
@@ -317,6 +342,11 @@ tutor_answer(struct tutor *t, const struct exercise_ask *a, const char *typed, s
 				"time limit."));
 		return E_INPUT;
 	}
+	if (!tutor_asks(t)) {
+		err_set(err, E_INPUT, _("the question '%s' comes after the goals"), a->id);
+		err_hint(err, "%s", work_usage(t->ex));
+		return E_INPUT;
+	}
 	if (judge_read(t->stage, a, typed, t->paper, &kept, err))
 		return err->code;
 	const char *given[ASKS_MAX];
@@ -331,6 +361,8 @@ tutor_answer(struct tutor *t, const struct exercise_ask *a, const char *typed, s
 	bool was_solved = t->progress.solved;
 	if (note_down(t, t->paper ? "paper" : "answer", args, err))
 		return err->code;
+	if (t->ex->tool)
+		return work_solved_note(t, err);
 	if (!tutor_solved(t) || was_solved)
 		return 0;
 	return note_down(t, "solved", NULL, err) ? err->code : simulated_check(t, err);
@@ -347,16 +379,64 @@ not_now(struct tutor *t, struct err *err)
 }
 
 static int
-command_keep(struct tutor *t, const char *command, struct err *err)
+command_note(struct tutor *t, const char *command, struct err *err)
 {
+	const struct exercise_trap *trap =
+		str_starts(command, "apply") ? t->stage->work->build.trap : NULL;
+	CLEANUP(freep) char *site = xasprintf("%u", t->stage->deal.site);
 	CLEAN_STR word = STR_INIT(1024);
 	logbook_escape(command, &word);
-	if (note_down(t, "do", (const char *const[]){ str_text(&word), NULL }, err))
+	const char *const args[] = { str_text(&word), trap || t->stage->deal.site ? site : NULL,
+				     trap ? "-" : NULL, trap ? trap->id : NULL, NULL };
+	return note_down(t, "do", args, err);
+}
+
+static int
+command_keep(struct tutor *t, const char *command, struct err *err)
+{
+	if (command_note(t, command, err))
 		return err->code;
 	goals_judge(t->stage);
-	if (t->progress.solved || !goals_are_green(t->stage))
-		return 0;
-	return note_down(t, "solved", NULL, err);
+	return work_solved_note(t, err);
+}
+
+/* A panel may change a setting without a field of its own, as by the choice of a LUN. */
+static void
+settings_follow(struct tutor *t, const struct model *m)
+{
+	for (size_t i = 0; i < t->ex->edits.n; i++) {
+		CLEAN_STR id = STR_INIT(256), ours = STR_INIT(1024), theirs = STR_INIT(1024);
+		void *own, *other;
+		stage_text(t->stage, t->ex->edits.at[i], &id);
+		const struct field *f = work_field(t->stage, i, &own);
+		if (!f || !work_setting(m, str_text(&id), &other))
+			continue;
+		field_get(f, own, &ours);
+		field_get(f, other, &theirs);
+		CLEANUP(freep) char *command =
+			xasprintf("set %s %s", str_text(&id), str_text(&theirs));
+		if ((build_is_blank(t->stage, i) || strcmp(str_text(&ours), str_text(&theirs))) &&
+		    !work_redo(t->stage, command, &(struct err){ 0 }))
+			command_note(t, command, &(struct err){ 0 });
+	}
+}
+
+int
+tutor_observe(struct tutor *t, const struct plan *plan, const struct model *m, bool applied,
+	      struct err *err)
+{
+	CLEAN_STR erased = STR_INIT(NAME_SIZE);
+	if (!t->ex->tool || not_now(t, err))
+		return err->code;
+	build_observe(t->stage, plan, m, applied, &erased);
+	goals_judge(t->stage);
+	CLEANUP(freep) char *command =
+		xasprintf("apply%s%s", erased.len ? " " : "", str_text(&erased));
+	if (applied)
+		settings_follow(t, m);
+	if (applied && command_note(t, command, err))
+		return err->code;
+	return work_solved_note(t, err);
 }
 
 int

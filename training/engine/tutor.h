@@ -13,6 +13,7 @@ struct venue {
 	 * that are set up for it already, or that it needs. */
 	enum world world;
 	enum exercise_place machines; /* which ones; PLACE_SIMULATED = whichever it has */
+	unsigned site;                /* of the tutorial's cluster, unless that is on lab VMs */
 	struct waiting waiting;
 };
 
@@ -27,6 +28,7 @@ struct tutor {
 	struct stage *stage;
 	struct progress progress;
 	bool paper; /* it is done as a part of the exam */
+	bool hosted; /* the wizard has the machines open: the stage must not open its own */
 	bool set;   /* its practice machines run */
 };
 
@@ -51,6 +53,8 @@ void tutor_close(struct tutor *t);
 bool tutor_judges(const struct tutor *t);
 /* A prediction is solved once it is made, whether or not it was right. */
 bool tutor_solved(const struct tutor *t);
+/* Are its questions due? Those of a panel wait for the goals. */
+bool tutor_asks(const struct tutor *t);
 /* Does this question still need an answer, or a better one? */
 bool tutor_awaits(const struct tutor *t, size_t ask);
 /* "Still to do: 1 goal, 2 questions."; nothing once it is solved, or its solution was shown. */
@@ -60,6 +64,11 @@ const struct exercise *tutor_next(const struct tutor *t);
 int tutor_answer(struct tutor *t, const struct exercise_ask *a, const char *typed, struct err *err);
 /* A command of work.h, after which the goals are judged. */
 int tutor_do(struct tutor *t, const char *command, struct err *err);
+/* Judges the goals by what the wizard has found; with `applied`, it records that apply. */
+int tutor_observe(struct tutor *t, const struct plan *plan, const struct model *m, bool applied,
+		  struct err *err);
+/* Is the open exercise done in the wizard on lab VMs? */
+bool tutor_builds_in_lab(const struct tutor *t);
 /* Records seconds that have passed already, through work_tick(), and judges the goals. */
 int tutor_waited(struct tutor *t, int seconds, struct err *err);
 /* The i-th drill to replay, from 0; NULL = no more, or it would give answers away. */

@@ -141,16 +141,18 @@ work_setting(const struct model *m, const char *id, void **ret_object)
 const struct field *
 work_field(const struct stage *s, size_t i, void **ret_object)
 {
+	CLEAN_STR id = STR_INIT(256);
 	if (i >= s->ex->edits.n)
 		return NULL;
-	return work_setting(&s->ws.model, s->ex->edits.at[i], ret_object);
+	stage_text(s, s->ex->edits.at[i], &id);
+	return work_setting(&s->ws.model, str_text(&id), ret_object);
 }
 
 bool
 work_adds_lun(const struct stage *s, const struct lun *lun)
 {
 	void *object;
-	for (size_t i = 0; lun && s->ex->panel && work_field(s, i, &object); i++)
+	for (size_t i = 0; lun && exercise_adds_lun(s->ex) && work_field(s, i, &object); i++)
 		if (object == lun)
 			return true;
 	return false;
@@ -166,10 +168,15 @@ setting_change(struct stage *s, const char *text, struct err *err)
 	const struct field *f;
 	void *object;
 	for (size_t i = 0; (f = work_field(s, i, &object)); i++) {
-		if (!strcmp(id, s->ex->edits.at[i]) || !strcmp(id, f->key))
-			return typed_set(f, &s->ws.model, object, text + n + strspn(text + n, " ="),
-					 err);
-		str_addf(&known, "%s%s", i ? ", " : "", s->ex->edits.at[i]);
+		CLEAN_STR dealt = STR_INIT(256);
+		stage_text(s, s->ex->edits.at[i], &dealt);
+		str_addf(&known, "%s%s", i ? ", " : "", str_text(&dealt));
+		if (strcmp(id, str_text(&dealt)) != 0 && strcmp(id, f->key) != 0)
+			continue;
+		if (typed_set(f, &s->ws.model, object, text + n + strspn(text + n, " ="), err))
+			return err->code;
+		s->work->build.filled |= i < 64 ? UINT64_C(1) << i : 0;
+		return 0;
 	}
 	err_set(err, E_INPUT, _("'%s' cannot be changed in this exercise"), id);
 	err_hint(err, _("Available: %s."), str_text(&known));
@@ -278,6 +285,7 @@ work_words(const struct stage *s, struct str *out)
 {
 	const struct field *f;
 	void *object;
+	bool blank = false; /* the desired state would show what is to be typed */
 	if (s->ex->tool == TOOL_FAILURES)
 		scene_words(&s->work->sandbox.scene, out);
 	if (s->work->result.len)
@@ -285,11 +293,15 @@ work_words(const struct stage *s, struct str *out)
 	if (s->work->status)
 		status_text_add(out, s->work->status);
 	for (size_t i = 0; (f = work_field(s, i, &object)); i++) {
-		str_addf(out, "%s (%s) = ", _(f->label), s->ex->edits.at[i]);
-		field_get(f, object, out);
+		str_addf(out, "%s (", _(f->label));
+		stage_text(s, s->ex->edits.at[i], out);
+		str_add(out, ") = ");
+		blank |= build_is_blank(s, i);
+		if (!build_is_blank(s, i))
+			field_get(f, object, out);
 		str_addc(out, '\n');
 	}
-	for (size_t i = 0; i < s->work->build.panel.rows.n; i++) {
+	for (size_t i = 0; !blank && i < s->work->build.panel.rows.n; i++) {
 		str_addc(out, '\n');
 		panel_row_add(out, &s->work->build.panel.rows.at[i]);
 	}

@@ -169,7 +169,9 @@ work_goal_check(struct stage *s, const struct exercise_goal *g, struct err *err)
 	const char *fact;
 	struct sandbox b;
 	if (s->ex->panel && g->rule == GOAL_IS) {
-		conditions_hold(&s->ws.model, g->what, err);
+		CLEAN_STR dealt = STR_INIT(4096);
+		stage_text(s, g->what, &dealt);
+		conditions_hold(&s->ws.model, str_text(&dealt), err);
 		return err->code;
 	}
 	if (g->rule < GOAL_SURVIVES) {

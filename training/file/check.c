@@ -132,17 +132,50 @@ places_check(struct folder *f, bool both)
 			said_check(f, &g->text, g->line, "text", both);
 }
 
+static bool
+is_edited(const struct exercise *ex, const char *id)
+{
+	for (size_t i = 0; i < ex->edits.n; i++)
+		if (!strcmp(ex->edits.at[i], id))
+			return true;
+	return false;
+}
+
+static void
+blanks_check(struct folder *f)
+{
+	CLEANUP(freep) char *copy = xstrdup(f->ex->blank ? f->ex->blank : "");
+	char *rest = copy, *id;
+	while ((id = part_next(&rest, " ")))
+		if (*id && !is_edited(f->ex, id))
+			notes_add(&f->notes, f->ex->tool_line, _("Add it to 'edit'."),
+				  _("'%s' starts empty, but cannot be changed"), id);
+}
+
 static void
 panel_check(struct folder *f, bool both)
 {
-	const struct exercise *ex = f->ex;
+	struct exercise *ex = f->ex;
 	const char *hint = _("See the list of keys in docs/write-exercises.md.");
 	const struct exercise_trap *trap;
-	if (ex->tool == TOOL_PANEL && (!ex->panel || !ex->edits.n))
-		notes_add(&f->notes, ex->tool_line, hint, _("'%s' is missing"),
-			  ex->panel ? "edit" : "panel");
-	if (ex->tool != TOOL_PANEL && (ex->panel || ex->traps.n))
+	bool predicts = ex->panel && !strcmp(ex->panel, "drill") && ex->kind == EXERCISE_PREDICT;
+	/* On a built cluster, the work of these two chapters is done in the last two panels. */
+	if (ex->panel && !ex->start && word_in("luns cluster", ex->panel))
+		ex->panel = strcmp(ex->panel, "luns") ? "quorum" : "add-storage";
+	if (!ex->panel && (ex->tool == TOOL_PANEL || (ex->start && !strcmp(ex->start, START_AT_PANEL))))
+		notes_add(&f->notes, ex->tool_line, hint, _("'%s' is missing"), "panel");
+	if (ex->tool != TOOL_PANEL && ((ex->panel && !predicts) || ex->traps.n))
 		notes_add(&f->notes, 1, hint, _("'%s' is missing"), "tool = panel");
+	for (size_t i = 0; predicts && i < ex->asks.n; i++)
+		if (ex->asks.at[i].measure.of != QUANTITY_OUTAGE)
+			notes_add(&f->notes, ex->asks.at[i].line,
+				  _("Write a measurement and a tolerance: power.outage within 30 %"),
+				  _("'%s' is not a measurement with a tolerance"), ex->asks.at[i].id);
+	blanks_check(f);
+	for (size_t i = 0; ex->tool == TOOL_PANEL && i < ex->asks.n; i++)
+		if (ex->asks.at[i].measure.of != QUANTITY_NONE || ex->asks.at[i].by_when)
+			notes_add(&f->notes, ex->asks.at[i].line, _("Name one of its choices."),
+				  _("a panel cannot measure the answer to '%s'"), ex->asks.at[i].id);
 	vec_each(trap, &ex->traps) {
 		said_check(f, &trap->say, trap->line, "say", both);
 		if (!trap->when)
@@ -174,7 +207,8 @@ tool_check(struct folder *f)
 			  _("'%s' is missing"), "tool");
 	if (!ex->tool)
 		return;
-	if (ex->kind != EXERCISE_DO || ex->places != 1u << PLACE_SIMULATED || ex->asks.n)
+	if (ex->kind != EXERCISE_DO || ex->places != 1u << PLACE_SIMULATED ||
+	    (ex->asks.n && ex->tool != TOOL_PANEL))
 		notes_add(&f->notes, ex->tool_line,
 			  _("Write kind = do, and remove 'place' and the questions."),
 			  _("a tool is only for a hands-on exercise on simulated machines"));

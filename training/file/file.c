@@ -187,6 +187,7 @@ static const struct {
 	{ "edit", set_list },	{ "given", set_list },	{ "solve", set_list },
 	{ "example", set_example }, { "runbook", set_runbook }, { "recorded", set_recorded },
 	{ "resiliency", set_resiliency }, { "panel", set_panel }, { "subject", set_subject },
+	{ "blank", set_blank },
 };
 
 static void
@@ -247,7 +248,7 @@ exercise_key(struct folder *f, const struct ini_entry *e)
 					     "task.hyperv", "tool", "edit", "given", "solve",
 					     "platforms", "example", "runbook", "recorded",
 					     "term.linux", "term.hyperv", "resiliency", "panel",
-					     "subject", NULL };
+					     "subject", "blank", NULL };
 	char name[INI_KEY_MAX + 1];
 	key_name(e->key, name);
 	struct said *said = exercise_said(f, name);

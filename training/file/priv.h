@@ -41,9 +41,10 @@ bool said_set(struct folder *f, struct said *s, const struct ini_entry *e);
 void set_resiliency(struct folder *f, const struct ini_entry *e);
 void set_platforms(struct folder *f, const struct ini_entry *e);
 void set_recorded(struct folder *f, const struct ini_entry *e);
-/* The keys `tool`, `panel` and `subject`, and those of f->trap. */
+/* The keys `tool`, `panel`, `blank` and `subject`, and those of f->trap. */
 void set_tool(struct folder *f, const struct ini_entry *e);
 void set_panel(struct folder *f, const struct ini_entry *e);
+void set_blank(struct folder *f, const struct ini_entry *e);
 void set_subject(struct folder *f, const struct ini_entry *e);
 void trap_key(struct folder *f, const struct ini_entry *e);
 /* Reports a word of the entry that is none of these. */

@@ -27,11 +27,19 @@ set_tool(struct folder *f, const struct ini_entry *e)
 void
 set_panel(struct folder *f, const struct ini_entry *e)
 {
-	static const char *const chapters[] = { "domain", "target", "initiator", "luns", "cluster",
-						NULL };
+	static const char *const chapters[] = {
+		"machines", "domain", "hypervisors", "target", "initiator", "luns", "service",
+		"validation", "cluster", "vm", "ha", "drill", "add-storage", "quorum", NULL,
+	};
 	int index = word_take(f, e, chapters);
 
 	f->ex->panel = index < 0 ? NULL : chapters[index];
+}
+
+void
+set_blank(struct folder *f, const struct ini_entry *e)
+{
+	f->ex->blank = arena_strdup(f->ex->arena, e->value);
 }
 
 void

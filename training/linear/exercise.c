@@ -160,6 +160,8 @@ static const struct exercise_ask *
 ask_next(const struct tutor *t)
 {
 	const struct exercise_ask *a;
+	if (!tutor_asks(t))
+		return NULL;
 	vec_each(a, &t->ex->asks)
 		if (!t->progress.given[a - t->ex->asks.at])
 			return a;
@@ -249,7 +251,7 @@ act(struct tutor *t, const struct exercise_ask *a, const char *typed)
 			machines_act(t, "t", &err);
 		else if (!strcmp(typed, "u"))
 			tutor_reset(t, &err);
-		else if (t->ex->tool)
+		else if (t->ex->tool && !a)
 			command_do(t, typed, &err);
 		else if (a && *typed && strcmp(typed, "?") != 0)
 			tutor_answer(t, a, typed, &err);
@@ -275,7 +277,7 @@ exercise_do(struct exercise_session *t, char **line, size_t *size)
 		say(linear_reference_keys(t));
 		if (!prompt_read(t->tutor.paper
 				  ? _("Answer, < back:")
-				  : t->tutor.ex->tool
+				  : t->tutor.ex->tool && !a
 				  ? _("Command, i hint, s solution, u start over, < back, q quit:")
 				  : _("Answer, i hint, s solution, u start over, < back, q quit:"),
 			  line, size) ||

@@ -126,8 +126,9 @@ catalogue_title(struct screen *screen)
 static const char *
 catalogue_hint(struct screen *screen)
 {
-	(void)screen;
-	return _("Do them from top to bottom. They never touch anybody else's machines.");
+	if (exercise_has_sandbox(((struct catalogue *)screen)->t))
+		return _("Do them from top to bottom. 0 opens a cluster to break as you like.");
+	return _("The exercises never touch anybody else's machines.");
 }
 
 static void
@@ -208,7 +209,7 @@ static void
 catalogue_actions(struct screen *screen, struct action_set *set)
 {
 	if (exercise_has_sandbox(((struct catalogue *)screen)->t))
-		action_add_as(set, ACTION_NODE_ALL, _("Sandbox"));
+		action_lead(set, ACTION_NODE_ALL, _("Sandbox"));
 	action_add_as(set, ACTION_ENTER, _("Open"));
 	action_add(set, ACTION_FIND);
 	if (((struct catalogue *)screen)->went_back)

@@ -307,10 +307,8 @@ rows_paint(struct worksheet *s, const struct area *a)
 
 		paint_clip(a, y, 0, a->w - 1, s->top + y == focused ? ROLE_FOCUS : roles[r->kind],
 			   r->text, CLIP_END);
-		if (s->top + y != focused)
-			continue;
-		paint_text(a, y, 0, ROLE_FOCUS, ">");
-		paint_cursor(a, y, 0);
+		if (s->top + y == focused)
+			paint_cursor(a, y, 0);
 	}
 	paint_target(a, row_hit, s);
 	if ((int)s->rows.n > a->h)
