@@ -154,6 +154,7 @@ sequel_exercise(const struct wizard_setup *setup, const struct options *o, bool 
 		.term = setup->term,
 		.venue = exercise_venue(o),
 		.sandbox = setup->sequel->command == SEQUEL_SANDBOX,
+		.speed = setup->speed,
 	};
 
 	if (setup->sequel->platform == PLATFORM_HYPERV) {
@@ -281,6 +282,7 @@ exercise_front(const struct verb_entry *v, int argc, char **argv)
 		.from = o.from,
 		.venue = exercise_venue(&o),
 		.exam_only = exam,
+		.speed = o.shot ? 0 : WIZARD_SPEED,
 		.shot = o.shot,
 	};
 	int code = parsed ? EXIT_DONE : EXIT_INPUT;

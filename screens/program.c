@@ -10,6 +10,7 @@
 #include "wizard/change.h"
 #include "wizard/drills.h"
 #include "wizard/surveyed.h"
+#include "wizard/host.h"
 #include "wizard/vmguide.h"
 #include "wizard/wizardcockpit.h"
 #include "screens/cockpit/screen.h"
@@ -338,6 +339,8 @@ static void
 drill_over(struct wizard *w, int code)
 {
 	struct drill_view v;
+	if (w->setup.host)
+		w->setup.host->over(w->setup.host->ctx, HOST_DRILLED);
 	if (w->leaving) {
 		app_stop(w->app);
 		return;
@@ -597,6 +600,33 @@ wizard_begin(void *ctx)
 		screen_cluster(w, setup->file, setup->world);
 }
 
+struct app_setup
+wizard_init(struct wizard *w, const struct wizard_setup *setup, struct loop *loop)
+{
+	*w = (struct wizard){ .setup = *setup, .loop = loop, .front = &front };
+	w->asker = (struct asker){ question_ask, w, N_("This task was not run. r retries only this "
+						       "task, and repeats its question.") };
+	workspace_init(&w->ws, setup->sv, loop);
+	pager_init(&w->log);
+	return (struct app_setup){
+		.term = setup->term,
+		.chrome = { .program = "bascule" },
+		.may_quit = may_quit,
+		.ending = ending,
+		.action = wizard_action,
+		.ctx = w,
+	};
+}
+
+void
+wizard_done(struct wizard *w)
+{
+	free(w->place);
+	vec_free(&w->asked);
+	workspace_done(&w->ws);
+	pager_done(&w->log);
+}
+
 /* Screens look at the cluster: they go first. */
 static void
 wizard_end(struct wizard *w)
@@ -608,25 +638,17 @@ wizard_end(struct wizard *w)
 	wizard_forget(w);
 	surveyed_drop(w);
 	w->app = app_free(w->app);
-	free(w->place);
-	vec_free(&w->asked);
 }
 
 int
 wizard_main(const struct wizard_setup *setup)
 {
 	struct err err = { 0 };
-	struct wizard w = { .setup = *setup, .loop = loop_new() };
-	struct app_setup app = {
-		.term = setup->term,
-		.chrome = { .program = "bascule" },
-		.may_quit = may_quit,
-		.ending = ending,
-		.action = wizard_action,
-		.ctx = &w,
-	};
+	struct wizard w;
+	struct app_setup app = wizard_init(&w, setup, loop_new());
 	struct shot *script = setup->shot ? wizard_script(&w) : NULL;
 	if (setup->shot && !script) {
+		wizard_done(&w);
 		loop_free(w.loop);
 		return EXIT_INPUT;
 	}
@@ -634,11 +656,6 @@ wizard_main(const struct wizard_setup *setup)
 		shot_size(script, &app.term);
 	if (setup->sequel) /* after the exercises, the first screen has the same platform */
 		w.demo_platform = setup->sequel->platform;
-	w.front = &front;
-	w.asker = (struct asker){ question_ask, &w, N_("This task was not run. r retries only this "
-						       "task, and repeats its question.") };
-	workspace_init(&w.ws, setup->sv, w.loop);
-	pager_init(&w.log);
 	w.app = app_new(w.loop, &app, &err);
 	if (!w.app) {
 		w.code = EXIT_FAILED;
@@ -658,8 +675,7 @@ wizard_main(const struct wizard_setup *setup)
 	if (err.code)
 		fprintf(stderr, _("bascule: %s\n  %s\n"), err.what, err.hint);
 	shot_free(script);
-	workspace_done(&w.ws);
-	pager_done(&w.log);
+	wizard_done(&w);
 	loop_free(w.loop);
 	return w.code;
 }

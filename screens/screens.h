@@ -7,11 +7,21 @@
 struct shot;
 /* The script of setup.shot, which takes the place of the terminal. NULL after it was told. */
 struct shot *wizard_script(struct wizard *w);
+/* What such a script can wait for. */
+extern const char *const wizard_script_conditions[];
+bool wizard_script_holds(void *wizard, const char *condition);
 /* Plays it on the app; afterwards the exit code is that of the script. */
 void wizard_play(struct wizard *w, struct shot *s);
 
 /* The whole wizard, from the terminal taken to the terminal given back. An exit code. */
 int wizard_main(const struct wizard_setup *setup);
+
+/* For a host (wizard/host.h), which has the app: it sets w->app, and passes on to the callbacks
+ * that are returned. wizard_done() comes after wizard_close() and app_free(). */
+struct app_setup wizard_init(struct wizard *w, const struct wizard_setup *setup, struct loop *loop);
+void wizard_done(struct wizard *w);
+/* Whether the host's user may do this now. */
+bool wizard_host_allows(const struct wizard *w, enum action action);
 
 /* A message to be read, in a dialog. */
 void wizard_message(struct wizard *w, const char *title, const char *text);

@@ -15,10 +15,10 @@
 /* 15 January 2026, 9 o'clock. */
 enum { FIRST_DAY_S = 1768467600 };
 
-static const char *const conditions[] = { "idle", "running", "asking", NULL };
+const char *const wizard_script_conditions[] = { "idle", "running", "asking", NULL };
 
-static bool
-holds(void *ctx, const char *condition)
+bool
+wizard_script_holds(void *ctx, const char *condition)
 {
 	const struct wizard *w = ctx;
 	if (!strcmp(condition, "asking"))
@@ -46,8 +46,8 @@ wizard_script(struct wizard *w)
 {
 	struct err err = { 0 };
 	const struct shot_setup setup = {
-		.conditions = conditions,
-		.holds = holds,
+		.conditions = wizard_script_conditions,
+		.holds = wizard_script_holds,
 		.ctx = w,
 		.out = stdout,
 	};

@@ -220,6 +220,10 @@ key_event(struct app *app, uint32_t code, bool pasted)
 	app->dirty = app->urgent = true;
 	if (grabs && k.action != ACTION_RELEASE)
 		k.action = ACTION_NONE;
+	if (k.action && app->setup.allows && !app->setup.allows(app->setup.ctx, k.action)) {
+		app_say(app, ROLE_HINT, "%s", _("This key does nothing during exercises."));
+		return;
+	}
 	if (s && s->ops->key && s->ops->key(s, &k))
 		return;
 	if (k.action == ACTION_NONE)

@@ -56,6 +56,8 @@ struct app_setup {
 	/* SIGTERM, SIGHUP or the terminal is gone: stop what runs; app_stop() follows by itself
 	 * unless this returns false, and then the owner calls it. */
 	bool (*ending)(void *ctx, int signo);
+	/* Any other action reaches no screen, key bar or help. NULL = all are allowed. */
+	bool (*allows)(void *ctx, enum action action);
 	/* An action that no screen took; false = not mine either. */
 	bool (*action)(void *ctx, const struct key *k);
 	void *ctx;

@@ -93,6 +93,9 @@ collect_actions(struct app *app)
 	app->shown.editing = s && s->ops->editing && s->ops->editing(s);
 	if (s && s->ops->actions)
 		s->ops->actions(s, &app->shown);
+	for (int a = ACTION_NONE + 1; app->setup.allows && a < ACTION__COUNT; a++)
+		if (!app->setup.allows(app->setup.ctx, (enum action)a))
+			action_remove(&app->shown, (enum action)a);
 }
 
 static void

@@ -58,7 +58,7 @@ void
 form_value(const struct form_field *ff, struct str *out)
 {
 	str_clear(out);
-	if (ff->get)
+	if (ff->get && !ff->blank)
 		ff->get(ff, out);
 }
 
@@ -224,6 +224,8 @@ form_store(struct form *f, size_t i, const char *text)
 	}
 	f->state[i].mistake = (struct err){ 0 };
 	f->unsaved |= ff->type != FORM_BUTTON;
+	if (f->stored)
+		f->stored(f->ctx, ff, text);
 	return true;
 }
 

@@ -35,6 +35,7 @@ struct form_field {
 	size_t max_bytes;  /* a longer text is refused; 0 = 4095 */
 	bool required;
 	bool read_only;
+	bool blank; /* it is shown empty, whatever get() has */
 	void (*get)(const struct form_field *f, struct str *out);
 	/* 0, or an error whose sentence and hint are shown; then nothing is stored. */
 	int (*set)(const struct form_field *f, const char *text, struct err *e);
@@ -64,6 +65,7 @@ struct form {
 	int top;      /* first row seen */
 	int page, width;
 	void (*clicked)(void *ctx); /* a field has the focus by a click: the form has it too; may be NULL */
+	void (*stored)(void *ctx, const struct form_field *f, const char *text); /* may be NULL */
 	void *ctx;
 	int pick;     /* choice pointed at while they are open */
 	bool open;    /* the choices of the focused field */

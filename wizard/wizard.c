@@ -13,6 +13,7 @@
 #include "wizard/change.h"
 #include "wizard/demo.h"
 #include "wizard/drills.h"
+#include "wizard/host.h"
 #include "wizard/pings.h"
 #include "wizard/reread.h"
 #include "wizard/vmsources.h"
@@ -190,8 +191,12 @@ wizard_leave(struct wizard *w)
 int
 wizard_world_enter(struct wizard *w, struct err *err)
 {
+	CLEAN_STR spoilt = STR_INIT(16 * 1024);
+	if (w->setup.host)
+		w->setup.host->faults(w->setup.host->ctx, &w->ws.model, &spoilt);
 	struct world_setup setup = {
 		.world = w->ws.world,
+		.spoilt = spoilt.s,
 		.folder = w->ws.home.machines,
 		.anew = w->anew,
 		.faults = w->ws.world == WORLD_SIMULATED ? w->setup.faults : NULL,
@@ -445,6 +450,9 @@ run_over(void *ctx, int code)
 		undo_refused(w, &refused);
 	if (w->refusal.len)
 		refusal_keep(w);
+	if (w->setup.host)
+		w->setup.host->over(w->setup.host->ctx,
+				    w->mode == MODE_APPLY ? HOST_APPLIED : HOST_CHECKED);
 	if (w->change && !w->leaving)
 		change_run_over(w->change, code);
 	else

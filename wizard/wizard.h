@@ -54,6 +54,7 @@ struct wizard_setup {
 	struct term_setup term;
 	struct sequel *sequel; /* is filled in */
 	void (*sandbox)(struct wizard *w); /* opens the demo's sandbox */
+	const struct wizard_host *host;    /* host.h; NULL = the wizard is the program */
 	const char *file;   /* the cluster file to begin with; NULL = Welcome */
 	enum world world;   /* of that file */
 	bool world_given;   /* --world is lab or simulated: "New cluster" does not ask */

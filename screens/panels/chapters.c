@@ -1,5 +1,6 @@
 /* The screen of the chapters, from where everything is begun: its focus and its keys. */
 #include "screens/panels/page.h"
+#include "screens/panels/panel-host.h"
 
 #include <string.h>
 #include "base/nls.h"
@@ -132,6 +133,8 @@ chapters_title(struct screen *screen)
 	static char title[64];
 	struct chapters *s = (struct chapters *)screen;
 	CLEAN_STR text = STR_INIT(sizeof title);
+	if (s->w->setup.host)
+		return s->w->setup.host->title(s->w->setup.host->ctx);
 	str_addf(&text, _("chapter %d/%d"), panel_number(s, s->in_list ? s->page : s->chapter),
 		 panel_number(s, panel_pages(s) - 1));
 	str_put(title, sizeof title, str_text(&text));
@@ -300,6 +303,8 @@ chapters_key(struct screen *screen, const struct key *k)
 {
 	struct chapters *s = (struct chapters *)screen;
 	s->w->seeks_cockpit = false;
+	if (s->w->setup.host && s->w->setup.host->key(s->w->setup.host->ctx, k))
+		return true;
 	if (s->in_list && panel_key(s, k))
 		return true;
 	if (k->action == ACTION_FIND) {
@@ -391,6 +396,8 @@ chapters_actions(struct screen *screen, struct action_set *set)
 	actions_add(s, set);
 	if (s->in_list)
 		panel_actions(s, set);
+	if (s->w->setup.host)
+		s->w->setup.host->actions(s->w->setup.host->ctx, set);
 }
 
 static bool

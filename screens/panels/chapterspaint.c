@@ -1,5 +1,6 @@
 /* Paints the matrix of a chapter's steps and machines, and the task that has the focus. */
 #include "screens/panels/chapterspriv.h"
+#include "screens/panels/panel-host.h"
 
 #include <string.h>
 #include "base/nls.h"
@@ -270,7 +271,7 @@ chapters_paint(struct screen *screen, const struct area *a)
 	if (s->w->running && !s->tick)
 		s->tick = loop_timer_add(s->w->loop, TICK_MS, tick, s);
 	if (s->in_list) {
-		panel_paint(s, a);
+		host_paint(s, a);
 		return;
 	}
 	screen->framed = false;

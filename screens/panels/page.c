@@ -1,5 +1,6 @@
 /* The panels that have parts of their own. */
 #include "screens/panels/page.h"
+#include "screens/panels/panel-host.h"
 
 #include <string.h>
 
@@ -63,9 +64,11 @@ bool
 page_button(struct chapters *s, enum panel_focus which, struct page_button *ret)
 {
 	const struct page_type *type = page_type(s, s->page);
+	bool closed;
 
 	*ret = (struct page_button){ 0 };
-	return type->button && type->button(s, which, ret);
+	return host_button(s, which, ret, &closed) ||
+	       (!closed && type->button && type->button(s, which, ret));
 }
 
 void

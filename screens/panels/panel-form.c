@@ -1,5 +1,6 @@
 /* The form of a panel: a chapter's settings, or the fields that its page brings. */
 #include "screens/panels/page.h"
+#include "screens/panels/panel-host.h"
 
 #include <string.h>
 #include "base/nls.h"
@@ -108,6 +109,7 @@ panel_form_make(struct chapters *s)
 	form_propose(&s->form, 0);
 	s->form.compact = true;
 	s->form.clicked = form_clicked;
+	s->form.stored = host_field_stored;
 	s->form.ctx = s;
 }
 
@@ -147,6 +149,7 @@ panel_form_update(struct chapters *s)
 		field_lock(s, &s->fields[i]);
 	if (s->opened && s->opened->update)
 		s->opened->update(s, held);
+	host_fields_update(s);
 	for (size_t i = 0; i < s->form.nfields; i++)
 		any |= !s->fields[i].read_only && s->fields[i].type != FORM_HEADING &&
 		       (!s->fields[i].when || s->fields[i].when(&s->fields[i]));

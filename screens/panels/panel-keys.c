@@ -1,6 +1,7 @@
 /* The keys and buttons of a panel, and what follows when a run ends. Only simulated machines are
  * changed at once: for all others, Apply and Build open the preview, whose focus is on Back. */
 #include "screens/panels/page.h"
+#include "screens/panels/panel-host.h"
 
 #include <string.h>
 #include "base/nls.h"
@@ -18,7 +19,7 @@ page_show(struct chapters *s, size_t page)
 {
 	size_t last = s->w->view->chapters.n - 1;
 
-	s->page = page;
+	s->page = page = host_page(s, page);
 	s->prospect.known = false;
 	s->file_refusal = (struct err){ 0 };
 	change_check_file(s->w, &s->file_refusal);
@@ -100,6 +101,11 @@ panel_go(struct chapters *s, size_t page)
 {
 	if (page == s->page || page >= panel_pages(s))
 		return true;
+	if (s->w->setup.host) {
+		app_say(s->w->app, ROLE_HINT, "%s",
+			_("Each chapter is an exercise of its own. F8 lists them."));
+		return false;
+	}
 	if (!panel_is_extra(s) && !panel_save(s))
 		return false;
 	s->following = false;
@@ -113,7 +119,7 @@ panel_go(struct chapters *s, size_t page)
 void
 panel_back(struct chapters *s)
 {
-	if (s->page)
+	if (s->page && !s->w->setup.host)
 		panel_go(s, s->page - 1);
 	else if (!panel_is_busy(s))
 		app_back(s->w->app);
@@ -139,7 +145,7 @@ run_directly(struct chapters *s, const struct selection *sel)
 static bool
 runs_directly(const struct chapters *s, enum press press)
 {
-	return press != PRESS_PREVIEW && s->w->ws.world == WORLD_SIMULATED;
+	return s->w->setup.host || (press != PRESS_PREVIEW && s->w->ws.world == WORLD_SIMULATED);
 }
 
 /* Goes to the first panel up to `last` whose settings are incomplete. */
@@ -207,7 +213,11 @@ panel_press(struct chapters *s, enum press press)
 {
 	struct page_button own;
 
-	switch (press) {
+	if (press != PRESS_OWN_MIDDLE && press != PRESS_TASKS && host_blank_focus(s)) {
+		app_say(s->w->app, ROLE_WARN, "%s", _("Fill in this field first."));
+		return;
+	}
+	switch (host_press(s, press)) {
 	case PRESS_OWN_MIDDLE:
 	case PRESS_OWN_RIGHT:
 		if (page_button(s, press == PRESS_OWN_RIGHT ? ON_NEXT : ON_MIDDLE, &own))
@@ -340,6 +350,8 @@ panel_looked(struct chapters *s)
 	} else if (s->opened && s->opened->checked) {
 		s->opened->checked(s);
 	}
+	if (s->focus == ON_NEXT && !s->queued)
+		host_blank_focus(s);
 	s->following = false;
 	if (run_code(s->w->run) == EXIT_STOPPED)
 		s->queued = PRESS_NOTHING;

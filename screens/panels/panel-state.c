@@ -214,6 +214,8 @@ panel_right(struct chapters *s)
 		return PRESS_RETRY;
 	if (!x && chapter_word(s, s->page) == VIEW_UNASKED && !s->w->running)
 		return PRESS_CHECK;
+	if (s->w->setup.host)
+		return PRESS_APPLY;
 	if (is_walk(s))
 		return !strcmp(page_id(s, s->page), "ha") && panel_can_build(s) ? PRESS_BUILD
 										: press_onward(s);
@@ -229,7 +231,7 @@ panel_middle(struct chapters *s)
 
 	if (page_button(s, ON_MIDDLE, &own))
 		return PRESS_OWN_MIDDLE;
-	if (panel_is_busy(s) || panel_trouble(s))
+	if (panel_is_busy(s) || panel_trouble(s) || s->w->setup.host)
 		return PRESS_TASKS;
 	if (panel_right(s) == PRESS_APPLY ||
 	    (is_walk(s) && (panel_has_work(s) || s->settings.draft)))
@@ -299,7 +301,8 @@ panel_hint(struct chapters *s)
 	if (s->focus == ON_RAIL)
 		return _("Up and Down choose a chapter. Enter opens it, Right lists its tasks.");
 	if (s->focus == ON_BACK)
-		return s->page ? _("Enter shows the previous chapter. Nothing is undone.")
+		return s->w->setup.host ? _("Enter goes back to the list. Your work is kept.")
+		       : s->page ? _("Enter shows the previous chapter. Nothing is undone.")
 			       : _("Enter goes back to the first screen.");
 	if (page_button(s, s->focus, &own))
 		return own.hint;

@@ -283,6 +283,7 @@ build_apply(struct stage *s, const char *name, struct err *err)
 		attempt_run(&(struct attempt){ .s = s, .name = name }, MODE_APPLY);
 	s->ws.sv->world_close();
 	s->work->build.trap = trap;
+	s->work->build.changed = true;
 	if (!err->code && trap) {
 		str_add(&s->work->result, "\n\n");
 		stage_text(s, said_text(&trap->say), &s->work->result);
@@ -318,6 +319,7 @@ build_observe(struct stage *s, const struct plan *plan, const struct model *m, b
 		    strstr(str_text(&faults), foreign))
 			str_add(erased, (*t)->lun->name);
 	}
+	b->changed |= applied;
 	b->erased |= erased->len > 0;
 	if (applied || b->trap != trap)
 		b->trap = applied ? trap : NULL;

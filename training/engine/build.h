@@ -12,6 +12,7 @@ struct build {
 	struct model applied; /* the settings of that run */
 	struct quorum quorum; /* as the exercise began */
 	bool succeeded;       /* the last run was an apply, and no task is left */
+	bool changed;         /* an apply has run since the exercise began */
 	bool erased;          /* an apply has destroyed data */
 	const struct exercise_trap *trap; /* the first that the last apply fell into; NULL = none */
 	uint64_t filled;      /* bits, by place in `edit`: the trainee has given a value */

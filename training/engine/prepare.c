@@ -74,10 +74,12 @@ steps_apply(struct stage *s, struct err *err)
 static bool
 start_is_wanted(enum exercise_place place, const char *step, struct exercise *const *all, size_t n)
 {
-	for (size_t i = 0; i < n; i++)
-		if (all[i]->places & 1u << place &&
-		    !strcmp(all[i]->start ? all[i]->start : "", step ? step : ""))
+	for (size_t i = 0; i < n; i++) {
+		const char *start = exercise_lab_start(all[i]);
+		if ((all[i]->places & 1u << place || all[i]->subject == SUBJECT_TUTORIAL) &&
+		    !strcmp(start ? start : "", step ? step : ""))
 			return true;
+	}
 	return false;
 }
 

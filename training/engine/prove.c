@@ -331,7 +331,7 @@ tool_prove(struct proof *p)
 		return;
 	}
 	goals_judge(p->stage);
-	if (goals_are_green(p->stage))
+	if (goals_are_green(p->stage) && !p->ex->asks.n)
 		notes_add(&p->notes, p->ex->tool_line,
 			  _("Add a goal that is not reached at the start."),
 			  _("the trainee has nothing to do on simulated machines"));

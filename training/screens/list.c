@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "base/wall.h"
 #include "engine/run/run.h"
+#include "training/screens/wizard.h"
 #include "tui/dialog.h"
 #include "tui/list.h"
 #include "tui/shot.h"
@@ -162,6 +163,8 @@ exercise_open(struct exercise_session *t, const struct exercise *ex)
 	struct err err = { 0 };
 	if (tutor_open(&t->tutor, ex, &err))
 		app_say(t->app, ROLE_FAIL, "%s", err.what);
+	else if (ex->panel)
+		hosted_open(t->hosted);
 	else
 		screen_exercise(t);
 }
@@ -227,6 +230,7 @@ catalogue_shown(struct screen *screen)
 {
 	struct catalogue *s = (struct catalogue *)screen;
 	const struct exercise *left = s->t->tutor.ex;
+	hosted_close(s->t->hosted);
 	tutor_leave(&s->t->tutor);
 	exercise_badge(s->t);
 	rows_fill(s);
@@ -312,8 +316,10 @@ static bool
 exercise_action(void *ctx, const struct key *k)
 {
 	struct exercise_session *t = ctx;
-	if (k->action == ACTION_GUIDE && !app_top(t->app)->ops->size)
-		return reference_key(t, k);
+	if (k->action == ACTION_GUIDE)
+		return app_top(t->app)->ops->size || reference_key(t, k);
+	if (t->hosted->open)
+		return t->hosted->app.action(&t->hosted->w, k);
 	if (k->action != ACTION_SUSPEND && k->action != ACTION_SAVE_SCREEN &&
 	    k->action != ACTION_CHAPTERS && k->action != ACTION_LOG)
 		return false;
@@ -322,11 +328,30 @@ exercise_action(void *ctx, const struct key *k)
 }
 
 static bool
+exercise_allows(void *ctx, enum action action)
+{
+	const struct hosted *h = ((struct exercise_session *)ctx)->hosted;
+	return !h->open || wizard_host_allows(&h->w, action);
+}
+
+static bool
+exercise_may_quit(void *ctx)
+{
+	struct hosted *h = ((struct exercise_session *)ctx)->hosted;
+	return !h->open || h->app.may_quit(&h->w);
+}
+
+static bool
+exercise_ending(void *ctx, int signo)
+{
+	struct hosted *h = ((struct exercise_session *)ctx)->hosted;
+	return !h->open || h->app.ending(&h->w, signo);
+}
+
+static bool
 condition_holds(void *ctx, const char *condition)
 {
-	(void)ctx;
-	(void)condition;
-	return true;
+	return wizard_script_holds(&((struct exercise_session *)ctx)->hosted->w, condition);
 }
 
 static int
@@ -357,6 +382,9 @@ course_run(struct exercise_session *t, const struct exercise_setup *setup, struc
 	struct app_setup app = {
 		.term = setup->term,
 		.chrome = { .program = "bascule", .badges = { _("SIMULATED") } },
+		.may_quit = exercise_may_quit,
+		.ending = exercise_ending,
+		.allows = exercise_allows,
 		.action = exercise_action,
 		.short_help = true,
 		.ctx = t,
@@ -370,11 +398,14 @@ course_run(struct exercise_session *t, const struct exercise_setup *setup, struc
 		return EXIT_FAILED;
 	}
 	t->tutor.venue.waiting = (struct waiting){ .say = progress_show, .ctx = t, .raw = !script };
+	t->hosted->w.app = t->app;
 	catalogue_show(t, went_back);
 	if (script)
 		code = script_play(t, script);
 	else
 		loop_run(t->loop);
+	while (app_depth(t->app) > 1)
+		app_pop(t->app);
 	t->app = app_free(t->app);
 	return code;
 }
@@ -382,13 +413,14 @@ course_run(struct exercise_session *t, const struct exercise_setup *setup, struc
 int
 exercise_main(const struct exercise_setup *setup, bool *went_back)
 {
-	struct exercise_session t = { .loop = loop_new() };
+	struct hosted hosted;
+	struct exercise_session t = { .loop = loop_new(), .hosted = &hosted };
 	struct err err = { 0 };
-	const struct shot_setup script = { .conditions = (const char *const[]){ NULL },
-					   .holds = condition_holds,
-					   .out = stdout };
+	const struct shot_setup script = { .conditions = wizard_script_conditions,
+					   .holds = condition_holds, .ctx = &t, .out = stdout };
 	struct shot *s = setup->shot ? shot_read(setup->shot, &script, &err) : NULL;
 	int code = EXIT_INPUT;
+	hosted_init(&hosted, &t, setup);
 	if (s) {
 		loop_clock_virtual(t.loop, 0);
 		wall_follow(t.loop, FIRST_DAY_S);
@@ -397,6 +429,7 @@ exercise_main(const struct exercise_setup *setup, bool *went_back)
 		exercise_error_print(&err);
 	else if (!(code = exercise_session_begin(&t, setup)))
 		code = course_run(&t, setup, s, went_back);
+	hosted_done(&hosted);
 	exercise_session_end(&t);
 	wall_follow(NULL, 0);
 	shot_free(s);

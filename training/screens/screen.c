@@ -120,8 +120,6 @@ tool_open(struct worksheet *s)
 	struct err err = { 0 };
 	if (s->t->tutor.ex->tool == TOOL_SETTINGS)
 		screen_exercise_settings(s->t);
-	else if (s->t->tutor.ex->tool == TOOL_PANEL)
-		screen_exercise_panel(s->t);
 	else if (s->t->tutor.ex->tool == TOOL_FAILURES)
 		screen_sandbox(s->t);
 	else if ((s->cockpit = exercise_cockpit_new(s->t, &err)))

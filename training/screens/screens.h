@@ -3,7 +3,6 @@
 #define TRAINING_SCREENS_SCREENS_H
 
 #include "training/engine/scene.h"
-#include "tui/form.h"
 #include "training/shared/session.h"
 #include "wizard/wizard.h"
 
@@ -27,21 +26,6 @@ void screen_sandbox(struct exercise_session *t);
 void screen_demo_sandbox(struct wizard *w);
 /* The form of the open exercise. */
 void screen_exercise_settings(struct exercise_session *t);
-/* The same above the panel of its chapter. */
-void screen_exercise_panel(struct exercise_session *t);
-
-/* exercisetool.c: the settings that the open exercise offers. Each change becomes a command. */
-struct exercise_form {
-	struct exercise_session *t;
-	VEC(struct form_field) fields;
-	struct arena *labels;
-	struct form form;
-};
-
-void exercise_form_init(struct exercise_form *f, struct exercise_session *t);
-void exercise_form_done(struct exercise_form *f);
-/* Esc stores what was typed, and closes the screen. */
-bool exercise_form_key(struct exercise_form *f, const struct key *k);
 
 /* Takes the keys that open the map, the glossary and the explanations. */
 bool reference_key(struct exercise_session *t, const struct key *k);

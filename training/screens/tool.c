@@ -6,6 +6,15 @@
 #include "base/nls.h"
 #include "training/engine/work.h"
 #include "engine/model/fieldguide.h"
+#include "tui/form.h"
+
+/* The settings that the open exercise offers. Each change becomes a command. */
+struct exercise_form {
+	struct exercise_session *t;
+	VEC(struct form_field) fields;
+	struct arena *labels;
+	struct form form;
+};
 
 struct settingsform {
 	struct screen screen;
@@ -32,7 +41,7 @@ setting_set(const struct form_field *f, const char *text, struct err *err)
 	return strcmp(str_text(&before), text) ? tutor_do(&s->t->tutor, command, err) : 0;
 }
 
-void
+static void
 exercise_form_init(struct exercise_form *s, struct exercise_session *t)
 {
 	const struct field *f;
@@ -54,7 +63,7 @@ exercise_form_init(struct exercise_form *s, struct exercise_session *t)
 	form_init(&s->form, s->fields.at, s->fields.n);
 }
 
-void
+static void
 exercise_form_done(struct exercise_form *s)
 {
 	form_done(&s->form);
@@ -62,7 +71,8 @@ exercise_form_done(struct exercise_form *s)
 	arena_free(s->labels);
 }
 
-bool
+/* Esc stores what was typed, and closes the screen. */
+static bool
 exercise_form_key(struct exercise_form *s, const struct key *k)
 {
 	if (k->action != ACTION_CANCEL)

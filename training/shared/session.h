@@ -15,6 +15,7 @@ struct exercise_setup {
 	const char *from; /* a folder with more exercises; NULL = none */
 	bool exam_only;	  /* started as an exam: training stays closed when the time is up */
 	bool sandbox;     /* --linear begins there */
+	unsigned speed;   /* of simulated machines in the wizard; 0 = at once */
 	const char *shot; /* a script of keys instead of a terminal; NULL = none */
 };
 
@@ -23,6 +24,7 @@ struct exercise_session {
 	struct app *app;
 	struct course course;
 	struct tutor tutor;
+	struct hosted *hosted; /* training/screens/wizard.h; NULL in --linear */
 	bool exam_only;
 	struct { /* the dialog that is open */
 		const struct exercise_ask *ask;
