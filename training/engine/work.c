@@ -6,6 +6,7 @@
 #include "base/nls.h"
 #include "base/text.h"
 #include "training/engine/stagepriv.h"
+#include "engine/model/edit.h"
 #include "engine/model/setting.h"
 #include "engine/model/typed.h"
 
@@ -158,6 +159,16 @@ work_adds_lun(const struct stage *s, const struct lun *lun)
 	return false;
 }
 
+/* A panel takes a value as the wizard does, with all that follows from it. */
+static int
+value_set(struct stage *s, const struct field *f, void *object, const char *text, struct err *err)
+{
+	CLEAN_STR told = STR_INIT(4096);
+	if (s->ex->panel)
+		return edit_set(&s->ws.model, f, object, text, &told, err);
+	return typed_set(f, &s->ws.model, object, text, err);
+}
+
 /* "cluster.token 3000", "token=3000" */
 static int
 setting_change(struct stage *s, const char *text, struct err *err)
@@ -173,7 +184,7 @@ setting_change(struct stage *s, const char *text, struct err *err)
 		str_addf(&known, "%s%s", i ? ", " : "", str_text(&dealt));
 		if (strcmp(id, str_text(&dealt)) != 0 && strcmp(id, f->key) != 0)
 			continue;
-		if (typed_set(f, &s->ws.model, object, text + n + strspn(text + n, " ="), err))
+		if (value_set(s, f, object, text + n + strspn(text + n, " ="), err))
 			return err->code;
 		s->work->build.filled |= i < 64 ? UINT64_C(1) << i : 0;
 		return 0;

@@ -91,8 +91,10 @@ texts_put(const struct task_strip *s, const struct area *a)
 		goals_put(&f, s->t);
 	else if (s->status)
 		remains_put(&f, s->t);
-	if (s->note)
-		text_put(&f, s->t, s->note_role, s->note);
+	CLEANUP(freep) char *note = s->note ? xstrdup(s->note) : NULL;
+
+	for (char *rest = note; rest;)
+		text_put(&f, s->t, s->note_role, strsep(&rest, "\n"));
 	return f.y;
 }
 
