@@ -105,6 +105,8 @@ host_fields_update(struct chapters *s)
 
 		f->read_only |= how == HOST_LOCKED || f->type == FORM_BUTTON;
 		f->blank = how == HOST_BLANK && (!f->read_only || s->w->running);
+		f->empty = f->blank ? "" : f->empty;
+		f->locked = NULL; /* its advice is about keys and chapters that are closed */
 	}
 }
 
