@@ -173,6 +173,7 @@ sequel_dry_run(const struct wizard_setup *setup, const struct options *o)
 	struct options example = *o;
 
 	example.dry = true;
+	example.since = BASELINE_NONE;
 	example.words = (typeof(example.words)){ 0 };
 	vec_push(&example.words, path);
 	int code = dry_run_front(&example);
@@ -214,6 +215,7 @@ wizard_run_front(const struct options *o)
 		.simulate = o->demo,
 		.cockpit = o->watch,
 		.dry_run = o->dry,
+		.since = o->since,
 		.shot = o->shot,
 	};
 
@@ -318,12 +320,20 @@ static int
 dry_run_front(const struct options *o)
 {
 	struct session s;
+	struct err err = { 0 };
 	int code;
 
 	session_init(&s, &services, o);
 	code = session_open(&s, OPEN_PLAN);
+	struct offline *offline = code ? NULL : offline_new(&s.ws, o->since, &err);
+
+	if (!code && !offline) {
+		err_print(&err);
+		code = EXIT_INPUT;
+	}
 	if (!code && plain_wanted(o))
-		dryrun_offline_print(&s);
+		dryrun_offline_print(offline);
+	offline_free(offline);
 	session_done(&s);
 	return code || plain_wanted(o) ? code : wizard_run_front(o);
 }
@@ -341,6 +351,8 @@ no_verb(int argc, char **argv)
 		current_for_wizard(&o);
 		if (o.dry)
 			code = dry_run_front(&o);
+		else if (o.since)
+			input_refused(_("bascule: --since needs --dry-run\n"));
 		else if (o.linear || o.shot || isatty(STDIN_FILENO))
 			code = wizard_run_front(&o);
 		else

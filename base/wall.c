@@ -48,3 +48,13 @@ wall_follow(const struct loop *l, int64_t start_s)
 	wall.start_s = start_s;
 	wall.from_ms = l ? loop_now_ms(l) : 0;
 }
+
+void
+wall_local(char ret[WALL_STAMP_SIZE], int64_t seconds)
+{
+	time_t at = (time_t)seconds;
+	struct tm tm;
+
+	if (!localtime_r(&at, &tm) || !strftime(ret, WALL_STAMP_SIZE, "%Y-%m-%d %H:%M", &tm))
+		*ret = '\0';
+}

@@ -11,6 +11,8 @@ int64_t wall_now(void); /* seconds since 1970 */
 /* The same with its milliseconds, in UTC, for programs: "2026-12-22T12:34:56.789Z". */
 enum { WALL_STAMP_SIZE = 32 };
 void wall_stamp(char ret[WALL_STAMP_SIZE]);
+/* A time in the local zone, for people: "2026-12-22 12:34". */
+void wall_local(char ret[WALL_STAMP_SIZE], int64_t seconds);
 /* From now on it is start_s plus what passes on this loop; NULL = the system's again. */
 void wall_follow(const struct loop *l, int64_t start_s);
 

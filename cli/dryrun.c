@@ -13,7 +13,7 @@
 #include "engine/view/unreachable.h"
 #include "engine/view/viewcommands.h"
 
-enum { TEXT_BYTES = 16 * 1024 };
+enum { TEXT_BYTES = 16 * 1024, LINES_BYTES = 1024 * 1024 };
 
 static void
 note_print(void *lines_out, bool warning, const char *text)
@@ -22,6 +22,17 @@ note_print(void *lines_out, bool warning, const char *text)
 
 	(void)warning;
 	advice_wrap(text, out->columns, out->line, out->ctx);
+}
+
+/* They are never wrapped, so that they can be compared. */
+static void
+digests_print(const struct model *old, const struct model *now, const struct lines_out *out)
+{
+	CLEAN_STR text = STR_INIT(TEXT_BYTES);
+
+	digests_add(&text, old, now);
+	for (char *rest = text.s; *rest;)
+		out->line(out->ctx, strsep(&rest, "\n"));
 }
 
 void
@@ -43,6 +54,8 @@ dryrun_print(const struct session *s, const struct run *check, const struct fore
 		lines_say(warnings, "");
 	if (forecast_listed(f))
 		review_notes(&s->ws, f->plan, !s->o->through && !s->o->only.n, note_print, &to);
+	if (s->ws.edits.difference.any && s->ws.covers_edits)
+		digests_print(&s->ws.edits.from, &s->ws.model, out);
 	review_skipped_add(&text, f->plan, s->o->through);
 	if (text.len)
 		note_print(&to, false, str_text(&text));
@@ -110,6 +123,12 @@ entry_print(const struct forecast *f, const struct review_entry *e, struct lines
 	if (*effect || !forecast_lists(f, t))
 		str_addf(&line, " [%s]", *effect ? effect : outlook_word(OUTLOOK_TEST));
 	out->line(out->ctx, line.s);
+	if (entry_objects(e) > 1) {
+		str_clear(&line);
+		str_add(&line, "# ");
+		forecast_title_add(&line, f, t);
+		command_print(out, line.s);
+	}
 	view_commands(f->view, NULL, t, COMMANDS_MAIN, command_print, out);
 }
 
@@ -131,33 +150,55 @@ chapter_print(const struct forecast *f, const struct review_entries *entries,
 	vec_free(&all.tasks);
 }
 
-struct forecast *
-dryrun_offline_forecast(const struct session *s)
+static void
+lines_print(const char *lines, struct lines_out *out)
 {
-	review_assume_new(s->ws.plan);
-	return forecast_of_known(s->ws.plan, s->ws.plan);
+	CLEAN_STR text = STR_INIT(LINES_BYTES);
+
+	text_clean(&text, lines, strlen(lines), true);
+	for (char *rest = text.s; rest && *rest;)
+		note_print(out, false, strsep(&rest, "\n"));
 }
 
 void
-dryrun_offline_print(const struct session *s)
+dryrun_offline_summary(const struct offline *o, struct lines_out *out)
 {
-	struct forecast *f = dryrun_offline_forecast(s);
-	struct view *view = view_new(s->ws.loop, s->ws.plan);
-	CLEANUP(review_entries_done) struct review_entries entries = { 0 };
+	CLEAN_STR title = STR_INIT(TEXT_BYTES);
 	CLEAN_SUMMARY summary = { 0 };
+
+	offline_title_add(&title, o);
+	out->line(out->ctx, title.s);
+	lines_print(str_text(&o->edits), out);
+	offline_summary_make(&summary, o);
+	review_summary_lines(&summary, out->columns, out->line, out->ctx);
+}
+
+void
+dryrun_offline_notes(const struct offline *o, struct lines_out *out)
+{
+	if (!o->of_edit || forecast_listed(o->forecast))
+		review_notes(o->ws, o->ws->plan, !o->ws->plan->partial, note_print, out);
+	offline_notes(o, note_print, out);
+	if (o->edits.len)
+		digests_print(&o->baseline.model, &o->ws->model, out);
+}
+
+void
+dryrun_offline_print(const struct offline *o)
+{
+	const struct forecast *f = o->forecast;
+	CLEANUP(review_entries_done) struct review_entries entries = { 0 };
 	CLEAN_STR title = STR_INIT(TEXT_BYTES);
 	struct lines_out out = terminal_out();
 	const struct chapter *chapter = NULL;
 	const struct review_entry *e;
 	char name[HOST_SIZE];
 
-	f->view = view;
-	model_title(&s->ws.model, name);
-	str_addf(&title, "%s  %s  %s", name, platform_id(s->ws.catalog->platform), _("OFFLINE"));
+	model_title(&o->ws->model, name);
+	str_addf(&title, "%s  %s  %s", name, platform_id(o->ws->catalog->platform), _("OFFLINE"));
 	out.line(out.ctx, title.s);
 	out.line(out.ctx, "");
-	review_summary_make(&summary, f, REVIEW_OFFLINE, "");
-	review_summary_lines(&summary, out.columns, out.line, out.ctx);
+	dryrun_offline_summary(o, &out);
 	review_entries_make(&entries, f, ENTRIES_OFFLINE);
 	vec_each(e, &entries.list) {
 		if (chapter != e->tasks.at[0]->step->chapter)
@@ -165,13 +206,15 @@ dryrun_offline_print(const struct session *s)
 		entry_print(f, e, &out);
 	}
 	out.line(out.ctx, "");
-	review_notes(&s->ws, f->plan, true, note_print, &out);
-	note_print(&out, false,
-		   _("No machine was contacted. A step shows the main command of its first machine."));
-	note_print(&out, false, _("All commands: 'bascule plan --commands'"));
+	dryrun_offline_notes(o, &out);
+	if (!o->of_edit)
+		note_print(&out, false, _("No machine was contacted."));
+	CLEANUP(freep) char *since = o->since ? xasprintf(" --since=%s", o->since) : xstrdup("");
+
+	str_clear(&title);
+	str_addf(&title, _("All commands: 'bascule plan --commands%s'"), since);
+	lines_print(title.s, &out);
 	note_print(&out, false, _("What the machines lack now: 'bascule apply --dry-run'"));
-	forecast_free(f);
-	view_free(view);
 }
 
 /* ---- JSON ---- */

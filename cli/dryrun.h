@@ -5,6 +5,7 @@
 #include "cli/session.h"
 #include "engine/view/forecast.h"
 #include "engine/view/lines.h"
+#include "engine/view/offline.h"
 
 /* The tasks, the review's notes, the counts and the unreachable machines. */
 void dryrun_print(const struct session *s, const struct run *check, const struct forecast *f,
@@ -17,9 +18,9 @@ void dryrun_secrets_add(struct str *out, struct session *s, const struct forecas
 void dryrun_json_event(const struct event *e, enum run_mode mode);
 void dryrun_json_end(const struct event *end, const struct forecast *f);
 
-/* What new machines would need. The caller frees it. */
-struct forecast *dryrun_offline_forecast(const struct session *s);
-/* The offline dry run in print: the summary, then each step and its main command. */
-void dryrun_offline_print(const struct session *s);
+/* The offline dry run in print: the summary, then each step and its main command, then the notes. */
+void dryrun_offline_print(const struct offline *o);
+void dryrun_offline_summary(const struct offline *o, struct lines_out *out);
+void dryrun_offline_notes(const struct offline *o, struct lines_out *out);
 
 #endif

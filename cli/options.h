@@ -67,7 +67,7 @@ struct options {
 	bool watch;         /* of `status`, as the next */
 	const char *save;   /* the file for `health` */
 	const char *notify; /* a shell command */
-	const char *since, *until; /* of `why` */
+	const char *since, *until; /* of `why`; the first also of `plan` and the dry run */
 	const struct action_type *action; /* that the command runs, or NULL */
 	struct {
 		bool flag;
@@ -128,6 +128,9 @@ extern const char *const option_worlds[], *const option_colors[], *const option_
 #define OPT_DRY_RUN \
 	{ "dry-run", 'n', NULL, OPTION_FLAG, OPTION_AT(dry), \
 	  N_("check the machines and list what would change"), NULL }
+#define OPT_SINCE \
+	{ "since", 0, N_("OLD.ini"), OPTION_TEXT, OPTION_AT(since), \
+	  N_("compare with this file, not the last apply; none: a first build"), NULL }
 #define OPT_ABANDON \
 	{ "abandon", 0, NULL, OPTION_FLAG, OPTION_AT(abandon), \
 	  N_("give up this command, if status calls it unfinished"), NULL }

@@ -5,9 +5,10 @@
 #include "base/nls.h"
 #include "base/str.h"
 #include "base/text.h"
+#include "cli/dryrun.h"
 #include "cli/jsonl.h"
-#include "cli/runbook.h"
 #include "cli/terminal.h"
+#include "engine/plan/commands.h"
 #include "engine/view/advice.h"
 #include "engine/view/explain.h"
 #include "engine/view/review-notes.h"
@@ -77,13 +78,13 @@ task_details(FILE *to, const struct plan *p, const struct task *t)
 }
 
 static void
-tasks_print(FILE *to, const struct session *s)
+tasks_print(FILE *to, const struct session *s, const struct offline *o)
 {
 	const struct chapter *chapter = NULL;
 	struct columns c = columns_measure(s->ws.plan);
 	for (size_t i = 0; i < s->ws.plan->tasks.n; i++) {
 		const struct task *t = s->ws.plan->tasks.at[i];
-		if (t->part == PART_CONTEXT && !s->o->verbose)
+		if ((t->part == PART_CONTEXT && !s->o->verbose) || (o->of_edit && t->state == TASK_OK))
 			continue;
 		if (t->step->chapter != chapter) {
 			chapter = t->step->chapter;
@@ -126,6 +127,16 @@ preview_lacks(FILE *to, const struct session *s)
 	skipped_print(to, s);
 }
 
+/* The totals are those of all tasks, whether they have work or not. */
+static void
+states_forget(struct plan *p)
+{
+	struct task **t;
+
+	vec_each(t, &p->tasks)
+		(*t)->state = TASK_PENDING;
+}
+
 static void
 totals_print(FILE *to, const struct plan *p)
 {
@@ -148,20 +159,58 @@ note_print(void *to, bool warning, const char *text)
 }
 
 void
-preview_print(FILE *to, const struct session *s)
+preview_print(FILE *to, const struct session *s, const struct offline *o)
 {
+	struct lines_out out = { .columns = terminal_columns(), .line = line_print, .ctx = to };
 	CLEAN_STR title = STR_INIT(1024);
 	cluster_title(&title, &s->ws.model, (enum world)s->o->world);
 	fprintf(to, "%s\n", str_text(&title));
-	tasks_print(to, s);
-	totals_print(to, s->ws.plan);
-	review_notes(&s->ws, s->ws.plan, is_whole(s->o), note_print, to);
+	if (o->of_edit)
+		dryrun_offline_summary(o, &out);
+	tasks_print(to, s, o);
+	if (o->of_edit) {
+		fputc('\n', to);
+		dryrun_offline_notes(o, &out);
+	} else {
+		states_forget(s->ws.plan);
+		totals_print(to, s->ws.plan);
+		review_notes(&s->ws, s->ws.plan, is_whole(s->o), note_print, to);
+		offline_notes(o, note_print, to);
+	}
 	skipped_print(to, s);
 }
 
-static void
-task_json(FILE *to, const struct plan *p, const struct task *t, bool commands)
+static json_t *
+commands_json(const struct offline *offline, const struct task *t)
 {
+	static const char *const types[] = {
+		[TEXT_NOTE] = "note", [TEXT_COMMAND] = "command", [TEXT_ADMIN] = "admin",
+		[TEXT_FILE] = "file", [TEXT_APPEND] = "append",	  [TEXT_INPUT] = "input",
+		[TEXT_CIB] = "cib",
+	};
+	CLEAN_COMMANDS commands = { 0 };
+	json_t *list = json_array();
+	const struct command *c;
+
+	commands_of_task(offline->ws->plan, t, NULL, offline_reason(offline, t), &commands);
+	vec_each(c, &commands.list) {
+		json_t *o = json_object();
+
+		jsonl_text(o, "type", types[c->kind]);
+		jsonl_text(o, "text", c->typed);
+		jsonl_text(o, "path", c->path);
+		jsonl_text(o, "content", c->content);
+		if (c->optional)
+			json_object_set_new(o, "optional", json_true());
+		json_array_append_new(list, o);
+	}
+	return list;
+}
+
+static void
+task_json(FILE *to, const struct offline *offline, const struct task *t, bool commands)
+{
+	const struct plan *p = offline->ws->plan;
 	static const char *const parts[] = { "wanted", "needed", "context" };
 	json_t *o = jsonl_task(t), *after = json_array(), *gives = json_array();
 	jsonl_text(o, "event", "planned");
@@ -169,6 +218,12 @@ task_json(FILE *to, const struct plan *p, const struct task *t, bool commands)
 	jsonl_text(o, "risk", risk_words[task_risk(t)]);
 	jsonl_text(o, "kind", step_kind_words[t->step->kind]);
 	jsonl_text(o, "part", parts[t->part]);
+	if (forecast_lists(offline->forecast, t))
+		jsonl_text(o, "forecast", "expected");
+	else if (forecast_outlook(offline->forecast, t) == OUTLOOK_TEST)
+		jsonl_text(o, "forecast", "test");
+	if (forecast_lists(offline->forecast, t) && forecast_restarts(t))
+		json_object_set_new(o, "restarts", json_true());
 	json_object_set_new(o, "takes_s", json_integer(t->step->takes_s));
 	for (size_t i = 0; i < t->after.n; i++)
 		json_array_append_new(after, json_string(p->tasks.at[t->after.at[i]]->key));
@@ -177,20 +232,21 @@ task_json(FILE *to, const struct plan *p, const struct task *t, bool commands)
 	json_object_set_new(o, "after", after);
 	json_object_set_new(o, "gives", gives);
 	if (commands)
-		json_object_set_new(o, "commands", runbook_json(p, t));
+		json_object_set_new(o, "commands", commands_json(offline, t));
 	jsonl_write(to, o);
 }
 
 void
-preview_json(FILE *to, const struct session *s)
+preview_json(FILE *to, const struct session *s, const struct offline *o)
 {
 	char title[HOST_SIZE];
 	struct review_totals totals;
-	int lun_lost_s = review_lun_lost_s(s->ws.plan);
 	json_t *end = json_object();
+	states_forget(s->ws.plan);
+	int lun_lost_s = review_lun_lost_s(s->ws.plan);
 	review_count(s->ws.plan, &totals);
 	for (size_t i = 0; i < s->ws.plan->tasks.n; i++)
-		task_json(to, s->ws.plan, s->ws.plan->tasks.at[i], s->o->commands);
+		task_json(to, o, s->ws.plan->tasks.at[i], s->o->commands);
 	model_title(&s->ws.model, title);
 	jsonl_text(end, "event", "plan-end");
 	jsonl_text(end, "cluster", title);

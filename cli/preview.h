@@ -4,11 +4,12 @@
 
 #include <stdio.h>
 #include "cli/session.h"
+#include "engine/view/offline.h"
 #include "engine/view/wording.h"
 
-/* Tasks that are only context are left out unless verbose. */
-void preview_print(FILE *to, const struct session *s);
-void preview_json(FILE *to, const struct session *s);
+/* Tasks that are only context are left out unless verbose. For an edit, so are those without work. */
+void preview_print(FILE *to, const struct session *s, const struct offline *o);
+void preview_json(FILE *to, const struct session *s, const struct offline *o);
 /* How many steps are missing because the platform has no script for them; nothing where none is. */
 void preview_lacks(FILE *to, const struct session *s);
 

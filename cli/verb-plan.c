@@ -2,9 +2,9 @@
 #include "cli/verb.h"
 
 #include "cli/preview.h"
-#include "cli/runbook.h"
 #include "engine/model/names.h"
 #include "engine/plan/values.h"
+#include "engine/view/runbook.h"
 
 static void
 name_print(void *path, int line, const struct err *err)
@@ -30,26 +30,50 @@ pins_check(const struct session *s)
 	values_free(values);
 }
 
+/* Without an edit, a runbook or a selection can only be meant as that of a first build. */
+static struct offline *
+offline_open(struct session *s, struct err *err)
+{
+	struct offline *o = offline_new(&s->ws, s->o->since, err);
+
+	if (!o || !o->of_edit || o->since || o->edits.len || s->o->json ||
+	    !(s->o->commands || s->ws.plan->partial))
+		return o;
+	offline_free(o);
+	return offline_new(&s->ws, BASELINE_NONE, err);
+}
+
 static int
 plan_run(struct session *s, const struct options *o)
 {
 	struct notes notes = { .fn = name_print, .ctx = s->ws.model.path };
+	unsigned flags = (o->verbose ? RUNBOOK_VERBOSE : 0) |
+			 (o->verbose || o->only.n ? RUNBOOK_OWN_STEPS : 0);
+	struct err err = { 0 };
+	/* --quiet only checks the file. */
+	bool prints = o->json || !o->quiet;
+	struct offline *offline = prints || o->since ? offline_open(s, &err) : NULL;
 
+	if (!offline && err.code) {
+		err_print(&err);
+		return EXIT_INPUT;
+	}
 	if (!o->quiet)
 		names_explain(&s->ws.model, &notes);
 	if (o->json)
-		preview_json(stdout, s);
-	else if (o->commands && !o->quiet)
-		runbook_print(stdout, s);
-	else if (!o->quiet)
-		preview_print(stdout, s);
+		preview_json(stdout, s, offline);
+	else if (o->commands && prints)
+		runbook_print(stdout, offline, flags);
+	else if (prints)
+		preview_print(stdout, s, offline);
+	offline_free(offline);
 	fflush(stdout);
 	pins_check(s);
 	return EXIT_DONE;
 }
 
 static const struct option_row plan_options[] = {
-	OPT_WORLD, OPT_THROUGH, OPT_ONLY, OPT_NODES, OPT_PROOFS,
+	OPT_WORLD, OPT_THROUGH, OPT_ONLY, OPT_NODES, OPT_PROOFS, OPT_SINCE,
 	{ "commands", 0, NULL, OPTION_FLAG, OPTION_AT(commands),
 	  N_("print each step's commands and files, as Markdown"), NULL },
 	OPT_JSON, OPT_QUIET, OPT_VERBOSE,

@@ -133,6 +133,7 @@ static const struct option_row wizard_options[] = {
 	  N_("explore the built-in simulated cluster"), NULL },
 	{ "dry-run", 'n', NULL, OPTION_FLAG, OPTION_AT(dry),
 	  N_("show each step of FILE and its command, offline"), NULL },
+	OPT_SINCE,
 	OPT_LINEAR, OPT_COLOR, OPT_ASCII, OPT_MOUSE, OPT_SHOT,
 	{ 0 },
 };

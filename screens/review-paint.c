@@ -127,7 +127,8 @@ text_paint(const struct text *t, const struct area *a)
 static void
 edits_add(struct text *t, const struct review *s, size_t most)
 {
-	CLEANUP(freep) char *edits = xstrdup(s->w->change ? str_text(&s->w->change->summary) : "");
+	const struct str *text = s->dry ? &s->dry->edits : s->w->change ? &s->w->change->summary : NULL;
+	CLEANUP(freep) char *edits = xstrdup(text ? str_text(text) : "");
 
 	for (char *rest = edits; rest && *rest;) {
 		size_t before = t->rows.n;
@@ -136,7 +137,9 @@ edits_add(struct text *t, const struct review *s, size_t most)
 		if (t->rows.n < most || (t->rows.n == most && !(rest && *rest)))
 			continue;
 		text_cut(t, before);
-		prose_add(t, ROLE_WARN, _("There are more edits: see 'bascule apply --dry-run'."));
+		prose_add(t, ROLE_WARN,
+			  s->dry ? _("There are more edits: Save lists them all.")
+				 : _("There are more edits: see 'bascule apply --dry-run'."));
 		return;
 	}
 }
@@ -168,7 +171,8 @@ summary_add(struct text *t, const struct review *s, bool tall)
 		if (!*text)
 			continue;
 		if (!summary_label(row)) {
-			bool leads = row == SUMMARY_HEADLINE && !s->w->change;
+			bool leads = row == SUMMARY_HEADLINE && !s->w->change &&
+				     !(s->dry && s->dry->edits.len);
 
 			prose_add(t, leads ? ROLE_TITLE : ROLE_TEXT, text);
 			continue;
@@ -188,7 +192,9 @@ scope_add(struct str *out, const struct review *s)
 	const struct chapter *c =
 		s->sel.through ? catalog_chapter(s->w->ws.catalog, s->sel.through) : NULL;
 
-	if (s->mode == MODE_UNDO)
+	if (s->dry)
+		offline_title_add(out, s->dry);
+	else if (s->mode == MODE_UNDO)
 		str_add(out, _("Tasks to undo"));
 	else if (c && c->number == 1)
 		str_addf(out, _("Planned changes: chapter %d"), c->number);
@@ -538,10 +544,14 @@ buttons_paint(struct review *s, const struct area *row)
 {
 	CLEANUP(freep) char *back = xasprintf("[ < %s ]", review_back_label(s));
 	CLEANUP(freep) char *go = xasprintf("[ %s > ]", review_go_label(s));
+	CLEANUP(freep) char *save = xasprintf("[ %s ]", _("Save"));
 	enum role idle = s->offline && s->focus == ON_LIST ? ROLE_ACCENT : ROLE_BUTTON;
 
 	button_paint(row, 0, back, s->focus == ON_BACK ? ROLE_FOCUS : ROLE_BUTTON, review_back_hit,
 		     s);
+	if (s->offline)
+		button_paint(row, text_width(back) + GAP, save,
+			     s->focus == ON_SAVE ? ROLE_FOCUS : ROLE_BUTTON, review_save_hit, s);
 	button_paint(row, row->w - text_width(go), go, s->focus == ON_GO ? ROLE_FOCUS : idle,
 		     review_go_hit, s);
 }
@@ -575,7 +585,7 @@ review_paint(struct screen *screen, const struct area *a)
 	scope_add(&title, s);
 	paint_box(a, ROLE_BORDER, NULL);
 	paint_label(a, 0, a->w, ROLE_TITLE, title.s);
-	edits_add(&top, s, (size_t)(only_edit ? a->h * 2 / 3 : a->h / 3));
+	edits_add(&top, s, (size_t)(only_edit ? a->h * 2 / 3 : a->h / (s->dry ? 5 : 3)));
 	if (only_edit)
 		text_row_add(&top, "");
 	summary_add(&top, s, a->h >= TALL_ROWS || only_edit);

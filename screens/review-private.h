@@ -2,11 +2,11 @@
 #ifndef SCREENS_REVIEW_PRIVATE_H
 #define SCREENS_REVIEW_PRIVATE_H
 
-#include "engine/view/review-summary.h"
+#include "engine/view/offline.h"
 #include "screens/screens.h"
 #include "tui/list.h"
 
-enum review_focus { ON_LIST, ON_BACK, ON_GO, FOCUS__COUNT };
+enum review_focus { ON_LIST, ON_BACK, ON_SAVE /* only offline */, ON_GO, FOCUS__COUNT };
 enum review_column { COLUMN_STEP, COLUMN_PLACES, COLUMN_EFFECT, COLUMN_TIME, COLUMN__COUNT };
 
 struct review_row {
@@ -32,6 +32,7 @@ struct review {
 	struct review_summary summary;
 	VEC(struct review_note) notes;
 	bool offline; /* the dry run: no machine was asked, and nothing can be applied */
+	struct offline *dry; /* of the dry run; else NULL */
 	bool brief;   /* the routine tasks of an edit are left out */
 	bool all;     /* unchanged tasks and tests are listed too */
 	bool folds;   /* the list is long, so that only one chapter shows its steps */
@@ -62,6 +63,11 @@ const char *review_back_label(const struct review *s);
 const char *review_go_label(const struct review *s);
 void review_back_hit(void *review, int y, int x);
 void review_go_hit(void *review, int y, int x);
+void review_open_offline(struct wizard *w, struct offline *take);
+
+/* review-offline.c */
+void review_save(struct review *s);
+void review_save_hit(void *review, int y, int x);
 
 /* review-paint.c */
 void review_cell(void *review, size_t row, int column, struct str *out, enum role *role);

@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
-#include "engine/view/advice.h"
 #include "engine/view/forecast-memory.h"
 #include "screens/password-dialog.h"
 #include "tui/dialog.h"
@@ -77,6 +76,8 @@ review_hint(struct screen *screen)
 
 	if (s->focus == ON_LIST)
 		return list_hint(s);
+	if (s->focus == ON_SAVE)
+		return _("Enter writes all commands to a Markdown file in the current folder.");
 	if (s->offline)
 		return _("No machine is contacted. Up and Down go to the steps.");
 	if (s->focus == ON_GO)
@@ -190,6 +191,8 @@ review_enter(struct review *s)
 {
 	if (s->focus == ON_BACK)
 		review_leave(s);
+	else if (s->focus == ON_SAVE)
+		review_save(s);
 	else if (s->focus == ON_GO && !s->offline)
 		review_accept(s);
 	else if (s->offline || !review_task_selected(s))
@@ -222,6 +225,14 @@ tree_key(struct review *s, enum action action)
 	return true;
 }
 
+static void
+focus_move(struct review *s, unsigned by)
+{
+	do
+		s->focus = (s->focus + by) % FOCUS__COUNT;
+	while (s->focus == ON_SAVE && !s->offline);
+}
+
 static bool
 review_take_key(struct review *s, const struct key *k)
 {
@@ -235,10 +246,10 @@ review_take_key(struct review *s, const struct key *k)
 	}
 	switch (k->action) {
 	case ACTION_TAB: case ACTION_RIGHT:
-		s->focus = (s->focus + 1) % FOCUS__COUNT;
+		focus_move(s, 1);
 		return true;
 	case ACTION_BACKTAB: case ACTION_LEFT:
-		s->focus = (s->focus + FOCUS__COUNT - 1) % FOCUS__COUNT;
+		focus_move(s, FOCUS__COUNT - 1);
 		return true;
 	case ACTION_UP: case ACTION_DOWN: case ACTION_PAGE_UP: case ACTION_PAGE_DOWN:
 		s->focus = ON_LIST;
@@ -260,6 +271,10 @@ review_take_key(struct review *s, const struct key *k)
 	case ACTION_EXPLAIN:
 		review_explain(s);
 		return true;
+	case ACTION_EXPORT:
+		if (s->offline)
+			review_save(s);
+		return s->offline;
 	default:
 		return false;
 	}
@@ -290,13 +305,15 @@ review_actions(struct screen *screen, struct action_set *set)
 	action_add_as(set, ACTION_PROBLEMS,
 		      s->brief ? _("Tasks") : s->all ? _("Changes") : _("All tasks"));
 	action_add(set, ACTION_FIND);
+	if (s->offline)
+		action_add_as(set, ACTION_EXPORT, _("Save"));
 	if (!is_only_screen(s))
 		action_add(set, ACTION_BACK);
 	if (s->folds)
 		action_add_as(set, ACTION_PAGE_DOWN, _("Next chapter"));
 	if (!s->offline)
 		action_add_as(set, ACTION_NEXT, s->to_go);
-	else if (s->focus != ON_BACK)
+	else if (s->focus != ON_BACK && s->focus != ON_SAVE)
 		action_add_as(set, ACTION_ENTER, review_go_label(s));
 }
 
@@ -321,6 +338,7 @@ review_close(struct screen *screen)
 	review_summary_done(&s->summary);
 	s->forecast = forecast_free(s->forecast);
 	s->plan = plan_free(s->plan);
+	s->dry = offline_free(s->dry);
 	if (s->offline && s->w->offline)
 		wizard_close(s->w);
 	vec_each(word, &s->words)
@@ -364,6 +382,16 @@ note_keep(void *ctx, bool warning, const char *text)
 }
 
 static void
+digests_keep(struct review *s, const struct model *old)
+{
+	CLEAN_STR text = STR_INIT(1024);
+
+	digests_add(&text, old, &s->w->ws.model);
+	for (char *rest = text.s; *rest;)
+		note_keep(s, false, strsep(&rest, "\n"));
+}
+
+static void
 review_fill(struct review *s)
 {
 	s->forecast = forecast_of_known(s->plan, s->w->ws.plan);
@@ -373,15 +401,30 @@ review_fill(struct review *s)
 	for (size_t i = 0; i < s->plan->tasks.n; i++)
 		s->brief |= forecast_is_routine(s->forecast, s->plan->tasks.at[i]);
 	review_rows_fill(s);
-	review_summary_make(&s->summary, s->forecast, s->offline ? REVIEW_OFFLINE : REVIEW_CHECKED,
-			    "o");
+	review_summary_make(&s->summary, s->forecast, REVIEW_CHECKED, "o");
 	if (forecast_listed(s->forecast) && !s->sel.vm)
 		review_notes(&s->w->ws, s->plan, !s->sel.through && !s->sel.only, note_keep, s);
 	if (s->w->run && !s->w->change) {
 		edits_read(&s->w->ws);
 		forecast_memory_notes(s->plan, s->w->run, &s->w->ws.edits, note_keep, s);
 	}
-	if (s->offline)
+	if (s->w->ws.edits.difference.any && s->mode == MODE_APPLY && !s->plan->partial)
+		digests_keep(s, &s->w->ws.edits.from);
+}
+
+static void
+offline_fill(struct review *s)
+{
+	s->forecast = offline_forecast(s->dry, s->plan);
+	s->forecast->view = s->w->view;
+	review_rows_fill(s);
+	offline_summary_make(&s->summary, s->dry);
+	offline_notes(s->dry, note_keep, s);
+	if (forecast_listed(s->forecast))
+		review_notes(&s->w->ws, s->plan, true, note_keep, s);
+	if (s->dry->edits.len)
+		digests_keep(s, &s->dry->baseline.model);
+	if (!s->dry->of_edit)
 		note_keep(s, false, _("This dry run has contacted no machine. 'bascule apply "
 				      "--dry-run' asks the machines, and lists only what they lack."));
 }
@@ -399,7 +442,7 @@ focus_first(const struct review *s)
 
 static void
 review_open(struct wizard *w, enum run_mode mode, const struct selection *sel,
-	    struct plan *take_plan)
+	    struct plan *take_plan, struct offline *take_dry)
 {
 	struct review *s = xcalloc(1, sizeof *s);
 
@@ -407,9 +450,13 @@ review_open(struct wizard *w, enum run_mode mode, const struct selection *sel,
 	s->w = w;
 	s->mode = mode;
 	s->plan = take_plan;
-	s->offline = w->offline;
+	s->offline = take_dry;
+	s->dry = take_dry;
 	selection_keep(s, sel);
-	review_fill(s);
+	if (take_dry)
+		offline_fill(s);
+	else
+		review_fill(s);
 	s->focus = focus_first(s);
 	list_init(&s->list, &review_row_ops, s, NULL, COLUMN__COUNT);
 	app_push(w->app, &s->screen);
@@ -432,7 +479,7 @@ screen_review(struct wizard *w, enum run_mode mode, const struct selection *sel)
 		plan = plan_free(plan);
 	}
 	if (plan)
-		review_open(w, mode, sel, plan);
+		review_open(w, mode, sel, plan, NULL);
 }
 
 void
@@ -443,54 +490,14 @@ screen_review_change(struct wizard *w, const struct selection *sel)
 		change_cancel(w);
 }
 
-static void
-error_keep(void *first, int line, const struct err *err)
-{
-	(void)line;
-	if (!*((struct err *)first)->what)
-		*(struct err *)first = *err;
-}
-
-/* Only reads the file and the steps: no world, journal or lock is opened. */
-static int
-offline_open(struct wizard *w, const char *path, struct err *err)
-{
-	enum world world = w->setup.dry_run && w->setup.world_given ? w->setup.world : WORLD_REAL;
-	int code;
-
-	wizard_close(w);
-	if ((code = workspace_read(&w->ws, path, error_keep, err)) ||
-	    (code = workspace_world(&w->ws, world, err)) ||
-	    (code = workspace_catalog(&w->ws, error_keep, err)) ||
-	    (code = workspace_plan(&w->ws, &(struct selection){ 0 }, error_keep, err)))
-		return code;
-	advice_set_cluster(path, world, false);
-	review_assume_new(w->ws.plan);
-	w->view = view_new(w->loop, w->ws.plan);
-	w->offline = true;
-	w->front->opened(w);
-	return 0;
-}
-
 void
-screen_dry_run(struct wizard *w, const char *path)
+review_open_offline(struct wizard *w, struct offline *take)
 {
 	const struct selection all = { 0 };
-	CLEANUP(freep) char *kept = xstrdup(path);
-	struct err err = { 0 };
-	struct plan *plan;
+	struct plan *plan = wizard_plan(w, &all);
 
-	if (w->running) {
-		app_say(w->app, ROLE_WARN, "%s",
-			_("A run is in progress. Wait for it to finish, or stop it with Ctrl-C."));
-		return;
-	}
-	while (app_depth(w->app) > 1)
-		app_pop(w->app);
-	if (offline_open(w, kept, &err)) {
-		wizard_close(w);
-		wizard_error(w, &err);
-	} else if ((plan = wizard_plan(w, &all))) {
-		review_open(w, MODE_APPLY, &all, plan);
-	}
+	if (plan)
+		review_open(w, MODE_APPLY, &all, plan, take);
+	else
+		offline_free(take);
 }

@@ -63,6 +63,7 @@ struct wizard_setup {
 	bool simulate;      /* begin with the demo */
 	bool cockpit;       /* `status --watch`: only the cockpit, and no lock while it watches */
 	bool dry_run;       /* only the offline dry run of `file` */
+	const char *since;  /* its baseline, as for baseline_find() */
 	const char *shot;   /* a script of keys instead of a terminal; NULL = none */
 };
 

@@ -3,56 +3,19 @@
 #include <string.h>
 #include "backends/sim/simcluster.h"
 #include "backends/sim/simversions.h"
-#include "engine/plan/param.h"
+#include "engine/plan/delta.h"
 
 enum { VALUE_MAX = 1024 * 1024, PLAIN_MAX = 300 };
 
 /* ---- values ---- */
-
-/* A row ends with its object's state, or begins with the name of its node. */
-static bool
-row_is_leaving(const struct model *m, const char *row)
-{
-	CLEANUP(freep) char *name = xstrndup(row, strcspn(row, "\t"));
-	const struct node *n = model_node(m, name);
-
-	return str_ends(row, "\tleaving") || str_ends(row, "\terased") ||
-	       (n && n->state != PRESENT);
-}
-
-/* Replaces a table by the cells of one column, without the objects that are being removed. */
-static void
-column_keep(const struct model *m, struct str *table, int column)
-{
-	CLEANUP(freep) char *copy = xstrdup(str_text(table));
-
-	str_clear(table);
-	for (char *rest = copy, *row; (row = strsep(&rest, "\n")) && *row;) {
-		if (row_is_leaving(m, row))
-			continue;
-		for (int i = 0; i < column; i++)
-			strsep(&row, "\t");
-		const char *cell = strsep(&row, "\t");
-
-		if (cell && strcmp(cell, "-") != 0)
-			str_addf(table, "%s\n", cell);
-	}
-}
 
 /* A table is kept as its hash, behind "#". False if the script of this platform does not get the
  * value. */
 static bool
 value_now(const struct sim *s, const struct task *t, const struct sim_compare *c, struct str *out)
 {
-	const struct use *u;
-	bool used = false;
-
-	vec_each(u, &t->step->uses)
-		used |= !strcmp(u->id, c->id);
-	if (!used || param_text(s->model, t->node, t->lun, t->target, t->vm, c->id, out, NULL))
+	if (!task_compared_value(s->model, t, c, out))
 		return false;
-	if (c->by_column)
-		column_keep(s->model, out, c->column);
 	if (out->len > PLAIN_MAX || strpbrk(str_text(out), "\t\n")) {
 		uint64_t hash = hash64(str_text(out), out->len);
 

@@ -8,6 +8,8 @@
 #include "base/err.h"
 #include "engine/model/model.h"
 
+#define BASELINE_NONE "none" /* as `since`: a first build */
+
 struct workspace;
 
 struct baseline {
@@ -21,6 +23,10 @@ int baseline_read(const struct workspace *ws, struct baseline *ret, struct err *
 /* The same for any cluster file. A missing one is E_INPUT. */
 int baseline_read_file(const struct workspace *ws, const char *path, struct baseline *ret,
 		       struct err *err);
+/* baselinefind.c: the file `since`, or else the stored baseline; the home may be empty. -ENOENT only
+ * for a cluster that was never built. One that was, and has no usable baseline, is E_INPUT. */
+int baseline_find(const struct workspace *ws, const char *since, struct baseline *ret,
+		  struct err *err);
 void baseline_done(struct baseline *b);
 /* When the last run began to change the machines away from the baseline, if no apply has been
  * completed since; otherwise 0. That run may have failed, been partial, or been a teardown. */

@@ -275,23 +275,16 @@ pins_path(const struct home *h, const char *path, enum world world, struct err *
 	return folder ? xasprintf("%s/pins", folder) : NULL;
 }
 
-int
-home_find(struct home *h, const struct model *m, const char *path, enum world world, struct err *err)
+/* h->machines is set. */
+static void
+home_choose(struct home *h, const struct model *m, const char *path, enum world world,
+	    const char *clusters)
 {
 	struct records all = { 0 };
-	struct search s = { .all = &all, .m = m, .world = world };
 	CLEANUP(freep) char *real = path_real(path);
-	*h = (struct home){ 0 };
+	struct search s = { .all = &all, .m = m, .world = world, .real = real };
+
 	title_of(m, s.title);
-	CLEANUP(freep) char *name = world == WORLD_SIMULATED ? simulated_name(m, s.title, real)
-							     : home_folder_name(s.title, real);
-	CLEANUP(freep) char *below = xasprintf("clusters/%s/%s", name, world_id(world));
-	CLEANUP(freep) char *clusters = paths_state("clusters", err);
-	h->machines = clusters ? paths_state(below, err) : NULL;
-	h->pins = h->machines ? pins_path(h, path, world, err) : NULL;
-	if (!h->pins)
-		return err->code;
-	s.real = real;
 	s.example = world == WORLD_SIMULATED && is_example(real);
 	home_upgrade_record(h->machines, s.title, m, world);
 	records_read(&all, clusters, world);
@@ -310,7 +303,51 @@ home_find(struct home *h, const struct model *m, const char *path, enum world wo
 	records_done(&all);
 	home_upgrade_notified(h->folder, path, world);
 	home_upgrade_baseline(h->folder, path, world);
+}
+
+/* The folder that has its name from this path, below the state folder. */
+static char *
+own_name(const struct model *m, const char *path, enum world world)
+{
+	CLEANUP(freep) char *real = path_real(path);
+	char title[HOST_SIZE];
+
+	title_of(m, title);
+	CLEANUP(freep) char *name = world == WORLD_SIMULATED ? simulated_name(m, title, real)
+							     : home_folder_name(title, real);
+
+	return xasprintf("clusters/%s/%s", name, world_id(world));
+}
+
+int
+home_find(struct home *h, const struct model *m, const char *path, enum world world, struct err *err)
+{
+	CLEANUP(freep) char *below = own_name(m, path, world);
+	CLEANUP(freep) char *clusters = paths_state("clusters", err);
+
+	*h = (struct home){ .machines = clusters ? paths_state(below, err) : NULL };
+	h->pins = h->machines ? pins_path(h, path, world, err) : NULL;
+	if (!h->pins)
+		return err->code;
+	home_choose(h, m, path, world, clusters);
 	return 0;
+}
+
+bool
+home_peek(struct home *h, const struct model *m, const char *path, enum world world)
+{
+	CLEANUP(freep) char *state = paths_state_name(), *below = own_name(m, path, world);
+
+	*h = (struct home){ 0 };
+	if (!state)
+		return false;
+	CLEANUP(freep) char *clusters = xasprintf("%s/clusters", state);
+
+	if (access(clusters, F_OK) && errno == ENOENT)
+		return false;
+	h->machines = xasprintf("%s/%s", state, below);
+	home_choose(h, m, path, world, clusters);
+	return true;
 }
 
 char *

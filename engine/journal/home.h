@@ -20,6 +20,9 @@ struct home {
  * converted. NULL in folder and err when there is no place for them. */
 int home_find(struct home *h, const struct model *m, const char *path, enum world world,
 	      struct err *err);
+/* The same for a reader. It makes no folder, so those that it names need not exist, and it finds no
+ * pins. False if there is no history at all. */
+bool home_peek(struct home *h, const struct model *m, const char *path, enum world world);
 /* Under the lock: this file is one of the cluster's now, and what was kept under its old name comes
  * along: pins, and simulated machines where the file was moved. */
 void home_take(struct home *h, const struct model *m, const char *path, enum world world);

@@ -52,8 +52,8 @@ workspace_read(struct workspace *w, const char *path, note_fn note, void *ctx)
 	return code;
 }
 
-static int
-world_overlay(const struct workspace *w, struct model *m, struct err *err)
+int
+workspace_overlay(const struct workspace *w, struct model *m, struct err *err)
 {
 	if (w->world == WORLD_REAL && w->path) {
 		CLEANUP(freep) char *pins = xasprintf("%s.pins", w->path);
@@ -71,7 +71,7 @@ int
 workspace_world(struct workspace *w, enum world world, struct err *err)
 {
 	w->world = world;
-	return world_overlay(w, &w->model, err);
+	return workspace_overlay(w, &w->model, err);
 }
 
 static void
@@ -108,7 +108,7 @@ newer_read(struct workspace *w, struct err *err)
 	struct model *m = xcalloc(1, sizeof *m);
 
 	model_init(m);
-	if (w->sv->inventory_read(m, w->path, error_keep, err) || world_overlay(w, m, err)) {
+	if (w->sv->inventory_read(m, w->path, error_keep, err) || workspace_overlay(w, m, err)) {
 		err_hint(err, _("Change the cluster file first."));
 	} else if (m->cluster.platform != w->model.cluster.platform ||
 		   strcmp(m->cluster.name, w->model.cluster.name) != 0) {

@@ -40,6 +40,8 @@ void workspace_done(struct workspace *w);
 int workspace_read(struct workspace *w, const char *path, note_fn note, void *ctx);
 /* The world, with the lab laid over the model when it is the lab's. */
 int workspace_world(struct workspace *w, enum world world, struct err *err);
+/* Lays the same over another model of this cluster. */
+int workspace_overlay(const struct workspace *w, struct model *m, struct err *err);
 /* True if the cluster file no longer has the text of w->model, or cannot be read. */
 bool workspace_is_outdated(const struct workspace *w);
 /* The cluster file as it is saved now: w->model, unless it has changed. It lives as long as the

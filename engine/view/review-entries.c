@@ -4,8 +4,8 @@
 #include <string.h>
 #include "base/nls.h"
 #include "base/text.h"
-#include "engine/plan/commands.h"
 #include "engine/plan/estimate.h"
+#include "engine/view/viewcommands.h"
 #include "engine/view/wording.h"
 
 enum { TEXT_BYTES = 16 * 1024, OBJECTS_APART = 3 /* more LUNs or VMs share an entry */ };
@@ -16,8 +16,8 @@ same_object(const struct task *a, const struct task *b)
 	return a->lun == b->lun && a->vm == b->vm && a->target == b->target;
 }
 
-static size_t
-objects_count(const struct review_entry *e)
+size_t
+entry_objects(const struct review_entry *e)
 {
 	size_t n = 0;
 
@@ -44,23 +44,6 @@ chapter_changes(const struct forecast *f, const struct chapter *c)
 	return false;
 }
 
-void
-review_assume_new(struct plan *p)
-{
-	struct task **t;
-
-	vec_each(t, &p->tasks) {
-		CLEAN_COMMANDS commands = { 0 };
-
-		if (!(*t)->step->commands || (*t)->undo || task_risk(*t) == RISK_DESTRUCTIVE ||
-		    forecast_restarts(*t))
-			continue;
-		commands_of_task(p, *t, NULL, NULL, &commands);
-		if (!commands_main(&commands))
-			(*t)->state = TASK_OK;
-	}
-}
-
 static bool
 task_is_shown(const struct forecast *f, const struct task *t, unsigned flags)
 {
@@ -71,8 +54,8 @@ task_is_shown(const struct forecast *f, const struct task *t, unsigned flags)
 	if (!(flags & ENTRIES_OFFLINE))
 		return forecast_lists(f, t);
 	if (forecast_lists(f, t))
-		return t->state != TASK_OK;
-	return !chapter_changes(f, t->step->chapter);
+		return true;
+	return forecast_outlook(f, t) == OUTLOOK_TEST && !chapter_changes(f, t->step->chapter);
 }
 
 static bool
@@ -95,21 +78,32 @@ entry_time(struct review_entry *e, const struct plan *p)
 		e->takes_ms = task_real_ms(p, e->tasks.at[0]);
 }
 
-/* Distributes the tasks of one step over new entries. */
 static void
-step_split(struct review_entries *out, const struct forecast *f, const struct review_entry *step)
+line_hash(void *hash, const char *text)
 {
-	bool apart = objects_count(step) <= OBJECTS_APART;
+	*(uint64_t *)hash = *(uint64_t *)hash * 31 + hash64(text, strlen(text));
+}
+
+/* Distributes the tasks of one step over new entries. mains: by task index, for the hash of the
+ * main commands; NULL if they may differ within an entry. */
+static void
+step_split(struct review_entries *out, const struct forecast *f, const struct review_entry *step,
+	   uint64_t *mains)
+{
+	bool apart = entry_objects(step) <= OBJECTS_APART;
 	size_t from = out->list.n;
 	const struct task **t;
 
 	vec_each(t, &step->tasks) {
 		size_t i = from;
 
+		if (mains && apart)
+			view_commands(f->view, NULL, *t, COMMANDS_MAIN, line_hash, &mains[(*t)->index]);
 		for (; i < out->list.n; i++) {
 			const struct task *first = out->list.at[i].tasks.at[0];
 
 			if (first->undo == (*t)->undo && (!apart || same_object(first, *t)) &&
+			    (!mains || mains[first->index] == mains[(*t)->index]) &&
 			    forecast_lists(f, first) == forecast_lists(f, *t))
 				break;
 		}
@@ -123,6 +117,8 @@ void
 review_entries_make(struct review_entries *out, const struct forecast *f, unsigned flags)
 {
 	const struct plan *p = f->plan;
+	CLEANUP(freep) uint64_t *mains =
+		flags & ENTRIES_OFFLINE ? xcalloc(p->tasks.n + 1, sizeof *mains) : NULL;
 	struct review_entry step = { 0 }, *e;
 
 	review_entries_done(out);
@@ -131,7 +127,7 @@ review_entries_make(struct review_entries *out, const struct forecast *f, unsign
 			vec_push(&step.tasks, p->tasks.at[i]);
 		if (i + 1 < p->tasks.n && p->tasks.at[i + 1]->step == p->tasks.at[i]->step)
 			continue;
-		step_split(out, f, &step);
+		step_split(out, f, &step, mains);
 		step.tasks.n = 0;
 	}
 	vec_free(&step.tasks);
@@ -189,7 +185,7 @@ void
 entry_title_add(struct str *out, const struct forecast *f, const struct review_entry *e)
 {
 	const struct task *t = e->tasks.at[0];
-	size_t n = objects_count(e);
+	size_t n = entry_objects(e);
 
 	if (n == 1 && f)
 		forecast_title_add(out, f, t);

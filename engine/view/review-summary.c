@@ -104,10 +104,10 @@ headline_add(struct str *out, const struct forecast *f, enum review_basis basis,
 	     const char *request)
 {
 	CLEAN_STR counts = STR_INIT(256), takes = STR_INIT(64);
+	bool is_built = basis == REVIEW_CHECKED || basis == REVIEW_EDIT;
 	size_t n = machines_count(f);
 
-	estimate_add(&takes, plan_real_ms(f->plan, basis == REVIEW_CHECKED ? task_will_run
-									    : task_is_planned, f));
+	estimate_add(&takes, plan_real_ms(f->plan, is_built ? task_will_run : task_is_planned, f));
 	counts_add(&counts, f, basis);
 	bool has_routine = forecast_routine_add(out, f, request);
 
@@ -117,7 +117,7 @@ headline_add(struct str *out, const struct forecast *f, enum review_basis basis,
 		str_addf(out, _(" About %s in all."), takes.s);
 	else if (basis == REVIEW_CHECKED && f->plan->simulated)
 		str_addf(out, _("%s; about %s on real machines."), counts.s, takes.s);
-	else if (basis == REVIEW_CHECKED || f->plan->model->cluster.adopted)
+	else if (is_built || f->plan->model->cluster.adopted)
 		str_addf(out, P_("%s on %zu machine, in about %s.",
 				 "%s on %zu machines, in about %s.", n), counts.s, n, takes.s);
 	else
@@ -352,6 +352,7 @@ summary_label(enum summary_row row)
 		[SUMMARY_ERASES] = N_("ERASES"),
 		[SUMMARY_RESTARTS] = N_("Restarts"),
 		[SUMMARY_DISRUPTS] = N_("Disrupts"),
+		[SUMMARY_WAY_BACK] = N_("Way back"),
 	};
 
 	return labels[row] ? _(labels[row]) : NULL;

@@ -10,7 +10,8 @@
 enum review_basis {
 	REVIEW_CHECKED, /* the machines were asked */
 	REVIEW_OFFLINE, /* they were not, and are taken to be new */
-	REVIEW_BY_HAND, /* likewise, and a person types the commands */
+	REVIEW_EDIT,    /* they were not, and are taken to be as an older file describes them */
+	REVIEW_BY_HAND, /* they are new, and a person types the commands */
 };
 
 enum summary_row {
@@ -19,6 +20,7 @@ enum summary_row {
 	SUMMARY_ERASES,
 	SUMMARY_RESTARTS,
 	SUMMARY_DISRUPTS,
+	SUMMARY_WAY_BACK, /* only offline */
 	SUMMARY_SPARES, /* "Nothing will be erased. No machine will restart." */
 	SUMMARY__COUNT
 };
@@ -58,11 +60,10 @@ struct review_entries {
 enum {
 	ENTRIES_BRIEF = 1 << 0,   /* without the routine tasks of an edit */
 	ENTRIES_ALL = 1 << 1,     /* also tests, and tasks that are OK */
-	ENTRIES_OFFLINE = 1 << 2, /* a chapter without a change lists its tests */
+	ENTRIES_OFFLINE = 1 << 2, /* a chapter without a change lists its tests, and only equal
+				     main commands share an entry. It needs the forecast's view */
 };
 
-/* For an offline preview: the tasks that have no command to run on new machines become OK. */
-void review_assume_new(struct plan *p);
 /* `out` must be zeroed, or hold earlier entries. */
 void review_entries_make(struct review_entries *out, const struct forecast *f, unsigned flags);
 void review_entries_done(struct review_entries *e);
@@ -70,6 +71,7 @@ void review_entries_done(struct review_entries *e);
 void review_chapter_entry(const struct review_entries *e, const struct forecast *f,
 			  const struct chapter *c, struct review_entry *ret);
 
+size_t entry_objects(const struct review_entry *e); /* its LUNs, VMs or targets; at least 1 */
 /* "Format the LUN (LUN vm)", "Create the disk (40 VMs)". With f NULL, an undo is not marked. */
 void entry_title_add(struct str *out, const struct forecast *f, const struct review_entry *e);
 /* "hv-1, hv-2", or "8 nodes" if the names take more than `columns`. */

@@ -104,7 +104,8 @@ command_is_main(const struct commands *all, const struct command *c)
 	return c == commands_main(all) || (c->main && !c->optional && c->kind != TEXT_NOTE);
 }
 
-/* Of several files, only the first shows its content. A task without a command shows its notes. */
+/* Of several files, only the first shows its content. Notes show if they are marked as main, or
+ * if the task has no command. */
 static void
 main_print(const struct printer *p, const struct commands *all, const char *diff)
 {
@@ -112,7 +113,7 @@ main_print(const struct printer *p, const struct commands *all, const char *diff
 	size_t files = 0;
 
 	vec_each(c, &all->list) {
-		if (!commands_main(all) && c->kind == TEXT_NOTE && !c->optional)
+		if ((!commands_main(all) || c->main) && c->kind == TEXT_NOTE && !c->optional)
 			lines_print(p, "# ", "", c->line);
 		if (!command_is_main(all, c) || diff_shows(diff, c->path))
 			continue;

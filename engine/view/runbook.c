@@ -1,18 +1,16 @@
 /* Prints the runbook. It connects to nothing. */
-#include "cli/runbook.h"
+#include "engine/view/runbook.h"
 
 #include <string.h>
 #include "base/nls.h"
 #include "base/text.h"
-#include "cli/dryrun.h"
-#include "cli/jsonl.h"
 #include "engine/plan/commands.h"
 #include "engine/view/advice.h"
-#include "engine/view/review-summary.h"
+#include "engine/view/markdown.h"
 #include "engine/view/viewcommands.h"
 #include "engine/view/wording.h"
 
-enum { TEXT_BYTES = 16 * 1024, GIST_COLUMNS = 72 };
+enum { TEXT_BYTES = 16 * 1024, BLOCK_BYTES = 64 << 20, GIST_COLUMNS = 72 };
 
 /* Its files are longer than all the rest, so they go into an appendix. */
 #define PROGRAM_STEP "service/agents"
@@ -21,7 +19,8 @@ enum { TEXT_BYTES = 16 * 1024, GIST_COLUMNS = 72 };
 
 struct runbook {
 	FILE *to;
-	const struct session *s;
+	const struct offline *o;
+	unsigned flags;
 	const struct plan *plan;
 	struct commands *commands; /* by task index */
 	struct commands *once;     /* likewise: those marked `once:`, in the arena of the others */
@@ -36,12 +35,12 @@ struct runbook {
 /* ---- one entry ---- */
 
 static void
-command_print(FILE *to, const struct command *c)
+command_add(struct str *out, const struct command *c)
 {
 	const char *comment = c->optional || c->kind == TEXT_NOTE ? "# " : "";
 
 	for (const char *s = c->typed; s; s = strchr(s, '\n'), s += s != NULL)
-		fprintf(to, "%s%.*s\n", comment, (int)strcspn(s, "\n"), s);
+		str_addf(out, "%s%.*s\n", comment, (int)strcspn(s, "\n"), s);
 }
 
 /* A note belongs to the command that follows it. */
@@ -60,17 +59,19 @@ commands_print(const struct runbook *r, const struct commands *c, const char *pl
 
 	for (size_t i = 0; i < c->list.n;) {
 		bool admin = is_for_admin(c, i), optional = false;
+		CLEAN_STR head = STR_INIT(TEXT_BYTES), block = STR_INIT(BLOCK_BYTES);
 
+		str_addf(&head, _("On %s:"), admin ? _("the admin host") : places);
 		fputc('\n', r->to);
-		fprintf(r->to, _("On %s:"), admin ? _("the admin host") : places);
-		fprintf(r->to, "\n\n```%s\n", admin ? "sh" : language);
+		markdown_text(r->to, head.s);
+		fputs("\n\n", r->to);
 		for (; i < c->list.n && is_for_admin(c, i) == admin; i++) {
 			if (c->list.at[i].optional && !optional)
-				fprintf(r->to, "## %s\n", _("Only if needed:"));
+				str_addf(&block, "## %s\n", _("Only if needed:"));
 			optional = c->list.at[i].optional;
-			command_print(r->to, &c->list.at[i]);
+			command_add(&block, &c->list.at[i]);
 		}
-		fputs("```\n", r->to);
+		markdown_block(r->to, admin ? "sh" : language, str_text(&block));
 	}
 }
 
@@ -79,7 +80,7 @@ static void
 purpose_print(struct runbook *r, const struct step *step)
 {
 	const char *why = step->why ? step->why : "", *end = strstr(why, "\n\n");
-	size_t n = end && !r->s->o->verbose ? (size_t)(end - why) : strlen(why);
+	size_t n = end && !(r->flags & RUNBOOK_VERBOSE) ? (size_t)(end - why) : strlen(why);
 
 	while (n && why[n - 1] == '\n')
 		n--;
@@ -91,22 +92,26 @@ purpose_print(struct runbook *r, const struct step *step)
 static void
 heading_print(struct runbook *r, const struct task *t)
 {
+	const char *deeper = r->o->of_edit ? "#" : "";
 	CLEAN_STR title = STR_INIT(TEXT_BYTES);
 
 	if (t->step->chapter != r->chapter) {
 		r->chapter = t->step->chapter;
-		fprintf(r->to, "\n## %d. %s\n", r->chapter->number, r->chapter->title);
+		fprintf(r->to, "\n%s## %d. %s\n", deeper, r->chapter->number, r->chapter->title);
 	}
 	task_title(&title, t);
-	fprintf(r->to, "\n### %s%s\n\n`%s`, ", t->undo ? _("Undo: ") : "", str_text(&title),
-		t->step->id);
+	fprintf(r->to, "\n%s### %s", deeper, t->undo ? _("Undo: ") : "");
+	markdown_text(r->to, str_text(&title));
+	fprintf(r->to, "\n\n`%s`, ", t->step->id);
 	fprintf(r->to, task_risk(t) >= RISK_DISRUPTIVE ? "**%s**\n" : "%s\n",
 		risk_sentence(task_risk(t)));
 }
 
 static bool
-has_work(const struct task *t)
+has_work(const struct runbook *r, const struct task *t)
 {
+	if (r->o->of_edit)
+		return forecast_lists(r->o->forecast, t);
 	return t->part != PART_CONTEXT &&
 	       (t->step->run == RUN_MANUAL ||
 		(t->step->verbs & (1u << (t->undo ? VERB_UNDO : VERB_APPLY))));
@@ -115,17 +120,24 @@ has_work(const struct task *t)
 static bool
 has_entry(const struct runbook *r, const struct task *t)
 {
-	if (word_in(OWN_STEPS, t->step->id) && !r->s->o->verbose && !r->s->o->only.n)
+	if (word_in(OWN_STEPS, t->step->id) && !(r->flags & RUNBOOK_OWN_STEPS))
 		return false;
-	return has_work(t) && (!t->step->commands || r->commands[t->index].list.n);
+	return has_work(r, t) &&
+	       (r->o->of_edit || !t->step->commands || r->commands[t->index].list.n);
 }
 
+/* In an edit, most tasks only tie others. */
 static bool
 is_ready(const struct runbook *r, const struct task *t)
 {
-	for (size_t i = 0; i < t->after.n; i++)
-		if (!r->printed[t->after.at[i]])
+	for (size_t i = 0; i < t->after.n; i++) {
+		const struct task *need = r->plan->tasks.at[t->after.at[i]];
+
+		if (r->o->of_edit && !r->printed[need->index] && !has_work(r, need))
+			r->printed[need->index] = is_ready(r, need);
+		if (!r->printed[need->index])
 			return false;
+	}
 	return true;
 }
 
@@ -168,7 +180,7 @@ once_print(struct runbook *r, const struct task *t)
 	struct task *const *other;
 
 	vec_each(other, &r->plan->tasks) {
-		if (!is_same_work(t, *other) || !has_work(*other) || !once_is_due(r, *other) ||
+		if (!is_same_work(t, *other) || !has_work(r, *other) || !once_is_due(r, *other) ||
 		    !commands_equal(&r->once[t->index], &r->once[(*other)->index]))
 			continue;
 		r->once_printed[(*other)->index] = true;
@@ -195,8 +207,9 @@ places_print(struct runbook *r, const struct task *t)
 		task_places(t, &places);
 	r->printed[t->index] = true;
 	vec_each(other, &r->plan->tasks) {
-		if (r->printed[(*other)->index] || !is_same_work(t, *other) || !has_work(*other) ||
-		    !is_ready(r, *other) || !commands_equal(own, &r->commands[(*other)->index]))
+		if (r->printed[(*other)->index] || !is_same_work(t, *other) ||
+		    !has_work(r, *other) || !is_ready(r, *other) ||
+		    !commands_equal(own, &r->commands[(*other)->index]))
 			continue;
 		r->printed[(*other)->index] = true;
 		str_add(&places, ", ");
@@ -205,6 +218,14 @@ places_print(struct runbook *r, const struct task *t)
 	}
 	if (n > 1 && task_risk(t) >= RISK_DISRUPTIVE)
 		str_add(&places, _(", one after the other"));
+	if (r->o->of_edit && !own->list.n && t->step->run != RUN_MANUAL) {
+		CLEANUP(freep) char *text =
+			xasprintf(_("On %s. No command is known offline."), str_text(&places));
+
+		fputc('\n', r->to);
+		markdown_text(r->to, text);
+		fputc('\n', r->to);
+	}
 	if (r->appendix || strcmp(t->step->id, PROGRAM_STEP) != 0 || t->undo) {
 		commands_print(r, own, str_text(&places));
 		return;
@@ -231,8 +252,8 @@ entry_print(struct runbook *r, const struct task *t)
 	heading_print(r, t);
 	purpose_print(r, t->step);
 	vec_each(other, &r->plan->tasks)
-		if (!r->printed[(*other)->index] && is_same_work(t, *other) && has_work(*other) &&
-		    is_ready(r, *other))
+		if (!r->printed[(*other)->index] && is_same_work(t, *other) &&
+		    has_work(r, *other) && is_ready(r, *other))
 			places_print(r, *other);
 	if (!t->step->commands && t->step->run == RUN_SCRIPT) {
 		CLEANUP(freep) char *text =
@@ -247,37 +268,35 @@ entry_print(struct runbook *r, const struct task *t)
 
 /* ---- the page ---- */
 
-static void
-summary_print(const struct runbook *r)
+void
+runbook_summary_print(FILE *to, const struct review_summary *s)
 {
-	struct forecast *f = dryrun_offline_forecast(r->s);
-	CLEAN_SUMMARY summary = { 0 };
-
-	review_summary_make(&summary, f, REVIEW_BY_HAND, "");
 	for (enum summary_row row = 0; row < SUMMARY__COUNT; row++) {
-		if (!summary.rows[row].len)
+		if (!s->rows[row].len)
 			continue;
-		fputs("\n- ", r->to);
+		fputs("- ", to);
 		if (summary_label(row))
-			fprintf(r->to, "**%s** ", summary_label(row));
-		fputs(summary.rows[row].s, r->to);
+			fprintf(to, "**%s** ", summary_label(row));
+		markdown_text(to, s->rows[row].s);
+		fputc('\n', to);
 	}
-	forecast_free(f);
 }
 
 static void
 introduction_print(const struct runbook *r)
 {
-	char title[HOST_SIZE];
+	CLEAN_SUMMARY summary = { 0 };
+	char name[HOST_SIZE];
 
-	/* The page outlives the choice of a current cluster. */
-	advice_set_cluster(r->s->ws.path, r->s->ws.world, false);
-	model_title(r->plan->model, title);
+	model_title(r->plan->model, name);
+	CLEANUP(freep) char *title = xasprintf(_("Runbook for %s"), name);
+
 	fputs("# ", r->to);
-	fprintf(r->to, _("Runbook for %s"), title);
-	fputc('\n', r->to);
-	summary_print(r);
-	fprintf(r->to, "\n\n%s\n",
+	markdown_text(r->to, title);
+	fputs("\n\n", r->to);
+	review_summary_make(&summary, r->o->forecast, REVIEW_BY_HAND, "");
+	runbook_summary_print(r->to, &summary);
+	fprintf(r->to, "\n%s\n",
 		_("These commands build the cluster from newly installed machines. Type them in "
 		  "this order, with\nadministrator rights. Replace each `<password NAME>` with "
 		  "that password.\n\nRead-only tests and the safety checks of `bascule apply` are "
@@ -286,11 +305,11 @@ introduction_print(const struct runbook *r)
 
 /* The start of the main command, up to a backtick, which would end Markdown's code. */
 static void
-gist_print(const struct runbook *r, const struct view *view, const struct task *t)
+gist_print(const struct runbook *r, const struct task *t)
 {
 	CLEAN_STR main = STR_INIT(TEXT_BYTES), start = STR_INIT(TEXT_BYTES);
 
-	if (!view_main_command(view, NULL, t, &main))
+	if (!view_main_command(r->o->view, NULL, t, &main))
 		return;
 	CLEANUP(freep) char *plain = xstrndup(main.s, strcspn(main.s, "`"));
 
@@ -303,7 +322,6 @@ gist_print(const struct runbook *r, const struct view *view, const struct task *
 static void
 contents_print(const struct runbook *r)
 {
-	struct view *view = view_new(r->s->ws.loop, r->plan);
 	const struct step *last = NULL;
 	struct task *const *t;
 
@@ -317,48 +335,58 @@ contents_print(const struct runbook *r)
 			fprintf(r->to, "- **%d. %s**\n", step->chapter->number,
 				step->chapter->title);
 		fprintf(r->to, "  - %s", step->title);
-		gist_print(r, view, *t);
+		gist_print(r, *t);
 		fputc('\n', r->to);
 		last = step;
 	}
-	view_free(view);
 }
 
 static void
 conclusion_print(const struct runbook *r)
 {
-	CLEAN_STR path = STR_INIT(TEXT_BYTES);
+	CLEAN_STR command = STR_INIT(TEXT_BYTES);
 
-	str_quote_sh(&path, r->s->ws.path);
-	if (r->s->ws.world != WORLD_REAL)
-		str_addf(&path, " --world=%s", world_id(r->s->ws.world));
+	str_add(&command, "bascule check ");
+	str_quote_sh(&command, r->o->ws->path);
+	if (r->o->ws->world != WORLD_REAL)
+		str_addf(&command, " --world=%s", world_id(r->o->ws->world));
+	str_add(&command, " --by-hand\n");
 	fprintf(r->to, "\n## %s\n\n", _("Check the result"));
 	fprintf(r->to, _("On %s:"), _("the admin host"));
-	fprintf(r->to, "\n\n```sh\nbascule check %s --by-hand\n```\n\n%s\n", str_text(&path),
+	fputs("\n\n", r->to);
+	markdown_block(r->to, "sh", command.s);
+	fprintf(r->to, "\n%s\n",
 		_("`bascule apply` has no record of a LUN that was formatted by hand, and treats "
 		  "its content as foreign data.\nDo not confirm when it offers to format such a "
 		  "LUN."));
 }
 
+/* A first build has them between its introduction and its conclusion. */
 void
-runbook_print(FILE *to, const struct session *s)
+runbook_commands_print(FILE *to, const struct offline *o, unsigned flags)
 {
-	const struct plan *p = s->ws.plan;
-	struct runbook r = { .to = to, .s = s, .plan = p };
+	const struct plan *p = o->ws->plan;
+	struct runbook r = { .to = to, .o = o, .flags = flags, .plan = p };
 
 	r.commands = xcalloc(p->tasks.n + 1, sizeof *r.commands);
 	r.printed = xcalloc(p->tasks.n + 1, sizeof *r.printed);
 	r.once = xcalloc(p->tasks.n + 1, sizeof *r.once);
 	r.once_printed = xcalloc(p->tasks.n + 1, sizeof *r.once_printed);
 	for (size_t i = 0; i < p->tasks.n; i++) {
-		commands_of_task(p, p->tasks.at[i], NULL, NULL, &r.commands[i]);
+		const struct task *t = p->tasks.at[i];
+
+		if (has_work(&r, t))
+			commands_of_task(p, t, NULL, offline_reason(o, t), &r.commands[i]);
 		once_split(&r.commands[i], &r.once[i]);
 	}
-	introduction_print(&r);
-	contents_print(&r);
+	if (!o->of_edit) {
+		introduction_print(&r);
+		contents_print(&r);
+	}
 	for (size_t i = 0; i < p->tasks.n; i++)
 		entry_print(&r, p->tasks.at[i]);
-	conclusion_print(&r);
+	if (!o->of_edit)
+		conclusion_print(&r);
 	if (r.appendix) {
 		fprintf(to, "\n## %s\n", _("Appendix: resource agents and node programs"));
 		commands_print(&r, r.appendix, r.appendix_places);
@@ -374,29 +402,13 @@ runbook_print(FILE *to, const struct session *s)
 	free(r.printed);
 }
 
-json_t *
-runbook_json(const struct plan *p, const struct task *t)
+void
+runbook_print(FILE *to, const struct offline *o, unsigned flags)
 {
-	static const char *const types[] = {
-		[TEXT_NOTE] = "note", [TEXT_COMMAND] = "command", [TEXT_ADMIN] = "admin",
-		[TEXT_FILE] = "file", [TEXT_APPEND] = "append",	  [TEXT_INPUT] = "input",
-		[TEXT_CIB] = "cib",
-	};
-	CLEAN_COMMANDS commands = { 0 };
-	json_t *list = json_array();
-	const struct command *c;
-
-	commands_of_task(p, t, NULL, NULL, &commands);
-	vec_each(c, &commands.list) {
-		json_t *o = json_object();
-
-		jsonl_text(o, "type", types[c->kind]);
-		jsonl_text(o, "text", c->typed);
-		jsonl_text(o, "path", c->path);
-		jsonl_text(o, "content", c->content);
-		if (c->optional)
-			json_object_set_new(o, "optional", json_true());
-		json_array_append_new(list, o);
-	}
-	return list;
+	/* The page outlives the choice of a current cluster. */
+	advice_set_cluster(o->ws->path, o->ws->world, false);
+	if (o->of_edit)
+		runbook_edit_print(to, o, flags);
+	else
+		runbook_commands_print(to, o, flags);
 }
