@@ -3,6 +3,7 @@
 #include "tests/support/unit.h"
 
 #include <signal.h>
+#include "engine/plan/estimate.h"
 #include "engine/run/run.h"
 #include "tests/support/sshd.h"
 #include "tests/support/tiny.h"
@@ -95,7 +96,7 @@ go(enum how broken, int rollback_s)
 	broken_ms = changed_ms = 0;
 	connections = 0;
 	str_addf(&script,
-		 "check() { [ -e '%s/new' ] || todo old; }\n"
+		 "check() { apply_takes 77; [ -e '%s/new' ] || todo old; }\n"
 		 "apply() {\n"
 		 "rollback_arm %d \"rm '%s/new'\" || return 1\n"
 		 ": >'%s/new'\n"
@@ -157,6 +158,7 @@ test_broken(void **state)
 	assert_int_equal(go(BREAK_KILL, 30), 0);
 	assert_true(is_changed());
 	assert_true(connections >= 2);
+	assert_int_equal(task_real_ms(plan, plan_task(plan, "a/net")), 77 * 1000);
 	assert_int_equal(sshd_run("test -z \"$(ls node/rollback)\""), 0);
 }
 
