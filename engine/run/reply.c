@@ -207,10 +207,10 @@ on_progress(struct request *req, const struct marker *m)
 static void
 on_takes(struct request *req, const struct marker *m)
 {
-	enum { DAY_S = 24 * 3600 };
+	enum { ARG_SECONDS, DAY_S = 24 * 3600 };
 	uint64_t seconds;
 
-	if (req->current && str_to_u64(marker_arg(m, 0), &seconds) && seconds <= DAY_S)
+	if (req->current && str_to_u64(marker_arg(m, ARG_SECONDS), &seconds) && seconds <= DAY_S)
 		req->current->takes_s = (int)seconds;
 }
 

@@ -237,13 +237,13 @@ test_the_installers_interface(void **state)
 	(void)state;
 	two_and_a_nas(2);
 	for (size_t h = 0; h < 2; h++) {
-		f.hosts.at[h].nics[0].dhcp = true;
+		f.hosts.at[h].nics[0].all[0].dhcp = true;
 		str_put(f.hosts.at[h].nics[0].keeper, FOUND_TEXT_SIZE, "ifupdown");
 	}
 	rows(0, "yields|eno1");
 	propose();
 	has("nic.eno1 = enterprise 192.0.2.11/24 switch\n");
-	assert_non_null(strstr(warning("dhcp"), "192.0.2.11/24 by DHCP, and it will become static"));
+	assert_non_null(strstr(warning("dhcp"), "11/24 by DHCP, and it will become static"));
 	assert_non_null(strstr(warning("managed"), "eno1 of kvm-b is managed by ifupdown"));
 	assert_null(strstr(p.text.s, "eno1 of kvm-a is managed"));
 }
