@@ -47,6 +47,7 @@ struct options {
 	bool proofs_later, yes, json, verbose, quiet;
 	const char *secrets;
 	const char *target, *chap_user, *initiator, *via; /* of `probe` */
+	bool install_key;                                 /* of `new` */
 	const char *portal;                               /* of `new` */
 	int timeout_s;                                    /* of `probe`, `health`; 0 = its own */
 	bool probe, wait;                                 /* of `nas` */

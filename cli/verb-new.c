@@ -6,6 +6,7 @@
 #include "base/json.h"
 #include "base/nls.h"
 #include "cli/answers.h"
+#include "engine/survey/access.h"
 #include "engine/survey/discovery.h"
 
 enum { COLUMNS = 79, LINE_MAX_BYTES = 1 << 20 };
@@ -13,6 +14,7 @@ enum { COLUMNS = 79, LINE_MAX_BYTES = 1 << 20 };
 struct newcomer {
 	struct session *s;
 	struct answers *answers;
+	struct access *access; /* with --install-key; else NULL */
 	struct discovery *discovery;
 	struct err err;
 	bool stopping;
@@ -139,9 +141,12 @@ stop_asked(void *newcomer)
 {
 	struct newcomer *n = newcomer;
 
-	discovery_stop(n->discovery);
+	if (n->discovery)
+		discovery_stop(n->discovery);
+	else
+		access_stop(n->access);
 	answers_cancel(n->answers);
-	if (n->stopping) {
+	if (n->stopping || !n->discovery) {
 		err_set(&n->err, E_CANCELLED, _("the survey was stopped"));
 		loop_stop(n->s->ws.loop);
 	}
@@ -160,26 +165,66 @@ file_make(struct newcomer *n, const struct options *o)
 	return EXIT_DONE;
 }
 
+static void
+login_changed(void *newcomer)
+{
+	struct newcomer *n = newcomer;
+
+	if (!access_is_busy(n->access))
+		loop_stop(n->s->ws.loop);
+}
+
+/* --install-key. Every failure but the last is printed here. */
+static int
+keys_install(struct newcomer *n, const struct discovery_request *r, struct ssh_login *ret_logins)
+{
+	struct loop *loop = n->s->ws.loop;
+
+	n->access = access_new(loop, n->s->ws.sv, &(struct access_setup){
+		r->platform, r->asker, true, login_changed, n });
+	if (proposal_check_count(r->nhosts, &n->err) || discovery_portal_check(r->portal, &n->err) ||
+	    access_hosts_set(n->access, r->hosts, r->nhosts, &n->err) ||
+	    access_connect(n->access, &(struct access_login){ .install_key = true }, &n->err))
+		return n->err.code;
+	loop_run(loop);
+	for (size_t i = 0; i < r->nhosts && n->err.code != E_CANCELLED; i++) {
+		const struct access_host *h = access_at(n->access, i);
+
+		ret_logins[i] = h->ssh;
+		if (h->state == ACCESS_OK)
+			continue;
+		if (n->err.code)
+			err_print(&n->err);
+		n->err = h->err;
+		err_prefix(&n->err, "%s", h->name);
+	}
+	return n->err.code;
+}
+
 static int
 survey_run(struct newcomer *n, const struct options *o)
 {
 	const struct asker asker = { .fn = answers_ask, .front = n->answers };
+	bool installs = o->install_key && o->world == WORLD_REAL;
+	struct ssh_login logins[NODES_MAX];
 	const struct discovery_request request = {
 		.platform = o->platform < 0 ? PLATFORM_LINUX : (enum platform)o->platform,
-		.world = (enum world)o->world,
+		.world = (enum world)o->world, .logins = installs ? logins : NULL,
 		.hosts = o->words.at, .nhosts = o->words.n, .portal = o->portal,
 		.asker = &asker, .progress = progress_print, .done = survey_done, .ctx = n,
 	};
 	struct loop *loop = n->s->ws.loop;
 
-	if ((o->to && proposal_path_check(o->to, &n->err)) ||
-	    !(n->discovery = discovery_start(loop, n->s->ws.sv, &request, &n->err)))
+	if (o->to && proposal_path_check(o->to, &n->err))
 		return err_exit(&n->err);
-	if (o->world == WORLD_SIMULATED)
-		fprintf(o->json ? stderr : stdout, "(%s)\n", world_sentence(WORLD_SIMULATED));
 	loop_signal(loop, SIGINT, stop_asked, n);
 	loop_signal(loop, SIGTERM, stop_asked, n);
-	loop_run(loop);
+	if (!installs || !keys_install(n, &request, logins))
+		n->discovery = discovery_start(loop, n->s->ws.sv, &request, &n->err);
+	if (n->discovery && o->world == WORLD_SIMULATED)
+		fprintf(o->json ? stderr : stdout, "(%s)\n", world_sentence(WORLD_SIMULATED));
+	if (n->discovery)
+		loop_run(loop);
 	answers_finish(n->answers);
 	int code = err_exit(&n->err);
 	/* Whatever else ends a survey is a machine or a portal that gave no answer. */
@@ -188,6 +233,7 @@ survey_run(struct newcomer *n, const struct options *o)
 	if (!code)
 		code = file_make(n, o);
 	discovery_free(n->discovery);
+	access_free(n->access);
 	return code;
 }
 
@@ -213,6 +259,8 @@ static const struct option_row new_options[] = {
 	  N_("the iSCSI portal of a NAS (default: a machine serves the LUNs)"), NULL },
 	{ "platform", 0, N_("NAME"), OPTION_CHOICE, OPTION_AT(platform),
 	  N_("linux or hyperv (default: linux)"), option_platforms },
+	{ "install-key", 0, NULL, OPTION_FLAG, OPTION_AT(install_key),
+	  N_("first authorize your SSH key for root, with su or sudo"), NULL },
 	{ "to", 0, N_("FILE"), OPTION_TEXT, OPTION_AT(to),
 	  N_("the new file (default: the cluster's name)"), NULL },
 	{ "yes", 'y', NULL, OPTION_FLAG, OPTION_AT(yes),

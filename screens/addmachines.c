@@ -175,7 +175,7 @@ blamed_field(const struct newcluster *n)
 	if (n->blame != BLAME_HOSTS)
 		return ids[n->blame];
 	for (size_t i = 0; i < access_count(n->access); i++)
-		if (access_at(n->access, i)->su_refused)
+		if (access_at(n->access, i)->wants_root_password)
 			return "root-password";
 	return access_count_in(n->access, ACCESS_FAILED) ? "user" : NULL;
 }
@@ -188,6 +188,7 @@ connect_over(void *add_machines)
 	struct wizard *w = n->w;
 
 	if (n->err.code) {
+		access_key_label(n->platform, s->key_label, sizeof s->key_label);
 		if (blamed_field(n) && form_focus_on(&s->form, blamed_field(n)))
 			s->focus = ADD_ON_FORM;
 		return app_refresh(w->app);

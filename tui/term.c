@@ -29,6 +29,8 @@ enum { FD_IN = 0, FD_OUT = 1 };
 
 /* Again at the very end: a terminal may have kept it hidden with the screen that it goes back to. */
 #define CURSOR_ON "\033[?25h"
+/* In application mode, PuTTY sends the keypad's digits as sequences, and its operators as F1 to F4. */
+#define KEYPAD_NUMERIC "\033>"
 #define PASTE_ON "\033[?2004h"
 #define PASTE_OFF "\033[?2004l"
 #define MOUSE_ON "\033[?1000h\033[?1006h"
@@ -105,7 +107,6 @@ undo_make(void)
 	str_put(term.undo, sizeof term.undo, term.mouse ? MOUSE_OFF PASTE_OFF : PASTE_OFF);
 	term.undo_len = strlen(term.undo);
 	undo_add("sgr0");
-	undo_add("rmkx");
 	undo_add("cnorm");
 	undo_add("rmcup");
 	undo_add("cnorm");
@@ -185,7 +186,6 @@ set_modes(void)
 	raw();
 	noecho();
 	nonl();
-	keypad(stdscr, TRUE);
 	typeahead(-1);
 	idlok(stdscr, TRUE);
 	paint_forget();
@@ -196,7 +196,7 @@ tty_modes(void)
 {
 	tcsetattr(FD_IN, TCSANOW, &term.ours);
 	term.taken = 1;
-	termout_add(PASTE_ON, strlen(PASTE_ON));
+	termout_add(KEYPAD_NUMERIC PASTE_ON, strlen(KEYPAD_NUMERIC PASTE_ON));
 	if (term.mouse)
 		termout_add(MOUSE_ON, strlen(MOUSE_ON));
 }

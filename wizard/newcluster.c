@@ -127,9 +127,10 @@ logins_begin(struct newcluster *n)
 {
 	if (access_lacks_trust(n->access)) {
 		err_set(&n->err, E_HOSTKEY, _("the host keys are not trusted yet"));
-		err_hint(&n->err, _("Compare them with 'ssh-keygen -lf "
-				    "/etc/ssh/ssh_host_ed25519_key.pub' on each machine, then "
-				    "tick Trust with Space."));
+		err_hint(&n->err, _("Compare them with 'ssh-keygen -lf %s' on each machine, then "
+				    "tick Trust with Space."), n->platform == PLATFORM_LINUX
+			 ? "/etc/ssh/ssh_host_ed25519_key.pub"
+			 : "C:\\ProgramData\\ssh\\ssh_host_ed25519_key.pub");
 		return finish(n, BLAME_TRUST);
 	}
 	n->stage = NEW_LOGINS;

@@ -2,9 +2,11 @@
  * hangs up after six: so it is shown the named keys first, and no more of them than there are tries left. */
 #include <arpa/inet.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/eventfd.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>
@@ -15,13 +17,14 @@ enum {
 	LIST_KEYS = 11, /* a request of the agent's protocol, and the answer to it */
 	KEYS_LISTED = 12,
 	SIGN = 13,
+	SIGNED = 14,
 	MESSAGE_MAX = 1 << 20,
 	HEAD = 4,       /* bytes of a length or a number */
 };
 
 /* What the relay's thread owns. */
 struct relay {
-	int agent, client;
+	int agent, client, refusals;
 	struct str list; /* the answer to who asks for the keys */
 	struct str own;  /* the agent's own answer */
 };
@@ -203,16 +206,19 @@ relay_main(void *ctx)
 	CLEAN_STR message = STR_INIT(MESSAGE_MAX);
 
 	while (message_read(r->client, &message)) {
-		bool lists = message.s[HEAD] == LIST_KEYS;
+		bool lists = message.s[HEAD] == LIST_KEYS, signs = message.s[HEAD] == SIGN;
 
 		request_translate(&r->own, &message);
 		if (!lists && !(message_send(r->agent, &message) && message_read(r->agent, &message)))
 			break;
+		if (signs && message.s[HEAD] != SIGNED)
+			eventfd_write(r->refusals, 1);
 		if (!message_send(r->client, lists ? &r->list : &message))
 			break;
 	}
 	close(r->agent);
 	close(r->client);
+	close(r->refusals);
 	str_done(&r->list);
 	str_done(&r->own);
 	free(r);
@@ -272,8 +278,10 @@ agent_open(const struct agent_want *want, size_t *ret_left)
 	    socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) == 0) {
 		keys_choose(&r->own, want, &r->list, ret_left);
 		r->client = ends[1];
+		r->refusals = fcntl(want->refusals, F_DUPFD_CLOEXEC, 3);
 		if (relay_start(r))
 			return ends[0];
+		close(r->refusals);
 		close(ends[0]);
 		close(ends[1]);
 	}

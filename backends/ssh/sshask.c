@@ -20,6 +20,14 @@ secret_free(char *s)
 	return NULL;
 }
 
+char *
+answer_id(const struct login *l, const char *question)
+{
+	if (str_starts(question, "secret:key:"))
+		return xstrdup(question);
+	return xasprintf("%s\n%s", question, l->user);
+}
+
 const char *
 answer_find(const char *id)
 {

@@ -5,234 +5,24 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
-#include <sys/stat.h>
 #include <unistd.h>
 #include "backends/ssh/sshauth.h"
 #include "base/alloc.h"
 #include "base/nls.h"
-#include "base/paths.h"
 
-/* Signatures tried before the server's usual limit of six attempts is near. */
-enum { KEYS_MAX = 5 };
-
-struct auth {
-	struct attempt *a;
-	const struct login *login;
-	ssh_session session;
-	int methods;
-	unsigned tried; /* keys */
-	bool declined;  /* the user was asked for a password and gave none */
-	bool wrong;     /* … or a wrong one */
-	size_t left;    /* keys of the agent that were not offered: the server would hang up */
-	char *open_key; /* a key file that others can read, and so was not used; NULL = none */
-	char *password; /* the right one */
-	struct err *err;
-};
-
-static bool
+bool
 auth_is_cancelled(const struct auth *u)
 {
 	return !ssh_is_connected(u->session) || attempt_is_cancelled(u->a);
 }
 
-/* ---- keys ------------------------------------------------------------------------------ */
-
-struct passphrase {
-	struct auth *u;
-	char *text; /* NULL = none asked yet */
-};
-
-/* libssh calls this for an encrypted key; without a passphrase the file is merely found out. */
-static int
-give_passphrase(const char *prompt, char *buf, size_t size, int echo, int verify, void *ctx)
-{
-	struct passphrase *p = ctx;
-
-	(void)prompt, (void)echo, (void)verify;
-	if (!p->text || !str_put(buf, size, p->text))
-		return -1;
-	return 0;
-}
-
-static ssh_key
-key_load(const char *file, struct passphrase *p)
-{
-	ssh_key key = NULL;
-
-	if (ssh_pki_import_privkey_file(file, NULL, give_passphrase, p, &key) != SSH_OK)
-		return NULL;
-	return key;
-}
-
-static ssh_key
-key_ask(struct auth *u, const char *file)
-{
-	struct passphrase p = { .u = u };
-	CLEANUP(freep) char *id = xasprintf("secret:key:%s", file);
-	CLEANUP(freep) char *title = xasprintf(_("Passphrase for key %s"), file);
-	ssh_key key = NULL;
-	int i;
-
-	for (i = 0; i < BSSH_TRIES_MAX && !key && !auth_is_cancelled(u); i++) {
-		p.text = attempt_ask(u->a, ASK_SECRET, id, title,
-				     i ? _("Wrong passphrase.") : NULL, i > 0);
-		if (!p.text) {
-			u->declined = true;
-			break;
-		}
-		key = key_load(file, &p);
-		u->wrong = !key;
-		p.text = secret_free(p.text);
-	}
-	return key;
-}
-
-static int
-key_sign(struct auth *u, ssh_key key)
-{
-	if (u->tried++ >= KEYS_MAX)
-		return SSH_AUTH_DENIED;
-	return ssh_userauth_publickey(u->session, NULL, key);
-}
-
-static int
-cert_try(struct auth *u, const char *file, ssh_key key)
-{
-	CLEANUP(certs_done) struct certs certs = { 0 };
-	int rc = SSH_AUTH_DENIED;
-
-	certs_load(&certs, u->login, file, key);
-	for (size_t i = 0; i < certs.all.n && rc == SSH_AUTH_DENIED; i++) {
-		ssh_key both = ssh_key_dup(key);
-
-		if (both && ssh_pki_copy_cert_to_privkey(certs.all.at[i].key, both) == SSH_OK)
-			rc = key_sign(u, both);
-		ssh_key_free(both);
-	}
-	return rc;
-}
-
-static bool
-node_accepts(struct auth *u, ssh_key key)
-{
-	return ssh_userauth_try_publickey(u->session, NULL, key) == SSH_AUTH_SUCCESS;
-}
-
-/* Nobody is asked for the passphrase of a key that the node does not want. */
-static bool
-key_is_wanted(struct auth *u, const char *file)
-{
-	CLEANUP(certs_done) struct certs certs = { 0 };
-	ssh_key pub = public_load(file, ".pub", false);
-	bool wanted = !pub || node_accepts(u, pub);
-
-	certs_load(&certs, u->login, file, pub);
-	for (size_t i = 0; i < certs.all.n && !wanted; i++)
-		wanted = node_accepts(u, certs.all.at[i].key);
-	ssh_key_free(pub);
-	return wanted;
-}
-
-/* As ssh sees it: a key of ours that others can read is no secret any more. */
-static bool
-key_is_private(struct auth *u, const char *file)
-{
-	struct stat st;
-
-	if (stat(file, &st) < 0 || st.st_uid != getuid() || !(st.st_mode & 077))
-		return true;
-	free(u->open_key);
-	u->open_key = xstrdup(file);
-	return false;
-}
-
-static int
-key_try(struct auth *u, const char *file, bool ask)
-{
-	struct passphrase none = { .u = u };
-	ssh_key key;
-	int rc;
-
-	if (access(file, R_OK) < 0 || !key_is_private(u, file))
-		return SSH_AUTH_DENIED;
-	key = key_load(file, &none);
-	if (!key && ask && key_is_wanted(u, file))
-		key = key_ask(u, file);
-	if (!key)
-		return SSH_AUTH_DENIED;
-	rc = cert_try(u, file, key);
-	if (rc == SSH_AUTH_DENIED && !auth_is_cancelled(u))
-		rc = key_sign(u, key);
-	ssh_key_free(key);
-	return rc;
-}
-
-/* Lines: the key files that the cluster file or ~/.ssh/config names, else the usual ones. */
-static char *
-key_files(const struct login *l)
-{
-	const char *home = getenv("HOME");
-
-	if (l->key || l->keys)
-		return xstrdup(l->key ? l->key : l->keys);
-	if (!home)
-		return xstrdup("");
-	return xasprintf("%s/.ssh/id_ed25519\n%s/.ssh/id_ecdsa\n%s/.ssh/id_rsa", home, home, home);
-}
-
-static int
-files_try(struct auth *u, bool ask)
-{
-	CLEANUP(freep) char *files = key_files(u->login);
-	char *rest = files, *file;
-	int rc = SSH_AUTH_DENIED;
-
-	while (rc == SSH_AUTH_DENIED && (file = strsep(&rest, "\n")))
-		if (*file && !auth_is_cancelled(u))
-			rc = key_try(u, file, ask);
-	return rc;
-}
-
-static int
-agent_try(struct auth *u)
-{
-	CLEANUP(freep) char *files = key_files(u->login);
-	CLEANUP(certs_done) struct certs certs = { 0 };
-	CLEAN_STR named = STR_INIT(64 << 10);
-	struct agent_want want = { .only = u->login->only_keys, .socket = u->login->agent };
-	char *rest = files, *file;
-	int fd;
-
-	while ((file = strsep(&rest, "\n")))
-		if (*file)
-			public_add(&named, file);
-	certs_load(&certs, u->login, NULL, NULL);
-	want.certs = &certs;
-	want.named = str_text(&named);
-	want.most = KEYS_MAX > u->tried ? KEYS_MAX - u->tried : 0;
-	fd = auth_is_cancelled(u) || !want.most ? -1 : agent_open(&want, &u->left);
-	if (fd < 0 || ssh_set_agent_socket(u->session, fd) < 0)
-		return SSH_AUTH_DENIED;
-	return ssh_userauth_agent(u->session, NULL);
-}
-
-/* What needs no user first. */
-static int
-keys_try(struct auth *u)
-{
-	bool named = u->login->key || u->login->keys;
-	int rc = named ? files_try(u, false) : SSH_AUTH_DENIED;
-
-	if (rc == SSH_AUTH_DENIED)
-		rc = agent_try(u);
-	if (rc == SSH_AUTH_DENIED && !named)
-		rc = files_try(u, false);
-	if (rc == SSH_AUTH_DENIED)
-		rc = files_try(u, true);
-	return rc;
-}
-
 /* ---- passwords -------------------------------------------------------------------------- */
+
+static bool
+login_is_root(const struct login *l)
+{
+	return l->shell == WIRE_SH && !strcmp(l->user, "root");
+}
 
 static char *
 ask_password(struct auth *u, const char *prompt, bool again)
@@ -240,9 +30,11 @@ ask_password(struct auth *u, const char *prompt, bool again)
 	CLEANUP(freep) char *id = xasprintf("secret:login:%s", u->login->name);
 	CLEANUP(freep) char *title =
 		xasprintf(_("Password of '%s' on %s"), u->login->user, u->login->name);
+	const char *refused = login_is_root(u->login)
+		? _("Refused. Debian also refuses root's right password over SSH.")
+		: _("Wrong password.");
 
-	return attempt_ask(u->a, ASK_SECRET, id, title,
-			   again ? _("Wrong password.") : prompt, again);
+	return attempt_ask(u->a, ASK_SECRET, id, title, again ? refused : prompt, again);
 }
 
 /* Also ends the tries when the same wrong password comes twice: nobody typed that. */
@@ -289,20 +81,34 @@ ask_prompt(struct auth *u, const char *prompt, bool echo)
 	return attempt_ask(u->a, echo ? ASK_TEXT : ASK_SECRET, id, title, prompt, true);
 }
 
-/* One round of prompts. False when the user gave up. */
+bool
+prompt_wants_password(const char *prompt)
+{
+	static const char *const others[] = { "one-time", "one time", "otp", "oath", "token",
+					      "code", "new " };
+	const char *user = strstr(prompt, " for "), *at;
+
+	for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+		if ((at = strcasestr(prompt, others[i])) && (!user || at < user) && !strchr(at, '@'))
+			return false;
+	return strcasestr(prompt, "passw") || strcasestr(prompt, "mot de passe");
+}
+
+/* One round of prompts. asked: the password has been asked for. False when the user gave up. */
 static bool
-prompts_answer(struct auth *u, int round, char **last, bool again)
+prompts_answer(struct auth *u, bool *asked, char **last, bool again)
 {
 	int n = ssh_userauth_kbdint_getnprompts(u->session), i;
 
 	for (i = 0; i < n; i++) {
 		char echo = 0;
 		const char *prompt = ssh_userauth_kbdint_getprompt(u->session, (unsigned)i, &echo);
-		bool password = round == 0 && i == 0 && !echo;
+		bool password = !*asked && !echo && prompt_wants_password(prompt);
 		char *answer = password ? ask_password(u, prompt, again)
 					: ask_prompt(u, prompt, echo);
 		bool given = answer;
 
+		*asked |= password;
 		if (given)
 			ssh_userauth_kbdint_setanswer(u->session, (unsigned)i, answer);
 		if (password)
@@ -319,9 +125,10 @@ static int
 dialogue_once(struct auth *u, char **last, bool again)
 {
 	int rc = ssh_userauth_kbdint(u->session, NULL, NULL), round;
+	bool asked = false;
 
 	for (round = 0; rc == SSH_AUTH_INFO && round < 16 && !auth_is_cancelled(u); round++) {
-		if (!prompts_answer(u, round, last, again)) {
+		if (!prompts_answer(u, &asked, last, again)) {
 			u->wrong = again;
 			u->declined = !again;
 			return SSH_AUTH_ERROR;
@@ -357,24 +164,16 @@ auth_is_unanswered(const struct auth *u, int rc)
 	return (rc == SSH_AUTH_AGAIN || rc == SSH_AUTH_ERROR) && !u->wrong && !u->declined;
 }
 
-/* What stands in the way of keys, where it can be told. */
-static bool
-keys_hint(const struct auth *u)
+/* Debian's PermitRootLogin prohibit-password refuses the right password like a wrong one. */
+static void
+password_hint(const struct auth *u)
 {
-	const char *key = u->login->key;
-
-	if (key && access(key, R_OK) < 0)
-		err_hint(u->err, _("The key file %s (ssh.key) cannot be read: %s."), key, strerror(errno));
-	else if (u->open_key)
-		err_hint(u->err,
-			 _("The key %s was ignored because other users can read it: protect it with chmod 600."),
-			 u->open_key);
-	else if (u->left)
-		err_hint(u->err,
-			 _("The SSH agent has more keys than the server allows attempts: set ssh.key to the right one."));
+	if (login_is_root(u->login))
+		err_hint(u->err, _("Debian refuses root's password over SSH, also the right one. "
+				   "Authorize your key for root ('bascule new USER@HOST "
+				   "--install-key'), or set ssh.user and ssh.sudo."));
 	else
-		return false;
-	return true;
+		err_hint(u->err, _("The password was rejected: check the user name and try again."));
 }
 
 static int
@@ -387,7 +186,7 @@ auth_fail(struct auth *u, int rc)
 		code = err_set(u->err, -ECONNRESET,
 			       _("'%s' closed the connection during login: %s"),
 			       l->name, ssh_get_error(u->session));
-		if (!keys_hint(u))
+		if (!auth_keys_hint(u))
 			err_hint(u->err, _("Check its sshd log; it may limit logins "
 					   "(MaxStartups, MaxAuthTries). If you have many "
 					   "keys, set ssh.key to the right one."));
@@ -397,9 +196,8 @@ auth_fail(struct auth *u, int rc)
 		return login_stalled(l, u->err);
 	code = err_set(u->err, E_AUTH, _("'%s' denied SSH access to user '%s'"), l->name, l->user);
 	if (u->wrong)
-		err_hint(u->err,
-			 _("The password was rejected: check the user name and try again."));
-	else if (keys_hint(u))
+		password_hint(u);
+	else if (auth_keys_hint(u))
 		return code;
 	else if (u->declined)
 		err_hint(u->err, _("The server requires a password, and none was provided."));
@@ -420,7 +218,7 @@ methods_try(struct auth *u)
 		int method;
 		int (*run)(struct auth *u);
 	} methods[] = {
-		{ SSH_AUTH_METHOD_PUBLICKEY, keys_try },
+		{ SSH_AUTH_METHOD_PUBLICKEY, auth_keys_try },
 		{ SSH_AUTH_METHOD_PASSWORD, password_try },
 		{ SSH_AUTH_METHOD_INTERACTIVE, dialogue_try },
 	};
@@ -521,7 +319,6 @@ auth_session(struct attempt *a, const struct login *l, ssh_session session,
 		rc = hostkey_check(a, l, known, session, err);
 	if (rc == 0)
 		rc = log_in(&u);
-	free(u.open_key);
 	*ret_password = u.password;
 	return rc;
 }

@@ -19,6 +19,33 @@ ssh_session auth_run(struct attempt *a, const struct login *login, int take_fd,
 /* Ends such a session and its socket. A hung node does not hold it up. */
 void auth_end(ssh_session session);
 
+/* Signatures tried before the server's usual limit of six attempts is near. */
+enum { KEYS_MAX = 5 };
+
+/* One login, as sshauth.c and sshkeys.c share it. */
+struct auth {
+	struct attempt *a;
+	const struct login *login;
+	ssh_session session;
+	int methods;
+	unsigned tried;   /* keys */
+	bool declined;    /* the user was asked for a password or passphrase, and gave none */
+	bool wrong;       /* … or a wrong password */
+	struct err flaw;  /* its hint says why a key could not be used; the first one counts */
+	size_t left;      /* keys of the agent that were not offered: the server would hang up */
+	char *password;   /* the right one */
+	struct err *err;
+};
+
+bool auth_is_cancelled(const struct auth *u);
+/* True for the account's password, which alone is kept and offered to sudo. False for a code. */
+bool prompt_wants_password(const char *prompt);
+
+/* sshkeys.c: the agent and the key files. Returns an SSH_AUTH_ code. */
+int auth_keys_try(struct auth *u);
+/* Gives the error a hint about what stands in the way of keys; false if nothing is known. */
+bool auth_keys_hint(const struct auth *u);
+
 /* sshpublic.c */
 enum { PUBLIC_MAX = 64 << 10 }; /* bytes of a public key or a certificate */
 /* "KEY-cert.pub" or "KEY.pub"; NULL when there is none. */
@@ -46,6 +73,7 @@ struct agent_want {
 	const struct certs *certs; /* offered before all, where the agent has their keys */
 	size_t most;
 	const char *socket; /* NULL = the one of SSH_AUTH_SOCK */
+	int refusals;       /* an eventfd that counts the signatures which the agent refuses */
 };
 /* A descriptor that speaks as the user's agent does, with these keys alone; -1 = there is none. ret_left: how many
  * it has beyond them. */

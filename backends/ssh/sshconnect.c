@@ -190,11 +190,13 @@ on_answer(void *ctx, const char *answer)
 	struct question *q = a->question;
 
 	if (a->s && q) {
+		CLEANUP(freep) char *id = answer_id(a->login, q->id);
+
 		a->asking = false;
 		a->expired = answer && server_has_hung_up(a);
 		a->s->answered_ms = loop_now_ms(a->loop);
-		if (answer && q->type == ASK_SECRET)
-			answer_keep(q->id, answer);
+		if (answer && str_starts(q->id, "secret:"))
+			answer_keep(id, answer);
 		question_answer(a, answer);
 		watchdog_start(a);
 	}
@@ -249,11 +251,12 @@ on_question(void *ctx)
 	struct question *q = a->question;
 	struct ask ask = { .type = q->type, .id = q->id, .title = q->title, .text = q->text };
 	bool stranger = !strcmp(q->id, stranger_id);
-	const char *kept = q->type == ASK_SECRET ? answer_find(q->id)
+	CLEANUP(freep) char *id = answer_id(a->login, q->id);
+	const char *kept = q->type == ASK_SECRET ? answer_find(id)
 			   : stranger && !stranger_maybe(a->login) ? "yes" : NULL;
 
 	if (q->again) {
-		answer_drop(q->id);
+		answer_drop(id);
 		ask_domain_password(a, &ask);
 	} else if (kept) {
 		return question_answer(a, kept);
@@ -374,7 +377,8 @@ auth_work(struct attempt *a)
 static void
 drop_answers(const struct login *login)
 {
-	CLEANUP(freep) char *password = xasprintf("secret:login:%s", login->name);
+	CLEANUP(freep) char *question = xasprintf("secret:login:%s", login->name);
+	CLEANUP(freep) char *password = answer_id(login, question);
 	CLEANUP(freep) char *key = login->key ? xasprintf("secret:key:%s", login->key) : NULL;
 
 	answer_drop(password);
@@ -448,6 +452,7 @@ auth_over(void *ctx)
 	if (a->password) {
 		secret_free(s->password);
 		s->password = a->password;
+		s->password_is_sudo_s = false;
 		a->password = NULL;
 	}
 	/* the guard would shut down what is now the session's */

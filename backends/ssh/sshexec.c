@@ -281,12 +281,15 @@ exec_sudo(struct exec *e)
 		    strlen(e->prompt));
 	if (!e->sudo || !at)
 		return;
-	if (e->password_sent) {
-		sudo_password_wrong(e->c.s);
+	if (e->password_sent)
+		sudo_password_wrong(e->c.s, e->password_reused);
+	if (e->password_sent && !e->password_reused)
 		return exec_fail(e, E_AUTH, _("sudo did not accept the password"),
 				 _("Try again with the login user's own password."));
-	}
-	switch (sudo_password(e->c.s, &password)) {
+	e->password_sent = false;
+	enum sudo_answer answer = sudo_password(e->c.s, &password);
+
+	switch (answer) {
 	case SUDO_WAIT:
 		exec_await_shell(e, false);
 		break;
@@ -295,6 +298,8 @@ exec_sudo(struct exec *e)
 			  _("Enter it at the prompt, or grant the user NOPASSWD in sudoers."));
 		break;
 	case SUDO_HAVE:
+	case SUDO_REUSED:
+		e->password_reused = answer == SUDO_REUSED;
 		e->password_sent = true;
 		exec_await_shell(e, true);
 		str_clear(&e->stderr_before);

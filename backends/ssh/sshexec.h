@@ -25,6 +25,7 @@ struct exec {
 	struct wire_gate gate;
 	struct str stderr_before; /* … the gate opened: sudo speaks there */
 	bool sudo, password_sent, cancelled, late, grace_over, cut;
+	bool password_reused;     /* the one that was sent is the login's */
 	bool hurried;             /* the frames go out right behind the request */
 	bool all_sent;
 	unsigned life_asked;      /* times, since the exit status */

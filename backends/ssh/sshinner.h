@@ -144,6 +144,7 @@ struct bssh {
 	VEC(struct listener *) listeners;
 	struct sudo_ask *sudo_ask;
 	char *password; /* what the user logged in with, or gave to sudo */
+	bool password_is_sudo_s; /* it was typed for sudo */
 	int64_t answered_ms; /* when its last question was answered; 0 = it has asked none */
 	unsigned relogins;   /* since the connection was first tried */
 
@@ -246,13 +247,16 @@ void shell_resize(struct shell *sh, int columns, int rows);
 void shell_close(struct shell *sh);
 
 /* sudo.c: the password for sudo; asked once however many execs want it. */
-enum sudo_answer { SUDO_WAIT, SUDO_HAVE, SUDO_DECLINED };
+enum sudo_answer { SUDO_WAIT, SUDO_HAVE, SUDO_REUSED, SUDO_DECLINED };
 enum sudo_answer sudo_password(struct bssh *s, const char **ret_password);
 bool sudo_is_asking(const struct bssh *s);
-void sudo_password_wrong(struct bssh *s);
+/* reused: the refused one was the login's. The next sudo_password() then asks. */
+void sudo_password_wrong(struct bssh *s, bool reused);
 void sudo_forget(struct bssh *s);
 
 /* sshask.c: answers kept for the life of the program; loop thread only. */
+/* The id under which the answer to this question is kept; to be freed. A password is one user's. */
+char *answer_id(const struct login *l, const char *question);
 const char *answer_find(const char *id);
 void answer_keep(const char *id, const char *value);
 void answer_drop(const char *id);

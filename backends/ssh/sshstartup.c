@@ -76,6 +76,15 @@ login_hint(const struct login *l, const char *words)
 				   "startup files."));
 }
 
+/* In the words of sshd, and of sudo. */
+static bool
+password_has_expired(const struct startup *st)
+{
+	const char *said = str_text(st->errors);
+
+	return strstr(said, "Password change required") || strstr(said, "password is expired");
+}
+
 void
 startup_ended(const struct login *l, const struct startup *st, struct err *err)
 {
@@ -86,6 +95,11 @@ startup_ended(const struct login *l, const struct startup *st, struct err *err)
 		err_set(err, E_REMOTE, _("PowerShell on '%s' needs Add-Type to receive files: %s"),
 			l->name, output.s);
 		err_hint(err, _("Check the free space on C: and the antivirus software."));
+		return;
+	}
+	if (password_has_expired(st)) {
+		err_set(err, E_AUTH, _("the password of '%s' on '%s' has expired"), l->user, l->name);
+		err_hint(err, _("Log in once with ssh, which asks for a new one."));
 		return;
 	}
 	if (!st->sudo) {

@@ -13,6 +13,14 @@ struct sudo_ask {
 	bool answered, declined;
 };
 
+static char *
+kept_id(const struct bssh *s)
+{
+	CLEANUP(freep) char *question = xasprintf("secret:sudo:%s", s->login.name);
+
+	return answer_id(&s->login, question);
+}
+
 static void
 ask_free(struct sudo_ask *q)
 {
@@ -31,7 +39,10 @@ on_answer(void *ctx, const char *answer)
 	q->declined = !answer;
 	q->s->answered_ms = loop_now_ms(q->s->loop);
 	if (answer) {
-		answer_keep(q->id, answer);
+		CLEANUP(freep) char *id = kept_id(q->s);
+
+		answer_keep(id, answer);
+		q->s->password_is_sudo_s = true;
 		q->s->password = secret_free(q->s->password);
 		q->s->password = xstrdup(answer);
 	}
@@ -57,12 +68,12 @@ ask(struct bssh *s)
 enum sudo_answer
 sudo_password(struct bssh *s, const char **ret_password)
 {
-	CLEANUP(freep) char *id = xasprintf("secret:sudo:%s", s->login.name);
-	const char *kept = s->password ? s->password : answer_find(id);
+	CLEANUP(freep) char *id = kept_id(s);
+	const char *own = answer_find(id), *kept = own ? own : s->password;
 
 	if (kept) {
 		*ret_password = kept;
-		return SUDO_HAVE;
+		return own || s->password_is_sudo_s ? SUDO_HAVE : SUDO_REUSED;
 	}
 	if (!s->sudo_ask)
 		ask(s);
@@ -79,10 +90,14 @@ sudo_is_asking(const struct bssh *s)
 }
 
 void
-sudo_password_wrong(struct bssh *s)
+sudo_password_wrong(struct bssh *s, bool reused)
 {
-	CLEANUP(freep) char *id = xasprintf("secret:sudo:%s", s->login.name);
+	CLEANUP(freep) char *id = kept_id(s);
 
+	if (reused && !s->password_is_sudo_s)
+		s->password = secret_free(s->password);
+	if (reused)
+		return;
 	answer_drop(id);
 	s->password = secret_free(s->password);
 	sudo_forget(s);

@@ -22,7 +22,7 @@ struct access_host {
 	char new_key[ACCESS_KEY_SIZE]; /* "ssh-ed25519 SHA256:…", if it was not known; else "" */
 	bool trusted;                  /* the user has accepted new_key */
 	struct err err;                /* if UNSEEN or FAILED */
-	bool su_refused;               /* that error is about the root password */
+	bool wants_root_password;      /* that error can be fixed with it */
 	/* If OK: */
 	struct ssh_login ssh; /* how it is entered from now on */
 	char about[96];       /* "kvm-a, Debian 13", cleaned */

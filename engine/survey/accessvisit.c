@@ -79,7 +79,7 @@ script_failed(struct visitor *v, struct err *err)
 		err_set(err, E_AUTH, _("the account is no administrator of %s"), v->host.name);
 		err_hint(err, _("Log in as a member of its group Administrators."));
 	} else if (v->su && strstr(str_text(&why), "Authentication failure")) {
-		v->host.su_refused = true;
+		v->host.wants_root_password = true;
 		err_set(err, E_AUTH, _("su refused the root password"));
 		err_hint(err, _("Correct the root password. If the installer was given none, leave "
 				"it empty: the user then has sudo."));
@@ -94,12 +94,13 @@ script_failed(struct visitor *v, struct err *err)
 
 /* The transport's hints name settings of a cluster file, which does not exist yet. */
 static void
-link_explain(const struct visitor *v, struct err *err)
+link_explain(struct visitor *v, struct err *err)
 {
 	bool usual_port = !v->typed.port || v->typed.port == 22;
-	bool sudo_absent = v->host.ssh.sudo && strstr(err->what, "sudo") && !v->sudo_given &&
-			   !strstr(err->what, "tty");
+	bool sudo_absent = err->code == E_AUTH && v->host.ssh.sudo && strstr(err->what, "sudo") &&
+			   !v->sudo_given && !strstr(err->what, "tty");
 
+	v->host.wants_root_password = sudo_absent;
 	if (!is_linux(v) && usual_port && err->code == -ECONNREFUSED)
 		err_hint(err, _("Run this in its PowerShell: %s"), WINDOWS_SSHD);
 	else if (!is_linux(v) && usual_port && err->code == -ETIMEDOUT)
@@ -340,7 +341,7 @@ visit_login(struct visitor *v)
 	*ssh = v->typed;
 	str_put(ssh->user, sizeof ssh->user, user_of(v));
 	ssh->sudo = elevates && !(a->login.install_key && *a->login.root_password);
-	v->authorized = v->host.su_refused = false;
+	v->authorized = v->host.wants_root_password = false;
 	if (!elevates && !a->setup.asks && !*a->login.password)
 		key_visit_begin(v, false);
 	else

@@ -323,6 +323,7 @@ test_portal_without_target(void **state)
 	machine("kvm-a", 0);
 	machine("kvm-b", 0);
 	str_put(f.portal, sizeof f.portal, "192.0.2.20");
+	f.port = 3260;
 	propose();
 	assert_non_null(strstr(warning("no-target"), "offers no target yet"));
 	assert_string_equal(m.targets.at[0].portal, "192.0.2.20");

@@ -7,10 +7,22 @@
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
+#include "backends/ssh/sshauth.h"
 #include "base/alloc.h"
 #include "tests/support/sshfixture.h"
 
 #define PASSWORD "canary pass \"word"
+
+static void
+login_fails_with(const struct bssh_params *p, const char *hint)
+{
+	struct replies r;
+
+	assert_int_equal(try_script(p, "exit 0", &r), E_AUTH);
+	if (!strstr(r.err.hint, hint))
+		fail_msg("%s. %s", r.err.what, r.err.hint);
+	replies_free(&r);
+}
 
 static void
 default_keys(void **state)
@@ -108,7 +120,7 @@ an_encrypted_key_asks_for_its_passphrase(void **state)
 	assert_int_equal(front.asked[ASK_SECRET], 1);
 	answers[1] = "wrong";
 	fresh_front(answers);
-	assert_int_equal(try_login(&p), E_AUTH);
+	login_fails_with(&p, "passphrase of");
 	assert_int_equal(front.asked[ASK_SECRET], 3);
 	fresh_front(NULL);
 	assert_int_equal(try_login(&p), E_AUTH);
@@ -154,6 +166,59 @@ the_agent(void **state)
 	unsetenv("SSH_AUTH_SOCK");
 	assert_int_equal(try_login(&p), E_AUTH);
 	sshd_run(". ./agent.env >/dev/null; kill $SSH_AGENT_PID");
+}
+
+/* The confirmation of ssh-add -c is not given. */
+static void
+an_agent_that_refuses_to_sign(void **state)
+{
+	struct bssh_params p = sshd_params(server);
+	CLEANUP(freep) char *socket_path = in_home("wary");
+	struct replies r;
+
+	(void)state;
+	fresh_front(NULL);
+	assert_int_equal(sshd_run("SSH_ASKPASS=/bin/false SSH_ASKPASS_REQUIRE=force ssh-agent -a wary "
+				  ">wary.env && . ./wary.env >/dev/null && ssh-add -qc id"), 0);
+	setenv("SSH_AUTH_SOCK", socket_path, 1);
+	p.key = NULL;
+	int alone = try_script(&p, "exit 0", &r);
+
+	sshd_run("cp id .ssh/id_rsa");
+	int with_file = try_login(&p);
+
+	unsetenv("SSH_AUTH_SOCK");
+	sshd_run("rm .ssh/id_rsa; . ./wary.env >/dev/null; kill $SSH_AGENT_PID");
+	assert_int_equal(alone, E_AUTH);
+	assert_non_null(strstr(r.err.hint, "agent refused"));
+	assert_int_equal(with_file, 0);
+	replies_free(&r);
+}
+
+static void
+an_unusable_key_is_not_taken_for_encrypted(void **state)
+{
+	/* The type, 32 bytes of a key, and the application. */
+	static const char token[] = "\0\0\0\032sk-ssh-ed25519@openssh.com"
+				    "\0\0\0\040" "01234567890123456789012345678901\0\0\0\4ssh:";
+	struct bssh_params p = sshd_params(server);
+	CLEAN_STR blob = STR_INIT(256);
+
+	(void)state;
+	fresh_front(NULL);
+	str_base64(&blob, token, sizeof token - 1);
+	assert_int_equal(sshd_run("umask 077; echo 'PuTTY-User-Key-File-3: ssh-ed25519' >my.ppk; "
+				  "echo text >junk; echo handle >.ssh/id_ed25519_sk; "
+				  "echo sk-ssh-ed25519@openssh.com %s | "
+				  "tee -a authorized >.ssh/id_ed25519_sk.pub", blob.s), 0);
+	p.key = "~/my.ppk";
+	login_fails_with(&p, "puttygen");
+	p.key = "~/junk";
+	login_fails_with(&p, "is no private key");
+	p.key = NULL;
+	login_fails_with(&p, "security token: load it with ssh-add");
+	assert_int_equal(front.asked[ASK_SECRET], 0);
+	assert_int_equal(sshd_run("rm .ssh/id_ed25519_sk*"), 0);
 }
 
 /* An sshd hangs up after six keys. The named one goes first, though only the agent can use it. */
@@ -304,6 +369,91 @@ a_password_is_asked_once(void **state)
 }
 
 static void
+a_password_is_kept_for_its_own_user(void **state)
+{
+	static const char *const right[] = { "secret:login:node", PASSWORD, NULL };
+	struct sshd *d = password_server("PasswordAuthentication yes\n");
+	struct bssh_params p = sshd_params(d);
+
+	(void)state;
+	p.user = "rock";
+	p.key = NULL;
+	fresh_front(right);
+	assert_int_equal(try_login(&p), 0);
+	front.answers = NULL;
+	p.user = "swing";
+	assert_int_equal(try_login(&p), E_AUTH);
+	sshd_stop(d);
+}
+
+static void
+refusals_name_their_cause(void **state)
+{
+	static const char *const right[] = { "secret:login:node", PASSWORD, NULL };
+	struct sshd *d = password_server("PasswordAuthentication yes\n");
+	struct bssh_params p = sshd_params(d);
+	struct replies r;
+
+	(void)state;
+	fresh_front(right);
+	p.user = "root";
+	p.key = NULL;
+	login_fails_with(&p, "Debian refuses root's password");
+	assert_int_equal(sshd_run("cp /etc/shadow saved && "
+				  "sed '/^swing/s/:19000:/:0:/' saved >/etc/shadow"), 0);
+	p.user = "swing";
+	p.sudo = true;
+	try_script(&p, "exit 0", &r);
+	assert_int_equal(sshd_run("cat saved >/etc/shadow"), 0);
+	assert_non_null(strstr(r.err.what, "has expired"));
+	replies_free(&r);
+	sshd_stop(d);
+}
+
+/* The stand-in logs what it is sent. */
+static void
+sudo_is_asked_for_its_own_password(void **state)
+{
+	static const char *const both[] = { "secret:login:node", PASSWORD,
+					    "secret:sudo:node", "other", NULL };
+	CLEANUP(freep) char *sudo = in_home("own/sudo");
+	CLEANUP(freep) char *lines = xasprintf("PasswordAuthentication yes\n"
+					       "SetEnv PATH=%s/own:/usr/bin:/bin\n", sshd_home());
+	struct sshd *d = password_server(lines);
+	struct bssh_params p = sshd_params(d);
+
+	(void)state;
+	assert_int_equal(sshd_run("mkdir own"), 0);
+	sshd_write(sudo, "#!/bin/sh\nuntil [ \"$said\" = other ]; do printf %%s $4 >&2; "
+			 "read -r said || exit 1; echo \"$said\" >>~/said; done; shift 5; exec \"$@\"\n");
+	assert_int_equal(sshd_run("chmod 755 own/sudo"), 0);
+	p.user = "rock";
+	p.key = NULL;
+	p.sudo = true;
+	fresh_front(both);
+	assert_int_equal(try_login(&p), 0);
+	assert_int_equal(try_login(&p), 0);
+	assert_int_equal(front.asked[ASK_SECRET], 2);
+	assert_int_equal(sshd_run("test $(grep -c canary rock/said) = 1"), 0);
+	sshd_stop(d);
+}
+
+static void
+only_a_password_is_kept(void **state)
+{
+	static const char *const passwords[] = { "Password: ", "LDAP Password: ",
+						 "Password for coder@CORP.EXAMPLE: " };
+	static const char *const others[] = { "Verification code: ", "New password: ", "Passcode: ",
+					      "One-time password (OATH) for `ops': " };
+
+	(void)state;
+	for (size_t i = 0; i < sizeof passwords / sizeof *passwords; i++)
+		assert_true(prompt_wants_password(passwords[i]));
+	for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+		assert_false(prompt_wants_password(others[i]));
+}
+
+static void
 a_controller_is_tried_with_the_domain_password(void **state)
 {
 	static const char *const changed[] = { "secret:login:node", "former",
@@ -432,7 +582,13 @@ main(void)
 		cmocka_unit_test(an_encrypted_key_asks_for_its_passphrase),
 		cmocka_unit_test(a_certificate_beside_the_key),
 		cmocka_unit_test(the_agent),
+		cmocka_unit_test(an_agent_that_refuses_to_sign),
+		cmocka_unit_test(an_unusable_key_is_not_taken_for_encrypted),
 		cmocka_unit_test(a_password_is_asked_once),
+		cmocka_unit_test(a_password_is_kept_for_its_own_user),
+		cmocka_unit_test(refusals_name_their_cause),
+		cmocka_unit_test(sudo_is_asked_for_its_own_password),
+		cmocka_unit_test(only_a_password_is_kept),
 		cmocka_unit_test(a_controller_is_tried_with_the_domain_password),
 		cmocka_unit_test(prompts_are_answered),
 		cmocka_unit_test(two_ways_in_one_login),
