@@ -4,17 +4,17 @@ import re
 import sys
 
 CHAPTERS = 'machines domain hypervisors target initiator luns service validation cluster vm ha'.split()
-NAMES = r'([-\w]+(?:, [-\w]+)*(?: and [-\w]+)?)'
+NAMES = r'(?<!Each )(?<![-\w])([-\w]+(?:, [-\w]+)*(?: and [-\w]+)?)'
 # A sentence, the steps that it stands for, and what it names.
 CLAIMS = [
     (NAMES + r' (?:has its|have their) IP addresses', 'machines/address', 'node'),
     (NAMES + r' (?:is a domain member|are domain members)', 'domain/join domain/member', 'node'),
     (NAMES + r' (?:is|are) ready for VMs', 'hypervisors/switch', 'node'),
     (NAMES + r' exports? (?:its|their) LUNs to the nodes only', 'target/access', 'node'),
-    (r'has found the LUNs? ' + NAMES, 'target/probe', 'lun'),
-    (r'Every node sees the LUNs? ' + NAMES, 'initiator/connect initiator/attach initiator/found', 'lun'),
+    (r'has found the LUNs? ([^.]+)', 'target/probe', 'lun'),
+    (r'Every node sees the LUNs? ([^.]+)', 'initiator/connect initiator/attach initiator/found', 'lun'),
     (NAMES + r' (?:has|have) passed the restart test', 'initiator/reboot', 'node'),
-    (r'The LUNs? ' + NAMES + r' (?:is|are) formatted', 'luns/format luns/quorum', 'lun'),
+    (r'The LUNs? ([^.]+) (?:is|are) formatted', 'luns/format luns/quorum', 'lun'),
     (NAMES + r' (?:has|have) read the test file', 'luns/readback', 'node'),
     (NAMES + r' (?:has|have) the cluster service', 'service/install', 'node'),
     (NAMES + r' form the cluster', 'cluster/create cluster/found', 'node'),
