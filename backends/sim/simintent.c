@@ -3,6 +3,7 @@
 
 #include <signal.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 enum { LINE_BYTES = 8192 };
@@ -227,16 +228,52 @@ simintent_discard(struct sim *s, const char *id, bool change)
 	return true;
 }
 
+static bool
+is_windows(const struct sim *s)
+{
+	return s->model->cluster.platform == PLATFORM_HYPERV;
+}
+
+static char *
+slashes_mend(const struct sim *s, char *path)
+{
+	for (char *slash; is_windows(s) && (slash = strchr(path, '/'));)
+		*slash = '\\';
+	return path;
+}
+
 char *
 simintent_folder(const struct sim *s, const char *vm)
 {
-	return xasprintf("%s/%s", s->model->hypervisor.path, vm);
+	return slashes_mend(s, xasprintf("%s/%s", s->model->hypervisor.path, vm));
+}
+
+bool
+simintent_is_same_name(const struct sim *s, const char *a, const char *b)
+{
+	return !(is_windows(s) ? strcasecmp(a, b) : strcmp(a, b));
+}
+
+char *
+simintent_copy_find(const struct sim *s, const char *folder)
+{
+	const char *line;
+
+	for (size_t at = 0; (line = sim_world_next(&s->world, "copy", &at));) {
+		CLEANUP(freep) char *path = slashes_mend(s, first_field(line));
+
+		if (simintent_is_same_name(s, path, folder))
+			return first_field(line);
+	}
+	return NULL;
 }
 
 void
 simintent_defined(struct sim *s, const char *vm)
 {
 	CLEANUP(freep) char *folder = simintent_folder(s, vm);
+	CLEANUP(freep) char *copy = simintent_copy_find(s, folder);
 
-	sim_world_set(&s->world, "copy", folder, NULL);
+	if (copy)
+		sim_world_set(&s->world, "copy", copy, NULL);
 }

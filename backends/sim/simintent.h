@@ -16,6 +16,10 @@ void simintent_status(struct exec *e);
 
 /* The caller frees it. */
 char *simintent_folder(const struct sim *s, const char *vm);
+/* Of files: Windows ignores case. */
+bool simintent_is_same_name(const struct sim *s, const char *a, const char *b);
+/* The leftover copy in that folder as it is spelled in the world, or NULL. The caller frees it. */
+char *simintent_copy_find(const struct sim *s, const char *folder);
 /* Notes the copy and the receipt that the job leaves in this folder. The token may be NULL. */
 void simintent_job_done(struct sim *s, const char *token, const char *task, const char *folder);
 /* The VM's folder is no longer a leftover. */

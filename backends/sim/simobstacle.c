@@ -108,21 +108,41 @@ source_record(struct sim *s, const struct task *t)
 	sim_world_set(&s->world, "setting", key, source.len ? source.s : NULL);
 }
 
+/* The VM whose disks are in the folder of that name, or NULL. The caller frees it. */
+static char *
+disks_owner(const struct sim *s, const char *vm)
+{
+	static const char start[] = "vm.disk(";
+	const char *fact;
+
+	for (size_t at = 0; (fact = sim_world_next(&s->world, "fact", &at));) {
+		if (!str_starts(fact, start))
+			continue;
+		char *name = xstrndup(fact + strlen(start), strcspn(fact + strlen(start), ")"));
+
+		if (simintent_is_same_name(s, name, vm))
+			return name;
+		free(name);
+	}
+	return NULL;
+}
+
 static void
 folder_tell(struct exec *e, const struct task *t)
 {
 	const struct sim *s = e->on->sim;
 	const char *vm = t->vm->name;
-	CLEANUP(freep) char *key = xasprintf("source(%s)", vm);
+	CLEANUP(freep) char *owner = disks_owner(s, vm);
+	CLEANUP(freep) char *key = xasprintf("source(%s)", owner ? owner : vm);
 	CLEANUP(freep) char *folder = simintent_folder(s, vm);
+	CLEANUP(freep) char *copy = simintent_copy_find(s, folder);
 	CLEAN_STR source = STR_INIT(2 * PATH_SIZE);
 	const char *was = sim_world_setting(&s->world, key);
-	bool is_copy = sim_world_get(&s->world, "copy", folder);
 
-	if (has_fact(s, "ha.role", vm) || !(is_copy || has_fact(s, "vm.disk", vm)))
+	if (has_fact(s, "ha.role", vm) || !(copy || owner))
 		return;
 	param_text(s->model, t->node, t->lun, t->target, t->vm, "vm.source", &source, NULL);
-	bool is_own = !source.len || is_copy || (was && !strcmp(was, source.s));
+	bool is_own = !source.len || copy || (was && !strcmp(was, source.s));
 
 	exec_say(e, "@%s obstacle\t%s\t%s\t%s", e->req.nonce, is_own ? "disks" : "other-disks", vm,
 		 folder);

@@ -39,7 +39,9 @@ simsnapshot_preview(struct exec *e, const struct task *t)
 		exec_say(e, "@%s row\tfolder\t%s", e->req.nonce, folder);
 		return true;
 	}
-	if (clones && sim_world_get(&s->world, "copy", folder)) {
+	CLEANUP(freep) char *copy = simintent_copy_find(s, folder);
+
+	if (clones && copy) {
 		exec_say(e, "@%s reason\tfolder-used\t%s", e->req.nonce, folder);
 		return false;
 	}
