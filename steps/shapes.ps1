@@ -110,6 +110,11 @@ $samples = @{
 	MSFT_DNSClient = { Get-DnsClient }
 	MSFT_DNSClientServerAddress = { Get-DnsClientServerAddress }
 	MSFT_NetFirewallRule = { Get-NetFirewallRule -Name 'FPS-ICMP4-ERQ-In' }
+	MSFT_NetAddressFilter = {
+		Get-NetFirewallAddressFilter -AssociatedNetFirewallRule (Get-NetFirewallRule -Name 'FPS-ICMP4-ERQ-In')
+	}
+	MSFT_NetFirewallProfile = { Get-NetFirewallProfile -PolicyStore ActiveStore }
+	DnsClientNrptRule = { Get-DnsClientNrptRule }
 	MSFT_NetProtocolPortFilter = { Get-NetFirewallPortFilter -Protocol TCP }
 	ServiceController = { Get-Service -Name W32Time }
 	Feature = { Get-WindowsFeature -Name 'Hyper-V' }

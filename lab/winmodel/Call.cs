@@ -48,6 +48,8 @@ public static partial class Call
 	{
 		AddSystem();
 		AddNetwork();
+		AddFirewall();
+		AddResolvers();
 		AddIscsi();
 		AddDisks();
 		AddDirectory();
@@ -101,8 +103,10 @@ public static partial class Call
 					.As(ErrorCategory.AuthenticationError);
 			using var alone = ClusterWide.Begin(name, a);
 			Func<World, List<object>> action = w => act(w, a).ToList();
-			var found = outside.Contains(name) ? action(null)
+			Func<List<object>> call = () => outside.Contains(name) ? action(null)
 				: reads ? World.Read(action) : World.With(action);
+			var found = name.StartsWith("Get-") || name == "New-Object" ? call()
+				: Bystanders.Watch(name, call);
 			if (name != "New-Object")
 				Session.Now.Costs.PayCall(Contract.ModuleOf(name), found.Count);
 			found.ForEach(cmdlet.WriteObject);

@@ -119,7 +119,8 @@ public static partial class Call
 	// A running guest reports its address for the first NIC.
 	static List<AdapterView> Adapters(World w, VirtualMachine v) => v.Switches.Select((_, i) =>
 		new AdapterView(v, i,
-		i == 0 && v.State == "Running" && w.Guests.TryGetValue(v.Name, out string ip) ? [ip] : [])).ToList();
+		i == 0 && v is { State: "Running", Empty: false } && w.Guests.TryGetValue(v.Name, out string ip)
+			? [ip] : [])).ToList();
 
 	// --- images: the signature of the format, then the size, the parent and the type as lines of text ---
 
@@ -177,7 +178,7 @@ public static partial class Call
 
 	static IEnumerable<object> ExportVm(World w, Args a)
 	{
-		var v = FindVm(w, a.Text("Name"));
+		var v = a.Has("VM") ? VmGiven(w, a) : FindVm(w, a.Text("Name"));
 		string folder = WinPath.Combine(a.Text("Path"), v.Name), type = w.Year < 2016 ? ".xml" : ".vmcx";
 
 		WinDirectory.CreateDirectory(folder + @"\Virtual Machines");

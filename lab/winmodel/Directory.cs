@@ -28,6 +28,8 @@ public static partial class Call
 			return One(New("DCPromoResult", ("Status", "Success"), ("RebootRequired", true)));
 		};
 		acts["Install-ADDSDomainController"] = (w, a) => {
+			if (!Resolves(w))
+				throw Refused.From("Win32 error 1355", "The domain could not be contacted.");
 			Enter(w, a["Credential"]);
 			Promote(w, a, w.Domain);
 			return One(New("DCPromoResult", ("Status", "Success"), ("RebootRequired", true)));
@@ -107,10 +109,6 @@ public static partial class Call
 
 	// Controllers that answer now.
 	static IEnumerable<Machine> Controllers(World w) => w.Machines.Where(m => m.Up && m.Controller && World.Now >= m.DirectoryFrom);
-
-	// Is one of this machine's name servers a controller?
-	static bool Resolves(World w) => w.Me.Nics.SelectMany(n => n.DnsServers)
-		.Intersect(Controllers(w).SelectMany(c => c.Nics).SelectMany(n => n.Addresses).Select(x => x.Split('/')[0])).Any();
 
 	static void AskDirectory(World w)
 	{

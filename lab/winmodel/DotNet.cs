@@ -115,6 +115,7 @@ public static class WinFile
 			return File.Open(Paths.Real(path), mode, access, share);
 	}
 
+	public static DateTime GetCreationTimeUtc(string path) => Ntfs.Created(Paths.Real(path));
 	public static DateTime GetLastWriteTimeUtc(string path) => File.GetLastWriteTimeUtc(Paths.Real(path));
 }
 

@@ -232,7 +232,8 @@ static class Failover
 			World.With(w => { w.Cluster.Groups.First(x => x.Name == group).State = "Offline"; });
 			Thread.Sleep(TimeSpan.FromSeconds(how == "Quick" ? 1 + 2 * seconds : 0.5));
 		} else {
-			Thread.Sleep(300);
+			Thread.Sleep(World.Read(w => w.Reads("slow-disk-handover") &&
+				w.Cluster.Resources.Any(r => r.Group == group && r.Lun != "")) ? 10000 : 300);
 		}
 		World.With(w => {
 			var g = w.Cluster.Groups.First(x => x.Name == group);

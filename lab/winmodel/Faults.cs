@@ -23,6 +23,18 @@ static class Faults
 			World.With(w => Call.SetGuest(w, Vm(w, vm), words[2]));
 			break;
 		case ["gpu", var vm]: World.With(w => Vm(w, vm).GpuPartition = true); break;
+		case ["bystanders", var m]: World.With(w => Bystanders.Add(w, Named(w, m))); break;
+		case ["boot-server", "on" or "off"]: World.With(w => w.BootServer = words[1] == "on"); break;
+		case ["image", var m, var path]: World.With(w => Guests.MakeImage(Named(w, m), path)); break;
+		case ["router-dns", var address]: World.With(w => w.RouterDns = address); break;
+		case ["firewall", var m, "on" or "off"]:
+			World.With(w => Named(w, m).FirewallIsOff = words[2] == "off");
+			break;
+		case ["admits", var m, var address, var port]:
+			if (!World.Read(w => port == "22" ? Call.LetsSshIn(Named(w, m), "Public", address)
+				: Call.Serves(Named(w, m), address)))
+				throw new ArgumentException("closed");
+			break;
 		case ["logging", var m]: World.With(w => Named(w, m).Registry[ModuleLog.Policy] = "1"); break;
 		case ["powercli", var m]: World.With(w => Named(w, m).PowerCli = true); break;
 		case ["domain-login", var m]: World.With(w => Named(w, m).DomainLogin = true); break;

@@ -36,9 +36,10 @@ class Guests
 			w.Accident($"{v.Name} runs on two machines at once: its disk is lost");
 		bool boots = v.State == "Off";
 		if (boots)
-			(v.Nonce, v.Booted) = (Random.Shared.NextInt64(), DateTime.UtcNow);
+			(v.Nonce, v.Booted, v.Empty) =
+				(Random.Shared.NextInt64(), DateTime.UtcNow, !FindsSystem(w, m, v));
 		v.State = "Running";
-		if (!w.Guests.TryGetValue(v.Name, out string address))
+		if (v.Empty || !w.Guests.TryGetValue(v.Name, out string address))
 			return;
 		string disk = Path.Combine(World.Folder, "numbers." + v.Name);
 		lock (running) {
@@ -46,6 +47,23 @@ class Guests
 				old.End();
 			(running[v.Name] = new Guests(v.Name, address, disk, v.Nonce)).Begin(boots ? BootSeconds : 0);
 		}
+	}
+
+	static bool FindsSystem(World w, Machine m, VirtualMachine v) =>
+		w.BootServer || v.Vhds.Any(path => HasSystem(m, path));
+
+	// The third line of an image is its parent.
+	static bool HasSystem(Machine m, string path) => File.Exists(Paths.Real(m, path)) &&
+		File.ReadLines(Paths.Real(m, path)).Take(5).ToArray() is [_, _, var parent, _, var content] &&
+		(content == "system" || parent != "" && HasSystem(m, parent));
+
+	// A VHDX on which the practice guest is installed.
+	public static void MakeImage(Machine m, string path)
+	{
+		string file = Paths.Real(m, path);
+
+		Directory.CreateDirectory(Path.GetDirectoryName(file));
+		File.WriteAllText(file, $"vhdxfile\n{10L << 30}\n\n\nsystem\n".PadRight(512));
 	}
 
 	public static void Stop(World w, VirtualMachine v)

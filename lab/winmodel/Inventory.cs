@@ -58,8 +58,8 @@ public static partial class Call
 			("ReplicationHealthEx", new[] { (ushort)v.ReplicationHealth, (ushort)v.ExtendedHealth }),
 			("MemoryUsage", v.Active ? v.Memory >> 20 : null), ("ProcessorLoad", CpuUsage(v)),
 			("Heartbeat", !v.Active ? null
-				: v.Guest switch { "crashed" => 13, "deaf" => 12, _ => 2 }),
-			("MemoryAvailable", v.Active && v.Guest != "deaf" ? 75 : int.MaxValue),
+				: v.Deaf ? 12 : v.Guest == "crashed" ? 13 : 2),
+			("MemoryAvailable", v.Active && !v.Deaf ? 75 : int.MaxValue),
 			("UpTime", v.Active ? (DateTime.UtcNow - v.Booted).TotalMilliseconds : 0))),
 		"VirtualSystemSettingData" => v.Checkpoints
 			.Select(c => Settings(name, v, "Snapshot:" + c.Type.Replace("Standard", "Realized"),

@@ -166,6 +166,8 @@ public static partial class Call
 	{
 		var t = FindTarget(w, a);
 
+		if (a.Has("Enable"))
+			t.Disabled = !a.Flag("Enable");
 		if (a.Has("TargetIqn"))
 			t.Iqn = a.Text("TargetIqn");
 		if (a.Has("InitiatorIds"))
@@ -199,12 +201,15 @@ public static partial class Call
 
 	// Who serves targets on that address.
 	static Machine Server(World w, string address) =>
-		w.Machines.FirstOrDefault(m => m.Stores && !m.ClosedPortals.Contains(address) && m.Nics.Any(n => n.Addresses.Any(x => x.Split('/')[0] == address)));
+		w.Machines.FirstOrDefault(m => m.Stores && m.Nics.Any(n => n.Addresses.Any(x => x.Split('/')[0] == address)) && Serves(m, address));
+
+	public static bool Serves(Machine m, string address) =>
+		!m.ClosedPortals.Contains(address) && !Blocks(m, "3260", address);
 
 	public static (Machine Server, IscsiTarget Target) TargetOf(World w, string iqn) => w.Machines.Where(m => m.Stores)
-		.SelectMany(m => m.Targets.Select(t => (m, t))).FirstOrDefault(x => x.t.Iqn.Equals(iqn, StringComparison.OrdinalIgnoreCase));
+		.SelectMany(m => m.Targets.Where(t => !t.Disabled).Select(t => (m, t))).FirstOrDefault(x => x.t.Iqn.Equals(iqn, StringComparison.OrdinalIgnoreCase));
 
-	static bool Admits(IscsiTarget t, Machine m) =>
+	static bool Admits(IscsiTarget t, Machine m) => !t.Disabled &&
 		t.Initiators.Any(id => id == "IQN:*" || Same(id, "IQN:" + m.InitiatorName) ||
 			Same(id, "DnsName:" + m.FullName));
 

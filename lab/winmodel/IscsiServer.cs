@@ -40,7 +40,7 @@ class IscsiServer
 	static void Serve(TcpClient client)
 	{
 		string here = ((IPEndPoint)client.Client.LocalEndPoint).Address.ToString();
-		string key = World.Read(w => w.Machines.FirstOrDefault(m => m.Stores && m.Nics.Any(n => n.Addresses.Any(a => a.Split('/')[0] == here)))?.Key);
+		string key = World.Read(w => w.Machines.FirstOrDefault(m => m.Stores && Call.Serves(m, here) && m.Nics.Any(n => n.Addresses.Any(a => a.Split('/')[0] == here)))?.Key);
 
 		using (client) {
 			if (key == null)
@@ -108,7 +108,9 @@ class IscsiServer
 
 	IscsiTarget Target(World w) => w.Machines.First(m => m.Key == machine).Targets.FirstOrDefault(t => t.Iqn == loginKeys.GetValueOrDefault("TargetName"));
 
-	bool Admitted(IscsiTarget t) => t.Initiators.Contains("IQN:*") || t.Initiators.Contains("IQN:" + loginKeys.GetValueOrDefault("InitiatorName"), StringComparer.OrdinalIgnoreCase);
+	bool Admitted(IscsiTarget t) => !t.Disabled && (t.Initiators.Contains("IQN:*") ||
+		t.Initiators.Contains("IQN:" + loginKeys.GetValueOrDefault("InitiatorName"),
+			StringComparer.OrdinalIgnoreCase));
 
 	IEnumerable<string> Targets() => World.Read(w => {
 		var m = w.Machines.First(x => x.Key == machine);

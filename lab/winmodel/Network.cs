@@ -1,11 +1,8 @@
-// Cards, addresses, routes, names and the firewall. Addresses are real ones of the network namespace.
+// Cards, addresses, routes and DNS settings. Addresses are real ones of the network namespace.
 using System;
 using System.Collections.Generic;
 using System.Linq;
 using System.Management.Automation;
-
-// A firewall rule that a person has added. Of all ports, the model filters only that of SSH.
-public record AddedRule(string Name, string Profile, string Direction, string Action, string Port);
 
 public static partial class Call
 {
@@ -31,42 +28,8 @@ public static partial class Call
 			New("MSFT_DNSClient", ("InterfaceAlias", n.Name), ("ConnectionSpecificSuffix", ""),
 				("RegisterThisConnectionsAddress", n.Registers)));
 		acts["Set-DnsClient"] = (w, a) => { foreach (var n in Cards(w, a, "InterfaceAlias")) n.Registers = a.Flag("RegisterThisConnectionsAddress"); return nothing; };
-		acts["Get-DnsClientServerAddress"] = (w, a) => Cards(w, a, "InterfaceAlias").Select(n => New("MSFT_DNSClientServerAddress", ("InterfaceAlias", n.Name), ("ServerAddresses", n.DnsServers.ToArray())));
 		acts["Set-DnsClientServerAddress"] = (w, a) => { foreach (var n in Cards(w, a, "InterfaceAlias")) n.DnsServers = a.Flag("ResetServerAddresses") ? new() : a.List("ServerAddresses"); return nothing; };
-		acts["Get-NetFirewallRule"] = (w, a) =>
-			w.Me.AddedRules.Find(r => r.Name == a.Text("Name")) is { } added ? One(ShowRule(added))
-			: Rules(w, a).Select(n => New("MSFT_NetFirewallRule", ("Name", n),
-			("Enabled", w.Me.Firewall[n]), ("Profile", IsSsh(n) ? w.Me.SshProfile : "Any"),
-			("Direction", "Inbound"), ("Action", "Allow")))
-			.Concat(a.Has("Name") || a.Has("AssociatedNetFirewallPortFilter") ? []
-				: w.Me.AddedRules.Select(ShowRule));
-		acts["New-NetFirewallRule"] = (w, a) => {
-			w.Me.AddedRules.Add(new(a.Text("Name", $"{{{Guid.NewGuid()}}}"), a.Text("Profile", "Any"),
-				a.Text("Direction", "Inbound"), a.Text("Action", "Allow"), a.Text("LocalPort")));
-			return One(ShowRule(w.Me.AddedRules.Last()));
-		};
-		acts["Remove-NetFirewallRule"] = (w, a) => {
-			w.Me.AddedRules.RemoveAll(r => r.Name == a.Text("Name"));
-			return nothing;
-		};
-		acts["Get-NetFirewallPortFilter"] = (w, a) => w.Me.Firewall.Keys
-			.Select(n => New("MSFT_NetProtocolPortFilter", ("InstanceID", n),
-				("LocalPort", IsSsh(n) ? "22" : "Any")));
-		acts["Enable-NetFirewallRule"] = (w, a) => { Rules(w, a).ForEach(n => w.Me.Firewall[n] = true); return nothing; };
-		acts["Disable-NetFirewallRule"] = (w, a) => { Rules(w, a).ForEach(n => w.Me.Firewall[n] = false); return nothing; };
-		acts["Set-NetFirewallRule"] = (w, a) => {
-			if (!Rules(w, a).All(IsSsh))
-				throw new PSNotSupportedException("the model of Windows has profiles for the rule of SSH alone");
-			w.Me.SshProfile = Members.Typed("MSFT_NetFirewallRule", "Profile",
-				string.Join(",", a.List("Profile"))).ToString();
-			return nothing;
-		};
 	}
-
-	static PSObject ShowRule(AddedRule r) => New("MSFT_NetFirewallRule", ("Name", r.Name), ("Enabled", true),
-		("Profile", r.Profile), ("Direction", r.Direction), ("Action", r.Action));
-
-	static bool IsSsh(string rule) => !rule.StartsWith("FPS-");
 
 	// A lease goes with DHCP, and so do its route and name servers. A NIC without a link keeps DHCP.
 	static IEnumerable<object> SetInterface(World w, Args a)
@@ -91,11 +54,6 @@ public static partial class Call
 		card.Gateway = a.Text("NextHop");
 		return nothing;
 	}
-
-	static List<string> Rules(World w, Args a) => a.Has("AssociatedNetFirewallPortFilter")
-		? [(string)a.Property("AssociatedNetFirewallPortFilter", "InstanceID")]
-		: !a.Has("Name") ? w.Me.Firewall.Keys.ToList()
-		: a.List("Name").Select(n => w.Me.Firewall.ContainsKey(n) ? n : throw Refused.None("MSFT_NetFirewallRule", "InstanceID", n)).ToList();
 
 	// The cards that a call names, or all of them.
 	static List<Nic> Cards(World w, Args a, string parameter)

@@ -2,16 +2,17 @@
 // its machine, and the machine's addresses on the loopback of the network namespace.
 using System;
 using System.Collections.Generic;
-using System.Diagnostics;
 using System.IO;
 using System.Linq;
 using System.Net.Sockets;
-using System.Runtime.InteropServices;
 using System.Threading;
 
 static class Power
 {
-	static readonly Dictionary<string, Process> servers = new();
+	static readonly HashSet<string> servers = new(), present = new(); // machines with an sshd; addresses
+
+	const string ServicesKey = @"HKEY_LOCAL_MACHINE\SYSTEM\CurrentControlSet\Services";
+	const int DelayedStartSeconds = 120;
 
 	public static double BootSeconds = 1.5;
 
@@ -55,22 +56,26 @@ static class Power
 				Serve(key);
 	}
 
-	public static bool Unserve(string key)
+	// The firewall has blocked SSH, or no longer does.
+	public static void Refilter(string key)
 	{
-		lock (servers) {
-			if (servers.Remove(key, out Process server))
-				Kill(server);
-			return server != null;
+		lock (switching) {
+			Unserve(key);
+			if (World.Read(w => w.Machines.First(m => m.Key == key).Up))
+				Serve(key);
 		}
 	}
 
-	public static void EndAll()
+	public static bool Unserve(string key)
 	{
-		lock (servers)
-			foreach (var server in servers.Values)
-				Kill(server);
-		Environment.Exit(0);
+		lock (servers) {
+			Keeper.Ask("unserve", key);
+			return servers.Remove(key);
+		}
 	}
+
+	// The keeper then ends every sshd.
+	public static void EndAll() => Environment.Exit(0);
 
 	// shutdown /r: the session that asked has a moment to end, and a cluster is left in order.
 	public static void Restart(string key, double delay, bool ordered = true)
@@ -145,8 +150,11 @@ static class Power
 			f.Pending = f.Halfway = f.Pending && !f.Halfway && w.Reads("second-restart");
 		if (m.Features.Values.Any(f => f.Halfway))
 			Restart(m.Key, 10);
-		foreach (var s in m.Services.Values.Where(s => s.Mode == "Auto"))
-			s.State = "Running";
+		foreach (var (name, s) in m.Services.Where(s => s.Value.Mode == "Auto"))
+			if (m.Registry.GetValueOrDefault($@"{ServicesKey}\{name}\DelayedAutostart") == "1")
+				s.Due = World.Now.AddSeconds(DelayedStartSeconds);
+			else
+				s.State = "Running";
 		foreach (var l in m.Logins.ToList())
 			if (l.Persistent && m.Runs("MSiSCSI") &&
 				w.Machines.SelectMany(x => x.Targets)
@@ -273,13 +281,13 @@ static class Power
 		var machine = World.Read(w => w.Machines.First(x => x.Key == key));
 		string profile = machine.Domain == "" ? machine.Unidentified ? "Public" : "Private"
 			: machine.Controller && World.Read(w => w.Year) >= 2025 ? "Public" : "Domain";
-		if (machine.Box || !machine.LetsSshIn(profile))
+		if (machine.Box || !World.Read(_ => Call.LetsSshIn(machine, profile, machine.Managed)))
 			return;
 		SshSettings(machine);
-		string conf = Path.Combine(World.Folder, "ssh", key + ".conf");
-		var start = new ProcessStartInfo("/usr/sbin/sshd", new[] { "-D", "-f", conf, "-E", Path.Combine(World.Folder, "ssh", key + ".log") });
-		lock (servers)
-			servers[key] = Process.Start(start);
+		lock (servers) {
+			Keeper.Ask("serve", key);
+			servers.Add(key);
+		}
 		Answers(World.With(w => { var m = w.Machines.First(x => x.Key == key); return m.Nics.Where(n => !m.Cut.Contains(n.Network)).SelectMany(n => n.Addresses).FirstOrDefault(); }));
 	}
 
@@ -296,39 +304,19 @@ static class Power
 			}
 	}
 
-	const int SigKill = 9, SigStop = 19;
-
-	[DllImport("libc")] static extern int kill(int pid, int signal);
-
-	// Process.Kill(true) reads every process of the computer, once for each that it ends.
-	static void KillTree(int pid)
-	{
-		kill(pid, SigStop);
-		try {
-			string children = File.ReadAllText($"/proc/{pid}/task/{pid}/children");
-			foreach (string child in children.Split(' ', StringSplitOptions.RemoveEmptyEntries))
-				KillTree(int.Parse(child));
-		} catch (IOException) { }
-		kill(pid, SigKill);
-	}
-
-	static void Kill(Process server)
-	{
-		if (!File.Exists("/proc/thread-self/children"))
-			server.Kill(true);
-		else if (!server.HasExited)
-			KillTree(server.Id);
-		server.WaitForExit(2000);
-	}
-
 	// On loopback a prefix would take in the whole network: each address stands alone.
 	public static void Address(string verb, string address)
 	{
-		var start = new ProcessStartInfo(Programs.Find("ip"), new[] { "address", verb, address.Split('/')[0] + (address.Contains(':') ? "/128" : "/32"), "dev", "lo" }) {
-			RedirectStandardError = true
-		};
-		using var ip = Process.Start(start);
-		ip.StandardError.ReadToEnd();
-		ip.WaitForExit();
+		address = address.Split('/')[0];
+		lock (present) {
+			Keeper.Ask(verb, address + (address.Contains(':') ? "/128" : "/32"));
+			_ = verb == "add" ? present.Add(address) : present.Remove(address);
+		}
+	}
+
+	public static bool IsPresent(string address)
+	{
+		lock (present)
+			return present.Contains(address);
 	}
 }

@@ -56,7 +56,7 @@ static class Programs
 
 	public static void Hide()
 	{
-		Find("ip");
+		Find("cp");
 		Environment.SetEnvironmentVariable("PATH", "/nonexistent");
 	}
 

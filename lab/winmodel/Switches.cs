@@ -4,11 +4,19 @@ using System.Collections.Generic;
 using System.Linq;
 using System.Management.Automation;
 using System.Net.NetworkInformation;
+using System.Threading.Tasks;
 
 // Loopback carries frames of any size, so the model judges a large ping itself.
-public class WinPing : Ping
+public class WinPing
 {
-	public new PingReply Send(string address, int timeout, byte[] data, PingOptions options) =>
+	public record Reply(IPStatus Status, long RoundtripTime);
+
+	public Reply Send(string address, int timeout) =>
+		new(Power.IsPresent(address) ? IPStatus.Success : IPStatus.TimedOut, 0);
+
+	public Task<Reply> SendPingAsync(string address, int timeout) => Task.FromResult(Send(address, timeout));
+
+	public Reply Send(string address, int timeout, byte[] data, PingOptions options) =>
 		World.Read(w => Call.Carries(w, address, data.Length + 42)) ? Send(address, timeout)
 			: throw new PingException("The packet is too big.");
 }
@@ -86,7 +94,7 @@ public static partial class Call
 
 	// A host adapter counts as public, where a rule for Private lets no SSH in.
 	public static bool IsReachable(Machine m, Nic n) => !m.Cut.Contains(n.Network) &&
-		(!n.Virtual || n.Network != "" && (n.Use != "enterprise" || m.LetsSshIn("Public")));
+		(!n.Virtual || n.Network != "" && (n.Use != "enterprise" || LetsSshIn(m, "Public", m.Managed)));
 
 	static void Publish(Machine m, Nic n) =>
 		n.Addresses.ForEach(x => Power.Address(IsReachable(m, n) ? "add" : "del", x));

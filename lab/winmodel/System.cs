@@ -10,7 +10,7 @@ using System.Text.RegularExpressions;
 public static partial class Call
 {
 	public static readonly string[] Programs = { "klist.exe", "iscsicli.exe", "w32tm.exe", "hostname.exe", "shutdown.exe",
-		"net.exe", "icacls.exe", "gpupdate.exe", "diskpart.exe" };
+		"net.exe", "icacls.exe", "gpupdate.exe", "diskpart.exe", "fsutil.exe" };
 
 	// Feature -> needs a restart, brings these tools with -IncludeManagementTools.
 	static readonly Dictionary<string, (bool Restart, string Tools)> features = new(StringComparer.OrdinalIgnoreCase) {
@@ -56,8 +56,11 @@ public static partial class Call
 			"RequestStateChange" => TerminateJob(w, a),
 			_ => StartProcess(w, a),
 		};
-		acts["Get-Acl"] = (w, a) => Path.Exists(Paths.Real(a.Text("Path"))) ? One(Acl()) : throw new FileNotFoundException();
-		acts["Set-Acl"] = (w, a) => Path.Exists(Paths.Real(a.Text("Path"))) ? nothing : throw new FileNotFoundException();
+		acts["Get-Acl"] = (w, a) => One(Acl(Ntfs.Sddl(Paths.Real(a.Text("Path")))));
+		acts["Set-Acl"] = (w, a) => {
+			Ntfs.SetSddl(Paths.Real(a.Text("Path")), (string)a.Property("AclObject", "Sddl"));
+			return nothing;
+		};
 		acts["New-Object"] = (w, a) => One(Make(a));
 		acts["Add-Type"] = (w, a) => {
 			DotNet.Name(a.Text("Namespace") + "." + a.Text("Name"), a.Text("MemberDefinition") switch {
@@ -144,7 +147,7 @@ public static partial class Call
 		var s = FindService(w, a);
 		if (s.Mode == "Disabled")
 			throw Refused.Guess("start-disabled", $"Service '{a.Text("Name")}' cannot be started: it is disabled.");
-		s.State = "Running";
+		(s.State, s.Due) = ("Running", null);
 		return nothing;
 	}
 
@@ -258,6 +261,9 @@ public static partial class Call
 
 	public static void FireTriggers(World w)
 	{
+		foreach (var s in w.Machines.Where(m => m.Up).SelectMany(m => m.Services.Values)
+			.Where(s => s.Due <= World.Now))
+			(s.State, s.Due) = ("Running", null);
 		foreach (var m in w.Machines.Where(m => m.Up))
 			foreach (var task in m.Tasks.Values.Where(t => t.Due <= World.Now)) {
 				task.Due = null;
@@ -283,9 +289,9 @@ public static partial class Call
 
 	// --- objects and programs --------------------------------------------------------------------
 
-	static PSObject Acl()
+	static PSObject Acl(string sddl)
 	{
-		var acl = New("System.Security.AccessControl.DirectorySecurity", ("Sddl", ""));
+		var acl = New("System.Security.AccessControl.DirectorySecurity", ("Sddl", sddl));
 		acl.Methods.Add(new PSScriptMethod("SetSecurityDescriptorSddlForm", ScriptBlock.Create("$this.Sddl = $args[0]")));
 		return acl;
 	}
@@ -318,7 +324,11 @@ public static partial class Call
 		case "icacls.exe" when words is [var folder, "/grant", var right]:
 			return World.With(w => GrantFolder(w, folder.ToString(), right.ToString()));
 		case "diskpart.exe" when words is ["/s", var script]:
-			return World.With(w => DiskPart(w, WinFile.ReadAllLines(script.ToString())));
+			return Bystanders.Watch(name,
+				() => World.With(w => DiskPart(w, WinFile.ReadAllLines(script.ToString()))));
+		case "fsutil.exe" when words is ["file", "queryfileid", var file]:
+			return World.Read(w => w.Language == "fr" ? "L'ID de fichier est " : "File ID is ") +
+				Ntfs.Id(Paths.Real(file.ToString()));
 		case "gpupdate.exe":
 			if (World.Read(w => w.PolicyClosesSsh && w.Me.Domain != "") &&
 				Power.Unserve(Session.Now.Machine))

@@ -79,10 +79,10 @@ public class Transport(Session session, int stdin, int sshd)
 		bool stalls = Poll(0, StartMs) && ioctl(stdin, CountUnread, out int unread) == 0 && unread > PipeBytes;
 
 		if (stalls)
-			kill(sshd, SigStop);
+			Keeper.Ask("STOP", sshd);
 		Thread.Sleep(SlowStartMs);
 		if (stalls)
-			kill(sshd, SigContinue);
+			Keeper.Ask("CONT", sshd);
 	}
 
 	// Returns the exit code that sshd gets.
@@ -137,14 +137,13 @@ public class Transport(Session session, int stdin, int sshd)
 	}
 
 	const short Readable = 1;
-	const int SetPipeSize = 1031, CountUnread = 0x541B, SigContinue = 18, SigStop = 19;
+	const int SetPipeSize = 1031, CountUnread = 0x541B;
 
 	record struct PollEntry(int Descriptor, short Wanted, short Found);
 
 	[DllImport("libc")] static extern int poll(ref PollEntry entry, nuint count, int ms);
 	[DllImport("libc")] static extern int fcntl(int descriptor, int command, int value);
 	[DllImport("libc")] static extern int ioctl(int descriptor, nuint command, out int value);
-	[DllImport("libc")] static extern int kill(int pid, int signal);
 
 	// Also true once the other end is closed.
 	bool Poll(short wanted, int ms)

@@ -61,6 +61,15 @@ public static partial class Call
 			$"<td>{(t.Good ? "Success" : t.Fatal ? "Failed" : "Warning")}</td></tr>\n";
 	}
 
+	static Lun DiskToTest(World w, object disk)
+	{
+		object guid = PSObject.AsPSObject(disk).Properties["Guid"]?.Value ??
+			(w.Reads("disk-objects") ? "?" : disk);
+
+		return w.Luns.Values.FirstOrDefault(l => l.Guid.Trim('{', '}') == $"{guid}".Trim('{', '}')) ??
+			throw Refused.From("page of Test-Cluster: -Disk", $"No disk has the identifier {disk}.");
+	}
+
 	static IEnumerable<object> TestCluster(World w, Args a)
 	{
 		if (a.Flag("List"))
@@ -71,15 +80,16 @@ public static partial class Call
 			throw Refused.From(Refused.Transcript,
 				$"Unable to connect to {bare.Name} via WMI. The RPC server is unavailable.")
 				.As(ErrorCategory.NotSpecified, "Test-Cluster");
-		var luns = !a.Has("Disk") ? w.Luns.Values.Where(l => !l.Clustered).ToList() : a.List("Disk").Select(d =>
-			w.Luns.Values.FirstOrDefault(l => l.Guid.Trim('{', '}') == d) ??
-			throw Refused.From("page of Test-Cluster: -Disk", $"No disk has the identifier {d}.")).ToList();
+		var luns = a.Has("Disk") ? [.. (a["Disk"] as object[] ?? [a["Disk"]]).Select(d => DiskToTest(w, d))]
+			: w.Luns.Values.Where(l => !l.Clustered).ToList();
 		var all = Tests(w, nodes, luns);
 		if (a.List("Include").Concat(a.List("Ignore"))
 			.FirstOrDefault(c => all.All(t => t.Category != c)) is string odd)
 			throw Refused.From("microsoft/MSLab#290", $"There is no test or category '{odd}'.");
 		var chosen = all.Where(t => !a.Has("Include") || a.List("Include").Contains(t.Category))
 			.Where(t => !a.List("Ignore").Contains(t.Category)).ToList();
+		if (chosen.Any(t => t.Name.Contains("SCSI-3")))
+			luns.FindAll(l => nodes.All(m => Sees(w, m, l.Id))).ForEach(l => l.StorageTests++);
 		var bad = chosen.Where(t => !t.Good).ToList();
 		string path = a.Text("ReportName", @"C:\Validation Report") + ".htm";
 

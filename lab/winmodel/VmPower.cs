@@ -76,7 +76,7 @@ public static partial class Call
 	static IEnumerable<object> ShutdownComponents(World w, string id) => Hypervisor(w).Vms
 		.Where(v => v.Active && (id == "" || Same(v.Id, id)))
 		.Select(v => New("Msvm_ShutdownComponent", ("SystemName", v.Id.ToUpperInvariant()),
-			("OperationalStatus", new ushort[] { v.Guest == "deaf" ? NoContact : InContact })));
+			("OperationalStatus", new ushort[] { v.Deaf ? NoContact : InContact })));
 
 	const ushort InContact = 2, NoContact = 12;
 
@@ -91,7 +91,7 @@ public static partial class Call
 			null or { State: not "Running" } => ShutdownCode.InvalidState,
 			{ Moving: true } or { Locked: true } => ShutdownCode.InvalidState,
 			{ ShutsDown: true } => ShutdownCode.InProgress,
-			{ Guest: "deaf" or "booting" } => ShutdownCode.NotReady,
+			{ Deaf: true } or { Guest: "booting" } => ShutdownCode.NotReady,
 			{ Guest: "locked" } when !force => ShutdownCode.Locked,
 			_ => ShutdownCode.Begun,
 		};

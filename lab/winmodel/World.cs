@@ -20,10 +20,15 @@ public class Nic
 	public string Adapter = "";                 // a host adapter's name in Hyper-V
 	public int Vlan, Frame = 1514;              // *JumboPacket
 	public bool Unplugged;
+	public bool Foreign;                        // see Bystanders.cs
 	public DateTime LinkFrom;                   // it has none for a while after it has joined a switch
 }
 
-public class Service { public string State = "Stopped", Mode = "Manual"; }
+public class Service
+{
+	public string State = "Stopped", Mode = "Manual";
+	public DateTime? Due;                       // of a delayed start
+}
 
 public class Feature
 {
@@ -62,6 +67,10 @@ public class Machine
 	public string CpuMaker = "GenuineIntel", Cpu = "Intel(R) Xeon(R) Silver 4210";
 	public List<string> Denied = new();         // cmdlets and programs that fail; features without files
 	public string SshProfile = "Any";           // of the firewall's rule for SSH
+	public string[] SshRemote = ["Any"];
+	public bool FirewallIsOff;
+	public string Managed = "0.0.0.0";          // the address of its sshd
+	public List<NameRule> NameRules = new();
 	public bool Unidentified;                   // it has restarted, so its network is no longer Private
 	public bool DomainLogin;                    // SSH logs in to an account of the domain
 	public bool JoinTried;
@@ -130,6 +139,7 @@ public class Machine
 		bool installer = w.Year < 2019; // OpenSSH comes from Microsoft's MSI, whose rule has another name
 
 		Sid = $"S-1-5-21-{Random.Shared.Next()}-{Random.Shared.Next()}-{Random.Shared.Next()}";
+		Managed = Nics.SelectMany(n => n.Addresses).FirstOrDefault(Managed).Split('/')[0];
 		Name ??= "WIN-" + Boot[..11].ToUpperInvariant();
 		Started = Time.ToString("s") + "Z";
 		(Registry[Call.TimeKey + "Type"], Registry[Call.TimeKey + "NtpServer"]) = ("NTP", "time.windows.com,0x8");
@@ -146,8 +156,6 @@ public class Machine
 			Nics[i].Mac ??= $"00-15-5D-{Boot[..2]}-{Boot[2..4]}-{i:X2}".ToUpperInvariant();
 	}
 
-	public bool LetsSshIn(string profile) => SshProfile == "Any" || SshProfile.Contains(profile) ||
-		AddedRules.Any(r => r.Port == "22" && r.Profile == "Any" && r.Action == "Allow");
 	public bool Has(string feature) => Features.TryGetValue(feature, out var f) && f.Installed && !f.Pending;
 	public bool Runs(string service) => Services.TryGetValue(service, out var s) && s.State == "Running";
 	[JsonIgnore] public bool Stores => Up && (Box || Runs("WinTarget") || Runs("StarWindService"));
@@ -168,6 +176,7 @@ public class VirtualDisk { public string Path, Lun; public ulong Size; }
 public class IscsiTarget
 {
 	public string Name, Iqn, ChapUser = "", ChapHash = "";
+	public bool Disabled;
 	public List<string> Initiators = new();
 	public Dictionary<int, string> Luns = new(); // number -> path of the virtual disk
 }
@@ -182,7 +191,8 @@ public class Lun
 	public ulong Size;
 	public List<Part> Parts = new();
 	public string Holder = "";                  // the cluster's owner, once the disk is clustered
-	public bool Clustered;
+	public bool Clustered, Foreign;
+	public int StorageTests;
 	public ulong Used;                          // by what the guests have written
 }
 
@@ -209,6 +219,9 @@ public class VirtualMachine
 	public Dictionary<int, int> Vlans = new();  // by the number of the NIC
 	public Dictionary<int, string> Macs = new();
 	public string Guest = "fine";               // how it answers a shutdown: see InitiateShutdown()
+	public bool Foreign;
+	public bool Empty;                          // it has found no system to boot
+	[JsonIgnore] public bool Deaf => Empty || Guest == "deaf";
 	public bool ShutsDown;                      // a slow guest has accepted one
 	public string Certificate = "";             // that protects its TPM
 	public bool TpmDisabled;
@@ -294,6 +307,8 @@ public class World
 	public List<string> Zones = new();
 	public List<string> Forwarders = new();
 	public Cluster Cluster;
+	public string RouterDns = "";               // an IPv6 DNS server that the LAN's router announces
+	public bool BootServer = true;              // on the LAN, for VMs without a system
 	public bool TakesTime;                      // Costs.cs
 	public bool CopiesHeld;                     // storage moves do not end
 	public bool MigrationsHeld;                 // nor do live migrations
@@ -324,6 +339,8 @@ public class World
 		["cluster-refuses-login"] = "the cluster's cmdlets refuse bascule's login by key",
 		["letter-changes"] = "Add-ClusterDisk gives a volume the first free drive letter",
 		["set-disk-elsewhere"] = "on a member, Set-Disk acts on another node that sees the disk",
+		["disk-objects"] = "Test-Cluster takes a disk only as an object of Get-Disk",
+		["slow-disk-handover"] = "a disk with a drive letter takes 10 s to follow a live migration",
 		["module-race"] = "a module fails to load while another runspace of the process is loading one",
 	};
 	public List<string> Readings = new();

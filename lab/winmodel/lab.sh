@@ -32,7 +32,7 @@ build()
 {
 	[ "$(id -u)" = 0 ] || exit 10
 	dotnet --list-sdks 2>/dev/null | grep -Eq '^(1[1-9]|[2-9][0-9])\.' || exit 11
-	need cc flock fping ip unshare nsenter sshd openssl ssh-keygen
+	need cc chroot flock fping ip unshare nsenter setpriv sshd openssl ssh-keygen
 	unshare --mount --net true 2>/dev/null || exit 12
 	mkdir -p "$(dirname "$folder")"
 	exec 8>"$folder.lock"
@@ -51,6 +51,7 @@ build()
 	}
 	cc -O1 -o "$folder/programs/winsh" "$here/winsh.c"
 	rm -rf "$folder/source"
+	chmod -R a+rX "$folder/programs"
 	echo "$sum" >"$folder/sum"
 }
 
@@ -96,7 +97,7 @@ keep)
 	install -d "$1"
 	rm -rf "$1/$2.new"
 	cp -a "$folder" "$1/$2.new"
-	rm -f "$1/$2.new/passwd" "$1/$2.new/shadow"
+	rm -f "$1/$2.new/ssh/passwd" "$1/$2.new/ssh/shadow"
 	mv -T "$1/$2.new" "$1/$2"
 	;;
 resume)
@@ -104,6 +105,7 @@ resume)
 	down
 	rm -rf "$folder"
 	cp -a "$1/$2" "$folder"
+	rm -f "$folder/trainee"
 	: >"$folder/trainee"
 	;;
 client)

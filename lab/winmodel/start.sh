@@ -11,8 +11,12 @@ if [ "${WINMODEL_INSIDE-}" != yes ]; then
 fi
 programs=$1 tables=$2 file=$3 folder=$4
 shift 4
-mkdir -p "$folder/ssh" "$folder/volumes" "$folder/disks"
+mkdir -p "$folder/ssh"
 chmod 755 "$folder"
+# The model cannot change these (confine.sh).
+for name in addresses client.pid cluster.ini file.ini lab.ini log model.pid pid programs start.log; do
+	: >>"$folder/$name"
+done
 
 # Nobody's address but those that machines have answers here.
 ip link set lo up
@@ -61,18 +65,22 @@ boxes()
 	' "$file"
 }
 
-[ -f "$folder/world.json" ] || machines >"$folder/world.json"
+if [ ! -f "$folder/world.json" ]; then
+	rm -f "$folder/world.json"
+	machines >"$folder/world.json"
+fi
 
 # Accounts whose login shell is the model, seen in this mount namespace alone.
 hash=$("$tables/password.sh" | openssl passwd -6 -stdin)
-cp /etc/passwd /etc/shadow "$folder"
+rm -f "$folder/passwd" "$folder/shadow"
+cp /etc/passwd /etc/shadow "$folder/ssh"
 for user in Administrator 'CLUSTER\Administrator'; do
-	echo "$user:x:0:0::$folder:$programs/winsh" >>"$folder/passwd"
-	echo "$user:$hash:19000:0:99999:7:::" >>"$folder/shadow"
+	echo "$user:x:0:0::$folder/ssh:$programs/winsh" >>"$folder/ssh/passwd"
+	echo "$user:$hash:19000:0:99999:7:::" >>"$folder/ssh/shadow"
 done
-chmod 644 "$folder/passwd"
-mount --bind "$folder/passwd" /etc/passwd
-mount --bind "$folder/shadow" /etc/shadow
+chmod 644 "$folder/ssh/passwd"
+mount --bind "$folder/ssh/passwd" /etc/passwd
+mount --bind "$folder/ssh/shadow" /etc/shadow
 mkdir -p /run/sshd
 
 [ -f "$folder/ssh/login" ] || ssh-keygen -q -t ed25519 -N '' -f "$folder/ssh/login"
@@ -89,6 +97,8 @@ KexAlgorithms curve25519-sha256
 StrictModes no
 PermitRootLogin yes
 PrintMotd no
+AllowAgentForwarding no
+AllowStreamLocalForwarding no
 ExposeAuthInfo yes
 AuthorizedKeysFile $folder/ssh/login.pub
 SetEnv WINMODEL=$folder WINMACHINE=$name
@@ -98,14 +108,15 @@ awk -v more="ssh.user = Administrator\nssh.key = $folder/ssh/login\nssh.known_ho
 	'{ print } /^\[node / { print more }' "$file" >"$folder/cluster.ini"
 
 : >"$folder/log"
-# .NET optimizes a method after 30 calls, which costs more than it saves for most of PowerShell. The number is hex.
-export DOTNET_TC_CallCountThreshold=1000
-# Without the second setting all compiled code is mapped twice.
-MALLOC_ARENA_MAX=1 DOTNET_EnableWriteXorExecute=0 "$programs/winmodel" "$folder" \
-	"$tables/../../steps/members.tsv" "$tables"/*.tsv >"$folder/log" 2>&1 &
+rm -f "$folder/ssh/requests" "$folder/ssh/answers"
+mkfifo "$folder/ssh/requests" "$folder/ssh/answers"
+sh "$tables/keeper.sh" "$folder/ssh" <"$folder/ssh/requests" >"$folder/ssh/answers" &
+keeper=$!
+unshare --mount --ipc sh "$tables/confine.sh" "$programs" "$tables" "$folder" \
+	3>"$folder/ssh/requests" 4<"$folder/ssh/answers" >"$folder/log" 2>&1 &
 model=$!
 echo $model >"$folder/model.pid"
-trap 'kill $model 2>/dev/null; wait $model 2>/dev/null || :' EXIT
+trap 'kill $model 2>/dev/null || :; wait $model $keeper 2>/dev/null || :' EXIT
 until grep -qx ready "$folder/log"; do
 	kill -0 $model 2>/dev/null || {
 		cat "$folder/log" >&2

@@ -1,6 +1,9 @@
 /* The login shell of a modelled machine: hands its stdin, stdout and stderr to the model and ends
  * with the code that comes back. sshd starts it as `winsh -c COMMAND`, or without one for a prompt.
  * `winsh -control off hv-1` is no login but works a power switch: the words are those of Power.Control. */
+#ifndef _GNU_SOURCE
+#define _GNU_SOURCE
+#endif
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -11,6 +14,7 @@
 
 /* cmd.exe cuts off what is longer, and says so. */
 #define COMMAND_MAX 8191
+#define MODEL_USER 65417 /* as in confine.sh */
 
 static size_t
 word_add(char *out, size_t n, size_t max, const char *word)
@@ -45,10 +49,17 @@ model_connect(const char *name)
 	struct sockaddr_un a = { .sun_family = AF_UNIX };
 	const char *folder = getenv("WINMODEL");
 	int s = socket(AF_UNIX, SOCK_STREAM, 0);
+	struct ucred peer;
+	socklen_t size = sizeof peer;
 
 	snprintf(a.sun_path, sizeof a.sun_path, "%s/%s", folder ? folder : "", name);
 	if (s < 0 || connect(s, (struct sockaddr *)&a, sizeof a) < 0) {
 		perror("the model of Windows does not answer");
+		exit(255);
+	}
+	/* The model can put a link to any other socket in the place of its own. */
+	if (getsockopt(s, SOL_SOCKET, SO_PEERCRED, &peer, &size) < 0 || peer.uid != MODEL_USER) {
+		fputs("the socket is not that of the model of Windows\n", stderr);
 		exit(255);
 	}
 	return s;
