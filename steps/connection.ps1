@@ -94,29 +94,6 @@ function probe_cluster {
 	}
 }
 
-# What a job of the domain's account does in the probe. Its exit code is 64, plus 1 if it is an administrator here,
-# 2 if a domain controller answers it, and 4 if the peer does.
-function probe_account_work($peer) {
-	$code = 64
-	$me = New-Object -TypeName Security.Principal.WindowsPrincipal `
-		-ArgumentList ([Security.Principal.WindowsIdentity]::GetCurrent())
-	$code += [int]$me.IsInRole([Security.Principal.WindowsBuiltInRole]::Administrator)
-	try {
-		$code += 2 * [int]($null -ne ([adsisearcher]('(name=' + [Environment]::MachineName + ')')).FindOne())
-	} catch {
-		$_.Exception.Message
-	}
-	try {
-		if ($peer -and
-			(Get-CimInstance -ClassName Win32_ComputerSystem -ComputerName $peer -ErrorAction Stop)) {
-			$code += 4
-		}
-	} catch {
-		$_.Exception.Message
-	}
-	exit $code
-}
-
 function probe_profiles($sid) {
 	Get-CimInstance -ClassName Win32_UserProfile | Where-Object -FilterScript { $_.SID -eq $sid }
 }
@@ -136,8 +113,8 @@ function probe_profile_remove($sid) {
 
 function probe_account_task($user) {
 	$name = 'bascule-doctor-' + $bascule_session
-	$text = '& {' + ((Get-Command -Name 'probe_account_work').Definition -replace '\t') + "} '" +
-		$bascule_secrets['probe.peer'] + "'"
+	$text = 'exit (64 + (& {' + ((Get-Command -Name 'task_account_reach').Definition -replace '\t') + "} '" +
+		$bascule_secrets['probe.peer'] + "'))"
 	$encoded = [Convert]::ToBase64String([Text.Encoding]::Unicode.GetBytes($text))
 	$arguments = '-NoLogo -NoProfile -NonInteractive -ExecutionPolicy Bypass -EncodedCommand ' + $encoded
 	task_register_user '\' $name $arguments 90 $user

@@ -433,6 +433,11 @@ flowintent_step(struct operation *op)
 {
 	struct operation_step *step = &op->steps.at[op->step];
 
+	if (op->status->model->cluster.platform == PLATFORM_HYPERV) {
+		op->intent.open = false;
+		op->front.intent = shutdown_line(op);
+		return;
+	}
 	if (op->request.abandons || (!op->front.intent && !is_recorded(op)))
 		return;
 	if (!op->front.intent)

@@ -60,7 +60,8 @@ rest_refuse(struct operation *op)
 		if (operation_affects(op, v) && op->status->viewer &&
 		    !status_has(op->status, TROUBLE_HALTED))
 			flow_whereabouts_note(op, v);
-	if (op->err.code != E_ENDED && !op->front.intent)
+	if (op->err.code != E_ENDED &&
+	    (!op->front.intent || op->status->model->cluster.platform == PLATFORM_HYPERV))
 		operation_undone(op, _("Then run the command again, to finish it."));
 	flow_break_off(op, EXIT_FAILED);
 }

@@ -76,7 +76,7 @@ demoguest_folder(void)
 	return newest_of_lab();
 }
 
-/* Hyper-V has no demo guest. Only the model of Windows answers for a VM with an empty disk. */
+/* Hyper-V has no demo guest. In the lab, a VM with an empty disk boots from the network. */
 static void
 empty_disk_note_add(struct str *out, const struct model *m)
 {

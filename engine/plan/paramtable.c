@@ -208,6 +208,16 @@ list_targets(const struct scope *sc, struct str *out)
 }
 
 static void
+list_chap_targets(const struct scope *sc, struct str *out)
+{
+	const struct target *t;
+
+	vec_each(t, &sc->m->targets)
+		if (*t->chap_user && t->state == PRESENT)
+			str_addf(out, "%s\n", t->name);
+}
+
+static void
 list_saved(const struct scope *sc, struct str *out)
 {
 	const struct vm *vm;
@@ -489,6 +499,9 @@ const struct param param_tables[] = {
 	{ "targets", SECTION_CLUSTER, list_targets,
 	  "All targets, with their first IQN and portal.",
 	  "name iqn portal port node kind" },
+	{ "targets.chap", SECTION_CLUSTER, list_chap_targets,
+	  "The targets that have a CHAP user.",
+	  "name" },
 	{ "luns.attached", SECTION_CLUSTER, list_attached,
 	  "The LUNs of attached targets.",
 	  "name wwid" },

@@ -70,11 +70,17 @@ intent_require(const struct status *s, const char *key, const char *run, int64_t
 	return run_ended_by(err, key, i->owner, i->command);
 }
 
+static bool
+is_kept(const struct status *s, const char *key)
+{
+	return s->model->cluster.platform == PLATFORM_LINUX || !strcmp(key, "shutdown");
+}
+
 const char *
 intent_requirement(struct arena *arena, const struct status *s, const char *key, const char *run,
 		   int64_t since)
 {
-	if (s->model->cluster.platform != PLATFORM_LINUX)
+	if (!is_kept(s, key))
 		return NULL;
 	return arena_printf(arena, "%s %s %lld", key, run, (long long)since);
 }
@@ -109,7 +115,7 @@ intent_line(struct arena *arena, struct intent *i, const struct status *s)
 {
 	const struct intent *last = status_intent(s, i->key);
 
-	if (s->model->cluster.platform != PLATFORM_LINUX)
+	if (!is_kept(s, i->key))
 		return NULL;
 	if (last && last->serial > i->serial)
 		i->serial = last->serial;

@@ -42,7 +42,7 @@ int64_t intent_horizon(const struct status *s, const char *key, int64_t asked_s)
 /* 0, or E_ENDED if another run has written this key's record after that serial. */
 int intent_require(const struct status *s, const char *key, const char *run, int64_t since,
 		   struct err *err);
-/* The same for the nodes, as a line of action_front.follows. NULL on Hyper-V. */
+/* The same for the nodes, as a line of action_front.follows. NULL as for intent_line(). */
 const char *intent_requirement(struct arena *arena, const struct status *s, const char *key,
 			       const char *run, int64_t since);
 /* True if its job has replaced the disks of a VM, so that at most the start is left. */
@@ -52,7 +52,7 @@ bool intent_has_lost_vm(const struct status *s, const struct intent *i);
 /* An open record with a new id. Borrows the key and the command. */
 struct intent intent_new(struct arena *arena, const char *key, const char *command);
 /* Raises its serial above all that the status has, and returns its line for action_front.intent.
- * Returns NULL on Hyper-V, which keeps no records. */
+ * Returns NULL on Hyper-V, unless its key is "shutdown". */
 const char *intent_line(struct arena *arena, struct intent *i, const struct status *s);
 
 #endif

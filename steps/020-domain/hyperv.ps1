@@ -102,3 +102,36 @@ function domain_change_role([scriptblock]$change) {
 	}
 	reboot
 }
+
+# --- other DNS servers ---
+# Windows asks the servers of all NICs, and IPv6 ones first. A router that announces itself as one does not know the
+# domain. A rule of the Name Resolution Policy Table then sends the domain's names to the right servers.
+
+function domain_rules { Get-DnsClientNrptRule | Where-Object -FilterScript { $_.Comment -eq 'bascule' } }
+
+# Windows lists fec0:0:0:ffff::1 to 3 for a NIC that has no IPv6 server.
+function domain_other_resolvers($servers) {
+	Get-DnsClientServerAddress | ForEach-Object -Process { $_.ServerAddresses } | Where-Object -FilterScript {
+		$_ -and ($servers -notcontains $_) -and ($_ -notmatch '^(fec0:0:0:ffff::|127\.|::1$)')
+	}
+}
+
+# Returns a server that would be asked for the domain's names in place of these.
+function domain_astray($servers) {
+	$ruled = @(domain_rules | ForEach-Object -Process { $_.NameServers } | ForEach-Object -Process { [string]$_ })
+	if ($ruled.Count -eq 0) {
+		domain_other_resolvers $servers
+	} elseif (($ruled -join ' ') -ne ($servers -join ' ')) {
+		$ruled -join ' '
+	}
+}
+
+function domain_unroute { domain_rules | ForEach-Object -Process { Remove-DnsClientNrptRule -Name $_.Name -Force } }
+
+function domain_route($servers) {
+	if (domain_astray $servers) {
+		domain_unroute
+		Add-DnsClientNrptRule -Namespace @($domain_name, ('.' + $domain_name)) -NameServers $servers `
+			-Comment 'bascule'
+	}
+}

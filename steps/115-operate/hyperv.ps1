@@ -443,9 +443,9 @@ function role_resize($name) {
 		try {
 			foreach ($vm in @(role_guest $name |
 				Where-Object -FilterScript { [string]$_.State -eq 'Off' })) {
-				Set-VM -Name $vm.Name -MemoryStartupBytes $size[0]
+				Set-VM -VM $vm -MemoryStartupBytes $size[0]
 				if ($size.Count -gt 1) {
-					Set-VMProcessor -VMName $vm.Name -Count $size[1]
+					Set-VMProcessor -VM $vm -Count $size[1]
 				}
 				order_drop ('next-start-' + $name)
 			}

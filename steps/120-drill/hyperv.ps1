@@ -229,10 +229,12 @@ function predict_nothing {
 	value 'expect.connection' 'kept'
 }
 
-# It moves while it runs: only its last moment stands still.
+# It moves while it runs: only its last moment stands still. A disk that is no shared volume goes offline in that
+# moment, and comes online on the other node.
 function predict_live {
-	value 'predict.outage' 1000
-	value 'predict.limit' 8000
+	$has_disk = @(role_resources $drill_vm 'Physical Disk').Count -gt 0
+	value 'predict.outage' @(1000, 5000)[[int]$has_disk]
+	value 'predict.limit' @(8000, 30000)[[int]$has_disk]
 	value 'expect.nonce' 'same'
 	value 'expect.connection' 'kept'
 }

@@ -97,16 +97,25 @@ function proof_drop($name) {
 	[IO.File]::Delete((proof_file $name))
 }
 
+# folder_is_open PATH
+# True if the folder exists, and inherits a right for ordinary users. Rights that were set on it are the owner's choice.
+function folder_is_open($path) {
+	return [IO.Directory]::Exists($path) -and
+		([string](Get-Acl -Path $path).Sddl -cmatch '\(A;(\w\w)*ID(\w\w)*;[^)]*;(BU|AU|WD|IU|DU)\)')
+}
+
 # private_folder PATH
-# Creates the folder, unless it exists, and closes it to ordinary users. As on Hyper-V's own folders, the VMs' group may
-# list it and create files, each of which then belongs to its VM.
+# Creates the folder if necessary, and closes it to ordinary users. As on Hyper-V's own folders, the VMs' group may
+# list it and create files, each of which then belongs to its VM. Rights that were set on it, as for its VM, stay.
 function private_folder($path) {
-	if ([IO.Directory]::Exists($path)) {
+	if ([IO.Directory]::Exists($path) -and -not (folder_is_open $path)) {
 		return
 	}
 	$null = [IO.Directory]::CreateDirectory($path)
 	$acl = Get-Acl -Path $path
-	$acl.SetSecurityDescriptorSddlForm('O:BAD:PAI(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)(A;OICI;FA;;;S-1-5-32-578)' +
-		'(A;OICIIO;FA;;;CO)(A;CI;0x12008f;;;S-1-5-83-0)')
+	$own = @([regex]::Matches([string]$acl.Sddl, '\([AD];[^)]*\)') | ForEach-Object -Process { $_.Value }) `
+		-cnotmatch '^\(.;(\w\w)*ID(\w\w)*;'
+	$acl.SetSecurityDescriptorSddlForm('O:BAD:PAI' + ($own -join '') + '(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)' +
+		'(A;OICI;FA;;;S-1-5-32-578)(A;OICIIO;FA;;;CO)(A;CI;0x12008f;;;S-1-5-83-0)')
 	Set-Acl -Path $path -AclObject $acl
 }

@@ -320,6 +320,21 @@ function bascule_lease_pass($folder, $word, $holder, $held) {
 
 # --- jobs ----------------------------------------------------------------------------------
 
+# intent_require 'KEY RUN SINCE'
+# Before a job: ends the script if another run has written the record after the serial SINCE.
+function intent_require($requirement) {
+	$key, $run, $since = $requirement.Split(' ')
+	$stored = @(intent_fields $key)
+	if ($stored.Count -lt 15) {
+		return
+	}
+	$serial, $owner, $command, $writer = $stored[1, 8, 13, 14]
+	if (($writer.Split(' ')[0] -ne $run) -and ([long]$serial -gt [long]$since)) {
+		bascule_mark 'ended' @($key, $owner, $command)
+		bascule_exit 75
+	}
+}
+
 function bascule_jobs {
 	return (bascule_file (bascule_home) 'jobs')
 }
@@ -476,7 +491,7 @@ function bascule_secret_lines {
 }
 
 # What the job's own process runs, with $bascule_dir set. The first one that makes the file is the
-# job: a second start does nothing.
+# job: a second start does nothing. A task with a password removes itself, which does not end its process.
 function bascule_runner {
 	return @'
 $ErrorActionPreference = 'Stop'
@@ -509,6 +524,14 @@ try {
 	[Console]::Out.WriteLine($_.Exception.GetBaseException().Message)
 	$bascule_code = 1
 } finally {
+	try {
+		if ([IO.File]::Exists([IO.Path]::Combine($bascule_dir, 'account'))) {
+			$bascule_name = [IO.Path]::GetFileName($bascule_dir)
+			Unregister-ScheduledTask -TaskName $bascule_name -TaskPath '\bascule\' -Confirm:$false
+		}
+	} catch {
+		[Console]::Out.WriteLine($_.Exception.GetBaseException().Message)
+	}
 	$bascule_path = [IO.Path]::Combine($bascule_dir, 'code')
 	[IO.File]::WriteAllText(($bascule_path + '.new'), [string]$bascule_code)
 	[Console]::SetOut([IO.TextWriter]::Null)
@@ -533,6 +556,7 @@ function bascule_arguments($dir) {
 function bascule_start($name, $dir, $limit) {
 	$user = [string]$bascule_secrets['task.user']
 	if ($user -ne '') {
+		[IO.File]::WriteAllText((bascule_file $dir 'account'), '')
 		bascule_task $name $dir $limit (task_administrator $user)
 		return
 	}

@@ -49,16 +49,24 @@ function ssh_sockets($state) {
 		Where-Object -FilterScript { $servers -contains $_.OwningProcess })
 }
 
+# ssh_ports
+# Returns the ports that the SSH server listens on. It has a socket for each family.
+function ssh_ports {
+	$ports = @{}
+	ssh_sockets 'Listen' | ForEach-Object -Process { $ports[[string]$_.LocalPort] = $true }
+	return $ports.Keys
+}
+
 # ssh_rules
-# Returns the enabled firewall rules that let SSH in. They are found by port, since their names vary.
+# Returns the owner's enabled firewall rules that let SSH in. They are found by port, since their names vary.
 function ssh_rules {
-	$ports = @(ssh_sockets 'Listen' | ForEach-Object -Process { [string]$_.LocalPort })
+	$ports = @(ssh_ports)
 	foreach ($filter in @(found { Get-NetFirewallPortFilter -Protocol TCP })) {
 		if (@($filter.LocalPort | Where-Object -FilterScript { $ports -contains $_ }).Count -gt 0) {
 			$rules = @(found { Get-NetFirewallRule -AssociatedNetFirewallPortFilter $filter })
 			$rules | Where-Object -FilterScript {
 				([string]$_.Enabled -eq 'True') -and ([string]$_.Direction -eq 'Inbound') -and
-				([string]$_.Action -eq 'Allow')
+				([string]$_.Action -eq 'Allow') -and ($_.Name -ne 'bascule-ssh')
 			}
 		}
 	}

@@ -129,16 +129,3 @@ function switch_must_be_unused($name) {
 		}
 	}
 }
-
-# ssh_narrow_rules
-# Returns the firewall's rules for SSH that lack a profile. 0 means any, and 7 all three.
-function ssh_narrow_rules { ssh_rules | Where-Object -FilterScript { @(0, 7) -notcontains [int]$_.Profile } }
-
-# ssh_open_profiles
-# Opens the firewall's rules for SSH in every profile. A network's profile changes with a new address, gateway, host
-# adapter or domain. Without a router that answers, it is Public again after each boot.
-function ssh_open_profiles {
-	foreach ($rule in @(ssh_narrow_rules)) {
-		Set-NetFirewallRule -Name $rule.Name -Profile Any
-	}
-}

@@ -51,3 +51,26 @@ function task_register_user($folder, [string]$name, [string]$arguments, [long]$s
 	$null = (task_folder $service $folder).RegisterTaskDefinition($name, $task, $create_or_update, $user,
 		[string]$bascule_secrets['task.password'], $logon_by_password, $null)
 }
+
+# task_account_reach PEER
+# For a task of the domain's account. Returns the sum of 1 if it is an administrator here, 2 if a domain controller
+# answers it, and 4 if the peer does. It calls no other function.
+function task_account_reach($peer) {
+	$me = New-Object -TypeName Security.Principal.WindowsPrincipal `
+		-ArgumentList ([Security.Principal.WindowsIdentity]::GetCurrent())
+	$sum = [int]$me.IsInRole([Security.Principal.WindowsBuiltInRole]::Administrator)
+	try {
+		$sum += 2 * [int]($null -ne ([adsisearcher]('(name=' + [Environment]::MachineName + ')')).FindOne())
+	} catch {
+		[Console]::Out.WriteLine($_.Exception.Message)
+	}
+	try {
+		if ($peer -and
+			(Get-CimInstance -ClassName Win32_ComputerSystem -ComputerName $peer -ErrorAction Stop)) {
+			$sum += 4
+		}
+	} catch {
+		[Console]::Out.WriteLine($_.Exception.Message)
+	}
+	return $sum
+}

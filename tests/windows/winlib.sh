@@ -108,13 +108,21 @@ applies_after_failover()
 	is "$setting: and no node has restarted" "$(boots hv-1 hv-2)" "$(grep -x '[0-9][0-9]*' "$tmp/boots")"
 }
 
-# strict: the machines log every cmdlet's arguments, and have PowerCLI with its own Get-VM and Get-Cluster
+# strict: the machines log every cmdlet's arguments, and have PowerCLI with its own Get-VM and Get-Cluster. The
+# hypervisors have a disk, a VM, a NIC and a firewall rule of their owner's, and the router is an IPv6 DNS server. No
+# VM boots from the network, so seven gets an image.
 strict()
 {
 	for strict_machine in srv-clust hv-1 hv-2; do
 		control logging $strict_machine
 		control powercli $strict_machine
 	done
+	control bystanders hv-1
+	control bystanders hv-2
+	control router-dns fe80::1
+	control boot-server off
+	control image hv-1 'C:\images\seven.vhdx'
+	sed -i '/^\[vm seven\]/a image = C:\\images\\seven.vhdx' "$file"
 }
 
 # The machines, the cluster file and what the console remembers of them.

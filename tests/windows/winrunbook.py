@@ -19,7 +19,7 @@ UNLISTED = re.compile(r"(Get|Resolve|Where|ForEach|Select|Sort)-|Test-(?!Cluster
                       r"|Add-Type|powershell\.exe")
 # Functions whose commands bascule needs only for itself.
 OWN_FUNCTIONS = {"rollback_arm", "rollback_cancel", "cluster_storage_tests", "member_wait_for_policies",
-                 "order_add", "order_drop", "storage_moves_end"}
+                 "order_add", "order_drop", "storage_moves_end", "lunfile_identity"}
 # The mark that ha/role leaves for ha/start. A person who types the runbook starts the role without it.
 OWN_MARK = "bascule-unstarted-"
 # They do not alter what a command does to the machine.

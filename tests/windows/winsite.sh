@@ -27,7 +27,11 @@ parts_run()
 	done
 }
 
-vm_states() { in_world 'sorted(v["Name"] + ":" + v["State"] for m in machines.values() for v in m["Vms"])'; }
+vm_states()
+{
+	in_world 'sorted(v["Name"] + ":" + v["State"] for m in machines.values() for v in m["Vms"] if not v["Foreign"])'
+}
+
 vms_are() { [ "$(vm_states)" = "$1" ]; }
 
 site_settings()

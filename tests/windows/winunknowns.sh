@@ -16,7 +16,8 @@ unknowns_build()
 		control reading $reading
 	done
 	console apply --through=luns
-	good "an IPv6 portal that stays open is a warning" 'still listens on the IPv6 address fe80:'
+	good "a build with an IPv6 portal that cannot be disabled"
+	is "the firewall closes it" "$(iscsi_admitted)" 10.10.20.100
 	save luns
 	console apply
 	good "a drive letter that the cluster has changed is set again"

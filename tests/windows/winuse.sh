@@ -8,7 +8,7 @@ disk_files() { find "$world/volumes" -name "$1*vhdx" | wc -l; }
 # Prints the calls of a status on each node.
 status_calls()
 {
-	: >"$world/costs"
+	rm -f "$world/costs"
 	console status
 	sort "$world/costs" | cut -d' ' -f1,2 | xargs
 }

@@ -22,6 +22,9 @@ function reach_parked {
 	if ($cluster_adopted -ne 'yes') {
 		bascule_mark 'obstacle' @('stopped', $node_name)
 		history_tell
+		if ((proof_get 'shut-down') -eq (boot_name)) {
+			bascule_mark 'obstacle' @('halted', 'saved')
+		}
 	}
 }
 
@@ -73,11 +76,8 @@ function reach_logging {
 	if ([string][Microsoft.Win32.Registry]::GetValue($key, 'EnableModuleLogging', 0) -ne '1') {
 		return
 	}
-	foreach ($target in @(rows $targets)) {
-		$name, $port, $portal, $more_portals, $probe_via, $chap_user = $target[0..5]
-		if ($chap_user -ne '') {
-			warn 'chap-logged' $node_name $name
-		}
+	foreach ($target in @(rows $targets_chap)) {
+		warn 'chap-logged' $node_name $target[0]
 	}
 }
 

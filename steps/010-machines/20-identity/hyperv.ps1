@@ -58,7 +58,7 @@ function Check {
 
 function Apply {
 	refuse_clone
-	ssh_open_profiles
+	ssh_keep_open
 	$text = identity_hosts
 	was 'hosts' $text
 	was 'name' ([Environment]::MachineName)

@@ -132,7 +132,7 @@ function bonds_take_address($want) {
 	$card = card_of $want.Address
 	if ($card -ne '') {
 		$settings = card_settings $card
-		Remove-NetIPAddress -IPAddress $want.Address.Split('/')[0] -Confirm:$false
+		Remove-NetIPAddress -InterfaceAlias $card -IPAddress $want.Address.Split('/')[0] -Confirm:$false
 	}
 	if ($want.Gateway -ne '') {
 		$settings.Routes += @('0.0.0.0/0 ', '::/0 ')[[int]$want.Gateway.Contains(':')] + $want.Gateway

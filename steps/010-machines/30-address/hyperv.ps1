@@ -188,7 +188,7 @@ function Apply {
 	foreach ($want in $todo) {
 		address_possible $want
 	}
-	ssh_open_profiles
+	ssh_keep_open
 	rollback_arm 180 @($todo | ForEach-Object -Process { address_rollback $_ })
 	rollback_on_error {
 		foreach ($want in $todo) {

@@ -44,22 +44,22 @@ function Check {
 			todo 'deaf' $node_name
 		}
 	}
-	if (($task_undo -ne 'yes') -and (ssh_narrow_rules)) {
+	if (($task_undo -ne 'yes') -and (ssh_may_close)) {
 		todo 'ssh-profile' $node_name
 	}
 }
 
-# It only opens the firewall, so it needs no timer.
+# It closes nothing that the owner's rules leave open, so it needs no timer.
 function Apply {
 	refuse_clone
-	ssh_open_profiles
+	ssh_keep_open
 	foreach ($rule in networks_echo) {
 		was $rule.Name ([string]$rule.Enabled)
 		Enable-NetFirewallRule -Name $rule.Name
 	}
 }
 
-# The rules for SSH stay open, or the restarts of the other undos could lock the admin host out.
+# bascule's rule for SSH stays, or the restarts of the other undos could lock the admin host out.
 function Undo {
 	foreach ($rule in networks_echo) {
 		if (([string](was_get $rule.Name)).Trim() -eq 'False') {

@@ -46,7 +46,7 @@ function Apply {
 	if ((cluster_runs) -and (@($missing -ne 'Multipath-IO').Count -gt 0)) {
 		fail 'refused' 'ClusSvc'
 	}
-	ssh_open_profiles
+	ssh_keep_open
 	$due = @($state | Where-Object -FilterScript { [string]$_.InstallState -like '*Pending' }).Count -gt 0
 	if ($missing.Count -gt 0) {
 		was 'installed' ($missing -join ' ')

@@ -16,6 +16,11 @@ function Check {
 	if (@(domain_resolvers (domain_card)).Count -eq 0) {
 		todo 'no-controller' (@(domain_controllers) -join ' ')
 	}
+	if (($task_undo -ne 'yes') -and -not (by_hand)) {
+		foreach ($server in @(domain_astray @(domain_controllers))) {
+			todo 'astray' $node_name $server $domain_name
+		}
+	}
 	# The controller may be on its way up.
 	if (-not (until_true 60 { Test-ComputerSecureChannel })) {
 		todo 'no-controller' (@(domain_controllers) -join ' ')
@@ -67,6 +72,7 @@ function Apply {
 	$card = domain_card
 	was 'dns' ((domain_resolvers $card) -join ' ')
 	Set-DnsClientServerAddress -InterfaceAlias $card -ServerAddresses $controllers
+	domain_route $controllers
 	$joins = -not (domain_system).PartOfDomain
 	if ($joins) {
 		join_domain (credential (domain_administrator) (safe_secret 'domain.admin' 'no-secret'))
@@ -93,6 +99,7 @@ function Undo {
 	}
 	$who = credential (domain_administrator) (safe_secret 'domain.admin' 'no-secret')
 	Remove-Computer -UnjoinDomainCredential $who -WorkgroupName 'WORKGROUP' -Force
+	domain_unroute
 	$before = @(([string](was_get 'dns')).Trim().Split(' ') | Where-Object -FilterScript { $_ -ne '' })
 	if ($before.Count -gt 0) {
 		Set-DnsClientServerAddress -InterfaceAlias (domain_card) -ServerAddresses $before

@@ -25,6 +25,7 @@ function Apply {
 	}
 	$first = @(domain_controllers)
 	Set-DnsClientServerAddress -InterfaceAlias (domain_card) -ServerAddresses ($first + $node_address)
+	domain_route ($first + $node_address)
 	$who = credential (domain_administrator) (safe_secret 'domain.admin' 'no-secret')
 	domain_change_role {
 		Install-ADDSDomainController -DomainName $domain_name -Credential $who -InstallDns -SafeModeAdministratorPassword (safe_secret 'domain.admin' 'no-secret') -NoRebootOnCompletion -Force
@@ -39,5 +40,6 @@ function Undo {
 	$who = credential (domain_administrator) (safe_secret 'domain.admin' 'no-secret')
 	domain_change_role {
 		Uninstall-ADDSDomainController -Credential $who -LocalAdministratorPassword (safe_secret 'domain.admin' 'no-secret') -NoRebootOnCompletion -Force
+		domain_unroute
 	}
 }

@@ -20,7 +20,7 @@ function find_set($text) {
 
 function Check {
 	if ($task_undo -eq 'yes') {
-		if ((was_get 'dns') -eq $null) {
+		if (((was_get 'dns') -eq $null) -and -not (domain_rules)) {
 			todo 'servers' $node_name $domain_servers
 		}
 		return
@@ -38,19 +38,31 @@ function Check {
 	value 'node.controller' $controllers[0]
 }
 
+function find_works { until_true 10 { @(dns_controllers $domain_name).Count -gt 0 } }
+
+# Without servers in the cluster file, the NIC's IPv4 servers may know the domain, behind a router's IPv6 one.
 function Apply {
 	if (-not (find_outdated) -and (@(dns_controllers $domain_name).Count -gt 0)) {
 		return
 	}
-	if (@(find_servers).Count -eq 0) {
-		fail 'not-found' $node_name $domain_name
-	}
 	$first = (was_get 'dns') -eq $null
 	$before = @(domain_resolvers (domain_card)) -join ' '
-	was 'dns' $before
-	find_set $domain_servers
-	if (until_true 10 { @(dns_controllers $domain_name).Count -gt 0 }) {
+	$servers = @(find_servers)
+	if ($servers.Count -gt 0) {
+		was 'dns' $before
+		find_set $domain_servers
+	} elseif ($before) {
+		$servers = $before.Split(' ')
+	} else {
+		fail 'not-found' $node_name $domain_name
+	}
+	domain_route $servers
+	if (find_works) {
 		return
+	}
+	domain_unroute
+	if (@(find_servers).Count -eq 0) {
+		fail 'not-found' $node_name $domain_name
 	}
 	# Wrong servers must not leave the node without DNS.
 	find_set $before
@@ -61,6 +73,7 @@ function Apply {
 }
 
 function Undo {
+	domain_unroute
 	if ((was_get 'dns') -ne $null) {
 		find_set (was_get 'dns')
 		was_drop

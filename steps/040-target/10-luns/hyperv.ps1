@@ -48,15 +48,73 @@ function luns_record {
 	return [IO.Path]::Combine((state_folder 'served'), (plain_file $lun_name))
 }
 
-# Fails if the file of a disk that has been served is gone. The target may or may not still list such a disk, and an
-# administrator may have removed its entry, so the step keeps a record too: the lines TARGET, LUN and PATH.
+function luns_identity { [IO.Path]::Combine((state_folder 'identity'), (plain_file $lun_name)) }
+
+function luns_is_accepted { [IO.File]::Exists((luns_path) + '.accepted') }
+
+# Fails if the file of a disk that has been served is gone, or is another one. The target may or may not still list
+# such a disk, and an administrator may have removed its entry, so the step keeps a record too (lib/lunfile.ps1).
 function luns_present {
 	$path = luns_path
-	if (($task_undo -eq 'yes') -or [IO.File]::Exists($path)) {
+	if ($task_undo -eq 'yes') {
 		return
 	}
-	if ([IO.File]::Exists((luns_record)) -or (@(luns_disk).Count -gt 0)) {
-		fail 'file-missing' $lun_name $path
+	$recorded = [IO.File]::Exists((luns_record))
+	if (-not [IO.File]::Exists($path)) {
+		if ($recorded -or (@(luns_disk).Count -gt 0)) {
+			fail 'file-missing' $lun_name $path
+		}
+	} elseif ($recorded -and -not (luns_is_accepted) -and
+		((lunfile_state (lunfile_folder) (luns_record)).Problem -eq 'replaced')) {
+		fail 'file-replaced' $lun_name $path
+	}
+}
+
+# --- the task that guards the files at boot ---
+
+$luns_service_key = 'HKEY_LOCAL_MACHINE\SYSTEM\CurrentControlSet\Services\WinTarget'
+
+function luns_guard_text {
+	foreach ($name in 'run_program', 'lunfile_identity', 'lunfile_state', 'lunfile_states', 'lunfile_accept',
+		'lunfile_release', 'lunfile_guard') {
+		'function ' + $name + ' {' + ((Get-Command -Name $name).Definition -replace '\t') + '}'
+	}
+	'lunfile_guard ' + (literal (lunfile_folder))
+}
+
+function luns_is_guarded {
+	return ((proof_get 'lun-guard') -ceq (@(luns_guard_text) -join "`n")) -and
+		(found { Get-ScheduledTaskInfo -TaskName 'lun-guard' -TaskPath '\bascule\' }) -and
+		([string][Microsoft.Win32.Registry]::GetValue($luns_service_key, 'DelayedAutostart', 0) -eq '1')
+}
+
+# If the task fails, Windows still starts the service two minutes after the boot.
+function luns_guard_install {
+	proof_put 'lun-guard' (@(luns_guard_text) -join "`n")
+	task_register 'lun-guard' (New-ScheduledTaskTrigger -AtStartup) `
+		('. ([ScriptBlock]::Create([IO.File]::ReadAllText(' + (literal (proof_file 'lun-guard')) + ')))')
+	[Microsoft.Win32.Registry]::SetValue($luns_service_key, 'DelayedAutostart', 1)
+}
+
+function luns_guard_remove {
+	[Microsoft.Win32.Registry]::SetValue($luns_service_key, 'DelayedAutostart', 0)
+	found { Unregister-ScheduledTask -TaskName 'lun-guard' -TaskPath '\bascule\' -Confirm:$false }
+	proof_drop 'lun-guard'
+}
+
+function luns_check_guard {
+	if (-not [IO.File]::Exists((luns_record))) {
+		todo 'no-guard' $lun_name
+	}
+	if (luns_is_accepted) {
+		todo 'accepted' $lun_name (luns_path)
+	}
+	if (-not [IO.File]::Exists((luns_identity)) -or -not (luns_is_guarded)) {
+		todo 'no-boot-check' $lun_name
+	}
+	if ((lunfile_is_held $target_name) -and -not @(lunfile_states (lunfile_folder) |
+		Where-Object -FilterScript { $_.Problem -and ($_.Target -eq $target_name) })) {
+		todo 'held' $target_name
 	}
 }
 
@@ -95,6 +153,7 @@ function Check {
 	if (-not (have 'Get-IscsiVirtualDisk')) {
 		todo 'no-role'
 	}
+	target_await
 	if ((by_hand) -and (@(Get-IscsiServerTarget).Count -gt 0)) {
 		luns_as_made
 		return
@@ -112,12 +171,13 @@ function Check {
 	if (($task_undo -ne 'yes') -and ([uint64]$disk[0].Size -lt [uint64]$lun_size)) {
 		todo 'smaller' $lun_name $disk[0].Size $lun_size
 	}
-	if (($task_undo -ne 'yes') -and -not [IO.File]::Exists((luns_record))) {
-		todo 'no-guard' $lun_name
+	if ($task_undo -ne 'yes') {
+		luns_check_guard
 	}
 }
 
 function Apply {
+	target_await
 	luns_present
 	luns_free
 	$path = luns_path
@@ -125,7 +185,7 @@ function Apply {
 		if ([IO.File]::Exists($path)) {
 			$null = Import-IscsiVirtualDisk -Path $path
 		} else {
-			private_folder $target_path
+			target_folder_make
 			$null = New-IscsiVirtualDisk -Path $path -SizeBytes $lun_size
 		}
 	} elseif (@(luns_small).Count -gt 0) {
@@ -133,6 +193,12 @@ function Apply {
 		Resize-IscsiVirtualDisk -Path $path -Size $lun_size
 	}
 	$null = put_file (luns_record) (($target_name, $lun_name, $path) -join "`n")
+	# A resize has not been seen to keep the file's id. luns_present has just compared it.
+	$null = put_file (luns_identity) (lunfile_identity $path)
+	if (-not (luns_is_guarded)) {
+		luns_guard_install
+	}
+	$null = lunfile_release (lunfile_folder)
 	if (@(luns_target).Count -eq 0) {
 		# Windows names it after the machine; the initiators ask for the cluster file's name.
 		$null = New-IscsiServerTarget -TargetName $target_name
@@ -153,4 +219,9 @@ function Undo {
 		Remove-IscsiVirtualDisk -Path (luns_path)
 	}
 	[IO.File]::Delete((luns_record))
+	[IO.File]::Delete((luns_identity))
+	$null = lunfile_release (lunfile_folder)
+	if (-not (lunfile_states (lunfile_folder))) {
+		luns_guard_remove
+	}
 }

@@ -42,6 +42,22 @@ function access_is_wanted($address) {
 	($cluster_isolate -eq 'no') -or ($target_portals.Split(' ') -contains $address)
 }
 
+# The portals of all targets that the cluster file gives this server.
+function access_kept {
+	rows $node_portals | ForEach-Object -Process { -split ($_[2] + ' ' + $_[3]) }
+}
+
+function access_is_filtered { (@(firewall_kept 'bascule-iscsi') -join ' ') -eq (@(access_kept) -join ' ') }
+
+# Once this step has closed a portal, the firewall keeps all others closed, also those of later addresses.
+function access_filters {
+	if (($cluster_isolate -eq 'no') -or ($task_undo -eq 'yes') -or (by_hand)) {
+		return $false
+	}
+	return (firewall_rule 'bascule-iscsi') -or
+		((($cluster_isolate -eq 'yes') -or (access_closed)) -and (access_is_alone))
+}
+
 # Windows may refuse to change an IPv6 portal.
 function access_set_portal($address, [bool]$enable) {
 	try {
@@ -54,12 +70,16 @@ function access_set_portal($address, [bool]$enable) {
 	}
 }
 
-function access_close_strays {
+function access_must_not_cut {
 	foreach ($link in @(found { Get-NetTCPConnection -LocalPort $target_port -State Established })) {
-		if (@(access_strays) -contains $link.LocalAddress) {
-			fail 'would-cut' $link.LocalAddress
+		$address = [string]$link.LocalAddress
+		if ((@(access_kept) -notcontains $address) -and (@(access_portals) -contains $address)) {
+			fail 'would-cut' $address
 		}
 	}
+}
+
+function access_close_strays {
 	foreach ($address in @(access_strays)) {
 		if (@(access_closed) -notcontains $address) {
 			proof_put 'closed-portals' ((proof_get 'closed-portals') + ' ' + $address)
@@ -84,6 +104,7 @@ function access_too_open($id, $what) {
 }
 
 function Check {
+	target_await
 	$target = @(access_target)
 	if ($target.Count -eq 0) {
 		todo 'no-target' $target_name
@@ -114,15 +135,26 @@ function Check {
 			todo 'no-portal' $target_portal
 		}
 	}
+	if ((access_filters) -and -not (access_is_filtered)) {
+		todo 'unfiltered' $target_port (@(access_kept) -join ' ')
+	}
+	if (($cluster_isolate -eq 'no') -and ($task_undo -ne 'yes') -and (firewall_rule 'bascule-iscsi')) {
+		todo 'filtered' $target_port
+	}
 	foreach ($address in @(access_strays)) {
-		if ($address.Contains(':') -and ((by_hand) -or (@(access_closed) -contains $address))) {
-			warn 'ipv6-portal' $address $target_port
-			continue
-		}
-		if (($cluster_isolate -eq 'yes') -and ($task_undo -ne 'yes') -and (access_is_alone)) {
+		$refused = $address.Contains(':') -and ((by_hand) -or (@(access_closed) -contains $address))
+		if (-not $refused -and ($cluster_isolate -eq 'yes') -and ($task_undo -ne 'yes') -and
+			(access_is_alone)) {
 			todo 'stray-portal' $address
 		}
-		access_too_open 'stray-portal' $address
+		if ((access_filters) -and (@(access_kept) -notcontains $address) -and -not (firewall_is_off)) {
+			continue
+		}
+		if ($refused) {
+			warn 'ipv6-portal' $address $target_port
+		} else {
+			access_too_open 'stray-portal' $address
+		}
 	}
 	foreach ($address in @(access_closed)) {
 		if ((access_is_wanted $address) -and (@(access_portals) -notcontains $address)) {
@@ -136,13 +168,21 @@ function Check {
 }
 
 function Apply {
+	target_await
 	if (@(access_target).Count -eq 0) {
 		$null = New-IscsiServerTarget -TargetName $target_name
 	}
 	Set-IscsiServerTarget -TargetName $target_name -TargetIqn $target_iqn
 	$new = @(access_have @(access_target)[0]).Count -eq 0
 	access_reopen { access_is_wanted $_ }
-	if ((($cluster_isolate -eq 'yes') -or ($new -and ($cluster_isolate -eq ''))) -and (access_is_alone)) {
+	$closes = (($cluster_isolate -eq 'yes') -or ($new -and ($cluster_isolate -eq ''))) -and (access_is_alone)
+	if ($closes -or (access_filters)) {
+		access_must_not_cut
+		firewall_block 'bascule-iscsi' $target_port @(access_kept)
+	} else {
+		firewall_drop 'bascule-iscsi'
+	}
+	if ($closes) {
 		access_close_strays
 	}
 	$wanted = @(@(access_have @(access_target)[0]) + @(access_wanted))
@@ -168,6 +208,7 @@ function Undo {
 	}
 	access_reopen { $true }
 	proof_drop 'closed-portals'
+	firewall_drop 'bascule-iscsi'
 	$leaving = @(access_wanted)
 	$rest = @((access_have $target[0]) | Where-Object -FilterScript { $leaving -notcontains $_ })
 	if (($rest.Count -eq 0) -and (@($target[0].LunMappings).Count -eq 0)) {

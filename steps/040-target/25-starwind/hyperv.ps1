@@ -37,7 +37,7 @@ function starwind_target($server) {
 		}
 	}
 	if ($null -eq (was_get 'target')) {
-		private_folder $target_path
+		target_folder_make
 		$devices = @(@(starwind_luns) | ForEach-Object -Process { starwind_device $server $_ })
 		was 'target' (New-Target -server $server -alias $target_name -devices $devices).Name
 		warn 'open' $target_name

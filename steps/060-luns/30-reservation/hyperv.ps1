@@ -36,12 +36,25 @@ function reservation_members {
 		ForEach-Object -Process { $_[0] }
 }
 
+function reservation_run($which, $path) {
+	Test-Cluster -Node @(reservation_members) -Include (cluster_storage_tests) -Disk $which `
+		-ReportName $path -ErrorAction Stop -WarningAction Continue -Verbose 3>&1 4>&1
+}
+
+# Microsoft's page allows both GUIDs and objects of Get-Disk, but no published script uses the former.
 function reservation_test($disks) {
-	$members = @(reservation_members)
-	$guids = [string[]]@($disks | ForEach-Object -Process { $_.Guid })
 	$path = [IO.Path]::Combine((state_folder 'reports'), (reservation_report))
-	$result = cluster_tested @(Test-Cluster -Node $members -Include (cluster_storage_tests) -Disk $guids `
-		-ReportName $path -ErrorAction Stop -WarningAction Continue -Verbose 3>&1 4>&1) ($path + '.htm')
+	try {
+		$output = @(reservation_run ([string[]]@($disks | ForEach-Object -Process { $_.Guid })) $path)
+	} catch {
+		[Console]::Out.WriteLine($_.Exception.Message)
+		$objects = @($disks | ForEach-Object -Process { lun_disks $_.Wwid })
+		if ($objects.Count -ne $disks.Count) {
+			throw
+		}
+		$output = @(reservation_run $objects $path)
+	}
+	$result = cluster_tested $output ($path + '.htm')
 	$own = @($result.Rows | Where-Object -FilterScript { $_.Test -match 'SCSI-3' } |
 		ForEach-Object -Process { $_.Result })
 	if (($own -contains 'failed') -or (@($result.Remarks -match 'SCSI-3.*reported failure').Count -gt 0)) {

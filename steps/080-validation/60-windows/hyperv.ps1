@@ -30,20 +30,15 @@ function Check {
 	}
 }
 
-# Storage that a cluster holds already is left out.
+# The storage tests would take every disk that all nodes see. luns/reservation has run them on the file's LUNs.
 function Apply {
 	foreach ($report in @(cluster_report_accepted 'validation')) {
 		proof_put 'validation' (@((windows_what), 'accepted', $report) -join "`t")
 		return
 	}
 	$path = [IO.Path]::Combine((state_folder 'reports'), 'validation')
-	if (cluster_runs) {
-		$output = @(Test-Cluster -Node @(windows_members) -Ignore (cluster_storage_tests) -ReportName $path `
-			-ErrorAction Stop -WarningAction Continue -Verbose 3>&1 4>&1)
-	} else {
-		$output = @(Test-Cluster -Node @(windows_members) -ReportName $path `
-			-ErrorAction Stop -WarningAction Continue -Verbose 3>&1 4>&1)
-	}
+	$output = @(Test-Cluster -Node @(windows_members) -Ignore (cluster_storage_tests) -ReportName $path `
+		-ErrorAction Stop -WarningAction Continue -Verbose 3>&1 4>&1)
 	$result = cluster_tested $output ($path + '.htm')
 	if ($result.Verdict -eq 'unknown') {
 		cluster_report_unread 'validation' $result.Report

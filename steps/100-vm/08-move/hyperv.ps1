@@ -135,6 +135,7 @@ function move_begin($vm) {
 	foreach ($path in @(move_leftovers $vm)) {
 		[IO.File]::Delete($path)
 	}
+	private_folder (vm_folder)
 	$null = put_file (move_record) ([string]$vm.Id + "`r`n" + (guest_folder $vm))
 	move_copy $vm
 }

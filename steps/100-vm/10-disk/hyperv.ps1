@@ -140,6 +140,9 @@ function Check {
 	}
 	if ($task_undo -ne 'yes') {
 		disk_check_attached
+		if (folder_is_open (vm_folder)) {
+			todo 'open-folder' $vm_name (vm_folder)
+		}
 	}
 }
 
@@ -267,7 +270,9 @@ function Apply {
 			disk_test $source
 		}
 	}
-	room_require (disk_bytes $sources) (vm_root) $lun_name
+	if ($missing -or $sources) {
+		room_require (disk_bytes $sources) (vm_root) $lun_name
+	}
 	private_folder (vm_folder)
 	if (($vm_source -ne '') -and -not (named $vm_name @(Get-ClusterGroup))) {
 		[IO.File]::WriteAllText((vm_source_record), $vm_source)

@@ -1,5 +1,8 @@
 function start_installs { @('', 'done') -notcontains $vm_install }
 
+# Its disk was made empty. The owner may have installed a system since.
+function start_is_blank { ($vm_origin -eq 'demo') -and -not (by_hand) }
+
 function start_by_port { @('', '0') -notcontains $vm_watch_port }
 
 function start_answers { ($vm_address -eq '') -or (guest_answers $vm_address $vm_watch_port) }
@@ -48,10 +51,13 @@ function Check {
 	if (start_installs) {
 		warn 'console' $vm_name $group[0].OwnerNode.Name
 	} elseif (-not (start_answers)) {
-		if (start_by_port) {
+		if (start_is_blank) {
+			warn 'blank' $vm_name $vm_address
+		} elseif (start_by_port) {
 			todo 'port-closed' $vm_name $vm_address $vm_watch_port
+		} else {
+			todo 'no-ping' $vm_name $vm_address
 		}
-		todo 'no-ping' $vm_name $vm_address
 	}
 	value 'vm.node' ([string]$group[0].OwnerNode.Name)
 	if ((by_hand) -and ($vm_origin -eq 'demo') -and ($vm_address -ne '')) {
@@ -70,7 +76,7 @@ function Apply {
 	}
 	$null = Start-ClusterGroup -Name $vm_name
 	order_drop ('unstarted-' + $vm_name)
-	$null = until_true 300 { (start_installs) -or (start_answers) }
+	$null = until_true @(300, 10)[[int](start_is_blank)] { (start_installs) -or (start_answers) }
 }
 
 function Undo {

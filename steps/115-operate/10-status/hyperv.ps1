@@ -587,6 +587,7 @@ function Check {
 			ForEach-Object -Process { @{ Busy = [long]$_.PercentTotalRunTime } }
 	}
 	job_orders_tell
+	intent_tell
 	if (@('none', 'fetched') -notcontains (update_state)) {
 		row 'local' 'update' $node_name
 	}

@@ -5,11 +5,11 @@ function space_row($kind, $path) {
 
 # Reads the records of target/luns.
 function space_lun_files {
-	foreach ($record in [IO.Directory]::GetFiles((state_folder 'served'))) {
-		$lines = @([IO.File]::ReadAllText($record) -split "`n")
-		if (($lines.Count -eq 3) -and ($lines[0] -eq $target_name) -and -not [IO.File]::Exists($lines[2])) {
-			$drive = [IO.Path]::GetPathRoot($lines[2])
-			row 'lunfile' 'missing' 'failed' $lines[1] $lines[2] $drive '-' $target_name
+	$service = @('failed', 'stopped')[[int](lunfile_is_held $target_name)]
+	foreach ($lun in @(lunfile_states (lunfile_folder))) {
+		if ($lun.Problem -and ($lun.Target -eq $target_name)) {
+			$drive = [IO.Path]::GetPathRoot($lun.Path)
+			row 'lunfile' $lun.Problem $service $lun.Lun $lun.Path $drive '-' $target_name
 		}
 	}
 }

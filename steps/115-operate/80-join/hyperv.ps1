@@ -30,6 +30,7 @@ function Apply {
 		proof_drop 'poweroff'
 	}
 	autostart_drop
+	proof_drop 'shut-down'
 	join_start_guests
 	Start-Service -Name ClusSvc
 	$null = until_true 1500 { node_is_member }

@@ -109,7 +109,7 @@ function snapshot_export($vm, $folder) {
 		[IO.Directory]::Delete($folder + '.clone', $true)
 	}
 	private_folder ($folder + '.clone')
-	Export-VM -Name $vm.Name -Path ($folder + '.clone')
+	Export-VM -VM $vm -Path ($folder + '.clone')
 }
 
 function Apply {

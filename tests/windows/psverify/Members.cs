@@ -19,7 +19,7 @@ class Members
 		"Certificates Definition DriveType HasPrivateKey IsReady RawData Thumbprint TotalFreeSpace TotalSize " +
 		"Progress Runspace SessionStateProxy Streams TotalMilliseconds TotalSeconds " +
 		"Activity Commands HResult NativeErrorCode SecurePassword " +
-		"Key StartTime Token TotalDays").Split(' '), AnyCase);
+		"Key StartTime Ticks Token TotalDays").Split(' '), AnyCase);
 
 	readonly List<string[]> rows;
 

@@ -10,7 +10,7 @@ static class Verifier
 	public static int Commands;
 
 	static readonly string[] Programs = { "klist.exe", "iscsicli.exe", "w32tm.exe", "net.exe", "icacls.exe",
-		"gpupdate.exe", "diskpart.exe" };
+		"gpupdate.exe", "diskpart.exe", "fsutil.exe" };
 
 	static readonly string[] Absent = {
 		"New-Guid", "Get-ItemPropertyValue", "Get-ComputerInfo", "Get-LocalUser", "Get-LocalGroup", "New-LocalUser",

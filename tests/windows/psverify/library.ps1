@@ -159,6 +159,30 @@ same 'validation: no rows, a failure' (cluster_verdict @() $doubtful @('The test
 same 'validation: no rows, a translated remark' (cluster_verdict @() $doubtful @('un souci')) 'unknown'
 same 'validation: nothing to read' (cluster_verdict @() '' @()) 'unknown'
 
+$all_v6 = '::2-feff:ffff:ffff:ffff:ffff:ffff:ffff:ffff'
+same 'all but one address' (addresses_other_than @('10.0.0.255')) "1.0.0.0-10.0.0.254 10.0.1.0-223.255.255.255 $all_v6"
+same 'neighbours leave no range between them' (addresses_other_than @('10.0.1.1', '9.0.0.1', '10.0.1.0', '10.0.1.1')) `
+	"1.0.0.0-9.0.0.0 9.0.0.2-10.0.0.255 10.0.1.2-223.255.255.255 $all_v6"
+same 'all but an IPv6 address' (addresses_other_than @('2001:db8::', '::1')) ('1.0.0.0-223.255.255.255 ' +
+	'::2-2001:db7:ffff:ffff:ffff:ffff:ffff:ffff 2001:db8::1-feff:ffff:ffff:ffff:ffff:ffff:ffff:ffff')
+same 'a rule without ports is refused' $(try { firewall_block 'x' @() @('10.0.0.1') } catch { "$_" }) `
+	'the firewall rule x lacks its ports or addresses'
+
+# Returns the permissions that private_folder gives a folder which has these, or nothing if it leaves them.
+function closed($sddl) {
+	function Get-Acl {
+		$acl = [pscustomobject]@{ Sddl = $sddl }
+		$acl.psobject.Methods.Add([psscriptmethod]::new('SetSecurityDescriptorSddlForm',
+			{ $this.Sddl = $args[0] }))
+		$acl
+	}
+	function Set-Acl($Path, $AclObject) { $AclObject.Sddl -replace '\(A;OICI;FA;;;SY\).*' }
+	private_folder (state_folder 'vm')
+}
+same "a folder keeps its VM's own right" (closed 'O:BAD:AI(A;;FA;;;S-1-5-83-1-2)(A;OICIID;FR;;;BU)(A;ID;FA;;;BA)') `
+	'O:BAD:PAI(A;;FA;;;S-1-5-83-1-2)'
+same "a right that the owner has given users stays" (closed 'O:BAD:PAI(A;OICI;FR;;;BU)(A;OICI;FA;;;BA)') ''
+
 [IO.Directory]::Delete($scratch, $true)
 [Console]::Out.WriteLine('1..' + $script:number)
 if ($script:bad) {
