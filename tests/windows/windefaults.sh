@@ -171,9 +171,11 @@ defaults_shutdown()
 	control boot-server on
 	act stop seven --force
 	act start seven
-	# The question is asked before the shutdown, and answered after the startup.
+	# Another admin host gets its question before the shutdown, and answers after the startup.
+	mkdir -p "$tmp/other/bascule"
+	ln -s "$XDG_STATE_HOME/bascule/lab" "$tmp/other/bascule"
 	screen new-session -d -x 120 -y 40 sh -c '"$@"; echo "code $?"; exec cat' sh \
-		"$BASCULE" stop "$file" seven --world=lab
+		env XDG_STATE_HOME="$tmp/other" "$BASCULE" stop "$file" seven --world=lab
 	eventually shows 'yes or no'
 	act shutdown --confirm=cluster-1
 	good "shutdown"

@@ -165,8 +165,6 @@ same 'neighbours leave no range between them' (addresses_other_than @('10.0.1.1'
 	"1.0.0.0-9.0.0.0 9.0.0.2-10.0.0.255 10.0.1.2-223.255.255.255 $all_v6"
 same 'all but an IPv6 address' (addresses_other_than @('2001:db8::', '::1')) ('1.0.0.0-223.255.255.255 ' +
 	'::2-2001:db7:ffff:ffff:ffff:ffff:ffff:ffff 2001:db8::1-feff:ffff:ffff:ffff:ffff:ffff:ffff:ffff')
-same 'a rule without ports is refused' $(try { firewall_block 'x' @() @('10.0.0.1') } catch { "$_" }) `
-	'the firewall rule x lacks its ports or addresses'
 
 # Returns the permissions that private_folder gives a folder which has these, or nothing if it leaves them.
 function closed($sddl) {

@@ -106,3 +106,7 @@ refusal '090-cluster/20-create' {
 	function Get-Cluster { throw 'no answer' }
 	Apply
 }
+
+refusal '010-machines/90-isolation' {
+	firewall_block 'all' @() @('192.168.1.101')
+}
