@@ -52,10 +52,19 @@ errno_text(int errnum)
 	return strerror(errnum);
 }
 
+static void
+text_put(char *dst, size_t size, const char *text)
+{
+	if (str_put(dst, size, text))
+		return;
+	str_put(dst, size - strlen("…"), text);
+	strcat(dst, "…");
+}
+
 int
 err_set(struct err *e, int code, const char *fmt, ...)
 {
-	char text[1024];
+	char text[2 * ERR_WHAT_SIZE];
 	va_list ap;
 
 	if (!e)
@@ -67,14 +76,14 @@ err_set(struct err *e, int code, const char *fmt, ...)
 	e->code = code;
 	e->flaw = FLAW_OTHER;
 	e->hint[0] = '\0';
-	str_put(e->what, sizeof e->what, text);
+	text_put(e->what, sizeof e->what, text);
 	return code;
 }
 
 int
 err_sys(struct err *e, int errnum, const char *fmt, ...)
 {
-	char text[1024];
+	char text[2 * ERR_WHAT_SIZE];
 	va_list ap;
 
 	if (!e)
@@ -89,7 +98,7 @@ err_sys(struct err *e, int errnum, const char *fmt, ...)
 void
 err_hint(struct err *e, const char *fmt, ...)
 {
-	char text[1024];
+	char text[2 * ERR_WHAT_SIZE];
 	va_list ap;
 
 	if (!e)
@@ -98,7 +107,7 @@ err_hint(struct err *e, const char *fmt, ...)
 	if (vsnprintf(text, sizeof text, fmt, ap) < 0)
 		text[0] = '\0';
 	va_end(ap);
-	str_put(e->hint, sizeof e->hint, text);
+	text_put(e->hint, sizeof e->hint, text);
 	if (e->flaw == FLAW_MISSPELT) /* the suggestion is no longer shown */
 		e->flaw = FLAW_OTHER;
 }
@@ -125,7 +134,7 @@ err_missing_key(struct err *e, const char *key, const char *hint)
 void
 err_prefix(struct err *e, const char *fmt, ...)
 {
-	char text[1024];
+	char text[2 * ERR_WHAT_SIZE];
 	va_list ap;
 	size_t used;
 
@@ -139,7 +148,7 @@ err_prefix(struct err *e, const char *fmt, ...)
 	str_put(text + used, sizeof text - used, _(": "));
 	used = strlen(text);
 	str_put(text + used, sizeof text - used, e->what);
-	str_put(e->what, sizeof e->what, text);
+	text_put(e->what, sizeof e->what, text);
 }
 
 /* French has a space before the colon, which may be a no-break space. */

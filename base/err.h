@@ -26,10 +26,13 @@ enum err_flaw {
 	FLAW_MANY,        /* it has more causes than `what` has room for */
 };
 
+/* Room for a long path, a node's answer and their French. A longer text ends in an ellipsis. */
+enum { ERR_WHAT_SIZE = 1536, ERR_HINT_SIZE = 768 };
+
 struct err {
-	int code;       /* 0 = no error; else one of the above or -errno */
-	char what[320]; /* "cannot open 'x': no such file": no capital, no full stop */
-	char hint[256]; /* the next action, a sentence; may be empty */
+	int code;                 /* 0 = no error; else one of the above or -errno */
+	char what[ERR_WHAT_SIZE]; /* "cannot open 'x': no such file": no capital, no full stop */
+	char hint[ERR_HINT_SIZE]; /* the next action, a sentence; may be empty */
 	enum err_flaw flaw;
 	char word[80], meant[80];
 };

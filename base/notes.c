@@ -7,7 +7,7 @@ void
 notes_add(struct notes *notes, int line, const char *hint, const char *fmt, ...)
 {
 	struct err err = { 0 };
-	char text[sizeof err.what];
+	char text[2 * ERR_WHAT_SIZE];
 	va_list ap;
 
 	va_start(ap, fmt);

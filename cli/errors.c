@@ -22,7 +22,7 @@ clean_print(const char *before, const char *text)
 }
 
 static bool as_json;
-static char first_error[1024];
+static char first_error[ERR_WHAT_SIZE];
 
 const char *
 errors_first(void)

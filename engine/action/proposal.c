@@ -15,7 +15,7 @@ enum { FORCED_VM };
 int
 operation_refuse(struct operation *op, const char *hint, const char *fmt, ...)
 {
-	char text[sizeof op->err.what];
+	char text[2 * ERR_WHAT_SIZE];
 	va_list ap;
 
 	va_start(ap, fmt);

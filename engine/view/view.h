@@ -39,7 +39,7 @@ struct view_counts {
 struct view_column {
 	const struct node *node; /* NULL = the console */
 	enum link_state link;
-	char trouble[320]; /* why the link is not up, cleaned; "" = nothing is wrong */
+	char trouble[ERR_WHAT_SIZE]; /* why the link is not up, cleaned; "" = nothing is wrong */
 };
 
 /* A step, once per object where it is done per LUN, VM or target. */

@@ -42,7 +42,7 @@ struct played {
 	bool fenced;	    /* a node was */
 	bool anew;	    /* the guest has started once more */
 	enum drill_verdict verdict;
-	char reason[320];   /* what a check or an error said last */
+	char reason[ERR_WHAT_SIZE]; /* what a check or an error said last */
 	VEC(char *) failed; /* sentences: what was not as it should be */
 	/* for its replay */
 	char title[192], victim[NAME_SIZE];

@@ -121,9 +121,15 @@ test_err_of_any_length(void **state)
 		memcpy(text + i, "é", 2);
 	text[5000] = '\0';
 	err_set(&e, -EINVAL, "x%s", text);
-	assert_int_equal(strlen(e.what), sizeof e.what - 1);
-	err_set(&e, -EINVAL, "%s", text);
 	assert_int_equal(strlen(e.what), sizeof e.what - 2);
+	assert_true(str_ends(e.what, "é…"));
+	err_set(&e, -EINVAL, "%s", text);
+	assert_int_equal(strlen(e.what), sizeof e.what - 1);
+	assert_true(str_ends(e.what, "é…"));
+	err_set(&e, -EINVAL, "%.1200s.", text);
+	err_prefix(&e, "hv-1");
+	err_hint(&e, "%.600s.", text);
+	assert_true(str_ends(e.what, "é.") && str_ends(e.hint, "é."));
 	err_prefix(&e, "%s", text);
 	assert_true(strlen(e.what) < sizeof e.what);
 }
