@@ -252,7 +252,7 @@ show_explanation(const struct failover_show *f)
 	default:
 		if (f->x->runs)
 			return _("The node is being powered on again.");
-		return _("That was the result. The node has been powered on again since.");
+		return _("This shows the end of the failover. The node is on again now.");
 	}
 }
 

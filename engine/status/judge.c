@@ -295,9 +295,14 @@ status_verdict_set(struct status *s)
 	}
 	vec_each(v, &s->vms)
 		running += status_is_running(v) && v->control != CONTROL_OUTSIDE;
-	s->headline = arena_printf(s->arena,
-				   P_("All %zu nodes are online, and %zu VM is running.",
-				      "All %zu nodes are online, and %zu VMs are running.",
-				      running),
-				   s->nodes.n, running);
+	if (s->nodes.n == 2)
+		s->headline = arena_printf(s->arena,
+					   P_("Both nodes are online, and %zu VM is running.",
+					      "Both nodes are online, and %zu VMs are running.",
+					      running), running);
+	else
+		s->headline = arena_printf(s->arena,
+					   P_("All %zu nodes are online, and %zu VM is running.",
+					      "All %zu nodes are online, and %zu VMs are running.",
+					      running), s->nodes.n, running);
 }

@@ -14,6 +14,7 @@ extern const struct page_type page_validation;
 struct scroll {
 	size_t first; /* of the findings that are shown */
 	bool more;    /* something did not fit below them */
+	bool painted; /* else `more` is not known yet */
 };
 
 /* A failure, or a warning. */
@@ -94,6 +95,7 @@ findings_paint(struct chapters *s, const struct findings *all, const struct area
 
 	scroll->first = scroll->first > all->n ? 0 : scroll->first;
 	scroll->more = false;
+	scroll->painted = true;
 	for (size_t i = scroll->first; i < all->n && !scroll->more; i++) {
 		CLEAN_STR title = STR_INIT(PANEL_TEXT_BYTES), text = STR_INIT(PANEL_TEXT_BYTES);
 		struct area rest = area_rows(a, y, -1);
@@ -146,7 +148,7 @@ validation_key(struct chapters *s, const struct key *k)
 
 	if (s->focus == ON_RAIL)
 		return false;
-	if (k->action == ACTION_DOWN && scroll->more)
+	if (k->action == ACTION_DOWN && (scroll->painted ? scroll->more : panel_warnings(s, s->page) > 1))
 		scroll->first++;
 	else if (k->action == ACTION_UP && scroll->first)
 		scroll->first--;

@@ -261,7 +261,7 @@ panel_began(struct chapters *s)
 	vec_each(t, &w->run_plan->tasks)
 		whole &= (*t)->part != PART_CONTEXT || (*t)->precaution;
 	s->ran = whole && !panel_is_extra(s) ? RAN_BUILD : RAN_PART;
-	if (s->ran == RAN_BUILD && s->focus == ON_FORM)
+	if (s->ran == RAN_BUILD)
 		s->focus = ON_NEXT;
 }
 

@@ -265,13 +265,11 @@ struct heights {
 	int purpose, form, facts;
 };
 
-/* The purpose gives way before the last facts do, and the form scrolls last of all. */
+/* The purpose gives way before the `least` rows of facts do, and the form scrolls last of all. */
 static void
-heights_fit(struct heights *h, int room)
+heights_fit(struct heights *h, int room, int least)
 {
-	int least = h->facts < FACT_ROWS_LEAST + 1 ? h->facts : FACT_ROWS_LEAST + 1;
-
-	if (h->purpose + h->form + least > room + 1)
+	if (h->purpose + h->form + least > room + !least)
 		h->purpose = 0;
 	if (h->form > room)
 		h->form = room;
@@ -320,7 +318,7 @@ body_paint(struct chapters *s, const struct area *a)
 		table ? table + 2 : 0,
 	};
 
-	heights_fit(&h, a->h);
+	heights_fit(&h, a->h, table ? 1 + (type->table_rows ? table : (int)facts.rows.n) : 0);
 	struct area rest = area_rows(a, h.purpose + h.form, -1),
 		    part = area_rows(&rest, 0, h.facts);
 

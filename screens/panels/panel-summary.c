@@ -14,6 +14,29 @@
 
 enum { BAR_COLUMNS = 12, RUN_ROWS = 3, NAMED_MAX = 4 };
 
+/* "Connect the LUN (vm)": the title has said what kind of object it is. */
+static void
+title_add(struct str *out, const struct task *t)
+{
+	const char *kind = t->vm ? "VM" : "LUN";
+	const char *name = t->vm ? t->vm->name : t->lun ? t->lun->name : NULL;
+
+	if (name && strstr(t->step->title, kind))
+		str_addf(out, "%s (%s)", t->step->title, name);
+	else
+		task_title(out, t);
+}
+
+static void
+call_add(struct str *out, const struct task *t)
+{
+	CLEAN_STR title = STR_INIT(PANEL_TEXT_BYTES), where = STR_INIT(PANEL_TEXT_BYTES);
+
+	title_add(&title, t);
+	task_places(t, &where);
+	str_addf(out, _("%s on %s"), str_text(&title), str_text(&where));
+}
+
 /* ---- before ---- */
 
 /* "a, b, c, d (+2)" */
@@ -202,7 +225,7 @@ run_say(struct page_lines *out, const struct wizard *w)
 	if (t) {
 		task_places(t, &line);
 		str_add(&line, _(": "));
-		task_title(&line, t);
+		title_add(&line, t);
 		if (loop_now_ms(w->loop) - t->since_ms >= 1000)
 			str_addf(&line, " %s %s", glyph(GLYPH_DOT), str_text(&spent));
 		paint_clip(out->a, out->y++, 0, out->a->w, ROLE_BUSY, str_text(&line), CLIP_MIDDLE);
@@ -222,7 +245,7 @@ trouble_say(struct page_lines *out, const struct view *v, const struct task *t)
 	enum role role = t->state == TASK_FAILED ? ROLE_FAIL : ROLE_WARN;
 	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES);
 
-	task_call(t, &text);
+	call_add(&text, t);
 	str_addf(&text, "%s%s", _(": "), _(view_words[view_task_word(t)]));
 	page_say(out, role, str_text(&text));
 	str_clear(&text);
@@ -240,7 +263,7 @@ held_say(struct page_lines *out, const struct task *t, const char *why)
 	CLEAN_STR call = STR_INIT(PANEL_TEXT_BYTES);
 	CLEANUP(freep) char *first = xstrndup(why, strcspn(why, "\n"));
 
-	task_call(t, &call);
+	call_add(&call, t);
 	CLEANUP(freep) char *text = xasprintf(_("The run has stopped before: %s"), str_text(&call));
 
 	page_say(out, ROLE_WARN, text);

@@ -15,6 +15,10 @@ wizard_answer()
 	if printed 'Your input is hidden'; then
 		screen send-keys "$secret" Enter
 		patience_s=10 eventually is_gone 'Your input is hidden'
+	elif printed '┌ Passwords'; then
+		screen send-keys "$secret" Enter
+		! shows 'Repeat it' || screen send-keys "$secret" Enter
+		patience_s=10 eventually is_gone '┌ Passwords'
 	elif printed 'F12 Continue'; then
 		screen send-keys Enter
 		eventually is_gone 'F12 Continue'
@@ -53,8 +57,8 @@ wizard_shows()
 # wizard_applies NAME WORDS: the changes that are being previewed
 wizard_applies()
 {
-	press 'Go to \[Apply\]' F12 Enter && eventually is_gone 'Planned changes' &&
-		wizard_ends 'Done in .*VMs are running\|The quorum is now on\|tasks* failed\|Some tasks could not'
+	press 'Go to \[Apply\]' F12 Enter &&
+		wizard_ends 'Done in .*The cluster manages\|The quorum is now on\|tasks* failed\|Some tasks could not'
 	wizard_shows "$1" "$2"
 }
 
@@ -68,9 +72,8 @@ wizard_drill()
 
 tutorial_keys()
 {
-	press 'Apply makes .*[0-9] changes' A
-	press 'All chapters' Home Down Down Down Enter
-	wizard_applies "the wizard builds the cluster from bare machines" 'Done in .*The VMs are running' || return
+	press 'F12 Build the rest' F12
+	wizard_applies "the wizard builds the cluster from bare machines" 'Done in .*The cluster manages' || return
 	screen send-keys Enter
 	impatient
 	for title in 'Live migration' 'Quick migration' 'Offline migration' 'Cluster service stop'; do

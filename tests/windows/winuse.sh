@@ -24,7 +24,7 @@ use_many()
 	control costs real
 	use_began=$(date +%s)
 	console status
-	good "and status is right when each call takes its time" 'OK: All 2 nodes are online, and 50 VMs are running'
+	good "and status is right when each call takes its time" 'OK: Both nodes are online, and 50 VMs are running'
 	echo "# calls: $use_few; $(($(date +%s) - use_began)) s"
 }
 
