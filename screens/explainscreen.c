@@ -11,6 +11,7 @@
 #include "engine/view/wording.h"
 #include "tui/glyph.h"
 #include "tui/pager.h"
+#include "wizard/lun-pins.h"
 
 enum page { PAGE_WHY, PAGE_COMMANDS, PAGE_SCRIPT, PAGE_CHECK, PAGE_UNDO, PAGE_OTHER, PAGE__COUNT };
 
@@ -105,6 +106,26 @@ sheet_add(struct explain *s)
 	text_add(&s->pager, ROLE_TEXT, "\n");
 }
 
+/* By these the LUNs are found on the NAS and on the nodes. */
+static void
+wwids_add(struct explain *s)
+{
+	const struct workspace *ws = &s->w->ws;
+	struct listed wwids = { &s->pager, "WWID" };
+	const struct lun *l;
+
+	if (!s->task.lun && !word_in("target initiator luns", s->task.step->chapter->id))
+		return;
+	vec_each(l, &ws->model.luns) {
+		CLEAN_STR line = STR_INIT(SCRIPT_MAX);
+
+		str_addf(&line, "%s%s", l->name, _(": "));
+		if (!lun_pin_get(ws, "lun.wwid", l->name, &line))
+			str_add(&line, *l->wwid ? l->wwid : _("not checked"));
+		line_listed(&wwids, str_text(&line));
+	}
+}
+
 static void
 why_page(struct explain *s)
 {
@@ -114,6 +135,7 @@ why_page(struct explain *s)
 	sheet_add(s);
 	if (step->why)
 		prose_add(p, step->why);
+	wwids_add(s);
 	text_add(p, ROLE_TEXT, "\n");
 	text_add(p, ROLE_TITLE, _("Impact on the machine"));
 	pager_addf(p, ROLE_TEXT, false, "  %s", risk_text(step->risk));

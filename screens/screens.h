@@ -68,9 +68,8 @@ bool chapters_have_members(const struct wizard *w);
 /* The review of all chapters opens when the check under way has ended. */
 void chapters_review_after_check(struct wizard *w);
 /* The panels show these by themselves. Each returns false if the caller has to: the end of an
- * apply, "Add storage" or "Quorum move", and the stages of a change that a panel has begun. */
+ * apply, and the stages of a change that a panel has begun. */
 bool chapters_applied(struct wizard *w, int code);
-bool chapters_show_extra(struct wizard *w, enum lun_use use);
 bool chapters_change_reopen(struct wizard *w);
 bool chapters_reread(struct wizard *w);
 bool chapters_change_review(struct wizard *w, const struct selection *sel);
@@ -86,10 +85,8 @@ bool screen_cockpit_is_open(const struct wizard *w);
 void screen_log(struct wizard *w);
 void screen_map(struct wizard *w);
 void screen_lab(struct wizard *w);
-/* The LUNs, and which of them may be touched; chosen gets the name of the one that is taken, and
- * NULL: nothing is to be chosen. */
-void screen_luns(struct wizard *w, const char *current, void (*chosen)(void *ctx, const char *lun),
-		 void *ctx);
+/* Shows the panel "Quorum move" (use = LUN_QUORUM) or "Add storage". */
+void screen_lun_change(struct wizard *w, enum lun_use use);
 /* The drills to choose from, or the one under way; vm: the one to be measured, NULL = it is asked. */
 void screen_drills(struct wizard *w, const char *vm);
 void screen_drill_why(struct wizard *w, const struct step *drill);

@@ -33,9 +33,13 @@ file_restore(struct change *c)
 {
 	CLEAN_STR now = STR_INIT(FILE_MAX);
 
-	return c->before.len && !file_read(c->path, &now, NULL) &&
-	       !strcmp(str_text(&now), str_text(&c->after)) &&
-	       !file_write(c->path, c->before.s, c->before.len, 0644, NULL);
+	bool restored = c->before.len && !file_read(c->path, &now, NULL) &&
+			!strcmp(str_text(&now), str_text(&c->after)) &&
+			!file_write(c->path, c->before.s, c->before.len, 0644, NULL);
+
+	if (restored && c->of_lun)
+		lun_change_withdrawn(c);
+	return restored;
 }
 
 static void
@@ -233,6 +237,10 @@ vm_was_started(const struct change *c)
 static void
 success_add(struct change *c)
 {
+	if (c->way_back) {
+		line_add(&c->outcome, _("The change is cancelled, and taken out of the cluster file."));
+		return;
+	}
 	if (vm_was_started(c) && c->lacks_memory)
 		str_addf(&c->outcome, _("%s has been started."), c->vm);
 	else if (vm_was_started(c))
@@ -253,8 +261,15 @@ static void
 apply_ended(struct change *c, int code)
 {
 	struct task **t;
+	struct err err = { 0 };
 	size_t shown = 0;
 
+	if (!code && c->of_lun && lun_change_applied(c, &err)) {
+		line_add(&c->outcome, err.what);
+		line_add(&c->outcome, err.hint);
+		end_later(c, EXIT_FAILED);
+		return;
+	}
 	if (!code) {
 		success_add(c);
 		end_later(c, code);
@@ -284,6 +299,16 @@ check_begin(void *ctx)
 	struct change *c = ctx;
 
 	if (!wizard_run(c->w, MODE_CHECK, &c->sel, NULL))
+		end_unapplied(c, EXIT_FAILED);
+}
+
+/* It changes nothing, but the nodes must learn that the earlier file is the newest again. */
+static void
+return_begin(void *ctx)
+{
+	struct change *c = ctx;
+
+	if (!wizard_run(c->w, MODE_APPLY, &c->sel, NULL))
 		end_unapplied(c, EXIT_FAILED);
 }
 
@@ -339,7 +364,9 @@ check_ended(struct change *c, int code)
 {
 	struct forecast *f = forecast_of_check(c->w->run, MODE_APPLY);
 
-	if (code && code != EXIT_STOPPED && !needs_more(c))
+	if (c->way_back)
+		lun_change_refusal_add(c, &c->outcome);
+	if (code && code != EXIT_STOPPED && !needs_more(c) && !c->outcome.len)
 		obstacles_add(c, f);
 	if (f->warnings && !c->lacks_memory)
 		str_add(&c->summary, f->warnings);
@@ -360,6 +387,8 @@ check_ended(struct change *c, int code)
 		loop_defer(c->w->loop, check_begin, c);
 	} else if (code) {
 		loop_defer(c->w->loop, review_begin, c);
+	} else if (c->way_back) {
+		loop_defer(c->w->loop, return_begin, c);
 	} else {
 		edits_settle(&c->w->ws, NULL, 0, absence_exists(&c->sel.absence));
 		apply_ended(c, code);
@@ -445,11 +474,14 @@ edits_take(struct change *c)
 
 	edits_read(ws);
 	ws->edits.may_return |= c->reverts;
+	if (c->of_lun)
+		lun_change_opened(c);
 	if (d->any && strcmp(d->only_vm, c->vm) != 0)
 		c->sel.vm = NULL;
 	if (!c->sel.vm && !edits_allow_absence(ws))
 		c->sel.absence = (struct absence){ "", "" };
-	str_add(&c->summary, str_text(&ws->edits.text));
+	if (!c->way_back)
+		str_add(&c->summary, str_text(&ws->edits.text));
 	absence_add(&c->summary, &c->sel.absence);
 }
 

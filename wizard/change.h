@@ -3,7 +3,7 @@
 #ifndef WIZARD_CHANGE_H
 #define WIZARD_CHANGE_H
 
-#include "wizard/wizard.h"
+#include "wizard/lunchange.h"
 
 struct change {
 	struct wizard *w;
@@ -25,6 +25,9 @@ struct change {
 	bool reopens; /* at its end */
 	int code;
 	bool lacks_memory; /* its new VM fits on no node, or leaves no failover reserve */
+	bool of_lun, way_back; /* it is `lun`, or cancels that */
+	bool was_pinned;       /* that LUN, before the check */
+	struct lun_change lun;
 };
 
 /* For the panels: 0, or why they may not edit the open file; and a note_fn that fills an err. */

@@ -6,6 +6,7 @@
 #include "base/nls.h"
 #include "base/paths.h"
 #include "engine/model/edit.h"
+#include "engine/model/setting.h"
 #include "engine/model/target.h"
 #include "engine/model/twin.h"
 #include "engine/model/typed.h"
@@ -13,6 +14,62 @@
 #include "wizard/change.h"
 
 enum { QUORUM_BYTES = 64 << 20, WITNESS_BYTES = 1 << 30, FILE_MAX = 4 << 20 };
+
+/* The fields of all choices, in the order in which they are asked. */
+static const char *const settings[LUN_GUIDE_SETTINGS] = {
+	"lun.name", "lun.target", "target.portal", "target.iqn", "target.chap_user", "lun.number",
+	"lun.size", "lun.letter", "lun.wwid",      "quorum.share",
+};
+
+static size_t
+setting_index(const struct field *f)
+{
+	size_t i = 0;
+
+	while (field_find(settings[i]) != f)
+		i++;
+	return i;
+}
+
+size_t
+lun_guide_index(const struct lun_guide *g, const char *id)
+{
+	size_t i = lun_guide_adds(g) ? 0 : g->nfields;
+
+	while (i < g->nfields && g->fields[i] != field_find(id))
+		i++;
+	return i;
+}
+
+bool
+lun_guide_is_typed(const struct lun_guide *g, const char *id)
+{
+	return g->is_typed[setting_index(field_find(id))];
+}
+
+/* The open cluster file without the pending change. */
+static void
+model_before(const struct lun_guide *g, struct model *ret)
+{
+	model_copy(ret, &g->w->ws.model);
+	lun_change_strip(&g->pending, ret);
+}
+
+void
+lun_guide_target(const struct lun_guide *g, char ret[NAME_SIZE])
+{
+	CLEANUP(model_done) struct model m = { 0 };
+
+	str_put(ret, NAME_SIZE, lun_guide_index(g, "lun.target") < g->nfields ? g->texts[1] : "");
+	if (!g->offers[g->chosen].new_target)
+		return;
+	if (*g->pending.target) {
+		str_put(ret, NAME_SIZE, g->pending.target);
+		return;
+	}
+	model_before(g, &m);
+	edit_next_name(&m, SECTION_TARGET, (long)m.targets.n - 1, ret);
+}
 
 const char *
 lun_guide_title(const struct lun_guide *g)
@@ -65,24 +122,28 @@ lun_guide_intro(const struct lun_guide *g, struct str *out)
 
 /* ---- choices ---- */
 
-/* A NAS beside the last target, which the admin host reaches in the same way. Its portal and IQN
- * are invented: they are valid, but only a simulated NAS has them. */
+/* A NAS beside the last target. The admin host has the same name there. Its portal and IQN are
+ * invented: they are valid, but only a simulated NAS has them. */
 static struct target *
-target_add(struct model *m)
+target_add(const struct lun_guide *g, struct model *m)
 {
 	long like = (long)m->targets.n - 1;
 	char name[NAME_SIZE], after[ADDR_SIZE] = "";
 	const struct network *net;
 
-	edit_next_name(m, SECTION_TARGET, like, name);
+	lun_guide_target(g, name);
 	struct target *t = section_add(m, SECTION_TARGET, name);
 	const char *iqn = *targets_first_iqn(m) ? targets_first_iqn(m) : "iqn.2026-01.org.example";
 
 	t->kind = TARGET_NAS;
+	str_put(t->probe_via, sizeof t->probe_via, g->probe_via);
 	if (like >= 0) {
-		str_put(t->probe_via, sizeof t->probe_via, m->targets.at[like].probe_via);
+		model_console_iqn(&m->targets.at[like], t->console_iqn);
 		str_put(after, sizeof after, m->targets.at[like].portal);
 	}
+	if (!*t->console_iqn)
+		snprintf(t->console_iqn, sizeof t->console_iqn, "%.*s:console",
+			 (int)strcspn(iqn, ":"), iqn);
 	vec_each(net, &m->networks)
 		if (net->use == NET_STORAGE && !*t->portal)
 			address_free(m, net->subnet, after, false, t->portal);
@@ -96,29 +157,31 @@ target_add(struct model *m)
 static void
 texts_propose(struct lun_guide *g, const struct lun_offer *offer)
 {
-	const struct model *open = &g->w->ws.model;
 	const struct lun *l;
 	char name[NAME_SIZE] = "quorum";
 	struct model m;
 	long like = -1;
 
-	vec_each(l, &open->luns)
+	model_before(g, &m);
+	vec_each(l, &m.luns)
 		if (l->use == g->use)
-			like = l - open->luns.at;
-	model_copy(&m, open);
+			like = l - m.luns.at;
 	if (like >= 0 || g->use != LUN_QUORUM)
 		edit_next_name(&m, SECTION_LUN, like, name);
 	struct lun *made = edit_add(&m, SECTION_LUN, like, name);
 
 	if (like < 0 && g->use == LUN_QUORUM)
 		made->size = m.cluster.platform == PLATFORM_LINUX ? QUORUM_BYTES : WITNESS_BYTES;
+	if (lun_guide_is_typed(g, "lun.target"))
+		str_put(made->target, sizeof made->target,
+			g->typed[setting_index(field_find("lun.target"))]);
 	if (offer->size) {
 		str_put(made->target, sizeof made->target, offer->target);
 		made->number = offer->number;
 		made->size = offer->size;
 		str_put(made->wwid, sizeof made->wwid, offer->wwid);
 	}
-	const struct target *target = offer->new_target ? target_add(&m) : NULL;
+	const struct target *target = offer->new_target ? target_add(g, &m) : NULL;
 
 	if (target) {
 		str_put(made->target, sizeof made->target, target->name);
@@ -140,30 +203,39 @@ texts_propose(struct lun_guide *g, const struct lun_offer *offer)
 	model_done(&m);
 }
 
+/* A LUN that was found has its own place and size. */
+static void
+typed_restore(struct lun_guide *g)
+{
+	for (size_t i = 0; i < g->nfields; i++) {
+		size_t setting = setting_index(g->fields[i]);
+
+		if (g->is_typed[setting] &&
+		    (!g->offers[g->chosen].size || field_among(g->fields[i], "lun.name lun.letter")))
+			str_put(g->texts[i], sizeof *g->texts, g->typed[setting]);
+	}
+}
+
 void
 lun_guide_choose(struct lun_guide *g, size_t offer)
 {
-	static const char *const ids[] = {
-		"lun.name", "lun.target", "target.portal", "target.iqn", "lun.number", "lun.size",
-		"lun.letter",
-	};
-	const char *left_out =
-		g->offers[offer].new_target ? "lun.target" : "target.portal target.iqn";
+	const char *left_out = g->offers[offer].new_target
+				       ? "lun.target lun.wwid quorum.share"
+				       : "target.portal target.iqn target.chap_user lun.wwid quorum.share";
 	bool hyperv = g->w->ws.model.cluster.platform == PLATFORM_HYPERV;
 
 	g->chosen = offer;
-	if (g->offers[offer].share) {
-		g->nfields = 1;
-		g->fields[0] = field_in(SECTION_QUORUM, "share");
-		g->texts[0][0] = '\0';
-		return;
-	}
 	g->nfields = 0;
-	for (size_t i = 0; i < sizeof ids / sizeof *ids; i++)
-		if (!word_in(left_out, ids[i]) && (hyperv || strcmp(ids[i], "lun.letter") != 0))
-			g->fields[g->nfields++] = field_find(ids[i]);
-	if (lun_guide_adds(g))
+	if (g->offers[offer].share) {
+		g->fields[g->nfields++] = field_in(SECTION_QUORUM, "share");
+		g->texts[0][0] = '\0';
+	}
+	for (size_t i = 0; i < LUN_GUIDE_SETTINGS && !g->offers[offer].share; i++)
+		if (!word_in(left_out, settings[i]) && (hyperv || strcmp(settings[i], "lun.letter")))
+			g->fields[g->nfields++] = field_find(settings[i]);
+	if (lun_guide_adds(g) && !g->offers[offer].share)
 		texts_propose(g, &g->offers[offer]);
+	typed_restore(g);
 }
 
 /* The last two rows are kept for the file share and the new target. */
@@ -177,6 +249,10 @@ static bool
 lun_is_spare(const struct lun_guide *g, const struct map_lun *l)
 {
 	if (l->lun->use != g->use || model_lun_leaves(&g->w->ws.model, l->lun))
+		return false;
+	if (g->pending.state && !strcmp(l->lun->name, g->pending.lun))
+		return !g->pending.adds_lun;
+	if (g->pending.state && !strcmp(l->lun->name, g->pending.old_lun))
 		return false;
 	return g->use == LUN_QUORUM ? !l->quorum : l->shared != TELL_YES;
 }
@@ -277,18 +353,88 @@ lun_guide_refusal(const struct wizard *w, enum lun_use use, struct err *err)
 	return 0;
 }
 
+static void
+offers_fill(struct lun_guide *g)
+{
+	const struct model *m = &g->w->ws.model;
+	const struct map_lun *l;
+
+	g->offers[g->noffers++] = (struct lun_offer){ .id = "new" };
+	str_put(g->offers[0].label, sizeof g->offers[0].label, _("a new LUN"));
+	if (m->targets.n)
+		str_put(g->probe_via, sizeof g->probe_via, m->targets.at[m->targets.n - 1].probe_via);
+	if (g->w->map)
+		vec_each(l, &g->w->map->luns)
+			if (lun_is_spare(g, l) && !offers_are_full(g))
+				spare_offer(g, l->lun);
+	g->in_file = g->noffers;
+	lun_guide_choose(g, 0);
+}
+
 void
 lun_guide_fill(struct lun_guide *g, struct wizard *w, enum lun_use use)
 {
-	const struct map_lun *l;
+	*g = (struct lun_guide){ .w = w, .use = use };
+	offers_fill(g);
+}
 
-	*g = (struct lun_guide){ .w = w, .use = use, .offers[0].id = "new", .noffers = 1 };
-	str_put(g->offers[0].label, sizeof g->offers[0].label, _("a new LUN"));
-	vec_each(l, &w->map->luns)
-		if (lun_is_spare(g, l) && !offers_are_full(g))
-			spare_offer(g, l->lun);
-	g->in_file = g->noffers;
-	lun_guide_choose(g, 0);
+static uint64_t
+values_hash(const struct lun_guide *g)
+{
+	CLEAN_STR all = STR_INIT(FILE_MAX);
+
+	str_add(&all, g->offers[g->chosen].id);
+	for (size_t i = 0; i < g->nfields && lun_guide_adds(g); i++)
+		str_addf(&all, "\n%s", g->texts[i]);
+	return hash64(all.s, all.len);
+}
+
+static void
+pending_take(struct lun_guide *g)
+{
+	const struct model *m = &g->w->ws.model;
+	const struct lun *l = g->pending.adds_lun ? model_lun(m, g->pending.lun) : NULL;
+	const void *objects[SECTION__COUNT] = {
+		[SECTION_LUN] = l, [SECTION_TARGET] = model_target(m, g->pending.target),
+		[SECTION_QUORUM] = *g->pending.lun ? NULL : &m->quorum,
+	};
+
+	for (size_t i = 0; i < LUN_GUIDE_SETTINGS; i++) {
+		const struct field *f = field_find(settings[i]);
+		CLEAN_STR text = STR_INIT(PATH_SIZE);
+
+		if (!objects[f->section] || (*g->pending.target && field_among(f, "lun.target")))
+			continue;
+		if (l && f->type == FIELD_SIZE)
+			typed_size_add(&text, l->size);
+		else
+			field_get(f, objects[f->section], &text);
+		g->is_typed[i] = str_put(g->typed[i], sizeof *g->typed, str_text(&text));
+	}
+}
+
+void
+lun_guide_load(struct lun_guide *g, struct wizard *w, const struct lun_change *c)
+{
+	size_t chosen = 0;
+
+	*g = (struct lun_guide){ .w = w, .use = c->use, .pending = *c };
+	pending_take(g);
+	offers_fill(g);
+	lun_guide_found(g, &(struct lun_rows){ 0 });
+	for (size_t i = 0; i < g->noffers; i++)
+		if (*c->target ? g->offers[i].new_target
+		    : *c->lun  ? !strcmp(g->offers[i].name, c->lun)
+			       : g->offers[i].share)
+			chosen = i;
+	lun_guide_choose(g, chosen);
+	g->pending_hash = values_hash(g);
+}
+
+bool
+lun_guide_corrects(const struct lun_guide *g)
+{
+	return g->pending.state && values_hash(g) != g->pending_hash;
 }
 
 int
@@ -317,7 +463,7 @@ lun_add(const struct lun_guide *g, struct model *m, struct err *err)
 	l->use = g->use;
 	vec_each(other, &m->luns)
 		l->csv |= other->csv && g->use == LUN_VM;
-	struct target *t = g->offers[g->chosen].new_target ? target_add(m) : NULL;
+	struct target *t = g->offers[g->chosen].new_target ? target_add(g, m) : NULL;
 
 	if (t)
 		str_put(l->target, sizeof l->target, t->name);
@@ -337,7 +483,8 @@ size_t
 lun_guide_missing(const struct lun_guide *g)
 {
 	for (size_t i = 0; i < g->nfields && lun_guide_adds(g); i++)
-		if (!*g->texts[i] && g->fields[i]->section != SECTION_LUN)
+		if (!*g->texts[i] && g->fields[i]->section != SECTION_LUN &&
+		    !field_among(g->fields[i], "target.chap_user"))
 			return i;
 	return g->nfields;
 }
@@ -363,6 +510,7 @@ model_change(const struct lun_guide *g, struct model *m, struct err *err)
 	*err = (struct err){ 0 };
 	if (g->w->setup.sv->inventory_read(m, g->w->ws.path, change_first_error, err))
 		return NULL;
+	lun_change_strip(&g->pending, m);
 	const struct lun *l = *name ? model_lun(m, name) : lun_add(g, m, err);
 
 	if (!l && *name)
@@ -381,11 +529,27 @@ share_change(const struct lun_guide *g, struct model *m, struct err *err)
 	*err = (struct err){ 0 };
 	if (!*g->texts[0])
 		return err_set(err, E_INPUT, _("a value is missing"));
-	if (g->w->setup.sv->inventory_read(m, g->w->ws.path, change_first_error, err) ||
-	    field_set(g->fields[0], m, &m->quorum, g->texts[0], err))
+	if (g->w->setup.sv->inventory_read(m, g->w->ws.path, change_first_error, err))
+		return E_INPUT;
+	lun_change_strip(&g->pending, m);
+	if (field_set(g->fields[0], m, &m->quorum, g->texts[0], err))
 		return E_INPUT;
 	m->quorum.lun[0] = '\0';
 	return model_validate(m, change_first_error, err) ? E_INPUT : 0;
+}
+
+int
+lun_guide_model(const struct lun_guide *g, struct model *m, struct err *err)
+{
+	size_t iqn = lun_guide_index(g, "target.iqn");
+
+	if (g->offers[g->chosen].share)
+		return share_change(g, m, err);
+	const struct lun *l = model_change(g, m, err);
+
+	if (l && iqn < g->nfields && !*g->texts[iqn])
+		model_target(m, l->target)->iqn[0] = '\0';
+	return l ? 0 : E_INPUT;
 }
 
 static void
@@ -418,18 +582,22 @@ int
 lun_guide_set(struct lun_guide *g, size_t field, const char *text, struct err *err)
 {
 	CLEANUP(freep) char *old = xstrdup(g->texts[field]);
+	size_t setting = setting_index(g->fields[field]);
 	struct model m;
 
 	text += strspn(text, " ");
-	str_put(g->texts[field], sizeof *g->texts, text);
 	model_init(&m);
-	bool refused =
-		g->offers[g->chosen].share ? share_change(g, &m, err) : !model_change(g, &m, err);
+	int code = str_put(g->texts[field], sizeof *g->texts, text)
+			   ? lun_guide_model(g, &m, err)
+			   : setting_too_long(err, text, sizeof *g->texts - 1);
 
 	model_done(&m);
-	if (refused)
+	if (code) {
 		str_put(g->texts[field], sizeof *g->texts, old);
-	return refused ? E_INPUT : 0;
+		return E_INPUT;
+	}
+	g->is_typed[setting] = str_put(g->typed[setting], sizeof *g->typed, text);
+	return 0;
 }
 
 int
@@ -454,18 +622,16 @@ lun_guide_describe(const struct lun_guide *g, struct str *out, struct err *err)
 int
 lun_guide_save(const struct lun_guide *g, struct err *err)
 {
-	struct model m;
+	CLEAN_STR before = STR_INIT(FILE_MAX);
+	CLEANUP(model_done) struct model m = { 0 };
 
-	if (missing_refuse(g, err))
-		return E_INPUT;
 	model_init(&m);
-	int code = g->offers[g->chosen].share ? share_change(g, &m, err)
-		   : model_change(g, &m, err) ? 0 : E_INPUT;
-
-	if (!code)
-		code = g->w->setup.sv->inventory_write(&m, g->w->ws.path, err);
-	model_done(&m);
-	return code;
+	if (missing_refuse(g, err) || lun_guide_model(g, &m, err) ||
+	    file_read(g->w->ws.path, &before, err))
+		return E_INPUT;
+	if (!g->w->offline)
+		lun_change_note(g->w, &before);
+	return g->w->setup.sv->inventory_write(&m, g->w->ws.path, err);
 }
 
 static char *
@@ -481,6 +647,7 @@ lun_guide_apply(const struct lun_guide *g)
 	CLEANUP(freep) char *summary = summary_of(g);
 
 	change_begin(g->w, "", summary);
+	g->w->change->of_lun = true;
 }
 
 int
@@ -492,5 +659,6 @@ lun_guide_try(const struct lun_guide *g, struct err *err)
 	if (file_read(g->w->ws.path, &before, err) || lun_guide_save(g, err))
 		return err->code;
 	change_try(g->w, summary, &before);
+	g->w->change->of_lun = true;
 	return 0;
 }

@@ -4,9 +4,9 @@
 #define WIZARD_LUNGUIDE_H
 
 #include "engine/model/field.h"
-#include "wizard/wizard.h"
+#include "wizard/lunchange.h"
 
-enum { LUN_GUIDE_FIELDS = 6, LUN_GUIDE_OFFERS = 32 };
+enum { LUN_GUIDE_FIELDS = 7, LUN_GUIDE_SETTINGS = 10, LUN_GUIDE_OFFERS = 32 };
 
 struct lun_offer {
 	char id[NAME_SIZE + 16]; /* for key scripts */
@@ -30,6 +30,12 @@ struct lun_guide {
 	const struct field *fields[LUN_GUIDE_FIELDS];
 	char texts[LUN_GUIDE_FIELDS][PATH_SIZE];
 	size_t nfields;
+	/* What was typed for any choice, so that another one keeps it. */
+	char typed[LUN_GUIDE_SETTINGS][PATH_SIZE];
+	bool is_typed[LUN_GUIDE_SETTINGS];
+	char probe_via[NAME_SIZE]; /* of a new target */
+	struct lun_change pending; /* that it shows, and would replace */
+	uint64_t pending_hash;
 };
 
 /* Proposes a new LUN and lists those of the file that fit. 0, or why the guide cannot be used. */
@@ -37,6 +43,9 @@ int lun_guide_init(struct lun_guide *g, struct wizard *w, enum lun_use use, stru
 /* Its two halves, but for the refusal during a run. */
 int lun_guide_refusal(const struct wizard *w, enum lun_use use, struct err *err);
 void lun_guide_fill(struct lun_guide *g, struct wizard *w, enum lun_use use);
+/* Likewise, with the values of a pending change. */
+void lun_guide_load(struct lun_guide *g, struct wizard *w, const struct lun_change *c);
+bool lun_guide_corrects(const struct lun_guide *g); /* those values have been edited */
 /* Also offers the empty LUNs that the targets have beside those of the file, a file share, and a
  * new target. A second call replaces these offers. */
 void lun_guide_found(struct lun_guide *g, const struct lun_rows *rows);
@@ -45,6 +54,12 @@ bool lun_guide_adds(const struct lun_guide *g); /* the chosen LUN is not in the 
 bool lun_guide_is_manual(const struct lun_guide *g); /* a person creates it on the storage server */
 const char *lun_guide_name(const struct lun_guide *g); /* of the chosen LUN, or the share */
 const char *lun_guide_label(const struct field *f);    /* translated */
+/* Of "lun.number" among the fields of the choice; nfields if it has none. */
+size_t lun_guide_index(const struct lun_guide *g, const char *id);
+bool lun_guide_is_typed(const struct lun_guide *g, const char *id);
+void lun_guide_target(const struct lun_guide *g, char ret[NAME_SIZE]); /* of the LUN to add */
+/* Fills an empty model with the edited file. A new target may still lack its IQN. */
+int lun_guide_model(const struct lun_guide *g, struct model *m, struct err *err);
 /* Stores the text of a field, unless the cluster file could not take it. */
 int lun_guide_set(struct lun_guide *g, size_t field, const char *text, struct err *err);
 /* The first field that needs a value and has none; nfields or more if there is none. */

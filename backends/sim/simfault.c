@@ -128,9 +128,16 @@ faults_scan(struct faults *f, const char *name, char *text, struct err *err)
 	return 0;
 }
 
+/* "vm-2" may be the LUN that the wizard is going to add. */
 static bool
 is_named(const struct model *m, const char *name)
 {
+	const char *dash = strrchr(name, '-');
+	CLEANUP(freep) char *stem = xstrndup(name, dash ? (size_t)(dash - name) : 0);
+	uint64_t number;
+
+	if (dash && str_to_u64(dash + 1, &number) && model_lun(m, stem))
+		return true;
 	for (enum section s = SECTION_NETWORK; s < SECTION__COUNT; s++)
 		if (section_is_named(s) && field_object((struct model *)m, s, name))
 			return true;

@@ -14,13 +14,45 @@ task_setting(const struct sim *s, const struct task *t, struct str *out)
 		param_text(s->model, t->node, t->lun, t->target, t->vm, t->step->sim_setting, out, NULL);
 }
 
+/* On Linux, "Add SBD device" and "Remove old SBD device" share a node's list of devices. Returns
+ * the key of the other one, or NULL. */
+static char *
+sbd_partner(const struct sim *s, const struct task *t)
+{
+	bool adds = task_gives(t, "quorum.joined");
+
+	if (t->undo || s->model->cluster.platform != PLATFORM_LINUX ||
+	    !(adds || task_gives(t, "quorum.ready")))
+		return NULL;
+	return xasprintf(adds ? "cluster/quorum(%s)" : "cluster/quorum-join(%s)", t->node->name);
+}
+
+static bool
+task_moves_quorum(const struct task *t)
+{
+	return task_gives(t, "quorum.joined") || task_gives(t, "quorum.ready");
+}
+
+/* A failed job leaves the witness as it was. */
+static void
+quorum_finish(struct sim *s, const struct task *t)
+{
+	CLEANUP(freep) char *partner = sbd_partner(s, t);
+	CLEAN_STR setting = STR_INIT(512);
+
+	task_setting(s, t, &setting);
+	sim_world_set_for(&s->world, t->key, str_text(&setting));
+	if (partner && task_gives(t, "quorum.ready"))
+		sim_world_set_for(&s->world, partner, str_text(&setting));
+}
+
 void
 sim_begun(struct sim *s, const struct task *t)
 {
 	CLEAN_STR setting = STR_INIT(512);
 
 	task_setting(s, t, &setting);
-	if (t->step->sim_setting)
+	if (t->step->sim_setting && !(task_moves_quorum(t) && sim_world_setting(&s->world, t->key)))
 		sim_world_set_for(&s->world, t->key, str_text(&setting));
 }
 
@@ -59,7 +91,16 @@ task_done(struct sim *s, const struct task *t)
 		sim_learn(s, t);
 	task_setting(s, t, &setting);
 	was = sim_world_setting(&s->world, t->key);
-	return sim_world_has(&s->world, "done", t->key) && (!was || !strcmp(was, str_text(&setting)));
+	CLEANUP(freep) char *partner = sbd_partner(s, t);
+	const char *other = partner ? sim_world_setting(&s->world, partner) : NULL;
+	bool same = !was || !strcmp(was, str_text(&setting));
+
+	/* Between the two steps a node has both devices. */
+	if (other && task_gives(t, "quorum.joined"))
+		same |= !strcmp(other, str_text(&setting));
+	else if (other)
+		same &= !strcmp(other, str_text(&setting));
+	return sim_world_has(&s->world, "done", t->key) && same;
 }
 
 static bool
@@ -203,6 +244,8 @@ sim_job_finish(struct exec *e)
 		}
 		return 0;
 	}
+	if (t->step->sim_setting && task_moves_quorum(t))
+		quorum_finish(s, t);
 	if (task_gives(t, "backup.ready"))
 		simvmbackup_open(e);
 	if (task_gives(t, "lun.formatted") && faults_fill_lun(&s->faults, t->lun))

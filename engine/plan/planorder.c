@@ -71,6 +71,20 @@ task_await_leavers(const struct plan *p, struct task *t)
 	}
 }
 
+/* A quorum LUN that leaves is disconnected when no node has it as its witness any more. */
+static void
+task_await_witness(const struct plan *p, struct task *t)
+{
+	struct task **other;
+
+	if (!t->undo || !t->lun || t->lun->use != LUN_QUORUM || !task_gives(t, "lun.connected") ||
+	    !model_lun_leaves(p->model, t->lun) || t->node->state != PRESENT)
+		return;
+	vec_each(other, &p->tasks)
+		if (!(*other)->undo && task_gives(*other, "quorum.ready"))
+			vec_push(&t->after, (*other)->index);
+}
+
 /* An undo waits for the undo of everything that uses what it takes away: its edges turn round. */
 void
 plan_turn_undos(struct plan *p)
@@ -95,8 +109,10 @@ plan_turn_undos(struct plan *p)
 	}
 	for (size_t i = 0; i < from.n; i++)
 		vec_push(&p->tasks.at[from.at[i]]->after, to.at[i]);
-	vec_each(t, &p->tasks)
+	vec_each(t, &p->tasks) {
 		task_await_leavers(p, *t);
+		task_await_witness(p, *t);
+	}
 	vec_free(&from);
 	vec_free(&to);
 }

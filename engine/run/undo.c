@@ -8,6 +8,16 @@
 
 enum { REASON_MAX = 1024 };
 
+/* No completed apply has had this LUN, and no run has recorded a file system on it. */
+static bool
+lun_was_never_formatted(const struct run *r, const struct task *t, const char *missing)
+{
+	const struct model *last = r->opts.last_applied;
+
+	return last && t->lun && t->lun->state == LEAVING && !strcmp(missing, "lun.fsuuid") &&
+	       !model_lun(last, t->lun->name);
+}
+
 bool
 undo_is_needless(const struct run *r, const struct task *t)
 {
@@ -18,6 +28,8 @@ undo_is_needless(const struct run *r, const struct task *t)
 	if (!t->undo || run_progress(r, t)->stage != STAGE_UNASKED ||
 	    compose_ready(&r->compose, t, &missing))
 		return false;
+	if (lun_was_never_formatted(r, t, missing))
+		return true;
 	vec_each(giver, &r->plan->tasks) {
 		/* A leaving node has nothing of a new LUN, and must not wait for its formatting. */
 		if (t->node && t->node->state == LEAVING && (*giver)->node == t->node &&

@@ -528,6 +528,41 @@ facts_of_luns(struct facts *f, const struct view *v, enum lun_use use, const cha
 			row->cells[c] = (struct fact_cell){ _("planned"), VIEW_UNASKED };
 }
 
+static void
+stage_add(struct facts *f, const struct panel_maker *k, const char *fact, const struct lun *l,
+	  const struct pair *words)
+{
+	const struct task *any = panel_task(k, fact, NULL, l);
+	struct fact_row *row = any ? row_add(f, k->view, any->step->title) : NULL;
+
+	for (size_t c = 0; row && c < k->view->columns.n; c++) {
+		const struct node *n = k->view->columns.at[c].node;
+		const struct task *t = n ? panel_task(k, fact, n, l) : NULL;
+
+		if (t)
+			row->cells[c] = cell_of(k, t, words);
+	}
+}
+
+void
+facts_of_progress(struct facts *f, const struct view *v, enum lun_use use, const char *lun)
+{
+	const struct panel_maker k = { NULL, v, v->plan->model, NULL, arena_new() };
+	const struct lun *l = model_lun(k.model, lun);
+
+	f->arena = k.arena;
+	if (l) {
+		stage_add(f, &k, "lun.connected", l, &connected);
+		stage_add(f, &k, "lun.formatted", l, &other);
+	}
+	if (use == LUN_VM) {
+		stage_add(f, &k, "cluster.storage", l, &shared);
+		return;
+	}
+	stage_add(f, &k, "quorum.joined", NULL, &other);
+	stage_add(f, &k, "quorum.ready", NULL, &other);
+}
+
 void
 facts_done(struct facts *f)
 {

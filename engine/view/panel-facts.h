@@ -36,6 +36,8 @@ void facts_of_all_steps(struct facts *f, const struct view *v, const struct stat
 			const struct chapter *chapter);
 /* How far each LUN for this use has come. planned: the name of one that is to be added, or NULL. */
 void facts_of_luns(struct facts *f, const struct view *v, enum lun_use use, const char *planned);
+/* The stages of a pending Add storage or Quorum move to this LUN; "" for a file share. */
+void facts_of_progress(struct facts *f, const struct view *v, enum lun_use use, const char *lun);
 void facts_outdate(struct facts *f, const struct view *v); /* the settings have been edited */
 void facts_done(struct facts *f);
 

@@ -5,7 +5,6 @@
 #include "base/text.h"
 #include "engine/action/vmconsole.h"
 #include "engine/view/advice.h"
-#include "screens/panels/lunguidedialog.h"
 #include "screens/screens.h"
 #include "tui/dialog.h"
 
@@ -149,7 +148,7 @@ edit_begin(struct cockpitscreen *s, const struct offer *o, const struct cockpit_
 	else if (o->kind == OFFER_SETTINGS)
 		screen_settings_at(s->w, cockpit_section(r), r->name);
 	else if (o->kind != OFFER_APPLY && o->kind != OFFER_REVERT)
-		screen_lun_guide(s->w, o->kind == OFFER_QUORUM ? LUN_QUORUM : LUN_VM);
+		screen_lun_change(s->w, o->kind == OFFER_QUORUM ? LUN_QUORUM : LUN_VM);
 }
 
 static void

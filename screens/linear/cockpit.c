@@ -550,6 +550,12 @@ linear_cockpit(struct linear *l)
 	page_push(l, &page);
 }
 
+void
+linear_cockpit_enter(struct linear *l)
+{
+	l->stack[l->depth - 1] = (struct page){ rows_show, rows_answer };
+}
+
 bool
 linear_cockpit_return(struct linear *l)
 {

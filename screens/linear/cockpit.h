@@ -19,5 +19,7 @@ void linear_verdict_say(const struct linear *l);
 /* linear-chapters.c: the command that opens a shell on the node, without an end of line. */
 void linear_shell_add(struct str *out, const struct linear *l, const struct node *n);
 void linear_lines_say(const struct str *text);
+/* In place of the current page, without a word: a change has begun. */
+void linear_cockpit_enter(struct linear *l);
 
 #endif

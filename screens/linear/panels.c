@@ -150,10 +150,53 @@ looked(void *ctx)
 }
 
 static void
-guide_begin(struct linear *l, enum lun_use use)
+pending_show(struct linear *l)
 {
+	const struct lun_change *c = &l->guide.pending;
+	CLEAN_STR text = STR_INIT(4096);
+
+	str_addf(&text, "%s%s%s. ", lun_guide_title(&l->guide), _(": "), lun_guide_name(&l->guide));
+	lun_change_describe(c, &text);
+	str_addc(&text, ' ');
+	lun_change_witness_add(&l->w, c, &text);
+	linear_say(str_text(&text));
+	printf("  1  %s\n", c->use == LUN_QUORUM ? _("Resume move") : _("Resume change"));
+	if (c->state == LUN_CHANGE_BEGUN && !lun_change_has_released(&l->w, c))
+		printf("  2  %s\n", c->use == LUN_QUORUM ? _("Cancel move") : _("Cancel change"));
+	linear_prompt("[1]:");
+}
+
+/* A change ends in the cockpit. */
+static void
+pending_answer(struct linear *l, const char *text)
+{
+	size_t n = linear_number(*text ? text : "1", 2);
 	struct err err = { 0 };
 
+	if (!n) {
+		linear_refuse(l);
+	} else if (n == 1 ? lun_change_resume(&l->w, &l->guide.pending, &err)
+			  : lun_change_cancel(&l->w, &l->guide.pending, &err)) {
+		wizard_error(&l->w, &err);
+		page_back(l);
+	} else if (!linear_cockpit_return(l)) {
+		linear_cockpit_enter(l);
+	}
+}
+
+static void
+guide_begin(struct linear *l, enum lun_use use)
+{
+	static const struct page pending_page = { pending_show, pending_answer };
+	struct lun_change pending;
+	struct err err = { 0 };
+
+	lun_change_find(&l->w, &pending);
+	if (lun_change_is_pending(&l->w, &pending) && !l->w.running) {
+		lun_guide_load(&l->guide, &l->w, &pending);
+		page_push(l, &pending_page);
+		return;
+	}
 	if (lun_guide_init(&l->guide, &l->w, use, &err)) {
 		wizard_error(&l->w, &err);
 		page_show(l);

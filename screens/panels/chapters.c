@@ -5,7 +5,6 @@
 #include <string.h>
 #include "base/nls.h"
 #include "base/text.h"
-#include "screens/panels/lunguidedialog.h"
 #include "screens/panels/panelpane.h"
 #include "wizard/drills.h"
 #include "tui/dialog.h"
@@ -334,12 +333,10 @@ chapters_key(struct screen *screen, const struct key *k)
 	case ACTION_RETRY: retry(s); return true;
 	case ACTION_SKIP: wizard_skip(s->w, t); return true;
 	case ACTION_UNDO: scope_review_step(scope_now(s), MODE_UNDO); return true;
-	case ACTION_LUNS: screen_luns(s->w, "", NULL, NULL); return true;
 	case ACTION_CONSOLE: screen_console(s->w, node_focused(s), t); return true;
 	case ACTION_EDIT: settings_open(s); return true;
-	case ACTION_VALUES: screen_panels(s->w, chapters_chapter(s)->chapter); return true;
-	case ACTION_QUORUM: screen_lun_guide(s->w, LUN_QUORUM); return true;
-	case ACTION_ADD: screen_lun_guide(s->w, LUN_VM); return true;
+	case ACTION_QUORUM: screen_lun_change(s->w, LUN_QUORUM); return true;
+	case ACTION_ADD: screen_lun_change(s->w, LUN_VM); return true;
 	case ACTION_FOLLOW: s->following = true; follow(s); return true;
 	case ACTION_PROBLEMS: chapters_go_task(s, view_trouble(s->w->view, NULL)); return true;
 	default: return false;
@@ -361,9 +358,6 @@ actions_add(struct chapters *s, struct action_set *set)
 	action_add(set, ACTION_CONSOLE);
 	action_add(set, ACTION_GUIDE);
 	action_add(set, ACTION_FIND);
-	action_add(set, ACTION_VALUES);
-	if (t && t->lun)
-		action_add(set, ACTION_LUNS);
 	action_add(set, ACTION_BACK);
 	if (s->w->running) {
 		action_add(set, ACTION_STOP);

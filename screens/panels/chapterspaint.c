@@ -217,7 +217,7 @@ below_paint(struct chapters *s, const struct area *a, bool tall)
 	struct area panel = area_rows(a, 0, rows), pane = area_rows(a, rows, -1);
 
 	if (rows)
-		panel_pane_paint(&s->panel, 0, &panel, _("V: all"));
+		panel_pane_paint(&s->panel, 0, &panel, glyph(GLYPH_ELLIPSIS));
 	if (rows < a->h)
 		task_pane_paint(s->w->view, s->w->run ? run_values(s->w->run) : NULL,
 				chapters_focused(s), &pane);

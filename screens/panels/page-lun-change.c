@@ -1,349 +1,156 @@
-/* Panels 13 and 14: Add storage and Quorum move. */
-#include "screens/panels/page.h"
+/* Panels 13 and 14: Add storage and Quorum move. A change that is pending shows its own values,
+ * and can be resumed, corrected or cancelled. A correction cancels it, and begins anew. */
+#include "screens/panels/lun-change-form.h"
 
+#include <stdarg.h>
+#include <stdio.h>
 #include <string.h>
 #include "base/nls.h"
 #include "engine/view/panel-facts.h"
 #include "screens/cockpit/screen.h"
 #include "wizard/change.h"
-#include "wizard/lunguide.h"
-
-struct extra {
-	struct lun_guide guide;
-	bool edited; /* the guide has the user's values */
-	bool saved;  /* its change is in the cluster file */
-	const char *offer_ids[LUN_GUIDE_OFFERS + 1], *offer_labels[LUN_GUIDE_OFFERS + 1];
-};
 
 extern const struct page_type page_add_storage, page_quorum;
 
-static bool
-is_quorum(const struct chapters *s)
-{
-	return page_type(s, s->page) == &page_quorum;
-}
-
-static struct extra *
-extra_of(struct chapters *s)
+struct lun_page *
+lun_page_of(struct chapters *s)
 {
 	return page_state(s, page_type(s, s->page));
 }
 
-static struct lun_guide *
-guide_of(const struct form_field *f)
+static enum lun_use
+use_of(const struct page_type *type)
 {
-	return &extra_of(f->object)->guide;
+	return type == &page_quorum ? LUN_QUORUM : LUN_VM;
 }
 
-/* The first row of the form is the choice of the LUN. */
 static size_t
-guide_index(const struct form_field *f)
+page_for(const struct chapters *s, enum lun_use use)
 {
-	return (size_t)(f - ((struct chapters *)f->object)->fields) - 1;
+	return s->w->view->chapters.n + (use == LUN_QUORUM ? EXTRA_QUORUM : EXTRA_STORAGE);
 }
 
-static void
-text_get(const struct form_field *f, struct str *out)
+/* ---- the state ---- */
+
+/* The change of either panel, or NULL. The rail asks at each paint, so the files are read once. */
+static const struct lun_change *
+pending_any(struct chapters *s, struct lun_page *p)
 {
-	str_add(out, guide_of(f)->texts[guide_index(f)]);
+	const struct model *m = &s->w->ws.model;
+	uint64_t text = hash64(m->source, m->source_len);
+
+	if (p->change_of != text)
+		lun_change_find(s->w, &p->change);
+	p->change_of = text;
+	return lun_change_is_pending(s->w, &p->change) ? &p->change : NULL;
 }
 
-static int
-text_set(const struct form_field *f, const char *text, struct err *err)
+static const struct lun_change *
+pending(struct chapters *s)
 {
-	extra_of(f->object)->edited = true;
-	return lun_guide_set(guide_of(f), guide_index(f), text, err);
+	const struct lun_change *c = pending_any(s, lun_page_of(s));
+
+	return c && c->use == use_of(page_type(s, s->page)) ? c : NULL;
 }
 
-/* With a new target, the LUN keeps its proposed name, and so leaves its row to the target. */
+/* Until the first check has ended, the fields can be filled in. */
 static bool
-text_when(const struct form_field *f)
+is_built(const struct chapters *s)
 {
-	const struct lun_guide *g = guide_of(f);
+	const struct wizard *w = s->w;
+	struct task *const *t;
 
-	return lun_guide_adds(g) && guide_index(f) < g->nfields &&
-	       (guide_index(f) || !g->offers[g->chosen].new_target);
-}
-
-static void
-texts_describe(struct chapters *s)
-{
-	const struct lun_guide *g = &extra_of(s)->guide;
-
-	for (size_t i = 0; i < LUN_GUIDE_FIELDS; i++) {
-		const struct field *f = g->fields[i < g->nfields ? i : 0];
-
-		s->fields[i + 1] = (struct form_field){
-			.id = i < g->nfields ? f->key : NULL, .label = lun_guide_label(f),
-			.help = _(f->help), .type = FORM_TEXT, .get = text_get, .set = text_set,
-			.when = text_when, .object = s, .required = true,
-			.max_bytes = word_in("number size letter", f->key) ? 12 : 0,
-		};
-	}
-}
-
-static void
-offer_get(const struct form_field *f, struct str *out)
-{
-	str_add(out, guide_of(f)->offers[guide_of(f)->chosen].id);
-}
-
-static int
-offer_set(const struct form_field *f, const char *id, struct err *err)
-{
-	struct chapters *s = f->object;
-	struct lun_guide *g = guide_of(f);
-	size_t i = 0;
-
-	while (i < g->noffers && strcmp(g->offers[i].id, id) != 0)
-		i++;
-	if (i == g->noffers)
-		return err_set(err, E_INPUT, _("cannot select '%s' on this screen"), id);
-	if (i == g->chosen)
-		return 0;
-	extra_of(s)->edited = true;
-	lun_guide_choose(g, i);
-	texts_describe(s);
-	form_reload(&s->form);
-	form_propose(&s->form, 0);
-	return 0;
-}
-
-static void
-offers_describe(struct chapters *s)
-{
-	const struct lun_guide *g = &extra_of(s)->guide;
-
-	for (size_t i = 0; i <= g->noffers; i++) {
-		extra_of(s)->offer_ids[i] = i < g->noffers ? g->offers[i].id : NULL;
-		extra_of(s)->offer_labels[i] = i < g->noffers ? g->offers[i].label : NULL;
-	}
-}
-
-/* As in the tutorial, the simulated quorum moves to another NAS. */
-static size_t
-guide_add(struct chapters *s)
-{
-	struct extra *x = extra_of(s);
-	bool quorum = is_quorum(s);
-
-	if (!s->file_refusal.code)
-		lun_guide_refusal(s->w, quorum ? LUN_QUORUM : LUN_VM, &s->file_refusal);
-	if (!x->edited && !x->saved) {
-		lun_guide_fill(&x->guide, s->w, quorum ? LUN_QUORUM : LUN_VM);
-		lun_guide_found(&x->guide, &(struct lun_rows){ 0 });
-		if (quorum && s->w->ws.world == WORLD_SIMULATED &&
-		    x->guide.offers[x->guide.noffers - 1].new_target)
-			lun_guide_choose(&x->guide, x->guide.noffers - 1);
-	}
-	offers_describe(s);
-	s->fields[0] = (struct form_field){
-		.id = "lun", .label = quorum ? _("Move to") : _("Add"), .type = FORM_CHOICE,
-		.help = _("Enter lists the choices; Left and Right step through them."),
-		.choices = extra_of(s)->offer_ids, .choice_labels = extra_of(s)->offer_labels,
-		.get = offer_get, .set = offer_set, .object = s,
-	};
-	texts_describe(s);
-	return LUN_GUIDE_FIELDS + 1;
-}
-
-static void
-extra_say(struct page_lines *out, const struct lun_guide *g)
-{
-	const char *name = lun_guide_name(g);
-	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES);
-
-	if (g->offers[g->chosen].share) {
-		page_say(out, ROLE_TEXT, _("Apply makes the file share the witness."));
-		return;
-	}
-	str_addf(&text, g->use == LUN_QUORUM
-		 ? _("Apply moves the quorum to %s. The VMs keep running, and the old LUN keeps "
-		     "its data.")
-		 : _("Apply connects %s to every node, and adds it to the cluster."), name);
-	if (lun_guide_is_manual(g) && g->w->ws.world != WORLD_SIMULATED)
-		str_addf(&text, " %s", _("You create the LUN on the NAS."));
-	page_say(out, ROLE_TEXT, str_text(&text));
-	str_clear(&text);
-	str_addf(&text, _("ERASES LUN %s; asks if it holds data."), name);
-	page_say(out, ROLE_FAIL, str_text(&text));
-}
-
-static void
-update(struct chapters *s, bool locked)
-{
-	for (size_t i = 0; i < s->form.nfields; i++)
-		s->fields[i].read_only = locked || extra_of(s)->saved || !panel_has_cluster(s);
-}
-
-static bool
-commit(struct chapters *s, bool whole)
-{
-	const struct lun_guide *g = &extra_of(s)->guide;
-	size_t missing = lun_guide_missing(g);
-
-	if (!whole || missing >= g->nfields)
+	if (w->offline || !w->checked || wizard_checking(w))
 		return true;
-	form_set_mistake(&s->form, s->fields[missing + 1].id, _("a value is missing"), NULL);
-	form_focus_on(&s->form, s->fields[missing + 1].id);
-	return false;
+	vec_each(t, &w->ws.plan->tasks)
+		if (task_gives(*t, "quorum.ready") && w->known.at[(*t)->index] == TASK_OK)
+			return true;
+	return panel_has_cluster(s);
+}
+
+static bool
+can_begin(struct chapters *s)
+{
+	struct lun_page *p = lun_page_of(s);
+
+	return !pending_any(s, p) && p->ended != ENDED_DONE && is_built(s) && !s->file_refusal.code;
 }
 
 static void
-begin(struct chapters *s, enum press press)
+guide_fill(struct chapters *s)
 {
-	struct extra *x = extra_of(s);
-	struct err err = { 0 };
+	struct lun_page *p = lun_page_of(s);
+	struct lun_guide *g = &p->guide;
+	enum lun_use use = use_of(page_type(s, s->page));
 
-	if (!panel_form_commit(s, true))
+	lun_form_forget(p);
+	p->filled = true;
+	if (pending(s)) {
+		lun_guide_load(g, s->w, pending(s));
 		return;
-	if (wizard_checking(s->w)) {
-		s->queued = press == PRESS_APPLY ? PRESS_OWN_RIGHT : PRESS_OWN_MIDDLE;
-	} else if (change_prepare(s->w, &err) || lun_guide_try(&x->guide, &err)) {
-		wizard_error(s->w, &err);
-	} else {
-		x->saved = x->edited = true;
-		s->change = press;
-		s->outcome.known = false;
-		s->outcome.page = s->page;
+	}
+	lun_guide_fill(g, s->w, use);
+	lun_guide_found(g, &(struct lun_rows){ 0 });
+	/* As in the tutorial, the simulated quorum moves to another NAS. */
+	if (use == LUN_QUORUM && s->w->ws.world == WORLD_SIMULATED && !s->w->offline)
+		lun_guide_choose(g, g->noffers - 1);
+}
+
+static size_t
+change_open(struct chapters *s)
+{
+	struct lun_page *p = lun_page_of(s);
+
+	p->change_of = 0;
+	if (!s->file_refusal.code && !pending(s))
+		lun_guide_refusal(s->w, use_of(page_type(s, s->page)), &s->file_refusal);
+	if (!s->change && pending(s))
+		p->ended = ENDED_NOT;
+	if (!s->change && p->ended != ENDED_DONE && !p->corrects &&
+	    !pending(s) != !p->guide.pending.state)
+		p->filled = false;
+	if (!p->filled || (!s->change && !p->edited && p->ended != ENDED_DONE))
+		guide_fill(s);
+	return lun_form_open(s);
+}
+
+static void
+change_update(struct chapters *s, bool locked)
+{
+	const struct lun_change *c = pending(s);
+	const char *why = NULL;
+
+	if (c && c->state == LUN_CHANGE_BEGUN &&
+	    (lun_change_has_formatted(s->w, c) || lun_change_has_released(s->w, c)))
+		why = _("Locked: the LUN is formatted already.");
+	lun_page_of(s)->brief = why || (c && c->state == LUN_CHANGE_CANCELLING);
+	locked |= c ? lun_page_of(s)->brief : !can_begin(s);
+	for (struct form_field *f = s->fields; f < s->fields + s->form.nfields; f++) {
+		f->read_only = c && f->type == FORM_SECRET ? panel_is_busy(s) : locked;
+		f->locked = s->w->running || !f->read_only ? NULL : why;
 	}
 }
 
+/* The offers follow from the check. */
 static void
-apply_press(struct chapters *s)
+change_checked(struct chapters *s)
 {
-	begin(s, PRESS_APPLY);
-}
-
-static void
-preview_press(struct chapters *s)
-{
-	begin(s, PRESS_PREVIEW);
-}
-
-static void
-again_press(struct chapters *s)
-{
-	*extra_of(s) = (struct extra){ 0 };
-	s->outcome.known = false;
-	s->focus = ON_NEXT;
-	panel_form_make(s);
-}
-
-static bool
-button(struct chapters *s, enum panel_focus which, struct page_button *ret)
-{
-	if (panel_is_busy(s) || !panel_has_cluster(s) || s->file_refusal.code)
-		return false;
-	if (extra_of(s)->saved && which == ON_MIDDLE)
-		*ret = (struct page_button){ _("Again"), _("Enter proposes another LUN."),
-					     again_press };
-	else if (!extra_of(s)->saved)
-		*ret = (struct page_button){
-			which == ON_NEXT ? _("Apply") : _("Preview"),
-			_("Enter lists the changes before any is made."),
-			which == ON_NEXT ? apply_press : preview_press,
-		};
-	return ret->press;
-}
-
-static bool
-key(struct chapters *s, const struct key *k)
-{
-	struct page_button own;
-
-	if (k->action != ACTION_NEXT || !button(s, ON_NEXT, &own))
-		return false;
-	preview_press(s);
-	return true;
-}
-
-static bool
-say(struct chapters *s, struct page_lines *out)
-{
-	const struct extra *x = extra_of(s);
-	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES);
-
-	if (!panel_has_cluster(s) ||
-	    (s->outcome.known && s->outcome.page == s->page && s->outcome.text.len))
-		return false;
-	if (x->saved) {
-		str_addf(&text, is_quorum(s) ? _("The quorum is now on %s.")
-					     : _("Every node can now run VMs on %s."),
-			 lun_guide_name(&x->guide));
-		page_say(out, ROLE_OK, str_text(&text));
-	} else if (s->file_refusal.code) {
-		page_say(out, ROLE_WARN, s->file_refusal.what);
-		page_say(out, ROLE_TEXT, s->file_refusal.hint);
-	} else {
-		extra_say(out, &x->guide);
-	}
-	return true;
-}
-
-static const char *
-purpose(struct chapters *s)
-{
-	return is_quorum(s) ? _("Moves the quorum to another disk or another NAS.")
-			    : _("Gives the running cluster another LUN for VMs.");
-}
-
-static void
-facts_fill(struct chapters *s, struct facts *f)
-{
-	const struct lun_guide *g = &extra_of(s)->guide;
-
-	facts_of_luns(f, s->w->view, g->use, g->offers[g->chosen].share ? NULL : lun_guide_name(g));
-}
-
-static int
-table_rows(struct chapters *s, int w)
-{
-	struct facts f = { 0 };
-
-	(void)w;
-	facts_fill(s, &f);
-	int rows = (int)f.rows.n + 1;
-
-	facts_done(&f);
-	return rows;
-}
-
-static void
-table_paint(struct chapters *s, const struct area *a)
-{
-	struct facts f = { 0 };
-
-	facts_fill(s, &f);
-	page_facts_paint(s->w->view, &f, a);
-	facts_done(&f);
-}
-
-static void
-checked(struct chapters *s)
-{
-	if (!extra_of(s)->edited && s->focus != ON_FORM)
+	if (!lun_page_of(s)->edited && s->focus != ON_FORM)
 		panel_form_make(s);
-}
-
-static void
-change_over(struct chapters *s)
-{
-	((struct extra *)page_state(s, page_type(s, s->outcome.page)))->saved = s->w->checked;
 }
 
 static enum view_word
 word_of(struct chapters *s, const struct page_type *type)
 {
+	struct lun_page *p = page_state(s, type);
+	const struct lun_change *c = pending_any(s, p);
 	bool last = page_type(s, s->outcome.page) == type;
 
-	if (!((struct extra *)page_state(s, type))->saved)
-		return VIEW_NONE;
 	if (s->change && last)
 		return VIEW_RUNNING;
-	if (!last || panel_has_cluster(s))
-		return VIEW_OK;
-	return s->outcome.code == EXIT_FAILED ? VIEW_FAILED : VIEW_TODO;
+	if (!c || c->use != use_of(type))
+		return p->ended == ENDED_DONE ? VIEW_OK : VIEW_NONE;
+	return last && s->outcome.known && s->outcome.code == EXIT_FAILED ? VIEW_FAILED : VIEW_TODO;
 }
 
 static enum view_word
@@ -358,29 +165,400 @@ quorum_word(struct chapters *s)
 	return word_of(s, &page_quorum);
 }
 
-#define LUN_CHANGE_PAGE \
-	.size = sizeof(struct extra), .open = guide_add, .update = update, .commit = commit, \
-	.key = key, .purpose = purpose, .table_rows = table_rows, .table_paint = table_paint, \
-	.say = say, .button = button, .checked = checked, .change_over = change_over
+/* ---- beginning and ending ---- */
+
+/* A press waits for the check. */
+static bool
+must_wait(struct chapters *s, enum panel_focus button)
+{
+	if (wizard_checking(s->w))
+		s->queued = button == ON_NEXT ? PRESS_OWN_RIGHT : PRESS_OWN_MIDDLE;
+	return wizard_checking(s->w);
+}
+
+static void
+began(struct chapters *s, enum press press, int code, struct err *err)
+{
+	struct lun_page *p = lun_page_of(s);
+
+	if (code) {
+		wizard_error(s->w, err);
+		return;
+	}
+	p->edited = true;
+	p->ended = ENDED_NOT;
+	p->cancels = s->w->change->way_back;
+	s->change = p->press = press;
+	s->outcome.known = false;
+	s->outcome.page = s->page;
+}
+
+static void
+go(struct chapters *s, enum press press)
+{
+	struct lun_page *p = lun_page_of(s);
+	const struct lun_change *c = pending(s);
+	struct err err = { 0 };
+	int code;
+
+	if (!panel_form_commit(s, true) || must_wait(s, press == PRESS_APPLY || c ? ON_NEXT : ON_MIDDLE))
+		return;
+	p->corrects |= c && lun_guide_corrects(&p->guide);
+	if (c && p->corrects)
+		code = lun_change_cancel(s->w, c, &err);
+	else if (c)
+		code = lun_change_resume(s->w, c, &err);
+	else
+		code = change_prepare(s->w, &err) || lun_guide_try(&p->guide, &err);
+	began(s, press, code, &err);
+}
+
+static void
+apply_press(struct chapters *s)
+{
+	go(s, PRESS_APPLY);
+}
+
+static void
+preview_press(struct chapters *s)
+{
+	go(s, PRESS_PREVIEW);
+}
+
+static void
+cancel_press(struct chapters *s)
+{
+	struct err err = { 0 };
+
+	if (must_wait(s, ON_MIDDLE))
+		return;
+	lun_page_of(s)->corrects = false;
+	began(s, PRESS_PREVIEW, lun_change_cancel(s->w, pending(s), &err), &err);
+}
+
+static void
+again_press(struct chapters *s)
+{
+	lun_form_forget(lun_page_of(s));
+	lun_page_of(s)->ended = ENDED_NOT;
+	s->outcome.known = false;
+	s->focus = ON_NEXT;
+	panel_form_make(s);
+}
+
+static void
+cockpit_press(struct chapters *s)
+{
+	screen_cockpit(s->w);
+}
+
+static void
+other_press(struct chapters *s)
+{
+	panel_go(s, page_for(s, lun_page_of(s)->change.use));
+}
+
+/* The user may have gone to another panel meanwhile. */
+static void
+change_over(struct chapters *s)
+{
+	struct lun_page *p = page_state(s, page_type(s, s->outcome.page));
+	bool succeeded = !s->outcome.code, goes_on = succeeded && p->corrects;
+	struct err err = { 0 };
+
+	p->change_of = 0;
+	if (succeeded) {
+		p->ended = p->cancels ? ENDED_CANCELLED : ENDED_DONE;
+		p->guide.pending = (struct lun_change){ 0 };
+		p->corrects = false;
+		str_clear(&s->outcome.text);
+	}
+	if (s->page != s->outcome.page)
+		return;
+	s->focus = ON_NEXT;
+	if (goes_on)
+		began(s, p->press, change_prepare(s->w, &err) || lun_guide_try(&p->guide, &err), &err);
+	else if (!succeeded && p->guide.pending.state && !lun_guide_corrects(&p->guide))
+		p->corrects = false;
+	if (!goes_on)
+		panel_form_make(s);
+}
+
+/* ---- the buttons ---- */
+
+/* Its proposal is right for the simulated NAS. */
+static bool
+wants_discover(struct chapters *s)
+{
+	const struct lun_page *p = lun_page_of(s);
+
+	if (!lun_form_can_discover(s) || (pending(s) && !lun_guide_corrects(&p->guide)))
+		return false;
+	if (p->look)
+		return nas_look_obstacle(p->look) || !lun_form_found(p);
+	return s->w->ws.world != WORLD_SIMULATED || p->edited;
+}
+
+static struct page_button
+right_button(struct chapters *s)
+{
+	const struct lun_page *p = lun_page_of(s);
+	const struct lun_change *c = pending(s);
+	const char *lists = _("Enter lists the changes before any is made.");
+	bool simulated = s->w->ws.world == WORLD_SIMULATED;
+
+	if (!c && pending_any(s, lun_page_of(s)))
+		return (struct page_button){ _("Go there"), _("Enter shows the unfinished change."),
+					     other_press };
+	if (!c && p->to_cockpit && p->ended == ENDED_DONE)
+		return (struct page_button){
+			_("Cockpit"), _("Enter opens the cockpit, where you run the cluster."),
+			cockpit_press };
+	if (!c && !can_begin(s))
+		return (struct page_button){ 0 };
+	if (wants_discover(s) && (!c || c->state == LUN_CHANGE_BEGUN))
+		return (struct page_button){
+			_("Discover"), _("Enter asks the NAS for its targets and LUNs. It only reads."),
+			lun_form_discover };
+	if (c)
+		return (struct page_button){
+			c->use == LUN_QUORUM ? _("Resume move") : _("Resume change"),
+			simulated ? _("Enter does what is left of the change.") : lists, apply_press };
+	return (struct page_button){
+		_("Apply"), simulated ? _("Enter applies this change. Up edits the settings.") : lists,
+		apply_press };
+}
+
+static struct page_button
+middle_button(struct chapters *s)
+{
+	const struct lun_change *c = pending(s);
+
+	if (c && c->state == LUN_CHANGE_BEGUN && !lun_change_has_released(s->w, c))
+		return (struct page_button){
+			c->use == LUN_QUORUM ? _("Cancel move") : _("Cancel change"),
+			_("Enter lists what takes the change back. Nothing is erased."), cancel_press };
+	if (!c && lun_page_of(s)->ended == ENDED_DONE)
+		return (struct page_button){ _("Again"), _("Enter proposes another LUN."), again_press };
+	if (!c && can_begin(s))
+		return (struct page_button){
+			_("Preview"), _("Enter lists the changes before any is made."), preview_press };
+	return (struct page_button){ 0 };
+}
+
+/* A machine that does not answer comes first. */
+static bool
+change_button(struct chapters *s, enum panel_focus which, struct page_button *ret)
+{
+	const struct task *trouble = panel_trouble(s);
+
+	if (panel_is_busy(s) || (trouble && task_gives(trouble, "reach")))
+		return false;
+	*ret = which == ON_NEXT ? right_button(s) : middle_button(s);
+	return ret->press;
+}
+
+static bool
+change_key(struct chapters *s, const struct key *k)
+{
+	struct page_button own;
+
+	if (k->action != ACTION_NEXT || !change_button(s, ON_NEXT, &own) ||
+	    !(pending(s) || can_begin(s)))
+		return false;
+	preview_press(s);
+	return true;
+}
+
+/* ---- the summary ---- */
+
+static bool __attribute__((format(printf, 3, 4)))
+sayf(struct page_lines *out, enum role role, const char *format, ...)
+{
+	CLEANUP(freep) char *text = NULL;
+	va_list ap;
+
+	va_start(ap, format);
+	if (vasprintf(&text, format, ap) < 0)
+		text = NULL;
+	va_end(ap);
+	page_say(out, role, text ? text : "");
+	return true;
+}
+
+static bool
+discover_say(struct chapters *s, struct page_lines *out)
+{
+	const struct lun_page *p = lun_page_of(s);
+
+	if (discover_obstacle_say(p->look, out))
+		return true;
+	if (!p->look || lun_form_found(p))
+		return false;
+	page_say(out, ROLE_WARN, _("The NAS has no LUN of this number and size. Create it there, or "
+				   "choose another."));
+	return true;
+}
+
+static void
+proposal_say(struct chapters *s, struct page_lines *out)
+{
+	const struct lun_guide *g = &lun_page_of(s)->guide;
+	const struct probe_lun *found = lun_form_found(lun_page_of(s));
+	const char *name = lun_guide_name(g);
+
+	if (g->offers[g->chosen].share) {
+		page_say(out, ROLE_TEXT, _("Apply makes the file share the witness."));
+		return;
+	}
+	sayf(out, ROLE_TEXT, g->use == LUN_QUORUM
+	     ? _("Apply moves the quorum to %s. The VMs keep running, and the old LUN keeps its "
+		 "data.")
+	     : _("Apply connects %s to every node, and adds it to the cluster."), name);
+	if (found && found->verdict == LUN_EMPTY)
+		sayf(out, ROLE_WARN, _("Formats LUN %s, which is empty."), name);
+	else
+		sayf(out, ROLE_FAIL, _("ERASES LUN %s; asks if it holds data."), name);
+}
+
+static bool
+has_outcome(const struct chapters *s)
+{
+	return s->outcome.known && s->outcome.page == s->page && s->outcome.text.len;
+}
+
+/* The frame adds a failure after these lines. */
+static bool
+pending_say(struct chapters *s, const struct lun_change *c, struct page_lines *out)
+{
+	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES);
+
+	if (discover_say(s, out))
+		return true;
+	if (lun_guide_corrects(&lun_page_of(s)->guide))
+		return sayf(out, ROLE_TEXT, _("Resume first takes back the earlier values, and then "
+					      "applies these."));
+	bool failed = has_outcome(s) || panel_trouble(s);
+
+	if (!failed) {
+		lun_change_describe(c, &text);
+		str_addc(&text, ' ');
+	}
+	lun_change_witness_add(s->w, c, &text);
+	page_say(out, ROLE_WARN, str_text(&text));
+	return !failed;
+}
+
+static bool
+change_say(struct chapters *s, struct page_lines *out)
+{
+	struct lun_page *p = lun_page_of(s);
+	const struct lun_change *c = pending_any(s, p);
+	const struct task *trouble = panel_trouble(s);
+
+	if (trouble && task_gives(trouble, "reach"))
+		return false;
+	if (pending(s))
+		return pending_say(s, c, out);
+	if (c)
+		return sayf(out, ROLE_WARN, _("Chapter %d is not finished. Resume or cancel it first."),
+			    panel_number(s, page_for(s, c->use)));
+	if (p->ended == ENDED_DONE)
+		return sayf(out, ROLE_OK, p->guide.use == LUN_QUORUM
+			    ? _("The quorum is now on %s.") : _("Every node can now run VMs on %s."),
+			    lun_guide_name(&p->guide));
+	if (has_outcome(s) || !is_built(s))
+		return false;
+	if (s->file_refusal.code) {
+		page_say(out, ROLE_WARN, s->file_refusal.what);
+		page_say(out, ROLE_TEXT, s->file_refusal.hint);
+	} else if (p->ended == ENDED_CANCELLED && !p->look) {
+		page_say(out, ROLE_OK, _("The change is cancelled, and taken out of the cluster file."));
+	} else if (!discover_say(s, out)) {
+		proposal_say(s, out);
+	}
+	return true;
+}
+
+/* ---- the table ---- */
+
+static const char *
+change_purpose(struct chapters *s)
+{
+	if (pending(s) && !panel_is_busy(s))
+		return "";
+	return page_type(s, s->page) == &page_quorum
+		       ? _("Moves the quorum to another disk or another NAS.")
+		       : _("Gives the running cluster another LUN for VMs.");
+}
+
+static int
+table(struct chapters *s, const struct area *a)
+{
+	const struct lun_page *p = lun_page_of(s);
+	const struct lun_guide *g = &p->guide;
+	const struct lun_change *c = pending(s);
+	struct facts f = { 0 };
+
+	if (p->look && nas_look_obstacle(p->look))
+		return access_paint(s, &p->look->model, p->look->target, p->look, a);
+	if (c && c->state == LUN_CHANGE_BEGUN)
+		facts_of_progress(&f, s->w->view, c->use, c->lun);
+	else
+		facts_of_luns(&f, s->w->view, g->use,
+			      c || g->offers[g->chosen].share ? NULL : lun_guide_name(g));
+	int rows = page_facts_rows(&f, a->w);
+
+	if (a->h)
+		page_facts_paint(s->w->view, &f, a);
+	facts_done(&f);
+	return rows;
+}
+
+static int
+table_rows(struct chapters *s, int w)
+{
+	return table(s, &(struct area){ .w = w });
+}
+
+static void
+table_paint(struct chapters *s, const struct area *a)
+{
+	table(s, a);
+}
+
+static void
+change_forget(void *state)
+{
+	lun_form_forget(state);
+}
+
+#define LUN_CHANGE_PAGE                                                                           \
+	.size = sizeof(struct lun_page), .forget = change_forget, .open = change_open,            \
+	.close = lun_form_close, .update = change_update, .commit = lun_form_commit,              \
+	.key = change_key, .purpose = change_purpose, .table_rows = table_rows,                   \
+	.table_paint = table_paint, .say = change_say, .button = change_button,                   \
+	.checked = change_checked, .change_over = change_over
 
 const struct page_type page_add_storage = { "add-storage", LUN_CHANGE_PAGE, .word = storage_word };
 const struct page_type page_quorum = { "quorum", LUN_CHANGE_PAGE, .word = quorum_word };
 
-/* The cockpit keeps its user, and has dialogs for these two. */
-bool
-chapters_show_extra(struct wizard *w, enum lun_use use)
+void
+screen_lun_change(struct wizard *w, enum lun_use use)
 {
 	struct chapters *s = (struct chapters *)w->chapters;
+	bool from_cockpit = screen_cockpit_is_open(w);
 
-	if (!s || !app_has(w->app, w->chapters) || screen_cockpit_is_open(w))
-		return false;
+	if (!s || !app_has(w->app, w->chapters))
+		return;
 	while (app_top(w->app) != &s->screen)
 		app_pop(w->app);
 	s->in_list = true;
-	if (!panel_go(s, w->view->chapters.n + (use == LUN_QUORUM ? EXTRA_QUORUM : EXTRA_STORAGE)))
-		return true;
+	if (!panel_go(s, page_for(s, use)))
+		return;
+	s->following = w->seeks_cockpit = false;
 	s->focus = ON_NEXT;
-	if (extra_of(s)->saved && panel_has_cluster(s) && !panel_is_busy(s))
+	lun_page_of(s)->to_cockpit = from_cockpit;
+	if (lun_page_of(s)->ended == ENDED_DONE && !panel_is_busy(s))
 		again_press(s);
-	return true;
 }

@@ -343,6 +343,9 @@ panel_looked(struct chapters *s)
 
 	early_checks_wait(s->w);
 	s->prospect.known = false;
+	for (size_t page = last + 1; page < panel_pages(s); page++)
+		if (panel_word(s, page) > VIEW_OK)
+			first = last = page; /* a pending change explains the chapters' work */
 	if (s->following && s->in_list && !panel_is_extra(s) && first != s->page &&
 	    !s->settings.draft) {
 		s->queued = s->queued == PRESS_BUILD ? PRESS_BUILD : PRESS_NOTHING;
@@ -601,7 +604,7 @@ common_key(struct chapters *s, const struct key *k)
 			panel_press(s, panel_right(s));
 		return panel_trouble(s) || s->w->running;
 	case ACTION_APPLY: case ACTION_RECHECK: case ACTION_EDIT: case ACTION_COCKPIT:
-	case ACTION_DRILLS: case ACTION_UNDO: case ACTION_VALUES: case ACTION_FIND:
+	case ACTION_DRILLS: case ACTION_UNDO: case ACTION_FIND:
 	case ACTION_PROBLEMS:
 		return !panel_save(s) || (k->action == ACTION_RECHECK && wizard_checking(s->w));
 	default:

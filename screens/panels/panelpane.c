@@ -1,12 +1,9 @@
-/* The panels as a box in the screen of the chapters, and as a screen of their own. */
+/* The panels as a box below the matrix of tasks. */
 #include "screens/panels/panelpane.h"
 
 #include <string.h>
 #include "base/nls.h"
 #include "base/text.h"
-#include "screens/panels/lunguidedialog.h"
-#include "screens/screens.h"
-#include "wizard/wizardcockpit.h"
 
 enum { GAP = 2, MARGIN = 2 /* frame and a blank */, LABEL_MAX = 28, WANTED_LEAST = 16 };
 enum { FOUND_LEAST = 13 };
@@ -134,32 +131,6 @@ panel_pane_paint(const struct panel *p, size_t first, const struct area *a, cons
 	return i;
 }
 
-/* ---- the screen ---- */
-
-struct panels {
-	struct screen screen;
-	struct wizard *w;
-	struct panel panel;
-	size_t top, end; /* the rows that are shown */
-};
-
-static const char *
-panels_title(struct screen *screen)
-{
-	(void)screen;
-	return _("desired and actual state");
-}
-
-static const char *
-panels_hint(struct screen *screen)
-{
-	const struct wizard *w = ((struct panels *)screen)->w;
-
-	return w->running ? working_hint(w)
-			  : _("Desired: from the cluster file. Actual: at the last check. F5 "
-			      "checks again.");
-}
-
 size_t
 panel_pane_last_top(const struct panel *p, const struct area *a)
 {
@@ -170,75 +141,4 @@ panel_pane_last_top(const struct panel *p, const struct area *a)
 	while (first && (rows += row_height(&p->rows.at[first - 1], &c)) <= a->h)
 		first--;
 	return first && first == p->rows.n ? first - 1 : first;
-}
-
-static void
-panels_paint(struct screen *screen, const struct area *a)
-{
-	struct panels *s = (struct panels *)screen;
-
-	if (!s->w->view)
-		return;
-	panel_fill(&s->panel, s->w->view, wizard_verdict(s->w), NULL);
-	size_t limit = panel_pane_last_top(&s->panel, a);
-
-	s->top = s->top < limit ? s->top : limit;
-	s->end = panel_pane_paint(&s->panel, s->top, a, "PgDn");
-	paint_cursor(a, 1, MARGIN);
-}
-
-static bool
-panels_key(struct screen *screen, const struct key *k)
-{
-	struct panels *s = (struct panels *)screen;
-	size_t page = s->end > s->top ? s->end - s->top : 1;
-	size_t last = s->panel.rows.n ? s->panel.rows.n - 1 : 0;
-
-	switch (k->action) {
-	case ACTION_UP: s->top -= s->top > 0; return true;
-	case ACTION_DOWN: s->top += s->top < last; return true;
-	case ACTION_PAGE_UP: s->top -= s->top < page ? s->top : page; return true;
-	case ACTION_PAGE_DOWN: s->top = s->end <= last ? s->end : s->top; return true;
-	case ACTION_HOME: s->top = 0; return true;
-	case ACTION_END: s->top = last; return true;
-	case ACTION_RECHECK: wizard_check(s->w); return true;
-	case ACTION_QUORUM: screen_lun_guide(s->w, LUN_QUORUM); return true;
-	case ACTION_ADD: screen_lun_guide(s->w, LUN_VM); return true;
-	default:
-		return false;
-	}
-}
-
-static void
-panels_actions(struct screen *screen, struct action_set *set)
-{
-	(void)screen;
-	action_add(set, ACTION_RECHECK);
-	action_add(set, ACTION_BACK);
-	action_add(set, ACTION_QUORUM);
-	action_add_as(set, ACTION_ADD, _("Add storage"));
-}
-
-static void
-panels_close(struct screen *screen)
-{
-	panel_done(&((struct panels *)screen)->panel);
-	free(screen);
-}
-
-void
-screen_panels(struct wizard *w, const struct chapter *chapter)
-{
-	static const struct screen_ops ops = {
-		.title = panels_title, .hint = panels_hint, .paint = panels_paint,
-		.key = panels_key, .actions = panels_actions, .close = panels_close,
-	};
-	struct panels *s = xcalloc(1, sizeof *s);
-
-	*s = (struct panels){ .screen.ops = &ops, .w = w };
-	panel_fill(&s->panel, w->view, NULL, NULL);
-	for (size_t i = 0; i < s->panel.rows.n; i++)
-		if (s->panel.rows.at[i].chapter == chapter)
-			s->top = i;
-	app_push(w->app, &s->screen);
 }

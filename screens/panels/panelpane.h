@@ -15,7 +15,5 @@ size_t panel_pane_paint(const struct panel *p, size_t first, const struct area *
 			const char *more);
 /* The last row to begin with that still fills the box. */
 size_t panel_pane_last_top(const struct panel *p, const struct area *a);
-/* All panels on one screen, beginning at those of this chapter. */
-void screen_panels(struct wizard *w, const struct chapter *chapter);
 
 #endif

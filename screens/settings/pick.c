@@ -183,20 +183,6 @@ settings_pick_hint(const struct settings *s)
 	return _("Ctrl-T lists the choices. Esc: back to the sections. F12 saves and continues.");
 }
 
-/* The LUNs of the open cluster are listed with their contents, unless that list would lack one. */
-static bool
-luns_are_known(const struct settings *s)
-{
-	const struct lun *l;
-
-	if (!s->w->map)
-		return false;
-	vec_each(l, &s->model.luns)
-		if (!model_lun(&s->w->ws.model, l->name))
-			return false;
-	return true;
-}
-
 void
 settings_pick(struct settings *s)
 {
@@ -211,11 +197,6 @@ settings_pick(struct settings *s)
 	} else if (is_bmc(s, f)) {
 		if (form_commit_all(&s->form))
 			settings_bmc(s, settings_object(s));
-	} else if (f->refers && f->to == SECTION_LUN && luns_are_known(s)) {
-		CLEAN_STR current = STR_INIT(PATH_SIZE);
-
-		field_get(f, settings_object(s), &current);
-		screen_luns(s->w, str_text(&current), value_taken, s);
 	} else if (is_of_portal(f)) {
 		portal_offer(s, f);
 	} else {

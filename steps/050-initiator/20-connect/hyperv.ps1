@@ -62,6 +62,11 @@ function Check {
 	if ($disk.Count -gt 1) {
 		fail 'two-sessions' $target_name $sessions.Count
 	}
+	# A login for a wrong LUN number has left its session.
+	if (($disk.Count -eq 0) -and ($task_undo -eq 'yes') -and
+		(@(rows $luns | Where-Object -FilterScript { ($_[1] -eq $target_name) -and ($_[7] -eq 'present') }).Count -eq 0)) {
+		return
+	}
 	if ($disk.Count -ne 1) {
 		todo 'no-disk' $lun_name $lun_number
 	}
@@ -76,11 +81,11 @@ function Check {
 	if ((connect_needed) -and (@(connect_busy $disk).Count -eq 0)) {
 		todo 'no-disk' $lun_name $lun_number
 	}
-	if (@($sessions | Where-Object -FilterScript { -not $_.IsPersistent }).Count -gt 0) {
-		todo 'not-lasting' $target_name
-	}
 	if ($task_undo -eq 'yes') {
 		return
+	}
+	if (@($sessions | Where-Object -FilterScript { -not $_.IsPersistent }).Count -gt 0) {
+		todo 'not-lasting' $target_name
 	}
 	connect_check_paths
 	if (-not (by_hand)) {

@@ -252,10 +252,11 @@ connect_path_holds()
 	[ -n "$connect_examined" ] || lun_check_outside_use "$disk" || return
 	connect_examined=yes
 	value lun.wwid "$wwid"
+	[ "$task_undo" != yes ] || return 0
 	connect_multipath || connect_linked || todo no-link "$lun_name" "$wwid" || return
 	connect_lasting || todo not-lasting "$target_name" || return
-	connect_has_chap || [ "$task_undo" = yes ] || todo no-chap "$target_name" "$target_chap_user" || return
-	connect_same_password || [ "$task_undo" = yes ] || todo other-password "$target_name" || return
+	connect_has_chap || todo no-chap "$target_name" "$target_chap_user" || return
+	connect_same_password || todo other-password "$target_name" || return
 	connect_recorded && connect_waits || todo gives-up "$lun_name" "$target_name" || return
 	disk_check_size || return
 	connect_same_login || warn old-login "$node_name" "$target_name"
@@ -269,6 +270,20 @@ connect_is_left()
 	! connect_each connect_lacks_disk || ! path_each "$target_name" connect_unbound connect_lacks_disk
 }
 
+# True if the target's only LUN is leaving, and the login that bascule made for it has left a session or a record.
+connect_is_stray()
+{
+	local stray_name stray_target stray_rest
+	while IFS=$bascule_tab read -r stray_name stray_target stray_rest; do
+		[ "$stray_target" = "$target_name" ] || continue
+		[ "$stray_name" = "$lun_name" ] && [ "${stray_rest##*"$bascule_tab"}" != present ] || return
+	done <<-EOF
+	$luns
+	EOF
+	proof_file "login-$target_name"
+	[ -e "$proof" ]
+}
+
 check()
 {
 	away=
@@ -277,6 +292,9 @@ check()
 	if [ "$task_undo" = yes ] && connect_multipath && connect_is_left; then
 		value lun.wwid "$wwid"
 		return
+	fi
+	if [ "$task_undo" = yes ] && ! connect_is_left && connect_is_stray; then
+		return 0
 	fi
 	connect_postpone
 	connect_each connect_path_holds || return
@@ -404,10 +422,38 @@ connect_leave()
 	rm -f "$proof"
 }
 
+connect_target_is_used()
+{
+	local used_session used_dir disk
+	target_sessions "$target_name"
+	for used_session in $target_sessions; do
+		for used_dir in "$used_session"/device/target*/*/block/*; do
+			[ -d "$used_dir" ] || continue
+			disk=${used_dir##*/}
+			lun_user
+			[ -z "$user" ] && lun_closed || return 0
+			[ ! -e /etc/default/sbd ] || lun_no_mailbox || return 0
+		done
+	done
+	return 1
+}
+
+# Status 21 means that there is no session, as after a refused login.
+connect_abandon()
+{
+	connect_record || return 0
+	connect_node -u || [ $? -eq 21 ] || return
+	connect_node -o delete
+}
+
 undo()
 {
 	if connect_multipath; then
 		connect_each connect_part && path_each "$target_name" connect_unbound connect_part || return
 	fi
-	connect_each connect_leave && path_each "$target_name" connect_unbound connect_leave
+	connect_each connect_leave && path_each "$target_name" connect_unbound connect_leave || return
+	connect_is_stray || return 0
+	connect_target_is_used || connect_each connect_abandon || return
+	proof_file "login-$target_name"
+	rm -f "$proof"
 }
