@@ -318,14 +318,14 @@ body_paint(struct chapters *s, const struct area *a)
 		table ? table + 2 : 0,
 	};
 
-	heights_fit(&h, a->h, table ? 1 + (type->table_rows ? table : (int)facts.rows.n) : 0);
+	heights_fit(&h, a->h, table ? 1 + (own >= 0 ? table : (int)facts.rows.n) : 0);
 	struct area rest = area_rows(a, h.purpose + h.form, -1),
 		    part = area_rows(&rest, 0, h.facts);
 
 	if (h.purpose)
 		paint_wrap(a, 0, ROLE_TEXT, purpose(s));
-	if (part.h > table + 1 || part.h > FACT_ROWS_LEAST + 1)
-		part = area_rows(&part, 0, part.h - (part.h != table + 1));
+	if (part.h > table + 1)
+		part = area_rows(&part, 0, table + 1);
 	if (own >= 0 && table && part.h > 1)
 		type->table_paint(s, &part);
 	else if (part.h >= FACT_ROWS_LEAST || (table && part.h > table))
@@ -350,7 +350,7 @@ warnings_room(struct chapters *s, const struct area *body)
 		return 0;
 	if (type->paint)
 		return body->h / 3;
-	if (type->table_rows)
+	if (type->table_rows && type->table_rows(s, body->w) >= 0)
 		room -= type->table_rows(s, body->w) + 1;
 	return larger(room, 2);
 }
