@@ -6,7 +6,12 @@
 #include "engine/model/model.h"
 #include "tui/app.h"
 
-enum host_field { HOST_LOCKED, HOST_OPEN, HOST_BLANK /* open, and shown empty */ };
+enum host_field {
+	HOST_LOCKED,
+	HOST_OPEN,  /* unless the panel locks it */
+	HOST_BLANK, /* likewise, and it is shown empty */
+	HOST_WRONG, /* the apply has failed for its value, and no other editor could correct it */
+};
 enum host_event { HOST_CHECKED, HOST_APPLIED, HOST_DRILLED };
 
 struct host_button {

@@ -341,6 +341,8 @@ page_summary(struct chapters *s, struct page_lines *out)
 		page_say(out, ROLE_TEXT, _("A drill needs a VM that the cluster runs."));
 		return true;
 	}
+	if (s->w->setup.host)
+		return true;
 	if (!*vm->address)
 		str_addf(&text, _("A drill pings the VM. Up enters the address of %s."), vm->name);
 	else if (is_next(s, "drill/live", page_of(s)->migrated))

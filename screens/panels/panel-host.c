@@ -103,6 +103,8 @@ host_fields_update(struct chapters *s)
 		struct form_field *f = &s->fields[i];
 		enum host_field how = f->id ? host->field(host->ctx, f->id) : HOST_LOCKED;
 
+		if (how == HOST_WRONG && !panel_is_extra(s))
+			f->read_only = panel_is_busy(s);
 		f->read_only |= how == HOST_LOCKED || f->type == FORM_BUTTON;
 		f->blank = how == HOST_BLANK && (!f->read_only || s->w->running);
 		f->empty = f->blank ? "" : f->empty;

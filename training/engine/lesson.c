@@ -67,7 +67,7 @@ lesson_commands(const struct stage *s, struct str *out)
 {
 	const char *const only[] = { s->ex->runbook, NULL };
 	struct task *const *t;
-	if (s->work && (s->work->commands.len || s->ex->panel)) {
+	if (s->work && (s->work->commands.len || (s->ex->panel && s->ex->edits.n))) {
 		str_add(out, str_text(&s->work->commands));
 		return out->len > 0;
 	}

@@ -73,7 +73,11 @@ field_judge(void *ctx, const char *id)
 
 	if (edit < 0)
 		return HOST_LOCKED;
-	return build_is_blank(h->t->tutor.stage, (size_t)edit) ? HOST_BLANK : HOST_OPEN;
+	const struct stage *s = h->t->tutor.stage;
+
+	if (build_is_blank(s, (size_t)edit))
+		return HOST_BLANK;
+	return s->work->build.trap && s->work->build.trap->says.n ? HOST_WRONG : HOST_OPEN;
 }
 
 static void
@@ -188,6 +192,17 @@ ask_press(void *ctx)
 }
 
 static void
+hint_press(void *ctx)
+{
+	struct hosted *h = ctx;
+	struct err err = { 0 };
+
+	h->note = NOTE_HINT;
+	tutor_hint(&h->t->tutor, &err);
+	error_show(h, &err);
+}
+
+static void
 next_press(void *ctx)
 {
 	exercise_next_open(((struct hosted *)ctx)->t);
@@ -250,6 +265,8 @@ button_find(void *ctx, bool right, struct host_button *ret)
 
 	if (!right && (t->progress.shown || t->progress.solved) && (!reached || hosted_ask(h)))
 		*ret = next;
+	else if (!right && !t->ex->tool)
+		*ret = (struct host_button){ _("Hint"), _("Enter shows the next hint."), hint_press };
 	else if (right && hosted_ask(h) && t->ex->tool)
 		*ret = (struct host_button){
 			_("Answer"), _("Type the number of your answer, or press Enter."), ask_press };
@@ -279,13 +296,10 @@ key_take(void *ctx, const struct key *k)
 	struct hosted *h = ctx;
 	struct tutor *t = &h->t->tutor;
 	const struct exercise_ask *a = hosted_ask(h);
-	struct err err = { 0 };
 
 	switch (k->action) {
 	case ACTION_HINT:
-		h->note = NOTE_HINT;
-		tutor_hint(t, &err);
-		error_show(h, &err);
+		hint_press(h);
 		return true;
 	case ACTION_SOLUTION:
 		exercise_solution_ask(h->t, solution_shown, h);
