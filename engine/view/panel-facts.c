@@ -415,6 +415,7 @@ steps_fold(struct filling *g, size_t from)
 			has_work |= f->rows.at[i].cells[c].word >= VIEW_STOPPED;
 		if (has_work)
 			str_addf(&names, "%s%s", names.len ? _("; ") : "", f->rows.at[i].label);
+		f->unfinished_count += has_work;
 		free(f->rows.at[i].cells);
 	}
 	f->rows.n = from;

@@ -20,6 +20,7 @@ struct fact_row {
 struct facts {
 	VEC(struct fact_row) rows;
 	const char *unfinished; /* names the steps with work that have no row; may be NULL */
+	size_t unfinished_count;
 	struct arena *arena;
 };
 

@@ -79,14 +79,16 @@ merged_paint(const struct view *v, const struct fact_row *row, const struct area
 	paint_clip(a, 0, 0, a->w, view_word_role(gravest->word), str_text(&text), CLIP_END);
 }
 
-/* On one line, if there is no room for all of it. */
+/* Without room for their names, the steps are counted. */
 static void
 unfinished_paint(const struct facts *f, const struct area *a, int y)
 {
 	if (y + paint_wrap_rows(a->w, f->unfinished) <= a->h)
 		paint_wrap(a, y, ROLE_DIM, f->unfinished);
 	else
-		paint_clip(a, y, 0, a->w, ROLE_DIM, f->unfinished, CLIP_END);
+		paint_textf(a, y, 0, ROLE_DIM,
+			    P_("%zu more step is not done yet.", "%zu more steps are not done yet.",
+			       f->unfinished_count), f->unfinished_count);
 }
 
 int
