@@ -292,6 +292,8 @@ wants_discover(struct chapters *s)
 {
 	const struct lun_page *p = lun_page_of(s);
 
+	if (s->w->setup.host) /* its simulated NAS shows what it holds only to a run */
+		return false;
 	if (!lun_form_can_discover(s) || (pending(s) && !lun_guide_corrects(&p->guide)))
 		return false;
 	if (p->look)

@@ -27,7 +27,7 @@ static const bool allowed_presses[PRESS__COUNT] = {
 	[PRESS_OWN_MIDDLE] = true, [PRESS_OWN_RIGHT] = true,
 };
 
-/* The pages whose own buttons are offered. A field is open only if the host names it. */
+/* The pages whose own right button is offered. A field is open only if the host names it. */
 static const char allowed_buttons[] = "add-storage quorum";
 
 bool
@@ -75,7 +75,7 @@ host_button(struct chapters *s, enum panel_focus which, struct page_button *ret,
 	const struct wizard_host *host = s->w->setup.host;
 	struct host_button b;
 
-	*closed = host && !word_in(allowed_buttons, host->page);
+	*closed = host && (which != ON_NEXT || !word_in(allowed_buttons, host->page));
 	if (!host || which < ON_MIDDLE || panel_is_busy(s) || s->settings.draft ||
 	    !host->button(host->ctx, which == ON_NEXT, &b))
 		return false;

@@ -229,10 +229,15 @@ attempt_run(struct attempt *a, enum run_mode mode)
 int
 build_begin(struct stage *s, struct err *err)
 {
+	const struct lun *l;
+
 	s->work->build.quorum = s->ws.model.quorum;
 	if (!machines_enter(s, "", err))
 		attempt_run(&(struct attempt){ .s = s, .name = "" }, MODE_CHECK);
 	s->ws.sv->world_close();
+	vec_each(l, &s->ws.model.luns) /* as "Quorum move" does */
+		if (work_adds_lun(s, l) && l->use == LUN_QUORUM)
+			str_put(s->ws.model.quorum.lun, sizeof s->ws.model.quorum.lun, l->name);
 	return err->code;
 }
 
@@ -297,6 +302,20 @@ is_done(const struct task *t)
 	return t->state == TASK_OK || t->state == TASK_CHANGED || t->state == TASK_SKIPPED;
 }
 
+static bool
+lacks_addition(const struct stage *s, const struct model *m)
+{
+	const struct lun *l;
+
+	vec_each(l, &s->ws.model.luns) {
+		const struct lun *added = model_lun(m, l->name);
+
+		if (work_adds_lun(s, l) && (!added || added->state != PRESENT))
+			return true;
+	}
+	return false;
+}
+
 void
 build_observe(struct stage *s, const struct plan *plan, const struct model *m, bool applied,
 	      struct str *erased)
@@ -321,8 +340,12 @@ build_observe(struct stage *s, const struct plan *plan, const struct model *m, b
 	}
 	b->changed |= applied;
 	b->erased |= erased->len > 0;
-	if (applied || b->trap != trap)
-		b->trap = applied ? trap : NULL;
+	if (applied)
+		b->trap = trap;
+	if (lacks_addition(s, m)) { /* the steps of the other LUNs prove nothing */
+		findings_drop(s);
+		b->succeeded = false;
+	}
 }
 
 void

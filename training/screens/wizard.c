@@ -362,6 +362,8 @@ run_ended(void *ctx, enum host_event event)
 
 	if (!h->open || (event == HOST_CHECKED && run_code(h->w.run) == EXIT_STOPPED))
 		return;
+	if (h->w.change && h->w.change->way_back) /* a correction takes its first try back */
+		event = HOST_CHECKED;
 	h->judged = true;
 	if (event != HOST_CHECKED)
 		h->note = NOTE_TRAP;
