@@ -669,14 +669,25 @@ status_software_ask()
 	EOF
 }
 
+status_device_read() { status_first_block "/dev/block/$1" >/dev/null; }
+
 # status_await_storage NAME READER [RESOURCE]
-# While that file system answers, or else all of them, it is only the node that is slow, and it gets more time.
+# While that file system and its disk answer, or else all of them, it is only the node that is slow, and it gets more
+# time. GFS2 answers statfs from memory, so a late read has the disk read too.
 status_await_storage()
 {
-	! status_await "$1" $status_storage_seconds "$2" || return 0
-	for status_file in "$status_folder/mount-${3:-}"*; do
-		[ -z "${3:-}" ] || [ "${status_file##*/}" = "mount-$3" ] || continue
-		[ ! -e "$status_file" ] || flock -n "$status_file" true || return
+	local half=$((status_storage_seconds / 2)) id device asked=''
+	! status_await "$1" $half "$2" || return 0
+	while IFS=$bascule_tab read -r id _ device _; do
+		[ -n "$id" ] && [ "$id" = "${3:-$id}" ] || continue
+		status_begin "device-$id" status_device_read "$device"
+		asked="$asked mount-$id device-$id"
+	done <<-EOF
+	$status_mounts
+	EOF
+	! status_await "$1" $half "$2" || return 0
+	for id in $asked; do
+		flock -n "$status_folder/$id" true || return
 	done
 	status_await "$1" $((${status_seconds%.*} > 5 ? status_seconds - 4 : 1)) "$2"
 }
@@ -693,7 +704,10 @@ status_vms()
 		row unchecked definitions
 		return
 	fi
-	[ -z "$status_software" ] || status_bounded software "$status_seconds" status_software_ask || row unchecked &
+	if [ -n "$status_software" ]; then
+		status_begin software status_software_ask
+		status_await_storage software '' || row unchecked &
+	fi
 	while IFS=$bascule_tab read -r status_id status_point; do
 		status_begin "disks-$status_id" status_disks "$status_id"
 		status_await_storage "disks-$status_id" status_disks_print "${status_id#-}" ||
@@ -983,11 +997,14 @@ status_lan_works()
 status_follow()
 {
 	status_files='' status_shared='' status_points='' status_gaps='' status_spare=no status_fencing=''
-	status_agents='' status_idle=$bascule_tab
+	status_agents='' status_mounts='' status_idle=$bascule_tab
 	for line; do
 		status_rest=${line#*"$bascule_tab"}
 		case $line in
-		.mount*) status_mount "$status_rest" & ;;
+		.mount*)
+			status_mounts=$status_mounts$status_rest$bascule_newline
+			status_mount "$status_rest" &
+			;;
 		.files*) status_files=$status_files$status_rest$bascule_newline ;;
 		.ask*) status_agents=$status_agents$status_rest$bascule_newline ;;
 		.off*) status_idle=$status_idle$status_rest$bascule_tab ;;
