@@ -144,7 +144,8 @@ static void
 dialog_paint(struct screen *screen, const struct area *a)
 {
 	struct password_dialog *d = (struct password_dialog *)screen;
-	struct area box = paint_box(a, ROLE_BORDER, _("Passwords")), in = area_cols(&box, 1, box.w - 2);
+	struct area box = paint_box(a, ROLE_BORDER, _("Passwords"));
+	struct area in = area_cols(&box, 1, box.w - 2);
 	int rows = in.h >= HELP_ROWS + 2 ? in.h - HELP_ROWS - 1 : in.h;
 	struct area above = area_rows(&in, 0, rows);
 
@@ -168,8 +169,9 @@ dialog_hint(struct screen *screen)
 {
 	const struct password_dialog *d = (struct password_dialog *)screen;
 
-	return d->form.focus + 1 == d->entries.n ? _("Enter starts the run. Esc goes back.")
-						 : _("Enter goes to the next field. Esc goes back.");
+	if (d->form.focus + 1 == d->entries.n)
+		return _("Enter starts the run. Esc goes back.");
+	return _("Enter goes to the next field. Esc goes back.");
 }
 
 static bool
@@ -219,7 +221,9 @@ password_dialog_open(struct wizard *w, const struct forecast *f, void (*then)(vo
 {
 	struct password_dialog *d = xcalloc(1, sizeof *d);
 
-	*d = (struct password_dialog){ .screen.ops = &dialog_ops, .w = w, .then = then, .ctx = ctx };
+	*d = (struct password_dialog){
+		.screen.ops = &dialog_ops, .w = w, .then = then, .ctx = ctx,
+	};
 	entries_find(d, f->plan);
 	if (!d->entries.n) {
 		dialog_close(&d->screen);

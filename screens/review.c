@@ -83,8 +83,8 @@ review_hint(struct screen *screen)
 	if (s->focus == ON_GO)
 		return s->mode == MODE_UNDO
 			       ? _("Enter starts the run. It asks only before it erases data.")
-			       : _("Enter starts the run. It asks nothing more, and makes only these "
-				   "changes.");
+			       : _("Enter starts the run. It asks nothing more, and makes only "
+				   "these changes.");
 	return _("Nothing has been changed yet. F12, then Enter starts. Down goes to the steps.");
 }
 

@@ -89,8 +89,8 @@ domain_help_add(struct str *out, const struct domain *d, bool is_new)
 	else if (!is_new)
 		str_addf(out, _("Password of the Administrator of the domain %s."), d->name);
 	else
-		str_add(out, _("Password of the domain Administrator. Creating the domain sets this "
-			       "password, and machines join the domain with it."));
+		str_add(out, _("Password of the domain Administrator. Creating the domain sets "
+			       "this password, and machines join the domain with it."));
 }
 
 void
@@ -101,12 +101,12 @@ secret_help_add(struct str *out, const struct model *m, const char *name, bool i
 	if (!strcmp(name, "domain.admin"))
 		domain_help_add(out, &m->domain, is_new);
 	else if (str_starts(name, "chap."))
-		str_addf(out, _("CHAP password that the nodes use to log in to the iSCSI target %s. "
-				"For a new target, this sets the password."),
+		str_addf(out, _("CHAP password that the nodes use to log in to the iSCSI target "
+				"%s. For a new target, this sets the password."),
 			 name + strlen("chap."));
 	else if (str_starts(name, "backup."))
-		str_add(out, _("Password that encrypts the backups. Keep a copy outside the cluster: "
-			       "no backup can be read without it."));
+		str_add(out, _("Password that encrypts the backups. Keep a copy outside the "
+			       "cluster: no backup can be read without it."));
 	else if (str_starts(name, "fence."))
 		str_add(out, _("The nodes log in to this fence device with it."));
 	if (out->len > before)

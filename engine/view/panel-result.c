@@ -180,7 +180,8 @@ facts_result_add(struct str *out, const struct view *v, const struct status *sta
 		ok += (*t)->step->run != RUN_MANUAL && view_task_word(*t) == VIEW_OK;
 	}
 	if (out->len == before && all)
-		str_addf(out, P_("%zu of %zu task is OK.", "%zu of %zu tasks are OK.", all), ok, all);
+		str_addf(out, P_("%zu of %zu task is OK.", "%zu of %zu tasks are OK.", all), ok,
+			 all);
 	if (manual)
 		str_addf(out, "%s%s", out->len > before ? " " : "",
 			 _("Check the NAS's access list yourself."));

@@ -148,7 +148,8 @@ validation_key(struct chapters *s, const struct key *k)
 
 	if (s->focus == ON_RAIL)
 		return false;
-	if (k->action == ACTION_DOWN && (scroll->painted ? scroll->more : panel_warnings(s, s->page) > 1))
+	if (k->action == ACTION_DOWN &&
+	    (scroll->painted ? scroll->more : panel_warnings(s, s->page) > 1))
 		scroll->first++;
 	else if (k->action == ACTION_UP && scroll->first)
 		scroll->first--;

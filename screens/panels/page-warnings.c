@@ -23,11 +23,11 @@ chapter_of(const struct model *m, const struct remark *one)
 	return "";
 }
 
-size_t
-page_warnings_add(const struct chapters *s, struct str *out)
+static size_t
+warnings_add(const struct chapters *s, size_t page, struct str *out)
 {
 	const struct model *m = &s->w->ws.model;
-	const char *id = page_id(s, s->page), *text;
+	const char *id = page_id(s, page), *text;
 	const struct remark *one;
 	size_t n = 0;
 
@@ -43,6 +43,20 @@ page_warnings_add(const struct chapters *s, struct str *out)
 		n++;
 	}
 	return n;
+}
+
+size_t
+page_warnings_add(const struct chapters *s, struct str *out)
+{
+	return warnings_add(s, s->page, out);
+}
+
+size_t
+page_warnings_count(const struct chapters *s, size_t page)
+{
+	CLEAN_STR all = STR_INIT(WARNINGS_BYTES);
+
+	return warnings_add(s, page, &all);
 }
 
 static int

@@ -73,6 +73,7 @@ void page_section_paint(const struct area *a, const char *title); /* a rule with
 size_t page_settings_add(struct chapters *s, size_t from);
 /* page-warnings.c: what the survey and the file's reader have against this panel's values. */
 size_t page_warnings_add(const struct chapters *s, struct str *out); /* one a line; how many */
+size_t page_warnings_count(const struct chapters *s, size_t page);
 struct form_field page_warnings_button(struct chapters *s); /* is there if there are any */
 bool page_warnings_say(struct chapters *s, struct page_lines *out); /* the first; returns false */
 /* panel-keys.c: writes s->settings.draft, opens the cluster again and checks it. False if a value

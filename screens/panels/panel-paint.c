@@ -161,21 +161,30 @@ total_paint(const struct chapters *s, const struct area *frame)
 	paint_gauge(frame, frame->h - 1, 2, BAR, ROLE_OK, (long)done, (long)total);
 }
 
+/* After the mark of each chapter that has warnings, on its tasks or on its values. */
+static void
+stars_paint(struct chapters *s, const struct area *rows)
+{
+	for (size_t row = s->rail.top; row < s->rail_rows.n; row++) {
+		size_t page = (size_t)s->rail_rows.at[row];
+		bool here = s->focus == ON_RAIL && row == s->rail.focus;
+
+		if (rail_is_blank(s, row) ||
+		    (!panel_warnings(s, page) && !page_warnings_count(s, page)))
+			continue;
+		paint_text(rows, (int)(row - s->rail.top),
+			   text_width(chapters_mark(panel_word(s, page))),
+			   here ? ROLE_FOCUS : ROLE_WARN, "*");
+	}
+}
+
 static void
 rail_paint(struct chapters *s, const struct area *frame)
 {
 	struct area in = paint_box(frame, ROLE_BORDER, _("Chapters")), rows = area_cols(&in, 1, -1);
 
 	list_paint(&s->rail, &rows, s->focus == ON_RAIL);
-	for (size_t row = s->rail.top; row < s->rail_rows.n; row++) {
-		long page = s->rail_rows.at[row];
-
-		if (page >= 0 && panel_warnings(s, (size_t)page))
-			paint_text(&rows, (int)(row - s->rail.top),
-				   text_width(chapters_mark(panel_word(s, (size_t)page))),
-				   s->focus == ON_RAIL && row == s->rail.focus ? ROLE_FOCUS : ROLE_WARN,
-				   "*");
-	}
+	stars_paint(s, &rows);
 	if (!shows_verdict(s))
 		total_paint(s, frame);
 }
@@ -338,7 +347,7 @@ body_paint(struct chapters *s, const struct area *a)
 	facts_done(&facts);
 }
 
-/* Warnings come before the chapter's facts, but leave the form and a page's own table their rows. */
+/* Warnings displace the chapter's facts, but not the form or a page's own table. */
 static int
 warnings_room(struct chapters *s, const struct area *body)
 {

@@ -316,9 +316,11 @@ panel_hint(struct chapters *s)
 				    "to the chapters.")
 				: _("Enter applies this chapter. Tab goes to the chapters.");
 	case PRESS_BUILD:
-		return _("Enter lists all changes. After your approval, the build runs unattended.");
+		return _("Enter lists all changes. After your approval, the build runs "
+			 "unattended.");
 	case PRESS_PREVIEW:
-		return is_walk(s) ? _("Enter lists the changes up to this chapter, before any is made.")
+		return is_walk(s) ? _("Enter lists the changes up to this chapter, before any is "
+				      "made.")
 				  : _("Enter lists the changes before any is made.");
 	case PRESS_TASKS: return _("Enter lists each task of this chapter, with its output.");
 	case PRESS_DRILLS:
@@ -354,7 +356,8 @@ panel_actions(struct chapters *s, struct action_set *set)
 		set->help_only[shown[i]] = false;
 	set->help_only[ACTION_LOG] = !s->w->running;
 	set->help_only[ACTION_COCKPIT] = !wizard_verdict(s->w);
-	if (panel_can_build(s) && !panel_is_busy(s) && !(panel_is_extra(s) && panel_has_cluster(s))) {
+	if (panel_can_build(s) && !panel_is_busy(s) &&
+	    !(panel_is_extra(s) && panel_has_cluster(s))) {
 		action_add_as(set, ACTION_NEXT, _("Build the rest"));
 		set->help_only[ACTION_NEXT] = false;
 		set->help_only[ACTION_RECHECK] = true;

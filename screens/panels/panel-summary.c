@@ -291,7 +291,8 @@ panel_warnings_paint(struct chapters *s, const struct area *a, int room)
 	}
 	size_t n = all.n - shown;
 	CLEANUP(freep) char *rest = xasprintf(
-		shown ? P_("%zu more warning: see its task.", "%zu more warnings: see their tasks.", n)
+		shown ? P_("%zu more warning: see its task.",
+			   "%zu more warnings: see their tasks.", n)
 		      : P_("%zu warning: see its task.", "%zu warnings: see their tasks.", n), n);
 
 	if (n)
