@@ -219,7 +219,8 @@ wizard_open(struct wizard *w, const char *path, enum world world, note_fn note, 
 	if (world != WORLD_SIMULATED)
 		script_version_require();
 	passwords_open(&w->passwords, path, world);
-	advice_set_cluster(path, world, false);
+	if (!w->setup.host) /* its user has no file to name in a command */
+		advice_set_cluster(path, world, false);
 	int code = workspace_read(&w->ws, path, note, ctx);
 	if (code)
 		err_set(err, code, _("'%s' has errors"), path);
