@@ -6,12 +6,15 @@
 #include <string.h>
 #include <unistd.h>
 #include "base/nls.h"
+#include "base/paths.h"
 #include "base/wall.h"
 #include "engine/view/advice.h"
 #include "engine/view/runbook.h"
+#include "screens/panels/offline-panel.h"
 #include "wizard/change.h"
+#include "wizard/examples.h"
 
-enum { DOCUMENTS_MOST = 1000 /* of one day */ };
+enum { FILE_MAX = 4 << 20, DOCUMENTS_MOST = 1000 /* of one day */ };
 
 /* ---- the document ---- */
 
@@ -55,14 +58,39 @@ document_write(const struct offline *o, char **ret_name, struct err *err)
 	return err->code;
 }
 
+/* The edit of a panel goes into the cluster file, unless somebody has changed that meanwhile. */
+static int
+edit_write(struct review *s, struct err *err)
+{
+	const struct workspace *ws = &s->w->ws;
+	CLEAN_STR text = STR_INIT(FILE_MAX);
+
+	if (change_check_file(s->w, err) || file_read(ws->path, &text, err))
+		return err->code;
+	if (strcmp(str_text(&text), s->unedited) != 0) {
+		err_set(err, E_INPUT, _("%s has changed since the dry run was opened"), ws->path);
+		err_hint(err, _("Open the dry run again, and repeat the edit."));
+		return E_INPUT;
+	}
+	if (file_write(ws->path, ws->model.source, ws->model.source_len, 0644, err))
+		return err->code;
+	free(s->unedited);
+	s->unedited = NULL;
+	return 0;
+}
+
+/* A built-in example stays as it is. */
 void
 review_save(struct review *s)
 {
 	CLEANUP(freep) char *name = NULL;
 	struct err err = { 0 };
+	bool edits = s->unedited && !example_is_built_in(s->w->ws.path, &(struct err){ 0 });
 
-	if (document_write(s->dry, &name, &err))
+	if ((edits && edit_write(s, &err)) || document_write(s->dry, &name, &err))
 		wizard_error(s->w, &err);
+	else if (edits)
+		app_say(s->w->app, ROLE_OK, _("Saved as %s, and in the cluster file."), name);
 	else
 		app_say(s->w->app, ROLE_OK, _("Saved as %s."), name);
 }
@@ -77,23 +105,35 @@ review_save_hit(void *review, int y, int x)
 
 /* ---- opening ---- */
 
-/* Only reads the file, its baseline and the steps: no world is opened, and no lock taken. */
-static struct offline *
-offline_open(struct wizard *w, const char *path, const char *since, struct err *err)
+/* Opens the cluster file `path` with the text of the file `from`. It only reads that and the steps:
+ * no world is opened, and no lock taken. */
+static int
+file_open(struct wizard *w, const char *path, const char *from, struct err *err)
 {
 	enum world world = w->setup.dry_run && w->setup.world_given ? w->setup.world : WORLD_REAL;
+	CLEANUP(freep) char *kept = xstrdup(path);
+	struct workspace *ws = &w->ws;
 
 	wizard_close(w);
-	if (workspace_read(&w->ws, path, change_first_error, err) ||
-	    workspace_world(&w->ws, world, err) ||
-	    workspace_catalog(&w->ws, change_first_error, err) ||
-	    workspace_plan(&w->ws, &(struct selection){ 0 }, change_first_error, err))
-		return NULL;
-	advice_set_cluster(path, world, false);
-	struct offline *o = offline_new(&w->ws, since, err);
+	if (workspace_read(ws, from, change_first_error, err))
+		return E_INPUT;
+	free(ws->path);
+	ws->path = xstrdup(kept);
+	str_put(ws->model.path, sizeof ws->model.path, kept);
+	advice_set_cluster(kept, world, false);
+	return workspace_world(ws, world, err) || workspace_catalog(ws, change_first_error, err) ||
+	       workspace_plan(ws, &(struct selection){ 0 }, change_first_error, err);
+}
 
-	if (!o)
+/* Returns o. If that is NULL, it shows the error. */
+static struct offline *
+offline_show(struct wizard *w, struct offline *o, const struct err *err)
+{
+	if (!o) {
+		wizard_close(w);
+		wizard_error(w, err);
 		return NULL;
+	}
 	w->view = offline_view(o);
 	w->offline = true;
 	w->front->opened(w);
@@ -113,13 +153,61 @@ screen_dry_run(struct wizard *w, const char *path)
 	}
 	while (app_depth(w->app) > 1)
 		app_pop(w->app);
-	struct offline *o =
-		offline_open(w, kept, w->setup.dry_run ? w->setup.since : BASELINE_NONE, &err);
+	const char *since = w->setup.dry_run ? w->setup.since : BASELINE_NONE;
+	struct offline *o = file_open(w, kept, kept, &err) ? NULL : offline_new(&w->ws, since, &err);
 
-	if (o) {
+	if (offline_show(w, o, &err))
 		review_open_offline(w, o);
-	} else {
-		wizard_close(w);
-		wizard_error(w, &err);
-	}
+}
+
+/* ---- Add storage and Quorum move ---- */
+
+/* After the preview of a first build, the edit is one of that cluster once it is built. */
+static void
+edit_take(void *review, const char *draft)
+{
+	struct review *s = review;
+	struct wizard *w = s->w;
+	CLEANUP(baseline_done) struct baseline old = { .date = s->dry->baseline.date };
+	CLEANUP(freep) char *since = s->dry->since ? xstrdup(s->dry->since) : NULL;
+	int64_t unfinished = s->dry->unfinished;
+	struct err err = { 0 };
+
+	model_copy(&old.model, s->dry->of_edit ? &s->dry->baseline.model : &w->ws.model);
+	if (!s->unedited)
+		s->unedited = xstrndup(w->ws.model.source, w->ws.model.source_len);
+	review_empty(s);
+	struct offline *o =
+		file_open(w, w->ws.path, draft, &err) ? NULL : offline_against(&w->ws, &old, &err);
+
+	if (!o)
+		app_close(w->app, &s->screen);
+	if (!offline_show(w, o, &err))
+		return;
+	o->since = since ? xstrdup(since) : NULL;
+	o->unfinished = unfinished;
+	review_refill_offline(s, o);
+}
+
+bool
+review_offline_key(struct review *s, const struct key *k)
+{
+	if (k->action == ACTION_EXPORT)
+		review_save(s);
+	else if (k->action == ACTION_ADD || k->action == ACTION_QUORUM)
+		offline_panel_open(s->w, k->action == ACTION_ADD ? LUN_VM : LUN_QUORUM, edit_take, s);
+	else
+		return false;
+	return true;
+}
+
+bool
+review_tour_next(struct review *s)
+{
+	if (!s->offline || s->w->setup.dry_run ||
+	    (s->dry->of_edit &&
+	     strcmp(s->dry->baseline.model.quorum.lun, s->w->ws.model.quorum.lun) != 0))
+		return false;
+	offline_panel_open(s->w, s->dry->of_edit ? LUN_QUORUM : LUN_VM, edit_take, s);
+	return true;
 }

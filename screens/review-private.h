@@ -33,6 +33,7 @@ struct review {
 	VEC(struct review_note) notes;
 	bool offline; /* the dry run: no machine was asked, and nothing can be applied */
 	struct offline *dry; /* of the dry run; else NULL */
+	char *unedited;      /* the text of the cluster file, while a panel's edit is not saved */
 	bool brief;   /* the routine tasks of an edit are left out */
 	bool all;     /* unchanged tasks and tests are listed too */
 	bool folds;   /* the list is long, so that only one chapter shows its steps */
@@ -64,8 +65,13 @@ const char *review_go_label(const struct review *s);
 void review_back_hit(void *review, int y, int x);
 void review_go_hit(void *review, int y, int x);
 void review_open_offline(struct wizard *w, struct offline *take);
+void review_empty(struct review *s); /* frees all that depends on the open file */
+void review_refill_offline(struct review *s, struct offline *take);
 
 /* review-offline.c */
+bool review_offline_key(struct review *s, const struct key *k);
+/* After the last step: true if the first screen's dry run goes on with a change. */
+bool review_tour_next(struct review *s);
 void review_save(struct review *s);
 void review_save_hit(void *review, int y, int x);
 

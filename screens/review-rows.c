@@ -189,7 +189,7 @@ review_step_next(struct review *s)
 		step_select(s, step_first(s, r->chapter));
 	else if (r->step < s->entries.list.n)
 		step_select(s, r->step + 1);
-	else
+	else if (!review_tour_next(s))
 		s->focus = ON_BACK;
 }
 

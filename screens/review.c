@@ -60,6 +60,8 @@ list_hint(struct review *s)
 {
 	const struct review_row *r = review_row_selected(s);
 
+	if (!r && s->offline)
+		return _("a previews Add storage, and Q a Quorum move.");
 	if (r && !r->step && s->offline)
 		return _("No machine is contacted. Enter shows each step and its command.");
 	if (r && !r->step)
@@ -271,12 +273,8 @@ review_take_key(struct review *s, const struct key *k)
 	case ACTION_EXPLAIN:
 		review_explain(s);
 		return true;
-	case ACTION_EXPORT:
-		if (s->offline)
-			review_save(s);
-		return s->offline;
 	default:
-		return false;
+		return s->offline && review_offline_key(s, k);
 	}
 }
 
@@ -305,8 +303,12 @@ review_actions(struct screen *screen, struct action_set *set)
 	action_add_as(set, ACTION_PROBLEMS,
 		      s->brief ? _("Tasks") : s->all ? _("Changes") : _("All tasks"));
 	action_add(set, ACTION_FIND);
-	if (s->offline)
+	if (s->offline) {
 		action_add_as(set, ACTION_EXPORT, _("Save"));
+		action_add_as(set, ACTION_ADD, _("Add storage"));
+		action_add(set, ACTION_QUORUM);
+		set->help_only[ACTION_FIND] = set->help_only[ACTION_PROBLEMS] = s->dry->of_edit;
+	}
 	if (!is_only_screen(s))
 		action_add(set, ACTION_BACK);
 	if (s->folds)
@@ -325,6 +327,19 @@ review_editing(struct screen *screen)
 
 /* ---- opening and closing ---- */
 
+void
+review_empty(struct review *s)
+{
+	review_entries_done(&s->entries);
+	review_entries_done(&s->chapters);
+	review_summary_done(&s->summary);
+	s->forecast = forecast_free(s->forecast);
+	s->plan = plan_free(s->plan);
+	s->dry = offline_free(s->dry);
+	s->rows.n = s->notes.n = 0;
+	s->open = NULL;
+}
+
 static void
 review_close(struct screen *screen)
 {
@@ -333,12 +348,8 @@ review_close(struct screen *screen)
 
 	change_cancel(s->w);
 	list_done(&s->list);
-	review_entries_done(&s->entries);
-	review_entries_done(&s->chapters);
-	review_summary_done(&s->summary);
-	s->forecast = forecast_free(s->forecast);
-	s->plan = plan_free(s->plan);
-	s->dry = offline_free(s->dry);
+	review_empty(s);
+	free(s->unedited);
 	if (s->offline && s->w->offline)
 		wizard_close(s->w);
 	vec_each(word, &s->words)
@@ -488,6 +499,23 @@ screen_review_change(struct wizard *w, const struct selection *sel)
 	screen_review(w, MODE_APPLY, sel);
 	if (app_top(w->app)->ops != &review_ops)
 		change_cancel(w);
+}
+
+void
+review_refill_offline(struct review *s, struct offline *take)
+{
+	s->dry = take;
+	s->plan = wizard_plan(s->w, &s->sel);
+	if (!s->plan) {
+		review_leave(s);
+		return;
+	}
+	s->filtered = false;
+	s->focus = ON_LIST;
+	list_done(&s->list);
+	offline_fill(s);
+	list_init(&s->list, &review_row_ops, s, NULL, COLUMN__COUNT);
+	app_refresh(s->w->app);
 }
 
 void

@@ -456,15 +456,22 @@ static const struct screen_ops chapters_ops = {
 };
 
 void
-screen_chapters(struct wizard *w)
+chapters_init(struct chapters *s, struct wizard *w, size_t page)
 {
-	struct chapters *s = xcalloc(1, sizeof *s);
 	s->screen.ops = &chapters_ops;
 	s->w = w;
 	chapters_widgets(s);
 	s->in_list = s->following = true;
 	chapters_matrix_go(s, 0);
-	panel_init(s);
+	panel_init(s, page);
+}
+
+void
+screen_chapters(struct wizard *w)
+{
+	struct chapters *s = xcalloc(1, sizeof *s);
+
+	chapters_init(s, w, 0);
 	w->chapters = &s->screen;
 	app_push(w->app, &s->screen);
 }

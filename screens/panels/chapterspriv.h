@@ -77,6 +77,7 @@ struct chapters {
 };
 
 /* chapters.c */
+void chapters_init(struct chapters *s, struct wizard *w, size_t page); /* s is zeroed */
 bool chapters_at_drills(const struct chapters *s);
 const struct view_chapter *chapters_chapter(const struct chapters *s); /* that is shown */
 const struct task *chapters_task(const struct chapters *s, size_t row, size_t column); /* NULL: none there */
@@ -139,12 +140,13 @@ void panel_form_resume(struct chapters *s, struct model *take_draft);
 bool panel_form_may_leave(struct chapters *s, bool quit);
 
 /* panel-keys.c */
-void panel_init(struct chapters *s);
+void panel_init(struct chapters *s, size_t page);
 void panel_free(struct chapters *s);
 /* Saves the settings of the page that is left. False if they are refused. */
 bool panel_go(struct chapters *s, size_t page);
 void panel_press(struct chapters *s, enum press press);
 void panel_back(struct chapters *s);
+bool panel_form_enter(struct chapters *s, bool last); /* false if no field can be edited */
 bool panel_key(struct chapters *s, const struct key *k);
 bool panel_may_leave(struct screen *screen, bool quit);
 void panel_began(struct chapters *s); /* an apply or an undo */

@@ -1,5 +1,6 @@
 /* The panels that have parts of their own. */
 #include "screens/panels/page.h"
+
 #include "screens/panels/panel-host.h"
 
 #include <string.h>
@@ -67,6 +68,8 @@ page_button(struct chapters *s, enum panel_focus which, struct page_button *ret)
 	bool closed;
 
 	*ret = (struct page_button){ 0 };
+	if (s->w->offline)
+		return offline_panel_button(which, ret);
 	return host_button(s, which, ret, &closed) ||
 	       (!closed && type->button && type->button(s, which, ret));
 }

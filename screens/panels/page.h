@@ -65,6 +65,8 @@ const struct page_type *page_type(const struct chapters *s, size_t page); /* nev
 void *page_state(struct chapters *s, const struct page_type *type);
 void page_states_free(struct chapters *s);
 bool page_button(struct chapters *s, enum panel_focus which, struct page_button *ret);
+/* offline-panel.c: the buttons in the dry run. */
+bool offline_panel_button(enum panel_focus which, struct page_button *ret);
 
 void page_say(struct page_lines *out, enum role role, const char *text);
 void page_section_paint(const struct area *a, const char *title); /* a rule with a heading */

@@ -101,6 +101,8 @@ panel_go(struct chapters *s, size_t page)
 {
 	if (page == s->page || page >= panel_pages(s))
 		return true;
+	if (s->w->offline)
+		return false;
 	if (s->w->setup.host) {
 		app_say(s->w->app, ROLE_HINT, "%s",
 			_("Each chapter is an exercise of its own. F8 lists them."));
@@ -119,7 +121,7 @@ panel_go(struct chapters *s, size_t page)
 void
 panel_back(struct chapters *s)
 {
-	if (s->page && !s->w->setup.host)
+	if (s->page && !s->w->setup.host && !s->w->offline)
 		panel_go(s, s->page - 1);
 	else if (!panel_is_busy(s))
 		app_back(s->w->app);
@@ -489,8 +491,8 @@ chapters_change_over(struct wizard *w, int code)
 
 /* ---- keys ---- */
 
-static bool
-form_enter(struct chapters *s, bool last)
+bool
+panel_form_enter(struct chapters *s, bool last)
 {
 	if (!panel_form_update(s))
 		return false;
@@ -530,7 +532,7 @@ rail_side_key(struct chapters *s, const struct key *k)
 	case ACTION_RIGHT: panel_press(s, PRESS_TASKS); return true;
 	case ACTION_ENTER: case ACTION_BACKTAB: s->focus = ON_NEXT; return true;
 	case ACTION_TAB:
-		if (!form_enter(s, false))
+		if (!panel_form_enter(s, false))
 			s->focus = ON_NEXT;
 		return true;
 	default:
@@ -553,7 +555,7 @@ button_side_key(struct chapters *s, const struct key *k)
 		s->focus = s->focus == ON_BACK ? ON_RAIL : s->focus - 1;
 		return true;
 	case ACTION_BACKTAB:
-		if (s->focus != ON_BACK || !form_enter(s, true))
+		if (s->focus != ON_BACK || !panel_form_enter(s, true))
 			s->focus = s->focus == ON_BACK ? ON_RAIL : s->focus - 1;
 		return true;
 	case ACTION_RIGHT:
@@ -563,7 +565,7 @@ button_side_key(struct chapters *s, const struct key *k)
 		s->focus = s->focus == ON_NEXT ? ON_RAIL : s->focus + 1;
 		return true;
 	case ACTION_UP:
-		if (form_enter(s, false))
+		if (panel_form_enter(s, false))
 			return true;
 		s->focus = ON_RAIL;
 		return rail_side_key(s, k);
@@ -638,12 +640,12 @@ panel_may_leave(struct screen *screen, bool quit)
 }
 
 void
-panel_init(struct chapters *s)
+panel_init(struct chapters *s, size_t page)
 {
 	s->focus = ON_NEXT;
 	s->outcome.text = s->prospect.text = s->prospect.erases = STR_INIT(PANEL_TEXT_BYTES);
 	panel_rail_init(s);
-	page_show(s, 0);
+	page_show(s, page);
 }
 
 void
