@@ -539,7 +539,8 @@ world_enter(struct execution *x)
 		.world = (enum world)x->o->world,
 		.folder = x->s->ws.home.machines,
 		.faults = x->o->faults,
-		.catalog = x->s->ws.catalog,
+		/* --replace has checked the faults, and leaves their node out of its first run. */
+		.catalog = x->o->node ? NULL : x->s->ws.catalog,
 		.record = x->o->record,
 	};
 	if (!x->s->ws.sv->world_open(x->s->ws.loop, &x->s->ws.model, &setup, &err))

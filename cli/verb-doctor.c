@@ -588,7 +588,7 @@ doctor_run(struct session *s, const struct options *o)
 }
 
 static const struct option_row doctor_options[] = {
-	OPT_WORLD, OPT_SECRETS, OPT_JSON,
+	OPT_WORLD, OPT_SPEED, OPT_SECRETS, OPT_JSON,
 	{ "answers", 0, N_("FILE"), OPTION_TEXT, OPTION_AT(record),
 	  N_("record what Windows servers answer, without names"), NULL },
 	{ "windows", 0, N_("USER@HOST"), OPTION_TEXT, OPTION_AT(windows),

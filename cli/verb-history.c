@@ -117,7 +117,7 @@ history_run(struct session *s, const struct options *o)
 static const struct option_row history_options[] = {
 	{ "last", 0, N_("N"), OPTION_NUMBER, OPTION_AT(last),
 	  N_("only the newest N (default: 20; 0 = all)"), NULL },
-	OPT_WORLD, OPT_JSON,
+	OPT_WORLD, OPT_SPEED, OPT_JSON,
 	{ 0 },
 };
 

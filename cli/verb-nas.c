@@ -325,7 +325,7 @@ static const struct option_row nas_options[] = {
 	  N_("probe again until everything is right"), NULL },
 	{ "timeout", 0, N_("S"), OPTION_NUMBER, OPTION_AT(timeout_s),
 	  N_("stop waiting after so many seconds"), NULL },
-	OPT_WORLD, OPT_SECRETS, OPT_JSON,
+	OPT_WORLD, OPT_SPEED, OPT_SECRETS, OPT_JSON,
 	{ 0 },
 };
 

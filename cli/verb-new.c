@@ -265,7 +265,7 @@ static const struct option_row new_options[] = {
 	  N_("the new file (default: the cluster's name)"), NULL },
 	{ "yes", 'y', NULL, OPTION_FLAG, OPTION_AT(yes),
 	  N_("test the cabling without asking"), NULL },
-	OPT_CONFIRM, OPT_WORLD, OPT_SECRETS, OPT_JSON,
+	OPT_CONFIRM, OPT_WORLD, OPT_SPEED, OPT_SECRETS, OPT_JSON,
 	{ 0 },
 };
 

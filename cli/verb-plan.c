@@ -73,7 +73,7 @@ plan_run(struct session *s, const struct options *o)
 }
 
 static const struct option_row plan_options[] = {
-	OPT_WORLD, OPT_THROUGH, OPT_ONLY, OPT_NODES, OPT_PROOFS, OPT_SINCE,
+	OPT_WORLD, OPT_SPEED, OPT_THROUGH, OPT_ONLY, OPT_NODES, OPT_PROOFS, OPT_SINCE,
 	{ "commands", 0, NULL, OPTION_FLAG, OPTION_AT(commands),
 	  N_("print each step's commands and files, as Markdown"), NULL },
 	OPT_JSON, OPT_QUIET, OPT_VERBOSE,

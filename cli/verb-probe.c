@@ -336,7 +336,7 @@ probe_command(struct session *s, const struct options *o)
 }
 
 static const struct option_row probe_options[] = {
-	OPT_WORLD, OPT_SECRETS,
+	OPT_WORLD, OPT_SPEED, OPT_SECRETS,
 	{ "target", 0, "IQN", OPTION_TEXT, OPTION_AT(target),
 	  N_("only this target"), NULL },
 	{ "initiator", 0, "IQN", OPTION_TEXT, OPTION_AT(initiator),

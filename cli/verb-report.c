@@ -249,7 +249,7 @@ report_run(struct session *s, const struct options *o)
 }
 
 static const struct option_row report_options[] = {
-	OPT_WORLD, OPT_HTML,
+	OPT_WORLD, OPT_SPEED, OPT_HTML,
 	{ "diff", 0, N_("RUN"), OPTION_NUMBER, OPTION_AT(diff),
 	  N_("show what has changed since this run"), NULL },
 	OPT_JSON,

@@ -122,7 +122,7 @@ script_run(struct session *s, const struct options *o)
 static const char *const script_verbs[] = { "check", "apply", "undo", NULL };
 
 static const struct option_row script_options[] = {
-	OPT_WORLD,
+	OPT_WORLD, OPT_SPEED,
 	{ "verb", 0, N_("ACTION"), OPTION_CHOICE, OPTION_AT(verb),
 	  N_("check, apply (default) or undo"), script_verbs },
 	OPT_PLATFORM, OPT_JSON,

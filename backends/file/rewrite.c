@@ -349,13 +349,38 @@ section_begin(struct rewrite *w, enum section s, const char *name)
 	text_add_after(w, w->fresh, str_text(&header));
 }
 
-/* Comments stay. What was not understood becomes one: left as it is it would go over to the section
- * above. */
+static bool
+row_is_comment(const struct row *row)
+{
+	return row->s && row->n && (row->s[0] == '#' || row->s[0] == ';');
+}
+
+/* Drops the comments among a section's settings, and the paragraph that leads up to its header.
+ * Returns the first line of it all. */
+static int
+comments_drop(struct rewrite *w, int header, int end)
+{
+	int first = header;
+
+	while (row_is_comment(&w->rows.at[first - 1]))
+		first--;
+	if (!w->rows.at[first - 1].s || row_is_text(&w->rows.at[first - 1]))
+		first = header;
+	for (int i = first; i < end; i++)
+		if (row_is_comment(&w->rows.at[i]))
+			rows_drop(w, i, i);
+	return first;
+}
+
+/* Comments stay, except for a VM's. What was not understood becomes one: left as it is it would go
+ * over to the section above. */
 static void
 section_drop(struct rewrite *w, const struct written *header)
 {
-	const struct row *above = &w->rows.at[header->line - 1];
 	int end = section_end(w, header->line);
+	int first = header->section == SECTION_VM ? comments_drop(w, header->line, end)
+						  : header->line;
+	const struct row *above = &w->rows.at[first - 1];
 	const struct written *one;
 
 	vec_each(one, &w->written)
@@ -371,7 +396,7 @@ section_drop(struct rewrite *w, const struct written *header)
 		row_replace(&w->rows.at[i], &comment);
 	}
 	if (above->s && strspn(above->s, "\r") == above->n)
-		rows_drop(w, header->line - 1, header->line - 1);
+		rows_drop(w, first - 1, first - 1);
 }
 
 /* What the file has is changed before anything is added, for additions go by the place of what

@@ -136,6 +136,8 @@ exec_one_check(struct exec *e, const struct task *t)
 		code = 7;
 	if (e->fault && e->fault->kind == FAULT_CRASH)
 		kill(getpid(), SIGKILL);
+	if (!code && drill && simdrill_lacks_network(e, t))
+		code = 7;
 	exec_say(e, "@%s begin\t%zu", e->req.nonce, t->index);
 	if (e->fault && e->fault->kind == FAULT_LOST) {
 		exec_lost(e);
@@ -159,6 +161,8 @@ exec_one_check(struct exec *e, const struct task *t)
 		exec_values(e, &here, holds);
 	if (code == 7 && holds && task_gives(t, "cluster.member") && !fault_is(e, FAULT_SAYS))
 		exec_say(e, "@%s reason\tconfiguration", e->req.nonce);
+	else if (code == 7 && drill && simdrill_lacks_network(e, t))
+		exec_say(e, "@%s reason\tno-network\t%s", e->req.nonce, e->req.drill->variant);
 	else if (code == 7)
 		exec_reason(e, &here);
 	if (code == 7 && sim_lacks_lun(e, &here))
@@ -585,6 +589,7 @@ sim_new(struct loop *l, const struct model *m, const char *state_path, const cha
 	if (sim_world_load(&s->world, err) || (faults_path && faults_read(&s->faults, faults_path, err)))
 		return sim_free(s);
 	simversions_upgrade(s);
+	simmember_reinstall(s);
 	return s;
 }
 

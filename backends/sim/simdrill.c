@@ -203,6 +203,23 @@ is_value(const char *name)
 	       !str_starts(name, "guest.");
 }
 
+bool
+simdrill_lacks_network(const struct exec *e, const struct task *t)
+{
+	const struct model *m = e->on->sim->model;
+	const char *variant = e->req.drill ? e->req.drill->variant : "";
+	bool needs_heartbeat = !strcmp(variant, "heartbeat") || m->cluster.platform == PLATFORM_HYPERV;
+	const struct network *n;
+
+	if (strcmp(t->step->name, "partition") != 0 ||
+	    (!needs_heartbeat && strcmp(variant, "storage") != 0))
+		return false;
+	vec_each(n, &m->networks)
+		if (n->use == (needs_heartbeat ? NET_HEARTBEAT : NET_STORAGE))
+			return false;
+	return true;
+}
+
 void
 simdrill_values(struct exec *e, const struct task *t)
 {
@@ -280,6 +297,34 @@ failure_note(struct sim *s, const char *node)
 	}
 }
 
+/* Empties the drill's node. The logs have a story for the drill's own VM, and get a line for each
+ * other one. */
+static void
+victim_evacuate(struct sim *s, bool crashes)
+{
+	const struct sim_drill *d = &s->drill;
+	int64_t at = drill_due(s, "phase.start");
+	VEC(const char *) before = { 0 };
+	char owner[NAME_SIZE];
+	const struct vm *vm;
+	const char **name;
+
+	vec_each(vm, &s->model->vms) {
+		simdrill_owner(s, vm->name, owner);
+		if (!strcmp(owner, d->args.node) && strcmp(vm->name, d->args.vm) != 0)
+			vec_push(&before, vm->name);
+	}
+	simstatus_evacuate(s, d->args.node);
+	vec_each(name, &before) {
+		CLEANUP(freep) char *text = xasprintf("%s %s", crashes ? "started" : "migrated", *name);
+
+		simdrill_owner(s, *name, owner);
+		if (at >= 0 && !d->fault && strcmp(owner, d->args.node) != 0)
+			sim_event(s, at, owner, "vm", text);
+	}
+	vec_free(&before);
+}
+
 void
 simdrill_job_over(struct exec *e, int code)
 {
@@ -305,7 +350,7 @@ simdrill_job_over(struct exec *e, int code)
 	if (moves && !strcmp(moves, "yes") && !drill_is_idle(&d->args, d->owner))
 		sim_world_own(&s->world, d->args.vm, d->dest);
 	if (moves && !strcmp(moves, "yes") && *d->args.node)
-		simstatus_evacuate(s, d->args.node);
+		victim_evacuate(s, nonce && !strcmp(nonce, "new"));
 }
 
 /* ---- time ---- */

@@ -10,7 +10,7 @@ static const char *const fault_words[] = { "fail",  "unknown", "silent", "refuse
 					   "forge", "flood",   "foreign", "crash",
 					   "apart", "move",    "twice",	  "unready",
 					   "unfenced", "forget",  "gone", "says",
-					   "stops", "reboot", "pause", "hold", NULL };
+					   "stops", "reboot", "pause", "hold", "reinstalled", NULL };
 
 enum { FAULTS_MAX = 64 * 1024 };
 
@@ -195,7 +195,8 @@ faults_strike(struct faults *f, const struct task *t, const char *node, enum ver
 		bool hit = !strcmp(fault->where, node) ||
 			   (t && (!strcmp(fault->where, t->key) || !strcmp(fault->where, t->step->id)));
 
-		if (!hit || (fault->verb >= 0 && fault->verb != (int)verb))
+		if (!hit || fault->kind == FAULT_REINSTALLED ||
+		    (fault->verb >= 0 && fault->verb != (int)verb))
 			continue;
 		fault->seen++;
 		if (!fault->nth || fault->nth == fault->seen)

@@ -29,6 +29,7 @@ enum fault_kind {
 	FAULT_REBOOT,  /* the job asks for a restart of its machine */
 	FAULT_PAUSE,   /* the console is suspended before the check, until SIGCONT */
 	FAULT_HOLD,    /* likewise while it waits for a guest or a copy, whose job goes on */
+	FAULT_REINSTALLED, /* the node has died, and an empty machine has its address. This lasts */
 };
 
 struct fault {

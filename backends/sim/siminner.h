@@ -168,6 +168,8 @@ bool simgate_is_restart_job(const struct exec *e);
 /* simmember.c */
 /* It is restarting, powered off or silent. */
 bool sim_is_lost(const struct sim *s, const struct node *node);
+/* Carries out the faults "reinstalled NODE". */
+void simmember_reinstall(struct sim *s);
 
 /* simaction.c */
 /* Prints the rows of an action's check. True if there is nothing to do. */
@@ -238,6 +240,8 @@ void simstatus_evacuate(struct sim *s, const char *from);
 /* simdrill.c */
 /* Where the VM runs: the first hypervisor unless it has been moved. */
 void simdrill_owner(const struct sim *s, const char *vm, char out[NAME_SIZE]);
+/* True if the drill would cut a network that the cluster does not have. */
+bool simdrill_lacks_network(const struct exec *e, const struct task *t);
 void simdrill_values(struct exec *e, const struct task *t);
 void simdrill_job_begun(struct exec *e);
 void simdrill_job_over(struct exec *e, int code);

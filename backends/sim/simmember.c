@@ -1,6 +1,6 @@
 /* The simulated cluster: which nodes are quorate members, and who holds a disk or VM. */
 #include <string.h>
-#include "backends/sim/siminner.h"
+#include "backends/sim/simcluster.h"
 #include "engine/failover/failover.h"
 
 const char *
@@ -122,4 +122,52 @@ sim_claims(struct exec *e, const struct task *here)
 
 	exec_say(e, "@%s owner\t%s", e->req.nonce,
 		 (owner && !strcmp(owner->name, e->on->name)) || twice ? "yes" : other);
+}
+
+/* True for a line such as "done initiator/connect(NODE,vm)". */
+static bool
+line_is_of_node(const char *line, const char *node)
+{
+	size_t n = strlen(node);
+	const char *key = line + strcspn(line, "\t");
+	CLEANUP(freep) char *kind = xstrndup(line, (size_t)(key - line));
+
+	if (!*key++ || !word_in("done fact setting applied", kind))
+		return false;
+	for (const char *c = key + strcspn(key, "(\t"); *c == '(' || *c == ',';
+	     c += 1 + strcspn(c + 1, ",)"))
+		if (!strncmp(c + 1, node, n) && (c[1 + n] == ',' || c[1 + n] == ')'))
+			return true;
+	return false;
+}
+
+/* Its VMs fail over, and then nothing is left of what was done on it. */
+static void
+node_reinstall(struct sim *s, const char *node)
+{
+	struct sim_world *w = &s->world;
+
+	sim_world_put(w, "down", node, true);
+	simcluster_recover(s);
+	sim_world_put(w, "down", node, false);
+	sim_world_put(w, "standby", node, false);
+	for (size_t i = w->lines.n; i-- > 0;) {
+		if (!line_is_of_node(w->lines.at[i], node))
+			continue;
+		CLEANUP(freep) char *kind = xstrdup(w->lines.at[i]);
+		char *text = strchr(kind, '\t');
+
+		*text++ = '\0';
+		sim_world_put(w, kind, text, false);
+	}
+}
+
+void
+simmember_reinstall(struct sim *s)
+{
+	const struct fault *fault;
+
+	vec_each(fault, &s->faults.all)
+		if (fault->kind == FAULT_REINSTALLED && model_node(s->model, fault->where))
+			node_reinstall(s, fault->where);
 }

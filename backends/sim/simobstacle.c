@@ -398,6 +398,11 @@ simobstacle_begun(struct sim *s, const struct task *t)
 void
 simobstacle_undone(struct sim *s, const struct task *t)
 {
+	if (t->vm && task_gives(t, "vm.disk")) {
+		CLEANUP(freep) char *key = xasprintf("lun(%s)", t->vm->name);
+
+		sim_world_set(&s->world, "setting", key, NULL);
+	}
 	if (task_gives(t, "lun.connected") && (!t->node || t->node->state == PRESENT)) {
 		CLEANUP(freep) char *key = slot_key(t->lun);
 

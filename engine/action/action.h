@@ -79,6 +79,7 @@ struct action_type {
 	bool whatif;     /* the check of its first step tells what the cluster would do */
 	bool typed;      /* the object's name has to be typed. The cluster's covers every guest */
 	bool only_reads; /* it ends after propose(), and needs neither a question nor the lock */
+	bool borrows_section; /* for a VM that the file lacks, the one that was applied last */
 	bool takes_unlisted; /* a VM that the file lacks must be in the cluster (unlisted.h) */
 	bool urgent;     /* faults of the admin host's own files do not stop it */
 

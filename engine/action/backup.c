@@ -152,20 +152,25 @@ backup_choose(struct operation *op, const struct step_row *rows, size_t n)
 	return E_STEP;
 }
 
-int
-backup_preview(struct operation *op, const struct step_row *rows, size_t n)
+void
+backup_preview_ask(struct operation *op)
 {
 	const char *as = request_get(&op->request, "as"), *lun = request_get(&op->request, "lun");
 	const struct vm *vm = model_vm(op->status->model, op->request.object);
-
-	if (backup_choose(op, rows, n))
-		return op->err.code;
 	CLEANUP(freep) char *text = xasprintf("%s\t%s\t%s", backup_chosen(op)->id,
 					      *as ? as : op->request.object,
 					      *lun || !vm ? lun : vm->lun);
 
 	op->survey = (struct action_survey){ .step = "backup/preview" };
 	op->survey.text = arena_strdup(op->arena, text);
+}
+
+int
+backup_preview(struct operation *op, const struct step_row *rows, size_t n)
+{
+	if (backup_choose(op, rows, n))
+		return op->err.code;
+	backup_preview_ask(op);
 	return 0;
 }
 

@@ -48,6 +48,7 @@ int backups_read(struct operation *op, const struct step_row *rows, size_t n);
 int backup_choose(struct operation *op, const struct step_row *rows, size_t n);
 /* Likewise, and then op->found gets the rows of backup/preview for it. */
 int backup_preview(struct operation *op, const struct step_row *rows, size_t n);
+void backup_preview_ask(struct operation *op); /* of the backup that is chosen already */
 /* The first row of this kind in op->found, or NULL. */
 const struct step_row *backup_found(const struct operation *op, const char *kind);
 /* Notes on the origin of the chosen backup, its empty disks, and damage. */

@@ -176,6 +176,23 @@ filechange_add(struct operation *op)
 }
 
 void
+filechange_take_back(struct operation *op)
+{
+	const struct workspace *ws = op->front.ws;
+	CLEANUP(model_done) struct model file = { 0 };
+	CLEAN_STR others = STR_INIT(op->notes.max);
+	struct err err = { 0 };
+
+	if (!op->file_changed || file_load(op, &file, &err))
+		return;
+	const struct vm *vm = model_vm(&file, op->added.name);
+
+	if (vm)
+		edit_remove(&file, SECTION_VM, (size_t)(vm - file.vms.at), &others);
+	op->file_changed = vm && ws->sv->inventory_write(&file, ws->path, &err);
+}
+
+void
 filechange_begin(struct operation *op, const struct operation_step *step)
 {
 	struct model *m = front_model(&op->front);

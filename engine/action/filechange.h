@@ -33,5 +33,7 @@ int filechange_releases_admit(const struct status *s, const struct difference *d
 /* Refuses while an edit of the cluster itself is not applied. It would be applied unannounced as a
  * prerequisite of the VM, or stop the action halfway. */
 int filechange_pending_admit(struct operation *op);
+/* Deletes the section of filechange_add() again, when the step was refused. */
+void filechange_take_back(struct operation *op);
 
 #endif

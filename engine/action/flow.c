@@ -10,6 +10,7 @@
 #include "engine/action/flowrest.h"
 #include "engine/action/flowrun.h"
 #include "engine/action/history.h"
+#include "engine/action/unlisted.h"
 #include "engine/run/linkpool.h"
 #include "engine/run/refusal.h"
 
@@ -161,7 +162,7 @@ wrong_name_note(struct operation *op)
 }
 
 static void
-dry_run_end(struct operation *op)
+preview_end(struct operation *op)
 {
 	if (op->unstartable) {
 		err_set(&op->err, E_STEP, _("%s would not start: no node has enough free memory"),
@@ -189,8 +190,8 @@ whatif_known(struct operation *op)
 		operation_note(op, _("The cluster file has changed, and was read again."));
 	if (op->hooks.whatif)
 		op->hooks.whatif(op->hooks.ctx, op);
-	if (op->request.dry)
-		dry_run_end(op);
+	if (op->request.dry || (op->unstartable && op->steps.n == 1 && op->steps.at[0].adds))
+		preview_end(op);
 	else
 		ask_next(op);
 }
@@ -316,6 +317,9 @@ names_wrong_vm(struct operation *op)
 	if (request_name_is_taken(op->status->model, &op->request) && !op->request.abandons)
 		return !op->has_section &&
 		       request_validate(op->status->model, &op->request, &op->err);
+	if (op->type->borrows_section && !model_vm(op->status->model, op->request.object))
+		return status_vm_unlisted(op->status, op->request.object) ||
+		       request_vm_check(op->status->model, op->request.object, &op->err);
 	return op->type->takes_unlisted && !status_vm_unlisted(op->status, op->request.object) &&
 	       request_vm_check(op->status->model, op->request.object, &op->err);
 }
@@ -367,6 +371,8 @@ first_status_done(void *ctx, int code)
 		flow_end(op, EXIT_STOPPED);
 	} else if (code == EXIT_INPUT) {
 		flow_end_as_run(op, code);
+	} else if (unlisted_borrow(op)) {
+		flow_look(op);
 	} else if (names_wrong_vm(op)) {
 		flow_end(op, EXIT_INPUT);
 	} else if (flowintent_require(op, op->status, &op->err)) {
@@ -403,7 +409,10 @@ request_admit(struct operation *op)
 		op->type = op->type->absent;
 	if (request_name_is_taken(m, &op->request))
 		return 0;
-	return request_validate(m, &op->request, &op->err);
+	if (request_validate(m, &op->request, &op->err))
+		return E_INPUT;
+	unlisted_revive(op);
+	return 0;
 }
 
 /* The user has agreed to a variant, and gets no other one in its place. */
@@ -495,6 +504,7 @@ operation_free(struct operation *op)
 	op->front.pool = link_pool_free(op->front.pool);
 	op->downtimes = downtimes_free(op->downtimes);
 	filechange_end(op, false);
+	unlisted_restore(op);
 	dialogue_done(&op->dialogue);
 	failover_done(&op->cluster);
 	status_free(op->before);

@@ -79,6 +79,7 @@ struct operation {
 	char also_typed[PATH_SIZE];    /* a second name that has to be typed, or "" */
 	struct vm added;               /* the section of a VM that it creates */
 	uint64_t export_memory;        /* of that VM's export, in bytes; 0 = unknown */
+	struct vm stood_for;           /* see unlisted.h; without a name, nothing stands in */
 	const char *unstartable;       /* a VM that it would start, and that fits on no node */
 	struct action_survey survey;   /* the next one */
 	/* The rows of the last survey. `at` is NULL except in the propose() after it. */

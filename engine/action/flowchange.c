@@ -8,6 +8,7 @@
 #include "engine/action/flowrun.h"
 #include "engine/action/flowwait.h"
 #include "engine/action/history.h"
+#include "engine/run/refusal.h"
 
 enum {
 	POLL_MS = 250,
@@ -315,10 +316,15 @@ step_ended(void *ctx, int code)
 	}
 	if (flowwait_repeats_step(op))
 		return;
+	bool is_refused = code && op->edited && !op->acted && !op->earlier && op->run->run &&
+			  run_was_refused(op->run->run);
+
 	op->step++;
+	if (is_refused)
+		filechange_take_back(op);
 	filechange_end(op, !code);
 	operation_forced_read(op, op->run->rows.at, op->run->rows.n);
-	op->acted |= !flowwait_was_refused(op) || op->file_changed;
+	op->acted |= (!is_refused && !flowwait_was_refused(op)) || op->file_changed;
 	lost_nodes_skip(op);
 	if (!code)
 		restarts_report(op);
@@ -334,7 +340,8 @@ step_ended(void *ctx, int code)
 		edits_settle_vm(op->front.ws, &op->added, absence_exists(&op->absence));
 	if (code)
 		op->err = op->run->err;
-	if (code && op->err.code == E_BUSY && flowwait_was_refused(op))
+	if ((code && op->err.code == E_BUSY && flowwait_was_refused(op)) ||
+	    (is_refused && code != EXIT_INPUT && !op->stopping && !op->acted))
 		flow_break_off(op, EXIT_TODO);
 	else if (code)
 		flow_break_off(op, code == EXIT_TODO ? EXIT_FAILED : code);

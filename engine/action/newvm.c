@@ -223,6 +223,8 @@ start_judge(struct operation *op, struct str *warnings)
 		str_addf(warnings, _("%s stays off, so that it takes none of the memory that a "
 				     "failover needs."), vm->name);
 		str_addc(warnings, '\n');
+	} else if (!fits && !strcmp(op->type->name, "restore")) {
+		vm->stays_off = true;
 	} else if (!fits) {
 		op->unstartable = vm->name;
 	}

@@ -3,6 +3,16 @@
 #include "engine/action/flow.h"
 #include "engine/model/domain.h"
 
+static int
+refuse(struct operation *op, const char *hint, const char *what)
+{
+	operation_refuse(op, hint, "%s", what);
+	if (op->status->world == WORLD_SIMULATED)
+		err_hint(&op->err, _("To rehearse this, write 'reinstalled %s' in a file, and name "
+				     "that file with --faults."), op->request.object);
+	return E_STEP;
+}
+
 /* Only the cluster can say that the old machine runs nothing any more. */
 static int
 replace_propose(struct operation *op)
@@ -11,14 +21,14 @@ replace_propose(struct operation *op)
 	const char *name = n->node->name;
 
 	if (n->service || status_is_member(n))
-		return operation_refuse(
-			op, _("If it is the new machine already, run apply without --replace."),
-			_("%s is not dead: its cluster service runs"), name);
+		return refuse(op, _("If it is the new machine already, run apply without --replace."),
+			      arena_printf(op->arena, _("%s is not dead: its cluster service runs"),
+					   name));
 	if (n->reach != REACH_ANSWERS)
-		return operation_refuse(
-			op, _("Install it with the same address. Remove the old host key with "
-			      "ssh-keygen -R; 'bascule check' prints the whole command."),
-			_("the new %s does not answer: %s"), name, n->error);
+		return refuse(op, _("Install it with the same address. Remove the old host key with "
+				    "ssh-keygen -R; 'bascule check' prints the whole command."),
+			      arena_printf(op->arena, _("the new %s does not answer: %s"), name,
+					   n->error));
 	if (status_newcomer_admit(op->status, n, &op->err))
 		return E_STEP;
 	str_addf(&op->title, _("Replace %s?"), name);

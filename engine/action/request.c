@@ -212,7 +212,10 @@ int
 request_validate(const struct model *m, const struct action_request *r, struct err *err)
 {
 	enum action_object object = r->type->object;
-	bool absent = r->type->absent && !*r->others && !model_vm(m, r->object);
+	const struct vm *vm = model_vm(m, r->object);
+	bool absent = !*r->others && (vm ? vm->state != PRESENT && r->type->takes_unlisted
+					 : r->type->absent ||
+						   (r->type->borrows_section && !m->cluster.adopted));
 	char name[NAME_SIZE];
 
 	/* Giving up a command needs only its record, whatever the file has lost since. */

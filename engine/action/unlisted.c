@@ -43,6 +43,47 @@ unlisted_recall(struct operation *op)
 	return v;
 }
 
+void
+unlisted_revive(struct operation *op)
+{
+	struct vm *vm = model_vm(front_model(&op->front), op->request.object);
+
+	if (!vm || vm->state == PRESENT || !op->type->takes_unlisted)
+		return;
+	op->stood_for = *vm;
+	vm->state = PRESENT;
+}
+
+bool
+unlisted_borrow(struct operation *op)
+{
+	struct model *m = front_model(&op->front);
+
+	if (!op->type->borrows_section || *op->stood_for.name || model_vm(m, op->request.object) ||
+	    !unlisted_recall(op))
+		return false;
+	op->stood_for = op->added;
+	op->stood_for.line = 0;
+	op->added = (struct vm){ 0 };
+	op->run = steprun_free(op->run);
+	status_free(op->status);
+	op->status = NULL;
+	vec_push(&m->vms, op->stood_for);
+	return true;
+}
+
+void
+unlisted_restore(struct operation *op)
+{
+	struct model *m = *op->stood_for.name ? front_model(&op->front) : NULL;
+	struct vm *vm = m ? model_vm(m, op->stood_for.name) : NULL;
+
+	if (vm && op->stood_for.state != PRESENT)
+		vm->state = op->stood_for.state;
+	else if (vm && !vm->line)
+		vec_remove(&m->vms, (size_t)(vm - m->vms.at));
+}
+
 static int
 existing_propose(struct operation *op)
 {

@@ -85,6 +85,7 @@ const struct action_type action_move = {
 	},
 	.tolerates = TOLERANCE_MIGRATION,
 	.several = true,
+	.borrows_section = true,
 	.places_vms = true,
 	.whatif = true,
 	.propose = move_propose,

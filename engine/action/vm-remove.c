@@ -101,6 +101,18 @@ remove_propose(struct operation *op)
 	return removal_propose(op, &v);
 }
 
+static int
+remove_validate(const struct model *m, const struct action_request *r, struct err *err)
+{
+	const struct vm *vm = model_vm(m, r->object);
+
+	if (!vm || vm->state != ERASED || *request_get(r, "disks"))
+		return filechange_validate(m, r, err);
+	err_set(err, E_INPUT, _("the section of %s has state = erased"), vm->name);
+	err_hint(err, _("Add --disks to delete its disks. To keep them, write state = leaving."));
+	return E_INPUT;
+}
+
 static void
 remove_verify(struct operation *op)
 {
@@ -142,7 +154,7 @@ const struct action_type action_remove_vm = {
 	.absent = &action_remove_vm,
 	.takes_unlisted = true,
 	.typed = true,
-	.validate = filechange_validate,
+	.validate = remove_validate,
 	.propose = remove_propose,
 	.verify = remove_verify,
 	.result_add = remove_result_add,

@@ -55,6 +55,9 @@ folder_admit(struct operation *op, const struct step_row *folder)
 	CLEAN_STR size = STR_INIT(TEXT_MAX);
 	struct err causes = { 0 };
 
+	if (!model_lun(op->status->model, op->added.lun))
+		return operation_refuse(op, _("Name another LUN with --lun."),
+					_("the cluster file has no LUN '%s' for VMs"), op->added.lun);
 	if (!folder || !room || *folder->field[FOLDER_PATH] != '/')
 		return operation_refuse(op, _("Name another LUN with --lun."),
 					_("the LUN %s is not mounted"), op->added.lun);
@@ -75,6 +78,20 @@ folder_admit(struct operation *op, const struct step_row *folder)
 			       folder->field[FOLDER_PATH]);
 	}
 	return operation_refuse_all(op, &causes);
+}
+
+/* If the backup's LUN has left the cluster, asks for the preview again with the emptiest one. */
+static bool
+lun_replace(struct operation *op)
+{
+	const struct model *m = op->status->model;
+	const char *lun = newvm_room(m, NULL, op->status, "").lun;
+
+	if (*request_get(&op->request, "lun") || model_lun(m, op->added.lun) || !*lun)
+		return false;
+	request_set(&op->request, "lun", lun);
+	backup_preview_ask(op);
+	return true;
 }
 
 static int
@@ -106,6 +123,8 @@ new_propose(struct operation *op)
 	backup_notes_add(op);
 	if (section_read(op, vm))
 		return E_STEP;
+	if (!folder && lun_replace(op))
+		return 0;
 	if (folder_admit(op, folder))
 		causes = op->err;
 	if (!folder)

@@ -67,6 +67,7 @@ const struct action_type action_start = {
 		.motion = true,
 	},
 	.several = true,
+	.borrows_section = true,
 	.places_vms = true,
 	.whatif = true,
 	.propose = start_propose,

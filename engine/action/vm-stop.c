@@ -99,6 +99,7 @@ const struct action_type action_stop = {
 		.motion = true,
 	},
 	.several = true,
+	.borrows_section = true,
 	.whatif = true,
 	.propose = stop_propose,
 	.verify = stop_verify,

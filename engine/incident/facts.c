@@ -161,14 +161,15 @@ is_repeated(const struct incident *in, const struct clue *c)
 }
 
 static void
-evidence_collect(struct incident *in)
+evidence_collect(const struct why *w, struct incident *in)
 {
 	const struct clue **c;
 
 	vec_each(c, &in->clues) {
 		enum sign sign = (*c)->sign;
 		bool has_room = in->evidence.n < EVIDENCE_MAX || sign == SIGN_LOST ||
-				sign == SIGN_FENCED || sign == SIGN_VM_STARTED;
+				sign == SIGN_FENCED || sign == SIGN_VM_STARTED ||
+				(w->only_vm && !strcmp((*c)->vm, w->only_vm));
 
 		if (*c == in->proof || (has_room && !is_repeated(in, *c)))
 			vec_push(&in->evidence, *c);
@@ -229,7 +230,7 @@ incident_collect(const struct why *w, struct incident *in, const struct node *vi
 
 	vec_each(vm, &w->model->vms)
 		vm_follow(w, in, vm->name, victim);
-	evidence_collect(in);
+	evidence_collect(w, in);
 	vec_each(node, &w->model->nodes)
 		if (in->cause != CAUSE_ORDER && is_affected(in, node))
 			node_warnings_collect(w, in, node);

@@ -206,6 +206,8 @@ awaits_vm(const struct incident *in, const struct clue *c)
 		return false;
 	if (c->sign == SIGN_VM_FORCED)
 		return word_in("stop restart", order->detail) && last->sign != SIGN_VM_STARTED;
+	if (c->sign == SIGN_VM_MIGRATED && word_in("start stop", order->detail))
+		return false;
 	if (last == order || last->sign == SIGN_VM_FORCED)
 		return !starts || word_in("start restart", order->detail);
 	return last->sign == SIGN_VM_STOPPED && strcmp(order->detail, "stop") != 0;

@@ -104,6 +104,12 @@ why_covers(const struct why *w, const struct node *node, int64_t at)
 	return s && s->answered && s->from <= at;
 }
 
+bool
+why_shows_vm(const struct why *w, const char *vm)
+{
+	return !w->only_vm || !*vm || !strcmp(vm, w->only_vm);
+}
+
 /* ---- clocks ---- */
 
 /* 0 for anything but a plausible time. */
@@ -499,6 +505,7 @@ why_ask_until(const struct action_front *front, int64_t seconds, int64_t until_s
 			   .since = (wall_now() - seconds) * 1000, .arena = arena_new(),
 			   .sink = front->sink, .ctx = ctx };
 	w->about = about ? arena_strdup(w->arena, about) : NULL;
+	w->only_vm = about && !model_node(w->model, about) ? w->about : NULL;
 	own.sink = (struct sink){ on_event, w };
 	spec.args.text = arena_printf(w->arena, "%lld", (long long)seconds);
 	w->until = until_seconds ? (wall_now() - until_seconds) * 1000 : 0;

@@ -121,6 +121,7 @@ struct why {
 	struct clue_list unexplained; /* if there is no incident: each machine's last warnings */
 	VEC(struct clue) clues, warnings;
 	VEC(struct own_run) own_runs;
+	const char *only_vm; /* the texts keep to this VM; NULL = all */
 	struct arena *arena;
 
 	/* Private. */
@@ -145,14 +146,16 @@ struct why *why_free(struct why *w); /* at any time, also in done(); returns NUL
 bool why_seconds_parse(const char *text, int64_t *ret_seconds);
 /* True if the node has answered, and its log reaches back to this time. */
 bool why_covers(const struct why *w, const struct node *node, int64_t at);
+/* False for another VM than the one that was asked about. "" is no VM. */
+bool why_shows_vm(const struct why *w, const char *vm);
 
-/* incidentgroup.c: divides the sorted clues into incidents. */
+/* group.c: divides the sorted clues into incidents. */
 void incidents_group(struct why *w);
-/* incidentown.c: fills w->own_runs from the journal. Without a readable journal there are none. */
+/* own.c: fills w->own_runs from the journal. Without a readable journal there are none. */
 void own_runs_read(struct why *w, const struct workspace *ws);
 const struct own_run *own_run_at(const struct why *w, int64_t at); /* or NULL */
 
-/* incidentcause.c: sets the cause, its proof and the node, and calls incident_collect(). */
+/* cause.c: sets the cause, its proof and the node, and calls incident_collect(). */
 void incident_judge(const struct why *w, struct incident *in);
 /* The first clue with this sign about that node (NULL = any), or NULL. */
 const struct clue *incident_clue(const struct incident *in, enum sign sign,
@@ -160,7 +163,7 @@ const struct clue *incident_clue(const struct incident *in, enum sign sign,
 /* It is the order `resume --alone`, after which the node fences the others. */
 bool clue_forces_quorum(const struct clue *c);
 
-/* incidentfacts.c: sets the VMs, the evidence and the warnings. `victim` is the node that dropped
+/* facts.c: sets the VMs, the evidence and the warnings. `victim` is the node that dropped
  * out, or NULL. */
 void incident_collect(const struct why *w, struct incident *in, const struct node *victim);
 /* When the cluster first missed the node or decided to fence it; 0 if no line shows that. */
@@ -169,14 +172,15 @@ int64_t incident_missed_at(const struct incident *in, const struct node *node);
 void warnings_collect(const struct why *w, struct clue_list *out, const struct node *node,
 		      int64_t from, int64_t to);
 
-/* incidenttext.c */
+/* text.c */
 /* Sets the text and the gaps; sets the remarks. */
 void incident_describe(const struct why *w, struct incident *in);
 void why_describe(struct why *w);
-/* "2026-03-01 03:12:07  hv-2: node cut off"; "03:12:07  hv-1  the line". */
-void incident_title_add(struct str *out, const struct incident *in);
-void clue_add(struct str *out, const struct clue *c);
-/* All of it as lines of plain text. Sentences are wrapped at `columns`; log lines are not. */
+void why_time_add(struct str *out, int64_t ms, bool date);
+
+/* plain.c */
+/* All of it as lines of plain text: the failures, and then one line for each routine order.
+ * Sentences are wrapped at `columns`; log lines are not. */
 void why_text_add(struct str *out, const struct why *w, int columns);
 
 #endif

@@ -7,8 +7,12 @@
 #include "base/nls.h"
 #include "base/text.h"
 #include "engine/plan/label.h"
+#include "engine/status/status.h"
 
-enum { TEXT_MAX = 64 * 1024, SENTENCE_MAX = 2048 };
+enum {
+	TEXT_MAX = 1024 * 1024,
+	TOLD_SINGLY = 3, /* of more VMs, those with the same fate share a sentence */
+};
 
 struct phrase {
 	char text[64];
@@ -24,6 +28,12 @@ local_time(int64_t ms, bool date)
 	if (localtime_r(&at, &tm))
 		(void)strftime(p.text, sizeof p.text, date ? "%F %T" : "%T", &tm);
 	return p;
+}
+
+void
+why_time_add(struct str *out, int64_t ms, bool date)
+{
+	str_add(out, local_time(ms, date).text);
 }
 
 static struct phrase
@@ -73,13 +83,14 @@ when(const struct telling *t, int64_t ms)
 static void __attribute__((format(printf, 2, 3)))
 tell(struct telling *t, const char *format, ...)
 {
-	char sentence[SENTENCE_MAX];
+	CLEANUP(freep) char *sentence = NULL;
 	va_list args;
 
 	va_start(args, format);
-	(void)vsnprintf(sentence, sizeof sentence, format, args);
+	if (vasprintf(&sentence, format, args) < 0)
+		sentence = NULL;
 	va_end(args);
-	str_addf(&t->text, "%s%s", t->text.len ? " " : "", sentence);
+	str_addf(&t->text, "%s%s", t->text.len ? " " : "", sentence ? sentence : "");
 }
 
 static void
@@ -334,17 +345,23 @@ chain_tell(struct telling *t)
 	vec_each(c, &in->evidence) {
 		bool obvious = (*c)->sign == SIGN_FENCE_REASON && lost && lost < *c;
 
-		if (!obvious)
+		if (!obvious && (*c == in->proof || why_shows_vm(t->w, (*c)->vm)))
 			clue_tell(t, *c);
 		if (*c == turn)
 			cause_tell(t, in->proof);
 	}
 }
 
+static enum sign
+last_sign(const struct incident_vm *vm)
+{
+	return vm->last ? vm->last->sign : SIGN_COUNT;
+}
+
 static void
 vm_tell(struct telling *t, const struct incident_vm *vm)
 {
-	enum sign last = vm->last ? vm->last->sign : SIGN_COUNT;
+	enum sign last = last_sign(vm);
 
 	if (vm->forced)
 		tell(t, _("%s did not shut down in time, and was powered off."), vm->name);
@@ -370,6 +387,87 @@ vm_tell(struct telling *t, const struct incident_vm *vm)
 		     vm->name);
 	else if (last != SIGN_VM_STARTED)
 		tell(t, _("The logs show no restart of %s."), vm->name);
+}
+
+static bool
+fate_is_shared(const struct incident_vm *a, const struct incident_vm *b)
+{
+	enum sign last = last_sign(a);
+
+	if (last != last_sign(b) || !a->forced != !b->forced || !a->down_ms != !b->down_ms ||
+	    !a->start != !b->start || a->node != b->node || a->via != b->via ||
+	    (a->start && a->start->about != b->start->about))
+		return false;
+	if (last == SIGN_VM_STOPPED)
+		return a->last->node == b->last->node;
+	return last != SIGN_VM_KEPT && last != SIGN_VM_DUMPED;
+}
+
+/* The same for several VMs with the fate of `vm`. `down` is their downtime. */
+static void
+group_tell(struct telling *t, const struct incident_vm *vm, const char *names, const char *down)
+{
+	enum sign last = last_sign(vm);
+
+	if (vm->forced)
+		tell(t, _("%s did not shut down in time, and were powered off."), names);
+	if (vm->down_ms)
+		tell(t, _("%s were down for at least %s, and were started on %s."), names, down,
+		     vm->start->about->name);
+	else if (vm->start)
+		tell(t, _("%s were started on %s."), names, vm->start->about->name);
+	if (last == SIGN_VM_MIGRATED && vm->via != vm->node)
+		tell(t, _("%s were migrated to %s, and later to %s."), names, vm->via->name,
+		     vm->node->name);
+	else if (last == SIGN_VM_MIGRATED)
+		tell(t, _("%s were migrated to %s."), names, vm->node->name);
+	else if (last == SIGN_VM_STOPPED)
+		tell(t, _("%s were stopped on %s."), names, vm->last->node->name);
+	else if (last != SIGN_VM_STARTED)
+		tell(t, _("The logs show no restart of %s."), names);
+}
+
+/* Tells of the VM and of all that share its fate, unless an earlier one of them has done so. */
+static void
+fate_tell(struct telling *t, const struct incident_vm *vm)
+{
+	CLEAN_STR list = STR_INIT(TEXT_MAX), down = STR_INIT(TEXT_MAX);
+	int64_t least = vm->down_ms, most = vm->down_ms;
+	const struct incident_vm *other;
+	VEC(const char *) names = { 0 };
+
+	for (other = t->in->vms.at; other < vm; other++)
+		if (fate_is_shared(other, vm))
+			return;
+	for (; other < t->in->vms.at + t->in->vms.n; other++) {
+		if (other != vm && !fate_is_shared(other, vm))
+			continue;
+		vec_push(&names, other->name);
+		least = other->down_ms < least ? other->down_ms : least;
+		most = other->down_ms > most ? other->down_ms : most;
+	}
+	status_names_add(&list, names.at, names.n, names.n, false);
+	if (strcmp(span(least).text, span(most).text) != 0)
+		str_addf(&down, _("%s to %s"), span(least).text, span(most).text);
+	else
+		str_add(&down, span(least).text);
+	if (names.n > 1)
+		group_tell(t, vm, list.s, down.s);
+	else
+		vm_tell(t, vm);
+	vec_free(&names);
+}
+
+static void
+vms_tell(struct telling *t)
+{
+	const struct incident_vm *vm;
+
+	vec_each(vm, &t->in->vms)
+		if (!t->w->only_vm && t->in->vms.n > TOLD_SINGLY)
+			fate_tell(t, vm);
+		else if (why_shows_vm(t->w, vm->name))
+			vm_tell(t, vm);
 }
 
 static void
@@ -406,7 +504,6 @@ void
 incident_describe(const struct why *w, struct incident *in)
 {
 	struct telling t = { w, in, STR_INIT(TEXT_MAX) };
-	const struct incident_vm *vm;
 	const struct log_source *s;
 
 	if (in->own)
@@ -414,8 +511,7 @@ incident_describe(const struct why *w, struct incident *in)
 					   : _("At %s, this admin host began to run '%s'."),
 		     when(&t, in->own->began).text, in->own->name);
 	chain_tell(&t);
-	vec_each(vm, &in->vms)
-		vm_tell(&t, vm);
+	vms_tell(&t);
 	end_tell(&t);
 	in->text = arena_strdup(w->arena, str_text(&t.text));
 	str_done(&t.text);
@@ -457,87 +553,4 @@ why_describe(struct why *w)
 		if (s->offset_ms)
 			vec_push(&w->remarks, clock_text(w, s));
 	}
-}
-
-/* ---- plain text ---- */
-
-void
-incident_title_add(struct str *out, const struct incident *in)
-{
-	str_addf(out, "%s  %s", local_time(in->began, true).text, cause_word(in->cause));
-	if (in->node)
-		str_addf(out, " (%s)", in->node->name);
-}
-
-void
-clue_add(struct str *out, const struct clue *c)
-{
-	str_addf(out, "%s  %s  %s", local_time(c->at, false).text, c->node->name, c->line);
-}
-
-static void
-indented_add(void *out, const char *line)
-{
-	str_addf(out, "  %s\n", line);
-}
-
-static void
-warnings_add(struct str *out, const struct clue_list *warnings)
-{
-	const struct clue **c;
-
-	if (warnings->n)
-		indented_add(out, _("Last warnings and errors, which may be unrelated:"));
-	vec_each(c, warnings) {
-		str_add(out, "    ");
-		clue_add(out, *c);
-		str_addc(out, '\n');
-	}
-}
-
-static void
-incident_add(struct str *out, const struct incident *in, int columns)
-{
-	const struct clue **c;
-	const char **gap;
-
-	str_addc(out, '\n');
-	incident_title_add(out, in);
-	str_addc(out, '\n');
-	text_wrap(in->text, columns - 2, indented_add, out);
-	vec_each(gap, &in->gaps)
-		text_wrap(*gap, columns - 2, indented_add, out);
-	vec_each(c, &in->evidence) {
-		/* One line may have two meanings. */
-		if (c > in->evidence.at && c[-1]->node == (*c)->node &&
-		    !strcmp(c[-1]->line, (*c)->line))
-			continue;
-		str_add(out, "    ");
-		clue_add(out, *c);
-		str_addc(out, '\n');
-	}
-	warnings_add(out, &in->warnings);
-}
-
-void
-why_text_add(struct str *out, const struct why *w, int columns)
-{
-	const struct incident *in;
-	const char **remark;
-
-	if (w->until)
-		str_addf(out, _("Incidents from %s to %s: %zu"), local_time(w->since, true).text,
-			 local_time(w->until, true).text, w->incidents.n);
-	else if (w->incidents.n)
-		str_addf(out, _("Incidents since %s: %zu"), local_time(w->since, true).text,
-			 w->incidents.n);
-	else
-		str_addf(out, _("The available logs show no incident since %s."),
-			 local_time(w->since, true).text);
-	str_addc(out, '\n');
-	vec_each(remark, &w->remarks)
-		text_wrap(*remark, columns - 2, indented_add, out);
-	warnings_add(out, &w->unexplained);
-	vec_each(in, &w->incidents)
-		incident_add(out, in, columns);
 }

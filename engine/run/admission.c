@@ -170,6 +170,12 @@ admission_decide(struct run *r)
 }
 
 bool
+run_was_refused(const struct run *r)
+{
+	return !r->admitted && r->fatal.code;
+}
+
+bool
 admission_owes_history(const struct link *l)
 {
 	const struct run *r = l->run;

@@ -21,6 +21,8 @@ struct refusal refusal_of_undo(struct run *r);
 /* True if an edit needs a node that does not answer. The other checks would wait for that node for
  * minutes, and cannot lift the refusal. */
 bool refusal_is_certain(struct run *r);
+/* True if the run has ended before it was allowed any change. */
+bool run_was_refused(const struct run *r);
 /* The exit code of a run that this error has stopped. */
 int refusal_code(const struct err *fatal);
 

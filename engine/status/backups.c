@@ -279,6 +279,16 @@ status_backup_add(struct str *out, const struct status *s, const struct status_v
 }
 
 void
+status_backup_failure_add(struct str *out, const struct status_vm *v)
+{
+	CLEAN_STR cause = STR_INIT(out->max);
+
+	if (v->backup.error && *v->backup.error)
+		str_addf(out, _("The last backup of %s failed: %s"), v->name,
+			 status_backup_cause(&cause, v->backup.error));
+}
+
+void
 status_replaced_add(struct str *out, const struct status_vm *v)
 {
 	CLEAN_STR size = STR_INIT(TEXT_MAX);

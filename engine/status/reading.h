@@ -78,4 +78,7 @@ struct status_note *status_remark(struct status *s, const char *text);
 void status_note_add(struct status *s, struct status_vm *v, const char *fmt, ...)
 	__attribute__((format(printf, 3, 4)));
 
+/* backups.c: adds nothing unless the last attempt has failed. */
+void status_backup_failure_add(struct str *out, const struct status_vm *v);
+
 #endif

@@ -1,10 +1,15 @@
 /* A status in words: the parts that every front end shows, and all of it as plain text. */
+#include <ctype.h>
 #include <string.h>
 #include "base/nls.h"
 #include "base/text.h"
-#include "engine/status/status.h"
+#include "engine/status/reading.h"
 
-enum { COLUMNS = 5, CELL_MAX = 4096 };
+enum {
+	COLUMNS = 6, CELL_MAX = 4096, TEXT_MAX = 1024 * 1024,
+	FEW_VMS = 10,  /* a table with more comes last, and begins with the VMs in trouble */
+	FEW_LINES = 3, /* more lines that say the same of different VMs are joined */
+};
 
 const char *const status_verdict_ids[] = { "ok", "warning", "critical", "unknown", NULL };
 const char *const member_state_ids[] = {
@@ -180,15 +185,16 @@ status_fenced_add(struct str *out, const struct status *s)
 /* ---- plain text ---- */
 
 struct table {
+	size_t columns;
 	VEC(char *) cells;
 	int width[COLUMNS];
 };
 
 static void
-table_row(struct table *t, const char *const cells[COLUMNS])
+table_row(struct table *t, const char *const *cells)
 {
-	for (size_t i = 0; i < COLUMNS; i++) {
-		const char *text = *cells[i] || i == COLUMNS - 1 ? cells[i] : "-";
+	for (size_t i = 0; i < t->columns; i++) {
+		const char *text = *cells[i] || i == t->columns - 1 ? cells[i] : "-";
 
 		vec_push(&t->cells, xstrdup(text));
 		if (text_width(text) > t->width[i])
@@ -202,11 +208,11 @@ table_print(struct str *out, struct table *t)
 {
 	str_addc(out, '\n');
 	for (size_t i = 0; i < t->cells.n; i++) {
-		size_t column = i % COLUMNS;
+		size_t column = i % t->columns;
 
-		if (column == COLUMNS - 1)
+		if (column == t->columns - 1)
 			str_addf(out, "%s\n", t->cells.at[i]);
-		else if (column == COLUMNS - 2 && !*t->cells.at[i + 1])
+		else if (column == t->columns - 2 && !*t->cells.at[i + 1])
 			str_add(out, t->cells.at[i]);
 		else
 			text_pad(out, t->cells.at[i], t->width[column] + 2);
@@ -218,7 +224,7 @@ table_print(struct str *out, struct table *t)
 static void
 nodes_print(struct str *out, const struct status *s)
 {
-	struct table t = { 0 };
+	struct table t = { .columns = 5 };
 
 	table_row(&t, (const char *[]){ _("NODE"), _("STATE"), _("MEMORY"), _("LINKS"),
 					_("IF IT FAILED NOW") });
@@ -237,21 +243,45 @@ nodes_print(struct str *out, const struct status *s)
 	table_print(out, &t);
 }
 
+/* 0 for the worst. */
+static int
+vm_rank(const struct status *s, const struct status_vm *v)
+{
+	const struct status_trouble *t;
+	int rank = 2;
+
+	vec_each(t, &s->troubles)
+		if (*v->id && !strcmp(t->object, v->id))
+			rank = t->level == STATUS_WARNING && rank ? 1 : 0;
+	return rank;
+}
+
+static void
+vm_row(struct table *t, const struct status *s, const struct status_vm *v)
+{
+	CLEAN_STR memory = STR_INIT(CELL_MAX), backup = STR_INIT(CELL_MAX);
+
+	if (v->memory)
+		status_amount_add(&memory, v->memory);
+	status_backup_age_add(&backup, s, v);
+	table_row(t, (const char *[]){ v->name, status_vm_word(v), v->node, str_text(&memory),
+				       t->columns == COLUMNS ? str_text(&backup) : v->note,
+				       v->note });
+}
+
 static void
 vms_print(struct str *out, const struct status *s)
 {
+	bool has_backups = *s->model->backup.repository;
+	struct table t = { .columns = has_backups ? COLUMNS : COLUMNS - 1 };
 	const struct status_vm *v;
-	struct table t = { 0 };
 
-	table_row(&t, (const char *[]){ "VM", _("STATE"), _("NODE"), _("MEMORY"), _("NOTE") });
-	vec_each(v, &s->vms) {
-		CLEAN_STR memory = STR_INIT(CELL_MAX);
-
-		if (v->memory)
-			status_amount_add(&memory, v->memory);
-		table_row(&t, (const char *[]){ v->name, status_vm_word(v), v->node,
-						str_text(&memory), v->note });
-	}
+	table_row(&t, (const char *[]){ "VM", _("STATE"), _("NODE"), _("MEMORY"),
+					has_backups ? _("LAST BACKUP") : _("NOTE"), _("NOTE") });
+	for (int rank = 0; rank <= 2; rank++)
+		vec_each(v, &s->vms)
+			if (rank == (s->vms.n > FEW_VMS ? vm_rank(s, v) : 0))
+				vm_row(&t, s, v);
 	table_print(out, &t);
 }
 
@@ -285,20 +315,98 @@ status_verdict_add(struct str *out, const struct status *s)
 	str_addf(out, "%s%s%s", s->headline, *s->outlook ? " " : "", s->outlook);
 }
 
+/* A line about one VM or node, or with an empty name about anything else. */
+struct vm_line {
+	const char *name;
+	char *text;
+	char *pattern; /* the text without that name */
+	bool is_printed;
+};
+
+struct vm_lines {
+	struct vm_line *at;
+	size_t n, cap;
+};
+
+static bool
+is_name_char(char c)
+{
+	return isalnum((unsigned char)c) || c == '_';
+}
+
+/* Takes the text, and leaves it empty. */
+static void
+lines_push(struct vm_lines *lines, const char *name, struct str *text)
+{
+	CLEAN_STR pattern = STR_INIT(TEXT_MAX);
+	size_t n = strlen(name);
+
+	if (!text->len)
+		return;
+	for (const char *c = text->s; *c; c++) {
+		bool is_name = n && !strncmp(c, name, n) && !is_name_char(c[n]) &&
+			       (c == text->s || !is_name_char(c[-1]));
+
+		str_addc(&pattern, is_name ? '\t' : *c);
+		c += is_name ? n - 1 : 0;
+	}
+	vec_push(lines, ((struct vm_line){ name, xstrdup(text->s), xstrdup(pattern.s), false }));
+	str_clear(text);
+}
+
+/* Also frees the lines. */
+static void
+lines_print(struct str *out, struct vm_lines *lines)
+{
+	struct vm_line *line, *other;
+
+	vec_each(line, lines) {
+		VEC(const char *) names = { 0 };
+		CLEAN_STR list = STR_INIT(TEXT_MAX);
+		size_t alike = 0;
+
+		if (line->is_printed)
+			continue;
+		str_add(out, line->text);
+		line_end(out);
+		vec_each(other, lines)
+			alike += *other->name && !strcmp(other->pattern, line->pattern);
+		vec_each(other, lines)
+			if (alike > FEW_LINES && other > line &&
+			    !strcmp(other->pattern, line->pattern)) {
+				vec_push(&names, other->name);
+				other->is_printed = true;
+			}
+		status_names_add(&list, names.at, names.n, names.n, false);
+		if (names.n)
+			str_addf(out, _("  The same goes for %s.\n"), list.s);
+		vec_free(&names);
+	}
+	vec_each(line, lines) {
+		free(line->text);
+		free(line->pattern);
+	}
+	vec_free(lines);
+}
+
 static void
 troubles_print(struct str *out, const struct status *s)
 {
-	status_level_add(out, s->verdict, "");
-	status_verdict_add(out, s);
-	line_end(out);
+	CLEAN_STR text = STR_INIT(TEXT_MAX);
+	struct vm_lines lines = { 0 };
+
+	status_level_add(&text, s->verdict, "");
+	status_verdict_add(&text, s);
+	lines_push(&lines, s->shown.n ? status_subject(s, s->shown.at[0]) : "", &text);
 	for (size_t i = 1; i < s->shown.n; i++) {
-		CLEAN_STR line = STR_INIT(CELL_MAX);
+		CLEAN_STR line = STR_INIT(TEXT_MAX);
 
 		status_line_add(&line, s, i);
 		if (line.len)
-			status_level_add(out, s->shown.at[i]->level, line.s);
-		line_end(out);
+			status_level_add(&text, s->shown.at[i]->level, line.s);
+		lines_push(&lines, status_subject(s, s->shown.at[i]), &text);
 	}
+	lines_print(out, &lines);
 }
 
 /* With l NULL, the heading. last fills the column that a LUN's figures leave. */
@@ -310,7 +418,7 @@ load_row(struct table *t, enum load_owner owner, const char *name, const struct 
 	struct str texts[COLUMNS];
 	size_t n = 1;
 
-	for (enum figure f = 0; f < LOAD_FIGURES && n < COLUMNS; f++) {
+	for (enum figure f = 0; f < LOAD_FIGURES && n < t->columns; f++) {
 		if (!figure_applies(f, owner))
 			continue;
 		texts[n] = STR_INIT(CELL_MAX);
@@ -327,7 +435,7 @@ load_row(struct table *t, enum load_owner owner, const char *name, const struct 
 void
 status_load_add(struct str *out, const struct status *s)
 {
-	struct table nodes = { 0 }, vms = { 0 }, luns = { 0 };
+	struct table nodes = { .columns = 5 }, vms = nodes, luns = nodes;
 	const struct status_node *n;
 	const struct status_lun *l;
 	const struct status_vm *v;
@@ -351,6 +459,34 @@ status_load_add(struct str *out, const struct status *s)
 	table_print(out, &luns);
 }
 
+/* Failed backups, replaced disks and snapshots. Of many snapshots, only the VMs are named. */
+static void
+vm_remarks_print(struct str *out, const struct status *s)
+{
+	CLEAN_STR text = STR_INIT(TEXT_MAX);
+	VEC(const char *) snapshots = { 0 };
+	struct vm_lines lines = { 0 };
+	const struct status_vm *v;
+
+	vec_each(v, &s->vms)
+		if (v->snapshot.ready)
+			vec_push(&snapshots, v->name);
+	vec_each(v, &s->vms) {
+		status_backup_failure_add(&text, v);
+		lines_push(&lines, v->name, &text);
+		status_replaced_add(&text, v);
+		lines_push(&lines, v->name, &text);
+		if (snapshots.n <= FEW_LINES || !v->snapshot.ready)
+			status_snapshot_add(&text, s, v);
+		lines_push(&lines, v->name, &text);
+	}
+	lines_print(out, &lines);
+	status_names_add(&text, snapshots.at, snapshots.n, snapshots.n, false);
+	if (snapshots.n > FEW_LINES)
+		str_addf(out, _("%s have snapshots. 'bascule status FILE VM' shows one.\n"), text.s);
+	vec_free(&snapshots);
+}
+
 void
 status_text_add(struct str *out, const struct status *s)
 {
@@ -362,7 +498,7 @@ status_text_add(struct str *out, const struct status *s)
 	status_summary_add(out, s);
 	line_end(out);
 	nodes_print(out, s);
-	if (s->vms.n)
+	if (s->vms.n && s->vms.n <= FEW_VMS)
 		vms_print(out, s);
 	if (s->luns.n || *s->fenced_node)
 		str_addc(out, '\n');
@@ -371,17 +507,12 @@ status_text_add(struct str *out, const struct status *s)
 		status_free_add(out, s, l);
 		line_end(out);
 	}
-	for (size_t i = 0; i < s->vms.n; i++) {
-		status_backup_add(out, s, &s->vms.at[i]);
-		line_end(out);
-		status_replaced_add(out, &s->vms.at[i]);
-		line_end(out);
-		status_snapshot_add(out, s, &s->vms.at[i]);
-		line_end(out);
-	}
+	vm_remarks_print(out, s);
 	status_repository_add(out, s);
 	line_end(out);
 	status_fenced_add(out, s);
 	line_end(out);
 	status_notes_add(out, s);
+	if (s->vms.n > FEW_VMS)
+		vms_print(out, s);
 }

@@ -143,8 +143,6 @@ def follow_mark(program: Program, name: str, rest: str, block: list[str]) -> Non
         if old not in text:
             raise PageError(f"{path} does not contain '{old}'")
         edited.write_text(text.replace(old, new, 1), encoding="utf-8")
-    elif name == "reinstall":
-        world_keep(lambda line: not re.match(rf"(done|fact|setting)\t.*[(,]{rest}[,)]", line))
     elif name == "disaster":
         world_keep(lambda line: re.match(r"#|vmbackup|vmsection|repository\t", line), "5c1e07ab")
     elif name not in ("session", "glossary"):

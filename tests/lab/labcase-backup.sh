@@ -31,7 +31,7 @@ case_vm_backup()
 {
 	backup_take
 	run cluster status
-	said 'status shows the backup' 'Last backup of seven: [0-9]'
+	said 'status shows the backup' '^seven .* [0-9][0-9]* min'
 	run cluster drill restore --vm=seven --yes
 	sed 's/^/# /' "$tmp/out" "$tmp/err"
 	is 'the backup boots in isolation' "$code" 0

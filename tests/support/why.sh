@@ -21,9 +21,12 @@ causes()
 		}' "$tmp/out" | paste -sd';'
 }
 
-# says NAME PATTERN: the text of `why`, on one line, matches
+# says NAME PATTERN: the text of `why`, on one line, matches. The sentences of a routine order are only in --json.
 says()
 {
+	b why --json
+	jq -r 'select(.cause == "order").text' "$tmp/out" >"$tmp/orders"
 	b why
+	cat "$tmp/orders" >>"$tmp/out"
 	if tr -s ' \n' ' ' <"$tmp/out" | grep -Eq -- "$2"; then ok "$1"; else not_ok "$1" "$tmp/out"; fi
 }

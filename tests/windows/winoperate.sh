@@ -35,7 +35,7 @@ operate_vm()
 	good "stop"
 	status_is "a stopped VM is no fault" 0 '"name":"seven","state":"stopped"'
 	console apply --only=ha/start
-	good "apply remarks on it" 'stopped on purpose'
+	good "apply remarks on it" 'left off on purpose'
 	cluster_is "and leaves it off" "Up Up Offline hv-2"
 	act start seven
 	good "start"
