@@ -196,6 +196,23 @@ idle_value(const char *name)
 	return !strcmp(name, "expect.connection") ? "kept" : NULL;
 }
 
+/* As predict_live in steps/120-drill/hyperv.ps1: a lettered disk changes owner in the pause. */
+static const char *
+lettered_value(const struct sim *s, const struct task *t, const struct drill_args *a,
+	       const char *name)
+{
+	const struct vm *vm = model_vm(s->model, a->vm);
+	const struct lun *l = vm ? model_lun(s->model, vm->lun) : NULL;
+	const char *connection = drill_text(s, t, "expect.connection", a->variant);
+
+	if (s->model->cluster.platform != PLATFORM_HYPERV || !l || l->csv || !connection ||
+	    strcmp(connection, "kept") != 0)
+		return NULL;
+	if (!strcmp(name, "predict.outage"))
+		return "5000";
+	return !strcmp(name, "predict.limit") ? "30000" : NULL;
+}
+
 static bool
 is_value(const char *name)
 {
@@ -234,14 +251,15 @@ simdrill_values(struct exec *e, const struct task *t)
 	exec_say(e, "@%s value\tdrill.owner\t%s", e->req.nonce, owner);
 	vec_each(v, &t->step->sim_values) {
 		const char *text = drill_text(s, t, v->name, a->variant);
-		const char *idle = drill_is_idle(a, owner) ? idle_value(v->name) : NULL;
+		const char *own = drill_is_idle(a, owner) ? idle_value(v->name)
+							  : lettered_value(s, t, a, v->name);
 		int64_t ms;
 
 		if (!is_value(v->name) || !text)
 			continue;
 		ms = drill_sum(s, a, text);
-		if (idle || ms < 0)
-			exec_say(e, "@%s value\t%s\t%s", e->req.nonce, v->name, idle ? idle : text);
+		if (own || ms < 0)
+			exec_say(e, "@%s value\t%s\t%s", e->req.nonce, v->name, own ? own : text);
 		else
 			exec_say(e, "@%s value\t%s\t%lld", e->req.nonce, v->name, (long long)ms);
 	}

@@ -24,7 +24,10 @@ static class Faults
 			break;
 		case ["gpu", var vm]: World.With(w => Vm(w, vm).GpuPartition = true); break;
 		case ["bystanders", var m]: World.With(w => Bystanders.Add(w, Named(w, m))); break;
-		case ["boot-server", "on" or "off"]: World.With(w => w.BootServer = words[1] == "on"); break;
+		case ["boot-server", "off"]: World.With(w => w.BootServer = false); break;
+		case ["install", var vm]:
+			World.With(w => Guests.Install(w, w.Machines.First(m => m.Vms.Contains(Vm(w, vm))), Vm(w, vm)));
+			break;
 		case ["image", var m, var path]: World.With(w => Guests.MakeImage(Named(w, m), path)); break;
 		case ["router-dns", var address]: World.With(w => w.RouterDns = address); break;
 		case ["firewall", var m, "on" or "off"]:

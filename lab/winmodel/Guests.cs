@@ -66,6 +66,16 @@ class Guests
 		File.WriteAllText(file, $"vhdxfile\n{10L << 30}\n\n\nsystem\n".PadRight(512));
 	}
 
+	// Somebody installs the practice guest on a running VM's first disk, which ends with a boot.
+	public static void Install(World w, Machine m, VirtualMachine v)
+	{
+		string file = Paths.Real(m, v.Vhd);
+
+		File.WriteAllLines(file, [.. File.ReadLines(file).Take(4).ToArray(), "system"]);
+		Stop(w, v);
+		Start(w, m, v);
+	}
+
 	public static void Stop(World w, VirtualMachine v)
 	{
 		if (v.State == "Off")

@@ -51,7 +51,6 @@ defaults_build()
 {
 	lab 2025 en
 	strict
-	sed -i '/^image = /d' "$file"
 	for reading in ipv6-portal disk-objects slow-disk-handover; do
 		control reading $reading
 	done
@@ -159,18 +158,16 @@ defaults_move()
 
 defaults_drill()
 {
-	control boot-server on
-	act stop seven --force
-	act start seven
+	console drill live
+	stops "a drill on a VM without a system" 'does not respond reliably'
+	system_install
 	drill live
 	good "a disk with a drive letter gets the time to change its owner" 'downtime was 1[0-9]'
 }
 
 defaults_shutdown()
 {
-	control boot-server on
-	act stop seven --force
-	act start seven
+	system_install
 	# Another admin host gets its question before the shutdown, and answers after the startup.
 	mkdir -p "$tmp/other/bascule"
 	ln -s "$XDG_STATE_HOME/bascule/lab" "$tmp/other/bascule"

@@ -110,7 +110,7 @@ applies_after_failover()
 
 # strict: the machines log every cmdlet's arguments, and have PowerCLI with its own Get-VM and Get-Cluster. The
 # hypervisors have a disk, a VM, a NIC and a firewall rule of their owner's, and the router is an IPv6 DNS server. No
-# VM boots from the network, so seven gets an image.
+# VM boots from the network.
 strict()
 {
 	for strict_machine in srv-clust hv-1 hv-2; do
@@ -121,8 +121,13 @@ strict()
 	control bystanders hv-2
 	control router-dns fe80::1
 	control boot-server off
-	control image hv-1 'C:\images\seven.vhdx'
-	sed -i '/^\[vm seven\]/a image = C:\\images\\seven.vhdx' "$file"
+}
+
+# system_install: into the empty disk of seven
+system_install()
+{
+	control install seven
+	prepare eventually nsenter "--net=/proc/$(cat "$world/pid")/ns/net" fping -q 192.168.1.222
 }
 
 # The machines, the cluster file and what the console remembers of them.

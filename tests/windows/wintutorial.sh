@@ -75,6 +75,7 @@ tutorial_keys()
 	press 'F12 Build the rest' F12
 	wizard_applies "the wizard builds the cluster from bare machines" 'Done in .*The cluster manages' || return
 	screen send-keys Enter
+	system_install
 	impatient
 	for title in 'Live migration' 'Quick migration' 'Offline migration' 'Cluster service stop'; do
 		wizard_drill "$title"

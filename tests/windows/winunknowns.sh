@@ -10,6 +10,8 @@ unknowns_build()
 	console check --only=machines/reach
 	is "CHAP without module logging is no warning" "$(grep -c 'module logging' "$tmp/out")" 0
 	strict
+	control image hv-1 'C:\images\seven.vhdx'
+	edit 'vm seven' image 'C:\\images\\seven.vhdx'
 	console check --only=machines/reach
 	good "CHAP with module logging is a warning" 'module logging is enabled on hv-1.*CHAP secret of nas'
 	for reading in ipv6-portal letter-changes set-disk-elsewhere module-race; do
