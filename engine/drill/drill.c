@@ -206,8 +206,7 @@ drill_ping(struct drill *d, struct err *err)
 	if (from && !(link = drill_link_for(d, from, err)))
 		return false;
 	spec.via = link ? link->transport : NULL;
-	/* only the demo guest is known to count */
-	spec.port = vm_is_demo(spec.vm) ? GUEST_PORT : 0;
+	spec.port = drill_guest_counts(d) ? GUEST_PORT : 0;
 	d->ping = d->sv->ping->start(d->loop, &spec, err);
 	return d->ping != NULL;
 }
@@ -438,8 +437,7 @@ drill_begin(struct drill *d)
 static bool
 awaits_first_write(const struct drill *d)
 {
-	return vm_is_demo(model_vm(d->plan->model, d->opts.args.vm)) && !d->wrote_in_time &&
-	       d->before.sent > d->before.lost &&
+	return drill_guest_counts(d) && !d->wrote_in_time && d->before.sent > d->before.lost &&
 	       loop_now_ms(d->loop) - d->stage_ms < FIRST_WRITE_MS;
 }
 

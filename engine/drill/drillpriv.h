@@ -191,6 +191,16 @@ void drill_request_cancel(struct drill_request *req);
 bool operator_wanted(const struct drill *d, const char *which);
 /* True if the lab cuts the power of a BMC together with that of its node. */
 bool operator_unplugs(const struct drill *d);
+/* Only the demo guest counts its writes. On real Hyper-V, such a VM has its owner's system. */
+static inline bool
+drill_guest_counts(const struct drill *d)
+{
+	const struct model *m = d->plan->model;
+
+	return vm_is_demo(model_vm(m, d->opts.args.vm)) &&
+	       (m->cluster.platform == PLATFORM_LINUX || d->opts.world != WORLD_REAL);
+}
+
 /* NULL and err when they are no orders, or this world has not the hands that they want. */
 struct operator *operator_new(struct drill *d, const char *which,
 			void (*done)(struct drill *d, const struct err *err), struct err *err);

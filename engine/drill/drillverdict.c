@@ -205,7 +205,7 @@ judge_guest(struct judgement *j)
 	if (vm->watch_port)
 		judge_held(j, vm->watch_port);
 	if (!d->promises.answers) {
-		if (vm_is_demo(vm))
+		if (drill_guest_counts(d))
 			judgement_add(j, MARK_UNTOLD, "numbers",
 				      _("the guest confirmed no writes"));
 		return;

@@ -187,7 +187,7 @@ defaults_shutdown()
 	good "startup"
 	screen send-keys yes Enter
 	eventually shows '^code'
-	printed 'a shutdown from .* has ended this command.*code 3' && vms_are seven:Running
+	printed 'a shutdown from .* has ended this command.*Nothing was changed. code 7' && vms_are seven:Running
 	judged "a command from before the shutdown is ended"
 	screen kill-server
 	act stop seven

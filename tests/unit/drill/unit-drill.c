@@ -436,6 +436,24 @@ test_drill_first_write_too_late(void **state)
 	assert_int_equal(mark_of(&v, "numbers"), MARK_UNTOLD);
 }
 
+static void
+test_real_hyperv_has_no_demo_guest(void **state)
+{
+	(void)state;
+	drill_run("", "n1", NULL);
+	struct model m = *plan->model;
+	struct plan p = *plan;
+	struct drill d = { .plan = &p, .opts = drill->opts };
+
+	p.model = &m;
+	d.opts.world = WORLD_REAL;
+	assert_true(drill_guest_counts(&d));
+	m.cluster.platform = PLATFORM_HYPERV;
+	assert_false(drill_guest_counts(&d));
+	d.opts.world = WORLD_LAB;
+	assert_true(drill_guest_counts(&d));
+}
+
 /* Nobody said which node: it happens to the one that runs the VM, which has moved before. */
 static void
 test_drill_follows_the_vm(void **state)
@@ -691,6 +709,8 @@ main(void)
 		cmocka_unit_test_setup_teardown(test_drill_waits_for_first_write, world_setup,
 						world_teardown),
 		cmocka_unit_test_setup_teardown(test_drill_first_write_too_late, world_setup,
+						world_teardown),
+		cmocka_unit_test_setup_teardown(test_real_hyperv_has_no_demo_guest, world_setup,
 						world_teardown),
 		cmocka_unit_test_setup_teardown(test_drill_follows_the_vm, world_setup, world_teardown),
 		cmocka_unit_test_setup_teardown(test_drill_other_node, world_setup, world_teardown),
