@@ -18,7 +18,7 @@ void dryrun_secrets_add(struct str *out, struct session *s, const struct forecas
 void dryrun_json_event(const struct event *e, enum run_mode mode);
 void dryrun_json_end(const struct event *end, const struct forecast *f);
 
-/* The offline dry run in print: the summary, then each step and its main command, then the notes. */
+/* The offline dry run in print: the summary, then each step and its main command, and notes. */
 void dryrun_offline_print(const struct offline *o);
 void dryrun_offline_summary(const struct offline *o, struct lines_out *out);
 void dryrun_offline_notes(const struct offline *o, struct lines_out *out);

@@ -84,7 +84,8 @@ tasks_print(FILE *to, const struct session *s, const struct offline *o)
 	struct columns c = columns_measure(s->ws.plan);
 	for (size_t i = 0; i < s->ws.plan->tasks.n; i++) {
 		const struct task *t = s->ws.plan->tasks.at[i];
-		if ((t->part == PART_CONTEXT && !s->o->verbose) || (o->of_edit && t->state == TASK_OK))
+		if ((t->part == PART_CONTEXT && !s->o->verbose) ||
+		    (o->of_edit && t->state == TASK_OK))
 			continue;
 		if (t->step->chapter != chapter) {
 			chapter = t->step->chapter;

@@ -7,7 +7,7 @@
 #include "engine/view/offline.h"
 #include "engine/view/wording.h"
 
-/* Tasks that are only context are left out unless verbose. For an edit, so are those without work. */
+/* Tasks that are only context are left out unless verbose. An edit lists only its work. */
 void preview_print(FILE *to, const struct session *s, const struct offline *o);
 void preview_json(FILE *to, const struct session *s, const struct offline *o);
 /* How many steps are missing because the platform has no script for them; nothing where none is. */

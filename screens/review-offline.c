@@ -154,7 +154,8 @@ screen_dry_run(struct wizard *w, const char *path)
 	while (app_depth(w->app) > 1)
 		app_pop(w->app);
 	const char *since = w->setup.dry_run ? w->setup.since : BASELINE_NONE;
-	struct offline *o = file_open(w, kept, kept, &err) ? NULL : offline_new(&w->ws, since, &err);
+	struct offline *o =
+		file_open(w, kept, kept, &err) ? NULL : offline_new(&w->ws, since, &err);
 
 	if (offline_show(w, o, &err))
 		review_open_offline(w, o);
@@ -195,7 +196,8 @@ review_offline_key(struct review *s, const struct key *k)
 	if (k->action == ACTION_EXPORT)
 		review_save(s);
 	else if (k->action == ACTION_ADD || k->action == ACTION_QUORUM)
-		offline_panel_open(s->w, k->action == ACTION_ADD ? LUN_VM : LUN_QUORUM, edit_take, s);
+		offline_panel_open(s->w, k->action == ACTION_ADD ? LUN_VM : LUN_QUORUM,
+				   edit_take, s);
 	else
 		return false;
 	return true;

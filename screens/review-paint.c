@@ -127,7 +127,8 @@ text_paint(const struct text *t, const struct area *a)
 static void
 edits_add(struct text *t, const struct review *s, size_t most)
 {
-	const struct str *text = s->dry ? &s->dry->edits : s->w->change ? &s->w->change->summary : NULL;
+	const struct str *text =
+		s->dry ? &s->dry->edits : s->w->change ? &s->w->change->summary : NULL;
 	CLEANUP(freep) char *edits = xstrdup(text ? str_text(text) : "");
 
 	for (char *rest = edits; rest && *rest;) {

@@ -23,7 +23,7 @@ int baseline_read(const struct workspace *ws, struct baseline *ret, struct err *
 /* The same for any cluster file. A missing one is E_INPUT. */
 int baseline_read_file(const struct workspace *ws, const char *path, struct baseline *ret,
 		       struct err *err);
-/* baselinefind.c: the file `since`, or else the stored baseline; the home may be empty. -ENOENT only
+/* baselinefind.c: the file `since`, or the stored baseline; the home may be empty. -ENOENT only
  * for a cluster that was never built. One that was, and has no usable baseline, is E_INPUT. */
 int baseline_find(const struct workspace *ws, const char *since, struct baseline *ret,
 		  struct err *err);

@@ -75,8 +75,8 @@ stored_read(const struct workspace *ws, struct baseline *ret, struct err *err)
 		return -ENOENT;
 	if (code == -ENOENT && was_built(ws, &past))
 		return err_set(err, E_INPUT,
-			       _("%s has been applied, but this admin host has no copy of it from a "
-				 "completed apply"), ws->path);
+			       _("%s has been applied, but this admin host has no copy of it from "
+				 "a completed apply"), ws->path);
 	if (code == E_INPUT) {
 		const struct err cause = *err;
 

@@ -129,7 +129,8 @@ last_write(const struct workspace *ws, const char *text, size_t length, bool awa
 
 	/* The file may have been edited during the run, and a shutdown relies on its copy. */
 	if ((!text && !model_read(ws, ws->path, &saved)) ||
-	    baseline_write(last, text ? text : saved.source, text ? length : saved.source_len, date))
+	    baseline_write(last, text ? text : saved.source, text ? length : saved.source_len,
+			   date))
 		return;
 	if (known && !is_same_file(ws, last, &before))
 		file_write(previous, before.source, before.source_len, 0600, NULL);

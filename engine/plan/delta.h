@@ -16,7 +16,7 @@ enum delta_kind {
 
 struct delta {
 	enum delta_kind kind;
-	const char *reason; /* the message id that its check is expected to give; NULL for new work */
+	const char *reason; /* the message id that its check should give; NULL for new work */
 	const char *value;  /* the id of the edited value; may be NULL */
 };
 

@@ -20,7 +20,8 @@ offline_title_add(struct str *out, const struct offline *o)
 	if (o->since)
 		text_clean(&name, o->since, strlen(o->since), false);
 	if (!o->of_edit)
-		str_add(out, o->ws->model.cluster.adopted ? _("Planned changes") : _("First build"));
+		str_add(out,
+			o->ws->model.cluster.adopted ? _("Planned changes") : _("First build"));
 	else if (o->since)
 		str_addf(out, _("Planned changes since %s"), name.s);
 	else if (o->baseline.date)
@@ -84,8 +85,9 @@ ways_add(struct str *out, const struct offline *o, struct str *left)
 		str_addc(out, '\n');
 	}
 	if (reverted)
-		str_addf(out, "%s\n", left->len ? _("'bascule revert' takes a part of the edit back")
-						: _("'bascule revert' takes the edit back"));
+		str_addf(out, "%s\n",
+			 left->len ? _("'bascule revert' takes a part of the edit back")
+				   : _("'bascule revert' takes the edit back"));
 	if (has_new(o, SECTION_VM))
 		str_addf(out, "%s\n", _("'bascule remove' takes a new VM out again"));
 	if (has_new(o, SECTION_LUN) || has_new(o, SECTION_NODE))
@@ -117,7 +119,8 @@ offline_summary_make(struct review_summary *out, const struct offline *o)
 	if (!forecast_listed(o->forecast)) {
 		str_add(&out->rows[SUMMARY_HEADLINE],
 			o->edits.len ? _("No task is known to act on this edit.")
-				     : _("The file has no edit. --since=none shows a first build."));
+				     : _("The file has no edit. --since=none shows a first "
+					 "build."));
 		return;
 	}
 	ways_add(&ways, o, &left);
@@ -157,8 +160,8 @@ steps_note(const struct offline *o, enum delta_kind kind, offline_note_fn note, 
 		str_addf(&text, _("A LUN cannot be shrunk, so the apply will fail at: %s."),
 			 steps.s);
 	else if (kind == DELTA_DOUBTFUL)
-		str_addf(&text, _("A built cluster may refuse the new value, or need a stop for it: "
-				  "%s."), steps.s);
+		str_addf(&text, _("A built cluster may refuse the new value, or need a stop for "
+				  "it: %s."), steps.s);
 	else
 		str_addf(&text, _("The edit also concerns these steps, which change something only "
 				  "if their check finds a need: %s."), steps.s);
@@ -202,7 +205,8 @@ offline_notes(const struct offline *o, offline_note_fn note, void *ctx)
 	note(ctx, false, _("No machine was contacted. Changes made by hand or from another admin "
 			   "host, failed nodes, and free memory and space are unknown."));
 	if (formats_lun(o))
-		note(ctx, false, _("Whether a new LUN can be reached, and what it holds, is unknown."));
+		note(ctx, false,
+		     _("Whether a new LUN can be reached, and what it holds, is unknown."));
 	steps_note(o, DELTA_RECHECKED, note, ctx);
 }
 

@@ -98,7 +98,8 @@ step_split(struct review_entries *out, const struct forecast *f, const struct re
 		size_t i = from;
 
 		if (mains && apart)
-			view_commands(f->view, NULL, *t, COMMANDS_MAIN, line_hash, &mains[(*t)->index]);
+			view_commands(f->view, NULL, *t, COMMANDS_MAIN, line_hash,
+				      &mains[(*t)->index]);
 		for (; i < out->list.n; i++) {
 			const struct task *first = out->list.at[i].tasks.at[0];
 

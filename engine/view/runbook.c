@@ -300,7 +300,8 @@ introduction_print(const struct runbook *r)
 		_("These commands build the cluster from newly installed machines. Type them in "
 		  "this order, with\nadministrator rights. Replace each `<password NAME>` with "
 		  "that password.\n\nRead-only tests and the safety checks of `bascule apply` are "
-		  "left out. **Nothing here checks that a\nLUN is empty before it is formatted.**"));
+		  "left out. **Nothing here checks that a\nLUN is empty before it is "
+		  "formatted.**"));
 }
 
 /* The start of the main command, up to a backtick, which would end Markdown's code. */

@@ -12,8 +12,8 @@ struct offline_panel {
 	struct chapters chapters;
 	struct screen_ops ops;
 	void (*close)(struct screen *screen); /* that of the chapters */
-	char *path, *draft;      /* the cluster file, and its copy, which the workspace names meanwhile */
-	enum task_state *states; /* what the preview has assumed; a panel must not show it as fact */
+	char *path, *draft;      /* the cluster file, and the copy that the workspace names */
+	enum task_state *states; /* the preview's assumptions, which are no facts */
 	offline_edited_fn edited;
 	void *ctx;
 	bool previews;
@@ -43,9 +43,11 @@ offline_panel_button(enum panel_focus which, struct page_button *ret)
 {
 	*ret = which == ON_NEXT
 		? (struct page_button){ _("Preview"),
-					_("Enter lists the changes, offline. Tab edits the values."),
+					_("Enter lists the changes, offline. Tab edits the "
+					  "values."),
 					preview_press }
-		: (struct page_button){ _("Cancel"), _("Enter goes back to the dry run."), panel_back };
+		: (struct page_button){ _("Cancel"), _("Enter goes back to the dry run."),
+					panel_back };
 	return which == ON_NEXT || which == ON_MIDDLE;
 }
 
@@ -157,7 +159,8 @@ offline_panel_open(struct wizard *w, enum lun_use use, offline_edited_fn edited,
 	}
 	while (w->known.n < plan->tasks.n)
 		vec_push(&w->known, TASK_PENDING);
-	chapters_init(s, w, w->view->chapters.n + (use == LUN_QUORUM ? EXTRA_QUORUM : EXTRA_STORAGE));
+	chapters_init(s, w,
+		      w->view->chapters.n + (use == LUN_QUORUM ? EXTRA_QUORUM : EXTRA_STORAGE));
 	p->close = s->screen.ops->close;
 	p->ops = (struct screen_ops){
 		.title = s->screen.ops->title, .paint = s->screen.ops->paint,

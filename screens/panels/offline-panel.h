@@ -5,7 +5,7 @@
 
 #include "wizard/wizard.h"
 
-/* After Preview, once the panel is gone. `draft` is the edited copy, which is deleted afterwards. */
+/* After Preview, once the panel is gone. `draft` is the edited copy, and is then deleted. */
 typedef void (*offline_edited_fn)(void *ctx, const char *draft);
 
 void offline_panel_open(struct wizard *w, enum lun_use use, offline_edited_fn edited, void *ctx);
