@@ -18,7 +18,7 @@ VM, NODE = 'paie-000', 'salle-b-02'
 
 COMMANDS = [
     'plan', 'plan --commands', 'check', 'apply --dry-run', 'apply --yes', 'status', 'status --json', 'why',
-    'report', 'history', 'doctor', 'nas', f'move {VM} --yes', f'drain {NODE} --yes',
+    'report', 'history', 'nas', f'move {VM} --yes', f'drain {NODE} --yes',
     f'restart {VM} --yes --confirm={VM}', f'stop {VM} --yes --confirm={VM}', 'add neuve --address=172.24.9.9 --yes',
     f'clone {VM} copie --yes', f'snapshot {VM} --yes', f'remove {VM} --yes --confirm={VM}', 'update --dry-run',
     'shutdown --dry-run', f'drill live --vm={VM} --yes', 'teardown --dry-run',
@@ -42,7 +42,7 @@ def cluster_text(nodes, vms):
     lines = ['[cluster]', 'name = usine', 'address = 172.24.0.50', '[quorum]', 'lun = temoin']
     for use, third in ('enterprise', 24), ('heartbeat', 25), ('storage', 26):
         lines += [f'[network {use}]', f'use = {use}', f'subnet = 172.{third}.0.0/20']
-    lines += ['[target baie]', 'kind = manual', 'iqn = iqn.2000-01.com.synology:usine', 'portal = 172.26.0.5',
+    lines += ['[target baie]', 'kind = nas', 'iqn = iqn.2000-01.com.synology:usine', 'portal = 172.26.0.5',
               'probe_via = salle-b-01', '[lun temoin]', 'target = baie', 'number = 1', 'size = 1 GiB', 'use = quorum']
     for n in range(1, nodes + 1):
         lines += [f'[node salle-b-{n:02}]', 'roles = hypervisor', f'nic.eno1 = enterprise 172.24.0.{n + 10}/20 switch',
