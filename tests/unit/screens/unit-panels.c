@@ -70,12 +70,40 @@ ping_stop(struct ping *p)
 }
 
 static const struct ping_ops pings = { ping_simulated, ping_stop };
-static const struct native no_natives[] = { { NULL, NULL, NULL, false } };
+
+static void
+native_passes(void *ctx)
+{
+	const struct native_call *call = ctx;
+
+	call->done(call->ctx, 0, NULL);
+}
+
+static void *
+native_begin(const struct native_call *call)
+{
+	loop_defer(call->loop, native_passes, (void *)call);
+	return (void *)call;
+}
+
+static void
+native_cancel(void *call)
+{
+	loop_forget(((struct native_call *)call)->loop, call);
+}
+
+/* A whole build needs these steps, and the real ones would contact machines. */
+static const struct native natives[] = {
+	{ "target/probe", native_begin, native_cancel, false },
+	{ "validation/failures", native_begin, native_cancel, false },
+	{ "vm/demo", native_begin, native_cancel, false },
+	{ NULL, NULL, NULL, false },
+};
 static const struct services services = {
 	.inventory_read = inventory_read, .inventory_write = inventory_write,
 	.inventory_overlay = overlay_nothing, .catalog_read = world_catalog,
 	.world_open = open_simulated, .world_close = world_close, .connect = connect_simulated,
-	.natives = no_natives, .ping = &pings,
+	.natives = natives, .ping = &pings,
 };
 
 static int
@@ -153,9 +181,11 @@ static void
 real_machines_are_built_after_one_preview(void **state)
 {
 	(void)state;
+	/* Only in the simulated world do the machines notice that their LUNs were inspected. */
+	play(WORLD_SIMULATED, "select target\nkey Enter Left Enter Enter\nwait asking\n"
+			      "type Secret-42\nkey Enter\nwait idle\nwait text ok   4 iSCSI\n");
 	play(WORLD_REAL, "wait text F12 Build the rest\nkey F12\nwait text Planned changes: all\n"
-			 "key F12 Enter\nwait asking\ntype Secret-42\nkey Enter\nwait idle\n"
-			 "wait text chapter 11/\nwait text ok  11 High\nwait text [ Next > ]\n");
+			 "key F12 Enter\nwait idle\nwait text ok   9 Cluster\n");
 }
 
 static void
