@@ -159,8 +159,7 @@ table_add(const struct classroom *c, const struct course *course, struct str *ou
 			continue;
 		str_add(out, "<tr>");
 		CLEAN_STR title = STR_INIT(512);
-		exercise_name_add(*ex, &title);
-		str_add(&title, (*ex)->hyperv ? " (Hyper-V)" : "");
+		exercise_full_name_add(*ex, &title);
 		tag_add(out, "th", NULL, str_text(&title));
 		vec_each(t, &c->trainees) {
 			const struct classwork *w = classroom_work(c, *t, *ex);

@@ -307,8 +307,7 @@ classmistake_add(const struct classmistake *m, struct str *out)
 {
 	CLEAN_STR name = STR_INIT(512);
 
-	exercise_name_add(m->ex, &name);
-	str_add(&name, m->ex->hyperv ? " (Hyper-V)" : "");
+	exercise_full_name_add(m->ex, &name);
 	str_addf(out, P_("%u time, %s: %s", "%u times, %s: %s", m->times), m->times,
 		 str_text(&name), said_text(m->say));
 }

@@ -25,13 +25,6 @@ indented_add(void *out, const char *text)
 	str_addf(out, "    %s\n", text);
 }
 
-static void
-name_add(const struct exercise *ex, struct str *out)
-{
-	exercise_name_add(ex, out);
-	str_add(out, ex->hyperv ? " (Hyper-V)" : "");
-}
-
 /* ---- the whole course ---- */
 
 static void
@@ -40,13 +33,15 @@ now_add(const struct classwork *w, struct str *out)
 	CLEAN_STR since = STR_INIT(64);
 	int64_t minutes = (wall_now() - w->progress.began) / 60;
 
-	name_add(w->ex, out);
+	exercise_full_name_add(w->ex, out);
 	if (w->progress.solved || w->progress.shown) {
 		str_addf(out, _(": %s"), progress_state(&w->progress));
 		return;
 	}
-	duration_add(&since, minutes > 0 && minutes < INT32_MAX ? minutes * 60 * 1000 : 0);
-	str_addf(out, _(", for %s"), str_text(&since));
+	if (minutes > 0 && minutes < INT32_MAX) {
+		duration_add(&since, minutes * 60 * 1000);
+		str_addf(out, _(", for %s"), str_text(&since));
+	}
 	if (w->progress.hints_seen)
 		str_addf(out, P_(", %u hint", ", %u hints", w->progress.hints_seen),
 			 w->progress.hints_seen);
@@ -211,7 +206,7 @@ answers_add(const struct table *t)
 			any = true;
 			if (!n) {
 				str_addf(t->out, "  %s, ", w->who->name);
-				name_add(w->ex, t->out);
+				exercise_full_name_add(w->ex, t->out);
 				str_addc(t->out, '\n');
 			}
 			answer_add(t, w, e);

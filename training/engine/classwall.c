@@ -52,7 +52,9 @@ question_add(const struct classroom *c, const struct services *sv, const struct 
 {
 	struct err err = { 0 };
 	struct stage *s = stage_new(sv, ex, &(struct deal){ 0 }, note_keep_first, &err);
-	CLEANUP(freep) char *heading = xasprintf(_("%s: %s"), ex->id, said_text(&a->text));
+	CLEAN_STR name = STR_INIT(512);
+	exercise_full_name_add(ex, &name);
+	CLEANUP(freep) char *heading = xasprintf(_("%s: %s"), str_text(&name), said_text(&a->text));
 	CLEAN_STR text = STR_INIT(2048);
 	struct wall w = { 0 };
 	if (!s)

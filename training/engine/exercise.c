@@ -61,6 +61,13 @@ exercise_name_add(const struct exercise *ex, struct str *out)
 	str_addf(out, "%s%s", ex->part ? " " : "", said_text(&ex->title));
 }
 
+void
+exercise_full_name_add(const struct exercise *ex, struct str *out)
+{
+	exercise_name_add(ex, out);
+	str_add(out, ex->hyperv ? " (Hyper-V)" : "");
+}
+
 const char *
 said_text(const struct said *s)
 {

@@ -195,6 +195,8 @@ const char *exercise_lab_start(const struct exercise *ex);
 void exercise_number_add(const struct exercise *ex, struct str *out);
 /* "2.5 Find the weak spot" */
 void exercise_name_add(const struct exercise *ex, struct str *out);
+/* The same, with "(Hyper-V)" where that applies. */
+void exercise_full_name_add(const struct exercise *ex, struct str *out);
 /* The heading of its part in the list, translated. */
 const char *exercise_subject_title(const struct exercise *ex);
 
