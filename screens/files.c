@@ -222,10 +222,9 @@ new_path_given(void *ctx, const struct dialog_answer *answer)
 	if (answer->yes && !copy) {
 		wizard_error(w, &err);
 	} else if (answer->yes) {
-		recents_add(answer->text, WORLD_SIMULATED);
-		screen_settings_copy(w, answer->text, copy);
-		app_say(w->app, ROLE_HINT, "%s",
-			_("Enter your machines' names and addresses in each section, then press F12."));
+		example_copy_free(w->example);
+		w->example = copy;
+		screen_world(w, answer->text);
 	}
 	free(m);
 }
@@ -241,7 +240,7 @@ example_chosen(void *ctx, const struct dialog_answer *answer)
 	dialog_open(m->w->app, &(struct dialog_spec){
 		.kind = DIALOG_INPUT,
 		.title = _("New cluster file"),
-		.text = _("The example is copied with its comments. You edit the settings next."),
+		.text = _("The example is copied with its comments. You edit it in the panels next."),
 		.label = _("Path"),
 		.initial = "cluster.ini",
 		.go = _("Create"),

@@ -9,6 +9,7 @@
 #include "engine/view/wording.h"
 #include "wizard/change.h"
 #include "wizard/drills.h"
+#include "wizard/examples.h"
 #include "wizard/surveyed.h"
 #include "wizard/host.h"
 #include "wizard/vmguide.h"
@@ -637,6 +638,7 @@ wizard_end(struct wizard *w)
 	wizard_close(w);
 	wizard_forget(w);
 	surveyed_drop(w);
+	example_copy_free(w->example);
 	w->app = app_free(w->app);
 }
 

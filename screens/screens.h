@@ -48,9 +48,6 @@ void screen_world(struct wizard *w, const char *path);
 void screen_reset(struct wizard *w);
 /* The forms of a cluster file, with its mistakes. */
 void screen_settings(struct wizard *w, const char *path, enum world world);
-/* The same for a file that has just been made from an example. */
-struct example_copy;
-void screen_settings_copy(struct wizard *w, const char *path, struct example_copy *take_copy);
 /* Those of the open cluster, at a section. name: NULL = the first one of that kind. */
 void screen_settings_at(struct wizard *w, enum section section, const char *name);
 void screen_chapters(struct wizard *w);

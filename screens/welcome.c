@@ -103,14 +103,8 @@ adopt_open(struct wizard *w)
 /* ---- the example, on simulated machines ---- */
 
 static void
-scene_show(struct wizard *w, enum demo_scene scene)
+scene_open(struct wizard *w, enum demo_scene scene, const char *path)
 {
-	if (is_busy(w))
-		return;
-	app_say(w->app, ROLE_ACCENT, "%s", _("Preparing the simulated cluster..."));
-	app_show(w->app);
-	app_say(w->app, ROLE_HINT, "%s", "");
-	CLEANUP(freep) char *path = demo_prepare(w, scene, w->demo_platform);
 	struct err err = { 0 };
 
 	if (!path)
@@ -129,9 +123,45 @@ scene_show(struct wizard *w, enum demo_scene scene)
 }
 
 static void
+scene_show(struct wizard *w, enum demo_scene scene)
+{
+	if (is_busy(w))
+		return;
+	app_say(w->app, ROLE_ACCENT, "%s", _("Preparing the simulated cluster..."));
+	app_show(w->app);
+	app_say(w->app, ROLE_HINT, "%s", "");
+	CLEANUP(freep) char *path = demo_prepare(w, scene, w->demo_platform);
+
+	scene_open(w, scene, path);
+}
+
+static void
+build_chosen(void *wizard, const struct dialog_answer *answer)
+{
+	struct wizard *w = wizard;
+	CLEANUP(freep) char *path = demo_begun(w->demo_platform);
+
+	if (answer->yes && !answer->choice && path)
+		scene_open(w, DEMO_BUILD, path);
+	else if (answer->yes)
+		scene_show(w, DEMO_BUILD);
+}
+
+static void
 build_open(struct wizard *w)
 {
-	scene_show(w, DEMO_BUILD);
+	static const char *const ids[] = { "continue", "start-over" };
+	const char *const titles[] = { _("Continue where I stopped"),
+				       _("Start over, with bare machines") };
+	CLEANUP(freep) char *path = demo_begun(w->demo_platform);
+
+	if (!path || w->running)
+		return scene_show(w, DEMO_BUILD);
+	dialog_open(w->app, &(struct dialog_spec){
+		.kind = DIALOG_CHOICE, .title = _("The tutorial's cluster"),
+		.text = _("You have begun to build it on simulated machines."), .go = _("Open"),
+		.choices = titles, .ids = ids, .nchoices = 2, .done = build_chosen, .ctx = w,
+	});
 }
 
 static void
@@ -186,13 +216,13 @@ static const struct choice choices[] = {
 	  N_("Pull cables and cut the power"), NULL, sandbox_open },
 	{ "new", GROUP_OWN, N_("New cluster from my machines"),
 	  N_("Give SSH addresses; the wizard follows"),
-	  N_("Give their SSH addresses. bascule finds the rest and proposes a file."),
+	  N_("Give their addresses and a login. bascule finds the rest, and opens the wizard."),
 	  screen_new_cluster },
 	{ "open", GROUP_OWN, N_("Open a cluster file"), N_("Continue a build, or run the cluster"),
 	  N_("A file that describes your machines. Errors are shown with their line."),
 	  screen_file_open },
 	{ "example", GROUP_OWN, N_("New cluster file"), N_("Start from an example"),
-	  N_("Start from an example file and edit it in forms. No machine is touched."),
+	  N_("Start from an example file and edit it in the panels."),
 	  screen_file_new },
 	{ "adopt", GROUP_OWN, N_("Adopt an existing cluster"),
 	  N_("Check and test it; nothing is changed"),

@@ -9,6 +9,7 @@
 #include "engine/model/edit.h"
 #include "engine/model/typed.h"
 #include "wizard/change.h"
+#include "wizard/examples.h"
 #include "wizard/surveyed.h"
 
 enum { VALUE_BYTES = 4096, ERRORS_BYTES = 1 << 16, OBJECT_ROWS_MAX = 6 };
@@ -353,6 +354,8 @@ chapter_settings_save(struct chapter_settings *s, struct err *err)
 		code = sv->inventory_write(s->draft, s->w->ws.path, err);
 	if (code == -ESTALE && !(code = chapter_settings_merge(s, err)))
 		code = sv->inventory_write(s->draft, s->w->ws.path, err);
+	if (!code)
+		code = example_settle(sv, example_copy_of(s->w->example, s->w->ws.path), err);
 	if (!code)
 		chapter_settings_done(s);
 	return code;

@@ -6,6 +6,7 @@
 #include "base/nls.h"
 #include "base/paths.h"
 #include "engine/action/flow.h"
+#include "engine/journal/applied.h"
 #include "engine/view/explain.h"
 #include "wizard/failover-show.h"
 
@@ -175,12 +176,35 @@ machines_make(const struct services *sv, const char *path, bool built, struct er
 	workspace_done(&ws);
 }
 
+/* The user's own build has a file, and so machines, that no other scene resets. */
+static char *
+scene_file(enum demo_scene scene, enum platform platform, struct err *err)
+{
+	CLEANUP(freep) char *folder = paths_state("demo", err);
+
+	if (!folder)
+		return NULL;
+	return xasprintf("%s/%s%s.ini", folder, scene == DEMO_BUILD ? "" : "scene-",
+			 platform_id(platform));
+}
+
+char *
+demo_begun(enum platform platform)
+{
+	char *path = scene_file(DEMO_BUILD, platform, &(struct err){ 0 });
+	CLEANUP(freep) char *applied = path ? applied_path(path, WORLD_SIMULATED) : NULL;
+
+	if (applied && !access(path, R_OK))
+		return path;
+	free(path);
+	return NULL;
+}
+
 char *
 demo_prepare(struct wizard *w, enum demo_scene scene, enum platform platform)
 {
 	struct err err = { 0 };
-	CLEANUP(freep) char *folder = paths_state("demo", &err);
-	char *path = folder ? xasprintf("%s/%s.ini", folder, platform_id(platform)) : NULL;
+	char *path = scene_file(scene, platform, &err);
 	bool built = scene < DEMO_WATCH_BUILD;
 	const char *example = example_of(platform, built);
 

@@ -20,6 +20,8 @@ char *demo_lab_file(struct err *err);
 /* Closes the open cluster, and makes the copy with bare machines, or built ones if the scene needs
  * them. Returns the file's path, which the caller frees; NULL after the error was shown. */
 char *demo_prepare(struct wizard *w, enum demo_scene scene, enum platform platform);
+/* The file of DEMO_BUILD, if something has been applied to its machines; else NULL. To be freed. */
+char *demo_begun(enum platform platform);
 /* With that file open: starts the drill or the build of a scene that is watched. False for another
  * scene, or after an error was shown. */
 bool demo_play(struct wizard *w, enum demo_scene scene);

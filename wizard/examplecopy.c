@@ -8,18 +8,27 @@
 
 struct example_copy {
 	struct model example;
+	char *path;
+	bool keeps_valid;       /* a NAS gets a suggested IQN in place of none */
 	char prefix[IQN_SIZE];  /* of the IQNs that the last save made */
 	VEC(struct vm) dropped; /* by the last save */
 };
 
 struct example_copy *
-example_copy_new(const struct model *example)
+example_copy_new(const struct model *example, const char *path)
 {
 	struct example_copy *copy = xcalloc(1, sizeof *copy);
 
 	model_copy(&copy->example, example);
+	copy->path = xstrdup(path);
 	str_put(copy->prefix, sizeof copy->prefix, example->cluster.iqn_prefix);
 	return copy;
+}
+
+struct example_copy *
+example_copy_of(struct example_copy *copy, const char *path)
+{
+	return copy && path && !strcmp(copy->path, path) ? copy : NULL;
 }
 
 void
@@ -29,6 +38,7 @@ example_copy_free(struct example_copy *copy)
 		return;
 	model_done(&copy->example);
 	vec_free(&copy->dropped);
+	free(copy->path);
 	free(copy);
 }
 
@@ -132,7 +142,7 @@ iqns_make(const struct example_copy *copy, struct model *m)
 		if (!iqn_is_inherited(copy, t->iqn))
 			continue;
 		snprintf(own, sizeof own, "%.150s:%.63s", prefix, t->name);
-		if (t->kind != TARGET_NAS)
+		if (t->kind != TARGET_NAS || (copy->keeps_valid && machines_differ(&copy->example, m)))
 			field_set(field_find("target.iqn"), m, t, own, &ignored);
 		else if (machines_differ(&copy->example, m))
 			*t->iqn = '\0';
@@ -178,5 +188,20 @@ example_save(const struct services *sv, struct example_copy *copy, const struct 
 	if (!code && follows)
 		str_put(copy->prefix, sizeof copy->prefix, own.cluster.iqn_prefix);
 	model_done(&own);
+	return code;
+}
+
+int
+example_settle(const struct services *sv, struct example_copy *copy, struct err *err)
+{
+	CLEANUP(model_done) struct model m = { 0 };
+
+	model_init(&m);
+	if (!copy || sv->inventory_read(&m, copy->path, note_keep_first, &(struct err){ 0 }))
+		return 0;
+	copy->keeps_valid = true;
+	int code = example_save(sv, copy, &m, copy->path, err);
+
+	copy->keeps_valid = false;
 	return code;
 }

@@ -97,7 +97,7 @@ example_copy(const struct services *sv, size_t i, const char *path, struct err *
 		return NULL;
 	model_init(&m);
 	sv->inventory_read(&m, path, NULL, NULL);
-	struct example_copy *copy = example_copy_new(&m);
+	struct example_copy *copy = example_copy_new(&m, path);
 
 	if (example_save(sv, copy, &m, path, err)) {
 		example_copy_free(copy);

@@ -19,7 +19,11 @@ struct example_copy *example_copy(const struct services *sv, size_t i, const cha
 bool example_is_built_in(const char *path, struct err *err);
 
 /* examplecopy.c. `copy` may be NULL everywhere: the file is then saved as it is. */
-struct example_copy *example_copy_new(const struct model *example);
+struct example_copy *example_copy_new(const struct model *example, const char *path);
+/* `copy` if it is of this file, else NULL. */
+struct example_copy *example_copy_of(struct example_copy *copy, const char *path);
+/* After a panel has saved the file: does to it what example_save() does, but keeps it valid. */
+int example_settle(const struct services *sv, struct example_copy *copy, struct err *err);
 void example_copy_free(struct example_copy *copy);
 /* Like inventory_write_draft(), without the example's values that the user has left unchanged.
  * Read the file again afterwards. */

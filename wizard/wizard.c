@@ -17,6 +17,7 @@
 #include "wizard/pings.h"
 #include "wizard/reread.h"
 #include "wizard/vmsources.h"
+#include "wizard/surveyed.h"
 #include "wizard/wizardcockpit.h"
 
 enum {
@@ -117,7 +118,8 @@ wizard_answers(const struct wizard *w, const struct ask *question, ask_answer_fn
 	return demo_answers(w, question, answer, ctx) ||
 	       approval_answers(w, question, answer, ctx) ||
 	       passwords_answer(&w->passwords, w->running && !activity_runs(w), question, answer,
-				ctx);
+				ctx) ||
+	       surveyed_declines(w, question, answer, ctx);
 }
 
 /* ---- clusters ---- */
@@ -583,6 +585,7 @@ wizard_run(struct wizard *w, enum run_mode mode, const struct selection *sel,
 	const struct lines_out out = w->front->lines(w);
 	w->mode = mode;
 	w->asked_ms = 0;
+	w->first_run = !w->checked;
 	w->checked |= !sel->vm;
 	w->doubts_cluster = false;
 	w->running = true;

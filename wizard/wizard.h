@@ -81,12 +81,14 @@ struct wizard {
 	struct cockpit *cockpit; /* likewise */
 	struct change *change;     /* NULL = none is in progress */
 	struct vm_guide *vm_guide; /* the last panel of a VM, or NULL */
+	struct example_copy *example; /* the last file that was made from one; or NULL */
 	struct surveyed_cluster *surveyed; /* see surveyed.h; NULL = there was no survey */
 	struct vm_sources *searching; /* whose search is in progress, or NULL */
 	bool seeks_cockpit;        /* the first check may still find the cluster built */
 	bool doubts_cluster;       /* only the journal says so far that the cluster is built */
 	bool offline;              /* the file is open for its dry run, without any machine */
 	bool checked;              /* all chapters, since the cluster was opened */
+	bool first_run;            /* `run` is the first one since then */
 	struct pings *pings; /* pings.c; NULL = nothing is probed */
 	struct run *run;    /* under way, or the last one that ended */
 	struct plan *run_plan;

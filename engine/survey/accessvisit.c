@@ -17,8 +17,7 @@ enum {
 
 #define WINDOWS_SSHD \
 	"Add-WindowsCapability -Online -Name OpenSSH.Server~~~~0.0.1.0; " \
-	"Set-Service sshd -StartupType Automatic; Start-Service sshd; " \
-	"Set-NetFirewallRule -DisplayName 'OpenSSH*' -Profile Any"
+	"Set-Service sshd -StartupType Automatic; Start-Service sshd"
 
 static void visit_begin(struct visitor *v, enum visit visit);
 
@@ -104,7 +103,7 @@ link_explain(struct visitor *v, struct err *err)
 	if (!is_linux(v) && usual_port && err->code == -ECONNREFUSED)
 		err_hint(err, _("Run this in its PowerShell: %s"), WINDOWS_SSHD);
 	else if (!is_linux(v) && usual_port && err->code == -ETIMEDOUT)
-		err_hint(err, _("If the address is right, run this in its PowerShell: %s"),
+		err_hint(err, _("Check the address, and that its firewall allows SSH. To install SSH, run: %s"),
 			 WINDOWS_SSHD);
 	else if (usual_port && err->code == -ECONNREFUSED)
 		err_hint(err, _("Select \"SSH server\" in Debian's installer, or run this on the "

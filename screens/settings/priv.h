@@ -34,7 +34,7 @@ struct settings {
 	struct findings *found; /* by the survey that proposed this file, and since; NULL = none */
 	bool surveyed;          /* the targets of `found` are that survey's */
 	bool may_connect;       /* the user has agreed to connections to this file's addresses */
-	struct example_copy *copy; /* the file has just been made from an example; else NULL */
+	struct example_copy *copy; /* the wizard's, if the file is made from an example */
 	VEC(struct part) parts;
 	VEC(struct mistake) mistakes;
 	struct list list;

@@ -19,13 +19,6 @@ struct query {
 	void *ctx;
 };
 
-/* A new copy of an example has no world yet, unless --world names one. */
-static enum world
-world_of(const struct settings *s)
-{
-	return s->world == WORLD__COUNT ? s->w->setup.world : s->world;
-}
-
 static void
 found_add(struct settings *s, const struct findings *more)
 {
@@ -137,7 +130,7 @@ query_start(struct query *q)
 	};
 	struct wizard *w = q->s->w;
 	const struct discovery_request request = {
-		.world = world_of(q->s), .asker = &w->asker, .done = query_done, .ctx = q,
+		.world = q->s->world, .asker = &w->asker, .done = query_done, .ctx = q,
 	};
 	struct err err = { 0 };
 
@@ -188,7 +181,7 @@ query_open(const struct query *wanted)
 	CLEANUP(freep) char *title = xasprintf(_("Connect to %s?"), wanted->address);
 
 	*q = *wanted;
-	if (s->may_connect || world_of(s) == WORLD_LAB) {
+	if (s->may_connect || s->world == WORLD_LAB) {
 		query_start(q);
 		return;
 	}
@@ -209,7 +202,7 @@ settings_query_node(struct settings *s, const struct node *n, loop_fn then, void
 	model_node_address(n, q.address);
 	if (*n->ssh.host)
 		str_put(q.address, sizeof q.address, n->ssh.host);
-	if (world_of(s) == WORLD_SIMULATED || !*q.address || found_has_node(s->found, n))
+	if (s->world == WORLD_SIMULATED || !*q.address || found_has_node(s->found, n))
 		then(ctx);
 	else
 		query_open(&q);
@@ -223,7 +216,7 @@ settings_query_portal(struct settings *s, const struct target *t, bool luns, loo
 			   .then = then, .ctx = ctx };
 
 	str_put(q.address, sizeof q.address, *t->portal ? t->portal : _("the hypervisors"));
-	if (world_of(s) != WORLD_SIMULATED) {
+	if (s->world != WORLD_SIMULATED) {
 		query_open(&q);
 		return;
 	}

@@ -406,7 +406,6 @@ settings_close(struct screen *screen)
 	if (s->found)
 		findings_done(s->found);
 	free(s->found);
-	example_copy_free(s->copy);
 	list_done(&s->list);
 	model_done(&s->model);
 	vec_free(&s->parts);
@@ -434,6 +433,7 @@ settings_open(struct wizard *w, const char *path, enum world world, struct findi
 	s->w = w;
 	s->path = xstrdup(path);
 	s->world = world;
+	s->copy = example_copy_of(w->example, path);
 	s->found = take_found;
 	s->surveyed = s->may_connect = take_found != NULL;
 	model_init(&s->model);
@@ -453,12 +453,6 @@ void
 screen_settings(struct wizard *w, const char *path, enum world world)
 {
 	settings_open(w, path, world, NULL);
-}
-
-void
-screen_settings_copy(struct wizard *w, const char *path, struct example_copy *take_copy)
-{
-	settings_open(w, path, WORLD__COUNT, NULL)->copy = take_copy;
 }
 
 void

@@ -132,9 +132,7 @@ settings_go_on(struct settings *s)
 	enum world world = s->world;
 	CLEANUP(freep) char *path = xstrdup(s->path);
 	app_close(w->app, &s->screen);
-	if (world == WORLD__COUNT)
-		screen_world(w, path);
-	else if (screen_cockpit_is_open(w) && !w->running)
+	if (screen_cockpit_is_open(w) && !w->running)
 		change_begin(w, "", "");
 	else
 		screen_cluster(w, path, world);
