@@ -5,7 +5,6 @@
 #include <string.h>
 #include "base/nls.h"
 #include "base/text.h"
-#include "screens/panels/panelpane.h"
 #include "wizard/drills.h"
 #include "tui/dialog.h"
 
@@ -415,7 +414,6 @@ chapters_close(struct screen *screen)
 	loop_timer_del(s->w->loop, s->tick);
 	loop_timer_del(s->w->loop, s->renewal);
 	loop_forget(s->w->loop, s);
-	panel_done(&s->panel);
 	vec_free(&s->columns);
 	free(s->find);
 	free(s);

@@ -7,7 +7,6 @@
 #include "base/text.h"
 #include "base/wall.h"
 #include "engine/view/wording.h"
-#include "screens/panels/panelpane.h"
 #include "screens/panels/taskpane.h"
 #include "tui/gauge.h"
 #include "tui/glyph.h"
@@ -30,6 +29,19 @@ static const char *const word_marks[VIEW__WORDS] = {
 	[VIEW_STOPPED] = "-", [VIEW_RUNNING] = ">", [VIEW_ASKING] = "?", [VIEW_UNKNOWN] = "?",
 	[VIEW_FAILED] = "!",  [VIEW_DECLINED] = "?",
 };
+
+enum role
+view_word_role(enum view_word word)
+{
+	static const enum role roles[VIEW__WORDS] = {
+		[VIEW_NONE] = ROLE_DIM,	    [VIEW_OK] = ROLE_OK,	[VIEW_UNASKED] = ROLE_DIM,
+		[VIEW_TODO] = ROLE_TEXT,    [VIEW_STOPPED] = ROLE_DIM,  [VIEW_RUNNING] = ROLE_BUSY,
+		[VIEW_ASKING] = ROLE_WARN,  [VIEW_UNKNOWN] = ROLE_WARN, [VIEW_FAILED] = ROLE_FAIL,
+		[VIEW_DECLINED] = ROLE_WARN,
+	};
+
+	return roles[word];
+}
 
 const char *
 chapters_mark(enum view_word word)
@@ -200,27 +212,9 @@ chapters_verdict_paint(struct chapters *s, const struct area *a)
 }
 
 static void
-below_paint(struct chapters *s, const struct area *a, bool tall)
+below_paint(struct chapters *s, const struct area *a)
 {
-	const struct view_chapter *c = chapters_chapter(s);
-	int rows = 0;
-
-	/* the drills' chapter has no tasks, and shows the whole cluster */
-	tall = tall && c->n;
-	panel_done(&s->panel);
-	if (tall || !c->n)
-		panel_fill(&s->panel, s->w->view, wizard_verdict(s->w), c->n ? c->chapter : NULL);
-	if (s->panel.rows.n)
-		rows = tall ? panel_pane_rows(&s->panel, a->w) : a->h;
-	if (tall && rows > a->h - DETAIL_ROWS)
-		rows = a->h - DETAIL_ROWS;
-	struct area panel = area_rows(a, 0, rows), pane = area_rows(a, rows, -1);
-
-	if (rows)
-		panel_pane_paint(&s->panel, 0, &panel, glyph(GLYPH_ELLIPSIS));
-	if (rows < a->h)
-		task_pane_paint(s->w->view, s->w->run ? run_values(s->w->run) : NULL,
-				chapters_focused(s), &pane);
+	task_pane_paint(s->w->view, s->w->run ? run_values(s->w->run) : NULL, chapters_focused(s), a);
 }
 
 /* On the lowest line of the frames: the run under way, else how much of the cluster is built. */
@@ -277,7 +271,7 @@ chapters_paint(struct screen *screen, const struct area *a)
 	screen->framed = false;
 	matrix_paint(s, &top);
 	if (rows < a->h)
-		below_paint(s, &below, a->h >= TALL_FROM);
+		below_paint(s, &below);
 	if (!chapters_verdict_paint(s, a))
 		progress_paint(s->w, a);
 }

@@ -47,7 +47,6 @@ struct chapters {
 	struct screen screen;
 	struct wizard *w;
 	struct grid grid;
-	struct panel panel;   /* of this chapter */
 	bool review_next;     /* when the check has ended */
 	size_t chapter;
 	VEC(size_t) columns; /* machines that have a task in this chapter */
@@ -92,6 +91,7 @@ void chapters_go_task(struct chapters *s, const struct task *t);
 /* chapterspaint.c */
 void chapters_widgets(struct chapters *s); /* sets up the matrix */
 void chapters_paint(struct screen *screen, const struct area *a);
+enum role view_word_role(enum view_word word);
 const char *chapters_mark(enum view_word word);
 const char *chapters_empty_text(const struct chapters *s); /* for a chapter without tasks */
 /* On the lowest line of the area. False if there is no running cluster. */

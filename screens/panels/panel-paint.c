@@ -6,7 +6,6 @@
 #include "base/nls.h"
 #include "base/text.h"
 #include "engine/view/panel-facts.h"
-#include "screens/panels/panelpane.h"
 #include "tui/glyph.h"
 #include "tui/select.h"
 #include "wizard/approval.h"

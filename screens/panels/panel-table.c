@@ -5,7 +5,6 @@
 #include "base/nls.h"
 #include "base/text.h"
 #include "engine/view/panel-facts.h"
-#include "screens/panels/panelpane.h"
 
 enum { GAP = 2, CELL_LEAST = 9, CELL_MOST = 18, LABEL_LEAST = 12 };
 
