@@ -21,6 +21,7 @@ exercises_choose(struct teaching *t, bool on_machines, struct chosen *c)
 {
 	const struct venue v = exercise_venue(t->o);
 	bool named = t->o->words.n > 1;
+	bool prepares = !strcmp(t->o->words.at[0], "prepare");
 	size_t n = named ? t->o->words.n - 1 : t->course.all.n;
 	*c = (struct chosen){ .deal = { .place = v.machines, .waiting = v.waiting } };
 	if (v.world == WORLD_SIMULATED)
@@ -32,7 +33,7 @@ exercises_choose(struct teaching *t, bool on_machines, struct chosen *c)
 		if (!named && v.machines && !c->deal.place && !course_lists(&t->course, ex))
 			continue;
 		if (ex && (!c->deal.place || ex->places & 1u << c->deal.place ||
-			   (ex->subject == SUBJECT_TUTORIAL && !strcmp(t->o->words.at[0], "prepare"))))
+			   (ex->subject == SUBJECT_TUTORIAL && prepares)))
 			vec_push(&c->all, ex);
 		else if (ex && named)
 			input_refused(_("bascule: '%s' has no 'place = %s'\n"), ex->id, exercise_place_ids[c->deal.place]);

@@ -106,8 +106,8 @@ act_run(struct teaching *t, size_t act)
 {
 	size_t given = t->o->words.n - 1;
 	if (!given && acts[act].run == exercise_report) {
-		input_refused(_("bascule: 'exercise report' needs the trainees' home folders, as in: "
-				"bascule exercise report /home/tp*\n"));
+		input_refused(_("bascule: 'exercise report' needs the trainees' home folders, "
+				"as in: bascule exercise report /home/tp*\n"));
 		return EXIT_INPUT;
 	}
 	if (given < acts[act].least || given > acts[act].most) {

@@ -294,8 +294,8 @@ exam_ids(struct teaching *t, struct str *ids)
 			return EXIT_INPUT;
 		}
 		if (ex->tool || ex->panel) {
-			input_refused(_("bascule: '%s' is hands-on and cannot be part of an exam\n"),
-				      ex->id);
+			input_refused(_("bascule: '%s' is hands-on "
+					"and cannot be part of an exam\n"), ex->id);
 			return EXIT_INPUT;
 		}
 		str_addf(ids, "%s%s", ids->len ? "," : "", ex->id);

@@ -145,7 +145,8 @@ stage_plans(const struct stage *s, const struct step *step)
 static void
 start_apply(const struct stage *s, struct workspace *ws, bool reached, struct err *err)
 {
-	const struct chapter *last = s->ex->start ? catalog_chapter(s->ws.catalog, s->ex->panel) : NULL;
+	const struct chapter *last =
+		s->ex->start ? catalog_chapter(s->ws.catalog, s->ex->panel) : NULL;
 	VEC(const char *) ids = { 0 };
 	struct step *const *step;
 

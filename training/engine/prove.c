@@ -466,8 +466,8 @@ prove_exercise(const struct services *sv, const struct exercise *ex, bool *ret_v
 	/* An error shows in the first variant already, and is reported once. */
 	for (unsigned i = 0; i < variants && !p.notes.n; i++) {
 		struct deal deal = { .swapped = i % 2, .value = i / 2 % values, .turn = i };
-		/* These are in no exam. The tutorial's have other names in place of the swap, and the
-		 * others have Hyper-V. */
+		/* These are in no exam. The tutorial's have other names in place of the swap,
+		 * and the others have Hyper-V. */
 		if (ex->subject == SUBJECT_TUTORIAL)
 			deal = (struct deal){ .site = i * PROVEN_SITE };
 		else if (deal.swapped && ex->tool && (ex->twin || ex->hyperv || ex->panel))

@@ -12,8 +12,10 @@ static const struct {
 	const char *drawn[DRAWS];
 } names[] = {
 	{ "cluster-1", 1, { "orion", "vega", "lyra", "draco", "sirius" } },
-	{ "cluster.lan", 2, { "atelier.lan", "usine.lan", "campus.lan", "depot.lan", "forge.lan" } },
-	{ "lan.cluster", 2, { "lan.atelier", "lan.usine", "lan.campus", "lan.depot", "lan.forge" } },
+	{ "cluster.lan", 2,
+	  { "atelier.lan", "usine.lan", "campus.lan", "depot.lan", "forge.lan" } },
+	{ "lan.cluster", 2,
+	  { "lan.atelier", "lan.usine", "lan.campus", "lan.depot", "lan.forge" } },
 	{ "CLUSTER", 2, { "ATELIER", "USINE", "CAMPUS", "DEPOT", "FORGE" } },
 	{ "cluster-lan", 3, { "vm-lan", "guests", "clients", "prod-lan", "front" } },
 	{ "srv-clust", 4, { "srv-main", "infra", "srv-base", "core", "annexe" } },

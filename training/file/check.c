@@ -162,20 +162,24 @@ panel_check(struct folder *f, bool both)
 	/* On a built cluster, the work of these two chapters is done in the last two panels. */
 	if (ex->panel && !ex->start && word_in("luns cluster", ex->panel))
 		ex->panel = strcmp(ex->panel, "luns") ? "quorum" : "add-storage";
-	if (!ex->panel && (ex->tool == TOOL_PANEL || (ex->start && !strcmp(ex->start, START_AT_PANEL))))
+	if (!ex->panel &&
+	    (ex->tool == TOOL_PANEL || (ex->start && !strcmp(ex->start, START_AT_PANEL))))
 		notes_add(&f->notes, ex->tool_line, hint, _("'%s' is missing"), "panel");
 	if (ex->tool != TOOL_PANEL && ((ex->panel && !predicts) || ex->traps.n))
 		notes_add(&f->notes, 1, hint, _("'%s' is missing"), "tool = panel");
 	for (size_t i = 0; predicts && i < ex->asks.n; i++)
 		if (ex->asks.at[i].measure.of != QUANTITY_OUTAGE)
 			notes_add(&f->notes, ex->asks.at[i].line,
-				  _("Write a measurement and a tolerance: power.outage within 30 %"),
-				  _("'%s' is not a measurement with a tolerance"), ex->asks.at[i].id);
+				  _("Write a measurement and a tolerance: "
+				    "power.outage within 30 %"),
+				  _("'%s' is not a measurement with a tolerance"),
+				  ex->asks.at[i].id);
 	blanks_check(f);
 	for (size_t i = 0; ex->tool == TOOL_PANEL && i < ex->asks.n; i++)
 		if (ex->asks.at[i].measure.of != QUANTITY_NONE || ex->asks.at[i].by_when)
 			notes_add(&f->notes, ex->asks.at[i].line, _("Name one of its choices."),
-				  _("a panel cannot measure the answer to '%s'"), ex->asks.at[i].id);
+				  _("a panel cannot measure the answer to '%s'"),
+				  ex->asks.at[i].id);
 	vec_each(trap, &ex->traps) {
 		said_check(f, &trap->say, trap->line, "say", both);
 		if (!trap->when)

@@ -92,7 +92,8 @@ exercise_solution_ask(struct exercise_session *t, loop_fn shown, void *ctx)
 	dialog_open(t->app, &(struct dialog_spec){
 		.kind = DIALOG_CONFIRM,
 		.title = _("Show the solution?"),
-		.text = _("The report will show that you saw the solution, even if you start over."),
+		.text = _("The report will show that you saw the solution, "
+			  "even if you start over."),
 		.go = _("Show"),
 		.harmless = true,
 		.done = solution_wanted,

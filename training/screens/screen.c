@@ -204,7 +204,8 @@ worksheet_key(struct screen *screen, const struct key *k)
 		app_frame(s->t->app);
 		app_refresh(s->t->app);
 	}
-	if (replayer_key(&s->replayer, k))
+	bool hides_verdict = s->replayer.on && k->action == ACTION_ENTER;
+	if (replayer_key(&s->replayer, k) || hides_verdict)
 		return true;
 	return worksheet_move(s, k->action) || worksheet_machines_act(s, k->action) ||
 	       worksheet_act(s, k->action) || reference_key(s->t, k);

@@ -20,7 +20,7 @@ struct worksheet {
 	struct exercise_session *t;
 	struct sheet sheet;
 	enum sheet_focus focus;
-	enum sheet_kind item_kind; /* with item_index, the item that has the cursor, or had it last */
+	enum sheet_kind item_kind; /* with item_index, the item that had the cursor last */
 	size_t item_index;
 	int top, height;           /* the rows that are shown */
 	struct area buttons[FOCUS_NEXT + 1]; /* their columns in the last frame */

@@ -84,7 +84,8 @@ line_rows(struct worksheet *s, const struct sheet_line *l, int width)
 		output_rows(&f, width);
 	if (l->kind != SHEET_ASK)
 		return;
-	CLEANUP(freep) char *answer = xasprintf("[ %s ]", *l->value ? l->value : _("Enter: answer"));
+	CLEANUP(freep) char *answer =
+		xasprintf("[ %s ]", *l->value ? l->value : _("Enter: answer"));
 	text_wrap(answer, width - 6, row_put, &f);
 }
 

@@ -37,7 +37,8 @@ values_add(const struct tutor *t, struct str *out)
 		if (!f)
 			continue;
 		CLEANUP(freep) char *label = xasprintf(strchr(id, '(') ? "%s (%s)" : "%s",
-						       _(f->label), section_title(f->section, object));
+						       _(f->label),
+						       section_title(f->section, object));
 
 		str_addf(out, _("%s: %s"), label, rest);
 		str_add(out, ". ");

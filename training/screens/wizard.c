@@ -163,7 +163,8 @@ drill_ended(struct hosted *h, struct err *err)
 	drill_view(h->w.activity->drill, &v);
 	str_clear(&h->measured);
 	if (v.verdict != DRILL_PASSED) {
-		str_add(&h->measured, _("The drill did not pass, so your prediction was not counted."));
+		str_add(&h->measured,
+			_("The drill did not pass, so your prediction was not counted."));
 		return;
 	}
 	stage_measured(t->stage, a->measure.name, v.outage_ms);
@@ -172,8 +173,9 @@ drill_ended(struct hosted *h, struct err *err)
 	judge_answer(t->stage, a, t->progress.given, &j, err);
 	judge_words(t->stage, a, t->progress.given[h->asked], &given);
 	duration_add(&outage, v.outage_ms);
-	str_addf(&h->measured, j.mark == ANSWER_RIGHT ? _("Well predicted: you said %s, and it took %s.")
-						      : _("You said %s, but it took %s."),
+	str_addf(&h->measured,
+		 j.mark == ANSWER_RIGHT ? _("Well predicted: you said %s, and it took %s.")
+					: _("You said %s, but it took %s."),
 		 str_text(&given), str_text(&outage));
 	if (j.known)
 		str_addf(&h->measured, " %s", said_text(&j.known->say));
@@ -235,8 +237,10 @@ restart_press(void *ctx)
 		.kind = DIALOG_CONFIRM,
 		.title = _("Start this exercise over?"),
 		.text = h->cluster.world == WORLD_LAB
-			? _("Your lab VMs become bare again. Apply then repeats the earlier chapters.")
-			: _("The cluster returns to the start of this chapter. Your other results stay."),
+			? _("Your lab VMs become bare again. "
+			    "Apply then repeats the earlier chapters.")
+			: _("The cluster returns to the start of this chapter. "
+			    "Your other results stay."),
 		.go = _("Start over"),
 		.harmless = h->cluster.world != WORLD_LAB,
 		.done = restart_wanted,
@@ -266,10 +270,12 @@ button_find(void *ctx, bool right, struct host_button *ret)
 	if (!right && (t->progress.shown || t->progress.solved) && (!reached || hosted_ask(h)))
 		*ret = next;
 	else if (!right && !t->ex->tool)
-		*ret = (struct host_button){ _("Hint"), _("Enter shows the next hint."), hint_press };
+		*ret = (struct host_button){
+			_("Hint"), _("Enter shows the next hint."), hint_press };
 	else if (right && hosted_ask(h) && t->ex->tool)
 		*ret = (struct host_button){
-			_("Answer"), _("Type the number of your answer, or press Enter."), ask_press };
+			_("Answer"), _("Type the number of your answer, or press Enter."),
+			ask_press };
 	else if (right && hosted_ask(h))
 		*ret = (struct host_button){
 			_("Predict"), _("Enter asks for your prediction, then runs the drill."),
@@ -278,7 +284,8 @@ button_find(void *ctx, bool right, struct host_button *ret)
 		*ret = next;
 	else if (right && is_dead_end(h))
 		*ret = (struct host_button){
-			_("Start over"), _("This was applied, but it misses a goal."), restart_press };
+			_("Start over"), _("This was applied, but it misses a goal."),
+			restart_press };
 	else
 		return false;
 	return true;

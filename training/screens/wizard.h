@@ -26,7 +26,7 @@ struct hosted {
 
 void hosted_init(struct hosted *h, struct exercise_session *t, const struct exercise_setup *setup);
 void hosted_done(struct hosted *h);
-/* Shows the exercise that the tutor has open. If that fails, it says why and closes the exercise. */
+/* Shows the exercise that the tutor has open. If that fails, it says why and closes it. */
 void hosted_open(struct hosted *h);
 void hosted_close(struct hosted *h); /* once its screens are off the stack; harmless if closed */
 
