@@ -208,6 +208,11 @@ lettered_value(const struct sim *s, const struct task *t, const struct drill_arg
 	if (s->model->cluster.platform != PLATFORM_HYPERV || !l || l->csv || !connection ||
 	    strcmp(connection, "kept") != 0)
 		return NULL;
+	const char *outage = drill_text(s, t, "predict.outage", a->variant);
+	uint64_t ms = 0;
+
+	if (!outage || !str_to_u64(outage, &ms) || ms > 5000) /* it does not migrate live */
+		return NULL;
 	if (!strcmp(name, "predict.outage"))
 		return "5000";
 	return !strcmp(name, "predict.limit") ? "30000" : NULL;

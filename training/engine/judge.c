@@ -171,6 +171,8 @@ seconds_mark(struct stage *s, const struct exercise_ask *a, const char *kept, st
 	/* Twice as far off is nearly right, but no answer at all never is. */
 	int near = 2 * a->within < (100 + a->within) / 2 ? 2 * a->within : (100 + a->within) / 2;
 	off = off < 0 ? -off : off;
+	if (!seconds && a->within > 100)
+		return ANSWER_WRONG;
 	return off <= most ? ANSWER_RIGHT : off <= ms * near / 100 ? ANSWER_NEAR : ANSWER_WRONG;
 }
 
