@@ -302,8 +302,10 @@ scroll(struct editor *e, int w)
 	if (e->from > e->at)
 		e->from = e->at;
 	skip_marks(e);
-	while (e->from < e->at && columns_between(e, e->from, e->at) >= w)
+	for (int left = columns_between(e, e->from, e->at); e->from < e->at && left >= w;) {
 		e->from += text_step(e->text.s + e->from, &columns);
+		left -= columns;
+	}
 	while (e->from) {
 		before = text_back(e->text.s, e->from);
 		if (columns_between(e, before, e->text.len) >= w)

@@ -257,8 +257,8 @@ field_key(struct form *f, const struct key *k)
 	switch (ff->type) {
 	case FORM_BOOL:
 		return bool_key(f, k->action);
-	case FORM_CHOICE:
-		return choice_key(f, k->action);
+	case FORM_CHOICE: /* within a panel, a name typed one field too early is no row of commands */
+		return choice_key(f, k->action) || (f->compact && k->ch);
 	case FORM_SET:
 		return set_key(f, k->action);
 	case FORM_BUTTON:

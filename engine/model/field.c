@@ -91,7 +91,7 @@ const struct field fields[] = {
 	  N_("linux: KVM, Pacemaker and GFS2. hyperv: Windows Server with Hyper-V."),
 	  FIELD_CHOICE, MEMBER(cluster, platform), .fallback = "linux", .choices = platforms },
 	{ SECTION_CLUSTER, "timezone", N_("Time zone"),
-	  N_("The time zone of all machines, such as Europe/Paris. Empty: unchanged."),
+	  N_("The time zone of all Linux machines, such as Europe/Paris. Empty: unchanged."),
 	  FIELD_TEXT, MEMBER(cluster, timezone), .check = timezone_check },
 	{ SECTION_CLUSTER, "token", N_("Token timeout"),
 	  N_("Milliseconds without a response before Corosync declares a node lost."),

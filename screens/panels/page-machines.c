@@ -8,6 +8,7 @@
 #include "tui/dialog.h"
 #include "wizard/change.h"
 #include "wizard/surveyed.h"
+#include "wizard/wizardcockpit.h"
 
 enum { FILE_BYTES = 4 << 20, SUBNET_COLUMNS = 15 };
 
@@ -19,6 +20,7 @@ page_of(struct chapters *s)
 
 /* ---- adding and editing ---- */
 
+/* Before a check has ended, the last status and the journal count. */
 bool
 chapters_have_members(const struct wizard *w)
 {
@@ -27,7 +29,7 @@ chapters_have_members(const struct wizard *w)
 	vec_each(t, &w->ws.plan->tasks)
 		if (task_gives(*t, "cluster.member") && w->known.at[(*t)->index] == TASK_OK)
 			return true;
-	return false;
+	return wizard_verdict(w) || wizard_opens_in_cockpit(w);
 }
 
 /* If the preview is left with Back, the file gets its old text again. */

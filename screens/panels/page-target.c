@@ -408,6 +408,8 @@ target_update(struct chapters *s, bool locked)
 		s->fields[F_PORTAL].locked = _("In use. Chapters 13 and 14 add or move a LUN.");
 	else if (!open && !locked && !s->w->running && n.all)
 		s->fields[F_PORTAL].locked = _("Locked until every machine has answered.");
+	else if (open && is_nas(s) && !found_of(s) && !s->w->running)
+		s->fields[F_LUNS].locked = _("Discover lists the LUNs to choose from.");
 	s->fields[F_USER].read_only = locked || complete;
 	s->fields[F_SECRET].read_only = panel_is_busy(s) || (n.done == n.all && !p->look);
 	for (size_t i = 0; i < p->nlines; i++)

@@ -349,6 +349,10 @@ page_update(struct chapters *s, bool locked)
 		s->fields[i].read_only = locked || !vm_draft_is_open(&p->draft, s->fields[i].data);
 	s->fields[ROW_SOURCE].read_only = row_of(s, "name")->read_only;
 	s->fields[ROW_VM].read_only = panel_is_busy(s);
+	for (size_t i = ROW_SOURCE; !locked && !s->w->running && i < s->form.nfields; i++)
+		s->fields[i].locked = *p->draft.saved_name
+					      ? _("Values in use are locked. e edits the file.")
+					      : _("Locked until every machine has answered.");
 	if (p->searched || s->w->running || s->w->searching ||
 	    s->fields[ROW_SOURCE].read_only || (*p->draft.name && s->focus != ON_FORM))
 		return;

@@ -172,8 +172,12 @@ test_text(void **state)
 	assert_string_equal(values[1], "10.0.0.99");
 	assert_true(f.unsaved);
 	f.unsaved = false;
-	/* letters are not digits */
+	/* letters are refused, and not left out */
 	type("7x0q0");
+	assert_false(form_commit(&f));
+	assert_string_equal(values[2], "");
+	press("^U");
+	type("700");
 	press("Enter");
 	assert_string_equal(values[2], "700");
 	assert_int_equal(f.focus, 3);
