@@ -136,7 +136,7 @@ exec_one_check(struct exec *e, const struct task *t)
 		code = 7;
 	if (e->fault && e->fault->kind == FAULT_CRASH)
 		kill(getpid(), SIGKILL);
-	if (!code && drill && simdrill_lacks_network(e, t))
+	if (!code && drill && simobstacle_lacks_network(e, t))
 		code = 7;
 	exec_say(e, "@%s begin\t%zu", e->req.nonce, t->index);
 	if (e->fault && e->fault->kind == FAULT_LOST) {
@@ -161,7 +161,7 @@ exec_one_check(struct exec *e, const struct task *t)
 		exec_values(e, &here, holds);
 	if (code == 7 && holds && task_gives(t, "cluster.member") && !fault_is(e, FAULT_SAYS))
 		exec_say(e, "@%s reason\tconfiguration", e->req.nonce);
-	else if (code == 7 && drill && simdrill_lacks_network(e, t))
+	else if (code == 7 && drill && simobstacle_lacks_network(e, t))
 		exec_say(e, "@%s reason\tno-network\t%s", e->req.nonce, e->req.drill->variant);
 	else if (code == 7)
 		exec_reason(e, &here);

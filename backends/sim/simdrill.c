@@ -225,23 +225,6 @@ is_value(const char *name)
 	       !str_starts(name, "guest.");
 }
 
-bool
-simdrill_lacks_network(const struct exec *e, const struct task *t)
-{
-	const struct model *m = e->on->sim->model;
-	const char *variant = e->req.drill ? e->req.drill->variant : "";
-	bool needs_heartbeat = !strcmp(variant, "heartbeat") || m->cluster.platform == PLATFORM_HYPERV;
-	const struct network *n;
-
-	if (strcmp(t->step->name, "partition") != 0 ||
-	    (!needs_heartbeat && strcmp(variant, "storage") != 0))
-		return false;
-	vec_each(n, &m->networks)
-		if (n->use == (needs_heartbeat ? NET_HEARTBEAT : NET_STORAGE))
-			return false;
-	return true;
-}
-
 void
 simdrill_values(struct exec *e, const struct task *t)
 {
@@ -339,7 +322,8 @@ victim_evacuate(struct sim *s, bool crashes)
 	}
 	simstatus_evacuate(s, d->args.node);
 	vec_each(name, &before) {
-		CLEANUP(freep) char *text = xasprintf("%s %s", crashes ? "started" : "migrated", *name);
+		CLEANUP(freep) char *text =
+			xasprintf("%s %s", crashes ? "started" : "migrated", *name);
 
 		simdrill_owner(s, *name, owner);
 		if (at >= 0 && !d->fault && strcmp(owner, d->args.node) != 0)

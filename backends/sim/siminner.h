@@ -130,6 +130,8 @@ void simobstacle_keep_history(struct exec *e);
 bool simobstacle_evicts(const struct sim *s, const struct task *t);
 /* Gives the reason if the step lists "guests" in `hands`, and a VM runs on this node. */
 bool simobstacle_guest_refuses(struct exec *e, const struct task *t);
+/* True if the drill would cut a network that the cluster does not have. */
+bool simobstacle_lacks_network(const struct exec *e, const struct task *t);
 void simobstacle_begun(struct sim *s, const struct task *t);
 void simobstacle_undone(struct sim *s, const struct task *t);
 
@@ -240,8 +242,6 @@ void simstatus_evacuate(struct sim *s, const char *from);
 /* simdrill.c */
 /* Where the VM runs: the first hypervisor unless it has been moved. */
 void simdrill_owner(const struct sim *s, const char *vm, char out[NAME_SIZE]);
-/* True if the drill would cut a network that the cluster does not have. */
-bool simdrill_lacks_network(const struct exec *e, const struct task *t);
 void simdrill_values(struct exec *e, const struct task *t);
 void simdrill_job_begun(struct exec *e);
 void simdrill_job_over(struct exec *e, int code);

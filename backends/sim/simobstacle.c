@@ -409,3 +409,21 @@ simobstacle_undone(struct sim *s, const struct task *t)
 		sim_world_set(&s->world, "setting", key, NULL);
 	}
 }
+
+bool
+simobstacle_lacks_network(const struct exec *e, const struct task *t)
+{
+	const struct model *m = e->on->sim->model;
+	const char *variant = e->req.drill ? e->req.drill->variant : "";
+	bool needs_heartbeat = !strcmp(variant, "heartbeat") ||
+			       m->cluster.platform == PLATFORM_HYPERV;
+	const struct network *n;
+
+	if (strcmp(t->step->name, "partition") != 0 ||
+	    (!needs_heartbeat && strcmp(variant, "storage") != 0))
+		return false;
+	vec_each(n, &m->networks)
+		if (n->use == (needs_heartbeat ? NET_HEARTBEAT : NET_STORAGE))
+			return false;
+	return true;
+}

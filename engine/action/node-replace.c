@@ -21,12 +21,14 @@ replace_propose(struct operation *op)
 	const char *name = n->node->name;
 
 	if (n->service || status_is_member(n))
-		return refuse(op, _("If it is the new machine already, run apply without --replace."),
+		return refuse(op, _("If it is the new machine already, run apply without "
+				    "--replace."),
 			      arena_printf(op->arena, _("%s is not dead: its cluster service runs"),
 					   name));
 	if (n->reach != REACH_ANSWERS)
-		return refuse(op, _("Install it with the same address. Remove the old host key with "
-				    "ssh-keygen -R; 'bascule check' prints the whole command."),
+		return refuse(op, _("Install it with the same address. Remove the old host key "
+				    "with ssh-keygen -R; 'bascule check' prints the whole "
+				    "command."),
 			      arena_printf(op->arena, _("the new %s does not answer: %s"), name,
 					   n->error));
 	if (status_newcomer_admit(op->status, n, &op->err))

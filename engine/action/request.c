@@ -213,9 +213,9 @@ request_validate(const struct model *m, const struct action_request *r, struct e
 {
 	enum action_object object = r->type->object;
 	const struct vm *vm = model_vm(m, r->object);
-	bool absent = !*r->others && (vm ? vm->state != PRESENT && r->type->takes_unlisted
-					 : r->type->absent ||
-						   (r->type->borrows_section && !m->cluster.adopted));
+	bool may_lack = r->type->absent || (r->type->borrows_section && !m->cluster.adopted);
+	bool absent = !*r->others &&
+		      (vm ? vm->state != PRESENT && r->type->takes_unlisted : may_lack);
 	char name[NAME_SIZE];
 
 	/* Giving up a command needs only its record, whatever the file has lost since. */

@@ -51,11 +51,25 @@ backup_note(struct operation *op, const struct status_vm *v)
 				     "bring it back."), age.s, v->name);
 }
 
+/* The removal applies the whole file, which would take the LUN away too. */
+static int
+leaving_lun_refuse(struct operation *op, const struct lun *l, const struct status_vm *v)
+{
+	operation_refuse(op, "", _("LUN '%s' is being removed, but VM '%s' is still stored on it"),
+			 l->name, v->name);
+	err_hint(&op->err, _("Take 'state' out of [lun %s] for now. %s"), l->name,
+		 _("Then run the command again."));
+	return E_STEP;
+}
+
 static int
 removal_propose(struct operation *op, const struct status_vm *v)
 {
+	const struct lun *lun = model_lun(op->status->model, v->vm->lun);
 	bool disks = deletes_disks(op);
 
+	if (lun && lun->state != PRESENT)
+		return leaving_lun_refuse(op, lun, v);
 	if ((!disks && snapshot_refuse(op)) || filechange_pending_admit(op))
 		return E_STEP;
 	if (v->held)

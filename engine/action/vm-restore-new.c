@@ -57,7 +57,8 @@ folder_admit(struct operation *op, const struct step_row *folder)
 
 	if (!model_lun(op->status->model, op->added.lun))
 		return operation_refuse(op, _("Name another LUN with --lun."),
-					_("the cluster file has no LUN '%s' for VMs"), op->added.lun);
+					_("the cluster file has no LUN '%s' for VMs"),
+					op->added.lun);
 	if (!folder || !room || *folder->field[FOLDER_PATH] != '/')
 		return operation_refuse(op, _("Name another LUN with --lun."),
 					_("the LUN %s is not mounted"), op->added.lun);

@@ -7,9 +7,9 @@
 
 enum {
 	TEXT_MAX = 1024 * 1024,
-	MOVES_SHOWN = 3,    /* log lines of VMs that were started, stopped or migrated */
-	SUBJECTS_SHOWN = 3, /* names in the line of an order */
-	BATCH_MS = 30 * 1000, /* the same orders for several VMs share a line if they are so close */
+	MOVES_SHOWN = 3,      /* log lines of VMs that were started, stopped or migrated */
+	SUBJECTS_SHOWN = 3,   /* names in the line of an order */
+	BATCH_MS = 30 * 1000, /* equal orders for several VMs share a line if they are so close */
 };
 
 /* ---- an incident in full ---- */
@@ -62,7 +62,8 @@ evidence_add(struct str *out, const struct why *w, const struct incident *in)
 
 	vec_each(c, &in->evidence) {
 		/* One line may have two meanings. */
-		bool is_repeated = last && last->node == (*c)->node && !strcmp(last->line, (*c)->line);
+		bool is_repeated = last && last->node == (*c)->node &&
+				   !strcmp(last->line, (*c)->line);
 
 		if (is_repeated || (*c != in->proof && !why_shows_vm(w, (*c)->vm)))
 			continue;
@@ -217,8 +218,8 @@ results_add(struct str *out, const struct why *w, const struct incident *first,
 static bool
 is_same_batch(const struct incident *a, const struct incident *b)
 {
-	return is_routine(a) && a->proof->sign == SIGN_VM_ORDER && b->proof->sign == SIGN_VM_ORDER &&
-	       !strcmp(a->proof->command, b->proof->command) &&
+	return is_routine(a) && a->proof->sign == SIGN_VM_ORDER &&
+	       b->proof->sign == SIGN_VM_ORDER && !strcmp(a->proof->command, b->proof->command) &&
 	       !strcmp(a->proof->detail, b->proof->detail) &&
 	       strcmp(a->proof->vm, b->proof->vm) != 0 && b->began - a->ended < BATCH_MS;
 }
@@ -253,7 +254,8 @@ routine_add(struct str *out, const struct why *w, const struct incident *first,
 		subjects_add(&what, first, last);
 	results_add(&results, w, first, last);
 	why_time_add(out, first->began, true);
-	str_addf(out, "  %s%s%s\n", str_text(&what), results.len ? _(": ") : "", str_text(&results));
+	str_addf(out, "  %s%s%s\n", str_text(&what), results.len ? _(": ") : "",
+		 str_text(&results));
 }
 
 static void

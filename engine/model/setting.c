@@ -18,7 +18,7 @@ enum { SETTING_MAX = 16384 };
 int
 setting_reject(struct err *err, const char *hint, const char *fmt, ...)
 {
-	char what[256];
+	char what[ERR_WHAT_SIZE];
 	va_list ap;
 
 	va_start(ap, fmt);

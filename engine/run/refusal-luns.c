@@ -100,6 +100,8 @@ refuse_holders(const struct run *r, const struct lun *l, struct err *err)
 	err_hint(&one, _("Remove each with 'bascule remove', or write its section back with "
 			 "'bascule add --existing'. Shut down a guest that the cluster does not "
 			 "manage."));
+	if (l && l->state != PRESENT)
+		err_hint(&one, _("Take 'state' out of [lun %s] for now. %s"), l->name, one.hint);
 	causes_add(err, &one);
 }
 

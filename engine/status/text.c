@@ -483,7 +483,8 @@ vm_remarks_print(struct str *out, const struct status *s)
 	lines_print(out, &lines);
 	status_names_add(&text, snapshots.at, snapshots.n, snapshots.n, false);
 	if (snapshots.n > FEW_LINES)
-		str_addf(out, _("%s have snapshots. 'bascule status FILE VM' shows one.\n"), text.s);
+		str_addf(out, _("%s have snapshots. 'bascule status FILE VM' shows one.\n"),
+			 text.s);
 	vec_free(&snapshots);
 }
 
