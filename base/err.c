@@ -58,7 +58,7 @@ text_put(char *dst, size_t size, const char *text)
 	if (str_put(dst, size, text))
 		return;
 	str_put(dst, size - strlen("…"), text);
-	strcat(dst, "…");
+	memcpy(dst + strlen(dst), "…", sizeof "…");
 }
 
 int

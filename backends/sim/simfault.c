@@ -6,11 +6,11 @@
 #include "base/paths.h"
 #include "base/str.h"
 
-static const char *const fault_words[] = { "fail",  "unknown", "silent", "refuse",  "lost", "die",
-					   "forge", "flood",   "foreign", "crash",
-					   "apart", "move",    "twice",	  "unready",
-					   "unfenced", "forget",  "gone", "says",
-					   "stops", "reboot", "pause", "hold", "reinstalled", NULL };
+static const char *const fault_words[] = {
+	"fail", "unknown", "silent", "refuse", "lost", "die", "forge", "flood", "foreign", "crash",
+	"apart", "move", "twice", "unready", "unfenced", "forget", "gone", "says", "stops",
+	"reboot", "pause", "hold", "reinstalled", NULL,
+};
 
 enum { FAULTS_MAX = 64 * 1024 };
 
