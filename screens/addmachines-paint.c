@@ -38,7 +38,8 @@ static void
 suffixes_set(struct add_machines *s)
 {
 	const struct newcluster *n = s->flow;
-	CLEANUP(freep) char *file = xasprintf(_("saved as ./%s.ini"), *n->name ? n->name : _("NAME"));
+	CLEANUP(freep) char *file = xasprintf(_("saved as ./%s.ini"),
+					      *n->name ? n->name : _("NAME"));
 
 	suffix_set(s, ADD_NAME, file);
 	suffix_set(s, ADD_PORTAL, _("empty if a machine serves the LUNs"));
@@ -52,7 +53,9 @@ suffixes_set(struct add_machines *s)
 static const char *
 key_type(const char *key)
 {
-	return str_starts(key, "ssh-ed25519") ? "ED25519" : str_starts(key, "ecdsa") ? "ECDSA" : "RSA";
+	if (str_starts(key, "ssh-ed25519"))
+		return "ED25519";
+	return str_starts(key, "ecdsa") ? "ECDSA" : "RSA";
 }
 
 /* The fingerprint is never cut: the host's name and the word "new" give way. */
@@ -74,7 +77,8 @@ key_paint(const struct access *a, size_t i, const struct area *row)
 	} else if (h->state == ACCESS_SCANNING) {
 		paint_text(row, 0, x, ROLE_BUSY, _("connecting"));
 	} else if (h->state == ACCESS_UNSEEN) {
-		paint_text(row, 0, x, ROLE_FAIL, h->err.code == E_HOSTKEY ? _("REFUSED") : _("not read"));
+		paint_text(row, 0, x, ROLE_FAIL,
+			   h->err.code == E_HOSTKEY ? _("REFUSED") : _("not read"));
 	} else {
 		paint_text(row, 0, x, ROLE_OK, _("known to ssh already"));
 	}
@@ -100,7 +104,8 @@ row_paint(struct add_machines *s, size_t i, const struct area *box, const struct
 {
 	paint_fill(row, ROLE_TEXT);
 	if (i == ADD_KEYS_RULE || i == ADD_LOGIN_RULE)
-		paint_divider(box, row->y - box->y, i == ADD_KEYS_RULE ? _("Host keys") : _("Login"));
+		paint_divider(box, row->y - box->y,
+			      i == ADD_KEYS_RULE ? _("Host keys") : _("Login"));
 	else if (i == ADD_TRUST)
 		checkbox_paint(s, i, row, _("Trust these keys"));
 	else if (i == ADD_KEY)
@@ -112,7 +117,8 @@ row_paint(struct add_machines *s, size_t i, const struct area *box, const struct
 		key_paint(s->flow->access, i - ADD_KEYS, row);
 }
 
-/* Only the addresses can have an error of the form's own, so all later rows are counted from the end. */
+/* Only the addresses can have an error of the form's own, so all later rows are counted from the
+ * end. */
 static void
 fields_paint(struct add_machines *s, const struct area *box, const struct area *a)
 {
@@ -153,9 +159,12 @@ static char *
 success_text(const struct newcluster *n, const struct access_host *h)
 {
 	if (h->by_key)
-		return xasprintf(n->platform == PLATFORM_LINUX ? _("%s. Root logs in with your key.")
-							       : _("%s. Your key logs in."), h->about);
-	return xasprintf(h->ssh.sudo ? _("%s. The login and sudo work.") : _("%s. The login works."),
+		return xasprintf(n->platform == PLATFORM_LINUX
+					 ? _("%s. Root logs in with your key.")
+					 : _("%s. Your key logs in."),
+				 h->about);
+	return xasprintf(h->ssh.sudo ? _("%s. The login and sudo work.")
+				     : _("%s. The login works."),
 			 h->about);
 }
 
@@ -256,7 +265,8 @@ button_paint(struct add_machines *s, const struct area *row, enum add_focus whic
 					 : xasprintf("[ %s > ]", _("Connect"));
 	struct area place = area_cols(row, left ? 0 : row->w - text_width(text), text_width(text));
 
-	paint_text(&place, 0, 0, !idle ? ROLE_DIM : s->focus == which ? ROLE_FOCUS : ROLE_BUTTON, text);
+	paint_text(&place, 0, 0, !idle ? ROLE_DIM : s->focus == which ? ROLE_FOCUS : ROLE_BUTTON,
+		   text);
 	if (idle)
 		paint_target(&place, left ? cancel_hit : connect_hit, s);
 	if (idle && s->focus == which)

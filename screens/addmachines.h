@@ -5,7 +5,8 @@
 #include "tui/form.h"
 #include "wizard/newcluster.h"
 
-/* Each is one row. Rules and host keys are read-only fields, so that they scroll with the others. */
+/* Each is one row. Rules and host keys are read-only fields, so that they scroll with the
+ * others. */
 enum add_field {
 	ADD_NAME, ADD_ADDRESSES, ADD_PORTAL,
 	ADD_KEYS_RULE, ADD_KEYS, ADD_TRUST = ADD_KEYS + NODES_MAX,

@@ -141,7 +141,8 @@ screen_world(struct wizard *w, const char *path)
 	dialog_open(w->app, &(struct dialog_spec){
 		.kind = DIALOG_CHOICE,
 		.title = _("Which machines?"),
-		.text = _("The same file works for all three. You review every change before it is made."),
+		.text = _("The same file works for all three. You review every change before it is "
+			  "made."),
 		.go = _("Open"),
 		.choices = worlds,
 		.nchoices = sizeof worlds / sizeof *worlds,
@@ -240,7 +241,8 @@ example_chosen(void *ctx, const struct dialog_answer *answer)
 	dialog_open(m->w->app, &(struct dialog_spec){
 		.kind = DIALOG_INPUT,
 		.title = _("New cluster file"),
-		.text = _("The example is copied with its comments. You edit it in the panels next."),
+		.text = _("The example is copied with its comments. You edit it in the panels "
+			  "next."),
 		.label = _("Path"),
 		.initial = "cluster.ini",
 		.go = _("Create"),

@@ -223,7 +223,8 @@ chapter_setting_lock(const struct chapter_settings *s, const struct chapter_sett
 	vec_each(t, &w->ws.plan->tasks) {
 		enum task_state state = w->known.at[(*t)->index];
 
-		if ((state == TASK_OK || state == TASK_PENDING) && task_decides(&w->ws.model, *t, one))
+		if ((state == TASK_OK || state == TASK_PENDING) &&
+		    task_decides(&w->ws.model, *t, one))
 			return _("Values in use are locked. e edits the file.");
 		if ((*t)->node && task_gives(*t, "reach") && state != TASK_OK)
 			why = _("Locked until every machine has answered.");

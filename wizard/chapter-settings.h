@@ -28,11 +28,14 @@ void chapter_settings_done(struct chapter_settings *s);
 const struct model *chapter_settings_model(const struct chapter_settings *s);
 /* Whether it has an effect, and whether it needs a value, with the draft's other values. */
 bool chapter_setting_applies(const struct chapter_settings *s, const struct chapter_setting *one);
-bool chapter_setting_is_required(const struct chapter_settings *s, const struct chapter_setting *one);
+bool chapter_setting_is_required(const struct chapter_settings *s,
+				 const struct chapter_setting *one);
 /* The survey's reason for its value, or else what the setting is for. */
-const char *chapter_setting_help(const struct chapter_settings *s, const struct chapter_setting *one);
+const char *chapter_setting_help(const struct chapter_settings *s,
+				 const struct chapter_setting *one);
 /* Why it cannot be edited, or NULL if the checks have found that no machine uses the value yet. */
-const char *chapter_setting_lock(const struct chapter_settings *s, const struct chapter_setting *one);
+const char *chapter_setting_lock(const struct chapter_settings *s,
+				 const struct chapter_setting *one);
 bool chapter_setting_is_open(const struct chapter_settings *s, const struct chapter_setting *one);
 void chapter_setting_get(const struct chapter_settings *s, const struct chapter_setting *one,
 			 struct str *out);

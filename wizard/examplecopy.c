@@ -142,7 +142,8 @@ iqns_make(const struct example_copy *copy, struct model *m)
 		if (!iqn_is_inherited(copy, t->iqn))
 			continue;
 		snprintf(own, sizeof own, "%.150s:%.63s", prefix, t->name);
-		if (t->kind != TARGET_NAS || (copy->keeps_valid && machines_differ(&copy->example, m)))
+		if (t->kind != TARGET_NAS ||
+		    (copy->keeps_valid && machines_differ(&copy->example, m)))
 			field_set(field_find("target.iqn"), m, t, own, &ignored);
 		else if (machines_differ(&copy->example, m))
 			*t->iqn = '\0';

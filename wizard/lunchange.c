@@ -84,8 +84,9 @@ lun_change_is_pending(const struct wizard *w, const struct lun_change *c)
 	vec_each(t, &w->ws.plan->tasks) {
 		bool own = (*t)->lun && !strcmp((*t)->lun->name, c->lun);
 
-		if (!is_ok(w, *t) && (c->use == LUN_QUORUM ? task_gives(*t, "quorum.ready")
-							   : own && task_gives(*t, "cluster.storage")))
+		if (!is_ok(w, *t) &&
+		    (c->use == LUN_QUORUM ? task_gives(*t, "quorum.ready")
+					  : own && task_gives(*t, "cluster.storage")))
 			return true;
 	}
 	return false;
@@ -124,7 +125,8 @@ lun_change_describe(const struct lun_change *c, struct str *out)
 
 	if (c->state == LUN_CHANGE_CANCELLING)
 		str_addf(out, _("LUN %s is being withdrawn, and that is not finished."), c->lun);
-	else if (c->since && localtime_r(&seconds, &tm) && strftime(date, sizeof date, "%F %R", &tm))
+	else if (c->since && localtime_r(&seconds, &tm) &&
+		 strftime(date, sizeof date, "%F %R", &tm))
 		str_addf(out, _("Begun on %s, and not finished."), date);
 	else
 		str_add(out, _("In the cluster file, and not applied yet."));
@@ -137,7 +139,8 @@ lun_change_witness_add(const struct wizard *w, const struct lun_change *c, struc
 	const struct target *t = old ? model_target(&w->ws.model, old->target) : NULL;
 
 	if (lun_change_has_released(w, c))
-		str_add(out, _("The old witness is being released, so the move can only be resumed."));
+		str_add(out,
+			_("The old witness is being released, so the move can only be resumed."));
 	else if (c->use == LUN_QUORUM && t)
 		str_addf(out, _("The quorum is still on LUN %s (%s)."), old->name,
 			 *t->portal ? t->portal : t->name);

@@ -1,4 +1,4 @@
-/* The choices of "Quorum move" and "Add storage", and their change to the cluster file. */
+/* The choices of "Quorum move" and "Add storage". */
 #include "wizard/lunguide.h"
 
 #include <stdio.h>
@@ -124,8 +124,8 @@ lun_guide_intro(const struct lun_guide *g, struct str *out)
 
 /* A NAS beside the last target. The admin host has the same name there. Its portal and IQN are
  * invented: they are valid, but only a simulated NAS has them. */
-static struct target *
-target_add(const struct lun_guide *g, struct model *m)
+struct target *
+lun_guide_target_add(const struct lun_guide *g, struct model *m)
 {
 	long like = (long)m->targets.n - 1;
 	char name[NAME_SIZE], after[ADDR_SIZE] = "";
@@ -181,7 +181,7 @@ texts_propose(struct lun_guide *g, const struct lun_offer *offer)
 		made->size = offer->size;
 		str_put(made->wwid, sizeof made->wwid, offer->wwid);
 	}
-	const struct target *target = offer->new_target ? target_add(g, &m) : NULL;
+	const struct target *target = offer->new_target ? lun_guide_target_add(g, &m) : NULL;
 
 	if (target) {
 		str_put(made->target, sizeof made->target, target->name);
@@ -211,7 +211,8 @@ typed_restore(struct lun_guide *g)
 		size_t setting = setting_index(g->fields[i]);
 
 		if (g->is_typed[setting] &&
-		    (!g->offers[g->chosen].size || field_among(g->fields[i], "lun.name lun.letter")))
+		    (!g->offers[g->chosen].size ||
+		     field_among(g->fields[i], "lun.name lun.letter")))
 			str_put(g->texts[i], sizeof *g->texts, g->typed[setting]);
 	}
 }
@@ -221,7 +222,8 @@ lun_guide_choose(struct lun_guide *g, size_t offer)
 {
 	const char *left_out = g->offers[offer].new_target
 				       ? "lun.target lun.wwid quorum.share"
-				       : "target.portal target.iqn target.chap_user lun.wwid quorum.share";
+				       : "target.portal target.iqn target.chap_user lun.wwid "
+					 "quorum.share";
 	bool hyperv = g->w->ws.model.cluster.platform == PLATFORM_HYPERV;
 
 	g->chosen = offer;
@@ -231,7 +233,8 @@ lun_guide_choose(struct lun_guide *g, size_t offer)
 		g->texts[0][0] = '\0';
 	}
 	for (size_t i = 0; i < LUN_GUIDE_SETTINGS && !g->offers[offer].share; i++)
-		if (!word_in(left_out, settings[i]) && (hyperv || strcmp(settings[i], "lun.letter")))
+		if (!word_in(left_out, settings[i]) &&
+		    (hyperv || strcmp(settings[i], "lun.letter")))
 			g->fields[g->nfields++] = field_find(settings[i]);
 	if (lun_guide_adds(g) && !g->offers[offer].share)
 		texts_propose(g, &g->offers[offer]);
@@ -362,7 +365,8 @@ offers_fill(struct lun_guide *g)
 	g->offers[g->noffers++] = (struct lun_offer){ .id = "new" };
 	str_put(g->offers[0].label, sizeof g->offers[0].label, _("a new LUN"));
 	if (m->targets.n)
-		str_put(g->probe_via, sizeof g->probe_via, m->targets.at[m->targets.n - 1].probe_via);
+		str_put(g->probe_via, sizeof g->probe_via,
+			m->targets.at[m->targets.n - 1].probe_via);
 	if (g->w->map)
 		vec_each(l, &g->w->map->luns)
 			if (lun_is_spare(g, l) && !offers_are_full(g))
@@ -450,134 +454,6 @@ lun_guide_init(struct lun_guide *g, struct wizard *w, enum lun_use use, struct e
 	return 0;
 }
 
-/* ---- the cluster file ---- */
-
-static struct lun *
-lun_add(const struct lun_guide *g, struct model *m, struct err *err)
-{
-	if (edit_name_check(m, SECTION_LUN, g->texts[0], err))
-		return NULL;
-	struct lun *l = section_add(m, SECTION_LUN, g->texts[0]);
-	const struct lun *other;
-
-	l->use = g->use;
-	vec_each(other, &m->luns)
-		l->csv |= other->csv && g->use == LUN_VM;
-	struct target *t = g->offers[g->chosen].new_target ? target_add(g, m) : NULL;
-
-	if (t)
-		str_put(l->target, sizeof l->target, t->name);
-	for (size_t i = 1; i < g->nfields; i++) {
-		bool of_lun = g->fields[i]->section == SECTION_LUN;
-
-		/* The other fields can still be judged; lun_guide_missing() finds this one. */
-		if (!of_lun && !*g->texts[i])
-			continue;
-		if (typed_set(g->fields[i], m, of_lun ? (void *)l : t, g->texts[i], err))
-			return NULL;
-	}
-	return l;
-}
-
-size_t
-lun_guide_missing(const struct lun_guide *g)
-{
-	for (size_t i = 0; i < g->nfields && lun_guide_adds(g); i++)
-		if (!*g->texts[i] && g->fields[i]->section != SECTION_LUN &&
-		    !field_among(g->fields[i], "target.chap_user"))
-			return i;
-	return g->nfields;
-}
-
-static int
-missing_refuse(const struct lun_guide *g, struct err *err)
-{
-	size_t i = lun_guide_missing(g);
-
-	if (i == g->nfields || g->offers[g->chosen].share)
-		return 0;
-	return err_set(err, E_INPUT, _("%s: %s"), lun_guide_label(g->fields[i]),
-		       _("a value is missing"));
-}
-
-/* Reads the file anew, since the open model may have the lab's settings laid over it, and makes
- * the change in m. Returns the LUN, or NULL with err. */
-static const struct lun *
-model_change(const struct lun_guide *g, struct model *m, struct err *err)
-{
-	const char *name = g->offers[g->chosen].name;
-
-	*err = (struct err){ 0 };
-	if (g->w->setup.sv->inventory_read(m, g->w->ws.path, change_first_error, err))
-		return NULL;
-	lun_change_strip(&g->pending, m);
-	const struct lun *l = *name ? model_lun(m, name) : lun_add(g, m, err);
-
-	if (!l && *name)
-		err_set(err, E_INPUT, _("LUN '%s' is no longer in the cluster file"), name);
-	if (l && g->use == LUN_QUORUM) {
-		str_put(m->quorum.lun, sizeof m->quorum.lun, l->name);
-		m->quorum.share[0] = '\0';
-	}
-	return l && !model_validate(m, change_first_error, err) ? l : NULL;
-}
-
-/* Likewise for a file share. */
-static int
-share_change(const struct lun_guide *g, struct model *m, struct err *err)
-{
-	*err = (struct err){ 0 };
-	if (!*g->texts[0])
-		return err_set(err, E_INPUT, _("a value is missing"));
-	if (g->w->setup.sv->inventory_read(m, g->w->ws.path, change_first_error, err))
-		return E_INPUT;
-	lun_change_strip(&g->pending, m);
-	if (field_set(g->fields[0], m, &m->quorum, g->texts[0], err))
-		return E_INPUT;
-	m->quorum.lun[0] = '\0';
-	return model_validate(m, change_first_error, err) ? E_INPUT : 0;
-}
-
-int
-lun_guide_model(const struct lun_guide *g, struct model *m, struct err *err)
-{
-	size_t iqn = lun_guide_index(g, "target.iqn");
-
-	if (g->offers[g->chosen].share)
-		return share_change(g, m, err);
-	const struct lun *l = model_change(g, m, err);
-
-	if (l && iqn < g->nfields && !*g->texts[iqn])
-		model_target(m, l->target)->iqn[0] = '\0';
-	return l ? 0 : E_INPUT;
-}
-
-static void
-change_describe(const struct lun_guide *g, const struct lun *l, struct str *out)
-{
-	CLEAN_STR size = STR_INIT(64);
-
-	typed_size_add(&size, l->size);
-	if (*l->wwid)
-		str_addf(out, _("LUN %s is the attached disk %s (%s)."), l->name, l->wwid,
-			 str_text(&size));
-	else
-		str_addf(out, lun_guide_adds(g)
-			 ? _("LUN %s (number %u on %s, %s) is added to the cluster file.")
-			 : _("LUN %s (number %u on %s, %s) is in the cluster file already."),
-			 l->name, l->number, l->target, str_text(&size));
-	if (g->use == LUN_QUORUM)
-		str_addf(out, " %s",
-			 _("It becomes the quorum LUN. The old one is kept, with its data."));
-	if (lun_guide_is_manual(g))
-		str_addf(out, "\n\n%s",
-			 _("Create this LUN on the storage server yourself; "
-			   "the run waits for it."));
-	str_addf(out, "\n\n%s",
-		 _("Next, the file is saved, the machines are checked and the changes are listed. "
-		   "No machine is changed until you apply them."));
-}
-
 int
 lun_guide_set(struct lun_guide *g, size_t field, const char *text, struct err *err)
 {
@@ -597,68 +473,5 @@ lun_guide_set(struct lun_guide *g, size_t field, const char *text, struct err *e
 		return E_INPUT;
 	}
 	g->is_typed[setting] = str_put(g->typed[setting], sizeof *g->typed, text);
-	return 0;
-}
-
-int
-lun_guide_describe(const struct lun_guide *g, struct str *out, struct err *err)
-{
-	struct model m;
-
-	if (missing_refuse(g, err))
-		return E_INPUT;
-	model_init(&m);
-	bool share = g->offers[g->chosen].share;
-	const struct lun *l = share ? NULL : model_change(g, &m, err);
-
-	if (l)
-		change_describe(g, l, out);
-	else if (share && !share_change(g, &m, err))
-		str_addf(out, _("The file share %s becomes the witness."), m.quorum.share);
-	model_done(&m);
-	return err->code ? E_INPUT : 0;
-}
-
-int
-lun_guide_save(const struct lun_guide *g, struct err *err)
-{
-	CLEAN_STR before = STR_INIT(FILE_MAX);
-	CLEANUP(model_done) struct model m = { 0 };
-
-	model_init(&m);
-	if (missing_refuse(g, err) || lun_guide_model(g, &m, err) ||
-	    file_read(g->w->ws.path, &before, err))
-		return E_INPUT;
-	if (!g->w->offline)
-		lun_change_note(g->w, &before);
-	return g->w->setup.sv->inventory_write(&m, g->w->ws.path, err);
-}
-
-static char *
-summary_of(const struct lun_guide *g)
-{
-	return xasprintf(g->use == LUN_QUORUM ? _("New quorum: %s.") : _("New LUN for VMs: %s."),
-			 lun_guide_name(g));
-}
-
-void
-lun_guide_apply(const struct lun_guide *g)
-{
-	CLEANUP(freep) char *summary = summary_of(g);
-
-	change_begin(g->w, "", summary);
-	g->w->change->of_lun = true;
-}
-
-int
-lun_guide_try(const struct lun_guide *g, struct err *err)
-{
-	CLEANUP(freep) char *summary = summary_of(g);
-	CLEAN_STR before = STR_INIT(FILE_MAX);
-
-	if (file_read(g->w->ws.path, &before, err) || lun_guide_save(g, err))
-		return err->code;
-	change_try(g->w, summary, &before);
-	g->w->change->of_lun = true;
 	return 0;
 }

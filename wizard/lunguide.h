@@ -58,6 +58,8 @@ const char *lun_guide_label(const struct field *f);    /* translated */
 size_t lun_guide_index(const struct lun_guide *g, const char *id);
 bool lun_guide_is_typed(const struct lun_guide *g, const char *id);
 void lun_guide_target(const struct lun_guide *g, char ret[NAME_SIZE]); /* of the LUN to add */
+/* Adds the section of a new target to m, with proposed values. */
+struct target *lun_guide_target_add(const struct lun_guide *g, struct model *m);
 /* Fills an empty model with the edited file. A new target may still lack its IQN. */
 int lun_guide_model(const struct lun_guide *g, struct model *m, struct err *err);
 /* Stores the text of a field, unless the cluster file could not take it. */

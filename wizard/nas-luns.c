@@ -82,7 +82,8 @@ number_is_free(const struct model *m, const char *target, const struct probe_tar
 	return !section_at_number(m, target, number);
 }
 
-/* A section that is needed takes the place of one of its kind that is not, or else a free number. */
+/* A section that is needed takes the place of one of its kind that is not, or else a free
+ * number. */
 void
 nas_lun_release(struct model *m, const char *target, const struct probe_target *found,
 		const struct probe_lun *p)
@@ -97,7 +98,8 @@ nas_lun_release(struct model *m, const char *target, const struct probe_target *
 		return;
 	}
 	vec_each(other, &m->luns)
-		if (other->use == l->use && !strcmp(other->target, target) && !is_needed(m, other)) {
+		if (other->use == l->use && !strcmp(other->target, target) &&
+		    !is_needed(m, other)) {
 			l->number = other->number;
 			l->size = other->size;
 			section_remove(m, other);

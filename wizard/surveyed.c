@@ -8,7 +8,8 @@
 
 struct surveyed_cluster {
 	char *path;
-	struct model proposed; /* the file as the first survey wrote it, with the nodes of later ones */
+	/* the file as the first survey wrote it, with the nodes of later ones */
+	struct model proposed;
 	struct findings *found;
 	struct layout *layout; /* of `found`; NULL unless the cabling was tested */
 	struct proposal said;  /* only its guesses */
@@ -146,7 +147,8 @@ segment_of(const struct surveyed_cluster *s, const struct node *n, const char *n
 
 		for (size_t i = 0; !strcmp(host->name, n->name) && i < host->nnics; i++)
 			if (!strcmp(host->nics[i].name, nic))
-				return s->layout->segments[layout_wire(s->layout, h, &host->nics[i])];
+				return s->layout->segments[layout_wire(s->layout, h,
+								       &host->nics[i])];
 	}
 	return NO_WIRE;
 }

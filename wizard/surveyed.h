@@ -3,7 +3,8 @@
  * cluster file. All this lasts until the wizard ends; for another file there is nothing.
  *
  * screen_add_machines() in screens/screens.h adds machines to the open cluster. Its survey changes
- * no value of the file: it appends nodes and their fence devices, and what it finds is kept here. */
+ * no value of the file: it appends nodes and their fence devices, and what it finds is kept
+ * here. */
 #ifndef WIZARD_SURVEYED_H
 #define WIZARD_SURVEYED_H
 
@@ -22,8 +23,8 @@ const char *surveyed_warning(const struct wizard *w, const char *chapter, size_t
 /* True if the cabling test has found these two NICs on one wire. */
 bool surveyed_wired(const struct wizard *w, const struct node *a, const char *nic_a,
 		    const struct node *b, const char *nic_b);
-/* The check that opens a surveyed cluster asks for no CHAP secret, since the user has yet to see the
- * target's panel. Returns true after declining such a question. */
+/* The check that opens a surveyed cluster asks for no CHAP secret, since the user has yet to see
+ * the target's panel. Returns true after declining such a question. */
 bool surveyed_declines(const struct wizard *w, const struct ask *question, ask_answer_fn answer,
 		       void *ctx);
 

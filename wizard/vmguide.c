@@ -84,8 +84,10 @@ lun_propose(struct vm_guide *g, const struct status *s, struct err *err)
 		str_put(g->vm->lun, sizeof g->vm->lun, g->room.lun);
 		return 0;
 	}
-	return newvm_lun_refuse(&g->model, g->purpose == VM_MOVE ? _("no other LUN can take this VM")
-								 : _("no LUN can take another VM"), err);
+	return newvm_lun_refuse(&g->model,
+				g->purpose == VM_MOVE ? _("no other LUN can take this VM")
+						      : _("no LUN can take another VM"),
+				err);
 }
 
 /* ---- opening ---- */

@@ -63,7 +63,8 @@ ask(struct nas_look *k, enum question question)
 	struct nas_look_work *work = k->work;
 	const struct nas_look_request *r = &work->request;
 	const struct target *t = k->target;
-	const struct node *node = question == ASK_AS_NODE ? k->sheet.items.at[work->item].node : NULL;
+	const struct node *node = question == ASK_AS_NODE
+		? k->sheet.items.at[work->item].node : NULL;
 	bool login = question == ASK_LOGIN || question == ASK_WITHOUT_CHAP;
 	bool chap = *t->chap_user && work->secret.len && question != ASK_WITHOUT_CHAP;
 	bool reads = question == ASK_LOGIN && r->explores;
@@ -136,7 +137,8 @@ route_open(void *look)
 	}
 	work->via = r->sv->connect(r->loop, &k->model, r->world, node, r->asker, &err);
 	if (work->via)
-		work->via->ops->forward(work->via, k->target->portal, k->target->port, forwarded, k);
+		work->via->ops->forward(work->via, k->target->portal, k->target->port, forwarded,
+					k);
 	else
 		answered(k, probe_result_new(), &err);
 }
@@ -416,7 +418,8 @@ nas_look_advice(const struct nas_look *k, const struct nas_item *item, struct st
 				"access."), item->node->name);
 		break;
 	case NAS_CONSOLE:
-		str_addf(out, _("The admin host cannot log in: %s. Allow its IQN on the NAS."), found);
+		str_addf(out, _("The admin host cannot log in: %s. Allow its IQN on the NAS."),
+			 found);
 		break;
 	default:
 		str_addf(out, _("The NAS lacks this: %s."), item->wanted);

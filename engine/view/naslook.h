@@ -23,7 +23,8 @@ struct nas_look_request {
 
 struct nas_look {
 	struct model model;
-	/* Of that model. It gets the portal's only IQN if it had none, and the probe_via that works. */
+	/* Of that model. It gets the portal's only IQN if it had none, and the probe_via that
+	 * works. */
 	struct target *target;
 	struct nas_sheet sheet;
 	struct probe_result *listed; /* the targets that the admin host is offered */

@@ -1,6 +1,6 @@
-/* "Add machines" in sentences. Its questions come like the engine's, while the pages wait. An answer
- * opens the next question at once, so that lines typed ahead reach it. They stand from the last to
- * the first. */
+/* "Add machines" in sentences. Its questions come like the engine's, while the pages wait. An
+ * answer opens the next question at once, so that lines typed ahead reach it. They stand from the
+ * last to the first. */
 #include "screens/linear/priv.h"
 
 #include "base/nls.h"
@@ -122,14 +122,16 @@ name_given(void *linear, const char *answer)
 	if (text_take(l, n->name, sizeof n->name, answer))
 		text_ask(l, _("SSH addresses"), n->world == WORLD_LAB
 			 ? _("The names of the lab's machines, such as: srv-clust hv-1 hv-2")
-			 : _("The address of each machine, separated by spaces: 172.20.5.11 172.20.5.12"),
+			 : _("The address of each machine, separated by spaces: 172.20.5.11 "
+			     "172.20.5.12"),
 			 *n->addresses ? n->addresses : NULL, addresses_given);
 }
 
 static void
 name_ask(struct linear *l)
 {
-	text_ask(l, _("Cluster name"), _("It also names the new file. Empty: made from the machines' names."),
+	text_ask(l, _("Cluster name"),
+		 _("It also names the new file. Empty: made from the machines' names."),
 		 l->newcluster->name, name_given);
 }
 
@@ -159,7 +161,8 @@ connect_over(void *linear)
 	struct newcluster *n = l->newcluster;
 
 	if (!n->err.code)
-		proposal_describe(discovery_proposal(n->discovery), discovery_findings(n->discovery),
+		proposal_describe(discovery_proposal(n->discovery),
+				  discovery_findings(n->discovery),
 				  LINEAR_COLUMNS, line_print, l);
 	if (!n->err.code || n->err.code == E_CANCELLED)
 		return flow_end(l);
@@ -167,7 +170,8 @@ connect_over(void *linear)
 		error_print(l, "", &n->err);
 	for (size_t i = 0; n->blame == BLAME_HOSTS && i < access_count(n->access); i++)
 		if (access_at(n->access, i)->state != ACCESS_OK)
-			error_print(l, access_at(n->access, i)->name, &access_at(n->access, i)->err);
+			error_print(l, access_at(n->access, i)->name,
+				    &access_at(n->access, i)->err);
 	name_ask(l);
 }
 

@@ -140,6 +140,10 @@ void panel_form_resume(struct chapters *s, struct model *take_draft);
 bool panel_form_may_leave(struct chapters *s, bool quit);
 
 /* panel-keys.c */
+bool panel_key(struct chapters *s, const struct key *k);
+bool panel_may_leave(struct screen *screen, bool quit);
+
+/* panel-run.c */
 void panel_init(struct chapters *s, size_t page);
 void panel_free(struct chapters *s);
 /* Saves the settings of the page that is left. False if they are refused. */
@@ -147,8 +151,6 @@ bool panel_go(struct chapters *s, size_t page);
 void panel_press(struct chapters *s, enum press press);
 void panel_back(struct chapters *s);
 bool panel_form_enter(struct chapters *s, bool last); /* false if no field can be edited */
-bool panel_key(struct chapters *s, const struct key *k);
-bool panel_may_leave(struct screen *screen, bool quit);
 void panel_began(struct chapters *s); /* an apply or an undo */
 void panel_follow(struct chapters *s);
 void panel_looked(struct chapters *s);

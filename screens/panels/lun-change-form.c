@@ -150,7 +150,8 @@ secret_when(const struct form_field *f)
 	const struct lun_guide *g = &lun_page_of(f->object)->guide;
 
 	return lun_form_can_discover(f->object) &&
-	       (target_in_file(g) ? *target_in_file(g)->chap_user : *text_of(g, "target.chap_user"));
+	       (target_in_file(g)
+			? *target_in_file(g)->chap_user : *text_of(g, "target.chap_user"));
 }
 
 /* ---- the choice of the LUN ---- */
@@ -228,7 +229,8 @@ found_take(struct chapters *s, const struct probe_lun *l, struct err *err)
 	CLEAN_STR size = STR_INIT(64);
 
 	typed_size_add(&size, l->size_bytes);
-	if (value_set(p, "lun.size", str_text(&size), err) || value_set(p, "lun.number", number, err))
+	if (value_set(p, "lun.size", str_text(&size), err) ||
+	    value_set(p, "lun.number", number, err))
 		return E_INPUT;
 	p->other_number = false;
 	return 0;
@@ -329,7 +331,8 @@ found_propose(struct chapters *s)
 		return;
 	for (const struct found_choice *c = p->found; c < p->found + p->nfound; c++)
 		if (c->lun->verdict == LUN_EMPTY &&
-		    (!lun_guide_is_typed(g, "lun.number") || !strcmp(c->id, text_of(g, "lun.number"))) &&
+		    (!lun_guide_is_typed(g, "lun.number") ||
+		     !strcmp(c->id, text_of(g, "lun.number"))) &&
 		    (!best || (g->use == LUN_QUORUM ? c->lun->size_bytes < best->size_bytes
 						    : c->lun->size_bytes > best->size_bytes)))
 			best = c->lun;

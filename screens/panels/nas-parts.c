@@ -72,7 +72,8 @@ box_paint(struct screen *screen, const struct area *a)
 	struct area box = paint_box(a, ROLE_BORDER, ((struct discover_box *)screen)->portal);
 	struct area in = area_cols(&box, 1, box.w - 2);
 
-	paint_wrap(&in, 0, ROLE_BUSY, _("Reading the portal; nothing is written to it. Esc cancels."));
+	paint_wrap(&in, 0, ROLE_BUSY,
+		   _("Reading the portal; nothing is written to it. Esc cancels."));
 	paint_cursor(&in, 0, 0);
 }
 

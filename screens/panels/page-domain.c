@@ -126,7 +126,8 @@ domain_open(struct chapters *s)
 		p->machines[i] = m->nodes.at[i].name;
 	*mode = (struct form_field){
 		.id = "mode", .label = _("Domain"), .type = FORM_CHOICE, .radio = true,
-		.help = _("Left and Right choose. New creates a domain; Join uses one that exists."),
+		.help = _("Left and Right choose. New creates a domain; Join uses one that "
+			  "exists."),
 		.choices = p->modes, .choice_labels = p->labels,
 		.get = mode_get, .set = mode_set, .object = s, .data = mode->data,
 	};

@@ -219,7 +219,8 @@ page_buttons(struct chapters *s, enum panel_focus which, struct page_button *ret
 		};
 	else if (is_next(s, "drill/live", page_of(s)->migrated))
 		*ret = (struct page_button){
-			_("Migrate"), _("Enter measures a live migration with a ping."), migrate_press,
+			_("Migrate"), _("Enter measures a live migration with a ping."),
+			migrate_press,
 		};
 	else if (s->w->ws.world == WORLD_SIMULATED && is_next(s, "drill/power", page_of(s)->cut))
 		*ret = (struct page_button){

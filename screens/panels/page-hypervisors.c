@@ -129,7 +129,8 @@ row_name(struct nic_row *row, bool alone)
 	else if (row->count == 1)
 		snprintf(row->label, sizeof row->label, _("NIC of %s"), name);
 	else
-		snprintf(row->label, sizeof row->label, _("NIC of %s (+%zu)"), name, row->count - 1);
+		snprintf(row->label, sizeof row->label, _("NIC of %s (+%zu)"), name,
+			 row->count - 1);
 }
 
 static size_t
@@ -144,7 +145,8 @@ hypervisors_open(struct chapters *s)
 		row_name(row, p->n == 1);
 		s->fields[n++] = (struct form_field){
 			.id = row->id, .label = row->label, .type = FORM_CHOICE,
-			.help = _("The VMs reach the LAN through this NIC. Chapter 1 adds further NICs."),
+			.help = _("The VMs reach the LAN through this NIC. Chapter 1 adds further "
+				  "NICs."),
 			.choices = row->nics, .get = nic_get, .set = nic_set, .object = row,
 			.data = of_switch,
 		};

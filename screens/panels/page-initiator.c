@@ -1,4 +1,5 @@
-/* Panel 5: the name under which each node logs in to the targets, and how far each node has come. */
+/* Panel 5: the name under which each node logs in to the targets, and how far each node has
+ * come. */
 #include "screens/panels/nas-parts.h"
 
 #include <stdio.h>
@@ -111,15 +112,16 @@ initiator_open(struct chapters *s)
 
 	chapter_settings_init(&s->settings, s->w, chapters_chapter(s)->chapter);
 	vec_each(n, &m->nodes) {
-		if (!(n->roles & ROLE_HYPERVISOR) || n->state != PRESENT || !*targets_first_iqn(m) ||
-		    count == PANEL_FIELDS)
+		if (!(n->roles & ROLE_HYPERVISOR) || n->state != PRESENT ||
+		    !*targets_first_iqn(m) || count == PANEL_FIELDS)
 			continue;
 		struct named_field *one = named_add(s, count, "iqn", n->name);
 
 		snprintf(one->label, sizeof one->label, "IQN %s", n->name);
 		s->fields[count++] = (struct form_field){
 			.id = one->id, .label = one->label, .type = FORM_TEXT, .object = s,
-			.help = _("The name by which the target knows this node. Empty: generated."),
+			.help = _("The name by which the target knows this node. Empty: "
+				  "generated."),
 			.get = iqn_get, .set = iqn_set, .data = one,
 		};
 	}
@@ -166,7 +168,8 @@ refusal_of(const struct wizard *w, const struct node *n)
 	struct task *const *t;
 
 	vec_each(t, &w->ws.plan->tasks)
-		if ((*t)->node == n && task_gives(*t, "lun.connected") && (*t)->state == TASK_FAILED &&
+		if ((*t)->node == n && task_gives(*t, "lun.connected") &&
+		    (*t)->state == TASK_FAILED &&
 		    word_in("refused not-offered", view_reason_id(w->view, *t)))
 			return *t;
 	return NULL;
@@ -208,7 +211,8 @@ static void
 row_prepend(struct chapters *s, struct facts *f, const char *label, bool login)
 {
 	const struct view *v = s->w->view;
-	struct fact_row row = { .label = label, .cells = xcalloc(v->columns.n + 1, sizeof *row.cells) };
+	struct fact_row row = { .label = label,
+				.cells = xcalloc(v->columns.n + 1, sizeof *row.cells) };
 
 	for (size_t c = 0; c < v->columns.n; c++) {
 		const struct node *n = v->columns.at[c].node;

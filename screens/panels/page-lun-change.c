@@ -201,7 +201,8 @@ go(struct chapters *s, enum press press)
 	struct err err = { 0 };
 	int code;
 
-	if (!panel_form_commit(s, true) || must_wait(s, press == PRESS_APPLY || c ? ON_NEXT : ON_MIDDLE))
+	if (!panel_form_commit(s, true) ||
+	    must_wait(s, press == PRESS_APPLY || c ? ON_NEXT : ON_MIDDLE))
 		return;
 	p->corrects |= c && lun_guide_corrects(&p->guide);
 	if (c && p->corrects)
@@ -277,7 +278,8 @@ change_over(struct chapters *s)
 		return;
 	s->focus = ON_NEXT;
 	if (goes_on)
-		began(s, p->press, change_prepare(s->w, &err) || lun_guide_try(&p->guide, &err), &err);
+		began(s, p->press, change_prepare(s->w, &err) || lun_guide_try(&p->guide, &err),
+		      &err);
 	else if (!succeeded && p->guide.pending.state && !lun_guide_corrects(&p->guide))
 		p->corrects = false;
 	if (!goes_on)
@@ -320,14 +322,17 @@ right_button(struct chapters *s)
 		return (struct page_button){ 0 };
 	if (wants_discover(s) && (!c || c->state == LUN_CHANGE_BEGUN))
 		return (struct page_button){
-			_("Discover"), _("Enter asks the NAS for its targets and LUNs. It only reads."),
+			_("Discover"),
+			_("Enter asks the NAS for its targets and LUNs. It only reads."),
 			lun_form_discover };
 	if (c)
 		return (struct page_button){
 			c->use == LUN_QUORUM ? _("Resume move") : _("Resume change"),
-			simulated ? _("Enter does what is left of the change.") : lists, apply_press };
+			simulated ? _("Enter does what is left of the change.") : lists,
+			apply_press };
 	return (struct page_button){
-		_("Apply"), simulated ? _("Enter applies this change. Up edits the settings.") : lists,
+		_("Apply"),
+		simulated ? _("Enter applies this change. Up edits the settings.") : lists,
 		apply_press };
 }
 
@@ -339,12 +344,15 @@ middle_button(struct chapters *s)
 	if (c && c->state == LUN_CHANGE_BEGUN && !lun_change_has_released(s->w, c))
 		return (struct page_button){
 			c->use == LUN_QUORUM ? _("Cancel move") : _("Cancel change"),
-			_("Enter lists what takes the change back. Nothing is erased."), cancel_press };
+			_("Enter lists what takes the change back. Nothing is erased."),
+			cancel_press };
 	if (!c && lun_page_of(s)->ended == ENDED_DONE)
-		return (struct page_button){ _("Again"), _("Enter proposes another LUN."), again_press };
+		return (struct page_button){ _("Again"), _("Enter proposes another LUN."),
+					     again_press };
 	if (!c && can_begin(s))
 		return (struct page_button){
-			_("Preview"), _("Enter lists the changes before any is made."), preview_press };
+			_("Preview"), _("Enter lists the changes before any is made."),
+			preview_press };
 	return (struct page_button){ 0 };
 }
 
@@ -397,8 +405,9 @@ discover_say(struct chapters *s, struct page_lines *out)
 		return true;
 	if (!p->look || lun_form_found(p))
 		return false;
-	page_say(out, ROLE_WARN, _("The NAS has no LUN of this number and size. Create it there, or "
-				   "choose another."));
+	page_say(out, ROLE_WARN,
+		 _("The NAS has no LUN of this number and size. Create it there, or choose "
+		   "another."));
 	return true;
 }
 
@@ -438,8 +447,9 @@ pending_say(struct chapters *s, const struct lun_change *c, struct page_lines *o
 	if (discover_say(s, out))
 		return true;
 	if (lun_guide_corrects(&lun_page_of(s)->guide))
-		return sayf(out, ROLE_TEXT, _("Resume first takes back the earlier values, and then "
-					      "applies these."));
+		return sayf(out, ROLE_TEXT,
+			    _("Resume first takes back the earlier values, and then applies "
+			      "these."));
 	bool failed = has_outcome(s) || panel_trouble(s);
 
 	if (!failed) {
@@ -463,11 +473,13 @@ change_say(struct chapters *s, struct page_lines *out)
 	if (pending(s))
 		return pending_say(s, c, out);
 	if (c)
-		return sayf(out, ROLE_WARN, _("Chapter %d is not finished. Resume or cancel it first."),
+		return sayf(out, ROLE_WARN,
+			    _("Chapter %d is not finished. Resume or cancel it first."),
 			    panel_number(s, page_for(s, c->use)));
 	if (p->ended == ENDED_DONE)
 		return sayf(out, ROLE_OK, p->guide.use == LUN_QUORUM
-			    ? _("The quorum is now on %s.") : _("Every node can now run VMs on %s."),
+			    ? _("The quorum is now on %s.")
+			    : _("Every node can now run VMs on %s."),
 			    lun_guide_name(&p->guide));
 	if (has_outcome(s) || !is_built(s))
 		return false;
@@ -475,7 +487,8 @@ change_say(struct chapters *s, struct page_lines *out)
 		page_say(out, ROLE_WARN, s->file_refusal.what);
 		page_say(out, ROLE_TEXT, s->file_refusal.hint);
 	} else if (p->ended == ENDED_CANCELLED && !p->look) {
-		page_say(out, ROLE_OK, _("The change is cancelled, and taken out of the cluster file."));
+		page_say(out, ROLE_OK,
+			 _("The change is cancelled, and taken out of the cluster file."));
 	} else if (!discover_say(s, out)) {
 		proposal_say(s, out);
 	}

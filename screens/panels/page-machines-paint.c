@@ -106,7 +106,8 @@ cell_add(struct str *out, const struct model *m, const struct node *n, int colum
 	else if (column == COLUMN_ROLES)
 		field_get(field_find("node.roles"), n, out);
 	else
-		str_addf(out, "%s%s", *n->ssh.user ? n->ssh.user : root, n->ssh.sudo ? ", sudo" : "");
+		str_addf(out, "%s%s", *n->ssh.user ? n->ssh.user : root,
+			 n->ssh.sudo ? ", sudo" : "");
 }
 
 /* The name and the address are whole as long as can be; the login gives way first. */
@@ -368,7 +369,8 @@ cables_paint(struct sheet *sh)
 	room = within(wire ? used - wire + GAP : 2 * NAME_MOST, 0, room);
 	cables_heading_paint(sh, label, wire, label + room);
 	for (size_t i = from; i < end; i++) {
-		struct area row = row_next(sh), nics = area_cols(&row, label, room > 0 ? room - 1 : 0);
+		struct area row = row_next(sh);
+		struct area nics = area_cols(&row, label, room > 0 ? room - 1 : 0);
 		const char *name = network_of(&f[i]);
 
 		paint_clip(&row, 0, 0, label - 1, has_focus(sh, i) ? ROLE_ACCENT : ROLE_DIM, name,

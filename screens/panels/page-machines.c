@@ -186,7 +186,8 @@ machines_open(struct chapters *s)
 		  FORM_CHOICE, p->names, .get = machine_get, .set = machine_select, .object = s,
 		  .enter = _("Edit") },
 		{ "add", _("Add"), _("Enter adds a machine."), FORM_BUTTON, .object = s },
-		{ "edit", _("Edit"), _("Enter edits or removes a machine: name, roles, login, NICs."),
+		{ "edit", _("Edit"),
+		  _("Enter edits or removes a machine: name, roles, login, NICs."),
 		  FORM_BUTTON, .set = edit_press, .object = s },
 		page_warnings_button(s),
 	};
@@ -210,7 +211,8 @@ machines_update(struct chapters *s, bool locked)
 	struct form_field *table = &s->fields[p->own + MACHINES_TABLE];
 
 	names_take(s);
-	const struct node *n = model_node(chapter_settings_model(&s->settings), p->texts[p->selected]);
+	const struct node *n = model_node(chapter_settings_model(&s->settings),
+					  p->texts[p->selected]);
 	const char *reason = n ? surveyed_reason(s->w, field_find("node.roles"), n) : NULL;
 
 	table->help = reason ? reason : _("Enter edits this machine. Tab leaves the table.");

@@ -1,6 +1,6 @@
 /* Panel 4: the iSCSI target. A NAS gets Discover, a use for each of its LUNs, and the list of what
  * to allow on it. A storage server gets the sizes of the LUNs to create. */
-#include "screens/panels/nas-parts.h"
+#include "screens/panels/page-target.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -11,66 +11,9 @@
 #include "wizard/lun-pins.h"
 #include "wizard/nas-luns.h"
 
-enum { F_WHICH, F_PORTAL, F_IQN, F_USER, F_SECRET, F_LUNS };
-enum { ROWS_MAX = PANEL_FIELDS - F_LUNS, TARGETS_LISTED = 16, ROOMY_ROWS = 30, SIZE_COLUMNS = 13 };
-
-/* A LUN that Discover has found, a section of the cluster file, or both. */
-struct lun_line {
-	const struct probe_lun *found;
-	char section[NAME_SIZE];
-	char id[NAME_SIZE + 8], label[NAME_SIZE + 32], state[160];
-};
-
-struct target_page {
-	char target[NAME_SIZE]; /* that is shown */
-	char names[TARGETS_LISTED][NAME_SIZE];
-	const char *choices[TARGETS_LISTED + 1];
-	char ids[F_LUNS][NAME_SIZE + 16];
-	const char *use_labels[4];
-	struct nas_look *look;
-	struct lun_line lines[ROWS_MAX];
-	size_t nlines;
-	const struct probe_lun *named; /* it holds data, and its name was typed or is being asked */
-	enum lun_use named_use;
-};
-
-extern const struct page_type page_target;
-static const char *const uses[] = { "unused", "vm", "quorum", NULL };
+enum { ROOMY_ROWS = 30 };
 
 static void fields_describe(struct chapters *s);
-
-static struct target_page *
-page_of(struct chapters *s)
-{
-	return page_state(s, &page_target);
-}
-
-static const struct target *
-target_of(struct chapters *s)
-{
-	return model_target(draft_shown(s), page_of(s)->target);
-}
-
-static bool
-is_nas(struct chapters *s)
-{
-	return target_of(s) && target_of(s)->kind == TARGET_NAS;
-}
-
-/* What Discover has found for exactly the values shown, or NULL. */
-static const struct nas_look *
-look_of(struct chapters *s)
-{
-	const struct nas_look *k = page_of(s)->look;
-
-	return k && is_nas(s) && nas_look_is_of(k, draft_shown(s), target_of(s)) ? k : NULL;
-}
-
-static const struct probe_target *
-found_of(struct chapters *s)
-{
-	return look_of(s) ? nas_look_luns(look_of(s)) : NULL;
-}
 
 /* The checks have found that no node uses the target. One that was formatted has been in use. */
 static bool
@@ -83,189 +26,10 @@ target_is_open(struct chapters *s)
 	vec_each(t, &w->ws.plan->tasks)
 		if ((*t)->lun && !strcmp((*t)->lun->target, page_of(s)->target) &&
 		    w->known.at[(*t)->index] == TASK_OK &&
-		    (task_gives(*t, "lun.formatted") || (!is_nas(s) && task_gives(*t, "lun.probed"))))
+		    (task_gives(*t, "lun.formatted") ||
+		     (!is_nas(s) && task_gives(*t, "lun.probed"))))
 			return false;
 	return !n.done && !n.unasked && !w->ws.model.cluster.adopted;
-}
-
-/* ---- the LUNs ---- */
-
-static void
-line_add(struct chapters *s, const struct probe_lun *found, const struct lun *section)
-{
-	struct target_page *p = page_of(s);
-	CLEAN_STR state = STR_INIT(PANEL_TEXT_BYTES);
-
-	if (p->nlines == ROWS_MAX)
-		return;
-	struct lun_line *line = &p->lines[p->nlines++];
-
-	*line = (struct lun_line){ .found = found };
-	str_put(line->section, sizeof line->section, section ? section->name : "");
-	if (found)
-		snprintf(line->id, sizeof line->id, "lun %u", found->number);
-	else
-		snprintf(line->id, sizeof line->id, "%s %s", is_nas(s) ? "use" : "size",
-			 section->name);
-	if (is_nas(s))
-		snprintf(line->label, sizeof line->label, "LUN %u",
-			 found ? found->number : section->number);
-	else
-		snprintf(line->label, sizeof line->label, "%s (%s)", _("Size"), section->name);
-	if (found) {
-		nas_lun_describe(found, &state);
-	} else if (is_nas(s)) {
-		str_addc(&state, '(');
-		typed_size_add(&state, section->size);
-		if (found_of(s))
-			str_addf(&state, ", %s", _("NOT FOUND"));
-		str_addc(&state, ')');
-	}
-	str_put(line->state, sizeof line->state, str_text(&state));
-}
-
-/* The file's LUNs come first, so that a large NAS hides none of them. */
-static void
-lines_fill(struct chapters *s)
-{
-	struct target_page *p = page_of(s);
-	const struct probe_target *found = found_of(s);
-	const struct model *m = draft_shown(s);
-	const struct probe_lun *one;
-	const struct lun *l;
-	size_t spare = m->luns.n < ROWS_MAX ? ROWS_MAX - m->luns.n : 0;
-
-	p->nlines = 0;
-	if (found)
-		vec_each(one, &found->luns) {
-			l = nas_lun_section(m, p->target, one);
-			if (l || spare)
-				line_add(s, one, l);
-			spare -= !l && spare;
-		}
-	vec_each(l, &m->luns)
-		if (!strcmp(l->target, p->target) && !nas_lun_found(found, l))
-			line_add(s, NULL, l);
-}
-
-static const struct lun *
-section_of(const struct form_field *f)
-{
-	return model_lun(draft_shown(f->object), ((const struct lun_line *)f->data)->section);
-}
-
-static bool
-line_when(const struct form_field *f)
-{
-	struct target_page *p = page_of(f->object);
-
-	return (size_t)((const struct lun_line *)f->data - p->lines) < p->nlines;
-}
-
-static void
-size_get(const struct form_field *f, struct str *out)
-{
-	if (line_when(f) && section_of(f))
-		typed_size_add(out, section_of(f)->size);
-}
-
-static int
-size_set(const struct form_field *f, const char *text, struct err *err)
-{
-	return draft_set(f->object, "lun.size", ((const struct lun_line *)f->data)->section, text,
-			 err);
-}
-
-static void
-use_get(const struct form_field *f, struct str *out)
-{
-	if (section_of(f))
-		field_get(field_find("lun.use"), section_of(f), out);
-	else
-		str_add(out, uses[0]);
-}
-
-/* ret_name: the section that it gets. With that, nothing is changed. */
-static int
-lun_take(struct chapters *s, const struct probe_lun *l, enum lun_use use, char *ret_name,
-	 struct err *err)
-{
-	struct model *m = chapter_settings_copy(&s->settings, err);
-	const struct lun *section =
-		m ? nas_lun_take(m, page_of(s)->target, found_of(s), l, use, err) : NULL;
-
-	if (section && !ret_name)
-		return chapter_settings_offer(&s->settings, m, err);
-	if (section)
-		str_put(ret_name, NAME_SIZE, section->name);
-	if (m)
-		chapter_settings_discard(m);
-	return section ? 0 : E_INPUT;
-}
-
-static void
-name_answered(void *chapters, const struct dialog_answer *answer)
-{
-	struct target_page *p = page_of(chapters);
-	struct err err = { 0 };
-
-	if (!answer->yes)
-		p->named = NULL;
-	else if (lun_take(chapters, p->named, p->named_use, NULL, &err))
-		wizard_error(((struct chapters *)chapters)->w, &err);
-	lines_fill(chapters);
-}
-
-static int
-use_set(const struct form_field *f, const char *text, struct err *err)
-{
-	const struct probe_lun *l = ((const struct lun_line *)f->data)->found;
-	enum lun_use use = strcmp(text, "vm") ? LUN_QUORUM : LUN_VM;
-	struct chapters *s = f->object;
-	struct target_page *p = page_of(s);
-	char name[NAME_SIZE];
-	int code;
-
-	if (!strcmp(text, uses[0])) {
-		struct model *m = chapter_settings_copy(&s->settings, err);
-
-		if (!m)
-			return E_INPUT;
-		nas_lun_release(m, p->target, found_of(s), l);
-		code = chapter_settings_offer(&s->settings, m, err);
-	} else if (section_of(f) && section_of(f)->use == use) {
-		code = 0;
-	} else if (l->verdict == LUN_EMPTY || l == p->named) {
-		code = lun_take(s, l, use, NULL, err);
-	} else if (!(code = lun_take(s, l, use, name, err))) {
-		p->named = l;
-		p->named_use = use;
-		discover_data_ask(s, l, name, name_answered);
-	}
-	lines_fill(s);
-	return code;
-}
-
-static void
-lines_describe(struct chapters *s)
-{
-	struct target_page *p = page_of(s);
-	bool nas = is_nas(s);
-
-	p->use_labels[0] = _("unused");
-	p->use_labels[1] = _("VMs");
-	p->use_labels[2] = _("quorum");
-	lines_fill(s);
-	for (size_t i = 0; i < ROWS_MAX; i++)
-		s->fields[F_LUNS + i] = (struct form_field){
-			.id = p->lines[i].id, .label = p->lines[i].label, .when = line_when,
-			.help = nas ? _("Left and Right choose what the cluster keeps on this LUN.")
-				    : _(field_find("lun.size")->help),
-			.type = nas ? FORM_CHOICE : FORM_TEXT, .columns = SIZE_COLUMNS,
-			.choices = uses, .choice_labels = p->use_labels,
-			.get = nas ? use_get : size_get, .set = nas ? use_set : size_set,
-			.suffix = nas ? p->lines[i].state : NULL, .object = s, .data = &p->lines[i],
-		};
 }
 
 /* ---- the target's own fields ---- */
@@ -282,7 +46,7 @@ value_set(const struct form_field *f, const char *text, struct err *err)
 {
 	int code = draft_set(f->object, f->data, page_of(f->object)->target, text, err);
 
-	lines_fill(f->object);
+	target_lines_fill(f->object);
 	return code;
 }
 
@@ -306,7 +70,7 @@ secret_set(const struct form_field *f, const char *text, struct err *err)
 	(void)err;
 	chap_secret_put(f->object, p->target, text);
 	p->look = nas_look_free(p->look);
-	lines_fill(f->object);
+	target_lines_fill(f->object);
 	return 0;
 }
 
@@ -367,7 +131,7 @@ fields_describe(struct chapters *s)
 	snprintf(p->ids[F_SECRET], sizeof p->ids[F_SECRET], "secret %s", p->target);
 	s->fields[F_SECRET] = chap_secret_field(s, p->ids[F_SECRET], secret_get, secret_set);
 	s->fields[F_SECRET].when = secret_when;
-	lines_describe(s);
+	target_lines_describe(s);
 }
 
 static size_t
@@ -500,7 +264,7 @@ found(struct chapters *s, struct nas_look *take_look)
 	p->named = NULL;
 	if (open)
 		found_adopt(s, take_look);
-	lines_fill(s);
+	target_lines_fill(s);
 	form_reload(&s->form);
 	s->focus = ON_NEXT;
 	if (open)
@@ -577,7 +341,8 @@ target_button(struct chapters *s, enum panel_focus which, struct page_button *re
 		*ret = discover;
 	else if (which == ON_MIDDLE && wants_discover(s))
 		*ret = (struct page_button){
-			_("Apply"), _("Enter applies the chapters up to this one, without Discover."),
+			_("Apply"),
+			_("Enter applies the chapters up to this one, without Discover."),
 			apply_press };
 	return ret->press;
 }
@@ -620,8 +385,10 @@ target_say(struct chapters *s, struct page_lines *out)
 		return true;
 	if (missing) {
 		typed_size_add(&size, missing->size);
-		str_addf(&text, _("The NAS has no LUN %u of %s. Create it there, or give its use to "
-				  "another LUN."), missing->number, str_text(&size));
+		str_addf(&text,
+			 _("The NAS has no LUN %u of %s. Create it there, or give its use to "
+			   "another LUN."),
+			 missing->number, str_text(&size));
 		page_say(out, ROLE_FAIL, str_text(&text));
 		return true;
 	}
@@ -656,8 +423,8 @@ target_lacks(struct chapters *s)
 		    !console_has_logged_in(s->w, t->name) &&
 		    !logins_count(s->w, t->name, NULL, NULL).done &&
 		    !(k && nas_look_is_of(k, m, t) && nas_look_luns(k)))
-			return _("The target has not been found on the NAS yet. Create it there, and "
-				 "press Discover.");
+			return _("The target has not been found on the NAS yet. Create it there, "
+				 "and press Discover.");
 	return NULL;
 }
 

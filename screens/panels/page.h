@@ -78,7 +78,7 @@ size_t page_warnings_add(const struct chapters *s, struct str *out); /* one a li
 size_t page_warnings_count(const struct chapters *s, size_t page);
 struct form_field page_warnings_button(struct chapters *s); /* is there if there are any */
 bool page_warnings_say(struct chapters *s, struct page_lines *out); /* the first; returns false */
-/* panel-keys.c: writes s->settings.draft, opens the cluster again and checks it. False if a value
+/* panel-run.c: writes s->settings.draft, opens the cluster again and checks it. False if a value
  * is refused, or the screen is gone. */
 bool panel_save(struct chapters *s);
 /* panel-paint.c: the table "Now". */

@@ -93,7 +93,8 @@ remove_ask(struct machine_dialog *d)
 	}
 	str_clear(&text);
 	if (d->spec.is_member)
-		str_add(&text, _("It leaves the running cluster. A preview lists the changes first."));
+		str_add(&text,
+			_("It leaves the running cluster. A preview lists the changes first."));
 	else
 		edit_remove_preview(&d->s.model, SECTION_NODE, settings_part(&d->s)->index, &text);
 	dialog_open(d->s.w->app, &(struct dialog_spec){
@@ -223,7 +224,8 @@ form_make(struct machine_dialog *d)
 	}
 	button_add(s, "nics", _("NICs"), _("Enter edits the NICs and their addresses."));
 	if (d->spec.node)
-		button_add(s, "remove", _("Remove"), _("Enter removes this machine, after a question."));
+		button_add(s, "remove", _("Remove"),
+			   _("Enter removes this machine, after a question."));
 	button_add(s, "cancel", _("Cancel"), NULL);
 	button_add(s, "ok", _("OK"), NULL);
 	form_init(&s->form, s->fields.at, s->fields.n);

@@ -8,7 +8,8 @@ struct machine_dialog_spec {
 	struct model *take_model;
 	const struct node *node; /* of that model; NULL adds a copy of the last hypervisor */
 	bool is_member;          /* of a built cluster: it keeps its name, and leaves by a run */
-	/* Gets the edited model, which has no error. Not called after Cancel, or without an edit. */
+	/* Gets the edited model, which has no error. Not called after Cancel, or without an
+	 * edit. */
 	void (*done)(void *ctx, struct model *take_model, const char *name);
 	void *ctx;
 };
