@@ -11,7 +11,7 @@ json_t *json_text(const char *s, size_t n);
 /* A member, with invalid UTF-8 replaced and no secret in it; nothing when there is no text. */
 void json_put_text(json_t *o, const char *key, const char *text, size_t n);
 /* What every line and document for other programs ends with: the version of what is documented in
- * docs/json.md, and the date. It rises when a member changes its meaning or goes, not when one is added. */
+ * bascule-json(7), and the date. It rises when a member changes its meaning or goes, not when one is added. */
 enum { JSON_SCHEMA = 2 };
 void json_stamp(json_t *o);
 /* Appends compact JSON and '\n'. Takes the reference. */

@@ -1,4 +1,4 @@
-/* A status for programs. docs/json.md and docs/monitoring.md describe these formats. */
+/* A status for programs. bascule-json(7) and docs/monitoring.md describe these formats. */
 #include "cli/statusout.h"
 
 #include <stdio.h>

@@ -1,4 +1,4 @@
-# documented NAME FILE…: every line of JSON in the files is what docs/json.md says it is.
+# documented NAME FILE…: every line of JSON in the files is what bascule-json(7) says it is.
 # shellcheck shell=sh disable=SC2154
 documented()
 {
@@ -8,23 +8,20 @@ documented()
 		skip "$documented_name: there is no python3"
 		return
 	fi
-	python3 - "$top_srcdir/docs/json.md" "$@" >"$tmp/found" 2>&1 <<-'PYTHON'
+	python3 - "$top_srcdir/man/bascule-json.7" "$@" >"$tmp/found" 2>&1 <<-'PYTHON'
 		import json, re, sys
 		groups, events, at, common = {}, {}, None, {}
-		for line in open(sys.argv[1], encoding="utf-8"):
-		    heading = re.match(r"#+ (.*)", line)
-		    row = [cell.strip() for cell in line.split("|")[1:3]] if line[:2] == "| " else None
-		    if heading:
-		        name = heading.group(1).strip()
-		        if name[0] == "…":
-		            at = groups.setdefault(name, {})
-		        elif line[:4] == "### ":
-		            at = events.setdefault(name, {})
-		        else:
-		            at = common if name == "JSON output" else None
-		    elif row and at is not None and row[0][:1] in ("`", "…"):
-		        for member in re.findall(r"`([^`]+)`|(…\w+)", row[0]):
-		            at[member[0] or member[1]] = row[1]
+		page = open(sys.argv[1], encoding="utf-8").read()
+		page = page.replace("\\-", "-").replace("\\&", "").replace("...", "…")
+		for level, name, tag in re.findall(r"^\.(S[HS]) (.*)|^\.TP\n(.*)", page, re.M):
+		    if level == "SH":
+		        at = common if name == "DESCRIPTION" else None
+		    elif level == "SS":
+		        at = (groups if name[0] == "…" else events).setdefault(name, {})
+		    elif at is not None:
+		        names, _, kind = tag.partition(" (")
+		        for member, group in re.findall(r"\\fB(.+?)\\fR|(…\w+)", names):
+		            at[member or group] = kind[:-1]
 		kinds = { "text": str, "number": int, "boolean": bool, "list": list, "object": dict,
 		          "decimal": float, "number or null": (int, type(None)) }
 		seen, faults = set(), {}

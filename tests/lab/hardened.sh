@@ -1,6 +1,6 @@
 #!/bin/sh
 # hardened.sh MACHINE: runs on a lab machine as root, and makes it a server that a careful administrator has prepared.
-# Its firewall drops all but the ports of docs/safety.md, and each login gets a session from logind.
+# Its firewall drops all but the ports of bascule-machines(7), and each login gets a session from logind.
 set -eu
 from='ip saddr { 192.168.1.100-192.168.1.104, 10.10.10.101-10.10.10.102, 10.10.20.101-10.10.20.102 }'
 if [ "$1" = srv-clust ]; then
