@@ -36,7 +36,8 @@ static const char head[] =
 	"an indented line\n"
 	"continues the value of the line above.\n"
 	".PP\n"
-	"When bascule writes the file, it keeps comments, order and blank lines.\n";
+	"When bascule writes the file, it keeps comments, order and blank lines. "
+	"A removed VM takes its comments along.\n";
 
 static const char tail[] =
 	".SH FILES\n"
