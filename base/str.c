@@ -84,12 +84,18 @@ void
 str_addf(struct str *s, const char *fmt, ...)
 {
 	va_list ap;
-	char *text;
+	char small[256], *text = small; /* most texts need no allocation */
 	int n;
 
 	va_start(ap, fmt);
-	n = vasprintf(&text, fmt, ap);
+	n = vsnprintf(small, sizeof small, fmt, ap);
 	va_end(ap);
+	if (n < 0 || n >= (int)sizeof small) {
+		explicit_bzero(small, sizeof small);
+		va_start(ap, fmt);
+		n = vasprintf(&text, fmt, ap);
+		va_end(ap);
+	}
 	if (n < 0) {
 		s->cut = true;
 		return;
@@ -97,7 +103,8 @@ str_addf(struct str *s, const char *fmt, ...)
 	str_addn(s, text, (size_t)n);
 	/* it may have held a secret on its way to a str that will be wiped */
 	explicit_bzero(text, (size_t)n);
-	free(text);
+	if (text != small)
+		free(text);
 }
 
 void

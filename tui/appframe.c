@@ -125,7 +125,6 @@ app_frame(struct app *app)
 	if (!app->dirty || app->lost || app->typed)
 		return;
 	app->dirty = app->urgent = false;
-	app->painted_ms = real_ms();
 	paint_begin();
 	all = paint_screen();
 	if (all.h < CHROME_ROWS_MIN || all.w < CHROME_COLUMNS_MIN)
@@ -133,6 +132,8 @@ app_frame(struct app *app)
 	else
 		paint_all(app, &all);
 	paint_end();
+	/* Counted from the end, so that slow frames still leave the loop time for its work. */
+	app->painted_ms = real_ms();
 }
 
 static void

@@ -208,8 +208,11 @@ moves_pending(struct exec *e, const struct task *t)
 	CLEANUP(freep) char *table = xstrdup(a->moves ? a->moves : "");
 	bool cold = e->fault && e->fault->kind == FAULT_STOPS, pending = false;
 	struct sim *s = e->on->sim;
-	CLEANUP(simcluster_done) struct sim_cluster c;
 	struct move m;
+
+	if (!*table && !a->whatif)
+		return false;
+	CLEANUP(simcluster_done) struct sim_cluster c;
 
 	simcluster_init(&c, s);
 	if (a->whatif)

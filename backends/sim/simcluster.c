@@ -16,14 +16,16 @@ has_fact(const struct sim *s, const char *fact, const char *object)
 	return s->model->cluster.adopted || sim_world_has(&s->world, "fact", text);
 }
 
-/* The OBJECT of "FACT(OBJECT)", or NULL for another fact. `start` is "FACT(". */
+/* The OBJECT of the next "FACT(OBJECT)", or NULL. `start` is "FACT(". */
 static const char *
-fact_object(struct sim_cluster *c, const char *fact, const char *start)
+object_next(struct sim_cluster *c, const struct sim *s, const char *start, size_t *at)
 {
-	if (!str_starts(fact, start) || !str_ends(fact, ")"))
-		return NULL;
-	fact += strlen(start);
-	return arena_printf(c->arena, "%.*s", (int)strlen(fact) - 1, fact);
+	for (const char *fact; (fact = sim_world_next_fact(&s->world, start, at));) {
+		fact += strlen(start);
+		if (str_ends(fact, ")"))
+			return arena_printf(c->arena, "%.*s", (int)strlen(fact) - 1, fact);
+	}
+	return NULL;
 }
 
 /* On Linux, a node that alone has lost the storage is fenced, and then waits for SBD. */
@@ -100,9 +102,7 @@ simcluster_vm_next(const struct sim *s, size_t *index, size_t *at, struct vm *un
 
 	if (*index < s->model->vms.n)
 		return &s->model->vms.at[(*index)++];
-	for (const char *fact; (fact = sim_world_next(&s->world, "fact", at));) {
-		if (!str_starts(fact, start))
-			continue;
+	for (const char *fact; (fact = sim_world_next_fact(&s->world, start, at));) {
 		fact += strlen(start);
 		CLEANUP(freep) char *name = xstrndup(fact, strlen(fact) - 1);
 
@@ -180,8 +180,8 @@ hosts_read(struct sim_cluster *c, const struct sim *s)
 		if (has_fact(s, "cluster.member", f->hosts[i].name))
 			f->hosts[joined++] = f->hosts[i];
 	f->n = joined;
-	for (const char *fact, *name; (fact = sim_world_next(&s->world, "fact", &at));)
-		if ((name = fact_object(c, fact, "cluster.member(")) && !failover_bit(f, name))
+	for (const char *name; (name = object_next(c, s, "cluster.member(", &at));)
+		if (!failover_bit(f, name))
 			failover_host_add(f, name);
 	disks_read(c, s);
 	for (struct failover_host *h = f->hosts; h < f->hosts + f->n; h++) {
@@ -219,8 +219,8 @@ vms_read(struct sim_cluster *c, const struct sim *s)
 	vec_each(vm, &s->model->vms)
 		if (has_fact(s, "ha.role", vm->name))
 			vm_read(c, s, vm->name);
-	for (const char *fact, *name; (fact = sim_world_next(&s->world, "fact", &at));)
-		if ((name = fact_object(c, fact, "ha.role(")) && !model_vm(s->model, name))
+	for (const char *name; (name = object_next(c, s, "ha.role(", &at));)
+		if (!model_vm(s->model, name))
 			vm_read(c, s, name);
 }
 

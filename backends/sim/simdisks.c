@@ -98,7 +98,7 @@ simdisks_used(const struct sim *s, const char *lun)
 	uint64_t bytes = 0;
 
 	vec_each(vm, &s->model->vms)
-		if (vm_has_disk(s, vm) && !strcmp(simdisks_lun(s, vm), lun))
+		if (!strcmp(simdisks_lun(s, vm), lun) && vm_has_disk(s, vm))
 			bytes += simdisks_bytes(s, vm);
 	return bytes;
 }

@@ -5,15 +5,15 @@
 #include "backends/sim/siminner.h"
 #include "engine/model/names.h"
 
-static bool
-job_may_stop(const struct exec *e, const char *resource)
-{
-	static const char assignment[] = "\nbascule_may_stop=";
-	const char *at = strstr(e->req.script, assignment);
+static const char may_stop[] = "\nbascule_may_stop=";
 
+/* `at` is that assignment in the job's script, or NULL. */
+static bool
+job_may_stop(const char *at, const char *resource)
+{
 	if (!at)
 		return false;
-	at += strlen(assignment);
+	at += strlen(may_stop);
 	CLEANUP(freep) char *line = xstrndup(at, strcspn(at, "\n"));
 
 	for (char *rest = line, *word; (word = strsep(&rest, " '\\\""));)
@@ -33,9 +33,11 @@ simgate_refuses(struct exec *e)
 
 	if (s->model->cluster.platform != PLATFORM_LINUX)
 		return false;
+	const char *assignment = strstr(e->req.script, may_stop);
+
 	for (size_t i = 0, at = 0; (vm = simcluster_vm_next(s, &i, &at, &unlisted));) {
 		names_vm_resource(vm, resource);
-		if (job_may_stop(e, resource))
+		if (job_may_stop(assignment, resource))
 			continue;
 		simdrill_owner(s, vm->name, owner);
 		exec_say(e, "@%s stops\t%s\trestart\t%s", e->req.nonce, resource, owner);

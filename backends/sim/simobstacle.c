@@ -22,9 +22,7 @@ unlisted_next(const struct sim *s, size_t *at, char name[NAME_SIZE])
 {
 	static const char start[] = "cluster.member(";
 
-	for (const char *fact; (fact = sim_world_next(&s->world, "fact", at));) {
-		if (!str_starts(fact, start))
-			continue;
+	for (const char *fact; (fact = sim_world_next_fact(&s->world, start, at));) {
 		str_put(name, NAME_SIZE, fact + strlen(start));
 		name[strcspn(name, ")")] = '\0';
 		if (!model_node(s->model, name))
@@ -80,9 +78,7 @@ unlisted_vms_tell(struct exec *e)
 	const struct sim *s = e->on->sim;
 	size_t at = 0;
 
-	for (const char *fact; (fact = sim_world_next(&s->world, "fact", &at));) {
-		if (!str_starts(fact, start))
-			continue;
+	for (const char *fact; (fact = sim_world_next_fact(&s->world, start, &at));) {
 		fact += strlen(start);
 		CLEANUP(freep) char *name = xstrndup(fact, strlen(fact) - 1);
 		CLEANUP(freep) char *key = xasprintf("vm/define(%s)", name);
@@ -115,9 +111,7 @@ disks_owner(const struct sim *s, const char *vm)
 	static const char start[] = "vm.disk(";
 	const char *fact;
 
-	for (size_t at = 0; (fact = sim_world_next(&s->world, "fact", &at));) {
-		if (!str_starts(fact, start))
-			continue;
+	for (size_t at = 0; (fact = sim_world_next_fact(&s->world, start, &at));) {
 		char *name = xstrndup(fact + strlen(start), strcspn(fact + strlen(start), ")"));
 
 		if (simintent_is_same_name(s, name, vm))
@@ -132,6 +126,9 @@ folder_tell(struct exec *e, const struct task *t)
 {
 	const struct sim *s = e->on->sim;
 	const char *vm = t->vm->name;
+
+	if (has_fact(s, "ha.role", vm))
+		return;
 	CLEANUP(freep) char *owner = disks_owner(s, vm);
 	CLEANUP(freep) char *key = xasprintf("source(%s)", owner ? owner : vm);
 	CLEANUP(freep) char *folder = simintent_folder(s, vm);
@@ -139,7 +136,7 @@ folder_tell(struct exec *e, const struct task *t)
 	CLEAN_STR source = STR_INIT(2 * PATH_SIZE);
 	const char *was = sim_world_setting(&s->world, key);
 
-	if (has_fact(s, "ha.role", vm) || !(copy || owner))
+	if (!copy && !owner)
 		return;
 	param_text(s->model, t->node, t->lun, t->target, t->vm, "vm.source", &source, NULL);
 	bool is_own = !source.len || copy || (was && !strcmp(was, source.s));

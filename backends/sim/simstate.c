@@ -201,8 +201,8 @@ member_count(const struct sim *s)
 {
 	size_t count = 0, at = 0;
 
-	for (const char *fact; (fact = sim_world_next(&s->world, "fact", &at));)
-		count += str_starts(fact, "cluster.member(");
+	while (sim_world_next_fact(&s->world, "cluster.member(", &at))
+		count++;
 	return count;
 }
 

@@ -37,33 +37,63 @@ job_line_drop(struct sim_world *w, const struct sim_job *j)
 		str_addf(&w->changes, "-job\t%s\n", j->name);
 }
 
+/* The pieces of a line, or of its beginning. Look-ups are too many to join them first. */
+#define PIECES(...) ((const char *const[]){ __VA_ARGS__, NULL })
+
+/* Orders like strcmp(), but a line that begins with the pieces is equal. *ret_rest is what follows. */
+static int
+line_order(const char *line, const char *const *pieces, const char **ret_rest)
+{
+	for (; *pieces; pieces++)
+		for (const char *at = *pieces; *at; at++, line++)
+			if (*line != *at)
+				return (unsigned char)*line - (unsigned char)*at;
+	*ret_rest = line;
+	return 0;
+}
+
+/* What follows the pieces in line i; NULL if it begins otherwise, or there is no such line. */
+static const char *
+line_rest(const struct sim_world *w, size_t i, const char *const *pieces)
+{
+	const char *rest = NULL;
+
+	if (i < w->lines.n)
+		line_order(w->lines.at[i], pieces, &rest);
+	return rest;
+}
+
+/* The first line that begins with the pieces, or the place for it. */
 static size_t
-world_find(const struct sim_world *w, const char *line, bool *found)
+world_find(const struct sim_world *w, const char *const *pieces)
 {
 	size_t low = 0, high = w->lines.n;
+	const char *rest;
 
 	while (low < high) {
 		size_t mid = (low + high) / 2;
-		int order = strcmp(w->lines.at[mid], line);
 
-		if (!order) {
-			*found = true;
-			return mid;
-		}
-		if (order < 0)
+		if (line_order(w->lines.at[mid], pieces, &rest) < 0)
 			low = mid + 1;
 		else
 			high = mid;
 	}
-	*found = false;
 	return low;
+}
+
+static const char *
+world_first(const struct sim_world *w, const char *const *pieces)
+{
+	return line_rest(w, world_find(w, pieces), pieces);
 }
 
 static void
 world_line(struct sim_world *w, const char *line, bool there)
 {
-	bool found;
-	size_t i = world_find(w, line, &found);
+	/* The lines of a whole file come in order. */
+	bool is_last = !w->lines.n || strcmp(w->lines.at[w->lines.n - 1], line) < 0;
+	size_t i = is_last ? w->lines.n : world_find(w, PIECES(line));
+	bool found = i < w->lines.n && !strcmp(w->lines.at[i], line);
 
 	if (found == there)
 		return;
@@ -83,12 +113,9 @@ world_line(struct sim_world *w, const char *line, bool there)
 bool
 sim_world_has(const struct sim_world *w, const char *kind, const char *text)
 {
-	CLEAN_STR line = STR_INIT(LINE_MAX_LEN);
-	bool found;
+	const char *rest = world_first(w, PIECES(kind, "\t", text));
 
-	str_addf(&line, "%s\t%s", kind, text);
-	world_find(w, str_text(&line), &found);
-	return found;
+	return rest && !*rest;
 }
 
 void
@@ -104,15 +131,7 @@ sim_world_put(struct sim_world *w, const char *kind, const char *text, bool ther
 static const char *
 world_rest(const struct sim_world *w, const char *kind, const char *name)
 {
-	CLEAN_STR start = STR_INIT(LINE_MAX_LEN);
-	bool found;
-	size_t i;
-
-	str_addf(&start, "%s\t%s\t", kind, name);
-	i = world_find(w, str_text(&start), &found);
-	return i < w->lines.n && str_starts(w->lines.at[i], str_text(&start))
-		       ? w->lines.at[i] + start.len
-		       : NULL;
+	return world_first(w, PIECES(kind, "\t", name, "\t"));
 }
 
 static unsigned
@@ -180,18 +199,26 @@ sim_world_set(struct sim_world *w, const char *kind, const char *name, const cha
 	world_line(w, str_text(&line), text && !*text);
 }
 
+static const char *
+world_next(const struct sim_world *w, const char *kind, const char *start, size_t *at)
+{
+	const char *const *pieces = PIECES(kind, "\t", start);
+
+	if (!*at)
+		*at = world_find(w, pieces);
+	return line_rest(w, *at, pieces) ? w->lines.at[(*at)++] + strlen(kind) + 1 : NULL;
+}
+
 const char *
 sim_world_next(const struct sim_world *w, const char *kind, size_t *at)
 {
-	CLEAN_STR start = STR_INIT(LINE_MAX_LEN);
-	bool found;
+	return world_next(w, kind, "", at);
+}
 
-	str_addf(&start, "%s\t", kind);
-	if (!*at)
-		*at = world_find(w, str_text(&start), &found);
-	if (*at >= w->lines.n || !str_starts(w->lines.at[*at], str_text(&start)))
-		return NULL;
-	return w->lines.at[(*at)++] + start.len;
+const char *
+sim_world_next_fact(const struct sim_world *w, const char *start, size_t *at)
+{
+	return world_next(w, "fact", start, at);
 }
 
 void

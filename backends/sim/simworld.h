@@ -49,6 +49,8 @@ const char *sim_world_get(const struct sim_world *w, const char *kind, const cha
 void sim_world_set(struct sim_world *w, const char *kind, const char *name, const char *text);
 /* What follows the kind in the next line of that kind, or NULL. *at begins as 0. */
 const char *sim_world_next(const struct sim_world *w, const char *kind, size_t *at);
+/* The same for the facts that begin with `start`, such as "ha.role(". */
+const char *sim_world_next_fact(const struct sim_world *w, const char *start, size_t *at);
 unsigned sim_world_boots(const struct sim_world *w, const char *node);
 void sim_world_boot(struct sim_world *w, const char *node);
 /* Who holds the object; NULL = nobody yet. */

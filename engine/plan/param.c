@@ -569,7 +569,7 @@ param_text(const struct model *m, const struct node *node, const struct lun *lun
 	   struct err *err)
 {
 	const struct param *p = param_find(id);
-	const struct field *f = param_field(id);
+	const struct field *f = p ? NULL : param_field(id);
 	struct scope sc = { m, node, lun, target, vm };
 	enum section of = p ? p->of : f ? f->section : SECTION_CLUSTER;
 	CLEAN_STR text = STR_INIT(out->max);

@@ -2,6 +2,7 @@
  * and walks the result once, symbolically, so that a missing prerequisite is found offline. */
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include "base/nls.h"
 #include "base/str.h"
@@ -357,6 +358,27 @@ step_is_planned(const struct model *m, const struct selection *sel, const struct
 	       s->adopted != (m->cluster.adopted ? ADOPTED_NO : ADOPTED_ONLY);
 }
 
+static int
+key_order(const void *key, const void *task)
+{
+	return strcmp(key, (*(struct task *const *)task)->key);
+}
+
+static int
+task_key_order(const void *left, const void *right)
+{
+	return key_order((*(struct task *const *)left)->key, right);
+}
+
+static void
+plan_index_keys(struct plan *p)
+{
+	p->by_key = arena_alloc(p->arena, (p->tasks.n + 1) * sizeof *p->by_key);
+	for (size_t i = 0; i < p->tasks.n; i++)
+		p->by_key[i] = p->tasks.at[i];
+	qsort(p->by_key, p->tasks.n, sizeof *p->by_key, task_key_order);
+}
+
 struct plan *
 plan_build(const struct model *m, const struct catalog *c, const struct selection *sel,
 	   note_fn note, void *ctx)
@@ -390,6 +412,7 @@ plan_build(const struct model *m, const struct catalog *c, const struct selectio
 		plan_delay_proofs(b.plan);
 	plan_sort(&b);
 	plan_mark_whole(&b);
+	plan_index_keys(b.plan);
 	vec_free(&b.given);
 	givers_free(&b);
 	return b.notes.n ? plan_free(b.plan) : b.plan;
@@ -443,12 +466,9 @@ plan_may_change(const struct plan *p, struct err *err)
 struct task *
 plan_task(const struct plan *p, const char *key)
 {
-	struct task **t;
+	struct task **t = bsearch(key, p->by_key, p->tasks.n, sizeof *p->by_key, key_order);
 
-	vec_each(t, &p->tasks)
-		if (!strcmp((*t)->key, key))
-			return *t;
-	return NULL;
+	return t ? *t : NULL;
 }
 
 bool

@@ -119,6 +119,7 @@ struct plan {
 	const struct catalog *catalog;
 	VEC(struct task *) tasks; /* in display order; a topological order is in `order` */
 	VEC(size_t) order;
+	struct task **by_key;     /* the tasks, sorted for plan_task() */
 	VEC(const struct chapter *) whole; /* chapters of which nothing was left out */
 	bool simulated;                    /* it is for the simulated world */
 	unsigned slower_percent;           /* its machines take so much longer than steps say */

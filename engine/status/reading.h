@@ -10,7 +10,12 @@ struct reading {
 	const struct step *step; /* has the messages; may be NULL */
 	const struct step_row *rows;
 	size_t n;
+	const struct step_row **by_kind; /* the rows of each kind together, in their order */
+	size_t *places;                  /* of each row in by_kind */
 };
+
+/* Fills by_kind and places, which the caller frees. */
+void rows_index(struct reading *r);
 
 /* Over the rows of one kind: from all nodes, or from the viewer alone. */
 #define rows_each(row, r, kind) for (row = NULL; (row = row_next(r, kind, row, false));)

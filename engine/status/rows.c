@@ -1,5 +1,7 @@
 /* The fields of a row, and the rows about the cluster and its nodes. */
+#include <stdlib.h>
 #include <string.h>
+#include "base/alloc.h"
 #include "base/nls.h"
 #include "engine/status/reading.h"
 
@@ -15,13 +17,55 @@ enum { FENCING_STATE };
 enum { ADDRESS_NODE, ADDRESS_IP };
 enum { FENCED_NODE, FENCED_WHEN };
 
+static int
+row_order(const void *left, const void *right)
+{
+	const struct step_row *const *a = left, *const *b = right;
+	int order = strcmp((*a)->kind, (*b)->kind);
+
+	return order ? order : (*a > *b) - (*a < *b);
+}
+
+void
+rows_index(struct reading *r)
+{
+	r->by_kind = xcalloc(r->n + 1, sizeof *r->by_kind);
+	r->places = xcalloc(r->n + 1, sizeof *r->places);
+	for (size_t i = 0; i < r->n; i++)
+		r->by_kind[i] = &r->rows[i];
+	qsort(r->by_kind, r->n, sizeof *r->by_kind, row_order);
+	for (size_t i = 0; i < r->n; i++)
+		r->places[r->by_kind[i] - r->rows] = i;
+}
+
+/* The place in by_kind of the first row of this kind behind `after`, which may be NULL. */
+static size_t
+kind_place(const struct reading *r, const char *kind, const struct step_row *after)
+{
+	size_t low = 0, high = r->n;
+
+	if (after && !strcmp(after->kind, kind))
+		return r->places[after - r->rows] + 1;
+	while (low < high) {
+		size_t mid = (low + high) / 2;
+		int order = strcmp(r->by_kind[mid]->kind, kind);
+
+		if (order < 0 || (!order && after && r->by_kind[mid] < after))
+			low = mid + 1;
+		else
+			high = mid;
+	}
+	return low;
+}
+
 const struct step_row *
 row_next(const struct reading *r, const char *kind, const struct step_row *after, bool viewer_only)
 {
-	for (size_t i = after ? (size_t)(after - r->rows) + 1 : 0; i < r->n; i++)
-		if ((!viewer_only || r->rows[i].node == r->s->viewer) &&
-		    !strcmp(r->rows[i].kind, kind))
-			return &r->rows[i];
+	size_t i = kind_place(r, kind, after);
+
+	for (; i < r->n && !strcmp(r->by_kind[i]->kind, kind); i++)
+		if (!viewer_only || r->by_kind[i]->node == r->s->viewer)
+			return r->by_kind[i];
 	return NULL;
 }
 

@@ -205,8 +205,9 @@ status_from_rows(const struct model *m, const struct step *step, const struct st
 		 size_t n)
 {
 	struct status *s = status_new(m);
-	const struct reading r = { s, step, rows, n };
+	struct reading r = { .s = s, .step = step, .rows = rows, .n = n };
 
+	rows_index(&r);
 	status_nodes_read(&r);
 	status_guests_read(&r);
 	status_releases_read(&r);
@@ -233,6 +234,8 @@ status_from_rows(const struct model *m, const struct step *step, const struct st
 		status_losses_judge(&r);
 	status_verdict_set(s);
 	status_cause_find(&r);
+	free(r.by_kind);
+	free(r.places);
 	return s;
 }
 

@@ -7,6 +7,7 @@
 #include "engine/model/typed.h"
 #include "engine/view/lunseen.h"
 #include "engine/view/panelpriv.h"
+#include "engine/view/viewpriv.h"
 
 enum { UNFINISHED_BYTES = 1000 };
 enum { OBJECTS_MAX = 4 }; /* more LUNs, targets or VMs than this share one row */
@@ -139,11 +140,11 @@ struct filling {
 /* ---- cells ---- */
 
 enum view_word
-facts_word(const struct plan *p, const struct task *t)
+facts_word_in(const struct plan *p, const struct task *t, enum task_state state)
 {
 	const size_t *i;
 
-	if (t->state == TASK_UNKNOWN)
+	if (state == TASK_UNKNOWN)
 		vec_each(i, &t->after) {
 			const struct task *need = p->tasks.at[*i];
 
@@ -151,27 +152,44 @@ facts_word(const struct plan *p, const struct task *t)
 			    (need->state == TASK_UNKNOWN && facts_word(p, need) == VIEW_STOPPED))
 				return VIEW_STOPPED;
 		}
-	return view_task_word(t);
+	return view_state_word(t, state);
+}
+
+enum view_word
+facts_word(const struct plan *p, const struct task *t)
+{
+	return facts_word_in(p, t, t->state);
 }
 
 /* A task is also to do where its thing exists and only differs from the cluster file. */
-static bool
-may_exist(const struct panel_maker *k, const struct task *t)
+static const bool *
+may_exist_find(const struct plan *p, struct arena *arena)
 {
-	struct task *const *later;
+	bool *may_exist = arena_alloc(arena, p->tasks.n + 1), has_quorum = false;
+	struct task *const *t;
 	const size_t *i;
 
-	vec_each(later, &k->view->plan->tasks) {
-		if (view_task_word(*later) != VIEW_OK)
+	vec_each(t, &p->tasks) {
+		if (view_task_word(*t) != VIEW_OK)
 			continue;
-		if (!t->lun && !t->vm && t->step->risk != RISK_READ_ONLY &&
-		    task_gives(*later, "quorum.ready"))
-			return true;
-		vec_each(i, &(*later)->after)
-			if (*i == t->index && (*later)->step->risk != RISK_READ_ONLY)
-				return true;
+		has_quorum = has_quorum || task_gives(*t, "quorum.ready");
+		if ((*t)->step->risk != RISK_READ_ONLY)
+			vec_each(i, &(*t)->after)
+				may_exist[*i] = true;
 	}
-	return false;
+	vec_each(t, &p->tasks)
+		if (has_quorum && !(*t)->lun && !(*t)->vm && (*t)->step->risk != RISK_READ_ONLY)
+			may_exist[(*t)->index] = true;
+	return may_exist;
+}
+
+static struct panel_maker
+maker_new(const struct view *v, const struct status *status)
+{
+	struct arena *arena = arena_new();
+
+	return (struct panel_maker){ .view = v, .model = v->plan->model, .status = status,
+				     .arena = arena, .may_exist = may_exist_find(v->plan, arena) };
 }
 
 static struct fact_cell
@@ -185,7 +203,7 @@ cell_of(const struct panel_maker *k, const struct task *t, const struct pair *wo
 		return (struct fact_cell){ _("warning"), VIEW_UNKNOWN };
 	if (word == VIEW_OK)
 		return (struct fact_cell){ _(words->yes), word };
-	if (word == VIEW_TODO && !may_exist(k, t))
+	if (word == VIEW_TODO && !k->may_exist[t->index])
 		return (struct fact_cell){ _(words->no), word };
 	if (word == VIEW_RUNNING || t->state == TASK_SKIPPED)
 		return (struct fact_cell){ _(task_state_words[t->state]), word };
@@ -430,7 +448,7 @@ facts_fill(struct facts *f, const struct view *v, const struct status *status,
 	CLEANUP(freep) bool *taken = xcalloc(v->rows.n + 1, sizeof *taken);
 	struct filling g = {
 		.facts = f, .chapter = v->chapters.at, .taken = taken,
-		.maker = { NULL, v, v->plan->model, status, arena_new() },
+		.maker = maker_new(v, status),
 	};
 
 	f->arena = g.maker.arena;
@@ -506,7 +524,7 @@ lun_stage(const struct panel_maker *k, const struct lun *l, const struct node *n
 void
 facts_of_luns(struct facts *f, const struct view *v, enum lun_use use, const char *planned)
 {
-	const struct panel_maker k = { NULL, v, v->plan->model, NULL, arena_new() };
+	const struct panel_maker k = maker_new(v, NULL);
 	const struct lun *l;
 
 	f->arena = k.arena;
@@ -548,7 +566,7 @@ stage_add(struct facts *f, const struct panel_maker *k, const char *fact, const 
 void
 facts_of_progress(struct facts *f, const struct view *v, enum lun_use use, const char *lun)
 {
-	const struct panel_maker k = { NULL, v, v->plan->model, NULL, arena_new() };
+	const struct panel_maker k = maker_new(v, NULL);
 	const struct lun *l = model_lun(k.model, lun);
 
 	f->arena = k.arena;

@@ -26,6 +26,8 @@ struct facts {
 
 /* Like view_task_word(). But a check that cannot tell before earlier work is done only waits. */
 enum view_word facts_word(const struct plan *p, const struct task *t);
+/* The same, if the task were in this state. */
+enum view_word facts_word_in(const struct plan *p, const struct task *t, enum task_state state);
 /* Why the chapter is there, in two lines of a panel; translated. */
 const char *facts_purpose(const struct model *m, const struct chapter *chapter);
 

@@ -155,7 +155,7 @@ void
 panel_fill(struct panel *p, const struct view *v, const struct status *status,
 	   const struct chapter *chapter)
 {
-	struct panel_maker k = { p, v, v->plan->model, status, arena_new() };
+	struct panel_maker k = { p, v, v->plan->model, status, arena_new(), NULL };
 	const struct view_chapter *c;
 
 	panel_done(p);

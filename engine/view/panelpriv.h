@@ -10,6 +10,7 @@ struct panel_maker {
 	const struct model *model;
 	const struct status *status; /* may be NULL */
 	struct arena *arena;         /* of panel_text() */
+	const bool *may_exist;       /* by task; only for facts */
 };
 
 /* The task that gives this fact. node == NULL: the one in the gravest state on any machine.

@@ -16,7 +16,7 @@ const char *const view_words[VIEW__WORDS + 1] = {
 };
 
 enum view_word
-view_task_word(const struct task *t)
+view_state_word(const struct task *t, enum task_state state)
 {
 	static const enum view_word words[TASK__COUNT] = {
 		[TASK_PENDING] = VIEW_UNASKED,	 [TASK_CHECKING] = VIEW_RUNNING,
@@ -30,7 +30,13 @@ view_task_word(const struct task *t)
 		[TASK_DECLINED] = VIEW_DECLINED,
 	};
 	/* taken back though the cluster file still wants it */
-	return t->state == TASK_UNDONE && !t->undo ? VIEW_TODO : words[t->state];
+	return state == TASK_UNDONE && !t->undo ? VIEW_TODO : words[state];
+}
+
+enum view_word
+view_task_word(const struct task *t)
+{
+	return view_state_word(t, t->state);
 }
 
 /* ---- building ---- */

@@ -16,4 +16,7 @@ struct view_note {
 void note_done(struct view_note *n);
 void note_add_diff(struct view_note *n, const struct event *e);
 
+/* view_task_word(), if the task were in this state. */
+enum view_word view_state_word(const struct task *t, enum task_state state);
+
 #endif

@@ -50,11 +50,9 @@ panel_is_extra(const struct chapters *s)
 static enum view_word
 task_word(const struct wizard *w, const struct task *t)
 {
-	struct task shown = *t;
+	enum task_state state = t->state == TASK_CHECKING ? w->known.at[t->index] : t->state;
 
-	if (t->state == TASK_CHECKING)
-		shown.state = w->known.at[t->index];
-	return shown.state == TASK_SKIPPED ? VIEW_OK : facts_word(w->ws.plan, &shown);
+	return state == TASK_SKIPPED ? VIEW_OK : facts_word_in(w->ws.plan, t, state);
 }
 
 static enum view_word
