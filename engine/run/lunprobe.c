@@ -164,11 +164,16 @@ lunprobe_answer(struct lunprobe *p, const struct probe_result *result, const str
 	const struct probe_target *target;
 	const struct probe_lun *l, *found = NULL;
 
-	vec_each(target, &result->targets)
-		if (!strcmp(target->iqn, t->target->iqn))
-			vec_each(l, &target->luns)
-				if (l->number == t->lun->number)
-					found = l;
+	vec_each(target, &result->targets) {
+		if (strcmp(target->iqn, t->target->iqn) != 0)
+			continue;
+		/* A refused CHAP login says nothing about the LUNs. */
+		if (target->err.code == E_AUTH)
+			err = &target->err;
+		vec_each(l, &target->luns)
+			if (l->number == t->lun->number)
+				found = l;
+	}
 	if (found) {
 		lunprobe_judge(p, found);
 	} else if (err->code) {

@@ -210,6 +210,21 @@ test_one_login_for_all(void **state)
 	assert_string_equal(told[2], "reason absent c");
 }
 
+static void
+test_a_refused_secret_is_no_absent_lun(void **state)
+{
+	struct probe_result *result = probe_result_new();
+	struct probe_target *t = vec_add(&result->targets);
+
+	(void)state;
+	str_put(t->iqn, sizeof t->iqn, target.iqn);
+	err_set(&t->err, E_AUTH, "the target refused the CHAP login");
+	ask(0);
+	settle();
+	asked.req.on_done(asked.req.ctx, result, &(struct err){ 0 });
+	assert_int_equal(codes[0], -1);
+}
+
 /* What was told is old for whoever asks after it. */
 static void
 test_a_later_question_is_asked_anew(void **state)
@@ -313,6 +328,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(test_one_login_for_all, begin, end),
+		cmocka_unit_test_setup_teardown(test_a_refused_secret_is_no_absent_lun, begin, end),
 		cmocka_unit_test_setup_teardown(test_content_is_reported, begin, end),
 		cmocka_unit_test_setup_teardown(test_thin_is_advice, begin, end),
 		cmocka_unit_test_setup_teardown(test_a_later_question_is_asked_anew, begin, end),
