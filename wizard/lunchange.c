@@ -12,6 +12,7 @@
 #include "engine/model/edit.h"
 #include "wizard/change.h"
 #include "wizard/lun-pins.h"
+#include "wizard/reread.h"
 
 enum { FILE_MAX = 4 << 20, TEXT_BYTES = 4096 };
 
@@ -279,8 +280,12 @@ lun_change_cancel(struct wizard *w, const struct lun_change *c, struct err *err)
 		lun_change_witness_add(w, c, &summary);
 		return err_set(err, E_INPUT, "%s", str_text(&summary));
 	}
-	if (change_check_file(w, err) || change_prepare(w, err) ||
-	    file_read(w->ws.path, &before, err) || model_read(w, w->ws.path, &m, err))
+	if (change_check_file(w, err) || change_prepare(w, err))
+		return err->code;
+	/* `c` describes the old text, and would overwrite a witness that was edited since. */
+	if (reread_is_due(w))
+		return err_set(err, E_INPUT, "%s", _("The cluster file has changed"));
+	if (file_read(w->ws.path, &before, err) || model_read(w, w->ws.path, &m, err))
 		return err->code;
 	witness_restore(c, &m);
 	if (c->adds_lun && model_lun(&m, c->lun))

@@ -61,6 +61,23 @@ passwords_set(struct passwords *p, const char *name, const char *value)
 	kept_add(p, name, value);
 }
 
+/* The admin host's login tests a CHAP secret. Once it works, a node is refused for another cause,
+ * such as its IQN. */
+static bool
+chap_is_innocent(const struct plan *plan, const struct task *failed)
+{
+	struct task *const *t;
+
+	if (task_gives(failed, "lun.probed"))
+		return failed->err.code != E_AUTH;
+	vec_each(t, &plan->tasks)
+		if (task_gives(failed, "lun.connected") && task_gives(*t, "lun.probed") &&
+		    !strcmp((*t)->lun->target, failed->lun->target) &&
+		    view_task_word(*t) == VIEW_OK)
+			return true;
+	return false;
+}
+
 void
 passwords_take(struct passwords *p, struct run *r)
 {
@@ -72,7 +89,7 @@ passwords_take(struct passwords *p, struct run *r)
 		for (size_t i = 0; task_secret(plan->model, *t, i, &name); i++)
 			kept_add(p, str_text(&name), runsecret_find(r, str_text(&name)));
 	vec_each(t, &plan->tasks) {
-		if (facts_word(plan, *t) < VIEW_UNKNOWN)
+		if (facts_word(plan, *t) < VIEW_UNKNOWN || chap_is_innocent(plan, *t))
 			continue;
 		for (size_t i = 0; task_secret(plan->model, *t, i, &name); i++)
 			kept_drop(p, kept_find(p, str_text(&name)));

@@ -1,5 +1,5 @@
 /* The passwords of the open cluster. One that a run was given stays in memory, so that the next run
- * does not ask again. It is dropped when a task that uses it fails. */
+ * does not ask again. It is dropped when a task that uses it fails, and it may be the cause. */
 #ifndef WIZARD_PASSWORDS_H
 #define WIZARD_PASSWORDS_H
 

@@ -165,11 +165,13 @@ static void
 target_answered(void *question, const struct dialog_answer *answer)
 {
 	CLEANUP(freep) struct target_question *q = question;
-	CLEANUP(freep) char *iqn = xstrdup(q->look->listed->targets.at[answer->yes ? answer->choice
-										   : 0].iqn);
 
-	if (answer->yes)
-		q->chosen(q->s, iqn);
+	/* A question that was closed with its cluster may have outlived the look. */
+	if (!answer->yes)
+		return;
+	CLEANUP(freep) char *iqn = xstrdup(q->look->listed->targets.at[answer->choice].iqn);
+
+	q->chosen(q->s, iqn);
 }
 
 bool

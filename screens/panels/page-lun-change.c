@@ -131,11 +131,16 @@ change_update(struct chapters *s, bool locked)
 	}
 }
 
-/* The offers follow from the check. */
+/* The offers follow from the check. It may also find that a correction has come too late. */
 static void
 change_checked(struct chapters *s)
 {
-	if (!lun_page_of(s)->edited && s->focus != ON_FORM)
+	struct lun_page *p = lun_page_of(s);
+	bool late = !s->change && pending(s) && lun_change_has_released(s->w, pending(s));
+
+	if (late)
+		lun_form_forget(p);
+	if (late || (!p->edited && s->focus != ON_FORM))
 		panel_form_make(s);
 }
 
