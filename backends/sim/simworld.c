@@ -40,7 +40,7 @@ job_line_drop(struct sim_world *w, const struct sim_job *j)
 /* The pieces of a line, or of its beginning. Look-ups are too many to join them first. */
 #define PIECES(...) ((const char *const[]){ __VA_ARGS__, NULL })
 
-/* Orders like strcmp(), but a line that begins with the pieces is equal. *ret_rest is what follows. */
+/* Like strcmp(), but a line that begins with the pieces is equal; *ret_rest is what follows. */
 static int
 line_order(const char *line, const char *const *pieces, const char **ret_rest)
 {
