@@ -24,6 +24,7 @@ enum err_flaw {
 	FLAW_MISSING_KEY, /* `word` is the key */
 	FLAW_MISSPELT,    /* `word` was typed, and `meant` is near it */
 	FLAW_MANY,        /* it has more causes than `what` has room for */
+	FLAW_NO_SUDO,     /* the node has no sudo, or not for this user */
 };
 
 /* Room for a long path, a node's answer and their French. A longer text ends in an ellipsis. */

@@ -110,6 +110,8 @@ startup_ended(const struct login *l, const struct startup *st, struct err *err)
 	err_set(err, E_AUTH, _("'%s' does not let '%s' use sudo: %s"), l->name, l->user, output.s);
 	err_hint(err, "%s", cause_hint(output.s, _("Allow the user to run /bin/sh with sudo, "
 						   "or log in as root.")));
+	if (!cause_hint(output.s, NULL))
+		err->flaw = FLAW_NO_SUDO;
 }
 
 void

@@ -25,7 +25,7 @@ struct visitor {
 	struct exec *exec;
 	char nonce[33];
 	struct str script, out, complaint;
-	bool su, su_answered, password_given, sudo_given;
+	bool su, su_runs, su_answered, password_given, sudo_given;
 	int status;
 	struct err link;
 };

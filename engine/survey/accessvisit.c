@@ -91,13 +91,26 @@ script_failed(struct visitor *v, struct err *err)
 	}
 }
 
+/* Until its update of 2021, sshd did not find the group "administrators" in other languages. */
+static void
+windows_refusal_explain(const struct visitor *v, struct err *err)
+{
+	if (v->visit == VISIT_KEY && v->authorized)
+		err_hint(err, _("The key is installed, but sshd refuses it. Install Windows' updates, "
+				"and check 'Match Group administrators' in its sshd_config."));
+	else if (!*user_of(v))
+		err_hint(err, _("Check the password, and enter the user if it is not Administrator. "
+				"A French Windows calls it Administrateur."));
+	else if (v->visit == VISIT_KEY)
+		err_hint(err, _("No key of yours is accepted. Enter the password."));
+}
+
 /* The transport's hints name settings of a cluster file, which does not exist yet. */
 static void
 link_explain(struct visitor *v, struct err *err)
 {
 	bool usual_port = !v->typed.port || v->typed.port == 22;
-	bool sudo_absent = err->code == E_AUTH && v->host.ssh.sudo && strstr(err->what, "sudo") &&
-			   !v->sudo_given && !strstr(err->what, "tty");
+	bool sudo_absent = err->flaw == FLAW_NO_SUDO;
 
 	v->host.wants_root_password = sudo_absent;
 	if (!is_linux(v) && usual_port && err->code == -ECONNREFUSED)
@@ -108,8 +121,10 @@ link_explain(struct visitor *v, struct err *err)
 	else if (usual_port && err->code == -ECONNREFUSED)
 		err_hint(err, _("Select \"SSH server\" in Debian's installer, or run this on the "
 				"machine's console: apt install openssh-server"));
-	else if (err->code != E_AUTH || !is_linux(v))
+	else if (err->code != E_AUTH)
 		return;
+	else if (!is_linux(v))
+		windows_refusal_explain(v, err);
 	else if (v->visit == VISIT_KEY && v->authorized)
 		err_hint(err, _("The key is installed, but sshd refuses it for root. Check "
 				"PermitRootLogin and AllowUsers in its sshd_config."));
@@ -226,7 +241,23 @@ exec_done(void *visitor, int status, const struct err *err)
 	loop_defer(v->a->loop, visit_over, v);
 }
 
-/* The root password is sent once, and only after su has asked for it. Any further question of su
+/* The script prints the nonce just before it becomes su. What came earlier is from the login's
+ * startup files, and is dropped. */
+static void
+su_await(struct visitor *v, const char *data, size_t n)
+{
+	struct str *said = &v->complaint;
+
+	for (size_t i = 0; i < n; i++) {
+		str_addn(said, data + i, 1);
+		if (v->su_runs || said->len < strlen(v->nonce))
+			continue;
+		v->su_runs = !memcmp(said->s, v->nonce, said->len);
+		str_drop(said, v->su_runs ? said->len : 1);
+	}
+}
+
+/* The root password is sent once, and only after su has asked for it. Any other question of su
  * is about a code or an expired password, and gets an empty line. */
 static void
 su_answer(struct visitor *v)
@@ -234,9 +265,9 @@ su_answer(struct visitor *v)
 	const char *said = str_text(&v->complaint), *password = v->a->login.root_password;
 	struct transport *t = v->transport;
 
-	if (!str_ends(said, ": "))
+	if (!v->su_runs || !str_ends(said, ": "))
 		return;
-	if (!v->su_answered && str_ends(said, "Password: "))
+	if (!v->su_answered && str_ends(said, "\nPassword: "))
 		t->ops->feed(t, v->exec, password, strlen(password));
 	v->su_answered = true;
 	t->ops->feed(t, v->exec, "\n", 1);
@@ -247,9 +278,10 @@ exec_output(void *visitor, int stream, const char *data, size_t n)
 {
 	struct visitor *v = visitor;
 
-	str_addn(stream == 1 ? &v->out : &v->complaint, data, n);
-	if (v->su && stream == 2)
-		su_answer(v);
+	if (!v->su || stream == 1)
+		return str_addn(stream == 1 ? &v->out : &v->complaint, data, n);
+	su_await(v, data, n);
+	su_answer(v);
 }
 
 static void
@@ -259,12 +291,13 @@ script_make(struct visitor *v)
 	CLEAN_STR text = STR_INIT(TEXT_MAX);
 
 	if (v->visit == VISIT_SCAN)
-		return str_add(&v->script, "exit 0\n");
+		return str_add(&v->script, "# only a login\n");
 	str_addf(&text, "%s%s ", str_text(&v->a->library),
 		 v->visit == VISIT_AUTHORIZE ? "access_authorize" : "access_describe");
 	quote(&text, v->visit == VISIT_AUTHORIZE ? str_text(&v->a->public_key) : v->nonce);
 	if (v->su) {
-		str_add(&v->script, "LC_ALL=C exec /bin/su root -s /bin/sh -c ");
+		str_addf(&v->script, "echo %s >&2; LC_ALL=C exec /bin/su root -s /bin/sh -c ",
+			 v->nonce);
 		str_quote_sh(&v->script, text.s);
 	} else {
 		str_add(&v->script, text.s);
@@ -296,7 +329,7 @@ visit_begin(struct visitor *v, enum visit visit)
 	visit_end(v);
 	v->visit = visit;
 	v->su = visit == VISIT_AUTHORIZE && visit_needs_elevation(v) && !v->host.ssh.sudo;
-	v->su_answered = v->password_given = v->sudo_given = false;
+	v->su_runs = v->su_answered = v->password_given = v->sudo_given = false;
 	v->script = STR_INIT(TEXT_MAX);
 	v->out = STR_INIT(OUTPUT_MAX);
 	v->complaint = STR_INIT(OUTPUT_MAX);

@@ -136,12 +136,12 @@ name_ask(struct linear *l)
 }
 
 static void
-error_print(struct linear *l, const char *host, const struct err *err)
+error_print(const char *host, const struct err *err)
 {
 	CLEANUP(freep) char *line = xasprintf("%s%s%s. %s", host, *host ? ": " : "", err->what,
 					      err->hint);
 
-	linear_line(l, line);
+	linear_say(line);
 }
 
 static void
@@ -167,11 +167,10 @@ connect_over(void *linear)
 	if (!n->err.code || n->err.code == E_CANCELLED)
 		return flow_end(l);
 	if (n->blame != BLAME_HOSTS)
-		error_print(l, "", &n->err);
+		error_print("", &n->err);
 	for (size_t i = 0; n->blame == BLAME_HOSTS && i < access_count(n->access); i++)
 		if (access_at(n->access, i)->state != ACCESS_OK)
-			error_print(l, access_at(n->access, i)->name,
-				    &access_at(n->access, i)->err);
+			error_print(access_at(n->access, i)->name, &access_at(n->access, i)->err);
 	name_ask(l);
 }
 

@@ -1,11 +1,11 @@
-# The login of "Add machines" on Windows. The admin host calls one function.
+# The login of "Add machines" on Windows. The admin host calls one function, within session.ps1.
 
 # Exits with 77 unless the caller is an administrator.
 function access_require_admin {
 	$identity = [Security.Principal.WindowsIdentity]::GetCurrent()
 	$principal = New-Object -TypeName Security.Principal.WindowsPrincipal -ArgumentList $identity
 	if (-not $principal.IsInRole([Security.Principal.WindowsBuiltInRole]::Administrator)) {
-		exit 77
+		bascule_exit 77
 	}
 }
 
@@ -13,7 +13,7 @@ function access_require_admin {
 # Prints the machine's name.
 function access_describe($nonce) {
 	access_require_admin
-	[Console]::WriteLine('@' + $nonce + ' ' + $env:COMPUTERNAME)
+	[Console]::Out.WriteLine('@' + $nonce + ' ' + $env:COMPUTERNAME)
 }
 
 # access_authorize LINE

@@ -316,6 +316,39 @@ test_function_keys_of_terminals(void **state)
 	}
 }
 
+/* After ESC = or DECNKM, PuTTY sends the keypad's digits as sequences. ESC > ends that mode, which
+ * another program may have left on. */
+static void
+assert_keypad_numeric(const struct run *r)
+{
+	assert_non_null(strstr(str_text(&r->bytes), "\033>"));
+	assert_null(strstr(str_text(&r->bytes), "\033="));
+	assert_null(strstr(str_text(&r->bytes), "\033[?66h"));
+}
+
+static void
+test_keypad_types_digits(void **state)
+{
+	static const char *const types[] = { "xterm", "xterm-256color", "screen", "vt100" };
+	struct run r;
+
+	(void)state;
+	for (size_t i = 0; i < sizeof types / sizeof *types; i++) {
+		termrun_start(&r, types[i]);
+		run_until(&r, "hv-00");
+		assert_keypad_numeric(&r);
+		kill(r.pid, SIGTERM);
+		run_status(&r);
+		run_end(&r);
+	}
+	lend(&r);
+	str_clear(&r.bytes);
+	run_type(&r, "\035");
+	run_until(&r, "Fifty machines");
+	assert_keypad_numeric(&r);
+	run_quit(&r);
+}
+
 /* A row, and a word of the key bar, which is as if its key had been pressed. */
 static void
 test_mouse(void **state)
@@ -444,6 +477,7 @@ main(void)
 		cmocka_unit_test(test_follows_the_size),
 		cmocka_unit_test(test_escape_alone_is_quick),
 		cmocka_unit_test(test_function_keys_of_terminals),
+		cmocka_unit_test(test_keypad_types_digits),
 		cmocka_unit_test(test_mouse),
 		cmocka_unit_test(test_unusable_terminal),
 		cmocka_unit_test(test_bytes_of_an_arrow_key),
