@@ -109,7 +109,8 @@ login_fields_make(struct add_machines *s)
 	f[ADD_USER] = (struct form_field){ "user", _("User"), n->platform == PLATFORM_LINUX
 		? _("The user that Debian's installer created. Empty: root.")
 		: _("An administrator of the machines. Empty: Administrator."),
-		FORM_TEXT, FORM_CHARS(n->login.user) };
+		FORM_TEXT, FORM_CHARS(n->login.user),
+		.empty = n->platform == PLATFORM_LINUX ? "root" : "Administrator" };
 	f[ADD_PASSWORD] = (struct form_field){ "password", _("Password"),
 		_("That user's password, for SSH and sudo. It is not stored."),
 		FORM_PASSWORD(n->login.password) };

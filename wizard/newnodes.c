@@ -78,6 +78,24 @@ node_add(struct model *m, const struct model *proposed, const struct found_host 
 		}
 }
 
+/* The first survey may have proposed the address of a machine that it did not see. */
+static int
+cluster_address_check(const struct model *m, const struct found_host *host, struct err *err)
+{
+	CLEANUP(freep) char *prefix = xasprintf("%s/", m->cluster.address);
+
+	for (size_t i = 0; *m->cluster.address && i < host->nnics; i++) {
+		if (!str_starts(host->nics[i].address, prefix))
+			continue;
+		err_set(err, E_INPUT, _("%s has %s, which is the cluster's own address"), host->name,
+			m->cluster.address);
+		err_hint(err, _("Go back and change the cluster's address in chapter 9, or give the "
+				"machine another one. Then add it again."));
+		return E_INPUT;
+	}
+	return 0;
+}
+
 int
 new_nodes_write(const struct services *sv, const struct discovery *d, const char *path,
 		struct err *err)
@@ -102,6 +120,8 @@ new_nodes_write(const struct services *sv, const struct discovery *d, const char
 			err_hint(err, _("Give the machine another one, as NAME=ADDRESS."));
 			return E_INPUT;
 		}
+		if (cluster_address_check(&m, &f->hosts.at[h], err))
+			return E_INPUT;
 		node_add(&m, &proposed, &f->hosts.at[h]);
 		vec_each(fence, &proposed.fences)
 			if (fenced && !strcmp(fence->node, name))

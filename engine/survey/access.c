@@ -223,11 +223,19 @@ root_password_given(void *access, const char *answer)
 static int
 library_read(struct access *a, struct err *err)
 {
-	CLEANUP(freep) char *path = paths_data(a->setup.platform == PLATFORM_LINUX
-					       ? "steps/survey/access.sh" : "steps/survey/access.ps1");
+	static const char *const sh[] = { "steps/survey/access.sh", NULL };
+	static const char *const ps[] = { "steps/lib/machine.ps1", "steps/survey/access.ps1", NULL };
 
 	str_clear(&a->library);
-	return file_read(path, &a->library, err);
+	for (const char *const *name = a->setup.platform == PLATFORM_LINUX ? sh : ps; *name; name++) {
+		CLEANUP(freep) char *path = paths_data(*name);
+		CLEAN_STR text = STR_INIT(TEXT_MAX);
+
+		if (file_read(path, &text, err))
+			return err->code;
+		str_add(&a->library, str_text(&text));
+	}
+	return 0;
 }
 
 int

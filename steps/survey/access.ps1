@@ -1,4 +1,4 @@
-# The login of "Add machines" on Windows. The admin host calls one function, within session.ps1.
+# The login of "Add machines" on Windows. The admin host calls one function, within session.ps1 and after lib/machine.ps1.
 
 # Exits with 77 unless the caller is an administrator.
 function access_require_admin {
@@ -27,8 +27,5 @@ function access_authorize($line) {
 		$lines += $line
 	}
 	[IO.File]::WriteAllText($file, ($lines -join "`r`n") + "`r`n")
-	$said = & icacls.exe $file '/inheritance:r' '/grant' '*S-1-5-32-544:F' '/grant' '*S-1-5-18:F'
-	if ($LASTEXITCODE -ne 0) {
-		throw ('icacls.exe: ' + $said)
-	}
+	$null = run_program { icacls.exe $file '/inheritance:r' '/grant' '*S-1-5-32-544:F' '/grant' '*S-1-5-18:F' }
 }
