@@ -63,7 +63,8 @@ static void
 key_paint(const struct access *a, size_t i, const struct area *row)
 {
 	const struct access_host *h = access_at(a, i);
-	const char *print = strchr(h->new_key, ' ');
+	/* Trust covers a key only once its scan has ended, so it is not shown before. */
+	const char *print = h->state == ACCESS_SCANNING ? NULL : strchr(h->new_key, ' ');
 	int room = row->w - (int)strlen("ED25519 SHA256:") - 43 - GAP;
 	int x = name_columns(a, room > 4 ? room : 4) + GAP;
 
