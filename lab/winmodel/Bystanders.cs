@@ -11,12 +11,13 @@ static class Bystanders
 	static readonly JsonSerializerOptions how = new() { IncludeFields = true };
 
 	// The disk is a formatted LUN of an array, which all these machines see.
-	public static void Add(World w, Machine m)
+	public static void Add(World w, Machine m, int diskNumber)
 	{
 		Call.Attach(w, m, Wwid, 10UL << 30, 1);
 		var lun = w.Luns[Wwid];
 		(lun.Foreign, lun.Style, lun.Guid) = (true, "GPT", "{0000beef-0000-4000-8000-000000000000}");
 		Call.Rescan(w, m);
+		m.Disks.Single(d => d.Lun == Wwid).Number = diskNumber;
 		m.Vms.Add(new() { Name = "owner-" + m.Key, Path = @"C:\owner", Vhd = "", Switch = "", Foreign = true });
 		m.Nics.Add(new() { Name = "Owner", Mac = m.Nics[0].Mac[..^2] + "7F", Foreign = true });
 		m.AddedRules.Add(new("Owner-SSH", "Domain", "Inbound", "Allow", "22")

@@ -23,7 +23,9 @@ static class Faults
 			World.With(w => Call.SetGuest(w, Vm(w, vm), words[2]));
 			break;
 		case ["gpu", var vm]: World.With(w => Vm(w, vm).GpuPartition = true); break;
-		case ["bystanders", var m]: World.With(w => Bystanders.Add(w, Named(w, m))); break;
+		case ["bystanders", var m, var disk]:
+			World.With(w => Bystanders.Add(w, Named(w, m), int.Parse(disk)));
+			break;
 		case ["boot-server", "off"]: World.With(w => w.BootServer = false); break;
 		case ["install", var vm]:
 			World.With(w => Guests.Install(w, w.Machines.First(m => m.Vms.Contains(Vm(w, vm))), Vm(w, vm)));

@@ -116,9 +116,13 @@ function domain_other_resolvers($servers) {
 	}
 }
 
+function domain_ruled {
+	domain_rules | ForEach-Object -Process { $_.NameServers } | ForEach-Object -Process { [string]$_ }
+}
+
 # Returns a server that would be asked for the domain's names in place of these.
 function domain_astray($servers) {
-	$ruled = @(domain_rules | ForEach-Object -Process { $_.NameServers } | ForEach-Object -Process { [string]$_ })
+	$ruled = @(domain_ruled)
 	if ($ruled.Count -eq 0) {
 		domain_other_resolvers $servers
 	} elseif (($ruled -join ' ') -ne ($servers -join ' ')) {

@@ -52,48 +52,79 @@ function lunfile_accept($state) {
 	}
 }
 
+# lunfile_lacking STATE
+# Returns the names of the targets that lack a file. A missing one does not count if the service no longer lists its
+# disk, as after a removal in Server Manager.
+function lunfile_lacking($state) {
+	foreach ($lun in @(lunfile_states $state | Where-Object -FilterScript { $_.Problem })) {
+		if (($lun.Problem -eq 'replaced') -or
+			(Get-IscsiVirtualDisk | Where-Object -FilterScript { $_.Path -eq $lun.Path })) {
+			$lun.Target
+		}
+	}
+}
+
+# lunfile_enable TARGET ENABLE
+# Enables or disables the target, if it still exists.
+function lunfile_enable($name, [bool]$enable) {
+	if (Get-IscsiServerTarget | Where-Object -FilterScript { $_.TargetName -eq $name }) {
+		Set-IscsiServerTarget -TargetName $name -Enable $enable
+	}
+}
+
 # lunfile_release STATE
 # Enables the held targets that have all their files again. Returns the names of the others.
 function lunfile_release($state) {
 	lunfile_accept $state
-	$lacking = @(lunfile_states $state | Where-Object -FilterScript { $_.Problem } |
-		ForEach-Object -Process { $_.Target })
 	foreach ($mark in [IO.Directory]::GetFiles([IO.Path]::Combine($state, 'held'))) {
 		$name = [IO.File]::ReadAllText($mark)
-		if ($lacking -contains $name) {
+		if (@(lunfile_lacking $state) -contains $name) {
 			$name
 			continue
 		}
-		if (Get-IscsiServerTarget | Where-Object -FilterScript { $_.TargetName -eq $name }) {
-			Set-IscsiServerTarget -TargetName $name -Enable $true
-		}
+		lunfile_enable $name $true
 		[IO.File]::Delete($mark)
+	}
+}
+
+# lunfile_retry TRIES BLOCK
+# Runs the block every five seconds, until it neither fails nor returns anything.
+function lunfile_retry($tries, [scriptblock]$attempt) {
+	for (; $tries -gt 0; $tries--) {
+		try {
+			if (-not (& $attempt)) {
+				return
+			}
+		} catch {
+			[Console]::Out.WriteLine($_.Exception.Message)
+		}
+		[Threading.Thread]::Sleep(5000)
 	}
 }
 
 # lunfile_guard STATE
 # The task at boot. It starts the target service, whose own start is delayed. A target that lacks one of its files is
-# disabled until it has them; that needs the service, so the port is blocked meanwhile.
+# disabled until it has them; that needs the service, so the port is blocked meanwhile. The service may not answer at
+# first, and is stopped while somebody puts a file back.
 function lunfile_guard($state) {
 	$ErrorActionPreference = 'Stop'
-	lunfile_accept $state
-	$lacking = @(lunfile_states $state | Where-Object -FilterScript { $_.Problem })
 	try {
-		if ($lacking) {
+		lunfile_accept $state
+		if (lunfile_states $state | Where-Object -FilterScript { $_.Problem }) {
 			$null = New-NetFirewallRule -Name 'bascule-iscsi-boot' -DisplayName 'bascule-iscsi-boot' `
 				-Action Block -Protocol TCP -LocalPort 3260 -ErrorAction SilentlyContinue
 		}
-		Start-Service -Name WinTarget
-		foreach ($lun in $lacking) {
-			[IO.File]::WriteAllText([IO.Path]::Combine($state, 'held', $lun.Target), $lun.Target)
-			Set-IscsiServerTarget -TargetName $lun.Target -Enable $false
+		lunfile_retry 36 {
+			Start-Service -Name WinTarget
+			foreach ($name in @(lunfile_lacking $state)) {
+				[IO.File]::WriteAllText([IO.Path]::Combine($state, 'held', $name), $name)
+				lunfile_enable $name $false
+			}
 		}
 	} finally {
 		Remove-NetFirewallRule -Name 'bascule-iscsi-boot' -ErrorAction SilentlyContinue
 	}
-	while (lunfile_release $state) {
-		[Threading.Thread]::Sleep(5000)
-	}
+	lunfile_retry ([int]::MaxValue) { lunfile_release $state }
 }
 
 # lunfile_folder

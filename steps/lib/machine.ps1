@@ -50,10 +50,12 @@ function ssh_sockets($state) {
 }
 
 # ssh_ports
-# Returns the ports that the SSH server listens on. It has a socket for each family.
+# Returns the ports that the SSH server listens on. It has a socket for each family, and one on loopback for each
+# port that a session forwards.
 function ssh_ports {
 	$ports = @{}
-	ssh_sockets 'Listen' | ForEach-Object -Process { $ports[[string]$_.LocalPort] = $true }
+	ssh_sockets 'Listen' | Where-Object -FilterScript { [string]$_.LocalAddress -notmatch '^(127\.|::1$)' } |
+		ForEach-Object -Process { $ports[[string]$_.LocalPort] = $true }
 	return $ports.Keys
 }
 

@@ -147,6 +147,19 @@ defaults_copy()
 	stops "a few bytes of text in its place" 'vm.vhdx is not the file of the LUN vm'
 }
 
+# The record of a LUN that was removed in Server Manager stays.
+defaults_removed()
+{
+	records=$world/disks/srv-clust/programdata/bascule
+	on srv-clust '[IO.File]::WriteAllText("C:\ProgramData\bascule\served\gone", "nas`ngone`nC:\iSCSI\gone.vhdx")'
+	control off srv-clust
+	control on srv-clust
+	prepare eventually answers srv-clust '"$((Get-Service WinTarget).Status)"' Running
+	prepare eventually answers srv-clust '@(Get-NetFirewallRule | ? Name -eq bascule-iscsi-boot).Count' 0
+	target_is_disabled False && [ -z "$(ls "$records/held")" ]
+	judged "a LUN that was removed by hand does not disable its target at boot"
+}
+
 defaults_move()
 {
 	lun more nas 2 'use = vm' 'letter = M'
@@ -178,8 +191,11 @@ defaults_shutdown()
 	good "shutdown"
 	console apply --dry-run
 	stops "a dry run foretells the refusal" 'cluster is shut down'
+	for node in hv-1 hv-2; do
+		on $node 'Remove-Item C:\ProgramData\bascule\proof\shut-down'
+	done
 	console apply
-	stops "apply is refused" 'cluster is shut down'
+	stops "apply is refused, also after a shutdown by release 0.3.0" 'cluster is shut down'
 	is "and has started no cluster service" \
 		"$(in_world '[machines[n]["Services"]["ClusSvc"]["State"] for n in ("hv-1", "hv-2")]')" \
 		'Stopped Stopped'
@@ -197,5 +213,5 @@ defaults_shutdown()
 case_defaults()
 {
 	defaults_build || return
-	parts_run whole defaults closed earlier lockout copy move drill shutdown
+	parts_run whole defaults closed earlier lockout copy removed move drill shutdown
 }

@@ -1,7 +1,8 @@
 # Faults planted on the model of Windows. Each begins from machines that were saved on the way of a good run.
 # shellcheck shell=sh disable=SC2016,SC2034,SC2154
 
-# stages: the good run
+# stages [strict]: the good run. The site becomes strict before the join, since the case `session` needs one without
+# other disks. The owner's disk leaves the numbers 1 and 2 to the LUNs.
 stages()
 {
 	save bare
@@ -14,12 +15,14 @@ stages()
 	console apply --only=machines,domain/create,domain/password,domain/dns,domain/accounts
 	good "a domain without members"
 	save accounts
+	[ $# = 0 ] || strict 8
 	for stage in initiator luns; do
 		console apply --through=$stage
 		good "through $stage"
 		save $stage
 	done
-	applies "to a virtual machine that answers"
+	applies "to a virtual machine that runs"
+	[ $# = 0 ] || system_install
 	save whole
 }
 
@@ -47,7 +50,7 @@ faults_domain()
 	stops "no reboot after the join" 'hv-1 has joined the domain'
 
 	from accounts
-	spoil 020-domain/40-join/hyperv.ps1 '/-ServerAddresses $controllers/d; s/-ge 600/-ge 0/'
+	spoil 020-domain/40-join/hyperv.ps1 '/-ServerAddresses $controllers/d; /domain_route/d; s/-ge 600/-ge 0/'
 	console apply --only=domain/join
 	stops "a join before the name server is set" 'could not be contacted'
 
@@ -72,7 +75,7 @@ faults_disks()
 	control reservations srv-clust ignored
 	console apply --only=target,luns/format
 	stops "the console tries reservations" 'vm does not support reservations (RESERVE failed)'
-	is "before any format" "$(grep -c '"Style": "GPT"' "$world/world.json")" 0
+	is "before any format: only the owner's disk has one" "$(grep -c '"Style": "GPT"' "$world/world.json")" 1
 
 	from initiator
 	on hv-2 'Set-Disk -Number 1 -IsOffline $false'
@@ -242,7 +245,7 @@ mistake()
 
 mistakes()
 {
-	mistake "a disk named by its number" initiator 060-luns/30-reservation/hyperv.ps1 's/-Disk $guids/-Disk 1/' luns 'No disk has the identifier'
+	mistake "a disk named by its number" initiator 060-luns/30-reservation/hyperv.ps1 's/-Disk $which/-Disk 1/' luns 'No disk has the identifier'
 	mistake "a property that portals lack" initiator 040-target/20-access/hyperv.ps1 's/IPEndpoint.Address/IPAddress/' target "property 'IPAddress'"
 	mistake "a target without its IQN" accounts 040-target/20-access/hyperv.ps1 's/-TargetIqn $target_iqn/-TargetIqn iqn.2026-11.lan.other:x/' target 'target nas'
 	mistake "a raw disk is cleared" initiator lib/format.ps1 \

@@ -108,17 +108,17 @@ applies_after_failover()
 	is "$setting: and no node has restarted" "$(boots hv-1 hv-2)" "$(grep -x '[0-9][0-9]*' "$tmp/boots")"
 }
 
-# strict: the machines log every cmdlet's arguments, and have PowerCLI with its own Get-VM and Get-Cluster. The
-# hypervisors have a disk, a VM, a NIC and a firewall rule of their owner's, and the router is an IPv6 DNS server. No
-# VM boots from the network.
+# strict [DISK-NUMBER]: the machines log every cmdlet's arguments, and have PowerCLI with its own Get-VM and
+# Get-Cluster. The hypervisors have a disk, a VM, a NIC and a firewall rule of their owner's, and the router is an IPv6
+# DNS server. No VM boots from the network.
 strict()
 {
 	for strict_machine in srv-clust hv-1 hv-2; do
 		control logging $strict_machine
 		control powercli $strict_machine
 	done
-	control bystanders hv-1
-	control bystanders hv-2
+	control bystanders hv-1 "${1-1}"
+	control bystanders hv-2 "${1-1}"
 	control router-dns fe80::1
 	control boot-server off
 }

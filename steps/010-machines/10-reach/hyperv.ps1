@@ -6,6 +6,12 @@ function reach_cluster {
 	return ''
 }
 
+# Release 0.3.0 has recorded only that a shutdown began.
+function reach_is_shut_down {
+	return ((proof_get 'shut-down') -eq (boot_name)) -or ((proof_get 'halt-begun') -and
+		([IO.File]::GetLastWriteTimeUtc((proof_file 'halt-begun')).ToString('s') -gt (boot_time)))
+}
+
 # A member whose service is stopped or disabled still has the cluster's database, which New-Cluster would wipe.
 function reach_parked {
 	if (-not (cluster_has_database)) {
@@ -22,7 +28,7 @@ function reach_parked {
 	if ($cluster_adopted -ne 'yes') {
 		bascule_mark 'obstacle' @('stopped', $node_name)
 		history_tell
-		if ((proof_get 'shut-down') -eq (boot_name)) {
+		if (reach_is_shut_down) {
 			bascule_mark 'obstacle' @('halted', 'saved')
 		}
 	}

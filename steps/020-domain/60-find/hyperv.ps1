@@ -9,6 +9,12 @@ function find_outdated {
 		((@(domain_resolvers (domain_card)) -join ' ') -ne $wanted)
 }
 
+# The rule would keep the servers that the owner has since replaced on the NIC.
+function find_rule_is_stale {
+	$servers = @(domain_resolvers (domain_card))
+	return (@(find_servers).Count -eq 0) -and $servers -and (domain_rules) -and (domain_astray $servers)
+}
+
 function find_set($text) {
 	$servers = @(([string]$text).Trim().Split(' ') | Where-Object -FilterScript { $_ -ne '' })
 	if ($servers.Count -gt 0) {
@@ -28,6 +34,9 @@ function Check {
 	if (find_outdated) {
 		todo 'servers' $node_name $domain_servers
 	}
+	if (find_rule_is_stale) {
+		todo 'servers' $node_name (@(domain_resolvers (domain_card)) -join ' ')
+	}
 	$controllers = @(dns_controllers $domain_name)
 	if ($controllers.Count -eq 0) {
 		if ((@(find_servers).Count -gt 0) -and ((was_get 'dns') -eq $null)) {
@@ -42,12 +51,12 @@ function find_works { until_true 10 { @(dns_controllers $domain_name).Count -gt 
 
 # Without servers in the cluster file, the NIC's IPv4 servers may know the domain, behind a router's IPv6 one.
 function Apply {
-	if (-not (find_outdated) -and (@(dns_controllers $domain_name).Count -gt 0)) {
+	if (-not (find_outdated) -and -not (find_rule_is_stale) -and (@(dns_controllers $domain_name).Count -gt 0)) {
 		return
 	}
 	$first = (was_get 'dns') -eq $null
 	$before = @(domain_resolvers (domain_card)) -join ' '
-	$servers = @(find_servers)
+	$ruled, $servers = @(domain_ruled), @(find_servers)
 	if ($servers.Count -gt 0) {
 		was 'dns' $before
 		find_set $domain_servers
@@ -60,12 +69,18 @@ function Apply {
 	if (find_works) {
 		return
 	}
-	domain_unroute
+	# Neither wrong servers nor controllers that are down may leave the node without the DNS that it had.
+	if (@(find_servers).Count -gt 0) {
+		find_set $before
+	}
+	if ($ruled) {
+		domain_route $ruled
+	} else {
+		domain_unroute
+	}
 	if (@(find_servers).Count -eq 0) {
 		fail 'not-found' $node_name $domain_name
 	}
-	# Wrong servers must not leave the node without DNS.
-	find_set $before
 	if ($first) {
 		was_drop
 	}

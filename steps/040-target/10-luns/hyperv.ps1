@@ -76,7 +76,7 @@ $luns_service_key = 'HKEY_LOCAL_MACHINE\SYSTEM\CurrentControlSet\Services\WinTar
 
 function luns_guard_text {
 	foreach ($name in 'run_program', 'lunfile_identity', 'lunfile_state', 'lunfile_states', 'lunfile_accept',
-		'lunfile_release', 'lunfile_guard') {
+		'lunfile_lacking', 'lunfile_enable', 'lunfile_release', 'lunfile_retry', 'lunfile_guard') {
 		'function ' + $name + ' {' + ((Get-Command -Name $name).Definition -replace '\t') + '}'
 	}
 	'lunfile_guard ' + (literal (lunfile_folder))
@@ -112,8 +112,7 @@ function luns_check_guard {
 	if (-not [IO.File]::Exists((luns_identity)) -or -not (luns_is_guarded)) {
 		todo 'no-boot-check' $lun_name
 	}
-	if ((lunfile_is_held $target_name) -and -not @(lunfile_states (lunfile_folder) |
-		Where-Object -FilterScript { $_.Problem -and ($_.Target -eq $target_name) })) {
+	if ((lunfile_is_held $target_name) -and (@(lunfile_lacking (lunfile_folder)) -notcontains $target_name)) {
 		todo 'held' $target_name
 	}
 }

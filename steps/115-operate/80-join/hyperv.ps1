@@ -31,6 +31,7 @@ function Apply {
 	}
 	autostart_drop
 	proof_drop 'shut-down'
+	proof_drop 'halt-begun'
 	join_start_guests
 	Start-Service -Name ClusSvc
 	$null = until_true 1500 { node_is_member }

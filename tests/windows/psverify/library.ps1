@@ -166,6 +166,27 @@ same 'neighbours leave no range between them' (addresses_other_than @('10.0.1.1'
 same 'all but an IPv6 address' (addresses_other_than @('2001:db8::', '::1')) ('1.0.0.0-223.255.255.255 ' +
 	'::2-2001:db7:ffff:ffff:ffff:ffff:ffff:ffff 2001:db8::1-feff:ffff:ffff:ffff:ffff:ffff:ffff:ffff')
 
+same 'a port that a session forwards is no port of SSH' (& {
+	function ssh_sockets {
+		@{ LocalAddress = '::'; LocalPort = 22 }, @{ LocalAddress = '127.0.0.1'; LocalPort = 8080 },
+			@{ LocalAddress = '::1'; LocalPort = 8080 }
+	}
+	ssh_ports
+}) '22'
+
+same 'the task at boot releases a target, although the service does not answer at first' (output_of {
+	function Start-Service { }
+	function Remove-NetFirewallRule { }
+	function Get-IscsiServerTarget {
+		if ($script:asked++ -eq 0) { throw 'stopped' }
+		@{ TargetName = 'nas' }
+	}
+	function Set-IscsiServerTarget($TargetName, $Enable) { [Console]::Out.WriteLine("$TargetName $Enable") }
+	$script:asked = 0
+	[IO.File]::WriteAllText([IO.Path]::Combine((state_folder 'held'), 'nas'), 'nas')
+	lunfile_guard (lunfile_folder)
+}) "stopped`nnas True"
+
 # Returns the permissions that private_folder gives a folder which has these, or nothing if it leaves them.
 function closed($sddl) {
 	function Get-Acl {

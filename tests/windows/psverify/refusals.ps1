@@ -107,6 +107,25 @@ refusal '090-cluster/20-create' {
 	Apply
 }
 
+# The rule names 10.0.0.1, and the NIC by now 10.0.0.2.
+function with_name_rule([scriptblock]$verb) {
+	. ([scriptblock]::Create([IO.File]::ReadAllText("$env:STEPS_DIR/020-domain/hyperv.ps1")))
+	$domain_name, $domain_servers, $task_undo, $script:rule = 'corp.lan', '', 'no', '10.0.0.1'
+	function todo { throw ($args -join ' ') }
+	function fail { throw "$args, through $script:rule" }
+	function was_get { }
+	function dns_controllers { }
+	function domain_card { }
+	function domain_resolvers { '10.0.0.2' }
+	function domain_rules { if ($script:rule) { @{ Name = 'ours'; NameServers = $script:rule } } }
+	function Remove-DnsClientNrptRule { $script:rule = '' }
+	function Add-DnsClientNrptRule($Namespace, $NameServers, $Comment) { $script:rule = $NameServers }
+	& $verb
+}
+
+refusal '020-domain/60-find' { with_name_rule { Check } }
+refusal '020-domain/60-find' { with_name_rule { Apply } }
+
 refusal '010-machines/90-isolation' {
 	firewall_block 'all' @() @('192.168.1.101')
 }
