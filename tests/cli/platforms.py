@@ -81,8 +81,9 @@ def shared_texts():
 
     french = dict(re.findall(r'msgid "(.*)"\nmsgstr "(.*)"', joined("po/fr.po")))
     name = "Linux|Windows|Hyper-V"
-    dimmed = re.search(r'\(hyperv && field_among\(f, "(.*)"', joined("engine/model/fieldguide.c"))[1].split()
-    linux_only = ("SECTION_FENCE", *(f'SECTION_{s.upper()}, "{key}"' for s, key in (d.split(".") for d in dimmed)))
+    dimmed = re.search(r'PLATFORM_LINUX\)\n.*\n\treturn field_among\(f, "(.*)"',
+                       joined("engine/model/fieldguide.c"))[1].split()
+    linux_only = ("SECTION_FENCE", *(f'SECTION_{s.upper()}, "{key}"' for s, key in (d.split(".", 1) for d in dimmed)))
     for path in "engine/model/field.c", "wizard/guide.c":
         for entry in joined(path).split("\n\t{ ")[1:]:
             if f".when = on_{OTHER}" in entry or OTHER == "linux" and entry.startswith(linux_only):
