@@ -1,4 +1,5 @@
-# The login of "Add machines" on Windows. The admin host calls one function, within session.ps1 and after lib/machine.ps1.
+# The login of "Add machines" on Windows. The admin host calls one function, within session.ps1 and after
+# lib/machine.ps1.
 
 # Exits with 77 unless the caller is an administrator.
 function access_require_admin {
