@@ -182,7 +182,8 @@ keys_install(struct newcomer *n, const struct discovery_request *r, struct ssh_l
 
 	n->access = access_new(loop, n->s->ws.sv, &(struct access_setup){
 		r->platform, r->asker, true, login_changed, n });
-	if (proposal_check_count(r->nhosts, &n->err) || discovery_portal_check(r->portal, &n->err) ||
+	if (proposal_check_count(r->nhosts, &n->err) ||
+	    discovery_portal_check(r->portal, &n->err) ||
 	    access_hosts_set(n->access, r->hosts, r->nhosts, &n->err) ||
 	    access_connect(n->access, &(struct access_login){ .install_key = true }, &n->err))
 		return n->err.code;

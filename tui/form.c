@@ -201,7 +201,8 @@ ask(const struct form_field *ff, const char *text, struct err *e)
 		err_set(e, E_INPUT, "%s", _("a value is missing"));
 		return E_INPUT;
 	}
-	if (form_has_editor(ff) && ff->type != FORM_LIST && editor_check_length(text, limit_of(ff), e))
+	if (form_has_editor(ff) && ff->type != FORM_LIST &&
+	    editor_check_length(text, limit_of(ff), e))
 		return E_INPUT;
 	if (ff->type == FORM_NUMBER && text[strspn(text, "0123456789")]) {
 		err_set(e, E_INPUT, _("'%.80s' is not a number"), text);

@@ -84,9 +84,9 @@ void form_done(struct form *f); /* wipes secrets that were typed */
 bool form_key(struct form *f, const struct key *k);
 void form_paint(struct form *f, const struct area *a, bool focused);
 int form_rows(struct form *f, int w); /* that its fields and their errors take */
-/* For an owner that lays a compact form out by itself. The first paints one value with its brackets,
- * or a button, and returns the columns. The others return their rows, and only measure in an area
- * without any: the field's error, and why fields are locked. */
+/* For an owner that lays a compact form out by itself. The first paints one value with its
+ * brackets, or a button, and returns the columns. The others return their rows, and only measure
+ * in an area without any: the field's error, and why fields are locked. */
 int form_paint_value(struct form *f, size_t i, const struct area *row, bool focused);
 int form_paint_mistake(const struct form *f, size_t i, const struct area *a, int y);
 int form_paint_locks(const struct form *f, const struct area *a, int y);

@@ -257,7 +257,7 @@ field_key(struct form *f, const struct key *k)
 	switch (ff->type) {
 	case FORM_BOOL:
 		return bool_key(f, k->action);
-	case FORM_CHOICE: /* within a panel, a name typed one field too early is no row of commands */
+	case FORM_CHOICE: /* in a panel, a name typed one field too early is no row of commands */
 		return choice_key(f, k->action) || (f->compact && k->ch);
 	case FORM_SET:
 		return set_key(f, k->action);

@@ -445,13 +445,15 @@ paint_bracketed(struct form *f, const struct spot *s, const struct area *row, bo
 static void
 paint_wrapped(const struct form *f, const struct spot *s, const struct area *a)
 {
-	struct area first = area_rows(a, s->y - f->top, 1), rest = area_cols(&first, s->x, s->w + 1);
+	struct area first = area_rows(a, s->y - f->top, 1);
+	struct area rest = area_cols(&first, s->x, s->w + 1);
 	struct area value = area_cols(a, s->x, s->w);
 
 	rest.w -= !f->fields[s->field].read_only;
 	paint_fill(&rest, ROLE_TEXT);
 	paint_wrap(&value, s->y - f->top,
-		   f->state[s->field].mistake.code ? ROLE_FIELD_BAD : ROLE_TEXT, text_of(f, s->field));
+		   f->state[s->field].mistake.code ? ROLE_FIELD_BAD : ROLE_TEXT,
+		   text_of(f, s->field));
 }
 
 static void

@@ -29,7 +29,7 @@ enum { FD_IN = 0, FD_OUT = 1 };
 
 /* Again at the very end: a terminal may have kept it hidden with the screen that it goes back to. */
 #define CURSOR_ON "\033[?25h"
-/* In application mode, PuTTY sends the keypad's digits as sequences, and its operators as F1 to F4. */
+/* In application mode, PuTTY sends the keypad's digits as sequences, its operators as F1 to F4. */
 #define KEYPAD_NUMERIC "\033>"
 #define PASTE_ON "\033[?2004h"
 #define PASTE_OFF "\033[?2004l"

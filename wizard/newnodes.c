@@ -87,10 +87,10 @@ cluster_address_check(const struct model *m, const struct found_host *host, stru
 	for (size_t i = 0; *m->cluster.address && i < host->nnics; i++) {
 		if (!str_starts(host->nics[i].address, prefix))
 			continue;
-		err_set(err, E_INPUT, _("%s has %s, which is the cluster's own address"), host->name,
-			m->cluster.address);
-		err_hint(err, _("Go back and change the cluster's address in chapter 9, or give the "
-				"machine another one. Then add it again."));
+		err_set(err, E_INPUT, _("%s has %s, which is the cluster's own address"),
+			host->name, m->cluster.address);
+		err_hint(err, _("Go back and change the cluster's address in chapter 9, or give "
+				"the machine another one. Then add it again."));
 		return E_INPUT;
 	}
 	return 0;

@@ -63,7 +63,8 @@ key_ask(struct auth *u, const char *file)
 	}
 	if (!key)
 		flaw_note(u, i ? _("The passphrase of %s was wrong.")
-			       : _("The key %s needs its passphrase, or load it with ssh-add."), file);
+			       : _("The key %s needs its passphrase, or load it with ssh-add."),
+			  file);
 	return key;
 }
 
@@ -121,8 +122,8 @@ key_is_private(struct auth *u, const char *file)
 
 	if (stat(file, &st) < 0 || st.st_uid != getuid() || !(st.st_mode & 077))
 		return true;
-	flaw_note(u, _("The key %s was ignored because other users can read it: protect it with chmod 600."),
-		  file);
+	flaw_note(u, _("The key %s was ignored because other users can read it: "
+		       "protect it with chmod 600."), file);
 	return false;
 }
 
@@ -255,7 +256,8 @@ agent_try(struct auth *u)
 	close(want.refusals);
 	if (!refused || rc != SSH_AUTH_ERROR)
 		return rc;
-	flaw_note(u, _("The SSH agent refused to sign. Confirm its prompt, unlock it, or touch the token."));
+	flaw_note(u, _("The SSH agent refused to sign. "
+		       "Confirm its prompt, unlock it, or touch the token."));
 	return SSH_AUTH_DENIED;
 }
 
@@ -281,7 +283,8 @@ auth_keys_hint(const struct auth *u)
 	const char *key = u->login->key;
 
 	if (key && access(key, R_OK) < 0)
-		err_hint(u->err, _("The key file %s (ssh.key) cannot be read: %s."), key, strerror(errno));
+		err_hint(u->err, _("The key file %s (ssh.key) cannot be read: %s."), key,
+			 strerror(errno));
 	else if (*u->flaw.hint)
 		err_hint(u->err, "%s", u->flaw.hint);
 	else if (u->left)

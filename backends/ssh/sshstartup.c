@@ -98,7 +98,8 @@ startup_ended(const struct login *l, const struct startup *st, struct err *err)
 		return;
 	}
 	if (password_has_expired(st)) {
-		err_set(err, E_AUTH, _("the password of '%s' on '%s' has expired"), l->user, l->name);
+		err_set(err, E_AUTH, _("the password of '%s' on '%s' has expired"), l->user,
+			l->name);
 		err_hint(err, _("Log in once with ssh, which asks for a new one."));
 		return;
 	}

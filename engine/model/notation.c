@@ -194,7 +194,8 @@ char *
 notation_unquote(const char *text)
 {
 	static const char *const pairs[][2] = {
-		{ "\"", "\"" }, { "'", "'" }, { "“", "”" }, { "‘", "’" }, { "« ", " »" }, { "«", "»" },
+		{ "\"", "\"" }, { "'", "'" }, { "“", "”" }, { "‘", "’" },
+		{ "« ", " »" }, { "«", "»" },
 	};
 
 	for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {

@@ -5,7 +5,7 @@
 #include "base/str.h"
 #include "engine/model/field.h"
 
-/* Appends this value of the field in its usual form, or else as it is. E_INPUT if it is ambiguous. */
+/* Appends this value of the field in its usual form, or else as it is. E_INPUT if ambiguous. */
 int notation_add(struct str *out, const struct field *f, const char *text, struct err *err);
 /* The text between a pair of quotes around it, which the caller frees; NULL if it has none. */
 char *notation_unquote(const char *text);

@@ -75,7 +75,7 @@ struct services {
 	int (*windows_check)(struct loop *l, const struct wincheck *check, struct err *err);
 	/* Answers the survey of `bascule new` in the simulated world. */
 	void (*site_simulate)(struct findings *f, enum site_part part);
-	/* What a portal of the open simulated world offers to a node, or to the admin host (NULL). */
+	/* What a portal of the open simulated world offers a node, or the admin host (NULL). */
 	void (*portal_simulate)(const struct model *m, const struct target *t,
 				const struct node *node, struct probe_result *r, struct err *err);
 	const struct probe_ops *probe;

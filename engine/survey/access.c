@@ -224,10 +224,12 @@ static int
 library_read(struct access *a, struct err *err)
 {
 	static const char *const sh[] = { "steps/survey/access.sh", NULL };
-	static const char *const ps[] = { "steps/lib/machine.ps1", "steps/survey/access.ps1", NULL };
+	static const char *const ps[] = { "steps/lib/machine.ps1", "steps/survey/access.ps1",
+					  NULL };
+	const char *const *names = a->setup.platform == PLATFORM_LINUX ? sh : ps;
 
 	str_clear(&a->library);
-	for (const char *const *name = a->setup.platform == PLATFORM_LINUX ? sh : ps; *name; name++) {
+	for (const char *const *name = names; *name; name++) {
 		CLEANUP(freep) char *path = paths_data(*name);
 		CLEAN_STR text = STR_INIT(TEXT_MAX);
 

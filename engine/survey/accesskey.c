@@ -50,12 +50,14 @@ access_key_label(enum platform platform, char *out, size_t size)
 
 	access_key_find(&key);
 	if (platform == PLATFORM_LINUX)
-		snprintf(out, size, key.exists ? _("Let root log in with my key, %s.pub")
-					       : _("Create the key %s, and let root log in with it"),
+		snprintf(out, size,
+			 key.exists ? _("Let root log in with my key, %s.pub")
+				    : _("Create the key %s, and let root log in with it"),
 			 key.path);
 	else
 		snprintf(out, size, key.exists ? _("Authorize my key, %s.pub")
-					       : _("Create the key %s, and authorize it"), key.path);
+					       : _("Create the key %s, and authorize it"),
+			 key.path);
 }
 
 static int

@@ -85,7 +85,8 @@ script_failed(struct visitor *v, struct err *err)
 	} else {
 		err_set(err, E_REMOTE, v->visit == VISIT_AUTHORIZE
 			? _("the key could not be installed on %s: %s")
-			: _("the test of the login to %s failed: %s"), v->host.name, str_text(&why));
+			: _("the test of the login to %s failed: %s"),
+			v->host.name, str_text(&why));
 		err_hint(err, _("Check that the platform is right, and that the machine's disk is "
 				"not full."));
 	}
@@ -96,11 +97,12 @@ static void
 windows_refusal_explain(const struct visitor *v, struct err *err)
 {
 	if (v->visit == VISIT_KEY && v->authorized)
-		err_hint(err, _("The key is installed, but sshd refuses it. Install Windows' updates, "
-				"and check 'Match Group administrators' in its sshd_config."));
+		err_hint(err, _("The key is installed, but sshd refuses it. Install Windows' "
+				"updates, and check 'Match Group administrators' in its "
+				"sshd_config."));
 	else if (!*user_of(v))
-		err_hint(err, _("Check the password, and enter the user if it is not Administrator. "
-				"A French Windows calls it Administrateur."));
+		err_hint(err, _("Check the password, and enter the user if it is not "
+				"Administrator. A French Windows calls it Administrateur."));
 	else if (v->visit == VISIT_KEY)
 		err_hint(err, _("No key of yours is accepted. Enter the password."));
 }
@@ -116,8 +118,8 @@ link_explain(struct visitor *v, struct err *err)
 	if (!is_linux(v) && usual_port && err->code == -ECONNREFUSED)
 		err_hint(err, _("Run this in its PowerShell: %s"), WINDOWS_SSHD);
 	else if (!is_linux(v) && usual_port && err->code == -ETIMEDOUT)
-		err_hint(err, _("Check the address, and that its firewall allows SSH. To install SSH, run: %s"),
-			 WINDOWS_SSHD);
+		err_hint(err, _("Check the address, and that its firewall allows SSH. "
+				"To install SSH, run: %s"), WINDOWS_SSHD);
 	else if (usual_port && err->code == -ECONNREFUSED)
 		err_hint(err, _("Select \"SSH server\" in Debian's installer, or run this on the "
 				"machine's console: apt install openssh-server"));

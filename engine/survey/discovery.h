@@ -34,7 +34,7 @@ struct discovery;
 /* Starts it; the texts are copied. NULL and err (E_INPUT) if the request is wrong. */
 struct discovery *discovery_start(struct loop *l, const struct services *sv,
 				  const struct discovery_request *req, struct err *err);
-/* Appends the node that [NAME=][USER@]HOST[:PORT] stands for. NULL and err (E_INPUT) if it is wrong. */
+/* Appends the node that [NAME=][USER@]HOST[:PORT] stands for. NULL and E_INPUT if it is wrong. */
 struct node *discovery_word_parse(struct model *m, const char *word, struct err *err);
 /* E_INPUT unless the text is empty or ADDRESS[:PORT]. */
 int discovery_portal_check(const char *text, struct err *err);

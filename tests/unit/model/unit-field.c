@@ -544,9 +544,7 @@ main(void)
 {
 	const struct CMUnitTest tests[] = {
 		CASE(test_sizes),     CASE(test_quotes),   CASE(test_choices), CASE(test_names),
-		CASE(test_sizes),     CASE(test_no_opposite_is_suggested),   CASE(test_choices), CASE(test_names),
-		CASE(test_sizes),     CASE(test_time_zones),   CASE(test_choices), CASE(test_names),
-		CASE(test_sizes),     CASE(test_numbers),   CASE(test_choices), CASE(test_names),
+		CASE(test_numbers),   CASE(test_time_zones), CASE(test_no_opposite_is_suggested),
 		CASE(test_addresses), CASE(test_nics),	    CASE(test_nic_lists), CASE(test_table),
 		CASE(test_addr),      CASE(test_derived),   CASE(test_params),  CASE(test_twin),
 	};

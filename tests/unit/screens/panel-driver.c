@@ -14,7 +14,8 @@
 #include "tui/select.h"
 #include "tui/shot.h"
 
-enum { SCRIPT_BYTES = 1 << 16, WAIT_MS = 10000, DIALOGS_MAX = 8, WORDS_BYTES = 20, SCREENS_MAX = 3 };
+enum { SCRIPT_BYTES = 1 << 16, WORDS_BYTES = 20 };
+enum { WAIT_MS = 10000, DIALOGS_MAX = 8, SCREENS_MAX = 3 };
 
 static struct {
 	struct wizard *w;
@@ -362,8 +363,8 @@ driver_prepare(const struct scene *scene)
 	driver.seed = getenv("SEED") ? (unsigned)strtoul(getenv("SEED"), NULL, 10) : 1;
 	assert_int_equal(bed_make(scene->example), 0);
 	if (scene->built)
-		driver_run(&(struct scene){ .world = WORLD_SIMULATED }, NULL, "building", build_play,
-			   NULL);
+		driver_run(&(struct scene){ .world = WORLD_SIMULATED }, NULL, "building",
+			   build_play, NULL);
 	shell_run("cp -a \"$1\" \"$1.kept\"");
 }
 

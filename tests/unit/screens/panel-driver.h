@@ -41,7 +41,7 @@ void driver_fault(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 void driver_keys(const char *fmt, ...) __attribute__((format(printf, 1, 2))); /* a key script */
 struct chapters *driver_panels(void);
 void driver_go(size_t page);
-void driver_type(const char *id, const char *text); /* in place of its value, and leaves the field */
+void driver_type(const char *id, const char *text); /* replaces the value, leaves the field */
 void driver_choose(const char *id, const char *choice); /* the panel may refuse it */
 void driver_press(enum panel_focus button);
 void driver_accept(void); /* the preview, if there is one, and its passwords */

@@ -76,7 +76,8 @@ refusal_judge(const char *id, const char *text, const char *before)
 	if (!driver_shows_words(state->mistake.what))
 		driver_fault("%s: '%s' is not on the screen", id, state->mistake.what);
 	if (by_limit && f->type != FORM_SECRET && !f->set(f, text, &(struct err){ 0 }))
-		driver_fault("%s: only its limit of %zu bytes refuses '%.40s'", id, f->max_bytes, text);
+		driver_fault("%s: only its limit of %zu bytes refuses '%.40s'", id, f->max_bytes,
+			     text);
 	app_key(s->w->app, KEYC_ESC);
 }
 
@@ -141,7 +142,8 @@ field_try(struct trial *t, const char *id)
 		if (!good || i < VALUES_SAMPLED || driver_sweeps())
 			good += value_type(id, values[(first + i * VALUES_STRIDE) % VALUES]);
 	if (!good)
-		good = value_type(id, hypervisor_name()) || (*first_value && value_type(id, first_value));
+		good = value_type(id, hypervisor_name()) ||
+		       (*first_value && value_type(id, first_value));
 	if (!good)
 		driver_fault("%s takes none of the values", id);
 	driver_expect_shown(&t->typed, false, "after typing into another field");
@@ -399,7 +401,8 @@ attempt_resume(void *attempt)
 	driver_build();
 	driver_keys("key F5\nwait idle");
 	if (panel_first_unfinished(driver_panels()) < driver_panels()->w->view->chapters.n)
-		driver_fault("chapter %zu is unfinished", panel_first_unfinished(driver_panels()) + 1);
+		driver_fault("chapter %zu is unfinished",
+			     panel_first_unfinished(driver_panels()) + 1);
 }
 
 static void
@@ -412,7 +415,8 @@ every_step_fails(void **state)
 	driver_run(scene, NULL, "without faults", steps_find, &a);
 	assert_true(a.changed.n > 0);
 	for (size_t i = 0; i < (driver_sweeps() ? a.changed.n : 1); i++) {
-		const char *step = a.changed.at[driver_sweeps() ? i : driver_random(a.changed.n)].id;
+		size_t at = driver_sweeps() ? i : driver_random(a.changed.n);
+		const char *step = a.changed.at[at].id;
 		CLEANUP(freep) char *fault = xasprintf("fail %s apply", step);
 
 		driver_restore();
@@ -437,7 +441,8 @@ save_fail(void *unused)
 	driver_shown(&typed);
 	file_read(bed_file(), &text, NULL);
 	remove(bed_file());
-	driver_keys("key PgDn\nwait text cannot write\nkey Esc F10\nwait text unsaved changes\nkey Esc");
+	driver_keys("key PgDn\nwait text cannot write\nkey Esc F10\n"
+		    "wait text unsaved changes\nkey Esc");
 	driver_expect_shown(&typed, true, "after a failed save");
 	str_add(&text, "# by another program\n");
 	file_write(bed_file(), text.s, text.len, 0644, NULL);
@@ -465,7 +470,8 @@ the_draft_is_kept(void **state)
 }
 
 #define SCENE(test, name, file, ...) \
-	{ #test ": " name, test, NULL, driver_teardown, &(struct scene){ .example = file, __VA_ARGS__ } }
+	{ #test ": " name, test, NULL, driver_teardown, \
+	  &(struct scene){ .example = file, __VA_ARGS__ } }
 
 int
 main(void)
@@ -476,7 +482,8 @@ main(void)
 		SCENE(every_field, "real, Hyper-V", "hyperv", WORLD_REAL),
 		SCENE(every_field, "real, built", "tutorial", WORLD_REAL, true, SAMPLE_ALL),
 		SCENE(every_field, "Hyper-V, built", "hyperv", WORLD_SIMULATED, true, SAMPLE_NONE),
-		SCENE(every_step_fails, "a build", "tutorial", WORLD_SIMULATED, .sample = SAMPLE_NONE),
+		SCENE(every_step_fails, "a build", "tutorial", WORLD_SIMULATED,
+		      .sample = SAMPLE_NONE),
 		SCENE(every_step_fails, "a build on Hyper-V", "hyperv", WORLD_SIMULATED),
 		SCENE(the_draft_is_kept, "real", "tutorial", WORLD_REAL),
 	};

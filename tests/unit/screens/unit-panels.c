@@ -29,7 +29,8 @@ play(enum world world, const char *keys)
 	CLEANUP(freep) char *text = xasprintf("version %d\nwait idle\n%s", SCRIPT_VERSION, keys);
 	struct sequel sequel = { 0 };
 	const struct wizard_setup setup = {
-		.sv = &panel_services, .sequel = &sequel, .file = file, .world = world, .shot = script,
+		.sv = &panel_services, .sequel = &sequel, .file = file, .world = world,
+		.shot = script,
 	};
 
 	assert_int_equal(file_write(script, text, strlen(text), 0644, NULL), 0);

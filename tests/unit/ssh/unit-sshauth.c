@@ -178,8 +178,9 @@ an_agent_that_refuses_to_sign(void **state)
 
 	(void)state;
 	fresh_front(NULL);
-	assert_int_equal(sshd_run("SSH_ASKPASS=/bin/false SSH_ASKPASS_REQUIRE=force ssh-agent -a wary "
-				  ">wary.env && . ./wary.env >/dev/null && ssh-add -qc id"), 0);
+	assert_int_equal(sshd_run("SSH_ASKPASS=/bin/false SSH_ASKPASS_REQUIRE=force "
+				  "ssh-agent -a wary >wary.env && . ./wary.env >/dev/null && "
+				  "ssh-add -qc id"), 0);
 	setenv("SSH_AUTH_SOCK", socket_path, 1);
 	p.key = NULL;
 	int alone = try_script(&p, "exit 0", &r);
