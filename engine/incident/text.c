@@ -432,7 +432,7 @@ static void
 fate_tell(struct telling *t, const struct incident_vm *vm)
 {
 	CLEAN_STR list = STR_INIT(TEXT_MAX), down = STR_INIT(TEXT_MAX);
-	int64_t least = vm->down_ms, most = vm->down_ms;
+	int64_t least = vm->down_ms, most = least;
 	const struct incident_vm *other;
 	VEC(const char *) names = { 0 };
 

@@ -163,7 +163,9 @@ scan_judge(struct visitor *v)
 	bool seen = *v->host.new_key || !code || code == E_AUTH || code == E_REMOTE;
 
 	v->host.state = seen ? ACCESS_READY : ACCESS_UNSEEN;
-	v->host.err = seen ? (struct err){ 0 } : v->link;
+	v->host.err = (struct err){ 0 };
+	if (!seen)
+		v->host.err = v->link;
 	link_explain(v, &v->host.err);
 }
 
