@@ -13,7 +13,6 @@
 #include "engine/model/netdev.h"
 #include "engine/model/source.h"
 #include "engine/model/target.h"
-#include "engine/model/timezone.h"
 
 const char *const section_names[SECTION__COUNT] = {
 	[SECTION_CLUSTER] = "cluster", [SECTION_DOMAIN] = "domain",
@@ -92,7 +91,7 @@ const struct field fields[] = {
 	  FIELD_CHOICE, MEMBER(cluster, platform), .fallback = "linux", .choices = platforms },
 	{ SECTION_CLUSTER, "timezone", N_("Time zone"),
 	  N_("The time zone of all Linux machines, such as Europe/Paris. Empty: unchanged."),
-	  FIELD_TEXT, MEMBER(cluster, timezone), .check = timezone_check },
+	  FIELD_TEXT, MEMBER(cluster, timezone), .check = check_word },
 	{ SECTION_CLUSTER, "token", N_("Token timeout"),
 	  N_("Milliseconds without a response before Corosync declares a node lost."),
 	  FIELD_U32, MEMBER(cluster, token_ms), .fallback = "10000", .min = 1000, .max = 120000 },

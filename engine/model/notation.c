@@ -179,8 +179,12 @@ yes_or_no(const char *text)
 bool
 notation_agrees(const char *answer)
 {
-	return !strcasecmp(answer, "yes") || !strcasecmp(answer, "y") ||
-	       !strcasecmp(answer, _("yes")) || !strcasecmp(answer, _("y"));
+	const char *const words[] = { "yes", "y", _("yes"), _("y") };
+
+	for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+		if (!strcasecmp(answer, words[i]))
+			return true;
+	return false;
 }
 
 static bool

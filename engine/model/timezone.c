@@ -3,10 +3,11 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <strings.h>
 #include "base/nls.h"
 #include "base/paths.h"
-#include "engine/model/fieldcheck.h"
+#include "engine/model/model.h"
 #include "engine/model/setting.h"
 
 enum { DATABASE_BYTES = 4 << 20, TYPOS_MAX = 2, FAR = TYPOS_MAX + 1 };
@@ -48,10 +49,11 @@ zone_find(char *database, const char *typed, char near[NAME_SIZE])
 }
 
 int
-timezone_check(const struct model *m, const void *object, const char *text, struct err *err)
+timezone_check(const char *text, struct err *err)
 {
 	const char *folder = getenv("TZDIR");
-	CLEANUP(freep) char *path = xasprintf("%s/tzdata.zi", folder ? folder : "/usr/share/zoneinfo");
+	CLEANUP(freep) char *path =
+		xasprintf("%s/tzdata.zi", folder ? folder : "/usr/share/zoneinfo");
 	CLEAN_STR database = STR_INIT(DATABASE_BYTES);
 	char near[NAME_SIZE] = "";
 
@@ -59,7 +61,7 @@ timezone_check(const struct model *m, const void *object, const char *text, stru
 		if (zone_find(database.s, text, near))
 			return 0;
 	} else if (strchr(text, '/') || !strcmp(text, "UTC")) {
-		return check_word(m, object, text, err);
+		return 0;
 	}
 	setting_reject(err, _("Write an area and a city, such as Europe/Paris, or UTC."),
 		       _("'%.80s' is not a known time zone"), text);

@@ -3,9 +3,8 @@
 #define ENGINE_MODEL_TIMEZONE_H
 
 #include "base/err.h"
-#include "engine/model/model.h"
 
-/* The check of a setting. Without that database, only the form of the name is checked. */
-int timezone_check(const struct model *m, const void *object, const char *text, struct err *err);
+/* 0, or E_INPUT. Without that database, only the form of the name is checked. */
+int timezone_check(const char *text, struct err *err);
 
 #endif

@@ -5,6 +5,8 @@
 #include "base/alloc.h"
 #include "base/nls.h"
 #include "base/text.h"
+#include "engine/model/notation.h"
+#include "engine/model/timezone.h"
 
 enum { TYPED_MAX = 64 * 1024 };
 
@@ -14,6 +16,13 @@ typed_set(const struct field *f, struct model *m, void *object, const char *text
 	CLEAN_STR plain = STR_INIT(TYPED_MAX);
 
 	text_compose(&plain, text, strlen(text));
+	/* A file only gets a warning, since its cluster must still open. */
+	if (plain.len && f->section == SECTION_CLUSTER && !strcmp(f->key, "timezone")) {
+		CLEANUP(freep) char *zone = notation_unquote(plain.s);
+
+		if (timezone_check(zone ? zone : plain.s, err))
+			return E_INPUT;
+	}
 	return field_set(f, m, object, str_text(&plain), err);
 }
 

@@ -14,6 +14,7 @@
 #include "engine/model/networks.h"
 #include "engine/model/source.h"
 #include "engine/model/target.h"
+#include "engine/model/timezone.h"
 
 static void
 remark_add(void *ctx, int line, const struct err *err)
@@ -109,6 +110,17 @@ memory_warn(const struct model *m, const struct vm *vm, struct notes *notes)
 			  vm->name);
 }
 
+static void
+timezone_warn(const struct model *m, struct notes *notes)
+{
+	struct err err = { 0 };
+
+	if (*m->cluster.timezone && m->cluster.platform == PLATFORM_LINUX &&
+	    timezone_check(m->cluster.timezone, &err))
+		notes_add(notes, model_line(m, SECTION_CLUSTER, "", "timezone"), err.hint, "%s",
+			  err.what);
+}
+
 void
 model_warn(struct model *m)
 {
@@ -120,6 +132,7 @@ model_warn(struct model *m)
 	fences_warn(m, &notes);
 	if (m->cluster.adopted)
 		return;
+	timezone_warn(m, &notes);
 	backup_warn(m, &notes);
 	folders_warn(m, &notes);
 	hyperv_warn(m, &notes);

@@ -50,7 +50,7 @@ empty_text(const struct chapter_setting *one)
 {
 	if (field_among(one->field, "lun.label"))
 		return one->name;
-	return field_among(one->field, "cluster.timezone domain.servers") ? _("unchanged") : NULL;
+	return field_among(one->field, "cluster.timezone domain.servers") ? _("no change") : NULL;
 }
 
 size_t

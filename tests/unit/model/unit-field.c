@@ -8,6 +8,7 @@
 
 #include "base/paths.h"
 #include "base/str.h"
+#include "engine/model/typed.h"
 #include "engine/model/address.h"
 #include "engine/model/field.h"
 #include "engine/model/twin.h"
@@ -131,7 +132,7 @@ check_hint(const char *id, const char *text, const char *hint)
 	const struct field *f = field_find(id);
 	struct err err = { 0 };
 
-	assert_int_equal(field_set(f, &model, object_of(f), text, &err), E_INPUT);
+	assert_int_equal(typed_set(f, &model, object_of(f), text, &err), E_INPUT);
 	assert_string_equal(err.hint, hint);
 }
 
@@ -164,6 +165,7 @@ test_time_zones(void **state)
 	assert_int_equal(file_write(path, zones, strlen(zones), 0600, NULL), 0);
 	check_set("cluster.timezone", "Europe/Paris", 0, "Europe/Paris");
 	check_set("cluster.timezone", "UTC", 0, "UTC");
+	check_set("cluster.timezone", "Paris", 0, "Paris"); /* as a stored file may have it */
 	check_hint("cluster.timezone", "Europe/Pariss", "Did you mean 'Europe/Paris'?");
 	check_hint("cluster.timezone", "paris", "Did you mean 'Europe/Paris'?");
 	check_hint("cluster.timezone", "UTC+1", area);
