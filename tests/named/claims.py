@@ -48,6 +48,7 @@ EVIDENCE = {
     'check and repair the repository': ('vm-rebuild', 'repository-repair disaster', ''),
     'snapshots': ('snapshot*', 'snapshot-round clone', 'use'),
     "the cockpit's VM panels": ('', '', ''),
+    "the wizard's Build": ('', '', ''),
     'heartbeat fallback': ('heartbeat', 'heartbeat-down', ''),
     '[changes with `virsh`]': ('overlay overlay-failover', 'overlay overlay-failover', ''),
     'a power cut of a target': ('write-cache write-cache-12', '', ''),
