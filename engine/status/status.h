@@ -237,6 +237,7 @@ struct status_note {
 	/* Of a note on updates, else NULL: the text without its command, and the machine. */
 	const char *waiting;
 	const struct node *node;
+	bool quorum_edit; /* it says that a change of the quorum is not applied */
 };
 
 struct status_lack {

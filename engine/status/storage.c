@@ -235,11 +235,14 @@ quorum_edit_note(struct status *s, const char *used)
 
 	for (size_t i = model_mailboxes(s->model, wanted); i-- > 0;)
 		differs |= !word_in(used, wanted[i]->name);
-	if (differs)
-		status_remark(s, arena_printf(s->arena, s->model->cluster.platform == PLATFORM_LINUX
-			? _("The change of [quorum] is not applied: SBD uses LUN %s.")
-			: _("The change of [quorum] is not applied: the witness is LUN %s."),
-			used));
+	if (!differs)
+		return;
+	const char *text = arena_printf(s->arena, s->model->cluster.platform == PLATFORM_LINUX
+		? _("The change of [quorum] is not applied: SBD uses LUN %s.")
+		: _("The change of [quorum] is not applied: the witness is LUN %s."),
+		used);
+
+	status_remark(s, text)->quorum_edit = true;
 }
 
 /* These are notes, and no troubles: nothing that the cluster relies on is missing. */

@@ -15,6 +15,7 @@ struct fact_cell {
 struct fact_row {
 	const char *label;
 	struct fact_cell *cells; /* by column of the view */
+	bool addresses;          /* the cells are IP addresses, not states */
 };
 
 struct facts {

@@ -211,7 +211,7 @@ static void
 row_prepend(struct chapters *s, struct facts *f, const char *label, bool login)
 {
 	const struct view *v = s->w->view;
-	struct fact_row row = { .label = label,
+	struct fact_row row = { .label = label, .addresses = !login,
 				.cells = xcalloc(v->columns.n + 1, sizeof *row.cells) };
 
 	for (size_t c = 0; c < v->columns.n; c++) {

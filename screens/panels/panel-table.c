@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "engine/view/panel-facts.h"
 
-enum { GAP = 2, CELL_LEAST = 9, CELL_MOST = 18, LABEL_LEAST = 12 };
+enum { GAP = 2, CELL_LEAST = 9, CELL_MOST = 18, LABEL_LEAST = 12, MERGED_LEAST = 27 };
 
 static int
 larger(int a, int b)
@@ -51,17 +51,60 @@ heading_paint(const struct area *a, int x, int w, const char *text)
 	paint_text(a, 0, x, ROLE_TEXT, " ");
 }
 
-/* With too many machines for a column each: the gravest state, and where it is. */
-static void
-merged_paint(const struct view *v, const struct fact_row *row, const struct area *a)
+static const struct fact_cell *
+gravest_of(const struct view *v, const struct fact_row *row)
 {
 	const struct fact_cell *gravest = NULL;
-	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES), names = STR_INIT(PANEL_TEXT_BYTES);
-	size_t all = 0, same = 0;
 
 	for (size_t c = 0; c < v->columns.n; c++)
 		if (row->cells[c].text && (!gravest || row->cells[c].word > gravest->word))
 			gravest = &row->cells[c];
+	return gravest;
+}
+
+/* "10.10.20.101, .102, .103": in the order of the machines, without the start that repeats. */
+static void
+addresses_add(const struct view *v, const struct fact_row *row, struct str *out)
+{
+	const char *before = "";
+
+	for (size_t c = 0; c < v->columns.n; c++) {
+		const char *text = row->cells[c].text;
+
+		if (!text)
+			continue;
+		const char *end = strrchr(text, strchr(text, '.') ? '.' : ':');
+		bool repeats = end && !strncmp(text, before, (size_t)(end - text) + 1);
+
+		str_addf(out, "%s%s", out->len ? ", " : "", repeats ? end : text);
+		before = text;
+	}
+}
+
+/* A row that its columns would cut, and that loses nothing as one text. */
+static bool
+reads_better_merged(const struct view *v, const struct fact_row *row, int w)
+{
+	const struct fact_cell *gravest = gravest_of(v, row);
+	bool cut = false, alike = true;
+
+	for (size_t c = 0; c < v->columns.n; c++) {
+		if (!row->cells[c].text)
+			continue;
+		cut |= text_width(row->cells[c].text) > w;
+		alike &= !strcmp(row->cells[c].text, gravest->text);
+	}
+	return cut && (alike || row->addresses);
+}
+
+/* With too many machines for a column each: the gravest state, and where it is. */
+static void
+merged_paint(const struct view *v, const struct fact_row *row, const struct area *a)
+{
+	const struct fact_cell *gravest = gravest_of(v, row);
+	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES), names = STR_INIT(PANEL_TEXT_BYTES);
+	size_t all = 0, same = 0;
+
 	for (size_t c = 0; gravest && c < v->columns.n; c++) {
 		all += row->cells[c].text != NULL;
 		if (row->cells[c].text && !strcmp(row->cells[c].text, gravest->text))
@@ -69,7 +112,9 @@ merged_paint(const struct view *v, const struct fact_row *row, const struct area
 	}
 	if (!gravest)
 		return;
-	if (all == 1 && is_of_admin_host(v, row))
+	if (row->addresses && same < all)
+		addresses_add(v, row, &text);
+	else if (all == 1 && is_of_admin_host(v, row))
 		str_add(&text, gravest->text);
 	else if (same == all && all > 2)
 		str_addf(&text, _("%s on all %zu machines"), gravest->text, all);
@@ -113,6 +158,8 @@ page_facts_paint(const struct view *v, const struct facts *f, const struct area 
 	int cell = (a->w + 1 - label) / larger(used, 1);
 	bool merged = cell <= CELL_LEAST;
 
+	if (merged && label > a->w - MERGED_LEAST)
+		label = larger(a->w - MERGED_LEAST, LABEL_LEAST + GAP);
 	cell = cell > CELL_MOST ? CELL_MOST : cell;
 	page_section_paint(a, _("Now"));
 	for (size_t c = 0, n = 0; c < v->columns.n && !merged; c++) {
@@ -123,7 +170,8 @@ page_facts_paint(const struct view *v, const struct facts *f, const struct area 
 		n++;
 		heading_paint(a, x, cell - 1, machine_name(v, c));
 		for (size_t i = 0; i < shown; i++)
-			if (f->rows.at[i].cells[c].text && !is_of_admin_host(v, &f->rows.at[i]))
+			if (f->rows.at[i].cells[c].text && !is_of_admin_host(v, &f->rows.at[i]) &&
+			    !reads_better_merged(v, &f->rows.at[i], cell - 1))
 				paint_clip(a, (int)i + 1, x, cell - 1,
 					   view_word_role(f->rows.at[i].cells[c].word),
 					   f->rows.at[i].cells[c].text, CLIP_END);
@@ -132,7 +180,8 @@ page_facts_paint(const struct view *v, const struct facts *f, const struct area 
 		struct area line = area_rows(a, (int)i + 1, 1), rest = area_cols(&line, label, -1);
 
 		paint_clip(&line, 0, 0, label - 1, ROLE_DIM, f->rows.at[i].label, CLIP_END);
-		if (merged || is_of_admin_host(v, &f->rows.at[i]))
+		if (merged || is_of_admin_host(v, &f->rows.at[i]) ||
+		    reads_better_merged(v, &f->rows.at[i], cell - 1))
 			merged_paint(v, &f->rows.at[i], &rest);
 	}
 	if (shown < f->rows.n)

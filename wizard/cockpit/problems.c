@@ -188,6 +188,8 @@ cockpit_notes_add(struct str *out, const struct cockpit *c)
 			str_addf(out, _("%s. F4 shows the command.\n"), note->waiting);
 		} else if (!note->waiting || !updates.len) {
 			advice_add(out, note->text);
+			if (note->quorum_edit && c->host.edits)
+				str_addf(out, " %s", _("Press Q to see it."));
 			str_addc(out, '\n');
 		}
 	}
