@@ -269,6 +269,8 @@ vm_draft_remove(struct vm_draft *d, struct err *err)
 		return err->code;
 	const struct vm *vm = vm_draft_vm(d);
 
+	if (!vm)
+		return 0;
 	d->left = *vm;
 	d->left.disks = (struct items){ 0 };
 	edit_remove(d->model, SECTION_VM, (size_t)(vm - d->model->vms.at), &unused);

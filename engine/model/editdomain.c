@@ -46,7 +46,9 @@ controller_appoint(struct model *m, const char *name, struct str *told)
 
 	if (!m->nodes.n || (first && (!n || (n->roles & ROLE_DC))))
 		return;
-	(n ? n : controller_choose(m))->roles |= ROLE_DC;
+	if (!n && !(n = controller_choose(m)))
+		return;
+	n->roles |= ROLE_DC;
 	if (first)
 		controller_dismiss(m, (size_t)(first - m->nodes.at), told);
 }

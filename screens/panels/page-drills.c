@@ -159,9 +159,12 @@ static bool
 drill_begin(struct chapters *s, const char *id)
 {
 	const struct drill_offer *o = offer_find(s, id);
+	const struct vm *vm = vm_measured(s->w);
 	struct drill_args args = { 0 };
 
-	str_put(args.vm, sizeof args.vm, vm_measured(s->w)->name);
+	if (!o || !vm)
+		return false;
+	str_put(args.vm, sizeof args.vm, vm->name);
 	str_put(args.variant, sizeof args.variant, o->variant);
 	s->w->unattended = s->w->ws.world == WORLD_SIMULATED;
 	bool begun = activity_begin(s->w, o->step, &args);

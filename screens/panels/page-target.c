@@ -295,9 +295,10 @@ lun_missing(struct chapters *s)
 static bool
 lacks_route(struct chapters *s)
 {
-	const struct nas_item *obstacle = look_of(s) ? nas_look_obstacle(look_of(s)) : NULL;
+	const struct nas_look *look = look_of(s);
+	const struct nas_item *obstacle = look ? nas_look_obstacle(look) : NULL;
 
-	return obstacle && obstacle->kind == NAS_PORTAL && look_of(s)->err.code != E_AUTH &&
+	return obstacle && obstacle->kind == NAS_PORTAL && look->err.code != E_AUTH &&
 	       !panel_first_unfinished(s);
 }
 
