@@ -444,7 +444,7 @@ lun_form_open(struct chapters *s)
 	s->fields[n++] = text_field(s, "lun.size");
 	s->fields[n++] = text_field(s, "lun.letter");
 	if (targets_first_attached(&s->w->ws.model) && !s->w->offline && !s->w->change &&
-	    !p->guide.pending.state) {
+	    !p->guide.pending.state && p->ended != ENDED_DONE) {
 		p->disks = lunlook_new(s->w, disks_looked, s);
 		disks_looked(s);
 	}
