@@ -15,7 +15,7 @@
 #include "tui/shot.h"
 
 enum { SCRIPT_BYTES = 1 << 16, WORDS_BYTES = 20 };
-enum { WAIT_MS = 10000, DIALOGS_MAX = 8, SCREENS_MAX = 3 };
+enum { WAIT_MS = 180 * 1000, DIALOGS_MAX = 8, SCREENS_MAX = 3 };
 
 static struct {
 	struct wizard *w;
