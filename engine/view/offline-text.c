@@ -69,14 +69,31 @@ erases_for_good(const struct offline *o)
 	return false;
 }
 
+/* Like difference_revert(), but `left` omits the new VMs, which have their own way back. */
+static size_t
+revert_try(const struct offline *o, struct str *left)
+{
+	struct model *old = (struct model *)(uintptr_t)&o->baseline.model;
+	CLEANUP(model_done) struct model copy = { 0 };
+	struct model edited = o->ws->model; /* shallow, with its own list of VMs */
+	CLEANUP(freep) struct vm *vms = xcalloc(edited.vms.n + 1, sizeof *vms);
+	size_t n = 0;
+
+	for (size_t i = 0; i < edited.vms.n; i++)
+		if (field_object(old, SECTION_VM, edited.vms.at[i].name))
+			vms[n++] = edited.vms.at[i];
+	edited.vms.at = vms;
+	edited.vms.n = n;
+	model_copy(&copy, &o->ws->model);
+	return difference_revert(&copy, old, &edited, left);
+}
+
 /* The first line is the one that matters most. */
 static void
 ways_add(struct str *out, const struct offline *o, struct str *left)
 {
-	CLEANUP(model_done) struct model copy = { 0 };
-
-	model_copy(&copy, &o->ws->model);
-	size_t reverted = difference_revert(&copy, &o->baseline.model, &o->ws->model, left);
+	size_t reverted = revert_try(o, left);
+	bool partly = left->len || has_new(o, SECTION_VM);
 
 	if (erases_for_good(o))
 		str_addf(out, "%s\n", _("None for the erased data, except a backup"));
@@ -86,8 +103,8 @@ ways_add(struct str *out, const struct offline *o, struct str *left)
 	}
 	if (reverted)
 		str_addf(out, "%s\n",
-			 left->len ? _("'bascule revert' takes a part of the edit back")
-				   : _("'bascule revert' takes the edit back"));
+			 partly ? _("'bascule revert' takes a part of the edit back")
+				: _("'bascule revert' takes the edit back"));
 	if (has_new(o, SECTION_VM))
 		str_addf(out, "%s\n", _("'bascule remove' takes a new VM out again"));
 	if (has_new(o, SECTION_LUN) || has_new(o, SECTION_NODE))

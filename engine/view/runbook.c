@@ -99,8 +99,8 @@ heading_print(struct runbook *r, const struct task *t)
 		r->chapter = t->step->chapter;
 		fprintf(r->to, "\n%s## %d. %s\n", deeper, r->chapter->number, r->chapter->title);
 	}
-	task_title(&title, t);
-	fprintf(r->to, "\n%s### %s", deeper, t->undo ? _("Undo: ") : "");
+	forecast_title_add(&title, r->o->forecast, t);
+	fprintf(r->to, "\n%s### ", deeper);
 	markdown_text(r->to, str_text(&title));
 	fprintf(r->to, "\n\n`%s`, ", t->step->id);
 	fprintf(r->to, task_risk(t) >= RISK_DISRUPTIVE ? "**%s**\n" : "%s\n",
@@ -250,7 +250,8 @@ entry_print(struct runbook *r, const struct task *t)
 		return;
 	}
 	heading_print(r, t);
-	purpose_print(r, t->step);
+	if (!t->undo) /* why.txt describes what the step builds */
+		purpose_print(r, t->step);
 	vec_each(other, &r->plan->tasks)
 		if (!r->printed[(*other)->index] && is_same_work(t, *other) &&
 		    has_work(r, *other) && is_ready(r, *other))
