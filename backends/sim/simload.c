@@ -65,8 +65,8 @@ uptime_s(const struct sim *s, const char *vm)
 	const char *since = sim_world_get(&s->world, "since", vm);
 	int64_t seconds = wall_now() - (since ? (uint32_t)atoll(since) : 0);
 
-	/* A key script has a date of its own, which may lie before the start. */
-	return (seconds % YEAR_S + YEAR_S) % YEAR_S + 1;
+	/* A key script has a date of its own. Its screens must not depend on a later start. */
+	return (seconds < 0 ? wall_now() : seconds) % YEAR_S + 1;
 }
 
 static long long
