@@ -12,6 +12,7 @@ enum {
 	TICK_MS = 100,
 	NEVER_MS = 1 << 30,
 	PHASES_MAX = 32,
+	LETTERED_MS = 5000, /* the pause of a live migration with a lettered disk */
 	SHAKE = 50, /* two drills differ by so many per mille at most, either way */
 };
 
@@ -197,21 +198,25 @@ idle_value(const char *name)
 }
 
 /* As predict_live in steps/120-drill/hyperv.ps1: a lettered disk changes owner in the pause. */
-static const char *
-lettered_value(const struct sim *s, const struct task *t, const struct drill_args *a,
-	       const char *name)
+static bool
+moves_lettered_disk(const struct sim *s, const struct task *t, const struct drill_args *a)
 {
 	const struct vm *vm = model_vm(s->model, a->vm);
 	const struct lun *l = vm ? model_lun(s->model, vm->lun) : NULL;
 	const char *connection = drill_text(s, t, "expect.connection", a->variant);
-
-	if (s->model->cluster.platform != PLATFORM_HYPERV || !l || l->csv || !connection ||
-	    strcmp(connection, "kept") != 0)
-		return NULL;
 	const char *outage = drill_text(s, t, "predict.outage", a->variant);
 	uint64_t ms = 0;
+	bool live = connection && !strcmp(connection, "kept") && outage &&
+		    str_to_u64(outage, &ms) && ms <= LETTERED_MS;
 
-	if (!outage || !str_to_u64(outage, &ms) || ms > 5000) /* it does not migrate live */
+	return s->model->cluster.platform == PLATFORM_HYPERV && l && !l->csv && live;
+}
+
+static const char *
+lettered_value(const struct sim *s, const struct task *t, const struct drill_args *a,
+	       const char *name)
+{
+	if (!moves_lettered_disk(s, t, a))
 		return NULL;
 	if (!strcmp(name, "predict.outage"))
 		return "5000";
@@ -515,6 +520,8 @@ guest_is_silent(const struct sim *s, int64_t now)
 	const struct sim_drill *d = &s->drill;
 	int64_t from = drill_due(s, "silence.from"), until = drill_due(s, "silence.until");
 
+	if (from >= 0 && until >= 0 && moves_lettered_disk(s, d->task, &d->args))
+		from = until - (LETTERED_MS - PING_INTERVAL_MS) * d->stretch / 1000;
 	if (from < 0 || drill_is_idle(&d->args, d->owner) || now < from || drill_fault(d, FAULT_FAIL))
 		return false;
 	return until < 0 || drill_fault(d, FAULT_UNFENCED) || now < until;

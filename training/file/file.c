@@ -292,7 +292,7 @@ set_right(struct folder *f, const struct ini_entry *e)
 		return;
 	if (within &&
 	    (sscanf(within, " within %7[0-9] %%", percent) != 1 || !str_to_u64(percent, &number) ||
-	     !number || number > 300 || a->measure.of == QUANTITY_NONE))
+	     !number || number > 200 || a->measure.of == QUANTITY_NONE))
 		notes_add(
 			&f->notes, e->line,
 			_("Write a measurement and a tolerance: power.outage within 30 %"),
