@@ -67,13 +67,16 @@ stage_words(const struct activity *x, const struct drill_view *v, struct str *ou
 		str_addf(out, " %s ", glyph(GLYPH_DOT));
 		duration_add(out, now - v->deed_ms);
 	}
-	str_addf(out, " %s ", glyph(GLYPH_DOT));
 	bool measured = v->deed_ms && v->outage_ms > 0;
+	if (measured || !x->lines.unpredicted)
+		str_addf(out, " %s ", glyph(GLYPH_DOT));
 	if (measured) {
 		str_add(out, _("longest downtime "));
 		duration_add(out, v->outage_ms);
-		str_add(out, ", ");
 	}
+	if (x->lines.unpredicted)
+		return;
+	str_add(out, measured ? ", " : "");
 	if (v->predicted.outage_ms >= 0) {
 		str_add(out, measured ? _("predicted ") : _("predicted downtime "));
 		duration_add(out, v->predicted.outage_ms);

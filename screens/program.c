@@ -435,7 +435,8 @@ working_hint(const struct wizard *w)
 	if (w->stopping)
 		return _("Stopping once the running tasks finish. Ctrl-C again quits now.");
 	if (activity_runs(w))
-		return _("A drill is in progress; d shows it.");
+		return w->setup.host ? _("Ctrl-C restores normal operation and ends the drill.")
+				     : _("A drill is in progress; d shows it.");
 	late_add(w, &late);
 	if (late.len) {
 		snprintf(text, sizeof text,

@@ -61,7 +61,7 @@ list_hint(struct review *s)
 	const struct review_row *r = review_row_selected(s);
 
 	if (!r && s->offline)
-		return _("a previews Add storage, and Q a Quorum move.");
+		return _("Ins previews Add storage, and Q a Quorum move.");
 	if (r && !r->step && s->offline)
 		return _("No machine is contacted. Enter shows each step and its command.");
 	if (r && !r->step)

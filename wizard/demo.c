@@ -238,7 +238,7 @@ demo_play(struct wizard *w, enum demo_scene scene)
 bool
 demo_answers(const struct wizard *w, const struct ask *question, ask_answer_fn answer, void *ctx)
 {
-	if (!w->unattended || w->ws.world != WORLD_SIMULATED)
+	if (!w->unattended || (w->ws.world != WORLD_SIMULATED && !w->setup.host))
 		return false;
 	ask_yes(NULL, question, answer, ctx);
 	return true;

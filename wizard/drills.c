@@ -460,6 +460,7 @@ activity_begin(struct wizard *w, const struct step *s, const struct drill_args *
 		.margin_width = MARGIN_WIDTH,
 		.percent_step = PERCENT_STEP,
 		.reasons = true,
+		.unpredicted = w->setup.host != NULL,
 	};
 	strip_init(&x->strip, 0);
 	pager_init(&x->log);

@@ -108,8 +108,8 @@ wizard_asks_more(const struct wizard *w, const struct ask *question)
 bool
 wizard_asks_once(const struct wizard *w, const struct ask *question)
 {
-	return w->ws.world == WORLD_SIMULATED && w->running && w->mode == MODE_APPLY &&
-	       task_of_kind(w, question);
+	return (w->ws.world == WORLD_SIMULATED || w->setup.host) && w->running &&
+	       w->mode == MODE_APPLY && task_of_kind(w, question);
 }
 
 bool

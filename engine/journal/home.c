@@ -72,6 +72,19 @@ is_example(const char *real)
 	return !strncmp(real, first, (size_t)(strrchr(first, '/') - first) + 1);
 }
 
+/* An exercise's lab VMs have the tutorial's name and address, but are not the account's own lab. */
+static bool
+has_own_history(const char *real, enum world world)
+{
+	if (world != WORLD_LAB)
+		return world == WORLD_SIMULATED && is_example(real);
+	CLEANUP(freep) char *state = paths_state_name();
+	CLEANUP(freep) char *folder = xasprintf("%s/exercises", state ? state : "");
+	CLEANUP(freep) char *exercises = path_real(folder);
+
+	return str_starts(real, exercises) && real[strlen(exercises)] == '/';
+}
+
 /* ---- records ---- */
 
 static void
@@ -285,7 +298,7 @@ home_choose(struct home *h, const struct model *m, const char *path, enum world 
 	struct search s = { .all = &all, .m = m, .world = world, .real = real };
 
 	title_of(m, s.title);
-	s.example = world == WORLD_SIMULATED && is_example(real);
+	s.example = has_own_history(real, world);
 	home_upgrade_record(h->machines, s.title, m, world);
 	records_read(&all, clusters, world);
 	if (world == WORLD_SIMULATED && !s.example)
@@ -450,8 +463,7 @@ home_take(struct home *h, const struct model *m, const char *path, enum world wo
 	if (world == WORLD_SIMULATED)
 		machines_bring(h, &r, m, title, real);
 	const struct record none = { 0 };
-	record_write(h, h->inherited ? &none : &r, m, title, real,
-		     world == WORLD_SIMULATED && is_example(real));
+	record_write(h, h->inherited ? &none : &r, m, title, real, has_own_history(real, world));
 	home_keep_pins(h);
 	record_done(&r);
 }

@@ -203,6 +203,18 @@ task_was_left(const struct task *t, const struct model *old)
 	       (s->data || s->undo_risk == RISK_DESTRUCTIVE);
 }
 
+/* Such a target has its initiators, to which a new LUN is mapped at once. */
+static bool
+target_serves(const struct plan *p, const char *name)
+{
+	struct task *const *t;
+
+	vec_each(t, &p->tasks)
+		if (!(*t)->undo && task_gives(*t, "target.lun") && !strcmp((*t)->lun->target, name))
+			return true;
+	return false;
+}
+
 struct delta
 task_delta(const struct task *t, const struct plan *whole, const struct plan *old)
 {
@@ -213,6 +225,8 @@ task_delta(const struct task *t, const struct plan *whole, const struct plan *ol
 		return (struct delta){ .kind = holds ? DELTA_WORK : DELTA_SAME };
 	if (holds && was)
 		return pair_delta(&(struct pair){ old, whole, was, t });
+	if (!holds && old && task_gives(t, "target.lun") && target_serves(old, t->lun->target))
+		return (struct delta){ DELTA_WORK, "added", NULL };
 	return (struct delta){ .kind = holds || task_is_done_along(t, whole) ? DELTA_SAME
 									      : DELTA_WORK };
 }

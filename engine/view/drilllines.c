@@ -73,7 +73,8 @@ stage_emit(struct drill_lines *n, const struct drill_view *v, int64_t at_ms)
 		text_emit(n, TONE_TITLE, SHAPE_SENTENCE, str_text(&line));
 	} else if (v->stage == DRILL_ASKING) {
 		drill_prediction_add(&line, v);
-		text_emit(n, TONE_TEXT, SHAPE_SENTENCE, str_text(&line));
+		if (!n->unpredicted)
+			text_emit(n, TONE_TEXT, SHAPE_SENTENCE, str_text(&line));
 	} else if (v->stage == DRILL_DOING) {
 		timed_emit(n, v, at_ms, TONE_FAULT, sentence);
 	} else if (v->stage == DRILL_RESTORING) {
@@ -202,7 +203,7 @@ table_emit(struct drill_lines *n, const struct drill *d, const struct drill_view
 	struct err err = { 0 };
 
 	text_emit(n, TONE_TEXT, SHAPE_ROW, "");
-	drill_table(v, n->journal, table_row, n);
+	drill_table(v, n->journal, !n->unpredicted, table_row, n);
 	if (n->journal)
 		journal_drills(n->journal, v->task->step->id, v->args->variant, earlier_emit,
 			       &earlier, &err);

@@ -42,6 +42,7 @@ struct drill_lines {
 	int margin_width;        /* columns for the time or the mark of a condition */
 	int percent_step;        /* progress is shown in steps of this size, at least 1 */
 	bool reasons, output;    /* also show all reasons, and the output of the scripts */
+	bool unpredicted;        /* the user predicts the downtime, and sees no other prediction */
 	bool stopping;           /* set when the user asks to stop */
 
 	int percent;             /* the progress shown last */

@@ -48,6 +48,7 @@ drill_error_add(struct str *out, const struct drill_event *e)
 struct table {
 	void (*line)(void *ctx, bool head, const char *text);
 	void *ctx;
+	size_t columns;
 };
 
 static void
@@ -58,7 +59,7 @@ table_row(const struct table *t, const char *title, int64_t measured, int64_t pr
 	CLEAN_STR line = STR_INIT(LINE_BYTES);
 
 	text_pad(&line, title, TITLE_WIDTH);
-	for (size_t i = 0; i < 3 && cells[i] != NO_CELL; i++) {
+	for (size_t i = 0; i < t->columns && cells[i] != NO_CELL; i++) {
 		CLEAN_STR cell = STR_INIT(64);
 
 		if (cells[i] < 0)
@@ -82,7 +83,7 @@ table_head(const struct table *t, size_t earlier)
 		str_addf(&median, _("median of %zu"), earlier);
 	heads[2] = str_text(&median);
 	text_pad(&line, "", TITLE_WIDTH);
-	for (size_t i = 0; i < 3 && *heads[i]; i++)
+	for (size_t i = 0; i < t->columns && *heads[i]; i++)
 		str_addf(&line, "%*s%s", CELL_WIDTH - text_width(heads[i]), "", heads[i]);
 	t->line(t->ctx, true, str_text(&line));
 }
@@ -109,10 +110,10 @@ phase_predicted(const struct drill_view *v, size_t i)
 }
 
 void
-drill_table(const struct drill_view *v, struct journal *journal,
+drill_table(const struct drill_view *v, struct journal *journal, bool compares,
 	    void (*line)(void *ctx, bool head, const char *text), void *ctx)
 {
-	const struct table t = { line, ctx };
+	const struct table t = { line, ctx, compares ? 3 : 1 };
 	size_t n = 0;
 	int64_t median = journal ? journal_drill_median(journal, v->task->step->id,
 							v->args->variant, DRILL_MEDIAN_OF, &n)

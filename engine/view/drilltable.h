@@ -17,8 +17,8 @@ const char *drill_stage_sentence(enum drill_stage s);
 void drill_said_add(struct str *out, const struct drill_event *e);
 void drill_error_add(struct str *out, const struct drill_event *e);
 /* Measured, predicted, and the median of earlier ones (journal may be NULL), line by line; the
- * first is the head. */
-void drill_table(const struct drill_view *v, struct journal *journal,
+ * first is the head. Without `compares`, only what was measured. */
+void drill_table(const struct drill_view *v, struct journal *journal, bool compares,
 		 void (*line)(void *ctx, bool head, const char *text), void *ctx);
 const char *drill_verdict_sentence(enum drill_verdict v); /* "" = none */
 

@@ -88,48 +88,85 @@ revert_try(const struct offline *o, struct str *left)
 	return difference_revert(&copy, old, &edited, left);
 }
 
-/* The first line is the one that matters most. */
+/* What matters most, for the summary. */
 static void
-ways_add(struct str *out, const struct offline *o, struct str *left)
-{
-	size_t reverted = revert_try(o, left);
-	bool partly = left->len || has_new(o, SECTION_VM);
-
-	if (erases_for_good(o))
-		str_addf(out, "%s\n", _("None for the erased data, except a backup"));
-	if (witness_release(o)) {
-		str_addf(out, _("Cancel the move, until \"%s\" begins"), witness_release(o));
-		str_addc(out, '\n');
-	}
-	if (reverted)
-		str_addf(out, "%s\n",
-			 partly ? _("'bascule revert' takes a part of the edit back")
-				: _("'bascule revert' takes the edit back"));
-	if (has_new(o, SECTION_VM))
-		str_addf(out, "%s\n", _("'bascule remove' takes a new VM out again"));
-	if (has_new(o, SECTION_LUN) || has_new(o, SECTION_NODE))
-		str_addf(out, "%s\n", _("Give a new LUN or node 'state = leaving', and apply"));
-	if (!out->len)
-		str_addf(out, "%s\n", _("Edit the file again, and apply. Nothing shrinks"));
-}
-
-void
-offline_way_back_add(struct str *out, const struct offline *o)
+way_back_gist_add(struct str *out, const struct offline *o)
 {
 	CLEAN_STR left = STR_INIT(TEXT_BYTES);
 
-	ways_add(out, o, &left);
-	for (char *rest = left.s; rest && *rest;) {
-		str_addf(out, _("Stays after a revert: %s"), strsep(&rest, "\n"));
-		str_addc(out, '\n');
+	if (erases_for_good(o))
+		str_add(out, _("None for the erased data, except a backup"));
+	else if (witness_release(o))
+		str_addf(out, _("Cancel the move, until \"%s\" begins"), witness_release(o));
+	else if (revert_try(o, &left))
+		str_add(out, left.len || has_new(o, SECTION_VM)
+				     ? _("'bascule revert' takes a part of the edit back")
+				     : _("'bascule revert' takes the edit back"));
+	else if (has_new(o, SECTION_VM))
+		str_add(out, _("'bascule remove' takes a new VM out again"));
+	else if (has_new(o, SECTION_LUN) || has_new(o, SECTION_NODE))
+		str_add(out, _("Give a new LUN or node 'state = leaving', and apply"));
+	else
+		str_add(out, _("Edit the file again, and apply. Nothing shrinks"));
+}
+
+static void
+removals_add(struct str *steps, const struct offline *o, enum section s)
+{
+	const struct model *now = &o->ws->model;
+	struct model *old = (struct model *)(uintptr_t)&o->baseline.model;
+
+	for (size_t i = 0; i < section_count(now, s); i++) {
+		const char *name = section_title(s, section_at(now, s, i));
+
+		if (field_object(old, s, name))
+			continue;
+		if (s == SECTION_VM)
+			str_addf(steps, _("Run 'bascule remove %s'."), name);
+		else
+			str_addf(steps, _("In the cluster file, give the %s %s 'state = leaving'. "
+					  "Then run 'bascule apply'."),
+				 s == SECTION_LUN ? "LUN" : _("node"), name);
+		str_addc(steps, '\n');
 	}
+}
+
+void
+offline_way_back_add(struct str *before, struct str *steps, const struct offline *o)
+{
+	CLEAN_STR left = STR_INIT(TEXT_BYTES);
+
+	if (erases_for_good(o))
+		str_addf(before, "%s. ", _("None for the erased data, except a backup"));
+	if (witness_release(o)) {
+		str_addf(before, _("Until \"%s\" begins, the button Cancel move of the wizard's "
+				   "panel Quorum move takes the move back."), witness_release(o));
+		str_addc(before, ' ');
+	}
+	str_add(before, _("After the apply, in this order:"));
+	bool reverts = revert_try(o, &left);
+
+	if (reverts)
+		str_addf(steps, "%s\n",
+			 _("Run 'bascule revert', which restores the earlier settings."));
+	else if (erases_for_good(o))
+		str_addf(steps, "%s\n", _("Restore the earlier cluster file, run 'bascule apply', "
+					  "and restore the data from a backup."));
+	else if (!has_new(o, SECTION_VM) && !has_new(o, SECTION_LUN) && !has_new(o, SECTION_NODE))
+		str_addf(steps, "%s.\n", _("Edit the file again, and apply. Nothing shrinks"));
+	for (char *rest = reverts ? left.s : NULL; rest && *rest;) {
+		str_addc(steps, '\t');
+		str_addf(steps, _("Stays after a revert: %s"), strsep(&rest, "\n"));
+		str_addc(steps, '\n');
+	}
+	removals_add(steps, o, SECTION_VM);
+	removals_add(steps, o, SECTION_LUN);
+	removals_add(steps, o, SECTION_NODE);
 }
 
 void
 offline_summary_make(struct review_summary *out, const struct offline *o)
 {
-	CLEAN_STR ways = STR_INIT(TEXT_BYTES), left = STR_INIT(TEXT_BYTES);
-
 	review_summary_make(out, o->forecast, o->of_edit ? REVIEW_EDIT : REVIEW_OFFLINE, "");
 	if (!o->of_edit)
 		return;
@@ -140,8 +177,7 @@ offline_summary_make(struct review_summary *out, const struct offline *o)
 					 "build."));
 		return;
 	}
-	ways_add(&ways, o, &left);
-	str_addn(&out->rows[SUMMARY_WAY_BACK], ways.s, strcspn(ways.s, "\n"));
+	way_back_gist_add(&out->rows[SUMMARY_WAY_BACK], o);
 }
 
 /* ---- notes ---- */

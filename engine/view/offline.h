@@ -38,8 +38,9 @@ const char *offline_reason(const struct offline *o, const struct task *t);
 /* "First build", "Planned changes since the apply of 2027-01-08 11:42" */
 void offline_title_add(struct str *out, const struct offline *o);
 void offline_summary_make(struct review_summary *out, const struct offline *o);
-/* A line for each way to take the edit back, and for each part that stays. */
-void offline_way_back_add(struct str *out, const struct offline *o);
+/* The way back: what to know first, then a line for each step. A line that begins with a tab is a
+ * remark on the step above it. */
+void offline_way_back_add(struct str *before, struct str *steps, const struct offline *o);
 /* The warnings, then what cannot be known offline. */
 void offline_notes(const struct offline *o, offline_note_fn note, void *ctx);
 /* Two lines with the SHA-256 of the files, by which an approved edit is recognised. */

@@ -209,6 +209,18 @@ repository_add(struct str *out, const struct plan *p)
 			backup_place_add(out, p->model);
 }
 
+static bool
+makes_disk(const struct plan *p)
+{
+	struct task **t;
+
+	vec_each(t, &p->tasks)
+		if ((*t)->part != PART_CONTEXT && (*t)->state != TASK_OK && !(*t)->undo &&
+		    (task_gives(*t, "vm.disk") || task_gives(*t, "demo.offered")))
+			return true;
+	return false;
+}
+
 /* The file of an adopted cluster does not describe its fencing. */
 static void
 failover_add(struct str *out, const struct model *m)
@@ -235,7 +247,8 @@ review_notes(const struct workspace *ws, const struct plan *p, bool whole,
 	review_unscripted_add(&texts[UNSCRIPTED], ws, whole);
 	lun_lost_add(&texts[LUN_LOST], p);
 	repository_add(&texts[REPOSITORY], p);
-	demoguest_note_add(&texts[DEMO_GUEST], &ws->model, ws->world);
+	if (makes_disk(p))
+		demoguest_note_add(&texts[DEMO_GUEST], &ws->model, ws->world);
 	failover_add(&texts[FAILOVER], &ws->model);
 	for (int i = 0; i < COUNT; i++) {
 		if (texts[i].len)

@@ -1,6 +1,7 @@
 /* The document of an edit, for the person who approves it. */
 #include "engine/view/runbook.h"
 
+#include <string.h>
 #include "base/nls.h"
 #include "engine/view/filediff.h"
 #include "engine/view/markdown.h"
@@ -72,6 +73,28 @@ summary_print(FILE *to, const struct offline *o)
 }
 
 static void
+way_back_print(FILE *to, const struct offline *o)
+{
+	CLEAN_STR before = STR_INIT(TEXT_BYTES), steps = STR_INIT(TEXT_BYTES);
+	int number = 0;
+
+	section_print(to, _("Way back"));
+	offline_way_back_add(&before, &steps, o);
+	markdown_text(to, before.s);
+	fputs("\n\n", to);
+	for (char *rest = steps.s; rest && *rest;) {
+		const char *line = strsep(&rest, "\n");
+
+		if (*line == '\t')
+			fputs("   - ", to);
+		else
+			fprintf(to, "%d. ", ++number);
+		markdown_text(to, line + (*line == '\t'));
+		fputc('\n', to);
+	}
+}
+
+static void
 diff_print(FILE *to, const struct offline *o)
 {
 	CLEAN_STR diff = STR_INIT(TEXT_BYTES);
@@ -100,14 +123,9 @@ approval_print(FILE *to, const struct offline *o)
 void
 runbook_edit_print(FILE *to, const struct offline *o, unsigned flags)
 {
-	CLEAN_STR ways = STR_INIT(TEXT_BYTES);
-
 	summary_print(to, o);
-	if (o->edits.len) {
-		section_print(to, _("Way back"));
-		offline_way_back_add(&ways, o);
-		markdown_list(to, ways.s);
-	}
+	if (o->edits.len)
+		way_back_print(to, o);
 	diff_print(to, o);
 	if (forecast_listed(o->forecast)) {
 		section_print(to, _("Commands"));

@@ -116,7 +116,8 @@ offers_of(struct chapters *s)
 	const struct activity *x = drill_shown(s, &v);
 	int64_t ended = x && !x->runs ? v.ended_ms : 0;
 
-	if (p->read_for != ended)
+	/* The journal has a drill that still runs as one that was interrupted. */
+	if (p->read_for != ended && (p->read_for < 0 || !x || !x->runs))
 		drill_offers_fill(s->w, &p->offers);
 	p->read_for = ended;
 	return &p->offers;
@@ -316,13 +317,14 @@ result_say(struct page_lines *out, const struct activity *x, const struct drill_
 		  predicted = STR_INIT(64);
 	bool passed = v->verdict == DRILL_PASSED;
 
-	str_addf(&text, _("%s: %s"), v->task->step->title, activity_verdict(x, v));
+	str_addf(&text, _("%s: %s"), v->task->step->title,
+		 v->stage == DRILL_ENDED ? activity_verdict(x, v) : _(drill_stage_words[v->stage]));
 	str_add(&text, ". ");
 	duration_add(&measured, v->outage_ms);
 	duration_add(&predicted, v->predicted.outage_ms);
-	if (v->deed_ms && v->predicted.outage_ms >= 0)
+	if (v->deed_ms && v->predicted.outage_ms >= 0 && !x->lines.unpredicted)
 		str_addf(&text, _("Downtime %s, predicted %s."), measured.s, predicted.s);
-	page_say(out, passed ? ROLE_OK : ROLE_WARN, str_text(&text));
+	page_say(out, passed ? ROLE_OK : x->runs ? ROLE_BUSY : ROLE_WARN, str_text(&text));
 	if (v->err->code)
 		page_say(out, ROLE_TEXT, v->err->what);
 	for (size_t i = 0; !passed && !v->err->code && i < v->nconditions; i++)

@@ -314,7 +314,7 @@ right_button(struct chapters *s)
 	const struct lun_page *p = lun_page_of(s);
 	const struct lun_change *c = pending(s);
 	const char *lists = _("Enter lists the changes before any is made.");
-	bool simulated = s->w->ws.world == WORLD_SIMULATED;
+	bool direct = s->w->ws.world == WORLD_SIMULATED || s->w->setup.host;
 
 	if (!c && pending_any(s, lun_page_of(s)))
 		return (struct page_button){ _("Go there"), _("Enter shows the unfinished change."),
@@ -333,11 +333,11 @@ right_button(struct chapters *s)
 	if (c)
 		return (struct page_button){
 			c->use == LUN_QUORUM ? _("Resume move") : _("Resume change"),
-			simulated ? _("Enter does what is left of the change.") : lists,
+			direct ? _("Enter does what is left of the change.") : lists,
 			apply_press };
 	return (struct page_button){
 		_("Apply"),
-		simulated ? _("Enter applies this change. Up edits the settings.") : lists,
+		direct ? _("Enter applies this change. Up edits the settings.") : lists,
 		apply_press };
 }
 

@@ -285,7 +285,8 @@ panel_selection(struct chapters *s, const char *only[2], struct selection *ret)
 const char *
 panel_hint(struct chapters *s)
 {
-	bool settings = panel_form_update(s), simulated = s->w->ws.world == WORLD_SIMULATED;
+	bool settings = panel_form_update(s);
+	bool direct = s->w->ws.world == WORLD_SIMULATED || s->w->setup.host;
 	const struct page_type *type = page_type(s, s->page);
 	const char *hint = type->hint ? type->hint(s) : NULL;
 	struct page_button own;
@@ -306,7 +307,7 @@ panel_hint(struct chapters *s)
 		return own.hint;
 	switch (s->focus == ON_NEXT ? panel_right(s) : panel_middle(s)) {
 	case PRESS_APPLY:
-		if (!simulated)
+		if (!direct)
 			return settings ? _("Enter lists the changes before any is made. Up edits "
 					    "the settings.")
 					: _("Enter lists the changes before any is made.");

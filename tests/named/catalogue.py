@@ -20,6 +20,7 @@ SPECIAL = {
     'lab/write-cache-12': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh write-cache',
     'lab/machines': 'tests/lab/lab.test lab',
     'lab/wizard': 'tests/lab/wizard-lab.test lab tutorial',
+    'lab/course': 'tests/lab/course-lab.test lab',
     'lab/teacher': 'tests/lab/exercise-lab.test lab',
     'lab/upgrade': 'EARLIER=$(tests/support/release.sh 36ce550) BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh upgrade',
     'lab/debian-upgrade': 'BASCULE_LAB_DEBIAN=12 sh tests/lab/labcase.sh debian-upgrade',

@@ -53,7 +53,7 @@ EVIDENCE = {
     '[changes with `virsh`]': ('overlay overlay-failover', 'overlay overlay-failover', ''),
     'a power cut of a target': ('write-cache write-cache-12', '', ''),
     'placement wishes': ('', '', 'update'),
-    'exercises': ('exercise-*', '', 'course exercises'),
+    'exercises': ('exercise-* course', '', 'course exercises'),
 }
 
 

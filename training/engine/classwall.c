@@ -7,19 +7,40 @@
 
 enum { LABEL_COLUMNS = 14 };
 
-/* The first answer is the prediction: later ones have seen the measure. -1 = none. */
+/* The number in the first event of this kind about the question. -1 = none. */
+static int64_t
+first_number(const struct trainee *t, const struct exercise *ex, const struct exercise_ask *a,
+	     const char *what)
+{
+	const struct logbook_event *e;
+	uint64_t n;
+	vec_each(e, &t->book.events)
+		if (!strcmp(e->exercise, ex->id) && !strcmp(e->what, what) &&
+		    !strcmp(e->args[LOGGED_QUESTION], a->id))
+			return str_to_u64(e->args[LOGGED_ANSWER], &n) && n < INT32_MAX ? (int64_t)n
+										       : -1;
+	return -1;
+}
+
+/* The first answer is the prediction: later ones have seen the measure. Negative = none. */
 static int64_t
 predicted_ms(const struct trainee *t, const struct exercise *ex, const struct exercise_ask *a)
 {
-	const struct logbook_event *e;
-	uint64_t seconds;
-	vec_each(e, &t->book.events)
-		if (!strcmp(e->exercise, ex->id) && !strcmp(e->what, "answer") &&
-		    !strcmp(e->args[LOGGED_QUESTION], a->id))
-			return str_to_u64(e->args[LOGGED_ANSWER], &seconds) && seconds < INT32_MAX
-				       ? (int64_t)seconds * 1000
-				       : -1;
-	return -1;
+	return first_number(t, ex, a, "answer") * 1000;
+}
+
+/* The mean of the drills that the trainees have watched on their own clusters. 0 = none. */
+static int64_t
+watched_ms(const struct classroom *c, const struct exercise *ex, const struct exercise_ask *a)
+{
+	struct trainee *const *t;
+	int64_t sum = 0, n = 0;
+	vec_each(t, &c->trainees) {
+		int64_t ms = first_number(*t, ex, a, "measured");
+		sum += ms > 0 ? ms : 0;
+		n += ms > 0;
+	}
+	return n ? sum / n : 0;
 }
 
 static bool
@@ -56,10 +77,11 @@ question_add(const struct classroom *c, const struct services *sv, const struct 
 	exercise_full_name_add(ex, &name);
 	CLEANUP(freep) char *heading = xasprintf(_("%s: %s"), str_text(&name), said_text(&a->text));
 	CLEAN_STR text = STR_INIT(2048);
-	struct wall w = { 0 };
+	struct wall w = { .measured_ms = watched_ms(c, ex, a) };
 	if (!s)
 		return;
-	if (stage_measure(s, &a->measure, &w.measured_ms, &text, &err) && w.measured_ms > 0) {
+	if ((w.measured_ms || stage_measure(s, &a->measure, &w.measured_ms, &text, &err)) &&
+	    w.measured_ms > 0) {
 		stage_text(s, heading, &text);
 		w.heading = str_text(&text);
 		predictions_count(c, ex, a, &w);

@@ -49,6 +49,11 @@ steps_hold(const struct stage *s, const struct exercise_goal *g, struct str *why
 		str_addf(why, _("%s, %s: %s"), f->title, f->node, *f->reason ? f->reason : _("to do"));
 		return false;
 	}
+	/* A chapter of tests, or one that the lab's image has done, holds from the start. */
+	if (s->ex->subject == SUBJECT_TUTORIAL && s->ex->panel && !s->work->build.changed) {
+		str_add(why, _("not applied yet"));
+		return false;
+	}
 	vec_each(f, &s->findings)
 		if (word_in(g->what, f->step->id))
 			return true;

@@ -101,6 +101,19 @@ file_make(const struct stage *s, const char *path, bool reached, struct err *err
 	return err->code;
 }
 
+/* Opens the file for machines that are new: nothing that was recorded of the old ones holds. */
+static int
+workspace_renew(struct workspace *ws, const char *path, enum world world, struct err *err)
+{
+	if (workspace_read(ws, path, note_keep_first, err) || workspace_world(ws, world, err) ||
+	    workspace_catalog(ws, note_keep_first, err) || workspace_record(ws, err))
+		return err->code;
+	unlink(ws->pins);
+	edits_forget(ws);
+	journal_era_begin(ws->journal);
+	return 0;
+}
+
 /* ---- simulated machines ---- */
 
 static void
@@ -169,15 +182,10 @@ machines_make(const struct stage *s, const char *path, bool reached, struct err 
 
 	workspace_init(&ws, s->ws.sv, NULL);
 	loop_clock_virtual(ws.loop, 0);
-	if (!workspace_read(&ws, path, note_keep_first, err) &&
-	    !workspace_world(&ws, WORLD_SIMULATED, err) &&
-	    !workspace_catalog(&ws, note_keep_first, err) && !workspace_record(&ws, err)) {
+	if (!workspace_renew(&ws, path, WORLD_SIMULATED, err)) {
 		const struct world_setup setup = { .world = WORLD_SIMULATED,
 						   .folder = ws.home.machines, .anew = true };
 
-		unlink(ws.pins);
-		edits_forget(&ws);
-		journal_era_begin(ws.journal);
 		if (!ws.sv->world_open(ws.loop, &ws.model, &setup, err))
 			start_apply(s, &ws, reached, err);
 		ws.sv->world_close();
@@ -200,9 +208,13 @@ lab_open(struct kept_cluster *k, struct tutor *t, bool anew, struct err *err)
 
 	if (!lab)
 		return err->code;
-	if ((anew || access(k->path, F_OK) || !stage_is_set(lab)) && !stage_set_plain(lab, err)) {
-		unlink(lab->pins);
-		file_make(t->stage, k->path, false, err);
+	if (anew || access(k->path, F_OK) || !stage_is_set(lab)) {
+		struct workspace ws;
+
+		workspace_init(&ws, t->sv, NULL);
+		if (!stage_set_plain(lab, err) && !file_make(t->stage, k->path, false, err))
+			workspace_renew(&ws, k->path, WORLD_LAB, err);
+		workspace_done(&ws);
 	}
 	stage_free(lab);
 	return err->code;

@@ -1,7 +1,7 @@
 /* What a trainee did, one event a line in a text file that only ever grows:
  *   SECONDS-SINCE-1970 <TAB> EXERCISE <TAB> WHAT [<TAB> ARGUMENT…]
  * begin · look N · hint N · answer QUESTION ANSWER right|near|wrong [MISTAKE] · solved · shown ·
- * reset · do COMMAND (work.h, escaped) [SITE [- TRAP]];
+ * reset · do COMMAND (work.h, escaped) [SITE [- TRAP]] · measured QUESTION MILLISECONDS;
  * on lab VMs: machines PLACE · check - - right|wrong [MISTAKE]; in an exam:
  * exam SEED MINUTES ID,ID… [QUESTIONS] and extend MINUTES (both of the exercise "-") ·
  * paper QUESTION ANSWER right|near|wrong [MISTAKE] */

@@ -368,6 +368,14 @@ tutor_answer(struct tutor *t, const struct exercise_ask *a, const char *typed, s
 	return note_down(t, "solved", NULL, err) ? err->code : simulated_check(t, err);
 }
 
+int
+tutor_measured(struct tutor *t, const struct exercise_ask *a, int64_t outage_ms, struct err *err)
+{
+	CLEANUP(freep) char *ms = xasprintf("%lld", (long long)outage_ms);
+	stage_measured(t->stage, a->measure.name, outage_ms);
+	return note_down(t, "measured", (const char *const[]){ a->id, ms, NULL }, err);
+}
+
 static int
 not_now(struct tutor *t, struct err *err)
 {

@@ -62,6 +62,9 @@ void tutor_remains(const struct tutor *t, struct str *out);
 /* The exercise to offer after the open one: the next that is not done yet; NULL = none. */
 const struct exercise *tutor_next(const struct tutor *t);
 int tutor_answer(struct tutor *t, const struct exercise_ask *a, const char *typed, struct err *err);
+/* Takes the downtime of a drill that the trainee has watched, for the judge and the report. */
+int tutor_measured(struct tutor *t, const struct exercise_ask *a, int64_t outage_ms,
+		   struct err *err);
 /* A command of work.h, after which the goals are judged. */
 int tutor_do(struct tutor *t, const char *command, struct err *err);
 /* Judges the goals by what the wizard has found; with `applied`, it records that apply. */

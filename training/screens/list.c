@@ -91,8 +91,9 @@ row_cell(void *ctx, size_t row, int column, struct str *out, enum role *role)
 		*role = ROLE_DIM;
 		break;
 	default:
-		progress_words(&p, out);
-		if (!p.began && !(ex->places & 1u << PLACE_SIMULATED))
+		if (p.began)
+			str_add(out, progress_state(&p));
+		else if (!(ex->places & 1u << PLACE_SIMULATED))
 			str_add(out, _("needs lab VMs"));
 		*role = progress_earned(&p) ? ROLE_OK : p.began ? ROLE_TEXT : ROLE_DIM;
 	}

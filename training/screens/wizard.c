@@ -167,8 +167,8 @@ drill_ended(struct hosted *h, struct err *err)
 			_("The drill did not pass, so your prediction was not counted."));
 		return;
 	}
-	stage_measured(t->stage, a->measure.name, v.outage_ms);
-	if (tutor_answer(t, a, str_text(&h->predicted), err))
+	if (tutor_measured(t, a, v.outage_ms, err) ||
+	    tutor_answer(t, a, str_text(&h->predicted), err))
 		return;
 	judge_answer(t->stage, a, t->progress.given, &j, err);
 	judge_words(t->stage, a, t->progress.given[h->asked], &given);

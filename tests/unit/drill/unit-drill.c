@@ -343,7 +343,7 @@ assert_phase_rows(const char *nonce, int64_t start_ms, int64_t answer_ms, const 
 	drill_phase_add(&d, "start", "n2", start_ms);
 	drill_phase_add(&d, "answer", "", answer_ms);
 	drill_view(&d, &v);
-	drill_table(&v, NULL, keep_phase_row, &rows);
+	drill_table(&v, NULL, true, keep_phase_row, &rows);
 	assert_string_equal(str_text(&rows), expected);
 	vec_free(&d.phases);
 }
