@@ -40,7 +40,7 @@
 #include "wizard/demo.h"
 
 /* Seconds of the simulated world in a real one: long enough to be watched, not to be waited for. */
-enum { WIZARD_SPEED = 10 };
+enum { WIZARD_SPEED = 10 * 1000 }; /* as for loop_clock_virtual() */
 
 /* What the words before, between and after the verb's own say. */
 struct globals {

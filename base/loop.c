@@ -296,12 +296,12 @@ loop_clock_real(struct loop *l)
 	l->is_virtual = false;
 }
 
-/* Virtual milliseconds that pass in a real one; 0 = time jumps to the next timer. What
+/* Virtual milliseconds that pass in a real second; 0 = time jumps to the next timer. What
  * is real must not see its deadline run faster than itself. */
 static int64_t
 loop_rate(const struct loop *l, bool held)
 {
-	return !l->is_virtual || held || l->awaited ? 1 : l->speed;
+	return !l->is_virtual || held || l->awaited ? 1000 : l->speed;
 }
 
 /* How long to sleep, in real milliseconds: 0 = there is work, -1 = without end. */
@@ -314,7 +314,7 @@ loop_sleep_ms(const struct loop *l, int max_ms, int64_t rate)
 		return 0;
 	if (l->timers.n) {
 		ms = l->timers.at[0].due_ms - loop_now_ms(l);
-		ms = ms <= 0 || !rate ? 0 : (ms + rate - 1) / rate;
+		ms = ms <= 0 || !rate ? 0 : (ms * 1000 + rate - 1) / rate;
 	}
 	if (max_ms >= 0 && (ms < 0 || ms > max_ms))
 		ms = max_ms;
@@ -358,8 +358,10 @@ loop_sleep(struct loop *l, int64_t ms, int64_t rate, bool may_jump)
 		signal_pending[signo] = 1;
 	if (!l->is_virtual)
 		return n > 0;
+	int64_t slept_us = clock_us() - start_us;
+
 	if (rate)
-		l->virtual_us += (clock_us() - start_us) * rate;
+		l->virtual_us += slept_us / 1000 * rate + slept_us % 1000 * rate / 1000;
 	else if (may_jump && n == 0 && !l->deferred.n && l->timers.n && !l->stop &&
 		 l->timers.at[0].due_ms > loop_now_ms(l))
 		l->virtual_us = l->timers.at[0].due_ms * 1000;

@@ -47,7 +47,7 @@ void loop_signal(struct loop *l, int signo, loop_fn fn, void *ctx);
 /* Milliseconds of a clock that never goes backwards. */
 int64_t loop_now_ms(const struct loop *l);
 /* From now on time stands still while there is work and moves on to the next timer when
- * there is none. speed 0 = jump at once; N = N virtual seconds a real one. While a held
+ * there is none. speed 0 = jump at once; N = N virtual milliseconds a real second. While a held
  * thread, a child or a descriptor that is not idle is waited for, a virtual second lasts
  * a real one. */
 void loop_clock_virtual(struct loop *l, unsigned speed);

@@ -5,7 +5,7 @@
 #include "base/nls.h"
 #include "engine/run/run.h"
 
-enum { TTY_SPEED = 20, LOCK_WAIT_MS = 5000, LOCK_HURRIED_MS = 500, LOCK_POLL_MS = 100 };
+enum { TTY_SPEED = 20 * 1000, LOCK_WAIT_MS = 5000, LOCK_HURRIED_MS = 500, LOCK_POLL_MS = 100 };
 
 static void
 step_error(void *ctx, int line, const struct err *err)

@@ -17,7 +17,7 @@
 #include "engine/view/forecast-memory.h"
 #include "engine/view/viewcommands.h"
 
-enum { TTY_SPEED = 20, QUESTION_LINES = 16 };
+enum { TTY_SPEED = 20 * 1000, QUESTION_LINES = 16 };
 
 struct execution {
 	struct session *s;

@@ -3,13 +3,16 @@
 
 #include <getopt.h>
 #include <string.h>
+#include <strings.h>
 #include "base/nls.h"
 #include "base/str.h"
 #include "base/text.h"
 #include "cli/current.h"
 #include "cli/verb.h"
+#include "engine/model/notation.h"
 
 enum { OPTIONS_MAX = 64 }; /* of one command */
+enum { NUMBER_MAX = 100000 };
 
 const struct option_row options_none[] = { { 0 } };
 const char *const option_worlds[] = { "real", "lab", "simulated", NULL };
@@ -58,9 +61,12 @@ option_find(const struct verb_entry *v, const char *name, size_t n)
 static bool
 choice_store(const struct option_row *r, const char *text, int *ret)
 {
+	const char *word = text, *answer = notation_yes_or_no(text);
 	size_t n = 0;
+	if (r->choices == option_colors && word_in("yes no", answer))
+		word = strcmp(answer, "yes") ? "never" : "always";
 	for (; r->choices[n]; n++) {
-		if (strcmp(r->choices[n], text))
+		if (strcasecmp(r->choices[n], word))
 			continue;
 		*ret = (int)n;
 		return true;
@@ -84,10 +90,36 @@ list_store(struct options *o, struct words *list, const char *text)
 }
 
 static bool
+duration_store(const struct option_row *r, const char *text, enum duration_unit unit, int *ret)
+{
+	struct err err = { 0 };
+	uint64_t n;
+	if (duration_read(text, (struct duration_range){ unit, 0, NUMBER_MAX }, &n, &err)) {
+		input_refused("%s--%s: %s\n  %s\n", _("bascule: "), r->name, err.what, err.hint);
+		return false;
+	}
+	*ret = (int)n;
+	return true;
+}
+
+static bool
+number_store(const struct option_row *r, const char *text, int *ret)
+{
+	int64_t thousandths;
+	if (!decimal_parse(text, &thousandths) || thousandths > 1000 * NUMBER_MAX ||
+	    (r->type == OPTION_NUMBER && thousandths % 1000)) {
+		input_refused(_("bascule: '--%s=%s' is not a number from 0 to 100000\n"), r->name,
+			      text);
+		return false;
+	}
+	*ret = (int)(r->type == OPTION_NUMBER ? thousandths / 1000 : thousandths);
+	return true;
+}
+
+static bool
 option_store(struct options *o, const struct option_row *r, const char *text)
 {
 	void *member = (char *)o + r->offset;
-	uint64_t number = 0;
 	switch (r->type) {
 	case OPTION_FLAG:
 		if (r->arg && strcmp(text, r->arg)) {
@@ -107,13 +139,12 @@ option_store(struct options *o, const struct option_row *r, const char *text)
 			vec_push(&o->confirm, text);
 		return true;
 	case OPTION_NUMBER:
-		if (!str_to_u64(text, &number) || number > 100000) {
-			input_refused(_("bascule: '--%s=%s' is not a number from 0 to 100000\n"),
-				r->name, text);
-			return false;
-		}
-		*(int *)member = (int)number;
-		return true;
+	case OPTION_FACTOR:
+		return number_store(r, text, member);
+	case OPTION_SECONDS:
+		return duration_store(r, text, DURATION_SECONDS, member);
+	case OPTION_MINUTES:
+		return duration_store(r, text, DURATION_MINUTES, member);
 	case OPTION_CHOICE:
 		o->world_given |= member == &o->world;
 		return choice_store(r, text, member);

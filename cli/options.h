@@ -52,7 +52,7 @@ struct options {
 	int timeout_s;                                    /* of `probe`, `health`; 0 = its own */
 	bool probe, wait;                                 /* of `nas` */
 	const char *faults;
-	int speed; /* virtual seconds per real one; 0 = at once; -1 = by the terminal */
+	int speed; /* virtual ms per real second; 0 = at once; -1 = by the terminal */
 	bool nagios;            /* of `check`, as the next */
 	const char *prometheus; /* file; "-" = stdout */
 	const char *html; /* of `report` */
@@ -81,7 +81,11 @@ struct options {
 	const char *shot;
 };
 
-enum option_type { OPTION_FLAG, OPTION_TEXT, OPTION_LIST, OPTION_NUMBER, OPTION_CHOICE };
+enum option_type {
+	OPTION_FLAG, OPTION_TEXT, OPTION_LIST, OPTION_NUMBER, OPTION_CHOICE,
+	OPTION_SECONDS, OPTION_MINUTES, /* a duration, stored as an int of that unit */
+	OPTION_FACTOR,                  /* stored as an int of thousandths */
+};
 
 struct option_row {
 	const char *name; /* "through" */
@@ -124,7 +128,7 @@ extern const char *const option_worlds[], *const option_colors[], *const option_
 	{ "secrets", 0, N_("FILE|fd:N"), OPTION_TEXT, OPTION_AT(secrets), \
 	  N_("read passwords from NAME=VALUE lines"), NULL }
 #define OPT_SPEED \
-	{ "speed", 0, N_("N"), OPTION_NUMBER, OPTION_AT(speed), \
+	{ "speed", 0, N_("N"), OPTION_FACTOR, OPTION_AT(speed), \
 	  N_("simulation speed factor; 0 = as fast as possible"), NULL }
 #define OPT_DRY_RUN \
 	{ "dry-run", 'n', NULL, OPTION_FLAG, OPTION_AT(dry), \

@@ -20,7 +20,7 @@
 #include "engine/view/drilloffer.h"
 #include "engine/view/wording.h"
 
-enum { TTY_SPEED = 20 };
+enum { TTY_SPEED = 20 * 1000 };
 
 struct activity {
 	struct session *s;

@@ -52,7 +52,7 @@ health_refused(const struct options *o, int code)
 }
 
 static const struct option_row health_options[] = {
-	{ "max-age", 0, N_("SECONDS"), OPTION_NUMBER, OPTION_AT(timeout_s),
+	{ "max-age", 0, N_("SECONDS"), OPTION_SECONDS, OPTION_AT(timeout_s),
 	  N_("an older status is UNKNOWN (default: 300)"), NULL },
 	{ 0 },
 };

@@ -323,7 +323,7 @@ static const struct option_row nas_options[] = {
 	  N_("probe the NAS and tick off what is right"), NULL },
 	{ "wait", 0, NULL, OPTION_FLAG, OPTION_AT(wait),
 	  N_("probe again until everything is right"), NULL },
-	{ "timeout", 0, N_("S"), OPTION_NUMBER, OPTION_AT(timeout_s),
+	{ "timeout", 0, N_("S"), OPTION_SECONDS, OPTION_AT(timeout_s),
 	  N_("stop waiting after so many seconds"), NULL },
 	OPT_WORLD, OPT_SPEED, OPT_SECRETS, OPT_JSON,
 	{ 0 },

@@ -345,7 +345,7 @@ static const struct option_row probe_options[] = {
 	  N_("CHAP user; its secret is chap.USER in --secrets"), NULL },
 	{ "via", 0, N_("NODE"), OPTION_TEXT, OPTION_AT(via),
 	  N_("connect through this node of the cluster file"), NULL },
-	{ "timeout", 0, N_("S"), OPTION_NUMBER, OPTION_AT(timeout_s),
+	{ "timeout", 0, N_("S"), OPTION_SECONDS, OPTION_AT(timeout_s),
 	  N_("overall timeout in seconds (default: 10)"), NULL },
 	OPT_JSON,
 	{ 0 },

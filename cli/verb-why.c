@@ -1,12 +1,14 @@
 /* bascule why: the incidents in the logs of all machines, and their causes. */
 #include "cli/verb.h"
 
+#include <ctype.h>
 #include <signal.h>
 #include <time.h>
 #include "base/nls.h"
 #include "cli/actionfront.h"
 #include "cli/jsonl.h"
 #include "engine/incident/incident.h"
+#include "engine/model/duration.h"
 #include "engine/view/wording.h"
 
 enum { TEXT_MAX = 64 * 1024 * 1024, COLUMNS = 80 };
@@ -145,6 +147,27 @@ interrupted(void *ctx)
 	loop_stop(front->ws->loop);
 }
 
+/* "2h" is a duration, but "14h30" is also how French writes a time of day. */
+static int
+time_check(const char *text, struct err *err)
+{
+	unsigned minutes;
+	int64_t ms;
+
+	if (!text)
+		return 0;
+	if (french_time_parse(text, &minutes) && isdigit((unsigned char)text[strlen(text) - 1])) {
+		err_set(err, E_INPUT, _("'%s' may be a time of day or a duration"), text);
+		err_hint(err, _("Write %02u:%02u for the time, or %uh%02umin for the duration."),
+			 minutes / 60, minutes % 60, minutes / 60, minutes % 60);
+		return E_INPUT;
+	}
+	if (duration_parse(text, DURATION_NONE, &ms) && ms % 1000)
+		return err_set(err, E_INPUT, _("'%.80s' is not a whole number of %s"), text,
+			       _("seconds"));
+	return 0;
+}
+
 static bool
 arguments_read(const struct model *m, const char *about, const struct options *o, int64_t *seconds,
 	       int64_t *until)
@@ -152,6 +175,10 @@ arguments_read(const struct model *m, const char *about, const struct options *o
 	const char *since = o->since;
 	struct err err = { 0 };
 
+	if (time_check(since, &err) || time_check(o->until, &err)) {
+		err_print(&err);
+		return false;
+	}
 	if (about && !model_vm(m, about) && !model_node(m, about)) {
 		err_set(&err, E_INPUT, _("the cluster file has no VM or node '%s'"), about);
 		err_hint(&err, _("'bascule status' lists them."));

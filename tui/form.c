@@ -204,11 +204,6 @@ ask(const struct form_field *ff, const char *text, struct err *e)
 	if (form_has_editor(ff) && ff->type != FORM_LIST &&
 	    editor_check_length(text, limit_of(ff), e))
 		return E_INPUT;
-	if (ff->type == FORM_NUMBER && text[strspn(text, "0123456789")]) {
-		err_set(e, E_INPUT, _("'%.80s' is not a number"), text);
-		err_hint(e, _("Write digits only."));
-		return E_INPUT;
-	}
 	return ff->validate ? ff->validate(ff, text, e) : 0;
 }
 

@@ -16,7 +16,7 @@
 enum form_type {
 	FORM_HEADING, /* only its label, never focused */
 	FORM_TEXT,
-	FORM_NUMBER, /* text of digits */
+	FORM_NUMBER, /* a short text, which `validate` or `set` parses */
 	FORM_SECRET, /* get() appends anything when there is one, never the secret itself */
 	FORM_BOOL,   /* "yes" or "no" */
 	FORM_CHOICE, /* one of the choices */

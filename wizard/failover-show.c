@@ -24,7 +24,7 @@ now_ms(const struct failover_show *f)
 static int64_t
 second_ms(const struct failover_show *f)
 {
-	return 1000 * (int64_t)(f->x->w->setup.speed ? f->x->w->setup.speed : 1);
+	return f->x->w->setup.speed ? f->x->w->setup.speed : 1000;
 }
 
 static bool

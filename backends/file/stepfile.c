@@ -8,6 +8,7 @@
 #include "backends/file/stepfile.h"
 #include "base/nls.h"
 #include "base/str.h"
+#include "engine/model/duration.h"
 
 enum { NAMES_MAX = 16 };
 
@@ -336,10 +337,12 @@ stepfile_key_find(const struct stepfile_key *keys, const char *name)
 void
 stepfile_seconds(struct reader *r, const struct ini_entry *e, int *at)
 {
+	const struct duration_range range = { DURATION_SECONDS, 0, 86400 };
+	struct err err = { 0 };
 	uint64_t n;
 
-	if (!str_to_u64(e->value, &n) || n > 86400)
-		notes_add(&r->notes, e->line, NULL, _("'%s' is not a number of seconds"), e->value);
+	if (duration_read(e->value, range, &n, &err))
+		notes_add(&r->notes, e->line, err.hint, "%s", err.what);
 	else
 		*at = (int)n;
 }

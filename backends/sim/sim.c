@@ -13,6 +13,7 @@
 #include "backends/sim/simlog.h"
 #include "backends/sim/simversions.h"
 #include "base/nls.h"
+#include "engine/model/timezone.h"
 
 enum {
 	CONNECT_MS = 250,  /* the first exec on a node */
@@ -213,6 +214,14 @@ vm_stays_down(const struct exec *e, const struct task *t)
 		!simcluster_start(e->on->sim, t->vm, true));
 }
 
+/* A simulated node has the time zones of the admin host. */
+static bool
+zone_is_unknown(const struct exec *e, const struct task *t)
+{
+	return !t->undo && task_gives(t, "timezone") &&
+	       timezone_check(e->on->sim->model->cluster.timezone, NULL);
+}
+
 /* What the step prints, a part at each tick. */
 static void
 exec_job_lines(struct exec *e, const struct task *t, size_t tick)
@@ -228,7 +237,8 @@ exec_job_lines(struct exec *e, const struct task *t, size_t tick)
 		CLEAN_STR out = STR_INIT(4096);
 
 		sim_expand(e, t, line, n, &out);
-		if (i >= from && i < (tick + 1) * count / TICKS && !vm_stays_down(e, t))
+		if (i >= from && i < (tick + 1) * count / TICKS && !vm_stays_down(e, t) &&
+		    !zone_is_unknown(e, t))
 			exec_say(e, "%s", str_text(&out));
 		line += n + (line[n] == '\n');
 	}
@@ -247,6 +257,11 @@ exec_job_over(struct exec *e)
 	}
 	if (!code && fault_is(e, FAULT_STOPS) && simgate_refuses(e))
 		code = 1;
+	if (!code && zone_is_unknown(e, t)) {
+		exec_say(e, "@%s reason\trefused\t%s\t%s", e->req.nonce, e->on->name,
+			 s->model->cluster.timezone);
+		code = 1;
+	}
 	if (!code)
 		code = sim_job_finish(e);
 	if (!code)

@@ -3,9 +3,10 @@
 #include <string.h>
 #include "base/nls.h"
 #include "engine/action/action.h"
+#include "engine/model/duration.h"
 #include "engine/model/setting.h"
 
-enum { SECONDS_MIN = 30, SECONDS_MAX = 24 * 60 * 60 };
+static const struct duration_range seconds_range = { DURATION_SECONDS, 30, 24 * 60 * 60 };
 
 /* -1 if there is none. */
 static int
@@ -29,8 +30,15 @@ bool
 request_set(struct action_request *r, const char *option, const char *value)
 {
 	int i = option_index(r->type, option);
+	uint64_t seconds;
 
-	return i >= 0 && str_put(r->values[i], sizeof r->values[i], value);
+	if (i < 0)
+		return false;
+	/* Steps and records get the bare number. request_validate() refuses what is none. */
+	if (r->type->options[i].value == VALUE_SECONDS &&
+	    !duration_read(value, seconds_range, &seconds, NULL))
+		return snprintf(r->values[i], sizeof r->values[i], "%u", (unsigned)seconds) > 0;
+	return str_put(r->values[i], sizeof r->values[i], value);
 }
 
 /* Copies the object at this index. False after the last one. */
@@ -200,11 +208,10 @@ value_check(const struct model *m, const struct action_option *o, const char *va
 			return err_set(err, E_INPUT, _("--%s has a control character"), o->name);
 	if (o->value == VALUE_NODE)
 		return name_check(m, false, value, err);
-	if (o->value == VALUE_SECONDS &&
-	    (!str_to_u64(value, &seconds) || seconds < SECONDS_MIN || seconds > SECONDS_MAX))
-		return err_set(err, E_INPUT,
-			       _("'--%s=%s' is not a number of seconds from %d to %d"),
-			       o->name, value, SECONDS_MIN, SECONDS_MAX);
+	if (o->value == VALUE_SECONDS && duration_read(value, seconds_range, &seconds, err)) {
+		err_prefix(err, "--%s", o->name);
+		return E_INPUT;
+	}
 	return 0;
 }
 

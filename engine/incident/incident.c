@@ -6,6 +6,7 @@
 #include <time.h>
 #include "base/nls.h"
 #include "base/wall.h"
+#include "engine/model/duration.h"
 
 enum {
 	SILENT_MS = 10 * 1000,
@@ -574,13 +575,10 @@ moment_parse(const char *text, time_t now)
 bool
 why_seconds_parse(const char *text, int64_t *ret_seconds)
 {
-	static const char units[] = "smhd";
-	static const int64_t unit_s[] = { 1, 60, 3600, DAY_S };
-	size_t digits = strspn(text, "0123456789");
-	const char *unit = text[digits] && !text[digits + 1] ? strchr(units, text[digits]) : NULL;
+	int64_t ms;
 
-	if (unit && digits < 10)
-		*ret_seconds = atoll(text) * unit_s[unit - units];
+	if (duration_parse(text, DURATION_NONE, &ms))
+		*ret_seconds = ms % 1000 ? 0 : ms / 1000;
 	else
 		*ret_seconds = moment_parse(text, (time_t)wall_now());
 	return *ret_seconds > 0 && *ret_seconds <= SINCE_MAX_S;

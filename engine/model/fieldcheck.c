@@ -10,7 +10,6 @@
 #include "engine/model/field.h"
 #include "engine/model/hyperv.h"
 #include "engine/model/setting.h"
-#include "engine/model/stops.h"
 #include "engine/model/upload.h"
 
 #define DIGITS "0123456789"
@@ -182,16 +181,12 @@ check_processors(const struct model *m, const void *object, const char *text, st
 int
 check_shutdown(const struct model *m, const void *object, const char *text, struct err *err)
 {
-	uint64_t n;
-
 	(void)object;
+	(void)text; /* notation_add() has checked it */
 	if (m && m->cluster.adopted && m->cluster.platform == PLATFORM_LINUX)
 		return setting_reject(err, _("Set the time-out of the resource's stop operation."),
 				      _("shutdown_timeout has no effect in an adopted cluster"));
-	if (str_to_u64(text, &n) && n >= SHUTDOWN_MIN_S && n <= SHUTDOWN_MAX_S)
-		return 0;
-	return setting_reject(err, _("Write a number of seconds from 10 to 5400."),
-			      _("'%.80s' is not a time to shut down"), text);
+	return 0;
 }
 
 int

@@ -6,6 +6,7 @@
 
 #include "base/nls.h"
 #include "engine/model/domain.h"
+#include "engine/model/notation.h"
 #include "engine/model/target.h"
 
 bool
@@ -20,9 +21,11 @@ field_among(const struct field *f, const char *ids)
 const char *
 field_unit(const struct field *f)
 {
-	if (field_among(f, "cluster.token"))
+	enum duration_unit unit = f->type == FIELD_U32 ? notation_duration(f).unit : DURATION_NONE;
+
+	if (unit == DURATION_MS)
 		return "ms";
-	return field_among(f, "cluster.watchdog cluster.msgwait fence.delay") ? "s" : NULL;
+	return unit == DURATION_SECONDS ? "s" : NULL;
 }
 
 bool

@@ -2,12 +2,14 @@
 #include "engine/model/notation.h"
 
 #include <ctype.h>
+#include <inttypes.h>
 #include <string.h>
 #include <strings.h>
 #include "base/nls.h"
 #include "base/text.h"
 #include "engine/model/fieldguide.h"
 #include "engine/model/setting.h"
+#include "engine/model/stops.h"
 
 #define DIGITS "0123456789"
 
@@ -34,6 +36,28 @@ size_split(const char *text)
 	return s;
 }
 
+/* The power of two of "Giga", "gigabytes" or "mégaoctets"; -1 for another word. */
+static int
+unit_word_shift(const char *unit)
+{
+	static const char *const prefixes[][2] = {
+		{ "kilo", "kilo" }, { "mega", "méga" }, { "giga", "giga" },
+		{ "tera", "téra" }, { "peta", "péta" },
+	};
+	static const char *const endings[] = { "", "s", "byte", "bytes", "octet", "octets", NULL };
+
+	for (size_t i = 0; i < 2 * sizeof prefixes / sizeof *prefixes; i++) {
+		const char *prefix = prefixes[i / 2][i % 2];
+
+		if (strncasecmp(unit, prefix, strlen(prefix)) != 0)
+			continue;
+		for (const char *const *ending = endings; *ending; ending++)
+			if (!strcasecmp(unit + strlen(prefix), *ending))
+				return 10 * (int)(i / 2 + 1);
+	}
+	return -1;
+}
+
 /* The power of two that the unit stands for; -1 if it is none. As on the screens of Windows and of
  * a NAS, GB and Go mean GiB. */
 static int
@@ -44,10 +68,11 @@ unit_shift(const char *unit)
 
 	if (!at)
 		return !*unit || !strcmp(unit, "B") ? 0 : -1;
-	unit++;
-	unit += tolower((unsigned char)*unit) == 'i' && unit[1];
-	if (*unit && strcasecmp(unit, "B") != 0 && strcasecmp(unit, "o") != 0)
-		return -1;
+	const char *rest = unit + 1;
+
+	rest += tolower((unsigned char)*rest) == 'i' && rest[1];
+	if (*rest && strcasecmp(rest, "B") != 0 && strcasecmp(rest, "o") != 0)
+		return unit_word_shift(unit);
 	return 10 * (int)(at - letters + 1);
 }
 
@@ -133,6 +158,38 @@ size_add(struct str *out, const char *text, bool is_rate, struct err *err)
 	return 0;
 }
 
+/* ---- times ---- */
+
+struct duration_range
+notation_duration(const struct field *f)
+{
+	struct duration_range r = { DURATION_NONE, f->min, f->max };
+
+	if (field_among(f, "vm.shutdown_timeout"))
+		return (struct duration_range){ DURATION_SECONDS, SHUTDOWN_MIN_S, SHUTDOWN_MAX_S };
+	if (f->type != FIELD_U32)
+		return r;
+	if (field_among(f, "cluster.token"))
+		r.unit = DURATION_MS;
+	else if (field_among(f, "cluster.watchdog cluster.msgwait fence.delay"))
+		r.unit = DURATION_SECONDS;
+	else if (field_among(f, "backup.check_days backup.drill_days"))
+		r.unit = DURATION_DAYS;
+	return r;
+}
+
+/* The model keeps the bare number. */
+static int
+bare_duration_add(struct str *out, const char *text, struct duration_range range, struct err *err)
+{
+	uint64_t n;
+
+	if (duration_read(text, range, &n, err))
+		return E_INPUT;
+	str_addf(out, "%" PRIu64, n);
+	return 0;
+}
+
 /* ---- words ---- */
 
 /* "Wed" and "Wednesday" become "wed". */
@@ -159,8 +216,8 @@ takes_yes_or_no(const struct field *f)
 	return f->type == FIELD_BOOL || (f->choices && !strcmp(f->choices[0], "yes"));
 }
 
-static const char *
-yes_or_no(const char *text)
+const char *
+notation_yes_or_no(const char *text)
 {
 	static const char *const pairs[][2] = {
 		{ "yes", "no" }, { "on", "off" },  { "true", "false" }, { "enabled", "disabled" },
@@ -229,14 +286,20 @@ int
 notation_add(struct str *out, const struct field *f, const char *text, struct err *err)
 {
 	bool is_rate = field_among(f, "vm.disk_limit backup.rate_limit");
+	struct duration_range range = notation_duration(f);
+	unsigned minutes;
 
+	if (range.unit && *text)
+		return bare_duration_add(out, text, range, err);
 	if (is_rate || f->type == FIELD_SIZE || field_among(f, "vm.disks"))
 		return size_add(out, text, is_rate, err);
 	if (field_among(f, "vm.backup_days"))
 		weekdays_add(out, text);
+	else if (french_time_parse(text, &minutes) && field_among(f, "backup.at"))
+		str_addf(out, "%02u:%02u", minutes / 60, minutes % 60);
 	else if (takes_yes_or_no(f))
-		str_add(out, yes_or_no(text));
-	else if (field_among(f, "vm.secure_boot") && !strcmp(yes_or_no(text), "no"))
+		str_add(out, notation_yes_or_no(text));
+	else if (field_among(f, "vm.secure_boot") && !strcmp(notation_yes_or_no(text), "no"))
 		str_add(out, "off");
 	else if (field_among(f, "lun.letter") && is_drive(text))
 		str_addc(out, (char)toupper((unsigned char)*text));

@@ -3,10 +3,15 @@
 #define ENGINE_MODEL_NOTATION_H
 
 #include "base/str.h"
+#include "engine/model/duration.h"
 #include "engine/model/field.h"
 
 /* Appends this value of the field in its usual form, or else as it is. E_INPUT if ambiguous. */
 int notation_add(struct str *out, const struct field *f, const char *text, struct err *err);
+/* The unit and limits of a setting that is a duration. The unit of another is DURATION_NONE. */
+struct duration_range notation_duration(const struct field *f);
+/* "yes" for on, true, oui and the like, "no" for their opposites, and otherwise the text. */
+const char *notation_yes_or_no(const char *text);
 /* The text between a pair of quotes around it, which the caller frees; NULL if it has none. */
 char *notation_unquote(const char *text);
 /* Drops the quotes around the name of a LUN or the like, unless its section has them too. */

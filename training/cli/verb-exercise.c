@@ -167,7 +167,7 @@ static const struct option_row exercise_options[] = {
 	  N_("directory with your own exercises"), NULL },
 	{ "seed", 0, "N", OPTION_NUMBER, OPTION_AT(seed),
 	  N_("variant of part 1 or of an exam (default: 0)"), NULL },
-	{ "minutes", 0, "N", OPTION_NUMBER, OPTION_AT(minutes),
+	{ "minutes", 0, "N", OPTION_MINUTES, OPTION_AT(minutes),
 	  N_("exam: duration in minutes (default: 60)"), NULL },
 	{ "csv", 0, NULL, OPTION_FLAG, OPTION_AT(csv),
 	  N_("report: print CSV for a spreadsheet"), NULL },

@@ -12,6 +12,7 @@
 #include "base/nls.h"
 #include "base/paths.h"
 #include "base/str.h"
+#include "engine/model/duration.h"
 
 /* ---- mistakes ---- */
 
@@ -97,12 +98,12 @@ set_place(struct folder *f, const struct ini_entry *e)
 static void
 set_minutes(struct folder *f, const struct ini_entry *e)
 {
+	struct err err = { 0 };
 	uint64_t n;
-	if (str_to_u64(e->value, &n) && n >= 1 && n <= 240)
-		f->ex->minutes = (int)n;
+	if (duration_read(e->value, (struct duration_range){ DURATION_MINUTES, 1, 240 }, &n, &err))
+		notes_add(&f->notes, e->line, err.hint, "%s", err.what);
 	else
-		notes_add(&f->notes, e->line, _("Give the duration in minutes, from 1 to 240."),
-			  _("'%s' is not a number of minutes"), e->value);
+		f->ex->minutes = (int)n;
 }
 
 static void

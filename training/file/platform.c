@@ -3,6 +3,7 @@
 #include "training/file/priv.h"
 #include "base/nls.h"
 #include "base/str.h"
+#include "engine/model/duration.h"
 
 void
 set_platforms(struct folder *f, const struct ini_entry *e)
@@ -19,12 +20,12 @@ set_platforms(struct folder *f, const struct ini_entry *e)
 void
 set_resiliency(struct folder *f, const struct ini_entry *e)
 {
+	struct err err = { 0 };
 	uint64_t n;
-	if (str_to_u64(e->value, &n) && n >= 1 && n <= 600)
-		f->ex->resiliency_s = (unsigned)n;
+	if (duration_read(e->value, (struct duration_range){ DURATION_SECONDS, 1, 600 }, &n, &err))
+		notes_add(&f->notes, e->line, err.hint, "%s", err.what);
 	else
-		notes_add(&f->notes, e->line, _("Give a number of seconds from 1 to 600."),
-			  _("'%s' is not a valid value for '%s'"), e->value, e->key);
+		f->ex->resiliency_s = (unsigned)n;
 }
 
 void

@@ -93,7 +93,7 @@ exercise_cockpit_new(struct exercise_session *t, struct err *err)
 	s->ws.path = xstrdup("my-cluster.ini");
 	s->ws.path_is_label = true;
 	x->cockpit = cockpit_new(&(struct cockpit_host){
-		.ws = &s->ws, .speed = SPEED, .acted = acted, .ctx = x,
+		.ws = &s->ws, .speed = SPEED * 1000, .acted = acted, .ctx = x,
 	});
 	x->timer = loop_timer_add(t->loop, 0, tick, x);
 	return x;

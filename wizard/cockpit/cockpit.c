@@ -21,7 +21,9 @@ loop_of(const struct cockpit *c)
 static int64_t
 paced(const struct cockpit *c, int64_t ms)
 {
-	return c->host.ws->world == WORLD_SIMULATED && c->host.speed ? ms * c->host.speed : ms;
+	if (c->host.ws->world != WORLD_SIMULATED || !c->host.speed)
+		return ms;
+	return (ms * c->host.speed + 999) / 1000;
 }
 
 void

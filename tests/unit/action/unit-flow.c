@@ -81,9 +81,9 @@ static const struct script scripts[] = {
 	/* the request */
 	{ "move nine", .code = 2, .says = "no VM 'nine'", .omits = "--existing" },
 	{ "move seven srv-clust", .code = 2, .says = "no hypervisor" },
-	{ "shutdown --deadline=29", .code = 2, .says = "number of seconds" },
-	{ "shutdown --deadline=86401", .code = 2, .says = "number of seconds" },
-	{ "shutdown --deadline=soon", .code = 2, .says = "number of seconds" },
+	{ "shutdown --deadline=29", .code = 2, .says = "is too short" },
+	{ "shutdown --deadline=86401", .code = 2, .says = "is too long" },
+	{ "shutdown --deadline=soon", .code = 2, .says = "is not a duration" },
 	{ "move seven", .fails = "status", .code = 2 },
 	{ "move seven", "* unreached silent unplugged", .code = 4, .says = "(unplugged)*doctor" },
 

@@ -127,7 +127,7 @@ test_virtual_clock_has_a_speed(void **state)
 
 	(void)state;
 	ticks = 0;
-	loop_clock_virtual(loop, 10);
+	loop_clock_virtual(loop, 10 * 1000);
 	loop_timer_add(loop, 10, tick, NULL);
 	loop_run(loop);
 	took = real_ms() - start;

@@ -189,7 +189,7 @@ test_mistakes(void **state)
 {
 	(void)state;
 	assert_mistakes("[step]\ntitle = X\nkind = stat\non = nowhere\ncolour = red\n"
-			"needs = a(node,disk)\ngives = b(\nlock = door\ntakes = 1m\nlimit = 86401\n"
+			"needs = a(node,disk)\ngives = b(\nlock = door\ntakes = 1x\nlimit = 86401\n"
 			"optional = maybe\nwhen = lun.use\n[sim]\nsays = x\n[windows]\nx = y\n",
 			"DIR/step.ini:3: 'stat' is not a valid value for 'kind'\n"
 			"DIR/step.ini:4: 'nowhere' is not a valid value for 'on'\n"
@@ -198,8 +198,8 @@ test_mistakes(void **state)
 			"name@all\n"
 			"DIR/step.ini:7: 'b(' is not a fact: expected name, name(node,lun,…) or name@all\n"
 			"DIR/step.ini:8: unknown lock 'door'\n"
-			"DIR/step.ini:9: '1m' is not a number of seconds\n"
-			"DIR/step.ini:10: '86401' is not a number of seconds\n"
+			"DIR/step.ini:9: '1x' is not a duration\n"
+			"DIR/step.ini:10: the duration '86401' is too long\n"
 			"DIR/step.ini:11: 'maybe' is neither yes nor no\n"
 			"DIR/step.ini:12: 'lun.use' is not a condition: expected FIELD = VALUE\n"
 			"DIR/step.ini:14: unknown key 'says' in [sim]\n"

@@ -85,6 +85,10 @@ test_sizes(void **state)
 		  "'50Mb/s' counts bits, and the limit counts bytes");
 	check_set("backup.rate_limit", "100 Mbit/s", E_INPUT,
 		  "'100 Mbit/s' counts bits, and the limit counts bytes");
+	check_set("lun.size", "1 Giga", 0, "1 GiB");
+	check_set("lun.size", "64 Mégaoctets", 0, "64 MiB");
+	check_set("lun.size", "1,5 terabytes", 0, "1536 GiB");
+	check_set("lun.size", "1 gigabit", E_INPUT, "'1 gigabit' is not a size");
 	check_set("lun.size", "4 gib", 0, "4 GiB");
 	check_set("lun.size", "100g", 0, "100 GiB");
 	check_set("lun.size", "-4 GiB", E_INPUT, "'-4 GiB' is not a size");
@@ -134,6 +138,45 @@ check_hint(const char *id, const char *text, const char *hint)
 
 	assert_int_equal(typed_set(f, &model, object_of(f), text, &err), E_INPUT);
 	assert_string_equal(err.hint, hint);
+}
+
+static void
+test_durations(void **state)
+{
+	static const char *const good[][2] = {
+		{ "600", "600" },     { "10 min", "600" }, { "300s", "300" },    { "1,5 h", "5400" },
+		{ "1h15", "4500" },   { "1m30", "90" },    { "0.25 H", "900" },  { "20000 ms", "20" },
+		{ "2 min.", "120" },  { "'1 min'", "60" }, { "1\u00a0heure et 5 secondes", "3605" },
+	};
+	static const char *const bad[] = { "soon", "-60", "1:30", "10 x", "30 s 1 min", "1m 1m", "min",
+					   "1 min et", "20 30", "30s5", "60.", "999999999999 w" };
+
+	(void)state;
+	for (size_t i = 0; i < sizeof good / sizeof *good; i++)
+		check_set("vm.shutdown_timeout", good[i][0], 0, good[i][1]);
+	for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
+		CLEANUP(freep) char *what = xasprintf("'%s' is not a duration", bad[i]);
+
+		check_set("vm.shutdown_timeout", bad[i], E_INPUT, what);
+	}
+	check_set("vm.shutdown_timeout", "2 h", E_INPUT, "the duration '2 h' is too long");
+	check_hint("vm.shutdown_timeout", "9", "Write a number of seconds from 10 to 5400.");
+	check_set("cluster.token", "7,5 s", 0, "7500");
+	check_set("cluster.token", "10,000", E_INPUT,
+		  "in '10,000', the separator may mark thousands or decimals");
+	check_set("cluster.token", "5000.1", E_INPUT,
+		  "'5000.1' is not a whole number of milliseconds");
+	check_set("cluster.watchdog", "1 min", 0, "60");
+	check_set("cluster.msgwait", "30500 ms", E_INPUT,
+		  "'30500 ms' is not a whole number of seconds");
+	check_set("fence.delay", "10 s", 0, "10");
+	check_set("backup.check_days", "2 semaines", 0, "14");
+	check_set("backup.drill_days", "36 h", E_INPUT, "'36 h' is not a whole number of days");
+	check_set("backup.at", "2h30", 0, "02:30");
+	check_set("backup.at", "23 h", 0, "23:00");
+	check_set("backup.at", "24h", E_INPUT, "'24h' is not a time of day");
+	check_set("backup.at", "2h3", E_INPUT, "'2h3' is not a time of day");
+	check_set("backup.at", "2h60", E_INPUT, "'2h60' is not a time of day");
 }
 
 static void
@@ -188,7 +231,7 @@ test_numbers(void **state)
 	check_set("target.port", "+1", E_INPUT, "'+1' is not a number");
 	check_set("target.port", "0x10", E_INPUT, "'0x10' is not a number");
 	check_set("cluster.token", "20000", 0, "20000");
-	check_set("cluster.token", "999", E_INPUT, "999 is outside the range 1000 … 120000");
+	check_set("cluster.token", "999", E_INPUT, "the duration '999' is too short");
 	check_set("lun.number", "0", 0, "0");
 	check_set("lun.number", "256", E_INPUT, "256 is outside the range 0 … 255");
 	check_set("node.ssh.sudo", "yes", 0, "yes");
@@ -547,6 +590,7 @@ main(void)
 	const struct CMUnitTest tests[] = {
 		CASE(test_sizes),     CASE(test_quotes),   CASE(test_choices), CASE(test_names),
 		CASE(test_numbers),   CASE(test_time_zones), CASE(test_no_opposite_is_suggested),
+		CASE(test_durations),
 		CASE(test_addresses), CASE(test_nics),	    CASE(test_nic_lists), CASE(test_table),
 		CASE(test_addr),      CASE(test_derived),   CASE(test_params),  CASE(test_twin),
 	};
