@@ -325,17 +325,18 @@ dry_run_front(const struct options *o)
 
 	session_init(&s, &services, o);
 	code = session_open(&s, OPEN_PLAN);
-	struct offline *offline = code ? NULL : offline_new(&s.ws, o->since, &err);
+	bool plain = plain_wanted(o);
+	struct offline *offline = !code && plain ? offline_new(&s.ws, o->since, &err) : NULL;
 
-	if (!code && !offline) {
+	if (!code && (plain ? !offline : offline_peek(&s.ws, o->since, &(bool){ false }, &err))) {
 		err_print(&err);
 		code = EXIT_INPUT;
 	}
-	if (!code && plain_wanted(o))
+	if (offline)
 		dryrun_offline_print(offline);
 	offline_free(offline);
 	session_done(&s);
-	return code || plain_wanted(o) ? code : wizard_run_front(o);
+	return code || plain ? code : wizard_run_front(o);
 }
 
 /* `bascule`, `bascule FILE`, and what is neither a file nor a verb. */

@@ -77,7 +77,12 @@ str_add(struct str *s, const char *text)
 void
 str_addc(struct str *s, char c)
 {
-	str_addn(s, &c, 1);
+	if (!s->s || s->len >= s->max || s->len + 2 > s->cap) {
+		str_addn(s, &c, 1);
+		return;
+	}
+	s->s[s->len++] = c;
+	s->s[s->len] = '\0';
 }
 
 void

@@ -34,13 +34,12 @@ pins_check(const struct session *s)
 static struct offline *
 offline_open(struct session *s, struct err *err)
 {
-	struct offline *o = offline_new(&s->ws, s->o->since, err);
+	bool unedited = false;
 
-	if (!o || !o->of_edit || o->since || o->edits.len || s->o->json ||
-	    !(s->o->commands || s->ws.plan->partial))
-		return o;
-	offline_free(o);
-	return offline_new(&s->ws, BASELINE_NONE, err);
+	if (!s->o->since && !s->o->json && (s->o->commands || s->ws.plan->partial) &&
+	    offline_peek(&s->ws, NULL, &unedited, err))
+		return NULL;
+	return offline_new(&s->ws, unedited ? BASELINE_NONE : s->o->since, err);
 }
 
 static int

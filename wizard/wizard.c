@@ -297,7 +297,7 @@ wizard_awaits(const struct wizard *w, const struct node *n)
 {
 	struct task *const *t;
 	vec_each(t, &w->ws.plan->tasks)
-		if ((*t)->node == n && task_is_late(w, *t))
+		if ((!n || (*t)->node == n) && task_is_late(w, *t))
 			return true;
 	return false;
 }

@@ -10,6 +10,12 @@ static void
 unmarked_add(struct str *out, const char *s, bool escape)
 {
 	for (; *s; s++) {
+		size_t plain = strcspn(s, "$`\\" MARK_UNKNOWN MARK_VARIABLE);
+
+		str_addn(out, s, plain);
+		s += plain;
+		if (!*s)
+			break;
 		if (escape && strchr("$`\\", *s))
 			str_addc(out, '\\');
 		if (*s != *MARK_UNKNOWN)

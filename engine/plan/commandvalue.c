@@ -224,14 +224,15 @@ placeholder_value(struct frame *f, const char *at, size_t n, struct str *out)
 void
 frame_fill(struct frame *f, const char *text, bool xml, struct str *out)
 {
-	for (size_t i = 0, n; text[i]; i += n ? n : 1) {
-		CLEAN_STR value = STR_INIT(COMMAND_BYTES);
-
+	for (size_t i = 0, n; text[i]; i += n) {
 		n = commandtext_placeholder(text, i);
 		if (!n) {
-			str_addc(out, text[i]);
+			n = 1 + strcspn(text + i + 1, "{");
+			str_addn(out, text + i, n);
 			continue;
 		}
+		CLEAN_STR value = STR_INIT(COMMAND_BYTES);
+
 		placeholder_value(f, text + i, n, &value);
 		if (xml && !strchr(str_text(&value), *MARK_UNKNOWN))
 			commandfilter_apply("xml", &value);

@@ -141,13 +141,59 @@ task_uses(const struct task *t, const struct task *other)
 	return false;
 }
 
+/* The earlier tasks that report a value that a step uses. All tasks of a step are neighbours, so
+ * one list serves them all. */
+struct suppliers {
+	const struct step *of;
+	VEC(const struct task *) tasks;
+};
+
 static void
-task_make_lean(const struct plan *p, struct task *t)
+suppliers_done(struct suppliers *s)
 {
+	vec_free(&s->tasks);
+}
+
+static bool
+step_supplies(const struct step *s, const struct step *user)
+{
+	const struct use *u;
+
+	vec_each(u, &user->uses)
+		if (step_proves(s, u->id))
+			return true;
+	return false;
+}
+
+static void
+suppliers_find(struct suppliers *s, const struct plan *p, const struct task *t)
+{
+	bool supplies = false;
+
+	if (s->of == t->step)
+		return;
+	s->of = t->step;
+	s->tasks.n = 0;
+	for (size_t i = 0; i < t->index; i++) {
+		const struct task *other = p->tasks.at[i];
+
+		if (!i || other->step != p->tasks.at[i - 1]->step)
+			supplies = step_supplies(other->step, t->step);
+		if (supplies)
+			vec_push(&s->tasks, other);
+	}
+}
+
+static void
+task_make_lean(const struct plan *p, struct task *t, struct suppliers *s)
+{
+	const struct task **other;
+
 	t->after.n = t->guards.n = 0;
-	for (size_t i = 0; i < t->index; i++)
-		if (task_uses(t, p->tasks.at[i]))
-			vec_push(&t->after, i);
+	suppliers_find(s, p, t);
+	vec_each(other, &s->tasks)
+		if (task_uses(t, *other))
+			vec_push(&t->after, (*other)->index);
 }
 
 static bool
@@ -175,10 +221,10 @@ task_admits(const struct task *t)
 /* For a change of one VM, its tasks keep their guards and their direct needs. The rest of the build
  * and the other VMs are not checked. */
 static void
-task_narrow(const struct plan *p, struct task *t, const char *vm)
+task_narrow(const struct plan *p, struct task *t, const char *vm, struct suppliers *s)
 {
 	if (!task_concerns(p, t, vm)) {
-		task_make_lean(p, t);
+		task_make_lean(p, t, s);
 		return;
 	}
 	for (size_t i = 0; i < t->index; i++) {
@@ -380,14 +426,15 @@ plan_select(struct builder *b)
 	struct plan *p = b->plan;
 	bool *keep = xcalloc(p->tasks.n + 1, sizeof *keep);
 	bool partial = b->sel->only || b->sel->nodes || b->sel->vm || absence_exists(&p->absence);
+	CLEANUP(suppliers_done) struct suppliers suppliers = { 0 };
 	struct task **t;
 
 	partial &= !b->sel->with_needs;
 	vec_each(t, &p->tasks)
 		if (b->sel->lean)
-			task_make_lean(p, *t);
+			task_make_lean(p, *t, &suppliers);
 		else if (b->sel->vm)
-			task_narrow(p, *t, b->sel->vm);
+			task_narrow(p, *t, b->sel->vm, &suppliers);
 	if (absence_exists(&p->absence))
 		plan_bridge_absence(p);
 	vec_each(t, &p->tasks)

@@ -77,6 +77,31 @@ offline_new(struct workspace *ws, const char *since, struct err *err)
 	return o;
 }
 
+int
+offline_peek(struct workspace *ws, const char *since, bool *ret_unedited, struct err *err)
+{
+	CLEANUP(baseline_done) struct baseline found = { 0 };
+	CLEAN_STR edits = STR_INIT(EDITS_BYTES);
+
+	*ret_unedited = false;
+	if (!ws->home.folder)
+		home_peek(&ws->home, &ws->model, ws->path, ws->world);
+	int code = baseline_find(ws, since, &found, err);
+
+	if (code)
+		return code == E_INPUT ? code : 0;
+	if (workspace_overlay(ws, &found.model, err))
+		return E_INPUT;
+	struct plan *old = whole_plan(ws, &found.model, err);
+
+	if (!old)
+		return E_INPUT;
+	plan_free(old);
+	difference_add(&edits, &found.model, &ws->model);
+	*ret_unedited = !edits.len;
+	return 0;
+}
+
 struct offline *
 offline_free(struct offline *o)
 {

@@ -27,6 +27,9 @@ struct offline *offline_new(struct workspace *ws, const char *since, struct err 
 /* The same against this baseline, which it takes. */
 struct offline *offline_against(struct workspace *ws, struct baseline *take, struct err *err);
 struct offline *offline_free(struct offline *o); /* returns NULL */
+/* Fails as offline_new() would, but compares no task. *ret_unedited: there is a baseline, and the
+ * file has no edit since. */
+int offline_peek(struct workspace *ws, const char *since, bool *ret_unedited, struct err *err);
 /* For another plan of the same file. The caller frees each. */
 struct forecast *offline_forecast(const struct offline *o, struct plan *p);
 struct view *offline_view(const struct offline *o);

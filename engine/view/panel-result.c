@@ -4,6 +4,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "base/text.h"
+#include "engine/plan/chapter-tasks.h"
 
 enum { NAMED_MOST = 4, TEXT_BYTES = 1024 };
 
@@ -190,10 +191,11 @@ facts_result_add(struct str *out, const struct view *v, const struct status *sta
 void
 facts_warnings(struct facts_warnings *ret, const struct view *v, const struct chapter *chapter)
 {
+	struct task_range tasks = plan_chapter_tasks(v->plan, chapter);
 	struct task *const *t;
 
-	vec_each(t, &v->plan->tasks)
-		for (size_t i = 0; (*t)->step->chapter == chapter && i < view_warns(v, *t); i++) {
+	vec_each(t, &tasks)
+		for (size_t i = 0; i < view_warns(v, *t); i++) {
 			size_t k = 0;
 
 			while (k < ret->n && strcmp(ret->at[k].text, view_warn(v, *t, i)) != 0)

@@ -4,6 +4,7 @@
 #include <string.h>
 #include "base/nls.h"
 #include "base/text.h"
+#include "engine/plan/chapter-tasks.h"
 #include "engine/run/run.h"
 #include "engine/view/viewpriv.h"
 
@@ -144,6 +145,7 @@ view_free(struct view *v)
 void
 view_count(const struct view *v, const struct chapter *chapter, struct view_counts *ret)
 {
+	struct task_range tasks = plan_chapter_tasks(v->plan, chapter);
 	struct task *const *t;
 	memset(ret, 0, sizeof *ret);
 	size_t *const counters[VIEW__WORDS] = {
@@ -153,9 +155,7 @@ view_count(const struct view *v, const struct chapter *chapter, struct view_coun
 		[VIEW_UNKNOWN] = &ret->unknown, [VIEW_FAILED] = &ret->failed,
 		[VIEW_DECLINED] = &ret->declined,
 	};
-	vec_each(t, &v->plan->tasks) {
-		if (chapter && (*t)->step->chapter != chapter)
-			continue;
+	vec_each(t, &tasks) {
 		enum view_word word = view_task_word(*t);
 		++*counters[word];
 		ret->total++;

@@ -3,6 +3,7 @@
 
 #include <string.h>
 #include "base/nls.h"
+#include "engine/plan/chapter-tasks.h"
 #include "engine/view/panel-facts.h"
 #include "engine/view/panel-result.h"
 #include "wizard/approval.h"
@@ -58,13 +59,16 @@ task_word(const struct wizard *w, const struct task *t)
 static enum view_word
 chapter_word(const struct chapters *s, size_t chapter)
 {
+	struct task_range tasks =
+		plan_chapter_tasks(s->w->ws.plan, s->w->view->chapters.at[chapter].chapter);
 	enum view_word gravest = VIEW_NONE;
 	struct task *const *t;
 
-	vec_each(t, &s->w->ws.plan->tasks)
-		if ((*t)->step->chapter == s->w->view->chapters.at[chapter].chapter &&
-		    task_word(s->w, *t) > gravest)
-			gravest = task_word(s->w, *t);
+	vec_each(t, &tasks) {
+		enum view_word word = task_word(s->w, *t);
+
+		gravest = word > gravest ? word : gravest;
+	}
 	return gravest;
 }
 
