@@ -134,6 +134,8 @@ static void
 fact_update(struct viewmap *m, const char *given, enum tristate *was, int64_t *changed_ms,
      const char *name, const char *a, const char *b)
 {
+	if (!str_starts(given, name))
+		return;
 	CLEAN_STR fact = STR_INIT(512);
 	str_add(&fact, name);
 	if (a)

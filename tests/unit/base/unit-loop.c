@@ -134,6 +134,13 @@ test_virtual_clock_has_a_speed(void **state)
 	assert_int_equal(ticks, 100);
 	/* a virtual second of timers lasts no less than a tenth of a real one */
 	assert_true(took >= 95);
+	/* and at half speed, the last 50 ms of them take about 100 */
+	ticks = 95;
+	start = real_ms();
+	loop_clock_virtual(loop, 500);
+	loop_timer_add(loop, 10, tick, NULL);
+	loop_run(loop);
+	assert_true(real_ms() - start >= 90);
 }
 
 /* After an hour that took no time, a timer still lasts as long as it says. */
