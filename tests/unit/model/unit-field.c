@@ -144,12 +144,15 @@ static void
 test_durations(void **state)
 {
 	static const char *const good[][2] = {
-		{ "600", "600" },     { "10 min", "600" }, { "300s", "300" },    { "1,5 h", "5400" },
-		{ "1h15", "4500" },   { "1m30", "90" },    { "0.25 H", "900" },  { "20000 ms", "20" },
-		{ "2 min.", "120" },  { "'1 min'", "60" }, { "1\u00a0heure et 5 secondes", "3605" },
+		{ "600", "600" },    { "10 min", "600" },   { "300s", "300" },
+		{ "1,5 h", "5400" }, { "1h15", "4500" },    { "1m30", "90" },
+		{ "0.25 H", "900" }, { "20000 ms", "20" },  { "2 min.", "120" },
+		{ "'1 min'", "60" }, { "1\u00a0heure et 5 secondes", "3605" },
 	};
-	static const char *const bad[] = { "soon", "-60", "1:30", "10 x", "30 s 1 min", "1m 1m", "min",
-					   "1 min et", "20 30", "30s5", "60.", "999999999999 w" };
+	static const char *const bad[] = {
+		"soon", "-60", "1:30", "10 x", "30 s 1 min", "1m 1m", "min", "1 min et", "20 30",
+		"30s5", "60.", "999999999999 w",
+	};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof good / sizeof *good; i++)
