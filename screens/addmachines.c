@@ -112,7 +112,9 @@ login_fields_make(struct add_machines *s)
 		FORM_TEXT, FORM_CHARS(n->login.user),
 		.empty = n->platform == PLATFORM_LINUX ? "root" : "Administrator" };
 	f[ADD_PASSWORD] = (struct form_field){ "password", _("Password"),
-		_("That user's password, for SSH and sudo. It is not stored."),
+		n->platform == PLATFORM_LINUX
+		? _("That user's password, for SSH and sudo. It is not stored.")
+		: _("That user's Windows password. It is not stored."),
 		FORM_PASSWORD(n->login.password) };
 	f[ADD_ROOT_PASSWORD] = (struct form_field){ "root-password", _("Root password"),
 		_("It is given to su once, to install your key. It is not stored."),

@@ -97,9 +97,10 @@ static void
 windows_refusal_explain(const struct visitor *v, struct err *err)
 {
 	if (v->visit == VISIT_KEY && v->authorized)
-		err_hint(err, _("The key is installed, but sshd refuses it. Install Windows' "
-				"updates, and check 'Match Group administrators' in its "
-				"sshd_config."));
+		err_hint(err, _("The key is installed, but sshd refuses it. Let only "
+				"Administrators and SYSTEM write to "
+				"administrators_authorized_keys. Then install Windows' updates, "
+				"and check 'Match Group administrators' in sshd_config."));
 	else if (!*user_of(v))
 		err_hint(err, _("Check the password, and enter the user if it is not "
 				"Administrator. A French Windows calls it Administrateur."));

@@ -213,6 +213,7 @@ static class Power
 		if (m == null)
 			return "there is no such machine";
 		switch (words[0]) {
+		case "keys": return AdminKeys.Accepted(m);
 		case "off" when m.Up: Off(m.Key); break;
 		case "on" when !m.Up: On(m.Key); break;
 		case "off" or "on": break;

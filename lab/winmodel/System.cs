@@ -321,6 +321,8 @@ public static partial class Call
 		switch (name) {
 		case "net.exe" when words is ["localgroup", _, ..]:
 			return World.With(w => LocalGroup(w, words.Skip(1).Select(x => x.ToString()).ToArray()));
+		case "icacls.exe" when words is [var file, _, ..] && WinFile.Exists(file.ToString()):
+			return AdminKeys.Icacls(file.ToString(), [.. words.Skip(1).Select(x => x.ToString())]);
 		case "icacls.exe" when words is [var folder, "/grant", var right]:
 			return World.With(w => GrantFolder(w, folder.ToString(), right.ToString()));
 		case "diskpart.exe" when words is ["/s", var script]:

@@ -74,7 +74,7 @@ fi
 hash=$("$tables/password.sh" | openssl passwd -6 -stdin)
 rm -f "$folder/passwd" "$folder/shadow"
 cp /etc/passwd /etc/shadow "$folder/ssh"
-for user in Administrator 'CLUSTER\Administrator'; do
+for user in Administrator Administrateur 'CLUSTER\Administrator'; do
 	echo "$user:x:0:0::$folder/ssh:$programs/winsh" >>"$folder/ssh/passwd"
 	echo "$user:$hash:19000:0:99999:7:::" >>"$folder/ssh/shadow"
 done
@@ -102,6 +102,9 @@ AllowStreamLocalForwarding no
 ExposeAuthInfo yes
 AuthorizedKeysFile $folder/ssh/login.pub
 SetEnv WINMODEL=$folder WINMACHINE=$name
+Match User Administrator,Administrateur
+AuthorizedKeysCommand /bin/sh -c "WINMODEL='$folder' '$programs/winsh' -control keys $name || :"
+AuthorizedKeysCommandUser root
 E
 done
 awk -v more="ssh.user = Administrator\nssh.key = $folder/ssh/login\nssh.known_hosts = $folder/ssh/known" \

@@ -110,8 +110,8 @@ cell_add(struct str *out, const struct model *m, const struct node *n, int colum
 			 n->ssh.sudo ? ", sudo" : "");
 }
 
-/* The name and the address are whole as long as can be; the login gives way first. */
-static void
+/* Returns the number of columns. The login is left to Edit unless it fits whole. */
+static int
 columns_fit(const struct sheet *sh, const char *const titles[], int x[COLUMN__COUNT + 1])
 {
 	int widths[COLUMN__COUNT], spare = sh->a->w - 1;
@@ -128,10 +128,15 @@ columns_fit(const struct sheet *sh, const char *const titles[], int x[COLUMN__CO
 		}
 		spare -= widths[c] + (c > 0);
 	}
+	int count = spare + !sh->p->scrolls < 0 ? COLUMN_LOGIN : COLUMN__COUNT;
+
+	if (count == COLUMN_LOGIN)
+		spare += widths[COLUMN_LOGIN] + 1;
 	x[0] = 0;
-	for (int c = 0; c < COLUMN__COUNT; c++)
-		x[c + 1] = x[c] + widths[c] + 1 + within(spare / (COLUMN__COUNT - 1), 0, GAP);
-	x[COLUMN__COUNT] = sh->a->w + !sh->p->scrolls;
+	for (int c = 0; c < count; c++)
+		x[c + 1] = x[c] + widths[c] + 1 + within(spare / (count - 1), 0, GAP);
+	x[count] = sh->a->w + !sh->p->scrolls;
+	return count;
 }
 
 static void
@@ -149,12 +154,12 @@ table_hit(void *ctx, int y, int x)
 }
 
 static void
-machine_paint(struct sheet *sh, size_t i, const int x[COLUMN__COUNT + 1])
+machine_paint(struct sheet *sh, size_t i, const int x[], int columns)
 {
 	bool here = has_focus(sh, sh->p->own + MACHINES_TABLE) && i == sh->p->selected;
 	struct area row = row_next(sh);
 
-	for (int c = 0; c < COLUMN__COUNT; c++) {
+	for (int c = 0; c < columns; c++) {
 		CLEAN_STR cell = STR_INIT(PATH_SIZE);
 		enum role role = here ? ROLE_FOCUS : ROLE_TEXT;
 
@@ -185,14 +190,15 @@ table_paint(struct sheet *sh)
 		p->first = (size_t)first;
 		p->scrolls = sh->machines < all;
 	}
-	columns_fit(sh, titles, x);
+	int columns = columns_fit(sh, titles, x);
+
 	paint_rule(&row, 0, ROLE_BORDER, NULL);
-	for (int c = 0; c < COLUMN__COUNT; c++)
+	for (int c = 0; c < columns; c++)
 		heading_paint(&row, x[c], x[c + 1] - x[c] - 1, titles[c]);
 	if (sh->y >= 0 && rows.h > 0)
 		paint_target(&rows, table_hit, sh->s);
 	for (int i = 0; i < sh->machines; i++)
-		machine_paint(sh, (size_t)(first + i), x);
+		machine_paint(sh, (size_t)(first + i), x, columns);
 	if (sh->machines < all && rows.h > 0)
 		paint_scroll(&rows, ROLE_DIM, first, sh->machines, all);
 }
@@ -294,10 +300,24 @@ wire_paint(const struct area *row, const struct model *m, const char *network, i
 	}
 }
 
-/* "eth2 ── eth3 (15) ────": each name once, with the number of machines that have it. */
 static void
-bundle_paint(const struct area *row, const struct model *m, const char *network, const char *sign)
+bundle_row_paint(const struct area *row, int from, int w, const struct str *text, const char *sign)
 {
+	struct area a = area_cols(row, from, w);
+
+	if (!row->h || !text->len)
+		return;
+	for (int x = paint_clip(&a, 0, 0, a.w, ROLE_TEXT, text->s, CLIP_END) + 1; x < a.w; x++)
+		paint_text(&a, 0, x, ROLE_DIM, sign);
+}
+
+/* "eth2 ── eth3 (15) ────": each name once, with the number of machines that have it. A name that
+ * would be cut begins another row, which becomes `row`. */
+static void
+bundle_paint(struct sheet *sh, struct area *row, int from, int w, const char *network)
+{
+	const struct model *m = sh->m;
+	const char *sign = sh->a->h ? wire_glyph(sh, network) : "-";
 	CLEAN_STR text = STR_INIT(PANEL_TEXT_BYTES);
 	const struct node *n, *other;
 
@@ -314,13 +334,18 @@ bundle_paint(const struct area *row, const struct model *m, const char *network,
 		}
 		if (told)
 			continue;
+		CLEANUP(freep) char *one = xasprintf(count > 1 ? "%s (%zu)" : "%s", name, count);
+
+		if (text.len && text_width(text.s) + (int)strlen(" -- ") + text_width(one) > w) {
+			bundle_row_paint(row, from, w, &text, sign);
+			*row = row_next(sh);
+			str_clear(&text);
+		}
 		if (text.len)
 			str_addf(&text, " %s%s ", sign, sign);
-		str_addf(&text, count > 1 ? "%s (%zu)" : "%s", name, count);
+		str_add(&text, one);
 	}
-	for (int x = paint_clip(row, 0, 0, row->w, ROLE_TEXT, str_text(&text), CLIP_END) + 1;
-	     text.len && x < row->w; x++)
-		paint_text(row, 0, x, ROLE_DIM, sign);
+	bundle_row_paint(row, from, w, &text, sign);
 }
 
 static const char *
@@ -377,8 +402,8 @@ cables_paint(struct sheet *sh)
 			   CLIP_END);
 		if (wire && row.h)
 			wire_paint(&nics, sh->m, name, wire, wire_glyph(sh, name));
-		else if (row.h)
-			bundle_paint(&nics, sh->m, name, wire_glyph(sh, name));
+		else if (!wire)
+			bundle_paint(sh, &row, label, room > 0 ? room - 1 : 0, name);
 		value_paint(sh, i, &row, label + room);
 	}
 }

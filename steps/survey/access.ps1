@@ -14,7 +14,7 @@ function access_require_admin {
 # Prints the machine's name.
 function access_describe($nonce) {
 	access_require_admin
-	[Console]::Out.WriteLine('@' + $nonce + ' ' + $env:COMPUTERNAME)
+	[Console]::Out.WriteLine('@' + $nonce + ' ' + [Environment]::MachineName)
 }
 
 # access_authorize LINE
@@ -22,7 +22,7 @@ function access_describe($nonce) {
 # unless only Administrators and SYSTEM may write to it. They are named by SID, which holds in every language.
 function access_authorize($line) {
 	access_require_admin
-	$file = $env:ProgramData + '\ssh\administrators_authorized_keys'
+	$file = [Environment]::GetFolderPath('CommonApplicationData') + '\ssh\administrators_authorized_keys'
 	$lines = @(if ([IO.File]::Exists($file)) { [IO.File]::ReadAllLines($file) })
 	if ($lines -cnotcontains $line) {
 		$lines += $line

@@ -111,7 +111,7 @@ function survey_used {
 	foreach ($route in @(Get-NetRoute)) {
 		survey_row 'route' $route.DestinationPrefix $route.NextHop
 	}
-	survey_row 'seen' ([string]$env:SSH_CONNECTION).Split(' ')[0]
+	survey_row 'seen' ([string][Environment]::GetEnvironmentVariable('SSH_CONNECTION')).Split(' ')[0]
 	foreach ($neighbour in @(Get-NetNeighbor)) {
 		if ([string]$neighbour.State -in 'Reachable', 'Stale', 'Delay', 'Probe') {
 			survey_row 'seen' $neighbour.IPAddress
@@ -151,7 +151,7 @@ function survey_facts {
 	survey_row 'host' 'vendor' $computer.Manufacturer
 	survey_row 'host' 'memory' $computer.TotalPhysicalMemory
 	survey_row 'host' 'system' (Get-CimInstance -ClassName Win32_OperatingSystem).Caption
-	survey_row 'host' 'entry' ([string]$env:SSH_CONNECTION).Split(' ')[2]
+	survey_row 'host' 'entry' ([string][Environment]::GetEnvironmentVariable('SSH_CONNECTION')).Split(' ')[2]
 	$processor = @(Get-CimInstance -ClassName Win32_Processor)[0]
 	if ($computer.HypervisorPresent -or $processor.VirtualizationFirmwareEnabled) {
 		survey_row 'host' 'virtualization' 'yes'

@@ -27,8 +27,17 @@ function sources_find($folder, $depth, $used) {
 	}
 }
 
+# The wizard searches before the build, when a node may lack the Hyper-V role.
+function sources_used {
+	try {
+		Get-VM | ForEach-Object -Process { guest_files $_ }
+	} catch [Management.Automation.CommandNotFoundException] {
+		return
+	}
+}
+
 function Check {
-	$used = @(Get-VM | ForEach-Object -Process { guest_files $_ }) -replace '_[0-9a-f-]{36}\.a(vhdx?)$', '.$1'
+	$used = @(sources_used) -replace '_[0-9a-f-]{36}\.a(vhdx?)$', '.$1'
 	$roots = @(@('C:\images', 'C:\iso', 'C:\exports') -ne $hypervisor_path) + $hypervisor_path
 	if (node_is_member) {
 		$roots += @(Get-ClusterSharedVolume | Where-Object -FilterScript { $_.State -eq 'Online' } |
