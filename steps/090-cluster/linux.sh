@@ -76,13 +76,15 @@ quorum_stopped() { ! systemctl -q is-active sbd && ! pidof -s sbd >/dev/null; }
 # Prints $quorum_file with this list of SBD devices.
 quorum_text() { sed "s#^SBD_DEVICE=.*#SBD_DEVICE=\"$(printf %s "$1" | tr ' ' ';')\"#" $quorum_file; }
 
-# LIST: the mailboxes that shall be watched from now on.
+# LIST [restart]: the mailboxes that shall be watched from now on. Without "restart", the service is left alone if it
+# has a watcher for exactly these.
 quorum_switch()
 {
 	was "sbd" <$quorum_file
 	quorum_text "$1" | put_file $quorum_file 644
 	[ $? -ne 2 ] || return 1
-	quorum_watching "$1" && [ "$(pidof sbd | wc -w)" -eq $(($(printf %s "$1" | wc -w) + 3)) ] && return 0
+	[ -z "${2:-}" ] && quorum_watching "$1" &&
+		[ "$(pidof sbd | wc -w)" -eq $(($(printf %s "$1" | wc -w) + 3)) ] && return 0
 	quorum_restart || fail no-restart "$node_name" || return
 	until_true 30 quorum_watching "$1" || fail not-watched "$node_name" "$quorum_box"
 }

@@ -185,9 +185,24 @@ fencing_devices()
 	[ -n "$device_first" ] || fail no-mailbox "$quorum_lun"
 }
 
+# Once the node has all SBD devices of the cluster file, any other one only waits for cluster/quorum to remove it.
+# It is not read: its NAS may be away, and the read would wait for that.
+fencing_drop_surplus()
+{
+	case $sbd_devices in
+	*';'*) quorum_named && ! quorum_untold || return 0 ;;
+	*) return 0 ;;
+	esac
+	sbd_devices=
+	for dev in $named; do
+		sbd_devices=$sbd_devices${sbd_devices:+;}$dev
+	done
+}
+
 fencing_relations()
 {
 	fencing_sysconfig
+	fencing_drop_surplus
 	fencing_devices || return
 	fencing_mailbox_times || return
 	fencing_patience=90
