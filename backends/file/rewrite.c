@@ -399,13 +399,45 @@ section_drop(struct rewrite *w, const struct written *header)
 		rows_drop(w, first - 1, first - 1);
 }
 
+/* A node under a new name still has the line of its header. Its section stays where it is, with
+ * its comments, since the order of the nodes has a meaning. */
+static void
+node_rename(struct rewrite *w, const struct node *n)
+{
+	struct node *old;
+	struct written *one;
+	CLEAN_STR header = STR_INIT(TEXT_MAX);
+
+	vec_each(old, &w->base.nodes) {
+		if (old->line != n->line || model_node(w->m, old->name))
+			continue;
+		struct row *row = &w->rows.at[old->line];
+		const char *close = memchr(row->s, ']', row->n);
+
+		if (!close)
+			return;
+		str_addf(&header, "[%s %s", section_names[SECTION_NODE], n->name);
+		str_addn(&header, close, row->n - (size_t)(close - row->s));
+		row_replace(row, &header);
+		vec_each(one, &w->written)
+			if (one->section == SECTION_NODE && !strcmp(one->name, old->name))
+				str_put(one->name, sizeof one->name, n->name);
+		str_put(old->name, sizeof old->name, n->name);
+		return;
+	}
+}
+
 /* What the file has is changed before anything is added, for additions go by the place of what
  * stands there. */
 static void
 rewrite_apply(struct rewrite *w)
 {
 	const struct written *one;
+	const struct node *n;
 
+	vec_each(n, &w->m->nodes)
+		if (n->line && !model_node(&w->base, n->name))
+			node_rename(w, n);
 	vec_each(one, &w->written)
 		if (!one->key[0] && !field_object((struct model *)w->m, one->section, one->name))
 			section_drop(w, one);
