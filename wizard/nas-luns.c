@@ -6,6 +6,7 @@
 #include "engine/model/edit.h"
 #include "engine/model/typed.h"
 #include "engine/survey/findings.h"
+#include "wizard/wizard.h"
 
 #define MIB(n) ((uint64_t)(n) << 20)
 #define GIB(n) ((uint64_t)(n) << 30)
@@ -188,6 +189,20 @@ nas_luns_propose(struct model *m, const char *target, const struct probe_target 
 	if (vm)
 		nas_lun_take(m, target, found, vm, LUN_VM, NULL);
 	return vm || quorum;
+}
+
+bool
+nas_target_is_missing(const struct wizard *w, const struct model *m, const struct target *t)
+{
+	CLEANUP(freep) char *suggested = xasprintf("%s:nas", m->cluster.iqn_prefix);
+	struct task *const *task;
+
+	vec_each(task, &w->ws.plan->tasks)
+		if ((task_gives(*task, "lun.probed") || task_gives(*task, "lun.connected")) &&
+		    !strcmp((*task)->lun->target, t->name) &&
+		    w->known.at[(*task)->index] == TASK_OK)
+			return false;
+	return t->kind == TARGET_NAS && !strcmp(t->iqn, suggested);
 }
 
 void

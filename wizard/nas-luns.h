@@ -20,6 +20,10 @@ void nas_lun_release(struct model *m, const char *target, const struct probe_tar
 /* If the file has none of these LUNs, it takes the largest empty one for VMs, and a small one for
  * the quorum. True if it has changed. */
 bool nas_luns_propose(struct model *m, const char *target, const struct probe_target *found);
+/* The target still has the name that a survey suggests where it finds none, and no check has logged
+ * in to it. `t` is of `m`: the open cluster's model, or a draft of it. */
+struct wizard;
+bool nas_target_is_missing(const struct wizard *w, const struct model *m, const struct target *t);
 /* "800 GiB, empty" */
 void nas_lun_describe(const struct probe_lun *l, struct str *out);
 

@@ -163,17 +163,6 @@ surveyed_wired(const struct wizard *w, const struct node *a, const char *nic_a,
 	return segment != NO_WIRE && segment == segment_of(s, b, nic_b);
 }
 
-bool
-surveyed_declines(const struct wizard *w, const struct ask *question, ask_answer_fn answer,
-		  void *ctx)
-{
-	if (!surveyed_of(w) || !wizard_checking(w) || !w->first_run ||
-	    !str_starts(question->id, "secret:chap."))
-		return false;
-	answer(ctx, NULL);
-	return true;
-}
-
 /* ---- keeping ---- */
 
 static void

@@ -23,10 +23,6 @@ const char *surveyed_warning(const struct wizard *w, const char *chapter, size_t
 /* True if the cabling test has found these two NICs on one wire. */
 bool surveyed_wired(const struct wizard *w, const struct node *a, const char *nic_a,
 		    const struct node *b, const char *nic_b);
-/* The check that opens a surveyed cluster asks for no CHAP secret, since the user has yet to see
- * the target's panel. Returns true after declining such a question. */
-bool surveyed_declines(const struct wizard *w, const struct ask *question, ask_answer_fn answer,
-		       void *ctx);
 
 /* For newcluster.c, once the file has what this survey proposed. */
 void surveyed_keep(struct wizard *w, const char *path, const struct discovery *d);

@@ -112,6 +112,18 @@ wizard_asks_once(const struct wizard *w, const struct ask *question)
 	       w->mode == MODE_APPLY && task_of_kind(w, question);
 }
 
+/* The check that opens a cluster asks for no CHAP secret: the target's panel shows first what to
+ * enter on the NAS, and has a field for it. */
+static bool
+chap_declines(const struct wizard *w, const struct ask *question, ask_answer_fn answer, void *ctx)
+{
+	if (!wizard_checking(w) || !w->first_run || w->change ||
+	    !str_starts(question->id, "secret:chap."))
+		return false;
+	answer(ctx, NULL);
+	return true;
+}
+
 bool
 wizard_answers(const struct wizard *w, const struct ask *question, ask_answer_fn answer, void *ctx)
 {
@@ -119,7 +131,7 @@ wizard_answers(const struct wizard *w, const struct ask *question, ask_answer_fn
 	       approval_answers(w, question, answer, ctx) ||
 	       passwords_answer(&w->passwords, w->running && !activity_runs(w), question, answer,
 				ctx) ||
-	       surveyed_declines(w, question, answer, ctx);
+	       chap_declines(w, question, answer, ctx);
 }
 
 /* ---- clusters ---- */

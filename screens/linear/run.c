@@ -8,6 +8,7 @@
 #include "engine/view/wording.h"
 #include "wizard/approval.h"
 #include "wizard/change.h"
+#include "wizard/nas-luns.h"
 #include "wizard/reread.h"
 
 /* ---- the review ---- */
@@ -101,13 +102,33 @@ selection_keep(struct linear *l, const struct selection *sel)
 	l->reviewed.only = sel->only ? l->only.at : NULL;
 }
 
+/* The chapters before the target's can be applied without it. */
+static int
+target_await(const struct wizard *w, const struct plan *p, struct err *err)
+{
+	const struct model *m = &w->ws.model;
+	struct task *const *t;
+
+	vec_each(t, &p->tasks) {
+		if (!task_gives(*t, "lun.probed") || (*t)->undo || w->change ||
+		    !nas_target_is_missing(w, m, model_target(m, (*t)->lun->target)))
+			continue;
+		err_set(err, E_INPUT, _("The target has not been found on the NAS yet."));
+		err_hint(err, _("Create it there. In the list of chapters, apply chapter 1 and "
+				"type l to check again. If its IQN differs, correct the "
+				"cluster file."));
+		return E_INPUT;
+	}
+	return 0;
+}
+
 void
 linear_review(struct linear *l, const struct selection *sel)
 {
 	struct plan *p = reread_is_due(&l->w) ? NULL : wizard_plan(&l->w, sel);
 	struct err err = { 0 };
 
-	if (p && plan_may_change(p, &err)) {
+	if (p && (plan_may_change(p, &err) || target_await(&l->w, p, &err))) {
 		wizard_error(&l->w, &err);
 		p = plan_free(p);
 	}

@@ -363,10 +363,10 @@ access_paint(const struct chapters *s, const struct model *m, const struct targe
 			   _("accepted"), k && nas_look_luns(k) ? _("NOT REQUIRED") : _("REFUSED"));
 	item_paint(&table, _("Several initiators at once"),
 		   saved && all.all && all.done == all.all ? NAS_OK : NAS_MANUAL, _("works"), NULL);
-	if (a->h > 1 && table.y > a->h) {
-		struct area last = area_rows(a, a->h - 1, 1);
+	if (table.y > a->h) {
+		CLEANUP(freep) char *more = xasprintf(" %s", _("F4 has more"));
 
-		paint_pad(&last, 0, 0, a->w, ROLE_DIM, _("F4 has the full sheet."), CLIP_END);
+		paint_right(a, 0, 0, a->w, ROLE_DIM, more);
 	}
 	return table.y;
 }

@@ -410,19 +410,15 @@ target_purpose(struct chapters *s)
 		       ? "" : _("The NAS exports disks (LUNs) for the VMs and for the quorum.");
 }
 
-/* A survey that finds no target suggests this name for it. */
 static const char *
 target_lacks(struct chapters *s)
 {
 	const struct model *m = draft_shown(s);
 	const struct nas_look *k = page_of(s)->look;
-	CLEANUP(freep) char *suggested = xasprintf("%s:nas", m->cluster.iqn_prefix);
 	const struct target *t;
 
 	vec_each(t, &m->targets)
-		if (t->kind == TARGET_NAS && !strcmp(t->iqn, suggested) &&
-		    !console_has_logged_in(s->w, t->name) &&
-		    !logins_count(s->w, t->name, NULL, NULL).done &&
+		if (nas_target_is_missing(s->w, m, t) &&
 		    !(k && nas_look_is_of(k, m, t) && nas_look_luns(k)))
 			return _("The target has not been found on the NAS yet. Create it there, "
 				 "and press Discover.");

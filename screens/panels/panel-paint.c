@@ -17,6 +17,7 @@ enum {
 	RAIL_BESIDES = 9, /* columns of a row of the rail without its title */
 	GAP = 2,
 	FACT_ROWS_LEAST = 3, /* the heading, a fact and "2 more" */
+	FORM_ROWS_LEAST = 3,
 };
 
 static int
@@ -285,6 +286,24 @@ heights_fit(struct heights *h, int room, int least)
 		h->facts = room - h->purpose - h->form;
 }
 
+/* A page's own table that is cut gets the blank row above it. If a long failure leaves it no room,
+ * the form scrolls, until that has the focus. */
+static void
+own_table_fit(const struct chapters *s, struct heights *h, int room, int rows)
+{
+	if (h->facts >= rows || !h->form)
+		return;
+	if (h->facts) {
+		h->form--;
+		h->facts++;
+	}
+	if (h->facts >= FACT_ROWS_LEAST || !panel_is_extra(s) || s->focus == ON_FORM ||
+	    room < FORM_ROWS_LEAST + FACT_ROWS_LEAST)
+		return;
+	h->form = larger(room - rows, FORM_ROWS_LEAST);
+	h->facts = room - h->form;
+}
+
 /* A large screen has a row for every step. */
 static void
 facts_choose(struct chapters *s, struct facts *f, int w, int h)
@@ -327,6 +346,8 @@ body_paint(struct chapters *s, const struct area *a)
 	};
 
 	heights_fit(&h, a->h, table ? 1 + (own >= 0 ? table : (int)facts.rows.n) : 0);
+	if (own >= 0 && table)
+		own_table_fit(s, &h, a->h, table + 1);
 	struct area rest = area_rows(a, h.purpose + h.form, -1),
 		    part = area_rows(&rest, 0, h.facts);
 

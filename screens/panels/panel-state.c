@@ -329,8 +329,10 @@ panel_hint(struct chapters *s)
 	case PRESS_DRILLS:
 		return _("Drills move a VM or cause a failure, and measure the downtime.");
 	case PRESS_RETRY:
-		return approval_held(s->w, panel_trouble(s))
-			       ? _("Enter lists the remaining changes, with this one.")
+		if (approval_held(s->w, panel_trouble(s)))
+			return _("Enter lists the remaining changes, with this one.");
+		return panel_trouble(s) && panel_trouble(s)->state == TASK_DECLINED
+			       ? _("Enter goes on with the declined task, and asks again.")
 			       : _("Fix the cause, then press Enter. [ Tasks ] shows the output.");
 	case PRESS_CHECK: return _("Enter checks the machines again. e edits their settings.");
 	case PRESS_COCKPIT: return _("Enter opens the cockpit, where you run the cluster.");
