@@ -6,9 +6,11 @@
 #include <time.h>
 #include "base/nls.h"
 #include "base/text.h"
+#include "engine/plan/label.h"
 #include "engine/plan/marker-args.h"
 #include "engine/run/confirm.h"
 #include "engine/run/hold.h"
+#include "engine/run/life.h"
 #include "engine/run/link.h"
 #include "engine/run/progress.h"
 #include "engine/run/restart.h"
@@ -100,6 +102,48 @@ name_ask(struct run *r, const struct refusal *refusal)
 	ask_put(&r->asker, &ask, name_answered, r);
 }
 
+static bool
+changes_have_begun(const struct run *r)
+{
+	struct task **t;
+
+	vec_each(t, &r->plan->tasks)
+		if ((*t)->state == TASK_UNDONE || stage_is_change(run_progress(r, *t)->stage))
+			return true;
+	return r->admitted;
+}
+
+/* What stands on the data is stopped and removed before them, so their names cannot wait for that
+ * task's turn. The question has the task's id, by which a front end knows it. True if it has asked. */
+static bool
+deletion_ask(struct run *r)
+{
+	struct refusal refusal = { 0 };
+	const struct task *t = changes_have_begun(r) ? NULL : confirm_find_missing(r, &refusal.err);
+
+	if (!t)
+		return false;
+	CLEANUP(freep) char *id = xasprintf("confirm:%s", t->key);
+	CLEAN_STR title = STR_INIT(ERR_WHAT_SIZE), text = STR_INIT(ERR_WHAT_SIZE);
+	struct object o = confirm_object(r, t);
+
+	refusal.name = o.name;
+	refusal.kind = o.kind;
+	r->asking = refusal;
+	if (t->node)
+		str_addf(&title, "%s · ", t->node->name);
+	str_add(&title, _("Undo: "));
+	task_title(&title, t);
+	confirm_deletion_add(&text, t);
+	str_addf(&text, "\n\n%s", _("If you decline, nothing is changed."));
+	const struct ask ask = {
+		.type = ASK_NAME, .class = ASK_DESTRUCTIVE,
+		.id = id, .title = str_text(&title), .text = str_text(&text), .expect = o.name,
+	};
+	ask_put(&r->asker, &ask, name_answered, r);
+	return true;
+}
+
 /* The first run of apply --replace has a model that no file describes. */
 static void
 history_extend(struct run *r)
@@ -142,7 +186,7 @@ undo_admit(struct run *r)
 
 	if (refusal.err.code)
 		run_fatal(r, &refusal.err);
-	else
+	else if (!deletion_ask(r))
 		r->judged = true;
 }
 
@@ -162,7 +206,7 @@ admission_decide(struct run *r)
 		name_ask(r, &refusal);
 	} else if (refusal.err.code) {
 		run_fatal(r, &refusal.err);
-	} else {
+	} else if (!deletion_ask(r)) {
 		if (!r->admitted)
 			history_extend(r);
 		r->admitted = r->judged = true;

@@ -5,9 +5,10 @@
 #include "base/nls.h"
 #include "engine/model/target.h"
 #include "engine/run/erasure.h"
+#include "engine/run/life.h"
 #include "engine/run/progress.h"
 
-enum { OPTION_MAX = 1024 };
+enum { OPTION_MAX = 1024, HINT_OPTIONS_MAX = ERR_HINT_SIZE - 128 };
 
 static const char *const kind_ids[] = {
 	[NAMED_CLUSTER] = "cluster", [NAMED_NODE] = "node", [NAMED_LUN] = "lun", [NAMED_VM] = "vm",
@@ -140,7 +141,7 @@ task_erases(const struct run *r, const struct task *t)
 	if (!task_changes(t))
 		return false;
 	if (t->undo)
-		return t->step->undo_risk == RISK_DESTRUCTIVE && run_progress(r, t)->check.answered;
+		return confirm_deletes(t) && run_progress(r, t)->check.answered;
 	return task_gives(t, "lun.formatted") &&
 	       (lun_is_attached(r->plan->model, t->lun) || erasure_finds_data(r, t));
 }
@@ -208,6 +209,80 @@ confirm_is_ambiguous(const struct run *r, const char *name, struct err *err)
 		}
 	}
 	return false;
+}
+
+bool
+confirm_deletes(const struct task *t)
+{
+	return t->undo && t->step->undo_risk == RISK_DESTRUCTIVE;
+}
+
+void
+confirm_deletion_add(struct str *out, const struct task *t)
+{
+	if (t->vm)
+		str_addf(out, _("The disks of %s on the LUN %s will be DELETED for good."),
+			 t->vm->name, t->vm->lun);
+	else if (t->lun)
+		str_addf(out, _("The data on the LUN %s will be DELETED for good."), t->lun->name);
+	else if (!strcmp(t->step->id, "domain/create"))
+		str_add(out, _("The domain and its accounts will be DELETED for good."));
+	else
+		str_add(out, _("All data on it will be lost."));
+}
+
+static bool
+task_lacks_name(const struct run *r, const struct task *t)
+{
+	return confirm_deletes(t) && !task_state_is_final(t->state) && task_erases(r, t) &&
+	       !confirm_is_given(r, confirm_object(r, t));
+}
+
+/* The option has the object's kind only where the bare name fits another object too. */
+static void
+missing_add(struct str *what, struct str *options, const struct run *r, const struct task *t)
+{
+	struct object o = confirm_object(r, t);
+	CLEANUP(freep) char *bare = xasprintf("--confirm=%s", o.name);
+
+	str_add(what, what->len ? ", " : "");
+	if (!strcmp(t->step->id, "domain/create"))
+		str_addf(what, _("the domain on %s"), o.name);
+	else
+		str_addf(what, "%s %s", _(kind_phrases[o.kind]), o.name);
+	str_add(options, options->len ? " " : "");
+	if (word_fits_other(r->plan->model, o.name, o))
+		option_add(options, &o);
+	else
+		str_quote_sh(options, bare);
+}
+
+const struct task *
+confirm_find_missing(const struct run *r, struct err *err)
+{
+	CLEAN_STR what = STR_INIT(2 * ERR_WHAT_SIZE), options = STR_INIT(2 * ERR_HINT_SIZE);
+	const struct task *first = NULL;
+	const size_t *i;
+
+	vec_each(i, &r->plan->order) {
+		const struct task *t = r->plan->tasks.at[*i];
+
+		if (!task_lacks_name(r, t))
+			continue;
+		missing_add(&what, &options, r, t);
+		first = first ? first : t;
+	}
+	if (!first)
+		return NULL;
+	err_set(err, E_CANCELLED, _("this run would DELETE data, which is not confirmed for: %s"),
+		str_text(&what));
+	if (options.len <= HINT_OPTIONS_MAX)
+		err_hint(err, _("Type each name when asked. In a script, add %s"),
+			 str_text(&options));
+	else
+		err_hint(err, _("Type each name when asked. In a script, give each to --confirm; "
+				"--dry-run lists them."));
+	return first;
 }
 
 void

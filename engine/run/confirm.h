@@ -22,6 +22,13 @@ void confirm_claim_format(struct run *r, const char *name);
 /* True, with an error, if the object of this name and another one have claimed the same word of
  * --confirm. NULL stands for any name. */
 bool confirm_is_ambiguous(const struct run *r, const char *name, struct err *err);
+/* True if the task is an undo that deletes a VM's disks, a LUN's data or the domain. */
+bool confirm_deletes(const struct task *t);
+/* A sentence on what such a task deletes. */
+void confirm_deletion_add(struct str *out, const struct task *t);
+/* The first deletion that the checks so far have found, and whose name is missing; or NULL. `err`
+ * gets the refusal, which lists them all. */
+const struct task *confirm_find_missing(const struct run *r, struct err *err);
 /* The user has typed the object's name. */
 void confirm_add_typed(struct run *r, struct object o);
 void confirms_done(struct run *r);

@@ -290,7 +290,6 @@ static void
 effect_tell(const struct task *t, struct str *out)
 {
 	const char *name = t->node ? t->node->name : "";
-	bool erases = t->undo && t->step->undo_risk == RISK_DESTRUCTIVE;
 	CLEAN_STR takes = STR_INIT(64);
 
 	whole_seconds_add(&takes, t->step->takes_s);
@@ -298,15 +297,8 @@ effect_tell(const struct task *t, struct str *out)
 		step_message(t->step, "ask", &name, 1, paragraph(out));
 	else if (!t->undo && t->step->risk == RISK_DESTRUCTIVE)
 		str_add(paragraph(out), _("All data on it will be lost."));
-	else if (erases && t->vm)
-		str_addf(paragraph(out),
-			 _("The disks of %s on the LUN %s will be DELETED for good."),
-			 t->vm->name, t->vm->lun);
-	else if (erases && t->lun)
-		str_addf(paragraph(out), _("The data on the LUN %s will be DELETED for good."),
-			 t->lun->name);
-	else if (erases && !strcmp(t->step->id, "domain/create"))
-		str_add(paragraph(out), _("The domain and its accounts will be DELETED for good."));
+	else if (confirm_deletes(t))
+		confirm_deletion_add(paragraph(out), t);
 	else if (t->undo && t->node)
 		str_addf(paragraph(out), _("What this step set up on %s will be removed. Anything "
 					   "that uses it will stop."),
