@@ -143,10 +143,13 @@ remove_result_add(struct str *out, const struct operation *op)
 	if (deletes_disks(op))
 		return;
 	struct vm section = *op->added.name ? op->added : *operation_vm(op)->vm;
+	CLEAN_STR lines = STR_INIT(out->max);
 
 	section.state = PRESENT;
-	str_addc(out, '\n');
-	newvm_section_add(out, op->status->model, &section);
+	newvm_section_add(&lines, op->status->model, &section);
+	/* Pasted into the cluster file, an indented line would continue the value above it. */
+	for (char *rest = lines.s, *line; (line = strsep(&rest, "\n"));)
+		str_addf(out, "\n%s", line + strspn(line, " "));
 }
 
 static void

@@ -60,6 +60,20 @@ last_read(const struct workspace *ws, const struct model *now, struct model *ret
 		ret->cluster.platform == now->cluster.platform);
 }
 
+/* The file is `from` with more VMs. */
+static bool
+only_adds_vms(const struct model *from, const struct model *now)
+{
+	CLEANUP(model_done) struct model rest;
+	CLEAN_STR ignored = STR_INIT(TEXT_MAX);
+
+	model_copy(&rest, now);
+	for (size_t i = rest.vms.n; i-- > 0;)
+		if (!model_vm(from, rest.vms.at[i].name))
+			edit_remove(&rest, SECTION_VM, i, &ignored);
+	return !difference_add(&ignored, from, &rest).any;
+}
+
 void
 edits_read(struct workspace *ws)
 {
@@ -78,7 +92,8 @@ edits_read(struct workspace *ws)
 	bool is_planned = e->known && now.source_len == ws->model.source_len &&
 			  !memcmp(now.source, ws->model.source, now.source_len);
 
-	e->may_return = is_planned && e->difference.any && !e->difference.weighty &&
+	e->may_return = is_planned && e->difference.any &&
+			(!e->difference.weighty || only_adds_vms(&e->from, &now)) &&
 			is_same_file(ws, own, &e->from);
 	e->gives_up = is_planned && !e->difference.any && model_read(ws, tried, &e->tried) &&
 		      !difference_add(&ignored, &e->tried, &now).beyond_vms;

@@ -412,6 +412,33 @@ entry_date(const struct history_entry *e, char out[DATE_SIZE])
 	return localtime_r(&seconds, &tm) && strftime(out, DATE_SIZE, "%F %R", &tm) ? out : "?";
 }
 
+static bool
+vm_has_disks(const struct run *r, const struct vm *vm)
+{
+	struct task **t;
+
+	vec_each(t, &r->plan->tasks)
+		if ((*t)->vm == vm && !(*t)->undo && task_gives(*t, "vm.disk"))
+			return task_state_is_good((*t)->state);
+	return false;
+}
+
+/* The file is an edit of the newest one. It may bring a VM back only as `remove` has promised: with
+ * the disks that stayed. */
+static bool
+file_returns_on_purpose(const struct run *r)
+{
+	const struct model *last = r->opts.last_applied;
+	const struct vm *vm;
+
+	if (!r->opts.edited_from || !history_is_newest(&r->history, r->opts.edited_from))
+		return false;
+	vec_each(vm, &r->plan->model->vms)
+		if (last && !model_vm(last, vm->name) && !vm_has_disks(r, vm))
+			return false;
+	return true;
+}
+
 static void
 refuse_older_file(struct run *r, struct refusal *ret)
 {
@@ -420,8 +447,7 @@ refuse_older_file(struct run *r, struct refusal *ret)
 		history_older(&r->history, m, r->opts.replaced, r->opts.new_vm);
 	char then[DATE_SIZE], since[DATE_SIZE];
 
-	if (!older || history_is_newest(&r->history, m) ||
-	    (r->opts.edited_from && history_is_newest(&r->history, r->opts.edited_from)) ||
+	if (!older || history_is_newest(&r->history, m) || file_returns_on_purpose(r) ||
 	    name_lifts(r, NAMED_CLUSTER, m->cluster.name, ret))
 		return;
 	CLEAN_STR sections = STR_INIT(PATH_SIZE);
