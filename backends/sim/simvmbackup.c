@@ -277,6 +277,19 @@ outcomes_dismiss(struct sim_world *w)
 	}
 }
 
+/* The disks that a removed VM has left are taken to be as large as those of the backup. */
+static uint64_t
+current_bytes(const struct sim *s, const char *name, const char *backup)
+{
+	const struct vm *vm = model_vm(s->model, name);
+	struct vm then;
+
+	if (vm)
+		return simrestore_bytes(vm);
+	simrestore_section(s, name, backup, &then);
+	return simrestore_bytes(&then);
+}
+
 static void
 task_do(struct str *result, struct sim *s, const char *name, const struct line *request)
 {
@@ -284,7 +297,7 @@ task_do(struct str *result, struct sim *s, const char *name, const struct line *
 	const char *to = request->field[REQUEST_THIRD];
 	const char *file = strrchr(request->field[REQUEST_SECOND], '/');
 	const struct vm *vm = model_vm(s->model, name);
-	uint64_t bytes = simrestore_replaced_bytes(s, name) + (vm ? simrestore_bytes(vm) : 0);
+	uint64_t bytes = simrestore_replaced_bytes(s, name) + current_bytes(s, name, first);
 	CLEANUP(freep) char *replaced = xasprintf("%llu", (unsigned long long)bytes);
 	CLEANUP(freep) char *disk = xasprintf("vm.disk(%s)", name);
 
@@ -299,7 +312,7 @@ task_do(struct str *result, struct sim *s, const char *name, const struct line *
 			 file ? file : "/file");
 	else
 		str_addf(result, "ok\t%s/%s\tkept", s->model->hypervisor.path, name);
-	if (!strcmp(task, "commit") && strcmp(first, "replaced") != 0 &&
+	if (word_in("commit create", task) && strcmp(first, "replaced") != 0 &&
 	    sim_world_has(&s->world, "fact", disk))
 		sim_world_set(&s->world, "replaced", name, replaced);
 	else if (!strcmp(task, "delete-replaced"))
