@@ -335,7 +335,7 @@ order_log(struct exec *e, const char *object)
 	sim_event(s, loop_now_ms(s->loop), e->on->name, "order", order.s);
 }
 
-void
+bool
 simaction_role_log(struct exec *e, const struct vm *vm, const char *action)
 {
 	struct sim *s = e->on->sim;
@@ -348,6 +348,7 @@ simaction_role_log(struct exec *e, const struct vm *vm, const char *action)
 
 	if (verb.len)
 		sim_event(s, loop_now_ms(s->loop), e->on->name, "order", order);
+	return verb.len > 0;
 }
 
 void

@@ -14,10 +14,8 @@ simguest_is_mute(const struct sim *s, const struct vm *vm)
 	       sim_world_has(&s->world, "panics", vm->name);
 }
 
-/* ---- crashes ---- */
-
-static void
-guest_log(struct sim *s, const struct vm *vm, const char *what, int64_t after_ms)
+void
+simguest_log(struct sim *s, const struct vm *vm, const char *what, int64_t after_ms)
 {
 	char id[PATH_SIZE], owner[NAME_SIZE];
 
@@ -27,6 +25,8 @@ guest_log(struct sim *s, const struct vm *vm, const char *what, int64_t after_ms
 
 	sim_event(s, loop_now_ms(s->loop) + after_ms, owner, "vm", text);
 }
+
+/* ---- crashes ---- */
 
 /* The cluster of Windows misses the guest's heartbeat. */
 void
@@ -41,9 +41,9 @@ simguest_recover(struct sim *s)
 			continue;
 		sim_world_put(&s->world, "panics", vm->name, false);
 		if (is_linux)
-			guest_log(s, vm, "panicked", 0);
-		guest_log(s, vm, "failed", MONITOR_MS);
-		guest_log(s, vm, "started", MONITOR_MS + START_MS);
+			simguest_log(s, vm, "panicked", 0);
+		simguest_log(s, vm, "failed", MONITOR_MS);
+		simguest_log(s, vm, "started", MONITOR_MS + START_MS);
 		simcluster_vm_crash(s, vm->name);
 	}
 }

@@ -7,6 +7,8 @@
 enum { SIM_GUEST_BOOT_MS = 25 * 1000 };
 
 bool simguest_is_mute(const struct sim *s, const struct vm *vm);
+/* The VM's node logs this of it, such as "started", after that time. */
+void simguest_log(struct sim *s, const struct vm *vm, const char *what, int64_t after_ms);
 /* Restarts each guest with a line "panics VM" whose cluster would notice that. */
 void simguest_recover(struct sim *s);
 

@@ -182,9 +182,10 @@ void simaction_remarks(struct exec *e, const struct task *t);
 bool simaction_silences(const struct sim *s, const struct vm *vm);
 /* What scripts call the VM. */
 void sim_vm_id(const struct sim *s, const struct vm *vm, char out[PATH_SIZE]);
+/* Logs the order of an action's apply, such as `add`, to start or stop the VM. False if the apply
+ * is no part of an action. */
+bool simaction_role_log(struct exec *e, const struct vm *vm, const char *action);
 /* Adds an event line. at_ms is the loop's clock. */
-/* Logs that the apply of an action, such as `add`, has started or stopped the VM. */
-void simaction_role_log(struct exec *e, const struct vm *vm, const char *action);
 void sim_event(struct sim *s, int64_t at_ms, const char *node, const char *kind, const char *text);
 
 /* simupdate.c: the steps with "[sim] rows = update" */

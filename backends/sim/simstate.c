@@ -1,6 +1,7 @@
 /* The simulated cluster: what holds on its machines. */
 #include <string.h>
 #include "backends/sim/simcluster.h"
+#include "backends/sim/simguest.h"
 #include "backends/sim/simintent.h"
 #include "backends/sim/simversions.h"
 #include "engine/model/networks.h"
@@ -232,8 +233,8 @@ sim_job_finish(struct exec *e)
 		sim_world_put(&s->world, "stopped", t->vm->name, true);
 		return 0;
 	}
-	if (starts)
-		simaction_role_log(e, t->vm, e->job->undo ? "stop" : "start");
+	bool ordered = starts && simaction_role_log(e, t->vm, e->job->undo ? "stop" : "start");
+
 	if (e->job->undo) {
 		simobstacle_undone(s, t);
 		if (starts)
@@ -254,6 +255,8 @@ sim_job_finish(struct exec *e)
 		exec_say(e, "@%s reason\tno-room\t%s", e->req.nonce, t->vm->name);
 		return 1;
 	}
+	if (ordered)
+		simguest_log(s, t->vm, "started", 0);
 	if (t->vm && task_gives(t, "vm.defined") && simvalues_need_vm_off(s, t)) {
 		exec_say(e, "@%s reason\truns\t%s", e->req.nonce, t->vm->name);
 		return 1;

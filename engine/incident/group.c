@@ -227,22 +227,55 @@ awaits_fencing(const struct incident *in, const struct clue *c)
 	       !incident_clue(in, SIGN_CRASHED, NULL);
 }
 
+/* The last line on the VM before the order shows it running, and no node was lost since. */
+static bool
+vm_was_running(const struct why *w, const struct clue *order)
+{
+	for (const struct clue *c = order; c-- > w->clues.at;) {
+		if (c->sign == SIGN_VM_STARTED || c->sign == SIGN_VM_MIGRATED) {
+			if (!strcmp(c->vm, order->vm))
+				return true;
+		} else if (loss_type(c) == LOSS_NODE ||
+			   (!strcmp(c->vm, order->vm) && c->sign != SIGN_VM_ORDER)) {
+			return false;
+		}
+	}
+	return false;
+}
+
+/* Was the order over when that node was lost, although no line shows its result? */
+static bool
+order_was_over(const struct why *w, const struct incident *in, const struct clue *loss)
+{
+	const struct clue *order = in->clues.at[0];
+
+	/* The node may have carried it out, unseen. */
+	if (!why_covers(w, loss->about, in->began))
+		return true;
+	if (strcmp(order->detail, "start") != 0)
+		return false;
+	const struct own_run *run = own_run_at(w, order->at);
+
+	/* The cluster logs no start of a VM that runs already. */
+	return (run && run->ended < loss->at) || loss->at - order->at > QUIET_MS ||
+	       vm_was_running(w, order);
+}
+
 static struct incident *
 incident_awaiting(const struct grouping *g, const struct clue *c)
 {
-	const struct node *lost = NULL;
+	const struct clue *later_loss = NULL;
 
 	for (size_t i = g->w->incidents.n; i-- > 0;) {
 		struct incident *in = &g->w->incidents.at[i];
 		const struct clue *loss = incident_clue(in, SIGN_LOST, NULL);
-		/* A node that was lost later may have carried out the order, unseen. */
-		bool unseen = lost && !why_covers(g->w, lost, in->began);
+		bool awaits = awaits_vm(in, c) &&
+			      !(later_loss && order_was_over(g->w, in, later_loss));
 
-		if (c->at - in->ended < DUE_MS &&
-		    ((!unseen && awaits_vm(in, c)) || awaits_fencing(in, c)))
+		if (c->at - in->ended < DUE_MS && (awaits || awaits_fencing(in, c)))
 			return in;
 		if (loss)
-			lost = loss->about;
+			later_loss = loss;
 	}
 	return NULL;
 }

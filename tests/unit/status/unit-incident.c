@@ -105,6 +105,32 @@ test_failover_is_no_result_of_an_order(void **state)
 	vec_free(&w.clues);
 }
 
+/* The cluster logs no start of a VM that runs already. */
+static void
+test_order_without_result_ends(void **state)
+{
+	struct log_source source = { .node = &victim, .answered = true };
+	struct own_run own = { 99000, 110000, false, "apply" };
+	struct why w = { .sources = { &source, 1, 1 }, .own_runs = { &own, 1, 1 } };
+
+	(void)state;
+	log_line(&w, 100, SIGN_VM_ORDER, "web", "start");
+	log_line(&w, 220, SIGN_LOST, "", "");
+	log_line(&w, 230, SIGN_VM_STARTED, "web", "");
+	assert_int_equal(grouped(&w), 12);
+	w.own_runs.n = 0;
+	w.clues.at[1].at += 600000;
+	w.clues.at[2].at += 600000;
+	assert_int_equal(grouped(&w), 12);
+	w.clues.n = 0;
+	log_line(&w, 90, SIGN_VM_STARTED, "web", "");
+	log_line(&w, 100, SIGN_VM_ORDER, "web", "start");
+	log_line(&w, 220, SIGN_LOST, "", "");
+	log_line(&w, 230, SIGN_VM_STARTED, "web", "");
+	assert_int_equal(grouped(&w), 112);
+	vec_free(&w.clues);
+}
+
 /* The guest shuts itself down, so the cluster logs no stop. */
 static void
 test_restart_is_no_failover(void **state)
@@ -159,6 +185,7 @@ main(void)
 		cmocka_unit_test(test_own_runs),
 		cmocka_unit_test(test_volatile_log),
 		cmocka_unit_test(test_failover_is_no_result_of_an_order),
+		cmocka_unit_test(test_order_without_result_ends),
 		cmocka_unit_test(test_restart_is_no_failover),
 		cmocka_unit_test(test_restart_is_no_failure),
 		cmocka_unit_test(test_own_runs_divide_moves),
