@@ -221,9 +221,21 @@ makes_disk(const struct plan *p)
 	return false;
 }
 
+static bool
+cluster_is_found(const struct plan *p)
+{
+	struct task **t;
+
+	vec_each(t, &p->tasks)
+		if (!(*t)->undo && (*t)->state == TASK_OK &&
+		    (task_gives(*t, "cluster.member") || task_gives(*t, "cluster.storage")))
+			return true;
+	return false;
+}
+
 /* The file of an adopted cluster does not describe its fencing. */
 static void
-failover_add(struct str *out, const struct model *m)
+failover_add(struct str *out, const struct model *m, const struct plan *p)
 {
 	CLEAN_STR why = STR_INIT(NOTE_BYTES);
 	enum failover_verdict verdict = failover_file_judge(m, &why);
@@ -231,7 +243,7 @@ failover_add(struct str *out, const struct model *m)
 	if (verdict == FAILOVER_HOLDS || m->cluster.adopted)
 		return;
 	str_addf(out, _("A hypervisor is a single point of failure (%s)."), str_text(&why));
-	if (verdict > FAILOVER_NO_STORAGE)
+	if (verdict > FAILOVER_NO_STORAGE && !cluster_is_found(p))
 		str_addf(out, " %s", _("apply builds no new cluster from this file."));
 }
 
@@ -249,7 +261,7 @@ review_notes(const struct workspace *ws, const struct plan *p, bool whole,
 	repository_add(&texts[REPOSITORY], p);
 	if (makes_disk(p))
 		demoguest_note_add(&texts[DEMO_GUEST], &ws->model, ws->world);
-	failover_add(&texts[FAILOVER], &ws->model);
+	failover_add(&texts[FAILOVER], &ws->model, p);
 	for (int i = 0; i < COUNT; i++) {
 		if (texts[i].len)
 			note(ctx, i >= DEMO_GUEST, str_text(&texts[i]));
