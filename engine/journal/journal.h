@@ -72,8 +72,8 @@ struct journal_task {
 	char node[64];
 	char state[16];   /* task_state_ids */
 	int64_t spent_ms;
-	char reason[512];
-	char fix[256];    /* the last hint */
+	char reason[ERR_WHAT_SIZE];
+	char fix[ERR_HINT_SIZE]; /* the last hint */
 	int64_t at_ms;    /* of the state, since the run began */
 	char hash[65];    /* SHA-256 of all its output (secrets replaced); "" = there was none */
 	int64_t output_bytes; /* as received; what is stored is at most 4 MiB, head and tail */

@@ -55,6 +55,26 @@ test_round_trip(void **state)
 	journal_close(j);
 }
 
+static void
+test_long_error(void **state)
+{
+	(void)state;
+	struct journal *j = opened();
+	struct err err = { .code = E_STEP };
+
+	memset(err.what, 'w', sizeof err.what - 1);
+	memset(err.hint, 'h', sizeof err.hint - 1);
+	emit_start(j);
+	task.err = err;
+	emit_state(j, TASK_FAILED);
+	task.err = (struct err){ 0 };
+	emit(j, (struct event){ .type = EV_RUN_END });
+	read_all(j);
+	assert_string_equal(tasks[0].reason, err.what);
+	assert_string_equal(tasks[0].fix, err.hint);
+	journal_close(j);
+}
+
 /* Newest first; two runs keep their tasks apart. */
 static void
 test_two_runs(void **state)
@@ -464,6 +484,7 @@ main(void)
 {
 	const struct CMUnitTest list[] = {
 		JOURNAL_TEST(test_round_trip),
+		JOURNAL_TEST(test_long_error),
 		JOURNAL_TEST(test_two_runs),
 		JOURNAL_TEST(test_killed),
 		JOURNAL_TEST(test_killed_anywhere),
