@@ -84,10 +84,11 @@ lun_change_is_pending(const struct wizard *w, const struct lun_change *c)
 		return c->state;
 	vec_each(t, &w->ws.plan->tasks) {
 		bool own = (*t)->lun && !strcmp((*t)->lun->name, c->lun);
+		bool decides = c->use == LUN_QUORUM ? task_gives(*t, "quorum.ready")
+						    : own && task_gives(*t, "cluster.storage");
+		bool is_owed = c->since && w->known.at[(*t)->index] != TASK_SKIPPED;
 
-		if (!is_ok(w, *t) &&
-		    (c->use == LUN_QUORUM ? task_gives(*t, "quorum.ready")
-					  : own && task_gives(*t, "cluster.storage")))
+		if (!is_ok(w, *t) && (decides || is_owed))
 			return true;
 	}
 	return false;

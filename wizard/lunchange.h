@@ -20,7 +20,8 @@ struct lun_change {
 
 /* From the files alone. */
 void lun_change_find(const struct wizard *w, struct lun_change *ret);
-/* These go by the last check. A change may have been finished from another admin host. */
+/* These go by the last check. A change that this admin host has begun is pending while any task is
+ * left. Any other may have been made from another admin host, and only its result counts. */
 bool lun_change_is_pending(const struct wizard *w, const struct lun_change *c);
 bool lun_change_has_formatted(const struct wizard *w, const struct lun_change *c);
 bool lun_change_has_released(const struct wizard *w, const struct lun_change *c);
