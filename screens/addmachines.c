@@ -200,10 +200,11 @@ connect_over(void *add_machines)
 	enum world world = n->world;
 	bool previews = n->adds && chapters_have_members(w);
 
+	if (previews)
+		chapters_change_preview(w, &n->before);
 	app_close(w->app, &s->screen);
-	screen_cluster(w, path, world);
-	if (previews && wizard_checking(w))
-		chapters_review_after_check(w);
+	if (!previews)
+		screen_cluster(w, path, world);
 }
 
 /* ---- keys ---- */

@@ -62,8 +62,8 @@ void chapters_looked(struct wizard *w);
 void chapters_check_if_due(struct wizard *w); /* if they are in front, and still unchecked */
 /* The checks have found a machine in the cluster, so that an edit leads to a preview. */
 bool chapters_have_members(const struct wizard *w);
-/* The review of all chapters opens when the check under way has ended. */
-void chapters_review_after_check(struct wizard *w);
+/* Previews an edit that was saved after change_prepare(). Back gives the file `before` again. */
+void chapters_change_preview(struct wizard *w, const struct str *before);
 /* The panels show these by themselves. Each returns false if the caller has to: the end of an
  * apply, and the stages of a change that a panel has begun. */
 bool chapters_applied(struct wizard *w, int code);

@@ -2,9 +2,12 @@
 #include "wizard/newcluster.h"
 
 #include "base/nls.h"
+#include "base/paths.h"
 #include "base/scriptversion.h"
 #include "wizard/newnodes.h"
 #include "wizard/surveyed.h"
+
+enum { FILE_BYTES = 4 << 20 };
 
 struct words {
 	char *text;
@@ -81,7 +84,9 @@ survey_done(void *newcluster, const struct err *err)
 		return finish(n, BLAME_NAME);
 	free(n->path);
 	n->path = n->adds ? xstrdup(n->w->ws.path) : xasprintf("%s.ini", p->name);
-	if (n->adds ? !new_nodes_write(sv, n->discovery, n->path, &n->err)
+	str_clear(&n->before);
+	if (n->adds ? !file_read(n->path, &n->before, &n->err) &&
+			      !new_nodes_write(sv, n->discovery, n->path, &n->err)
 		    : !proposal_write(sv, p, n->path, &n->err))
 		surveyed_keep(n->w, n->path, n->discovery);
 	finish(n, BLAME_NONE);
@@ -244,7 +249,8 @@ flow_new(struct wizard *w, enum platform platform, enum world world,
 	struct newcluster *n = xcalloc(1, sizeof *n);
 
 	*n = (struct newcluster){ .w = w, .front = *front, .platform = platform, .world = world,
-				  .login.install_key = true, .test_cabling = true };
+				  .login.install_key = true, .test_cabling = true,
+				  .before = STR_INIT(FILE_BYTES) };
 	if (world != WORLD_SIMULATED)
 		script_version_require();
 	if (world == WORLD_REAL)
@@ -279,6 +285,7 @@ newcluster_free(struct newcluster *n)
 	discovery_free(n->discovery);
 	access_free(n->access);
 	free(n->path);
+	str_done(&n->before);
 	explicit_bzero(&n->login, sizeof n->login);
 	free(n);
 	return NULL;

@@ -38,6 +38,7 @@ struct newcluster {
 	struct err err;
 	enum newcluster_blame blame;
 	char *path;
+	struct str before; /* with `adds`: the text of the file without the new machines */
 };
 
 /* For a new cluster, which closes the open one. Nothing may be running. */

@@ -495,30 +495,12 @@ chapters_show(struct wizard *w, const struct task *t)
 		s->in_list = true;
 }
 
-static void
-review_all(void *chapters)
-{
-	scope_review(scope_now(chapters), SCOPE_ALL);
-}
-
 void
 chapters_looked(struct wizard *w)
 {
 	struct chapters *s = (struct chapters *)w->chapters;
 	if (s)
 		panel_looked(s);
-	if (!s || !s->review_next)
-		return;
-	s->review_next = false;
-	if (run_code(w->run) != EXIT_STOPPED && app_top(w->app) == &s->screen)
-		loop_defer(w->loop, review_all, s);
-}
-
-void
-chapters_review_after_check(struct wizard *w)
-{
-	if (w->chapters && wizard_checking(w))
-		((struct chapters *)w->chapters)->review_next = true;
 }
 
 void

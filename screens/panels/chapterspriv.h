@@ -47,7 +47,6 @@ struct chapters {
 	struct screen screen;
 	struct wizard *w;
 	struct grid grid;
-	bool review_next;     /* when the check has ended */
 	size_t chapter;
 	VEC(size_t) columns; /* machines that have a task in this chapter */
 	bool in_list;        /* the panel is shown, and not the matrix */

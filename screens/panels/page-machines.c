@@ -32,7 +32,17 @@ chapters_have_members(const struct wizard *w)
 	return wizard_verdict(w) || wizard_opens_in_cockpit(w);
 }
 
-/* If the preview is left with Back, the file gets its old text again. */
+void
+chapters_change_preview(struct wizard *w, const struct str *before)
+{
+	struct chapters *s = (struct chapters *)w->chapters;
+
+	change_try(w, "", before);
+	s->change = PRESS_PREVIEW;
+	s->outcome.known = false;
+	s->outcome.page = s->page;
+}
+
 static void
 change_preview(struct chapters *s)
 {
@@ -44,10 +54,7 @@ change_preview(struct chapters *s)
 		wizard_error(s->w, &err);
 		return;
 	}
-	change_try(s->w, "", &before);
-	s->change = PRESS_PREVIEW;
-	s->outcome.known = false;
-	s->outcome.page = s->page;
+	chapters_change_preview(s->w, &before);
 }
 
 static void
@@ -87,9 +94,17 @@ machine_open(struct chapters *s, const char *name)
 static void
 machine_add(struct chapters *s)
 {
-	if (s->w->ws.world == WORLD_SIMULATED)
+	struct err err = { 0 };
+
+	if (s->w->ws.world == WORLD_SIMULATED) {
 		machine_open(s, NULL);
-	else if (panel_save(s))
+		return;
+	}
+	if (!panel_save(s))
+		return;
+	if (change_prepare(s->w, &err))
+		wizard_error(s->w, &err);
+	else
 		screen_add_machines(s->w);
 }
 

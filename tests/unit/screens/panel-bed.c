@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include "backends/file/inventory.h"
+#include "backends/sim/simsite.h"
 #include "backends/world.h"
 #include "base/paths.h"
 #include "base/proc.h"
@@ -101,6 +102,7 @@ const struct services panel_services = {
 	.inventory_overlay = overlay_nothing, .catalog_read = world_catalog,
 	.world_open = open_simulated, .world_close = world_close, .connect = connect_simulated,
 	.natives = natives, .ping = &pings, .portal_simulate = world_portal,
+	.site_simulate = site_simulate,
 };
 
 int

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include "base/paths.h"
+#include "base/proc.h"
 #include "screens/panels/page.h"
 #include "tests/unit/screens/panel-bed.h"
 #include "tests/unit/screens/panel-driver.h"
@@ -358,6 +359,40 @@ every_field(void **state)
 	assert_true(accepted && refused && compared);
 }
 
+/* ---- the machines ---- */
+
+/* The simulated world's button copies a node, so the survey's form is opened directly. */
+static void
+machine_survey(void *unused)
+{
+	CLEAN_STR before = STR_INIT(FILE_BYTES), after = STR_INIT(FILE_BYTES);
+
+	(void)unused;
+	driver_build();
+	file_read(bed_file(), &before, NULL);
+	driver_go(0);
+	screen_add_machines(driver_panels()->w);
+	driver_keys("field addresses = kvm-z=192.168.1.77\nkey F12\nwait 5 s\nwait idle");
+	if (!driver_previews() || !model_node(&driver_panels()->w->ws.model, "kvm-z"))
+		driver_fault("the new machine is not previewed");
+	driver_return();
+	file_read(bed_file(), &after, NULL);
+	if (strcmp(before.s, after.s) != 0)
+		driver_fault("Back has not restored the file");
+}
+
+static void
+back_takes_a_new_machine_out(void **state)
+{
+	const char *const surveyed_nics[] = { "sed", "-i", "s/ens1f0/eno3/", bed_file(), NULL };
+	CLEAN_STR out = STR_INIT(FILE_BYTES);
+
+	driver_prepare(*state);
+	assert_int_equal(proc_run(surveyed_nics, NULL, &out, 10000, NULL), 0);
+	driver_run(*state, NULL, "Add", machine_survey, NULL);
+	assert_int_equal(driver_faults(), 0);
+}
+
 /* ---- every step fails ---- */
 
 struct attempt {
@@ -485,6 +520,7 @@ main(void)
 		SCENE(every_step_fails, "a build", "tutorial", WORLD_SIMULATED,
 		      .sample = SAMPLE_NONE),
 		SCENE(every_step_fails, "a build on Hyper-V", "hyperv", WORLD_SIMULATED),
+		SCENE(back_takes_a_new_machine_out, "built", "small-site", WORLD_SIMULATED),
 		SCENE(the_draft_is_kept, "real", "tutorial", WORLD_REAL),
 	};
 	struct CMUnitTest tests[sizeof all / sizeof *all];
