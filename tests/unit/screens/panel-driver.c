@@ -3,9 +3,11 @@
 
 #include "tests/support/unit.h"
 
+#include <locale.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include "base/nls.h"
 #include "base/paths.h"
 #include "base/proc.h"
 #include "base/scriptversion.h"
@@ -19,6 +21,7 @@ enum { WAIT_MS = 180 * 1000, DIALOGS_MAX = 8, SCREENS_MAX = 3 };
 
 static struct {
 	struct wizard *w;
+	struct form *form;
 	const char *where;
 	void (*play)(void *ctx);
 	void *ctx;
@@ -67,15 +70,22 @@ screen_add(struct str *out)
 	}
 }
 
+static bool
+driver_shows_text(const char *text)
+{
+	CLEAN_STR screen = STR_INIT(SCRIPT_BYTES);
+
+	screen_add(&screen);
+	return strstr(screen.s, text);
+}
+
 bool
 driver_shows_words(const char *text)
 {
-	CLEAN_STR screen = STR_INIT(SCRIPT_BYTES);
 	size_t n = strcspn(text, " ");
 	CLEANUP(freep) char *words = xstrndup(text, n < WORDS_BYTES ? n : WORDS_BYTES);
 
-	screen_add(&screen);
-	return strstr(screen.s, words);
+	return driver_shows_text(words);
 }
 
 void
@@ -138,6 +148,18 @@ driver_panels(void)
 	return (struct chapters *)driver.w->chapters;
 }
 
+void
+driver_form_use(struct form *f)
+{
+	driver.form = f;
+}
+
+struct form *
+driver_form(void)
+{
+	return driver.form ? driver.form : &driver_panels()->form;
+}
+
 static bool
 is_covered(void)
 {
@@ -147,7 +169,7 @@ is_covered(void)
 bool
 driver_previews(void)
 {
-	return is_covered() && driver_shows_words("Planned");
+	return is_covered() && driver_shows_text(_("Planned changes"));
 }
 
 bool
@@ -178,10 +200,11 @@ driver_go(size_t page)
 void
 driver_type(const char *id, const char *text)
 {
-	struct form *f = &driver_panels()->form;
+	struct form *f = driver_form();
 
 	form_focus_on(f, id);
-	f->clicked(f->ctx);
+	if (f->clicked)
+		f->clicked(f->ctx);
 	app_key(driver.w->app, 'U' & 0x1f);
 	app_key(driver.w->app, '0');
 	app_key(driver.w->app, 'U' & 0x1f);
@@ -241,12 +264,12 @@ driver_build(void)
 const struct form_field *
 driver_field(const char *id)
 {
-	struct chapters *s = driver_panels();
+	const struct form *f = driver_form();
 
-	panel_form_update(s);
-	for (size_t i = 0; id && i < s->form.nfields; i++)
-		if (s->fields[i].id && !strcmp(s->fields[i].id, id) && form_is_there(&s->form, i))
-			return &s->fields[i];
+	panel_form_update(driver_panels());
+	for (size_t i = 0; id && i < f->nfields; i++)
+		if (f->fields[i].id && !strcmp(f->fields[i].id, id) && form_is_there(f, i))
+			return &f->fields[i];
 	return NULL;
 }
 
@@ -361,6 +384,8 @@ driver_prepare(const struct scene *scene)
 {
 	driver.faults = 0;
 	driver.seed = getenv("SEED") ? (unsigned)strtoul(getenv("SEED"), NULL, 10) : 1;
+	assert_int_equal(nls_init(scene->lang ? scene->lang : "en"), 0);
+	setlocale(LC_CTYPE, "C.UTF-8");
 	assert_int_equal(bed_make(scene->example), 0);
 	if (scene->built)
 		driver_run(&(struct scene){ .world = WORLD_SIMULATED }, NULL, "building",

@@ -10,6 +10,7 @@ struct scene {
 	enum world world;
 	bool built;
 	enum { SAMPLE_SOME, SAMPLE_ALL, SAMPLE_NONE } sample; /* of its panels, outside a sweep */
+	const char *lang;                                     /* NULL = English */
 };
 
 /* A field's id with a value. */
@@ -41,6 +42,9 @@ void driver_fault(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 void driver_keys(const char *fmt, ...) __attribute__((format(printf, 1, 2))); /* a key script */
 struct chapters *driver_panels(void);
 void driver_go(size_t page);
+/* The form that the functions for fields work on: a dialog's, or after NULL the panel's. */
+void driver_form_use(struct form *f);
+struct form *driver_form(void);
 void driver_type(const char *id, const char *text); /* replaces the value, leaves the field */
 void driver_choose(const char *id, const char *choice); /* the panel may refuse it */
 void driver_press(enum panel_focus button);

@@ -4,13 +4,13 @@
  * It takes a sample by SEED; with SWEEP=1 it takes all. */
 #include "tests/support/unit.h"
 
-#include <locale.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include "base/paths.h"
 #include "base/proc.h"
 #include "screens/panels/page.h"
+#include "screens/settings/priv.h"
 #include "tests/unit/screens/panel-bed.h"
 #include "tests/unit/screens/panel-driver.h"
 #include "tui/formpriv.h"
@@ -66,7 +66,7 @@ refusal_judge(const char *id, const char *text, const char *before)
 {
 	struct chapters *s = driver_panels();
 	const struct form_field *f = driver_field(id);
-	const struct form_state *state = &s->form.state[f - s->fields];
+	const struct form_state *state = &driver_form()->state[f - driver_form()->fields];
 	bool by_limit = f->max_bytes && strlen(text) > f->max_bytes;
 
 	refused++;
@@ -79,7 +79,10 @@ refusal_judge(const char *id, const char *text, const char *before)
 	if (by_limit && f->type != FORM_SECRET && !f->set(f, text, &(struct err){ 0 }))
 		driver_fault("%s: only its limit of %zu bytes refuses '%.40s'", id, f->max_bytes,
 			     text);
-	app_key(s->w->app, KEYC_ESC);
+	if (driver_form() == &s->form)
+		app_key(s->w->app, KEYC_ESC);
+	else /* Esc would close the dialog */
+		driver_type(id, before);
 }
 
 /* Returns whether it was accepted. */
@@ -89,10 +92,10 @@ value_type(const char *id, const char *text)
 	const struct form_field *f = driver_field(id);
 	CLEANUP(freep) char *before = xstrdup(driver_value(f));
 	bool secret = f->type == FORM_SECRET;
-	size_t index = (size_t)(f - driver_panels()->fields);
+	size_t index = (size_t)(f - driver_form()->fields);
 
 	driver_type(id, text);
-	if (driver_panels()->form.state[index].mistake.code) {
+	if (driver_form()->state[index].mistake.code) {
 		refusal_judge(id, text, before);
 		return false;
 	}
@@ -361,6 +364,53 @@ every_field(void **state)
 
 /* ---- the machines ---- */
 
+static void
+machine_edit(void *trial)
+{
+	struct trial *t = trial;
+	struct app *app = driver_panels()->w->app;
+	const char *id = t->path.steps[0].id;
+
+	driver_go(0);
+	driver_keys("field machine = %s\nkey Enter", hypervisor_name());
+	struct form *f = &((struct settings *)app_top(app))->form;
+
+	driver_form_use(f);
+	for (size_t i = 0; !id && i < f->nfields; i++)
+		if (form_has_editor(&f->fields[i]))
+			shown_add(&t->choices, f->fields[i].id, "");
+	if (id)
+		field_try(t, id);
+	driver_form_use(NULL);
+	driver_keys("key F12\nwait settled");
+	if (app_top(app) == &driver_panels()->screen)
+		file_compare(t, NULL);
+	else
+		driver_fault("the dialog does not end");
+	driver_return();
+}
+
+/* The first run only finds the fields. */
+static void
+every_machine_field(void **state)
+{
+	struct trial all = { 0 };
+	const struct shown *one;
+
+	driver_prepare(*state);
+	driver_run(*state, NULL, "the machine dialog", machine_edit, &all);
+	assert_true(all.choices.n > 1);
+	vec_each(one, &all.choices) {
+		struct trial t = { .path.steps = { *one } };
+
+		driver_restore();
+		driver_run(*state, NULL, one->id, machine_edit, &t);
+		shown_free(&t.typed);
+	}
+	shown_free(&all.choices);
+	assert_int_equal(driver_faults(), 0);
+}
+
 /* The simulated world's button copies a node, so the survey's form is opened directly. */
 static void
 machine_survey(void *unused)
@@ -515,8 +565,16 @@ main(void)
 		SCENE(every_field, "simulated", "tutorial", WORLD_SIMULATED, .sample = SAMPLE_ALL),
 		SCENE(every_field, "real, with a NAS", "small-site", WORLD_REAL),
 		SCENE(every_field, "real, Hyper-V", "hyperv", WORLD_REAL),
+		SCENE(every_field, "real, Hyper-V, French", "hyperv", WORLD_REAL,
+		      .sample = SAMPLE_NONE, .lang = "fr"),
 		SCENE(every_field, "real, built", "tutorial", WORLD_REAL, true, SAMPLE_ALL),
 		SCENE(every_field, "Hyper-V, built", "hyperv", WORLD_SIMULATED, true, SAMPLE_NONE),
+		SCENE(every_field, "French, built", "small-site", WORLD_SIMULATED, true,
+		      SAMPLE_NONE, "fr"),
+		SCENE(every_machine_field, "Linux", "tutorial", WORLD_SIMULATED,
+		      .sample = SAMPLE_NONE),
+		SCENE(every_machine_field, "Hyper-V, French", "hyperv", WORLD_REAL,
+		      .sample = SAMPLE_NONE, .lang = "fr"),
 		SCENE(every_step_fails, "a build", "tutorial", WORLD_SIMULATED,
 		      .sample = SAMPLE_NONE),
 		SCENE(every_step_fails, "a build on Hyper-V", "hyperv", WORLD_SIMULATED),
@@ -530,7 +588,6 @@ main(void)
 		if (driver_sweeps() || getenv("CASE") ||
 		    ((const struct scene *)all[i].initial_state)->sample != SAMPLE_NONE)
 			tests[n++] = all[i];
-	setlocale(LC_CTYPE, "C.UTF-8");
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	if (getenv("CASE"))
 		cmocka_set_test_filter(getenv("CASE"));
