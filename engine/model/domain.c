@@ -23,6 +23,17 @@ domain_mode(const struct model *m)
 	return model_count_role(m, ROLE_DC) ? DOMAIN_NEW : DOMAIN_NONE;
 }
 
+void
+domain_user_propose(enum platform platform, const char *login, char out[NAME_SIZE])
+{
+	const char *slash = strrchr(login, '\\'), *name = slash ? slash + 1 : login;
+	struct err ignored = { 0 };
+
+	snprintf(out, NAME_SIZE, "%.*s", (int)strcspn(name, "@"), name);
+	if (platform != PLATFORM_HYPERV || !*out || domain_check_user(NULL, NULL, out, &ignored))
+		str_put(out, NAME_SIZE, "Administrator");
+}
+
 int
 domain_check_user(const struct model *m, const void *object, const char *text, struct err *err)
 {

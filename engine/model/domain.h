@@ -13,6 +13,10 @@ extern const char *const domain_modes[];
 /* The mode in effect. Without the key it is new if a machine has the role dc, else none. */
 enum domain_mode domain_mode(const struct model *m);
 
+/* The account to propose for a join. Windows translates the name Administrator, so there it is the
+ * name of the SSH login, without its domain. `login` may be "". */
+void domain_user_propose(enum platform platform, const char *login, char out[NAME_SIZE]);
+
 /* Checks of single settings, for field.c. */
 int domain_check_user(const struct model *m, const void *object, const char *text, struct err *err);
 int domain_check_ou(const struct model *m, const void *object, const char *text, struct err *err);

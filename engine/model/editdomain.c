@@ -53,6 +53,17 @@ controller_appoint(struct model *m, const char *name, struct str *told)
 		controller_dismiss(m, (size_t)(first - m->nodes.at), told);
 }
 
+static const char *
+hypervisor_login(const struct model *m)
+{
+	const struct node *n;
+
+	vec_each(n, &m->nodes)
+		if (n->roles & ROLE_HYPERVISOR)
+			return n->ssh.user;
+	return "";
+}
+
 void
 edit_domain_mode(struct model *m, enum domain_mode mode, const char *controller, struct str *told)
 {
@@ -69,6 +80,6 @@ edit_domain_mode(struct model *m, enum domain_mode mode, const char *controller,
 	if (mode != DOMAIN_EXISTING)
 		*d->user = *d->ou = *d->servers = '\0';
 	else if (!*d->user)
-		str_put(d->user, sizeof d->user, "Administrator");
+		domain_user_propose(m->cluster.platform, hypervisor_login(m), d->user);
 	str_put(d->mode, sizeof d->mode, implied ? "" : domain_modes[mode]);
 }

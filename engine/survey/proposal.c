@@ -8,6 +8,7 @@
 
 #include "base/nls.h"
 #include "base/text.h"
+#include "engine/model/domain.h"
 #include "engine/model/timers.h"
 
 enum { TEXT_MAX = 1 << 20, LINE_SIZE = 2048, COMMENT_COLUMNS = 92, STEM_MAX = 7 };
@@ -222,14 +223,17 @@ domain_propose(struct proposal *p, const struct layout *l)
 
 	proposal_line(p, "\n[domain]");
 	if (member) {
+		char user[NAME_SIZE];
+
+		domain_user_propose(l->f->platform, member->ssh.user, user);
 		proposal_guess(p, "domain", member->domain,
 			       _("The DNS settings of %s lead to this Active Directory domain."),
 			       member->name);
 		proposal_line(p, "mode = existing\nname = %s", member->domain);
-		proposal_guess(p, "domain.user", "Administrator", "%s",
+		proposal_guess(p, "domain.user", user, "%s",
 			       _("The account that joins the machines. Prefer a delegated account, "
 				 "and name its OU."));
-		proposal_line(p, "user = Administrator");
+		proposal_line(p, "user = %s", user);
 		return -1;
 	}
 	if (l->storage < 0 && l->f->platform == PLATFORM_LINUX) {

@@ -299,6 +299,29 @@ test_bmcs(void **state)
 	assert_valid();
 }
 
+static const char *
+join_account(enum platform platform, const char *login)
+{
+	m.cluster.platform = platform;
+	*m.domain.user = '\0';
+	for (size_t i = 0; i < m.nodes.n; i++)
+		str_put(m.nodes.at[i].ssh.user, NAME_SIZE, login);
+	edit_domain_mode(&m, DOMAIN_EXISTING, "", &told);
+	return m.domain.user;
+}
+
+static void
+test_join_account(void **state)
+{
+	(void)state;
+	assert_string_equal(join_account(PLATFORM_HYPERV, "Administrateur"), "Administrateur");
+	assert_string_equal(join_account(PLATFORM_HYPERV, "CORP\\ops"), "ops");
+	assert_string_equal(join_account(PLATFORM_HYPERV, "ops@corp.example"), "ops");
+	assert_string_equal(join_account(PLATFORM_HYPERV, ""), "Administrator");
+	assert_string_equal(join_account(PLATFORM_HYPERV, "a;b"), "Administrator");
+	assert_string_equal(join_account(PLATFORM_LINUX, "ops"), "Administrator");
+}
+
 static void
 test_guide(void **state)
 {
@@ -322,7 +345,7 @@ main(void)
 		CASE(test_renumber), CASE(test_renumber_to_any_subnet), CASE(test_subnets_swapped),
 		CASE(test_rename), CASE(test_domain_name), CASE(test_add),
 		CASE(test_remove_storage_server), CASE(test_remove_dependents), CASE(test_nic_rows),
-		CASE(test_bmcs), CASE(test_guide), CASE(test_short_forms),
+		CASE(test_bmcs), CASE(test_guide), CASE(test_short_forms), CASE(test_join_account),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -363,7 +363,9 @@ test_hyperv(void **state)
 	rows(0, "host|domain|corp.example;host|directory|yes");
 	for (size_t h = 0; h < 2; h++)
 		*f.hosts.at[h].gateway = '\0';
+	str_put(f.hosts.at[0].ssh.user, NAME_SIZE, "Administrateur");
 	propose();
+	assert_string_equal(m.domain.user, "Administrateur");
 	assert_string_equal(m.networks.at[0].gateway, "192.0.2.254");
 	assert_true(*warning("gateway") && model_lun(&m, "vm")->csv);
 	assert_string_equal(model_lun(&m, "quorum")->letter, "Q");
