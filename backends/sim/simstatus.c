@@ -71,6 +71,10 @@ vm_rows(struct exec *e, const struct sim_cluster *c, const struct failover_vm *v
 static void
 source_rows(struct exec *e)
 {
+	const char *own = sim_world_get(&e->on->sim->world, "image", e->on->name);
+
+	if (own)
+		ROW(e, "source\timage\t%s\t400", own);
 	if (e->on->sim->model->cluster.platform == PLATFORM_HYPERV) {
 		ROW(e, "source\tinstall\t%s\t700", "C:\\images\\simulated-setup.iso");
 		ROW(e, "source\timage\t%s\t900", "C:\\images\\simulated-server.vhdx");

@@ -404,7 +404,7 @@ world_load_line(struct sim_world *w, char *line)
 					     "unplugged\t", "cut\t", "hypervisor\t", "free\t",
 					     "reports\t", "diskless\t", "slow\t", "dies\t",
 					     "crashed\t", "lunfile\t", "booting\t", "unserved\t",
-					     "export\t", NULL };
+					     "export\t", "image\t", NULL };
 	bool there = *line != '-';
 
 	if (str_starts(line, "-job\t")) {
