@@ -15,6 +15,7 @@
 #include "engine/run/life.h"
 #include "engine/run/progress.h"
 #include "engine/run/question.h"
+#include "engine/run/refusal-domain.h"
 #include "engine/run/refusal-luns.h"
 #include "engine/run/restart.h"
 
@@ -538,6 +539,8 @@ refusal_find(struct run *r)
 	if (!found.err.code && !r->admitted)
 		refuse_beyond_vms(r, &found);
 	obstacles_judge(r, "vm", refuse_renamed_vm, &found);
+	if (!found.err.code && !r->admitted)
+		refuse_renamed_domain(r, &found);
 	if (!found.err.code && !r->admitted)
 		refuse_older_file(r, &found);
 	obstacles_judge(r, "other-disks", refuse_other_disks, &found);
