@@ -238,11 +238,10 @@ review_cell(void *review, size_t row, int column, struct str *out, enum role *ro
 		entry_title_add(out, s->mode == MODE_UNDO ? NULL : s->forecast, r->entry);
 	} else if (column == COLUMN_STEP) {
 		*role = ROLE_TITLE;
-		str_addf(out, "%2d %s", r->chapter->number, r->chapter->title);
-	} else if (column == COLUMN_PLACES && r->step) {
-		entry_places_add(out, s->plan->model, r->entry, s->places_width);
-	} else if (column == COLUMN_PLACES) {
+		str_addf(out, "%2d %s%s", r->chapter->number, r->chapter->title, _(": "));
 		entry_counts_add(out, s->forecast, r->entry);
+	} else if (column == COLUMN_PLACES) {
+		entry_places_add(out, s->plan->model, r->entry, s->places_width);
 	} else if (column == COLUMN_EFFECT) {
 		effect_add(out, s, r, role);
 	} else if (r->entry->takes_ms) {
@@ -320,6 +319,7 @@ row_paint(struct review *s, const struct area *a, int y, size_t at, const struct
 	const struct review_row *r = &s->rows.at[row];
 	bool selected = r == review_row_selected(s);
 	bool focused = selected && s->focus == ON_LIST && !list_editing(&s->list);
+	bool spills = false; /* a chapter's count is not cut, but takes the place of its machines */
 
 	if (focused) {
 		paint_pad(a, y, 0, a->w, ROLE_FOCUS, "", CLIP_CUT);
@@ -330,20 +330,22 @@ row_paint(struct review *s, const struct area *a, int y, size_t at, const struct
 	for (int i = 0; i < COLUMN__COUNT; i++) {
 		CLEAN_STR text = STR_INIT(TEXT_BYTES);
 		int indent = i == COLUMN_STEP && r->step ? (int)strlen("12 ") : 0;
+		int w = c->w[i] - indent;
 		enum role role;
 
-		if (!c->w[i])
+		if (!c->w[i] || (i == COLUMN_PLACES && spills))
 			continue;
 		review_cell(s, row, i, &text, &role);
 		role = focused ? ROLE_FOCUS : role;
-		if (i == COLUMN_STEP && text_width(str_text(&text)) > c->w[i] - indent)
+		if (i == COLUMN_STEP && text_width(str_text(&text)) > w) {
 			object_shorten(&text);
-		if (i == COLUMN_PLACES && !r->step) /* a count is never cut */
-			paint_text(a, y, c->x[i], role, str_text(&text));
-		else if (i == COLUMN_TIME)
-			paint_right(a, y, 0, a->w, role, time_fit(&text, c->w[i]));
+			spills = !r->step;
+			w = spills ? c->x[COLUMN_EFFECT] - 1 - c->x[i] : w;
+		}
+		if (i == COLUMN_TIME)
+			paint_right(a, y, 0, a->w, role, time_fit(&text, w));
 		else
-			paint_clip(a, y, c->x[i] + indent, c->w[i] - indent, role, str_text(&text),
+			paint_clip(a, y, c->x[i] + indent, w, role, str_text(&text),
 				   i == COLUMN_STEP ? CLIP_TITLE : CLIP_MIDDLE);
 	}
 }

@@ -214,9 +214,24 @@ entry_runs_on(const struct review_entry *e, const struct node *node)
 	const struct task **t;
 
 	vec_each(t, &e->tasks)
-		if ((*t)->node == node)
+		if ((*t)->placed ? (*t)->node == node : task_may_run_on(*t, node))
 			return true;
 	return false;
+}
+
+/* Its first task speaks for all: no machine has a task, or one node of several does the step. */
+static bool
+entry_has_one_place(const struct model *m, const struct review_entry *e)
+{
+	const struct task *first = e->tasks.at[0];
+	const struct node *node;
+
+	if (task_floats(first) && first->step == e->tasks.at[e->tasks.n - 1]->step)
+		return true;
+	vec_each(node, &m->nodes)
+		if (entry_runs_on(e, node))
+			return false;
+	return true;
 }
 
 void
@@ -227,7 +242,7 @@ entry_places_add(struct str *out, const struct model *m, const struct review_ent
 	const struct node *node;
 	size_t n = 0, hypervisors = 0;
 
-	if (!first->node || task_floats(first)) {
+	if (entry_has_one_place(m, e)) {
 		task_places(first, &names);
 		if (text_width(str_text(&names)) > columns)
 			task_where(first, out);
