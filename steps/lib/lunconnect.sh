@@ -43,6 +43,21 @@ disk_check_unused()
 	until_true 10 lun_closed || fail in-use "$lun_name" "${spare_text%%"$bascule_newline"*}"
 }
 
+# map_text STEP SETTING…
+# Prints the file of settings for the map $serial. By default, a multipathd that stops fails all requests that wait
+# for a path. Each file says otherwise, so that this setting goes with the last LUN.
+map_text()
+{
+	local setting
+	text_lines "# Written by bascule ($1)." 'defaults {' '	queue_without_daemon yes' '}' \
+		'multipaths {' '	multipath {' "		wwid $serial" '		no_path_retry queue'
+	shift
+	for setting; do
+		text_lines "		$setting"
+	done
+	text_lines '	}' '}'
+}
+
 # map_is_configured FILE FUNCTION
 # True if the map $disk has these settings, also after a reboot. Sets $serial, which
 # is the WWID as multipath writes it.

@@ -57,7 +57,8 @@ role_pending()
 role_has_uuid()
 {
 	role_uuid=
-	role_set=$(grep -s '^[[:space:]]*host_uuid' $role_daemon_conf)
+	# The source "smbios" is libvirt's default: the board's UUID.
+	role_set=$(grep -Es '^[[:space:]]*host_uuid([[:space:]=]|_source[[:space:]=]*.machine-id)' $role_daemon_conf)
 	case $role_set in
 	*" $role_mark $node_name")
 		role_uuid=${role_set##*= \"}

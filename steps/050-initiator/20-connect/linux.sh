@@ -185,11 +185,7 @@ connect_wait()
 
 # Which paths carry is left to multipath, which knows the makers. It knows a disk by its kind of WWID and the
 # WWID, $serial.
-connect_map_text()
-{
-	text_lines '# Written by bascule (initiator/connect).' 'multipaths {' '	multipath {' "		wwid $serial" \
-		'		no_path_retry queue' '	}' '}'
-}
+connect_map_text() { map_text initiator/connect; }
 
 connect_joined() { lun_find "$wwid" && [ "${disk#dm-}" != "$disk" ] && connect_linked; }
 

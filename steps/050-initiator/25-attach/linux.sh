@@ -2,16 +2,16 @@ attach_names()
 {
 	lun_wwid=$lun_given_wwid
 	attach_file=$multipath_folder/bascule-attached-$lun_wwid.conf
+	# Version 0.9.9 has renamed the value, and has given the old name a weaker meaning.
+	attach_flush=never
+	# shellcheck disable=SC2016 # a variable of dpkg
+	reads_get dpkg-query -W '-f=${Version}' multipath-tools 2>/dev/null
+	case $REPLY in 0.[0-8].* | 0.9.[0-8]-*) attach_flush=no ;; esac
 }
 
 # For some arrays, multipath's own table stops the waiting when the last path is deleted. Maps of old partitions
 # would keep the LUN busy.
-attach_text()
-{
-	text_lines '# Written by bascule (initiator/attach).' 'multipaths {' '	multipath {' "		wwid $serial" \
-		'		no_path_retry queue' '		flush_on_last_del no' \
-		'		skip_kpartx yes' '	}' '}'
-}
+attach_text() { map_text initiator/attach "flush_on_last_del $attach_flush" 'skip_kpartx yes'; }
 
 # Sets $attach_disks to the SCSI disks that have the LUN's WWID, and $serial. Returns 1 if there is none.
 attach_find()

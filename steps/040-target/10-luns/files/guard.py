@@ -18,7 +18,6 @@ import json
 import os
 import subprocess
 import sys
-import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -109,23 +108,45 @@ def files(config: Json) -> dict[str, str]:
             if store.get("plugin") == "fileio" and record_read(store["name"])}
 
 
-probes: dict[str, threading.Thread] = {}
+PROBLEMS = ["", "unusable", "unmounted", "missing", "replaced"]  # by the exit code of a probe
+probes: dict[str, int] = {}
+
+
+def probe_start(store: str, path: str) -> int:
+    """A process cannot end while it waits for a disk. So a child does that, without our lock and our output."""
+    child = os.fork()
+    if child:
+        return child
+    word = "unusable"
+    try:
+        nothing = os.open(os.devnull, os.O_RDWR)
+        for stream in range(3):
+            os.dup2(nothing, stream)
+        os.closerange(3, 1024)
+        word = problem(record_read(store), path)
+    finally:
+        os._exit(PROBLEMS.index(word))
+
+
+def probe_reap(store: str) -> str:
+    """Returns what the probe has found, or "unusable" while it is still running."""
+    child, status = os.waitpid(probes[store], os.WNOHANG)
+    if child:
+        del probes[store]
+    return PROBLEMS[os.WEXITSTATUS(status)] if child and os.WIFEXITED(status) else "unusable"
 
 
 def problems(paths: dict[str, str]) -> dict[str, str]:
-    """By store. A disk that hangs must not hold up the others, nor collect more and more threads."""
+    """By store. A disk that hangs must not hold up the others, nor collect more and more processes."""
     found = dict.fromkeys(paths, "unusable")
-
-    def probe(store: str) -> None:
-        found[store] = problem(record_read(store), paths[store])
-
-    started = [store for store in paths if store not in probes or not probes[store].is_alive()]
-    for store in started:
-        probes[store] = threading.Thread(target=probe, args=[store], daemon=True)
-        probes[store].start()
+    for store in list(probes):
+        probe_reap(store)
+    started = {store: probe_start(store, path) for store, path in paths.items() if store not in probes}
+    probes.update(started)
     end = time.monotonic() + ANSWER_SECONDS
-    for store in started:
-        probes[store].join(max(0, end - time.monotonic()))
+    while (running := started.keys() & probes.keys()) and time.monotonic() < end:
+        time.sleep(0.02)
+        found.update({store: probe_reap(store) for store in running})
     return {store: word for store, word in found.items() if word}
 
 
