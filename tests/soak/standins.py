@@ -10,6 +10,7 @@ FUNCTIONS = {
                 'case $1 in *1) disk=sdb ;; *2) disk=sdc ;; *) disk=sda ;; esac; [ -e "$dev" ]',
     'lun_user': 'user=/vm; [ "$disk" != sdc ] || user=/vm-second; [ "$disk" != sdb ] && mountpoint -q $user || user=',
     'lun_content': 'content=gfs2 content_uuid=bed',
+    'install_plugin_is_current': ':',
     'packages_missing': 'missing=',
 }
 LINK_SPEED = '{0}=10000; [ "$node_name" != hv-3 ] || {0}=1000'

@@ -49,7 +49,7 @@ stand_in()
 
 for command in apt-get blockdev date hostnamectl hwclock mkfs.gfs2 mount networkctl targetcli tunegfs2 umount \
 	wipefs udevadm sg_persist systemctl iscsiadm sbd blkid pidof fping ss ip dpkg-query reboot cibadmin \
-	systemd-run; do
+	systemd-run dpkg-divert; do
 	stand_in $command </dev/null
 done
 echo 'exit 1' | stand_in pidof

@@ -1,7 +1,8 @@
 install_agent=/usr/local/sbin/bascule-alert
 install_connector=/etc/systemd/system/bascule-connect.service
 install_list=/etc/bascule/storage
-install_programs='connect start-sbd'
+install_plugin=/usr/lib/stonith/plugins/external/sbd
+install_programs='connect.sh start-sbd.sh fence-sbd.py'
 
 # Who shoots a node first has to miss it (token, then consensus), may have to wait its turn (of two nodes one
 # does, as long as a watchdog) and then waits for the mailbox's message time. A machine that is back before
@@ -107,12 +108,16 @@ install_list_text()
 	EOF
 }
 
+# NAME: sets $install_path and $install_mode for that one of $install_programs.
+install_place() { install_path=/usr/local/sbin/bascule-${1%.*} install_mode=755; }
+
+# Sets $install_path to the first one that is not.
 install_programs_are_current()
 {
 	for install_program in $install_programs; do
-		step_text "$install_program.sh"
-		[ -x "/usr/local/sbin/bascule-$install_program" ] &&
-			file_is "/usr/local/sbin/bascule-$install_program" "$REPLY" || return
+		install_place "$install_program"
+		step_text "$install_program"
+		{ [ $install_mode = 644 ] || [ -x "$install_path" ]; } && file_is "$install_path" "$REPLY" || return
 	done
 }
 
@@ -121,11 +126,43 @@ install_put_programs()
 {
 	! install_programs_are_current || return 0
 	for install_program in $install_programs; do
-		install_path=/usr/local/sbin/bascule-$install_program
-		step_file "$install_program.sh" | put_file "$install_path" 755
-		[ $? -ne 2 ] && chmod 755 "$install_path" && sync "$install_path" || return
+		install_place "$install_program"
+		step_file "$install_program" | put_file "$install_path" $install_mode
+		[ $? -ne 2 ] && chmod $install_mode "$install_path" || return
+		sync "$install_path" "${install_path%/*}" || return
 	done
-	sync "${install_path%/*}"
+}
+
+install_plugin_is_current()
+{
+	step_text sbd-plugin.sh
+	[ -x $install_plugin ] && [ -e $install_plugin.distrib ] && file_is $install_plugin "$REPLY"
+}
+
+install_plugin_is_ours() { file_has $install_plugin '# Written by bascule (service/install).'; }
+
+# Under the package's own name, the fence resource needs no change, and a node that is away keeps a plugin that works.
+# The cluster may call it at any moment, so it is replaced by one rename.
+install_put_plugin()
+{
+	! install_plugin_is_current || return 0
+	if [ ! -e $install_plugin.distrib ] && install_plugin_is_ours; then
+		fail no-plugin "$node_name" $install_plugin.distrib
+		return
+	fi
+	run dpkg-divert --quiet --local --no-rename --divert $install_plugin.distrib --add $install_plugin || return
+	if ! install_plugin_is_ours; then
+		run cp -p $install_plugin $install_plugin.distrib && sync $install_plugin.distrib || return
+	fi
+	step_file sbd-plugin.sh | put_file $install_plugin 755
+	[ $? -ne 2 ] && chmod 755 $install_plugin && sync $install_plugin "${install_plugin%/*}"
+}
+
+install_restore_plugin()
+{
+	[ -e $install_plugin.distrib ] || return 0
+	! install_plugin_is_ours || run mv -f $install_plugin.distrib $install_plugin || return
+	run dpkg-divert --quiet --local --no-rename --remove $install_plugin && run rm -f $install_plugin.distrib
 }
 
 install_units='open-iscsi.service sbd.service corosync.service corosync-qdevice.service
@@ -152,7 +189,7 @@ check()
 	for install_tool in corosync pacemakerd sbd dlm_controld mkfs.gfs2 cibadmin crm_mon; do
 		have $install_tool || todo no-package "$install_tool" || return
 	done
-	[ -e /usr/lib/stonith/plugins/external/sbd ] || todo no-package cluster-glue || return
+	[ -e $install_plugin ] || todo no-package cluster-glue || return
 	[ -e /usr/lib/ocf/resource.d/heartbeat/VirtualDomain ] || todo no-package resource-agents || return
 	# It is held too, once it is there.
 	[ "${node_vote:-}" != has ] || have corosync-qdevice || todo no-package corosync-qdevice || return
@@ -160,9 +197,10 @@ check()
 		install_file "$install_unit"
 		file_matches "$file" install_text "$install_unit" || todo order "$install_unit" || return
 	done
-	install_programs_are_current && file_matches $install_connector install_connector_text &&
-		file_matches $install_list install_list_text ||
+	file_matches $install_connector install_connector_text && file_matches $install_list install_list_text ||
 		todo late-storage "$node_name" || return
+	[ "$task_undo" = yes ] || install_plugin_is_current || todo plugin "$node_name" || return
+	[ "$task_undo" = yes ] || install_programs_are_current || todo program "$install_path" "$node_name" || return
 	[ -x $install_agent ] && [ "$(cat $install_agent)" = "$(install_agent_text)" ] || todo agent || return
 	install_habits
 }
@@ -174,9 +212,10 @@ files()
 		install_text "$install_unit" | show_file "$file"
 	done
 	for install_program in $install_programs; do
-		step_file "$install_program.sh" |
-			show_file "/usr/local/sbin/bascule-$install_program"
+		install_place "$install_program"
+		step_file "$install_program" | show_file "$install_path"
 	done
+	step_file sbd-plugin.sh | show_file $install_plugin
 	install_connector_text | show_file $install_connector
 	install_list_text | show_file $install_list
 	install_agent_text | show_file $install_agent
@@ -189,7 +228,7 @@ apply()
 {
 	install_delay
 	install_mounts
-	install_put_programs || return
+	install_put_programs && install_put_plugin || return
 	install_list_text | put_file $install_list 644
 	[ $? -ne 2 ] || return 1
 	install_connector_text | put_file $install_connector 644
@@ -228,8 +267,12 @@ undo()
 		rmdir "${file%/*}" 2>/dev/null
 	done
 	[ ! -e $install_connector ] || run systemctl stop bascule-connect
-	run rm -f $install_connector $install_list /usr/local/sbin/bascule-connect \
-		/usr/local/sbin/bascule-start-sbd
+	install_restore_plugin || return
+	run rm -f $install_connector $install_list
+	for install_program in $install_programs; do
+		install_place "$install_program"
+		run rm -f "$install_path"
+	done
 	run rm -f $install_agent $install_panic $install_restarts $install_journal
 	! was_get flush >/dev/null || run systemctl --no-reload mask $install_flush
 	! was_get panic >/dev/null || was_get panic >/proc/sys/kernel/panic
