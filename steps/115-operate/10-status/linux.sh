@@ -151,6 +151,15 @@ status_jobs()
 	word_in "$update_state" 'none fetched' || row local update "$node_name"
 }
 
+# What the programs of service/install have noticed. An adopted cluster lacks them, as does one that awaits its apply.
+status_watchers()
+{
+	set -- /sys/kernel/dlm/*/
+	if [ -d "$1" ] && [ -e /etc/systemd/system/bascule-dlm-guard.service ]; then
+		[ -e /run/bascule-dlm-guard/watching ] || row local no-dlm-guard "$node_name"
+	fi
+}
+
 # status_blocked RESOURCE
 status_blocked()
 {
@@ -1054,6 +1063,7 @@ check()
 	status_threads
 	if [ $status_bare = no ] && cluster_up; then
 		status_runs=1
+		status_watchers
 		status_luns
 		status_sbd &
 		status_had &
