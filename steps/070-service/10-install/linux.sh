@@ -2,9 +2,10 @@ install_agent=/usr/local/sbin/bascule-alert
 install_connector=/etc/systemd/system/bascule-connect.service
 install_list=/etc/bascule/storage
 install_plugin=/usr/lib/stonith/plugins/external/sbd
-install_programs='connect.sh start-sbd.sh fence-sbd.py dlm-guard.py dlm-guard.service'
+install_programs='connect.sh start-sbd.sh fence-sbd.py dlm-guard.py dlm-guard.service
+	watch-fencer.sh watch-fencer.service corosync-failed.sh corosync-failed@.service'
 # Our services, each after the daemon that starts it.
-install_watchers='corosync:bascule-dlm-guard'
+install_watchers='corosync:bascule-dlm-guard pacemaker:bascule-watch-fencer'
 
 # Who shoots a node first has to miss it (token, then consensus), may have to wait its turn (of two nodes one
 # does, as long as a watchdog) and then waits for the mailbox's message time. A machine that is back before
@@ -55,7 +56,7 @@ install_text()
 		;;
 	corosync.service)
 		text_lines '# Who cannot be fenced is no member: its peers would wait for it.' '[Unit]' 'After=sbd.service' \
-			'Wants=bascule-dlm-guard.service'
+			'Wants=bascule-dlm-guard.service' "OnFailure=bascule-corosync-failed@$install_late.service"
 		;;
 	resource-agents-deps.target)
 		text_lines '# What the resources need: so it starts before the cluster and stops after it. Virtual machines' \
@@ -67,7 +68,7 @@ install_text()
 		timeout_shutdown
 		text_lines '# The cluster stops while what it has mounted is still there: a file system that goes first is' \
 			'# a failure to it, and the node is fenced for that. A large virtual machine may be saved meanwhile.' \
-			'[Unit]' "After=remote-fs.target${mounts:+ $mounts}" 'Wants=remote-fs.target' \
+			'[Unit]' "After=remote-fs.target${mounts:+ $mounts}" 'Wants=remote-fs.target bascule-watch-fencer.service' \
 			'[Service]' \
 			'# On a busy node, pacemakerd kills daemons that answer too slowly. Agents run at nice 0.' \
 			'Nice=-10' "TimeoutStopSec=$((shutdown_minutes + 10))min"
