@@ -228,6 +228,7 @@ text_key(struct form *f, const struct key *k)
 		if (!s->typed && !s->mistake.code)
 			return false;
 		s->typed = false;
+		s->proposed = s->replaces;
 		s->mistake = (struct err){ 0 };
 		form_load(f);
 		return true;

@@ -189,6 +189,14 @@ test_text(void **state)
 	assert_false(press("Esc"));
 	press("Tab");
 	assert_string_equal(values[1], "10.0.0.99");
+	/* and typing replaces a proposed value again */
+	form_propose(&f, 0);
+	go_to("portal");
+	type("else");
+	press("Esc");
+	type("10.0.0.7");
+	press("Tab");
+	assert_string_equal(values[1], "10.0.0.7");
 	assert_false(press("F12"));
 	go_to("portal");
 	assert_false(press("BackTab"));
