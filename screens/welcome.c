@@ -216,7 +216,7 @@ static const struct choice choices[] = {
 	  N_("Pull cables and cut the power"), NULL, sandbox_open },
 	{ "new", GROUP_OWN, N_("New cluster from my machines"),
 	  N_("Give SSH addresses; the wizard follows"),
-	  N_("Give their addresses and a login. bascule finds the rest, and opens the wizard."),
+	  N_("Give their addresses and a login. bascule finds the rest; the wizard follows."),
 	  screen_new_cluster },
 	{ "open", GROUP_OWN, N_("Open a cluster file"), N_("Continue a build, or run the cluster"),
 	  N_("A file that describes your machines. Errors are shown with their line."),
