@@ -138,7 +138,8 @@ open_key(struct form *f, enum action a)
 		return true;
 	case ACTION_ENTER:
 	case ACTION_MARK:
-		form_store(f, f->focus, ff->choices[f->pick]);
+		if (form_store(f, f->focus, ff->choices[f->pick]) && ff->onward)
+			step_field(f, 1, false);
 		f->open = false;
 		return true;
 	case ACTION_CANCEL:

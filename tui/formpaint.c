@@ -324,6 +324,8 @@ paint_choice(const struct form_field *ff, const struct area *a, enum role role)
 	for (int i = 0; i < form_choices(ff); i++)
 		if (!strcmp(ff->choices[i], str_text(&value)))
 			text = form_choice_label(ff, i);
+	if (text_width(text) > a->w - 2 && ff->brief && ff->brief(ff))
+		text = ff->brief(ff);
 	paint_pad(a, 0, 0, a->w - 2, role, text, CLIP_END);
 	paint_pad(a, 0, a->w - 2, 2, role, " v", CLIP_CUT);
 }
@@ -497,6 +499,7 @@ paint_open(struct form *f, const struct layout *l, const struct area *a, bool fo
 	const struct spot *s = focused_spot(f, l);
 	const struct form_field *ff = &f->fields[f->focus];
 	int n = form_choices(ff), y, h, above, below, first;
+	int w = widest_choice(ff) + 4, leftmost = a->w > w ? a->w - w : 0;
 	struct area box, in;
 
 	if (!s)
@@ -513,7 +516,7 @@ paint_open(struct form *f, const struct layout *l, const struct area *a, bool fo
 		return;
 	}
 	box = area_rows(a, below >= h ? y + 1 : below > above ? y + 1 : y - h, h);
-	box = area_cols(&box, s->x, widest_choice(ff) + 4);
+	box = area_cols(&box, f->compact && s->x > leftmost ? leftmost : s->x, w);
 	in = paint_box(&box, ROLE_BORDER, NULL);
 	first = f->pick >= in.h ? f->pick - in.h + 1 : 0;
 	for (int i = 0; i < in.h && first + i < n; i++)

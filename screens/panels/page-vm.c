@@ -189,6 +189,21 @@ source_get(const struct form_field *f, struct str *out)
 	str_add(out, !*p->draft.name ? NO_VM : one ? vm_source_id(one) : p->draft.source);
 }
 
+/* The file's name, without its folders or "admin:". */
+static const char *
+source_brief(const struct form_field *f)
+{
+	const struct vm_source *one = source_listed(page_of(f->object));
+
+	if (!one || !*one->path)
+		return NULL;
+	const char *name = one->path + strlen(one->path);
+
+	while (name > one->path && !strchr("/\\:", name[-1]))
+		name--;
+	return *name ? name : NULL;
+}
+
 static int
 source_set(const struct form_field *f, const char *id, struct err *err)
 {
@@ -294,6 +309,7 @@ page_open(struct chapters *s)
 		.id = "source", .label = _("Source"), .type = FORM_CHOICE, .object = s,
 		.help = _("Enter lists the images on the nodes and on this computer."),
 		.get = source_get, .set = source_set, .when = source_when,
+		.brief = source_brief, .onward = true,
 	};
 	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
 		const struct field *f = field_in(SECTION_VM, keys[i]);

@@ -81,7 +81,7 @@ own_panels()
 	keys Enter Enter Enter Enter Enter Enter Enter && sees 'No VM yet' && keys Up Enter || return
 	sees 'Disk image on hv-1: C:.iso.shop' || return
 	ok "$setting: the VHDX is found on a server without the Hyper-V role"
-	keys Down Enter Down && typed shop && keys Down Down Down Down && typed 172.20.9.50 && keys F12
+	keys Down Enter && typed shop && keys Down Down Down Down && typed 172.20.9.50 && keys F12
 	sees 'Go to \[Apply\]' || return
 	wizard_shows "one preview has the whole build" \
 		'atlas.corp.example.*Planned changes: all chapters.*10 Virtual machines'
