@@ -166,16 +166,33 @@ is_usable(const struct probe_lun *p, uint64_t least)
 	       p->size_bytes % 4096 == 0;
 }
 
+/* The file has one LUN for each use there, and the target lacks one of them. */
+static bool
+uses_are_open(const struct model *m, const char *target, const struct probe_target *found,
+	      size_t uses)
+{
+	const struct lun *l;
+	size_t all = 0, missing = 0;
+
+	vec_each(l, &m->luns)
+		if (!strcmp(l->target, target)) {
+			all++;
+			missing += !nas_lun_found(found, l);
+		}
+	return missing && all <= uses;
+}
+
 bool
-nas_luns_propose(struct model *m, const char *target, const struct probe_target *found)
+nas_luns_propose(struct model *m, const char *target, const struct probe_target *found, bool anew)
 {
 	uint64_t least = m->cluster.platform == PLATFORM_HYPERV ? MIB(512) : MIB(16);
 	const struct lun *witness = model_lun(m, m->quorum.lun);
 	bool has_witness = witness && !strcmp(witness->target, target);
 	const struct probe_lun *p, *vm = NULL, *quorum = NULL;
 
+	anew = anew && uses_are_open(m, target, found, has_witness ? 2 : 1);
 	vec_each(p, &found->luns) {
-		if (nas_lun_section(m, target, p))
+		if (!anew && nas_lun_section(m, target, p))
 			return false;
 		if (has_witness && is_usable(p, least) && p->size_bytes <= GIB(16) &&
 		    (!quorum || p->size_bytes < quorum->size_bytes))
@@ -184,6 +201,13 @@ nas_luns_propose(struct model *m, const char *target, const struct probe_target 
 	vec_each(p, &found->luns)
 		if (p != quorum && is_usable(p, GIB(1)) && (!vm || p->size_bytes > vm->size_bytes))
 			vm = p;
+	if (!vm && quorum && quorum->size_bytes > GIB(1)) {
+		vm = quorum;
+		quorum = NULL;
+	}
+	vec_each(p, &found->luns)
+		if ((vm || quorum) && nas_lun_section(m, target, p))
+			nas_lun_release(m, target, found, p);
 	if (quorum)
 		nas_lun_take(m, target, found, quorum, LUN_QUORUM, NULL);
 	if (vm)

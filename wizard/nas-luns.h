@@ -18,8 +18,10 @@ const struct lun *nas_lun_take(struct model *m, const char *target,
 void nas_lun_release(struct model *m, const char *target, const struct probe_target *found,
 		     const struct probe_lun *l);
 /* If the file has none of these LUNs, it takes the largest empty one for VMs, and a small one for
- * the quorum. True if it has changed. */
-bool nas_luns_propose(struct model *m, const char *target, const struct probe_target *found);
+ * the quorum; a lone one above 1 GiB is for VMs. anew: the file's LUNs were meant for another IQN,
+ * so that one of two may match by chance. True if it has changed. */
+bool nas_luns_propose(struct model *m, const char *target, const struct probe_target *found,
+		      bool anew);
 /* The target still has the name that a survey suggests where it finds none, and no check has logged
  * in to it. `t` is of `m`: the open cluster's model, or a draft of it. */
 struct wizard;

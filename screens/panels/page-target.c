@@ -94,6 +94,7 @@ which_set(const struct form_field *f, const char *name, struct err *err)
 
 	(void)err;
 	str_put(page_of(s)->target, NAME_SIZE, name);
+	page_of(s)->luns_iqn[0] = '\0';
 	fields_describe(s);
 	form_reload(&s->form);
 	form_propose(&s->form, 0);
@@ -227,6 +228,19 @@ target_chosen(struct chapters *s, const char *iqn)
 	discover_press(s);
 }
 
+/* True if the look has read the LUNs of another IQN than the one before it. */
+static bool
+iqn_follow(struct chapters *s, const struct nas_look *k)
+{
+	struct target_page *p = page_of(s);
+	const struct target *saved = model_target(&s->w->ws.model, k->target->name);
+	const char *before = *p->luns_iqn || !saved ? p->luns_iqn : saved->iqn;
+	bool other = strcmp(before, k->target->iqn) != 0;
+
+	str_put(p->luns_iqn, sizeof p->luns_iqn, k->target->iqn);
+	return other;
+}
+
 static void
 found_adopt(struct chapters *s, const struct nas_look *k)
 {
@@ -242,7 +256,8 @@ found_adopt(struct chapters *s, const struct nas_look *k)
 	bool rerouted = strcmp(t->probe_via, k->target->probe_via) != 0;
 
 	str_put(t->probe_via, sizeof t->probe_via, k->target->probe_via);
-	bool proposed = nas_look_luns(k) && nas_luns_propose(m, t->name, nas_look_luns(k));
+	bool proposed = nas_look_luns(k) &&
+			nas_luns_propose(m, t->name, nas_look_luns(k), iqn_follow(s, k));
 
 	if (!rerouted && !proposed)
 		chapter_settings_discard(m);
