@@ -178,7 +178,10 @@ nas_propose(struct proposal *p, const struct layout *l, const char *iqn_prefix)
 	if (best.target) {
 		proposal_guess(p, "target.nas", best.target->iqn, "%s", f->targets.n == 1
 			       ? _("The portal's only target.")
-			       : _("The portal's target with the most suitable empty LUNs."));
+			       : best.vm || best.quorum
+			       ? _("The portal's target with the most suitable empty LUNs.")
+			       : _("One of the portal's targets, none of which showed a suitable "
+				   "empty LUN."));
 	} else {
 		snprintf(missing.iqn, sizeof missing.iqn, "%.200s:nas", iqn_prefix);
 		best.target = &missing;

@@ -174,15 +174,11 @@ target_answered(void *question, const struct dialog_answer *answer)
 	q->chosen(q->s, iqn);
 }
 
-bool
-discover_target_ask(struct chapters *s, const struct nas_look *k,
-		    void (*chosen)(struct chapters *s, const char *iqn))
+void
+discover_targets_list(struct chapters *s, const struct nas_look *k, const char *why,
+		      void (*chosen)(struct chapters *s, const char *iqn))
 {
-	const struct nas_item *obstacle = nas_look_obstacle(k);
 	size_t n = k->listed->targets.n;
-
-	if (!obstacle || obstacle->kind != NAS_TARGET || !n)
-		return false;
 	CLEANUP(freep) const char **iqns = xcalloc(n, sizeof *iqns);
 	CLEANUP(freep) char *title = xasprintf(_("Targets of %s"), k->target->portal);
 	struct target_question *q = xcalloc(1, sizeof *q);
@@ -192,8 +188,20 @@ discover_target_ask(struct chapters *s, const struct nas_look *k,
 		iqns[i] = k->listed->targets.at[i].iqn;
 	dialog_open(s->w->app, &(struct dialog_spec){
 		.kind = DIALOG_CHOICE, .title = title, .choices = iqns, .ids = iqns, .nchoices = n,
+		.text = why, .choice = n > 1 && !strcmp(iqns[0], k->target->iqn),
 		.done = target_answered, .ctx = q,
 	});
+}
+
+bool
+discover_target_ask(struct chapters *s, const struct nas_look *k,
+		    void (*chosen)(struct chapters *s, const char *iqn))
+{
+	const struct nas_item *obstacle = nas_look_obstacle(k);
+
+	if (!obstacle || obstacle->kind != NAS_TARGET || !k->listed->targets.n)
+		return false;
+	discover_targets_list(s, k, NULL, chosen);
 	return true;
 }
 

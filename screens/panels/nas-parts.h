@@ -10,7 +10,10 @@
 void discover_open(struct chapters *s, const struct model *m, const char *target,
 		   void (*found)(struct chapters *s, struct nas_look *take_look));
 bool discover_is_open(const struct wizard *w); /* that box is in front */
-/* Lists the portal's targets, if the look's own is not among them. False if there is no list. */
+/* Lists the portal's targets, with the focus on another than the look's. why may be NULL. */
+void discover_targets_list(struct chapters *s, const struct nas_look *k, const char *why,
+			   void (*chosen)(struct chapters *s, const char *iqn));
+/* Does so if the look's own is not among them. False if there is no list. */
 bool discover_target_ask(struct chapters *s, const struct nas_look *k,
 			 void (*chosen)(struct chapters *s, const char *iqn));
 /* Asks for the name of a LUN that holds data. Either answer goes to done(), with `s`. */

@@ -213,7 +213,19 @@ target_commit(struct chapters *s, bool whole)
 
 /* ---- Discover ---- */
 
-static void discover_press(struct chapters *s);
+static void discover_begin(struct chapters *s, bool picked);
+
+static const struct lun *
+lun_missing(struct chapters *s)
+{
+	const struct lun *l;
+
+	vec_each(l, &draft_shown(s)->luns)
+		if (found_of(s) && l->state == PRESENT && !strcmp(l->target, page_of(s)->target) &&
+		    !nas_lun_found(found_of(s), l))
+			return l;
+	return NULL;
+}
 
 static void
 target_chosen(struct chapters *s, const char *iqn)
@@ -225,7 +237,7 @@ target_chosen(struct chapters *s, const char *iqn)
 		return;
 	}
 	form_reload(&s->form);
-	discover_press(s);
+	discover_begin(s, true);
 }
 
 /* True if the look has read the LUNs of another IQN than the one before it. */
@@ -268,6 +280,20 @@ found_adopt(struct chapters *s, const struct nas_look *k)
 			_("The file had none of these LUNs, so empty ones are proposed."));
 }
 
+/* The look has the LUNs of one target only. Who has just chosen it is not asked again. */
+static void
+targets_offer(struct chapters *s, const struct nas_look *k)
+{
+	if (discover_target_ask(s, k, target_chosen) || page_of(s)->picked || !lun_missing(s) ||
+	    k->listed->targets.n < 2)
+		return;
+	CLEANUP(freep) char *why =
+		xasprintf(_("%s lacks a LUN that the cluster needs. Another target may have it."),
+			  k->target->iqn);
+
+	discover_targets_list(s, k, why, target_chosen);
+}
+
 static void
 found(struct chapters *s, struct nas_look *take_look)
 {
@@ -283,27 +309,22 @@ found(struct chapters *s, struct nas_look *take_look)
 	form_reload(&s->form);
 	s->focus = ON_NEXT;
 	if (open)
-		discover_target_ask(s, take_look, target_chosen);
+		targets_offer(s, take_look);
 }
 
 /* The simulated portal knows only the saved file. */
 static void
-discover_press(struct chapters *s)
+discover_begin(struct chapters *s, bool picked)
 {
+	page_of(s)->picked = picked;
 	if (s->w->ws.world == WORLD_SIMULATED ? panel_save(s) : panel_form_commit(s, false))
 		discover_open(s, draft_shown(s), page_of(s)->target, found);
 }
 
-static const struct lun *
-lun_missing(struct chapters *s)
+static void
+discover_press(struct chapters *s)
 {
-	const struct lun *l;
-
-	vec_each(l, &draft_shown(s)->luns)
-		if (found_of(s) && l->state == PRESENT && !strcmp(l->target, page_of(s)->target) &&
-		    !nas_lun_found(found_of(s), l))
-			return l;
-	return NULL;
+	discover_begin(s, false);
 }
 
 /* The storage network has no addresses before chapter 1. */

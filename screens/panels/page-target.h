@@ -22,6 +22,7 @@ struct target_page {
 	const char *use_labels[4];
 	struct nas_look *look;
 	char luns_iqn[IQN_SIZE]; /* whose LUNs Discover has shown last; "" = the file's */
+	bool picked;             /* the list of targets has begun this Discover */
 	struct lun_line lines[ROWS_MAX];
 	size_t nlines;
 	const struct probe_lun *named; /* it holds data, and its name was typed or is being asked */
