@@ -14,6 +14,7 @@
 #include "wizard/demo.h"
 #include "wizard/drills.h"
 #include "wizard/host.h"
+#include "wizard/lun-pins.h"
 #include "wizard/pings.h"
 #include "wizard/reread.h"
 #include "wizard/vmsources.h"
@@ -112,16 +113,42 @@ wizard_asks_once(const struct wizard *w, const struct ask *question)
 	       w->mode == MODE_APPLY && task_of_kind(w, question);
 }
 
-/* The check that opens a cluster asks for no CHAP secret: the target's panel shows first what to
- * enter on the NAS, and has a field for it. */
+/* The check that opens a cluster asks for no CHAP secret before the storage is built: the target's
+ * panel shows first what to enter on the NAS, and has a field for it. Later, only a LUN whose
+ * identity is not pinned yet needs the secret. */
+static bool
+chap_is_deferred(const struct wizard *w)
+{
+	const struct lun *l;
+
+	if (!wizard_checking(w) || !w->first_run || w->change || w->ws.model.cluster.adopted)
+		return false;
+	vec_each(l, &w->ws.model.luns)
+		if (lun_pin_get(&w->ws, "lun.fsuuid", l->name, NULL))
+			return false;
+	return true;
+}
+
 static bool
 chap_declines(const struct wizard *w, const struct ask *question, ask_answer_fn answer, void *ctx)
 {
-	if (!wizard_checking(w) || !w->first_run || w->change ||
-	    !str_starts(question->id, "secret:chap."))
+	if (!str_starts(question->id, "secret:chap.") || !chap_is_deferred(w))
 		return false;
 	answer(ctx, NULL);
 	return true;
+}
+
+/* A question that nobody has seen is no fault: its task waits. */
+static bool
+task_awaits_chap(const struct wizard *w, const struct task *t)
+{
+	if (t->state != TASK_UNKNOWN || t->err.code != E_INPUT || !task_gives(t, "lun.probed"))
+		return false;
+	const struct target *target = model_target(&w->ws.model, t->lun->target);
+	CLEANUP(freep) char *name = xasprintf("chap.%s", t->lun->target);
+
+	return target && *target->chap_user && !passwords_has(&w->passwords, name) &&
+	       chap_is_deferred(w);
 }
 
 bool
@@ -335,6 +362,12 @@ task_follow(struct wizard *w, const struct task *from)
 		free(to->reason);
 		to->reason = xasprintf(_("%s had not answered when the run was stopped; F5 checks again."),
 				       to->node->name);
+	}
+	if (task_awaits_chap(w, from)) {
+		to->state = w->known.at[to->index] = TASK_BLOCKED;
+		free(to->reason);
+		to->reason = xstrdup(_("waiting for the CHAP secret"));
+		to->err = (struct err){ 0 };
 	}
 	/* it holds: why it was not taken back is told, and no failure */
 	if (from->state == TASK_DECLINED && to->state != TASK_DECLINED) {

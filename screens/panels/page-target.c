@@ -294,6 +294,36 @@ targets_offer(struct chapters *s, const struct nas_look *k)
 	discover_targets_list(s, k, why, target_chosen);
 }
 
+/* On real machines, Discover has found all that the file needs. */
+static bool
+all_is_found(struct chapters *s)
+{
+	return s->w->ws.world != WORLD_SIMULATED && found_of(s) &&
+	       !nas_look_obstacle(look_of(s)) && !lun_missing(s);
+}
+
+/* Nothing but an earlier inspection of the LUNs holds this panel up. */
+static bool
+inspection_is_stale(struct chapters *s)
+{
+	const struct task *trouble = panel_trouble(s);
+
+	if (trouble)
+		return all_is_found(s) && task_gives(trouble, "lun.probed") &&
+		       !strcmp(trouble->lun->target, page_of(s)->target);
+	return all_is_found(s) && panel_has_work(s);
+}
+
+/* An edited file is checked when it is saved. */
+static void
+inspection_renew(struct chapters *s)
+{
+	if (s->settings.draft || s->w->running || !inspection_is_stale(s))
+		return;
+	s->following = false;
+	wizard_check(s->w);
+}
+
 static void
 found(struct chapters *s, struct nas_look *take_look)
 {
@@ -310,6 +340,14 @@ found(struct chapters *s, struct nas_look *take_look)
 	s->focus = ON_NEXT;
 	if (open)
 		targets_offer(s, take_look);
+	inspection_renew(s);
+}
+
+static bool
+lacks_secret(struct chapters *s)
+{
+	return s->w->ws.world != WORLD_SIMULATED && secret_when(&s->fields[F_SECRET]) &&
+	       !s->fields[F_SECRET].read_only && !chap_secret(s, page_of(s)->target);
 }
 
 /* The simulated portal knows only the saved file. */
@@ -317,7 +355,11 @@ static void
 discover_begin(struct chapters *s, bool picked)
 {
 	page_of(s)->picked = picked;
-	if (s->w->ws.world == WORLD_SIMULATED ? panel_save(s) : panel_form_commit(s, false))
+	if (!(s->w->ws.world == WORLD_SIMULATED ? panel_save(s) : panel_form_commit(s, false)))
+		return;
+	if (lacks_secret(s) && form_focus_on(&s->form, s->fields[F_SECRET].id))
+		s->focus = ON_FORM;
+	else
 		discover_open(s, draft_shown(s), page_of(s)->target, found);
 }
 
@@ -351,6 +393,19 @@ apply_press(struct chapters *s)
 	panel_press(s, PRESS_APPLY);
 }
 
+static void
+next_press(struct chapters *s)
+{
+	panel_press(s, PRESS_NEXT);
+}
+
+/* The check has failed on values that Discover has since replaced. */
+static bool
+trouble_is_past(struct chapters *s)
+{
+	return s->settings.draft && panel_trouble(s) && inspection_is_stale(s);
+}
+
 static bool
 wants_discover(struct chapters *s)
 {
@@ -372,6 +427,10 @@ target_button(struct chapters *s, enum panel_focus which, struct page_button *re
 	if (which == ON_NEXT && lacks_route(s))
 		*ret = (struct page_button){
 			_("Apply"), _("Enter goes to chapter 1, and applies it."), machines_press };
+	else if (which == ON_NEXT && trouble_is_past(s))
+		*ret = (struct page_button){
+			_("Next"), _("Enter shows the next chapter, and changes nothing."),
+			next_press };
 	else if (which == ON_NEXT ? wants_discover(s)
 				  : lacks_route(s) || !(wants_discover(s) || panel_has_work(s) ||
 							s->settings.draft))
@@ -403,6 +462,21 @@ data_say(struct chapters *s, struct page_lines *out)
 	}
 }
 
+static void
+found_say(struct chapters *s, struct page_lines *out)
+{
+	const struct target_page *p = page_of(s);
+	CLEAN_STR luns = STR_INIT(PANEL_TEXT_BYTES);
+
+	for (const struct lun_line *l = p->lines; l < p->lines + p->nlines; l++)
+		if (l->found && *l->section)
+			str_addf(&luns, "%s%s (%s)", luns.len ? ", " : "", l->label, l->section);
+	CLEANUP(freep) char *text = xasprintf(_("Discover has found %s."), str_text(&luns));
+
+	if (luns.len)
+		page_say(out, ROLE_OK, text);
+}
+
 static bool
 target_say(struct chapters *s, struct page_lines *out)
 {
@@ -430,9 +504,17 @@ target_say(struct chapters *s, struct page_lines *out)
 		return true;
 	}
 	data_say(s, out);
+	if (all_is_found(s) && (!panel_trouble(s) || trouble_is_past(s)) &&
+	    !(s->outcome.known && s->outcome.page == s->page)) {
+		found_say(s, out);
+		return true;
+	}
 	if (!wants_discover(s) || panel_trouble(s))
 		return false;
-	page_say(out, ROLE_TEXT, _("Discover checks these values on the NAS, and lists its LUNs."));
+	page_say(out, ROLE_TEXT,
+		 lacks_secret(s)
+			 ? _("Enter the CHAP secret, then press Discover.")
+			 : _("Discover checks these values on the NAS, and lists its LUNs."));
 	return true;
 }
 
