@@ -276,6 +276,8 @@ state_of_known(const struct task *t, const struct task *known)
 	enum task_state s = known ? known->state : TASK_PENDING;
 	bool done = s == TASK_OK || s == TASK_CHANGED || (s == TASK_UNDONE && known->undo);
 
+	if (s == TASK_SKIPPED && t->step->run == RUN_MANUAL)
+		return TASK_SKIPPED; /* as in every run on real machines */
 	if (!done && s != TASK_TODO && s != TASK_UNDONE)
 		return TASK_PENDING;
 	return done == (t->undo == known->undo) ? TASK_OK : TASK_TODO;
@@ -298,6 +300,8 @@ forecast_of_known(struct plan *p, const struct plan *known)
 		ft->behind = needs.behind;
 		if (t->state == TASK_OK)
 			ft->outlook = outlook_of_ok(t, needs);
+		else if (t->state == TASK_SKIPPED)
+			ft->outlook = OUTLOOK_SKIPPED;
 		else if (t->state == TASK_TODO && !needs.behind && !task_only_tests(t))
 			ft->outlook = OUTLOOK_CHANGE;
 		else

@@ -33,7 +33,7 @@ static bool
 task_takes_time(const void *ctx, const struct task *t)
 {
 	(void)ctx;
-	return t->part != PART_CONTEXT && view_task_word(t) != VIEW_OK;
+	return t->part != PART_CONTEXT && view_task_word(t) != VIEW_OK && t->state != TASK_SKIPPED;
 }
 
 void
