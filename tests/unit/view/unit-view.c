@@ -10,6 +10,7 @@
 #include "base/redact.h"
 #include "engine/report/report.h"
 #include "engine/view/explain.h"
+#include "engine/view/forecast.h"
 #include "engine/view/lines.h"
 #include "engine/view/review-notes.h"
 #include "engine/view/view.h"
@@ -148,6 +149,32 @@ test_scope(void **state)
 	assert_int_equal(risks, r.total);
 	assert_true(r.risks[RISK_DESTRUCTIVE] > 0 && r.takes_s > 60);
 	closed();
+}
+
+/* Real machines skip the checklist of a NAS in every run, so it is never work still to do. */
+static void
+test_manual_step(void **state)
+{
+	(void)state;
+	CLEANUP(freep) char *path = simrun_example("small-site.ini");
+	struct review_totals r;
+	struct task **t;
+	size_t manual = 0;
+
+	simrun_open(&ws, path);
+	vec_each(t, &ws.plan->tasks) {
+		(*t)->state = (*t)->step->run == RUN_MANUAL ? TASK_SKIPPED : TASK_OK;
+		manual += (*t)->state == TASK_SKIPPED;
+	}
+	assert_int_equal(manual, 2);
+	struct forecast *f = forecast_of_known(ws.plan, ws.plan);
+
+	assert_int_equal(f->count[OUTLOOK_SKIPPED], manual);
+	assert_int_equal(forecast_listed(f), 0);
+	review_count(ws.plan, &r);
+	assert_int_equal(r.about_ms, 0);
+	forecast_free(f);
+	simrun_close(&ws);
 }
 
 static const struct task *
@@ -411,6 +438,7 @@ main(void)
 		cmocka_unit_test(test_matrix),
 		cmocka_unit_test(test_sixteen),
 		cmocka_unit_test(test_scope),
+		cmocka_unit_test(test_manual_step),
 		cmocka_unit_test(test_failure),
 		cmocka_unit_test(test_report),
 		cmocka_unit_test(test_output),
