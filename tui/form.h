@@ -51,7 +51,7 @@ struct form_field {
 	const char *empty;  /* what no value means, in a compact form; NULL = "optional" */
 	const char *enter;  /* what Enter does, where the owner takes that key; may be NULL */
 	int columns;        /* of a text; 0 = by max_bytes */
-	/* Stands for the chosen label where the closed field would cut it. May be or return NULL. */
+	/* Replaces a label that the closed field would cut. May be or return NULL. */
 	const char *(*brief)(const struct form_field *f);
 	bool onward;        /* a choice from the open list moves the focus to the next field */
 	bool radio;         /* a few choices, side by side where they fit */

@@ -114,7 +114,7 @@ changes_have_begun(const struct run *r)
 }
 
 /* What stands on the data is stopped and removed before them, so their names cannot wait for that
- * task's turn. The question has the task's id, by which a front end knows it. True if it has asked. */
+ * task's turn. The question has the task's id, by which a front end knows it. True if it asked. */
 static bool
 deletion_ask(struct run *r)
 {
