@@ -413,6 +413,15 @@ place_unanswered(struct run *r, struct task *t, struct answer *a)
 }
 
 void
+place_give_up(struct run *r, struct task *t, const struct node *node)
+{
+	struct answer *a = place_answer(r, t, node);
+
+	a->queued = false;
+	place_unanswered(r, t, a);
+}
+
+void
 place_on(struct run *r, struct task *t, const struct node *node)
 {
 	bool same = t->placed && t->node == node;

@@ -17,6 +17,8 @@ struct answer *place_answer(const struct run *r, const struct task *t, const str
 void place_answered(struct run *r, struct task *t, struct answer *a, const char *code);
 /* Records that a candidate gave no answer. */
 void place_unanswered(struct run *r, struct task *t, struct answer *a);
+/* The link of a candidate was given up while the check was still queued for it. */
+void place_give_up(struct run *r, struct task *t, const struct node *node);
 /* Assigns the task to the node. A task that moves loses its locks. */
 void place_on(struct run *r, struct task *t, const struct node *node);
 /* Chooses again, since the node is lost or no longer the right one; at most MOVES_MAX times. */

@@ -146,7 +146,9 @@ schedule_checks(struct run *r, const struct node *node, const struct task_list *
 			continue;
 		const struct native *native = native_for(r, *t);
 
-		if (link_is_given_up(l) && !native)
+		if (link_is_given_up(l) && place_floats(r, *t))
+			place_give_up(r, *t, node);
+		else if (link_is_given_up(l) && !native)
 			task_fail(r, *t, TASK_UNKNOWN, &l->err);
 		else if (task_is_missing_script(r, *t))
 			run_no_script(r, *t);
