@@ -72,6 +72,18 @@ test_any_check_asks_the_last_candidate(void **state)
 	assert_string_equal(task("a/any")->node->name, "n1");
 }
 
+/* One's refusal queues the check for the others, which are given up before it is sent. */
+static void
+test_any_all_refuse(void **state)
+{
+	(void)state;
+	for (int proof = 0; proof < 2; proof++) {
+		any_step(proof ? "kind = proof" : "");
+		go(MODE_CHECK, "refuse n1\nrefuse n2\nrefuse n3");
+		assert_int_equal(task("a/any")->state, TASK_UNKNOWN);
+	}
+}
+
 static void
 test_any_no_member_that_is_not_quorate(void **state)
 {
@@ -231,6 +243,7 @@ main(void)
 		TINY_RUN_TEST(test_left_while_many_are_asked),
 		TINY_RUN_TEST(test_any_before_there_is_a_cluster),
 		TINY_RUN_TEST(test_any_check_asks_the_last_candidate),
+		TINY_RUN_TEST(test_any_all_refuse),
 		TINY_RUN_TEST(test_any_no_member_that_is_not_quorate),
 		TINY_RUN_TEST(test_any_no_quorum),
 		TINY_RUN_TEST(test_any_member_lost_before_apply),
