@@ -17,7 +17,7 @@
 #include "tui/shot.h"
 
 enum { SCRIPT_BYTES = 1 << 16, WORDS_BYTES = 20 };
-enum { WAIT_MS = 180 * 1000, DIALOGS_MAX = 8, SCREENS_MAX = 3 };
+enum { WAIT_MS = 180 * 1000, DIALOGS_MAX = 8, SCREENS_MAX = 3, CATALOGUE_BYTES = 8 << 20 };
 
 static struct {
 	struct wizard *w;
@@ -379,12 +379,29 @@ shell_run(const char *script)
 	assert_int_equal(proc_run(argv, NULL, &out, WAIT_MS, NULL), 0);
 }
 
+/* nls_init() looks for a catalogue beside the program, where a test has none. */
+static void
+language_load(const char *lang)
+{
+	const char *top = getenv("top_builddir");
+
+	assert_int_equal(nls_init("en"), 0);
+	if (!lang)
+		return;
+	CLEANUP(freep) char *path = xasprintf("%s/po/%s.gmo", top ? top : ".", lang);
+	CLEAN_STR catalogue = STR_INIT(CATALOGUE_BYTES);
+
+	assert_int_equal(file_read(path, &catalogue, NULL), 0);
+	assert_int_equal(nls_load(catalogue.s, catalogue.len), 0);
+	assert_string_not_equal(_("Planned changes"), "Planned changes");
+}
+
 void
 driver_prepare(const struct scene *scene)
 {
 	driver.faults = 0;
 	driver.seed = getenv("SEED") ? (unsigned)strtoul(getenv("SEED"), NULL, 10) : 1;
-	assert_int_equal(nls_init(scene->lang ? scene->lang : "en"), 0);
+	language_load(scene->lang);
 	setlocale(LC_CTYPE, "C.UTF-8");
 	assert_int_equal(bed_make(scene->example), 0);
 	if (scene->built)

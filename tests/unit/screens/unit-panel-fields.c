@@ -342,7 +342,7 @@ panels_try(const struct scene *scene)
 		while (!driver_sweeps() && choices->n && path.n < PATH_STEPS)
 			path.steps[path.n++] = choices->at[driver_random(choices->n)];
 		if ((a.types[page] || choices->n) &&
-		    (driver_sweeps() || scene->sample == SAMPLE_ALL || turn++ % PAGES_SHARE == 0))
+		    (driver_sweeps() || scene->sample != SAMPLE_SOME || turn++ % PAGES_SHARE == 0))
 			path_try(scene, page, &path);
 		shown_free(&a.choices[page]);
 	}
