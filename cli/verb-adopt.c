@@ -57,13 +57,8 @@ machines_add(struct adopting *a, const struct options *o, struct err *err)
 {
 	struct model *m = &a->s->ws.model;
 
-	if (o->world == WORLD_SIMULATED) {
-		err_set(err, E_INPUT, _("the simulated world has no cluster to adopt"));
-		err_hint(err, _("Adopt a real cluster, or one with --world=lab."));
-		return E_INPUT;
-	}
 	if (!o->words.n) {
-		err_set(err, E_INPUT, _("name the nodes of a real cluster or a lab cluster"));
+		err_set(err, E_INPUT, _("name the nodes of the cluster"));
 		err_hint(err, _("For example: bascule adopt hv-1 admin@hv-2"));
 		return E_INPUT;
 	}
@@ -227,9 +222,13 @@ machines_ask(struct adopting *a, struct err *err)
 	struct inquiry inquiries[NODES_MAX];
 	struct asker asker = { .fn = answers_ask };
 
-	if (ws->model.cluster.platform == PLATFORM_HYPERV ? windows_script(&script, err)
-							  : linux_script(&script, err))
+	if (ws->world == WORLD_SIMULATED) {
+		printf("(%s)\n", world_sentence(WORLD_SIMULATED));
+		str_add(&script, SURVEY_SIMULATED);
+	} else if (ws->model.cluster.platform == PLATFORM_HYPERV ? windows_script(&script, err)
+								 : linux_script(&script, err)) {
 		return err->code;
+	}
 	asker.front = answers_new(ws->loop, &spec);
 	loop_signal(ws->loop, SIGINT, stop_asked, a);
 	a->open = ws->model.nodes.n;
@@ -366,9 +365,7 @@ adopt_run(struct session *s, const struct options *o)
 }
 
 static const struct option_row adopt_options[] = {
-	OPT_SECRETS,
-	{ "world", 0, N_("WORLD"), OPTION_CHOICE, OPTION_AT(world),
-	  N_("real (default) or lab"), option_worlds },
+	OPT_SECRETS, OPT_WORLD,
 	{ "platform", 0, N_("NAME"), OPTION_CHOICE, OPTION_AT(platform),
 	  N_("linux (default) or hyperv"), option_platforms },
 	{ "to", 0, N_("FILE"), OPTION_TEXT, OPTION_AT(to),

@@ -127,7 +127,7 @@ exec_one_check(struct exec *e, const struct task *t)
 	e->fault = faults_strike(&s->faults, t, e->on->name, VERB_CHECK);
 	if (fault_is(e, FAULT_PAUSE))
 		simjobs_suspend(s);
-	holds = drill ? sim_world_needs_hold(&s->world, &here) : sim_holds(e, &here);
+	holds = drill ? sim_needs_hold(s, &here) : sim_holds(e, &here);
 	code = holds && !simobstacle_evicts(s, t) ? 0 : 7;
 	if (e->fault && e->fault->kind == FAULT_FAIL)
 		code = 1;
@@ -251,7 +251,7 @@ exec_job_over(struct exec *e)
 	const struct task *t = e->req.tasks[0];
 	int code = fault_is(e, FAULT_FAIL) ? 1 : fault_is(e, FAULT_DIE) ? -1 : 0;
 
-	if (!code && !e->job->undo && !sim_world_needs_hold(&s->world, t)) {
+	if (!code && !e->job->undo && !sim_needs_hold(s, t)) {
 		exec_say(e, "simulated: a prerequisite of %s is missing", t->key);
 		code = 1;
 	}
@@ -505,6 +505,10 @@ exec_arrive(void *ctx)
 	n->connected = true;
 	if (n->base.on_link)
 		n->base.on_link(n->base.link_ctx, LINK_UP, NULL);
+	if (simadopt_answers(e)) {
+		exec_end(e, 0, &(struct err){ 0 });
+		return;
+	}
 	if (simintent_refuses(e)) {
 		exec_end(e, 75, &(struct err){ 0 });
 		return;

@@ -72,6 +72,8 @@ const char *sim_object_name(const struct task *t);
 /* Says for a task that floats whether this node is a quorate member and the owner. */
 void sim_claims(struct exec *e, const struct task *here);
 
+/* As sim_world_needs_hold(). In an adopted cluster, others have seen to every need. */
+bool sim_needs_hold(const struct sim *s, const struct task *t);
 /* Does the task hold? */
 bool sim_holds(struct exec *e, const struct task *t);
 /* True if it is a check of a VM that no file has yet. It must leave no trace in the world. */
@@ -195,6 +197,9 @@ void simupdate_apply(struct exec *e, const struct task *t);
 void simupdate_failed(struct exec *e, const struct task *t);
 /* The row of a node's status that tells of an unfinished update. */
 void simupdate_status(struct exec *e);
+
+/* simadopt.c. False unless the script is the survey of `bascule adopt`. */
+bool simadopt_answers(struct exec *e);
 
 /* simbackup.c: "[sim] rows = backup" */
 void simbackup_rows(struct exec *e);

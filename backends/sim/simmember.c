@@ -45,7 +45,7 @@ exec_is_quorate(const struct exec *e, const struct task *here)
 	if (here->step->kind == KIND_ACTION)
 		return simstatus_quorate(s, e->on->node);
 	return candidates_are_quorate(s, here) &&
-	       (sim_is_preview(e, here) || sim_world_needs_hold(&s->world, here)) &&
+	       (sim_is_preview(e, here) || sim_needs_hold(s, here)) &&
 	       !(e->fault && e->fault->kind == FAULT_APART);
 }
 

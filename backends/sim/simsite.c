@@ -42,17 +42,25 @@ shared_disks_simulate(struct findings *f, size_t h)
 	say(f, h, "disk\t600c0ff0005e1a7ed000000000000004\t%llu\tgpt", 4ULL << 40);
 }
 
+bool
+site_is_storage_name(const char *name)
+{
+	static const char *const starts[] = { "stor", "nas", "srv", "file" };
+
+	for (size_t i = 0; i < sizeof starts / sizeof *starts; i++)
+		if (str_starts(name, starts[i]))
+			return true;
+	return false;
+}
+
 /* The last machine, unless an earlier one is named like a storage server. */
 static size_t
 file_server_find(const struct findings *f)
 {
-	static const char *const starts[] = { "stor", "nas", "srv", "file" };
-
 	for (size_t h = 0; h < f->hosts.n; h++)
-		for (size_t i = 0; i < sizeof starts / sizeof *starts; i++)
-			if (str_starts(f->hosts.at[h].name, starts[i]) ||
-			    str_starts(f->hosts.at[h].ssh.host, starts[i]))
-				return h;
+		if (site_is_storage_name(f->hosts.at[h].name) ||
+		    site_is_storage_name(f->hosts.at[h].ssh.host))
+			return h;
 	return f->hosts.n - 1;
 }
 

@@ -9,5 +9,7 @@
 enum { SITE_VM_MEMORY_MIB = 12288, SITE_OWN_MEMORY_MIB = 2048 };
 
 void site_simulate(struct findings *f, enum site_part part);
+/* True for a name such as "store" or "nas-1". */
+bool site_is_storage_name(const char *name);
 
 #endif

@@ -120,6 +120,21 @@ sim_is_preview(const struct exec *e, const struct task *t)
 	return !e->req.applying && t->vm && !t->vm->line;
 }
 
+bool
+sim_needs_hold(const struct sim *s, const struct task *t)
+{
+	return s->model->cluster.adopted || sim_world_needs_hold(&s->world, t);
+}
+
+/* Whoever built an adopted cluster has done what every cluster needs. Only the steps that exist
+ * for such clusters find something to change. */
+static bool
+task_done_by_others(const struct sim *s, const struct task *t)
+{
+	return s->model->cluster.adopted && t->step->adopted == ADOPTED_TOO &&
+	       t->step->kind == KIND_STATE;
+}
+
 /* Nothing has to be done for a read-only step: it holds as soon as what it looks at is there.
  * Nor for machines/upgrade, since simulated machines are converted when they are loaded. */
 bool
@@ -128,10 +143,11 @@ sim_holds(struct exec *e, const struct task *t)
 	struct sim *s = e->on->sim;
 	char **fact;
 
-	if (t->step->risk != RISK_READ_ONLY && !simdisks_has(t) && !task_gives(t, "upgraded"))
+	if (t->step->risk != RISK_READ_ONLY && !simdisks_has(t) && !task_gives(t, "upgraded") &&
+	    !task_done_by_others(s, t))
 		return task_done(s, t);
 	if (tunnel_lacks(s, t) ||
-	    !(simdisks_has(t) ? simdisks_mounted(s, t) : sim_world_needs_hold(&s->world, t)))
+	    !(simdisks_has(t) ? simdisks_mounted(s, t) : sim_needs_hold(s, t)))
 		return false;
 	if (sim_is_preview(e, t))
 		return true;

@@ -12,6 +12,9 @@
 #include "base/json.h"
 #include "engine/model/model.h"
 
+/* What simulated machines get instead of steps/adopt/. */
+#define SURVEY_SIMULATED "# survey\n"
+
 struct survey {
 	struct ssh_login ssh; /* by which it was reached, for the file */
 	json_t *told;
