@@ -443,7 +443,7 @@ working_hint(const struct wizard *w)
 	if (late.len) {
 		snprintf(text, sizeof text,
 			 wizard_checking(w) ? _("Still no answer from %s. Ctrl-C stops the check.")
-					 : _("Still no answer from %s; the others continue. Ctrl-C stops."),
+					 : _("Still waiting for %s. Ctrl-C stops."),
 			 str_text(&late));
 		return text;
 	}
