@@ -218,6 +218,10 @@ outcome_add(const struct wizard *w, int code, const struct run_stats *st, const 
 			 left->step->chapter->number);
 		return;
 	}
+	if (w->run_error.code == E_CANCELLED && run_was_refused(w->run) && !st->changed) {
+		str_add(out, _("Cancelled. Nothing was changed."));
+		return;
+	}
 	if (w->run_error.code && !st->declined && !st->failed) {
 		str_addf(out, "%s\n", w->run_error.what);
 		advice_add(out, w->run_error.hint);

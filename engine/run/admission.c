@@ -14,6 +14,7 @@
 #include "engine/run/link.h"
 #include "engine/run/progress.h"
 #include "engine/run/restart.h"
+#include "engine/run/undo.h"
 
 enum { OBSTACLES_MAX = 4096 };
 
@@ -183,10 +184,13 @@ static void
 undo_admit(struct run *r)
 {
 	struct refusal refusal = refusal_of_undo(r);
+	enum dependents dependents = undo_dependents(r);
 
+	/* No name is asked for an undo that its dependents will refuse. */
 	if (refusal.err.code)
 		run_fatal(r, &refusal.err);
-	else if (!deletion_ask(r))
+	else if (dependents == DEPENDENTS_STAND ||
+		 (dependents == DEPENDENTS_NONE && !deletion_ask(r)))
 		r->judged = true;
 }
 

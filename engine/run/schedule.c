@@ -382,22 +382,11 @@ schedule_apply(struct run *r, struct task *t)
 static bool
 undo_may_begin(struct run *r)
 {
-	bool standing = false, open = false;
-	struct task **t;
+	enum dependents dependents = undo_dependents(r);
 
-	if (r->opts.mode != MODE_UNDO)
-		return true;
-	vec_each(t, &r->context) {
-		if (task_state_is_final((*t)->state))
-			continue;
-		standing |= (*t)->state == TASK_TODO;
-		/* what cannot even be asked yet keeps back only what it stands on */
-		open |= (*t)->state != TASK_TODO &&
-			((*t)->state != TASK_PENDING || task_may_be_checked(r, *t));
-	}
-	if (standing && !open)
+	if (dependents == DEPENDENTS_STAND)
 		undo_refuse(r);
-	return !standing && !open;
+	return dependents == DEPENDENTS_NONE;
 }
 
 /* A question about it is on its way, or its answer. */

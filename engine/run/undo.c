@@ -4,6 +4,7 @@
 #include "base/nls.h"
 #include "engine/run/life.h"
 #include "engine/run/progress.h"
+#include "engine/run/readiness.h"
 #include "engine/run/undo.h"
 
 enum { REASON_MAX = 1024 };
@@ -118,6 +119,26 @@ vms_depend(const struct run *r)
 		if ((*t)->vm && (*t)->part == PART_CONTEXT && (*t)->state == TASK_TODO)
 			return true;
 	return false;
+}
+
+enum dependents
+undo_dependents(const struct run *r)
+{
+	enum dependents found = DEPENDENTS_NONE;
+	struct task **t;
+
+	if (r->opts.mode != MODE_UNDO)
+		return found;
+	vec_each(t, &r->context) {
+		if (task_state_is_final((*t)->state))
+			continue;
+		/* What cannot even be asked yet keeps back only what it stands on. */
+		if ((*t)->state == TASK_TODO)
+			found = DEPENDENTS_STAND;
+		else if ((*t)->state != TASK_PENDING || task_may_be_checked(r, *t))
+			return DEPENDENTS_UNKNOWN;
+	}
+	return found;
 }
 
 void
