@@ -136,13 +136,14 @@ has_role(const struct incident *in, enum sign_role role)
 	return false;
 }
 
-/* If the log with the orders is missing, only the admin host's journal tells two actions apart. */
+/* Only the admin host's journal tells two actions apart if the log with the orders is missing, or
+ * if the later one is a drill, which logs no order. */
 static bool
 is_of_later_run(const struct grouping *g, const struct incident *in, const struct clue *c)
 {
 	const struct own_run *run = own_run_at(g->w, c->at);
 
-	return run && run->began > in->began && !has_role(in, SIGN_IS_ORDER) &&
+	return run && run->began > in->began && (run->is_drill || !has_role(in, SIGN_IS_ORDER)) &&
 	       !has_role(in, SIGN_IS_FAULT);
 }
 
