@@ -16,6 +16,7 @@ enum {
 	NUMBER_MAX = 12,
 	FIELD_MIN = 10,
 	SWITCH = 4,      /* "[x] " */
+	WRAPPED_MAX = 9, /* rows; the longest IQN needs that many */
 };
 
 /* The place of one row of a field. */
@@ -163,6 +164,17 @@ is_stacked(const struct form *f, const struct layout *l, size_t i)
 			     l->w - l->label - GAP < FIELD_MAX);
 }
 
+/* A compact form wraps a long text, unless that would push its mistake off the screen. */
+static int
+value_rows(const struct form *f, const struct spot *s)
+{
+	if (!f->compact || typed_columns(f, s->field) <= s->w || s->w <= FIELD_MIN)
+		return 1;
+	int rows = paint_wrap_rows(s->w, text_of(f, s->field));
+
+	return rows <= WRAPPED_MAX ? rows : 1;
+}
+
 static void
 place_field(const struct form *f, struct layout *l, size_t i)
 {
@@ -179,8 +191,7 @@ place_field(const struct form *f, struct layout *l, size_t i)
 
 		*s = (struct spot){ .field = i, .item = item, .y = l->h++, .x = x, .label_y = -1 };
 		s->w = value_columns(ff, typed_columns(f, i), room - f->compact);
-		if (f->compact && typed_columns(f, i) > s->w && s->w > FIELD_MIN)
-			l->h += paint_wrap_rows(s->w, text_of(f, i)) - 1;
+		l->h += value_rows(f, s) - 1;
 		if (!item)
 			s->label_y = label_y;
 		if (item + 1 == (wrong && wrong <= items ? wrong : items))
@@ -485,8 +496,7 @@ paint_spot(struct form *f, const struct layout *l, const struct spot *s, const s
 		paint_text(a, s->y - f->top, s->x + s->w + 1, ROLE_DIM, suffix_of(ff));
 	if (!f->compact && s->y >= f->top && s->y < f->top + a->h)
 		paint_value(f, s, &value, here);
-	if (f->compact && !here && s->y >= f->top && typed_columns(f, s->field) > s->w &&
-	    s->w > FIELD_MIN)
+	if (!here && s->y >= f->top && value_rows(f, s) > 1)
 		paint_wrapped(f, s, a);
 	if (s->wrong_rows)
 		paint_wrap(&wrong, s->wrong_y - f->top, ROLE_FAIL, f->state[s->field].mistake.what);
