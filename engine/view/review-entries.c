@@ -158,10 +158,13 @@ review_chapter_entry(const struct review_entries *entries, const struct forecast
 		if ((*t)->step->chapter == c &&
 		    (forecast_lists(f, *t) || forecast_outlook(f, *t) == OUTLOOK_TEST))
 			vec_push(&ret->tasks, *t);
+	if (ret->tasks.n) {
+		entry_time(ret, f->plan);
+		return;
+	}
 	vec_each(e, &entries->list)
-		if (!ret->tasks.n && e->tasks.at[0]->step->chapter == c)
-			vec_push(&ret->tasks, e->tasks.at[0]);
-	entry_time(ret, f->plan);
+		for (size_t i = 0; i < e->tasks.n && e->tasks.at[0]->step->chapter == c; i++)
+			vec_push(&ret->tasks, e->tasks.at[i]);
 }
 
 /* ---- in words ---- */
