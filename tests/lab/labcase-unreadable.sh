@@ -16,7 +16,7 @@ case_unreadable()
 	while [ $asked -lt 3 ] || [ $((asked_at - off_at)) -le 60 ]; do
 		asked=$((asked + 1)) asked_at=$(now)
 		cluster status >"$tmp/out" 2>&1
-		tell "status $asked has ended with $?"
+		tell "status $asked has ended with $?, after $(($(now) - asked_at)) s"
 		tr -s ' \n' ' ' <"$tmp/out" >>"$tmp/outage"
 	done
 	sed 's/^/# /' "$tmp/out"
