@@ -29,17 +29,30 @@ page_of(struct chapters *s)
 
 /* The first one that can be pinged, or else the first one. */
 static const struct vm *
+vm_better(const struct vm *found, const struct vm *vm)
+{
+	return !found || (*vm->address && !*found->address) ? vm : found;
+}
+
+/* Until the first status has come, the VMs that the build has started count as running. */
+static const struct vm *
 vm_measured(const struct wizard *w)
 {
+	const struct status *status = w->cockpit ? w->cockpit->status : NULL;
 	const struct vm *found = NULL;
 	const struct status_vm *v;
+	struct task *const *t;
 
-	if (!w->cockpit || !w->cockpit->status)
-		return NULL;
-	vec_each(v, &w->cockpit->status->vms)
-		if (v->vm && v->state == GUEST_RUNNING &&
-		    (!found || (*v->vm->address && !*found->address)))
-			found = v->vm;
+	if (status) {
+		vec_each(v, &status->vms)
+			if (v->vm && v->state == GUEST_RUNNING)
+				found = vm_better(found, v->vm);
+	} else if (w->ws.plan) {
+		vec_each(t, &w->ws.plan->tasks)
+			if ((*t)->vm && !(*t)->undo && task_gives(*t, "ha.started") &&
+			    ((*t)->state == TASK_OK || (*t)->state == TASK_CHANGED))
+				found = vm_better(found, (*t)->vm);
+	}
 	return found;
 }
 
