@@ -165,14 +165,11 @@ is_stacked(const struct form *f, const struct layout *l, size_t i)
 }
 
 /* A compact form wraps a long text, unless that would push its mistake off the screen. */
-static int
-value_rows(const struct form *f, const struct spot *s)
+static bool
+is_wrapped(const struct form *f, const struct spot *s)
 {
-	if (!f->compact || typed_columns(f, s->field) <= s->w || s->w <= FIELD_MIN)
-		return 1;
-	int rows = paint_wrap_rows(s->w, text_of(f, s->field));
-
-	return rows <= WRAPPED_MAX ? rows : 1;
+	return f->compact && typed_columns(f, s->field) > s->w && s->w > FIELD_MIN &&
+	       paint_wrap_rows(s->w, text_of(f, s->field)) <= WRAPPED_MAX;
 }
 
 static void
@@ -191,7 +188,8 @@ place_field(const struct form *f, struct layout *l, size_t i)
 
 		*s = (struct spot){ .field = i, .item = item, .y = l->h++, .x = x, .label_y = -1 };
 		s->w = value_columns(ff, typed_columns(f, i), room - f->compact);
-		l->h += value_rows(f, s) - 1;
+		if (is_wrapped(f, s))
+			l->h += paint_wrap_rows(s->w, text_of(f, i)) - 1;
 		if (!item)
 			s->label_y = label_y;
 		if (item + 1 == (wrong && wrong <= items ? wrong : items))
@@ -496,7 +494,7 @@ paint_spot(struct form *f, const struct layout *l, const struct spot *s, const s
 		paint_text(a, s->y - f->top, s->x + s->w + 1, ROLE_DIM, suffix_of(ff));
 	if (!f->compact && s->y >= f->top && s->y < f->top + a->h)
 		paint_value(f, s, &value, here);
-	if (!here && s->y >= f->top && value_rows(f, s) > 1)
+	if (!here && s->y >= f->top && is_wrapped(f, s))
 		paint_wrapped(f, s, a);
 	if (s->wrong_rows)
 		paint_wrap(&wrong, s->wrong_y - f->top, ROLE_FAIL, f->state[s->field].mistake.what);
