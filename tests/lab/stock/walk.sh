@@ -132,7 +132,8 @@ target()
 	done
 }
 
-# The portals answer on the storage network and to the admin host, but not through the router.
+# The portals answer on the storage network and to the admin host, but not through the router. The admin host comes
+# from the first portal's address.
 nas_start()
 {
 	! is_running nas-20 || return 0
@@ -147,7 +148,7 @@ nas_start()
 	for at in 20 30 31; do portal_start $at; done
 	target 20 1 iqn.2004-04.com.qnap:store ALL 12G 1G 2G
 	target 20 2 iqn.2004-04.com.qnap:more ALL 4G
-	target 30 3 iqn.2005-10.org.freenas.ctl:witness "$san.30 $san.$first $san.$((first + 2))" 1G
+	target 30 3 iqn.2005-10.org.freenas.ctl:witness "$san.20 $san.$first $san.$((first + 2))" 1G
 	target 31 4 iqn.2005-10.org.freenas.ctl:witness ALL 1G
 }
 
