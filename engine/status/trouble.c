@@ -49,6 +49,7 @@ static const struct {
 	[TROUBLE_MIXED] = { "mixed", .level = STATUS_WARNING },
 	[TROUBLE_SWAPPING] = { "swapping", .level = STATUS_WARNING },
 	[TROUBLE_NETWORK] = { "network", .level = STATUS_WARNING },
+	[TROUBLE_DAEMON] = { "daemon", .level = STATUS_WARNING },
 	[TROUBLE_LUN] = { "lun", .level = STATUS_WARNING },
 	[TROUBLE_REDIRECTED] = { "redirected", .level = STATUS_WARNING },
 	[TROUBLE_FROZEN] = { "frozen", .level = STATUS_CRITICAL },
@@ -138,6 +139,8 @@ kind_of(const struct step_row *row)
 			return kind;
 	if (word_in("guests-dropped no-filter migration-network", row->field[MESSAGE_ROW_ID]))
 		return TROUBLE_NETWORK;
+	if (word_in("no-dlm-guard bare-fencer read-only", row->field[MESSAGE_ROW_ID]))
+		return TROUBLE_DAEMON;
 	return row_is(row, MESSAGE_ROW_ID, "team") ? TROUBLE_LINK : TROUBLE_OTHER;
 }
 

@@ -58,3 +58,80 @@ case_sbd_message()
 	counts 'the guest goes on'
 	unharmed
 }
+
+# The node may panic at any moment.
+window_read() { timeout 30 "$BASCULE" lab ssh "$at" "cat $1" </dev/null; }
+window_says() { window_read /run/dlm-window.log >"$tmp/out" 2>&1 && grep -q "^$1" "$tmp/out"; }
+
+window_has_rebooted()
+{
+	window_boot=$(window_read /proc/sys/kernel/random/boot_id 2>/dev/null) &&
+		[ -n "$window_boot" ] && [ "${first_boots#*"$window_boot"}" = "$first_boots" ]
+}
+
+window_has_ended() { window_says end || window_has_rebooted; }
+
+# window_hold guarded|bare: cuts the power of $peer, while dlmwindow.py runs on $at. Its log is in $tmp/out.
+window_hold()
+{
+	window_folder=/vm/.dlm-window-$(now)
+	did "$peer makes some files" on "$peer" "mkdir $window_folder && cd $window_folder &&
+		for n in 1 2 3 4 5 6 7 8 9; do echo x >cached-\$n && echo x >fresh-\$n; done && sync -f ."
+	lab ssh "$at" 'cat >/root/dlmwindow.py' <"$top_srcdir/tests/lab/dlmwindow.py"
+	did 'the window is prepared' on "$at" "rm -f /run/dlm-window.log; systemd-run --collect \
+		-p StandardOutput=file:/run/dlm-window.log python3 /root/dlmwindow.py $window_folder $1"
+	wants 'and ready' 60 window_says ready
+	lab power "$peer" off
+	tell "the power of $peer is cut"
+	wants 'the window has been open' 400 window_has_ended
+	sed 's/^/# /' "$tmp/out"
+}
+
+window_end()
+{
+	lab power "$peer" on
+	wants 'the cluster is whole again' 900 whole
+	counts 'the guest counts'
+	on "$at" "rm -rf $window_folder"
+}
+
+guard_watches() { on "$at" 'test -e /run/bascule-dlm-guard/watching'; }
+dlm_runs() { on "$at" '! grep -q "^State:.T" /proc/$(cat /run/dlm_controld/dlm_controld.pid)/status'; }
+
+case_dlm_window()
+{
+	survivor_apply
+	wants 'the guard is watching' 60 guard_watches
+	did 'it is killed while dlm_controld is paused' on "$at" \
+		'kill -STOP $(cat /run/dlm_controld/dlm_controld.pid) &&
+		systemctl kill --kill-whom=main -s KILL bascule-dlm-guard'
+	wants 'dlm_controld is resumed' 20 dlm_runs
+	wants 'the guard is back' 60 guard_watches
+	window_hold guarded
+	said 'the daemon was held in the window' 'daemon: T'
+	said 'a request to the lost node waited' 'waiting: \(statfs \)\?io'
+	said 'no request has failed' 'failed: \[\] end: 0 lock errors'
+	on "$at" 'journalctl -q -b -o short-precise -u bascule-dlm-guard' >"$tmp/out"
+	sed 's/^/# /' "$tmp/out"
+	said 'the guard had suspended locking' 'locking is suspended in vm'
+	is "$at has not restarted" "$(window_has_rebooted && echo restarted)" ''
+	counts 'the guest goes on'
+	is 'it was not restarted' "$(nonce)" "$first_nonce"
+	window_end
+}
+
+# The same without the guard. If this ever passes unharmed, dlm_controld has been corrected, or the window is not held.
+case_dlm_control()
+{
+	survivor_apply
+	did 'the guard is stopped' on "$at" 'systemctl stop bascule-dlm-guard'
+	window_hold bare
+	if grep -Eq '^end: [1-9][0-9]* lock errors' "$tmp/out" || window_has_rebooted; then
+		ok 'without the guard, a request fails or the node panics'
+	else
+		not_ok 'without the guard, a request fails or the node panics' "$tmp/out"
+	fi
+	grep -ah 'lm_lock ret\|BUG\|Kernel panic' "$XDG_STATE_HOME/bascule/lab/$at/console.log" | sed -n '1,5s/^/# /p'
+	window_end
+	did 'the guard is started' on "$at" 'systemctl start bascule-dlm-guard'
+}

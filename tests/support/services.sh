@@ -22,3 +22,22 @@ services()
 }
 
 called() { grep -c -e "$1" "$tmp/called"; }
+
+# runs UNIT…: the node is a member, on which only these units have a process
+runs()
+{
+	rm -rf "${root:?}/sys/fs/cgroup"
+	mkdir -p "$units/corosync.service.requires" && ln -sf x "$units/corosync.service.requires/sbd.service"
+	for unit; do
+		mkdir -p "$root/sys/fs/cgroup/system.slice/$unit.service"
+		echo 41 >"$root/sys/fs/cgroup/system.slice/$unit.service/cgroup.procs"
+	done
+}
+
+# Prints the ids that operate/status reports for the watchers.
+watchers_rows()
+{
+	cat "$composed/operate+status.lib" "$composed/operate+status.sh" | below_root >"$tmp/status"
+	# shellcheck disable=SC2086,SC2016 # a command and its options, or nothing
+	node_name=hv-1 $as_nobody sh -c '. "$0"; status_watchers' "$tmp/status" | cut -f 3 | xargs
+}

@@ -2,7 +2,10 @@ install_agent=/usr/local/sbin/bascule-alert
 install_connector=/etc/systemd/system/bascule-connect.service
 install_list=/etc/bascule/storage
 install_plugin=/usr/lib/stonith/plugins/external/sbd
-install_programs='connect.sh start-sbd.sh fence-sbd.py'
+install_programs='connect.sh start-sbd.sh fence-sbd.py dlm-guard.py dlm-guard.service
+	watch-fencer.sh watch-fencer.service corosync-failed.sh corosync-failed@.service'
+# Our services, each after the daemon that starts it.
+install_watchers='corosync:bascule-dlm-guard pacemaker:bascule-watch-fencer'
 
 # Who shoots a node first has to miss it (token, then consensus), may have to wait its turn (of two nodes one
 # does, as long as a watchdog) and then waits for the mailbox's message time. A machine that is back before
@@ -52,7 +55,8 @@ install_text()
 			'[Unit]' 'StartLimitIntervalSec=0' '[Service]' 'RestartSec=2'
 		;;
 	corosync.service)
-		text_lines '# Who cannot be fenced is no member: its peers would wait for it.' '[Unit]' 'After=sbd.service'
+		text_lines '# Who cannot be fenced is no member: its peers would wait for it.' '[Unit]' 'After=sbd.service' \
+			'Wants=bascule-dlm-guard.service' "OnFailure=bascule-corosync-failed@$install_late.service"
 		;;
 	resource-agents-deps.target)
 		text_lines '# What the resources need: so it starts before the cluster and stops after it. Virtual machines' \
@@ -64,7 +68,7 @@ install_text()
 		timeout_shutdown
 		text_lines '# The cluster stops while what it has mounted is still there: a file system that goes first is' \
 			'# a failure to it, and the node is fenced for that. A large virtual machine may be saved meanwhile.' \
-			'[Unit]' "After=remote-fs.target${mounts:+ $mounts}" 'Wants=remote-fs.target' \
+			'[Unit]' "After=remote-fs.target${mounts:+ $mounts}" 'Wants=remote-fs.target bascule-watch-fencer.service' \
 			'[Service]' \
 			'# On a busy node, pacemakerd kills daemons that answer too slowly. Agents run at nice 0.' \
 			'Nice=-10' "TimeoutStopSec=$((shutdown_minutes + 10))min"
@@ -109,7 +113,13 @@ install_list_text()
 }
 
 # NAME: sets $install_path and $install_mode for that one of $install_programs.
-install_place() { install_path=/usr/local/sbin/bascule-${1%.*} install_mode=755; }
+install_place()
+{
+	case $1 in
+	*.service) install_path=/etc/systemd/system/bascule-$1 install_mode=644 ;;
+	*) install_path=/usr/local/sbin/bascule-${1%.*} install_mode=755 ;;
+	esac
+}
 
 # Sets $install_path to the first one that is not.
 install_programs_are_current()
@@ -124,7 +134,9 @@ install_programs_are_current()
 # SBD's unit needs them at the next boot, which may follow a power cut.
 install_put_programs()
 {
+	install_renewed=
 	! install_programs_are_current || return 0
+	install_renewed=yes
 	for install_program in $install_programs; do
 		install_place "$install_program"
 		step_file "$install_program" | put_file "$install_path" $install_mode
@@ -165,6 +177,22 @@ install_restore_plugin()
 	run dpkg-divert --quiet --local --no-rename --remove $install_plugin && run rm -f $install_plugin.distrib
 }
 
+# Debian starts a cluster of its own on a new machine.
+install_is_member() { [ -L /etc/systemd/system/corosync.service.requires/sbd.service ]; }
+
+# Sets $install_due to the watchers whose daemon runs without them, or with an earlier version. Returns 1 if none does.
+install_watchers_due()
+{
+	install_due=
+	install_is_member || return
+	for install_pair in $install_watchers; do
+		unit_has_process "${install_pair%:*}" || continue
+		[ -z "${install_renewed:-}" ] && unit_has_process "${install_pair#*:}" && continue
+		install_due=$install_due${install_due:+ }${install_pair#*:}
+	done
+	[ -n "$install_due" ]
+}
+
 install_units='open-iscsi.service sbd.service corosync.service corosync-qdevice.service
 	resource-agents-deps.target pacemaker.service
 	reboot.target poweroff.target halt.target kexec.target soft-reboot.target'
@@ -202,6 +230,7 @@ check()
 	[ "$task_undo" = yes ] || install_plugin_is_current || todo plugin "$node_name" || return
 	[ "$task_undo" = yes ] || install_programs_are_current || todo program "$install_path" "$node_name" || return
 	[ -x $install_agent ] && [ "$(cat $install_agent)" = "$(install_agent_text)" ] || todo agent || return
+	[ "$task_undo" = yes ] || ! install_watchers_due || todo unwatched "${install_due%% *}" "$node_name" || return
 	install_habits
 }
 
@@ -248,12 +277,13 @@ apply()
 	install_agent_text | put_file $install_agent 755
 	[ $? -ne 2 ] || return 1
 	install_mend_habits || return
+	[ -z "$install_changed$install_renewed" ] || run systemctl daemon-reload
+	# shellcheck disable=SC2086 # a list of units
+	! install_watchers_due || run systemctl restart $install_due || return
 	[ -n "$install_changed" ] || return 0
-	run systemctl daemon-reload
 	run systemctl start virt-guest-shutdown.target || :
 	# A node that has booted without the connector may still lack a path, or wait for one.
-	[ -n "$install_is_new" ] || return 0
-	[ -L /etc/systemd/system/corosync.service.requires/sbd.service ] || return 0
+	[ -n "$install_is_new" ] && install_is_member || return 0
 	run systemctl start --no-block bascule-connect
 }
 
@@ -267,6 +297,10 @@ undo()
 		rmdir "${file%/*}" 2>/dev/null
 	done
 	[ ! -e $install_connector ] || run systemctl stop bascule-connect
+	# A daemon that has failed leaves its watcher running.
+	for install_pair in $install_watchers; do
+		! unit_has_process "${install_pair#*:}" || run systemctl stop "${install_pair#*:}"
+	done
 	install_restore_plugin || return
 	run rm -f $install_connector $install_list
 	for install_program in $install_programs; do

@@ -151,6 +151,18 @@ status_jobs()
 	word_in "$update_state" 'none fetched' || row local update "$node_name"
 }
 
+# What threatens the daemons. An adopted cluster lacks the watchers of service/install, as does one before its apply.
+status_watchers()
+{
+	set -- /sys/kernel/dlm/*/
+	if [ -d "$1" ] && [ -e /etc/systemd/system/bascule-dlm-guard.service ]; then
+		[ -e /run/bascule-dlm-guard/watching ] || row local no-dlm-guard "$node_name"
+	fi
+	[ ! -e /run/bascule-watch-fencer/unconfigured ] || row local bare-fencer "$node_name"
+	# Corosync exits if it cannot store the number of a new ring.
+	[ ! -d /var/lib/corosync/ ] || [ -w /var/lib/corosync/ ] || row local read-only "$node_name"
+}
+
 # status_blocked RESOURCE
 status_blocked()
 {
@@ -1054,6 +1066,7 @@ check()
 	status_threads
 	if [ $status_bare = no ] && cluster_up; then
 		status_runs=1
+		status_watchers
 		status_luns
 		status_sbd &
 		status_had &

@@ -65,6 +65,7 @@ static const char *const expected[TROUBLE__COUNT] = {
 	[TROUBLE_UNPATCHED]        = ". . . . . . . . . . . . . . . . . . . . . .",
 	[TROUBLE_MIXED]            = ". . . . . . . . . . . . . . . . . . . . . .",
 	[TROUBLE_NETWORK]          = ". . . . . . . . . . . . . . . . . . . . . .",
+	[TROUBLE_DAEMON]           = ". . . . . . . . . . . . . . . . . . . . . .",
 	[TROUBLE_SWAPPING]         = ". . . . . . . . . . . . . . . . . . . . . .",
 	[TROUBLE_GUEST_SILENT]     = ". . . . . . . . . . . . . . . . . . . . . .",
 	[TROUBLE_HYPERVISOR]       = "b d s s b . . . . . s s s s s X X . s X . w",
