@@ -423,8 +423,6 @@ static void
 late_add(const struct wizard *w, struct str *out)
 {
 	const struct view_column *c;
-	if (!wizard_awaits(w, NULL))
-		return;
 	vec_each(c, &w->view->columns)
 		if (c->node && wizard_awaits(w, c->node))
 			str_addf(out, "%s%s", out->len ? ", " : "", c->node->name);

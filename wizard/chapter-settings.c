@@ -223,6 +223,9 @@ chapter_setting_lock(const struct chapter_settings *s, const struct chapter_sett
 	vec_each(t, &w->ws.plan->tasks) {
 		enum task_state state = w->known.at[(*t)->index];
 
+		/* Nothing is built yet, so typing need not wait for the check. */
+		if (state == TASK_PENDING && surveyed_is_new(w))
+			continue;
 		if ((state == TASK_OK || state == TASK_PENDING) &&
 		    task_decides(&w->ws.model, *t, one))
 			return _("Values in use are locked. e edits the file.");

@@ -13,6 +13,7 @@ struct surveyed_cluster {
 	struct findings *found;
 	struct layout *layout; /* of `found`; NULL unless the cabling was tested */
 	struct proposal said;  /* only its guesses */
+	bool is_new;
 };
 
 /* The settings that a guess explains, if its key is not the setting's id. A key that ends with a
@@ -62,6 +63,19 @@ const struct findings *
 surveyed_findings(const struct wizard *w)
 {
 	return surveyed_of(w) ? w->surveyed->found : NULL;
+}
+
+bool
+surveyed_is_new(const struct wizard *w)
+{
+	return surveyed_of(w) && w->surveyed->is_new;
+}
+
+void
+surveyed_change_begins(struct wizard *w)
+{
+	if (surveyed_of(w))
+		w->surveyed->is_new = false;
 }
 
 /* A renamed or added object counts as edited. */
@@ -243,6 +257,7 @@ surveyed_keep(struct wizard *w, const char *path, const struct discovery *d)
 		surveyed_drop(w);
 		w->surveyed = xcalloc(1, sizeof *w->surveyed);
 		w->surveyed->path = xstrdup(path);
+		w->surveyed->is_new = !found->members;
 		model_copy(&w->surveyed->proposed, &file);
 	}
 	vec_each(n, &file.nodes)

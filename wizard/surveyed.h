@@ -13,6 +13,9 @@
 
 /* The hosts, their NICs and the portal's targets, for foundoffers.h. NULL = none. */
 const struct findings *surveyed_findings(const struct wizard *w);
+/* True from the survey that has written the file until a run may change a machine. */
+bool surveyed_is_new(const struct wizard *w);
+void surveyed_change_begins(struct wizard *w);
 /* Why this setting has its value. `object` is of the open cluster's model, or of a draft of it.
  * NULL if no reason is known, or the value has been edited since. */
 const char *surveyed_reason(const struct wizard *w, const struct field *f, const void *object);

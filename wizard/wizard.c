@@ -331,14 +331,21 @@ task_is_late(const struct wizard *w, const struct task *t)
 	       t->since_ms < loop_now_ms(w->loop) - LATE_MS;
 }
 
+/* A slow machine answers one check after the other, while the rest wait. */
 bool
 wizard_awaits(const struct wizard *w, const struct node *n)
 {
 	struct task *const *t;
-	vec_each(t, &w->ws.plan->tasks)
-		if ((!n || (*t)->node == n) && task_is_late(w, *t))
-			return true;
-	return false;
+	bool late = false;
+	vec_each(t, &w->ws.plan->tasks) {
+		if ((*t)->node != n)
+			continue;
+		if (((*t)->state == TASK_OK || (*t)->state == TASK_TODO) &&
+		    (*t)->since_ms >= loop_now_ms(w->loop) - LATE_MS)
+			return false;
+		late |= task_is_late(w, *t);
+	}
+	return late;
 }
 
 /* A run has a plan of its own, a part of the one that is shown: what it tells of its task is kept
@@ -593,6 +600,8 @@ wizard_run(struct wizard *w, enum run_mode mode, const struct selection *sel,
 		wizard_error(w, &err);
 		return false;
 	}
+	if (mode != MODE_CHECK)
+		surveyed_change_begins(w);
 	struct selection rest = *sel;
 	if (w->change && mode == MODE_APPLY && change_is_checked(w->change))
 		rest.checked = w->run_plan;

@@ -149,7 +149,7 @@ void wizard_disconnect(struct wizard *w);
 /* Checks everything: nothing is changed by that. */
 void wizard_check(struct wizard *w);
 bool wizard_checking(const struct wizard *w); /* such a run is under way */
-/* Whether the machine (NULL: any) has owed the answer to a check for some seconds. */
+/* Whether the machine owes the answer to a check, and has given none for some seconds. */
 bool wizard_awaits(const struct wizard *w, const struct node *n);
 /* Begins a run of this selection; false when one is under way or it can't begin, which was told.
  * A change that `reviewed` does not list asks first. It is NULL for a check. */

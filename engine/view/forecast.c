@@ -208,6 +208,22 @@ held_reason_set(struct task *t, const struct task *guard)
 	t->reason = xasprintf(_("waiting for \"%s\""), str_text(&call));
 }
 
+/* These tests restart a machine only before it joins the cluster. Later they just warn. */
+static bool
+proof_spares_member(const struct plan *p, const struct task *t)
+{
+	struct task *const *other;
+
+	if (t->undo || !(task_gives(t, "initiator.proven") || task_gives(t, "service.watchdog")) ||
+	    !forecast_restarts(t))
+		return false;
+	vec_each(other, &p->tasks)
+		if ((*other)->node == t->node && task_gives(*other, "cluster.member"))
+			return !(*other)->undo &&
+			       ((*other)->state == TASK_OK || (*other)->state == TASK_CHANGED);
+	return false;
+}
+
 /* Both arrays are by task index. True if more tasks fail than `fails` had: they may be guards. */
 static bool
 outlooks_find(struct forecast *f, const struct run *check, const struct task **held_by, bool *fails)
@@ -223,6 +239,8 @@ outlooks_find(struct forecast *f, const struct run *check, const struct task **h
 		needs.held |= f->refused;
 		ft->behind = needs.behind;
 		ft->outlook = outlook_of_checked(check, t, needs);
+		if (ft->outlook == OUTLOOK_EXPECTED && proof_spares_member(f->plan, t))
+			ft->outlook = OUTLOOK_TEST;
 		if (held_by[*i] && outlook_is_change(ft->outlook)) {
 			ft->outlook = OUTLOOK_HELD;
 			held_reason_set(t, held_by[*i]);
@@ -306,6 +324,8 @@ forecast_of_known(struct plan *p, const struct plan *known)
 			ft->outlook = OUTLOOK_CHANGE;
 		else
 			ft->outlook = outlook_later(t);
+		if (ft->outlook == OUTLOOK_EXPECTED && proof_spares_member(known, t))
+			ft->outlook = OUTLOOK_TEST;
 		f->count[ft->outlook]++;
 	}
 	return f;

@@ -389,13 +389,13 @@ target_advice(const struct nas_look *k, struct str *out)
 
 	model_console_iqn(k->target, iqn);
 	if (!k->listed->targets.n)
-		str_addf(out, _("%s offers no target to %s. Create one on the NAS, and allow these "
-				"IQNs."), k->target->portal, iqn);
+		str_addf(out, _("%s offers no target to %s. Create one, and allow these IQNs or "
+				"their addresses."), k->target->portal, iqn);
 	else if (!*k->target->iqn)
 		str_addf(out, _("%s has several targets. Choose one."), k->target->portal);
 	else
 		str_addf(out, _("%s does not offer this target to %s. Correct the target, or allow "
-				"that IQN on the NAS."), k->target->portal, iqn);
+				"that IQN or its address."), k->target->portal, iqn);
 }
 
 void

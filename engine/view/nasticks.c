@@ -149,13 +149,25 @@ nas_sheet_probed_anonymously(struct nas_sheet *s, const struct probe_result *r)
 	return t && t->auth_needed;
 }
 
+static bool
+target_is_missing(const struct nas_sheet *s)
+{
+	const struct nas_item *item;
+
+	vec_each(item, &s->items)
+		if (item->kind == NAS_TARGET)
+			return item->state == NAS_WRONG;
+	return false;
+}
+
+/* The nodes' names are tried from one address. A NAS that refuses it may still accept theirs. */
 void
 nas_sheet_offered(const struct nas_sheet *s, struct nas_item *item, const struct probe_result *r)
 {
 	if (target_find(r, s->target->iqn))
 		item_set(item, NAS_OK,
 			 _("the target is offered to this IQN; apply tests its login"));
-	else if (!r->listed)
+	else if (!r->listed || target_is_missing(s))
 		item_set(item, NAS_MANUAL, NULL);
 	else
 		item_set(item, NAS_WRONG, _("the target is not offered to this IQN"));

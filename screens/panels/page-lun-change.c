@@ -494,6 +494,9 @@ change_say(struct chapters *s, struct page_lines *out)
 	} else if (p->ended == ENDED_CANCELLED && !p->look) {
 		page_say(out, ROLE_OK,
 			 _("The change is cancelled, and taken out of the cluster file."));
+	} else if (!p->look && s->w->ws.world != WORLD_SIMULATED && wants_discover(s)) {
+		page_say(out, ROLE_TEXT,
+			 _("Discover checks these values on the NAS, and lists its LUNs."));
 	} else if (!discover_say(s, out)) {
 		proposal_say(s, out);
 	}

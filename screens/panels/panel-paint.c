@@ -151,10 +151,12 @@ total_paint(const struct chapters *s, const struct area *frame)
 	enum { BAR = 8 };
 	CLEAN_STR text = STR_INIT(64);
 	struct task *const *t;
-	size_t done = 0, total = s->w->ws.plan->tasks.n;
+	size_t done = 0, total = 0;
 
-	vec_each(t, &s->w->ws.plan->tasks)
+	vec_each(t, &s->w->ws.plan->tasks) {
 		done += s->w->known.at[(*t)->index] == TASK_OK;
+		total += s->w->known.at[(*t)->index] != TASK_SKIPPED;
+	}
 	str_addf(&text, "%*s ", BAR, "");
 	str_addf(&text, _("%zu of %zu"), done, total);
 	paint_label(frame, frame->h - 1, frame->w, ROLE_DIM, str_text(&text));
@@ -266,7 +268,7 @@ purpose(struct chapters *s)
 
 	if (type->purpose)
 		return type->purpose(s);
-	return facts_purpose(&s->w->ws.model, chapters_chapter(s)->chapter);
+	return facts_purpose(chapter_settings_model(&s->settings), chapters_chapter(s)->chapter);
 }
 
 /* Rows of the parts above the summary, each with the blank row after it. */

@@ -341,7 +341,7 @@ connect_discover()
 	connect_bind || return
 	run iscsiadm -m discovery -t sendtargets -p "$portal" ${iface:+-I "$iface"} -o new
 	case $? in
-	0) ;;
+	0 | 21) ;; # 21: the portal has answered, without any target
 	24) run iscsiadm -m node -T "$path_iqn" -p "$portal${iface:+,1}" ${iface:+-I "$iface"} -o new || return ;;
 	*)
 		ports_rule "tcp/$target_port"
