@@ -3,6 +3,7 @@
 
 #include <string.h>
 #include "base/redact.h"
+#include "engine/run/lookback.h"
 #include "engine/run/runsecret.h"
 #include "engine/view/panel-facts.h"
 
@@ -89,7 +90,8 @@ passwords_take(struct passwords *p, struct run *r)
 		for (size_t i = 0; task_secret(plan->model, *t, i, &name); i++)
 			kept_add(p, str_text(&name), runsecret_find(r, str_text(&name)));
 	vec_each(t, &plan->tasks) {
-		if (facts_word(plan, *t) < VIEW_UNKNOWN || chap_is_innocent(plan, *t))
+		if (facts_word(plan, *t) < VIEW_UNKNOWN || chap_is_innocent(plan, *t) ||
+		    ((*t)->node && run_unreachable(r, (*t)->node)))
 			continue;
 		for (size_t i = 0; task_secret(plan->model, *t, i, &name); i++)
 			kept_drop(p, kept_find(p, str_text(&name)));

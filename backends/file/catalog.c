@@ -206,7 +206,7 @@ node_files_add(struct str *out, const char *steps, const char *folder)
 	dir_list_free(names);
 }
 
-/* files/NAME of the step; for "node/NAME", a file of steps/node; for "node/", the list of those. */
+/* files/NAME of the step; for "node/NAME" or "lib/NAME", that file of steps; for "node/", a list. */
 static const char *
 step_file_text(void *reader, const char *name)
 {
@@ -218,7 +218,7 @@ step_file_text(void *reader, const char *name)
 		node_files_add(&list, r->steps, "");
 		return arena_strdup(reader_arena(r), str_text(&list));
 	}
-	if (str_starts(name, "node/"))
+	if (str_starts(name, "node/") || str_starts(name, "lib/"))
 		return catalog_text(r, r->steps, name, SCRIPT_FILE_MAX);
 	return r->step->dir ? catalog_text(r, dir, name, SCRIPT_FILE_MAX) : NULL;
 }
@@ -251,7 +251,8 @@ node_cases_add(struct str *cases, struct reader *r)
 	}
 }
 
-/* Appends the programs in files/ to a script that calls step_file or step_text. */
+/* Appends the programs in files/ to a script that calls step_file or step_text, and each
+ * lib/NAME.py that it names. */
 static void
 step_files(struct reader *r, struct step *s)
 {
@@ -266,6 +267,12 @@ step_files(struct reader *r, struct step *s)
 		if (!str_ends(*n, "~"))
 			file_case_add(&cases, r, *n);
 	dir_list_free(names);
+	for (const char *at = s->code; (at = strstr(at, " lib/")); at++) {
+		CLEANUP(freep) char *name = xasprintf("%.*s", (int)strcspn(at + 1, " '\n"), at + 1);
+
+		if (str_ends(name, ".py"))
+			file_case_add(&cases, r, name);
+	}
 	if (strstr(s->code, "step_text node/"))
 		node_cases_add(&cases, r);
 	s->script = arena_printf(reader_arena(r),

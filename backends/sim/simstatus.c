@@ -237,6 +237,9 @@ host_rows(struct exec *e, const struct sim_cluster *c, bool member)
 	ROW(e, "host\t%llu\t%u\t%u\t-",
 	    (unsigned long long)simcluster_node_bytes(s, e->on->name) >> 20, up, links);
 	ROW(e, "hypervisor\t%s", hypervisor_answers(e) ? "ok" : "silent");
+	if (member && members == 1 && c->votes.quorate && failover_is_pair(&c->f) &&
+	    !s->model->cluster.adopted)
+		ROW(e, "%s", "runs-alone");
 	if (unplugged && s->model->cluster.platform == PLATFORM_LINUX &&
 	    !networks_fallback(s->model))
 		ROW(e, "local\t%s", "frozen");

@@ -34,7 +34,7 @@ incident_clue(const struct incident *in, enum sign sign, const struct node *abou
 bool
 clue_forces_quorum(const struct clue *c)
 {
-	return c->sign == SIGN_CLUSTER_ORDER && !strcmp(c->detail, "alone");
+	return c->sign == SIGN_CLUSTER_ORDER && word_in("alone itself", c->detail);
 }
 
 /* The same, unless it came only after the victim was lost. */

@@ -160,7 +160,7 @@ void incident_judge(const struct why *w, struct incident *in);
 /* The first clue with this sign about that node (NULL = any), or NULL. */
 const struct clue *incident_clue(const struct incident *in, enum sign sign,
 				 const struct node *about);
-/* It is the order `resume --alone`, after which the node fences the others. */
+/* It is `resume --alone`, or a node has done that by itself. It then fences the others. */
 bool clue_forces_quorum(const struct clue *c);
 
 /* facts.c: sets the VMs, the evidence and the warnings. `victim` is the node that dropped

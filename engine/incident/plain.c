@@ -122,6 +122,8 @@ order_add(struct str *out, const struct clue *c)
 		str_add(out, "remove");
 	else if (c->sign == SIGN_VM_ORDER)
 		str_add(out, strcmp(c->detail, "cancel") ? c->command : c->detail);
+	else if (c->sign == SIGN_CLUSTER_ORDER && !strcmp(c->detail, "itself"))
+		str_add(out, _("a node went on alone"));
 	else if (c->sign == SIGN_CLUSTER_ORDER)
 		str_add(out, clue_forces_quorum(c) ? "resume --alone" : c->detail);
 	else if (c->sign == SIGN_LEAVE)

@@ -114,6 +114,9 @@ order_tell(struct telling *t, const struct clue *c)
 	else if (c->sign == SIGN_VM_ORDER)
 		tell(t, _("At %s, 'bascule %s' was run for %s."), at.text,
 		     strcmp(c->detail, "cancel") ? c->command : c->detail, c->vm);
+	else if (c->sign == SIGN_CLUSTER_ORDER && !strcmp(c->detail, "itself"))
+		tell(t, _("At %s, a node went on alone, because its peer had not come back."),
+		     at.text);
 	else if (c->sign == SIGN_CLUSTER_ORDER)
 		tell(t, _("At %s, 'bascule %s' was run."), at.text,
 		     strcmp(c->detail, "alone") ? c->detail : "resume --alone");

@@ -11,8 +11,8 @@ enum { TIMERS_FAST_TOKEN_MS = 3000 };
  * the BMC, and the pause after switching off and after switching on. */
 #define TIMERS_FAST_IPMI "ipmitool_timeout = 1\npower_wait = 1"
 
-/* The shortest watchdog time-out that is advisable. Without a third vote, the last node lives on
- * its SBD device alone, so a stall of the storage resets it. */
+/* The shortest watchdog time-out that is advisable. Without a third vote, a node lives on its SBD
+ * device alone until its lost peer is fenced, so a stall of the storage then resets it. */
 unsigned timers_watchdog_s(bool third_vote, bool on_nas);
 /* About how long such a stall may last. */
 unsigned timers_stall_s(unsigned watchdog_s);

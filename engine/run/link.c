@@ -366,6 +366,15 @@ link_fail(struct link *l, const struct err *err)
 	schedule_later(l->run);
 }
 
+void
+link_hint_rollback(const struct link *l, const struct task *t, struct err *err)
+{
+	if (link_is_given_up(l) && task_is_confirmed(t) &&
+	    run_progress(l->run, t)->stage != STAGE_VERIFYING)
+		err_hint(err, _("%s takes this change back by itself within minutes. Check the "
+				"firewall and the switch port, then run again."), link_name(l));
+}
+
 /* What ends with the old connection is lost, not given up. */
 static bool
 link_connect_anew(struct link *l)

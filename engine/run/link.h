@@ -38,6 +38,8 @@ void link_reboot(struct link *l, struct task *t);
 void link_set_boot(struct link *l, const char *boot);
 /* Records that the node did not restart, and fails the task that wanted the restart. */
 void link_stays(struct link *l, const struct err *err);
+/* For a task whose change has begun when the node is given up: its timer will restore the node. */
+void link_hint_rollback(const struct link *l, const struct task *t, struct err *err);
 /* Timeout in milliseconds for the next reboot script. */
 int64_t link_look_limit(const struct link *l);
 

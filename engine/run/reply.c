@@ -648,6 +648,7 @@ request_job_ended(struct request *req, const struct err *err)
 		err_hint(&e, _("Check whether the node's /run (Windows: system drive) is full or "
 			       "read-only."));
 	}
+	link_hint_rollback(req->link, task, &e);
 	task_fail(r, task, TASK_FAILED, &e);
 }
 

@@ -302,7 +302,9 @@ block_after_lockout(struct run *r, struct task *t)
 
 		if (o->step != t->step || !o->node || !job->attempt)
 			continue;
-		if (o->state == TASK_UNKNOWN || (o->state == TASK_FAILED && job->rolled_back)) {
+		if (o->state == TASK_UNKNOWN ||
+		    (o->state == TASK_FAILED &&
+		     (job->rolled_back || link_is_given_up(link_for(r, o->node))))) {
 			free(t->reason);
 			t->reason = xasprintf(
 				_("not tried: %s stopped answering after the same change"),
@@ -421,7 +423,10 @@ schedule_change(struct run *r, struct task *t)
 	if (p->open || (p->stage == STAGE_VERIFYING && !task_has_second_job(r, t)))
 		return; /* checks travel together */
 	if (link_is_given_up(l)) {
-		task_fail(r, t, TASK_UNKNOWN, &l->err);
+		struct err e = l->err;
+
+		link_hint_rollback(l, t, &e);
+		task_fail(r, t, TASK_UNKNOWN, &e);
 		return;
 	}
 	if (!link_is_ready(l) || (p->stage == STAGE_RESTARTING && link_has_job(l)) ||

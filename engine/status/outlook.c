@@ -119,11 +119,13 @@ reads_sbd(const struct status_node *n)
 	return status_is_member(n) && 2 * read > n->sbd.n;
 }
 
-/* With two votes, SBD lets a node do without its devices only while it sees the other node. */
+/* With two votes, a node does without its SBD devices only beside the other node, or after it has
+ * recorded there that it runs alone. */
 static bool
 resets_alone(const struct status *s, const struct status_node *n)
 {
-	return is_linux(s) && n && n->sbd.n && !reads_sbd(n) && s->expected == 2 && s->votes == 1;
+	return is_linux(s) && n && n->sbd.n && !reads_sbd(n) && s->expected == 2 && s->votes == 1 &&
+	       !n->runs_alone;
 }
 
 /* Returns false if there is no such node. */

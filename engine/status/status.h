@@ -99,6 +99,7 @@ struct status_node {
 	bool service;          /* the cluster service runs there */
 	enum node_start start;
 	bool quorate;          /* by its own view */
+	bool runs_alone;       /* as the last of two, it no longer needs its SBD devices */
 	const char *error;     /* why it does not answer */
 	enum hypervisor_state hypervisor;
 	bool unchecked;        /* it has not said whether it has all that the VMs need */

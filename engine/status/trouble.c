@@ -139,7 +139,8 @@ kind_of(const struct step_row *row)
 			return kind;
 	if (word_in("guests-dropped no-filter migration-network", row->field[MESSAGE_ROW_ID]))
 		return TROUBLE_NETWORK;
-	if (word_in("no-dlm-guard bare-fencer read-only", row->field[MESSAGE_ROW_ID]))
+	if (word_in("no-dlm-guard bare-fencer read-only alone-soon peer-ran peer-lives no-record "
+		    "no-devices", row->field[MESSAGE_ROW_ID]))
 		return TROUBLE_DAEMON;
 	return row_is(row, MESSAGE_ROW_ID, "team") ? TROUBLE_LINK : TROUBLE_OTHER;
 }

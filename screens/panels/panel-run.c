@@ -393,7 +393,11 @@ build_end_page(const struct chapters *s)
 {
 	size_t first = panel_first_unfinished(s), page = first;
 
+	/* A node that is lost in one chapter leaves tasks of earlier ones unknown. */
 	for (; page < s->w->view->chapters.n; page++)
+		if (panel_word(s, page) == VIEW_FAILED)
+			return page;
+	for (page = first; page < s->w->view->chapters.n; page++)
 		if (panel_word(s, page) >= VIEW_DECLINED)
 			return page;
 	if (first < s->w->view->chapters.n)

@@ -78,34 +78,10 @@ migrate_progress()
 	[ $# -eq 2 ] && progress "$1" "$2" bytes
 }
 
-# vm_refresh RESOURCE NODE
-# Has the VM probed again, once the VMs are at rest. If its history is erased just as its node begins to start it,
-# Pacemaker's controller exits, and the node is fenced. Returns non-zero on failure. Reads $vms.
-vm_refresh()
-{
-	local refresh_path="//node_state[@uname='$2']//lrm_resource[@id='$1']"
-	gate_pass vm_refresh_run crm_resource --refresh --resource "$1" --node "$2" 2>&1
-}
-
-# vm_refresh_run COMMAND…
-# Part of vm_refresh. It waits after the gate, which is slow.
-vm_refresh_run()
-{
-	until_moved vm_refresh_is_safe || fail not-at-rest || return
-	run "$@"
-}
-
-# vm_refresh_is_safe
-# Part of vm_refresh. The VM's monitor may fail while the scheduler is being asked.
-vm_refresh_is_safe()
-{
-	set -- "$(cibadmin --query --xpath "$refresh_path")"
-	vms_at_rest && [ "$(cibadmin --query --xpath "$refresh_path")" = "$1" ]
-}
-
 # vm_cleanup RESOURCE
-# Clears the VM's failures. For the same reason, it first lets the cluster recover from a failed monitor. Returns
-# non-zero on failure. Reads $cluster_xml and $vms.
+# Clears the VM's failures. If its history is erased just as its node begins to start it, Pacemaker's controller exits,
+# and the node is fenced. So the cluster first recovers from a failed monitor. Returns non-zero on failure. Reads
+# $cluster_xml and $vms.
 vm_cleanup()
 {
 	case ${cluster_xml:-} in

@@ -280,8 +280,12 @@ stopped_on_purpose()
 
 # quorum_alone
 # Lets this node have quorum although it has not seen its peer since it started (wait_for_all). The peer is still
-# fenced before anything starts.
-quorum_alone() { corosync-cmapctl -s quorum.cancel_wait_for_all u8 1; }
+# fenced before anything starts. Returns non-zero if the SBD devices have not recorded that it runs alone.
+quorum_alone()
+{
+	[ ! -x /usr/local/sbin/bascule-alone ] || run /usr/local/sbin/bascule-alone claim || return
+	corosync-cmapctl -s quorum.cancel_wait_for_all u8 1
+}
 
 # trial_begin
 # Copies the CIB to $trial_dir, which is removed when the script ends. Returns 1 with a reason on failure.

@@ -135,3 +135,90 @@ case_dlm_control()
 	window_end
 	did 'the guard is started' on "$at" 'systemctl start bascule-dlm-guard'
 }
+
+# alone_is NODE STATE: of bascule-alone
+alone_is() { [ "$(on "$1" 'cut -d " " -f 1 /run/bascule-alone/state')" = "$2" ]; }
+alone_log() { on "$1" 'journalctl -q -b -o short-precise -u bascule-alone' | sed 's/^/# /'; }
+
+both_paired()
+{
+	wants 'both have recorded that they are paired' 120 alone_is hv-1 paired
+	wants 'the other too' 120 alone_is hv-2 paired
+}
+
+# on|off
+lone_cables() { for cable in enterprise heartbeat storage; do lab cut "$at" $cable "$1"; done; }
+
+# The last node loses all its cables, and its peer boots meanwhile. It may neither reset nor be taken for dead.
+case_lone_cut()
+{
+	survivor_apply
+	both_paired
+	lone_boot=$(on "$at" 'cat /proc/sys/kernel/random/boot_id')
+	lab power "$peer" off
+	wants "$at has fenced $peer, and recorded that it runs alone" 400 alone_is "$at" alone
+	counts 'the guest counts'
+	lone_cables off
+	tell "$at is cut off from everything"
+	lab power "$peer" on
+	wants "$peer has booted, and found the record" 600 alone_is "$peer" peer-ran
+	lone_end=$(($(now) + ${AWAY:-345}))
+	cluster status >"$tmp/out" 2>&1
+	sed 's/^/# /' "$tmp/out"
+	said 'status says why it waits' "$peer does not go on alone: $at was the last"
+	on "$peer" ". /etc/default/sbd; bascule-fence-sbd reset $at \"\$SBD_DEVICE\"; echo \"ends with \$?\"" >"$tmp/out"
+	said "SBD refuses to fence $at" 'runs alone.*ends with 1'
+	lone_is_over() { [ "$(now)" -ge $lone_end ] || ! alone_is "$peer" peer-ran; }
+	until_so 900 lone_is_over
+	is "after five minutes, $peer has neither quorum nor a LUN" \
+		"$(on "$peer" 'corosync-quorumtool -s | grep -c "^Quorate: *No"; grep -c gfs2 /proc/mounts' | xargs)" '1 0'
+	lone_cables on
+	tell "$at has its cables again"
+	counts 'the guest goes on'
+	is 'it was not restarted' "$(nonce)" "$first_nonce"
+	wants 'the cluster is whole again' 900 whole
+	is "$at has not restarted" "$(on "$at" 'cat /proc/sys/kernel/random/boot_id')" "$lone_boot"
+	both_paired
+	alone_log "$at"
+}
+
+# Both nodes lose power, and only the one without the guest comes back.
+case_boot_alone()
+{
+	survivor_apply
+	both_paired
+	lab power "$at" off
+	lab power "$peer" off
+	lab power "$peer" on
+	wants "$peer waits" 600 alone_is "$peer" waits
+	cluster status >"$tmp/out" 2>&1
+	sed 's/^/# /' "$tmp/out"
+	said 'status says for how long' "$peer waits five minutes for $at"
+	wants "$peer has fenced $at, and runs alone" 900 alone_is "$peer" alone
+	counts "the guest counts on $peer"
+	alone_log "$peer"
+	lab power "$at" on
+	wants 'the cluster is whole again' 900 whole
+	both_paired
+	cluster why >"$tmp/out" 2>&1
+	sed 's/^/# /' "$tmp/out"
+	said 'why tells it' 'went on alone'
+}
+
+case_plain_reboot()
+{
+	survivor_apply
+	on "$at" 'systemctl reboot'
+	wants "it runs on $peer" 600 moved_to "$peer"
+	plain_is_back() { on "$at" "! echo $first_boots | grep -qF \$(cat /proc/sys/kernel/random/boot_id)"; }
+	wants "$at has restarted" 600 plain_is_back
+	on "$at" 'journalctl -q -b -1 -o short-precise -t bascule-drain -t bascule' >"$tmp/out"
+	sed 's/^/# /' "$tmp/out"
+	said 'bascule-drain has moved the guest' 'vm-seven left'
+	wants 'the node is back in service' 900 whole
+	counts 'the guest goes on'
+	is 'it was not restarted' "$(nonce)" "$first_nonce"
+	is 'nobody was fenced' "$(fenced)" "$first_fenced"
+	is 'no pin, guard or standby is left' \
+		"$(on "$peer" 'cibadmin --query' | grep -c 'bascule-move-\|bascule-guard\|bascule-leaving\|"standby"')" 0
+}

@@ -26,10 +26,13 @@ EXEMPT = [
     ("files/alert.sh", 'cibadmin --delete-all --force --xpath "$guards"'),
     ("lib/handover.sh", "guards_drop() {"),
     ("lib/handover.py", 'call("'),
+    # The node is stopping, and these migrations replace those that Pacemaker would order for that.
+    ("files/drain.py", '"crm_'),
+    ("files/drain.py", 'call("cibadmin", "--modify"'),
     # The cluster's name has been typed, which covers every VM, and there is no time to ask the scheduler.
     ("68-press/linux.sh", "timeout 5 cibadmin --modify"),
     # This is cib_write with a wait before the command.
-    ("lib/migrate.sh", "gate_pass vm_refresh_run crm_resource --refresh"),
+    ("45-reboot/linux.sh", "gate_pass reboot_refresh_run crm_resource --refresh"),
     ("lib/migrate.sh", 'gate_pass "${2:-run}" cibadmin --modify'),
     # And this one accepts a time-out.
     ("lib/migrate.sh", "gate_pass vm_cleanup_run crm_resource --cleanup"),

@@ -12,6 +12,7 @@ from pathlib import Path
 HERE = Path(__file__).parent
 WAITED = HERE / "waited"
 SLOT = 3  # of hv-2, after an unused one
+RECORDS = {"paired": b"bascule 1 paired", "alone": b"bascule 1 alone", "later": b"bascule 2 anything"}
 
 
 def devices(kinds):
@@ -25,6 +26,7 @@ def create(*kinds):
         sectors = [magic + struct.pack(">BB2x5I", 2, 255, size, 15, 2, 1, 60 if kind == "patient" else 30)]
         for owner in b"\1hv-1", b"\1hv-22", b"\0hv-2", b"\1HV-2":
             sectors += [owner, b""]
+        sectors[1 + 2 * SLOT] = sectors[1 + 2 * SLOT].ljust(128, b"\0") + RECORDS.get(kind, b"")
         if kind != "missing":
             path.write_bytes(b"".join(sector.ljust(size, b"\0") for sector in sectors).ljust(511 * size, b"\0"))
     print('SBD_DEVICE="%s"' % ";".join(str(path) for path, _, _ in devices(kinds)))

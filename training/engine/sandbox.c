@@ -13,9 +13,9 @@ void
 sandbox_node_stop(struct sandbox *b, int i)
 {
 	struct sandbox_node *n = &b->nodes[i];
-	n->member = false;
+	n->member = n->outlasts = false;
 	n->boot_s = BOOT_S;
-	n->frozen_s = n->alone_s = n->diskless_s = 0;
+	n->frozen_s = n->alone_s = n->diskless_s = n->waited_s = 0;
 	b->failed[i][FAILURE_FREEZE] = b->failed[i][FAILURE_SERVICE] = false;
 	if (b->scene.host == i)
 		b->scene.host = SCENE_NOWHERE;

@@ -23,8 +23,10 @@ struct sandbox_node {
 	bool lost;    /* it will be fenced even if it answers again. Hyper-V: it is isolated */
 	bool fenced;  /* since it was last a member. Hyper-V: it was removed from the cluster */
 	bool device;  /* it has a fence device */
+	bool recorded; /* Linux: the SBD device says that it runs alone, or last did */
+	bool outlasts; /* Linux: it no longer resets without that device */
 	int boot_s, fence_s; /* still to go */
-	int frozen_s, silent_s, alone_s, diskless_s; /* so far */
+	int frozen_s, silent_s, alone_s, diskless_s, waited_s; /* so far */
 };
 
 struct sandbox {

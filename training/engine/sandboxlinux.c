@@ -2,6 +2,8 @@
 #include "base/nls.h"
 #include "training/engine/sandboxpriv.h"
 
+enum { BOOT_ALONE_S = 300 };
+
 /* ---- quorum ---- */
 
 static bool
@@ -47,16 +49,46 @@ node_reset(struct sandbox *b, int i)
 	sandbox_node_stop(b, i);
 }
 
-/* After a boot, a node needs its SBD device, and its peer or the quorum device. */
+/* A peer that has booted answers through SBD. One that ran alone may live without it. */
+static bool
+may_start_alone(struct sandbox *b, int i)
+{
+	if (b->vote || b->nodes[!i].recorded || (talks(b, !i) && has_quorum_lun(b, !i)))
+		b->nodes[i].waited_s = 0;
+	return ++b->nodes[i].waited_s > BOOT_ALONE_S;
+}
+
+/* After a boot, a node needs its SBD device. Without its peer or a quorum device, it waits. */
 static void
 join_tick(struct sandbox *b, int i)
 {
 	struct sandbox_node *n = &b->nodes[i];
-	if (n->member || n->fence_s || !talks(b, i) || !has_quorum_lun(b, i) ||
-	    !has_quorum_at_boot(b, i))
+	if (n->member || n->fence_s || !talks(b, i) || !has_quorum_lun(b, i))
 		return;
-	*n = (struct sandbox_node){ .member = true, .counted = true, .device = n->device };
-	EVENT(b, _("%s joins the cluster"), name(b, i));
+	bool alone = !has_quorum_at_boot(b, i);
+	if (alone && !may_start_alone(b, i))
+		return;
+	*n = (struct sandbox_node){ .member = true, .counted = true, .device = n->device,
+				    .recorded = n->recorded || alone };
+	b->nodes[!i].counted |= alone;
+	EVENT(b, alone ? _("%s has waited five minutes for its peer, and goes on alone")
+		       : _("%s joins the cluster"), name(b, i));
+}
+
+static void
+record_tick(struct sandbox *b, int i)
+{
+	struct sandbox_node *n = &b->nodes[i], *peer = &b->nodes[!i];
+	bool paired = peer->member && in_touch(b);
+	n->outlasts &= !paired;
+	if (b->vote || !is_quorate(b, i) || !has_quorum_lun(b, i))
+		return;
+	if (paired) {
+		n->recorded = false;
+	} else if (!peer->counted) {
+		n->recorded = n->outlasts = true;
+		peer->recorded = false;
+	}
 }
 
 static void
@@ -64,7 +96,7 @@ watchdog_tick(struct sandbox *b, int i)
 {
 	struct sandbox_node *n = &b->nodes[i];
 	struct failover_loss lost = loss_seen(b, i);
-	bool safe = failover_after(&b->cluster, &lost) < FAILOVER_NO_PEER;
+	bool safe = n->outlasts || failover_after(&b->cluster, &lost) < FAILOVER_NO_PEER;
 	n->frozen_s = b->failed[i][FAILURE_FREEZE] && is_up(b, i) ? n->frozen_s + 1 : 0;
 	n->alone_s = n->member && !safe ? n->alone_s + 1 : 0;
 	if (n->frozen_s >= seconds(b->times[i].watchdog_ms))
@@ -92,7 +124,7 @@ static void
 fence_begin(struct sandbox *b, int i)
 {
 	struct sandbox_node *n = &b->nodes[i];
-	if (!device_works(b, i) && !has_quorum_lun(b, !i))
+	if (!device_works(b, i) && (!has_quorum_lun(b, !i) || n->recorded))
 		return;
 	EVENT(b, device_works(b, i) ? _("%s fences %s through its BMC")
 				    : _("%s fences %s through SBD, and waits for msgwait"),
@@ -207,7 +239,7 @@ void
 sandbox_linux_tick(struct sandbox *b)
 {
 	static void (*const rules[])(struct sandbox *, int) = {
-		join_tick, watchdog_tick, fence_tick, storage_tick,
+		join_tick, record_tick, watchdog_tick, fence_tick, storage_tick,
 	};
 	for (size_t r = 0; r < sizeof rules / sizeof *rules; r++)
 		for (int i = 0; i < NODES; i++)

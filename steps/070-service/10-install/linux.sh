@@ -2,10 +2,13 @@ install_agent=/usr/local/sbin/bascule-alert
 install_connector=/etc/systemd/system/bascule-connect.service
 install_list=/etc/bascule/storage
 install_plugin=/usr/lib/stonith/plugins/external/sbd
-install_programs='connect.sh start-sbd.sh fence-sbd.py dlm-guard.py dlm-guard.service
+install_modules=/usr/local/lib/bascule-cluster
+# The modules come before the programs that import them.
+install_programs='cmap.py sbddisk.py lib/handover.py connect.sh start-sbd.sh fence-sbd.py drain.py
+	dlm-guard.py dlm-guard.service alone.py alone.service
 	watch-fencer.sh watch-fencer.service corosync-failed.sh corosync-failed@.service'
 # Our services, each after the daemon that starts it.
-install_watchers='corosync:bascule-dlm-guard pacemaker:bascule-watch-fencer'
+install_watchers='corosync:bascule-dlm-guard corosync:bascule-alone pacemaker:bascule-watch-fencer'
 
 # Who shoots a node first has to miss it (token, then consensus), may have to wait its turn (of two nodes one
 # does, as long as a watchdog) and then waits for the mailbox's message time. A machine that is back before
@@ -56,7 +59,8 @@ install_text()
 		;;
 	corosync.service)
 		text_lines '# Who cannot be fenced is no member: its peers would wait for it.' '[Unit]' 'After=sbd.service' \
-			'Wants=bascule-dlm-guard.service' "OnFailure=bascule-corosync-failed@$install_late.service"
+			'Wants=bascule-dlm-guard.service bascule-alone.service' \
+			"OnFailure=bascule-corosync-failed@$install_late.service"
 		;;
 	resource-agents-deps.target)
 		text_lines '# What the resources need: so it starts before the cluster and stops after it. Virtual machines' \
@@ -71,7 +75,7 @@ install_text()
 			'[Unit]' "After=remote-fs.target${mounts:+ $mounts}" 'Wants=remote-fs.target bascule-watch-fencer.service' \
 			'[Service]' \
 			'# On a busy node, pacemakerd kills daemons that answer too slowly. Agents run at nice 0.' \
-			'Nice=-10' "TimeoutStopSec=$((shutdown_minutes + 10))min"
+			'Nice=-10' 'ExecStop=-/usr/local/sbin/bascule-drain' "TimeoutStopSec=$((shutdown_minutes + 10))min"
 		;;
 	*)
 		timeout_shutdown
@@ -112,10 +116,12 @@ install_list_text()
 	EOF
 }
 
-# NAME: sets $install_path and $install_mode for that one of $install_programs.
+# NAME: sets $install_path, $install_mode and $REPLY, the text, for that one of $install_programs.
 install_place()
 {
+	step_text "$1"
 	case $1 in
+	cmap.py | sbddisk.py | */*) install_path=$install_modules/${1#*/} install_mode=644 ;;
 	*.service) install_path=/etc/systemd/system/bascule-$1 install_mode=644 ;;
 	*) install_path=/usr/local/sbin/bascule-${1%.*} install_mode=755 ;;
 	esac
@@ -126,7 +132,6 @@ install_programs_are_current()
 {
 	for install_program in $install_programs; do
 		install_place "$install_program"
-		step_text "$install_program"
 		{ [ $install_mode = 644 ] || [ -x "$install_path" ]; } && file_is "$install_path" "$REPLY" || return
 	done
 }
@@ -139,7 +144,7 @@ install_put_programs()
 	install_renewed=yes
 	for install_program in $install_programs; do
 		install_place "$install_program"
-		step_file "$install_program" | put_file "$install_path" $install_mode
+		text_lines "$REPLY" | put_file "$install_path" $install_mode
 		[ $? -ne 2 ] && chmod $install_mode "$install_path" || return
 		sync "$install_path" "${install_path%/*}" || return
 	done
@@ -242,7 +247,7 @@ files()
 	done
 	for install_program in $install_programs; do
 		install_place "$install_program"
-		step_file "$install_program" | show_file "$install_path"
+		text_lines "$REPLY" | show_file "$install_path"
 	done
 	step_file sbd-plugin.sh | show_file $install_plugin
 	install_connector_text | show_file $install_connector
@@ -307,6 +312,7 @@ undo()
 		install_place "$install_program"
 		run rm -f "$install_path"
 	done
+	rmdir $install_modules 2>/dev/null
 	run rm -f $install_agent $install_panic $install_restarts $install_journal
 	! was_get flush >/dev/null || run systemctl --no-reload mask $install_flush
 	! was_get panic >/dev/null || was_get panic >/proc/sys/kernel/panic

@@ -158,6 +158,15 @@ status_watchers()
 	if [ -d "$1" ] && [ -e /etc/systemd/system/bascule-dlm-guard.service ]; then
 		[ -e /run/bascule-dlm-guard/watching ] || row local no-dlm-guard "$node_name"
 	fi
+	first_line /run/bascule-alone/state
+	case ${line%% *} in
+	alone) row runs-alone ;;
+	waits) row local alone-soon "$node_name" "${line#* }" ;;
+	peer-ran) row local peer-ran "$node_name" "${line#* }" ;;
+	peer-lives) row local peer-lives "$node_name" "${line#* }" ;;
+	no-record) row local no-record "$node_name" "${line#* }" ;;
+	no-devices) row local no-devices "$node_name" "${line#* }" ;;
+	esac
 	[ ! -e /run/bascule-watch-fencer/unconfigured ] || row local bare-fencer "$node_name"
 	# Corosync exits if it cannot store the number of a new ring.
 	[ ! -d /var/lib/corosync/ ] || [ -w /var/lib/corosync/ ] || row local read-only "$node_name"

@@ -242,11 +242,11 @@ who == "corosync" { corosync() }
 who == "kernel" { kernel() }
 who == "sbd" && text ~ /Received command (reset|off|crashdump) from/ { keep("fence", "received", "-", "-") }
 who == "sbd" && text ~ /Rebooting system: / { keep("fence", "self", "-", "-") }
-who == "bascule" && text ~ /^(drain|resume) [^ ]+$/ { keep("order", $3, $4, "-") }
+who == "bascule" && text ~ /^(drain|resume|leave) [^ ]+$/ { keep("order", $3, $4, "-") }
 who == "bascule" && text ~ /^(move|start|stop|restart|cancel) [^ ]+( [a-z]+)?$/ {
 	keep("order", "vm", $4, $3 (NF > 4 ? ":" $5 : ""))
 }
-who == "bascule" && text ~ /^(shutdown|startup|alone)( -)?$/ { keep("order", "cluster", "-", $3) }
+who == "bascule" && text ~ /^(shutdown|startup|alone|itself)( -)?$/ { keep("order", "cluster", "-", $3) }
 who == "bascule" && text ~ /^forced [^ :]+$/ { keep("vm", "forced", $4, "-") }
 who == "bascule" && text ~ /^panicked [^ :]+$/ { keep("vm", "panicked", $4, "-") }
 who == "bascule-events" && text ~ /^event .lifecycle. for domain .*: Crashed (Panicked|Crashloaded)$/ {

@@ -50,6 +50,40 @@ reboot_forget_migrations()
 # shellcheck disable=SC2016 # for the VM's node
 reboot_unmark() { guest_ask "$action_resource" "$1" 'rm -f "/run/bascule-job/$domain.shutdown"'; }
 
+# NODE. Renews the mark with which the monitor accepts that the guest is off. Fails if that mark has had a gap.
+# shellcheck disable=SC2016 # for the VM's node
+reboot_remark()
+{
+	guest_ask "$action_resource" "$1" "$guest_button"'
+		mark=/run/bascule-job/$domain.shutdown
+		read -r expiry <"$mark" && clock && [ $((now + 5)) -lt "$expiry" ] || exit
+		echo $((now + 60)) >"$mark.new" && mv "$mark.new" "$mark"'
+}
+
+# NODE. Sets $reboot_marked.
+reboot_is_quiet()
+{
+	reboot_marked=no
+	reboot_remark "$1" || return 0
+	vms_at_rest || return
+	! reboot_remark "$1" || reboot_marked=yes
+}
+
+# COMMAND…: it waits after the gate, which is slow.
+reboot_refresh_run()
+{
+	until_moved reboot_is_quiet "$reboot_node" && [ $reboot_marked = yes ] && run "$@"
+}
+
+# NODE. Has the VM probed again. If its history is erased just as its node begins to start it, Pacemaker's controller
+# exits, and the node is fenced. Only a failed monitor would cause that start, and ours cannot fail under the mark.
+reboot_refresh()
+{
+	reboot_node=$1
+	cib_setting "$action_resource" agent provider && [ "$text" = bascule ] || return
+	gate_pass reboot_refresh_run crm_resource --refresh --resource "$action_resource" --node "$1" 2>&1
+}
+
 reboot_is_replaced() { job_is_replaced || halted_is || stopped_on_purpose "$action_resource"; }
 
 # The probe after a refresh finds the VM off, which counts as no failure. If the refresh fails, the monitor finds it.
@@ -65,7 +99,7 @@ reboot_pinned()
 	! reboot_is_replaced || job_give_up order-replaced || return
 	# Pacemaker starts nothing while a migration runs. Its watcher cancels it for a boot pin.
 	pins_set "$action_resource restart $1 $1 boot"
-	vm_refresh "$action_resource" "$1" || reboot_unmark "$1"
+	reboot_refresh "$1" || reboot_unmark "$1"
 	if ! until_moved reboot_over || ! resource_where "$action_resource"; then
 		! reboot_is_replaced || job_give_up order-replaced || return
 		fail not-started "$vm_name" || return

@@ -11,6 +11,9 @@ leave_empty() { leave_domains && ! printf %s "$said" | grep -qvxF -e "$(guests_l
 # Prints a line like those of $action_moves for each ID on stdin.
 leave_stops() { sed "/./s/\$/\tstop\t$node_name\t-/"; }
 
+# Pacemaker's next stop skips bascule-drain: no other node is going to take the VMs.
+leave_hurry() { ! cluster_up || : >/run/bascule-no-drain; }
+
 # Guests are left if operate/halt could not do its work, as without quorum. Pacemaker stops those that it manages as
 # it ends, and would restart them before. The others go first, because it also takes their storage away.
 leave_guests()
@@ -19,6 +22,7 @@ leave_guests()
 	deadline_left 100 "$guest_seconds"
 	guests_shut_down "$(moves_not_local "$(printf '%s\n' "$said" | leave_stops)")" "$REPLY" force ||
 		! job_is_cancelled || return
+	leave_hurry
 	systemctl stop --no-block pacemaker
 	deadline_left 100 "$guest_seconds"
 	until_clock "$REPLY" leave_empty || guests_force_off "$node_name"
@@ -58,5 +62,6 @@ apply()
 	moves_complete "$node_name"
 	leave_empty || leave_guests || ! job_is_cancelled || return
 	leave_tell_forced
+	leave_hurry
 	leave_in_time systemctl stop pacemaker && leave_storage && leave_in_time systemctl stop corosync
 }

@@ -370,11 +370,8 @@ time_left()
 	echo $((left > 1 ? left : 1))
 }
 
-is_awaited()
-{
-	[ -s "$shutdown_mark" ] && read -r expiry <"$shutdown_mark" && [ "$began" -lt "$expiry" ] &&
-		! runs && [ -n "$seen" ]
-}
+# A job is shutting the guest down, which may end at any moment of a monitor.
+is_awaited() { [ -s "$shutdown_mark" ] && read -r expiry <"$shutdown_mark" && [ "$began" -lt "$expiry" ]; }
 
 # VirtualDomain presses the button only once, which a guest may miss, and does not tell if it had to cut the power.
 shut_down()
@@ -492,11 +489,12 @@ meta-data)
 	exit
 	;;
 monitor | status)
+	[ "${OCF_RESKEY_CRM_meta_interval:-0}" = 0 ] || trap '! is_awaited || exit 0' EXIT
 	monitor
 	panic_finish
-	[ "${OCF_RESKEY_CRM_meta_interval:-0}" != 0 ] && is_awaited && exit 0
 	! wake || exit 0 # it may be asleep again by now
-	exec "$agent" "$@"
+	"$agent" "$@"
+	exit
 	;;
 migrate_to)
 	event=migrated

@@ -190,12 +190,60 @@ test_lab_runs(void **state)
 		lab_run_replay(&lab_runs[i]);
 }
 
+/* ---- one of two nodes alone ---- */
+
+/* Fails or repairs the parts, and lets that much time pass. */
+static void
+after(const char *parts, bool failed, int seconds)
+{
+	parts_set(parts, failed);
+	while (seconds--)
+		sandbox_tick(&box);
+}
+
+static void
+test_last_node(void **state)
+{
+	(void)state;
+	example("tutorial.ini", false);
+	begin();
+	after("hv-2:power", true, 200);
+	after("hv-1:storage hv-1:lan hv-1:heartbeat", true, 100);
+	after("hv-2:power", false, SETTLED_S);
+	assert_true(box.nodes[0].member);
+	assert_false(box.nodes[1].member);
+	after("hv-1:storage hv-1:lan hv-1:heartbeat", false, SETTLED_S);
+	assert_true(scene_answers(&box.scene));
+	assert_int_equal(box.restarts, 0);
+	after("hv-1:power", true, SETTLED_S);
+	assert_int_equal(box.scene.host, 1);
+}
+
+static void
+test_boot_alone(void **state)
+{
+	(void)state;
+	example("tutorial.ini", false);
+	begin();
+	after("hv-1:power hv-2:power", true, 100);
+	after("hv-2:power", false, 300);
+	assert_int_equal(box.scene.host, SCENE_NOWHERE);
+	after("hv-2:power", false, 300);
+	assert_int_equal(box.scene.host, 1);
+	begin();
+	after("hv-1:power hv-2:power hv-2:lan hv-2:heartbeat", true, 100);
+	after("hv-1:power hv-2:power", false, SETTLED_S);
+	assert_false(box.nodes[0].member || box.nodes[1].member);
+}
+
 int
 main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_pairs),
 		cmocka_unit_test(test_lab_runs),
+		cmocka_unit_test(test_last_node),
+		cmocka_unit_test(test_boot_alone),
 	};
 	int failed = cmocka_run_group_tests(tests, NULL, NULL);
 

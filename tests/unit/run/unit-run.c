@@ -268,6 +268,26 @@ test_lockout_spares_the_other_nodes(void **state)
 	assert_int_not_equal(go(MODE_APPLY, "refuse n1 confirm"), 0);
 	assert_int_equal(task("a/net(n1)")->state, TASK_UNKNOWN);
 	assert_int_equal(task("a/net(n2)")->state, TASK_BLOCKED);
+	assert_non_null(strstr(task("a/net(n1)")->err.hint, "takes this change back"));
+}
+
+/* The change itself breaks the connection, and the job cannot be followed to its end. */
+static void
+test_lockout_during_the_job(void **state)
+{
+	CLEAN_STR faults = STR_INIT(8192);
+
+	(void)state;
+	tiny_step("10-a/10-net", "[step]\ntitle = Net\non = hypervisor\nlock = address\n",
+		  "check apply confirm");
+	make_plan();
+	str_add(&faults, "lost a/net(n1) apply\n");
+	for (int i = 0; i < 200; i++)
+		str_add(&faults, "refuse n1 apply 2\n");
+	assert_int_not_equal(go(MODE_APPLY, str_text(&faults)), 0);
+	assert_int_equal(task("a/net(n1)")->state, TASK_FAILED);
+	assert_non_null(strstr(task("a/net(n1)")->err.hint, "takes this change back"));
+	assert_int_equal(task("a/net(n2)")->state, TASK_BLOCKED);
 }
 
 /* ---- questions that are taken back ---- */
@@ -552,6 +572,7 @@ main(void)
 		TINY_RUN_TEST(test_confirm_too_late),
 		TINY_RUN_TEST(test_confirm_after_a_restart),
 		TINY_RUN_TEST(test_lockout_spares_the_other_nodes),
+		TINY_RUN_TEST(test_lockout_during_the_job),
 		TINY_RUN_TEST(test_stopped_at_a_question),
 		TINY_RUN_TEST(test_secrets_before_changes),
 		TINY_RUN_TEST(test_no_secret_for_a_known_disk),

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -IS
+#!/usr/bin/python3 -IBS
 """Written by bascule (service/install). Suspends locking before dlm_controld makes the kernel forget a lost node.
 
 dlm_controld may do these two things in the wrong order. In between, each request to the lost node fails, and GFS2
@@ -7,13 +7,16 @@ lockspace is suspended only while the daemon is paused, and only if it lists a n
 that change still before it, and ends it by restarting the lockspace.
 """
 import contextlib
-import ctypes
 import glob
 import os
 import signal
 import socket
+import sys
 import time
 from typing import NamedTuple
+
+sys.path.insert(0, "/usr/local/lib/bascule-cluster")
+from cmap import Cmap  # noqa: E402
 
 PID_FILE = "/run/dlm_controld/dlm_controld.pid"
 SPACES = "/sys/kernel/config/dlm/cluster/spaces"
@@ -21,8 +24,6 @@ CONTROLS = "/sys/kernel/dlm"
 WATCHING = "/run/bascule-dlm-guard/watching"  # for `bascule status`
 IDLE_SECONDS, PAUSED_SECONDS = 0.3, 0.1
 LIMIT_SECONDS = 60  # with the unit's watchdog, this stays below the time-out of Pacemaker's monitor of DLM
-CS_OK, CS_ERR_NOT_EXIST = 1, 12
-MAP_KEYS, MAP_STATISTICS = 0, 1
 
 
 class Counters(NamedTuple):
@@ -31,43 +32,14 @@ class Counters(NamedTuple):
     tokens: int
 
 
-class Corosync:
-    def __init__(self) -> None:
-        self.library = ctypes.CDLL("libcmap.so.4")
-        self.handles: dict[int, ctypes.c_uint64] = {}
-
-    def get(self, which: int, key: str, value: "ctypes.c_uint64 | ctypes.Array[ctypes.c_char]") -> int:
-        if which not in self.handles:
-            handle = ctypes.c_uint64()
-            code = self.library.cmap_initialize_map(ctypes.byref(handle), which)
-            if code != CS_OK:
-                raise ConnectionError(f"Corosync does not answer (error {code})")
-            self.handles[which] = handle
-        size = ctypes.c_size_t(ctypes.sizeof(value))
-        return int(self.library.cmap_get(self.handles[which], key.encode(), ctypes.byref(value), ctypes.byref(size),
-                                         None))
-
-    def counter(self, name: str) -> int:
-        value = ctypes.c_uint64()
-        code = self.get(MAP_STATISTICS, "stats.srp." + name, value)
-        if code != CS_OK:
-            raise ConnectionError(f"Corosync does not report {name} (error {code})")
-        return value.value
-
+class Corosync(Cmap):
     def counters(self) -> Counters:
         """In this order, a membership that begins after a reading is also formed after it."""
-        return Counters(*map(self.counter, ("operational_entered", "gather_entered", "orf_token_rx")))
+        return Counters(*(self.number("stats.srp." + name)
+                          for name in ("operational_entered", "gather_entered", "orf_token_rx")))
 
     def has_left(self, node: str) -> bool:
-        value = ctypes.create_string_buffer(32)
-        code = self.get(MAP_KEYS, f"runtime.members.{node}.status", value)
-        if code not in (CS_OK, CS_ERR_NOT_EXIST):
-            raise ConnectionError(f"Corosync does not report the state of node {node} (error {code})")
-        return value.value == b"left"
-
-    def close(self) -> None:
-        while self.handles:
-            self.library.cmap_finalize(self.handles.popitem()[1])
+        return self.text(f"runtime.members.{node}.status") == "left"
 
 
 def tell(text: str) -> None:
