@@ -71,6 +71,18 @@ list_hint(struct review *s)
 	return _("F4 explains this step and shows all its commands.");
 }
 
+/* Windows decides during the run whether such a task needs the domain's administrator. */
+static bool
+may_need_logon(const struct review *s)
+{
+	struct task *const *t;
+
+	vec_each(t, &s->forecast->plan->tasks)
+		if ((*t)->step->net_retry && forecast_lists(s->forecast, *t))
+			return !passwords_has(&s->w->passwords, "domain.admin");
+	return false;
+}
+
 static const char *
 review_hint(struct screen *screen)
 {
@@ -82,6 +94,9 @@ review_hint(struct screen *screen)
 		return _("Enter writes all commands to a Markdown file in the current folder.");
 	if (s->offline)
 		return _("No machine is contacted. Up and Down go to the steps.");
+	if (s->focus == ON_GO && s->mode != MODE_UNDO && may_need_logon(s))
+		return _("Enter starts the run. It asks only for passwords, and makes these "
+			 "changes.");
 	if (s->focus == ON_GO)
 		return s->mode == MODE_UNDO
 			       ? _("Enter starts the run. It asks only before it erases data.")

@@ -6,7 +6,7 @@ from typing import Iterator
 
 TOOL = re.compile(r"(?<![\w.-])(cibadmin|cibsecret|crm_(?:attribute|resource|node|failcount|standby|shadow|ticket|"
                   r"master)|attrd_updater|stonith_admin|crmadmin|(?:pcs|crm)(?= [a-z-]))(?![\w-])")
-READS = re.compile(r"(?<![\w-])(--query|-Q|--empty|--wait|--locate|--list|--history|--get-parameter|"
+READS = re.compile(r"(?<![\w-])(--query|-Q|--empty|--wait|--locate|--list|--list-registered|--history|--get-parameter|"
                    r"--name\"?\s*(2>|$))(?![\w-]{2})")
 GATED = re.compile(r"cib_write (cibadmin|crm_attribute|crm_resource|crm_node .*--remove) ")
 DISARMS = re.compile(r"bascule_may_stop=|gate_unmanaged=|\b(cib_write|gate_\w+) *\(\)")
