@@ -166,12 +166,14 @@ case_lone_cut()
 	cluster status >"$tmp/out" 2>&1
 	sed 's/^/# /' "$tmp/out"
 	said 'status says why it waits' "$peer does not go on alone: $at was the last"
-	on "$peer" ". /etc/default/sbd; bascule-fence-sbd reset $at \"\$SBD_DEVICE\"; echo \"ends with \$?\"" >"$tmp/out"
+	on "$peer" ". /etc/default/sbd; bascule-fence-sbd reset $at \"\$SBD_DEVICE\"
+		echo \"ends with \$?\"" >"$tmp/out"
 	said "SBD refuses to fence $at" 'runs alone.*ends with 1'
 	lone_is_over() { [ "$(now)" -ge $lone_end ] || ! alone_is "$peer" peer-ran; }
 	until_so 900 lone_is_over
 	is "after five minutes, $peer has neither quorum nor a LUN" \
-		"$(on "$peer" 'corosync-quorumtool -s | grep -c "^Quorate: *No"; grep -c gfs2 /proc/mounts' | xargs)" '1 0'
+		"$(on "$peer" 'corosync-quorumtool -s | grep -c "^Quorate: *No"
+			grep -c gfs2 /proc/mounts' | xargs)" '1 0'
 	lone_cables on
 	tell "$at has its cables again"
 	counts 'the guest goes on'
@@ -220,5 +222,5 @@ case_plain_reboot()
 	is 'it was not restarted' "$(nonce)" "$first_nonce"
 	is 'nobody was fenced' "$(fenced)" "$first_fenced"
 	is 'no pin, guard or standby is left' \
-		"$(on "$peer" 'cibadmin --query' | grep -c 'bascule-move-\|bascule-guard\|bascule-leaving\|"standby"')" 0
+		"$(on "$peer" 'cibadmin --query' | grep -c -E 'bascule-(move|guard|leaving)|"standby"')" 0
 }

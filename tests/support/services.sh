@@ -39,5 +39,6 @@ watchers_rows()
 {
 	cat "$composed/operate+status.lib" "$composed/operate+status.sh" | below_root >"$tmp/status"
 	# shellcheck disable=SC2086,SC2016 # a command and its options, or nothing
-	node_name=hv-1 $as_nobody sh -c '. "$0"; status_watchers' "$tmp/status" | awk -F "\t" '{ print $(NF > 2 ? 3 : 2) }' | xargs
+	node_name=hv-1 $as_nobody sh -c '. "$0"; status_watchers' "$tmp/status" |
+		awk -F "\t" '{ print $(NF > 2 ? 3 : 2) }' | xargs
 }

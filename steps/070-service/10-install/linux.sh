@@ -58,8 +58,8 @@ install_text()
 			'[Unit]' 'StartLimitIntervalSec=0' '[Service]' 'RestartSec=2'
 		;;
 	corosync.service)
-		text_lines '# Who cannot be fenced is no member: its peers would wait for it.' '[Unit]' 'After=sbd.service' \
-			'Wants=bascule-dlm-guard.service bascule-alone.service' \
+		text_lines '# Who cannot be fenced is no member: its peers would wait for it.' '[Unit]' \
+			'After=sbd.service' 'Wants=bascule-dlm-guard.service bascule-alone.service' \
 			"OnFailure=bascule-corosync-failed@$install_late.service"
 		;;
 	resource-agents-deps.target)
@@ -75,7 +75,8 @@ install_text()
 			'[Unit]' "After=remote-fs.target${mounts:+ $mounts}" 'Wants=remote-fs.target bascule-watch-fencer.service' \
 			'[Service]' \
 			'# On a busy node, pacemakerd kills daemons that answer too slowly. Agents run at nice 0.' \
-			'Nice=-10' 'ExecStop=-/usr/local/sbin/bascule-drain' "TimeoutStopSec=$((shutdown_minutes + 10))min"
+			'Nice=-10' 'ExecStop=-/usr/local/sbin/bascule-drain' \
+			"TimeoutStopSec=$((shutdown_minutes + 10))min"
 		;;
 	*)
 		timeout_shutdown
