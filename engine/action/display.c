@@ -9,8 +9,7 @@
 #include "base/proc.h"
 #include "engine/action/vmconsole.h"
 
-enum { TEXT_MAX = 4096, PICTURE_MAX = 64 << 20, SILENT_MS = 5000, LOGIN_MS = 20000 };
-enum { LIMIT_MS = 90 * 1000 };
+enum { TEXT_MAX = 4096, PICTURE_MAX = 64 << 20, SILENT_MS = 5000, LIMIT_MS = 90 * 1000 };
 
 /* The fields of the rows. */
 enum { DISPLAY_ROW_PROTOCOL, DISPLAY_ROW_ADDRESS };
@@ -34,13 +33,27 @@ loop_of(const struct display *d)
 	return d->spec.front.ws->loop;
 }
 
+/* Until the VM's node has answered, a slow node may be that one. */
+static bool
+is_answered(const struct steprun *run, const struct node *node)
+{
+	const struct step_row *row;
+
+	(void)node;
+	vec_each(row, &run->rows)
+		if (word_in("done error", row->kind))
+			return true;
+	return false;
+}
+
 static void
 nodes_ask(struct display *d, const char *option, void (*done)(void *ctx, int code))
 {
 	const struct steprun_spec spec = {
 		.step = "operate/screen", .mode = MODE_CHECK, .done = done, .ctx = d,
 		.args = { .option = option, .text = vmconsole_domain(d->spec.vm, d->resource) },
-		.silent_ms = SILENT_MS, .login_ms = LOGIN_MS, .limit_ms = LIMIT_MS,
+		.silent_ms = SILENT_MS, .login_ms = LIMIT_MS, .limit_ms = LIMIT_MS,
+		.given_up = is_answered,
 	};
 
 	if (d->listener >= 0)
@@ -60,8 +73,17 @@ static const struct step_row *
 answer_find(const struct display *d, const char *kind, struct err *err)
 {
 	const char *why = d->run->err.code ? d->run->err.what : _("it is not running");
+	CLEAN_STR silent = STR_INIT(TEXT_MAX);
 	const struct step_row *row;
+	struct task *const *t;
 
+	if (d->run->plan)
+		vec_each(t, &d->run->plan->tasks)
+			if ((*t)->node && (*t)->state != TASK_OK && !silent.len &&
+			    !d->run->err.code) {
+				str_addf(&silent, _("%s does not answer"), (*t)->node->name);
+				why = silent.s;
+			}
 	vec_each(row, &d->run->rows) {
 		if (!strcmp(row->kind, kind))
 			return row;

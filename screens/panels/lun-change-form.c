@@ -150,6 +150,7 @@ secret_when(const struct form_field *f)
 	const struct lun_guide *g = &lun_page_of(f->object)->guide;
 
 	return lun_form_can_discover(f->object) && lun_page_of(f->object)->ended != ENDED_DONE &&
+	       !((struct chapters *)f->object)->change &&
 	       (target_in_file(g)
 			? *target_in_file(g)->chap_user : *text_of(g, "target.chap_user"));
 }

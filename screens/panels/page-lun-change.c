@@ -53,7 +53,7 @@ pending(struct chapters *s)
 	return c && c->use == use_of(page_type(s, s->page)) ? c : NULL;
 }
 
-/* Until the first check has ended, the fields can be filled in. */
+/* Until a check has shown otherwise, the fields can be filled in. */
 static bool
 is_built(const struct chapters *s)
 {
@@ -62,9 +62,13 @@ is_built(const struct chapters *s)
 
 	if (w->offline || !w->checked || wizard_checking(w))
 		return true;
-	vec_each(t, &w->ws.plan->tasks)
-		if (task_gives(*t, "quorum.ready") && w->known.at[(*t)->index] == TASK_OK)
+	vec_each(t, &w->ws.plan->tasks) {
+		enum task_state state = w->known.at[(*t)->index];
+
+		if (task_gives(*t, "quorum.ready") &&
+		    (state == TASK_OK || state == TASK_PENDING || state == TASK_STOPPED))
 			return true;
+	}
 	return panel_has_cluster(s);
 }
 
