@@ -355,6 +355,14 @@ idle_say(struct page_lines *out, struct chapters *s)
 	}
 }
 
+/* Its result need not wait for the check that follows it. */
+static bool
+change_has_ended(const struct chapters *s)
+{
+	return wizard_checking(s->w) && !s->w->change && panel_is_extra(s) && s->outcome.known &&
+	       s->outcome.page == s->page && !s->outcome.code;
+}
+
 int
 panel_summary_paint(struct chapters *s, const struct area *a)
 {
@@ -363,6 +371,8 @@ panel_summary_paint(struct chapters *s, const struct area *a)
 
 	if (activity_runs(s->w))
 		page_say(&out, ROLE_BUSY, working_hint(s->w));
+	else if (change_has_ended(s) && type->say && type->say(s, &out))
+		progress_say(&out, s->w, _("Checking the machines"));
 	else if (s->w->running || s->w->change)
 		run_say(&out, s->w);
 	else if (!type->say || !type->say(s, &out))
