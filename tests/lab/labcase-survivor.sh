@@ -169,7 +169,7 @@ case_lone_cut()
 	on "$peer" ". /etc/default/sbd; bascule-fence-sbd reset $at \"\$SBD_DEVICE\"
 		echo \"ends with \$?\"" >"$tmp/out"
 	said "SBD refuses to fence $at" 'runs alone.*ends with 1'
-	lone_is_over() { [ "$(now)" -ge $lone_end ] || ! alone_is "$peer" peer-ran; }
+	lone_is_over() { [ "$(now)" -ge "$lone_end" ] || ! alone_is "$peer" peer-ran; }
 	until_so 900 lone_is_over
 	is "after five minutes, $peer has neither quorum nor a LUN" \
 		"$(on "$peer" 'corosync-quorumtool -s | grep -c "^Quorate: *No"
