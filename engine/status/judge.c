@@ -7,17 +7,23 @@
 void
 status_cluster_judge(struct status *s)
 {
-	const struct status_node *n;
+	const struct status_node *n, *alone = NULL;
 	bool runs = false;
 
-	vec_each(n, &s->nodes)
+	vec_each(n, &s->nodes) {
 		runs |= n->service;
+		alone = n->runs_alone ? n : alone;
+	}
 	vec_each(n, &s->nodes)
 		if (n->quorate && n->state >= MEMBER_OFFLINE && n->node != s->viewer)
 			status_trouble_add(s, TROUBLE_SPLIT, "", "",
 					   _("The cluster is split: %s and %s each claim quorum."),
 					   s->viewer->name, n->node->name);
-	if (!s->viewer && runs)
+	if (!s->viewer && alone)
+		status_trouble_add(s, TROUBLE_NO_ANSWER, "", "",
+				   _("The state of the cluster is unknown: %s runs it alone, and "
+				     "has not answered in time."), alone->node->name);
+	else if (!s->viewer && runs)
 		status_trouble_add(s, TROUBLE_NO_ANSWER, "", "",
 				   _("The state of the cluster is unknown: Pacemaker answers on "
 				     "no node."));

@@ -216,6 +216,11 @@ viewer_choose(const struct reading *r)
 		s->needed = row_number(row, CLUSTER_NEEDED);
 		s->expected = row_number(row, CLUSTER_EXPECTED);
 	}
+	/* The VMs are on the node that runs alone, even if it was too slow to say more. */
+	rows_each(row, r, "runs-alone")
+		if (best < QUORATE && status_node(s, row->node->name) &&
+		    !status_node(s, row->node->name)->answers)
+			best = UNKNOWN;
 	if (best == UNKNOWN)
 		s->viewer = NULL;
 }

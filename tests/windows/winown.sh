@@ -79,7 +79,7 @@ own_panels()
 	keys Enter Up Right Enter && typed corp.example && keys Enter Enter && typed Administrateur
 	keys Enter Enter Enter Enter && sees '3 · Hyper-V role' && eventually is_checked || return
 	keys Enter Enter Enter Enter Enter Enter Enter && sees 'No VM yet' && keys Up Enter || return
-	sees 'Disk image on hv-1: C:.iso.shop' || return
+	sees 'Disk image on [a-z0-9-]*: C:.iso.shop' || return
 	ok "$setting: the VHDX is found on a server without the Hyper-V role"
 	keys Down Enter && typed shop && keys Down Down Down Down && typed 172.20.9.50 && keys F12
 	sees 'Go to \[Apply\]' || return

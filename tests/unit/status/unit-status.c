@@ -8,6 +8,12 @@ enum { TEXT_MAX = 16384 };
 	"* vm vm-seven stopping hv-1; hv-1 hypervisor silent;" \
 	"hv-1 drop guest; hv-1 guest seven migrating - - migration;"
 
+/* Without its storage. */
+#define LAST_OF_TWO \
+	"* drop cluster; hv-1 cluster quorate 1 1 2; * drop sbd; hv-1 sbd quorum lost;" \
+	"* drop lun; hv-1 lun vm hv-1 lost; hv-1 lun quorum hv-1 lost;" \
+	"* node hv-2 offline; * node hv-3 offline;"
+
 static struct model m;
 
 static int
@@ -122,6 +128,9 @@ test_cluster(void **state)
 	says("* trouble halted; * fencing no", "!If hv-1 failed");
 	troubles("* drop cluster; * cluster inquorate 1 2 3", "1 !no-quorum");
 	says("* drop cluster; * cluster inquorate 1 2 3", "!would restart");
+	says("* drop cluster; hv-2 cluster inquorate 1 1 2; hv-1 runs-alone", "hv-1 runs it alone");
+	says(LAST_OF_TWO, "SBD is about to reset it");
+	says(LAST_OF_TWO "hv-1 runs-alone", "!about to reset");
 	troubles("* drop cluster; * cluster inquorate 1 2 3; * trouble halted", "1 !halted");
 	troubles("* drop cluster; * cluster inquorate 3 2 3; * trouble election", "7 election");
 	troubles("hv-1 node hv-3 offline", "7 !split !node-offline@hv-3");
