@@ -284,6 +284,11 @@ no_quorum_tell(struct status *s)
 		    idle.text);
 	if (idle.n || apart_tell(s) || !absent.n)
 		return;
+	if (status_trouble(s, "alone-soon")) {
+		say(s, _("%s goes on alone within minutes, unless %s comes back."), s->viewer->name,
+		    absent.text);
+		return;
+	}
 	if (s->model->cluster.adopted || status_has(s, TROUBLE_NODE_UNCLEAN))
 		say(s, _("No VM can start or move. Bring back %s."), absent.text);
 	else

@@ -129,6 +129,9 @@ test_cluster(void **state)
 	troubles("* drop cluster; * cluster inquorate 1 2 3", "1 !no-quorum");
 	says("* drop cluster; * cluster inquorate 1 2 3", "!would restart");
 	says("* drop cluster; hv-2 cluster inquorate 1 1 2; hv-1 runs-alone", "hv-1 runs it alone");
+	says("* node hv-3 offline; * drop cluster; hv-1 cluster inquorate 1 2 3;"
+	     "hv-3 unreached silent x; hv-1 local alone-soon hv-1 hv-3",
+	     "hv-1 goes on alone within minutes");
 	says(LAST_OF_TWO, "SBD is about to reset it");
 	says(LAST_OF_TWO "hv-1 runs-alone", "!about to reset");
 	troubles("* drop cluster; * cluster inquorate 1 2 3; * trouble halted", "1 !halted");
