@@ -61,5 +61,9 @@ try:
 finally:
     os.close(watch)
     os.kill(daemon, signal.SIGCONT)
-say("failed: [" + " ".join(kind for kind, process in running.items() if process.wait()) + "]")
+# A request that DLM has refused may also wait for ever.
+end = time.monotonic() + 180
+while time.monotonic() < end and any(process.poll() is None for process in running.values()):
+    time.sleep(1)
+say("failed: [" + " ".join(kind for kind, process in running.items() if process.poll() != 0) + "]")
 say(f"end: {output('dmesg').count('lm_lock ret')} lock errors")

@@ -126,14 +126,16 @@ case_dlm_control()
 	survivor_apply
 	did 'the guard is stopped' on "$at" 'systemctl stop bascule-dlm-guard'
 	window_hold bare
-	if grep -Eq '^end: [1-9][0-9]* lock errors' "$tmp/out" || window_has_rebooted; then
-		ok 'without the guard, a request fails or the node panics'
+	if grep -Eq '^end: [1-9][0-9]* lock errors|^failed: \[[a-z]' "$tmp/out" || window_has_rebooted; then
+		ok 'without the guard, a request fails or hangs, or the node panics'
 	else
-		not_ok 'without the guard, a request fails or the node panics' "$tmp/out"
+		not_ok 'without the guard, a request fails or hangs, or the node panics' "$tmp/out"
 	fi
 	grep -ah 'lm_lock ret\|BUG\|Kernel panic' "$XDG_STATE_HOME/bascule/lab/$at/console.log" | sed -n '1,5s/^/# /p'
+	# Only a reboot ends a request that hangs.
+	lab power "$at" off
+	lab power "$at" on
 	window_end
-	did 'the guard is started' on "$at" 'systemctl start bascule-dlm-guard'
 }
 
 # alone_is NODE STATE: of bascule-alone
