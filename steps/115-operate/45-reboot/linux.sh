@@ -72,7 +72,7 @@ reboot_is_quiet()
 # COMMAND…: it waits after the gate, which is slow.
 reboot_refresh_run()
 {
-	until_moved reboot_is_quiet "$reboot_node" && [ $reboot_marked = yes ] && run "$@"
+	until_moved reboot_is_quiet "$reboot_node" && [ "$reboot_marked" = yes ] && run "$@"
 }
 
 # NODE. Has the VM probed again. If its history is erased just as its node begins to start it, Pacemaker's controller
