@@ -63,5 +63,8 @@ apply()
 	leave_empty || leave_guests || ! job_is_cancelled || return
 	leave_tell_forced
 	leave_hurry
-	leave_in_time systemctl stop pacemaker && leave_storage && leave_in_time systemctl stop corosync
+	leave_in_time systemctl stop pacemaker || return
+	# A stop that was under way has not used it, and a later reboot must drain.
+	rm -f /run/bascule-no-drain
+	leave_storage && leave_in_time systemctl stop corosync
 }
