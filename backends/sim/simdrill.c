@@ -6,6 +6,7 @@
 #include "backends/sim/sim.h"
 #include "backends/sim/simcluster.h"
 #include "base/nls.h"
+#include "engine/model/timers.h"
 #include "engine/port/ping.h"
 
 enum {
@@ -63,7 +64,10 @@ number_word(const struct sim *s, const struct drill_args *a, const char *word, s
 {
 	const struct cluster *c = &s->model->cluster;
 	const struct vm *vm = model_vm(s->model, a->vm);
-	struct failover_times t = failover_times(s->model, model_node(s->model, a->node));
+	/* A reservation switches no node off, and a drill of one level uses that level alone. */
+	bool reserves = timers_reserve(s->model) && !word_in("agent sbd bmc outlets", a->variant);
+	struct failover_times t =
+		failover_times_as(s->model, model_node(s->model, a->node), reserves);
 	int64_t fence_ms = strcmp(a->variant, "hand") ? t.fence_ms : t.unplugged_ms;
 	bool windows = c->platform == PLATFORM_HYPERV;
 	int64_t patience = s->faults.resiliency_s ? (int64_t)s->faults.resiliency_s * 1000

@@ -6,6 +6,7 @@
 #include "backends/sim/simload.h"
 #include "backends/sim/simversions.h"
 #include "engine/model/networks.h"
+#include "engine/model/timers.h"
 #include "engine/model/target.h"
 
 enum { ROOT_MIB = 410 * 1024 };
@@ -230,6 +231,8 @@ host_rows(struct exec *e, const struct sim_cluster *c, bool member)
 		members += c->f.hosts[i].member;
 	vec_each(net, &s->model->networks)
 		links += member && net->use != NET_STORAGE;
+	net = networks_fallback(s->model);
+	links += member && net && net->use == NET_ENTERPRISE;
 	bool unplugged = links > 1 && sim_world_has(&s->world, "unplugged", e->on->name);
 	/* A link of Corosync is up only while it reaches a peer. */
 	unsigned up = members < 2 && c->f.platform == PLATFORM_LINUX ? 0 : links - unplugged;
@@ -240,6 +243,8 @@ host_rows(struct exec *e, const struct sim_cluster *c, bool member)
 	if (member && members == 1 && c->votes.quorate && failover_is_pair(&c->f) &&
 	    !s->model->cluster.adopted)
 		ROW(e, "%s", "runs-alone");
+	if (member && timers_reserve(s->model))
+		ROW(e, "%s", "reservable");
 	if (unplugged && s->model->cluster.platform == PLATFORM_LINUX &&
 	    !networks_fallback(s->model))
 		ROW(e, "local\t%s", "frozen");

@@ -163,5 +163,8 @@ struct failover_times {
 
 /* A NULL node is one without a fence device. */
 struct failover_times failover_times(const struct model *m, const struct node *node);
+/* The same, if it is known whether the cluster fences by reservation. */
+struct failover_times failover_times_as(const struct model *m, const struct node *node,
+					bool reserves);
 
 #endif

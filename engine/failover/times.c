@@ -2,9 +2,12 @@
 #include "engine/failover/failover.h"
 #include "engine/model/fence.h"
 #include "engine/model/hyperv.h"
+#include "engine/model/timers.h"
 
 enum {
 	FENCE_MS = 10000,            /* a fence device, or SBD beyond its msgwait */
+	RESERVATION_MS = 6000,       /* with its head start */
+	GIVE_WAY_MS = 14000,         /* until a reservation that fails has left it to the next level */
 	SILENT_BMC_MS = 29000,       /* until fence_ipmilan gives up */
 	SILENT_BMC_SHORT_MS = 21000, /* the same with ipmitool_timeout = 1 */
 	BOOT_MS = 45000,
@@ -82,7 +85,7 @@ hyperv_times(struct failover_times *t)
 }
 
 struct failover_times
-failover_times(const struct model *m, const struct node *node)
+failover_times_as(const struct model *m, const struct node *node, bool reserves)
 {
 	struct failover_times t = {
 		.watchdog_ms = m->cluster.watchdog_s * INT64_C(1000),
@@ -93,6 +96,16 @@ failover_times(const struct model *m, const struct node *node)
 		hyperv_times(&t);
 	else
 		linux_times(m, node, &t);
+	if (reserves) {
+		t.fence_ms = t.unplugged_ms = RESERVATION_MS;
+		t.lun_fenced_max_ms += GIVE_WAY_MS;
+	}
 	t.restart_ms = t.detect_ms + t.fence_ms + t.boot_ms;
 	return t;
+}
+
+struct failover_times
+failover_times(const struct model *m, const struct node *node)
+{
+	return failover_times_as(m, node, timers_reserve(m));
 }

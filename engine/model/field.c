@@ -101,6 +101,10 @@ const struct field fields[] = {
 	{ SECTION_CLUSTER, "msgwait", N_("SBD msgwait"),
 	  N_("Seconds until an SBD fencing message counts as delivered. At least twice the watchdog timeout."),
 	  FIELD_U32, MEMBER(cluster, msgwait_s), .fallback = "30", .min = 10, .max = 1200 },
+	{ SECTION_CLUSTER, "reservation", N_("Fence by reservation"),
+	  N_("One of two nodes bars the other from the LUNs, instead of waiting for msgwait. A "
+	     "fenced node's guests may then overlap briefly with their copies on the network."),
+	  FIELD_BOOL, MEMBER(cluster, reservation), .fallback = "yes", .when = on_linux },
 	{ SECTION_CLUSTER, "keep.runs", N_("Max. saved runs"),
 	  N_("How many check runs, and how many apply runs, bascule keeps in its journal (its history of runs). Checks that found nothing new are deleted first."),
 	  FIELD_U32, MEMBER(cluster, keep_runs), .fallback = "200", .min = 1, .max = 100000 },
@@ -119,7 +123,8 @@ const struct field fields[] = {
 	     "prefix. Changing it renames the initiators."),
 	  FIELD_IQN, MEMBER(cluster, iqn_prefix), .check = check_iqn_prefix },
 	{ SECTION_CLUSTER, "tunnel", N_("Fallback tunnel"),
-	  N_("If the heartbeat network fails, GFS2 and migration use an encrypted tunnel on the LAN."),
+	  N_("If the cluster's first link fails, GFS2 and migration use an encrypted tunnel on the "
+	     "second: the LAN, or the storage network if there is no heartbeat network."),
 	  FIELD_BOOL, MEMBER(cluster, tunnel), .fallback = "yes", .when = on_linux },
 	{ SECTION_CLUSTER, "isolate", N_("Isolate"),
 	  N_("Keeps guests and the LAN away from the storage and migration ports. Empty: only on "

@@ -66,6 +66,7 @@ struct cluster {
 	uint64_t keep_size;     /* bytes of the journal */
 	bool adopted;           /* another tool has built it: the file describes, it does not prescribe */
 	bool tunnel;            /* see networks_fallback() */
+	bool reservation;       /* see timers_reserve() */
 	char isolate[4];        /* yes, no, or "" = on new machines only */
 	char ntp[PATH_SIZE];    /* time servers with blanks between, or "" */
 	char iqn_prefix[IQN_SIZE]; /* of the initiators' names; "" = that of the first target */

@@ -33,23 +33,35 @@ has_address_in(const struct model *m, const struct node *n, enum net_use use)
 	return network_of(m, n, use) != NULL;
 }
 
-const struct network *
-networks_fallback(const struct model *m)
+/* The first network of that use, if all hypervisors have the same. */
+static const struct network *
+network_shared(const struct model *m, enum net_use use)
 {
 	const struct network *shared = NULL;
 	const struct node *n;
 	size_t members = 0;
 
-	if (m->cluster.platform != PLATFORM_LINUX || m->cluster.adopted || !m->cluster.tunnel)
-		return NULL;
 	vec_each(n, &m->nodes) {
 		if (!is_member(n))
 			continue;
-		if (members++ && network_of(m, n, NET_HEARTBEAT) != shared)
+		if (members++ && network_of(m, n, use) != shared)
 			return NULL;
-		shared = network_of(m, n, NET_HEARTBEAT);
+		shared = network_of(m, n, use);
 	}
 	return members > 1 ? shared : NULL;
+}
+
+const struct network *
+networks_fallback(const struct model *m)
+{
+	const struct node *n;
+
+	if (m->cluster.platform != PLATFORM_LINUX || m->cluster.adopted || !m->cluster.tunnel)
+		return NULL;
+	vec_each(n, &m->nodes)
+		if (is_member(n) && has_address_in(m, n, NET_HEARTBEAT))
+			return network_shared(m, NET_HEARTBEAT);
+	return network_shared(m, NET_STORAGE) ? network_shared(m, NET_ENTERPRISE) : NULL;
 }
 
 bool

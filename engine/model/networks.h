@@ -7,7 +7,8 @@
 
 void networks_check(const struct model *m, struct notes *notes);
 void networks_warn(const struct model *m, struct notes *notes);
-/* The heartbeat network, if a tunnel on the LAN is to stand in for it; else NULL. */
+/* The network of Corosync's first link, if a tunnel on the second is to stand in for it; else NULL.
+ * These are the heartbeat network and the LAN, or else the LAN and the storage network. */
 const struct network *networks_fallback(const struct model *m);
 /* True if some network has migration = yes. */
 bool networks_prefer_migration(const struct model *m);

@@ -14,3 +14,20 @@ timers_stall_s(unsigned watchdog_s)
 {
 	return watchdog_s + OUTDATED_S;
 }
+
+bool
+timers_may_reserve(const struct model *m)
+{
+	const struct node *n;
+	size_t members = 0;
+
+	vec_each(n, &m->nodes)
+		members += (n->roles & ROLE_HYPERVISOR) && n->state == PRESENT;
+	return members == 2 && m->cluster.platform == PLATFORM_LINUX && !m->cluster.adopted;
+}
+
+bool
+timers_reserve(const struct model *m)
+{
+	return m->cluster.reservation && timers_may_reserve(m);
+}

@@ -5,6 +5,8 @@
 
 #include <stdbool.h>
 
+#include "engine/model/model.h"
+
 enum { TIMERS_FAST_TOKEN_MS = 3000 };
 
 /* The lines of a [fence] section with fence_ipmilan. Both default to 2 s: the wait for an answer of
@@ -16,5 +18,9 @@ enum { TIMERS_FAST_TOKEN_MS = 3000 };
 unsigned timers_watchdog_s(bool third_vote, bool on_nas);
 /* About how long such a stall may last. */
 unsigned timers_stall_s(unsigned watchdog_s);
+/* True if the file has two Linux hypervisors, whatever its key `reservation` says. */
+bool timers_may_reserve(const struct model *m);
+/* True if they are to fence by reserving the LUNs. Whether the storage allows it is tested there. */
+bool timers_reserve(const struct model *m);
 
 #endif

@@ -16,6 +16,7 @@
 #include "engine/model/source.h"
 #include "engine/model/stops.h"
 #include "engine/model/target.h"
+#include "engine/model/timers.h"
 #include "engine/model/upload.h"
 #include "engine/model/wish.h"
 #include "engine/plan/demoguest.h"
@@ -289,6 +290,18 @@ derive_fenced(const struct scope *sc, struct str *out)
 }
 
 static void
+derive_levels(const struct scope *sc, struct str *out)
+{
+	str_add(out, sc->m->fences.n || timers_may_reserve(sc->m) ? "yes" : "no");
+}
+
+static void
+derive_reserves(const struct scope *sc, struct str *out)
+{
+	str_add(out, timers_reserve(sc->m) ? "yes" : "no");
+}
+
+static void
 derive_fallback(const struct scope *sc, struct str *out)
 {
 	const struct network *net = networks_fallback(sc->m);
@@ -437,8 +450,12 @@ const struct param param_derived[] = {
 		  "cloud-init, backup, incremental, single-files, fence agents." },
 	{ "cluster.fenced", SECTION_CLUSTER, derive_fenced,
 	  .help = "yes if the cluster file has a fence device, else no." },
+	{ "cluster.reserves", SECTION_CLUSTER, derive_reserves,
+	  .help = "yes if two Linux hypervisors are to fence by reservation, else no." },
+	{ "cluster.levels", SECTION_CLUSTER, derive_levels,
+	  .help = "yes with a fence device or with two Linux hypervisors, else no." },
 	{ "cluster.fallback", SECTION_CLUSTER, derive_fallback,
-	  .help = "The heartbeat network's subnet if it has a fallback tunnel, else empty." },
+	  .help = "The subnet of Corosync's first link if it has a fallback tunnel, else empty." },
 	{ "cluster.gateway", SECTION_CLUSTER, derive_gateway,
 	  .help = "The gateway of the LAN of the machines that are no hypervisors, unless it is "
 		  "a node or a VM." },

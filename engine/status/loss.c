@@ -286,7 +286,7 @@ recovery_add(struct str *out, struct status *s, const struct node *node, const s
 {
 	const struct cluster *c = &s->model->cluster;
 	const char *vms = names_text(s, &fates->restarted);
-	int64_t ms = failover_times(s->model, node).restart_ms;
+	int64_t ms = failover_times_as(s->model, node, s->reserves).restart_ms;
 
 	if (!fates->restarted.n)
 		str_add(out, fates->outside.n ? _("no VM of the cluster is affected")

@@ -159,6 +159,8 @@ own_row_read(const struct reading *r, struct status_node *n, const struct step_r
 								  hypervisor_state_ids);
 	} else if (!strcmp(row->kind, "runs-alone")) {
 		n->runs_alone = true;
+	} else if (!strcmp(row->kind, "reservable")) {
+		r->s->reserves = true;
 	} else if (!strcmp(row->kind, "starting")) {
 		n->start =
 			row_is(row, STARTING_WAITS_FOR, "sbd") ? START_AWAITS_SBD : START_UNDER_WAY;

@@ -265,6 +265,7 @@ struct status {
 	const char *outlook;  /* what waits for that, and whether it goes on by itself; or "" */
 	const struct node *viewer; /* whose view of the cluster this is; NULL = nobody has one */
 	bool quorate, fencing, fencing_disabled, emulated;
+	bool reserves; /* its first fencing level is a reservation of the LUNs */
 	unsigned votes, needed, expected;
 	unsigned level; /* the oldest release that can join; 0 = any */
 	const char *address, *address_on;    /* the cluster's address, and the node that has it */

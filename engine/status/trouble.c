@@ -140,7 +140,7 @@ kind_of(const struct step_row *row)
 	if (word_in("guests-dropped no-filter migration-network", row->field[MESSAGE_ROW_ID]))
 		return TROUBLE_NETWORK;
 	if (word_in("no-dlm-guard bare-fencer read-only alone-soon peer-ran peer-lives no-record "
-		    "no-devices", row->field[MESSAGE_ROW_ID]))
+		    "no-devices no-release still-reserved guests-cut", row->field[MESSAGE_ROW_ID]))
 		return TROUBLE_DAEMON;
 	return row_is(row, MESSAGE_ROW_ID, "team") ? TROUBLE_LINK : TROUBLE_OTHER;
 }

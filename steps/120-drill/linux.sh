@@ -331,12 +331,14 @@ drill_devices()
 	stonith_admin --list "$1" --quiet 2>/dev/null
 }
 
+drill_powerless='external/sbd fence_sbd fence_scsi fence_mpath fence_kdump fence_watchdog fence_bascule'
+
 # The device that would switch the power of NODE: $agent. SBD only asks a node to end itself.
 drill_power()
 {
 	for agent in $(drill_devices "$1"); do
 		line=$(cibadmin --query --xpath "//primitive[@id='$agent']" 2>/dev/null) && xml_get type || continue
-		word_in "$text" 'external/sbd fence_sbd fence_scsi fence_mpath fence_kdump fence_watchdog' || return 0
+		word_in "$text" "$drill_powerless" || return 0
 	done
 	agent=
 	return 1
@@ -346,7 +348,9 @@ drill_power()
 drill_delay()
 {
 	delay=0
-	line=$(cibadmin --query --xpath "${2:+//primitive[@id=\"$2\"]}//nvpair[@name='pcmk_delay_base']" 2>/dev/null)
+	set -- "$1" "${2:+@id=\"$2\"}"
+	line=$(cibadmin --query --xpath "//primitive[${2:-not(@type='fence_bascule')}]//nvpair[@name='pcmk_delay_base']" \
+		2>/dev/null)
 	xml_get value || return 0
 	text=";$text"
 	text=${text#*";$1:"}
@@ -358,8 +362,18 @@ drill_delay()
 	esac
 }
 
-# A device takes seconds. One that has lost its power with its node is waited for in vain, and then it is SBD's turn.
+# A reservation comes first. It leaves a node that is to be switched off to the fence devices.
 drill_fence()
+{
+	drill_fence_by_reset "$1"
+	[ "${drill_variant:-}" != agent ] && cib_find "//fencing-level[@devices='fencing.reservation']" || return 0
+	drill_delay "$1" fencing.reservation
+	shot=$((delay + 3000))
+	late=$((late + delay + 12000))
+}
+
+# A device takes seconds. One that has lost its power with its node is waited for in vain, and then it is SBD's turn.
+drill_fence_by_reset()
 {
 	drill_delay "$1"
 	shot=$((delay + msgwait + 5000))
@@ -383,7 +397,7 @@ drill_without_bmc()
 		xml=$(cibadmin --query --xpath "//primitive[@id='$device']" 2>/dev/null) || continue
 		line=$xml
 		xml_get type || continue
-		! word_in "$text" 'external/sbd fence_sbd fence_scsi fence_mpath fence_kdump fence_watchdog' || continue
+		! word_in "$text" "$drill_powerless" || continue
 		drill_delay "$1" "$device"
 		if cib_value "$xml" pcmk_host_map; then
 			rest=$((delay + 10000))

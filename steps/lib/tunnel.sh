@@ -1,5 +1,16 @@
-# The tunnel that stands in for the heartbeat network.
+# The cluster's links, and the tunnel that stands in for the first one.
 # shellcheck shell=dash
+
+# cluster_links
+# Sets $link_uses to the uses of the networks that carry Corosync's links, in their order. The storage network gets one
+# only with the tunnel: without it, the loss of the LAN would freeze GFS2 for good. Reads $addresses and
+# $cluster_fallback.
+cluster_links()
+{
+	local link
+	link_uses='heartbeat enterprise'
+	node_link "$node_name" heartbeat || link_uses=enterprise${cluster_fallback:+ storage}
+}
 
 # $tunnel_device
 # The name of its interface.

@@ -6,6 +6,7 @@
 #include <strings.h>
 #include "base/nls.h"
 #include "engine/model/networks.h"
+#include "engine/model/timers.h"
 
 /* ---- the machines and the VM ---- */
 
@@ -134,6 +135,7 @@ sandbox_init(struct sandbox *b, const struct model *m)
 	const struct cluster *c = &m->cluster;
 	*b = (struct sandbox){
 		.vote = *m->quorum.vote != '\0',
+		.reservation_ms = timers_reserve(m) ? failover_times(m, NULL).fence_ms : 0,
 		.tunnel = networks_fallback(m) != NULL,
 		.hyperv = c->platform == PLATFORM_HYPERV,
 	};
@@ -141,7 +143,7 @@ sandbox_init(struct sandbox *b, const struct model *m)
 	failover_init(&b->cluster, m, true);
 	b->cluster.n = NODES;
 	for (int i = 0; i < NODES; i++) {
-		b->times[i] = failover_times(m, model_node(m, name(b, i)));
+		b->times[i] = failover_times_as(m, model_node(m, name(b, i)), false);
 		b->nodes[i].member = b->nodes[i].counted = true;
 		b->nodes[i].device = b->cluster.hosts[i].fence_device;
 	}

@@ -33,6 +33,7 @@ struct sandbox {
 	struct scene scene;
 	struct failover cluster; /* in full health, and without VMs */
 	struct failover_times times[SCENE_SERVER]; /* of each node */
+	int64_t reservation_ms;                    /* to fence in that way; 0 without that level */
 	bool vote, tunnel, hyperv;
 	int owner, witness; /* Hyper-V: the nodes that own the VM and the witness disk */
 	bool failed[SCENE_MACHINES][FAILURE__COUNT];

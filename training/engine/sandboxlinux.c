@@ -124,12 +124,21 @@ static void
 fence_begin(struct sandbox *b, int i)
 {
 	struct sandbox_node *n = &b->nodes[i];
-	if (!device_works(b, i) && (!has_quorum_lun(b, !i) || n->recorded))
+	bool by_message = has_quorum_lun(b, !i) && !n->recorded;
+	if (by_message && b->reservation_ms && has_disks(b, !i)) {
+		EVENT(b, _("%s reserves the LUNs, so that %s cannot write until SBD has reset it"),
+		      name(b, !i), name(b, i));
+		n->fence_s = seconds(b->reservation_ms);
+	} else if (device_works(b, i)) {
+		EVENT(b, _("%s fences %s through its BMC"), name(b, !i), name(b, i));
+		n->fence_s = seconds(b->times[i].fence_ms);
+	} else if (by_message) {
+		EVENT(b, _("%s fences %s through SBD, and waits for msgwait"), name(b, !i),
+		      name(b, i));
+		n->fence_s = seconds(b->times[i].unplugged_ms);
+	} else {
 		return;
-	EVENT(b, device_works(b, i) ? _("%s fences %s through its BMC")
-				    : _("%s fences %s through SBD, and waits for msgwait"),
-	      name(b, !i), name(b, i));
-	n->fence_s = seconds(device_works(b, i) ? b->times[i].fence_ms : b->times[i].unplugged_ms);
+	}
 	if (is_up(b, i))
 		node_reset(b, i);
 }

@@ -60,12 +60,41 @@ isolation_close_migration()
 	fi
 }
 
+# Without a heartbeat network, DLM and migrations share the LAN with the guests. Only the hypervisors may connect to
+# those ports, and no guest may do so in their name. Other connections may have such a port by chance, so only the first
+# packet counts. Sets $shared and $forged to the rules.
+isolation_close_lan()
+{
+	local node use address family first='tcp dport { 21064, 49152-49215 } tcp flags & (syn | ack) == syn'
+	while IFS=$bascule_tab read -r node _ use _ address _; do
+		[ "$use" = enterprise ] && [ "$address" != - ] && isolation_is_hypervisor "$node" || continue
+		case $address in *:*) family=ip6 ;; *) family=ip ;; esac
+		shared="$shared		$family saddr ${address%/*} $first accept$bascule_newline"
+		forged="$forged		meta iifkind \"tun\" $family saddr ${address%/*} $first counter drop$bascule_newline"
+	done <<-EOF
+	$addresses
+	EOF
+	shared="$shared		$first counter drop$bascule_newline"
+}
+
+# NODE. One that is leaving still has VMs to hand over.
+isolation_is_hypervisor()
+{
+	local name roles
+	while IFS=$bascule_tab read -r name roles _; do
+		[ "$name" != "$1" ] || [ "${roles#*hypervisor}" = "$roles" ] || return 0
+	done <<-EOF
+	$nodes
+	EOF
+	return 1
+}
+
 # Sets $rules, $unanswered (those for ARP), $private (the interfaces that they spare), $closed (the addresses of those)
 # and $ports (a filter for ss).
 isolation_plan()
 {
 	local nic network use address role port first second via chap migration=open
-	rules='' unanswered='' private="lo $tunnel_device" closed='' ports='sport = 21064'
+	shared='' forged='' rules='' unanswered='' private="lo $tunnel_device" closed='' ports='sport = 21064'
 	isolation_close_bridges
 	while IFS=$bascule_tab read -r nic network use address role _; do
 		case $use,$role,$address in
@@ -83,7 +112,7 @@ isolation_plan()
 	done <<-EOF
 	$nics
 	EOF
-	[ -z "$migration" ] || [ "${node_roles#*hypervisor}" = "$node_roles" ] || warn migration-open "$node_name"
+	[ -z "$migration" ] || [ "${node_roles#*hypervisor}" = "$node_roles" ] || isolation_close_lan
 	while IFS=$bascule_tab read -r _ port first second via chap; do
 		for address in $first ${second#-}; do
 			if [ "$via" != - ] && word_in "$address" "$closed"; then
@@ -112,8 +141,12 @@ isolation_table()
 isolation_text()
 {
 	text_lines '# Written by bascule (machines/isolation).'
-	isolation_table inet "$rules"
+	[ "$isolation_scope" = all ] || text_lines "$isolation_mark"
+	isolation_table inet "$rules$shared"
 	isolation_table arp "$unanswered"
+	[ -n "$forged" ] || return 0
+	text_lines 'table bridge bascule-lan' 'delete table bridge bascule-lan' 'table bridge bascule-lan {' \
+		'	chain prerouting {' '		type filter hook prerouting priority -200' "$forged	}" '}'
 }
 
 # A peer may have learnt the wrong interface already. It learns the right one when this node asks for its address.
@@ -129,14 +162,20 @@ isolation_announce()
 	return 0
 }
 
+isolation_mark='# Only the ports of DLM and migration: this machine was in service.'
+
+# A machine in service gets no rule that could cut off a client, unless the cluster file asks for that.
 isolation_is_wanted()
 {
-	[ -n "$rules" ] || return
-	[ "$cluster_isolate" != yes ] && [ ! -e $isolation_unit ] || return 0
+	isolation_scope=all
+	[ -n "$rules$shared" ] || return
+	[ "$cluster_isolate" != yes ] || return 0
+	[ ! -e $isolation_unit ] || file_has $isolation_file "$isolation_mark" || return 0
 	set -- /sys/kernel/config/target/iscsi/*.*
 	[ -e "$1" ] || [ -e /etc/corosync/authkey ] || return 0
-	warn advised "$node_name"
-	return 1
+	[ -z "$rules" ] || warn advised "$node_name"
+	isolation_scope=lan rules='' unanswered='' closed=''
+	[ -n "$shared" ]
 }
 
 isolation_cuts_nobody()
@@ -149,6 +188,11 @@ isolation_cuts_nobody()
 	done <<-EOF
 	$(ss -Htn state established "( $ports )" | tr -d '[]')
 	EOF
+}
+
+isolation_open_lan()
+{
+	! file_has $isolation_file bascule-lan || run nft 'table bridge bascule-lan; delete table bridge bascule-lan'
 }
 
 # The hook 10-vlan loads that table, but `nft flush ruleset` removes it.
@@ -185,6 +229,7 @@ apply()
 		return
 	fi
 	isolation_cuts_nobody || return
+	[ -n "$forged" ] || isolation_open_lan || return
 	isolation_text | put_file $isolation_file 644
 	[ $? -ne 2 ] || return 1
 	step_file isolation.service | put_file $isolation_unit 644
@@ -199,5 +244,5 @@ undo()
 	[ -e $isolation_unit ] || return 0
 	run systemctl -q disable --now bascule-isolation && run nft 'table inet bascule; delete table inet bascule' &&
 		run nft 'table arp bascule; delete table arp bascule' &&
-		run rm -f $isolation_unit $isolation_file
+		isolation_open_lan && run rm -f $isolation_unit $isolation_file
 }

@@ -364,6 +364,7 @@ connect_path()
 {
 	connect_record || connect_discover || return
 	connect_chap || return
+	connect_sessions && connect_disk || reservation_end || return
 	connect_sessions || connect_login || return
 	connect_lasting || connect_node -o update -n node.startup -v automatic || return
 	connect_sessions

@@ -120,6 +120,7 @@ attach_scan()
 apply()
 {
 	attach_names
+	reservation_end || return
 	attach_scan
 	attach_ports
 	until_true 10 attach_find || fail unseen "$node_name" "$lun_name" "$lun_wwid" "${attach_ports:--}" || return

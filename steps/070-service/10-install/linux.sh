@@ -4,11 +4,14 @@ install_list=/etc/bascule/storage
 install_plugin=/usr/lib/stonith/plugins/external/sbd
 install_modules=/usr/local/lib/bascule-cluster
 # The modules come before the programs that import them.
-install_programs='cmap.py sbddisk.py lib/handover.py connect.sh start-sbd.sh fence-sbd.py drain.py
+install_programs='cmap.py pair.py sbddisk.py lunbar.py lib/handover.py
+	reserved.py reserved.service fence-lun.py fence-agent.sh test-reservation.py mount-gfs2.sh
+	connect.sh start-sbd.sh fence-sbd.py drain.py
 	dlm-guard.py dlm-guard.service alone.py alone.service
 	watch-fencer.sh watch-fencer.service corosync-failed.sh corosync-failed@.service'
 # Our services, each after the daemon that starts it.
-install_watchers='corosync:bascule-dlm-guard corosync:bascule-alone pacemaker:bascule-watch-fencer'
+install_watchers='corosync:bascule-dlm-guard corosync:bascule-alone corosync:bascule-reserved
+	pacemaker:bascule-watch-fencer'
 
 # Who shoots a node first has to miss it (token, then consensus), may have to wait its turn (of two nodes one
 # does, as long as a watchdog) and then waits for the mailbox's message time. A machine that is back before
@@ -59,7 +62,7 @@ install_text()
 		;;
 	corosync.service)
 		text_lines '# Who cannot be fenced is no member: its peers would wait for it.' '[Unit]' \
-			'After=sbd.service' 'Wants=bascule-dlm-guard.service bascule-alone.service' \
+			'After=sbd.service' 'Wants=bascule-dlm-guard.service bascule-alone.service bascule-reserved.service' \
 			"OnFailure=bascule-corosync-failed@$install_late.service"
 		;;
 	resource-agents-deps.target)
@@ -122,7 +125,9 @@ install_place()
 {
 	step_text "$1"
 	case $1 in
-	cmap.py | sbddisk.py | */*) install_path=$install_modules/${1#*/} install_mode=644 ;;
+	cmap.py | pair.py | sbddisk.py | lunbar.py | */*) install_path=$install_modules/${1#*/} install_mode=644 ;;
+	fence-agent.sh) install_path=/usr/sbin/fence_bascule install_mode=755 ;;
+	mount-gfs2.sh) install_path=/usr/sbin/mount.gfs2 install_mode=755 ;;
 	*.service) install_path=/etc/systemd/system/bascule-$1 install_mode=644 ;;
 	*) install_path=/usr/local/sbin/bascule-${1%.*} install_mode=755 ;;
 	esac

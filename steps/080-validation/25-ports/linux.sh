@@ -30,7 +30,8 @@ ports_find()
 	ports_port=5405
 	# shellcheck disable=SC2016 # for the peer's shell
 	ports_in_use='"$(pidof -s corosync)"'
-	for ports_use in heartbeat enterprise; do
+	cluster_links
+	for ports_use in $link_uses; do
 		node_link "$node_name" $ports_use || continue
 		ports_from=$link
 		node_link "$1" $ports_use || continue

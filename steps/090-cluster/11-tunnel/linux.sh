@@ -4,13 +4,14 @@ tunnel_unit=/etc/systemd/system/bascule-tunnel.service
 
 tunnel_text()
 {
-	node_link "$node_name" heartbeat
+	cluster_links
+	node_link "$node_name" "${link_uses% *}"
 	text_lines "$link $cluster_fallback"
 	cluster_nodes
 	for tunnel_peer in $nodes_in; do
-		[ "$tunnel_peer" != "$node_name" ] && node_link "$tunnel_peer" heartbeat || continue
+		[ "$tunnel_peer" != "$node_name" ] && node_link "$tunnel_peer" "${link_uses% *}" || continue
 		tunnel_line=$link
-		node_link "$tunnel_peer" enterprise || continue
+		node_link "$tunnel_peer" "${link_uses#* }" || continue
 		case $link in *:*) link=[$link] ;; esac
 		text_lines "$tunnel_line $link"
 	done

@@ -47,19 +47,12 @@ create_id()
 	ids="$ids $1=$id"
 }
 
-create_first=heartbeat
-create_uses()
-{
-	# Without a network for the heartbeat alone the enterprise network carries both.
-	node_link "$node_name" heartbeat || create_first=enterprise
-}
-
 create_node()
 {
-	node_link "$1" $create_first || return
+	node_link "$1" "${link_uses%% *}" || return
 	create_id "$1" "$link" "$2"
 	printf '\tnode {\n\t\tname: %s\n\t\tnodeid: %s\n\t\tring0_addr: %s\n' "$1" "$id" "$link"
-	if [ $create_first = heartbeat ] && node_link "$1" enterprise; then
+	if [ "${link_uses#* }" != "$link_uses" ] && node_link "$1" "${link_uses#* }"; then
 		printf '\t\tring1_addr: %s\n' "$link"
 	fi
 	printf '\t}\n'
@@ -102,7 +95,6 @@ create_votes()
 # corosync.conf as the cluster file wants it.
 create_text()
 {
-	create_uses
 	printf '# Written by bascule (cluster/create).\n'
 	printf 'totem {\n\tversion: 2\n\tcluster_name: %s\n\ttransport: knet\n' "$create_name"
 	printf '\tcrypto_cipher: aes256\n\tcrypto_hash: sha256\n\ttoken: %s\n}\n' "$cluster_token"
@@ -124,7 +116,8 @@ create_wanted()
 	plain_name "$cluster_name" 32
 	create_name=$name
 	[ -z "$quorum_vote" ] || create_way || fail no-way "$quorum_vote" || return
-	create_want=$(create_text) || fail no-link "$nodes_in" "$create_first"
+	cluster_links
+	create_want=$(create_text) || fail no-link "$nodes_in" "${link_uses%% *}"
 }
 
 # The mailbox named by the cluster file. Later it is cluster/quorum that moves it.
@@ -450,6 +443,7 @@ apply()
 	if cluster_look; then
 		create_ran=yes
 		create_shorten || return
+		[ "$nodes_n" -eq 2 ] || reservation_off || return
 	fi
 	# No node has a number yet, so none has ever had this cluster's configuration.
 	create_ids_known

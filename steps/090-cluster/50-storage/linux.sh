@@ -185,6 +185,7 @@ apply()
 	storage_new=
 	! storage_misplaced || storage_users || point=$storage_new
 	! point_taken "$point" || fail taken "$lun_name" "$point" "$REPLY" || return
+	storage_told || reservation_off || return
 	cib_merge "$(storage_xml)" || fail refused || return
 	[ "$point" != "$storage_new" ] || until_true 240 storage_here ||
 		fail not-mounted "$lun_name" "$node_name" || return

@@ -1,14 +1,37 @@
 power_cib()
 {
-	cibadmin --query --scope configuration | step_python "$1" "$fences" "$fence_params" "${node_untested_all:-}"
+	cibadmin --query --scope configuration |
+		step_python "$1" "$fences" "$fence_params" "${node_untested_all:-}" "${power_reserved:-}"
 }
 
-# Reads $power_used, the devices that have passed their test.
+# Sets $power_reserved to "MSGWAIT NODE NODE ARBITER LUN…" if both nodes have passed cluster/reservation-test. A level
+# for one of them alone would let a split reset both.
+power_reservation()
+{
+	local barred first='' count=0
+	power_reserved=
+	[ "${cluster_reserves:-}" = yes ] || return 0
+	while IFS=$bascule_tab read -r _ barred; do
+		[ "${first:=$barred}" != "$barred" ] || count=$((count + 1))
+	done <<-EOF
+	${node_barred_all:-}
+	EOF
+	[ $count -eq 2 ] && [ "${first#/* /}" != "$first" ] || return 0
+	# shellcheck disable=SC2086 # a list of devices
+	if reservation_obstacle ${first#* }; then
+		[ "$obstacle" = - ] || warn bar-obstacle "$obstacle"
+		return 0
+	fi
+	cluster_nodes
+	power_reserved="$cluster_msgwait $nodes_in $first"
+}
+
+# Reads $power_used, the resources of the devices that have passed their test.
 power_started()
 {
 	for device in $power_used; do
 		case $started in
-		*" fencing-$device@"*) ;;
+		*" $device@"*) ;;
 		*) return 1 ;;
 		esac
 	done
@@ -19,7 +42,8 @@ power_up() { cluster_look && power_started; }
 check()
 {
 	cluster_need || return
-	[ "$task_undo" != yes ] || fences=
+	! by_hand || [ -n "$fences" ] || return 0
+	if [ "$task_undo" = yes ]; then fences=; else power_reservation; fi
 	power_used=$(power_cib state) || return
 	power_differs=${power_used%%:*}
 	power_used=${power_used#*:}
@@ -53,11 +77,12 @@ power_set()
 apply()
 {
 	cluster_look
+	power_reservation
 	power_set || return
 	[ -n "$power_used" ] || return 0
-	cluster_settle fencing-
+	cluster_settle "${power_used%% *}"
 	device=${power_used%% *}
-	power_up || cib_write crm_resource --cleanup --resource "fencing-$device" 2>&1
+	power_up || cib_write crm_resource --cleanup --resource "$device" 2>&1
 	until_settled 150 power_up || fail not-started "$device"
 }
 

@@ -151,6 +151,20 @@ status_jobs()
 	word_in "$update_state" 'none fetched' || row local update "$node_name"
 }
 
+# A release that is a minute late keeps the peer from writing, unless that node has cleared it at its start.
+status_reservations()
+{
+	local file when key device
+	[ ! -e /run/bascule/reserved/cut ] || row local guests-cut "$node_name"
+	set -- /var/lib/bascule/proof/barred-*
+	[ ! -e "$1" ] || [ -d /run/bascule-reserved ] || row local no-release "$node_name"
+	for file in /run/bascule/reserved/due-*; do
+		{ read -r when key device <"$file"; } 2>/dev/null && [ "$key" != any ] || continue
+		now_hundredths
+		[ $((hundredths / 100)) -lt $((${when%.*} + 60)) ] || row local still-reserved "$node_name" "$device"
+	done
+}
+
 # What threatens the daemons. An adopted cluster lacks the watchers of service/install, as does one before its apply.
 status_watchers()
 {
@@ -167,6 +181,7 @@ status_watchers()
 	no-record) row local no-record "$node_name" "${line#* }" ;;
 	no-devices) row local no-devices "$node_name" "${line#* }" ;;
 	esac
+	status_reservations
 	[ ! -e /run/bascule-watch-fencer/unconfigured ] || row local bare-fencer "$node_name"
 	# Corosync exits if it cannot store the number of a new ring.
 	[ ! -d /var/lib/corosync/ ] || [ -w /var/lib/corosync/ ] || row local read-only "$node_name"

@@ -1,4 +1,5 @@
-# The names of the networks by their use, the first of each: $heart, $lan, $san.
+# The names of the networks by their use, the first of each: $heart, $lan, $san; and $second, the last of these if it
+# carries a link of the cluster.
 partition_networks()
 {
 	heart=
@@ -13,6 +14,8 @@ partition_networks()
 	done <<-EOF
 	$networks
 	EOF
+	second=
+	[ -n "$heart" ] || second=${cluster_fallback:+$san}
 }
 
 # Adds one order and the one that takes it back.
@@ -35,7 +38,7 @@ partition_orders()
 	nodes)
 		for peer in $nodes_in; do
 			[ "$peer" != "$drill_node" ] || continue
-			for net in $heart $lan; do
+			for net in $heart $lan $second; do
 				partition_order part join "$drill_node $peer $net"
 			done
 		done
@@ -108,7 +111,7 @@ partition_predict()
 		}
 		drill_times "$drill_node"
 		value predict.detect $((token + consensus))
-		value predict.fence $((msgwait + 15000))
+		value predict.fence $((shot - delay + 10000))
 		predict_nothing
 		;;
 	*) predict_nothing ;;
@@ -145,7 +148,14 @@ partition_pair()
 	[ "$quorate$at" = yes ] || once settled
 }
 
-partition_tunnelled() { [ "$drill_variant" = heartbeat ] && [ -n "${cluster_fallback:-}" ]; }
+partition_tunnelled()
+{
+	partition_networks
+	case $drill_variant,${cluster_fallback:+tunnel},$second in
+	heartbeat,tunnel,* | clients,tunnel,?*) ;;
+	*) return 1 ;;
+	esac
+}
 
 partition_lock_all()
 {

@@ -12,10 +12,31 @@ level_installed()
 	EOF
 }
 
+# Sets $devices to those of $reserved_luns.
+level_luns()
+{
+	devices=
+	reservation_luns
+	for level_lun in $reserved_luns; do
+		lun_named "$level_lun" || return
+		devices=$devices${devices:+ }$dev
+	done
+}
+
+level_reserves()
+{
+	[ "$cluster_reserves" = yes ] || todo no-reservation || return
+	[ -x /usr/local/sbin/bascule-test-reservation ] && level_luns || todo no-program "$node_name" || return
+	# shellcheck disable=SC2086 # a list of devices
+	! reservation_obstacle $devices || todo bar-obstacle "$obstacle"
+}
+
 check()
 {
 	drill_entry && drill_all_live "$drill_node" || return
-	if [ "$drill_variant" != sbd ]; then
+	if [ "$drill_variant" = reservation ]; then
+		level_reserves || return
+	elif [ "$drill_variant" != sbd ]; then
 		power_devices "$drill_node" "$drill_variant" || todo no-level "$drill_node" "$drill_variant" || return
 		level_installed || return
 	fi
@@ -52,6 +73,27 @@ level_sbd()
 		fail lives "$drill_node" SBD || return
 	fi
 	[ $level_code -eq 0 ] || fail refuses "$drill_node" SBD
+}
+
+level_is_gone() { ! level_survived; }
+
+# The node records its results, as in cluster/reservation-test.
+level_reservation()
+{
+	level_luns || fail no-program "$node_name" || return
+	peer_ask "$drill_node" "/usr/local/sbin/bascule-test-reservation prove $node_name $devices"
+	for level_lun in $reserved_luns; do
+		level_result=${said%% *}
+		case $said in *"$bascule_newline"*) said=${said#*"$bascule_newline"} ;; *) said= ;; esac
+		[ "$level_result" != passed ] || continue
+		word_in "$level_result" 'unsupported no-reset not-barred locked-out not-released foreign not-ours' ||
+			level_result=silent
+		reservation_explain "$level_result" "$drill_node" "$level_lun"
+		fail not-barred "$drill_node" "$level_lun" || return
+	done
+	# shellcheck disable=SC2086 # a list of devices
+	/usr/local/sbin/bascule-fence-lun fence "$drill_node" $devices || fail refuses "$drill_node" "$node_name" || return
+	until_true 60 level_is_gone || fail lives "$drill_node" SBD
 }
 
 # ACTION: for all devices of the level, even if one fails.
@@ -93,7 +135,11 @@ apply()
 	until_moved power_idle "$drill_node" || fail not-empty "$drill_node" || return
 	peer_ask "$drill_node" '! pidof -s qemu-system-x86_64 qemu-kvm kvm && sync' ||
 		fail not-empty "$drill_node" || return
-	if [ "$drill_variant" = sbd ]; then level_sbd; else level_power; fi || return
+	case $drill_variant in
+	sbd) level_sbd ;;
+	reservation) level_reservation ;;
+	*) level_power ;;
+	esac || return
 	trap - EXIT
 }
 

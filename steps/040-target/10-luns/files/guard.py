@@ -189,6 +189,10 @@ def divide(config: Json, held: Json) -> None:
 
 
 def hold() -> None:
+    # LIO does not sync its reservations. After a power cut, rtslib would fail on a file that is empty.
+    for path in glob.glob(os.path.dirname(SAVED) + "/pr/aptpl_*"):
+        if not os.path.getsize(path):
+            os.remove(path)
     with locked():
         config = merged(read(SAVED), read(HELD))
         bad = problems(files(config))

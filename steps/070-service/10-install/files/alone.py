@@ -8,19 +8,16 @@ node records on the SBD devices that it runs alone before it gives that up, and 
 `claim` writes the record for an administrator who has confirmed that the peer is off.
 """
 import os
-import re
 import signal
-import subprocess
 import sys
 import time
 from collections.abc import Callable
-from xml.etree import ElementTree
 
 sys.path.insert(0, "/usr/local/lib/bascule-cluster")
 from cmap import Cmap  # noqa: E402
-from sbddisk import ALONE, COMMANDS, NO_RECORD, PAIRED, Disk, Round, paths_of  # noqa: E402
+from pair import Pair, Pacemaker, output  # noqa: E402
+from sbddisk import ALONE, COMMANDS, NO_RECORD, PAIRED, Disk, Round, sbd_devices  # noqa: E402
 
-SETTINGS = "/etc/default/sbd"
 STATE = "/run/bascule-alone/state"  # for `bascule status`
 BOOT_SECONDS = 300
 POLL_SECONDS, ASK_SECONDS, RETRY_SECONDS = 1, 4, 30
@@ -29,36 +26,10 @@ DEVICE_SECONDS, PING_SECONDS = 10, 900
 PEER_RAN, PEER_LIVES, NO_PEER_RECORD, NO_DEVICES = REFUSALS = ("peer-ran", "peer-lives", "no-record", "no-devices")
 
 
-def output(*command: str) -> str:
-    """Empty if the command fails."""
-    try:
-        return subprocess.run(command, capture_output=True, text=True, timeout=60, check=True).stdout
-    except subprocess.SubprocessError:
-        return ""
-
-
-def devices() -> list[str]:
-    with open(SETTINGS) as file:
-        return paths_of("".join(re.findall(r"""^SBD_DEVICE=["']?([^"'\n]*)""", file.read(), re.M)[-1:]))
-
-
 def sbd_watchers() -> dict[int, int]:
     """The process id of SBD's cluster watcher on each node, by node id."""
     rows = [line.split(";") for line in output("corosync-cpgtool", "-d", ";").splitlines()]
     return {int(row[2].split()[0]): int(row[1]) for row in rows if len(row) >= 3 and row[0].startswith("sbd:cluster")}
-
-
-class Pacemaker:
-    """What it knows now. All is false unless it answers and has a controller."""
-
-    def __init__(self, peer: str) -> None:
-        root = ElementTree.fromstring(output("crm_mon", "--output-as=xml") or "<none/>")
-        self.answers = root.find("summary/current_dc[@present='true']") is not None
-        self.quorate = root.find("summary/current_dc[@with_quorum='true']") is not None
-        self.halted = root.find("summary/cluster_options[@stop-all-resources='true']") is not None
-        self.peer_is_down = self.quorate and any(
-            node.get("name") == peer and {node.get(key) for key in ("online", "unclean", "pending")} == {"false"}
-            for node in root.iterfind("nodes/node"))
 
 
 class Node:
@@ -71,13 +42,12 @@ class Node:
         self.look()
 
     def look(self) -> None:
-        own = self.cmap.number("nodelist.local_node_pos")
-        self.is_pair = bool(self.cmap.number("runtime.votequorum.two_node")) and own < 2
-        self.name, self.peer = (self.cmap.text(f"nodelist.node.{at}.name") for at in (own, int(not own)))
-        self.id, peer_id = (self.cmap.number(f"nodelist.node.{at}.nodeid") for at in (own, int(not own)))
-        self.sees_peer = self.cmap.text(f"runtime.members.{peer_id}.status") == "joined"
-        self.peer_joins = self.cmap.number(f"runtime.members.{peer_id}.join_count")
-        self.paths = devices()
+        pair = Pair(self.cmap)
+        self.is_pair = bool(self.cmap.number("runtime.votequorum.two_node")) and pair.place < 2
+        self.name, self.peer, self.id = pair.name, pair.peer, pair.id
+        self.sees_peer = pair.sees_peer()
+        self.peer_joins = self.cmap.number(f"runtime.members.{pair.peer_id}.join_count")
+        self.paths = sbd_devices()
 
     def state_set(self, state: str) -> None:
         if state != self.state:

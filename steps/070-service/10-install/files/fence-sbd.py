@@ -12,7 +12,7 @@ import syslog
 import time
 
 sys.path.insert(0, "/usr/local/lib/bascule-cluster")
-from sbddisk import COMMANDS, Disk, Round, paths_of  # noqa: E402
+from sbddisk import Round, paths_of  # noqa: E402
 
 
 def tell(level: int, text: str) -> None:
@@ -32,23 +32,11 @@ def is_stored(attempt: Round, command: str, node: str) -> bool:
 
 
 def fence(command: str, node: str, paths: list[str]) -> bool:
-    def admit(disk: Disk) -> None:
-        if disk.runs_alone(node):
-            raise ValueError(f"{node} has recorded that it runs alone, and would not reset without its storage")
-
-    # A node that goes alone writes its record, and then reads its mailbox. So one of the two notices the other.
-    def deliver(disk: Disk) -> int:
-        disk.message_write(node, command)
-        if disk.message(node) != COMMANDS[command]:
-            raise ValueError("the message was not stored")
-        admit(disk)
-        return disk.msgwait
-
     # One message resets a node that reads it. If that did not count, no node would be left.
-    with Round(paths, admit) as attempt:
+    with Round(paths, lambda disk: disk.admit(node)) as attempt:
         if not is_stored(attempt, command, node):
             return False
-    with Round(paths, deliver) as attempt:
+    with Round(paths, lambda disk: disk.deliver(node, command)) as attempt:
         if not is_stored(attempt, command, node):
             return False
         msgwait = max(map(int, attempt.answers.values()))

@@ -5,23 +5,26 @@ of the owner's sector, so the node's record stands behind them: docs/dev/node.md
 """
 import mmap
 import os
+import re
 import select
 import signal
 import struct
 import time
 from collections.abc import Callable
 
+SETTINGS = "/etc/default/sbd"
 COMMANDS = {"test": 1, "reset": 2, "off": 3, "crashdump": 5}
 HEADER = struct.Struct(">8sBBxxI12xI")  # magic, version, slots, sector size, msgwait
 NAME_MAX = 63
 RECORD = slice(128, 192)
 NO_RECORD, PAIRED, ALONE = "", "bascule 1 paired", "bascule 1 alone"
+AT_ONCE = b"bascule at once"  # at the same place in a message: the LUNs are barred, so a sync would only hang
 
 
 class Disk:
-    def __init__(self, path: str, parent: int) -> None:
+    def __init__(self, path: str, parent: int, access: int = os.O_RDWR) -> None:
         self.parent = parent
-        self.device = os.open(path, os.O_RDWR | os.O_SYNC | os.O_DIRECT)
+        self.device = os.open(path, access | os.O_SYNC | os.O_DIRECT)
         self.size = 4096
         magic, version, slots, size, msgwait = HEADER.unpack_from(self.read(0))
         if (magic, version) != (b"SBD_SBD_", 2) or not 512 <= size <= 65536:
@@ -55,9 +58,9 @@ class Disk:
         """One of COMMANDS, or 0."""
         return self.read(self.owner(node) + 1)[0]
 
-    def message_write(self, node: str, command: str) -> None:
+    def message_write(self, node: str, command: str, note: bytes = b"") -> None:
         sender = os.uname().nodename.lower().encode()[:NAME_MAX]
-        self.write(self.owner(node) + 1, bytes([COMMANDS[command]]) + sender)
+        self.write(self.owner(node) + 1, (bytes([COMMANDS[command]]) + sender).ljust(RECORD.start, b"\0") + note)
 
     def record(self, node: str) -> str:
         return self.read(self.owner(node))[RECORD].rstrip(b"\0").decode("latin-1")
@@ -75,9 +78,27 @@ class Disk:
         """So may a node with the record of a later release."""
         return self.record(node) not in (NO_RECORD, PAIRED)
 
+    def admit(self, node: str) -> int:
+        """Returns msgwait, if a message would fence the node."""
+        if self.runs_alone(node):
+            raise ValueError(f"{node} has recorded that it runs alone, and would not reset without its storage")
+        return self.msgwait
+
+    def deliver(self, node: str, command: str, note: bytes = b"") -> int:
+        """A node that goes alone writes its record, and then reads its message. So one of the two notices the other."""
+        self.message_write(node, command, note)
+        if self.message(node) != COMMANDS[command]:
+            raise ValueError("the message was not stored")
+        return self.admit(node)
+
 
 def paths_of(devices: str) -> list[str]:
     return list(dict.fromkeys(devices.replace(";", " ").split()))
+
+
+def sbd_devices() -> list[str]:
+    with open(SETTINGS) as file:
+        return paths_of("".join(re.findall(r"""^SBD_DEVICE=["']?([^"'\n]*)""", file.read(), re.M)[-1:]))
 
 
 class Round:

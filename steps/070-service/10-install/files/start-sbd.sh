@@ -75,6 +75,11 @@ while :; do
 		report waiting $readable $needed
 		continue
 	fi
+	# A reservation that a fencing has left would keep SBD from writing.
+	for tested in /var/lib/bascule/proof/barred-*; do
+		[ ! -e "$tested" ] || /usr/local/sbin/bascule-reserved start
+		break
+	done
 	# shellcheck disable=SC2086 # a list of options
 	if /usr/sbin/sbd ${SBD_OPTS:-} -s 10 -p /run/sbd.pid watch; then
 		rm -f $run/state

@@ -1,10 +1,10 @@
 #!/bin/sh
-# Carries the heartbeat network's TCP connections (DLM, live migration) through a WireGuard tunnel on the LAN, to each
-# node that does not answer on that network. Pings and Corosync never take the tunnel, so they see the link as it is.
+# Carries the TCP connections of the cluster's first link (DLM, live migration) through a WireGuard tunnel on the second,
+# to each node that does not answer on the first. Pings and Corosync never take it, so they see the link as it is.
 #
 #	bascule-tunnel up|watch|down
 set -u
-# The first line is "OWN-ADDRESS SUBNET". Each other node has a line "HEARTBEAT-ADDRESS LAN-ADDRESS".
+# The first line is "OWN-ADDRESS SUBNET". Each other node has a line "FIRST-ADDRESS SECOND-ADDRESS".
 settings=/etc/bascule/tunnel
 secret=/etc/corosync/authkey
 device=bascule-hb
@@ -23,7 +23,7 @@ private_key()
 }
 
 # add|del: systemd-networkd removes all foreign rules and routes but the kernel's. The unreachable route keeps
-# plain text away from the default gateway when the heartbeat interface has lost its own route.
+# plain text away from the default gateway when the interface has lost its own route.
 routing()
 {
 	ip $family rule "$1" priority $number to "$subnet" ipproto tcp table $number protocol kernel
@@ -36,8 +36,8 @@ up()
 	[ -s $secret ]
 	ip link show $device >/dev/null 2>&1 || ip link add $device type wireguard
 	private_key "$own" | wg set $device listen-port $number private-key /dev/stdin
-	sed 1d $settings | while read -r peer lan; do
-		wg set $device peer "$(private_key "$peer" | wg pubkey)" allowed-ips "$peer" endpoint "$lan:$number" \
+	sed 1d $settings | while read -r peer second; do
+		wg set $device peer "$(private_key "$peer" | wg pubkey)" allowed-ips "$peer" endpoint "$second:$number" \
 			persistent-keepalive 25
 	done
 	# An interface without a carrier may lose its address, and the open connections need it.
@@ -83,7 +83,7 @@ follow()
 	[ $clean = 1 ] || return
 	ip route del "$peer" table $number
 	diverted="${diverted%" $peer "*} ${diverted#*" $peer "}"
-	echo "$peer answers again: its connections take the heartbeat network"
+	echo "$peer answers again: its connections take the first link"
 }
 
 case ${1:-} in

@@ -31,6 +31,8 @@ function resource_end(    state) {
 			print "recovers", id
 		if (moving != "" && !(id in watcher))
 			print "note", id, "holds-up"
+	} else if (agent == "stonith:fence_bascule") {
+		# It relies on SBD, so it does not count as a fence device.
 	} else if (agent ~ /^stonith:/ && copies && !failed) {
 		devices++
 	} else if (agent ~ /^stonith:/ && !failed) {
@@ -112,6 +114,9 @@ FILENAME == cib {
 		owner = ""
 	} else if ($1 == "<rsc_location" && get("id") ~ /^(cli-|bascule-move-)/) {
 		print "trouble", "constraint", get("id"), get("rsc"), get("role")
+	} else if ($1 == "<fencing-level") {
+		if (get("devices") == "fencing.reservation" && get("target") == self)
+			print "reservable"
 	} else if (/ id="bascule-guard[.]block[.]/) {
 		watcher[owner] = get("id")
 		sub(/.*[.]by[.]/, "", watcher[owner])
