@@ -71,7 +71,7 @@ case_bad_bmc()
 	bmcs_test
 	is 'no password is in the configuration' \
 		"$(on hv-1 'cibadmin --query; cat /etc/bascule/fence/*' | grep -c Practice)" 0
-	spared() { [ "$(on hv-1 'cibadmin --query -o resources' | grep -c "pcmk_delay_base.*$1:[1-9]")" = 3 ]; }
+	spared() { [ "$(on hv-1 'cibadmin --query -o resources' | grep -c "pcmk_delay_base.*$1:[1-9]")" = 4 ]; }
 	wants 'the delay has followed the guest on both levels' 60 spared "$(runs_on | tr -d ' ')"
 	on srv-clust 'systemctl stop bascule-bmc'
 	power_drill 'without it a power cut is borne all the same'
@@ -125,7 +125,7 @@ cables_pull()
 # A bond, VLANs, a second path and two more mailboxes come to the stopped cluster; then each cable is pulled.
 case_two_paths()
 {
-	sed '/^\[fence /,/^$/d' "$top_srcdir/etc/servers.ini" >"$file"
+	servers_file | sed '/^\[fence /,/^$/d' >"$file"
 	[ "${DOMAIN:-}" != none ] ||
 		sed -i -e '/^\[domain\]/,/^$/c [domain]\nmode = none\n' -e 's/^roles = dc /roles = /' "$file"
 	cluster apply --yes --only=machines/bonds >"$tmp/out" 2>&1
@@ -137,9 +137,9 @@ case_two_paths()
 	cables_pull
 }
 
-servers_file() { cat "$top_srcdir/etc/servers.ini"; }
+servers_file() { sed '/^token = /d' "$top_srcdir/etc/servers.ini"; }
 
-# The example as it is, in one apply.
+# The example in one apply, with the token of emulated machines.
 case_servers()
 {
 	own_cluster servers servers_file

@@ -526,7 +526,7 @@ done
 builds_its_own()
 {
 	case $1 in
-	attached | fast-timers | four-portals | new | release | runbook | servers | stock) ;;
+	attached | fast-timers | four-portals | new | release | runbook | servers | stock | two-networks) ;;
 	*) false ;;
 	esac
 }

@@ -1,0 +1,352 @@
+# Lab cases (see labcase.sh): two nodes fence by a reservation of the LUNs. They need no domain, and can follow
+# two-networks. ROUNDS=N: how many power cuts or splits.
+# shellcheck shell=sh disable=SC2154,SC2317,SC2016
+
+reserves() { [ "$(on hv-1 'cibadmin --query -o fencing-topology' | grep -c 'fencing[.]reservation')" = 2 ]; }
+vm_lun() { on "$1" 'findmnt -no SOURCE /vm'; }
+boot_of() { on "$1" 'cat /proc/sys/kernel/random/boot_id'; }
+fencing_log() { on "$1" 'journalctl -q -b -o short-precise -t bascule-fence-lun -t bascule-reserved -n 8' | sed 's/^/# /'; }
+
+keys_left()
+{
+	on "$1" 'for disk in /dev/sd?; do sg_persist -n --readonly -k $disk; done' | grep -c '^ *0x'
+}
+
+released() { [ "$(keys_left "$1")" = 0 ]; }
+
+# Each node has recorded that it is paired, and so can be fenced. $at and $peer follow the guest.
+pair_is_back()
+{
+	wants 'the cluster is whole' 600 whole
+	for node in hv-1 hv-2; do until_so 120 alone_is $node paired; done
+	counts 'the guest counts'
+	at=$(runs_on | tr -d ' ')
+	peer=$(other "$at")
+}
+
+short_token()
+{
+	grep -qx 'token = 3000' "$file" || {
+		sed -i 's/^token = .*/token = 3000/' "$file"
+		did 'the token is shortened' cluster apply --yes --only=service/install,cluster/create
+	}
+	is 'the token is 3 s' "$(token_in_use)" 3000
+}
+
+# ---- power cuts ----
+
+# A guest's clock is of no use, so the admin host dates the survivor's lines as they arrive.
+survivor_follow()
+{
+	: >"$tmp/followed"
+	setsid sh -c '"$@" 2>/dev/null </dev/null | while IFS= read -r line; do echo "$(date +%s.%N) $line"; done' follow \
+		"$BASCULE" lab ssh "$peer" 'journalctl -f -n 1 -o cat -t corosync -t pacemaker-controld -t pacemaker-fenced \
+			-t bascule-fence-lun' >>"$tmp/followed" 9>&- &
+	follower=$!
+	until_so 60 test -s "$tmp/followed"
+}
+
+start_is_ordered() { grep -q 'Initiating start operation vm-seven' "$tmp/followed"; }
+
+# cuts_time NAME ROUNDS: cuts the power of the guest's node, and adds the seconds until its start is ordered to $tmp/NAME.
+cuts_time()
+{
+	: >"$tmp/$1"
+	for round in $(seq "$2"); do
+		until_so 60 on "$at" "cibadmin --query -o resources | grep -q 'fencing-delay.*$at:[1-9]'"
+		survivor_follow
+		cut_boot=$(boot_of "$peer")
+		cut_at=$(date +%s.%N)
+		lab power "$at" off
+		wants "cut $round: $peer starts the guest" 300 start_is_ordered
+		kill -TERM -$follower
+		awk -v cut="$cut_at" -v times="$tmp/$1" '
+			function note(what) { if (!(what in seen)) printf "%s %s %.1f s", n++ ? "," : "#", what, $1 - cut; seen[what] }
+			$1 < cut { next }
+			/A new membership/ { note("lost") }
+			/wants to fence/ { note("asked") }
+			/Operation .reboot. targeting .*: OK/ { note("fenced") }
+			/Initiating start operation vm-seven/ && !("ordered" in seen) { note("ordered"); print $1 - cut >>times }
+			END { print "" }' "$tmp/followed"
+		[ -z "${LOGS:-}" ] || cp "$tmp/followed" "$LOGS/$1-$round"
+		lab power "$at" on
+		is 'the survivor has not restarted' "$(boot_of "$peer")" "$cut_boot"
+		pair_is_back
+	done
+}
+
+# NAME: sets $median.
+cuts_tell()
+{
+	median=$(sort -n "$tmp/$1" | awk '{ at[NR] = $1 } END { printf "%.1f", (at[int((NR + 1) / 2)] + at[int(NR / 2) + 1]) / 2 }')
+	echo "# $1: median $median s of $(sort -n "$tmp/$1" | xargs printf '%.1f ')"
+}
+
+case_reserved_cuts()
+{
+	short_token
+	wants 'the cluster fences by reservation' 0 reserves
+	cuts_time reservation "${ROUNDS:-10}"
+	cuts_tell reservation
+	is 'no key is left' "$(keys_left "$at")" 0
+}
+
+# For `make bench-failover`.
+case_failover_times()
+{
+	case_reserved_cuts
+	fast=$median
+	sed -i 's/^\[cluster\]$/&\nreservation = no/' "$file"
+	did 'the level is turned off' cluster apply --yes --only=cluster/power
+	is 'it is gone' "$(on hv-1 'cibadmin --query -o configuration' | grep -c reservation)" 0
+	cuts_time sbd "${SBD_ROUNDS:-3}"
+	cuts_tell sbd
+	echo "# SBD alone takes $(awk "BEGIN { printf \"%.1f\", $median / $fast }") times as long"
+	sed -i '/^reservation = no/d' "$file"
+	did 'the level is turned on again, without a drill' cluster apply --yes --only=cluster/power
+	wants 'it is back' 0 reserves
+}
+
+# ---- splits ----
+
+# off|on
+split_links()
+{
+	for network in enterprise $(if grep -q '^use = heartbeat' "$file"; then echo heartbeat; else echo storage; fi); do
+		lab cut --between hv-1 hv-2 "$network" "$1" >/dev/null
+	done
+}
+
+split_writers()
+{
+	split_lun=$(vm_lun hv-1)
+	lab ssh hv-1 "python3 -IS - $split_lun 5 6" <"$top_srcdir/tests/lab/splitwriter.py" >"$tmp/hv-1.wrote" 2>&1 9>&- &
+	writers=$!
+	lab ssh hv-2 "python3 -IS - $(vm_lun hv-2) 6 5" <"$top_srcdir/tests/lab/splitwriter.py" >"$tmp/hv-2.wrote" 2>&1 9>&- &
+	writers="$writers $!"
+	for node in hv-1 hv-2; do until_so 60 grep -q writing "$tmp/$node.wrote"; done
+}
+
+split_is_won() { grep -q '^won' "$tmp/hv-1.wrote" "$tmp/hv-2.wrote"; }
+
+# split_once NAME [COMMAND]: sets $winner and $loser. COMMAND runs as soon as the links are cut.
+split_once()
+{
+	split_boots=$(boots)
+	split_writers
+	split_links off
+	${2:-:}
+	wants "$1: one node has won" 120 split_is_won
+	winner=hv-1
+	grep -q '^won' "$tmp/hv-1.wrote" || winner=hv-2
+	loser=$(other $winner)
+	is "$winner alone has won, without an error, and $loser has written nothing since" \
+		"$(xargs <"$tmp/$winner.wrote") $(grep -c '^won' "$tmp/$loser.wrote")" \
+		'writing won: the other node has written nothing 0'
+	# shellcheck disable=SC2086 # a list of process ids
+	kill $writers 2>/dev/null
+}
+
+# The loser is still in its start delay.
+split_end()
+{
+	split_links on
+	pair_is_back
+	is 'only the loser has restarted' "$(for boot in $(boots); do
+		case $split_boots in *"$boot"*) echo same ;; *) echo new ;; esac
+	done | xargs)" "$(if [ "$winner" = hv-1 ]; then echo same new; else echo new same; fi)"
+}
+
+no_head_start()
+{
+	on hv-1 "cibadmin --delete --force --xpath \"//primitive[@id='fencing.reservation']//nvpair[@name='pcmk_delay_base']\""
+}
+
+case_splits()
+{
+	short_token
+	wants 'the cluster fences by reservation' 0 reserves
+	no_head_start
+	for round in $(seq "${ROUNDS:-20}"); do
+		split_once "split $round"
+		split_end
+	done
+	is 'no key is left' "$(keys_left "$at")" 0
+	did 'the head start is restored' cluster apply --yes --only=cluster/power
+}
+
+# ---- faults ----
+
+# deaf STOP|CONT NODE…: neither SBD nor bascule-reserved reads the node's message.
+deaf()
+{
+	deaf_signal=$1
+	shift
+	for node; do
+		on "$node" "for pid in \$(pgrep -f '^sbd: watcher: /dev|bascule-reserved [w]atch'); do
+			! ls -l /proc/\$pid/fd | grep -q ' /dev/\(sd\|dm-\)' && ! grep -q '^sbd' /proc/\$pid/cmdline ||
+				kill -$deaf_signal \$pid; done"
+	done
+}
+
+loser_is_deaf() { deaf STOP "$at"; }
+
+# The guest's node loses, and lives on until its watchdog fires.
+case_deaf_loser()
+{
+	short_token
+	on hv-1 "crm_resource -r fencing.reservation -p pcmk_delay_base -v '$at:0s;$peer:9s'"
+	setsid "$BASCULE" lab ssh "$at" 'journalctl -f -n 0 -o cat -u bascule-reserved' >"$tmp/cut" 2>&1 </dev/null 9>&- &
+	follower=$!
+	split_once 'a deaf loser' loser_is_deaf
+	kill -TERM -$follower
+	is "it is the guest's node" "$loser" "$at"
+	says 'its writes were refused' 'refused: Invalid exchange' "$tmp/$loser.wrote"
+	says 'it had disconnected its guest' 'guests are disconnected' "$tmp/cut"
+	echo "# $(grep -c refused "$tmp/$loser.wrote") writes were refused"
+	until_so 90 loser_has_reset
+	split_end
+	did 'the head start is restored' cluster apply --yes --only=cluster/power
+}
+
+loser_has_reset() { loser_boot=$(timeout 10 "$BASCULE" lab ssh "$loser" 'cat /proc/sys/kernel/random/boot_id' 2>&1 </dev/null) &&
+	[ "${split_boots#*"$loser_boot"}" = "$split_boots" ]; }
+
+# The guest's node freezes, and wakes when the start of the copy is ordered. The copy needs far longer to boot, so
+# all answers in the next seconds are the old guest's.
+case_woken()
+{
+	short_token
+	survivor_follow
+	split_boots=$(boots) winner=$peer
+	woken_pid=$(qemu_of "$at")
+	kill -STOP "$woken_pid"
+	wants "$peer starts the guest" 120 start_is_ordered
+	kill -TERM -$follower
+	on srv-clust 'fping -c 160 -p 50 -t 50 192.168.1.222 2>&1' >"$tmp/pings" &
+	until_so 20 test -s "$tmp/pings"
+	kill -CONT "$woken_pid"
+	wait $!
+	echo "# the old guest answered $(grep -c ' bytes, ' "$tmp/pings") of 160 pings, which were 50 ms apart"
+	is 'it has fallen silent' "$(grep ': \[' "$tmp/pings" | tail -n 40 | grep -c ' bytes, ')" 0
+	split_end
+}
+
+# agent_trap NODE PATTERN COMMAND: runs once, after the agent's first call of sg3_utils that matches.
+agent_trap()
+{
+	lab ssh "$1" 'cat >/usr/local/sbin/sg_persist && chmod 755 /usr/local/sbin/sg_persist &&
+		ln -sf sg_persist /usr/local/sbin/sg_reset && : >/run/trap' <<-EOF
+	#!/bin/sh
+	/usr/bin/\${0##*/} "\$@"
+	code=\$?
+	case "\${0##*/} \$*" in
+	$2) ! rm /run/trap 2>/dev/null || { rm /usr/local/sbin/sg_persist /usr/local/sbin/sg_reset; $3; } ;;
+	esac
+	exit \$code
+	EOF
+}
+
+# Prints the moments after the arbitration, after the message, and after the reservation of the VMs' LUN.
+agent_moments() { echo '*--reserve*' "*--register*$(vm_lun "$1")" 'sg_reset*'; }
+
+case_agent_killed()
+{
+	short_token
+	for step in 1 2 3; do
+		agent_trap "$peer" "$(agent_moments "$peer" | cut -d ' ' -f $step)" 'kill -KILL $PPID'
+		split_boots=$(boots) winner=$peer
+		lab power "$at" off
+		wants "after step $step, SBD fences instead, and the guest runs on $peer" 300 moved_to "$peer"
+		is 'the agent was killed' "$(on "$peer" 'ls /run/trap')" ''
+		lab power "$at" on
+		wants 'the LUNs are released' 120 released "$peer"
+		split_end
+	done
+}
+
+is_off() { ! qemu_of "$1" >/dev/null; }
+
+# The winner of a split loses its power. After step 1 the loser takes over; later, both have to boot.
+case_winner_lost()
+{
+	short_token
+	for step in 1 2 3; do
+		until_so 60 on "$at" "cibadmin --query -o resources | grep -q 'reservation.*delay_base.*$at:[1-9]'"
+		agent_trap "$at" "$(agent_moments "$at" | cut -d ' ' -f $step)" 'sync -f /usr; echo o >/proc/sysrq-trigger; sleep 30'
+		on "$at" "crm_resource -r fencing.reservation -p pcmk_delay_base -v '$at:4s;$peer:0s'"
+		split_links off
+		wants "$at has lost its power after step $step" 120 is_off "$at"
+		[ $step != 1 ] || wants "$peer takes over" 300 moved_to "$peer"
+		split_links on
+		lab power "$at" on
+		pair_is_back
+		is 'no key is left' "$(keys_left "$at")" 0
+	done
+	did 'the head start is restored' cluster apply --yes --only=cluster/power
+}
+
+conflicts() { on "$peer" dmesg | grep -c 'reservation conflict error\|critical nexus error'; }
+
+# before_release NAME COMMAND: runs between a fencing and its release.
+before_release()
+{
+	split_boots=$(boots) winner=$peer refused=$(conflicts)
+	survivor_follow
+	lab power "$at" off
+	wants "$peer has fenced $at" 120 grep -q 'is fenced: it has' "$tmp/followed"
+	kill -TERM -$follower
+	$2
+	counts "$1: the guest counts on $peer"
+	wants 'the LUNs are released' 120 released "$peer"
+	is 'no write of the survivor was refused' "$(conflicts)" "$refused"
+	lab power "$at" on
+	split_end
+}
+
+target_restart() { lab power srv-clust off && lab power srv-clust on && count_start "$peer"; }
+
+case_target_restart()
+{
+	short_token
+	before_release 'the target has lost its power' target_restart
+	count_start
+}
+
+# As on a cluster that was built before this level existed.
+case_reservation_drill()
+{
+	on "$at" 'rm /var/lib/bascule/proof/barred-*'
+	on "$peer" 'rm /var/lib/bascule/proof/barred-*'
+	no_level() { ! reserves; }
+	wants 'without the proofs, the nodes turn the level off' 60 no_level
+	did 'apply leaves it off' cluster apply --yes --only=cluster/reservation-test,cluster/power
+	said 'and names the drill' "fence:reservation --node=$at"
+	is 'it is off' "$(reserves && echo on)" ''
+	unharmed
+	for node in $peer $at; do
+		reset_drill fence:reservation "$node"
+		pair_is_back
+	done
+	did 'apply turns it on' cluster apply --yes --only=cluster/reservation-test,cluster/power
+	wants 'it is on' 0 reserves
+}
+
+# tgt serves one more LUN, beside LIO.
+case_tgt()
+{
+	did 'tgt serves a LUN' on srv-clust 'DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends tgt
+		systemctl disable --now tgt; truncate -s 1G /srv/tgt.img
+		systemd-run --unit=lab-tgt tgtd -f --iscsi portal=10.10.20.100:3261
+		until tgtadm --op show --mode system >/dev/null 2>&1; do sleep 1; done
+		tgtadm --op new --mode target --tid 1 -T iqn.2026-11.lan.cluster:tgt &&
+		tgtadm --op new --mode logicalunit --tid 1 --lun 1 -b /srv/tgt.img && tgtadm --op bind --mode target --tid 1 -I ALL'
+	printf '%s\n' '' '[target tgt]' 'kind = nas' 'iqn = iqn.2026-11.lan.cluster:tgt' 'portal = 10.10.20.100' \
+		'port = 3261' 'probe_via = hv-1' 'cache = safe' '' '[lun more]' 'target = tgt' 'number = 1' 'size = 1 GiB' >>"$file"
+	did 'the cluster gets it' cluster apply --yes
+	said 'apply says why the level is off' 'more refuses SCSI-3 reservations that survive a power loss'
+	is 'it is off' "$(on hv-1 'cibadmin --query -o configuration' | grep -c reservation)" 0
+	is 'no key is left' "$(keys_left "$at")" 0
+	unharmed
+	guest_never_restarted
+}
