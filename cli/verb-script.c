@@ -112,9 +112,10 @@ script_run(struct session *s, const struct options *o)
 		s->ws.model.cluster.platform = (enum platform)o->platform;
 	int code = session_plan(s, plan);
 	const struct step *step = code ? NULL : catalog_step(s->ws.catalog, w.step);
+	/* A new plan reads the catalog again, which frees `step`. */
 	if (step && step->kind == KIND_DRILL)
 		code = session_plan(s, OPEN_DRILL_PLAN);
-	if (step && step->kind == KIND_ACTION)
+	else if (step && step->kind == KIND_ACTION)
 		code = action_plan(s);
 	return code ? code : scripts_print(s, &w);
 }
