@@ -366,7 +366,7 @@ drill_delay()
 drill_fence()
 {
 	drill_fence_by_reset "$1"
-	[ "${drill_variant:-}" != agent ] && cib_find "//fencing-level[@devices='fencing.reservation']" || return 0
+	[ "${switched_off:-}" != yes ] && cib_find "//fencing-level[@devices='fencing.reservation']" || return 0
 	drill_delay "$1" fencing.reservation
 	shot=$((delay + 3000))
 	late=$((late + delay + 12000))

@@ -76,7 +76,7 @@ def devices(count, own="paired", peer="paired"):
         disk.write_bytes((b"SBD_SBD_" + struct.pack(">BB2x5I", 2, 255, 512, 15, 2, 1, 30)).ljust(511 * 512, b"\0"))
     for node, text in ("hv-1", own), ("hv-2", peer):
         put(OWNERS[node], (b"\1" + node.encode()).ljust(128, b"\0") + (text and f"bascule 1 {text}").encode())
-    Path(alone.SETTINGS).write_text('SBD_DEVICE="%s"\n' % ";".join(map(str, disks)))
+    Path(sys.modules["sbddisk"].SETTINGS).write_text('SBD_DEVICE="%s"\n' % ";".join(map(str, disks)))
 
 
 def run(seconds=10, **changes):
@@ -211,6 +211,7 @@ def claim_fails():
 
 
 alone.Cmap, alone.output, os.kill, time.sleep = Cmap, output, kill, sleep
+sys.modules["pair"].output = output
 alone.time = types.SimpleNamespace(monotonic=lambda: world.now, sleep=sleep)
 signal.alarm(300)
 for path in alone.SETTINGS, alone.STATE:

@@ -8,6 +8,7 @@ check()
 			return 7
 		fi
 		[ "$drill_node" = "$node_name" ] || value drill.on "$node_name"
+		switched_off=yes
 	else
 		value deed.by "$drill_variant"
 		value deed.orders "off $drill_node"
