@@ -192,7 +192,8 @@ isolation_cuts_nobody()
 
 isolation_open_lan()
 {
-	! file_has $isolation_file bascule-lan || run nft 'table bridge bascule-lan; delete table bridge bascule-lan'
+	! file_has $isolation_file 'table bridge bascule-lan' ||
+		run nft 'table bridge bascule-lan; delete table bridge bascule-lan'
 }
 
 # The hook 10-vlan loads that table, but `nft flush ruleset` removes it.

@@ -14,7 +14,7 @@ check()
 	wg show $tunnel_device peers >/dev/null 2>&1 || todo no-tunnel "$node_name" || return
 	! until_true 6 tunnel_answers || return 0
 	# With a second link but no tunnel, the loss of the LAN would freeze GFS2 instead of getting a node fenced.
-	node_link "$node_name" heartbeat || file_has $corosync_conf ring1_addr: ||
+	node_link "$node_name" heartbeat || grep -qs ring1_addr: $corosync_conf ||
 		until_true 30 tunnel_answers || fail needed "$node_name" "$silent" || return
 	[ -z "$silent" ] || warn silent "$node_name" "$silent"
 }
