@@ -49,7 +49,7 @@ EVIDENCE = {
     'snapshots': ('snapshot*', 'snapshot-round clone', 'use'),
     "the cockpit's VM panels": ('', '', ''),
     "the wizard's Build": ('', '', ''),
-    'heartbeat fallback': ('heartbeat', 'heartbeat-down', ''),
+    'fallback tunnel': ('heartbeat', 'heartbeat-down', ''),
     '[changes with `virsh`]': ('overlay overlay-failover', 'overlay overlay-failover', ''),
     'a power cut of a target': ('write-cache write-cache-12', '', ''),
     'placement wishes': ('', '', 'update'),
