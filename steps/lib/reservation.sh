@@ -46,7 +46,7 @@ reservation_explain()
 # "-" if the cluster does not have two nodes.
 reservation_obstacle()
 {
-	obstacle=$(/usr/local/sbin/bascule-fence-lun obstacle "$@") || obstacle=-
+	obstacle=$(/usr/local/sbin/bascule-reserved obstacle "$@") || obstacle=-
 	obstacle=${obstacle#* }
 	[ -n "$obstacle" ]
 }

@@ -5,7 +5,6 @@
 reserves() { [ "$(on hv-1 'cibadmin --query -o fencing-topology' | grep -c 'fencing[.]reservation')" = 2 ]; }
 vm_lun() { on "$1" 'findmnt -no SOURCE /vm'; }
 boot_of() { on "$1" 'cat /proc/sys/kernel/random/boot_id'; }
-fencing_log() { on "$1" 'journalctl -q -b -o short-precise -t bascule-fence-lun -t bascule-reserved -n 8' | sed 's/^/# /'; }
 
 keys_left()
 {
@@ -41,7 +40,7 @@ survivor_follow()
 	: >"$tmp/followed"
 	setsid sh -c '"$@" 2>/dev/null </dev/null | while IFS= read -r line; do echo "$(date +%s.%N) $line"; done' follow \
 		"$BASCULE" lab ssh "$peer" 'journalctl -f -n 1 -o cat -t corosync -t pacemaker-controld -t pacemaker-fenced \
-			-t bascule-fence-lun' >>"$tmp/followed" 9>&- &
+			-t bascule-reserved' >>"$tmp/followed" 9>&- &
 	follower=$!
 	until_so 60 test -s "$tmp/followed"
 }
@@ -232,33 +231,29 @@ case_woken()
 	split_end
 }
 
-# agent_trap NODE PATTERN COMMAND: runs once, after the agent's first call of sg3_utils that matches.
+# agent_trap NODE STEP COMMAND: runs once, in the fencing process. The steps are 1, the arbitration; 2, the message; and
+# 3, the reservation of the VMs' LUN.
 agent_trap()
 {
-	lab ssh "$1" 'cat >/usr/local/sbin/sg_persist && chmod 755 /usr/local/sbin/sg_persist &&
-		ln -sf sg_persist /usr/local/sbin/sg_reset && : >/run/trap' <<-EOF
-	#!/bin/sh
-	/usr/bin/\${0##*/} "\$@"
-	code=\$?
-	case "\${0##*/} \$*" in
-	$2) ! rm /run/trap 2>/dev/null || { rm /usr/local/sbin/sg_persist /usr/local/sbin/sg_reset; $3; } ;;
-	esac
-	exit \$code
+	trap_line=$(echo 'Only a node that is sure,luns. proofs =,lunbar.write.lunbar.WON' | cut -d , -f "$2")
+	lab ssh "$1" 'cat >/run/trap.sh' <<-EOF
+	cd /usr/local/lib/bascule-cluster && mv lunfence.py.kept lunfence.py && sync -f . && rm /run/trap.sh || exit 0
+	$3
 	EOF
+	on "$1" "cd /usr/local/lib/bascule-cluster && cp lunfence.py lunfence.py.kept &&
+		sed -i '/$trap_line/i\        os.system(\". /run/trap.sh\")' lunfence.py && systemctl restart bascule-reserved"
+	until_so 60 on "$1" 'test -p /run/bascule-reserved/reply'
 }
-
-# Prints the moments after the arbitration, after the message, and after the reservation of the VMs' LUN.
-agent_moments() { echo '*--reserve*' "*--register*$(vm_lun "$1")" 'sg_reset*'; }
 
 case_agent_killed()
 {
 	short_token
 	for step in 1 2 3; do
-		agent_trap "$peer" "$(agent_moments "$peer" | cut -d ' ' -f $step)" 'kill -KILL $PPID'
+		agent_trap "$peer" $step 'systemctl kill -s KILL bascule-reserved'
 		split_boots=$(boots) winner=$peer
 		lab power "$at" off
 		wants "after step $step, SBD fences instead, and the guest runs on $peer" 300 moved_to "$peer"
-		is 'the agent was killed' "$(on "$peer" 'ls /run/trap')" ''
+		is 'the agent was killed' "$(on "$peer" 'ls /run/trap.sh')" ''
 		lab power "$at" on
 		wants 'the LUNs are released' 120 released "$peer"
 		split_end
@@ -273,7 +268,7 @@ case_winner_lost()
 	short_token
 	for step in 1 2 3; do
 		until_so 60 on "$at" "cibadmin --query -o resources | grep -q 'reservation.*delay_base.*$at:[1-9]'"
-		agent_trap "$at" "$(agent_moments "$at" | cut -d ' ' -f $step)" 'sync -f /usr; echo o >/proc/sysrq-trigger; sleep 30'
+		agent_trap "$at" $step 'echo o >/proc/sysrq-trigger; sleep 30'
 		on "$at" "crm_resource -r fencing.reservation -p pcmk_delay_base -v '$at:4s;$peer:0s'"
 		split_links off
 		wants "$at has lost its power after step $step" 120 is_off "$at"

@@ -1,6 +1,7 @@
 """reservation.py ROOT SCENARIO: runs the programs that fence by reservation, as installed below ROOT, on hv-1. Files are
-the disks, and a model of a target stands for sg3_utils. Time passes when a program sleeps. Prints what has happened."""
+the disks, and a model of a target answers SG_IO. Time passes when a program sleeps. Prints what has happened."""
 import contextlib
+import ctypes
 import errno
 import io
 import os
@@ -8,7 +9,6 @@ import shutil
 import struct
 import subprocess
 import sys
-import syslog
 import time
 import types
 from pathlib import Path
@@ -32,11 +32,11 @@ def sleep(seconds):
         seen.append("lost")
     world.now += seconds
     if world.now > 1100:
-        raise TimeoutError
+        raise Hangs
 
 
-agent, service, proof = map(load, ("fence-lun", "reserved", "test-reservation"))
-lunbar, sbddisk = sys.modules["lunbar"], sys.modules["sbddisk"]
+service, proof = map(load, ("reserved", "test-reservation"))
+lunbar, lunfence, sbddisk, scsi = map(sys.modules.get, ("lunbar", "lunfence", "sbddisk", "scsi"))
 ARBITER, LUN = str(DEV / "wwn-quorum"), str(DEV / "wwn-vm")
 PEER_KEY, OWN_MESSAGE, PEER_MESSAGE = "0xba5c000000000002", 2 * 512, 4 * 512
 
@@ -52,54 +52,87 @@ class Target:
             return who not in self.keys
         return not self.holder or who in self.keys or "ignores" in world.faults
 
-    def answer(self, who, words):
-        key = "".join(word.partition("=")[2] for word in words if word.startswith(("--param-rk", "--param-sark")))
-        if "sg_inq" in words:
-            return 0, f" Product revision level: {world.revision}\n"
-        if "sg_reset" in words:
-            if "forgets" in world.faults and who[0] == "hv-1":
-                self.holder = None
-            return "no-reset" in world.faults, ""
-        if "no-pr" in world.faults or "no-aptpl" in world.faults and "--param-aptpl" in words:
-            return 5, ""
-        if "--read-keys" in words:
-            return 0, "  PR generation=0x3, keys follow:\n" + "".join(f"    {one}\n" for one in self.keys.values())
-        if "--read-reservation" in words:
-            return 0, f"    Key={self.keys[self.holder]}\n" if self.holder else "NO reservation held\n"
-        if "--register-ignore" in words:
+    def reset(self, who):
+        if "no-reset" in world.faults:
+            raise OSError(errno.EIO, "not reset")
+        if "forgets" in world.faults and who[0] == "hv-1":
+            self.holder = None
+
+    def answer(self, who, block, data):
+        """Returns the status, the sense key and the data."""
+        def listed(keys):
+            return 0, 0, struct.pack(">II", 3, 8 * len(keys)) + b"".join(int(one, 16).to_bytes(8) for one in keys)
+
+        if block[0] == 0x12:
+            return 0, 0, bytes(32) + world.revision.encode().ljust(4)
+        if "no-pr" in world.faults or "no-aptpl" in world.faults and block[0] == 0x5F and data[20]:
+            return 2, 5, b""
+        if block[0] == 0x5E:
+            return listed(self.keys.values() if not block[1] else [self.keys[self.holder], "0x5"] if self.holder else [])
+        if block[1] == 6:
             if "no-sdc" in world.faults and who[1] == "sdc":
-                return 99, ""
-            self.keys[who] = key
-            return 0, ""
-        if self.keys.get(who) != key or "--reserve" in words and self.holder not in (None, who):
-            return (0 if "shares" in world.faults else 24), ""
-        if "--reserve" in words:
+                return 2, 4, b""
+            self.keys[who] = "0x" + data[8:16].hex()
+        elif self.keys.get(who) != "0x" + data[:8].hex() or block[1] == 1 and self.holder not in (None, who):
+            return (0 if "shares" in world.faults else 0x18), 0, b""
+        elif block[1:3] == b"\1\5":
             self.holder = who
             seen.append(f"reserve-{self.name}({pill()})")
-        elif "sticks" not in world.faults:
+        elif block[1] == 3 and "sticks" not in world.faults:
             self.keys, self.holder = {}, None
-        return 0, ""
+        return 0, 0, b""
 
 
 TARGETS = {"sda": Target("quorum"), "sdb": (vm := Target("vm")), "sdc": vm}
 attentions = {"sda", "sdb", "sdc"}
 
 
-class Child:
-    def __init__(self, words, **_):
-        self.words, self.path = words, os.path.basename(words[-1])
+class Hangs(Exception):
+    pass
 
-    def communicate(self, timeout):
-        if f"silent-{self.path}" in world.faults:
-            world.now += timeout
-            raise subprocess.TimeoutExpired(self.words, timeout)
-        self.returncode, text = (6, "") if self.path in attentions else \
-            TARGETS[self.path].answer((world.node, self.path), self.words)
-        attentions.discard(self.path)
-        return text.encode(), b""
 
-    def kill(self):
-        pass
+def control(path, request, argument):
+    name = os.path.basename(path)
+    if f"silent-{name}" in world.faults:
+        raise Hangs
+    if request == scsi.SG_SCSI_RESET:
+        return TARGETS[name].reset((world.node, name))
+    header = list(scsi.HEADER.unpack(argument))
+    block, data = ctypes.string_at(header[7], header[2]), ctypes.string_at(header[6], header[5])
+    header[13], key, data = (2, 6, b"") if name in attentions else TARGETS[name].answer((world.node, name), block, data)
+    attentions.discard(name)
+    ctypes.memmove(header[6], data, len(data))
+    ctypes.memmove(header[8], bytes([0x70, 0, key]), 3)
+    return scsi.HEADER.pack(*header)
+
+
+def bounded(task, seconds):
+    """The target's state has to stay in this process."""
+    try:
+        return str(task())
+    except Hangs:
+        world.now += seconds
+        raise scsi.Refusal("silent", "the storage does not answer") from None
+
+
+def really_bounded():
+    for task in lambda: 7, lambda: os.read(os.pipe()[0], 1), lambda: scsi.holder("sda"):
+        world.faults = {"no-pr"}
+        try:
+            seen.append(REALLY_BOUNDED(task, 0.2 if seen == ["7"] else 60))
+        except scsi.Refusal as refusal:
+            seen.append(refusal.why)
+
+
+def served():
+    """The first request is that of an agent that has been killed."""
+    requests, replies = os.pipe(), os.pipe()
+    os.write(requests[1], f"{2 ** 22 + 1} hv-2 {ARBITER} {LUN}\n7 hv-2 {ARBITER} {LUN}\n".encode())
+    os.close(requests[1])
+    put(ROOT / "proc/7/stat", "")
+    service.tell = lambda text: None
+    list(service.serve(requests[0], replies[1]))
+    seen.append(os.read(replies[0], 18).decode())
 
 
 def pwrite(handle, page, offset, real=os.pwrite):
@@ -183,11 +216,10 @@ def reserved_by_peer(name):
 
 def fence(victim="hv-2"):
     began = world.now
-    with contextlib.redirect_stdout(io.StringIO()):
-        try:
-            result = "fenced" if agent.fence(victim, ARBITER, [LUN]) else "fails"
-        except TimeoutError:
-            result = "waits"
+    try:
+        result = "fenced" if lunfence.fence(victim, ARBITER, [LUN], lambda: True)[0] else "fails"
+    except Hangs:
+        result = "waits"
     seen.append(f"{result}@{world.now - began:.0f}" if result != "waits" else result)
 
 
@@ -239,7 +271,7 @@ def stalled_release():
 def obstacle(**changes):
     cib(**changes)
     sys.argv[1:] = ["obstacle", LUN]
-    agent.main()
+    service.main()
     fence()
 
 
@@ -266,7 +298,7 @@ def late_lun():
 
 
 def foreign_start():
-    vm.keys[("other", "sdb")] = "0x1234"
+    vm.keys[("other", "sdb")] = "0x0000000000001234"
     service.start()
 
 
@@ -334,7 +366,8 @@ def proved(*faults):
 
 AT_ONCE = b"\2hv-2".ljust(128, b"\0") + sbddisk.AT_ONCE
 time.monotonic, time.sleep, os.pwrite = lambda: world.now, sleep, pwrite
-subprocess.Popen, subprocess.run, syslog.syslog = Child, run, lambda *_: None
+REALLY_BOUNDED = lunbar.bounded
+scsi.control, subprocess.run, lunbar.bounded, lunfence.bounded = control, run, bounded, bounded
 build()
 exec(sys.argv[2])
 print(*seen, "|", pill(), held(TARGETS["sda"]), held(vm))

@@ -4,8 +4,8 @@ install_list=/etc/bascule/storage
 install_plugin=/usr/lib/stonith/plugins/external/sbd
 install_modules=/usr/local/lib/bascule-cluster
 # The modules come before the programs that import them.
-install_programs='cmap.py pair.py sbddisk.py lunbar.py lib/handover.py
-	reserved.py reserved.service fence-lun.py fence-agent.sh test-reservation.py mount-gfs2.sh
+install_programs='cmap.py pair.py sbddisk.py scsi.py lunbar.py lunfence.py lib/handover.py
+	reserved.py reserved.service fence-agent.sh test-reservation.py mount-gfs2.sh
 	connect.sh start-sbd.sh fence-sbd.py drain.py
 	dlm-guard.py dlm-guard.service alone.py alone.service
 	watch-fencer.sh watch-fencer.service corosync-failed.sh corosync-failed@.service'
@@ -125,7 +125,9 @@ install_place()
 {
 	step_text "$1"
 	case $1 in
-	cmap.py | pair.py | sbddisk.py | lunbar.py | */*) install_path=$install_modules/${1#*/} install_mode=644 ;;
+	cmap.py | pair.py | sbddisk.py | scsi.py | lun*.py | */*)
+		install_path=$install_modules/${1#*/} install_mode=644
+		;;
 	fence-agent.sh) install_path=/usr/sbin/fence_bascule install_mode=755 ;;
 	mount-gfs2.sh) install_path=/usr/sbin/mount.gfs2 install_mode=755 ;;
 	*.service) install_path=/etc/systemd/system/bascule-$1 install_mode=644 ;;

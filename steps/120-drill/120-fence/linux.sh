@@ -91,8 +91,8 @@ level_reservation()
 		reservation_explain "$level_result" "$drill_node" "$level_lun"
 		fail not-barred "$drill_node" "$level_lun" || return
 	done
-	# shellcheck disable=SC2086 # a list of devices
-	/usr/local/sbin/bascule-fence-lun fence "$drill_node" $devices || fail refuses "$drill_node" "$node_name" || return
+	text_lines action=reboot "nodename=$drill_node" "arbiter=${devices%% *}" "luns=${devices#* }" |
+		/usr/sbin/fence_bascule || fail refuses "$drill_node" "$node_name" || return
 	until_true 60 level_is_gone || fail lives "$drill_node" SBD
 }
 

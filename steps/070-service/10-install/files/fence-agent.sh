@@ -1,7 +1,7 @@
 #!/bin/sh
 # Written by bascule (service/install).
-# The fence agent of the level "reservation". It switches no node off, so it leaves that action to the next level.
-set -f
+# The fence agent of the level "reservation". The service bascule-reserved does the work. It switches no node off, so
+# that action is left to the next level.
 action='' victim='' arbiter='' luns=''
 while IFS='=' read -r key text || [ -n "$key" ]; do
 	case $key in
@@ -13,8 +13,16 @@ while IFS='=' read -r key text || [ -n "$key" ]; do
 done
 case $action in
 reboot)
-	# shellcheck disable=SC2086 # a list of devices
-	exec /usr/local/sbin/bascule-fence-lun fence "$victim" "$arbiter" $luns
+	pipes=/run/bascule-reserved
+	if [ ! -p $pipes/reply ] || [ -z "$victim" ] || [ -z "$arbiter" ]; then
+		echo 'the service bascule-reserved is not running, or a parameter is missing' >&2
+		exit 1
+	fi
+	exec 3<$pipes/reply && echo "$$ $victim $arbiter $luns" >$pipes/request || exit
+	while read -r asker status text <&3; do
+		[ "$asker" != $$ ] || { printf '%s\n' "$text" && exit "$status"; }
+	done
+	exit 1
 	;;
 monitor | validate-all) [ -n "$arbiter" ] && [ -n "$luns" ] ;;
 metadata)

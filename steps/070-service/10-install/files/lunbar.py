@@ -6,11 +6,13 @@ import contextlib
 import fcntl
 import glob
 import os
-import re
-import subprocess
-import time
-from collections.abc import Iterator
+import select
+import signal
+from collections.abc import Callable, Iterator
 from typing import NamedTuple
+
+import scsi
+from scsi import Refusal
 
 CIB = "/var/lib/pacemaker/cib/cib.xml"
 BLOCK = "/sys/block"
@@ -20,23 +22,8 @@ RUN = "/run/bascule/reserved"
 LOST, WON = RUN + "/lost", RUN + "/won"
 KEY_PREFIX = "0xba5c"
 ANY_KEY = "any"
-REGISTRANTS_ONLY = "--prout-type=5"  # write exclusive
-# Exit codes of sg3_utils. Those in AGAIN follow a reset, or another node's change of the reservations.
-SILENT, ILLEGAL, AGAIN = -1, (5, 9), (6, 11, 29)
-TRIES, RELEASE_SECONDS = 6, 10
-
-
-class Refusal(Exception):
-    """`why` is a word for the steps: lib/reservation.sh."""
-
-    def __init__(self, why: str, text: str) -> None:
-        super().__init__(text)
-        self.why = why
-
-
-class Answer(NamedTuple):
-    code: int
-    text: str
+RELEASE_SECONDS = 10
+stuck: list[int] = []
 
 
 def read(path: str) -> str:
@@ -61,66 +48,36 @@ def write(path: str, *words: object, durable: bool = False) -> None:
         os.close(handle)
 
 
-def run_all(commands: list[list[str]], end: float, tries: int = TRIES) -> list[Answer]:
-    """Runs them side by side. One that waits for a disk cannot be ended, so it is left behind."""
-    if time.monotonic() >= end:
-        return [Answer(SILENT, "")] * len(commands)
-    children = [subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
-                for command in commands]
-    answers = []
-    for child in children:
+def bounded(task: Callable[[], object], seconds: float) -> str:
+    """Returns the task's result as a text. It gets a process of its own, as one that waits for a disk cannot end."""
+    stuck[:] = [child for child in stuck if not os.waitpid(child, os.WNOHANG)[0]]
+    if seconds <= 0:
+        raise Refusal("silent", "the time is over")
+    reader, writer = os.pipe()
+    if not (child := os.fork()):
         try:
-            text = child.communicate(timeout=max(0.05, end - time.monotonic()))[0]
-            answers.append(Answer(child.returncode, text.decode("latin-1")))
-        except subprocess.TimeoutExpired:
-            child.kill()
-            answers.append(Answer(SILENT, ""))
-    again = [at for at, answer in enumerate(answers) if answer.code in AGAIN and tries > 1]
-    for at, answer in zip(again, run_all([commands[at] for at in again], end, tries - 1) if again else []):
-        answers[at] = answer
-    return answers
-
-
-def persist(paths: list[str], end: float, *options: str) -> list[Answer]:
-    return run_all([["sg_persist", "--no-inquiry", "--readonly", *options, path] for path in paths], end)
-
-
-def require(paths: list[str], answers: list[Answer], why: str, what: str) -> None:
-    for path, answer in zip(paths, answers):
-        if answer.code == SILENT:
-            raise Refusal("silent", f"{path} does not answer {what}")
-        if answer.code:
-            raise Refusal(why, f"{path} refuses {what} (status {answer.code})")
+            # Whoever reads our output waits until all its writers have closed it.
+            nothing = os.open(os.devnull, os.O_RDWR)
+            for stream in range(3):
+                os.dup2(nothing, stream)
+            os.write(writer, f"+ {task()}".encode())
+        except (Refusal, OSError) as error:
+            os.write(writer, f"{getattr(error, 'why', 'silent')} {error}".encode())
+        finally:
+            os._exit(0)
+    os.close(writer)
+    report = os.read(reader, 4096).decode() if select.select([reader], [], [], seconds)[0] else ""
+    os.close(reader)
+    os.kill(child, signal.SIGKILL)
+    stuck.append(child)
+    why, _, text = (report or "silent the storage does not answer").partition(" ")
+    if why != "+":
+        raise Refusal(why, text)
+    return text
 
 
 def key_new() -> str:
     return KEY_PREFIX + os.urandom(6).hex()
-
-
-def register(paths: list[str], key: str, end: float) -> list[Answer]:
-    return persist(paths, end, "--out", "--register-ignore", "--param-aptpl", "--param-sark=" + key)
-
-
-def reserve(paths: list[str], key: str, end: float) -> list[Answer]:
-    return persist(paths, end, "--out", "--reserve", REGISTRANTS_ONLY, "--param-rk=" + key)
-
-
-def holders(paths: list[str], end: float) -> list[str]:
-    """For each path the key that holds the reservation, or an empty text."""
-    answers = persist(paths, end, "--in", "--read-reservation")
-    require(paths, answers, "unsupported", "READ RESERVATION")
-    return ["".join(re.findall(r"Key=(0x[0-9a-f]+)", answer.text)[:1]) for answer in answers]
-
-
-def keys(paths: list[str], end: float) -> set[str]:
-    answers = persist(paths, end, "--in", "--read-keys")
-    require(paths, answers, "unsupported" if all(a.code in (0, *ILLEGAL) for a in answers) else "silent", "READ KEYS")
-    return {key for answer in answers for key in re.findall(r"^\s+(0x[0-9a-f]+)\s*$", answer.text, re.M)}
-
-
-def reset(path: str, end: float) -> None:
-    """The target finishes or drops the writes that it has accepted. An iSCSI session takes one reset at a time."""
-    require([path], run_all([["sg_reset", "--device", "--no-esc", path]], end), "no-reset", "a reset")
 
 
 class Proof(NamedTuple):
@@ -158,42 +115,35 @@ class Lun:
         number = read(f"{BLOCK}/{self.disk}/dev").strip()
         return any(line.split()[2] == number for line in read(MOUNTS).splitlines())
 
-    def revision(self, end: float) -> str:
-        """Of the firmware. The kernel keeps the one of its last scan."""
-        answers = run_all([["sg_inq", "--only", self.running[0]]], end)
-        require(self.running, answers, "silent", "INQUIRY")
-        return "_".join("".join(re.findall(r"Product revision level:(.*)", answers[0].text)).split()) or "-"
-
     def release(self, key: str) -> None:
         """Clears the LUN if it has that key. Unlike PREEMPT, CLEAR bars nobody, however late it is executed."""
-        end = time.monotonic() + RELEASE_SECONDS
-
         def is_left() -> bool:
-            return any(one == key or key == ANY_KEY and one.startswith(KEY_PREFIX) for one in keys(paths, end))
+            return any(one == key or key == ANY_KEY and one.startswith(KEY_PREFIX) for one in scsi.keys(path))
 
         if not self.running:
             raise Refusal("silent", f"{self.device} has no path")
-        paths = self.running[:1]
+        path = self.running[0]
         if key != ANY_KEY:
-            persist(self.running, end, "--out", "--clear", "--param-rk=" + key)
+            any(scsi.change(one, scsi.CLEAR, key) for one in self.running)
         if is_left():
             own = key if key != ANY_KEY else key_new()
-            persist(paths, end, "--out", "--register-ignore", "--param-sark=" + own)
-            persist(paths, end, "--out", "--clear", "--param-rk=" + own)
+            scsi.register(path, own, durable=False)
+            scsi.change(path, scsi.CLEAR, own)
             if is_left():
                 raise Refusal("not-released", f"{self.device} keeps its reservation")
 
 
-def bar(luns: list[Lun], key: str, end: float) -> None:
+def bar(luns: list[Lun], key: str) -> None:
     """Afterwards only this node can write to the LUNs, and no earlier write of another is still on its way."""
-    paths, first = [path for lun in luns for path in lun.paths], [lun.paths[0] for lun in luns]
-    require(paths, register(paths, key, end), "unsupported", "REGISTER with APTPL")
-    reserve(first, key, end)
-    for path in first:
-        reset(path, end)
-    if set(holders(paths, end)) - {key}:
+    paths = [path for lun in luns for path in lun.paths]
+    for path in paths:
+        scsi.register(path, key)
+    for lun in luns:
+        scsi.change(lun.paths[0], scsi.RESERVE, key)
+        scsi.reset(lun.paths[0])
+    if set(map(scsi.holder, paths)) - {key}:
         raise Refusal("not-barred", "the reservation is not this node's on every path")
-    if others := keys(first, end) - {key}:
+    if others := {one for lun in luns for one in scsi.keys(lun.paths[0])} - {key}:
         raise Refusal("foreign", "other keys can still write: " + " ".join(sorted(others)))
 
 
@@ -220,7 +170,10 @@ def locked() -> Iterator[None]:
     os.makedirs(RUN, exist_ok=True)
     with open(RUN + "/lock", "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        yield
+        try:
+            yield
+        finally:
+            fcntl.flock(lock, fcntl.LOCK_UN)  # a process that waits for a disk may have inherited it
 
 
 def settle(due: Due) -> None:
@@ -231,7 +184,7 @@ def settle(due: Due) -> None:
         lun = Lun(due.device)
         try:
             if due.key != ANY_KEY or not lun.is_mounted():
-                lun.release(due.key)
+                bounded(lambda: lun.release(due.key), RELEASE_SECONDS)
         except Refusal as refusal:
             if refusal.why != "unsupported":
                 raise

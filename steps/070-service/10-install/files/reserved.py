@@ -1,12 +1,14 @@
 #!/usr/bin/python3 -IBS
-"""Written by bascule (service/install). Sees to the consequences of a fencing by reservation: docs/dev/reservation.md.
+"""Written by bascule (service/install). Fences by reservation, and sees to the consequences: docs/dev/reservation.md.
 
-usage: bascule-reserved watch          the service: resets this node, disconnects its guests, releases the LUNs
-       bascule-reserved start          before SBD: clears what earlier fencings have left
-       bascule-reserved mount DEVICE   the same for a LUN that has come later
-       bascule-reserved reconnect      after the service
+usage: bascule-reserved watch             the service: fences the peer, resets this node, cuts its guests off, releases
+       bascule-reserved start             before SBD: clears what earlier fencings have left
+       bascule-reserved mount DEVICE      the same for a LUN that has come later
+       bascule-reserved reconnect         after the service
+       bascule-reserved obstacle LUN...   prints what a reservation of these would leave unprotected
 """
 import contextlib
+import functools
 import glob
 import mmap
 import os
@@ -20,12 +22,16 @@ from collections.abc import Callable, Iterator
 
 sys.path.insert(0, "/usr/local/lib/bascule-cluster")
 import lunbar  # noqa: E402
+import lunfence  # noqa: E402
+import scsi  # noqa: E402
 from cmap import Cmap  # noqa: E402
-from lunbar import ANY_KEY, Due, Lun, Refusal  # noqa: E402
+from lunbar import ANY_KEY, Due, Lun  # noqa: E402
 from pair import Pacemaker, Pair, output  # noqa: E402
 from sbddisk import AT_ONCE, COMMANDS, RECORD, Disk, sbd_devices  # noqa: E402
+from scsi import Refusal  # noqa: E402
 
 NETWORK, LOCKSPACES, SYSRQ = "/sys/class/net", "/sys/kernel/dlm", "/proc/sysrq-trigger"
+PIPES = "/run/bascule-reserved/"  # for fence_bascule
 CUT = lunbar.RUN + "/cut"
 LEVELS = "//fencing-level[@devices='fencing.reservation']"
 POLL_SECONDS, UPKEEP_SECONDS, STALE_SECONDS = 0.3, 2, 1.5
@@ -129,6 +135,29 @@ def settle_all() -> list[str]:
     return failures
 
 
+def is_revised(lun: Lun, proof: lunbar.Proof) -> bool:
+    return bool(lun.running) and lunbar.bounded(lambda: scsi.revision(lun.running[0]), ASK_SECONDS) != proof.revision
+
+
+def pipe_open(name: str) -> int:
+    with contextlib.suppress(FileExistsError):
+        os.mkfifo(PIPES + name, 0o600)
+    return os.open(PIPES + name, os.O_RDWR)
+
+
+def serve(requests: int, replies: int) -> Iterator[bool]:
+    """A request is "PID NODE ARBITER LUN...", and its reply "PID STATUS TEXT". Starting Python would double the time."""
+    with open(requests, encoding="utf-8", errors="replace") as lines:
+        for line in lines:
+            asker, victim, arbiter, *luns = line.split()
+            is_awaited = functools.partial(os.path.exists, "/proc/" + asker)
+            if is_awaited():
+                is_fenced, text = lunfence.fence(victim, arbiter, luns, is_awaited)
+                os.write(replies, f"{asker} {int(not is_fenced)} {text}\n".encode())
+                tell(text)
+            yield True
+
+
 class Service:
     def __init__(self) -> None:
         self.level = Level()
@@ -169,8 +198,7 @@ class Service:
         for proof in lunbar.proofs().values():
             lun = Lun(proof.device)
             with contextlib.suppress(Refusal):
-                if proof.result == "passed" and (len(lun.paths) > proof.paths or is_due and lun.running and
-                                                 lun.revision(time.monotonic() + UPKEEP_SECONDS) != proof.revision):
+                if proof.result == "passed" and (len(lun.paths) > proof.paths or is_due and is_revised(lun, proof)):
                     proof._replace(result="changed").write()
         passed = [proof.device for proof in lunbar.proofs().values() if proof.result == "passed"]
         for device in [one for one in self.level.devices() if one not in passed and os.path.exists(one)][:1]:
@@ -208,9 +236,10 @@ class Service:
             guests_reconnect()
 
     def watch(self) -> None:
-        signal.signal(signal.SIGCHLD, signal.SIG_DFL)
         on_since = time.monotonic()
+        agent = Probe(functools.partial(serve, pipe_open("request"), pipe_open("reply")), 0)
         while True:
+            agent.keep()
             self.peer_down.keep()
             if self.level.devices():
                 self.message.keep()
@@ -250,6 +279,7 @@ def mount(device: str) -> int:
 
 
 def main() -> int:
+    signal.signal(signal.SIGCHLD, signal.SIG_DFL)  # an ended child keeps its process id
     match sys.argv[1:]:
         case ["watch"]:
             Service().watch()
@@ -259,8 +289,13 @@ def main() -> int:
             return mount(device)
         case ["reconnect"]:
             guests_reconnect()
+        case ["obstacle", *luns]:
+            try:
+                lunfence.survey(luns)
+            except Refusal as refusal:
+                print(refusal.why)
         case _:
-            print("usage: bascule-reserved watch | start | mount DEVICE | reconnect", file=sys.stderr)
+            print("usage: bascule-reserved watch | start | mount DEVICE | reconnect | obstacle LUN...", file=sys.stderr)
             return 2
     return 0
 

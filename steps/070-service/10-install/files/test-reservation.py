@@ -18,18 +18,16 @@ from collections.abc import Iterator
 
 sys.path.insert(0, "/usr/local/lib/bascule-cluster")
 import lunbar  # noqa: E402
-from lunbar import ANY_KEY, Due, Lun, Proof, Refusal  # noqa: E402
+import scsi  # noqa: E402
+from lunbar import ANY_KEY, Due, Lun, Proof  # noqa: E402
+from scsi import Refusal  # noqa: E402
 
 BLOCK = 4096
 GFS2_AT, GFS2_MAGIC, GFS2_SPARE = 65536, b"\x01\x16\x19\x70", 16384
 SBD_MAGIC, SBD_SPARE = b"SBD_SBD_", 512 * 4096  # behind 255 slots of the largest sectors
-HOLD_SECONDS, STEP_SECONDS = 90, 30
+HOLD_SECONDS, BAR_SECONDS = 60, 20
 # These tell something about the storage. After any other refusal, the test may pass the next time.
 VERDICTS = ("unsupported", "no-reset", "not-barred", "locked-out", "not-released", "foreign", "not-ours")
-
-
-def soon() -> float:
-    return time.monotonic() + STEP_SECONDS
 
 
 @contextlib.contextmanager
@@ -83,7 +81,7 @@ def hold(lun: Lun) -> str:
     with lunbar.locked():
         Due(time.monotonic() + HOLD_SECONDS, key, lun.device).write()
         try:
-            lunbar.bar([lun], key, soon())
+            lunbar.bounded(lambda: lunbar.bar([lun], key), BAR_SECONDS)
             require_writes(lun, offset, "locked-out")
         except (Refusal, OSError):
             lun.release(key)
@@ -109,22 +107,23 @@ def trial(lun: Lun, offset: int, held: str) -> None:
     """As the victim, and then with a key on each path, as the winner has them."""
     def require_barred() -> None:
         wrote = [path for path in lun.paths if can_write(path, offset)]
-        if lunbar.holders(lun.paths, soon()) != [held] * len(lun.paths) or wrote:
+        if wrote or set(map(scsi.holder, lun.paths)) != {held}:
             raise Refusal("not-barred", f"{' '.join(wrote or lun.paths)} is not barred")
 
     require_barred()
-    lunbar.reset(lun.paths[-1], soon())
+    scsi.reset(lun.paths[-1])
     require_barred()
     key = lunbar.key_new()
-    lunbar.require(lun.paths, lunbar.register(lun.paths, key, soon()), "unsupported", "REGISTER with APTPL")
-    if not all(answer.code for answer in lunbar.reserve(lun.paths, key, soon())):
+    for path in lun.paths:
+        scsi.register(path, key)
+    if any(scsi.change(path, scsi.RESERVE, key) for path in lun.paths):
         raise Refusal("not-barred", "both nodes could reserve the LUN")
     require_writes(lun, offset, "locked-out")
 
 
 def prove(peer: str, lun: Lun) -> None:
     offset = spare_block(lun)
-    if foreign := {key for key in lunbar.keys(lun.paths, soon()) if not key.startswith(lunbar.KEY_PREFIX)}:
+    if foreign := {key for key in scsi.keys(lun.paths[0]) if not key.startswith(lunbar.KEY_PREFIX)}:
         raise Refusal("foreign", "it has the keys " + " ".join(sorted(foreign)))
     # Nothing can mount the LUN while it is open like this.
     with opened(lun.device, os.O_RDONLY | (os.O_EXCL if offset == GFS2_SPARE else 0)):
@@ -150,7 +149,7 @@ def prove_all(peer: str, devices: list[str]) -> int:
         lun, result, revision = Lun(device), "passed", "-"
         try:
             lun.require_paths()
-            revision = lun.revision(soon())
+            revision = scsi.revision(lun.paths[0])
             prove(peer, lun)
         except Refusal as refusal:
             result = refusal.why

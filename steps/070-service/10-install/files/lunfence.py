@@ -1,33 +1,20 @@
-#!/usr/bin/python3 -IBS
-"""Written by bascule (service/install). Fences one of two nodes by reserving the LUNs: docs/dev/reservation.md.
-
-usage: bascule-fence-lun fence NODE ARBITER LUN...
-       bascule-fence-lun obstacle LUN...            prints what a reservation of these would leave unprotected
-
-It succeeds as soon as the node has its SBD message and cannot write. bascule-reserved releases the LUNs after msgwait.
-"""
+"""Written by bascule (service/install). Fences one of two nodes by reserving the LUNs: docs/dev/reservation.md."""
 import contextlib
 import os
-import signal
-import sys
-import syslog
 import time
+from collections.abc import Callable
 from xml.etree import ElementTree
 
-sys.path.insert(0, "/usr/local/lib/bascule-cluster")
-import lunbar  # noqa: E402
-from lunbar import ANY_KEY, Due, Lun, Refusal  # noqa: E402
-from sbddisk import AT_ONCE, COMMANDS, Disk, Round, sbd_devices  # noqa: E402
+import lunbar
+import scsi
+from lunbar import ANY_KEY, Due, Lun, bounded
+from sbddisk import AT_ONCE, COMMANDS, Disk, Round, sbd_devices
+from scsi import Refusal
 
-LIMIT_SECONDS, REGISTER_SECONDS, MARGIN_SECONDS = 10, 4, 2
+LIMIT_SECONDS, MARGIN_SECONDS = 10, 2
 SELF = os.uname().nodename
 # Resources that store nothing.
 HARMLESS = ("controld", "lun", "ping", "IPaddr2")
-
-
-def tell(text: str, level: int = syslog.LOG_NOTICE) -> None:
-    print(text, flush=True)
-    syslog.syslog(level, text)
 
 
 def parameters(resource: ElementTree.Element) -> dict[str, str]:
@@ -81,10 +68,13 @@ class Fencing:
         self.end = time.monotonic() + LIMIT_SECONDS
         self.has_won = False
 
-    def ask(self, attempt: Round) -> int:
+    def left(self) -> float:
+        return max(0, self.end - time.monotonic())
+
+    def ask(self, task: Callable[[Disk], int]) -> int:
         """Returns the longest msgwait."""
-        with attempt:
-            if not attempt.wait(max(0, self.end - time.monotonic())):
+        with Round(self.devices, task, self.busy) as attempt:
+            if not attempt.wait(self.left()):
                 raise Refusal("sbd", "; ".join(attempt.failures.values()) or "the SBD devices do not answer")
         return max(map(int, attempt.answers.values()))
 
@@ -92,29 +82,30 @@ class Fencing:
         is_spared(disk)
         return disk.admit(self.victim)
 
-    def arbitrate(self, key: str) -> None:
+    def arbitrate(self, key: str) -> bool:
         """RESERVE is atomic. The loser stays registered, so that it can still fence a winner that has died."""
-        running = Lun(self.arbiter).running
-        answers = lunbar.register(running, key, min(self.end, time.monotonic() + REGISTER_SECONDS))
-        path = [path for path, answer in zip(running, answers) if not answer.code][:1]
-        if not path:
-            raise Refusal("silent", f"no path of {self.arbiter} has registered a key")
-        self.has_won = not lunbar.reserve(path, key, self.end)[0].code or lunbar.holders(path, self.end) == [key]
-        if not self.has_won:
-            lunbar.write(lunbar.LOST)
-            raise Refusal("lost", f"{self.victim} has reserved {self.arbiter} first")
+        paths = Lun(self.arbiter).running
+        if not paths:
+            raise Refusal("silent", f"{self.arbiter} has no path")
+        for path in paths:
+            scsi.register(path, key)
+        scsi.change(paths[0], scsi.RESERVE, key)
+        return scsi.holder(paths[0]) == key
 
-    def run(self) -> None:
+    def run(self) -> str:
         if self.arbiter not in self.devices:
             raise Refusal("sbd", f"{self.arbiter} is no SBD device of this node")
-        msgwait = self.ask(Round(self.devices, self.admit, self.busy))
+        msgwait = self.ask(self.admit)
         # DLM may ask again for a node that was just fenced.
         standing = lunbar.dues().get(self.arbiter)
         key = standing.key if standing and standing.key != ANY_KEY else lunbar.key_new()
         Due(self.end + LIMIT_SECONDS + msgwait, key, self.arbiter).write()
-        self.arbitrate(key)
+        self.has_won = bounded(lambda: self.arbitrate(key), self.left()) == "True"
+        if not self.has_won:
+            lunbar.write(lunbar.LOST)
+            raise Refusal("lost", f"{self.victim} has reserved {self.arbiter} first")
         # Only a node that is sure to reset may be barred: it does not survive the failure of its writes.
-        msgwait = self.ask(Round(self.devices, lambda disk: disk.deliver(self.victim, "reset", AT_ONCE), self.busy))
+        msgwait = self.ask(lambda disk: disk.deliver(self.victim, "reset", AT_ONCE))
         release = time.monotonic() + msgwait
         Due(release, key, self.arbiter).write()
         luns, proofs = [Lun(device) for device in self.luns], lunbar.proofs()
@@ -122,54 +113,33 @@ class Fencing:
             lun.require_paths(proofs[lun.device].paths if lun.device in proofs else -1)
         for lun in luns:
             Due(release, key, lun.device).write()
-        lunbar.bar(luns, key, self.end)
+        bounded(lambda: lunbar.bar(luns, key), self.left())
         lunbar.write(lunbar.WON, time.monotonic())
-        tell(f"{self.victim} is fenced: it has its SBD message, and cannot write to the LUNs for {msgwait} s")
+        return f"{self.victim} is fenced: it has its SBD message, and cannot write to the LUNs for {msgwait} s"
 
-    def give_way(self) -> None:
+    def give_way(self, is_awaited: Callable[[], bool]) -> None:
         """The peer may have won. The next level would then leave no node, so it waits until that is ruled out."""
         time.sleep(max(0, self.end + MARGIN_SECONDS - time.monotonic()))
-        while True:
+        while is_awaited():
             with Round(self.devices, is_spared, self.busy) as attempt:
                 if attempt.wait(MARGIN_SECONDS):
                     return
             time.sleep(0.5)
 
 
-def fence(victim: str, arbiter: str, proven: list[str]) -> bool:
+def fence(victim: str, arbiter: str, proven: list[str], is_awaited: Callable[[], bool]) -> tuple[bool, str]:
+    """True as soon as the node has its SBD message and cannot write."""
     fencing = None
     try:
         if victim.lower() == SELF.lower():
             raise Refusal("self", "a node cannot bar itself")
         fencing = Fencing(victim, arbiter, survey(proven))
         with lunbar.locked():
-            fencing.run()
-        return True
+            return True, fencing.run()
     except (Refusal, OSError, ElementTree.ParseError) as error:
-        tell(f"{victim} is not fenced by reservation: {error}", syslog.LOG_WARNING)
         if fencing and not fencing.has_won:
-            fencing.give_way()
-        return False
+            fencing.give_way(is_awaited)
+        return False, f"{victim} is not fenced by reservation: {error}"
     finally:
         with contextlib.suppress(FileNotFoundError):
             os.remove(lunbar.LOST)
-
-
-def main() -> int:
-    signal.signal(signal.SIGCHLD, signal.SIG_DFL)
-    syslog.openlog("bascule-fence-lun", facility=syslog.LOG_DAEMON)
-    match sys.argv[1:]:
-        case ["fence", victim, arbiter, *luns] if victim:
-            return 0 if fence(victim, arbiter, luns) else 1
-        case ["obstacle", *luns]:
-            try:
-                survey(luns)
-            except Refusal as refusal:
-                print(refusal.why)
-            return 0
-    print("usage: bascule-fence-lun fence NODE ARBITER LUN... | obstacle LUN...", file=sys.stderr)
-    return 2
-
-
-if __name__ == "__main__":
-    sys.exit(main())
