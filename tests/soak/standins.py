@@ -34,6 +34,7 @@ STEPS = {
     'service/watchdog': ':',
     'service/watchdog-test': ':',
     'service/lock-fencing': ':',
+    'cluster/reservation-test': 'value node.barred no',
     'cluster/quorum-join': ':',
     'cluster/quorum': ':',
 }
