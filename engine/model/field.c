@@ -101,10 +101,6 @@ const struct field fields[] = {
 	{ SECTION_CLUSTER, "msgwait", N_("SBD msgwait"),
 	  N_("Seconds until an SBD fencing message counts as delivered. At least twice the watchdog timeout."),
 	  FIELD_U32, MEMBER(cluster, msgwait_s), .fallback = "30", .min = 10, .max = 1200 },
-	{ SECTION_CLUSTER, "reservation", N_("Fence by reservation"),
-	  N_("One of two nodes bars the other from the LUNs, instead of waiting for msgwait. A "
-	     "fenced node's guests may then overlap briefly with their copies on the network."),
-	  FIELD_BOOL, MEMBER(cluster, reservation), .fallback = "yes", .when = on_linux },
 	{ SECTION_CLUSTER, "keep.runs", N_("Max. saved runs"),
 	  N_("How many check runs, and how many apply runs, bascule keeps in its journal (its history of runs). Checks that found nothing new are deleted first."),
 	  FIELD_U32, MEMBER(cluster, keep_runs), .fallback = "200", .min = 1, .max = 100000 },
@@ -130,6 +126,10 @@ const struct field fields[] = {
 	  N_("Keeps guests and the LAN away from the storage and migration ports. Empty: only on "
 	     "machines that are set up from now on."),
 	  FIELD_TEXT, MEMBER(cluster, isolate), .choices = answers },
+	{ SECTION_CLUSTER, "reservation", N_("Reserve to fence"),
+	  N_("One of two nodes bars the other from the LUNs, instead of waiting for msgwait. A "
+	     "fenced node's guests may then overlap briefly with their copies on the network."),
+	  FIELD_BOOL, MEMBER(cluster, reservation), .fallback = "yes", .when = on_linux },
 
 	{ SECTION_DOMAIN, "name", N_("Domain"),
 	  N_("The DNS name of the domain. Empty: no domain."),

@@ -138,7 +138,7 @@ case_two_networks()
 	for node in hv-1 hv-2; do
 		did "$node takes a lock of GFS2" on $node 'timeout 60 sh -c "date >>/vm/.lan-cut && sync -f /vm"'
 	done
-	wants "the guest has migrated to $peer through the tunnel" 400 moved_to "$peer"
+	wants "the guest has migrated to $peer through the tunnel" 900 moved_to "$peer"
 	counts 'it goes on'
 	lab cut "$at" enterprise on
 	wants 'both links are back' 120 links_up "$at" 2

@@ -291,6 +291,9 @@ before_release()
 	lab power "$at" off
 	wants "$peer has fenced $at" 120 grep -q 'is fenced: it has' "$tmp/followed"
 	kill -TERM -$follower
+	# Before that, SBD resets it if the storage stalls for longer than the watchdog time-out.
+	wants "$peer runs alone" 60 alone_is "$peer" alone
+	is 'the LUNs are still reserved' "$(on "$peer" 'ls /run/bascule/reserved' | grep -c '^due-')" 2
 	$2
 	counts "$1: the guest counts on $peer"
 	wants 'the LUNs are released' 120 released "$peer"

@@ -105,6 +105,14 @@ def unfenced():
     run(900, **LOST)
 
 
+def reserved():
+    alone.last_win = lambda: 2.0
+    unfenced()
+    seen.append("WON")
+    alone.last_win = lambda: 100.0
+    run()
+
+
 def fenced():
     unfenced()
     run(100, **DOWN)

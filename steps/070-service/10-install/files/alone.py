@@ -15,6 +15,7 @@ from collections.abc import Callable
 
 sys.path.insert(0, "/usr/local/lib/bascule-cluster")
 from cmap import Cmap  # noqa: E402
+from lunbar import last_win  # noqa: E402
 from pair import Pair, Pacemaker, output  # noqa: E402
 from sbddisk import ALONE, COMMANDS, NO_RECORD, PAIRED, Disk, Round, sbd_devices  # noqa: E402
 
@@ -38,7 +39,7 @@ class Node:
         self.busy: dict[str, int] = {}
         self.state = ""
         self.situation: tuple[object, ...] = ()
-        self.since = self.due = 0.0
+        self.since = self.due = self.won = 0.0
         self.look()
 
     def look(self) -> None:
@@ -151,6 +152,9 @@ class Node:
         if situation != self.situation:
             self.situation, self.since, self.due = situation, time.monotonic(), 0
             self.state_set("changing")
+        # Until it runs alone, a stall of the storage resets this node. So it need not wait for Pacemaker's word.
+        if (won := last_win()) != self.won:
+            self.won, self.due = won, 0
         if time.monotonic() < self.due:
             return
         self.due = time.monotonic() + ASK_SECONDS
@@ -159,7 +163,7 @@ class Node:
             self.state_set("no-pair")
         elif self.sees_peer:
             self.pair()
-        elif (pacemaker := Pacemaker(self.peer)).peer_is_down:
+        elif self.won > self.since or (pacemaker := Pacemaker(self.peer)).peer_is_down:
             self.outlast()
         elif pacemaker.answers and not pacemaker.quorate and not pacemaker.halted:
             self.boot()

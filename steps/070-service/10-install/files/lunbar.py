@@ -76,6 +76,11 @@ def bounded(task: Callable[[], object], seconds: float) -> str:
     return text
 
 
+def last_win() -> float:
+    """When this node last fenced its peer by reservation, by the monotonic clock; or 0."""
+    return float(read(WON) or 0)
+
+
 def key_new() -> str:
     return KEY_PREFIX + os.urandom(6).hex()
 

@@ -189,7 +189,7 @@ class Service:
 
     def is_settled(self) -> bool:
         """True if the peer was fenced or has left, since it was last seen."""
-        return max(self.peer_down.at, float(lunbar.read(lunbar.WON) or 0)) > self.peer.at
+        return max(self.peer_down.at, lunbar.last_win()) > self.peer.at
 
     def audit(self) -> None:
         """A new path or firmware has not been tested."""
