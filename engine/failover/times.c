@@ -7,7 +7,7 @@
 enum {
 	FENCE_MS = 10000,            /* a fence device, or SBD beyond its msgwait */
 	RESERVATION_MS = 6000,       /* with its head start */
-	GIVE_WAY_MS = 14000,         /* until a reservation that fails has left it to the next level */
+	GIVE_WAY_MS = 14000,         /* from a failed reservation to the next level */
 	SILENT_BMC_MS = 29000,       /* until fence_ipmilan gives up */
 	SILENT_BMC_SHORT_MS = 21000, /* the same with ipmitool_timeout = 1 */
 	BOOT_MS = 45000,

@@ -20,7 +20,7 @@ unsigned timers_watchdog_s(bool third_vote, bool on_nas);
 unsigned timers_stall_s(unsigned watchdog_s);
 /* True if the file has two Linux hypervisors, whatever its key `reservation` says. */
 bool timers_may_reserve(const struct model *m);
-/* True if they are to fence by reserving the LUNs. Whether the storage allows it is tested there. */
+/* True if they are to fence by reserving the LUNs. Whether that works is tested there. */
 bool timers_reserve(const struct model *m);
 
 #endif

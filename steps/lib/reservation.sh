@@ -62,7 +62,7 @@ reservation_off()
 
 # reservation_end
 # Calls reservation_off, and waits until this node has released what it has reserved: a new path would have no key.
-reservation_end() { reservation_off && { until_true 300 reservation_released || fail bar-standing "$node_name"; }; }
+reservation_end() { reservation_off && { until_true 150 reservation_released || fail bar-standing "$node_name"; }; }
 
 # reservation_released
 # True unless this node still has to release a key of its own.

@@ -73,7 +73,8 @@ case_storage_migration()
 # The LAN, and two storage paths. At first without what earlier releases did not give such a site.
 two_networks_file()
 {
-	DOMAIN=none lab_tutorial | sed -e '/^\[network heartbeat\]/,/^$/c [network storage-2]\nuse = storage\nsubnet = 10.10.21.0/24\n' \
+	DOMAIN=none lab_tutorial | sed \
+		-e '/^\[network heartbeat\]/,/^$/c [network storage-2]\nuse = storage\nsubnet = 10.10.21.0/24\n' \
 		-e '/^nic.eth2 = enterprise/d; /^nic.eth3 = heartbeat/d; /^nic.eth1 = .*10[12]\/24/s/manage/switch/' \
 		-e 's/^nic.eth4 = storage 10.10.20\(.*\)/&\nnic.eth5 = storage-2 10.10.21\1/' \
 		-e 's/^nic.eth2 = storage 10.10.20\(.*\)/&\nnic.eth3 = storage-2 10.10.21\1/' \
@@ -118,15 +119,16 @@ case_two_networks()
 	did 'apply gives the running cluster the rest' cluster apply --yes
 	wants 'it has two links' 60 links_up "$at" 2
 	for node in hv-1 hv-2; do
-		is "the guest reaches SSH on $node, but neither DLM nor a migration" \
-			"$(for port in 22 21064 49200; do guest_connects "$at" "$(address_of $node)" $port; done | xargs)" \
-			'open silent silent'
+		is "the guest reaches SSH on $node, but neither DLM nor a migration" "$(
+			for port in 22 21064 49200; do guest_connects "$at" "$(address_of $node)" $port; done | xargs
+		)" 'open silent silent'
 	done
+	peer_mac=$(on "$peer" 'cat /sys/class/net/cluster-lan/address')
 	# It takes the address of its node for one packet, and leaves ARP alone.
 	as_guest "$at" "ip address add $(address_of "$at")/32 dev inner; ip netns exec guest sh -c '
 		echo 8 >/proc/sys/net/ipv4/conf/all/arp_ignore
 		ip route add $(address_of "$peer") dev inner src $(address_of "$at")
-		ip neighbour replace $(address_of "$peer") dev inner lladdr $(on "$peer" 'cat /sys/class/net/cluster-lan/address')'"
+		ip neighbour replace $(address_of "$peer") dev inner lladdr $peer_mac'"
 	guest_connects "$at" "$(address_of "$peer")" 21064 >/dev/null
 	is "a packet in its node's name is dropped" \
 		"$(on "$at" 'nft list table bridge bascule-lan' | grep -c 'counter packets [1-9]')" 1
@@ -171,7 +173,8 @@ case_multipathd_restart()
 	lone_end=$(($(now) + 45))
 	lone_is_over() { [ "$(now)" -ge "$lone_end" ] || [ "$(boot_of "$at")" != "$lone_boot" ]; }
 	until_so 90 lone_is_over
-	is 'its guest has stayed connected' "$(on "$at" 'fping -a 192.168.1.222; ls /run/bascule/reserved/cut')" 192.168.1.222
+	is 'its guest has stayed connected' \
+		"$(on "$at" 'fping -a 192.168.1.222; ls /run/bascule/reserved/cut')" 192.168.1.222
 	for network in storage storage-2; do lab cut "$at" $network on; done
 	lab power "$peer" on
 	counts 'the guest goes on'

@@ -38,16 +38,16 @@ short_token()
 survivor_follow()
 {
 	: >"$tmp/followed"
-	setsid sh -c '"$@" 2>/dev/null </dev/null | while IFS= read -r line; do echo "$(date +%s.%N) $line"; done' follow \
-		"$BASCULE" lab ssh "$peer" 'journalctl -f -n 1 -o cat -t corosync -t pacemaker-controld -t pacemaker-fenced \
-			-t bascule-reserved' >>"$tmp/followed" 9>&- &
+	setsid sh -c '"$@" 2>/dev/null </dev/null | while IFS= read -r line; do echo "$(date +%s.%N) $line"; done' \
+		follow "$BASCULE" lab ssh "$peer" 'journalctl -f -n 1 -o cat -t corosync -t pacemaker-controld \
+		-t pacemaker-fenced -t bascule-reserved' >>"$tmp/followed" 9>&- &
 	follower=$!
 	until_so 60 test -s "$tmp/followed"
 }
 
 start_is_ordered() { grep -q 'Initiating start operation vm-seven' "$tmp/followed"; }
 
-# cuts_time NAME ROUNDS: cuts the power of the guest's node, and adds the seconds until its start is ordered to $tmp/NAME.
+# cuts_time NAME ROUNDS: cuts the power of the guest's node, and notes in $tmp/NAME when its start is ordered.
 cuts_time()
 {
 	: >"$tmp/$1"
@@ -60,12 +60,15 @@ cuts_time()
 		wants "cut $round: $peer starts the guest" 300 start_is_ordered
 		kill -TERM -$follower
 		awk -v cut="$cut_at" -v times="$tmp/$1" '
-			function note(what) { if (!(what in seen)) printf "%s %s %.1f s", n++ ? "," : "#", what, $1 - cut; seen[what] }
+			function note(what) {
+				if (!(what in seen)) printf "%s %s %.1f s", n++ ? "," : "#", what, $1 - cut
+				seen[what]
+			}
 			$1 < cut { next }
 			/A new membership/ { note("lost") }
 			/wants to fence/ { note("asked") }
 			/Operation .reboot. targeting .*: OK/ { note("fenced") }
-			/Initiating start operation vm-seven/ && !("ordered" in seen) { note("ordered"); print $1 - cut >>times }
+			/Initiating start operation vm-seven/ { note("ordered"); print $1 - cut >>times; exit }
 			END { print "" }' "$tmp/followed"
 		[ -z "${LOGS:-}" ] || cp "$tmp/followed" "$LOGS/$1-$round"
 		lab power "$at" on
@@ -77,7 +80,8 @@ cuts_time()
 # NAME: sets $median.
 cuts_tell()
 {
-	median=$(sort -n "$tmp/$1" | awk '{ at[NR] = $1 } END { printf "%.1f", (at[int((NR + 1) / 2)] + at[int(NR / 2) + 1]) / 2 }')
+	median=$(sort -n "$tmp/$1" |
+		awk '{ at[NR] = $1 } END { printf "%.1f", (at[int((NR + 1) / 2)] + at[int(NR / 2) + 1]) / 2 }')
 	echo "# $1: median $median s of $(sort -n "$tmp/$1" | xargs printf '%.1f ')"
 }
 
@@ -111,18 +115,19 @@ case_failover_times()
 # off|on
 split_links()
 {
-	for network in enterprise $(if grep -q '^use = heartbeat' "$file"; then echo heartbeat; else echo storage; fi); do
+	for network in enterprise "$(grep -m 1 -x 'use = \(heartbeat\|storage\)' "$file" | cut -d ' ' -f 3)"; do
 		lab cut --between hv-1 hv-2 "$network" "$1" >/dev/null
 	done
 }
 
 split_writers()
 {
-	split_lun=$(vm_lun hv-1)
-	lab ssh hv-1 "python3 -IS - $split_lun 5 6" <"$top_srcdir/tests/lab/splitwriter.py" >"$tmp/hv-1.wrote" 2>&1 9>&- &
-	writers=$!
-	lab ssh hv-2 "python3 -IS - $(vm_lun hv-2) 6 5" <"$top_srcdir/tests/lab/splitwriter.py" >"$tmp/hv-2.wrote" 2>&1 9>&- &
-	writers="$writers $!"
+	writers=
+	for node in 1 2; do
+		lab ssh hv-$node "python3 -IS - $(vm_lun hv-$node) $((4 + node)) $((7 - node))" \
+			<"$top_srcdir/tests/lab/splitwriter.py" >"$tmp/hv-$node.wrote" 2>&1 9>&- &
+		writers="$writers $!"
+	done
 	for node in hv-1 hv-2; do until_so 60 grep -q writing "$tmp/$node.wrote"; done
 }
 
@@ -158,7 +163,7 @@ split_end()
 
 no_head_start()
 {
-	on hv-1 "cibadmin --delete --force --xpath \"//primitive[@id='fencing.reservation']//nvpair[@name='pcmk_delay_base']\""
+	on hv-1 'crm_resource --resource fencing.reservation --delete-parameter pcmk_delay_base'
 }
 
 case_splits()
@@ -195,7 +200,8 @@ case_deaf_loser()
 {
 	short_token
 	on hv-1 "crm_resource -r fencing.reservation -p pcmk_delay_base -v '$at:0s;$peer:9s'"
-	setsid "$BASCULE" lab ssh "$at" 'journalctl -f -n 0 -o cat -u bascule-reserved' >"$tmp/cut" 2>&1 </dev/null 9>&- &
+	setsid "$BASCULE" lab ssh "$at" 'journalctl -f -n 0 -o cat -u bascule-reserved' \
+		>"$tmp/cut" 2>&1 </dev/null 9>&- &
 	follower=$!
 	split_once 'a deaf loser' loser_is_deaf
 	kill -TERM -$follower
@@ -208,8 +214,11 @@ case_deaf_loser()
 	did 'the head start is restored' cluster apply --yes --only=cluster/power
 }
 
-loser_has_reset() { loser_boot=$(timeout 10 "$BASCULE" lab ssh "$loser" 'cat /proc/sys/kernel/random/boot_id' 2>&1 </dev/null) &&
-	[ "${split_boots#*"$loser_boot"}" = "$split_boots" ]; }
+loser_has_reset()
+{
+	loser_boot=$(timeout 10 "$BASCULE" lab ssh "$loser" 'cat /proc/sys/kernel/random/boot_id' 2>&1 </dev/null) &&
+		[ "${split_boots#*"$loser_boot"}" = "$split_boots" ]
+}
 
 # The guest's node freezes, and wakes when the start of the copy is ordered. The copy needs far longer to boot, so
 # all answers in the next seconds are the old guest's.
@@ -241,7 +250,8 @@ agent_trap()
 	$3
 	EOF
 	on "$1" "cd /usr/local/lib/bascule-cluster && cp lunfence.py lunfence.py.kept &&
-		sed -i '/$trap_line/i\        os.system(\". /run/trap.sh\")' lunfence.py && systemctl restart bascule-reserved"
+		sed -i '/$trap_line/i\        os.system(\". /run/trap.sh\")' lunfence.py &&
+		systemctl restart bascule-reserved"
 	until_so 60 on "$1" 'test -p /run/bascule-reserved/reply'
 }
 
@@ -333,14 +343,17 @@ case_reservation_drill()
 # tgt serves one more LUN, beside LIO.
 case_tgt()
 {
-	did 'tgt serves a LUN' on srv-clust 'DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends tgt
+	did 'tgt serves a LUN' on srv-clust 'export DEBIAN_FRONTEND=noninteractive
+		apt-get install -y -qq --no-install-recommends tgt
 		systemctl disable --now tgt; truncate -s 1G /srv/tgt.img
 		systemd-run --unit=lab-tgt tgtd -f --iscsi portal=10.10.20.100:3261
 		until tgtadm --op show --mode system >/dev/null 2>&1; do sleep 1; done
 		tgtadm --op new --mode target --tid 1 -T iqn.2026-11.lan.cluster:tgt &&
-		tgtadm --op new --mode logicalunit --tid 1 --lun 1 -b /srv/tgt.img && tgtadm --op bind --mode target --tid 1 -I ALL'
+		tgtadm --op new --mode logicalunit --tid 1 --lun 1 -b /srv/tgt.img &&
+		tgtadm --op bind --mode target --tid 1 -I ALL'
 	printf '%s\n' '' '[target tgt]' 'kind = nas' 'iqn = iqn.2026-11.lan.cluster:tgt' 'portal = 10.10.20.100' \
-		'port = 3261' 'probe_via = hv-1' 'cache = safe' '' '[lun more]' 'target = tgt' 'number = 1' 'size = 1 GiB' >>"$file"
+		'port = 3261' 'probe_via = hv-1' 'cache = safe' '' '[lun more]' 'target = tgt' 'number = 1' \
+		'size = 1 GiB' >>"$file"
 	did 'the cluster gets it' cluster apply --yes
 	said 'apply says why the level is off' 'more refuses SCSI-3 reservations that survive a power loss'
 	is 'it is off' "$(on hv-1 'cibadmin --query -o configuration' | grep -c reservation)" 0

@@ -222,7 +222,7 @@ alone.Cmap, alone.output, os.kill, time.sleep = Cmap, output, kill, sleep
 sys.modules["pair"].output = output
 alone.time = types.SimpleNamespace(monotonic=lambda: world.now, sleep=sleep)
 signal.alarm(300)
-for path in alone.SETTINGS, alone.STATE:
+for path in sys.modules["sbddisk"].SETTINGS, alone.STATE:
     assert path.startswith(str(ROOT))
     os.makedirs(os.path.dirname(path), exist_ok=True)
 devices(1)

@@ -1,4 +1,4 @@
-"""reservation.py ROOT SCENARIO: runs the programs that fence by reservation, as installed below ROOT, on hv-1. Files are
+"""reservation.py ROOT SCENARIO: runs the programs of fencing by reservation, as installed below ROOT. Files are
 the disks, and a model of a target answers SG_IO. Time passes when a program sleeps. Prints what has happened."""
 import contextlib
 import ctypes
@@ -68,7 +68,8 @@ class Target:
         if "no-pr" in world.faults or "no-aptpl" in world.faults and block[0] == 0x5F and data[20]:
             return 2, 5, b""
         if block[0] == 0x5E:
-            return listed(self.keys.values() if not block[1] else [self.keys[self.holder], "0x5"] if self.holder else [])
+            reservation = [self.keys[self.holder], "0x5"] if self.holder else []
+            return listed(reservation if block[1] else self.keys.values())
         if block[1] == 6:
             if "no-sdc" in world.faults and who[1] == "sdc":
                 return 2, 4, b""
@@ -303,8 +304,8 @@ def foreign_start():
 
 
 def watcher():
-    for name, files in {"vnet0": "tun_flags master", "bvm1": "tun_flags master", "macvtap0": "macvtap", "eth0": "master",
-                        "vpn": "tun_flags"}.items():
+    for name, files in {"vnet0": "tun_flags master", "bvm1": "tun_flags master", "macvtap0": "macvtap",
+                        "eth0": "master", "vpn": "tun_flags"}.items():
         for file in (*files.split(), "flags"):
             put(f"{service.NETWORK}/{name}/{file}", "0x1003\n")
     service.tell = lambda text: None

@@ -69,8 +69,9 @@ isolation_close_lan()
 	while IFS=$bascule_tab read -r node _ use _ address _; do
 		[ "$use" = enterprise ] && [ "$address" != - ] && isolation_is_hypervisor "$node" || continue
 		case $address in *:*) family=ip6 ;; *) family=ip ;; esac
-		shared="$shared		$family saddr ${address%/*} $first accept$bascule_newline"
-		forged="$forged		meta iifkind \"tun\" $family saddr ${address%/*} $first counter drop$bascule_newline"
+		address="$family saddr ${address%/*} $first"
+		shared="$shared		$address accept$bascule_newline"
+		forged="$forged		meta iifkind \"tun\" $address counter drop$bascule_newline"
 	done <<-EOF
 	$addresses
 	EOF

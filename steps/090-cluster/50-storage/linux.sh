@@ -204,7 +204,8 @@ undo()
 		return
 	until_settled 120 storage_down || fail needed "$fs" || return
 	cib_drop "//rsc_order[@id='$fs-after-dlm']" "//rsc_colocation[@id='$fs-with-dlm']" "//clone[@id='$fs-clone']" "//clone[@id='$judge-clone']"
-	cibadmin --query --xpath '//primitive[@type="Filesystem"]' >/dev/null 2>&1 || cib_drop '//clone[@id="dlm-clone"]'
+	cibadmin --query --xpath '//primitive[@type="Filesystem"]' >/dev/null 2>&1 ||
+		cib_drop '//rsc_order[@first="dlm-clone"]' '//clone[@id="dlm-clone"]'
 }
 
 storage_down()

@@ -56,6 +56,9 @@ if reserved:
         "arbiter": reserved[3], "luns": " ".join(reserved[4:]), "pcmk_host_check": "static-list",
         "pcmk_host_list": " ".join(reserved[1:3]), "pcmk_host_argument": "none", "pcmk_delay_base": delay_of("2"),
         "pcmk_reboot_retries": "1", "pcmk_off_retries": "1", "pcmk_reboot_timeout": "%ss" % (int(reserved[0]) + 15)})
+    # SBD's resource is slow to start, and works unstarted. Begun before the fencing, its start would hold up the VMs.
+    add(constraints, "rsc_order", "order", first="dlm-clone", then="fencing", kind="Optional", symmetrical="false",
+        **{"first-action": "stop", "then-action": "start"})
     levels = {node: {"reservation": [resource]} for node in reserved[1:3]}
 for device, agent, delay, plugs in devices:
     resource, plugs = "fencing-" + device, dict(p.split(":", 1) for p in plugs.split())
@@ -90,6 +93,7 @@ def ours(root):
     made = [p for p in root.iter("primitive") if any(c.get("id") == p.get("id") + ".attributes" for c in p)]
     found = [e for e in root.iter("fencing-level") if e.get("id").startswith("bascule-")]
     found += [e for e in root.iter("rsc_location") if e.get("id") == e.get("rsc", "") + ".elsewhere"]
+    found += [e for e in root.iter("rsc_order") if e.get("id") == "fencing.reservation.order"]
     found += made + [e for p in made for e in p.findall("instance_attributes/nvpair")]
     return {e.get("id"): e.attrib for e in found}
 

@@ -146,7 +146,7 @@ def pipe_open(name: str) -> int:
 
 
 def serve(requests: int, replies: int) -> Iterator[bool]:
-    """A request is "PID NODE ARBITER LUN...", and its reply "PID STATUS TEXT". Starting Python would double the time."""
+    """A request is "PID NODE ARBITER LUN...", and its reply "PID STATUS TEXT". A new Python would be too slow."""
     with open(requests, encoding="utf-8", errors="replace") as lines:
         for line in lines:
             asker, victim, arbiter, *luns = line.split()

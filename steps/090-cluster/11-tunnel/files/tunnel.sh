@@ -1,6 +1,6 @@
 #!/bin/sh
-# Carries the TCP connections of the cluster's first link (DLM, live migration) through a WireGuard tunnel on the second,
-# to each node that does not answer on the first. Pings and Corosync never take it, so they see the link as it is.
+# Carries the TCP connections of the cluster's first link (DLM, live migration) through a WireGuard tunnel on the
+# second, to each node that does not answer on the first. Pings and Corosync never take it, and see the link as it is.
 #
 #	bascule-tunnel up|watch|down
 set -u
@@ -37,8 +37,8 @@ up()
 	ip link show $device >/dev/null 2>&1 || ip link add $device type wireguard
 	private_key "$own" | wg set $device listen-port $number private-key /dev/stdin
 	sed 1d $settings | while read -r peer second; do
-		wg set $device peer "$(private_key "$peer" | wg pubkey)" allowed-ips "$peer" endpoint "$second:$number" \
-			persistent-keepalive 25
+		wg set $device peer "$(private_key "$peer" | wg pubkey)" allowed-ips "$peer" \
+			endpoint "$second:$number" persistent-keepalive 25
 	done
 	# An interface without a carrier may lose its address, and the open connections need it.
 	ip address add "$own" dev $device noprefixroute
