@@ -133,13 +133,13 @@ split_writers()
 
 split_is_won() { grep -q '^won' "$tmp/hv-1.wrote" "$tmp/hv-2.wrote"; }
 
-# split_once NAME [COMMAND]: sets $winner and $loser. COMMAND runs as soon as the links are cut.
+# split_once NAME [COMMAND]: sets $winner and $loser. COMMAND runs just before the links are cut.
 split_once()
 {
 	split_boots=$(boots)
 	split_writers
-	split_links off
 	${2:-:}
+	split_links off
 	wants "$1: one node has won" 120 split_is_won
 	winner=hv-1
 	grep -q '^won' "$tmp/hv-1.wrote" || winner=hv-2
@@ -181,19 +181,13 @@ case_splits()
 
 # ---- faults ----
 
-# deaf STOP|CONT NODE…: neither SBD nor bascule-reserved reads the node's message.
-deaf()
+# Neither SBD nor bascule-reserved reads the message of the guest's node.
+loser_is_deaf()
 {
-	deaf_signal=$1
-	shift
-	for node; do
-		on "$node" "for pid in \$(pgrep -f '^sbd: watcher: /dev|bascule-reserved [w]atch'); do
-			! ls -l /proc/\$pid/fd | grep -q ' /dev/\(sd\|dm-\)' && ! grep -q '^sbd' /proc/\$pid/cmdline ||
-				kill -$deaf_signal \$pid; done"
-	done
+	on "$at" 'for pid in $(pgrep -f "^sbd: watcher: /dev|bascule-reserved [w]atch"); do
+		! ls -l /proc/$pid/fd | grep -Eq " /dev/(sd|dm-)" || kill -STOP $pid
+	done'
 }
-
-loser_is_deaf() { deaf STOP "$at"; }
 
 # The guest's node loses, and lives on until its watchdog fires.
 case_deaf_loser()
