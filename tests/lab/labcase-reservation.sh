@@ -128,7 +128,7 @@ split_writers()
 			<"$top_srcdir/tests/lab/splitwriter.py" >"$tmp/hv-$node.wrote" 2>&1 9>&- &
 		writers="$writers $!"
 	done
-	for node in hv-1 hv-2; do until_so 60 grep -q writing "$tmp/$node.wrote"; done
+	for node in hv-1 hv-2; do until_so 60 grep -qs writing "$tmp/$node.wrote"; done
 }
 
 split_is_won() { grep -q '^won' "$tmp/hv-1.wrote" "$tmp/hv-2.wrote"; }

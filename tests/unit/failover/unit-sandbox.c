@@ -156,7 +156,7 @@ lab_run_replay(const struct lab_run *r)
 	unsigned fenced = 0;
 
 	example(r->file, r->fast);
-	model.cluster.tunnel = false; /* as in those runs */
+	model.cluster.tunnel = model.cluster.reservation = false; /* as in those runs */
 	if (r->fast) {
 		model.cluster.token_ms = 3000;
 		model.cluster.watchdog_s = 5;
