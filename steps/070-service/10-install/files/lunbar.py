@@ -105,7 +105,7 @@ class Lun:
     def __init__(self, device: str) -> None:
         self.device = device
         self.disk = os.path.basename(os.path.realpath(device))
-        names = sorted(map(os.path.basename, glob.glob(f"{BLOCK}/{self.disk}/slaves/*"))) or [self.disk]
+        names = sorted(os.path.basename(one) for one in glob.glob(f"{BLOCK}/{self.disk}/slaves/*")) or [self.disk]
         folder = os.path.dirname(os.path.realpath(device))
         self.paths = [f"{folder}/{name}" for name in names if os.path.exists(device)]
         self.running = [path for path, name in zip(self.paths, names)
