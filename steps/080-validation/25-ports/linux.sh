@@ -32,9 +32,9 @@ ports_find()
 	ports_in_use='"$(pidof -s corosync)"'
 	cluster_links
 	for ports_use in $link_uses; do
-		node_link "$node_name" $ports_use || continue
+		node_link "$node_name" "$ports_use" || continue
 		ports_from=$link
-		node_link "$1" $ports_use || continue
+		node_link "$1" "$ports_use" || continue
 		if ports_linked "$link"; then
 			ports_in_use=yes
 		else
