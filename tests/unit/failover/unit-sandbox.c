@@ -156,9 +156,10 @@ lab_run_replay(const struct lab_run *r)
 	unsigned fenced = 0;
 
 	example(r->file, r->fast);
-	model.cluster.tunnel = model.cluster.reservation = false; /* as in those runs */
+	/* As in those runs. */
+	model.cluster.tunnel = model.cluster.reservation = false;
+	model.cluster.token_ms = r->fast ? 3000 : 10000;
 	if (r->fast) {
-		model.cluster.token_ms = 3000;
 		model.cluster.watchdog_s = 5;
 		model.cluster.msgwait_s = 10;
 	}
