@@ -121,6 +121,7 @@ exec_one_check(struct exec *e, const struct task *t)
 	bool holds;
 	int code;
 	bool drill = t->step->kind == KIND_DRILL;
+	const char *lacks = drill ? simobstacle_drill_lacks(e, t) : NULL;
 
 	if (task_floats(t))
 		here.node = e->on->node;
@@ -137,7 +138,7 @@ exec_one_check(struct exec *e, const struct task *t)
 		code = 7;
 	if (e->fault && e->fault->kind == FAULT_CRASH)
 		kill(getpid(), SIGKILL);
-	if (!code && drill && simobstacle_lacks_network(e, t))
+	if (!code && lacks)
 		code = 7;
 	exec_say(e, "@%s begin\t%zu", e->req.nonce, t->index);
 	if (e->fault && e->fault->kind == FAULT_LOST) {
@@ -162,8 +163,8 @@ exec_one_check(struct exec *e, const struct task *t)
 		exec_values(e, &here, holds);
 	if (code == 7 && holds && task_gives(t, "cluster.member") && !fault_is(e, FAULT_SAYS))
 		exec_say(e, "@%s reason\tconfiguration", e->req.nonce);
-	else if (code == 7 && drill && simobstacle_lacks_network(e, t))
-		exec_say(e, "@%s reason\tno-network\t%s", e->req.nonce, e->req.drill->variant);
+	else if (code == 7 && lacks)
+		exec_say(e, "@%s reason\t%s\t%s", e->req.nonce, lacks, e->req.drill->variant);
 	else if (code == 7)
 		exec_reason(e, &here);
 	if (code == 7 && sim_lacks_lun(e, &here))

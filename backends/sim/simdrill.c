@@ -55,6 +55,13 @@ drill_text(const struct sim *s, const struct task *t, const char *name, const ch
 	return text;
 }
 
+/* A reservation switches no node off, and a drill of one level uses that level alone. */
+bool
+simdrill_reserves(const struct sim *s, const char *variant)
+{
+	return timers_reserve(s->model) && !word_in("agent sbd bmc outlets", variant);
+}
+
 /* A node that reboots by itself is back sooner, which ends its isolation. */
 enum { WINDOWS_REBOOTED_MS = 160000 };
 
@@ -64,8 +71,7 @@ number_word(const struct sim *s, const struct drill_args *a, const char *word, s
 {
 	const struct cluster *c = &s->model->cluster;
 	const struct vm *vm = model_vm(s->model, a->vm);
-	/* A reservation switches no node off, and a drill of one level uses that level alone. */
-	bool reserves = timers_reserve(s->model) && !word_in("agent sbd bmc outlets", a->variant);
+	bool reserves = simdrill_reserves(s, a->variant);
 	struct failover_times t =
 		failover_times_as(s->model, model_node(s->model, a->node), reserves);
 	int64_t fence_ms = strcmp(a->variant, "hand") ? t.fence_ms : t.unplugged_ms;

@@ -132,8 +132,8 @@ void simobstacle_keep_history(struct exec *e);
 bool simobstacle_evicts(const struct sim *s, const struct task *t);
 /* Gives the reason if the step lists "guests" in `hands`, and a VM runs on this node. */
 bool simobstacle_guest_refuses(struct exec *e, const struct task *t);
-/* True if the drill would cut a network that the cluster does not have. */
-bool simobstacle_lacks_network(const struct exec *e, const struct task *t);
+/* The id of a message if the cluster lacks the drill's network or fencing level, else NULL. */
+const char *simobstacle_drill_lacks(const struct exec *e, const struct task *t);
 void simobstacle_begun(struct sim *s, const struct task *t);
 void simobstacle_undone(struct sim *s, const struct task *t);
 
@@ -246,6 +246,8 @@ bool simstatus_quorate(const struct sim *s, const struct node *n);
 void simstatus_evacuate(struct sim *s, const char *from);
 
 /* simdrill.c */
+/* True if this variant of a drill fences by reservation. */
+bool simdrill_reserves(const struct sim *s, const char *variant);
 /* Where the VM runs: the first hypervisor unless it has been moved. */
 void simdrill_owner(const struct sim *s, const char *vm, char out[NAME_SIZE]);
 void simdrill_values(struct exec *e, const struct task *t);

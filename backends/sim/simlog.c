@@ -26,7 +26,7 @@ enum { MARK_LOG_NODE };
 #define MIGRATED "start D vm migrated M;"
 #define RESTARTED "start D vm started M;"
 #define MISSED "detect P link down V 0;detect P member lost V;"
-#define FENCED "fence P fence done V F;"
+#define FENCED "fence F fence barred V;fence P fence done V F;"
 #define JOINED "redundant H member joined V;"
 #define CRASHED "boot V boot crashed V;" JOINED
 #define DRAINED "deed H order drain V;" MIGRATED
@@ -68,6 +68,7 @@ struct reading {
 	struct exec *e;
 	long long skew_ms, from_ms; /* of this machine's clock; where its log begins */
 	long long deed_ms;
+	bool reserves; /* in that drill */
 	const struct story *story;
 	char victim[NAME_SIZE], owner[NAME_SIZE], dest[NAME_SIZE], vm[NAME_SIZE];
 };
@@ -191,6 +192,8 @@ phase_write(const struct reading *r, const char *phase, long long at)
 		if (strcmp(word[ENTRY_PHASE], phase) ||
 		    strcmp(role_name(r, word[ENTRY_WRITER]), r->e->on->name))
 			continue;
+		if (!r->reserves && !strcmp(word[ENTRY_WHAT], "barred"))
+			continue;
 		word[ENTRY_SUBJECT] = role_name(r, word[ENTRY_SUBJECT]);
 		word[ENTRY_DETAIL] = role_name(r, word[ENTRY_DETAIL]);
 		log_write(r, at, word + ENTRY_KIND);
@@ -209,6 +212,7 @@ deed_read(struct reading *r, long long at, const char *victim, const char *const
 		     (hyperv && !strcmp(stories[i].variant, "@hyperv"))))
 			r->story = &stories[i];
 	r->deed_ms = at;
+	r->reserves = simdrill_reserves(r->e->on->sim, word[DEED_VARIANT]);
 	str_put(r->victim, sizeof r->victim, victim);
 	str_put(r->vm, sizeof r->vm, word[DEED_VM]);
 	str_put(r->owner, sizeof r->owner, word[DEED_OWNER]);

@@ -3,6 +3,7 @@
 #include <string.h>
 #include "backends/sim/simcluster.h"
 #include "backends/sim/simintent.h"
+#include "engine/model/timers.h"
 #include "engine/model/upload.h"
 #include "engine/plan/param.h"
 
@@ -407,8 +408,8 @@ simobstacle_undone(struct sim *s, const struct task *t)
 	}
 }
 
-bool
-simobstacle_lacks_network(const struct exec *e, const struct task *t)
+const char *
+simobstacle_drill_lacks(const struct exec *e, const struct task *t)
 {
 	const struct model *m = e->on->sim->model;
 	const char *variant = e->req.drill ? e->req.drill->variant : "";
@@ -416,11 +417,13 @@ simobstacle_lacks_network(const struct exec *e, const struct task *t)
 			       m->cluster.platform == PLATFORM_HYPERV;
 	const struct network *n;
 
+	if (!strcmp(variant, "reservation") && !timers_reserve(m))
+		return "no-reservation";
 	if (strcmp(t->step->name, "partition") != 0 ||
 	    (!needs_heartbeat && strcmp(variant, "storage") != 0))
-		return false;
+		return NULL;
 	vec_each(n, &m->networks)
 		if (n->use == (needs_heartbeat ? NET_HEARTBEAT : NET_STORAGE))
-			return false;
-	return true;
+			return NULL;
+	return "no-network";
 }

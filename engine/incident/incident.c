@@ -56,6 +56,7 @@ const struct sign_name sign_names[SIGN_COUNT] = {
 	[SIGN_FENCE_RECEIVED] = { "fence", "received", SIGN_IS_NOTE },
 	[SIGN_WATCHDOG] = { "fence", "watchdog", SIGN_IS_NOTE },
 	[SIGN_FENCE_SELF] = { "fence", "self", SIGN_IS_NOTE },
+	[SIGN_BARRED] = { "fence", "barred", SIGN_IS_NOTE },
 	[SIGN_FENCE_FAILED] = { "fence", "failed", SIGN_IS_FAULT },
 	[SIGN_FENCED] = { "fence", "done", SIGN_IS_FAULT },
 	[SIGN_LUN_LOST] = { "lun", "lost", SIGN_IS_FAULT },

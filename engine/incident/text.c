@@ -177,6 +177,8 @@ fenced_tell(struct telling *t, const struct clue *c)
 		     span(c->at - missed).text);
 	else
 		tell(t, _("At %s, %s was fenced."), when(t, c->at).text, c->about->name);
+	if (incident_clue(t->in, SIGN_BARRED, c->about))
+		tell(t, _("A reservation of the LUNs kept it from writing until it was reset."));
 }
 
 /* The signs whose sentence needs only their own line. False for any other. */

@@ -348,9 +348,7 @@ drill_power()
 drill_delay()
 {
 	delay=0
-	set -- "$1" "${2:+@id=\"$2\"}"
-	line=$(cibadmin --query --xpath "//primitive[${2:-not(@type='fence_bascule')}]//nvpair[@name='pcmk_delay_base']" \
-		2>/dev/null)
+	line=$(cibadmin --query --xpath "${2:+//primitive[@id=\"$2\"]}//nvpair[@name='pcmk_delay_base']" 2>/dev/null)
 	xml_get value || return 0
 	text=";$text"
 	text=${text#*";$1:"}
@@ -367,9 +365,8 @@ drill_fence()
 {
 	drill_fence_by_reset "$1"
 	[ "${switched_off:-}" != yes ] && cib_find "//fencing-level[@devices='fencing.reservation']" || return 0
-	drill_delay "$1" fencing.reservation
-	shot=$((delay + 3000))
-	late=$((late + delay + 12000))
+	shot=4000
+	late=$((late + 12000))
 }
 
 # A device takes seconds. One that has lost its power with its node is waited for in vain, and then it is SBD's turn.

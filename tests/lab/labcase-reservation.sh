@@ -1,5 +1,6 @@
 # Lab cases (see labcase.sh): two nodes fence by a reservation of the LUNs. They need no domain, and can follow
-# two-networks. ROUNDS=N: how many power cuts or splits.
+# two-networks. ROUNDS=N: how many power cuts or splits. REWIND=1: the machines are saved before a fault and resumed
+# after it. That takes seconds, where a node's return takes minutes on a slow host, and is then not tested.
 # shellcheck shell=sh disable=SC2154,SC2317,SC2016
 
 reserves() { [ "$(on hv-1 'cibadmin --query -o fencing-topology' | grep -c 'fencing[.]reservation')" = 2 ]; }
@@ -22,6 +23,33 @@ pair_is_back()
 	at=$(runs_on | tr -d ' ')
 	peer=$(other "$at")
 }
+
+pair_save()
+{
+	[ -n "${REWIND:-}" ] || return 0
+	rm -rf "${BASCULE_STARTS:?}/before-fault"
+	did 'the running machines are saved' lab keep before-fault
+}
+
+# NODE: the one that was fenced.
+pair_restore()
+{
+	if [ -z "${REWIND:-}" ]; then
+		! is_off "$1" || lab power "$1" on
+		pair_is_back
+		return
+	fi
+	count_stop
+	count_judge_numbers
+	lab down --now >/dev/null 2>&1
+	did 'they are resumed' eval 'lab reset --to=before-fault && lab up'
+	: >"$tmp/numbers"
+	count_start
+	counts 'the guest counts'
+}
+
+is_off() { ! qemu_of "$1" >/dev/null; }
+is_favoured() { until_so 60 on "$1" "cibadmin --query -o resources | grep -q 'fencing-delay.*$1:[1-9]'"; }
 
 short_token()
 {
@@ -51,8 +79,9 @@ start_is_ordered() { grep -q 'Initiating start operation vm-seven' "$tmp/followe
 cuts_time()
 {
 	: >"$tmp/$1"
+	pair_save
 	for round in $(seq "$2"); do
-		until_so 60 on "$at" "cibadmin --query -o resources | grep -q 'fencing-delay.*$at:[1-9]'"
+		is_favoured "$at"
 		survivor_follow
 		cut_boot=$(boot_of "$peer")
 		cut_at=$(date +%s.%N)
@@ -71,9 +100,10 @@ cuts_time()
 			/Initiating start operation vm-seven/ { note("ordered"); print $1 - cut >>times; exit }
 			END { print "" }' "$tmp/followed"
 		[ -z "${LOGS:-}" ] || cp "$tmp/followed" "$LOGS/$1-$round"
-		lab power "$at" on
+		[ -n "${REWIND:-}" ] || lab power "$at" on
+		counts 'the guest counts again'
 		is 'the survivor has not restarted' "$(boot_of "$peer")" "$cut_boot"
-		pair_is_back
+		pair_restore "$at"
 	done
 }
 
@@ -136,7 +166,7 @@ split_is_won() { grep -q '^won' "$tmp/hv-1.wrote" "$tmp/hv-2.wrote"; }
 # split_once NAME [COMMAND]: sets $winner and $loser. COMMAND runs just before the links are cut.
 split_once()
 {
-	split_boots=$(boots)
+	split_begin
 	split_writers
 	${2:-:}
 	split_links off
@@ -151,32 +181,50 @@ split_once()
 	kill $writers 2>/dev/null
 }
 
-# The loser is still in its start delay.
-split_end()
+resets() { grep -ac 'sysrq: Resetting\|Kernel panic' "$XDG_STATE_HOME/bascule/lab/$1/console.log"; }
+
+split_begin()
 {
-	split_links on
-	pair_is_back
-	is 'only the loser has restarted' "$(for boot in $(boots); do
-		case $split_boots in *"$boot"*) echo same ;; *) echo new ;; esac
-	done | xargs)" "$(if [ "$winner" = hv-1 ]; then echo same new; else echo new same; fi)"
+	split_boots=$(boots)
+	for node in hv-1 hv-2; do resets $node >"$tmp/$node.resets"; done
 }
 
-no_head_start()
+loser_is_down() { is_off "$loser" || [ "$(resets "$loser")" -gt "$(cat "$tmp/$loser.resets")" ] || loser_has_reset; }
+
+loser_has_reset()
 {
-	on hv-1 'crm_resource --resource fencing.reservation --delete-parameter pcmk_delay_base'
+	loser_boot=$(timeout 5 "$BASCULE" lab ssh "$loser" 'cat /proc/sys/kernel/random/boot_id' 2>&1 </dev/null) &&
+		[ "${split_boots#*"$loser_boot"}" = "$split_boots" ]
 }
+
+# A node records that it runs alone only if it has no SBD message, and the loser can no longer write one.
+split_end()
+{
+	loser=$(other "$winner")
+	wants "$loser is down" 180 loser_is_down
+	[ -z "${REWIND:-}" ] || lab power "$loser" off >/dev/null
+	wants "$winner runs alone" 60 alone_is "$winner" alone
+	wants 'and has the guest' 300 on "$winner" 'test -e /run/libvirt/qemu/seven.pid'
+	is 'it has not restarted' "$(echo "$split_boots" | grep -c "$(boot_of "$winner" || echo none)")" 1
+	split_links on
+	pair_restore "$loser"
+}
+
+# head_start SECONDS: for the guest's node.
+head_start() { on hv-1 "crm_resource -r fencing -p pcmk_delay_base -v '$at:${1}s;$peer:0s' && crm_resource --wait"; }
 
 case_splits()
 {
 	short_token
 	wants 'the cluster fences by reservation' 0 reserves
-	no_head_start
+	head_start 0
+	pair_save
 	for round in $(seq "${ROUNDS:-20}"); do
 		split_once "split $round"
 		split_end
 	done
 	is 'no key is left' "$(keys_left "$at")" 0
-	did 'the head start is restored' cluster apply --yes --only=cluster/power
+	did 'the head start is restored' head_start 15
 }
 
 # ---- faults ----
@@ -193,6 +241,7 @@ loser_is_deaf()
 case_deaf_loser()
 {
 	short_token
+	pair_save
 	on hv-1 "crm_resource -r fencing.reservation -p pcmk_delay_base -v '$at:0s;$peer:9s'"
 	setsid "$BASCULE" lab ssh "$at" 'journalctl -f -n 0 -o cat -u bascule-reserved' \
 		>"$tmp/cut" 2>&1 </dev/null 9>&- &
@@ -203,15 +252,8 @@ case_deaf_loser()
 	says 'its writes were refused' 'refused: Invalid exchange' "$tmp/$loser.wrote"
 	says 'it had disconnected its guest' 'guests are disconnected' "$tmp/cut"
 	echo "# $(grep -c refused "$tmp/$loser.wrote") writes were refused"
-	until_so 90 loser_has_reset
 	split_end
-	did 'the head start is restored' cluster apply --yes --only=cluster/power
-}
-
-loser_has_reset()
-{
-	loser_boot=$(timeout 10 "$BASCULE" lab ssh "$loser" 'cat /proc/sys/kernel/random/boot_id' 2>&1 </dev/null) &&
-		[ "${split_boots#*"$loser_boot"}" = "$split_boots" ]
+	on hv-1 'crm_resource -r fencing.reservation -d pcmk_delay_base'
 }
 
 # The guest's node freezes, and wakes when the start of the copy is ordered. The copy needs far longer to boot, so
@@ -219,8 +261,10 @@ loser_has_reset()
 case_woken()
 {
 	short_token
+	pair_save
 	survivor_follow
-	split_boots=$(boots) winner=$peer
+	split_begin
+	winner=$peer
 	woken_pid=$(qemu_of "$at")
 	kill -STOP "$woken_pid"
 	wants "$peer starts the guest" 120 start_is_ordered
@@ -252,28 +296,26 @@ agent_trap()
 case_agent_killed()
 {
 	short_token
+	pair_save
 	for step in 1 2 3; do
 		agent_trap "$peer" $step 'systemctl kill -s KILL bascule-reserved'
-		split_boots=$(boots) winner=$peer
+		split_begin
+		winner=$peer
 		lab power "$at" off
 		wants "after step $step, SBD fences instead, and the guest runs on $peer" 300 moved_to "$peer"
 		is 'the agent was killed' "$(on "$peer" 'ls /run/trap.sh')" ''
-		lab power "$at" on
 		wants 'the LUNs are released' 120 released "$peer"
 		split_end
 	done
 }
-
-is_off() { ! qemu_of "$1" >/dev/null; }
 
 # The winner of a split loses its power. After step 1 the loser takes over; later, both have to boot.
 case_winner_lost()
 {
 	short_token
 	for step in 1 2 3; do
-		until_so 60 on "$at" "cibadmin --query -o resources | grep -q 'reservation.*delay_base.*$at:[1-9]'"
+		is_favoured "$at"
 		agent_trap "$at" $step 'echo o >/proc/sysrq-trigger; sleep 30'
-		on "$at" "crm_resource -r fencing.reservation -p pcmk_delay_base -v '$at:4s;$peer:0s'"
 		split_links off
 		wants "$at has lost its power after step $step" 120 is_off "$at"
 		[ $step != 1 ] || wants "$peer takes over" 300 moved_to "$peer"
@@ -282,7 +324,6 @@ case_winner_lost()
 		pair_is_back
 		is 'no key is left' "$(keys_left "$at")" 0
 	done
-	did 'the head start is restored' cluster apply --yes --only=cluster/power
 }
 
 conflicts() { on "$peer" dmesg | grep -c 'reservation conflict error\|critical nexus error'; }
@@ -290,7 +331,9 @@ conflicts() { on "$peer" dmesg | grep -c 'reservation conflict error\|critical n
 # before_release NAME COMMAND: runs between a fencing and its release.
 before_release()
 {
-	split_boots=$(boots) winner=$peer refused=$(conflicts)
+	pair_save
+	split_begin
+	winner=$peer refused=$(conflicts)
 	survivor_follow
 	lab power "$at" off
 	wants "$peer has fenced $at" 120 grep -q 'is fenced: it has' "$tmp/followed"
@@ -302,7 +345,6 @@ before_release()
 	counts "$1: the guest counts on $peer"
 	wants 'the LUNs are released' 120 released "$peer"
 	is 'no write of the survivor was refused' "$(conflicts)" "$refused"
-	lab power "$at" on
 	split_end
 }
 

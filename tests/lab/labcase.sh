@@ -137,7 +137,7 @@ steady() { on srv-clust "fping -q -c 5 -p 500 -t 500 ${1:-192.168.1.222} 2>&1" |
 nonce() { sed -n 's/^N \([^ ]*\) .*/\1/p' "$tmp/numbers" | tail -n 1; }
 
 # Each number is greater than all before it, and a boot that was followed by another one never speaks again.
-count_judge()
+count_judge_numbers()
 {
 	grep '^N ' "$tmp/numbers" | awk '
 		$3 <= most { lost++; print "after " most " came " $3 }
@@ -151,6 +151,11 @@ count_judge()
 	else
 		not_ok 'no acknowledged number is lost, and no boot speaks again after another' "$tmp/judged"
 	fi
+}
+
+count_judge()
+{
+	count_judge_numbers
 	is 'the guest runs on one node alone' "$(runs_on | wc -w)" 1
 }
 

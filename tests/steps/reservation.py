@@ -171,13 +171,14 @@ def pill():
     return "pill" if (DEV / "sda").read_bytes()[PEER_MESSAGE] == 2 else "-"
 
 
-def cib(nodes=2, more="", disk="/vm/db/disk.img", device="", level=True):
+def cib(nodes=2, more="", disk="/vm/db/disk.img", device="", level=True, delay="hv-1:15s;hv-2:0s"):
     put(ROOT / "etc/db.xml", f"""<domain><devices><disk device="disk"><source file="{disk}"/></disk>{device}
         <disk device="cdrom"><source file="/isos/a.iso"/></disk></devices></domain>""")
     put(lunbar.CIB, f"""<cib><configuration><nodes>{"<node/>" * nodes}</nodes><resources>
         <primitive id="fencing.reservation" class="stonith">
         <nvpair id="fencing.reservation.attributes.arbiter" name="arbiter" value="{ARBITER}"/>
         <nvpair id="fencing.reservation.attributes.luns" name="luns" value="{LUN}"/></primitive>
+        <primitive class="stonith"><nvpair id="fencing-delay" value="{delay}"/></primitive>
         <clone><primitive id="fs-vm" type="Filesystem"><instance_attributes><nvpair name="device" value="{LUN}"/>
         <nvpair name="directory" value="/vm"/></instance_attributes></primitive></clone><primitive type="IPaddr2"/>
         <primitive id="vm-db" type="vm"><instance_attributes><nvpair name="config" value="{ROOT}/etc/db.xml"/>
@@ -226,6 +227,28 @@ def fence(victim="hv-2"):
 
 def fence_with(*faults):
     world.faults.update(faults)
+    fence()
+
+
+def signs(node, *counters):
+    """That node's service sees these counts of memberships that have begun, 10 s apart."""
+    numbers = iter(counters)
+    world.node = lunfence.SELF = node
+    service.Cmap = lambda: types.SimpleNamespace(number=lambda key: next(numbers))
+    looks = service.Service().signs()
+    for _ in counters[1:]:
+        next(looks)
+        world.now += 10
+    world.node = lunfence.SELF = "hv-1"
+
+
+def head_start(*counters, delay="hv-1:0s;hv-2:15s"):
+    """The peer's counters. Its sign from an earlier loss is still there."""
+    cib(delay=delay)
+    signs("hv-2", 1, 2)
+    signs("hv-1", 2, 3, 4)
+    world.now = 1010
+    signs("hv-2", *counters)
     fence()
 
 
@@ -350,6 +373,18 @@ def message(first, then):
     seen.extend([str(next(looks)), Path(service.SYSRQ).read_text() or "lives"])
 
 
+def last_lines(hangs):
+    def fsync(file):
+        seen.append("synced" if not Path(service.SYSRQ).read_text() else "late")
+        if hangs:
+            raise Hangs
+
+    put(service.JOURNALS.replace("*", "id"), "")
+    os.fsync = fsync
+    message(b"\0", AT_ONCE)
+    os.remove(service.JOURNALS.replace("*", "id"))
+
+
 def audited():
     watcher().audit()
     seen.append(lunbar.proofs()[LUN].result)
@@ -366,7 +401,8 @@ def proved(*faults):
 
 
 AT_ONCE = b"\2hv-2".ljust(128, b"\0") + sbddisk.AT_ONCE
-time.monotonic, time.sleep, os.pwrite = lambda: world.now, sleep, pwrite
+time.monotonic = time.time = lambda: world.now
+time.sleep, os.pwrite = sleep, pwrite
 REALLY_BOUNDED = lunbar.bounded
 scsi.control, subprocess.run, lunbar.bounded, lunfence.bounded = control, run, bounded, bounded
 build()

@@ -56,6 +56,9 @@ install_text()
 			"ExecStartPre=/usr/bin/awk '{ left = $install_late - \$\$1; if (left > 0) system(\"sleep \" left) }' /proc/uptime" \
 			'ExecStart=' 'ExecStart=/usr/local/sbin/bascule-start-sbd'
 		;;
+	system.slice)
+		text_lines '# Without a weight, Nice= has no effect between services until a VM runs.' '[Slice]' 'CPUWeight=100'
+		;;
 	corosync-qdevice.service)
 		text_lines '# After five quick failures, systemd would give up.' \
 			'[Unit]' 'StartLimitIntervalSec=0' '[Service]' 'RestartSec=2'
@@ -207,7 +210,7 @@ install_watchers_due()
 }
 
 install_units='open-iscsi.service sbd.service corosync.service corosync-qdevice.service
-	resource-agents-deps.target pacemaker.service
+	resource-agents-deps.target pacemaker.service system.slice
 	reboot.target poweroff.target halt.target kexec.target soft-reboot.target'
 install_file() { file=/etc/systemd/system/$1.d/bascule.conf; }
 

@@ -54,7 +54,7 @@ if reserved:
     # A node that has not won waits for its SBD message, at most until that would have reset it.
     primitive_add("fence_bascule", {
         "arbiter": reserved[3], "luns": " ".join(reserved[4:]), "pcmk_host_check": "static-list",
-        "pcmk_host_list": " ".join(reserved[1:3]), "pcmk_host_argument": "none", "pcmk_delay_base": delay_of("2"),
+        "pcmk_host_list": " ".join(reserved[1:3]), "pcmk_host_argument": "none",
         "pcmk_reboot_retries": "1", "pcmk_off_retries": "1", "pcmk_reboot_timeout": "%ss" % (int(reserved[0]) + 15)})
     # SBD's resource is slow to start, and works unstarted. Begun before the fencing, its start would hold up the VMs.
     add(constraints, "rsc_order", "order", first="dlm-clone", then="fencing", kind="Optional", symmetrical="false",

@@ -121,6 +121,8 @@ function pacemaker() {
 		keep("fence", "done", named(between(" targeting ", " ")), between(" (by|on) ", " "))
 	else if (text ~ /^Operation .(reboot|off). targeting [^ ]+ (by|on) /)
 		keep("fence", "failed", named(between(" targeting ", " ")), "-")
+	else if (text ~ /^Operation .reboot. .*targeting [^ ]+ using fencing[.]reservation returned 0/)
+		keep("fence", "barred", named(between(" targeting ", " ")), "-")
 	else if (text ~ /^Cluster node [^ ]+ will be fenced/)
 		keep("fence", "reason", between("^Cluster node ", " "), between("will be fenced:? ", " [|]"))
 	else if (text ~ /^Initiating monitor operation [^ ]+_monitor_[1-9][0-9]* on /)

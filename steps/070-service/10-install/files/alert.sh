@@ -10,6 +10,7 @@ await_starts() { crm_resource --wait --timeout 20s >/dev/null 2>&1; }
 fenced()
 {
 	[ -n "$CRM_alert_node" ] || return 0
+	renice -n 19 $$ >/dev/null # Pacemaker is about to restart the VMs
 	# The job of a move may have died with this node. Its constraint would pull the VM there when the node returns.
 	pins="//rsc_location[starts-with(@id,'bascule-move-') and @node='$CRM_alert_node']"
 	cibadmin --delete-all --force --xpath "$pins"

@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
 import scsi
+from sbddisk import spawn
 from scsi import Refusal
 
 CIB = "/var/lib/pacemaker/cib/cib.xml"
@@ -49,23 +50,17 @@ def write(path: str, *words: object, durable: bool = False) -> None:
 
 
 def bounded(task: Callable[[], object], seconds: float) -> str:
-    """Returns the task's result as a text. It gets a process of its own, as one that waits for a disk cannot end."""
+    """Returns the task's result as a text."""
+    def outcome() -> str:
+        try:
+            return f"+ {task()}"
+        except (Refusal, OSError) as error:
+            return f"{getattr(error, 'why', 'silent')} {error}"
+
     stuck[:] = [child for child in stuck if not os.waitpid(child, os.WNOHANG)[0]]
     if seconds <= 0:
         raise Refusal("silent", "the time is over")
-    reader, writer = os.pipe()
-    if not (child := os.fork()):
-        try:
-            # Whoever reads our output waits until all its writers have closed it.
-            nothing = os.open(os.devnull, os.O_RDWR)
-            for stream in range(3):
-                os.dup2(nothing, stream)
-            os.write(writer, f"+ {task()}".encode())
-        except (Refusal, OSError) as error:
-            os.write(writer, f"{getattr(error, 'why', 'silent')} {error}".encode())
-        finally:
-            os._exit(0)
-    os.close(writer)
+    child, reader = spawn(outcome)
     report = os.read(reader, 4096).decode() if select.select([reader], [], [], seconds)[0] else ""
     os.close(reader)
     os.kill(child, signal.SIGKILL)

@@ -1,6 +1,7 @@
 """Written by bascule (service/install). Fences one of two nodes by reserving the LUNs: docs/dev/reservation.md."""
 import contextlib
 import os
+import re
 import time
 from collections.abc import Callable
 from xml.etree import ElementTree
@@ -12,6 +13,7 @@ from sbddisk import AT_ONCE, COMMANDS, Disk, Round, sbd_devices
 from scsi import Refusal
 
 LIMIT_SECONDS, MARGIN_SECONDS = 10, 2
+HEAD_START_SECONDS, SKEW_SECONDS = 2, 5
 SELF = os.uname().nodename
 # Resources that store nothing.
 HARMLESS = ("controld", "lun", "ping", "IPaddr2")
@@ -36,9 +38,18 @@ def stays_within(definition: str, folders: tuple[str, ...]) -> bool:
     return True
 
 
-def survey(proven: list[str]) -> list[str]:
+def cib_read() -> ElementTree.Element:
+    return ElementTree.parse(lunbar.CIB).getroot()
+
+
+def is_favoured(cib: ElementTree.Element, node: str) -> bool:
+    """SBD's delay spares the node with the VMs."""
+    return any(re.search(f"(^|;){re.escape(node)}:[1-9]", pair.get("value", ""))
+               for pair in cib.iterfind("configuration/resources//nvpair[@id='fencing-delay']"))
+
+
+def survey(cib: ElementTree.Element, proven: list[str]) -> list[str]:
     """The LUNs that the cluster mounts. Both nodes come to the same result, or to the same refusal."""
-    cib = ElementTree.parse(lunbar.CIB).getroot()
     if len(cib.findall("configuration/nodes/node")) != 2:
         raise Refusal("nodes -", "the cluster does not have two nodes")
     resources = [(one.get("id", ""), one.get("type"), parameters(one))
@@ -61,8 +72,10 @@ def is_spared(disk: Disk) -> None:
 
 
 class Fencing:
-    def __init__(self, victim: str, arbiter: str, luns: list[str]) -> None:
-        self.victim, self.arbiter, self.luns = victim, arbiter, luns
+    def __init__(self, victim: str, arbiter: str, proven: list[str]) -> None:
+        cib = cib_read()
+        self.victim, self.arbiter, self.luns = victim, arbiter, survey(cib, proven)
+        self.is_second = is_favoured(cib, victim)
         self.devices = sbd_devices()
         self.busy: dict[str, int] = {}
         self.end = time.monotonic() + LIMIT_SECONDS
@@ -82,11 +95,18 @@ class Fencing:
         is_spared(disk)
         return disk.admit(self.victim)
 
+    def victim_lives(self) -> bool:
+        """It has noticed the loss too. A wrong answer can only change which node wins."""
+        disk = Disk(self.arbiter, os.getppid())
+        return disk.sign(self.victim) >= disk.sign(SELF) - SKEW_SECONDS
+
     def arbitrate(self, key: str) -> bool:
         """RESERVE is atomic. The loser stays registered, so that it can still fence a winner that has died."""
         paths = Lun(self.arbiter).running
         if not paths:
             raise Refusal("silent", f"{self.arbiter} has no path")
+        if self.is_second and self.victim_lives():
+            time.sleep(HEAD_START_SECONDS)
         for path in paths:
             scsi.register(path, key)
         scsi.change(paths[0], scsi.RESERVE, key)
@@ -133,7 +153,7 @@ def fence(victim: str, arbiter: str, proven: list[str], is_awaited: Callable[[],
     try:
         if victim.lower() == SELF.lower():
             raise Refusal("self", "a node cannot bar itself")
-        fencing = Fencing(victim, arbiter, survey(proven))
+        fencing = Fencing(victim, arbiter, proven)
         with lunbar.locked():
             return True, fencing.run()
     except (Refusal, OSError, ElementTree.ParseError) as error:

@@ -32,10 +32,12 @@ from scsi import Refusal  # noqa: E402
 
 NETWORK, LOCKSPACES, SYSRQ = "/sys/class/net", "/sys/kernel/dlm", "/proc/sysrq-trigger"
 PIPES = "/run/bascule-reserved/"  # for fence_bascule
+JOURNALS = "/var/log/journal/*/system.journal"
 CUT = lunbar.RUN + "/cut"
+BEGUN = "stats.srp.gather_entered"
 LEVELS = "//fencing-level[@devices='fencing.reservation']"
-POLL_SECONDS, UPKEEP_SECONDS, STALE_SECONDS = 0.3, 2, 1.5
-ASK_SECONDS, REVISION_SECONDS = 20, 600
+POLL_SECONDS, UPKEEP_SECONDS, STALE_SECONDS = 0.5, 2, 1.5
+SYNC_SECONDS, ASK_SECONDS, REVISION_SECONDS = 0.5, 20, 600
 
 
 def tell(text: str) -> None:
@@ -123,6 +125,20 @@ def guests_reconnect() -> None:
         tell("the guests are connected again")
 
 
+def journal_sync() -> None:
+    for path in glob.glob(JOURNALS):
+        with open(path, "rb") as file:
+            os.fsync(file)
+
+
+def reset() -> None:
+    """Without its last lines, the log of a split would look like that of a power cut."""
+    with contextlib.suppress(Refusal, OSError):
+        lunbar.bounded(journal_sync, SYNC_SECONDS)
+    with open(SYSRQ, "w") as file:
+        file.write("b")
+
+
 def settle_all() -> list[str]:
     """Returns what has failed."""
     failures = []
@@ -163,6 +179,7 @@ class Service:
         self.level = Level()
         self.message = Probe(self.message_looks, POLL_SECONDS)
         self.peer = Probe(self.peer_looks, POLL_SECONDS)
+        self.sign = Probe(self.signs, 2 * POLL_SECONDS)
         self.peer_down = Probe(self.upkeep, UPKEEP_SECONDS)
         self.revised = float("-inf")
 
@@ -172,13 +189,12 @@ class Service:
     def message_looks(self) -> Iterator[bool]:
         """The peer counts this node as fenced only after it has written here. An older message is SBD's to clear."""
         for device in self.arbiter():
-            disk, was_empty = Disk(device, os.getppid(), os.O_RDONLY), False
+            disk, was_empty = Disk(device, os.getppid()), False
             sector = disk.owner(os.uname().nodename) + 1
             while self.level.devices()[:1] == [device]:
                 message = disk.read(sector)
                 if was_empty and message[0] == COMMANDS["reset"] and message[RECORD].startswith(AT_ONCE):
-                    with open(SYSRQ, "w") as file:
-                        file.write("b")
+                    reset()
                 was_empty |= message[0] <= COMMANDS["test"]
                 yield message[0] <= COMMANDS["test"]
 
@@ -186,6 +202,19 @@ class Service:
         pair = Pair(Cmap())
         while self.level.devices():
             yield pair.sees_peer()
+
+    def signs(self) -> Iterator[bool]:
+        """Writes a sign of life when Corosync begins a new membership. Nobody waits for a node that gives none."""
+        for device in self.arbiter():
+            disk, cmap = Disk(device, os.getppid()), Cmap()
+            begun, signed = cmap.number(BEGUN), float("-inf")
+            while self.level.devices()[:1] == [device]:
+                before, begun = begun, cmap.number(BEGUN)
+                # One loss may count several times.
+                if begun != before and time.monotonic() > signed + ASK_SECONDS:
+                    disk.sign_write(lunfence.SELF)
+                    signed = time.monotonic()
+                yield True
 
     def is_settled(self) -> bool:
         """True if the peer was fenced or has left, since it was last seen."""
@@ -244,6 +273,7 @@ class Service:
             if self.level.devices():
                 self.message.keep()
                 self.peer.keep()
+                self.sign.keep()
             else:
                 on_since = time.monotonic()
             # The probes need a moment for their first look.
@@ -291,7 +321,7 @@ def main() -> int:
             guests_reconnect()
         case ["obstacle", *luns]:
             try:
-                lunfence.survey(luns)
+                lunfence.survey(lunfence.cib_read(), luns)
             except Refusal as refusal:
                 print(refusal.why)
         case _:

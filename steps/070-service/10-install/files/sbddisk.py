@@ -3,6 +3,7 @@
 After the header, each slot has a sector with its owner's name, and one for a message. sbd uses only the first 65 bytes
 of the owner's sector, so the node's record stands behind them: docs/dev/node.md.
 """
+import functools
 import mmap
 import os
 import re
@@ -16,20 +17,25 @@ SETTINGS = "/etc/default/sbd"
 COMMANDS = {"test": 1, "reset": 2, "off": 3, "crashdump": 5}
 HEADER = struct.Struct(">8sBBxxI12xI")  # magic, version, slots, sector size, msgwait
 NAME_MAX = 63
-RECORD = slice(128, 192)
+RECORD, SIGN = slice(128, 192), slice(128, 136)
 NO_RECORD, PAIRED, ALONE = "", "bascule 1 paired", "bascule 1 alone"
 AT_ONCE = b"bascule at once"  # at the same place in a message: the LUNs are barred, so a sync would only hang
 
 
 class Disk:
-    def __init__(self, path: str, parent: int, access: int = os.O_RDWR) -> None:
-        self.parent = parent
-        self.device = os.open(path, access | os.O_SYNC | os.O_DIRECT)
+    def __init__(self, path: str, parent: int) -> None:
+        self.path, self.parent = path, parent
+        self.device = os.open(path, os.O_RDONLY | os.O_DIRECT)
         self.size = 4096
         magic, version, slots, size, msgwait = HEADER.unpack_from(self.read(0))
         if (magic, version) != (b"SBD_SBD_", 2) or not 512 <= size <= 65536:
             raise ValueError("no SBD header")
         self.slots, self.size, self.msgwait = int(slots), int(size), int(msgwait)
+
+    @functools.cached_property
+    def writer(self) -> int:
+        """udev examines a disk that was open for writing, which takes time from a failover."""
+        return os.open(self.path, os.O_WRONLY | os.O_SYNC | os.O_DIRECT)
 
     def read(self, number: int) -> bytes:
         page = mmap.mmap(-1, self.size)  # direct I/O needs aligned memory
@@ -38,12 +44,13 @@ class Disk:
         return page[:]
 
     def write(self, number: int, content: bytes) -> None:
+        writer = self.writer
         # A device that returns after the end of a fencing must not reset a node that has rejoined.
         if os.getppid() != self.parent:
             raise ValueError("too late")
         page = mmap.mmap(-1, self.size)
         page.write(content)
-        if os.pwrite(self.device, page, self.size * number) != self.size:
+        if os.pwrite(writer, page, self.size * number) != self.size:
             raise ValueError("short write")
 
     def owner(self, node: str) -> int:
@@ -74,6 +81,17 @@ class Disk:
         if self.record(node) != record:
             raise ValueError("the record was not stored")
 
+    def sign_place(self, node: str) -> int:
+        """The message of one of the last slots, which two nodes never need."""
+        return 2 * self.slots + 1 - self.owner(node)
+
+    def sign(self, node: str) -> int:
+        """The time of the node's last sign of life, or 0."""
+        return int.from_bytes(self.read(self.sign_place(node))[SIGN], "big")
+
+    def sign_write(self, node: str) -> None:
+        self.write(self.sign_place(node), bytes(SIGN.start) + int(time.time()).to_bytes(8, "big"))
+
     def runs_alone(self, node: str) -> bool:
         """So may a node with the record of a later release."""
         return self.record(node) not in (NO_RECORD, PAIRED)
@@ -101,8 +119,24 @@ def sbd_devices() -> list[str]:
         return paths_of("".join(re.findall(r"""^SBD_DEVICE=["']?([^"'\n]*)""", file.read(), re.M)[-1:]))
 
 
+def spawn(report: Callable[[], str]) -> tuple[int, int]:
+    """Returns a new process and the pipe of its report. A process that waits for a device cannot be ended."""
+    reader, writer = os.pipe()
+    if not (child := os.fork()):
+        try:
+            # Whoever reads our output waits until all its writers have closed it.
+            nothing = os.open(os.devnull, os.O_RDWR)
+            for stream in range(3):
+                os.dup2(nothing, stream)
+            os.write(writer, report().encode())
+        finally:
+            os._exit(0)
+    os.close(writer)
+    return child, reader
+
+
 class Round:
-    """Runs a task on each device, in a process of its own: one that waits for a device cannot be ended.
+    """Runs a task on each device, in a process of its own.
 
     `busy` has the processes of earlier rounds by device. No device gets a second one.
     """
@@ -121,25 +155,15 @@ class Round:
                 self.start(path, task)
 
     def start(self, path: str, task: Callable[[Disk], object]) -> None:
-        reader, writer = os.pipe()
-        parent = os.getpid()
-        self.busy[path] = os.fork()
-        if self.busy[path]:
-            os.close(writer)
-            self.pipes[reader] = path
-            return
-        try:
-            # Whoever reads our output waits until all its writers have closed it.
-            nothing = os.open(os.devnull, os.O_RDWR)
-            for stream in range(3):
-                os.dup2(nothing, stream)
+        def report() -> str:
             try:
-                report = f"+{task(Disk(path, parent))}"
+                return f"+{task(Disk(path, parent))}"
             except (OSError, ValueError) as error:
-                report = f"-{getattr(error, 'strerror', None) or error}"
-            os.write(writer, report.encode())
-        finally:
-            os._exit(0)
+                return f"-{getattr(error, 'strerror', None) or error}"
+
+        parent = os.getpid()
+        self.busy[path], reader = spawn(report)
+        self.pipes[reader] = path
 
     def is_decided(self) -> bool:
         return len(self.answers) >= self.needed or len(self.failures) > len(self.paths) - self.needed
