@@ -6,7 +6,7 @@
 
 enum {
 	FENCE_MS = 10000,            /* a fence device, or SBD beyond its msgwait */
-	RESERVATION_MS = 6000,       /* with its head start */
+	RESERVATION_MS = 6000,       /* with a head start */
 	GIVE_WAY_MS = 14000,         /* from a failed reservation to the next level */
 	SILENT_BMC_MS = 29000,       /* until fence_ipmilan gives up */
 	SILENT_BMC_SHORT_MS = 21000, /* the same with ipmitool_timeout = 1 */

@@ -27,8 +27,9 @@ pair_is_back()
 pair_save()
 {
 	[ -n "${REWIND:-}" ] || return 0
-	rm -rf "${BASCULE_STARTS:?}/before-fault"
-	did 'the running machines are saved' lab keep before-fault
+	# The disks may still be based on an earlier one.
+	pair_saved=before-fault-$(now)
+	did 'the running machines are saved' lab keep "$pair_saved"
 }
 
 # NODE: the one that was fenced.
@@ -42,7 +43,7 @@ pair_restore()
 	count_stop
 	count_judge_numbers
 	lab down --now >/dev/null 2>&1
-	did 'they are resumed' eval 'lab reset --to=before-fault && lab up'
+	did 'they are resumed' eval 'lab reset --to=$pair_saved && lab up'
 	: >"$tmp/numbers"
 	count_start
 	counts 'the guest counts'
@@ -228,6 +229,33 @@ case_splits()
 }
 
 # ---- faults ----
+
+# WRITES: a second, for the disk of the storage server; 0 is no limit.
+disk_limit()
+{
+	python3 - "$(tr '\0' '\n' <"/proc/$(qemu_of srv-clust)/cmdline" | sed -n 's/^unix:\(.*[.]qmp\),.*/\1/p')" "$1" <<-'EOF'
+	import json, socket, sys
+	monitor = socket.socket(socket.AF_UNIX)
+	monitor.connect(sys.argv[1])
+	limits = dict(device="disk", bps=0, bps_rd=0, bps_wr=0, iops=0, iops_rd=0, iops_wr=int(sys.argv[2]))
+	replies = (reply for reply in map(json.loads, monitor.makefile()) if "return" in reply or "error" in reply)
+	for command, arguments in ("qmp_capabilities", {}), ("block_set_io_throttle", limits):
+	    monitor.send(json.dumps({"execute": command, "arguments": arguments}).encode())
+	    assert "return" in next(replies)
+	EOF
+}
+
+disk_is_slow() { did 'the disk takes 10 writes a second' disk_limit 10; }
+
+# The loser's writes are still waiting in the target when it is barred.
+case_slow_split()
+{
+	short_token
+	pair_save
+	split_once 'a slow disk' disk_is_slow
+	disk_limit 0
+	split_end
+}
 
 # Neither SBD nor bascule-reserved reads the message of the guest's node.
 loser_is_deaf()

@@ -40,7 +40,7 @@ file=$cases/tutorial.ini
 export XDG_CACHE_HOME XDG_STATE_HOME
 counter=
 : >"$tmp/numbers"
-trap 'count_stop; lab down --now >/dev/null 2>&1; rm -rf "$tmp"' EXIT
+trap 'count_stop; lab down --now >/dev/null 2>&1; rm -rf "$tmp" "$BASCULE_STARTS"/before-fault-*' EXIT
 
 # A case with machines of its own sets $own_lab to the program that has their `lab` commands.
 own_lab=
