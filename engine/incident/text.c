@@ -171,14 +171,14 @@ static void
 fenced_tell(struct telling *t, const struct clue *c)
 {
 	int64_t missed = incident_missed_at(t->in, c->about);
+	bool is_barred = incident_clue(t->in, SIGN_BARRED, c->about);
 
 	if (*c->detail && missed && missed < c->at)
-		tell(t, _("%s fenced %s after %s."), c->detail, c->about->name,
-		     span(c->at - missed).text);
+		tell(t, is_barred ? _("%s fenced %s after %s, by reservation.")
+				  : _("%s fenced %s after %s."),
+		     c->detail, c->about->name, span(c->at - missed).text);
 	else
 		tell(t, _("At %s, %s was fenced."), when(t, c->at).text, c->about->name);
-	if (incident_clue(t->in, SIGN_BARRED, c->about))
-		tell(t, _("A reservation of the LUNs kept it from writing until it was reset."));
 }
 
 /* The signs whose sentence needs only their own line. False for any other. */

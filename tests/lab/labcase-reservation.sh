@@ -233,7 +233,7 @@ case_splits()
 # WRITES: a second, for the disk of the storage server; 0 is no limit.
 disk_limit()
 {
-	python3 - "$(tr '\0' '\n' <"/proc/$(qemu_of srv-clust)/cmdline" | sed -n 's/^unix:\(.*[.]qmp\),.*/\1/p')" "$1" <<-'EOF'
+	python3 - "$(grep -aoz '/[^,]*[.]qmp' "/proc/$(qemu_of srv-clust)/cmdline" | tr -d '\0')" "$1" <<-'EOF'
 	import json, socket, sys
 	monitor = socket.socket(socket.AF_UNIX)
 	monitor.connect(sys.argv[1])

@@ -57,7 +57,8 @@ install_text()
 			'ExecStart=' 'ExecStart=/usr/local/sbin/bascule-start-sbd'
 		;;
 	system.slice)
-		text_lines '# Without a weight, Nice= has no effect between services until a VM runs.' '[Slice]' 'CPUWeight=100'
+		text_lines '# Without a weight, Nice= has no effect between services until a VM runs.' \
+			'[Slice]' 'CPUWeight=100'
 		;;
 	corosync-qdevice.service)
 		text_lines '# After five quick failures, systemd would give up.' \
