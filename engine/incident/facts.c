@@ -171,7 +171,7 @@ evidence_collect(const struct why *w, struct incident *in)
 				sign == SIGN_FENCED || sign == SIGN_VM_STARTED ||
 				(w->only_vm && !strcmp((*c)->vm, w->only_vm));
 
-		if (*c == in->proof || (has_room && !is_repeated(in, *c)))
+		if (*c == in->proof || (has_room && sign != SIGN_BARRED && !is_repeated(in, *c)))
 			vec_push(&in->evidence, *c);
 	}
 }
