@@ -206,9 +206,10 @@ split_end()
 	[ -z "${REWIND:-}" ] || lab power "$loser" off >/dev/null
 	wants "$winner runs alone" 60 alone_is "$winner" alone
 	wants 'and has the guest' 300 on "$winner" 'test -e /run/libvirt/qemu/seven.pid'
-	is 'it has not restarted' "$(echo "$split_boots" | grep -c "$(boot_of "$winner" || echo none)")" 1
 	split_links on
-	pair_restore "$loser"
+	[ -n "${REWIND:-}" ] || pair_restore "$loser"
+	is 'it has not restarted' "$(echo "$split_boots" | tr ' ' '\n' | grep . | grep -cx "$(boot_of "$winner")")" 1
+	[ -z "${REWIND:-}" ] || pair_restore "$loser"
 }
 
 # head_start SECONDS: for the guest's node.

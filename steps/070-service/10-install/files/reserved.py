@@ -37,7 +37,7 @@ CUT = lunbar.RUN + "/cut"
 BEGUN = "stats.srp.gather_entered"
 LEVELS = "//fencing-level[@devices='fencing.reservation']"
 POLL_SECONDS, UPKEEP_SECONDS, STALE_SECONDS = 0.5, 2, 1.5
-SYNC_SECONDS, ASK_SECONDS, REVISION_SECONDS = 0.5, 20, 600
+SYNC_SECONDS, SIGN_SECONDS, ASK_SECONDS, REVISION_SECONDS = 0.5, 20, 20, 600
 
 
 def tell(text: str) -> None:
@@ -211,7 +211,7 @@ class Service:
             while self.level.devices()[:1] == [device]:
                 before, begun = begun, cmap.number(BEGUN)
                 # One loss may count several times.
-                if begun != before and time.monotonic() > signed + ASK_SECONDS:
+                if begun != before and time.monotonic() > signed + SIGN_SECONDS:
                     disk.sign_write(lunfence.SELF)
                     signed = time.monotonic()
                 yield True
