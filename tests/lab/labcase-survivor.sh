@@ -124,6 +124,7 @@ case_dlm_window()
 case_dlm_control()
 {
 	survivor_apply
+	pair_save
 	did 'the guard is stopped' on "$at" 'systemctl stop bascule-dlm-guard'
 	window_hold bare
 	if grep -Eq '^end: [1-9][0-9]* lock errors|^failed: \[[a-z]' "$tmp/out" || window_has_rebooted; then
@@ -132,6 +133,10 @@ case_dlm_control()
 		not_ok 'without the guard, a request fails or hangs, or the node panics' "$tmp/out"
 	fi
 	grep -ah 'lm_lock ret\|BUG\|Kernel panic' "$XDG_STATE_HOME/bascule/lab/$at/console.log" | sed -n '1,5s/^/# /p'
+	if [ -n "${REWIND:-}" ]; then
+		pair_restore
+		return
+	fi
 	# Only a reboot ends a request that hangs.
 	lab power "$at" off
 	lab power "$at" on
