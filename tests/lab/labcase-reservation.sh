@@ -63,18 +63,39 @@ short_token()
 
 # ---- power cuts ----
 
-# A guest's clock is of no use, so the admin host dates the survivor's lines as they arrive.
+# The survivor's log, as it is written.
 survivor_follow()
 {
 	: >"$tmp/followed"
-	setsid sh -c '"$@" 2>/dev/null </dev/null | while IFS= read -r line; do echo "$(date +%s.%N) $line"; done' \
-		follow "$BASCULE" lab ssh "$peer" 'journalctl -f -n 1 -o cat -t corosync -t pacemaker-controld \
-		-t pacemaker-fenced -t bascule-reserved' >>"$tmp/followed" 9>&- &
+	setsid "$BASCULE" lab ssh "$peer" 'journalctl -f -n 1 -o cat -t pacemaker-controld -t bascule-reserved' \
+		>>"$tmp/followed" 2>/dev/null </dev/null 9>&- &
 	follower=$!
 	until_so 60 test -s "$tmp/followed"
 }
 
 start_is_ordered() { grep -q 'Initiating start operation vm-seven' "$tmp/followed"; }
+
+# Following the log would slow the emulated node down. So it only tells its time until it runs the guest, and then
+# sends the log. The admin host dates each line, and the quickest one gives the difference between the clocks.
+survivor_time()
+{
+	: >"$tmp/followed"
+	setsid sh -c '"$@" 2>/dev/null </dev/null | while IFS= read -r line; do echo "$(date +%s.%N) $line"; done' \
+		time "$BASCULE" lab ssh "$peer" 'exec 3<> <(:); began=$EPOCHSECONDS
+		until [ -e /run/libvirt/qemu/seven.pid ]; do echo "$EPOCHREALTIME clock"; read -r -t 1 -u 3; done
+		journalctl -q -o short-unix --since=@$began -t corosync -t pacemaker-controld -t pacemaker-fenced' \
+		>>"$tmp/followed" 9>&- &
+	until_so 60 test -s "$tmp/followed"
+}
+
+# The guest needs minutes to boot in an emulated node. Its disk tells at once what it will count on from.
+disk_has_all()
+{
+	on_disk=$(on "$1" 'dd if=/vm/seven/disk.img bs=64K count=1 iflag=direct' |
+		grep -ao 'bascule-guest [0-9]*' | cut -d ' ' -f 2 | sort -n | tail -n 1)
+	confirmed=$(sed -n 's/^N [^ ]* //p' "$tmp/numbers" | tail -n 1)
+	is "the disk has the last confirmed number, $confirmed" "$((on_disk >= ${confirmed:?}))" 1
+}
 
 # cuts_time NAME ROUNDS: cuts the power of the guest's node, and notes in $tmp/NAME when its start is ordered.
 cuts_time()
@@ -83,26 +104,24 @@ cuts_time()
 	pair_save
 	for round in $(seq "$2"); do
 		is_favoured "$at"
-		survivor_follow
 		cut_boot=$(boot_of "$peer")
+		survivor_time
 		cut_at=$(date +%s.%N)
 		lab power "$at" off
 		wants "cut $round: $peer starts the guest" 300 start_is_ordered
-		kill -TERM -$follower
 		awk -v cut="$cut_at" -v times="$tmp/$1" '
 			function note(what) {
-				if (!(what in seen)) printf "%s %s %.1f s", n++ ? "," : "#", what, $1 - cut
+				if (!(what in seen)) printf "%s %s %.1f s", n++ ? "," : "#", what, $2 + ahead - cut
 				seen[what]
 			}
-			$1 < cut { next }
+			$3 == "clock" && (NR == 1 || $1 - $2 < ahead) { ahead = $1 - $2 }
 			/A new membership/ { note("lost") }
 			/wants to fence/ { note("asked") }
 			/Operation .reboot. targeting .*: OK/ { note("fenced") }
-			/Initiating start operation vm-seven/ { note("ordered"); print $1 - cut >>times; exit }
+			/Initiating start operation vm-seven/ { note("ordered"); print $2 + ahead - cut >>times; exit }
 			END { print "" }' "$tmp/followed"
 		[ -z "${LOGS:-}" ] || cp "$tmp/followed" "$LOGS/$1-$round"
-		[ -n "${REWIND:-}" ] || lab power "$at" on
-		counts 'the guest counts again'
+		disk_has_all "$peer"
 		is 'the survivor has not restarted' "$(boot_of "$peer")" "$cut_boot"
 		pair_restore "$at"
 	done
@@ -205,7 +224,9 @@ split_end()
 	wants "$loser is down" 180 loser_is_down
 	[ -z "${REWIND:-}" ] || lab power "$loser" off >/dev/null
 	wants "$winner runs alone" 60 alone_is "$winner" alone
-	wants 'and has the guest' 300 on "$winner" 'test -e /run/libvirt/qemu/seven.pid'
+	wants 'it runs or starts the guest, and writes to GFS2' 300 on "$winner" '{ test -e /run/libvirt/qemu/seven.pid ||
+		pgrep -f "resource[.]d/.*/(vm|VirtualDomain) start" >/dev/null; } &&
+		timeout 60 dd if=/dev/zero of=/vm/.split count=1 conv=fsync && rm /vm/.split'
 	split_links on
 	[ -n "${REWIND:-}" ] || pair_restore "$loser"
 	is 'it has not restarted' "$(echo "$split_boots" | tr ' ' '\n' | grep . | grep -cx "$(boot_of "$winner")")" 1
