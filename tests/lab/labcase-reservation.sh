@@ -174,12 +174,15 @@ split_writers()
 {
 	writers=
 	for node in 1 2; do
+		: >"$tmp/hv-$node.wrote"
 		lab ssh hv-$node "python3 -IS - $(vm_lun hv-$node) $((4 + node)) $((7 - node))" \
 			<"$top_srcdir/tests/lab/splitwriter.py" >"$tmp/hv-$node.wrote" 2>&1 9>&- &
 		writers="$writers $!"
 	done
-	for node in hv-1 hv-2; do until_so 60 grep -qs writing "$tmp/$node.wrote"; done
+	wants 'both nodes write to the LUN' 90 both_write
 }
+
+both_write() { grep -q writing "$tmp/hv-1.wrote" && grep -q writing "$tmp/hv-2.wrote"; }
 
 split_is_won() { grep -q '^won' "$tmp/hv-1.wrote" "$tmp/hv-2.wrote"; }
 
