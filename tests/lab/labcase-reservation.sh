@@ -227,7 +227,8 @@ split_end()
 	wants "$loser is down" 180 loser_is_down
 	[ -z "${REWIND:-}" ] || lab power "$loser" off >/dev/null
 	wants "$winner runs alone" 60 alone_is "$winner" alone
-	wants 'it runs or starts the guest, and writes to GFS2' 300 on "$winner" '{ test -e /run/libvirt/qemu/seven.pid ||
+	wants 'it runs or starts the guest, and writes to GFS2' 300 on "$winner" '
+		{ test -e /run/libvirt/qemu/seven.pid ||
 		pgrep -f "resource[.]d/.*/(vm|VirtualDomain) start" >/dev/null; } &&
 		timeout 60 dd if=/dev/zero of=/vm/.split count=1 conv=fsync && rm /vm/.split'
 	split_links on
@@ -319,15 +320,22 @@ case_woken()
 	split_begin
 	winner=$peer
 	woken_pid=$(qemu_of "$at")
+	wants 'the guest answers pings' 60 on srv-clust 'ping -c 3 -i 0.1 192.168.1.222 >/dev/null'
 	kill -STOP "$woken_pid"
 	wants "$peer starts the guest" 120 start_is_ordered
 	kill -TERM -$follower
-	on srv-clust 'fping -c 160 -p 50 -t 50 192.168.1.222 2>&1' >"$tmp/pings" &
-	until_so 20 test -s "$tmp/pings"
+	# Unlike fping, ping counts late answers.
+	on srv-clust 'ping -O -c 100 -i 0.1 -W 2 192.168.1.222' |
+		while IFS= read -r line; do echo "$(date +%s.%N) $line"; done >"$tmp/pings" &
+	wants 'pings are under way' 20 grep -qs icmp_seq "$tmp/pings"
+	woken_at=$(date +%s.%N)
 	kill -CONT "$woken_pid"
 	wait $!
-	echo "# the old guest answered $(grep -c ' bytes, ' "$tmp/pings") of 160 pings, which were 50 ms apart"
-	is 'it has fallen silent' "$(grep ': \[' "$tmp/pings" | tail -n 40 | grep -c ' bytes, ')" 0
+	woken_for=$(awk -v at="$woken_at" '/ bytes from / { last = $1 - at } END { printf "%.1f", last }' "$tmp/pings")
+	echo "# the old guest answered $(grep -c ' bytes from ' "$tmp/pings") pings, for $woken_for s"
+	is 'it has fallen silent within 5 s' "$((${woken_for%.*} < 5))" 1
+	is 'its node has reset itself, and was not stopped by its watchdog' \
+		"$(resets "$at")" "$(($(cat "$tmp/$at.resets") + 1))"
 	split_end
 }
 
