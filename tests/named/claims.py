@@ -32,6 +32,8 @@ EVIDENCE = {
     'a migration network': ('storage-migration', 'migration-network', 'site'),
     'the packet filter': ('closed', 'drain', ''),
     'renew the keys': ('', 'keys', ''),
+    'fencing by reservation': ('reserved-cuts splits slow-split woken agent-killed winner-lost target-restart '
+                               'path-before-release tgt reservation-drill', '', ''),
     'fence devices': ('servers-failures', '', ''),
     '`new`': ('new runbook', '', 'new update runbook'),
     '`adopt`': ('adopt-*', 'adopted-migration', 'adopt'),
