@@ -1,6 +1,6 @@
 # Lab cases (see labcase.sh): two nodes fence by a reservation of the LUNs. They need no domain, and can follow
 # two-networks. ROUNDS=N: how many power cuts or splits. REWIND=1: the machines are saved before a fault and resumed
-# after it. That takes seconds, where a node's return takes minutes on a slow host, and is then not tested.
+# after it. That saves minutes on a slow host, but tests neither the node's return nor the boot of the guest's copy.
 # shellcheck shell=sh disable=SC2154,SC2317,SC2016
 
 reserves() { [ "$(on hv-1 'cibadmin --query -o fencing-topology' | grep -c 'fencing[.]reservation')" = 2 ]; }
