@@ -103,7 +103,11 @@ check()
 	lun_need || return
 	lun_resources
 	! by_hand || { lun_point; storage_as_made; }
-	storage_told || todo no-resource "$lun_name" || return
+	if ! storage_told; then
+		[ -z "${task_away:-}" ] || [ "$task_undo" = yes ] ||
+			fail node-away "$lun_name" "${task_away% }" || return
+		todo no-resource "$lun_name" || return
+	fi
 	by_hand || lun_point
 	[ "$storage_device" -ef "/dev/$disk" ] || fail device "$point" "$storage_device" || return
 	by_hand || drained_remark || return
