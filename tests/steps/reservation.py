@@ -74,6 +74,8 @@ class Target:
             if "no-sdc" in world.faults and who[1] == "sdc":
                 return 2, 4, b""
             self.keys[who] = "0x" + data[8:16].hex()
+        elif who not in self.keys and "lio" in world.faults:
+            return 2, 2, b""  # the standard asks for a conflict
         elif self.keys.get(who) != "0x" + data[:8].hex() or block[1] == 1 and self.holder not in (None, who):
             return (0 if "shares" in world.faults else 0x18), 0, b""
         elif block[1:3] == b"\1\5":
@@ -278,10 +280,17 @@ def late_release():
     after(60)
 
 
-def new_login():
-    fence()
+def new_login(*faults):
+    fence_with(*faults)
     vm.keys, vm.holder = {("hv-1", "old"): vm.keys[vm.holder]}, ("hv-1", "old")
     after(31)
+
+
+def cleared_before():
+    fence_with("lio")
+    vm.keys, vm.holder = {}, None
+    after(31)
+    seen.append(f"{len(lunbar.dues())}-due")
 
 
 def stalled_release():

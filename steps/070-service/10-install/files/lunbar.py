@@ -123,8 +123,10 @@ class Lun:
         if not self.running:
             raise Refusal("silent", f"{self.device} has no path")
         path = self.running[0]
-        if key != ANY_KEY:
-            any(scsi.change(one, scsi.CLEAR, key) for one in self.running)
+        for one in self.running if key != ANY_KEY else []:
+            with contextlib.suppress(Refusal):  # on a path without a key, LIO reports an error instead of a conflict
+                if scsi.change(one, scsi.CLEAR, key):
+                    break
         if is_left():
             own = key if key != ANY_KEY else key_new()
             scsi.register(path, own, durable=False)
