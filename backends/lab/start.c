@@ -140,6 +140,16 @@ machine_resume(struct site *s, struct lab_machine *m, const char *folder, struct
 	return machine_start(s, m, accel, memory, err);
 }
 
+static int
+machine_ask(const struct lab_machine *m, const char **argv, tool_line_fn line, void *ctx, struct err *err)
+{
+	if (argv && tool_run(argv, TOOL_MS, line, ctx, err)) {
+		err_prefix(err, _("cannot log in to %s after resuming it"), m->name);
+		err_hint(err, _("On a busy host, one node may have fenced the other. Try again."));
+	}
+	return err->code;
+}
+
 /* The state's own key gets in once, to be replaced. The clocks of all move on by the same seconds. */
 static int
 machine_adopt(struct site *s, const struct lab_machine *m, char *shared_key, int64_t away_s, struct err *err)
@@ -152,7 +162,7 @@ machine_adopt(struct site *s, const struct lab_machine *m, char *shared_key, int
 		(long long)away_s, key);
 	CLEANUP(freep) const char **argv = access_ssh(s, m, (char *[]){ identity, shared_key, command, NULL }, err);
 
-	return argv ? tool_run(argv, TOOL_MS, NULL, NULL, err) : err->code;
+	return machine_ask(m, argv, NULL, NULL, err);
 }
 
 static void
@@ -171,7 +181,7 @@ machines_adopt(struct site *s, const char *folder, struct err *err)
 	int64_t away_s = 0;
 
 	if (argv && !RUN(err, "cp", kept, key))
-		tool_run(argv, TOOL_MS, clock_read, &away_s, err);
+		machine_ask(s->machines, argv, clock_read, &away_s, err);
 	for (size_t i = 0; i < s->n && !err->code; i++)
 		if (machine_pid(s, &s->machines[i]))
 			machine_adopt(s, &s->machines[i], key, away_s, err);
