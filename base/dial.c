@@ -16,6 +16,8 @@ enum {
 	/* With the first one, and with each after it. Who took them for a machine that was not there may hand them all
 	 * over once it is (QEMU's user network does), and each costs that machine a process. */
 	PATIENCE_MS = 1500,
+	/* So it doubles while they are taken: a busy machine would get them faster than it can greet. */
+	PATIENCE_MAX_MS = 12000,
 };
 
 struct dial {
@@ -25,6 +27,7 @@ struct dial {
 	size_t n;
 	struct dial_how how;
 	uint64_t limit, again;     /* timers */
+	int patience_ms;
 	bool taken;                /* somebody took a connection, and has said nothing so far */
 	dial_fn done;
 	void *ctx;
@@ -116,7 +119,9 @@ on_again(void *ctx)
 	if (d->n == LINES_MAX)
 		hang_up(d, 1);
 	dial_line(d);
-	d->again = loop_timer_add(d->loop, PATIENCE_MS, on_again, d);
+	if (d->taken && d->patience_ms < PATIENCE_MAX_MS)
+		d->patience_ms *= 2;
+	d->again = loop_timer_add(d->loop, d->patience_ms, on_again, d);
 }
 
 static void
@@ -148,7 +153,8 @@ dial_address(struct dial *d)
 	d->taken = false;
 	if (d->how.limit_ms && (d->at->ai_next || !d->how.last_waits))
 		d->limit = loop_timer_add(d->loop, d->how.limit_ms, on_limit, d);
-	d->again = loop_timer_add(d->loop, PATIENCE_MS, on_again, d);
+	d->patience_ms = PATIENCE_MS;
+	d->again = loop_timer_add(d->loop, d->patience_ms, on_again, d);
 }
 
 static void
