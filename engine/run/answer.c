@@ -152,6 +152,14 @@ task_looked_early(const struct run *r, const struct task *t, enum check_result c
 	       (code == CHECK_HOLDS || (missing & MISSING_VALUE));
 }
 
+/* Who is asked at once may lack what another is just saying. */
+static bool
+check_has_guessed(const struct run *r, const struct task *t)
+{
+	return (run_progress(r, t)->check.missing & MISSING_VALUE) && r->opts.mode == MODE_CHECK &&
+	       run_needs(r, t) != NEEDS_LOST;
+}
+
 /* The reason has its own remedy. For a check, this is work that apply cannot do. */
 static void
 task_refuse(struct run *r, struct task *t)
@@ -195,13 +203,15 @@ task_checked(struct run *r, struct task *t, enum check_result code)
 	if (code == CHECK_TODO)
 		upload_check(r, t);
 	p->check.answered = true;
-	p->check.alike = code == CHECK_HOLDS && task_looked_early(r, t, code);
+	p->check.alike = code == CHECK_HOLDS && task_looked_early(r, t, code) && !(p->check.missing & MISSING_VALUE);
 	if (task_looked_early(r, t, code) ||
 	    (code == CHECK_HOLDS && p->check.warnings.buffered.n && task_is_test(r, t) &&
 	     run_needs(r, t) != NEEDS_LOST)) {
 		/* Perhaps there is something to copy, or nothing to warn of, once what it needs is there. */
 		answer_clear(&p->check.warnings);
 		p->check.answered = false;
+		task_turn(r, t, TURN_EARLY);
+	} else if (code == CHECK_HOLDS && t->step->follows && !t->undo && check_has_guessed(r, t)) {
 		task_turn(r, t, TURN_EARLY);
 	} else if (code == CHECK_HOLDS || (code == CHECK_TODO && t->undo)) {
 		/* What is to be undone and does not hold is undone already. */
@@ -213,9 +223,7 @@ task_checked(struct run *r, struct task *t, enum check_result code)
 		task_end(r, t, TASK_SKIPPED);
 	} else if (code == CHECK_TODO && task_is_test(r, t)) {
 		test_failed(r, t);
-	} else if (code == CHECK_TODO && (p->check.missing & MISSING_VALUE) &&
-		   r->opts.mode == MODE_CHECK && run_needs(r, t) != NEEDS_LOST) {
-		/* Who is asked at once may lack what another is just saying. */
+	} else if (code == CHECK_TODO && check_has_guessed(r, t)) {
 		task_turn(r, t, TURN_EARLY);
 	} else if (code == CHECK_TODO &&
 		   !(r->opts.mode == MODE_CHECK && task_has_open_needs(r, t))) {

@@ -9,6 +9,7 @@
 #include "engine/run/link.h"
 #include "engine/run/place.h"
 #include "engine/run/progress.h"
+#include "engine/run/readiness.h"
 
 enum {
 	HELD_MAX = 64 * 1024, /* of one candidate's output that is kept until it is known to count */
@@ -246,7 +247,7 @@ place_begin(struct run *r, struct task *t)
 		place_forget(p);
 		return;
 	}
-	p->check.missing = run_needs(r, t) == NEEDS_MET ? 0 : MISSING_NEEDS;
+	p->check.missing = task_missing(r, t);
 	task_turn(r, t, TURN_ASKED);
 	if (!p->placing.left)
 		place_decide(r, t);

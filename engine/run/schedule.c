@@ -168,9 +168,7 @@ schedule_checks(struct run *r, const struct node *node, const struct task_list *
 			continue;
 		struct progress *p = run_progress(r, *t);
 
-		p->check.missing = run_needs(r, *t) == NEEDS_MET ? 0 : MISSING_NEEDS;
-		if (p->stage == STAGE_UNASKED && compose_guesses(&r->compose, *t))
-			p->check.missing |= MISSING_VALUE;
+		p->check.missing = task_missing(r, *t);
 		p->check.restarts = r->restarts - links_restarting(r);
 	}
 	if (batch.n)

@@ -72,6 +72,30 @@ test_any_check_asks_the_last_candidate(void **state)
 	assert_string_equal(task("a/any")->node->name, "n1");
 }
 
+/* Its first check leaves with the others, and so without their values. That answer cannot count, whatever it is. */
+static void
+test_any_is_asked_again_with_its_values(void **state)
+{
+	static const struct {
+		enum run_mode mode;
+		const char *faults;
+	} runs[] = { { MODE_APPLY, "" }, { MODE_CHECK, "" }, { MODE_CHECK, "unready a/any check 1" } };
+
+	(void)state;
+	tiny_step("10-a/15-test", "[step]\ntitle = Test\non = hypervisor\ngives = tested(node)\n"
+		  "[sim]\nvalue.node.word = x\n", "check apply");
+	tiny_step("10-a/20-any", "[step]\ntitle = Any\non = any\nneeds = tested(*)\nuses = node.word@all?\n"
+		  "follows = yes\n", "check apply");
+	make_plan();
+	assert_int_equal(go(MODE_APPLY, ""), 0);
+	for (size_t i = 0; i < sizeof runs / sizeof *runs; i++) {
+		make_plan();
+		assert_int_equal(go(runs[i].mode, runs[i].faults), 0);
+		says("value node.word(n3) x\n");
+		assert_non_null(strstr(strstr(heard, "value node.word(n3) x\n"), "asked a/any\n"));
+	}
+}
+
 /* One's refusal queues the check for the others, which are given up before it is sent. */
 static void
 test_any_all_refuse(void **state)
@@ -243,6 +267,7 @@ main(void)
 		TINY_RUN_TEST(test_left_while_many_are_asked),
 		TINY_RUN_TEST(test_any_before_there_is_a_cluster),
 		TINY_RUN_TEST(test_any_check_asks_the_last_candidate),
+		TINY_RUN_TEST(test_any_is_asked_again_with_its_values),
 		TINY_RUN_TEST(test_any_all_refuse),
 		TINY_RUN_TEST(test_any_no_member_that_is_not_quorate),
 		TINY_RUN_TEST(test_any_no_quorum),
