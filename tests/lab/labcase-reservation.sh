@@ -291,12 +291,15 @@ loser_is_deaf()
 	done'
 }
 
+# must_lose NODE: an emulated node can lag by more than its head start.
+must_lose() { on hv-1 "crm_resource -r fencing.reservation -p pcmk_delay_base -v '$1:0s;$(other "$1"):9s'"; }
+
 # The guest's node loses, and lives on until its watchdog fires.
 case_deaf_loser()
 {
 	short_token
 	pair_save
-	on hv-1 "crm_resource -r fencing.reservation -p pcmk_delay_base -v '$at:0s;$peer:9s'"
+	must_lose "$at"
 	setsid "$BASCULE" lab ssh "$at" 'journalctl -f -n 0 -o cat -u bascule-reserved' \
 		>"$tmp/cut" 2>&1 </dev/null 9>&- &
 	follower=$!
@@ -375,7 +378,7 @@ case_winner_lost()
 {
 	short_token
 	for step in 1 2 3; do
-		is_favoured "$at"
+		must_lose "$peer"
 		agent_trap "$at" $step 'echo o >/proc/sysrq-trigger; sleep 30'
 		split_links off
 		wants "$at has lost its power after step $step" 120 is_off "$at"
@@ -385,6 +388,7 @@ case_winner_lost()
 		pair_is_back
 		is 'no key is left' "$(keys_left "$at")" 0
 	done
+	on hv-1 'crm_resource -r fencing.reservation -d pcmk_delay_base'
 }
 
 conflicts() { on "$peer" dmesg | grep -c 'reservation conflict error\|critical nexus error'; }
