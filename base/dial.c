@@ -16,7 +16,7 @@ enum {
 	/* With the first one, and with each after it. Who took them for a machine that was not there may hand them all
 	 * over once it is (QEMU's user network does), and each costs that machine a process. */
 	PATIENCE_MS = 1500,
-	/* So it doubles while they are taken: a busy machine would get them faster than it can greet. */
+	/* So it doubles while they are taken: a busy machine could not keep up. */
 	PATIENCE_MAX_MS = 12000,
 };
 

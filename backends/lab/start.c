@@ -141,7 +141,8 @@ machine_resume(struct site *s, struct lab_machine *m, const char *folder, struct
 }
 
 static int
-machine_ask(const struct lab_machine *m, const char **argv, tool_line_fn line, void *ctx, struct err *err)
+machine_ask(const struct lab_machine *m, const char **argv, tool_line_fn line, void *ctx,
+	    struct err *err)
 {
 	if (argv && tool_run(argv, TOOL_MS, line, ctx, err)) {
 		err_prefix(err, _("cannot log in to %s after resuming it"), m->name);

@@ -203,7 +203,8 @@ task_checked(struct run *r, struct task *t, enum check_result code)
 	if (code == CHECK_TODO)
 		upload_check(r, t);
 	p->check.answered = true;
-	p->check.alike = code == CHECK_HOLDS && task_looked_early(r, t, code) && !(p->check.missing & MISSING_VALUE);
+	p->check.alike = code == CHECK_HOLDS && task_looked_early(r, t, code) &&
+			 !(p->check.missing & MISSING_VALUE);
 	if (task_looked_early(r, t, code) ||
 	    (code == CHECK_HOLDS && p->check.warnings.buffered.n && task_is_test(r, t) &&
 	     run_needs(r, t) != NEEDS_LOST)) {

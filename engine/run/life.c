@@ -279,6 +279,16 @@ run_needs(const struct run *r, const struct task *t)
 	return answer;
 }
 
+unsigned
+task_missing(const struct run *r, const struct task *t)
+{
+	unsigned missing = run_needs(r, t) == NEEDS_MET ? 0 : MISSING_NEEDS;
+
+	if (run_progress(r, t)->stage == STAGE_UNASKED && compose_guesses(&r->compose, t))
+		missing |= MISSING_VALUE;
+	return missing;
+}
+
 static void
 task_outdate(struct run *r, struct task *t, const struct use *u, const char *key)
 {

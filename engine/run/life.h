@@ -28,6 +28,8 @@ void lock_release(struct run *r, struct task *t);
 
 /* Whether the task's dependencies are met, still open, or can no longer be met. */
 enum needs run_needs(const struct run *r, const struct task *t);
+/* What a check that is sent now has to do without: MISSING_NEEDS and MISSING_VALUE. */
+unsigned task_missing(const struct run *r, const struct task *t);
 /* True if the task was to be undone and there was nothing to undo. */
 bool undo_found_nothing(const struct run *r, const struct task *t);
 /* Stores a value that the task reported; tasks that used another value are checked again. A new

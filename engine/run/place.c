@@ -9,7 +9,6 @@
 #include "engine/run/link.h"
 #include "engine/run/place.h"
 #include "engine/run/progress.h"
-#include "engine/run/readiness.h"
 
 enum {
 	HELD_MAX = 64 * 1024, /* of one candidate's output that is kept until it is known to count */

@@ -34,14 +34,6 @@ task_is_still_alike(const struct run *r, const struct task *t)
 	return p->check.alike && p->stage == STAGE_EARLY;
 }
 
-unsigned
-task_missing(const struct run *r, const struct task *t)
-{
-	bool guesses = run_progress(r, t)->stage == STAGE_UNASKED && compose_guesses(&r->compose, t);
-
-	return (run_needs(r, t) == NEEDS_MET ? 0 : MISSING_NEEDS) | (guesses ? MISSING_VALUE : 0);
-}
-
 bool
 task_may_be_checked(const struct run *r, const struct task *t)
 {

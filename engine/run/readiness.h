@@ -9,8 +9,6 @@ bool task_wants_guard(const struct task *t);
 bool task_is_missing_script(const struct run *r, const struct task *t);
 /* True if nothing that it copies was changed since its check: it needs no second one. */
 bool task_is_still_alike(const struct run *r, const struct task *t);
-/* What a check that is sent now has to do without: MISSING_NEEDS and MISSING_VALUE. */
-unsigned task_missing(const struct run *r, const struct task *t);
 bool task_may_be_checked(const struct run *r, const struct task *t);
 /* True if the task floats, and its check is still to be sent to a candidate. */
 bool task_is_queued(const struct run *r, const struct task *t);

@@ -72,20 +72,22 @@ test_any_check_asks_the_last_candidate(void **state)
 	assert_string_equal(task("a/any")->node->name, "n1");
 }
 
-/* Its first check leaves with the others, and so without their values. That answer cannot count, whatever it is. */
+/* Its first check leaves with the others, and so without their values. */
 static void
 test_any_is_asked_again_with_its_values(void **state)
 {
 	static const struct {
 		enum run_mode mode;
 		const char *faults;
-	} runs[] = { { MODE_APPLY, "" }, { MODE_CHECK, "" }, { MODE_CHECK, "unready a/any check 1" } };
+	} runs[] = {
+		{ MODE_APPLY, "" }, { MODE_CHECK, "" }, { MODE_CHECK, "unready a/any check 1" },
+	};
 
 	(void)state;
 	tiny_step("10-a/15-test", "[step]\ntitle = Test\non = hypervisor\ngives = tested(node)\n"
 		  "[sim]\nvalue.node.word = x\n", "check apply");
-	tiny_step("10-a/20-any", "[step]\ntitle = Any\non = any\nneeds = tested(*)\nuses = node.word@all?\n"
-		  "follows = yes\n", "check apply");
+	tiny_step("10-a/20-any", "[step]\ntitle = Any\non = any\nneeds = tested(*)\n"
+		  "uses = node.word@all?\nfollows = yes\n", "check apply");
 	make_plan();
 	assert_int_equal(go(MODE_APPLY, ""), 0);
 	for (size_t i = 0; i < sizeof runs / sizeof *runs; i++) {
