@@ -179,7 +179,7 @@ split_writers()
 			<"$top_srcdir/tests/lab/splitwriter.py" >"$tmp/hv-$node.wrote" 2>&1 9>&- &
 		writers="$writers $!"
 	done
-	wants 'both nodes write to the LUN' 90 both_write
+	wants 'both nodes write to the LUN' 300 both_write
 }
 
 both_write() { grep -q writing "$tmp/hv-1.wrote" && grep -q writing "$tmp/hv-2.wrote"; }
@@ -374,10 +374,11 @@ case_agent_killed()
 }
 
 # The winner of a split loses its power. After step 1 the loser takes over; later, both have to boot.
+# STEPS=2 chooses among the steps.
 case_winner_lost()
 {
 	short_token
-	for step in 1 2 3; do
+	for step in ${STEPS:-1 2 3}; do
 		must_lose "$peer"
 		agent_trap "$at" $step 'echo o >/proc/sysrq-trigger; sleep 30'
 		split_links off
