@@ -156,7 +156,8 @@ case_failover_times()
 	cuts_tell sbd
 	echo "# SBD alone takes $(awk "BEGIN { printf \"%.1f\", $median / $fast }") times as long"
 	sed -i '/^reservation = no/d' "$file"
-	did 'the level is turned on again, without a drill' cluster apply --yes --only=cluster/power
+	did 'the level is turned on again, without a drill' \
+		cluster apply --yes --only=cluster/power --confirm=cluster-1
 	wants 'it is back' 0 reserves
 }
 
