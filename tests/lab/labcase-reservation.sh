@@ -381,10 +381,10 @@ case_winner_lost()
 	short_token
 	for step in ${STEPS:-1 2 3}; do
 		must_lose "$peer"
-		agent_trap "$at" $step 'echo o >/proc/sysrq-trigger; sleep 30'
+		agent_trap "$at" "$step" 'echo o >/proc/sysrq-trigger; sleep 30'
 		split_links off
 		wants "$at has lost its power after step $step" 120 is_off "$at"
-		[ $step != 1 ] || wants "$peer takes over" 300 moved_to "$peer"
+		[ "$step" != 1 ] || wants "$peer takes over" 300 moved_to "$peer"
 		split_links on
 		lab power "$at" on
 		pair_is_back
