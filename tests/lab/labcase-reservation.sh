@@ -180,7 +180,7 @@ split_writers()
 			<"$top_srcdir/tests/lab/splitwriter.py" >"$tmp/hv-$node.wrote" 2>&1 9>&- &
 		writers="$writers $!"
 	done
-	wants 'both nodes write to the LUN' 300 both_write
+	wants 'both nodes write to the LUN' 90 both_write
 }
 
 both_write() { grep -q writing "$tmp/hv-1.wrote" && grep -q writing "$tmp/hv-2.wrote"; }
@@ -375,16 +375,15 @@ case_agent_killed()
 }
 
 # The winner of a split loses its power. After step 1 the loser takes over; later, both have to boot.
-# STEPS=2 chooses among the steps.
 case_winner_lost()
 {
 	short_token
-	for step in ${STEPS:-1 2 3}; do
+	for step in 1 2 3; do
 		must_lose "$peer"
-		agent_trap "$at" "$step" 'echo o >/proc/sysrq-trigger; sleep 30'
+		agent_trap "$at" $step 'echo o >/proc/sysrq-trigger; sleep 30'
 		split_links off
 		wants "$at has lost its power after step $step" 120 is_off "$at"
-		[ "$step" != 1 ] || wants "$peer takes over" 300 moved_to "$peer"
+		[ $step != 1 ] || wants "$peer takes over" 300 moved_to "$peer"
 		split_links on
 		lab power "$at" on
 		pair_is_back
